@@ -20,9 +20,14 @@ const InitSQLVariable = "PUNCHCLOCK_LAB_COCKROACH_INIT_SQL"
 // Tests shorten --max-offset with it, for which every write to a global table waits. No deployment reads it.
 const FlagsVariable = "PUNCHCLOCK_LAB_COCKROACH_FLAGS"
 
-// cockroachMemory is the size of the cache, and of the memory for SQL, of each process. The default of both is a quarter
-// of the machine's memory, which three processes would exceed.
-const cockroachMemory = "128MiB"
+// The memory of each process. With their defaults three processes would exceed the machine's.
+const (
+	// cockroachCache also holds the memtables, which take 128 MiB and more. Without room beside them each read goes to a file.
+	cockroachCache = "384MiB"
+	cockroachSQL   = "256MiB"
+	// cockroachHeap is five times what a busy server keeps alive. Near this limit Go collects garbage without a pause.
+	cockroachHeap = "1GiB"
+)
 
 // cockroachHosts plans one process for each region.
 func (d *Database) cockroachHosts() ([]*host, error) {
@@ -74,7 +79,7 @@ func (w *workspace) cockroachArgs(certificates, store string, h *host, join []st
 		"--locality=region=" + h.region + ",zone=a",
 		"--store=path=" + store + ",ballast-size=0", // otherwise each reserves a GiB for a full disk
 		"--external-io-dir=" + w.buckets(),
-		"--cache=" + cockroachMemory, "--max-sql-memory=" + cockroachMemory,
+		"--cache=" + cockroachCache, "--max-sql-memory=" + cockroachSQL, "--max-go-memory=" + cockroachHeap,
 		"--log={file-defaults: {dir: " + filepath.Join(w.dir, "logs", "cockroach-"+h.region) + "}, sinks: {stderr: {filter: ERROR}}}",
 	}, strings.Fields(os.Getenv(FlagsVariable))...)
 }
