@@ -10,7 +10,6 @@ import (
 	"strings"
 
 	"github.com/jackc/pgx/v5"
-	"github.com/jackc/pgx/v5/pgxpool"
 
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
@@ -100,7 +99,7 @@ func (db *DB) Return(ctx context.Context, old *DB, id string) error {
 
 // open reports whether a company has its fence.
 func (db *DB) open(ctx context.Context, id string) (open bool, err error) {
-	err = db.query(ctx, func(ctx context.Context, pool *pgxpool.Pool) error {
+	err = db.query(ctx, func(ctx context.Context, pool *pool) error {
 		return pool.QueryRow(ctx, `SELECT EXISTS (SELECT 1 FROM homes WHERE company_id = $1)`, id).Scan(&open)
 	})
 	return open, err

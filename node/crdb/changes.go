@@ -19,8 +19,10 @@ const saveChangesSQL = `INSERT INTO changes (crdb_region, company_id, seq, kind,
 	FROM unnest($2::text[], $3::int8[], $4::text[], $5::text[], $6::date[], $7::text[])
 		AS u (company_id, seq, kind, employee_id, work_date, document)`
 
+// advanceSQL names the companies twice. A plan that read the whole region would wait for the locks of all other folds.
 const advanceSQL = `UPDATE timesheets SET next_seq = u.next_seq FROM unnest($2::text[], $3::int8[]) AS u (company_id, next_seq)
-	WHERE timesheets.crdb_region = $1::text::crdb_internal_region AND timesheets.company_id = u.company_id`
+	WHERE timesheets.crdb_region = $1::text::crdb_internal_region AND timesheets.company_id = u.company_id
+		AND timesheets.company_id = ANY ($2)`
 
 // queue adds the statements that store the changes and advance the companies' numbers. The rows of timesheets are locked.
 func (c *changed) queue(b *pgx.Batch, home region.Name) {

@@ -9,7 +9,6 @@ import (
 	"unicode/utf8"
 
 	"github.com/jackc/pgx/v5"
-	"github.com/jackc/pgx/v5/pgxpool"
 
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/zone"
@@ -54,11 +53,13 @@ func (c *Company) Validate(regions []string) error {
 // Home reads a company's home for the directory. Without a row it returns region.ErrUnknownCompany, or
 // region.ErrMaybeMissing when the database may lack companies.
 func (db *DB) Home(ctx context.Context, company string) (home region.Home, err error) {
-	err = db.query(ctx, func(ctx context.Context, pool *pgxpool.Pool) error {
+	err = db.query(ctx, func(ctx context.Context, pool *pool) error {
 		var row homeRow
-		err := pool.QueryRow(ctx, homeSQL, company).Scan(row.fields()...)
+		if err := pool.QueryRow(ctx, homeSQL, company).Scan(row.fields()...); err != nil {
+			return err
+		}
 		home = row.home(db.location(ctx, row.zone))
-		return err
+		return nil
 	})
 	if errors.Is(err, pgx.ErrNoRows) {
 		return region.Home{}, db.whyMissing(ctx, company)
@@ -70,7 +71,7 @@ func (db *DB) Home(ctx context.Context, company string) (home region.Home, err e
 // so that a company that was created or restored a moment ago is never called unknown.
 func (db *DB) whyMissing(ctx context.Context, company string) error {
 	var complete bool
-	err := db.query(ctx, func(ctx context.Context, pool *pgxpool.Pool) error {
+	err := db.query(ctx, func(ctx context.Context, pool *pool) error {
 		return pool.QueryRow(ctx, `SELECT EXISTS (SELECT 1 FROM companies) AND NOT EXISTS (SELECT 1 FROM companies WHERE company_id = $2)
 			AND NOT EXISTS (SELECT 1 FROM controls WHERE name = $1)`, restoredControl, company).Scan(&complete)
 	})
@@ -141,7 +142,7 @@ func (db *DB) homes(ctx context.Context, limit, page int, put func(company strin
 	for after := ""; limit > 0; {
 		size := min(limit, page)
 		read, last := 0, after
-		err := db.retryUntilAnswer(ctx, func(ctx context.Context, pool *pgxpool.Pool) error {
+		err := db.retryUntilAnswer(ctx, func(ctx context.Context, pool *pool) error {
 			read, last = 0, after
 			rows, err := pool.Query(ctx, `SELECT company_id, `+homeColumns+` FROM companies
 				WHERE company_id > $1 ORDER BY company_id LIMIT $2`, after, size)
@@ -170,7 +171,7 @@ func (db *DB) homes(ctx context.Context, limit, page int, put func(company strin
 // ListCompanies returns up to limit companies with ids greater than after, in
 // the order of their ids.
 func (db *DB) ListCompanies(ctx context.Context, after string, limit int) (list []Company, err error) {
-	err = db.query(ctx, func(ctx context.Context, pool *pgxpool.Pool) error {
+	err = db.query(ctx, func(ctx context.Context, pool *pool) error {
 		list, err = companies(ctx, pool, `WHERE company_id > $1 ORDER BY company_id LIMIT $2`, after, limit)
 		return err
 	})
@@ -179,7 +180,7 @@ func (db *DB) ListCompanies(ctx context.Context, after string, limit int) (list 
 
 // Company returns one company, or an UnknownCompany *punch.Error.
 func (db *DB) Company(ctx context.Context, id string) (c Company, err error) {
-	err = db.query(ctx, func(ctx context.Context, pool *pgxpool.Pool) error {
+	err = db.query(ctx, func(ctx context.Context, pool *pool) error {
 		list, err := companies(ctx, pool, `WHERE company_id = $1`, id)
 		if err == nil && len(list) == 0 {
 			return pgx.ErrNoRows

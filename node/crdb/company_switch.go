@@ -8,7 +8,6 @@ import (
 	"unicode/utf8"
 
 	"github.com/jackc/pgx/v5"
-	"github.com/jackc/pgx/v5/pgxpool"
 
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/punch"
@@ -165,7 +164,7 @@ const switchedWhere = `WHERE suspended OR rate_limit IS NOT NULL ORDER BY compan
 
 // SwitchedCompanies returns up to limit companies that are suspended or limited, in the order of their ids.
 func (db *DB) SwitchedCompanies(ctx context.Context, limit int) (list []Company, err error) {
-	err = db.query(ctx, func(ctx context.Context, pool *pgxpool.Pool) error {
+	err = db.query(ctx, func(ctx context.Context, pool *pool) error {
 		list, err = companies(ctx, pool, switchedWhere, limit)
 		return err
 	})

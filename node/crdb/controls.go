@@ -10,7 +10,6 @@ import (
 	"time"
 
 	"github.com/jackc/pgx/v5"
-	"github.com/jackc/pgx/v5/pgxpool"
 
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
@@ -41,7 +40,7 @@ var switchesSQL = `SELECT name, value FROM controls WHERE name IN ('` + strings.
 
 // Switches returns the stored switches of all kinds. It also notes what ResendSince returns, which is in the same table.
 func (db *DB) Switches(ctx context.Context) (list []region.Switch, err error) {
-	err = db.query(ctx, func(ctx context.Context, pool *pgxpool.Pool) error {
+	err = db.query(ctx, func(ctx context.Context, pool *pool) error {
 		list = nil                              // of an attempt that failed
 		rows, _ := pool.Query(ctx, switchesSQL) // CollectRows returns the error
 		stored, err := pgx.CollectRows(rows, pgx.RowToStructByPos[struct{ Name, Value string }])

@@ -182,7 +182,7 @@ func permanent(err error) bool {
 
 // Regions returns the labels of the database's regions. It tries until ctx is done.
 func (db *DB) Regions(ctx context.Context) (list []string, err error) {
-	err = db.retryUntilAnswer(ctx, func(ctx context.Context, pool *pgxpool.Pool) error {
+	err = db.retryUntilAnswer(ctx, func(ctx context.Context, pool *pool) error {
 		list, err = labels(ctx, pool, db.Engine)
 		return err
 	})
@@ -192,7 +192,7 @@ func (db *DB) Regions(ctx context.Context) (list []string, err error) {
 // ClockOffset returns how far this clock is ahead of the database's clock. The error is at most half of the returned
 // round trip.
 func (db *DB) ClockOffset(ctx context.Context, clock func() time.Time) (offset, roundTrip time.Duration, err error) {
-	err = db.query(ctx, func(ctx context.Context, pool *pgxpool.Pool) error {
+	err = db.query(ctx, func(ctx context.Context, pool *pool) error {
 		conn, err := pool.Acquire(ctx) // before the clock is read, because connecting is not part of the round trip
 		if err != nil {
 			return err

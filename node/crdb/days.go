@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"github.com/jackc/pgx/v5"
-	"github.com/jackc/pgx/v5/pgxpool"
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/punch"
@@ -306,7 +305,7 @@ func (db *DB) Sheet(ctx context.Context, home region.Name, company string, span 
 }
 
 func (db *DB) readSheet(ctx context.Context, home region.Name, work timesheet.Work, load loading, begin string) (sheet timesheet.Sheet, err error) {
-	err = db.background(ctx, func(ctx context.Context, pool *pgxpool.Pool) error {
+	err = db.background(ctx, func(ctx context.Context, pool *pool) error {
 		tx, err := pool.BeginTx(ctx, pgx.TxOptions{BeginQuery: begin})
 		if err != nil {
 			return err

@@ -4,7 +4,6 @@ import (
 	"context"
 
 	"github.com/jackc/pgx/v5"
-	"github.com/jackc/pgx/v5/pgxpool"
 )
 
 // drillControl begins the name of each row of controls that holds the latest result of a drill's scenario.
@@ -17,7 +16,7 @@ func (db *DB) StoreDrill(ctx context.Context, scenario, result string) error {
 
 // Drills returns the results of up to limit scenarios, the latest first.
 func (db *DB) Drills(ctx context.Context, limit int) (results []string, err error) {
-	err = db.query(ctx, func(ctx context.Context, pool *pgxpool.Pool) error {
+	err = db.query(ctx, func(ctx context.Context, pool *pool) error {
 		results, err = queryStrings(ctx, pool, `SELECT value FROM controls WHERE name LIKE $1 ORDER BY updated_at DESC LIMIT $2`, drillControl+"%", limit)
 		return err
 	})

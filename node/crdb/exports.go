@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"github.com/jackc/pgx/v5"
-	"github.com/jackc/pgx/v5/pgxpool"
 
 	"github.com/punchclock/punchclock/node/feed"
 	"github.com/punchclock/punchclock/node/punch"
@@ -59,7 +58,7 @@ func (db *DB) ExportDays(
 		lastDate, last = after.Date.Time(), after.Employee
 	}
 	from, to, _, _ := dayBounds(&q)
-	err = db.readHere(ctx, home, q.Company, func(ctx context.Context, pool *pgxpool.Pool, old string) error {
+	err = db.readHere(ctx, home, q.Company, func(ctx context.Context, pool *pool, old string) error {
 		rows, err := pool.Query(ctx, atHomeSQL(sql, home, old), home, old, q.Company, from, to, lastDate, last, limit)
 		if err != nil {
 			return err
@@ -86,7 +85,7 @@ func (db *DB) ExportPunches(
 	if after != nil {
 		day, employee, id = after.ID.Day(), after.Employee, after.ID
 	}
-	err = db.readHere(ctx, home, q.Company, func(ctx context.Context, pool *pgxpool.Pool, old string) error {
+	err = db.readHere(ctx, home, q.Company, func(ctx context.Context, pool *pool, old string) error {
 		rows, err := pool.Query(ctx, atHomeSQL(exportPunchesSQL, home, old), home, old, q.Company, from, to, start, end, day, employee, [16]byte(id), limit)
 		if err != nil {
 			return err
@@ -127,7 +126,7 @@ func (db *DB) AuditExport(ctx context.Context, home string, q feed.ExportQuery) 
 // ExportMark implements feed.ExportStore.
 func (db *DB) ExportMark(ctx context.Context, home string, q feed.ExportQuery) (mark string, err error) {
 	from, to, start, end := dayBounds(&q)
-	err = db.readHere(ctx, home, q.Company, func(ctx context.Context, pool *pgxpool.Pool, old string) error {
+	err = db.readHere(ctx, home, q.Company, func(ctx context.Context, pool *pool, old string) error {
 		if q.What == "punches" {
 			return pool.QueryRow(ctx, atHomeSQL(punchesMarkSQL, home, old), home, old, q.Company, from, to, start, end).Scan(&mark)
 		}

@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"github.com/jackc/pgx/v5"
-	"github.com/jackc/pgx/v5/pgxpool"
 
 	"github.com/punchclock/punchclock/node/feed"
 	"github.com/punchclock/punchclock/node/punch"
@@ -26,10 +25,10 @@ const (
 
 // readHere runs do for a company whose home is here. from is the region from which its rows are carried, or the home.
 func (db *DB) readHere(
-	ctx context.Context, home, company string, do func(ctx context.Context, pool *pgxpool.Pool, from string) error,
+	ctx context.Context, home, company string, do func(ctx context.Context, pool *pool, from string) error,
 ) error {
 	here := false
-	err := db.readPunches(ctx, home, func(ctx context.Context, pool *pgxpool.Pool) error {
+	err := db.readPunches(ctx, home, func(ctx context.Context, pool *pool) error {
 		var from *string
 		rows, err := pool.Query(ctx, fenceSQL, home, company)
 		if err != nil {
@@ -59,7 +58,7 @@ func (db *DB) readHere(
 // Changes implements feed.Store. It stops before a gap. A gap can be seen only for a moment, while a move carries rows
 // that an earlier statement of this call did not see. The change of a retention stands for all before it.
 func (db *DB) Changes(ctx context.Context, home, company string, after int64, limit int) (list []feed.Change, err error) {
-	err = db.readHere(ctx, home, company, func(ctx context.Context, pool *pgxpool.Pool, from string) error {
+	err = db.readHere(ctx, home, company, func(ctx context.Context, pool *pool, from string) error {
 		list, err = readChanges(ctx, pool, atHomeSQL(changesSQL, home, from), home, from, company, after, limit)
 		return err
 	})
@@ -80,14 +79,14 @@ func (db *DB) Changes(ctx context.Context, home, company string, after int64, li
 
 // ChangesAt implements feed.WebhookStore.
 func (db *DB) ChangesAt(ctx context.Context, home, company string, seqs []int64) (list []feed.Change, err error) {
-	err = db.readHere(ctx, home, company, func(ctx context.Context, pool *pgxpool.Pool, from string) error {
+	err = db.readHere(ctx, home, company, func(ctx context.Context, pool *pool, from string) error {
 		list, err = readChanges(ctx, pool, atHomeSQL(changesAtSQL, home, from), home, from, company, seqs)
 		return err
 	})
 	return list, err
 }
 
-func readChanges(ctx context.Context, pool *pgxpool.Pool, sql string, args ...any) ([]feed.Change, error) {
+func readChanges(ctx context.Context, pool *pool, sql string, args ...any) ([]feed.Change, error) {
 	rows, err := pool.Query(ctx, sql, args...)
 	if err != nil {
 		return nil, err
@@ -105,7 +104,7 @@ func readChanges(ctx context.Context, pool *pgxpool.Pool, sql string, args ...an
 
 // LastChanges implements feed.Store.
 func (db *DB) LastChanges(ctx context.Context, home string, companies []string) (last map[string]int64, err error) {
-	err = db.readPunches(ctx, home, func(ctx context.Context, pool *pgxpool.Pool) error {
+	err = db.readPunches(ctx, home, func(ctx context.Context, pool *pool) error {
 		rows, err := pool.Query(ctx, lastChangesSQL, home, companies)
 		if err != nil {
 			return err
@@ -126,11 +125,13 @@ const (
 				AND d.webhook = w.webhook AND d.state = 'waiting'),
 			(SELECT count(*) FROM deliveries AS d WHERE d.crdb_region = $1::text::crdb_internal_region AND d.company_id = w.company_id
 				AND d.webhook = w.webhook AND d.state = 'dead'),
-			(SELECT c.changed_at FROM changes AS c WHERE c.crdb_region = $1::text::crdb_internal_region AND c.company_id = w.company_id
-				AND c.seq = w.next_seq)
-		FROM webhooks AS w JOIN homes AS h
-			ON h.crdb_region = $1::text::crdb_internal_region AND h.company_id = w.company_id AND h.moving_from IS NULL
-		WHERE w.crdb_region = $1::text::crdb_internal_region AND w.state = 'active'`
+			c.changed_at
+FROM webhooks AS w
+JOIN homes AS h
+    ON h.crdb_region = $1::text::crdb_internal_region AND h.company_id = w.company_id AND h.moving_from IS NULL
+LEFT JOIN changes AS c
+    ON c.crdb_region = $1::text::crdb_internal_region AND c.company_id = w.company_id AND c.seq = w.next_seq
+WHERE w.crdb_region = $1::text::crdb_internal_region AND w.state = 'active'`
 	waitingSQL = `SELECT seq, employee_id, state, attempts, coalesce(next_at, changed_at), last_error FROM deliveries
 		WHERE crdb_region = $1::text::crdb_internal_region AND company_id = $2 AND webhook = $3 AND state = 'waiting'
 		ORDER BY seq LIMIT $4`
@@ -146,15 +147,16 @@ FOR SHARE OF h`
 	keepSQL = `INSERT INTO deliveries (crdb_region, company_id, webhook, seq, employee_id, state, attempts, next_at, last_error, changed_at)
 		SELECT $1::text::crdb_internal_region, $2, $3, u.seq, c.employee_id, u.state, u.attempts, u.next_at, u.error, statement_timestamp()
 		FROM unnest($4::int8[], $5::text[], $6::int8[], $7::timestamptz[], $8::text[]) AS u (seq, state, attempts, next_at, error)
-		JOIN changes AS c ON c.crdb_region = $1::text::crdb_internal_region AND c.company_id = $2 AND c.seq = u.seq
+JOIN changes AS c
+    ON c.crdb_region = $1::text::crdb_internal_region AND c.company_id = $2 AND c.seq = u.seq
 		ON CONFLICT (crdb_region, company_id, webhook, seq) DO UPDATE SET state = excluded.state, attempts = excluded.attempts,
 			next_at = excluded.next_at, last_error = excluded.last_error, changed_at = excluded.changed_at`
 )
 
 // Webhooks implements feed.WebhookStore.
 func (db *DB) Webhooks(ctx context.Context, home string) (list []feed.WebhookState, err error) {
-	err = db.readPunches(ctx, home, func(ctx context.Context, pool *pgxpool.Pool) error {
-		rows, err := pool.Query(ctx, webhooksSQL, home)
+	err = db.readPunches(ctx, home, func(ctx context.Context, pool *pool) error {
+		rows, err := pool.Query(ctx, db.byKey(webhooksSQL), home)
 		if err != nil {
 			return err
 		}
@@ -173,7 +175,7 @@ func (db *DB) Webhooks(ctx context.Context, home string) (list []feed.WebhookSta
 
 // Deliveries implements feed.WebhookStore.
 func (db *DB) Deliveries(ctx context.Context, home, company, webhook string, limit int) (list []feed.Delivery, err error) {
-	err = db.readPunches(ctx, home, func(ctx context.Context, pool *pgxpool.Pool) error {
+	err = db.readPunches(ctx, home, func(ctx context.Context, pool *pool) error {
 		rows, err := pool.Query(ctx, waitingSQL, home, company, webhook, limit)
 		if err != nil {
 			return err
@@ -201,11 +203,11 @@ func (db *DB) SaveDeliveries(
 				return err
 			}
 		}
-		return saveKept(ctx, tx, home, w, keep)
+		return db.saveKept(ctx, tx, home, w, keep)
 	})
 }
 
-func saveKept(ctx context.Context, tx pgx.Tx, home string, w *feed.Webhook, keep []feed.Delivery) error {
+func (db *DB) saveKept(ctx context.Context, tx pgx.Tx, home string, w *feed.Webhook, keep []feed.Delivery) error {
 	if len(keep) == 0 {
 		return nil
 	}
@@ -215,7 +217,7 @@ func saveKept(ctx context.Context, tx pgx.Tx, home string, w *feed.Webhook, keep
 	for i, d := range keep {
 		seqs[i], states[i], attempts[i], nexts[i], reasons[i] = d.Seq, d.State, int64(d.Attempts), d.NextAt, d.LastError
 	}
-	_, err := tx.Exec(ctx, keepSQL, home, w.Company, w.Name, seqs, states, attempts, nexts, reasons)
+	_, err := tx.Exec(ctx, db.byKey(keepSQL), home, w.Company, w.Name, seqs, states, attempts, nexts, reasons)
 	return err
 }
 

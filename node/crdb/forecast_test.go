@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"github.com/jackc/pgx/v5"
-	"github.com/jackc/pgx/v5/pgxpool"
 
 	"github.com/punchclock/punchclock/node/punch"
 )
@@ -143,7 +142,7 @@ func TestBackgroundWorkGivesWay(t *testing.T) {
 			return // PostgreSQL has no priorities
 		}
 		var quality string
-		err := s.mustOpenForBackground(OperatorRole).background(s.ctx, func(ctx context.Context, pool *pgxpool.Pool) error {
+		err := s.mustOpenForBackground(OperatorRole).background(s.ctx, func(ctx context.Context, pool *pool) error {
 			return pool.QueryRow(ctx, `SHOW default_transaction_quality_of_service`).Scan(&quality)
 		})
 		if err != nil || quality != "background" {

@@ -69,17 +69,6 @@ func (g *gateway) backgroundPool() *pool {
 	return g.background
 }
 
-// pool holds the connections of a gateway for one kind of work.
-type pool struct {
-	*pgxpool.Pool
-	attempt time.Duration  // limits a statement, and a transaction with all of its statements
-	resets  rate.Sometimes // limits the resets
-}
-
-// resetSometimes closes the connections, so that new ones are made. A change of regions fails the statements of all homes
-// at once. A reset for each failure would cost every statement its connection, so there is one reset in some seconds.
-func (p *pool) resetSometimes() { p.resets.Do(p.Reset) }
-
 // health says how well a gateway answers. A smaller value is better.
 type health int32
 
@@ -290,14 +279,16 @@ func roundTrip(ctx context.Context, conn *pgx.Conn) (time.Duration, error) {
 	return time.Since(began), err
 }
 
-// idleConn returns an idle connection, or nil. It does not wait.
+// idleConn returns an idle connection of any pool, or nil. It does not wait. A busy gateway must not count as down because
+// a new connection takes it too long.
 func (g *gateway) idleConn(ctx context.Context) *pgxpool.Conn {
-	all := g.control.AcquireAllIdle(ctx)
-	if len(all) == 0 {
-		return nil
+	for _, p := range []*pool{g.control, g.reads, g.writes} {
+		if all := p.AcquireAllIdle(ctx); len(all) > 0 {
+			for _, conn := range all[1:] {
+				conn.Release()
+			}
+			return all[0]
+		}
 	}
-	for _, conn := range all[1:] {
-		conn.Release()
-	}
-	return all[0]
+	return nil
 }

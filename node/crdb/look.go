@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"github.com/jackc/pgx/v5"
-	"github.com/jackc/pgx/v5/pgxpool"
 
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/region"
@@ -32,7 +31,7 @@ func settled(tx pgx.Tx, home region.Name, company string) *view {
 // another region. do may run more than once.
 func (db *DB) look(ctx context.Context, home, company string, look board.Look, do func(context.Context, *view) error) (age time.Duration, err error) {
 	here := true
-	err = db.readPunches(ctx, home, func(ctx context.Context, pool *pgxpool.Pool) error {
+	err = db.readPunches(ctx, home, func(ctx context.Context, pool *pool) error {
 		age, err = db.lookOnce(ctx, pool, home, company, look, do)
 		if errors.Is(err, errNoFence) && !look.Fresh && db.Engine == CockroachDB {
 			// The company is younger than the followers' rows, or came here within the last seconds.
@@ -56,7 +55,7 @@ func (db *DB) look(ctx context.Context, home, company string, look board.Look, d
 var errNoFence = errors.New("the company's home is not here")
 
 func (db *DB) lookOnce(
-	ctx context.Context, pool *pgxpool.Pool, home, company string, look board.Look, do func(context.Context, *view) error,
+	ctx context.Context, pool *pool, home, company string, look board.Look, do func(context.Context, *view) error,
 ) (age time.Duration, err error) {
 	options := pgx.TxOptions{IsoLevel: pgx.RepeatableRead, AccessMode: pgx.ReadOnly} // one snapshot for all statements
 	seconds := `0::float8`

@@ -9,7 +9,6 @@ import (
 
 	"github.com/jackc/pgx/v5"
 	"github.com/jackc/pgx/v5/pgconn"
-	"github.com/jackc/pgx/v5/pgxpool"
 
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
@@ -84,7 +83,7 @@ func (db *DB) checkTables(ctx context.Context) error {
 		return nil
 	}
 	known := partitionedTables()
-	err := db.query(ctx, func(ctx context.Context, pool *pgxpool.Pool) error {
+	err := db.query(ctx, func(ctx context.Context, pool *pool) error {
 		tables, err := regionalTables(ctx, pool)
 		if err != nil {
 			return err

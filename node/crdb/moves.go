@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"github.com/jackc/pgx/v5"
-	"github.com/jackc/pgx/v5/pgxpool"
 
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
@@ -36,7 +35,7 @@ const moveSQL = `SELECT company_id, home_region::text, coalesce(moving_from::tex
 func (db *DB) MovesOf(ctx context.Context, name region.Name) (list []region.Move, err error) {
 	for after := ""; ; {
 		var page []region.Move
-		err := db.query(ctx, func(ctx context.Context, pool *pgxpool.Pool) error {
+		err := db.query(ctx, func(ctx context.Context, pool *pool) error {
 			rows, err := pool.Query(ctx, moveSQL+`WHERE company_id > $2
 				AND (home_region = $1::text::crdb_internal_region OR moving_from = $1::text::crdb_internal_region)
 				ORDER BY company_id LIMIT $3`, string(name), after, companiesPage)

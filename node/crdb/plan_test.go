@@ -3,6 +3,7 @@ package crdb
 import (
 	"context"
 	"fmt"
+	"regexp"
 	"strings"
 	"testing"
 	"time"
@@ -35,6 +36,7 @@ func plans(t *testing.T, db *store) {
 		t.Logf("with %d companies:\n%s", companies, plan)
 		checkPlan(t, db.Engine, plan)
 		checkOtherPlans(t, db, rows)
+		checkBackgroundPlans(t, db)
 		if plan := explain(t, db, db.gateways.pick(0).reads, companySQL+switchedWhere, 100); companies > 3 &&
 			!strings.Contains(plan, "companies_switched") {
 			t.Errorf("a status reads all companies:\n%s", plan)
@@ -44,7 +46,7 @@ func plans(t *testing.T, db *store) {
 
 // analyze uses a connection without a statement timeout, because a busy machine needs many seconds.
 func analyze(db *store) error {
-	for _, table := range []string{"companies", "homes", "punches"} {
+	for _, table := range []string{"companies", "homes", "punches", "days", "changes"} {
 		if _, err := db.admin.Exec(db.ctx, "ANALYZE "+table); err != nil {
 			return err
 		}
@@ -142,6 +144,31 @@ func checkPlan(t *testing.T, engine Engine, plan string) {
 	for _, s := range refuse {
 		if strings.Contains(plan, s) {
 			t.Errorf("the plan has %q:\n%s", s, plan)
+		}
+	}
+}
+
+// checkBackgroundPlans checks what each node runs every few seconds. The statistics say that the tables are empty, as they
+// say of today's rows in each rush. A wrong plan then reads all rows of a company for each punch.
+func checkBackgroundPlans(t *testing.T, db *store) {
+	t.Helper()
+	cfg := db.cfg
+	cfg.MoveConnections = 1
+	background := db.mustOpenWith(cfg, testDeps()).gateways.pick(0).background
+	now, some := time.Now(), []string{"c0", "c3"}
+	for _, c := range []struct {
+		sql                 string
+		args                []any
+		cockroach, postgres string // regular expressions
+	}{
+		{db.missedSQL(), []any{some, now, now, now.Add(-time.Minute), now, 10}, `days_employees\n.*lookup condition: .*holder = employee_id`,
+			`Index Cond: .*ROW\(employee_id, work_date\)`},
+		{db.byKey(webhooksSQL), nil, `changes_pkey\n.*equality: .*next_seq`, `seq = w.next_seq`},
+		{db.byKey(adjustmentsOfSQL), []any{some, some}, `adjustments_days\n.*equality: .*employee_id`, `employee_id = u.employee_id`},
+	} {
+		plan := explain(t, db, background, c.sql, append([]any{"us-east"}, c.args...)...)
+		if want := db.dialect(c.cockroach, c.postgres); !regexp.MustCompile(want).MatchString(plan) {
+			t.Errorf("the plan has no %s:\n%s", want, plan)
 		}
 	}
 }

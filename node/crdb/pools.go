@@ -9,7 +9,6 @@ import (
 	"github.com/exaring/otelpgx"
 	"github.com/jackc/pgx/v5"
 	"github.com/jackc/pgx/v5/pgxpool"
-	"golang.org/x/time/rate"
 )
 
 // maxHomes sizes the pool, which does not know the number of regions. The batchers set the limit that matters.
@@ -40,7 +39,8 @@ func (db *DB) openGateways(ctx context.Context, base *pgxpool.Config, deps Deps)
 		g := newGateway(addr.String(), db.files)
 		gs.all = append(gs.all, g) // before its pools open, so that close covers it after any failure
 		// Each company that moves flips on the control pool.
-		control, statement := max(controlConnections, db.cfg.MoveConnections), db.cfg.AttemptTimeout
+		control, statement, perHome := max(controlConnections, db.cfg.MoveConnections), db.cfg.AttemptTimeout, db.cfg.ConnectionsPerHome
+		// Reads and background work have no orphans: those of a home that is away would take the connections of the others.
 		for _, c := range []struct {
 			target  **pool
 			name    string
@@ -48,22 +48,21 @@ func (db *DB) openGateways(ctx context.Context, base *pgxpool.Config, deps Deps)
 			opens   int // connections at the same time
 			size    int
 			idle    int
+			orphans int
 			params  map[string]string
 			warm    func(context.Context, *pgx.Conn) error
 		}{
-			{&g.writes, "punches", statement, mostConnects, db.cfg.ConnectionsPerHome * maxHomes, db.cfg.ConnectionsPerHome, db.writeParams(), db.prepare},
-			{&g.reads, "reads", statement, mostConnects / 2, db.cfg.ReadConnections, 1, nil, db.prepareRead},
-			{&g.control, "control", statement, mostConnects / 2, control, 1, nil, db.prepareLookup},
-			{&g.background, "background", max(statement, backgroundTimeout), mostConnects / 2, db.cfg.MoveConnections, 1, db.backgroundParams(), nil},
+			{&g.writes, "punches", statement, mostConnects, perHome * maxHomes, perHome, 2 * perHome, db.writeParams(), db.prepare},
+			{&g.reads, "reads", statement, mostConnects / 2, db.cfg.ReadConnections, 1, 0, nil, db.prepareRead},
+			{&g.control, "control", statement, mostConnects / 2, control + controlConnections, 1, controlConnections, nil, db.prepareLookup},
+			{&g.background, "background", max(statement, backgroundTimeout), mostConnects / 2, db.cfg.MoveConnections, 1, 0, db.backgroundParams(), nil},
 		} {
 			if c.size == 0 {
 				continue
 			}
 			cfg := db.poolConfig(base, addr, c.size, c.idle, c.params)
 			cfg.ConnConfig.RuntimeParams["application_name"] = "punchclock " + c.name
-			// Longer than the attempt's own timeout. It ends statements whose client has gone, so that they do not queue
-			// behind a lock.
-			cfg.ConnConfig.RuntimeParams["statement_timeout"] = fmt.Sprint((c.attempt + time.Second).Milliseconds())
+			cfg.ConnConfig.RuntimeParams["statement_timeout"] = fmt.Sprint(serverTimeout(c.attempt).Milliseconds())
 			(&connects{
 				Tracer: traced, pool: c.name, metrics: db.metrics, files: db.files, warm: c.warm,
 				timeout: db.cfg.ConnectTimeout, slots: make(chan struct{}, c.opens),
@@ -77,7 +76,7 @@ func (db *DB) openGateways(ctx context.Context, base *pgxpool.Config, deps Deps)
 				gs.close()
 				return nil, fmt.Errorf("database pool for %s: %w", g.addr, err)
 			}
-			*c.target = &pool{Pool: p, attempt: c.attempt, resets: rate.Sometimes{Interval: resetEvery}}
+			*c.target = newPool(p, c.attempt, c.orphans)
 		}
 		g.pingConfig = db.poolConfig(base, addr, 1, 0, map[string]string{"application_name": "punchclock probe"}).ConnConfig
 	}
@@ -96,13 +95,13 @@ func (db *DB) poolConfig(base *pgxpool.Config, addr address, size, idle int, par
 	cfg.MinIdleConns = int32(idle)
 	// After a gateway came back, connections spread again within the sum of both. The jitter is as long as the lifetime:
 	// connections that were made together must not end together, or a quiet minute would find none.
-	cfg.MaxConnLifetime = 3 * time.Minute
-	cfg.MaxConnLifetimeJitter = 3 * time.Minute
+	cfg.MaxConnLifetime = 10 * time.Minute
+	cfg.MaxConnLifetimeJitter = 10 * time.Minute
 	// A connection that has expired is replaced by a check, or by its next user, who then waits for a handshake. The
 	// check costs microseconds, so it runs often enough to come first.
 	cfg.HealthCheckPeriod = poolCheckEvery
 	// Otherwise an idle connection to a frozen gateway would block its first user.
-	cfg.PingTimeout = time.Second
+	cfg.PingTimeout = pingTimeout
 	return cfg
 }
 

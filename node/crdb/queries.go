@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"github.com/jackc/pgx/v5"
-	"github.com/jackc/pgx/v5/pgxpool"
 
 	"github.com/punchclock/punchclock/node/punch"
 )
@@ -108,7 +107,7 @@ type fenced struct {
 func (db *DB) readOnce(
 	ctx context.Context, home, sql string, args []any, reset func(), take func(*scannedPunch, punch.Key),
 ) (fence fenced, err error) {
-	err = db.readPunches(ctx, home, func(ctx context.Context, pool *pgxpool.Pool) error {
+	err = db.readPunches(ctx, home, func(ctx context.Context, pool *pool) error {
 		rows, err := pool.Query(ctx, sql, args...)
 		if err != nil {
 			return err

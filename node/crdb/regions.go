@@ -10,7 +10,6 @@ import (
 
 	"github.com/jackc/pgx/v5"
 	"github.com/jackc/pgx/v5/pgconn"
-	"github.com/jackc/pgx/v5/pgxpool"
 
 	"github.com/punchclock/punchclock/region"
 )
@@ -58,7 +57,7 @@ func find(uses []RegionUse, name string) *RegionUse {
 }
 
 func (db *DB) countHomes(ctx context.Context, uses []RegionUse) error {
-	return db.background(ctx, func(ctx context.Context, pool *pgxpool.Pool) error { // it reads all companies
+	return db.background(ctx, func(ctx context.Context, pool *pool) error { // it reads all companies
 		rows, err := pool.Query(ctx, `SELECT home_region::text, coalesce(moving_from::text, ''), count(*) FROM companies GROUP BY 1, 2`)
 		if err != nil {
 			return err
@@ -85,7 +84,7 @@ func (db *DB) findPrimary(ctx context.Context, uses []RegionUse) error {
 		return nil
 	}
 	var primary string
-	err := db.query(ctx, func(ctx context.Context, pool *pgxpool.Pool) error {
+	err := db.query(ctx, func(ctx context.Context, pool *pool) error {
 		return pool.QueryRow(ctx, `SELECT region FROM [SHOW REGIONS FROM DATABASE] WHERE "primary"`).Scan(&primary)
 	})
 	find(uses, primary).Primary = true

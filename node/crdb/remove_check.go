@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"github.com/jackc/pgx/v5"
-	"github.com/jackc/pgx/v5/pgxpool"
 )
 
 // RegionObstacles returns the reasons against removing a region from the database. Each reason is a sentence that says
@@ -49,7 +48,7 @@ func (u *RegionUse) inService(served bool) []string {
 
 // companiesIn returns an obstacle for the companies or rows in the region.
 func (db *DB) companiesIn(ctx context.Context, u *RegionUse) (list []string, err error) {
-	err = db.query(ctx, func(ctx context.Context, pool *pgxpool.Pool) error {
+	err = db.query(ctx, func(ctx context.Context, pool *pool) error {
 		list = nil
 		for _, side := range []struct {
 			n             int
@@ -113,7 +112,7 @@ func (db *DB) requiredBy(ctx context.Context, uses []RegionUse, u *RegionUse) (l
 		return nil, nil
 	}
 	var name, goal string
-	err = db.query(ctx, func(ctx context.Context, pool *pgxpool.Pool) error {
+	err = db.query(ctx, func(ctx context.Context, pool *pool) error {
 		return pool.QueryRow(ctx, `SELECT current_database(), survival_goal FROM [SHOW SURVIVAL GOAL FROM DATABASE]`).Scan(&name, &goal)
 	})
 	name = pgx.Identifier{name}.Sanitize()

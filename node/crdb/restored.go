@@ -8,7 +8,6 @@ import (
 
 	"github.com/jackc/pgx/v5"
 	"github.com/jackc/pgx/v5/pgconn"
-	"github.com/jackc/pgx/v5/pgxpool"
 )
 
 // A database that was restored from a backup lacks the companies that were created later. "Unknown company" is final for a
@@ -49,7 +48,7 @@ func restoredAt(ctx context.Context, conn querier) (at string, err error) {
 
 // RestoredAt returns since when the database may lack companies, such as 2026-11-28T09:12:00Z, or "" if it lacks none.
 func (db *DB) RestoredAt(ctx context.Context) (at string, err error) {
-	err = db.query(ctx, func(ctx context.Context, pool *pgxpool.Pool) error {
+	err = db.query(ctx, func(ctx context.Context, pool *pool) error {
 		at, err = restoredAt(ctx, pool)
 		return err
 	})

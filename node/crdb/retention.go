@@ -8,7 +8,6 @@ import (
 
 	"github.com/go-json-experiment/json"
 	"github.com/jackc/pgx/v5"
-	"github.com/jackc/pgx/v5/pgxpool"
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/punch"
@@ -42,7 +41,7 @@ func (db *DB) SetRetention(ctx context.Context, company string, months int) erro
 
 // Erasing returns the companies with a retention or an erasure, in the order of their ids.
 func (db *DB) Erasing(ctx context.Context) (companies []string, err error) {
-	err = db.background(ctx, func(ctx context.Context, pool *pgxpool.Pool) error {
+	err = db.background(ctx, func(ctx context.Context, pool *pool) error {
 		companies, err = queryStrings(ctx, pool, `SELECT DISTINCT company_id FROM erasures ORDER BY company_id`)
 		return err
 	})

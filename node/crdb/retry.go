@@ -99,18 +99,18 @@ func (r *commitRecorder) Commit(ctx context.Context) error {
 func (r *commitRecorder) Rollback(ctx context.Context) error { return r.tx.Rollback(ctx) }
 
 // query runs do on the control pool, which serves all statements except those on punches.
-func (db *DB) query(ctx context.Context, do func(context.Context, *pgxpool.Pool) error) error {
+func (db *DB) query(ctx context.Context, do func(context.Context, *pool) error) error {
 	return db.read(ctx, (*gateway).controlPool, noRegionRetries, do)
 }
 
 // background runs do at the priority of background work, so that punches go first.
-func (db *DB) background(ctx context.Context, do func(context.Context, *pgxpool.Pool) error) error {
+func (db *DB) background(ctx context.Context, do func(context.Context, *pool) error) error {
 	return db.read(ctx, (*gateway).backgroundPool, noRegionRetries, do)
 }
 
 // retryUntilAnswer repeats do until the database answers or ctx ends. A start needs it. A refusal, such as for a
 // missing table, is an answer.
-func (db *DB) retryUntilAnswer(ctx context.Context, do func(context.Context, *pgxpool.Pool) error) error {
+func (db *DB) retryUntilAnswer(ctx context.Context, do func(context.Context, *pool) error) error {
 	for {
 		err := db.query(ctx, do)
 		if reason := classify(err); reason == causeNone || reason.isAnswer() || errors.Is(err, pgx.ErrNoRows) {
@@ -125,7 +125,7 @@ func (db *DB) retryUntilAnswer(ctx context.Context, do func(context.Context, *pg
 
 // readPunches runs do on the reads pool in one of the home's slots. A home has half of the connections, so that a home
 // whose database is down cannot hold them all.
-func (db *DB) readPunches(ctx context.Context, home string, do func(context.Context, *pgxpool.Pool) error) error {
+func (db *DB) readPunches(ctx context.Context, home string, do func(context.Context, *pool) error) error {
 	found, ok := db.readSlots.Load(home)
 	if !ok {
 		found, _ = db.readSlots.LoadOrStore(home, make(chan struct{}, max(1, db.cfg.ReadConnections/2)))
@@ -147,7 +147,7 @@ const maxStale = 10
 // read runs do through the nearest healthy gateway, and once more through another when the first failed or did not
 // answer. An answer that a region is unknown is repeated maxNoRegion times.
 func (db *DB) read(
-	ctx context.Context, of func(*gateway) *pool, maxNoRegion int, do func(context.Context, *pgxpool.Pool) error,
+	ctx context.Context, of func(*gateway) *pool, maxNoRegion int, do func(context.Context, *pool) error,
 ) error {
 	const attempts = 2 // two gateways are enough, because the caller repeats a failed read
 	stale := 0
@@ -156,7 +156,7 @@ func (db *DB) read(
 		began := time.Now()
 		p := of(g)
 		attempt, cancel := context.WithTimeout(ctx, attemptTimeout(ctx, p.attempt, attempts-i))
-		err := do(attempt, p.Pool)
+		err := do(attempt, p)
 		cancel()
 		reason := classify(err)
 		db.gateways.observe(g, reason, time.Since(began))

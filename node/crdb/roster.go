@@ -6,7 +6,6 @@ import (
 
 	"github.com/go-json-experiment/json"
 	"github.com/jackc/pgx/v5"
-	"github.com/jackc/pgx/v5/pgxpool"
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/roster"
@@ -183,7 +182,7 @@ func (db *DB) Settings(ctx context.Context, company string) (list []attendance.S
 	if err != nil {
 		return nil, unknownCompany(err, company)
 	}
-	err = db.query(ctx, func(ctx context.Context, pool *pgxpool.Pool) error {
+	err = db.query(ctx, func(ctx context.Context, pool *pool) error {
 		list = nil
 		var document string
 		return eachRow(ctx, pool, `SELECT s.document FROM homes AS h JOIN settings AS s
@@ -207,7 +206,7 @@ func (db *DB) PINHashes(ctx context.Context, company string, employees []string)
 	if err != nil {
 		return nil, unknownCompany(err, company)
 	}
-	err = db.query(ctx, func(ctx context.Context, pool *pgxpool.Pool) error {
+	err = db.query(ctx, func(ctx context.Context, pool *pool) error {
 		hashes = make(map[string]string)
 		rows, err := pool.Query(ctx, `SELECT employee_id, pin_hash FROM employees WHERE crdb_region = $1::text::crdb_internal_region
 			AND company_id = $2 AND employee_id = ANY ($3) AND pin_hash IS NOT NULL`, string(home.Region), company, employees)

@@ -9,7 +9,6 @@ import (
 
 	"github.com/jackc/pgx/v5"
 	"github.com/jackc/pgx/v5/pgconn"
-	"github.com/jackc/pgx/v5/pgxpool"
 	"github.com/pressly/goose/v3"
 )
 
@@ -24,7 +23,7 @@ func (db *DB) CheckSchema(ctx context.Context) error {
 		return err
 	}
 	var have int64
-	err = db.retryUntilAnswer(ctx, func(ctx context.Context, pool *pgxpool.Pool) (err error) {
+	err = db.retryUntilAnswer(ctx, func(ctx context.Context, pool *pool) (err error) {
 		have, err = versionOf(ctx, pool)
 		return err
 	})

@@ -6,7 +6,6 @@ import (
 
 	"github.com/go-json-experiment/json"
 	"github.com/jackc/pgx/v5"
-	"github.com/jackc/pgx/v5/pgxpool"
 
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/enrol"
@@ -146,7 +145,7 @@ func (db *DB) FindSessions(ctx context.Context, tokens []string) ([]enrol.Sessio
 }
 
 func (db *DB) sessions(ctx context.Context, where string, args ...any) (list []enrol.Session, err error) {
-	err = db.query(ctx, func(ctx context.Context, pool *pgxpool.Pool) error {
+	err = db.query(ctx, func(ctx context.Context, pool *pool) error {
 		rows, _ := pool.Query(ctx, `SELECT `+sessionColumns+` FROM sessions WHERE `+where, args...)
 		list, err = pgx.CollectRows(rows, scanSession)
 		return err

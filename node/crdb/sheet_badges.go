@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"github.com/jackc/pgx/v5"
-	"github.com/jackc/pgx/v5/pgxpool"
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/timesheet"
@@ -22,7 +21,7 @@ JOIN badges AS b
 	// heldBadgesSQL reads the badges of the employees, with all holders: a later one ends an earlier one.
 	heldBadgesSQL = `SELECT h.employee_id, ` + holdingColumns + `
 ` + spansSQL + `
-JOIN badges AS h
+JOIN badges@badges_holders AS h
     ON h.crdb_region = $1::text::crdb_internal_region AND h.company_id = u.company_id AND h.employee_id = u.employee_id
 JOIN badges AS b
     ON b.crdb_region = $1::text::crdb_internal_region AND b.company_id = h.company_id AND b.badge = h.badge`
@@ -99,10 +98,10 @@ func (db *DB) Holders(ctx context.Context, home region.Name, badges []timesheet.
 	for i, b := range badges {
 		company[i], id[i] = b.Company, b.ID
 	}
-	err = db.background(ctx, func(ctx context.Context, pool *pgxpool.Pool) error {
+	err = db.background(ctx, func(ctx context.Context, pool *pool) error {
 		list = nil
 		var s scannedHolding
-		return eachRow(ctx, pool, db.dialect(withLookupJoins(badgesOfSQL), badgesOfSQL), []any{string(home), company, id}, s.targets(), func() error {
+		return eachRow(ctx, pool, db.byKey(badgesOfSQL), []any{string(home), company, id}, s.targets(), func() error {
 			list = append(list, s.holding())
 			return nil
 		})

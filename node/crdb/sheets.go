@@ -35,13 +35,14 @@ func loadInputs(known timesheet.RulesVersions) loading {
 const spansSQL = `FROM unnest($2::text[], $3::text[]) AS u (company_id, employee_id)`
 
 const (
+	// rulesVersionSQL names the companies twice, so that no plan reads the rules of a whole region.
 	rulesVersionSQL = `SELECT u.company_id,
 			(SELECT count(*)::text || ',' || coalesce(sum((extract(epoch FROM s.changed_at) * 1000000)::int8), 0)::text FROM settings AS s
-				WHERE s.crdb_region = $1::text::crdb_internal_region AND s.company_id = u.company_id),
+				WHERE s.crdb_region = $1::text::crdb_internal_region AND s.company_id = ANY ($2) AND s.company_id = u.company_id),
 			(SELECT count(*)::text || ',' || coalesce(sum((extract(epoch FROM s.changed_at) * 1000000)::int8), 0)::text FROM schedules AS s
-				WHERE s.crdb_region = $1::text::crdb_internal_region AND s.company_id = u.company_id),
+				WHERE s.crdb_region = $1::text::crdb_internal_region AND s.company_id = ANY ($2) AND s.company_id = u.company_id),
 			(SELECT count(*)::text || ',' || coalesce(sum((extract(epoch FROM s.changed_at) * 1000000)::int8), 0)::text FROM calendars AS s
-				WHERE s.crdb_region = $1::text::crdb_internal_region AND s.company_id = u.company_id)
+				WHERE s.crdb_region = $1::text::crdb_internal_region AND s.company_id = ANY ($2) AND s.company_id = u.company_id)
 		FROM unnest($2::text[]) AS u (company_id)`
 	periodsOfSQL = `SELECT p.company_id, p.period, p.from_date, p.to_date, p.state = 'closed', p.changed_by, p.changed_at
 FROM unnest($2::text[]) AS u (company_id)
@@ -66,7 +67,7 @@ JOIN absences AS a
 WHERE a.date BETWEEN $4 AND $5`
 	adjustmentsOfSQL = `SELECT a.company_id, a.employee_id, a.work_date, a.document
 ` + spansSQL + `
-JOIN adjustments AS a
+JOIN adjustments@adjustments_days AS a
     ON a.crdb_region = $1::text::crdb_internal_region AND a.company_id = u.company_id AND a.employee_id = u.employee_id
 ORDER BY a.company_id, a.employee_id, a.work_date, a.seq`
 	correctionsOfSQL = `SELECT c.company_id, ` + correctionColumns + `
@@ -169,7 +170,7 @@ func (l *sheetLoader) each(key employeeKey, set func(*timesheet.Row)) {
 
 // queue adds a statement whose rows are scanned into targets.
 func (l *sheetLoader) queue(b *pgx.Batch, sql string, args []any, targets []any, take func() error) {
-	l.queueAs(b, l.db.dialect(withLookupJoins(sql), withLookups(sql)), args, targets, take)
+	l.queueAs(b, l.db.byKey(sql), args, targets, take)
 }
 
 // queueAs adds a statement in the engine's own form.

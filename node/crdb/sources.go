@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"github.com/jackc/pgx/v5"
-	"github.com/jackc/pgx/v5/pgxpool"
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/board"
@@ -69,7 +68,7 @@ func (db *DB) SaveContacts(ctx context.Context, home string, list []board.Contac
 		}
 	}
 	// Nodes wait for each other here. On the control pool they would keep look-ups of the directory waiting, and so punches.
-	err = db.background(ctx, func(ctx context.Context, pool *pgxpool.Pool) error {
+	err = db.background(ctx, func(ctx context.Context, pool *pool) error {
 		saved = saved[:0]
 		rows, err := pool.Query(ctx, db.dialect(saveContactsLookupSQL, saveContactsSQL), home, company, source, contact, reported, waiting,
 			oldest, offset)
@@ -90,7 +89,7 @@ const recentSource = 7 * 24 * time.Hour
 // SilentSources counts the sources of a home that were heard before a time and not since. Holding have punches, and idle
 // have none and were heard within the last week.
 func (db *DB) SilentSources(ctx context.Context, home string, since time.Time) (holding, idle int64, err error) {
-	err = db.query(ctx, func(ctx context.Context, pool *pgxpool.Pool) error {
+	err = db.query(ctx, func(ctx context.Context, pool *pool) error {
 		return pool.QueryRow(ctx, `SELECT count(CASE WHEN waiting > 0 THEN 1 END), count(CASE WHEN waiting = 0 AND last_contact > $3 THEN 1 END)
 			FROM sources WHERE crdb_region = $1::text::crdb_internal_region AND last_contact < $2`, home, since, since.Add(-recentSource)).
 			Scan(&holding, &idle)
@@ -179,7 +178,7 @@ func (db *DB) Correction(ctx context.Context, home region.Name, company string, 
 // LatestCanary returns when the canary of a home was last heard, and the zero time without a canary. Its company is named
 // canary-HOME, see docs/operations/canary.md, so the statement reads a few rows by their key.
 func (db *DB) LatestCanary(ctx context.Context, home string) (at time.Time, err error) {
-	err = db.readPunches(ctx, home, func(ctx context.Context, pool *pgxpool.Pool) error {
+	err = db.readPunches(ctx, home, func(ctx context.Context, pool *pool) error {
 		var latest *time.Time
 		err := pool.QueryRow(ctx, `SELECT max(last_contact) FROM sources
 			WHERE crdb_region = $1::text::crdb_internal_region AND company_id = 'canary-' || $1::text AND source = 'canary'`, home).Scan(&latest)

@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"github.com/jackc/pgx/v5"
-	"github.com/jackc/pgx/v5/pgxpool"
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/timesheet"
@@ -20,7 +19,7 @@ func (db *DB) follower() string {
 }
 
 func (db *DB) sweepStrings(ctx context.Context, sql string, args ...any) (list []string, err error) {
-	err = db.background(ctx, func(ctx context.Context, pool *pgxpool.Pool) error {
+	err = db.background(ctx, func(ctx context.Context, pool *pool) error {
 		list, err = queryStrings(ctx, pool, sql, args...)
 		return err
 	})
@@ -95,7 +94,7 @@ func (db *DB) Folded(ctx context.Context, home region.Name, company, after strin
 func (db *DB) Dates(
 	ctx context.Context, home region.Name, company, employee string, from, to attendance.Date,
 ) (list []attendance.Date, err error) {
-	err = db.background(ctx, func(ctx context.Context, pool *pgxpool.Pool) error {
+	err = db.background(ctx, func(ctx context.Context, pool *pool) error {
 		list = nil
 		var date time.Time
 		return eachRow(ctx, pool, `SELECT work_date FROM days WHERE crdb_region = $1::text::crdb_internal_region AND company_id = $2
@@ -110,7 +109,7 @@ func (db *DB) Dates(
 
 // FirstDay implements timesheet.Store.
 func (db *DB) FirstDay(ctx context.Context, home region.Name, company string) (day attendance.Date, found bool, err error) {
-	err = db.background(ctx, func(ctx context.Context, pool *pgxpool.Pool) error {
+	err = db.background(ctx, func(ctx context.Context, pool *pool) error {
 		found = false
 		var first time.Time
 		return eachRow(ctx, pool, `SELECT day FROM (
@@ -128,7 +127,7 @@ func (db *DB) FirstDay(ctx context.Context, home region.Name, company string) (d
 
 // Due implements timesheet.Store.
 func (db *DB) Due(ctx context.Context, home region.Name, companies []string, now time.Time, limit int) (list []timesheet.Due, err error) {
-	err = db.background(ctx, func(ctx context.Context, pool *pgxpool.Pool) error {
+	err = db.background(ctx, func(ctx context.Context, pool *pool) error {
 		rows, err := pool.Query(ctx, `SELECT company_id, employee_id, work_date FROM days
 			WHERE crdb_region = $1::text::crdb_internal_region AND company_id = ANY ($2) AND fold_again_at <= $3 LIMIT $4`,
 			string(home), companies, now, limit)
@@ -143,24 +142,33 @@ func (db *DB) Due(ctx context.Context, home region.Name, companies []string, now
 
 // missedSQL compares punches with the latest change of a day near them. A badge without a fold of one of its holders
 // counts as missed, so a card that has changed hands costs folds without an effect.
-const missedSQL = `SELECT DISTINCT p.company_id, p.employee_id, p.day
+func (db *DB) missedSQL() string {
+	const punches = `SELECT DISTINCT p.company_id, p.employee_id, p.day FROM (
+SELECT p.company_id, p.employee_id, p.day, p.recorded_at, coalesce(b.employee_id, p.employee_id) AS holder, p.day - 2 AS earliest
 FROM punches AS p
 LEFT JOIN badges AS b
     ON b.crdb_region = $1::text::crdb_internal_region AND b.company_id = p.company_id AND b.badge = p.employee_id
-LEFT JOIN days AS d
-    ON d.crdb_region = $1::text::crdb_internal_region AND d.company_id = p.company_id
-    AND d.employee_id = coalesce(b.employee_id, p.employee_id) AND d.work_date BETWEEN p.day - 2 AND p.day + 2
-    AND d.folded_at >= p.recorded_at
 WHERE p.crdb_region = $1::text::crdb_internal_region AND p.company_id = ANY ($2) AND p.day BETWEEN $3 AND $4
-    AND p.recorded_at > $5 AND p.recorded_at <= $6 AND d.company_id IS NULL
-LIMIT $7`
+    AND p.recorded_at > $5 AND p.recorded_at <= $6) AS p`
+	// The primary key would read the days of all employees for each punch. On PostgreSQL the order chooses the other index.
+	return db.byKey(punches + db.dialect(`
+LEFT JOIN days@days_employees AS d
+    ON d.crdb_region = $1::text::crdb_internal_region AND d.company_id = p.company_id AND d.work_date >= p.earliest AND`, `
+LEFT JOIN LATERAL (SELECT * FROM days AS d
+    WHERE d.crdb_region = $1::text::crdb_internal_region AND d.company_id = p.company_id
+        AND (d.employee_id, d.work_date) >= (p.holder, p.earliest) AND d.employee_id <= p.holder
+    ORDER BY d.employee_id, d.work_date LIMIT 5) AS d ON`) + `
+    d.employee_id = p.holder AND d.work_date <= p.day + 2 AND d.folded_at >= p.recorded_at
+WHERE d.company_id IS NULL
+LIMIT $7`)
+}
 
 // Missed implements timesheet.Store.
 func (db *DB) Missed(
 	ctx context.Context, home region.Name, companies []string, punches timesheet.Recorded, limit int,
 ) (list []timesheet.Due, err error) {
-	err = db.background(ctx, func(ctx context.Context, pool *pgxpool.Pool) error {
-		rows, err := pool.Query(ctx, db.dialect(withLookupJoins(missedSQL), withLookups(missedSQL)),
+	err = db.background(ctx, func(ctx context.Context, pool *pool) error {
+		rows, err := pool.Query(ctx, db.missedSQL(),
 			string(home), companies, punches.From.Time(), punches.To.Time(), punches.After, punches.Until, limit)
 		if err != nil {
 			return err
@@ -180,7 +188,7 @@ func scanDue(row pgx.CollectableRow) (d timesheet.Due, err error) {
 
 // Pending implements timesheet.Store.
 func (db *DB) Pending(ctx context.Context, home region.Name, companies []string, limit int) (list []timesheet.Pending, err error) {
-	err = db.background(ctx, func(ctx context.Context, pool *pgxpool.Pool) error {
+	err = db.background(ctx, func(ctx context.Context, pool *pool) error {
 		rows, err := pool.Query(ctx, `SELECT company_id, employee_id, from_date, to_date, mark FROM pending
 			WHERE crdb_region = $1::text::crdb_internal_region AND company_id = ANY ($2) ORDER BY company_id, employee_id LIMIT $3`,
 			string(home), companies, limit)

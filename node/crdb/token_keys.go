@@ -5,7 +5,6 @@ import (
 	"context"
 
 	"github.com/jackc/pgx/v5"
-	"github.com/jackc/pgx/v5/pgxpool"
 )
 
 // keysControl begins the name of each row of controls that holds the public keys of an identity provider.
@@ -13,7 +12,7 @@ const keysControl = "token keys "
 
 // TokenKeys returns the key set that a node has read from the source last, or pgx.ErrNoRows.
 func (db *DB) TokenKeys(ctx context.Context, source string) (keys []byte, err error) {
-	err = db.query(ctx, func(ctx context.Context, pool *pgxpool.Pool) error {
+	err = db.query(ctx, func(ctx context.Context, pool *pool) error {
 		return pool.QueryRow(ctx, `SELECT value FROM controls WHERE name = $1`, keysControl+source).Scan(&keys)
 	})
 	return keys, err

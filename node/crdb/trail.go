@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"github.com/jackc/pgx/v5"
-	"github.com/jackc/pgx/v5/pgxpool"
 
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/punch"
@@ -32,7 +31,7 @@ type Row struct {
 // FindRows returns the rows of a punch, in every company when company is empty. Usually there is one. While a company
 // moves there can be one in each region. Without a company it reads all punches of the day.
 func (db *DB) FindRows(ctx context.Context, company string, id punch.ID) (rows []Row, err error) {
-	err = db.background(ctx, func(ctx context.Context, pool *pgxpool.Pool) error {
+	err = db.background(ctx, func(ctx context.Context, pool *pool) error {
 		found, err := pool.Query(ctx, `SELECT c.company_id, p.employee_id, p.crdb_region::text, c.home_region::text,
 				coalesce(c.moving_from::text, ''), p.kind, p.punched_at, p.received_at, p.recorded_at, p.entry_region,
 				coalesce(p.source, ''), coalesce(p.note, ''), p.late, p.review, coalesce(p.trace_id, ''), p.utc_offset

@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"github.com/jackc/pgx/v5"
-	"github.com/jackc/pgx/v5/pgxpool"
 
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/feed"
@@ -123,7 +122,7 @@ func (db *DB) ListWebhooks(ctx context.Context, company string) (list []WebhookI
 	if c.MovingFrom != "" {
 		from = c.MovingFrom
 	}
-	err = db.query(ctx, func(ctx context.Context, pool *pgxpool.Pool) error {
+	err = db.query(ctx, func(ctx context.Context, pool *pool) error {
 		rows, err := pool.Query(ctx, `SELECT w.webhook, w.url, w.next_seq,
 				coalesce((SELECT max(t.next_seq) - 1 FROM timesheets AS t WHERE t.crdb_region = w.crdb_region AND t.company_id = w.company_id), 0),
 				(SELECT count(*) FROM deliveries AS d WHERE d.crdb_region = w.crdb_region AND d.company_id = w.company_id

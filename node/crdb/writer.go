@@ -3,7 +3,6 @@ package crdb
 import (
 	"context"
 	"errors"
-	"regexp"
 	"strings"
 	"time"
 
@@ -28,24 +27,6 @@ var (
 	inTransitLookupSQL = withLookupJoins(inTransitSQL)
 	readbackLookupSQL  = withLookupJoins(readbackSQL)
 )
-
-// withLookupJoins returns a statement for CockroachDB. With few companies and fresh statistics the optimizer would scan
-// all fence rows of a home. Then every punch would wait for the change of any company. PostgreSQL does not know the
-// hint.
-// A serializable transaction needs no lock on the fence, and on CockroachDB the lock would need the right to change
-// homes.
-func withLookupJoins(sql string) string {
-	return strings.NewReplacer("\nJOIN", "\nINNER LOOKUP JOIN", "\nLEFT JOIN", "\nLEFT LOOKUP JOIN", "\nFOR SHARE OF h", "").Replace(sql)
-}
-
-var keyedJoin = regexp.MustCompile(`\n(LEFT )?JOIN (\w+) AS (\w+)\n    ON (.+(?:\n    AND .+)*)`)
-
-// withLookups returns a statement for PostgreSQL that looks the rows of each join up by key. Without statistics, or for a
-// large batch, the planner would rather read whole tables, and compare each row with each key. It cannot see through
-// OFFSET.
-func withLookups(sql string) string {
-	return keyedJoin.ReplaceAllString(sql, "\n${1}JOIN LATERAL (SELECT $3.* FROM $2 AS $3 WHERE $4 OFFSET 0) AS $3 ON true")
-}
 
 func replace(sql, old, with string) string {
 	if strings.Count(sql, old) != 1 {

@@ -18,6 +18,10 @@ type Recorded struct {
 // queue of its node.
 const missedAge = 15 * time.Second
 
+// missedSpan bounds the punches of one look. A look at those of a whole morning would never end within its time-out. Older
+// punches are left to the comparison of the present dates.
+const missedSpan = 2 * time.Minute
+
 // maxMissed bounds one answer.
 const maxMissed = 2000
 
@@ -29,6 +33,9 @@ func (s *sweeper) findMissed(ctx context.Context, companies []string, now time.T
 	until := now.Add(-max(missedAge, 2*waits))
 	if until.Sub(s.seen) < missedAge {
 		return nil
+	}
+	if until.Sub(s.seen) > missedSpan {
+		s.seen = until.Add(-missedSpan)
 	}
 	today, all := attendance.DateOf(now.UTC()), true
 	for part := range slices.Chunk(companies, companiesAtOnce) {

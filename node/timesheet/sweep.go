@@ -76,7 +76,7 @@ func (s *sweeper) run(ctx context.Context) {
 				f.metrics.failed.Add(1)
 				f.log.WarnContext(ctx, "a step of the sweep has failed; it is tried again", "home", string(s.l.home), "error", err)
 			}
-			wait(ctx, pauseInterval)
+			wait(ctx, max(pauseInterval, time.Since(began))) // a step that has timed out may have kept the database busy
 		case worked:
 			wait(ctx, pauseAfter(time.Since(began), f.cfg.Share))
 		default:

@@ -1,0 +1,148 @@
+package crdb
+
+import (
+	"context"
+	"sync"
+	"time"
+
+	"github.com/jackc/pgx/v5"
+	"github.com/jackc/pgx/v5/pgxpool"
+	"golang.org/x/time/rate"
+)
+
+// pool holds the connections of a gateway for one kind of work.
+//
+// pgx closes the connection of a statement whose context ends. That costs the server two handshakes, one to cancel and one
+// for the next connection, and new plans. A database that is slow for a moment would stay busy with those, and so stay
+// slow. Therefore Query and QueryRow let a statement end after its caller has left. Such a statement is an orphan.
+type pool struct {
+	*pgxpool.Pool
+	attempt time.Duration  // limits a statement, and a transaction with all of its statements
+	resets  rate.Sometimes // limits the resets
+	orphans chan struct{}  // holds a value for each; without room a statement ends with its caller
+	closing chan struct{}
+	close   sync.Once
+}
+
+func newPool(connections *pgxpool.Pool, attempt time.Duration, orphans int) *pool {
+	return &pool{
+		Pool: connections, attempt: attempt, resets: rate.Sometimes{Interval: resetEvery},
+		orphans: make(chan struct{}, orphans), closing: make(chan struct{}),
+	}
+}
+
+// Close ends the orphans, and returns when all connections are closed.
+func (p *pool) Close() {
+	p.close.Do(func() { close(p.closing) })
+	p.Pool.Close()
+}
+
+// resetSometimes closes the connections, so that new ones are made. A change of regions fails the statements of all homes
+// at once. A reset for each failure would cost every statement its connection, so there is one reset in some seconds.
+func (p *pool) resetSometimes() { p.resets.Do(p.Reset) }
+
+// serverTimeout is the statement_timeout of a pool. It ends orphans, so that they do not queue behind a lock.
+func serverTimeout(attempt time.Duration) time.Duration { return attempt + time.Second }
+
+// Query is that of pgxpool, but for orphans. The caller must not change args afterwards: an orphan may still read them.
+func (p *pool) Query(ctx context.Context, sql string, args ...any) (pgx.Rows, error) {
+	conn, err := p.Acquire(withoutDeadline{ctx}) // pgxpool pings an idle connection, and closes it at a deadline
+	if err != nil {
+		return noRows{err: err}, err
+	}
+	statement, cancel := context.WithCancel(context.WithoutCancel(ctx))
+	rows, answered := &heldRows{conn: conn, cancel: cancel}, make(chan struct{})
+	go func() {
+		defer close(answered)
+		rows.Rows, _ = conn.Conn().Query(statement, sql, args...) //nolint:sqlclosecheck // the caller or finish closes them
+	}()
+	select {
+	case <-ctx.Done():
+		go p.finish(rows, answered) // Close waits for its connection
+		return noRows{err: ctx.Err()}, ctx.Err()
+	case <-answered:
+	}
+	context.AfterFunc(ctx, cancel) // the server may fall silent within its answer
+	if err = rows.Err(); err != nil {
+		rows.Close()
+	}
+	return rows, err
+}
+
+// finish waits for the end of an orphan, and gives its connection back.
+func (p *pool) finish(rows *heldRows, answered <-chan struct{}) {
+	defer time.AfterFunc(serverTimeout(p.attempt)+pingTimeout, rows.cancel).Stop()
+	select {
+	case p.orphans <- struct{}{}:
+		defer func() { <-p.orphans }()
+	default:
+		rows.cancel()
+	}
+	select {
+	case <-answered:
+	case <-p.closing:
+		rows.cancel()
+		<-answered
+	}
+	rows.Close()
+}
+
+// QueryRow is Query for one row.
+func (p *pool) QueryRow(ctx context.Context, sql string, args ...any) pgx.Row {
+	rows, _ := p.Query(ctx, sql, args...) //nolint:sqlclosecheck // Scan closes them, and returns the error
+	return firstRow{rows}
+}
+
+type firstRow struct{ rows pgx.Rows }
+
+// Scan implements pgx.Row.
+func (r firstRow) Scan(dest ...any) error {
+	_, err := pgx.CollectOneRow(r.rows, func(row pgx.CollectableRow) (any, error) { return nil, row.Scan(dest...) })
+	return err
+}
+
+// heldRows holds its connection until Close.
+type heldRows struct {
+	pgx.Rows
+	conn   *pgxpool.Conn
+	cancel context.CancelFunc
+}
+
+// Next implements pgx.Rows, which close themselves after the last row.
+func (r *heldRows) Next() bool {
+	more := r.Rows.Next()
+	if !more {
+		r.Close()
+	}
+	return more
+}
+
+// Close implements pgx.Rows. It may be called again.
+func (r *heldRows) Close() {
+	r.Rows.Close()
+	r.conn.Release()
+	r.cancel()
+}
+
+// noRows are the rows of a statement without an answer.
+type noRows struct {
+	pgx.Rows // nil: the other methods are about a row or an answer
+	err      error
+}
+
+// Next implements pgx.Rows.
+func (noRows) Next() bool { return false }
+
+// Close implements pgx.Rows.
+func (noRows) Close() {}
+
+// Err implements pgx.Rows.
+func (r noRows) Err() error { return r.err }
+
+// withoutDeadline ends with its context, and does not tell when.
+type withoutDeadline struct {
+	context.Context //nolint:containedctx // it is a context
+}
+
+// Deadline implements context.Context.
+func (withoutDeadline) Deadline() (time.Time, bool) { return time.Time{}, false }
