@@ -382,3 +382,19 @@ func TestOutboxesWaitForPeopleAndDoNotStarve(t *testing.T) {
 		mustClose(t, b)
 	})
 }
+
+func TestTheWindowOpensAfterAStall(t *testing.T) {
+	var stallEnds time.Time
+	withWindow(t, func(int) time.Duration { return max(200*time.Millisecond, time.Until(stallEnds)) }, func(t *testing.T, b *Batcher) {
+		before, during, after := crowd{asks: true}, crowd{asks: true}, crowd{asks: true}
+		before.arrive(t, b, "acme", 1000, 3*time.Second, false)
+		before.callers.Wait()
+		stallEnds = time.Now().Add(2 * patience)
+		during.arrive(t, b, "acme", 10, 3*patience, false)
+		during.callers.Wait()
+		after.arrive(t, b, "acme", 1000, time.Second, false)
+		if after.callers.Wait(); during.left == 0 || after.recorded != 1000 {
+			t.Errorf("%d callers left in the stall; after it %d of 1,000 punches were recorded", during.left, after.recorded)
+		}
+	})
+}

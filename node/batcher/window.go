@@ -24,8 +24,9 @@ type window struct {
 const (
 	// leastWindow has room while callers stay. A statement costs CockroachDB as much as 60 rows.
 	leastWindow = 64
-	// strictWindow takes the place of leastWindow for strictFor after a caller has left. Then the windows of all nodes
-	// together hold more than the database writes in a caller's time. The time outlasts the pauses of callers.
+	// strictWindow takes the place of leastWindow for strictFor after a caller has left, or until writes are quick. The
+	// windows of all nodes together have held more than the database writes in a caller's time. The time outlasts the
+	// pauses of callers.
 	strictWindow, strictFor = 16, 20 * time.Second
 	// rateOver is the time over which the rate is smoothed. It has several writes, also of a busy database.
 	rateOver = time.Second

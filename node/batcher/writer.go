@@ -207,6 +207,9 @@ func (b *Batcher) writeFinished(took time.Duration, batch []*entry, succeeded bo
 	if succeeded {
 		b.pace.wrote(now, took)
 		b.window.answered(now, took, len(batch))
+		if b.pace.write < b.cfg.MaxWait && took < b.cfg.MaxWait { // writes are quick again, so callers stay
+			b.window.abandoned = time.Time{}
+		}
 	}
 }
 

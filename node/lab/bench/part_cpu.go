@@ -52,23 +52,41 @@ func (s *session) measureTenth(ctx context.Context, run *partRun, floor float64)
 	if err != nil {
 		return err
 	}
-	_, pids := s.running()
-	before, err := cpuOf(pids...)
+	j := s.open(capacity/10, s.cmd.Overload, load.Stress{})
+	nodes, database, err := s.costOf(ctx, j)
 	if err != nil {
 		return err
 	}
-	r, err := s.send(ctx, s.open(capacity/10, s.cmd.Overload, load.Stress{}))
-	if err != nil {
-		return err
-	}
-	after, err := cpuOf(pids...)
-	if err != nil {
-		return err
-	}
-	each := 1e6 * (after - before) / float64(max(1, r.Acknowledged))
-	run.add("cpu.tenth", each/floor, "%.0f µs of all six nodes at %.0f punches/s, against %.0f µs of the bare handler at full load", each, r.Rate, floor)
+	run.add("cpu.tenth", nodes/floor, "%.0f µs of all six nodes at %.0f punches/s, against %.0f µs of the bare handler at full load", nodes, capacity/10, floor)
 	run.addProfile(s.profileWhile(ctx, "six nodes, a tenth", s.env.Region("us-east")[0], s.profileOverload(capacity/10, load.Stress{})))
-	return nil
+	// If one node wrote for its home, the other one would forward its half. Three nodes with as many forwards show the most
+	// that this could gain: they also save the timers and polls of three nodes.
+	if err := s.nodes(ctx, map[string]int{"us-east": 1, "eu-west": 1, "ap-south": 1}); err != nil {
+		return err
+	}
+	j.Entries, j.Load.CrossRegion = s.entries(), (1+j.Load.CrossRegion)/2
+	fewerNodes, fewerDatabase, err := s.costOf(ctx, j)
+	if err == nil {
+		run.add("cpu.fewer", (fewerNodes+fewerDatabase)/(nodes+database), "%.0f µs of three nodes and %.0f of the database, against %.0f and %.0f",
+			fewerNodes, fewerDatabase, nodes, database)
+	}
+	return err
+}
+
+// costOf sends a load, and returns the CPU time of nodes and database in µs for each acknowledged punch.
+func (s *session) costOf(ctx context.Context, j *openJob) (nodes, database float64, err error) {
+	_, pids := s.running()
+	used := func() (nodes, database float64) {
+		nodes, nodesErr := cpuOf(pids...)
+		database, databaseErr := cpuOf(s.databasePIDs()...)
+		err = errors.Join(err, nodesErr, databaseErr)
+		return nodes, database
+	}
+	nodesBefore, databaseBefore := used()
+	r, sendErr := s.send(ctx, j)
+	nodes, database = used()
+	each := 1e6 / float64(max(1, r.Acknowledged))
+	return (nodes - nodesBefore) * each, (database - databaseBefore) * each, errors.Join(err, sendErr)
 }
 
 // profileTime is enough for a thousand samples of a busy node.

@@ -206,8 +206,8 @@ func measureOverload(ctx context.Context, s *session, run *partRun) error {
 // openDoorSeries is the curve of nodes without admission control.
 const openDoorSeries = "open-door"
 
-// openDoor is a node without admission control: no request waits an hour for a processor.
-var openDoor = map[string]string{"overload-wait": "1h"}
+// openDoor is a node without admission control: no request waits an hour for a processor or a write.
+var openDoor = map[string]string{"overload-wait": "1h", "queue-max-wait": "1h"}
 
 // measureOpenDoor measures some overloads without admission control, for the plot. The nodes start anew afterwards.
 func (s *session) measureOpenDoor(ctx context.Context, run *partRun, capacity float64) error {

@@ -107,6 +107,13 @@ func (s *session) groups(ctx context.Context, groups map[string]cluster.NodeGrou
 			}
 			group.Settings["fold"] = "false"
 		}
+		if running, _ := s.running(); len(running) == 0 { // a node that starts alone waits 10 s for another one
+			two := group
+			two.Count = 2
+			if err := s.env.SetNodes(ctx, region, two, quietly); err != nil {
+				return err
+			}
+		}
 		if err := s.env.SetNodes(ctx, region, group, quietly); err != nil {
 			return err
 		}

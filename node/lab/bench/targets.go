@@ -63,6 +63,7 @@ var targets = []target{
 	{part: "cpu", key: "cpu.full", title: "CPU per punch, full load / bare handler", direction: atMost, bound: 1.6, format: asRatio},
 	{part: "cpu", key: "cpu.forwarded", title: "CPU per punch, forwarded / bare handler", direction: atMost, bound: 2.8, format: asRatio},
 	{part: "cpu", key: "cpu.tenth", title: "CPU per punch, six nodes at a tenth / bare handler", direction: atMost, bound: 6, format: asRatio},
+	{part: "cpu", key: "cpu.fewer", title: "CPU at a tenth, one batcher for each home / two", format: asRatio},
 	{part: "nodes", key: "nodes.six", title: "six nodes / one node on the same core", direction: atLeast, bound: 0.7, format: asRatio},
 	{part: "group", key: "group.insert", title: "group commit / one INSERT per request", direction: atLeast, bound: 4, cockroach: 8, format: asRatio},
 	{part: "queues", key: "queue.rate.redis", title: "punches/s / Redis list", direction: atLeast, bound: 1.1, format: asRatio},
