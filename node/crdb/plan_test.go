@@ -81,7 +81,6 @@ func explain(t *testing.T, db *store, pool *pool, sql string, args ...any) strin
 func checkOtherPlans(t *testing.T, db *store, rows []*row) {
 	t.Helper()
 	if db.Engine != CockroachDB {
-		checkDaysPlan(t, db)
 		return
 	}
 	h, key, now := db.gateways.pick(0), rows[0].punch.Key(), time.Now()
@@ -109,18 +108,6 @@ func checkOtherPlans(t *testing.T, db *store, rows []*row) {
 			if s != "" && strings.Contains(plan, s) {
 				t.Errorf("%s: the plan has %q:\n%s", c.name, s, plan)
 			}
-		}
-	}
-}
-
-// checkDaysPlan checks on PostgreSQL that a fold looks days up by their key. The table has no statistics here, as in the
-// first minutes of a deployment. Then other indexes seem as good, and each look-up would read all days of a company.
-func checkDaysPlan(t *testing.T, db *store) {
-	t.Helper()
-	plan := explain(t, db, db.gateways.pick(0).reads, orderedDaysOfSQL, "us-east", []string{"c0"}, []time.Time{time.Now()}, []string{"e1"}, true)
-	for _, s := range []string{"days_us_east_pkey", "(ROW(work_date, employee_id) >= ROW(u.work_date, u.employee_id))"} {
-		if !strings.Contains(plan, s) {
-			t.Errorf("the plan has no %q:\n%s", s, plan)
 		}
 	}
 }
@@ -163,6 +150,8 @@ func checkBackgroundPlans(t *testing.T, db *store) {
 	}{
 		{db.missedSQL(), []any{some, now, now, now.Add(-time.Minute), now, 10}, `days_employees\n.*lookup condition: .*holder = employee_id`,
 			`Index Cond: .*ROW\(employee_id, work_date\)`},
+		{db.dialect(withLookupJoins(daysOfSQL), orderedDaysOfSQL), []any{some, []time.Time{now, now}, some, true},
+			`days_pkey\n.*equality: .*employee_id`, `Index Cond: .*ROW\(work_date, employee_id\)`},
 		{db.byKey(webhooksSQL), nil, `changes_pkey\n.*equality: .*next_seq`, `seq = w.next_seq`},
 		{db.byKey(adjustmentsOfSQL), []any{some, some}, `adjustments_days\n.*equality: .*employee_id`, `employee_id = u.employee_id`},
 	} {
