@@ -73,7 +73,7 @@ collector: $(OTELCOL) ## Build OpenTelemetry's collector once, in .cache, and se
 	go test -count=1 -v -run Collector ./tracing/monitoring
 
 .PHONY: acme
-acme: $(TOOLS)/pebble ## Build a small ACME server once, in .cache, and let a node obtain its certificate from it
+acme: database $(TOOLS)/pebble ## Build a small ACME server once, in .cache, and let a node obtain its certificate from it
 	go test -count=1 -v -run TestANodeAlone ./node
 
 # The peers are a Go module of their own. -mod=mod lets them follow the versions of the product's modules.

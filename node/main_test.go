@@ -8,6 +8,8 @@ import (
 	"net/http"
 	"os"
 	"path/filepath"
+	"runtime/debug"
+	"slices"
 	"sync"
 	"testing"
 	"time"
@@ -27,7 +29,7 @@ import (
 var shared struct {
 	mu       sync.Mutex
 	dir      string
-	binary   string // with the race detector, built for the first cluster
+	binary   string // built for the first cluster
 	key      auth.DevelopmentKey
 	jwks     string
 	sink     *traceview.Server
@@ -127,6 +129,24 @@ func mustEngines(t *testing.T) []cluster.Engine {
 // testEngines looks once. Each look runs the engines to learn their versions.
 var testEngines = sync.OnceValue(cluster.TestEngines)
 
+var buildOnce = sync.OnceValue(func() (err error) {
+	ctx, cancel := context.WithTimeout(context.Background(), 3*time.Minute)
+	defer cancel()
+	// Nodes have the race detector if the tests have it. It needs a C compiler, which `make acme` does not install.
+	info, ok := debug.ReadBuildInfo()
+	race := ok && slices.Contains(info.Settings, debug.BuildSetting{Key: "-race", Value: "true"})
+	shared.binary, err = cluster.Build(ctx, shared.dir, fmt.Sprint("-race=", race))
+	return err
+})
+
+func mustBinary(t *testing.T) string {
+	t.Helper()
+	if err := buildOnce(); err != nil {
+		t.Fatal(err)
+	}
+	return shared.binary
+}
+
 func mustWorld(t *testing.T, e cluster.Engine) *world {
 	t.Helper()
 	shared.mu.Lock()
@@ -136,14 +156,8 @@ func mustWorld(t *testing.T, e cluster.Engine) *world {
 	}
 	ctx, cancel := context.WithTimeout(context.Background(), 3*time.Minute)
 	defer cancel()
-	if shared.binary == "" {
-		var err error
-		if shared.binary, err = cluster.Build(ctx, shared.dir, "-race"); err != nil {
-			t.Fatal(err)
-		}
-	}
 	c, err := cluster.Start(ctx, cluster.Config{
-		Binary: shared.binary, Engine: e.Name, Regions: regions, NodesPerRegion: 2, JWKS: shared.jwks, DNSZone: "test",
+		Binary: mustBinary(t), Engine: e.Name, Regions: regions, NodesPerRegion: 2, JWKS: shared.jwks, DNSZone: "test",
 		ExtraEnv: func(*cluster.Node) []string {
 			return []string{
 				"OTEL_TRACES_EXPORTER=otlp", "OTEL_EXPORTER_OTLP_PROTOCOL=http/protobuf",
