@@ -8,6 +8,8 @@ locals {
   prefix  = "${var.deployment}-${var.name}"
   account = data.aws_caller_identity.me.account_id
   signals = "${path.module}/../../../tracing/monitoring"
+  # In a region that does not check backups this rule would always fire.
+  verify_rule = "/(?s) +- alert: BackupNotVerified.*?#backupnotverified\n/"
 }
 
 resource "aws_sns_topic" "urgency" {
@@ -48,7 +50,7 @@ resource "aws_prometheus_rule_group_namespace" "rules" {
   for_each     = fileset("${local.signals}/rules", "*.yaml")
   name         = trimsuffix(each.key, ".yaml")
   workspace_id = aws_prometheus_workspace.main.id
-  data         = replace(file("${local.signals}/rules/${each.key}"), "RUNBOOK.md#", "${var.runbook}#")
+  data         = replace(replace(file("${local.signals}/rules/${each.key}"), local.verify_rule, var.verifies_backups ? "$0" : ""), "RUNBOOK.md#", "${var.runbook}#")
 }
 
 resource "aws_prometheus_alert_manager_definition" "main" {

@@ -111,3 +111,9 @@ variable "runbook" {
   type        = string
   default     = "RUNBOOK.md"
 }
+
+variable "verifies_backups" {
+  description = "Whether the weekly check of backups runs in this region."
+  type        = bool
+  default     = true
+}

@@ -112,6 +112,7 @@ module "observability" {
   trace_endpoint    = var.collector.trace_endpoint
   subscribers       = var.deployment.subscribers
   runbook           = var.deployment.runbook
+  verifies_backups  = var.name == var.deployment.primary
 }
 
 module "dns" {

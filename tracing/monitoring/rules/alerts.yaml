@@ -429,14 +429,17 @@ groups:
           summary: '{{ $value | printf "%.0f" }} backups of the database have failed'
           description: '{{ $value | printf "%.0f" }} backups have failed on the servers of this region within 6 hours. Every backup since then may be missing.'
           runbook_url: RUNBOOK.md#backupfailed
-      # Only the region whose console checks the backups has this metric. The check runs once a week.
+      # The check runs once a week. The rule asks for a missing success, so it also finds a check that never ran.
+      # Only a Prometheus that gets the result may have this rule. In AWS that is the primary region's.
       - alert: BackupNotVerified
-        expr: time() - max(max_over_time(punchclock_backup_verified[30d])) > 8 * 86400
+        expr: |
+          count(last_over_time(sys_uptime[2d] offset 8d))
+          unless on () time() - max(max_over_time(punchclock_backup_verified[8d])) < 8 * 86400
         labels:
           severity: ticket
         annotations:
-          summary: 'No backup was found complete for {{ $value | humanizeDuration }}'
-          description: 'The newest backup that was restored and compared with the database is {{ $value | humanizeDuration }} old. The check runs every 7 days. It found differences, or did not come to its end.'
+          summary: 'No backup was found complete for more than 8 days'
+          description: 'No backup of the last 8 days was restored and found equal to the database. The check should run every 7 days. It found differences, failed or did not run.'
           runbook_url: RUNBOOK.md#backupnotverified
   - name: punchclock-expiry-alerts
     rules:

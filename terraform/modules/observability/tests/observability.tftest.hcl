@@ -209,3 +209,17 @@ run "a_trace_store_without_tls" {
   variables { trace_endpoint = "http://tempo.example.com" }
   expect_failures = [var.trace_endpoint]
 }
+
+run "only_one_region_misses_the_check_of_backups" {
+  command = plan
+  variables {
+    verifies_backups = false
+  }
+  assert {
+    condition = setsubtract(
+      flatten(yamldecode(file("../../../tracing/monitoring/rules/alerts.yaml")).groups[*].rules[*].alert),
+      flatten(yamldecode(aws_prometheus_rule_group_namespace.rules["alerts.yaml"].data).groups[*].rules[*].alert),
+    ) == toset(["BackupNotVerified"])
+    error_message = "another region must have all alerts but BackupNotVerified"
+  }
+}

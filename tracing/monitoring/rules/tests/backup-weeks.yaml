@@ -6,6 +6,8 @@ tests:
   - name: the check of the backups succeeds twice and then finds differences
     interval: 1h
     input_series:
+      - series: 'sys_uptime{job="cockroachdb"}'
+        values: '0+3600x1000'
       - series: 'punchclock_backup_verified{job="punchclock-backup"}'
         values: '_x26 93600 _x167 698400 _x400'
     alert_rule_test:
@@ -17,10 +19,25 @@ tests:
         exp_alerts: []
       - eval_time: 17d
         alertname: BackupNotVerified
-        exp_alerts:
+        exp_alerts: &ticket
           - exp_labels:
               severity: ticket
             exp_annotations:
-              summary: 'No backup was found complete for 8d 22h 0m 0s'
-              description: 'The newest backup that was restored and compared with the database is 8d 22h 0m 0s old. The check runs every 7 days. It found differences, or did not come to its end.'
+              summary: 'No backup was found complete for more than 8 days'
+              description: 'No backup of the last 8 days was restored and found equal to the database. The check should run every 7 days. It found differences, failed or did not run.'
               runbook_url: RUNBOOK.md#backupnotverified
+      - eval_time: 40d
+        alertname: BackupNotVerified
+        exp_alerts: *ticket
+  - name: the check has never succeeded
+    interval: 1h
+    input_series:
+      - series: 'sys_uptime{job="cockroachdb"}'
+        values: '0+3600x240'
+    alert_rule_test:
+      - eval_time: 7d
+        alertname: BackupNotVerified
+        exp_alerts: []
+      - eval_time: 9d
+        alertname: BackupNotVerified
+        exp_alerts: *ticket
