@@ -59,6 +59,7 @@ func mustWorkspace(t *testing.T) workspace {
 	w := workspace{dir: filepath.Join(root, "terraform"), answers: t.TempDir()}
 	w.env = slices.Concat(os.Environ(), env, commands(t, w.answers), []string{"TF_IN_AUTOMATION=1", "CHECKPOINT_DISABLE=1"})
 	w.answer(t, "describe-auto-scaling-groups", `{"AutoScalingGroups": [{"MinSize": 3, "LaunchTemplate": {"Version": "1"}}]}`)
+	w.answer(t, "describe-instance-associations-status", "Success")
 	return w
 }
 
@@ -378,6 +379,7 @@ func TestARegionIsMadeInOrder(t *testing.T) {
 		{"and its disk there", "module.cockroachdb.aws_volume_attachment.data", "module.cockroachdb.aws_ssm_association.setup"},
 		{"others find it by name before it is set up", "aws_route53_zone_association.internal", "module.cockroachdb.aws_ssm_association.setup"},
 		{"nodes come after the schema and the database's region", "module.cockroachdb.aws_ssm_association.setup", "module.nodes.aws_autoscaling_group.node"},
+		{"and after its success", "module.cockroachdb.terraform_data.setup_done", "module.nodes.aws_launch_template.node"},
 		{"a node may read its secrets when it starts", "module.nodes.aws_iam_role_policy.node", "module.nodes.aws_autoscaling_group.node"},
 		{"the setup may read secrets and claim the cluster", "module.cockroachdb.aws_iam_role_policy.server", "module.cockroachdb.aws_ssm_association.setup"},
 		{"and is reached by Systems Manager", "module.cockroachdb.aws_iam_role_policy_attachment.ssm", "module.cockroachdb.aws_ssm_association.setup"},

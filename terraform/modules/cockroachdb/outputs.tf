@@ -1,7 +1,7 @@
 output "hosts" {
   description = "host:port of the servers, those of this region first, then the other regions' in the deployment's order."
   value       = concat([for name in sort(keys(local.servers)) : "${name}.${var.name}.${var.internal_zone.name}:26257"], flatten([for r in var.regions : [for a in local.address[r] : "${a}:26257"] if r != var.name]))
-  depends_on  = [aws_ssm_association.setup] # nodes come after the schema
+  depends_on  = [terraform_data.setup_done] # nodes come after the schema
 }
 
 output "servers" {

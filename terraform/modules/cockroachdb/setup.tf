@@ -68,3 +68,15 @@ resource "aws_ssm_association" "setup" {
 
   depends_on = [aws_volume_attachment.data, aws_route53_record.server, aws_iam_role_policy.server, aws_iam_role_policy_attachment.ssm]
 }
+
+resource "terraform_data" "setup_done" {
+  triggers_replace = aws_ssm_association.setup.association_id
+
+  provisioner "local-exec" {
+    command = "${path.module}/files/await-setup"
+    environment = {
+      REGION      = var.name, INSTANCE = aws_instance.server["db1"].id, TIMEOUT = local.timeout
+      ASSOCIATION = aws_ssm_association.setup.association_id
+    }
+  }
+}

@@ -1,0 +1,29 @@
+package terraform_test
+
+import (
+	"os/exec"
+	"slices"
+	"strings"
+	"testing"
+)
+
+func TestTheApplyWaitsForTheSetup(t *testing.T) {
+	for name, c := range map[string]struct {
+		statuses       []string
+		timeout, fails string
+	}{
+		"a machine that starts":  {[]string{"refused", "", "Pending", "Success"}, "60", ""},
+		"a setup that fails":     {[]string{"Pending", "Failed"}, "60", "has the status Failed"},
+		"a machine that is away": {[]string{""}, "0", "has the status unknown"},
+	} {
+		w := mustAnswer(t)
+		w.answer(t, "describe-instance-associations-status", c.statuses...)
+		cmd := exec.Command("modules/cockroachdb/files/await-setup")
+		cmd.Env = slices.Concat(w.env, strings.Fields("REGION=r INSTANCE=i ASSOCIATION=a POLL=0 TIMEOUT="+c.timeout))
+		out, err := cmd.CombinedOutput()
+		calls := strings.Count(w.calls(t), "\n")
+		if (err != nil) != (c.fails != "") || !strings.Contains(string(out), c.fails) || calls != len(c.statuses) {
+			t.Errorf("%s: %v after %d calls, want %q after %d\n%s", name, err, calls, c.fails, len(c.statuses), out)
+		}
+	}
+}
