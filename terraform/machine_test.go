@@ -343,7 +343,7 @@ func TestSecretsHoldWhatMachinesRead(t *testing.T) {
 		{[]string{"eu-west-1_node", "gossip", "database_node"}, []string{"modules/nodes/files/node.yaml.tftpl", "modules/nodes/main.tf"}, "/run/punchclock/secrets/"},
 		{[]string{"authorities"}, []string{"modules/observability/files/aws.yaml.tftpl", "modules/observability/collector.tf"}, "/run/otelcol/"},
 		{[]string{"eu-west-1_database", "database_operator"}, []string{"modules/cockroachdb/files/setup", "modules/cockroachdb/files/console.sh"}, "$certs/"},
-		{[]string{"authorities"}, []string{"modules/cockroachdb/files/console.sh"}, "/run/punchclock/"},
+		{[]string{"authorities"}, []string{"modules/cockroachdb/files/console.sh"}, "/etc/punchclock/"},
 	} {
 		files := make(map[string]string)
 		for _, secret := range machine.secrets {

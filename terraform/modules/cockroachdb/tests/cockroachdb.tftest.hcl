@@ -59,7 +59,7 @@ run "what_a_server_is_started_with" {
   assert {
     condition = alltrue([for flag in [
       "--cluster-name=punchclock", "--locality=region=us-east-1,zone=us-east-1b", "--advertise-addr=db2.us-east-1.internal.clock.example.com:26257",
-      "ExecStartPre=+/usr/local/bin/prepare-disk\nExecStartPre=+/usr/local/bin/database-secrets\n", "--certs-dir=/run/cockroach/certs", "--store=path=/var/lib/cockroach",
+      "ExecStartPre=+/usr/local/bin/prepare-disk\nExecStartPre=+/usr/local/bin/database-secrets\n", "--certs-dir=/etc/cockroach/certs", "--store=path=/var/lib/cockroach",
       "--join=db1.us-east-1.internal.clock.example.com:26257,db2.us-east-1.internal.clock.example.com:26257,db3.us-east-1.internal.clock.example.com:26257,db1.eu-west-1.internal.clock.example.com:26257",
       "--listen-addr=:26257", "--http-addr=:8080", "TimeoutStopSec=300\n", "TimeoutStartSec=infinity\n", "RequiresMountsFor=/var/lib/cockroach\n", "Restart=always", "Type=notify", "LimitNOFILE=65536", "ProtectSystem=strict", "NoNewPrivileges=yes", "CapabilityBoundingSet=\n",
     ] : strcontains([for f in jsondecode(split("\n", output.user_data["db2"])[1]).write_files : f.content if f.path == "/etc/systemd/system/cockroach.service"][0], flag)])
@@ -67,7 +67,7 @@ run "what_a_server_is_started_with" {
   }
   assert {
     condition = strcontains([for f in jsondecode(split("\n", output.user_data["db1"])[1]).write_files : f.content if f.path == "/usr/local/bin/database-secrets"][0],
-    "/run/cockroach/certs cockroach punchclock/us-east-1/database punchclock/database/operator")
+    "/etc/cockroach/certs cockroach punchclock/us-east-1/database punchclock/database/operator")
     error_message = "a server takes the certificates of its region and of the operator"
   }
   assert {
