@@ -27,3 +27,16 @@ func TestTheApplyWaitsForTheSetup(t *testing.T) {
 		}
 	}
 }
+
+func TestTheShellConnectsAsTheOperator(t *testing.T) {
+	values := map[string]string{"address": "db1", "operations": "ops", "deployment": "punchclock"}
+	profile := "id() { echo 0; }\n" + fill(t, "modules/cockroachdb/files/console.sh", values)
+	for variable, user := range map[string]string{
+		"PUNCHCLOCK_DATABASE_URL": "punchclock_operator", "MIGRATOR": "punchclock_migrator", "ADMIN": "root",
+	} {
+		out, err := exec.Command("sh", "-c", profile+"printenv "+variable).CombinedOutput()
+		if url := string(out); !strings.HasPrefix(url, "postgres://"+user+"@db1:") || strings.Count(url, "."+user) != 2 {
+			t.Errorf("%s is %q, %v; want name, certificate and key of %s", variable, url, err, user)
+		}
+	}
+}
