@@ -1,7 +1,9 @@
 package terraform_test
 
 import (
+	"os"
 	"os/exec"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -37,6 +39,20 @@ func TestTheShellConnectsAsTheOperator(t *testing.T) {
 		out, err := exec.Command("sh", "-c", profile+"printenv "+variable).CombinedOutput()
 		if url := string(out); !strings.HasPrefix(url, "postgres://"+user+"@db1:") || strings.Count(url, "."+user) != 2 {
 			t.Errorf("%s is %q, %v; want name, certificate and key of %s", variable, url, err, user)
+		}
+	}
+}
+
+func TestTheSetupGoesOnWithoutWriteBuffering(t *testing.T) {
+	setup, err := os.ReadFile("modules/cockroachdb/files/setup")
+	if err != nil {
+		t.Fatal(err)
+	}
+	step := regexp.MustCompile(`if .*write_buffering(?s:.*?)\nfi\n`).FindString(string(setup))
+	for answer, goesOn := range map[string]bool{"unknown cluster setting": true, "connection refused": false} {
+		err := exec.Command("bash", "-ec", "sql() { echo ERROR: "+answer+" >&2; return 1; }\n"+step).Run()
+		if (err == nil) != goesOn {
+			t.Errorf("after %q: %v, want that it goes on: %t", answer, err, goesOn)
 		}
 	}
 }

@@ -4,8 +4,6 @@ SET CLUSTER SETTING cluster.organization = '${organisation}';
 SET CLUSTER SETTING diagnostics.reporting.enabled = ${telemetry};
 -- Servers of a new version can go back to the old one until a person finishes the upgrade.
 SET CLUSTER SETTING cluster.auto_upgrade.enabled = false;
--- Lost buffered writes after savepoint errors in 25.4 and early 26.1.
-SET CLUSTER SETTING kv.transaction.write_buffering.enabled = false;
 -- Logins and all statements of administrators go into the logs, which the machines cannot delete.
 SET CLUSTER SETTING server.auth_log.sql_sessions.enabled = true;
 SET CLUSTER SETTING sql.log.admin_audit.enabled = true;
