@@ -70,7 +70,7 @@ func TestNodesAreReplaced(t *testing.T) {
 			w.answer(t, "describe-instance-refreshes", c.refreshes...)
 			w.answer(t, "start-instance-refresh", `{"InstanceRefreshId": "r-1"}`)
 			cmd := exec.Command("modules/nodes/files/roll-out")
-			cmd.Env = slices.Concat(w.env, []string{"REGION=eu-west-1", "GROUP=nodes", "TEMPLATE=lt-1", "VERSION=8", "LEAST=3", "PEAKS=2", "POLL=0"}, c.settings)
+			cmd.Env = slices.Concat(w.env, []string{"REGION=eu-west-1", "GROUP=nodes", "TEMPLATE=lt-1", "VERSION=8", "LEAST=3", "PEAKS=2", "POLL=0", "WORKSPACE=w"}, c.settings)
 			out, err := cmd.CombinedOutput()
 			if (err != nil) != (c.fails != "") || !strings.Contains(string(out), c.fails) {
 				t.Errorf("%v, want %q in\n%s", err, c.fails, out)
@@ -87,6 +87,43 @@ func TestNodesAreReplaced(t *testing.T) {
 				}
 			}
 		})
+	}
+}
+
+// TestAReadyReleaseThatFailsIsRolledBack answers with the punches before a refresh, and with those at its checkpoint.
+func TestAReadyReleaseThatFailsIsRolledBack(t *testing.T) {
+	punches := func(recorded, failed int) string {
+		return fmt.Sprintf(`{"data": {"result": [{"metric": {"outcome": "recorded"}, "value": [0, "%d"]},
+			{"metric": {"outcome": "unavailable"}, "value": [0, "%d"]}]}}`, recorded, failed)
+	}
+	for name, c := range map[string]struct {
+		before, after, pause string
+		back                 bool
+	}{
+		"a third fails":         {punches(300, 0), punches(200, 100), "600", true},
+		"the old release fails": {punches(0, 300), punches(100, 200), "600", false},
+		"a quiet night":         {punches(0, 0), punches(2, 1), "600", false},
+		"no metrics":            {"refused", "refused", "600", false},
+		"in a hurry":            {punches(300, 0), punches(200, 100), "0", false},
+	} {
+		w := mustAnswer(t)
+		w.answer(t, "describe-auto-scaling-groups", `{"AutoScalingGroups": [{"MinSize": 3}]}`)
+		w.answer(t, "start-instance-refresh", `{"InstanceRefreshId": "r-1"}`)
+		w.answer(t, "describe-instance-refreshes", `{"InstanceRefreshes": []}`,
+			`{"InstanceRefreshes": [{"Status": "InProgress"}]}`, `{"InstanceRefreshes": [{"Status": "Successful"}]}`)
+		w.answer(t, "list-workspaces", `{"workspaces": [{"workspaceId": "ws-1"}]}`)
+		w.answer(t, "export-credentials", `{"AccessKeyId": "a", "SecretAccessKey": "s", "SessionToken": "t"}`)
+		w.answer(t, "query", c.before, c.after)
+		cmd := exec.Command("bash", "-c", "curl() { cat >/dev/null; aws amp query; }; . modules/nodes/files/roll-out")
+		cmd.Env = slices.Concat(w.env,
+			strings.Fields("REGION=r GROUP=g TEMPLATE=t VERSION=8 LEAST=3 PEAKS=2 POLL=0 WORKSPACE=w"),
+			[]string{"ROLL_OUT_PAUSE=" + c.pause})
+		out, err := cmd.CombinedOutput()
+		calls := w.calls(t)
+		paused := strings.Contains(calls, `[30, 100], "CheckpointDelay": `+c.pause+"}")
+		if err != nil || !paused || strings.Contains(calls, "rollback-instance-refresh") != c.back {
+			t.Errorf("%s: %v, want a checkpoint, and a rollback: %t\n%s\n%s", name, err, c.back, out, calls)
+		}
 	}
 }
 

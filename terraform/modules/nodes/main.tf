@@ -145,8 +145,9 @@ resource "terraform_data" "roll_out" {
   provisioner "local-exec" {
     command = "${path.module}/files/roll-out"
     environment = {
-      REGION = var.name, GROUP = aws_autoscaling_group.node.name, TEMPLATE = aws_launch_template.node.id, VERSION = aws_launch_template.node.latest_version
-      LEAST  = var.size.least, PEAKS = length(local.actions)
+      REGION    = var.name, GROUP = aws_autoscaling_group.node.name, TEMPLATE = aws_launch_template.node.id, VERSION = aws_launch_template.node.latest_version
+      LEAST     = var.size.least, PEAKS = length(local.actions)
+      WORKSPACE = local.prefix # by its alias: the workspace is made after the nodes
     }
   }
 }
