@@ -55,8 +55,8 @@ resource "aws_s3_bucket_server_side_encryption_configuration" "main" {
   }
 }
 
-# A stolen role of a server can neither delete a backup nor overwrite it. Only an administrator with
-# the right to bypass the lock can.
+# A stolen role of a server cannot destroy a version of a backup. It can hide one under a newer version: see
+# terraform/day2.md. An administrator with the right to bypass the lock can destroy it.
 resource "aws_s3_bucket_object_lock_configuration" "backup" {
   for_each = { for name, b in local.buckets : name => b if b.kind == "backup" }
   region   = each.value.region
