@@ -238,3 +238,23 @@ func TestPreflight(t *testing.T) {
 		t.Errorf("%v, want one thing to do in\n%s", err, out)
 	}
 }
+
+func TestPreflightInAnAccountInUse(t *testing.T) {
+	w := mustAnswer(t)
+	w.answer(t, "get-caller-identity", `{"Account": "123456789012"}`)
+	w.answer(t, "get-region-opt-status", `{"RegionOptStatus": "ENABLED_BY_DEFAULT"}`, `{"RegionOptStatus": "DISABLED"}`)
+	w.answer(t, "get-service-quota", `{"Quota": {"Value": 5.0}}`)
+	w.answer(t, "describe-vpcs",
+		`{"Vpcs": [{}, {}, {}, {}, {"Tags": [{"Key": "punchclock:deployment", "Value": "punchclock"}]}]}`)
+	w.answer(t, "list-subscriptions", `{"Subscriptions": [
+		{"SubscriptionArn": "PendingConfirmation", "TopicArn": "arn:punchclock-us-east-1-page", "Endpoint": "anna"},
+		{"SubscriptionArn": "arn:1", "TopicArn": "arn:punchclock-us-east-1-page", "Endpoint": "ben"}]}`)
+	cmd := exec.Command("../scripts/aws-preflight")
+	cmd.Env = slices.Concat(w.env, []string{"NAT_GATEWAYS=3"})
+	out, err := cmd.CombinedOutput()
+	for _, want := range []string{"eu-west-1 is DISABLED", "3 for NAT): needs 6", "VPCs: needs 6", "reaches anna:"} {
+		if err == nil || !strings.Contains(string(out), want) {
+			t.Errorf("%v, want %q in\n%s", err, want, out)
+		}
+	}
+}
