@@ -21,6 +21,15 @@ resource "aws_route53_zone" "public" {
   }
 }
 
+# Only AWS's own CA may issue certificates for the names that devices trust.
+resource "aws_route53_record" "caa" {
+  zone_id = aws_route53_zone.public.zone_id
+  name    = var.domain
+  type    = "CAA"
+  ttl     = 3600
+  records = ["0 issue \"amazon.com\""]
+}
+
 # Every region's VPC sees the names of the private zone; each region adds its own. A private zone
 # cannot be made without a VPC: this VPC is empty and costs nothing.
 resource "aws_vpc" "anchor" {

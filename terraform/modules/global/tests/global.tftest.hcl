@@ -11,6 +11,10 @@ variables {
 
 run "what_regions_share" {
   assert {
+    condition     = aws_route53_record.caa.name == var.domain && one(aws_route53_record.caa.records) == "0 issue \"amazon.com\""
+    error_message = "only ACM may issue certificates for the domain"
+  }
+  assert {
     condition     = aws_route53_zone.public.name == "clock.example.com" && output.internal_zone.name == "internal.clock.example.com"
     error_message = "zones are ${aws_route53_zone.public.name} and ${output.internal_zone.name}"
   }
