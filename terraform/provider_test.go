@@ -1,6 +1,7 @@
 package terraform_test
 
 import (
+	"cmp"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -20,13 +21,35 @@ var olderProvider = []struct{ pattern, with string }{
 	{`>= 6.10, < 7.0`, ">= 5.0"},
 }
 
+// installedProvider returns the first of Terraform's folders of plugins that has the real provider, or nothing.
+func installedProvider() string {
+	dirs := []string{
+		"$TF_PLUGIN_CACHE_DIR", "$HOME/.terraform.d/plugins", "$HOME/.terraform.d/plugin-cache",
+		"$HOME/.local/share/terraform/plugins", "/usr/local/share/terraform/plugins", "/usr/share/terraform/plugins",
+	}
+	settings, _ := os.ReadFile(cmp.Or(os.Getenv("TF_CLI_CONFIG_FILE"), os.ExpandEnv("$HOME/.terraformrc"))) // optional
+	for _, m := range regexp.MustCompile(`(?:path|plugin_cache_dir)\s*=\s*"(.+?)"`).FindAllSubmatch(settings, -1) {
+		dirs = append(dirs, string(m[1]))
+	}
+	for _, dir := range dirs {
+		dir = os.ExpandEnv(dir)
+		if _, err := os.Stat(filepath.Join(dir, "registry.terraform.io/hashicorp/aws")); err == nil {
+			return dir
+		}
+	}
+	return ""
+}
+
 // TestTheRealProviderTakesTheValues plans each module with a provider that checks values: enumerations, names,
 // ranges, and arguments that exclude each other. The schema alone, which the other tests may have, knows none of
 // them.
 func TestTheRealProviderTakesTheValues(t *testing.T) {
 	mirror := os.Getenv(mirrorVariable)
+	if mirror == "" && !testing.Short() {
+		mirror = installedProvider()
+	}
 	if mirror == "" {
-		t.Skipf("%s names no folder with the real provider", mirrorVariable)
+		t.Skipf("%s names no folder with the real provider; long tests also search for one", mirrorVariable)
 	}
 	w := mustWorkspace(t)
 	for _, module := range append(folders(t, "modules/*"), "modules/observability/logs") {
