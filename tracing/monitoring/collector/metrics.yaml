@@ -34,6 +34,11 @@ receivers:
                 sql_service_latency_(bucket|count|sum)|storage_wal_fsync_latency_(bucket|count|sum)|txn_restarts_(serializable|writetooold|txnpush)|admission_io_overload|\
                 build_timestamp|sys_fd_(open|softlimit)|storage_(l0_sublevels|write_stalls)|requests_slow_(raft|latch|lease)|schedules_BACKUP_.*|jobs_backup_.*"
               action: keep
+        # The collector's own queues, and the spans and samples that it refused or could not send.
+        - job_name: collector
+          scrape_interval: 60s
+          static_configs:
+            - targets: ["127.0.0.1:8888"]
 
 exporters:
   prometheus_remote_write:
