@@ -8,6 +8,8 @@ name: Release
 permissions:
   contents: write
   packages: write
+  id-token: write
+  attestations: write
 
 jobs:
   release:
@@ -23,6 +25,9 @@ jobs:
           go-version-file: scripts/release/go.mod
       - run: make release
       - run: make release-test
+      - uses: actions/attest-build-provenance@v3
+        with:
+          subject-path: dist/*
       - run: gh release create "$VERSION" dist/* --verify-tag --title "$VERSION" --notes-file CHANGELOG.md
       - run: |
           echo "$GH_TOKEN" | skopeo login ghcr.io --username "$GITHUB_ACTOR" --password-stdin
