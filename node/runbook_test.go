@@ -19,7 +19,7 @@ var harmless = regexp.MustCompile(`^(punchclock (status|company (show|list)|regi
 	`audit-log|gossip keys show)\b|psql "\$OPERATOR" -c "SELECT)`)
 
 // TestRunbookCommandsRun walks RUNBOOK, docs and terraform from top to bottom, and runs each harmless command as it stands
-// there. Only the names are those of a real company.
+// there. Only the names are those of a real company. TestOperationsRunFromTopToBottom runs the other commands.
 func TestRunbookCommandsRun(t *testing.T) {
 	t.Parallel()
 	onEveryEngine(t, func(t *testing.T, w *world) {
@@ -46,7 +46,7 @@ func TestRunbookCommandsRun(t *testing.T) {
 		_, noPsql := exec.LookPath("psql")
 		ran := 0
 		for _, file := range files {
-			for _, command := range shellCommands(t, file) {
+			for _, command := range shellCommands(t, file, false) {
 				if !harmless.MatchString(command) || noPsql != nil && strings.HasPrefix(command, "psql") {
 					continue
 				}
@@ -64,8 +64,11 @@ func TestRunbookCommandsRun(t *testing.T) {
 	})
 }
 
+var inlineCommand = regexp.MustCompile("`(punchclock [^`]+)`")
+
 // shellCommands returns the commands in the blocks of a document for the shell. A command ends when its quotes are closed.
-func shellCommands(t *testing.T, file string) (list []string) {
+// With inline it also returns the commands of punchclock in sentences and tables.
+func shellCommands(t *testing.T, file string, inline bool) (list []string) {
 	t.Helper()
 	text, err := os.ReadFile(file)
 	if err != nil {
@@ -79,7 +82,15 @@ func shellCommands(t *testing.T, file string) (list []string) {
 			shell = fence && trimmed == "```sh"
 			continue
 		}
-		if !shell {
+		if inline && !fence {
+			if open += " " + trimmed; strings.Count(open, "`")%2 == 0 {
+				for _, m := range inlineCommand.FindAllStringSubmatch(open, -1) {
+					list = append(list, m[1])
+				}
+				open = ""
+			}
+		}
+		if !shell || trimmed == "" || strings.HasPrefix(trimmed, "#") {
 			continue
 		}
 		if open += trimmed; strings.Count(open, `"`)%2 == 1 || strings.HasSuffix(open, `\`) {

@@ -1,0 +1,195 @@
+package node_test
+
+import (
+	"context"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/punchclock/punchclock/node/auth"
+	"github.com/punchclock/punchclock/node/lab/cluster"
+	"github.com/punchclock/punchclock/node/punch"
+)
+
+// notRun has the beginnings of the commands that the walk leaves out, by reason. Every other command must succeed.
+var notRun = map[string]string{
+	"only AWS can answer it":             `aws |terraform |xargs .* terraform |cd live|TOPIC=`,
+	"it needs an installed machine":      `sudo |journalctl |df |iostat |ssh |echo .*(bashrc|sudo)|source `,
+	"it needs the files of a release":    `sha256sum |tar |chmod |podman |kubectl |helm `,
+	"it needs a monitoring server":       `prom[ (]|amtool `,
+	"it needs the deployment's names":    `(until )?curl |kdig `,
+	"it needs a token of a provider":     `cut .* TOKEN `,
+	"it belongs to the operator's CA":    `openssl |mkdir -p ca|for user |done$`,
+	"it needs CockroachDB":               `(timeout 10 )?cockroach |punchclock (backup|region promote|forecast --split) `,
+	"the walk sets the variables itself": `export |OPERATOR\+?=`,
+	"it is another test":                 `make test `,
+	"it runs until Ctrl-C":               `punchclock (top|console)\b`,
+	"a sentence names only a part of it": `punchclock (company create|company move|why|canary --once|punch --flush)$`,
+}
+
+// TestOperationsRunFromTopToBottom runs the commands of RUNBOOK and docs/operations in their order, with the database
+// role that each page names. They remove regions, so the cluster is the test's own. PostgreSQL keeps that short.
+func TestOperationsRunFromTopToBottom(t *testing.T) {
+	t.Parallel()
+	w := mustWalk(t)
+	pages, err := filepath.Glob("../docs/operations/*.md")
+	if err != nil {
+		t.Fatal(err)
+	}
+	ran, left := 0, make(map[string]int)
+	for _, page := range append([]string{"../RUNBOOK.md"}, pages...) {
+		for _, command := range shellCommands(t, page, page == "../RUNBOOK.md") {
+			if why := reasonNotToRun(command); why != "" {
+				left[why]++
+				continue
+			}
+			ran++
+			w.run(t, filepath.Base(page), command)
+		}
+	}
+	t.Logf("%d commands ran; left out: %v", ran, left)
+	if ran < 100 || len(left) != len(notRun) {
+		t.Errorf("%d commands ran, want 100 or more; %d of the %d reasons are in use", ran, len(left), len(notRun))
+	}
+}
+
+func reasonNotToRun(command string) string {
+	for why, pattern := range notRun {
+		if regexp.MustCompile(`^(` + pattern + `)`).MatchString(command) {
+			return why
+		}
+	}
+	return ""
+}
+
+// walk is the shell of an operator.
+type walk struct {
+	dir   string
+	env   []string
+	names []string // pairs: a placeholder and its value
+}
+
+// ownNames are the placeholders that a page means otherwise than the other pages.
+var ownNames = map[string][]string{
+	"add-region.md":    {"NAME", "sa-east", "create COMPANY", "create other"},
+	"remove-region.md": {"NAME", "sa-east"},
+	"gossip-keys.md":   {"NEW", "$(fingerprint 2)", "OLD", "$(fingerprint 2)"}, // `use` swaps the two lines
+	"install.md":       {"=URL", `="$MIGRATOR"`},
+}
+
+// ownRoles are the roles that a page asks for in its text. The default is the operator.
+var ownRoles = map[string]string{"backup.md": "ADMIN", "privacy.md": "MIGRATOR", "suspend-company.md": "MIGRATOR"}
+
+const walkFunctions = `set -eo pipefail
+pc() { env -u PUNCHCLOCK_DATABASE_URL punchclock --settings shop.yaml "$@"; }
+fingerprint() { punchclock gossip keys list "$KEYS" | sed -n "$1p"; }
+`
+
+func (w *walk) run(t *testing.T, page, command string) {
+	t.Helper()
+	script := walkFunctions
+	if role := ownRoles[page]; role != "" {
+		script += "PUNCHCLOCK_DATABASE_URL=$" + role + "\n"
+	}
+	command = strings.NewReplacer(slices.Concat(ownNames[page], w.names)...).Replace(command)
+	cmd := exec.CommandContext(testContext(t), "bash", "-c", script+command)
+	cmd.Dir, cmd.Env = w.dir, w.env
+	if out, err := cmd.CombinedOutput(); err != nil {
+		t.Errorf("%s: %s: %v\n%s", page, command, err, out)
+	}
+}
+
+// mustWalk starts a cluster with the regions, companies and files that the pages take for granted.
+func mustWalk(t *testing.T) *walk {
+	t.Helper()
+	c := mustOwnCluster(t, cluster.Postgres, "us-east-1", "eu-west-1", "eu-west")
+	if err := c.Database.CreateDatabase(testContext(t), "shop"); err != nil {
+		t.Fatal(err)
+	}
+	n, id, now := c.Region("eu-west-1")[0], punch.NewID().String(), time.Now().UTC()
+	role := func(name string) string { return c.Database.URLAs("punchclock_"+name, cluster.DatabaseName, n.Region) }
+	shop := c.Database.URLOf("shop", n.Region)
+	w := &walk{dir: t.TempDir(), names: []string{
+		"COMPANY", "acme", "EMPLOYEE", "anna", "WEBHOOK", "payroll", "PUNCH-ID", id, "PUNCH", id,
+		"DATE", now.Format(time.DateOnly), "TIME", now.Format(time.RFC3339),
+		"2026-11-30T06:00:00+01:00", now.Add(time.Hour).Format(time.RFC3339),
+		"2026-11-28T09:14:00Z", now.Format(time.RFC3339),
+		"-i NAME", "-i acme", "NAME", "eu-west", "REGION", "eu-west", "OTHER", "eu-west-1",
+		"URL", n.PublicURL, "FILE", "operator.token", "FOLDER/SERIAL", "outbox", "terraform/live/", "",
+		"/etc/punchclock/gossip.keys", c.GossipKeyFile(), "/etc/punchclock/", "",
+		"./punchclock-linux-amd64", "punchclock", "postgres://punchclock_operator@…", role("operator"),
+	}}
+	w.env = append(os.Environ(), "PATH="+filepath.Dir(mustBinary(t))+":"+os.Getenv("PATH"),
+		"GORACE=atexit_sleep_ms=0", "PUNCHCLOCK_OUTBOX=outbox", "KEYS="+c.GossipKeyFile(),
+		"OPERATOR="+role("operator"), "MIGRATOR="+role("migrator"), "ADMIN="+c.DatabaseURL(n.Region),
+		"OLD="+shop, "NEW="+role("migrator"), "PUNCHCLOCK_DATABASE_URL="+role("operator"),
+		"PUNCHCLOCK_OPS_URL="+n.OpsURL, "PUNCHCLOCK_TOKEN_FILE=operator.token")
+	files := rosterExamples(t)
+	files["operator.token"] = tokenFor(t, "acme", auth.Operator)
+	files["canary.token"] = token(t, "canary")
+	files["canary.yaml"] = fmt.Sprintf("entry: [any=%s]\nhome: [us-east-1=canary.token]\n", n.PublicURL)
+	files["shop.yaml"] = fmt.Sprintf("database-url: %q\ntoken-jwks: links.json\npublic-url: https://shop.test\n", shop)
+	files["left.csv"] = "employee;name;active_to\n4711;Carla;2020-01-31\n"
+	for name, content := range files {
+		if err := os.WriteFile(filepath.Join(w.dir, name), []byte(content), 0o600); err != nil {
+			t.Fatal(err)
+		}
+	}
+	w.run(t, "", `for id in acme canary; do
+			punchclock company create $id --name $id --home-region us-east-1 --time-zone UTC
+		done
+		punchclock employee import left.csv --company acme --rebuild
+		punchclock webhook add acme payroll https://payroll.invalid/`)
+	wantStatus(t, post(t, n, token(t, "acme"), body{"id": id, "employee": "anna", "kind": "in"}), 201, "")
+	w.run(t, "", "punchclock attendance rebuild acme --from DATE") // `attendance check` must not race with the fold
+	return w
+}
+
+// rosterExamples returns the files that the roster's page shows. Their dates move ahead: an import refuses past rules.
+func rosterExamples(t *testing.T) map[string]string {
+	t.Helper()
+	page, err := os.ReadFile("../docs/operations/roster.md")
+	if err != nil {
+		t.Fatal(err)
+	}
+	names := strings.Fields(`settings.json employees.csv badges.csv office.json assignments.csv holidays.csv
+		absences.csv`)
+	files := make(map[string]string)
+	for _, block := range regexp.MustCompile("(?s)```(\\w*)\n(.*?)```").FindAllStringSubmatch(string(page), -1) {
+		if block[1] != "sh" && len(files) < len(names) {
+			files[names[len(files)]] = strings.ReplaceAll(block[2], "2026", time.Now().AddDate(1, 0, 0).Format("2006"))
+		}
+	}
+	return files
+}
+
+// mustOwnCluster starts one node in each region, for one test.
+func mustOwnCluster(t *testing.T, engine string, regions ...string) *cluster.Cluster {
+	t.Helper()
+	if _, err := cluster.FindEngine(engine); err != nil {
+		t.Skip(err)
+	}
+	cfg := cluster.Config{Binary: mustBinary(t), Engine: engine, Regions: regions, NodesPerRegion: 1, JWKS: shared.jwks}
+	ctx, cancel := context.WithTimeout(t.Context(), 3*time.Minute)
+	defer cancel()
+	c, err := cluster.Start(ctx, cfg)
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() {
+		if t.Failed() {
+			c.Keep()
+			t.Log("logs are kept in", c.Dir())
+		}
+		if err := c.Stop(context.Background()); err != nil {
+			t.Error(err)
+		}
+	})
+	return c
+}
