@@ -94,6 +94,23 @@ func TestASilentSourceIsNoAbsence(t *testing.T) {
 	}
 }
 
+func TestADayThatAwaitsAReportIsFoldedAgain(t *testing.T) {
+	w := newWorld(t, "Europe/Berlin")
+	w.roster(officeHours)
+	w.line.Sources[0].CompleteUntil = w.local("2026-11-02 08:03")
+	grace, folds := w.local("2026-11-02 08:05"), 0
+	for w.now = grace; !w.now.IsZero() && folds <= 100; folds++ {
+		again := w.day("2026-11-02").FoldAgainAt
+		if again.Sub(w.now) > max(duration(t, "1m"), w.now.Sub(grace)/4) {
+			t.Fatalf("at %s the next fold is at %s, want it within a quarter of the age", w.now, again)
+		}
+		w.now = again
+	}
+	if folds < 62 || folds > 100 {
+		t.Errorf("%d folds, want one on each of 62 days, and 100 at most", folds)
+	}
+}
+
 func TestAnAbsenceCanBecomeNotKnownByTimeAlone(t *testing.T) {
 	w := newWorld(t, "Europe/Berlin")
 	w.roster(officeHours)

@@ -95,7 +95,7 @@ type Day struct {
 	Complete Complete  `json:"complete"`
 	// Provisional days can change without another punch: the date is not over, or a session is open.
 	Provisional bool `json:"provisional,omitempty"`
-	// FoldAgainAt is when the day can change by the passing of time alone. It is zero when it cannot.
+	// FoldAgainAt is when time alone, or the report of a source, can have changed the day. Otherwise it is zero.
 	FoldAgainAt time.Time `json:"fold_again_at,omitzero"`
 	Inputs      Inputs    `json:"inputs"`
 }

@@ -125,11 +125,11 @@ func (w *dayWork) withoutPunch() Status {
 		return Expected
 	}
 	if len(w.f.in.Sources) == 0 {
-		return NotKnownYet
+		return w.awaitReport()
 	}
 	for _, s := range w.f.in.Sources {
 		if s.CompleteUntil.Unix() < need {
-			return NotKnownYet
+			return w.awaitReport()
 		}
 		// The same source holds the absence back when it is silent for longer.
 		if until := s.CompleteUntil.Unix(); until < w.shifts[len(w.shifts)-1].shift.end {
@@ -137,4 +137,17 @@ func (w *dayWork) withoutPunch() Status {
 		}
 	}
 	return Absent
+}
+
+// awaitReport asks for another fold, because the report of a source causes none. The pause is a quarter of the time
+// since the grace, from a minute to a day. The instants do not depend on now, so a fold between two writes nothing.
+func (w *dayWork) awaitReport() Status {
+	const minute, day = 60, 24 * 60 * 60
+	const longest = 62 * day // the month has been paid, and a silent source is forgotten
+	grace, age := w.shifts[0].graceEnd(), int64(0)
+	for age <= longest && grace+age <= w.f.now.Unix() {
+		age += min(max(age/4, minute), day)
+	}
+	w.changesAt(grace + age)
+	return NotKnownYet
 }

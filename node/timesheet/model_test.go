@@ -87,7 +87,16 @@ func (w *world) employee() string {
 // act does one thing that can happen to a company.
 func (w *world) act() {
 	c := w.m.companies["acme"]
-	switch rapid.SampledFrom([]string{"punch", "punch", "punch", "correct", "roster", "crash", "fold", "sweep", "time", "close", "upgrade"}).Draw(w.t, "act") {
+	acts := []string{
+		"punch", "punch", "punch", "correct", "roster", "crash", "fold", "sweep", "time", "close", "upgrade", "contact",
+	}
+	switch rapid.SampledFrom(acts).Draw(w.t, "act") {
+	case "contact":
+		if rapid.Bool().Draw(w.t, "after all folds") {
+			w.settle()
+			w.now = w.now.Truncate(time.Hour).Add(time.Hour) // a history must not end in the first minutes of a date
+		}
+		c.sources = []attendance.Source{{Name: "gate", CompleteUntil: w.now}}
 	case "punch":
 		w.punch()
 	case "correct":
@@ -209,6 +218,9 @@ func (w *world) step() {
 
 // settle lets the node work until nothing is left: what the clock of a quiet night does.
 func (w *world) settle() {
+	if w.m.companies["acme"].sources != nil {
+		w.now = w.now.Add(24 * time.Hour) // the longest pause of a day that awaits a report
+	}
 	w.start()
 	for range 200 {
 		w.now = w.now.Add(time.Minute)

@@ -43,6 +43,7 @@ type modelCompany struct {
 	pending   []Pending
 	foldedAt  map[DayKey]time.Time
 	holdings  []Holding
+	sources   []attendance.Source
 }
 
 type modelEmployee struct {
@@ -99,7 +100,7 @@ func (m *modelStore) sheet(w Work, known RulesVersions) Sheet {
 		e := m.employee(w.Company, span.Employee)
 		s.Rows = append(s.Rows, Row{Fill: w.Fill, NewestPunch: e.recorded, Timeline: attendance.Timeline{
 			Company: w.Company, Employee: span.Employee, Rostered: e.known, From: span.From, To: span.To, Punches: c.punchesOf(span.Employee),
-			Corrections: slices.Concat(e.corrections, c.shared), Assignments: e.assignments,
+			Corrections: slices.Concat(e.corrections, c.shared), Assignments: e.assignments, Sources: c.sources,
 		}})
 	}
 	return s
