@@ -7,6 +7,7 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/node/zone"
 	"github.com/punchclock/punchclock/region"
@@ -47,7 +48,7 @@ const (
 FROM unnest($2::text[]) AS u (company_id)
 JOIN periods AS p
     ON p.crdb_region = $1::text::crdb_internal_region AND p.company_id = u.company_id`
-	sourcesOfSQL = `SELECT s.company_id, s.source, s.complete_until, s.waiting
+	sourcesOfSQL = `SELECT s.company_id, s.source, s.complete_until, s.waiting, s.last_contact
 FROM unnest($2::text[]) AS u (company_id)
 JOIN sources AS s
     ON s.crdb_region = $1::text::crdb_internal_region AND s.company_id = u.company_id`
@@ -110,6 +111,7 @@ type sheetLoader struct {
 	window  daySpan            // the days whose punches the spans need, apart from corrections
 	punched map[string]daySpan // those of the window with punches, by company
 	sources map[string][]attendance.Source
+	retired map[string][]attendance.Source // no longer expected
 
 	holdings map[timesheet.Badge][]timesheet.Holding
 	held     map[employeeKey][]timesheet.Holding
@@ -234,8 +236,15 @@ func (l *sheetLoader) queueCompanies(b *pgx.Batch, companies []string) {
 		return
 	}
 	var src attendance.Source
-	l.queue(b, sourcesOfSQL, []any{companies}, []any{&company, &src.Name, &src.CompleteUntil, &src.Waiting}, func() error {
-		l.sources[company] = append(l.sources[company], src)
+	var heard time.Time
+	l.retired = make(map[string][]attendance.Source)
+	targets := []any{&company, &src.Name, &src.CompleteUntil, &src.Waiting, &heard}
+	l.queue(b, sourcesOfSQL, []any{companies}, targets, func() error {
+		into := l.retired
+		if s := (board.Source{LastContact: heard, Waiting: src.Waiting}); s.Expected(time.Now()) {
+			into = l.sources
+		}
+		into[company] = append(into[company], src)
 		return nil
 	})
 }
@@ -334,6 +343,9 @@ func (l *sheetLoader) chooseSources() {
 	for i := range l.sheets {
 		s := &l.sheets[i]
 		all := l.sources[s.Company]
+		if all == nil {
+			all = l.retired[s.Company] // their reports remain the evidence of old absences
+		}
 		for j := range s.Rows {
 			r := &s.Rows[j]
 			used := make(map[string]struct{})
