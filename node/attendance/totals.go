@@ -43,6 +43,14 @@ func Sum(days []Day) Period {
 	return p
 }
 
+// Adjust adds the difference of a day in a closed period.
+func (p *Period) Adjust(t Totals, rounded int64, premiums []Amount) {
+	p.Totals, p.WorkedRounded = p.Plus(t), p.WorkedRounded+rounded
+	for _, a := range premiums {
+		p.addPremium(a)
+	}
+}
+
 func (p *Period) addPremium(a Amount) {
 	i, found := slices.BinarySearchFunc(p.Premiums, a.Premium, func(have Amount, name string) int { return strings.Compare(have.Premium, name) })
 	if !found {

@@ -1,6 +1,7 @@
 package crdb
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"time"
@@ -8,6 +9,7 @@ import (
 	"github.com/jackc/pgx/v5"
 	"github.com/jackc/pgx/v5/pgxpool"
 
+	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/feed"
 	"github.com/punchclock/punchclock/node/punch"
 )
@@ -19,10 +21,15 @@ const (
 		WHERE HERE(days)
 			AND work_date BETWEEN $4 AND $5 AND (work_date, employee_id) > ($6, $7)
 		ORDER BY work_date, employee_id LIMIT $8`
-	exportDaysByEmployeeSQL = `SELECT employee_id, work_date, revision, document FROM days
-		WHERE HERE(days)
+	daysByEmployee = ` FROM days WHERE HERE(days)
 			AND work_date BETWEEN $4 AND $5 AND (employee_id, work_date) > ($7, $6)
-		ORDER BY employee_id, work_date LIMIT $8`
+		ORDER BY employee_id, work_date`
+	// exportTotalsSQL merges days and adjustments. Without a bound for %s each page would read all later adjustments.
+	exportTotalsSQL = `(SELECT employee_id, work_date, 0::int8 AS seq, document` + daysByEmployee + ` LIMIT $8)
+		UNION ALL (SELECT a.employee_id, a.work_date, a.seq, a.document FROM adjustments AS a
+			WHERE HERE(a) AND ` + booked + ` AND (a.employee_id, a.work_date, a.seq) > ($7, $6, $9) %s
+			ORDER BY 1, 2, 3 LIMIT $8)
+		ORDER BY 1, 2, 3 LIMIT $8`
 	exportPunchesSQL = `SELECT employee_id, punch_id, coalesce(home_region, crdb_region::text), kind, punched_at, received_at, recorded_at,
 			zone, utc_offset, entry_region, late, review, coalesce(source, ''), coalesce(note, '') FROM punches
 		WHERE HERE(punches)
@@ -53,7 +60,7 @@ func (db *DB) ExportDays(
 ) (list []feed.DayRow, err error) {
 	sql, lastDate, last := exportDaysSQL, time.Time{}, ""
 	if byEmployee {
-		sql = exportDaysByEmployeeSQL
+		return db.exportTotals(ctx, home, q, cmp.Or(after, &feed.DayRow{}), limit)
 	}
 	if after != nil {
 		lastDate, last = after.Date.Time(), after.Employee
@@ -70,6 +77,32 @@ func (db *DB) ExportDays(
 			d.Date = dateOf(date)
 			return d, err
 		})
+		return err
+	})
+	return list, err
+}
+
+// exportTotals returns a page of days and of the adjustments that their dates pay, by employee.
+func (db *DB) exportTotals(
+	ctx context.Context, home string, q feed.ExportQuery, after *feed.DayRow, limit int,
+) (list []feed.DayRow, err error) {
+	_, err = db.look(ctx, home, q.Company, board.Look{Fresh: true}, func(ctx context.Context, v *view) error {
+		args := []any{q.From.Time(), q.To.Time(), after.Date.Time(), after.Employee, limit}
+		next, err := collect(ctx, v, pgx.RowTo[string],
+			`SELECT employee_id`+daysByEmployee+` LIMIT 1 OFFSET $8`, args...)
+		if err != nil {
+			return err
+		}
+		args, bound := append(args, after.Adjustment), ``
+		if len(next) > 0 {
+			args, bound = append(args, next[0]), `AND a.employee_id <= $10`
+		}
+		list, err = collect(ctx, v, func(row pgx.CollectableRow) (d feed.DayRow, err error) {
+			var date time.Time
+			err = row.Scan(&d.Employee, &date, &d.Adjustment, &d.Document)
+			d.Date = dateOf(date)
+			return d, err
+		}, fmt.Sprintf(exportTotalsSQL, bound), args...)
 		return err
 	})
 	return list, err

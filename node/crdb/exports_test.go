@@ -9,8 +9,10 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/feed"
 	"github.com/punchclock/punchclock/node/punch"
+	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 // TestExportsReadEachRowOnce exports more rows than a page holds, before and during a move.
@@ -91,5 +93,61 @@ func TestExportsReadEachRowOnce(t *testing.T) {
 		s.exec(`UPDATE days SET crdb_region = 'eu-west' WHERE company_id = $1 AND employee_id < 'e-3'`, company)
 		s.exec(`UPDATE punches SET crdb_region = 'eu-west' WHERE company_id = $1 AND employee_id < 'e-3'`, company)
 		check("during a move")
+	})
+}
+
+// TestTheNextDatesPayAdjustments closes a period before its punches are folded, and declares no other one. Anna has
+// left, ben works on, and cleo is not in the roster.
+func TestTheNextDatesPayAdjustments(t *testing.T) {
+	onEveryEngine(t, func(t *testing.T, s *store) {
+		const home = string(foldHome)
+		company := s.company(home)
+		date, at := workday()
+		s.employee(company, home, "anna", "Anna", "paint")
+		s.exec(`UPDATE employees SET active_to = $2 WHERE company_id = $1`, company, at("23:00"))
+		s.day(company, home, "ben", date+7, attendance.Present)
+		s.day(company, home, "ben", date+8, attendance.Present)
+		for _, id := range []string{"anna", "ben", "cleo"} {
+			s.record(company, id, punch.In, at("08:00"))
+			s.record(company, id, punch.Out, at("08:10"))
+		}
+		closed := timesheet.Period{Name: "w1", From: date, To: date + 6, Closed: true}
+		if _, err := s.SetPeriod(s.ctx, foldHome, company, closed, ""); err != nil {
+			t.Fatal(err)
+		}
+		s.rebuild(company, date, date)
+		for team, want := range map[string]int{"": 3, "paint": 1} {
+			scope := board.Scope{Company: company, Team: team}
+			span := board.Span{Scope: scope, From: date + 7, To: date + 13, Limit: 9}
+			people, _, _, err := s.People(s.ctx, home, span, board.Look{Fresh: true})
+			if err != nil || len(people) != want || people[0].Name != "Anna" || len(people[0].Adjustments) != 1 {
+				t.Errorf("team %q has %+v, %v; want %d with adjustments", team, people, err, want)
+			}
+		}
+		atHome := func(_ context.Context, _ string, read func(string) error) error { return read(home) }
+		const rest = ",0,0,0,0,0,0,0,,1,600\r\n"
+		for from, want := range map[attendance.Date]string{
+			date: "rows=0,", date + 14: "rows=0,",
+			date + 7: "anna,0,0,0,,600,600" + rest + "ben,2,0,0,,7800,7800" + rest + "cleo,0,0,0,,600,600" + rest,
+		} {
+			q := feed.ExportQuery{Company: company, What: "totals", Format: "csv", From: from, To: from + 6}
+			var out bytes.Buffer
+			e, err := feed.Begin(s.ctx, s.DB, atHome, q, feed.Completeness{})
+			if err == nil {
+				err = e.Write(s.ctx, &out, func() error { return nil })
+			}
+			if err != nil || !strings.Contains(out.String(), want) {
+				t.Errorf("the totals from %s are\n%s%v; want\n%s", from, &out, err, want)
+			}
+		}
+		var last *feed.DayRow
+		q := feed.ExportQuery{Company: company, From: date + 7, To: date + 13}
+		for _, want := range []string{"anna", "ben", "ben", "ben", "cleo"} {
+			page, err := s.ExportDays(s.ctx, home, q, last, true, 1)
+			if err != nil || len(page) != 1 || page[0].Employee != want {
+				t.Fatalf("the page after %+v is %+v, %v; want %s", last, page, err, want)
+			}
+			last = &page[0]
+		}
 	})
 }

@@ -27,7 +27,10 @@ func (db *DB) People(ctx context.Context, home string, s board.Span, look board.
 	return people, more, age, err
 }
 
-// people returns the employees of a page without their days: the roster's, and those with a day in the span.
+// booked is the condition that the dates $4 to $5 pay an adjustment a. Its period may have been undeclared at the fold.
+const booked = `a.work_date < $5 AND (a.document::jsonb->>'booked_on')::date BETWEEN $4 AND $5`
+
+// people returns the employees of a page without their days: the roster's, and those with a day or an adjustment.
 func (v *view) people(ctx context.Context, s board.Span) (people []board.Person, more bool, err error) {
 	if s.Employee != "" {
 		people, err = collect(ctx, v, scanPerson, `SELECT e.employee_id, e.name, e.team FROM employees AS e
@@ -37,20 +40,22 @@ func (v *view) people(ctx context.Context, s board.Span) (people []board.Person,
 		}
 		return people, false, err
 	}
-	sql := `SELECT coalesce(e.employee_id, d.employee_id) AS id, coalesce(e.name, ''), coalesce(e.team, '') FROM
-		(SELECT * FROM employees AS e WHERE HERE(e) AND e.employee_id > $6 AND (e.active_from IS NULL OR e.active_from < $5::date + 2)
-			AND (e.active_to IS NULL OR e.active_to > $4::date - 1) ORDER BY e.employee_id LIMIT $7) AS e
-		FULL JOIN
-		(SELECT DISTINCT d.employee_id FROM days AS d WHERE HERE(d) AND d.employee_id > $6 AND d.work_date BETWEEN $4 AND $5
-			ORDER BY d.employee_id LIMIT $7) AS d
-		ON d.employee_id = e.employee_id ORDER BY id LIMIT $7`
+	const page = ` ORDER BY 1 LIMIT $7)`
+	roster := `(SELECT e.employee_id FROM employees AS e WHERE HERE(e) AND e.employee_id > $6
+		AND (e.active_from IS NULL OR e.active_from < $5::date + 2)
+		AND (e.active_to IS NULL OR e.active_to > $4::date - 1)`
+	adjusted := ` UNION (SELECT DISTINCT a.employee_id FROM adjustments AS a WHERE HERE(a) AND a.employee_id > $6
+		AND (a.work_date BETWEEN $4 AND $5 OR ` + booked + `)`
+	ids := roster + page + adjusted + page + ` UNION (SELECT DISTINCT d.employee_id FROM days AS d
+		WHERE HERE(d) AND d.employee_id > $6 AND d.work_date BETWEEN $4 AND $5` + page
 	args := []any{s.From.Time(), s.To.Time(), s.After, s.Limit + 1}
 	if s.Team != "" {
-		sql = `SELECT e.employee_id, e.name, e.team FROM employees AS e WHERE HERE(e) AND e.team = $8 AND e.employee_id > $6
-			AND (e.active_from IS NULL OR e.active_from < $5::date + 2) AND (e.active_to IS NULL OR e.active_to > $4::date - 1)
-			ORDER BY e.employee_id LIMIT $7`
+		ids = roster + ` AND e.team = $8` + page + adjusted +
+			` AND a.employee_id IN (SELECT e.employee_id FROM employees AS e WHERE HERE(e) AND e.team = $8)` + page
 		args = append(args, s.Team)
 	}
+	sql := `SELECT i.employee_id, coalesce(e.name, ''), coalesce(e.team, '') FROM (` + ids + `) AS i
+		LEFT JOIN employees AS e ON HERE(e) AND e.employee_id = i.employee_id ORDER BY 1 LIMIT $7`
 	if people, err = collect(ctx, v, scanPerson, sql, args...); err == nil && len(people) > s.Limit {
 		people, more = people[:s.Limit], true
 	}
@@ -92,13 +97,12 @@ func (v *view) days(ctx context.Context, s board.Span, people []board.Person) er
 	return err
 }
 
-// adjustments adds the differences of closed days in the span, and the differences that a period in the span pays.
+// adjustments adds the differences of closed days in the span, and the differences that the span pays.
 func (v *view) adjustments(ctx context.Context, s board.Span, people []board.Person) error {
 	ids, places := byEmployee(people)
 	rows, err := v.query(ctx, `SELECT a.employee_id, a.period, a.work_date, a.document, a.made_at FROM adjustments AS a
-		WHERE HERE(a) AND a.employee_id = ANY ($4::text[]) AND (a.work_date BETWEEN $5 AND $6 OR EXISTS (
-			SELECT 1 FROM periods AS p WHERE HERE(p) AND p.period = a.period AND p.from_date <= $6 AND p.to_date >= $5))
-		ORDER BY a.employee_id, a.work_date, a.seq`, ids, s.From.Time(), s.To.Time())
+		WHERE HERE(a) AND a.employee_id = ANY ($6::text[]) AND (a.work_date BETWEEN $4 AND $5 OR `+booked+`)
+		ORDER BY a.employee_id, a.work_date, a.seq`, s.From.Time(), s.To.Time(), ids)
 	if err != nil {
 		return err
 	}

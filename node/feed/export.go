@@ -7,6 +7,7 @@ import (
 	"encoding/hex"
 	"fmt"
 	"io"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -17,12 +18,14 @@ import (
 	"github.com/punchclock/punchclock/node/punch"
 )
 
-// DayRow is a stored day.
+// DayRow is a stored day, or an adjustment of it.
 type DayRow struct {
 	Employee string
 	Date     attendance.Date
 	Revision int64
-	Document string // an attendance.Day
+	Document string // an attendance.Day, or a timesheet.Adjustment
+	// Adjustment is the number of the adjustment's change, and 0 for a day.
+	Adjustment int64
 }
 
 // PunchRow is a stored punch with what a receipt does not show.
@@ -35,11 +38,14 @@ type PunchRow struct {
 type Completeness struct {
 	Until       string   // local time with its offset, empty if no source is known
 	Outstanding []string // sources that hold the last date back
+	// Dates says up to when each date is complete.
+	Dates map[attendance.Date]time.Time
 }
 
 // ExportStore reads pages of an export. Each call returns at most limit rows behind a row, in the order of their keys.
 type ExportStore interface {
-	// ExportDays returns days by date and employee, or by employee and date.
+	// ExportDays returns days by date and employee, or by employee and date. By employee it also returns the
+	// adjustments that are booked on the dates.
 	ExportDays(ctx context.Context, home string, q ExportQuery, after *DayRow, byEmployee bool, limit int) ([]DayRow, error)
 	ExportPunches(ctx context.Context, home string, q ExportQuery, after *PunchRow, limit int) ([]PunchRow, error)
 	// AuditExport writes to the audit log that the actor of the context reads the rows.
@@ -62,7 +68,8 @@ var Exports = map[string][]string{
 		"late", "needs_review", "home_region", "entry_region"},
 	"days": append([]string{"date", "employee", "revision", "status", "marks", "zone", "shift", "provisional", "complete_until", "punches"},
 		totalColumns...),
-	"totals": append([]string{"employee", "days", "not_known_yet_days", "provisional_days", "complete_until"}, totalColumns...),
+	"totals": slices.Concat([]string{"employee", "days", "not_known_yet_days", "provisional_days", "complete_until"},
+		totalColumns, []string{"adjustments", "adjusted_worked_seconds"}),
 }
 
 var totalColumns = []string{
@@ -91,10 +98,10 @@ func Begin(ctx context.Context, store ExportStore, atHome AtHome, q ExportQuery,
 	})
 }
 
-// ETag identifies the content of the export. It is strong: the same rows make the same bytes. Raise the leading 1 when
+// ETag identifies the content of the export. It is strong: the same rows make the same bytes. Raise the leading 2 when
 // the columns or their format change.
 func (e *Export) ETag() string {
-	sum := sha256.Sum256(fmt.Appendf(nil, "1 %s %s %s %s %s %s %s %q", e.Company, e.What, e.Format, e.From, e.To, e.mark,
+	sum := sha256.Sum256(fmt.Appendf(nil, "2 %s %s %s %s %s %s %s %q", e.Company, e.What, e.Format, e.From, e.To, e.mark,
 		e.Complete.Until, e.Complete.Outstanding))
 	return `"` + hex.EncodeToString(sum[:16]) + `"`
 }
@@ -155,8 +162,14 @@ func (e *Export) punches(ctx context.Context, w *rowWriter, flush func() error) 
 	}
 }
 
+// document is a day, or the members of an adjustment that a total needs. Both have totals and premiums.
+type document struct {
+	attendance.Day
+	WorkedRounded int64 `json:"worked_rounded_seconds"` // of an adjustment
+}
+
 // eachDay calls take for each day.
-func (e *Export) eachDay(ctx context.Context, byEmployee bool, take func(*DayRow, *attendance.Day) error, after func() error) error {
+func (e *Export) eachDay(ctx context.Context, byEmployee bool, take func(*DayRow, *document) error, after func() error) error {
 	var last *DayRow
 	for {
 		var page []DayRow
@@ -165,7 +178,7 @@ func (e *Export) eachDay(ctx context.Context, byEmployee bool, take func(*DayRow
 			return err
 		})
 		for i := 0; err == nil && i < len(page); i++ {
-			var day attendance.Day
+			var day document
 			if err = json.Unmarshal([]byte(page[i].Document), &day); err != nil {
 				return fmt.Errorf("the day %s of an employee is not readable: %w", page[i].Date, err)
 			}
@@ -182,27 +195,37 @@ func (e *Export) eachDay(ctx context.Context, byEmployee bool, take func(*DayRow
 }
 
 func (e *Export) days(ctx context.Context, w *rowWriter, flush func() error) error {
-	return e.eachDay(ctx, false, w.day, func() error { return w.flush(flush) })
+	return e.eachDay(ctx, false, func(row *DayRow, d *document) error {
+		d.Complete.Until = e.Complete.Dates[row.Date]
+		return w.day(row, &d.Day)
+	}, func() error { return w.flush(flush) })
 }
 
-// totals adds up the days of one employee after the other. Days of one employee are at most as many as the dates.
+// totals adds up the days and adjustments of one employee after the other.
 func (e *Export) totals(ctx context.Context, w *rowWriter, flush func() error) error {
-	var employee string
-	var days []attendance.Day
+	var total wireTotal
+	var days []attendance.Day // at most as many as the dates
 	done := func() error {
-		if len(days) == 0 {
+		if total.Employee == "" {
 			return nil
 		}
-		p := attendance.Sum(days)
-		days = days[:0]
-		return w.total(employee, &p)
+		adjusted := total.Period
+		total.Period, total.AdjustedWorked = attendance.Sum(days), adjusted.Worked
+		total.Adjust(adjusted.Totals, adjusted.WorkedRounded, adjusted.Premiums)
+		total.CompleteUntil = e.Complete.Dates[e.To]
+		return w.total(&total)
 	}
-	err := e.eachDay(ctx, true, func(row *DayRow, day *attendance.Day) error {
-		var err error
-		if row.Employee != employee {
+	err := e.eachDay(ctx, true, func(row *DayRow, d *document) (err error) {
+		if row.Employee != total.Employee {
 			err = done()
+			total, days = wireTotal{Employee: row.Employee}, days[:0]
 		}
-		employee, days = row.Employee, append(days, *day)
+		if row.Adjustment == 0 {
+			days = append(days, d.Day)
+		} else {
+			total.Adjustments++
+			total.Adjust(d.Totals, d.WorkedRounded, d.Premiums)
+		}
 		return err
 	}, func() error { return w.flush(flush) })
 	if err == nil {

@@ -46,11 +46,13 @@ type wireDay struct {
 	Employee string          `json:"employee"`
 	Revision int64           `json:"revision"`
 	Day      jsontext.Value  `json:"day"`
+	Until    string          `json:"complete_until,omitempty"`
 }
 
 func (w *rowWriter) day(row *DayRow, d *attendance.Day) error {
 	if w.csv == nil {
-		return w.object(wireDay{row.Date, row.Employee, row.Revision, jsontext.Value(row.Document)})
+		until := stamp(d.Complete.Until)
+		return w.object(wireDay{row.Date, row.Employee, row.Revision, jsontext.Value(row.Document), until})
 	}
 	var marks, shifts []string
 	for _, m := range d.Marks {
@@ -69,14 +71,17 @@ func (w *rowWriter) day(row *DayRow, d *attendance.Day) error {
 type wireTotal struct {
 	Employee string `json:"employee"`
 	attendance.Period
+	Adjustments    int   `json:"adjustments"`
+	AdjustedWorked int64 `json:"adjusted_worked_seconds"` // their part of the worked time
 }
 
-func (w *rowWriter) total(employee string, p *attendance.Period) error {
+func (w *rowWriter) total(p *wireTotal) error {
 	if w.csv == nil {
-		return w.object(wireTotal{employee, *p})
+		return w.object(p)
 	}
-	cells := []string{employee, strconv.Itoa(p.Days), strconv.Itoa(p.NotKnownYet), strconv.Itoa(p.Provisional), stamp(p.CompleteUntil)}
-	return w.cells(append(cells, totalCells(p.Totals, p.WorkedRounded, p.Premiums)...))
+	cells := []string{p.Employee, strconv.Itoa(p.Days), strconv.Itoa(p.NotKnownYet), strconv.Itoa(p.Provisional), stamp(p.CompleteUntil)}
+	cells = append(cells, totalCells(p.Totals, p.WorkedRounded, p.Premiums)...)
+	return w.cells(append(cells, strconv.Itoa(p.Adjustments), strconv.FormatInt(p.AdjustedWorked, 10)))
 }
 
 // totalCells are the cells of totalColumns. Premiums are as night=3600;sunday=7200.

@@ -256,3 +256,17 @@ func TestABrokenExportBreaksItsConnection(t *testing.T) {
 		t.Errorf("%d lines, then %v; want a broken connection", rows, err)
 	}
 }
+
+func TestExportedRowsSayUpToWhenTheyAreComplete(t *testing.T) {
+	today := attendance.DateOf(now)
+	rows := &rowsOf{days: []feed.DayRow{{Employee: "anna", Date: today - 1, Document: `{"complete":{}}`}}}
+	h := newHarness(t, func(c *Config, d *Deps) { withSheets(newSheets(t))(c, d); d.Exports = rows })
+	for what, want := range map[string]string{"days": "2026-03-01T04:00:00", "totals": "2026-03-01T08:40:00"} {
+		for format, line := range map[string]int{"csv": 1, "jsonl": 0} {
+			got := h.get(t, "/v1/export/"+what+"?from=2026-02-28&to=2026-03-01&format="+format, auth.Payroll, "p")
+			if row := strings.Split(string(got.body), "\n")[line]; !strings.Contains(row, want) {
+				t.Errorf("%s as %s has %s, want it complete until %s", what, format, row, want)
+			}
+		}
+	}
+}

@@ -87,6 +87,11 @@ func (a *API) beginExport(c *call, q feed.ExportQuery) (*feed.Export, error) {
 		for i := range w.Outstanding {
 			complete.Outstanding[i] = w.Outstanding[i].Source
 		}
+		complete.Dates = make(map[attendance.Date]time.Time)
+		for d := (attendance.Day{Date: q.From}); d.Date <= q.To; d.Date++ {
+			co.fill(&d)
+			complete.Dates[d.Date] = d.Complete.Until
+		}
 		return nil
 	})
 	if err != nil {

@@ -387,7 +387,8 @@ paths:
       summary: The timesheet of a span of dates
       description: |
         The sums of each employee, exactly and rounded, in the order of the employees' ids. `adjustments` are the
-        differences of days in closed periods: of dates in the span, and those that a period in the span pays.
+        differences of days in closed periods: of dates in the span, and those that the span pays. The span pays a
+        difference if it holds its `booked_on`. The sums are without adjustments, unlike the export of totals.
       parameters:
         - {$ref: "#/components/parameters/FromDate"}
         - {$ref: "#/components/parameters/ToDate"}
@@ -642,6 +643,8 @@ paths:
         period that is not complete is closed only with `accept_incomplete`. The dates of a period cannot change, and
         periods share no date. A period with adjustments cannot be opened again. The answer and the stored closing say up
         to when the period was complete. For managers of the company, `payroll` and operators.
+
+        Closing does not wait for folds. A punch or a correction that is not folded yet becomes an adjustment.
       requestBody:
         required: true
         content:
@@ -989,6 +992,10 @@ paths:
         of CSV that a spreadsheet would take for a formula begins with `'`. For managers of the company, `payroll` and
         operators. A node serves four exports at once and answers others 503. An export ends after ten minutes, and
         when its reader takes nothing for 30 s. From level 2 of degradation on there are no exports.
+
+        `totals` is what to pay: the days, plus the adjustments whose `booked_on` lies in the dates. `adjustments`
+        counts them, and `adjusted_worked_seconds` is their part of `worked_seconds`. `days` has closed days as they
+        were closed.
       parameters:
         - name: from
           in: query
@@ -1730,7 +1737,7 @@ components:
             type: object
             required: [period, work_date, made_at, change]
             properties:
-              period: {type: string, description: The period that pays the difference.}
+              period: {type: string, description: The period that pays the difference; empty if it was undeclared.}
               work_date: {type: string, format: date}
               made_at: {$ref: "#/components/schemas/LocalTime"}
               change: {type: object, description: The difference to what was paid.}
