@@ -98,7 +98,12 @@ func (a *API) report(c *call, w punch.Waiting, ok bool, sources []string) {
 		return
 	}
 	for _, name := range sources {
-		a.deps.Contacts.Report(c.caller.Company, name, w, c.at)
+		switch {
+		case w.Until.IsZero():
+			a.deps.Contacts.Report(c.caller.Company, name, w, c.at)
+		case w.Count == 0: // the end of a file
+			a.deps.Contacts.Heard(c.caller.Company, name, c.at.Add(min(0, w.Until.Sub(c.at))))
+		}
 	}
 }
 

@@ -35,7 +35,12 @@ func (c *contacts) take() []string {
 	return lines
 }
 
-func (c *contacts) Heard(company, source string, _ time.Time) { c.add("%s %s heard", company, source) }
+func (c *contacts) Heard(company, source string, at time.Time) {
+	if now.Sub(at).Abs() > time.Minute {
+		source += " at " + at.UTC().Format(time.TimeOnly)
+	}
+	c.add("%s %s heard", company, source)
+}
 
 func (c *contacts) Report(company, source string, w punch.Waiting, _ time.Time) {
 	oldest := "-"
@@ -78,6 +83,10 @@ func TestWhatDevicesReport(t *testing.T) {
 		"a batch with the header": {
 			path: "/batch", body: batch(one("gate"), other("gate")), header: "3; oldest=2026-03-01T07:30:00Z", want: []string{"acme gate holds 3 since 07:30:00"},
 		},
+		"the end of a file": {
+			body: one("gate"), header: "0; until=2026-03-01T06:00:00Z", want: []string{"acme gate at 06:00:00 heard"},
+		},
+		"a part of a file": {body: one("gate"), header: "1; oldest=2026-03-01T06:00:00Z; until=2026-03-01T06:00:00Z"},
 		"a batch, one not recorded": {
 			path: "/batch", body: batch(one("gate"), other("gate")), header: "0", fail: map[string]error{"e-2": away},
 			want: []string{"acme gate holds 1 since 07:00:00"},

@@ -1268,6 +1268,9 @@ components:
         The punches that the device still holds besides those of this request, and when the oldest was made. `now` is the
         device's clock, and `source` names the device; without it the `source` of the punches does. A header that cannot
         be read is ignored.
+
+        `until=TIME` marks punches from a file. The request is then no report and no contact at present. With the count
+        0 it counts as a contact at TIME.
       schema: {type: string, maxLength: 256}
       example: 12; oldest=2026-11-28T08:51:00Z
     Fresh:

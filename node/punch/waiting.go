@@ -18,12 +18,15 @@ type Waiting struct {
 	Now time.Time
 	// Source names the device. Empty means the source of the request's punches.
 	Source string
+	// Until marks punches from a file, which says nothing about the device's present. With a Count of 0 the source is
+	// complete until this time.
+	Until time.Time
 }
 
 const (
 	// maxWaiting bounds the count. No outbox is larger, see highestMaxItems of the reference client.
 	maxWaiting = 1_000_000
-	// maxWaitingHeader bounds the header in bytes: a count, two times and a name.
+	// maxWaitingHeader bounds the header in bytes: a count, three times and a name.
 	maxWaitingHeader = 256
 	waitingTime      = "2006-01-02T15:04:05.999Z07:00"
 )
@@ -36,6 +39,9 @@ func (w Waiting) String() string {
 	}
 	if !w.Now.IsZero() {
 		b = w.Now.UTC().AppendFormat(append(b, "; now="...), waitingTime)
+	}
+	if !w.Until.IsZero() {
+		b = w.Until.UTC().AppendFormat(append(b, "; until="...), waitingTime)
 	}
 	if w.Source != "" {
 		b = append(append(b, "; source="...), w.Source...)
@@ -67,6 +73,8 @@ func ParseWaiting(s string) (w Waiting, ok bool) {
 			w.Oldest, ok = parseWaitingTime(value)
 		case "now":
 			w.Now, ok = parseWaitingTime(value)
+		case "until":
+			w.Until, ok = parseWaitingTime(value)
 		case "source":
 			w.Source, ok = value, ValidSource(value)
 		default:

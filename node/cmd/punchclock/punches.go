@@ -75,6 +75,7 @@ type punchImport struct {
 	each    bool
 
 	recorded, replayed, refused int
+	newest                      time.Time // of the lines that were sent
 }
 
 func (in *punchImport) run(ctx context.Context, lines *terminal.Reader) error {
@@ -89,13 +90,12 @@ func (in *punchImport) run(ctx context.Context, lines *terminal.Reader) error {
 		case err == nil && time.Until(p.At) > farAhead:
 			in.refuse(p.Line, fmt.Errorf("%s lies ahead of this machine's clock; correct the clock of the terminal or of this machine", p.At.Format(time.RFC3339)))
 			continue
-		case err == nil:
-			if batch = append(batch, p); len(batch) < client.MaxBatch {
-				continue
-			}
+		case err == nil && len(batch) < client.MaxBatch:
+			batch = append(batch, p)
+			continue
 		}
-		open := in.send(ctx, batch)
-		batch = batch[:0]
+		open := in.send(in.reporting(ctx, batch, errors.Is(err, io.EOF)), batch)
+		batch = append(batch[:0], p)
 		switch {
 		case open != nil:
 			return &exitError{exitWaiting, fmt.Errorf(
@@ -106,6 +106,20 @@ func (in *punchImport) run(ctx context.Context, lines *terminal.Reader) error {
 			return err
 		}
 	}
+}
+
+// reporting returns the context of a batch. The last one makes the terminal complete until the file's newest punch.
+func (in *punchImport) reporting(ctx context.Context, batch []terminal.Punch, last bool) context.Context {
+	for i := range batch {
+		if batch[i].At.After(in.newest) {
+			in.newest = batch[i].At
+		}
+	}
+	w := punch.Waiting{Until: in.newest}
+	if !last {
+		w.Count, w.Oldest = 1, in.newest // at least one line follows
+	}
+	return client.WithWaiting(ctx, w)
 }
 
 // send records a batch. It returns the first line that no answer has settled, or nil.

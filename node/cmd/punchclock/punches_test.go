@@ -4,6 +4,9 @@ import (
 	"bytes"
 	"errors"
 	"fmt"
+	"net/http/httptest"
+	"net/http/httputil"
+	"net/url"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -11,6 +14,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/punchclock/punchclock/node/client"
 	"github.com/punchclock/punchclock/node/client/clienttest"
 	"github.com/punchclock/punchclock/node/punch"
 )
@@ -107,5 +111,26 @@ func TestDerivedIDIsPrinted(t *testing.T) {
 	cmd.Derive = false
 	if cmd.Validate() == nil {
 		t.Error("fields of an event without --derive were accepted")
+	}
+}
+
+func TestImportIsCompleteUntilItsNewestPunch(t *testing.T) {
+	d := mustTerminal(t)
+	node, err := url.Parse(d.up[0])
+	if err != nil {
+		t.Fatal(err)
+	}
+	headers := make(chan string, 100)
+	proxy := httptest.NewServer(&httputil.ReverseProxy{Rewrite: func(r *httputil.ProxyRequest) {
+		headers <- r.In.Header.Get(punch.WaitingHeader)
+		r.SetURL(node)
+		r.Out.Close = true
+	}})
+	defer proxy.Close()
+	d.mustImport([]string{proxy.URL}, "gate", "7\t2026-09-03 12:00:00\t1\t1\r\n"+attlogLines(2*client.MaxBatch-1, 0), 0)
+	for _, count := range []string{"1;", "0;"} {
+		if got := <-headers; !strings.HasPrefix(got, count) || !strings.Contains(got, "until=2026-09-03T10:00:00Z") {
+			t.Errorf("a batch reports %q, want %s until the newest punch", got, count)
+		}
 	}
 }
