@@ -33,9 +33,10 @@ var changes = []string{
 }
 
 var want = []Payment{
-	{6, "anna", 7200}, {6, "ben", 100}, // November
-	{9, "anna", 50 - 1200}, {9, "cleo", 10}, // December, and what November has become
-	{12, "ben", 7}, // the second closing pays what is new
+	{"anna", "2026-11-02", 6, 7200}, {"ben", "2026-11-30", 6, 100}, // November
+	{"anna", "2026-11-02", 9, -1200}, {"cleo", "2026-11-03", 9, 10}, // what November has become
+	{"anna", "2026-12-01", 9, 50},
+	{"ben", "2026-12-02", 12, 7}, // the second closing pays what is new
 }
 
 // serve answers like a node, two changes at a time. It calls end with the answer after so many, which the consumer may
@@ -91,7 +92,7 @@ func TestOnlyARetentionFollowsAGap(t *testing.T) {
 	if err := json.Unmarshal([]byte(`{"seq":7,`+changes[0]+`}`), &c); err != nil {
 		t.Fatal(err)
 	}
-	books := &Books{Last: 5, Days: map[string]map[string]Day{}}
+	books := &Books{Last: 5, Days: map[string]Day{}}
 	if err := books.take(&c); err == nil || books.Last != 5 {
 		t.Errorf("took change 7 after change 5: %v, now at %d", err, books.Last)
 	}
@@ -100,5 +101,23 @@ func TestOnlyARetentionFollowsAGap(t *testing.T) {
 	}
 	if err := books.take(&change{Seq: 9, Kind: "retention"}); err != nil || books.Last != 9 {
 		t.Errorf("a retention after a gap: %v, now at %d", err, books.Last)
+	}
+}
+
+func TestAnErasedEmployeeIsPaidOnce(t *testing.T) {
+	day, closing, erasure := changes[0], changes[5], `"kind":"erasure","employee":"anna"`
+	renamed := strings.Replace(day, "anna", "erased-5c1d", 1)
+	for unnamed, feed := range [][]string{{day, erasure, closing}, {day, renamed, closing, erasure}} {
+		b := &Books{Days: map[string]Day{}}
+		for _, text := range feed {
+			c := change{Seq: b.Last + 1}
+			if err := json.Unmarshal([]byte("{"+text+"}"), &c); err != nil || b.take(&c) != nil {
+				t.Fatalf("%s was not taken: %v", text, err)
+			}
+		}
+		once := []Payment{{"anna", "2026-11-02", 3, 3600}}
+		if !slices.Equal(b.Payments, once) || len(b.Days) != 0 || len(b.Unnamed) != unnamed {
+			t.Errorf("after %s the books are %+v, want %v, no day and %d unnamed", feed, b, once, unnamed)
+		}
 	}
 }

@@ -1,0 +1,122 @@
+package payroll
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"net/http"
+	"os"
+	"path/filepath"
+	"strings"
+	"time"
+)
+
+// Consumer is `punchclock-lab payroll`. It runs until it is interrupted. Only one may run on the same books.
+type Consumer struct {
+	Endpoint  []string `help:"Base URLs of the service, in several regions, the nearest first." placeholder:"URL" required:""`
+	TokenFile string   `help:"File with a token of the role payroll. It names the company." type:"existingfile" required:""`
+	Books     string   `help:"File that keeps the number of the last change and all payments." default:"books.json" type:"path"`
+}
+
+// wait is how long an answer waits for a change. silent is how long a node may say nothing before another one is asked.
+const wait, silent = 10 * time.Second, 15 * time.Second
+
+// Run reads changes and writes each payment to out. The changes of an answer count as a whole: after a crash the consumer
+// asks again by the number in its books, and nothing is done twice.
+func (c *Consumer) Run(ctx context.Context, out io.Writer) error {
+	books, err := Open(c.Books)
+	if err != nil {
+		return err
+	}
+	for next := 0; ctx.Err() == nil; {
+		changes, err := c.ask(ctx, c.Endpoint[next%len(c.Endpoint)], books.Last)
+		if err != nil { // a node or a region is away, or the token has expired: the numbers are the same everywhere
+			fmt.Fprintln(os.Stderr, err)
+			next++
+			select {
+			case <-ctx.Done():
+			case <-time.After(time.Second / 2):
+			}
+			continue
+		}
+		paid, unnamed := len(books.Payments), len(books.Unnamed)
+		for i := range changes {
+			if err := books.take(&changes[i]); err != nil {
+				return err
+			}
+		}
+		if len(changes) > 0 {
+			err = books.save(c.Books)
+		}
+		if err != nil {
+			return err
+		}
+		for _, p := range books.Payments[paid:] {
+			fmt.Fprintf(out, "change %d: %s gets %d seconds for %s\n", p.Change, p.Employee, p.Seconds, p.Date)
+		}
+		for _, seq := range books.Unnamed[unnamed:] {
+			fmt.Fprintf(out, "change %d: not paid, because its employee is erased; settle it by hand\n", seq)
+		}
+	}
+	return nil
+}
+
+// ask returns the changes after a number, and waits for the next one if there is none.
+func (c *Consumer) ask(ctx context.Context, endpoint string, after int64) ([]change, error) {
+	ctx, cancel := context.WithTimeout(ctx, silent)
+	defer cancel()
+	r, err := http.NewRequestWithContext(ctx, http.MethodGet, fmt.Sprintf("%s/v1/changes?after=%d&wait=%s", endpoint, after, wait), nil)
+	if err != nil {
+		return nil, err
+	}
+	token, err := os.ReadFile(c.TokenFile) // each time, so that a new token needs no restart
+	if err != nil {
+		return nil, err
+	}
+	r.Header.Set("Authorization", "Bearer "+strings.TrimSpace(string(token)))
+	answer, err := http.DefaultClient.Do(r)
+	if err != nil {
+		return nil, err
+	}
+	defer answer.Body.Close() //nolint:errcheck // only read
+	if answer.StatusCode != http.StatusOK {
+		text, _ := io.ReadAll(io.LimitReader(answer.Body, 1000)) // a part is better than nothing
+		return nil, fmt.Errorf("%s: %s: %s", endpoint, answer.Status, text)
+	}
+	var body struct{ Changes []change }
+	return body.Changes, json.NewDecoder(answer.Body).Decode(&body)
+}
+
+// Open reads the books. Without the file they are new, and begin with the first change.
+func Open(path string) (*Books, error) {
+	b := &Books{Days: make(map[string]Day)}
+	text, err := os.ReadFile(path)
+	if errors.Is(err, fs.ErrNotExist) {
+		return b, nil
+	}
+	if err == nil {
+		err = json.Unmarshal(text, b)
+	}
+	return b, err
+}
+
+// save replaces the file as a whole, so a crash leaves the old books or the new ones.
+func (b *Books) save(path string) error {
+	text, err := json.Marshal(b)
+	if err != nil {
+		return err
+	}
+	file, err := os.CreateTemp(filepath.Dir(path), filepath.Base(path)+".*")
+	if err != nil {
+		return err
+	}
+	defer os.Remove(file.Name()) //nolint:errcheck // it is gone after the rename
+	_, err = file.Write(text)
+	if err := errors.Join(err, file.Sync(), file.Close()); err != nil {
+		return err
+	}
+	return os.Rename(file.Name(), path)
+}
