@@ -24,11 +24,13 @@ type Look struct {
 // Query asks for a page of the board of one date, in the order of the employees' ids.
 type Query struct {
 	Scope
-	Date   attendance.Date
-	Status attendance.Status // empty: every status
-	Search string            // part of a name or of an id, in any case; empty: everyone
-	After  string            // the last employee of the page before
-	Limit  int
+	Date    attendance.Date
+	Status  attendance.Status // empty: every status
+	Late    bool              // only employees who came late, whatever their status
+	Unknown bool              // only employees who are not in the roster
+	Search  string            // part of a name or of an id, in any case; empty: everyone
+	After   string            // the last employee of the page before
+	Limit   int
 }
 
 // Row is an employee on the board. Employees that have punched and are not in the roster have no name.
@@ -50,6 +52,7 @@ type Page struct {
 // Counts are the numbers of employees on a date.
 type Counts struct {
 	ByStatus map[attendance.Status]int
+	Late     int // came late, whatever their status
 	// NotFolded counts employees of the roster whose day has not been derived yet. Their status is not known.
 	NotFolded int
 }

@@ -62,13 +62,16 @@ func TestBoardOfADate(t *testing.T) {
 				change func(*board.Query)
 				want   []string
 			}{
-				"all":    {func(*board.Query) {}, []string{"e-0", "e-1", "e-2", "e-3", "stranger"}},
-				"team":   {func(q *board.Query) { q.Team = "paint" }, []string{"e-0", "e-2"}},
-				"status": {func(q *board.Query) { q.Status = attendance.Present }, []string{"e-0", "e-2"}},
-				"both":   {func(q *board.Query) { q.Status, q.Team = attendance.Present, "body" }, nil},
-				"name":   {func(q *board.Query) { q.Search = "pERSON 1" }, []string{"e-1"}},
-				"id":     {func(q *board.Query) { q.Search = "E-3" }, []string{"e-3"}},
-				"none":   {func(q *board.Query) { q.Search = "%" }, nil},
+				"all":     {func(*board.Query) {}, []string{"e-0", "e-1", "e-2", "e-3", "stranger"}},
+				"team":    {func(q *board.Query) { q.Team = "paint" }, []string{"e-0", "e-2"}},
+				"status":  {func(q *board.Query) { q.Status = attendance.Present }, []string{"e-0", "e-2"}},
+				"both":    {func(q *board.Query) { q.Status, q.Team = attendance.Present, "body" }, nil},
+				"name":    {func(q *board.Query) { q.Search = "pERSON 1" }, []string{"e-1"}},
+				"id":      {func(q *board.Query) { q.Search = "E-3" }, []string{"e-3"}},
+				"unknown": {func(q *board.Query) { q.Unknown = true }, []string{"stranger"}},
+				"any id":  {func(q *board.Query) { q.Search = "R" }, []string{"e-0", "e-1", "e-2", "e-3", "stranger"}},
+				"at work": {func(q *board.Query) { q.Search, q.Status = "str", "working" }, []string{"stranger"}},
+				"none":    {func(q *board.Query) { q.Search = "%" }, nil},
 			} {
 				for _, limit := range []int{1, 2, 100} {
 					q := board.Query{Scope: board.Scope{Company: company}, Date: date, Limit: limit}
@@ -243,6 +246,26 @@ func TestContactsOfSources(t *testing.T) {
 		holding, idle, err := s.SilentSources(context.Background(), "eu-west", at(7))
 		if err != nil || holding < 1 || idle < 1 {
 			t.Errorf("silent are %d that hold punches and %d idle ones, %v; want at least kiosk and gate", holding, idle, err)
+		}
+	})
+}
+
+func TestLateIsFoundUnderAnotherStatus(t *testing.T) {
+	onEveryEngine(t, func(t *testing.T, s *store) {
+		company, look := s.office().change.Company, board.Look{Fresh: true}
+		date, at := workday()
+		s.record(company, "anna", punch.In, at("08:00")) // in UTC, and without an out
+		s.record(company, "ben", punch.In, at("08:00"))  // has no shift
+		s.rebuild(company, date, date)
+		for team, want := range map[string]int{"": 1, "paint": 1, "body": 0} {
+			q := board.Query{Scope: board.Scope{Company: company, Team: team}, Date: date, Late: true, Limit: 9}
+			if page, _, err := s.Board(s.ctx, string(foldHome), q, look); err != nil || len(page.Rows) != want {
+				t.Errorf("late in team %q are %+v, %v; want %d", team, page.Rows, err, want)
+			}
+			c, _, err := s.Counts(s.ctx, string(foldHome), q, look)
+			if err != nil || c.Late != want || c.ByStatus[attendance.Late] != 0 {
+				t.Errorf("team %q counts %+v, %v; want %d late, none by status", team, c, err, want)
+			}
 		}
 	})
 }

@@ -143,14 +143,16 @@ func nextAfter(employee string) string { return base64.RawURLEncoding.EncodeToSt
 
 // look returns how fresh the answer must be. At a level of degradation the followers answer whatever the caller asks.
 func (a *API) look(p *parameters) board.Look {
-	switch p.values.Get("fresh") {
-	case "":
-	case "1":
-		return board.Look{Fresh: a.deps.Levels.Level() < region.CachedBoards}
-	default:
-		p.fail(punch.InvalidField("fresh", "must be 1, or absent"))
+	return board.Look{Fresh: p.flag("fresh") && a.deps.Levels.Level() < region.CachedBoards}
+}
+
+// flag reports whether a parameter is 1.
+func (p *parameters) flag(name string) bool {
+	s := p.values.Get(name)
+	if s != "" && s != "1" {
+		p.fail(punch.InvalidField(name, "must be 1, or absent"))
 	}
-	return board.Look{}
+	return s == "1"
 }
 
 // scope limits a read to the reach of the caller.

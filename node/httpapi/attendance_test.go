@@ -74,6 +74,7 @@ func (s *sheets) Board(_ context.Context, _ string, q board.Query, look board.Lo
 			row.Day, row.Revision = &d.Day, d.Revision
 		}
 		if !s.inScope(p, q.Scope) || p.Employee <= q.After || q.Status != "" && (row.Day == nil || row.Day.Status != q.Status) ||
+			q.Late && (row.Day == nil || row.Day.Totals.Late == 0) || q.Unknown && row.Rostered ||
 			!strings.Contains(strings.ToLower(p.Name+p.Employee), strings.ToLower(q.Search)) {
 			continue
 		}
@@ -210,7 +211,7 @@ func TestBoardInPages(t *testing.T) {
 	h := newHarness(t, withSheets(newSheets(t)))
 	for query, want := range map[string][]string{
 		"": {"anna", "ben", "carl"}, "team=paint": {"anna", "carl"}, "status=absent": {"ben"}, "search=OKA": {"ben"}, "search=a": {"anna", "ben", "carl"},
-		"status=working&team=body": {}, "team=none": {},
+		"status=working&team=body": {}, "team=none": {}, "late=1": {}, "unknown=1": {},
 	} {
 		var ids []string
 		for cursor := ""; ; {

@@ -43,6 +43,7 @@ type wireBoard struct {
 	Zone string          `json:"zone"`
 	wireComplete
 	Counts    map[attendance.Status]int `json:"counts"`
+	Late      int                       `json:"late"`
 	NotFolded int                       `json:"not_folded"`
 	Total     int                       `json:"total"`
 	Employees []wireBoardRow            `json:"employees"`
@@ -51,8 +52,9 @@ type wireBoard struct {
 
 // board answers GET /v1/days: a date of the company in pages, and how many employees have each status.
 func (a *API) board(c *call) (reply, error) {
-	p := c.parameters("date", "status", "team", "search", "cursor", "limit", "fresh")
+	p := c.parameters("date", "status", "late", "unknown", "team", "search", "cursor", "limit", "fresh")
 	q := board.Query{Scope: c.scope(p), Status: attendance.Status(p.text("status")), Search: p.text("search"), After: p.cursor(), Limit: p.limit(maxBoardPage)}
+	q.Late, q.Unknown = p.flag("late"), p.flag("unknown")
 	date, given := p.date("date")
 	look := a.look(p)
 	if q.Status != "" && !slices.Contains(statuses, q.Status) {
@@ -91,7 +93,7 @@ func (a *API) board(c *call) (reply, error) {
 func newWireBoard(co *company, q *board.Query, page *board.Page, counts *board.Counts) wireBoard {
 	body := wireBoard{
 		Date: q.Date, Zone: co.On(q.Date).Zone, wireComplete: co.complete(q.Date), Counts: counts.ByStatus, NotFolded: counts.NotFolded,
-		Total: counts.NotFolded, Employees: make([]wireBoardRow, len(page.Rows)),
+		Late: counts.Late, Total: counts.NotFolded, Employees: make([]wireBoardRow, len(page.Rows)),
 	}
 	for _, n := range counts.ByStatus {
 		body.Total += n

@@ -284,7 +284,7 @@ paths:
         Who is in, who is late, and how many employees have each status. Employees come in the order of their ids. The
         counts are of the whole company or of a team, whatever the page holds, and may be some seconds older than the
         page. An employee without a derived day has the status `not_known_yet` and `folded` false. `counts` leaves such
-        employees out: `not_folded` counts them. A filter by status does not find them either. With `team` or `search`
+        employees out: `not_folded` counts them. A filter by status does not find them either. With `team`
         the page has employees of the roster alone.
       parameters:
         - name: date
@@ -295,10 +295,18 @@ paths:
           in: query
           description: Only employees with this status.
           schema: {$ref: "#/components/schemas/DayStatus"}
+        - name: late
+          in: query
+          description: Only employees who came late. Their status is `working` while they are in.
+          schema: {type: string, enum: ["1"]}
+        - name: unknown
+          in: query
+          description: Only employees with a day who are not in the roster.
+          schema: {type: string, enum: ["1"]}
         - {$ref: "#/components/parameters/Team"}
         - name: search
           in: query
-          description: Only employees of the roster whose name or id contains this text, in any case.
+          description: Only employees whose name or id contains this text, in any case.
           schema: {type: string, maxLength: 200}
         - {$ref: "#/components/parameters/Cursor"}
         - name: limit
@@ -1629,6 +1637,7 @@ components:
           type: object
           description: Employees by status; a status without employees is missing.
           additionalProperties: {type: integer, minimum: 0}
+        late: {type: integer, minimum: 0, description: Employees of any status who came late.}
         not_folded: {type: integer, minimum: 0, description: Employees of the roster whose day is not derived yet.}
         total: {type: integer, minimum: 0}
         employees:

@@ -19,14 +19,12 @@ const longestPause = 60_000;
 const newsPause = 60_000; // a screen reader hears of changes once a minute
 const pageSize = 100;
 const printed = 5_000; // rows; a browser needs seconds for more
-const mostReads = 6; // for a page of the list, and for the number of late employees
+const mostReads = 6; // for a page of the list
 const quiet = 5 * 60_000; // a source that reported since is not silent
-const latePause = 30_000;
 
-// A filter has one status or several. The API answers one status at a time. It has no status for an employee who came
-// late and works, so the page looks for them.
+// A filter has one status or several. The API answers one status at a time.
 const filters = {
-  inside: ["working", "on_break"], late: ["on_break", "working", "late", "left_early", "missing_out"], expected: ["expected"], absent: ["absent"],
+  inside: ["working", "on_break"], late: [""], expected: ["expected"], absent: ["absent"],
   not_known_yet: ["not_known_yet"], missing_out: ["missing_out"],
   left: ["present", "left_early"], away: ["leave", "holiday", "off", "not_employed"], all: [""],
 };
@@ -45,15 +43,13 @@ let looked = 0; // when the latest look began
 let changed = 0; // when the latest event came
 let round = 0;
 let told = { at: 0 };
-let late = { at: 0, text: "…" }; // how many employees came late
 
 const form = () => get("filter");
 
 // readRows reads a page of a filter that begins at a place.
-async function readRows(filter, place, limit, reads, search = form().search.value.trim()) {
-  const { team, date } = form();
+async function readRows(filter, place, limit, reads) {
+  const { search, team, date } = form();
   const statuses = filters[filter];
-  const sought = (person) => filter !== "late" || person.late_seconds > 0;
   const rows = [];
   let oldest = 0;
   let first;
@@ -61,25 +57,18 @@ async function readRows(filter, place, limit, reads, search = form().search.valu
   let i = 0;
   for (; next && rows.length < limit && i < reads; i++) {
     const { data, age } = await read(`/v1/days?${query({
-      status: statuses[next.status], cursor: next.cursor, limit: filter === "late" ? 500 : Math.min(limit - rows.length, 500),
-      search, team: team.value.trim(), date: date.dataset.chosen,
+      status: statuses[next.status], cursor: next.cursor, limit: Math.min(limit - rows.length, 500),
+      late: filter === "late" ? "1" : "",
+      search: search.value.trim(), team: team.value.trim(), date: date.dataset.chosen,
     })}`);
     first ??= data;
     oldest = Math.max(oldest, age);
-    rows.push(...data.employees.filter(sought));
+    rows.push(...data.employees);
     let status = next.status;
     while (!data.next && ++status < statuses.length && !first.counts[statuses[status]]); // nobody has it
     next = status < statuses.length && { status, cursor: data.next ?? "" };
   }
   return { ...first, employees: rows, next, age: oldest, reads: i };
-}
-
-async function countLate() {
-  const { team, date } = form();
-  const key = `${team.value} ${date.dataset.chosen}`;
-  if (late.key === key && Date.now() - late.at < latePause) return;
-  const { employees, next } = await readRows("late", start, 500 * mostReads, mostReads, "");
-  late = { key, at: Date.now(), text: number(employees.length) + (next ? "+" : "") };
 }
 
 function plan(wait) {
@@ -103,13 +92,12 @@ async function refresh() {
   const began = looked;
   try {
     const found = await readRows(filter, places.at(-1), pageSize, mostReads);
-    await countLate();
     if (mine !== round) return; // another filter was chosen since
     failures = 0;
     wait *= Math.max(1, found.reads - 1); // a filter that needs many reads is read less often
     if (isLive()) {
       const isOld = began - (found.age + 0.5) * 1000 < changed; // an answer may be some seconds older than the change
-      if (!isOld) wait = late.at < changed ? latePause : livePause;
+      if (!isOld) wait = livePause;
     }
     board = found;
     asOf = Date.now() - found.age * 1000;
@@ -158,7 +146,7 @@ function completeness({ complete, complete_until: until, complete_until_apart_fr
 }
 
 function size(name) {
-  if (name === "late") return late.text;
+  if (name === "late") return number(board.late ?? 0);
   if (name === "all") return number(board.total);
   const known = filters[name].reduce((sum, status) => sum + (board.counts[status] ?? 0), 0);
   return number(name === "not_known_yet" ? known + board.not_folded : known);
