@@ -32,7 +32,7 @@ type wireBoardRow struct {
 	Shift    string            `json:"shift,omitempty"` // when the first shift begins
 	Worked   int64             `json:"worked_seconds"`
 	LateBy   int64             `json:"late_seconds"`
-	Silent   []string          `json:"silent,omitempty"` // sources that hold the status back
+	Silent   []string          `json:"silent,omitempty"` // the company's outstanding sources
 	Folded   bool              `json:"folded"`
 	Revision int64             `json:"revision,omitzero"`
 }

@@ -215,6 +215,9 @@ paths:
         The punches with `from` <= `punched_at` < `to`, oldest first, up to 500 in an answer. They include every punch
         whose receipt was sent before the request. For the next page send `from` and `to` as the answer repeats them,
         with `next` as the `cursor`.
+
+        Badges are not resolved, here and in the export of punches. A punch is evidence and keeps the id of its receipt,
+        while the holder of a badge can be corrected later. Ask for the badge's id, or read the employee's days.
       parameters:
         - name: from
           in: query
@@ -1658,7 +1661,10 @@ components:
               shift: {type: string, format: date-time, description: When the first shift begins.}
               worked_seconds: {type: integer}
               late_seconds: {type: integer}
-              silent: {type: array, items: {type: string}, description: Sources that hold the status back.}
+              silent:
+                type: array
+                items: {type: string}
+                description: With `not_known_yet`, the outstanding sources of the whole company.
               folded: {type: boolean, description: Whether the day has been derived.}
               revision: {type: integer, minimum: 1}
         next: {type: string}
