@@ -58,7 +58,7 @@ func TestDaysWithAChangeOfClocks(t *testing.T) {
 		{"March, the missing hour", "Europe/Berlin", "2026-03-28 22:00", "2026-03-29 06:00", "2026-03-28", "7h"},
 		{"Lord Howe, half an hour less", "Australia/Lord_Howe", "2026-10-03 22:00", "2026-10-04 06:00", "2026-10-03", "7h30m"},
 		{"Lord Howe, half an hour more", "Australia/Lord_Howe", "2026-04-04 22:00", "2026-04-05 06:00", "2026-04-04", "8h30m"},
-		{"Mexico without summer time since 2022", "America/Mexico_City", "2026-04-05 01:00", "2026-04-05 04:00", "2026-04-04", "3h"},
+		{"Mexico without summer time since 2022", "America/Mexico_City", "2026-03-08 01:00", "2026-03-08 04:00", "2026-03-07", "3h"},
 		{"Kiritimati, +14", "Pacific/Kiritimati", "2026-11-02T08:00:00+14:00", "2026-11-02T17:00:00+14:00", "2026-11-02", "9h"},
 		{"Niue, -11", "Pacific/Niue", "2026-11-02T08:00:00-11:00", "2026-11-02T17:00:00-11:00", "2026-11-02", "9h"},
 	} {

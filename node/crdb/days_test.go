@@ -299,19 +299,7 @@ func TestACrashBetweenCommitAndFold(t *testing.T) {
 		s.rebuild(company, old, old)
 		s.exec(`UPDATE days SET fold_version = 0 WHERE company_id = $1`, company)
 		// Follower reads are some seconds old, so the sweep may see the punch in its second pass.
-		member := region.Member{Node: "n", Region: foldHome, State: region.Ready}
-		cfg := timesheet.DefaultConfig("n", foldHome)
-		cfg.RecentEvery, cfg.OldEvery, cfg.PollEvery, cfg.Share = 200*time.Millisecond, time.Second, 100*time.Millisecond, 1
-		f, err := timesheet.New(cfg, timesheet.Deps{
-			Store: onlyCompany{s.DB, company}, View: func() *region.View { return region.NewView("n", []region.Member{member}) },
-			Homes: func() []region.Name { return []region.Name{foldHome} },
-			Level: func() uint8 { return 0 }, Busy: func(region.Name) float64 { return 0 },
-			Log: slog.New(slog.DiscardHandler), Meter: metricnoop.NewMeterProvider(), Tracer: tracenoop.NewTracerProvider(), Clock: time.Now,
-		})
-		if err != nil {
-			t.Fatal(err)
-		}
-		f.Start()
+		f := s.folder(company)
 		defer f.Close(context.Background()) //nolint:errcheck // it returns no error
 		days := `SELECT count(*) FROM days WHERE company_id = $1 AND punches = `
 		await(t, "the sweep has folded the punch", func() bool { return s.count(days+`1`, company) == 1 })
@@ -326,6 +314,25 @@ func TestACrashBetweenCommitAndFold(t *testing.T) {
 		}
 		s.checkChanges(company)
 	})
+}
+
+// folder starts a folder of one company that sweeps often.
+func (s *store) folder(company string) *timesheet.Folder {
+	s.tb.Helper()
+	member := region.Member{Node: "n", Region: foldHome, State: region.Ready}
+	cfg := timesheet.DefaultConfig("n", foldHome)
+	cfg.RecentEvery, cfg.OldEvery, cfg.PollEvery, cfg.Share = 200*time.Millisecond, time.Second, 100*time.Millisecond, 1
+	f, err := timesheet.New(cfg, timesheet.Deps{
+		Store: onlyCompany{s.DB, company}, View: func() *region.View { return region.NewView("n", []region.Member{member}) },
+		Homes: func() []region.Name { return []region.Name{foldHome} },
+		Level: func() uint8 { return 0 }, Busy: func(region.Name) float64 { return 0 },
+		Log: slog.New(slog.DiscardHandler), Meter: metricnoop.NewMeterProvider(), Tracer: tracenoop.NewTracerProvider(), Clock: time.Now,
+	})
+	if err != nil {
+		s.tb.Fatal(err)
+	}
+	f.Start()
+	return f
 }
 
 // TestMissedPunches asks for punches without a fold: of an employee, of a badge with a holder, and of a badge without one.
