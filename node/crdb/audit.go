@@ -7,6 +7,7 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
+	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/board"
 )
 
@@ -29,6 +30,14 @@ func writeAudit(ctx context.Context, tx pgx.Tx, home, company string, a audited)
 		return fmt.Errorf("audit log of company %s: %w", company, err)
 	}
 	return nil
+}
+
+// AuditRebuild notes that a rebuild begins. An interrupted rebuild has changed days, too.
+func (db *DB) AuditRebuild(ctx context.Context, company string, from, to attendance.Date) error {
+	entry := audited{action: "rebuild", subject: fmt.Sprintf("from %s to %s", from, to)}
+	return db.atHome(ctx, company, func(ctx context.Context, v *view, _ sheetLock) error {
+		return writeAudit(ctx, v.tx, v.home, company, entry)
+	})
 }
 
 // auditPage is the entries of one statement.

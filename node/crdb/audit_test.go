@@ -38,6 +38,7 @@ func (s *store) auditLog(home, company string) (list []string) {
 func TestWhatOperatorsChangeIsAudited(t *testing.T) {
 	onEveryEngine(t, func(t *testing.T, s *store) {
 		company := s.company("us-east")
+		s.companyWithID(company, "us-east")
 		ctx := as(s.ctx, "olga")
 		hook := feed.Webhook{Company: company, Name: "pay", URL: "https://pay.example/secret", Secret: webhookSecret}
 		people := []roster.Employee{{ID: "anna", Name: "Anna"}, {ID: "ben", Name: "Ben"}}
@@ -61,6 +62,7 @@ func TestWhatOperatorsChangeIsAudited(t *testing.T) {
 			func() error { s.mustFinish(move); return nil },
 			func() error { _, err := s.Suspend(ctx, company, Suspension{Reason: "loop"}); return err },
 			func() error { _, err := s.Resume(ctx, company); return err },
+			func() error { return s.rosterOf(company).db.AuditRebuild(ctx, company, export.From, export.To) },
 		} {
 			if err := step(); err != nil {
 				t.Fatalf("step %d: %v", i, err)
@@ -69,11 +71,12 @@ func TestWhatOperatorsChangeIsAudited(t *testing.T) {
 		if err := s.AuditExport(ctx, "us-east", export); punch.CodeOf(err) != punch.NotHome {
 			t.Errorf("an export at the old home: %v, want NotHome", err)
 		}
-		var want []string
+		want := []string{"node (node) company created"}
 		for _, entry := range []string{
 			"roster employees: 2 created, 0 changed", "roster employees: 0 created, 1 changed", "webhook pay added", "webhook pay replayed",
 			"webhook pay removed", "zone Asia/Tokyo", "move from us-east to eu-west", "limit 5 punches a second for each node",
 			"export days from 2026-03-01 to 2026-03-31", "suspension suspended", "suspension resumed",
+			"rebuild from 2026-03-01 to 2026-03-31",
 		} {
 			want = append(want, "olga (operator) "+entry)
 		}
@@ -122,7 +125,11 @@ func TestChangesAreAudited(t *testing.T) {
 			}
 		}
 		subject := "anna " + date.String() + " " + c.ID.String()
-		want := []string{"anna (employee) correction " + subject, "boss (manager) decision " + subject, "boss (manager) period p1 closed"}
+		want := []string{
+			"node (node) company created",
+			"anna (employee) correction " + subject, "boss (manager) decision " + subject,
+			"boss (manager) period p1 closed",
+		}
 		if got := s.auditLog("eu-west", company); !slices.Equal(got, want) {
 			t.Errorf("the audit log is %q, want %q", got, want)
 		}

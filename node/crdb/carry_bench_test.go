@@ -77,8 +77,6 @@ func (s *store) carryAll(company string, to region.Name, transaction transaction
 		}
 	}
 	took := time.Since(began)
-	if done, err := s.Finish(s.ctx, m); err != nil || !done {
-		s.tb.Fatal(done, err)
-	}
+	s.mustFinish(m)
 	return took
 }

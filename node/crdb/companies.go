@@ -11,6 +11,7 @@ import (
 	"github.com/jackc/pgx/v5"
 	"github.com/jackc/pgx/v5/pgxpool"
 
+	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/zone"
 	"github.com/punchclock/punchclock/region"
@@ -230,6 +231,7 @@ func createCompanies(ctx context.Context, tx pgx.Tx, list []Company, outcomes []
 	for i, c := range list {
 		ids[i], names[i], regions[i], zones[i] = c.ID, c.Name, c.HomeRegion, c.TimeZone
 	}
+	actor := board.ActorOf(ctx)
 	_, err := tx.Exec(ctx, `
 		WITH created AS (
 			INSERT INTO companies (company_id, name, home_region, time_zone)
@@ -237,9 +239,14 @@ func createCompanies(ctx context.Context, tx pgx.Tx, list []Company, outcomes []
 			FROM unnest($1::text[], $2::text[], $3::text[], $4::text[]) AS u (id, name, region, zone)
 			ON CONFLICT (company_id) DO NOTHING
 			RETURNING company_id, home_region, epoch
+		), audited AS (
+			INSERT INTO audit (crdb_region, company_id, done_at, audit_id, actor, role, action, subject)
+			SELECT home_region, company_id, statement_timestamp(), gen_random_uuid(), $5::text, $6::text,
+				'company', 'created'
+			FROM created RETURNING company_id
 		)
 		INSERT INTO homes (crdb_region, company_id, epoch)
-		SELECT home_region, company_id, epoch FROM created`, ids, names, regions, zones)
+		SELECT home_region, company_id, epoch FROM created`, ids, names, regions, zones, actor.Name, actor.Role)
 	if err != nil {
 		return err
 	}

@@ -256,9 +256,7 @@ func TestRosterOfAMovingCompany(t *testing.T) {
 		if refused, ok := err.(*punch.Error); !ok || refused.Code != punch.Unavailable || refused.RetryAfter == 0 {
 			t.Errorf("while the company moves: %v, %v", out, err)
 		}
-		if done, err := s.Finish(s.ctx, m); err != nil || !done {
-			t.Fatalf("%t, %v", done, err)
-		}
+		s.mustFinish(m)
 		if out, err = r.db.SaveEmployees(s.ctx, r.change, one); err != nil || out[0].State != roster.Created {
 			t.Fatalf("after the move: %v, %v", out, err)
 		}

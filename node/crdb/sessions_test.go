@@ -82,7 +82,10 @@ func TestSessions(t *testing.T) {
 		}); err != nil {
 			t.Fatal(err)
 		}
-		want := []string{"boss: sign-in code anna", "anna: sign-in anna", "boss: sign-in code kiosk:gate-7", "boss: sign-in code kiosk:gate-8", "node: sign-out anna"}
+		want := []string{
+			"node: company created", "boss: sign-in code anna", "anna: sign-in anna",
+			"boss: sign-in code kiosk:gate-7", "boss: sign-in code kiosk:gate-8", "node: sign-out anna",
+		}
 		if !slices.Equal(entries, want) {
 			t.Errorf("the audit log has %q, want %q", entries, want)
 		}

@@ -23,6 +23,7 @@ const attendanceRows = 7
 // column needs no change here. Each column of a row has a value of its own, so a column that a move forgets is found.
 func (s *store) fillAttendance(company, home string) {
 	s.t.Helper()
+	s.exec(`DELETE FROM audit WHERE company_id = $1`, company) // its creation
 	for _, table := range crdb.CompanyTables() {
 		if table == "punches" {
 			continue

@@ -89,6 +89,9 @@ func (c *rebuildCommand) Run(ctx context.Context, out io.Writer) error {
 	if err != nil {
 		return err
 	}
+	if err := db.AuditRebuild(ctx, c.Company, from, to); err != nil {
+		return err
+	}
 	next := time.Now()
 	done, err := timesheet.Rebuild{
 		Home: home.Region, Company: c.Company, From: from, To: to, After: c.After, Chunk: rebuildChunk, Now: time.Now,
