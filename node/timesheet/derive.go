@@ -18,10 +18,22 @@ func derive(s *Sheet, rules *attendance.Rules, now time.Time) Outcome {
 	for i := range s.Rows {
 		row := &s.Rows[i]
 		for _, day := range attendance.Fold(row.Timeline, rules, now) {
-			s.place(&out, row, day, now)
+			if s.exact || !s.leftToItsOwnFold(row, &day) {
+				s.place(&out, row, day, now)
+			}
 		}
 	}
 	return out
+}
+
+// leftToItsOwnFold reports whether the first date of a reach has other punches than its stored day. Such a punch may
+// end a session of the date before. With the new digest stored, no sweep would fold that date after a crash.
+func (s *Sheet) leftToItsOwnFold(row *Row, day *attendance.Day) bool {
+	if day.Date != row.From || day.Date <= attendance.MinDate {
+		return false
+	}
+	known, folded := s.inputs(DayKey{row.Employee, day.Date})
+	return known.Punches != day.Inputs.Punches || folded && known.Digest != day.Inputs.Digest
 }
 
 // place decides whether a day is new, an adjustment, or known.

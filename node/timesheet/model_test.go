@@ -247,6 +247,23 @@ func TestAnyHistoryEndsLikeARebuild(t *testing.T) {
 	})
 }
 
+// TestAnotherFoldHidesNoLostPunch loses the report of an out, whose date is the first in the reach of another punch.
+func TestAnotherFoldHidesNoLostPunch(t *testing.T) {
+	rapid.Check(t, func(t *rapid.T) {
+		w := newWorld(t)
+		night := w.now.AddDate(0, 0, -6).Add(-3 * time.Hour)
+		fold := func(item punch.Item, o punch.Outcome) {
+			w.f.Written([]punch.Item{item}, []punch.Outcome{o})
+			w.drain()
+		}
+		fold(w.m.commit("acme", "ben", punch.In, night))
+		w.m.commit("acme", "ben", punch.Out, night.Add(8*time.Hour))
+		fold(w.m.commit("acme", "ben", punch.In, night.AddDate(0, 0, rapid.IntRange(3, 5).Draw(t, "days later"))))
+		w.settle()
+		w.checkRebuild(w.m.companies["acme"])
+	})
+}
+
 func checkSeq(t *rapid.T, c *modelCompany) {
 	for i := range c.changes {
 		if c.changes[i].Seq != int64(i+1) {

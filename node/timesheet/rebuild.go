@@ -151,6 +151,7 @@ func foldOnce(ctx context.Context, store Store, home region.Name, work Work, now
 		if rules, wrong = attendance.NewRules(*sheets[0].RuleSet); wrong != nil {
 			return nil
 		}
+		sheets[0].exact = true
 		o = derive(&sheets[0], rules, now)
 		return []Outcome{o}
 	})

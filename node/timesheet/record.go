@@ -55,6 +55,7 @@ type Sheet struct {
 	// Adjusted holds the document of the latest adjustment of a day that has one.
 	Adjusted map[DayKey]string
 	Periods  []Period
+	exact    bool // the spans are dates that a caller has asked for, and not the reach of a change
 }
 
 // Row is the timeline of one span. From and To of the timeline are those of the span.
