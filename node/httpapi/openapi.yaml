@@ -215,6 +215,9 @@ paths:
         The punches with `from` <= `punched_at` < `to`, oldest first, up to 500 in an answer. They include every punch
         whose receipt was sent before the request. For the next page send `from` and `to` as the answer repeats them,
         with `next` as the `cursor`.
+
+        Badges are not resolved, here and in the export of punches. A punch is evidence and keeps the id of its receipt,
+        while the holder of a badge can be corrected later. Ask for the badge's id, or read the employee's days.
       parameters:
         - name: from
           in: query
@@ -284,7 +287,7 @@ paths:
         Who is in, who is late, and how many employees have each status. Employees come in the order of their ids. The
         counts are of the whole company or of a team, whatever the page holds, and may be some seconds older than the
         page. An employee without a derived day has the status `not_known_yet` and `folded` false. `counts` leaves such
-        employees out: `not_folded` counts them. A filter by status does not find them either. With `team` or `search`
+        employees out: `not_folded` counts them. A filter by status does not find them either. With `team`
         the page has employees of the roster alone.
       parameters:
         - name: date
@@ -295,10 +298,18 @@ paths:
           in: query
           description: Only employees with this status.
           schema: {$ref: "#/components/schemas/DayStatus"}
+        - name: late
+          in: query
+          description: Only employees who came late. Their status is `working` while they are in.
+          schema: {type: string, enum: ["1"]}
+        - name: unknown
+          in: query
+          description: Only employees with a day who are not in the roster.
+          schema: {type: string, enum: ["1"]}
         - {$ref: "#/components/parameters/Team"}
         - name: search
           in: query
-          description: Only employees of the roster whose name or id contains this text, in any case.
+          description: Only employees whose name or id contains this text, in any case.
           schema: {type: string, maxLength: 200}
         - {$ref: "#/components/parameters/Cursor"}
         - name: limit
@@ -387,7 +398,8 @@ paths:
       summary: The timesheet of a span of dates
       description: |
         The sums of each employee, exactly and rounded, in the order of the employees' ids. `adjustments` are the
-        differences of days in closed periods: of dates in the span, and those that a period in the span pays.
+        differences of days in closed periods: of dates in the span, and those that the span pays. The span pays a
+        difference if it holds its `booked_on`. The sums are without adjustments, unlike the export of totals.
       parameters:
         - {$ref: "#/components/parameters/FromDate"}
         - {$ref: "#/components/parameters/ToDate"}
@@ -642,6 +654,8 @@ paths:
         period that is not complete is closed only with `accept_incomplete`. The dates of a period cannot change, and
         periods share no date. A period with adjustments cannot be opened again. The answer and the stored closing say up
         to when the period was complete. For managers of the company, `payroll` and operators.
+
+        Closing does not wait for folds. A punch or a correction that is not folded yet becomes an adjustment.
       requestBody:
         required: true
         content:
@@ -989,6 +1003,10 @@ paths:
         of CSV that a spreadsheet would take for a formula begins with `'`. For managers of the company, `payroll` and
         operators. A node serves four exports at once and answers others 503. An export ends after ten minutes, and
         when its reader takes nothing for 30 s. From level 2 of degradation on there are no exports.
+
+        `totals` is what to pay: the days, plus the adjustments whose `booked_on` lies in the dates. `adjustments`
+        counts them, and `adjusted_worked_seconds` is their part of `worked_seconds`. `days` has closed days as they
+        were closed.
       parameters:
         - name: from
           in: query
@@ -1261,6 +1279,9 @@ components:
         The punches that the device still holds besides those of this request, and when the oldest was made. `now` is the
         device's clock, and `source` names the device; without it the `source` of the punches does. A header that cannot
         be read is ignored.
+
+        `until=TIME` marks punches from a file. The request is then no report and no contact at present. With the count
+        0 it counts as a contact at TIME.
       schema: {type: string, maxLength: 256}
       example: 12; oldest=2026-11-28T08:51:00Z
     Fresh:
@@ -1619,6 +1640,7 @@ components:
           type: object
           description: Employees by status; a status without employees is missing.
           additionalProperties: {type: integer, minimum: 0}
+        late: {type: integer, minimum: 0, description: Employees of any status who came late.}
         not_folded: {type: integer, minimum: 0, description: Employees of the roster whose day is not derived yet.}
         total: {type: integer, minimum: 0}
         employees:
@@ -1639,7 +1661,10 @@ components:
               shift: {type: string, format: date-time, description: When the first shift begins.}
               worked_seconds: {type: integer}
               late_seconds: {type: integer}
-              silent: {type: array, items: {type: string}, description: Sources that hold the status back.}
+              silent:
+                type: array
+                items: {type: string}
+                description: With `not_known_yet`, the outstanding sources of the whole company.
               folded: {type: boolean, description: Whether the day has been derived.}
               revision: {type: integer, minimum: 1}
         next: {type: string}
@@ -1730,7 +1755,7 @@ components:
             type: object
             required: [period, work_date, made_at, change]
             properties:
-              period: {type: string, description: The period that pays the difference.}
+              period: {type: string, description: The period that pays the difference; empty if it was undeclared.}
               work_date: {type: string, format: date}
               made_at: {$ref: "#/components/schemas/LocalTime"}
               change: {type: object, description: The difference to what was paid.}
