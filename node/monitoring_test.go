@@ -56,6 +56,11 @@ func TestRulesAndPanelsNameExistingMetrics(t *testing.T) {
 	onEveryEngine(t, func(t *testing.T, w *world) {
 		w.punchInEveryWay(t)
 		there := make(metrics)
+		eventually(t, "a punch is folded", func() bool { // a histogram appears with its first value
+			seen := make(metrics)
+			seen.scrape(t, w.cluster.Nodes()[0].OpsURL+"/metrics")
+			return seen["punchclock_fold_lag_duration_seconds_count"] != nil
+		})
 		byScraper := func(name, value string) *dto.LabelPair { return &dto.LabelPair{Name: &name, Value: &value} }
 		there.add("up", []*dto.LabelPair{byScraper("job", "punchclock"), byScraper("job", "cockroachdb")})
 		there.add("ALERTS", []*dto.LabelPair{byScraper("alertname", "Watchdog")}) // Prometheus' own

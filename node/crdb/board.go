@@ -1,8 +1,10 @@
 package crdb
 
 import (
+	"cmp"
 	"context"
 	"fmt"
+	"strconv"
 	"strings"
 	"time"
 
@@ -15,7 +17,7 @@ import (
 
 // Board returns a page of the board of a date.
 func (db *DB) Board(ctx context.Context, home string, q board.Query, look board.Look) (page board.Page, age time.Duration, err error) {
-	sql, args := boardSQL(q)
+	sql, args := db.boardSQL(q)
 	age, err = db.look(ctx, home, q.Company, look, func(ctx context.Context, v *view) error {
 		page = board.Page{}
 		page.Rows, err = collect(ctx, v, scanBoardRow, sql, args...)
@@ -33,63 +35,68 @@ const employed = `(e.active_from IS NULL OR e.active_from < $4::date + 2) AND (e
 // cameLate is the condition of the index days_late. Another wording would read every day of the date.
 const cameLate = `strpos(d.document, '"late_seconds":0') = 0`
 
-// boardSQL returns the statement for a page. Only a search and Unknown read more rows than the page has. While a
-// company moves, an employee and the day may be in different regions: no condition compares their regions.
-func boardSQL(q board.Query) (sql string, args []any) {
+// joinDay joins the day d of an employee on the date $4 by its key. lookups.go says why the planner has no choice.
+func (db *DB) joinDay(id string) string {
+	return db.dialect(` LEFT LOOKUP JOIN days@days_pkey AS d ON HERE(d) AND`,
+		` LEFT JOIN LATERAL (SELECT * FROM days AS d WHERE HERE(d) AND (d.work_date, d.employee_id) >= ($4, `+id+`)
+			ORDER BY d.work_date, d.employee_id LIMIT 1) AS d ON`) + ` d.work_date = $4 AND d.employee_id = ` + id
+}
+
+// joinEmployee joins the employee e of the roster in the same way.
+func (db *DB) joinEmployee(id string) string {
+	return db.dialect(` LEFT LOOKUP JOIN employees@employees_pkey AS e ON HERE(e) AND`,
+		` LEFT JOIN LATERAL (SELECT * FROM employees AS e WHERE HERE(e) AND e.employee_id >= `+id+`
+			ORDER BY e.employee_id LIMIT 1) AS e ON`) + ` e.employee_id = ` + id
+}
+
+// boardSQL returns the statement for a page. Only a search and Unknown read more rows than the page or the team has. While
+// a company moves, an employee and the day may be in different regions: no condition compares their regions.
+func (db *DB) boardSQL(q board.Query) (sql string, args []any) {
 	args = []any{q.Date.Time(), q.After, q.Limit + 1} // $4, $5, $6
-	limits := ``
-	add := func(condition string, value any) {
+	and := func(condition, value string) string {
+		if value == "" {
+			return ""
+		}
 		args = append(args, value)
-		limits += fmt.Sprintf(` AND `+condition, len(args)+3)
+		return fmt.Sprintf(` AND `+condition, len(args)+3)
 	}
-	if q.Team != "" {
-		add(`e.team = $%d`, q.Team)
-	}
-	if q.Employee != "" {
-		add(`e.employee_id = $%d`, q.Employee)
-	}
-	ofDays, id := q.Status != "" || q.Late || q.Unknown, `e.employee_id`
-	if ofDays {
-		id = `d.employee_id`
-	}
-	if q.Search != "" {
-		add(`strpos(lower(coalesce(e.name, '') || ' ' || `+id+`), $%d) > 0`, strings.ToLower(q.Search))
-	}
-	if q.Status != "" {
-		add(`d.status = $%d`, string(q.Status))
-	}
+	ofDay := and(`d.status = $%d`, string(q.Status))
 	if q.Late {
-		limits += ` AND ` + cameLate
+		ofDay += ` AND ` + cameLate
 	}
-	if q.Unknown {
-		limits += ` AND e.employee_id IS NULL`
+	const (
+		columns = `coalesce(e.name, ''), coalesce(e.team, ''), e.employee_id IS NOT NULL, coalesce(d.revision, 0), d.document`
+		onDate  = ` WHERE HERE(d) AND d.work_date = $4 AND d.employee_id > $5`
+		page    = ` ORDER BY 1 LIMIT $6`
+	)
+	search := strings.ToLower(q.Search)
+	rostered := func() string {
+		return `SELECT e.employee_id, ` + columns + ` FROM employees AS e` + db.joinDay(`e.employee_id`) +
+			` WHERE HERE(e) AND e.employee_id > $5` + cmp.Or(ofDay, ` AND `+employed) + and(`e.team = $%d`, q.Team) +
+			and(`e.employee_id = $%d`, q.Employee) + and(`strpos(lower(e.name || ' ' || e.employee_id), $%d) > 0`, search)
 	}
-	const columns = `coalesce(e.name, ''), coalesce(e.team, ''), e.employee_id IS NOT NULL, coalesce(d.revision, 0), d.document`
-	const days = `SELECT d.employee_id, ` + columns + ` FROM days AS d LEFT JOIN employees AS e
-		ON HERE(e) AND e.employee_id = d.employee_id WHERE HERE(d) AND d.work_date = $4 AND d.employee_id > $5`
-	const roster = `SELECT e.employee_id, ` + columns + ` FROM employees AS e LEFT JOIN days AS d
-		ON HERE(d) AND d.work_date = $4 AND d.employee_id = e.employee_id
-		WHERE HERE(e) AND ` + employed + ` AND e.employee_id > $5`
-	const page = ` ORDER BY 1 LIMIT $6`
+	unknown := func() string { // EXCEPT compares ids of two indexes, and reads no document of a day that it does not find
+		return `SELECT u.employee_id, '', '', false, d.revision, d.document FROM (SELECT d.employee_id FROM days AS d` + onDate + ofDay +
+			and(`strpos(lower(d.employee_id), $%d) > 0`, search) +
+			` EXCEPT SELECT e.employee_id FROM employees AS e WHERE HERE(e) AND e.employee_id > $5` + page + `) AS u` + db.joinDay(`u.employee_id`)
+	}
 	switch {
-	case ofDays:
-		return days + limits + page, args
-	case q.Team != "" || q.Employee != "":
-		return roster + limits + page, args
-	case q.Search != "":
-		// EXCEPT compares ids of two indexes, so a search reads no document of a day that it does not find.
-		return `(` + roster + limits + page + `) UNION ALL SELECT d.employee_id, '', '', false, d.revision, d.document
-			FROM (SELECT d.employee_id FROM days AS d WHERE HERE(d) AND d.work_date = $4 AND d.employee_id > $5
-					AND strpos(lower(d.employee_id), $7) > 0
-				EXCEPT SELECT e.employee_id FROM employees AS e WHERE HERE(e) AND e.employee_id > $5` + page + `) AS u
-			JOIN days AS d ON HERE(d) AND d.work_date = $4 AND d.employee_id = u.employee_id` + page, args
+	case q.Team != "" || q.Employee != "": // the caller may see no others
+		sql = rostered() + ` AND ` + strconv.FormatBool(!q.Unknown)
+	case q.Unknown:
+		sql = unknown()
+	case search != "":
+		sql = `(` + rostered() + page + `) UNION ALL ` + unknown()
+	case ofDay != "":
+		sql = `SELECT d.employee_id, ` + columns + ` FROM (SELECT d.employee_id, d.revision, d.document FROM days AS d` + onDate + ofDay + page +
+			`) AS d` + db.joinEmployee(`d.employee_id`)
 	default: // also employees that have punched and are not in the roster
-		return `SELECT coalesce(e.employee_id, d.employee_id) AS id, ` + columns + ` FROM
+		sql = `SELECT coalesce(e.employee_id, d.employee_id), ` + columns + ` FROM
 			(SELECT * FROM employees AS e WHERE HERE(e) AND ` + employed + ` AND e.employee_id > $5 ORDER BY e.employee_id LIMIT $6) AS e
-			FULL JOIN
-			(SELECT * FROM days AS d WHERE HERE(d) AND d.work_date = $4 AND d.employee_id > $5 ORDER BY d.employee_id LIMIT $6) AS d
-			ON d.employee_id = e.employee_id ORDER BY id LIMIT $6`, args
+			FULL JOIN (SELECT * FROM ` + db.dialect(`days@days_pkey`, `days`) + ` AS d` + onDate + `
+			ORDER BY d.employee_id LIMIT $6) AS d ON d.employee_id = e.employee_id`
 	}
+	return sql + page, args
 }
 
 func scanBoardRow(row pgx.CollectableRow) (r board.Row, err error) {
@@ -109,42 +116,32 @@ func decodeDay(d *attendance.Day, document string) error {
 	return nil
 }
 
-// Counts returns how many employees have each status on the date, in a team or in the whole company. It reads an index
-// alone.
+// Counts returns how many employees have each status on the date, in a team or in the whole company.
 func (db *DB) Counts(ctx context.Context, home string, q board.Query, look board.Look) (c board.Counts, age time.Duration, err error) {
-	byStatus := `SELECT d.status, count(*) FROM days AS d WHERE HERE(d) AND d.work_date = $4 GROUP BY d.status`
-	missing := `SELECT 'missing', count(*) FROM employees AS e WHERE HERE(e) AND ` + employed + ` AND NOT EXISTS (
-		SELECT 1 FROM days AS d WHERE HERE(d) AND d.work_date = $4 AND d.employee_id = e.employee_id)`
-	late := `SELECT count(*) FROM days AS d WHERE HERE(d) AND d.work_date = $4 AND ` + cameLate
-	args := []any{q.Date.Time()}
+	// Each row has a status, its employees, and employees who came late. Employees without a day have an empty status.
+	const onDate = ` FROM days AS d WHERE HERE(d) AND d.work_date = $4`
+	sql, args := `SELECT d.status, count(*), 0`+onDate+` GROUP BY d.status
+		UNION ALL SELECT '', 0, count(*)`+onDate+` AND `+cameLate+`
+		UNION ALL SELECT '', count(*), 0 FROM (
+			SELECT e.employee_id FROM employees AS e WHERE HERE(e) AND `+employed+` EXCEPT ALL SELECT d.employee_id`+onDate+`) AS u`,
+		[]any{q.Date.Time()}
 	if q.Team != "" {
-		byStatus = `SELECT d.status, count(*) FROM employees AS e JOIN days AS d
-			ON HERE(d) AND d.work_date = $4 AND d.employee_id = e.employee_id
-			WHERE HERE(e) AND e.team = $5 GROUP BY d.status`
-		late += ` AND d.employee_id IN (SELECT e.employee_id FROM employees AS e WHERE HERE(e) AND e.team = $5)`
-		missing += ` AND e.team = $5`
-		args = append(args, q.Team)
+		sql, args = `SELECT coalesce(d.status, ''), count(*), count(*) FILTER (WHERE `+cameLate+`) FROM employees AS e`+db.joinDay(`e.employee_id`)+`
+			WHERE HERE(e) AND e.team = $5 AND (d.status IS NOT NULL OR `+employed+`) GROUP BY 1`, append(args, q.Team)
 	}
 	age, err = db.look(ctx, home, q.Company, look, func(ctx context.Context, v *view) error {
 		c = board.Counts{ByStatus: make(map[attendance.Status]int)}
-		rows, err := v.query(ctx, byStatus, args...)
-		if err != nil {
-			return err
-		}
+		rows, _ := v.query(ctx, sql, args...) // ForEachRow returns the error
 		var status string
-		var n int
-		if _, err = pgx.ForEachRow(rows, []any{&status, &n}, func() error { c.ByStatus[attendance.Status(status)] = n; return nil }); err != nil {
-			return err
-		}
-		came, err := collect(ctx, v, pgx.RowTo[int], late, args...)
-		if err != nil {
-			return err
-		}
-		c.Late = came[0]
-		if rows, err = v.query(ctx, missing, args...); err != nil {
-			return err
-		}
-		_, err = pgx.ForEachRow(rows, []any{&status, &n}, func() error { c.NotFolded = n; return nil })
+		var n, late int
+		_, err := pgx.ForEachRow(rows, []any{&status, &n, &late}, func() error {
+			if c.Late += late; status == "" {
+				c.NotFolded += n
+			} else {
+				c.ByStatus[attendance.Status(status)] = n
+			}
+			return nil
+		})
 		return err
 	})
 	return c, age, err

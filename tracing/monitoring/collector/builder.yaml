@@ -19,7 +19,7 @@ processors:
 exporters:
   - gomod: go.opentelemetry.io/collector/exporter/otlphttpexporter v0.158.0
   - gomod: go.opentelemetry.io/collector/exporter/debugexporter v0.158.0
-  - gomod: github.com/open-telemetry/opentelemetry-collector-contrib/exporter/awsxrayexporter v0.158.0
+  - gomod: github.com/open-telemetry/opentelemetry-collector-contrib/exporter/awsxrayexporter v0.146.0
   - gomod: github.com/open-telemetry/opentelemetry-collector-contrib/exporter/prometheusremotewriteexporter v0.158.0
 providers:
   - gomod: go.opentelemetry.io/collector/confmap/provider/envprovider v1.64.0
