@@ -137,6 +137,7 @@ func TestDocumentKnowsEveryCode(t *testing.T) {
 
 // situation is a request, and a state of the service, that together lead to a status.
 type situation struct {
+	change func(*request) // applied when the situation is played: large bodies and tokens take time
 	request
 	fail error // what the recorder or reader answers
 	away bool  // the node is not ready
@@ -160,7 +161,7 @@ func situations(tb testing.TB, h *harness) map[string]map[int]situation {
 	find := request{method: "GET", path: locationIn(h), authorization: manager}
 	regions := request{method: "GET", path: "/v1/regions", authorization: kiosk}
 
-	with := func(r request, change func(*request)) situation { change(&r); return situation{request: r} }
+	with := func(r request, change func(*request)) situation { return situation{request: r, change: change} }
 	anonymous := func(r *request) { r.authorization = "" }
 	stranger := func(r *request) { r.authorization = h.as(tb, auth.Employee, "stranger") }
 	payroll := func(r *request) { r.authorization = h.as(tb, auth.Payroll, "pay") }
@@ -329,6 +330,9 @@ func TestEveryDocumentedStatusIsAnsweredAsDocumented(t *testing.T) {
 				kept := newSheets(t)
 				h := newHarness(t, withSheets(kept))
 				s := situations(t, h)[operation][status]
+				if s.change != nil {
+					s.change(&s.request)
+				}
 				h.store.fail = func(context.Context, string) error { return s.fail }
 				kept.fail = func() error { return s.fail }
 				h.sessions.fail = kept.fail

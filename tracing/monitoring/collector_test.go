@@ -164,7 +164,7 @@ func TestCollectorTakesItsConfiguration(t *testing.T) {
 	for exporter, files := range map[string][]string{
 		"debug":     {"collector/collector.yaml"},
 		"otlp_http": {"collector/collector.yaml", "collector/metrics.yaml"},
-		"nop":       {"collector/collector.yaml", "collector/metrics.yaml", aws},
+		"awsxray":   {"collector/collector.yaml", "collector/metrics.yaml", aws},
 	} {
 		args := []string{"validate"}
 		for _, file := range files {

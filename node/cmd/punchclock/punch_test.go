@@ -317,7 +317,7 @@ func TestPunchesAreSentAgain(t *testing.T) {
 	if lines := d.run(again, 0); len(lines) > 0 {
 		t.Errorf("nothing is so new, and it prints %v", lines)
 	}
-	again.Endpoint, again.ResendSince = d.down, began
+	again.Endpoint, again.ResendSince, again.Wait = d.down, began, 0
 	d.run(again, exitWaiting)
 	if kept := d.run(punchCommand{List: true}, 0); len(kept) != len(ids) {
 		t.Errorf("without a node %d punches wait, want %d", len(kept), len(ids))

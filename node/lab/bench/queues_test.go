@@ -18,6 +18,9 @@ import (
 // mustSession starts a database with companies, and builds the designs to compare with.
 func mustSession(t *testing.T) *session {
 	t.Helper()
+	if testing.Short() {
+		t.Skip("it tests the designs that the benchmark compares with, not the product: TESTFLAGS=-short=false runs it")
+	}
 	if runtime.NumCPU() < 2 {
 		t.Skip("the benchmark needs two cores")
 	}
