@@ -35,7 +35,7 @@ const (
 
 // work folds what waits until ctx ends.
 func (l *lane) work(ctx context.Context) {
-	for ctx.Err() == nil {
+	for chunk := l.f.cfg.MaxChunk; ctx.Err() == nil; {
 		drains := l.f.drains()
 		if l.f.deps.Level() >= region.PunchesOnly {
 			if drains {
@@ -48,7 +48,7 @@ func (l *lane) work(ctx context.Context) {
 		if drains {
 			due = due.Add(2 * l.f.cfg.Linger) // at once
 		}
-		touches, next := l.queue.take(due, l.f.cfg.MaxChunk)
+		touches, next := l.queue.take(due, chunk)
 		switch {
 		case len(touches) == 0 && drains:
 			return
@@ -61,10 +61,22 @@ func (l *lane) work(ctx context.Context) {
 		}
 		began := time.Now()
 		l.foldOrRetry(ctx, touches)
-		if !drains {
-			l.rest(ctx, time.Since(began))
+		if took := time.Since(began); !drains {
+			chunk = min(nextChunk(chunk, len(touches), took), l.f.cfg.MaxChunk)
+			l.rest(ctx, took)
 		}
 	}
+}
+
+// leastChunk costs CockroachDB about as much as the statements of an empty fold.
+const leastChunk = 64
+
+// nextChunk keeps transactions shorter than longestWork. On a busy database a longer one delays punches for as long.
+func nextChunk(chunk, folded int, took time.Duration) int {
+	if took > longestWork {
+		return max(leastChunk, int(time.Duration(folded)*longestWork/took))
+	}
+	return chunk + leastChunk
 }
 
 // await waits until that time, until something new has come, or until Close.
@@ -87,6 +99,9 @@ const (
 	// idleShare is the part of the time that a worker may work while nothing waits for a processor. On a database that is
 	// slow or shared with punches, each transaction takes longer, and so folding asks for less.
 	idleShare = 0.25
+	// lateShare is its part while days are about to miss their five seconds. The busiest minute of a million employees needs
+	// more than idleShare. A backlog of more than backlogAge does not get it: that would slow punches down for minutes.
+	lateShare, lateAge, backlogAge = 0.7, 1500 * time.Millisecond, 10 * time.Second
 	// busyShare is its part while the node refuses punches. Days become late, and no punch is refused for them.
 	busyShare = 0.01
 	// longestWork is what counts of a transaction. A longer one has waited, such as for a failover of the database.
@@ -98,7 +113,7 @@ const (
 func (l *lane) rest(ctx context.Context, took time.Duration) {
 	for began := time.Now(); !l.f.drains(); {
 		left := pauseAfter(min(took, longestWork), l.share()) - time.Since(began)
-		if left <= 0 || !wait(ctx, min(left, pauseInterval)) {
+		if left <= 0 || !wait(ctx, min(left, pauseInterval/4)) {
 			return
 		}
 	}
@@ -109,7 +124,11 @@ func (l *lane) share() float64 {
 	if l.yields() {
 		return busyShare
 	}
-	return idleShare * math.Pow(busyShare/idleShare, l.f.deps.Busy(l.home)) // it falls quickly with the first signs of load
+	most := idleShare
+	if _, age := l.queue.length(l.f.deps.Clock()); age > lateAge && age < backlogAge {
+		most = lateShare
+	}
+	return most * math.Pow(busyShare/most, l.f.deps.Busy(l.home)) // it falls quickly with the first signs of load
 }
 
 // pauseAfter returns the pause after work that took so long, so that work has this share of the time.
