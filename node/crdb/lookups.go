@@ -12,8 +12,8 @@ import (
 
 var primaryJoin = regexp.MustCompile(`(\n(?:LEFT )?JOIN) (\w+) AS`)
 
-// withLookupJoins returns a statement for CockroachDB. It also drops the lock on the fence: a serializable transaction needs
-// none, and the lock would need the right to change homes.
+// withLookupJoins returns a statement for CockroachDB. It also drops the lock on the fence: a serializable transaction
+// needs none, and the lock would need the right to change homes.
 func withLookupJoins(sql string) string {
 	sql = primaryJoin.ReplaceAllString(sql, "$1 $2@${2}_pkey AS")
 	return lookupHints.Replace(sql)

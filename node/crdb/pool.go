@@ -2,7 +2,6 @@ package crdb
 
 import (
 	"context"
-	"sync"
 	"time"
 
 	"github.com/jackc/pgx/v5"
@@ -17,23 +16,24 @@ import (
 // slow. Therefore Query and QueryRow let a statement end after its caller has left. Such a statement is an orphan.
 type pool struct {
 	*pgxpool.Pool
-	attempt time.Duration  // limits a statement, and a transaction with all of its statements
-	resets  rate.Sometimes // limits the resets
-	orphans chan struct{}  // holds a value for each; without room a statement ends with its caller
-	closing chan struct{}
-	close   sync.Once
+	attempt time.Duration   // limits a statement, and a transaction with all of its statements
+	resets  rate.Sometimes  // limits the resets
+	orphans chan struct{}   // holds a value for each; without room a statement ends with its caller
+	open    context.Context //nolint:containedctx // the lifetime of the orphans
+	stop    context.CancelFunc
 }
 
 func newPool(connections *pgxpool.Pool, attempt time.Duration, orphans int) *pool {
+	open, stop := context.WithCancel(context.Background())
 	return &pool{
 		Pool: connections, attempt: attempt, resets: rate.Sometimes{Interval: resetEvery},
-		orphans: make(chan struct{}, orphans), closing: make(chan struct{}),
+		orphans: make(chan struct{}, orphans), open: open, stop: stop,
 	}
 }
 
 // Close ends the orphans, and returns when all connections are closed.
 func (p *pool) Close() {
-	p.close.Do(func() { close(p.closing) })
+	p.stop()
 	p.Pool.Close()
 }
 
@@ -72,18 +72,14 @@ func (p *pool) Query(ctx context.Context, sql string, args ...any) (pgx.Rows, er
 // finish waits for the end of an orphan, and gives its connection back.
 func (p *pool) finish(rows *heldRows, answered <-chan struct{}) {
 	defer time.AfterFunc(serverTimeout(p.attempt)+pingTimeout, rows.cancel).Stop()
+	defer context.AfterFunc(p.open, rows.cancel)()
 	select {
 	case p.orphans <- struct{}{}:
 		defer func() { <-p.orphans }()
 	default:
 		rows.cancel()
 	}
-	select {
-	case <-answered:
-	case <-p.closing:
-		rows.cancel()
-		<-answered
-	}
+	<-answered
 	rows.Close()
 }
 

@@ -61,7 +61,8 @@ func (l *sheetLoader) leaveErased() {
 		expired := l.erased.keptFrom[employeeKey{s.Company, ""}]
 		for j := range s.Rows { // without the rows that are added
 			r := &s.Rows[j]
-			r.From = max(r.From, l.erased.keptFrom[employeeKey{r.Company, r.Employee}])
+			kept := l.erased.keptFrom[employeeKey{r.Company, r.Employee}]
+			r.From, r.Cut = max(r.From, kept), r.From < max(kept, expired)
 			if r.From < expired {
 				s.Rows = append(s.Rows, wrongClock(*r, expired-1))
 				s.Rows[j].From = expired

@@ -18,7 +18,7 @@ func derive(s *Sheet, rules *attendance.Rules, now time.Time) Outcome {
 	for i := range s.Rows {
 		row := &s.Rows[i]
 		for _, day := range attendance.Fold(row.Timeline, rules, now) {
-			if s.exact || !s.leftToItsOwnFold(row, &day) {
+			if s.exact || row.Cut || !s.leftToItsOwnFold(row, &day, now) {
 				s.place(&out, row, day, now)
 			}
 		}
@@ -26,10 +26,14 @@ func derive(s *Sheet, rules *attendance.Rules, now time.Time) Outcome {
 	return out
 }
 
-// leftToItsOwnFold reports whether the first date of a reach has other punches than its stored day. Such a punch may
-// end a session of the date before. With the new digest stored, no sweep would fold that date after a crash.
-func (s *Sheet) leftToItsOwnFold(row *Row, day *attendance.Day) bool {
-	if day.Date != row.From || day.Date <= attendance.MinDate {
+// leftToItsOwnFold reports whether a date at an edge of a reach has other punches than its stored day. Such a punch may
+// end a session of the date before, or change the overtime of its week. With the new digest stored, no sweep would fold
+// those dates after a crash.
+func (s *Sheet) leftToItsOwnFold(row *Row, day *attendance.Day, now time.Time) bool {
+	const week = 7
+	first := day.Date == row.From && day.Date > attendance.MinDate
+	last := day.Date+week > row.To && row.To < attendance.DateOf(now.UTC())+ahead
+	if !first && !last {
 		return false
 	}
 	known, folded := s.inputs(DayKey{row.Employee, day.Date})

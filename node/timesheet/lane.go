@@ -1,12 +1,14 @@
 package timesheet
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"math"
 	"runtime/debug"
 	"slices"
+	"sync"
 	"time"
 
 	"go.opentelemetry.io/otel/trace"
@@ -21,6 +23,9 @@ type lane struct {
 	f     *Folder
 	home  region.Name
 	queue *queue
+
+	mu                         sync.Mutex // guards the fields below
+	overloadBegan, yieldsUntil time.Time
 }
 
 const (
@@ -136,9 +141,23 @@ func pauseAfter(took time.Duration, share float64) time.Duration {
 	return time.Duration(float64(took) * (1/share - 1))
 }
 
-// yields reports whether punches need what folding would take.
+// longestAfterOverload is about when the refused callers have come back.
+const longestAfterOverload = 15 * time.Second
+
+// yields reports whether punches need what folding would take: in an overload, and for half of its length after it. The
+// backlog of all nodes would otherwise meet the callers who come back.
 func (l *lane) yields() bool {
-	return l.f.deps.Level() >= region.NoBackground || l.f.deps.Busy(l.home) >= 1
+	now, overloaded := time.Now(), l.f.deps.Busy(l.home) >= 1
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	switch {
+	case overloaded:
+		l.overloadBegan = cmp.Or(l.overloadBegan, now)
+		l.yieldsUntil = now.Add(min(now.Sub(l.overloadBegan)/2, longestAfterOverload))
+	case !now.Before(l.yieldsUntil):
+		l.overloadBegan = time.Time{}
+	}
+	return !l.overloadBegan.IsZero() || l.f.deps.Level() >= region.NoBackground
 }
 
 // foldOrRetry folds touches. After a failure each company is folded alone, so one company's fault is its own.

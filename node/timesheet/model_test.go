@@ -356,3 +356,33 @@ func TestOwnersShareCompaniesAndMoveFew(t *testing.T) {
 		}
 	}
 }
+
+// TestTheEndOfAReachHidesNoLostPunch holds that a punch counts as folded only with the rest of its week.
+func TestTheEndOfAReachHidesNoLostPunch(t *testing.T) {
+	rapid.Check(t, func(t *rapid.T) {
+		w := newWorld(t)
+		lost := w.now.AddDate(0, 0, -15)
+		w.m.commit("acme", "ben", punch.In, lost)
+		item, o := w.m.commit("acme", "ben", punch.In, lost.AddDate(0, 0, -rapid.IntRange(5, 9).Draw(t, "days before")))
+		w.f.Written([]punch.Item{item}, []punch.Outcome{o})
+		w.drain()
+		if d, _ := w.m.day("acme", "ben", attendance.DateOf(lost)); d.Inputs.Punches > 0 {
+			t.Fatalf("a fold that ends within the week has stored the punch: %+v", d)
+		}
+	})
+}
+
+// TestFoldStaleEndsTheNightBefore folds what an erasure is about to freeze.
+func TestFoldStaleEndsTheNightBefore(t *testing.T) {
+	m := newModel("acme")
+	date := attendance.DateOf(time.Now().UTC()) - 20
+	for i, kind := range []punch.Kind{punch.In, punch.Out} {
+		m.commit("acme", "ben", kind, date.Time().Add(time.Duration(20+10*i)*time.Hour))
+		if err := FoldStale(t.Context(), m, "us-east", Work{Company: "acme", Spans: []Span{{Employee: "ben", From: date, To: date + 1}}}); err != nil {
+			t.Fatal(err)
+		}
+	}
+	if d, _ := m.day("acme", "ben", date); d.Totals.Worked == 0 {
+		t.Errorf("the night has no hours: %+v", d)
+	}
+}

@@ -102,7 +102,7 @@ func (r Rebuild) fold(ctx context.Context, store Store, employees []string, p *P
 			work.Spans = append(work.Spans, Span{Employee: e, From: from, To: min(from+rebuildDates-1, r.To)})
 		}
 		began := time.Now()
-		o, err := foldOnce(ctx, store, r.Home, work, r.Now())
+		o, err := foldOnce(ctx, store, r.Home, work, true, r.Now())
 		if err != nil {
 			return err
 		}
@@ -133,14 +133,20 @@ func FoldStale(ctx context.Context, store Store, home region.Name, work Work) er
 	if err != nil {
 		return fmt.Errorf("company %s: %w", work.Company, err)
 	}
-	if work.Spans = stale(&sheet, rules, time.Now()); len(work.Spans) > 0 {
-		_, err = foldOnce(ctx, store, home, work, time.Now())
+	var touches []touch
+	now := time.Now()
+	for _, s := range stale(&sheet, rules, now) {
+		touches = append(touches, touch{company: work.Company, employee: s.Employee, from: s.From, to: s.To})
+	}
+	slices.SortFunc(touches, compareTouches)
+	for _, reach := range workOf(touches, attendance.DateOf(now.UTC())) { // one, or none
+		_, err = foldOnce(ctx, store, home, reach, false, now)
 	}
 	return err
 }
 
 // foldOnce folds work in one transaction and returns what it wrote.
-func foldOnce(ctx context.Context, store Store, home region.Name, work Work, now time.Time) (o Outcome, err error) {
+func foldOnce(ctx context.Context, store Store, home region.Name, work Work, exact bool, now time.Time) (o Outcome, err error) {
 	var wrong error
 	skipped, err := store.Fold(ctx, home, []Work{work}, func(string) string { return "" }, func(sheets []Sheet) []Outcome {
 		wrong, o = nil, Outcome{Company: work.Company}
@@ -151,7 +157,7 @@ func foldOnce(ctx context.Context, store Store, home region.Name, work Work, now
 		if rules, wrong = attendance.NewRules(*sheets[0].RuleSet); wrong != nil {
 			return nil
 		}
-		sheets[0].exact = true
+		sheets[0].exact = exact
 		o = derive(&sheets[0], rules, now)
 		return []Outcome{o}
 	})

@@ -60,6 +60,8 @@ type Sheet struct {
 
 // Row is the timeline of one span. From and To of the timeline are those of the span.
 type Row struct {
+	// Cut says that an erasure or the retention has shortened the span, so no other fold reaches further.
+	Cut bool
 	attendance.Timeline
 	Fill        bool      // of the work
 	NewestPunch time.Time // when the latest of its punches was recorded, or its badge became known

@@ -18,6 +18,7 @@ type sweeper struct {
 	listed    time.Time
 	polled    time.Time
 	seen      time.Time         // up to when findMissed has looked; zero after a change of owners
+	seenFrom  time.Time         // from when on it has looked
 	companies map[string]*sweep // those of this node
 	jobs      []*job
 }

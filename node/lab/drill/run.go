@@ -273,7 +273,9 @@ func (r *run) audit(ctx context.Context) (*audit.Report, error) {
 		return nil, err
 	}
 	if r.settle > 0 {
-		err = report.CompareDays(ctx, r.target.binary, r.target.state.Database.URL, audit.DaysWithin)
+		// Folding stands still in an overload, and catches up in a quarter of the time.
+		within := audit.DaysWithin + time.Duration(len(r.target.overloads))*3*time.Minute
+		err = report.CompareDays(ctx, r.target.binary, r.target.state.Database.URL, within)
 	}
 	return &report, err
 }
