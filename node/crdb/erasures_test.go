@@ -214,3 +214,25 @@ func (l *leaver) hireAgain() {
 		l.tb.Errorf("%d days of a new employee with the same id, want 1", n)
 	}
 }
+
+// TestTheDateAfterAnErasureIsFolded has a date that is the first one of every reach, also of its own.
+func TestTheDateAfterAnErasureIsFolded(t *testing.T) {
+	onEveryEngine(t, func(t *testing.T, s *store) {
+		company := s.company(string(foldHome))
+		date, at := workday()
+		s.rosterOf(company).imports("employees", fmt.Sprintf("employee;name;active_to\nanna;Anna;%s\n", date+2), 1, 0, 0, 0)
+		s.record(company, "anna", punch.In, at("08:00"))
+		if _, err := s.EraseEmployee(s.ctx, company, "anna", "request"); err != nil {
+			t.Fatal(err)
+		}
+		kept := attendance.Date(s.count(`SELECT max(kept_from - '1970-01-01'::date) FROM erasures WHERE company_id = $1`, company))
+		s.record(company, "anna", punch.In, kept.Time().Add(20*time.Hour))
+		work := timesheet.Work{Company: company, Spans: []timesheet.Span{{Employee: "anna", From: kept, To: kept}}}
+		if err := timesheet.FoldStale(s.ctx, Present{s.DB}, foldHome, work); err != nil {
+			t.Fatal(err)
+		}
+		if day, _ := s.storedDay(company, "anna", kept); day.Inputs.Punches != 1 {
+			t.Errorf("the day has %d punches, want 1", day.Inputs.Punches)
+		}
+	})
+}
