@@ -125,7 +125,11 @@ func mustWalk(t *testing.T) *walk {
 		"/etc/punchclock/gossip.keys", c.GossipKeyFile(), "/etc/punchclock/", "",
 		"./punchclock-linux-amd64", "punchclock", "postgres://punchclock_operator@…", role("operator"),
 	}}
-	w.env = append(os.Environ(), "PATH="+filepath.Dir(mustBinary(t))+":"+os.Getenv("PATH"),
+	binary, err := cluster.Build(testContext(t), t.TempDir()) // the race detector would take half a second for each start
+	if err != nil {
+		t.Fatal(err)
+	}
+	w.env = append(os.Environ(), "PATH="+filepath.Dir(binary)+":"+os.Getenv("PATH"),
 		"GORACE=atexit_sleep_ms=0", "PUNCHCLOCK_OUTBOX=outbox", "KEYS="+c.GossipKeyFile(),
 		"OPERATOR="+role("operator"), "MIGRATOR="+role("migrator"), "ADMIN="+c.DatabaseURL(n.Region),
 		"OLD="+shop, "NEW="+role("migrator"), "PUNCHCLOCK_DATABASE_URL="+role("operator"),

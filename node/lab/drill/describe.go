@@ -12,6 +12,7 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"github.com/punchclock/punchclock/node/lab/cluster"
+	"github.com/punchclock/punchclock/region"
 )
 
 // Describe is `punchclock-lab describe`. It writes the state file of a deployment that the laboratory did not start. Its
@@ -45,8 +46,13 @@ func (d *Describe) Run(ctx context.Context) (err error) {
 	if err != nil {
 		return fmt.Errorf("--ops-url: %w", err)
 	}
+	seen := make(map[string]bool)
 	for _, n := range status.Nodes {
+		// Each start adds another ending to a node's name, and a killed node stays a member for some seconds.
+		machine := n.Name[:strings.LastIndexByte(n.Name, '-')+1] + n.PublicURL
 		switch {
+		case seen[machine] || n.State != region.Ready.String():
+			continue
 		case n.PublicURL == "":
 			return fmt.Errorf("node %s has no --public-url, so a drill cannot reach it", n.Name)
 		case !slices.ContainsFunc(s.Companies, func(c cluster.Company) bool { return c.Home == n.Region }):
@@ -54,6 +60,7 @@ func (d *Describe) Run(ctx context.Context) (err error) {
 		case n.Region != status.Region && !slices.Contains(s.Regions, n.Region):
 			s.Regions = append(s.Regions, n.Region)
 		}
+		seen[machine] = true
 		s.Nodes = append(s.Nodes, cluster.NodeState{Region: n.Region, Name: n.Name, PublicURL: n.PublicURL, OpsURL: d.OpsURL})
 	}
 	s.Regions = append(s.Regions, status.Region) // a drill breaks the first region by default
