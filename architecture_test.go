@@ -77,7 +77,7 @@ var mayImport = map[string][]string{
 	"node/cmd/punchclock-lab": {"node/lab/...", "node/client", "node/config", "node/punch"},
 	"node/lab/cluster":        {"node/config", "node/certs"},
 	"node/lab/load":           {"node/punch", "node/client", "node/lab/cluster"},
-	"node/lab/drill":          {"node/adminapi", "node/certs", "node/punch", "node/client", "node/lab/cluster", "node/lab/load", "node/lab/drill/audit", "node/lab/payroll", "node/lab/traceview"},
+	"node/lab/drill":          {"region", "node/adminapi", "node/certs", "node/punch", "node/client", "node/lab/cluster", "node/lab/load", "node/lab/drill/audit", "node/lab/payroll", "node/lab/traceview"},
 	"node/lab/drill/audit":    {"node/lab/cluster"}, // shares no code with the product whose work it checks, and runs its command
 	"node/lab/demo":           {"node/punch", "node/client", "node/lab/cluster", "node/lab/load", "node/lab/drill/...", "node/lab/traceview"},
 	"node/lab/payroll":        {}, // an integrator may copy it

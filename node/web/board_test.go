@@ -219,9 +219,9 @@ func TestBoardCountsFiltersAndStaysLive(t *testing.T) {
 	o.manager(t, "POST", "/v1/punches", newPunch{idAt(time.Now()), "e1012", "in", "gate-1"}, new(any))
 	p.await(row + `.includes("Working")`)
 	o.manager(t, "POST", "/v1/roster/employees", map[string]string{"employee": "e1025", "name": hostile}, new(any))
-	o.listed(t, "e1025")
-	js[bool](p, `dispatchEvent(new Event("online"))`) // a name is no change of a day, so the board looks once a minute
-	p.await(list + `.includes("onerror=")`)
+	wait(t, "the new name on the board", func() bool { // a name is no change of a day, so the board looks once a minute
+		return js[bool](p, `dispatchEvent(new Event("online")), `+list+`.includes("onerror=")`)
+	})
 	if js[bool](p, `document.title === "run" || document.querySelector("main img") !== null`) {
 		t.Error("the board took a name for HTML")
 	}
@@ -311,7 +311,7 @@ func TestPeriodClosesWithAWarningAndPayrollGetsAFile(t *testing.T) {
 	defer o.kioskHolds(t, o.at(8, 31))
 	p := o.board(t)
 	month := o.midnight.AddDate(0, 0, -o.midnight.Day()).Format("2006-01")
-	p.do(chromedp.Click(chromedp.CSS("#periods summary")))
+	p.toggle("periods")
 	item := fmt.Sprintf(`[...document.querySelectorAll("#periods li")].find((item) => item.textContent.includes(%q))`, month)
 	p.await(item)
 	for _, label := range []string{"Close", "Close", "Close anyway"} {
@@ -321,7 +321,8 @@ func TestPeriodClosesWithAWarningAndPayrollGetsAFile(t *testing.T) {
 	p.await(item + `?.textContent.includes("Closed")`)
 
 	js[bool](p, `{ const make = URL.createObjectURL; URL.createObjectURL = (file) => { window.made = file; return make(file); }; } true`)
-	p.do(chromedp.Click(chromedp.CSS("#files summary")), chromedp.Click(chromedp.CSS("#files .main")))
+	p.toggle("files")
+	p.do(chromedp.Click(chromedp.CSS("#files .main")))
 	p.await("window.made")
 	if file := js[string](p, "made.text()"); !strings.Contains(file, "e1001") || !strings.Contains(file, "#end") {
 		t.Errorf("the file of days has no e1001 or no last line:\n%s", file)

@@ -286,3 +286,11 @@ func (p *tab) scheme(name string) {
 		Features: []*emulation.MediaFeature{{Name: "prefers-color-scheme", Value: name}},
 	})
 }
+
+// toggle opens or closes a section. A click at its place would miss it when a list above grows in that moment.
+func (p *tab) toggle(id string) {
+	p.Helper()
+	summary := fmt.Sprintf(`document.querySelector("#%s summary")`, id)
+	p.await(summary + `.checkVisibility()`)
+	js[bool](p, summary+`.click(), true`)
+}

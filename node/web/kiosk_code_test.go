@@ -22,7 +22,7 @@ func TestKioskStartsWithACode(t *testing.T) {
 	p.do(chromedp.SendKeys(chromedp.CSS("#enrol input"), made.Code+"\r"))
 	p.shows("who", "gate-9")
 	js[bool](p, reads(`["by-code"]`)+" true")
-	p.shows("greeting", "Recorded")
+	p.shows("greeting", "by-code") // the rest of the greeting depends on whether the list of people has come
 	wait(t, "the punch", func() bool { return person{w, gate, "by-code"}.rows(t) == "auto" })
 	p.do(chromedp.Reload())
 	p.shows("who", "gate-9")

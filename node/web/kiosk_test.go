@@ -178,7 +178,7 @@ func TestNumbersPINsAndCodesAtAKiosk(t *testing.T) {
 
 	phone := w.tab(t)
 	phone.open(anna.link(t, "us-east"))
-	phone.do(chromedp.Click(chromedp.CSS("#code summary")))
+	phone.toggle("code")
 	phone.await(`document.getElementById("drawn").ariaLabel`)
 	phone.picture("code")
 	k.badge(js[string](phone, `document.getElementById("drawn").ariaLabel`))

@@ -88,7 +88,7 @@ func TestPersonAsksForACorrectionAndSeesTheDecision(t *testing.T) {
 	p.open(grace.link(t, "eu-west"))
 	p.shows("who", "Grace "+hostile)
 	p.await(`localStorage.getItem("punchclock.zone")`)
-	p.do(chromedp.Click(chromedp.CSS("#corrections summary")))
+	p.toggle("corrections")
 
 	// In this night the clocks of Berlin show 02:30 twice. The second time is winter time.
 	p.ask("2026-10-25T02:30", "night shift")
@@ -107,7 +107,8 @@ func TestPersonAsksForACorrectionAndSeesTheDecision(t *testing.T) {
 	p.shows("requests", hostile)
 	requests = grace.waiting(t)
 	grace.manager(t, "POST", "/v1/corrections/"+requests[0].ID+"/decision", map[string]string{"decision": "refused", "reason": "no " + hostile}, new(any))
-	p.do(chromedp.Click(chromedp.CSS("#corrections summary")), chromedp.Click(chromedp.CSS("#corrections summary")))
+	p.toggle("corrections")
+	p.toggle("corrections")
 	p.shows("requests", "no "+hostile)
 	p.shows("requests", "Accepted")
 	p.shows("requests", "Declined")
@@ -123,7 +124,7 @@ func TestPersonSaysThatAPunchIsWrong(t *testing.T) {
 	ben, p := person{w, o.company, "e1002"}, w.tab(t)
 	p.open(ben.link(t, "eu-west"))
 	p.await(`localStorage.getItem("punchclock.zone")`)
-	p.do(chromedp.Click(chromedp.CSS("#days summary")))
+	p.toggle("days")
 	for _, step := range []struct{ op, fields, reason, want string }{
 		{"retime", `form.at.value = form.at.value.slice(0, 11) + "07:55"`, "there was a queue at the gate", "07:55"},
 		{"rekind", `form.kind.value = "break_start"`, "this was my break", "Break"},
