@@ -79,7 +79,8 @@ func (s *sweeper) run(ctx context.Context) {
 			}
 			wait(ctx, max(pauseInterval, time.Since(began))) // a step that has timed out may have kept the database busy
 		case worked:
-			wait(ctx, pauseAfter(time.Since(began), f.cfg.Share))
+			took := time.Since(began) // a step that has waited for a failover must not stop the sweep for minutes
+			wait(ctx, max(took, pauseAfter(min(took, longestWork), f.cfg.Share)))
 		default:
 			wait(ctx, min(pauseInterval, f.cfg.PollEvery))
 		}
