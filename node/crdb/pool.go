@@ -54,7 +54,7 @@ func (p *pool) Query(ctx context.Context, sql string, args ...any) (pgx.Rows, er
 	rows, answered := &heldRows{conn: conn, cancel: cancel}, make(chan struct{})
 	go func() {
 		defer close(answered)
-		rows.Rows, _ = conn.Conn().Query(statement, sql, args...) //nolint:sqlclosecheck // the caller or finish closes them
+		rows.Rows, _ = conn.Conn().Query(statement, sql, args...) // the rows hold the error
 	}()
 	select {
 	case <-ctx.Done():
@@ -85,7 +85,7 @@ func (p *pool) finish(rows *heldRows, answered <-chan struct{}) {
 
 // QueryRow is Query for one row.
 func (p *pool) QueryRow(ctx context.Context, sql string, args ...any) pgx.Row {
-	rows, _ := p.Query(ctx, sql, args...) //nolint:sqlclosecheck // Scan closes them, and returns the error
+	rows, _ := p.Query(ctx, sql, args...) // Scan returns the error
 	return firstRow{rows}
 }
 

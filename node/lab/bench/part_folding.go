@@ -23,6 +23,8 @@ const (
 	queueName = "punchclock_fold_queue_length"
 	// foldLimit bounds the wait for the days of the last punches. The target is 5 s.
 	foldLimit = 3 * time.Minute
+	// lagLimit ends the measurement of a lag that has missed its target by far.
+	lagLimit = 30 * time.Second
 )
 
 // measureFolding measures what folding costs the punches.
@@ -86,7 +88,12 @@ func (s *session) lagOf(ctx context.Context, run *partRun, key string, j *openJo
 	if r, err = s.send(ctx, j); err != nil {
 		return r, err
 	}
-	if err := s.folded(ctx); err != nil {
+	limited, cancel := context.WithTimeout(ctx, lagLimit)
+	defer cancel()
+	if err := s.folded(limited); err != nil && limited.Err() != nil {
+		run.add(key, lagLimit.Seconds(), "at least: so long after the last punch, days were still missing")
+		return r, ctx.Err()
+	} else if err != nil {
 		return r, err
 	}
 	after, err := s.lags(ctx)
