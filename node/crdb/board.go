@@ -36,10 +36,11 @@ const employed = `(e.active_from IS NULL OR e.active_from < $4::date + 2) AND (e
 const cameLate = `strpos(d.document, '"late_seconds":0') = 0`
 
 // joinDay joins the day d of an employee on the date $4 by its key. lookups.go says why the planner has no choice.
+// On PostgreSQL the employee comes first: with the date first, any index of the date would seem to find no row.
 func (db *DB) joinDay(id string) string {
 	return db.dialect(` LEFT LOOKUP JOIN days@days_pkey AS d ON HERE(d) AND`,
-		` LEFT JOIN LATERAL (SELECT * FROM days AS d WHERE HERE(d) AND (d.work_date, d.employee_id) >= ($4, `+id+`)
-			ORDER BY d.work_date, d.employee_id LIMIT 1) AS d ON`) + ` d.work_date = $4 AND d.employee_id = ` + id
+		` LEFT JOIN LATERAL (SELECT * FROM days AS d WHERE HERE(d) AND (d.employee_id, d.work_date) >= (`+id+`, $4)
+			ORDER BY d.employee_id, d.work_date LIMIT 1) AS d ON`) + ` d.work_date = $4 AND d.employee_id = ` + id
 }
 
 // joinEmployee joins the employee e of the roster in the same way.
@@ -120,11 +121,10 @@ func decodeDay(d *attendance.Day, document string) error {
 func (db *DB) Counts(ctx context.Context, home string, q board.Query, look board.Look) (c board.Counts, age time.Duration, err error) {
 	// Each row has a status, its employees, and employees who came late. Employees without a day have an empty status.
 	const onDate = ` FROM days AS d WHERE HERE(d) AND d.work_date = $4`
-	sql, args := `SELECT d.status, count(*), 0`+onDate+` GROUP BY d.status
-		UNION ALL SELECT '', 0, count(*)`+onDate+` AND `+cameLate+`
-		UNION ALL SELECT '', count(*), 0 FROM (
-			SELECT e.employee_id FROM employees AS e WHERE HERE(e) AND `+employed+` EXCEPT ALL SELECT d.employee_id`+onDate+`) AS u`,
-		[]any{q.Date.Time()}
+	// Neither engine can make a nested loop of a FULL JOIN, whatever the statistics say.
+	sql, args := `SELECT coalesce(d.status, ''), count(*), 0 FROM (SELECT d.employee_id, d.status`+onDate+`) AS d
+		FULL JOIN (SELECT e.employee_id FROM employees AS e WHERE HERE(e) AND `+employed+`) AS e ON e.employee_id = d.employee_id GROUP BY 1
+		UNION ALL SELECT '', 0, count(*)`+onDate+` AND `+cameLate, []any{q.Date.Time()}
 	if q.Team != "" {
 		sql, args = `SELECT coalesce(d.status, ''), count(*), count(*) FILTER (WHERE `+cameLate+`) FROM employees AS e`+db.joinDay(`e.employee_id`)+`
 			WHERE HERE(e) AND e.team = $5 AND (d.status IS NOT NULL OR `+employed+`) GROUP BY 1`, append(args, q.Team)

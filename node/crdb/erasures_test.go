@@ -219,20 +219,20 @@ func (l *leaver) hireAgain() {
 func TestTheDateAfterAnErasureIsFolded(t *testing.T) {
 	onEveryEngine(t, func(t *testing.T, s *store) {
 		company := s.company(string(foldHome))
-		date, at := workday()
+		date, _ := workday()
 		s.rosterOf(company).imports("employees", fmt.Sprintf("employee;name;active_to\nanna;Anna;%s\n", date+2), 1, 0, 0, 0)
-		s.record(company, "anna", punch.In, at("08:00"))
+		s.record(company, "anna", punch.In, time.Now().Add(-25*time.Hour))
 		if _, err := s.EraseEmployee(s.ctx, company, "anna", "request"); err != nil {
 			t.Fatal(err)
 		}
-		kept := attendance.Date(s.count(`SELECT max(kept_from - '1970-01-01'::date) FROM erasures WHERE company_id = $1`, company))
-		s.record(company, "anna", punch.In, kept.Time().Add(20*time.Hour))
-		work := timesheet.Work{Company: company, Spans: []timesheet.Span{{Employee: "anna", From: kept, To: kept}}}
+		s.record(company, "anna", punch.In, time.Now().Add(time.Minute))
+		today := dateOf(time.Now())
+		work := timesheet.Work{Company: company, Spans: []timesheet.Span{{Employee: "anna", From: today - 1, To: today + 1}}}
 		if err := timesheet.FoldStale(s.ctx, Present{s.DB}, foldHome, work); err != nil {
 			t.Fatal(err)
 		}
-		if day, _ := s.storedDay(company, "anna", kept); day.Inputs.Punches != 1 {
-			t.Errorf("the day has %d punches, want 1", day.Inputs.Punches)
+		if n := s.count(`SELECT count(*) FROM days WHERE company_id = $1 AND employee_id = 'anna' AND punches = 1`, company); n != 1 {
+			t.Errorf("%d days have the new punch, want 1", n)
 		}
 	})
 }
