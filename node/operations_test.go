@@ -125,7 +125,7 @@ func mustWalk(t *testing.T) *walk {
 		"/etc/punchclock/gossip.keys", c.GossipKeyFile(), "/etc/punchclock/", "",
 		"./punchclock-linux-amd64", "punchclock", "postgres://punchclock_operator@…", role("operator"),
 	}}
-	binary, err := cluster.Build(testContext(t), t.TempDir()) // the race detector would take half a second for each start
+	binary, err := cluster.Build(testContext(t), t.TempDir()) // without the race detector, which slows each command
 	if err != nil {
 		t.Fatal(err)
 	}

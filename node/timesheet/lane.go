@@ -73,7 +73,7 @@ func (l *lane) work(ctx context.Context) {
 	}
 }
 
-// leastChunk costs CockroachDB about as much as the statements of an empty fold.
+// leastChunk keeps a transaction worth its statements, which are as many for one employee. It is an estimate.
 const leastChunk = 64
 
 // nextChunk keeps transactions shorter than longestWork. On a busy database a longer one delays punches for as long.
