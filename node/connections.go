@@ -15,7 +15,7 @@ import (
 // connections follows the connections of a server: it bounds their number and ends idle ones in order.
 type connections struct {
 	limit int           // most connections; 0 for no limit
-	admit func() bool   // whether a new connection may have its TLS handshake now; nil for always
+	admit func() bool   // whether a new connection may enter now; nil for always
 	last  time.Duration // lastCall; a test on a busy machine needs more
 	door  *door         // nil: net/http reads every request
 
@@ -77,9 +77,7 @@ func isHTTP2(conn net.Conn) bool {
 // more than a reset. The connection that has been idle longest makes room for a new one.
 func (c *connections) takes() bool {
 	if c.admit != nil && !c.admit() {
-		c.mu.Lock()
-		defer c.mu.Unlock()
-		c.shed++
+		c.countShed(1)
 		return false
 	}
 	c.mu.Lock()
@@ -98,6 +96,12 @@ func (c *connections) takes() bool {
 	delete(c.places, conn)
 	_ = endReads(conn, time.Unix(1, 0)) // the server closes it; it fails for a connection that is closed already
 	return true
+}
+
+func (c *connections) countShed(n uint64) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.shed += n
 }
 
 // lose forgets a connection that was taken and never reached the server.
@@ -195,15 +199,22 @@ func (l listener) Accept() (net.Conn, error) {
 		if err != nil {
 			return nil, err
 		}
-		if !socketOf(conn).left() && l.connections.takes() {
+		left := socketOf(conn).left()
+		if !left && l.connections.takes() {
 			return conn, nil
 		}
 		if tcp, ok := conn.(*net.TCPConn); ok {
 			_ = tcp.SetLinger(0) // a reset leaves nothing behind in the kernel, and the client knows at once
 		}
 		_ = conn.Close()
+		if !left {
+			l.connections.countShed(resetWaiting(l.Listener, resetAtOnce))
+		}
 	}
 }
+
+// resetAtOnce is how many waiting connections share the refusal of the one before them. That takes about a millisecond.
+const resetAtOnce = 64
 
 // arrivalKey is the key of a connection's doorway or socket in the context of its requests.
 type arrivalKey struct{}

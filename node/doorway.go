@@ -1,6 +1,7 @@
 package node
 
 import (
+	"errors"
 	"net"
 	"net/http"
 	"os"
@@ -12,6 +13,7 @@ import (
 // door judges requests before net/http reads them.
 type door struct {
 	judge   func(request []byte) (answer []byte, v httpapi.Verdict)
+	wasted  func()        // hears of a connection that its caller has closed after a refusal
 	timeout time.Duration // of a connection between two requests
 }
 
@@ -60,6 +62,9 @@ func (d *doorway) Read(p []byte) (int, error) {
 	for refused := false; ; refused = true {
 		n, err := d.readRequest(p)
 		if err != nil {
+			if refused && !errors.Is(err, os.ErrDeadlineExceeded) {
+				d.door.wasted()
+			}
 			return n, err
 		}
 		// The connection is in use, whatever net/http knows of it. It must not be closed as idle while its request waits.

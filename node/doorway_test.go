@@ -29,13 +29,14 @@ type doorHouse struct {
 	connections              *connections
 	verdict                  atomic.Int64
 	judged, served, admitted atomic.Int64
+	wasted                   atomic.Int64
 }
 
 // mustOpenHouse serves until the test ends. It speaks TLS with a configuration.
 func mustOpenHouse(t *testing.T, config *tls.Config, change func(*http.Server)) *doorHouse {
 	t.Helper()
 	h := &doorHouse{connections: newConnections(0, nil)}
-	h.connections.door = &door{timeout: time.Minute, judge: func(request []byte) ([]byte, httpapi.Verdict) {
+	h.connections.door = &door{timeout: time.Minute, wasted: func() { h.wasted.Add(1) }, judge: func(request []byte) ([]byte, httpapi.Verdict) {
 		h.judged.Add(1)
 		if !strings.HasPrefix(string(request), "GET / HTTP/1.1\r\n") {
 			t.Errorf("the door was shown %q", request)
@@ -84,6 +85,22 @@ func TestTheDoorway(t *testing.T) {
 		h := mustOpenHouse(t, server, nil)
 		h.walk(t, tls.Client(mustDial(t, h.addr), client))
 	})
+}
+
+func TestOnlyAConnectionThatEndsAfterARefusalIsWasted(t *testing.T) {
+	for last, want := range map[httpapi.Verdict]int64{httpapi.Refused: 1, httpapi.Admitted: 0} {
+		h := mustOpenHouse(t, nil, nil)
+		conn := mustDial(t, h.addr)
+		answers := bufio.NewReader(conn)
+		for _, verdict := range []httpapi.Verdict{httpapi.Refused, last} {
+			h.verdict.Store(int64(verdict))
+			exchange(t, conn, answers, getX)
+		}
+		_ = conn.Close()
+		if awaitOpen(t, h.connections, 0); h.wasted.Load() != want {
+			t.Errorf("last verdict %d: %d wasted connections, want %d", last, h.wasted.Load(), want)
+		}
+	}
 }
 
 // walk sends requests on one connection through the phases of an overload.
@@ -209,7 +226,7 @@ func TestRefusedRequestsDoNotShortenTheFirst(t *testing.T) {
 		verdict := httpapi.Refused
 		c := newConnections(0, nil)
 		judge := func([]byte) ([]byte, httpapi.Verdict) { return []byte(doorAnswer), verdict }
-		c.door = &door{judge, time.Minute}
+		c.door = &door{judge, func() {}, time.Minute}
 		var cause error
 		server := &http.Server{
 			ConnState: c.follow, ReadHeaderTimeout: limit, ReadTimeout: 2 * limit,
@@ -339,7 +356,7 @@ func BenchmarkRefusalOnAConnection(b *testing.B) {
 	const answer = "HTTP/1.1 503 Service Unavailable\r\nContent-Length: 4\r\n\r\nfull"
 	for name, d := range map[string]*door{
 		"handler": nil,
-		"doorway": {func([]byte) ([]byte, httpapi.Verdict) { return []byte(answer), httpapi.Refused }, time.Minute},
+		"doorway": {func([]byte) ([]byte, httpapi.Verdict) { return []byte(answer), httpapi.Refused }, func() {}, time.Minute},
 	} {
 		b.Run(name, func(b *testing.B) {
 			c := newConnections(0, nil)

@@ -98,16 +98,11 @@ func New(cfg config.Node, deps Deps) (*Node, error) {
 		return nil, fmt.Errorf("--region: %w", err)
 	}
 	idle := new(admission.Idle)
-	gate, err := admission.New(admission.Config{MaxWait: cfg.Overload.Wait, Round: roundPerProcessor * runtime.GOMAXPROCS(0)},
-		admission.Deps{Idle: idle.Wait})
+	gate, err := admission.New(admission.Config{
+		MaxWait: cfg.Overload.Wait, Round: roundPerProcessor * runtime.GOMAXPROCS(0), Handshakes: cfg.Public.Secure(),
+	}, admission.Deps{Idle: idle.Wait})
 	if err != nil {
 		return nil, err
-	}
-	// A refused connection saves a TLS handshake. Without TLS it costs no more than an answer with Retry-After, and a load
-	// balancer would take the reset for a node that is down.
-	admitConnection := gate.EnterConnection
-	if !cfg.Public.Secure() {
-		admitConnection = nil
 	}
 	// Devices must not use up the files: the node could then connect neither to the database nor to its peers.
 	maxConnections := min(cfg.Public.MaxConnections, openFiles()/10*9)
@@ -115,7 +110,7 @@ func New(cfg config.Node, deps Deps) (*Node, error) {
 	log := deps.Log.With("node", name, "region", cfg.Region)
 	n := &Node{
 		cfg: cfg, log: log, clock: deps.Clock, monitor: health.NewMonitor(log), cluster: new(region.Cluster),
-		gate: gate, idle: idle, connections: newConnections(maxConnections, admitConnection),
+		gate: gate, idle: idle, connections: newConnections(maxConnections, gate.EnterConnection),
 		self: region.Member{ // PeerAddr follows once the peer listener is bound
 			Node: name, Region: home, PublicURL: cfg.Public.URL, PublicAddrs: publicAddrs(cfg.Public.Addresses), Weight: cfg.Weight,
 			Release: Version,

@@ -43,6 +43,29 @@ func (s *socket) left() (left bool) {
 	return left
 }
 
+// resetWaiting resets connections that wait to be accepted, and returns their number. Go would first register each with
+// its poller. No call here can block, so none tells the scheduler.
+func resetWaiting(l net.Listener, most uint64) (n uint64) {
+	tcp, ok := l.(*net.TCPListener)
+	if !ok {
+		return 0
+	}
+	raw, err := tcp.SyscallConn()
+	if err != nil {
+		return 0
+	}
+	_ = raw.Control(func(listener uintptr) { // it fails for a listener that is closed already
+		for ; n < most; n++ {
+			fd, _, errno := unix.RawSyscall6(unix.SYS_ACCEPT4, listener, 0, 0, unix.SOCK_CLOEXEC, 0, 0)
+			if errno != 0 {
+				return
+			}
+			_, _, _ = unix.RawSyscall(unix.SYS_CLOSE, fd, 0, 0) // the kernel answers unread bytes with a reset
+		}
+	})
+	return n
+}
+
 // openFiles returns how many files this process may have open.
 func openFiles() int {
 	var limit unix.Rlimit

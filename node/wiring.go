@@ -328,7 +328,7 @@ func (n *Node) startPublic(ctx context.Context) error {
 		IdleTimeout:       2 * time.Minute,                     // devices come back within the rush, balancers close after a minute or so
 		MaxHeaderBytes:    16 << 10,                            // a token is about 1 kB
 	}
-	n.connections.door = &door{judge: api.AtDoor, timeout: server.IdleTimeout}
+	n.connections.door = &door{judge: api.AtDoor, wasted: n.gate.WasteConnection, timeout: server.IdleTimeout}
 	addr, err := n.serveConnections(ctx, "public", n.cfg.Public.Addr, server, n.connections)
 	if err == nil {
 		n.api, n.publicAddr = api, addr.String()

@@ -38,6 +38,9 @@ type Config struct {
 	MaxWait time.Duration
 	// Round is how many items enter before the gate waits for an idle processor.
 	Round int
+	// Handshakes says that each new connection costs a TLS handshake. Without it only wasted connections count, because a
+	// load balancer may take a reset for a node that is down.
+	Handshakes bool
 }
 
 // Validate names the field that is wrong.
@@ -76,6 +79,7 @@ type Gate struct {
 	busySince, roundBegan time.Time
 	items, seconds        float64   // of the latest full rounds; older rounds fade
 	conns                 float64   // connections that may enter now
+	waste                 int       // items that must enter until no wasted connection counts
 	refused               time.Time // the latest refusal
 	recent                recent
 	pause                 pause
@@ -104,6 +108,14 @@ const (
 	// connShare is how many new connections are taken for each item that enters. Most new connections bring one request,
 	// and some of these are refused.
 	connShare = 1.25
+	// leastConnShare takes its place while callers waste connections. Health checks and the callers of a quiet company get
+	// in, unless the others open more connections than this.
+	leastConnShare = 0.025
+	// wasteCost is for how many items one wasted connection counts. It costs half as much as a punch, so one for so many
+	// takes less than a hundredth of the node.
+	wasteCost = 80
+	// mostWaste, in rounds, bounds how long wasted connections count: about a second on a processor of the node's own.
+	mostWaste = 100
 )
 
 // New makes a gate. Close must be called.
@@ -166,14 +178,26 @@ func (g *Gate) Refuse(class Class, company string, n int) (retryAfter time.Durat
 func (g *Gate) EnterConnection() bool {
 	g.mu.Lock()
 	defer g.mu.Unlock()
-	if now := time.Now(); !g.stands(now) || !g.overloaded(now) {
+	now := g.tick()
+	if !g.stands(now) || !g.overloaded(now) || !g.cfg.Handshakes && g.waste == 0 {
 		return true
 	}
 	if g.conns < 1 {
+		g.refuse(now, Interactive, 1) // most connections bring the punch of a person
 		return false
 	}
 	g.conns--
 	return true
+}
+
+// WasteConnection counts a connection that its caller has closed after a refusal. While many callers do so, the gate
+// refuses connections instead of requests, which costs far less.
+func (g *Gate) WasteConnection() {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	if g.overloaded(time.Now()) {
+		g.waste = min(g.waste+wasteCost, mostWaste*g.cfg.Round)
+	}
 }
 
 // stands reports whether the queues have not been empty for a while. A burst is over in less (CoDel, RFC 8289).
@@ -199,7 +223,11 @@ func (g *Gate) before(class Class, company string) (items float64) {
 func (g *Gate) tooMany(now time.Time, items float64) bool {
 	round := float64(g.cfg.Round)
 	speed := (g.items + round) / (g.seconds + g.roundTook(now))
-	return items > max(round, speed*g.cfg.MaxWait.Seconds())
+	wait := g.cfg.MaxWait.Seconds()
+	if g.waste > 0 { // a refusal would waste one more connection, and resets shorten the queues meanwhile
+		wait *= 2
+	}
+	return items > max(round, speed*wait)
 }
 
 // roundTook returns the seconds of the present round. A stall counts in part only: it says nothing about later rounds.
@@ -271,7 +299,11 @@ func (g *Gate) nextClass() Class {
 
 func (g *Gate) admit(class Class, n int, waited time.Duration) {
 	g.credit -= g.cost(n)
-	g.conns = min(g.conns+connShare, 2*float64(g.cfg.Round))
+	share := connShare
+	if g.waste > 0 {
+		g.waste, share = g.waste-1, leastConnShare
+	}
+	g.conns = min(g.conns+share, 2*float64(g.cfg.Round))
 	g.counts[class].Admitted += uint64(n)
 	g.recent.admitted += float64(n)
 	g.recent.waited += float64(n) * waited.Seconds()

@@ -198,8 +198,54 @@ func TestRetryAfterGrowsWithTheBacklog(t *testing.T) {
 	})
 }
 
+// TestCallersWhoWasteConnections sends half as much again as the capacity. A refusal with its connection costs half a
+// punch, so refusals of requests alone would leave half of the capacity.
+func TestCallersWhoWasteConnections(t *testing.T) {
+	for _, waste := range []bool{false, true} {
+		withStation(t, func(t *testing.T, s *station) {
+			const seconds = 10
+			var admitted, reset atomic.Int64
+			call := func() {
+				if !s.EnterConnection() {
+					reset.Add(1)
+					s.work(refusal)
+				} else if _, ok := s.Enter(Interactive, "acme", 1); ok {
+					admitted.Add(1)
+					s.work(1)
+				} else if waste {
+					s.WasteConnection()
+					s.work(0.5)
+				}
+			}
+			for range capacity * seconds * 3 / 2 {
+				s.callers.Go(call)
+				time.Sleep(time.Second / (1.5 * capacity))
+			}
+			goodput := float64(admitted.Load()) / capacity / seconds
+			s.callers.Wait()
+			if goodput < 0.9 || (reset.Load() > 0) != waste || !s.EnterConnection() {
+				t.Errorf("waste %t: goodput %.2f with %d resets; want 0.9, and resets only during waste", waste, goodput, reset.Load())
+			}
+		})
+	}
+}
+
+func TestWasteDoesNotShutOutEveryConnection(t *testing.T) {
+	withStation(t, func(t *testing.T, s *station) {
+		s.send(Interactive, "acme", 1, 2*capacity, 3*time.Second)
+		defer s.callers.Wait()
+		for i := range 60 {
+			time.Sleep(50 * time.Millisecond)
+			if s.WasteConnection(); !s.EnterConnection() {
+				t.Fatalf("connection %d of 20 a second was refused", i)
+			}
+		}
+	})
+}
+
 func TestHandshakesFollowTheRequestsThatEnter(t *testing.T) {
 	withStation(t, func(t *testing.T, s *station) {
+		s.cfg.Handshakes = true
 		connect := func() (taken int) {
 			for range 4 * capacity {
 				if time.Sleep(time.Second / (4 * capacity)); s.EnterConnection() {
