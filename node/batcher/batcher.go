@@ -35,7 +35,7 @@ type Config struct {
 	// MaxWait is how long an item may have to wait for its write while writes succeed. An item that would wait longer is
 	// refused at once. 0 is no bound.
 	MaxWait time.Duration
-	// MaxSpacing bounds the time between the starts of two writes while writes wait for each other. 0 is the least, 5 ms.
+	// MaxSpacing bounds the time between the starts of two writes while writes wait for each other. 0 is the least, 20 ms.
 	MaxSpacing time.Duration
 	// Spans names the spans of a write: one of the batch and one of each item.
 	Spans tracing.BatchSpec

@@ -29,10 +29,11 @@ func (m *minimum) add(now time.Time, d, span time.Duration) {
 func (m *minimum) get() time.Duration { return min(m.present, m.earlier) }
 
 const (
-	// shortestSpacing is the least time between the starts of two writes. Without it, every punch of a moderate load had a
-	// statement of its own until all writers were busy. It is a fiftieth of the bound of 250 ms that a punch may take in a
-	// rush, and about as long as a commit.
-	shortestSpacing = 5 * time.Millisecond
+	// smallBatch is about the number of rows that cost CockroachDB as much as their statement.
+	smallBatch = 64
+	// shortestSpacing is the least time between the start of a write and that of a small one. Without it, every punch of a
+	// moderate load has a statement of its own. It is less than a tenth of the 250 ms that a punch may take in a rush.
+	shortestSpacing = 20 * time.Millisecond
 	// quickestFor is how long the quickest write is remembered, at least. A rush takes less, and must not count as ordinary.
 	quickestFor = time.Hour
 	// ordinaryWrite always counts in full: so long takes a write between two regions when nothing is wrong.
@@ -57,10 +58,15 @@ func (p *pace) wrote(now time.Time, took time.Duration) {
 // database. LEDBAT (RFC 6817) measures a queue in the same way.
 func (p *pace) queueing() time.Duration { return max(0, p.write-2*p.quickest.get()) }
 
-// spacing is the least time between the starts of two writes. A busy database thus gets fewer and larger writes, which
-// cost it less. A database that is only far away gets as many as are allowed.
-func (p *pace) spacing(longest time.Duration) time.Duration {
-	return max(min(p.queueing(), longest), shortestSpacing)
+// spacing is the least time between the start of a write and that of the next one, which has so many items. A busy
+// database thus gets fewer and larger writes, which cost it less. One that is only far away gets as many as are allowed.
+// Small writes leave it a pause, up to a fifth of the longest spacing. They would take all of its time at any load.
+func (p *pace) spacing(items int, longest time.Duration) time.Duration {
+	spacing := min(p.queueing(), longest)
+	if items < smallBatch {
+		return max(spacing, min(2*spacing, longest/5), shortestSpacing)
+	}
+	return spacing
 }
 
 func (p *pace) fresh(now time.Time) bool { return now.Sub(p.last) < max(freshFor, 4*p.write) }

@@ -24,7 +24,7 @@ func (b *Batcher) early() time.Duration {
 	if b.queue.len() >= b.cfg.MaxBatchItems {
 		return 0
 	}
-	return time.Until(b.began.Add(b.pace.spacing(b.cfg.MaxSpacing)))
+	return time.Until(b.began.Add(b.pace.spacing(b.queue.len(), b.cfg.MaxSpacing)))
 }
 
 // startSpaced starts a writer for items that have just come. While a write has just begun, it starts the writer later:
@@ -52,7 +52,7 @@ func (b *Batcher) startWriterIn(wait time.Duration) {
 		defer b.mu.Unlock()
 		b.later = false
 		if b.queue.len() > 0 {
-			b.startWriter()
+			b.startSpaced() // another write may have begun meanwhile
 		}
 	})
 }
@@ -65,23 +65,37 @@ func (b *Batcher) writeLoop() {
 			return
 		}
 		b.write(batch)
-		if b.leave() {
+		pause, leave := b.afterWrite(len(batch))
+		if pause > 0 {
+			time.Sleep(pause)
+			_, leave = b.afterWrite(0) // another write may have begun meanwhile
+		}
+		if leave {
 			return
 		}
 	}
 }
 
-// leave ends a writer if another write has just begun. That writer takes the entries that wait, or the timer starts one.
-func (b *Batcher) leave() bool {
+// afterWrite keeps the spacing after a write of so many items. The last writer pauses, and others leave their work to
+// the timer. A caller who has the home to itself never waits, and neither do the callers of large writes.
+func (b *Batcher) afterWrite(items int) (pause time.Duration, leave bool) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	wait := b.early()
-	if b.writers == 1 || b.queue.len() == 0 || wait <= 0 {
-		return false
+	switch {
+	case wait <= 0:
+		return 0, false
+	case b.writers > 1:
+		b.writers--
+		if b.queue.len() > 0 {
+			b.startWriterIn(wait)
+		}
+		return 0, true
+	case b.closed, items+b.queue.len() == 1, items+b.queue.len() >= min(smallBatch, b.cfg.MaxBatchItems):
+		return 0, false
+	default:
+		return wait, false
 	}
-	b.writers--
-	b.startWriterIn(wait)
-	return true
 }
 
 // next takes the entries whose turn it is and whose callers still wait. When there is none, the writer ends under the

@@ -162,12 +162,45 @@ func TestFewItemsMeetInOneWrite(t *testing.T) {
 		for range 4 {
 			send(1)
 		}
-		time.Sleep(4 * time.Millisecond) // the timer of the three has started a writer, and a new one may not start yet
+		time.Sleep(shortestSpacing) // the timer of the three has started a writer, and a new one may not start yet
 		send(512)
 		callers.Wait()
 		mustClose(t, b)
-		if want := fmt.Sprintf("[1 at 0s 3 at %s 512 at 8ms]", shortestSpacing); fmt.Sprint(writes) != want {
+		if want := fmt.Sprintf("[1 at 0s 3 at %s 512 at %s]", shortestSpacing, shortestSpacing+4*time.Millisecond); fmt.Sprint(writes) != want {
 			t.Errorf("writes: %v, want %s", writes, want)
+		}
+	})
+}
+
+// TestAQuickDatabaseGetsPauses holds that callers who overlap share writes, and that a lone caller never waits for others.
+func TestAQuickDatabaseGetsPauses(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		const took, punches = 3 * time.Millisecond, 500
+		var writes atomic.Int64
+		b := mustBatcher(t, Config{MaxBatchItems: 512, MaxWrites: 4}, writerFunc(func(ctx context.Context, items []punch.Item) []punch.Outcome {
+			writes.Add(1)
+			time.Sleep(took)
+			return record(ctx, items)
+		}))
+		defer mustClose(t, b)
+		within := func(limit time.Duration) {
+			began := time.Now()
+			if _, err := b.Record(t.Context(), aPunch("p")); err != nil || time.Since(began) > limit {
+				t.Errorf("a punch took %s, want %s at most: %v", time.Since(began), limit, err)
+			}
+		}
+		for range 10 {
+			within(took)
+			time.Sleep(100 * time.Microsecond) // the answer travels, and the next request
+		}
+		writes.Store(0)
+		var callers sync.WaitGroup
+		for range punches {
+			callers.Go(func() { within(shortestSpacing + took) })
+			time.Sleep(time.Second / punches)
+		}
+		if callers.Wait(); writes.Load() > 80 {
+			t.Errorf("%d writes for %d punches in a second, want about 50", writes.Load(), punches)
 		}
 	})
 }

@@ -156,7 +156,7 @@ type Overload struct {
 // Queue bounds the punches that wait for the database or for another region.
 type Queue struct {
 	MaxItems int           `help:"Punches that may wait for each home region. The default is about one second of a large node's morning rush." default:"16384"`
-	MaxWait  time.Duration `help:"How long a punch may have to wait for its write. Beyond it, a punch is refused at once while writes succeed. The default is a quarter of the 2s after which devices give up." default:"500ms"`
+	MaxWait  time.Duration `help:"How long a punch may have to wait for its write. Beyond it, a punch is refused at once while writes succeed. A forwarded punch may wait twice, and with the default it still has its receipt within a second." default:"300ms"`
 	MaxBytes int           `help:"Bytes of memory that waiting punches may use for each home region. The default holds 16,384 punches with long notes." default:"33554432"`
 }
 
