@@ -58,9 +58,9 @@ const (
 	// with spare processors stays far below it.
 	busyGate = 0.5
 	// longestQueueing is the wait of writes for each other in the database that counts in full. A punch may take 250 ms in a
-	// rush, and waits for the write before its own as well.
-	longestQueueing = 100 * time.Millisecond
-	// slowDatabase is how busy such a database makes a node. It leaves folding a twentieth of the time, because a database
+	// rush, and its slowest hundredth waits several times as long as this mean.
+	longestQueueing = 50 * time.Millisecond
+	// slowDatabase is how busy such a database makes a node. It leaves folding 7 % of the time, because a database
 	// may be slow all day.
 	slowDatabase = 0.5
 )
@@ -72,5 +72,5 @@ func (n *Node) busy(home region.Name) float64 {
 	if state.Limit > 0 || slices.ContainsFunc(n.cluster.Snapshot().In(home), func(m region.Member) bool { return m.Load.Refuses }) {
 		return 1
 	}
-	return max(min(0.99, state.Busy/busyGate), slowDatabase*min(1, n.dispatch.Queueing(home).Seconds()/longestQueueing.Seconds()))
+	return max(min(1, state.Busy/busyGate), slowDatabase*min(1, n.dispatch.Queueing(home).Seconds()/longestQueueing.Seconds()))
 }

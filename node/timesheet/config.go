@@ -24,7 +24,7 @@ type Config struct {
 	Workers int
 	// Linger is how long a company's punches wait for others before they are folded.
 	Linger time.Duration
-	// Share is the part of the time that the sweep may keep the database busy, and the queue while the node is overloaded.
+	// Share is the part of the time that the sweep may keep the database busy.
 	Share float64
 	// RecentEvery is how often the present dates of each company are swept, and OldEvery how often all of its dates.
 	RecentEvery, OldEvery time.Duration

@@ -133,7 +133,7 @@ func TestPunchesComeFirst(t *testing.T) {
 			t.Errorf("%d transactions at level 3, want none", m.folds.Load()-before)
 		}
 		n.set(func() { n.level, n.busy = 0, 0 })
-		time.Sleep(longestAfterOverload + 45*time.Second) // 90 transactions of 0.1 s, with their pauses
+		time.Sleep(pressureOver + 45*time.Second) // 90 transactions of 0.1 s, with their pauses
 		if _, found := m.day("acme", "99", dateNow()); !found {
 			t.Error("the last day is not folded after the rush")
 		}
@@ -192,19 +192,6 @@ func TestCloseEndsInTime(t *testing.T) {
 		began := time.Now()
 		if err := n.Close(ctx); err != nil || time.Since(began) > 4*time.Second {
 			t.Fatalf("closed with %v after %s, want within 3 s", err, time.Since(began))
-		}
-	})
-}
-
-func TestFoldingGivesWayAfterAnOverload(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		ends := time.Now().Add(21 * time.Second)
-		l := lane{f: &Folder{deps: Deps{Level: func() uint8 { return 0 }, Busy: func(region.Name) float64 { return time.Until(ends).Seconds() }}}}
-		for l.yields() {
-			time.Sleep(time.Second)
-		}
-		if after := time.Since(ends); after != 9*time.Second {
-			t.Errorf("folding went on %s after the first quiet second, want half of the overload's 20 s less that one", after)
 		}
 	})
 }

@@ -1,14 +1,11 @@
 package timesheet
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
-	"math"
 	"runtime/debug"
 	"slices"
-	"sync"
 	"time"
 
 	"go.opentelemetry.io/otel/trace"
@@ -20,12 +17,10 @@ import (
 
 // lane is the work of one home.
 type lane struct {
-	f     *Folder
-	home  region.Name
-	queue *queue
-
-	mu                         sync.Mutex // guards the fields below
-	overloadBegan, yieldsUntil time.Time
+	f        *Folder
+	home     region.Name
+	queue    *queue
+	pressure pressure
 }
 
 const (
@@ -73,17 +68,6 @@ func (l *lane) work(ctx context.Context) {
 	}
 }
 
-// leastChunk keeps a transaction worth its statements, which are as many for one employee. It is an estimate.
-const leastChunk = 64
-
-// nextChunk keeps transactions shorter than longestWork. On a busy database a longer one delays punches for as long.
-func nextChunk(chunk, folded int, took time.Duration) int {
-	if took > longestWork {
-		return max(leastChunk, int(time.Duration(folded)*longestWork/took))
-	}
-	return chunk + leastChunk
-}
-
 // await waits until that time, until something new has come, or until Close.
 func (l *lane) await(ctx context.Context, until time.Time) {
 	var due <-chan time.Time
@@ -98,66 +82,6 @@ func (l *lane) await(ctx context.Context, until time.Time) {
 	case <-l.queue.wake:
 	case <-due:
 	}
-}
-
-const (
-	// idleShare is the part of the time that a worker may work while nothing waits for a processor. On a database that is
-	// slow or shared with punches, each transaction takes longer, and so folding asks for less.
-	idleShare = 0.25
-	// lateShare is its part while days are about to miss their five seconds. The busiest minute of a million employees needs
-	// more than idleShare. A backlog of more than backlogAge does not get it: that would slow punches down for minutes.
-	lateShare, lateAge, backlogAge = 0.7, 1500 * time.Millisecond, 10 * time.Second
-	// busyShare is its part while the node refuses punches. Days become late, and no punch is refused for them.
-	busyShare = 0.01
-	// longestWork is what counts of a transaction. A longer one has waited, such as for a failover of the database.
-	longestWork = time.Second
-)
-
-// rest pauses a worker after a transaction, as long as the present load demands. A node that refuses punches for a moment
-// would otherwise fold nothing for a quarter of a minute.
-func (l *lane) rest(ctx context.Context, took time.Duration) {
-	for began := time.Now(); !l.f.drains(); {
-		left := pauseAfter(min(took, longestWork), l.share()) - time.Since(began)
-		if left <= 0 || !wait(ctx, min(left, pauseInterval/4)) {
-			return
-		}
-	}
-}
-
-// share is the part of the time that a worker may work now.
-func (l *lane) share() float64 {
-	if l.yields() {
-		return busyShare
-	}
-	most := idleShare
-	if _, age := l.queue.length(l.f.deps.Clock()); age > lateAge && age < backlogAge {
-		most = lateShare
-	}
-	return most * math.Pow(busyShare/most, l.f.deps.Busy(l.home)) // it falls quickly with the first signs of load
-}
-
-// pauseAfter returns the pause after work that took so long, so that work has this share of the time.
-func pauseAfter(took time.Duration, share float64) time.Duration {
-	return time.Duration(float64(took) * (1/share - 1))
-}
-
-// longestAfterOverload is about when the refused callers have come back.
-const longestAfterOverload = 15 * time.Second
-
-// yields reports whether punches need what folding would take: in an overload, and for half of its length after it. The
-// backlog of all nodes would otherwise meet the callers who come back.
-func (l *lane) yields() bool {
-	now, overloaded := time.Now(), l.f.deps.Busy(l.home) >= 1
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	switch {
-	case overloaded:
-		l.overloadBegan = cmp.Or(l.overloadBegan, now)
-		l.yieldsUntil = now.Add(min(now.Sub(l.overloadBegan)/2, longestAfterOverload))
-	case !now.Before(l.yieldsUntil):
-		l.overloadBegan = time.Time{}
-	}
-	return !l.overloadBegan.IsZero() || l.f.deps.Level() >= region.NoBackground
 }
 
 // foldOrRetry folds touches. After a failure each company is folded alone, so one company's fault is its own.

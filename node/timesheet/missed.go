@@ -33,7 +33,10 @@ const maxMissed = 10_000
 // queue. It looks once at each punch of the companies that this node owns.
 func (s *sweeper) findMissed(ctx context.Context, companies []string, now time.Time) error {
 	// In a rush all queues are long. Then twice the age of this one says that no node is going to fold the punch.
-	_, waits := s.l.queue.length(now)
+	n, waits := s.l.queue.length(now)
+	if n > s.l.f.cfg.MaxChunk && waits > missedAge { // a look costs the database much, and would only add to this backlog
+		return nil
+	}
 	until := now.Add(-max(missedAge, 2*waits))
 	if until.Sub(s.seen) > missedSpan { // the newest punches first, and then back from there
 		s.seen = until.Add(-missedSpan)

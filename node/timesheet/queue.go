@@ -135,16 +135,16 @@ func (q *queue) lose(company string) {
 	q.lost[company] = struct{}{}
 }
 
-// take removes up to limit entries whose companies have waited until due, and returns them. Companies take turns: each
-// gives at most its share, so a large company does not keep the others waiting. next is when the next company is due, zero
-// when nothing waits.
+// take removes up to limit entries, if the first company has waited until due. The others go with it, because each
+// transaction has a dozen statements. Companies take turns, so a large company does not keep the others waiting. next is
+// since when the next company waits, zero when nothing waits.
 func (q *queue) take(due time.Time, limit int) (touches []touch, next time.Time) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
 	for len(q.turns) > 0 && len(touches) < limit {
 		company := q.turns[0]
 		l := q.companies[company]
-		if l.since.After(due) {
+		if len(touches) == 0 && l.since.After(due) {
 			break
 		}
 		q.turns = q.turns[1:]

@@ -56,8 +56,9 @@ func TestQueueWaitsUntilACompanyIsDue(t *testing.T) {
 	if got, next := q.take(epoch.Add(-1), 10); len(got) != 0 || !next.Equal(epoch) {
 		t.Fatalf("took %v, next %s, want nothing before %s", got, next, epoch)
 	}
-	if got, _ := q.take(epoch, 10); len(got) != 1 {
-		t.Fatalf("took %v, want one entry", got)
+	q.put(epoch.Add(time.Second), on("bolt", "ben", 1))
+	if got, _ := q.take(epoch, 10); len(got) != 2 {
+		t.Fatalf("took %v, want the entry that is due and the other one with it", got)
 	}
 }
 

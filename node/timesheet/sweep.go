@@ -61,11 +61,11 @@ const (
 
 func newSweeper(l *lane) *sweeper { return &sweeper{l: l, companies: make(map[string]*sweep)} }
 
-// run sweeps until ctx ends. It pauses from level 2 on, and while the node refuses punches.
+// run sweeps until ctx ends. It pauses from level 2 on, and under pressure.
 func (s *sweeper) run(ctx context.Context) {
 	f := s.l.f
 	for ctx.Err() == nil {
-		if s.l.yields() || !s.mayOwn() {
+		if s.l.pressed() > sweepPressure || !s.mayOwn() {
 			wait(ctx, pauseInterval)
 			continue
 		}
@@ -80,7 +80,7 @@ func (s *sweeper) run(ctx context.Context) {
 			wait(ctx, max(pauseInterval, time.Since(began))) // a step that has timed out may have kept the database busy
 		case worked:
 			took := time.Since(began) // a step that has waited for a failover must not stop the sweep for minutes
-			wait(ctx, max(took, pauseAfter(min(took, longestWork), f.cfg.Share)))
+			wait(ctx, max(took, pauseAfter(took, f.cfg.Share)))
 		default:
 			wait(ctx, min(pauseInterval, f.cfg.PollEvery))
 		}

@@ -1,0 +1,78 @@
+package timesheet
+
+import (
+	"context"
+	"math"
+	"sync"
+	"time"
+
+	"github.com/punchclock/punchclock/region"
+)
+
+const (
+	// idleShare is the part of the time that a worker may work while no punch waits. The busiest minute of a million
+	// employees needs more than a quarter.
+	idleShare = 0.5
+	// busyShare is its part while the node refuses punches. Days become late, and no punch is refused for them.
+	busyShare = 0.01
+	// sweepPressure is the most pressure at which the sweep works. A database that is only slow stays below it.
+	sweepPressure = 0.7
+	// pressureOver is about the time in which refused callers come back. The backlog of all nodes must not meet them.
+	pressureOver = 15 * time.Second
+	// longestWork is what counts of a transaction. A longer one has waited, such as for a failover of the database.
+	longestWork = time.Second
+	// leastChunk keeps a transaction worth its statements, which are as many for one employee. It is an estimate.
+	leastChunk = 64
+)
+
+// pressure says how much punches need what folding would take, from 0 to 1. It is the present Busy or its moving average,
+// whichever is higher. So it rises at once, and falls the more slowly the longer an overload was.
+type pressure struct {
+	mu      sync.Mutex // guards the fields below
+	average float64
+	at      time.Time
+}
+
+func (p *pressure) follow(busy float64) float64 {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	now := time.Now()
+	fade := func(d time.Duration) float64 { return math.Exp(-d.Seconds() / pressureOver.Seconds()) }
+	since := now.Sub(p.at)
+	p.average = p.average*fade(since) + busy*(1-fade(min(since, pauseInterval))) // one look says nothing about a long pause
+	p.at = now
+	return max(busy, p.average)
+}
+
+// pressed returns the present pressure on the lane's home.
+func (l *lane) pressed() float64 {
+	p := l.pressure.follow(l.f.deps.Busy(l.home))
+	if l.f.deps.Level() >= region.NoBackground {
+		return 1
+	}
+	return p
+}
+
+// rest pauses a worker after a transaction. The pause follows the pressure, so a moment of it costs little.
+func (l *lane) rest(ctx context.Context, took time.Duration) {
+	for began := time.Now(); !l.f.drains(); {
+		share := idleShare * math.Pow(busyShare/idleShare, l.pressed()) // it falls quickly with the first signs of load
+		left := pauseAfter(took, share) - time.Since(began)
+		if left <= 0 || !wait(ctx, min(left, pauseInterval/4)) {
+			return
+		}
+	}
+}
+
+// pauseAfter returns the pause after work that took so long, so that work has this share of the time.
+func pauseAfter(took time.Duration, share float64) time.Duration {
+	return time.Duration(float64(min(took, longestWork)) * (1/share - 1))
+}
+
+// nextChunk keeps transactions shorter than longestWork. On a busy database a longer one delays punches for as long.
+func nextChunk(chunk, folded int, took time.Duration) int {
+	if took > longestWork {
+		return max(leastChunk, int(time.Duration(folded)*longestWork/took))
+	}
+	return chunk + leastChunk
+}

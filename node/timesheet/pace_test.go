@@ -1,0 +1,76 @@
+package timesheet
+
+import (
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/punchclock/punchclock/node/punch"
+)
+
+func TestPressureOutlastsOnlyALongOverload(t *testing.T) {
+	for overload, want := range map[int]time.Duration{2: 0, 30: 3 * time.Second, 3600: 5 * time.Second} {
+		synctest.Test(t, func(t *testing.T) {
+			var p pressure
+			for range overload {
+				if got := p.follow(1); got < 1 {
+					t.Fatalf("the pressure is %g in an overload", got)
+				}
+				time.Sleep(time.Second)
+			}
+			ended := time.Now()
+			for p.follow(0) > sweepPressure {
+				time.Sleep(time.Second)
+			}
+			if got := time.Since(ended); got != want {
+				t.Errorf("the sweep stands for %s after an overload of %d s, want %s", got, overload, want)
+			}
+		})
+	}
+}
+
+func TestChunksFollowTheDatabase(t *testing.T) {
+	chunk := 512
+	for _, c := range []struct {
+		each        time.Duration
+		least, most int
+	}{{5 * time.Millisecond, 200, 264}, {time.Second, leastChunk, leastChunk}, {time.Millisecond, 512, 512}} {
+		for range 10 {
+			chunk = min(512, nextChunk(chunk, chunk, time.Duration(chunk)*c.each))
+		}
+		if chunk < c.least || chunk > c.most {
+			t.Errorf("%d employees in a transaction at %s each, want %d to %d", chunk, c.each, c.least, c.most)
+		}
+	}
+}
+
+func TestAFailoverCausesNoLongPause(t *testing.T) {
+	if got := pauseAfter(chunkTimeout, DefaultConfig("a", "eu-west").Share); got > 20*time.Second {
+		t.Errorf("the sweep pauses for %s after a step that has waited for the database", got)
+	}
+}
+
+// TestANewOwnerLooksBackOverARush has no comparison of dates, which would find the punches much later in a large company.
+func TestANewOwnerLooksBackOverARush(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		time.Sleep(9 * time.Hour)
+		m := newModel("acme")
+		for _, employee := range []string{"anna", "ben", "cleo"} {
+			m.commit("acme", employee, punch.In, time.Now())
+			time.Sleep(10 * time.Minute)
+		}
+		q, _ := testQueue(10)
+		s := newSweeper(&lane{f: &Folder{deps: Deps{Store: m}}, home: "eu-west", queue: q})
+		q.put(time.Now().Add(-time.Minute), on("acme", "dora", dateNow()))
+		for _, want := range []int{1, 3} { // its own backlog first
+			for range missedBack / missedSpan {
+				if err := s.findMissed(t.Context(), []string{"acme"}, time.Now()); err != nil {
+					t.Fatal(err)
+				}
+			}
+			if got, _ := q.take(time.Now(), 10); len(got) != want {
+				t.Errorf("%d employees wait for their fold, want %d", len(got), want)
+			}
+		}
+	})
+}
