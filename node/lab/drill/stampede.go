@@ -3,7 +3,6 @@ package drill
 import (
 	"context"
 	"errors"
-	"slices"
 	"sync"
 	"time"
 
@@ -44,10 +43,7 @@ func stampedeOnNode(ctx context.Context, s *target) error {
 	if err != nil {
 		return err
 	}
-	if err := c.stampede(ctx, "the load of a region on one node", capacity, overloadFor, 0); err != nil {
-		return err
-	}
-	return c.calm(ctx, capacity)
+	return c.stampede(ctx, "the load of a region on one node", capacity, overloadFor, 0)
 }
 
 // visited returns the companies of a region, and of the others a third as many: some employees travel.
@@ -64,16 +60,14 @@ func stampedeOnRest(ctx context.Context, s *target) error {
 		return err
 	}
 	s.say("measuring the capacity of the nodes outside %s", s.victim)
-	entries := s.state.Entries()
-	rest := crowd{target: s, entries: withoutNodes(entries, s.victim), companies: s.state.Companies}
-	capacity, err := rest.capacity(ctx)
+	all := crowd{target: s, entries: s.state.Entries(), companies: s.state.Companies}
+	capacity, err := all.capacity(ctx)
 	if err != nil {
 		return err
 	}
 	if err := errors.Join(restartRegion(ctx, s), s.whole(ctx), s.splitProcessors()); err != nil {
 		return err
 	}
-	all := crowd{target: s, entries: entries, companies: s.state.Companies}
 	var killer sync.WaitGroup
 	defer killer.Wait()
 	var killed error
@@ -86,17 +80,6 @@ func stampedeOnRest(ctx context.Context, s *target) error {
 	err = all.stampede(ctx, "a region killed", capacity, killAfter+overloadFor, killAfter+handOver)
 	killer.Wait()
 	return errors.Join(err, killed)
-}
-
-// withoutNodes leads the callers of a region to the next one, as DNS does when the region is dead.
-func withoutNodes(entries []cluster.Entry, region string) []cluster.Entry {
-	entries = slices.Clone(entries)
-	for i := range entries {
-		if entries[i].Region == region {
-			entries[i].Endpoints = entries[(i+1)%len(entries)].Endpoints
-		}
-	}
-	return entries
 }
 
 // endStampede gives all processors back and starts the region again.

@@ -88,7 +88,7 @@ type Stress struct {
 	Impatience time.Duration `help:"A caller gives up after this time, closes the connection, and soon presses again with the same id; never when 0." default:"0s"`
 	Presses    int           `help:"How often a caller presses at most, with --impatience or --stampede. Who presses again takes the place of a new caller, so the rate counts presses." default:"4"`
 	Stampede   bool          `help:"Callers ignore Retry-After and press again at once."`
-	Reconnect  bool          `help:"A caller presses again on a new connection, and in the next region after a connection that broke. Needs --impatience or --stampede."`
+	Reconnect  bool          `help:"A refused caller closes its connection, and presses again on a new one. Needs --impatience or --stampede."`
 	Flood      string        `help:"This company sends most of the punches. The result reports the others apart." placeholder:"COMPANY"`
 	FloodShare float64       `help:"Share of the punches that the company of --flood sends." default:"0.8"`
 	Overload   float64       `help:"Multiply the rate by this for the time of --for. Before and after it, the load is steady for --duration each; 0 is no overload." default:"0"`

@@ -9,6 +9,7 @@ import (
 	"net/http"
 	"sync"
 	"sync/atomic"
+	"syscall"
 	"time"
 
 	"github.com/punchclock/punchclock/node/client"
@@ -45,17 +46,23 @@ type fleet struct {
 type plainRegion struct {
 	targets []*target
 	next    int
+	// back is when callers try a region again that has refused a connection, in nanoseconds after the begin of the run.
+	back atomic.Int64
 }
+
+// withdrawnFor stands for DNS, which stops naming a dead region. Presses that reach no node would make an overload lower.
+const withdrawnFor = time.Second
 
 // call is one punch.
 type call struct {
-	arrival  *arrival
-	claim    punch.Request
-	body     []byte
-	due      time.Time // of the first press
-	presses  int
-	requests atomic.Int32
-	seq      uint64 // of the journal, which has one line for all presses, as for all retries of a reference client
+	arrival    *arrival
+	claim      punch.Request
+	body       []byte
+	due        time.Time // of the first press
+	presses    int
+	reconnects bool // it has closed its connection after a refusal, and opens another one
+	requests   atomic.Int32
+	seq        uint64 // of the journal, which has one line for all presses, as for all retries of a reference client
 	// first is the receipt that this call must get again. It is nil unless this is the planned repeat of a punch.
 	first *punch.Receipt
 }
@@ -253,6 +260,9 @@ func (f *fleet) pressAgain(now, place time.Time) bool {
 }
 
 func (f *fleet) press(c *call, region int, due time.Time) {
+	if due.Sub(f.tally.begin) < time.Duration(f.regions[region].back.Load()) {
+		region = (region + 1) % len(f.regions)
+	}
 	r := &f.regions[region]
 	a := &attempt{call: c, region: region, target: r.targets[r.next%len(r.targets)], due: due}
 	r.next++
@@ -274,7 +284,7 @@ func (f *fleet) press(c *call, region int, due time.Time) {
 // transmit sends an attempt on a connection that is idle, or on a new one.
 func (f *fleet) transmit(a *attempt) {
 	a.call.requests.Add(1)
-	if a.call.presses == 1 || !f.cfg.Stress.Reconnect {
+	if !a.call.reconnects {
 		for c := a.target.take(); c != nil; c = a.target.take() {
 			if c.start(a) {
 				return
@@ -307,7 +317,11 @@ func (f *fleet) finish(a *attempt, o *answer) {
 		f.tally.failLocally()
 	}
 	if err != nil && !client.IsFinal(err) && c.presses < f.presses {
-		if f.later(now.Add(f.pause(o)), c, f.nextRegion(a, o)) {
+		if errors.Is(o.err, syscall.ECONNREFUSED) {
+			f.regions[a.region].back.Store(int64(now.Sub(f.tally.begin) + withdrawnFor))
+		}
+		c.reconnects = f.cfg.Stress.Reconnect && o.status != 0
+		if f.later(now.Add(f.pause(o)), c, a.region) {
 			return
 		}
 	}
@@ -367,18 +381,6 @@ func (f *fleet) pause(o *answer) time.Duration {
 		return o.retryAfter
 	default:
 		return shortestPause + rand.N(longestPause-shortestPause)
-	}
-}
-
-// nextRegion is where the caller presses again. A name in DNS leads a caller of a dead region to another one.
-func (f *fleet) nextRegion(a *attempt, o *answer) int {
-	switch {
-	case !f.cfg.Stress.Reconnect:
-		return int(a.call.arrival.entry)
-	case o.err != nil && !o.gaveUp:
-		return (a.region + 1) % len(f.regions)
-	default:
-		return a.region
 	}
 }
 

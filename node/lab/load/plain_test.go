@@ -178,10 +178,10 @@ func TestReconnectingCallers(t *testing.T) {
 	r, err := Run(bounded(t), cfg)
 	// A press that is due when the run ends stays unsent.
 	if err != nil || r.Regions[0].Acknowledged == 0 || r.Regions[2].Acknowledged == 0 || r.Acknowledged+r.Unresolved != r.Sent ||
-		r.Presses.NoAnswer != r.Regions[2].Sent {
+		r.Presses.NoAnswer == 0 {
 		t.Fatalf("%v, presses %+v\n%s", err, r.Presses, &r)
 	}
-	if again := r.Presses.Sent - r.Sent - r.Regions[2].Sent; int(opened.Load()) < again {
+	if again := r.Presses.Sent - r.Sent - r.Presses.NoAnswer; int(opened.Load()) < again {
 		t.Errorf("%d presses came again on %d connections", again, opened.Load())
 	}
 }
