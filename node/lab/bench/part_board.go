@@ -18,6 +18,7 @@ const (
 	boardPeople = 100_000
 	// Ten managers look at the board each second, while their whole company clocks in within half an hour.
 	boardReaders, boardEvery = 10, time.Second
+	boardFor                 = time.Minute // the counts are read again several times
 	boardRate                = 56.0
 	boardSchedule            = `{"schedule": "early", "effective_from": %q, "cycle_start": %q, "cycle": [{"start": "08:30", "end": "17:00"}]}`
 )
@@ -99,7 +100,7 @@ func (s *session) measureRebuild(ctx context.Context, run *partRun, company stri
 	if err != nil {
 		return err
 	}
-	from := time.Now().UTC().AddDate(0, 0, -1).Format(time.DateOnly)
+	from := time.Now().UTC().Add(-5 * time.Hour).Format(time.DateOnly) // the company's date in New York, or the one before
 	cmd := exec.CommandContext(ctx, s.env.Binary, "attendance", "rebuild", company, "--from="+from, "--database-url="+s.env.OperatorURL("us-east"))
 	cmd.Stderr = os.Stderr
 	text, err := cmd.Output()
@@ -129,14 +130,19 @@ func (s *session) measurePages(ctx context.Context, run *partRun, company cluste
 	if err := s.folded(ctx); err != nil {
 		return err
 	}
-	arrivals := s.open(boardRate, s.cmd.Rush, load.Stress{})
+	east, _ := s.running("us-east")
+	read := readJob{URLs: []string{east[0] + "/v1/days"}, Token: company.Token, Readers: 1}
+	first, err := s.generate(ctx, &job{Read: &read})
+	if err != nil {
+		return err
+	}
+	run.add("board.first", first.Read.Took.Seconds(), "on a node that has just started; it counts all employees, and later pages share counts")
+	read.Readers, read.Every, read.Duration = boardReaders, boardEvery, boardFor
+	arrivals := s.open(boardRate, boardFor, load.Stress{})
 	arrivals.Companies = []cluster.Company{company}
 	arrived := make(chan error, 1)
 	go func() { _, err := s.send(ctx, arrivals); arrived <- err }()
-	east, _ := s.running("us-east")
-	r, err := s.generate(ctx, &job{Read: &readJob{
-		URLs: []string{east[0] + "/v1/days"}, Token: company.Token, Readers: boardReaders, Every: boardEvery, Duration: s.cmd.Rush,
-	}})
+	r, err := s.generate(ctx, &job{Read: &read})
 	if other := <-arrived; err == nil {
 		err = other
 	}

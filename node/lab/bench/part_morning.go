@@ -30,6 +30,9 @@ func measureMorning(ctx context.Context, s *session, run *partRun) (err error) {
 	if err := servers.Pin(serverCore, generatorCore); err != nil {
 		return err
 	}
+	if _, err := s.lagOf(ctx, run, "morning.lag.mean", s.open(morningRate, 2*s.cmd.Rush, load.Stress{})); err != nil {
+		return err
+	}
 	each := (s.cmd.Morning - morningBusiest) / 2
 	j := s.open(morningRate, each, load.Stress{Overload: morningPeak / morningRate, For: morningBusiest})
 	j.Ledger = s.env.Path("morning.jsonl")

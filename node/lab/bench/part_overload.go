@@ -335,6 +335,14 @@ func measureStampede(ctx context.Context, s *session, run *partRun) error {
 			return err
 		}
 	}
+	j := s.open(leadShare*capacity, lead/2, load.Stress{Overload: factors[0] / leadShare, For: s.cmd.Overload, Stampede: true, Reconnect: true})
+	r, err := s.send(ctx, j)
+	if err != nil {
+		return err
+	}
+	run.add("stampede.reconnect", r.Phases[1].Acknowledged/capacity, "%.0f/s acknowledged; %.0f/s refused, %.0f/s reset",
+		r.Phases[1].Acknowledged, r.Phases[1].Refused, r.Phases[1].NoAnswer)
+	run.void("stampede.reconnect", &r)
 	run.again = s.profileOverload(3*capacity, load.Stress{Stampede: true})
 	return nil
 }

@@ -56,8 +56,12 @@ func (c *Command) start(ctx context.Context, engine string, progress io.Writer) 
 	}
 	s.say = s.env.Say
 	s.results.Version = s.env.Database.Version
-	if engine == cluster.Cockroach { // it would count the rows all the time, because tables that began empty double in seconds
-		err = s.exec(ctx, "SET CLUSTER SETTING sql.stats.automatic_collection.enabled = false")
+	if engine == cluster.Cockroach {
+		// It would count the rows all the time, because tables that began empty double in seconds. Its own metrics over time
+		// cost little on three machines, and much on a share of one core.
+		for _, setting := range []string{"sql.stats.automatic_collection", "timeseries.storage", "kv.timeseries_maintenance_queue"} {
+			err = errors.Join(err, s.exec(ctx, "SET CLUSTER SETTING "+setting+".enabled = false"))
+		}
 	}
 	if err := errors.Join(err, s.env.Database.WaitReplicated(ctx)); err != nil {
 		return nil, errors.Join(err, s.env.Close(ctx))
@@ -275,7 +279,7 @@ func median(values []float64) float64 {
 		return 0
 	}
 	sorted := slices.Sorted(slices.Values(values))
-	return sorted[len(sorted)/2]
+	return (sorted[(len(sorted)-1)/2] + sorted[len(sorted)/2]) / 2
 }
 
 // ratio returns the median of the ratios of the rounds.
