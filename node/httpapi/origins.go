@@ -8,7 +8,9 @@ import (
 // What a page of another origin may send, and read of an answer beside its body.
 const (
 	requestHeaders = "Authorization, Content-Type, If-None-Match, Last-Event-ID, Punchclock-Waiting"
-	answerHeaders  = "Age, Date, ETag, Retry-After, Punchclock-Node, Punchclock-Resend-Since, Punchclock-Upload-After"
+	answerHeaders  = "Age, Content-Disposition, Date, ETag, Location, Retry-After, WWW-Authenticate, " +
+		"Punchclock-Complete-Until, Punchclock-Home-Region, Punchclock-Node, Punchclock-Outstanding, " +
+		"Punchclock-Resend-Since, Punchclock-Upload-After"
 )
 
 // preflight lets the pages of the configured origins call the API from a browser, also the answers of the gate. It

@@ -2,6 +2,7 @@ package httpapi
 
 import (
 	"net/http"
+	"slices"
 	"strings"
 	"testing"
 
@@ -37,6 +38,21 @@ func TestPagesOfTheDeploymentAloneMayCallFromABrowser(t *testing.T) {
 		}
 		if exposed := sent.header.Get("Access-Control-Expose-Headers"); test.want != "" && !strings.Contains(exposed, "Retry-After") {
 			t.Errorf("punch from %s: the page may read %q, want Retry-After among them", test.origin, exposed)
+		}
+	}
+}
+
+func TestPagesOfOtherOriginsMayReadEveryDocumentedHeader(t *testing.T) {
+	exposed := strings.Split(answerHeaders, ", ")
+	for path, item := range mustDocument(t).Paths.Map() {
+		for method, op := range item.Operations() {
+			for status, response := range op.Responses.Map() {
+				for name := range response.Value.Headers {
+					if !slices.Contains(exposed, name) {
+						t.Errorf("%s %s answers %s with %s, but a page may read only %v", method, path, status, name, exposed)
+					}
+				}
+			}
 		}
 	}
 }
