@@ -15,6 +15,7 @@ locals {
   open = merge(local.own_database, {
     "clients reach the balancer"            = { from = local.internet, to = "balancer", port = 443, protocol = "tcp" }
     "balancer reaches the public API"       = { from = "balancer", to = "nodes", port = 8080, protocol = "tcp" }
+    "balancer checks nodes"                 = { from = "balancer", to = "nodes", port = 9090, protocol = "tcp" }
     "nodes call nodes"                      = { from = "nodes", to = "nodes", port = 7400, protocol = "tcp", regions = true }
     "nodes gossip"                          = { from = "nodes", to = "nodes", port = 7946, protocol = "tcp", regions = true }
     "nodes gossip by datagram"              = { from = "nodes", to = "nodes", port = 7946, protocol = "udp", regions = true }

@@ -40,10 +40,12 @@ resource "aws_lb_target_group" "public" {
     unhealthy_draining_interval             = 60
   }
 
+  # The check asks the operations listener. An overloaded node resets new connections on its public port, and taking
+  # it out would overload the other nodes.
   health_check {
     protocol            = "HTTPS"
     path                = "/readyz"
-    port                = "traffic-port"
+    port                = "9090"
     matcher             = "200"
     interval            = 5
     timeout             = 3

@@ -99,6 +99,7 @@ run "exactly_the_ports_that_exist" {
     condition = toset([for o in values(output.open) : "${o.from} > ${o.to} ${o.port}/${o.protocol}${try(o.regions, false) ? " all regions" : ""}"]) == toset([
       "0.0.0.0/0 > balancer 443/tcp",
       "balancer > nodes 8080/tcp",
+      "balancer > nodes 9090/tcp",
       "nodes > nodes 7400/tcp all regions",
       "nodes > nodes 7946/tcp all regions",
       "nodes > nodes 7946/udp all regions",
@@ -125,7 +126,7 @@ run "exactly_the_ports_that_exist" {
     error_message = "only the public port may be open to the world, open are ${jsonencode([for why, r in aws_vpc_security_group_ingress_rule.open : why if r.cidr_ipv4 == "0.0.0.0/0"])}"
   }
   assert {
-    condition     = length(aws_vpc_security_group_ingress_rule.open) == 17 && length(aws_vpc_security_group_egress_rule.open) == 19
+    condition     = length(aws_vpc_security_group_ingress_rule.open) == 18 && length(aws_vpc_security_group_egress_rule.open) == 20
     error_message = "${length(aws_vpc_security_group_ingress_rule.open)} rules in, ${length(aws_vpc_security_group_egress_rule.open)} out: each line of ports.tf is one at each end that is ours"
   }
 }

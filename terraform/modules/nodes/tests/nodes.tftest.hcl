@@ -127,7 +127,7 @@ run "balancer" {
     error_message = "addresses are fixed, and each balancer has its own group: ${jsonencode(aws_lb.public.subnet_mapping)}"
   }
   assert {
-    condition = (one(aws_lb_target_group.public.health_check).path == "/readyz" && one(aws_lb_target_group.public.health_check).protocol == "HTTPS" && one(aws_lb_target_group.public.health_check).port == "traffic-port" &&
+    condition = (one(aws_lb_target_group.public.health_check).path == "/readyz" && one(aws_lb_target_group.public.health_check).protocol == "HTTPS" && one(aws_lb_target_group.public.health_check).port == "9090" &&
     one(aws_lb_target_group.public.health_check).interval * one(aws_lb_target_group.public.health_check).unhealthy_threshold < tonumber(regex("drain-delay: ([0-9]+)s", output.settings)[0]))
     error_message = "the balancer must notice that a node drains while it still answers: ${jsonencode(aws_lb_target_group.public.health_check)}"
   }
