@@ -23,8 +23,8 @@ OTELCOL         := $(TOOLS)/otelcol-$(OTELCOL_VERSION)
 PKG       ?= ./...
 TESTFLAGS ?=
 export TESTFLAGS
-# The limit for one package. The longest package took 3.5 minutes on two cores.
-TIMEOUT   ?= 10m
+# The limit for one package, with its wait for the package before it.
+TIMEOUT   ?= $(if $(LONG),40m,10m)
 FUZZTIME  ?= 10s
 
 .PHONY: help
@@ -53,13 +53,18 @@ drill: build database ## Break the cluster in every way under load and audit eve
 .PHONY: test
 test: export GOFLAGS := -pgo=off $(GOFLAGS)
 test: export GOGC ?= 400
-test: database compiler promtool dns browser ## Check format, vet, and run all tests with -race, on a real database and real processes
+test: database compiler promtool dns browser ## Check format, vet, and run all but the long tests with -race, on a real database and real processes
 	@scripts/check-format
 	go vet $(PKG)
-	TIMEOUT=$(TIMEOUT) scripts/test $(PKG)
+	LONG=$(LONG) TIMEOUT=$(TIMEOUT) scripts/test $(PKG)
 	@command -v chromium >/dev/null || echo 'SKIPPED: chromium is not on the PATH, so the pages were not tested in a browser' >&2
 	@command -v terraform >/dev/null || echo 'SKIPPED: terraform is not on the PATH, so terraform/local and the drill terraform-region were not tested' >&2
 	@$(if $(filter ./... ./terraform%,$(PKG)),scripts/aws-provider --report,:) # go test does not show what it skips
+	@$(if $(LONG),:,echo 'Long tests were left out: make test-long runs them too.')
+
+.PHONY: test-long
+test-long: ## The same with the long tests, and with all clusters on CockroachDB if it is found
+	@$(MAKE) --no-print-directory test LONG=1
 
 .PHONY: lint
 lint: export GOFLAGS := -pgo=off $(GOFLAGS)

@@ -82,6 +82,7 @@ var mayImport = map[string][]string{
 	"node/lab/demo":           {"node/punch", "node/client", "node/lab/cluster", "node/lab/load", "node/lab/drill/...", "node/lab/traceview"},
 	"node/lab/payroll":        {}, // an integrator may copy it
 	"node/lab/traceview":      {},
+	"node/lab/longtest":       {},
 	"node/lab/bench":          {"node/lab/cluster", "node/lab/drill", "node/lab/drill/audit", "node/lab/load", "node/punch"},
 	"node/lab/bench/peers":    {"node/auth", "node/punch", "node/zone"}, // a module of its own
 
@@ -105,7 +106,7 @@ var mayImport = map[string][]string{
 var allMay = []string{"tracing"}
 
 // testsMayImport lists what the tests of a package may import besides: real parts, where a fake would prove less.
-// Tests always may import their package.
+// Tests always may import their package and node/lab/longtest.
 var testsMayImport = map[string][]string{
 	"node":                {"node/...", "region/...", "tracing/monitoring"},
 	"node/cmd/punchclock": {"node/client/clienttest", "node/lab/cluster"},
@@ -213,7 +214,7 @@ func TestEveryPackageKeepsToTheImportTable(t *testing.T) {
 		}
 		allowed = slices.Concat(allowed, allMay)
 		if f.test {
-			allowed = slices.Concat(allowed, []string{f.pkg}, testsMayImport[f.pkg])
+			allowed = slices.Concat(allowed, []string{f.pkg, "node/lab/longtest"}, testsMayImport[f.pkg])
 		}
 		for _, spec := range f.ast.Imports {
 			imported, err := strconv.Unquote(spec.Path.Value)

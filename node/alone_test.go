@@ -20,6 +20,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/certs"
 	"github.com/punchclock/punchclock/node/config"
+	"github.com/punchclock/punchclock/node/lab/longtest"
 )
 
 // pebble is a small ACME server of Let's Encrypt, as a process.
@@ -126,6 +127,7 @@ func mustNameServer(t *testing.T) (addr string) {
 // ACME server checks the host over the node's public listener. The second start takes the certificate from the folder,
 // while the ACME server is away.
 func TestANodeAloneObtainsItsCertificate(t *testing.T) {
+	longtest.Skip(t, "it starts an ACME server, and a node twice")
 	onOneEngine(t, func(t *testing.T, w *world) {
 		settings := w.settings(t)
 		settings.Alone, settings.Peer, settings.Gossip = true, config.Peer{Addr: "127.0.0.1:0", MaxCalls: 1}, config.Gossip{Addr: "127.0.0.1:0"}

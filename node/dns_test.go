@@ -14,6 +14,7 @@ import (
 	"github.com/miekg/dns"
 
 	"github.com/punchclock/punchclock/node/lab/cluster"
+	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -90,7 +91,16 @@ func publicIP(t *testing.T, n *cluster.Node) string {
 	return host
 }
 
+func TestEveryNodeAnswersDNSForEveryRegion(t *testing.T) {
+	onOneEngine(t, func(t *testing.T, w *world) {
+		for _, name := range regions {
+			awaitDNS(t, w.cluster.Nodes(), name+".clock.test", w.cluster.Region(name)...)
+		}
+	})
+}
+
 func TestDNSFollowsTheCluster(t *testing.T) {
+	longtest.Skip(t, "it waits twice until DNS takes a region back")
 	onOneEngine(t, func(t *testing.T, w *world) {
 		all := w.cluster.Nodes()
 		us, eu := w.cluster.Region("us-east"), w.cluster.Region("eu-west")
@@ -138,6 +148,7 @@ func TestDNSFollowsTheCluster(t *testing.T) {
 // TestDNSPrefersRegionsThatCommit keeps the database from committing to one home. A transaction locks all fence rows of
 // that home.
 func TestDNSPrefersRegionsThatCommit(t *testing.T) {
+	longtest.Skip(t, "it waits until circuits open and close")
 	onOneEngine(t, func(t *testing.T, w *world) {
 		us, eu := w.cluster.Region("us-east"), w.cluster.Region("eu-west")
 		company := w.company(t, "us-east")

@@ -23,7 +23,7 @@ import (
 func operate(t *testing.T, n *cluster.Node, role auth.Role, args ...string) (string, error) {
 	t.Helper()
 	args = append(args, "--ops-url="+n.OpsURL, "--token="+tokenFor(t, "ops", role))
-	out, err := exec.CommandContext(testContext(t), shared.binary, args...).CombinedOutput()
+	out, err := exec.CommandContext(testContext(t), shared.command, args...).CombinedOutput()
 	return string(out), err
 }
 

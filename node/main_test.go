@@ -30,6 +30,7 @@ var shared struct {
 	mu       sync.Mutex
 	dir      string
 	binary   string // built for the first cluster
+	command  string // the same without the race detector, which slows the start of each command
 	key      auth.DevelopmentKey
 	jwks     string
 	sink     *traceview.Server
@@ -130,12 +131,23 @@ func mustEngines(t *testing.T) []cluster.Engine {
 var testEngines = sync.OnceValue(cluster.TestEngines)
 
 var buildOnce = sync.OnceValue(func() (err error) {
-	ctx, cancel := context.WithTimeout(context.Background(), 3*time.Minute)
+	ctx, cancel := context.WithTimeout(context.Background(), 8*time.Minute) // two builds, perhaps with a cold cache
 	defer cancel()
+	if shared.command, err = cluster.Build(ctx, shared.dir); err != nil {
+		return err
+	}
 	// Nodes have the race detector if the tests have it. It needs a C compiler, which `make acme` does not install.
 	info, ok := debug.ReadBuildInfo()
 	race := ok && slices.Contains(info.Settings, debug.BuildSetting{Key: "-race", Value: "true"})
-	shared.binary, err = cluster.Build(ctx, shared.dir, fmt.Sprint("-race=", race))
+	if !race {
+		shared.binary = shared.command
+		return nil
+	}
+	dir := filepath.Join(shared.dir, "race")
+	if err := os.Mkdir(dir, 0o755); err != nil {
+		return err
+	}
+	shared.binary, err = cluster.Build(ctx, dir, "-race")
 	return err
 })
 
@@ -154,10 +166,11 @@ func mustWorld(t *testing.T, e cluster.Engine) *world {
 	if w := shared.clusters[e.Name]; w != nil {
 		return w
 	}
+	binary := mustBinary(t) // before the time of the start runs
 	ctx, cancel := context.WithTimeout(context.Background(), 3*time.Minute)
 	defer cancel()
 	c, err := cluster.Start(ctx, cluster.Config{
-		Binary: mustBinary(t), Engine: e.Name, Regions: regions, NodesPerRegion: 2, JWKS: shared.jwks, DNSZone: "test",
+		Binary: binary, Engine: e.Name, Regions: regions, NodesPerRegion: 2, JWKS: shared.jwks, DNSZone: "test",
 		ExtraEnv: func(*cluster.Node) []string {
 			return []string{
 				"OTEL_TRACES_EXPORTER=otlp", "OTEL_EXPORTER_OTLP_PROTOCOL=http/protobuf",

@@ -14,6 +14,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/auth"
 	"github.com/punchclock/punchclock/node/lab/cluster"
+	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -28,7 +29,7 @@ var notRun = map[string]string{
 	"it belongs to the operator's CA":    `openssl |mkdir -p ca|for user |done$`,
 	"it needs CockroachDB":               `(timeout 10 )?cockroach |punchclock (backup|region promote|forecast --split) `,
 	"the walk sets the variables itself": `export |OPERATOR\+?=`,
-	"it is another test":                 `make test `,
+	"it is another test":                 `make test-long `,
 	"it runs until Ctrl-C":               `punchclock (top|console)\b`,
 	"a sentence names only a part of it": `punchclock (company create|company move|why|canary --once|punch --flush)$`,
 }
@@ -36,6 +37,7 @@ var notRun = map[string]string{
 // TestOperationsRunFromTopToBottom runs the commands of RUNBOOK and docs/operations in their order, with the database
 // role that each page names. They remove regions, so the cluster is the test's own. PostgreSQL keeps that short.
 func TestOperationsRunFromTopToBottom(t *testing.T) {
+	longtest.Skip(t, "it runs over a hundred commands on a cluster of its own")
 	t.Parallel()
 	w := mustWalk(t)
 	pages, err := filepath.Glob("../docs/operations/*.md")
@@ -125,11 +127,7 @@ func mustWalk(t *testing.T) *walk {
 		"/etc/punchclock/gossip.keys", c.GossipKeyFile(), "/etc/punchclock/", "",
 		"./punchclock-linux-amd64", "punchclock", "postgres://punchclock_operator@…", role("operator"),
 	}}
-	binary, err := cluster.Build(testContext(t), t.TempDir()) // without the race detector, which slows each command
-	if err != nil {
-		t.Fatal(err)
-	}
-	w.env = append(os.Environ(), "PATH="+filepath.Dir(binary)+":"+os.Getenv("PATH"),
+	w.env = append(os.Environ(), "PATH="+filepath.Dir(shared.command)+":"+os.Getenv("PATH"),
 		"GORACE=atexit_sleep_ms=0", "PUNCHCLOCK_OUTBOX=outbox", "KEYS="+c.GossipKeyFile(),
 		"OPERATOR="+role("operator"), "MIGRATOR="+role("migrator"), "ADMIN="+c.DatabaseURL(n.Region),
 		"OLD="+shop, "NEW="+role("migrator"), "PUNCHCLOCK_DATABASE_URL="+role("operator"),

@@ -10,11 +10,13 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"github.com/punchclock/punchclock/node/lab/cluster"
+	"github.com/punchclock/punchclock/node/lab/longtest"
 )
 
 // TestTheDatabaseTakesItsSetup runs the statements of the first server's setup on a real cluster of three regions, twice,
 // as it will be there. The tests of node/backup run its commands for backups.
 func TestTheDatabaseTakesItsSetup(t *testing.T) {
+	longtest.Skip(t, "it starts three servers of CockroachDB")
 	t.Parallel()
 	if _, err := cluster.FindEngine(cluster.Cockroach); err != nil {
 		t.Skipf("there is no CockroachDB here: %v", err)

@@ -17,6 +17,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/lab/cluster"
+	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/rehome"
 	"github.com/punchclock/punchclock/region"
@@ -25,9 +26,7 @@ import (
 // TestThePrimaryRegionIsLost kills the primary region of four and never starts it again. It follows the database's part of
 // docs/operations/lose-primary-region.md.
 func TestThePrimaryRegionIsLost(t *testing.T) {
-	if testing.Short() {
-		t.Skip("a drill of minutes: TESTFLAGS=-short=false runs it")
-	}
+	longtest.Skip(t, "it starts four servers of CockroachDB, and removes a dead region")
 	engine, err := cluster.FindEngine(cluster.Cockroach)
 	if err != nil {
 		t.Skipf("only CockroachDB has a primary region: %v", err)
@@ -89,7 +88,7 @@ func TestThePrimaryRegionIsLost(t *testing.T) {
 	if _, err := db.SetSwitches(ctx, region.Evacuation, []region.Switch{{Region: lost, Level: 1}}); err != nil {
 		t.Fatal(err)
 	}
-	mover, err := rehome.New(rehome.DefaultConfig(), db, rehome.Deps{Log: log, Meter: metricnoop.NewMeterProvider()})
+	mover, err := rehome.New(rehome.DefaultConfig(), rehome.Deps{Store: db, Log: log, Meter: metricnoop.NewMeterProvider()})
 	if err != nil {
 		t.Fatal(err)
 	}

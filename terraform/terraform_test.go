@@ -18,6 +18,8 @@ import (
 	"strings"
 	"sync"
 	"testing"
+
+	"github.com/punchclock/punchclock/node/lab/longtest"
 )
 
 // unavailable is what scripts/aws-provider exits with when no provider can be
@@ -347,6 +349,9 @@ func TestModules(t *testing.T) {
 	for _, module := range folders(t, "modules/*") {
 		t.Run(filepath.Base(module), func(t *testing.T) {
 			t.Parallel()
+			if module != "modules/dns" {
+				longtest.Skip(t, "it plans a large module many times")
+			}
 			outputs := testModule(t, w, module)
 			if check := machines[filepath.Base(module)]; check != nil && !t.Failed() {
 				check(t, outputs)

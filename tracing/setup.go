@@ -27,6 +27,14 @@ type Config struct {
 	Log     *slog.Logger
 }
 
+// Validate returns an error that names the wrong field.
+func (c Config) Validate() error {
+	if c.Log == nil {
+		return errors.New("tracing: Log is nil")
+	}
+	return nil
+}
+
 // Telemetry has the tracer provider, the meter provider and the metrics handler of a process. Nothing of it is global.
 type Telemetry struct {
 	TracerProvider trace.TracerProvider
@@ -56,6 +64,9 @@ const shutdownLimit = 3 * time.Second
 //   - exportDefaults sets queue, delay and timeout of the export, and a span may have maxLinks links, unless the variables
 //     are set.
 func Setup(ctx context.Context, cfg Config) (*Telemetry, error) {
+	if err := cfg.Validate(); err != nil {
+		return nil, err
+	}
 	log := newRateLimitedLog(cfg.Log)
 	res, err := newResource(ctx, cfg)
 	if err != nil {

@@ -15,6 +15,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/lab/cluster"
+	"github.com/punchclock/punchclock/node/lab/longtest"
 )
 
 func mustDatabase(ctx context.Context, t *testing.T) *cluster.Database {
@@ -78,6 +79,7 @@ const (
 // TestAClusterIsLostAndRestored goes the whole way: a schedule, a backup, its check, the loss of all disks, and a new
 // cluster that finds the backup by what lies beside it.
 func TestAClusterIsLostAndRestored(t *testing.T) {
+	longtest.Skip(t, "it starts CockroachDB twice, and restores two databases")
 	ctx, cancel := context.WithTimeout(t.Context(), 5*time.Minute)
 	defer cancel()
 	db := mustDatabase(ctx, t)

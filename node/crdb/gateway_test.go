@@ -149,6 +149,7 @@ func TestALostAnswerIsFoundByRepeating(t *testing.T) {
 
 func TestASilentGatewayIsAvoided(t *testing.T) {
 	onEveryEngine(t, func(t *testing.T, s *store) {
+		s.longOnCockroach("it waits for time-outs that are the same on each engine")
 		dsn := s.server.URL("us-east")
 		g := mustProxy(t, firstAddress(t, dsn))
 		cfg := testConfig(through(t, g, dsn, 1))
@@ -181,6 +182,7 @@ func TestASilentGatewayIsAvoided(t *testing.T) {
 // times are twice those of the product, because a connection takes seconds on a machine that does other work.
 func TestAForwardedPunchReachesTheSecondGateway(t *testing.T) {
 	onEveryEngine(t, func(t *testing.T, s *store) {
+		s.longOnCockroach("it waits for time-outs that are the same on each engine")
 		db, g := s.openBehindProxy(1, 10*time.Second, testDeps())
 		company := s.company("us-east")
 		g.mute.Store(true)

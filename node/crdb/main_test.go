@@ -17,6 +17,7 @@ import (
 	"go.uber.org/goleak"
 
 	"github.com/punchclock/punchclock/node/lab/cluster"
+	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -46,7 +47,7 @@ func testMain(m *testing.M) int {
 		return 1
 	}
 	// Most tests wait for the database or for a timeout. The command line may still say otherwise.
-	_ = flag.Set("test.parallel", "3") // the name is a constant of the testing package
+	_ = flag.Set("test.parallel", "4") // the name is a constant of the testing package
 	return m.Run()
 }
 
@@ -88,6 +89,14 @@ func mustOpen(tb testing.TB, server *cluster.Database, url string) *store {
 	}
 	tb.Cleanup(func() { _ = admin.Close(context.Background()) })
 	return &store{DB: db, tb: tb, ctx: ctx, server: server, admin: admin}
+}
+
+// longOnCockroach makes a test a long test on CockroachDB, if it also runs on PostgreSQL.
+func (s *store) longOnCockroach(reason string) {
+	s.tb.Helper()
+	if s.Engine == CockroachDB && len(databases) > 1 {
+		longtest.Skip(s.tb, reason)
+	}
 }
 
 func testConfig(url string) Config {

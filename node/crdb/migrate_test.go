@@ -18,6 +18,7 @@ import (
 // one database. A new database takes CockroachDB 6 to 12 s of processor time.
 func TestOneAfterTheOther(t *testing.T) {
 	onEveryEngine(t, func(t *testing.T, s *store) {
+		s.longOnCockroach("it migrates a second database, and changes its schema and regions")
 		name := "m" + strings.ReplaceAll(punch.NewID().String(), "-", "")
 		s.exec(`CREATE DATABASE ` + name) // without regions
 		url := s.server.URLOf(name, "us-east")

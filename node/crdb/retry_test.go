@@ -29,6 +29,7 @@ func (s *store) openBehindProxy(others int, attempt time.Duration, deps Deps) (*
 // silent.
 func TestReadsReachTheSecondGatewayInTime(t *testing.T) {
 	onEveryEngine(t, func(t *testing.T, s *store) {
+		s.longOnCockroach("it waits for time-outs that are the same on each engine")
 		db, g := s.openBehindProxy(1, time.Minute, testDeps())
 		unknown := s.item(s.company("us-east"), "us-east", "x")
 		missing := unknown.Key()
@@ -257,6 +258,7 @@ func TestEveryGatewayIsMeasured(t *testing.T) {
 // TestCloseDoesNotWaitForAFrozenServer closes while pgx says goodbye to a silent server, which takes up to 15 s.
 func TestCloseDoesNotWaitForAFrozenServer(t *testing.T) {
 	onEveryEngine(t, func(t *testing.T, s *store) {
+		s.longOnCockroach("it waits for time-outs that are the same on each engine")
 		logged := new(logs)
 		db, g := s.openBehindProxy(0, 200*time.Millisecond, logged.deps())
 		company := s.company("us-east")

@@ -167,7 +167,7 @@ func TestAMoveOfAttendanceGoesOn(t *testing.T) {
 		kills := 0
 		for calls := 1; ; calls++ {
 			to := homes[calls%2]
-			m, err := rehome.New(cfg, &killableStore{s.DB, calls, calls%3 == 0}, rehome.Deps{Log: discard, Meter: metricnoop.NewMeterProvider()})
+			m, err := rehome.New(cfg, rehome.Deps{Store: &killableStore{s.DB, calls, calls%3 == 0}, Log: discard, Meter: metricnoop.NewMeterProvider()})
 			if err != nil {
 				t.Fatal(err)
 			}

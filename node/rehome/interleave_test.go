@@ -198,7 +198,7 @@ func TestAnotherMoverContinues(t *testing.T) {
 				if from == to {
 					to = homes[1]
 				}
-				m, err := rehome.New(rehome.Config{Batch: 10, Parallel: 1}, &killableStore{s.DB, calls, answer}, rehome.Deps{Log: discard,
+				m, err := rehome.New(rehome.Config{Batch: 10, Parallel: 1}, rehome.Deps{Store: &killableStore{s.DB, calls, answer}, Log: discard,
 					Meter: metricnoop.NewMeterProvider()})
 				if err != nil {
 					t.Fatal(err)
@@ -245,7 +245,7 @@ func TestFinishedByAnother(t *testing.T) {
 	onEveryEngine(t, func(t *testing.T, s *store) {
 		company := s.company("us-east")
 		items, _ := s.fill(company, 5)
-		m, err := rehome.New(rehome.DefaultConfig(), finishedTwice{s.DB}, rehome.Deps{Log: discard, Meter: metricnoop.NewMeterProvider()})
+		m, err := rehome.New(rehome.DefaultConfig(), rehome.Deps{Store: finishedTwice{s.DB}, Log: discard, Meter: metricnoop.NewMeterProvider()})
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -23,8 +23,8 @@ import (
 	"github.com/punchclock/punchclock/region"
 )
 
-// The tests run on every engine of this machine. CockroachDB has servers in a fourth region, which only some databases
-// use.
+// The tests run on every engine of this machine, in `make test` on the quickest. CockroachDB has servers in a fourth
+// region, which only some databases use.
 var (
 	databases []*cluster.Database
 	regions   = []string{"us-east", "eu-west", "ap-south"}
@@ -44,7 +44,11 @@ func (f mainFunc) Run() int { return f() }
 func testMain(m *testing.M) int {
 	ctx, cancel := context.WithTimeout(context.Background(), 5*time.Minute)
 	defer cancel()
-	for _, engine := range cluster.Engines() {
+	engines := cluster.Engines()
+	if os.Getenv(cluster.TestEngineVariable) == cluster.Quickest {
+		engines = cluster.TestEngines() // node/lab/drill moves a company on CockroachDB, whose servers run there anyway
+	}
+	for _, engine := range engines {
 		db, err := cluster.StartDatabase(ctx, cluster.Config{Engine: engine.Name, Regions: append(regions[:3:3], fourth)})
 		if err != nil {
 			fmt.Fprintln(os.Stderr, err)
@@ -244,7 +248,7 @@ func (s *store) mover(cfg rehome.Config) *rehome.Mover {
 
 func (s *store) moverOn(db *crdb.DB, cfg rehome.Config) *rehome.Mover {
 	s.t.Helper()
-	m, err := rehome.New(cfg, db, rehome.Deps{Log: discard, Meter: metricnoop.NewMeterProvider()})
+	m, err := rehome.New(cfg, rehome.Deps{Store: db, Log: discard, Meter: metricnoop.NewMeterProvider()})
 	if err != nil {
 		s.t.Fatal(err) // its settings are constants
 	}

@@ -62,8 +62,9 @@ func (c Config) Validate() error {
 	return nil
 }
 
-// Deps are the sinks for logs, metrics and progress.
+// Deps are the store, and the sinks for logs, metrics and progress.
 type Deps struct {
+	Store Store
 	Log   *slog.Logger
 	Meter metric.MeterProvider
 	// Progress may be nil. It is called from several goroutines.
@@ -82,18 +83,17 @@ type Progress struct {
 // Mover moves companies. It is safe for concurrent use, and beside movers in other processes.
 type Mover struct {
 	cfg       Config
-	store     Store
 	deps      Deps
 	rows      metric.Int64Counter
 	conflicts metric.Int64Counter
 }
 
 // New returns a Mover.
-func New(cfg Config, store Store, deps Deps) (*Mover, error) {
+func New(cfg Config, deps Deps) (*Mover, error) {
 	if err := cfg.Validate(); err != nil {
 		return nil, err
 	}
-	m := &Mover{cfg: cfg, store: store, deps: deps}
+	m := &Mover{cfg: cfg, deps: deps}
 	if m.deps.Progress == nil {
 		m.deps.Progress = func(Progress) {}
 	}
@@ -131,7 +131,7 @@ func (m *Mover) Company(ctx context.Context, company string, to region.Name) (Re
 	if err := m.awaitService(ctx, to); err != nil { // a company must not stay between two homes meanwhile
 		return Result{}, err
 	}
-	move, err := m.store.Flip(ctx, company, to)
+	move, err := m.deps.Store.Flip(ctx, company, to)
 	r := Result{Move: move}
 	if err != nil {
 		return r, err
@@ -157,7 +157,7 @@ func (m *Mover) carry(ctx context.Context, r *Result) error {
 		if n > 0 {
 			continue
 		}
-		if done, err := m.store.Finish(ctx, r.Move); err != nil || done {
+		if done, err := m.deps.Store.Finish(ctx, r.Move); err != nil || done {
 			return m.ignoreFinished(ctx, r.Move, err)
 		}
 		n, err = m.carryAttendance(ctx, r)
@@ -180,7 +180,7 @@ func (m *Mover) carryPunches(ctx context.Context, r *Result) (n int, err error) 
 		return 0, err
 	}
 	route := metric.WithAttributes(attribute.String("from", string(r.From)), attribute.String("to", string(r.Home)))
-	n, differing, err := m.store.Carry(ctx, r.Move, m.cfg.Batch)
+	n, differing, err := m.deps.Store.Carry(ctx, r.Move, m.cfg.Batch)
 	if len(differing) > 0 {
 		m.conflicts.Add(ctx, int64(len(differing)), route)
 		m.deps.Log.ErrorContext(ctx, "the two homes have unlike rows for one punch",
@@ -203,7 +203,7 @@ func (m *Mover) carryAttendance(ctx context.Context, r *Result) (all int, err er
 		if err := m.awaitService(ctx, r.From, r.Home); err != nil {
 			return all, err
 		}
-		n, err := m.store.CarryAttendance(ctx, r.Move, m.cfg.Batch)
+		n, err := m.deps.Store.CarryAttendance(ctx, r.Move, m.cfg.Batch)
 		if err != nil || n == 0 {
 			return all, err
 		}
@@ -218,7 +218,7 @@ func (m *Mover) ignoreFinished(ctx context.Context, move region.Move, err error)
 	if punch.CodeOf(err) != punch.NotHome {
 		return err
 	}
-	now, unknown := m.store.Where(ctx, move.Company)
+	now, unknown := m.deps.Store.Where(ctx, move.Company)
 	if unknown == nil && now.Epoch == move.Epoch && !now.Carrying() {
 		return nil
 	}

@@ -225,8 +225,8 @@ func TestReversedUnderWay(t *testing.T) {
 		company := s.company("us-east")
 		items, receipts := s.fill(company, 60)
 		carried, turned := make(chan struct{}, 60), make(chan struct{})
-		first, err := rehome.New(rehome.Config{Batch: 20, Parallel: 1}, s.DB, rehome.Deps{
-			Log: discard, Meter: sdkmetric.NewMeterProvider(),
+		first, err := rehome.New(rehome.Config{Batch: 20, Parallel: 1}, rehome.Deps{
+			Store: s.DB, Log: discard, Meter: sdkmetric.NewMeterProvider(),
 			Progress: func(rehome.Progress) { carried <- struct{}{}; <-turned },
 		})
 		if err != nil {
@@ -270,8 +270,8 @@ func TestUnlikeRowsStopTheMove(t *testing.T) {
 		}
 		plant("'other'")
 		logged, reader := new(logs), sdkmetric.NewManualReader()
-		m, err := rehome.New(rehome.DefaultConfig(), s.DB, rehome.Deps{
-			Log: slog.New(slog.NewTextHandler(logged, nil)), Meter: sdkmetric.NewMeterProvider(sdkmetric.WithReader(reader)),
+		m, err := rehome.New(rehome.DefaultConfig(), rehome.Deps{
+			Store: s.DB, Log: slog.New(slog.NewTextHandler(logged, nil)), Meter: sdkmetric.NewMeterProvider(sdkmetric.WithReader(reader)),
 		})
 		if err != nil {
 			t.Fatal(err)

@@ -16,7 +16,7 @@ const pauseInterval = time.Second
 // compete with punches for the same ranges and disks. A pause between two batches is safe: each state of a move may last.
 func (m *Mover) awaitService(ctx context.Context, names ...region.Name) error {
 	for told := false; ; told = true {
-		list, err := m.store.Switches(ctx)
+		list, err := m.deps.Store.Switches(ctx)
 		if err != nil {
 			return err
 		}

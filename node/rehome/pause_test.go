@@ -27,8 +27,8 @@ func (s *store) aMoveWaitsWhileARegionIsDegraded() {
 	items, receipts := s.fill(company, 60)
 	var out logs
 	paused := make(chan struct{}, 60)
-	m, err := rehome.New(rehome.Config{Batch: 20, Parallel: 1}, s.DB, rehome.Deps{
-		Log: slog.New(slog.NewTextHandler(&out, nil)), Meter: metricnoop.NewMeterProvider(),
+	m, err := rehome.New(rehome.Config{Batch: 20, Parallel: 1}, rehome.Deps{
+		Store: s.DB, Log: slog.New(slog.NewTextHandler(&out, nil)), Meter: metricnoop.NewMeterProvider(),
 		Progress: func(rehome.Progress) {
 			if len(paused) == 0 { // after the first batch
 				s.degrade("us-east", region.NoBackground)

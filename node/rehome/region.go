@@ -33,7 +33,7 @@ func (m *Mover) Region(ctx context.Context, from, to region.Name) (Summary, erro
 	}
 	p := &pass{mover: m, from: from, to: to}
 	for range maxPasses {
-		list, err := m.store.MovesOf(ctx, from)
+		list, err := m.deps.Store.MovesOf(ctx, from)
 		if err != nil {
 			return p.done, err
 		}

@@ -116,8 +116,8 @@ func (s *store) emptyInTwoRuns() {
 	s.t.Helper()
 	ctx, cancel := context.WithCancel(s.ctx)
 	defer cancel()
-	m, err := rehome.New(rehome.Config{Batch: 20, Parallel: 2}, s.DB, rehome.Deps{
-		Log: discard, Meter: metricnoop.NewMeterProvider(),
+	m, err := rehome.New(rehome.Config{Batch: 20, Parallel: 2}, rehome.Deps{
+		Store: s.DB, Log: discard, Meter: metricnoop.NewMeterProvider(),
 		Progress: func(p rehome.Progress) {
 			if p.Rows > 0 {
 				cancel()

@@ -20,6 +20,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/lab/cluster"
+	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/rehome"
 )
@@ -30,6 +31,7 @@ const upgradeVariable = "PUNCHCLOCK_COCKROACH_UPGRADE_BINARY"
 // TestForeignCluster runs on three nodes that cockroach-go started. A mistake in the laboratory's own start of the
 // database (flags, environment, certificates) cannot make the product look right here.
 func TestForeignCluster(t *testing.T) {
+	longtest.Skip(t, "it starts and migrates three more servers of CockroachDB")
 	engine, err := cluster.FindEngine(cluster.Cockroach)
 	if err != nil {
 		t.Skip(err) // cockroach-go would download a binary

@@ -10,6 +10,8 @@ import (
 
 	"github.com/chromedp/cdproto/emulation"
 	"github.com/chromedp/chromedp"
+
+	"github.com/punchclock/punchclock/node/lab/longtest"
 )
 
 // staff are the employees of the office in the order of their ids, which begin with e1001.
@@ -242,9 +244,7 @@ func TestATeamIsChosenByKeyboardAndPrinted(t *testing.T) {
 }
 
 func TestABoardOf100000EmployeesHoldsOnePage(t *testing.T) {
-	if testing.Short() {
-		t.Skip("its roster slows the other tests down: TESTFLAGS=-short=false runs it")
-	}
+	longtest.Skip(t, "it stores 100,000 employees")
 	w := mustWorld(t)
 	o := &office{person: person{w, "us-east-co02", ""}}
 	if _, err := w.db.Exec(t.Context(), `INSERT INTO employees (crdb_region, company_id, employee_id, name, changed_at)
@@ -349,6 +349,7 @@ func TestBoardIsForManagers(t *testing.T) {
 }
 
 func TestBoardIsAccessibleInEachLanguageAndScheme(t *testing.T) {
+	longtest.Skip(t, "it runs axe for each language and scheme")
 	t.Parallel()
 	w := mustWorld(t)
 	p := w.office(t).board(t)

@@ -43,6 +43,8 @@ var shared struct {
 }
 
 func TestMain(m *testing.M) {
+	// Most tests wait for a page or for a fold. The command line may still say otherwise.
+	_ = flag.Set("test.parallel", "3") // the name is a constant of the testing package
 	flag.Parse()
 	code := m.Run()
 	if w := shared.world; w != nil {

@@ -17,6 +17,7 @@ import (
 	"github.com/punchclock/punchclock/node/adminapi"
 	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/lab/cluster"
+	"github.com/punchclock/punchclock/node/lab/longtest"
 )
 
 // console opens the console of a region's node.
@@ -64,6 +65,7 @@ func (w *world) punchUntil(t *testing.T, p *tab, way string) {
 }
 
 func TestConsoleShowsAnEvacuationAndALostRegion(t *testing.T) {
+	longtest.Skip(t, "it waits until a region is missed and has returned")
 	w := mustWorld(t)
 	if w.Companies[1].Home != "eu-west" {
 		t.Fatalf("the second company has its home in %s", w.Companies[1].Home)
@@ -210,6 +212,7 @@ func TestConsoleIsForOperators(t *testing.T) {
 }
 
 func TestConsoleIsAccessibleInEachLanguageAndScheme(t *testing.T) {
+	longtest.Skip(t, "it runs axe for each language and scheme")
 	t.Parallel()
 	w := mustWorld(t)
 	p := w.console(t, "eu-west")

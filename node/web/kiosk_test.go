@@ -11,6 +11,8 @@ import (
 
 	"github.com/chromedp/cdproto/input"
 	"github.com/chromedp/chromedp"
+
+	"github.com/punchclock/punchclock/node/lab/longtest"
 )
 
 // gate is a company with kiosks. Three of its people have badges, and two have PINs.
@@ -189,6 +191,7 @@ func TestNumbersPINsAndCodesAtAKiosk(t *testing.T) {
 }
 
 func TestAThousandPunchesSurviveTheEndOfTheBrowser(t *testing.T) {
+	longtest.Skip(t, "it starts two more browsers, and reads a thousand badges")
 	t.Parallel()
 	w := mustWorld(t)
 	profile := filepath.Join(w.profiles, "kiosk")
@@ -231,6 +234,7 @@ func TestAThousandPunchesSurviveTheEndOfTheBrowser(t *testing.T) {
 }
 
 func TestKioskIsAccessibleInEachLanguageAndScheme(t *testing.T) {
+	longtest.Skip(t, "it runs axe for each language and scheme")
 	t.Parallel()
 	w := mustWorld(t)
 	p := w.tab(t)

@@ -36,6 +36,14 @@ type Config struct {
 	Issuer *Issuer
 }
 
+// Validate returns an error that names the wrong field.
+func (c Config) Validate() error {
+	if c.EmployeeClaim == "" {
+		return errors.New("pages: EmployeeClaim is empty")
+	}
+	return nil
+}
+
 // Issuer is an OpenID provider, and this deployment as its public client.
 type Issuer struct {
 	Name         string `json:"issuer"`    // its iss
@@ -77,8 +85,8 @@ var encodings = []struct{ name, ext string }{{"br", ".br"}, {"gzip", ".gz"}}
 
 // New reads the embedded pages and completes them for the deployment.
 func New(cfg Config) (*Pages, error) {
-	if cfg.EmployeeClaim == "" {
-		return nil, errors.New("pages: EmployeeClaim is empty")
+	if err := cfg.Validate(); err != nil {
+		return nil, err
 	}
 	connect, issuer := append([]string{"'self'"}, cfg.Origins...), ""
 	assets := "'self'"

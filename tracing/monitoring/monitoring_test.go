@@ -84,11 +84,7 @@ func TestAlertsSayWhatIsWrongAndWhatToDo(t *testing.T) {
 		if !ok || text == "" {
 			t.Errorf("%s: runbook_url %q leads to no heading of RUNBOOK.md", r.Alert, r.Annotations["runbook_url"])
 		}
-		parts := []string{"**Means.**", "**Check.**", "**Fix.**"}
-		if r.Labels["severity"] == "page" {
-			parts = append(parts, "**Escalate.**")
-		}
-		for _, part := range parts {
+		for _, part := range []string{"**Means.**", "**Check.**", "**Fix.**", "**Escalate.**"} {
 			if !strings.Contains(text, part) {
 				t.Errorf("%s: its section in RUNBOOK.md has no %s", r.Alert, part)
 			}

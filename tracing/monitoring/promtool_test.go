@@ -10,6 +10,8 @@ import (
 	"testing"
 
 	"gopkg.in/yaml.v3"
+
+	"github.com/punchclock/punchclock/node/lab/longtest"
 )
 
 // promtool runs Prometheus' checker. Without it nothing would check the rules, so the tests fail.
@@ -100,6 +102,9 @@ func TestAlertsFireAndStaySilent(t *testing.T) {
 	for _, file := range files {
 		t.Run(filepath.Base(file), func(t *testing.T) {
 			t.Parallel()
+			if slices.Contains([]string{"slo.yaml", "backup-weeks.yaml", "upkeep-days.yaml"}, filepath.Base(file)) {
+				longtest.Skip(t, "it evaluates rules over long series")
+			}
 			promtool(t, "test", "rules", file)
 		})
 		text, err := os.ReadFile(file)

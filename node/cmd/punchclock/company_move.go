@@ -52,8 +52,8 @@ func (c *moving) run(
 	}
 	defer db.Close()
 	bar := progress{terminal: term.IsTerminal(int(os.Stderr.Fd())), began: time.Now()}
-	deps := rehome.Deps{Log: log, Meter: telemetry.MeterProvider, Progress: bar.add}
-	mover, err := rehome.New(rehome.Config{Batch: c.Batch, Parallel: parallel}, db, deps)
+	deps := rehome.Deps{Store: db, Log: log, Meter: telemetry.MeterProvider, Progress: bar.add}
+	mover, err := rehome.New(rehome.Config{Batch: c.Batch, Parallel: parallel}, deps)
 	if err != nil {
 		return err
 	}

@@ -49,7 +49,7 @@ func (c *consoleCommand) Run(ctx context.Context, out io.Writer) error {
 	}
 	defer db.Close()
 	m := &moves{db: db, log: slog.New(slog.NewTextHandler(os.Stderr, nil))}
-	if m.mover, err = rehome.New(cfg, db, rehome.Deps{Log: m.log, Meter: metricnoop.NewMeterProvider()}); err != nil {
+	if m.mover, err = rehome.New(cfg, rehome.Deps{Store: db, Log: m.log, Meter: metricnoop.NewMeterProvider()}); err != nil {
 		return err
 	}
 	m.running.SetLimit(cfg.Parallel)

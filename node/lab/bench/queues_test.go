@@ -13,14 +13,13 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"github.com/punchclock/punchclock/node/lab/cluster"
+	"github.com/punchclock/punchclock/node/lab/longtest"
 )
 
 // mustSession starts a database with companies, and builds the designs to compare with.
 func mustSession(t *testing.T) *session {
 	t.Helper()
-	if testing.Short() {
-		t.Skip("it tests the designs that the benchmark compares with, not the product: TESTFLAGS=-short=false runs it")
-	}
+	longtest.Skip(t, "it builds and runs the designs that the benchmark compares with")
 	if runtime.NumCPU() < 2 {
 		t.Skip("the benchmark needs two cores")
 	}

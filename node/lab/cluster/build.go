@@ -4,12 +4,16 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"net/url"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"slices"
 	"strings"
 )
+
+// BinariesVariable names the environment variable with a folder in which the tests of all packages share their builds.
+const BinariesVariable = "PUNCHCLOCK_LAB_TEST_BINARIES"
 
 // Build compiles the punchclock command into dir and returns its path. Flags such as -race go to go build. Linking takes
 // seconds: a test process calls it once, from TestMain.
@@ -71,7 +75,18 @@ func build(ctx context.Context, dir, name string, flags []string) (string, error
 	if err != nil {
 		return "", fmt.Errorf("build %s: %w", name, err)
 	}
-	return compile(ctx, root, dir, name, flags)
+	folder := os.Getenv(BinariesVariable)
+	if folder == "" {
+		return compile(ctx, root, dir, name, flags)
+	}
+	// Go does not run the linker if its output is up to date, and replaces an output that is not.
+	kept := filepath.Join(folder, name+url.PathEscape(strings.Join(flags, " ")))
+	_ = os.Link(kept, filepath.Join(dir, name)) // fails for the first build
+	binary, err := compile(ctx, root, dir, name, flags)
+	if err == nil {
+		_ = os.Link(binary, kept) // fails for all later builds
+	}
+	return binary, err
 }
 
 // moduleRoot returns the root of the module that the working folder belongs to.

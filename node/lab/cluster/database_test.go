@@ -6,12 +6,18 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/punchclock/punchclock/node/lab/longtest"
 )
 
 // eachEngine runs a test on every engine of this machine.
 func eachEngine(t *testing.T, test func(t *testing.T, engine string)) {
-	for _, e := range Engines() {
+	engines := Engines()
+	for _, e := range engines {
 		t.Run(e.Name, func(t *testing.T) {
+			if e.Name == Cockroach && len(engines) > 1 {
+				longtest.Skip(t, "it starts servers of CockroachDB for one test")
+			}
 			t.Logf("engine %s %s", e.Name, e.Version)
 			test(t, e.Name)
 		})

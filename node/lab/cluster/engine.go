@@ -22,8 +22,11 @@ const (
 	Postgres  = "postgres"  // one process for all regions
 )
 
-// TestEngineVariable names the environment variable that chooses the engine of tests: a name, or "all".
+// TestEngineVariable names the environment variable that chooses the engine of tests: a name, "all" or Quickest.
 const TestEngineVariable = "PUNCHCLOCK_LAB_TEST_ENGINE"
+
+// Quickest is the value of TestEngineVariable in `make test`. It prefers PostgreSQL, which starts and migrates sooner.
+const Quickest = "quickest"
 
 // oldestPostgres is the first major version that the schema is tested on.
 const oldestPostgres = 15
@@ -52,6 +55,8 @@ func Engines() []Engine {
 func TestEngines() []Engine {
 	engines, want := Engines(), os.Getenv(TestEngineVariable)
 	switch want {
+	case Quickest:
+		return engines[max(0, len(engines)-1):]
 	case "all":
 		return engines
 	case "":

@@ -96,7 +96,7 @@ func gone(t *testing.T, s *cluster.State) {
 	}
 }
 
-// TestDemo runs on the quickest engine. TestUp starts the same cluster on CockroachDB if it is installed.
+// TestDemo runs on the quickest engine. TestUp starts the same cluster on the engines of cluster.TestEngines.
 func TestDemo(t *testing.T) {
 	mustEngines(t)
 	ledger := filepath.Join(t.TempDir(), "ledger.jsonl")

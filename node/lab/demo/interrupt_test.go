@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/lab/cluster"
+	"github.com/punchclock/punchclock/node/lab/longtest"
 )
 
 // demoVariable makes this executable run the demo until it is interrupted. Its value is the binary for the nodes. All
@@ -40,6 +41,7 @@ func quickest() string {
 
 // TestAnInterruptedDemoLeavesNothing interrupts a demo during its start and during its load.
 func TestAnInterruptedDemoLeavesNothing(t *testing.T) {
+	longtest.Skip(t, "it starts two more clusters")
 	mustEngines(t)
 	for _, moment := range []string{"starting the database", "load: "} {
 		t.Run(moment, func(t *testing.T) {

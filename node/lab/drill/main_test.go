@@ -118,7 +118,12 @@ func warm(t *testing.T, s *target) {
 }
 
 // testEngines looks once. Each look runs the engines to learn their versions.
-var testEngines = sync.OnceValue(cluster.TestEngines)
+var testEngines = sync.OnceValue(func() []cluster.Engine {
+	if os.Getenv(cluster.TestEngineVariable) == cluster.Quickest {
+		return cluster.Engines() // CockroachDB comes first, because only it can lose a region
+	}
+	return cluster.TestEngines()
+})
 
 func mustEngines(t *testing.T) (names []string) {
 	t.Helper()
@@ -154,14 +159,6 @@ func testContext(t *testing.T) context.Context {
 	ctx, cancel := context.WithTimeoutCause(context.Background(), 6*time.Minute, errors.New("the test takes too long"))
 	t.Cleanup(cancel)
 	return ctx
-}
-
-// long skips a test that `make test` leaves out: it builds broken programs to check the drills themselves, or a region.
-func long(t *testing.T) {
-	t.Helper()
-	if testing.Short() {
-		t.Skip("NOT CHECKED, it takes long: make test PKG=./node/lab/drill TESTFLAGS=-short=false")
-	}
 }
 
 func newLedgerPath(t *testing.T) string { return filepath.Join(t.TempDir(), "ledger.jsonl") }

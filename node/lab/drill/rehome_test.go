@@ -7,6 +7,8 @@ import (
 	"os/exec"
 	"testing"
 	"time"
+
+	"github.com/punchclock/punchclock/node/lab/longtest"
 )
 
 const (
@@ -19,11 +21,32 @@ const (
 // TestConcurrentHistoryOfAMove is TestConcurrentHistory while the operator's command moves the company between regions
 // and is killed.
 func TestConcurrentHistoryOfAMove(t *testing.T) {
+	longtest.Skip(t, "it starts and kills many moves")
 	s := mustTarget(t, mustEngines(t)[0])
 	company := s.state.Companies[0]
 	defer s.mustMove(t, company.ID, company.Home)
 	// On CockroachDB each flip of the home delays the calls by half a second.
 	checkHistory(t, s, historyCalls*3/5, func(stop <-chan struct{}) int { return moveAbout(t, s, company.ID, stop) })
+}
+
+// TestHistoryOfOneMove lets devices punch, retry and read while the operator's command moves their company once.
+func TestHistoryOfOneMove(t *testing.T) {
+	s := mustTarget(t, mustEngine(t))
+	company, ctx := s.state.Companies[0], testContext(t)
+	to := s.state.Regions[0]
+	if to == company.Home {
+		to = s.state.Regions[1]
+	}
+	move := func(home string) {
+		if text, err := s.move(ctx, company.ID, home); err != nil {
+			t.Errorf("moving %s to %s: %v\n%s", company.ID, home, err, text)
+		}
+	}
+	defer move(company.Home)
+	checkHistory(t, s, historyCalls/5, func(<-chan struct{}) int {
+		move(to)
+		return 1
+	})
 }
 
 // moveAbout moves a company with commands that it kills, until stop is closed. It returns how many it killed.

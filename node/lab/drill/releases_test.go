@@ -7,11 +7,12 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/lab/cluster"
+	"github.com/punchclock/punchclock/node/lab/longtest"
 )
 
 // TestMixedReleases goes from the release before this one to this one and back, under load, on a cluster of its own.
 func TestMixedReleases(t *testing.T) {
-	long(t)
+	longtest.Skip(t, "it builds the release before this one")
 	r, err := findReleases(testContext(t), mustBinary(t), "", t.Logf)
 	s := &target{progress: io.Discard, lab: shared.lab, releases: r}
 	defer func() {

@@ -17,6 +17,7 @@ import (
 	"github.com/punchclock/punchclock/node/client"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 	"github.com/punchclock/punchclock/node/lab/drill/audit"
+	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -197,7 +198,7 @@ func mustClient(t *testing.T, endpoint, token string) *client.Client {
 // TestCatchesAcknowledgingBeforeCommit kills a node that gives receipts first and commits a little later, and a
 // correct node.
 func TestCatchesAcknowledgingBeforeCommit(t *testing.T) {
-	long(t)
+	longtest.Skip(t, "it builds a broken program")
 	s := mustTarget(t, mustEngine(t))
 	for _, build := range []struct {
 		name, fault string
@@ -232,7 +233,7 @@ func TestCatchesAcknowledgingBeforeCommit(t *testing.T) {
 // TestCatchesAMissingConflictCheck uses an id again for another punch, with a node that does not check for conflicts
 // and with a correct node.
 func TestCatchesAMissingConflictCheck(t *testing.T) {
-	long(t)
+	longtest.Skip(t, "it builds a broken program")
 	s := mustTarget(t, mustEngine(t))
 	_, state := mustNode(t, s, unchecked)
 	for _, build := range []struct {
@@ -261,7 +262,7 @@ func TestCatchesAMissingConflictCheck(t *testing.T) {
 // TestCatchesAFreshIDPerRetry delays answers until devices retry, with devices that make a new id for each retry and
 // with correct devices.
 func TestCatchesAFreshIDPerRetry(t *testing.T) {
-	long(t)
+	longtest.Skip(t, "it builds a broken program")
 	s := mustTarget(t, mustEngine(t))
 	binary := mustSabotage(t, cluster.BuildLab, edit{"node/client/client.go", `			clock.hear(err, c.cfg.MaxClockAhead)
 		}

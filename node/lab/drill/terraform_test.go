@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/lab/cluster"
+	"github.com/punchclock/punchclock/node/lab/longtest"
 )
 
 // mustLocal returns the folder terraform/local, and skips the test without Terraform.
@@ -80,6 +81,7 @@ func mustTerraform(t *testing.T) *target {
 // TestTerraformLocal holds that apply leaves correct nodes alone, replaces changed nodes one at a time and starts a
 // dead node. It must not mistake another region's state for this region's.
 func TestTerraformLocal(t *testing.T) {
+	longtest.Skip(t, "it lets Terraform start and replace nodes in turn")
 	s := mustTerraform(t)
 	region := " -var region=" + s.victim
 	if out, err := runTerraform(t, s, "plan -detailed-exitcode"+region); err != nil { // status 2 means that there is something to do
@@ -129,7 +131,7 @@ func TestTerraformLocal(t *testing.T) {
 // TestTerraformWholeRegion adds a fourth region with its part of the database to a running cluster. It removes the
 // region again, which is refused until the region is empty.
 func TestTerraformWholeRegion(t *testing.T) {
-	long(t)
+	longtest.Skip(t, "it adds and removes a region of the database")
 	if mustEngine(t) != cluster.Cockroach {
 		t.Skip("NOT CHECKED, there is no CockroachDB here: only it has a server in each region")
 	}
