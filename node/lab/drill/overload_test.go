@@ -10,9 +10,9 @@ import (
 )
 
 func TestRecovery(t *testing.T) {
-	seconds := func(p99s ...time.Duration) (list []load.Second) {
+	seconds := func(p99s ...int) (list []load.Second) {
 		for _, ms := range p99s {
-			list = append(list, load.Second{Sent: 100, Acknowledged: 100, P99: ms * time.Millisecond})
+			list = append(list, load.Second{Sent: 100, Acknowledged: 100, P99: time.Duration(ms) * time.Millisecond})
 		}
 		return list
 	}
