@@ -222,14 +222,17 @@ func othersGoOn(t *testing.T, w *world, n *cluster.Node, stuck, free string) (he
 	if err != nil {
 		t.Fatal(err)
 	}
+	defer tx.Rollback(context.Background()) //nolint:errcheck // after a failure the lock must not stop the other tests
 	if _, err := tx.Exec(testContext(t), `UPDATE homes SET epoch = epoch WHERE crdb_region = 'eu-west'`); err != nil {
 		t.Fatal(err)
 	}
 	// The batcher of the stuck home has fewer writers than there are punches: some are being written, and some wait.
 	ctx, cancel := context.WithCancel(testContext(t))
+	defer cancel()
 	var waiting sync.WaitGroup
 	var answered atomic.Int64
-	for i := range 200 {
+	const sent, sure = 60, 16 // the window of a home always has room for 16; more depends on the speed of the machine
+	for i := range sent {
 		waiting.Go(func() {
 			in := body{"id": punch.NewID().String(), "employee": fmt.Sprintf("s%d", i), "kind": "in"}
 			// The queue refuses some at first: the writes before the lock were quick, and it takes the standing ones for slow.
@@ -241,9 +244,9 @@ func othersGoOn(t *testing.T, w *world, n *cluster.Node, stuck, free string) (he
 			}
 		})
 	}
-	for end := time.Now().Add(time.Minute); answered.Load() == 0 && metricOf(t, n, "punchclock_http_in_flight") < 200; time.Sleep(10 * time.Millisecond) {
+	for end := time.Now().Add(time.Minute); answered.Load() == 0 && metricOf(t, n, "punchclock_http_in_flight") < sure; time.Sleep(10 * time.Millisecond) {
 		if time.Now().After(end) {
-			t.Fatalf("%s never held 200 punches", n.Name)
+			t.Fatalf("%s never held %d punches", n.Name, sure)
 		}
 	}
 	if answered.Load() == 0 {
