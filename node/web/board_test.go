@@ -251,6 +251,11 @@ func TestABoardOf100000EmployeesHoldsOnePage(t *testing.T) {
 		SELECT 'us-east', $1, 'e' || i::text, 'Person ' || i::text, now() FROM generate_series(100001, 200000) AS i`, o.company); err != nil {
 		t.Fatal(err)
 	}
+	defer func() { // the tests of kiosks use this company afterwards
+		if _, err := w.db.Exec(t.Context(), `DELETE FROM employees WHERE company_id = $1 AND name LIKE 'Person %'`, o.company); err != nil {
+			t.Error(err)
+		}
+	}()
 	p := o.board(t)
 	p.shows("counts", "100,000")
 	if rows := js[int](p, `document.querySelectorAll("#people th").length`); rows != 100 {
