@@ -85,6 +85,12 @@ func checkOtherPlans(t *testing.T, db *store, rows []*row) {
 	}
 	h, key, now := db.gateways.pick(0), rows[0].punch.Key(), time.Now()
 	id, day := [16]byte(key.ID), key.ID.Day()
+	for _, p := range []*pool{h.writes, h.reads, h.control} { // EXPLAIN never shows a generic plan
+		var mode string
+		if err := p.QueryRow(db.ctx, "SHOW plan_cache_mode").Scan(&mode); err != nil || mode != "force_custom_plan" {
+			t.Errorf("plan_cache_mode is %q: %v", mode, err)
+		}
+	}
 	span := []any{"eu-west", "us-east", key.Company, day, key.Employee, id}
 	list := daysOf(punch.Query{From: now.Add(-24 * time.Hour), To: now})
 	for _, c := range []struct {

@@ -89,6 +89,11 @@ func (db *DB) poolConfig(base *pgxpool.Config, addr address, size, idle int, par
 	cfg.ConnConfig.Host, cfg.ConnConfig.Port, cfg.ConnConfig.TLSConfig = addr.host, addr.port, addr.tls
 	cfg.ConnConfig.Fallbacks = addr.alternatives
 	maps.Copy(cfg.ConnConfig.RuntimeParams, params)
+	if db.Engine == CockroachDB {
+		// It may change to a generic plan at any time, if its statistics favour one. Such a plan does not know the home, so it
+		// looks in all regions. A rebuild then takes three times as long.
+		cfg.ConnConfig.RuntimeParams["plan_cache_mode"] = "force_custom_plan"
+	}
 	cfg.MaxConns = int32(min(size, 1024))
 	// Idle connections spare sudden load the handshake: the first punch after a quiet minute, and all punches after a
 	// change of gateway.

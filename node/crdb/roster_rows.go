@@ -81,7 +81,7 @@ func (db *DB) saveRosterIn(
 	if _, err := db.lockSheet(ctx, tx, home, c.Company); err != nil {
 		return nil, err
 	}
-	old, err := t.read(ctx, tx, string(home), c.Company, rows)
+	old, err := db.readStored(ctx, tx, t, string(home), c.Company, rows)
 	if err != nil {
 		return nil, err
 	}
@@ -196,8 +196,8 @@ func namesOf(columns []column, prefix string) string {
 	return strings.Join(names, ", ")
 }
 
-// read returns the values of the rows that are stored, in the order of rows.
-func (t *rosterTable) read(ctx context.Context, tx pgx.Tx, home, company string, rows []rosterRow) ([][]any, error) {
+// readStored returns the values of the rows that are stored, in the order of rows.
+func (db *DB) readStored(ctx context.Context, tx pgx.Tx, t *rosterTable, home, company string, rows []rosterRow) ([][]any, error) {
 	from, args := unnestRows(t.keys, rows, keyOf)
 	from = strings.Replace(from, ") AS u (", ") WITH ORDINALITY AS u (", 1)
 	from = strings.TrimSuffix(from, ")") + ", ord)"
@@ -205,8 +205,10 @@ func (t *rosterTable) read(ctx context.Context, tx pgx.Tx, home, company string,
 	for i, k := range t.keys {
 		on[i] = " AND t." + k.name + " = u." + k.name
 	}
-	found, err := tx.Query(ctx, `SELECT u.ord, `+namesOf(t.values, "t.")+` FROM `+from+` JOIN `+t.name+` AS t
-		ON t.crdb_region = $1::text::crdb_internal_region AND t.company_id = $2`+strings.Join(on, ""), append([]any{home, company}, args...)...)
+	sql := `SELECT u.ord, ` + namesOf(t.values, "t.") + ` FROM ` + from + `
+JOIN ` + t.name + ` AS t
+    ON t.crdb_region = $1::text::crdb_internal_region AND t.company_id = $2` + strings.Join(on, "")
+	found, err := tx.Query(ctx, db.dialect(withLookupJoins(sql), sql), append([]any{home, company}, args...)...)
 	if err != nil {
 		return nil, err
 	}
