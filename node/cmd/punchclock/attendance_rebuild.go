@@ -69,8 +69,9 @@ type rebuildCommand struct {
 // rebuildTimeout ends a forgotten command. A year of 100,000 employees takes some hours.
 const rebuildTimeout = 24 * time.Hour
 
-// rebuildChunk is how many employees a transaction folds. Punches of the company wait for no fold, but corrections do.
-const rebuildChunk = 32
+// rebuildChunk returns how many employees a transaction folds: 512 for a date, and 32 for four weeks. Its statements cost
+// CockroachDB as much as 50 days. Punches of the company wait for no fold, but corrections do.
+func rebuildChunk(from, to attendance.Date) int { return min(512, max(32, 32*28/int(to-from+1))) }
 
 // Run implements the command.
 func (c *rebuildCommand) Run(ctx context.Context, out io.Writer) error {
@@ -94,7 +95,7 @@ func (c *rebuildCommand) Run(ctx context.Context, out io.Writer) error {
 	}
 	next := time.Now()
 	done, err := timesheet.Rebuild{
-		Home: home.Region, Company: c.Company, From: from, To: to, After: c.After, Chunk: rebuildChunk, Now: time.Now,
+		Home: home.Region, Company: c.Company, From: from, To: to, After: c.After, Chunk: rebuildChunk(from, to), Now: time.Now,
 		Pause: func(ctx context.Context, took time.Duration) error { return giveWay(ctx, db, home.Region, took) },
 		Progress: func(p timesheet.Progress) {
 			if time.Now().After(next) { // a log stays short
@@ -118,10 +119,13 @@ func (c *rebuildCommand) Run(ctx context.Context, out io.Writer) error {
 // levelInterval is how often a rebuild that waits reads the switches.
 const levelInterval = time.Second
 
+// longestPause bounds the pause after a transaction. A longer transaction has waited, such as for a failover.
+const longestPause = 5 * time.Second
+
 // giveWay leaves half of the time to others, and waits while an operator has degraded the region to a level without
 // background work.
 func giveWay(ctx context.Context, db *crdb.DB, home region.Name, took time.Duration) error {
-	pause := took
+	pause := min(took, longestPause)
 	for {
 		select {
 		case <-ctx.Done():
