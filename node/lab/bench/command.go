@@ -16,7 +16,7 @@ import (
 
 // Command is `punchclock-lab bench`.
 type Command struct {
-	Parts []string `arg:"" optional:"" help:"Parts to measure: overload, stampede, flood, cpu, nodes, group, queues, rows, region, memory, morning, folding, board, routing. Default: all. 'report' measures none and writes the report again."`
+	Parts []string `arg:"" optional:"" help:"Parts to measure: first, overload, stampede, flood, cpu, nodes, group, queues, rows, region, memory, morning, folding, board, routing. Default: all. 'report' measures none and writes the report again."`
 
 	Engine string `help:"Measure on one database engine, cockroach or postgres. Default: every engine that is installed." enum:",cockroach,postgres" default:""`
 	Binary string `help:"The punchclock executable. Default: the one beside this executable, then the PATH." type:"path"`
@@ -48,9 +48,9 @@ type part struct {
 	receiptOnly bool
 }
 
-// parts in the order in which they run. The first ones find the capacity, which later ones use.
+// parts in the order in which they run. The early ones find the capacity, which later ones use.
 var parts = []part{
-	{"overload", measureOverload, false}, {"stampede", measureStampede, false}, {"flood", measureFlood, false},
+	{"first", measureFirst, false}, {"overload", measureOverload, false}, {"stampede", measureStampede, false}, {"flood", measureFlood, false},
 	{"cpu", measureCPU, true}, {"nodes", measureNodes, true}, {"group", measureGroup, true}, {"queues", measureQueues, true},
 	{"rows", measureRows, true}, {"region", measureWrong, true}, {"memory", measureMemory, false}, {"morning", measureMorning, false},
 	{"folding", measureFolding, false}, {"board", measureBoard, false}, {"routing", measureRouting, false},
@@ -185,7 +185,7 @@ func (c *Command) measureEngine(ctx context.Context, engine string, chosen []par
 }
 
 // partLimit is a bound for a part that hangs: far more than a part takes beside the lengths that flags set.
-const partLimit = 6 * time.Minute
+const partLimit = 15 * time.Minute
 
 func (c *Command) partLimit() time.Duration { return partLimit + c.Recovery + c.Growth + c.Morning }
 

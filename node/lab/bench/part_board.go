@@ -138,6 +138,11 @@ func (s *session) measurePages(ctx context.Context, run *partRun, company cluste
 	}
 	run.add("board.first", first.Read.Took.Seconds(), "on a node that has just started; it counts all employees, and later pages share counts")
 	read.Readers, read.Every, read.Duration = boardReaders, boardEvery, boardFor
+	run.again = func(ctx context.Context) error {
+		read.Duration = profileTime + 2*time.Second
+		_, err := s.generate(ctx, &job{Read: &read})
+		return err
+	}
 	arrivals := s.open(boardRate, boardFor, load.Stress{})
 	arrivals.Companies = []cluster.Company{company}
 	arrived := make(chan error, 1)

@@ -59,10 +59,8 @@ func measureFolding(ctx context.Context, s *session, run *partRun) error {
 // clear removes all punches and days without a node. Otherwise a node that folds would also fold what the node before it
 // has left.
 func (s *session) clear(ctx context.Context) error {
-	for _, region := range regions {
-		if err := s.env.RemoveNodes(ctx, region, quietly); err != nil {
-			return err
-		}
+	if err := s.setNodes(ctx, nil); err != nil {
+		return err
 	}
 	return s.exec(ctx, "TRUNCATE punches, days, changes")
 }

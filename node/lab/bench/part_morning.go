@@ -7,6 +7,7 @@ import (
 	"os"
 	"time"
 
+	"github.com/punchclock/punchclock/node/lab/cluster"
 	"github.com/punchclock/punchclock/node/lab/drill/audit"
 	"github.com/punchclock/punchclock/node/lab/load"
 )
@@ -28,6 +29,9 @@ func measureMorning(ctx context.Context, s *session, run *partRun) (err error) {
 	servers := load.Processes{Nodes: nodes, Database: s.databasePIDs()}
 	defer func() { err = errors.Join(err, servers.Pin(serverCore)) }()
 	if err := servers.Pin(serverCore, generatorCore); err != nil {
+		return err
+	}
+	if _, err := s.lagOf(ctx, run, "morning.lag.quarter", s.open(morningRate/4, s.cmd.Rush, load.Stress{})); err != nil {
 		return err
 	}
 	if _, err := s.lagOf(ctx, run, "morning.lag.mean", s.open(morningRate, 2*s.cmd.Rush, load.Stress{})); err != nil {
@@ -63,6 +67,30 @@ func measureMorning(ctx context.Context, s *session, run *partRun) (err error) {
 	run.add("morning.p99", r.Presses.AcknowledgedIn.P99.Seconds(), "%s", text)
 	run.void("morning.p99", &r)
 	return s.measureRush(ctx, run)
+}
+
+// firstRate for firstFor are the first punches of a morning: enough of them for a 99th percentile.
+const firstRate, firstFor = 250.0, 3 * time.Second
+
+// measureFirst compares the first punches of six new nodes with those of some seconds later.
+func measureFirst(ctx context.Context, s *session, run *partRun) error {
+	groups := make(map[string]cluster.NodeGroup)
+	for _, region := range regions {
+		groups[region] = cluster.NodeGroup{Count: 2}
+	}
+	if err := errors.Join(s.setNodes(ctx, nil), s.setNodes(ctx, groups)); err != nil {
+		return err
+	}
+	for _, key := range []string{"first.p99", "first.later"} {
+		r, err := s.send(ctx, s.open(firstRate, firstFor, load.Stress{}))
+		if err != nil {
+			return err
+		}
+		run.add(key, r.Presses.AcknowledgedIn.P99.Seconds(), "%d of %d presses were acknowledged", r.Presses.Acknowledged, r.Presses.Sent)
+		run.void(key, &r)
+	}
+	run.Ran = fmt.Sprintf("twice %s at %.0f/s, as soon as six new nodes were ready", firstFor, firstRate)
+	return nil
 }
 
 func sum(counts map[int]int) (n int) {

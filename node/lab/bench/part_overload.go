@@ -141,10 +141,8 @@ func (s *session) settle(ctx context.Context) error {
 			counts[n.Region]++
 		}
 	}
-	for _, region := range regions {
-		if err := s.env.RemoveNodes(ctx, region, quietly); err != nil {
-			return err
-		}
+	if err := s.setNodes(ctx, nil); err != nil {
+		return err
 	}
 	return s.nodes(ctx, counts)
 }
@@ -198,7 +196,7 @@ func measureOverload(ctx context.Context, s *session, run *partRun) error {
 		}
 	}
 	addWorst(run)
-	addDoubt(run)
+	addPeak(run)
 	run.again = s.profileOverload(3*capacity, load.Stress{})
 	return s.measureOpenDoor(ctx, run, capacity)
 }
@@ -297,15 +295,15 @@ func addWorst(run *partRun) {
 	run.Figures[len(run.Figures)-1].Void = void
 }
 
-// addDoubt says when an overload disproves the capacity. All ratios to it are too high then.
-func addDoubt(run *partRun) {
-	most := 0.0
+// addPeak compares the last overload with the best one. Batches grow with the load and folding gives way, so nodes record
+// more than the capacity before refusals cost them. Ratios to the capacity alone would hide that cost.
+func addPeak(run *partRun) {
+	most, last := 1.0, run.Points[len(run.Points)-1]
 	for _, p := range run.Points {
 		most = max(most, p.Acknowledged)
 	}
-	if most > 1.1 {
-		run.add("overload.doubt", most, "The capacity was found too low: an overload acknowledged %.2f times as much. Measure the part again", most)
-	}
+	run.add("overload.peak", last.Acknowledged/most, "the highest goodput was %.2f times the capacity", most)
+	run.Figures[len(run.Figures)-1].Void = last.Void
 }
 
 func addRecovery(run *partRun, r *load.Result) {

@@ -94,6 +94,14 @@ func (s *session) one(ctx context.Context) error {
 }
 
 func (s *session) groups(ctx context.Context, groups map[string]cluster.NodeGroup) error {
+	if err := s.setNodes(ctx, groups); err != nil {
+		return err
+	}
+	return s.meet(ctx)
+}
+
+// setNodes returns when the nodes say that they are ready. It sends them no punch.
+func (s *session) setNodes(ctx context.Context, groups map[string]cluster.NodeGroup) error {
 	for _, region := range regions {
 		if _, wanted := groups[region]; !wanted {
 			if err := s.env.RemoveNodes(ctx, region, quietly); err != nil {
@@ -122,7 +130,7 @@ func (s *session) groups(ctx context.Context, groups map[string]cluster.NodeGrou
 			return err
 		}
 	}
-	return s.meet(ctx)
+	return nil
 }
 
 // quietly leaves out the progress of starts and stops, which are many.

@@ -45,11 +45,14 @@ func asShort(v float64) string {
 
 // targets are the rows of the report, in order.
 var targets = []target{
+	{part: "first", key: "first.p99", title: "p99 of the first punches after a start", format: asSeconds},
+	{part: "first", key: "first.later", title: "p99 of the punches after those", format: asSeconds},
 	{part: "overload", key: "overload.capacity", title: "capacity of six nodes", format: asRate},
 	{part: "overload", key: "overload.goodput.1.5", title: "goodput at 1.5 times capacity", direction: atLeast, bound: 0.95, format: asRatio},
 	{part: "overload", key: "overload.goodput.2", title: "goodput at 2 times capacity", direction: atLeast, bound: 0.95, format: asRatio},
 	{part: "overload", key: "overload.goodput.3", title: "goodput at 3 times capacity", direction: atLeast, bound: 0.95, format: asRatio},
 	{part: "overload", key: "overload.goodput.5", title: "goodput at 5 times capacity", direction: atLeast, bound: 0.95, format: asRatio},
+	{part: "overload", key: "overload.peak", title: "goodput at 5 times capacity / the highest goodput", format: asRatio},
 	{part: "overload", key: "overload.refusals", title: "p99 of refusals", direction: atMost, bound: 0.1, format: asSeconds},
 	{part: "overload", key: "overload.p99.2", title: "p99 of receipts at 2 times capacity", direction: atMost, bound: 1, format: asSeconds},
 	{part: "overload", key: "overload.p99.3", title: "p99 of receipts at 3 times capacity", direction: atMost, bound: 1, format: asSeconds},
@@ -86,6 +89,7 @@ var targets = []target{
 	{part: "morning", key: "morning.p99", title: "morning of a million: p99", direction: atMost, bound: morningP99.Seconds(), format: asSeconds},
 	{part: "morning", key: "morning.lag", title: "morning of a million: from the receipt to the day, p99", direction: atMost, bound: 5, format: asSeconds},
 	{part: "morning", key: "morning.lag.mean", title: "from the receipt to the day at 556/s, p99", format: asSeconds},
+	{part: "morning", key: "morning.lag.quarter", title: "from the receipt to the day at 139/s, p99", format: asSeconds},
 	{part: "morning", key: "morning.rush", title: "as fast as the machine can", format: asRate},
 	{part: "folding", key: "folding.cost", title: "punches/s of a node that folds / of one that does not", direction: atLeast, bound: 0.9, format: asRatio},
 	{part: "board", key: "board.rebuild", title: "days folded in a second of CPU", format: asRate},

@@ -38,6 +38,7 @@ func (d *Database) postgresHosts(ctx context.Context) ([]*host, error) {
 			"--auth=trust",
 			"--no-sync", // the server itself does sync
 			"--no-instructions",
+			"--wal-segsize=2", // MB. A new database has no segment to reuse, and all commits wait while one is filled with zeros.
 		},
 		env:        []string{"PATH=" + os.Getenv("PATH"), "LC_ALL=C", "TZ=UTC"}, // without PGDATA, PGPORT and PGOPTIONS of this process
 		dir:        data,                                                        // the account may be unable to enter this process's
