@@ -2,9 +2,9 @@ package node
 
 import (
 	"context"
-	"slices"
 	"time"
 
+	"github.com/punchclock/punchclock/node/admission"
 	"github.com/punchclock/punchclock/node/batcher"
 	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
@@ -63,14 +63,29 @@ const (
 	// slowDatabase is how busy such a database makes a node. It leaves folding 7 % of the time, because a database
 	// may be slow all day.
 	slowDatabase = 0.5
+	// refusedElsewhere is how busy refusals in another region make a node. Each fold writes replicas there too. It leaves
+	// folding 3 % of the time, and the sweep goes on.
+	refusedElsewhere = 0.69
 )
 
 // busy says how much the punches of a home need what folding would take: from 0 to 1, and 1 when this node or a node of
 // the home refuses some. An idle node must give way as well, because the nodes of a region share the database.
 func (n *Node) busy(home region.Name) float64 {
-	state := n.gate.State()
-	if state.Limit > 0 || slices.ContainsFunc(n.cluster.Snapshot().In(home), func(m region.Member) bool { return m.Load.Refuses }) {
+	return busyOf(home, n.gate.State(), n.cluster.Snapshot().Members(), n.dispatch.Queueing(home))
+}
+
+func busyOf(home region.Name, gate admission.State, members []region.Member, queueing time.Duration) float64 {
+	if gate.Limit > 0 {
 		return 1
 	}
-	return max(min(1, state.Busy/busyGate), slowDatabase*min(1, n.dispatch.Queueing(home).Seconds()/longestQueueing.Seconds()))
+	busy := max(min(1, gate.Busy/busyGate), slowDatabase*min(1, queueing.Seconds()/longestQueueing.Seconds()))
+	for i := range members {
+		if m := &members[i]; m.Load.Refuses {
+			if m.Region == home {
+				return 1
+			}
+			busy = max(busy, refusedElsewhere)
+		}
+	}
+	return busy
 }

@@ -49,6 +49,7 @@ func TestTheCanarySeesAFailedHome(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
+		defer tx.Rollback(context.Background()) //nolint:errcheck // a failure must not keep the lock
 		if _, err := tx.Exec(testContext(t), `UPDATE homes SET epoch = epoch WHERE crdb_region = 'eu-west'`); err != nil {
 			t.Fatal(err)
 		}

@@ -1,6 +1,8 @@
 package node
 
 import (
+	"errors"
+	"io"
 	"net"
 	"testing"
 	"time"
@@ -60,5 +62,28 @@ func TestACallerThatLeftIsDroppedAtOnce(t *testing.T) {
 	defer accepted.Close() //nolint:errcheck // nothing is sent
 	if got, want := accepted.RemoteAddr().String(), stays.LocalAddr().String(); got != want {
 		t.Errorf("the server got the connection of %s, want that of %s, whose caller waits", got, want)
+	}
+}
+
+func TestWaitingConnectionsAreReset(t *testing.T) {
+	l, err := net.Listen("tcp", "127.0.0.1:0")
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { _ = l.Close() })
+	if n := resetWaiting(l, 1); n != 0 {
+		t.Fatalf("%d connections were reset while none waited", n)
+	}
+	conns := []net.Conn{mustDial(t, l.Addr().String()), mustDial(t, l.Addr().String())}
+	for left := uint64(len(conns)); left > 0; { // a dial may return before the listener has its connection
+		n := resetWaiting(l, 1)
+		if left -= n; n > 1 {
+			t.Fatalf("%d connections were reset, want 1 at most", n)
+		}
+	}
+	for _, conn := range conns {
+		if _, err := conn.Read(make([]byte, 1)); !errors.Is(err, io.EOF) {
+			t.Errorf("a read gives %v, want the end of the connection", err)
+		}
 	}
 }

@@ -1,0 +1,32 @@
+package node
+
+import (
+	"testing"
+	"time"
+
+	"github.com/punchclock/punchclock/node/admission"
+	"github.com/punchclock/punchclock/region"
+)
+
+func TestFoldingGivesWayToRefusalsInEveryRegion(t *testing.T) {
+	refuses := region.Load{Refuses: true}
+	home, other := region.Member{Region: "eu-west", Load: refuses}, region.Member{Region: "us-east", Load: refuses}
+	for _, c := range []struct {
+		name     string
+		gate     admission.State
+		members  []region.Member
+		queueing time.Duration
+		want     float64
+	}{
+		{name: "idle", members: []region.Member{{Region: "eu-west"}}},
+		{name: "a slow database", queueing: time.Minute, want: slowDatabase},
+		{name: "another region refuses", members: []region.Member{other}, want: refusedElsewhere},
+		{name: "and this node is full", members: []region.Member{other}, gate: admission.State{Busy: 0.9}, want: 1},
+		{name: "the home refuses too", members: []region.Member{other, home}, want: 1},
+		{name: "this node refuses", gate: admission.State{Limit: 100}, want: 1},
+	} {
+		if got := busyOf("eu-west", c.gate, c.members, c.queueing); got != c.want {
+			t.Errorf("%s: busy is %g, want %g", c.name, got, c.want)
+		}
+	}
+}
