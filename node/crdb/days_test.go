@@ -169,7 +169,7 @@ func TestCorrectionsFoldTheirDates(t *testing.T) {
 			t.Fatalf("pending %+v, %v; want the date of the correction", pending, err)
 		}
 		s.rebuild(company, date, date)
-		if err := s.Done(s.ctx, foldHome, pending[0]); err != nil {
+		if err := s.Done(s.ctx, foldHome, pending[:1]); err != nil {
 			t.Fatal(err)
 		}
 		if day, _ := s.storedDay(company, "anna", date); day.Totals.Worked != 9*3600 {

@@ -207,14 +207,18 @@ func (db *DB) Pending(ctx context.Context, home region.Name, companies []string,
 }
 
 // Done implements timesheet.Store.
-func (db *DB) Done(ctx context.Context, home region.Name, p timesheet.Pending) error {
+func (db *DB) Done(ctx context.Context, home region.Name, rows []timesheet.Pending) error {
+	company, employees, marks := rows[0].Company, make([]string, len(rows)), make([][16]byte, len(rows))
+	for i, p := range rows {
+		employees[i], marks[i] = p.Employee, p.Mark // each row has a mark of its own
+	}
 	return db.transactionOn(ctx, (*gateway).backgroundPool, func(ctx context.Context, tx pgx.Tx) error {
-		locks, err := db.lockSheets(ctx, tx, home, []string{p.Company})
+		locks, err := db.lockSheets(ctx, tx, home, []string{company})
 		if err != nil || len(locks) == 0 {
 			return err // it is moving: the row moves as well, and is folded again at the new home
 		}
 		_, err = tx.Exec(ctx, `DELETE FROM pending WHERE crdb_region = $1::text::crdb_internal_region AND company_id = $2
-			AND employee_id = $3 AND mark = $4`, string(home), p.Company, p.Employee, p.Mark)
+			AND employee_id = ANY ($3) AND mark = ANY ($4::uuid[])`, string(home), company, employees, marks)
 		return err
 	})
 }

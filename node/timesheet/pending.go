@@ -8,64 +8,130 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 )
 
-// job is work that waits in the database, and how far it has come.
+const (
+	// maxPending bounds the rows of one company that a poll takes: about what the sweep folds until the next poll.
+	maxPending = 500
+	// mostDates bounds the dates of one transaction. CockroachDB needs about a second to write so many days.
+	mostDates = 900
+)
+
+// job is work of a company that waits in the database: one row for all employees, or rows of single employees.
 type job struct {
-	Pending
-	after string
+	rows  []Pending // that are not done; never empty
+	after string    // the last employee who was folded, in a job for all
 }
 
-// pendingStep folds a part of the oldest job. Jobs take turns, so an import of a large roster does not delay the others.
+func (j *job) company() string { return j.rows[0].Company }
+func (j *job) forAll() bool    { return j.rows[0].Employee == "" }
+
+// findPending makes jobs for companies, which are sorted. The import of one company's roster hides no work of the next.
+func (s *sweeper) findPending(ctx context.Context, companies []string) error {
+	for len(companies) > 0 {
+		rows, err := s.l.f.deps.Store.Pending(ctx, s.l.home, companies, maxPending)
+		if err != nil {
+			return err
+		}
+		for rest := rows; len(rest) > 0; {
+			n := 1
+			for rest[0].Employee != "" && n < len(rest) && rest[n].Company == rest[0].Company {
+				n++
+			}
+			s.addJob(&job{rows: rest[:n]})
+			rest = rest[n:]
+		}
+		if len(rows) < maxPending {
+			break
+		}
+		companies = companies[slices.Index(companies, rows[len(rows)-1].Company)+1:]
+	}
+	return nil
+}
+
+// addJob keeps one job of each kind for a company. A job for all begins again only if its row has changed.
+func (s *sweeper) addJob(j *job) {
+	i := slices.IndexFunc(s.jobs, func(o *job) bool { return o.company() == j.company() && o.forAll() == j.forAll() })
+	if i < 0 {
+		s.jobs = append(s.jobs, j)
+	} else if !j.forAll() || s.jobs[i].rows[0].Mark != j.rows[0].Mark {
+		s.jobs[i] = j
+	}
+}
+
+// pendingStep folds a page of the oldest job. Jobs take turns, so an import of a large roster does not delay the others.
 func (s *sweeper) pendingStep(ctx context.Context, now time.Time) error {
 	j := s.jobs[0]
 	s.jobs = s.jobs[1:]
 	done, err := s.pendingPage(ctx, j, now)
-	switch {
-	case err != nil, !done:
+	if j.rows = j.rows[len(done):]; len(j.rows) > 0 {
 		s.jobs = append(s.jobs, j)
-		return err
-	default:
-		return s.l.f.deps.Store.Done(ctx, s.l.home, j.Pending)
 	}
+	if len(done) == 0 {
+		return err
+	}
+	return s.l.f.deps.Store.Done(ctx, s.l.home, done)
 }
 
-// pendingPage folds one employee, or a page of all of them. A badge is folded with its holders.
-func (s *sweeper) pendingPage(ctx context.Context, j *job, now time.Time) (done bool, err error) {
-	employees := []string{j.Employee}
-	if j.Employee == "" {
-		if employees, err = s.l.f.deps.Store.Folded(ctx, s.l.home, j.Company, j.after, sweepPage); err != nil {
-			return false, err
+// pendingPage folds a page of employees, and returns the first rows of the job that are done by it.
+func (s *sweeper) pendingPage(ctx context.Context, j *job, now time.Time) (done []Pending, err error) {
+	done = j.rows[:min(len(j.rows), sweepPage)]
+	var page []touch
+	if j.forAll() {
+		employees, err := s.l.f.deps.Store.Folded(ctx, s.l.home, j.company(), j.after, sweepPage)
+		if err != nil {
+			return nil, err
+		}
+		for _, e := range employees {
+			page = append(page, touch{company: j.company(), employee: e, from: done[0].From, to: done[0].To})
 		}
 	} else {
-		holders, err := holdersOf(ctx, s.l.f.deps.Store, s.l.home, j.Company, employees, j.From, j.To)
-		if err != nil {
-			return false, err
+		for _, p := range done {
+			page = append(page, touch{company: p.Company, employee: p.Employee, from: p.From, to: p.To})
 		}
-		employees = append(employees, holders...)
+		if page, err = s.l.withHolders(ctx, page); err != nil {
+			return nil, err
+		}
 	}
-	today := attendance.DateOf(now.UTC())
-	for _, e := range employees {
-		dates, err := s.l.f.deps.Store.Dates(ctx, s.l.home, j.Company, e, j.From-affectedBack, min(j.To+affectedForward, today-fillBack))
-		if err != nil {
-			return false, err
-		}
-		var touches []touch
-		for _, d := range dates {
-			touches = extend(touches, touch{company: j.Company, employee: e, from: d, to: d})
-		}
-		if from := max(j.From, today-fillBack); from <= min(j.To, today+ahead) {
-			touches = append(touches, touch{company: j.Company, employee: e, from: from, to: min(j.To, today+ahead)})
-		}
-		for part := range slices.Chunk(touches, s.l.f.cfg.MaxChunk) {
-			if err := s.l.fold(ctx, part); err != nil {
-				return false, err
+	if err := s.foldPending(ctx, page, attendance.DateOf(now.UTC())); err != nil {
+		return nil, err
+	}
+	if j.forAll() && len(page) == sweepPage {
+		j.after = page[len(page)-1].employee
+		return nil, nil
+	}
+	return done, nil
+}
+
+// foldPending folds the recent dates of a page, and those older dates that have a row.
+func (s *sweeper) foldPending(ctx context.Context, page []touch, today attendance.Date) error {
+	var touches []touch
+	for _, p := range page {
+		if from, to := p.from-affectedBack, min(p.to+affectedForward, today-fillBack); from <= to {
+			dates, err := s.l.f.deps.Store.Dates(ctx, s.l.home, p.company, p.employee, from, to)
+			if err != nil {
+				return err
 			}
+			var old []touch
+			for _, d := range dates {
+				old = extend(old, touch{company: p.company, employee: p.employee, from: d, to: d})
+			}
+			touches = append(touches, old...)
+		}
+		if p.from, p.to = max(p.from, today-fillBack), min(p.to, today+ahead); p.from <= p.to {
+			touches = append(touches, p)
 		}
 	}
-	if j.Employee != "" || len(employees) < sweepPage {
-		return true, nil
+	slices.SortFunc(touches, compareTouches)
+	for len(touches) > 0 {
+		n := 0
+		for dates := attendance.Date(0); n < len(touches) && dates < mostDates; n++ {
+			dates += touches[n].to - touches[n].from + 1
+		}
+		if err := s.l.fold(ctx, touches[:n:n]); err != nil {
+			return err
+		}
+		touches = touches[n:]
 	}
-	j.after = employees[len(employees)-1]
-	return false, nil
+	return nil
 }
 
 // extend adds a touch, or lengthens the last one by it up to four weeks.

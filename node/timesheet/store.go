@@ -39,9 +39,10 @@ type Store interface {
 	// Missed returns employees with such a punch and without a fold since. Date is the id day. It may leave out an employee
 	// who was folded while the punch was committed.
 	Missed(ctx context.Context, home region.Name, companies []string, punches Recorded, limit int) ([]Due, error)
-	// Pending returns work that waits in the database, and Done removes work that has not changed since.
+	// Pending returns work that waits in the database, in the order of companies and employees. Done removes those of some
+	// rows of one company that have not changed since.
 	Pending(ctx context.Context, home region.Name, companies []string, limit int) ([]Pending, error)
-	Done(ctx context.Context, home region.Name, p Pending) error
+	Done(ctx context.Context, home region.Name, rows []Pending) error
 }
 
 // RulesVersions returns the version of the compiled rules that the caller holds for a company, empty for none.

@@ -6,6 +6,7 @@ import (
 	"log/slog"
 	"maps"
 	"slices"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"testing"
@@ -327,20 +328,21 @@ func (m *modelStore) Missed(_ context.Context, _ region.Name, companies []string
 	return list, nil
 }
 
-func (m *modelStore) Pending(_ context.Context, _ region.Name, companies []string, _ int) (list []Pending, err error) {
+func (m *modelStore) Pending(_ context.Context, _ region.Name, companies []string, limit int) (list []Pending, err error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	for _, c := range companies {
+		slices.SortFunc(m.companies[c].pending, func(a, b Pending) int { return strings.Compare(a.Employee, b.Employee) })
 		list = append(list, m.companies[c].pending...)
 	}
-	return list, nil
+	return list[:min(len(list), limit)], nil
 }
 
-func (m *modelStore) Done(_ context.Context, _ region.Name, p Pending) error {
+func (m *modelStore) Done(_ context.Context, _ region.Name, rows []Pending) error {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	c := m.companies[p.Company]
-	c.pending = slices.DeleteFunc(c.pending, func(have Pending) bool { return have == p })
+	c := m.companies[rows[0].Company]
+	c.pending = slices.DeleteFunc(c.pending, func(have Pending) bool { return slices.Contains(rows, have) })
 	return nil
 }
 

@@ -54,7 +54,7 @@ const (
 	// sweepPage is how many employees one step compares: some milliseconds of reading.
 	sweepPage = 50
 	// listPage and maxDue bound one answer.
-	listPage, maxDue, maxPending = 1000, 500, 100
+	listPage, maxDue = 1000, 500
 	// companiesAtOnce bounds the list of companies in one question for due and pending work.
 	companiesAtOnce = 200
 )
@@ -108,8 +108,11 @@ func (s *sweeper) step(ctx context.Context) (worked bool, err error) {
 		}
 		worked = true
 	}
-	if len(s.jobs) > 0 {
-		return true, s.pendingStep(ctx, now)
+	if len(s.jobs) > 0 { // a large roster takes an hour, and the comparison must go on meanwhile
+		if err := s.pendingStep(ctx, now); err != nil {
+			return false, err
+		}
+		worked = true
 	}
 	company, due := s.nextDue(now)
 	if due == nil {
@@ -154,7 +157,7 @@ func (s *sweeper) list(ctx context.Context, now time.Time) error {
 		}
 	}
 	s.companies = owned
-	s.jobs = slices.DeleteFunc(s.jobs, func(j *job) bool { return owned[j.Company] == nil })
+	s.jobs = slices.DeleteFunc(s.jobs, func(j *job) bool { return owned[j.company()] == nil })
 	return nil
 }
 
@@ -199,17 +202,8 @@ func (s *sweeper) poll(ctx context.Context, now time.Time) error {
 		if len(due) > 0 {
 			s.l.queue.signal()
 		}
-		pending, err := f.deps.Store.Pending(ctx, s.l.home, part, maxPending)
-		if err != nil {
+		if err := s.findPending(ctx, part); err != nil {
 			return err
-		}
-		for _, p := range pending {
-			same := func(j *job) bool { return j.Company == p.Company && j.Employee == p.Employee }
-			if i := slices.IndexFunc(s.jobs, same); i < 0 {
-				s.jobs = append(s.jobs, &job{Pending: p})
-			} else if s.jobs[i].Mark != p.Mark {
-				s.jobs[i] = &job{Pending: p}
-			}
 		}
 	}
 	return nil

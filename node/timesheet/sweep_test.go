@@ -1,6 +1,7 @@
 package timesheet
 
 import (
+	"errors"
 	"fmt"
 	"testing"
 	"testing/synctest"
@@ -151,6 +152,28 @@ func TestTimeAloneChangesADay(t *testing.T) {
 		time.Sleep(time.Hour + 30*time.Second) // the longest session ends after 16 h
 		if d, _ := m.day(acme, "anna", date); d.Status != attendance.MissingOuts {
 			t.Fatalf("%s after 16 h, want missing_out", d.Status)
+		}
+	})
+}
+
+func TestALargeRosterIsFoldedInPagesAndHidesNoOtherCompany(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		time.Sleep(9 * time.Hour)
+		m := newModel("large", "small")
+		for company, employees := range map[string]int{"large": maxPending + sweepPage, "small": 1} {
+			for i := range employees {
+				c := m.companies[company]
+				c.pending = append(c.pending, Pending{Company: company, Employee: fmt.Sprint(i), From: dateNow(), To: dateNow()})
+			}
+		}
+		n := startNode(t, m, nil)
+		defer n.close()
+		s := newSweeper(&lane{f: n.Folder})
+		err := errors.Join(s.findPending(t.Context(), []string{"large", "small"}),
+			s.pendingStep(t.Context(), time.Now()), s.pendingStep(t.Context(), time.Now()))
+		large, small := len(m.companies["large"].pending), len(m.companies["small"].pending)
+		if err != nil || large != maxPending || small != 0 || m.folds.Load() != 2 {
+			t.Errorf("%d transactions leave %d and %d rows, want 2, %d and 0: %v", m.folds.Load(), large, small, maxPending, err)
 		}
 	})
 }
