@@ -213,8 +213,27 @@ func (db *DB) afterCorrection(
 	if e.Decision != attendance.Accepted {
 		return nil // a request and a refusal change no day
 	}
-	from, to := e.Dates()
+	from, to, err := correctedDates(ctx, settled(tx, home, company), e)
+	if err != nil {
+		return err
+	}
 	return addPending(ctx, tx, home, company, e.Employee, from, to)
+}
+
+// correctedDates returns the dates of a correction, and of the corrections that it cancels or revives.
+func correctedDates(ctx context.Context, v *view, e timesheet.Entry) (from, to attendance.Date, err error) {
+	from, to = e.Dates()
+	for seen := map[attendance.ID]bool{{}: true}; !seen[e.Target]; { // callers choose the ids, so they may form a circle
+		seen[e.Target] = true
+		if e, err = findCorrection(ctx, v, e.Target); errors.Is(err, pgx.ErrNoRows) {
+			break // the target is a punch
+		} else if err != nil {
+			return 0, 0, err
+		}
+		first, last := e.Dates()
+		from, to = min(from, first), max(to, last)
+	}
+	return from, to, nil
 }
 
 // addPending leaves dates of an employee to be folded. An empty employee means all.

@@ -2,6 +2,7 @@ package crdb
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"strings"
 	"testing"
@@ -10,6 +11,7 @@ import (
 	"github.com/go-json-experiment/json/jsontext"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/feed"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/timesheet"
@@ -186,6 +188,20 @@ func (l *leaver) interruptErasure() {
 }
 
 // TestErasureFoldsLatePunches erases an employee whose punches came a moment before. They are paid.
+func TestAnExportDuringAnErasureHasAnotherMarkThanAfterIt(t *testing.T) {
+	onEveryEngine(t, func(t *testing.T, s *store) {
+		l := s.leaver()
+		l.interruptErasure()
+		q := feed.ExportQuery{Company: l.company, What: "days", From: l.date, To: l.date}
+		during, first := s.ExportMark(s.ctx, string(foldHome), q)
+		_, erased := s.finishErasures(s.ctx, l.company)
+		after, second := s.ExportMark(s.ctx, string(foldHome), q)
+		if err := errors.Join(first, erased, second); err != nil || during == after {
+			t.Errorf("the marks are %q and %q: %v", during, after, err)
+		}
+	})
+}
+
 func TestErasureFoldsLatePunches(t *testing.T) {
 	onEveryEngine(t, func(t *testing.T, s *store) {
 		company := s.company(string(foldHome))

@@ -35,9 +35,10 @@ const (
 			AND day BETWEEN $4::date - 1 AND $5::date + 1 AND punched_at >= $6 AND punched_at < $7
 			AND (day, employee_id, punch_id) > ($8, $9, $10)
 		ORDER BY day, employee_id, punch_id LIMIT $11`
-	// exportMarkSQL is the number of the next change: each other day has one.
-	exportMarkSQL = `SELECT coalesce(max(next_seq), 1)::text FROM timesheets
-		WHERE HERE(timesheets)`
+	// exportMarkSQL is the number of the next change: each other day has one. An erasure renames days after its change.
+	exportMarkSQL = `SELECT coalesce(max(next_seq), 1)::text || ' ' ||
+			(SELECT count(*) FROM erasures AS e WHERE HERE(e) AND e.pseudonym <> '')::text
+		FROM timesheets WHERE HERE(timesheets)`
 	// lockHomeSQL keeps the company at its home until the commit.
 	lockHomeSQL = `SELECT h.epoch FROM homes AS h WHERE h.crdb_region = $1::text::crdb_internal_region AND h.company_id = $2
 FOR SHARE OF h`

@@ -17,12 +17,30 @@ import (
 )
 
 // correct stores an accepted correction.
-func (s *store) correct(company, employee string, c attendance.Correction) {
+func (s *store) correct(company, employee string, c attendance.Correction) attendance.ID {
 	s.tb.Helper()
 	c.ID, c.Decision, c.Reason, c.Author = attendance.ID(punch.NewID()), attendance.Accepted, "wrong", "meg"
 	if _, _, err := s.AddCorrection(s.ctx, foldHome, company, employee, c); err != nil {
 		s.tb.Fatal(err)
 	}
+	return c.ID
+}
+
+func TestCancellingACorrectionLeavesAllItsDatesPending(t *testing.T) {
+	onEveryEngine(t, func(t *testing.T, s *store) {
+		company := s.company(string(foldHome))
+		date, _ := workday()
+		target := s.correct(company, "anna", attendance.Correction{
+			Op: attendance.OpShift, WorkDate: date, Source: "gate", From: (date - 20).Time(), Until: date.Time(), BySeconds: 60,
+		})
+		for _, what := range []string{"cancelled", "revived"} {
+			s.exec(`DELETE FROM pending WHERE company_id = $1`, company)
+			target = s.correct(company, "anna", attendance.Correction{Op: attendance.OpVoid, WorkDate: date, Target: target})
+			if rows, err := s.Pending(s.ctx, foldHome, []string{company}, 2); err != nil || len(rows) != 1 || rows[0].From != date-20 {
+				t.Errorf("%s: %+v is pending, want the dates from %s: %v", what, rows, date-20, err)
+			}
+		}
+	})
 }
 
 // TestAHistoryEndsLikeARebuild is one history of the model test in node/timesheet, on the real statements.
