@@ -123,9 +123,8 @@ type Completeness struct {
 	Complete bool
 	// Apart is the time up to which all sources but the outstanding ones have reported.
 	Apart time.Time
-	// Outstanding lists the sources that hold the dates back, the longest silence first, at most maxOutstanding.
+	// Outstanding lists the sources that hold the dates back, the longest silence first.
 	Outstanding []Source
-	More        int // outstanding sources that are not in the list
 }
 
 // Contact is what a node has heard of a source since it told the database last.

@@ -68,13 +68,6 @@ func TestAnEndedDateIsComplete(t *testing.T) {
 	if c := Complete(nil, end, end.Add(time.Hour), 15*time.Minute); c.Complete || !c.Until.IsZero() {
 		t.Errorf("without a source nothing is known to be complete, got %+v", c)
 	}
-	var many []Source
-	for i := range 2 * maxOutstanding {
-		many = append(many, Source{Name: strings.Repeat("x", i+1), LastContact: end.Add(-time.Hour)})
-	}
-	if c := Complete(many, end, end.Add(time.Hour), time.Minute); len(c.Outstanding) != maxOutstanding || c.More != maxOutstanding {
-		t.Errorf("%d sources are listed and %d are left out, want %d and %d", len(c.Outstanding), c.More, maxOutstanding, maxOutstanding)
-	}
 }
 
 func TestTodayBeginsAtTheBoundary(t *testing.T) {

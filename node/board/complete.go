@@ -8,9 +8,6 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 )
 
-// maxOutstanding bounds the sources in an answer. A reader of more asks for the list of all sources.
-const maxOutstanding = 20
-
 // Complete says up to when the dates until end are complete at now. A source may be silent for as long as silentAfter
 // before it counts as outstanding, because terminals report every few minutes.
 func Complete(sources []Source, end, now time.Time, silentAfter time.Duration) Completeness {
@@ -37,9 +34,6 @@ func Complete(sources []Source, end, now time.Time, silentAfter time.Duration) C
 	slices.SortFunc(c.Outstanding, func(a, b Source) int {
 		return cmp.Or(a.CompleteUntil().Compare(b.CompleteUntil()), cmp.Compare(a.Name, b.Name))
 	})
-	if n := len(c.Outstanding) - maxOutstanding; n > 0 {
-		c.Outstanding, c.More = c.Outstanding[:maxOutstanding], n
-	}
 	return c
 }
 

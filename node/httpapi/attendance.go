@@ -241,15 +241,24 @@ type wireComplete struct {
 	More          int          `json:"more_outstanding,omitzero"`
 }
 
-// complete says up to when the dates until to are complete.
-func (co *company) complete(to attendance.Date) wireComplete {
+// maxOutstanding bounds the sources in an answer. A reader of more asks for the list of all sources.
+const maxOutstanding = 20
+
+// completeness says up to when the dates until to are complete, with all outstanding sources.
+func (co *company) completeness(to attendance.Date) (board.Completeness, *time.Location) {
 	settings, loc := co.On(to), co.location(to)
-	c := board.Complete(co.Sources, board.EndOf(to, settings, loc), co.now, time.Duration(settings.SilentAfterMinutes)*time.Minute)
+	return board.Complete(co.Sources, board.EndOf(to, settings, loc), co.now, time.Duration(settings.SilentAfterMinutes)*time.Minute), loc
+}
+
+// complete is the completeness for an answer.
+func (co *company) complete(to attendance.Date) wireComplete {
+	c, loc := co.completeness(to)
+	listed := min(len(c.Outstanding), maxOutstanding)
 	w := wireComplete{
 		CompleteUntil: localTime(c.Until, loc), Complete: c.Complete, ApartUntil: localTime(c.Apart, loc),
-		Outstanding: make([]wireSource, len(c.Outstanding)), More: c.More,
+		Outstanding: make([]wireSource, listed), More: len(c.Outstanding) - listed,
 	}
-	for i := range c.Outstanding {
+	for i := range listed {
 		w.Outstanding[i] = newWireSource(&c.Outstanding[i], loc)
 	}
 	return w
@@ -258,13 +267,12 @@ func (co *company) complete(to attendance.Date) wireComplete {
 // fill says in a day up to when it is complete. The stored day leaves that to its reader, because it changes without the
 // day.
 func (co *company) fill(d *attendance.Day) {
-	settings, loc := co.On(d.Date), co.location(d.Date)
-	c := board.Complete(co.Sources, board.EndOf(d.Date, settings, loc), co.now, time.Duration(settings.SilentAfterMinutes)*time.Minute)
+	c, loc := co.completeness(d.Date)
 	d.Complete = attendance.Complete{}
 	if !c.Until.IsZero() {
 		d.Complete.Until = c.Until.In(loc).Truncate(time.Second)
 	}
-	for _, s := range c.Outstanding {
+	for _, s := range c.Outstanding[:min(len(c.Outstanding), maxOutstanding)] {
 		d.Complete.Silent = append(d.Complete.Silent, attendance.Source{
 			Name: s.Name, CompleteUntil: s.CompleteUntil().In(loc).Truncate(time.Second), Waiting: s.Waiting,
 		})

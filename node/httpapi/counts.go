@@ -44,7 +44,7 @@ type countCache struct {
 
 // countEntry holds the latest aggregate of a board.
 type countEntry struct {
-	reading sync.Mutex              // held while the next aggregate is read: the other requests of the moment share it
+	reading chan struct{}           // full while the next aggregate is read: the other requests of the moment share it
 	latest  atomic.Pointer[counted] // nil until the first one was read
 }
 
@@ -72,7 +72,7 @@ func (cc *countCache) entry(key countKey) *countEntry {
 	}
 	e := cc.kept[key]
 	if e == nil {
-		e = new(countEntry)
+		e = &countEntry{reading: make(chan struct{}, 1)}
 		cc.kept[key] = e
 	}
 	return e
@@ -95,15 +95,26 @@ func (a *API) countOf(c *call, home string, q board.Query, look board.Look) (boa
 			return n.answer()
 		}
 	}
-	e.reading.Lock()
-	defer e.reading.Unlock()
+	select {
+	case e.reading <- struct{}{}:
+	case <-c.ctx.Done():
+		return board.Counts{}, 0, c.ctx.Err()
+	}
+	failed := false
+	defer func() {
+		if <-e.reading; failed { // the aggregate may need longer than a request has, and then no request would ever get it
+			a.recount(e, q, look)
+		}
+	}()
 	if n := e.latest.Load(); n != nil && !look.Fresh && n.overdue(keep) < 0 {
 		return n.answer()
 	}
-	return a.count(c.ctx, e, home, q, look)
+	counts, age, err := a.count(c.ctx, e, home, q, look)
+	failed = err != nil && !look.Fresh
+	return counts, age, err
 }
 
-// count reads the counts of a board. e.reading is held.
+// count reads the counts of a board. The caller has filled e.reading.
 func (a *API) count(ctx context.Context, e *countEntry, home string, q board.Query, look board.Look) (board.Counts, time.Duration, error) {
 	began := time.Now()
 	counts, age, err := a.deps.Attendance.Counts(ctx, home, q, look)
@@ -116,12 +127,17 @@ func (a *API) count(ctx context.Context, e *countEntry, home string, q board.Que
 // recount reads the next counts of a board behind the answers, unless that is under way. After a failure the old counts
 // soon are too old, and the next request gets the error.
 func (a *API) recount(e *countEntry, q board.Query, look board.Look) {
-	if a.running.Err() != nil || !e.reading.TryLock() {
+	if a.running.Err() != nil {
+		return
+	}
+	select {
+	case e.reading <- struct{}{}:
+	default:
 		return
 	}
 	a.recounts.Go(func() {
-		defer e.reading.Unlock()
-		ctx, cancel := context.WithTimeout(a.running, readDeadline)
+		defer func() { <-e.reading }()
+		ctx, cancel := context.WithTimeout(a.running, countsLate) // as long as the old counts are answered
 		defer cancel()
 		_ = a.deps.Homes.AtHome(ctx, q.Company, func(home string) error {
 			_, _, err := a.count(ctx, e, home, q, look)

@@ -82,10 +82,10 @@ func (a *API) beginExport(c *call, q feed.ExportQuery) (*feed.Export, error) {
 		if err != nil {
 			return err
 		}
-		w := co.complete(q.To)
-		complete = feed.Completeness{Until: w.CompleteUntil, Outstanding: make([]string, len(w.Outstanding))}
-		for i := range w.Outstanding {
-			complete.Outstanding[i] = w.Outstanding[i].Source
+		all, loc := co.completeness(q.To)
+		complete = feed.Completeness{Until: localTime(all.Until, loc), Outstanding: make([]string, len(all.Outstanding))}
+		for i := range all.Outstanding {
+			complete.Outstanding[i] = all.Outstanding[i].Name
 		}
 		complete.Dates = make(map[attendance.Date]time.Time)
 		for d := (attendance.Day{Date: q.From}); d.Date <= q.To; d.Date++ {

@@ -596,7 +596,9 @@ paths:
       operationId: readHistory
       tags: [attendance]
       summary: How a day came about
-      description: Every version of the day, its corrections, decisions and adjustments, the oldest first.
+      description: >-
+        Every version of the day, its corrections, decisions and adjustments, the oldest first. A correction is listed
+        under its `work_date`. A shift for all employees appears only as the version that it causes.
       parameters:
         - {$ref: "#/components/parameters/IfNoneMatch"}
       responses:
@@ -1868,7 +1870,8 @@ components:
         work_date:
           type: string
           format: date
-          description: The date of the day that is wrong; the date of `at` or `from` by default.
+          description: >-
+            The date of the day that is wrong; the date of `at` or `from` by default. Name it for a night shift.
         target:
           allOf: [{$ref: "#/components/schemas/PunchID"}]
           description: The punch, or an earlier correction.

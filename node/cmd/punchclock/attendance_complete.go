@@ -49,16 +49,16 @@ func (c *completeCommand) Run(ctx context.Context, out io.Writer) error {
 	if c.Date == "" {
 		date = board.Today(now, settings, loc)
 	}
-	return printComplete(out, date, loc, len(rules.Sources),
+	return printComplete(out, date, loc,
 		board.Complete(rules.Sources, board.EndOf(date, settings, loc), now, time.Duration(settings.SilentAfterMinutes)*time.Minute))
 }
 
 // printComplete prints up to when a date is complete, and which sources hold it back.
-func printComplete(out io.Writer, date attendance.Date, loc *time.Location, sources int, c board.Completeness) error {
+func printComplete(out io.Writer, date attendance.Date, loc *time.Location, c board.Completeness) error {
 	show := func(t time.Time) string { return t.In(loc).Format(time.RFC3339) }
 	switch {
-	case sources == 0:
-		fmt.Fprintf(out, "%s: no source has reported yet, so nothing is known to be complete\n", date)
+	case c.Until.IsZero():
+		fmt.Fprintf(out, "%s: no source has reported yet, or none for 30 days, so nothing is known to be complete\n", date)
 	case c.Complete:
 		fmt.Fprintf(out, "%s: complete\n", date)
 	case len(c.Outstanding) == 0:
@@ -80,9 +80,6 @@ func printComplete(out io.Writer, date attendance.Date, loc *time.Location, sour
 			oldest = show(s.Oldest)
 		}
 		fmt.Fprintf(table, "%s\t%s\t%s\t%d\t%s\n", s.Name, show(s.CompleteUntil()), show(s.LastContact), s.Waiting, oldest)
-	}
-	if c.More > 0 {
-		fmt.Fprintf(table, "and %d more\n", c.More)
 	}
 	return table.Flush()
 }

@@ -122,8 +122,8 @@ const levelInterval = time.Second
 // longestPause bounds the pause after a transaction. A longer transaction has waited, such as for a failover.
 const longestPause = 5 * time.Second
 
-// giveWay leaves half of the time to others, and waits while an operator has degraded the region to a level without
-// background work.
+// giveWay pauses for as long as a transaction took, up to longestPause. It waits while an operator has degraded the region
+// to a level without background work.
 func giveWay(ctx context.Context, db *crdb.DB, home region.Name, took time.Duration) error {
 	pause := min(took, longestPause)
 	for {
