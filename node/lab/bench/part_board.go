@@ -3,6 +3,7 @@ package bench
 import (
 	"context"
 	"encoding/csv"
+	"errors"
 	"fmt"
 	"os"
 	"os/exec"
@@ -23,11 +24,15 @@ const (
 	boardSchedule            = `{"schedule": "early", "effective_from": %q, "cycle_start": %q, "cycle": [{"start": "08:30", "end": "17:00"}]}`
 )
 
-// measureBoard measures what people read of a company with 100,000 employees.
-func measureBoard(ctx context.Context, s *session, run *partRun) error {
+// measureBoard measures what people read of a company with 100,000 employees. Servers have both cores, as in the morning.
+func measureBoard(ctx context.Context, s *session, run *partRun) (err error) {
 	home := s.companies("us-east")
 	company := home[len(home)-1]
 	company.Employees = boardPeople
+	defer func() { err = errors.Join(err, s.pinServers(serverCore)) }()
+	if err := errors.Join(s.clear(ctx), s.pinServers(serverCore, generatorCore)); err != nil {
+		return err
+	}
 	if err := s.groups(ctx, map[string]cluster.NodeGroup{"us-east": {Count: 1, Settings: map[string]string{"fold": "false"}}}); err != nil {
 		return err
 	}
@@ -46,7 +51,7 @@ func measureBoard(ctx context.Context, s *session, run *partRun) error {
 	if err := s.measureRebuild(ctx, run, company.ID); err != nil {
 		return err
 	}
-	if err := s.six(ctx); err != nil {
+	if err := errors.Join(s.six(ctx), s.pinServers(serverCore, generatorCore)); err != nil {
 		return err
 	}
 	if err := s.measurePages(ctx, run, company); err != nil {

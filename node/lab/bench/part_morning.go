@@ -25,10 +25,8 @@ func measureMorning(ctx context.Context, s *session, run *partRun) (err error) {
 	if err := errors.Join(s.clear(ctx), s.six(ctx), s.folded(ctx)); err != nil {
 		return err
 	}
-	_, nodes := s.running()
-	servers := load.Processes{Nodes: nodes, Database: s.databasePIDs()}
-	defer func() { err = errors.Join(err, servers.Pin(serverCore)) }()
-	if err := servers.Pin(serverCore, generatorCore); err != nil {
+	defer func() { err = errors.Join(err, s.pinServers(serverCore)) }()
+	if err := s.pinServers(serverCore, generatorCore); err != nil {
 		return err
 	}
 	if _, err := s.lagOf(ctx, run, "morning.lag.quarter", s.open(morningRate/4, s.cmd.Rush, load.Stress{})); err != nil {

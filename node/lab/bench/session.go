@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/lab/cluster"
+	"github.com/punchclock/punchclock/node/lab/load"
 )
 
 // The regions. Each of them is the home of a third of the companies.
@@ -178,6 +179,13 @@ func (s *session) databasePIDs() (pids []int) {
 		pids = append(pids, h.PID)
 	}
 	return pids
+}
+
+// pinServers gives cores to the database and the nodes that run.
+func (s *session) pinServers(cores ...int) error {
+	_, nodes := s.running()
+	servers := load.Processes{Nodes: nodes, Database: s.databasePIDs()}
+	return servers.Pin(cores...)
 }
 
 // subject is one of the servers that are compared.
