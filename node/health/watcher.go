@@ -101,7 +101,7 @@ func (w *Watcher) Start(ctx context.Context) error {
 	for {
 		offset, roundTrip, err := w.deps.Database.ClockOffset(ctx, w.deps.Clock)
 		if err == nil {
-			w.judgeClock(offset, roundTrip)
+			w.checkClock(offset, roundTrip)
 			break
 		}
 		w.deps.Log.WarnContext(ctx, "the database's clock cannot be read yet", "error", err)
@@ -147,7 +147,7 @@ func (w *Watcher) watch(ctx context.Context) {
 		}
 		if err == nil {
 			answered = time.Now()
-			w.judgeClock(offset, roundTrip)
+			w.checkClock(offset, roundTrip)
 		}
 		silent := time.Since(answered)
 		w.away.Store(silent > w.cfg.DatabaseGrace)
@@ -155,7 +155,7 @@ func (w *Watcher) watch(ctx context.Context) {
 	}
 }
 
-func (w *Watcher) judgeClock(offset, roundTrip time.Duration) {
+func (w *Watcher) checkClock(offset, roundTrip time.Duration) {
 	w.offset.Store(int64(offset))
 	reason := ""
 	if offset.Abs() > w.cfg.MaxClockOffset+roundTrip/2 {
