@@ -91,7 +91,11 @@ func (a *API) countOf(c *call, home string, q board.Query, look board.Look) (boa
 			return n.answer()
 		}
 		if n.took >= a.counts.quick && overdue < a.counts.late {
-			a.recount(e, q, look)
+			select {
+			case e.reading <- struct{}{}:
+				a.recount(e, q, look)
+			default: // it is under way
+			}
 			return n.answer()
 		}
 	}
@@ -102,8 +106,10 @@ func (a *API) countOf(c *call, home string, q board.Query, look board.Look) (boa
 	}
 	failed := false
 	defer func() {
-		if <-e.reading; failed { // the aggregate may need longer than a request has, and then no request would ever get it
+		if failed { // an attempt has half of a request's time, and a recount has twice as long
 			a.recount(e, q, look)
+		} else {
+			<-e.reading
 		}
 	}()
 	if n := e.latest.Load(); n != nil && !look.Fresh && n.overdue(keep) < 0 {
@@ -124,15 +130,11 @@ func (a *API) count(ctx context.Context, e *countEntry, home string, q board.Que
 	return counts, age, err
 }
 
-// recount reads the next counts of a board behind the answers, unless that is under way. After a failure the old counts
+// recount reads the next counts of a board behind the answers, and empties e.reading. After a failure the old counts
 // soon are too old, and the next request gets the error.
 func (a *API) recount(e *countEntry, q board.Query, look board.Look) {
 	if a.running.Err() != nil {
-		return
-	}
-	select {
-	case e.reading <- struct{}{}:
-	default:
+		<-e.reading
 		return
 	}
 	a.recounts.Go(func() {

@@ -24,7 +24,7 @@ type job struct {
 func (j *job) company() string { return j.rows[0].Company }
 func (j *job) forAll() bool    { return j.rows[0].Employee == "" }
 
-// findPending makes jobs for companies, which are sorted. The import of one company's roster hides no work of the next.
+// findPending makes jobs for companies. The import of one company's roster hides no work of the next.
 func (s *sweeper) findPending(ctx context.Context, companies []string) error {
 	for len(companies) > 0 {
 		rows, err := s.l.f.deps.Store.Pending(ctx, s.l.home, companies, maxPending)
@@ -42,7 +42,9 @@ func (s *sweeper) findPending(ctx context.Context, companies []string) error {
 		if len(rows) < maxPending {
 			break
 		}
-		companies = companies[slices.Index(companies, rows[len(rows)-1].Company)+1:]
+		companies = slices.DeleteFunc(slices.Clone(companies), func(c string) bool { // the database has an order of its own
+			return slices.ContainsFunc(rows, func(p Pending) bool { return p.Company == c })
+		})
 	}
 	return nil
 }
@@ -124,7 +126,7 @@ func (s *sweeper) foldPending(ctx context.Context, page []touch, today attendanc
 	for len(touches) > 0 {
 		n := 0
 		for dates := attendance.Date(0); n < len(touches) && dates < mostDates; n++ {
-			dates += touches[n].to - touches[n].from + 1
+			dates += touches[n].to - touches[n].from + 1 + affectedBack + affectedForward
 		}
 		if err := s.l.fold(ctx, touches[:n:n]); err != nil {
 			return err
