@@ -20,6 +20,11 @@ func (db *DB) Board(ctx context.Context, home string, q board.Query, look board.
 	sql, args := db.boardSQL(q)
 	age, err = db.look(ctx, home, q.Company, look, func(ctx context.Context, v *view) error {
 		page = board.Page{}
+		if q.Team+q.Employee+q.Search+string(q.Status) == "" && !q.Late && !q.Unknown { // filters choose among indexes
+			if err := db.expectPage(ctx, v, q.Limit+1); err != nil {
+				return err
+			}
+		}
 		page.Rows, err = collect(ctx, v, scanBoardRow, sql, args...)
 		if err == nil && len(page.Rows) > q.Limit {
 			page.Rows, page.More = page.Rows[:q.Limit], true

@@ -119,8 +119,11 @@ func (db *DB) ExportPunches(
 	if after != nil {
 		day, employee, id = after.ID.Day(), after.Employee, after.ID
 	}
-	err = db.readHere(ctx, home, q.Company, func(ctx context.Context, pool *pool, old string) error {
-		rows, err := pool.Query(ctx, atHomeSQL(exportPunchesSQL, home, old), home, old, q.Company, from, to, start, end, day, employee, [16]byte(id), limit)
+	_, err = db.look(ctx, home, q.Company, board.Look{Fresh: true}, func(ctx context.Context, v *view) error {
+		if err := db.expectPage(ctx, v, limit); err != nil {
+			return err
+		}
+		rows, err := v.query(ctx, exportPunchesSQL, from, to, start, end, day, employee, [16]byte(id), limit)
 		if err != nil {
 			return err
 		}

@@ -3,6 +3,7 @@ package crdb
 import (
 	"context"
 	"errors"
+	"strconv"
 	"strings"
 	"time"
 
@@ -91,6 +92,17 @@ func (db *DB) lookOnce(
 // query runs a statement whose first parameters are the home, the region that may still have rows, and the company.
 func (v *view) query(ctx context.Context, sql string, args ...any) (pgx.Rows, error) {
 	return v.tx.Query(ctx, atHomeSQL(sql, v.home, v.from), append([]any{v.home, v.from, v.company}, args...)...)
+}
+
+// expectPage must come before a statement with a filter and a limit. If CockroachDB expects fewer rows than the limit, it
+// fetches all rows that follow, up to 10 MB for each page. It expects none of today or of a new company.
+// All indexes then seem equally good, so the statement must have one that suits it best without statistics.
+func (db *DB) expectPage(ctx context.Context, v *view, limit int) error {
+	if db.Engine != CockroachDB {
+		return nil
+	}
+	_, err := v.tx.Exec(ctx, `SET LOCAL optimizer_min_row_count = `+strconv.Itoa(limit))
+	return err
 }
 
 // atHomeSQL replaces HERE(t) in a statement by the condition that finds the rows of a company in a table t. $1 is the

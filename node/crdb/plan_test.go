@@ -10,6 +10,7 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
+	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -42,6 +43,29 @@ func plans(t *testing.T, db *store) {
 			t.Errorf("a status reads all companies:\n%s", plan)
 		}
 	}
+}
+
+func TestAPageOfTheBoardFetchesAboutAPage(t *testing.T) {
+	onEveryEngine(t, func(t *testing.T, s *store) {
+		if s.Engine != CockroachDB {
+			t.Skip("PostgreSQL fetches rows one by one")
+		}
+		date, _ := workday()
+		q := board.Query{Scope: board.Scope{Company: s.company("us-east")}, Date: date, Limit: 20}
+		s.exec(`INSERT INTO employees (crdb_region, company_id, employee_id, name, changed_at)
+			SELECT 'us-east', $1, i::text, '', now() FROM generate_series(1, 700) AS g (i)`, q.Company)
+		sql, args := s.boardSQL(q)
+		var plan []string
+		_, err := s.look(s.ctx, "us-east", q.Company, board.Look{Fresh: true}, func(ctx context.Context, v *view) (err error) {
+			if err = s.expectPage(ctx, v, q.Limit+1); err == nil {
+				plan, err = collect(ctx, v, pgx.RowTo[string], `EXPLAIN ANALYZE (VERBOSE) `+sql, args...)
+			}
+			return err
+		})
+		if text := strings.Join(plan, "\n"); err != nil || !regexp.MustCompile(` [12]?\d\d KVs`).MatchString(text) {
+			t.Errorf("want fewer than 300 of 700 rows fetched: %v\n%s", err, text)
+		}
+	})
 }
 
 // analyze uses a connection without a statement timeout, because a busy machine needs many seconds.
