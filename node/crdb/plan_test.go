@@ -58,7 +58,9 @@ func TestAPageOfTheBoardFetchesAboutAPage(t *testing.T) {
 		var plan []string
 		_, err := s.look(s.ctx, "us-east", q.Company, board.Look{Fresh: true}, func(ctx context.Context, v *view) (err error) {
 			if err = s.expectPage(ctx, v, q.Limit+1); err == nil {
-				plan, err = collect(ctx, v, pgx.RowTo[string], `EXPLAIN ANALYZE (VERBOSE) `+sql, args...)
+				inline := append([]any{pgx.QueryExecModeSimpleProtocol, v.home, v.from, v.company}, args...)
+				rows, _ := v.tx.Query(ctx, `EXPLAIN ANALYZE (VERBOSE) `+atHomeSQL(sql, v.home, v.from), inline...)
+				plan, err = pgx.CollectRows(rows, pgx.RowTo[string])
 			}
 			return err
 		})

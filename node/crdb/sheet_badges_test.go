@@ -17,18 +17,18 @@ import (
 	"github.com/punchclock/punchclock/region"
 )
 
-// sweptStore counts the comparisons of a sweep.
+// sweptStore counts the sweeps that begin. Each one first asks for the roster.
 type sweptStore struct {
 	onlyCompany
-	looks *atomic.Int64
+	sweeps *atomic.Int64
 }
 
-func (s sweptStore) Look(ctx context.Context, home region.Name, w timesheet.Work, known timesheet.RulesVersions) (timesheet.Sheet, error) {
-	sheet, err := s.DB.Look(ctx, home, w, known)
+func (s sweptStore) Employees(ctx context.Context, home region.Name, company, after string, limit int) ([]string, error) {
+	list, err := s.DB.Employees(ctx, home, company, after, limit)
 	if err == nil {
-		s.looks.Add(1)
+		s.sweeps.Add(1)
 	}
-	return sheet, err
+	return list, err
 }
 
 // TestBadgesCountForTheirHolders imports badges after their punches: user 7 of two terminals, and a card that changes its
@@ -51,9 +51,9 @@ func TestBadgesCountForTheirHolders(t *testing.T) {
 		member := region.Member{Node: "n", Region: foldHome, State: region.Ready}
 		cfg := timesheet.DefaultConfig("n", foldHome)
 		cfg.RecentEvery, cfg.PollEvery, cfg.Share = 200*time.Millisecond, 100*time.Millisecond, 1
-		var looks atomic.Int64
+		var sweeps atomic.Int64
 		f, err := timesheet.New(cfg, timesheet.Deps{
-			Store: sweptStore{onlyCompany{s.DB, company}, &looks}, View: func() *region.View { return region.NewView("n", []region.Member{member}) },
+			Store: sweptStore{onlyCompany{s.DB, company}, &sweeps}, View: func() *region.View { return region.NewView("n", []region.Member{member}) },
 			Homes: func() []region.Name { return []region.Name{foldHome} }, Level: func() uint8 { return 0 }, Busy: func(region.Name) float64 { return 0 },
 			Log: slog.New(slog.DiscardHandler), Meter: metricnoop.NewMeterProvider(), Tracer: tracenoop.NewTracerProvider(), Clock: time.Now,
 		})
@@ -85,8 +85,10 @@ func TestBadgesCountForTheirHolders(t *testing.T) {
 				t.Errorf("%s has worked %d s, want %d hours", employee, day.Totals.Worked, hours)
 			}
 		}
-		changes, before := s.checkChanges(company), looks.Load()
-		await(t, "two more sweeps", func() bool { return looks.Load() > before+30 })
+		changes, before := s.checkChanges(company), sweeps.Load()
+		for begun := range int64(3) { // two whole ones
+			await(t, "another sweep begins", func() bool { return sweeps.Load() > before+begun })
+		}
 		if n := s.checkChanges(company); n != changes {
 			t.Errorf("the sweep has repaired %d days although nothing has changed", n-changes)
 		}
