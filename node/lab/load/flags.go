@@ -26,8 +26,8 @@ type Load struct {
 	AttemptTimeout time.Duration `help:"When a device gives up on one endpoint and tries the next; the client's default when 0." default:"0s"`
 }
 
-// maxPlanned limits the memory of a plan: 5 million arrivals take 200 MB.
-const maxPlanned = 5_000_000
+// maxPlanned limits the memory of a plan to 600 MB. Ten minutes of overload in the benchmark need 7 million arrivals.
+const maxPlanned = 15_000_000
 
 func (l *Load) validate(stress *Stress) error {
 	switch {
