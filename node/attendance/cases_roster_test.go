@@ -203,21 +203,41 @@ func TestUnknownScheduleIsMarked(t *testing.T) {
 
 // TestANewRuleChangesNoOldDay holds for settings, schedules and assignments.
 func TestANewRuleChangesNoOldDay(t *testing.T) {
-	w := newWorld(t, "Europe/Berlin")
-	w.roster(officeHours)
-	w.inOut("2026-11-02 08:00", "2026-11-02 17:00")
-	w.inOut("2026-11-03 10:00", "2026-11-03 17:00")
-	old := w.fold("2026-11-02", "2026-11-03")
-	newer := w.set.Schedules[0]
-	newer.EffectiveFrom = mustDate(t, "2026-11-03")
-	newer.Grace.LateMinutes = 180
-	w.set.Schedules = append(w.set.Schedules, newer)
-	days := w.fold("2026-11-02", "2026-11-03")
-	if !reflect.DeepEqual(days[0], old[0]) {
-		t.Errorf("the day before the new version changed from %+v to %+v", old[0], days[0])
-	}
-	if old[1].Status != attendance.Late || days[1].Status != attendance.Present {
-		t.Errorf("the day of the new version was %s and is %s, want late and present", old[1].Status, days[1].Status)
+	from := mustDate(t, "2026-11-03")
+	for name, c := range map[string]struct {
+		change func(w *world)
+		want   attendance.Status
+	}{
+		"schedule": {func(w *world) {
+			newer := w.set.Schedules[0]
+			newer.EffectiveFrom, newer.Grace.LateMinutes = from, 180
+			w.set.Schedules = append(w.set.Schedules, newer)
+		}, attendance.Present},
+		"assignment": {func(w *world) {
+			other := w.set.Schedules[0]
+			other.Name, other.Grace.LateMinutes = "lenient", 180
+			w.set.Schedules = append(w.set.Schedules, other)
+			w.line.Assignments = append(w.line.Assignments, attendance.Assignment{From: from, Schedule: other.Name})
+		}, attendance.Present},
+		"settings": {func(w *world) {
+			newer := w.settings
+			newer.EffectiveFrom, newer.LongestSessionMinutes = from, 60
+			w.set.Settings = append(w.set.Settings, newer)
+		}, attendance.MissingOuts},
+	} {
+		w := newWorld(t, "Europe/Berlin")
+		w.roster(officeHours)
+		w.inOut("2026-11-02 08:00", "2026-11-02 17:00")
+		w.inOut("2026-11-03 10:00", "2026-11-03 17:00")
+		old := w.fold("2026-11-02", "2026-11-03")
+		c.change(w)
+		days := w.fold("2026-11-02", "2026-11-03")
+		if !reflect.DeepEqual(days[0], old[0]) {
+			t.Errorf("%s: the day before the new version changed from %+v to %+v", name, old[0], days[0])
+		}
+		if old[1].Status != attendance.Late || days[1].Status != c.want {
+			t.Errorf("%s: the day of the new version was %s and is %s, want late and %s", name, old[1].Status, days[1].Status, c.want)
+		}
 	}
 }
 

@@ -142,7 +142,7 @@ const (
 func (w *world) rules() *attendance.Rules {
 	w.tb.Helper()
 	set := w.set
-	set.Settings = []attendance.Settings{w.settings}
+	set.Settings = append([]attendance.Settings{w.settings}, set.Settings...)
 	r, err := attendance.NewRules(set)
 	if err != nil {
 		w.tb.Fatal(err)

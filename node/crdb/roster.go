@@ -169,6 +169,32 @@ func (db *DB) SaveSettings(ctx context.Context, c roster.Change, list []attendan
 	return db.saveRoster(ctx, c, settingsTable, rows)
 }
 
+// keepDefaults stores the default settings of a company that has none yet. The first version applies before its date
+// too, so it would otherwise change all old days. A version from MinDate replaces this row.
+func keepDefaults(ctx context.Context, tx pgx.Tx, home string, c roster.Change) error {
+	name, err := zoneOfDefaults(ctx, tx, home, c.Company)
+	if err != nil || name == "" {
+		return err
+	}
+	defaults := attendance.DefaultSettings(name)
+	row, err := ruleRow(&defaults, attendance.MinDate, attendance.MinDate.Time())
+	if err != nil {
+		return err
+	}
+	return settingsTable.put(ctx, tx, home, c, []rosterRow{row})
+}
+
+// zoneOfDefaults returns the zone of a company without settings, and "" for a company with settings.
+func zoneOfDefaults(ctx context.Context, tx pgx.Tx, home, company string) (name string, err error) {
+	var stored bool
+	err = tx.QueryRow(ctx, `SELECT EXISTS (SELECT 1 FROM settings
+		WHERE crdb_region = $1::text::crdb_internal_region AND company_id = $2)`, home, company).Scan(&stored)
+	if err == nil && !stored {
+		err = tx.QueryRow(ctx, `SELECT time_zone FROM companies WHERE company_id = $1`, company).Scan(&name)
+	}
+	return name, err
+}
+
 // ruleRow is a version of a rule, which may reach all employees from a date on.
 func ruleRow(rule any, from attendance.Date, keys ...any) (rosterRow, error) {
 	document, err := json.Marshal(rule, json.Deterministic(true))

@@ -117,6 +117,11 @@ func (db *DB) saveRosterIn(
 			addTouched(touched, d)
 		}
 	}
+	if t == settingsTable && len(put) > 0 {
+		if err := keepDefaults(ctx, tx, string(home), c); err != nil {
+			return nil, err
+		}
+	}
 	if err := t.put(ctx, tx, string(home), c, put); err != nil {
 		return nil, err
 	}

@@ -166,7 +166,7 @@ func TestRulesDoNotReachOldDays(t *testing.T) {
 		if o, err := r.db.SaveSettings(s.ctx, r.change, []attendance.Settings{mine}); err != nil || o[0].Err != nil || o[0].State != roster.Created {
 			t.Errorf("%+v, %v", o, err)
 		}
-		if settings, err = r.db.Settings(s.ctx, r.change.Company); err != nil || len(settings) != 1 || settings[0] != mine {
+		if settings, err = r.db.Settings(s.ctx, r.change.Company); err != nil || len(settings) != 2 || settings[1] != mine {
 			t.Errorf("%+v, %v", settings, err)
 		}
 	})
