@@ -108,7 +108,8 @@ func (s *Source) CompleteUntil() time.Time {
 
 // forgetAfter is how long a source without waiting punches is expected to come back. A terminal that was taken away would
 // otherwise hold every date back for ever. A source that is known to hold punches is never forgotten.
-const forgetAfter = 30 * 24 * time.Hour
+// The time is a month and the month in which it is paid: a terminal without a network cannot report its punches.
+const forgetAfter = 62 * 24 * time.Hour
 
 // Expected reports whether readers wait for the source at a time.
 func (s *Source) Expected(at time.Time) bool {

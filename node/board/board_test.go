@@ -36,7 +36,7 @@ func TestCompleteNamesWhatIsOutstanding(t *testing.T) {
 		{Name: "gate", LastContact: at(t, "2026-11-28T09:02:00Z")},
 		{Name: "kiosk-7", LastContact: at(t, "2026-11-28T09:04:00Z"), Waiting: 12, Oldest: at(t, "2026-11-28T08:40:00Z")},
 		{Name: "quiet", LastContact: at(t, "2026-11-28T08:45:00Z")},
-		{Name: "sold", LastContact: at(t, "2026-10-01T08:00:00Z")},
+		{Name: "sold", LastContact: at(t, "2026-09-01T08:00:00Z")},
 	}
 	c := Complete(sources, end, now, 15*time.Minute)
 	if !c.Until.Equal(at(t, "2026-11-28T08:40:00Z")) || !c.Apart.Equal(at(t, "2026-11-28T09:02:00Z")) || c.Complete {
@@ -45,7 +45,7 @@ func TestCompleteNamesWhatIsOutstanding(t *testing.T) {
 	if len(c.Outstanding) != 2 || c.Outstanding[0].Name != "kiosk-7" || c.Outstanding[1].Name != "quiet" {
 		t.Errorf("outstanding are %+v, want kiosk-7 and quiet", c.Outstanding)
 	}
-	sources[3].Waiting, sources[3].Oldest = 1, at(t, "2026-10-01T07:00:00Z")
+	sources[3].Waiting, sources[3].Oldest = 1, at(t, "2026-09-01T07:00:00Z")
 	if c := Complete(sources, end, now, 15*time.Minute); c.Outstanding[0].Name != "sold" {
 		t.Errorf("a source that holds a punch is forgotten: %+v", c.Outstanding)
 	}
@@ -67,6 +67,41 @@ func TestAnEndedDateIsComplete(t *testing.T) {
 	}
 	if c := Complete(nil, end, end.Add(time.Hour), 15*time.Minute); c.Complete || !c.Until.IsZero() {
 		t.Errorf("without a source nothing is known to be complete, got %+v", c)
+	}
+}
+
+// TestATerminalThatHoldsAMonthIsAwaited has a terminal that lost its network before it could report a punch.
+func TestATerminalThatHoldsAMonthIsAwaited(t *testing.T) {
+	for _, s := range []string{"2026-11-02T09:00:00Z", "2026-11-30T09:00:00Z"} {
+		now := at(t, s)
+		sources := []Source{{Name: "gate", LastContact: now}, {Name: "yard", LastContact: at(t, "2026-09-30T18:00:00Z")}}
+		if c := Complete(sources, at(t, "2026-11-01T03:00:00Z"), now, 15*time.Minute); c.Complete || len(c.Outstanding) != 1 {
+			t.Errorf("October is %+v at %s, want yard outstanding", c, s)
+		}
+	}
+}
+
+func TestTodayFarFromGreenwich(t *testing.T) {
+	for name, boundary := range map[string]string{ // of 2026-07-01
+		"America/New_York": "2026-07-01T08:00:00Z", "Pacific/Pago_Pago": "2026-07-01T15:00:00Z",
+		"Asia/Kolkata": "2026-06-30T22:30:00Z", "Pacific/Auckland": "2026-06-30T16:00:00Z",
+	} {
+		loc, err := zone.Load(name)
+		if err != nil {
+			t.Fatal(err)
+		}
+		settings, begin := attendance.DefaultSettings(name), at(t, boundary)
+		for after, want := range map[time.Duration]string{
+			-time.Second: "2026-06-30", 0: "2026-07-01", 20*time.Hour - time.Second: "2026-07-01", 20 * time.Hour: "2026-07-01",
+			24 * time.Hour: "2026-07-02",
+		} {
+			if got := Today(begin.Add(after), settings, loc); got.String() != want {
+				t.Errorf("%s: at %s the date is %s, want %s", name, begin.Add(after), got, want)
+			}
+		}
+		if got := EndOf(Today(begin, settings, loc)-1, settings, loc); !got.Equal(begin) {
+			t.Errorf("%s: yesterday ends at %s, want %s", name, got, begin)
+		}
 	}
 }
 

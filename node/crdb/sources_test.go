@@ -29,7 +29,8 @@ func TestARetiredSourceHoldsNoAbsenceBack(t *testing.T) {
 	onEveryEngine(t, func(t *testing.T, s *store) {
 		company := s.office().change.Company
 		date, at := workday()
-		last := at("01:00")
+		date -= 28 // long enough ago for a source to be forgotten
+		last := at("01:00").AddDate(0, 0, -28)
 		for _, c := range []struct {
 			board.Contact
 			date attendance.Date

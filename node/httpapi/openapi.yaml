@@ -56,7 +56,7 @@ info:
 
     **Completeness.** Devices keep punches while they are offline. The board, days, totals, periods and exports say by
     `complete_until` up to which time all punches have arrived, and by `outstanding` which sources hold it back. Devices
-    report what they hold with `Punchclock-Waiting`. A source without waiting punches is forgotten after 30 days of
+    report what they hold with `Punchclock-Waiting`. A source without waiting punches is forgotten after 62 days of
     silence.
 
     **Connections.** A node that is about to stop, or whose region is taken out of service, ends the connection with

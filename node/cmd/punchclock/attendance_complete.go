@@ -58,7 +58,7 @@ func printComplete(out io.Writer, date attendance.Date, loc *time.Location, c bo
 	show := func(t time.Time) string { return t.In(loc).Format(time.RFC3339) }
 	switch {
 	case c.Until.IsZero():
-		fmt.Fprintf(out, "%s: no source has reported yet, or none for 30 days, so nothing is known to be complete\n", date)
+		fmt.Fprintf(out, "%s: no source has reported yet, or none for 62 days, so nothing is known to be complete\n", date)
 	case c.Complete:
 		fmt.Fprintf(out, "%s: complete\n", date)
 	case len(c.Outstanding) == 0:
