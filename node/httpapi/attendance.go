@@ -252,7 +252,10 @@ func (co *company) completeness(to attendance.Date) (board.Completeness, *time.L
 
 // complete is the completeness for an answer.
 func (co *company) complete(to attendance.Date) wireComplete {
-	c, loc := co.completeness(to)
+	return newWireComplete(co.completeness(to))
+}
+
+func newWireComplete(c board.Completeness, loc *time.Location) wireComplete {
 	listed := min(len(c.Outstanding), maxOutstanding)
 	w := wireComplete{
 		CompleteUntil: localTime(c.Until, loc), Complete: c.Complete, ApartUntil: localTime(c.Apart, loc),

@@ -26,6 +26,7 @@ type Timesheet interface {
 	DayHistory(ctx context.Context, home region.Name, company, employee string, date attendance.Date) ([]timesheet.Change, error)
 	SetPeriod(ctx context.Context, home region.Name, company string, p timesheet.Period, document string) (timesheet.Period, error)
 	Periods(ctx context.Context, home region.Name, company string) ([]timesheet.Period, error)
+	Unsettled(ctx context.Context, home region.Name, company string, from, to attendance.Date) (board.Unsettled, error)
 }
 
 const (

@@ -23,6 +23,12 @@ type decided struct {
 	actors  []board.Actor
 	teams   map[string]string // of employees
 	told    []attendance.Decision
+
+	unsettled board.Unsettled
+}
+
+func (d *decided) Unsettled(context.Context, region.Name, string, attendance.Date, attendance.Date) (board.Unsettled, error) {
+	return d.unsettled, nil
 }
 
 func (d *decided) find(id attendance.ID) *timesheet.Entry {

@@ -657,7 +657,14 @@ paths:
         periods share no date. A period with adjustments cannot be opened again. The answer and the stored closing say up
         to when the period was complete. For managers of the company, `payroll` and operators.
 
-        Closing does not wait for folds. A punch or a correction that is not folded yet becomes an adjustment.
+        A closing asks for more than `complete` in other answers:
+
+        - No session of the period is open.
+        - All sources have reported until the night shifts of the last date end, in the company's zone.
+        - After an in without an out, all sources have reported until the longest session ends.
+        - No correction and no change of the roster waits for its fold, up to three dates after the period.
+
+        Closing does not wait for the fold of a punch that has just arrived. Such a punch becomes an adjustment.
       requestBody:
         required: true
         content:

@@ -1,6 +1,7 @@
 package httpapi
 
 import (
+	"slices"
 	"time"
 
 	"github.com/go-json-experiment/json"
@@ -83,8 +84,10 @@ func (a *API) setPeriod(c *call) (reply, error) {
 			return err
 		}
 		complete := co.complete(p.To)
-		if p.Closed && !complete.Complete && !w.AcceptIncomplete {
-			return incomplete(&complete)
+		if p.Closed {
+			if complete, err = a.checkClosing(c, home, &co, &p, w.AcceptIncomplete); err != nil {
+				return err
+			}
 		}
 		document, err := json.Marshal(complete, json.Deterministic(true))
 		if err != nil {
@@ -100,7 +103,28 @@ func (a *API) setPeriod(c *call) (reply, error) {
 	return c.answerChange(body, true)
 }
 
-func incomplete(w *wireComplete) error {
+// checkClosing returns how complete a period is with its last night and its folds. It refuses an incomplete period
+// unless the caller accepts that, or repeats a closing whose answer was lost.
+func (a *API) checkClosing(c *call, home string, co *company, p *timesheet.Period, accept bool) (wireComplete, error) {
+	u, err := a.deps.Timesheet.Unsettled(c.ctx, region.Name(home), c.caller.Company, p.From, p.To)
+	if err != nil {
+		return wireComplete{}, err
+	}
+	settings, loc := co.On(p.To), co.location(p.To)
+	silentAfter := time.Duration(settings.SilentAfterMinutes) * time.Minute
+	w := newWireComplete(board.Complete(co.Sources, u.End(p.To, settings, loc), co.now, silentAfter), loc)
+	w.Complete = w.Complete && !u.Open && !u.FoldsPending
+	if w.Complete || accept {
+		return w, nil
+	}
+	stored, err := a.deps.Timesheet.Periods(c.ctx, region.Name(home), c.caller.Company)
+	if err != nil || slices.ContainsFunc(stored, func(o timesheet.Period) bool { return o.Name == p.Name && o.Closed }) {
+		return w, err
+	}
+	return w, incomplete(&w, &u)
+}
+
+func incomplete(w *wireComplete, u *board.Unsettled) error {
 	until := w.CompleteUntil
 	if until == "" {
 		until = "no time that is known"
@@ -108,6 +132,12 @@ func incomplete(w *wireComplete) error {
 	held := ""
 	if len(w.Outstanding) > 0 {
 		held = ", and " + w.Outstanding[0].Source + " is outstanding"
+	}
+	if u.Open {
+		held += ", and a session is still open"
+	}
+	if u.FoldsPending {
+		held += ", and corrections or changes of the roster wait for their fold"
 	}
 	return punch.InvalidField("closed", "the period is complete until %s%s; wait, or send accept_incomplete true", until, held)
 }

@@ -1,0 +1,58 @@
+package board
+
+import (
+	"time"
+
+	"github.com/punchclock/punchclock/node/attendance"
+)
+
+// Unsettled says what can still change the days of a period after the boundary of its last date.
+type Unsettled struct {
+	FoldsPending bool                  // corrections or changes of the roster wait for their fold
+	Open         bool                  // a session is open
+	LatestIn     time.Time             // of the sessions without an out; zero without any
+	Unread       bool                  // more sessions without an out exist than were noted
+	Schedules    []attendance.Schedule // all versions; those of one name in the order of their dates
+}
+
+// Note takes the sessions without an out from a day.
+func (u *Unsettled) Note(day *attendance.Day) {
+	for _, s := range day.Sessions {
+		open := s.State == attendance.SessionOpen
+		u.Open = u.Open || open
+		if (open || s.State == attendance.SessionMissingOut) && s.Start.After(u.LatestIn) {
+			u.LatestIn = s.Start
+		}
+	}
+}
+
+// End returns up to when all sources must have reported before a period with the last date d is closed. A night shift
+// ends after the boundary, and an out can follow its in until the longest session ends.
+func (u *Unsettled) End(d attendance.Date, s attendance.Settings, loc *time.Location) time.Time {
+	end, in := EndOf(d, s, loc), u.LatestIn
+	if u.Unread {
+		in = later(in, end)
+	}
+	end = later(end, in.Add(time.Duration(s.LongestSessionMinutes)*time.Minute))
+	inForce := make(map[string]*attendance.Schedule)
+	for i := range u.Schedules {
+		if v := &u.Schedules[i]; v.EffectiveFrom <= d && len(v.Cycle) > 0 {
+			inForce[v.Name] = v
+		}
+	}
+	next := (d + 1).Time()
+	for _, v := range inForce {
+		n := len(v.Cycle)
+		if shift := v.Cycle[(int(d-v.CycleStart)%n+n)%n]; shift != nil && shift.End <= shift.Start {
+			end = later(end, time.Date(next.Year(), next.Month(), next.Day(), 0, int(shift.End), 0, 0, loc))
+		}
+	}
+	return end
+}
+
+func later(a, b time.Time) time.Time {
+	if a.After(b) {
+		return a
+	}
+	return b
+}
