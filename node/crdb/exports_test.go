@@ -151,3 +151,31 @@ func TestTheNextDatesPayAdjustments(t *testing.T) {
 		}
 	})
 }
+
+func TestAnExportSaysThatFoldsArePending(t *testing.T) {
+	onEveryEngine(t, func(t *testing.T, s *store) {
+		company := s.company(string(foldHome))
+		date, _ := workday()
+		atHome := func(_ context.Context, _ string, read func(string) error) error { return read(string(foldHome)) }
+		export := func(format, want string) (etag string) {
+			t.Helper()
+			q := feed.ExportQuery{Company: company, What: "totals", Format: format, From: date, To: date + 6}
+			var out bytes.Buffer
+			e, err := feed.Begin(s.ctx, s.DB, atHome, q, feed.Completeness{})
+			if err == nil {
+				err = e.Write(s.ctx, &out, func() error { return nil })
+			}
+			if err != nil || !strings.Contains(out.String(), want) {
+				t.Fatalf("the totals are\n%s%v; want %s", &out, err, want)
+			}
+			return e.ETag()
+		}
+		s.correct(company, "anna", attendance.Correction{Op: attendance.OpNote, WorkDate: date})
+		export("jsonl", `"folds_pending":true`)
+		before := export("csv", ",folds_pending=true,")
+		s.exec(`DELETE FROM pending WHERE company_id = $1`, company) // a fold that changes no day
+		if export("csv", ",folds_pending=false,") == before {
+			t.Error("two different last lines have one ETag")
+		}
+	})
+}

@@ -40,6 +40,8 @@ type Completeness struct {
 	Outstanding []string // sources that hold the last date back
 	// Dates says up to when each date is complete.
 	Dates map[attendance.Date]time.Time
+	// FoldsPending says that the rows lack corrections or changes of the roster. Begin sets it.
+	FoldsPending bool
 }
 
 // ExportStore reads pages of an export. Each call returns at most limit rows behind a row, in the order of their keys.
@@ -52,6 +54,8 @@ type ExportStore interface {
 	AuditExport(ctx context.Context, home string, q ExportQuery) error
 	// ExportMark returns a text that differs whenever the rows of the export do.
 	ExportMark(ctx context.Context, home string, q ExportQuery) (string, error)
+	// FoldsPending reports whether corrections or changes of the roster wait that can change the dates until to.
+	FoldsPending(ctx context.Context, home, company string, to attendance.Date) (bool, error)
 }
 
 // ExportQuery names the rows of an export.
@@ -93,16 +97,21 @@ type Export struct {
 func Begin(ctx context.Context, store ExportStore, atHome AtHome, q ExportQuery, complete Completeness) (*Export, error) {
 	e := &Export{ExportQuery: q, Complete: complete, store: store, atHome: atHome}
 	return e, atHome(ctx, q.Company, func(home string) (err error) {
+		if q.What != "punches" { // before the rows: a fold in between makes them more complete than the export says
+			if e.Complete.FoldsPending, err = store.FoldsPending(ctx, home, q.Company, q.To); err != nil {
+				return err
+			}
+		}
 		e.mark, err = store.ExportMark(ctx, home, q)
 		return err
 	})
 }
 
-// ETag identifies the content of the export. It is strong: the same rows make the same bytes. Raise the leading 2 when
+// ETag identifies the content of the export. It is strong: the same rows make the same bytes. Raise the leading 3 when
 // the columns or their format change.
 func (e *Export) ETag() string {
-	sum := sha256.Sum256(fmt.Appendf(nil, "2 %s %s %s %s %s %s %s %q", e.Company, e.What, e.Format, e.From, e.To, e.mark,
-		e.Complete.Until, e.Complete.Outstanding))
+	sum := sha256.Sum256(fmt.Appendf(nil, "3 %s %s %s %s %s %s %s %q %t", e.Company, e.What, e.Format, e.From, e.To, e.mark,
+		e.Complete.Until, e.Complete.Outstanding, e.Complete.FoldsPending))
 	return `"` + hex.EncodeToString(sum[:16]) + `"`
 }
 
@@ -290,18 +299,20 @@ type wireEnd struct {
 	Rows          int64    `json:"rows"`
 	CompleteUntil string   `json:"complete_until,omitempty"`
 	Outstanding   []string `json:"outstanding"`
+	FoldsPending  bool     `json:"folds_pending"`
 }
 
 // end writes the last line. Without it a reader cannot tell an export from the first part of one.
 func (w *rowWriter) end(c *Completeness) error {
 	if w.csv == nil {
-		return w.line(map[string]wireEnd{"end": {Rows: w.rows, CompleteUntil: c.Until, Outstanding: c.Outstanding}})
+		return w.line(map[string]wireEnd{"end": {w.rows, c.Until, c.Outstanding, c.FoldsPending}})
 	}
 	cells := make([]string, len(w.columns))
 	cells[0] = "#end"
 	cells[1] = "rows=" + strconv.FormatInt(w.rows, 10)
 	cells[2] = "complete_until=" + c.Until
 	cells[3] = "outstanding=" + strings.Join(c.Outstanding, " ")
+	cells[4] = "folds_pending=" + strconv.FormatBool(c.FoldsPending)
 	if err := w.csv.Write(cells); err != nil {
 		return err
 	}

@@ -134,6 +134,10 @@ func (r *rowsOf) AuditExport(ctx context.Context, _ string, q feed.ExportQuery) 
 	return nil
 }
 
+func (r *rowsOf) FoldsPending(context.Context, string, string, attendance.Date) (bool, error) {
+	return false, nil
+}
+
 func (r *rowsOf) ExportMark(context.Context, string, feed.ExportQuery) (string, error) {
 	return fmt.Sprint(len(r.days)), nil
 }

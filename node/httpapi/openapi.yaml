@@ -1016,6 +1016,9 @@ paths:
         `totals` is what to pay: the days, plus the adjustments whose `booked_on` lies in the dates. `adjustments`
         counts them, and `adjusted_worked_seconds` is their part of `worked_seconds`. `days` has closed days as they
         were closed.
+
+        `folds_pending` in the last line of `days` and `totals` is true while corrections or changes of the roster wait
+        for their fold. The rows may lack these changes, so export again later.
       parameters:
         - name: from
           in: query
