@@ -171,7 +171,7 @@ func TestMoveAndZoneKeepTheSwitches(t *testing.T) {
 			t.Fatal(err)
 		}
 		s.mustFinish(move)
-		c, err := s.SetZone(s.ctx, company, "Asia/Tokyo")
+		c, err := s.SetZone(s.ctx, company, "Asia/Tokyo", true)
 		if err != nil || !c.Suspended || c.Reason != "loop" || c.RateLimit != 7 || c.SwitchedBy != "bob" || c.HomeRegion != "eu-west" {
 			t.Errorf("after a move and a new time zone the company is %+v, %v", c, err)
 		}

@@ -3,9 +3,11 @@ package crdb
 import (
 	"context"
 	"fmt"
+	"time"
 
 	"github.com/jackc/pgx/v5"
 
+	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/zone"
 	"github.com/punchclock/punchclock/region"
@@ -19,12 +21,12 @@ func validZone(name string) error {
 }
 
 // SetZone corrects the time zone of a company and returns the changed company. Stored punches keep their zone and
-// offset.
+// offset. Days have the zone of the settings. Without settings all days get the new zone, which needs rebuild.
 //
 // The epoch grows in the company's row and in the fence. So a node with the old zone in its directory cannot store a
 // punch: the fence answers NotHome, and the node reads the company again. Nothing changes when the company has this
 // zone already. SetZone refuses a company that is moving with Conflict, because the move depends on the epoch.
-func (db *DB) SetZone(ctx context.Context, company, name string) (c Company, err error) {
+func (db *DB) SetZone(ctx context.Context, company, name string, rebuild bool) (c Company, err error) {
 	if err := validZone(name); err != nil {
 		return c, err
 	}
@@ -39,6 +41,9 @@ func (db *DB) SetZone(ctx context.Context, company, name string) (c Company, err
 		if m.Carrying() {
 			return punch.Errorf(punch.Conflict, "company %s is still moving from %s to %s; finish the move, then set the zone", company,
 				m.From, m.Home)
+		}
+		if err := rezoneDays(ctx, tx, m.Home, company, rebuild); err != nil {
+			return err
 		}
 		if err := db.raiseFence(ctx, tx, m); err != nil {
 			return err
@@ -57,6 +62,23 @@ func (db *DB) SetZone(ctx context.Context, company, name string) (c Company, err
 		return c, fmt.Errorf("set the time zone of company %s: %w", company, err)
 	}
 	return c, nil
+}
+
+// rezoneDays leaves all dates pending if old days have the company's zone. Without rebuild it refuses that.
+func rezoneDays(ctx context.Context, tx pgx.Tx, home region.Name, company string, rebuild bool) error {
+	name, err := zoneOfDefaults(ctx, tx, string(home), company)
+	if err != nil || name == "" {
+		return err
+	}
+	worked, err := workedBefore(ctx, tx, home, company, attendance.DateOf(time.Now().UTC()))
+	if err != nil || !worked {
+		return err
+	}
+	if !rebuild {
+		return punch.Errorf(punch.Conflict, "another zone would change all old days: use --rebuild to fold them again, "+
+			"or first import settings with the new zone from a date on")
+	}
+	return addAllPending(ctx, tx, string(home), company, map[string]touchedDates{"": {"", attendance.MinDate, attendance.MaxDate}})
 }
 
 // raiseFence raises the epoch in the fence of a company that is not moving. The caller has locked the company and raises

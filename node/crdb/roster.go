@@ -55,6 +55,7 @@ func givenText(c roster.Cell[string], empty any) roster.Cell[any] {
 }
 
 // SaveEmployees implements roster.Store. A change of zone or employment reaches all dates: it corrects a fact.
+// Another zone needs a rebuild, because an employee may have moved, and the old days were right.
 func (db *DB) SaveEmployees(ctx context.Context, c roster.Change, list []roster.Employee) ([]roster.Outcome, error) {
 	rows := make([]rosterRow, len(list))
 	for i := range list {
@@ -63,6 +64,7 @@ func (db *DB) SaveEmployees(ctx context.Context, c roster.Change, list []roster.
 		r.keys = []any{e.ID}
 		r.values = []roster.Cell[any]{given(e.Name), givenText(e.Team, ""), givenText(e.Zone, nil), givenTime(e.ActiveFrom), givenTime(e.ActiveTo),
 			givenText(e.PINHash, nil)}
+		r.rezones = func(old []any) bool { return old != nil && old[2] != r.values[2].Value }
 		r.touched = func(old []any) []touchedDates {
 			if old != nil && old[2] == r.values[2].Value && old[3] == r.values[3].Value && old[4] == r.values[4].Value {
 				return nil

@@ -40,6 +40,8 @@ type rosterRow struct {
 	// rule says that the row is a rule, which must not reach old days. It applies from effective on.
 	rule      bool
 	effective attendance.Date
+	// rezones reports whether the row gives a stored employee another zone, which reaches all old days. It may be nil.
+	rezones func(old []any) bool
 	// touched returns what must be folded again. old has the values of the row before, nil when there was none.
 	touched func(old []any) []touchedDates
 }
@@ -86,9 +88,8 @@ func (db *DB) saveRosterIn(
 		return nil, err
 	}
 	// Before the first punch no day was worked. So a company can import its whole roster before its first day is over.
-	var worked bool
-	if err := tx.QueryRow(ctx, `SELECT EXISTS (SELECT 1 FROM punches WHERE crdb_region = $1::text::crdb_internal_region AND company_id = $2 AND day < $3)`,
-		string(home), c.Company, c.Today.String()).Scan(&worked); err != nil {
+	worked, err := workedBefore(ctx, tx, home, c.Company, c.Today)
+	if err != nil {
 		return nil, err
 	}
 	outcomes := make([]roster.Outcome, len(rows))
@@ -96,12 +97,14 @@ func (db *DB) saveRosterIn(
 	touched := make(map[string]touchedDates)
 	for i, r := range rows {
 		same := r.merge(old[i])
-		switch {
-		case r.remove && old[i] == nil, !r.remove && same:
+		if r.remove && old[i] == nil || !r.remove && same {
 			continue // unchanged
-		case r.rule && r.effective < c.Today && worked && !c.Rebuild:
-			outcomes[i].Err = punch.Errorf(punch.Conflict, "a rule from %s would change days before today: give it a date from %s on, "+
-				"or use --rebuild, by API rebuild=1, to change and fold those days again", r.effective, c.Today)
+		}
+		if worked && !c.Rebuild {
+			outcomes[i].Err = r.spareOldDays(old[i], c.Today)
+		}
+		switch {
+		case outcomes[i].Err != nil:
 			continue
 		case r.remove:
 			outcomes[i].State = roster.Changed
@@ -141,6 +144,27 @@ func (db *DB) saveRosterIn(
 		}
 	}
 	return outcomes, addAllPending(ctx, tx, string(home), c.Company, touched)
+}
+
+// workedBefore reports whether a company has a punch of a date before today.
+func workedBefore(ctx context.Context, tx pgx.Tx, home region.Name, company string, today attendance.Date) (worked bool, err error) {
+	err = tx.QueryRow(ctx, `SELECT EXISTS (SELECT 1 FROM punches
+		WHERE crdb_region = $1::text::crdb_internal_region AND company_id = $2 AND day < $3)`,
+		string(home), company, today.String()).Scan(&worked)
+	return worked, err
+}
+
+// spareOldDays refuses a changed row that needs a rebuild.
+func (r *rosterRow) spareOldDays(old []any, today attendance.Date) error {
+	switch {
+	case r.rule && r.effective < today:
+		return punch.Errorf(punch.Conflict, "a rule from %s would change days before today: give it a date from %s on, "+
+			"or use --rebuild, by API rebuild=1, to change and fold those days again", r.effective, today)
+	case r.rezones != nil && r.rezones(old):
+		return punch.Errorf(punch.Conflict, "another zone would change all old days of the employee: "+
+			"use --rebuild, by API rebuild=1, to fold those days again")
+	}
+	return nil
 }
 
 // merge gives the values that the entry leaves as they are the values of the row before, and reports whether nothing is

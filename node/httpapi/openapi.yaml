@@ -759,14 +759,14 @@ paths:
         - A request has at most 500 entries and 256 KiB, and 20 entries with a PIN. A longer one is refused with
           `too_large` and changes nothing. Operators import larger files by command.
         - Rules (settings, schedules, assignments) change days before today only with `rebuild`. Facts always do: the
-          days are derived again.
+          days are derived again. Another `zone` of an employee changes all old days, so it needs `rebuild` too.
         - From level 2 of degradation on, and while the company moves, the answer is 503 with `Retry-After`.
 
         For managers of the company and operators.
       parameters:
         - name: rebuild
           in: query
-          description: 1 accepts rules that reach days before today. These days are derived again.
+          description: 1 accepts rules and zones that reach days before today. These days are derived again.
           schema: {type: integer, enum: [1]}
       requestBody:
         required: true

@@ -21,7 +21,7 @@ type companyCommand struct {
 	List       listCommand             `cmd:"" help:"List companies."`
 	Show       showCommand             `cmd:"" help:"Show one company."`
 	Move       moveCommand             `cmd:"" help:"Move a company to another home region, with its punches and without a pause. After an interruption, run the same command again."`
-	SetZone    setZoneCommand          `cmd:"" name:"set-zone" help:"Correct a company's time zone. Every punch that is stored afterwards has the new zone. Stored punches keep theirs. Run it as punchclock_migrator."`
+	SetZone    setZoneCommand          `cmd:"" name:"set-zone" help:"Correct a company's time zone. Every punch that is stored afterwards has the new zone. Stored punches keep theirs. Days keep the zone of the settings. Without settings all days get the new zone, and old days need --rebuild. Run it as punchclock_migrator."`
 	Suspend    suspendCommand          `cmd:"" help:"Make all nodes refuse a company's punches with 503, so that its devices keep them. Reads go on. Run it as punchclock_migrator."`
 	Resume     resumeCommand           `cmd:"" help:"End the suspension of a company. Its devices send their punches when they ask next, mostly within 20 minutes."`
 	Limit      limitCommand            `cmd:"" help:"Limit the punches a second that each node takes from a company's devices. Punches above the limit are refused with 429, and devices keep them."`
@@ -122,6 +122,8 @@ type setZoneCommand struct {
 	database
 	ID   string `arg:"" name:"company" help:"Company's id."`
 	Zone string `arg:"" help:"IANA time zone, such as Europe/Berlin."`
+
+	Rebuild bool `help:"Accept that old days are folded again in the new zone. Closed periods get adjustments."`
 }
 
 // Run implements the command.
@@ -131,7 +133,7 @@ func (c *setZoneCommand) Run(ctx context.Context, out io.Writer) error {
 		return err
 	}
 	defer done()
-	company, err := db.SetZone(ctx, c.ID, c.Zone)
+	company, err := db.SetZone(ctx, c.ID, c.Zone, c.Rebuild)
 	if err != nil {
 		return err
 	}

@@ -45,7 +45,7 @@ type absenceCommand struct {
 // rostering holds the flags of the commands that change a roster.
 type rostering struct {
 	acting
-	Rebuild bool `help:"Accept rules that reach days before today, and fold those days again."`
+	Rebuild bool `help:"Accept rules and zones of employees that reach days before today, and fold those days again."`
 }
 
 // rosterImport holds the flags of the imports of CSV files.
