@@ -7,6 +7,7 @@ import (
 	"math/rand/v2"
 	"os"
 	"regexp"
+	"strconv"
 	"strings"
 	"testing"
 	"time"
@@ -43,10 +44,19 @@ func TestCancellingACorrectionLeavesAllItsDatesPending(t *testing.T) {
 	})
 }
 
-// TestAHistoryEndsLikeARebuild is one history of the model test in node/timesheet, on the real statements.
+// TestAHistoryEndsLikeARebuild is one history of the model test in node/timesheet, on the real statements. Each run
+// draws another history.
 func TestAHistoryEndsLikeARebuild(t *testing.T) {
+	seed := rand.Uint64()
+	if text := os.Getenv("PUNCHCLOCK_TEST_SEED"); text != "" {
+		var err error
+		if seed, err = strconv.ParseUint(text, 10, 64); err != nil {
+			t.Fatalf("PUNCHCLOCK_TEST_SEED must be a number: %v", err)
+		}
+	}
+	t.Logf("PUNCHCLOCK_TEST_SEED=%d repeats this history", seed)
 	onEveryEngine(t, func(t *testing.T, s *store) {
-		r, dice := s.office(), rand.New(rand.NewPCG(10, 1))
+		r, dice := s.office(), rand.New(rand.NewPCG(seed, 1))
 		company, first := r.change.Company, attendance.DateOf(time.Now().UTC())-5
 		r.change.Today = first
 		f := s.folder(company)
