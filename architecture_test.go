@@ -21,7 +21,7 @@ const module = "github.com/punchclock/punchclock"
 // mayImport is the import table. For each package it lists the packages of this module that it may
 // import, besides allMay. "x/..." is x and all packages below it.
 var mayImport = map[string][]string{
-	"node":                {"node/feed", "node/zone", "node/certs", "node/config", "node/console", "node/punch", "node/httpapi", "node/web", "node/adminapi", "node/admission", "node/auth", "node/dispatch", "node/batcher", "node/health", "node/controls", "node/peer/...", "node/crdb", "node/rehome", "region/...", "node/sources", "node/timesheet"},
+	"node":                {"node/feed", "node/zone", "node/certs", "node/config", "node/console", "node/punch", "node/httpapi", "node/web", "node/adminapi", "node/admission", "node/auth", "node/dispatch", "node/batcher", "node/health", "node/listener", "node/controls", "node/peer/...", "node/crdb", "node/rehome", "region/...", "node/sources", "node/timesheet"},
 	"node/cmd/punchclock": {"node/web", "node/enrol", "node/feed", "node", "node/backup", "node/adminapi", "node/auth", "node/canary", "node/certs", "node/client", "node/companies", "node/config", "node/console", "node/crdb", "node/forecast", "node/gateway", "node/keyrotation", "node/punch", "node/roster", "node/rehome", "node/terminal", "node/zone", "region/...", "node/attendance", "node/board", "node/timesheet"},
 
 	// The domain and the settings are leaves.
@@ -39,6 +39,7 @@ var mayImport = map[string][]string{
 	"node/sources":    {"node/board", "node/punch", "region"},
 
 	// The way of a punch, from the outside in. Siblings do not import each other: package node joins them.
+	"node/listener":    {"node/admission"},
 	"node/httpapi":     {"node/enrol", "node/feed", "node/admission", "node/attendance", "node/auth", "node/board", "node/punch", "node/roster", "node/timesheet", "node/zone", "region"},
 	"node/adminapi":    {"region"},
 	"node/console":     {"node/adminapi", "node/peer/peerpb", "region"},
@@ -225,6 +226,17 @@ func TestEveryPackageKeepsToTheImportTable(t *testing.T) {
 			if ours && !matches(allowed, imported) {
 				t.Errorf("%s: %s imports %s, which the import table does not allow. Declare an interface in the importing package and let package node join the two, or move the code. If the architecture must change, change the table in architecture_test.go and ARCHITECTURE.md.",
 					f.at(spec.Pos()), f.pkg, imported)
+			}
+		}
+	}
+}
+
+func TestTheImportTableKeepsTheLaboratoryOutOfTheProduct(t *testing.T) {
+	lab := []string{"node/lab/...", "node/cmd/punchclock-lab"}
+	for pkg, allowed := range mayImport {
+		for _, other := range allowed {
+			if !matches(lab, pkg) && (strings.HasPrefix(other, "node/lab") || other == "node/...") {
+				t.Errorf("the import table lets %s import %s. No product package may import the laboratory.", pkg, other)
 			}
 		}
 	}

@@ -33,7 +33,7 @@ type prose struct {
 	tag bool
 }
 
-// TestTextIsPlain holds the section "Words" of CONTRIBUTING.md for comments, flags' help and documents.
+// TestTextIsPlain holds the section "Words" of CONTRIBUTING.md for comments, messages, flags' help and documents.
 func TestTextIsPlain(t *testing.T) {
 	words, hits := 0, 0
 	for _, p := range slices.Concat(goProse(t), fileProse(t)) {
@@ -56,7 +56,9 @@ func TestTextIsPlain(t *testing.T) {
 	t.Logf("%d words, %d vague expressions", words, hits)
 }
 
-// goProse returns the comments and the flags' help of every Go file that is written by hand.
+var sql = regexp.MustCompile(`\b(SELECT|INSERT|UPDATE|DELETE|ALTER|GRANT) `)
+
+// goProse returns the comments, the messages and the flags' help of every Go file that is written by hand.
 func goProse(t *testing.T) (list []prose) {
 	for _, f := range sources(t) {
 		if f.generated {
@@ -67,6 +69,10 @@ func goProse(t *testing.T) (list []prose) {
 			list = append(list, prose{file: f.path, line: f.fset.Position(group.Pos()).Line, text: withoutBlocks(group.Text())})
 		}
 		ast.Inspect(f.ast, func(n ast.Node) bool {
+			if s, ok := n.(*ast.BasicLit); ok && !f.test && strings.HasPrefix(s.Value, `"`) && strings.Contains(s.Value, " ") && !sql.MatchString(s.Value) {
+				message, _ := strconv.Unquote(s.Value) // the parser has accepted it
+				list = append(list, prose{file: f.path, line: f.fset.Position(s.Pos()).Line, text: strings.ReplaceAll(message, "; ", ". "), tag: true})
+			}
 			field, ok := n.(*ast.Field)
 			if !ok || field.Tag == nil {
 				return true
@@ -108,7 +114,7 @@ func fileProse(t *testing.T) (list []prose) {
 			}
 			return nil
 		}
-		read := reader(base)
+		read := reader(filepath.ToSlash(name))
 		if read == nil {
 			return nil
 		}
@@ -125,15 +131,22 @@ func fileProse(t *testing.T) (list []prose) {
 }
 
 // reader returns what reads the prose of a file with this name, nil when it has none.
-func reader(base string) func(name, text string) []prose {
+func reader(name string) func(name, text string) []prose {
+	base := path.Base(name)
 	switch ext := path.Ext(base); {
 	case base == "LICENSE":
 		return nil
 	case ext == ".md":
 		return paragraphs
+	case ext == ".js" && !strings.Contains(name, "/dist/") && !strings.Contains(name, "/vendor/"):
+		return commentLines("//")
+	case ext == ".tf":
+		return func(name, text string) []prose {
+			return append(commentLines("#")(name, text), descriptions(name, text)...)
+		}
 	case ext == ".sql":
 		return commentLines("--")
-	case base == "Makefile", slices.Contains([]string{"", ".tf", ".hcl", ".tftpl", ".yaml", ".yml", ".service", ".timer", ".sh"}, ext):
+	case base == "Makefile", slices.Contains([]string{"", ".hcl", ".tftpl", ".yaml", ".yml", ".service", ".timer", ".sh"}, ext):
 		return commentLines("#")
 	default:
 		return nil
@@ -159,6 +172,18 @@ func commentLines(mark string) func(name, text string) []prose {
 		}
 		return list
 	}
+}
+
+var description = regexp.MustCompile(`^\s*(?:description|error_message)\s*=\s*"(.*)"$`)
+
+// descriptions returns the descriptions and messages of a Terraform file.
+func descriptions(name, text string) (list []prose) {
+	for i, line := range strings.Split(text, "\n") {
+		if match := description.FindStringSubmatch(line); match != nil {
+			list = append(list, prose{file: name, line: i + 1, text: match[1], tag: true})
+		}
+	}
+	return list
 }
 
 var (

@@ -30,7 +30,7 @@ func (w *world) canary(t *testing.T) (c *canary.Canary, metrics string) {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { _ = telemetry.Shutdown(context.Background()) }) // it sends nothing
-	if c, err = canary.New(cfg, canary.Deps{Log: discard, Meters: telemetry.MeterProvider}); err != nil {
+	if c, err = canary.New(cfg, canary.Deps{Log: discard, Meter: telemetry.MeterProvider}); err != nil {
 		t.Fatal(err)
 	}
 	server := httptest.NewServer(telemetry.MetricsHandler)

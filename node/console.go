@@ -12,19 +12,6 @@ import (
 	"github.com/punchclock/punchclock/node/peer/peerpb"
 )
 
-// openConsole makes the console, whose parts follow. A watcher needs an operator's token, and a node that starts accepts
-// none.
-func (n *Node) openConsole() (err error) {
-	n.figures = lately(func() (*peerpb.FiguresResponse, error) { return console.ReadFigures(n.telemetry.Metrics) })
-	n.console, err = console.New(console.DefaultConfig(), console.Deps{
-		Node: n.self.Node, Status: n.view, Members: n.members, Own: n.figures, Companies: n.storedCompanies, Log: n.log,
-		Ask: func(ctx context.Context, region, addr string) (*peerpb.FiguresResponse, error) {
-			return n.peers.Figures(ctx, region, addr)
-		},
-	})
-	return err
-}
-
 // figuresFor is how long figures are given to further callers. A node may be watched through several others at once.
 const figuresFor = 500 * time.Millisecond
 
@@ -49,18 +36,18 @@ func lately(read func() (*peerpb.FiguresResponse, error)) func() (*peerpb.Figure
 }
 
 // storedCompanies is what the console shows of the companies.
-func (n *Node) storedCompanies(ctx context.Context) (console.Companies, error) {
+func (r *reporter) storedCompanies(ctx context.Context) (console.Companies, error) {
 	var canaries map[string]time.Time
 	var looks sync.WaitGroup
-	looks.Go(func() { canaries = n.canaries(ctx) })
-	c, err := n.countCompanies(ctx)
+	looks.Go(func() { canaries = r.canaries(ctx) })
+	c, err := r.countCompanies(ctx)
 	looks.Wait()
 	c.Canaries = canaries
 	return c, err
 }
 
-func (n *Node) countCompanies(ctx context.Context) (c console.Companies, err error) {
-	uses, err := n.db.RegionUses(ctx)
+func (r *reporter) countCompanies(ctx context.Context) (c console.Companies, err error) {
+	uses, err := r.db.RegionUses(ctx)
 	if err != nil {
 		return c, err
 	}
@@ -68,25 +55,25 @@ func (n *Node) countCompanies(ctx context.Context) (c console.Companies, err err
 	for _, u := range uses {
 		c.Homes[u.Name] = console.Homes{Companies: u.Homes, Arriving: u.Arriving, Leaving: u.Leaving, Primary: u.Primary}
 	}
-	if c.Switched, err = n.switchedCompanies(ctx); err == nil {
-		c.Drills, err = n.drills(ctx)
+	if c.Switched, err = r.switchedCompanies(ctx); err == nil {
+		c.Drills, err = r.drills(ctx)
 	}
 	return c, err
 }
 
-func (n *Node) storeDrill(ctx context.Context, d adminapi.Drill) error {
+func (r *reporter) storeDrill(ctx context.Context, d adminapi.Drill) error {
 	result, err := json.Marshal(d)
 	if err != nil {
 		return err
 	}
-	return n.db.StoreDrill(ctx, d.Scenario, string(result))
+	return r.db.StoreDrill(ctx, d.Scenario, string(result))
 }
 
 // drillsShown is more than there are scenarios, so that no failed one is hidden.
 const drillsShown = 25
 
-func (n *Node) drills(ctx context.Context) ([]adminapi.Drill, error) {
-	results, err := n.db.Drills(ctx, drillsShown)
+func (r *reporter) drills(ctx context.Context) ([]adminapi.Drill, error) {
+	results, err := r.db.Drills(ctx, drillsShown)
 	drills := make([]adminapi.Drill, len(results))
 	for i, result := range results {
 		err = errors.Join(err, json.Unmarshal([]byte(result), &drills[i]))
@@ -99,17 +86,17 @@ const canaryWait = 2 * time.Second
 
 // canaries returns when each home recorded the latest punch of a canary. Homes without one, or without an answer, are
 // missing.
-func (n *Node) canaries(ctx context.Context) map[string]time.Time {
+func (r *reporter) canaries(ctx context.Context) map[string]time.Time {
 	ctx, cancel := context.WithTimeout(ctx, canaryWait)
 	defer cancel()
 	var mu sync.Mutex // guards found
 	found := make(map[string]time.Time)
 	var looks sync.WaitGroup
-	for _, home := range n.regions.all() {
+	for _, home := range r.regions.all() {
 		looks.Go(func() {
-			at, err := n.db.LatestCanary(ctx, string(home))
+			at, err := r.db.LatestCanary(ctx, string(home))
 			if err != nil {
-				n.log.DebugContext(ctx, "the console cannot read the canary's latest punch", "home", home, "error", err)
+				r.log.DebugContext(ctx, "the console cannot read the canary's latest punch", "home", home, "error", err)
 			}
 			if !at.IsZero() {
 				mu.Lock()

@@ -4,11 +4,13 @@ import (
 	"context"
 	"fmt"
 	"io"
+	"log/slog"
 	"net/netip"
 	"os"
 	"sync"
 	"time"
 
+	"github.com/punchclock/punchclock/node/config"
 	"github.com/punchclock/punchclock/region"
 	"github.com/punchclock/punchclock/region/dns"
 )
@@ -18,13 +20,14 @@ func (n *Node) startDNS(ctx context.Context) error {
 	if !n.cfg.DNS.Enabled() {
 		return nil
 	}
-	cfg, err := n.dnsConfig()
+	files := dnsFiles{settings: n.cfg.DNS, own: n.self.Region, log: n.log}
+	cfg, err := files.config()
 	if err != nil {
 		return err
 	}
 	server, err := dns.New(cfg, dns.Deps{
-		Cluster: n.cluster, Log: n.log, Meter: n.telemetry.MeterProvider.Meter("punchclock/dns"),
-		Regions: n.regions.all, Evacuated: n.evacuated, Stuck: n.stuckHomes, Suspects: n.dispatch.OpenBreakers,
+		Cluster: n.cluster, Log: n.log, Meter: n.telemetry.MeterProvider,
+		Regions: n.regions.all, Evacuated: n.evacuated, Stuck: func() []region.Name { return stuckHomes(n.dispatch) }, Suspects: n.dispatch.OpenBreakers,
 	})
 	if err != nil {
 		return err
@@ -34,7 +37,7 @@ func (n *Node) startDNS(ctx context.Context) error {
 	}
 	follow, stop := context.WithCancel(context.WithoutCancel(ctx))
 	var following sync.WaitGroup
-	following.Go(func() { n.followDNSFiles(follow, server, dnsFilesEvery) })
+	following.Go(func() { files.follow(follow, server, dnsFilesEvery) })
 	// It answers while the node drains, without this node's addresses: resolvers still ask here.
 	n.closer.addLast("DNS", func(context.Context) error { stop(); following.Wait(); return server.Close() })
 	n.log.InfoContext(ctx, "answering DNS", "addr", server.Addr().String(), "zone", n.cfg.DNS.Zone)
@@ -44,8 +47,15 @@ func (n *Node) startDNS(ctx context.Context) error {
 // dnsFilesEvery is how often the files of the name server are read. Clients keep an answer for about as long.
 const dnsFilesEvery = 10 * time.Second
 
-// followDNSFiles reads the tables of networks and records again until ctx ends. After a mistake in a file both stay.
-func (n *Node) followDNSFiles(ctx context.Context, server *dns.Server, every time.Duration) {
+// dnsFiles reads the settings of the name server, and the files that they name.
+type dnsFiles struct {
+	settings config.DNS
+	own      region.Name
+	log      *slog.Logger
+}
+
+// follow reads the tables of networks and records again until ctx ends. After a mistake in a file both stay.
+func (d dnsFiles) follow(ctx context.Context, server *dns.Server, every time.Duration) {
 	tick := time.NewTicker(every)
 	defer tick.Stop()
 	for logged := ""; ; {
@@ -54,25 +64,25 @@ func (n *Node) followDNSFiles(ctx context.Context, server *dns.Server, every tim
 			return
 		case <-tick.C:
 		}
-		cfg, err := n.dnsConfig()
+		cfg, err := d.config()
 		if err == nil {
 			server.Use(cfg.Networks, cfg.Records)
 			logged = ""
 		} else if err.Error() != logged { // once, not every time
 			logged = err.Error()
-			n.log.ErrorContext(ctx, "a file of the name server cannot be read; the present tables stay in use", "error", err)
+			d.log.ErrorContext(ctx, "a file of the name server cannot be read; the present tables stay in use", "error", err)
 		}
 	}
 }
 
-func (n *Node) dnsConfig() (cfg dns.Config, err error) {
-	settings := n.cfg.DNS
+func (d dnsFiles) config() (cfg dns.Config, err error) {
+	settings := d.settings
 	cfg = dns.Config{Zone: settings.Zone, TTL: settings.TTL, NameServers: settings.NameServers}
 	for _, r := range settings.Regions {
 		cfg.Regions = append(cfg.Regions, region.Name(r))
 	}
 	if len(cfg.Regions) == 0 { // most resolvers ask the name server that answers them soonest, so this region is near
-		cfg.Regions = []region.Name{n.self.Region}
+		cfg.Regions = []region.Name{d.own}
 	}
 	if cfg.Addr, err = settings.Address(); err != nil {
 		return cfg, err

@@ -40,20 +40,20 @@ func TestDNSFilesAreReadAgain(t *testing.T) {
 	write(networks, "")
 	write(records, "")
 	logged := make(lines, 1)
-	n := &Node{log: slog.New(slog.NewTextHandler(logged, nil)), cfg: config.Node{DNS: config.DNS{
+	files := dnsFiles{log: slog.New(slog.NewTextHandler(logged, nil)), settings: config.DNS{
 		Addr: "127.0.0.1:0", Zone: "test", TTL: 10 * time.Second, Regions: []string{"us-east"}, NameServers: []string{"ns.test"},
 		NetworkFile: networks, RecordFile: records,
-	}}}
+	}}
 	var cluster region.Cluster
 	cluster.Set(region.NewView("a", []region.Member{
 		{Node: "a", Region: "us-east", State: region.Ready, PublicAddrs: []netip.Addr{netip.MustParseAddr("192.0.2.1")}},
 		{Node: "b", Region: "eu-west", State: region.Ready, PublicAddrs: []netip.Addr{netip.MustParseAddr("192.0.2.2")}},
 	}))
-	cfg, err := n.dnsConfig()
+	cfg, err := files.config()
 	if err != nil {
 		t.Fatal(err)
 	}
-	server, err := dns.New(cfg, dns.Deps{Cluster: &cluster, Log: n.log, Meter: noop.Meter{}})
+	server, err := dns.New(cfg, dns.Deps{Cluster: &cluster, Log: files.log, Meter: noop.MeterProvider{}})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -61,7 +61,7 @@ func TestDNSFilesAreReadAgain(t *testing.T) {
 		t.Fatal(err)
 	}
 	var following sync.WaitGroup
-	following.Go(func() { n.followDNSFiles(t.Context(), server, time.Millisecond) })
+	following.Go(func() { files.follow(t.Context(), server, time.Millisecond) })
 	t.Cleanup(func() { // the context of the test has ended
 		following.Wait()
 		if err := server.Close(); err != nil {

@@ -9,7 +9,10 @@ import (
 	"syscall"
 	"time"
 
+	"github.com/prometheus/client_golang/prometheus"
+
 	"github.com/punchclock/punchclock/node/config"
+	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/health"
 )
 
@@ -55,11 +58,11 @@ func Examine(ctx context.Context, cfg config.Node, deps Deps) (found []Finding) 
 		return found // the other parts need it
 	}
 	if report("certificates", "", step(n.startCertificates)) {
-		found = append(found, n.examineEnds()...)
+		found = append(found, examineEnds(n.telemetry.Metrics)...)
 	}
-	_, _, err = n.gossipKeys()
+	_, _, err = gossipKeys(&cfg, n.log)
 	report("gossip key", "", err)
-	note, err := n.examinePorts(ctx)
+	note, err := examinePorts(ctx, &cfg)
 	report("ports", note, err)
 	if err := step(n.startDatabase); err != nil {
 		if errors.Is(err, context.DeadlineExceeded) {
@@ -69,7 +72,7 @@ func Examine(ctx context.Context, cfg config.Node, deps Deps) (found []Finding) 
 		return found
 	}
 	report("database", fmt.Sprintf("%s, regions %v", n.db.Engine, n.regions.all()), nil)
-	report("rights", "", step(n.examineRights))
+	report("rights", "", step(func(ctx context.Context) error { return examineRights(ctx, n.db) }))
 	report("token keys", "", step(n.startTokens)) // sessions are in the database
 	if err = step(n.startWatcher); err == nil && n.monitor.Has(health.WrongClock) {
 		err = fmt.Errorf("the clock differs by %s from the database's: set it by NTP, or devices are judged by a wrong time", n.watcher.ClockOffset())
@@ -79,8 +82,8 @@ func Examine(ctx context.Context, cfg config.Node, deps Deps) (found []Finding) 
 }
 
 // examineEnds reads the ends of all certificates from the metrics, from which the alerts take them as well.
-func (n *Node) examineEnds() (found []Finding) {
-	families, _ := n.telemetry.Metrics.Gather() // the certificates were read before
+func examineEnds(metrics prometheus.Gatherer) (found []Finding) {
+	families, _ := metrics.Gather() // the certificates were read before
 	for _, family := range families {
 		if family.GetName() != "punchclock_certificate_expiry_seconds" {
 			continue
@@ -107,7 +110,7 @@ func (n *Node) examineEnds() (found []Finding) {
 }
 
 // examinePorts listens on each address for a moment. If all of them are taken, a node runs here.
-func (n *Node) examinePorts(ctx context.Context) (note string, err error) {
+func examinePorts(ctx context.Context, cfg *config.Node) (note string, err error) {
 	var lc net.ListenConfig
 	var taken, wrong []error
 	all := 0
@@ -135,13 +138,13 @@ func (n *Node) examinePorts(ctx context.Context) (note string, err error) {
 			wrong = append(wrong, fmt.Errorf("--%s: %w", setting, err))
 		}
 	}
-	try("public-addr", "tcp", n.cfg.Public.Addr)
-	try("ops-addr", "tcp", n.cfg.Ops.Addr)
-	try("gossip-addr", "tcp", n.cfg.Gossip.Addr)
-	try("gossip-addr", "udp", n.cfg.Gossip.Addr)
-	try("dns-addr", "udp", n.cfg.DNS.Addr)
-	if !n.cfg.Alone {
-		try("peer-addr", "tcp", n.cfg.Peer.Addr)
+	try("public-addr", "tcp", cfg.Public.Addr)
+	try("ops-addr", "tcp", cfg.Ops.Addr)
+	try("gossip-addr", "tcp", cfg.Gossip.Addr)
+	try("gossip-addr", "udp", cfg.Gossip.Addr)
+	try("dns-addr", "udp", cfg.DNS.Addr)
+	if !cfg.Alone {
+		try("peer-addr", "tcp", cfg.Peer.Addr)
 	}
 	if len(wrong) > 0 {
 		return "", fmt.Errorf("%w: choose an address of this machine, and a port that this account may use", errors.Join(wrong...))
@@ -157,8 +160,8 @@ func (n *Node) examinePorts(ctx context.Context) (note string, err error) {
 }
 
 // examineRights looks for rights that a node needs and the account has not.
-func (n *Node) examineRights(ctx context.Context) error {
-	missing, err := n.db.MissingRights(ctx)
+func examineRights(ctx context.Context, db *crdb.DB) error {
+	missing, err := db.MissingRights(ctx)
 	if err != nil {
 		return err
 	}

@@ -23,32 +23,29 @@ func (n *Node) startFeed(ctx context.Context) (err error) {
 	}
 	cfg := feed.DefaultSenderConfig()
 	cfg.Private = n.cfg.WebhookPrivate
-	n.webhooks, err = feed.NewSender(cfg, feed.SenderDeps{
-		Store: n.db, Homes: n.webhookHomes, Owns: n.ownsWebhooks,
+	webhooks, err := feed.NewSender(cfg, feed.SenderDeps{
+		Store: n.db, Homes: func() []string { return webhookHomes(n.self.Region, n.regions.all(), n.cluster.Snapshot()) },
+		Owns: func(home, company string) bool { // the node that sweeps a company also delivers for it
+			return timesheet.Owner(n.cluster.Snapshot(), region.Name(home), company) == n.self.Node
+		},
 		Paused: func() bool { return n.levels.Level() >= region.NoBackground },
 		Log:    n.log, Meter: n.telemetry.MeterProvider, Clock: n.clock,
 	})
 	if err != nil {
 		return err
 	}
-	n.closer.add("webhooks", reserveForDatabase, func(context.Context) error { n.webhooks.Close(); return nil })
-	return n.webhooks.Start(ctx)
+	n.closer.add("webhooks", reserveForDatabase, func(context.Context) error { webhooks.Close(); return nil })
+	return webhooks.Start(ctx)
 }
 
 // webhookHomes returns this region, and the regions without a ready node: their companies must be told too.
-func (n *Node) webhookHomes() []string {
-	homes := []string{string(n.self.Region)}
-	view := n.cluster.Snapshot()
-	for _, r := range n.regions.all() {
+func webhookHomes(own region.Name, all []region.Name, view *region.View) []string {
+	homes := []string{string(own)}
+	for _, r := range all {
 		ready := slices.ContainsFunc(view.In(r), func(m region.Member) bool { return m.State == region.Ready })
-		if r != n.self.Region && !ready {
+		if r != own && !ready {
 			homes = append(homes, string(r))
 		}
 	}
 	return homes
-}
-
-// ownsWebhooks reports whether this node delivers for the company: the node that also sweeps it.
-func (n *Node) ownsWebhooks(home, company string) bool {
-	return timesheet.Owner(n.cluster.Snapshot(), region.Name(home), company) == n.self.Node
 }

@@ -114,7 +114,7 @@ func (w *world) joinWithKey(t *testing.T, key []byte, want int) {
 		Self: region.Member{Node: gossip.NodeName("us-east", "seventh"), Region: "us-east"}, Addr: "127.0.0.1:0",
 		Seeds: []string{seed.GossipAddr}, Label: filepath.Base(w.cluster.Dir()), Keys: [][]byte{key},
 	}, gossip.Deps{
-		Cluster: cluster, Log: discard, Meter: noMeter.Meter(""), Switches: switches.All, MergeSwitch: switches.Merge,
+		Cluster: cluster, Log: discard, Meter: noMeter, Switches: switches.All, MergeSwitch: switches.Merge,
 	})
 	if err != nil {
 		t.Fatal(err)

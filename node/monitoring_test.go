@@ -98,7 +98,7 @@ func timeClocks(t *testing.T) (url string) {
 	t.Cleanup(func() { _ = telemetry.Shutdown(context.Background()) }) // it sends nothing
 	_, err = gateway.New(gateway.Config{
 		Company: "acme", Folder: t.TempDir(), Terminals: gateway.Terminals{"CJ9H194460043": {Zone: "UTC", Secret: "k4Hd82mPq1"}},
-	}, gateway.Deps{Log: discard, Clock: time.Now, Meters: telemetry.MeterProvider})
+	}, gateway.Deps{Log: discard, Clock: time.Now, Meter: telemetry.MeterProvider})
 	if err != nil {
 		t.Fatal(err)
 	}

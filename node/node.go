@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
+	"net/http"
 	"runtime"
 	"time"
 
@@ -20,6 +21,7 @@ import (
 	"github.com/punchclock/punchclock/node/feed"
 	"github.com/punchclock/punchclock/node/health"
 	"github.com/punchclock/punchclock/node/httpapi"
+	"github.com/punchclock/punchclock/node/listener"
 	"github.com/punchclock/punchclock/node/peer"
 	"github.com/punchclock/punchclock/node/peer/peerpb"
 	"github.com/punchclock/punchclock/node/sources"
@@ -50,15 +52,14 @@ type Node struct {
 	self  region.Member
 
 	// What exists from New on.
-	monitor     *health.Monitor
-	cluster     *region.Cluster
-	switches    region.Switches
-	gate        *admission.Gate // lets requests in
-	idle        *admission.Idle // paces the gate
-	levels      *admission.Levels
-	connections *connections // to the public listener
-	closer      closer
-	failed      chan error // a listener that ended by itself
+	monitor  *health.Monitor
+	cluster  *region.Cluster
+	switches region.Switches
+	gate     *admission.Gate // lets requests in
+	idle     *admission.Idle // paces the gate
+	levels   *admission.Levels
+	closer   closer
+	failed   chan error // a listener that ended by itself
 
 	// The parts, in the order of their start.
 	telemetry *tracing.Telemetry
@@ -67,7 +68,7 @@ type Node struct {
 	regions   *knownRegions
 	directory *region.Directory
 	verifier  *auth.Verifier
-	links     *auth.Verifier // of operators alone; nil without --ops-links-file
+	operators operators
 	peers     *peer.Client
 	folder    *timesheet.Folder // nil when the node does not fold
 	dispatch  *dispatch.Dispatch
@@ -76,7 +77,7 @@ type Node struct {
 	watcher   *health.Watcher
 	sources   *sources.Tracker
 	feed      *feed.Feed
-	webhooks  *feed.Sender
+	reporter  reporter
 	console   *console.Console
 	figures   func() (*peerpb.FiguresResponse, error) // what this node has counted
 	api       *httpapi.API
@@ -104,13 +105,11 @@ func New(cfg config.Node, deps Deps) (*Node, error) {
 	if err != nil {
 		return nil, err
 	}
-	// Devices must not use up the files: the node could then connect neither to the database nor to its peers.
-	maxConnections := min(cfg.Public.MaxConnections, openFiles()/10*9)
 	name := gossip.NodeName(cfg.Region, cfg.Name)
 	log := deps.Log.With("node", name, "region", cfg.Region)
 	n := &Node{
 		cfg: cfg, log: log, clock: deps.Clock, monitor: health.NewMonitor(log), cluster: new(region.Cluster),
-		gate: gate, idle: idle, connections: newConnections(maxConnections, gate.EnterConnection),
+		gate: gate, idle: idle,
 		self: region.Member{ // PeerAddr follows once the peer listener is bound
 			Node: name, Region: home, PublicURL: cfg.Public.URL, PublicAddrs: publicAddrs(cfg.Public.Addresses), Weight: cfg.Weight,
 			Release: Version,
@@ -178,4 +177,29 @@ func (n *Node) start(ctx context.Context) error {
 	n.monitor.Set(health.Starting, "")
 	n.log.InfoContext(ctx, "started", "public", n.publicAddr, "engine", string(n.db.Engine), "companies", n.directory.Len())
 	return nil
+}
+
+// serve listens and serves until the node is closed.
+func (n *Node) serve(ctx context.Context, name string, cfg listener.Config, door *listener.Door, server *http.Server) (*listener.Listener, error) {
+	l, err := listener.New(cfg, listener.Deps{
+		Server: server, Door: door, Log: n.log, Failed: func(err error) { n.failed <- fmt.Errorf("%s listener: %w", name, err) },
+	})
+	if err == nil {
+		err = l.Start(ctx)
+	}
+	if err != nil {
+		return nil, err
+	}
+	n.closer.add(name+" listener", reserveForGossip, func(ctx context.Context) error {
+		if l.Close(ctx) {
+			return nil
+		}
+		// A client has never finished its request, or the caller of a punch will retry.
+		n.log.WarnContext(ctx, "closed connections that did not end", "listener", name)
+		if n.api != nil && n.api.InFlight() > 0 {
+			return errors.New("gave up punches in flight")
+		}
+		return nil
+	})
+	return l, nil
 }

@@ -29,6 +29,21 @@ func (c *closer) add(name string, reserve time.Duration, stop func(context.Conte
 	c.parts = append(c.parts, part{name, reserve, stop})
 }
 
+// goUntilClosed runs a loop until the node is closed.
+func (c *closer) goUntilClosed(ctx context.Context, name string, loop func(context.Context)) {
+	ctx, cancel := context.WithCancel(context.WithoutCancel(ctx))
+	done := make(chan struct{})
+	go func() {
+		defer close(done)
+		loop(ctx)
+	}()
+	c.add(name, 0, func(context.Context) error {
+		cancel()
+		<-done
+		return nil
+	})
+}
+
 // addLast adds a part that is closed after all others except the first, telemetry, which records how it went.
 func (c *closer) addLast(name string, stop func(context.Context) error) {
 	c.parts = slices.Insert(c.parts, min(1, len(c.parts)), part{name, 0, stop})

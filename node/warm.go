@@ -2,10 +2,12 @@ package node
 
 import (
 	"context"
+	"log/slog"
 	"math/rand/v2"
 	"sync"
 	"time"
 
+	"github.com/punchclock/punchclock/node/peer"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -30,7 +32,7 @@ const (
 // warmUp opens what the first punches of each home need: connections to the database with prepared statements, and
 // connections to peers. What cannot be reached is logged and left.
 func (n *Node) warmUp(ctx context.Context) error {
-	warm := &warmth{node: n, called: make(map[string]time.Time)}
+	warm := &warmth{own: n.self.Region, members: n.members, client: n.peers, log: n.log, called: make(map[string]time.Time)}
 	first, cancel := context.WithTimeout(ctx, warmUpTimeout)
 	defer cancel()
 	var parts sync.WaitGroup
@@ -45,15 +47,20 @@ func (n *Node) warmUp(ctx context.Context) error {
 	})
 	parts.Go(func() { warm.peers(first) })
 	parts.Wait()
-	n.goUntilClosed(ctx, "connections to peers", warm.keep)
-	n.goUntilClosed(ctx, "directory of companies", n.keepDirectory)
+	n.closer.goUntilClosed(ctx, "connections to peers", warm.keep)
+	n.closer.goUntilClosed(ctx, "directory of companies", func(ctx context.Context) {
+		keepDirectory(ctx, n.log, func() error { return n.db.Homes(ctx, n.cfg.Directory.Capacity, n.directory.Put) })
+	})
 	return ctx.Err()
 }
 
 // warmth keeps the connections to peers open. Only one goroutine uses it at a time.
 type warmth struct {
-	node   *Node
-	called map[string]time.Time // by the peer's name, which a restart changes
+	own     region.Name
+	members func() []region.Member
+	client  *peer.Client
+	log     *slog.Logger
+	called  map[string]time.Time // by the peer's name, which a restart changes
 }
 
 // keep calls each peer now and then, until ctx ends.
@@ -76,9 +83,9 @@ func (w *warmth) peers(ctx context.Context) {
 	present := make(map[string]time.Time, len(w.called))
 	turn := make(chan struct{}, warmParallel)
 	var calls sync.WaitGroup
-	for _, m := range w.node.members() {
+	for _, m := range w.members() {
 		// Punches of this region's homes stay here. A node that starts is called as well: it is ready in a moment.
-		if m.Region == w.node.self.Region || m.PeerAddr == "" || m.State == region.Draining {
+		if m.Region == w.own || m.PeerAddr == "" || m.State == region.Draining {
 			continue
 		}
 		present[m.Node] = w.called[m.Node]
@@ -100,21 +107,21 @@ func (w *warmth) peers(ctx context.Context) {
 func (w *warmth) call(ctx context.Context, m *region.Member) {
 	ctx, cancel := context.WithTimeout(ctx, warmCall)
 	defer cancel()
-	if err := w.node.peers.Warm(ctx, string(m.Region), m.PeerAddr); err != nil {
-		w.node.log.DebugContext(ctx, "no connection to a peer yet", "peer", m.Node, "error", err)
+	if err := w.client.Warm(ctx, string(m.Region), m.PeerAddr); err != nil {
+		w.log.DebugContext(ctx, "no connection to a peer yet", "peer", m.Node, "error", err)
 	}
 }
 
 // keepDirectory reads all homes again and again, until ctx ends. Nodes that started together do not read together.
-func (n *Node) keepDirectory(ctx context.Context) {
+func keepDirectory(ctx context.Context, log *slog.Logger, read func() error) {
 	for {
 		select {
 		case <-ctx.Done():
 			return
 		case <-time.After(directoryEvery/2 + rand.N(directoryEvery)):
 		}
-		if err := n.db.Homes(ctx, n.cfg.Directory.Capacity, n.directory.Put); err != nil && ctx.Err() == nil {
-			n.log.InfoContext(ctx, "the homes of the companies cannot be read again; known ones stay in use", "error", err)
+		if err := read(); err != nil && ctx.Err() == nil {
+			log.InfoContext(ctx, "the homes of the companies cannot be read again; known ones stay in use", "error", err)
 		}
 	}
 }

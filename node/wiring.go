@@ -3,11 +3,13 @@ package node
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"net/http"
 	"slices"
 	"time"
 
+	"go.opentelemetry.io/otel/metric"
 	metricnoop "go.opentelemetry.io/otel/metric/noop"
 	"go.opentelemetry.io/otel/trace"
 
@@ -15,12 +17,17 @@ import (
 	"github.com/punchclock/punchclock/node/admission"
 	"github.com/punchclock/punchclock/node/auth"
 	"github.com/punchclock/punchclock/node/batcher"
+	"github.com/punchclock/punchclock/node/certs"
+	"github.com/punchclock/punchclock/node/config"
+	"github.com/punchclock/punchclock/node/console"
 	"github.com/punchclock/punchclock/node/controls"
 	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/dispatch"
 	"github.com/punchclock/punchclock/node/health"
 	"github.com/punchclock/punchclock/node/httpapi"
+	"github.com/punchclock/punchclock/node/listener"
 	"github.com/punchclock/punchclock/node/peer"
+	"github.com/punchclock/punchclock/node/peer/peerpb"
 	"github.com/punchclock/punchclock/node/sources"
 	"github.com/punchclock/punchclock/node/web"
 	"github.com/punchclock/punchclock/region"
@@ -38,6 +45,18 @@ func (n *Node) startTelemetry(ctx context.Context) (err error) {
 	return err
 }
 
+func (n *Node) meter() metric.Meter { return n.telemetry.MeterProvider.Meter("punchclock/node") }
+
+func (n *Node) startCertificates(context.Context) error {
+	set, err := certs.New(certs.DefaultConfig(), certs.Deps{Log: n.log, Meter: n.telemetry.MeterProvider})
+	if err != nil {
+		return err
+	}
+	n.closer.add("certificates", 0, func(context.Context) error { set.Close(); return nil })
+	n.certs, err = loadCertificates(set, &n.cfg)
+	return err
+}
+
 func (n *Node) startGate(context.Context) error {
 	err := n.idle.Open()
 	if err == nil {
@@ -51,21 +70,31 @@ func (n *Node) startOps(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	if err := n.openConsole(); err != nil {
+	// The parts that answer an operator start later. n.operators refuses every token until the node has started.
+	n.operators = operators{monitor: n.monitor, log: n.log}
+	n.figures = lately(func() (*peerpb.FiguresResponse, error) { return console.ReadFigures(n.telemetry.Metrics) })
+	n.console, err = console.New(console.DefaultConfig(), console.Deps{
+		Node: n.self.Node, Status: n.reporter.view, Members: n.members, Own: n.figures, Companies: n.reporter.storedCompanies, Log: n.log,
+		Ask: func(ctx context.Context, region, addr string) (*peerpb.FiguresResponse, error) {
+			return n.peers.Figures(ctx, region, addr)
+		},
+	})
+	if err != nil {
 		return err
 	}
 	handler, err := adminapi.New(adminapi.Config{
 		Node: n.self.Node, Region: string(n.self.Region), Version: Version,
 	}, adminapi.Deps{
-		NotReady: n.monitor.NotReady, Metrics: n.telemetry.MetricsHandler, Operator: n.operator, Status: n.status,
-		Set: n.set, StoreDrill: n.storeDrill, Keyrings: n.keyrings, Pages: pages, Events: n.console, Log: n.log, Clock: n.clock,
+		NotReady: n.monitor.NotReady, Metrics: n.telemetry.MetricsHandler, Operator: n.operators.check, Status: n.reporter.status,
+		Set: n.operators.set, StoreDrill: n.reporter.storeDrill, Keyrings: n.reporter.keyrings,
+		Pages: pages, Events: n.console, Log: n.log, Clock: n.clock,
 	})
 	if err != nil {
 		return err
 	}
 	// There is no write timeout: a profile takes as long as its caller asks for.
-	_, err = n.serve(ctx, "operations", n.cfg.Ops.Addr, &http.Server{
-		Handler: handler, TLSConfig: n.opsServer(), ReadHeaderTimeout: headerTimeout,
+	_, err = n.serve(ctx, "operations", listener.Config{Addr: n.cfg.Ops.Addr}, nil, &http.Server{
+		Handler: handler, TLSConfig: n.certs.opsServer(n.cfg.Ops.Addr), ReadHeaderTimeout: listener.HeaderTimeout,
 		IdleTimeout: 2 * time.Minute, // scrapers come every few seconds
 	})
 	return err
@@ -121,33 +150,22 @@ func (n *Node) startRegions(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	n.goUntilClosed(ctx, "list of regions", n.regions.keepFresh)
+	n.closer.goUntilClosed(ctx, "list of regions", n.regions.keepFresh)
 	return nil
-}
-
-// goUntilClosed runs a loop until the node is closed.
-func (n *Node) goUntilClosed(ctx context.Context, name string, loop func(context.Context)) {
-	ctx, cancel := context.WithCancel(context.WithoutCancel(ctx))
-	done := make(chan struct{})
-	go func() {
-		defer close(done)
-		loop(ctx)
-	}()
-	n.closer.add(name, 0, func(context.Context) error {
-		cancel()
-		<-done
-		return nil
-	})
 }
 
 func (n *Node) startDirectory(ctx context.Context) (err error) {
 	cfg := region.DefaultDirectoryConfig()
 	cfg.Capacity, cfg.RefreshAfter = n.cfg.Directory.Capacity, n.cfg.Directory.Refresh
-	if n.directory, err = region.NewDirectory(cfg, n.db); err != nil {
+	if n.directory, err = region.NewDirectory(cfg, region.DirectoryDeps{Source: n.db}); err != nil {
 		return err
 	}
 	n.closer.add("company directory", 0, func(context.Context) error { n.directory.Close(); return nil })
-	if err := n.observe(); err != nil {
+	err = errors.Join(
+		observeDirectory(n.meter(), n.directory), observeHealth(n.meter(), n.monitor, n.watcher, n.controls),
+		observeRegions(n.meter(), n.cluster, n.regions, n.evacuated), observeAdmission(n.meter(), n.gate, n.levels),
+	)
+	if err != nil {
 		return err
 	}
 	return n.db.Homes(ctx, cfg.Capacity, n.directory.Put)
@@ -173,16 +191,16 @@ func (n *Node) startTokens(ctx context.Context) (err error) {
 		n.log.ErrorContext(ctx, "--ops-links-file cannot be read, so its operators are refused; repair it and restart the node", "error", err)
 		return nil
 	}
-	n.links = links
+	n.operators.links = links
 	n.closer.add("links of operators", 0, func(context.Context) error { links.Close(); return nil })
 	return nil
 }
 
 // startDispatch joins directory, router, batchers, writer and peers: the way of a punch through this node.
 func (n *Node) startDispatch(context.Context) (err error) {
-	n.peers = peer.NewClient(n.peerClient())
+	n.peers = peer.NewClient(peer.ClientDeps{TLS: n.certs.peerClient(n.cfg.Deployment)})
 	n.closer.add("peer client", 0, func(context.Context) error { n.peers.Close(); return nil })
-	if err := n.observePeers(); err != nil {
+	if err := observePeers(n.meter(), n.peers); err != nil {
 		return err
 	}
 	rates, err := admission.NewRates(admission.RatesConfig{
@@ -218,6 +236,9 @@ func (n *Node) startDispatch(context.Context) (err error) {
 
 func (n *Node) members() []region.Member { return n.cluster.Snapshot().Members() }
 
+// evacuated reports whether the operator has the region out of service.
+func (n *Node) evacuated(r region.Name) bool { return n.switches.Evacuated(r, n.clock()) }
+
 func (n *Node) present(node string) bool {
 	return slices.ContainsFunc(n.members(), func(m region.Member) bool { return m.Node == node })
 }
@@ -239,15 +260,18 @@ func (n *Node) startPeers(ctx context.Context) error {
 	if n.cfg.Alone {
 		return nil // in plain text every user of this machine could punch for everybody
 	}
-	addr, err := n.serve(ctx, "peer", n.cfg.Peer.Addr, n.peerServer())
+	server := n.certs.peerServer(n.cfg.Deployment, peer.Deps{
+		Home: n.dispatch, Gate: n.gate, Tracer: n.telemetry.TracerProvider, Figures: n.figures,
+	})
+	l, err := n.serve(ctx, "peer", listener.Config{Addr: n.cfg.Peer.Addr}, nil, server)
 	if err == nil {
-		n.self.PeerAddr = cmp.Or(n.cfg.Peer.Advertise, addr.String())
+		n.self.PeerAddr = cmp.Or(n.cfg.Peer.Advertise, l.Addr())
 	}
 	return err
 }
 
 func (n *Node) startGossip(ctx context.Context) error {
-	keys, again, err := n.gossipKeys()
+	keys, again, err := gossipKeys(&n.cfg, n.log)
 	if err != nil {
 		return err
 	}
@@ -255,7 +279,7 @@ func (n *Node) startGossip(ctx context.Context) error {
 		Self: n.self, Addr: n.cfg.Gossip.Addr, Advertise: n.cfg.Gossip.Advertise,
 		Seeds: n.cfg.Gossip.Seeds, Label: n.cfg.Deployment, Keys: keys,
 	}, gossip.Deps{
-		Cluster: n.cluster, Log: n.log, Meter: n.telemetry.MeterProvider.Meter("punchclock/gossip"),
+		Cluster: n.cluster, Log: n.log, Meter: n.telemetry.MeterProvider,
 		Load: n.load, Keys: again,
 		Switches: n.switches.All, MergeSwitch: n.controls.Merge,
 	})
@@ -273,6 +297,11 @@ func (n *Node) startGossip(ctx context.Context) error {
 }
 
 func (n *Node) startControls(ctx context.Context) error {
+	n.reporter = reporter{
+		self: n.self, cluster: n.cluster, switches: &n.switches, regions: n.regions, gate: n.gate, dispatch: n.dispatch,
+		gossip: n.gossip, db: n.db, log: n.log, clock: n.clock,
+	}
+	n.operators.verifier, n.operators.controls, n.operators.regions = n.verifier, n.controls, n.regions
 	n.closer.add("console", 0, func(context.Context) error { n.console.Close(); return nil }) // it asks all parts that start before
 	n.closer.add("controls", reserveForGossip, func(context.Context) error { n.controls.Close(); return nil })
 	return n.controls.Start(ctx)
@@ -300,7 +329,7 @@ func (n *Node) startSources(ctx context.Context) (err error) {
 func (n *Node) startPublic(ctx context.Context) error {
 	reads := dispatch.Reads{Directory: n.directory, Store: n.db}
 	pages, err := web.New(web.Config{
-		Origins: n.cfg.Public.Origins, AssetBaseURL: n.cfg.AssetBaseURL, EmployeeClaim: n.cfg.Tokens.EmployeeClaim, Issuer: n.issuer(),
+		Origins: n.cfg.Public.Origins, AssetBaseURL: n.cfg.AssetBaseURL, EmployeeClaim: n.cfg.Tokens.EmployeeClaim, Issuer: issuer(&n.cfg),
 	})
 	if err != nil {
 		return err
@@ -309,7 +338,7 @@ func (n *Node) startPublic(ctx context.Context) error {
 		Node: n.self.Node, Region: n.self.Region, PunchTimeout: n.cfg.PunchTimeout, MaxBody: n.cfg.Public.MaxBody,
 		Secure: n.certs.public != nil, Origins: n.cfg.Public.Origins,
 	}, httpapi.Deps{
-		Gate: n.gate, Levels: n.levels, ResendSince: n.db.ResendSince, Arrival: arrival, Full: n.dispatch.Full, Recorder: n.dispatch, Reader: reads, Auth: n.verifier, Cluster: n.cluster,
+		Gate: n.gate, Levels: n.levels, ResendSince: n.db.ResendSince, Arrival: listener.Arrival, Full: n.dispatch.Full, Recorder: n.dispatch, Reader: reads, Auth: n.verifier, Cluster: n.cluster,
 		Homes: reads, Attendance: n.db, Timesheet: n.db, Corrected: n.corrected(), Roster: n.db, Sessions: n.db, Contacts: n.sources, Feed: n.feed, Exports: n.db, Pages: pages,
 		Ready: n.monitor.Ready, Draining: n.monitor.Leaving, ClockWrong: func() bool { return n.monitor.Has(health.WrongClock) },
 		Clock: n.clock, Log: n.log, Tracer: n.telemetry.TracerProvider, Meter: n.telemetry.MeterProvider,
@@ -320,26 +349,26 @@ func (n *Node) startPublic(ctx context.Context) error {
 	n.closer.add("public API", 0, func(context.Context) error { api.Close(); return nil })
 	server := &http.Server{
 		Handler:           api,
-		ConnContext:       withArrival,
-		TLSConfig:         n.publicServer(),
-		ReadHeaderTimeout: headerTimeout,
+		TLSConfig:         n.certs.publicServer(),
+		ReadHeaderTimeout: listener.HeaderTimeout,
 		ReadTimeout:       30 * time.Second,                    // 1 MiB on a slow mobile network
 		WriteTimeout:      30*time.Second + n.cfg.PunchTimeout, // counted from the end of the headers, so it includes the read
 		IdleTimeout:       2 * time.Minute,                     // devices come back within the rush, balancers close after a minute or so
 		MaxHeaderBytes:    16 << 10,                            // a token is about 1 kB
 	}
-	n.connections.door = &door{judge: api.AtDoor, wasted: n.gate.WasteConnection, timeout: server.IdleTimeout}
-	addr, err := n.serveConnections(ctx, "public", n.cfg.Public.Addr, server, n.connections)
-	if err == nil {
-		n.api, n.publicAddr = api, addr.String()
-		n.certs.public.Obtain()
+	door := &listener.Door{Judge: api.AtDoor, Connect: n.gate.EnterConnection, Wasted: n.gate.WasteConnection, Timeout: server.IdleTimeout}
+	l, err := n.serve(ctx, "public", listener.Config{Addr: n.cfg.Public.Addr, MaxConnections: n.cfg.Public.MaxConnections}, door, server)
+	if err != nil {
+		return err
 	}
-	return err
+	n.api, n.publicAddr = api, l.Addr()
+	n.certs.public.Obtain()
+	return observeConnections(n.meter(), l)
 }
 
 // issuer is where people sign in on the pages, or nil.
-func (n *Node) issuer() *web.Issuer {
-	s, tokens := &n.cfg.SignIn, &n.cfg.Tokens
+func issuer(cfg *config.Node) *web.Issuer {
+	s, tokens := &cfg.SignIn, &cfg.Tokens
 	if s.ClientID == "" {
 		return nil
 	}
@@ -351,7 +380,7 @@ func (n *Node) issuer() *web.Issuer {
 // load is what this node tells its peers once a second.
 func (n *Node) load() region.Load {
 	load := n.dispatch.Load()
-	load.DatabaseAway, load.HomeStuck = n.watcher.DatabaseAway(), slices.Contains(n.stuckHomes(), n.self.Region)
+	load.DatabaseAway, load.HomeStuck = n.watcher.DatabaseAway(), slices.Contains(stuckHomes(n.dispatch), n.self.Region)
 	load.Refuses = n.gate.State().Limit > 0
 	load.Level = n.levels.Level() // this question each second moves the level of a node that no one asks
 	return load

@@ -105,12 +105,15 @@ func (e *unknownError) Is(target error) bool {
 	return target == ErrUnknownCompany || target == otter.ErrNotFound
 }
 
+// DirectoryDeps is what a Directory reads.
+type DirectoryDeps struct{ Source Source }
+
 // NewDirectory returns a Directory that reads the source. The caller must close it.
-func NewDirectory(cfg DirectoryConfig, source Source) (*Directory, error) {
+func NewDirectory(cfg DirectoryConfig, deps DirectoryDeps) (*Directory, error) {
 	if err := cfg.Validate(); err != nil {
 		return nil, err
 	}
-	d := &Directory{source: source}
+	d := &Directory{source: deps.Source}
 	var err error
 	d.homes, err = otter.New(&otter.Options[string, entry]{
 		MaximumSize:       cfg.Capacity,

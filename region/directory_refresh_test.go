@@ -100,7 +100,7 @@ func TestCapacityIsALimit(t *testing.T) {
 func TestCloseEndsReads(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		s := &table{homes: map[string]Home{"acme": oldHome}}
-		d, err := NewDirectory(DefaultDirectoryConfig(), s)
+		d, err := NewDirectory(DefaultDirectoryConfig(), DirectoryDeps{Source: s})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -133,7 +133,7 @@ func TestDirectoryStartStopStress(t *testing.T) {
 	defer goleak.VerifyNone(t, goleak.IgnoreCurrent())
 	s := &table{homes: map[string]Home{"acme": oldHome}}
 	for range 50 {
-		d, err := NewDirectory(DefaultDirectoryConfig(), s)
+		d, err := NewDirectory(DefaultDirectoryConfig(), DirectoryDeps{Source: s})
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -58,7 +58,7 @@ func (s *table) readCount() int {
 
 func mustDirectory(t testing.TB, cfg DirectoryConfig, s Source) *Directory {
 	t.Helper()
-	d, err := NewDirectory(cfg, s)
+	d, err := NewDirectory(cfg, DirectoryDeps{Source: s})
 	if err != nil {
 		t.Fatalf("NewDirectory: %v", err)
 	}
@@ -91,7 +91,7 @@ func TestDirectoryConfigIsChecked(t *testing.T) {
 		{Capacity: 1, RefreshAfter: 0, ExpireAfter: time.Hour},
 		{Capacity: 1, RefreshAfter: time.Hour, ExpireAfter: time.Hour},
 	} {
-		if d, err := NewDirectory(bad, &table{}); err == nil {
+		if d, err := NewDirectory(bad, DirectoryDeps{Source: &table{}}); err == nil {
 			d.Close()
 			t.Errorf("%+v is accepted", bad)
 		}

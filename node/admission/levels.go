@@ -80,7 +80,10 @@ func NewLevels(deps LevelsDeps) (*Levels, error) {
 }
 
 // Level returns the level at which the node serves.
-func (l *Levels) Level() uint8 { return max(l.deps.Manual(), l.Own()) }
+func (l *Levels) Level() uint8 { return max(l.Manual(), l.Own()) }
+
+// Manual returns the level that an operator has set.
+func (l *Levels) Manual() uint8 { return l.deps.Manual() }
 
 // Own returns the level that the node has chosen itself.
 func (l *Levels) Own() uint8 {

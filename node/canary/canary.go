@@ -85,8 +85,8 @@ func (cfg *Config) Validate() error {
 
 // Deps are what a Canary needs from its program.
 type Deps struct {
-	Log    *slog.Logger
-	Meters metric.MeterProvider
+	Log   *slog.Logger
+	Meter metric.MeterProvider
 }
 
 // Canary checks the service. Run it, or call Check.
@@ -120,7 +120,7 @@ func New(cfg Config, deps Deps) (*Canary, error) {
 		}
 	}
 	var err error
-	c.metrics, err = newMetrics(deps.Meters, c.paths)
+	c.metrics, err = newMetrics(deps.Meter, c.paths)
 	return c, err
 }
 

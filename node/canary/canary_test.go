@@ -43,7 +43,7 @@ func mustCanary(t *testing.T, cfg canary.Config) (*canary.Canary, func() string)
 	}
 	t.Cleanup(func() { _ = telemetry.Shutdown(context.Background()) }) // it sends nothing
 	cfg.Employee, cfg.Every, cfg.Timeout = "canary", time.Minute, 10*time.Second
-	c, err := canary.New(cfg, canary.Deps{Log: slog.New(slog.DiscardHandler), Meters: telemetry.MeterProvider})
+	c, err := canary.New(cfg, canary.Deps{Log: slog.New(slog.DiscardHandler), Meter: telemetry.MeterProvider})
 	if err != nil {
 		t.Fatal(err)
 	}

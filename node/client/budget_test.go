@@ -184,7 +184,7 @@ func TestAFullRegionIsNotAskedAround(t *testing.T) {
 			if asked != c.want {
 				t.Errorf("%s: asked %q, want %q", name, asked, c.want)
 			}
-			time.Sleep(restMax)
+			time.Sleep(maxCoolDown)
 			asked = ""
 			ctx, cancel := context.WithTimeout(t.Context(), time.Second)
 			defer cancel()
@@ -203,7 +203,7 @@ func TestFailedEndpointsRestLonger(t *testing.T) {
 		for failure := range 6 {
 			now := time.Now()
 			e.failed(0, now, defaultCoolDown)
-			longest := min(defaultCoolDown<<failure, restMax)
+			longest := min(defaultCoolDown<<failure, maxCoolDown)
 			if rest := e.until[0].Sub(now); rest < longest/2 || rest > longest {
 				t.Errorf("failure %d rests %s, want %s to %s", failure, rest, longest/2, longest)
 			}

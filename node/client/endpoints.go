@@ -10,8 +10,8 @@ import (
 // none is the index of the endpoint before the first attempt.
 const none = -1
 
-// restMax bounds the time for which calls skip an endpoint. An endpoint that works again is used again within a minute.
-const restMax = time.Minute
+// maxCoolDown bounds the time for which calls skip an endpoint. An endpoint that works again is used within a minute.
+const maxCoolDown = time.Minute
 
 // endpoints are base URLs in order of preference, with the time until which calls skip each.
 type endpoints struct {
@@ -94,8 +94,8 @@ func (e *endpoints) skipRegion(i int, until time.Time) {
 func (e *endpoints) failed(i int, now time.Time, coolDown time.Duration) {
 	e.mu.Lock()
 	defer e.mu.Unlock()
-	const doublings = 8 // enough to reach restMax from any sensible cool-down
-	rest := min(coolDown<<min(e.failures[i], doublings), max(restMax, coolDown))
+	const doublings = 8 // enough to reach maxCoolDown from any sensible cool-down
+	rest := min(coolDown<<min(e.failures[i], doublings), max(maxCoolDown, coolDown))
 	e.failures[i]++
 	e.until[i] = now.Add(rest/2 + rand.N(rest/2+1))
 }

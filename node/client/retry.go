@@ -55,7 +55,7 @@ func (c *Client) do(
 			c.http.CloseIdleConnections() // behind a load balancer a new connection may reach another node
 			continue
 		}
-		c.rest(list, i, err)
+		c.coolDown(list, i, err)
 		wait, now := c.budget.retry(time.Now(), c.wait(attempts, err), time.Until(deadline))
 		if !now {
 			err.RetryAfter = wait
@@ -74,12 +74,12 @@ func (c *Client) attempt(ctx context.Context, timeout time.Duration, endpoint st
 	return try(ctx, endpoint)
 }
 
-// rest lets calls skip the endpoint of a failed attempt. An overloaded answer with a Retry-After is about the region: its
+// coolDown skips the endpoint of a failed attempt. An overloaded answer with a Retry-After is about the region: its
 // nodes tell each other when they are full, so asking the next one at once would only add load. Without a Retry-After the
 // endpoint itself failed, or asks the device to go elsewhere.
-func (c *Client) rest(list *endpoints, i int, err *Error) {
+func (c *Client) coolDown(list *endpoints, i int, err *Error) {
 	now := time.Now()
-	after := min(err.RetryAfter, restMax)
+	after := min(err.RetryAfter, maxCoolDown)
 	switch {
 	case err.Status == http.StatusTooManyRequests || err.Status == http.StatusRequestTimeout:
 		// The answer is about the caller or the request, and any endpoint would give it.

@@ -41,7 +41,7 @@ func (s *store) record(company, employee string, kind punch.Kind, at time.Time) 
 func (s *store) rebuild(company string, from, to attendance.Date) timesheet.Progress {
 	s.tb.Helper()
 	p, err := timesheet.Rebuild{
-		Home: foldHome, Company: company, From: from, To: to, Chunk: 10, Now: time.Now,
+		Home: foldHome, Company: company, From: from, To: to, Chunk: 10, Clock: time.Now,
 	}.Run(s.ctx, Present{s.DB})
 	if err != nil {
 		s.tb.Fatal(err)
@@ -261,7 +261,7 @@ func TestFoldsStopWhileTheCompanyMoves(t *testing.T) {
 			t.Fatal(err)
 		}
 		for _, home := range []region.Name{foldHome, "eu-west"} {
-			_, err := timesheet.Rebuild{Home: home, Company: company, From: date, To: date, Chunk: 10, Now: time.Now}.Run(s.ctx, Present{s.DB})
+			_, err := timesheet.Rebuild{Home: home, Company: company, From: date, To: date, Chunk: 10, Clock: time.Now}.Run(s.ctx, Present{s.DB})
 			if !errors.Is(err, timesheet.ErrMoving) && err != nil {
 				t.Errorf("fold in %s during the move: %v", home, err)
 			}

@@ -89,7 +89,7 @@ func TestAHistoryEndsLikeARebuild(t *testing.T) {
 			}
 		}
 		check := timesheet.Rebuild{
-			Home: foldHome, Company: company, From: first - 1, To: first + 3, Chunk: 9, Now: time.Now,
+			Home: foldHome, Company: company, From: first - 1, To: first + 3, Chunk: 9, Clock: time.Now,
 		}
 		for deadline := time.Now().Add(time.Minute); ; time.Sleep(500 * time.Millisecond) {
 			c := &timesheet.Comparison{Store: Present{s.DB}}

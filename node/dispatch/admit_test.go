@@ -200,7 +200,7 @@ func TestDevicesOfASuspendedCompanyKeepAndSpreadTheirPunches(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		const devices = 500
 		db := &companies{home: home("us-east", 1)}
-		directory, err := region.NewDirectory(region.DefaultDirectoryConfig(), db)
+		directory, err := region.NewDirectory(region.DefaultDirectoryConfig(), region.DirectoryDeps{Source: db})
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -39,7 +39,7 @@ func openBatcher(home region.Name, kind string, w Writer) (Batcher, error) {
 func mustNode(t *testing.T, write punchtest.Write, candidates []region.Candidate) *Dispatch {
 	t.Helper()
 	w := &world{cached: home(punchtest.Home, 1), candidate: candidates}
-	client := peer.NewClient(nil)
+	client := peer.NewClient(peer.ClientDeps{})
 	t.Cleanup(client.Close)
 	d, err := New(Config{MaxFutureSkew: time.Minute, CallTimeout: 5 * time.Second, Capacity: 10}, Deps{
 		Directory: w, Router: w, Store: w, Peers: client, Present: func(string) bool { return true },

@@ -41,8 +41,8 @@ type WebhookState struct {
 
 // Bounds of a Sender.
 const (
-	// lanes is how many changes of a webhook are on their way at once, each of another employee.
-	lanes = 8
+	// workers is how many changes of a webhook are on their way at once, each of another employee.
+	workers = 8
 	// batch is the most changes that a pass takes on. After a crash at most so many are delivered again.
 	batch = 200
 	// maxWaiting bounds the deliveries that wait for one webhook. With more, no new change is taken on.
@@ -249,7 +249,7 @@ type passRun struct {
 	webhook *Webhook
 	pause   *pause
 
-	mu       sync.Mutex      // guards the fields below while lanes run
+	mu       sync.Mutex      // guards the fields below while workers run
 	blocked  map[string]bool // employees with an earlier change that is not delivered
 	keep     []Delivery
 	accepted []int64 // earlier deliveries that are done
@@ -312,19 +312,19 @@ func (r *passRun) takeOn(ctx context.Context) error {
 
 // deliver sends the changes, those of one employee one after the other.
 func (r *passRun) deliver(ctx context.Context, list []task) {
-	var byLane [lanes][]task
+	var byWorker [workers][]task
 	for _, t := range list {
 		h := fnv.New32a()
 		_, _ = h.Write([]byte(t.so.Employee)) // never fails
-		n := h.Sum32() % lanes
-		byLane[n] = append(byLane[n], t)
+		n := h.Sum32() % workers
+		byWorker[n] = append(byWorker[n], t)
 	}
 	var all sync.WaitGroup
-	for _, lane := range byLane {
-		if len(lane) > 0 {
+	for _, tasks := range byWorker {
+		if len(tasks) > 0 {
 			all.Go(func() {
-				for i := range lane {
-					r.one(ctx, &lane[i])
+				for i := range tasks {
+					r.one(ctx, &tasks[i])
 				}
 			})
 		}

@@ -172,7 +172,7 @@ func newHTTPClient(private bool, timeout time.Duration) *http.Client {
 		Timeout: timeout,
 		Transport: &http.Transport{
 			DialContext: dialer.DialContext, TLSHandshakeTimeout: timeout / 2, ForceAttemptHTTP2: true,
-			MaxIdleConnsPerHost: lanes, MaxConnsPerHost: 2 * lanes, IdleConnTimeout: time.Minute, MaxResponseHeaderBytes: 64 << 10,
+			MaxIdleConnsPerHost: workers, MaxConnsPerHost: 2 * workers, IdleConnTimeout: time.Minute, MaxResponseHeaderBytes: 64 << 10,
 		},
 		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
 	}

@@ -29,7 +29,7 @@ func TestTheGatewaySpeaksOnlyForTerminalsThatItHears(t *testing.T) {
 	now := time.Date(2026, 11, 28, 8, 0, 0, 0, time.UTC)
 	g, err := New(Config{
 		Company: "acme", Folder: t.TempDir(), Terminals: Terminals{"T1": {Zone: "UTC", From: "192.0.2.1"}},
-	}, Deps{Sender: c, Log: slog.New(slog.DiscardHandler), Clock: func() time.Time { return now }, Meters: noop.NewMeterProvider()})
+	}, Deps{Sender: c, Log: slog.New(slog.DiscardHandler), Clock: func() time.Time { return now }, Meter: noop.NewMeterProvider()})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -148,7 +148,7 @@ func victim() int {
 		panic(err)
 	}
 	g, err := gateway.New(config(os.Getenv(victimFolder)), gateway.Deps{
-		Sender: c, Log: slog.New(slog.NewTextHandler(os.Stderr, nil)), Clock: time.Now, Meters: noop.NewMeterProvider(),
+		Sender: c, Log: slog.New(slog.NewTextHandler(os.Stderr, nil)), Clock: time.Now, Meter: noop.NewMeterProvider(),
 	})
 	if err != nil {
 		panic(err)

@@ -51,8 +51,8 @@ type Deps struct {
 	Sender  Sender
 	Log     *slog.Logger
 	Clock   func() time.Time
-	Meters  metric.MeterProvider
-	Metrics http.Handler // serves what Meters has collected
+	Meter   metric.MeterProvider
+	Metrics http.Handler // serves what Meter has collected
 }
 
 // Gateway serves terminals and sends their punches.

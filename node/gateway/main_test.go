@@ -56,7 +56,7 @@ func mustGateway(tb testing.TB, cfg gateway.Config, change ...func(*gateway.Deps
 	if err != nil {
 		tb.Fatal(err)
 	}
-	deps := gateway.Deps{Sender: c, Log: slog.New(slog.DiscardHandler), Clock: time.Now, Meters: noop.NewMeterProvider()}
+	deps := gateway.Deps{Sender: c, Log: slog.New(slog.DiscardHandler), Clock: time.Now, Meter: noop.NewMeterProvider()}
 	for _, f := range change {
 		f(&deps)
 	}

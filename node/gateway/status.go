@@ -68,7 +68,7 @@ func (g *Gateway) status(ctx context.Context) status {
 
 // observe makes metrics of the status. None has a label for the terminal: a gateway may serve a thousand.
 func (g *Gateway) observe() error {
-	meter := g.deps.Meters.Meter("punchclock/gateway")
+	meter := g.deps.Meter.Meter("punchclock/gateway")
 	var errs [4]error
 	refused, err := meter.Int64ObservableCounter("punchclock.gateway.refused", metric.WithUnit("{request}"),
 		metric.WithDescription("Requests of terminals that are not in the settings of `punchclock gateway`."))

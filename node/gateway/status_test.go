@@ -19,7 +19,7 @@ func TestMetricsCountWhatIsNotRecorded(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer telemetry.Shutdown(context.Background()) //nolint:errcheck // it sends nothing
-	g := mustGateway(t, config(t.TempDir()), func(d *gateway.Deps) { d.Meters, d.Metrics = telemetry.MeterProvider, telemetry.MetricsHandler })
+	g := mustGateway(t, config(t.TempDir()), func(d *gateway.Deps) { d.Meter, d.Metrics = telemetry.MeterProvider, telemetry.MetricsHandler })
 	ask(g, "POST", upload, "", "7\t2026-11-28 08:51:00\t0\t1\r\nno line of a terminal")
 	ask(g, "GET", "/iclock/ping?SN=unknown", "", "")
 

@@ -20,7 +20,7 @@ const (
 	Starting   Cause = "starting"   // package node
 	WrongClock Cause = "clock"      // Watcher
 	NoDatabase Cause = "database"   // Watcher
-	Evacuated  Cause = "evacuation" // package evacuation
+	Evacuated  Cause = "evacuation" // package controls
 	draining   Cause = "draining"   // Drain
 )
 

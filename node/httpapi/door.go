@@ -52,7 +52,7 @@ func (a *API) enter(rt *route, metrics *routeMetrics, w http.ResponseWriter, r *
 }
 
 // arrival tells how a request has arrived. It ends the handler if the caller has left.
-func (a *API) arrival(metrics *routeMetrics, r *http.Request) (arrival Arrival) {
+func (a *API) arrival(metrics *routeMetrics, r *http.Request) (arrival admission.Arrival) {
 	if a.deps.Arrival != nil {
 		arrival = a.deps.Arrival(r.Context())
 	}
@@ -80,12 +80,6 @@ func (a *API) askGate(class admission.Class, token string, n int) (retryAfter ti
 
 // otherHomeSpread is the jitter of Retry-After for a full home in another region: several times the wait of its punches.
 const otherHomeSpread = 3 * time.Second
-
-// Arrival is how a request has arrived.
-type Arrival struct {
-	Left     bool // its caller has closed the connection
-	Admitted bool // by AtDoor
-}
 
 // refusal is an answer at the door.
 type refusal struct {

@@ -102,7 +102,7 @@ type Deps struct {
 	// ResendSince returns since when devices must send recorded punches again, or "". With nil, they never must.
 	ResendSince func() string
 	// Arrival tells how the request of a context has arrived. With nil, no caller has left.
-	Arrival func(ctx context.Context) Arrival
+	Arrival func(ctx context.Context) admission.Arrival
 	// Full reports whether a punch of a company would wait too long for its write. The API asks before it
 	// begins any work for the punch. With nil, none would.
 	Full    func(company string) (home region.Name, full bool)

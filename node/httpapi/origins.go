@@ -31,6 +31,7 @@ func (a *API) preflight(w http.ResponseWriter, r *http.Request) bool {
 	h.Set("Access-Control-Allow-Methods", "GET, POST, PUT, DELETE")
 	h.Set("Access-Control-Allow-Headers", requestHeaders)
 	h.Set("Access-Control-Max-Age", "7200") // browsers keep it for two hours at most
+	a.endIfLeaving(h)
 	w.WriteHeader(http.StatusNoContent)
 	return true
 }

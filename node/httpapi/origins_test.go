@@ -2,6 +2,7 @@ package httpapi
 
 import (
 	"net/http"
+	"net/http/httptest"
 	"slices"
 	"strings"
 	"testing"
@@ -39,6 +40,18 @@ func TestPagesOfTheDeploymentAloneMayCallFromABrowser(t *testing.T) {
 		if exposed := sent.header.Get("Access-Control-Expose-Headers"); test.want != "" && !strings.Contains(exposed, "Retry-After") {
 			t.Errorf("punch from %s: the page may read %q, want Retry-After among them", test.origin, exposed)
 		}
+	}
+}
+
+func TestAPreflightOfADrainingNodeEndsItsConnection(t *testing.T) {
+	const ours = "https://eu-west.clock.example"
+	h := newHarness(t, func(c *Config, _ *Deps) { c.Origins = []string{ours} })
+	h.draining.Store(true)
+	question, answer := httptest.NewRequestWithContext(t.Context(), http.MethodOptions, "/v1/punches", nil), httptest.NewRecorder()
+	question.Header = http.Header{"Origin": {ours}, "Access-Control-Request-Method": {"POST"}}
+	h.ServeHTTP(answer, question)
+	if got := answer.Header().Get("Connection"); answer.Code != http.StatusNoContent || got != "close" {
+		t.Errorf("status %d with Connection %q, want 204 with close", answer.Code, got)
 	}
 }
 

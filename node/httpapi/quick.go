@@ -16,32 +16,22 @@ import (
 
 const punchesPath = "/v1/punches"
 
-// Verdict is what AtDoor decides about a request.
-type Verdict int
-
-// The verdicts.
-const (
-	Pass     Verdict = iota // net/http reads the request, and the gate is asked later
-	Admitted                // net/http reads the request, and the gate has admitted it
-	Refused                 // the answer is the whole answer
-)
-
 // AtDoor asks the gate about a request before net/http reads it. The bytes must be all that has come on the connection
 // since the last answer. Only a punch that is wholly there and of the usual form is judged here. Whatever is unusual
 // passes. A punch that is admitted has waited for its turn. An answer overwrites the request.
 //
 // Under overload most requests are refused. net/http takes more than half of the time of a refusal: it parses, allocates,
 // and follows the connection's state. So the answer is made before. It has no Date, which RFC 9110 leaves open for 503.
-func (a *API) AtDoor(request []byte) (answer []byte, v Verdict) {
+func (a *API) AtDoor(request []byte) (answer []byte, v admission.Verdict) {
 	token, ok := plainPunch(request)
 	if !ok || a.deps.Draining() || a.deps.ClockWrong() { // these add headers to an answer
-		return nil, Pass
+		return nil, admission.Pass
 	}
 	start := time.Now()
 	wait := a.repeats.Hold(request)
 	if wait == 0 {
 		if wait, ok = a.askGate(admission.Interactive, token, 1); ok {
-			return nil, Admitted
+			return nil, admission.Admitted
 		}
 		a.repeats.Refused(request, wait)
 	}
@@ -53,7 +43,7 @@ func (a *API) AtDoor(request []byte) (answer []byte, v Verdict) {
 		answer = strconv.AppendInt(append(answer, uploadAfter+": "...), int64(math.Ceil(after.Seconds())), 10)
 		answer = append(answer, lineEnd...)
 	}
-	return append(answer, raw.body...), Refused
+	return append(answer, raw.body...), admission.Refused
 }
 
 // rawRefusal is an answer in HTTP/1.1. Further headers fit between head and body.

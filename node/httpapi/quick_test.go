@@ -29,7 +29,7 @@ func TestTheDoorAnswersAsTheHandlerDoes(t *testing.T) {
 	token := h.as(t, auth.Employee, "anna")
 	want := h.send(t, request{method: "POST", path: "/v1/punches", authorization: token, body: `{}`})
 	raw, verdict := h.AtDoor([]byte(rawPunch(token, `{}`)))
-	if verdict != Refused {
+	if verdict != admission.Refused {
 		t.Fatalf("the verdict of a full node is %d", verdict)
 	}
 	got, err := http.ReadResponse(bufio.NewReader(bytes.NewReader(raw)), nil)
@@ -64,9 +64,9 @@ func TestTheDoorAsksTheQueue(t *testing.T) {
 	})
 	for _, c := range []struct {
 		full    region.Name
-		verdict Verdict
+		verdict admission.Verdict
 		counted uint64
-	}{{"", Admitted, 0}, {"elsewhere", Refused, 0}, {h.cfg.Region, Refused, 1}} {
+	}{{"", admission.Admitted, 0}, {"elsewhere", admission.Refused, 0}, {h.cfg.Region, admission.Refused, 1}} {
 		full = c.full
 		_, verdict := h.AtDoor([]byte(rawPunch(h.as(t, auth.Employee, "anna"), string(full))))
 		if counted := gate.State().Counts[admission.Interactive].Refused; verdict != c.verdict || counted != c.counted {
@@ -80,7 +80,7 @@ func TestAnEarlyRepeatDoesNotReachTheGate(t *testing.T) {
 	gate := &fullGate{wait: time.Hour}
 	h := newHarness(t, func(_ *Config, deps *Deps) { deps.Gate = gate })
 	for i := range 3 {
-		if _, verdict := h.AtDoor([]byte(rawPunch("Bearer a.b.c", `{}`))); verdict != Refused || len(gate.asked) != 1 {
+		if _, verdict := h.AtDoor([]byte(rawPunch("Bearer a.b.c", `{}`))); verdict != admission.Refused || len(gate.asked) != 1 {
 			t.Errorf("press %d: verdict %d, and the gate was asked %d times; want Refused and once", i+1, verdict, len(gate.asked))
 		}
 	}
@@ -113,19 +113,19 @@ func TestWhatIsUnusualPassesTheDoor(t *testing.T) {
 		"a line without one": rawPunch(token, `{}`, "nothing"),
 		"nothing":            "",
 	} {
-		if answer, verdict := h.AtDoor([]byte(request)); verdict != Pass {
+		if answer, verdict := h.AtDoor([]byte(request)); verdict != admission.Pass {
 			t.Errorf("%s: verdict %d, %s", name, verdict, answer)
 		}
 	}
-	if _, verdict := h.AtDoor([]byte(rawPunch(token, `{}`, "Connection: keep-alive"))); verdict != Refused {
+	if _, verdict := h.AtDoor([]byte(rawPunch(token, `{}`, "Connection: keep-alive"))); verdict != admission.Refused {
 		t.Errorf("the usual form: verdict %d", verdict)
 	}
 	h.draining.Store(true)
-	if _, verdict := h.AtDoor([]byte(whole)); verdict != Pass {
+	if _, verdict := h.AtDoor([]byte(whole)); verdict != admission.Pass {
 		t.Errorf("a node that drains: verdict %d; its answers end their connections", verdict)
 	}
 	open := newHarness(t, func(_ *Config, deps *Deps) { deps.Gate = admission.Open{} })
-	if _, verdict := open.AtDoor([]byte(whole)); verdict != Admitted {
+	if _, verdict := open.AtDoor([]byte(whole)); verdict != admission.Admitted {
 		t.Errorf("a node with room: verdict %d", verdict)
 	}
 }
@@ -163,7 +163,7 @@ func BenchmarkRefusal(b *testing.B) {
 	for i := uint64(0); b.Loop(); i++ {
 		copy(buffer, raw)
 		binary.BigEndian.PutUint64(buffer[len(raw)-8:], i) // the same request again would be held
-		if _, verdict := h.AtDoor(buffer); verdict != Refused {
+		if _, verdict := h.AtDoor(buffer); verdict != admission.Refused {
 			b.Fatal("not refused")
 		}
 	}

@@ -233,6 +233,11 @@ func (a *API) setCommonHeaders(h http.Header) {
 			h["Punchclock-Resend-Since"] = []string{since}
 		}
 	}
+	a.endIfLeaving(h)
+}
+
+// endIfLeaving ends the connection after the answer while callers should use another node.
+func (a *API) endIfLeaving(h http.Header) {
 	if a.deps.Draining() || a.deps.ClockWrong() {
 		h["Connection"] = closeConnection
 	}

@@ -43,10 +43,15 @@ const maxStubs = 1024
 // some ten bytes for each punch. In a profile of a home node that took 9 % of its CPU.
 var rpcOptions = []connecthttp.Option{connecthttp.WithReadMaxBytes(maxMessage), connecthttp.WithCompressors()}
 
-// NewClient makes a client. The function returns the TLS configuration for the nodes of a region. Without a function the
-// client uses plain text.
-func NewClient(config func(region string) *tls.Config) *Client {
-	return &Client{tls: config, regions: make(map[string]*http.Client), stubs: make(map[target]peerpb.PeerClient)}
+// ClientDeps is what a client connects with.
+type ClientDeps struct {
+	// TLS returns the configuration for the nodes of a region. With nil the client uses plain text.
+	TLS func(region string) *tls.Config
+}
+
+// NewClient makes a client. Close must be called.
+func NewClient(deps ClientDeps) *Client {
+	return &Client{tls: deps.TLS, regions: make(map[string]*http.Client), stubs: make(map[target]peerpb.PeerClient)}
 }
 
 func (c *Client) to(t target) peerpb.PeerClient {

@@ -14,7 +14,7 @@ func TestNodeOfAnOlderReleaseHasNoFigures(t *testing.T) {
 	server.Config.Protocols.SetUnencryptedHTTP2(true)
 	server.Start()
 	defer server.Close()
-	client := NewClient(nil)
+	client := NewClient(ClientDeps{})
 	defer client.Close()
 	figures, err := client.Figures(t.Context(), "eu-west", strings.TrimPrefix(server.URL, "http://"))
 	if err != nil || len(figures.GetPunches()) > 0 {

@@ -43,7 +43,7 @@ func mustServe(tb testing.TB, home Home) string {
 
 func mustClient(tb testing.TB, config func(region string) *tls.Config) *Client {
 	tb.Helper()
-	c := NewClient(config)
+	c := NewClient(ClientDeps{TLS: config})
 	tb.Cleanup(c.Close)
 	return c
 }

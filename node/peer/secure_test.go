@@ -133,7 +133,7 @@ func TestRenewalDropsNoCall(t *testing.T) {
 	})
 	load.Go(func() {
 		for ctx.Err() == nil {
-			c := NewClient(caller.client)
+			c := NewClient(ClientDeps{TLS: caller.client})
 			made.Add(1)
 			if err := call(c); err != nil {
 				t.Errorf("on a new connection: %v", err)

@@ -60,12 +60,12 @@ func holdersOf(
 
 // withHolders adds the holders of badges among the employees of touches. A holder is read before the transaction of the
 // fold. A change of the roster that commits later leaves its own dates to be folded.
-func (l *lane) withHolders(ctx context.Context, touches []touch) ([]touch, error) {
+func (w *worker) withHolders(ctx context.Context, touches []touch) ([]touch, error) {
 	badges := make([]Badge, len(touches))
 	for i := range touches {
 		badges[i] = Badge{touches[i].company, touches[i].employee}
 	}
-	list, err := l.f.deps.Store.Holders(ctx, l.home, slices.Compact(badges))
+	list, err := w.f.deps.Store.Holders(ctx, w.home, slices.Compact(badges))
 	if err != nil || len(list) == 0 {
 		return touches, err
 	}

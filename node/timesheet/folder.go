@@ -27,9 +27,9 @@ type Folder struct {
 	draining chan struct{}   // closed by Close: sweeps end, and workers end when nothing waits
 	wg       sync.WaitGroup
 
-	mu     sync.Mutex // guards the fields below
-	lanes  map[region.Name]*lane
-	closed bool
+	mu      sync.Mutex // guards the fields below
+	workers map[region.Name]*worker
+	closed  bool
 }
 
 // New makes a Folder. Start must be called once, and Close.
@@ -38,7 +38,7 @@ func New(cfg Config, deps Deps) (*Folder, error) {
 		return nil, err
 	}
 	f := &Folder{
-		cfg: cfg, deps: deps, log: deps.Log, tracer: deps.Tracer.Tracer("punchclock/timesheet"), lanes: make(map[region.Name]*lane),
+		cfg: cfg, deps: deps, log: deps.Log, tracer: deps.Tracer.Tracer("punchclock/timesheet"), workers: make(map[region.Name]*worker),
 		draining: make(chan struct{}),
 	}
 	f.running, f.stop = context.WithCancel(context.Background())
@@ -53,7 +53,7 @@ func New(cfg Config, deps Deps) (*Folder, error) {
 // Start begins to sweep. A node that starts sweeps all of its companies: it does not know what an earlier process had in
 // its queue.
 func (f *Folder) Start() {
-	f.lane(f.cfg.Region)
+	f.workerOf(f.cfg.Region)
 	f.wg.Go(func() { f.untilDrained(f.watchOrphans) })
 }
 
@@ -102,32 +102,32 @@ func (f *Folder) Close(ctx context.Context) error {
 	return nil
 }
 
-// lane returns the queue and the workers of a home. Homes do not wait for each other: the database of one may be away.
-func (f *Folder) lane(home region.Name) *lane {
+// workerOf returns the queue and the workers of a home. Homes do not wait for each other: the database of one may be away.
+func (f *Folder) workerOf(home region.Name) *worker {
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	l := f.lanes[home]
-	if l == nil {
-		l = &lane{f: f, home: home, queue: newQueue(f.cfg.MaxEntries, func() { f.metrics.overflowed.Add(1) })}
-		f.lanes[home] = l
+	w := f.workers[home]
+	if w == nil {
+		w = &worker{f: f, home: home, queue: newQueue(f.cfg.MaxEntries, func() { f.metrics.overflowed.Add(1) })}
+		f.workers[home] = w
 		if !f.closed {
 			for range f.cfg.Workers {
-				f.wg.Go(func() { l.work(f.running) })
+				f.wg.Go(func() { w.work(f.running) })
 			}
-			s := newSweeper(l)
+			s := newSweeper(w)
 			f.wg.Go(func() { f.untilDrained(s.run) })
 		}
 	}
-	return l
+	return w
 }
 
-// watchOrphans starts lanes for the homes that have no node of their own: their companies are swept from elsewhere.
+// watchOrphans starts workers for the homes that have no node of their own: their companies are swept from elsewhere.
 func (f *Folder) watchOrphans(ctx context.Context) {
 	for wait(ctx, f.cfg.PollEvery) {
 		view := f.deps.View()
 		for _, home := range f.deps.Homes() {
 			if _, found := heaviest(view.In(home), ""); !found {
-				f.lane(home)
+				f.workerOf(home)
 			}
 		}
 	}
@@ -138,24 +138,24 @@ func (f *Folder) watchOrphans(ctx context.Context) {
 // A replay is folded as well: the process that had committed the punch may have died with its queue.
 func (f *Folder) Written(items []punch.Item, outcomes []punch.Outcome) {
 	now := f.deps.Clock()
-	var l *lane
+	var w *worker
 	for i := range items {
 		if outcomes[i].Err != nil {
 			continue
 		}
 		p, r := &items[i].Punch, &outcomes[i].Receipt
-		if home := region.Name(p.HomeRegion); l == nil || l.home != home { // a batch has one home
-			l = f.lane(home)
+		if home := region.Name(p.HomeRegion); w == nil || w.home != home { // a batch has one home
+			w = f.workerOf(home)
 		}
 		d := attendance.DateOf(r.PunchedAt)
 		t := touch{company: p.Company, employee: p.Employee, from: d, to: d, at: r.RecordedAt, link: trace.SpanContextFromContext(items[i].Ctx)}
 		if r.Replayed {
 			t.at = time.Time{} // it was folded long ago, and its lag would say nothing
 		}
-		l.queue.put(now, t)
+		w.queue.put(now, t)
 	}
-	if l != nil {
-		l.queue.signal()
+	if w != nil {
+		w.queue.signal()
 	}
 }
 
@@ -166,9 +166,9 @@ func (f *Folder) Corrected(home region.Name, company string, e *Entry) {
 	if e.Decision != attendance.Accepted || e.Employee == "" || to-from > affectedForward {
 		return
 	}
-	l := f.lane(home)
-	l.queue.put(f.deps.Clock(), touch{company: company, employee: e.Employee, from: from, to: to})
-	l.queue.signal()
+	w := f.workerOf(home)
+	w.queue.put(f.deps.Clock(), touch{company: company, employee: e.Employee, from: from, to: to})
+	w.queue.signal()
 }
 
 // waiting returns the entries of all queues, and the age of the oldest company.
@@ -176,8 +176,8 @@ func (f *Folder) waiting() (entries int, age time.Duration) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	now := f.deps.Clock()
-	for _, l := range f.lanes {
-		n, oldest := l.queue.length(now)
+	for _, w := range f.workers {
+		n, oldest := w.queue.length(now)
 		entries, age = entries+n, max(age, oldest)
 	}
 	return entries, age

@@ -33,8 +33,8 @@ const maxMissed = 10_000
 // queue. It looks once at each punch of the companies that this node owns.
 func (s *sweeper) findMissed(ctx context.Context, companies []string, now time.Time) error {
 	// In a rush all queues are long. Then twice the age of this one says that no node is going to fold the punch.
-	n, waits := s.l.queue.length(now)
-	if n > s.l.f.cfg.MaxChunk && waits > missedAge { // a look costs the database much, and would only add to this backlog
+	n, waits := s.w.queue.length(now)
+	if n > s.w.f.cfg.MaxChunk && waits > missedAge { // a look costs the database much, and would only add to this backlog
 		return nil
 	}
 	until := now.Add(-max(missedAge, 2*waits))
@@ -64,15 +64,15 @@ func (s *sweeper) findMissed(ctx context.Context, companies []string, now time.T
 func (s *sweeper) queueMissed(ctx context.Context, companies []string, after, until, now time.Time) (all bool, err error) {
 	today, all := attendance.DateOf(now.UTC()), true
 	for part := range slices.Chunk(companies, companiesAtOnce) {
-		missed, err := s.l.f.deps.Store.Missed(ctx, s.l.home, part, Recorded{today - 1, today + ahead, after, until}, maxMissed)
+		missed, err := s.w.f.deps.Store.Missed(ctx, s.w.home, part, Recorded{today - 1, today + ahead, after, until}, maxMissed)
 		if err != nil {
 			return false, err
 		}
 		for _, d := range missed {
-			s.l.queue.put(now, touch{company: d.Company, employee: d.Employee, from: d.Date, to: d.Date, sweep: true})
+			s.w.queue.put(now, touch{company: d.Company, employee: d.Employee, from: d.Date, to: d.Date, sweep: true})
 		}
 		if len(missed) > 0 {
-			s.l.queue.signal()
+			s.w.queue.signal()
 		}
 		all = all && len(missed) < maxMissed
 	}

@@ -18,14 +18,14 @@ import (
 
 // world is one company and the folder of one node, driven step by step on a clock of its own.
 type world struct {
-	t     *rapid.T
-	m     *modelStore
-	now   time.Time
-	f     *Folder
-	l     *lane
-	s     *sweeper
-	ids   int
-	known []attendance.ID // of punches
+	t      *rapid.T
+	m      *modelStore
+	now    time.Time
+	f      *Folder
+	worker *worker
+	s      *sweeper
+	ids    int
+	known  []attendance.ID // of punches
 }
 
 const worldStart = "2026-10-19T00:00:00Z" // a Monday; the clocks change in this week
@@ -63,9 +63,9 @@ func (w *world) start() {
 	if err != nil {
 		w.t.Fatal(err)
 	}
-	w.f, w.l = f, &lane{f: f, home: "eu-west", queue: newQueue(3, func() {})} // a queue that is soon full
-	f.lanes["eu-west"] = w.l
-	w.s = newSweeper(w.l)
+	w.f, w.worker = f, &worker{f: f, home: "eu-west", queue: newQueue(3, func() {})} // a queue that is soon full
+	f.workers["eu-west"] = w.worker
+	w.s = newSweeper(w.worker)
 }
 
 func (w *world) id() attendance.ID {
@@ -202,11 +202,11 @@ func (w *world) pend(employee string, from, to attendance.Date) {
 
 func (w *world) drain() {
 	for {
-		touches, _ := w.l.queue.take(w.now.Add(time.Hour), 2)
+		touches, _ := w.worker.queue.take(w.now.Add(time.Hour), 2)
 		if len(touches) == 0 {
 			return
 		}
-		w.l.foldOrRetry(context.Background(), touches)
+		w.worker.foldOrRetry(context.Background(), touches)
 	}
 }
 
@@ -280,7 +280,7 @@ func (w *world) checkRebuild(have *modelCompany) {
 	clean.foldedAt = make(map[DayKey]time.Time)
 	other := &modelStore{now: time.Now, companies: map[string]*modelCompany{"acme": &clean}}
 	today := attendance.DateOf(w.now)
-	if _, err := (Rebuild{Home: "eu-west", Company: "acme", From: today - 30, To: today + 1, Chunk: 2, Now: func() time.Time { return w.now }}).
+	if _, err := (Rebuild{Home: "eu-west", Company: "acme", From: today - 30, To: today + 1, Chunk: 2, Clock: func() time.Time { return w.now }}).
 		Run(context.Background(), other); err != nil {
 		w.t.Fatal(err)
 	}

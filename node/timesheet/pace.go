@@ -44,19 +44,19 @@ func (p *pressure) follow(busy float64) float64 {
 	return max(busy, p.average)
 }
 
-// pressed returns the present pressure on the lane's home.
-func (l *lane) pressed() float64 {
-	p := l.pressure.follow(l.f.deps.Busy(l.home))
-	if l.f.deps.Level() >= region.NoBackground {
+// pressed returns the present pressure on the worker's home.
+func (w *worker) pressed() float64 {
+	p := w.pressure.follow(w.f.deps.Busy(w.home))
+	if w.f.deps.Level() >= region.NoBackground {
 		return 1
 	}
 	return p
 }
 
 // rest pauses a worker after a transaction. The pause follows the pressure, so a moment of it costs little.
-func (l *lane) rest(ctx context.Context, took time.Duration) {
-	for began := time.Now(); !l.f.drains(); {
-		share := idleShare * math.Pow(busyShare/idleShare, l.pressed()) // it falls quickly with the first signs of load
+func (w *worker) rest(ctx context.Context, took time.Duration) {
+	for began := time.Now(); !w.f.drains(); {
+		share := idleShare * math.Pow(busyShare/idleShare, w.pressed()) // it falls quickly with the first signs of load
 		left := pauseAfter(took, share) - time.Since(began)
 		if left <= 0 || !wait(ctx, min(left, pauseInterval/4)) {
 			return

@@ -60,7 +60,7 @@ func TestANewOwnerLooksBackOverARush(t *testing.T) {
 			time.Sleep(10 * time.Minute)
 		}
 		q, _ := testQueue(10)
-		s := newSweeper(&lane{f: &Folder{deps: Deps{Store: m}}, home: "eu-west", queue: q})
+		s := newSweeper(&worker{f: &Folder{deps: Deps{Store: m}}, home: "eu-west", queue: q})
 		q.put(time.Now().Add(-time.Minute), on("acme", "dora", dateNow()))
 		for _, want := range []int{1, 3} { // its own backlog first
 			for range missedBack / missedSpan {

@@ -27,7 +27,7 @@ func (j *job) forAll() bool    { return j.rows[0].Employee == "" }
 // findPending makes jobs for companies. The import of one company's roster hides no work of the next.
 func (s *sweeper) findPending(ctx context.Context, companies []string) error {
 	for len(companies) > 0 {
-		rows, err := s.l.f.deps.Store.Pending(ctx, s.l.home, companies, maxPending)
+		rows, err := s.w.f.deps.Store.Pending(ctx, s.w.home, companies, maxPending)
 		if err != nil {
 			return err
 		}
@@ -70,7 +70,7 @@ func (s *sweeper) pendingStep(ctx context.Context, now time.Time) error {
 	if len(done) == 0 {
 		return err
 	}
-	return s.l.f.deps.Store.Done(ctx, s.l.home, done)
+	return s.w.f.deps.Store.Done(ctx, s.w.home, done)
 }
 
 // pendingPage folds a page of employees, and returns the first rows of the job that are done by it.
@@ -78,7 +78,7 @@ func (s *sweeper) pendingPage(ctx context.Context, j *job, now time.Time) (done 
 	done = j.rows[:min(len(j.rows), sweepPage)]
 	var page []touch
 	if j.forAll() {
-		employees, err := s.l.f.deps.Store.Folded(ctx, s.l.home, j.company(), j.after, sweepPage)
+		employees, err := s.w.f.deps.Store.Folded(ctx, s.w.home, j.company(), j.after, sweepPage)
 		if err != nil {
 			return nil, err
 		}
@@ -89,7 +89,7 @@ func (s *sweeper) pendingPage(ctx context.Context, j *job, now time.Time) (done 
 		for _, p := range done {
 			page = append(page, touch{company: p.Company, employee: p.Employee, from: p.From, to: p.To})
 		}
-		if page, err = s.l.withHolders(ctx, page); err != nil {
+		if page, err = s.w.withHolders(ctx, page); err != nil {
 			return nil, err
 		}
 	}
@@ -108,7 +108,7 @@ func (s *sweeper) foldPending(ctx context.Context, page []touch, today attendanc
 	var touches []touch
 	for _, p := range page {
 		if from, to := p.from-affectedBack, min(p.to+affectedForward, today-fillBack); from <= to {
-			dates, err := s.l.f.deps.Store.Dates(ctx, s.l.home, p.company, p.employee, from, to)
+			dates, err := s.w.f.deps.Store.Dates(ctx, s.w.home, p.company, p.employee, from, to)
 			if err != nil {
 				return err
 			}
@@ -128,7 +128,7 @@ func (s *sweeper) foldPending(ctx context.Context, page []touch, today attendanc
 		for dates := attendance.Date(0); n < len(touches) && dates < mostDates; n++ {
 			dates += touches[n].to - touches[n].from + 1 + affectedBack + affectedForward
 		}
-		if err := s.l.fold(ctx, touches[:n:n]); err != nil {
+		if err := s.w.fold(ctx, touches[:n:n]); err != nil {
 			return err
 		}
 		touches = touches[n:]

@@ -25,7 +25,7 @@ type Rebuild struct {
 	Pause func(context.Context, time.Duration) error
 	// Progress is called after each chunk.
 	Progress func(Progress)
-	Now      func() time.Time
+	Clock    func() time.Time
 }
 
 // Progress is how far a rebuild has come.
@@ -102,7 +102,7 @@ func (r Rebuild) fold(ctx context.Context, store Store, employees []string, p *P
 			work.Spans = append(work.Spans, Span{Employee: e, From: from, To: min(from+rebuildDates-1, r.To)})
 		}
 		began := time.Now()
-		o, err := foldOnce(ctx, store, r.Home, work, true, r.Now())
+		o, err := foldOnce(ctx, store, r.Home, work, true, r.Clock())
 		if err != nil {
 			return err
 		}

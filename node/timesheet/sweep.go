@@ -12,7 +12,7 @@ import (
 // sweeper compares the punches of a home's companies with their days, and takes the work that waits in the database. One
 // goroutine runs it. It works in small steps, and pauses after each so that it has its share of the time.
 type sweeper struct {
-	l         *lane
+	w         *worker
 	view      *region.View
 	all       []string // companies of the home that are not moving
 	listed    time.Time
@@ -59,13 +59,13 @@ const (
 	companiesAtOnce = 200
 )
 
-func newSweeper(l *lane) *sweeper { return &sweeper{l: l, companies: make(map[string]*sweep)} }
+func newSweeper(w *worker) *sweeper { return &sweeper{w: w, companies: make(map[string]*sweep)} }
 
 // run sweeps until ctx ends. It pauses from level 2 on, and under pressure.
 func (s *sweeper) run(ctx context.Context) {
-	f := s.l.f
+	f := s.w.f
 	for ctx.Err() == nil {
-		if s.l.pressed() > sweepPressure || !s.mayOwn() {
+		if s.w.pressed() > sweepPressure || !s.mayOwn() {
 			wait(ctx, pauseInterval)
 			continue
 		}
@@ -75,7 +75,7 @@ func (s *sweeper) run(ctx context.Context) {
 		case err != nil:
 			if ctx.Err() == nil {
 				f.metrics.failed.Add(1)
-				f.log.WarnContext(ctx, "a step of the sweep has failed; it is tried again", "home", string(s.l.home), "error", err)
+				f.log.WarnContext(ctx, "a step of the sweep has failed; it is tried again", "home", string(s.w.home), "error", err)
 			}
 			wait(ctx, max(pauseInterval, time.Since(began))) // a step that has timed out may have kept the database busy
 		case worked:
@@ -89,19 +89,19 @@ func (s *sweeper) run(ctx context.Context) {
 
 // mayOwn reports whether this node can own a company of the home: in its own region, or in a region without nodes.
 func (s *sweeper) mayOwn() bool {
-	view := s.l.f.deps.View()
-	_, found := heaviest(view.In(s.l.home), "")
-	return s.l.home == s.l.f.cfg.Region || !found
+	view := s.w.f.deps.View()
+	_, found := heaviest(view.In(s.w.home), "")
+	return s.w.home == s.w.f.cfg.Region || !found
 }
 
 // step does one piece of work and reports whether it read more than the lists.
 func (s *sweeper) step(ctx context.Context) (worked bool, err error) {
-	now := s.l.f.deps.Clock()
+	now := s.w.f.deps.Clock()
 	if err := s.list(ctx, now); err != nil {
 		return false, err
 	}
 	s.takeLost(now)
-	if now.Sub(s.polled) >= s.l.f.cfg.PollEvery {
+	if now.Sub(s.polled) >= s.w.f.cfg.PollEvery {
 		s.polled = now
 		if err := s.poll(ctx, now); err != nil {
 			return false, err
@@ -124,12 +124,12 @@ func (s *sweeper) step(ctx context.Context) (worked bool, err error) {
 // list keeps the companies of this node. A company that is new here is swept at once: its last owner may have died, or it
 // has just arrived from another home.
 func (s *sweeper) list(ctx context.Context, now time.Time) error {
-	f := s.l.f
+	f := s.w.f
 	view := f.deps.View()
 	if now.Sub(s.listed) >= 2*f.cfg.PollEvery || s.listed.IsZero() {
 		s.all = nil
 		for after := ""; ; {
-			page, err := f.deps.Store.Companies(ctx, s.l.home, after, listPage)
+			page, err := f.deps.Store.Companies(ctx, s.w.home, after, listPage)
 			if err != nil {
 				s.listed = time.Time{}
 				return err
@@ -148,7 +148,7 @@ func (s *sweeper) list(ctx context.Context, now time.Time) error {
 	s.view = view
 	owned := make(map[string]*sweep, len(s.all))
 	for _, c := range s.all {
-		if owner(view, s.l.home, c) != f.cfg.Node {
+		if owner(view, s.w.home, c) != f.cfg.Node {
 			continue
 		}
 		if owned[c] = s.companies[c]; owned[c] == nil {
@@ -163,7 +163,7 @@ func (s *sweeper) list(ctx context.Context, now time.Time) error {
 
 // takeLost sweeps the companies that the queue could not hold, also those of another owner: this node alone knows.
 func (s *sweeper) takeLost(now time.Time) {
-	lost, all := s.l.queue.takeLost()
+	lost, all := s.w.queue.takeLost()
 	if all {
 		lost = s.all
 	}
@@ -173,7 +173,7 @@ func (s *sweeper) takeLost(now time.Time) {
 		}
 		one := s.companies[c]
 		if one == nil {
-			one = &sweep{oldNext: now.Add(s.l.f.cfg.OldEvery)}
+			one = &sweep{oldNext: now.Add(s.w.f.cfg.OldEvery)}
 			s.companies[c] = one // until the next view
 		}
 		one.next, one.inRecent, one.sweepBack = now, false, startBack
@@ -182,7 +182,7 @@ func (s *sweeper) takeLost(now time.Time) {
 
 // poll takes days that time has changed and punches that no node has folded, and finds work of rosters and corrections.
 func (s *sweeper) poll(ctx context.Context, now time.Time) error {
-	f := s.l.f
+	f := s.w.f
 	companies := make([]string, 0, len(s.companies))
 	for c := range s.companies {
 		companies = append(companies, c)
@@ -192,15 +192,15 @@ func (s *sweeper) poll(ctx context.Context, now time.Time) error {
 		return err
 	}
 	for part := range slices.Chunk(companies, companiesAtOnce) {
-		due, err := f.deps.Store.Due(ctx, s.l.home, part, now, maxDue)
+		due, err := f.deps.Store.Due(ctx, s.w.home, part, now, maxDue)
 		if err != nil {
 			return err
 		}
 		for _, d := range due {
-			s.l.queue.put(now, touch{company: d.Company, employee: d.Employee, from: d.Date, to: d.Date})
+			s.w.queue.put(now, touch{company: d.Company, employee: d.Employee, from: d.Date, to: d.Date})
 		}
 		if len(due) > 0 {
-			s.l.queue.signal()
+			s.w.queue.signal()
 		}
 		if err := s.findPending(ctx, part); err != nil {
 			return err
@@ -236,14 +236,14 @@ func (s *sweeper) sweepStep(ctx context.Context, company string, one *sweep, now
 	if !now.Before(one.oldNext) {
 		return s.oldStep(ctx, company, one, today, now)
 	}
-	one.inRecent, one.next = false, now.Add(s.l.f.cfg.RecentEvery)
+	one.inRecent, one.next = false, now.Add(s.w.f.cfg.RecentEvery)
 	return nil
 }
 
 // oldStep sweeps a page of old dates after each pass over the present ones, and ends the pass.
 func (s *sweeper) oldStep(ctx context.Context, company string, one *sweep, today attendance.Date, now time.Time) error {
 	if one.old.day == 0 {
-		first, found, err := s.l.f.deps.Store.FirstDay(ctx, s.l.home, company)
+		first, found, err := s.w.f.deps.Store.FirstDay(ctx, s.w.home, company)
 		if err != nil {
 			return err
 		}
@@ -260,27 +260,27 @@ func (s *sweeper) oldStep(ctx context.Context, company string, one *sweep, today
 		}
 	}
 	if !more {
-		one.old, one.oldNext = cursor{}, now.Add(s.l.f.cfg.OldEvery)
+		one.old, one.oldNext = cursor{}, now.Add(s.w.f.cfg.OldEvery)
 	}
-	one.inRecent, one.next = false, now.Add(s.l.f.cfg.RecentEvery)
+	one.inRecent, one.next = false, now.Add(s.w.f.cfg.RecentEvery)
 	if more && one.next.After(now) {
-		one.next = now.Add(s.l.f.cfg.PollEvery) // a long history is swept in a day, not in a year
+		one.next = now.Add(s.w.f.cfg.PollEvery) // a long history is swept in a day, not in a year
 	}
 	return nil
 }
 
 // page compares the next page of the cursor and moves it. more is false when the cursor has passed its last day.
 func (s *sweeper) page(ctx context.Context, company string, c *cursor, last attendance.Date, now time.Time) (more bool, err error) {
-	store := s.l.f.deps.Store
+	store := s.w.f.deps.Store
 	var employees []string
 	from, to := c.day-1, c.day+1
 	switch {
 	case c.roster:
-		employees, err = store.Employees(ctx, s.l.home, company, c.after, sweepPage)
+		employees, err = store.Employees(ctx, s.w.home, company, c.after, sweepPage)
 	case c.rows:
-		employees, err = store.OnDate(ctx, s.l.home, company, c.day, c.after, sweepPage)
+		employees, err = store.OnDate(ctx, s.w.home, company, c.day, c.after, sweepPage)
 	default:
-		employees, err = store.Punched(ctx, s.l.home, company, c.day, c.after, sweepPage)
+		employees, err = store.Punched(ctx, s.w.home, company, c.day, c.after, sweepPage)
 	}
 	if err != nil {
 		return false, err
@@ -307,8 +307,8 @@ func (s *sweeper) page(ctx context.Context, company string, c *cursor, last atte
 // compare folds the employees whose stored days have other inputs than their punches and rules. The punches of a badge are
 // inputs of its holders, whom the roster of employees need not have.
 func (s *sweeper) compare(ctx context.Context, company string, employees []string, from, to attendance.Date, now time.Time) error {
-	f := s.l.f
-	holders, err := holdersOf(ctx, f.deps.Store, s.l.home, company, employees, from, to)
+	f := s.w.f
+	holders, err := holdersOf(ctx, f.deps.Store, s.w.home, company, employees, from, to)
 	if err != nil {
 		return err
 	}
@@ -316,7 +316,7 @@ func (s *sweeper) compare(ctx context.Context, company string, employees []strin
 	for _, e := range slices.Concat(employees, holders) {
 		work.Spans = append(work.Spans, Span{Employee: e, From: from, To: to})
 	}
-	sheet, err := f.deps.Store.Look(ctx, s.l.home, work, f.rules.version)
+	sheet, err := f.deps.Store.Look(ctx, s.w.home, work, f.rules.version)
 	if err != nil {
 		return err
 	}
@@ -329,7 +329,7 @@ func (s *sweeper) compare(ctx context.Context, company string, employees []strin
 		touches = append(touches, touch{company: company, employee: sp.Employee, from: sp.From, to: sp.To, sweep: true})
 	}
 	for part := range slices.Chunk(touches, f.cfg.MaxChunk) {
-		s.l.foldOrRetry(ctx, part)
+		s.w.foldOrRetry(ctx, part)
 	}
 	return nil
 }

@@ -168,7 +168,7 @@ func TestALargeRosterIsFoldedInPagesAndHidesNoOtherCompany(t *testing.T) {
 		}
 		n := startNode(t, m, nil)
 		defer n.close()
-		s := newSweeper(&lane{f: n.Folder})
+		s := newSweeper(&worker{f: n.Folder})
 		err := errors.Join(s.findPending(t.Context(), []string{"large", "small"}),
 			s.pendingStep(t.Context(), time.Now()), s.pendingStep(t.Context(), time.Now()))
 		large, small := len(m.companies["large"].pending), len(m.companies["small"].pending)
@@ -215,7 +215,7 @@ func TestAnotherReleaseFoldsOldDaysAgain(t *testing.T) {
 			m.commit(acme, "anna", punch.Out, d.Time().Add(16*time.Hour))
 		}
 		m.employee(acme, "ben").known = true
-		rebuild := Rebuild{Home: "eu-west", Company: acme, From: dateNow() - fillBack, To: dateNow(), Chunk: 10, Now: time.Now}
+		rebuild := Rebuild{Home: "eu-west", Company: acme, From: dateNow() - fillBack, To: dateNow(), Chunk: 10, Clock: time.Now}
 		if _, err := rebuild.Run(t.Context(), m); err != nil {
 			t.Fatal(err)
 		}

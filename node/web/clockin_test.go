@@ -196,6 +196,26 @@ func TestClockIsSetBackBetweenTwoPresses(t *testing.T) {
 	p.want(emma, "in out")
 }
 
+// TestClockIn2063 holds that a punch of a clock far ahead is shown until a person has seen it, and is removed afterwards.
+func TestClockIn2063(t *testing.T) {
+	t.Parallel()
+	w := mustWorld(t)
+	olga, p := w.person("olga"), w.tab(t)
+	p.open(olga.link(t, "us-east"))
+	p.press("Clock in") // the page learns the other endpoints
+	p.shows("status", "Clocked in at ")
+	js[bool](p, `{ const right = Date.now; Date.now = () => right() + Date.UTC(2063, 0) - Date.UTC(2026, 0); } true`)
+	p.press("Clock out")
+	p.shows("notes", "was not recorded")
+	p.do(chromedp.Click(chromedp.CSS("#notes button")))
+	p.await(`!document.getElementById("notes").textContent.includes("was not recorded")`)
+	p.shows("punches", "Not recorded")
+	p.do(chromedp.Reload()) // the clock is right again, which is more than two weeks from the moment of the click
+	p.shows("status", "Clocked in at ")
+	p.await(`dispatchEvent(new Event("online")), !document.getElementById("punches").textContent.includes("Not recorded")`)
+	p.want(olga, "in")
+}
+
 // refuseStorage answers as Chromium does when a person forbids sites to store data.
 const refuseStorage = `{
 	const refuse = () => { throw new DOMException("Access is denied for this document.", "SecurityError") };

@@ -365,7 +365,7 @@ func TestTruncatedAnswerFitsOverTCP(t *testing.T) {
 }
 
 func BenchmarkAnswer(b *testing.B) {
-	meter := sdkmetric.NewMeterProvider(sdkmetric.WithReader(sdkmetric.NewManualReader())).Meter("test")
+	meter := sdkmetric.NewMeterProvider(sdkmetric.WithReader(sdkmetric.NewManualReader()))
 	s := mustNew(b, newCluster(), func(c *Config, d *Deps) { c.Networks, d.Meter = mustNetworks(b, offices), meter })
 	query, err := withEDNS(question("clock.example.com.", miekg.TypeA), 1232, subnet("10.20.128.0/24")).Pack()
 	if err != nil {

@@ -38,7 +38,7 @@ type Config struct {
 type Deps struct {
 	Cluster *region.Cluster
 	Log     *slog.Logger
-	Meter   metric.Meter
+	Meter   metric.MeterProvider
 	// Regions returns the regions that exist, also without nodes, so that their names exist.
 	Regions func() []region.Name
 	// Evacuated reports whether a region is out of service.

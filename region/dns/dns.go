@@ -49,7 +49,7 @@ func New(cfg Config, deps Deps) (*Server, error) {
 	if err := deps.validate(); err != nil {
 		return nil, err
 	}
-	m, err := newMetrics(deps.Meter)
+	m, err := newMetrics(deps.Meter.Meter("punchclock/dns"))
 	if err != nil {
 		return nil, fmt.Errorf("dns: metrics: %w", err)
 	}

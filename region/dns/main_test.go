@@ -69,7 +69,7 @@ func (c *cluster) set(r region.Name, change func(*region.Member)) {
 
 func (c *cluster) deps() Deps {
 	return Deps{
-		Cluster: &c.cluster, Log: slog.New(slog.DiscardHandler), Meter: noop.Meter{},
+		Cluster: &c.cluster, Log: slog.New(slog.DiscardHandler), Meter: noop.MeterProvider{},
 		Evacuated: func(r region.Name) bool { return slices.Contains(c.evacuated, r) },
 		Stuck:     func() []region.Name { return c.stuck },
 		Suspects:  func() []string { return c.suspects },

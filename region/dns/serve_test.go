@@ -174,7 +174,7 @@ func TestIdleConnectionIsClosed(t *testing.T) {
 func TestConnectionsOfOneClientAreLimited(t *testing.T) {
 	reader := sdkmetric.NewManualReader()
 	s := mustStart(t, newCluster(), func(_ *Config, d *Deps) {
-		d.Meter = sdkmetric.NewMeterProvider(sdkmetric.WithReader(reader)).Meter("test")
+		d.Meter = sdkmetric.NewMeterProvider(sdkmetric.WithReader(reader))
 	})
 	var held []net.Conn
 	for range maxConnectionsPerClient {

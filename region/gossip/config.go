@@ -40,7 +40,7 @@ type Deps struct {
 	// Cluster receives the views. Nothing else may set them.
 	Cluster *region.Cluster
 	Log     *slog.Logger
-	Meter   metric.Meter
+	Meter   metric.MeterProvider
 	// Load is called about once a second and returns this node's load.
 	Load func() region.Load
 	// Keys is called once a second and returns the keys that replace Config.Keys, which must not be empty. After an

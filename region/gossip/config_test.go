@@ -14,7 +14,7 @@ import (
 
 func goodDeps() Deps {
 	known := new(region.Switches)
-	return Deps{Cluster: &region.Cluster{}, Log: slog.New(slog.DiscardHandler), Meter: noop.Meter{},
+	return Deps{Cluster: &region.Cluster{}, Log: slog.New(slog.DiscardHandler), Meter: noop.MeterProvider{},
 		Switches: known.All, MergeSwitch: known.Merge}
 }
 

@@ -18,10 +18,10 @@ import (
 )
 
 // mustMeter returns a meter and the reader of its metrics.
-func mustMeter(t testing.TB) (*sdkmetric.ManualReader, metric.Meter) {
+func mustMeter(t testing.TB) (*sdkmetric.ManualReader, metric.MeterProvider) {
 	t.Helper()
 	reader := sdkmetric.NewManualReader()
-	return reader, sdkmetric.NewMeterProvider(sdkmetric.WithReader(reader)).Meter("test")
+	return reader, sdkmetric.NewMeterProvider(sdkmetric.WithReader(reader))
 }
 
 // counts returns the sums of a counter by the value of one attribute.

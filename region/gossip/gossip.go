@@ -56,7 +56,7 @@ func New(cfg Config, deps Deps) (*Gossip, error) {
 	if deps.Keys != nil && len(cfg.Keys) == 0 {
 		return nil, errNoKeys
 	}
-	metrics, err := newMetrics(deps.Meter)
+	metrics, err := newMetrics(deps.Meter.Meter("punchclock/gossip"))
 	if err != nil {
 		return nil, fmt.Errorf("gossip: metrics: %w", err)
 	}

@@ -92,8 +92,10 @@ type option func(*Config, *Deps, *timings)
 func withSeeds(seeds ...string) option {
 	return func(c *Config, _ *Deps, _ *timings) { c.Seeds = seeds }
 }
-func withTimings(p timings) option    { return func(_ *Config, _ *Deps, own *timings) { *own = p } }
-func withMeter(m metric.Meter) option { return func(_ *Config, d *Deps, _ *timings) { d.Meter = m } }
+func withTimings(p timings) option { return func(_ *Config, _ *Deps, own *timings) { *own = p } }
+func withMeter(m metric.MeterProvider) option {
+	return func(_ *Config, d *Deps, _ *timings) { d.Meter = m }
+}
 func withConfig(f func(*Config)) option {
 	return func(c *Config, _ *Deps, _ *timings) { f(c) }
 }
@@ -114,7 +116,7 @@ func mustNew(t testing.TB, r region.Name, host string, opts ...option) *testNode
 	n.load.Store(&region.Load{Capacity: 1000})
 	cfg := goodConfig(r, host)
 	deps := Deps{
-		Cluster: n.cluster, Log: slog.New(slog.DiscardHandler), Meter: noop.Meter{},
+		Cluster: n.cluster, Log: slog.New(slog.DiscardHandler), Meter: noop.MeterProvider{},
 		Load:     func() region.Load { return *n.load.Load() },
 		Switches: n.known.All, MergeSwitch: n.known.Merge,
 	}

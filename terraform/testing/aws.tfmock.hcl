@@ -5,7 +5,7 @@ mock_data "aws_caller_identity" {
 }
 
 mock_data "aws_vpcs" {
-  defaults = { ids = [] } # nobody is up yet
+  defaults = { ids = [] } # no machine is up yet
 }
 
 mock_data "aws_route_tables" {

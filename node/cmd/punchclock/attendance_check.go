@@ -45,7 +45,7 @@ func (c *checkCommand) Run(ctx context.Context, out io.Writer) error {
 		if err != nil {
 			return fmt.Errorf("company %s: %w", company, err)
 		}
-		rebuild := timesheet.Rebuild{Home: home.Region, Company: company, From: from, To: to, Chunk: checkChunk, Now: time.Now}
+		rebuild := timesheet.Rebuild{Home: home.Region, Company: company, From: from, To: to, Chunk: checkChunk, Clock: time.Now}
 		if _, err := rebuild.Run(ctx, &all); err != nil {
 			return fmt.Errorf("company %s: %w", company, err)
 		}

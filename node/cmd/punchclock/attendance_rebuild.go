@@ -95,7 +95,7 @@ func (c *rebuildCommand) Run(ctx context.Context, out io.Writer) error {
 	}
 	next := time.Now()
 	done, err := timesheet.Rebuild{
-		Home: home.Region, Company: c.Company, From: from, To: to, After: c.After, Chunk: rebuildChunk(from, to), Now: time.Now,
+		Home: home.Region, Company: c.Company, From: from, To: to, After: c.After, Chunk: rebuildChunk(from, to), Clock: time.Now,
 		Pause: func(ctx context.Context, took time.Duration) error { return giveWay(ctx, db, home.Region, took) },
 		Progress: func(p timesheet.Progress) {
 			if time.Now().After(next) { // a log stays short

@@ -33,7 +33,7 @@ func (c *canaryCommand) Run(ctx context.Context, out io.Writer) (err error) {
 		return err
 	}
 	defer func() { err = errors.Join(err, telemetry.Shutdown(context.WithoutCancel(ctx))) }()
-	checks, err := canary.New(c.Config, canary.Deps{Log: log, Meters: telemetry.MeterProvider})
+	checks, err := canary.New(c.Config, canary.Deps{Log: log, Meter: telemetry.MeterProvider})
 	if err != nil {
 		return err
 	}

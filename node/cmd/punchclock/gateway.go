@@ -47,7 +47,7 @@ func (c *gatewayCommand) Run(ctx context.Context) (err error) {
 	}
 	defer func() { err = errors.Join(err, telemetry.Shutdown(context.WithoutCancel(ctx))) }()
 	g, err := gateway.New(c.Config, gateway.Deps{
-		Sender: sender, Log: log, Clock: time.Now, Meters: telemetry.MeterProvider, Metrics: telemetry.MetricsHandler,
+		Sender: sender, Log: log, Clock: time.Now, Meter: telemetry.MeterProvider, Metrics: telemetry.MetricsHandler,
 	})
 	if err != nil {
 		return err

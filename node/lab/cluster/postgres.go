@@ -137,5 +137,5 @@ func unprivileged() (*syscall.Credential, error) {
 		}
 		return &syscall.Credential{Uid: uint32(uid), Gid: uint32(gid)}, nil
 	}
-	return nil, errors.New("postgres: refuses to run as root, and there is no account postgres or nobody: run as another user")
+	return nil, errors.New("postgres: refuses to run as root, and there is no account `postgres` or `nobody`: run as another user")
 }

@@ -12,6 +12,8 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/google/renameio/v2"
+
 	"github.com/punchclock/punchclock/node/client"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 	"github.com/punchclock/punchclock/node/punch"
@@ -47,11 +49,7 @@ func (c *clocks) env(n *cluster.Node) []string {
 // set moves a node's clock ahead, or back if ahead is negative. A rename replaces the file, so that the node never
 // reads half of it.
 func (c *clocks) set(node string, ahead time.Duration) error {
-	part := c.file(node) + ".part"
-	if err := os.WriteFile(part, []byte(ahead.String()), 0o600); err != nil {
-		return err
-	}
-	return os.Rename(part, c.file(node))
+	return renameio.WriteFile(c.file(node), []byte(ahead.String()), 0o600)
 }
 
 // wrongBy is far more than the second at which a node takes itself out of service. It is also more than a device's clock

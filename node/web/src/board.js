@@ -65,7 +65,7 @@ async function readRows(filter, place, limit, reads) {
     oldest = Math.max(oldest, age);
     rows.push(...data.employees);
     let status = next.status;
-    while (!data.next && ++status < statuses.length && !first.counts[statuses[status]]); // nobody has it
+    while (!data.next && ++status < statuses.length && !first.counts[statuses[status]]); // no employee has this status
     next = status < statuses.length && { status, cursor: data.next ?? "" };
   }
   return { ...first, employees: rows, next, age: oldest, reads: i };

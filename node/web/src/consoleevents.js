@@ -5,7 +5,7 @@ import { readEvents, seen } from "./events.js";
 const patience = 5_000; // without an event: the node or the way to it is gone
 const pause = 1_000; // before the next attempt
 
-// follow reads events until the node refuses the token, and returns the refusal. It rests while nobody sees the page.
+// follow reads events until the node refuses the token, and returns the refusal. It rests while the page is hidden.
 export async function follow(token, onEvent, onSilence) {
   let last; // id of the latest event; the node sends the points that came after it
   for (;;) {

@@ -1,6 +1,6 @@
 // Streams of server-sent events. EventSource cannot send a token, so the pages read the streams themselves.
 
-// readEvents reads a stream until it ends, is silent for longer than patience, or nobody sees the page any more. It
+// readEvents reads a stream until it ends, is silent for longer than patience, or the page is hidden. It
 // returns the node's refusal if there was one. onEvent gets the data and the id of an event, and nothing for a comment.
 export async function readEvents(url, { token, last, patience, onEvent }) {
   const stop = new AbortController();

@@ -1,4 +1,4 @@
-// Keys of people and of badge readers. A reader is a keyboard that types a whole badge within milliseconds, and then Enter.
+// Keys of people and of badge readers. A reader is a keyboard that types a whole badge within milliseconds, then Enter.
 // The times of the keys tell both apart, and not when the page gets to see them: a page that is busy splits no badge.
 
 import { read, write } from "./store.js";

@@ -14,7 +14,7 @@ import { enrol, redeemLink, signIn } from "./session.js";
 import { punches, read, refusesStorage } from "./store.js";
 import { hour, longDate, minutes, second } from "./time.js";
 
-const greets = 5_000; // how long a greeting stays when nobody follows
+const greets = 5_000; // how long a greeting stays until the next person comes
 const shown = 4; // greetings at once, when people pass faster than they can read
 const patience = 15_000; // for the rest of a number or a PIN
 const pinWait = 3_000; // for the answer about a PIN: people stand in line
@@ -29,7 +29,7 @@ const isID = /^[A-Za-z0-9._@+-]{1,64}$/;
 let session;
 let kind = "auto"; // of the next punch
 let asked; // who must type a PIN
-let doubted; // a number that nobody has
+let doubted; // a number that no employee has
 let asksSince = 0; // a later greeting hides the question for a moment: another person has used a badge
 let greetings = []; // the newest first
 let here = { waiting: 0, since: Infinity, refused: [] };

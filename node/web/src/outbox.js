@@ -7,7 +7,7 @@ import * as store from "./store.js";
 export const pause = 3_000;
 
 const farAhead = 15 * 60_000; // a punch this far ahead would be recorded with a wrong hour
-const keepFor = 14 * 24 * 3_600_000; // recorded punches, so that the page knows them offline
+const keepFor = 14 * 24 * 3_600_000; // settled punches, so that the page knows them offline
 const atOnce = 4; // punches sent one by one: a browser has six connections to a node. Others follow as a batch
 const batch = 500; // punches of one request
 
@@ -86,6 +86,8 @@ export async function flush() {
     if (!lock) return void again(0); // the other tab may close before it is done
     await waitAgain(who);
     await store.forget("recorded", who.company, Date.now() - keepFor);
+    // The time of a refused punch may be years ahead, and the clock may have been set right since a person saw it.
+    await store.forget("refused", who.company, Infinity, ({ seen }) => seen && Math.abs(Date.now() - seen) > keepFor);
     while (await sendOldest(who));
   });
 }
@@ -139,7 +141,7 @@ async function stillHeld({ company, source }, list = []) {
   return `${oldest ? `${number}; oldest=${time(oldest.at)}` : 0}; now=${time(Date.now())}; source=${source}`;
 }
 
-// report tells the service that this kiosk works, and what it holds. It returns whether the service heard it.
+// report tells the service that this kiosk works, and how many punches wait. It returns whether the service heard it.
 export async function report() {
   const { token, source } = session();
   try {
@@ -203,9 +205,9 @@ async function settle(list, results, agreed) {
   return noted ? wait : Math.max(wait, 0); // on a full disk the punches still wait, and must not be sent in a loop
 }
 
-// seen hides the warning about a refused punch. The punch stays.
+// seen hides the warning about a refused punch. The punch stays for keepFor, so that a manager can enter it.
 export async function seen(id) {
-  await store.change([id], (old) => ({ ...old, seen: true }));
+  await store.change([id], (old) => ({ ...old, seen: Date.now() }));
   tell();
 }
 
@@ -215,10 +217,10 @@ export async function local({ company, employee }) {
   return { punches, others: (await store.count("state", ["waiting"])) - punches.filter(waits).length };
 }
 
-// heldHere returns how many punches wait on this kiosk and since when, and those that were refused.
+// heldHere returns how many punches wait on this kiosk and since when, and the refused punches.
 export async function heldHere({ company }) {
   const [oldest] = await store.punches("state", ["waiting", company], 1);
   return {
-    waiting: await store.count("state", ["waiting"]), since: oldest?.at ?? Infinity, refused: await store.punches("state", ["refused", company], 100),
+    waiting: await store.count("state", ["waiting"]), since: oldest?.at ?? Infinity, refused: await store.punches("state", ["refused", company]),
   };
 }

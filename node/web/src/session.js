@@ -65,7 +65,7 @@ export function signIn() {
   return current;
 }
 
-// renew gets a new token from the issuer, if it has permitted that. Only one tab does so: the permission changes each time.
+// renew gets a new token from the issuer, if it has permitted that. Only one tab does so: each use ends the permission.
 async function renew() {
   const { refresh, token } = current;
   if (!refresh) return;
@@ -84,7 +84,7 @@ const base64url = (bytes) => btoa(String.fromCharCode(...bytes)).replace(/\+/g, 
 
 const plain = (code) => code.toUpperCase().replace(/[^0-9A-Z]/g, "");
 
-// enrol exchanges a one-time code for a session. If it throws an error whose code is not "not_found" or "invalid", the code
+// enrol exchanges a one-time code for a session. After an error whose code is not "not_found" or "invalid", the code
 // still works: the same code is sent with the same token again. With wanted, a code for another role changes nothing here.
 export async function enrol(text, wanted) {
   const code = plain(text);

@@ -1,4 +1,4 @@
-// What the pages keep on the device: punches and long lists in IndexedDB, small values in localStorage. A browser may refuse
+// The storage of the pages: punches and long lists in IndexedDB, small values in localStorage. A browser may refuse
 // both, in a private window or on a full disk. The page then keeps them in memory and says so.
 
 const memory = new Map();
@@ -109,13 +109,13 @@ export async function change(ids, callback) {
   }).catch(() => false); // the punches are sent again, which makes no second ones
 }
 
-// forget removes the punches of a state that are older than a time.
-export async function forget(state, company, before) {
+// forget removes the punches of a state that are older than a time. A punch stays unless done accepts it.
+export async function forget(state, company, before, done = () => true) {
   const range = span([state, company], -Infinity, before);
-  for (const { id } of inMemory("state", range)) memory.delete(id);
+  for (const { id } of inMemory("state", range).filter(done)) memory.delete(id);
   await transact("punches", "readwrite", (store) => {
     store.index("state").openCursor(range).onsuccess = ({ target: { result: cursor } }) => {
-      cursor?.delete();
+      if (cursor && done(cursor.value)) cursor.delete();
       cursor?.continue();
     };
   }).catch(() => {}); // later

@@ -51,7 +51,7 @@ variable "retired" {
 }
 
 variable "backup_days" {
-  description = "For how many days nobody but an administrator can delete a backup."
+  description = "For how many days only an administrator can delete a backup."
   type        = number
   default     = 35
   validation {
@@ -61,7 +61,7 @@ variable "backup_days" {
 }
 
 variable "subscribers" {
-  description = "Addresses that are told, by urgency: page wakes somebody, ticket waits for working hours."
+  description = "Addresses that are told, by urgency: page wakes a person, ticket waits for working hours."
   type        = map(list(string))
   default     = {}
   validation {

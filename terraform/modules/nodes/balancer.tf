@@ -122,7 +122,7 @@ resource "aws_lb_target_group" "seeds" {
   preserve_client_ip   = "false" # else a node that is led to itself gets no answer
   deregistration_delay = "0"     # a join takes a moment
 
-  health_check { # whoever gossips can be joined, ready or not
+  health_check { # a node that gossips can be joined, ready or not
     protocol            = "TCP"
     port                = "traffic-port"
     interval            = 10

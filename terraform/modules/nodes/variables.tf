@@ -96,7 +96,7 @@ variable "size" {
   default     = { least = 3, most = 12 }
   validation {
     condition     = var.size.least >= 2 && var.size.most >= var.size.least || var.size.least == 0 && var.size.most == 0
-    error_message = "size: least must be 2 or more, so that one node may go, and most at least as many. A region without nodes has 0 for both."
+    error_message = "size: least must be 2 or more, so that a node may go, and most at least as many. A region without nodes has 0 for both."
   }
 }
 

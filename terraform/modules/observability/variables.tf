@@ -43,7 +43,7 @@ variable "servers" {
 }
 
 variable "nodes" {
-  description = "The nodes' autoscaling group, and how many of them are always there: with fewer somebody is told."
+  description = "The nodes' autoscaling group, and how many of them are always there: fewer nodes raise an alarm."
   type        = object({ group = string, least = number })
 }
 
@@ -97,7 +97,7 @@ variable "trace_endpoint" {
 }
 
 variable "subscribers" {
-  description = "Addresses that are told, by urgency: page wakes somebody, ticket waits for working hours."
+  description = "Addresses that are told, by urgency: page wakes a person, ticket waits for working hours."
   type        = map(list(string))
   default     = {}
   validation {

@@ -1,4 +1,4 @@
-package node
+package listener
 
 import (
 	"container/list"
@@ -9,7 +9,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/punchclock/punchclock/node/httpapi"
+	"github.com/punchclock/punchclock/node/admission"
 )
 
 // connections follows the connections of a server: it bounds their number and ends idle ones in order.
@@ -17,7 +17,7 @@ type connections struct {
 	limit int           // most connections; 0 for no limit
 	admit func() bool   // whether a new connection may enter now; nil for always
 	last  time.Duration // lastCall; a test on a busy machine needs more
-	door  *door         // nil: net/http reads every request
+	door  *Door         // nil: net/http reads every request
 
 	mu     sync.Mutex // guards the fields below
 	open   int
@@ -161,39 +161,39 @@ func endReads(conn net.Conn, end time.Time) error {
 // listen returns the listener for a server and how the server serves it. The server's configuration for TLS holds the
 // certificate.
 func (c *connections) listen(plain net.Listener, server *http.Server) (l net.Listener, serve func(net.Listener) error) {
-	bounded := listener{Listener: plain, connections: c}
+	inner := bounded{Listener: plain, connections: c}
 	switch {
 	case c.door == nil && server.TLSConfig == nil:
-		return bounded, server.Serve
+		return inner, server.Serve
 	case c.door == nil:
-		return bounded, func(l net.Listener) error { return server.ServeTLS(l, "", "") }
+		return inner, func(l net.Listener) error { return server.ServeTLS(l, "", "") }
 	case server.TLSConfig == nil:
-		return doorways{bounded}, server.Serve
+		return doorways{inner}, server.Serve
 	default:
 		server.TLSConfig = withHTTP(server.TLSConfig)
-		return newHandshakes(bounded, server.TLSConfig), server.Serve
+		return newHandshakes(inner, server.TLSConfig), server.Serve
 	}
 }
 
 // doorways is a listener whose connections have a doorway.
-type doorways struct{ listener }
+type doorways struct{ bounded }
 
 func (l doorways) Accept() (net.Conn, error) {
-	conn, err := l.listener.Accept()
+	conn, err := l.bounded.Accept()
 	if err != nil {
 		return nil, err
 	}
 	return newDoorway(conn, l.connections), nil
 }
 
-// listener refuses the connections that the server does not take. It drops those whose caller has left already. After a
+// bounded refuses the connections that the server does not take. It drops a connection whose caller has left. After a
 // stall these are thousands, and the server would read and handle a request of each.
-type listener struct {
+type bounded struct {
 	net.Listener
 	connections *connections
 }
 
-func (l listener) Accept() (net.Conn, error) {
+func (l bounded) Accept() (net.Conn, error) {
 	for {
 		conn, err := l.Listener.Accept()
 		if err != nil {
@@ -227,8 +227,8 @@ func withArrival(ctx context.Context, conn net.Conn) context.Context {
 	return context.WithValue(ctx, arrivalKey{}, socketOf(conn))
 }
 
-// arrival tells how a request has arrived when its handler begins.
-func arrival(ctx context.Context) (a httpapi.Arrival) {
+// Arrival tells how a request has arrived when its handler begins.
+func Arrival(ctx context.Context) (a admission.Arrival) {
 	switch from := ctx.Value(arrivalKey{}).(type) {
 	case *doorway:
 		a.Admitted, from.admitted = from.admitted, false

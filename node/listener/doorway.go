@@ -1,4 +1,4 @@
-package node
+package listener
 
 import (
 	"errors"
@@ -7,21 +7,23 @@ import (
 	"os"
 	"time"
 
-	"github.com/punchclock/punchclock/node/httpapi"
+	"github.com/punchclock/punchclock/node/admission"
 )
 
-// door judges requests before net/http reads them.
-type door struct {
-	judge   func(request []byte) (answer []byte, v httpapi.Verdict)
-	wasted  func()        // hears of a connection that its caller has closed after a refusal
-	timeout time.Duration // of a connection between two requests
+// Door judges requests before net/http reads them.
+type Door struct {
+	// Judge gets all bytes that have come on a connection since the last answer. It may overwrite those of a refused request.
+	Judge   func(request []byte) (answer []byte, v admission.Verdict)
+	Connect func() bool   // reports whether a new connection may enter now
+	Wasted  func()        // hears of a connection that its caller has closed after a refusal
+	Timeout time.Duration // of a connection between two requests
 }
 
 // doorway is a connection whose requests the door judges. A refused request never reaches net/http.
 type doorway struct {
 	net.Conn
 	socket      *socket
-	door        *door
+	door        *Door
 	connections *connections
 
 	early chan byte     // holds the first byte of a request that came while net/http still ended the one before
@@ -63,19 +65,19 @@ func (d *doorway) Read(p []byte) (int, error) {
 		n, err := d.readRequest(p)
 		if err != nil {
 			if refused && !errors.Is(err, os.ErrDeadlineExceeded) {
-				d.door.wasted()
+				d.door.Wasted()
 			}
 			return n, err
 		}
 		// The connection is in use, whatever net/http knows of it. It must not be closed as idle while its request waits.
 		d.connections.touch(d, http.StateActive)
-		answer, verdict := d.door.judge(p[:n])
-		if verdict != httpapi.Refused {
-			return n, d.pass(refused, verdict == httpapi.Admitted)
+		answer, verdict := d.door.Judge(p[:n])
+		if verdict != admission.Refused {
+			return n, d.pass(refused, verdict == admission.Admitted)
 		}
 		d.connections.touch(d, http.StateIdle)
 		if !d.connections.closing() {
-			_ = d.Conn.SetDeadline(time.Now().Add(d.door.timeout)) // it fails for a connection that is closed already
+			_ = d.Conn.SetDeadline(time.Now().Add(d.door.Timeout)) // it fails for a connection that is closed already
 		}
 		if _, err := d.Conn.Write(answer); err != nil {
 			return 0, err
@@ -85,7 +87,7 @@ func (d *doorway) Read(p []byte) (int, error) {
 
 // watch is the Read of one byte by which net/http learns that a caller has left during a request. A caller that has its
 // answer may send the next request before net/http ends this Read. Its first byte then stays in the doorway until the
-// door judges the request: otherwise net/http would keep the byte of a request that the door refuses.
+// Door judges the request: otherwise net/http would keep the byte of a request that the door refuses.
 func (d *doorway) watch(p []byte) (int, error) {
 	n, err := d.Conn.Read(p)
 	if n == 0 || len(d.early) > 0 {
@@ -114,7 +116,7 @@ func (d *doorway) pass(refused, admitted bool) error {
 		return nil // net/http sets the time-outs of a request that is not the first when it has its first bytes
 	}
 	d.late = time.Since(d.began)
-	return d.Conn.SetReadDeadline(time.Now().Add(headerTimeout))
+	return d.Conn.SetReadDeadline(time.Now().Add(HeaderTimeout))
 }
 
 // SetReadDeadline implements net.Conn. The time-outs of a connection's first request begin for net/http with the

@@ -15,8 +15,8 @@ import (
 	"github.com/punchclock/punchclock/tracing"
 )
 
-// lane is the work of one home.
-type lane struct {
+// worker is the work of one home.
+type worker struct {
 	f        *Folder
 	home     region.Name
 	queue    *queue
@@ -34,42 +34,42 @@ const (
 )
 
 // work folds what waits until ctx ends.
-func (l *lane) work(ctx context.Context) {
-	for chunk := l.f.cfg.MaxChunk; ctx.Err() == nil; {
-		drains := l.f.drains()
-		if l.f.deps.Level() >= region.PunchesOnly {
+func (w *worker) work(ctx context.Context) {
+	for chunk := w.f.cfg.MaxChunk; ctx.Err() == nil; {
+		drains := w.f.drains()
+		if w.f.deps.Level() >= region.PunchesOnly {
 			if drains {
 				return // the next start sweeps
 			}
-			l.await(ctx, time.Now().Add(pauseInterval))
+			w.await(ctx, time.Now().Add(pauseInterval))
 			continue
 		}
-		due := l.f.deps.Clock().Add(-l.f.cfg.Linger)
+		due := w.f.deps.Clock().Add(-w.f.cfg.Linger)
 		if drains {
-			due = due.Add(2 * l.f.cfg.Linger) // at once
+			due = due.Add(2 * w.f.cfg.Linger) // at once
 		}
-		touches, next := l.queue.take(due, chunk)
+		touches, next := w.queue.take(due, chunk)
 		switch {
 		case len(touches) == 0 && drains:
 			return
 		case len(touches) == 0 && next.IsZero():
-			l.await(ctx, time.Time{})
+			w.await(ctx, time.Time{})
 			continue
 		case len(touches) == 0:
-			l.await(ctx, time.Now().Add(next.Sub(due)))
+			w.await(ctx, time.Now().Add(next.Sub(due)))
 			continue
 		}
 		began := time.Now()
-		l.foldOrRetry(ctx, touches)
+		w.foldOrRetry(ctx, touches)
 		if took := time.Since(began); !drains {
-			chunk = min(nextChunk(chunk, len(touches), took), l.f.cfg.MaxChunk)
-			l.rest(ctx, took)
+			chunk = min(nextChunk(chunk, len(touches), took), w.f.cfg.MaxChunk)
+			w.rest(ctx, took)
 		}
 	}
 }
 
 // await waits until that time, until something new has come, or until Close.
-func (l *lane) await(ctx context.Context, until time.Time) {
+func (w *worker) await(ctx context.Context, until time.Time) {
 	var due <-chan time.Time
 	if !until.IsZero() {
 		timer := time.NewTimer(max(time.Until(until), time.Millisecond))
@@ -78,37 +78,37 @@ func (l *lane) await(ctx context.Context, until time.Time) {
 	}
 	select {
 	case <-ctx.Done():
-	case <-l.f.draining:
-	case <-l.queue.wake:
+	case <-w.f.draining:
+	case <-w.queue.wake:
 	case <-due:
 	}
 }
 
 // foldOrRetry folds touches. After a failure each company is folded alone, so one company's fault is its own.
-func (l *lane) foldOrRetry(ctx context.Context, touches []touch) {
+func (w *worker) foldOrRetry(ctx context.Context, touches []touch) {
 	slices.SortFunc(touches, compareTouches)
-	err := l.fold(ctx, touches)
+	err := w.fold(ctx, touches)
 	if err == nil || ctx.Err() != nil {
 		return
 	}
 	first, last := touches[0].company, touches[len(touches)-1].company
 	for part := range chunkByCompany(touches) {
 		if first != last {
-			err = l.fold(ctx, part)
+			err = w.fold(ctx, part)
 		}
 		if err == nil || ctx.Err() != nil {
 			continue
 		}
-		l.f.metrics.failed.Add(1)
-		l.f.log.WarnContext(ctx, "days were not folded; they are tried again", "company", part[0].company, "employees", len(part), "error", err)
+		w.f.metrics.failed.Add(1)
+		w.f.log.WarnContext(ctx, "days were not folded; they are tried again", "company", part[0].company, "employees", len(part), "error", err)
 		for _, t := range part {
 			if t.tries++; t.tries >= maxTries {
-				l.queue.give(t.company)
+				w.queue.give(t.company)
 				continue
 			}
-			l.queue.put(l.f.deps.Clock(), t)
+			w.queue.put(w.f.deps.Clock(), t)
 		}
-		l.queue.signal() // the sweep folds as well, and its workers may sleep
+		w.queue.signal() // the sweep folds as well, and its workers may sleep
 	}
 }
 
@@ -128,11 +128,11 @@ func chunkByCompany(touches []touch) func(func([]touch) bool) {
 }
 
 // fold folds touches in one transaction.
-func (l *lane) fold(ctx context.Context, touches []touch) (err error) {
-	f := l.f
+func (w *worker) fold(ctx context.Context, touches []touch) (err error) {
+	f := w.f
 	ctx, cancel := context.WithTimeout(ctx, chunkTimeout)
 	defer cancel()
-	if touches, err = l.withHolders(ctx, touches); err != nil {
+	if touches, err = w.withHolders(ctx, touches); err != nil {
 		return err
 	}
 	contexts := make([]context.Context, len(touches))
@@ -145,7 +145,7 @@ func (l *lane) fold(ctx context.Context, touches []touch) (err error) {
 	now := f.deps.Clock()
 	var result folded
 	began := time.Now()
-	skipped, err := f.deps.Store.Fold(ctx, l.home, workOf(touches, attendance.DateOf(now.UTC())), f.rules.version, func(sheets []Sheet) []Outcome {
+	skipped, err := f.deps.Store.Fold(ctx, w.home, workOf(touches, attendance.DateOf(now.UTC())), f.rules.version, func(sheets []Sheet) []Outcome {
 		result = folded{missed: make(map[missedDay]time.Time)}
 		return f.deriveAll(ctx, sheets, now, &result)
 	})

@@ -1,4 +1,4 @@
-package node
+package listener
 
 import (
 	"bufio"
@@ -18,7 +18,7 @@ import (
 	"testing/synctest"
 	"time"
 
-	"github.com/punchclock/punchclock/node/httpapi"
+	"github.com/punchclock/punchclock/node/admission"
 )
 
 const doorAnswer = "HTTP/1.1 503 Service Unavailable\r\nContent-Length: 4\r\n\r\nfull"
@@ -36,12 +36,12 @@ type doorHouse struct {
 func mustOpenHouse(t *testing.T, config *tls.Config, change func(*http.Server)) *doorHouse {
 	t.Helper()
 	h := &doorHouse{connections: newConnections(0, nil)}
-	h.connections.door = &door{timeout: time.Minute, wasted: func() { h.wasted.Add(1) }, judge: func(request []byte) ([]byte, httpapi.Verdict) {
+	h.connections.door = &Door{Timeout: time.Minute, Wasted: func() { h.wasted.Add(1) }, Judge: func(request []byte) ([]byte, admission.Verdict) {
 		h.judged.Add(1)
 		if !strings.HasPrefix(string(request), "GET / HTTP/1.1\r\n") {
 			t.Errorf("the door was shown %q", request)
 		}
-		return []byte(doorAnswer), httpapi.Verdict(h.verdict.Load())
+		return []byte(doorAnswer), admission.Verdict(h.verdict.Load())
 	}}
 	plain, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
@@ -51,7 +51,7 @@ func mustOpenHouse(t *testing.T, config *tls.Config, change func(*http.Server)) 
 		ConnState: h.connections.follow, ConnContext: withArrival, TLSConfig: config, ErrorLog: slog.NewLogLogger(slog.DiscardHandler, slog.LevelDebug),
 		Handler: http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 			h.served.Add(1)
-			if arrival(r.Context()).Admitted {
+			if Arrival(r.Context()).Admitted {
 				h.admitted.Add(1)
 			}
 			if r.Context().Err() != nil {
@@ -88,11 +88,11 @@ func TestTheDoorway(t *testing.T) {
 }
 
 func TestOnlyAConnectionThatEndsAfterARefusalIsWasted(t *testing.T) {
-	for last, want := range map[httpapi.Verdict]int64{httpapi.Refused: 1, httpapi.Admitted: 0} {
+	for last, want := range map[admission.Verdict]int64{admission.Refused: 1, admission.Admitted: 0} {
 		h := mustOpenHouse(t, nil, nil)
 		conn := mustDial(t, h.addr)
 		answers := bufio.NewReader(conn)
-		for _, verdict := range []httpapi.Verdict{httpapi.Refused, last} {
+		for _, verdict := range []admission.Verdict{admission.Refused, last} {
 			h.verdict.Store(int64(verdict))
 			exchange(t, conn, answers, getX)
 		}
@@ -107,15 +107,15 @@ func TestOnlyAConnectionThatEndsAfterARefusalIsWasted(t *testing.T) {
 func (h *doorHouse) walk(t *testing.T, conn net.Conn) {
 	answers := bufio.NewReader(conn)
 	for i, step := range []struct {
-		verdict                  httpapi.Verdict
+		verdict                  admission.Verdict
 		status                   int
 		judged, served, admitted int64
 	}{
-		{httpapi.Refused, 503, 1, 0, 0}, // the first request of the connection
-		{httpapi.Refused, 503, 2, 0, 0},
-		{httpapi.Admitted, 200, 3, 1, 1},
-		{httpapi.Pass, 200, 4, 2, 1},
-		{httpapi.Refused, 503, 5, 2, 1},
+		{admission.Refused, 503, 1, 0, 0}, // the first request of the connection
+		{admission.Refused, 503, 2, 0, 0},
+		{admission.Admitted, 200, 3, 1, 1},
+		{admission.Pass, 200, 4, 2, 1},
+		{admission.Refused, 503, 5, 2, 1},
 	} {
 		h.verdict.Store(int64(step.verdict))
 		if status := exchange(t, conn, answers, getX); status != step.status || h.judged.Load() != step.judged ||
@@ -149,7 +149,7 @@ func TestAnEarlyRequestIsJudgedWhole(t *testing.T) {
 			next.ServeHTTP(w, r)
 		})
 	})
-	h.verdict.Store(int64(httpapi.Admitted))
+	h.verdict.Store(int64(admission.Admitted))
 	conn := mustDial(t, h.addr)
 	answers := bufio.NewReader(conn)
 	send := func() {
@@ -159,7 +159,7 @@ func TestAnEarlyRequestIsJudgedWhole(t *testing.T) {
 	}
 	send()
 	<-begun
-	h.verdict.Store(int64(httpapi.Refused))
+	h.verdict.Store(int64(admission.Refused))
 	send()
 	close(early)
 	for i, want := range []int{200, 503} {
@@ -169,7 +169,7 @@ func TestAnEarlyRequestIsJudgedWhole(t *testing.T) {
 		}
 		_, _ = io.Copy(io.Discard, got.Body) // its content does not matter
 	}
-	h.verdict.Store(int64(httpapi.Pass))
+	h.verdict.Store(int64(admission.Pass))
 	if status := exchange(t, conn, answers, getX); status != http.StatusOK {
 		t.Errorf("after a refusal the status is %d, want 200", status)
 	}
@@ -223,10 +223,10 @@ func exchange(t *testing.T, conn net.Conn, answers *bufio.Reader, request string
 func TestRefusedRequestsDoNotShortenTheFirst(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		const limit = 10 * time.Second
-		verdict := httpapi.Refused
+		verdict := admission.Refused
 		c := newConnections(0, nil)
-		judge := func([]byte) ([]byte, httpapi.Verdict) { return []byte(doorAnswer), verdict }
-		c.door = &door{judge, func() {}, time.Minute}
+		judge := func([]byte) ([]byte, admission.Verdict) { return []byte(doorAnswer), verdict }
+		c.door = &Door{Judge: judge, Wasted: func() {}, Timeout: time.Minute}
 		var cause error
 		server := &http.Server{
 			ConnState: c.follow, ReadHeaderTimeout: limit, ReadTimeout: 2 * limit,
@@ -247,7 +247,7 @@ func TestRefusedRequestsDoNotShortenTheFirst(t *testing.T) {
 				t.Fatalf("status %d, want 503", status)
 			}
 		}
-		verdict = httpapi.Pass
+		verdict = admission.Pass
 		if status := exchange(t, conn, answers, getX); status != http.StatusOK || cause != nil {
 			t.Errorf("status %d, the request's context ended with %v; want 200 and no end", status, cause)
 		}
@@ -296,7 +296,7 @@ func mustMakeTLS(t *testing.T) (server, client *tls.Config) {
 func TestHTTP2PassesTheDoorway(t *testing.T) {
 	server, client := mustMakeTLS(t)
 	h := mustOpenHouse(t, server, nil)
-	h.verdict.Store(int64(httpapi.Refused))
+	h.verdict.Store(int64(admission.Refused))
 	transport := &http.Transport{TLSClientConfig: client, ForceAttemptHTTP2: true}
 	defer transport.CloseIdleConnections()
 	got, err := (&http.Client{Transport: transport}).Get("https://" + h.addr + "/")
@@ -331,7 +331,7 @@ func TestAClosedListenerEndsHandshakes(t *testing.T) {
 		t.Fatal(err)
 	}
 	c := newConnections(0, nil)
-	h := newHandshakes(listener{Listener: plain, connections: c}, withHTTP(server))
+	h := newHandshakes(bounded{Listener: plain, connections: c}, withHTTP(server))
 	conn := mustDial(t, plain.Addr().String())
 	awaitOpen(t, c, 1)
 	if err := h.Close(); err != nil { // it waits for the handshake's goroutine
@@ -354,9 +354,11 @@ const getX = "GET / HTTP/1.1\r\nHost: x\r\n\r\n"
 // include the caller, which is in the same process.
 func BenchmarkRefusalOnAConnection(b *testing.B) {
 	const answer = "HTTP/1.1 503 Service Unavailable\r\nContent-Length: 4\r\n\r\nfull"
-	for name, d := range map[string]*door{
+	for name, d := range map[string]*Door{
 		"handler": nil,
-		"doorway": {func([]byte) ([]byte, httpapi.Verdict) { return []byte(answer), httpapi.Refused }, func() {}, time.Minute},
+		"doorway": {
+			Judge: func([]byte) ([]byte, admission.Verdict) { return []byte(answer), admission.Refused }, Wasted: func() {}, Timeout: time.Minute,
+		},
 	} {
 		b.Run(name, func(b *testing.B) {
 			c := newConnections(0, nil)
@@ -366,7 +368,7 @@ func BenchmarkRefusalOnAConnection(b *testing.B) {
 				b.Fatal(err)
 			}
 			server := &http.Server{ConnState: c.follow, ConnContext: withArrival, Handler: http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-				arrival(r.Context())
+				Arrival(r.Context())
 				w.WriteHeader(http.StatusServiceUnavailable)
 				_, _ = io.WriteString(w, "full")
 			})}

@@ -1,4 +1,4 @@
-package node
+package listener
 
 import (
 	"bufio"
@@ -15,22 +15,17 @@ import (
 // it can have read them all. A plain Shutdown would close these connections: for it they are still idle.
 func TestARequestThatHasArrivedIsAnswered(t *testing.T) {
 	const connections = 300
-	n := &Node{log: slog.New(slog.DiscardHandler), failed: make(chan error, 1)}
 	server := &http.Server{ReadHeaderTimeout: time.Minute, Handler: http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if r.URL.Path == "/last" {
 			w.Header().Set("Connection", "close")
 		}
 		_, _ = io.WriteString(w, "done")
 	})}
-	follower := newConnections(0, nil)
-	follower.last = time.Minute // the server is done as soon as it has read all requests, however busy the machine is
-	addr, err := n.serveConnections(t.Context(), "test", "127.0.0.1:0", server, follower)
-	if err != nil {
-		t.Fatal(err)
-	}
+	l := mustStart(t, server)
+	l.connections.last = time.Minute // the server is done as soon as it has read all requests, however busy the machine is
 	var conns []net.Conn
 	for range connections {
-		conn, err := net.Dial("tcp", addr.String())
+		conn, err := net.Dial("tcp", l.Addr())
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -41,7 +36,7 @@ func TestARequestThatHasArrivedIsAnswered(t *testing.T) {
 		}
 	}
 	// A client may have its answer before the server counts the connection as idle, and Shutdown ends connections in between.
-	for deadline := time.Now().Add(time.Minute); !follower.idleAre(connections); time.Sleep(5 * time.Millisecond) {
+	for deadline := time.Now().Add(time.Minute); !l.connections.idleAre(connections); time.Sleep(5 * time.Millisecond) {
 		if time.Now().After(deadline) {
 			t.Fatal("not all connections are idle after a minute")
 		}
@@ -52,8 +47,8 @@ func TestARequestThatHasArrivedIsAnswered(t *testing.T) {
 		}
 	}
 	began := time.Now()
-	if err := n.closer.close(t.Context()); err != nil {
-		t.Error(err)
+	if !l.Close(t.Context()) {
+		t.Error("Close has given up answers")
 	}
 	t.Logf("closed in %s", time.Since(began))
 	lost := 0
@@ -65,11 +60,20 @@ func TestARequestThatHasArrivedIsAnswered(t *testing.T) {
 	if lost > 0 {
 		t.Errorf("%d of %d requests that had arrived got no answer", lost, connections)
 	}
-	select {
-	case err := <-n.failed:
-		t.Errorf("the listener counts as failed: %v", err)
-	default:
+}
+
+func mustStart(t *testing.T, server *http.Server) *Listener {
+	t.Helper()
+	l, err := New(Config{Addr: "127.0.0.1:0"}, Deps{
+		Server: server, Log: slog.New(slog.DiscardHandler), Failed: func(err error) { t.Errorf("the listener counts as failed: %v", err) },
+	})
+	if err == nil {
+		err = l.Start(t.Context())
 	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	return l
 }
 
 func (c *connections) idleAre(n int) bool {
@@ -80,12 +84,8 @@ func (c *connections) idleAre(n int) bool {
 
 // TestIdleConnectionsDoNotDelayTheEnd closes a server whose clients hold connections and send nothing.
 func TestIdleConnectionsDoNotDelayTheEnd(t *testing.T) {
-	n := &Node{log: slog.New(slog.DiscardHandler), failed: make(chan error, 1)}
-	addr, err := n.serve(t.Context(), "test", "127.0.0.1:0", &http.Server{ReadHeaderTimeout: time.Minute, Handler: http.NotFoundHandler()})
-	if err != nil {
-		t.Fatal(err)
-	}
-	conn, err := net.Dial("tcp", addr.String())
+	l := mustStart(t, &http.Server{ReadHeaderTimeout: time.Minute, Handler: http.NotFoundHandler()})
+	conn, err := net.Dial("tcp", l.Addr())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -93,14 +93,14 @@ func TestIdleConnectionsDoNotDelayTheEnd(t *testing.T) {
 	if err := request(conn, "/"); err != nil {
 		t.Fatal(err)
 	}
-	closed := make(chan error, 1)
-	go func() { closed <- n.closer.close(t.Context()) }()
+	closed := make(chan bool, 1)
+	go func() { closed <- l.Close(t.Context()) }()
 	_ = conn.SetReadDeadline(time.Now().Add(time.Minute))
 	if _, err := conn.Read(make([]byte, 1)); err != io.EOF {
 		t.Errorf("the idle connection ended with %v, want its regular end", err)
 	}
-	if err := <-closed; err != nil {
-		t.Error(err)
+	if !<-closed {
+		t.Error("Close has given up answers")
 	}
 }
 

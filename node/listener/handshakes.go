@@ -1,4 +1,4 @@
-package node
+package listener
 
 import (
 	"context"
@@ -15,7 +15,7 @@ import (
 // net/http makes the handshake itself otherwise, and then reads requests from the TLS connection: there is no place for a
 // door. HTTP/2 connections stay as they are, because net/http must know them by their type.
 type handshakes struct {
-	listener
+	bounded
 	config *tls.Config
 	ready  chan accepted
 	closed chan struct{}
@@ -31,9 +31,9 @@ type accepted struct {
 	err  error
 }
 
-func newHandshakes(l listener, config *tls.Config) *handshakes {
+func newHandshakes(l bounded, config *tls.Config) *handshakes {
 	h := &handshakes{
-		listener: l, config: config, ready: make(chan accepted), closed: make(chan struct{}), underWay: make(map[net.Conn]struct{}),
+		bounded: l, config: config, ready: make(chan accepted), closed: make(chan struct{}), underWay: make(map[net.Conn]struct{}),
 	}
 	h.ended.Go(h.run)
 	return h
@@ -52,7 +52,7 @@ func withHTTP(config *tls.Config) *tls.Config {
 
 func (h *handshakes) run() {
 	for {
-		conn, err := h.listener.Accept()
+		conn, err := h.bounded.Accept()
 		if err == nil {
 			h.ended.Go(func() { h.handshake(conn) })
 			continue
@@ -96,7 +96,7 @@ func (h *handshakes) begin(conn net.Conn) bool {
 }
 
 func (h *handshakes) deliverSecured(conn net.Conn) bool {
-	_ = conn.SetDeadline(time.Now().Add(headerTimeout)) // it fails for a connection that is closed already
+	_ = conn.SetDeadline(time.Now().Add(HeaderTimeout)) // it fails for a connection that is closed already
 	secured := tls.Server(conn, h.config)
 	if err := secured.HandshakeContext(context.Background()); err != nil {
 		if _, plain := errors.AsType[tls.RecordHeaderError](err); plain { // as net/http answers
@@ -131,7 +131,7 @@ func (h *handshakes) Close() error {
 		_ = conn.SetDeadline(time.Unix(1, 0)) // it fails for a connection that is closed already
 	}
 	h.mu.Unlock()
-	err := h.listener.Close()
+	err := h.bounded.Close()
 	if first {
 		close(h.closed)
 		h.ended.Wait()

@@ -1,4 +1,4 @@
-package node
+package listener
 
 import (
 	"errors"
@@ -55,7 +55,7 @@ func TestACallerThatLeftIsDroppedAtOnce(t *testing.T) {
 	}
 	_ = gone.Close()
 	stays := mustDial(t, plain.Addr().String())
-	accepted, err := listener{Listener: plain, connections: newConnections(0, nil)}.Accept()
+	accepted, err := bounded{Listener: plain, connections: newConnections(0, nil)}.Accept()
 	if err != nil {
 		t.Fatal(err)
 	}

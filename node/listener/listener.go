@@ -1,0 +1,109 @@
+// Package listener serves HTTP on a port. It bounds the connections, refuses requests before net/http reads them, and
+// answers the requests that have arrived before it closes. It does not decide which request may enter: package
+// admission does.
+package listener
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"log/slog"
+	"net"
+	"net/http"
+	"time"
+)
+
+const (
+	// HeaderTimeout bounds how long a client may take to send its headers: a second on the worst mobile network, with
+	// room.
+	HeaderTimeout = 10 * time.Second
+	// lastCall is how long an idle connection stays open after the drain delay. The kernel may have received a request
+	// that this process has not read yet, because the machine is busy. Shutdown would close the connection under it.
+	lastCall = 250 * time.Millisecond
+)
+
+// Config says where a listener listens.
+type Config struct {
+	Addr string // host:port
+	// MaxConnections is lowered to nine tenths of the files that the process may open, because database and peers need
+	// the rest. 0 is no bound.
+	MaxConnections int
+}
+
+// Validate names the field that is wrong.
+func (c Config) Validate() error {
+	if c.MaxConnections < 0 {
+		return fmt.Errorf("listener: MaxConnections must not be negative, is %d", c.MaxConnections)
+	}
+	return nil
+}
+
+// Deps is what a listener serves. Door may be nil.
+type Deps struct {
+	// Server speaks TLS if it has a configuration for it. The listener sets its hooks for connections and its log.
+	Server *http.Server
+	Door   *Door
+	Failed func(error) // hears why the listener has ended before Close
+	Log    *slog.Logger
+}
+
+// Listener is one port with its server.
+type Listener struct {
+	cfg         Config
+	deps        Deps
+	connections *connections
+	port        net.Listener
+	done        chan struct{} // closed when the server has returned
+}
+
+// New makes a listener. It opens no port.
+func New(cfg Config, deps Deps) (*Listener, error) {
+	if err := cfg.Validate(); err != nil {
+		return nil, err
+	}
+	c := newConnections(min(cfg.MaxConnections, openFiles()/10*9), nil)
+	if c.door = deps.Door; c.door != nil {
+		c.admit, deps.Server.ConnContext = c.door.Connect, withArrival
+	}
+	deps.Server.ConnState = c.follow
+	deps.Server.ErrorLog = slog.NewLogLogger(deps.Log.Handler(), slog.LevelDebug) // what clients do to connections is no warning
+	return &Listener{cfg: cfg, deps: deps, connections: c, done: make(chan struct{})}, nil
+}
+
+// Start opens the port and serves. Close must be called if it succeeds.
+func (l *Listener) Start(ctx context.Context) error {
+	var lc net.ListenConfig
+	if l.deps.Door != nil {
+		lc.KeepAlive = -1 // four system calls for each device; the time-outs end a dead connection sooner
+	}
+	plain, err := lc.Listen(ctx, "tcp", l.cfg.Addr)
+	if err != nil {
+		return err
+	}
+	port, serve := l.connections.listen(plain, l.deps.Server)
+	l.port = port
+	go func() {
+		defer close(l.done)
+		if err := serve(port); !errors.Is(err, http.ErrServerClosed) && !l.connections.closing() {
+			l.deps.Failed(err)
+		}
+	}()
+	return nil
+}
+
+// Addr returns the address of the port, after Start.
+func (l *Listener) Addr() string { return l.port.Addr().String() }
+
+// Connections returns the number of open connections, and how many were refused or ended to make room.
+func (l *Listener) Connections() (open int, shed uint64) { return l.connections.count() }
+
+// Close takes no further connection and waits for the answers under way. When ctx ends first, it closes their connections
+// and reports false.
+func (l *Listener) Close(ctx context.Context) (answered bool) {
+	l.connections.lastCall(ctx, l.port)
+	if answered = l.deps.Server.Shutdown(ctx) == nil; !answered {
+		_ = l.deps.Server.Close() // it only fails to close the port again
+	}
+	<-l.done
+	return answered
+}
