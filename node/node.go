@@ -86,8 +86,8 @@ type Node struct {
 }
 
 // roundPerProcessor is how many punches enter for each processor before the gate looks for new requests. Their work takes
-// about 5 ms, and a refusal waits for it. A round becomes one batch for each home, so small rounds make punches dearer.
-const roundPerProcessor = 48
+// about 2 ms. A refusal waits for one round, and a punch for several. Callers open more connections while they wait.
+const roundPerProcessor = 16
 
 // New checks the settings and names the node. It starts nothing.
 func New(cfg config.Node, deps Deps) (*Node, error) {

@@ -99,8 +99,8 @@ const (
 	// maxWaiting bounds the requests that wait, at about 20 kB each. It is the default number of connections.
 	maxWaiting = 20_000
 	// expiry is the wait, in MaxWait, after which a request is refused although it was queued. The node has stalled, or
-	// higher classes have come since.
-	expiry = 10
+	// higher classes have come since. Its caller would otherwise leave while the punch is written.
+	expiry = 4
 	// speedOver is the time over which the speed of rounds is smoothed: longer than a garbage collection.
 	speedOver = 500 * time.Millisecond
 	// overloadedFor is how long a node counts as overloaded after a refusal. A rush comes in waves.
@@ -115,7 +115,7 @@ const (
 	// takes less than a hundredth of the node.
 	wasteCost = 80
 	// mostWaste, in rounds, bounds how long wasted connections count: about a second on a processor of the node's own.
-	mostWaste = 100
+	mostWaste = 300
 )
 
 // New makes a gate. Close must be called.

@@ -201,7 +201,7 @@ func (l bounded) Accept() (net.Conn, error) {
 		}
 		left := socketOf(conn).left()
 		if !left && l.connections.takes() {
-			return conn, nil
+			return newDirect(conn), nil
 		}
 		if tcp, ok := conn.(*net.TCPConn); ok {
 			_ = tcp.SetLinger(0) // a reset leaves nothing behind in the kernel, and the client knows at once

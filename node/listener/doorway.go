@@ -5,6 +5,7 @@ import (
 	"net"
 	"net/http"
 	"os"
+	"syscall"
 	"time"
 
 	"github.com/punchclock/punchclock/node/admission"
@@ -64,7 +65,7 @@ func (d *doorway) Read(p []byte) (int, error) {
 	for refused := false; ; refused = true {
 		n, err := d.readRequest(p)
 		if err != nil {
-			if refused && !errors.Is(err, os.ErrDeadlineExceeded) {
+			if refused && d.wasted(err) {
 				d.door.Wasted()
 			}
 			return n, err
@@ -83,6 +84,12 @@ func (d *doorway) Read(p []byte) (int, error) {
 			return 0, err
 		}
 	}
+}
+
+// wasted reports whether the caller has ended the connection because of its refusal. A caller that had given up before
+// would have kept it. Resets would then only make more callers connect.
+func (d *doorway) wasted(end error) bool {
+	return errors.Is(end, syscall.ECONNRESET) || !errors.Is(end, os.ErrDeadlineExceeded) && d.socket.tookAll()
 }
 
 // watch is the Read of one byte by which net/http learns that a caller has left during a request. A caller that has its

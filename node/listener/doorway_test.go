@@ -30,6 +30,7 @@ type doorHouse struct {
 	verdict                  atomic.Int64
 	judged, served, admitted atomic.Int64
 	wasted                   atomic.Int64
+	before                   atomic.Pointer[func()] // runs before each verdict
 }
 
 // mustOpenHouse serves until the test ends. It speaks TLS with a configuration.
@@ -38,6 +39,9 @@ func mustOpenHouse(t *testing.T, config *tls.Config, change func(*http.Server)) 
 	h := &doorHouse{connections: newConnections(0, nil)}
 	h.connections.door = &Door{Timeout: time.Minute, Wasted: func() { h.wasted.Add(1) }, Judge: func(request []byte) ([]byte, admission.Verdict) {
 		h.judged.Add(1)
+		if before := h.before.Load(); before != nil {
+			(*before)()
+		}
 		if !strings.HasPrefix(string(request), "GET / HTTP/1.1\r\n") {
 			t.Errorf("the door was shown %q", request)
 		}

@@ -1,11 +1,19 @@
 package listener
 
 import (
+	"bytes"
+	"crypto/rand"
 	"errors"
 	"io"
+	"maps"
 	"net"
+	"os"
+	"slices"
+	"sync"
 	"testing"
 	"time"
+
+	"github.com/punchclock/punchclock/node/admission"
 )
 
 // TestSocketState sends a byte, looks at the connection, and closes it at the caller's end.
@@ -62,6 +70,64 @@ func TestACallerThatLeftIsDroppedAtOnce(t *testing.T) {
 	defer accepted.Close() //nolint:errcheck // nothing is sent
 	if got, want := accepted.RemoteAddr().String(), stays.LocalAddr().String(); got != want {
 		t.Errorf("the server got the connection of %s, want that of %s, whose caller waits", got, want)
+	}
+}
+
+// TestACallerThatGaveUpWastesNoConnection refuses a request whose caller has closed the connection meanwhile.
+func TestACallerThatGaveUpWastesNoConnection(t *testing.T) {
+	h := mustOpenHouse(t, nil, nil)
+	judged, left := make(chan struct{}), make(chan struct{})
+	h.before.Store(new(func() { close(judged); <-left }))
+	h.verdict.Store(int64(admission.Refused))
+	conn := mustDial(t, h.addr)
+	if _, err := io.WriteString(conn, getX); err != nil {
+		t.Fatal(err)
+	}
+	<-judged
+	_ = conn.Close()
+	h.connections.mu.Lock()
+	served := slices.Collect(maps.Keys(h.connections.active))[0].(*doorway)
+	h.connections.mu.Unlock()
+	for !served.socket.left() { // the kernel hands the end over
+		time.Sleep(time.Millisecond)
+	}
+	close(left)
+	if awaitOpen(t, h.connections, 0); h.wasted.Load() != 0 {
+		t.Errorf("%d wasted connections, want 0", h.wasted.Load())
+	}
+}
+
+// TestADirectConnection moves more than the kernel's buffers hold, meets a deadline, and reads the end.
+func TestADirectConnection(t *testing.T) {
+	l, err := net.Listen("tcp", "127.0.0.1:0")
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer l.Close() //nolint:errcheck // nothing is served
+	caller := mustDial(t, l.Addr().String())
+	served, err := l.Accept()
+	if err != nil {
+		t.Fatal(err)
+	}
+	conn := newDirect(served).(*direct)
+	defer conn.Close() //nolint:errcheck // all is read
+	_ = conn.SetReadDeadline(time.Now().Add(time.Millisecond))
+	if n, err := conn.Read(make([]byte, 1)); n != 0 || !errors.Is(err, os.ErrDeadlineExceeded) {
+		t.Fatalf("a read without data gives %d bytes, %v; want the deadline's error", n, err)
+	}
+	_ = conn.SetDeadline(time.Now().Add(time.Minute))
+	sent := make([]byte, 32<<20)
+	_, _ = rand.Read(sent) // never fails
+	var work sync.WaitGroup
+	defer work.Wait()
+	work.Go(func() { _, _ = io.Copy(caller, caller); _ = caller.Close() }) // the comparison below finds a failure
+	work.Go(func() {
+		if n, err := conn.Write(sent); n != len(sent) || errors.Join(err, conn.CloseWrite()) != nil {
+			t.Errorf("wrote %d of %d bytes, %v", n, len(sent), err)
+		}
+	})
+	if got, err := io.ReadAll(conn); err != nil || !bytes.Equal(got, sent) {
+		t.Errorf("read %d bytes, %v; want the %d that were sent", len(got), err, len(sent))
 	}
 }
 

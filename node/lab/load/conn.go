@@ -10,6 +10,7 @@ import (
 	"io"
 	"net"
 	"net/http/httputil"
+	"net/netip"
 	"net/url"
 	"strconv"
 	"sync"
@@ -23,8 +24,9 @@ import (
 type target struct {
 	fleet *fleet
 	addr  string
-	tls   *tls.Config // nil without TLS
-	heads [][]byte    // of a request, by company, up to the value of Content-Length
+	ip    netip.AddrPort // valid if the poller can serve the target
+	tls   *tls.Config    // nil without TLS
+	heads [][]byte       // of a request, by company, up to the value of Content-Length
 
 	mu   sync.Mutex // guards idle
 	idle []*conn    // the newest last; it is used first, so that connections beyond the need stay idle
@@ -44,6 +46,8 @@ func newTarget(f *fleet, endpoint string) (*target, error) {
 			RootCAs: f.cfg.Roots, ServerName: u.Hostname(), NextProtos: []string{"http/1.1"},
 			ClientSessionCache: tls.NewLRUClientSessionCache(0), // as devices resume their sessions
 		}
+	} else if ip, err := netip.ParseAddrPort(t.addr); err == nil && ip.Addr().Is4() {
+		t.ip = ip
 	}
 	for i := range f.cfg.Companies {
 		t.heads = append(t.heads, fmt.Appendf(nil, "POST %s/v1/punches HTTP/1.1\r\nHost: %s\r\nAuthorization: Bearer %s\r\n"+
@@ -84,12 +88,35 @@ func (t *target) remove(c *conn) {
 	t.idle, c.place = t.idle[:len(t.idle)-1], none
 }
 
-// dial opens a connection for an attempt and then reads all answers of the connection.
+// dial opens a connection for an attempt. It does not wait.
 func (t *target) dial(a *attempt) {
+	f := t.fleet
+	if f.poller == nil {
+		f.running.Go(func() { t.dialAndServe(a) })
+		return
+	}
+	a.begun(f)
+	c := &conn{target: t, place: none}
+	t.opened(c, a, f.poller.dial(c, t.ip))
+}
+
+// dialAndServe opens a connection for an attempt and then reads all answers of the connection.
+func (t *target) dialAndServe(a *attempt) {
 	a.begun(t.fleet)
 	ctx, cancel := context.WithDeadline(t.fleet.dials, a.due.Add(t.fleet.patience))
 	c, err := t.connect(ctx)
 	cancel()
+	if t.opened(c, a, err); err != nil {
+		return
+	}
+	defer t.fleet.drop(c)
+	for err == nil {
+		err = c.next()
+	}
+}
+
+// opened sends an attempt on its new connection, or settles it with the error of the dial.
+func (t *target) opened(c *conn, a *attempt, err error) {
 	if err != nil {
 		if a.over.CompareAndSwap(false, true) {
 			t.fleet.finish(a, &answer{err: err, local: isLocal(err), gaveUp: errors.Is(err, context.DeadlineExceeded)})
@@ -99,14 +126,15 @@ func (t *target) dial(a *attempt) {
 	if !t.fleet.add(c) {
 		c.close()
 	}
-	defer t.fleet.drop(c)
 	c.start(a)
-	c.serve()
 }
+
+// answerBuffer holds a receipt with its header, which takes about 1,000 bytes.
+const answerBuffer = 2048
 
 // connect needs no timer of its own: the patience of the caller bounds it.
 func (t *target) connect(ctx context.Context) (*conn, error) {
-	dialer := newDialer(t.addr)
+	dialer := net.Dialer{KeepAlive: -1} // a run is shorter than a keep-alive
 	raw, err := dialer.DialContext(ctx, "tcp", t.addr)
 	if err != nil {
 		return nil, err
@@ -120,7 +148,7 @@ func (t *target) connect(ctx context.Context) (*conn, error) {
 		}
 		c.stream = secure
 	}
-	c.reader = bufio.NewReaderSize(c.stream, 2048) // a receipt with its header takes about 1,000 bytes
+	c.reader = bufio.NewReaderSize(c.stream, answerBuffer)
 	return c, nil
 }
 
@@ -167,17 +195,17 @@ func (f *fleet) isClosed() bool {
 	return f.closed
 }
 
-// conn is a connection. The goroutine of run writes requests while the connection is idle, and the goroutine of the
-// connection reads answers.
+// conn is a connection. The goroutine of run writes requests while the connection is idle, and the poller or the
+// goroutine of the connection reads answers.
 type conn struct {
 	target *target
-	raw    net.Conn
+	raw    io.Closer
 	stream io.ReadWriter // raw, or TLS on it
 	reader *bufio.Reader
 	out    []byte // the request, used by start
-	body   []byte // of the answer, used by serve
+	body   []byte // of the answer, used by next
 	place  int    // in target.idle, or none; guarded by target.mu
-	used   bool   // an answer has come; used by serve
+	used   bool   // an answer has come; used by next
 
 	mu      sync.Mutex // guards the fields below
 	current *attempt   // nil while idle
@@ -190,7 +218,7 @@ func (c *conn) close() { _ = c.raw.Close() }
 // begun notes when the generator began to send an attempt.
 func (a *attempt) begun(f *fleet) { a.sent.CompareAndSwap(0, max(1, int64(time.Since(f.tally.begin)))) }
 
-// start sends an attempt. It returns false if the node has closed the connection. If the write fails, serve notices the
+// start sends an attempt. It returns false if the node has closed the connection. If the write fails, next notices the
 // end of the connection and settles the attempt.
 func (c *conn) start(a *attempt) bool {
 	c.mu.Lock()
@@ -216,37 +244,42 @@ func (c *conn) start(a *attempt) bool {
 	return true
 }
 
-// serve reads answers until the connection ends.
-func (c *conn) serve() {
-	for {
-		_, err := c.reader.Peek(1)
-		begun := err == nil
-		var o answer
-		if begun {
-			o, err = c.read()
-		}
-		// A caller that comes again on a new connection closes this one. Otherwise the generator would run out of files.
-		keep := err == nil && !o.last && (o.status < 500 || !c.target.fleet.cfg.Stress.Reconnect)
-		c.mu.Lock()
-		a := c.current
-		c.current, c.dead = nil, !keep
-		c.mu.Unlock()
-		switch {
-		case a == nil:
-			c.target.remove(c) // the node closed an idle connection
-			c.close()
-			return
-		case keep:
-			c.target.put(c)
-		default:
-			c.close()
-		}
-		c.answered(a, &o, err, begun)
-		if !keep {
-			return
-		}
-		c.used = true
+// errNotYet is the poller's error for an answer that has not come whole.
+var errNotYet = errors.New("the answer has not come yet")
+
+// next reads one answer and settles its attempt. It returns errNotYet, or net.ErrClosed if the connection has ended.
+func (c *conn) next() error {
+	_, err := c.reader.Peek(1)
+	begun := err == nil
+	var o answer
+	if begun {
+		o, err = c.read()
 	}
+	if errors.Is(err, errNotYet) {
+		return err
+	}
+	// A caller that comes again on a new connection closes this one. Otherwise the generator would run out of files.
+	keep := err == nil && !o.last && (o.status < 500 || !c.target.fleet.cfg.Stress.Reconnect)
+	c.mu.Lock()
+	a := c.current
+	c.current, c.dead = nil, !keep || a == nil
+	c.mu.Unlock()
+	switch {
+	case a == nil:
+		c.target.remove(c) // the node closed an idle connection
+		c.close()
+		return net.ErrClosed
+	case keep:
+		c.target.put(c)
+	default:
+		c.close()
+	}
+	c.answered(a, &o, err, begun)
+	if !keep {
+		return net.ErrClosed
+	}
+	c.used = true
+	return nil
 }
 
 // answered settles an attempt unless its caller has given up. A node may close an idle connection in the moment in which
@@ -257,7 +290,7 @@ func (c *conn) answered(a *attempt, o *answer, err error, begun bool) {
 		a.resent = true
 		a.call.requests.Add(1)
 		a.conn.Store(nil)
-		f.running.Go(func() { c.target.dial(a) })
+		c.target.dial(a)
 		return
 	}
 	if a.over.CompareAndSwap(false, true) {

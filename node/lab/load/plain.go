@@ -5,11 +5,9 @@ import (
 	"container/heap"
 	"context"
 	"errors"
-	"math/rand/v2"
-	"net/http"
+	"slices"
 	"sync"
 	"sync/atomic"
-	"syscall"
 	"time"
 
 	"github.com/punchclock/punchclock/node/client"
@@ -18,8 +16,8 @@ import (
 )
 
 // fleet sends a load with plain clients: HTTP/1.1 with keep-alive, without retries. One goroutine sends everything that
-// is due, and each connection has one goroutine that reads answers. A punch on an open connection thus costs no
-// goroutine, no timer and no decoding. The generator takes little of the processor that it shares with nodes.
+// is due. A poller reads the answers, or without it a goroutine of each connection. A punch on an open connection thus
+// costs no goroutine, no timer and no decoding.
 type fleet struct {
 	*generator
 	regions  []plainRegion
@@ -34,6 +32,7 @@ type fleet struct {
 	underWay atomic.Int64   // attempts without an answer
 	wake     chan struct{}  // tells run that open or agenda has changed
 	waiting  queue          // used by run alone
+	poller   *poller        // used by run alone; nil with TLS, names of hosts, or without Linux
 
 	mu     sync.Mutex // guards the fields below
 	agenda agenda
@@ -88,14 +87,20 @@ func newFleet(g *generator) (*fleet, error) {
 	if stress.Impatience > 0 || stress.Stampede {
 		f.presses = stress.Presses
 	}
+	polled := true
 	for _, e := range g.cfg.Entries {
 		targets, err := newTargets(f, e)
 		if err != nil {
 			return nil, err
 		}
 		f.regions = append(f.regions, plainRegion{targets: targets})
+		polled = polled && !slices.ContainsFunc(targets, func(t *target) bool { return !t.ip.IsValid() })
 	}
-	return f, nil
+	var err error
+	if polled {
+		f.poller, err = newPoller()
+	}
+	return f, err
 }
 
 func newTargets(f *fleet, e cluster.Entry) (targets []*target, err error) {
@@ -116,6 +121,9 @@ func (f *fleet) send(ctx context.Context) {
 	journal.Go(f.keepOutcomes)
 	f.run(ctx)
 	f.closeAll()
+	if f.poller != nil {
+		f.poller.close()
+	}
 	f.running.Wait()
 	close(f.outcomes)
 	journal.Wait()
@@ -153,8 +161,11 @@ func (f *fleet) run(ctx context.Context) {
 	for {
 		now := time.Now()
 		f.loseCallers(now)
-		for len(arrivals) > 0 && f.tally.begin.Add(arrivals[0].at).Before(now) {
-			if due := f.tally.begin.Add(arrivals[0].at); f.presses == 1 || !f.pressAgain(now, due) {
+		for n := 0; n < pressesAtOnce && len(arrivals) > 0 && f.tally.begin.Add(arrivals[0].at).Before(now); n++ {
+			switch due := f.tally.begin.Add(arrivals[0].at); {
+			case f.cfg.Stress.Impatience > 0 && now.Sub(due) > f.patience/lateShare:
+				f.tally.drop()
+			case f.presses == 1 || !f.pressAgain(now, due):
 				f.begin(&arrivals[0])
 			}
 			arrivals = arrivals[1:]
@@ -168,7 +179,12 @@ func (f *fleet) run(ctx context.Context) {
 				return
 			}
 		}
-		timer.Reset(f.untilNext(arrivals))
+		if f.poller != nil {
+			f.poller.wait(min(f.untilNext(arrivals), pollWait))
+			f.notify()
+		} else {
+			timer.Reset(f.untilNext(arrivals))
+		}
 		select {
 		case <-timer.C:
 		case <-f.wake:
@@ -182,8 +198,17 @@ func (f *fleet) run(ctx context.Context) {
 	}
 }
 
-// idleWait bounds a sleep without anything due.
-const idleWait = time.Second
+const (
+	// idleWait bounds a sleep without anything due.
+	idleWait = time.Second
+	// pollWait bounds the poller's wait, which the end of a run does not interrupt.
+	pollWait = 10 * time.Millisecond
+	// lateShare: a press is dropped when the generator has used up an eighth of its caller's patience. Later presses would
+	// all give up and reconnect, and the nodes would be blamed for it.
+	lateShare = 8
+	// pressesAtOnce are sent before answers are read again. Each answer gives a connection back, which saves a dial.
+	pressesAtOnce = 32
+)
 
 func (f *fleet) untilNext(arrivals []arrival) time.Duration {
 	next := time.Now().Add(idleWait)
@@ -291,97 +316,7 @@ func (f *fleet) transmit(a *attempt) {
 			}
 		}
 	}
-	f.running.Go(func() { a.target.dial(a) })
-}
-
-// finish settles an attempt whose flag over this call has set.
-func (f *fleet) finish(a *attempt, o *answer) {
-	now := time.Now()
-	f.underWay.Add(-1)
-	c := a.call
-	receipt, err := f.judge(a, o)
-	if c.first != nil {
-		f.tally.repeated(*c.first, receipt, err)
-		f.settle(c, now, receipt, err)
-		return
-	}
-	sent := f.tally.begin.Add(time.Duration(a.sent.Load()))
-	if a.sent.Load() == 0 {
-		sent = now // not even begun
-	}
-	f.tally.press(&press{
-		company: int(c.arrival.company), due: a.due, sent: sent, ended: now,
-		acknowledge: err == nil, gaveUp: o.gaveUp, status: o.status,
-	})
-	if o.local {
-		f.tally.failLocally()
-	}
-	if err != nil && !client.IsFinal(err) && c.presses < f.presses {
-		if errors.Is(o.err, syscall.ECONNREFUSED) {
-			f.regions[a.region].back.Store(int64(now.Sub(f.tally.begin) + withdrawnFor))
-		}
-		c.reconnects = f.cfg.Stress.Reconnect && o.status != 0
-		if f.later(now.Add(f.pause(o)), c, a.region) {
-			return
-		}
-	}
-	if err == nil && c.arrival.repeat != none {
-		f.open.Add(1)
-		again := &call{arrival: c.arrival, claim: c.claim, body: c.body, due: now, first: &receipt}
-		if !f.later(now, again, int(c.arrival.repeat)) {
-			f.open.Add(-1)
-		}
-	}
-	f.settle(c, now, receipt, err)
-}
-
-// judge returns the receipt or the error of an answer. It decodes a receipt only if there is a use for it.
-func (f *fleet) judge(a *attempt, o *answer) (punch.Receipt, error) {
-	c := a.call
-	failure := &client.Error{ID: c.claim.ID, Status: o.status, Code: punch.Unavailable, RetryAfter: o.retryAfter, Attempts: int(c.requests.Load())}
-	switch {
-	case o.gaveUp:
-		failure.Err = errGaveUp
-	case o.err != nil:
-		failure.Err = o.err
-	case o.status != http.StatusOK && o.status != http.StatusCreated:
-		failure.Code, failure.Final = o.problem()
-	case f.cfg.Journal == nil && f.cfg.Observe == nil && c.arrival.repeat == none:
-		if o.names(c.claim.ID) {
-			return punch.Receipt{}, nil
-		}
-		failure.Err = errOtherReceipt
-	default:
-		receipt, err := client.ParseReceipt(o.body, c.claim.Employee, c.claim.ID)
-		if err == nil {
-			return receipt, nil
-		}
-		failure.Err = err
-	}
-	return punch.Receipt{}, failure
-}
-
-var (
-	errGaveUp       = errors.New("the caller gave up")
-	errOtherReceipt = errors.New("the answer does not name the punch")
-)
-
-// A person who got no answer presses again after about a second.
-const (
-	shortestPause = 500 * time.Millisecond
-	longestPause  = 1500 * time.Millisecond
-)
-
-// pause is the time until the caller presses again.
-func (f *fleet) pause(o *answer) time.Duration {
-	switch {
-	case f.cfg.Stress.Stampede && !o.gaveUp:
-		return 0
-	case o.retryAfter > 0:
-		return o.retryAfter
-	default:
-		return shortestPause + rand.N(longestPause-shortestPause)
-	}
+	a.target.dial(a)
 }
 
 // later plans a press. It reports whether the run still takes one.

@@ -1,0 +1,20 @@
+//go:build !linux
+
+package load
+
+import (
+	"errors"
+	"net/netip"
+	"time"
+)
+
+// poller does not exist here. Each connection has a goroutine instead.
+type poller struct{}
+
+func newPoller() (*poller, error) { return nil, nil }
+
+func (*poller) dial(*conn, netip.AddrPort) error { return errors.ErrUnsupported }
+
+func (*poller) wait(time.Duration) {}
+
+func (*poller) close() {}
