@@ -161,8 +161,13 @@ func TestPunchesAboveALimitArriveLater(t *testing.T) {
 		}
 		w.mustSwitch(t, "limit", company, "none")
 		// The first batch is counted under the limit that the node knows. Its punches miss the fence, and the node reads the
-		// company again.
+		// company again. A replay would not miss it, so each attempt has new punches.
+		attempt := 0
 		eventually(t, "all punches pass without the limit", func() bool {
+			attempt++
+			for i := range many {
+				many[i] = body{"id": punch.NewID().String(), "employee": fmt.Sprint("e", i, "-", attempt), "kind": "in"}
+			}
 			created, replayed, limited := batch(t, near, token(t, company), many)
 			return limited == 0 && created+replayed == 20
 		})

@@ -25,9 +25,11 @@ import (
 	"github.com/punchclock/punchclock/node/punch"
 )
 
-// contract is openapi.yaml, read once for all tests.
+// apiDocument is openapi.yaml, read once for all tests.
+var apiDocument = sync.OnceValues(func() (*openapi3.T, error) { return openapi3.NewLoader().LoadFromData(openapi) })
+
 var contract = sync.OnceValues(func() (routers.Router, error) {
-	doc, err := openapi3.NewLoader().LoadFromData(openapi)
+	doc, err := apiDocument()
 	if err != nil {
 		return nil, err
 	}
@@ -36,7 +38,7 @@ var contract = sync.OnceValues(func() (routers.Router, error) {
 
 func mustDocument(tb testing.TB) *openapi3.T {
 	tb.Helper()
-	doc, err := openapi3.NewLoader().LoadFromData(openapi)
+	doc, err := apiDocument()
 	if err != nil {
 		tb.Fatal(err)
 	}

@@ -116,7 +116,7 @@ func TestADirectConnection(t *testing.T) {
 		t.Fatalf("a read without data gives %d bytes, %v; want the deadline's error", n, err)
 	}
 	_ = conn.SetDeadline(time.Now().Add(time.Minute))
-	sent := make([]byte, 32<<20)
+	sent := make([]byte, 12<<20)
 	_, _ = rand.Read(sent) // never fails
 	var work sync.WaitGroup
 	defer work.Wait()

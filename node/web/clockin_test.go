@@ -200,8 +200,8 @@ func TestClockIsSetBackBetweenTwoPresses(t *testing.T) {
 func TestClockIn2063(t *testing.T) {
 	t.Parallel()
 	w := mustWorld(t)
-	olga, p := w.person("olga"), w.tab(t)
-	p.open(olga.link(t, "us-east"))
+	marty, p := w.person("marty"), w.tab(t)
+	p.open(marty.link(t, "us-east"))
 	p.press("Clock in") // the page learns the other endpoints
 	p.shows("status", "Clocked in at ")
 	js[bool](p, `{ const right = Date.now; Date.now = () => right() + Date.UTC(2063, 0) - Date.UTC(2026, 0); } true`)
@@ -213,7 +213,7 @@ func TestClockIn2063(t *testing.T) {
 	p.do(chromedp.Reload()) // the clock is right again, which is more than two weeks from the moment of the click
 	p.shows("status", "Clocked in at ")
 	p.await(`dispatchEvent(new Event("online")), !document.getElementById("punches").textContent.includes("Not recorded")`)
-	p.want(olga, "in")
+	p.want(marty, "in")
 }
 
 // refuseStorage answers as Chromium does when a person forbids sites to store data.

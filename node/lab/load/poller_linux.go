@@ -8,6 +8,7 @@ import (
 	"net"
 	"net/netip"
 	"os"
+	"syscall"
 	"time"
 
 	"golang.org/x/sys/unix"
@@ -149,7 +150,7 @@ func (s *socket) Read(b []byte) (n int, err error) {
 	case s.err != nil:
 		return 0, s.err
 	default:
-		n, err = unix.Read(s.fd, b)
+		n, err = syscall.Read(s.fd, b)
 	}
 	switch {
 	case errors.Is(err, unix.EAGAIN):
@@ -182,12 +183,12 @@ func (s *socket) send() (later bool) {
 	if s.err != nil {
 		return false
 	}
-	n, err := unix.SendmsgN(s.fd, s.unsent, nil, nil, unix.MSG_NOSIGNAL)
+	n, err := syscall.Write(s.fd, s.unsent) // the race detector knows the calls of this package
 	if err != nil && !errors.Is(err, unix.EAGAIN) {
 		s.fail(os.NewSyscallError("write", err))
 		return false
 	}
-	s.unsent = s.unsent[n:]
+	s.unsent = s.unsent[max(0, n):]
 	return len(s.unsent) > 0
 }
 
