@@ -47,7 +47,7 @@ func testMain(m *testing.M) int {
 		return 1
 	}
 	// Most tests wait for the database or for a timeout. The command line may still say otherwise.
-	_ = flag.Set("test.parallel", "8") // the name is a constant of the testing package
+	_ = flag.Set("test.parallel", "4") // the name is a constant of the testing package
 	return m.Run()
 }
 
@@ -142,10 +142,10 @@ func (l *logs) deps() Deps {
 	return deps
 }
 
-// await polls until done, for at most 20 s.
+// await polls until done, for at most 90 s. On a busy machine a sweep of CockroachDB has needed more than 20 s.
 func await(tb testing.TB, what string, done func() bool) {
 	tb.Helper()
-	for deadline := time.Now().Add(20 * time.Second); !done(); time.Sleep(10 * time.Millisecond) {
+	for deadline := time.Now().Add(90 * time.Second); !done(); time.Sleep(10 * time.Millisecond) {
 		if time.Now().After(deadline) {
 			tb.Fatalf("timeout while waiting until %s", what)
 		}

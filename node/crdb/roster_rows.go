@@ -131,19 +131,23 @@ func (db *DB) saveRosterIn(
 	if err := t.remove(ctx, tx, string(home), c.Company, gone); err != nil {
 		return nil, err
 	}
-	if n := len(put) + len(gone); n > 0 {
-		created := 0
-		for i := range outcomes {
-			if outcomes[i].State == roster.Created {
-				created++
-			}
-		}
-		entry := audited{action: "roster", subject: fmt.Sprintf("%s: %d created, %d changed", t.kind, created, n-created)}
-		if err := writeAudit(ctx, tx, string(home), c.Company, entry); err != nil {
-			return nil, err
-		}
+	if err := auditRoster(ctx, tx, string(home), c.Company, t, outcomes); err != nil {
+		return nil, err
 	}
 	return outcomes, addAllPending(ctx, tx, string(home), c.Company, touched)
+}
+
+// auditRoster notes how many rows a change has created and changed, unless there are none.
+func auditRoster(ctx context.Context, tx pgx.Tx, home, company string, t *rosterTable, outcomes []roster.Outcome) error {
+	count := make(map[roster.State]int)
+	for i := range outcomes {
+		count[outcomes[i].State]++
+	}
+	if count[roster.Created]+count[roster.Changed] == 0 {
+		return nil
+	}
+	subject := fmt.Sprintf("%s: %d created, %d changed", t.kind, count[roster.Created], count[roster.Changed])
+	return writeAudit(ctx, tx, home, company, audited{action: "roster", subject: subject})
 }
 
 // workedBefore reports whether a company has a punch of a date before today.

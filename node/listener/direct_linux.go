@@ -85,7 +85,7 @@ func (t *transfer) write(fd uintptr) bool {
 
 func (t *transfer) call(trap, fd uintptr) {
 	rest := t.bytes[t.done:]
-	n, _, errno := unix.RawSyscall(trap, fd, uintptr(unsafe.Pointer(&rest[0])), uintptr(len(rest)))
+	n, _, errno := unix.RawSyscall(trap, fd, uintptr(unsafe.Pointer(&rest[0])), uintptr(len(rest))) //nolint:gosec // used during the call only
 	if t.errno = errno; errno == 0 {
 		t.done += int(n)
 	}

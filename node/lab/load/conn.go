@@ -135,6 +135,9 @@ const answerBuffer = 2048
 // connect needs no timer of its own: the patience of the caller bounds it.
 func (t *target) connect(ctx context.Context) (*conn, error) {
 	dialer := net.Dialer{KeepAlive: -1} // a run is shorter than a keep-alive
+	if ip, err := netip.ParseAddrPort(t.addr); err == nil && ip.Addr().Is4() && ip.Addr().IsLoopback() {
+		dialer.Control = fromAnyLoopback
+	}
 	raw, err := dialer.DialContext(ctx, "tcp", t.addr)
 	if err != nil {
 		return nil, err

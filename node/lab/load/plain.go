@@ -164,7 +164,7 @@ func (f *fleet) run(ctx context.Context) {
 		for n := 0; n < pressesAtOnce && len(arrivals) > 0 && f.tally.begin.Add(arrivals[0].at).Before(now); n++ {
 			switch due := f.tally.begin.Add(arrivals[0].at); {
 			case f.cfg.Stress.Impatience > 0 && now.Sub(due) > f.patience/lateShare:
-				f.tally.drop()
+				f.tally.skip(now.Sub(due))
 			case f.presses == 1 || !f.pressAgain(now, due):
 				f.begin(&arrivals[0])
 			}
@@ -203,7 +203,7 @@ const (
 	idleWait = time.Second
 	// pollWait bounds the poller's wait, which the end of a run does not interrupt.
 	pollWait = 10 * time.Millisecond
-	// lateShare: a press is dropped when the generator has used up an eighth of its caller's patience. Later presses would
+	// lateShare: a press is skipped when the generator has used up an eighth of its caller's patience. Later presses would
 	// all give up and reconnect, and the nodes would be blamed for it.
 	lateShare = 8
 	// pressesAtOnce are sent before answers are read again. Each answer gives a connection back, which saves a dial.

@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"io"
 	"maps"
 	"net"
 	"net/http"
@@ -139,6 +140,35 @@ func TestManners(t *testing.T) {
 		if refusals := r.Series[0].Refused[503]; refusals != r.Series[0].Sent-r.Series[0].Acknowledged || refusals == 0 {
 			t.Errorf("the first second: %+v", r.Series[0])
 		}
+	}
+}
+
+// TestAnAnswerInPieces lets each answer come in three parts, which end inside its header and inside its body.
+func TestAnAnswerInPieces(t *testing.T) {
+	t.Parallel()
+	const answer = "HTTP/1.1 503 Service Unavailable\r\nContent-Length: 21\r\n\r\n" + `{"code":"overloaded"}`
+	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		_, _ = io.Copy(io.Discard, r.Body) // its content does not matter
+		conn, _, err := http.NewResponseController(w).Hijack()
+		if err != nil {
+			t.Error(err)
+			return
+		}
+		defer conn.Close() //nolint:errcheck // the result shows a lost answer
+		for _, part := range []string{answer[:20], answer[20 : len(answer)-5], answer[len(answer)-5:]} {
+			_, _ = io.WriteString(conn, part)
+			time.Sleep(10 * time.Millisecond) // on a busy machine the parts may come together, which must work as well
+		}
+	}))
+	defer server.Close()
+	r, err := Run(t.Context(), Config{
+		Load:      Load{Rate: 20, Duration: time.Second, Steady: true, Seed: 1, MaxInFlight: 100, TotalTimeout: time.Minute},
+		Stress:    Stress{Client: Plain},
+		Entries:   []cluster.Entry{{Region: "us-east", Endpoints: []string{server.URL}}},
+		Companies: []cluster.Company{{ID: "acme", Home: "us-east"}},
+	})
+	if err != nil || r.Sent == 0 || r.Codes["overloaded"] != r.Sent {
+		t.Errorf("%d punches got %v, %v; want overloaded for each", r.Sent, r.Codes, err)
 	}
 }
 

@@ -90,6 +90,14 @@ func bindToAnyLoopback(fd int) error {
 	return unix.Bind(fd, &unix.SockaddrInet4{Addr: [4]byte{127, 64 | byte(random>>24)&0x3f, byte(random >> 16), 1 + byte(random>>8)%254}})
 }
 
+// fromAnyLoopback does the same for a net.Dialer.
+func fromAnyLoopback(_, _ string, c syscall.RawConn) (err error) {
+	if closed := c.Control(func(fd uintptr) { err = bindToAnyLoopback(int(fd)) }); closed != nil {
+		return closed
+	}
+	return err
+}
+
 // wait settles the attempts whose answers come first within the time, which it rounds up to milliseconds.
 func (p *poller) wait(most time.Duration) {
 	n, _ := unix.EpollWait(p.fd, p.events, int((max(0, most)+time.Millisecond-1)/time.Millisecond)) // a signal ends it early

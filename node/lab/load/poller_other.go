@@ -5,6 +5,7 @@ package load
 import (
 	"errors"
 	"net/netip"
+	"syscall"
 	"time"
 )
 
@@ -18,3 +19,6 @@ func (*poller) dial(*conn, netip.AddrPort) error { return errors.ErrUnsupported 
 func (*poller) wait(time.Duration) {}
 
 func (*poller) close() {}
+
+// fromAnyLoopback does nothing. Other systems have only one address on the loopback interface.
+func fromAnyLoopback(string, string, syscall.RawConn) error { return nil }

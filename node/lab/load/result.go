@@ -47,6 +47,8 @@ type Result struct {
 	// Dropped punches were due and never sent, because MaxInFlight others were under way. With any of them the figures
 	// belong to a smaller load than the configured one.
 	Dropped int `json:"dropped"`
+	// Skipped presses were not sent, because the generator was late by an eighth of their patience. They count in Late.
+	Skipped int `json:"skipped,omitempty"`
 	// LocalErrors are presses that this machine could not send, such as for lack of file descriptors or ports.
 	LocalErrors int `json:"local_errors"`
 	// Repeated punches were sent again under the same id. For RepeatsWrong of them the answer was not a replay of the
@@ -134,6 +136,9 @@ func (r *Result) String() string {
 	s.counts("all", &r.Counts, &r.Latencies)
 	s.row("%.0f punches/s over %s; %d sent again, %d of them without the same receipt; begun %s late at p99, %s at most",
 		r.Rate, r.Took.Round(100*time.Millisecond), r.Repeated, r.RepeatsWrong, brief(r.Late), brief(r.LateMax))
+	if r.Skipped > 0 {
+		s.row("  %d presses were not sent, because the generator was too late", r.Skipped)
+	}
 	for _, code := range slices.Sorted(maps.Keys(r.Codes)) {
 		s.row("  %d × %s", r.Codes[code], code)
 	}

@@ -111,6 +111,15 @@ func (t *tally) drop() {
 	t.total.Dropped++
 }
 
+// skip counts a press that the generator was too late for. It counts for the lateness as if it had been sent.
+func (t *tally) skip(late time.Duration) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	t.total.Skipped++
+	t.total.LateMax = max(t.total.LateMax, late)
+	record(t.late, late)
+}
+
 // failLocally counts a punch that this machine could not send.
 func (t *tally) failLocally() {
 	t.mu.Lock()
