@@ -101,6 +101,9 @@ const (
 	// expiry is the wait, in MaxWait, after which a request is refused although it was queued. The node has stalled, or
 	// higher classes have come since. Its caller would otherwise leave while the punch is written.
 	expiry = 4
+	// leastRounds may always wait. A quiet company comes after one request of each other company, and a slow node would
+	// refuse it for them.
+	leastRounds = 3
 	// speedOver is the time over which the speed of rounds is smoothed: longer than a garbage collection.
 	speedOver = 500 * time.Millisecond
 	// overloadedFor is how long a node counts as overloaded after a refusal. A rush comes in waves.
@@ -219,7 +222,7 @@ func (g *Gate) before(class Class, company string) (items float64) {
 	return items
 }
 
-// tooMany reports whether so many items take longer than MaxWait. One round may always wait, so that the next one is full.
+// tooMany reports whether so many items take longer than MaxWait.
 func (g *Gate) tooMany(now time.Time, items float64) bool {
 	round := float64(g.cfg.Round)
 	speed := (g.items + round) / (g.seconds + g.roundTook(now))
@@ -227,7 +230,7 @@ func (g *Gate) tooMany(now time.Time, items float64) bool {
 	if g.waste > 0 { // a refusal would waste one more connection, and resets shorten the queues meanwhile
 		wait *= 2
 	}
-	return items > max(round, speed*wait)
+	return items > max(leastRounds*round, speed*wait)
 }
 
 // roundTook returns the seconds of the present round. A stall counts in part only: it says nothing about later rounds.
