@@ -78,11 +78,13 @@ func (k *kiosk) keys(text string, gap time.Duration) {
 func (k *kiosk) badge(number string) { k.Helper(); k.keys(number+"\r", 4*time.Millisecond) }
 func (k *kiosk) types(number string) { k.Helper(); k.keys(number+"\r", 180*time.Millisecond) }
 
-// reads lets a reader type badges within one task of the page, so that it draws nothing between them.
+// reads lets a reader type badges within one task of the page, so that it draws nothing between them. All keys have one
+// time, after a pause. With their own times a busy machine would split a badge.
 func reads(badges string) string {
-	return fmt.Sprintf(`for (const badge of %s) for (const key of [...badge, "Enter"]) {
-		document.body.dispatchEvent(new KeyboardEvent("keydown", { key, bubbles: true, cancelable: true }));
-	}`, badges)
+	return fmt.Sprintf(`{ const value = performance.now() + 1000; for (const badge of %s) for (const key of [...badge, "Enter"]) {
+		const event = new KeyboardEvent("keydown", { key, bubbles: true, cancelable: true });
+		document.body.dispatchEvent(Object.defineProperty(event, "timeStamp", { value }));
+	} }`, badges)
 }
 
 // counts returns the punches of ids that begin with a text, and how many ids there are.
