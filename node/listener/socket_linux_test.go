@@ -88,7 +88,7 @@ func TestACallerThatGaveUpWastesNoConnection(t *testing.T) {
 	h.connections.mu.Lock()
 	served := slices.Collect(maps.Keys(h.connections.active))[0].(*doorway)
 	h.connections.mu.Unlock()
-	for !served.socket.left() { // the kernel hands the end over
+	for end := time.Now().Add(30 * time.Second); !served.socket.left() && time.Now().Before(end); { // the kernel hands the end over
 		time.Sleep(time.Millisecond)
 	}
 	close(left)
