@@ -120,6 +120,19 @@ func TestABurstIsNoOverload(t *testing.T) {
 	})
 }
 
+// TestASlowNodeAdmitsAQuietCompany gives each round all of MaxWait. One request of each flooding company takes two rounds.
+func TestASlowNodeAdmitsAQuietCompany(t *testing.T) {
+	withStation(t, func(t *testing.T, s *station) {
+		s.deps.Idle = func() { time.Sleep(maxWait) }
+		flood := s.send(Interactive, "flood", 30, 500, 10*time.Second)
+		quiet := s.send(Interactive, "shop", 1, 0.5, 10*time.Second)
+		s.callers.Wait()
+		if len(flood.refusals) == 0 || len(quiet.waits) == 0 || len(quiet.refusals) > 0 {
+			t.Errorf("the flood had %d refusals; the quiet company had %d, and entered %d times", len(flood.refusals), len(quiet.refusals), len(quiet.waits))
+		}
+	})
+}
+
 // TestOneCompanyFloods lets one company send four fifths of three times the capacity.
 func TestOneCompanyFloods(t *testing.T) {
 	withStation(t, func(t *testing.T, s *station) {

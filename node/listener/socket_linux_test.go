@@ -4,12 +4,15 @@ import (
 	"bytes"
 	"crypto/rand"
 	"errors"
+	"fmt"
 	"io"
 	"maps"
 	"net"
 	"os"
 	"slices"
+	"strings"
 	"sync"
+	"syscall"
 	"testing"
 	"time"
 
@@ -151,5 +154,38 @@ func TestWaitingConnectionsAreReset(t *testing.T) {
 		if _, err := conn.Read(make([]byte, 1)); !errors.Is(err, io.EOF) {
 			t.Errorf("a read gives %v, want the end of the connection", err)
 		}
+	}
+}
+
+// TestTheTableOfFilesGrowsAtTheStart allows more connections than the process may have files.
+func TestTheTableOfFilesGrowsAtTheStart(t *testing.T) {
+	size := func() (files int) {
+		status, err := os.ReadFile("/proc/self/status")
+		if err == nil {
+			_, rest, _ := strings.Cut(string(status), "FDSize:")
+			_, err = fmt.Sscan(rest, &files)
+		}
+		if err != nil {
+			t.Fatal(err)
+		}
+		return files
+	}
+	l, err := net.Listen("tcp", "127.0.0.1:0")
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer l.Close()
+	before := size()
+	var limit, restored syscall.Rlimit
+	if err := syscall.Getrlimit(syscall.RLIMIT_NOFILE, &limit); err != nil || limit.Cur < uint64(2*before) {
+		t.Skipf("the table has %d files, and the process may have %d (%v)", before, limit.Cur, err)
+	}
+	limit.Cur, restored = uint64(2*before), limit
+	if err := syscall.Setrlimit(syscall.RLIMIT_NOFILE, &limit); err != nil {
+		t.Fatal(err)
+	}
+	defer syscall.Setrlimit(syscall.RLIMIT_NOFILE, &restored) //nolint:errcheck // it was the limit before
+	if reserveFiles(l, 4*before); size() <= before {
+		t.Errorf("the table still has %d files", before)
 	}
 }
