@@ -11,6 +11,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -151,6 +152,7 @@ func TestNoLimitForEmployees(t *testing.T) {
 
 // TestMemoryIsBounded sends the punches of many more employees than the limiter holds, within a second.
 func TestMemoryIsBounded(t *testing.T) {
+	longtest.Skip(t, "it counts five times as many employees as the rates keep")
 	r := mustRates(t)
 	before := heap()
 	const employees = 5 * maxEmployees

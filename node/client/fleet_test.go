@@ -15,6 +15,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/admission"
 	"github.com/punchclock/punchclock/node/client/clienttest"
+	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -113,6 +114,7 @@ func (s *station) peak(from time.Time, window time.Duration) (most int) {
 // failure. The node can carry a part of them. After the first wave the uploads must be spread over minutes, every punch
 // must arrive, and a person who punches meanwhile must not wait.
 func TestAFleetEmptiesItsOutboxesAfterAnOutage(t *testing.T) {
+	longtest.Skip(t, "it simulates a fleet of devices")
 	const devices, each, firstWave = 200, 2, 2 * time.Second
 	synctest.Test(t, func(t *testing.T) {
 		s := newStation(t, 15*time.Millisecond) // 33 batches a second; the first wave brings 100

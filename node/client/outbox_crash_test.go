@@ -19,6 +19,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/client/clienttest"
+	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -145,6 +146,7 @@ func mustRunVictim(t *testing.T, dir, url string, steps int) (kept map[string]st
 // TestKilledProcesses kills two processes that share an outbox, before each of their steps on the disk, while answers get
 // lost. Each punch that a process called kept must be recorded once, or be in quarantine with the reason.
 func TestKilledProcesses(t *testing.T) {
+	longtest.Skip(t, "it starts and kills many processes")
 	store := clienttest.NewService()
 	api, requests := store.MustHandler(t, "us-east-n1", time.Now), atomic.Int64{}
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {

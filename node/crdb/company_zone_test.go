@@ -82,6 +82,7 @@ func TestSetZone(t *testing.T) {
 
 func TestAZoneReachesOldDaysOnlyWithARebuild(t *testing.T) {
 	onEveryEngine(t, func(t *testing.T, s *store) {
+		s.longOnCockroach("it runs many transactions, and each takes CockroachDB far longer")
 		r := s.rosterOf(s.company(string(foldHome)))
 		company := r.change.Company
 		date, at := workday()

@@ -40,6 +40,7 @@ func (s *store) readDecisions(home region.Name, company string, one attendance.I
 // different regions for a while. Every read finds all rows at each moment, and a stale route is NotHome instead of empty.
 func TestDecisionsAreReadWhileTheCompanyMoves(t *testing.T) {
 	onEveryEngine(t, func(t *testing.T, s *store) {
+		s.longOnCockroach("it runs many transactions, and each takes CockroachDB far longer")
 		cfg := testConfig(s.server.URL(string(foldHome)))
 		cfg.MoveConnections = 1
 		s.DB = s.mustOpenWith(cfg, testDeps())

@@ -291,6 +291,7 @@ func TestFoldsStopWhileTheCompanyMoves(t *testing.T) {
 // also folds a day that another release has folded.
 func TestACrashBetweenCommitAndFold(t *testing.T) {
 	onEveryEngine(t, func(t *testing.T, s *store) {
+		s.longOnCockroach("it runs many transactions, and each takes CockroachDB far longer")
 		company := s.company(string(foldHome))
 		now := time.Now()
 		s.record(company, "anna", punch.In, now)

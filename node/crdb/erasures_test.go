@@ -114,6 +114,7 @@ func (l *leaver) exported(by *DB) map[string]int {
 // do not change, whatever is folded or sent again.
 func TestErasureLeavesTotalsAlone(t *testing.T) {
 	onEveryEngine(t, func(t *testing.T, s *store) {
+		s.longOnCockroach("it runs many transactions, and each takes CockroachDB far longer")
 		l := s.leaver()
 		operator := s.mustOpenWith(testConfig(s.server.URLAs(OperatorRole, cluster.DatabaseName, "us-east")), testDeps())
 		tables := l.exported(operator)
@@ -190,6 +191,7 @@ func (l *leaver) interruptErasure() {
 // TestErasureFoldsLatePunches erases an employee whose punches came a moment before. They are paid.
 func TestAnExportDuringAnErasureHasAnotherMarkThanAfterIt(t *testing.T) {
 	onEveryEngine(t, func(t *testing.T, s *store) {
+		s.longOnCockroach("it runs many transactions, and each takes CockroachDB far longer")
 		l := s.leaver()
 		l.interruptErasure()
 		q := feed.ExportQuery{Company: l.company, What: "days", From: l.date, To: l.date}
@@ -234,6 +236,7 @@ func (l *leaver) hireAgain() {
 // TestTheDateAfterAnErasureIsFolded has a date that is the first one of every reach, also of its own.
 func TestTheDateAfterAnErasureIsFolded(t *testing.T) {
 	onEveryEngine(t, func(t *testing.T, s *store) {
+		s.longOnCockroach("it runs many transactions, and each takes CockroachDB far longer")
 		company := s.company(string(foldHome))
 		date, _ := workday()
 		s.rosterOf(company).imports("employees", fmt.Sprintf("employee;name;active_to\nanna;Anna;%s\n", date+2), 1, 0, 0, 0)

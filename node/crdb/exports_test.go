@@ -18,6 +18,7 @@ import (
 // TestExportsReadEachRowOnce exports more rows than a page holds, before and during a move.
 func TestExportsReadEachRowOnce(t *testing.T) {
 	onEveryEngine(t, func(t *testing.T, s *store) {
+		s.longOnCockroach("it runs many transactions, and each takes CockroachDB far longer")
 		company, home := s.company("us-east"), "us-east"
 		first := attendance.DateOf(time.Date(2026, 3, 1, 0, 0, 0, 0, time.UTC))
 		s.exec(`INSERT INTO days (crdb_region, company_id, work_date, employee_id, revision, seq, status, fold_version, zone_version,
@@ -100,6 +101,7 @@ func TestExportsReadEachRowOnce(t *testing.T) {
 // left, ben works on, and cleo is not in the roster.
 func TestTheNextDatesPayAdjustments(t *testing.T) {
 	onEveryEngine(t, func(t *testing.T, s *store) {
+		s.longOnCockroach("it runs many transactions, and each takes CockroachDB far longer")
 		const home = string(foldHome)
 		company := s.company(home)
 		date, at := workday()

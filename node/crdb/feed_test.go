@@ -149,6 +149,7 @@ func (s *store) sender(home, company string) *feed.Sender {
 // TestWebhooksGetEachChangeInTheOrderOfItsEmployee stops a sender, refuses some changes, and follows a second sender.
 func TestWebhooksGetEachChangeInTheOrderOfItsEmployee(t *testing.T) {
 	onEveryEngine(t, func(t *testing.T, s *store) {
+		s.longOnCockroach("it runs many transactions, and each takes CockroachDB far longer")
 		company, r := s.company("us-east"), mustReceive(t)
 		s.change("us-east", company, 1, 3, "old")
 		if next, err := s.AddWebhook(as(s.ctx, "me"), feed.Webhook{Company: company, Name: "pay", URL: r.URL, Secret: webhookSecret}); err != nil || next != 4 {

@@ -33,6 +33,7 @@ func (s *store) mustOpenForBackground(user string) *DB {
 
 func TestArrivalsAreCountedByTheCompanysClock(t *testing.T) {
 	onEveryEngine(t, func(t *testing.T, s *store) {
+		s.longOnCockroach("it runs many transactions, and each takes CockroachDB far longer")
 		minute := time.Date(2021, 6, 14, 22, 30, 0, 0, time.UTC)
 		s.crowd("eu-west", 7, minute.Add(12*time.Second))
 		s.crowd("eu-west", 5, minute.Add(time.Minute))

@@ -237,6 +237,7 @@ func awaitIdle(t *testing.T, db *DB) {
 // TestGatewaysThatAreAllSlowAreUsed delays the answers of both gateways. The nearest stays the first.
 func TestGatewaysThatAreAllSlowAreUsed(t *testing.T) {
 	onEveryEngine(t, func(t *testing.T, s *store) {
+		s.longOnCockroach("it waits for time-outs that are the same on each engine")
 		dsn := s.server.URL("us-east")
 		near, far := mustProxy(t, firstAddress(t, dsn)), mustProxy(t, firstAddress(t, dsn))
 		cfg := testConfig(strings.Replace(through(t, near, dsn, 0), near.Addr().String(), near.Addr().String()+","+far.Addr().String(), 1))

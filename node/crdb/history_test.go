@@ -56,6 +56,7 @@ func TestAHistoryEndsLikeARebuild(t *testing.T) {
 	}
 	t.Logf("PUNCHCLOCK_TEST_SEED=%d repeats this history", seed)
 	onEveryEngine(t, func(t *testing.T, s *store) {
+		s.longOnCockroach("it runs many transactions, and each takes CockroachDB far longer")
 		r, dice := s.office(), rand.New(rand.NewPCG(seed, 1))
 		company, first := r.change.Company, attendance.DateOf(time.Now().UTC())-5
 		r.change.Today = first
@@ -106,6 +107,7 @@ func TestAHistoryEndsLikeARebuild(t *testing.T) {
 
 func TestAMoveBetweenInAndOutLeavesOneSession(t *testing.T) {
 	onEveryEngine(t, func(t *testing.T, s *store) {
+		s.longOnCockroach("it runs many transactions, and each takes CockroachDB far longer")
 		company := s.company(string(foldHome))
 		date, at := workday()
 		s.record(company, "anna", punch.In, at("08:00"))
@@ -132,6 +134,7 @@ func TestAMoveBetweenInAndOutLeavesOneSession(t *testing.T) {
 
 func TestAShiftCorrectsAllPunchesOfATerminal(t *testing.T) {
 	onEveryEngine(t, func(t *testing.T, s *store) {
+		s.longOnCockroach("it runs many transactions, and each takes CockroachDB far longer")
 		company := s.company(string(foldHome))
 		date, at := workday()
 		hours := map[string]int64{"anna": 8, "ben": 8, "cleo": 6}

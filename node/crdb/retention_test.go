@@ -13,6 +13,7 @@ import (
 // TestRetentionRemovesWhatItCounts lets a year pass. What a dry run counts goes, and the colleague's latest days stay.
 func TestRetentionRemovesWhatItCounts(t *testing.T) {
 	onEveryEngine(t, func(t *testing.T, s *store) {
+		s.longOnCockroach("it runs many transactions, and each takes CockroachDB far longer")
 		l := s.leaver()
 		today := attendance.DateOf(time.Now().UTC())
 		s.record(l.company, "ben", punch.In, time.Now().Add(-time.Hour))

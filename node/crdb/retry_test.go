@@ -52,6 +52,7 @@ func TestReadsReachTheSecondGatewayInTime(t *testing.T) {
 
 func TestTransactionsAvoidASilentGateway(t *testing.T) {
 	onEveryEngine(t, func(t *testing.T, s *store) {
+		s.longOnCockroach("it waits for time-outs that are the same on each engine")
 		db, g := s.openBehindProxy(1, 3*time.Second, testDeps())
 		g.mute.Store(true)
 		c := Company{ID: "c-" + punch.NewID().String(), Name: "x", HomeRegion: "us-east", TimeZone: "UTC"}
@@ -66,6 +67,7 @@ func TestTransactionsAvoidASilentGateway(t *testing.T) {
 
 func TestStartWaitsForTheDatabase(t *testing.T) {
 	onEveryEngine(t, func(t *testing.T, s *store) {
+		s.longOnCockroach("it waits for time-outs that are the same on each engine")
 		logged := new(logs)
 		db, g := s.openBehindProxy(0, 200*time.Millisecond, logged.deps())
 		g.mute.Store(true)

@@ -193,6 +193,7 @@ func (r *rosterOf) pages(home string, q roster.Query) (entries []string) {
 // TestAReadRosterCanBeImportedAgain reads each kind in pages. An import of what was read changes nothing.
 func TestAReadRosterCanBeImportedAgain(t *testing.T) {
 	onEveryEngine(t, func(t *testing.T, s *store) {
+		s.longOnCockroach("it runs many transactions, and each takes CockroachDB far longer")
 		r := s.rosterOf(s.company("us-east"))
 		if got := r.pages("us-east", roster.Query{Kind: roster.Settings}); len(got) != 1 || !strings.Contains(got[0], `"double_tap_seconds":60`) {
 			t.Errorf("settings of a new company are %s, want the default ones", got)
@@ -246,6 +247,7 @@ func TestAReadRosterCanBeImportedAgain(t *testing.T) {
 // TestRosterOfAMovingCompany imports while a company is moving, and after the move.
 func TestRosterOfAMovingCompany(t *testing.T) {
 	onEveryEngine(t, func(t *testing.T, s *store) {
+		s.longOnCockroach("it runs many transactions, and each takes CockroachDB far longer")
 		r := s.rosterOf(s.company("us-east"))
 		m, err := s.Flip(s.ctx, r.change.Company, "eu-west")
 		if err != nil {

@@ -35,6 +35,7 @@ func (s sweptStore) Employees(ctx context.Context, home region.Name, company, af
 // holder at noon. No holder is in the roster of employees.
 func TestBadgesCountForTheirHolders(t *testing.T) {
 	onEveryEngine(t, func(t *testing.T, s *store) {
+		s.longOnCockroach("it runs many transactions, and each takes CockroachDB far longer")
 		r := s.rosterOf(s.company(string(foldHome)))
 		company := r.change.Company
 		date := attendance.DateOf(time.Now().UTC()) - 2

@@ -27,6 +27,7 @@ func (s *store) office() *rosterOf {
 
 func TestARetiredSourceHoldsNoAbsenceBack(t *testing.T) {
 	onEveryEngine(t, func(t *testing.T, s *store) {
+		s.longOnCockroach("it runs many transactions, and each takes CockroachDB far longer")
 		company := s.office().change.Company
 		date, at := workday()
 		date -= 28 // long enough ago for a source to be forgotten

@@ -162,6 +162,7 @@ func (s *store) columns() (list string) {
 // not read again.
 func TestAPreloadContinuesWhereItStopped(t *testing.T) {
 	onEveryEngine(t, func(t *testing.T, s *store) {
+		s.longOnCockroach("it runs many transactions, and each takes CockroachDB far longer")
 		// These ids come before all others of the shared database, also those of an earlier run.
 		const companies = 10
 		first := math.MaxInt64 - time.Now().UnixNano()

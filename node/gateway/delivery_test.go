@@ -22,6 +22,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/client/clienttest"
 	"github.com/punchclock/punchclock/node/gateway"
+	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -107,6 +108,7 @@ func TestEachEventIsRecordedOnce(t *testing.T) {
 // TestAWeekOfMemoryIsOneRequest sends many events at once while the service is away. A second gateway sends them, and gets
 // all of them again.
 func TestAWeekOfMemoryIsOneRequest(t *testing.T) {
+	longtest.Skip(t, "it reads a week of punches")
 	ctx, service, cfg := within(t, time.Minute), clienttest.NewService(), config(t.TempDir())
 	api := service.MustServe(t, "us-east-n1", time.Now)
 	service.Set(clienttest.Trouble{Reset: true})

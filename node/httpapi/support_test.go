@@ -118,6 +118,7 @@ type harness struct {
 	url     string
 	client  *http.Client
 	key     auth.DevelopmentKey
+	tokens  sync.Map // header by role and subject: signing is slow under the race detector
 	log     lockedBuffer
 	away    atomic.Bool // not ready
 
@@ -199,6 +200,10 @@ func (h *harness) mustVerifier(tb testing.TB) *auth.Verifier {
 // as returns an Authorization header for a caller of company acme.
 func (h *harness) as(tb testing.TB, role auth.Role, subject string) string {
 	tb.Helper()
+	caller := [2]any{role, subject}
+	if header, ok := h.tokens.Load(caller); ok {
+		return header.(string)
+	}
 	token, err := h.key.Sign(auth.Claims{
 		Company: "acme", Subject: subject, Role: role,
 		Issuer: testIssuer, Audience: testAudience, TTL: time.Hour,
@@ -206,6 +211,7 @@ func (h *harness) as(tb testing.TB, role auth.Role, subject string) string {
 	if err != nil {
 		tb.Fatal(err)
 	}
+	h.tokens.Store(caller, "Bearer "+token)
 	return "Bearer " + token
 }
 

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
 )
@@ -107,6 +108,7 @@ func TestAFullQueueLeavesItsCompaniesToTheSweep(t *testing.T) {
 }
 
 func TestTheSweepHasItsShareAndPauses(t *testing.T) {
+	longtest.Skip(t, "it sweeps many days")
 	synctest.Test(t, func(t *testing.T) {
 		time.Sleep(9 * time.Hour)
 		acme := ownedBy("a")

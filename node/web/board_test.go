@@ -266,6 +266,7 @@ func TestABoardOf100000EmployeesHoldsOnePage(t *testing.T) {
 }
 
 func TestDecisionAndCorrectionChangeTheDay(t *testing.T) {
+	longtest.Skip(t, "it waits for several folds")
 	t.Parallel()
 	w := mustWorld(t)
 	o := w.office(t)
@@ -315,6 +316,7 @@ func TestDecisionAndCorrectionChangeTheDay(t *testing.T) {
 }
 
 func TestPeriodClosesWithAWarningAndPayrollGetsAFile(t *testing.T) {
+	longtest.Skip(t, "it waits for several folds")
 	w := mustWorld(t)
 	o := w.office(t)
 	o.kioskHolds(t, o.midnight.AddDate(0, 0, -40))

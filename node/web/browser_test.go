@@ -21,8 +21,9 @@ import (
 	"github.com/punchclock/punchclock/node/lab/cluster"
 )
 
-// patience is how long a test waits for a page. A busy machine needs seconds for what takes milliseconds otherwise.
-const patience = 30 * time.Second
+// patience is how long a test waits for a page. Only a test that fails needs all of it. A busy machine needs seconds
+// for what takes milliseconds otherwise.
+const patience = 2 * time.Minute
 
 var regions = []string{"us-east", "eu-west"}
 

@@ -11,6 +11,7 @@ import (
 
 	"github.com/chromedp/chromedp"
 
+	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/node/web"
 )
 
@@ -46,6 +47,7 @@ func mustURL(t *testing.T, text string) *url.URL {
 
 // TestPagesLoadTheirFilesFromACDN serves the pages of a real node's API with a second origin for their files.
 func TestPagesLoadTheirFilesFromACDN(t *testing.T) {
+	longtest.Skip(t, "it starts a CDN and a site of its own")
 	t.Parallel()
 	w := mustWorld(t)
 	c := newCDN(t)

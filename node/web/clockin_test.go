@@ -11,6 +11,8 @@ import (
 	"github.com/chromedp/cdproto/network"
 	"github.com/chromedp/cdproto/page"
 	"github.com/chromedp/chromedp"
+
+	"github.com/punchclock/punchclock/node/lab/longtest"
 )
 
 func TestPressGivesAReceiptAndARow(t *testing.T) {
@@ -274,6 +276,7 @@ const posts = `performance.getEntriesByType("resource").reduce((n, { name }) => 
 }, {})`
 
 func TestPunchesOfASuspendedCompanyWait(t *testing.T) {
+	longtest.Skip(t, "it waits until the nodes learn of the change")
 	t.Parallel()
 	w := mustWorld(t)
 	klara, p := person{w, "us-east-co01", "klara"}, w.tab(t)

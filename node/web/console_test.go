@@ -118,6 +118,7 @@ func TestConsoleShowsAnEvacuationAndALostRegion(t *testing.T) {
 
 // TestConsoleShowsTheCanary lets a real canary punch, as docs/operations/canary.md sets it up.
 func TestConsoleShowsTheCanary(t *testing.T) {
+	longtest.Skip(t, "it starts a canary and waits for its reports")
 	t.Parallel()
 	w := mustWorld(t)
 	canary := person{w, "canary-eu-west", "canary"}
@@ -160,6 +161,7 @@ func (w *world) ownConsole(t *testing.T) string {
 }
 
 func TestConsoleSuspendsAndMovesACompany(t *testing.T) {
+	longtest.Skip(t, "it waits until the nodes learn of the change")
 	t.Parallel()
 	w := mustWorld(t)
 	if _, err := w.Run(t.Context(), "company", "create", "noisy", "--name=Noisy", "--home-region=us-east", "--time-zone=UTC",

@@ -145,6 +145,7 @@ func TestKioskGreetsOneAfterTheOther(t *testing.T) {
 }
 
 func TestNumbersPINsAndCodesAtAKiosk(t *testing.T) {
+	longtest.Skip(t, "it drives two pages through many steps")
 	t.Parallel()
 	w := mustWorld(t)
 	k := w.kiosk(t, "gate-2", nil)
@@ -210,7 +211,10 @@ func TestAThousandPunchesSurviveTheEndOfTheBrowser(t *testing.T) {
 	k := w.kiosk(t, "gate-3", page)
 	k.await("navigator.serviceWorker.controller")
 	k.offline(true)
-	js[bool](k.tab, reads(`Array.from({ length: 1000 }, (_, i) => "held-" + i)`)+" true")
+	for held := 0; held < 1000; held += 50 { // each punch waits for the disk, so one wait for all would measure the machine
+		js[bool](k.tab, reads(fmt.Sprintf(`Array.from({ length: 50 }, (_, i) => "held-" + (%d + i))`, held))+" true")
+		wait(t, "50 more stored punches", func() bool { return js[int](k.tab, kept("punches", "count()")) == held+50 })
+	}
 	k.shows("link", "Waiting: 1,000")
 	if err := chromedp.FromContext(k.ctx).Browser.Process().Kill(); err != nil {
 		t.Fatal(err)

@@ -8,6 +8,8 @@ import (
 	"testing"
 
 	"github.com/chromedp/chromedp"
+
+	"github.com/punchclock/punchclock/node/lab/longtest"
 )
 
 // hostile is text that a careless page would run.
@@ -170,6 +172,7 @@ func (p *tab) broken() []string {
 }
 
 func TestPageIsAccessibleInEachLanguageAndScheme(t *testing.T) {
+	longtest.Skip(t, "it runs axe for each language and scheme")
 	t.Parallel()
 	w := mustWorld(t)
 	henry, p := w.person("henry"), w.tab(t)

@@ -6,6 +6,8 @@ import (
 	"testing"
 
 	"github.com/chromedp/chromedp"
+
+	"github.com/punchclock/punchclock/node/lab/longtest"
 )
 
 // code returns a one-time code for the person, or for a kiosk or manager of the company.
@@ -32,6 +34,7 @@ func (p *tab) use(code string) {
 }
 
 func TestOneTimeCodeSignsInUntilSignOut(t *testing.T) {
+	longtest.Skip(t, "it waits until the nodes learn of the change")
 	t.Parallel()
 	w := mustWorld(t)
 	lena, p := w.person("lena"), w.tab(t)
@@ -73,6 +76,7 @@ func TestOneTimeCodeSignsInUntilSignOut(t *testing.T) {
 }
 
 func TestRevokedSessionKeepsItsPunches(t *testing.T) {
+	longtest.Skip(t, "it waits until the nodes learn of the change")
 	t.Parallel()
 	w := mustWorld(t)
 	maria, p := w.person("maria"), w.tab(t)
@@ -95,6 +99,7 @@ func TestRevokedSessionKeepsItsPunches(t *testing.T) {
 }
 
 func TestManagerMakesACode(t *testing.T) {
+	longtest.Skip(t, "it drives two pages through many steps")
 	t.Parallel()
 	w := mustWorld(t)
 	boss, olga, board, phone := w.person("boss"), w.person("olga"), w.tab(t), w.tab(t)

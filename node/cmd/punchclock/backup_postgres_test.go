@@ -15,11 +15,13 @@ import (
 
 	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/lab/cluster"
+	"github.com/punchclock/punchclock/node/lab/longtest"
 )
 
 // TestBackupsOfOneMachine runs the program of the backup timer. It must refuse a backup that misses rows. A good one is
 // restored by the steps of docs/operations/one-machine.md.
 func TestBackupsOfOneMachine(t *testing.T) {
+	longtest.Skip(t, "it backs up and restores a database")
 	program, err := filepath.Abs("../../../scripts/release/files/backup-postgres")
 	if err != nil {
 		t.Fatal(err)

@@ -10,6 +10,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/punchclock/punchclock/node/lab/longtest"
 )
 
 // mustBuild builds punchclock, with the race detector if this test has it.
@@ -30,6 +32,7 @@ func mustBuild(tb testing.TB, dir string) string {
 // TestEnvironment runs real nodes on a migrated database, with companies and tokens. The other tests use stand-ins. It
 // reads the environment in its file, restarts a node, and leaves nothing behind.
 func TestEnvironment(t *testing.T) {
+	longtest.Skip(t, "it starts a cluster, as the tests of most packages do")
 	t.Parallel()
 	binary := mustBuild(t, t.TempDir())
 	eachEngine(t, func(t *testing.T, engine string) {

@@ -23,6 +23,7 @@ import (
 	"github.com/punchclock/punchclock/node/lab/cluster"
 	"github.com/punchclock/punchclock/node/lab/drill/audit"
 	"github.com/punchclock/punchclock/node/lab/load"
+	"github.com/punchclock/punchclock/node/lab/longtest"
 )
 
 // binary is the punchclock executable, built once for all tests.
@@ -119,6 +120,7 @@ func TestDemo(t *testing.T) {
 // TestUp starts the cluster and sends it a rush, as scripts do. It audits the rush, spoils rows, audits again, and
 // interrupts the cluster.
 func TestUp(t *testing.T) {
+	longtest.Skip(t, "it starts one more cluster")
 	for _, engine := range mustEngines(t) {
 		t.Run(engine.Name, func(t *testing.T) {
 			ctx, interrupt := context.WithCancel(t.Context())

@@ -13,6 +13,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/lab/cluster"
 	"github.com/punchclock/punchclock/node/lab/drill/audit"
+	"github.com/punchclock/punchclock/node/lab/longtest"
 )
 
 // drillProcess is `punchclock-lab drill` in a process of its own, on the shared cluster.
@@ -76,6 +77,7 @@ func TestTheLedgerOutlivesTheDrill(t *testing.T) {
 // TestAnInterruptedHealIsFinished sends a Ctrl-C while the operator's command heals. The command must not receive it.
 // The drill must wait for the command and then publish what it found.
 func TestAnInterruptedHealIsFinished(t *testing.T) {
+	longtest.Skip(t, "it plays one more drill")
 	s := mustTarget(t, mustEngine(t))
 	node := s.environment.Region(s.state.Regions[1])[0]
 	diary := filepath.Join(t.TempDir(), "diary")

@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/lab/cluster"
+	"github.com/punchclock/punchclock/node/lab/longtest"
 )
 
 // testRate keeps nine pairs of home and entry busy and leaves the machine to the other processes.
@@ -106,6 +107,7 @@ func playStep(ctx context.Context, t *testing.T, step stage, s *target) error {
 
 // TestABrokenClusterIsHealed holds that the drill heals after a break that failed halfway.
 func TestABrokenClusterIsHealed(t *testing.T) {
+	longtest.Skip(t, "it plays one more drill")
 	s := mustTarget(t, mustEngine(t))
 	sc := mustFind(t, "kill-node")
 	sc.Before, sc.During, sc.After = time.Second, time.Second, time.Second
@@ -162,6 +164,7 @@ func mustDescribe(t *testing.T, s *cluster.State) string {
 
 // TestPointedAtARunningCluster breaks a cluster that the drill did not start, with an operator's commands.
 func TestPointedAtARunningCluster(t *testing.T) {
+	longtest.Skip(t, "it plays one more drill")
 	s := mustTarget(t, mustEngine(t))
 	file, out := mustDescribe(t, &s.state), t.TempDir()
 	told := filepath.Join(t.TempDir(), "told")
