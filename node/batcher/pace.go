@@ -45,11 +45,16 @@ const (
 
 // wrote smooths with a weight of 1/8, as TCP smooths round trips (RFC 6298). A slow write counts for at most four times
 // the estimate. A few writes that outlasted a failover therefore do not inflate it, while lasting slowness does.
+// A far quicker write halves a high estimate. Writes are spaced by the estimate, so it would need seconds to fall.
 func (p *pace) wrote(now time.Time, took time.Duration) {
 	if p.last.IsZero() {
 		p.write = took
 	}
-	p.write += (min(took, max(4*p.write, ordinaryWrite)) - p.write) / 8
+	if p.write > ordinaryWrite && took < p.write/4 {
+		p.write = (p.write + took) / 2
+	} else {
+		p.write += (min(took, max(4*p.write, ordinaryWrite)) - p.write) / 8
+	}
 	p.last = now
 	p.quickest.add(now, took, quickestFor)
 }

@@ -398,3 +398,27 @@ func TestTheWindowOpensAfterAStall(t *testing.T) {
 		}
 	})
 }
+
+// TestTheWindowOpensAfterSlowWrites has a database that is slow for some seconds, under a load that goes on.
+func TestTheWindowOpensAfterSlowWrites(t *testing.T) {
+	var slowUntil time.Time
+	withWindow(t, func(int) time.Duration {
+		if time.Now().Before(slowUntil) {
+			return patience
+		}
+		return 20 * time.Millisecond
+	}, func(t *testing.T, b *Batcher) {
+		b.cfg.MaxWait, b.cfg.MaxSpacing = 300*time.Millisecond, 500*time.Millisecond // a node's defaults
+		before, during, after := crowd{asks: true}, crowd{asks: true}, crowd{asks: true}
+		before.arrive(t, b, "acme", 500, time.Second, false)
+		before.callers.Wait()
+		slowUntil = time.Now().Add(8 * time.Second)
+		during.arrive(t, b, "acme", 500, 11*time.Second, false) // the last slow write ends after 10 s
+		time.Sleep(11 * time.Second)
+		after.arrive(t, b, "acme", 500, 4*time.Second, false)
+		during.callers.Wait()
+		if after.callers.Wait(); during.left == 0 || after.refused > 0 {
+			t.Errorf("%d callers left; a second after the last slow write %d of 2,000 punches were refused", during.left, after.refused)
+		}
+	})
+}
