@@ -201,12 +201,19 @@ func TestClockIsSetBackBetweenTwoPresses(t *testing.T) {
 // TestClockIn2063 holds that a punch of a clock far ahead is shown until a person has seen it, and is removed afterwards.
 func TestClockIn2063(t *testing.T) {
 	t.Parallel()
+	t.Run("two nodes", func(t *testing.T) { clockIn2063(t, "marty", "") })
+	t.Run("one node", func(t *testing.T) { clockIn2063(t, "emmett", `localStorage.setItem("punchclock.endpoints", "[]");`) })
+}
+
+// clockIn2063 runs a script in the page before it sets the clock.
+func clockIn2063(t *testing.T, employee, script string) {
 	w := mustWorld(t)
-	marty, p := w.person("marty"), w.tab(t)
+	marty, p := w.person(employee), w.tab(t)
 	p.open(marty.link(t, "us-east"))
 	p.press("Clock in") // the page learns the other endpoints
 	p.shows("status", "Clocked in at ")
-	js[bool](p, `{ const right = Date.now; Date.now = () => right() + Date.UTC(2063, 0) - Date.UTC(2026, 0); } true`)
+	p.await(`localStorage.getItem("punchclock.endpoints")`)
+	js[bool](p, script+`{ const right = Date.now; Date.now = () => right() + Date.UTC(2063, 0) - Date.UTC(2026, 0); } true`)
 	p.press("Clock out")
 	p.shows("notes", "was not recorded")
 	p.do(chromedp.Click(chromedp.CSS("#notes button")))

@@ -5,7 +5,7 @@ import { renderAll, startDays } from "./days.js";
 import { element, get, show } from "./dom.js";
 import { choose, direction, language, languages, t } from "./messages.js";
 import { startCode } from "./mycode.js";
-import { flush, local, pause, press, seen, start } from "./outbox.js";
+import { flush, local, needsPerson, pause, press, seen, start } from "./outbox.js";
 import { redeemLink, signIn } from "./session.js";
 import { endsSoon, how, showWays, startSignOut } from "./signin.js";
 import { read, refusesStorage, write } from "./store.js";
@@ -56,7 +56,7 @@ function statusText(list) {
 function notes(list) {
   const note = (text, ...more) => element("p", { className: "note" }, text, ...more);
   const found = [];
-  for (const punch of list.filter((p) => p.state === "refused" && !p.seen)) {
+  for (const punch of list.filter(needsPerson)) {
     const reason = punch.problem.code === "clock_ahead" ? t("refusal_clock") : punch.problem.detail;
     const button = element("button", { type: "button", onclick: () => seen(punch.id) }, t("seen"));
     found.push(note(t("refusal", { kind: t(`kind_${punch.kind}`), time: whenText(punch.at), reason }), button));

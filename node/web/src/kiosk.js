@@ -172,7 +172,7 @@ function renderNotes() {
   if (session.expired) found.push(note(t("kiosk_ended")));
   if (Math.abs(off) > wrongClock) found.push(note(t(off < 0 ? "clock_fast" : "clock_slow", { time: minutes(Math.abs(off)) })));
   if (refusesStorage()) found.push(note(t("no_storage")));
-  for (const punch of here.refused.filter((p) => !p.seen).slice(0, 3)) {
+  for (const punch of here.refused.slice(0, 3)) {
     const values = { kind: `${find(punch.employee)?.name ?? punch.employee}, ${t(`kind_${punch.kind}`)}`, time: second(punch.at, zone()) };
     const reason = punch.problem.code === "clock_ahead" ? t("refusal_clock") : punch.problem.detail;
     found.push(note(t("refusal", { ...values, reason }), element("button", { type: "button", onclick: () => seen(punch.id) }, t("seen"))));

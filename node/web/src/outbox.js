@@ -183,7 +183,13 @@ async function send(list, stored) {
   return wait < 0;
 }
 
-const isFarAhead = (punch) => punch.at - Date.now() - clockOffset() > farAhead;
+const farTime = () => Date.now() + clockOffset() + farAhead;
+const isFarAhead = (punch) => punch.at > farTime();
+
+// needsPerson reports whether a person must hear that a punch was not recorded. A punch that only one node calls far ahead
+// still waits, because that node's clock may be wrong. Where there is no second node, a person sets it aside.
+export const needsPerson = (punch) => !punch.seen
+  && (punch.state === "refused" || (waits(punch) && punch.problem?.code === "clock_ahead" && isFarAhead(punch)));
 
 // settle notes what the service said about the punches. It returns how long some of them wait, and -1 if all are settled.
 async function settle(list, results, agreed) {
@@ -205,9 +211,9 @@ async function settle(list, results, agreed) {
   return noted ? wait : Math.max(wait, 0); // on a full disk the punches still wait, and must not be sent in a loop
 }
 
-// seen hides the warning about a refused punch. The punch stays for keepFor, so that a manager can enter it.
+// seen hides the warning about a punch, which is not sent again. It stays for keepFor, so that a manager can enter it.
 export async function seen(id) {
-  await store.change([id], (old) => ({ ...old, seen: Date.now() }));
+  await store.change([id], (old) => (old.state === "recorded" ? old : { ...old, state: "refused", seen: Date.now() }));
   tell();
 }
 
@@ -217,10 +223,10 @@ export async function local({ company, employee }) {
   return { punches, others: (await store.count("state", ["waiting"])) - punches.filter(waits).length };
 }
 
-// heldHere returns how many punches wait on this kiosk and since when, and the refused punches.
+// heldHere returns how many punches wait on this kiosk and since when, and the punches that need a person.
 export async function heldHere({ company }) {
   const [oldest] = await store.punches("state", ["waiting", company], 1);
-  return {
-    waiting: await store.count("state", ["waiting"]), since: oldest?.at ?? Infinity, refused: await store.punches("state", ["refused", company]),
-  };
+  const ahead = await store.punches("state", ["waiting", company], batch, farTime());
+  const refused = [...await store.punches("state", ["refused", company]), ...ahead].filter(needsPerson);
+  return { waiting: await store.count("state", ["waiting"]), since: oldest?.at ?? Infinity, refused };
 }

@@ -56,12 +56,12 @@ function inMemory(index, range) {
   return [...memory.values()].filter((punch) => range.includes(indexes[index].map((field) => punch[field])));
 }
 
-// punches returns the oldest punches of an index whose key begins with a part.
-export async function punches(index, part, most) {
+// punches returns the oldest punches of an index whose key begins with a part, from a time on.
+export async function punches(index, part, most, from) {
   const stored = await transact("punches", "readonly", (store, done) => {
-    store.index(index).getAll(span(part), most).onsuccess = (event) => done(event.target.result);
+    store.index(index).getAll(span(part, from), most).onsuccess = (event) => done(event.target.result);
   }).catch(() => []);
-  const found = inMemory(index, span(part));
+  const found = inMemory(index, span(part, from));
   return found.length ? [...stored.filter((punch) => !memory.has(punch.id)), ...found] : stored;
 }
 
