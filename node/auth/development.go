@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"github.com/go-jose/go-jose/v4"
+	"github.com/moby/sys/atomicwriter"
 )
 
 // DevelopmentKey signs tokens for demos and tests. A Verifier with production settings refuses it by its id.
@@ -62,7 +63,7 @@ func (k DevelopmentKey) WriteJWKS(path string) error {
 	if err != nil {
 		return err
 	}
-	return replaceFile(path, append(b, '\n'), 0o644)
+	return atomicwriter.WriteFile(path, append(b, '\n'), 0o644)
 }
 
 // Sign makes a token that is valid from now on.

@@ -11,6 +11,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/moby/sys/atomicwriter"
 	"golang.org/x/time/rate"
 )
 
@@ -245,7 +246,7 @@ func (k *keyCache) save(ctx context.Context, raw []byte) {
 	if k.cacheFile == "" {
 		return
 	}
-	if err := replaceFile(k.cacheFile, raw, 0o600); err != nil {
+	if err := atomicwriter.WriteFile(k.cacheFile, raw, 0o600); err != nil {
 		k.log.WarnContext(ctx, "token keys cannot be saved; a restart while the issuer is down needs the keys in the database", "file", k.cacheFile, "error", err)
 	}
 }

@@ -2,12 +2,10 @@ package auth
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"io"
 	"net/http"
 	"os"
-	"path/filepath"
 	"strings"
 	"time"
 )
@@ -94,22 +92,4 @@ func readBounded(r io.Reader) ([]byte, error) {
 		err = fmt.Errorf("is larger than %d bytes", maxKeySet)
 	}
 	return b, err
-}
-
-// replaceFile writes b to path so that a reader sees the old or the new content, and never a part. google/renameio does
-// not build on Windows, where devices run this binary.
-func replaceFile(path string, b []byte, mode os.FileMode) error {
-	f, err := os.CreateTemp(filepath.Dir(path), filepath.Base(path)+".*")
-	if err != nil {
-		return err
-	}
-	_, err = f.Write(b)
-	err = errors.Join(err, f.Chmod(mode), f.Close())
-	if err == nil {
-		err = os.Rename(f.Name(), path)
-	}
-	if err != nil {
-		return errors.Join(err, os.Remove(f.Name()))
-	}
-	return nil
 }

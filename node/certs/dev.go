@@ -7,6 +7,8 @@ import (
 	"os"
 	"path/filepath"
 	"time"
+
+	"github.com/moby/sys/atomicwriter"
 )
 
 // Dev describes the certificates of a development cluster.
@@ -117,7 +119,7 @@ func (d Dir) makeServer(a *ca, folder string, dev Dev) error {
 	if err != nil {
 		return err
 	}
-	if err := writeFile(filepath.Join(folder, "ca.crt"), text, 0o644); err != nil {
+	if err := atomicwriter.WriteFile(filepath.Join(folder, "ca.crt"), text, 0o644); err != nil {
 		return err
 	}
 	certificate, key := pairAt(folder, "node") // the file name that CockroachDB expects

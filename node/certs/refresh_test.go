@@ -13,6 +13,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/moby/sys/atomicwriter"
 )
 
 // serial identifies a certificate.
@@ -168,7 +170,7 @@ func TestAnExpiredCertificate(t *testing.T) {
 		if strings.Count(w.log.String(), "others will refuse this certificate") != said+1 {
 			t.Errorf("the log misses a node that starts although its certificate %s:\n%s", what, w.log)
 		}
-		if err := writeFile(change.file, good, 0o600); err != nil {
+		if err := atomicwriter.WriteFile(change.file, good, 0o600); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -194,7 +196,7 @@ func (w *world) mustSignAgain(file, keyFile string, from, until time.Time) {
 	template.SerialNumber, template.NotBefore, template.NotAfter = nil, from, until
 	text, err := x509.CreateCertificate(rand.Reader, &template, a.cert, key.Public(), a.key)
 	if err == nil {
-		err = writeFile(file, pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: text}), 0o600)
+		err = atomicwriter.WriteFile(file, pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: text}), 0o600)
 	}
 	if err != nil {
 		w.t.Fatal(err)
@@ -264,7 +266,7 @@ func TestTheCAIsReplaced(t *testing.T) {
 			}
 			text = append(text, b...)
 		}
-		if err := writeFile(to, text, 0o600); err != nil {
+		if err := atomicwriter.WriteFile(to, text, 0o600); err != nil {
 			t.Fatal(err)
 		}
 	}
