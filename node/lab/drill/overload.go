@@ -72,12 +72,13 @@ type crowd struct {
 // send sends a load and returns its result. stress chooses the manners.
 func (c *crowd) send(ctx context.Context, rate float64, duration time.Duration, stress load.Stress) (load.Result, error) {
 	stress.Client, stress.Impatience, stress.Presses = load.Plain, impatience, presses
+	state := c.target.environment.State()
 	return load.Run(ctx, load.Config{
 		Load: load.Load{
 			Rate: rate, Duration: duration, Steady: true, CrossRegion: 0.25, Seed: uint64(time.Now().UnixNano()), TotalTimeout: plainTimeout,
 			MaxInFlight: crowdInFlight,
 		},
-		Stress: stress, Entries: c.entries, Companies: c.companies, Journal: c.target.ledger,
+		Stress: stress, Entries: c.entries, Companies: c.companies, Journal: c.target.ledger, Processes: load.ProcessesOf(&state),
 	})
 }
 
