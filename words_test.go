@@ -65,7 +65,7 @@ func goProse(t *testing.T) (list []prose) {
 			continue
 		}
 		for _, group := range f.ast.Comments {
-			// Text leaves out directives such as go:embed and nolint. The columns are those of the file.
+			// Text leaves out directives such as go:embed and nolint. It leaves out the indent as well.
 			list = append(list, prose{file: f.path, line: f.fset.Position(group.Pos()).Line, text: withoutBlocks(group.Text())})
 		}
 		ast.Inspect(f.ast, func(n ast.Node) bool {
@@ -140,13 +140,13 @@ func reader(name string) func(name, text string) []prose {
 		return paragraphs
 	case ext == ".js" && !strings.Contains(name, "/dist/") && !strings.Contains(name, "/vendor/"):
 		return commentLines("//")
-	case ext == ".tf":
+	case slices.Contains([]string{".tf", ".hcl", ".yaml"}, ext):
 		return func(name, text string) []prose {
 			return append(commentLines("#")(name, text), descriptions(name, text)...)
 		}
 	case ext == ".sql":
 		return commentLines("--")
-	case base == "Makefile", slices.Contains([]string{"", ".hcl", ".tftpl", ".yaml", ".yml", ".service", ".timer", ".sh"}, ext):
+	case base == "Makefile", slices.Contains([]string{"", ".tftpl", ".yml", ".service", ".timer", ".sh"}, ext):
 		return commentLines("#")
 	default:
 		return nil
@@ -174,13 +174,15 @@ func commentLines(mark string) func(name, text string) []prose {
 	}
 }
 
-var description = regexp.MustCompile(`^\s*(?:description|error_message)\s*=\s*"(.*)"$`)
+var description = regexp.MustCompile(`^\s*(?:description|summary|error_message)\s*[=:]\s*["']?(.*?)["']?$`)
 
-// descriptions returns the descriptions and messages of a Terraform file.
+var placeholder = regexp.MustCompile(`\{\{.*?\}\}`)
+
+// descriptions returns the descriptions and messages of one line in Terraform, alerts and the API's document.
 func descriptions(name, text string) (list []prose) {
 	for i, line := range strings.Split(text, "\n") {
 		if match := description.FindStringSubmatch(line); match != nil {
-			list = append(list, prose{file: name, line: i + 1, text: match[1], tag: true})
+			list = append(list, prose{file: name, line: i + 1, text: placeholder.ReplaceAllString(match[1], "VALUE"), tag: true})
 		}
 	}
 	return list

@@ -398,7 +398,7 @@ paths:
       summary: The timesheet of a span of dates
       description: |
         The sums of each employee, exactly and rounded, in the order of the employees' ids. `adjustments` are the
-        differences of days in closed periods: of dates in the span, and those that the span pays. The span pays a
+        differences of days in closed periods: of dates in the span, and of dates that the span pays. The span pays a
         difference if it holds its `booked_on`. The sums are without adjustments, unlike the export of totals.
       parameters:
         - {$ref: "#/components/parameters/FromDate"}

@@ -526,7 +526,7 @@ groups:
           severity: ticket
         annotations:
           summary: 'Time clocks have {{ $value | printf "%.0f" }} events that are not recorded ({{ $labels.state }})'
-          description: 'The gateway {{ $labels.instance }} keeps {{ $value | printf "%.0f" }} events of time clocks that the service refused for good, or that are no punches. Nobody is paid for them before a person has looked at them.'
+          description: 'The gateway {{ $labels.instance }} keeps {{ $value | printf "%.0f" }} events of time clocks that the service refused for good, or that are no punches. They are not paid before a person has looked at them.'
           runbook_url: RUNBOOK.md#timeclockeventsstuck
   # Unfinished work, and things that run out. Most of it is harmless until the next rush.
   - name: punchclock-upkeep-alerts

@@ -43,7 +43,7 @@ run "a_server_is_a_disk_an_address_and_a_name" {
   }
   assert {
     condition     = alltrue([for name, i in aws_instance.server : one(i.primary_network_interface).network_interface_id == aws_network_interface.server[name].id && one(i.metadata_options).http_tokens == "required" && one(i.metadata_options).http_put_response_hop_limit == 1 && i.iam_instance_profile == aws_iam_instance_profile.server.name && one(i.root_block_device).encrypted])
-    error_message = "a machine takes the server's address, and gives its role to nobody who has no token"
+    error_message = "a machine takes the server's address, and gives its role only for a token"
   }
   assert {
     condition     = alltrue([for name, a in aws_volume_attachment.data : a.stop_instance_before_detaching && a.volume_id == aws_ebs_volume.data[name].id && a.instance_id == aws_instance.server[name].id])

@@ -183,7 +183,7 @@ run "a_peak_raises_and_gives_back" {
   }
   assert {
     condition     = one(one(aws_autoscaling_policy.load.target_tracking_configuration).predefined_metric_specification).predefined_metric_type == "ASGAverageCPUUtilization" && one(aws_autoscaling_policy.load.target_tracking_configuration).target_value == 50
-    error_message = "what nobody foresaw is followed by load"
+    error_message = "the number of nodes follows a load that no schedule has"
   }
 }
 

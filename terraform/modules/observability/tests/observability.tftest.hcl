@@ -122,7 +122,7 @@ run "who_is_woken" {
   }
   assert {
     condition     = alltrue([for name, a in aws_cloudwatch_metric_alarm.region : length(a.alarm_actions) == 1 && a.treat_missing_data == "breaching" && a.period == 60])
-    error_message = "each alarm tells somebody, also when nothing is measured"
+    error_message = "each alarm has a receiver, also when nothing is measured"
   }
   assert {
     condition     = aws_cloudwatch_metric_alarm.region["no node is ready"].comparison_operator == "LessThanThreshold" && aws_cloudwatch_metric_alarm.region["no node is ready"].threshold == 1 && aws_cloudwatch_metric_alarm.region["db1 fails its checks"].comparison_operator == "GreaterThanThreshold" && aws_cloudwatch_metric_alarm.region["db1 fails its checks"].dimensions.InstanceId == "i-1"
@@ -148,7 +148,7 @@ run "who_is_woken" {
   }
   assert {
     condition     = alltrue([for a in aws_cloudwatch_metric_alarm.region : a.alarm_actions == toset([output.topics["ticket"]])])
-    error_message = "what AWS sees of itself wakes nobody: ${jsonencode(aws_cloudwatch_metric_alarm.region)}"
+    error_message = "what AWS sees of itself wakes no person: ${jsonencode(aws_cloudwatch_metric_alarm.region)}"
   }
 }
 

@@ -24,5 +24,5 @@ tests:
               state: quarantined
             exp_annotations:
               summary: 'Time clocks have 3 events that are not recorded (quarantined)'
-              description: 'The gateway g1 keeps 3 events of time clocks that the service refused for good, or that are no punches. Nobody is paid for them before a person has looked at them.'
+              description: 'The gateway g1 keeps 3 events of time clocks that the service refused for good, or that are no punches. They are not paid before a person has looked at them.'
               runbook_url: RUNBOOK.md#timeclockeventsstuck
