@@ -108,6 +108,8 @@ func TestDoublePressInTwoTabsIsOnePunch(t *testing.T) {
 func TestNodeThatDiesBeforeItsAnswer(t *testing.T) {
 	w := mustWorld(t)
 	carla, p := w.person("carla"), w.tab(t)
+	// On a busy machine the page would leave the node after 3 s, before the test has killed it.
+	call(p, page.AddScriptToEvaluateOnNewDocument, page.AddScriptToEvaluateOnNewDocumentParams{Source: "AbortSignal.timeout = () => undefined"})
 	p.open(carla.link(t, "us-east"))
 	p.await(`localStorage.getItem("punchclock.endpoints")?.includes("` + w.node("eu-west").PublicURL + `")`)
 	answers := make(chan fetch.RequestID, 1)
@@ -123,6 +125,7 @@ func TestNodeThatDiesBeforeItsAnswer(t *testing.T) {
 		{URLPattern: w.node("us-east").PublicURL + "/v1/punches", RequestStage: fetch.RequestStageResponse},
 	}})
 	p.press("Clock in")
+	wait(t, "the node's answer", func() bool { return len(answers) > 0 })
 	answer := <-answers
 	p.want(carla, "in")
 	p.shows("status", "Stored on this device")
