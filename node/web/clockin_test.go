@@ -103,13 +103,16 @@ func TestDoublePressInTwoTabsIsOnePunch(t *testing.T) {
 	one.want(ben, "in out")
 }
 
+// holdable lets a test hold back an answer. On a busy machine the page would leave the node after 3 s. And Chromium does not
+// always pause a request that has passed a service worker.
+const holdable = `AbortSignal.timeout = () => undefined; navigator.serviceWorker.register = () => new Promise(() => {})`
+
 // TestNodeThatDiesBeforeItsAnswer holds back the answer of a node that has committed the punch, and kills the node. The
 // page must ask another region with the same id.
 func TestNodeThatDiesBeforeItsAnswer(t *testing.T) {
 	w := mustWorld(t)
 	carla, p := w.person("carla"), w.tab(t)
-	// On a busy machine the page would leave the node after 3 s, before the test has killed it.
-	call(p, page.AddScriptToEvaluateOnNewDocument, page.AddScriptToEvaluateOnNewDocumentParams{Source: "AbortSignal.timeout = () => undefined"})
+	call(p, page.AddScriptToEvaluateOnNewDocument, page.AddScriptToEvaluateOnNewDocumentParams{Source: holdable})
 	p.open(carla.link(t, "us-east"))
 	p.await(`localStorage.getItem("punchclock.endpoints")?.includes("` + w.node("eu-west").PublicURL + `")`)
 	answers := make(chan fetch.RequestID, 1)
