@@ -103,8 +103,8 @@ func TestDoublePressInTwoTabsIsOnePunch(t *testing.T) {
 	one.want(ben, "in out")
 }
 
-// holdable lets a test hold back an answer. On a busy machine the page would leave the node after 3 s. And Chromium does not
-// always pause a request that has passed a service worker.
+// holdable lets a test hold back an answer. On a busy machine the page would leave the node after 3 s. And Chromium
+// does not always pause a request that has passed a service worker.
 const holdable = `AbortSignal.timeout = () => undefined; navigator.serviceWorker.register = () => new Promise(() => {})`
 
 // TestNodeThatDiesBeforeItsAnswer holds back the answer of a node that has committed the punch, and kills the node. The
