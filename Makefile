@@ -53,7 +53,7 @@ drill: build database ## Break the cluster in every way under load and audit eve
 .PHONY: test
 test: export GOFLAGS := -pgo=off $(GOFLAGS)
 test: export GOGC ?= 400
-test: database compiler promtool dns browser ## Check format, vet, and run all but the long tests with -race, on a real database and real processes
+test: database compiler promtool dns browser ## Check format, vet, and run all but the long tests, most with -race, on a real database and real processes
 	@scripts/check-format
 	go vet $(PKG)
 	LONG=$(LONG) TIMEOUT=$(TIMEOUT) scripts/test $(PKG)

@@ -87,10 +87,7 @@ func openFiles() int {
 // reserveFiles lets the table of open files grow to its full size, at 8 bytes for each file. Linux otherwise doubles the
 // table in the rush, and each time no connection is accepted for tens of milliseconds.
 func reserveFiles(l net.Listener, files int) {
-	var limit unix.Rlimit
-	if unix.Getrlimit(unix.RLIMIT_NOFILE, &limit) == nil {
-		files = int(min(uint64(files), limit.Cur-1)) // Linux refuses a higher number
-	}
+	files = min(files, openFiles()-1) // Linux refuses a higher number
 	control(l, func(fd uintptr) {
 		if high, err := unix.FcntlInt(fd, unix.F_DUPFD_CLOEXEC, files); err == nil {
 			_ = unix.Close(high) // the table stays
