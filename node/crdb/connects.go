@@ -3,7 +3,6 @@ package crdb
 import (
 	"context"
 	"errors"
-	"net"
 	"sync/atomic"
 	"time"
 
@@ -39,8 +38,6 @@ type connects struct {
 // use makes a pool open its connections in this way.
 func (c *connects) use(cfg *pgxpool.Config) {
 	cfg.ConnConfig.Tracer, cfg.BeforeConnect, cfg.AfterConnect = c, c.begin, c.prepare
-	// A host that does not answer at all is no busy host. Others must be tried soon.
-	cfg.ConnConfig.DialFunc = (&net.Dialer{Timeout: c.timeout}).DialContext
 }
 
 func (c *connects) patience() time.Duration { return c.timeout << c.late.Load() }

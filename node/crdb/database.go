@@ -103,6 +103,8 @@ type DB struct {
 	log          *slog.Logger
 	metrics      metrics
 	files        *tlsFiles
+	dial         pgconn.DialFunc
+	closeSockets context.CancelFunc
 	gateways     *gateways
 	readSlots    sync.Map       // home region to chan struct{}: a slot for each concurrent read
 	unknownZones sync.Map       // time zones that this build does not know and that were logged
@@ -121,28 +123,34 @@ func Open(ctx context.Context, cfg Config, deps Deps) (*DB, error) {
 	if err != nil {
 		return nil, fmt.Errorf("--database-url: %w", err)
 	}
-	base.ConnConfig.ConnectTimeout = cfg.ConnectTimeout
 	db := &DB{cfg: cfg, log: deps.Log, refusalLog: rate.Sometimes{Interval: time.Minute}, files: &tlsFiles{url: cfg.URL, log: deps.Log}}
 	if db.metrics, err = newMetrics(deps.Meter); err != nil {
 		return nil, err
 	}
-	if err := db.detect(ctx, base.ConnConfig); err != nil {
-		return nil, err
+	life, end := context.WithCancel(context.WithoutCancel(ctx))
+	db.dial, db.closeSockets = dialer(life, cfg.ConnectTimeout), end
+	base.ConnConfig.ConnectTimeout, base.ConnConfig.DialFunc = cfg.ConnectTimeout, db.dial
+	if err = db.detect(ctx, base.ConnConfig); err == nil {
+		db.gateways, err = db.openGateways(ctx, base, deps)
 	}
-	if db.gateways, err = db.openGateways(ctx, base, deps); err != nil {
+	if err != nil {
+		db.closeSockets()
 		return nil, err
 	}
 	return db, nil
 }
 
 // Close waits a short time for running statements, and closes all connections.
-func (db *DB) Close() { db.gateways.close() }
+func (db *DB) Close() {
+	db.gateways.close()
+	db.closeSockets()
+}
 
 func (db *DB) detect(ctx context.Context, cc *pgx.ConnConfig) error {
 	for {
 		// The URL's files are read again each time, because a bad file may have been the failure.
 		if fresh, err := pgxpool.ParseConfig(db.cfg.URL); err == nil {
-			fresh.ConnConfig.ConnectTimeout = cc.ConnectTimeout
+			fresh.ConnConfig.ConnectTimeout, fresh.ConnConfig.DialFunc = cc.ConnectTimeout, cc.DialFunc
 			cc = fresh.ConnConfig
 		}
 		version, err := serverVersion(ctx, cc)

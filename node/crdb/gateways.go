@@ -122,8 +122,7 @@ func (gs *gateways) close() {
 		gs.stop()
 		gs.wg.Wait()
 	}
-	// pgx waits up to 15 s for a frozen server to close a connection. Connections that are open after the timeout end
-	// later by themselves, or with the process.
+	// pgx waits up to 15 s for a frozen server to close a connection. After the timeout DB.Close closes the sockets.
 	closed := make(chan struct{})
 	go func() {
 		defer close(closed)
@@ -142,7 +141,7 @@ func (gs *gateways) close() {
 	select {
 	case <-closed:
 	case <-patience.C:
-		gs.log.Warn("some database connections are still open and will close by themselves")
+		gs.log.Warn("some database connections are still open; they are closed without waiting for the server")
 	}
 }
 

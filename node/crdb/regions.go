@@ -114,7 +114,7 @@ func (db *DB) connect(ctx context.Context) (*pgx.Conn, error) {
 	if err != nil {
 		return nil, fmt.Errorf("--database-url: %w", err)
 	}
-	cc.ConnectTimeout = db.cfg.ConnectTimeout
+	cc.ConnectTimeout, cc.DialFunc = db.cfg.ConnectTimeout, db.dial
 	return pgx.ConnectConfig(ctx, cc)
 }
 

@@ -1,0 +1,49 @@
+package crdb
+
+import (
+	"context"
+	"net"
+	"time"
+
+	"github.com/jackc/pgx/v5/pgconn"
+)
+
+// dialer opens the sockets of a DB, and closes those that are left when life ends. After an interrupted statement pgx
+// closes a connection in the background, and waits up to 15 s for the server. No pool waits for that if the connection
+// was still new, or belonged to no pool.
+func dialer(life context.Context, timeout time.Duration) pgconn.DialFunc {
+	// The timeout does not grow with that of a handshake. A host that does not answer at all is no busy host.
+	d := &net.Dialer{Timeout: timeout}
+	return func(ctx context.Context, network, addr string) (net.Conn, error) {
+		ctx, cancel := context.WithCancel(ctx)
+		defer cancel()
+		defer context.AfterFunc(life, cancel)()
+		conn, err := d.DialContext(ctx, network, addr)
+		if err != nil {
+			return nil, err
+		}
+		return &socket{Conn: conn, forget: context.AfterFunc(life, func() { _ = conn.Close() })}, nil
+	}
+}
+
+// socket lies below TLS, and closes at the first write that fails. TLS sends nothing after such a write, not even pgx's
+// last message. The server would keep its locks for 15 s, and the pool would miss the connection as long.
+type socket struct {
+	net.Conn
+	forget func() bool
+}
+
+// Write implements net.Conn.
+func (s *socket) Write(p []byte) (int, error) {
+	n, err := s.Conn.Write(p)
+	if err != nil {
+		_ = s.Close() // the error of the write says more
+	}
+	return n, err
+}
+
+// Close implements net.Conn.
+func (s *socket) Close() error {
+	s.forget()
+	return s.Conn.Close()
+}
