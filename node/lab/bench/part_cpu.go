@@ -11,6 +11,8 @@ import (
 	"path/filepath"
 	"time"
 
+	"golang.org/x/sync/errgroup"
+
 	"github.com/punchclock/punchclock/node/lab/cluster"
 	"github.com/punchclock/punchclock/node/lab/load"
 )
@@ -36,10 +38,10 @@ func measureCPU(ctx context.Context, s *session, run *partRun) (err error) {
 	run.Ran = fmt.Sprintf("%d rounds of %s with %d connections", s.cmd.Rounds, s.cmd.Round, patient)
 	µs := func(one *subject) float64 { return 1e6 * median(one.cpu) }
 	run.add("cpu.full", ratio(full.cpu, floor.cpu), "%.0f µs against %.0f µs of the bare handler, at %.0f punches/s", µs(full), µs(floor), median(full.rates))
-	run.addProfile(s.profile(ctx, full, s.env.Region("us-east")[0]))
+	run.addProfile(s.profileWhile(ctx, full.name, s.profileRound(full)))
 	run.add("cpu.forwarded", ratio(forwarded.cpu, floor.cpu), "%.0f µs of both nodes against %.0f µs, at %.0f punches/s",
 		µs(forwarded), µs(floor), median(forwarded.rates))
-	run.addProfile(s.profile(ctx, forwarded, s.env.Region("us-east")[0]))
+	run.addProfile(s.profileWhile(ctx, forwarded.name, s.profileRound(forwarded)))
 	return s.measureTenth(ctx, run, µs(floor))
 }
 
@@ -58,7 +60,7 @@ func (s *session) measureTenth(ctx context.Context, run *partRun, floor float64)
 		return err
 	}
 	run.add("cpu.tenth", nodes/floor, "%.0f µs of all six nodes at %.0f punches/s, against %.0f µs of the bare handler at full load", nodes, capacity/10, floor)
-	run.addProfile(s.profileWhile(ctx, "six nodes, a tenth", s.env.Region("us-east")[0], s.profileOverload(capacity/10, load.Stress{})))
+	run.addProfile(s.profileWhile(ctx, "six nodes, a tenth", s.profileOverload(capacity/10, load.Stress{})))
 	// If one node wrote for its home, the other one would forward its half. Three nodes with as many forwards show the most
 	// that this could gain: they also save the timers and polls of three nodes.
 	if err := s.nodes(ctx, map[string]int{"us-east": 1, "eu-west": 1, "ap-south": 1}); err != nil {
@@ -102,11 +104,6 @@ func (r *partRun) addProfile(file string, err error) {
 	last.Profile = file
 }
 
-// profile takes a profile of a node during one more round of a subject.
-func (s *session) profile(ctx context.Context, one *subject, node *cluster.Node) (string, error) {
-	return s.profileWhile(ctx, one.name, node, s.profileRound(one))
-}
-
 // explain takes a profile for the missed targets of a part. One profile explains all of them, because they come from one
 // kind of load.
 func (s *session) explain(ctx context.Context, name string, run *partRun) {
@@ -123,16 +120,7 @@ func (s *session) explain(ctx context.Context, name string, run *partRun) {
 	if len(missed) == 0 || run.again == nil {
 		return
 	}
-	var node *cluster.Node
-	for _, n := range s.env.Nodes() {
-		if n.Running() && node == nil {
-			node = n
-		}
-	}
-	if node == nil {
-		return
-	}
-	file, err := s.profileWhile(ctx, name, node, run.again)
+	file, err := s.profileWhile(ctx, name, run.again)
 	if err != nil {
 		s.say("no profile of %s: %v", name, err)
 	}
@@ -159,17 +147,26 @@ func (s *session) profileOverload(rate float64, stress load.Stress) func(context
 	}
 }
 
-// profileWhile takes a profile while a load runs, and keeps its top functions as text beside the results.
-func (s *session) profileWhile(ctx context.Context, name string, node *cluster.Node, sending func(context.Context) error) (string, error) {
-	sent := make(chan error, 1)
-	go func() { sent <- sending(ctx) }()
+// profileWhile takes a profile of all running nodes while a load runs, and keeps its top functions as text beside the
+// results. One node of six would give too few samples.
+func (s *session) profileWhile(ctx context.Context, name string, sending func(context.Context) error) (string, error) {
+	var work errgroup.Group
+	work.Go(func() error { return sending(ctx) })
 	cluster.Pause(ctx, time.Second) // the load has begun
-	raw := s.env.Path("cpu.pprof")
-	err := s.fetch(ctx, fmt.Sprintf("%s/debug/pprof/profile?seconds=%.0f", node.OpsURL, profileTime.Seconds()), raw)
-	if err = errors.Join(err, <-sent); err != nil {
+	args := []string{"tool", "pprof", "-top", "-nodecount=25"}
+	for i, node := range s.env.Nodes() {
+		if node.Running() {
+			raw := s.env.Path(fmt.Sprintf("cpu-%d.pprof", i))
+			args = append(args, raw)
+			work.Go(func() error {
+				return s.fetch(ctx, fmt.Sprintf("%s/debug/pprof/profile?seconds=%.0f", node.OpsURL, profileTime.Seconds()), raw)
+			})
+		}
+	}
+	if err := work.Wait(); err != nil {
 		return "", err
 	}
-	top, err := exec.CommandContext(ctx, "go", "tool", "pprof", "-top", "-nodecount=25", raw).Output()
+	top, err := exec.CommandContext(ctx, "go", args...).Output()
 	if err != nil {
 		return "", fmt.Errorf("go tool pprof: %w", err)
 	}

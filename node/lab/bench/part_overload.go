@@ -197,7 +197,7 @@ func measureOverload(ctx context.Context, s *session, run *partRun) error {
 	}
 	addWorst(run)
 	addPeak(run)
-	run.again = s.profileOverload(3*capacity, load.Stress{})
+	run.again = s.profileOverload(slices.Max(factors)*capacity, load.Stress{})
 	return s.measureOpenDoor(ctx, run, capacity)
 }
 
@@ -341,7 +341,7 @@ func measureStampede(ctx context.Context, s *session, run *partRun) error {
 	run.add("stampede.reconnect", r.Phases[1].Acknowledged/capacity, "%.0f/s acknowledged; %.0f/s refused, %.0f/s reset",
 		r.Phases[1].Acknowledged, r.Phases[1].Refused, r.Phases[1].NoAnswer)
 	run.void("stampede.reconnect", &r)
-	run.again = s.profileOverload(3*capacity, load.Stress{Stampede: true})
+	run.again = s.profileOverload(slices.Max(factors)*capacity, load.Stress{Stampede: true})
 	return nil
 }
 

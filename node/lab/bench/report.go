@@ -207,7 +207,7 @@ func (w *reportWriter) profile(f *figure) {
 		w.line("\nThe profile %s cannot be read.", file)
 		return
 	}
-	w.line("\nFrom the [CPU profile of a node](%s):\n\n```", file)
+	w.line("\nFrom the [CPU profile of the nodes](%s):\n\n```", file)
 	_, table, _ := strings.Cut(string(text), "flat%")
 	lines := strings.Split(table, "\n")
 	for _, line := range lines[1:min(len(lines), 1+profileLines)] {
