@@ -8,7 +8,7 @@ import (
 	"github.com/jackc/pgx/v5/pgconn"
 )
 
-// dialer opens the sockets of a DB, and closes those that are left when life ends. After an interrupted statement pgx
+// dialer opens the sockets of a DB, and closes them when life ends. After an interrupted statement pgx
 // closes a connection in the background, and waits up to 15 s for the server. No pool waits for that if the connection
 // was still new, or belonged to no pool.
 func dialer(life context.Context, timeout time.Duration) pgconn.DialFunc {

@@ -10,7 +10,7 @@ import (
 	"github.com/jackc/pgx/v5"
 )
 
-// TestAnInterruptedWriteEndsItsSession sets the deadline by which pgx interrupts a statement, before the statement is sent.
+// TestAnInterruptedWriteEndsItsSession interrupts a statement as pgx does, by a deadline, before it is sent.
 func TestAnInterruptedWriteEndsItsSession(t *testing.T) {
 	onEveryEngine(t, func(t *testing.T, s *store) {
 		conn := s.mustConnect(s.DB)
