@@ -98,14 +98,16 @@ func (e *Environment) Close(ctx context.Context) error {
 	var err error
 	if e.Cluster != nil {
 		e.Say("stopping")
-		err = e.Stop(ctx)
+		if err = e.Stop(ctx); e.keep {
+			e.Say("kept data and logs in %s", e.Dir())
+		}
 	}
 	switch {
 	case e.wanted:
-		e.Say("kept %s", e.folder.Path)
+		e.Say("kept keys and lists in %s", e.folder.Path)
 		return errors.Join(err, e.folder.Keep())
 	case e.keep:
-		e.Say("kept %s", e.folder.Path)
+		e.Say("kept keys and lists in %s", e.folder.Path)
 		e.folder.Leave()
 		return err
 	default:
