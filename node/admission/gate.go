@@ -80,7 +80,7 @@ type Gate struct {
 	items, seconds        float64   // of the latest full rounds; older rounds fade
 	conns                 float64   // connections that may enter now
 	waste                 int       // items that must enter until no wasted connection counts
-	refused               time.Time // the latest refusal
+	refused, wasted       time.Time // the latest refusal, and the latest wasted connection
 	recent                recent
 	pause                 pause
 	counts                [classes]Count
@@ -119,6 +119,9 @@ const (
 	wasteCost = 80
 	// mostWaste, in rounds, bounds how long wasted connections count: about a second on a processor of the node's own.
 	mostWaste = 300
+	// wasteWithin covers a round trip and a node that is late. A pool closes an idle connection much later, whatever its
+	// last answer was.
+	wasteWithin = 2 * time.Second
 )
 
 // New makes a gate. Close must be called.
@@ -193,13 +196,13 @@ func (g *Gate) EnterConnection() bool {
 	return true
 }
 
-// WasteConnection counts a connection that its caller has closed after a refusal. While many callers do so, the gate
-// refuses connections instead of requests, which costs far less.
-func (g *Gate) WasteConnection() {
+// WasteConnection counts a connection that its caller has closed so long after a refusal. While many callers do so at
+// once, the gate refuses connections instead of requests, which costs far less.
+func (g *Gate) WasteConnection(after time.Duration) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
-	if g.overloaded(time.Now()) {
-		g.waste = min(g.waste+wasteCost, mostWaste*g.cfg.Round)
+	if now := g.tick(); g.overloaded(now) && after < wasteWithin {
+		g.waste, g.wasted = min(g.waste+wasteCost, mostWaste*g.cfg.Round), now
 	}
 }
 
@@ -322,6 +325,9 @@ func (g *Gate) refuse(now time.Time, class Class, n int) (retryAfter time.Durati
 // tick returns the time, and lets the figures follow it. Requests call it, so an idle node does not wake up for them.
 func (g *Gate) tick() time.Time {
 	now := time.Now()
+	if g.waste > 0 && now.Sub(g.wasted) > overloadedFor { // a node with little load would count them until the next rush
+		g.waste = 0
+	}
 	if took := g.recent.fade(now); took > 0 {
 		g.pause.follow(took, g.recent.refusedShare(), g.overloaded(now))
 	}

@@ -226,7 +226,7 @@ func TestCallersWhoWasteConnections(t *testing.T) {
 					admitted.Add(1)
 					s.work(1)
 				} else if waste {
-					s.WasteConnection()
+					s.WasteConnection(0)
 					s.work(0.5)
 				}
 			}
@@ -249,11 +249,34 @@ func TestWasteDoesNotShutOutEveryConnection(t *testing.T) {
 		defer s.callers.Wait()
 		for i := range 60 {
 			time.Sleep(50 * time.Millisecond)
-			if s.WasteConnection(); !s.EnterConnection() {
+			if s.WasteConnection(0); !s.EnterConnection() {
 				t.Fatalf("connection %d of 20 a second was refused", i)
 			}
 		}
 	})
+}
+
+// TestOnlyPresentWasteResetsConnections overloads a node with callers that keep their connections.
+func TestOnlyPresentWasteResetsConnections(t *testing.T) {
+	for name, c := range map[string]struct{ idle, ago time.Duration }{
+		"a pool closes idle connections": {idle: 50 * time.Second},
+		"an earlier rush wasted them":    {ago: time.Minute},
+	} {
+		withStation(t, func(t *testing.T, s *station) {
+			defer s.callers.Wait()
+			s.Refuse(Interactive, "acme", 1)
+			for range 1000 {
+				s.WasteConnection(c.idle)
+			}
+			time.Sleep(c.ago)
+			s.send(Interactive, "acme", 1, 2*capacity, time.Second)
+			for i := range 500 {
+				if time.Sleep(time.Millisecond); !s.EnterConnection() {
+					t.Fatalf("%s: connection %d was reset", name, i)
+				}
+			}
+		})
+	}
 }
 
 func TestHandshakesFollowTheRequestsThatEnter(t *testing.T) {

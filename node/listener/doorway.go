@@ -15,9 +15,9 @@ import (
 type Door struct {
 	// Judge gets all bytes that have come on a connection since the last answer. It may overwrite those of a refused request.
 	Judge   func(request []byte) (answer []byte, v admission.Verdict)
-	Connect func() bool   // reports whether a new connection may enter now
-	Wasted  func()        // hears of a connection that its caller has closed after a refusal
-	Timeout time.Duration // of a connection between two requests
+	Connect func() bool               // reports whether a new connection may enter now
+	Wasted  func(after time.Duration) // hears of a connection that its caller has closed so long after a refusal
+	Timeout time.Duration             // of a connection between two requests
 }
 
 // doorway is a connection whose requests the door judges. A refused request never reaches net/http.
@@ -62,11 +62,12 @@ func (d *doorway) Read(p []byte) (int, error) {
 		}
 		return d.Conn.Read(p)
 	}
+	var refusedAt time.Time
 	for refused := false; ; refused = true {
 		n, err := d.readRequest(p)
 		if err != nil {
 			if refused && d.wasted(err) {
-				d.door.Wasted()
+				d.door.Wasted(time.Since(refusedAt))
 			}
 			return n, err
 		}
@@ -77,8 +78,8 @@ func (d *doorway) Read(p []byte) (int, error) {
 			return n, d.pass(refused, verdict == admission.Admitted)
 		}
 		d.connections.touch(d, http.StateIdle)
-		if !d.connections.closing() {
-			_ = d.Conn.SetDeadline(time.Now().Add(d.door.Timeout)) // it fails for a connection that is closed already
+		if refusedAt = time.Now(); !d.connections.closing() {
+			_ = d.Conn.SetDeadline(refusedAt.Add(d.door.Timeout)) // it fails for a connection that is closed already
 		}
 		if _, err := d.Conn.Write(answer); err != nil {
 			return 0, err

@@ -37,7 +37,7 @@ type doorHouse struct {
 func mustOpenHouse(t *testing.T, config *tls.Config, change func(*http.Server)) *doorHouse {
 	t.Helper()
 	h := &doorHouse{connections: newConnections(0, nil)}
-	h.connections.door = &Door{Timeout: time.Minute, Wasted: func() { h.wasted.Add(1) }, Judge: func(request []byte) ([]byte, admission.Verdict) {
+	h.connections.door = &Door{Timeout: time.Minute, Wasted: func(time.Duration) { h.wasted.Add(1) }, Judge: func(request []byte) ([]byte, admission.Verdict) {
 		h.judged.Add(1)
 		if before := h.before.Load(); before != nil {
 			(*before)()
@@ -230,7 +230,7 @@ func TestRefusedRequestsDoNotShortenTheFirst(t *testing.T) {
 		verdict := admission.Refused
 		c := newConnections(0, nil)
 		judge := func([]byte) ([]byte, admission.Verdict) { return []byte(doorAnswer), verdict }
-		c.door = &Door{Judge: judge, Wasted: func() {}, Timeout: time.Minute}
+		c.door = &Door{Judge: judge, Wasted: func(time.Duration) {}, Timeout: time.Minute}
 		var cause error
 		server := &http.Server{
 			ConnState: c.follow, ReadHeaderTimeout: limit, ReadTimeout: 2 * limit,
@@ -361,7 +361,7 @@ func BenchmarkRefusalOnAConnection(b *testing.B) {
 	for name, d := range map[string]*Door{
 		"handler": nil,
 		"doorway": {
-			Judge: func([]byte) ([]byte, admission.Verdict) { return []byte(answer), admission.Refused }, Wasted: func() {}, Timeout: time.Minute,
+			Judge: func([]byte) ([]byte, admission.Verdict) { return []byte(answer), admission.Refused }, Wasted: func(time.Duration) {}, Timeout: time.Minute,
 		},
 	} {
 		b.Run(name, func(b *testing.B) {
