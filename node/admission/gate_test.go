@@ -269,8 +269,8 @@ func TestOnlyPresentWasteResetsConnections(t *testing.T) {
 				s.WasteConnection(c.idle)
 			}
 			time.Sleep(c.ago)
-			s.send(Interactive, "acme", 1, 2*capacity, time.Second)
-			for i := range 500 {
+			s.send(Interactive, "acme", 1, 2*capacity, 2*time.Second)
+			for i := range 1500 {
 				if time.Sleep(time.Millisecond); !s.EnterConnection() {
 					t.Fatalf("%s: connection %d was reset", name, i)
 				}
