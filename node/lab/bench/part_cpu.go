@@ -216,7 +216,8 @@ func (s *session) fetch(ctx context.Context, url, file string) error {
 // measureNodes compares six nodes with one node on the same core, with punches of all homes. The callers of six nodes
 // use any node, so two thirds of the punches are forwarded. One node writes all of them itself.
 func measureNodes(ctx context.Context, s *session, run *partRun) error {
-	run.Ran = fmt.Sprintf("%d rounds of %s with %d connections; the nodes are exchanged between the rounds", s.cmd.Rounds, s.cmd.Round, crowd)
+	run.Ran = fmt.Sprintf("%d rounds of %s with %d connections to six nodes and %d to one; the nodes are exchanged between the rounds",
+		s.cmd.Rounds, s.cmd.Round, crowd, patient)
 	six, one := &subject{name: "six nodes"}, &subject{name: "one node"}
 	run.again = func(ctx context.Context) error {
 		targets, _ := s.running()
@@ -226,15 +227,16 @@ func measureNodes(ctx context.Context, s *session, run *partRun) error {
 	}
 	for range s.cmd.Rounds {
 		for _, side := range []struct {
-			start func(context.Context) error
+			start   func(context.Context) error
+			callers int // one node would refuse most of a crowd, and lose its processor to callers that come again at once
 			*subject
-		}{{s.six, six}, {s.one, one}} {
+		}{{s.six, crowd, six}, {s.one, patient, one}} {
 			if err := side.start(ctx); err != nil {
 				return err
 			}
 			targets, pids := s.running()
 			side.job, side.pids = s.closed(targets, s.env.Companies), pids
-			side.job.Connections = crowd
+			side.job.Connections = side.callers
 			if err := s.round(ctx, side.subject); err != nil {
 				return err
 			}
