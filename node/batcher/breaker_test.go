@@ -65,6 +65,7 @@ func TestTheBreakerOpensWithoutSuccessAndClosesWithOne(t *testing.T) {
 			if _, err := b.Record(t.Context(), aPunch("after")); err != nil {
 				t.Errorf("punch %d after the home is back: %v", i, err)
 			}
+			synctest.Wait() // a caller has its answer before the breaker hears of the write
 		}
 		if b.Open() {
 			t.Error("the breaker is open although a write succeeded")
