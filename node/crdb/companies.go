@@ -53,19 +53,32 @@ func (c *Company) Validate(regions []string) error {
 
 // Home reads a company's home for the directory. Without a row it returns region.ErrUnknownCompany, or
 // region.ErrMaybeMissing when the database may lack companies.
-func (db *DB) Home(ctx context.Context, company string) (home region.Home, err error) {
-	err = db.query(ctx, func(ctx context.Context, pool *pool) error {
-		var row homeRow
-		if err := pool.QueryRow(ctx, homeSQL, company).Scan(row.fields()...); err != nil {
-			return err
-		}
-		home = row.home(db.location(ctx, row.zone))
-		return nil
-	})
-	if errors.Is(err, pgx.ErrNoRows) {
-		return region.Home{}, db.whyMissing(ctx, company)
+func (db *DB) Home(ctx context.Context, company string) (region.Home, error) {
+	homes, err := db.homeReads.get(ctx, company)
+	home, found := homes[company]
+	if err == nil && !found {
+		err = db.whyMissing(ctx, company)
 	}
 	return home, err
+}
+
+// readHomes returns the homes of the companies that have a row.
+func (db *DB) readHomes(ctx context.Context, companies []string) (homes map[string]region.Home, err error) {
+	err = db.query(ctx, func(ctx context.Context, pool *pool) error {
+		found := make(map[string]region.Home, len(companies))
+		var company string
+		var row homeRow
+		rows, _ := pool.Query(ctx, db.byKey(homesSQL), companies) // the rows hold the error
+		_, err := pgx.ForEachRow(rows, append([]any{&company}, row.fields()...), func() error {
+			found[company] = row.home(db.location(ctx, row.zone))
+			return nil
+		})
+		if err == nil {
+			homes = found
+		}
+		return err
+	})
+	return homes, err
 }
 
 // whyMissing says why a company had no row. It looks for the company again: in the same statement as the other conditions,
@@ -89,7 +102,9 @@ func (db *DB) whyMissing(ctx context.Context, company string) error {
 // homeColumns are the columns of a region.Home, in the order of homeRow.fields.
 const homeColumns = `home_region::text, epoch, time_zone, version, suspended, suspended_until, coalesce(rate_limit, 0)`
 
-const homeSQL = `SELECT ` + homeColumns + ` FROM companies WHERE company_id = $1`
+const homesSQL = `SELECT c.company_id, ` + homeColumns + ` FROM unnest($1::text[]) AS asked (id)
+JOIN companies AS c
+    ON c.company_id = asked.id`
 
 // homeRow is a row with homeColumns.
 type homeRow struct {

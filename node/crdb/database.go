@@ -106,6 +106,7 @@ type DB struct {
 	dial         pgconn.DialFunc
 	closeSockets context.CancelFunc
 	gateways     *gateways
+	homeReads    homeReads
 	readSlots    sync.Map       // home region to chan struct{}: a slot for each concurrent read
 	unknownZones sync.Map       // time zones that this build does not know and that were logged
 	refusalLog   rate.Sometimes // limits the log of refusals by the schema
@@ -124,6 +125,7 @@ func Open(ctx context.Context, cfg Config, deps Deps) (*DB, error) {
 		return nil, fmt.Errorf("--database-url: %w", err)
 	}
 	db := &DB{cfg: cfg, log: deps.Log, refusalLog: rate.Sometimes{Interval: time.Minute}, files: &tlsFiles{url: cfg.URL, log: deps.Log}}
+	db.homeReads = homeReads{read: db.readHomes, turn: make(chan struct{}, 1)}
 	if db.metrics, err = newMetrics(deps.Meter); err != nil {
 		return nil, err
 	}

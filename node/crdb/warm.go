@@ -20,7 +20,7 @@ func (db *DB) prepare(ctx context.Context, conn *pgx.Conn) error {
 
 // prepareLookup does the same for the lookup of a company that the directory does not know.
 func (db *DB) prepareLookup(ctx context.Context, conn *pgx.Conn) error {
-	return db.prepareAll(ctx, conn, prepared{homeSQL, []any{""}})
+	return db.prepareAll(ctx, conn, prepared{db.byKey(homesSQL), []any{[]string{""}}})
 }
 
 // prepareRead does the same for the look at a punch that may be recorded already.
