@@ -123,7 +123,7 @@ func TestPunchesComeFirst(t *testing.T) {
 			n.Written([]punch.Item{item}, []punch.Outcome{outcome})
 		}
 		time.Sleep(50 * time.Second)
-		if m.folds.Load() < 4 || m.folds.Load() > 6 {
+		if m.folds.Load() < 4 || m.folds.Load() > 10 { // each pause takes 5 to 15 s
 			t.Errorf("%d transactions of 0.1 s in 50 s while the node refuses punches, want a hundredth of the time", m.folds.Load())
 		}
 		before := m.folds.Load()

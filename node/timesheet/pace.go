@@ -3,6 +3,7 @@ package timesheet
 import (
 	"context"
 	"math"
+	"math/rand/v2"
 	"sync"
 	"time"
 
@@ -15,8 +16,8 @@ const (
 	idleShare = 0.5
 	// busyShare is its part while the node refuses punches. Days become late, and no punch is refused for them.
 	busyShare = 0.01
-	// sweepPressure is the most pressure at which the sweep works. A database that is only slow stays below it.
-	sweepPressure = 0.7
+	// highPressure is the most at which the sweep works and transactions grow. A database that is only slow stays below it.
+	highPressure = 0.7
 	// pressureOver is about the time in which refused callers come back. The backlog of all nodes must not meet them.
 	pressureOver = 15 * time.Second
 	// longestWork is what counts of a transaction. A longer one has waited, such as for a failover of the database.
@@ -53,14 +54,18 @@ func (w *worker) pressed() float64 {
 	return p
 }
 
-// rest pauses a worker after a transaction. The pause follows the pressure, so a moment of it costs little.
+// rest pauses a worker after a transaction. Each moment of the pause pays for some of the work, by the share of that
+// moment. So a moment of pressure costs little, and its end does not end the pauses of all nodes at once. Their
+// transactions would together cause the next refusals. The jitter parts nodes that have begun together.
 func (w *worker) rest(ctx context.Context, took time.Duration) {
-	for began := time.Now(); !w.f.drains(); {
+	for unpaid := min(took, longestWork).Seconds() * (0.5 + rand.Float64()); !w.f.drains(); {
 		share := idleShare * math.Pow(busyShare/idleShare, w.pressed()) // it falls quickly with the first signs of load
-		left := pauseAfter(took, share) - time.Since(began)
-		if left <= 0 || !wait(ctx, min(left, pauseInterval/4)) {
+		const step = pauseInterval / 4
+		left := time.Duration(unpaid * (1/share - 1) * float64(time.Second))
+		if !wait(ctx, min(left, step)) || left <= step {
 			return
 		}
+		unpaid *= 1 - step.Seconds()/left.Seconds()
 	}
 }
 
@@ -70,9 +75,14 @@ func pauseAfter(took time.Duration, share float64) time.Duration {
 }
 
 // nextChunk keeps transactions shorter than longestWork. On a busy database a longer one delays punches for as long.
-func nextChunk(chunk, folded int, took time.Duration) int {
-	if took > longestWork {
-		return max(leastChunk, int(time.Duration(folded)*longestWork/took))
+// It halves a transaction that ended under high pressure, which the transaction itself may have caused.
+func nextChunk(chunk, folded int, took time.Duration, pressure float64) int {
+	next := chunk + leastChunk
+	if pressure > highPressure {
+		next = folded / 2
 	}
-	return chunk + leastChunk
+	if took > longestWork {
+		next = min(next, int(time.Duration(folded)*longestWork/took))
+	}
+	return max(leastChunk, next)
 }

@@ -1,11 +1,14 @@
 package timesheet
 
 import (
+	"slices"
+	"sync"
 	"testing"
 	"testing/synctest"
 	"time"
 
 	"github.com/punchclock/punchclock/node/punch"
+	"github.com/punchclock/punchclock/region"
 )
 
 func TestPressureOutlastsOnlyALongOverload(t *testing.T) {
@@ -19,7 +22,7 @@ func TestPressureOutlastsOnlyALongOverload(t *testing.T) {
 				time.Sleep(time.Second)
 			}
 			ended := time.Now()
-			for p.follow(0) > sweepPressure {
+			for p.follow(0) > highPressure {
 				time.Sleep(time.Second)
 			}
 			if got := time.Since(ended); got != want {
@@ -36,12 +39,45 @@ func TestChunksFollowTheDatabase(t *testing.T) {
 		least, most int
 	}{{5 * time.Millisecond, 200, 264}, {time.Second, leastChunk, leastChunk}, {time.Millisecond, 512, 512}} {
 		for range 10 {
-			chunk = min(512, nextChunk(chunk, chunk, time.Duration(chunk)*c.each))
+			chunk = min(512, nextChunk(chunk, chunk, time.Duration(chunk)*c.each, 0))
 		}
 		if chunk < c.least || chunk > c.most {
 			t.Errorf("%d employees in a transaction at %s each, want %d to %d", chunk, c.each, c.least, c.most)
 		}
 	}
+}
+
+func TestChunksShrinkUnderPressure(t *testing.T) {
+	for pressure, want := range map[float64]int{0.5: 512 + leastChunk, 1: 256} {
+		if got := nextChunk(512, 512, time.Millisecond, pressure); got != want {
+			t.Errorf("%d employees follow 512 at a pressure of %g, want %d", got, pressure, want)
+		}
+	}
+}
+
+// TestWorkersDoNotGoOnTogether lets the workers of many nodes begin their pause together, during refusals.
+func TestWorkersDoNotGoOnTogether(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		calm := time.Now().Add(3 * time.Second)
+		f := &Folder{deps: Deps{Level: func() uint8 { return 0 }, Busy: func(region.Name) float64 {
+			if time.Now().Before(calm) {
+				return 1
+			}
+			return 0
+		}}}
+		after := make([]time.Duration, 100)
+		var all sync.WaitGroup
+		for i := range after {
+			all.Go(func() {
+				(&worker{f: f}).rest(t.Context(), time.Second)
+				after[i] = time.Since(calm)
+			})
+		}
+		all.Wait()
+		if first, last := slices.Min(after), slices.Max(after); first < time.Second || last-first < time.Second || last > 5*time.Second {
+			t.Errorf("the workers go on from %s to %s after the refusals, want them spread between 1 s and 5 s", first, last)
+		}
+	})
 }
 
 func TestAFailoverCausesNoLongPause(t *testing.T) {

@@ -62,7 +62,7 @@ func (w *worker) work(ctx context.Context) {
 		began := time.Now()
 		w.foldOrRetry(ctx, touches)
 		if took := time.Since(began); !drains {
-			chunk = min(nextChunk(chunk, len(touches), took), w.f.cfg.MaxChunk)
+			chunk = min(nextChunk(chunk, len(touches), took, w.pressed()), w.f.cfg.MaxChunk)
 			w.rest(ctx, took)
 		}
 	}
