@@ -112,6 +112,9 @@ func (o *Outcome) checkOverloads(b Bounds) {
 	}
 	for i := range o.Overloads {
 		one := &o.Overloads[i]
+		if one.Repeated {
+			continue
+		}
 		o.checkZero("punches that were due and not sent, "+one.Name, one.Dropped)
 		o.checkTime("lateness of the generator at p99, "+one.Name, one.Late, "", lateGenerator)
 		o.Checks = append(o.Checks, Check{

@@ -187,6 +187,10 @@ func TestJudge(t *testing.T) {
 		{"an outbox that forgot", Bounds{}, func(o *Outcome) { o.Outboxes, o.Ledger.Unresolved = &Outboxes{Kept: 3, Flushed: 2}, 1 }, "without an answer"},
 		{"an overload that was carried", stampedes, func(o *Outcome) { o.Overloads = overloads(0.9, 5*second) }, ""},
 		{"a collapse under overload", stampedes, func(o *Outcome) { o.Overloads = overloads(0.89, second) }, "goodput, a stampede: 0.89"},
+		{"an overload that was repeated", stampedes, func(o *Outcome) {
+			o.Overloads = append(overloads(0.5, second), overloads(0.8, second)...)
+			o.Overloads[0].Repeated = true
+		}, "goodput, a stampede: 0.80"},
 		{"a slow recovery", stampedes, func(o *Outcome) { o.Overloads = overloads(1, 6*second) }, "p99 is usual after the overload, a stampede: 6s"},
 		{"no recovery from an overload", stampedes, func(o *Outcome) {
 			o.Overloads = overloads(1, second)

@@ -16,18 +16,24 @@ import (
 // after two seconds, ignore Retry-After, and press again with the same id.
 type Overload struct {
 	Name string `json:"name"`
-	// Capacity is the punches per second that the same nodes acknowledged at full load, before and after the overload.
+	// Capacity is the most punches per second that the same nodes carried, before and after the overload.
 	Capacity float64 `json:"capacity"`
-	Factor   float64 `json:"factor"` // punches offered, relative to the capacity
+	// Peak is the punches per second that they had acknowledged under a smaller overload before.
+	Peak   float64 `json:"peak"`
+	Factor float64 `json:"factor"` // punches offered, relative to the capacity
 	// Goodput is the punches per second that were acknowledged while their callers waited, relative to the capacity.
 	Goodput float64 `json:"goodput"`
+	// Speed is that of the processor in the overload, relative to the measurements of the capacity. It is 0 if unknown.
+	Speed float64 `json:"speed"`
+	// Repeated says that the goodput missed its bound on a slower processor. A later overload of this name counts instead.
+	Repeated bool `json:"repeated,omitempty"`
 	// P99 belongs to receipts and RefusalP99 to refusals.
 	P99        time.Duration `json:"p99_ns"`
 	RefusalP99 time.Duration `json:"refusal_p99_ns"`
 	// Recovered is the time from the end of the overload until three seconds in a row had a p99 below Usual, and hardly a
 	// refusal. It is nil if that was not seen.
 	Recovered *time.Duration `json:"recovered_ns,omitempty"`
-	// Usual is 250 ms, unless most seconds before the overload had a higher p99. Then it is twice their median, up to 1 s.
+	// Usual is twice the median p99 of the seconds before the overload, from 250 ms to 1 s.
 	Usual   time.Duration `json:"usual_ns"`
 	Presses load.Presses  `json:"presses"`
 	Dropped int           `json:"dropped"` // punches that were due and not sent
@@ -46,18 +52,36 @@ func (o *Overload) String() string {
 	for _, n := range o.Presses.Refused {
 		refused += n
 	}
-	return fmt.Sprintf("%s: %.2g times the capacity of %.0f punches/s, of which %.0f%% were acknowledged (p99 %s); %s. "+
+	text := fmt.Sprintf("%s: %.2g times the capacity of %.0f punches/s. The goodput was %.2f of the capacity and %.2f of the peak (p99 %s); %s. "+
 		"The callers pressed %d times: %d acknowledged, %d refused (p99 %s), %d without an answer, %d given up. Presses began %s late at p99",
-		o.Name, o.Factor, o.Capacity, 100*o.Goodput, brief(o.P99), recovered,
+		o.Name, o.Factor, o.Capacity, o.Goodput, o.Goodput*o.Capacity/o.Peak, brief(o.P99), recovered,
 		o.Presses.Sent, o.Presses.Acknowledged, refused, brief(o.RefusalP99), o.Presses.NoAnswer, o.Presses.GaveUp, brief(o.Late))
+	if o.Speed > 0 {
+		text += fmt.Sprintf(". The processor had %.2f of the speed that it had for the capacity", o.Speed)
+	}
+	if o.Repeated {
+		text += ", so this overload was repeated"
+	}
+	return text
+}
+
+// saysNothing reports whether a slower processor may be the reason why the goodput has missed its bound.
+func (o *Overload) saysNothing() bool {
+	return o.Goodput < leastGoodput && o.Speed > 0 && o.Speed < sameSpeed
 }
 
 const (
+	// leastGoodput lets callers who ignore Retry-After cost a tenth at most: a refusal must be far cheaper than a punch.
+	leastGoodput = 0.9
+	// sameSpeed is the least speed of the processor at which an overload counts. Below it the machine alone costs that tenth.
+	sameSpeed = 0.9
+	// mostOverloads bounds how often one overload is played. The last one counts at any speed.
+	mostOverloads = 3
 	// impatience is how long a caller at a gate looks at the screen.
 	impatience = 2 * time.Second
 	// presses is how often a caller presses for one punch. With one more, the generator is slower than the nodes.
 	presses = 3
-	// overloadLead is the time before and after an overload, with half of the capacity. It is longer than the bound of the
+	// overloadLead is the time before and after an overload, with half of the peak. It is longer than the bound of the
 	// recovery, so that the recovery can be seen to last.
 	overloadLead, leadShare = 9 * time.Second, 0.5
 )
@@ -69,17 +93,44 @@ type crowd struct {
 	companies []cluster.Company
 }
 
+// result is that of a load, with the speed of the nodes' processor in each second.
+type result struct {
+	load.Result
+	speed []float64
+}
+
+// measured is the punches that were acknowledged in a second, and the speed of the processor meanwhile.
+type measured struct{ rate, speed float64 }
+
+// between returns the means from one time of a load until another.
+func (r *result) between(from, to time.Duration) (m measured) {
+	first, last := int(from/time.Second), int(to/time.Second)
+	for i := first; i < min(last, len(r.Series)); i++ {
+		m.rate += float64(r.Series[i].Acknowledged) / float64(last-first)
+	}
+	last = min(last, len(r.speed))
+	for i := first; i < last; i++ {
+		m.speed += r.speed[i] / float64(last-first)
+	}
+	return m
+}
+
 // send sends a load and returns its result. stress chooses the manners.
-func (c *crowd) send(ctx context.Context, rate float64, duration time.Duration, stress load.Stress) (load.Result, error) {
+func (c *crowd) send(ctx context.Context, rate float64, duration time.Duration, stress load.Stress) (result, error) {
 	stress.Client, stress.Impatience, stress.Presses = load.Plain, impatience, presses
 	state := c.target.environment.State()
-	return load.Run(ctx, load.Config{
+	running, end := context.WithCancel(ctx)
+	speed := make(chan []float64)
+	go func() { speed <- c.target.processors.Speed(running) }()
+	r, err := load.Run(ctx, load.Config{
 		Load: load.Load{
 			Rate: rate, Duration: duration, Steady: true, CrossRegion: 0.25, Seed: uint64(time.Now().UnixNano()), TotalTimeout: plainTimeout,
 			MaxInFlight: crowdInFlight,
 		},
 		Stress: stress, Entries: c.entries, Companies: c.companies, Journal: c.target.ledger, Processes: load.ProcessesOf(&state),
 	})
+	end()
+	return result{r, <-speed}, err
 }
 
 // crowdInFlight leaves files for other connections where a process may have 20,000.
@@ -93,64 +144,59 @@ const (
 	lastRate  = 50_000.0 // no machine with one generator comes so far
 	// littleMore keeps the nodes full, and its few refusals cost them little.
 	littleMore = 1.2
+	// stepDown finds the capacity within a tenth.
+	stepDown = 0.9
 	// nearlyAll allows for random arrivals and for one stall.
 	nearlyAll = 0.95
 )
 
-// capacity doubles the rate until callers with manners must press again. Then it offers a little more than the best step
+// peak doubles the rate until callers with manners must press again. Then it offers a little more than the best step
 // has acknowledged, and more while the nodes carry it. The best of several short steps would be luck on a noisy machine.
-func (c *crowd) capacity(ctx context.Context) (best float64, err error) {
+func (c *crowd) peak(ctx context.Context) (float64, error) {
+	seen := 0.0
 	for rate, carried := firstRate, true; carried && rate < lastRate; rate *= 2 {
-		var got float64
-		if got, carried, err = c.step(ctx, rate, capacityStep); err != nil {
+		got, all, err := c.step(ctx, rate, capacityStep)
+		if err != nil {
 			return 0, err
 		}
-		best = max(best, got)
+		seen, carried = max(seen, got.rate), all
 	}
-	if best == 0 {
+	if seen == 0 {
 		return 0, errors.New("no punch was acknowledged")
 	}
-	return c.sustained(ctx, best)
+	for least := seen / littleMore; ; least = seen { // nodes that fail in a longer step get no easier overload for it
+		got, carried, err := c.step(ctx, littleMore*seen, 2*capacityStep)
+		if err != nil || !carried || got.rate > lastRate {
+			return max(got.rate, least), err
+		}
+		seen = got.rate
+	}
 }
 
-// sustained returns the capacity of nodes that have acknowledged so many punches in a second before. Nodes that fail in a
-// longer step get no easier overload for it.
-func (c *crowd) sustained(ctx context.Context, seen float64) (float64, error) {
-	for least := seen / littleMore; ; least = seen {
-		got, carried, err := c.step(ctx, littleMore*seen, 2*capacityStep)
-		if err != nil || !carried || got > lastRate {
-			return max(got, least), err
+// capacity lowers the rate from the peak until the nodes carry it, to half of the peak at most.
+func (c *crowd) capacity(ctx context.Context, peak float64) (measured, error) {
+	for rate := peak; ; rate *= stepDown {
+		got, carried, err := c.step(ctx, rate, capacityStep)
+		if err != nil || carried || rate*stepDown < peak/2 {
+			got.rate = max(got.rate, peak/2)
+			return got, err
 		}
-		seen = got
 	}
 }
 
 // step returns the punches that are acknowledged in a second at this rate, and whether hardly any caller pressed again.
-func (c *crowd) step(ctx context.Context, rate float64, long time.Duration) (got float64, carried bool, err error) {
+func (c *crowd) step(ctx context.Context, rate float64, long time.Duration) (got measured, carried bool, err error) {
 	r, err := c.send(ctx, rate, long, load.Stress{})
 	if err != nil {
-		return 0, false, err
+		return got, false, err
 	}
-	got = acknowledged(r.Series, int(unsettled/time.Second), int(long/time.Second))
+	got = r.between(unsettled, long)
 	carried = float64(r.Acknowledged) >= nearlyAll*float64(r.Presses.Sent) && r.Dropped == 0
-	c.target.say("%.0f punches/s: %.0f acknowledged, p99 %s, carried: %t", rate, got, brief(r.Presses.AcknowledgedIn.P99), carried)
+	c.target.say("%.0f punches/s: %.0f acknowledged, p99 %s, carried: %t", rate, got.rate, brief(r.Presses.AcknowledgedIn.P99), carried)
 	if !carried {
-		err = c.calm(ctx, got)
+		err = c.calm(ctx, got.rate)
 	}
 	return got, carried, err
-}
-
-// acknowledged returns the punches per second from one second of a series until another.
-func acknowledged(series []load.Second, from, to int) float64 {
-	to = min(to, len(series))
-	if from >= to {
-		return 0
-	}
-	n := 0
-	for _, s := range series[from:to] {
-		n += s.Acknowledged
-	}
-	return float64(n) / float64(to-from)
 }
 
 // calm returns when a load of a tenth of the capacity is answered as quickly as usual.
@@ -174,45 +220,73 @@ const (
 	usualP99    = 250 * time.Millisecond
 )
 
-// stampede sends more punches than the capacity for some time. The parameter from is where the measurement of the
-// goodput begins, as a time after the begin of the overload.
-func (c *crowd) stampede(ctx context.Context, name string, capacity float64, long, from time.Duration) error {
-	r, err := c.send(ctx, leadShare*capacity, overloadLead, load.Stress{
-		Stampede: true, Overload: overload / leadShare, For: long,
-	})
+// sender sends an overload of so many punches in a second, with its time before and after.
+type sender func(ctx context.Context, rate float64) (result, error)
+
+// overload returns the sender of an overload that lasts so long.
+func (c *crowd) overload(long time.Duration) sender {
+	return func(ctx context.Context, rate float64) (result, error) {
+		return c.send(ctx, rate*leadShare/overload, overloadLead, load.Stress{Stampede: true, Overload: overload / leadShare, For: long})
+	}
+}
+
+// stampede measures peak and capacity, and plays overloads until one is hard enough and counts. The goodput is that
+// between two times after the begin of the overload.
+func (c *crowd) stampede(ctx context.Context, name string, send sender, from, to time.Duration) error {
+	peak, err := c.peak(ctx)
 	if err != nil {
 		return err
 	}
-	// A machine's speed drifts by more than the bound allows, so the capacity is the mean of that before and after.
-	after, err := c.sustained(ctx, capacity)
+	before, err := c.capacity(ctx, peak)
 	if err != nil {
 		return err
 	}
-	offered, capacity := overload*capacity, (capacity+after)/2
+	for n := 1; ; n++ {
+		r, err := send(ctx, overload*peak)
+		if err != nil {
+			return err
+		}
+		got := r.between(overloadLead+from, overloadLead+to).rate
+		after, err := c.capacity(ctx, max(peak, got))
+		if err != nil {
+			return err
+		}
+		o := overloadOf(&r, from, to, peak, measured{(before.rate + after.rate) / 2, (before.speed + after.speed) / 2})
+		o.Name, o.Repeated = name, o.saysNothing() && n < mostOverloads
+		c.target.overloads = append(c.target.overloads, o)
+		c.target.say("%s", &o)
+		easy := got > littleMore*peak // the nodes refused less than a fifth, so the peak was found too low
+		if n == mostOverloads || !o.Repeated && !easy {
+			return nil
+		}
+		before, peak = after, max(peak, got)
+	}
+}
+
+func overloadOf(r *result, from, to time.Duration, peak float64, capacity measured) Overload {
+	got := r.between(overloadLead+from, overloadLead+to)
 	o := Overload{
-		Name: name, Capacity: capacity, Factor: offered / capacity, Presses: r.Presses, Dropped: r.Dropped, Late: r.Late, Series: r.Series,
-		Goodput: acknowledged(r.Series, int((overloadLead+from)/time.Second), int((overloadLead+long)/time.Second)) / capacity,
+		Capacity: capacity.rate, Peak: peak, Factor: overload * peak / capacity.rate, Goodput: got.rate / capacity.rate,
+		Presses: r.Presses, Dropped: r.Dropped, Late: r.Late, Series: r.Series,
+	}
+	if capacity.speed > 0 {
+		o.Speed = got.speed / capacity.speed
 	}
 	if i := slices.IndexFunc(r.Phases, func(p load.PhaseResult) bool { return p.Name == "overload" }); i >= 0 {
 		o.P99, o.RefusalP99 = r.Phases[i].P99, r.Phases[i].RefusalP99
 	}
-	lead, end := int(overloadLead/time.Second), int((overloadLead+long)/time.Second)
+	lead, end := int(overloadLead/time.Second), int((overloadLead+to)/time.Second)
 	if len(r.Series) >= end+lead {
 		o.Usual, o.Recovered = recovery(r.Series[:lead], r.Series[end:end+lead])
 	}
-	c.target.overloads = append(c.target.overloads, o)
-	c.target.say("%s", &o)
-	return nil
+	return o
 }
 
 // recovery returns Overload's Usual and Recovered for the seconds before and after an overload, which have the same load.
 // Three servers of CockroachDB and six nodes on one processor miss 250 ms without any overload.
 func recovery(before, after []load.Second) (usual time.Duration, recovered *time.Duration) {
 	sorted := slices.SortedFunc(slices.Values(before), func(a, b load.Second) int { return cmp.Compare(a.P99, b.P99) })
-	usual = usualP99
-	if median := sorted[len(sorted)/2].P99; median > usualP99 {
-		usual = min(2*median, impatience/2)
-	}
+	usual = min(max(usualP99, 2*sorted[len(sorted)/2].P99), impatience/2)
 	slow := func(s load.Second) bool { return s.P99 >= usual || float64(s.Acknowledged) < nearlyAll*float64(s.Sent) }
 	for i := 0; i+calmSeconds <= len(after); i++ {
 		if !slices.ContainsFunc(after[i:i+calmSeconds], slow) {

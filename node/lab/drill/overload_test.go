@@ -22,11 +22,29 @@ func TestRecovery(t *testing.T) {
 	}{
 		"a relapse counts": {seconds(50, 900, 100), seconds(900, 100, 300, 100, 100, 100), "250ms 3s"},
 		"a slow machine":   {seconds(300, 900, 200), seconds(900, 100, 300, 100, 100, 100), "600ms 1s"},
+		"nearly as slow":   {seconds(200, 900, 200), seconds(900, 100, 300, 100, 100, 100), "400ms 1s"},
 		"still slow":       {seconds(50), seconds(100, 100, 300, 100), "250ms <nil>"},
 		"still refusing":   {seconds(50), slices.Repeat([]load.Second{{Sent: 100, Acknowledged: 50}}, 5), "250ms <nil>"},
 	} {
 		if got := fmt.Sprint(recovery(c.before, c.after)); got != c.want {
 			t.Errorf("%s: %s, want %s", name, got, c.want)
+		}
+	}
+}
+
+// TestOnlyAMissOnASlowerProcessorSaysNothing has a capacity of 100 punches a second at a speed of 1.
+func TestOnlyAMissOnASlowerProcessorSaysNothing(t *testing.T) {
+	for _, c := range []struct {
+		acknowledged int
+		speed        float64
+		want         bool
+	}{{80, 0.7, true}, {80, 0.95, false}, {80, 1.5, false}, {95, 0.7, false}, {80, 0, false}} {
+		var r result
+		lead := int(overloadLead / time.Second)
+		r.Series = append(make([]load.Second, lead), slices.Repeat([]load.Second{{Acknowledged: c.acknowledged}}, 10)...)
+		r.speed = append(slices.Repeat([]float64{9}, lead), slices.Repeat([]float64{c.speed}, 10)...)
+		if o := overloadOf(&r, 0, 10*time.Second, 120, measured{rate: 100, speed: 1}); o.saysNothing() != c.want {
+			t.Errorf("%+v: goodput %.2f at a speed of %.2f says nothing: %t", c, o.Goodput, o.Speed, !c.want)
 		}
 	}
 }

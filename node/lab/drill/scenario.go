@@ -132,8 +132,7 @@ func regionScenarios() []Scenario {
 			Name:   "stampede",
 			About:  "a region's whole load meets one of its nodes, then the region dies under overload; the callers have no manners",
 			Before: before, After: after,
-			// Callers who ignore Retry-After cost a tenth at most: a refusal must be far cheaper than a punch.
-			Bounds: Bounds{Goodput: 0.9, Calm: 5 * second},
+			Bounds: Bounds{Goodput: leastGoodput, Calm: 5 * second},
 			inject: stampede, heal: endStampede,
 		},
 	}

@@ -11,7 +11,7 @@ import (
 )
 
 const (
-	// overload is the load relative to the capacity: two nodes that were three quarters full, on one of them.
+	// overload is the load relative to the peak: two nodes that were three quarters full, on one of them.
 	overload = 1.5
 	// overloadFor is long enough for queues to fill and for callers to lose their patience several times.
 	overloadFor = 20 * time.Second
@@ -39,11 +39,7 @@ func stampedeOnNode(ctx context.Context, s *target) error {
 		c.entries[i].Endpoints = []string{s.nodes()[0].PublicURL}
 	}
 	s.say("measuring the capacity of one node")
-	capacity, err := c.capacity(ctx)
-	if err != nil {
-		return err
-	}
-	return c.stampede(ctx, "the load of a region on one node", capacity, overloadFor, 0)
+	return c.stampede(ctx, "the load of a region on one node", c.overload(overloadFor), 0, overloadFor)
 }
 
 // visited returns the companies of a region, and of the others a third as many: some employees travel.
@@ -61,25 +57,28 @@ func stampedeOnRest(ctx context.Context, s *target) error {
 	}
 	s.say("measuring the capacity of the nodes outside %s", s.victim)
 	all := crowd{target: s, entries: s.state.Entries(), companies: s.state.Companies}
-	capacity, err := all.capacity(ctx)
-	if err != nil {
-		return err
-	}
-	if err := errors.Join(restartRegion(ctx, s), s.whole(ctx), s.splitProcessors()); err != nil {
-		return err
-	}
-	var killer sync.WaitGroup
-	defer killer.Wait()
-	var killed error
-	killer.Go(func() {
-		if cluster.Pause(ctx, overloadLead+killAfter) {
-			s.say("killing %s", s.victim)
-			killed = killRegion(ctx, s)
+	const long = killAfter + overloadFor
+	return all.stampede(ctx, "a region killed", s.killing(all.overload(long)), killAfter+handOver, long)
+}
+
+// killing starts the victim before an overload, and kills it in that overload.
+func (s *target) killing(send sender) sender {
+	return func(ctx context.Context, rate float64) (result, error) {
+		if err := errors.Join(restartRegion(ctx, s), s.whole(ctx), s.splitProcessors()); err != nil {
+			return result{}, err
 		}
-	})
-	err = all.stampede(ctx, "a region killed", capacity, killAfter+overloadFor, killAfter+handOver)
-	killer.Wait()
-	return errors.Join(err, killed)
+		var killer sync.WaitGroup
+		var killed error
+		killer.Go(func() {
+			if cluster.Pause(ctx, overloadLead+killAfter) {
+				s.say("killing %s", s.victim)
+				killed = killRegion(ctx, s)
+			}
+		})
+		r, err := send(ctx, rate)
+		killer.Wait()
+		return r, errors.Join(err, killed)
+	}
 }
 
 // endStampede gives all processors back and starts the region again.

@@ -1,12 +1,19 @@
 package load
 
 import (
+	"context"
+	"crypto/sha256"
 	"errors"
 	"fmt"
 	"os"
+	"runtime"
+	"slices"
 	"strconv"
+	"time"
 
 	"golang.org/x/sys/unix"
+
+	"github.com/punchclock/punchclock/node/lab/cluster"
 )
 
 // Processors are the processors that this process may use.
@@ -35,6 +42,46 @@ func (p Processors) Split(others Processes) (bool, error) {
 	}
 	rest := len(p.all) - len(p.all)/2
 	return true, errors.Join(pin(os.Getpid(), p.all[rest:]), others.Pin(p.all[:rest]...))
+}
+
+// Speed returns how fast the first processor of nodes and database is in each second, until ctx ends. Only ratios of the
+// values have a meaning. A virtual machine loses up to half of its speed to its neighbours, and no counter shows that.
+// Speed measures the processor time of a fixed work, so other processes of this machine do not count.
+func (p Processors) Speed(ctx context.Context) (bySecond []float64) {
+	done := make(chan struct{})
+	go func() {
+		defer close(done)
+		runtime.LockOSThread() // never unlocked: the thread ends with the goroutine, and its pin with it
+		var set unix.CPUSet
+		set.Set(p.all[0])
+		if unix.SchedSetaffinity(0, &set) != nil {
+			return
+		}
+		var samples []float64
+		for began := time.Now(); cluster.Pause(ctx, sampleEvery); {
+			samples = append(samples, sampleSpeed())
+			for time.Since(began) >= time.Duration(len(bySecond)+1)*time.Second {
+				bySecond = append(bySecond, slices.Sorted(slices.Values(samples))[len(samples)/2])
+				samples = samples[len(samples)-1:]
+			}
+		}
+	}()
+	<-done
+	return bySecond
+}
+
+// sampleEvery gives a second enough samples for a median. A sample takes about 0.1 ms, a five-hundredth of this time.
+const sampleEvery = 50 * time.Millisecond
+
+func sampleSpeed() float64 {
+	var before, after unix.Timespec
+	var block [sha256.Size]byte
+	_ = unix.ClockGettime(unix.CLOCK_THREAD_CPUTIME_ID, &before) // every Linux has this clock
+	for range 300 {
+		block = sha256.Sum256(block[:])
+	}
+	_ = unix.ClockGettime(unix.CLOCK_THREAD_CPUTIME_ID, &after)
+	return 1 / float64(max(1, after.Nano()-before.Nano()))
 }
 
 // Join ends what Split began.

@@ -2,6 +2,8 @@
 
 package load
 
+import "context"
+
 // Processors are the processors that this process may use. Only Linux can choose among them.
 type Processors struct{}
 
@@ -10,6 +12,9 @@ func OwnProcessors() (Processors, error) { return Processors{}, nil }
 
 // Split reports that it did nothing.
 func (Processors) Split(Processes) (bool, error) { return false, nil }
+
+// Speed measures nothing here.
+func (Processors) Speed(context.Context) []float64 { return nil }
 
 // Join has nothing to end.
 func (Processors) Join(Processes) error { return nil }
