@@ -120,8 +120,7 @@ func (c *crowd) send(ctx context.Context, rate float64, duration time.Duration, 
 	stress.Client, stress.Impatience, stress.Presses = load.Plain, impatience, presses
 	state := c.target.environment.State()
 	running, end := context.WithCancel(ctx)
-	speed := make(chan []float64)
-	go func() { speed <- c.target.processors.Speed(running) }()
+	speed := c.target.processors.Speed(running)
 	r, err := load.Run(ctx, load.Config{
 		Load: load.Load{
 			Rate: rate, Duration: duration, Steady: true, CrossRegion: 0.25, Seed: uint64(time.Now().UnixNano()), TotalTimeout: plainTimeout,

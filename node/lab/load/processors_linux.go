@@ -44,20 +44,20 @@ func (p Processors) Split(others Processes) (bool, error) {
 	return true, errors.Join(pin(os.Getpid(), p.all[rest:]), others.Pin(p.all[:rest]...))
 }
 
-// Speed returns how fast the first processor of nodes and database is in each second, until ctx ends. Only ratios of the
-// values have a meaning. A virtual machine loses up to half of its speed to its neighbours, and no counter shows that.
-// Speed measures the processor time of a fixed work, so other processes of this machine do not count.
-func (p Processors) Speed(ctx context.Context) (bySecond []float64) {
-	done := make(chan struct{})
+// Speed measures how fast the first processor of nodes and database is in each second, and sends the values when ctx
+// ends. Only their ratios have a meaning. A virtual machine can lose half of its speed to its neighbours.
+// Speed takes the processor time of a fixed work, so other processes of this machine do not count.
+func (p Processors) Speed(ctx context.Context) <-chan []float64 {
+	speed := make(chan []float64, 1)
 	go func() {
-		defer close(done)
+		var bySecond, samples []float64
+		defer func() { speed <- bySecond }()
 		runtime.LockOSThread() // never unlocked: the thread ends with the goroutine, and its pin with it
 		var set unix.CPUSet
 		set.Set(p.all[0])
 		if unix.SchedSetaffinity(0, &set) != nil {
 			return
 		}
-		var samples []float64
 		for began := time.Now(); cluster.Pause(ctx, sampleEvery); {
 			samples = append(samples, sampleSpeed())
 			for time.Since(began) >= time.Duration(len(bySecond)+1)*time.Second {
@@ -66,8 +66,7 @@ func (p Processors) Speed(ctx context.Context) (bySecond []float64) {
 			}
 		}
 	}()
-	<-done
-	return bySecond
+	return speed
 }
 
 // sampleEvery gives a second enough samples for a median. A sample takes about 0.1 ms, a five-hundredth of this time.

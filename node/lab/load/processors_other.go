@@ -14,7 +14,11 @@ func OwnProcessors() (Processors, error) { return Processors{}, nil }
 func (Processors) Split(Processes) (bool, error) { return false, nil }
 
 // Speed measures nothing here.
-func (Processors) Speed(context.Context) []float64 { return nil }
+func (Processors) Speed(context.Context) <-chan []float64 {
+	none := make(chan []float64)
+	close(none)
+	return none
+}
 
 // Join has nothing to end.
 func (Processors) Join(Processes) error { return nil }
