@@ -58,14 +58,15 @@ func (w *worker) pressed() float64 {
 // moment. So a moment of pressure costs little, and its end does not end the pauses of all nodes at once. Their
 // transactions would together cause the next refusals. The jitter parts nodes that have begun together.
 func (w *worker) rest(ctx context.Context, took time.Duration) {
-	for unpaid := min(took, longestWork).Seconds() * (0.5 + rand.Float64()); !w.f.drains(); {
+	for unpaid := 0.5 + rand.Float64(); !w.f.drains(); {
 		share := idleShare * math.Pow(busyShare/idleShare, w.pressed()) // it falls quickly with the first signs of load
 		const step = pauseInterval / 4
-		left := time.Duration(unpaid * (1/share - 1) * float64(time.Second))
+		whole := pauseAfter(took, share).Seconds()
+		left := time.Duration(unpaid * whole * float64(time.Second))
 		if !wait(ctx, min(left, step)) || left <= step {
 			return
 		}
-		unpaid *= 1 - step.Seconds()/left.Seconds()
+		unpaid -= step.Seconds() / whole
 	}
 }
 
