@@ -75,6 +75,17 @@ func TestOneTimeCodeSignsInUntilSignOut(t *testing.T) {
 	p.want(lena, "in out")
 }
 
+// lateRefusal holds the first refusal of a token back until the page calls release. It counts the refusals that follow.
+const lateRefusal = `{
+	const send = fetch, released = new Promise((done) => { window.release = () => { window.refusals = 0; done(); }; });
+	window.fetch = async (...call) => {
+		const response = await send(...call);
+		if (response.status === 401 && !window.held) await (window.held = released);
+		if (response.status === 401) window.refusals++;
+		return response;
+	};
+} true`
+
 func TestRevokedSessionKeepsItsPunches(t *testing.T) {
 	longtest.Skip(t, "it waits until the nodes learn of the change")
 	t.Parallel()
@@ -84,6 +95,7 @@ func TestRevokedSessionKeepsItsPunches(t *testing.T) {
 	p.open(link)
 	p.press("Clock in")
 	p.shows("status", "Clocked in at ")
+	js[bool](p, lateRefusal)
 	if out, err := w.Run(t.Context(), "enrol", "revoke", maria.company, maria.id, "--database-url="+w.OperatorURL("us-east")); err != nil || !strings.HasPrefix(out, "1 ") {
 		t.Fatalf("punchclock enrol revoke: %s %v", out, err)
 	}
@@ -96,6 +108,13 @@ func TestRevokedSessionKeepsItsPunches(t *testing.T) {
 	p.use(code)
 	p.shows("status", "Clocked out at ")
 	p.want(maria, "in out")
+
+	// A late refusal of the old token does not end the new session. The page asks a second node before it believes one.
+	js[bool](p, "release(); true")
+	p.await("refusals >= 2")
+	p.press("Clock in")
+	p.shows("status", "Clocked in at ")
+	p.want(maria, "in out in")
 }
 
 func TestManagerMakesACode(t *testing.T) {

@@ -128,8 +128,9 @@ async function reload() {
 // refresh reads the newest punches. They include those of terminals and other devices.
 async function refresh() {
   if (session?.role !== "employee" || session.expired || document.hidden) return;
+  const { token } = session;
   try {
-    const { status, data } = await request(session.token, { path: `/v1/employees/${encodeURIComponent(session.employee)}/punches` });
+    const { status, data } = await request(token, { path: `/v1/employees/${encodeURIComponent(session.employee)}/punches` });
     known = (status === 200 ? data.punches : []).slice(-20).map(({ id, kind, punched_at: at }) => (
       { id, kind, at: Date.parse(at), order: Date.parse(at), state: "recorded" }
     ));
@@ -137,7 +138,7 @@ async function refresh() {
     setZone(data.punches?.at(-1)?.zone);
     if (read("name") === undefined) await meet();
   } catch (error) {
-    if (error.code === "unauthenticated") session.expire();
+    if (error.code === "unauthenticated") session.expire(token);
     known ??= read("known");
   }
   render();

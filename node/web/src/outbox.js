@@ -148,7 +148,7 @@ export async function report() {
     await request(token, { method: "POST", path: `/v1/sources/${source}/contact`, waiting: await stillHeld(session()) });
     return true;
   } catch (error) {
-    if (error.code === "unauthenticated") session().expire();
+    if (error.code === "unauthenticated") session().expire(token);
     return false;
   }
 }
@@ -159,16 +159,18 @@ const wire = ({ id, employee, kind, source, note }) => ({ id, employee, kind, so
 async function send(list, stored) {
   const ids = list.map(({ id }) => id);
   for (const id of ids) sending.add(id);
+  const { token } = session();
   let wait = -1;
   try {
     const waiting = await stillHeld(session(), ids);
-    const { status, data } = await request(session().token, stored
+    const { status, data } = await request(token, stored
       ? { method: "POST", path: "/v1/punches/batch", body: { punches: list.map(wire) }, waiting }
       : { method: "POST", path: "/v1/punches", body: wire(list[0]), waiting });
     if (stored && !data.results) return await sendEach(list); // one bad punch must not set the others aside
     wait = await settle(list, data.results ?? list.map(() => (status < 300 ? { receipt: data } : { problem: data })));
   } catch (error) {
     if (!(error instanceof Trouble)) throw error;
+    if (error.code === "unauthenticated") session().expire(token);
     wait = Math.max(error.wait, await settle(list, list.map(() => ({ problem: { code: error.code } })), error.agreed));
   } finally {
     for (const id of ids) sending.delete(id);
@@ -202,7 +204,6 @@ async function settle(list, results, agreed) {
     } else if (problem?.final || (agreed && problem.code === "clock_ahead" && isFarAhead(punch))) {
       news.set(punch.id, { state: "refused", problem });
     } else {
-      if (problem?.code === "unauthenticated") session().expire();
       news.set(punch.id, { problem });
       wait = Math.max(wait, 1000 * (problem?.retry_after ?? 0));
     }

@@ -24,8 +24,9 @@ export class Refusal extends Error {
 }
 
 async function ask(call) {
-  const answer = await request(session.token, call).catch((error) => {
-    if (error.code === "unauthenticated") session.expire();
+  const { token } = session;
+  const answer = await request(token, call).catch((error) => {
+    if (error.code === "unauthenticated") session.expire(token);
     throw error;
   });
   if (answer.status >= 400) throw new Refusal(answer);

@@ -32,6 +32,13 @@ function take(kept) {
   dispatchEvent(new Event("renewed"));
 }
 
+// expire ends the session if the service has refused its token. A refusal may come after the person has signed in again.
+function expire(refused) {
+  if (refused !== current?.token) return;
+  current.expired = true;
+  renew();
+}
+
 function look() {
   if (current && !document.hidden && current.ends - Date.now() - clockOffset() < early) renew();
 }
@@ -60,7 +67,7 @@ export function signIn() {
     }
   }
   const kept = read("session");
-  current = kept && { ...kept, expired: false, expire() { this.expired = true; renew(); } };
+  current = kept && { ...kept, expired: false, expire };
   look();
   return current;
 }
