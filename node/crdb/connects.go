@@ -3,11 +3,13 @@ package crdb
 import (
 	"context"
 	"errors"
+	"net"
 	"sync/atomic"
 	"time"
 
 	"github.com/exaring/otelpgx"
 	"github.com/jackc/pgx/v5"
+	"github.com/jackc/pgx/v5/pgconn"
 	"github.com/jackc/pgx/v5/pgxpool"
 	"go.opentelemetry.io/otel/metric"
 )
@@ -22,35 +24,67 @@ const (
 
 // connects opens the connections of one pool. A busy database takes seconds for a handshake. If each attempt gave up
 // early and came again at once, the attempts alone would keep the database busy, and none would succeed. So few are under
-// way at a time, and after each that took too long the next one may take longer.
+// way at a time. After each that took too long there is one less, and the next one may take longer.
 type connects struct {
 	*otelpgx.Tracer
 	pool    string
 	metrics metrics
 	files   *tlsFiles
 	warm    func(context.Context, *pgx.Conn) error // prepares a new connection; may be nil
+	engine  Engine
 
 	timeout time.Duration // of the first attempt
-	slots   chan struct{} // holds a value for each attempt that is under way
+	slots   chan struct{} // holds a value for each attempt that is under way, and for each closed slot
+	closed  chan struct{} // holds a value for each slot that stays closed until an attempt succeeds
 	late    atomic.Int32  // attempts in a row that took too long, at most mostPatience
 }
 
-// use makes a pool open its connections in this way.
-func (c *connects) use(cfg *pgxpool.Config) {
+// use makes a pool open its connections in this way, so many at a time.
+func (c *connects) use(cfg *pgxpool.Config, most int) {
+	c.slots, c.closed = make(chan struct{}, most), make(chan struct{}, most-1)
 	cfg.ConnConfig.Tracer, cfg.BeforeConnect, cfg.AfterConnect = c, c.begin, c.prepare
 }
 
 func (c *connects) patience() time.Duration { return c.timeout << c.late.Load() }
 
+// callerLeft is the key of the channel that is closed when the caller of an attempt has left.
+type callerLeft struct{}
+
+// TraceAcquireStart implements pgxpool.AcquireTracer. pgxpool gives an attempt the values of its caller's context, but not
+// its end. A database that recovers would get a handshake for each statement that it has missed.
+func (c *connects) TraceAcquireStart(ctx context.Context, _ *pgxpool.Pool, _ pgxpool.TraceAcquireStartData) context.Context {
+	return context.WithValue(ctx, callerLeft{}, ctx.Done())
+}
+
 func (c *connects) begin(ctx context.Context, cc *pgx.ConnConfig) error {
+	left, _ := ctx.Value(callerLeft{}).(<-chan struct{}) // nil for a connection that is to stay idle
 	select {
 	case c.slots <- struct{}{}:
+	case <-left:
+		return context.DeadlineExceeded // the caller may still get this error instead of its own
 	case <-ctx.Done():
 		return context.Cause(ctx)
 	}
 	c.files.refresh(ctx, cc)
 	cc.ConnectTimeout = c.patience()
+	if c.engine == CockroachDB {
+		withoutCancelRequests(&cc.Config)
+	}
 	return nil
+}
+
+// withoutCancelRequests lets one connection dial only until it is open. Before pgx closes an interrupted connection, it
+// opens another one to cancel the statement. CockroachDB needs no such handshake: it ends a statement with its connection.
+func withoutCancelRequests(cc *pgconn.Config) {
+	var open atomic.Bool
+	dial := cc.DialFunc
+	cc.AfterConnect = func(context.Context, *pgconn.PgConn) error { open.Store(true); return nil }
+	cc.DialFunc = func(ctx context.Context, network, addr string) (net.Conn, error) {
+		if open.Load() {
+			return nil, errors.ErrUnsupported
+		}
+		return dial(ctx, network, addr)
+	}
 }
 
 // TraceConnectEnd implements pgx.ConnectTracer. A connection that is open still needs prepare.
@@ -72,13 +106,25 @@ func (c *connects) prepare(ctx context.Context, conn *pgx.Conn) (err error) {
 }
 
 func (c *connects) end(err error) {
-	<-c.slots
-	switch late := c.late.Load(); {
+	switch {
 	case err == nil:
 		c.late.Store(0)
-	case errors.Is(err, context.DeadlineExceeded) && late < mostPatience:
-		c.late.CompareAndSwap(late, late+1) // attempts that began together count once
+		select {
+		case <-c.closed:
+			<-c.slots
+		default:
+		}
+	case errors.Is(err, context.DeadlineExceeded):
+		if late := c.late.Load(); late < mostPatience {
+			c.late.CompareAndSwap(late, late+1)
+		}
+		select {
+		case c.closed <- struct{}{}:
+			return
+		default: // the last slot stays open
+		}
 	}
+	<-c.slots
 }
 
 // TracePrepareStart implements pgx.PrepareTracer. It counts the statements that are prepared.

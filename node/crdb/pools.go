@@ -65,8 +65,8 @@ func (db *DB) openGateways(ctx context.Context, base *pgxpool.Config, deps Deps)
 			cfg.ConnConfig.RuntimeParams["statement_timeout"] = fmt.Sprint(serverTimeout(c.attempt).Milliseconds())
 			(&connects{
 				Tracer: traced, pool: c.name, metrics: db.metrics, files: db.files, warm: c.warm,
-				timeout: db.cfg.ConnectTimeout, slots: make(chan struct{}, c.opens),
-			}).use(cfg)
+				engine: db.Engine, timeout: db.cfg.ConnectTimeout,
+			}).use(cfg, c.opens)
 			p, err := pgxpool.NewWithConfig(ctx, cfg)
 			if err == nil {
 				err = otelpgx.RecordStats(p, otelpgx.WithStatsMeterProvider(deps.Meter),
@@ -105,8 +105,9 @@ func (db *DB) poolConfig(base *pgxpool.Config, addr address, size, idle int, par
 	// A connection that has expired is replaced by a check, or by its next user, who then waits for a handshake. The
 	// check costs microseconds, so it runs often enough to come first.
 	cfg.HealthCheckPeriod = poolCheckEvery
-	// Otherwise an idle connection to a frozen gateway would block its first user.
-	cfg.PingTimeout = pingTimeout
+	// A connection that was idle is pinged before its use, and closed if the ping takes longer. A shorter time would replace
+	// good connections to a busy server by handshakes. The caller does not wait beyond its attempt.
+	cfg.PingTimeout = db.cfg.ConnectTimeout << mostPatience
 	return cfg
 }
 
