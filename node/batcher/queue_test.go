@@ -197,6 +197,27 @@ func TestTheWindowShrinksWhenCallersLeave(t *testing.T) {
 	})
 }
 
+// TestTheWindowWidensWhileCallersStay stalls a database for a moment. Its writes are never quick, whatever their size.
+func TestTheWindowWidensWhileCallersStay(t *testing.T) {
+	var took atomic.Int64
+	withWindow(t, func(int) time.Duration { return time.Duration(took.Load()) }, func(t *testing.T, b *Batcher) {
+		send := func(length, write time.Duration) *crowd {
+			took.Store(int64(write))
+			c := &crowd{asks: true}
+			c.arrive(t, b, "acme", 500, length, false)
+			c.callers.Wait()
+			return c
+		}
+		send(20*time.Second, 700*time.Millisecond)
+		if c := send(time.Second, 3*time.Second); c.left == 0 {
+			t.Fatal("no caller has left: the test proves nothing")
+		}
+		if c := send(10*time.Second, 700*time.Millisecond); c.recorded < 2000 {
+			t.Errorf("%d of 5,000 punches after the stall were recorded, want 2,000; %d callers left", c.recorded, c.left)
+		}
+	})
+}
+
 // oneAfterTheOther is a database that takes so long for each row, of one write at a time.
 func oneAfterTheOther(each time.Duration) func(items int) time.Duration {
 	var free time.Time

@@ -24,10 +24,10 @@ type window struct {
 const (
 	// leastWindow has room while callers stay. A statement costs CockroachDB as much as 60 rows.
 	leastWindow = 64
-	// strictWindow takes the place of leastWindow for strictFor after a caller has left, or until writes are quick. The
-	// windows of all nodes together have held more than the database writes in a caller's time. The time outlasts the
-	// pauses of callers.
-	strictWindow, strictFor = 16, 20 * time.Second
+	// strictWindow takes the place of leastWindow when a caller has left: the windows of all nodes together have held more
+	// than the database writes in a caller's time. The window then widens evenly for strictFor, or at once when writes are
+	// quick. That is five times a caller's patience, so it has widened little when the next caller leaves.
+	strictWindow, strictFor = 16, 10 * time.Second
 	// rateOver is the time over which the rate is smoothed. It has several writes, also of a busy database.
 	rateOver = time.Second
 	// slowFor is how long all writes must be slow before the window allows for it. Under overload some of so many are quick.
@@ -72,15 +72,17 @@ func (w *window) full(now time.Time, company string, wait time.Duration) bool {
 }
 
 func (w *window) room(now time.Time, wait time.Duration) int {
-	switch {
-	case now.Sub(w.abandoned) < strictFor: // more room would only be more work for callers who leave
-		return strictWindow + int(w.rate*wait.Seconds())
-	case w.total <= leastWindow || now.Sub(w.crowded) < wait/2: // a burst
-		return math.MaxInt
-	}
 	// If no write is quick, fewer punches would not be quicker. With the default, three waits are within a caller's patience.
 	slow := min(2*w.quickest.get(), 3*wait)
 	// While no write succeeds, as in the hand-over of a lease, punches enter at the best rate and wait for its end.
 	silent := min(now.Sub(w.last), now.Sub(w.crowded)+wait)
-	return leastWindow + int(max(w.best*max(wait, silent).Seconds(), w.rate*slow.Seconds()))
+	wide := leastWindow + max(w.best*max(wait, silent).Seconds(), w.rate*slow.Seconds())
+	switch calm := now.Sub(w.abandoned); {
+	case calm < strictFor: // a window that stayed narrow would keep statements small, and so keep the database busy
+		narrow := strictWindow + w.rate*wait.Seconds()
+		return int(narrow + (wide-narrow)*calm.Seconds()/strictFor.Seconds())
+	case w.total <= leastWindow || now.Sub(w.crowded) < wait/2: // a burst
+		return math.MaxInt
+	}
+	return int(wide)
 }
