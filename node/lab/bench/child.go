@@ -10,6 +10,7 @@ import (
 	"io"
 	"os"
 	"os/exec"
+	"path/filepath"
 	"strings"
 	"syscall"
 	"time"
@@ -64,7 +65,7 @@ func (c *child) pid() int { return c.cmd.Process.Pid }
 func (c *child) line() (string, error) {
 	line, err := c.out.ReadString('\n')
 	if err != nil {
-		return "", errors.Join(fmt.Errorf("%s: %w", c.cmd.Path, err), c.stop())
+		return "", errors.Join(fmt.Errorf("%s: %w", filepath.Base(c.cmd.Path), err), c.stop())
 	}
 	return strings.TrimSpace(line), nil
 }
@@ -79,7 +80,7 @@ func (c *child) stop() error {
 	defer kill.Stop()
 	_, _ = io.Copy(io.Discard, c.out) // a child that writes would never end
 	if err := c.cmd.Wait(); err != nil {
-		return fmt.Errorf("%s: %w: %s", c.cmd.Path, err, strings.TrimSpace(c.errs.String()))
+		return fmt.Errorf("%s: %w: %s", filepath.Base(c.cmd.Path), err, strings.TrimSpace(c.errs.String()))
 	}
 	return nil
 }
