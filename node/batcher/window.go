@@ -25,8 +25,8 @@ const (
 	// leastWindow has room while callers stay. A statement costs CockroachDB as much as 60 rows.
 	leastWindow = 64
 	// strictWindow takes the place of leastWindow when a caller has left: the windows of all nodes together have held more
-	// than the database writes in a caller's time. The window then widens evenly for strictFor, or at once when writes are
-	// quick. That is five times a caller's patience, so it has widened little when the next caller leaves.
+	// than the database writes in a caller's time. The window then widens by a constant factor each second for strictFor, or
+	// at once when writes are quick. That is five times a caller's patience, so the next caller leaves after a fifth of it.
 	strictWindow, strictFor = 16, 10 * time.Second
 	// rateOver is the time over which the rate is smoothed. It has several writes, also of a busy database.
 	rateOver = time.Second
@@ -80,7 +80,7 @@ func (w *window) room(now time.Time, wait time.Duration) int {
 	switch calm := now.Sub(w.abandoned); {
 	case calm < strictFor: // a window that stayed narrow would keep statements small, and so keep the database busy
 		narrow := strictWindow + w.rate*wait.Seconds()
-		return int(narrow + (wide-narrow)*calm.Seconds()/strictFor.Seconds())
+		return int(narrow * math.Pow(wide/narrow, calm.Seconds()/strictFor.Seconds()))
 	case w.total <= leastWindow || now.Sub(w.crowded) < wait/2: // a burst
 		return math.MaxInt
 	}

@@ -47,21 +47,27 @@ func (c *connects) use(cfg *pgxpool.Config, most int) {
 
 func (c *connects) patience() time.Duration { return c.timeout << c.late.Load() }
 
-// callerLeft is the key of the channel that is closed when the caller of an attempt has left.
-type callerLeft struct{}
+// callerKey is the key of the context of the caller for whom an attempt is made.
+type callerKey struct{}
 
 // TraceAcquireStart implements pgxpool.AcquireTracer. pgxpool gives an attempt the values of its caller's context, but not
 // its end. A database that recovers would get a handshake for each statement that it has missed.
 func (c *connects) TraceAcquireStart(ctx context.Context, _ *pgxpool.Pool, _ pgxpool.TraceAcquireStartData) context.Context {
-	return context.WithValue(ctx, callerLeft{}, ctx.Done())
+	return context.WithValue(ctx, callerKey{}, ctx)
 }
 
 func (c *connects) begin(ctx context.Context, cc *pgx.ConnConfig) error {
-	left, _ := ctx.Value(callerLeft{}).(<-chan struct{}) // nil for a connection that is to stay idle
+	caller, ok := ctx.Value(callerKey{}).(context.Context)
+	if !ok {
+		caller = ctx // the connection is to stay idle
+	}
+	if err := caller.Err(); err != nil {
+		return err
+	}
 	select {
 	case c.slots <- struct{}{}:
-	case <-left:
-		return context.DeadlineExceeded // the caller may still get this error instead of its own
+	case <-caller.Done():
+		return caller.Err()
 	case <-ctx.Done():
 		return context.Cause(ctx)
 	}

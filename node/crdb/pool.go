@@ -11,9 +11,9 @@ import (
 
 // pool holds the connections of a gateway for one kind of work.
 //
-// pgx closes the connection of a statement whose context ends. That costs the server two handshakes, one to cancel and one
-// for the next connection, and new plans. A database that is slow for a moment would stay busy with those, and so stay
-// slow. Therefore Query and QueryRow let a statement end after its caller has left. Such a statement is an orphan.
+// pgx closes the connection of a statement whose context ends. That costs the server a handshake and new plans for the
+// next connection. A database that is slow for a moment would stay busy with those, and so stay slow.
+// Therefore Query and QueryRow let a statement end after its caller has left. Such a statement is an orphan.
 type pool struct {
 	*pgxpool.Pool
 	attempt time.Duration   // limits a statement, and a transaction with all of its statements

@@ -105,9 +105,8 @@ func (db *DB) poolConfig(base *pgxpool.Config, addr address, size, idle int, par
 	// A connection that has expired is replaced by a check, or by its next user, who then waits for a handshake. The
 	// check costs microseconds, so it runs often enough to come first.
 	cfg.HealthCheckPeriod = poolCheckEvery
-	// A connection that was idle is pinged before its use, and closed if the ping takes longer. A shorter time would replace
-	// good connections to a busy server by handshakes. The caller does not wait beyond its attempt.
-	cfg.PingTimeout = db.cfg.ConnectTimeout << mostPatience
+	// Otherwise an idle connection to a frozen gateway would block its first user.
+	cfg.PingTimeout = pingTimeout
 	return cfg
 }
 

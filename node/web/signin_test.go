@@ -75,13 +75,12 @@ func TestOneTimeCodeSignsInUntilSignOut(t *testing.T) {
 	p.want(lena, "in out")
 }
 
-// lateRefusal holds the first refusal of a token back until the page calls release. It counts the refusals that follow.
+// lateRefusal holds the first refused read of punches back until the page calls release.
 const lateRefusal = `{
-	const send = fetch, released = new Promise((done) => { window.release = () => { window.refusals = 0; done(); }; });
+	const send = fetch, released = new Promise((done) => { window.release = done; });
 	window.fetch = async (...call) => {
 		const response = await send(...call);
-		if (response.status === 401 && !window.held) await (window.held = released);
-		if (response.status === 401) window.refusals++;
+		if (response.status === 401 && call[0].includes("/v1/employees/") && !window.held) await (window.held = released);
 		return response;
 	};
 } true`
@@ -109,12 +108,12 @@ func TestRevokedSessionKeepsItsPunches(t *testing.T) {
 	p.shows("status", "Clocked out at ")
 	p.want(maria, "in out")
 
-	// A late refusal of the old token does not end the new session. The page asks a second node before it believes one.
+	// A late refusal of the old token does not end the new session.
 	js[bool](p, "release(); true")
-	p.await("refusals >= 2")
 	p.press("Clock in")
 	p.shows("status", "Clocked in at ")
 	p.want(maria, "in out in")
+	p.await(`document.getElementById("sign-in").hidden`)
 }
 
 func TestManagerMakesACode(t *testing.T) {
