@@ -26,7 +26,7 @@ const (
 	leastWindow = 64
 	// strictWindow takes the place of leastWindow when a caller has left: the windows of all nodes together have held more
 	// than the database writes in a caller's time. The window then widens by a constant factor each second for strictFor, or
-	// at once when writes are quick. That is five times a caller's patience, so the next caller leaves after a fifth of it.
+	// at once when writes are quick. strictFor is five times a caller's patience, so a window that is too wide shows early.
 	strictWindow, strictFor = 16, 10 * time.Second
 	// rateOver is the time over which the rate is smoothed. It has several writes, also of a busy database.
 	rateOver = time.Second
