@@ -8,6 +8,7 @@ import (
 	"slices"
 	"sync"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	metricnoop "go.opentelemetry.io/otel/metric/noop"
@@ -209,9 +210,8 @@ func TestCandidates(t *testing.T) {
 		"home is elsewhere":            {home: eu, cached: eu, candidates: ab, asked: "[peer a]"},
 		"no peer is there":             {home: eu, cached: eu, asked: "[local eu-west]"},
 		"the first is broken":          {home: eu, cached: eu, candidates: ab, peers: peers{"a": broken}, asked: "[peer a peer b]"},
-		"the first is full":            {home: eu, cached: eu, candidates: ab, peers: peers{"a": full}, asked: "[peer a peer b]"},
+		"the first is full":            {home: eu, cached: eu, candidates: ab, peers: peers{"a": full}, asked: "[peer a]", code: punch.Overloaded},
 		"its database is overloaded":   {home: eu, cached: eu, candidates: ab, peers: peers{"a": overloaded}, asked: "[peer a]", code: punch.Overloaded},
-		"all are full":                 {home: eu, cached: eu, candidates: ab, peers: peers{"a": full, "b": full}, asked: "[peer a peer b local eu-west]"},
 		"all are broken":               {home: eu, cached: eu, candidates: ab, peers: peers{"a": broken, "b": broken}, asked: "[peer a peer b local eu-west]"},
 		"a final refusal ends it":      {home: eu, cached: eu, candidates: ab, peers: peers{"a": bad}, asked: "[peer a]", code: punch.Invalid},
 		"the cached epoch is old":      {home: eu2, cached: eu, candidates: onlyA, asked: "[peer a refresh peer a]"},
@@ -234,6 +234,28 @@ func TestCandidates(t *testing.T) {
 			}
 		})
 	}
+}
+
+// TestAFullPeerIsLeftAloneForAMoment holds that each refusal costs one call, and that this node writes while all peers
+// rest.
+func TestAFullPeerIsLeftAloneForAMoment(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		full := func() error { return refusedCall{punch.Retryable(punch.Overloaded, time.Second, "full", nil)} }
+		eu := home("eu-west", 1)
+		w := &world{home: eu, cached: eu, candidate: candidates("a", "b"), peers: map[string]func() error{"a": full, "b": full}}
+		d := mustDispatch(t, w)
+		for _, want := range []struct {
+			after time.Duration
+			asked string
+			code  punch.Code
+		}{{0, "[peer a]", punch.Overloaded}, {0, "[peer b]", punch.Overloaded}, {0, "[local eu-west]", ""}, {fullFor, "[peer a]", punch.Overloaded}} {
+			time.Sleep(want.after)
+			w.asked = nil
+			if _, err := d.Record(t.Context(), aPunch()); punch.CodeOf(err) != want.code || fmt.Sprint(w.asked) != want.asked {
+				t.Errorf("asked %v, error %v; want %+v", w.asked, err, want)
+			}
+		}
+	})
 }
 
 func TestTwoDispatchesAtMost(t *testing.T) {

@@ -87,7 +87,7 @@ func (f *forwarder) call(
 		for _, i := range places {
 			outcomes[i].Err = err
 		}
-		return places, succeeded
+		return nil, succeeded // to ask further nodes would multiply the overload; later batches pass over this one
 	}
 	if err != nil {
 		d.metrics.countForwarded(ctx, f.home, "failed", len(places))

@@ -90,7 +90,7 @@ func (h *handler) Record(ctx context.Context, req *peerpb.RecordRequest) (*peerp
 			}
 		}
 	}
-	// A full node refuses the whole call: the caller then knows with one small answer that it must ask another node.
+	// A full node refuses the whole call: one small answer tells the caller to leave this node alone for a moment.
 	if _, ok := h.gate.Enter(admission.Forwarded, "", len(req.GetItems())); !ok {
 		return nil, connect.Errorf(connect.CodeResourceExhausted, "this node has more punches than it can carry")
 	}
