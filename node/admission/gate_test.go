@@ -305,14 +305,17 @@ func TestACallerInALoopGainsNothing(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		var r Repeats
 		began, answers := time.Now(), 0
-		r.Refused([]byte("punch"), 30*time.Second)
-		if left := r.Hold([]byte("another")); left != 0 || time.Since(began) != 0 {
-			t.Errorf("another request was held for %s, and must wait %s more", time.Since(began), left)
+		r.Refused("anna", []byte("in"), 30*time.Second)
+		r.Refused("gate", nil, time.Second)
+		for _, other := range [][2]string{{"anna", "out"}, {"ben", "in"}, {"gate", ""}} {
+			if left := r.Hold(other[0], []byte(other[1])); left != 0 || time.Since(began) != 0 || !r.Active() {
+				t.Errorf("%q was held for %s, and must wait %s more; active: %t", other, time.Since(began), left, r.Active())
+			}
 		}
-		for r.Hold([]byte("punch")) > 0 {
+		for r.Hold("anna", []byte("in")) > 0 {
 			answers++
 		}
-		if time.Since(began) != 30*time.Second || answers > 40 {
+		if time.Since(began) != 30*time.Second || answers > 40 || r.Active() {
 			t.Errorf("the caller reached the gate after %s and %d answers, want 30s and about one a second", time.Since(began), answers)
 		}
 	})

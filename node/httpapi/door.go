@@ -1,6 +1,8 @@
 package httpapi
 
 import (
+	"bytes"
+	"io"
 	"math/rand/v2"
 	"net/http"
 	"strconv"
@@ -35,14 +37,14 @@ func (a *API) weight(class admission.Class, r *http.Request) int {
 }
 
 // enter asks the gate for a request of a gated route. A refused request gets its answer here, before its token is
-// verified and its body is read. A refusal must cost far less than a punch, or refusing would itself be the overload.
+// verified and its body is decoded. A refusal must cost far less than a punch, or refusing would itself be the overload.
 // A caller that has left gets no answer and costs no work: under overload such requests would take the whole node.
 func (a *API) enter(rt *route, metrics *routeMetrics, w http.ResponseWriter, r *http.Request) bool {
 	start := time.Now()
 	if a.arrival(metrics, r).Admitted {
 		return true
 	}
-	wait, ok := a.askGate(rt.class, bearer(r), a.weight(rt.class, r))
+	wait, ok := a.ask(rt.class, r)
 	if !ok {
 		a.refuseAtDoor(&a.full, wait, metrics, w, r, start)
 	} else if time.Since(start) > time.Millisecond { // it has waited for its turn
@@ -63,19 +65,54 @@ func (a *API) arrival(metrics *routeMetrics, r *http.Request) (arrival admission
 	return arrival
 }
 
-// askGate waits for the turn of a request. For a person's punch it first asks whether the company's home has room.
-func (a *API) askGate(class admission.Class, token string, n int) (retryAfter time.Duration, ok bool) {
-	company := a.deps.Auth.CompanyHint(token)
-	if class == admission.Interactive && a.deps.Full != nil {
+const (
+	// longestEarlyBody is the most bytes that are read before the gate. A punch without a note has about 150.
+	longestEarlyBody = 2 << 10
+	// mostEarlyBodies bounds the requests that wait for such a body or are held as repeats, at about 20 kB each. Their
+	// tokens are not verified, so they must not use the memory of admitted punches. Further requests ask the gate at once.
+	mostEarlyBodies = 4096
+)
+
+// ask waits for the turn of a request. While the node refuses punches, it first reads a short punch to recognise a repeat.
+func (a *API) ask(class admission.Class, r *http.Request) (retryAfter time.Duration, ok bool) {
+	if class != admission.Interactive {
+		return a.deps.Gate.Enter(class, a.deps.Auth.CompanyHint(bearer(r)), a.weight(class, r))
+	}
+	if r.ContentLength <= 0 || r.ContentLength > longestEarlyBody || !a.repeats.Active() || !a.early.TryAcquire(1) {
+		return a.askForPunch(bearer(r), nil)
+	}
+	defer a.early.Release(1)
+	body, err := io.ReadAll(r.Body)
+	if err != nil { // half a body must not be decoded, or the refusal would be final
+		return time.Second, false
+	}
+	r.Body = io.NopCloser(bytes.NewReader(body))
+	return a.askForPunch(bearer(r), body)
+}
+
+// askForPunch waits for the turn of a person's punch, unless it comes again too early. body is nil if it was not read.
+func (a *API) askForPunch(token string, body []byte) (retryAfter time.Duration, ok bool) {
+	if retryAfter = a.repeats.Hold(token, body); retryAfter > 0 {
+		return retryAfter, false
+	}
+	if retryAfter, ok = a.askHomeAndGate(a.deps.Auth.CompanyHint(token)); !ok {
+		a.repeats.Refused(token, body, retryAfter)
+	}
+	return retryAfter, ok
+}
+
+// askHomeAndGate lets a punch wait for the gate only if the company's home has room.
+func (a *API) askHomeAndGate(company string) (retryAfter time.Duration, ok bool) {
+	if a.deps.Full != nil {
 		// The first punch of each employee in a morning has a token that is not verified yet.
 		switch home, full := a.deps.Full(strings.TrimPrefix(company, auth.Unverified)); {
 		case full && home == a.cfg.Region:
-			return a.deps.Gate.Refuse(class, company, n), false
+			return a.deps.Gate.Refuse(admission.Interactive, company, 1), false
 		case full: // the gate must not hear of it: a slow home would degrade the nodes of all other regions
 			return time.Second + rand.N(otherHomeSpread), false
 		}
 	}
-	return a.deps.Gate.Enter(class, company, n)
+	return a.deps.Gate.Enter(admission.Interactive, company, 1)
 }
 
 // otherHomeSpread is the jitter of Retry-After for a full home in another region: several times the wait of its punches.

@@ -23,17 +23,14 @@ const punchesPath = "/v1/punches"
 // Under overload most requests are refused. net/http takes more than half of the time of a refusal: it parses, allocates,
 // and follows the connection's state. So the answer is made before. It has no Date, which RFC 9110 leaves open for 503.
 func (a *API) AtDoor(request []byte) (answer []byte, v admission.Verdict) {
-	token, ok := plainPunch(request)
+	token, body, ok := plainPunch(request)
 	if !ok || a.deps.Draining() || a.deps.ClockWrong() { // these add headers to an answer
 		return nil, admission.Pass
 	}
 	start := time.Now()
-	wait := a.repeats.Hold(request)
-	if wait == 0 {
-		if wait, ok = a.askGate(admission.Interactive, token, 1); ok {
-			return nil, admission.Admitted
-		}
-		a.repeats.Refused(request, wait)
+	wait, ok := a.askForPunch(token, body)
+	if ok {
+		return nil, admission.Admitted
 	}
 	a.punchDoor.recordKind(context.Background(), requestKind{
 		requestCount{http.MethodPost, string(punch.Overloaded)}, http.StatusServiceUnavailable}, time.Since(start))
@@ -67,15 +64,15 @@ var (
 	headEnd   = []byte("\r\n\r\n")
 )
 
-// plainPunch returns the token of a request. It is ok only if the bytes are exactly one request to record a punch, with
-// one length and one token. The request must not end its connection.
-func plainPunch(request []byte) (token string, ok bool) {
+// plainPunch returns token and body of a request. It is ok only if the bytes are exactly one request to record a
+// punch, with one length and one token. The request must not end its connection.
+func plainPunch(request []byte) (token string, body []byte, ok bool) {
 	if !bytes.HasPrefix(request, punchLine) {
-		return "", false
+		return "", nil, false
 	}
 	end := bytes.Index(request, headEnd)
 	if end < len(punchLine) {
-		return "", false
+		return "", nil, false
 	}
 	length := -1
 	for head := request[len(punchLine) : end+len(lineEnd)]; len(head) > 0; {
@@ -83,29 +80,30 @@ func plainPunch(request []byte) (token string, ok bool) {
 		head = rest
 		name, value, found := bytes.Cut(line, []byte(":"))
 		if !found || !plainHeader(name, value) { // net/http decides what it means
-			return "", false
+			return "", nil, false
 		}
 		value = bytes.TrimSpace(value)
 		switch {
 		case is(name, "Content-Length"):
 			n, good := decimal(value)
 			if !good || length >= 0 {
-				return "", false
+				return "", nil, false
 			}
 			length = n
 		case is(name, "Authorization"):
 			scheme, credentials, _ := bytes.Cut(value, []byte(" "))
 			if token != "" || !is(scheme, "Bearer") {
-				return "", false
+				return "", nil, false
 			}
 			token = string(bytes.TrimSpace(credentials))
 		case is(name, "Origin"): // a browser needs further headers to read the answer
-			return "", false
+			return "", nil, false
 		case is(name, "Connection") && !is(value, "keep-alive"), is(name, "Transfer-Encoding"), is(name, "Expect"), is(name, "Upgrade"):
-			return "", false
+			return "", nil, false
 		}
 	}
-	return token, token != "" && length >= 0 && end+len(headEnd)+length == len(request)
+	body = request[end+len(headEnd):]
+	return token, body, token != "" && length == len(body)
 }
 
 // plainHeader keeps whatever two readers might read differently away from this one.

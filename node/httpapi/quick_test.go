@@ -7,9 +7,11 @@ import (
 	"fmt"
 	"io"
 	"net/http"
+	"net/http/httptest"
 	"reflect"
 	"strings"
 	"testing"
+	"testing/iotest"
 	"time"
 
 	"github.com/punchclock/punchclock/node/admission"
@@ -27,7 +29,7 @@ func rawPunch(token, body string, headers ...string) string {
 func TestTheDoorAnswersAsTheHandlerDoes(t *testing.T) {
 	h := newHarness(t, func(_ *Config, deps *Deps) { deps.Gate = &fullGate{wait: 7 * time.Second} })
 	token := h.as(t, auth.Employee, "anna")
-	want := h.send(t, request{method: "POST", path: "/v1/punches", authorization: token, body: `{}`})
+	want := h.send(t, request{method: "POST", path: "/v1/punches", authorization: token, body: `{ }`})
 	raw, verdict := h.AtDoor([]byte(rawPunch(token, `{}`)))
 	if verdict != admission.Refused {
 		t.Fatalf("the verdict of a full node is %d", verdict)
@@ -80,8 +82,35 @@ func TestAnEarlyRepeatDoesNotReachTheGate(t *testing.T) {
 	gate := &fullGate{wait: time.Hour}
 	h := newHarness(t, func(_ *Config, deps *Deps) { deps.Gate = gate })
 	for i := range 3 {
-		if _, verdict := h.AtDoor([]byte(rawPunch("Bearer a.b.c", `{}`))); verdict != admission.Refused || len(gate.asked) != 1 {
+		if _, verdict := h.AtDoor([]byte(rawPunch("Bearer a.b.c", `{}`, fmt.Sprint("X-Press: ", i)))); verdict != admission.Refused || len(gate.asked) != 1 {
 			t.Errorf("press %d: verdict %d, and the gate was asked %d times; want Refused and once", i+1, verdict, len(gate.asked))
+		}
+	}
+	for _, c := range []struct { // browsers and HTTP/2 pass the door
+		body  string
+		asked int
+	}{{`{}`, 1}, {`{"kind":"in"}`, 2}, {`{"kind":"in"}`, 2}} {
+		got := h.send(t, request{method: "POST", path: "/v1/punches", authorization: "Bearer a.b.c", body: c.body})
+		if got.status != http.StatusServiceUnavailable || len(gate.asked) != c.asked {
+			t.Errorf("%s behind the door: %d, and the gate was asked %d times; want 503 and %d", c.body, got.status, len(gate.asked), c.asked)
+		}
+	}
+}
+
+// TestABodyThatIsReadBeforeTheGateLosesNothing sends a whole punch and half of one to a node that has just refused
+// another.
+func TestABodyThatIsReadBeforeTheGateLosesNothing(t *testing.T) {
+	h := newHarness(t)
+	h.repeats.Refused("", nil, time.Hour)
+	for want, body := range map[int]io.Reader{
+		http.StatusCreated:            strings.NewReader(benchPunch),
+		http.StatusServiceUnavailable: io.MultiReader(strings.NewReader(benchPunch[:20]), iotest.ErrReader(io.ErrUnexpectedEOF)),
+	} {
+		r, w := httptest.NewRequestWithContext(t.Context(), http.MethodPost, "/v1/punches", body), httptest.NewRecorder()
+		r.ContentLength = int64(len(benchPunch))
+		r.Header = http.Header{"Authorization": {h.as(t, auth.Kiosk, "gate")}, "Content-Type": {"application/json"}}
+		if h.ServeHTTP(w, r); w.Code != want {
+			t.Errorf("%d %s, want %d", w.Code, w.Body, want)
 		}
 	}
 }
@@ -135,7 +164,7 @@ func FuzzPlainPunch(f *testing.F) {
 	f.Add([]byte(rawPunch("Bearer a.b.c", `{}`)))
 	f.Add([]byte(rawPunch("Bearer a.b.c", `{}`, "X-A: b", "x-b:c")))
 	f.Fuzz(func(t *testing.T, request []byte) {
-		token, ok := plainPunch(request)
+		token, judged, ok := plainPunch(request)
 		if !ok {
 			return
 		}
@@ -145,7 +174,7 @@ func FuzzPlainPunch(f *testing.F) {
 			t.Skip("net/http refuses it with 400, the door with 503")
 		}
 		body, err := io.ReadAll(r.Body)
-		if err != nil || r.Method != http.MethodPost || r.URL.Path != punchesPath || bearer(r) != token || int64(len(body)) != r.ContentLength {
+		if err != nil || r.Method != http.MethodPost || r.URL.Path != punchesPath || bearer(r) != token || !bytes.Equal(body, judged) {
 			t.Errorf("%s %s, token %q, body %q, %v; the door read token %q", r.Method, r.URL, bearer(r), body, err, token)
 		}
 		if left, _ := io.ReadAll(rest); len(left) > 0 {
