@@ -19,18 +19,23 @@ type connections struct {
 	last  time.Duration // lastCall; a test on a busy machine needs more
 	door  *Door         // nil: net/http reads every request
 
-	mu     sync.Mutex // guards the fields below
-	open   int
-	idle   *list.List // of net.Conn: HTTP/1 connections that wait for their next request, longest first
-	places map[net.Conn]*list.Element
-	active map[net.Conn]struct{} // HTTP/1 connections that read or answer a request
-	gone   chan struct{}         // closed when none is idle or active; nil before lastCall
-	closed bool
-	shed   uint64 // connections that were refused or ended to make room
+	mu   sync.Mutex // guards the fields below
+	open int
+	// order has the HTTP/1 connections: the idle ones, longest idle first, then divider, then the active ones.
+	// With one list a change of state allocates nothing, and each refusal has two such changes.
+	order   *list.List // of net.Conn
+	divider *list.Element
+	places  map[net.Conn]*list.Element
+	gone    chan struct{} // closed when none is idle or active; nil before lastCall
+	closed  bool
+	shed    uint64 // connections that were refused or ended to make room
 }
 
 func newConnections(limit int, admit func() bool) *connections {
-	return &connections{limit: limit, admit: admit, last: lastCall, idle: list.New(), places: make(map[net.Conn]*list.Element), active: make(map[net.Conn]struct{})}
+	order := list.New()
+	return &connections{
+		limit: limit, admit: admit, last: lastCall, order: order, divider: order.PushBack(nil), places: make(map[net.Conn]*list.Element),
+	}
 }
 
 // follow is the server's ConnState. Idle connections of HTTP/2 are left out: that protocol tells its clients itself which
@@ -45,26 +50,48 @@ func (c *connections) follow(conn net.Conn, state http.ConnState) {
 func (c *connections) touch(conn net.Conn, state http.ConnState) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if place := c.places[conn]; place != nil {
-		c.idle.Remove(place)
-		delete(c.places, conn)
-	}
-	delete(c.active, conn)
 	switch state {
-	case http.StateIdle:
-		if !isHTTP2(conn) {
-			c.places[conn] = c.idle.PushBack(conn)
-		}
+	case http.StateIdle, http.StateActive:
+		c.place(conn, state)
 	case http.StateHijacked, http.StateClosed:
+		c.forget(conn)
 		c.open--
-	case http.StateActive:
-		if !isHTTP2(conn) {
-			c.active[conn] = struct{}{}
-		}
 	}
-	if c.gone != nil && c.idle.Len()+len(c.active) == 0 {
+	if c.gone != nil && len(c.places) == 0 {
 		close(c.gone)
 		c.gone = nil
+	}
+}
+
+// place makes a connection the latest of its state. The lock is held.
+func (c *connections) place(conn net.Conn, state http.ConnState) {
+	if isHTTP2(conn) {
+		return
+	}
+	place := c.places[conn]
+	if place == nil {
+		place = c.order.PushBack(conn)
+		c.places[conn] = place
+	}
+	if state == http.StateIdle {
+		c.order.MoveBefore(place, c.divider)
+	} else {
+		c.order.MoveAfter(place, c.divider)
+	}
+}
+
+// forget takes a connection out of the order. The lock is held.
+func (c *connections) forget(conn net.Conn) {
+	if place := c.places[conn]; place != nil {
+		c.order.Remove(place)
+		delete(c.places, conn)
+	}
+}
+
+// idle yields the idle connections, longest idle first. The lock is held.
+func (c *connections) idle(yield func(net.Conn) bool) {
+	for place := c.order.Front(); place != c.divider && yield(place.Value.(net.Conn)); {
+		place = place.Next()
 	}
 }
 
@@ -87,15 +114,13 @@ func (c *connections) takes() bool {
 		return true
 	}
 	c.shed++
-	longest := c.idle.Front()
-	if longest == nil {
-		return false
+	for longest := range c.idle {
+		c.open++
+		c.forget(longest)
+		_ = endReads(longest, time.Unix(1, 0)) // the server closes it; it fails for a connection that is closed already
+		return true
 	}
-	c.open++
-	conn := c.idle.Remove(longest).(net.Conn)
-	delete(c.places, conn)
-	_ = endReads(conn, time.Unix(1, 0)) // the server closes it; it fails for a connection that is closed already
-	return true
+	return false
 }
 
 func (c *connections) countShed(n uint64) {
@@ -130,11 +155,11 @@ func (c *connections) lastCall(ctx context.Context, listener net.Listener) {
 	c.mu.Lock()
 	c.closed = true
 	end := time.Now().Add(c.last)
-	for conn := range c.places {
+	for conn := range c.idle {
 		_ = endReads(conn, end) // it fails for a connection that is closed already
 	}
 	var gone chan struct{}
-	if c.idle.Len()+len(c.active) > 0 {
+	if len(c.places) > 0 {
 		gone = make(chan struct{})
 		c.gone = gone
 	}

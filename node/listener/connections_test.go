@@ -77,7 +77,7 @@ func awaitIdle(t *testing.T, c *connections, conn net.Conn) {
 	t.Helper()
 	for end := time.Now().Add(30 * time.Second); time.Now().Before(end); time.Sleep(time.Millisecond) {
 		c.mu.Lock()
-		for known := range c.places {
+		for known := range c.idle {
 			if known.RemoteAddr().String() == conn.LocalAddr().String() {
 				c.mu.Unlock()
 				return

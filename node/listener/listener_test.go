@@ -7,6 +7,7 @@ import (
 	"log/slog"
 	"net"
 	"net/http"
+	"slices"
 	"testing"
 	"time"
 )
@@ -79,7 +80,7 @@ func mustStart(t *testing.T, server *http.Server) *Listener {
 func (c *connections) idleAre(n int) bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	return c.idle.Len() == n
+	return len(slices.Collect(c.idle)) == n
 }
 
 // TestIdleConnectionsDoNotDelayTheEnd closes a server whose clients hold connections and send nothing.

@@ -89,7 +89,7 @@ func TestACallerThatGaveUpWastesNoConnection(t *testing.T) {
 	<-judged
 	_ = conn.Close()
 	h.connections.mu.Lock()
-	served := slices.Collect(maps.Keys(h.connections.active))[0].(*doorway)
+	served := slices.Collect(maps.Keys(h.connections.places))[0].(*doorway)
 	h.connections.mu.Unlock()
 	for end := time.Now().Add(30 * time.Second); !served.socket.left() && time.Now().Before(end); { // the kernel hands the end over
 		time.Sleep(time.Millisecond)
