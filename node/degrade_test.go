@@ -4,6 +4,8 @@ import (
 	"encoding/json"
 	"fmt"
 	"net/http"
+	"os"
+	"path/filepath"
 	"strconv"
 	"strings"
 	"testing"
@@ -88,6 +90,41 @@ func TestADegradedClusterTakesPunchesOnly(t *testing.T) {
 				t.Errorf("%v: %v, %q, want a refusal with %q", args, err, out, refusal)
 			}
 		}
+	})
+}
+
+// TestAPeakPausesBackgroundWork runs the command as a timer does. It must not replace the level of an operator.
+func TestAPeakPausesBackgroundWork(t *testing.T) {
+	onEveryEngine(t, func(t *testing.T, w *world) {
+		n, now, file := w.cluster.Region("eu-west")[0], time.Now().UTC(), filepath.Join(t.TempDir(), "peaks.json")
+		peak := func(from, to time.Duration) string {
+			return fmt.Sprintf(`{"zone":"Etc/UTC","days":["MON","TUE","WED","THU","FRI","SAT","SUN"],"from":%q,"to":%q}`,
+				now.Add(from).Format("15:04"), now.Add(to).Format("15:04"))
+		}
+		text := fmt.Sprintf(`{"peaks":{"eu-west":[%s,%s],"us-east":[%[1]s],"ap-south":[%[3]s],"atlantis":[]}}`,
+			peak(-time.Hour, 2*time.Hour), peak(-time.Hour, time.Hour), peak(time.Hour, 2*time.Hour))
+		if err := os.WriteFile(file, []byte(text), 0o600); err != nil {
+			t.Fatal(err)
+		}
+		mustOperate(t, n, "degrade", "1", "--region=us-east", "--for=30m")
+		for _, home := range []string{"has level 2 until " + now.Add(2*time.Hour).Format("2006-01-02T15:04"), "keeps its level 2"} {
+			out, err := operate(t, n, auth.Operator, "degrade", "2", "--during="+file)
+			for _, want := range []string{"eu-west " + home, "us-east keeps its level 1", "ap-south has no peak", "atlantis: the cluster has no such"} {
+				if err == nil || !strings.Contains(out, want) {
+					t.Errorf("%v, %q; want an error and %q", err, out, want)
+				}
+			}
+		}
+		obeyed := func(want map[string]float64) {
+			for _, n := range w.cluster.Nodes() {
+				eventually(t, fmt.Sprint(n.Name, " obeys ", want), func() bool {
+					return metricOf(t, n, "punchclock_admission_level", `source="operator"`) == want[n.Region]
+				})
+			}
+		}
+		obeyed(map[string]float64{"us-east": 1, "eu-west": 2})
+		mustOperate(t, n, "degrade", "0")
+		obeyed(nil)
 	})
 }
 

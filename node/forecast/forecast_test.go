@@ -174,3 +174,25 @@ func TestAnUnknownZoneIsNamed(t *testing.T) {
 		t.Errorf("%v, want an error that names the zone", err)
 	}
 }
+
+// TestAScheduleEndsByTheClockOfItsZone has a night in which the clocks of Berlin go forward.
+func TestAScheduleEndsByTheClockOfItsZone(t *testing.T) {
+	night := Schedule{Zone: "Europe/Berlin", Days: []string{"SAT"}, From: "22:00", To: "06:00"}
+	for now, want := range map[string]time.Time{
+		"2026-03-28 20:59": {}, "2026-03-28 21:00": wall("2026-03-29 04:00"), "2026-03-29 03:59": wall("2026-03-29 04:00"),
+		"2026-03-29 04:00": {}, "2026-03-29 21:00": {}, "2026-03-28 01:00": {},
+	} {
+		if got, err := night.Ends(wall(now)); err != nil || !got.Equal(want) {
+			t.Errorf("at %s UTC the run ends at %s, %v; want %s", now, got.UTC(), err, want)
+		}
+	}
+	for field, wrong := range map[string]Schedule{
+		"zone": {Zone: "Mars/Olympus", Days: night.Days, From: night.From, To: night.To},
+		"days": {Zone: night.Zone, Days: []string{"Saturday"}, From: night.From, To: night.To},
+		"from": {Zone: night.Zone, Days: night.Days, From: "25:00", To: night.To},
+	} {
+		if _, err := wrong.Ends(wall("2026-03-28 21:00")); err == nil || !strings.HasPrefix(err.Error(), field) {
+			t.Errorf("%+v: %v, want an error about %s", wrong, err, field)
+		}
+	}
+}

@@ -99,7 +99,7 @@ func (c *Config) Schedules(r *Region) ([]Schedule, error) {
 			start := local.Hour()*60 + local.Minute()
 			list = add(list, Schedule{
 				Zone: p.Zone, UTCOffsets: offsets(clock, p.From), Nodes: p.Nodes,
-				Days: []string{weekdays[(int(local.Weekday())+6)%7]}, from: start, to: start + int(to.Sub(from).Minutes()),
+				Days: []string{weekdayOf(local)}, from: start, to: start + int(to.Sub(from).Minutes()),
 			})
 		}
 	}
@@ -110,6 +110,37 @@ func (c *Config) Schedules(r *Region) ([]Schedule, error) {
 	}
 	return list, nil
 }
+
+// Ends returns the end of the run that is under way, or the zero time if none is. An error names the field that is wrong.
+func (s *Schedule) Ends(now time.Time) (time.Time, error) {
+	clock, err := zone.Load(s.Zone)
+	if err != nil {
+		return time.Time{}, fmt.Errorf("zone: %w", err)
+	}
+	from, fromErr := time.Parse("15:04", s.From)
+	to, toErr := time.Parse("15:04", s.To)
+	if fromErr != nil || toErr != nil {
+		return time.Time{}, fmt.Errorf("from and to must be times such as 07:45, are %q and %q", s.From, s.To)
+	}
+	if len(s.Days) == 0 || slices.ContainsFunc(s.Days, func(day string) bool { return !slices.Contains(weekdays, day) }) {
+		return time.Time{}, fmt.Errorf("days must be some of %v, are %q", weekdays, s.Days)
+	}
+	year, month, today := now.In(clock).Date()
+	for _, first := range []int{today, today - 1} {
+		last := first
+		if !to.After(from) {
+			last++
+		}
+		begin := time.Date(year, month, first, from.Hour(), from.Minute(), 0, 0, clock)
+		end := time.Date(year, month, last, to.Hour(), to.Minute(), 0, 0, clock)
+		if slices.Contains(s.Days, weekdayOf(begin)) && !now.Before(begin) && now.Before(end) {
+			return end, nil
+		}
+	}
+	return time.Time{}, nil
+}
+
+func weekdayOf(t time.Time) string { return weekdays[(int(t.Weekday())+6)%7] }
 
 func clockText(minutes int) string { return fmt.Sprintf("%02d:%02d", minutes/60%24, minutes%60) }
 

@@ -130,30 +130,6 @@ func (c *restoreCommand) Run(ctx context.Context, out io.Writer) error {
 	return printRegionSwitches(out, list, c.GossipOnly)
 }
 
-// degradeCommand is `punchclock degrade`.
-type degradeCommand struct {
-	operator
-	Level      uint8         `arg:"" help:"0 full service; 1 boards from caches and followers only; 2 besides no exports, no rebuilds and no rows carried to another home; 3 punches only."`
-	Region     string        `help:"Region whose nodes obey. The default is every region of the database."`
-	For        time.Duration `help:"Time after which the level ends by itself. With 0 it lasts until 'degrade 0'."`
-	GossipOnly bool          `help:"Tell the nodes by gossip alone, for a database that cannot be written. Needs --for of at most 1h. A node that starts later does not know of it."`
-}
-
-// Run implements the command.
-func (c *degradeCommand) Run(ctx context.Context, out io.Writer) error {
-	client, err := c.client()
-	if err != nil {
-		return err
-	}
-	list, err := client.Degrade(ctx, adminapi.DegradeRequest{
-		Level: c.Level, Region: c.Region, Request: adminapi.Request{For: c.For, GossipOnly: c.GossipOnly},
-	})
-	if err != nil {
-		return err
-	}
-	return printRegionSwitches(out, list, c.GossipOnly)
-}
-
 func printRegionSwitches(out io.Writer, list []region.Switch, gossipOnly bool) error {
 	for _, s := range list {
 		state := fmt.Sprintf("has level %d", s.Level)

@@ -1,0 +1,121 @@
+package main
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"maps"
+	"os"
+	"slices"
+	"time"
+
+	"github.com/punchclock/punchclock/node/adminapi"
+	"github.com/punchclock/punchclock/node/forecast"
+)
+
+// degradeCommand is `punchclock degrade`.
+type degradeCommand struct {
+	operator
+	Level      uint8         `arg:"" help:"0 full service; 1 boards from caches and followers only; 2 besides no exports, no rebuilds and no rows carried to another home; 3 punches only."`
+	Region     string        `help:"Region whose nodes obey. The default is every region of the database."`
+	For        time.Duration `help:"Time after which the level ends by itself. With 0 it lasts until 'degrade 0'." xor:"end"`
+	During     string        `help:"File of peaks, as 'forecast --terraform' writes it. Only regions whose peak is under way get the level, until the peak ends. Run it from a timer." xor:"end,stored" placeholder:"FILE"`
+	GossipOnly bool          `help:"Tell the nodes by gossip alone, for a database that cannot be written. Needs --for of at most 1h. A node that starts later does not know of it." xor:"stored"`
+}
+
+// Run implements the command.
+func (c *degradeCommand) Run(ctx context.Context, out io.Writer) error {
+	client, err := c.client()
+	if err != nil {
+		return err
+	}
+	if c.During != "" {
+		return c.duringPeaks(ctx, client, time.Now(), out)
+	}
+	return c.set(ctx, client, c.Region, c.For, out)
+}
+
+func (c *degradeCommand) set(ctx context.Context, client adminapi.Client, region string, long time.Duration, out io.Writer) error {
+	list, err := client.Degrade(ctx, adminapi.DegradeRequest{
+		Level: c.Level, Region: region, Request: adminapi.Request{For: long, GossipOnly: c.GossipOnly},
+	})
+	if err != nil {
+		return err
+	}
+	return printRegionSwitches(out, list, c.GossipOnly)
+}
+
+// duringPeaks sets the level in each region whose peak is under way. A failure in one region does not stop the others.
+func (c *degradeCommand) duringPeaks(ctx context.Context, client adminapi.Client, now time.Time, out io.Writer) error {
+	if c.Level == 0 {
+		return errors.New("--during needs a level above 0")
+	}
+	ends, err := peakEnds(c.During, now)
+	if err != nil {
+		return fmt.Errorf("--during=%s: %w", c.During, err)
+	}
+	status, err := client.Status(ctx)
+	if err != nil {
+		return err
+	}
+	names := slices.Sorted(maps.Keys(ends))
+	if c.Region != "" {
+		names = []string{c.Region}
+	}
+	var errs []error
+	for _, name := range names {
+		i := slices.IndexFunc(status.Regions, func(r adminapi.Region) bool { return r.Name == name })
+		switch end := ends[name]; {
+		case i < 0:
+			err = errors.New("the cluster has no such region")
+		case end.IsZero():
+			_, err = fmt.Fprintf(out, "region %s has no peak now\n", name)
+		case c.keeps(&status.Regions[i], end):
+			_, err = fmt.Fprintf(out, "region %s keeps its level %d\n", name, status.Regions[i].Level)
+		default:
+			err = c.set(ctx, client, name, end.Sub(now), out)
+		}
+		if err != nil {
+			errs = append(errs, fmt.Errorf("region %s: %w", name, err))
+		}
+	}
+	return errors.Join(errs...)
+}
+
+// keeps reports whether the region has a level that a timer must not replace: another one, or one that lasts long enough.
+func (c *degradeCommand) keeps(r *adminapi.Region, end time.Time) bool {
+	return r.Level > 0 && (r.Level != c.Level || r.LevelUntil == nil || !r.LevelUntil.Before(end))
+}
+
+// peakEnds returns for each region of the file when its present peaks end, or the zero time if none is under way.
+func peakEnds(path string, now time.Time) (map[string]time.Time, error) {
+	text, err := os.ReadFile(path) //nolint:gosec // the operator names the file
+	if err != nil {
+		return nil, err
+	}
+	var file struct {
+		Peaks map[string][]forecast.Schedule `json:"peaks"`
+	}
+	if err := json.Unmarshal(text, &file); err != nil {
+		return nil, err
+	}
+	if len(file.Peaks) == 0 {
+		return nil, errors.New("peaks names no region")
+	}
+	ends := make(map[string]time.Time, len(file.Peaks))
+	for name, schedules := range file.Peaks {
+		ends[name] = time.Time{}
+		for i := range schedules {
+			end, err := schedules[i].Ends(now)
+			if err != nil {
+				return nil, fmt.Errorf("peak %d of %s: %w", i+1, name, err)
+			}
+			if end.After(ends[name]) {
+				ends[name] = end
+			}
+		}
+	}
+	return ends, nil
+}
