@@ -68,7 +68,7 @@ func (a *API) arrival(metrics *routeMetrics, r *http.Request) (arrival admission
 const (
 	// longestEarlyBody is the most bytes that are read before the gate. A punch without a note has about 150.
 	longestEarlyBody = 2 << 10
-	// mostEarlyBodies bounds the requests that wait for such a body or are held as repeats, at about 20 kB each. Their
+	// mostEarlyBodies bounds the requests that wait for such a body or are held as repeats, at 20 to 40 kB each. Their
 	// tokens are not verified, so they must not use the memory of admitted punches. Further requests ask the gate at once.
 	mostEarlyBodies = 4096
 )
@@ -83,12 +83,19 @@ func (a *API) ask(class admission.Class, r *http.Request) (retryAfter time.Durat
 	}
 	defer a.early.Release(1)
 	body, err := io.ReadAll(r.Body)
-	if err != nil { // half a body must not be decoded, or the refusal would be final
-		return time.Second, false
+	if err != nil { // the route must get the error too, or it would refuse half a body for good
+		r.Body = failedBody{err}
+		return a.askForPunch(bearer(r), nil)
 	}
 	r.Body = io.NopCloser(bytes.NewReader(body))
 	return a.askForPunch(bearer(r), body)
 }
+
+// failedBody is a body that did not arrive whole.
+type failedBody struct{ err error }
+
+func (b failedBody) Read([]byte) (int, error) { return 0, b.err }
+func (failedBody) Close() error               { return nil }
 
 // askForPunch waits for the turn of a person's punch, unless it comes again too early. body is nil if it was not read.
 func (a *API) askForPunch(token string, body []byte) (retryAfter time.Duration, ok bool) {

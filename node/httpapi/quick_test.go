@@ -3,6 +3,7 @@ package httpapi
 import (
 	"bufio"
 	"bytes"
+	"context"
 	"encoding/binary"
 	"fmt"
 	"io"
@@ -10,12 +11,14 @@ import (
 	"net/http/httptest"
 	"reflect"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"testing/iotest"
 	"time"
 
 	"github.com/punchclock/punchclock/node/admission"
 	"github.com/punchclock/punchclock/node/auth"
+	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -97,6 +100,22 @@ func TestAnEarlyRepeatDoesNotReachTheGate(t *testing.T) {
 	}
 }
 
+// TestARefusalBehindTheGateIsRemembered holds that an early repeat does not reach a queue or a peer that has room again.
+func TestARefusalBehindTheGateIsRemembered(t *testing.T) {
+	h := newHarness(t)
+	var asked atomic.Int32
+	h.store.fail = func(context.Context, string) error {
+		asked.Add(1)
+		return punch.Retryable(punch.Overloaded, time.Hour, "full", nil)
+	}
+	for range 2 {
+		got := h.send(t, request{method: "POST", path: "/v1/punches", authorization: h.as(t, auth.Kiosk, "gate"), body: benchPunch})
+		if got.problem(t).Code != punch.Overloaded || asked.Load() != 1 {
+			t.Errorf("%s, and the home was asked %d times; want a refusal and once", got.body, asked.Load())
+		}
+	}
+}
+
 // TestABodyThatIsReadBeforeTheGateLosesNothing sends a whole punch and half of one to a node that has just refused
 // another.
 func TestABodyThatIsReadBeforeTheGateLosesNothing(t *testing.T) {
@@ -104,7 +123,7 @@ func TestABodyThatIsReadBeforeTheGateLosesNothing(t *testing.T) {
 	h.repeats.Refused("", nil, time.Hour)
 	for want, body := range map[int]io.Reader{
 		http.StatusCreated:            strings.NewReader(benchPunch),
-		http.StatusServiceUnavailable: io.MultiReader(strings.NewReader(benchPunch[:20]), iotest.ErrReader(io.ErrUnexpectedEOF)),
+		http.StatusServiceUnavailable: iotest.TimeoutReader(strings.NewReader(benchPunch[:20])),
 	} {
 		r, w := httptest.NewRequestWithContext(t.Context(), http.MethodPost, "/v1/punches", body), httptest.NewRecorder()
 		r.ContentLength = int64(len(benchPunch))
