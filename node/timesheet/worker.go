@@ -271,13 +271,18 @@ func (f *Folder) report(ctx context.Context, touches []touch, skipped []string, 
 		o := &result.outcomes[i]
 		f.metrics.days.Add(len(o.Days))
 		f.metrics.adjustments.Add(len(o.Adjustments))
+		var repaired []attendance.Date
 		for j := range o.Days {
 			d := &o.Days[j]
 			newest, missed := result.missed[missedDay{o.Company, DayKey{d.Employee, d.Date}}]
 			if missed && swept[o.Company+"\x00"+d.Employee] && now.Sub(newest) > repairAge {
-				f.metrics.repaired.Add(1)
-				f.log.WarnContext(ctx, "the sweep has repaired a day whose punches had not been folded", "company", o.Company, "date", d.Date.String())
+				repaired = append(repaired, d.Date)
 			}
+		}
+		if len(repaired) > 0 { // one line for all: a node that dies in a rush leaves thousands
+			f.metrics.repaired.Add(len(repaired))
+			f.log.WarnContext(ctx, "the sweep has repaired days whose punches had not been folded", "company", o.Company,
+				"days", len(repaired), "from", slices.Min(repaired).String(), "to", slices.Max(repaired).String())
 		}
 	}
 }
