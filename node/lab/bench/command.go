@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/lab/cluster"
+	"github.com/punchclock/punchclock/node/lab/load"
 )
 
 // Command is `punchclock-lab bench`.
@@ -194,7 +195,9 @@ func (s *session) runPart(ctx context.Context, p part, deadline time.Time) error
 	defer cancel()
 	run := partRun{When: time.Now().UTC().Truncate(time.Second), Commit: commit(limited), Machine: describeMachine(limited)}
 	s.receiptOnly = p.receiptOnly
+	began, stolen := time.Now(), load.Stolen(serverCore)
 	err := p.measure(limited, s, &run)
+	run.Machine.Stolen = (load.Stolen(serverCore) - stolen).Seconds() / time.Since(began).Seconds()
 	if err != nil && ctx.Err() != nil {
 		return err // the user's end of the run says nothing about the part
 	}

@@ -24,6 +24,8 @@ type machine struct {
 	Go        string   `json:"go"`
 	Load      string   `json:"load"`   // the load averages before the part
 	Others    []string `json:"others"` // other processes that used CPU before the part
+	// Stolen is the share of the nodes' core that the host of a virtual machine took during the part.
+	Stolen float64 `json:"stolen,omitempty"`
 }
 
 const (

@@ -259,10 +259,15 @@ func (m *machine) String() string {
 }
 
 func others(m *machine) string {
-	if len(m.Others) == 0 {
-		return "none used more than 2 % of a core; load averages " + m.Load
+	text := "none used more than 2 %"
+	if len(m.Others) > 0 {
+		text = strings.Join(m.Others, ", ")
 	}
-	return strings.Join(m.Others, ", ") + " of a core; load averages " + m.Load
+	text += " of a core; load averages " + m.Load
+	if m.Stolen > 0 {
+		text += fmt.Sprintf("; the host took %.0f %% of the nodes' core", 100*m.Stolen)
+	}
+	return text
 }
 
 func capital(s string) string {

@@ -25,7 +25,10 @@ type Overload struct {
 	Goodput float64 `json:"goodput"`
 	// Speed is that of the processor in the overload, relative to the measurements of the capacity. It is 0 if unknown.
 	Speed float64 `json:"speed"`
-	// Repeated says that the goodput missed its bound on a slower processor. A later overload of this name counts instead.
+	// Stolen is the share of the processor that the host of the virtual machine took. The worst three seconds in or after
+	// the overload count.
+	Stolen float64 `json:"stolen"`
+	// Repeated says that a bound was missed on a slower or stolen processor. A later overload of this name counts instead.
 	Repeated bool `json:"repeated,omitempty"`
 	// P99 belongs to receipts and RefusalP99 to refusals.
 	P99        time.Duration `json:"p99_ns"`
@@ -59,15 +62,19 @@ func (o *Overload) String() string {
 	if o.Speed > 0 {
 		text += fmt.Sprintf(". The processor had %.2f of the speed that it had for the capacity", o.Speed)
 	}
+	if o.Stolen > 0 {
+		text += fmt.Sprintf(". The host took up to %.2f of it for %d s", o.Stolen, stolenOver)
+	}
 	if o.Repeated {
-		text += ", so this overload was repeated"
+		text += ". So this overload was repeated"
 	}
 	return text
 }
 
-// saysNothing reports whether a slower processor may be the reason why the goodput has missed its bound.
+// saysNothing reports whether the machine may be the reason why the overload has missed a bound.
 func (o *Overload) saysNothing() bool {
-	return o.Goodput < leastGoodput && o.Speed > 0 && o.Speed < sameSpeed
+	low, late := o.Goodput < leastGoodput, o.Recovered == nil || *o.Recovered > calmWithin
+	return low && o.Speed > 0 && o.Speed < sameSpeed || (low || late) && o.Stolen > mostStolen
 }
 
 const (
@@ -75,6 +82,11 @@ const (
 	leastGoodput = 0.9
 	// sameSpeed is the least speed of the processor at which an overload counts. Below it the machine alone costs that tenth.
 	sameSpeed = 0.9
+	// mostStolen is the most that the host may take of the processor for stolenOver seconds. Three servers of CockroachDB
+	// and the refusals need two thirds of it, so a quarter less leaves little for punches.
+	mostStolen, stolenOver = 0.25, 3
+	// calmWithin is the bound of the recovery. Callers that were refused last come again within it.
+	calmWithin = 5 * time.Second
 	// mostOverloads bounds how often one overload is played. The last one counts at any speed.
 	mostOverloads = 3
 	// impatience is how long a caller at a gate looks at the screen.
@@ -93,10 +105,10 @@ type crowd struct {
 	companies []cluster.Company
 }
 
-// result is that of a load, with the speed of the nodes' processor in each second.
+// result is that of a load, with what the nodes' processor gave in each second.
 type result struct {
 	load.Result
-	speed []float64
+	supply []load.Supply
 }
 
 // measured is the punches that were acknowledged in a second, and the speed of the processor meanwhile.
@@ -108,11 +120,23 @@ func (r *result) between(from, to time.Duration) (m measured) {
 	for i := first; i < min(last, len(r.Series)); i++ {
 		m.rate += float64(r.Series[i].Acknowledged) / float64(last-first)
 	}
-	last = min(last, len(r.speed))
+	last = min(last, len(r.supply))
 	for i := first; i < last; i++ {
-		m.speed += r.speed[i] / float64(last-first)
+		m.speed += r.supply[i].Speed / float64(last-first)
 	}
 	return m
+}
+
+// stolenFrom returns Overload's Stolen for the time from a second on.
+func (r *result) stolenFrom(first int) (most float64) {
+	for i := first; i+stolenOver <= len(r.supply); i++ {
+		mean := 0.0
+		for _, s := range r.supply[i : i+stolenOver] {
+			mean += s.Stolen / stolenOver
+		}
+		most = max(most, mean)
+	}
+	return most
 }
 
 // send sends a load and returns its result. stress chooses the manners.
@@ -120,7 +144,7 @@ func (c *crowd) send(ctx context.Context, rate float64, duration time.Duration, 
 	stress.Client, stress.Impatience, stress.Presses = load.Plain, impatience, presses
 	state := c.target.environment.State()
 	running, end := context.WithCancel(ctx)
-	speed := c.target.processors.Speed(running)
+	supply := c.target.processors.Supply(running)
 	r, err := load.Run(ctx, load.Config{
 		Load: load.Load{
 			Rate: rate, Duration: duration, Steady: true, CrossRegion: 0.25, Seed: uint64(time.Now().UnixNano()), TotalTimeout: plainTimeout,
@@ -129,7 +153,7 @@ func (c *crowd) send(ctx context.Context, rate float64, duration time.Duration, 
 		Stress: stress, Entries: c.entries, Companies: c.companies, Journal: c.target.ledger, Processes: load.ProcessesOf(&state),
 	})
 	end()
-	return result{r, <-speed}, err
+	return result{r, <-supply}, err
 }
 
 // crowdInFlight leaves files for other connections where a process may have 20,000.
@@ -275,6 +299,7 @@ func overloadOf(r *result, from, to time.Duration, peak float64, capacity measur
 		o.P99, o.RefusalP99 = r.Phases[i].P99, r.Phases[i].RefusalP99
 	}
 	lead, end := int(overloadLead/time.Second), int((overloadLead+to)/time.Second)
+	o.Stolen = r.stolenFrom(lead)
 	if len(r.Series) >= end+lead {
 		o.Usual, o.Recovered = recovery(r.Series[:lead], r.Series[end:end+lead])
 	}

@@ -35,14 +35,21 @@ func TestRecovery(t *testing.T) {
 // TestOnlyAMissOnASlowerProcessorSaysNothing has a capacity of 100 punches a second at a speed of 1.
 func TestOnlyAMissOnASlowerProcessorSaysNothing(t *testing.T) {
 	for _, c := range []struct {
-		acknowledged int
-		speed        float64
-		want         bool
-	}{{80, 0.7, true}, {80, 0.95, false}, {80, 1.5, false}, {95, 0.7, false}, {80, 0, false}} {
+		acknowledged   int
+		speed, stolen  float64
+		recovers, want bool
+	}{
+		{80, 0.7, 0, true, true}, {80, 0.95, 0, true, false}, {80, 1.5, 0, true, false}, {95, 0.7, 0, true, false}, {80, 0, 0, true, false},
+		{80, 1, 0.4, true, true}, {80, 1, 0.2, true, false}, {95, 1, 0.4, true, false}, {95, 1, 0.4, false, true}, {95, 0.7, 0, false, false},
+	} {
 		var r result
 		lead := int(overloadLead / time.Second)
 		r.Series = append(make([]load.Second, lead), slices.Repeat([]load.Second{{Acknowledged: c.acknowledged}}, 10)...)
-		r.speed = append(slices.Repeat([]float64{9}, lead), slices.Repeat([]float64{c.speed}, 10)...)
+		if c.recovers {
+			r.Series = append(r.Series, make([]load.Second, lead)...)
+		}
+		r.supply = slices.Concat(slices.Repeat([]load.Supply{{Speed: 9, Stolen: 1}}, lead),
+			slices.Repeat([]load.Supply{{Speed: c.speed}}, 7), slices.Repeat([]load.Supply{{Speed: c.speed, Stolen: c.stolen}}, 3))
 		if o := overloadOf(&r, 0, 10*time.Second, 120, measured{rate: 100, speed: 1}); o.saysNothing() != c.want {
 			t.Errorf("%+v: goodput %.2f at a speed of %.2f says nothing: %t", c, o.Goodput, o.Speed, !c.want)
 		}

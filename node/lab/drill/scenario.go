@@ -132,7 +132,7 @@ func regionScenarios() []Scenario {
 			Name:   "stampede",
 			About:  "a region's whole load meets one of its nodes, then the region dies under overload; the callers have no manners",
 			Before: before, After: after,
-			Bounds: Bounds{Goodput: leastGoodput, Calm: 5 * second},
+			Bounds: Bounds{Goodput: leastGoodput, Calm: calmWithin},
 			inject: stampede, heal: endStampede,
 		},
 	}

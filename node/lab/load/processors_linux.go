@@ -44,29 +44,34 @@ func (p Processors) Split(others Processes) (bool, error) {
 	return true, errors.Join(pin(os.Getpid(), p.all[rest:]), others.Pin(p.all[:rest]...))
 }
 
-// Speed measures how fast the first processor of nodes and database is in each second, and sends the values when ctx
-// ends. Only their ratios have a meaning. A virtual machine can lose half of its speed to its neighbours.
-// Speed takes the processor time of a fixed work, so other processes of this machine do not count.
-func (p Processors) Speed(ctx context.Context) <-chan []float64 {
-	speed := make(chan []float64, 1)
+// Supply measures the first processor of nodes and database in each second, and sends the values when ctx ends. A virtual
+// machine can lose half of its speed to its neighbours, and its host can take the processor away.
+// The speed comes from the processor time of a fixed work, so other processes of this machine do not count.
+func (p Processors) Supply(ctx context.Context) <-chan []Supply {
+	supply := make(chan []Supply, 1)
 	go func() {
-		var bySecond, samples []float64
-		defer func() { speed <- bySecond }()
+		var bySecond []Supply
+		var samples []float64
+		defer func() { supply <- bySecond }()
 		runtime.LockOSThread() // never unlocked: the thread ends with the goroutine, and its pin with it
 		var set unix.CPUSet
 		set.Set(p.all[0])
 		if unix.SchedSetaffinity(0, &set) != nil {
 			return
 		}
+		stolen := Stolen(p.all[0])
 		for began := time.Now(); cluster.Pause(ctx, sampleEvery); {
 			samples = append(samples, sampleSpeed())
 			for time.Since(began) >= time.Duration(len(bySecond)+1)*time.Second {
-				bySecond = append(bySecond, slices.Sorted(slices.Values(samples))[len(samples)/2])
+				taken := min(time.Second, Stolen(p.all[0])-stolen)
+				stolen += taken
+				speed := slices.Sorted(slices.Values(samples))[len(samples)/2]
+				bySecond = append(bySecond, Supply{Speed: speed * (1 - taken.Seconds()), Stolen: taken.Seconds()})
 				samples = samples[len(samples)-1:]
 			}
 		}
 	}()
-	return speed
+	return supply
 }
 
 // sampleEvery gives a second enough samples for a median. A sample takes about 0.1 ms, a five-hundredth of this time.

@@ -13,9 +13,9 @@ func OwnProcessors() (Processors, error) { return Processors{}, nil }
 // Split reports that it did nothing.
 func (Processors) Split(Processes) (bool, error) { return false, nil }
 
-// Speed measures nothing here.
-func (Processors) Speed(context.Context) <-chan []float64 {
-	none := make(chan []float64)
+// Supply measures nothing here.
+func (Processors) Supply(context.Context) <-chan []Supply {
+	none := make(chan []Supply)
 	close(none)
 	return none
 }

@@ -11,6 +11,7 @@ import (
 	"runtime/metrics"
 	"slices"
 	"strconv"
+	"strings"
 	"syscall"
 	"time"
 
@@ -141,6 +142,30 @@ func readStats(wanted bool) processStats {
 		}
 	}
 	return stats
+}
+
+// Stolen returns for how long the host of this virtual machine has kept a processor from it, since the start. It is 0
+// where the system does not tell.
+func Stolen(processor int) time.Duration {
+	text, _ := os.ReadFile("/proc/stat") // empty where the system has no such file
+	return parseStolen(string(text), processor)
+}
+
+// parseStolen reads the column "steal" of proc_stat(5).
+func parseStolen(text string, processor int) time.Duration {
+	for line := range strings.Lines(text) {
+		if f := strings.Fields(line); len(f) > 8 && f[0] == "cpu"+strconv.Itoa(processor) {
+			ticks, _ := strconv.ParseInt(f[8], 10, 64) // 0 if it is no number
+			return time.Duration(ticks) * tick
+		}
+	}
+	return 0
+}
+
+// Supply is what a processor has given in one second.
+type Supply struct {
+	Speed  float64 // work in this second; only ratios have a meaning
+	Stolen float64 // share of the second that the host of the virtual machine took, 0 to 1
 }
 
 // tick is the unit of /proc/PID/stat. It is 100 per second on every Linux system.
