@@ -77,8 +77,9 @@ func pauseAfter(took time.Duration, share float64) time.Duration {
 
 // nextChunk keeps transactions shorter than longestWork. On a busy database a longer one delays punches for as long.
 // It halves a transaction that ended under high pressure, which the transaction itself may have caused.
-func nextChunk(chunk, folded int, took time.Duration, pressure float64) int {
-	next := chunk + leastChunk
+// It grows from what was folded, because a small transaction does not show that the database has room for a large one.
+func nextChunk(folded int, took time.Duration, pressure float64) int {
+	next := folded + leastChunk
 	if pressure > highPressure {
 		next = folded / 2
 	}

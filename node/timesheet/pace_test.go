@@ -39,7 +39,7 @@ func TestChunksFollowTheDatabase(t *testing.T) {
 		least, most int
 	}{{5 * time.Millisecond, 200, 264}, {time.Second, leastChunk, leastChunk}, {time.Millisecond, 512, 512}} {
 		for range 10 {
-			chunk = min(512, nextChunk(chunk, chunk, time.Duration(chunk)*c.each, 0))
+			chunk = min(512, nextChunk(chunk, time.Duration(chunk)*c.each, 0))
 		}
 		if chunk < c.least || chunk > c.most {
 			t.Errorf("%d employees in a transaction at %s each, want %d to %d", chunk, c.each, c.least, c.most)
@@ -49,9 +49,16 @@ func TestChunksFollowTheDatabase(t *testing.T) {
 
 func TestChunksShrinkUnderPressure(t *testing.T) {
 	for pressure, want := range map[float64]int{0.5: 512 + leastChunk, 1: 256} {
-		if got := nextChunk(512, 512, time.Millisecond, pressure); got != want {
+		if got := nextChunk(512, time.Millisecond, pressure); got != want {
 			t.Errorf("%d employees follow 512 at a pressure of %g, want %d", got, pressure, want)
 		}
+	}
+}
+
+// TestAQuietTimeEarnsNoLargeChunk holds that the first backlog of a rush does not reach the database as one transaction.
+func TestAQuietTimeEarnsNoLargeChunk(t *testing.T) {
+	if got := nextChunk(3, time.Millisecond, 0); got > 2*leastChunk {
+		t.Errorf("%d employees follow a transaction of 3", got)
 	}
 }
 

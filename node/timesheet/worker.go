@@ -35,7 +35,7 @@ const (
 
 // work folds what waits until ctx ends.
 func (w *worker) work(ctx context.Context) {
-	for chunk := w.f.cfg.MaxChunk; ctx.Err() == nil; {
+	for chunk := min(leastChunk, w.f.cfg.MaxChunk); ctx.Err() == nil; {
 		drains := w.f.drains()
 		if w.f.deps.Level() >= region.PunchesOnly {
 			if drains {
@@ -46,7 +46,7 @@ func (w *worker) work(ctx context.Context) {
 		}
 		due := w.f.deps.Clock().Add(-w.f.cfg.Linger)
 		if drains {
-			due = due.Add(2 * w.f.cfg.Linger) // at once
+			due, chunk = due.Add(2*w.f.cfg.Linger), w.f.cfg.MaxChunk // at once
 		}
 		touches, next := w.queue.take(due, chunk)
 		switch {
@@ -62,7 +62,7 @@ func (w *worker) work(ctx context.Context) {
 		began := time.Now()
 		w.foldOrRetry(ctx, touches)
 		if took := time.Since(began); !drains {
-			chunk = min(nextChunk(chunk, len(touches), took, w.pressed()), w.f.cfg.MaxChunk)
+			chunk = min(nextChunk(len(touches), took, w.pressed()), w.f.cfg.MaxChunk)
 			w.rest(ctx, took)
 		}
 	}
