@@ -168,7 +168,7 @@ func (b *Batcher) await(e *entry, outcome *punch.Outcome) {
 		outcome.Err = notConfirmed(context.Cause(e.item.Ctx))
 		if now := time.Now(); !e.outbox && now.Sub(e.queuedAt) > 2*b.cfg.MaxWait { // a caller who leaves at once says nothing about the home
 			b.mu.Lock()
-			b.window.abandoned = now
+			b.window.leave(now)
 			b.mu.Unlock()
 		}
 	}

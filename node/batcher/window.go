@@ -17,17 +17,21 @@ type window struct {
 	crowded    time.Time // since when total is above leastWindow
 	rate, best float64   // items that were answered in a second
 	quickest   minimum   // of the latest writes
-	abandoned  time.Time // when a caller had left a punch that took too long
+	left       float64   // callers who left a slow punch in a second
+	lastLeft   time.Time
+	abandoned  time.Time // when more than a few had left
 	last       time.Time // of the latest answer
 }
 
 const (
 	// leastWindow has room while callers stay. A statement costs CockroachDB as much as 60 rows.
 	leastWindow = 64
-	// strictWindow takes the place of leastWindow when a caller has left: the windows of all nodes together have held more
+	// strictWindow takes the place of leastWindow when callers have left: the windows of all nodes together have held more
 	// than the database writes in a caller's time. The window then widens by a constant factor each second for strictFor, or
 	// at once when writes are quick. strictFor is five times a caller's patience, so a window that is too wide shows early.
 	strictWindow, strictFor = 16, 10 * time.Second
+	// fewLeave is how many callers may leave for each answered punch. They waste less than the narrow window would refuse.
+	fewLeave = 0.1
 	// rateOver is the time over which the rate is smoothed. It has several writes, also of a busy database.
 	rateOver = time.Second
 	// slowFor is how long all writes must be slow before the window allows for it. Under overload some of so many are quick.
@@ -59,11 +63,21 @@ func (w *window) remove(e *entry) {
 
 func (w *window) answered(now time.Time, took time.Duration, items int) {
 	w.quickest.add(now, took, slowFor)
-	since := now.Sub(w.last).Seconds()
-	w.rate = w.rate*math.Exp(-since/rateOver.Seconds()) + float64(items)/rateOver.Seconds()
-	w.best = max(w.rate, w.best*math.Exp(-since/bestOver.Seconds()))
+	since := now.Sub(w.last)
+	w.rate = w.rate*fade(since, rateOver) + float64(items)/rateOver.Seconds()
+	w.best = max(w.rate, w.best*fade(since, bestOver))
 	w.last = now
 }
+
+// leave counts a caller who has left a slow punch.
+func (w *window) leave(now time.Time) {
+	w.left, w.lastLeft = w.left*fade(now.Sub(w.lastLeft), rateOver)+1/rateOver.Seconds(), now
+	if w.left > fewLeave*w.rate*fade(now.Sub(w.last), rateOver) {
+		w.abandoned = now
+	}
+}
+
+func fade(since, over time.Duration) float64 { return math.Exp(-since.Seconds() / over.Seconds()) }
 
 // full reports whether the window is full and the company has its share of it.
 func (w *window) full(now time.Time, company string, wait time.Duration) bool {

@@ -101,6 +101,29 @@ func TestTheWindowWidensWhileCallersStay(t *testing.T) {
 	})
 }
 
+// TestAFewCallersWhoLeaveDoNotNarrowTheWindow has a home that has answered 200 punches a second, in slow writes.
+func TestAFewCallersWhoLeaveDoNotNarrowTheWindow(t *testing.T) {
+	for _, c := range []struct {
+		left   int
+		silent time.Duration
+		narrow bool
+	}{{5, 0, false}, {40, 0, true}, {5, 3 * time.Second, true}} {
+		w, now := window{total: 1000}, time.Now()
+		for range 100 {
+			now = now.Add(100 * time.Millisecond)
+			w.answered(now, 600*time.Millisecond, 20)
+		}
+		now = now.Add(c.silent)
+		before := w.room(now, 300*time.Millisecond)
+		for range c.left {
+			w.leave(now)
+		}
+		if after := w.room(now, 300*time.Millisecond); (after < before) != c.narrow {
+			t.Errorf("%+v: the window went from %d to %d punches", c, before, after)
+		}
+	}
+}
+
 // TestTheWindowStaysNarrowForADatabaseThatHasBecomeSlow lets it fall from 3,000 to 100 rows a second. Its best rate then
 // allows far more than it writes in a caller's time.
 func TestTheWindowStaysNarrowForADatabaseThatHasBecomeSlow(t *testing.T) {
