@@ -91,7 +91,7 @@ func (c *degradeCommand) keeps(r *adminapi.Region, end time.Time) bool {
 
 // peakEnds returns for each region of the file when its present peaks end, or the zero time if none is under way.
 func peakEnds(path string, now time.Time) (map[string]time.Time, error) {
-	text, err := os.ReadFile(path) //nolint:gosec // the operator names the file
+	text, err := os.ReadFile(path)
 	if err != nil {
 		return nil, err
 	}
