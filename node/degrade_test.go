@@ -101,7 +101,7 @@ func TestAPeakPausesBackgroundWork(t *testing.T) {
 			return fmt.Sprintf(`{"zone":"Etc/UTC","days":["MON","TUE","WED","THU","FRI","SAT","SUN"],"from":%q,"to":%q}`,
 				now.Add(from).Format("15:04"), now.Add(to).Format("15:04"))
 		}
-		text := fmt.Sprintf(`{"peaks":{"eu-west":[%s,%s],"us-east":[%[1]s],"ap-south":[%[3]s],"atlantis":[]}}`,
+		text := fmt.Sprintf(`{"peaks":{"eu-west":[%s,%s],"us-east":[%[1]s],"ap-south":[%[3]s],"atlantis":[%[1]s]}}`,
 			peak(-time.Hour, 2*time.Hour), peak(-time.Hour, time.Hour), peak(time.Hour, 2*time.Hour))
 		if err := os.WriteFile(file, []byte(text), 0o600); err != nil {
 			t.Fatal(err)

@@ -68,10 +68,10 @@ func (c *degradeCommand) duringPeaks(ctx context.Context, client adminapi.Client
 	for _, name := range names {
 		i := slices.IndexFunc(status.Regions, func(r adminapi.Region) bool { return r.Name == name })
 		switch end := ends[name]; {
-		case i < 0:
-			err = errors.New("the cluster has no such region")
 		case end.IsZero():
 			_, err = fmt.Fprintf(out, "region %s has no peak now\n", name)
+		case i < 0:
+			err = errors.New("the cluster has no such region")
 		case c.keeps(&status.Regions[i], end):
 			_, err = fmt.Fprintf(out, "region %s keeps its level %d\n", name, status.Regions[i].Level)
 		default:
