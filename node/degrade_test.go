@@ -115,6 +115,9 @@ func TestAPeakPausesBackgroundWork(t *testing.T) {
 				}
 			}
 		}
+		if out, err := operate(t, n, auth.Operator, "degrade", "2", "--during="+file, "--region=eu-wets"); err == nil || !strings.Contains(out, "--region") {
+			t.Errorf("a misspelt region: %v, %q", err, out)
+		}
 		obeyed := func(want map[string]float64) {
 			for _, n := range w.cluster.Nodes() {
 				eventually(t, fmt.Sprint(n.Name, " obeys ", want), func() bool {

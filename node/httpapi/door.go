@@ -78,10 +78,15 @@ func (a *API) ask(class admission.Class, r *http.Request) (retryAfter time.Durat
 	if class != admission.Interactive {
 		return a.deps.Gate.Enter(class, a.deps.Auth.CompanyHint(bearer(r)), a.weight(class, r))
 	}
-	if r.ContentLength <= 0 || r.ContentLength > longestEarlyBody || !a.repeats.Active() || !a.early.TryAcquire(1) {
+	if r.ContentLength <= 0 || r.ContentLength > longestEarlyBody || !a.repeats.Active() {
 		return a.askForPunch(bearer(r), nil)
 	}
-	defer a.early.Release(1)
+	select {
+	case a.early <- struct{}{}:
+		defer func() { <-a.early }()
+	default:
+		return a.askForPunch(bearer(r), nil)
+	}
 	body, err := io.ReadAll(r.Body)
 	if err != nil { // the route must get the error too, or it would refuse half a body for good
 		r.Body = failedBody{err}

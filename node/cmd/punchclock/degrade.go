@@ -62,6 +62,9 @@ func (c *degradeCommand) duringPeaks(ctx context.Context, client adminapi.Client
 	}
 	names := slices.Sorted(maps.Keys(ends))
 	if c.Region != "" {
+		if !slices.Contains(names, c.Region) {
+			return fmt.Errorf("--region must be one of the file's regions %v, is %q", names, c.Region)
+		}
 		names = []string{c.Region}
 	}
 	var errs []error
