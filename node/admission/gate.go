@@ -15,8 +15,7 @@ type Class int
 
 // The classes, highest first.
 const (
-	Forwarded   Class = iota // an entry node has admitted the punch and has done half of its work
-	Interactive              // a person waits for the answer
+	Interactive Class = iota // a person waits for the answer
 	Stored                   // a device empties its outbox; no person waits
 	Read                     // reads about one employee, and what a manager changes
 	Board                    // reads about many employees: days, totals, sources, changes
@@ -25,12 +24,12 @@ const (
 )
 
 func (c Class) String() string {
-	return [...]string{"forwarded", "interactive", "stored", "read", "board", "export"}[c]
+	return [...]string{"interactive", "stored", "read", "board", "export"}[c]
 }
 
 // weights say how the classes that wait share the node. No class gets nothing: an outbox that never empties would be lost
 // pay as well.
-var weights = [classes]float64{Forwarded: 160, Interactive: 82, Stored: 10, Read: 5, Board: 2, Export: 1}
+var weights = [classes]float64{Interactive: 82, Stored: 10, Read: 5, Board: 2, Export: 1}
 
 // Config bounds a gate.
 type Config struct {
@@ -95,12 +94,23 @@ type waiter struct {
 	turn  chan time.Duration // gets 0, or the Retry-After of a refusal
 }
 
+// owed is a turn that forwarded punches have had in advance. No request waits for it.
+var owed = &waiter{n: 1}
+
 const (
 	// maxWaiting bounds the requests that wait, at about 20 kB each. It is the default number of connections.
 	maxWaiting = 20_000
 	// expiry is the wait, in MaxWait, after which a request is refused although it was queued. The node has stalled, or
 	// higher classes have come since. Its caller would otherwise leave while the punch is written.
 	expiry = 4
+	// forwardedPerTurn is how many forwarded punches count as one request. They share one call, and their entry node has
+	// verified and decoded them.
+	forwardedPerTurn = 4
+	// forwardedLine makes the name of the line in which a company's forwarded punches owe their turns. Behind the company's
+	// waiting requests they would owe them longer, and be refused after their entry node has done its work.
+	forwardedLine = "forwarded "
+	// owedWait is the part of MaxWait that the owed turns of a line may take. Their work delays all waiting requests.
+	owedWait = 0.5
 	// leastRounds may always wait. A quiet company comes after one request of each other company, and a slow node would
 	// refuse it for them.
 	leastRounds = 3
@@ -152,22 +162,56 @@ func (g *Gate) arrive(class Class, company string, n int) (turn <-chan time.Dura
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	now := g.tick()
-	g.recent.arrive(class, company)
-	if g.credit > 0 {
-		if g.admit(class, n, 0); g.credit <= 0 {
-			g.busySince, g.roundBegan = now, now
-			g.runner.Go(g.run)
-		}
+	g.recent.arrive(class, company, n)
+	switch {
+	case g.credit > 0:
+		g.admit(class, n, 0)
+		g.spend(now, n)
 		return nil, 0
-	}
-	if g.waiting >= maxWaiting || g.stands(now) && g.tooMany(now, g.before(class, company)) {
+	case g.waiting >= maxWaiting || g.stands(now) && g.tooMany(now, g.before(class, company)):
 		return nil, g.refuse(now, class, n)
 	}
 	w := &waiter{n: n, since: now, turn: make(chan time.Duration, 1)}
-	g.starts[class] = max(g.starts[class], g.virtual)
-	g.queues[class].Push(company, w, g.cost(n))
-	g.waiting++
+	g.push(class, company, w)
 	return w.turn, 0
+}
+
+// EnterForwarded asks for n punches of a company that another node has admitted. It never waits, because their call holds
+// punches of other companies too. They owe their turns instead, and a company that owes too many is refused.
+func (g *Gate) EnterForwarded(class Class, company string, n int) (retryAfter time.Duration, ok bool) {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	now := g.tick()
+	g.recent.arrive(class, company, n)
+	line := forwardedLine + company
+	// Owed turns pass in no time when their work is done, so the queues of a full node need not stand.
+	owing := g.queues[class].Of(line) >= g.cfg.Round && (g.stands(now) || g.overloaded(now))
+	if g.waiting >= maxWaiting || owing && g.tooMany(now, g.before(class, line)/owedWait) {
+		return g.refuse(now, class, n), false
+	}
+	g.countAdmitted(class, n, 0)
+	for ; n > 0; n -= forwardedPerTurn {
+		if g.credit > 0 {
+			g.spend(now, 1)
+		} else {
+			g.push(class, line, owed)
+		}
+	}
+	return 0, true
+}
+
+// spend takes n items from a round that is not used up.
+func (g *Gate) spend(now time.Time, n int) {
+	if g.credit -= g.cost(n); g.credit <= 0 {
+		g.busySince, g.roundBegan = now, now
+		g.runner.Go(g.run)
+	}
+}
+
+func (g *Gate) push(class Class, company string, w *waiter) {
+	g.starts[class] = max(g.starts[class], g.virtual)
+	g.queues[class].Push(company, w, g.cost(w.n))
+	g.waiting++
 }
 
 // Refuse counts n items that are refused because the database of this node's region is full. The node then counts as
@@ -176,7 +220,7 @@ func (g *Gate) Refuse(class Class, company string, n int) (retryAfter time.Durat
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	now := g.tick()
-	g.recent.arrive(class, company)
+	g.recent.arrive(class, company, n)
 	return g.refuse(now, class, n)
 }
 
@@ -270,8 +314,11 @@ func (g *Gate) nextRound(first bool) (full bool) {
 		w := g.queues[class].Pop()
 		g.virtual = g.starts[class]
 		g.starts[class] += float64(g.cost(w.n)) / weights[class]
-		g.admit(class, w.n, now.Sub(w.since))
-		w.turn <- 0
+		g.credit -= g.cost(w.n)
+		if w != owed {
+			g.admit(class, w.n, now.Sub(w.since))
+			w.turn <- 0
+		}
 	}
 	if g.waiting == 0 {
 		g.starts, g.virtual = [classes]float64{}, 0
@@ -282,7 +329,7 @@ func (g *Gate) nextRound(first bool) (full bool) {
 // expire refuses the next requests of each class while they have waited too long.
 func (g *Gate) expire(now time.Time) {
 	for class := range classes {
-		for q := &g.queues[class]; q.Len() > 0 && now.Sub(q.Next().since) > expiry*g.cfg.MaxWait; g.waiting-- {
+		for q := &g.queues[class]; q.Len() > 0 && q.Next() != owed && now.Sub(q.Next().since) > expiry*g.cfg.MaxWait; g.waiting-- {
 			w := q.Pop()
 			w.turn <- g.refuse(now, class, w.n)
 		}
@@ -303,13 +350,17 @@ func (g *Gate) nextClass() Class {
 	return next
 }
 
+// admit counts a request that enters. It makes room for new connections.
 func (g *Gate) admit(class Class, n int, waited time.Duration) {
-	g.credit -= g.cost(n)
 	share := connShare
 	if g.waste > 0 {
 		g.waste, share = g.waste-1, leastConnShare
 	}
 	g.conns = min(g.conns+share, 2*float64(g.cfg.Round))
+	g.countAdmitted(class, n, waited)
+}
+
+func (g *Gate) countAdmitted(class Class, n int, waited time.Duration) {
 	g.counts[class].Admitted += uint64(n)
 	g.recent.admitted += float64(n)
 	g.recent.waited += float64(n) * waited.Seconds()

@@ -151,6 +151,49 @@ func TestOneCompanyFloods(t *testing.T) {
 	})
 }
 
+// forward lets other nodes send a company's punches in 20 calls a second. It returns the share that has entered.
+func (s *station) forward(company string, rate float64, length time.Duration) (share float64) {
+	const every = 50 * time.Millisecond
+	n, calls := int(rate*every.Seconds()), length/every
+	for range calls {
+		if _, ok := s.EnterForwarded(Interactive, company, n); ok {
+			s.work(float64(n) / forwardedPerTurn)
+			share += 1 / float64(calls)
+		}
+		time.Sleep(every)
+	}
+	return share
+}
+
+// TestAFloodThroughOtherNodes forwards twice the work that the node can do. The other companies need most of the node.
+func TestAFloodThroughOtherNodes(t *testing.T) {
+	withStation(t, func(t *testing.T, s *station) {
+		var quiet float64
+		s.forward("flood", 2*forwardedPerTurn*capacity, time.Second) // its first calls enter as a burst
+		others := s.send(Interactive, "shop", 120, 0.6*capacity, 5*time.Second)
+		s.callers.Go(func() { quiet = s.forward("quiet", 80, 5*time.Second) })
+		flood := s.forward("flood", 2*forwardedPerTurn*capacity, 5*time.Second)
+		s.callers.Wait()
+		if len(others.refusals) > len(others.waits)/100 || quiet < 0.999 {
+			t.Errorf("%d punches of the others were refused, and %.2f of their forwarded ones entered", len(others.refusals), quiet)
+		}
+		if flood < 0.17 || flood > 0.25 || s.State().Largest != "flood" {
+			t.Errorf("%.2f of the flood entered, want the 0.19 that the others leave; %+v", flood, s.State())
+		}
+	})
+}
+
+// TestForwardedPunchesEnterUnderOverload holds that an overload wastes no work of entry nodes.
+func TestForwardedPunchesEnterUnderOverload(t *testing.T) {
+	withStation(t, func(t *testing.T, s *station) {
+		direct := s.send(Interactive, "acme", 1, 3*capacity, 5*time.Second)
+		forwarded := s.forward("acme0", capacity, 5*time.Second)
+		if s.callers.Wait(); forwarded < 0.999 || len(direct.refusals) == 0 {
+			t.Errorf("%.2f of the forwarded punches entered, and %d others were refused", forwarded, len(direct.refusals))
+		}
+	})
+}
+
 // TestClasses offers every class more than its share.
 func TestClasses(t *testing.T) {
 	withStation(t, func(t *testing.T, s *station) {

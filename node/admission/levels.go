@@ -13,7 +13,7 @@ import (
 // servedUpTo is the highest level of degradation at which a class is served. A class that is missing is served at level 0
 // only.
 var servedUpTo = map[Class]uint8{
-	Forwarded: region.PunchesOnly, Interactive: region.PunchesOnly, Stored: region.PunchesOnly,
+	Interactive: region.PunchesOnly, Stored: region.PunchesOnly,
 	Read: region.NoBackground, Board: region.NoBackground, Export: region.CachedBoards,
 }
 
@@ -125,7 +125,7 @@ func (l *Levels) look(now time.Time) {
 	l.busy.Store(state.Limit > 0 || state.Wait > l.deps.Target.Seconds())
 	// Stored punches do not count: a device that must wait with its outbox is no reason to refuse a person's reads. Reads do
 	// not count either, or refusing them would hold the level.
-	refused := state.Counts[Forwarded].Refused + state.Counts[Interactive].Refused
+	refused := state.Counts[Interactive].Refused
 	flooded := state.LargestShare > mostOfAll && state.LargestShare < allOfAll
 	if refused > l.refused && !flooded {
 		if now.Sub(l.last) > calmAfter {

@@ -67,7 +67,7 @@ func TestEveryClassHasALevel(t *testing.T) {
 		for level := range region.PunchesOnly + 1 {
 			s.degrade(level, int64(level)+1, 0)
 			for class, want := range map[Class]bool{
-				Forwarded: true, Interactive: true, Stored: true,
+				Interactive: true, Stored: true,
 				Read: level < region.PunchesOnly, Board: level < region.PunchesOnly, Export: level < region.NoBackground,
 			} {
 				wait, ok := s.Serves(class)

@@ -8,6 +8,9 @@ type Open struct{}
 // Enter admits.
 func (Open) Enter(Class, string, int) (time.Duration, bool) { return 0, true }
 
+// EnterForwarded admits.
+func (Open) EnterForwarded(Class, string, int) (time.Duration, bool) { return 0, true }
+
 // Serves serves every class.
 func (Open) Serves(Class) (time.Duration, bool) { return 0, true }
 

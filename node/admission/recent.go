@@ -30,17 +30,17 @@ type recent struct {
 
 func newRecent() recent { return recent{faded: time.Now(), seed: maphash.MakeSeed()} }
 
-func (r *recent) arrive(class Class, company string) {
+func (r *recent) arrive(class Class, company string, n int) {
 	if class != Interactive {
 		return
 	}
 	rate, hash := math.Inf(1), maphash.String(r.seed, company)
 	for i := range rows {
 		slot := &r.rates[i][hash%slots]
-		*slot++
+		*slot += float64(n)
 		rate, hash = min(rate, *slot), hash/slots
 	}
-	r.punches++
+	r.punches += float64(n)
 	if rate > r.largestRate || company == r.largest {
 		r.largest, r.largestRate = company, rate
 	}

@@ -160,7 +160,7 @@ func (c *Client) RecordBatch(
 	}
 	res, err := c.to(target{region, addr}).Record(ctx, req)
 	if connect.CodeOf(err) == connect.CodeResourceExhausted {
-		return nil, 0, punch.Retryable(punch.Overloaded, time.Second, "a node of the company's home region is full", err)
+		return nil, 0, errFull(time.Second, err)
 	}
 	if err != nil {
 		return nil, 0, fmt.Errorf("peer %s: %w", addr, err)

@@ -24,9 +24,9 @@ type Home interface {
 	RecordBatch(items []punch.Item) []punch.Outcome
 }
 
-// Gate decides whether a call may enter. Enter waits for the turn of its n items.
+// Gate decides whether n forwarded punches of a company may enter. It does not wait.
 type Gate interface {
-	Enter(class admission.Class, company string, n int) (retryAfter time.Duration, ok bool)
+	EnterForwarded(class admission.Class, company string, n int) (retryAfter time.Duration, ok bool)
 }
 
 // Deps are the parts that the handler calls.
@@ -90,8 +90,8 @@ func (h *handler) Record(ctx context.Context, req *peerpb.RecordRequest) (*peerp
 			}
 		}
 	}
-	// A full node refuses the whole call: one small answer tells the caller to leave this node alone for a moment.
-	if _, ok := h.gate.Enter(admission.Forwarded, "", len(req.GetItems())); !ok {
+	refused, all := h.enter(req.GetItems())
+	if all { // one small answer tells the caller to leave this node alone for a moment
 		return nil, connect.Errorf(connect.CodeResourceExhausted, "this node has more punches than it can carry")
 	}
 	var (
@@ -101,6 +101,9 @@ func (h *handler) Record(ctx context.Context, req *peerpb.RecordRequest) (*peerp
 		places  = make([]int, 0, len(req.GetItems())) // of items in results
 	)
 	for i, w := range req.GetItems() {
+		if results[i] = refused[lineOf(w)]; results[i] != nil {
+			continue
+		}
 		item, cancel := fromWire(ctx, w)
 		defer cancel()
 		item.Ctx, spans[i] = tracing.StartItem(item.Ctx, h.tracer, "peer.receive", trace.SpanKindServer)
@@ -117,6 +120,42 @@ func (h *handler) Record(ctx context.Context, req *peerpb.RecordRequest) (*peerp
 		results[places[j]] = h.finish(spans[places[j]], items[j].HomeRegion, &outcome)
 	}
 	return &peerpb.RecordResponse{Results: results, HandledMicros: time.Since(start).Microseconds()}, nil
+}
+
+// line is the place of a punch in the gate's queues.
+type line struct {
+	class   admission.Class
+	company string
+}
+
+func lineOf(w *peerpb.Item) line {
+	if w.GetOutbox() {
+		return line{admission.Stored, w.GetCompany()}
+	}
+	return line{admission.Interactive, w.GetCompany()}
+}
+
+// enter asks the gate for each line of a call. It returns the results of the refused lines, and whether no line entered.
+func (h *handler) enter(items []*peerpb.Item) (refused map[line]*peerpb.Result, all bool) {
+	counts := make(map[line]int)
+	for _, w := range items {
+		counts[lineOf(w)]++
+	}
+	for l, n := range counts {
+		retryAfter, ok := h.gate.EnterForwarded(l.class, l.company, n)
+		if ok {
+			continue
+		}
+		if refused == nil {
+			refused = make(map[line]*peerpb.Result)
+		}
+		refused[l] = resultToWire(&punch.Outcome{Err: errFull(retryAfter, nil)}, "")
+	}
+	return refused, len(refused) > 0 && len(refused) == len(counts)
+}
+
+func errFull(retryAfter time.Duration, cause error) error {
+	return punch.Retryable(punch.Overloaded, retryAfter, "a node of the company's home region is full", cause)
 }
 
 func (h *handler) finish(span trace.Span, home string, o *punch.Outcome) *peerpb.Result {

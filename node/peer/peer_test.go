@@ -7,9 +7,11 @@ import (
 	"net"
 	"net/http"
 	"net/http/httptest"
+	"slices"
 	"testing"
 	"time"
 
+	"connectrpc.com/connect/v2"
 	"go.opentelemetry.io/otel/trace"
 	tracenoop "go.opentelemetry.io/otel/trace/noop"
 	"go.uber.org/goleak"
@@ -131,6 +133,42 @@ func TestAFieldOfANewerReleaseIsNotDropped(t *testing.T) {
 		if refused := out.GetResults()[0].GetCode() == string(punch.Unavailable); refused == known || (recorded == 1) != known {
 			t.Errorf("field %d: %v, %d recorded; want it recorded: %t", field, out.GetResults()[0], recorded, known)
 		}
+	}
+}
+
+// fullFor is a gate that refuses some lines.
+type fullFor map[line]bool
+
+func (f fullFor) EnterForwarded(class admission.Class, company string, _ int) (time.Duration, bool) {
+	return 7 * time.Second, !f[line{class, company}]
+}
+
+func TestAFullNodeRefusesByCompanyAndClass(t *testing.T) {
+	var recorded []string
+	h := &handler{tracer: tracenoop.NewTracerProvider().Tracer(""), home: homeFunc(func(items []punch.Item) []punch.Outcome {
+		for i := range items {
+			recorded = append(recorded, items[i].Employee)
+		}
+		return make([]punch.Outcome, len(items))
+	})}
+	h.gate = fullFor{{admission.Interactive, "flood"}: true, {admission.Stored, "acme"}: true}
+	var items []*peerpb.Item
+	for _, employee := range []string{"flooder", "outbox", "anna"} {
+		item := anItem(t.Context(), employee)
+		items = append(items, toWire(&item, time.Now(), time.Now().Add(time.Second)))
+	}
+	items[0].Company, items[1].Outbox = "flood", true
+	out, err := h.Record(t.Context(), &peerpb.RecordRequest{Items: items})
+	if err != nil || !slices.Equal(recorded, []string{"anna"}) {
+		t.Fatalf("%v were recorded: %v", recorded, err)
+	}
+	for i, r := range out.GetResults() {
+		if refused := r.GetCode() == string(punch.Overloaded) && r.GetRetryAfterMicros() == 7e6; refused != (i < 2) {
+			t.Errorf("%s: %v", items[i].GetEmployee(), r)
+		}
+	}
+	if _, err := h.Record(t.Context(), &peerpb.RecordRequest{Items: items[:2]}); connect.CodeOf(err) != connect.CodeResourceExhausted {
+		t.Errorf("a call of which nothing enters: %v", err)
 	}
 }
 
