@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"math"
 	"slices"
 	"time"
 
@@ -15,9 +14,10 @@ import (
 
 const (
 	impatience = 2 * time.Second // how long a caller at a gate looks at the screen
-	// lead is the quiet time before and after an overload, and leadShare its rate relative to capacity.
+	// lead is the quiet time before and after an overload, and leadShare its rate relative to capacity. Near the capacity
+	// the p99 is above 250 ms without any overload, so no recovery could be seen.
 	lead      = 8 * time.Second
-	leadShare = 0.8
+	leadShare = 0.5
 	// maxInFlight holds the callers of five times the capacity of a fast machine, for as long as they wait. A process may
 	// have fewer files, and then fewer callers.
 	maxInFlight = 60_000
@@ -52,10 +52,9 @@ func (s *session) send(ctx context.Context, j *openJob) (load.Result, error) {
 	return result.Open, err
 }
 
-// capacity returns the most punches per second that six nodes acknowledge to impatient callers. The rate rises until a
-// step loses more than one punch of 100. Two more steps halve the distance between the last two rates. A step above the
-// capacity keeps the nodes busy until its last answer, so the acknowledged punches over the whole time are the capacity.
-// Later parts of a run use the value of an earlier part.
+// capacity returns the most punches per second that six nodes acknowledge to impatient callers. The offered rate rises
+// until the goodput no longer does. The best step was also a lucky one, so its rate is measured again, and the median
+// counts. Later parts of a run use the value of an earlier part.
 func (s *session) capacity(ctx context.Context) (float64, error) {
 	if s.found > 0 {
 		return s.found, nil
@@ -71,61 +70,50 @@ func (s *session) capacity(ctx context.Context) (float64, error) {
 	if err := s.folded(ctx); err != nil { // the days of these punches must not count against the first step
 		return 0, err
 	}
-	best, low, high := 0.0, 0.0, math.Inf(1)
-	rate := most.Closed.Rate() * firstStep
-	for step, halved := 0, 0; step < capacitySteps && halved <= capacityHalvings; step++ {
-		acknowledged, carried, err := s.capacityStep(ctx, rate)
+	var best, bestOffered float64
+	for rate, worse := most.Closed.Rate()*firstStep, 0; worse < worseSteps; rate *= stepUp {
+		goodput, err := s.capacityStep(ctx, rate)
 		if err != nil {
 			return 0, err
 		}
-		best = max(best, acknowledged)
-		if carried {
-			low = rate
-		} else {
-			high = rate
-		}
-		switch {
-		case math.IsInf(high, 1):
-			rate *= stepUp
-		case low == 0: // the closed loop was far too fast
-			rate /= stepUp
-		default:
-			rate = math.Sqrt(low * high)
-			halved++
+		if worse++; goodput > best*leastGain {
+			best, bestOffered, worse = goodput, rate, 0
 		}
 	}
-	if low == 0 || math.IsInf(high, 1) {
-		return 0, fmt.Errorf("capacity: not between the rates of %d steps; the last one was %.0f/s", capacitySteps, rate)
+	if best == 0 {
+		return 0, errors.New("capacity: no punch was acknowledged")
 	}
-	s.found = best
-	return best, nil
-}
-
-// capacityStep sends at one rate, and reports how many punches were acknowledged and whether the nodes carried them all.
-func (s *session) capacityStep(ctx context.Context, rate float64) (acknowledged float64, carried bool, err error) {
-	var r load.Result
-	for range 2 { // once more if the generator was late: the nodes may carry that rate
-		if r, err = s.send(ctx, s.open(rate, s.cmd.Step, load.Stress{})); err != nil {
-			return 0, false, err
-		}
-		if r.Void() == nil {
-			break
-		}
-		s.say("capacity: %.0f/s: %v", rate, r.Void())
-		if err := s.settle(ctx); err != nil {
-			return 0, false, err
+	again := make([]float64, s.cmd.Rounds)
+	for i := range again {
+		if again[i], err = s.capacityStep(ctx, bestOffered); err != nil {
+			return 0, err
 		}
 	}
-	carried = float64(r.Acknowledged) >= 0.99*float64(r.Sent) && r.Dropped == 0 && float64(r.Presses.Sent) <= 1.01*float64(r.Sent)
-	s.say("capacity: %.0f/s offered, %.0f/s acknowledged, p99 %s, carried: %t", rate, r.Rate, brief(r.Presses.AcknowledgedIn.P99), carried)
-	return r.Rate, carried, s.settle(ctx) // what the step left behind must not count against the next one
+	s.found = median(again)
+	return s.found, nil
 }
 
 const (
-	firstStep, stepUp = 0.6, 1.3
-	capacitySteps     = 14
-	capacityHalvings  = 2 // 7 % remain between a carried rate and one that is not
+	firstStep, stepUp = 0.6, 1.3 // of the closed loop's rate, and of the step before
+	// leastGain makes a step better than an earlier one. Below the capacity a step gains 30 %.
+	leastGain = 1.05
+	// worseSteps in a row end the search. One may be a stall of the database.
+	worseSteps = 2
 )
+
+// capacityStep returns the goodput at one offered rate. The load has the shape of an overload, so that the two compare.
+func (s *session) capacityStep(ctx context.Context, rate float64) (goodput float64, err error) {
+	r, err := s.send(ctx, s.open(leadShare*rate, lead/4, load.Stress{Overload: 1 / leadShare, For: s.cmd.Step}))
+	if err != nil {
+		return 0, err
+	}
+	if len(r.Phases) < 2 {
+		return 0, fmt.Errorf("a load with an overload has %d phases", len(r.Phases))
+	}
+	p := &r.Phases[1]
+	s.say("capacity: %.0f/s offered, %.0f/s acknowledged, p99 %s", rate, p.Acknowledged, brief(p.P99))
+	return p.Acknowledged, s.settle(ctx) // what the step left behind must not count against the next one
+}
 
 // settle waits until the nodes answer quickly again. Nodes that do not are replaced, so that the other steps of the part
 // can be measured.
