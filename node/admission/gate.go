@@ -103,14 +103,17 @@ const (
 	// expiry is the wait, in MaxWait, after which a request is refused although it was queued. The node has stalled, or
 	// higher classes have come since. Its caller would otherwise leave while the punch is written.
 	expiry = 4
-	// forwardedPerTurn is how many forwarded punches count as one request. They share one call, and their entry node has
-	// verified and decoded them.
+	// forwardedPerTurn is how many punches of one company in one call count as one request. Their entry node has verified
+	// and decoded them.
 	forwardedPerTurn = 4
 	// forwardedLine makes the name of the line in which a company's forwarded punches owe their turns. Behind the company's
 	// waiting requests they would owe them longer, and be refused after their entry node has done its work.
 	forwardedLine = "forwarded "
-	// owedWait is the part of MaxWait that the owed turns of a line may take. Their work delays all waiting requests.
-	owedWait = 0.5
+	// forwardedWait is the wait, in MaxWait, above which forwarded punches are refused. Requests are refused before them,
+	// because no entry node has done work for those.
+	forwardedWait = 2.0
+	// owingWait takes its place for a company that owes a whole round. Its work has delayed all waiting requests.
+	owingWait = 0.5
 	// leastRounds may always wait. A quiet company comes after one request of each other company, and a slow node would
 	// refuse it for them.
 	leastRounds = 3
@@ -177,19 +180,22 @@ func (g *Gate) arrive(class Class, company string, n int) (turn <-chan time.Dura
 }
 
 // EnterForwarded asks for n punches of a company that another node has admitted. It never waits, because their call holds
-// punches of other companies too. They owe their turns instead, and a company that owes too many is refused.
+// punches of other companies too. They owe their turns instead, and are refused while too many turns go before theirs.
 func (g *Gate) EnterForwarded(class Class, company string, n int) (retryAfter time.Duration, ok bool) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	now := g.tick()
 	g.recent.arrive(class, company, n)
-	line := forwardedLine + company
+	line, wait := forwardedLine+company, forwardedWait
+	if g.queues[class].Of(line) >= g.cfg.Round {
+		wait = owingWait
+	}
 	// Owed turns pass in no time when their work is done, so the queues of a full node need not stand.
-	owing := g.queues[class].Of(line) >= g.cfg.Round && (g.stands(now) || g.overloaded(now))
-	if g.waiting >= maxWaiting || owing && g.tooMany(now, g.before(class, line)/owedWait) {
+	if g.waiting >= maxWaiting || (g.stands(now) || g.overloaded(now)) && g.tooMany(now, g.before(class, line)/wait) {
 		return g.refuse(now, class, n), false
 	}
 	g.countAdmitted(class, n, 0)
+	g.allowConnections(leastConnShare * float64(n))
 	for ; n > 0; n -= forwardedPerTurn {
 		if g.credit > 0 {
 			g.spend(now, 1)
@@ -356,9 +362,11 @@ func (g *Gate) admit(class Class, n int, waited time.Duration) {
 	if g.waste > 0 {
 		g.waste, share = g.waste-1, leastConnShare
 	}
-	g.conns = min(g.conns+share, 2*float64(g.cfg.Round))
+	g.allowConnections(share)
 	g.countAdmitted(class, n, waited)
 }
+
+func (g *Gate) allowConnections(n float64) { g.conns = min(g.conns+n, 2*float64(g.cfg.Round)) }
 
 func (g *Gate) countAdmitted(class Class, n int, waited time.Duration) {
 	g.counts[class].Admitted += uint64(n)

@@ -183,6 +183,31 @@ func TestAFloodThroughOtherNodes(t *testing.T) {
 	})
 }
 
+// TestManySmallCompaniesThroughOtherNodes forwards three times the work that the node can do. No company owes much.
+func TestManySmallCompaniesThroughOtherNodes(t *testing.T) {
+	for _, class := range []Class{Interactive, Stored} {
+		withStation(t, func(t *testing.T, s *station) {
+			const seconds = 5
+			var people *crowd
+			if class == Stored {
+				people = s.send(Interactive, "shop", 1, 0.3*capacity, seconds*time.Second)
+			}
+			for i := range 3 * capacity * seconds {
+				if _, ok := s.EnterForwarded(class, fmt.Sprint(i), forwardedPerTurn); ok {
+					s.work(1)
+				}
+				time.Sleep(time.Second / (3 * capacity))
+			}
+			if ahead := s.work(0); ahead > expiry*maxWait || s.State().Counts[class].Admitted < 0.6*forwardedPerTurn*capacity*seconds {
+				t.Errorf("%s: work for %s has entered in advance; %+v", class, ahead, s.State().Counts[class])
+			}
+			if s.callers.Wait(); people != nil && len(people.refusals) > len(people.waits)/10 {
+				t.Errorf("%d people were refused for outboxes, and %d entered", len(people.refusals), len(people.waits))
+			}
+		})
+	}
+}
+
 // TestForwardedPunchesEnterUnderOverload holds that an overload wastes no work of entry nodes.
 func TestForwardedPunchesEnterUnderOverload(t *testing.T) {
 	withStation(t, func(t *testing.T, s *station) {

@@ -105,14 +105,16 @@ func (f *forwarder) call(
 		return places, failed
 	}
 	scatter(outcomes, places, results)
+	full := 0
 	for _, i := range places {
-		// The next candidate may reach the database. Overloaded is about the home's database, which is the same for every
-		// candidate: to ask each of them would multiply the overload.
-		if punch.CodeOf(outcomes[i].Err) == punch.Unavailable {
+		if code := punch.CodeOf(outcomes[i].Err); code == punch.Unavailable { // the next candidate may reach the database
 			left = append(left, i)
+		} else if code == punch.Overloaded { // to ask further nodes would multiply the overload
+			full++
 		}
 	}
-	d.metrics.countForwarded(ctx, f.home, "done", len(places)-len(left))
+	d.metrics.countForwarded(ctx, f.home, "done", len(places)-len(left)-full)
+	d.metrics.countForwarded(ctx, f.home, "full", full)
 	d.metrics.countForwarded(ctx, f.home, "retried", len(left))
 	now := time.Now()
 	slow := d.breakers.recordAnswer(c.Node, answer{home: c.Region, at: now, took: now.Sub(began)})
