@@ -70,49 +70,71 @@ func (s *session) capacity(ctx context.Context) (float64, error) {
 	if err := s.folded(ctx); err != nil { // the days of these punches must not count against the first step
 		return 0, err
 	}
-	var best, bestOffered float64
-	for rate, worse := most.Closed.Rate()*firstStep, 0; worse < worseSteps; rate *= stepUp {
-		goodput, err := s.capacityStep(ctx, rate)
-		if err != nil {
-			return 0, err
-		}
-		if worse++; goodput > best*leastGain {
-			best, bestOffered, worse = goodput, rate, 0
-		}
-	}
-	if best == 0 {
-		return 0, errors.New("capacity: no punch was acknowledged")
+	offered, err := s.bestRate(ctx, most.Closed.Rate()*firstStep)
+	if err != nil {
+		return 0, err
 	}
 	again := make([]float64, s.cmd.Rounds)
 	for i := range again {
-		if again[i], err = s.capacityStep(ctx, bestOffered); err != nil {
+		var r load.Result
+		if r, err = s.capacityStep(ctx, offered); err != nil {
 			return 0, err
 		}
+		if err := r.Void(); err != nil { // a capacity that is too low would flatter all ratios
+			return 0, fmt.Errorf("capacity: %w", err)
+		}
+		again[i] = r.Phases[1].Acknowledged
 	}
 	s.found = median(again)
 	return s.found, nil
 }
 
+// bestRate returns the offered rate with the highest goodput.
+func (s *session) bestRate(ctx context.Context, rate float64) (offered float64, err error) {
+	for best, worse, step := 0.0, 0, 0; worse < worseSteps; step++ {
+		if step == capacitySteps {
+			return 0, fmt.Errorf("capacity: not found in %d steps; the last one was %.0f/s", step, rate)
+		}
+		r, err := s.capacityStep(ctx, rate)
+		if err != nil {
+			return 0, err
+		}
+		switch goodput := r.Phases[1].Acknowledged; {
+		case best == 0 && goodput < carried*rate: // the search must begin below the capacity
+			rate /= stepUp
+		case goodput > best:
+			best, offered, worse, rate = goodput, rate, 0, rate*stepUp
+		default:
+			worse, rate = worse+1, rate*stepUp
+		}
+	}
+	return offered, nil
+}
+
 const (
 	firstStep, stepUp = 0.6, 1.3 // of the closed loop's rate, and of the step before
-	// leastGain makes a step better than an earlier one. Below the capacity a step gains 30 %.
-	leastGain = 1.05
-	// worseSteps in a row end the search. One may be a stall of the database.
-	worseSteps = 2
+	carried           = 0.95     // of the offered rate; random arrivals differ from it by less
+	worseSteps        = 2        // in a row end the search; one may be a stall of the database
+	capacitySteps     = 14       // span a factor of 30
 )
 
-// capacityStep returns the goodput at one offered rate. The load has the shape of an overload, so that the two compare.
-func (s *session) capacityStep(ctx context.Context, rate float64) (goodput float64, err error) {
-	r, err := s.send(ctx, s.open(leadShare*rate, lead/4, load.Stress{Overload: 1 / leadShare, For: s.cmd.Step}))
-	if err != nil {
-		return 0, err
+// capacityStep sends at one rate, which is that of the result's second phase. The load has the shape of an overload, so
+// that the two compare.
+func (s *session) capacityStep(ctx context.Context, rate float64) (r load.Result, err error) {
+	for range 3 { // again if the generator was late: the nodes may carry that rate
+		if r, err = s.send(ctx, s.open(leadShare*rate, lead/4, load.Stress{Overload: 1 / leadShare, For: s.cmd.Step})); err != nil {
+			return r, err
+		}
+		if len(r.Phases) < 2 {
+			return r, fmt.Errorf("a load with an overload has %d phases", len(r.Phases))
+		}
+		p := &r.Phases[1]
+		s.say("capacity: %.0f/s offered, %.0f/s acknowledged, p99 %s, void: %t", rate, p.Acknowledged, brief(p.P99), r.Void() != nil)
+		if err = s.settle(ctx); err != nil || r.Void() == nil { // what the step left behind must not count against the next one
+			break
+		}
 	}
-	if len(r.Phases) < 2 {
-		return 0, fmt.Errorf("a load with an overload has %d phases", len(r.Phases))
-	}
-	p := &r.Phases[1]
-	s.say("capacity: %.0f/s offered, %.0f/s acknowledged, p99 %s", rate, p.Acknowledged, brief(p.P99))
-	return p.Acknowledged, s.settle(ctx) // what the step left behind must not count against the next one
+	return r, err
 }
 
 // settle waits until the nodes answer quickly again. Nodes that do not are replaced, so that the other steps of the part
