@@ -204,6 +204,9 @@ func (s *session) runPart(ctx context.Context, p part, deadline time.Time) error
 	if err != nil && limited.Err() != nil {
 		err = fmt.Errorf("the part was ended after %s: %w", time.Since(run.When).Round(time.Second), err)
 	}
+	if _, ended := cpuOf(s.databasePIDs()...); ended != nil { // the other servers go on, and would give other figures
+		err = errors.Join(err, fmt.Errorf("a server of the database has ended: %w", ended))
+	}
 	if err == nil {
 		s.explain(limited, p.name, &run)
 	}

@@ -59,8 +59,11 @@ func (c *Command) start(ctx context.Context, engine string, progress io.Writer) 
 	s.results.Version = s.env.Database.Version
 	if engine == cluster.Cockroach {
 		// It would count the rows all the time, because tables that began empty double in seconds. Its own metrics over time
-		// cost little on three machines, and much on a share of one core.
-		for _, setting := range []string{"sql.stats.automatic_collection", "timeseries.storage", "kv.timeseries_maintenance_queue"} {
+		// cost little on three machines, and much on a share of one core. A server that the part "memory" freezes during a
+		// write would take that for a stalled disk, and exit.
+		for _, setting := range []string{
+			"sql.stats.automatic_collection", "timeseries.storage", "kv.timeseries_maintenance_queue", "storage.max_sync_duration.fatal",
+		} {
 			err = errors.Join(err, s.exec(ctx, "SET CLUSTER SETTING "+setting+".enabled = false"))
 		}
 	}
