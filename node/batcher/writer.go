@@ -24,7 +24,11 @@ func (b *Batcher) early() time.Duration {
 	if b.queue.len() >= b.cfg.MaxBatchItems {
 		return 0
 	}
-	return time.Until(b.began.Add(b.pace.spacing(b.queue.len(), b.cfg.MaxSpacing)))
+	spacing := b.pace.spacing(b.queue.len(), b.cfg.MaxSpacing)
+	if !b.latest.IsZero() && b.pace.late(time.Since(b.latest)) {
+		spacing = max(spacing, b.cfg.MaxHold)
+	}
+	return time.Until(b.began.Add(spacing))
 }
 
 // startSpaced starts a writer for items that have just come. While a write has just begun, it starts the writer later:
@@ -39,10 +43,11 @@ func (b *Batcher) startSpaced() {
 
 // startWriterIn needs no owner: while an item waits there is a writer, and Close waits for the writers. The lock is held.
 func (b *Batcher) startWriterIn(wait time.Duration) {
-	if b.later {
+	due := time.Now().Add(wait)
+	if !b.due.IsZero() && due.After(b.due.Add(-time.Millisecond)) { // the timer is not moved for each item
 		return
 	}
-	b.later = true
+	b.due = due
 	if b.timer != nil {
 		b.timer.Reset(wait)
 		return
@@ -50,7 +55,7 @@ func (b *Batcher) startWriterIn(wait time.Duration) {
 	b.timer = time.AfterFunc(wait, func() {
 		b.mu.Lock()
 		defer b.mu.Unlock()
-		b.later = false
+		b.due = time.Time{}
 		if b.queue.len() > 0 {
 			b.startSpaced() // another write may have begun meanwhile
 		}
@@ -167,7 +172,7 @@ func (b *Batcher) write(batch []*entry) {
 	took := time.Since(start)
 	b.metrics.write.Record(ctx, took.Seconds(), b.metrics.attrs)
 	b.metrics.size.Record(ctx, int64(len(batch)), b.metrics.attrs)
-	b.writeFinished(took, batch, succeeded)
+	b.writeFinished(start, took, batch, succeeded)
 }
 
 // callWriter turns a panic of the writer into Unavailable for its batch. Otherwise the panic would end the process, with
@@ -207,14 +212,18 @@ func (b *Batcher) writeStarted() time.Time {
 	defer b.mu.Unlock()
 	now := time.Now()
 	b.breaker.writeStarted(now)
+	b.latest = now
 	return now
 }
 
-func (b *Batcher) writeFinished(took time.Duration, batch []*entry, succeeded bool) {
+func (b *Batcher) writeFinished(start time.Time, took time.Duration, batch []*entry, succeeded bool) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	now := time.Now()
 	b.breaker.writeFinished(now, succeeded)
+	if b.latest.Equal(start) {
+		b.latest = time.Time{}
+	}
 	for _, e := range batch {
 		b.window.remove(e)
 	}

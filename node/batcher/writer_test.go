@@ -259,3 +259,42 @@ func TestABusyDatabaseGetsFewerWrites(t *testing.T) {
 		})
 	}
 }
+
+// TestALateWriteKeepsTheNextOneBack has a database whose second write is slow. A punch comes every 10 ms.
+func TestALateWriteKeepsTheNextOneBack(t *testing.T) {
+	const quick, hold = 2 * time.Millisecond, time.Second
+	for name, c := range map[string]struct{ slow, wantPause time.Duration }{
+		"until its end":          {slow: 600 * time.Millisecond, wantPause: 600 * time.Millisecond},
+		"only once, if it hangs": {slow: 5 * time.Second, wantPause: hold},
+	} {
+		t.Run(name, func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
+				var mu sync.Mutex // guards starts
+				var starts []time.Time
+				cfg := Config{MaxBatchItems: 512, MaxWrites: 4, MaxHold: hold}
+				b := mustBatcher(t, cfg, writerFunc(func(ctx context.Context, items []punch.Item) []punch.Outcome {
+					took := quick
+					mu.Lock()
+					if starts = append(starts, time.Now()); len(starts) == 2 {
+						took = c.slow
+					}
+					mu.Unlock()
+					time.Sleep(took)
+					return record(ctx, items)
+				}))
+				var people crowd
+				people.arrive(t, b, "acme", 100, 4*time.Second, false)
+				people.callers.Wait()
+				mustClose(t, b)
+				if pause := starts[2].Sub(starts[1]); pause != c.wantPause {
+					t.Errorf("the third write began %s after the slow one, want %s", pause, c.wantPause)
+				}
+				for i := 3; i < len(starts); i++ {
+					if pause := starts[i].Sub(starts[i-1]); pause > hold/4 {
+						t.Errorf("write %d began %s after the one before, which was quick", i+1, pause)
+					}
+				}
+			})
+		})
+	}
+}
