@@ -96,7 +96,6 @@ var mayImport = map[string][]string{
 	"tracing/monitoring": {},
 
 	"terraform":                   {},
-	"terraform/testing/awsschema": {},
 
 	// A module of its own.
 	"scripts/release":       {},
