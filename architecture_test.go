@@ -95,7 +95,7 @@ var mayImport = map[string][]string{
 	"tracing":            {},
 	"tracing/monitoring": {},
 
-	"terraform":                   {},
+	"terraform": {},
 
 	// A module of its own.
 	"scripts/release":       {},
