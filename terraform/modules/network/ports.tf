@@ -19,7 +19,7 @@ locals {
     "nodes call nodes"                      = { from = "nodes", to = "nodes", port = 7400, protocol = "tcp", regions = true }
     "nodes gossip"                          = { from = "nodes", to = "nodes", port = 7946, protocol = "tcp", regions = true }
     "nodes gossip by datagram"              = { from = "nodes", to = "nodes", port = 7946, protocol = "udp", regions = true }
-    "nodes join by the seeds' name"         = { from = "nodes", to = "internal", port = 7946, protocol = "tcp", regions = true }
+    "nodes join through the seeds"          = { from = "nodes", to = "internal", port = 7946, protocol = "tcp", regions = true }
     "internal balancer reaches the seeds"   = { from = "internal", to = "nodes", port = 7946, protocol = "tcp" }
     "nodes speak SQL"                       = { from = "nodes", to = "database", port = 26257, protocol = "tcp", regions = true }
     "databases speak to each other"         = { from = "database", to = "database", port = 26257, protocol = "tcp", regions = true }
@@ -36,8 +36,13 @@ locals {
     "collector reaches AWS and trace store" = { from = "collector", to = local.internet, port = 443, protocol = "tcp" }
   })
   own_database = { for cidr in compact([var.database_cidr]) : "nodes reach a database of your own" => { from = "nodes", to = cidr, port = 26257, protocol = "tcp" } }
-  ingress      = { for why, o in local.open : why => o if contains(keys(local.groups), o.to) }
-  egress       = { for why, o in local.open : why => o if contains(keys(local.groups), o.from) }
+
+  # EC2 refuses a rule that differs from another only in its description. Lines with regions = true can result in the
+  # same rule, because the deployment's addresses replace their other end. Such lines share a rule that names them all.
+  inbound  = { for why, o in local.open : "${o.to} ${o.protocol} ${o.port} ${try(o.regions, false) ? local.deployment : o.from}" => why... if contains(keys(local.groups), o.to) }
+  outbound = { for why, o in local.open : "${o.from} ${o.protocol} ${o.port} ${try(o.regions, false) ? local.deployment : o.to}" => why... if contains(keys(local.groups), o.from) }
+  ingress  = { for whys in local.inbound : whys[0] => merge(local.open[whys[0]], { description = join("; ", whys) }) }
+  egress   = { for whys in local.outbound : whys[0] => merge(local.open[whys[0]], { description = join("; ", whys) }) }
 }
 
 resource "aws_security_group" "main" {
@@ -51,7 +56,7 @@ resource "aws_security_group" "main" {
 resource "aws_vpc_security_group_ingress_rule" "open" {
   for_each                     = local.ingress
   security_group_id            = aws_security_group.main[each.value.to].id
-  description                  = each.key
+  description                  = each.value.description
   ip_protocol                  = each.value.protocol
   from_port                    = each.value.port
   to_port                      = each.value.port
@@ -62,7 +67,7 @@ resource "aws_vpc_security_group_ingress_rule" "open" {
 resource "aws_vpc_security_group_egress_rule" "open" {
   for_each                     = local.egress
   security_group_id            = aws_security_group.main[each.value.from].id
-  description                  = each.key
+  description                  = each.value.description
   ip_protocol                  = each.value.protocol
   from_port                    = each.value.port
   to_port                      = each.value.port

@@ -126,8 +126,8 @@ run "exactly_the_ports_that_exist" {
     error_message = "only the public port may be open to the world, open are ${jsonencode([for why, r in aws_vpc_security_group_ingress_rule.open : why if r.cidr_ipv4 == "0.0.0.0/0"])}"
   }
   assert {
-    condition     = length(aws_vpc_security_group_ingress_rule.open) == 18 && length(aws_vpc_security_group_egress_rule.open) == 20
-    error_message = "${length(aws_vpc_security_group_ingress_rule.open)} rules in, ${length(aws_vpc_security_group_egress_rule.open)} out: each line of ports.tf is one at each end that is ours"
+    condition     = length(aws_vpc_security_group_ingress_rule.open) == 17 && length(aws_vpc_security_group_egress_rule.open) == 19
+    error_message = "${length(aws_vpc_security_group_ingress_rule.open)} rules in, ${length(aws_vpc_security_group_egress_rule.open)} out: each line of ports.tf is one at each end that is ours, unless two lines share it"
   }
 }
 
