@@ -110,7 +110,8 @@ resource "aws_iam_role_policy" "replication" {
       { Effect = "Allow", Action = ["s3:GetObjectVersionForReplication", "s3:GetObjectVersionTagging"], Resource = "${aws_s3_bucket.main["artifacts ${local.primary}"].arn}/*" },
       { Effect = "Allow", Action = ["s3:ReplicateObject", "s3:ReplicateTags"], Resource = [for r in local.others : "${aws_s3_bucket.main["artifacts ${r}"].arn}/*"] },
       { Effect = "Allow", Action = "kms:Decrypt", Resource = local.keys[local.primary] },
-      { Effect = "Allow", Action = "kms:Encrypt", Resource = [for r in local.others : local.keys[r]] },
+      # With a bucket key at the destination, S3 also generates and decrypts data keys there.
+      { Effect = "Allow", Action = ["kms:Encrypt", "kms:Decrypt", "kms:GenerateDataKey"], Resource = [for r in local.others : local.keys[r]] },
     ]
   })
 }

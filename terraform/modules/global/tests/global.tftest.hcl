@@ -108,8 +108,9 @@ run "buckets" {
   }
   assert {
     condition = [for s in jsondecode(aws_iam_role_policy.replication[0].policy).Statement : s.Action] == [
-      ["s3:GetReplicationConfiguration", "s3:ListBucket"], ["s3:GetObjectVersionForReplication", "s3:GetObjectVersionTagging"], ["s3:ReplicateObject", "s3:ReplicateTags"], "kms:Decrypt", "kms:Encrypt",
-    ] && [for s in jsondecode(aws_iam_role_policy.replication[0].policy).Statement : s.Resource if s.Action == "kms:Encrypt"][0] == [output.keys["ap-south-1"], output.keys["eu-west-1"]]
+      ["s3:GetReplicationConfiguration", "s3:ListBucket"], ["s3:GetObjectVersionForReplication", "s3:GetObjectVersionTagging"], ["s3:ReplicateObject", "s3:ReplicateTags"], "kms:Decrypt",
+      ["kms:Encrypt", "kms:Decrypt", "kms:GenerateDataKey"],
+    ] && jsondecode(aws_iam_role_policy.replication[0].policy).Statement[4].Resource == [output.keys["ap-south-1"], output.keys["eu-west-1"]]
     error_message = "who replicates reads here and writes there: ${aws_iam_role_policy.replication[0].policy}"
   }
   assert {
