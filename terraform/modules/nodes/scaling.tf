@@ -39,21 +39,31 @@ locals {
 
   # Actions that differ only in their day are one action.
   actions = { for m in distinct([for m in local.kept : merge(m, { after = 0 })]) :
-    format("%02d%02d %s: %d", floor(m.at % 1440 / 60), m.at % 60, m.zone, m.nodes) => m...
+    format("peak-%02d%02d-%s-%d", floor(m.at % 1440 / 60), m.at % 60, replace(m.zone, "/[^A-Za-z0-9]/", "-"), m.nodes) => m...
   }
+
+  # In the form of the Auto Scaling API. No action sets a desired capacity: above the minimum, the load decides.
+  schedule = [for name, moments in local.actions : {
+    ScheduledActionName = name
+    Recurrence = format("%d %d * * %s", moments[0].at % 60, floor(moments[0].at % 1440 / 60), join(",", [
+      for i, d in local.days : d if contains([for m in moments : floor(m.at / 1440)], i)
+    ]))
+    TimeZone = moments[0].zone
+    MinSize  = moments[0].nodes
+    MaxSize  = var.size.most
+  }]
 }
 
-resource "aws_autoscaling_schedule" "peak" {
-  for_each               = local.actions
-  autoscaling_group_name = aws_autoscaling_group.node.name
-  scheduled_action_name  = each.key
-  recurrence = format("%d %d * * %s", each.value[0].at % 60, floor(each.value[0].at % 1440 / 60), join(",", [
-    for i, d in local.days : d if contains([for m in each.value : floor(m.at / 1440)], i)
-  ]))
-  time_zone        = each.value[0].zone
-  min_size         = each.value[0].nodes
-  max_size         = var.size.most
-  desired_capacity = -1 # at least min_size: the load decides about more, and takes it back
+# Terraform would create aws_autoscaling_schedule resources in parallel, which AWS refuses at random with AlreadyExists.
+# So a script writes the actions in batches. A plan shows changes of the peaks, but not an action that was edited or
+# deleted by hand. The next release repairs such drift, and so does -replace of this resource.
+resource "terraform_data" "schedule" {
+  triggers_replace = { actions = local.schedule, group = aws_autoscaling_group.node.arn, release = var.release.version }
+
+  provisioner "local-exec" {
+    command     = "${path.module}/files/schedule-peaks"
+    environment = { REGION = var.name, GROUP = aws_autoscaling_group.node.name, ACTIONS = jsonencode(local.schedule) }
+  }
 }
 
 # For load that was not foreseen. The target is half: the other half is for the load of a zone or a

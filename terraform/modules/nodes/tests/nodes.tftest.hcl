@@ -96,7 +96,7 @@ run "another_least_takes_no_node_away_by_day" {
     size = { least = 2, most = 12 }
   }
   assert {
-    condition     = aws_autoscaling_group.node.min_size == 3 && min([for s in aws_autoscaling_schedule.peak : s.min_size]...) == 2
+    condition     = aws_autoscaling_group.node.min_size == 3 && min([for s in terraform_data.schedule.triggers_replace.actions : s.MinSize]...) == 2
     error_message = "the clock sets the least, not an apply in the middle of a peak"
   }
 }
@@ -172,13 +172,13 @@ run "names_of_the_longest_region_and_deployment_fit" {
 
 run "a_peak_raises_and_gives_back" {
   assert {
-    condition = toset([for s in aws_autoscaling_schedule.peak : "${s.recurrence} ${s.time_zone} ${s.min_size}"]) == toset([
+    condition = toset([for s in terraform_data.schedule.triggers_replace.actions : "${s.Recurrence} ${s.TimeZone} ${s.MinSize}"]) == toset([
       "45 7 * * MON,TUE,WED,THU,FRI Europe/Berlin 6", "0 10 * * MON,TUE,WED,THU,FRI Europe/Berlin 3",
     ])
-    error_message = "the actions are ${jsonencode([for s in aws_autoscaling_schedule.peak : "${s.recurrence} ${s.time_zone} ${s.min_size}"])}"
+    error_message = "the actions are ${jsonencode([for s in terraform_data.schedule.triggers_replace.actions : "${s.Recurrence} ${s.TimeZone} ${s.MinSize}"])}"
   }
   assert {
-    condition     = alltrue([for s in aws_autoscaling_schedule.peak : s.desired_capacity == -1 && s.max_size == 12 && s.autoscaling_group_name == aws_autoscaling_group.node.name])
+    condition     = alltrue([for s in terraform_data.schedule.triggers_replace.actions : !can(s.DesiredCapacity) && s.MaxSize == 12])
     error_message = "the clock sets what there is at least; a desired capacity would take nodes away in the middle of a rush"
   }
   assert {
@@ -196,11 +196,11 @@ run "several_peaks_a_day_and_one_over_midnight" {
     ]
   }
   assert {
-    condition = toset([for s in aws_autoscaling_schedule.peak : "${s.recurrence} ${s.time_zone} ${s.min_size}"]) == toset([
+    condition = toset([for s in terraform_data.schedule.triggers_replace.actions : "${s.Recurrence} ${s.TimeZone} ${s.MinSize}"]) == toset([
       "45 7 * * MON,FRI Europe/Berlin 6", "0 10 * * MON,FRI Europe/Berlin 3", "30 16 * * MON Europe/Berlin 4", "0 18 * * MON Europe/Berlin 3",
       "30 21 * * SUN Europe/Berlin 5", "15 0 * * MON Europe/Berlin 3",
     ])
-    error_message = "the actions are ${jsonencode([for s in aws_autoscaling_schedule.peak : "${s.recurrence} ${s.time_zone} ${s.min_size}"])}"
+    error_message = "the actions are ${jsonencode([for s in terraform_data.schedule.triggers_replace.actions : "${s.Recurrence} ${s.TimeZone} ${s.MinSize}"])}"
   }
 }
 
@@ -214,10 +214,10 @@ run "overlapping_peaks" {
     ]
   }
   assert {
-    condition = toset([for s in aws_autoscaling_schedule.peak : "${s.recurrence} ${s.min_size}"]) == toset([
+    condition = toset([for s in terraform_data.schedule.triggers_replace.actions : "${s.Recurrence} ${s.MinSize}"]) == toset([
       "45 7 * * TUE 8", "0 9 * * TUE 8", "0 10 * * TUE 4", "0 11 * * TUE 3",
     ])
-    error_message = "the actions are ${jsonencode([for s in aws_autoscaling_schedule.peak : "${s.recurrence} ${s.min_size}"])}"
+    error_message = "the actions are ${jsonencode([for s in terraform_data.schedule.triggers_replace.actions : "${s.Recurrence} ${s.MinSize}"])}"
   }
 }
 
@@ -229,10 +229,10 @@ run "two_peaks_that_begin_together" {
     ]
   }
   assert {
-    condition = toset([for s in aws_autoscaling_schedule.peak : "${s.recurrence} ${s.min_size}"]) == toset([
+    condition = toset([for s in terraform_data.schedule.triggers_replace.actions : "${s.Recurrence} ${s.MinSize}"]) == toset([
       "45 7 * * TUE 8", "45 7 * * WED 4", "0 10 * * TUE,WED 3",
     ])
-    error_message = "AWS refuses two actions at one moment, and the greater peak counts: ${jsonencode([for s in aws_autoscaling_schedule.peak : "${s.recurrence} ${s.min_size}"])}"
+    error_message = "AWS refuses two actions at one moment, and the greater peak counts: ${jsonencode([for s in terraform_data.schedule.triggers_replace.actions : "${s.Recurrence} ${s.MinSize}"])}"
   }
 }
 
@@ -245,10 +245,10 @@ run "a_later_zone_keeps_an_earlier_zones_capacity" {
     ]
   }
   assert {
-    condition = toset([for s in aws_autoscaling_schedule.peak : "${s.recurrence} ${s.time_zone} ${s.min_size}"]) == toset([
+    condition = toset([for s in terraform_data.schedule.triggers_replace.actions : "${s.Recurrence} ${s.TimeZone} ${s.MinSize}"]) == toset([
       "45 7 * * MON Europe/Berlin 8", "44 7 * * MON Europe/London 8", "0 10 * * MON Europe/Berlin 4", "1 10 * * MON Europe/London 3", "15 12 * * MON Europe/Berlin 3",
     ])
-    error_message = "the actions are ${jsonencode([for s in aws_autoscaling_schedule.peak : "${s.recurrence} ${s.time_zone} ${s.min_size}"])}"
+    error_message = "the actions are ${jsonencode([for s in terraform_data.schedule.triggers_replace.actions : "${s.Recurrence} ${s.TimeZone} ${s.MinSize}"])}"
   }
 }
 
@@ -327,11 +327,11 @@ run "clocks_that_change_on_different_days" {
     ]
   }
   assert {
-    condition = toset([for s in aws_autoscaling_schedule.peak : "${s.recurrence} ${s.time_zone} ${s.min_size}"]) == toset([
+    condition = toset([for s in terraform_data.schedule.triggers_replace.actions : "${s.Recurrence} ${s.TimeZone} ${s.MinSize}"]) == toset([
       "0 5 * * MON America/New_York 8", "59 8 * * MON Europe/London 4", "1 11 * * MON Europe/London 8", "16 13 * * MON Europe/London 3",
       "30 6 * * MON America/New_York 4", "45 8 * * MON America/New_York 3",
     ])
-    error_message = "the actions are ${jsonencode([for s in aws_autoscaling_schedule.peak : "${s.recurrence} ${s.time_zone} ${s.min_size}"])}"
+    error_message = "the actions are ${jsonencode([for s in terraform_data.schedule.triggers_replace.actions : "${s.Recurrence} ${s.TimeZone} ${s.MinSize}"])}"
   }
 }
 
