@@ -83,7 +83,7 @@ func TestAClusterIsLostAndRestored(t *testing.T) {
 	ctx, cancel := context.WithTimeout(t.Context(), 5*time.Minute)
 	defer cancel()
 	db := mustDatabase(ctx, t)
-	url := db.URL("us-east")
+	url := db.URL("us-east") + "&allow_unsafe_internals=off" // the default since 26.1, whichever version runs here
 	mustMigrate(ctx, t, url)
 	mustExec(ctx, t, url, company, punches)
 	c := mustOpen(ctx, t, url)

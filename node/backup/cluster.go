@@ -37,6 +37,9 @@ func Open(ctx context.Context, url string) (*Cluster, error) {
 	if c.conn.PgConn().ParameterStatus("crdb_version") == "" {
 		return nil, errors.Join(errors.New("the database is not CockroachDB: back PostgreSQL up with its own tools"), c.Close(ctx))
 	}
+	if err := c.allowInternals(ctx); err != nil {
+		return nil, errors.Join(err, c.Close(ctx))
+	}
 	return c, nil
 }
 

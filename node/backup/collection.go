@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/jackc/pgx/v5"
+	"github.com/jackc/pgx/v5/pgconn"
 )
 
 // Collection is the series of backups of one schedule. No other cluster and no later schedule writes to it. So its
@@ -78,6 +79,18 @@ func fileIn(place, name string) (string, error) {
 	parameters.Del("COCKROACH_LOCALITY")
 	u.RawQuery = parameters.Encode()
 	return u.JoinPath(name).String(), nil
+}
+
+// allowInternals lets this session call the functions that read and write placesFile. They belong to crdb_internal,
+// which CockroachDB refuses by default since 26.1. Versions before 25.4 have neither the restriction nor the variable.
+func (c *Cluster) allowInternals(ctx context.Context) error {
+	const undefinedObject = "42704"
+	_, err := c.conn.Exec(ctx, `SET allow_unsafe_internals = true`)
+	var refusal *pgconn.PgError
+	if err == nil || errors.As(err, &refusal) && refusal.Code == undefinedObject {
+		return nil
+	}
+	return fmt.Errorf("set allow_unsafe_internals, which is needed to read and write %s: %w", placesFile, err)
 }
 
 // Find reads the collection that has a folder, such as s3://bucket/clock/20261128-100000.00?AUTH=implicit. Each of its
