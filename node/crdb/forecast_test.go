@@ -122,8 +122,7 @@ func TestSplitMakesRanges(t *testing.T) {
 		if n := s.count(inside, company); n != 4 {
 			t.Errorf("%d ranges of the company, want 4", n)
 		}
-		kept := s.count(`SELECT count(*) FROM crdb_internal.ranges_no_leases
-			WHERE start_pretty LIKE '%' || $1 || '%' AND split_enforced_until BETWEEN now() + '50 minutes' AND now() + '70 minutes'`, company)
+		kept := s.count(inside+` AND split_enforced_until BETWEEN now() + '50 minutes' AND now() + '70 minutes'`, company)
 		if kept != 4 {
 			t.Errorf("%d of 4 splits hold for about an hour", kept)
 		}

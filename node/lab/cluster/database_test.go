@@ -217,7 +217,8 @@ func TestCockroachTakesFurtherSettings(t *testing.T) {
 	if got := mustQuery[string](t, d.AdminURL(), "SHOW CLUSTER SETTING cluster.organization"); got != "a; b" {
 		t.Errorf("cluster.organization is %q", got)
 	}
-	if got := mustQuery[string](t, d.AdminURL(), "SELECT attrs::text FROM crdb_internal.kv_node_status"); !strings.Contains(got, "further") {
+	internals := d.AdminURL() + "&allow_unsafe_internals=on"
+	if got := mustQuery[string](t, internals, "SELECT attrs::text FROM crdb_internal.kv_node_status"); !strings.Contains(got, "further") {
 		t.Errorf("the attributes of the process are %q", got)
 	}
 	if got := mustQuery[string](t, d.URL("here"), "SELECT survival_goal FROM [SHOW DATABASES] WHERE database_name = 'clock'"); got != "zone" {
