@@ -40,9 +40,10 @@ resource "aws_sns_topic_subscription" "address" {
   endpoint  = each.value.address
 }
 
+# Encrypted with AWS's own key, because the service refuses a multi-region key such as the deployment's. No metric names
+# a company or an employee.
 resource "aws_prometheus_workspace" "main" {
-  alias       = local.prefix
-  kms_key_arn = var.key_arn
+  alias = local.prefix
 }
 
 # These are the files that promtool tests: nothing is written twice.
@@ -75,4 +76,5 @@ resource "aws_prometheus_alert_manager_definition" "main" {
       }]
     })
   })
+  depends_on = [aws_sns_topic_policy.urgency, aws_sns_topic_policy.watchdog]
 }
