@@ -107,7 +107,7 @@ resource "aws_iam_role_policy" "replication" {
     Version = "2012-10-17"
     Statement = [
       { Effect = "Allow", Action = ["s3:GetReplicationConfiguration", "s3:ListBucket"], Resource = aws_s3_bucket.main["artifacts ${local.primary}"].arn },
-      { Effect = "Allow", Action = ["s3:GetObjectVersionForReplication", "s3:GetObjectVersionTagging"], Resource = "${aws_s3_bucket.main["artifacts ${local.primary}"].arn}/*" },
+      { Effect = "Allow", Action = ["s3:GetObjectVersionForReplication", "s3:GetObjectVersionAcl", "s3:GetObjectVersionTagging"], Resource = "${aws_s3_bucket.main["artifacts ${local.primary}"].arn}/*" },
       { Effect = "Allow", Action = ["s3:ReplicateObject", "s3:ReplicateTags"], Resource = [for r in local.others : "${aws_s3_bucket.main["artifacts ${r}"].arn}/*"] },
       { Effect = "Allow", Action = "kms:Decrypt", Resource = local.keys[local.primary] },
       # With a bucket key at the destination, S3 also generates and decrypts data keys there.
@@ -145,5 +145,6 @@ resource "aws_s3_bucket_replication_configuration" "artifacts" {
       }
     }
   }
-  depends_on = [aws_s3_bucket_versioning.main]
+  # S3 does not retry an object whose replication was denied.
+  depends_on = [aws_s3_bucket_versioning.main, aws_iam_role_policy.replication]
 }
