@@ -5,14 +5,23 @@ variable "deployment" {
     condition     = can(regex("^[a-z][a-z0-9-]{1,9}$", var.deployment))
     error_message = "deployment: 2 to 10 lower-case letters, digits and hyphens, a letter first: balancers' names, which begin with it, take no more."
   }
+  # Systems Manager reserves aws, amazon, amzn and ssm; balancers internal-; security groups sg-; S3 sthree- and xn--.
+  validation {
+    condition     = !can(regex("^(aws|amazon|amzn|ssm|(internal|sg|sthree)(-|$)|xn--)|-$", var.deployment))
+    error_message = "deployment: AWS refuses names that begin with ${var.deployment}-. Avoid aws, amazon, amzn, ssm, internal, sg, sthree and xn-- at the start, and a hyphen at the end."
+  }
 }
 
 variable "domain" {
   description = "Public zone of the deployment, such as clock.example.com. Its parent must delegate to the zone's name servers."
   type        = string
   validation {
-    condition     = can(regex("^([a-z0-9-]+\\.)+[a-z]{2,}$", var.domain))
+    condition     = can(regex("^([a-z0-9]([a-z0-9-]*[a-z0-9])?\\.)+[a-z]{2,}$", var.domain))
     error_message = "domain: must be a domain name in lower case, without a dot at its end."
+  }
+  validation {
+    condition     = length(var.domain) <= 49
+    error_message = "domain: must have at most 49 characters, not ${length(var.domain)}. A certificate's name takes 64, and a region such as ap-southeast-1 comes before the domain."
   }
 }
 
@@ -58,6 +67,10 @@ variable "backup_days" {
     condition     = var.backup_days >= 7
     error_message = "backup_days: must be at least 7: a full backup and all that build on it."
   }
+  validation {
+    condition     = var.backup_days <= 36500 && floor(var.backup_days) == var.backup_days
+    error_message = "backup_days: must be a whole number up to 36500, the longest lock that S3 takes."
+  }
 }
 
 variable "subscribers" {
@@ -67,5 +80,9 @@ variable "subscribers" {
   validation {
     condition     = length(setsubtract(keys(var.subscribers), ["page", "ticket"])) == 0
     error_message = "subscribers: the keys are page and ticket."
+  }
+  validation {
+    condition     = alltrue([for list in values(var.subscribers) : length(distinct(list)) == length(list) && alltrue([for a in list : can(regex("^(https://\\S+|[^@:\\s]+@[^@\\s]+)$", a))])])
+    error_message = "subscribers: each must be an email address or an https URL, and none may appear twice for one urgency."
   }
 }

@@ -5,6 +5,11 @@ variable "deployment" {
     condition     = can(regex("^[a-z][a-z0-9-]{1,9}$", var.deployment))
     error_message = "deployment: 2 to 10 lower-case letters, digits and hyphens, a letter first: balancers' names, which begin with it, take no more."
   }
+  # Systems Manager reserves aws, amazon, amzn and ssm; balancers internal-; security groups sg-; S3 sthree- and xn--.
+  validation {
+    condition     = !can(regex("^(aws|amazon|amzn|ssm|(internal|sg|sthree)(-|$)|xn--)|-$", var.deployment))
+    error_message = "deployment: AWS refuses names that begin with ${var.deployment}-. Avoid aws, amazon, amzn, ssm, internal, sg, sthree and xn-- at the start, and a hyphen at the end."
+  }
 }
 
 variable "name" {
@@ -13,6 +18,10 @@ variable "name" {
   validation {
     condition     = can(regex("^[a-z]{2}(-[a-z]+)+-[0-9]$", var.name))
     error_message = "name: must be an AWS region such as eu-west-1."
+  }
+  validation {
+    condition     = length("${var.deployment}-${var.name}-public") <= 32
+    error_message = "name: AWS takes 32 characters for the name of a target group, and ${var.deployment}-${var.name}-public has more. Choose a shorter name for the deployment."
   }
 }
 

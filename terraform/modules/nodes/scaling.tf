@@ -52,6 +52,13 @@ locals {
     MinSize  = moments[0].nodes
     MaxSize  = var.size.most
   }]
+
+  # The minutes that set zones apart do not help where the peaks themselves differ by just those minutes.
+  offsets = { for p in var.peaks : p.zone => p.utc_offsets... }
+  zones_by_utc = { for pair in setproduct(local.kept, ["winter", "summer"]) : format("%s %d", pair[1], (
+    pair[0].at + local.week - (pair[1] == "winter" ? min(local.offsets[pair[0].zone][0]...) : max(local.offsets[pair[0].zone][0]...))
+  ) % local.week) => pair[0].zone... }
+  clashes = distinct([for zones in local.zones_by_utc : join(" and ", distinct(zones)) if length(distinct(zones)) > 1])
 }
 
 # Terraform would create aws_autoscaling_schedule resources in parallel, which AWS refuses at random with AlreadyExists.
@@ -63,6 +70,13 @@ resource "terraform_data" "schedule" {
   provisioner "local-exec" {
     command     = "${path.module}/files/schedule-peaks"
     environment = { REGION = var.name, GROUP = aws_autoscaling_group.node.name, ACTIONS = jsonencode(local.schedule) }
+  }
+
+  lifecycle {
+    precondition {
+      condition     = length(local.clashes) == 0
+      error_message = "peaks: scheduled actions of ${join(", ", local.clashes)} would run at the same moment, which AWS refuses. Move one of their peaks by a minute."
+    }
   }
 }
 

@@ -104,6 +104,10 @@ variable "subscribers" {
     condition     = length(setsubtract(keys(var.subscribers), ["page", "ticket"])) == 0
     error_message = "subscribers: the keys are page and ticket."
   }
+  validation {
+    condition     = alltrue([for list in values(var.subscribers) : length(distinct(list)) == length(list) && alltrue([for a in list : can(regex("^(https://\\S+|[^@:\\s]+@[^@\\s]+)$", a))])])
+    error_message = "subscribers: each must be an email address or an https URL, and none may appear twice for one urgency."
+  }
 }
 
 variable "runbook" {

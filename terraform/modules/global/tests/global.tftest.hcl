@@ -108,7 +108,7 @@ run "buckets" {
   }
   assert {
     condition = [for s in jsondecode(aws_iam_role_policy.replication[0].policy).Statement : s.Action] == [
-      ["s3:GetReplicationConfiguration", "s3:ListBucket"], ["s3:GetObjectVersionForReplication", "s3:GetObjectVersionTagging"], ["s3:ReplicateObject", "s3:ReplicateTags"], "kms:Decrypt",
+      ["s3:GetReplicationConfiguration", "s3:ListBucket"], ["s3:GetObjectVersionForReplication", "s3:GetObjectVersionAcl", "s3:GetObjectVersionTagging"], ["s3:ReplicateObject", "s3:ReplicateTags"], "kms:Decrypt",
       ["kms:Encrypt", "kms:Decrypt", "kms:GenerateDataKey"],
     ] && jsondecode(aws_iam_role_policy.replication[0].policy).Statement[4].Resource == [output.keys["ap-south-1"], output.keys["eu-west-1"]]
     error_message = "who replicates reads here and writes there: ${aws_iam_role_policy.replication[0].policy}"
@@ -230,5 +230,29 @@ run "a_domain_with_a_dot_at_its_end" {
 run "backups_that_go_before_the_next_full_one" {
   command = plan
   variables { backup_days = 1 }
+  expect_failures = [var.backup_days]
+}
+
+run "a_domain_too_long_for_a_certificate" {
+  command = plan
+  variables { domain = "a-name-of-fifty-characters-in-all.time.example.com" }
+  expect_failures = [var.domain]
+}
+
+run "a_name_that_aws_reserves" {
+  command = plan
+  variables { deployment = "aws-clock" }
+  expect_failures = [var.deployment]
+}
+
+run "a_subscriber_over_http" {
+  command = plan
+  variables { subscribers = { page = ["http://pager.example.com/hook"] } }
+  expect_failures = [var.subscribers]
+}
+
+run "a_lock_of_more_than_a_century" {
+  command = plan
+  variables { backup_days = 36501 }
   expect_failures = [var.backup_days]
 }

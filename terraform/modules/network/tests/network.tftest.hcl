@@ -226,3 +226,9 @@ run "a_network_too_small_to_cut" {
   variables { cidr = "10.65.0.0/24" }
   expect_failures = [var.cidr]
 }
+
+run "a_name_that_balancers_reserve" {
+  command = plan
+  variables { deployment = "internal" }
+  expect_failures = [var.deployment]
+}

@@ -410,3 +410,15 @@ run "more_actions_than_a_group_takes" {
   }
   expect_failures = [aws_autoscaling_group.node]
 }
+
+# London's action runs a minute early, at 06:45, which is 07:45 in Berlin.
+run "two_zones_at_one_moment" {
+  command = plan
+  variables {
+    peaks = [
+      { zone = "Europe/Berlin", utc_offsets = [60, 120], days = ["MON"], from = "07:45", to = "10:00", nodes = 6 },
+      { zone = "Europe/London", utc_offsets = [0, 60], days = ["MON"], from = "06:46", to = "10:00", nodes = 6 },
+    ]
+  }
+  expect_failures = [terraform_data.schedule]
+}
