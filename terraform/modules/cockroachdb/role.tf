@@ -9,6 +9,10 @@ resource "aws_iam_role" "server" {
 resource "aws_iam_instance_profile" "server" {
   name = "${local.prefix}-database"
   role = aws_iam_role.server.name
+
+  # Servers wait for the profile, and so for its rights. They download their programs at the first boot only, and the
+  # agent of Systems Manager backs off when it is refused.
+  depends_on = [aws_iam_role_policy.server, aws_iam_role_policy_attachment.ssm]
 }
 
 # Session Manager, for the operator's shell, and the setup.

@@ -10,6 +10,8 @@ output "zones" {
 output "public_subnets" {
   description = "Subnet of each zone, for the public balancer."
   value       = { for zone, s in aws_subnet.public : zone => s.id }
+  # AWS refuses a public balancer in a VPC that has no internet gateway yet.
+  depends_on = [aws_route.internet, aws_route_table_association.public]
 }
 
 output "private_subnets" {
@@ -17,6 +19,7 @@ output "private_subnets" {
   value       = { for zone, s in aws_subnet.private : zone => s.id }
   depends_on = [
     aws_route.nat, aws_route.to_peer, aws_route.from_peer, aws_route_table_association.private, aws_vpc_endpoint.s3,
+    aws_route.internet, aws_route_table_association.public, # the way out for the NAT gateways
     aws_vpc_security_group_ingress_rule.open, aws_vpc_security_group_egress_rule.open,
   ]
 }

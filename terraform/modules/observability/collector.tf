@@ -96,7 +96,10 @@ resource "aws_autoscaling_group" "collector" {
     }
   }
 
-  depends_on = [aws_iam_role_policy.collector, aws_iam_role_policy.grafana, aws_s3_object.dashboard]
+  depends_on = [
+    aws_iam_role_policy.collector, aws_iam_role_policy.grafana, aws_iam_role_policy_attachment.ssm, aws_s3_object.dashboard,
+    aws_lb_listener.collector, # the balancer checks no target of a group without a listener
+  ]
 }
 
 resource "aws_lb_target_group" "collector" {

@@ -42,4 +42,5 @@ output "write_files" {
       { file_path = path, log_group_name = var.group, log_stream_name = "{instance_id}/${basename(path)}" }
     ] } } } }) },
   ]
+  depends_on = [aws_iam_role_policy.logs] # so that a machine whose first boot fails can already report why
 }
