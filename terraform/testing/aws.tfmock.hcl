@@ -94,3 +94,7 @@ mock_resource "aws_prometheus_workspace" {
     prometheus_endpoint = "https://aps-workspaces.eu-west-1.amazonaws.com/workspaces/ws-00000000-0000-0000-0000-000000000000/"
   }
 }
+
+mock_resource "aws_ssm_document" {
+  defaults = { latest_version = "1" }
+}
