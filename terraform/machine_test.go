@@ -5,7 +5,6 @@ import (
 	"encoding/json"
 	"os"
 	"os/exec"
-	"os/user"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -242,19 +241,11 @@ func mustWrite(t *testing.T, dir, name, content string) {
 
 func TestSecretsAreWrittenWholeOrKept(t *testing.T) {
 	t.Parallel()
-	// By its own path: what starts a python3 on the PATH may change the PATH.
-	python, err := exec.Command("python3", "-c", "import sys; print(sys.executable)").Output()
-	if err != nil {
-		t.Skipf("python3 does not run: %v", err)
-	}
-	me, err := user.Current()
-	if err != nil {
-		t.Fatal(err)
-	}
+	python, me := pythonAndUser(t)
 	secrets, env := store(t)
 	to := filepath.Join(t.TempDir(), "secrets")
 	fetch := func() (string, error) {
-		cmd := exec.Command(strings.TrimSpace(string(python)), "machine/fetch-secrets", to, me.Username, "punchclock/eu-west-1/node", "punchclock/gossip")
+		cmd := exec.Command(python, "machine/fetch-secrets", to, me, "punchclock/eu-west-1/node", "punchclock/gossip")
 		cmd.Env = env
 		var said bytes.Buffer
 		cmd.Stderr = &said

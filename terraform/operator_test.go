@@ -136,6 +136,9 @@ func TestANodeCountsWhenItHasStarted(t *testing.T) {
 	}{
 		"ready":                                {"ready", "ready", true},
 		"starting":                             {`{"reasons": ["starting"]}`, "", false},
+		"the database is away":                 {`{"reasons":["starting: database"]}`, "database", true},
+		"only this node finds no database":     {`{"reasons":["starting: database"]}`, "ready", false},
+		"it waits for the issuer's keys":       {`{"reasons":["starting: --token-jwks"]}`, "", false},
 		"the region is evacuated":              {`{"reasons": ["evacuated"]}`, "evacuated", true},
 		"a bad release: only others are ready": {`{"reasons": ["database"]}`, "ready", false},
 	} {

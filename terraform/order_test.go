@@ -37,6 +37,7 @@ func TestARegionIsMadeInOrder(t *testing.T) {
 		{"a collector may read what it starts with", "module.observability.aws_iam_role_policy.collector", "module.observability.aws_autoscaling_group.collector"},
 		{"a server downloads its programs at its first boot", "module.cockroachdb.aws_iam_role_policy.server", "module.cockroachdb.aws_instance.server"},
 		{"and registers with Systems Manager", "module.cockroachdb.aws_iam_role_policy_attachment.ssm", "module.cockroachdb.aws_instance.server"},
+		{"so does a node", "module.nodes.aws_iam_role_policy_attachment.ssm", "module.nodes.aws_autoscaling_group.node"},
 		{"so does a collector", "module.observability.aws_iam_role_policy_attachment.ssm", "module.observability.aws_autoscaling_group.collector"},
 		{"a server sends its logs", "module.cockroachdb.module.logs.aws_iam_role_policy.logs", "module.cockroachdb.aws_instance.server"},
 		{"so does a node", "module.nodes.module.logs.aws_iam_role_policy.logs", "module.nodes.aws_autoscaling_group.node"},

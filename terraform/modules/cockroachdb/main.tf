@@ -110,7 +110,7 @@ locals {
     address    = "${name}.${var.name}.${var.internal_zone.name}"
   }) }
   user_data = { for name, server in local.servers : name => join("\n", ["#cloud-config", jsonencode({
-    hostname = "${name}.${var.name}.${var.internal_zone.name}"
+    hostname = "${name}-${var.name}" # Linux allows 64 characters, which the full name may exceed
     users    = ["default", { name = "cockroach", system = true, no_create_home = true, shell = "/sbin/nologin" }]
     write_files = concat(module.logs.write_files, [
       { path = "/usr/local/bin/fetch-artifact", permissions = "0755", content = file("${path.module}/../../machine/fetch-artifact") },
@@ -120,6 +120,7 @@ locals {
       }) },
       { path = "/usr/local/bin/prepare-disk", permissions = "0755", content = templatefile("${path.module}/files/prepare-disk", { volume = replace(aws_ebs_volume.data[name].id, "-", "") }) },
       { path = "/etc/systemd/system/cockroach.service", content = local.unit[name] },
+      { path = "/etc/systemd/system/cockroach-disk.service", content = file("${path.module}/files/cockroach-disk.service") },
       { path = "/etc/systemd/system/database-secrets.service", content = file("${path.module}/files/database-secrets.service") },
       { path = "/etc/systemd/system/database-secrets.timer", content = file("${path.module}/files/database-secrets.timer") },
       { path = "/etc/profile.d/punchclock.sh", content = templatefile("${path.module}/files/console.sh", {

@@ -90,6 +90,10 @@ variable "disk" {
     condition     = var.disk.size >= 50 && var.disk.iops >= 3000 && var.disk.iops <= 16000 && var.disk.throughput >= 125 && var.disk.throughput <= 1000
     error_message = "disk: size at least 50, iops 3000 to 16000, throughput 125 to 1000."
   }
+  validation {
+    condition     = var.disk.size <= 65536 && var.disk.throughput <= var.disk.iops / 4
+    error_message = "disk: gp3 allows a size of at most 65536, and a throughput of at most iops / 4."
+  }
 }
 
 variable "key_arn" {

@@ -5,6 +5,7 @@ data "aws_caller_identity" "me" {}
 locals {
   prefix  = "${var.deployment}-${var.name}"
   group   = "${local.prefix}-nodes" # known before the group is, which names itself to its machines
+  logs    = "/${var.deployment}/nodes"
   account = data.aws_caller_identity.me.account_id
   zones   = sort(keys(var.private_subnets))
   secrets = ["${var.name}/node", "gossip", "database/node"]
@@ -22,6 +23,7 @@ locals {
     seeds                = [for r in var.regions : "seeds.${r}.${var.internal_zone.name}:7946"]
     database_url         = length(var.database_hosts) == 0 ? "" : "postgres://punchclock_node@${join(",", var.database_hosts)}/clock?sslmode=verify-full&sslrootcert=/run/punchclock/secrets/database-ca.crt&sslcert=/run/punchclock/secrets/client.punchclock_node.crt&sslkey=/run/punchclock/secrets/client.punchclock_node.key"
     connections_per_home = var.connections_per_home
+    sign_in              = var.sign_in == null ? {} : tomap(var.sign_in)
     drain_delay          = local.drain_delay, deadline = local.deadline, stop_timeout = local.stop_timeout
   })
   unit = file("${path.module}/files/punchclock.service") # the packages have the same file
@@ -107,7 +109,7 @@ resource "aws_autoscaling_group" "node" {
   health_check_type         = "EC2"
   health_check_grace_period = 0
   default_instance_warmup   = 60
-  wait_for_capacity_timeout = "0" # readiness is the database's affair as well
+  wait_for_capacity_timeout = "0" # terraform_data.healthy waits, and says more when it fails
   capacity_rebalance        = false
   metrics_granularity       = "1Minute"
   enabled_metrics           = ["GroupInServiceInstances", "GroupDesiredCapacity", "GroupMinSize"]
@@ -134,7 +136,7 @@ resource "aws_autoscaling_group" "node" {
     }
   }
 
-  depends_on = [aws_iam_role_policy.node]
+  depends_on = [aws_iam_role_policy.node, aws_iam_role_policy_attachment.ssm]
 }
 
 # The provider would write the new template into the group before it replaces a node. Then AWS has nothing to roll back
@@ -150,6 +152,20 @@ resource "terraform_data" "roll_out" {
       WORKSPACE = local.prefix # by its alias: the workspace is made after the nodes
     }
   }
+}
+
+# A failure taints this resource, so the next apply waits again.
+resource "terraform_data" "healthy" {
+  triggers_replace = { roll_out = terraform_data.roll_out.id, group = aws_autoscaling_group.node.arn }
+
+  provisioner "local-exec" {
+    command = "${path.module}/files/await-nodes"
+    environment = {
+      REGION = var.name, GROUP = local.group, TARGETS = aws_lb_target_group.public.arn, LEAST = var.size.least, LOGS = local.logs
+    }
+  }
+
+  depends_on = [aws_lb_listener.public] # a balancer checks only the targets of a listener
 }
 
 resource "aws_iam_role" "node" {
@@ -187,6 +203,6 @@ resource "aws_iam_role_policy" "node" {
 
 module "logs" {
   source = "../observability/logs"
-  group  = "/${var.deployment}/nodes"
+  group  = local.logs
   role   = aws_iam_role.node.id
 }

@@ -139,6 +139,18 @@ variable "tokens" {
   }
 }
 
+variable "sign_in" {
+  description = "How the pages sign people in at the issuer of the tokens: the nodes' settings sign-in-*. Without it people sign in by links and codes."
+  type        = object({ client_id = string, authorize_url = string, token_url = string, scope = optional(string, "openid") })
+  default     = null
+  validation {
+    condition = var.sign_in == null ? true : var.sign_in.client_id != "" && alltrue([
+      for url in [var.sign_in.authorize_url, var.sign_in.token_url, var.tokens.issuer] : can(regex("^https://[^/;, ][^;, ]*$", url))
+    ])
+    error_message = "sign_in: needs a client_id. Its authorize_url and token_url, and the issuer of tokens, must be https URLs without blanks, commas and semicolons."
+  }
+}
+
 variable "trace_ratio" {
   description = "Share of punches that are traced, 0 to 1. The collector keeps errors and slow ones among them and drops most of the rest, so what it is not sent it cannot keep."
   type        = number

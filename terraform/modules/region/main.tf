@@ -89,6 +89,7 @@ module "nodes" {
   trace_ratio     = var.nodes.trace_ratio
   peaks           = var.peaks
   tokens          = var.deployment.tokens
+  sign_in         = var.deployment.sign_in
 }
 
 module "observability" {

@@ -22,6 +22,7 @@ variable "deployment" {
     # region takes the database's system ranges off it.
     regions      = list(object({ name = string, cidr = string, zones = list(string), image = string, leaving = optional(bool, false) }))
     tokens       = object({ jwks = string, issuer = string, audience = string, employee_claim = optional(string, "sub") })
+    sign_in      = optional(object({ client_id = string, authorize_url = string, token_url = string, scope = optional(string, "openid") }))
     organisation = string
     # Raise it whenever another licence of CockroachDB is put into its secret.
     licence     = optional(number, 0)

@@ -59,7 +59,7 @@ run "what_a_server_is_started_with" {
   assert {
     condition = alltrue([for flag in [
       "--cluster-name=punchclock", "--locality=region=us-east-1,zone=us-east-1b", "--advertise-addr=db2.us-east-1.internal.clock.example.com:26257",
-      "ExecStartPre=+/usr/local/bin/prepare-disk\nExecStartPre=+/usr/local/bin/database-secrets\n", "--certs-dir=/etc/cockroach/certs", "--store=path=/var/lib/cockroach",
+      "Requires=cockroach-disk.service\n", "ExecStartPre=+/usr/local/bin/prepare-disk --check\nExecStartPre=+/usr/local/bin/database-secrets\n", "--certs-dir=/etc/cockroach/certs", "--store=path=/var/lib/cockroach",
       "--join=db1.us-east-1.internal.clock.example.com:26257,db2.us-east-1.internal.clock.example.com:26257,db3.us-east-1.internal.clock.example.com:26257,db1.eu-west-1.internal.clock.example.com:26257",
       "--listen-addr=:26257", "--http-addr=:8080", "TimeoutStopSec=300\n", "TimeoutStartSec=infinity\n", "RequiresMountsFor=/var/lib/cockroach\n", "Restart=always", "Type=notify", "LimitNOFILE=65536", "ProtectSystem=strict", "NoNewPrivileges=yes", "CapabilityBoundingSet=\n",
     ] : strcontains([for f in jsondecode(split("\n", output.user_data["db2"])[1]).write_files : f.content if f.path == "/etc/systemd/system/cockroach.service"][0], flag)])
@@ -269,6 +269,14 @@ run "a_disk_that_cannot_be_had" {
   command = plan
   variables {
     disk = { size = 200, iops = 20000, throughput = 125 }
+  }
+  expect_failures = [var.disk]
+}
+
+run "more_throughput_than_the_iops_allow" {
+  command = plan
+  variables {
+    disk = { size = 200, iops = 3000, throughput = 1000 }
   }
   expect_failures = [var.disk]
 }

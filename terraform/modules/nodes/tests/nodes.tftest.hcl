@@ -253,6 +253,13 @@ run "a_later_zone_keeps_an_earlier_zones_capacity" {
 }
 
 run "what_a_node_is_started_with" {
+  variables {
+    sign_in = { client_id = "pages: #1", authorize_url = "https://id.example.com/authorize", token_url = "https://id.example.com/token" }
+  }
+  assert {
+    condition     = [for name in ["client-id", "token-url", "scope"] : yamldecode(output.settings)["sign-in-${name}"]] == ["pages: #1", "https://id.example.com/token", "openid"]
+    error_message = "the settings are ${output.settings}"
+  }
   assert {
     condition = alltrue([for line in [
       "region: eu-west-1\n", "public-url: https://eu-west-1.clock.example.com\n", "public-origins:\n  - https://clock.example.com\n  - https://us-east-1.clock.example.com\n", "deployment: punchclock\n", "token-jwks: https://id.example.com/jwks.json\ntoken-issuer: https://id.example.com/\ntoken-audience: punchclock\n", "  - seeds.us-east-1.internal.clock.example.com:7946\n",
@@ -401,6 +408,14 @@ run "a_peak_that_needs_more_than_there_may_be" {
     peaks = [{ zone = "Europe/Berlin", utc_offsets = [60, 120], days = ["MON"], from = "07:45", to = "10:00", nodes = 13 }]
   }
   expect_failures = [var.peaks]
+}
+
+run "sign_in_without_tls" {
+  command = plan
+  variables {
+    sign_in = { client_id = "pages", authorize_url = "http://id.example.com/authorize", token_url = "https://id.example.com/token" }
+  }
+  expect_failures = [var.sign_in]
 }
 
 run "more_actions_than_a_group_takes" {
