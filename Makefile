@@ -77,6 +77,11 @@ lint: $(GOLANGCI_LINT) ## Run the linters (golangci-lint is built once and cache
 collector: $(OTELCOL) ## Build OpenTelemetry's collector once, in .cache, and send traces through our configuration
 	go test -count=1 -v -run Collector ./tracing/monitoring
 
+.PHONY: rehearsal
+rehearsal: export GOFLAGS := -pgo=off $(GOFLAGS)
+rehearsal: machines build ## Deploy to an emulator of AWS, boot the machines, and audit punches (REGIONS=us-east-1 is shorter)
+	@REGIONS='$(REGIONS)' exec terraform/rehearsal/run $(OTELCOL)
+
 .PHONY: acme
 acme: database $(TOOLS)/pebble ## Build a small ACME server once, in .cache, and let a node obtain its certificate from it
 	go test -count=1 -v -run TestANodeAlone ./node
@@ -128,8 +133,8 @@ clean: ## Remove what was built, and cached tools
 	rm -rf bin dist .cache
 
 # Needs of the targets above, not for the list.
-.PHONY: database compiler promtool dns browser redis
-database compiler promtool dns browser redis:
+.PHONY: database compiler promtool dns browser redis machines
+database compiler promtool dns browser redis machines:
 	@scripts/setup $@
 
 # The builder writes a program and builds it, once, within some minutes.

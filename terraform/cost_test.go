@@ -1,202 +1,148 @@
 package terraform_test
 
 import (
-	"math"
+	"fmt"
 	"os"
-	"strconv"
 	"strings"
 	"testing"
 )
 
-// table is one under a heading of COST.md, without its header.
-type table struct {
-	heading string
-	rows    [][]string
+// monthHours are the hours of a month, as AWS counts them.
+const monthHours = 730
+
+// instancePrices are in USD an hour. Like all prices here they are on-demand list prices of us-east-1 in mid-2025.
+var instancePrices = map[string]float64{
+	"t4g.small": 0.0168, "c7g.medium": 0.03625, "c7g.large": 0.0725, "c7g.xlarge": 0.145,
+	"m7g.medium": 0.0408, "m7g.large": 0.0816, "m7g.xlarge": 0.1632, "m7g.2xlarge": 0.3264,
 }
 
-func tables(t *testing.T) []table {
-	t.Helper()
-	content, err := os.ReadFile("COST.md")
+// costLine is one item of a monthly bill.
+type costLine struct {
+	item            string
+	quantity, price float64
+}
+
+// sizing is one row of COST.md. Without regions it is a single instance with PostgreSQL.
+type sizing struct {
+	label                   string
+	employees, regions      float64
+	node, server, collector string  // instance types
+	servers, disk, gateways float64 // in each region; the disk in GB
+	morningNodes            float64 // added for 5 hours of each working day
+	iops, throughput        float64 // of each disk, beyond what gp3 includes
+	capacityUnits, natGB    float64 // guesses
+}
+
+func sizings() []sizing {
+	small := func(label string, employees, regions float64) sizing {
+		return sizing{
+			label: label, employees: employees, regions: regions, node: "c7g.medium", server: "m7g.xlarge",
+			collector: "m7g.medium", servers: 3, disk: 100, gateways: 1, capacityUnits: 73, natGB: 5,
+		}
+	}
+	return []sizing{
+		{label: "100", employees: 100, node: "t4g.small", disk: 20},
+		{label: "1,000", employees: 1e3, node: "m7g.medium", disk: 30},
+		small("1,000", 1e3, 1), small("10,000", 1e4, 1), small("10,000", 1e4, 3),
+		{
+			label: "100,000", employees: 1e5, regions: 3, node: "c7g.large", server: "m7g.xlarge", collector: "m7g.medium",
+			servers: 3, disk: 200, gateways: 3, morningNodes: 3, capacityUnits: 365, natGB: 10,
+		},
+		{
+			label: "1,000,000", employees: 1e6, regions: 3, node: "c7g.xlarge", server: "m7g.2xlarge", collector: "m7g.large",
+			servers: 6, disk: 500, gateways: 3, morningNodes: 3, iops: 3000, throughput: 125, capacityUnits: 950, natGB: 20,
+		},
+	}
+}
+
+// millions are the punches of one region in a month. Times kilobytes a punch, they are gigabytes.
+func (s *sizing) millions() float64 { return s.employees / max(s.regions, 1) * 4 * 22 / 1e6 }
+
+// lines are the bill of one region, or of the single instance.
+func (s *sizing) lines() []costLine {
+	const (
+		nodes       = 3
+		rootDisk    = 10 // GB; twice that on a database server
+		secretReads = nodes * 3 * 60 * monthHours / 1e4
+	)
+	backups := costLine{"backups: 35 full ones of a year of punches, GB", 35 * 12 * 0.25 * s.millions(), 0.023}
+	if s.regions == 0 {
+		return []costLine{
+			{"instance hours", monthHours, instancePrices[s.node]},
+			{"disk, GB", s.disk, 0.08},
+			{"public address hours", monthHours, 0.005},
+			{"public zone", 1, 0.5},
+			backups,
+		}
+	}
+	lines := []costLine{
+		{"node hours", nodes*monthHours + s.morningNodes*5*22, instancePrices[s.node]},
+		{"database server hours", s.servers * monthHours, instancePrices[s.server]},
+		{"collector hours", monthHours, instancePrices[s.collector]},
+		{"disks, GB", s.servers*(s.disk+2*rootDisk) + (nodes+1)*rootDisk, 0.08},
+		{"disks, IOPS beyond 3,000", s.servers * s.iops, 0.005},
+		{"disks, MB/s beyond 125", s.servers * s.throughput, 0.04},
+		{"load balancer hours: one public, one internal", 2 * monthHours, 0.0225},
+		{"load balancer capacity unit hours", s.capacityUnits, 0.006},
+		{"NAT gateway hours", s.gateways * monthHours, 0.045},
+		{"NAT traffic, GB", s.natGB, 0.045},
+		{"public address hours", (3 + s.gateways) * monthHours, 0.005},
+		{"between zones: 4 kB a punch, and 20 GB", 4*s.millions() + 20, 0.02},
+		{"to the internet: 3 kB a punch, GB", 3 * s.millions(), 0.09},
+		backups,
+		{"million samples: 400 series a node every 15 s, 150 a server every 30 s", (nodes*400/15. + s.servers*150/30) * monthHours * 3600 / 1e6, 0.09},
+		{"health checks of three zones", 3, 2.5},
+		{"calculated health check", 1, 0.5},
+		{"million DNS queries: one a punch at worst", s.millions(), 0.6},
+		{"alarms", 6 + s.servers, 0.1},
+		{"detailed monitoring of nodes", nodes, 2.1},
+		{"KMS key", 1, 1},
+		{"secrets", 7, 0.4},
+		{"10,000 reads of secrets: 3 a minute and node", secretReads, 0.05},
+		{"10,000 decryptions of secrets", secretReads, 0.03},
+	}
+	if s.regions > 1 {
+		// Three replicas of 1 kB leave the region; the rest is heartbeats and gossip. The price is the mean of the three
+		// regions' prices: 0.02, 0.02 and 0.086.
+		lines = append(lines, costLine{"between regions: 3 kB a punch, and 40 GB", 3*s.millions() + 40, 0.042})
+	}
+	return lines
+}
+
+// TestCostsAreComputed holds the table of COST.md. With -v it prints every line of each bill.
+func TestCostsAreComputed(t *testing.T) {
+	page, err := os.ReadFile("COST.md")
 	if err != nil {
 		t.Fatal(err)
 	}
-	var all []table
-	heading, before := "", ""
-	for line := range strings.Lines(string(content)) {
-		line = strings.TrimSpace(line)
-		switch {
-		case strings.HasPrefix(line, "#"):
-			heading = strings.TrimLeft(line, "# ")
-		case strings.HasPrefix(line, "|---"):
-			all = append(all, table{heading: heading})
-		case strings.HasPrefix(line, "|") && before != "":
-			last := &all[len(all)-1]
-			last.rows = append(last.rows, cells(line))
+	const global = 2*0.5 + 20*0.023 // two DNS zones, and 20 GB of artifacts; the CDN stays within its free terabyte
+	for _, s := range sizings() {
+		t.Logf("%s employees, %v regions, in each:", s.label, s.regions)
+		var total float64
+		for _, line := range s.lines() {
+			t.Logf("%10.1f × %-7v = %7.2f  %s", line.quantity, line.price, line.quantity*line.price, line.item)
+			total += line.quantity * line.price
 		}
-		before = line
-		if !strings.HasPrefix(line, "|") {
-			before = ""
+		shape := fmt.Sprintf("one instance | %s | PostgreSQL, %v GB", s.node, s.disk)
+		if s.regions > 0 {
+			total = total*s.regions + global
+			shape = fmt.Sprintf("%v | %s | %v × %s, %v GB", s.regions, s.node, s.servers, s.server, s.disk)
 		}
-	}
-	return all
-}
-
-func cells(line string) []string {
-	list := strings.Split(strings.Trim(line, "|"), "|")
-	for i, c := range list {
-		list[i] = strings.Trim(c, " *")
-	}
-	return list
-}
-
-func number(t *testing.T, text string) float64 {
-	t.Helper()
-	n, err := strconv.ParseFloat(strings.ReplaceAll(text, ",", ""), 64)
-	if err != nil {
-		t.Fatalf("%q is no number", text)
-	}
-	return n
-}
-
-// same allows for the rounding of what is printed.
-func same(a, b, unit float64) bool { return math.Abs(a-b) <= unit/2+1e-9 }
-
-func TestCostsAreComputed(t *testing.T) {
-	totals := make(map[string]float64)
-	var summary [][]string
-	for _, tab := range tables(t) {
-		switch {
-		case tab.heading == "What it costs":
-			summary = tab.rows
-		case len(tab.rows[0]) == 5 && tab.rows[len(tab.rows)-1][0] == "Total":
-			var sum float64
-			for _, row := range tab.rows[:len(tab.rows)-1] {
-				quantity, price, cost := number(t, row[1]), number(t, row[3]), number(t, row[4])
-				if !same(quantity*price, cost, 0.01) {
-					t.Errorf("%s: %s: %v at %v is %.2f and not %.2f", tab.heading, row[0], quantity, price, quantity*price, cost)
-				}
-				sum += cost
-			}
-			total := number(t, tab.rows[len(tab.rows)-1][4])
-			if !same(sum, total, 0.01) {
-				t.Errorf("%s: the lines are %.2f and the total is %.2f", tab.heading, sum, total)
-			}
-			totals[tab.heading] = total
-		}
-	}
-	if len(totals) != 8 || len(summary) != 7 {
-		t.Fatalf("found the totals %v and %d lines of summary", totals, len(summary))
-	}
-	global := totals["What is global"]
-	for _, row := range summary {
-		place, count, shared := row[1], 1., global
-		switch place {
-		case "three regions":
-			place, count = "one of three regions", 3
-		case "one machine":
-			shared = 0
-		}
-		one := totals[row[0]+" employees, "+place]
-		all := count*one + shared
-		for i, want := range []float64{one, shared, all} {
-			if got := number(t, row[i+2]); !same(got, want, 0.01) {
-				t.Errorf("%s employees, %s: column %d says %.2f, its tables %.2f", row[0], place, i+2, got, want)
-			}
-		}
-		if got, want := number(t, row[5]), all/number(t, row[0]); !same(got, want, 0.0001) {
-			t.Errorf("%s employees, %s: %.4f for each, computed %.4f", row[0], place, got, want)
-		}
-	}
-}
-
-// hours are those of a month, as AWS counts them.
-const hours = 730
-
-// perPunch are kilobytes times a month's punches of the employees, in GB.
-func perPunch(kilobytes, employees float64) float64 { return kilobytes * employees * 4 * 22 / 1e6 }
-
-// quantities returns how each line's quantity follows from the assumptions. The employees are those of the region, and
-// its own lines name its servers and NAT gateways. Lines that are guesses, such as the traffic of a NAT gateway, are not
-// among them.
-func quantities(employees, servers, disk, gateways float64) map[string]float64 {
-	const nodes, machine = 3, 10 // GB: a machine's own disk; a server's is twice that
-	return map[string]float64{
-		"database":                            servers * hours,
-		"nodes, always":                       nodes * hours,
-		"nodes, mornings":                     3 * 5 * 22,
-		"collector":                           hours,
-		"disks":                               servers*(disk+2*machine) + (nodes+1)*machine,
-		"balancers: one public, one internal": 2 * hours,
-		"NAT gateways":                        gateways * hours,
-		"public addresses":                    (3 + gateways) * hours,
-		"between zones":                       perPunch(4, employees) + 20,
-		"between regions":                     perPunch(3, employees) + 40,
-		"to the internet":                     perPunch(3, employees),
-		"backups":                             35 * 12 * perPunch(0.25, employees),
-		"samples":                             (nodes*400/15. + servers*150/30) * hours * 3600 / 1e6,
-		"alarms":                              6 + servers,
-		"look-ups by latency":                 perPunch(1, employees),
-		"reads of secrets":                    nodes * 3 * 60 * hours / 1e4,
-		"minutely measurements of nodes":      nodes,
-	}
-}
-
-func TestQuantitiesFollowFromTheAssumptions(t *testing.T) {
-	for _, tab := range tables(t) {
-		size, place, region := strings.Cut(tab.heading, " employees, ")
-		if !region || place == "one machine" {
-			continue
-		}
-		employees := number(t, size)
-		if place == "one of three regions" {
-			employees /= 3
-		}
-		// first returns the first numbers of a line, as in "disks: 3 × 100 GB".
-		first := func(name string) []string {
-			for _, row := range tab.rows {
-				if rest, ok := strings.CutPrefix(row[0], name+": "); ok {
-					return strings.Fields(strings.ReplaceAll(rest, "×", ""))
-				}
-			}
-			t.Fatalf("%s: no line %s", tab.heading, name)
-			return nil
-		}
-		disks := first("disks")
-		servers := number(t, first("database")[0])
-		if disks[0] != first("database")[0] {
-			t.Errorf("%s: %s disks for %v servers", tab.heading, disks[0], servers)
-		}
-		checked := 0
-		for name, want := range quantities(employees, servers, number(t, disks[1]), number(t, first("NAT gateways")[0])) {
-			for _, row := range tab.rows {
-				if !strings.HasPrefix(row[0]+":", name+":") || strings.HasPrefix(row[0], "disks: ") && row[2] != "GB" {
-					continue
-				}
-				checked++
-				if got := number(t, row[1]); !same(got, want, 0.1) && got != math.Round(want) {
-					t.Errorf("%s: %s: %v %s, computed %.2f", tab.heading, row[0], got, row[2], want)
-				}
-			}
-		}
-		if checked < 14 {
-			t.Errorf("%s: only %d lines were computed", tab.heading, checked)
+		if row := fmt.Sprintf("| %s | %s | %.0f | %.3f |", s.label, shape, total, total/s.employees); !strings.Contains(string(page), row) {
+			t.Errorf("COST.md lacks the row\n%s", row)
 		}
 	}
 }
 
 func TestStorageGrowthIsComputed(t *testing.T) {
-	for _, tab := range tables(t) {
-		if tab.heading != "Assumptions" || len(tab.rows[0]) != 5 {
-			continue
-		}
-		for _, row := range tab.rows {
-			punches := number(t, row[0]) * 4 * 22
-			month := punches * 250 * 5 / 3 / 1e9
-			if !same(number(t, row[1]), punches, 1) || !same(number(t, row[2]), month, 0.1) || !same(number(t, row[3]), 12*month, 0.1) {
-				t.Errorf("%v, computed %.0f punches, %.1f and %.1f GB", row, punches, month, 12*month)
-			}
-		}
-		return
+	page, err := os.ReadFile("COST.md")
+	if err != nil {
+		t.Fatal(err)
 	}
-	t.Error("COST.md has no table of growth")
+	s := sizing{employees: 1e5, regions: 3}
+	const kilobytes, replicas = 0.25, 5
+	want := fmt.Sprintf("100,000 employees add %.0f GB a year to each of three regions", 12*s.millions()*kilobytes*replicas)
+	if !strings.Contains(strings.Join(strings.Fields(string(page)), " "), want) {
+		t.Errorf("COST.md should say %q", want)
+	}
 }
