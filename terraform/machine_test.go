@@ -106,7 +106,7 @@ func checkFile(t *testing.T, path, content string) {
 		check(t, path, "bash", "-n", file)
 		check(t, path, "shellcheck", "--shell=sh", "--severity=warning", file)
 	case strings.HasPrefix(content, "#!/usr/bin/env python3"):
-		check(t, path, "python3", "-c", "import ast,sys; ast.parse(open(sys.argv[1]).read())", file)
+		check(t, path, "python3", "-c", "import ast,sys; ast.parse(open(sys.argv[1]).read(), feature_version=(3, 9))", file) // Amazon Linux's
 	case strings.HasSuffix(path, ".service"), strings.HasSuffix(path, ".timer"):
 		if out := analyse(t, "verify", "--man=no", "--recursive-errors=no", file); out != "" {
 			t.Errorf("%s: %s\n%s", path, out, content)

@@ -41,6 +41,10 @@ func (l *lineLogger) Write(line []byte) (int, error) {
 			level = slog.LevelWarn
 		}
 	}
+	// Every node has a label, so a stream without one is a load balancer's health check.
+	if bytes.HasPrefix(text, []byte(`discarding stream with unacceptable label "":`)) {
+		level = slog.LevelDebug
+	}
 	ctx := context.Background()
 	if !l.log.Enabled(ctx, level) || (level == slog.LevelWarn && !l.warnings.Allow()) {
 		return len(line), nil

@@ -18,6 +18,9 @@ func TestLinesHaveLevels(t *testing.T) {
 		"Err: no level":                         `level=DEBUG msg=memberlist text="Err: no level"`,
 		"[":                                     `level=DEBUG msg=memberlist text=[`,
 		"":                                      `level=DEBUG msg=memberlist text=""`,
+
+		`[ERR] memberlist: discarding stream with unacceptable label "": from=a`:  `level=DEBUG`,
+		`[ERR] memberlist: discarding stream with unacceptable label "x": from=a`: `level=WARN`,
 	} {
 		out.Reset()
 		logger.Print(line)

@@ -11,6 +11,7 @@ from typing import Any
 
 from moto.ec2.models import ec2_backends
 
+import workarounds
 from cloud import ACCOUNT
 from machine import CREDENTIALS, STAND_INS
 from shell import expect, run
@@ -43,16 +44,13 @@ class Checkout:
             region["image"] = next(iter(ec2_backends[ACCOUNT][region["name"]].amis))
         self.save()
         for folder in ("_global", *self.regions):
-            # The provider would retry a call that the emulator lacks for minutes.
-            (self.root / "terraform/live" / folder / "rehearsal_override.tf").write_text(
-                'provider "aws" { max_retries = 2 }'
-            )
+            (self.root / "terraform/live" / folder / "rehearsal_override.tf").write_text(workarounds.PROVIDER)
         os.environ.update(
             CREDENTIALS,
             HOME=str(work),
             AWS_DEFAULT_REGION=self.primary,
             AWS_ENDPOINT_URL="http://127.0.0.1:5000",
-            AWS_ENDPOINT_URL_S3_CONTROL="http://localhost:5000",
+            AWS_ENDPOINT_URL_S3_CONTROL=workarounds.S3_CONTROL,
             CHECKPOINT_DISABLE="1",
             TF_INPUT="0",
             TF_CLI_ARGS="-no-color",

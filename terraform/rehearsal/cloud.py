@@ -12,6 +12,7 @@ import time
 from contextlib import suppress
 from typing import Any
 
+import boto3
 from moto.autoscaling.models import autoscaling_backends
 from moto.ec2.models import ec2_backends
 from moto.ssm.models import ssm_backends
@@ -22,6 +23,12 @@ from shell import Failure, background, until
 ACCOUNT = "123456789012"  # moto's
 # How long a new node may take during a refresh. It stands for the 15 minutes of the lifecycle hook.
 HOOK_SECONDS = 60
+
+
+def dns_records(private: bool) -> list[Any]:
+    dns = boto3.client("route53")
+    zones = [zone for zone in dns.list_hosted_zones()["HostedZones"] if zone["Config"]["PrivateZone"] == private]
+    return [r for zone in zones for r in dns.list_resource_record_sets(HostedZoneId=zone["Id"])["ResourceRecordSets"]]
 
 
 class Cloud:

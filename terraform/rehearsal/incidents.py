@@ -5,7 +5,7 @@ import socket
 from pathlib import Path
 
 from checkout import Checkout
-from cloud import Cloud
+from cloud import Cloud, dns_records
 from machine import Machine, Volume
 from shell import expect, run, say, until
 
@@ -120,7 +120,14 @@ def roll_out(cloud: Cloud, checkout: Checkout) -> None:
 
 
 def remove_region(cloud: Cloud, checkout: Checkout, server: Machine, name: str) -> None:
-    """The section "Removing a region" of deploy.md."""
+    """Terraform's part of "Removing a region" in deploy.md. The region has no running machines to evacuate."""
+
+    def records() -> list[str]:
+        return [
+            record["Name"] for record in dns_records(private=True) + dns_records(private=False) if name in str(record)
+        ]
+
+    expect(records(), f"DNS has no records of {name}")
     deployment = checkout.deployment
     [entry] = [region for region in deployment["regions"] if region["name"] == name]
     entry["leaving"] = True
@@ -139,6 +146,5 @@ def remove_region(cloud: Cloud, checkout: Checkout, server: Machine, name: str) 
     deployment["retired"].append(name)
     checkout.save()
     checkout.terraform("retired", "_global", "apply")
-    with cloud.host.network.inside():
-        expect(name not in cloud.host.network.hosts.read_text(), f"DNS still has names of {name}")
+    expect(not records(), f"DNS still has records of {name}: {records()}")
     say(f"  {name} was destroyed and retired")

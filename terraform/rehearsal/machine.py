@@ -1,5 +1,6 @@
 """An EC2 instance as a systemd-nspawn container, which systemd and cloud-init boot with unchanged user data."""
 
+import json
 import os
 import shutil
 import signal
@@ -38,9 +39,14 @@ class Host:
         (root / "usr/bin/curl").rename(root / "usr/lib/curl")
         for program in ("aws", "curl"):
             shutil.copy(STAND_INS / program, root / "usr/bin")
+        # Amazon Linux 2023 has coreutils 8.32, which lacks options of Debian's 9.1.
+        [coreutils] = self.tools.glob("conda-meta/coreutils-*.json")
+        for file in json.loads(coreutils.read_text())["files"]:
+            if file.startswith("bin/"):
+                (root / "usr/local" / file).symlink_to(f"/opt/tools/{file}")
         for path, text in {
             "etc/cloud/cloud.cfg.d/99-rehearsal.cfg": "datasource_list: [NoCloud]\nnetwork: {config: disabled}\n"
-            "growpart: {mode: 'off'}\nresize_rootfs: false\nlocale: false\nssh_genkeytypes: []\n",
+            "growpart: {mode: 'off'}\nresize_rootfs: false\nlocale: C.UTF-8\nssh_genkeytypes: [ed25519]\n",
             "etc/systemd/system.conf.d/aws.conf": f"[Manager]\nDefaultEnvironment={' '.join(ENVIRONMENT)}\n",
             "etc/resolv.conf": "nameserver 127.0.0.1\n",
             "etc/host.conf": "multi on\n",

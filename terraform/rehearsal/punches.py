@@ -7,7 +7,7 @@ from pathlib import Path
 import boto3
 
 from checkout import SIGN_IN, Checkout
-from cloud import Cloud
+from cloud import Cloud, dns_records
 from issuer import Issuer
 from machine import Machine
 from shell import expect, run, say, until
@@ -17,12 +17,10 @@ COMPANY = "cafe"
 
 def trace_name(cloud: Cloud, name: str) -> None:
     """Follows the name through AWS's API, which does not depend on how balancers.py has read the same resources."""
-    dns, ec2, elb, scaling = (boto3.client(service) for service in ("route53", "ec2", "elbv2", "autoscaling"))
+    ec2, elb, scaling = (boto3.client(service) for service in ("ec2", "elbv2", "autoscaling"))
     addresses = {
         value["Value"]
-        for zone in dns.list_hosted_zones()["HostedZones"]
-        if not zone["Config"]["PrivateZone"]
-        for record in dns.list_resource_record_sets(HostedZoneId=zone["Id"])["ResourceRecordSets"]
+        for record in dns_records(private=False)
         if (record["Name"], record["Type"]) == (name + ".", "A")
         for value in record["ResourceRecords"]
     }
@@ -76,9 +74,11 @@ def send_and_audit(cloud: Cloud, checkout: Checkout, issuer: Issuer, server: Mac
         expect(SIGN_IN["client_id"] in page, "the clock-in page does not offer the identity provider")
         rush = "--client=reference --steady --rate=50 --duration=10s --cross-region=0 --repeats=0.1"
         files = [f"--cluster={state}", f"--ledger={ledger}", f"--ca-file={issuer.certificate}"]
-        sent = run("punchclock-lab", "load", *rush.split(), *files)
+        run("punchclock-lab", "load", *rush.split(), *files)
         url = checkout.database_url(f"db1.{cloud.region}.internal.{domain}")
-        print(sent + run("punchclock-lab", "audit", ledger, f"--database-url={url}"))
+        audit = json.loads(run("punchclock-lab", "audit", ledger, f"--database-url={url}", "--json"))
+    expect(audit["sent"] == audit["acknowledged"] == audit["rows"], f"not every punch was stored: {audit}")
+    say(f"  {audit['sent']} punches in {audit['requests']} requests: the audit found each one stored once")
 
 
 def await_collector(cloud: Cloud) -> None:

@@ -37,6 +37,9 @@ def first_apply(cloud: Cloud, checkout: Checkout, issuer: Issuer) -> tuple[Machi
     say("  nodes could not start without the identity provider: the apply failed and said where to look")
     issuer.serve(cloud.host.network)
     checkout.sh(f"{cloud.region}-apply", checkout.step(6))
+    for machine in list(cloud.machines.values()):
+        first_boot = machine.run("cat /var/log/cloud-init-output.log")
+        expect("Invalid cloud-config" not in first_boot, f"cloud-init finds the {machine.role}'s user data invalid")
     say(f"  with the identity provider the next apply found {len(cloud.running('node'))} healthy nodes")
     return server, volume
 

@@ -25,6 +25,11 @@ from werkzeug.wrappers import Request, Response
 import network
 from cloud import ACCOUNT, Cloud
 
+# The provider would spend minutes retrying a call that moto lacks.
+PROVIDER = 'provider "aws" { max_retries = 2 }'
+# The provider puts the account before this host, so it must be a name. network.py resolves the result.
+S3_CONTROL = "http://localhost:5000"
+
 STORE: dict[str, Any] = {}
 
 
