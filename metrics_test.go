@@ -12,14 +12,14 @@ import (
 	"testing"
 )
 
-const metricsPage = "docs/metrics.md"
+const metricsPage = "docs/reference/metrics.md"
 
 var writePages = flag.Bool("write", false, "write generated pages instead of comparing them")
 
 // instrument is one metric, as the code creates it.
 type instrument struct{ name, kind, unit, description string }
 
-// TestMetricsPageIsComplete holds docs/metrics.md: one row for each metric that the product creates. After a change run
+// TestMetricsPageIsComplete holds docs/reference/metrics.md: one row for each metric that the product creates. After a change run
 // go test -run MetricsPage . -write
 func TestMetricsPageIsComplete(t *testing.T) {
 	var page strings.Builder

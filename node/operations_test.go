@@ -45,6 +45,8 @@ func TestOperationsRunFromTopToBottom(t *testing.T) {
 		t.Fatal(err)
 	}
 	ran, left := 0, make(map[string]int)
+	// Drills start clusters of their own, and monitoring sets up other programs.
+	pages = slices.DeleteFunc(pages, func(p string) bool { return filepath.Base(p) == "drills.md" || filepath.Base(p) == "monitoring.md" })
 	for _, page := range append([]string{"../RUNBOOK.md"}, pages...) {
 		for _, command := range shellCommands(t, page, page == "../RUNBOOK.md") {
 			if why := reasonNotToRun(command); why != "" {
@@ -156,7 +158,7 @@ func mustWalk(t *testing.T) *walk {
 // rosterExamples returns the files that the roster's page shows. Their dates move ahead: an import refuses past rules.
 func rosterExamples(t *testing.T) map[string]string {
 	t.Helper()
-	page, err := os.ReadFile("../docs/operations/roster.md")
+	page, err := os.ReadFile("../docs/using/roster.md")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -36,7 +36,7 @@ func TestRunbookCommandsRun(t *testing.T) {
 		env := append(os.Environ(), "PATH="+filepath.Dir(shared.command)+":"+os.Getenv("PATH"), "OPERATOR="+url, "MIGRATOR="+w.cluster.DatabaseURL("us-east"),
 			"PUNCHCLOCK_DATABASE_URL="+url, "PUNCHCLOCK_OPS_URL="+n.OpsURL, "PUNCHCLOCK_TOKEN_FILE="+tokenFile)
 		files := []string{"../RUNBOOK.md"}
-		for _, pattern := range []string{"../docs/operations/*.md", "../docs/*.md", "../terraform/*.md"} {
+		for _, pattern := range []string{"../docs/*/*.md", "../docs/*.md", "../terraform/*.md"} {
 			found, err := filepath.Glob(pattern)
 			if err != nil {
 				t.Fatal(err)

@@ -147,7 +147,7 @@ func TestDeadNodeIsShownAndDelaysNothing(t *testing.T) {
 
 // TestFiguresAreMetricsThatExist: a metric with another name would be missing in the console without a word.
 func TestFiguresAreMetricsThatExist(t *testing.T) {
-	page, err := os.ReadFile("../../docs/metrics.md")
+	page, err := os.ReadFile("../../docs/reference/metrics.md")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -157,7 +157,7 @@ func TestFiguresAreMetricsThatExist(t *testing.T) {
 			name = strings.TrimSuffix(name, suffix)
 		}
 		if !strings.Contains(known, "`"+name+"`") {
-			t.Errorf("docs/metrics.md has no metric %s", name)
+			t.Errorf("docs/reference/metrics.md has no metric %s", name)
 		}
 	}
 }

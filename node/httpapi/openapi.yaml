@@ -966,7 +966,7 @@ paths:
         The changes of the company after a number, in order and without gaps. Each one holds the whole day, correction,
         adjustment or period, so no second request is needed. A day appears once for each of its versions, the newest
         last. The number of the last change that a program has handled is all that it must keep: numbers stay when the
-        company moves to another region. `docs/payroll-consumer.md` says how a consumer pays everybody exactly once.
+        company moves to another region. `docs/integrating/payroll-consumer.md` says how a consumer pays everybody exactly once.
         For the roles `payroll` and `operator`. A node lets 200 callers of a company and 2,000 in all wait, and answers
         others 503.
       parameters:

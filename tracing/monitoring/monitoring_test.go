@@ -49,7 +49,7 @@ func sections(t *testing.T, file string) map[string]string {
 	return found
 }
 
-// runbook begins the link of each alert. A deployment puts the place of its copy before it: docs/monitoring.md.
+// runbook begins the link of each alert. A deployment puts the place of its copy before it: docs/operations/monitoring.md.
 const runbook = "RUNBOOK.md#"
 
 // watchdog always fires, so it is neither a page nor a ticket, and never silent.

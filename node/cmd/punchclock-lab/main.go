@@ -32,7 +32,7 @@ type commands struct {
 	Drill    drill.Command    `cmd:"" help:"Break something under load, heal it, and account for every punch. Exit status 0: all holds, 1: it does not, 77: the scenario cannot run here."`
 	Describe drill.Describe   `cmd:"" help:"Write the state file by which drills and loads find a deployment, such as staging."`
 	Audit    audit.Command    `cmd:"" help:"Compare a ledger of receipts with the rows in the database."`
-	Payroll  payroll.Consumer `cmd:"" help:"Pay the employees of a company from the feed of changes, as docs/payroll-consumer.md explains it."`
+	Payroll  payroll.Consumer `cmd:"" help:"Pay the employees of a company from the feed of changes, as docs/integrating/payroll-consumer.md explains it."`
 	Bench    bench.Command    `cmd:"" help:"Measure nodes against other designs and write BENCHMARKS.md. Run it from the source's folder, on an idle machine."`
 	PGO      bench.PGO        `cmd:"" name:"pgo" help:"Take the CPU profile by which Go optimises the node. Run it from the source's folder."`
 	Generate bench.Generate   `cmd:"" hidden:"" help:"Send one load for bench, as JSON on standard input describes it."`

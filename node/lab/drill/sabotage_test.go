@@ -91,9 +91,9 @@ func mustBrokenBinary(t *testing.T) string {
 	t.Helper()
 	shared.broken.Do(func() {
 		shared.brokenBinary = mustSabotage(t, cluster.Build,
-			edit{"node/crdb/writer.go", `	"errors"`, `	"errors"
+			edit{"node/crdb/punch_writer.go", `	"errors"`, `	"errors"
 	"os"`},
-			edit{"node/crdb/writer.go", `	w.resolve(ctx, rows, &refusals)
+			edit{"node/crdb/punch_writer.go", `	w.resolve(ctx, rows, &refusals)
 	outcomes := outcomesOf(items, rows)`, `	if os.Getenv("LAB_BROKEN") == "early" { // acknowledges before it commits
 		later := groupRows(items)
 		time.AfterFunc(300*time.Millisecond, func() { w.resolve(context.WithoutCancel(ctx), later, &refusals) })
@@ -104,9 +104,9 @@ func mustBrokenBinary(t *testing.T) string {
 		w.resolve(ctx, rows, &refusals)
 	}
 	outcomes := outcomesOf(items, rows)`},
-			edit{"node/crdb/rows.go", `	"bytes"`, `	"bytes"
+			edit{"node/crdb/punch_rows.go", `	"bytes"`, `	"bytes"
 	"os"`},
-			edit{"node/crdb/rows.go", `			receipt, err := r.stored.Resolve(&items[i].Punch)`, `			claim := items[i].Punch
+			edit{"node/crdb/punch_rows.go", `			receipt, err := r.stored.Resolve(&items[i].Punch)`, `			claim := items[i].Punch
 			if os.Getenv("LAB_BROKEN") == "unchecked" { // takes another punch of the same id for the stored punch
 				claim.Kind = r.stored.Kind
 			}

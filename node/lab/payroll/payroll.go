@@ -1,4 +1,4 @@
-// Package payroll pays every employee once from the feed of changes, as docs/payroll-consumer.md explains it. It pays
+// Package payroll pays every employee once from the feed of changes, as docs/integrating/payroll-consumer.md explains it. It pays
 // worked seconds, and knows no wages. This file is the consumer to copy; command.go gives it HTTP and a file.
 package payroll
 

@@ -531,7 +531,7 @@ groups:
   # Unfinished work, and things that run out. Most of it is harmless until the next rush.
   - name: punchclock-upkeep-alerts
     rules:
-      # It always fires, and a receiver outside of this monitoring raises an alarm when it stops: docs/monitoring.md.
+      # It always fires, and a receiver outside of this monitoring raises an alarm when it stops: docs/operations/monitoring.md.
       - alert: Watchdog
         expr: vector(1)
         labels:

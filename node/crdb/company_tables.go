@@ -20,7 +20,7 @@ const (
 	notPersonal erasure = iota
 	removed             // at once
 	renamed             // they keep their totals, under a pseudonym
-	treated             // by a statement of their own, in erasures.go
+	treated             // by a statement of their own, in company_erasures.go
 )
 
 const (

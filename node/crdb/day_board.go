@@ -40,7 +40,7 @@ const employed = `(e.active_from IS NULL OR e.active_from < $4::date + 2) AND (e
 // cameLate is the condition of the index days_late. Another wording would read every day of the date.
 const cameLate = `strpos(d.document, '"late_seconds":0') = 0`
 
-// joinDay joins the day d of an employee on the date $4 by its key. lookups.go says why the planner has no choice.
+// joinDay joins the day d of an employee on the date $4 by its key. read_lookups.go says why the planner has no choice.
 // On PostgreSQL the employee comes first: with the date first, any index of the date would seem to find no row.
 func (db *DB) joinDay(id string) string {
 	return db.dialect(` LEFT LOOKUP JOIN days@days_pkey AS d ON HERE(d) AND`,
