@@ -21,39 +21,16 @@ import (
 	"github.com/punchclock/punchclock/node/punch"
 )
 
-// edit replaces a text that stands exactly once in a file of the module.
-type edit struct{ file, old, new string }
-
 // mustSabotage builds a command with edits that break it. The compiler's overlay applies them: no file changes, the
-// product has no switch for them, and no other build can contain them. An edit whose text is gone fails the test, and
-// must then follow the product's change.
+// product has no switch for them, and no other build can contain them.
 func mustSabotage(t *testing.T, build func(ctx context.Context, dir string, flags ...string) (string, error), edits ...edit) string {
 	t.Helper()
 	dir, err := os.MkdirTemp(shared.dir, "sabotage-")
 	if err != nil {
 		t.Fatal(err)
 	}
-	root, err := filepath.Abs("../../..")
-	if err != nil {
-		t.Fatal(err)
-	}
-	texts := make(map[string]string)
-	for _, e := range edits {
-		path := filepath.Join(root, e.file)
-		if _, edited := texts[path]; !edited {
-			text, err := os.ReadFile(path)
-			if err != nil {
-				t.Fatal(err)
-			}
-			texts[path] = string(text)
-		}
-		if n := strings.Count(texts[path], e.old); n != 1 {
-			t.Fatalf("%s has this %d times, want it once:\n%s", e.file, n, e.old)
-		}
-		texts[path] = strings.Replace(texts[path], e.old, e.new, 1)
-	}
 	replaced := make(map[string]string)
-	for path, text := range texts {
+	for path, text := range mustEdit(t, edits) {
 		broken := filepath.Join(dir, filepath.Base(path))
 		if err := os.WriteFile(broken, []byte(text), 0o600); err != nil {
 			t.Fatal(err)
@@ -90,27 +67,7 @@ const (
 func mustBrokenBinary(t *testing.T) string {
 	t.Helper()
 	shared.broken.Do(func() {
-		shared.brokenBinary = mustSabotage(t, cluster.Build,
-			edit{"node/crdb/punch_writer.go", `	"errors"`, `	"errors"
-	"os"`},
-			edit{"node/crdb/punch_writer.go", `	w.resolve(ctx, rows, &refusals)
-	outcomes := outcomesOf(items, rows)`, `	if os.Getenv("LAB_BROKEN") == "early" { // acknowledges before it commits
-		later := groupRows(items)
-		time.AfterFunc(300*time.Millisecond, func() { w.resolve(context.WithoutCancel(ctx), later, &refusals) })
-		for _, r := range rows {
-			r.stored = &punch.Stored{Receipt: r.punch.Receipt(time.Now().UTC().Truncate(time.Microsecond))}
-		}
-	} else {
-		w.resolve(ctx, rows, &refusals)
-	}
-	outcomes := outcomesOf(items, rows)`},
-			edit{"node/crdb/punch_rows.go", `	"bytes"`, `	"bytes"
-	"os"`},
-			edit{"node/crdb/punch_rows.go", `			receipt, err := r.stored.Resolve(&items[i].Punch)`, `			claim := items[i].Punch
-			if os.Getenv("LAB_BROKEN") == "unchecked" { // takes another punch of the same id for the stored punch
-				claim.Kind = r.stored.Kind
-			}
-			receipt, err := r.stored.Resolve(&claim)`})
+		shared.brokenBinary = mustSabotage(t, cluster.Build, faultyNode...)
 	})
 	if shared.brokenBinary == "" {
 		t.Fatal("the broken node was not built for an earlier test")
@@ -264,19 +221,7 @@ func TestCatchesAMissingConflictCheck(t *testing.T) {
 func TestCatchesAFreshIDPerRetry(t *testing.T) {
 	longtest.Skip(t, "it builds a broken program")
 	s := mustTarget(t, mustEngine(t))
-	binary := mustSabotage(t, cluster.BuildLab, edit{"node/client/client.go", `			clock.hear(err, c.cfg.MaxClockAhead)
-		}
-		return err
-	})
-	if failure != nil {
-		failure.ID`, `			clock.hear(err, c.cfg.MaxClockAhead)
-			r.ID = punch.NewID()
-			body, _ = r.JSON()
-		}
-		return err
-	})
-	if failure != nil {
-		failure.ID`})
+	binary := mustSabotage(t, cluster.BuildLab, freshIDPerRetry...)
 	state := mustStateFile(t, s)
 	s.environment.Proxy(s.victim).Delay(250 * time.Millisecond) // a round trip takes longer than a device waits
 	defer s.environment.Proxy(s.victim).Delay(0)
@@ -310,7 +255,7 @@ func TestCatchesANodeWithoutAdmission(t *testing.T) {
 		t.Skip("takes four minutes of an idle machine: set " + stampedeVariable)
 	}
 	mustBinary(t) // also builds the lab
-	binary := mustSabotage(t, cluster.Build, edit{"node/node.go", "admission.Config{MaxWait: cfg.Overload.Wait,", "admission.Config{MaxWait: time.Hour,"})
+	binary := mustSabotage(t, cluster.Build, noAdmission...)
 	for _, engine := range mustEngines(t) {
 		ctx, cancel := context.WithTimeout(context.Background(), 10*time.Minute)
 		defer cancel()
