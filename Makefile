@@ -24,16 +24,16 @@ PKG       ?= ./...
 TESTFLAGS ?=
 export TESTFLAGS
 # The limit for one package, with its wait for the package before it.
-TIMEOUT   ?= $(if $(LONG),40m,10m)
+TIMEOUT   ?= $(if $(filter short,$(SUITE)),10m,40m)
 FUZZTIME  ?= 10s
 
 .PHONY: help
 help: ## Print this list
-	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-10s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
+	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-14s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
 
 .PHONY: setup
 setup: ## Install the packages that the other targets need, so that none of them needs root (scripts/setup)
-	@scripts/setup database compiler promtool dns browser linters generators redis
+	@scripts/setup postgres compiler promtool dns browser linters generators redis
 
 .PHONY: demo
 demo: build database ## Start three regions, send a morning rush, audit every punch, show one trace
@@ -49,26 +49,27 @@ drill: build database ## Break the cluster in every way under load and audit eve
 	CGO_ENABLED=0 go build -trimpath -tags lab_clock -o bin/punchclock-lab-clock ./node/cmd/punchclock
 	@exec bin/punchclock-lab drill $(DRILL) $(ARGS)
 
-# With a profile Go compiles every package of the node a second time. Tests and linters need no fast node.
-.PHONY: test
-test: export GOFLAGS := -pgo=off $(GOFLAGS)
-test: export GOGC ?= 400
-test: database compiler promtool dns browser ## Check format, vet, and run all but the long tests, most with -race, on a real database and real processes
+.PHONY: test test-long test-cockroach
+test: SUITE = short
+test-long: SUITE = long
+test-cockroach: SUITE = cockroach
+test: ## Check format, and run all but the long tests, on PostgreSQL and real processes
+test-long: ## The same with the long tests, and nearly everything with -race
+test test-long: postgres compiler promtool dns browser
 	@scripts/check-format
-	go vet $(PKG)
-	LONG=$(LONG) TIMEOUT=$(TIMEOUT) scripts/test $(PKG)
+	TIMEOUT=$(TIMEOUT) scripts/test $(SUITE) $(PKG)
 	@command -v chromium >/dev/null || echo 'SKIPPED: chromium is not on the PATH, so the pages were not tested in a browser' >&2
 	@command -v terraform >/dev/null || echo 'SKIPPED: terraform is not on the PATH, so terraform/local and the drill terraform-region were not tested' >&2
 	@$(if $(filter ./... ./terraform%,$(PKG)),scripts/aws-provider --report,:) # go test does not show what it skips
-	@$(if $(LONG),:,echo 'Long tests were left out: make test-long runs them too.')
+	@$(if $(filter short,$(SUITE)),echo 'Long tests were left out: make test-long runs them too.',:)
 
-.PHONY: test-long
-test-long: ## The same with the long tests, and with all clusters on CockroachDB if it is found
-	@$(MAKE) --no-print-directory test LONG=1
+test-cockroach: compiler promtool dns browser ## Run the tests that start a database on CockroachDB (cockroach on the PATH, or COCKROACH_BINARY)
+	TIMEOUT=$(TIMEOUT) scripts/test $(SUITE) $(PKG)
 
+# With a profile Go compiles every package of the node a second time, and linters need no fast node.
 .PHONY: lint
 lint: export GOFLAGS := -pgo=off $(GOFLAGS)
-lint: $(GOLANGCI_LINT) ## Run the linters (golangci-lint is built once and cached in .cache)
+lint: $(GOLANGCI_LINT) ## Run vet and the other linters (golangci-lint is built once and cached in .cache)
 	@scripts/setup linters
 	$(GOLANGCI_LINT) run
 	@scripts/lint-scripts
@@ -133,8 +134,8 @@ clean: ## Remove what was built, and cached tools
 	rm -rf bin dist .cache
 
 # Needs of the targets above, not for the list.
-.PHONY: database compiler promtool dns browser redis machines
-database compiler promtool dns browser redis machines:
+.PHONY: database postgres compiler promtool dns browser redis machines
+database postgres compiler promtool dns browser redis machines:
 	@scripts/setup $@
 
 # The builder writes a program and builds it, once, within some minutes.

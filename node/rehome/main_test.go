@@ -23,8 +23,8 @@ import (
 	"github.com/punchclock/punchclock/region"
 )
 
-// The tests run on every engine of this machine, in `make test` on the quickest. CockroachDB has servers in a fourth
-// region, which only some databases use.
+// The tests run on every engine that cluster.Engines finds. CockroachDB has servers in a fourth region, which only some
+// databases use.
 var (
 	databases []*cluster.Database
 	regions   = []string{"us-east", "eu-west", "ap-south"}
@@ -44,11 +44,7 @@ func (f mainFunc) Run() int { return f() }
 func testMain(m *testing.M) int {
 	ctx, cancel := context.WithTimeout(context.Background(), 5*time.Minute)
 	defer cancel()
-	engines := cluster.Engines()
-	if os.Getenv(cluster.TestEngineVariable) == cluster.Quickest {
-		engines = cluster.TestEngines() // node/lab/drill moves a company on CockroachDB, whose servers run there anyway
-	}
-	for _, engine := range engines {
+	for _, engine := range cluster.Engines() {
 		db, err := cluster.StartDatabase(ctx, cluster.Config{Engine: engine.Name, Regions: append(regions[:3:3], fourth)})
 		if err != nil {
 			fmt.Fprintln(os.Stderr, err)

@@ -22,11 +22,13 @@ const (
 	Postgres  = "postgres"  // one process for all regions
 )
 
-// TestEngineVariable names the environment variable that chooses the engine of tests: a name, "all" or Quickest.
+// TestEngineVariable names the environment variable that chooses the engine of tests: a name or "all". With
+// Postgres, as in `make test` and `make test-long`, CockroachDB counts as not installed, so that the tests that need it
+// are skipped and a run does the same on every machine.
 const TestEngineVariable = "PUNCHCLOCK_LAB_TEST_ENGINE"
 
-// Quickest is the value of TestEngineVariable in `make test`. It prefers PostgreSQL, which starts and migrates sooner.
-const Quickest = "quickest"
+// errPostgresOnly is the reason with which tests of CockroachDB are skipped.
+var errPostgresOnly = errors.New("no CockroachDB, because " + TestEngineVariable + " is " + Postgres + ": run make test-cockroach")
 
 // oldestPostgres is the first major version that the schema is tested on.
 const oldestPostgres = 15
@@ -55,8 +57,6 @@ func Engines() []Engine {
 func TestEngines() []Engine {
 	engines, want := Engines(), os.Getenv(TestEngineVariable)
 	switch want {
-	case Quickest:
-		return engines[max(0, len(engines)-1):]
 	case "all":
 		return engines
 	case "":
@@ -76,6 +76,9 @@ func FindEngine(prefer string) (Engine, error) {
 		return findPostgres()
 	case "":
 		e, errC := findCockroach()
+		if errors.Is(errC, errPostgresOnly) {
+			return findPostgres()
+		}
 		if errC == nil || os.Getenv("COCKROACH_BINARY") != "" {
 			return e, errC
 		}
@@ -90,6 +93,9 @@ func FindEngine(prefer string) (Engine, error) {
 }
 
 func findCockroach() (Engine, error) {
+	if os.Getenv(TestEngineVariable) == Postgres {
+		return Engine{}, errPostgresOnly
+	}
 	path := os.Getenv("COCKROACH_BINARY")
 	if path == "" {
 		var err error

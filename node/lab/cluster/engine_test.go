@@ -24,6 +24,7 @@ func TestFindEngine(t *testing.T) {
 }
 
 func TestNoEngine(t *testing.T) {
+	t.Setenv(TestEngineVariable, "")
 	t.Setenv("PATH", t.TempDir())
 	t.Setenv("COCKROACH_BINARY", "")
 	if _, err := FindEngine(Cockroach); err != nil {
@@ -43,6 +44,7 @@ func TestNoEngine(t *testing.T) {
 
 // TestBrokenCockroachBinary: a named binary that does not run is an error. It must not lead to another engine.
 func TestBrokenCockroachBinary(t *testing.T) {
+	t.Setenv(TestEngineVariable, "")
 	t.Setenv("COCKROACH_BINARY", "/bin/false")
 	for _, prefer := range []string{"", Cockroach} {
 		_, err := FindEngine(prefer)
@@ -51,4 +53,24 @@ func TestBrokenCockroachBinary(t *testing.T) {
 	if slices.ContainsFunc(Engines(), func(e Engine) bool { return e.Name == Cockroach }) {
 		t.Error("Engines lists a binary that does not run")
 	}
+}
+
+func TestChoosingPostgresHidesCockroach(t *testing.T) {
+	if _, err := FindEngine(Postgres); err != nil {
+		t.Skip(err)
+	}
+	t.Setenv("COCKROACH_BINARY", "/bin/true") // it runs, which is all that the search asks of it
+	t.Setenv(TestEngineVariable, Cockroach)
+	if engines := TestEngines(); len(engines) != 1 || engines[0].Name != Cockroach {
+		t.Fatalf("TestEngines() = %+v; expected CockroachDB alone", engines)
+	}
+	t.Setenv(TestEngineVariable, Postgres)
+	if engines := Engines(); len(engines) != 1 || engines[0].Name != Postgres {
+		t.Errorf("Engines() = %+v; expected PostgreSQL alone", engines)
+	}
+	if e, err := FindEngine(""); err != nil || e.Name != Postgres {
+		t.Errorf("FindEngine(\"\") = %+v, %v; expected PostgreSQL", e, err)
+	}
+	_, err := FindEngine(Cockroach)
+	mustContain(t, err, "make test-cockroach")
 }

@@ -118,12 +118,7 @@ func warm(t *testing.T, s *target) {
 }
 
 // testEngines looks once. Each look runs the engines to learn their versions.
-var testEngines = sync.OnceValue(func() []cluster.Engine {
-	if os.Getenv(cluster.TestEngineVariable) == cluster.Quickest {
-		return cluster.Engines() // CockroachDB comes first, because only it can lose a region
-	}
-	return cluster.TestEngines()
-})
+var testEngines = sync.OnceValue(cluster.TestEngines)
 
 func mustEngines(t *testing.T) (names []string) {
 	t.Helper()
@@ -136,7 +131,7 @@ func mustEngines(t *testing.T) (names []string) {
 	return names
 }
 
-// mustEngine returns the engine of the shared cluster: CockroachDB if it is on this machine.
+// mustEngine returns the engine of the shared cluster.
 func mustEngine(t *testing.T) string {
 	t.Helper()
 	return mustEngines(t)[0]
