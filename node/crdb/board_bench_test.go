@@ -20,7 +20,7 @@ func BenchmarkBoard(b *testing.B) {
 			const days = `INSERT INTO days (crdb_region, company_id, work_date, employee_id, revision, seq, status, fold_version, zone_version,
 					punches, digest, rules, folded_at, document)
 				SELECT 'us-east', $1, $4, 'e' || i::text, 1, i, CASE WHEN i % 20 = 0 THEN 'absent' ELSE 'working' END, 1, '', 1, '', '', now(),
-					'{"late_seconds":' || (i % 50 = 0)::int::text || '}' FROM generate_series($2::int8, $3::int8) AS i`
+					'{"totals":{"late_seconds":' || (i % 50 = 0)::int::text || '}}' FROM generate_series($2::int8, $3::int8) AS i`
 			for i := 0; i < people; i += part {
 				s.exec(`INSERT INTO employees (crdb_region, company_id, employee_id, name, team, changed_at)
 					SELECT 'us-east', $1, 'e' || i::text, 'Name', 't' || (i % 500)::text, now() FROM generate_series($2::int8, $3::int8) AS i`,

@@ -37,8 +37,10 @@ func (db *DB) Board(ctx context.Context, home string, q board.Query, look board.
 // employed is the condition that an employee of the roster is employed on the date $4, in any time zone.
 const employed = `(e.active_from IS NULL OR e.active_from < $4::date + 2) AND (e.active_to IS NULL OR e.active_to > $4::date - 1)`
 
-// cameLate is the condition of the index days_late. Another wording would read every day of the date.
-const cameLate = `strpos(d.document, '"late_seconds":0') = 0`
+// cameLate is the condition that the day d has a late total, which is read from the parsed document. The first half only
+// rules out days that are plainly on time. It repeats the predicate of the partial index days_late word for word, because
+// otherwise the database would read and parse every day of the date.
+const cameLate = `strpos(d.document, '"late_seconds":0') = 0 AND (d.document::jsonb->'totals'->>'late_seconds')::int8 > 0`
 
 // joinDay joins the day d of an employee on the date $4 by its key. read_lookups.go says why the planner has no choice.
 // On PostgreSQL the employee comes first: with the date first, any index of the date would seem to find no row.

@@ -269,3 +269,30 @@ func TestLateIsFoundUnderAnotherStatus(t *testing.T) {
 		}
 	})
 }
+
+// TestLateIsReadFromTheParsedDay stores days as another release may encode them. Only a positive total means late.
+func TestLateIsReadFromTheParsedDay(t *testing.T) {
+	onEveryEngine(t, func(t *testing.T, s *store) {
+		company, look := s.company("eu-west"), board.Look{Fresh: true}
+		date, _ := workday()
+		for employee, document := range map[string]string{
+			"late":    `{"totals":{"late_seconds":60}}`,
+			"on-time": `{"totals":{"late_seconds":0}}`,
+			"omitted": `{"totals":{"worked_seconds":3600}}`,
+			"spaced":  `{"totals": {"late_seconds": 0}}`,
+		} {
+			s.employee(company, "eu-west", employee, employee, "paint")
+			s.day(company, "eu-west", employee, date, attendance.Working)
+			s.exec(`UPDATE days SET document = $3 WHERE company_id = $1 AND employee_id = $2`, company, employee, document)
+		}
+		for _, team := range []string{"", "paint"} {
+			q := board.Query{Scope: board.Scope{Company: company, Team: team}, Date: date, Late: true, Limit: 9}
+			if page, _, err := s.Board(s.ctx, "eu-west", q, look); err != nil || len(page.Rows) != 1 || page.Rows[0].Employee != "late" {
+				t.Errorf("late in team %q are %+v, %v; want only the employee late", team, page.Rows, err)
+			}
+			if c, _, err := s.Counts(s.ctx, "eu-west", q, look); err != nil || c.Late != 1 {
+				t.Errorf("team %q counts %d late, %v; want 1", team, c.Late, err)
+			}
+		}
+	})
+}
