@@ -16,7 +16,7 @@ import (
 	"github.com/punchclock/punchclock/region"
 )
 
-// Only the migrator's role has the rights for what follows. docs/decisions/026 has the reasons.
+// Only the migrator's role has the rights for what follows. Decision 26 in docs/decisions.md has the reasons.
 
 // Rows counts rows by their table.
 type Rows map[string]int
