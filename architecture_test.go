@@ -50,9 +50,12 @@ var mayImport = map[string][]string{
 	"node/admission":   {"node/fair", "node/punch", "region"},
 	"node/peer":        {"node/admission", "node/punch", "node/peer/peerpb"},
 	"node/peer/peerpb": {},
-	"node/crdb":        {"node/enrol", "node/feed", "node/attendance", "node/punch", "node/roster", "node/timesheet", "node/zone", "region", "node/board"},
+	"node/crdb":        {"node/internal/dbconn", "node/enrol", "node/feed", "node/attendance", "node/punch", "node/roster", "node/timesheet", "node/zone", "region", "node/board"},
 	"node/health":      {"region"},
 	"node/controls":    {"node/health", "node/punch", "region"},
+
+	// Machinery that is no part of the public API.
+	"node/internal/dbconn": {},
 
 	// Tools of the operator.
 	"node/rehome":      {"node/punch", "region"},

@@ -9,6 +9,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/enrol"
+	"github.com/punchclock/punchclock/node/internal/dbconn"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -67,7 +68,7 @@ func (db *DB) BeginSession(ctx context.Context, code, token string) (s enrol.Ses
 		}
 		return db.auditSession(board.WithActor(ctx, board.Actor{Name: s.Subject, Role: s.Role}), tx, signedIn, &s)
 	})
-	if classify(err) == causeConstraint {
+	if dbconn.Classify(err) == dbconn.CauseConstraint {
 		err = punch.InvalidField("token", "is the token of another session; make a new one")
 	}
 	return s, err

@@ -65,7 +65,7 @@ func (s *store) carryAll(company string, to region.Name, transaction transaction
 	if err != nil {
 		s.tb.Fatal(err)
 	}
-	pool := s.gateways.pick(0).background.Pool
+	pool := s.gateways.Pick(0).Background.Pool
 	began := time.Now()
 	for n := 1; n > 0; {
 		err := transaction(s.ctx, pool, func(tx pgx.Tx) (err error) {

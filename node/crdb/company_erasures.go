@@ -38,7 +38,7 @@ func (db *DB) atHome(ctx context.Context, company string, do func(context.Contex
 		if err != nil {
 			return unknownCompany(err, company)
 		}
-		err = db.transactionOn(ctx, (*gateway).backgroundPool, func(ctx context.Context, tx pgx.Tx) error {
+		err = db.transactionOn(ctx, (*gateway).BackgroundPool, func(ctx context.Context, tx pgx.Tx) error {
 			lock, err := db.lockSheet(ctx, tx, home.Region, company)
 			if err != nil {
 				return err

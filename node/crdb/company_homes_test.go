@@ -10,6 +10,7 @@ import (
 	"testing/synctest"
 	"time"
 
+	"github.com/punchclock/punchclock/node/internal/dbconn"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -65,7 +66,7 @@ func readSlowly(ctx context.Context, companies []string) (map[string]region.Home
 	if slices.Contains(companies, "locked") {
 		took = time.Hour
 	}
-	if !sleep(ctx, took) {
+	if !dbconn.Sleep(ctx, took) {
 		return nil, ctx.Err()
 	}
 	if slices.Contains(companies, "refused") {

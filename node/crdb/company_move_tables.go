@@ -49,7 +49,7 @@ var leftSQL = func() string {
 // At 0 this call found no row, but another mover may have locked some. NotHome means that the move has ended or was
 // reversed. A key that is at both homes is a Conflict: nothing is changed.
 func (db *DB) CarryAttendance(ctx context.Context, m region.Move, limit int) (carried int, err error) {
-	err = db.transactionOn(ctx, (*gateway).backgroundPool, func(ctx context.Context, tx pgx.Tx) error {
+	err = db.transactionOn(ctx, (*gateway).BackgroundPool, func(ctx context.Context, tx pgx.Tx) error {
 		carried = 0
 		if err := checkMove(ctx, tx, m); err != nil {
 			return err

@@ -9,6 +9,7 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
+	"github.com/punchclock/punchclock/node/internal/dbconn"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
 )
@@ -96,7 +97,7 @@ func (db *DB) Flip(ctx context.Context, company string, to region.Name) (m regio
 
 // explainRegion names the region when the database refused its label.
 func explainRegion(err error, name region.Name) error {
-	if classify(err) == causeNoRegion {
+	if dbconn.Classify(err) == dbconn.CauseNoRegion {
 		return fmt.Errorf("the database has no region %s, or the region is being added or removed", name)
 	}
 	return err
@@ -169,7 +170,7 @@ func execOne(ctx context.Context, tx pgx.Tx, sql string, args ...any) error {
 // If another row has the key at the home, Carry changes nothing and returns the first few keys. NotHome means that the
 // move has ended or was reversed.
 func (db *DB) Carry(ctx context.Context, m region.Move, limit int) (carried int, differing []punch.Key, err error) {
-	err = db.transactionOn(ctx, (*gateway).backgroundPool, func(ctx context.Context, tx pgx.Tx) error {
+	err = db.transactionOn(ctx, (*gateway).BackgroundPool, func(ctx context.Context, tx pgx.Tx) error {
 		carried, differing, err = carry(ctx, tx, m, limit)
 		return err
 	})

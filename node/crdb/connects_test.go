@@ -2,35 +2,41 @@ package crdb
 
 import (
 	"context"
-	"errors"
-	"fmt"
 	"sync"
 	"testing"
 	"time"
 
-	"github.com/exaring/otelpgx"
-	"github.com/jackc/pgx/v5"
 	"github.com/jackc/pgx/v5/pgxpool"
+
+	"github.com/punchclock/punchclock/node/internal/dbconn"
 )
 
-// openedByConnects returns a pool behind a proxy. It has no idle connections, and opens two at a time.
+// openPool returns a pool without idle connections that opens two at a time. No timeout ends its statements.
+func (s *store) openPool(dsn string, orphans int) *pool {
+	s.tb.Helper()
+	base, err := pgxpool.ParseConfig(dsn)
+	if err != nil {
+		s.tb.Fatal(err)
+	}
+	base.ConnConfig.ConnectTimeout = time.Minute
+	deps := testDeps()
+	gateways, err := dbconn.Open(s.ctx, dbconn.Config{
+		Base: base, NoCancelRequests: s.Engine == CockroachDB,
+		Writes: dbconn.PoolConfig{Name: "test", Attempt: time.Hour, Size: 64, Opens: 2, Orphans: orphans},
+	}, dbconn.Deps{Log: deps.Log, Meter: deps.Meter, Tracer: deps.Tracer, Prepares: s.metrics.prepares})
+	if err != nil {
+		s.tb.Fatal(err)
+	}
+	s.tb.Cleanup(gateways.Close)
+	return gateways.All[0].Writes
+}
+
+// openedByConnects returns such a pool behind a proxy.
 func (s *store) openedByConnects(t *testing.T) (*pgxpool.Pool, *proxy) {
 	t.Helper()
 	dsn := s.server.URL("us-east")
 	g := mustProxy(t, firstAddress(t, dsn))
-	cfg, err := pgxpool.ParseConfig(through(t, g, dsn, 0))
-	if err != nil {
-		t.Fatal(err)
-	}
-	cfg.MaxConns = 64
-	c := &connects{Tracer: otelpgx.NewTracer(), metrics: s.metrics, files: &tlsFiles{url: cfg.ConnString(), log: s.log}, engine: s.Engine, timeout: time.Minute}
-	c.use(cfg, 2)
-	p, err := pgxpool.NewWithConfig(s.ctx, cfg)
-	if err != nil {
-		t.Fatal(err)
-	}
-	t.Cleanup(p.Close)
-	return p, g
+	return s.openPool(through(t, g, dsn, 0), 0).Pool, g
 }
 
 func TestNoConnectionIsOpenedForACallerWhoHasLeft(t *testing.T) {
@@ -48,32 +54,6 @@ func TestNoConnectionIsOpenedForACallerWhoHasLeft(t *testing.T) {
 		callers.Wait()
 		await(t, "no attempt waits", func() bool { return p.Stat().ConstructingConns() == 2 })
 	})
-}
-
-func TestLateAttemptsLeaveOneAtATime(t *testing.T) {
-	c := &connects{files: &tlsFiles{}, timeout: time.Second}
-	cfg, err := pgxpool.ParseConfig("postgres://nowhere")
-	if err != nil {
-		t.Fatal(err)
-	}
-	c.use(cfg, 3)
-	late, refused := fmt.Errorf("connect: %w", context.DeadlineExceeded), errors.New("refused")
-	for i, step := range []struct {
-		result   error
-		free     int
-		patience time.Duration
-	}{
-		{refused, 3, time.Second}, {late, 2, 2 * time.Second}, {late, 1, 4 * time.Second}, {late, 1, 4 * time.Second},
-		{refused, 1, 4 * time.Second}, {nil, 2, time.Second}, {nil, 3, time.Second}, {nil, 3, time.Second},
-	} {
-		if err := c.begin(t.Context(), &pgx.ConnConfig{}); err != nil {
-			t.Fatal(err)
-		}
-		c.end(step.result)
-		if free := cap(c.slots) - len(c.slots); free != step.free || c.patience() != step.patience {
-			t.Fatalf("after attempt %d: %d at a time for %s, want %d for %s", i+1, free, c.patience(), step.free, step.patience)
-		}
-	}
 }
 
 // TestAnInterruptedStatementEndsOnTheServer counts the handshakes that this costs. Only PostgreSQL needs one.

@@ -1,6 +1,6 @@
 // Package crdb stores punches and companies in CockroachDB. On one machine PostgreSQL may stand in for it. The package
-// holds the schema, the batch writer, the queries, and the meaning of each database error. It does not queue and does
-// not route. DESIGN.md has the reasons.
+// holds the schema, the batch writer, the queries and their retries; node/internal/dbconn holds the connections. It does
+// not queue and does not route. DESIGN.md has the reasons.
 package crdb
 
 import (
@@ -20,6 +20,8 @@ import (
 	"go.opentelemetry.io/otel/metric"
 	"go.opentelemetry.io/otel/trace"
 	"golang.org/x/time/rate"
+
+	"github.com/punchclock/punchclock/node/internal/dbconn"
 )
 
 //go:embed dml/*.sql
@@ -87,6 +89,16 @@ func (c Config) Validate() error {
 	return nil
 }
 
+// CheckTransport returns an error unless TLS verifies the name of every host of a connection URL. A Unix socket is
+// accepted, too. With plaintext the connection may be unprotected, and every host must be on this machine.
+func CheckTransport(url string, plaintext bool) error { return dbconn.CheckTransport(url, plaintext) }
+
+// CertificateFiles returns the files that a connection URL or the environment names. It reads URLs only, and no other
+// form of connection string.
+func CertificateFiles(dsn string) (certificate, key, authority string) {
+	return dbconn.CertificateFiles(dsn)
+}
+
 // Deps are the sinks for logs, metrics and traces.
 type Deps struct {
 	Log    *slog.Logger
@@ -102,10 +114,9 @@ type DB struct {
 	cfg          Config
 	log          *slog.Logger
 	metrics      metrics
-	files        *tlsFiles
 	dial         pgconn.DialFunc
 	closeSockets context.CancelFunc
-	gateways     *gateways
+	gateways     *dbconn.Gateways
 	homeReads    homeReads
 	readSlots    sync.Map       // home region to chan struct{}: a slot for each concurrent read
 	unknownZones sync.Map       // time zones that this build does not know and that were logged
@@ -124,13 +135,13 @@ func Open(ctx context.Context, cfg Config, deps Deps) (*DB, error) {
 	if err != nil {
 		return nil, fmt.Errorf("--database-url: %w", err)
 	}
-	db := &DB{cfg: cfg, log: deps.Log, refusalLog: rate.Sometimes{Interval: time.Minute}, files: &tlsFiles{url: cfg.URL, log: deps.Log}}
+	db := &DB{cfg: cfg, log: deps.Log, refusalLog: rate.Sometimes{Interval: time.Minute}}
 	db.homeReads = homeReads{read: db.readHomes, turn: make(chan struct{}, 1)}
 	if db.metrics, err = newMetrics(deps.Meter); err != nil {
 		return nil, err
 	}
 	life, end := context.WithCancel(context.WithoutCancel(ctx))
-	db.dial, db.closeSockets = dialer(life, cfg.ConnectTimeout), end
+	db.dial, db.closeSockets = dbconn.Dialer(life, cfg.ConnectTimeout), end
 	base.ConnConfig.ConnectTimeout, base.ConnConfig.DialFunc = cfg.ConnectTimeout, db.dial
 	if err = db.detect(ctx, base.ConnConfig); err == nil {
 		db.gateways, err = db.openGateways(ctx, base, deps)
@@ -144,7 +155,7 @@ func Open(ctx context.Context, cfg Config, deps Deps) (*DB, error) {
 
 // Close waits a short time for running statements, and closes all connections.
 func (db *DB) Close() {
-	db.gateways.close()
+	db.gateways.Close()
 	db.closeSockets()
 }
 
@@ -167,7 +178,7 @@ func (db *DB) detect(ctx context.Context, cc *pgx.ConnConfig) error {
 			return fmt.Errorf("database: %w", err)
 		}
 		db.log.WarnContext(ctx, "the database does not answer yet", "error", err)
-		if !sleep(ctx, retryInterval) {
+		if !dbconn.Sleep(ctx, retryInterval) {
 			return fmt.Errorf("database: %w", errors.Join(context.Cause(ctx), err))
 		}
 	}

@@ -78,7 +78,7 @@ func (db *DB) Fold(
 		companies[i] = work[i].Company
 	}
 	slices.Sort(companies)
-	err = db.transactionOn(ctx, (*gateway).backgroundPool, func(ctx context.Context, tx pgx.Tx) error {
+	err = db.transactionOn(ctx, (*gateway).BackgroundPool, func(ctx context.Context, tx pgx.Tx) error {
 		skipped = nil
 		locks, err := db.lockSheets(ctx, tx, home, companies)
 		if err != nil {

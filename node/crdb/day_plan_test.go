@@ -33,12 +33,12 @@ func plans(t *testing.T, db *store) {
 			t.Fatal(err)
 		}
 		rows := rowsToPlan(db, 200)
-		plan := explain(t, db, db.gateways.pick(0).writes, db.insertSQL(), insertArgs("us-east", rows)...)
+		plan := explain(t, db, db.gateways.Pick(0).Writes, db.insertSQL(), insertArgs("us-east", rows)...)
 		t.Logf("with %d companies:\n%s", companies, plan)
 		checkPlan(t, db.Engine, plan)
 		checkOtherPlans(t, db, rows)
 		checkBackgroundPlans(t, db)
-		if plan := explain(t, db, db.gateways.pick(0).reads, companySQL+switchedWhere, 100); companies > 3 &&
+		if plan := explain(t, db, db.gateways.Pick(0).Reads, companySQL+switchedWhere, 100); companies > 3 &&
 			!strings.Contains(plan, "companies_switched") {
 			t.Errorf("a status reads all companies:\n%s", plan)
 		}
@@ -109,9 +109,9 @@ func checkOtherPlans(t *testing.T, db *store, rows []*row) {
 	if db.Engine != CockroachDB {
 		return
 	}
-	h, key, now := db.gateways.pick(0), rows[0].punch.Key(), time.Now()
+	h, key, now := db.gateways.Pick(0), rows[0].punch.Key(), time.Now()
 	id, day := [16]byte(key.ID), key.ID.Day()
-	for _, p := range []*pool{h.writes, h.reads, h.control} { // EXPLAIN never shows a generic plan
+	for _, p := range []*pool{h.Writes, h.Reads, h.Control} { // EXPLAIN never shows a generic plan
 		var mode string
 		if err := p.QueryRow(db.ctx, "SHOW plan_cache_mode").Scan(&mode); err != nil || mode != "force_custom_plan" {
 			t.Errorf("plan_cache_mode is %q: %v", mode, err)
@@ -124,16 +124,16 @@ func checkOtherPlans(t *testing.T, db *store, rows []*row) {
 		pool              *pool
 		args              []any
 	}{
-		{"insert while rows are carried", db.inTransitSQL(), "", h.writes, insertArgs("us-east", rows)},
-		{"read-back", db.readbackSQL(), "", h.writes, keyArgs("us-east", rows)},
-		{"find", findSQL, "/eu-west", h.reads, []any{"us-east", "us-east", key.Company, day, key.Employee, id}},
-		{"list", listSQL, "/eu-west", h.reads, []any{"us-east", "us-east", key.Company, list, key.Employee, now.Add(-24 * time.Hour),
+		{"insert while rows are carried", db.inTransitSQL(), "", h.Writes, insertArgs("us-east", rows)},
+		{"read-back", db.readbackSQL(), "", h.Writes, keyArgs("us-east", rows)},
+		{"find", findSQL, "/eu-west", h.Reads, []any{"us-east", "us-east", key.Company, day, key.Employee, id}},
+		{"list", listSQL, "/eu-west", h.Reads, []any{"us-east", "us-east", key.Company, list, key.Employee, now.Add(-24 * time.Hour),
 			now, now.Add(-24 * time.Hour), id, 100}},
-		{"carry", carrySQL, "", h.control, span},
-		{"differing", differingSQL, "", h.control, span},
-		{"newest", newestSQL, "", h.control, []any{"eu-west", key.Company, 500}},
-		{"delete", deleteSQL, "", h.control, []any{"eu-west", key.Company, day, key.Employee, id}},
-		{"left", leftSQL, "", h.control, []any{"eu-west", key.Company}},
+		{"carry", carrySQL, "", h.Control, span},
+		{"differing", differingSQL, "", h.Control, span},
+		{"newest", newestSQL, "", h.Control, []any{"eu-west", key.Company, 500}},
+		{"delete", deleteSQL, "", h.Control, []any{"eu-west", key.Company, day, key.Employee, id}},
+		{"left", leftSQL, "", h.Control, []any{"eu-west", key.Company}},
 	} {
 		plan := explain(t, db, c.pool, c.sql, c.args...)
 		for _, s := range []string{"FULL SCAN", c.refuse} {
@@ -173,7 +173,7 @@ func checkBackgroundPlans(t *testing.T, db *store) {
 	t.Helper()
 	cfg := db.cfg
 	cfg.MoveConnections = 1
-	background := db.mustOpenWith(cfg, testDeps()).gateways.pick(0).background
+	background := db.mustOpenWith(cfg, testDeps()).gateways.Pick(0).Background
 	now, some := time.Now(), []string{"c0", "c3"}
 	for _, c := range []struct {
 		sql                 string

@@ -212,7 +212,7 @@ func (db *DB) Done(ctx context.Context, home region.Name, rows []timesheet.Pendi
 	for i, p := range rows {
 		employees[i], marks[i] = p.Employee, p.Mark // each row has a mark of its own
 	}
-	return db.transactionOn(ctx, (*gateway).backgroundPool, func(ctx context.Context, tx pgx.Tx) error {
+	return db.transactionOn(ctx, (*gateway).BackgroundPool, func(ctx context.Context, tx pgx.Tx) error {
 		locks, err := db.lockSheets(ctx, tx, home, []string{company})
 		if err != nil || len(locks) == 0 {
 			return err // it is moving: the row moves as well, and is folded again at the new home

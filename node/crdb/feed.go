@@ -7,6 +7,7 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"github.com/punchclock/punchclock/node/feed"
+	"github.com/punchclock/punchclock/node/internal/dbconn"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/timesheet"
 )
@@ -44,7 +45,7 @@ func (db *DB) readHere(
 		return do(ctx, pool, *from)
 	})
 	switch {
-	case classify(err) == causeNoRegion:
+	case dbconn.Classify(err) == dbconn.CauseNoRegion:
 		return notHome(0)
 	case err != nil:
 		return unreadable(err)

@@ -2,7 +2,6 @@ package crdb
 
 import (
 	"context"
-	"fmt"
 	"io"
 	"net"
 	"net/url"
@@ -13,6 +12,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/punchclock/punchclock/node/internal/dbconn"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -204,24 +204,24 @@ func TestASlowGatewayIsAvoided(t *testing.T) {
 		}
 		write("before")
 		awaitIdle(t, db)
-		g.delay.Store(int64(slowPing) + int64(slowPing)/2)
+		g.delay.Store(int64(dbconn.SlowPing) + int64(dbconn.SlowPing)/2)
 		write("during")
 		awaitUnhealthy(t, db, true)
 		// A new connection would take longer than a ping may. So the gateway would stay down for ever.
-		await(t, "the gateway is slow", func() bool { return health(db.gateways.all[0].health.Load()) == slow })
+		await(t, "the gateway is slow", func() bool { return db.gateways.All[0].Health() == dbconn.Slow })
 		connections := g.opened.Load()
 		write("around")
-		if h := db.gateways.pick(0); h == db.gateways.all[0] || h == db.gateways.pick(1) != (len(db.gateways.all) == 2) {
-			t.Errorf("attempts go to %s and %s", h.addr, db.gateways.pick(1).addr)
+		if h := db.gateways.Pick(0); h == db.gateways.All[0] || h == db.gateways.Pick(1) != (len(db.gateways.All) == 2) {
+			t.Errorf("attempts go to %s and %s", h.Addr, db.gateways.Pick(1).Addr)
 		}
 		if g.opened.Load() > connections+1 { // one ping
 			t.Error("the slow gateway was still used")
 		}
 		g.delay.Store(0)
-		for range promptPingsNeeded { // sooner than the watcher's own pings
-			db.gateways.probes <- db.gateways.all[0]
-		}
-		awaitUnhealthy(t, db, false)
+		await(t, "the gateway is used again", func() bool {
+			db.gateways.ProbeSoon(db.gateways.All[0]) // the watcher's own pings would take ten seconds
+			return db.gateways.All[0].Health() == dbconn.Up
+		})
 	})
 }
 
@@ -230,7 +230,7 @@ func TestASlowGatewayIsAvoided(t *testing.T) {
 func awaitIdle(t *testing.T, db *DB) {
 	t.Helper()
 	await(t, "each gateway has an idle connection", func() bool {
-		return !slices.ContainsFunc(db.gateways.all, func(g *gateway) bool { return g.control.Stat().IdleConns() == 0 })
+		return !slices.ContainsFunc(db.gateways.All, func(g *gateway) bool { return g.Control.Stat().IdleConns() == 0 })
 	})
 }
 
@@ -244,15 +244,15 @@ func TestGatewaysThatAreAllSlowAreUsed(t *testing.T) {
 		db := s.mustOpenWith(cfg, testDeps())
 		awaitIdle(t, db)
 		for _, g := range []*proxy{near, far} {
-			g.delay.Store(int64(slowPing) + int64(slowPing)/5)
+			g.delay.Store(int64(dbconn.SlowPing) + int64(dbconn.SlowPing)/5)
 		}
-		for _, h := range db.gateways.all {
-			if db.gateways.probe(s.ctx, h); health(h.health.Load()) == slow {
-				t.Errorf("%s counts as slow, and the other is no faster", h.addr)
+		for _, h := range db.gateways.All {
+			if db.gateways.Probe(s.ctx, h); h.Health() == dbconn.Slow {
+				t.Errorf("%s counts as slow, and the other is no faster", h.Addr)
 			}
 		}
-		if h := db.gateways.pick(0); h != db.gateways.all[0] {
-			t.Errorf("the first attempt goes to %s", h.addr)
+		if h := db.gateways.Pick(0); h != db.gateways.All[0] {
+			t.Errorf("the first attempt goes to %s", h.Addr)
 		}
 	})
 }
@@ -261,9 +261,9 @@ func TestGatewaysThatAreAllSlowAreUsed(t *testing.T) {
 func awaitUnhealthy(t *testing.T, db *DB, want bool) {
 	t.Helper()
 	deadline := time.Now().Add(20 * time.Second)
-	for (health(db.gateways.all[0].health.Load()) != up) != want {
+	for (db.gateways.All[0].Health() != dbconn.Up) != want {
 		if time.Now().After(deadline) {
-			t.Fatalf("the first gateway is %s", health(db.gateways.all[0].health.Load()))
+			t.Fatalf("the first gateway is %s", db.gateways.All[0].Health())
 		}
 		time.Sleep(20 * time.Millisecond) // poll
 	}
@@ -279,27 +279,6 @@ func TestADeadGatewayIsAvoided(t *testing.T) {
 		company := s.company("us-east")
 		wantCode(t, db.Writer("us-east").Write(s.ctx, []punch.Item{s.item(company, "us-east", "anna")})[0], "")
 	})
-}
-
-func TestAddresses(t *testing.T) {
-	for dsn, want := range map[string]string{ // how often each gateway is tried, with TLS and without
-		"postgres://a:1,b:2,c:3/x?sslmode=prefer":  "a:1 2 b:2 2 c:3 2",
-		"postgres://a:1,b:2/x?sslmode=disable":     "a:1 1 b:2 1",
-		"postgres://[::1]:5/x?sslmode=verify-full": "[::1]:5 1",
-	} {
-		var got []string
-		for _, a := range addresses(mustParse(t, dsn)) {
-			got = append(got, fmt.Sprint(a, 1+len(a.alternatives)))
-			for _, f := range a.alternatives {
-				if f.Host != a.host || f.Port != a.port {
-					t.Errorf("%s: %s falls back to %s:%d", dsn, a, f.Host, f.Port)
-				}
-			}
-		}
-		if strings.Join(got, " ") != want {
-			t.Errorf("%s has the hosts %v, want %v", dsn, got, want)
-		}
-	}
 }
 
 func TestConfigIsValidated(t *testing.T) {

@@ -6,6 +6,8 @@ import (
 
 	"go.opentelemetry.io/otel/attribute"
 	"go.opentelemetry.io/otel/metric"
+
+	"github.com/punchclock/punchclock/node/internal/dbconn"
 )
 
 type metrics struct {
@@ -16,9 +18,9 @@ type metrics struct {
 }
 
 // retriedCauses are the causes after which an attempt is repeated.
-var retriedCauses = []cause{
-	causeConflict, causeAmbiguous, causeConnection, causeTimeout, causeDraining, causeUnavailable,
-	causeLicence, causeStale, causeUnknown, causeUnresolved,
+var retriedCauses = []dbconn.Cause{
+	dbconn.CauseConflict, dbconn.CauseAmbiguous, dbconn.CauseConnection, dbconn.CauseTimeout, dbconn.CauseDraining, dbconn.CauseUnavailable,
+	dbconn.CauseLicence, dbconn.CauseStale, dbconn.CauseUnknown, dbconn.CauseUnresolved,
 }
 
 func newMetrics(provider metric.MeterProvider) (m metrics, err error) {
@@ -50,7 +52,7 @@ func (m metrics) countInTransit(ctx context.Context, home string, n int) {
 	m.inTransit.Add(ctx, int64(n), metric.WithAttributes(attribute.String("home_region", home)))
 }
 
-func (m metrics) retried(ctx context.Context, reason cause) {
+func (m metrics) retried(ctx context.Context, reason dbconn.Cause) {
 	m.retries.Add(ctx, 1, metric.WithAttributes(attribute.String("cause", string(reason))))
 }
 
@@ -59,7 +61,3 @@ func (m metrics) results(ctx context.Context, home, result string, n int) {
 		m.rows.Add(ctx, int64(n), metric.WithAttributes(attribute.String("home_region", home), attribute.String("result", result)))
 	}
 }
-
-func poolName(name string) attribute.KeyValue { return attribute.String("pool", name) }
-
-func hostAddr(addr string) attribute.KeyValue { return attribute.String("host", addr) }

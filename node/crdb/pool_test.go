@@ -4,20 +4,12 @@ import (
 	"context"
 	"errors"
 	"testing"
-	"time"
-
-	"github.com/jackc/pgx/v5/pgxpool"
 )
 
 // TestASlowAnswerCostsNoConnection lets callers leave statements that wait for a lock. The pool has room for one orphan.
 func TestASlowAnswerCostsNoConnection(t *testing.T) {
 	onEveryEngine(t, func(t *testing.T, s *store) {
-		connections, err := pgxpool.New(s.ctx, s.server.URL("us-east"))
-		if err != nil {
-			t.Fatal(err)
-		}
-		p := newPool(connections, time.Minute, 1)
-		defer p.Close()
+		p := s.openPool(s.server.URL("us-east"), 1)
 		const lock = `UPDATE timesheets SET next_seq = 1 WHERE crdb_region = 'us-east' AND company_id = $1 RETURNING next_seq`
 		company := s.company("us-east")
 		s.exec(`INSERT INTO timesheets (crdb_region, company_id) VALUES ('us-east', $1)`, company)
@@ -32,7 +24,7 @@ func TestASlowAnswerCostsNoConnection(t *testing.T) {
 			if err := <-left; !errors.Is(err, context.Canceled) {
 				t.Fatalf("a caller who left got %v", err)
 			}
-			await(t, "the first statement alone goes on", func() bool { return len(p.orphans) == 1 && p.Stat().AcquiredConns() == 1 })
+			await(t, "the first statement alone goes on", func() bool { return p.Orphans() == 1 && p.Stat().AcquiredConns() == 1 })
 		}
 		idle := p.Stat().IdleConns()
 		s.exec("COMMIT")

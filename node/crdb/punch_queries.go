@@ -7,6 +7,7 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
+	"github.com/punchclock/punchclock/node/internal/dbconn"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -84,7 +85,7 @@ func (db *DB) readAt(ctx context.Context, home, sql string, args []any, reset fu
 	for range maxSources {
 		fence, err := db.readOnce(ctx, home, sql, append([]any{home, from}, args...), reset, take)
 		switch {
-		case classify(err) == causeNoRegion:
+		case dbconn.Classify(err) == dbconn.CauseNoRegion:
 			return notHome(0)
 		case err != nil:
 			return unreadable(err)

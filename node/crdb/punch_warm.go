@@ -57,13 +57,13 @@ const warmPoll = 10 * time.Millisecond
 // gateway, so that the server knows where their rows are. It gives up when ctx ends. The error names the gateways and
 // homes that are not warm: their first punches wait for what is missing, and nothing else does.
 func (db *DB) Warm(ctx context.Context, homes []string) error {
-	errs := make([]error, len(db.gateways.all))
+	errs := make([]error, len(db.gateways.All))
 	var all sync.WaitGroup
-	for i, g := range db.gateways.all {
+	for i, g := range db.gateways.All {
 		all.Go(func() {
 			err := db.warm(ctx, g, homes)
 			if err != nil {
-				errs[i] = fmt.Errorf("%s: %w", g.addr, err)
+				errs[i] = fmt.Errorf("%s: %w", g.Addr, err)
 			}
 		})
 	}
@@ -73,10 +73,10 @@ func (db *DB) Warm(ctx context.Context, homes []string) error {
 
 // warm warms a gateway. A gateway that refuses ends the wait, because its pools try again only after a while.
 func (db *DB) warm(ctx context.Context, g *gateway, homes []string) error {
-	if _, err := g.ping(ctx); err != nil {
+	if _, err := g.Ping(ctx); err != nil {
 		return err
 	}
-	for pool, idle := range map[*pool]int{g.writes: db.cfg.ConnectionsPerHome, g.reads: 1, g.control: 1} {
+	for pool, idle := range map[*pool]int{g.Writes: db.cfg.ConnectionsPerHome, g.Reads: 1, g.Control: 1} {
 		for int(pool.Stat().IdleConns()) < idle {
 			select {
 			case <-ctx.Done():
@@ -104,7 +104,7 @@ func (db *DB) touch(ctx context.Context, g *gateway, home string) error {
 	ctx, cancel := context.WithTimeout(ctx, db.cfg.ConnectTimeout)
 	defer cancel()
 	args := []any{home, []string{""}, []time.Time{{}}, []string{""}, [][16]byte{{}}}
-	if _, err := g.writes.Exec(ctx, db.readbackSQL(), args...); err != nil {
+	if _, err := g.Writes.Exec(ctx, db.readbackSQL(), args...); err != nil {
 		return fmt.Errorf("home %s: %w", home, err)
 	}
 	return nil

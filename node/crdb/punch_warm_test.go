@@ -17,8 +17,8 @@ type opened struct{ connections, prepares int64 }
 
 func (db *DB) opened(t *testing.T, reader *sdkmetric.ManualReader) (o opened) {
 	t.Helper()
-	for _, g := range db.gateways.all {
-		o.connections += g.writes.Stat().NewConnsCount() + g.reads.Stat().NewConnsCount() + g.control.Stat().NewConnsCount()
+	for _, g := range db.gateways.All {
+		o.connections += g.Writes.Stat().NewConnsCount() + g.Reads.Stat().NewConnsCount() + g.Control.Stat().NewConnsCount()
 	}
 	var all metricdata.ResourceMetrics
 	if err := reader.Collect(context.Background(), &all); err != nil {
@@ -110,7 +110,7 @@ func TestAWarmUpLeavesWhatDoesNotAnswer(t *testing.T) {
 			t.Error("the warm-up waited for its deadline")
 		}
 		late := strings.Count(err.Error(), "home ") // each read of a home that a busy server did not answer in time cost a connection
-		if idle := int(db.gateways.all[1].writes.Stat().IdleConns()); idle+late < cfg.ConnectionsPerHome {
+		if idle := int(db.gateways.All[1].Writes.Stat().IdleConns()); idle+late < cfg.ConnectionsPerHome {
 			t.Errorf("the other gateway has %d idle connections, want %d; the warm-up says %v", idle, cfg.ConnectionsPerHome, err)
 		}
 	})

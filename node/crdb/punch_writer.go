@@ -10,6 +10,7 @@ import (
 	"go.opentelemetry.io/otel/attribute"
 	"go.opentelemetry.io/otel/trace"
 
+	"github.com/punchclock/punchclock/node/internal/dbconn"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/tracing"
 )
@@ -78,30 +79,30 @@ func (w *Writer) Write(ctx context.Context, items []punch.Item) []punch.Outcome 
 func (w *Writer) resolve(ctx context.Context, rows []*row, refusals *int) {
 	unresolved := 0
 	for attempt := 0; ; attempt++ {
-		g := w.db.gateways.pick(attempt)
+		g := w.db.gateways.Pick(attempt)
 		began := time.Now()
 		err := w.attempt(ctx, g, rows, attempt)
-		reason := classify(err)
-		w.db.gateways.observe(g, reason, time.Since(began))
+		reason := dbconn.Classify(err)
+		w.db.gateways.Observe(g, reason, time.Since(began))
 		if rows = openRows(rows); len(rows) == 0 {
 			return
 		}
 		switch reason {
-		case causeData, causeConstraint:
+		case dbconn.CauseData, dbconn.CauseConstraint:
 			w.isolate(ctx, rows, reason, err, refusals)
 			return
-		case causeNone:
-			reason, unresolved = causeUnresolved, unresolved+1
-		case causeNoRegion:
+		case dbconn.CauseNone:
+			reason, unresolved = dbconn.CauseUnresolved, unresolved+1
+		case dbconn.CauseNoRegion:
 			fail(rows, notHome(0))
 			return
-		case causeLicence:
+		case dbconn.CauseLicence:
 			w.db.log.ErrorContext(ctx, "CockroachDB throttles because it has no licence: punches are refused", "error", err)
-		case causeStale:
-			g.writes.resetSometimes()
+		case dbconn.CauseStale:
+			g.Writes.ResetSometimes()
 		}
 		w.db.metrics.retried(ctx, reason)
-		if unresolved > maxUnresolved || !sleep(ctx, backoff(reason, attempt+1)) {
+		if unresolved > maxUnresolved || !dbconn.Sleep(ctx, dbconn.Backoff(reason, attempt+1)) {
 			fail(rows, punch.Retryable(punch.Unavailable, time.Second,
 				"the database did not confirm the punch in time; send it again with the same id", errors.Join(err, ctx.Err())))
 			return
@@ -133,13 +134,13 @@ const schemaRetryAfter = time.Minute
 
 // isolate finds the refused rows by halving, so that the other rows do not fail with them. Only a value that cannot be
 // stored at all makes the refusal final.
-func (w *Writer) isolate(ctx context.Context, rows []*row, reason cause, err error, refusals *int) {
+func (w *Writer) isolate(ctx context.Context, rows []*row, reason dbconn.Cause, err error, refusals *int) {
 	*refusals--
 	switch {
 	case len(rows) > 1 && *refusals > 0:
 		w.resolve(ctx, rows[:len(rows)/2], refusals)
 		w.resolve(ctx, rows[len(rows)/2:], refusals)
-	case len(rows) == 1 && reason == causeData:
+	case len(rows) == 1 && reason == dbconn.CauseData:
 		fail(rows, &punch.Error{Code: punch.Invalid, Message: "the database cannot store a value of this punch", Err: err})
 	default:
 		w.db.refusalLog.Do(func() {
@@ -158,9 +159,9 @@ const shortestAttempt = time.Second
 // here take a second insert.
 func (w *Writer) attempt(ctx context.Context, g *gateway, rows []*row, n int) error {
 	// A peer's punch has less time than a caller's. The second gateway must be reached within that time, too.
-	ctx, cancel := context.WithTimeout(ctx, max(attemptTimeout(ctx, g.writes.attempt, 2), shortestAttempt))
+	ctx, cancel := context.WithTimeout(ctx, max(attemptTimeout(ctx, g.Writes.Attempt, 2), shortestAttempt))
 	defer cancel()
-	trace.SpanFromContext(ctx).SetAttributes(tracing.Attempt.Int(n+1), attribute.String("punchclock.database.host", g.addr))
+	trace.SpanFromContext(ctx).SetAttributes(tracing.Attempt.Int(n+1), attribute.String("punchclock.database.host", g.Addr))
 	if err := w.insert(ctx, g, w.db.insertSQL(), rows); err != nil {
 		return err
 	}
@@ -177,7 +178,7 @@ func (w *Writer) attempt(ctx context.Context, g *gateway, rows []*row, n int) er
 }
 
 func (w *Writer) insert(ctx context.Context, g *gateway, sql string, rows []*row) error {
-	returned, err := g.writes.Query(ctx, sql, insertArgs(w.home, rows)...)
+	returned, err := g.Writes.Query(ctx, sql, insertArgs(w.home, rows)...)
 	if err != nil {
 		return err
 	}
@@ -211,7 +212,7 @@ func (w *Writer) insert(ctx context.Context, g *gateway, sql string, rows []*row
 // readBack explains the rows that the insert did not return. A company without a home in this region may be unknown: the
 // entry node finds out. Rows in inTransit are in neither region, and their company is moving here.
 func (w *Writer) readBack(ctx context.Context, g *gateway, rows []*row) (inTransit []*row, err error) {
-	found, err := g.writes.Query(ctx, w.db.readbackSQL(), keyArgs(w.home, rows)...)
+	found, err := g.Writes.Query(ctx, w.db.readbackSQL(), keyArgs(w.home, rows)...)
 	if err != nil {
 		return nil, err
 	}

@@ -10,6 +10,7 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/internal/dbconn"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -44,7 +45,7 @@ func (db *DB) look(ctx context.Context, home, company string, look board.Look, d
 		return err
 	})
 	switch {
-	case !here, classify(err) == causeNoRegion:
+	case !here, dbconn.Classify(err) == dbconn.CauseNoRegion:
 		return 0, notHome(0)
 	case err != nil:
 		return 0, unreadable(err)

@@ -11,6 +11,7 @@ import (
 	"github.com/jackc/pgx/v5"
 	"github.com/jackc/pgx/v5/pgconn"
 
+	"github.com/punchclock/punchclock/node/internal/dbconn"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -188,7 +189,7 @@ func (db *DB) awaitRegion(ctx context.Context, conn *pgx.Conn, name string, say 
 			say("waiting for " + missing)
 			reported = missing
 		}
-		if !sleep(ctx, regionPollInterval) {
+		if !dbconn.Sleep(ctx, regionPollInterval) {
 			return fmt.Errorf("region %s is not usable yet: %s is missing; run this again: %w", name, missing, context.Cause(ctx))
 		}
 	}
@@ -206,23 +207,23 @@ func (db *DB) missingPart(ctx context.Context, conn *pgx.Conn, tables []string, 
 			return "the partition of table " + table, nil
 		}
 	}
-	for _, g := range db.gateways.all {
+	for _, g := range db.gateways.All {
 		err := acceptsLabel(ctx, g, name)
-		switch classify(err) {
-		case causeNone:
-		case causeNoRegion, causeStale:
-			return "the label at gateway " + g.addr, nil
+		switch dbconn.Classify(err) {
+		case dbconn.CauseNone:
+		case dbconn.CauseNoRegion, dbconn.CauseStale:
+			return "the label at gateway " + g.Addr, nil
 		default: // an unreachable gateway knows the label when it is back
-			db.log.WarnContext(ctx, "a gateway could not be asked about the new region", "gateway", g.addr, "error", err)
+			db.log.WarnContext(ctx, "a gateway could not be asked about the new region", "gateway", g.Addr, "error", err)
 		}
 	}
 	return "", nil
 }
 
 func acceptsLabel(ctx context.Context, g *gateway, name string) error {
-	ctx, cancel := context.WithTimeout(ctx, pingTimeout)
+	ctx, cancel := context.WithTimeout(ctx, dbconn.PingTimeout)
 	defer cancel()
-	_, err := g.control.Exec(ctx, `SELECT EXISTS (SELECT 1 FROM homes WHERE crdb_region = $1::text::crdb_internal_region)`, name)
+	_, err := g.Control.Exec(ctx, `SELECT EXISTS (SELECT 1 FROM homes WHERE crdb_region = $1::text::crdb_internal_region)`, name)
 	return err
 }
 

@@ -10,6 +10,7 @@ import (
 	"github.com/jackc/pgx/v5"
 	"github.com/jackc/pgx/v5/pgxpool"
 
+	"github.com/punchclock/punchclock/node/internal/dbconn"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -23,7 +24,7 @@ const (
 // transaction runs do in a transaction of several statements, and repeats it while a repetition can help. do must be
 // idempotent and use the context that it gets. An *punch.Error of do is returned unchanged.
 func (db *DB) transaction(ctx context.Context, do func(context.Context, pgx.Tx) error) error {
-	return db.transactionOn(ctx, (*gateway).controlPool, do)
+	return db.transactionOn(ctx, (*gateway).ControlPool, do)
 }
 
 // noRegionRetries is how often a statement off the path of punches is repeated for which a region is unknown. For a
@@ -35,22 +36,22 @@ func (db *DB) transactionOn(ctx context.Context, of func(*gateway) *pool, do fun
 	ctx, cancel := context.WithTimeout(ctx, transactionTimeout)
 	defer cancel()
 	for n := 0; ; n++ {
-		g := db.gateways.pick(n)
+		g := db.gateways.Pick(n)
 		began := time.Now()
 		p := of(g)
-		attempt, cancel := context.WithTimeout(ctx, p.attempt)
+		attempt, cancel := context.WithTimeout(ctx, p.Attempt)
 		err := executeTx(attempt, p.Pool, func(tx pgx.Tx) error { return do(attempt, tx) })
 		cancel()
-		reason := classify(err)
-		db.gateways.observe(g, reason, time.Since(began))
+		reason := dbconn.Classify(err)
+		db.gateways.Observe(g, reason, time.Since(began))
 		if _, refused := errors.AsType[*punch.Error](err); err == nil || refused {
 			return err
 		}
-		stale := reason == causeStale || reason == causeNoRegion && n < noRegionRetries
+		stale := reason == dbconn.CauseStale || reason == dbconn.CauseNoRegion && n < noRegionRetries
 		if stale {
-			p.resetSometimes()
+			p.ResetSometimes()
 		}
-		if reason.isAnswer() && !stale || !sleep(ctx, backoff(reason, n+1)) {
+		if reason.IsAnswer() && !stale || !dbconn.Sleep(ctx, dbconn.Backoff(reason, n+1)) {
 			return err
 		}
 		db.metrics.retried(ctx, reason)
@@ -100,12 +101,12 @@ func (r *commitRecorder) Rollback(ctx context.Context) error { return r.tx.Rollb
 
 // query runs do on the control pool, which serves all statements except those on punches.
 func (db *DB) query(ctx context.Context, do func(context.Context, *pool) error) error {
-	return db.read(ctx, (*gateway).controlPool, noRegionRetries, do)
+	return db.read(ctx, (*gateway).ControlPool, noRegionRetries, do)
 }
 
 // background runs do at the priority of background work, so that punches go first.
 func (db *DB) background(ctx context.Context, do func(context.Context, *pool) error) error {
-	return db.read(ctx, (*gateway).backgroundPool, noRegionRetries, do)
+	return db.read(ctx, (*gateway).BackgroundPool, noRegionRetries, do)
 }
 
 // retryUntilAnswer repeats do until the database answers or ctx ends. A start needs it. A refusal, such as for a
@@ -113,11 +114,11 @@ func (db *DB) background(ctx context.Context, do func(context.Context, *pool) er
 func (db *DB) retryUntilAnswer(ctx context.Context, do func(context.Context, *pool) error) error {
 	for {
 		err := db.query(ctx, do)
-		if reason := classify(err); reason == causeNone || reason.isAnswer() || errors.Is(err, pgx.ErrNoRows) {
+		if reason := dbconn.Classify(err); reason == dbconn.CauseNone || reason.IsAnswer() || errors.Is(err, pgx.ErrNoRows) {
 			return err
 		}
 		db.log.WarnContext(ctx, "the database does not answer yet", "error", err)
-		if !sleep(ctx, retryInterval) {
+		if !dbconn.Sleep(ctx, retryInterval) {
 			return fmt.Errorf("database: %w", errors.Join(context.Cause(ctx), err))
 		}
 	}
@@ -137,7 +138,7 @@ func (db *DB) readPunches(ctx context.Context, home string, do func(context.Cont
 	case <-ctx.Done():
 		return punch.Retryable(punch.Overloaded, time.Second, "too many reads of this home region are waiting; try again", ctx.Err())
 	}
-	return db.read(ctx, (*gateway).readsPool, 0, do) // an unknown region means a stale route
+	return db.read(ctx, (*gateway).ReadsPool, 0, do) // an unknown region means a stale route
 }
 
 // maxStale limits the repetitions of a read after a change of regions. With the pauses in between they take several
@@ -152,28 +153,28 @@ func (db *DB) read(
 	const attempts = 2 // two gateways are enough, because the caller repeats a failed read
 	stale := 0
 	for i := 0; ; {
-		g := db.gateways.pick(i)
+		g := db.gateways.Pick(i)
 		began := time.Now()
 		p := of(g)
-		attempt, cancel := context.WithTimeout(ctx, attemptTimeout(ctx, p.attempt, attempts-i))
+		attempt, cancel := context.WithTimeout(ctx, attemptTimeout(ctx, p.Attempt, attempts-i))
 		err := do(attempt, p)
 		cancel()
-		reason := classify(err)
-		db.gateways.observe(g, reason, time.Since(began))
+		reason := dbconn.Classify(err)
+		db.gateways.Observe(g, reason, time.Since(began))
 		if err == nil || errors.Is(err, pgx.ErrNoRows) {
 			return err
 		}
-		again := reason == causeStale && stale < maxStale || reason == causeNoRegion && stale < maxNoRegion
-		if reason.isAnswer() && !again {
+		again := reason == dbconn.CauseStale && stale < maxStale || reason == dbconn.CauseNoRegion && stale < maxNoRegion
+		if reason.IsAnswer() && !again {
 			return err
 		}
 		if again {
-			p.resetSometimes()
+			p.ResetSometimes()
 			stale++
 		} else if i++; i == attempts {
 			return err
 		}
-		if !sleep(ctx, backoff(reason, i+stale)) {
+		if !dbconn.Sleep(ctx, dbconn.Backoff(reason, i+stale)) {
 			return err
 		}
 		db.metrics.retried(ctx, reason)

@@ -12,6 +12,7 @@ import (
 	sdkmetric "go.opentelemetry.io/otel/sdk/metric"
 	"go.opentelemetry.io/otel/sdk/metric/metricdata"
 
+	"github.com/punchclock/punchclock/node/internal/dbconn"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -92,9 +93,9 @@ func TestReadsLeaveConnectionsForOthers(t *testing.T) {
 		db := s.mustOpenWith(testConfig(s.server.URL("us-east")), testDeps())
 		company := s.company("us-east")
 		var held []interface{ Release() }
-		for _, h := range db.gateways.all {
-			for range h.reads.Config().MaxConns {
-				conn, err := h.reads.Acquire(s.ctx)
+		for _, h := range db.gateways.All {
+			for range h.Reads.Config().MaxConns {
+				conn, err := h.Reads.Acquire(s.ctx)
 				if err != nil {
 					t.Fatal(err)
 				}
@@ -107,9 +108,9 @@ func TestReadsLeaveConnectionsForOthers(t *testing.T) {
 		if _, _, err := db.ClockOffset(s.ctx, time.Now); err != nil {
 			t.Errorf("clock: %v", err)
 		}
-		for _, h := range db.gateways.all {
-			if db.gateways.probe(s.ctx, h); health(h.health.Load()) != up {
-				t.Errorf("%s counts as down", h.addr)
+		for _, h := range db.gateways.All {
+			if db.gateways.Probe(s.ctx, h); h.Health() != dbconn.Up {
+				t.Errorf("%s counts as down", h.Addr)
 			}
 		}
 		// A home whose reads hang uses up its own slots only, and its next read is refused.
@@ -153,7 +154,7 @@ func TestACancelledCallMarksNoGateway(t *testing.T) {
 				t.Fatalf("%v", err)
 			}
 		}
-		if health(db.gateways.all[0].health.Load()) != up {
+		if db.gateways.All[0].Health() != dbconn.Up {
 			t.Error("the gateway counts as down")
 		}
 	})
@@ -178,10 +179,10 @@ func aStaleSchemaResetsSeldom(t *testing.T, db *store) {
 	defer cancel()
 	writing.Go(func() { measured.Writer("us-east").Write(ctx, []punch.Item{db.item(company, "us-east", "anna")}) })
 	const attempts = 10
-	await(t, "the insert has failed often", func() bool { return retries(t, reader, causeStale) >= attempts })
+	await(t, "the insert has failed often", func() bool { return retries(t, reader, dbconn.CauseStale) >= attempts })
 	made := int64(0)
-	for _, h := range measured.gateways.all {
-		made = max(made, h.writes.Stat().NewConnsCount())
+	for _, h := range measured.gateways.All {
+		made = max(made, h.Writes.Stat().NewConnsCount())
 	}
 	if made > 5 { // one at the start, one after the reset, and one that is kept idle each time
 		t.Errorf("%d connections were made for %d attempts", made, attempts)
@@ -189,7 +190,7 @@ func aStaleSchemaResetsSeldom(t *testing.T, db *store) {
 }
 
 // retries returns how often attempts were repeated for the cause.
-func retries(t *testing.T, reader *sdkmetric.ManualReader, reason cause) (n int64) {
+func retries(t *testing.T, reader *sdkmetric.ManualReader, reason dbconn.Cause) (n int64) {
 	t.Helper()
 	var got metricdata.ResourceMetrics
 	if err := reader.Collect(t.Context(), &got); err != nil {
@@ -249,9 +250,9 @@ func TestEveryGatewayIsMeasured(t *testing.T) {
 			t.Fatal(err)
 		}
 		text := fmt.Sprintf("%+v", got)
-		for _, h := range db.gateways.all {
-			if !strings.Contains(text, h.addr) {
-				t.Errorf("no statistics of the pools for %s", h.addr)
+		for _, h := range db.gateways.All {
+			if !strings.Contains(text, h.Addr) {
+				t.Errorf("no statistics of the pools for %s", h.Addr)
 			}
 		}
 	})
@@ -283,9 +284,9 @@ func TestCloseDoesNotWaitForAFrozenServer(t *testing.T) {
 // TestANewConnectionKnowsTheStatements checks a connection that no punch has used.
 func TestANewConnectionKnowsTheStatements(t *testing.T) {
 	onEveryEngine(t, func(t *testing.T, s *store) {
-		cfg := testConfig(s.server.URLOf(mustParse(t, s.DB.files.url).Database, "us-east"))
+		cfg := testConfig(s.server.URLOf(mustParse(t, s.cfg.URL).Database, "us-east"))
 		cfg.Home = "us-east"
-		conn, err := s.mustOpenWith(cfg, testDeps()).gateways.pick(0).writes.Acquire(s.ctx)
+		conn, err := s.mustOpenWith(cfg, testDeps()).gateways.Pick(0).Writes.Acquire(s.ctx)
 		if err != nil {
 			t.Fatal(err)
 		}

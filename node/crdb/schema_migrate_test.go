@@ -79,7 +79,7 @@ func migrateTwiceAndAtOnce(t *testing.T, s *store, url string) {
 	if s.Engine == CockroachDB {
 		db := mustOpen(t, s.server, url)
 		var goal string
-		if err := db.gateways.pick(0).reads.QueryRow(s.ctx, `SELECT survival_goal FROM [SHOW SURVIVAL GOAL
+		if err := db.gateways.Pick(0).Reads.QueryRow(s.ctx, `SELECT survival_goal FROM [SHOW SURVIVAL GOAL
 			FROM DATABASE `+mustParse(t, url).Database+`]`).Scan(&goal); err != nil || goal != "region" {
 			t.Errorf("the database survives the loss of a %s, %v", goal, err)
 		}

@@ -264,16 +264,14 @@ func TestClientCertificatesAreReadAnew(t *testing.T) {
 		renew(life)
 		began := time.Now()
 		db := s.mustOpenWith(testConfig(url), testDeps())
-		pool := db.gateways.pick(0).reads
+		pool := db.gateways.Pick(0).Reads
 		held, err := pool.Acquire(s.ctx)
 		if err != nil {
 			t.Fatal(err)
 		}
 		defer held.Release()
 		fresh := func() error {
-			cc := db.gateways.pick(0).pingConfig.Copy()
-			db.files.refresh(s.ctx, cc)
-			conn, err := pgx.ConnectConfig(s.ctx, cc)
+			conn, err := pgx.ConnectConfig(s.ctx, db.gateways.Pick(0).ConnConfig(s.ctx))
 			if err == nil {
 				err = conn.Close(s.ctx)
 			}

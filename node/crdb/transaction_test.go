@@ -16,6 +16,7 @@ import (
 	"github.com/jackc/pgx/v5/pgconn"
 	"github.com/jackc/pgx/v5/pgxpool"
 
+	"github.com/punchclock/punchclock/node/internal/dbconn"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
 )
@@ -139,7 +140,7 @@ func TestAConflictIsNotCorruption(t *testing.T) {
 		}
 		defer tx.Rollback(s.ctx) //nolint:errcheck // nothing is kept
 		_, _, err = carry(s.ctx, &failingOnce{Tx: tx, sql: differingSQL, err: &pgconn.PgError{Code: "40001"}}, m, 10)
-		if reason := classify(err); reason != causeConflict {
+		if reason := dbconn.Classify(err); reason != dbconn.CauseConflict {
 			t.Errorf("%v is classified %q", err, reason)
 		}
 		if _, corrupt := errors.AsType[*punch.Error](err); err == nil || corrupt {

@@ -1,4 +1,4 @@
-package crdb
+package dbconn
 
 import (
 	"context"
@@ -14,24 +14,19 @@ import (
 	"go.opentelemetry.io/otel/metric"
 )
 
-const (
-	// mostConnects is how many connections a pool for punches opens at the same time: those of one home. Other pools open
-	// half as many.
-	mostConnects = 4
-	// mostPatience bounds the doublings of the connect time-out: from 2 s to 8 s by default.
-	mostPatience = 2
-)
+// mostPatience bounds the doublings of the connect time-out: from 2 s to 8 s by default.
+const mostPatience = 2
 
 // connects opens the connections of one pool. A busy database takes seconds for a handshake. If each attempt gave up
 // early and came again at once, the attempts alone would keep the database busy, and none would succeed. So few are under
 // way at a time. After each that took too long there is one less, and the next one may take longer.
 type connects struct {
 	*otelpgx.Tracer
-	pool    string
-	metrics metrics
-	files   *tlsFiles
-	warm    func(context.Context, *pgx.Conn) error // prepares a new connection; may be nil
-	engine  Engine
+	pool     string
+	prepares metric.Int64Counter
+	files    *tlsFiles
+	warm     func(context.Context, *pgx.Conn) error // prepares a new connection; may be nil
+	noCancel bool                                   // Config.NoCancelRequests
 
 	timeout time.Duration // of the first attempt
 	slots   chan struct{} // holds a value for each attempt that is under way, and for each closed slot
@@ -73,7 +68,7 @@ func (c *connects) begin(ctx context.Context, cc *pgx.ConnConfig) error {
 	}
 	c.files.refresh(ctx, cc)
 	cc.ConnectTimeout = c.patience()
-	if c.engine == CockroachDB {
+	if c.noCancel {
 		withoutCancelRequests(&cc.Config)
 	}
 	return nil
@@ -135,6 +130,6 @@ func (c *connects) end(err error) {
 
 // TracePrepareStart implements pgx.PrepareTracer. It counts the statements that are prepared.
 func (c *connects) TracePrepareStart(ctx context.Context, conn *pgx.Conn, data pgx.TracePrepareStartData) context.Context {
-	c.metrics.prepares.Add(ctx, 1, metric.WithAttributes(poolName(c.pool)))
+	c.prepares.Add(ctx, 1, metric.WithAttributes(poolName(c.pool)))
 	return c.Tracer.TracePrepareStart(ctx, conn, data)
 }

@@ -1,4 +1,4 @@
-package crdb
+package dbconn
 
 import (
 	"context"
@@ -8,10 +8,10 @@ import (
 	"github.com/jackc/pgx/v5/pgconn"
 )
 
-// dialer opens the sockets of a DB, and closes them when life ends. After an interrupted statement pgx
+// Dialer opens the sockets to the database, and closes them when life ends. After an interrupted statement pgx
 // closes a connection in the background, and waits up to 15 s for the server. No pool waits for that if the connection
 // was still new, or belonged to no pool.
-func dialer(life context.Context, timeout time.Duration) pgconn.DialFunc {
+func Dialer(life context.Context, timeout time.Duration) pgconn.DialFunc {
 	// The timeout does not grow with that of a handshake. A host that does not answer at all is no busy host.
 	d := &net.Dialer{Timeout: timeout}
 	return func(ctx context.Context, network, addr string) (net.Conn, error) {

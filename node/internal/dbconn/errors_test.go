@@ -1,4 +1,4 @@
-package crdb
+package dbconn
 
 import (
 	"context"
@@ -21,26 +21,26 @@ func TestClassify(t *testing.T) {
 	state := func(code string) error { return fmt.Errorf("insert: %w", &pgconn.PgError{Code: code}) }
 	for _, c := range []struct {
 		err  error
-		want cause
+		want Cause
 	}{
-		{nil, causeNone},
-		{state("40001"), causeConflict}, {state("40P01"), causeConflict},
-		{state("40003"), causeAmbiguous},
-		{state("57014"), causeTimeout}, {context.DeadlineExceeded, causeTimeout},
-		{state("57P01"), causeDraining}, {state("57P02"), causeDraining}, {state("57P03"), causeDraining},
-		{state("08006"), causeConnection}, {io.ErrUnexpectedEOF, causeConnection},
-		{&net.OpError{Op: "read", Err: syscall.ECONNRESET}, causeConnection}, {pgconn.ErrConnClosed, causeConnection},
-		{&net.OpError{Op: "read", Err: os.ErrDeadlineExceeded}, causeTimeout},
-		{errors.New("?"), causeUnknown}, {fmt.Errorf("read: %w", context.Canceled), causeUnknown},
-		{state("58C00"), causeUnavailable}, {state("53300"), causeUnavailable},
-		{state("XXC02"), causeLicence}, {state("XX000"), causeStale},
-		{state("22021"), causeData}, {state("22001"), causeData}, {state("22P05"), causeData},
-		{state("23514"), causeConstraint}, {state("23502"), causeConstraint}, {state("22012"), causeConstraint},
-		{state("22P02"), causeNoRegion}, {state("22023"), causeNoRegion},
-		{newAmbiguousCommit(t, "23505"), causeAmbiguous}, {state("42P01"), causeRefused}, {state("28000"), causeRefused},
+		{nil, CauseNone},
+		{state("40001"), CauseConflict}, {state("40P01"), CauseConflict},
+		{state("40003"), CauseAmbiguous},
+		{state("57014"), CauseTimeout}, {context.DeadlineExceeded, CauseTimeout},
+		{state("57P01"), CauseDraining}, {state("57P02"), CauseDraining}, {state("57P03"), CauseDraining},
+		{state("08006"), CauseConnection}, {io.ErrUnexpectedEOF, CauseConnection},
+		{&net.OpError{Op: "read", Err: syscall.ECONNRESET}, CauseConnection}, {pgconn.ErrConnClosed, CauseConnection},
+		{&net.OpError{Op: "read", Err: os.ErrDeadlineExceeded}, CauseTimeout},
+		{errors.New("?"), CauseUnknown}, {fmt.Errorf("read: %w", context.Canceled), CauseUnknown},
+		{state("58C00"), CauseUnavailable}, {state("53300"), CauseUnavailable},
+		{state("XXC02"), CauseLicence}, {state("XX000"), CauseStale},
+		{state("22021"), CauseData}, {state("22001"), CauseData}, {state("22P05"), CauseData},
+		{state("23514"), CauseConstraint}, {state("23502"), CauseConstraint}, {state("22012"), CauseConstraint},
+		{state("22P02"), CauseNoRegion}, {state("22023"), CauseNoRegion},
+		{newAmbiguousCommit(t, "23505"), CauseAmbiguous}, {state("42P01"), CauseRefused}, {state("28000"), CauseRefused},
 	} {
-		if got := classify(c.err); got != c.want {
-			t.Errorf("classify(%v) is %q, want %q", c.err, got, c.want)
+		if got := Classify(c.err); got != c.want {
+			t.Errorf("Classify(%v) is %q, want %q", c.err, got, c.want)
 		}
 	}
 }
@@ -75,7 +75,7 @@ func TestFewCodesAreFinal(t *testing.T) {
 	for _, class := range []string{"22", "23"} {
 		for n := range len(digits) * len(digits) * len(digits) {
 			code := class + string([]byte{digits[n/36/36], digits[n/36%36], digits[n%36]})
-			if classifyState(code) == causeData {
+			if classifyState(code) == CauseData {
 				final = append(final, code)
 			}
 		}
@@ -88,8 +88,8 @@ func TestFewCodesAreFinal(t *testing.T) {
 
 func TestBackoffIsBounded(t *testing.T) {
 	for n := range 100 {
-		for _, reason := range []cause{causeConflict, causeTimeout} {
-			if d := backoff(reason, n); d <= 0 || d > 500*time.Millisecond || (reason == causeConflict && d > 50*time.Millisecond) {
+		for _, reason := range []Cause{CauseConflict, CauseTimeout} {
+			if d := Backoff(reason, n); d <= 0 || d > 500*time.Millisecond || (reason == CauseConflict && d > 50*time.Millisecond) {
 				t.Fatalf("attempt %d after %s waits %s", n, reason, d)
 			}
 		}

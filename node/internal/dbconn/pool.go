@@ -1,4 +1,4 @@
-package crdb
+package dbconn
 
 import (
 	"context"
@@ -9,43 +9,49 @@ import (
 	"golang.org/x/time/rate"
 )
 
-// pool holds the connections of a gateway for one kind of work.
+// Pool holds the connections of a gateway for one kind of work.
 //
 // pgx closes the connection of a statement whose context ends. That costs the server a handshake and new plans for the
 // next connection. A database that is slow for a moment would stay busy with those, and so stay slow.
 // Therefore Query and QueryRow let a statement end after its caller has left. Such a statement is an orphan.
-type pool struct {
+type Pool struct {
 	*pgxpool.Pool
-	attempt time.Duration   // limits a statement, and a transaction with all of its statements
+	Attempt time.Duration   // limits a statement, and a transaction with all of its statements
 	resets  rate.Sometimes  // limits the resets
 	orphans chan struct{}   // holds a value for each; without room a statement ends with its caller
 	open    context.Context //nolint:containedctx // the lifetime of the orphans
 	stop    context.CancelFunc
 }
 
-func newPool(connections *pgxpool.Pool, attempt time.Duration, orphans int) *pool {
+// resetEvery is longer than all gateways need to learn of a change of regions.
+const resetEvery = 10 * time.Second
+
+func newPool(connections *pgxpool.Pool, attempt time.Duration, orphans int) *Pool {
 	open, stop := context.WithCancel(context.Background())
-	return &pool{
-		Pool: connections, attempt: attempt, resets: rate.Sometimes{Interval: resetEvery},
+	return &Pool{
+		Pool: connections, Attempt: attempt, resets: rate.Sometimes{Interval: resetEvery},
 		orphans: make(chan struct{}, orphans), open: open, stop: stop,
 	}
 }
 
 // Close ends the orphans, and returns when all connections are closed.
-func (p *pool) Close() {
+func (p *Pool) Close() {
 	p.stop()
 	p.Pool.Close()
 }
 
-// resetSometimes closes the connections, so that new ones are made. A change of regions fails the statements of all homes
+// ResetSometimes closes the connections, so that new ones are made. A change of regions fails the statements of all homes
 // at once. A reset for each failure would cost every statement its connection, so there is one reset in some seconds.
-func (p *pool) resetSometimes() { p.resets.Do(p.Reset) }
+func (p *Pool) ResetSometimes() { p.resets.Do(p.Reset) }
+
+// Orphans returns how many statements are still running after their callers have left.
+func (p *Pool) Orphans() int { return len(p.orphans) }
 
 // serverTimeout is the statement_timeout of a pool. It ends orphans, so that they do not queue behind a lock.
 func serverTimeout(attempt time.Duration) time.Duration { return attempt + time.Second }
 
 // Query is that of pgxpool, but for orphans. The caller must not change args afterwards: an orphan may still read them.
-func (p *pool) Query(ctx context.Context, sql string, args ...any) (pgx.Rows, error) {
+func (p *Pool) Query(ctx context.Context, sql string, args ...any) (pgx.Rows, error) {
 	conn, err := p.Acquire(withoutDeadline{ctx}) // pgxpool pings an idle connection, and closes it at a deadline
 	if err != nil {
 		return noRows{err: err}, err
@@ -70,8 +76,8 @@ func (p *pool) Query(ctx context.Context, sql string, args ...any) (pgx.Rows, er
 }
 
 // finish waits for the end of an orphan, and gives its connection back.
-func (p *pool) finish(rows *heldRows, answered <-chan struct{}) {
-	defer time.AfterFunc(serverTimeout(p.attempt)+pingTimeout, rows.cancel).Stop()
+func (p *Pool) finish(rows *heldRows, answered <-chan struct{}) {
+	defer time.AfterFunc(serverTimeout(p.Attempt)+PingTimeout, rows.cancel).Stop()
 	defer context.AfterFunc(p.open, rows.cancel)()
 	select {
 	case p.orphans <- struct{}{}:
@@ -84,7 +90,7 @@ func (p *pool) finish(rows *heldRows, answered <-chan struct{}) {
 }
 
 // QueryRow is Query for one row.
-func (p *pool) QueryRow(ctx context.Context, sql string, args ...any) pgx.Row {
+func (p *Pool) QueryRow(ctx context.Context, sql string, args ...any) pgx.Row {
 	rows, _ := p.Query(ctx, sql, args...) // Scan returns the error
 	return firstRow{rows}
 }

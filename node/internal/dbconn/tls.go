@@ -1,4 +1,4 @@
-package crdb
+package dbconn
 
 import (
 	"context"

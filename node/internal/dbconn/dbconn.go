@@ -1,0 +1,117 @@
+// Package dbconn manages the connections to the database: the pools of each gateway, the choice of a healthy gateway,
+// TLS, and the meaning of a failed attempt. It holds no SQL and repeats no statement; package crdb does both, and
+// node/crdb/DESIGN.md gives the reasons.
+package dbconn
+
+import (
+	"context"
+	"fmt"
+	"log/slog"
+	"maps"
+	"time"
+
+	"github.com/exaring/otelpgx"
+	"github.com/jackc/pgx/v5"
+	"github.com/jackc/pgx/v5/pgxpool"
+	"go.opentelemetry.io/otel/attribute"
+	"go.opentelemetry.io/otel/metric"
+	"go.opentelemetry.io/otel/trace"
+)
+
+// poolCheckEvery is how long a pool may miss an idle connection, and how late a pool tries again after a failure.
+const poolCheckEvery = 5 * time.Second
+
+// Config describes the pools that each gateway gets.
+type Config struct {
+	// Base is the parsed connection URL, with its connect timeout and dialer. Each of its hosts becomes a gateway.
+	Base *pgxpool.Config
+	// NoCancelRequests is for a server that ends a statement when its connection closes, as CockroachDB does.
+	NoCancelRequests bool
+
+	Writes, Reads, Control, Background PoolConfig
+}
+
+// PoolConfig describes the pool for one kind of work.
+type PoolConfig struct {
+	Name    string                                 // in metrics and in application_name
+	Attempt time.Duration                          // becomes Pool.Attempt
+	Size    int                                    // 0 leaves the pool out, which only Background allows
+	Idle    int                                    // connections that are kept open and idle
+	Opens   int                                    // connections that may be opened at the same time
+	Orphans int                                    // statements that may go on after their callers have left
+	Params  map[string]string                      // session settings
+	Warm    func(context.Context, *pgx.Conn) error // prepares a new connection; may be nil
+}
+
+// Deps are the sinks for logs, metrics and traces.
+type Deps struct {
+	Log      *slog.Logger
+	Meter    metric.MeterProvider
+	Tracer   trace.TracerProvider
+	Prepares metric.Int64Counter // counts prepared statements by pool
+}
+
+// Open creates the pools, which connect in the background, and starts to watch the health of the gateways.
+func Open(ctx context.Context, cfg Config, deps Deps) (*Gateways, error) {
+	traced := otelpgx.NewTracer(
+		otelpgx.WithDisableAcquireTracer(), otelpgx.WithDisableConnectionDetailsInAttributes(),
+		otelpgx.WithTracerProvider(deps.Tracer), otelpgx.WithMeterProvider(deps.Meter),
+	)
+	files := &tlsFiles{url: cfg.Base.ConnString(), log: deps.Log}
+	gs := &Gateways{log: deps.Log}
+	for _, addr := range addresses(cfg.Base.ConnConfig) {
+		g := newGateway(addr.String(), files)
+		gs.All = append(gs.All, g) // before its pools open, so that Close covers it after any failure
+		for _, c := range []struct {
+			target **Pool
+			PoolConfig
+		}{{&g.Writes, cfg.Writes}, {&g.Reads, cfg.Reads}, {&g.Control, cfg.Control}, {&g.Background, cfg.Background}} {
+			if c.Size == 0 {
+				continue
+			}
+			pc := poolConfig(cfg.Base, addr, c.Size, c.Idle, c.Params)
+			pc.ConnConfig.RuntimeParams["application_name"] = "punchclock " + c.Name
+			pc.ConnConfig.RuntimeParams["statement_timeout"] = fmt.Sprint(serverTimeout(c.Attempt).Milliseconds())
+			(&connects{
+				Tracer: traced, pool: c.Name, prepares: deps.Prepares, files: files, warm: c.Warm,
+				noCancel: cfg.NoCancelRequests, timeout: cfg.Base.ConnConfig.ConnectTimeout,
+			}).use(pc, c.Opens)
+			p, err := pgxpool.NewWithConfig(ctx, pc)
+			if err == nil {
+				err = otelpgx.RecordStats(p, otelpgx.WithStatsMeterProvider(deps.Meter),
+					otelpgx.WithStatsAttributes(poolName(c.Name), attribute.String("host", g.Addr)))
+			}
+			if err != nil {
+				gs.Close()
+				return nil, fmt.Errorf("database pool for %s: %w", g.Addr, err)
+			}
+			*c.target = newPool(p, c.Attempt, c.Orphans)
+		}
+		g.pingConfig = poolConfig(cfg.Base, addr, 1, 0, map[string]string{"application_name": "punchclock probe"}).ConnConfig
+	}
+	gs.start()
+	return gs, nil
+}
+
+func poolConfig(base *pgxpool.Config, addr address, size, idle int, params map[string]string) *pgxpool.Config {
+	cfg := base.Copy()
+	cfg.ConnConfig.Host, cfg.ConnConfig.Port, cfg.ConnConfig.TLSConfig = addr.host, addr.port, addr.tls
+	cfg.ConnConfig.Fallbacks = addr.alternatives
+	maps.Copy(cfg.ConnConfig.RuntimeParams, params)
+	cfg.MaxConns = int32(min(size, 1024))
+	// Idle connections spare sudden load the handshake: the first punch after a quiet minute, and all punches after a
+	// change of gateway.
+	cfg.MinIdleConns = int32(idle)
+	// After a gateway came back, connections spread again within the sum of both. The jitter is as long as the lifetime:
+	// connections that were made together must not end together, or a quiet minute would find none.
+	cfg.MaxConnLifetime = 10 * time.Minute
+	cfg.MaxConnLifetimeJitter = 10 * time.Minute
+	// A connection that has expired is replaced by a check, or by its next user, who then waits for a handshake. The
+	// check costs microseconds, so it runs often enough to come first.
+	cfg.HealthCheckPeriod = poolCheckEvery
+	// Otherwise an idle connection to a frozen gateway would block its first user.
+	cfg.PingTimeout = PingTimeout
+	return cfg
+}
+
+func poolName(name string) attribute.KeyValue { return attribute.String("pool", name) }

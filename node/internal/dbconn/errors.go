@@ -1,0 +1,134 @@
+package dbconn
+
+import (
+	"context"
+	"errors"
+	"io"
+	"math/rand/v2"
+	"net"
+	"strings"
+	"time"
+
+	"github.com/cockroachdb/cockroach-go/v2/crdb"
+	"github.com/jackc/pgx/v5/pgconn"
+)
+
+// Cause is the reason why an attempt failed, as far as it decides the next step. It is the metric label of retries.
+type Cause string
+
+// The causes.
+const (
+	CauseNone        Cause = ""
+	CauseConflict    Cause = "conflict"    // 40001, 40P01: not committed; run it again
+	CauseAmbiguous   Cause = "ambiguous"   // 40003: may be committed; run it again to find out
+	CauseConnection  Cause = "connection"  // lost or refused: may be committed; use another gateway
+	CauseTimeout     Cause = "timeout"     // no answer in time: may be committed; use another gateway
+	CauseDraining    Cause = "draining"    // 57P01 to 57P03: the server stops or starts; use another gateway
+	CauseUnavailable Cause = "unavailable" // ranges or resources are unavailable; wait
+	CauseLicence     Cause = "licence"     // CockroachDB throttles because it has no licence
+	CauseStale       Cause = "stale"       // XX000: a cached plan is older than a change of regions
+	CauseData        Cause = "data"        // a value that no database can store: the caller's fault
+	CauseConstraint  Cause = "constraint"  // a rule of this schema refuses a row: maybe not the caller's fault
+	CauseNoRegion    Cause = "no_region"   // the region is unknown, or is being added or removed
+	CauseRefused     Cause = "refused"     // any other refusal of the server
+	CauseUnknown     Cause = "unknown"     // neither an answer nor a network error: run it again; the gateway is not blamed
+	CauseUnresolved  Cause = "unresolved"  // no error, but the outcome of some rows is unknown
+)
+
+// IsAnswer reports whether the database judged the statement itself. Running the statement again would change nothing.
+func (c Cause) IsAnswer() bool {
+	return c == CauseData || c == CauseConstraint || c == CauseRefused || c == CauseNoRegion
+}
+
+// Classify reads the cause from the SQLSTATE and the type of an error, never from its text. An error of an unknown kind
+// counts as maybe committed.
+func Classify(err error) Cause {
+	if err == nil {
+		return CauseNone
+	}
+	if _, ok := errors.AsType[*crdb.AmbiguousCommitError](err); ok {
+		return CauseAmbiguous // for any SQLSTATE inside: the commit had begun
+	}
+	if pg, ok := errors.AsType[*pgconn.PgError](err); ok {
+		return classifyState(pg.Code)
+	}
+	broken, network := errors.AsType[net.Error](err)
+	_, unconnected := errors.AsType[*pgconn.ConnectError](err)
+	switch {
+	case errors.Is(err, context.DeadlineExceeded), pgconn.Timeout(err), network && broken.Timeout():
+		return CauseTimeout
+	case errors.Is(err, context.Canceled): // the caller left
+		return CauseUnknown
+	case network, unconnected,
+		errors.Is(err, io.EOF), errors.Is(err, io.ErrUnexpectedEOF), errors.Is(err, pgconn.ErrConnClosed):
+		return CauseConnection
+	default:
+		return CauseUnknown
+	}
+}
+
+func classifyState(code string) Cause {
+	switch code {
+	case "40001", "40P01":
+		return CauseConflict
+	case "40003":
+		return CauseAmbiguous
+	case "57014": // statement_timeout, or a cancel request that overtook the answer
+		return CauseTimeout
+	case "57P01", "57P02", "57P03":
+		return CauseDraining
+	case "58C00", "58C01":
+		return CauseUnavailable
+	case "XXC02":
+		return CauseLicence
+	case "XX000":
+		return CauseStale
+	// The region's label is the only text that a statement casts. So the route is wrong, and no row. 22P02: there is no
+	// such label. 22023: CockroachDB is adding or removing the region, and the label is not public.
+	case "22P02", "22023":
+		return CauseNoRegion
+	// Only these codes may make a refusal final. Each names a value that cannot be stored at all. Every other code is
+	// retried, because a final refusal makes a device give up a good punch.
+	case "22001", // too long
+		"22003", // a number out of range
+		"22007", // not a date or time
+		"22008", // a date or time out of range
+		"22021", // not in the encoding
+		"22P05": // a character that the encoding does not have
+		return CauseData
+	}
+	switch {
+	case strings.HasPrefix(code, "08"):
+		return CauseConnection
+	case strings.HasPrefix(code, "53"):
+		return CauseUnavailable
+	case strings.HasPrefix(code, "22"), strings.HasPrefix(code, "23"):
+		return CauseConstraint
+	default:
+		return CauseRefused
+	}
+}
+
+// Backoff returns the wait before attempt n, counted from 1. A conflict passes when the other statement ends. Every
+// other failure needs some time, such as for a transfer of leases. Half of each wait is random, so that batchers do not
+// retry in step.
+func Backoff(reason Cause, n int) time.Duration {
+	ceiling := 500 * time.Millisecond
+	if reason == CauseConflict {
+		ceiling = 50 * time.Millisecond
+	}
+	wait := min(5*time.Millisecond<<min(n, 10), ceiling)
+	return wait/2 + rand.N(wait/2)
+}
+
+// Sleep waits for d. It returns false when ctx ended first.
+func Sleep(ctx context.Context, d time.Duration) bool {
+	timer := time.NewTimer(d)
+	defer timer.Stop()
+	select {
+	case <-ctx.Done():
+		return false
+	case <-timer.C:
+		return true
+	}
+}

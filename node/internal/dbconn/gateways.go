@@ -1,0 +1,309 @@
+package dbconn
+
+import (
+	"context"
+	"crypto/tls"
+	"log/slog"
+	"net"
+	"strconv"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"github.com/jackc/pgx/v5"
+	"github.com/jackc/pgx/v5/pgconn"
+	"github.com/jackc/pgx/v5/pgxpool"
+	"golang.org/x/time/rate"
+)
+
+type address struct {
+	host string
+	port uint16
+	tls  *tls.Config
+	// Other ways of encryption for the same address, with sslmode=prefer or allow.
+	alternatives []*pgconn.FallbackConfig
+}
+
+func (a address) String() string { return net.JoinHostPort(a.host, strconv.Itoa(int(a.port))) }
+
+// addresses returns the addresses of a connection URL in their order. pgx lists an address once for each way of
+// encryption. The further ways become its alternatives.
+func addresses(cc *pgx.ConnConfig) []address {
+	list := []address{{host: cc.Host, port: cc.Port, tls: cc.TLSConfig}}
+	at := map[string]int{list[0].String(): 0}
+	for _, f := range cc.Fallbacks {
+		a := address{host: f.Host, port: f.Port, tls: f.TLSConfig}
+		if i, seen := at[a.String()]; seen {
+			list[i].alternatives = append(list[i].alternatives, f)
+			continue
+		}
+		at[a.String()] = len(list)
+		list = append(list, a)
+	}
+	return list
+}
+
+// Gateway is a database server with its own pools.
+type Gateway struct {
+	Addr        string
+	Writes      *Pool           // write punches
+	Reads       *Pool           // read punches
+	Control     *Pool           // all other statements
+	Background  *Pool           // folds, sweeps and moves, which give way to punches; may be nil
+	pingConfig  *pgx.ConnConfig // for pings when no connection is idle: a busy pool does not mean a dead gateway
+	files       *tlsFiles       // gives each new connection the present certificates
+	health      atomic.Int32    // a Health
+	promptPings int             // fast pings in a row; only the watcher uses it
+	pingLimit   rate.Sometimes  // limits the pings that slow attempts cause
+}
+
+// ReadsPool returns Reads, for callers that choose the kind of pool before the gateway is known.
+func (g *Gateway) ReadsPool() *Pool { return g.Reads }
+
+// ControlPool returns Control in the same way.
+func (g *Gateway) ControlPool() *Pool { return g.Control }
+
+// BackgroundPool returns the pool of background work. A database that was opened without connections for it uses those of
+// operators.
+func (g *Gateway) BackgroundPool() *Pool {
+	if g.Background == nil {
+		return g.Control
+	}
+	return g.Background
+}
+
+// Health says how well a gateway answers. A smaller value is better.
+type Health int32
+
+// The states of a gateway.
+const (
+	Up   Health = iota
+	Slow        // answers, but another gateway is much faster
+	Down        // lost a connection, stops or starts, or did not answer a ping
+)
+
+func (t Health) String() string { return [...]string{"up", "slow", "down"}[t] }
+
+// Health returns what the latest attempts and pings have shown.
+func (g *Gateway) Health() Health { return Health(g.health.Load()) }
+
+// ConnConfig returns the settings for a connection outside the pools, with the present certificates.
+func (g *Gateway) ConnConfig(ctx context.Context) *pgx.ConnConfig {
+	cc := g.pingConfig.Copy()
+	g.files.refresh(ctx, cc)
+	return cc
+}
+
+func newGateway(addr string, files *tlsFiles) *Gateway {
+	return &Gateway{Addr: addr, files: files, pingLimit: rate.Sometimes{Interval: probeEvery}}
+}
+
+// Gateways chooses the gateway for each attempt: the nearest of the healthiest. A gateway that accepts and never
+// answers is down once a ping times out. A gateway is slow when its pings are slow and those of another are fast.
+type Gateways struct {
+	All []*Gateway
+	log *slog.Logger
+
+	stop   context.CancelFunc
+	wg     sync.WaitGroup
+	probes chan *Gateway
+}
+
+const (
+	// PingTimeout allows for a new connection. With TLS that takes up to six round trips of about 300 ms between regions.
+	PingTimeout = 2 * time.Second
+	// The delay until a gateway that has recovered is used again.
+	probeEvery = 2 * time.Second
+	// SlowPing exceeds the round trip between the farthest regions, about 300 ms. A slower attempt may be the fault of the
+	// gateway or of one home's ranges. A ping tells which. A gateway with a slower ping is compared with the others.
+	SlowPing = 500 * time.Millisecond
+	// Load can make a gateway slow, and then it is fast as soon as it is not used. So it needs ten seconds of fast
+	// pings.
+	promptPingsNeeded = 5
+	// Enough for a statement to end and for a connection to close while the database answers.
+	closeTimeout = 2 * time.Second
+)
+
+func (gs *Gateways) start() {
+	ctx, cancel := context.WithCancel(context.Background())
+	gs.stop = cancel
+	gs.probes = make(chan *Gateway, len(gs.All))
+	gs.wg.Go(func() { gs.watch(ctx) })
+}
+
+// Close stops the pings and closes the pools. It waits a short time for running statements.
+func (gs *Gateways) Close() {
+	if gs.stop != nil {
+		gs.stop()
+		gs.wg.Wait()
+	}
+	// pgx waits up to 15 s for a frozen server to close a connection. After the timeout the Dialer closes the sockets.
+	closed := make(chan struct{})
+	go func() {
+		defer close(closed)
+		var pools sync.WaitGroup
+		for _, g := range gs.All {
+			for _, pool := range []*Pool{g.Writes, g.Reads, g.Control, g.Background} {
+				if pool != nil {
+					pools.Go(pool.Close)
+				}
+			}
+		}
+		pools.Wait()
+	}()
+	patience := time.NewTimer(closeTimeout)
+	defer patience.Stop()
+	select {
+	case <-closed:
+	case <-patience.C:
+		gs.log.Warn("some database connections are still open; they are closed without waiting for the server")
+	}
+}
+
+// Pick returns the gateway for the given attempt, counted from 0. Attempts rotate over the healthiest gateways, the
+// nearest first.
+func (gs *Gateways) Pick(attempt int) *Gateway {
+	best, least := make([]*Gateway, 0, 8), Down
+	for _, g := range gs.All {
+		switch t := g.Health(); {
+		case t < least:
+			best, least = append(best[:0], g), t
+		case t == least:
+			best = append(best, g)
+		}
+	}
+	return best[attempt%len(best)]
+}
+
+// Observe learns from how an attempt through g ended. A lost connection proves that the gateway is down. Silence and
+// slowness may be the fault of one home's ranges only. So the gateway is pinged before other homes avoid it.
+func (gs *Gateways) Observe(g *Gateway, reason Cause, took time.Duration) {
+	if len(gs.All) == 1 {
+		return // there is no other gateway
+	}
+	switch {
+	case reason == CauseConnection, reason == CauseDraining:
+		gs.setHealth(g, Down)
+	case reason == CauseTimeout, took > SlowPing:
+		g.pingLimit.Do(func() { gs.ProbeSoon(g) })
+	}
+}
+
+// ProbeSoon asks the watcher to ping g ahead of its schedule. It does not block.
+func (gs *Gateways) ProbeSoon(g *Gateway) {
+	select {
+	case gs.probes <- g:
+	default: // enough pings are waiting
+	}
+}
+
+func (gs *Gateways) setHealth(g *Gateway, t Health) {
+	if before := Health(g.health.Swap(int32(t))); before != t {
+		gs.log.Warn("the health of a database gateway changed", "addr", g.Addr, "health", t.String(), "before", before.String())
+	}
+}
+
+func (gs *Gateways) watch(ctx context.Context) {
+	tick := time.NewTicker(probeEvery)
+	defer tick.Stop()
+	for {
+		select {
+		case <-ctx.Done():
+			return
+		case g := <-gs.probes:
+			gs.Probe(ctx, g)
+		case <-tick.C:
+			for _, g := range gs.All {
+				if g.Health() != Up {
+					gs.Probe(ctx, g)
+				}
+			}
+		}
+	}
+}
+
+// Probe pings a gateway and sets its health. It must not run while the watcher pings the same gateway.
+func (gs *Gateways) Probe(ctx context.Context, g *Gateway) {
+	took, err := g.Ping(ctx)
+	if ctx.Err() != nil {
+		return
+	}
+	was := g.Health()
+	switch {
+	case err != nil:
+		g.promptPings = 0
+		gs.setHealth(g, Down)
+	case took > SlowPing && gs.fasterExists(ctx, g, took):
+		g.promptPings = 0
+		gs.setHealth(g, Slow)
+	case was == Slow && g.promptPings+1 < promptPingsNeeded:
+		g.promptPings++
+	default:
+		g.promptPings = 0
+		gs.setHealth(g, Up)
+	}
+}
+
+// fasterExists reports whether another gateway answers in half the time. Only then a longer way pays. When all gateways
+// are slow, this machine or the network is slow.
+func (gs *Gateways) fasterExists(ctx context.Context, than *Gateway, took time.Duration) bool {
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel() // stops the pings that are still running
+	found := make(chan bool, len(gs.All))
+	for _, g := range gs.All {
+		if g == than {
+			continue
+		}
+		gs.wg.Go(func() {
+			other, err := g.Ping(ctx)
+			found <- err == nil && other < took/2
+		})
+	}
+	for range len(gs.All) - 1 {
+		if <-found {
+			return true
+		}
+	}
+	return false
+}
+
+// Ping returns the time of an empty statement: one round trip in which the server answered. It uses an idle connection
+// when there is one, because connecting takes a slow gateway several round trips.
+func (g *Gateway) Ping(ctx context.Context) (time.Duration, error) {
+	ctx, cancel := context.WithTimeout(ctx, PingTimeout)
+	defer cancel()
+	if idle := g.idleConn(ctx); idle != nil {
+		took, err := roundTrip(ctx, idle.Conn())
+		idle.Release()
+		if err == nil || ctx.Err() != nil {
+			return took, err
+		}
+	}
+	conn, err := pgx.ConnectConfig(ctx, g.ConnConfig(ctx))
+	if err != nil {
+		return 0, err
+	}
+	took, err := roundTrip(ctx, conn)
+	_ = conn.Close(ctx) // the connection was for this ping
+	return took, err
+}
+
+func roundTrip(ctx context.Context, conn *pgx.Conn) (time.Duration, error) {
+	began := time.Now()
+	err := conn.Ping(ctx)
+	return time.Since(began), err
+}
+
+// idleConn returns an idle connection of any pool, or nil. It does not wait. A busy gateway must not count as down because
+// a new connection takes it too long.
+func (g *Gateway) idleConn(ctx context.Context) *pgxpool.Conn {
+	for _, p := range []*Pool{g.Control, g.Reads, g.Writes} {
+		if all := p.AcquireAllIdle(ctx); len(all) > 0 {
+			for _, conn := range all[1:] {
+				conn.Release()
+			}
+			return all[0]
+		}
+	}
+	return nil
+}
