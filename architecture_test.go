@@ -90,6 +90,9 @@ var mayImport = map[string][]string{
 	"node/lab/bench":          {"node/lab/cluster", "node/lab/drill", "node/lab/drill/audit", "node/lab/load", "node/punch"},
 	"node/lab/bench/peers":    {"node/auth", "node/punch", "node/zone"}, // a module of its own
 
+	// Only tests, of data that releases have stored.
+	"node/internal/compat/stored": {},
+
 	"region":                 {},
 	"region/gossip":          {"region", "region/gossip/gossippb"},
 	"region/gossip/gossippb": {},
@@ -130,6 +133,8 @@ var testsMayImport = map[string][]string{
 	"node/canary":         {"node/client/clienttest"},
 	"node/terminal":       {"node/zone"},
 	"node/web":            {"node/adminapi", "node/auth", "node/crdb", "node/lab/cluster"},
+
+	"node/internal/compat/stored": {"node/lab/cluster"},
 }
 
 const (
