@@ -188,6 +188,9 @@ func TestEveryFolderIsValid(t *testing.T) {
 	for _, folder := range append(folders(t, "live/*"), "live/staging/_global", "live/staging/eu-west-1") {
 		t.Run(folder, func(t *testing.T) {
 			t.Parallel()
+			if folder != "live/_global" && folder != "live/eu-west-1" {
+				longtest.Skip(t, "it loads the AWS provider again, for modules that another folder validates")
+			}
 			w.run(t, folder, "init", "-backend=false", "-no-color")
 			w.run(t, folder, "validate", "-no-color")
 		})
@@ -345,14 +348,12 @@ func checkForgotten(t *testing.T, r *result) {
 }
 
 func TestModules(t *testing.T) {
+	longtest.Skip(t, "it plans each module many times")
 	t.Parallel()
 	w := mustWorkspace(t)
 	for _, module := range folders(t, "modules/*") {
 		t.Run(filepath.Base(module), func(t *testing.T) {
 			t.Parallel()
-			if module != "modules/dns" {
-				longtest.Skip(t, "it plans a large module many times")
-			}
 			outputs := testModule(t, w, module)
 			if check := machines[filepath.Base(module)]; check != nil && !t.Failed() {
 				check(t, outputs)

@@ -235,6 +235,7 @@ func TestBoardCountsFiltersAndStaysLive(t *testing.T) {
 }
 
 func TestATeamIsChosenByKeyboardAndPrinted(t *testing.T) {
+	longtest.Skip(t, "the short suite keeps to the main path of each page in a browser")
 	t.Parallel()
 	p := mustWorld(t).office(t).board(t)
 	p.do(chromedp.SendKeys(chromedp.CSS("#filter [name=team]"), "Paint\t"))
@@ -342,6 +343,7 @@ func TestPeriodClosesWithAWarningAndPayrollGetsAFile(t *testing.T) {
 }
 
 func TestBoardIsForManagers(t *testing.T) {
+	longtest.Skip(t, "the short suite keeps to the main path of each page in a browser")
 	t.Parallel()
 	w := mustWorld(t)
 	o := w.office(t)

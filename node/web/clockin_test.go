@@ -34,6 +34,7 @@ func TestPressGivesAReceiptAndARow(t *testing.T) {
 // TestPunchesSinceABackupComeBack deletes rows, as the loss and the restore of a database do. It is not parallel: pages of
 // all tests would send their punches again.
 func TestPunchesSinceABackupComeBack(t *testing.T) {
+	longtest.Skip(t, "the short suite keeps to the main path of each page in a browser")
 	w := mustWorld(t)
 	rosa, p := w.person("rosa"), w.tab(t)
 	exec := func(sql string, args ...any) {
@@ -79,6 +80,7 @@ const stored = `new Promise((done) => {
 })`
 
 func TestDoublePressInTwoTabsIsOnePunch(t *testing.T) {
+	longtest.Skip(t, "the short suite keeps to the main path of each page in a browser")
 	t.Parallel()
 	w := mustWorld(t)
 	ben, one := w.person("ben"), w.tab(t)
@@ -110,6 +112,7 @@ const holdable = `AbortSignal.timeout = () => undefined; navigator.serviceWorker
 // TestNodeThatDiesBeforeItsAnswer holds back the answer of a node that has committed the punch, and kills the node. The
 // page must ask another region with the same id.
 func TestNodeThatDiesBeforeItsAnswer(t *testing.T) {
+	longtest.Skip(t, "the short suite keeps to the main path of each page in a browser")
 	w := mustWorld(t)
 	carla, p := w.person("carla"), w.tab(t)
 	call(p, page.AddScriptToEvaluateOnNewDocument, page.AddScriptToEvaluateOnNewDocumentParams{Source: holdable})
@@ -189,6 +192,7 @@ func TestPunchSurvivesAReloadWithoutNetwork(t *testing.T) {
 }
 
 func TestClockIsSetBackBetweenTwoPresses(t *testing.T) {
+	longtest.Skip(t, "the short suite keeps to the main path of each page in a browser")
 	t.Parallel()
 	w := mustWorld(t)
 	emma, p := w.person("emma"), w.tab(t)
@@ -206,6 +210,7 @@ func TestClockIsSetBackBetweenTwoPresses(t *testing.T) {
 
 // TestClockIn2063 holds that a punch of a clock far ahead is shown until a person has seen it, and is removed afterwards.
 func TestClockIn2063(t *testing.T) {
+	longtest.Skip(t, "the short suite keeps to the main path of each page in a browser")
 	t.Parallel()
 	t.Run("two nodes", func(t *testing.T) { clockIn2063(t, "marty", "") })
 	t.Run("one node", func(t *testing.T) { clockIn2063(t, "emmett", `localStorage.setItem("punchclock.endpoints", "[]");`) })
@@ -239,6 +244,7 @@ const refuseStorage = `{
 }`
 
 func TestBrowserThatRefusesStorage(t *testing.T) {
+	longtest.Skip(t, "the short suite keeps to the main path of each page in a browser")
 	t.Parallel()
 	w := mustWorld(t)
 	felix, p := w.person("felix"), w.tab(t)
@@ -252,6 +258,7 @@ func TestBrowserThatRefusesStorage(t *testing.T) {
 }
 
 func TestPunchThatIsRefusedForGoodIsShownAndKept(t *testing.T) {
+	longtest.Skip(t, "the short suite keeps to the main path of each page in a browser")
 	t.Parallel()
 	w := mustWorld(t)
 	ghost, p := person{w, "ghost", "ines"}, w.tab(t) // the database has no such company
@@ -267,6 +274,7 @@ func TestPunchThatIsRefusedForGoodIsShownAndKept(t *testing.T) {
 }
 
 func TestPunchesWaitUntilThePersonSignsInAgain(t *testing.T) {
+	longtest.Skip(t, "the short suite keeps to the main path of each page in a browser")
 	t.Parallel()
 	w := mustWorld(t)
 	jonas, p := w.person("jonas"), w.tab(t)

@@ -121,6 +121,7 @@ func TestPersonAsksForACorrectionAndSeesTheDecision(t *testing.T) {
 
 // TestPersonSaysThatAPunchIsWrong sends the three requests that a punch can have, and a manager sees which punch it is.
 func TestPersonSaysThatAPunchIsWrong(t *testing.T) {
+	longtest.Skip(t, "the short suite keeps to the main path of each page in a browser")
 	w := mustWorld(t)
 	o := w.office(t)
 	ben, p := person{w, o.company, "e1002"}, w.tab(t)

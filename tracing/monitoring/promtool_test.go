@@ -91,6 +91,9 @@ type unitTests struct {
 	} `yaml:"tests"`
 }
 
+// slowRuleTests names the files in rules/tests that cost promtool about three seconds or more.
+var slowRuleTests = []string{"backup", "backup-weeks", "database", "nodes", "regions", "servers", "slo", "upkeep", "upkeep-days"}
+
 // TestAlertsFireAndStaySilent runs promtool's tests. Each alert needs a test in which it fires, for each severity, and
 // a test in which it stays silent.
 func TestAlertsFireAndStaySilent(t *testing.T) {
@@ -102,7 +105,7 @@ func TestAlertsFireAndStaySilent(t *testing.T) {
 	for _, file := range files {
 		t.Run(filepath.Base(file), func(t *testing.T) {
 			t.Parallel()
-			if slices.Contains([]string{"slo.yaml", "backup-weeks.yaml", "upkeep-days.yaml"}, filepath.Base(file)) {
+			if slices.Contains(slowRuleTests, strings.TrimSuffix(filepath.Base(file), ".yaml")) {
 				longtest.Skip(t, "it evaluates rules over long series")
 			}
 			promtool(t, "test", "rules", file)

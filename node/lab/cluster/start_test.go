@@ -9,10 +9,13 @@ import (
 	"sync"
 	"testing"
 	"time"
+
+	"github.com/punchclock/punchclock/node/lab/longtest"
 )
 
 // TestManyDatabasesAtOnce starts databases at the same time, as test packages do.
 func TestManyDatabasesAtOnce(t *testing.T) {
+	longtest.Skip(t, "it starts database servers only to test the lab")
 	t.Parallel()
 	if _, err := FindEngine(Postgres); err != nil {
 		t.Skip(err)
@@ -49,6 +52,7 @@ func TestManyDatabasesAtOnce(t *testing.T) {
 
 // TestDatabaseLosesPort takes a port after it was chosen and before the database binds it.
 func TestDatabaseLosesPort(t *testing.T) {
+	longtest.Skip(t, "it starts database servers only to test the lab")
 	t.Parallel()
 	eachEngine(t, func(t *testing.T, name string) {
 		engine, cfg := mustEngine(t, name), mustConfig(t)
@@ -108,6 +112,7 @@ func takenOnce(tb testing.TB) func(string, int) ([]string, error) {
 
 // TestDatabaseDies: Stop reports a database that died by itself, and keeps its log.
 func TestDatabaseDies(t *testing.T) {
+	longtest.Skip(t, "it starts database servers only to test the lab")
 	t.Parallel()
 	dir := testDir(t)
 	d, err := StartDatabase(testContext(t), Config{Dir: dir, Regions: []string{"here"}, Log: testLog(t)})
@@ -128,6 +133,7 @@ func TestDatabaseDies(t *testing.T) {
 }
 
 func TestKeptDatabase(t *testing.T) {
+	longtest.Skip(t, "it starts database servers only to test the lab")
 	t.Parallel()
 	dir := testDir(t)
 	d := mustStartDatabase(t, Config{Dir: dir, Engine: Engines()[len(Engines())-1].Name})
@@ -141,6 +147,7 @@ func TestKeptDatabase(t *testing.T) {
 }
 
 func TestStartIsCancelled(t *testing.T) {
+	longtest.Skip(t, "it starts database servers only to test the lab")
 	t.Parallel()
 	eachEngine(t, func(t *testing.T, engine string) {
 		dir := testDir(t)

@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
+	"flag"
 	"fmt"
 	"io"
 	"io/fs"
@@ -39,8 +40,10 @@ func testMain(m *testing.M) int {
 	defer cancel()
 	folder, err := cluster.NewFolder("", "demo-test-")
 	if err == nil {
-		defer folder.Remove() //nolint:errcheck // a later test cleans what is left
-		binary, err = cluster.Build(ctx, folder.Path)
+		defer folder.Remove()               //nolint:errcheck // a later test cleans what is left
+		if flag.Parse(); !testing.Short() { // only long tests start nodes
+			binary, err = cluster.Build(ctx, folder.Path)
+		}
 	}
 	if err != nil {
 		fmt.Fprintln(os.Stderr, err)
@@ -99,6 +102,7 @@ func gone(t *testing.T, s *cluster.State) {
 
 // TestDemo runs on the quickest engine. TestUp starts the same cluster on the engines of cluster.TestEngines.
 func TestDemo(t *testing.T) {
+	longtest.Skip(t, "it starts a cluster of its own")
 	mustEngines(t)
 	ledger := filepath.Join(t.TempDir(), "ledger.jsonl")
 	c := &Demo{Setup: smallSetup(quickest()), Load: smallLoad(), Ledger: ledger, Sampled: 1}

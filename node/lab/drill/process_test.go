@@ -52,6 +52,7 @@ func (p *drillProcess) file(t *testing.T, name string) string {
 
 // TestTheLedgerOutlivesTheDrill kills a drill under load. `punchclock-lab audit` must still judge its ledger.
 func TestTheLedgerOutlivesTheDrill(t *testing.T) {
+	longtest.Skip(t, "it plays one more drill")
 	s := mustTarget(t, mustEngine(t))
 	p := mustDrillProcess(t, s, "kill-node", "--before=1m", "--inject=exit 1", "--heal=exit 1") // the break never begins
 	ledger := p.file(t, "ledger.jsonl")
