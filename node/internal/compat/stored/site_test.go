@@ -234,7 +234,8 @@ func (s *site) rows(employee string) (lines string) {
 	conn, err := pgx.Connect(s.Context(), s.env.DatabaseURL(home))
 	if err == nil {
 		err = conn.QueryRow(s.Context(), `SELECT coalesce(string_agg(json_build_object('id', punch_id, 'employee', employee_id,
-			'kind', kind, 'at', punched_at, 'source', source, 'note', note)::text, E'\n' ORDER BY punched_at), '')
+			'kind', kind, 'at', to_char(punched_at AT TIME ZONE 'UTC', 'YYYY-MM-DD"T"HH24:MI:SS.US"Z"'),
+			'source', source, 'note', note)::text, E'\n' ORDER BY punched_at), '')
 			FROM punches WHERE employee_id = $1`, employee).Scan(&lines)
 		err = errors.Join(err, conn.Close(s.Context()))
 	}
