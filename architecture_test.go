@@ -40,7 +40,7 @@ var mayImport = map[string][]string{
 
 	// The way of a punch, from the outside in. Siblings do not import each other: package node joins them.
 	"node/listener":    {"node/admission"},
-	"node/httpapi":     {"node/enrol", "node/feed", "node/admission", "node/attendance", "node/auth", "node/board", "node/punch", "node/roster", "node/timesheet", "node/zone", "region"},
+	"node/httpapi":     {"node/internal/boardcache", "node/enrol", "node/feed", "node/admission", "node/attendance", "node/auth", "node/board", "node/punch", "node/roster", "node/timesheet", "node/zone", "region"},
 	"node/adminapi":    {"region"},
 	"node/console":     {"node/adminapi", "node/peer/peerpb", "region"},
 	"node/auth":        {"node/enrol", "node/punch"},
@@ -55,7 +55,8 @@ var mayImport = map[string][]string{
 	"node/controls":    {"node/health", "node/punch", "region"},
 
 	// Machinery that is no part of the public API.
-	"node/internal/dbconn": {},
+	"node/internal/boardcache": {"node/attendance", "node/board"},
+	"node/internal/dbconn":     {},
 
 	// Tools of the operator.
 	"node/rehome":      {"node/punch", "region"},

@@ -6,7 +6,9 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/internal/boardcache"
 	"github.com/punchclock/punchclock/node/punch"
+	"github.com/punchclock/punchclock/region"
 )
 
 // maxBoardPage is the most employees in one answer: about 100 kB.
@@ -50,6 +52,13 @@ type wireBoard struct {
 	Next      string                    `json:"next,omitempty"`
 }
 
+func newCountCache(cfg boardcache.Config, deps *Deps) *boardcache.Cache {
+	return boardcache.New(cfg, boardcache.Deps{
+		Counter: deps.Attendance, Homes: deps.Homes,
+		Degraded: func() bool { return deps.Levels.Level() >= region.CachedBoards },
+	})
+}
+
 // board answers GET /v1/days: a date of the company in pages, and how many employees have each status.
 func (a *API) board(c *call) (reply, error) {
 	p := c.parameters("date", "status", "late", "unknown", "team", "search", "cursor", "limit", "fresh")
@@ -80,7 +89,7 @@ func (a *API) board(c *call) (reply, error) {
 			return err
 		}
 		var old time.Duration
-		counts, old, err = a.countOf(c, home, q, look)
+		counts, old, err = a.counts.Counts(c.ctx, home, q, look)
 		age = max(age, old, co.age)
 		return err
 	})

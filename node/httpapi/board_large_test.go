@@ -9,7 +9,14 @@ import (
 
 	"github.com/punchclock/punchclock/node/auth"
 	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/internal/boardcache"
 )
+
+// cacheCounts replaces the cache of counts, before the first request.
+func (h *harness) cacheCounts(cfg boardcache.Config) {
+	h.API.counts.Close()
+	h.API.counts = newCountCache(cfg, &h.API.deps)
+}
 
 // longCounts needs more time for its aggregate than a request has.
 type longCounts struct{ slowCounts }
@@ -24,7 +31,9 @@ func (*longCounts) Counts(ctx context.Context, _ string, _ board.Query, _ board.
 func TestCountsThatOutlastARequestServeTheNextOne(t *testing.T) {
 	s := &longCounts{slowCounts{sheets: newSheets(t)}}
 	h := newHarness(t, func(_ *Config, d *Deps) { d.Attendance, d.Homes = s, s })
-	h.API.counts.keep = time.Hour
+	cfg := boardcache.DefaultConfig()
+	cfg.Keep = time.Hour
+	h.cacheCounts(cfg)
 	for _, want := range []int{http.StatusServiceUnavailable, http.StatusOK} {
 		if got := h.get(t, "/v1/days", auth.Manager, "boss"); got.status != want {
 			t.Fatalf("%d %s, want %d", got.status, got.body, want)

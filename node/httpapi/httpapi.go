@@ -21,6 +21,7 @@ import (
 	"github.com/punchclock/punchclock/node/admission"
 	"github.com/punchclock/punchclock/node/auth"
 	"github.com/punchclock/punchclock/node/feed"
+	"github.com/punchclock/punchclock/node/internal/boardcache"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
@@ -158,10 +159,7 @@ type API struct {
 	inFlight   atomic.Int64 // punches
 	memory     memory       // of punches and batches
 	logLimiter rate.Sometimes
-	counts     countCache
-	running    context.Context //nolint:containedctx // the lifetime of recounts
-	stop       context.CancelFunc
-	recounts   sync.WaitGroup
+	counts     *boardcache.Cache
 	codes      *rate.Limiter // of codes that callers try
 	eventsFor  time.Duration // eventsFor, but in tests
 }
@@ -182,9 +180,8 @@ func New(cfg Config, deps Deps) (*API, error) {
 		rostering:  make(chan struct{}, maxRosterChanges),
 		hashing:    make(chan struct{}, maxPINChecks),
 		logLimiter: rate.Sometimes{Interval: logInterval},
-		counts:     countCache{keep: countsFor, quick: countsQuick, late: countsLate}, codes: newCodeLimit(), eventsFor: eventsFor,
+		counts:     newCountCache(boardcache.DefaultConfig(), &deps), codes: newCodeLimit(), eventsFor: eventsFor,
 	}
-	a.running, a.stop = context.WithCancel(context.Background())
 	var err error
 	if a.metrics, err = newInstruments(deps.Meter.Meter("punchclock/httpapi"), cfg.Secure, a.InFlight, a.memory.held.Load); err != nil {
 		return nil, fmt.Errorf("public API: %w", err)
@@ -195,10 +192,7 @@ func New(cfg Config, deps Deps) (*API, error) {
 }
 
 // Close ends what runs behind the answers. The server must have ended before.
-func (a *API) Close() {
-	a.stop()
-	a.recounts.Wait()
-}
+func (a *API) Close() { a.counts.Close() }
 
 // ServeHTTP answers a request. The timeouts of the http.Server must bound the time that headers, bodies and answers take
 // on the wire.
