@@ -35,12 +35,12 @@ var mayImport = map[string][]string{
 	"node/terminal":   {"node/punch", "node/spreadsheet"},
 	"node/feed":       {"node/attendance", "node/punch"},
 	"node/timesheet":  {"node/attendance", "node/punch", "node/zone", "region"},
-	"node/board":      {"node/attendance", "node/punch"},
+	"node/board":      {"node/internal/correction", "node/attendance", "node/punch"},
 	"node/sources":    {"node/board", "node/punch", "region"},
 
 	// The way of a punch, from the outside in. Siblings do not import each other: package node joins them.
 	"node/listener":    {"node/admission"},
-	"node/httpapi":     {"node/internal/boardcache", "node/enrol", "node/feed", "node/admission", "node/attendance", "node/auth", "node/board", "node/punch", "node/roster", "node/timesheet", "node/zone", "region"},
+	"node/httpapi":     {"node/internal/correction", "node/internal/boardcache", "node/enrol", "node/feed", "node/admission", "node/attendance", "node/auth", "node/board", "node/punch", "node/roster", "node/timesheet", "node/zone", "region"},
 	"node/adminapi":    {"region"},
 	"node/console":     {"node/adminapi", "node/peer/peerpb", "region"},
 	"node/auth":        {"node/enrol", "node/punch"},
@@ -50,12 +50,13 @@ var mayImport = map[string][]string{
 	"node/admission":   {"node/fair", "node/punch", "region"},
 	"node/peer":        {"node/admission", "node/punch", "node/peer/peerpb"},
 	"node/peer/peerpb": {},
-	"node/crdb":        {"node/internal/dbconn", "node/enrol", "node/feed", "node/attendance", "node/punch", "node/roster", "node/timesheet", "node/zone", "region", "node/board"},
+	"node/crdb":        {"node/internal/correction", "node/internal/dbconn", "node/enrol", "node/feed", "node/attendance", "node/punch", "node/roster", "node/timesheet", "node/zone", "region", "node/board"},
 	"node/health":      {"region"},
 	"node/controls":    {"node/health", "node/punch", "region"},
 
 	// Machinery that is no part of the public API.
 	"node/internal/boardcache": {"node/attendance", "node/board"},
+	"node/internal/correction": {"node/attendance", "node/punch", "node/timesheet"},
 	"node/internal/dbconn":     {},
 
 	// Tools of the operator.

@@ -12,6 +12,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/internal/correction"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
@@ -41,8 +42,7 @@ func (s *scannedCorrection) targets() []any {
 	}
 }
 
-// entry returns the correction in its present state. An accepted request applies at the time of its decision: the
-// decision is the latest word of the manager, and the order of corrections is the order of such words.
+// entry returns the correction in its present state.
 func (s *scannedCorrection) entry() timesheet.Entry {
 	e := timesheet.Entry{Employee: s.employee, Correction: attendance.Correction{
 		ID: s.id, Op: attendance.Op(s.op), WorkDate: dateOf(s.date), Kind: punch.Kind(s.kind), At: valueOf(s.at), Source: s.source,
@@ -53,10 +53,9 @@ func (s *scannedCorrection) entry() timesheet.Entry {
 		e.Target = *s.target
 	}
 	if s.decided != nil && e.Decision == attendance.Requested {
-		e.Decided = &timesheet.Decision{
+		correction.Decide(&e, timesheet.Decision{
 			Correction: s.id, Decision: attendance.Decision(*s.decided), Reason: *s.decidedReason, Author: *s.decidedBy, MadeAt: s.decidedAt.UTC(),
-		}
-		e.Decision, e.MadeAt = e.Decided.Decision, e.Decided.MadeAt
+		})
 	}
 	return e
 }
@@ -67,14 +66,8 @@ func (s *scannedCorrection) entry() timesheet.Entry {
 func (db *DB) AddCorrection(
 	ctx context.Context, home region.Name, company, employee string, c attendance.Correction,
 ) (entry timesheet.Entry, replayed bool, err error) {
-	if employee == "" && c.Op != attendance.OpShift {
-		return entry, false, punch.InvalidField("employee_id", "must be given for the operation %s", c.Op)
-	}
-	if c.Decision == attendance.Refused {
-		return entry, false, punch.InvalidField("decision", "must be accepted or requested")
-	}
 	c.MadeAt = time.Now() // until the database sets it
-	if err := c.Validate(); err != nil {
+	if err := correction.Validate(employee, &c); err != nil {
 		return entry, false, err
 	}
 	err = db.transaction(ctx, func(ctx context.Context, tx pgx.Tx) error {
@@ -85,7 +78,7 @@ func (db *DB) AddCorrection(
 		known, err := findCorrection(ctx, settled(tx, home, company), c.ID)
 		if err == nil {
 			entry, replayed = known, true
-			return sameCorrection(employee, c, known)
+			return correction.CheckReplay(&known, employee, c)
 		}
 		if !errors.Is(err, pgx.ErrNoRows) {
 			return err
@@ -113,24 +106,6 @@ func insertCorrection(ctx context.Context, tx pgx.Tx, home region.Name, company,
 		c.Source, optionalTime(c.From), optionalTime(c.Until), c.BySeconds, string(c.Decision), c.Reason, c.Author).Scan(&c.MadeAt)
 }
 
-// sameCorrection compares a repeated request with the stored row. Times are stored in microseconds.
-func sameCorrection(employee string, c attendance.Correction, known timesheet.Entry) error {
-	stored := known.Correction
-	c.MadeAt, stored.MadeAt = time.Time{}, time.Time{}
-	if known.Decided != nil {
-		stored.Decision = attendance.Requested
-	}
-	for _, t := range []*time.Time{&c.At, &c.From, &c.Until} {
-		if !t.IsZero() {
-			*t = punch.Microseconds(*t)
-		}
-	}
-	if employee != known.Employee || c != stored {
-		return punch.Errorf(punch.Conflict, "there is another correction with the id %s", c.ID)
-	}
-	return nil
-}
-
 // correctionRows are the corrections c of a company with their decisions d. While the company moves, the two may be in
 // different regions.
 const correctionRows = `SELECT ` + correctionColumns + ` FROM corrections AS c
@@ -156,8 +131,8 @@ func findCorrection(ctx context.Context, v *view, id attendance.ID) (timesheet.E
 func (db *DB) DecideCorrection(
 	ctx context.Context, home region.Name, company string, d timesheet.Decision,
 ) (entry timesheet.Entry, replayed bool, err error) {
-	if d.Decision != attendance.Accepted && d.Decision != attendance.Refused {
-		return entry, false, punch.InvalidField("decision", "must be accepted or refused, is %q", d.Decision)
+	if err := correction.ValidateDecision(&d); err != nil {
+		return entry, false, err
 	}
 	err = db.transaction(ctx, func(ctx context.Context, tx pgx.Tx) error {
 		lock, err := db.lockSheet(ctx, tx, home, company)
@@ -170,23 +145,17 @@ func (db *DB) DecideCorrection(
 			return punch.Errorf(punch.NotFound, "company %s has no correction %s", company, d.Correction)
 		case err != nil:
 			return err
-		case entry.Decided != nil:
-			replayed = entry.Decided.Decision == d.Decision && entry.Decided.Author == d.Author && entry.Decided.Reason == d.Reason
-			if replayed {
-				return nil
-			}
-			return punch.Errorf(punch.Conflict, "the request has been %s by %s; correct the day instead", entry.Decided.Decision, entry.Decided.Author)
-		case entry.Decision != attendance.Requested:
-			return punch.Errorf(punch.Conflict, "the correction %s needs no decision, it is %s", d.Correction, entry.Decision)
 		}
-		replayed = false
+		if replayed, err = correction.CheckDecision(&entry, &d); replayed || err != nil {
+			return err
+		}
 		err = tx.QueryRow(ctx, `INSERT INTO decisions (crdb_region, company_id, correction_id, decision, reason, author, made_at)
 			VALUES ($1::text::crdb_internal_region, $2, $3, $4, $5, $6, statement_timestamp()) RETURNING made_at`,
 			string(home), company, [16]byte(d.Correction), string(d.Decision), d.Reason, d.Author).Scan(&d.MadeAt)
 		if err != nil {
 			return err
 		}
-		entry.Decided, entry.Decision, entry.MadeAt = &d, d.Decision, d.MadeAt
+		correction.Decide(&entry, d)
 		return db.afterCorrection(ctx, tx, home, company, lock, timesheet.ChangeDecision, entry)
 	})
 	return entry, replayed, err
@@ -213,27 +182,17 @@ func (db *DB) afterCorrection(
 	if e.Decision != attendance.Accepted {
 		return nil // a request and a refusal change no day
 	}
-	from, to, err := correctedDates(ctx, settled(tx, home, company), e)
+	from, to, err := correction.AffectedDates(e, func(id attendance.ID) (timesheet.Entry, bool, error) {
+		target, err := findCorrection(ctx, settled(tx, home, company), id)
+		if errors.Is(err, pgx.ErrNoRows) {
+			return target, false, nil
+		}
+		return target, true, err
+	})
 	if err != nil {
 		return err
 	}
 	return addPending(ctx, tx, home, company, e.Employee, from, to)
-}
-
-// correctedDates returns the dates of a correction, and of the corrections that it cancels or revives.
-func correctedDates(ctx context.Context, v *view, e timesheet.Entry) (from, to attendance.Date, err error) {
-	from, to = e.Dates()
-	for seen := map[attendance.ID]bool{{}: true}; !seen[e.Target]; { // callers choose the ids, so they may form a circle
-		seen[e.Target] = true
-		if e, err = findCorrection(ctx, v, e.Target); errors.Is(err, pgx.ErrNoRows) {
-			break // the target is a punch
-		} else if err != nil {
-			return 0, 0, err
-		}
-		first, last := e.Dates()
-		from, to = min(from, first), max(to, last)
-	}
-	return from, to, nil
 }
 
 // addPending leaves dates of an employee to be folded. An empty employee means all.

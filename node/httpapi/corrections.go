@@ -3,13 +3,12 @@ package httpapi
 import (
 	"context"
 	"net/http"
-	"strings"
 	"time"
-	"unicode/utf8"
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/auth"
 	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/internal/correction"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/node/zone"
@@ -30,9 +29,7 @@ type Timesheet interface {
 }
 
 const (
-	// maxReason bounds the reason of a change in bytes, as the note of a punch is bounded.
-	maxReason = punch.MaxNote
-	// maxChangeBody bounds the body of a change: two texts of maxReason and some names.
+	// maxChangeBody bounds the body of a change: two texts as long as a reason, and some names.
 	maxChangeBody = 16 << 10
 	// maxCorrections is the most corrections in one answer.
 	maxCorrections = 500
@@ -79,84 +76,9 @@ func changeError(err error) error {
 	return punch.Retryable(punch.Unavailable, time.Second, "the change could not be confirmed; send it again as it is", err)
 }
 
-// wireCorrection is a correction as a caller sends it.
-type wireCorrection struct {
-	ID        string `json:"id"`
-	Employee  string `json:"employee"`
-	Op        string `json:"op"`
-	WorkDate  string `json:"work_date"`
-	Target    string `json:"target"`
-	Kind      string `json:"kind"`
-	At        string `json:"at"`
-	Source    string `json:"source"`
-	From      string `json:"from"`
-	Until     string `json:"until"`
-	BySeconds int64  `json:"by_seconds"`
-	Reason    string `json:"reason"`
-}
-
-// correction checks what a caller has sent. loc is the zone of the employee, for times without an offset.
-func (w *wireCorrection) correction(loc *time.Location) (c attendance.Correction, err error) {
-	c = attendance.Correction{
-		Op: attendance.Op(w.Op), Kind: punch.Kind(w.Kind), Source: w.Source, BySeconds: w.BySeconds, Reason: strings.TrimSpace(w.Reason),
-	}
-	if err = parseChangeID("id", w.ID, &c.ID); err != nil {
-		return c, err
-	}
-	if w.Target != "" {
-		if err = parseChangeID("target", w.Target, &c.Target); err != nil {
-			return c, err
-		}
-	}
-	for _, t := range []struct {
-		field, text string
-		into        *time.Time
-	}{{"at", w.At, &c.At}, {"from", w.From, &c.From}, {"until", w.Until, &c.Until}} {
-		if t.text == "" {
-			continue
-		}
-		if *t.into, err = board.ParseLocal(t.field, t.text, loc); err != nil {
-			return c, err
-		}
-	}
-	if err = validReason(c.Reason); err != nil {
-		return c, err
-	}
-	switch {
-	case w.WorkDate != "":
-		if c.WorkDate, err = attendance.ParseDate(w.WorkDate); err != nil {
-			return c, punch.InvalidField("work_date", "%s", err)
-		}
-	case !c.At.IsZero():
-		c.WorkDate = attendance.DateOf(c.At.In(loc))
-	case !c.From.IsZero():
-		c.WorkDate = attendance.DateOf(c.From.In(loc))
-	default:
-		return c, punch.InvalidField("work_date", "must be the date of the day that is wrong")
-	}
-	return c, nil
-}
-
-func parseChangeID(field, s string, into *attendance.ID) error {
-	id, err := punch.ParseID(s)
-	if err != nil {
-		return punch.InvalidField(field, "%s", punch.ErrNotUUIDv7)
-	}
-	*into = attendance.ID(id)
-	return nil
-}
-
-// validReason checks the reason of a change. Payroll asks for it months later.
-func validReason(s string) error {
-	if s == "" || len(s) > maxReason || !utf8.ValidString(s) || strings.ContainsRune(s, 0) {
-		return punch.InvalidField("reason", "must say why, in 1 to %d bytes of UTF-8 without NUL", maxReason)
-	}
-	return nil
-}
-
 // correct answers POST /v1/corrections. A manager's correction counts at once, and an employee's is a request.
 func (a *API) correct(c *call) (reply, error) {
-	var w wireCorrection
+	var w correction.Input
 	if err := decodeObject(c.buf.Bytes(), &w); err != nil {
 		return reply{}, err
 	}
@@ -171,12 +93,12 @@ func (a *API) correct(c *call) (reply, error) {
 		if err != nil {
 			return err
 		}
-		correction, err := w.correction(loc)
+		parsed, err := w.Parse(loc)
 		if err != nil {
 			return err
 		}
-		correction.Decision, correction.Author, correction.MadeAt = decision, c.caller.Subject, punch.Microseconds(c.at)
-		entry, replayed, err = a.deps.Timesheet.AddCorrection(c.ctx, region.Name(home), c.caller.Company, w.Employee, correction)
+		parsed.Decision, parsed.Author, parsed.MadeAt = decision, c.caller.Subject, punch.Microseconds(c.at)
+		entry, replayed, err = a.deps.Timesheet.AddCorrection(c.ctx, region.Name(home), c.caller.Company, w.Employee, parsed)
 		return a.stored(c, home, &entry, err)
 	})
 	if err != nil {
@@ -194,7 +116,7 @@ func (a *API) stored(c *call, home string, e *timesheet.Entry, err error) error 
 }
 
 // authorizeCorrection says whether the caller's correction counts at once or is a request.
-func (a *API) authorizeCorrection(c *call, w *wireCorrection) (attendance.Decision, error) {
+func (a *API) authorizeCorrection(c *call, w *correction.Input) (attendance.Decision, error) {
 	if w.Op == string(attendance.OpShift) && w.Employee == "" {
 		if c.caller.Reach(auth.ShiftSource) != auth.Company {
 			return "", &punch.Error{Code: punch.Forbidden, Field: "op", Message: "only a manager of the company may move the punches of a source"}
@@ -248,24 +170,19 @@ func (a *API) decide(c *call) (reply, error) {
 		Reason   string `json:"reason"`
 	}
 	d := timesheet.Decision{Author: c.caller.Subject}
-	if err := parseChangeID("id", c.r.PathValue("id"), &d.Correction); err != nil {
+	if err := correction.ParseID("id", c.r.PathValue("id"), &d.Correction); err != nil {
 		return reply{}, err
 	}
 	if err := decodeObject(c.buf.Bytes(), &w); err != nil {
 		return reply{}, err
 	}
-	d.Decision, d.Reason = attendance.Decision(w.Decision), strings.TrimSpace(w.Reason)
-	if d.Decision != attendance.Accepted && d.Decision != attendance.Refused {
-		return reply{}, punch.InvalidField("decision", "must be accepted or refused")
-	}
-	if d.Decision == attendance.Refused || d.Reason != "" { // a refusal needs a reason, an acceptance may have one
-		if err := validReason(d.Reason); err != nil {
-			return reply{}, err
-		}
+	var err error
+	if d.Decision, d.Reason, err = correction.ParseDecision(w.Decision, w.Reason); err != nil {
+		return reply{}, err
 	}
 	var entry timesheet.Entry
 	var replayed bool
-	err := a.deps.Homes.AtHome(c.ctx, c.caller.Company, func(home string) (err error) {
+	err = a.deps.Homes.AtHome(c.ctx, c.caller.Company, func(home string) (err error) {
 		if c.reach == auth.Team {
 			if entry, err = a.deps.Timesheet.Correction(c.ctx, region.Name(home), c.caller.Company, d.Correction); err != nil {
 				return err

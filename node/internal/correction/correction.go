@@ -1,0 +1,92 @@
+// Package correction holds the rules for accepting corrections and the decisions about them: how a caller's text is read,
+// what is valid, which work dates are affected, and whether a repeated request is a replay or a conflict. It does no I/O.
+// Package httpapi decides who may correct, crdb stores the result, and attendance applies it to a day. The types
+// Entry and Decision are in timesheet because they are released API.
+package correction
+
+import (
+	"time"
+
+	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/punch"
+	"github.com/punchclock/punchclock/node/timesheet"
+)
+
+// Validate checks a correction before it is stored. It cannot start as refused, because only a decision refuses.
+func Validate(employee string, c *attendance.Correction) error {
+	if employee == "" && c.Op != attendance.OpShift {
+		return punch.InvalidField("employee_id", "must be given for the operation %s", c.Op)
+	}
+	if c.Decision == attendance.Refused {
+		return punch.InvalidField("decision", "must be accepted or requested")
+	}
+	return c.Validate()
+}
+
+// ValidateDecision checks a decision before it is stored.
+func ValidateDecision(d *timesheet.Decision) error {
+	if !decides(d.Decision) {
+		return punch.InvalidField("decision", "must be accepted or refused, is %q", d.Decision)
+	}
+	return nil
+}
+
+func decides(d attendance.Decision) bool { return d == attendance.Accepted || d == attendance.Refused }
+
+// CheckReplay returns a Conflict unless c, which has the id of the stored entry, repeats it. A request that has been decided
+// since is still the same request. Times are compared in microseconds, as they are stored.
+func CheckReplay(known *timesheet.Entry, employee string, c attendance.Correction) error {
+	stored := known.Correction
+	c.MadeAt, stored.MadeAt = time.Time{}, time.Time{}
+	if known.Decided != nil {
+		stored.Decision = attendance.Requested
+	}
+	for _, t := range []*time.Time{&c.At, &c.From, &c.Until} {
+		if !t.IsZero() {
+			*t = punch.Microseconds(*t)
+		}
+	}
+	if employee != known.Employee || c != stored {
+		return punch.Errorf(punch.Conflict, "there is another correction with the id %s", c.ID)
+	}
+	return nil
+}
+
+// CheckDecision says whether d may be stored for the entry. The same decision again is a replay. Another one is a Conflict,
+// because payroll may have seen the first.
+func CheckDecision(e *timesheet.Entry, d *timesheet.Decision) (replayed bool, err error) {
+	switch first := e.Decided; {
+	case first != nil && first.Decision == d.Decision && first.Author == d.Author && first.Reason == d.Reason:
+		return true, nil
+	case first != nil:
+		return false, punch.Errorf(punch.Conflict, "the request has been %s by %s; correct the day instead", first.Decision, first.Author)
+	case e.Decision != attendance.Requested:
+		return false, punch.Errorf(punch.Conflict, "the correction %s needs no decision, it is %s", d.Correction, e.Decision)
+	}
+	return false, nil
+}
+
+// Decide gives a request its decision. The request takes the time of the decision, because corrections apply in the order
+// in which managers approved them.
+func Decide(e *timesheet.Entry, d timesheet.Decision) {
+	e.Decided, e.Decision, e.MadeAt = &d, d.Decision, d.MadeAt
+}
+
+// AffectedDates returns the dates of a correction, and of the corrections that it cancels or revives. find looks a stored
+// correction up, and reports false for any other id, such as that of a punch.
+func AffectedDates(e timesheet.Entry, find func(attendance.ID) (timesheet.Entry, bool, error)) (from, to attendance.Date, err error) {
+	from, to = e.Dates()
+	for seen := map[attendance.ID]bool{{}: true}; !seen[e.Target]; { // callers choose the ids, so they may form a circle
+		seen[e.Target] = true
+		var found bool
+		if e, found, err = find(e.Target); err != nil {
+			return 0, 0, err
+		}
+		if !found {
+			break
+		}
+		first, last := e.Dates()
+		from, to = min(from, first), max(to, last)
+	}
+	return from, to, nil
+}

@@ -1,0 +1,102 @@
+package correction
+
+import (
+	"strings"
+	"time"
+	"unicode/utf8"
+
+	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/punch"
+)
+
+// maxReason bounds the reason of a change in bytes, as the note of a punch is bounded.
+const maxReason = punch.MaxNote
+
+// Input is a correction as a caller sends it.
+type Input struct {
+	ID        string `json:"id"`
+	Employee  string `json:"employee"`
+	Op        string `json:"op"`
+	WorkDate  string `json:"work_date"`
+	Target    string `json:"target"`
+	Kind      string `json:"kind"`
+	At        string `json:"at"`
+	Source    string `json:"source"`
+	From      string `json:"from"`
+	Until     string `json:"until"`
+	BySeconds int64  `json:"by_seconds"`
+	Reason    string `json:"reason"`
+}
+
+// Parse reads what a caller has sent. loc is the zone of the employee, for times without an offset. Without a work date
+// the correction belongs to the local date of its time.
+func (w *Input) Parse(loc *time.Location) (c attendance.Correction, err error) {
+	c = attendance.Correction{
+		Op: attendance.Op(w.Op), Kind: punch.Kind(w.Kind), Source: w.Source, BySeconds: w.BySeconds, Reason: strings.TrimSpace(w.Reason),
+	}
+	if err = ParseID("id", w.ID, &c.ID); err != nil {
+		return c, err
+	}
+	if w.Target != "" {
+		if err = ParseID("target", w.Target, &c.Target); err != nil {
+			return c, err
+		}
+	}
+	for _, t := range []struct {
+		field, text string
+		into        *time.Time
+	}{{"at", w.At, &c.At}, {"from", w.From, &c.From}, {"until", w.Until, &c.Until}} {
+		if t.text == "" {
+			continue
+		}
+		if *t.into, err = ParseLocal(t.field, t.text, loc); err != nil {
+			return c, err
+		}
+	}
+	if err = validReason(c.Reason); err != nil {
+		return c, err
+	}
+	switch {
+	case w.WorkDate != "":
+		if c.WorkDate, err = attendance.ParseDate(w.WorkDate); err != nil {
+			return c, punch.InvalidField("work_date", "%s", err)
+		}
+	case !c.At.IsZero():
+		c.WorkDate = attendance.DateOf(c.At.In(loc))
+	case !c.From.IsZero():
+		c.WorkDate = attendance.DateOf(c.From.In(loc))
+	default:
+		return c, punch.InvalidField("work_date", "must be the date of the day that is wrong")
+	}
+	return c, nil
+}
+
+// ParseID reads the id of a correction or of its target. The error names the field.
+func ParseID(field, s string, into *attendance.ID) error {
+	id, err := punch.ParseID(s)
+	if err != nil {
+		return punch.InvalidField(field, "%s", punch.ErrNotUUIDv7)
+	}
+	*into = attendance.ID(id)
+	return nil
+}
+
+// ParseDecision reads a manager's decision. A refusal needs a reason, and an acceptance may have one.
+func ParseDecision(decision, reason string) (attendance.Decision, string, error) {
+	d, reason := attendance.Decision(decision), strings.TrimSpace(reason)
+	if !decides(d) {
+		return "", "", punch.InvalidField("decision", "must be accepted or refused")
+	}
+	if d == attendance.Accepted && reason == "" {
+		return d, "", nil
+	}
+	return d, reason, validReason(reason)
+}
+
+// validReason checks the reason of a change. Payroll asks for it months later.
+func validReason(s string) error {
+	if s == "" || len(s) > maxReason || !utf8.ValidString(s) || strings.ContainsRune(s, 0) {
+		return punch.InvalidField("reason", "must say why, in 1 to %d bytes of UTF-8 without NUL", maxReason)
+	}
+	return nil
+}
