@@ -15,6 +15,8 @@ LDFLAGS := -X github.com/punchclock/punchclock/node.Version=$(VERSION) \
 TOOLS         := $(CURDIR)/.cache/bin
 GOLANGCI      := v2.15.0
 GOLANGCI_LINT := $(TOOLS)/golangci-lint-$(GOLANGCI)
+APIDIFF       := $(TOOLS)/v0.0.0-20261121134650-e1094eeca1b5/apidiff
+OASDIFF       := $(TOOLS)/v1.39.0/oasdiff
 # The version in tracing/monitoring/collector/builder.yaml.
 OTELCOL_VERSION := v0.158.0
 OTELCOL         := $(TOOLS)/otelcol-$(OTELCOL_VERSION)
@@ -73,6 +75,10 @@ lint: $(GOLANGCI_LINT) ## Run vet and the other linters (golangci-lint is built 
 	@scripts/setup linters
 	$(GOLANGCI_LINT) run
 	@scripts/lint-scripts
+
+.PHONY: compat
+compat: database browser $(APIDIFF) $(OASDIFF) ## Compare the tree with each release, and open what each release has stored
+	@PATH=$(dir $(APIDIFF)):$(dir $(OASDIFF)):$$PATH scripts/compat/run
 
 .PHONY: collector
 collector: $(OTELCOL) ## Build OpenTelemetry's collector once, in .cache, and send traces through our configuration
@@ -147,6 +153,12 @@ $(OTELCOL): tracing/monitoring/collector/builder.yaml
 
 $(TOOLS)/pebble:
 	GOFLAGS= CGO_ENABLED=0 GOBIN=$(TOOLS) go install github.com/letsencrypt/pebble/v2/cmd/pebble@v2.10.3
+
+# The name of each one's folder is its version.
+$(APIDIFF): MODULE = golang.org/x/exp/cmd/apidiff
+$(OASDIFF): MODULE = github.com/oasdiff/oasdiff
+$(APIDIFF) $(OASDIFF):
+	GOFLAGS= GOBIN=$(@D) go install $(MODULE)@$(notdir $(@D))
 
 $(GOLANGCI_LINT):
 	@echo 'building golangci-lint $(GOLANGCI), once; it takes a minute or two'

@@ -22,11 +22,11 @@ const module = "github.com/punchclock/punchclock"
 // import, besides allMay. "x/..." is x and all packages below it.
 var mayImport = map[string][]string{
 	"node":                {"node/feed", "node/zone", "node/certs", "node/config", "node/console", "node/punch", "node/httpapi", "node/web", "node/adminapi", "node/admission", "node/auth", "node/dispatch", "node/batcher", "node/health", "node/listener", "node/controls", "node/peer/...", "node/crdb", "node/rehome", "region/...", "node/sources", "node/timesheet"},
-	"node/cmd/punchclock": {"node/web", "node/enrol", "node/feed", "node", "node/backup", "node/adminapi", "node/auth", "node/canary", "node/certs", "node/client", "node/companies", "node/config", "node/console", "node/crdb", "node/forecast", "node/gateway", "node/keyrotation", "node/punch", "node/roster", "node/rehome", "node/terminal", "node/zone", "region/...", "node/attendance", "node/board", "node/timesheet"},
+	"node/cmd/punchclock": {"node/internal/bearer", "node/internal/renamed", "node/web", "node/enrol", "node/feed", "node", "node/backup", "node/adminapi", "node/auth", "node/canary", "node/certs", "node/client", "node/companies", "node/config", "node/console", "node/crdb", "node/forecast", "node/gateway", "node/keyrotation", "node/punch", "node/roster", "node/rehome", "node/terminal", "node/zone", "region/...", "node/attendance", "node/board", "node/timesheet"},
 
 	// The domain and the settings are leaves.
 	"node/punch":  {},
-	"node/config": {},
+	"node/config": {"node/internal/renamed"},
 	"node/enrol":  {"node/punch"},
 	"node/zone":   {},
 	"node/certs":  {},
@@ -67,9 +67,13 @@ var mayImport = map[string][]string{
 	"node/companies":   {"node/punch", "node/crdb", "node/spreadsheet", "region"},
 	"node/spreadsheet": {},
 	"node/roster":      {"node/attendance", "node/punch", "node/spreadsheet", "node/zone"},
-	"node/client":      {"node/punch"},
+	"node/client":      {"node/punch", "node/internal/bearer"},
 	"node/gateway":     {"node/client", "node/punch", "node/terminal", "node/zone"},
 	"node/canary":      {"node/client", "node/punch"},
+
+	"node/internal/bearer":  {"node/punch"},
+	"node/internal/renamed": {},
+	"node/internal/compat":  {},
 
 	// Pages call the API from a browser, so nothing of the node is in them.
 	"node/web":        {},
@@ -137,6 +141,7 @@ var testsMayImport = map[string][]string{
 	"node/web":            {"node/adminapi", "node/auth", "node/crdb", "node/lab/cluster"},
 
 	"node/internal/compat/stored": {"node/lab/cluster"},
+	"node/internal/compat":        {"node/lab/cluster"},
 }
 
 const (

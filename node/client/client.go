@@ -47,6 +47,10 @@ type Config struct {
 	// The default is 2 s. A person waits at the gate, and an endpoint that is silent for 2 s has probably stopped. Asking
 	// another endpoint is safe because the id is kept. A link with slow handshakes needs a higher value.
 	FirstAttemptTimeout time.Duration
+	// Patience is read when FirstAttemptTimeout is 0.
+	//
+	// Deprecated: Use FirstAttemptTimeout.
+	Patience time.Duration
 	// TotalTimeout bounds one call over all its attempts. The default is 65 s, enough for three endpoints that accept and
 	// never answer. The context may end a call earlier.
 	TotalTimeout time.Duration
@@ -188,6 +192,7 @@ func (cfg Config) withDefaults() Config {
 	for i, e := range cfg.Endpoints {
 		cfg.Endpoints[i] = strings.TrimRight(e, "/")
 	}
+	cfg.FirstAttemptTimeout = cmp.Or(cfg.FirstAttemptTimeout, cfg.Patience)
 	for _, d := range cfg.durations() {
 		*d.value = cmp.Or(*d.value, d.fallback)
 	}
@@ -206,6 +211,7 @@ func (cfg *Config) durations() []duration {
 	return []duration{
 		{"AttemptTimeout", &cfg.AttemptTimeout, defaultAttemptTimeout},
 		{"FirstAttemptTimeout", &cfg.FirstAttemptTimeout, defaultFirstAttemptTimeout},
+		{"Patience", &cfg.Patience, 0},
 		{"TotalTimeout", &cfg.TotalTimeout, defaultTotalTimeout},
 		{"MaxClockAhead", &cfg.MaxClockAhead, defaultMaxClockAhead},
 		{"Backoff.Base", &cfg.Backoff.Base, defaultBackoffBase},

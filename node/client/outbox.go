@@ -54,6 +54,10 @@ type OutboxConfig struct {
 	Receipts bool
 	// Log gets the failures of the disk that lose no punch, which no return value tells. By default they are dropped.
 	Log *slog.Logger
+	// Logger is read when Log is nil.
+	//
+	// Deprecated: Use Log.
+	Logger *slog.Logger
 	// Clock tells when a punch was kept or refused. The default is time.Now.
 	Clock func() time.Time
 }
@@ -158,9 +162,7 @@ func (cfg OutboxConfig) withDefaults() OutboxConfig {
 	if cfg.Clock == nil {
 		cfg.Clock = time.Now
 	}
-	if cfg.Log == nil {
-		cfg.Log = slog.New(slog.DiscardHandler)
-	}
+	cfg.Log = cmp.Or(cfg.Log, cfg.Logger, slog.New(slog.DiscardHandler))
 	return cfg
 }
 

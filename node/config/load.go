@@ -10,6 +10,8 @@ import (
 
 	"github.com/alecthomas/kong"
 	"gopkg.in/yaml.v3"
+
+	"github.com/punchclock/punchclock/node/internal/renamed"
 )
 
 // EnvPrefix begins the name of every environment variable that is a setting.
@@ -67,7 +69,7 @@ func loadYAML(r io.Reader) (kong.Resolver, error) {
 	if err := yaml.NewDecoder(r).Decode(&settings); err != nil && !errors.Is(err, io.EOF) {
 		return nil, fmt.Errorf("settings file: %w", err)
 	}
-	return settings, nil
+	return settings, renamed.Keys(settings, os.Stderr)
 }
 
 // Validate implements kong.Resolver: every key must be a flag of some command.

@@ -75,6 +75,9 @@ type Stamp struct {
 	TraceID     string // 32 hex digits, empty when the request had no trace
 	Late        bool   // older than LateAfter when it arrived
 	NeedsReview bool   // so old that the device's clock must have been wrong
+
+	// Deprecated: Use NeedsReview, which has the same value.
+	Review bool
 }
 
 // Route is the home under which the punch was dispatched. The database stores the punch only while the company still
@@ -156,16 +159,20 @@ type Receipt struct {
 	TraceID     string
 	// Replayed is set when an earlier request had committed the punch.
 	Replayed bool
+
+	// Deprecated: Use NeedsReview, which has the same value.
+	Review bool
 }
 
 // Receipt returns the receipt of p as committed at recordedAt.
 func (p *Punch) Receipt(recordedAt time.Time) Receipt {
+	review := p.NeedsReview || p.Review
 	return Receipt{
 		Company: p.Company, Employee: p.Employee, ID: p.ID, Kind: p.Kind,
 		PunchedAt: p.PunchedAt(), ReceivedAt: p.ReceivedAt, RecordedAt: recordedAt.UTC(),
 		Zone: p.Zone, UTCOffset: p.UTCOffset,
 		HomeRegion: p.HomeRegion, EntryRegion: p.EntryRegion,
-		Late: p.Late, NeedsReview: p.NeedsReview, TraceID: p.TraceID,
+		Late: p.Late, NeedsReview: review, Review: review, TraceID: p.TraceID,
 	}
 }
 
@@ -195,6 +202,9 @@ type Item struct {
 // Stored is the content of the row under a key. Its Replayed says nothing: Resolve sets it for one request.
 type Stored struct {
 	Receipt
+
+	// Deprecated: It is neither filled nor compared. Use Same.
+	Fingerprint Fingerprint
 }
 
 // Same reports whether the row and r are one punch. They must have the same identity, which is not compared.

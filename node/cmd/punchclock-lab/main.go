@@ -96,7 +96,7 @@ func run(ctx context.Context, args []string) int {
 func checkEnvironment(app *kong.Node, environ []string) error {
 	known := []string{
 		cluster.InitSQLVariable, cluster.FlagsVariable, cluster.TestEngineVariable, cluster.BinariesVariable,
-		drill.RegionVariable,
+		drill.RegionVariable, envPrefix + "_RELEASES", // of make compat
 	}
 	var add func(*kong.Node)
 	add = func(n *kong.Node) {

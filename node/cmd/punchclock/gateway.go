@@ -11,6 +11,7 @@ import (
 	"github.com/punchclock/punchclock/node"
 	"github.com/punchclock/punchclock/node/client"
 	"github.com/punchclock/punchclock/node/gateway"
+	"github.com/punchclock/punchclock/node/internal/bearer"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/tracing"
 )
@@ -29,7 +30,7 @@ func (c *gatewayCommand) Run(ctx context.Context) (err error) {
 	if err != nil {
 		return fmt.Errorf("--token-file: %w", err)
 	}
-	if of := companyOf(text); of != "" && of != c.Company { // the ids would be those of another company
+	if of := bearer.Company(text); of != "" && of != c.Company { // the ids would be those of another company
 		return fmt.Errorf("--company: is %s, the token is of %s", c.Company, of)
 	}
 	sender, err := client.New(client.Config{

@@ -9,54 +9,71 @@ import (
 	"io"
 	"os"
 	"os/signal"
+	"runtime/debug"
+	"slices"
 	"syscall"
 
 	"github.com/alecthomas/kong"
 
+	"github.com/punchclock/punchclock/node"
+	"github.com/punchclock/punchclock/node/client"
 	"github.com/punchclock/punchclock/node/config"
+	"github.com/punchclock/punchclock/node/internal/renamed"
 )
 
 type commands struct {
 	Settings kong.ConfigFlag `help:"YAML file of settings. A key is the name of a flag." placeholder:"FILE"`
 
-	Node       nodeCommand       `cmd:"" help:"Run a node."`
-	Migrate    migrateCommand    `cmd:"" help:"Bring the schema of the database up to date. It may run twice, and at two places at once."`
-	Status     statusCommand     `cmd:"" help:"Show the cluster as a node sees it."`
-	Top        topCommand        `cmd:"" help:"Watch regions, nodes and punches, as the console shows them. It changes once a second."`
-	Console    consoleCommand    `cmd:"" help:"Serve the console on this machine and print its link. With the migrator's account it also suspends and moves companies."`
-	Doctor     doctorCommand     `cmd:"" help:"Check the settings of a node, its certificates, keys, ports, clock and database, before they fail. Exit status 1: something is left to do."`
-	Why        whyCommand        `cmd:"" help:"Show where a punch is and what happened to it. Exit status 1: the database has no row of it."`
-	Region     regionCommand     `cmd:"" help:"Evacuate, restore, add and remove regions."`
-	Degrade    degradeCommand    `cmd:"" help:"Set how much the nodes serve besides punches. Nodes that refuse punches raise their own level by themselves."`
-	Gossip     gossipCommand     `cmd:"" help:"Show and rotate the keys that encrypt gossip."`
-	Company    companyCommand    `cmd:"" help:"Create, list, show, move and import companies."`
-	Attendance attendanceCommand `cmd:"" help:"Look at what is derived from punches."`
-	AuditLog   auditLogCommand   `cmd:"" name:"audit-log" help:"Print who changed a company, and who exported its attendance."`
+	Company    companyCommand    `cmd:"" group:"people" help:"Create, list, show, move and import companies."`
+	Employee   employeeCommand   `cmd:"" group:"people" help:"Import the employees of a company. Export or erase what is stored about one."`
+	Badge      badgeCommand      `cmd:"" group:"people" help:"Import the badges of employees."`
+	Schedule   scheduleCommand   `cmd:"" group:"people" help:"Import schedules, and assign employees to them."`
+	Holiday    holidayCommand    `cmd:"" group:"people" help:"Import holidays."`
+	Absence    absenceCommand    `cmd:"" group:"people" help:"Import absences."`
+	Enrol      enrolCommand      `cmd:"" group:"people" help:"Sign people and kiosks in by one-time codes: create and list codes, end sessions."`
+	Link       linkCommand       `cmd:"" group:"people" help:"Sign people in without an identity provider: create, list and revoke links."`
+	Punches    punchesCommand    `cmd:"" group:"people" help:"Import the punches of terminals."`
+	Attendance attendanceCommand `cmd:"" group:"people" help:"Look at what is derived from punches."`
+	Why        whyCommand        `cmd:"" group:"people" help:"Show where a punch is and what happened to it. Exit status 1: the database has no row of it."`
+	AuditLog   auditLogCommand   `cmd:"" group:"people" name:"audit-log" help:"Print who changed a company, and who exported its attendance."`
 
-	Employee  employeeCommand  `cmd:"" help:"Import the employees of a company. Export or erase what is stored about one."`
-	Badge     badgeCommand     `cmd:"" help:"Import the badges of employees."`
-	Schedule  scheduleCommand  `cmd:"" help:"Import schedules, and assign employees to them."`
-	Holiday   holidayCommand   `cmd:"" help:"Import holidays."`
-	Absence   absenceCommand   `cmd:"" help:"Import absences."`
-	Backup    backupCommand    `cmd:"" help:"Make, restore and check backups of CockroachDB."`
-	Retention retentionCommand `cmd:"" help:"Set for how long companies keep their attendance, and remove what has expired."`
-	Adopt     adoptCommand     `cmd:"" name:"migrate-from" help:"Take companies over from another deployment, such as one machine with PostgreSQL, with all their punches. Meanwhile devices keep their punches."`
-	Forecast  forecastCommand  `cmd:"" help:"Print when next week's punches come, and what carries them, from last week's punches."`
-	DevCA     devCACommand     `cmd:"" name:"dev-ca" help:"Create a CA for development, with certificates for nodes, the database and its users. Run it again to renew them."`
-	Token     tokenCommand     `cmd:"" help:"Print a token signed by a development key. Nodes accept it only with --development."`
-	Link      linkCommand      `cmd:"" help:"Sign people in without an identity provider: create, list and revoke links."`
-	Enrol     enrolCommand     `cmd:"" help:"Sign people and kiosks in by one-time codes: create and list codes, end sessions."`
-	Webhook   webhookCommand   `cmd:"" help:"Tell other systems of changes: add, list, remove and replay webhooks."`
-	Punches   punchesCommand   `cmd:"" help:"Import the punches of terminals."`
-	Gateway   gatewayCommand   `cmd:"" help:"Take the punches of time clocks that speak ZKTeco's push protocol (ADMS), keep them on disk and send them to the service."`
-	Canary    canaryCommand    `cmd:"" help:"Punch from outside, once a minute through every entry to every home, read back, and publish the results as metrics."`
-	Derive    deriveCommand    `cmd:"" name:"id" help:"Print the id of a terminal's event, for programs that import files. Equal events have equal ids."`
-	ID        idCommand        `cmd:"" name:"new-id" help:"Print an id for a punch. Keep it over all retries of that punch."`
-	Punch     punchCommand     `cmd:"" help:"Record a punch and print the receipt, or keep the punch on disk for later. Exit status 0: recorded, 1: in quarantine, 3: kept, 4: neither recorded nor kept."`
-	Version   versionCommand   `cmd:"" help:"Print the version and what it was built from."`
+	Node      nodeCommand      `cmd:"" group:"operate" help:"Run a node."`
+	Migrate   migrateCommand   `cmd:"" group:"operate" help:"Bring the schema of the database up to date. It may run twice, and at two places at once."`
+	Doctor    doctorCommand    `cmd:"" group:"operate" help:"Check the settings of a node, its certificates, keys, ports, clock and database, before they fail. Exit status 1: something is left to do."`
+	Status    statusCommand    `cmd:"" group:"operate" help:"Show the cluster as a node sees it."`
+	Top       topCommand       `cmd:"" group:"operate" help:"Watch regions, nodes and punches, as the console shows them. It changes once a second."`
+	Console   consoleCommand   `cmd:"" group:"operate" help:"Serve the console on this machine and print its link. With the migrator's account it also suspends and moves companies."`
+	Backup    backupCommand    `cmd:"" group:"operate" help:"Make, restore and check backups of CockroachDB."`
+	Retention retentionCommand `cmd:"" group:"operate" help:"Set for how long companies keep their attendance, and remove what has expired."`
+	Version   versionCommand   `cmd:"" group:"operate" help:"Print the version and what it was built from."`
+
+	Region   regionCommand   `cmd:"" group:"regions" help:"Evacuate, restore, add and remove regions."`
+	Degrade  degradeCommand  `cmd:"" group:"regions" help:"Set how much the nodes serve besides punches. Nodes that refuse punches raise their own level by themselves."`
+	Forecast forecastCommand `cmd:"" group:"regions" help:"Print when next week's punches come, and what carries them, from last week's punches."`
+	Canary   canaryCommand   `cmd:"" group:"regions" help:"Punch from outside, once a minute through every entry to every home, read back, and publish the results as metrics."`
+	Gossip   gossipCommand   `cmd:"" group:"regions" help:"Show and rotate the keys that encrypt gossip."`
+	Adopt    adoptCommand    `cmd:"" group:"regions" name:"migrate-from" help:"Take companies over from another deployment, such as one machine with PostgreSQL, with all their punches. Meanwhile devices keep their punches."`
+
+	Punch   client.Command `cmd:"" group:"integrate" help:"Record a punch and print the receipt, or keep the punch on disk for later. Exit status 0: recorded, 1: in quarantine, 3: kept, 4: neither recorded nor kept."`
+	Gateway gatewayCommand `cmd:"" group:"integrate" help:"Take the punches of time clocks that speak ZKTeco's push protocol (ADMS), keep them on disk and send them to the service."`
+	Webhook webhookCommand `cmd:"" group:"integrate" help:"Tell other systems of changes: add, list, remove and replay webhooks."`
+	Derive  deriveCommand  `cmd:"" group:"integrate" name:"id" help:"Print the id of a terminal's event, for programs that import files. Equal events have equal ids."`
+	ID      idCommand      `cmd:"" group:"integrate" name:"new-id" help:"Print an id for a punch. Keep it over all retries of that punch."`
+
+	DevCA devCACommand `cmd:"" group:"develop" name:"dev-ca" help:"Create a CA for development, with certificates for nodes, the database and its users. Run it again to renew them."`
+	Token tokenCommand `cmd:"" group:"develop" help:"Print a token signed by a development key. Nodes accept it only with --development."`
 
 	Manual     manualCommand     `cmd:"" hidden:"" help:"Print the man page."`
 	Completion completionCommand `cmd:"" hidden:"" help:"Print what may stand in place of the last word."`
+}
+
+// groups sort the help by reader.
+var groups = kong.Groups{
+	"people":    "People and attendance:",
+	"operate":   "Running the service:",
+	"regions":   "Regions and load:",
+	"integrate": "Devices and other systems:",
+	"develop":   "Development:",
 }
 
 // Exit statuses of every command. `punchclock punch` has more.
@@ -67,6 +84,9 @@ const (
 )
 
 func main() {
+	if info, ok := debug.ReadBuildInfo(); ok {
+		node.Version = versionOf(node.Version, info)
+	}
 	ctx, second := withSignals(context.Background())
 	done := make(chan int, 1)
 	go func() { done <- run(ctx, os.Args[1:]) }()
@@ -96,7 +116,13 @@ func withSignals(parent context.Context) (ctx context.Context, second <-chan str
 
 // run parses the command line and runs the chosen command. It returns the exit status.
 func run(ctx context.Context, args []string) int {
+	if len(args) > 0 && movedToLab[args[0]] != "" {
+		return fail(becomeLab(args[0], args[1:]), exitInvalid)
+	}
 	clock, err := nodeClock()
+	if err == nil {
+		err = renamed.Environment(config.EnvPrefix, os.Stderr)
+	}
 	if err != nil {
 		return fail(err, exitInvalid)
 	}
@@ -104,6 +130,7 @@ func run(ctx context.Context, args []string) int {
 	parser, err := kong.New(&app, append(config.Options(),
 		kong.Name("punchclock"),
 		kong.Description("Records clock-in punches in any region. Each punch is stored once, in the home region of its company."),
+		groups, kong.ConfigureHelp(kong.HelpOptions{Compact: true, NoExpandSubcommands: true}),
 		kong.Vars(moveDefaults()), kong.Vars(forecastDefaults()),
 		kong.BindTo(asOperator(ctx, account()), (*context.Context)(nil)),
 		kong.BindTo(os.Stdout, (*io.Writer)(nil)),
@@ -111,7 +138,7 @@ func run(ctx context.Context, args []string) int {
 	if err != nil {
 		panic(err) // a mistake in the structs above, which no input can cause
 	}
-	chosen, err := parser.Parse(args)
+	chosen, err := parser.Parse(canonical(args))
 	if err == nil {
 		err = config.CheckEnvironment(parser.Model, os.Environ())
 	}
@@ -119,12 +146,28 @@ func run(ctx context.Context, args []string) int {
 		return fail(err, exitInvalid)
 	}
 	if err := chosen.Run(); err != nil {
-		if exit, ok := errors.AsType[*exitError](err); ok {
-			return fail(err, exit.status)
+		if exit, ok := errors.AsType[*client.ExitError](err); ok {
+			return fail(err, exit.Status)
 		}
 		return fail(err, exitFailure)
 	}
 	return 0
+}
+
+// canonical translates other ways to write a command line into the one that the parser knows.
+func canonical(args []string) []string {
+	if len(args) == 0 {
+		return args
+	}
+	switch args[0] {
+	case "help":
+		return slices.Concat(args[1:], []string{"--help"})
+	case "--version":
+		return slices.Concat([]string{"version"}, args[1:])
+	case "completion": // a warning would land in the line that the user is typing
+		return args
+	}
+	return renamed.Flags(args, os.Stderr)
 }
 
 func fail(err error, status int) int {

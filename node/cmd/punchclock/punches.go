@@ -10,6 +10,8 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/client"
+	"github.com/punchclock/punchclock/node/internal/bearer"
+	"github.com/punchclock/punchclock/node/internal/renamed"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/terminal"
 	"github.com/punchclock/punchclock/node/zone"
@@ -51,7 +53,7 @@ func (c *importPunchesCommand) Run(ctx context.Context, out io.Writer) error {
 	if err != nil {
 		return fmt.Errorf("--token-file: %w", err)
 	}
-	if of := companyOf(text); of != "" && of != c.Company { // ids and receipts would be of two companies
+	if of := bearer.Company(text); of != "" && of != c.Company { // ids and receipts would be of two companies
 		return fmt.Errorf("--company: is %s, the token is of %s", c.Company, of)
 	}
 	sender, err := client.New(client.Config{Endpoints: c.Endpoint, Token: token})
@@ -98,7 +100,7 @@ func (in *punchImport) run(ctx context.Context, lines *terminal.Reader) error {
 		batch = append(batch[:0], p)
 		switch {
 		case open != nil:
-			return &exitError{exitWaiting, fmt.Errorf(
+			return &client.ExitError{Status: client.ExitKept, Err: fmt.Errorf(
 				"line %d and perhaps later ones are not settled; run the same command again, which replays the settled lines: %w", open.Line, open.Err)}
 		case errors.Is(err, io.EOF):
 			return in.report(lines)
@@ -216,14 +218,22 @@ type deriveCommand struct {
 
 // Validate implements the check of the command line by kong.
 func (c *deriveCommand) Validate() error {
-	if given := strings.Join([]string{c.Company, c.Source, c.User, c.At, c.State}, ""); !c.Derive && (given != "" || c.Counter != 0) {
-		return errors.New("--company, --source, --user, --at, --state and --counter need --derive")
+	if given := strings.Join([]string{c.Company, c.Source, c.User, c.State}, ""); !c.Derive && (given != "" || c.Counter != 0) {
+		return errors.New("--company, --source, --user, --state and --counter need --derive")
 	}
 	return nil
 }
 
 // Run implements the command.
 func (c *deriveCommand) Run(out io.Writer) error {
+	if !c.Derive && c.At != "" {
+		at, err := time.Parse(time.RFC3339, c.At)
+		if err != nil {
+			return &client.ExitError{Status: exitInvalid, Err: fmt.Errorf("--at: must be RFC 3339 without --derive, is %q", c.At)}
+		}
+		renamed.Warn(os.Stderr, "`punchclock id --at` without --derive", "`punchclock new-id --at`")
+		return (&idCommand{At: at}).Run(out)
+	}
 	id := punch.NewID()
 	if c.Derive {
 		e := terminal.Event{Company: c.Company, Source: c.Source, User: c.User, State: c.State, Counter: c.Counter}

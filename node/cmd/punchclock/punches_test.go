@@ -38,8 +38,8 @@ func (d *device) mustImport(endpoints []string, source, text string, status int)
 	got := 0
 	if err := cmd.Run(d.t.Context(), &out); err != nil {
 		got = exitFailure
-		if exit, ok := errors.AsType[*exitError](err); ok {
-			got = exit.status
+		if exit, ok := errors.AsType[*client.ExitError](err); ok {
+			got = exit.Status
 		}
 		if got != status {
 			d.t.Fatalf("exit status %d, want %d: %v\n%s", got, status, err, &out)
@@ -86,7 +86,7 @@ func TestImportAccountsForEachLine(t *testing.T) {
 func TestImportGoesOnAfterAnOutage(t *testing.T) {
 	d := mustTerminal(t)
 	d.service.Set(clienttest.Trouble{Refusal: punch.Errorf(punch.Suspended, "an operator has suspended the company")})
-	d.mustImport(d.up, "gate", attlogLines(20, 0), exitWaiting)
+	d.mustImport(d.up, "gate", attlogLines(20, 0), client.ExitKept)
 	d.service.Set(clienttest.Trouble{})
 	if report := d.mustImport(d.up, "gate", attlogLines(20, 0), 0); !strings.Contains(report, "20 lines read: 20 recorded, 0 replayed, 0 refused") {
 		t.Error(report)

@@ -5,11 +5,21 @@ import (
 	"fmt"
 	"io"
 	"runtime"
+	"runtime/debug"
+	"strings"
 
 	"github.com/punchclock/punchclock/node"
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/crdb"
 )
+
+// versionOf prefers the version that the linker has set. `go install` sets none, but records the module's.
+func versionOf(linked string, info *debug.BuildInfo) string {
+	if linked == "dev" && strings.HasPrefix(info.Main.Version, "v") {
+		return info.Main.Version
+	}
+	return linked
+}
 
 // versionCommand is `punchclock version`.
 type versionCommand struct {

@@ -1,5 +1,5 @@
 // Requests to the nodes. A request goes to one endpoint after the other until one of them answers for the service. What
-// an answer means is in docs/device-client.md.
+// an answer means is in docs/integrating/device-client.md.
 
 import { read, write } from "./store.js";
 

@@ -1,4 +1,4 @@
-package main
+package client
 
 import (
 	"context"
@@ -10,11 +10,10 @@ import (
 	"github.com/go-json-experiment/json"
 	"github.com/go-json-experiment/json/jsontext"
 
-	"github.com/punchclock/punchclock/node/client"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
-func printReceipt(out io.Writer, r *client.Receipt) error {
+func printReceipt(out io.Writer, r *Receipt) error {
 	text, err := r.JSON()
 	if err != nil {
 		return err
@@ -25,23 +24,23 @@ func printReceipt(out io.Writer, r *client.Receipt) error {
 
 // entryLine is the printed form of a punch without a receipt.
 type entryLine struct {
-	State      string             `json:"state"`
-	KeptAt     time.Time          `json:"kept_at,omitzero"`
-	Punch      jsontext.Value     `json:"punch"`
-	Ahead      string             `json:"ahead,omitempty"` // of the clock of this device
-	Corrects   string             `json:"corrects,omitempty"`
-	Refusal    *client.Refusal    `json:"refusal,omitempty"`
-	Correction *client.Correction `json:"correction,omitempty"`
-	Problem    punch.Code         `json:"problem,omitempty"` // the reason why the punch waits
-	Damaged    string             `json:"damaged,omitempty"`
-	File       string             `json:"file,omitempty"`
+	State      string         `json:"state"`
+	KeptAt     time.Time      `json:"kept_at,omitzero"`
+	Punch      jsontext.Value `json:"punch"`
+	Ahead      string         `json:"ahead,omitempty"` // of the clock of this device
+	Corrects   string         `json:"corrects,omitempty"`
+	Refusal    *Refusal       `json:"refusal,omitempty"`
+	Correction *Correction    `json:"correction,omitempty"`
+	Problem    punch.Code     `json:"problem,omitempty"` // the reason why the punch waits
+	Damaged    string         `json:"damaged,omitempty"`
+	File       string         `json:"file,omitempty"`
 }
 
 // minAhead is the least lead of a punch over the clock of the device that a line shows. Two clocks always differ a little.
 const minAhead = 2 * time.Minute
 
 // printEntry prints a line. problem is the answer for a waiting punch, or nil.
-func printEntry(out io.Writer, state string, e *client.Entry, problem *client.Error) error {
+func printEntry(out io.Writer, state string, e *Entry, problem *Error) error {
 	body, err := e.Request.JSON()
 	if err != nil {
 		return err
@@ -67,7 +66,7 @@ func printEntry(out io.Writer, state string, e *client.Entry, problem *client.Er
 	return err
 }
 
-func printEntries(out io.Writer, state string, entries []client.Entry) error {
+func printEntries(out io.Writer, state string, entries []Entry) error {
 	var errs []error
 	for i := range entries {
 		errs = append(errs, printEntry(out, state, &entries[i], nil))
@@ -76,7 +75,7 @@ func printEntries(out io.Writer, state string, entries []client.Entry) error {
 }
 
 // printQuarantined prints a punch as the quarantine has it, with its refusal.
-func (*punchCommand) printQuarantined(ctx context.Context, box *client.Outbox, out io.Writer, e *client.Entry) error {
+func (*Command) printQuarantined(ctx context.Context, box *Outbox, out io.Writer, e *Entry) error {
 	entries, err := box.Quarantined(ctx)
 	for i := range entries {
 		if entries[i].ID == e.ID {

@@ -1,44 +1,40 @@
-package main
+package client
 
 import (
 	"cmp"
 	"context"
-	"encoding/base64"
 	"errors"
 	"fmt"
 	"io"
 	"log/slog"
 	"os"
 	"path/filepath"
-	"strings"
 	"time"
 
-	"github.com/go-json-experiment/json"
-
-	"github.com/punchclock/punchclock/node/client"
+	"github.com/punchclock/punchclock/node/internal/bearer"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
 // Exit statuses of `punchclock punch`, for scripts. Status 0 is a receipt, 2 an invalid command line.
 const (
-	exitQuarantined = 1 // the punch is in quarantine and needs a person
-	exitWaiting     = 3 // the punch waits in the outbox
-	// exitFailed says that the outbox failed. The punch is not kept and not known to be recorded. The person must punch
+	ExitRefused = 1 // the punch is in quarantine and needs a person
+	ExitKept    = 3 // the punch waits in the outbox
+	// ExitFailed says that the outbox failed. The punch is not kept and not known to be recorded. The person must punch
 	// again, best with --id as printed.
-	exitFailed = 4
+	ExitFailed = 4
 )
 
-// exitError is an error with an exit status of its own.
-type exitError struct {
-	status int
-	err    error
+// ExitError is an error with an exit status of its own.
+type ExitError struct {
+	Status int
+	Err    error
 }
 
-func (e *exitError) Error() string { return e.err.Error() }
-func (e *exitError) Unwrap() error { return e.err }
+func (e *ExitError) Error() string { return e.Err.Error() }
+func (e *ExitError) Unwrap() error { return e.Err }
 
-// punchCommand is `punchclock punch`, for devices without a program of their own.
-type punchCommand struct {
+// Command is `punchclock punch`, for devices without a program of their own.
+type Command struct {
 	Endpoint  []string      `help:"Base URLs of the service, the nearest first." placeholder:"URL"`
 	Prefer    []string      `help:"Regions in order of preference. The command asks the service for their endpoints and tries them before --endpoint." placeholder:"REGION"`
 	TokenFile string        `help:"File with the bearer token. The command reads it before each attempt." type:"path"`
@@ -65,12 +61,12 @@ type punchCommand struct {
 }
 
 // local reports whether the command works on the outbox alone, without the service.
-func (c *punchCommand) local() bool {
+func (c *Command) local() bool {
 	return c.List || c.Quarantine || c.Release != "" || c.Correct != "" || c.Discard != ""
 }
 
 // Validate implements the check of the command line by kong. A typing error must not end in the quarantine.
-func (c *punchCommand) Validate() error {
+func (c *Command) Validate() error {
 	switch {
 	case c.Wait <= 0:
 		return errors.New("--wait: must be positive")
@@ -100,8 +96,8 @@ func (c *punchCommand) Validate() error {
 	return full.Validate()
 }
 
-func (c *punchCommand) request() (client.Request, error) {
-	r := client.Request{Employee: c.Employee, Kind: punch.Kind(c.Kind), At: c.At, Source: c.Source, Note: c.Note}
+func (c *Command) request() (Request, error) {
+	r := Request{Employee: c.Employee, Kind: punch.Kind(c.Kind), At: c.At, Source: c.Source, Note: c.Note}
 	if c.ID != "" {
 		id, err := punch.ParseID(c.ID)
 		if err != nil {
@@ -112,16 +108,16 @@ func (c *punchCommand) request() (client.Request, error) {
 	return r.WithID(), nil
 }
 
-// Run implements the command. It prints a line of JSON for each punch. Its error is an *exitError.
-func (c *punchCommand) Run(ctx context.Context, out io.Writer) error {
+// Run implements the command. It prints a line of JSON for each punch. Its error is an *ExitError.
+func (c *Command) Run(ctx context.Context, out io.Writer) error {
 	err := c.run(ctx, out)
-	if _, coded := errors.AsType[*exitError](err); err != nil && !coded {
-		err = &exitError{exitFailed, err}
+	if _, coded := errors.AsType[*ExitError](err); err != nil && !coded {
+		err = &ExitError{ExitFailed, err}
 	}
 	return err
 }
 
-func (c *punchCommand) run(ctx context.Context, out io.Writer) error {
+func (c *Command) run(ctx context.Context, out io.Writer) error {
 	box, boxErr := c.openOutbox()
 	if boxErr != nil && c.Employee == "" {
 		return boxErr
@@ -129,7 +125,7 @@ func (c *punchCommand) run(ctx context.Context, out io.Writer) error {
 	if c.local() {
 		return c.runLocal(ctx, box, out)
 	}
-	sender, err := client.New(client.Config{Endpoints: c.Endpoint, Token: client.TokenFile(c.TokenFile), TotalTimeout: c.Wait})
+	sender, err := New(Config{Endpoints: c.Endpoint, Token: TokenFile(c.TokenFile), TotalTimeout: c.Wait})
 	if err != nil {
 		return errors.Join(err, boxErr)
 	}
@@ -155,13 +151,13 @@ func moreUrgent(a, b error) error {
 	if a == nil {
 		return b
 	}
-	if x, ok := errors.AsType[*exitError](a); ok && x.status == exitWaiting && b != nil {
+	if x, ok := errors.AsType[*ExitError](a); ok && x.Status == ExitKept && b != nil {
 		return b
 	}
 	return a
 }
 
-func (c *punchCommand) openOutbox() (*client.Outbox, error) {
+func (c *Command) openOutbox() (*Outbox, error) {
 	if c.Outbox == "" {
 		dir, err := os.UserConfigDir() // not the cache, which programs may empty
 		if err != nil {
@@ -170,37 +166,20 @@ func (c *punchCommand) openOutbox() (*client.Outbox, error) {
 		c.Outbox = filepath.Join(dir, "punchclock", "outbox")
 	}
 	company := ""
-	if token, err := client.TokenFile(c.TokenFile)(context.Background()); err == nil {
-		company = companyOf(token)
+	if token, err := TokenFile(c.TokenFile)(context.Background()); err == nil {
+		company = bearer.Company(token)
 	}
-	return client.OpenOutbox(client.OutboxConfig{
+	return OpenOutbox(OutboxConfig{
 		Dir: c.Outbox, Company: company, Source: c.Source, MaxItems: c.OutboxMaxItems, Receipts: c.Receipts, Log: c.log(),
 	})
 }
 
 // log writes to standard error, for the operator of the device. Standard output has the punches.
-func (*punchCommand) log() *slog.Logger { return slog.New(slog.NewTextHandler(os.Stderr, nil)) }
-
-// companyOf reads the company in a token, or returns "". It verifies nothing: it only keeps a device from sending the
-// punches of one company under the token of another by mistake.
-func companyOf(token string) string {
-	parts := strings.Split(token, ".")
-	if len(parts) != 3 {
-		return ""
-	}
-	payload, err := base64.RawURLEncoding.DecodeString(parts[1])
-	var claims struct {
-		Company string `json:"company"`
-	}
-	if err != nil || json.Unmarshal(payload, &claims) != nil || !punch.ValidCompany(claims.Company) {
-		return ""
-	}
-	return claims.Company
-}
+func (*Command) log() *slog.Logger { return slog.New(slog.NewTextHandler(os.Stderr, nil)) }
 
 // punch sends or keeps a punch. boxErr says why there is no outbox. The punch is sent all the same, because with a receipt
 // nothing is lost.
-func (c *punchCommand) punch(ctx context.Context, box *client.Outbox, boxErr error, sender *client.Client, out io.Writer) error {
+func (c *Command) punch(ctx context.Context, box *Outbox, boxErr error, sender *Client, out io.Writer) error {
 	r, err := c.request()
 	if err != nil {
 		return err
@@ -211,7 +190,7 @@ func (c *punchCommand) punch(ctx context.Context, box *client.Outbox, boxErr err
 		}
 		c.refresh(ctx, sender)
 	}
-	var receipt client.Receipt
+	var receipt Receipt
 	if boxErr == nil {
 		receipt, err = box.Punch(ctx, sender, r)
 	} else {
@@ -223,36 +202,36 @@ func (c *punchCommand) punch(ctx context.Context, box *client.Outbox, boxErr err
 		}
 		return printReceipt(out, &receipt)
 	}
-	e := client.Entry{Request: r}
-	refusal, answered := errors.AsType[*client.Error](err)
+	e := Entry{Request: r}
+	refusal, answered := errors.AsType[*Error](err)
 	switch {
-	case boxErr != nil || !answered || errors.Is(err, client.ErrNotKept):
-		err = &exitError{exitFailed, errors.Join(boxErr, err)}
+	case boxErr != nil || !answered || errors.Is(err, ErrNotKept):
+		err = &ExitError{ExitFailed, errors.Join(boxErr, err)}
 		return errors.Join(err, printEntry(out, "lost", &e, refusal))
 	case refusal.Final:
-		err = &exitError{exitQuarantined, fmt.Errorf("refused for good, kept in the quarantine of %s: %w", c.Outbox, err)}
+		err = &ExitError{ExitRefused, fmt.Errorf("refused for good, kept in the quarantine of %s: %w", c.Outbox, err)}
 		return errors.Join(err, c.printQuarantined(ctx, box, out, &e))
 	default:
-		err = &exitError{exitWaiting, fmt.Errorf("kept in %s for later: %w", c.Outbox, err)}
+		err = &ExitError{ExitKept, fmt.Errorf("kept in %s for later: %w", c.Outbox, err)}
 		return errors.Join(err, printEntry(out, "waiting", &e, refusal))
 	}
 }
 
 // refresh asks for the endpoints of the preferred regions. Without an answer the command uses --endpoint.
-func (c *punchCommand) refresh(ctx context.Context, sender *client.Client) {
+func (c *Command) refresh(ctx context.Context, sender *Client) {
 	const timeout = 2 * time.Second // a person stands at the gate
 	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
 	_ = sender.Refresh(ctx, c.Prefer)
 }
 
-func (c *punchCommand) flush(ctx context.Context, box *client.Outbox, sender *client.Client, out io.Writer) error {
+func (c *Command) flush(ctx context.Context, box *Outbox, sender *Client, out io.Writer) error {
 	if len(c.Prefer) > 0 {
 		c.refresh(ctx, sender)
 	}
 	done, err := box.Flush(ctx, sender)
-	if errors.Is(err, client.ErrFlushing) {
-		return &exitError{exitWaiting, err}
+	if errors.Is(err, ErrFlushing) {
+		return &ExitError{ExitKept, err}
 	}
 	if err == nil && done.Kept == 0 {
 		box.Contact(ctx, sender)
@@ -267,19 +246,19 @@ func (c *punchCommand) flush(ctx context.Context, box *client.Outbox, sender *cl
 	case err != nil:
 		return err
 	case len(done.Refused) > 0:
-		return &exitError{exitQuarantined, fmt.Errorf("%d punches were refused for good, kept in the quarantine of %s; %d wait",
+		return &ExitError{ExitRefused, fmt.Errorf("%d punches were refused for good, kept in the quarantine of %s; %d wait",
 			len(done.Refused), c.Outbox, done.Kept)}
 	case done.Kept > 0 && done.Last != nil:
-		return &exitError{exitWaiting, fmt.Errorf("%d punches are kept in %s for later: %w", done.Kept, c.Outbox, done.Last)}
+		return &ExitError{ExitKept, fmt.Errorf("%d punches are kept in %s for later: %w", done.Kept, c.Outbox, done.Last)}
 	case done.Kept > 0:
-		return &exitError{exitWaiting, fmt.Errorf("%d punches are kept in %s for later", done.Kept, c.Outbox)}
+		return &ExitError{ExitKept, fmt.Errorf("%d punches are kept in %s for later", done.Kept, c.Outbox)}
 	default:
 		return nil
 	}
 }
 
 // resend puts punches back into the outbox. The flush prints what becomes of each.
-func (c *punchCommand) resend(ctx context.Context, box *client.Outbox) (int, error) {
+func (c *Command) resend(ctx context.Context, box *Outbox) (int, error) {
 	again, unreadable, err := box.Resend(ctx, c.ResendSince)
 	if err != nil {
 		return again, fmt.Errorf("--resend-since: %d punches are in the outbox again; run the same command again for the others: %w", again, err)
@@ -292,7 +271,7 @@ func (c *punchCommand) resend(ctx context.Context, box *client.Outbox) (int, err
 }
 
 // runLocal shows the outbox, or does to a quarantined punch what a person has decided.
-func (c *punchCommand) runLocal(ctx context.Context, box *client.Outbox, out io.Writer) error {
+func (c *Command) runLocal(ctx context.Context, box *Outbox, out io.Writer) error {
 	switch {
 	case c.List:
 		entries, err := box.List(ctx)
@@ -305,7 +284,7 @@ func (c *punchCommand) runLocal(ctx context.Context, box *client.Outbox, out io.
 	if err != nil {
 		return fmt.Errorf("--release, --correct, --discard: %w", err)
 	}
-	var e client.Entry
+	var e Entry
 	state := "discarded"
 	switch {
 	case c.Release != "":

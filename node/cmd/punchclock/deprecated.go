@@ -1,0 +1,36 @@
+package main
+
+import (
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"syscall"
+
+	"github.com/punchclock/punchclock/node/internal/renamed"
+)
+
+// movedToLab maps the commands that release ce74aa8 had to their names in punchclock-lab.
+var movedToLab = map[string]string{
+	"rush": "load", "audit": "audit", "drill": "drill", "demo": "demo", "up": "up", "nodes": "nodes", "database": "database",
+}
+
+// becomeLab replaces this process by punchclock-lab, so that signals and the exit status are the lab's own. It returns
+// only an error.
+func becomeLab(command string, args []string) error {
+	const lab = "punchclock-lab"
+	current := movedToLab[command]
+	self, _ := os.Executable() // without it the PATH remains
+	path, err := exec.LookPath(filepath.Join(filepath.Dir(self), lab))
+	if err != nil {
+		path, err = exec.LookPath(lab)
+	}
+	if err != nil {
+		return fmt.Errorf("`punchclock %s` is now `%s %s`, which is neither beside this program nor on the PATH: `make build` builds it",
+			command, lab, current)
+	}
+	renamed.Warn(os.Stderr, "`punchclock "+command+"`", "`"+lab+" "+current+"`")
+	args = slices.Concat([]string{lab, current}, renamed.LabFlags(args, os.Stderr))
+	return fmt.Errorf("%s: %w", path, syscall.Exec(path, args, os.Environ())) //nolint:gosec // the caller's own arguments
+}

@@ -1,0 +1,136 @@
+package compat
+
+import (
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+)
+
+// These comparisons learn the old names from --help. Deprecated names are hidden, so a name that today's help lacks is
+// tried on the program itself, in a way that runs no command other than `version`.
+
+var (
+	listedCommand  = regexp.MustCompile(`(?m)^  ([a-z][a-z-]*(?: [a-z][a-z-]*)*)`)
+	listedFlag     = regexp.MustCompile(`(?m)^  (?:-\w,|   ) --(?:\[no-\])?([a-z0-9-]+)`)
+	listedVariable = regexp.MustCompile(`\$(PUNCHCLOCK_\w+)`)
+)
+
+// call runs a command line such as "punchclock node --help".
+func (tr tree) call(t *testing.T, line string, env ...string) (output string, ok bool) {
+	words := strings.Fields(line)
+	cmd := exec.CommandContext(t.Context(), filepath.Join(tr.bin, words[0]), words[1:]...)
+	cmd.Env = append([]string{"HOME=" + os.TempDir()}, env...)
+	out, err := cmd.CombinedOutput()
+	return string(out), err == nil
+}
+
+var helpCache = map[string]map[string]string{} // by folder; the tests do not run in parallel
+
+// help returns the help of each command, by a name such as "punchclock region add".
+func (tr tree) help(t *testing.T) map[string]string {
+	if helpCache[tr.bin] != nil {
+		return helpCache[tr.bin]
+	}
+	pages := make(map[string]string)
+	var visit func(program, command string)
+	visit = func(program, command string) {
+		if pages[command] != "" {
+			return
+		}
+		page, ok := tr.call(t, command+" --help")
+		if !ok {
+			t.Fatalf("%s: %s --help: %s", tr.name, command, page)
+		}
+		pages[command] = page
+		for _, m := range listedCommand.FindAllStringSubmatch(page, -1) {
+			visit(program, program+" "+m[1])
+		}
+	}
+	programs, _ := os.ReadDir(tr.bin) // a failure shows below
+	for _, p := range programs {
+		visit(p.Name(), p.Name())
+	}
+	if len(pages) < 20 {
+		t.Fatalf("%s has %d commands", tr.name, len(pages))
+	}
+	helpCache[tr.bin] = pages
+	return pages
+}
+
+// dropped returns what a pattern finds in one help page and not in the other.
+func dropped(pattern *regexp.Regexp, old, current string) (names []string) {
+	now := pattern.FindAllStringSubmatch(current, -1)
+	for _, m := range pattern.FindAllStringSubmatch(old, -1) {
+		if !slices.ContainsFunc(now, func(n []string) bool { return n[1] == m[1] }) {
+			names = append(names, m[1])
+		}
+	}
+	return slices.Compact(slices.Sorted(slices.Values(names)))
+}
+
+func compareCommands(t *testing.T, old, current tree) (findings []string) {
+	for command := range old.help(t) {
+		if current.help(t)[command] != "" {
+			continue
+		}
+		if _, ok := current.call(t, command+" --help"); !ok {
+			findings = append(findings, fmt.Sprintf("command `%s` is gone", command))
+		}
+	}
+	return findings
+}
+
+func compareFlags(t *testing.T, old, current tree) (findings []string) {
+	for command, page := range old.help(t) {
+		for _, flag := range dropped(listedFlag, page, current.help(t)[command]) {
+			if out, _ := current.call(t, command+" --help --"+flag); strings.Contains(out, "unknown flag") {
+				findings = append(findings, fmt.Sprintf("`%s` lost --%s", command, flag))
+			}
+		}
+	}
+	return findings
+}
+
+// productHelp joins the help of punchclock's commands, except of those that other hands to punchclock-lab.
+func (tr tree) productHelp(t *testing.T, other tree) string {
+	var all strings.Builder
+	for command, page := range tr.help(t) {
+		words := strings.Fields(command)
+		if words[0] == "punchclock" && (other.help(t)[command] != "" || !other.movedToLab(t, command)) {
+			all.WriteString(page)
+		}
+	}
+	return all.String()
+}
+
+func (tr tree) movedToLab(t *testing.T, command string) bool {
+	out, _ := tr.call(t, command+" --help")
+	return strings.Contains(out, "Usage: punchclock-lab")
+}
+
+func compareSettings(t *testing.T, old, current tree) (findings []string) {
+	file := filepath.Join(t.TempDir(), "settings.yaml")
+	for _, key := range dropped(listedFlag, old.productHelp(t, current), current.productHelp(t, old)) {
+		if err := os.WriteFile(file, []byte(key+": 1\n"), 0o600); err != nil {
+			t.Fatal(err)
+		}
+		if out, ok := current.call(t, "punchclock version --settings="+file); !ok {
+			findings = append(findings, fmt.Sprintf("a settings file with the key %s is refused: %s", key, out))
+		}
+	}
+	return findings
+}
+
+func compareVariables(t *testing.T, old, current tree) (findings []string) {
+	for _, name := range dropped(listedVariable, old.productHelp(t, current), current.productHelp(t, old)) {
+		if out, _ := current.call(t, "punchclock version", name+"=1"); strings.Contains(out, "is not a setting") {
+			findings = append(findings, "the variable "+name+" is refused")
+		}
+	}
+	return findings
+}

@@ -1,0 +1,142 @@
+package compat
+
+import (
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/punchclock/punchclock/node/lab/cluster"
+)
+
+// tree is a release, or today's work.
+type tree struct {
+	name, src, bin string
+	packages       []string // the promised ones; empty for all
+}
+
+// comparisons each return what a program that was written for old would miss in current.
+var comparisons = map[string]func(t *testing.T, old, current tree) []string{
+	"Go API":    compareGo,
+	"OpenAPI":   compareOpenAPI,
+	"commands":  compareCommands,
+	"flags":     compareFlags,
+	"settings":  compareSettings,
+	"variables": compareVariables,
+	"metrics":   compareMetrics,
+	"exports":   compareExports,
+}
+
+func TestReleasesKeepWorking(t *testing.T) {
+	releases, today := mustTrees(t)
+	exceptions := table(t, "exceptions")
+	for _, release := range releases {
+		t.Run(release.name, func(t *testing.T) {
+			var findings []string
+			for _, compare := range comparisons {
+				findings = append(findings, compare(t, release, today)...)
+			}
+			for _, e := range exceptions {
+				if e[0] != release.name && e[0] != "*" {
+					continue
+				}
+				before := len(findings)
+				findings = slices.DeleteFunc(findings, regexp.MustCompile(e[1]).MatchString)
+				if len(findings) == before && e[0] != "*" {
+					t.Errorf("no finding matches the exception %q: remove it", e[1])
+				}
+			}
+			for _, finding := range slices.Compact(slices.Sorted(slices.Values(findings))) {
+				t.Error(finding)
+			}
+		})
+	}
+}
+
+// TestReleaseComparisonsCanFail goes backwards: the oldest release lacks something of each kind that the tree has.
+func TestReleaseComparisonsCanFail(t *testing.T) {
+	releases, today := mustTrees(t)
+	for name, want := range map[string]string{
+		"Go API":    "client.Config.FirstAttemptTimeout: removed",
+		"OpenAPI":   "GET /v1/days api path removed",
+		"commands":  "command `punchclock doctor` is gone",
+		"flags":     "`punchclock node` lost --punch-timeout",
+		"settings":  "key punch-timeout",
+		"variables": "PUNCHCLOCK_PUNCH_TIMEOUT",
+		"metrics":   "punchclock_queue_wait_duration_seconds_bucket",
+		"exports":   "export days",
+	} {
+		findings := comparisons[name](t, today, releases[0])
+		if !slices.ContainsFunc(findings, func(f string) bool { return strings.Contains(f, want) }) {
+			t.Errorf("%s: want a finding with %q, got %.2000q", name, want, strings.Join(findings, "\n"))
+		}
+	}
+}
+
+func mustTrees(t *testing.T) (releases []tree, today tree) {
+	t.Helper()
+	folder := os.Getenv("PUNCHCLOCK_LAB_RELEASES")
+	if folder == "" {
+		t.Skip("it needs the releases: run make compat")
+	}
+	for _, row := range table(t, "releases") {
+		at := filepath.Join(folder, row[0])
+		releases = append(releases, tree{row[0], filepath.Join(at, "src"), filepath.Join(at, "bin"), strings.Fields(row[1])})
+	}
+	if len(releases) == 0 {
+		t.Fatal("scripts/compat/releases lists no release")
+	}
+	today = tree{name: "today", src: absolute(t, "../../.."), bin: t.TempDir()}
+	if _, err := cluster.Build(t.Context(), today.bin); err != nil {
+		t.Fatal(err)
+	}
+	if _, err := cluster.BuildLab(t.Context(), today.bin); err != nil {
+		t.Fatal(err)
+	}
+	return releases, today
+}
+
+// table returns the first word and the rest of each line of a file in scripts/compat.
+func table(t *testing.T, name string) (rows [][2]string) {
+	t.Helper()
+	for line := range strings.Lines(mustRead(t, "../../../scripts/compat/"+name)) {
+		if first, rest, _ := strings.Cut(strings.TrimSpace(line), " "); first != "" && first[0] != '#' {
+			rows = append(rows, [2]string{first, rest})
+		}
+	}
+	return rows
+}
+
+func mustRead(t *testing.T, path string) string {
+	t.Helper()
+	content, err := os.ReadFile(path)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return string(content)
+}
+
+func absolute(t *testing.T, path string) string {
+	t.Helper()
+	path, err := filepath.Abs(path)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return path
+}
+
+// mustRun runs a tool in a folder and returns its standard output.
+func mustRun(t *testing.T, dir, tool string, args ...string) string {
+	t.Helper()
+	var stderr strings.Builder
+	cmd := exec.CommandContext(t.Context(), tool, args...)
+	cmd.Dir, cmd.Stderr = dir, &stderr
+	out, err := cmd.Output()
+	if err != nil {
+		t.Fatalf("%s: %v\n%s%s", cmd, err, out, &stderr)
+	}
+	return string(out)
+}

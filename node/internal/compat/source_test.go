@@ -1,0 +1,132 @@
+package compat
+
+import (
+	"encoding/json"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/prometheus/otlptranslator"
+)
+
+const module = "github.com/punchclock/punchclock"
+
+// packageOfFinding matches apidiff's "- ./node/client.Kept: removed" and "- package MODULE/node/move: removed".
+var packageOfFinding = regexp.MustCompile(`^- (?:\./|package ` + regexp.QuoteMeta(module) + `/)([\w/-]+)`)
+
+func compareGo(t *testing.T, old, current tree) (findings []string) {
+	dir := t.TempDir()
+	mustRun(t, old.src, "apidiff", "-m", "-w", filepath.Join(dir, "old"), module)
+	mustRun(t, current.src, "apidiff", "-m", "-w", filepath.Join(dir, "current"), module)
+	for line := range strings.Lines(mustRun(t, dir, "apidiff", "-m", "-incompatible", "old", "current")) {
+		// A line in which no package is recognised counts, so that a new format cannot hide a break.
+		if m := packageOfFinding.FindStringSubmatch(line); m == nil || old.promises(m[1]) {
+			findings = append(findings, strings.TrimSpace(line))
+		}
+	}
+	return findings
+}
+
+func (tr tree) promises(pkg string) bool {
+	if len(tr.packages) > 0 {
+		return slices.Contains(tr.packages, pkg)
+	}
+	return !strings.HasPrefix(pkg, "node/lab/") && !strings.HasPrefix(pkg, "node/cmd/") // commands cannot be imported
+}
+
+func compareOpenAPI(t *testing.T, old, current tree) (findings []string) {
+	const document = "/node/httpapi/openapi.yaml"
+	var changes []struct{ Operation, Path, Text string }
+	out := mustRun(t, ".", "oasdiff", "breaking", "--format=json", old.src+document, current.src+document)
+	if err := json.Unmarshal([]byte(out), &changes); err != nil {
+		t.Fatalf("oasdiff: %v: %s", err, out)
+	}
+	for _, c := range changes {
+		findings = append(findings, c.Operation+" "+c.Path+" "+c.Text)
+	}
+	return findings
+}
+
+// compareExports allows new columns only at the end, because programs read CSV by position.
+func compareExports(t *testing.T, old, current tree) (findings []string) {
+	now := current.exports(t)
+	for name, columns := range old.exports(t) {
+		if len(now[name]) < len(columns) || !slices.Equal(now[name][:len(columns)], columns) {
+			findings = append(findings, fmt.Sprintf("export %s had the columns %v, and has %v", name, columns, now[name]))
+		}
+	}
+	return findings
+}
+
+func (tr tree) exports(t *testing.T) (columns map[string][]string) {
+	if _, err := os.Stat(tr.src + "/node/feed"); os.IsNotExist(err) {
+		return nil
+	}
+	out := mustRun(t, tr.src, "go", "run", absolute(t, "testdata/columns/main.go"))
+	if err := json.Unmarshal([]byte(out), &columns); err != nil || len(columns) == 0 {
+		t.Fatalf("%s: columns %q: %v", tr.name, out, err)
+	}
+	return columns
+}
+
+var (
+	instrument   = regexp.MustCompile(`\.(?:Int|Float)64(?:Observable)?(\w+)\(\s*"([a-z_]+\.[a-z_.]+)",\s*(?:metric\.WithUnit\("([^"]*)"\))?`)
+	recordedName = regexp.MustCompile(`record: (\w+)\s+expr: (\w+)`)
+)
+
+// compareMetrics accepts a name that a shipped rule records from one of today's metrics.
+func compareMetrics(t *testing.T, old, current tree) (findings []string) {
+	now := current.metrics(t)
+	files, _ := filepath.Glob(current.src + "/tracing/monitoring/rules/compat/*.yaml") // the pattern is valid
+	for _, file := range files {
+		for _, rule := range recordedName.FindAllStringSubmatch(mustRead(t, file), -1) {
+			if slices.Contains(now, rule[2]) {
+				now = append(now, rule[1])
+			}
+		}
+	}
+	for _, name := range old.metrics(t) {
+		if !slices.Contains(now, name) {
+			findings = append(findings, "metric "+name+" is gone")
+		}
+	}
+	return findings
+}
+
+// metrics returns the names in Prometheus. It reads the source, because a node shows many only after their first event.
+func (tr tree) metrics(t *testing.T) (names []string) {
+	namer := otlptranslator.NewMetricNamer("", otlptranslator.UnderscoreEscapingWithSuffixes)
+	types := map[string]otlptranslator.MetricType{
+		"Counter": otlptranslator.MetricTypeMonotonicCounter, "UpDownCounter": otlptranslator.MetricTypeNonMonotonicCounter,
+		"Gauge": otlptranslator.MetricTypeGauge, "Histogram": otlptranslator.MetricTypeHistogram,
+	}
+	err := fs.WalkDir(os.DirFS(tr.src), ".", func(path string, _ fs.DirEntry, err error) error {
+		if path == ".cache" || path == ".git" || path == "node/lab" {
+			return fs.SkipDir
+		}
+		if err != nil || !strings.HasSuffix(path, ".go") || strings.HasSuffix(path, "_test.go") {
+			return err
+		}
+		for _, m := range instrument.FindAllStringSubmatch(mustRead(t, filepath.Join(tr.src, path)), -1) {
+			name, err := namer.Build(otlptranslator.Metric{Name: m[2], Unit: m[3], Type: types[m[1]]})
+			if err != nil {
+				return err
+			}
+			if m[1] == "Histogram" {
+				names = append(names, name+"_bucket", name+"_sum", name+"_count")
+			} else {
+				names = append(names, name)
+			}
+		}
+		return nil
+	})
+	if err != nil || len(names) < 20 {
+		t.Fatalf("%s has %d metrics: %v", tr.name, len(names), err)
+	}
+	return names
+}

@@ -1,0 +1,98 @@
+// Package renamed keeps the earlier names of settings working, as flags, variables and keys of a settings file. It
+// translates them before they are parsed, so no command knows them and no help shows them.
+package renamed
+
+import (
+	"fmt"
+	"io"
+	"maps"
+	"os"
+	"slices"
+	"strings"
+)
+
+// settings maps each earlier name to today's.
+var settings = map[string]string{
+	"clock-skew":              "max-future-skew",
+	"deadline":                "punch-timeout",
+	"development-plaintext":   "insecure",
+	"gossip-label":            "deployment",
+	"lane-batch-items":        "batch-max-items",
+	"lane-max-bytes":          "queue-max-bytes",
+	"lane-max-items":          "queue-max-items",
+	"lane-remote-flushes":     "peer-max-calls",
+	"ops-authority-file":      "ops-ca-file",
+	"peer-authority-file":     "peer-ca-file",
+	"peer-certificate-file":   "peer-cert-file",
+	"public-certificate-file": "public-cert-file",
+	"stop-timeout":            "shutdown-timeout",
+}
+
+// labFlags are the earlier flags of the commands that moved to punchclock-lab.
+var labFlags = map[string]string{"patience": "total-timeout", "travellers": "cross-region"}
+
+// Warn writes the one warning that a deprecated name gets.
+func Warn(w io.Writer, old, current string) {
+	_, _ = fmt.Fprintf(w, "punchclock: warning: %s is deprecated, use %s\n", old, current) // a warning must not stop a command
+}
+
+// Flags returns the arguments with today's names.
+func Flags(args []string, warnings io.Writer) []string { return flags(args, settings, warnings) }
+
+// LabFlags does the same for a command that moved to punchclock-lab.
+func LabFlags(args []string, warnings io.Writer) []string { return flags(args, labFlags, warnings) }
+
+func flags(args []string, names map[string]string, warnings io.Writer) []string {
+	args = slices.Clone(args)
+	for i, arg := range args {
+		if arg == "--" {
+			break
+		}
+		old, _, _ := strings.Cut(arg, "=")
+		if name, isFlag := strings.CutPrefix(old, "--"); isFlag && names[name] != "" {
+			args[i] = "--" + names[name] + arg[len(old):]
+			Warn(warnings, old, "--"+names[name])
+		}
+	}
+	return args
+}
+
+// Environment gives this process's variables with the prefix today's names.
+func Environment(prefix string, warnings io.Writer) error {
+	variable := func(name string) string { return prefix + "_" + strings.ToUpper(strings.ReplaceAll(name, "-", "_")) }
+	for _, name := range slices.Sorted(maps.Keys(settings)) {
+		old, current := variable(name), variable(settings[name])
+		value, set := os.LookupEnv(old)
+		if !set {
+			continue
+		}
+		if other, set := os.LookupEnv(current); set && other != value {
+			return fmt.Errorf("environment: %s is the earlier name of %s, and their values differ: remove one", old, current)
+		}
+		if err := os.Setenv(current, value); err != nil {
+			return err
+		}
+		if err := os.Unsetenv(old); err != nil {
+			return err
+		}
+		Warn(warnings, old, current)
+	}
+	return nil
+}
+
+// Keys gives the keys of a settings file today's names.
+func Keys[V any](file map[string]V, warnings io.Writer) error {
+	for _, old := range slices.Sorted(maps.Keys(file)) {
+		current := settings[old]
+		if current == "" {
+			continue
+		}
+		if _, both := file[current]; both {
+			return fmt.Errorf("settings file: %s is the earlier name of %s, and the file has both: remove one", old, current)
+		}
+		file[current] = file[old]
+		delete(file, old)
+		Warn(warnings, "the setting "+old, current)
+	}
+	return nil
+}
