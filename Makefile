@@ -77,7 +77,7 @@ lint: $(GOLANGCI_LINT) ## Run vet and the other linters (golangci-lint is built 
 	@scripts/lint-scripts
 
 .PHONY: compat
-compat: database browser $(APIDIFF) $(OASDIFF) ## Compare the tree with each release, and open what each release has stored
+compat: postgres browser $(APIDIFF) $(OASDIFF) ## Compare the tree with each release, and open what each release has stored
 	@PATH=$(dir $(APIDIFF)):$(dir $(OASDIFF)):$$PATH scripts/compat/run
 
 .PHONY: collector
