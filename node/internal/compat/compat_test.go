@@ -15,6 +15,7 @@ import (
 // tree is a release, or today's work.
 type tree struct {
 	name, src, bin string
+	api            string   // where apidiff's summary is kept during the test
 	packages       []string // the promised ones; empty for all
 }
 
@@ -32,6 +33,7 @@ var comparisons = map[string]func(t *testing.T, old, current tree) []string{
 
 func TestReleasesKeepWorking(t *testing.T) {
 	releases, today := mustTrees(t)
+	t.Run("backwards", func(t *testing.T) { comparisonsCanFail(t, today, releases[0]) })
 	exceptions := table(t, "exceptions")
 	for _, release := range releases {
 		t.Run(release.name, func(t *testing.T) {
@@ -56,9 +58,8 @@ func TestReleasesKeepWorking(t *testing.T) {
 	}
 }
 
-// TestReleaseComparisonsCanFail goes backwards: the oldest release lacks something of each kind that the tree has.
-func TestReleaseComparisonsCanFail(t *testing.T) {
-	releases, today := mustTrees(t)
+// comparisonsCanFail goes backwards: the oldest release lacks something of each kind that the tree has.
+func comparisonsCanFail(t *testing.T, today, oldest tree) {
 	for name, want := range map[string]string{
 		"Go API":    "client.Config.FirstAttemptTimeout: removed",
 		"OpenAPI":   "GET /v1/days api path removed",
@@ -69,7 +70,7 @@ func TestReleaseComparisonsCanFail(t *testing.T) {
 		"metrics":   "punchclock_queue_wait_duration_seconds_bucket",
 		"exports":   "export days",
 	} {
-		findings := comparisons[name](t, today, releases[0])
+		findings := comparisons[name](t, today, oldest)
 		if !slices.ContainsFunc(findings, func(f string) bool { return strings.Contains(f, want) }) {
 			t.Errorf("%s: want a finding with %q, got %.2000q", name, want, strings.Join(findings, "\n"))
 		}
@@ -84,12 +85,12 @@ func mustTrees(t *testing.T) (releases []tree, today tree) {
 	}
 	for _, row := range table(t, "releases") {
 		at := filepath.Join(folder, row[0])
-		releases = append(releases, tree{row[0], filepath.Join(at, "src"), filepath.Join(at, "bin"), strings.Fields(row[1])})
+		releases = append(releases, tree{row[0], at + "/src", at + "/bin", t.TempDir() + "/api", strings.Fields(row[1])})
 	}
 	if len(releases) == 0 {
 		t.Fatal("scripts/compat/releases lists no release")
 	}
-	today = tree{name: "today", src: absolute(t, "../../.."), bin: t.TempDir()}
+	today = tree{name: "today", src: absolute(t, "../../.."), bin: t.TempDir(), api: t.TempDir() + "/api"}
 	if _, err := cluster.Build(t.Context(), today.bin); err != nil {
 		t.Fatal(err)
 	}

@@ -20,10 +20,12 @@ const module = "github.com/punchclock/punchclock"
 var packageOfFinding = regexp.MustCompile(`^- (?:\./|package ` + regexp.QuoteMeta(module) + `/)([\w/-]+)`)
 
 func compareGo(t *testing.T, old, current tree) (findings []string) {
-	dir := t.TempDir()
-	mustRun(t, old.src, "apidiff", "-m", "-w", filepath.Join(dir, "old"), module)
-	mustRun(t, current.src, "apidiff", "-m", "-w", filepath.Join(dir, "current"), module)
-	for line := range strings.Lines(mustRun(t, dir, "apidiff", "-m", "-incompatible", "old", "current")) {
+	for _, tr := range []tree{old, current} {
+		if _, err := os.Stat(tr.api); err != nil {
+			mustRun(t, tr.src, "apidiff", "-m", "-w", tr.api, module)
+		}
+	}
+	for line := range strings.Lines(mustRun(t, ".", "apidiff", "-m", "-incompatible", old.api, current.api)) {
 		// A line in which no package is recognised counts, so that a new format cannot hide a break.
 		if m := packageOfFinding.FindStringSubmatch(line); m == nil || old.promises(m[1]) {
 			findings = append(findings, strings.TrimSpace(line))
