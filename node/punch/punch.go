@@ -202,9 +202,6 @@ type Item struct {
 // Stored is the content of the row under a key. Its Replayed says nothing: Resolve sets it for one request.
 type Stored struct {
 	Receipt
-
-	// Deprecated: It is neither filled nor compared. Use Same.
-	Fingerprint Fingerprint
 }
 
 // Same reports whether the row and r are one punch. They must have the same identity, which is not compared.

@@ -62,7 +62,7 @@ func TestReleasesKeepWorking(t *testing.T) {
 func comparisonsCanFail(t *testing.T, today, oldest tree) {
 	for name, want := range map[string]string{
 		"Go API":    "client.Config.FirstAttemptTimeout: removed",
-		"OpenAPI":   "GET /v1/days api path removed",
+		"OpenAPI":   "GET /v1/days API path removed",
 		"commands":  "command `punchclock doctor` is gone",
 		"flags":     "`punchclock node` lost --punch-timeout",
 		"settings":  "key punch-timeout",
