@@ -46,7 +46,7 @@ func fromWire(ctx context.Context, w *peerpb.Item) (punch.Item, context.CancelFu
 	},
 		Stamp: punch.Stamp{
 			ReceivedAt: time.UnixMicro(w.GetReceivedAt()).UTC(), EntryRegion: w.GetEntryRegion(), TraceID: w.GetTraceId(),
-			Late: w.GetLate(), NeedsReview: w.GetReview(), Review: w.GetReview(),
+			Late: w.GetLate(), NeedsReview: w.GetReview(), Review: w.GetReview(), //nolint:staticcheck // programs still read Review
 		},
 		Route: punch.Route{HomeRegion: w.GetHomeRegion(), Epoch: w.GetEpoch(), Zone: w.GetZone(), UTCOffset: w.GetUtcOffset()},
 	}
@@ -103,7 +103,7 @@ func resultFromWire(p *punch.Punch, w *peerpb.Result) punch.Outcome {
 	if o := w.GetOriginal(); o != nil {
 		r.ReceivedAt = time.UnixMicro(o.GetReceivedAt()).UTC()
 		r.EntryRegion, r.TraceID = o.GetEntryRegion(), o.GetTraceId()
-		r.Late, r.NeedsReview, r.Review = o.GetLate(), o.GetReview(), o.GetReview()
+		r.Late, r.NeedsReview, r.Review = o.GetLate(), o.GetReview(), o.GetReview() //nolint:staticcheck // programs still read Review
 		r.Zone, r.UTCOffset = o.GetZone(), o.GetUtcOffset()
 		r.HomeRegion = cmp.Or(o.GetHomeRegion(), r.HomeRegion)
 	}

@@ -32,5 +32,5 @@ func becomeLab(command string, args []string) error {
 	}
 	renamed.Warn(os.Stderr, "`punchclock "+command+"`", "`"+lab+" "+current+"`")
 	args = slices.Concat([]string{lab, current}, renamed.LabFlags(args, os.Stderr))
-	return fmt.Errorf("%s: %w", path, syscall.Exec(path, args, os.Environ())) //nolint:gosec // the caller's own arguments
+	return fmt.Errorf("%s: %w", path, syscall.Exec(path, args, os.Environ()))
 }

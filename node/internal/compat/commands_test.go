@@ -24,7 +24,7 @@ var (
 func (tr tree) call(t *testing.T, line string, env ...string) (output string, ok bool) {
 	words := strings.Fields(line)
 	cmd := exec.CommandContext(t.Context(), filepath.Join(tr.bin, words[0]), words[1:]...)
-	cmd.Env = append([]string{"HOME=" + os.TempDir()}, env...)
+	cmd.Env = append([]string{"HOME=" + t.TempDir()}, env...)
 	out, err := cmd.CombinedOutput()
 	return string(out), err == nil
 }
