@@ -44,7 +44,8 @@ func CheckEnvironment(app *kong.Application, environ []string) error {
 	var errs []error
 	for _, entry := range environ {
 		name, _, _ := strings.Cut(entry, "=")
-		if strings.HasPrefix(name, EnvPrefix+"_") && !strings.HasPrefix(name, labPrefix) && !slices.Contains(known, name) {
+		setting, ours := strings.CutPrefix(name, EnvPrefix+"_")
+		if ours && !strings.HasPrefix(name, labPrefix) && !slices.Contains(known, name) && !renamed.IgnoreLabSetting(setting, os.Stderr) {
 			errs = append(errs, fmt.Errorf("environment: %s is not a setting", name))
 		}
 	}
@@ -78,7 +79,7 @@ func (f file) Validate(app *kong.Application) error {
 	eachFlag(app.Node, func(flag *kong.Flag) { known[flag.Name] = true })
 	var errs []error
 	for key := range f {
-		if !known[key] {
+		if !known[key] && !renamed.IgnoreLabSetting(key, os.Stderr) {
 			errs = append(errs, fmt.Errorf("settings file: %s is not a setting", key))
 		}
 	}

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"syscall"
 
+	"github.com/punchclock/punchclock/node/config"
 	"github.com/punchclock/punchclock/node/internal/renamed"
 )
 
@@ -32,5 +33,6 @@ func becomeLab(command string, args []string) error {
 	}
 	renamed.Warn(os.Stderr, "`punchclock "+command+"`", "`"+lab+" "+current+"`")
 	args = slices.Concat([]string{lab, current}, renamed.LabFlags(args, os.Stderr))
-	return fmt.Errorf("%s: %w", path, syscall.Exec(path, args, os.Environ()))
+	environ := renamed.LabEnvironment(config.EnvPrefix, os.Environ(), os.Stderr)
+	return fmt.Errorf("%s: %w", path, syscall.Exec(path, args, environ))
 }

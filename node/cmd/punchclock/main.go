@@ -63,8 +63,8 @@ type commands struct {
 	DevCA devCACommand `cmd:"" group:"develop" name:"dev-ca" help:"Create a CA for development, with certificates for nodes, the database and its users. Run it again to renew them."`
 	Token tokenCommand `cmd:"" group:"develop" help:"Print a token signed by a development key. Nodes accept it only with --development."`
 
-	Manual     manualCommand     `cmd:"" hidden:"" help:"Print the man page."`
-	Completion completionCommand `cmd:"" hidden:"" help:"Print what may stand in place of the last word."`
+	Manual     manualCommand     `cmd:"" group:"develop" hidden:"" help:"Print the man page."`
+	Completion completionCommand `cmd:"" group:"develop" hidden:"" help:"Print what may stand in place of the last word."`
 }
 
 // groups sort the help by reader.
@@ -116,6 +116,7 @@ func withSignals(parent context.Context) (ctx context.Context, second <-chan str
 
 // run parses the command line and runs the chosen command. It returns the exit status.
 func run(ctx context.Context, args []string) int {
+	args = canonical(args)
 	if len(args) > 0 && movedToLab[args[0]] != "" {
 		return fail(becomeLab(args[0], args[1:]), exitInvalid)
 	}
@@ -138,7 +139,7 @@ func run(ctx context.Context, args []string) int {
 	if err != nil {
 		panic(err) // a mistake in the structs above, which no input can cause
 	}
-	chosen, err := parser.Parse(canonical(args))
+	chosen, err := parser.Parse(args)
 	if err == nil {
 		err = config.CheckEnvironment(parser.Model, os.Environ())
 	}

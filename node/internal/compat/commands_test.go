@@ -55,6 +55,11 @@ func (tr tree) help(t *testing.T) map[string]string {
 	for _, p := range programs {
 		visit(p.Name(), p.Name())
 	}
+	for _, hidden := range []string{"punchclock manual", "punchclock completion"} { // the packages' files call them
+		if page, ok := tr.call(t, hidden+" --help"); ok {
+			pages[hidden] = page
+		}
+	}
 	if len(pages) < 20 {
 		t.Fatalf("%s has %d commands", tr.name, len(pages))
 	}
@@ -96,26 +101,20 @@ func compareFlags(t *testing.T, old, current tree) (findings []string) {
 	return findings
 }
 
-// productHelp joins the help of punchclock's commands, except of those that other hands to punchclock-lab.
-func (tr tree) productHelp(t *testing.T, other tree) string {
+// productHelp joins the help of punchclock's commands, which share one settings file and one environment.
+func (tr tree) productHelp(t *testing.T) string {
 	var all strings.Builder
 	for command, page := range tr.help(t) {
-		words := strings.Fields(command)
-		if words[0] == "punchclock" && (other.help(t)[command] != "" || !other.movedToLab(t, command)) {
+		if !strings.HasPrefix(command, "punchclock-lab") {
 			all.WriteString(page)
 		}
 	}
 	return all.String()
 }
 
-func (tr tree) movedToLab(t *testing.T, command string) bool {
-	out, _ := tr.call(t, command+" --help")
-	return strings.Contains(out, "Usage: punchclock-lab")
-}
-
 func compareSettings(t *testing.T, old, current tree) (findings []string) {
 	file := filepath.Join(t.TempDir(), "settings.yaml")
-	for _, key := range dropped(listedFlag, old.productHelp(t, current), current.productHelp(t, old)) {
+	for _, key := range dropped(listedFlag, old.productHelp(t), current.productHelp(t)) {
 		if err := os.WriteFile(file, []byte(key+": 1\n"), 0o600); err != nil {
 			t.Fatal(err)
 		}
@@ -127,7 +126,7 @@ func compareSettings(t *testing.T, old, current tree) (findings []string) {
 }
 
 func compareVariables(t *testing.T, old, current tree) (findings []string) {
-	for _, name := range dropped(listedVariable, old.productHelp(t, current), current.productHelp(t, old)) {
+	for _, name := range dropped(listedVariable, old.productHelp(t), current.productHelp(t)) {
 		if out, _ := current.call(t, "punchclock version", name+"=1"); strings.Contains(out, "is not a setting") {
 			findings = append(findings, "the variable "+name+" is refused")
 		}

@@ -29,6 +29,7 @@ var comparisons = map[string]func(t *testing.T, old, current tree) []string{
 	"variables": compareVariables,
 	"metrics":   compareMetrics,
 	"exports":   compareExports,
+	"schema":    compareMigrations,
 }
 
 func TestReleasesKeepWorking(t *testing.T) {
@@ -69,6 +70,7 @@ func comparisonsCanFail(t *testing.T, today, oldest tree) {
 		"variables": "PUNCHCLOCK_PUNCH_TIMEOUT",
 		"metrics":   "punchclock_queue_wait_duration_seconds_bucket",
 		"exports":   "export days",
+		"schema":    "postgres/00009_late_days.sql was changed",
 	} {
 		findings := comparisons[name](t, today, oldest)
 		if !slices.ContainsFunc(findings, func(f string) bool { return strings.Contains(f, want) }) {

@@ -54,6 +54,20 @@ func compareOpenAPI(t *testing.T, old, current tree) (findings []string) {
 	return findings
 }
 
+func compareMigrations(t *testing.T, old, current tree) (findings []string) {
+	files, _ := fs.Glob(os.DirFS(old.src), "node/crdb/schema/*/*.sql") // the pattern is valid
+	if len(files) == 0 {
+		t.Fatalf("%s has no migrations", old.name)
+	}
+	for _, file := range files {
+		now, err := os.ReadFile(filepath.Join(current.src, file))
+		if err != nil || string(now) != mustRead(t, filepath.Join(old.src, file)) {
+			findings = append(findings, "released migration "+file+" was changed")
+		}
+	}
+	return findings
+}
+
 // compareExports allows new columns only at the end, because programs read CSV by position.
 func compareExports(t *testing.T, old, current tree) (findings []string) {
 	now := current.exports(t)
@@ -78,7 +92,7 @@ func (tr tree) exports(t *testing.T) (columns map[string][]string) {
 
 var (
 	instrument   = regexp.MustCompile(`\.(?:Int|Float)64(?:Observable)?(\w+)\(\s*"([a-z_]+\.[a-z_.]+)",\s*(?:metric\.WithUnit\("([^"]*)"\))?`)
-	recordedName = regexp.MustCompile(`record: (\w+)\s+expr: (\w+)`)
+	recordedName = regexp.MustCompile(`record: ([\w:]+)\s+expr: (?:label_join\()?([\w:]*)`)
 )
 
 // compareMetrics accepts a name that a shipped rule records from one of today's metrics.
@@ -110,6 +124,11 @@ func (tr tree) metrics(t *testing.T) (names []string) {
 	err := fs.WalkDir(os.DirFS(tr.src), ".", func(path string, _ fs.DirEntry, err error) error {
 		if path == ".cache" || path == ".git" || path == "node/lab" {
 			return fs.SkipDir
+		}
+		if err == nil && strings.HasSuffix(path, "/recording.yaml") {
+			for _, rule := range recordedName.FindAllStringSubmatch(mustRead(t, filepath.Join(tr.src, path)), -1) {
+				names = append(names, rule[1])
+			}
 		}
 		if err != nil || !strings.HasSuffix(path, ".go") || strings.HasSuffix(path, "_test.go") {
 			return err

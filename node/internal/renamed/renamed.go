@@ -3,6 +3,7 @@
 package renamed
 
 import (
+	"cmp"
 	"fmt"
 	"io"
 	"maps"
@@ -30,6 +31,41 @@ var settings = map[string]string{
 
 // labFlags are the earlier flags of the commands that moved to punchclock-lab.
 var labFlags = map[string]string{"patience": "total-timeout", "travellers": "cross-region"}
+
+// labSettings belong to those commands too. One settings file or environment could serve them and a node.
+var labSettings = strings.Fields(`attempt-timeout before binary cluster companies-per-region count dir duration engine heal
+	inject keep-dir ledger max-in-flight nodes-per-region out patience rate repeats sampled seed settle steady traces
+	travellers verbose with`)
+
+// IgnoreLabSetting reports whether an unknown name, written as a flag or as a variable without its prefix, is a setting
+// that moved to punchclock-lab. If so, it warns.
+func IgnoreLabSetting(name string, warnings io.Writer) bool {
+	name = strings.ToLower(strings.ReplaceAll(name, "_", "-"))
+	moved := slices.Contains(labSettings, name)
+	if moved {
+		Warn(warnings, "the setting "+name, "--"+cmp.Or(labFlags[name], name)+" of punchclock-lab")
+	}
+	return moved
+}
+
+// LabEnvironment returns the environment with the names that punchclock-lab reads.
+func LabEnvironment(prefix string, environ []string, warnings io.Writer) []string {
+	environ = slices.Clone(environ)
+	for i, entry := range environ {
+		for _, name := range labSettings {
+			old, current := variable(prefix, name), variable(prefix+"_LAB", cmp.Or(labFlags[name], name))
+			if value, found := strings.CutPrefix(entry, old+"="); found {
+				environ[i] = current + "=" + value
+				Warn(warnings, old, current)
+			}
+		}
+	}
+	return environ
+}
+
+func variable(prefix, name string) string {
+	return prefix + "_" + strings.ToUpper(strings.ReplaceAll(name, "-", "_"))
+}
 
 // Warn writes the one warning that a deprecated name gets.
 func Warn(w io.Writer, old, current string) {
@@ -59,9 +95,8 @@ func flags(args []string, names map[string]string, warnings io.Writer) []string 
 
 // Environment gives this process's variables with the prefix today's names.
 func Environment(prefix string, warnings io.Writer) error {
-	variable := func(name string) string { return prefix + "_" + strings.ToUpper(strings.ReplaceAll(name, "-", "_")) }
 	for _, name := range slices.Sorted(maps.Keys(settings)) {
-		old, current := variable(name), variable(settings[name])
+		old, current := variable(prefix, name), variable(prefix, settings[name])
 		value, set := os.LookupEnv(old)
 		if !set {
 			continue

@@ -4,11 +4,11 @@ groups:
   - name: punchclock-ce74aa8
     rules:
       - record: punchclock_http_duration_seconds_bucket
-        expr: http_server_request_duration_seconds_bucket{job="punchclock"}
+        expr: label_join(http_server_request_duration_seconds_bucket{job="punchclock"}, "route", " ", "http_request_method", "http_route")
       - record: punchclock_http_duration_seconds_sum
-        expr: http_server_request_duration_seconds_sum{job="punchclock"}
+        expr: label_join(http_server_request_duration_seconds_sum{job="punchclock"}, "route", " ", "http_request_method", "http_route")
       - record: punchclock_http_duration_seconds_count
-        expr: http_server_request_duration_seconds_count{job="punchclock"}
+        expr: label_join(http_server_request_duration_seconds_count{job="punchclock"}, "route", " ", "http_request_method", "http_route")
       - record: punchclock_lane_wait_seconds_bucket
         expr: punchclock_queue_wait_duration_seconds_bucket
       - record: punchclock_lane_wait_seconds_sum
@@ -55,3 +55,5 @@ groups:
         expr: punchclock_gossip_keys_mismatch
       - record: punchclock_gossip_keyring_readings_total
         expr: punchclock_gossip_keys_reloads_total
+      - record: punchclock:lane_wait_seconds:p99
+        expr: punchclock:queue_wait_seconds:p99
