@@ -9,9 +9,9 @@
 // # The same punch
 //
 // Two requests with one identity are the same punch when they agree on everything that matters for pay: the kind and
-// the instant (Stored.Same). Such a request gets the receipt of the stored row. Source and note do not count, because
-// a renamed terminal may repeat an old punch. The stored row keeps the source and the note of the first request. A
-// request with another kind or instant is refused with Conflict.
+// the instant (Stored.Same). Such a request gets the receipt of the stored row. Source, note and sender do not count,
+// because a renamed or newly enrolled terminal may repeat an old punch. The stored row keeps those of the first request.
+// A request with another kind or instant is refused with Conflict.
 //
 // # Fingerprint
 //
@@ -78,6 +78,15 @@ type Stamp struct {
 
 	// Deprecated: Use NeedsReview, which has the same value.
 	Review bool
+
+	Sender Sender
+}
+
+// Sender is the holder of the credential that a punch arrived with. Unlike the source, the caller cannot choose it. It
+// is zero for punches that entered through a release that did not store senders.
+type Sender struct {
+	Role    string `json:"role"`
+	Subject string `json:"subject"`
 }
 
 // Route is the home under which the punch was dispatched. The database stores the punch only while the company still
@@ -112,7 +121,7 @@ func (r *Request) PunchedAt() time.Time {
 func (p *Punch) Size() int {
 	// 512 covers the fixed fields, the queue entry and the caller's wait.
 	const fixed = 512
-	return fixed + len(p.Company) + len(p.Employee) + len(p.Source) + len(p.Note) + len(p.Zone)
+	return fixed + len(p.Company) + len(p.Employee) + len(p.Source) + len(p.Note) + len(p.Zone) + len(p.Sender.Subject)
 }
 
 // Fingerprint is a digest of the kind, time, source and note that a caller sent under one Key.
@@ -162,6 +171,9 @@ type Receipt struct {
 
 	// Deprecated: Use NeedsReview, which has the same value.
 	Review bool
+
+	// Sender sent the request that stored the punch. A replay by somebody else does not change it.
+	Sender Sender
 }
 
 // Receipt returns the receipt of p as committed at recordedAt.
@@ -172,7 +184,7 @@ func (p *Punch) Receipt(recordedAt time.Time) Receipt {
 		PunchedAt: p.PunchedAt(), ReceivedAt: p.ReceivedAt, RecordedAt: recordedAt.UTC(),
 		Zone: p.Zone, UTCOffset: p.UTCOffset,
 		HomeRegion: p.HomeRegion, EntryRegion: p.EntryRegion,
-		Late: p.Late, NeedsReview: review, Review: review, TraceID: p.TraceID,
+		Late: p.Late, NeedsReview: review, Review: review, TraceID: p.TraceID, Sender: p.Sender,
 	}
 }
 
@@ -219,6 +231,6 @@ func (s *Stored) Resolve(p *Punch) (Receipt, error) {
 	}
 	r := s.Receipt
 	// A row with the very stamp of this request was written for it, even if the answer of the writing statement was lost.
-	r.Replayed = !s.ReceivedAt.Equal(p.ReceivedAt) || s.TraceID != p.TraceID
+	r.Replayed = !s.ReceivedAt.Equal(p.ReceivedAt) || s.TraceID != p.TraceID || s.Sender != p.Sender
 	return r, nil
 }
