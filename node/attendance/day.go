@@ -54,6 +54,8 @@ const (
 	MarkLongWeek        Mark = "long_week"
 	MarkMissingBreak    Mark = "missing_break" // less break than the schedule requires, and no deduction
 	MarkOverlap         Mark = "overlapping_sessions"
+	MarkSentLate        Mark = "sent_late" // an employee or a manager sent a punch more than SentLateAfter after its time
+	MarkShortened       Mark = "shortened" // a list was cut to MaxListed entries; the totals still count every punch
 )
 
 // Marks lists every mark in its order.
@@ -61,7 +63,7 @@ var Marks = []Mark{
 	MarkMissingOut, MarkMissingIn, MarkMissingBreakEnd, MarkMissingBreakIn, MarkShortSession, MarkLongBreak, MarkNeedsReview,
 	MarkFuturePunch, MarkCorrected, MarkLate, MarkLeftEarly, MarkMissedShift, MarkRosterConflict, MarkUnknownSchedule,
 	MarkWorkedOnLeave, MarkWorkedOnHoliday, MarkNotEmployed, MarkUnknownEmployee, MarkShortRest, MarkLongDay, MarkLongWeek,
-	MarkMissingBreak, MarkOverlap,
+	MarkMissingBreak, MarkOverlap, MarkSentLate, MarkShortened,
 }
 
 // SessionState says how a session ends.
@@ -98,6 +100,24 @@ type Day struct {
 	// FoldAgainAt is when time alone, or the report of a source, can have changed the day. Otherwise it is zero.
 	FoldAgainAt time.Time `json:"fold_again_at,omitzero"`
 	Inputs      Inputs    `json:"inputs"`
+	// AbsenceTotals is the time that each kind of absence covers, ordered by kind. Days of fold version 1 have none.
+	AbsenceTotals []AbsenceTotal `json:"absence_totals,omitempty"`
+	Omitted       Omitted        `json:"omitted,omitzero"`
+}
+
+// AbsenceTotal is the expected work that one kind of absence replaces.
+type AbsenceTotal struct {
+	Kind    string  `json:"kind"`
+	Seconds int64   `json:"seconds"` // taken off the target, so 0 for an employee without a schedule
+	Days    float64 `json:"days"`    // a multiple of 0.5, so sums are exact
+}
+
+// Omitted counts the entries that were left out of the lists of a day with the mark "shortened".
+type Omitted struct {
+	Sessions int `json:"sessions,omitzero"`
+	Breaks   int `json:"breaks,omitzero"`
+	Unpaired int `json:"unpaired,omitzero"`
+	Absences int `json:"absences,omitzero"`
 }
 
 // Planned is the shift that was expected, after leave, holidays and employment.
@@ -131,6 +151,16 @@ type Stamp struct {
 	At     time.Time  `json:"at"`
 	Source string     `json:"source,omitempty"`
 	Reason Mark       `json:"reason,omitempty"` // why an unpaired punch does not count
+	// Sender is zero for a punch that a correction added, or that was stored without its sender.
+	Sender Sender `json:"sender,omitzero"`
+	// SentLateAt is when the punch arrived. It is set only on the punches that cause the mark "sent_late".
+	SentLateAt time.Time `json:"sent_late_at,omitzero"`
+}
+
+// Sender is the credential that sent a punch. Unlike the source, it is not the caller's choice.
+type Sender struct {
+	Role    string `json:"role"`
+	Subject string `json:"subject"`
 }
 
 // Totals are the durations of a day or of many days, in seconds.
@@ -143,6 +173,11 @@ type Totals struct {
 	Early          int64 `json:"early_seconds"`
 	OvertimeDaily  int64 `json:"overtime_daily_seconds"`
 	OvertimeWeekly int64 `json:"overtime_weekly_seconds"`
+	// The rounded overtime is computed from each day's rounded worked time. Without rounding it equals the exact one.
+	OvertimeDailyRounded  int64 `json:"overtime_daily_rounded_seconds"`
+	OvertimeWeeklyRounded int64 `json:"overtime_weekly_rounded_seconds"`
+	// WorkedNotEmployed is the part of Worked that lies before or after the employment.
+	WorkedNotEmployed int64 `json:"worked_not_employed_seconds"`
 }
 
 // Amount is the worked time under one premium.

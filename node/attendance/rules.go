@@ -14,7 +14,7 @@ import (
 )
 
 // FoldVersion is the version of the rules in this code. It grows when the same inputs can give another day.
-const FoldVersion = 1
+const FoldVersion = 2
 
 // RuleSet is what NewRules compiles: every version of the settings and schedules of a company, and its holidays.
 type RuleSet struct {
@@ -61,6 +61,7 @@ func NewRules(set RuleSet) (*Rules, error) {
 		if err != nil {
 			return nil, punch.InvalidField("zone", "%s", err)
 		}
+		s.SelfApproval = false // it changes no day, so it stays out of the digest
 		r.settings = append(r.settings, settings{Settings: s, loc: loc, digest: digestJSON(s)})
 	}
 	for _, s := range set.Schedules {

@@ -59,6 +59,9 @@ type Settings struct {
 	SilentAfterMinutes int     `json:"silent_after_minutes"`
 	Limits             Limits  `json:"limits"`
 	UnknownEmployees   Unknown `json:"unknown_employees,omitzero"`
+	// SelfApproval lets managers correct their own days and decide their own requests, which a company with a single
+	// manager needs. It has no effect on a fold.
+	SelfApproval bool `json:"self_approval,omitzero"`
 }
 
 // Limits make legal marks. A limit of 0 makes none.

@@ -52,6 +52,10 @@ type Punch struct {
 	// Review is set for a punch whose device must have had a wrong clock (NeedsReview of its receipt). Fold counts such
 	// a punch only after a correction.
 	Review bool `json:"needs_review,omitempty"`
+	// SenderRole and SenderSubject name the credential that sent the punch. They are empty if it was not stored.
+	SenderRole    string    `json:"sender_role,omitempty"`
+	SenderSubject string    `json:"sender_subject,omitempty"`
+	ReceivedAt    time.Time `json:"received_at,omitzero"`
 }
 
 // PunchOf returns the punch of a stored row.

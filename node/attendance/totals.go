@@ -17,7 +17,8 @@ type Period struct {
 	NotKnownYet int `json:"not_known_yet_days"`
 	Provisional int `json:"provisional_days"`
 	// CompleteUntil is the earliest time up to which a day is complete, zero when a day has no known source.
-	CompleteUntil time.Time `json:"complete_until,omitzero"`
+	CompleteUntil time.Time      `json:"complete_until,omitzero"`
+	AbsenceTotals []AbsenceTotal `json:"absence_totals,omitempty"` // ordered by kind
 }
 
 // Sum adds up days.
@@ -25,7 +26,8 @@ func Sum(days []Day) Period {
 	p := Period{Days: len(days)}
 	for i := range days {
 		d := &days[i]
-		p.Totals = p.Plus(d.Totals)
+		p.Totals = p.Plus(d.Totals.Upgraded(d.Inputs.FoldVersion))
+		p.AbsenceTotals = AddAbsences(p.AbsenceTotals, d.AbsenceTotals)
 		p.WorkedRounded += d.Rounding.Round(d.Totals.Worked)
 		for _, a := range d.Premiums {
 			p.addPremium(a)
@@ -70,6 +72,10 @@ func (t Totals) Plus(other Totals) Totals {
 		Early:          t.Early + other.Early,
 		OvertimeDaily:  t.OvertimeDaily + other.OvertimeDaily,
 		OvertimeWeekly: t.OvertimeWeekly + other.OvertimeWeekly,
+
+		OvertimeDailyRounded:  t.OvertimeDailyRounded + other.OvertimeDailyRounded,
+		OvertimeWeeklyRounded: t.OvertimeWeeklyRounded + other.OvertimeWeeklyRounded,
+		WorkedNotEmployed:     t.WorkedNotEmployed + other.WorkedNotEmployed,
 	}
 }
 
@@ -78,7 +84,39 @@ func (t Totals) Plus(other Totals) Totals {
 func (t Totals) Minus(other Totals) Totals {
 	return t.Plus(Totals{
 		-other.Worked, -other.Break, -other.AutomaticBreak, -other.Target, -other.Late, -other.Early, -other.OvertimeDaily, -other.OvertimeWeekly,
+		-other.OvertimeDailyRounded, -other.OvertimeWeeklyRounded, -other.WorkedNotEmployed,
 	})
+}
+
+// Upgraded returns the totals of a day or an adjustment that the given fold version stored, as they are read today.
+// Version 1 had no rounded overtime. Payroll was given the exact overtime then, so that stands in for it.
+func (t Totals) Upgraded(foldVersion int) Totals {
+	if foldVersion == 1 {
+		t.OvertimeDailyRounded, t.OvertimeWeeklyRounded = t.OvertimeDaily, t.OvertimeWeekly
+	}
+	return t
+}
+
+// AddAbsences returns a plus b, ordered by kind and without the kinds that come to zero.
+func AddAbsences(a, b []AbsenceTotal) (sum []AbsenceTotal) {
+	for _, t := range slices.Concat(a, b) {
+		i, found := slices.BinarySearchFunc(sum, t.Kind, func(have AbsenceTotal, kind string) int { return strings.Compare(have.Kind, kind) })
+		if !found {
+			sum = slices.Insert(sum, i, AbsenceTotal{Kind: t.Kind})
+		}
+		sum[i].Seconds += t.Seconds
+		sum[i].Days += t.Days
+	}
+	return slices.DeleteFunc(sum, func(t AbsenceTotal) bool { return t.Seconds == 0 && t.Days == 0 })
+}
+
+// SubtractAbsences returns a minus b, in the form of AddAbsences.
+func SubtractAbsences(a, b []AbsenceTotal) []AbsenceTotal {
+	negated := make([]AbsenceTotal, len(b))
+	for i, t := range b {
+		negated[i] = AbsenceTotal{t.Kind, -t.Seconds, -t.Days}
+	}
+	return AddAbsences(a, negated)
 }
 
 // Round rounds seconds that are not negative. A nil Rounding changes nothing.
