@@ -1,0 +1,62 @@
+package httpapi
+
+import (
+	"context"
+	"strconv"
+
+	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/punch"
+	"github.com/punchclock/punchclock/node/timesheet"
+	"github.com/punchclock/punchclock/region"
+)
+
+// historyPager is a Timesheet that reads the history of a day in pages of bounded size.
+type historyPager interface {
+	DayHistoryPage(
+		ctx context.Context, home region.Name, company, employee string, date attendance.Date, after int64,
+	) (list []timesheet.Change, more bool, err error)
+}
+
+// dayHistory answers GET /v1/employees/{employee}/days/{date}/history.
+func (a *API) dayHistory(c *call) (reply, error) {
+	employee, err := a.authorizeRead(c)
+	if err != nil {
+		return reply{}, err
+	}
+	date, err := attendance.ParseDate(c.r.PathValue("date"))
+	if err != nil {
+		return reply{}, punch.InvalidField("date", "%s", err)
+	}
+	var after int64
+	if cursor := c.r.URL.Query().Get("cursor"); cursor != "" {
+		if after, err = strconv.ParseInt(cursor, 10, 64); err != nil || after < 1 {
+			return reply{}, notCursor()
+		}
+	}
+	var list []timesheet.Change
+	var more bool
+	err = a.deps.Homes.AtHome(c.ctx, c.caller.Company, func(home string) (err error) {
+		if pager, ok := a.deps.Timesheet.(historyPager); ok {
+			list, more, err = pager.DayHistoryPage(c.ctx, region.Name(home), c.caller.Company, employee, date, after)
+		} else {
+			list, err = a.deps.Timesheet.DayHistory(c.ctx, region.Name(home), c.caller.Company, employee, date)
+		}
+		return err
+	})
+	if err != nil {
+		return reply{}, err
+	}
+	body := struct {
+		Employee string          `json:"employee"`
+		Date     attendance.Date `json:"date"`
+		Changes  []wireChange    `json:"changes"`
+		Next     string          `json:"next,omitempty"`
+	}{Employee: employee, Date: date, Changes: make([]wireChange, len(list))}
+	for i := range list {
+		body.Changes[i] = newWireChange(&list[i])
+	}
+	if more {
+		body.Next = strconv.FormatInt(list[len(list)-1].Seq, 10)
+	}
+	return c.answerDerived(body, 0)
+}

@@ -1,0 +1,69 @@
+package httpapi
+
+import (
+	"sync"
+	"time"
+
+	"github.com/punchclock/punchclock/node/auth"
+	"github.com/punchclock/punchclock/node/punch"
+)
+
+// quota limits how many long requests of one kind a company and a caller may have open at a node. Their duration is up
+// to the caller, so without a quota one caller could hold all of the node's slots.
+type quota struct {
+	what                  string // plural, for the error message
+	perCompany, perCaller int
+}
+
+var (
+	// exportQuota leaves one of maxExports to other companies, and one of a company's to its other callers.
+	exportQuota = quota{what: "exports", perCompany: maxExports - 1, perCaller: maxExports - 2}
+	// The feed lets 200 callers of a company wait. Neither boards nor payroll can take all of these from the other.
+	streamQuota = quota{what: "event streams", perCompany: 180, perCaller: 20}
+	pollQuota   = quota{what: "long polls", perCompany: 100, perCaller: 20}
+)
+
+// shares counts open requests against their quotas. The zero value is ready for use.
+type shares struct {
+	mu   sync.Mutex
+	open map[shareKey]int
+}
+
+// shareKey names a caller, or the whole company when role and subject are empty.
+type shareKey struct {
+	what, company string
+	role          auth.Role
+	subject       string
+}
+
+// take counts a request until release is called. It returns Overloaded when the caller or its company is at the limit.
+func (s *shares) take(q quota, id auth.Identity) (release func(), err error) {
+	company, caller := shareKey{what: q.what, company: id.Company}, shareKey{q.what, id.Company, id.Role, id.Subject}
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	switch {
+	case s.open[caller] >= q.perCaller:
+		return nil, q.exceeded("caller", q.perCaller)
+	case s.open[company] >= q.perCompany:
+		return nil, q.exceeded("company", q.perCompany)
+	case s.open == nil:
+		s.open = make(map[shareKey]int)
+	}
+	s.open[company]++
+	s.open[caller]++
+	return func() {
+		s.mu.Lock()
+		defer s.mu.Unlock()
+		for _, k := range [...]shareKey{company, caller} {
+			if s.open[k]--; s.open[k] == 0 {
+				delete(s.open, k)
+			}
+		}
+	}, nil
+}
+
+func (q quota) exceeded(who string, limit int) error {
+	err := punch.Errorf(punch.Overloaded, "this %s already has %d %s open at this node; try again when one has ended", who, limit, q.what)
+	err.RetryAfter = 10 * time.Second
+	return err
+}
