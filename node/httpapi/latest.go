@@ -1,0 +1,34 @@
+package httpapi
+
+import (
+	"context"
+
+	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/punch"
+)
+
+// maxLatest covers several days of punches, which is more than a phone needs to choose its next action.
+const maxLatest = 20
+
+// latestReader is an optional method of Deps.Attendance.
+type latestReader interface {
+	LatestPunches(ctx context.Context, home string, q punch.Query, look board.Look) ([]attendance.Stamp, error)
+}
+
+// latestPunches returns the caller's newest punches, including those made by badge. A phone needs them besides the days,
+// because folding falls behind in a rush. The result is nil only if the store cannot list them.
+func (a *API) latestPunches(c *call, look board.Look) (list []attendance.Stamp, err error) {
+	store, ok := a.deps.Attendance.(latestReader)
+	if !ok {
+		return nil, nil
+	}
+	q := punch.Query{
+		Company: c.caller.Company, Employee: c.caller.Employee, From: c.at.Add(-defaultSpan), To: c.at.Add(futureSpan), Limit: maxLatest,
+	}
+	err = a.deps.Homes.AtHome(c.ctx, q.Company, func(home string) (err error) {
+		list, err = store.LatestPunches(c.ctx, home, q, look)
+		return err
+	})
+	return append([]attendance.Stamp{}, list...), err
+}
