@@ -21,8 +21,8 @@ const module = "github.com/punchclock/punchclock"
 // mayImport is the import table. For each package it lists the packages of this module that it may
 // import, besides allMay. "x/..." is x and all packages below it.
 var mayImport = map[string][]string{
-	"node":                {"node/feed", "node/zone", "node/certs", "node/config", "node/console", "node/punch", "node/httpapi", "node/web", "node/adminapi", "node/admission", "node/auth", "node/dispatch", "node/batcher", "node/health", "node/listener", "node/controls", "node/peer/...", "node/crdb", "node/rehome", "region/...", "node/sources", "node/timesheet"},
-	"node/cmd/punchclock": {"node/internal/bearer", "node/internal/renamed", "node/web", "node/enrol", "node/feed", "node", "node/backup", "node/adminapi", "node/auth", "node/canary", "node/certs", "node/client", "node/companies", "node/config", "node/console", "node/crdb", "node/forecast", "node/gateway", "node/keyrotation", "node/punch", "node/roster", "node/rehome", "node/terminal", "node/zone", "region/...", "node/attendance", "node/board", "node/timesheet"},
+	"node":                {"node/internal/leavers", "node/feed", "node/zone", "node/certs", "node/config", "node/console", "node/punch", "node/httpapi", "node/web", "node/adminapi", "node/admission", "node/auth", "node/dispatch", "node/batcher", "node/health", "node/listener", "node/controls", "node/peer/...", "node/crdb", "node/rehome", "region/...", "node/sources", "node/timesheet"},
+	"node/cmd/punchclock": {"node/internal/nearmatch", "node/internal/printable", "node/internal/bearer", "node/internal/renamed", "node/web", "node/enrol", "node/feed", "node", "node/backup", "node/adminapi", "node/auth", "node/canary", "node/certs", "node/client", "node/companies", "node/config", "node/console", "node/crdb", "node/forecast", "node/gateway", "node/keyrotation", "node/punch", "node/roster", "node/rehome", "node/terminal", "node/zone", "region/...", "node/attendance", "node/board", "node/timesheet"},
 
 	// The domain and the settings are leaves.
 	"node/punch":  {},
@@ -31,7 +31,7 @@ var mayImport = map[string][]string{
 	"node/zone":   {},
 	"node/certs":  {},
 	// Attendance is derived from punches, never before a receipt.
-	"node/attendance": {"node/punch", "node/zone"},
+	"node/attendance": {"node/internal/printable", "node/punch", "node/zone"},
 	"node/terminal":   {"node/punch", "node/spreadsheet"},
 	"node/feed":       {"node/attendance", "node/punch"},
 	"node/timesheet":  {"node/attendance", "node/punch", "node/zone", "region"},
@@ -58,6 +58,9 @@ var mayImport = map[string][]string{
 	"node/internal/boardcache": {"node/attendance", "node/board"},
 	"node/internal/correction": {"node/attendance", "node/punch", "node/timesheet"},
 	"node/internal/dbconn":     {},
+	"node/internal/leavers":    {"node/auth", "node/punch"},
+	"node/internal/nearmatch":  {},
+	"node/internal/printable":  {},
 
 	// Tools of the operator.
 	"node/rehome":      {"node/punch", "region"},
@@ -66,7 +69,7 @@ var mayImport = map[string][]string{
 	"node/backup":      {},
 	"node/companies":   {"node/punch", "node/crdb", "node/spreadsheet", "region"},
 	"node/spreadsheet": {},
-	"node/roster":      {"node/attendance", "node/punch", "node/spreadsheet", "node/zone"},
+	"node/roster":      {"node/internal/nearmatch", "node/internal/printable", "node/attendance", "node/punch", "node/spreadsheet", "node/zone"},
 	"node/client":      {"node/punch", "node/internal/bearer"},
 	"node/gateway":     {"node/client", "node/punch", "node/terminal", "node/zone"},
 	"node/canary":      {"node/client", "node/punch"},
@@ -120,7 +123,7 @@ var allMay = []string{"tracing"}
 // testsMayImport lists what the tests of a package may import besides: real parts, where a fake would prove less.
 // Tests always may import their package and node/lab/longtest.
 var testsMayImport = map[string][]string{
-	"node":                {"node/...", "region/...", "tracing/monitoring"},
+	"node":                {"node/internal/leavers", "node/...", "region/...", "tracing/monitoring"},
 	"node/cmd/punchclock": {"node/client/clienttest", "node/lab/cluster"},
 	"tracing":             {"node/lab/traceview"},
 	"tracing/monitoring":  {"node/lab/cluster", "node/lab/traceview"},

@@ -137,6 +137,9 @@ type Contact struct {
 	Waiting     int
 	Oldest      time.Time
 	ClockOffset *time.Duration
+	// Reporter is the credential that made the contact. A source is bound to its first reporter and ignores the others.
+	// The zero value counts for any source and binds none.
+	Reporter Actor
 }
 
 // Company is what every answer about the attendance of a company needs.

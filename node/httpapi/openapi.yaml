@@ -467,6 +467,9 @@ paths:
         `add` needs `kind` and `at`; `void` needs `target`; `retime` needs `target` and `at`; `rekind` needs `target` and
         `kind`. `shift` moves the punches of a `source` between `from` and `until` by `by_seconds`, for one employee or,
         without `employee`, for all. `note` changes nothing.
+
+        A correction of the caller's own day is a request too, unless the company has the setting `self_approval`. An
+        employee may have 100 undecided requests; one more is a conflict.
       requestBody:
         required: true
         content:
@@ -525,6 +528,14 @@ paths:
           in: query
           description: 1 for requests that wait for a decision.
           schema: {type: integer, enum: [1]}
+        - name: limit
+          in: query
+          description: The most corrections on a page.
+          schema: {type: integer, minimum: 1, maximum: 500, default: 500}
+        - name: cursor
+          in: query
+          description: The `next` of the page before.
+          schema: {type: string}
         - {$ref: "#/components/parameters/IfNoneMatch"}
       responses:
         "200":
@@ -555,7 +566,7 @@ paths:
       summary: Approve or refuse a request
       description: |
         A request is decided once. The same decision by the same caller with the same reason is a replay, and another one
-        a conflict.
+        a conflict. Accepting a request about the caller's own day needs the company's setting `self_approval`.
       requestBody:
         required: true
         content:
@@ -599,7 +610,9 @@ paths:
       description: >-
         Every version of the day, its corrections, decisions and adjustments, the oldest first. A correction is listed
         under its `work_date`. A shift for all employees appears only as the version that it causes.
+        A page has at most 1,000 changes and 1 MiB of documents, or a single larger change.
       parameters:
+        - {$ref: "#/components/parameters/Cursor"}
         - {$ref: "#/components/parameters/IfNoneMatch"}
       responses:
         "200":
@@ -844,6 +857,9 @@ paths:
       description: |
         For a device that has had no punch for some minutes. Without it the device counts as silent, and an employee
         without a punch is `not_known_yet` and not `absent`.
+
+        Employees cannot report. A source is bound to the role and subject that first reported for it, and reports of other
+        callers get 204 but are ignored.
       parameters:
         - {$ref: "#/components/parameters/Waiting"}
       responses:
@@ -967,8 +983,9 @@ paths:
         adjustment or period, so no second request is needed. A day appears once for each of its versions, the newest
         last. The number of the last change that a program has handled is all that it must keep: numbers stay when the
         company moves to another region. `docs/integrating/payroll-consumer.md` says how a consumer pays everybody exactly once.
-        For the roles `payroll` and `operator`. A node lets 200 callers of a company and 2,000 in all wait, and answers
-        others 503.
+        For the roles `payroll` and `operator`. A response has at most 4 MiB of documents, or a single larger change, so
+        only an empty list means that the caller is up to date. A node keeps 20 long polls open for a caller and 100 for a
+        company. Together with event streams it keeps 200 for a company and 2,000 in all, and answers others 503.
       parameters:
         - name: after
           in: query
@@ -1009,8 +1026,9 @@ paths:
       description: |
         The rows are streamed. The last line says how many rows there are and up to when they are complete. A file
         without it is a part. In CSV it begins with `#end`, in JSON lines it is an object with the member `end`. A cell
-        of CSV that a spreadsheet would take for a formula begins with `'`. For managers of the company, `payroll` and
-        operators. A node serves four exports at once and answers others 503. An export ends after ten minutes, and
+        of CSV that a spreadsheet would take for a formula begins with `'`, and so does a formula after a semicolon, tab
+        or line break within a cell. For managers of the company, `payroll` and operators. A node serves four exports at
+        once, at most three for a company and two for a caller, and answers others 503. An export ends after ten minutes, and
         when its reader takes nothing for 30 s. From level 2 of degradation on there are no exports.
 
         `totals` is what to pay: the days, plus the adjustments whose `booked_on` lies in the dates. `adjustments`
@@ -1023,13 +1041,17 @@ paths:
         - name: from
           in: query
           required: true
-          description: The first work date; of punches the first date in UTC.
+          description: The first work date; of punches the first calendar date, see `dates`.
           schema: {type: string, format: date}
         - name: to
           in: query
           required: true
           description: The last date, at most 366 days after `from`.
           schema: {type: string, format: date}
+        - name: dates
+          in: query
+          description: For punches only. Whether `from` and `to` are dates in UTC (the default) or in the company's time zone.
+          schema: {type: string, enum: [utc, local]}
         - name: format
           in: query
           schema: {type: string, enum: [csv, jsonl], default: csv}
@@ -1109,7 +1131,8 @@ paths:
       summary: Make a one-time code
       description: |
         For managers of the company, and for operators. No one can read a code a second time. Only operators make codes for
-        `payroll`, and there are no codes for operators.
+        `payroll`, and there are no codes for operators. A manager whom another manager enrols acts as `boss (via mia)`,
+        loses access with her, and cannot enrol further managers.
       requestBody:
         required: true
         content:
@@ -1138,8 +1161,8 @@ paths:
       - name: role
         in: path
         required: true
-        description: The role of the sessions.
-        schema: {$ref: "#/components/schemas/SessionRole"}
+        description: The role of the sessions, or `all` for every role that the caller may end.
+        schema: {type: string, enum: [employee, kiosk, manager, payroll, all]}
       - name: subject
         in: path
         required: true
@@ -1148,13 +1171,14 @@ paths:
     delete:
       operationId: endSessions
       tags: [sign-in]
-      summary: End all sessions and codes of a person or kiosk
+      summary: End all links, sessions and codes of a person or kiosk
       description: |
         For a device that is lost, and a person who has left. Every node refuses the tokens within 5 seconds. For managers
-        of the company, and for operators.
+        of the company, and for operators; only operators end `payroll`. Links and other signed tokens that were issued
+        before the request end too. So do a manager's unused codes, and the sessions of managers whom she enrolled.
       responses:
         "200":
-          description: How many have ended.
+          description: How many codes and sessions have ended. Links are not counted.
           headers:
             Punchclock-Node: {$ref: "#/components/headers/Node"}
           content:
@@ -1164,6 +1188,17 @@ paths:
                 required: [ended]
                 properties:
                   ended: {type: integer, minimum: 0}
+                  enrolled:
+                    type: array
+                    maxItems: 500
+                    description: Employees and kiosks that this manager enrolled, which stay signed in.
+                    items:
+                      type: object
+                      required: [role, subject]
+                      properties:
+                        role: {$ref: "#/components/schemas/SessionRole"}
+                        subject: {$ref: "#/components/schemas/EmployeeID"}
+        "400": {$ref: "#/components/responses/Invalid"}
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/Forbidden"}
         "503": {$ref: "#/components/responses/Unavailable"}
@@ -1496,6 +1531,14 @@ components:
             clock must have been wrong.
           uniqueItems: true
           items: {type: string, enum: [late, review]}
+        sender:
+          type: object
+          description: >-
+            Whose credential sent the punch. A replay shows the first sender. Absent if an older release stored the punch.
+          required: [role, subject]
+          properties:
+            role: {type: string, example: kiosk}
+            subject: {type: string, example: gate-1}
         trace_id: {$ref: "#/components/schemas/TraceID"}
         replayed:
           type: boolean
@@ -1748,6 +1791,19 @@ components:
         early_seconds: {type: integer}
         overtime_daily_seconds: {type: integer}
         overtime_weekly_seconds: {type: integer}
+        overtime_daily_rounded_seconds: {type: integer, description: Daily overtime computed from rounded days.}
+        overtime_weekly_rounded_seconds: {type: integer, description: Weekly overtime computed from rounded days.}
+        worked_not_employed_seconds: {type: integer, description: The part of `worked_seconds` outside the employment.}
+        absence_totals:
+          type: array
+          description: The expected work that each kind of absence replaces, ordered by kind.
+          items:
+            type: object
+            required: [kind, seconds, days]
+            properties:
+              kind: {type: string}
+              seconds: {type: integer, description: 0 for an employee without a schedule.}
+              days: {type: number, description: Whole and half days.}
         premiums:
           type: array
           items:
@@ -1920,7 +1976,8 @@ components:
       required: [corrections, more]
       properties:
         corrections: {type: array, maxItems: 500, items: {$ref: "#/components/schemas/Correction"}}
-        more: {type: boolean, description: Whether there are more; narrow the dates.}
+        more: {type: boolean, description: Whether there are more.}
+        next: {type: string, description: The `cursor` of the next page; missing on the last one.}
     NewDecision:
       type: object
       additionalProperties: false
@@ -1944,6 +2001,7 @@ components:
               kind: {type: string, enum: [day, adjustment, correction, decision, period]}
               made_at: {type: string, format: date-time}
               change: {type: object}
+        next: {type: string, description: The `cursor` of the next page. Missing on the last one.}
     NewPeriod:
       type: object
       additionalProperties: false
@@ -2015,6 +2073,17 @@ components:
               code: {type: string, enum: [invalid, conflict]}
               field: {type: string, description: The member that is wrong.}
               detail: {type: string, minLength: 1}
+        warnings:
+          type: array
+          description: Stored entries that need a look, such as those that name an unknown employee, schedule or calendar.
+          items:
+            type: object
+            required: [number, field, detail]
+            properties:
+              number: {type: integer, minimum: 1, description: As in `refused`.}
+              field: {type: string}
+              detail: {type: string, minLength: 1}
+              suggestion: {type: string, description: A known name that is nearly the same.}
     TraceID:
       type: string
       description: The trace of the request. Quote it when you ask for help. In a receipt it is the trace of the request that recorded the punch.

@@ -144,6 +144,7 @@ type CorrectionQuery struct {
 	From, To attendance.Date
 	Waiting  bool // only requests without a decision
 	Limit    int
+	After    attendance.ID // the last correction of the page before; zero for the first page
 }
 
 // Due is a day that can have changed by time alone.
