@@ -199,7 +199,7 @@ func TestManySourcesStayFast(t *testing.T) {
 		w.line.Punches = append(w.line.Punches, p)
 	}
 	w.punch(out, "2026-11-02 17:00")
-	if d := w.day("2026-11-02"); len(d.Sessions) != 2500 || len(d.Breaks) != 2500 || d.Sessions[2499].Out == nil {
+	if d := w.day("2026-11-02"); len(d.Sessions)+d.Omitted.Sessions != 2500 || len(d.Breaks)+d.Omitted.Breaks != 2500 || d.Sessions[attendance.MaxListed-1].Out == nil {
 		t.Errorf("%d sessions and %d breaks, want 2500 of each and an out of the last", len(d.Sessions), len(d.Breaks))
 	}
 }

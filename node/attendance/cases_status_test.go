@@ -68,7 +68,7 @@ func TestASilentSourceIsNoAbsence(t *testing.T) {
 		status  attendance.Status
 		silent  string
 	}{
-		{"no source is known", "09:05", nil, attendance.NotKnownYet, ""},
+		{"no source is known", "09:05", nil, attendance.Absent, ""},
 		{"all have reported", "09:05", []attendance.Source{source("gate", "09:04", 0), source("kiosk-7", "09:05", 0)}, attendance.Absent, ""},
 		{"one holds punches from before the shift", "09:05", []attendance.Source{source("gate", "09:04", 0), source("kiosk-7", "07:51", 12)}, attendance.NotKnownYet, "kiosk-7"},
 		{"one is silent since the end of the grace", "12:00", []attendance.Source{source("gate", "11:59", 0), source("kiosk-7", "08:06", 0)}, attendance.NotKnownYet, "kiosk-7"},

@@ -106,7 +106,7 @@ func TestExplainNamesEveryPart(t *testing.T) {
 	e := attendance.Explain(w.line, w.rules(), w.now, mustDate(t, "2026-11-02"))
 	text := e.String()
 	for _, part := range []string{
-		"acme anna 2026-11-02 (Europe/Berlin): late, corrected, late, long_day", "removed by a correction", "void    accepted by meg: test",
+		"acme anna 2026-11-02 (Europe/Berlin): late, corrected, late, long_day", "removed by a correction", `void    accepted by meg: "test"`,
 		"shift ", "double_tap ", "as_pressed ", "work_date ", "pressed_break ", "automatic_break        20m0s", "worked                 10h20m0s",
 		"late                   2026-11-02 08:00:00.000 +01:00 to 2026-11-02 08:10:00.000 +01:00 10m0s",
 		"overtime_daily         2h20m0s", "premium                2h0m0s night", "long_day", "status ",

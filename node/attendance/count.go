@@ -19,6 +19,7 @@ func (w *dayWork) presence() {
 				w.mark(MarkShortSession)
 			}
 		case s.state == SessionOpen:
+			w.open = true
 			w.changesAt(s.limit + 1)
 		default:
 			w.mark(MarkMissingOut)
@@ -62,10 +63,6 @@ func (w *dayWork) pressedBreaks() {
 	}
 	w.work = subtract(w.present, pressed)
 	w.day.Totals.Break = gross - total(w.work)
-	w.taken = w.day.Totals.Break
-	for i := 1; i < len(w.present); i++ {
-		w.taken += w.present[i].start - w.present[i-1].end
-	}
 	if w.day.Totals.Break > gross/2 && gross > 0 {
 		w.mark(MarkLongBreak)
 	}
@@ -73,11 +70,7 @@ func (w *dayWork) pressedBreaks() {
 
 // within reports whether some of the span lies in the presence of the date.
 func (w *dayWork) within(i interval) bool {
-	n := len(w.present)
-	if n == 0 || i.end <= w.present[0].start || i.start >= w.present[n-1].end {
-		return false
-	}
-	return overlap(w.present, i) > 0
+	return i.length() > 0 && len(touching(w.present, i)) > 0
 }
 
 func (w *dayWork) listBreak(b *breakSpan) {
@@ -85,40 +78,10 @@ func (w *dayWork) listBreak(b *breakSpan) {
 	pause := Pause{From: w.stamp(&f.events[b.from])}
 	if b.to >= 0 {
 		pause.To = w.stamp(&f.events[b.to])
-	} else if !w.open() {
+	} else if !w.open {
 		w.mark(MarkMissingBreakEnd)
 	}
 	w.day.Breaks = append(w.day.Breaks, pause)
-}
-
-// open reports whether the employee is in.
-func (w *dayWork) open() bool {
-	return slices.ContainsFunc(w.parts, func(p part) bool { return w.f.sessions[p.session].state == SessionOpen })
-}
-
-// automaticBreaks deducts what is missing of the required breaks. The deduction lies behind the work that requires it:
-// 30 minutes after 6 hours begin when 6 hours are worked. Working longer therefore never means less worked time.
-func (w *dayWork) automaticBreaks() {
-	if w.own.schedule == nil {
-		return
-	}
-	deducted := int64(0)
-	for _, b := range w.own.schedule.Breaks {
-		after, missing := int64(b.AfterMinutes)*60, int64(b.Minutes)*60-w.taken-deducted
-		if missing <= 0 || total(w.work) <= after {
-			continue
-		}
-		if !b.Deduct {
-			w.mark(MarkMissingBreak)
-			w.f.trace.addOn(ruleMissingBreak, w.own.date, entry{seconds: missing})
-			continue
-		}
-		before := total(w.work)
-		w.work = cutAfter(w.work, after, missing)
-		deducted += before - total(w.work)
-		w.f.trace.addOn(ruleAutomaticBreak, w.own.date, entry{seconds: before - total(w.work)})
-	}
-	w.day.Totals.AutomaticBreak = deducted
 }
 
 func (w *dayWork) worked() {
@@ -127,8 +90,12 @@ func (w *dayWork) worked() {
 	if len(w.parts) == 0 {
 		return
 	}
-	full := func(a Absence) bool { return a.Part == Full }
-	if slices.ContainsFunc(w.own.absences, full) {
+	w.day.Totals.WorkedNotEmployed = w.day.Totals.Worked - overlap(w.work, w.f.employed())
+	if seconds := w.day.Totals.WorkedNotEmployed; seconds > 0 {
+		w.mark(MarkNotEmployed)
+		w.f.trace.addOn(ruleNotEmployed, w.own.date, entry{seconds: seconds})
+	}
+	if w.own.absentAllDay() {
 		w.mark(MarkWorkedOnLeave)
 	}
 	if fullHoliday(w.own) {
@@ -136,28 +103,42 @@ func (w *dayWork) worked() {
 	}
 }
 
-// overtime counts daily overtime, and weekly overtime of what is no daily overtime. It lies on the date on which the
-// week's regular work is complete.
+// overtime counts overtime twice, from exact and from rounded days, so that worked time less overtime is the regular
+// time whichever of the two payroll uses.
 func (w *dayWork) overtime() {
-	worked := w.day.Totals.Worked
-	regular := worked
+	var rule Overtime
 	if w.own.schedule != nil {
-		rule := w.own.schedule.Overtime
-		if limit := int64(rule.DailyAfterMinutes) * 60; limit > 0 && worked > limit {
-			w.day.Totals.OvertimeDaily = worked - limit
-			regular = limit
-			w.f.trace.addOn(ruleOvertimeDaily, w.own.date, entry{seconds: worked - limit})
-		}
-		if limit := int64(rule.WeeklyAfterMinutes) * 60; limit > 0 && w.week.regular+regular > limit {
-			weekly := min(regular, w.week.regular+regular-limit)
-			w.day.Totals.OvertimeWeekly = weekly
-			if weekly > 0 {
-				w.f.trace.addOn(ruleOvertimeWeekly, w.own.date, entry{seconds: weekly})
-			}
-		}
+		rule = w.own.schedule.Overtime
 	}
-	w.week.worked += worked
-	w.week.regular += regular
+	t, rounded := &w.day.Totals, w.day.Rounding.Round(w.day.Totals.Worked)
+	t.OvertimeDaily, t.OvertimeWeekly = rule.of(t.Worked, w.week.regular)
+	t.OvertimeDailyRounded, t.OvertimeWeeklyRounded = rule.of(rounded, w.week.regularRounded)
+	w.week.worked += t.Worked
+	w.week.regular += t.Worked - t.OvertimeDaily
+	w.week.regularRounded += rounded - t.OvertimeDailyRounded
+	w.traceOvertime(ruleOvertimeDaily, t.OvertimeDaily, t.OvertimeDailyRounded)
+	w.traceOvertime(ruleOvertimeWeekly, t.OvertimeWeekly, t.OvertimeWeeklyRounded)
+}
+
+// of returns the overtime in a day's work, given the week's earlier work without its daily overtime. Weekly overtime
+// lies on the dates from the one on which the week's regular work is complete.
+func (o Overtime) of(worked, earlier int64) (daily, weekly int64) {
+	if limit := int64(o.DailyAfterMinutes) * 60; limit > 0 {
+		daily = max(worked-limit, 0)
+	}
+	if limit := int64(o.WeeklyAfterMinutes) * 60; limit > 0 {
+		weekly = max(worked-daily-max(limit-earlier, 0), 0)
+	}
+	return daily, weekly
+}
+
+func (w *dayWork) traceOvertime(rule Rule, exact, rounded int64) {
+	if exact > 0 {
+		w.f.trace.addOn(rule, w.own.date, entry{seconds: exact})
+	}
+	if rounded != exact {
+		w.f.trace.addOn(ruleRounded, w.own.date, entry{seconds: rounded, detail: string(rule)})
+	}
 }
 
 // premiums counts the work in the window of each premium.

@@ -54,8 +54,9 @@ const (
 	MarkLongWeek        Mark = "long_week"
 	MarkMissingBreak    Mark = "missing_break" // less break than the schedule requires, and no deduction
 	MarkOverlap         Mark = "overlapping_sessions"
-	MarkSentLate        Mark = "sent_late" // an employee or a manager sent a punch more than SentLateAfter after its time
-	MarkShortened       Mark = "shortened" // a list was cut to MaxListed entries; the totals still count every punch
+	MarkAbsenceOverlap  Mark = "overlapping_absences" // two kinds claim the same hours, and only one gets them
+	MarkSentLate        Mark = "sent_late"            // an employee or a manager sent a punch more than SentLateAfter after its time
+	MarkShortened       Mark = "shortened"            // a list was cut to MaxListed entries; the totals still count every punch
 )
 
 // Marks lists every mark in its order.
@@ -63,7 +64,7 @@ var Marks = []Mark{
 	MarkMissingOut, MarkMissingIn, MarkMissingBreakEnd, MarkMissingBreakIn, MarkShortSession, MarkLongBreak, MarkNeedsReview,
 	MarkFuturePunch, MarkCorrected, MarkLate, MarkLeftEarly, MarkMissedShift, MarkRosterConflict, MarkUnknownSchedule,
 	MarkWorkedOnLeave, MarkWorkedOnHoliday, MarkNotEmployed, MarkUnknownEmployee, MarkShortRest, MarkLongDay, MarkLongWeek,
-	MarkMissingBreak, MarkOverlap, MarkSentLate, MarkShortened,
+	MarkMissingBreak, MarkOverlap, MarkAbsenceOverlap, MarkSentLate, MarkShortened,
 }
 
 // SessionState says how a session ends.

@@ -23,8 +23,11 @@ type event struct {
 	recorded int64 // micro before the corrections
 	pressed  punch.Kind
 	skip     skip
-	fixed    bool // a correction has touched it
-	added    bool // a correction has added it: no terminal recorded its time
+	fixed    bool   // a correction has touched it
+	added    bool   // a correction has added it: no terminal recorded its time
+	retimed  bool   // a correction states its time
+	paired   bool   // it is the in or the out of a session
+	stored   *Punch // nil if it was added
 }
 
 // skip says why an event does not count.
@@ -45,7 +48,7 @@ func (f *folding) collectEvents() {
 	f.events = make([]event, 0, len(f.in.Punches)+len(f.in.Corrections))
 	for i := range f.in.Punches {
 		p := &f.in.Punches[i]
-		e := event{id: p.ID, kind: p.Kind, pressed: p.Kind, source: p.Source, micro: p.At.UnixMicro()}
+		e := event{id: p.ID, kind: p.Kind, pressed: p.Kind, source: p.Source, micro: p.At.UnixMicro(), stored: p}
 		e.recorded = e.micro
 		if p.Review {
 			e.skip = skipReview
@@ -139,7 +142,7 @@ func (f *folding) applyCorrections() {
 		case OpVoid:
 			e.skip = skipVoid
 		case OpRetime:
-			e.micro = c.At.UnixMicro()
+			e.micro, e.retimed = c.At.UnixMicro(), true
 		case OpRekind:
 			e.kind = c.Kind
 		default:

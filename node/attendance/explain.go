@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/punchclock/punchclock/node/internal/printable"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -24,6 +25,7 @@ const (
 	ruleBetween        Rule = "between_first_and_last"
 	ruleLongest        Rule = "longest_session"
 	ruleMissingOut     Rule = "missing_out"
+	ruleEarlyStart     Rule = "early_start"
 	ruleWorkDate       Rule = "work_date"
 	ruleUnpaired       Rule = "unpaired"
 	ruleUnion          Rule = "union"
@@ -31,10 +33,13 @@ const (
 	ruleAutomaticBreak Rule = "automatic_break"
 	ruleMissingBreak   Rule = "missing_break"
 	ruleWorked         Rule = "worked"
+	ruleNotEmployed    Rule = "not_employed"
+	ruleAbsence        Rule = "absence"
 	ruleLate           Rule = "late"
 	ruleEarly          Rule = "left_early"
 	ruleOvertimeDaily  Rule = "overtime_daily"
 	ruleOvertimeWeekly Rule = "overtime_weekly"
+	ruleRounded        Rule = "overtime_rounded"
 	rulePremium        Rule = "premium"
 	ruleLongDay        Rule = "long_day"
 	ruleLongWeek       Rule = "long_week"
@@ -54,6 +59,7 @@ var meaning = map[Rule]string{
 	ruleBetween:        "lies between the first and the last punch",
 	ruleLongest:        "no out came before the longest session ended",
 	ruleMissingOut:     "the session without an out counts by this rule",
+	ruleEarlyStart:     "began before the day boundary, but leads up to the shift after it",
 	ruleWorkDate:       "the session belongs to this date by this rule",
 	ruleUnpaired:       "does not count",
 	ruleUnion:          "time that another session covers counts once",
@@ -61,10 +67,13 @@ var meaning = map[Rule]string{
 	ruleAutomaticBreak: "deducted, because the required break was not taken in full",
 	ruleMissingBreak:   "missing of the required break",
 	ruleWorked:         "worked, without breaks",
+	ruleNotEmployed:    "worked before or after the employment",
+	ruleAbsence:        "expected work that this absence replaces",
 	ruleLate:           "late by more than the grace",
 	ruleEarly:          "left early by more than the grace",
 	ruleOvertimeDaily:  "above the daily limit of the schedule",
 	ruleOvertimeWeekly: "above the weekly limit of the schedule",
+	ruleRounded:        "the same overtime, computed from rounded days",
 	rulePremium:        "work under this premium",
 	ruleLongDay:        "more work on a date than the limit",
 	ruleLongWeek:       "more work in the week than the limit",
@@ -98,6 +107,10 @@ type Explanation struct {
 	Punches     []Evidence   `json:"punches"`
 	Corrections []Correction `json:"corrections"` // of the date or of its punches, also refused ones
 	Applied     []Applied    `json:"applied"`
+	// A list with more than MaxExplained entries loses its middle. These count the entries left out.
+	OmittedPunches     int `json:"omitted_punches,omitzero"`
+	OmittedCorrections int `json:"omitted_corrections,omitzero"`
+	OmittedApplied     int `json:"omitted_applied,omitzero"`
 }
 
 // Explain folds one date and returns the day with every rule that made it.
@@ -115,7 +128,7 @@ func Explain(t Timeline, r *Rules, now time.Time, date Date) Explanation {
 		}
 		known[at.id] = true
 		e.Punches = append(e.Punches, Evidence{
-			Stamp:        Stamp{ID: at.id, Kind: at.kind, At: time.UnixMicro(at.micro).In(loc), Source: at.source},
+			Stamp:        at.stamp(loc),
 			RecordedKind: at.pressed, RecordedAt: time.UnixMicro(at.recorded).In(loc), Void: at.skip == skipVoid, Added: at.added,
 		})
 	}
@@ -125,6 +138,9 @@ func Explain(t Timeline, r *Rules, now time.Time, date Date) Explanation {
 			e.Applied = append(e.Applied, a.applied(loc))
 		}
 	}
+	e.Punches, e.OmittedPunches = keepEnds(e.Punches, MaxExplained)
+	e.Corrections, e.OmittedCorrections = keepEnds(e.Corrections, MaxExplained)
+	e.Applied, e.OmittedApplied = keepEnds(e.Applied, MaxExplained)
 	return e
 }
 
@@ -211,32 +227,50 @@ func (t *traced) applied(loc *time.Location) Applied {
 func (e *Explanation) String() string {
 	var b strings.Builder
 	d := &e.Day
-	fmt.Fprintf(&b, "%s %s %s (%s): %s", d.Company, d.Employee, d.Date, d.Zone, d.Status)
+	fmt.Fprintf(&b, "%s %s %s (%s): %s", d.Company, printable.Text(d.Employee), d.Date, d.Zone, d.Status)
 	for _, m := range d.Marks {
 		fmt.Fprintf(&b, ", %s", m)
 	}
-	b.WriteString("\n\npunches\n")
-	for _, p := range e.Punches {
-		fmt.Fprintf(&b, "  %s  %-11s %s  %s", p.At.Format(timeLayout), p.Kind, p.ID, p.Source)
-		switch {
-		case p.Void:
-			b.WriteString("  removed by a correction")
-		case p.Added:
-			b.WriteString("  added by a correction")
-		case p.Kind != p.RecordedKind || !p.At.Equal(p.RecordedAt):
-			fmt.Fprintf(&b, "  recorded as %s at %s", p.RecordedKind, p.RecordedAt.Format(timeLayout))
-		}
-		b.WriteString("\n")
-	}
-	b.WriteString("\ncorrections\n")
-	for _, c := range e.Corrections {
-		fmt.Fprintf(&b, "  %s  %-7s %s by %s: %s\n", c.MadeAt.UTC().Format(time.RFC3339), c.Op, c.Decision, c.Author, c.Reason)
-	}
-	b.WriteString("\nrules\n")
-	for _, a := range e.Applied {
-		fmt.Fprintf(&b, "  %s\n", a.text())
-	}
+	b.WriteString("\n")
+	writeSection(&b, "punches", e.Punches, e.OmittedPunches, (*Evidence).text)
+	writeSection(&b, "corrections", e.Corrections, e.OmittedCorrections, (*Correction).text)
+	writeSection(&b, "rules", e.Applied, e.OmittedApplied, (*Applied).text)
 	return b.String()
+}
+
+// writeSection writes one line for each entry. It escapes whole lines, because users choose reasons and names.
+func writeSection[E any](b *strings.Builder, title string, list []E, omitted int, text func(*E) string) {
+	fmt.Fprintf(b, "\n%s\n", title)
+	for i := range list {
+		if omitted > 0 && i == len(list)/2 {
+			fmt.Fprintf(b, "  ... %d left out ...\n", omitted)
+		}
+		fmt.Fprintf(b, "  %s\n", printable.Text(text(&list[i])))
+	}
+}
+
+func (p *Evidence) text() string {
+	s := fmt.Sprintf("%s  %-11s %s  %s", p.At.Format(timeLayout), p.Kind, p.ID, p.Source)
+	switch {
+	case p.Void:
+		s += "  removed by a correction"
+	case p.Added:
+		s += "  added by a correction"
+	case p.Kind != p.RecordedKind || !p.At.Equal(p.RecordedAt):
+		s += fmt.Sprintf("  recorded as %s at %s", p.RecordedKind, p.RecordedAt.Format(timeLayout))
+	}
+	if p.Sender.Role != "" {
+		s += fmt.Sprintf("  sent by %s %s", p.Sender.Role, p.Sender.Subject)
+	}
+	if !p.SentLateAt.IsZero() {
+		s += ", late: received " + p.SentLateAt.Format(timeLayout)
+	}
+	return s
+}
+
+// text quotes the reason, so that spaces in it cannot pass for another line where the terminal wraps.
+func (c *Correction) text() string {
+	return fmt.Sprintf("%s  %-7s %s by %s: %q", c.MadeAt.UTC().Format(time.RFC3339), c.Op, c.Decision, c.Author, c.Reason)
 }
 
 const timeLayout = "2006-01-02 15:04:05.000 -07:00"
@@ -249,7 +283,7 @@ func (a *Applied) text() string {
 	if !a.Until.IsZero() {
 		s += " to " + a.Until.Format(timeLayout)
 	}
-	if a.Seconds != 0 || a.Rule == ruleWorked {
+	if a.Seconds != 0 || a.Rule == ruleWorked || a.Rule == ruleRounded {
 		s += " " + (time.Duration(a.Seconds) * time.Second).String()
 	}
 	if a.Detail != "" {

@@ -33,6 +33,7 @@ type folding struct {
 	sessions  []session
 	lone      []int // events: outs and ends of breaks without a begin
 	breaks    []breakSpan
+	pressed   []interval // the breaks that have an end
 	parts     []part
 }
 
@@ -49,6 +50,7 @@ var stagesOfTimeline = []func(*folding){
 	(*folding).mergeTaps,
 	(*folding).pair,
 	(*folding).endSessions,
+	(*folding).moveEarlyStarts,
 	(*folding).dateSessions,
 	(*folding).pairBreaks,
 }
@@ -60,12 +62,14 @@ var stepsOfDay = []func(*dayWork){
 	(*dayWork).pressedBreaks,
 	(*dayWork).automaticBreaks,
 	(*dayWork).worked,
+	(*dayWork).absences,
 	(*dayWork).lateAndEarly,
 	(*dayWork).overtime,
 	(*dayWork).premiums,
 	(*dayWork).legalMarks,
 	(*dayWork).completeness,
 	(*dayWork).status,
+	(*dayWork).shorten,
 }
 
 func (f *folding) run() []Day {
@@ -106,14 +110,14 @@ type dayWork struct {
 	shifts  []*plan
 	present []interval // disjoint and in order
 	work    []interval // without breaks
-	taken   int64      // pressed breaks, and time between sessions
+	open    bool       // the employee is in
 	again   int64      // the earliest instant at which the day can change by itself
 }
 
 // weekSums are the sums of the dates of a week before the present one.
 //
 // They do not change by themselves: a session of an earlier date ends when one of a later date begins.
-type weekSums struct{ worked, regular int64 }
+type weekSums struct{ worked, regular, regularRounded int64 }
 
 func (w *dayWork) mark(m Mark) {
 	if !slices.Contains(w.day.Marks, m) {
@@ -180,6 +184,9 @@ func (w *dayWork) listUnpaired() {
 		case skipUnknown:
 			w.unpaired(e, MarkUnknownEmployee)
 		}
+		if !e.paired && e.sentLate() { // an in or an out marks the date of its session instead
+			w.mark(MarkSentLate)
+		}
 		if e.fixed {
 			w.mark(MarkCorrected)
 		}
@@ -213,6 +220,11 @@ func (w *dayWork) unpaired(e *event, reason Mark) {
 	w.f.trace.addOn(ruleUnpaired, w.own.date, entry{punch: e.id, from: e.micro, detail: string(reason)})
 }
 
+// stamp returns a punch for a list of the day, and marks the day if that punch was sent late.
 func (w *dayWork) stamp(e *event) *Stamp {
-	return &Stamp{ID: e.id, Kind: e.kind, At: time.UnixMicro(e.micro).In(w.own.loc), Source: e.source}
+	s := e.stamp(w.own.loc)
+	if !s.SentLateAt.IsZero() {
+		w.mark(MarkSentLate)
+	}
+	return &s
 }

@@ -3,6 +3,7 @@ package attendance
 import (
 	"cmp"
 	"slices"
+	"sort"
 )
 
 // The lists of intervals below are disjoint and in order.
@@ -21,6 +22,12 @@ func overlap(list []interval, window interval) (sum int64) {
 		sum += clip(i, window).length()
 	}
 	return sum
+}
+
+// touching returns the intervals that reach into the window, by binary search.
+func touching(list []interval, window interval) []interval {
+	list = list[sort.Search(len(list), func(i int) bool { return list[i].end > window.start }):]
+	return list[:sort.Search(len(list), func(i int) bool { return list[i].start >= window.end })]
 }
 
 // subtract returns the intervals without the gaps.

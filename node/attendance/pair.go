@@ -9,7 +9,7 @@ import (
 // session is the time from an in to its out.
 type session struct {
 	in, out int // events; out is -1 without one
-	plan    int // the date to which the in belongs
+	plan    int // the date to which the in belongs, or the next one after an early start
 	limit   int64
 	// start and end are the span that counts. For an open session both are the in.
 	start, end int64
@@ -17,7 +17,9 @@ type session struct {
 	followed   bool  // by another in before its out
 	next       int64 // that in, in microseconds
 	date       Date
-	inShift    bool // belongs to the shift of its plan
+	duty       Date     // the date whose break rules apply: see automaticBreaks
+	counted    interval // without the time that an earlier session covers
+	inShift    bool     // belongs to the shift of its plan
 }
 
 // maxOpen bounds the open sessions of one employee. An employee is not at more sites at once. Without the bound, a device
@@ -158,6 +160,7 @@ func (p *pairing) candidate(t *tap) int {
 // begin starts a session at an event. Its limit is where the longest session ends.
 func (f *folding) begin(in int, rule Rule) int {
 	e := &f.events[in]
+	e.paired = true
 	limit := e.sec + int64(f.plans[e.plan].settings.LongestSessionMinutes)*60
 	if f.plans[e.plan].settings.Pairing != AsPressed && e.plan+1 < len(f.plans) {
 		limit = min(limit, f.plans[e.plan+1].start)
@@ -171,6 +174,7 @@ func (f *folding) begin(in int, rule Rule) int {
 
 func (f *folding) close(s, out int, rule Rule) {
 	e := &f.events[out]
+	e.paired = true
 	f.sessions[s].out, f.sessions[s].end, f.sessions[s].state = out, e.sec, SessionClosed
 	f.trace.add(rule, f.sessions[s].plan, entry{punch: e.id, from: e.micro, detail: "out"})
 }

@@ -30,6 +30,8 @@ type plan struct {
 	// shift is what is expected after leave, holidays and employment; roster is the shift without them.
 	hasShift, hasRoster bool
 	shift, roster       interval
+	owed                interval // the shift after holidays and employment, but before leave
+	statedTarget        int64    // of the whole shift; 0 if it follows from the length
 	flexible            bool
 	workDate            Date // of the shift
 	target              int64
@@ -54,6 +56,10 @@ func (f *folding) planDates() {
 	}
 	for i := range f.plans {
 		f.plans[i].start = f.boundary(i)
+		if f.plans[i].date <= MinDate {
+			// A clock that was reset punches just after the epoch, and no date before MinDate can be read.
+			f.plans[i].start = min(f.plans[i].start, 0)
+		}
 		if i > 0 {
 			f.plans[i].start = max(f.plans[i].start, f.plans[i-1].start)
 		}
@@ -115,54 +121,51 @@ func (p *plan) assign(rules *Rules, assignments []Assignment) {
 		p.roster.end = (p.date + 1).at(shift.End, p.loc)
 	}
 	p.hasRoster = p.roster.length() > 0 // false where a shift lies in a missing hour
-	p.target = int64(shift.targetMinutes(s.Breaks)) * 60
+	p.statedTarget = int64(shift.TargetMinutes) * 60
 }
 
-// targetMinutes returns the work that a shift asks for.
-func (s *Shift) targetMinutes(breaks []Break) int {
-	if s.TargetMinutes > 0 {
-		return s.TargetMinutes
+// targetOf returns the work that a span of the shift asks for: its share of a stated target, or else what working
+// exactly that span gives after the required breaks.
+func (p *plan) targetOf(span interval) int64 {
+	switch {
+	case span.length() == 0:
+		return 0
+	case p.statedTarget > 0:
+		return p.statedTarget * span.length() / p.roster.length()
+	default:
+		return lessBreaks(span.length(), p.schedule.Breaks)
 	}
-	required := 0
-	for _, b := range breaks {
-		if s.length() > b.AfterMinutes {
-			required = max(required, b.Minutes)
-		}
-	}
-	return max(s.length()-required, 0)
 }
 
-// expect cuts the shift by leave, holidays and employment, and sets its work date and target.
+// expect cuts the shift by employment, holidays and leave, and sets its work date and target.
 func (p *plan) expect(employed interval) {
-	p.shift = p.roster
 	if p.hasRoster {
 		p.workDate = dateOfSpan(p.settings.WorkDate, p.roster, p.date, p.loc)
 	}
-	middle := p.roster.start + p.roster.length()/2
-	parts := make([]Part, 0, 4)
+	left := p.roster
 	if p.holiday != nil {
-		parts = append(parts, p.holiday.Part)
+		left = p.without(left, p.holiday.Part)
 	}
+	p.owed = clip(left, employed)
 	for _, a := range p.absences {
-		parts = append(parts, a.Part)
+		left = p.without(left, a.Part)
 	}
-	for _, part := range parts {
-		switch part {
-		case FirstHalf:
-			p.shift.start = max(p.shift.start, middle)
-		case SecondHalf:
-			p.shift.end = min(p.shift.end, middle)
-		default:
-			p.shift.end = p.shift.start
-		}
-	}
-	p.shift = clip(p.shift, employed)
+	p.shift = clip(left, employed)
 	p.hasShift = p.hasRoster && p.shift.length() > 0
-	if !p.hasShift {
-		p.target = 0
-		return
+	p.target = p.targetOf(p.shift)
+}
+
+// without returns what is left of a span of the shift when a part of the shift is taken off.
+func (p *plan) without(span interval, part Part) interval {
+	switch middle := p.roster.start + p.roster.length()/2; part {
+	case FirstHalf:
+		span.start = max(span.start, middle)
+	case SecondHalf:
+		span.end = min(span.end, middle)
+	default:
+		span.end = span.start
 	}
-	p.target = p.target * p.shift.length() / p.roster.length()
+	return span
 }
 
 // employed returns the span of the employment in seconds.

@@ -55,6 +55,24 @@ func (f *folding) endSessions() {
 	}
 }
 
+// moveEarlyStarts gives a session to the next date if it leads up to that date's shift: it begins after midnight and well
+// after the shift before, crosses the day boundary, and lasts until shiftMargin before the shift or longer.
+func (f *folding) moveEarlyStarts() {
+	for i := range slices.Backward(f.sessions) {
+		s := &f.sessions[i]
+		last := i+1 == len(f.sessions) || f.sessions[i+1].plan > s.plan // sessions must stay in the order of their plans
+		if !last || s.state != SessionClosed || s.plan+1 == len(f.plans) {
+			continue
+		}
+		own, next := &f.plans[s.plan], &f.plans[s.plan+1]
+		leadsUp := next.hasShift && s.end >= max(next.start, next.shift.start-shiftMargin)
+		if leadsUp && s.start >= next.date.at(0, next.loc) && (!own.hasRoster || s.start >= own.roster.end+shiftMargin) {
+			s.plan++
+			f.trace.add(ruleEarlyStart, s.plan, entry{punch: f.events[s.in].id, from: s.start * 1e6})
+		}
+	}
+}
+
 // dateSessions gives each session its work date. A session in a shift has the work date of the shift. A session without
 // an out has the date of its in: its end is not known, and a derived end must not touch another date.
 func (f *folding) dateSessions() {
@@ -79,6 +97,11 @@ func (f *folding) dateSessions() {
 			s.date = p.date
 		default:
 			s.date = dateOfSpan(rule, span, p.date, p.loc)
+		}
+		s.date = max(s.date, MinDate)
+		s.duty, s.counted = s.date, interval{max(s.start, covered), s.end}
+		if rule == BySplit {
+			s.duty = p.date
 		}
 		f.trace.addOn(ruleWorkDate, s.date, entry{punch: f.events[s.in].id, from: s.start * 1e6, detail: string(rule)})
 		f.addParts(i, span, covered)
@@ -109,8 +132,8 @@ func (f *folding) addPart(p part, covered int64) {
 	f.parts = append(f.parts, p)
 }
 
-// pairBreaks makes breaks of the taps on break keys. A break ends on its own date. A start without an end is no break:
-// the automatic break of the schedule applies as if none was taken.
+// pairBreaks makes breaks of the taps on break keys. A break ends on its own date, or within its session. A start
+// without an end is no break: the automatic break of the schedule applies as if none was taken.
 func (f *folding) pairBreaks() {
 	open := -1
 	for i := range f.breakTaps {
@@ -120,15 +143,29 @@ func (f *folding) pairBreaks() {
 			open = i
 			continue
 		}
-		if open < 0 || f.breakTaps[open].plan != t.plan {
+		if open < 0 || f.breakTaps[open].plan != t.plan && !f.inOneSession(f.breakTaps[open].last, t.first) {
+			f.breakWithoutEnd(open)
+			open = -1
 			f.lone = append(f.lone, t.first)
 			continue
 		}
 		from, to := f.breakTaps[open].last, t.first
-		f.breaks = append(f.breaks, breakSpan{plan: t.plan, from: from, to: to, start: f.events[from].sec, end: f.events[to].sec})
+		b := breakSpan{plan: f.events[from].plan, from: from, to: to, start: f.events[from].sec, end: f.events[to].sec}
+		f.breaks, f.pressed = append(f.breaks, b), append(f.pressed, interval{b.start, b.end})
 		open = -1
 	}
 	f.breakWithoutEnd(open)
+}
+
+// inOneSession reports whether two events lie in the same session. It is asked at most once for each date.
+func (f *folding) inOneSession(first, second int) bool {
+	return slices.ContainsFunc(f.sessions, func(s session) bool {
+		end := s.limit
+		if s.state == SessionClosed {
+			end = s.end
+		}
+		return s.start <= f.events[first].sec && f.events[second].sec <= end
+	})
 }
 
 func (f *folding) breakWithoutEnd(tap int) {

@@ -121,14 +121,6 @@ type Shift struct {
 	TargetMinutes int `json:"target_minutes,omitempty"`
 }
 
-// length returns the minutes from Start to End on a day without a change of clocks.
-func (s *Shift) length() int {
-	if s.End <= s.Start {
-		return int(s.End-s.Start) + minutesPerDay
-	}
-	return int(s.End - s.Start)
-}
-
 // Grace is how late or early an employee may be without a mark. Without a punch, an employee can be absent once
 // LateMinutes are over.
 type Grace struct {

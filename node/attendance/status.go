@@ -66,7 +66,7 @@ func (w *dayWork) status() {
 	w.day.Status = w.chooseStatus()
 	now, end := w.f.now.Unix(), w.dateEnd()
 	w.changesAt(end)
-	w.day.Provisional = now < end || w.open()
+	w.day.Provisional = w.day.Provisional || now < end || w.open
 	if w.again > 0 {
 		w.day.FoldAgainAt = w.own.local(w.again)
 	}
@@ -79,7 +79,7 @@ func (w *dayWork) chooseStatus() Status {
 	switch {
 	case w.onBreak():
 		return OnBreak
-	case w.open():
+	case w.open:
 		return Working
 	case marked(MarkMissingOut):
 		return MissingOuts
@@ -109,12 +109,12 @@ func (w *dayWork) chooseStatus() Status {
 // onBreak reports whether the latest break in an open session has no end.
 func (w *dayWork) onBreak() bool {
 	n := len(w.day.Breaks)
-	return w.open() && n > 0 && w.day.Breaks[n-1].To == nil &&
+	return w.open && n > 0 && w.day.Breaks[n-1].To == nil &&
 		!w.day.Breaks[n-1].From.At.Before(w.day.Sessions[len(w.day.Sessions)-1].Start)
 }
 
 // withoutPunch is the status of an employee who has a shift and no punch. Absent needs evidence: every source has
-// reported.
+// reported. A company with phones only has no source to wait for, so the clock decides, and a late punch corrects it.
 func (w *dayWork) withoutPunch() Status {
 	need, judged := w.absenceNeeds()
 	silentAfter := int64(w.own.settings.SilentAfterMinutes) * 60
@@ -123,9 +123,6 @@ func (w *dayWork) withoutPunch() Status {
 	}
 	if !judged {
 		return Expected
-	}
-	if len(w.f.in.Sources) == 0 {
-		return w.awaitReport()
 	}
 	for _, s := range w.f.in.Sources {
 		if s.CompleteUntil.Unix() < need {

@@ -131,6 +131,9 @@ const (
 	SecondHalf Part = "second_half"
 )
 
+// Overlaps reports whether two parts of one date share any time.
+func (p Part) Overlaps(other Part) bool { return p == other || p == Full || other == Full }
+
 // Absence is a known absence of the employee: leave, sick, travel or a name of another system.
 type Absence struct {
 	Date Date   `json:"date"`

@@ -134,7 +134,7 @@ func (s *Schedule) validatePremiums() error {
 			return err
 		}
 		if slices.ContainsFunc(s.Premiums[:i], func(other Premium) bool { return other.Name == p.Name }) {
-			return punch.InvalidField(field+".premium", "must appear only once; %s appears twice", p.Name)
+			return punch.InvalidField(field+".premium", "must appear only once; %q appears twice", p.Name)
 		}
 		if (p.Start == nil) != (p.End == nil) {
 			return punch.InvalidField(field, "must have both start and end, or neither")
@@ -248,7 +248,7 @@ func validDate(field string, d Date) *punch.Error {
 
 func oneOf[T ~string](field string, value T, allowed ...T) *punch.Error {
 	if !slices.Contains(allowed, value) {
-		return punch.InvalidField(field, "must be one of %v, is %q", allowed, string(value))
+		return punch.InvalidField(field, "must be one of %v, is %.64q", allowed, string(value))
 	}
 	return nil
 }

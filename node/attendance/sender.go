@@ -1,0 +1,29 @@
+package attendance
+
+import "time"
+
+// SentLateAfter is how long after its time a punch from a person's own credential may arrive without a mark. An hour
+// tolerates a phone that has no signal until its owner is on the way home.
+const SentLateAfter = time.Hour
+
+// sentLate reports whether a person may have back-dated the punch. Kiosks and terminals deliver old punches after every
+// outage, and operators load history, so neither is suspect. Nor is a time that an accepted correction states.
+func (e *event) sentLate() bool {
+	if e.stored == nil || e.retimed || e.skip == skipVoid {
+		return false
+	}
+	personal := e.stored.SenderRole == "employee" || e.stored.SenderRole == "manager"
+	return personal && e.stored.ReceivedAt.Sub(time.UnixMicro(e.micro)) > SentLateAfter
+}
+
+// stamp returns the punch as a day lists it, with its sender.
+func (e *event) stamp(loc *time.Location) Stamp {
+	s := Stamp{ID: e.id, Kind: e.kind, At: time.UnixMicro(e.micro).In(loc), Source: e.source}
+	if e.stored != nil {
+		s.Sender = Sender{Role: e.stored.SenderRole, Subject: e.stored.SenderSubject}
+	}
+	if e.sentLate() {
+		s.SentLateAt = e.stored.ReceivedAt.In(loc)
+	}
+	return s
+}
