@@ -19,6 +19,13 @@ const module = "github.com/punchclock/punchclock"
 // packageOfFinding matches apidiff's "- ./node/client.Kept: removed" and "- package MODULE/node/move: removed".
 var packageOfFinding = regexp.MustCompile(`^- (?:\./|package ` + regexp.QuoteMeta(module) + `/)([\w/-]+)`)
 
+// raisesFoldVersion recognises the one constant that is documented to grow. apidiff reports any changed constant.
+func raisesFoldVersion(finding string) bool {
+	var from, to int
+	_, err := fmt.Sscanf(finding, "- ./node/attendance.FoldVersion: value changed from %d to %d", &from, &to)
+	return err == nil && to > from
+}
+
 func compareGo(t *testing.T, old, current tree) (findings []string) {
 	for _, tr := range []tree{old, current} {
 		if _, err := os.Stat(tr.api); err != nil {
@@ -26,6 +33,9 @@ func compareGo(t *testing.T, old, current tree) (findings []string) {
 		}
 	}
 	for line := range strings.Lines(mustRun(t, ".", "apidiff", "-m", "-incompatible", old.api, current.api)) {
+		if raisesFoldVersion(line) {
+			continue
+		}
 		// A line in which no package is recognised counts, so that a new format cannot hide a break.
 		if m := packageOfFinding.FindStringSubmatch(line); m == nil || old.promises(m[1]) {
 			findings = append(findings, strings.TrimSpace(line))
