@@ -6,6 +6,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/admission"
 	"github.com/punchclock/punchclock/node/batcher"
+	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
 )
@@ -51,6 +52,16 @@ func (n *Node) corrected() func(region.Name, string, *timesheet.Entry) {
 		return nil
 	}
 	return n.folder.Corrected
+}
+
+// settle is what the API asks to bring days up to date.
+func (n *Node) settle() func(context.Context, timesheet.Settlement, time.Duration) timesheet.Settled {
+	if n.folder == nil {
+		return nil
+	}
+	return func(ctx context.Context, s timesheet.Settlement, patience time.Duration) timesheet.Settled {
+		return n.folder.Settle(ctx, crdb.Present{DB: n.db}, s, patience)
+	}
 }
 
 const (

@@ -112,7 +112,6 @@ type sheetLoader struct {
 	window  daySpan            // the days whose punches the spans need, apart from corrections
 	punched map[string]daySpan // those of the window with punches, by company
 	sources map[string][]attendance.Source
-	retired map[string][]attendance.Source // no longer expected
 
 	holdings map[timesheet.Badge][]timesheet.Holding
 	held     map[employeeKey][]timesheet.Holding
@@ -238,14 +237,11 @@ func (l *sheetLoader) queueCompanies(b *pgx.Batch, companies []string) {
 	}
 	var src attendance.Source
 	var heard time.Time
-	l.retired = make(map[string][]attendance.Source)
 	targets := []any{&company, &src.Name, &src.CompleteUntil, &src.Waiting, &heard}
 	l.queue(b, sourcesOfSQL, []any{companies}, targets, func() error {
-		into := l.retired
 		if s := (board.Source{LastContact: heard, Waiting: src.Waiting}); s.Expected(time.Now()) {
-			into = l.sources
+			l.sources[company] = append(l.sources[company], src)
 		}
-		into[company] = append(into[company], src)
 		return nil
 	})
 }
@@ -344,9 +340,6 @@ func (l *sheetLoader) chooseSources() {
 	for i := range l.sheets {
 		s := &l.sheets[i]
 		all := l.sources[s.Company]
-		if all == nil {
-			all = l.retired[s.Company] // their reports remain the evidence of old absences
-		}
 		for j := range s.Rows {
 			r := &s.Rows[j]
 			used := make(map[string]struct{})

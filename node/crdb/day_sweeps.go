@@ -2,6 +2,7 @@ package crdb
 
 import (
 	"context"
+	"slices"
 	"time"
 
 	"github.com/jackc/pgx/v5"
@@ -48,9 +49,13 @@ func (db *DB) Punched(ctx context.Context, home region.Name, company string, day
 func (db *DB) punched(
 	ctx context.Context, at string, home region.Name, company string, day attendance.Date, after string, limit int,
 ) ([]string, error) {
-	return db.sweepStrings(ctx, `SELECT DISTINCT employee_id FROM punches`+at+`
+	return db.sweepStrings(ctx, punchedSQL(at), string(home), company, day.Time(), after, limit)
+}
+
+func punchedSQL(at string) string {
+	return `SELECT DISTINCT employee_id FROM punches` + at + `
 		WHERE crdb_region = $1::text::crdb_internal_region AND company_id = $2 AND day = $3 AND employee_id > $4
-		ORDER BY employee_id LIMIT $5`, string(home), company, day.Time(), after, limit)
+		ORDER BY employee_id LIMIT $5`
 }
 
 // OnDate implements timesheet.Store.
@@ -78,6 +83,33 @@ func (p Present) Punched(ctx context.Context, home region.Name, company string, 
 // Look implements timesheet.Store.
 func (p Present) Look(ctx context.Context, home region.Name, work timesheet.Work, known timesheet.RulesVersions) (timesheet.Sheet, error) {
 	return p.readSheet(ctx, home, work, loadInputs(known), p.dialect("BEGIN READ ONLY", "BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY"))
+}
+
+// Everyone implements timesheet.SettleStore. The key of punches begins with the day, so it merges a page of each day,
+// read in one round trip.
+func (p Present) Everyone(ctx context.Context, s timesheet.Settlement, limit int) ([]string, error) {
+	ids, err := p.Folded(ctx, s.Home, s.Company, s.After, limit)
+	if err != nil {
+		return nil, err
+	}
+	err = p.background(ctx, func(ctx context.Context, pool *pool) error {
+		var b pgx.Batch
+		for day := s.From - changesBack; day <= s.To+changesBack; day++ {
+			b.Queue(punchedSQL(" "), string(s.Home), s.Company, day.Time(), s.After, limit).Query(func(rows pgx.Rows) error {
+				page, err := pgx.CollectRows(rows, pgx.RowTo[string])
+				ids = append(ids, page...)
+				return err
+			})
+		}
+		return pool.SendBatch(ctx, &b).Close()
+	})
+	if err != nil {
+		return nil, err
+	}
+	slices.Sort(ids)
+	// The database orders them, because its collation may differ from byte order, and the next page would then skip ids.
+	return p.sweepStrings(ctx, `SELECT u.id FROM unnest($1::text[]) AS u (id) WHERE $2 = '' OR u.id <= $2 ORDER BY u.id LIMIT $3`,
+		slices.Compact(ids), s.Until, limit)
 }
 
 // Folded implements timesheet.Store.

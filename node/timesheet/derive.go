@@ -45,7 +45,7 @@ func (s *Sheet) place(out *Outcome, row *Row, day attendance.Day, now time.Time)
 	key := DayKey{row.Employee, day.Date}
 	stored, exists := s.Days[key]
 	closed := s.closed(day.Date)
-	if !exists && !closed && !keeps(row, &day, now) {
+	if !exists && !closed && !s.keeps(row, &day, now) {
 		return // most dates beside a punch are empty
 	}
 	again := day.FoldAgainAt
@@ -92,12 +92,14 @@ func sameInputs(a, b attendance.Inputs) bool {
 //
 // An employee of the roster has a row for each recent date that has begun: a board must count who is off. Other
 // employees have a row where they have punches.
-func keeps(row *Row, day *attendance.Day, now time.Time) bool {
+func (s *Sheet) keeps(row *Row, day *attendance.Day, now time.Time) bool {
 	if day.Inputs.Punches > 0 || len(day.Sessions) > 0 {
 		return true
 	}
 	t := today(day, now)
-	return row.Rostered && day.Status != attendance.NotEmployed && day.Date <= t && (row.Fill || day.Date >= t-fillBack)
+	fill := row.Fill && (s.fillOnly == nil || s.fillOnly.From <= day.Date && day.Date <= s.fillOnly.To) &&
+		(day.Date >= t-emptyBack || day.Totals != attendance.Totals{} || len(day.Absences) > 0)
+	return row.Rostered && day.Status != attendance.NotEmployed && day.Date <= t && (fill || day.Date >= t-fillBack)
 }
 
 // today returns the date on the employee's clocks.

@@ -29,6 +29,7 @@ type Folder struct {
 
 	mu      sync.Mutex // guards the fields below
 	workers map[region.Name]*worker
+	parked  []*settleRun
 	closed  bool
 }
 
@@ -108,7 +109,7 @@ func (f *Folder) workerOf(home region.Name) *worker {
 	defer f.mu.Unlock()
 	w := f.workers[home]
 	if w == nil {
-		w = &worker{f: f, home: home, queue: newQueue(f.cfg.MaxEntries, func() { f.metrics.overflowed.Add(1) })}
+		w = &worker{f: f, settling: make(chan struct{}, 1), home: home, queue: newQueue(f.cfg.MaxEntries, func() { f.metrics.overflowed.Add(1) })}
 		f.workers[home] = w
 		if !f.closed {
 			for range f.cfg.Workers {

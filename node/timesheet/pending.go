@@ -2,6 +2,7 @@ package timesheet
 
 import (
 	"context"
+	"iter"
 	"slices"
 	"time"
 
@@ -123,23 +124,35 @@ func (s *sweeper) foldPending(ctx context.Context, page []touch, today attendanc
 		}
 	}
 	slices.SortFunc(touches, compareTouches)
-	for len(touches) > 0 {
-		n := 0
-		for dates := attendance.Date(0); n < len(touches) && dates < mostDates; n++ {
-			dates += touches[n].to - touches[n].from + 1 + affectedBack + affectedForward
-		}
-		if err := s.w.fold(ctx, touches[:n:n]); err != nil {
+	for part := range transactions(touches) {
+		if err := s.w.fold(ctx, part); err != nil {
 			return err
 		}
-		touches = touches[n:]
 	}
 	return nil
 }
 
-// extend adds a touch, or lengthens the last one by it up to four weeks.
+// transactions splits touches into parts that reach about mostDates dates each.
+func transactions(touches []touch) iter.Seq[[]touch] {
+	return func(yield func([]touch) bool) {
+		for len(touches) > 0 {
+			n := 0
+			for dates := attendance.Date(0); n < len(touches) && dates < mostDates; n++ {
+				dates += touches[n].to - touches[n].from + 1 + affectedBack + affectedForward
+			}
+			if !yield(touches[:n:n]) {
+				return
+			}
+			touches = touches[n:]
+		}
+	}
+}
+
+// extend adds a touch, or lengthens the last one by it up to a month.
 func extend(touches []touch, t touch) []touch {
-	const longest = 28
-	if n := len(touches); n > 0 && t.from-touches[n-1].from < longest && t.from <= touches[n-1].to+affectedForward {
+	const longest = 31
+	if n := len(touches); n > 0 && t.employee == touches[n-1].employee &&
+		t.from-touches[n-1].from < longest && t.from <= touches[n-1].to+affectedForward {
 		touches[n-1].to = t.to
 		return touches
 	}

@@ -102,7 +102,7 @@ func (r Rebuild) fold(ctx context.Context, store Store, employees []string, p *P
 			work.Spans = append(work.Spans, Span{Employee: e, From: from, To: min(from+rebuildDates-1, r.To)})
 		}
 		began := time.Now()
-		o, err := foldOnce(ctx, store, r.Home, work, true, r.Clock())
+		o, err := foldOnce(ctx, store, r.Home, work, purpose{exact: true}, r.Clock())
 		if err != nil {
 			return err
 		}
@@ -140,13 +140,13 @@ func FoldStale(ctx context.Context, store Store, home region.Name, work Work) er
 	}
 	slices.SortFunc(touches, compareTouches)
 	for _, reach := range workOf(touches, attendance.DateOf(now.UTC())) { // one, or none
-		_, err = foldOnce(ctx, store, home, reach, false, now)
+		_, err = foldOnce(ctx, store, home, reach, purpose{}, now)
 	}
 	return err
 }
 
 // foldOnce folds work in one transaction and returns what it wrote.
-func foldOnce(ctx context.Context, store Store, home region.Name, work Work, exact bool, now time.Time) (o Outcome, err error) {
+func foldOnce(ctx context.Context, store Store, home region.Name, work Work, why purpose, now time.Time) (o Outcome, err error) {
 	var wrong error
 	skipped, err := store.Fold(ctx, home, []Work{work}, func(string) string { return "" }, func(sheets []Sheet) []Outcome {
 		wrong, o = nil, Outcome{Company: work.Company}
@@ -157,7 +157,7 @@ func foldOnce(ctx context.Context, store Store, home region.Name, work Work, exa
 		if rules, wrong = attendance.NewRules(*sheets[0].RuleSet); wrong != nil {
 			return nil
 		}
-		sheets[0].exact = exact
+		sheets[0].purpose = why
 		o = derive(&sheets[0], rules, now)
 		return []Outcome{o}
 	})

@@ -55,7 +55,13 @@ type Sheet struct {
 	// Adjusted holds the document of the latest adjustment of a day that has one.
 	Adjusted map[DayKey]string
 	Periods  []Period
-	exact    bool // the spans are dates that a caller has asked for, and not the reach of a change
+	purpose
+}
+
+// purpose is what the caller of a fold knows about its spans.
+type purpose struct {
+	exact    bool  // the spans are dates that a caller has asked for, and not the reach of a change
+	fillOnly *Span // limits Row.Fill to these dates
 }
 
 // Row is the timeline of one span. From and To of the timeline are those of the span.
@@ -85,6 +91,8 @@ type Adjustment struct {
 	BookedOn attendance.Date     `json:"booked_on"`
 	Totals   attendance.Totals   `json:"totals"`
 	Premiums []attendance.Amount `json:"premiums,omitempty"`
+	// AbsenceTotals are the differences by kind of absence.
+	AbsenceTotals []attendance.AbsenceTotal `json:"absence_totals,omitempty"`
 	// WorkedRounded is the difference of the rounded worked time.
 	WorkedRounded int64          `json:"worked_rounded_seconds"`
 	Day           attendance.Day `json:"day"`              // as it would be without the closing

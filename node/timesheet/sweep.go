@@ -49,8 +49,11 @@ const (
 	// its queue. Outboxes of a week are rare.
 	startBack = 7
 	// fillBack is how many days back a day without punches gets a row. A roster that is imported during a month fills that
-	// month. A roster from the year 2000 must not make 9,000 rows for each employee: a rebuild can.
+	// month. A roster from the year 2000 must not make 9,000 rows for each employee. Older dates get theirs when they are settled.
 	fillBack = 35
+	// emptyBack is how many days back even a day off gets a row when it is asked for. A mistyped year must not fill
+	// payroll's feed with decades of empty days.
+	emptyBack = 400
 	// sweepPage is how many employees one step compares: some milliseconds of reading.
 	sweepPage = 50
 	// listPage and maxDue bound one answer.
@@ -352,7 +355,7 @@ func stale(s *Sheet, rules *attendance.Rules, now time.Time) (spans []Span) {
 				if folded == nil {
 					folded = attendance.Fold(row.Timeline, rules, now)
 				}
-				if !keeps(row, &folded[d-row.From], now) {
+				if !s.keeps(row, &folded[d-row.From], now) {
 					continue
 				}
 			}

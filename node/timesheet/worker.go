@@ -21,6 +21,7 @@ type worker struct {
 	home     region.Name
 	queue    *queue
 	pressure pressure
+	settling chan struct{} // held during a step of a settlement
 }
 
 const (
@@ -210,7 +211,7 @@ func (f *Folder) deriveAll(ctx context.Context, sheets []Sheet, now time.Time, r
 		rules, ok, err := f.rules.of(s)
 		if err == nil && ok {
 			var o Outcome
-			if o, err = deriveSafely(s, rules, now); err == nil {
+			if err = safely(func() error { o = derive(s, rules, now); return nil }); err == nil {
 				outcomes = append(outcomes, o)
 				result.note(s, &o)
 			}
@@ -240,14 +241,14 @@ func (f *folded) note(s *Sheet, o *Outcome) {
 	}
 }
 
-// deriveSafely turns a panic into an error. A day that cannot be folded must not end the process with its punches.
-func deriveSafely(s *Sheet, rules *attendance.Rules, now time.Time) (o Outcome, err error) {
+// safely turns a panic into an error. A day that cannot be folded must not end the process with its punches.
+func safely(do func() error) (err error) {
 	defer func() {
 		if cause := recover(); cause != nil {
 			err = fmt.Errorf("panic: %v\n%s", cause, debug.Stack())
 		}
 	}()
-	return derive(s, rules, now), nil
+	return do()
 }
 
 // repairAge is how old a punch must be before its day counts as repaired by the sweep. A younger one was still on its way

@@ -1,0 +1,163 @@
+package timesheet
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/region"
+)
+
+// Settlement names days that somebody is about to rely on for pay. The queue and the sweep keep days current only
+// eventually, and give old dates without punches no row, so totals, exports and closings settle their days first.
+type Settlement struct {
+	Home     region.Name
+	Company  string
+	From, To attendance.Date
+	// After and Until limit the employees to After < id <= Until. An empty Until is no limit.
+	After, Until string
+	// Only names the employees instead, unless it is nil.
+	Only []string
+	// Refold folds every day. Otherwise a day is folded only if it is missing or its digests are out of date.
+	Refold bool
+}
+
+// SettleStore is a Store whose reads see the present.
+type SettleStore interface {
+	Store
+	// Everyone returns, in the order of their ids, those who are in the roster, have a day, or punched near the dates,
+	// from s.After to s.Until.
+	Everyone(ctx context.Context, s Settlement, limit int) ([]string, error)
+}
+
+// settleDays bounds the days that one step compares: a full page of totals for a month.
+const settleDays = 8000
+
+// settling is one run of a Settlement.
+type settling struct {
+	Settlement
+	store SettleStore
+	clock func() time.Time
+	// step runs one piece of database work when it has its turn.
+	step func(ctx context.Context, do func() error) error
+	// reached is told the employee up to whom all days are settled.
+	reached func(employee string)
+	folded  bool
+}
+
+// inputDates returns the dates whose punches and rules can change the days: weekly overtime looks back, and an out on a
+// later date ends a session.
+func (s *settling) inputDates() (from, to attendance.Date) {
+	return max(s.From-affectedForward, attendance.MinDate), s.To + affectedBack
+}
+
+func (s *settling) run(ctx context.Context) error {
+	if s.To = min(s.To, attendance.DateOf(s.clock().UTC())+ahead); s.From > s.To {
+		return nil
+	}
+	from, to := s.inputDates()
+	limit := max(1, settleDays/int(to-from+1))
+	if s.Only != nil {
+		for employees := range slices.Chunk(s.Only, limit) {
+			if err := s.settle(ctx, employees); err != nil {
+				return err
+			}
+		}
+		return nil
+	}
+	for {
+		ids, err := s.store.Everyone(ctx, s.Settlement, limit)
+		if err != nil || len(ids) == 0 {
+			return err
+		}
+		holders, err := holdersOf(ctx, s.store, s.Home, s.Company, ids, s.From, s.To)
+		if err != nil {
+			return err
+		}
+		if err := s.settle(ctx, slices.Concat(ids, holders)); err != nil || len(ids) < limit {
+			return err
+		}
+		s.After = ids[len(ids)-1]
+		s.reached(s.After)
+	}
+}
+
+// settle folds the days of some employees that need it. Each is folded with its whole reach, as a punch is, because a
+// current digest tells the sweep that the rest of the week is right too.
+func (s *settling) settle(ctx context.Context, employees []string) error {
+	var spans []Span
+	if s.Refold {
+		spans = s.work(employees, s.From, s.To).Spans
+	} else if err := s.step(ctx, func() (err error) { spans, err = s.outdated(ctx, employees); return err }); err != nil {
+		return err
+	}
+	var dates, touches []touch
+	for _, span := range spans {
+		for d := span.From; d <= span.To; d++ {
+			dates = append(dates, touch{company: s.Company, employee: span.Employee, from: d, to: d})
+		}
+	}
+	slices.SortFunc(dates, compareTouches)
+	for _, t := range dates {
+		touches = extend(touches, t)
+	}
+	for part := range transactions(touches) {
+		s.folded = true
+		err := s.step(ctx, func() error {
+			now := s.clock()
+			work := workOf(part, attendance.DateOf(now.UTC()))[0]
+			work.Fill = true
+			_, err := foldOnce(ctx, s.store, s.Home, work, s.purpose(), now)
+			return err
+		})
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (s *settling) purpose() purpose { return purpose{fillOnly: &Span{From: s.From, To: s.To}} }
+
+func (s *settling) work(employees []string, from, to attendance.Date) Work {
+	work := Work{Company: s.Company, Fill: true}
+	for _, e := range employees {
+		work.Spans = append(work.Spans, Span{Employee: e, From: from, To: to})
+	}
+	return work
+}
+
+// outdated returns the days that are missing, have other inputs, or wait for the clock or for a source's report.
+func (s *settling) outdated(ctx context.Context, employees []string) ([]Span, error) {
+	from, to := s.inputDates()
+	sheet, err := s.store.Look(ctx, s.Home, s.work(employees, from, to), func(string) string { return "" })
+	if err != nil {
+		return nil, err
+	}
+	rules, err := attendance.NewRules(*sheet.RuleSet)
+	if err != nil {
+		return nil, fmt.Errorf("company %s: %w", s.Company, err)
+	}
+	sheet.purpose = s.purpose()
+	now := s.clock()
+	spans := stale(&sheet, rules, now)
+	for key, stored := range sheet.Days {
+		over := key.Date < attendance.DateOf(now.UTC())-slack
+		if !stored.FoldAgain.IsZero() && (over || !stored.FoldAgain.After(now)) {
+			spans = append(spans, Span{Employee: key.Employee, From: key.Date, To: key.Date})
+		}
+	}
+	return spans, nil
+}
+
+// PaidFrom returns the first date whose hours the dates from this one on are likely to pay: late changes to the closed
+// period just before are booked on it.
+func PaidFrom(first attendance.Date, periods []Period) attendance.Date {
+	s := Sheet{Periods: periods}
+	if p := s.periodOn(first-1, true); p != nil && !s.closed(first) {
+		return p.From
+	}
+	return first
+}

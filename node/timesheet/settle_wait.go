@@ -1,0 +1,159 @@
+package timesheet
+
+import (
+	"context"
+	"slices"
+	"sync/atomic"
+	"time"
+
+	"github.com/punchclock/punchclock/region"
+)
+
+// Settled says how far a Settlement has come.
+type Settled struct {
+	// Done says that every day was checked. Otherwise the employees after After were not: all of them, if it is empty.
+	Done  bool
+	After string
+	// Folded says that days were folded, so rows that were read before may be out of date.
+	Folded bool
+	// Earlier says that an earlier request began the check, so it may have missed changes since.
+	Earlier bool
+}
+
+const (
+	// maxParked bounds the settlements that go on without a request, and parkedPerCompany those of one company: an export
+	// and a closing.
+	maxParked, parkedPerCompany = 32, 2
+	// parkedFor is how long a finished settlement waits for its request to be repeated.
+	parkedFor = 15 * time.Minute
+	// longestSettlement ends a settlement that an overloaded node never gets to.
+	longestSettlement = 6 * time.Hour
+)
+
+// settleRun is a settlement in its own goroutine.
+type settleRun struct {
+	Settlement
+	cancel context.CancelFunc
+	after  atomic.Pointer[string]
+	ended  chan struct{}
+	// These may be read once ended is closed.
+	err     error
+	folded  bool
+	endedAt time.Time
+}
+
+// Settle brings days up to date, and waits for that until patience runs out. A large company needs longer than a
+// request may last. Its settlement is then parked: it goes on in the background, and answers the next request for the
+// same days, once.
+func (f *Folder) Settle(ctx context.Context, store SettleStore, s Settlement, patience time.Duration) Settled {
+	run := f.unpark(&s)
+	earlier := run != nil
+	if !earlier {
+		if run = f.startSettling(store, &s); run == nil { //nolint:contextcheck // it may outlive the request
+			return Settled{After: s.After}
+		}
+	}
+	timer := time.NewTimer(patience)
+	defer timer.Stop()
+	select {
+	case <-run.ended:
+		return Settled{Done: run.err == nil, Folded: run.folded, After: *run.after.Load(), Earlier: earlier}
+	case <-timer.C:
+		f.park(run)
+	case <-ctx.Done():
+		if earlier {
+			f.park(run)
+		} else {
+			run.cancel()
+		}
+	}
+	return Settled{After: *run.after.Load(), Earlier: earlier}
+}
+
+// startSettling returns nil on a node that is stopping, or that does no background work at present.
+func (f *Folder) startSettling(store SettleStore, s *Settlement) *settleRun {
+	w, level := f.workerOf(s.Home), f.deps.Level()
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	if f.closed || level >= region.NoBackground {
+		return nil
+	}
+	ctx, cancel := context.WithTimeout(f.running, longestSettlement)
+	run := &settleRun{Settlement: *s, cancel: cancel, ended: make(chan struct{})}
+	run.after.Store(&s.After)
+	work := settling{Settlement: *s, store: store, clock: f.deps.Clock, step: w.paced(), reached: func(e string) { run.after.Store(&e) }}
+	f.wg.Go(func() {
+		defer close(run.ended)
+		defer cancel()
+		run.err = safely(func() error { return work.run(ctx) })
+		run.folded, run.endedAt = work.folded, time.Now()
+		if run.err != nil && ctx.Err() == nil {
+			f.log.WarnContext(ctx, "days were not brought up to date for a total, an export or a closing", "company", s.Company, "error", run.err)
+		}
+	})
+	return run
+}
+
+// paced returns the step function of one settlement. A home's settlements take turns on one connection, and each rests
+// between its steps as the worker does, so that punches go first.
+func (w *worker) paced() func(context.Context, func() error) error {
+	var took time.Duration
+	return func(ctx context.Context, do func() error) error {
+		if w.rest(ctx, took); w.f.drains() {
+			return context.Canceled
+		}
+		select {
+		case w.settling <- struct{}{}:
+			defer func() { <-w.settling }()
+		case <-ctx.Done():
+			return ctx.Err()
+		}
+		began := time.Now()
+		err := do()
+		took = time.Since(began)
+		return err
+	}
+}
+
+// park keeps a run going if there is room. One that is cancelled keeps the days that it has written.
+func (f *Folder) park(run *settleRun) {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	own := func(r *settleRun) bool { return r.Company == run.Company }
+	full := func() bool {
+		others := slices.DeleteFunc(slices.Clone(f.parked), own)
+		return len(f.parked) >= maxParked || len(f.parked)-len(others) >= parkedPerCompany
+	}
+	if full() {
+		f.parked = slices.DeleteFunc(f.parked, func(r *settleRun) bool { return own(r) && r.over() })
+	}
+	if full() {
+		run.cancel()
+		return
+	}
+	f.parked = append(f.parked, run)
+}
+
+// unpark takes out the parked run of the same settlement, if there is one.
+func (f *Folder) unpark(s *Settlement) *settleRun {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	f.parked = slices.DeleteFunc(f.parked, func(r *settleRun) bool { return r.over() && (r.err != nil || time.Since(r.endedAt) > parkedFor) })
+	for i, r := range f.parked {
+		if r.Home == s.Home && r.Company == s.Company && r.From == s.From && r.To == s.To && r.Refold == s.Refold &&
+			r.After == s.After && r.Until == s.Until && slices.Equal(r.Only, s.Only) {
+			f.parked = slices.Delete(f.parked, i, i+1)
+			return r
+		}
+	}
+	return nil
+}
+
+func (r *settleRun) over() bool {
+	select {
+	case <-r.ended:
+		return true
+	default:
+		return false
+	}
+}
