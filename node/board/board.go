@@ -118,7 +118,7 @@ func (s *Source) Expected(at time.Time) bool {
 
 // Completeness says up to when dates are complete, and which sources hold them back.
 type Completeness struct {
-	// Until is the time up to which every source has reported, at most the end of the dates. It is zero without a source.
+	// Until is the time up to which every source has reported, at most the end of the dates. Without a source it is the present.
 	Until time.Time
 	// Complete says that nothing of the dates is outstanding: they are over, and every source has reported since.
 	Complete bool

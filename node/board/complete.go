@@ -9,7 +9,8 @@ import (
 )
 
 // Complete says up to when the dates until end are complete at now. A source may be silent for as long as silentAfter
-// before it counts as outstanding, because terminals report every few minutes.
+// before it counts as outstanding, because terminals report every few minutes. Phones are no sources, so a company
+// without terminals has nothing to wait for but the clock.
 func Complete(sources []Source, end, now time.Time, silentAfter time.Duration) Completeness {
 	var c Completeness
 	need := earlier(now.Add(-silentAfter), end)
@@ -29,6 +30,10 @@ func Complete(sources []Source, end, now time.Time, silentAfter time.Duration) C
 		} else if c.Apart.IsZero() || until.Before(c.Apart) {
 			c.Apart = until
 		}
+	}
+	if !slices.ContainsFunc(sources, func(s Source) bool { return s.Expected(now) }) {
+		c.Until = earlier(now.Truncate(time.Minute), end) // whole minutes, so that a response keeps its ETag meanwhile
+		c.Apart = c.Until
 	}
 	c.Complete = !c.Until.IsZero() && !c.Until.Before(end)
 	slices.SortFunc(c.Outstanding, func(a, b Source) int {

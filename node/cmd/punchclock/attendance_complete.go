@@ -57,8 +57,6 @@ func (c *completeCommand) Run(ctx context.Context, out io.Writer) error {
 func printComplete(out io.Writer, date attendance.Date, loc *time.Location, c board.Completeness) error {
 	show := func(t time.Time) string { return t.In(loc).Format(time.RFC3339) }
 	switch {
-	case c.Until.IsZero():
-		fmt.Fprintf(out, "%s: no source has reported yet, or none for 62 days, so nothing is known to be complete\n", date)
 	case c.Complete:
 		fmt.Fprintf(out, "%s: complete\n", date)
 	case len(c.Outstanding) == 0:
