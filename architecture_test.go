@@ -22,7 +22,7 @@ const module = "github.com/punchclock/punchclock"
 // import, besides allMay. "x/..." is x and all packages below it.
 var mayImport = map[string][]string{
 	"node":                {"node/internal/leavers", "node/feed", "node/zone", "node/certs", "node/config", "node/console", "node/punch", "node/httpapi", "node/web", "node/adminapi", "node/admission", "node/auth", "node/dispatch", "node/batcher", "node/health", "node/listener", "node/controls", "node/peer/...", "node/crdb", "node/rehome", "region/...", "node/sources", "node/timesheet"},
-	"node/cmd/punchclock": {"node/internal/nearmatch", "node/internal/printable", "node/internal/bearer", "node/internal/renamed", "node/web", "node/enrol", "node/feed", "node", "node/backup", "node/adminapi", "node/auth", "node/canary", "node/certs", "node/client", "node/companies", "node/config", "node/console", "node/crdb", "node/forecast", "node/gateway", "node/keyrotation", "node/punch", "node/roster", "node/rehome", "node/terminal", "node/zone", "region/...", "node/attendance", "node/board", "node/timesheet"},
+	"node/cmd/punchclock": {"node/internal/undo", "node/internal/nearmatch", "node/internal/printable", "node/internal/bearer", "node/internal/renamed", "node/web", "node/enrol", "node/feed", "node", "node/backup", "node/adminapi", "node/auth", "node/canary", "node/certs", "node/client", "node/companies", "node/config", "node/console", "node/crdb", "node/forecast", "node/gateway", "node/keyrotation", "node/punch", "node/roster", "node/rehome", "node/terminal", "node/zone", "region/...", "node/attendance", "node/board", "node/timesheet"},
 
 	// The domain and the settings are leaves.
 	"node/punch":  {},
@@ -61,6 +61,7 @@ var mayImport = map[string][]string{
 	"node/internal/leavers":    {"node/auth", "node/punch"},
 	"node/internal/nearmatch":  {},
 	"node/internal/printable":  {},
+	"node/internal/undo":       {"node/attendance", "node/client", "node/punch", "node/terminal", "node/timesheet"},
 
 	// Tools of the operator.
 	"node/rehome":      {"node/punch", "region"},
@@ -124,7 +125,7 @@ var allMay = []string{"tracing"}
 // Tests always may import their package and node/lab/longtest.
 var testsMayImport = map[string][]string{
 	"node":                {"node/internal/leavers", "node/...", "region/...", "tracing/monitoring"},
-	"node/cmd/punchclock": {"node/client/clienttest", "node/lab/cluster"},
+	"node/cmd/punchclock": {"node/internal/undo", "node/client/clienttest", "node/lab/cluster"},
 	"tracing":             {"node/lab/traceview"},
 	"tracing/monitoring":  {"node/lab/cluster", "node/lab/traceview"},
 	"node/httpapi":        {"node/client"},

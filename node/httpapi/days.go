@@ -162,7 +162,12 @@ func (a *API) me(c *call) (reply, error) {
 		wireDays
 		Totals   wireTotals        `json:"totals"`
 		Requests []timesheet.Entry `json:"requests"`
-	}{newWireDays(&co, &s, &people[0]), newWireTotals(&co, &people[0], &s), []timesheet.Entry{}}
+
+		Latest []attendance.Stamp `json:"latest_punches,omitzero"`
+	}{newWireDays(&co, &s, &people[0]), newWireTotals(&co, &people[0], &s), []timesheet.Entry{}, nil}
+	if body.Latest, err = a.latestPunches(c, a.look(p)); err != nil {
+		return reply{}, err
+	}
 	if a.deps.Timesheet != nil {
 		q := timesheet.CorrectionQuery{Employee: c.caller.Employee, From: s.From, To: s.To, Limit: maxCorrections}
 		err = a.deps.Homes.AtHome(c.ctx, c.caller.Company, func(home string) error {

@@ -1861,6 +1861,19 @@ components:
           required: [totals, requests]
           properties:
             totals: {$ref: "#/components/schemas/Totals"}
+            latest_punches:
+              type: array
+              description: |
+                The employee's last punches of the past 7 days, oldest first, whatever the span. They include punches by
+                badge and punches that no day shows yet. Corrections are not applied.
+              maxItems: 20
+              items:
+                type: object
+                required: [id, kind, at]
+                properties:
+                  id: {$ref: "#/components/schemas/PunchID"}
+                  kind: {$ref: "#/components/schemas/Kind"}
+                  at: {type: string, format: date-time}
             requests:
               type: array
               description: The corrections of the employee in the span, with the requests and their decisions.
