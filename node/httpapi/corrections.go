@@ -252,32 +252,3 @@ func (a *API) corrections(c *call) (reply, error) {
 	}
 	return c.answerDerived(body, 0)
 }
-
-// history answers GET /v1/employees/{employee}/days/{date}/history.
-func (a *API) history(c *call) (reply, error) {
-	employee, err := a.authorizeRead(c)
-	if err != nil {
-		return reply{}, err
-	}
-	date, err := attendance.ParseDate(c.r.PathValue("date"))
-	if err != nil {
-		return reply{}, punch.InvalidField("date", "%s", err)
-	}
-	body := struct {
-		Employee string          `json:"employee"`
-		Date     attendance.Date `json:"date"`
-		Changes  []wireChange    `json:"changes"`
-	}{employee, date, []wireChange{}}
-	err = a.deps.Homes.AtHome(c.ctx, c.caller.Company, func(home string) error {
-		list, err := a.deps.Timesheet.DayHistory(c.ctx, region.Name(home), c.caller.Company, employee, date)
-		body.Changes = body.Changes[:0]
-		for i := range list {
-			body.Changes = append(body.Changes, newWireChange(&list[i]))
-		}
-		return err
-	})
-	if err != nil {
-		return reply{}, err
-	}
-	return c.answerDerived(body, 0)
-}

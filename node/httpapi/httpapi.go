@@ -124,6 +124,8 @@ type Deps struct {
 const (
 	// readDeadline bounds a read. A person does not wait longer for a list.
 	readDeadline = 5 * time.Second
+	// closingDeadline bounds the closing of a period, which first folds its days. It is within the server's write timeout.
+	closingDeadline = 30 * time.Second
 	// maxReads bounds the reads that wait for the few database connections of reads. More of them could not be answered
 	// within readDeadline.
 	maxReads = 256
@@ -155,6 +157,7 @@ type API struct {
 	exporting  chan struct{}     // holds one value per export under way
 	rostering  chan struct{}     // holds one value per change of a roster under way
 	hashing    chan struct{}     // holds one value per PIN under way
+	shares     shares            // of exports, long polls and event streams
 	wrongPINs  guesses
 	inFlight   atomic.Int64 // punches
 	memory     memory       // of punches and batches
