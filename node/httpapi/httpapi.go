@@ -86,6 +86,8 @@ type Deps struct {
 	Timesheet Timesheet
 	// Corrected is told of each correction and decision that is stored, so that its days are soon right.
 	Corrected func(home region.Name, company string, e *timesheet.Entry)
+	// Settle brings days up to date before they are totalled, exported or closed. With nil they are read as stored.
+	Settle func(ctx context.Context, s timesheet.Settlement, patience time.Duration) timesheet.Settled
 	// Roster says who works when. With nil, its routes answer unavailable.
 	Roster Roster
 	// Sessions are those of devices that sign in by a code. With nil, none can.
