@@ -16,16 +16,17 @@ import (
 type connections struct {
 	limit int           // most connections; 0 for no limit
 	admit func() bool   // whether a new connection may enter now; nil for always
-	last  time.Duration // lastCall; a test on a busy machine needs more
+	last  time.Duration // lastCall, also the grace period of an eviction; a test on a busy machine needs more
 	door  *Door         // nil: net/http reads every request
 
 	mu   sync.Mutex // guards the fields below
 	open int
-	// order has the HTTP/1 connections: the idle ones, longest idle first, then divider, then the active ones.
+	// order has the connections: the idle ones, longest idle first, then divider, then the active ones.
 	// With one list a change of state allocates nothing, and each refusal has two such changes.
 	order   *list.List // of net.Conn
 	divider *list.Element
 	places  map[net.Conn]*list.Element
+	http2   map[net.Conn]multiplexed
 	gone    chan struct{} // closed when none is idle or active; nil before lastCall
 	closed  bool
 	shed    uint64 // connections that were refused or ended to make room
@@ -35,11 +36,11 @@ func newConnections(limit int, admit func() bool) *connections {
 	order := list.New()
 	return &connections{
 		limit: limit, admit: admit, last: lastCall, order: order, divider: order.PushBack(nil), places: make(map[net.Conn]*list.Element),
+		http2: make(map[net.Conn]multiplexed),
 	}
 }
 
-// follow is the server's ConnState. Idle connections of HTTP/2 are left out: that protocol tells its clients itself which
-// requests were not taken.
+// follow is the server's ConnState.
 func (c *connections) follow(conn net.Conn, state http.ConnState) {
 	if d, ok := conn.(*doorway); ok {
 		d.follow(state)
@@ -55,6 +56,7 @@ func (c *connections) touch(conn net.Conn, state http.ConnState) {
 		c.place(conn, state)
 	case http.StateHijacked, http.StateClosed:
 		c.forget(conn)
+		delete(c.http2, conn)
 		c.open--
 	}
 	if c.gone != nil && len(c.places) == 0 {
@@ -66,7 +68,10 @@ func (c *connections) touch(conn net.Conn, state http.ConnState) {
 // place makes a connection the latest of its state. The lock is held.
 func (c *connections) place(conn net.Conn, state http.ConnState) {
 	if isHTTP2(conn) {
-		return
+		c.followHTTP2(conn, state)
+		if c.closed {
+			return
+		}
 	}
 	place := c.places[conn]
 	if place == nil {
@@ -114,13 +119,11 @@ func (c *connections) takes() bool {
 		return true
 	}
 	c.shed++
-	for longest := range c.idle {
-		c.open++
-		c.forget(longest)
-		_ = endReads(longest, time.Unix(1, 0)) // the server closes it; it fails for a connection that is closed already
-		return true
+	if !c.evict() {
+		return false
 	}
-	return false
+	c.open++
+	return true
 }
 
 func (c *connections) countShed(n uint64) {
@@ -154,6 +157,9 @@ func (c *connections) closing() bool {
 func (c *connections) lastCall(ctx context.Context, listener net.Listener) {
 	c.mu.Lock()
 	c.closed = true
+	for conn := range c.http2 { // Shutdown sends GOAWAY, which tells these clients which requests were not taken
+		c.forget(conn)
+	}
 	end := time.Now().Add(c.last)
 	for conn := range c.idle {
 		_ = endReads(conn, end) // it fails for a connection that is closed already
