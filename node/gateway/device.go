@@ -46,6 +46,8 @@ type device struct {
 	heard  time.Time  // the latest request
 	offset string     // the option TimeZone that the terminal has read
 	asked  time.Time  // when the terminal was told to read its options again
+
+	accessControl bool // the terminal speaks the access-control protocol
 }
 
 func newDevice(cfg *Config, serial string, t Terminal, deps Deps) (*device, error) {
@@ -182,12 +184,6 @@ func (v voice) Contact(ctx context.Context, source string) error {
 	return v.Sender.Contact(ctx, source)
 }
 
-func (d *device) hear() {
-	d.mu.Lock()
-	defer d.mu.Unlock()
-	d.heard = d.deps.Clock()
-}
-
 // options are the answer to the handshake. It asks for punches alone, at once, and in clear text.
 func (d *device) options() [][2]string {
 	offset := d.timeZone()
@@ -210,10 +206,23 @@ func (d *device) options() [][2]string {
 func (d *device) timeZone() string {
 	_, seconds := d.deps.Clock().In(d.format.Zone).Zone()
 	const hour, mostHours = 3600, 12
-	if seconds%hour == 0 && seconds <= mostHours*hour && seconds >= -mostHours*hour {
+	if seconds%hour == 0 && seconds < mostHours*hour && seconds > -mostHours*hour {
 		return strconv.Itoa(seconds / hour)
 	}
 	return strconv.Itoa(seconds / 60)
+}
+
+// localTime is the response to cdata?type=time.
+func (d *device) localTime() string {
+	return "Time=" + d.deps.Clock().In(d.format.Zone).Format("2006-01-02T15:04:05-07:00")
+}
+
+// packedTime is the response to rtdata?type=time: UTC as seconds since 2000, counting 31 days for every month.
+func (d *device) packedTime() string {
+	now := d.deps.Clock().UTC()
+	days := ((now.Year()-2000)*12+int(now.Month())-1)*31 + now.Day() - 1
+	seconds := ((days*24+now.Hour())*60+now.Minute())*60 + now.Second()
+	return fmt.Sprintf("DateTime=%d,ServerTZ=%s", seconds, now.In(d.format.Zone).Format("-0700"))
 }
 
 // outdated reports whether the terminal must read its options again, because clocks have changed since or the gateway

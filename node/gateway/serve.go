@@ -37,11 +37,11 @@ func (g *Gateway) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		http.Error(w, "unknown terminal", http.StatusForbidden) // the log has the reason: a stranger must not learn serial numbers
 		return
 	}
-	d.hear()
 	action := ""
 	if len(path) > 0 {
 		action, _, _ = strings.Cut(strings.ToLower(path[len(path)-1]), ".") // cdata.aspx
 	}
+	d.hear(r.Context(), r.Method, action, query)
 	w.Header().Set("Content-Type", "text/plain")
 	answer := "OK"
 	switch action {
@@ -55,6 +55,12 @@ func (g *Gateway) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		if d.outdated() {
 			answer = "C:1:CHECK" // the only command: read the options again
 		}
+	case "rtdata":
+		if query["type"] != "time" {
+			http.NotFound(w, r)
+			return
+		}
+		answer = d.packedTime()
 	case "ping", "devicecmd", "fdata":
 	default:
 		http.NotFound(w, r)
@@ -63,9 +69,12 @@ func (g *Gateway) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	_, _ = io.WriteString(w, answer) // a terminal without an answer repeats its request
 }
 
-// cdata answers a handshake or an upload.
+// cdata answers a handshake, a request for the time or an upload.
 func (d *device) cdata(w http.ResponseWriter, r *http.Request, query map[string]string) (string, error) {
 	if r.Method == http.MethodGet && query["table"] == "" && query["data"] == "" {
+		if query["type"] == "time" {
+			return d.localTime(), nil
+		}
 		var b strings.Builder
 		fmt.Fprintf(&b, "GET OPTION FROM: %s\n", d.serial)
 		own := maps.Clone(d.settings.Options)
@@ -81,10 +90,10 @@ func (d *device) cdata(w http.ResponseWriter, r *http.Request, query map[string]
 		}
 		return b.String(), nil
 	}
-	switch table := tableOf(query); table {
-	case "ATTLOG":
-	case "RTLOG", "TABLEDATA": // they have punches, which must not be dropped
-		return "", fmt.Errorf("the terminal has firmware for access control, which sends table %s; it needs the attendance firmware", table)
+	switch table := tableOf(query); {
+	case table == "ATTLOG":
+	case accessControlTable(table): // its punches must not be dropped
+		return "", fmt.Errorf("table %s belongs to the access-control protocol", table)
 	default:
 		// Users, fingerprints, photos and the terminal's own log are not for us. Without an acknowledgement they would block
 		// the punches behind them.

@@ -52,6 +52,9 @@ func (g *Gateway) status(ctx context.Context) status {
 		d := g.devices[serial]
 		d.mu.Lock()
 		one := terminalStatus{Serial: serial, LastContact: d.heard}
+		if d.accessControl {
+			one.Error = errAccessControl.Error()
+		}
 		d.mu.Unlock()
 		aside, err := d.box.Aside(ctx)
 		one.Aside = len(aside)
@@ -77,7 +80,7 @@ func (g *Gateway) observe() error {
 		metric.WithDescription("Events of terminals without a receipt, by state: waiting, quarantined after a final refusal, or aside without a punch."))
 	errs[1] = err
 	terminals, err := meter.Int64ObservableGauge("punchclock.gateway.terminals", metric.WithUnit("{terminal}"),
-		metric.WithDescription("Terminals in the settings, by state: connected, silent for 2 minutes, or failed because their folder cannot be read."))
+		metric.WithDescription("Terminals in the settings, by state: connected, silent for 2 minutes, or failed because of access-control mode or an unreadable folder."))
 	errs[2] = err
 	_, errs[3] = meter.RegisterCallback(func(ctx context.Context, o metric.Observer) error {
 		s := g.status(ctx)

@@ -1,0 +1,37 @@
+package gateway
+
+import (
+	"context"
+	"errors"
+	"net/http"
+	"strings"
+	"time"
+)
+
+var errAccessControl = errors.New("the terminal is in access-control mode and delivers no punches; " +
+	"set its device type to T&A PUSH, or have attendance firmware installed")
+
+// accessControlTable reports whether a table belongs to the access-control protocol and may hold punches.
+func accessControlTable(table string) bool {
+	return table == "RTLOG" || table == "TABLEDATA" || table == "TRANSACTION"
+}
+
+// hear counts a request as contact, unless the terminal is in access-control mode: it then keeps its punches, and contact
+// would make its employees absent. Polls look the same in both modes, so the mode holds until a request proves the other.
+func (d *device) hear(ctx context.Context, method, action string, query map[string]string) {
+	kind, table := strings.ToLower(query["devicetype"]), ""
+	if action == "cdata" && (method == http.MethodPost || query["data"] != "") {
+		table = tableOf(query)
+	}
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	switch {
+	case kind == "acc" || action == "registry" || accessControlTable(table):
+		if !d.accessControl {
+			d.log.ErrorContext(ctx, "a terminal speaks the wrong protocol", "error", errAccessControl)
+		}
+		d.accessControl, d.heard = true, time.Time{}
+	case !d.accessControl || kind == "att" || table == "ATTLOG":
+		d.accessControl, d.heard = false, d.deps.Clock()
+	}
+}
