@@ -135,9 +135,10 @@ func (c *Command) run(ctx context.Context, out io.Writer) error {
 	}
 	if !c.ResendSince.IsZero() && boxErr == nil {
 		again, failure := c.resend(ctx, box)
-		if failure != nil {
+		if failure != nil && !errors.Is(failure, ErrNotResent) {
 			return errors.Join(err, failure)
 		}
+		err = moreUrgent(err, failure)
 		c.Flush = c.Flush || again > 0
 	}
 	if c.Flush && boxErr == nil {
@@ -260,12 +261,16 @@ func (c *Command) flush(ctx context.Context, box *Outbox, sender *Client, out io
 // resend puts punches back into the outbox. The flush prints what becomes of each.
 func (c *Command) resend(ctx context.Context, box *Outbox) (int, error) {
 	again, unreadable, err := box.Resend(ctx, c.ResendSince)
-	if err != nil {
+	if err != nil && !errors.Is(err, ErrNotResent) {
 		return again, fmt.Errorf("--resend-since: %d punches are in the outbox again; run the same command again for the others: %w", again, err)
 	}
 	c.log().InfoContext(ctx, "punches are sent again", "punches", again, "recorded_since", c.ResendSince)
 	if unreadable > 0 {
 		c.log().WarnContext(ctx, "some lines of receipts.jsonl are damaged; their punches are not sent again", "lines", unreadable)
+	}
+	if err != nil {
+		return again, &ExitError{Status: ExitRefused, Err: fmt.Errorf(
+			"--resend-since: %w; look at --quarantine, remove each with --discard, and run the same command again", err)}
 	}
 	return again, nil
 }

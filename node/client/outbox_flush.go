@@ -81,7 +81,7 @@ func (o *Outbox) Flush(ctx context.Context, s Sender) (Flushed, error) {
 	}
 	f := &flush{outbox: o, sender: s}
 	f.Kept, f.left = len(in.waiting), in.waiting
-	if f.RetryAfter = o.slot.wait(time.Now()); f.RetryAfter > 0 {
+	if f.RetryAfter = o.slot.take(time.Now()); f.RetryAfter > 0 {
 		return f.Flushed, nil
 	}
 	workers := make(chan struct{}, o.cfg.Concurrency)

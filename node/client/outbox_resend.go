@@ -14,6 +14,9 @@ import (
 	"github.com/punchclock/punchclock/node/punch"
 )
 
+// ErrNotResent means that Resend has put back every punch except those that the error names.
+var ErrNotResent = errors.New("some punches were not put back")
+
 // Resend puts punches back into the outbox that the service recorded at a moment or later. The next flush sends them
 // again, with their ids. A punch that the service still has gets its receipt. So a service that was restored from a
 // backup gets the missing punches, and none twice.
@@ -21,6 +24,9 @@ import (
 // Resend reads the log of receipts, so OutboxConfig.Receipts must have been set. It returns how many punches it put
 // back, and how many lines of the log it could not read. The outbox takes them beyond its bounds: they must all be safe
 // before the first new receipt replaces old ones in the log.
+//
+// A punch whose id is in quarantine, or belongs to another waiting punch, is left out. Resend puts all others back and then
+// returns ErrNotResent with the ids.
 func (o *Outbox) Resend(ctx context.Context, since time.Time) (punches, unreadable int, err error) {
 	var found []Request
 	err = o.locked(ctx, func() (err error) {
@@ -31,6 +37,7 @@ func (o *Outbox) Resend(ctx context.Context, since time.Time) (punches, unreadab
 		return 0, unreadable, err
 	}
 	unbounded := func(*inventory, int64) error { return nil }
+	var left []error
 	for rest := found; len(rest) > 0; {
 		some := rest[:min(len(rest), resendChunk)]
 		refused, err := o.putAll(ctx, some, math.MaxInt, unbounded)
@@ -39,10 +46,15 @@ func (o *Outbox) Resend(ctx context.Context, since time.Time) (punches, unreadab
 		}
 		for i, err := range refused {
 			if err != nil {
-				return punches, unreadable, fmt.Errorf("punch %s: %w", some[i].ID, err)
+				left = append(left, fmt.Errorf("punch %s: %w", some[i].ID, err))
+			} else {
+				punches++
 			}
 		}
-		punches, rest = punches+len(some), rest[len(some):]
+		rest = rest[len(some):]
+	}
+	if len(left) > 0 {
+		return punches, unreadable, fmt.Errorf("%w: %w", ErrNotResent, errors.Join(left...))
 	}
 	return punches, unreadable, nil
 }

@@ -60,3 +60,33 @@ func TestResendPutsBackWhatWasRecordedSince(t *testing.T) {
 		t.Errorf("the backup has the first punch, and it waits: %v", err)
 	}
 }
+
+func TestResendGoesOnAfterAQuarantinedPunch(t *testing.T) {
+	o := mustOutbox(t, OutboxConfig{Receipts: true})
+	sent, receipts := make([]Request, resendChunk+5), make([]Receipt, resendChunk+5)
+	for i := range sent {
+		r := request()
+		sent[i], receipts[i].Receipt = r, punch.Receipt{
+			ID: r.ID, Employee: r.Employee, Kind: r.Kind, PunchedAt: r.ID.Time(), RecordedAt: recordedAt, HomeRegion: "x",
+		}
+	}
+	if err := o.removeRecorded(sent, receipts); err != nil {
+		t.Fatal(err)
+	}
+	other := sent[3]
+	other.At = other.ID.Time().Add(-time.Hour)
+	mustPut(t, o, other)
+	if err := o.apply(t.Context(), []Request{other}, []Outcome{{Err: &Error{Status: 409, Code: punch.Conflict, Final: true}}}); err != nil {
+		t.Fatal(err)
+	}
+	n, _, err := o.Resend(t.Context(), recordedAt)
+	if waiting, _, _ := o.Len(t.Context()); n != len(sent)-1 || waiting != n || !errors.Is(err, ErrOtherPunch) {
+		t.Fatalf("%d put back, %d waiting, %v; want all but one of %d, and its error", n, waiting, err, len(sent))
+	}
+	if _, err := o.Discard(t.Context(), other.ID); err != nil {
+		t.Fatal(err)
+	}
+	if n, _, err := o.Resend(t.Context(), recordedAt); n != len(sent) || err != nil {
+		t.Errorf("after the discard: %d put back, %v; want %d", n, err, len(sent))
+	}
+}

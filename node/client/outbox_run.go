@@ -73,7 +73,8 @@ type uploadSlot struct {
 	until time.Time  // on the monotonic clock: a person may set the other one
 }
 
-// hear looks at the answers of the service. The newest one counts.
+// hear looks at the answers of the service. The earliest time counts until a flush has used it, even once it has
+// passed. Otherwise the live punches at a busy gate would postpone the upload for ever.
 func (u *uploadSlot) hear(now time.Time, outcomes ...Outcome) {
 	for _, o := range outcomes {
 		after := o.Receipt.UploadAfter
@@ -82,11 +83,24 @@ func (u *uploadSlot) hear(now time.Time, outcomes ...Outcome) {
 		}
 		if after > 0 {
 			u.mu.Lock()
-			u.until = now.Add(after)
+			if until := now.Add(after); u.until.IsZero() || until.Before(u.until) {
+				u.until = until
+			}
 			u.mu.Unlock()
 			return // an answer to a batch says it once
 		}
 	}
+}
+
+// take is wait at the start of a flush. It uses up a slot that has come, so that the next response can name another.
+func (u *uploadSlot) take(now time.Time) time.Duration {
+	u.mu.Lock()
+	defer u.mu.Unlock()
+	if u.until.After(now) {
+		return u.until.Sub(now)
+	}
+	u.until = time.Time{}
+	return 0
 }
 
 // wait returns the time until the upload, or 0.
