@@ -23,7 +23,8 @@ const (
 			AND p.day BETWEEN $3 AND $4 ORDER BY p.day DESC LIMIT 1)`
 	// punchesOfSQL reads the punches of some ids on the same days, each by its key. With a list of days in the condition,
 	// PostgreSQL would read all punches of the company for each id while it has no statistics.
-	punchesOfSQL = `SELECT p.company_id, p.employee_id, p.punch_id, p.kind, p.punched_at, p.source, p.review, p.recorded_at
+	punchesOfSQL = `SELECT p.company_id, p.employee_id, p.punch_id, p.kind, p.punched_at, p.source, p.review, p.recorded_at,
+    p.received_at, coalesce(p.sender_role, ''), coalesce(p.sender_subject, '')
 ` + spansSQL + ` CROSS JOIN unnest($4::date[]) AS d (day)
 JOIN punches AS p
     ON p.crdb_region = $1::text::crdb_internal_region AND p.company_id = u.company_id AND p.day = d.day
@@ -105,7 +106,10 @@ func (l *sheetLoader) queuePunchesOf(
 		p          attendance.Punch
 		recordedAt time.Time
 	)
-	targets := []any{&k.company, &k.employee, &punchID, &kind, &p.At, &source, &p.Review, &recordedAt}
+	targets := []any{
+		&k.company, &k.employee, &punchID, &kind, &p.At, &source, &p.Review, &recordedAt,
+		&p.ReceivedAt, &p.SenderRole, &p.SenderSubject,
+	}
 	l.queue(b, punchesOfSQL, []any{g.company, g.id, g.days}, targets, func() error {
 		if l.erased.has(k, p.At) {
 			return nil

@@ -24,13 +24,14 @@ type scannedPunch struct {
 	Zone, EntryRegion, TraceID        *string
 	UTCOffset                         *int32
 	Late, Review                      *bool
+	Sender                            punch.Sender
 }
 
-// targets are the columns home_region … trace_id in the order of the statements.
+// targets are the columns home_region … sender_subject in the order of the statements.
 func (s *scannedPunch) targets() []any {
 	return []any{
 		&s.Home, &s.Kind, &s.PunchedAt, &s.ReceivedAt, &s.RecordedAt, &s.Zone, &s.UTCOffset,
-		&s.EntryRegion, &s.Late, &s.Review, &s.TraceID,
+		&s.EntryRegion, &s.Late, &s.Review, &s.TraceID, &s.Sender.Role, &s.Sender.Subject,
 	}
 }
 
@@ -38,7 +39,7 @@ func (s *scannedPunch) stored(key punch.Key) *punch.Stored {
 	stored := &punch.Stored{Receipt: punch.Receipt{
 		Company: key.Company, Employee: key.Employee, ID: key.ID, Kind: punch.Kind(*s.Kind),
 		PunchedAt: s.PunchedAt.UTC(), ReceivedAt: s.ReceivedAt.UTC(), RecordedAt: s.RecordedAt.UTC(),
-		Zone: *s.Zone, UTCOffset: *s.UTCOffset, HomeRegion: *s.Home, EntryRegion: *s.EntryRegion,
+		Zone: *s.Zone, UTCOffset: *s.UTCOffset, HomeRegion: *s.Home, EntryRegion: *s.EntryRegion, Sender: s.Sender,
 		Late: *s.Late, NeedsReview: *s.Review, Review: *s.Review, //nolint:staticcheck // programs still read Review
 	}}
 	if s.TraceID != nil {

@@ -94,6 +94,7 @@ func insertArgs(home string, rows []*row) []any {
 		offset                               = make([]int32, n)
 		late, review                         = make([]bool, n), make([]bool, n)
 		fingerprint                          = make([][]byte, n)
+		senderRole, senderSubject            = make([]*string, n), make([]*string, n)
 	)
 	for i, r := range rows {
 		p := r.punch
@@ -106,11 +107,12 @@ func insertArgs(home string, rows []*row) []any {
 		id[i], epoch[i], offset[i], late[i], review[i] = p.ID, p.Epoch, p.UTCOffset, p.Late, p.NeedsReview
 		digest := p.Fingerprint()
 		fingerprint[i] = digest[:]
+		senderRole[i], senderSubject[i] = optional(p.Sender.Role), optional(p.Sender.Subject)
 	}
 	return []any{
 		home, company, day, employee, id, epoch,
 		kind, deviceAt, punchedAt, receivedAt, zone, offset,
-		entry, source, note, late, review, traceID, fingerprint,
+		entry, source, note, late, review, traceID, fingerprint, senderRole, senderSubject,
 	}
 }
 

@@ -26,6 +26,8 @@ type Row struct {
 	Late, Review      bool
 	TraceID           string
 	UTCOffset         int
+	// SenderRole and SenderSubject are empty if an older release stored the punch.
+	SenderRole, SenderSubject string
 }
 
 // FindRows returns the rows of a punch, in every company when company is empty. Usually there is one. While a company
@@ -34,7 +36,8 @@ func (db *DB) FindRows(ctx context.Context, company string, id punch.ID) (rows [
 	err = db.background(ctx, func(ctx context.Context, pool *pool) error {
 		found, err := pool.Query(ctx, `SELECT c.company_id, p.employee_id, p.crdb_region::text, c.home_region::text,
 				coalesce(c.moving_from::text, ''), p.kind, p.punched_at, p.received_at, p.recorded_at, p.entry_region,
-				coalesce(p.source, ''), coalesce(p.note, ''), p.late, p.review, coalesce(p.trace_id, ''), p.utc_offset
+				coalesce(p.source, ''), coalesce(p.note, ''), p.late, p.review, coalesce(p.trace_id, ''), p.utc_offset,
+				coalesce(p.sender_role, ''), coalesce(p.sender_subject, '')
 			FROM companies AS c JOIN punches AS p ON p.company_id = c.company_id AND p.crdb_region IN (c.home_region, c.moving_from)
 			WHERE ($1 = '' OR c.company_id = $1) AND p.day = $2 AND p.punch_id = $3 ORDER BY p.recorded_at`, company, id.Day(), [16]byte(id))
 		if err != nil {

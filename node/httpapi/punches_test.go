@@ -30,7 +30,7 @@ func TestReceiptOfANewPunchAndOfItsReplay(t *testing.T) {
 		ID: id, Company: "acme", Employee: "e-1", Kind: "break_start",
 		PunchedAt: "2026-03-01T07:59:30.125678Z", ReceivedAt: "2026-03-01T08:00:00.123456Z", RecordedAt: "2026-03-01T08:00:00.129456Z",
 		Zone: "Europe/Berlin", UTCOffset: "+01:00", HomeRegion: "eu-west", EntryRegion: "us-east",
-		Marks: []string{}, TraceID: receipt.TraceID,
+		Marks: []string{}, TraceID: receipt.TraceID, Sender: punch.Sender{Role: "kiosk", Subject: "gate"},
 	}
 	if got.status != http.StatusCreated || !reflect.DeepEqual(receipt, want) {
 		t.Errorf("answer is %d %+v\nwant 201 %+v", got.status, receipt, want)

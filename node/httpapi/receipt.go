@@ -26,6 +26,10 @@ func appendReceipt(b []byte, r *punch.Receipt) []byte {
 	b = appendText(append(b, `,"home_region":`...), r.HomeRegion)
 	b = appendText(append(b, `,"entry_region":`...), r.EntryRegion)
 	b = appendMarks(append(b, `,"marks":`...), r)
+	if r.Sender.Role != "" {
+		b = appendText(append(b, `,"sender":{"role":`...), r.Sender.Role)
+		b = append(appendText(append(b, `,"subject":`...), r.Sender.Subject), '}')
+	}
 	if r.TraceID != "" {
 		b = appendText(append(b, `,"trace_id":`...), r.TraceID)
 	}

@@ -301,6 +301,8 @@ type wireReceipt struct {
 	Marks       []string `json:"marks"`
 	TraceID     string   `json:"trace_id"`
 	Replayed    bool     `json:"replayed"`
+
+	Sender punch.Sender `json:"sender"`
 }
 
 func (r response) problem(tb testing.TB) wireProblem {

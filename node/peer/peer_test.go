@@ -54,6 +54,7 @@ func anItem(ctx context.Context, employee string) punch.Item {
 	p := punch.Stamped(punch.Request{
 		Company: "acme", Employee: employee, ID: punch.NewID(), Kind: punch.BreakEnd, Source: "gate-1", Note: "✓",
 	}, time.Now(), "us-east", "0123456789abcdef0123456789abcdef")
+	p.Sender = punch.Sender{Role: "kiosk", Subject: "gate-1"}
 	p.Route = punch.Route{HomeRegion: "eu-west", Epoch: 7, Zone: "Europe/Berlin", UTCOffset: 3600}
 	return punch.Item{Ctx: ctx, Punch: p}
 }
@@ -61,6 +62,7 @@ func anItem(ctx context.Context, employee string) punch.Item {
 func TestEachItemHasItsOwnResult(t *testing.T) {
 	recordedAt := punch.Microseconds(time.Now())
 	original := punch.Stamp{ReceivedAt: recordedAt.Add(-time.Hour), EntryRegion: "ap-south", TraceID: "first", Late: true}
+	original.Sender = punch.Sender{Role: "employee", Subject: "anna"}
 	addr := mustServe(t, homeFunc(func(items []punch.Item) []punch.Outcome {
 		out := make([]punch.Outcome, len(items))
 		for i := range items {
@@ -121,7 +123,7 @@ func TestAFieldOfANewerReleaseIsNotDropped(t *testing.T) {
 		recorded += len(items)
 		return make([]punch.Outcome, len(items))
 	})}
-	for field, known := range map[protowire.Number]bool{21: false, 99: false, firstHint: true} {
+	for field, known := range map[protowire.Number]bool{23: false, 99: false, firstHint: true} {
 		item := anItem(t.Context(), "anna")
 		w := toWire(&item, time.Now(), time.Now().Add(time.Second))
 		w.ProtoReflect().SetUnknown(protowire.AppendString(protowire.AppendTag(nil, field, protowire.BytesType), "new"))
@@ -257,6 +259,7 @@ func TestItemsSurviveTheWire(t *testing.T) {
 			Stamp: punch.Stamp{
 				ReceivedAt:  time.UnixMicro(rapid.Int64Range(1, 4e15).Draw(t, "received")).UTC(),
 				EntryRegion: name.Draw(t, "entry"), TraceID: name.Draw(t, "trace"), Late: rapid.Bool().Draw(t, "late"),
+				Sender: punch.Sender{Role: name.Draw(t, "role"), Subject: name.Draw(t, "subject")},
 			},
 			Route: punch.Route{
 				HomeRegion: name.Draw(t, "home"), Epoch: rapid.Int64Min(1).Draw(t, "epoch"), Zone: "UTC",

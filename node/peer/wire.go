@@ -17,7 +17,7 @@ func toWire(it *punch.Item, now, callEnds time.Time) *peerpb.Item {
 		Company: it.Company, Employee: it.Employee, Id: it.ID[:], Kind: string(it.Kind), Source: it.Source, Note: it.Note,
 		ReceivedAt: it.ReceivedAt.UnixMicro(), EntryRegion: it.EntryRegion, TraceId: it.TraceID, Late: it.Late, Review: it.NeedsReview,
 		HomeRegion: it.HomeRegion, Epoch: it.Epoch, Zone: it.Zone, UtcOffset: it.UTCOffset,
-		Outbox: punch.FromOutbox(it.Ctx),
+		Outbox: punch.FromOutbox(it.Ctx), SenderRole: it.Sender.Role, SenderSubject: it.Sender.Subject,
 	}
 	if !it.At.IsZero() {
 		at := it.At.UnixMicro()
@@ -47,6 +47,7 @@ func fromWire(ctx context.Context, w *peerpb.Item) (punch.Item, context.CancelFu
 		Stamp: punch.Stamp{
 			ReceivedAt: time.UnixMicro(w.GetReceivedAt()).UTC(), EntryRegion: w.GetEntryRegion(), TraceID: w.GetTraceId(),
 			Late: w.GetLate(), NeedsReview: w.GetReview(), Review: w.GetReview(), //nolint:staticcheck // programs still read Review
+			Sender: punch.Sender{Role: w.GetSenderRole(), Subject: w.GetSenderSubject()},
 		},
 		Route: punch.Route{HomeRegion: w.GetHomeRegion(), Epoch: w.GetEpoch(), Zone: w.GetZone(), UTCOffset: w.GetUtcOffset()},
 	}
@@ -82,6 +83,7 @@ func resultToWire(o *punch.Outcome, home string) *peerpb.Result {
 		w.Original = &peerpb.Original{
 			ReceivedAt: r.ReceivedAt.UnixMicro(), EntryRegion: r.EntryRegion, TraceId: r.TraceID,
 			Late: r.Late, Review: r.NeedsReview, Zone: r.Zone, UtcOffset: r.UTCOffset, HomeRegion: r.HomeRegion,
+			SenderRole: r.Sender.Role, SenderSubject: r.Sender.Subject,
 		}
 	}
 	return w
@@ -105,6 +107,7 @@ func resultFromWire(p *punch.Punch, w *peerpb.Result) punch.Outcome {
 		r.EntryRegion, r.TraceID = o.GetEntryRegion(), o.GetTraceId()
 		r.Late, r.NeedsReview, r.Review = o.GetLate(), o.GetReview(), o.GetReview() //nolint:staticcheck // programs still read Review
 		r.Zone, r.UTCOffset = o.GetZone(), o.GetUtcOffset()
+		r.Sender = punch.Sender{Role: o.GetSenderRole(), Subject: o.GetSenderSubject()}
 		r.HomeRegion = cmp.Or(o.GetHomeRegion(), r.HomeRegion)
 	}
 	return punch.Outcome{Receipt: r}

@@ -14,6 +14,7 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/crdb"
+	"github.com/punchclock/punchclock/node/internal/printable"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/timesheet"
 )
@@ -61,7 +62,7 @@ func stamp(t time.Time) string { return t.Format("2006-01-02T15:04:05.000Z07:00"
 
 func printRow(out io.Writer, r *crdb.Row) {
 	line := func(name, format string, args ...any) {
-		fmt.Fprintf(out, "%-9s %s\n", name, fmt.Sprintf(format, args...))
+		fmt.Fprintf(out, "%-9s %s\n", name, printable.Text(fmt.Sprintf(format, args...)))
 	}
 	line("punch", "%s of %s in company %s", r.Kind, r.Employee, r.Company)
 	where := "its home"
@@ -74,6 +75,11 @@ func printRow(out io.Writer, r *crdb.Row) {
 	line("recorded", "%s%s", stamp(r.RecordedAt), after(r.ReceivedAt, r.RecordedAt))
 	if r.Source != "" {
 		line("source", "%s", r.Source)
+	}
+	if r.SenderRole == "" {
+		line("sender", "unknown: an older release stored this punch")
+	} else {
+		line("sender", "%s %s", r.SenderRole, r.SenderSubject)
 	}
 	var marks []string
 	if r.Late {
@@ -102,14 +108,15 @@ func printUse(out io.Writer, r *crdb.Row, changes []timesheet.Change) {
 	counted := slices.ContainsFunc(changes, func(c timesheet.Change) bool { return c.Kind == timesheet.ChangeDay })
 	for i := range changes {
 		ch := &changes[i]
-		fmt.Fprintf(out, "%-9s number %d at %s: %s\n", "feed", ch.Seq, stamp(ch.MadeAt), about(ch))
+		fmt.Fprintf(out, "%-9s number %d at %s: %s\n", "feed", ch.Seq, stamp(ch.MadeAt), printable.Text(about(ch)))
 	}
 	if counted {
 		last := changes[slices.IndexFunc(changes, func(c timesheet.Change) bool { return c.Kind == timesheet.ChangeDay })]
 		fmt.Fprintf(out, "%-9s punchclock attendance explain %s %s %s\n", "more", r.Company, last.Employee, last.WorkDate)
 		return
 	}
-	fmt.Fprintf(out, "%-9s no day counts it: days follow within a minute; a badge needs a holder; a double tap counts once\n", "day")
+	fmt.Fprintf(out, "%-9s no day counts it: days follow within a minute; a badge needs a holder; a double tap counts once;\n", "day")
+	fmt.Fprintf(out, "%-9s a day marked shortened counts punches that it does not list\n", "")
 	fmt.Fprintf(out, "%-9s punchclock attendance explain %s %s %s\n", "more", r.Company, r.Employee, attendance.DateOf(r.PunchedAt))
 }
 
@@ -154,7 +161,7 @@ func (c *whyCommand) missing(ctx context.Context, out io.Writer, db *crdb.DB, id
 			fmt.Fprintf(out, "… and %d more: punchclock attendance complete %s\n", len(holding)-i, c.Company)
 			break
 		}
-		fmt.Fprintf(out, "look at %s: %d punches waiting, last contact %s\n", s.Name, s.Waiting, stamp(s.LastContact.UTC()))
+		fmt.Fprintf(out, "look at %s: %d punches waiting, last contact %s\n", printable.Text(s.Name), s.Waiting, stamp(s.LastContact.UTC()))
 	}
 	if len(holding) == 0 {
 		fmt.Fprintf(out, "No source of %s has reported waiting punches, and all were in contact since.\n", c.Company)

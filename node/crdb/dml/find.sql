@@ -3,7 +3,7 @@
 SELECT h.moving_from::text, p.employee_id, p.punch_id,
     coalesce(p.home_region, p.crdb_region::text), p.kind, p.punched_at,
     p.received_at, p.recorded_at, p.zone, p.utc_offset,
-    p.entry_region, p.late, p.review, p.trace_id
+    p.entry_region, p.late, p.review, p.trace_id, coalesce(p.sender_role, ''), coalesce(p.sender_subject, '')
 FROM homes AS h
 LEFT JOIN punches AS p
     ON p.crdb_region IN ($1::text::crdb_internal_region, $2::text::crdb_internal_region)

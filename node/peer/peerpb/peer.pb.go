@@ -150,7 +150,10 @@ type Item struct {
 	Traceparent string `protobuf:"bytes,18,opt,name=traceparent,proto3" json:"traceparent,omitempty"`
 	Tracestate  string `protobuf:"bytes,19,opt,name=tracestate,proto3" json:"tracestate,omitempty"`
 	// The punch comes from an outbox: no person waits for the answer.
-	Outbox        bool `protobuf:"varint,20,opt,name=outbox,proto3" json:"outbox,omitempty"`
+	Outbox bool `protobuf:"varint,20,opt,name=outbox,proto3" json:"outbox,omitempty"`
+	// The holder of the credential that the entry node verified.
+	SenderRole    string `protobuf:"bytes,21,opt,name=sender_role,json=senderRole,proto3" json:"sender_role,omitempty"`
+	SenderSubject string `protobuf:"bytes,22,opt,name=sender_subject,json=senderSubject,proto3" json:"sender_subject,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -325,6 +328,20 @@ func (x *Item) GetOutbox() bool {
 	return false
 }
 
+func (x *Item) GetSenderRole() string {
+	if x != nil {
+		return x.SenderRole
+	}
+	return ""
+}
+
+func (x *Item) GetSenderSubject() string {
+	if x != nil {
+		return x.SenderSubject
+	}
+	return ""
+}
+
 // Result is a receipt, or an error when code is set.
 type Result struct {
 	state      protoimpl.MessageState `protogen:"open.v1"`
@@ -432,6 +449,8 @@ type Original struct {
 	UtcOffset   int32                  `protobuf:"varint,7,opt,name=utc_offset,json=utcOffset,proto3" json:"utc_offset,omitempty"`
 	// The company's home when the punch was recorded. Empty from a release that did not move companies.
 	HomeRegion    string `protobuf:"bytes,8,opt,name=home_region,json=homeRegion,proto3" json:"home_region,omitempty"`
+	SenderRole    string `protobuf:"bytes,9,opt,name=sender_role,json=senderRole,proto3" json:"sender_role,omitempty"`
+	SenderSubject string `protobuf:"bytes,10,opt,name=sender_subject,json=senderSubject,proto3" json:"sender_subject,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -518,6 +537,20 @@ func (x *Original) GetUtcOffset() int32 {
 func (x *Original) GetHomeRegion() string {
 	if x != nil {
 		return x.HomeRegion
+	}
+	return ""
+}
+
+func (x *Original) GetSenderRole() string {
+	if x != nil {
+		return x.SenderRole
+	}
+	return ""
+}
+
+func (x *Original) GetSenderSubject() string {
+	if x != nil {
+		return x.SenderSubject
 	}
 	return ""
 }
@@ -834,7 +867,7 @@ const file_peer_proto_rawDesc = "" +
 	"\x05items\x18\x01 \x03(\v2\x18.punchclock.peer.v1.ItemR\x05items\"m\n" +
 	"\x0eRecordResponse\x124\n" +
 	"\aresults\x18\x01 \x03(\v2\x1a.punchclock.peer.v1.ResultR\aresults\x12%\n" +
-	"\x0ehandled_micros\x18\x02 \x01(\x03R\rhandledMicros\"\x9e\x04\n" +
+	"\x0ehandled_micros\x18\x02 \x01(\x03R\rhandledMicros\"\xe6\x04\n" +
 	"\x04Item\x12\x18\n" +
 	"\acompany\x18\x01 \x01(\tR\acompany\x12\x1a\n" +
 	"\bemployee\x18\x02 \x01(\tR\bemployee\x12\x0e\n" +
@@ -861,7 +894,10 @@ const file_peer_proto_rawDesc = "" +
 	"\n" +
 	"tracestate\x18\x13 \x01(\tR\n" +
 	"tracestate\x12\x16\n" +
-	"\x06outbox\x18\x14 \x01(\bR\x06outboxB\x05\n" +
+	"\x06outbox\x18\x14 \x01(\bR\x06outbox\x12\x1f\n" +
+	"\vsender_role\x18\x15 \x01(\tR\n" +
+	"senderRole\x12%\n" +
+	"\x0esender_subject\x18\x16 \x01(\tR\rsenderSubjectB\x05\n" +
 	"\x03_at\"\xf1\x01\n" +
 	"\x06Result\x12\x1f\n" +
 	"\vrecorded_at\x18\x01 \x01(\x03R\n" +
@@ -871,7 +907,7 @@ const file_peer_proto_rawDesc = "" +
 	"\x04code\x18\x04 \x01(\tR\x04code\x12\x14\n" +
 	"\x05field\x18\x05 \x01(\tR\x05field\x12\x18\n" +
 	"\amessage\x18\x06 \x01(\tR\amessage\x12,\n" +
-	"\x12retry_after_micros\x18\a \x01(\x03R\x10retryAfterMicros\"\xe9\x01\n" +
+	"\x12retry_after_micros\x18\a \x01(\x03R\x10retryAfterMicros\"\xb1\x02\n" +
 	"\bOriginal\x12\x1f\n" +
 	"\vreceived_at\x18\x01 \x01(\x03R\n" +
 	"receivedAt\x12!\n" +
@@ -883,7 +919,11 @@ const file_peer_proto_rawDesc = "" +
 	"\n" +
 	"utc_offset\x18\a \x01(\x05R\tutcOffset\x12\x1f\n" +
 	"\vhome_region\x18\b \x01(\tR\n" +
-	"homeRegion\"\x10\n" +
+	"homeRegion\x12\x1f\n" +
+	"\vsender_role\x18\t \x01(\tR\n" +
+	"senderRole\x12%\n" +
+	"\x0esender_subject\x18\n" +
+	" \x01(\tR\rsenderSubject\"\x10\n" +
 	"\x0eFiguresRequest\"\xb3\x02\n" +
 	"\x0fFiguresResponse\x12J\n" +
 	"\apunches\x18\x01 \x03(\v20.punchclock.peer.v1.FiguresResponse.PunchesEntryR\apunches\x127\n" +
