@@ -62,7 +62,7 @@ func (c *changed) save(ctx context.Context, tx pgx.Tx, home region.Name) error {
 }
 
 // DayHistory returns what has happened to a day, the oldest first: its versions, corrections, decisions and adjustments.
-// NotHome means that the company has another home.
+// NotHome means that the company has another home. The result has no bound; DayHistoryPage has one.
 func (db *DB) DayHistory(
 	ctx context.Context, home region.Name, company, employee string, date attendance.Date,
 ) (list []timesheet.Change, err error) {
@@ -72,6 +72,28 @@ func (db *DB) DayHistory(
 		return err
 	})
 	return list, err
+}
+
+// DayHistoryPage returns the page of DayHistory that follows the change with the number after, and whether more follow.
+func (db *DB) DayHistoryPage(
+	ctx context.Context, home region.Name, company, employee string, date attendance.Date, after int64,
+) (list []timesheet.Change, more bool, err error) {
+	const page = `AND employee_id = $4 AND work_date = $5 AND seq > $6 ORDER BY seq LIMIT $7`
+	_, err = db.look(ctx, string(home), company, board.Look{Fresh: true}, func(ctx context.Context, v *view) error {
+		sizes, err := collect(ctx, v, pgx.RowToStructByPos[changeSize], changeSizesSQL+page, employee, date.Time(), after, historyPageRows+1)
+		if err != nil {
+			return err
+		}
+		seqs := make([]int64, min(fitting(sizes, historyPageBytes), historyPageRows))
+		for i := range seqs {
+			seqs[i] = sizes[i].Seq
+		}
+		more = len(seqs) < len(sizes)
+		list, err = collect(ctx, v, scanChange, `SELECT seq, kind, employee_id, work_date, document, changed_at FROM changes
+			WHERE HERE(changes) `+changesAt, seqs)
+		return err
+	})
+	return list, more, err
 }
 
 func scanChange(row pgx.CollectableRow) (c timesheet.Change, err error) {

@@ -18,8 +18,8 @@ const (
 
 	feedSQL = `SELECT seq, kind, employee_id, work_date::text, document, changed_at FROM changes
 		WHERE HERE(changes) `
-	changesSQL     = feedSQL + `AND seq > $4 ORDER BY seq LIMIT $5`
-	changesAtSQL   = feedSQL + `AND seq = ANY ($4::int8[]) ORDER BY seq`
+	changesAfter   = `AND seq > $4 ORDER BY seq LIMIT $5`
+	changesAt      = `AND seq = ANY ($4::int8[]) ORDER BY seq`
 	lastChangesSQL = `SELECT company_id, next_seq - 1 FROM timesheets
 		WHERE crdb_region = $1::text::crdb_internal_region AND company_id = ANY ($2::text[])`
 )
@@ -60,7 +60,12 @@ func (db *DB) readHere(
 // that an earlier statement of this call did not see. The change of a retention stands for all before it.
 func (db *DB) Changes(ctx context.Context, home, company string, after int64, limit int) (list []feed.Change, err error) {
 	err = db.readHere(ctx, home, company, func(ctx context.Context, pool *pool, from string) error {
-		list, err = readChanges(ctx, pool, atHomeSQL(changesSQL, home, from), home, from, company, after, limit)
+		sizes, err := readChangeSizes(ctx, pool, atHomeSQL(changeSizesSQL+changesAfter, home, from), home, from, company, after, limit)
+		if err != nil || len(sizes) == 0 {
+			return err
+		}
+		n := fitting(sizes, feedPageBytes)
+		list, err = readChanges(ctx, pool, atHomeSQL(feedSQL+changesAfter, home, from), home, from, company, after, n)
 		return err
 	})
 	if err != nil {
@@ -81,7 +86,7 @@ func (db *DB) Changes(ctx context.Context, home, company string, after int64, li
 // ChangesAt implements feed.WebhookStore.
 func (db *DB) ChangesAt(ctx context.Context, home, company string, seqs []int64) (list []feed.Change, err error) {
 	err = db.readHere(ctx, home, company, func(ctx context.Context, pool *pool, from string) error {
-		list, err = readChanges(ctx, pool, atHomeSQL(changesAtSQL, home, from), home, from, company, seqs)
+		list, err = readChanges(ctx, pool, atHomeSQL(feedSQL+changesAt, home, from), home, from, company, seqs)
 		return err
 	})
 	return list, err

@@ -3,7 +3,6 @@ package feed
 import (
 	"context"
 	"crypto/sha256"
-	"encoding/csv"
 	"encoding/hex"
 	"fmt"
 	"io"
@@ -26,6 +25,8 @@ type DayRow struct {
 	Document string // an attendance.Day, or a timesheet.Adjustment
 	// Adjustment is the number of the adjustment's change, and 0 for a day.
 	Adjustment int64
+	// Cut marks the last row of a page that ended before its limit because its documents were large.
+	Cut bool
 }
 
 // PunchRow is a stored punch with what a receipt does not show.
@@ -42,6 +43,8 @@ type Completeness struct {
 	Dates map[attendance.Date]time.Time
 	// FoldsPending says that the rows lack corrections or changes of the roster. Begin sets it.
 	FoldsPending bool
+	// Unchecked names the employees whose days may be missing or out of date. If there are any, FoldsPending is set too.
+	Unchecked string
 }
 
 // ExportStore reads pages of an export. Each call returns at most limit rows behind a row, in the order of their keys.
@@ -64,21 +67,28 @@ type ExportQuery struct {
 	What     string          // a key of Exports
 	From, To attendance.Date // work dates; of punches the UTC dates of their times; both are included
 	Format   string          // csv or jsonl
+	// Start and End, if set, select the punches with Start <= punched_at < End instead of those of the UTC dates.
+	Start, End time.Time
 }
 
 // Exports are the exports and the columns of their CSV form.
 var Exports = map[string][]string{
 	"punches": {"employee", "id", "kind", "punched_at", "received_at", "recorded_at", "zone", "utc_offset_seconds", "source", "note",
-		"late", "needs_review", "home_region", "entry_region"},
-	"days": append([]string{"date", "employee", "revision", "status", "marks", "zone", "shift", "provisional", "complete_until", "punches"},
-		totalColumns...),
+		"late", "needs_review", "home_region", "entry_region", "sender_role", "sender_subject"},
+	"days": slices.Concat([]string{"date", "employee", "revision", "status", "marks", "zone", "shift", "provisional", "complete_until", "punches"},
+		totalColumns, laterTotalColumns),
 	"totals": slices.Concat([]string{"employee", "days", "not_known_yet_days", "provisional_days", "complete_until"},
-		totalColumns, []string{"adjustments", "adjusted_worked_seconds"}),
+		totalColumns, []string{"adjustments", "adjusted_worked_seconds"}, laterTotalColumns),
 }
 
 var totalColumns = []string{
 	"worked_seconds", "worked_rounded_seconds", "break_seconds", "automatic_break_seconds", "target_seconds", "late_seconds",
 	"early_seconds", "overtime_daily_seconds", "overtime_weekly_seconds", "premiums",
+}
+
+// laterTotalColumns come last in both exports, so that the columns of earlier releases keep their positions.
+var laterTotalColumns = []string{
+	"overtime_daily_rounded_seconds", "overtime_weekly_rounded_seconds", "worked_not_employed_seconds", "absence_seconds", "absence_days",
 }
 
 // exportPage is how many rows are in memory at once. A day has about 2 kB.
@@ -101,17 +111,19 @@ func Begin(ctx context.Context, store ExportStore, atHome AtHome, q ExportQuery,
 			if e.Complete.FoldsPending, err = store.FoldsPending(ctx, home, q.Company, q.To); err != nil {
 				return err
 			}
+			e.Complete.FoldsPending = e.Complete.FoldsPending || complete.Unchecked != ""
 		}
 		e.mark, err = store.ExportMark(ctx, home, q)
 		return err
 	})
 }
 
-// ETag identifies the content of the export. It is strong: the same rows make the same bytes. Raise the leading 3 when
+// ETag identifies the content of the export. It is strong: the same rows make the same bytes. Raise the leading 4 when
 // the columns or their format change.
 func (e *Export) ETag() string {
-	sum := sha256.Sum256(fmt.Appendf(nil, "3 %s %s %s %s %s %s %s %q %t", e.Company, e.What, e.Format, e.From, e.To, e.mark,
-		e.Complete.Until, e.Complete.Outstanding, e.Complete.FoldsPending))
+	sum := sha256.Sum256(fmt.Appendf(nil, "4 %d %d %s %s %s %s %s %s %s %q %t %q", e.Start.Unix(), e.End.Unix(),
+		e.Company, e.What, e.Format, e.From, e.To, e.mark,
+		e.Complete.Until, e.Complete.Outstanding, e.Complete.FoldsPending, e.Complete.Unchecked))
 	return `"` + hex.EncodeToString(sum[:16]) + `"`
 }
 
@@ -124,9 +136,8 @@ func (e *Export) Audit(ctx context.Context) error {
 func (e *Export) Write(ctx context.Context, out io.Writer, flush func() error) error {
 	w := &rowWriter{columns: Exports[e.What]}
 	if e.Format == "csv" {
-		w.csv = csv.NewWriter(out)
-		w.csv.UseCRLF = true // RFC 4180
-		if err := w.csv.Write(w.columns); err != nil {
+		w.csv = newCSVWriter(out)
+		if err := w.csv.Write(slices.Clone(w.columns)); err != nil {
 			return err
 		}
 	} else {
@@ -175,15 +186,19 @@ func (e *Export) punches(ctx context.Context, w *rowWriter, flush func() error) 
 type document struct {
 	attendance.Day
 	WorkedRounded int64 `json:"worked_rounded_seconds"` // of an adjustment
+	// Adjusted is the new version of the day in an adjustment.
+	Adjusted struct {
+		Inputs attendance.Inputs `json:"inputs"`
+	} `json:"day"`
 }
 
 // eachDay calls take for each day.
 func (e *Export) eachDay(ctx context.Context, byEmployee bool, take func(*DayRow, *document) error, after func() error) error {
 	var last *DayRow
-	for {
+	for limit := exportPage; ; {
 		var page []DayRow
 		err := e.atHome(ctx, e.Company, func(home string) (err error) {
-			page, err = e.store.ExportDays(ctx, home, e.ExportQuery, last, byEmployee, exportPage)
+			page, err = e.store.ExportDays(ctx, home, e.ExportQuery, last, byEmployee, limit)
 			return err
 		})
 		for i := 0; err == nil && i < len(page); i++ {
@@ -196,10 +211,13 @@ func (e *Export) eachDay(ctx context.Context, byEmployee bool, take func(*DayRow
 		if err == nil {
 			err = after()
 		}
-		if err != nil || len(page) < exportPage {
+		if err != nil || len(page) == 0 {
 			return err
 		}
-		last = &page[len(page)-1]
+		if last = &page[len(page)-1]; len(page) < limit && !last.Cut {
+			return nil
+		}
+		limit = min(2*len(page), exportPage) // the database sends the rows behind a cut in vain
 	}
 }
 
@@ -221,6 +239,7 @@ func (e *Export) totals(ctx context.Context, w *rowWriter, flush func() error) e
 		adjusted := total.Period
 		total.Period, total.AdjustedWorked = attendance.Sum(days), adjusted.Worked
 		total.Adjust(adjusted.Totals, adjusted.WorkedRounded, adjusted.Premiums)
+		total.AbsenceTotals = attendance.AddAbsences(total.AbsenceTotals, adjusted.AbsenceTotals)
 		total.CompleteUntil = e.Complete.Dates[e.To]
 		return w.total(&total)
 	}
@@ -230,10 +249,12 @@ func (e *Export) totals(ctx context.Context, w *rowWriter, flush func() error) e
 			total, days = wireTotal{Employee: row.Employee}, days[:0]
 		}
 		if row.Adjustment == 0 {
+			d.Sessions, d.Breaks, d.Unpaired = nil, nil, nil // a sum needs none of them, and they can be large
 			days = append(days, d.Day)
 		} else {
 			total.Adjustments++
-			total.Adjust(d.Totals, d.WorkedRounded, d.Premiums)
+			total.Adjust(d.Totals.Upgraded(d.Adjusted.Inputs.FoldVersion), d.WorkedRounded, d.Premiums)
+			total.AbsenceTotals = attendance.AddAbsences(total.AbsenceTotals, d.AbsenceTotals)
 		}
 		return err
 	}, func() error { return w.flush(flush) })
@@ -246,15 +267,14 @@ func (e *Export) totals(ctx context.Context, w *rowWriter, flush func() error) e
 // rowWriter writes rows as CSV or as JSON lines.
 type rowWriter struct {
 	columns []string
-	csv     *csv.Writer
+	csv     *csvWriter
 	jsonl   io.Writer
 	rows    int64
 }
 
 func (w *rowWriter) flush(next func() error) error {
 	if w.csv != nil {
-		w.csv.Flush()
-		if err := w.csv.Error(); err != nil {
+		if err := w.csv.Flush(); err != nil {
 			return err
 		}
 	}
@@ -264,9 +284,6 @@ func (w *rowWriter) flush(next func() error) error {
 // cells writes a row as CSV, and object writes one as JSON. A row is made in one form alone: 100,000 leave in a second.
 func (w *rowWriter) cells(cells []string) error {
 	w.rows++
-	for i := range cells {
-		cells[i] = guard(cells[i])
-	}
 	return w.csv.Write(cells)
 }
 
@@ -283,29 +300,18 @@ func (w *rowWriter) line(value any) error {
 	return err
 }
 
-// guard keeps a spreadsheet from taking a cell for a formula. Names of employees and notes come from outside. A number
-// is no formula.
-func guard(cell string) string {
-	if cell == "" || !strings.ContainsRune("=+-@\t\r", rune(cell[0])) {
-		return cell
-	}
-	if _, err := strconv.ParseInt(cell, 10, 64); err == nil && cell[0] == '-' {
-		return cell
-	}
-	return "'" + cell
-}
-
 type wireEnd struct {
 	Rows          int64    `json:"rows"`
 	CompleteUntil string   `json:"complete_until,omitempty"`
 	Outstanding   []string `json:"outstanding"`
 	FoldsPending  bool     `json:"folds_pending"`
+	Unchecked     string   `json:"unchecked,omitempty"`
 }
 
 // end writes the last line. Without it a reader cannot tell an export from the first part of one.
 func (w *rowWriter) end(c *Completeness) error {
 	if w.csv == nil {
-		return w.line(map[string]wireEnd{"end": {w.rows, c.Until, c.Outstanding, c.FoldsPending}})
+		return w.line(map[string]wireEnd{"end": {w.rows, c.Until, c.Outstanding, c.FoldsPending, c.Unchecked}})
 	}
 	cells := make([]string, len(w.columns))
 	cells[0] = "#end"
@@ -313,11 +319,13 @@ func (w *rowWriter) end(c *Completeness) error {
 	cells[2] = "complete_until=" + c.Until
 	cells[3] = "outstanding=" + strings.Join(c.Outstanding, " ")
 	cells[4] = "folds_pending=" + strconv.FormatBool(c.FoldsPending)
+	if c.Unchecked != "" {
+		cells[5] = "unchecked=" + c.Unchecked
+	}
 	if err := w.csv.Write(cells); err != nil {
 		return err
 	}
-	w.csv.Flush()
-	return w.csv.Error()
+	return w.csv.Flush()
 }
 
 // stamp writes an instant as receipts have it, and a local time with its offset. It returns "" for no time.

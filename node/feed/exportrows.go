@@ -7,6 +7,7 @@ import (
 	"github.com/go-json-experiment/json/jsontext"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/punch"
 )
 
 type wirePunch struct {
@@ -24,13 +25,15 @@ type wirePunch struct {
 	NeedsReview bool   `json:"needs_review,omitempty"`
 	HomeRegion  string `json:"home_region"`
 	EntryRegion string `json:"entry_region"`
+
+	Sender punch.Sender `json:"sender,omitzero"`
 }
 
 func (w *rowWriter) punch(p *PunchRow) error {
 	row := wirePunch{
 		Employee: p.Employee, ID: p.ID.String(), Kind: string(p.Kind), PunchedAt: stamp(p.PunchedAt.UTC()), ReceivedAt: stamp(p.ReceivedAt.UTC()),
 		RecordedAt: stamp(p.RecordedAt.UTC()), Zone: p.Zone, UTCOffset: p.UTCOffset, Source: p.Source, Note: p.Note, Late: p.Late,
-		NeedsReview: p.NeedsReview, HomeRegion: p.HomeRegion, EntryRegion: p.EntryRegion,
+		NeedsReview: p.NeedsReview, HomeRegion: p.HomeRegion, EntryRegion: p.EntryRegion, Sender: p.Sender,
 	}
 	if w.csv == nil {
 		return w.object(row)
@@ -38,6 +41,7 @@ func (w *rowWriter) punch(p *PunchRow) error {
 	return w.cells([]string{
 		row.Employee, row.ID, row.Kind, row.PunchedAt, row.ReceivedAt, row.RecordedAt, row.Zone, strconv.Itoa(int(row.UTCOffset)), row.Source,
 		row.Note, strconv.FormatBool(row.Late), strconv.FormatBool(row.NeedsReview), row.HomeRegion, row.EntryRegion,
+		row.Sender.Role, row.Sender.Subject,
 	})
 }
 
@@ -65,7 +69,8 @@ func (w *rowWriter) day(row *DayRow, d *attendance.Day) error {
 		row.Date.String(), row.Employee, strconv.FormatInt(row.Revision, 10), string(d.Status), strings.Join(marks, " "), d.Zone,
 		strings.Join(shifts, " "), strconv.FormatBool(d.Provisional), stamp(d.Complete.Until), strconv.Itoa(d.Inputs.Punches),
 	}
-	return w.cells(append(cells, totalCells(d.Totals, d.Rounding.Round(d.Totals.Worked), d.Premiums)...))
+	cells = append(cells, totalCells(d.Totals, d.Rounding.Round(d.Totals.Worked), d.Premiums)...)
+	return w.cells(append(cells, laterTotalCells(d.Totals.Upgraded(d.Inputs.FoldVersion), d.AbsenceTotals)...))
 }
 
 type wireTotal struct {
@@ -81,7 +86,8 @@ func (w *rowWriter) total(p *wireTotal) error {
 	}
 	cells := []string{p.Employee, strconv.Itoa(p.Days), strconv.Itoa(p.NotKnownYet), strconv.Itoa(p.Provisional), stamp(p.CompleteUntil)}
 	cells = append(cells, totalCells(p.Totals, p.WorkedRounded, p.Premiums)...)
-	return w.cells(append(cells, strconv.Itoa(p.Adjustments), strconv.FormatInt(p.AdjustedWorked, 10)))
+	cells = append(cells, strconv.Itoa(p.Adjustments), strconv.FormatInt(p.AdjustedWorked, 10))
+	return w.cells(append(cells, laterTotalCells(p.Totals, p.AbsenceTotals)...))
 }
 
 // totalCells are the cells of totalColumns. Premiums are as night=3600;sunday=7200.
@@ -94,4 +100,17 @@ func totalCells(t attendance.Totals, rounded int64, premiums []attendance.Amount
 		list = append(list, a.Premium+"="+strconv.FormatInt(a.Seconds, 10))
 	}
 	return append(cells, strings.Join(list, ";"))
+}
+
+// laterTotalCells are the cells of laterTotalColumns. Absences are listed by kind, like premiums.
+func laterTotalCells(t attendance.Totals, absences []attendance.AbsenceTotal) (cells []string) {
+	for _, n := range []int64{t.OvertimeDailyRounded, t.OvertimeWeeklyRounded, t.WorkedNotEmployed} {
+		cells = append(cells, strconv.FormatInt(n, 10))
+	}
+	var seconds, days []string
+	for _, a := range absences {
+		seconds = append(seconds, a.Kind+"="+strconv.FormatInt(a.Seconds, 10))
+		days = append(days, a.Kind+"="+strconv.FormatFloat(a.Days, 'f', -1, 64))
+	}
+	return append(cells, strings.Join(seconds, ";"), strings.Join(days, ";"))
 }

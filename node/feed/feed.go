@@ -26,7 +26,8 @@ type Change struct {
 
 // Store reads changes at a home. A read answers NotHome if the company's home is elsewhere.
 type Store interface {
-	// Changes returns at most limit changes with a number above after, in order and without a gap.
+	// Changes returns at most limit changes with a number above after, in order and without a gap. It may return
+	// fewer to bound the size of the page, so only an empty list means that there are no more.
 	Changes(ctx context.Context, home, company string, after int64, limit int) ([]Change, error)
 	// LastChanges returns the highest number of each company. A company without changes is missing.
 	LastChanges(ctx context.Context, home string, companies []string) (map[string]int64, error)

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"hash/fnv"
 	"log/slog"
+	"maps"
 	"math/rand/v2"
 	"net/http"
 	"slices"
@@ -29,6 +30,12 @@ type WebhookStore interface {
 	// SaveDeliveries stores deliveries, removes accepted ones, and moves NextSeq on to next. It does nothing
 	// if another node has moved NextSeq, or if the company moves.
 	SaveDeliveries(ctx context.Context, home string, w *Webhook, next int64, keep []Delivery, accepted []int64) error
+}
+
+// pageSizer is a WebhookStore that can say how many of the leading changes fit into one call of ChangesAt. ChangesAt
+// cannot stop early by itself, because a change that it leaves out counts as removed by retention.
+type pageSizer interface {
+	ChangesInPage(ctx context.Context, home, company string, seqs []int64) (int, error)
 }
 
 // WebhookState is a webhook with what a metric shows of it.
@@ -268,15 +275,28 @@ func (r *passRun) retry(ctx context.Context, waiting []Delivery) error {
 	now := r.sender.deps.Clock()
 	var due []Delivery
 	var seqs []int64
+	// Deliveries that stay behind hold back their employees' new changes, but not the earlier ones that are due now.
+	held := make(map[string]bool)
+	defer maps.Copy(r.blocked, held)
 	for _, d := range waiting {
-		if r.blocked[d.Employee] || d.NextAt.After(now) || len(due) == batch {
-			r.blocked[d.Employee] = true
+		if held[d.Employee] || d.NextAt.After(now) || len(due) == batch {
+			held[d.Employee] = true
 			continue
 		}
 		due, seqs = append(due, d), append(seqs, d.Seq)
 	}
 	if len(due) == 0 {
 		return nil
+	}
+	if sizer, ok := r.sender.deps.Store.(pageSizer); ok {
+		n, err := sizer.ChangesInPage(ctx, r.webhook.Home, r.webhook.Company, seqs)
+		if err != nil {
+			return err
+		}
+		for _, d := range due[n:] {
+			held[d.Employee] = true
+		}
+		due, seqs = due[:n], seqs[:n]
 	}
 	changes, err := r.sender.deps.Store.ChangesAt(ctx, r.webhook.Home, r.webhook.Company, seqs)
 	if err != nil {

@@ -20,7 +20,7 @@ type Feed interface {
 }
 
 const (
-	// maxChanges bounds an answer to some megabytes. A change holds a whole day.
+	// maxChanges bounds the changes of a response. The store also bounds their size.
 	maxChanges     = 1000
 	defaultChanges = 200
 	// maxChangesWait is below the write timeout of the listener, and below the idle timeout of most proxies.
@@ -87,6 +87,10 @@ func (a *API) changes(c *call) (reply, error) {
 		if err := a.awaitChange(c, q); err != nil {
 			return reply{}, err
 		}
+		// If the token has ended during the wait, the caller gets no change now and a 401 with its next request.
+		if _, err := a.deps.Auth.Verify(c.ctx, bearer(c.r)); err != nil {
+			return reply{status: http.StatusOK}, writeChanges(c, q.after, nil)
+		}
 		if _, err := read(c); err != nil {
 			return reply{}, feedError(err)
 		}
@@ -96,6 +100,11 @@ func (a *API) changes(c *call) (reply, error) {
 
 // awaitChange waits until there is a change, the time is over, or the node drains.
 func (a *API) awaitChange(c *call, q changesQuery) error {
+	release, err := a.shares.take(pollQuota, c.caller)
+	if err != nil {
+		return err
+	}
+	defer release()
 	end := time.Now().Add(q.wait)
 	for !a.deps.Draining() && c.ctx.Err() == nil && time.Now().Before(end) {
 		ctx, cancel := context.WithDeadline(c.ctx, earlier(end, time.Now().Add(changesWaitSlice)))

@@ -13,8 +13,8 @@ import (
 )
 
 const (
-	// eventsFor is the longest life of a stream of events. Then the caller shows its token again. Each stream ends up to a
-	// fifth earlier, so that the boards of a morning do not all come back in one second.
+	// eventsFor is the longest life of a stream of events. Each stream ends up to a fifth earlier, so that the
+	// boards of a morning do not all come back in one second.
 	eventsFor = 5 * time.Minute
 	// eventsBeat is the longest silence of a stream. A page thus learns soon that its node is lost.
 	eventsBeat = 5 * time.Second
@@ -38,12 +38,20 @@ func (a *API) dayEvents(c *call) (reply, error) {
 	if a.deps.Feed == nil {
 		return reply{}, noAttendance()
 	}
+	release, err := a.shares.take(streamQuota, c.caller)
+	if err != nil {
+		return reply{}, err
+	}
+	defer release()
 	var told time.Time // when the caller got something; zero until it has the headers
 	end := time.Now().Add(time.Duration(float64(a.eventsFor) * (0.8 + 0.2*rand.Float64())))
 	for a.sendsEvents() && c.ctx.Err() == nil && time.Now().Before(end) {
 		ctx, cancel := context.WithDeadline(c.ctx, earlier(end, time.Now().Add(changesWaitSlice)))
 		last, err := a.deps.Feed.Wait(ctx, c.caller.Company, seen)
 		cancel()
+		if err == nil {
+			_, err = a.authenticate(c) // the session may have ended meanwhile; verified tokens are cached
+		}
 		if err != nil {
 			if told.IsZero() {
 				return reply{}, feedError(err)

@@ -5,6 +5,7 @@ import (
 	"net/http"
 	"net/url"
 	"slices"
+	"sort"
 	"strconv"
 	"strings"
 	"time"
@@ -26,6 +27,11 @@ const (
 	maxExportDates = 367
 )
 
+type exportQuery struct {
+	feed.ExportQuery
+	localDates bool // the dates of punches are in the company's zone
+}
+
 // export answers GET /v1/export/{what}. The rows are streamed: a page of them is in memory at once.
 func (a *API) export(c *call) (reply, error) {
 	q, err := parseExportQuery(c.r.PathValue("what"), c.r.URL.RawQuery)
@@ -33,6 +39,11 @@ func (a *API) export(c *call) (reply, error) {
 		return reply{}, err
 	}
 	q.Company = c.caller.Company
+	release, err := a.shares.take(exportQuota, c.caller)
+	if err != nil {
+		return reply{}, err
+	}
+	defer release()
 	select {
 	case a.exporting <- struct{}{}:
 		defer func() { <-a.exporting }()
@@ -72,7 +83,7 @@ func (a *API) export(c *call) (reply, error) {
 
 // beginExport reads up to when the company is complete, and then what identifies the rows. A report that comes in between
 // makes the export more complete than it says.
-func (a *API) beginExport(c *call, q feed.ExportQuery) (*feed.Export, error) {
+func (a *API) beginExport(c *call, q exportQuery) (*feed.Export, error) {
 	if a.deps.Exports == nil || a.deps.Attendance == nil || a.deps.Homes == nil {
 		return nil, noAttendance()
 	}
@@ -81,6 +92,9 @@ func (a *API) beginExport(c *call, q feed.ExportQuery) (*feed.Export, error) {
 		co, err := a.company(c, home, board.Look{Fresh: true})
 		if err != nil {
 			return err
+		}
+		if q.localDates {
+			q.Start, q.End = startOfDate(q.From, co.location(q.From)), startOfDate(q.To+1, co.location(q.To+1))
 		}
 		all, loc := co.completeness(q.To)
 		complete = feed.Completeness{Until: localTime(all.Until, loc), Outstanding: make([]string, len(all.Outstanding))}
@@ -97,7 +111,15 @@ func (a *API) beginExport(c *call, q feed.ExportQuery) (*feed.Export, error) {
 	if err != nil {
 		return nil, err
 	}
-	return feed.Begin(c.ctx, a.deps.Exports, a.deps.Homes.AtHome, q, complete)
+	return feed.Begin(c.ctx, a.deps.Exports, a.deps.Homes.AtHome, q.ExportQuery, complete)
+}
+
+// startOfDate returns the first instant of a calendar date in a zone. It searches because some zones skip or repeat
+// midnight when their clocks change, and time.Date may then return an instant on the wrong side of the change.
+func startOfDate(d attendance.Date, loc *time.Location) time.Time {
+	const day = 24 * 60 * 60
+	at := func(second int) time.Time { return (d - 1).Time().Add(time.Duration(second) * time.Second) }
+	return at(sort.Search(2*day, func(second int) bool { return attendance.DateOf(at(second).In(loc)) >= d }))
 }
 
 // stream writes the rows. After an error the connection breaks: the status has gone out, and a caller must not take a part
@@ -120,7 +142,7 @@ func (a *API) stream(c *call, e *feed.Export) {
 	}
 }
 
-func parseExportQuery(what, raw string) (q feed.ExportQuery, err error) {
+func parseExportQuery(what, raw string) (q exportQuery, err error) {
 	q.What, q.Format = what, "csv"
 	if feed.Exports[what] == nil {
 		return q, punch.Errorf(punch.NotFound, "there are exports of punches, days and totals")
@@ -131,7 +153,7 @@ func parseExportQuery(what, raw string) (q feed.ExportQuery, err error) {
 	}
 	for name, given := range values {
 		switch {
-		case !slices.Contains([]string{"from", "to", "format"}, name):
+		case !slices.Contains([]string{"from", "to", "format", "dates"}, name):
 			return q, punch.InvalidField(name[:min(len(name), punch.MaxName)], "is not a parameter of this path")
 		case len(given) > 1:
 			return q, punch.InvalidField(name, "must appear only once")
@@ -142,6 +164,15 @@ func parseExportQuery(what, raw string) (q feed.ExportQuery, err error) {
 	}
 	if q.Format != "csv" && q.Format != "jsonl" {
 		return q, punch.InvalidField("format", "must be csv or jsonl")
+	}
+	switch dates := values.Get("dates"); {
+	case !values.Has("dates"):
+	case what != "punches":
+		return q, punch.InvalidField("dates", "applies only to punches; days and totals always use work dates")
+	case dates != "utc" && dates != "local":
+		return q, punch.InvalidField("dates", "must be utc or local")
+	default:
+		q.localDates = dates == "local"
 	}
 	for name, date := range map[string]*attendance.Date{"from": &q.From, "to": &q.To} {
 		if *date, err = attendance.ParseDate(values.Get(name)); err != nil {

@@ -1,0 +1,45 @@
+package feed
+
+import (
+	"context"
+	"strings"
+	"testing"
+)
+
+// storedDays returns its rows as one page.
+type storedDays struct {
+	ExportStore
+	rows []DayRow
+}
+
+func (s storedDays) ExportDays(context.Context, string, ExportQuery, *DayRow, bool, int) ([]DayRow, error) {
+	return s.rows, nil
+}
+
+func TestExportsEndWithRoundedOvertimeAndAbsences(t *testing.T) {
+	const columns = ",overtime_daily_rounded_seconds,overtime_weekly_rounded_seconds,worked_not_employed_seconds,absence_seconds,absence_days"
+	rows := []DayRow{
+		{Employee: "anna", Document: `{"inputs":{"fold_version":1},"totals":{"overtime_daily_seconds":1,"overtime_weekly_seconds":2}}`},
+		{Employee: "anna", Document: `{"inputs":{"fold_version":2},
+			"totals":{"overtime_daily_rounded_seconds":10,"overtime_weekly_rounded_seconds":20,"worked_not_employed_seconds":30},
+			"absence_totals":[{"kind":"leave","seconds":14400,"days":0.5},{"kind":"sick","seconds":14400,"days":0.5}]}`},
+		{Employee: "anna", Adjustment: 7, Document: `{"day":{"inputs":{"fold_version":1}},"totals":{"overtime_daily_seconds":100}}`},
+		{Employee: "anna", Adjustment: 8, Document: `{"day":{"inputs":{"fold_version":2}},"totals":{"overtime_weekly_rounded_seconds":200},
+			"absence_totals":[{"kind":"leave","seconds":-28800,"days":-1},{"kind":"sick","seconds":28800,"days":1}]}`},
+		{Employee: "ben", Document: `{}`},
+	}
+	for what, c := range map[string]struct {
+		rows []DayRow
+		ends []string
+	}{
+		"days":   {rows[:2], []string{",premiums" + columns, ",1,2,0,,", ",10,20,30,leave=14400;sick=14400,leave=0.5;sick=0.5"}},
+		"totals": {rows, []string{",adjusted_worked_seconds" + columns, ",111,222,30,leave=-14400;sick=43200,leave=-0.5;sick=1.5", ",0,0,0,,"}},
+	} {
+		lines := strings.Split(mustExport(t, storedDays{rows: c.rows}, what, "csv"), "\r\n")
+		for i, want := range c.ends {
+			if !strings.HasSuffix(lines[i], want) {
+				t.Errorf("line %d of %s is %s, want it to end with %s", i+1, what, lines[i], want)
+			}
+		}
+	}
+}

@@ -1,0 +1,135 @@
+package httpapi
+
+import (
+	"context"
+	"fmt"
+	"net/http"
+	"net/http/httptest"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"github.com/punchclock/punchclock/node/auth"
+	"github.com/punchclock/punchclock/node/feed"
+	"github.com/punchclock/punchclock/node/punch"
+)
+
+// plainTokens accepts tokens of the form COMPANY/ROLE/SUBJECT until they are revoked.
+type plainTokens struct {
+	Authenticator
+	revoked atomic.Bool
+}
+
+func (p *plainTokens) Verify(_ context.Context, token string) (auth.Identity, error) {
+	if p.revoked.Load() {
+		return auth.Identity{}, punch.Errorf(punch.Unauthenticated, "the session has ended")
+	}
+	parts := strings.Split(token, "/")
+	return auth.Identity{Company: parts[0], Role: auth.Role(parts[1]), Subject: parts[2]}, nil
+}
+
+func (h *harness) getWithToken(ctx context.Context, path, token string) *httptest.ResponseRecorder {
+	r, w := httptest.NewRequestWithContext(ctx, http.MethodGet, path, nil), httptest.NewRecorder()
+	r.Header.Set("Authorization", "Bearer "+token)
+	h.ServeHTTP(w, r)
+	return w
+}
+
+// stalled is a feed and an export store that reports each request and then holds it until done is closed.
+type stalled struct {
+	rowsOf
+	numbered
+	status chan int
+	done   <-chan struct{}
+}
+
+func (s *stalled) hold() error {
+	s.status <- http.StatusOK
+	<-s.done
+	return context.Canceled
+}
+
+func (s *stalled) AtHome(_ context.Context, _ string, read func(string) error) error {
+	return read("eu-west")
+}
+
+func (s *stalled) Wait(context.Context, string, int64) (int64, error) { return 0, s.hold() }
+
+func (s *stalled) ExportMark(context.Context, string, feed.ExportQuery) (string, error) {
+	return "", s.hold()
+}
+
+func TestLongRequestsAreSharedBetweenCompaniesAndCallers(t *testing.T) {
+	for path, q := range map[string]quota{
+		"/v1/export/punches?from=2026-02-01&to=2026-02-28": exportQuota, "/v1/days/events": streamQuota, "/v1/changes?wait=30s": pollQuota,
+	} {
+		t.Run(q.what, func(t *testing.T) {
+			s := &stalled{}
+			h := newHarness(t, withSheets(newSheets(t)), func(_ *Config, d *Deps) {
+				d.Auth, d.Feed, d.Exports, d.Homes = &plainTokens{Authenticator: d.Auth}, s, s, s
+			})
+			for range 2 { // the second round needs the slots that the first one released
+				ctx, leave := context.WithCancel(t.Context())
+				s.status, s.done = make(chan int, 1000), ctx.Done()
+				var requests sync.WaitGroup
+				open := func(token string, want int) {
+					t.Helper()
+					requests.Go(func() { s.status <- h.getWithToken(ctx, path, token).Code })
+					if got := <-s.status; got != want {
+						t.Errorf("%s got %d, want %d", token, got, want)
+					}
+				}
+				for range q.perCaller {
+					open("acme/operator/greedy", http.StatusOK)
+				}
+				open("acme/operator/greedy", http.StatusServiceUnavailable)
+				for i := q.perCaller; i < q.perCompany; i++ {
+					open(fmt.Sprint("acme/operator/colleague-", i), http.StatusOK)
+				}
+				open("acme/operator/last", http.StatusServiceUnavailable)
+				open("other/operator/greedy", http.StatusOK)
+				leave()
+				requests.Wait()
+			}
+		})
+	}
+}
+
+func TestStreamsLeaveRoomForLongPolls(t *testing.T) {
+	if left := feed.DefaultConfig().MaxPerCompany - streamQuota.perCompany; left < pollQuota.perCaller {
+		t.Errorf("a company's streams leave %d waiters of the feed, want %d for payroll", left, pollQuota.perCaller)
+	}
+}
+
+// revokingFeed has a new change for each wait, and ends the caller's session just before change 2.
+type revokingFeed struct {
+	numbered
+	tokens plainTokens
+}
+
+func (f *revokingFeed) Wait(context.Context, string, int64) (int64, error) {
+	f.n++
+	f.tokens.revoked.Store(f.n >= 2)
+	if f.n > 3 {
+		return 0, punch.Retryable(punch.Overloaded, time.Second, "the stream should have ended", nil)
+	}
+	return f.n, nil
+}
+
+func TestStreamsAndLongPollsEndWithTheirSession(t *testing.T) {
+	for _, c := range []struct {
+		path, want string
+		changes    int64
+	}{
+		{"/v1/days/events", "id: 1\ndata: {\"last\":1}\n\n", 0},
+		{"/v1/changes?after=1&wait=30s", `{"changes":[],"next":1}`, 1},
+	} {
+		f := &revokingFeed{numbered: numbered{n: c.changes}}
+		h := newHarness(t, func(_ *Config, d *Deps) { f.tokens.Authenticator, d.Auth, d.Feed = d.Auth, &f.tokens, f })
+		if got := h.getWithToken(t.Context(), c.path, "acme/operator/mia").Body.String(); got != c.want || f.n != 2 {
+			t.Errorf("%s sent %q and waited until change %d, want %q and change 2", c.path, got, f.n, c.want)
+		}
+	}
+}
