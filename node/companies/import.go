@@ -131,6 +131,10 @@ func (in *importer) readLines(ctx context.Context, lines *spreadsheet.Reader) er
 		if err != nil {
 			return errors.Join(fmt.Errorf("read the file after line %d: %w", lines.Number(), err), in.flush(ctx))
 		}
+		if n := len(in.result.Refused); n >= spreadsheet.MaxRefused {
+			stopped := fmt.Errorf("stopped before line %d, after %d refusals; correct them and import the file again", text.Number, n)
+			return errors.Join(stopped, in.flush(ctx))
+		}
 		in.take(&text)
 		if len(in.batch) == batchSize {
 			if err := in.flush(ctx); err != nil {

@@ -322,3 +322,11 @@ func FuzzImport(f *testing.F) {
 		}
 	})
 }
+
+func TestAnImportStopsAfterTooManyRefusals(t *testing.T) {
+	file := "company,name,home_region,time_zone\n" + strings.Repeat("a,A,us-east,UTC\n", 2000)
+	r, err := Import(t.Context(), strings.NewReader(file), Deps{Store: &memory{}, Regions: regions})
+	if err == nil || !strings.Contains(err.Error(), "line 1003") || r.Created != 1 || len(r.Refused) != 1000 {
+		t.Errorf("%s, %v; want 1 created, 1000 refused and a stop before line 1003", &r, err)
+	}
+}

@@ -136,17 +136,6 @@ func (db *DB) SaveHolidays(ctx context.Context, c roster.Change, list []roster.H
 	return db.saveRoster(ctx, c, calendarsTable, rows)
 }
 
-// SaveAbsences implements roster.Store.
-func (db *DB) SaveAbsences(ctx context.Context, c roster.Change, list []roster.Absence) ([]roster.Outcome, error) {
-	rows := make([]rosterRow, len(list))
-	for i := range list {
-		a := &list[i]
-		rows[i] = rosterRow{keys: []any{a.Employee, a.Date.Time(), a.ID}, values: []roster.Cell[any]{given(a.Kind), given(string(a.Part))},
-			remove: a.Remove, touched: always(a.Employee, a.Date, a.Date)}
-	}
-	return db.saveRoster(ctx, c, absencesTable, rows)
-}
-
 // SaveSchedules stores versions of schedules.
 func (db *DB) SaveSchedules(ctx context.Context, c roster.Change, list []attendance.Schedule) ([]roster.Outcome, error) {
 	rows := make([]rosterRow, len(list))

@@ -134,5 +134,8 @@ func (t *rosterTable) entry(row []any) (jsontext.Value, error) {
 			members[c.member] = texts[i]
 		}
 	}
+	if t == absencesTable && members["id"] == slotIDs[1] {
+		members["id"] = ""
+	}
 	return json.Marshal(members, json.Deterministic(true))
 }

@@ -53,14 +53,26 @@ type touchedDates struct {
 }
 
 // saveRoster saves the rows of an import in one transaction. While the company moves it is Unavailable.
-func (db *DB) saveRoster(ctx context.Context, c roster.Change, t *rosterTable, rows []rosterRow) (outcomes []roster.Outcome, err error) {
+func (db *DB) saveRoster(ctx context.Context, c roster.Change, t *rosterTable, rows []rosterRow) ([]roster.Outcome, error) {
+	return db.changeRoster(ctx, c, func(ctx context.Context, tx pgx.Tx, home region.Name) ([]roster.Outcome, error) {
+		return db.saveRosterIn(ctx, tx, c, t, home, rows)
+	})
+}
+
+// changeRoster runs save in a transaction that holds the company's lock, and again if the transaction is retried.
+func (db *DB) changeRoster(
+	ctx context.Context, c roster.Change, save func(context.Context, pgx.Tx, region.Name) ([]roster.Outcome, error),
+) (outcomes []roster.Outcome, err error) {
 	for again := true; ; again = false {
 		home, err := db.Home(ctx, c.Company)
 		if err != nil {
 			return nil, unknownCompany(err, c.Company)
 		}
 		err = db.transaction(ctx, func(ctx context.Context, tx pgx.Tx) error {
-			outcomes, err = db.saveRosterIn(ctx, tx, c, t, home.Region, rows)
+			if _, err := db.lockSheet(ctx, tx, home.Region, c.Company); err != nil {
+				return err
+			}
+			outcomes, err = save(ctx, tx, home.Region)
 			return err
 		})
 		if punch.CodeOf(err) == punch.NotHome && again {
@@ -80,9 +92,6 @@ func unknownCompany(err error, company string) error {
 func (db *DB) saveRosterIn(
 	ctx context.Context, tx pgx.Tx, c roster.Change, t *rosterTable, home region.Name, rows []rosterRow,
 ) ([]roster.Outcome, error) {
-	if _, err := db.lockSheet(ctx, tx, home, c.Company); err != nil {
-		return nil, err
-	}
 	old, err := db.readStored(ctx, tx, t, string(home), c.Company, rows)
 	if err != nil {
 		return nil, err

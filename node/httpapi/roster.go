@@ -107,6 +107,14 @@ type wireRosterResult struct {
 	Changed   int                 `json:"changed"`
 	Unchanged int                 `json:"unchanged"`
 	Refused   []wireRosterRefusal `json:"refused"`
+	Warnings  []wireRosterWarning `json:"warnings,omitempty"`
+}
+
+type wireRosterWarning struct {
+	Number     int    `json:"number"`
+	Field      string `json:"field"`
+	Detail     string `json:"detail"`
+	Suggestion string `json:"suggestion,omitempty"`
 }
 
 type wireRosterRefusal struct {
@@ -161,7 +169,10 @@ func (a *API) changeRoster(c *call) (reply, error) {
 }
 
 func newWireRosterResult(r *roster.Result) wireRosterResult {
-	w := wireRosterResult{r.Read, r.Created, r.Changed, r.Unchanged, make([]wireRosterRefusal, len(r.Refused))}
+	w := wireRosterResult{r.Read, r.Created, r.Changed, r.Unchanged, make([]wireRosterRefusal, len(r.Refused)), nil}
+	for _, warning := range r.Warnings {
+		w.Warnings = append(w.Warnings, wireRosterWarning{warning.Number, warning.Field, warning.Detail, warning.Suggestion})
+	}
 	for i, refused := range r.Refused {
 		e := &punch.Error{Code: punch.Invalid, Message: refused.Err.Error()}
 		if coded, ok := refused.Err.(*punch.Error); ok { //nolint:errorlint // a wrapped one would lose its words

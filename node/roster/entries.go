@@ -126,6 +126,20 @@ func (in Import) absence(r row) (a Absence, err error) {
 	return a, a.Validate()
 }
 
+// absenceKeys returns what no other entry of a file may claim: the id of an absence, or else the halves that it covers.
+func absenceKeys(a *Absence) (keys []string) {
+	day := a.Employee + " " + a.Date.String()
+	if a.ID != "" {
+		return []string{day + " id " + a.ID}
+	}
+	for _, half := range []attendance.Part{attendance.FirstHalf, attendance.SecondHalf} {
+		if a.Part.Overlaps(half) {
+			keys = append(keys, day+" "+string(half))
+		}
+	}
+	return keys
+}
+
 // part is the whole day when the file does not say so.
 func part(r row) attendance.Part {
 	return cmp.Or(attendance.Part(r.Field("part")), attendance.Full)
@@ -138,7 +152,7 @@ func removes(r row) (bool, error) {
 	case "yes":
 		return true, nil
 	default:
-		return false, punch.InvalidField("remove", "must be yes, no or empty, is %q", s)
+		return false, punch.InvalidField("remove", "must be yes, no or empty, is %.64q", s)
 	}
 }
 
@@ -160,7 +174,7 @@ func instant(field, s string, days int, loc *time.Location) (time.Time, error) {
 	}
 	d, err := attendance.ParseDate(s)
 	if err != nil {
-		return time.Time{}, punch.InvalidField(field, "must be a date such as 2026-01-31, or a time such as 2026-01-31T12:00:00+01:00, is %q", s)
+		return time.Time{}, punch.InvalidField(field, "must be a date such as 2026-01-31, or a time such as 2026-01-31T12:00:00+01:00, is %.64q", s)
 	}
 	day := d.Time().AddDate(0, 0, days)
 	return time.Date(day.Year(), day.Month(), day.Day(), 0, 0, 0, 0, loc).UTC(), nil

@@ -16,6 +16,7 @@ import (
 	"github.com/go-json-experiment/json/jsontext"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/printable"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/spreadsheet"
 	"github.com/punchclock/punchclock/node/zone"
@@ -91,7 +92,9 @@ type Refusal struct {
 	unit   string
 }
 
-func (r Refusal) Error() string { return fmt.Sprintf("%s %d: %v", r.unit, r.Number, r.Err) }
+func (r Refusal) Error() string {
+	return printable.Text(fmt.Sprintf("%s %d: %v", r.unit, r.Number, r.Err))
+}
 
 // Unwrap returns the reason.
 func (r Refusal) Unwrap() error { return r.Err }
@@ -104,11 +107,21 @@ type Result struct {
 	Changed   int
 	Unchanged int
 	Refused   []Refusal
+	Warnings  []Warning
+	// MoreWarnings counts the warnings beyond MaxWarnings.
+	MoreWarnings int
 }
 
 // String says what happened to the entries.
 func (r *Result) String() string {
-	return fmt.Sprintf("%d read: %d created, %d changed, %d unchanged, %d refused", r.Read, r.Created, r.Changed, r.Unchanged, len(r.Refused))
+	text := fmt.Sprintf("%d read: %d created, %d changed, %d unchanged, %d refused", r.Read, r.Created, r.Changed, r.Unchanged, len(r.Refused))
+	if n := len(r.Warnings) + r.MoreWarnings; n > 0 {
+		text += fmt.Sprintf("; warnings: %d", n)
+	}
+	if r.MoreWarnings > 0 {
+		text += fmt.Sprintf(", of which the first %d are listed", len(r.Warnings))
+	}
+	return text
 }
 
 // CSV imports a table. A column that the table does not have leaves the values as they are, and so does an empty PIN.
@@ -175,7 +188,7 @@ func readMembers(text jsontext.Value, columns spreadsheet.Columns) (m members, e
 	for _, name := range slices.Sorted(maps.Keys(m)) {
 		switch {
 		case !columns.Has(name):
-			return nil, punch.InvalidField(name[:min(len(name), punch.MaxName)], "is not a member; the members are %s", columns)
+			return nil, punch.InvalidField(strings.ToValidUTF8(name[:min(len(name), punch.MaxName)], ""), "is not a member; the members are %s", columns)
 		case strings.ContainsFunc(m[name], unicode.IsControl):
 			return nil, punch.InvalidField(name, "must not contain control characters")
 		}
@@ -208,28 +221,27 @@ func (in Import) rows(ctx context.Context, kind Kind, from source) (Result, erro
 	if in.Progress == nil {
 		in.Progress = func(int64) {}
 	}
-	join := func(key ...string) string { return strings.Join(key, " ") }
+	join := func(key ...string) []string { return []string{strings.Join(key, " ")} }
 	switch s := in.Store; kind {
 	case Employees:
-		return importRows(ctx, in, from, in.employee, func(e *Employee) string { return e.ID }, in.saveEmployees)
+		return importRows(ctx, in, from, in.employee, func(e *Employee) []string { return join(e.ID) }, in.saveEmployees)
 	case Badges: // without a begin a badge stands for its employee in all old punches, too
-		key := func(b *Badge) string { return join(b.Badge, b.From.UTC().Format(time.RFC3339)) }
+		key := func(b *Badge) []string { return join(b.Badge, b.From.UTC().Format(time.RFC3339)) }
 		return importRows(ctx, in, from, in.badge, key, s.SaveBadges)
 	case Assignments:
-		key := func(a *Assignment) string { return join(a.Employee, a.From.String(), a.Roster) }
+		key := func(a *Assignment) []string { return join(a.Employee, a.From.String(), a.Roster) }
 		return importRows(ctx, in, from, in.assignment, key, s.SaveAssignments)
 	case Holidays:
-		return importRows(ctx, in, from, in.holiday, func(h *Holiday) string { return join(h.Calendar, h.Date.String()) }, s.SaveHolidays)
+		return importRows(ctx, in, from, in.holiday, func(h *Holiday) []string { return join(h.Calendar, h.Date.String()) }, s.SaveHolidays)
 	case Absences:
-		key := func(a *Absence) string { return join(a.Employee, a.Date.String(), a.ID) }
-		return importRows(ctx, in, from, in.absence, key, s.SaveAbsences)
+		return importRows(ctx, in, from, in.absence, absenceKeys, s.SaveAbsences)
 	case Schedules:
 		parse := func(r row) (attendance.Schedule, error) { return attendance.ParseSchedule(r.text) }
-		key := func(v *attendance.Schedule) string { return join(v.Name, v.EffectiveFrom.String()) }
+		key := func(v *attendance.Schedule) []string { return join(v.Name, v.EffectiveFrom.String()) }
 		return importRows(ctx, in, from, parse, key, s.SaveSchedules)
 	case Settings:
 		parse := func(r row) (attendance.Settings, error) { return attendance.ParseSettings(r.text) }
-		return importRows(ctx, in, from, parse, func(v *attendance.Settings) string { return v.EffectiveFrom.String() }, s.SaveSettings)
+		return importRows(ctx, in, from, parse, func(v *attendance.Settings) []string { return join(v.EffectiveFrom.String()) }, s.SaveSettings)
 	default:
 		return Result{}, punch.Errorf(punch.NotFound, "a roster has no %s", kind)
 	}
@@ -240,19 +252,23 @@ type importer[T any] struct {
 	Import
 	from   source
 	parse  func(row) (T, error)
-	key    func(*T) string
+	key    func(*T) []string
 	save   func(context.Context, Change, []T) ([]Outcome, error)
 	seen   map[string]int // key of an entry to its number
 	batch  []T
 	lines  []int
 	result Result
+
+	names   map[Kind][]string    // all known names, once a suggestion has needed them
+	unknown map[reference]string // names that the roster lacks, with their suggestions
 }
 
 func importRows[T any](
-	ctx context.Context, in Import, from source, parse func(row) (T, error), key func(*T) string,
+	ctx context.Context, in Import, from source, parse func(row) (T, error), key func(*T) []string,
 	save func(context.Context, Change, []T) ([]Outcome, error),
 ) (Result, error) {
 	i := &importer[T]{Import: in, from: from, parse: parse, key: key, save: save, seen: make(map[string]int)}
+	i.names, i.unknown = make(map[Kind][]string), make(map[reference]string)
 	err := i.read(ctx)
 	in.Progress(from.bytes())
 	slices.SortStableFunc(i.result.Refused, func(a, b Refusal) int { return cmp.Compare(a.Number, b.Number) })
@@ -269,6 +285,9 @@ func (i *importer[T]) read(ctx context.Context) error {
 			return errors.Join(err, i.flush(ctx))
 		case i.MaxEntries > 0 && i.result.Read == i.MaxEntries:
 			return punch.Errorf(punch.TooLarge, "there must be at most %d entries; nothing was changed", i.MaxEntries)
+		case len(i.result.Refused) >= spreadsheet.MaxRefused:
+			return errors.Join(punch.Errorf(punch.TooLarge, "stopped before %s %d, after %d refusals; correct them and import the file again",
+				i.from.unit, r.number, len(i.result.Refused)), i.flush(ctx))
 		case len(i.batch) == batchSize:
 			if err := i.flush(ctx); err != nil {
 				return err
@@ -287,16 +306,29 @@ func (i *importer[T]) take(r row) {
 	if err == nil {
 		entry, err = i.parse(r)
 	}
-	key := i.key(&entry)
-	if first, twice := i.seen[key]; err == nil && twice {
-		err = fmt.Errorf("the same entry is in %s %d already", i.from.unit, first)
+	keys := i.key(&entry)
+	for _, key := range keys {
+		if first, twice := i.seen[key]; err == nil && twice {
+			err = i.repeated(&entry, first)
+		}
 	}
 	if err != nil {
 		i.refuse(r.number, err)
 		return
 	}
-	i.seen[key] = r.number
+	for _, key := range keys {
+		i.seen[key] = r.number
+	}
 	i.batch, i.lines = append(i.batch, entry), append(i.lines, r.number)
+}
+
+// repeated is the reason against an entry whose key an earlier one has.
+func (i *importer[T]) repeated(entry any, first int) error {
+	advice := ""
+	if _, ok := entry.(*Absence); ok {
+		advice = "; two absences on one date need different ids, or no ids and different halves in the column part"
+	}
+	return fmt.Errorf("the same entry is in %s %d already%s", i.from.unit, first, advice)
 }
 
 func (i *importer[T]) refuse(number int, err error) {
@@ -307,6 +339,9 @@ func (i *importer[T]) flush(ctx context.Context) error {
 	if len(i.batch) == 0 {
 		return nil
 	}
+	if err := i.findUnknown(ctx); err != nil {
+		return fmt.Errorf("%s %d and later ones are not imported; import them again: %w", i.from.unit, i.lines[0], err)
+	}
 	outcomes, err := i.save(ctx, i.Change, i.batch)
 	if err != nil {
 		return fmt.Errorf("%[1]s %[2]d to %[1]s %[3]d may be imported or not, later ones are not; import them again: %[4]w",
@@ -316,6 +351,7 @@ func (i *importer[T]) flush(ctx context.Context) error {
 		switch {
 		case o.Err != nil:
 			i.refuse(i.lines[n], o.Err)
+			continue
 		case o.State == Created:
 			i.result.Created++
 		case o.State == Changed:
@@ -323,6 +359,7 @@ func (i *importer[T]) flush(ctx context.Context) error {
 		default:
 			i.result.Unchanged++
 		}
+		i.warnOf(n, o)
 	}
 	i.batch, i.lines = i.batch[:0], i.lines[:0]
 	return nil

@@ -92,6 +92,8 @@ func (s State) String() string { return [...]string{"unchanged", "created", "cha
 type Outcome struct {
 	State State
 	Err   error
+	// Warning says what the entry did to other entries of its date, such as `replaces "leave" (full)`.
+	Warning string
 }
 
 // Cell is a value that an entry may leave as it is.

@@ -13,6 +13,10 @@ import (
 // MaxLine bounds a line in bytes, and so the memory of a reader. The longest valid line of an import is far shorter.
 const MaxLine = 64 << 10
 
+// MaxRefused is the number of refused lines after which an import stops. Such a file is wrong as a whole, and keeping a
+// reason for each of millions of lines would exhaust the memory.
+const MaxRefused = 1000
+
 // ErrLongLine is the reason against a line that is longer than MaxLine.
 var ErrLongLine = errors.New("the line is longer than 64 KiB")
 

@@ -125,6 +125,9 @@ func (c *rostering) save(
 	for _, refused := range result.Refused {
 		fmt.Fprintln(os.Stderr, refused)
 	}
+	for _, warning := range result.Warnings {
+		fmt.Fprintln(os.Stderr, warning)
+	}
 	fmt.Fprintln(out, &result)
 	if err == nil && len(result.Refused) > 0 {
 		err = errBadLines

@@ -1,0 +1,42 @@
+package crdb
+
+import (
+	"context"
+
+	"github.com/punchclock/punchclock/node/punch"
+	"github.com/punchclock/punchclock/node/roster"
+)
+
+var _ roster.NameStore = (*DB)(nil)
+
+// namesOfCompany restricts a table to one company.
+const namesOfCompany = ` WHERE crdb_region = $1::text::crdb_internal_region AND company_id = $2`
+
+var rosterNamesSQL = map[roster.Kind]string{
+	roster.Employees: `SELECT employee_id AS name FROM employees` + namesOfCompany,
+	roster.Schedules: `SELECT schedule AS name FROM schedules` + namesOfCompany,
+	roster.Holidays:  `SELECT calendar AS name FROM calendars` + namesOfCompany,
+	roster.Settings: `SELECT document::jsonb->>'calendar' AS name FROM settings` + namesOfCompany +
+		` UNION SELECT document::jsonb->>'calendar' FROM schedules` + namesOfCompany,
+}
+
+// RosterNames implements roster.NameStore.
+func (db *DB) RosterNames(ctx context.Context, company string, kind roster.Kind, among ...string) (names []string, err error) {
+	from, ok := rosterNamesSQL[kind]
+	if !ok {
+		return nil, punch.Errorf(punch.NotFound, "%s define no names", kind)
+	}
+	home, err := db.Home(ctx, company)
+	if err != nil {
+		return nil, unknownCompany(err, company)
+	}
+	sql, args := `SELECT DISTINCT n.name FROM (`+from+`) AS n WHERE n.name IS NOT NULL`, []any{string(home.Region), company}
+	if len(among) > 0 {
+		sql, args = sql+` AND n.name = ANY ($3::text[])`, append(args, among)
+	}
+	err = db.query(ctx, func(ctx context.Context, pool *pool) error {
+		names, err = queryStrings(ctx, pool, sql, args...)
+		return err
+	})
+	return names, err
+}

@@ -1,0 +1,145 @@
+package roster
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/nearmatch"
+)
+
+// MaxWarnings bounds the warnings that a Result lists. Further ones are only counted.
+const MaxWarnings = 1000
+
+// maxSuggestions bounds the unknown names of an import that get a suggestion, since each is compared with all known ones.
+const maxSuggestions = 100
+
+// NameStore is an optional addition to Store. With it, an import warns of entries that refer to nothing.
+type NameStore interface {
+	// RosterNames returns the ids of Employees, the names of Schedules, the calendars that have Holidays, or, for
+	// Settings, the calendars that settings and schedules use. If among is not empty, only those names are looked for.
+	RosterNames(ctx context.Context, company string, kind Kind, among ...string) ([]string, error)
+}
+
+// Warning is an entry that was imported and that a person should look at. An unknown name is no reason to refuse an
+// entry, because files come in any order.
+type Warning struct {
+	Number     int // as in Refusal
+	Field      string
+	Detail     string
+	Suggestion string // a known name that is nearly the same; empty without one
+	unit       string
+}
+
+func (w Warning) String() string {
+	return fmt.Sprintf("%s %d: warning: %s", w.unit, w.Number, w.Detail)
+}
+
+// reference is a name in an entry that entries of another kind should have.
+type reference struct {
+	kind Kind
+	name string
+}
+
+var unknownName = map[Kind]struct{ field, problem string }{
+	Employees: {"employee", "is not in the roster"},
+	Schedules: {"schedule", "does not exist"},
+	Holidays:  {"calendar", "has no holidays"},
+	Settings:  {"calendar", "is not used by the settings or any schedule"},
+}
+
+// referencesOf returns the names that an entry relies on. A removal relies on none: it is how a typo is taken back.
+func referencesOf(entry any) (list []reference) {
+	remove := false
+	switch e := entry.(type) {
+	case *Badge:
+		list, remove = []reference{{Employees, e.Employee}}, e.Remove
+	case *Assignment:
+		list, remove = []reference{{Employees, e.Employee}, {Schedules, e.Schedule}}, e.Remove
+	case *Absence:
+		list, remove = []reference{{Employees, e.Employee}}, e.Remove
+	case *Holiday:
+		list, remove = []reference{{Settings, e.Calendar}}, e.Remove
+	case *attendance.Schedule:
+		list = []reference{{Holidays, e.Calendar}}
+	case *attendance.Settings:
+		list = []reference{{Holidays, e.Calendar}}
+	}
+	return slices.DeleteFunc(list, func(r reference) bool { return remove || r.name == "" })
+}
+
+// findUnknown notes the names in the batch that the roster lacks. It reads all names of a kind only when it needs a
+// suggestion, so a correct request stays cheap in a large company.
+func (i *importer[T]) findUnknown(ctx context.Context) error {
+	store, ok := i.Store.(NameStore)
+	if !ok {
+		return nil
+	}
+	wanted := make(map[Kind][]string)
+	for n := range i.batch {
+		for _, r := range referencesOf(&i.batch[n]) {
+			if _, noted := i.unknown[r]; !noted && !slices.Contains(wanted[r.kind], r.name) {
+				wanted[r.kind] = append(wanted[r.kind], r.name)
+			}
+		}
+	}
+	for _, kind := range slices.Backward(Kinds) { // the few schedules get their suggestions before the many employees
+		if len(wanted[kind]) == 0 {
+			continue
+		}
+		found, err := store.RosterNames(ctx, i.Change.Company, kind, wanted[kind]...)
+		if err != nil {
+			return err
+		}
+		missing := slices.DeleteFunc(wanted[kind], func(name string) bool { return slices.Contains(found, name) })
+		if _, read := i.names[kind]; !read && len(missing) > 0 {
+			if i.names[kind], err = store.RosterNames(ctx, i.Change.Company, kind); err != nil {
+				return err
+			}
+		}
+		i.noteUnknown(kind, missing)
+	}
+	return nil
+}
+
+func (i *importer[T]) noteUnknown(kind Kind, missing []string) {
+	if kind == Holidays && len(i.names[kind]) == 0 {
+		return // a new company imports its holidays last, and that import checks the calendar
+	}
+	for _, name := range missing {
+		suggestion := ""
+		if len(i.unknown) < maxSuggestions {
+			suggestion = nearmatch.Find(name, i.names[kind])
+		}
+		i.unknown[reference{kind, name}] = suggestion
+	}
+}
+
+// warnOf adds the warnings about entry n of the batch.
+func (i *importer[T]) warnOf(n int, o Outcome) {
+	for _, r := range referencesOf(&i.batch[n]) {
+		suggestion, unknown := i.unknown[r]
+		if !unknown {
+			continue
+		}
+		text := unknownName[r.kind]
+		detail := fmt.Sprintf("%s %q %s", text.field, r.name, text.problem)
+		if suggestion != "" {
+			detail += fmt.Sprintf("; did you mean %q?", suggestion)
+		}
+		i.warn(Warning{Number: i.lines[n], Field: text.field, Detail: detail, Suggestion: suggestion})
+	}
+	if o.Warning != "" {
+		i.warn(Warning{Number: i.lines[n], Field: "date", Detail: "this entry " + o.Warning})
+	}
+}
+
+func (i *importer[T]) warn(w Warning) {
+	if len(i.result.Warnings) == MaxWarnings {
+		i.result.MoreWarnings++
+		return
+	}
+	w.unit = i.from.unit
+	i.result.Warnings = append(i.result.Warnings, w)
+}
