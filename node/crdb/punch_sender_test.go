@@ -1,9 +1,11 @@
 package crdb
 
 import (
+	"slices"
 	"testing"
 	"time"
 
+	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -39,6 +41,29 @@ func TestTheFirstSenderSurvivesReplaysAndMoves(t *testing.T) {
 				t.Fatalf("carried %d rows, %v differ, %v; want one row", n, differing, err)
 			}
 			check("after a move")
+		}
+	})
+}
+
+func TestABackdatedDayIsMarked(t *testing.T) {
+	onEveryEngine(t, func(t *testing.T, s *store) {
+		company := s.company(string(foldHome))
+		date, at := workday()
+		for employee, c := range map[string]struct {
+			role   string
+			delay  time.Duration
+			marked bool
+		}{
+			"backdated": {"employee", 72 * time.Hour, true}, "prompt": {"employee", time.Second, false},
+			"offline-gate": {"kiosk", 72 * time.Hour, false}, "older-release": {"", 72 * time.Hour, false},
+		} {
+			item := s.item(company, string(foldHome), employee)
+			item.ID, item.Source, item.ReceivedAt, item.Sender.Role = punch.IDAt(at("08:00")), "gate-1", at("08:00").Add(c.delay), c.role
+			wantCode(t, s.Writer(string(foldHome)).Write(s.ctx, []punch.Item{item})[0], "")
+			s.rebuild(company, date, date)
+			if day, _ := s.storedDay(company, employee, date); slices.Contains(day.Marks, attendance.MarkSentLate) != c.marked {
+				t.Errorf("the day of %s has the marks %v, want sent_late: %t", employee, day.Marks, c.marked)
+			}
 		}
 	})
 }
