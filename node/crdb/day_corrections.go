@@ -84,6 +84,11 @@ func (db *DB) AddCorrection(
 			return err
 		}
 		replayed = false
+		if c.Decision == attendance.Requested {
+			if err := checkOpenRequests(ctx, settled(tx, home, company), employee); err != nil {
+				return err
+			}
+		}
 		if err := insertCorrection(ctx, tx, home, company, employee, &c); err != nil {
 			return err
 		}
@@ -91,6 +96,16 @@ func (db *DB) AddCorrection(
 		return db.afterCorrection(ctx, tx, home, company, lock, timesheet.ChangeCorrection, entry)
 	})
 	return entry, replayed, err
+}
+
+func checkOpenRequests(ctx context.Context, v *view, employee string) error {
+	open, err := collect(ctx, v, pgx.RowTo[int], `SELECT count(*) FROM corrections AS c
+		WHERE HERE(c) AND c.employee_id = $4 AND c.decision = 'requested'
+		AND NOT EXISTS (SELECT 1 FROM decisions AS d WHERE HERE(d) AND d.correction_id = c.correction_id)`, employee)
+	if err != nil {
+		return err
+	}
+	return correction.CheckOpenRequests(open[0])
 }
 
 func insertCorrection(ctx context.Context, tx pgx.Tx, home region.Name, company, employee string, c *attendance.Correction) error {
@@ -215,6 +230,11 @@ func (db *DB) Corrections(ctx context.Context, home region.Name, company string,
 		sql += ` AND EXISTS (SELECT 1 FROM employees AS e WHERE HERE(e) AND e.employee_id = c.employee_id AND e.team = $9)`
 		args = append(args, q.Team)
 	}
+	if q.After != (attendance.ID{}) {
+		args = append(args, [16]byte(q.After))
+		sql += fmt.Sprintf(` AND (c.made_at, c.correction_id) >
+			((SELECT a.made_at FROM corrections AS a WHERE HERE(a) AND a.correction_id = $%[1]d::uuid), $%[1]d::uuid)`, 3+len(args)) // after the view's three
+	}
 	sql += ` ORDER BY c.made_at, c.correction_id LIMIT $8`
 	_, err = db.look(ctx, string(home), company, board.Look{Fresh: true}, func(ctx context.Context, v *view) error {
 		list, err = collect(ctx, v, func(row pgx.CollectableRow) (timesheet.Entry, error) {
@@ -224,5 +244,10 @@ func (db *DB) Corrections(ctx context.Context, home region.Name, company string,
 		}, sql, args...)
 		return err
 	})
+	if err == nil && len(list) == 0 && q.After != (attendance.ID{}) { // an erased cursor must not look like the end of the list
+		if _, err = db.Correction(ctx, home, company, q.After); punch.CodeOf(err) == punch.NotFound {
+			err = punch.InvalidField("cursor", "points to a correction that does not exist; start again from the first page")
+		}
+	}
 	return slices.Clip(list), err
 }

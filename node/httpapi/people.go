@@ -150,7 +150,8 @@ func (a *API) checkPIN(c *call) (reply, error) {
 }
 
 func (a *API) matchPIN(c *call, who [2]string, hash, pin string) (bool, error) {
-	if wait := a.wrongPINs.wait(who, c.at); wait > 0 {
+	window, wait := a.wrongPINs.reserve(who, a.deps.Clock)
+	if wait > 0 {
 		return false, punch.Retryable(punch.RateLimited, wait, "too many wrong PINs of this employee within a minute", nil)
 	}
 	ctx, cancel := context.WithTimeout(c.ctx, pinPatience)
@@ -159,11 +160,12 @@ func (a *API) matchPIN(c *call, who [2]string, hash, pin string) (bool, error) {
 	case a.hashing <- struct{}{}:
 		defer func() { <-a.hashing }()
 	case <-ctx.Done():
+		a.wrongPINs.refund(who, window)
 		return false, punch.Retryable(punch.Overloaded, time.Second, "too many PINs at once", nil)
 	}
 	match := roster.CheckPIN(hash, pin)
-	if !match {
-		a.wrongPINs.add(who)
+	if match {
+		a.wrongPINs.refund(who, window)
 	}
 	return match, nil
 }
@@ -175,22 +177,32 @@ type guesses struct {
 	since time.Time
 }
 
-// wait returns how long an employee must wait for the next guess.
-func (g *guesses) wait(who [2]string, now time.Time) time.Duration {
+// reserve counts a guess as wrong before it is checked, so that simultaneous guesses cannot exceed the limit. It returns the
+// start of the window, or how long the employee must wait. The clock is read under the lock, because a request that
+// arrived earlier would look like a clock that was set back.
+func (g *guesses) reserve(who [2]string, clock func() time.Time) (window time.Time, wait time.Duration) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
+	now := clock()
 	left := pinWindow - now.Sub(g.since)
 	if left <= 0 || left > pinWindow { // over, or the clock was set back
 		g.wrong, g.since, left = make(map[[2]string]int), now, pinWindow
 	}
-	if g.wrong[who] < maxWrongPINs {
-		return 0
+	if g.wrong[who] >= maxWrongPINs {
+		return g.since, left
 	}
-	return left
+	g.wrong[who]++
+	return g.since, 0
 }
 
-func (g *guesses) add(who [2]string) {
+// refund takes back a guess that was right or never checked.
+func (g *guesses) refund(who [2]string, window time.Time) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
-	g.wrong[who]++
+	if !g.since.Equal(window) {
+		return
+	}
+	if g.wrong[who]--; g.wrong[who] == 0 {
+		delete(g.wrong, who)
+	}
 }

@@ -23,6 +23,19 @@ func Validate(employee string, c *attendance.Correction) error {
 	return c.Validate()
 }
 
+// maxOpenRequests bounds an employee's undecided requests, so that one person cannot bury those of the others. It leaves
+// room for four forgotten punches on each working day of a month.
+const maxOpenRequests = 100
+
+// CheckOpenRequests returns a Conflict if an employee with this many undecided requests may not add another.
+func CheckOpenRequests(open int) error {
+	if open >= maxOpenRequests {
+		return punch.Errorf(punch.Conflict, "%d requests of this employee are waiting, and the limit is %d; ask a manager to decide them first",
+			open, maxOpenRequests)
+	}
+	return nil
+}
+
 // ValidateDecision checks a decision before it is stored.
 func ValidateDecision(d *timesheet.Decision) error {
 	if !decides(d.Decision) {

@@ -52,6 +52,9 @@ func (w *Input) Parse(loc *time.Location) (c attendance.Correction, err error) {
 		if *t.into, err = ParseLocal(t.field, t.text, loc); err != nil {
 			return c, err
 		}
+		if err = validTime(t.field, *t.into); err != nil {
+			return c, err
+		}
 	}
 	if err = validReason(c.Reason); err != nil {
 		return c, err
@@ -69,6 +72,14 @@ func (w *Input) Parse(loc *time.Location) (c attendance.Correction, err error) {
 		return c, punch.InvalidField("work_date", "must be the date of the day that is wrong")
 	}
 	return c, nil
+}
+
+// validTime checks that a time falls on a supported date in some zone.
+func validTime(field string, t time.Time) error {
+	if t.Before((attendance.MinDate - 1).Time()) || t.After((attendance.MaxDate + 2).Time()) {
+		return punch.InvalidField(field, "must be a time from %s to %s", attendance.MinDate, attendance.MaxDate)
+	}
+	return nil
 }
 
 // ParseID reads the id of a correction or of its target. The error names the field.
