@@ -25,6 +25,7 @@ import (
 	"github.com/punchclock/punchclock/node/dispatch"
 	"github.com/punchclock/punchclock/node/health"
 	"github.com/punchclock/punchclock/node/httpapi"
+	"github.com/punchclock/punchclock/node/internal/leavers"
 	"github.com/punchclock/punchclock/node/listener"
 	"github.com/punchclock/punchclock/node/peer"
 	"github.com/punchclock/punchclock/node/peer/peerpb"
@@ -331,6 +332,18 @@ func (n *Node) startSources(ctx context.Context) (err error) {
 	return nil
 }
 
+func (n *Node) startLeavers(ctx context.Context, reads dispatch.Reads) *leavers.Guard {
+	guard := leavers.New(func(ctx context.Context, company string) (ends map[string]time.Time, err error) {
+		err = reads.AtHome(ctx, company, func(home string) error {
+			ends, err = n.db.Leavers(ctx, home, company)
+			return err
+		})
+		return ends, err
+	})
+	n.closer.goUntilClosed(ctx, "leavers", guard.Run)
+	return guard
+}
+
 func (n *Node) startPublic(ctx context.Context) error {
 	reads := dispatch.Reads{Directory: n.directory, Store: n.db}
 	pages, err := web.New(web.Config{
@@ -345,7 +358,8 @@ func (n *Node) startPublic(ctx context.Context) error {
 	}, httpapi.Deps{
 		Gate: n.gate, Levels: n.levels, ResendSince: n.db.ResendSince, Arrival: listener.Arrival, Full: n.dispatch.Full, Recorder: n.dispatch, Reader: reads, Auth: n.verifier, Cluster: n.cluster,
 		Homes: reads, Attendance: n.db, Timesheet: n.db, Corrected: n.corrected(), Settle: n.settle(), Roster: n.db, Sessions: n.db, Contacts: n.sources, Feed: n.feed, Exports: n.db, Pages: pages,
-		Ready: n.monitor.Ready, Draining: n.monitor.Leaving, ClockWrong: func() bool { return n.monitor.Has(health.WrongClock) },
+		Leavers: n.startLeavers(ctx, reads),
+		Ready:   n.monitor.Ready, Draining: n.monitor.Leaving, ClockWrong: func() bool { return n.monitor.Has(health.WrongClock) },
 		Clock: n.clock, Log: n.log, Tracer: n.telemetry.TracerProvider, Meter: n.telemetry.MeterProvider,
 	})
 	if err != nil {

@@ -54,7 +54,7 @@ type permission struct{ employee, kiosk, teamManager, manager, payroll, operator
 // roster must not stop a punch. Actions on the whole company, such as closing a period, are not for the manager of a team.
 var permissions = map[Action]permission{
 	RecordPunches:     {employee: Own, kiosk: Company, teamManager: Company, manager: Company, operator: Company},
-	ReportContact:     {employee: Own, kiosk: Company, teamManager: Company, manager: Company, operator: Company},
+	ReportContact:     {kiosk: Company, teamManager: Company, manager: Company, operator: Company},
 	ReadPunches:       {employee: Own, teamManager: Team, manager: Company, payroll: Company, operator: Company},
 	ReadRegions:       {employee: Company, kiosk: Company, teamManager: Company, manager: Company, payroll: Company, operator: Company},
 	KnowPeople:        {kiosk: Company, operator: Company},

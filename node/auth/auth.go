@@ -2,6 +2,8 @@
 // development alone, knows no HTTP statuses and never reads a database. DESIGN.md gives the reasons.
 package auth
 
+import "cmp"
+
 // Role says what a token is for.
 type Role string
 
@@ -37,6 +39,18 @@ type Identity struct {
 	// Team limits a manager to the employees of a team. It is empty for a manager of the company, and for other roles.
 	Team string
 	Role Role
+	// OwnID is a manager's id in the roster, if it differs from Subject.
+	OwnID string
+	// Sponsor is the manager who enrolled this manager. Nothing proves that she passed the code on, so Subject names both.
+	Sponsor string
+}
+
+// Person returns the id that the caller would have in the roster.
+func (i Identity) Person() string { return cmp.Or(i.Employee, i.OwnID, i.Subject) }
+
+// Is reports whether the employee may be the one who holds the token.
+func (i Identity) Is(employee string) bool {
+	return employee != "" && (employee == i.Person() || employee == i.Sponsor)
 }
 
 // MayPunch reports whether the caller may record punches of the employee.

@@ -7,7 +7,7 @@ import "testing"
 func TestWhatRolesMayDo(t *testing.T) {
 	want := map[Action]string{
 		RecordPunches:     "occc-c",
-		ReportContact:     "occc-c",
+		ReportContact:     "-ccc-c",
 		ReadPunches:       "o-tccc",
 		ReadRegions:       "cccccc",
 		KnowPeople:        "-c---c",

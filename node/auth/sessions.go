@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"log/slog"
+	"strings"
 	"time"
 
 	"github.com/punchclock/punchclock/node/enrol"
@@ -44,6 +45,8 @@ type sessionCache struct {
 	// keep and drop change the cache of verified tokens.
 	keep func(digest string, v verified)
 	drop func(digest string)
+
+	revoked *revocations // nil if the store has none
 
 	asked  chan question
 	readAt time.Time // of the last good look for changes, by the monotonic clock; the goroutine's own
@@ -95,6 +98,9 @@ func (s *sessionCache) run(ctx context.Context) {
 			return
 		case <-ticker.C:
 			s.follow(ctx)
+			if err := s.revoked.follow(ctx); err != nil && ctx.Err() == nil {
+				s.log.WarnContext(ctx, "new revocations cannot be read; their links stay valid", "error", err)
+			}
 		case first := <-s.asked:
 			s.look(ctx, s.waiting(first))
 		}
@@ -148,6 +154,11 @@ func (s *sessionCache) take(session *enrol.Session) (v verified, live bool) {
 	}}
 	if v.identity.Role == Employee {
 		v.identity.Employee = session.Subject
+	}
+	if id := &v.identity; id.Role == Manager && session.Sponsor != "" && session.Sponsor != session.Subject {
+		id.OwnID, id.Sponsor = session.Subject, session.Sponsor
+		name := session.Subject + " (via " + session.Sponsor
+		id.Subject = strings.ToValidUTF8(name[:min(len(name), maxSubject-1)], "") + ")"
 	}
 	s.keep(session.Token, v)
 	return v, true

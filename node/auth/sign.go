@@ -61,7 +61,7 @@ func sign(key jose.JSONWebKey, c Claims, now time.Time) (string, error) {
 			Issuer: c.Issuer, Subject: c.Subject, Audience: jwt.Audience{c.Audience},
 			IssuedAt: jwt.NewNumericDate(now), Expiry: jwt.NewNumericDate(now.Add(c.TTL)),
 		},
-		Company: c.Company, Role: c.Role,
+		Company: c.Company, Role: c.Role, IssuedMicros: now.UnixMicro(),
 	})
 	if c.Team != "" {
 		builder = builder.Claims(map[string]any{teamClaim: c.Team})

@@ -31,6 +31,17 @@ type payload struct {
 	jwt.Claims
 	Company string `json:"company"`
 	Role    Role   `json:"role"`
+	// IssuedMicros is iat in microseconds, in the tokens that this program signs. A script revokes a link and creates its
+	// replacement within one second.
+	IssuedMicros int64 `json:"iat_us,omitempty"`
+}
+
+// issued returns when the token was signed, or the zero time if it does not say.
+func (c *payload) issued() time.Time {
+	if c.IssuedMicros != 0 {
+		return time.UnixMicro(c.IssuedMicros)
+	}
+	return c.IssuedAt.Time()
 }
 
 func refuse(message string) *punch.Error {
@@ -85,13 +96,19 @@ func (v *Verifier) check(ctx context.Context, token string) (verified, error) {
 		if id.Team, err = teamOf(all); err != nil {
 			return verified{}, err
 		}
+		if own, _ := all[v.cfg.EmployeeClaim].(string); own != c.Subject && punch.ValidEmployee(own) {
+			id.OwnID = own
+		}
 	}
 	if c.Role == Employee {
 		if id.Employee, err = v.employeeOf(all); err != nil {
 			return verified{}, err
 		}
 	}
-	return verified{identity: id, expires: c.Expiry.Time().Add(leeway), generation: set.generation}, nil
+	return verified{
+		identity: id, expires: c.Expiry.Time().Add(leeway), generation: set.generation,
+		issued: c.issued(), person: enrol.SubjectDigest(id.Company, id.Person()),
+	}, nil
 }
 
 func (v *Verifier) checkClaims(c *payload) error {

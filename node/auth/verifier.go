@@ -56,7 +56,7 @@ type Deps struct {
 	Keys KeyStore
 }
 
-// cacheCapacity bounds the verified tokens in memory; each one takes about 300 bytes. With more devices on one node the
+// cacheCapacity bounds the verified tokens in memory; each one takes a few hundred bytes. With more devices on one node the
 // signatures are verified again, which costs CPU alone.
 const cacheCapacity = 100_000
 
@@ -66,6 +66,9 @@ type verified struct {
 	identity   Identity
 	expires    time.Time
 	generation uint64
+	// issued and person find the revocation of a signed token.
+	issued time.Time
+	person string
 	// session says that sessionCache keeps the entry, and removes it when the session ends. No key verifies it.
 	session bool
 }
@@ -77,6 +80,7 @@ type Verifier struct {
 	keys  *keyCache
 	// sessions is nil without a store.
 	sessions *sessionCache
+	revoked  *revocations
 	// tokens is keyed by the digest of each token, so a dump of the memory is no list of tokens.
 	tokens *otter.Cache[[sha256.Size]byte, verified]
 
@@ -96,6 +100,10 @@ func New(cfg Config, deps Deps) (*Verifier, error) {
 	v := &Verifier{cfg: cfg, clock: deps.Clock, tokens: tokens, keys: newKeyCache(cfg, deps)}
 	if deps.Sessions != nil {
 		v.sessions = newSessionCache(deps.Sessions, deps)
+		if store, ok := deps.Sessions.(revocationStore); ok {
+			v.revoked = &revocations{store: store}
+			v.sessions.revoked = v.revoked
+		}
 		v.sessions.keep = func(digest string, got verified) { v.tokens.Set(parseDigest(digest), got) }
 		v.sessions.drop = func(digest string) { v.tokens.Invalidate(parseDigest(digest)) }
 	}
@@ -108,6 +116,9 @@ func New(cfg Config, deps Deps) (*Verifier, error) {
 // Start reads the keys and keeps them fresh until Close. It fails without any key, and for a development key that the
 // configuration does not allow.
 func (v *Verifier) Start(ctx context.Context) error {
+	if err := v.revoked.follow(ctx); err != nil { // a restart must not bring revoked links back
+		return fmt.Errorf("tokens: read the revocations: %w", err)
+	}
 	if err := v.keys.start(ctx); err != nil {
 		return err
 	}
@@ -178,11 +189,14 @@ func (v *Verifier) Verify(ctx context.Context, token string) (Identity, error) {
 	}
 	digest := digestOf(token)
 	if got, ok := v.tokens.GetIfPresent(digest); ok &&
-		(got.session || got.generation == v.keys.current.Load().generation) && v.clock().Before(got.expires) {
+		(got.session || got.generation == v.keys.current.Load().generation) && v.clock().Before(got.expires) && !v.revoked.covers(&got) {
 		v.fromCache.Add(1)
 		return got.identity, nil
 	}
 	got, err := v.check(ctx, token)
+	if err == nil && v.revoked.covers(&got) {
+		err = refuse("the token has been revoked; sign in again")
+	}
 	if err != nil {
 		// Refusals are not kept. Otherwise bad tokens would push good ones out of the cache.
 		v.rejected.Add(1)

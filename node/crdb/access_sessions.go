@@ -15,35 +15,39 @@ import (
 
 // Entries of the audit log about codes and sessions.
 const (
-	madeCode     = "sign-in code"
-	signedIn     = "sign-in"
-	endedSession = "sign-out"
+	madeCode      = "sign-in code"
+	signedIn      = "sign-in"
+	endedSession  = "sign-out"
+	revokedAccess = "revocation"
 
-	auditedSessions = `'` + madeCode + `', '` + signedIn + `', '` + endedSession + `'`
+	auditedSessions = `'` + madeCode + `', '` + signedIn + `', '` + endedSession + `', '` + revokedAccess + `'`
 )
 
 // keepSessions is how long an ended session stays. A node without its database for so long would never hear of the end.
 const keepSessions = `interval '30 days'`
 
 // sessionColumns are the columns of an enrol.Session, in the order of scanSession.
-const sessionColumns = `company_id, role, subject, team, ends_at, coalesce(token, ''), code_ends_at`
+const sessionColumns = `company_id, role, subject, team, ends_at, coalesce(token, ''), code_ends_at, maker, sponsor`
 
 func scanSession(row pgx.CollectableRow) (s enrol.Session, err error) {
-	err = row.Scan(&s.Company, &s.Role, &s.Subject, &s.Team, &s.Ends, &s.Token, &s.CodeEnds)
+	err = row.Scan(&s.Company, &s.Role, &s.Subject, &s.Team, &s.Ends, &s.Token, &s.CodeEnds, &s.Maker, &s.Sponsor)
 	return s, err
 }
 
 // AddCode stores the digest of a code for a session. It removes sessions of the company that ended long ago.
 func (db *DB) AddCode(ctx context.Context, digest string, s enrol.Session) error {
 	return db.transaction(ctx, func(ctx context.Context, tx pgx.Tx) error {
+		if err := db.checkMaker(ctx, tx, &s); err != nil {
+			return err
+		}
 		if _, err := tx.Exec(ctx, `DELETE FROM sessions WHERE company_id = $1
 			AND (ends_at < now() - `+keepSessions+` OR token IS NULL AND code_ends_at < now() - `+keepSessions+`)`, s.Company); err != nil {
 			return err
 		}
 		// A repetition finds the row of an attempt whose answer was lost.
-		if _, err := tx.Exec(ctx, `INSERT INTO sessions (code, company_id, role, subject, team, code_ends_at, ends_at)
-			VALUES ($1, $2, $3, $4, $5, $6, $7) ON CONFLICT (code) DO NOTHING`,
-			digest, s.Company, s.Role, s.Subject, s.Team, s.CodeEnds, s.Ends); err != nil {
+		if _, err := tx.Exec(ctx, `INSERT INTO sessions (code, company_id, role, subject, team, code_ends_at, ends_at, maker, sponsor)
+			VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9) ON CONFLICT (code) DO NOTHING`,
+			digest, s.Company, s.Role, s.Subject, s.Team, s.CodeEnds, s.Ends, s.Maker, s.Sponsor); err != nil {
 			return err
 		}
 		return db.auditSession(ctx, tx, madeCode, &s)
@@ -80,37 +84,65 @@ func (db *DB) EndSession(ctx context.Context, token string) error {
 	return err
 }
 
-// EndSessions ends the sessions and codes of a subject of a company, and those of everyone if the subject is empty. An
-// empty role means all roles. It returns how many have ended.
+// EndSessions does what Revoke does, in one role or, if that is empty, in all. With an empty subject it ends the sessions
+// and codes of everyone, and no link.
 func (db *DB) EndSessions(ctx context.Context, company, role, subject string) (ended int, err error) {
-	return db.endSessions(ctx, `company_id = $1 AND ($2 = '' OR role = $2) AND ($3 = '' OR subject = $3)`, company, role, subject)
+	roles := enrol.Roles
+	if role != "" {
+		roles = []string{role}
+	}
+	if subject != "" {
+		return db.Revoke(ctx, company, subject, roles)
+	}
+	return db.endSessions(ctx, `company_id = $1 AND role = ANY ($2::text[])`, company, roles)
 }
+
+// EndEnrolledBy ends the sessions and codes that a manager made or sponsored.
+func (db *DB) EndEnrolledBy(ctx context.Context, company, manager string) (ended int, err error) {
+	return db.endSessions(ctx, enrolledBy, company, manager)
+}
+
+// EnrolledBy returns the live sessions that a manager made or sponsored, in the order of role and subject.
+func (db *DB) EnrolledBy(ctx context.Context, company, manager string) ([]enrol.Session, error) {
+	return db.sessions(ctx, enrolledBy+` AND ends_at > now() AND token IS NOT NULL ORDER BY role, subject`, company, manager)
+}
+
+const enrolledBy = `company_id = $1 AND maker <> '' AND (maker = $2 OR sponsor = $2)`
 
 func (db *DB) endSessions(ctx context.Context, where string, args ...any) (ended int, err error) {
 	err = db.transaction(ctx, func(ctx context.Context, tx pgx.Tx) error {
-		rows, _ := tx.Query(ctx, `UPDATE sessions SET ends_at = statement_timestamp(), changed_at = statement_timestamp()
-			WHERE ends_at > statement_timestamp() AND `+where+` RETURNING `+sessionColumns, args...)
-		list, err := pgx.CollectRows(rows, scanSession)
-		ended = len(list)
-		for i := range list {
-			if err == nil {
-				err = db.auditSession(ctx, tx, endedSession, &list[i])
-			}
-		}
+		ended, err = db.endSessionsIn(ctx, tx, where, args...)
 		return err
 	})
 	return ended, err
 }
 
+func (db *DB) endSessionsIn(ctx context.Context, tx pgx.Tx, where string, args ...any) (int, error) {
+	rows, _ := tx.Query(ctx, endSessionsSQL+where+` RETURNING `+sessionColumns, args...)
+	list, err := pgx.CollectRows(rows, scanSession)
+	for i := 0; err == nil && i < len(list); i++ {
+		err = db.auditSession(ctx, tx, endedSession, &list[i])
+	}
+	return len(list), err
+}
+
+const endSessionsSQL = `UPDATE sessions SET ends_at = statement_timestamp(), changed_at = statement_timestamp()
+	WHERE ends_at > statement_timestamp() AND `
+
+// auditHome returns the home of a company, and keeps it from moving until the transaction ends.
+func (db *DB) auditHome(ctx context.Context, tx pgx.Tx, company string) (home string, err error) {
+	if err := tx.QueryRow(ctx, `SELECT home_region::text FROM companies WHERE company_id = $1`, company).Scan(&home); isNoRows(err) {
+		return "", punch.Errorf(punch.UnknownCompany, "there is no company %s", company)
+	} else if err != nil {
+		return "", err
+	}
+	return home, db.lockOpenFence(ctx, tx, home, company)
+}
+
 // auditSession adds an entry at the home of the company, so codes can be made and used only while the home answers.
 func (db *DB) auditSession(ctx context.Context, tx pgx.Tx, action string, s *enrol.Session) error {
-	var home string
-	if err := tx.QueryRow(ctx, `SELECT home_region::text FROM companies WHERE company_id = $1`, s.Company).Scan(&home); isNoRows(err) {
-		return punch.Errorf(punch.UnknownCompany, "there is no company %s", s.Company)
-	} else if err != nil {
-		return err
-	}
-	if err := db.lockOpenFence(ctx, tx, home, s.Company); err != nil {
+	home, err := db.auditHome(ctx, tx, s.Company)
+	if err != nil {
 		return err
 	}
 	document, err := json.Marshal(struct {
@@ -152,11 +184,4 @@ func (db *DB) sessions(ctx context.Context, where string, args ...any) (list []e
 		return err
 	})
 	return list, err
-}
-
-// forgetSessions ends the sessions of employees and takes their names away. Nodes must hear of the end, so the rows stay.
-func forgetSessions(ctx context.Context, v *view, employees []string) (int, error) {
-	tag, err := v.tx.Exec(ctx, `UPDATE sessions SET subject = '', ends_at = least(ends_at, statement_timestamp()), changed_at = statement_timestamp()
-		WHERE company_id = $1 AND role = 'employee' AND subject = ANY ($2::text[])`, v.company, employees)
-	return int(tag.RowsAffected()), err
 }

@@ -84,7 +84,7 @@ func TestSessions(t *testing.T) {
 		}
 		want := []string{
 			"node: company created", "boss: sign-in code anna", "anna: sign-in anna",
-			"boss: sign-in code kiosk:gate-7", "boss: sign-in code kiosk:gate-8", "node: sign-out anna",
+			"boss: sign-in code kiosk:gate-7", "boss: sign-in code kiosk:gate-8", "node: sign-out anna", "node: revocation anna",
 		}
 		if !slices.Equal(entries, want) {
 			t.Errorf("the audit log has %q, want %q", entries, want)

@@ -182,7 +182,7 @@ func (db *DB) copyCompany(ctx context.Context, old *DB, id string, home region.N
 			return copied, err
 		}
 	}
-	for _, t := range append(slices.Clip(companyTables), companyTable{name: "sessions"}) {
+	for _, t := range append(slices.Clip(companyTables), companyTable{name: "sessions"}, companyTable{name: "revocations"}) {
 		if err := t.copy(ctx, from, to, id, home); err != nil {
 			return copied, fmt.Errorf("table %s: %w", t.name, err)
 		}

@@ -59,7 +59,7 @@ var companyTables = []companyTable{
 	{"changes", "seq", ofEmployee, renamed, `t.changed_at < $4::date AND t.kind <> 'retention'`},
 	{"pending", "employee_id", ofEmployee, removed, ""},
 	{"sources", "source", "", notPersonal, ""},
-	{"audit", "done_at, audit_id", `(t.actor = ANY ($4::text[]) OR ` + auditSubject + `)`, treated,
+	{"audit", "done_at, audit_id", `(split_part(t.actor, ' (via ', 1) = ANY ($4::text[]) OR ` + auditSubject + `)`, treated,
 		`t.done_at < $4::date`},
 	{"webhooks", "webhook", "", notPersonal, ""},
 	{"deliveries", "webhook, seq", ofEmployee, treated, `t.changed_at < $4::date`},

@@ -15,19 +15,25 @@ import (
 )
 
 // saveContactsSQL joins the contacts with the fence, as dml/insert.sql does. The later report counts, whichever node
-// brings it first. Rows are sorted by key, so that two nodes cannot block each other for ever on PostgreSQL.
+// brings it first. Rows are sorted by key, so that two nodes cannot block each other for ever on PostgreSQL. A source keeps
+// its first reporter, and the contacts of any other change nothing.
 const saveContactsSQL = `
-INSERT INTO sources AS s (crdb_region, company_id, source, last_contact, reported_at, waiting, oldest, complete_until, clock_offset_ms)
+INSERT INTO sources AS s (crdb_region, company_id, source, last_contact, reported_at, waiting, oldest, complete_until, clock_offset_ms,
+    reporter_role, reporter)
 SELECT h.crdb_region, u.company_id, u.source, u.last_contact, u.reported_at, u.waiting, u.oldest,
-    CASE WHEN u.waiting > 0 THEN least(u.oldest, u.last_contact) ELSE u.last_contact END, u.clock_offset_ms
-FROM unnest($2::text[], $3::text[], $4::timestamptz[], $5::timestamptz[], $6::int8[], $7::timestamptz[], $8::int8[])
-    AS u (company_id, source, last_contact, reported_at, waiting, oldest, clock_offset_ms)
+    CASE WHEN u.waiting > 0 THEN least(u.oldest, u.last_contact) ELSE u.last_contact END, u.clock_offset_ms,
+    u.reporter_role, u.reporter
+FROM unnest($2::text[], $3::text[], $4::timestamptz[], $5::timestamptz[], $6::int8[], $7::timestamptz[], $8::int8[],
+    $9::text[], $10::text[])
+    AS u (company_id, source, last_contact, reported_at, waiting, oldest, clock_offset_ms, reporter_role, reporter)
 JOIN homes AS h
     ON h.crdb_region = $1::text::crdb_internal_region AND h.company_id = u.company_id
     AND h.moving_from IS NULL
 ORDER BY u.company_id, u.source
 FOR SHARE OF h
 ON CONFLICT (crdb_region, company_id, source) DO UPDATE SET
+    reporter_role = CASE WHEN s.reporter = '' THEN excluded.reporter_role ELSE s.reporter_role END,
+    reporter = CASE WHEN s.reporter = '' THEN excluded.reporter ELSE s.reporter END,
     last_contact = greatest(s.last_contact, excluded.last_contact),
     reported_at = greatest(s.reported_at, excluded.reported_at),
     waiting = CASE WHEN excluded.reported_at > coalesce(s.reported_at, 'epoch'::timestamptz) THEN excluded.waiting ELSE s.waiting END,
@@ -40,20 +46,24 @@ ON CONFLICT (crdb_region, company_id, source) DO UPDATE SET
         WHEN excluded.reported_at > coalesce(s.reported_at, 'epoch'::timestamptz) OR s.waiting = 0
             THEN greatest(s.last_contact, excluded.last_contact)
         ELSE least(s.oldest, greatest(s.last_contact, excluded.last_contact)) END
+WHERE s.reporter = '' OR excluded.reporter = '' OR s.reporter = excluded.reporter AND s.reporter_role = excluded.reporter_role
 RETURNING company_id, source`
 
 var saveContactsLookupSQL = withLookupJoins(saveContactsSQL)
 
 // SaveContacts stores contacts of companies of one home in one statement, and returns the places of the stored
-// ones. It leaves out companies that are not at this home or that are moving. A source may be in the list once.
+// ones. It leaves out companies that are not at this home or that are moving, and sources that are bound to another
+// reporter. A source may be in the list once.
 func (db *DB) SaveContacts(ctx context.Context, home string, list []board.Contact) (saved []int, err error) {
 	n := len(list)
 	company, source := make([]string, n), make([]string, n)
 	contact, reported, oldest := make([]time.Time, n), make([]*time.Time, n), make([]*time.Time, n)
 	waiting, offset := make([]int64, n), make([]*int64, n)
+	role, reporter := make([]string, n), make([]string, n)
 	places := make(map[[2]string]int, n)
 	for i, c := range list {
 		company[i], source[i], contact[i] = c.Company, c.Source, c.LastContact
+		role[i], reporter[i] = c.Reporter.Role, c.Reporter.Name
 		places[[2]string{c.Company, c.Source}] = i
 		if c.ReportedAt.IsZero() {
 			continue
@@ -71,7 +81,7 @@ func (db *DB) SaveContacts(ctx context.Context, home string, list []board.Contac
 	err = db.background(ctx, func(ctx context.Context, pool *pool) error {
 		saved = saved[:0]
 		rows, err := pool.Query(ctx, db.dialect(saveContactsLookupSQL, saveContactsSQL), home, company, source, contact, reported, waiting,
-			oldest, offset)
+			oldest, offset, role, reporter)
 		if err != nil {
 			return err
 		}

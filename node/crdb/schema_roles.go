@@ -32,12 +32,13 @@ type grant struct {
 var grants = []grant{
 	{NodeRole, "SELECT, INSERT", "punches, corrections, decisions, adjustments, changes, audit"},
 	{NodeRole, "SELECT", "companies, homes, goose_db_version, erasures"},
-	{NodeRole, "SELECT, INSERT, UPDATE", "controls, timesheets, days, periods, sources"},
+	{NodeRole, "SELECT, INSERT, UPDATE", "controls, timesheets, days, periods, sources, revocations"},
 	{NodeRole, "SELECT, INSERT, UPDATE, DELETE", "pending, webhooks, deliveries, sessions, " + rosterTableNames},
 
 	{OperatorRole, "SELECT, INSERT", "companies, homes, audit, adjustments, changes"},
-	{OperatorRole, "SELECT, INSERT, UPDATE", "timesheets, days"}, // a rebuild
-	{OperatorRole, "SELECT", "punches, controls, goose_db_version, corrections, decisions, periods, sources, erasures"},
+	{OperatorRole, "SELECT, INSERT, UPDATE", "timesheets, days, revocations"}, // days for a rebuild
+	{OperatorRole, "SELECT, UPDATE, DELETE", "sources"},
+	{OperatorRole, "SELECT", "punches, controls, goose_db_version, corrections, decisions, periods, erasures"},
 	{OperatorRole, "SELECT, INSERT, UPDATE, DELETE", "pending, webhooks, deliveries, sessions, " + rosterTableNames},
 }
 

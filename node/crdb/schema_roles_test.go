@@ -195,7 +195,7 @@ func anOlderMigrateChangesNothing(t *testing.T, own *store) {
 	own.exec(`CREATE TABLE badges_v2 (id INT8 PRIMARY KEY)`)
 	own.exec(`ALTER TABLE badges_v2 OWNER TO ` + MigratorRole) // as every table that migrate makes
 	own.exec(`GRANT SELECT, INSERT ON badges_v2 TO ` + NodeRole)
-	own.exec(`GRANT UPDATE ON sources TO ` + OperatorRole)
+	own.exec(`GRANT UPDATE ON periods TO ` + OperatorRole)
 	own.exec(`INSERT INTO goose_db_version (version_id, is_applied) VALUES ($1, true)`, need+1)
 	for _, url := range []string{own.cfg.URL, migrator} {
 		done, err := Migrate(own.ctx, url, regions, testDeps().Log)
@@ -206,7 +206,7 @@ func anOlderMigrateChangesNothing(t *testing.T, own *store) {
 	if _, err := own.as(NodeRole).Exec(own.ctx, `INSERT INTO badges_v2 VALUES (1)`); err != nil {
 		t.Errorf("the newer release's nodes have lost their table: %v", err)
 	}
-	if _, err := own.as(OperatorRole).Exec(own.ctx, `UPDATE sources SET source = source`); err != nil {
+	if _, err := own.as(OperatorRole).Exec(own.ctx, `UPDATE periods SET period = period`); err != nil {
 		t.Errorf("the newer release's operators have lost a right: %v", err)
 	}
 	if _, err := Migrate(own.ctx, migrator, append(regions, "more"), testDeps().Log); err == nil || !strings.Contains(err.Error(), "region more") {
@@ -216,7 +216,7 @@ func anOlderMigrateChangesNothing(t *testing.T, own *store) {
 	if done, err := Migrate(own.ctx, migrator, regions, testDeps().Log); err != nil || done.Newer {
 		t.Fatalf("on its own schema: %+v, %v", done, err)
 	}
-	own.mustRefuse(OperatorRole, `UPDATE sources SET source = source`)
+	own.mustRefuse(OperatorRole, `UPDATE periods SET period = period`)
 }
 
 // TestRightsChangeWithTheSchema holds that each change of the rights has a migration. Without one, two releases with

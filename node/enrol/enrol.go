@@ -42,7 +42,20 @@ type Session struct {
 	Token string
 	// CodeEnds is when the code can no longer be used.
 	CodeEnds time.Time
+	// Maker is the manager who made the code, and empty for an operator. Sponsor is the manager who answers for it: the
+	// maker, or the manager who enrolled the maker.
+	Maker, Sponsor string
 }
+
+// Revocation ends the links and other signed tokens that a subject got in a role up to a time.
+type Revocation struct {
+	Company, Role string
+	Subject       string // see SubjectDigest
+	At            time.Time
+}
+
+// SubjectDigest returns what a Revocation stores of a subject, so that it can outlive an erasure without listing the id.
+func SubjectDigest(company, subject string) string { return digestOf(company + "/" + subject) }
 
 // Validate returns an Invalid *punch.Error that names the wrong field.
 func (s *Session) Validate(now time.Time) error {

@@ -3,8 +3,11 @@ package httpapi
 import (
 	"net/http"
 	"slices"
+	"strings"
 	"time"
 
+	"github.com/punchclock/punchclock/node/auth"
+	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -16,6 +19,28 @@ type Contacts interface {
 	Report(company, source string, w punch.Waiting, at time.Time)
 	// Ignored counts a header that cannot be read, or that names no source.
 	Ignored()
+}
+
+// boundContacts is the optional part of Contacts that binds each source to the credential that reports for it.
+type boundContacts interface {
+	HeardFrom(reporter board.Actor, company, source string, at time.Time)
+	ReportFrom(reporter board.Actor, company, source string, w punch.Waiting, at time.Time)
+}
+
+func (a *API) heardFrom(c *call, source string, at time.Time) {
+	if bound, ok := a.deps.Contacts.(boundContacts); ok {
+		bound.HeardFrom(c.actor(), c.caller.Company, source, at)
+	} else {
+		a.deps.Contacts.Heard(c.caller.Company, source, at)
+	}
+}
+
+func (a *API) reportFrom(c *call, source string, w punch.Waiting) {
+	if bound, ok := a.deps.Contacts.(boundContacts); ok {
+		bound.ReportFrom(c.actor(), c.caller.Company, source, w, c.at)
+	} else {
+		a.deps.Contacts.Report(c.caller.Company, source, w, c.at)
+	}
 }
 
 // maxReported bounds the sources of one request that a header counts for. A gateway sends the punches of some terminals.
@@ -39,8 +64,15 @@ func (a *API) heard(c *call, request punch.Request, err error) {
 	if a.deps.Contacts == nil || (header == nil && (request.Source == "" || err != nil)) {
 		return
 	}
+	if !a.mayReport(c) {
+		// The canary has an employee's token in a company of its own, and its contact shows operators that it runs.
+		if err == nil && request.Source == "canary" && strings.HasPrefix(c.caller.Company, "canary-") {
+			a.deps.Contacts.Heard(c.caller.Company, request.Source, c.at)
+		}
+		return
+	}
 	if header == nil {
-		a.deps.Contacts.Heard(c.caller.Company, request.Source, c.at)
+		a.heardFrom(c, request.Source, c.at)
 		return
 	}
 	w, ok := punch.ParseWaiting(header[0])
@@ -56,7 +88,7 @@ func (a *API) heard(c *call, request punch.Request, err error) {
 
 // heardItems tells Contacts of a batch.
 func (a *API) heardItems(c *call, items []item) {
-	if a.deps.Contacts == nil {
+	if a.deps.Contacts == nil || !a.mayReport(c) {
 		return
 	}
 	header := c.r.Header[punch.WaitingHeader]
@@ -82,7 +114,7 @@ func (a *API) heardItems(c *call, items []item) {
 		a.report(c, w, ok, sources)
 	case kept == 0: // otherwise the device holds punches, and nothing says which
 		for _, name := range sources {
-			a.deps.Contacts.Heard(c.caller.Company, name, c.at)
+			a.heardFrom(c, name, c.at)
 		}
 	}
 }
@@ -97,12 +129,17 @@ func (a *API) report(c *call, w punch.Waiting, ok bool, sources []string) {
 		a.deps.Contacts.Ignored()
 		return
 	}
+	fileEnd := c.at.Add(min(0, w.Until.Sub(c.at)))
 	for _, name := range sources {
 		switch {
 		case w.Until.IsZero():
-			a.deps.Contacts.Report(c.caller.Company, name, w, c.at)
-		case w.Count == 0: // the end of a file
-			a.deps.Contacts.Heard(c.caller.Company, name, c.at.Add(min(0, w.Until.Sub(c.at))))
+			a.reportFrom(c, name, w)
+		case w.Count > 0: // more of the file follows
+		case c.caller.Reach(auth.ShiftSource) == auth.Company:
+			// Any manager of the company may import a terminal's file. It neither binds the source nor clears its backlog.
+			a.deps.Contacts.Heard(c.caller.Company, name, fileEnd)
+		default:
+			a.heardFrom(c, name, fileEnd)
 		}
 	}
 }

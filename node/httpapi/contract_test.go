@@ -301,6 +301,7 @@ func situations(tb testing.TB, h *harness) map[string]map[int]situation {
 		"makeCode": codes,
 		"endSessions": {
 			200: {request: revoke}, 401: with(revoke, anonymous), 403: with(revoke, payroll),
+			400: with(revoke, func(r *request) { r.path = "/v1/sessions/chef/anna" }),
 			503: {request: revoke, fail: errors.New("connection refused by 10.0.0.7")},
 		},
 		"listRegions":  {200: {request: regions}, 401: with(regions, anonymous)},

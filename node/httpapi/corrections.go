@@ -77,6 +77,7 @@ func changeError(err error) error {
 }
 
 // correct answers POST /v1/corrections. A manager's correction counts at once, and an employee's is a request.
+// So is a manager's correction of her own day, unless the company allows self-approval.
 func (a *API) correct(c *call) (reply, error) {
 	var w correction.Input
 	if err := decodeObject(c.buf.Bytes(), &w); err != nil {
@@ -132,7 +133,23 @@ func (a *API) authorizeCorrection(c *call, w *correction.Input) (attendance.Deci
 	if c.caller.Reach(auth.MakeCorrection) == auth.None {
 		return attendance.Requested, nil
 	}
+	if may, err := a.mayApprove(c, w.Employee); !may {
+		return attendance.Requested, err
+	}
 	return attendance.Accepted, nil
+}
+
+// mayApprove reports whether the day is someone else's, or the company allows self-approval today.
+func (a *API) mayApprove(c *call, employee string) (may bool, err error) {
+	if !c.caller.Is(employee) {
+		return true, nil
+	}
+	err = a.deps.Homes.AtHome(c.ctx, c.caller.Company, func(home string) error {
+		co, err := a.company(c, home, board.Look{Fresh: true})
+		may = err == nil && co.On(co.today()).SelfApproval
+		return err
+	})
+	return may, err
 }
 
 // zoneOf returns the zone of an employee, or of the company for an empty employee.
@@ -183,17 +200,8 @@ func (a *API) decide(c *call) (reply, error) {
 	var entry timesheet.Entry
 	var replayed bool
 	err = a.deps.Homes.AtHome(c.ctx, c.caller.Company, func(home string) (err error) {
-		if c.reach == auth.Team {
-			if entry, err = a.deps.Timesheet.Correction(c.ctx, region.Name(home), c.caller.Company, d.Correction); err != nil {
-				return err
-			}
-			m, _, err := a.deps.Attendance.Member(c.ctx, home, c.caller.Company, entry.Employee)
-			if err != nil {
-				return err
-			}
-			if m.Team != c.caller.Team {
-				return &punch.Error{Code: punch.Forbidden, Field: "id", Message: "this token is for the employees of one team"}
-			}
+		if err := a.authorizeDecision(c, home, &d); err != nil {
+			return err
 		}
 		entry, replayed, err = a.deps.Timesheet.DecideCorrection(c.ctx, region.Name(home), c.caller.Company, d)
 		return a.stored(c, home, &entry, err)
@@ -204,9 +212,46 @@ func (a *API) decide(c *call) (reply, error) {
 	return c.answerChange(entry, replayed)
 }
 
+// authorizeDecision keeps a manager to her team, and from accepting her own request. She may refuse it, to withdraw it.
+func (a *API) authorizeDecision(c *call, home string, d *timesheet.Decision) error {
+	entry, err := a.deps.Timesheet.Correction(c.ctx, region.Name(home), c.caller.Company, d.Correction)
+	if err != nil {
+		return err
+	}
+	if c.reach == auth.Team {
+		m, _, err := a.deps.Attendance.Member(c.ctx, home, c.caller.Company, entry.Employee)
+		if err != nil {
+			return err
+		}
+		if m.Team != c.caller.Team {
+			return &punch.Error{Code: punch.Forbidden, Field: "id", Message: "this token is for the employees of one team"}
+		}
+	}
+	if d.Decision != attendance.Accepted || entry.Decision != attendance.Requested {
+		return nil
+	}
+	if may, err := a.mayApprove(c, entry.Employee); may || err != nil {
+		return err
+	}
+	return &punch.Error{Code: punch.Forbidden, Field: "id", Message: "this request is your own or that of the manager who enrolled you; " +
+		"another manager must accept it, unless the company turns on the setting self_approval"}
+}
+
+// correctionsPage returns the correction after which a page begins, and the size of the page.
+func (p *parameters) correctionsPage() (after attendance.ID, limit int) {
+	if s := p.values.Get("cursor"); s != "" && correction.ParseID("cursor", s, &after) != nil {
+		p.fail(notCursor())
+	}
+	if p.values.Get("limit") == "" {
+		return after, maxCorrections
+	}
+	return after, p.limit(maxCorrections)
+}
+
 // corrections answers GET /v1/corrections.
 func (a *API) corrections(c *call) (reply, error) {
-	p := c.parameters("employee", "from", "to", "waiting")
+	p := c.parameters("employee", "from", "to", "waiting", "cursor", "limit")
+	after, limit := p.correctionsPage()
 	scope := c.scope(p)
 	if employee := p.text("employee"); employee != "" {
 		if !punch.ValidEmployee(employee) {
@@ -231,18 +276,19 @@ func (a *API) corrections(c *call) (reply, error) {
 	if !hasTo {
 		to = attendance.MaxDate
 	}
-	q := timesheet.CorrectionQuery{Employee: scope.Employee, From: from, To: to, Waiting: waiting == "1", Limit: maxCorrections + 1}
+	q := timesheet.CorrectionQuery{Employee: scope.Employee, From: from, To: to, Waiting: waiting == "1", Limit: limit + 1, After: after}
 	if c.reach == auth.Team && q.Employee == "" {
 		q.Team = c.caller.Team // an employee of the query is of the team already
 	}
 	body := struct {
 		Corrections []timesheet.Entry `json:"corrections"`
 		More        bool              `json:"more"`
+		Next        string            `json:"next,omitempty"`
 	}{Corrections: []timesheet.Entry{}}
 	err := a.deps.Homes.AtHome(c.ctx, c.caller.Company, func(home string) error {
 		list, err := a.deps.Timesheet.Corrections(c.ctx, region.Name(home), c.caller.Company, q)
-		if body.More = len(list) > maxCorrections; body.More {
-			list = list[:maxCorrections]
+		if body.More = len(list) > limit; body.More {
+			list, body.Next = list[:limit], list[limit-1].ID.String()
 		}
 		body.Corrections = append(body.Corrections[:0], list...)
 		return err

@@ -75,7 +75,7 @@ type Pages interface {
 }
 
 // Deps are the parts that the API calls and reports to. Required are all but Arrival, Full, Homes, Attendance,
-// Timesheet, Corrected, Roster, Sessions, Contacts, Feed, Exports and Pages.
+// Timesheet, Corrected, Roster, Sessions, Leavers, Contacts, Feed, Exports and Pages.
 type Deps struct {
 	Recorder punch.Recorder
 	Reader   Reader
@@ -92,6 +92,8 @@ type Deps struct {
 	Roster Roster
 	// Sessions are those of devices that sign in by a code. With nil, none can.
 	Sessions Sessions
+	// Leavers ends the access of people who have left. With nil, they keep it.
+	Leavers Leavers
 	// Contacts hears what devices say about the punches that they still hold. With nil, nothing is kept.
 	Contacts Contacts
 	// Feed and Exports tell other systems about days. With nil, their routes answer unavailable.

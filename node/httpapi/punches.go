@@ -69,7 +69,7 @@ func (a *API) checkClock() error {
 
 // recordOne stamps a valid request and records it.
 func (a *API) recordOne(c *call, request punch.Request, at time.Time) (punch.Receipt, error) {
-	if err := mayPunch(c.caller, request.Employee); err != nil {
+	if err := a.authorizePunch(c, request); err != nil {
 		return punch.Receipt{}, err
 	}
 	p := punch.Stamped(request, at, string(a.cfg.Region), tracing.TraceID(c.ctx))

@@ -5,8 +5,10 @@ import (
 	"context"
 	"errors"
 	"net/http"
+	"net/url"
 	"strings"
 	"time"
+	"unicode/utf8"
 
 	"go.opentelemetry.io/otel/trace"
 	"go.opentelemetry.io/otel/trace/noop"
@@ -168,6 +170,9 @@ func (a *API) serve(rt route) http.Handler {
 }
 
 func (a *API) answer(rt route, c *call) (reply, error) {
+	if err := checkURL(c.r.URL); err != nil {
+		return reply{}, err
+	}
 	if !rt.anonymous {
 		var err error
 		if c.caller, err = a.authenticate(c); err != nil {
@@ -176,8 +181,28 @@ func (a *API) answer(rt route, c *call) (reply, error) {
 		if c.reach = c.caller.Reach(rt.action); c.reach == auth.None {
 			return reply{}, punch.Errorf(punch.Forbidden, "a token of the role %s may not %s", c.caller.Role, rt.action)
 		}
+		if err := a.checkEmployed(c, rt.action); err != nil {
+			return reply{}, err
+		}
 	}
 	return rt.answer(c)
+}
+
+// checkURL refuses bytes that the database cannot take as text. Its error would look like an outage.
+func checkURL(u *url.URL) error {
+	isText := func(s string) bool { return utf8.ValidString(s) && !strings.ContainsRune(s, 0) }
+	if !isText(u.Path) {
+		return punch.Errorf(punch.Invalid, "the path must be UTF-8 without NUL")
+	}
+	if u.RawQuery == "" {
+		return nil
+	}
+	for name, values := range u.Query() {
+		if !isText(name + "=" + strings.Join(values, "&")) {
+			return punch.InvalidField(name[:min(len(name), punch.MaxName)], "must be UTF-8 without NUL")
+		}
+	}
+	return nil
 }
 
 func (a *API) authenticate(c *call) (auth.Identity, error) {

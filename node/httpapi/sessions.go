@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"net/http"
+	"slices"
 	"time"
 
 	"golang.org/x/time/rate"
@@ -139,8 +140,8 @@ func (a *API) makeCode(c *call) (reply, error) {
 	if err := s.Validate(c.at); err != nil {
 		return reply{}, err
 	}
-	if s.Role == string(auth.Payroll) && c.caller.Reach(auth.MakePayrollCode) == auth.None {
-		return reply{}, &punch.Error{Code: punch.Forbidden, Field: "role", Message: "only an operator may make codes for payroll"}
+	if err := c.authorizeCode(&s); err != nil {
+		return reply{}, err
 	}
 	code := enrol.NewCode()
 	digest, _ := enrol.CodeDigest(code)
@@ -150,14 +151,89 @@ func (a *API) makeCode(c *call) (reply, error) {
 	return c.answerChange(wireCode{code, s.Role, s.Subject, s.CodeEnds.UTC(), s.Ends.UTC()}, false)
 }
 
+// authorizeCode checks that the caller may make the code, and records a manager as its maker.
+func (c *call) authorizeCode(s *enrol.Session) error {
+	if !c.mayManage(s.Role) {
+		return &punch.Error{Code: punch.Forbidden, Field: "role", Message: "only an operator may make codes for payroll"}
+	}
+	if c.caller.Role != auth.Manager {
+		return nil
+	}
+	s.Maker = c.caller.Person()
+	s.Sponsor = cmp.Or(c.caller.Sponsor, s.Maker)
+	if s.Role == string(auth.Manager) && s.Sponsor != s.Maker && s.Subject != s.Maker {
+		return &punch.Error{Code: punch.Forbidden, Field: "role",
+			Message: "a manager who was enrolled by another cannot enrol further managers; ask " + s.Sponsor + " or an operator"}
+	}
+	return nil
+}
+
+// mayManage reports whether the caller may make and end the sessions of a role.
+func (c *call) mayManage(role string) bool {
+	return role != string(auth.Payroll) || c.caller.Reach(auth.MakePayrollCode) != auth.None
+}
+
+// revoker is the optional part of Sessions that ends several roles at once and knows who made a session.
+type revoker interface {
+	Revoke(ctx context.Context, company, subject string, roles []string) (ended int, err error)
+	EnrolledBy(ctx context.Context, company, manager string) ([]enrol.Session, error)
+}
+
+// wireEnded is the result of a revocation.
+type wireEnded struct {
+	Ended    int            `json:"ended"`
+	Enrolled []wireEnrolled `json:"enrolled,omitempty"`
+}
+
+// wireEnrolled is an employee or a kiosk that stays signed in although its maker was revoked.
+type wireEnrolled struct {
+	Role    string `json:"role"`
+	Subject string `json:"subject"`
+}
+
+// maxEnrolled bounds the list in a response. `punchclock enrol revoke` prints all.
+const maxEnrolled = 500
+
 // endSessions answers DELETE /v1/sessions/{role}/{subject}.
 func (a *API) endSessions(c *call) (reply, error) {
 	role, subject := c.r.PathValue("role"), c.r.PathValue("subject")
-	ended, err := a.deps.Sessions.EndSessions(c.ctx, c.caller.Company, role, subject)
+	roles := []string{role}
+	switch {
+	case !punch.ValidEmployee(subject):
+		return reply{}, punch.InvalidField("subject", punch.EmployeeRule)
+	case role == "all":
+		roles = slices.DeleteFunc(slices.Clone(enrol.Roles), func(r string) bool { return !c.mayManage(r) })
+	case !slices.Contains(enrol.Roles, role):
+		return reply{}, punch.InvalidField("role", "must be all or one of %v", enrol.Roles)
+	case !c.mayManage(role):
+		return reply{}, &punch.Error{Code: punch.Forbidden, Field: "role", Message: "only an operator may end the sessions of payroll"}
+	}
+	body, err := a.revoke(c, subject, roles)
 	if err != nil {
 		return reply{}, err
 	}
-	return c.answerChange(struct {
-		Ended int `json:"ended"`
-	}{ended}, true)
+	return c.answerChange(body, true)
+}
+
+func (a *API) revoke(c *call, subject string, roles []string) (w wireEnded, err error) {
+	store, ok := a.deps.Sessions.(revoker)
+	if !ok {
+		for _, role := range roles {
+			n, err := a.deps.Sessions.EndSessions(c.ctx, c.caller.Company, role, subject)
+			if err != nil {
+				return w, err
+			}
+			w.Ended += n
+		}
+		return w, nil
+	}
+	if w.Ended, err = store.Revoke(c.ctx, c.caller.Company, subject, roles); err != nil || !slices.Contains(roles, string(auth.Manager)) {
+		return w, err
+	}
+	list, err := store.EnrolledBy(c.ctx, c.caller.Company, subject)
+	for _, s := range list[:min(len(list), maxEnrolled)] {
+		w.Enrolled = append(w.Enrolled, wireEnrolled{s.Role, s.Subject})
+	}
+	w.Enrolled = slices.Compact(w.Enrolled)
+	return w, err
 }

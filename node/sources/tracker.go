@@ -30,6 +30,11 @@ type Store interface {
 	SilentSources(ctx context.Context, home string, since time.Time) (holding, idle int64, err error)
 }
 
+// bindings is the optional part of a Store that binds sources to their reporters.
+type bindings interface {
+	SourceReporters(ctx context.Context, home, company string) (map[string]board.Actor, error)
+}
+
 // Directory knows the homes of companies.
 type Directory interface {
 	Home(ctx context.Context, company string) (region.Home, error)
@@ -121,7 +126,11 @@ type part struct {
 	sources map[key]*source
 }
 
-type key struct{ company, name string }
+// key keeps the reporters of a source apart, because only the database knows which of them counts.
+type key struct {
+	company, name string
+	reporter      board.Actor
+}
 
 // source is a source as this node has heard it.
 type source struct {
@@ -147,8 +156,7 @@ func New(cfg Config, deps Deps) (*Tracker, error) {
 }
 
 // find returns a source, nil when there are too many.
-func (t *Tracker) find(company, name string) *source {
-	k := key{company, name}
+func (t *Tracker) find(k key) *source {
 	p := &t.parts[maphash.Comparable(t.seed, k)%shards]
 	p.mu.RLock()
 	s := p.sources[k]
@@ -173,7 +181,12 @@ func (t *Tracker) find(company, name string) *source {
 
 // Heard notes that a source has sent a punch which is recorded.
 func (t *Tracker) Heard(company, name string, at time.Time) {
-	if s := t.find(company, name); s != nil {
+	t.HeardFrom(board.Actor{}, company, name, at)
+}
+
+// HeardFrom is Heard for a contact that counts only if the source is unbound or bound to the reporter.
+func (t *Tracker) HeardFrom(reporter board.Actor, company, name string, at time.Time) {
+	if s := t.find(key{company, name, reporter}); s != nil {
 		s.hear(at.UnixMicro())
 	}
 }
@@ -191,8 +204,13 @@ func (s *source) hear(at int64) {
 
 // Report notes what a source says that it still holds.
 func (t *Tracker) Report(company, name string, w punch.Waiting, at time.Time) {
+	t.ReportFrom(board.Actor{}, company, name, w, at)
+}
+
+// ReportFrom is Report for a report that counts only if the source is unbound or bound to the reporter.
+func (t *Tracker) ReportFrom(reporter board.Actor, company, name string, w punch.Waiting, at time.Time) {
 	t.metrics.taken.Add(1)
-	s := t.find(company, name)
+	s := t.find(key{company, name, reporter})
 	if s == nil {
 		return
 	}

@@ -96,6 +96,7 @@ func (s *source) news(k key, now time.Time, contactEvery time.Duration) (c board
 	defer s.mu.Unlock()
 	heard := s.heard.Load()
 	c = s.report
+	c.Reporter = k.reporter
 	c.Company, c.Source, c.LastContact = k.company, k.name, time.UnixMicro(heard).UTC()
 	clean = !s.reported && heard == s.written
 	due = !clean && !now.Before(s.later) && (s.reported || heard-s.written >= contactEvery.Microseconds())
@@ -149,8 +150,8 @@ func (t *Tracker) writeHome(ctx context.Context, home string, list []item) {
 	ctx, cancel := context.WithTimeout(ctx, writeTimeout)
 	defer cancel()
 	for len(list) > 0 {
-		rows := list[:min(len(list), t.cfg.MaxRows)]
-		list = list[len(rows):]
+		var rows []item
+		rows, list = nextStatement(list, t.cfg.MaxRows)
 		contacts := make([]board.Contact, len(rows))
 		for i := range rows {
 			contacts[i] = rows[i].contact
@@ -167,12 +168,48 @@ func (t *Tracker) writeHome(ctx context.Context, home string, list []item) {
 			kept[i] = true
 			rows[i].source.wrote(contacts[i])
 		}
-		for i := range rows {
+		refused := make(map[string][]item)
+		for i, it := range rows {
 			if !kept[i] {
-				rows[i].source.postpone(t.deps.Clock().Add(refusedWait))
-				_, _ = t.deps.Directory.Refresh(ctx, contacts[i].Company) // the next write asks the directory again
+				refused[it.contact.Company] = append(refused[it.contact.Company], it)
 			}
 		}
+		for company, items := range refused {
+			t.notStored(ctx, home, company, items)
+		}
+	}
+}
+
+// nextStatement takes up to most items of different sources, because one statement cannot change a row twice.
+func nextStatement(list []item, most int) (rows, rest []item) {
+	taken := make(map[[2]string]bool)
+	n := 0
+	for i := 0; i < len(list) && n < most; i++ {
+		if name := [2]string{list[i].contact.Company, list[i].contact.Source}; !taken[name] {
+			taken[name] = true
+			list[n], list[i] = list[i], list[n]
+			n++
+		}
+	}
+	return list[:n], list[n:]
+}
+
+// notStored drops the contacts of a company that came from the wrong reporter, and retries the others later.
+func (t *Tracker) notStored(ctx context.Context, home, company string, list []item) {
+	var bound map[string]board.Actor
+	if store, ok := t.deps.Store.(bindings); ok {
+		bound, _ = store.SourceReporters(ctx, home, company) // after an error all are retried
+	}
+	for _, it := range list {
+		it.source.postpone(t.deps.Clock().Add(refusedWait))
+		by := it.contact.Reporter
+		if owner, ok := bound[it.contact.Source]; !ok || by == owner || by == (board.Actor{}) {
+			_, _ = t.deps.Directory.Refresh(ctx, company) // the next write asks the directory again
+			continue
+		}
+		it.source.wrote(it.contact)
+		t.deps.Log.WarnContext(ctx, "ignored a report for a source that is bound to another credential; for a replacement, run `punchclock source assign`",
+			"company", company, "source", it.contact.Source, "role", by.Role, "subject", by.Name)
 	}
 }
 

@@ -5,10 +5,12 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"os"
 	"strings"
 	"text/tabwriter"
 	"time"
 
+	"github.com/punchclock/punchclock/node/auth"
 	"github.com/punchclock/punchclock/node/enrol"
 	"github.com/punchclock/punchclock/node/punch"
 )
@@ -17,7 +19,7 @@ import (
 type enrolCommand struct {
 	Create createCodeCommand   `cmd:"" help:"Print a one-time code for each person or kiosk. The first browser that uses it is signed in."`
 	List   listSessionsCommand `cmd:"" help:"List whose codes and sessions are valid, and until when."`
-	Revoke endSessionsCommand  `cmd:"" help:"End all codes and sessions of persons or kiosks. Nodes refuse them within 5 seconds."`
+	Revoke endSessionsCommand  `cmd:"" help:"End all links, codes and sessions of persons or kiosks. Nodes refuse them within 5 seconds."`
 }
 
 type createCodeCommand struct {
@@ -61,6 +63,9 @@ func (c *createCodeCommand) Run(ctx context.Context, out io.Writer) error {
 			return err
 		}
 	}
+	if auth.Role(c.Role) == auth.Employee {
+		warnOfUnknown(ctx, db, c.Company, c.Subjects)
+	}
 	return nil
 }
 
@@ -93,10 +98,9 @@ func (c *listSessionsCommand) Run(ctx context.Context, out io.Writer) error {
 }
 
 type endSessionsCommand struct {
-	acting
-	Company  string   `arg:"" help:"Company's id."`
-	Subjects []string `arg:"" name:"person" optional:"" help:"Persons or kiosks whose codes and sessions end."`
-	All      bool     `help:"End the codes and sessions of everybody in the company."`
+	revoking
+	JWKS string `name:"token-jwks" help:"File with the keys of the links, as --token-jwks of the nodes. With it, the persons' links are also removed from the file."`
+	All  bool   `help:"End the codes and sessions of everybody in the company."`
 }
 
 // Run implements the command.
@@ -104,25 +108,18 @@ func (c *endSessionsCommand) Run(ctx context.Context, out io.Writer) error {
 	if c.All == (len(c.Subjects) > 0) {
 		return errors.New("name the persons whose sessions end, or give --all")
 	}
-	ctx, db, done, err := c.begin(ctx)
-	if err != nil {
+	if c.All {
+		return c.endSessions(ctx, out, "", []string{""})
+	}
+	if err := c.endSessions(ctx, out, "", c.Subjects); err != nil {
 		return err
 	}
-	defer done()
-	if c.All {
-		c.Subjects = []string{""}
-	}
-	var missing error
-	total := 0
-	for _, subject := range c.Subjects {
-		n, err := db.EndSessions(ctx, c.Company, "", subject)
-		if err != nil {
-			return err
-		}
-		if total += n; n == 0 && subject != "" {
-			missing = errors.Join(missing, fmt.Errorf("%s has no code and no session in company %s", subject, c.Company))
+	// The nodes' setting may name an identity provider's keys instead. The database has revoked the links either way.
+	file := auth.LinkFile(c.JWKS)
+	if _, err := file.List(); err == nil {
+		if _, err := c.removeLinks(file, out); err != nil {
+			fmt.Fprintln(os.Stderr, "warning: the revoked links are still listed in the file:", err)
 		}
 	}
-	fmt.Fprintf(out, "%d codes and sessions ended\n", total)
-	return missing
+	return c.missing("no code and no session")
 }

@@ -1,22 +1,28 @@
 package main
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"io"
+	"os"
 	"slices"
 	"strings"
 	"text/tabwriter"
 	"time"
 
 	"github.com/punchclock/punchclock/node/auth"
+	"github.com/punchclock/punchclock/node/crdb"
+	"github.com/punchclock/punchclock/node/internal/nearmatch"
+	"github.com/punchclock/punchclock/node/punch"
+	"github.com/punchclock/punchclock/node/roster"
 )
 
 // linkCommand is `punchclock link`.
 type linkCommand struct {
 	Create createLinkCommand `cmd:"" help:"Print a link for each person. Who has the link is signed in as this person."`
 	List   listLinksCommand  `cmd:"" help:"List whose links are valid, and until when."`
-	Revoke revokeLinkCommand `cmd:"" help:"End all links of persons. Nodes refuse them within 5 seconds."`
+	Revoke revokeLinkCommand `cmd:"" help:"End all links of persons and, with --database-url, their codes and sessions. Nodes refuse them within 5 seconds."`
 }
 
 // linkFile holds the setting of the nodes that names the file.
@@ -33,6 +39,7 @@ func (f linkFile) open() (auth.LinkFile, error) {
 
 type createLinkCommand struct {
 	linkFile
+	Roster   database      `embed:""`
 	Company  string        `arg:"" help:"Company's id."`
 	Subjects []string      `arg:"" name:"person" help:"Persons. For the role employee these are the ids of employees."`
 	Role     string        `help:"employee, kiosk, manager, payroll or operator." enum:"employee,kiosk,manager,payroll,operator" default:"employee"`
@@ -45,7 +52,7 @@ type createLinkCommand struct {
 var pages = map[auth.Role]string{auth.Employee: "/", auth.Manager: "/board", auth.Payroll: "/board", auth.Operator: "/board"}
 
 // Run implements the command.
-func (c *createLinkCommand) Run(out io.Writer) error {
+func (c *createLinkCommand) Run(ctx context.Context, out io.Writer) error {
 	file, err := c.open()
 	if err != nil {
 		return err
@@ -70,7 +77,39 @@ func (c *createLinkCommand) Run(out io.Writer) error {
 			return err
 		}
 	}
+	if auth.Role(c.Role) == auth.Employee && c.Roster.configured() {
+		c.checkRoster(ctx)
+	}
 	return nil
+}
+
+// checkRoster only warns, because links need no database.
+func (c *createLinkCommand) checkRoster(ctx context.Context) {
+	ctx, db, done, err := c.Roster.begin(ctx)
+	if err != nil {
+		fmt.Fprintln(os.Stderr, "warning: the names were not checked against the roster:", err)
+		return
+	}
+	defer done()
+	warnOfUnknown(ctx, db, c.Company, c.Subjects)
+}
+
+// warnOfUnknown names the employees who are not in the roster. A company without a roster gets no warning.
+func warnOfUnknown(ctx context.Context, db *crdb.DB, company string, employees []string) {
+	known, err := db.RosterNames(ctx, company, roster.Employees)
+	if err != nil {
+		fmt.Fprintln(os.Stderr, "warning: the names were not checked against the roster:", err)
+	}
+	for _, name := range employees {
+		if len(known) == 0 || slices.Contains(known, name) {
+			continue
+		}
+		hint := ""
+		if near := nearmatch.Find(name, known); near != "" {
+			hint = fmt.Sprintf("; did you mean %q?", near)
+		}
+		fmt.Fprintf(os.Stderr, "warning: the roster of %s has no employee %q%s\n", company, name, hint)
+	}
 }
 
 type listLinksCommand struct{ linkFile }
@@ -95,13 +134,12 @@ func (c *listLinksCommand) Run(out io.Writer) error {
 
 type revokeLinkCommand struct {
 	linkFile
-	Company  string   `arg:"" help:"Company's id."`
-	Subjects []string `arg:"" name:"person" optional:"" help:"Persons whose links end."`
-	All      bool     `help:"End the links of everybody in the company."`
+	revoking
+	All bool `help:"End the links of everybody in the company, and the sessions of the managers among them."`
 }
 
 // Run implements the command.
-func (c *revokeLinkCommand) Run(out io.Writer) error {
+func (c *revokeLinkCommand) Run(ctx context.Context, out io.Writer) error {
 	file, err := c.open()
 	if err != nil {
 		return err
@@ -109,17 +147,26 @@ func (c *revokeLinkCommand) Run(out io.Writer) error {
 	if c.All == (len(c.Subjects) > 0) {
 		return errors.New("name the persons whose links end, or give --all")
 	}
-	revoked, err := file.Revoke(time.Now(), func(l auth.Link) bool {
-		return l.Company == c.Company && (c.All || slices.Contains(c.Subjects, l.Subject))
-	})
+	revoked, err := c.removeLinks(file, out) // first, because it works while the database is down
 	if err != nil {
 		return err
 	}
-	for _, subject := range c.Subjects {
-		if !slices.ContainsFunc(revoked, func(l auth.Link) bool { return l.Subject == subject }) {
-			err = errors.Join(err, fmt.Errorf("%s has no link in company %s", subject, c.Company))
+	if !c.configured() {
+		fmt.Fprintln(os.Stderr, "warning: codes and sessions stay valid; give --database-url to end them too")
+		return c.missing("no link")
+	}
+	role, subjects := "", c.Subjects
+	if c.All { // a leaked link of a manager may have been used to make codes
+		role = string(auth.Manager)
+		for _, l := range revoked {
+			if l.Role == auth.Manager {
+				subjects = append(subjects, l.Subject)
+			}
 		}
 	}
-	fmt.Fprintf(out, "%d links revoked\n", len(revoked))
-	return err
+	// An operator's link may name a company that does not exist.
+	if err := c.endSessions(ctx, out, role, subjects); err != nil && punch.CodeOf(err) != punch.UnknownCompany {
+		return fmt.Errorf("codes and sessions may still be valid, so run `punchclock enrol revoke`: %w", err)
+	}
+	return c.missing("no link")
 }

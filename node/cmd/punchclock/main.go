@@ -33,6 +33,7 @@ type commands struct {
 	Enrol      enrolCommand      `cmd:"" group:"people" help:"Sign people and kiosks in by one-time codes: create and list codes, end sessions."`
 	Link       linkCommand       `cmd:"" group:"people" help:"Sign people in without an identity provider: create, list and revoke links."`
 	Punches    punchesCommand    `cmd:"" group:"people" help:"Import the punches of terminals."`
+	Source     sourceCommand     `cmd:"" group:"people" help:"List the terminals that report, hand one to another token, or retire it."`
 	Attendance attendanceCommand `cmd:"" group:"people" help:"Look at what is derived from punches."`
 	Why        whyCommand        `cmd:"" group:"people" help:"Show where a punch is and what happened to it. Exit status 1: the database has no row of it."`
 	AuditLog   auditLogCommand   `cmd:"" group:"people" name:"audit-log" help:"Print who changed a company, and who exported its attendance."`

@@ -1,0 +1,74 @@
+package auth
+
+import (
+	"context"
+	"maps"
+	"sync/atomic"
+	"time"
+
+	"github.com/punchclock/punchclock/node/enrol"
+)
+
+// revocationStore is the optional part of a SessionStore that revokes signed tokens.
+type revocationStore interface {
+	// Revocations returns those made within a time before now, or all of them for 0.
+	Revocations(ctx context.Context, within time.Duration) ([]enrol.Revocation, error)
+}
+
+// rereadRevocations is how often all revocations are read. A company that comes from another deployment brings old ones.
+const rereadRevocations = 10 * time.Minute
+
+// revocations holds every revocation in memory, so that checking a token reads no database. Nodes cannot write the file
+// of links, so this is how the API ends one. A nil *revocations has none.
+type revocations struct {
+	store revocationStore
+	known atomic.Pointer[map[revoked]time.Time] // replaced, never changed
+
+	readAt, readAllAt time.Time // only follow uses them
+}
+
+// revoked is a digest of company and subject, in one role.
+type revoked struct {
+	person string
+	role   Role
+}
+
+// covers reports whether a token was issued before a revocation. A token without iat is never covered, because its
+// holder could not sign in again either.
+func (r *revocations) covers(v *verified) bool {
+	if r == nil || v.issued.IsZero() {
+		return false
+	}
+	known := r.known.Load()
+	return known != nil && !v.issued.After((*known)[revoked{v.person, v.identity.Role}])
+}
+
+// follow reads the revocations since its last success.
+func (r *revocations) follow(ctx context.Context) error {
+	if r == nil {
+		return nil
+	}
+	now := time.Now()
+	within := now.Sub(r.readAt) + sessionOverlap
+	if r.readAt.IsZero() || now.Sub(r.readAllAt) > rereadRevocations {
+		within, r.readAllAt = 0, now
+	}
+	ctx, cancel := context.WithTimeout(ctx, sessionTimeout)
+	defer cancel()
+	list, err := r.store.Revocations(ctx, within)
+	if err != nil {
+		return err
+	}
+	if r.readAt = now; len(list) == 0 {
+		return nil
+	}
+	known := make(map[revoked]time.Time)
+	if before := r.known.Load(); before != nil {
+		known = maps.Clone(*before)
+	}
+	for _, one := range list {
+		known[revoked{one.Subject, Role(one.Role)}] = one.At
+	}
+	r.known.Store(&known)
+	return nil
+}

@@ -1,0 +1,65 @@
+package auth
+
+import (
+	"context"
+	"log/slog"
+	"path/filepath"
+	"testing"
+	"time"
+
+	"go.opentelemetry.io/otel/metric/noop"
+
+	"github.com/punchclock/punchclock/node/enrol"
+)
+
+// oldRevocations is a store without sessions, whose revocations only a full read finds.
+type oldRevocations []enrol.Revocation
+
+func (oldRevocations) ChangedSessions(context.Context, time.Duration, int) ([]enrol.Session, error) {
+	return nil, nil
+}
+
+func (oldRevocations) FindSessions(context.Context, []string) ([]enrol.Session, error) {
+	return nil, nil
+}
+
+func (r oldRevocations) Revocations(_ context.Context, within time.Duration) ([]enrol.Revocation, error) {
+	if within != 0 {
+		return nil, nil
+	}
+	return r, nil
+}
+
+func TestARevokedLinkStaysRevokedAfterARestart(t *testing.T) {
+	at := time.Now().Truncate(time.Second).Add(-time.Hour + time.Second/2)
+	file := LinkFile(filepath.Join(t.TempDir(), "links.json"))
+	link := func(company string, role Role, after time.Duration) string {
+		tokens, err := file.Create([]Claims{{Company: company, Subject: "ben", Role: role, Issuer: LinkIssuer, Audience: LinkIssuer, TTL: 48 * time.Hour}}, at.Add(after))
+		if err != nil {
+			t.Fatal(err)
+		}
+		return tokens[0]
+	}
+	links := map[string]string{
+		"revoked":       link("acme", Employee, -time.Millisecond),
+		"replacement":   link("acme", Employee, time.Millisecond),
+		"other role":    link("acme", Payroll, -time.Minute),
+		"other company": link("initech", Employee, -time.Minute),
+	}
+	v, err := New(Links(string(file)), Deps{
+		Log: slog.New(slog.DiscardHandler), Meter: noop.NewMeterProvider(), Clock: time.Now,
+		Sessions: oldRevocations{{Company: "acme", Role: "employee", Subject: enrol.SubjectDigest("acme", "ben"), At: at}},
+	})
+	if err == nil {
+		err = v.Start(t.Context())
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer v.Close()
+	for name, token := range links {
+		if _, err := v.Verify(t.Context(), token); (err != nil) != (name == "revoked") {
+			t.Errorf("the link %q gave %v, want only the revoked one refused", name, err)
+		}
+	}
+}

@@ -1,0 +1,94 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"slices"
+	"time"
+
+	"github.com/punchclock/punchclock/node/auth"
+	"github.com/punchclock/punchclock/node/crdb"
+)
+
+// revoking is what `link revoke` and `enrol revoke` share. Either ends everything that a person holds, because whoever
+// hears of a lost phone rarely knows how it was signed in.
+type revoking struct {
+	acting
+	Company  string   `arg:"" help:"Company's id."`
+	Subjects []string `arg:"" name:"person" optional:"" help:"Persons or kiosks whose access ends."`
+	Enrolled bool     `help:"Also sign out the employees and kiosks that these managers enrolled."`
+
+	found []string // the subjects that held something
+}
+
+// configured reports whether a command that also works without a database has been given one.
+func (d *database) configured() bool { return d.URL != "" || d.URLFile != "" }
+
+// removeLinks removes the links of the subjects from the file or, without subjects, those of the whole company.
+func (c *revoking) removeLinks(file auth.LinkFile, out io.Writer) ([]auth.Link, error) {
+	revoked, err := file.Revoke(time.Now(), func(l auth.Link) bool {
+		return l.Company == c.Company && (len(c.Subjects) == 0 || slices.Contains(c.Subjects, l.Subject))
+	})
+	if err != nil {
+		return nil, err
+	}
+	for _, l := range revoked {
+		c.found = append(c.found, l.Subject)
+	}
+	fmt.Fprintf(out, "%d links revoked\n", len(revoked))
+	return revoked, nil
+}
+
+func (c *revoking) endSessions(ctx context.Context, out io.Writer, role string, subjects []string) error {
+	if slices.Contains(c.Subjects, "") { // such as an unset shell variable, which must not mean everybody
+		return errors.New("person: must not be empty")
+	}
+	ctx, db, done, err := c.begin(ctx)
+	if err != nil {
+		return err
+	}
+	defer done()
+	total := 0
+	for _, subject := range subjects {
+		own, err := db.EndSessions(ctx, c.Company, role, subject)
+		if err != nil {
+			return err
+		}
+		others, err := c.endOrListEnrolled(ctx, db, out, subject)
+		if err != nil {
+			return err
+		}
+		if total += own + others; own+others > 0 {
+			c.found = append(c.found, subject)
+		}
+	}
+	fmt.Fprintf(out, "%d codes and sessions ended\n", total)
+	return nil
+}
+
+func (c *revoking) endOrListEnrolled(ctx context.Context, db *crdb.DB, out io.Writer, manager string) (ended int, err error) {
+	if c.Enrolled {
+		return db.EndEnrolledBy(ctx, c.Company, manager)
+	}
+	list, err := db.EnrolledBy(ctx, c.Company, manager)
+	if len(list) > 0 {
+		c.found = append(c.found, manager)
+		fmt.Fprintf(out, "%s enrolled these, which stay signed in unless you add --enrolled:\n", manager)
+	}
+	for _, s := range list {
+		fmt.Fprintf(out, "  %s %s\n", s.Role, s.Subject)
+	}
+	return 0, err
+}
+
+// missing names the subjects that held nothing, which usually means a typo.
+func (c *revoking) missing(nothing string) (err error) {
+	for _, subject := range c.Subjects {
+		if !slices.Contains(c.found, subject) {
+			err = errors.Join(err, fmt.Errorf("%s has %s in company %s", subject, nothing, c.Company))
+		}
+	}
+	return err
+}

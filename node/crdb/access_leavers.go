@@ -1,0 +1,34 @@
+package crdb
+
+import (
+	"context"
+	"time"
+
+	"github.com/jackc/pgx/v5"
+
+	"github.com/punchclock/punchclock/node/board"
+)
+
+// leaversOfSQL reads the ends of employments, and the tombstones of erased employees whose id is not in use again. The
+// tombstones of badges keep all dates, and those of pseudonyms cover no time.
+const leaversOfSQL = `SELECT e.employee_id, e.active_to FROM employees AS e WHERE HERE(e) AND e.active_to IS NOT NULL
+	UNION ALL
+	SELECT t.employee_id, 'epoch'::timestamptz FROM erasures AS t
+	WHERE HERE(t) AND t.employee_id <> '' AND t.kept_from > '1970-01-01'::date AND t.until > t.since
+		AND NOT EXISTS (SELECT 1 FROM employees AS e WHERE HERE(e) AND e.employee_id = t.employee_id)`
+
+// Leavers returns when each employment of a company that has an end is over. For erased people that is 1970.
+func (db *DB) Leavers(ctx context.Context, home, company string) (ends map[string]time.Time, err error) {
+	_, err = db.look(ctx, home, company, board.Look{}, func(ctx context.Context, v *view) error {
+		rows, err := v.query(ctx, leaversOfSQL)
+		if err != nil {
+			return err
+		}
+		ends = make(map[string]time.Time)
+		var employee string
+		var end time.Time
+		_, err = pgx.ForEachRow(rows, []any{&employee, &end}, func() error { ends[employee] = end; return nil })
+		return err
+	})
+	return ends, err
+}

@@ -1,0 +1,141 @@
+package crdb
+
+import (
+	"context"
+	"time"
+
+	"github.com/go-json-experiment/json"
+	"github.com/jackc/pgx/v5"
+
+	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/enrol"
+	"github.com/punchclock/punchclock/node/punch"
+	"github.com/punchclock/punchclock/region"
+)
+
+// maxRevoked bounds the subjects of a company with a revocation, because every node holds them in memory.
+const maxRevoked = 50_000
+
+// heldBy finds the sessions of company $1 that the subjects $2 hold in the roles $3. A manager may also hold the unused
+// codes and the managers' sessions that she made. The employees and kiosks that she enrolled stay, so that her departure
+// does not stop the company from punching.
+const heldBy = `company_id = $1 AND (subject = ANY ($2::text[]) AND role = ANY ($3::text[])
+	OR 'manager' = ANY ($3::text[]) AND (maker = ANY ($2::text[]) OR sponsor = ANY ($2::text[])) AND (role = 'manager' OR token IS NULL))`
+
+// Revoke ends the links, codes and sessions of a subject in some roles. It returns the number of codes and sessions,
+// because the database does not know which links exist.
+func (db *DB) Revoke(ctx context.Context, company, subject string, roles []string) (ended int, err error) {
+	if subject == "" {
+		return 0, punch.InvalidField("subject", "must not be empty")
+	}
+	document, err := json.Marshal(map[string]any{"roles": roles})
+	if err != nil {
+		return 0, err
+	}
+	err = db.transaction(ctx, func(ctx context.Context, tx pgx.Tx) error {
+		home, err := db.lockAccess(ctx, tx, company)
+		if err != nil {
+			return err
+		}
+		if err := checkRevoked(ctx, tx, company, subject); err != nil {
+			return err
+		}
+		if ended, err = db.endSessionsIn(ctx, tx, heldBy, company, []string{subject}, roles); err != nil {
+			return err
+		}
+		if err := revokeTokens(ctx, tx, company, []string{subject}, roles); err != nil {
+			return err
+		}
+		return writeAudit(ctx, tx, home, company, audited{action: revokedAccess, subject: subject, document: string(document)})
+	})
+	return ended, err
+}
+
+// lockAccess orders a company's revocations and new codes, so that no code slips past the revocation of its maker.
+func (db *DB) lockAccess(ctx context.Context, tx pgx.Tx, company string) (home string, err error) {
+	if home, err = db.auditHome(ctx, tx, company); err == nil {
+		_, err = db.lockSheet(ctx, tx, region.Name(home), company)
+	}
+	return home, err
+}
+
+// checkRevoked applies maxRevoked. Operators are exempt, so that a manager cannot protect herself by using it up.
+func checkRevoked(ctx context.Context, tx pgx.Tx, company, subject string) error {
+	if board.ActorOf(ctx).Role != "manager" {
+		return nil
+	}
+	var others int
+	err := tx.QueryRow(ctx, `SELECT count(DISTINCT subject) FROM revocations WHERE company_id = $1 AND subject <> $2`,
+		company, enrol.SubjectDigest(company, subject)).Scan(&others)
+	if err == nil && others >= maxRevoked {
+		err = punch.Errorf(punch.Forbidden, "the company has revoked %d people, the limit for managers; ask an operator", maxRevoked)
+	}
+	return err
+}
+
+func revokeTokens(ctx context.Context, tx pgx.Tx, company string, subjects, roles []string) error {
+	var subjectColumn, roleColumn []string
+	for _, subject := range subjects {
+		for _, role := range roles {
+			subjectColumn, roleColumn = append(subjectColumn, enrol.SubjectDigest(company, subject)), append(roleColumn, role)
+		}
+	}
+	_, err := tx.Exec(ctx, `INSERT INTO revocations (company_id, subject, role, revoked_at)
+		SELECT $1::text, u.subject, u.role, statement_timestamp() FROM unnest($2::text[], $3::text[]) AS u (subject, role)
+		ON CONFLICT (company_id, subject, role) DO UPDATE SET revoked_at = excluded.revoked_at`, company, subjectColumn, roleColumn)
+	return err
+}
+
+// checkMaker delays the codes of a manager who has just been revoked. Nodes accept her old token until their next poll,
+// and she could use those seconds to enrol herself again.
+func (db *DB) checkMaker(ctx context.Context, tx pgx.Tx, s *enrol.Session) error {
+	if s.Maker == "" {
+		return nil
+	}
+	if _, err := db.lockAccess(ctx, tx, s.Company); err != nil {
+		return err
+	}
+	var revoked bool
+	err := tx.QueryRow(ctx, `SELECT EXISTS (SELECT 1 FROM revocations WHERE company_id = $1 AND subject IN ($2, $3) AND role = 'manager'
+		AND revoked_at > now() - interval '1 minute')`,
+		s.Company, enrol.SubjectDigest(s.Company, s.Maker), enrol.SubjectDigest(s.Company, s.Sponsor)).Scan(&revoked)
+	if err == nil && revoked {
+		err = punch.Retryable(punch.Unavailable, time.Minute, "a manager cannot make codes for a minute after being signed out everywhere", nil)
+	}
+	return err
+}
+
+// Revocations returns the revocations made within a time before now, or all of them for 0.
+func (db *DB) Revocations(ctx context.Context, within time.Duration) (list []enrol.Revocation, err error) {
+	if within == 0 {
+		within = time.Since(time.Unix(0, 0))
+	}
+	err = db.query(ctx, func(ctx context.Context, pool *pool) error {
+		rows, _ := pool.Query(ctx, `SELECT company_id, role, subject, revoked_at FROM revocations
+			WHERE revoked_at > now() - $1::float8 * interval '1 second'`, within.Seconds())
+		list, err = pgx.CollectRows(rows, pgx.RowToStructByPos[enrol.Revocation])
+		return err
+	})
+	return list, err
+}
+
+// forgetSessions revokes employees in every role of a person, and removes their names. Nodes must hear of the end of a
+// session, so its row stays.
+func forgetSessions(ctx context.Context, v *view, employees []string) (int, error) {
+	roles := []string{"employee", "manager", "payroll"}
+	if err := revokeTokens(ctx, v.tx, v.company, employees, roles); err != nil {
+		return 0, err
+	}
+	if _, err := v.tx.Exec(ctx, endSessionsSQL+heldBy, v.company, employees, roles); err != nil {
+		return 0, err
+	}
+	for _, column := range []string{"maker", "sponsor"} {
+		if _, err := v.tx.Exec(ctx, `UPDATE sessions SET `+column+` = '(erased)' WHERE company_id = $1 AND `+column+` = ANY ($2::text[])`,
+			v.company, employees); err != nil {
+			return 0, err
+		}
+	}
+	tag, err := v.tx.Exec(ctx, `UPDATE sessions SET subject = '' WHERE company_id = $1 AND subject = ANY ($2::text[]) AND role = ANY ($3::text[])`,
+		v.company, employees, roles)
+	return int(tag.RowsAffected()), err
+}

@@ -1,0 +1,181 @@
+// Package leavers ends the access of employees and managers whose employment has ended. It judges only the caller, so it
+// never refuses what a kiosk sends for a leaver; attendance marks those days.
+//
+// The ends of a company's employments are cached. A read waits for a fresh list. A punch never does: it uses what is
+// cached and asks for a refresh in the background, so a node that has not yet heard of a departure records the punch.
+package leavers
+
+import (
+	"context"
+	"sync/atomic"
+	"time"
+
+	"github.com/maypok86/otter/v2"
+
+	"github.com/punchclock/punchclock/node/auth"
+	"github.com/punchclock/punchclock/node/punch"
+)
+
+const (
+	// freshFor is how long a change of the roster may go unnoticed by reads.
+	freshFor = 15 * time.Second
+	// trustedFor is the oldest list on which a punch is refused for good, because the person may have been rehired since.
+	trustedFor = time.Minute
+	// lastShift lets a shift that began on the last day end after midnight.
+	lastShift = 16 * time.Hour
+	// refreshPause keeps background reads to ten a second, however many companies are punching.
+	refreshPause = 100 * time.Millisecond
+	// refreshTimeout keeps a home that is down from delaying the refreshes of the others for long.
+	refreshTimeout = 2 * time.Second
+	// maxQueued is as many refreshes as fit into freshFor. A later punch asks again for one that was dropped.
+	maxQueued = int(freshFor / refreshPause)
+	// maxCached bounds the companies plus leavers in memory.
+	maxCached = 500_000
+)
+
+// Read returns when each employment of a company that has an end is over.
+type Read func(ctx context.Context, company string) (map[string]time.Time, error)
+
+// Guard checks callers against the roster. It is safe for concurrent use.
+type Guard struct {
+	read      Read
+	companies *otter.Cache[string, *company]
+	queue     chan *company
+}
+
+type company struct {
+	id      string
+	list    atomic.Pointer[list] // never nil
+	queued  atomic.Bool
+	reading chan struct{} // full during a read, so that simultaneous requests share it
+}
+
+type list struct {
+	ends   map[string]time.Time
+	readAt time.Time
+}
+
+// New makes a Guard. Punches refresh its cache only while Run runs.
+func New(read Read) *Guard {
+	return &Guard{read: read, queue: make(chan *company, maxQueued), companies: otter.Must(&otter.Options[string, *company]{
+		MaximumWeight: maxCached,
+		Weigher:       func(_ string, c *company) uint32 { return uint32(1 + len(c.list.Load().ends)) },
+	})}
+}
+
+// Run refreshes the companies that punches have asked for, until ctx ends.
+func (g *Guard) Run(ctx context.Context) {
+	for {
+		select {
+		case <-ctx.Done():
+			return
+		case c := <-g.queue:
+			bounded, cancel := context.WithTimeout(ctx, refreshTimeout)
+			_ = g.refresh(bounded, c) // the next punch asks again
+			cancel()
+			c.queued.Store(false)
+		}
+		select {
+		case <-ctx.Done():
+		case <-time.After(refreshPause):
+		}
+	}
+}
+
+// Check returns Forbidden if the caller has left. It may read the database.
+func (g *Guard) Check(ctx context.Context, caller auth.Identity, now time.Time) error {
+	if !employed(caller) {
+		return nil
+	}
+	c := g.company(caller.Company)
+	if err := g.refresh(ctx, c); err != nil {
+		return err
+	}
+	if who, _ := c.list.Load().leaver(caller, now); who != "" {
+		return hasLeft(punch.Forbidden, who)
+	}
+	return nil
+}
+
+// CheckPunch refuses a leaver's punches, except their own from the time of the employment. It never blocks.
+func (g *Guard) CheckPunch(caller auth.Identity, r punch.Request, now time.Time) error {
+	if !employed(caller) {
+		return nil
+	}
+	c := g.company(caller.Company)
+	l := c.list.Load()
+	age := time.Since(l.readAt)
+	if age >= freshFor && c.queued.CompareAndSwap(false, true) {
+		select {
+		case g.queue <- c:
+		default:
+			c.queued.Store(false)
+		}
+	}
+	who, end := l.leaver(caller, now)
+	if who == "" {
+		return nil
+	}
+	at := r.At
+	if at.IsZero() {
+		at = r.ID.Time()
+	}
+	switch {
+	case r.Employee != who: // not final, so that the device keeps the punches of others for a new token
+		return hasLeft(punch.Unauthenticated, who)
+	case at.Before(end), r.Kind != punch.In && at.Before(end.Add(lastShift)):
+		return nil
+	case age > trustedFor:
+		return punch.Retryable(punch.Unavailable, time.Second, "the end of this employment is being checked; send the punch again", nil)
+	}
+	return hasLeft(punch.Forbidden, who)
+}
+
+// employed reports whether the roster governs a caller. Managers write the roster, so it must not lock out payroll or operators.
+func employed(caller auth.Identity) bool {
+	return caller.Role == auth.Employee || caller.Role == auth.Manager
+}
+
+func hasLeft(code punch.Code, who string) error {
+	return &punch.Error{Code: code, Field: "active_to", Message: "the employment of " + who + " has ended; if that is wrong, ask a manager to correct the roster"}
+}
+
+// leaver returns the caller or the caller's sponsor, if one of them has left.
+func (l *list) leaver(caller auth.Identity, now time.Time) (who string, end time.Time) {
+	for _, who := range [...]string{caller.Person(), caller.Sponsor} {
+		if end, ok := l.ends[who]; ok && !now.Before(end) {
+			return who, end
+		}
+	}
+	return "", time.Time{}
+}
+
+func (g *Guard) company(id string) *company {
+	c, ok := g.companies.GetIfPresent(id)
+	if !ok {
+		c = &company{id: id, reading: make(chan struct{}, 1)}
+		c.list.Store(new(list))
+		c, _ = g.companies.SetIfAbsent(id, c)
+	}
+	return c
+}
+
+// refresh reads the list of a company unless it is fresh.
+func (g *Guard) refresh(ctx context.Context, c *company) error {
+	select {
+	case c.reading <- struct{}{}:
+		defer func() { <-c.reading }()
+	case <-ctx.Done():
+		return ctx.Err()
+	}
+	now := time.Now()
+	if now.Sub(c.list.Load().readAt) < freshFor {
+		return nil
+	}
+	ends, err := g.read(ctx, c.id)
+	if err == nil {
+		c.list.Store(&list{ends, now})
+		g.companies.Set(c.id, c) // updates its weight
+	}
+	return err
+}

@@ -1,0 +1,65 @@
+package leavers
+
+import (
+	"context"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/punchclock/punchclock/node/auth"
+	"github.com/punchclock/punchclock/node/punch"
+)
+
+var lea = auth.Identity{Company: "acme", Subject: "lea", Employee: "lea", Role: auth.Employee}
+
+func wantCode(t *testing.T, what string, err error, want punch.Code) {
+	t.Helper()
+	if (err == nil) != (want == "") || err != nil && punch.CodeOf(err) != want {
+		t.Errorf("%s: got %v, want the code %q", what, err, want)
+	}
+}
+
+func TestWhatALeaverMaySend(t *testing.T) {
+	now := time.Now()
+	end := now.AddDate(0, 0, -3)
+	g := New(func(context.Context, string) (map[string]time.Time, error) {
+		return map[string]time.Time{"lea": end}, nil
+	})
+	deputy := auth.Identity{Company: "acme", OwnID: "ben", Sponsor: "lea", Role: auth.Manager}
+	wantCode(t, "a read on the last day", g.Check(t.Context(), lea, end.Add(-time.Second)), "")
+	wantCode(t, "a read afterwards", g.Check(t.Context(), lea, end), punch.Forbidden)
+	wantCode(t, "a manager whom she enrolled", g.Check(t.Context(), deputy, now), punch.Forbidden)
+	wantCode(t, "payroll of the same name", g.Check(t.Context(), auth.Identity{Company: "acme", Subject: "lea", Role: auth.Payroll}, now), "")
+	for what, tt := range map[string]struct {
+		kind  punch.Kind
+		after time.Duration
+		want  punch.Code
+	}{
+		"a punch that waited":             {punch.In, -time.Hour, ""},
+		"the end of the last night shift": {punch.Out, 6 * time.Hour, ""},
+		"a new shift":                     {punch.In, 6 * time.Hour, punch.Forbidden},
+		"a day later":                     {punch.Out, 24 * time.Hour, punch.Forbidden},
+	} {
+		wantCode(t, what, g.CheckPunch(lea, punch.Request{Employee: "lea", Kind: tt.kind, ID: punch.IDAt(end.Add(tt.after))}, now), tt.want)
+	}
+}
+
+func TestAPunchNeverWaitsForTheRoster(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		database := make(chan map[string]time.Time)
+		g := New(func(context.Context, string) (map[string]time.Time, error) { return <-database, nil })
+		go g.Run(t.Context())
+		press := func() error {
+			synctest.Wait()
+			return g.CheckPunch(lea, punch.Request{Employee: "lea", Kind: punch.In, At: time.Now()}, time.Now())
+		}
+		wantCode(t, "before the first read", press(), "")
+		wantCode(t, "during the first read", press(), "")
+		database <- map[string]time.Time{"lea": time.Now()}
+		wantCode(t, "after it", press(), punch.Forbidden)
+		time.Sleep(time.Hour)
+		wantCode(t, "on an old list", press(), punch.Unavailable)
+		database <- nil
+		wantCode(t, "after she was rehired", press(), "")
+	})
+}
