@@ -157,8 +157,8 @@ func TestNumbersPINsAndCodesAtAKiosk(t *testing.T) {
 	k.keys("11\r", 180*time.Millisecond)
 	k.shows("greeting", "Clocked out at")
 	wait(t, "Ben's punch", func() bool { return ben.rows(t) == "out" })
-	k.types("7")
-	k.shows("prompt", "7 is not known")
+	k.types("x7")
+	k.shows("prompt", "x7 is not known")
 	k.do(chromedp.Click(chromedp.CSS("#prompt button")))
 	k.shows("greeting", "Not known yet")
 

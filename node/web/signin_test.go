@@ -80,7 +80,7 @@ const lateRefusal = `{
 	const send = fetch, released = new Promise((done) => { window.release = done; });
 	window.fetch = async (...call) => {
 		const response = await send(...call);
-		if (response.status === 401 && call[0].includes("/v1/employees/") && !window.held) await (window.held = released);
+		if (response.status === 401 && call[0].includes("/v1/me") && !window.held) await (window.held = released);
 		return response;
 	};
 } true`
@@ -142,6 +142,6 @@ func TestManagerMakesACode(t *testing.T) {
 	phone.shows("status", "Clocked in at ")
 	phone.want(olga, "in")
 	makeCode("[type=button]")
-	board.shows("codes", "Signed out: 1")
+	board.shows("codes", "sessions of olga have ended")
 	phone.await(`(dispatchEvent(new Event("online")), document.getElementById("sign-in").textContent.includes("Your sign-in has ended"))`)
 }

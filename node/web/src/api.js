@@ -72,7 +72,7 @@ async function ask(endpoint, token, wait, { method = "GET", path, body, etag, wa
   const date = Date.parse(response.headers.get("Date"));
   if (date) offset = date + 500 - (began + Date.now()) / 2;
   const after = Number(response.headers.get("Punchclock-Upload-After"));
-  if (after) uploads = performance.now() + after * 1000;
+  if (after) uploads = Math.min(uploadsIn() ? uploads : Infinity, performance.now() + after * 1000);
   const since = response.headers.get("Punchclock-Resend-Since");
   if (since && since !== restored) {
     restored = since;
@@ -108,6 +108,18 @@ export async function request(token, call) {
   }
   silent = !trouble;
   throw trouble ?? new Trouble("unavailable");
+}
+
+// readCorrections follows the cursor for at most 10 pages. get returns the document at a path. The result has more set if
+// the list goes on.
+export async function readCorrections(get, filter) {
+  const corrections = [];
+  let page;
+  for (let i = 0; i < 10 && (!page || page.next); i++) {
+    page = await get(`/v1/corrections?${filter}${page ? `&cursor=${encodeURIComponent(page.next)}` : ""}`);
+    corrections.push(...page.corrections);
+  }
+  return { corrections, more: page.more };
 }
 
 // learnEndpoints stores an endpoint of each region, then a second one of each, so that a lost region costs one attempt.

@@ -13,6 +13,7 @@ import { hour, isoDate, longDate, minutes, second, shortDate } from "./time.js";
 
 const wrongClock = 60_000; // a warning for less would come with every slow answer
 const longestSession = 16 * 3_600_000; // a later press begins a new day, as in the rules of attendance
+const doubleTap = 60_000; // the default of the rules of attendance
 const next = { in: "out", break_end: "out", break_start: "break_end", out: "in" };
 
 let session;
@@ -20,6 +21,7 @@ let zone = read("zone"); // of the company
 let known; // the newest punches on the server; undefined until the first answer
 let here = { punches: [], others: 0 }; // the punches of this device
 let ready = true; // the button counts a press
+let refreshed = 0; // by performance.now()
 let failed; // why the sign-in did not work that has led here
 
 const now = () => Date.now() + (Math.abs(clockOffset()) > wrongClock ? clockOffset() : 0);
@@ -27,18 +29,21 @@ const now = () => Date.now() + (Math.abs(clockOffset()) > wrongClock ? clockOffs
 // merged returns the newest punches of device and server, the newest first.
 function merged() {
   const list = new Map((known ?? read("known") ?? []).map((punch) => [punch.id, punch]));
-  for (const punch of here.punches) list.set(punch.id, punch);
-  return [...list.values()].sort((a, b) => b.order - a.order);
+  for (const punch of here.punches) if (!list.get(punch.id)?.corrected) list.set(punch.id, punch);
+  return [...list.values()].filter((punch) => !punch.voided).sort((a, b) => b.order - a.order);
 }
 
 // action is what the next press does. A terminal without keys sends punches of the kind auto, which take turns.
 function action(list) {
   let kind = "out";
+  let last = -Infinity;
   for (const punch of list.filter((p) => p.state !== "refused").reverse()) {
-    kind = punch.kind === "auto" ? next[kind] : punch.kind;
-    if (Date.now() - punch.at > longestSession) kind = "out";
+    if (punch.at - last > longestSession) kind = "out";
+    if (punch.kind !== "auto") kind = punch.kind;
+    else if (Math.abs(punch.at - last) > doubleTap) kind = next[kind];
+    last = punch.at;
   }
-  return next[kind];
+  return next[Date.now() - last > longestSession ? "out" : kind];
 }
 
 function whenText(at) {
@@ -125,18 +130,50 @@ async function reload() {
   render();
 }
 
+const recorded = ({ id, kind, at }) => ({ id, kind, at: Date.parse(at), order: Date.parse(at), state: "recorded" });
+
+// counted returns the latest punches as the days count them: corrected, and with a kind in place of auto. A punch that no
+// day has yet stays as it was recorded.
+function counted({ latest_punches: latest, days, requests }) {
+  const list = new Map(latest.map((punch) => [punch.id, recorded(punch)]));
+  const put = (stamp, kind) => stamp && list.set(stamp.id, recorded(stamp.kind === "auto" ? { ...stamp, kind } : stamp));
+  for (const { sessions = [], breaks = [], unpaired = [] } of days) {
+    for (const stamp of unpaired) put(stamp, "auto");
+    for (const { from, to } of breaks) { put(from, "break_start"); put(to, "break_end"); }
+    for (const part of sessions) { put(part.in, "in"); put(part.out, "out"); }
+  }
+  const cancelled = new Set();
+  for (const { id, op, target, decision } of requests.toReversed()) {
+    if (decision !== "accepted" || cancelled.has(id)) continue;
+    if (op === "void") cancelled.add(target);
+    if (list.has(target)) Object.assign(list.get(target), { corrected: true, voided: cancelled.has(target) });
+  }
+  return [...list.values()];
+}
+
+// readKnown falls back on the punches under the person's own id, because a node may be older or may have paused reading days.
+async function readKnown({ token, employee }) {
+  const { data: me } = await request(token, { path: "/v1/me?fresh=1" }).catch((error) => {
+    if (error.code !== "degraded") throw error;
+    return { data: {} };
+  });
+  if (me.zone) write("name", me.name ?? "");
+  setZone(me.zone);
+  if (me.latest_punches) return counted(me);
+  const { data: { punches = [] } } = await request(token, { path: `/v1/employees/${encodeURIComponent(employee)}/punches` });
+  setZone(zone ?? punches.at(-1)?.zone);
+  const own = punches.slice(-20).map((punch) => ({ ...punch, at: punch.punched_at }));
+  return counted({ days: [], requests: [], ...me, latest_punches: own });
+}
+
 // refresh reads the newest punches. They include those of terminals and other devices.
 async function refresh() {
   if (session?.role !== "employee" || session.expired || document.hidden) return;
   const { token } = session;
+  refreshed = performance.now();
   try {
-    const { status, data } = await request(token, { path: `/v1/employees/${encodeURIComponent(session.employee)}/punches` });
-    known = (status === 200 ? data.punches : []).slice(-20).map(({ id, kind, punched_at: at }) => (
-      { id, kind, at: Date.parse(at), order: Date.parse(at), state: "recorded" }
-    ));
+    known = await readKnown(session);
     write("known", known);
-    setZone(data.punches?.at(-1)?.zone);
-    if (read("name") === undefined) await meet();
   } catch (error) {
     if (error.code === "unauthenticated") session.expire(token);
     known ??= read("known");
@@ -148,14 +185,6 @@ function setZone(name) {
   if (!name) return;
   zone = name;
   write("zone", zone);
-}
-
-// meet learns the name of the person, once for each sign-in.
-async function meet() {
-  const { status, data } = await request(session.token, { path: "/v1/me" });
-  if (status !== 200) return;
-  write("name", data.name ?? "");
-  setZone(data.zone);
 }
 
 async function punch() {
@@ -202,6 +231,7 @@ addEventListener("hashchange", () => location.hash && location.reload()); // ano
 addEventListener("offline", render);
 for (const name of ["online", "renewed"]) addEventListener(name, refresh);
 document.addEventListener("visibilitychange", refresh);
+addEventListener("focus", () => performance.now() - refreshed > pause && refresh()); // on a desk the page stays visible all day
 navigator.serviceWorker?.register("/sw.js").catch(() => {}); // without it the page needs a network
 navigator.storage?.persist?.().catch(() => {});
 translate();

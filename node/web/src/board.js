@@ -5,7 +5,7 @@ import { apart, count, minutes, number } from "./boardmessages.js";
 import { refreshDesk, startDesk } from "./desk.js";
 import { element, get, show } from "./dom.js";
 import { isLive, watch } from "./live.js";
-import { choose, direction, language, languages, t } from "./messages.js";
+import { choose, direction, language, languages, marksOf, t } from "./messages.js";
 import { openPerson, startPerson } from "./person.js";
 import { may, names, query, read, Refusal, use } from "./reads.js";
 import { redeemLink, signIn } from "./session.js";
@@ -26,7 +26,7 @@ const quiet = 5 * 60_000; // a source that reported since is not silent
 const filters = {
   inside: ["working", "on_break"], late: [""], expected: ["expected"], absent: ["absent"],
   not_known_yet: ["not_known_yet"], missing_out: ["missing_out"],
-  left: ["present", "left_early"], away: ["leave", "holiday", "off", "not_employed"], all: [""],
+  left: ["present", "late", "left_early"], away: ["leave", "holiday", "off", "not_employed"], all: [""],
 };
 const large = 6;
 
@@ -174,13 +174,14 @@ function row(person) {
   names.set(employee, name);
   const button = element("button", { type: "button", onclick: () => openPerson(person, board) }, element("bdi", {}, name || employee));
   button.dataset.employee = employee;
-  const state = element("span", { className: "state" }, t(status) || t("left"));
+  const state = element("span", { className: "state" }, (status !== "late" && t(status)) || t("left"));
   const cell = (className, ...children) => element("td", { className }, ...children);
   return element("tr", { className: `is-${status}` },
     element("th", { scope: "row" }, button, name ? element("small", {}, element("bdi", {}, employee)) : ""),
     cell("team", element("bdi", {}, team)),
     cell("", state, lateBy ? element("small", { className: "late" }, t("late_by", { time: minutes(lateBy) })) : "",
-      silent?.length ? element("small", {}, silent.map(apart).join(", ")) : ""),
+      silent?.length ? element("small", {}, silent.map(apart).join(", ")) : "",
+      ...marksOf(person).map((text) => element("small", { className: "mark" }, text))),
     cell("times", element("bdi", {}, since ? `${hour(Date.parse(since), board.zone)} – ${until ? hour(Date.parse(until), board.zone) : ""}` : "")),
     cell("worked", worked ? duration(worked) : ""));
 }
@@ -315,7 +316,7 @@ function begin() {
   if (!renderSignIn()) return undefined;
   listen();
   startDesk();
-  startPerson(refresh);
+  startPerson(refresh, () => refreshDesk(board.zone, true));
   learnEndpoints(session.token).catch(() => {}); // the stored ones stay
   watch(session, () => {
     changed = Date.now();

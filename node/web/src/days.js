@@ -1,9 +1,9 @@
 // A person's own days and totals, and requests for corrections. Both are read when they are opened: in the morning rush
 // the service is there for punches.
 
-import { request } from "./api.js";
+import { readCorrections, request } from "./api.js";
 import { element, get } from "./dom.js";
-import { t } from "./messages.js";
+import { marksOf, t } from "./messages.js";
 import { newID } from "./outbox.js";
 import { duration, hour, instants, isoDate, shortDate, withOffset } from "./time.js";
 
@@ -45,7 +45,7 @@ async function refresh() {
     const { status, data } = await request(session().token, { path: `/v1/me?from=${from}&fresh=1` });
     if (status !== 200) throw new Error(data.detail);
     const since = isoDate(Date.now() - 90 * 24 * 3_600_000, zone()); // longer than managers take
-    shown = { me: data, ...(await request(session().token, { path: `/v1/corrections?from=${since}` })).data };
+    shown = { me: data, ...await readCorrections(async (path) => (await request(session().token, { path })).data, `from=${since}`) };
     renderAll();
   } catch {
     get("sheet").replaceChildren(element("p", {}, t("not_now")));
@@ -101,7 +101,8 @@ function renderDays({ days, to, totals, complete, complete_until: until, not_fol
     const others = [...(day.breaks ?? []).flatMap((b) => [b.from, b.to]), ...(day.unpaired ?? [])].filter(Boolean)
       .map((stamp) => element("span", { className: "span" }, `${t(`kind_${stamp.kind}`)} `, correctable(stamp, day)));
     return element("tr", {}, element("th", { scope: "row" }, shortDate(Date.parse(`${day.date}T12:00Z`), "UTC")),
-      element("td", {}, element("bdi", {}, ...times), element("em", {}, t(day.status)), element("em", {}, ...others)),
+      element("td", {}, element("bdi", {}, ...times), element("em", {}, t(day.status)), element("em", {}, ...others),
+        ...marksOf(day).map((text) => element("em", {}, text))),
       cell("td", duration(day.totals.worked_seconds)));
   };
   const head = element("tr", {}, ...["date", "times", "worked"].map((key) => element("th", { scope: "col" }, t(key))));
@@ -112,7 +113,7 @@ function renderDays({ days, to, totals, complete, complete_until: until, not_fol
   get("sheet").replaceChildren(table, ...note);
 }
 
-function renderRequests({ corrections }) {
+function renderRequests({ corrections, more }) {
   const states = { requested: "requested", accepted: "accepted", refused: "declined" };
   get("requests").replaceChildren(...corrections.toReversed().map((r) => {
     const at = r.at ? `${shortDate(Date.parse(r.at), zone())}, ${hour(Date.parse(r.at), zone())}` : shortDate(Date.parse(`${r.work_date}T12:00Z`), "UTC");
@@ -121,6 +122,7 @@ function renderRequests({ corrections }) {
       element("span", { className: "state" }, t(states[r.decision])), element("q", { dir: "auto" }, r.reason),
       ...(r.decided?.reason ? [element("q", { dir: "auto" }, r.decided.reason)] : []));
   }));
+  if (more) get("requests").append(element("li", {}, t("more_requests")));
 }
 
 // chooseInstant asks which 02:30 is meant in the night in which it comes twice.

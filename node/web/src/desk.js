@@ -3,7 +3,7 @@
 import { apart, number } from "./boardmessages.js";
 import { element, get, show } from "./dom.js";
 import { t } from "./messages.js";
-import { change, file, may, names, query, read } from "./reads.js";
+import { change, file, listCorrections, may, names, query, read } from "./reads.js";
 import { hour, isoDate, shortDate } from "./time.js";
 
 const pause = 20_000; // requests are no hurry, and each look costs a read
@@ -48,9 +48,10 @@ export function startDesk() {
 // refreshDesk reads the requests from time to time.
 export async function refreshDesk(companyZone, now = false) {
   zone = companyZone;
+  presetDates();
   if (!may.correct() || (!now && Date.now() - looked < pause)) return;
   looked = Date.now();
-  const { data } = await read("/v1/corrections?waiting=1").catch(() => ({}));
+  const data = await listCorrections({ waiting: 1 }).catch(() => undefined);
   if (!data) return; // the board says that there is no connection
   const next = new Map(data.corrections.map((request) => [request.id, items.get(request.id) ?? requestItem(request)]));
   if (next.size > items.size) get("waiting").open = true;
@@ -58,8 +59,9 @@ export async function refreshDesk(companyZone, now = false) {
   items = next;
   if (same && get("undecided").children.length) return;
   const list = next.size ? [...next.values()] : [element("li", { className: "empty" }, t("no_requests"))];
+  if (data.more) list.push(element("li", { className: "empty" }, t("more_requests")));
   get("undecided").replaceChildren(...list);
-  show(get("waiting").firstChild, t("waiting_requests"), next.size ? element("b", {}, number(next.size)) : "");
+  show(get("waiting").firstChild, t("waiting_requests"), next.size ? element("b", {}, number(next.size), data.more ? "+" : "") : "");
 }
 
 // namePunch shows the punch that an employee calls wrong. A target that is an earlier correction has no punch.
@@ -80,7 +82,10 @@ function requestItem({ id, employee, op, kind, at, work_date: date, reason, targ
       answer.textContent = t("needs_reason");
       return why.focus();
     }
-    await change("POST", `/v1/corrections/${id}/decision`, { decision, reason: why.value.trim() });
+    await change("POST", `/v1/corrections/${id}/decision`, { decision, reason: why.value.trim() }).catch((error) => {
+      if (decision === "accepted" && error.status === 403 && error.field === "id") error.message = t("own_request");
+      throw error;
+    });
     get("waiting").firstChild.focus();
     return refreshDesk(zone, true);
   });
@@ -144,8 +149,10 @@ function codesPart() {
   const subject = element("input", { required: true, maxLength: 64, autocomplete: "off", autocapitalize: "none", spellcheck: false, dir: "ltr" });
   const answer = element("p", { role: "status" });
   const end = () => form.reportValidity() && tell(answer, async () => {
-    const { ended } = await change("DELETE", `/v1/sessions/${role.value}/${encodeURIComponent(subject.value.trim())}`);
-    answer.textContent = t("sessions_ended", { n: number(ended) });
+    const name = subject.value.trim();
+    const { enrolled } = await change("DELETE", `/v1/sessions/all/${encodeURIComponent(name)}`);
+    answer.textContent = t("sessions_ended", { name });
+    if (enrolled?.length) answer.append(" ", t("still_enrolled", { names: enrolled.map((other) => apart(other.subject)).join(", ") }));
   });
   const form = element("form", {}, field("code_role", role), field("code_subject", subject), element("button", { className: "main" }, t("make_code")), button(t("end_sessions"), end), answer);
   form.onsubmit = (event) => {
@@ -160,12 +167,20 @@ function codesPart() {
   return section("codes", t("codes"), form);
 }
 
+// presetDates offers the company's month so far. A date that the person has chosen takes precedence over its default.
+function presetDates() {
+  const form = get("files")?.querySelector("form");
+  const today = isoDate(Date.now(), zone);
+  if (!form || form.last.defaultValue === today) return;
+  form.first.defaultValue = `${today.slice(0, 8)}01`;
+  form.last.defaultValue = today;
+}
+
 function exportPart() {
-  const today = new Date().toISOString().slice(0, 10);
-  const date = (value) => element("input", { type: "date", required: true, value });
+  const date = () => element("input", { type: "date", required: true });
   const what = element("select", {}, ...["days", "totals", "punches"].map((value) => element("option", { value }, t(`what_${value}`))));
   const answer = element("p", { role: "status" });
-  const form = element("form", {}, field("content", what), field("first", date(`${today.slice(0, 8)}01`)), field("last", date(today)),
+  const form = element("form", {}, field("content", what), field("first", date()), field("last", date()),
     element("button", { className: "main" }, t("download")), answer);
   form.onsubmit = (event) => {
     event.preventDefault();
@@ -178,7 +193,7 @@ function exportPart() {
 // save downloads a file. The token travels in the header, so that no link or history has it.
 async function save(what, from, to, answer) {
   answer.textContent = t("loading");
-  const content = await file(`/v1/export/${what}?${query({ from, to })}`);
+  const content = await file(`/v1/export/${what}?${query({ from, to, dates: what === "punches" && "local" })}`);
   const end = await content.slice(-20_000).text(); // the last line says that the file is whole
   answer.textContent = end.includes("#end") ? "" : t("part");
   if (answer.textContent) return;

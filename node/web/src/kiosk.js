@@ -9,7 +9,7 @@ import { listen, text, type } from "./keys.js";
 import { number } from "./kioskmessages.js";
 import { choose, direction, language, languages, t } from "./messages.js";
 import { flush, heldHere, press, report, seen, start } from "./outbox.js";
-import { find, findNumber, isKnown, loadPeople, refreshPeople, zone } from "./people.js";
+import { find, findNumber, isKnown, loadPeople, mayBePIN, refreshPeople, zone } from "./people.js";
 import { enrol, redeemLink, signIn } from "./session.js";
 import { punches, read, refusesStorage } from "./store.js";
 import { hour, longDate, minutes, second } from "./time.js";
@@ -23,6 +23,7 @@ const retryEvery = 15_000; // while there is no connection
 const peopleEvery = 3_600_000;
 const wrongClock = 60_000;
 const soon = 3_000; // a punch that is under way is not worth a word
+const longBadge = 8; // digits: card numbers usually have 8 or 10, and PINs fewer
 const kinds = ["in", "out", "break_start", "break_end"];
 const isID = /^[A-Za-z0-9._@+-]{1,64}$/;
 
@@ -72,6 +73,11 @@ function badge(code) {
   const id = code.trim().replace(/^[%;]|\?$/g, ""); // a magnetic stripe has these marks around its number
   if (employeeIn(id)) return void readCode(employeeIn(id), id);
   const person = find(id);
+  if (asked && !person && /^\d{1,12}$/.test(code)) { // a keypad may send a PIN as fast as a reader sends a badge
+    if (code.length >= longBadge) return void checkPIN(code, true);
+    type(text() + code);
+    return enter();
+  }
   if (person?.pin && person.id === person.employee) return identify(person, id); // people can print the number of a colleague
   if (person || isID.test(id)) record(person?.id ?? id, person);
   else greet({ state: "unreadable" });
@@ -88,15 +94,17 @@ function enter() {
 function identify(person, value) {
   doubted = undefined;
   asksSince = Date.now();
-  if (!person && (isKnown() || !isID.test(value))) doubted = value;
+  if (!person && (isKnown() || mayBePIN(value) || !isID.test(value))) doubted = value;
   else if (person?.pin && !isOffline()) asked = { ...person, chosen: takeKind() };
   else record(person?.id ?? value, person, person?.pin && { note: "PIN not checked: the kiosk was offline" });
+  if (doubted && Date.now() - peopleRead > 10_000) readPeople(); // the person may have been hired a moment ago
   wait();
   render();
 }
 
-// checkPIN asks the service. Without an answer the punch counts, and says so.
-async function checkPIN(pin) {
+// checkPIN asks the service. Without an answer the punch counts, and says so. With orBadge, digits that are not
+// the PIN are recorded as the unknown badge of the next person.
+async function checkPIN(pin, orBadge) {
   const person = asked;
   asked = undefined;
   render();
@@ -107,7 +115,8 @@ async function checkPIN(pin) {
   if (data?.match === false || code === "rate_limited") {
     asksSince = Date.now() - 1;
     if (!code) asked = person;
-    greet({ state: code ? "many_pins" : "wrong_pin", person });
+    if (orBadge && !code) record(pin);
+    else greet({ state: code ? "many_pins" : "wrong_pin", person });
     return wait();
   }
   return record(person.id, person, { kind: person.chosen, note: data?.match ? undefined : "PIN not checked: no answer" });
@@ -161,6 +170,7 @@ function renderGreetings() {
 function renderPrompt() {
   const anyway = element("button", { type: "button", onclick: () => { record(doubted); doubted = undefined; } }, t("anyway"));
   if (asked) show(get("prompt"), element("bdi", {}, asked.name || asked.employee), ": ", t("enter_pin"));
+  else if (doubted && mayBePIN(doubted)) show(get("prompt"), t(isKnown() ? "no_number" : "no_list"));
   else if (doubted) show(get("prompt"), t("doubt", { number: doubted }), ...(isID.test(doubted) ? [anyway] : []));
   else show(get("prompt"), kind === "auto" ? t("hold") : t("hold_for", { kind: t(`kind_${kind}`) }));
 }

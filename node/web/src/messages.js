@@ -75,6 +75,11 @@ const texts = {
     expected: "Expected",
     not_known_yet: "Not known yet",
     absent: "Absent",
+    mark_sent_late: "Sent late",
+    mark_overlapping_absences: "Absences overlap",
+    mark_not_employed: "Not employed on this date",
+    mark_shortened: "Too many entries to list. Totals include them all.",
+    more_requests: "Some corrections are not shown because the list is too long.",
     code: "My code for the kiosk",
     code_how: "Hold it to the reader at the door. It changes every half minute.",
     no_code: "There is no code now. It needs a connection once, and your name in the roster.",
@@ -171,6 +176,11 @@ const texts = {
     expected: "Previsto",
     not_known_yet: "Aún no se sabe",
     absent: "Ausente",
+    mark_sent_late: "Enviado con retraso",
+    mark_overlapping_absences: "Ausencias solapadas",
+    mark_not_employed: "Sin contrato en esta fecha",
+    mark_shortened: "Demasiados registros para mostrar. Los totales los incluyen todos.",
+    more_requests: "La lista es demasiado larga y no se muestran todas las correcciones.",
     code: "Mi código para el terminal",
     code_how: "Acérquelo al lector de la puerta. Cambia cada medio minuto.",
     no_code: "Ahora no hay código. Hace falta conexión una vez, y su nombre en la plantilla.",
@@ -267,6 +277,11 @@ const texts = {
     expected: "متوقع",
     not_known_yet: "غير معروف بعد",
     absent: "غائب",
+    mark_sent_late: "أُرسل متأخرًا",
+    mark_overlapping_absences: "غيابات متداخلة",
+    mark_not_employed: "خارج فترة التوظيف في هذا التاريخ",
+    mark_shortened: "التسجيلات أكثر من أن تُعرض. المجاميع تشملها كلها.",
+    more_requests: "بعض التصحيحات غير معروضة لأن القائمة طويلة جدًا.",
     code: "رمزي لجهاز الباب",
     code_how: "قرّبه من القارئ عند الباب. يتغير كل نصف دقيقة.",
     no_code: "لا يوجد رمز الآن. يحتاج إلى اتصال مرة واحدة، وإلى اسمك في قائمة الموظفين.",
@@ -322,3 +337,6 @@ export function t(key, values = {}) {
   const [before, after] = direction() === "rtl" ? ["\u2068", "\u2069"] : ["", ""];
   return (texts[language()][key] ?? key).replace(/\{(\w+)\}/g, (_, name) => before + values[name] + after);
 }
+
+// marksOf returns the texts of those marks of a day that its status and times do not reveal.
+export const marksOf = ({ marks = [] }) => marks.map((mark) => texts[language()][`mark_${mark}`]).filter(Boolean);

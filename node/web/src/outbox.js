@@ -10,12 +10,16 @@ const farAhead = 15 * 60_000; // a punch this far ahead would be recorded with a
 const keepFor = 14 * 24 * 3_600_000; // settled punches, so that the page knows them offline
 const atOnce = 4; // punches sent one by one: a browser has six connections to a node. Others follow as a batch
 const batch = 500; // punches of one request
+const liveFor = 5 * 60_000; // a younger press is retried like its first attempt, without waiting for the upload slot
+const mostLive = 20; // more recent presses than this are a backlog, which is cheaper as a batch
 
 const channel = new BroadcastChannel("punchclock");
 const sending = new Set(); // ids under way in this tab
 let retries = 0;
 let late = false; // punches were made while too many were under way
 let timer;
+let slot = Infinity; // the upload time that stored punches wait for, by performance.now()
+let slotTimer;
 let held = 0; // until when the service wants no retry, by performance.now()
 let changed = () => {};
 let session = () => undefined;
@@ -34,10 +38,10 @@ export function newID(now) {
 const waits = (punch) => punch.state === "waiting";
 
 // waitingOf returns the oldest punches that wait and that the session may send: a kiosk sends those of everybody.
-async function waitingOf({ company, employee, role }, most) {
-  if (role === "kiosk") return store.punches("state", ["waiting", company], most);
+async function waitingOf({ company, employee, role }, most, from) {
+  if (role === "kiosk") return store.punches("state", ["waiting", company], most, from);
   if (!employee) return []; // a refusal of another role would set good punches aside
-  return (await store.punches("person", [company, employee])).filter(waits);
+  return (await store.punches("person", [company, employee], undefined, from)).filter(waits);
 }
 
 // start begins to empty the outbox. getSession returns who is signed in, onChange hears of every change in any tab.
@@ -88,7 +92,7 @@ export async function flush() {
     await store.forget("recorded", who.company, Date.now() - keepFor);
     // The time of a refused punch may be years ahead, and the clock may have been set right since a person saw it.
     await store.forget("refused", who.company, Infinity, ({ seen }) => seen && Math.abs(Date.now() - seen) > keepFor);
-    while (await sendOldest(who));
+    if (await sendLive(who)) while (await sendOldest(who));
   });
 }
 
@@ -102,11 +106,31 @@ async function waitAgain({ company }) {
   if (await store.change(lost.map(({ id }) => id), (old) => ({ ...old, state: "waiting" }))) store.write("resent", done);
 }
 
+// sendLive retries the latest presses one by one. It stops and returns false at the first that the service leaves undecided.
+async function sendLive(who) {
+  const recent = await waitingOf(who, batch, Date.now() - liveFor);
+  const live = recent.filter((punch) => !sending.has(punch.id) && !punch.receipt && punch.problem?.code !== "clock_ahead");
+  if (live.length > mostLive && !uploadsIn()) return true;
+  for (const punch of live.slice(-mostLive)) if (!await send([punch], false)) return false;
+  return true;
+}
+
+// takeSlot reports whether a batch may be sent now, and otherwise plans it. A slot that has come stays valid until it is
+// used, because at a busy gate the next response names a new one within seconds.
+function takeSlot() {
+  slot = Math.min(slot, performance.now() + Math.min(uploadsIn(), 30 * 60_000));
+  const wait = slot - performance.now();
+  clearTimeout(slotTimer);
+  if (wait > 0) slotTimer = setTimeout(flush, wait + 1_000 * Math.random());
+  else slot = Infinity;
+  return wait <= 0;
+}
+
 // sendOldest sends the oldest punches that wait. It returns whether the next ones may follow at once.
 async function sendOldest(who) {
   const list = (await waitingOf(who, batch)).filter((punch) => !sending.has(punch.id)).slice(0, batch);
-  if (!list.length) return false;
-  if (uploadsIn()) return void again(uploadsIn());
+  if (!list.length) slot = Infinity;
+  if (!list.length || !takeSlot()) return false;
   const doubted = list.filter((punch) => punch.problem?.code === "clock_ahead" && isFarAhead(punch));
   const others = list.filter((punch) => !doubted.includes(punch));
   const decided = !others.length || await send(others, true);

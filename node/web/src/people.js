@@ -25,6 +25,9 @@ function use(list) {
 // isKnown reports whether the list has ever been read. Without it no badge is unknown.
 export const isKnown = () => Boolean(kept);
 
+// mayBePIN reports whether typed text could be somebody's PIN, or a mistyped one.
+export const mayBePIN = (text) => /^\d+$/.test(text) && (!kept || kept.pages.some((page) => page.people.some((person) => person.pin)));
+
 export const zone = () => kept?.pages[0].zone;
 
 // find returns who has a badge or an id. The id of the result is what a punch must say.

@@ -2,9 +2,9 @@
 
 import { apart } from "./boardmessages.js";
 import { element, get } from "./dom.js";
-import { language, t } from "./messages.js";
+import { language, marksOf, t } from "./messages.js";
 import { newID } from "./outbox.js";
-import { change, may, query, read } from "./reads.js";
+import { change, listCorrections, may, query, read } from "./reads.js";
 import { duration, hour, instants, isoDate, second, shortDate, withOffset } from "./time.js";
 
 const pause = 3_000; // while the dialog is open: a correction changes the day within seconds
@@ -15,9 +15,11 @@ let month; // its first date
 let today;
 let timer;
 let drawn;
+let requested; // called when a correction has become a request
 let draft; // the id of the correction in the form; it stays until the correction is stored
 
-export function startPerson(onClose) {
+export function startPerson(onClose, onRequest) {
+  requested = onRequest;
   get("person").onclose = () => {
     clearTimeout(timer);
     person = undefined;
@@ -64,11 +66,11 @@ async function refresh() {
   try {
     const [days, corrections] = await Promise.all([
       read(`/v1/employees/${encodeURIComponent(who.employee)}/days?${query({ from, to })}`),
-      read(`/v1/corrections?${query({ employee: who.employee, from, to })}`),
+      listCorrections({ employee: who.employee, from, to }),
     ]);
     if (who !== person || from !== month) return;
-    const now = [days.data, corrections.data];
-    if (!drawn || now.some((data, i) => data !== drawn[i])) render(...now);
+    const now = [days.data, JSON.stringify(corrections)];
+    if (!drawn || now.some((data, i) => data !== drawn[i])) render(days.data, corrections);
     drawn = now;
   } catch (error) {
     if (who !== person) return;
@@ -77,7 +79,7 @@ async function refresh() {
   timer = setTimeout(refresh, pause * (1 + Math.random() / 4));
 }
 
-function render({ days: derived }, { corrections }) {
+function render({ days: derived }, { corrections, more }) {
   // A correction before the day boundary changes the day before, and its own date may have no day.
   const alone = new Set(corrections.map((c) => c.work_date).filter((date) => derived.every((day) => day.date !== date)));
   const days = [...derived, ...[...alone].map((date) => ({ date, zone, status: "", totals: {} }))].sort((a, b) => (a.date < b.date ? -1 : 1));
@@ -87,7 +89,14 @@ function render({ days: derived }, { corrections }) {
   const focused = document.activeElement.closest?.("#person-days details")?.dataset.date;
   list.replaceChildren(...days.toReversed().map((day) => dayItem(day, corrections.filter((c) => c.work_date === day.date), open)));
   if (!days.length) list.append(element("p", {}, t("no_punches")));
+  if (more) list.append(element("p", {}, t("more_requests")));
   if (focused) list.querySelector(`[data-date="${focused}"] summary`)?.focus();
+}
+
+function lateText({ sent_late_at: arrived, sender }, dayZone) {
+  if (!arrived) return "";
+  const time = `${shortDate(Date.parse(arrived), dayZone)}, ${hour(Date.parse(arrived), dayZone)}`;
+  return ` ${t("arrived", { time })} ${sender?.subject ? t("by", { author: apart(sender.subject) }) : ""}`;
 }
 
 function dayItem(day, corrections, open) {
@@ -97,9 +106,10 @@ function dayItem(day, corrections, open) {
   const punches = stamps.filter(Boolean).sort((a, b) => Date.parse(a.at) - Date.parse(b.at));
   const item = element("details", { open: open.has(day.date), className: `is-${day.status}` },
     element("summary", {}, element("span", {}, shortDate(Date.parse(`${day.date}T12:00Z`), "UTC")), element("span", { className: "state" }, t(day.status)),
-      element("bdi", {}, times), element("span", { className: "worked" }, day.totals.worked_seconds ? duration(day.totals.worked_seconds) : "")),
+      element("bdi", {}, times), element("span", { className: "worked" }, day.totals.worked_seconds ? duration(day.totals.worked_seconds) : ""),
+      ...marksOf(day).map((text) => element("small", { className: "mark" }, text))),
     element("ul", {}, ...punches.map((punch) => element("li", {}, element("span", {}, t(`kind_${punch.kind}`)),
-      element("time", {}, second(Date.parse(punch.at), day.zone)), element("small", {}, element("bdi", {}, punch.source ?? "")))),
+      element("time", {}, second(Date.parse(punch.at), day.zone)), element("small", {}, element("bdi", {}, punch.source ?? ""), lateText(punch, day.zone)))),
     ...corrections.map((c) => correctionItem(c, day.zone)),
     ...(punches.length || corrections.length ? [] : [element("li", {}, t("no_punches"))])));
   item.dataset.date = day.date;
@@ -154,11 +164,12 @@ async function submit(form) {
   const answer = get("corrected");
   answer.textContent = "";
   try {
-    await change("POST", "/v1/corrections", {
+    const { decision } = await change("POST", "/v1/corrections", {
       id: draft, employee: person.employee, op: "add", kind: form.kind.value, at: withOffset(at, zone), reason: form.reason.value,
     });
     form.reason.value = "";
-    answer.textContent = t("saved");
+    answer.textContent = t(decision === "requested" ? "saved_own" : "saved");
+    if (decision === "requested") requested();
   } catch (error) {
     answer.textContent = error.status ? error.message : t("not_sent");
     if (!error.status) return; // the same id is sent again

@@ -1,6 +1,6 @@
 // What the board reads and changes. An unchanged answer comes without a body.
 
-import { request } from "./api.js";
+import { readCorrections, request } from "./api.js";
 import { t } from "./messages.js";
 
 const most = 30; // answers that are kept: the pages that a person goes back to
@@ -43,6 +43,8 @@ export async function read(path) {
   if (kept.size > most) kept.delete(kept.keys().next().value);
   return { data: answer.data, age };
 }
+
+export const listCorrections = (filter) => readCorrections(async (path) => (await read(path)).data, query(filter));
 
 export const change = async (method, path, body) => (await ask({ method, path, body })).data;
 

@@ -1,0 +1,83 @@
+package web_test
+
+import (
+	"slices"
+	"testing"
+	"time"
+
+	"github.com/punchclock/punchclock/node/lab/longtest"
+)
+
+func (s *shop) kiosk(scripts ...string) *kiosk {
+	s.t.Helper()
+	k := &kiosk{s.open("/kiosk", s.tokenOf("kiosk", "door"), scripts...), person{s.world, s.company, ""}, time.Now()}
+	k.shows("prompt", "Hold your badge")
+	return k
+}
+
+func (k *kiosk) awaitPeople() {
+	k.Helper()
+	wait(k.T, "the list of people", func() bool { return js[int](k.tab, kept("lists", "count()")) == 1 })
+}
+
+// holds waits for the punch of the last id, and checks that the kiosk has made punches for exactly these ids.
+func (k *kiosk) holds(ids ...string) {
+	k.Helper()
+	last := person{k.world, k.company, ids[len(ids)-1]}
+	wait(k.T, "the punch of "+last.id, func() bool { return last.rows(k.T) != "" })
+	if got := js[[]string](k.tab, kept("punches", "getAll()")+".then((all) => all.map((p) => p.employee))"); !slices.Equal(got, ids) {
+		k.Errorf("the kiosk made punches for %q, want %q", got, ids)
+	}
+}
+
+func TestKioskNeverRecordsAPINAsAPerson(t *testing.T) {
+	t.Parallel()
+	s := newShop(t, "e12")
+	s.post("/v1/roster/employees", object{"employee": "e12", "name": "Felix", "pin": "4716"})
+	person{s.world, s.company, ""}.listed(t, "Felix")
+	k := s.kiosk(unhurried)
+	k.awaitPeople()
+	k.types("4716")
+	if js[bool](k.tab, `document.querySelector("#prompt button") !== null || document.body.innerText.includes("4716")`) {
+		t.Error("the kiosk shows a PIN that was typed in place of a number, or offers to record it")
+	}
+	k.shows("prompt", "Nothing was recorded")
+	k.types("12")
+	k.badge("4717") // a keypad may send its digits as fast as a reader
+	k.shows("greeting", "Wrong PIN")
+	k.badge("0499999999") // the next person does not wait
+	k.holds("0499999999")
+	k.badge("4716")
+	k.holds("0499999999", "e12")
+	k.badge("5555")
+	k.holds("0499999999", "e12", "5555")
+}
+
+func TestKioskWithoutItsListRecordsOnlyBadges(t *testing.T) {
+	longtest.Skip(t, "the short suite keeps to the main path of each page in a browser")
+	t.Parallel()
+	k := newShop(t, "e12").kiosk(`{
+		const ask = fetch;
+		window.fetch = (url, options) => (url.includes("/v1/people") ? Promise.reject(new TypeError()) : ask(url, options));
+	}`)
+	k.types("4716")
+	k.badge("0499999999")
+	k.holds("0499999999")
+}
+
+func TestKioskWithoutPINsRecordsAnUnknownNumberOnRequest(t *testing.T) {
+	longtest.Skip(t, "the short suite keeps to the main path of each page in a browser")
+	t.Parallel()
+	k := newShop(t, "e12").kiosk()
+	k.awaitPeople()
+	k.types("1099")
+	k.click("#prompt button")
+	k.holds("1099")
+}
+
+// unhurried stretches the kiosk's timeouts, so that on a busy machine it still waits for a PIN and for its check.
+const unhurried = `{
+	const later = setTimeout;
+	window.setTimeout = (work, wait, ...more) => later(work, wait >= 3000 ? 40 * wait : wait, ...more);
+	AbortSignal.timeout = () => undefined;
+}`

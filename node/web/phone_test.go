@@ -1,0 +1,50 @@
+package web_test
+
+import (
+	"testing"
+	"time"
+
+	"github.com/punchclock/punchclock/node/lab/longtest"
+)
+
+// unfolded hides the days from the page, as when folding has fallen behind.
+const unfolded = `{
+	const ask = fetch;
+	window.fetch = async (url, options) => {
+		const response = await ask(url, options);
+		return response.ok && url.includes("/v1/me") ? Response.json({ ...await response.json(), days: [] }) : response;
+	};
+}`
+
+func TestPhoneFollowsBadgePunchesBeforeTheyAreFolded(t *testing.T) {
+	t.Parallel()
+	s := newShop(t, "felix", "ben")
+	s.post("/v1/roster/badges", []object{{"badge": "106", "employee": "felix"}, {"badge": "107", "employee": "ben"}})
+	s.punch(s.token, "106", "auto", s.at(7, 0))
+	s.punch(s.token, "106", "auto", s.at(7, 0).Add(10*time.Second)) // a double tap
+	s.punch(s.token, "107", "out", s.at(8, 30))
+	p := s.open("/", s.tokenOf("employee", "felix"), unfolded)
+	p.comesTo("#punch", "Clock out")
+	s.punch(s.token, "106", "break_start", s.at(8, 0))
+	p.comesTo("#status", "Break began at 08:00")
+	p.press("End break")
+	p.shows("status", "Break ended at")
+	p.want(person{s.world, s.company, "felix"}, "break_end")
+}
+
+func TestPhoneFollowsCorrections(t *testing.T) {
+	longtest.Skip(t, "it waits for several folds")
+	t.Parallel()
+	s := newShop(t, "felix")
+	s.post("/v1/corrections", object{"id": idAt(time.Now()), "employee": "felix", "op": "add", "kind": "in", "at": s.at(7, 0), "reason": "forgot"})
+	p := s.open("/", s.tokenOf("employee", "felix"))
+	p.comesTo("#status", "Clocked in at 07:00")
+	p.press("Clock out")
+	p.shows("status", "Clocked out at")
+	out := js[[]string](p, kept("punches", "getAllKeys()"))[0]
+	s.post("/v1/corrections", object{
+		"id": idAt(time.Now()), "employee": "felix", "op": "void", "target": out, "work_date": s.now.Format(time.DateOnly),
+		"reason": "still here",
+	})
+	p.comesTo("#punch", "Clock out")
+}
