@@ -38,7 +38,7 @@ func TestARetiredSourceHoldsNoAbsenceBack(t *testing.T) {
 			want attendance.Status
 		}{
 			{board.Contact{Source: "old", LastContact: last}, date - 1, attendance.Absent},
-			{board.Contact{Source: "old", LastContact: last}, date, attendance.NotKnownYet},
+			{board.Contact{Source: "old", LastContact: last}, date, attendance.Absent}, // no source is expected, so the clock decides
 			{board.Contact{Source: "new", LastContact: time.Now()}, date, attendance.Absent},
 			{board.Contact{Source: "old", ReportedAt: last, Waiting: 1, Oldest: last}, date, attendance.NotKnownYet},
 		} {
