@@ -25,6 +25,9 @@ func TestAgainstTheRealAPI(t *testing.T) {
 		!first.PunchedAt.Equal(punch.Microseconds(r.At)) || first.Company != "acme" || first.Replayed || first.RecordedAt.IsZero() {
 		t.Errorf("the receipt is %+v", first)
 	}
+	if first.Sender.Role == "" || first.Sender.Subject == "" {
+		t.Errorf("the sender is %+v, want the token's role and subject", first.Sender)
+	}
 	again, err := c.Punch(ctx, r)
 	if err != nil || !again.Replayed {
 		t.Errorf("the same again: %+v, %v", again, err)

@@ -76,7 +76,7 @@ func (r *Receipt) wire() wireReceipt {
 		ID: r.ID.String(), Company: r.Company, Employee: r.Employee, Kind: string(r.Kind),
 		PunchedAt: r.PunchedAt, ReceivedAt: r.ReceivedAt, RecordedAt: r.RecordedAt,
 		Zone: r.Zone, UTCOffset: offset(r.UTCOffset), HomeRegion: r.HomeRegion, EntryRegion: r.EntryRegion,
-		Marks: marks, TraceID: r.TraceID, Replayed: r.Replayed,
+		Marks: marks, TraceID: r.TraceID, Replayed: r.Replayed, Sender: r.Sender,
 	}
 }
 

@@ -47,6 +47,8 @@ type wireReceipt struct {
 	Marks       []string  `json:"marks"`
 	TraceID     string    `json:"trace_id"`
 	Replayed    bool      `json:"replayed"`
+
+	Sender punch.Sender `json:"sender,omitzero"`
 }
 
 // wireProblem is an error answer (RFC 9457) with the members of the API.
@@ -87,7 +89,7 @@ func (w *wireReceipt) receipt() (punch.Receipt, error) {
 	return punch.Receipt{
 		Company: w.Company, Employee: w.Employee, ID: id, Kind: punch.Kind(w.Kind),
 		PunchedAt: w.PunchedAt.UTC(), ReceivedAt: w.ReceivedAt.UTC(), RecordedAt: w.RecordedAt.UTC(),
-		Zone: w.Zone, UTCOffset: offset, HomeRegion: w.HomeRegion, EntryRegion: w.EntryRegion,
+		Zone: w.Zone, UTCOffset: offset, HomeRegion: w.HomeRegion, EntryRegion: w.EntryRegion, Sender: w.Sender,
 		Late: slices.Contains(w.Marks, "late"), NeedsReview: slices.Contains(w.Marks, "review"),
 		Review: slices.Contains(w.Marks, "review"), TraceID: w.TraceID, Replayed: w.Replayed, //nolint:staticcheck // programs still read Review
 	}, nil
