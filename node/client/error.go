@@ -34,6 +34,7 @@ type Error struct {
 	Err         error  // why there was no answer; nil if there was one
 
 	slot bool // the service has a time for this batch, before which no attempt may follow
+	call bool // the request was a Call, so there is no punch to keep
 }
 
 func (e *Error) Error() string {
@@ -53,7 +54,7 @@ func (e *Error) Error() string {
 	case e.Code == punch.ClockAhead && !e.Final: // a stored refusal does not say who confirmed it
 		s += " (only one node says so, its own clock may be wrong)"
 	}
-	if e.Final {
+	if e.Final || e.call {
 		return s
 	}
 	return fmt.Sprintf("%s (not known to be recorded after %d attempts; keep the punch)", s, e.Attempts)

@@ -289,6 +289,7 @@ func (l *sheetLoader) readPunches(ctx context.Context, tx pgx.Tx) error {
 	var b pgx.Batch
 	l.queueErased(&b) // first: the punches are compared with it
 	l.queuePunches(&b)
+	l.queueBadgeVoids(&b)
 	l.queueDays(&b)
 	if err := tx.SendBatch(ctx, &b).Close(); err != nil {
 		return err

@@ -9,16 +9,34 @@ import (
 	"time"
 )
 
-// attlog reads a line of an ATTLOG file. Fields are separated by tabs, or by spaces if the line has no tab. Only tabs
-// allow an empty field.
-func (r *Reader) attlog(text string) (record, error) {
-	fields := strings.Fields(text)
-	if tabs := strings.Split(text, "\t"); len(tabs) > 2 {
-		for i := range tabs {
-			tabs[i] = strings.TrimSpace(tabs[i])
-		}
-		fields = tabs
+// splitFields splits a line of an ATTLOG file at tabs, or at spaces if it has no tabs. Only tabs allow an empty field.
+func splitFields(text string) []string {
+	tabs := strings.Split(text, "\t")
+	if len(tabs) <= 2 {
+		return strings.Fields(text)
 	}
+	for i := range tabs {
+		tabs[i] = strings.TrimSpace(tabs[i])
+	}
+	return tabs
+}
+
+// joinTime completes a date with the next field. Date and time of day are two fields if spaces separate fields, and in
+// some files with tabs.
+func joinTime(field string, rest []string) (string, []string) {
+	if len(rest) > 0 && !strings.ContainsAny(field, "T :") {
+		field, rest = field+" "+rest[0], rest[1:]
+	}
+	// AM or PM stays with the time, which is then refused. As a skipped column it would turn 17:00 into 05:00.
+	if len(rest) > 0 && (strings.EqualFold(rest[0], "AM") || strings.EqualFold(rest[0], "PM")) {
+		field, rest = field+" "+rest[0], rest[1:]
+	}
+	return field, rest
+}
+
+// attlog reads a line of an ATTLOG file.
+func (r *Reader) attlog(text string) (record, error) {
+	fields := splitFields(text)
 	var (
 		in           record
 		verify, work string
@@ -34,10 +52,7 @@ func (r *Reader) attlog(text string) (record, error) {
 		case "user":
 			in.user = field
 		case "time":
-			// Date and time of day are two fields if spaces separate fields, and in some files with tabs.
-			if len(fields) > 0 && !strings.ContainsAny(field, "T :") {
-				field, fields = field+" "+fields[0], fields[1:]
-			}
+			field, fields = joinTime(field, fields)
 			in.clock, err = parseClock(field)
 		case "state":
 			if field != "" {

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"slices"
 	"strings"
 	"time"
 
@@ -19,7 +20,7 @@ import (
 
 // punchesCommand is `punchclock punches`.
 type punchesCommand struct {
-	Import importPunchesCommand `cmd:"" help:"Record the punches of a terminal's file. Each line is counted as recorded, replayed or refused. Running the command again is harmless. Exit status 0: each line is settled and none refused, 1: some were refused, 3: the service did not settle all lines, run it again."`
+	Import importPunchesCommand `cmd:"" help:"Record the punches of a terminal's file. Each line is counted as recorded, replayed or refused. Running the command again is harmless. Exit status 0: each line is settled and none refused, 1: some were refused or the file needs attention, 3: the service did not settle all lines, run it again."`
 }
 
 type importPunchesCommand struct {
@@ -29,9 +30,11 @@ type importPunchesCommand struct {
 	Source    string   `help:"Serial number of the terminal. It is part of each id, so always use the same one." required:""`
 	Zone      string   `help:"Time zone of the terminal's clock, such as Europe/Berlin." required:""`
 	Format    string   `help:"attlog or csv. A CSV file has a header with time, kind, one of employee and user, and perhaps note and id." enum:"attlog,csv" default:"attlog"`
-	Columns   []string `help:"Columns of an ATTLOG file in their order: user, time, state, verify, work, skip. The default is user,time,state,verify,work." placeholder:"NAME"`
+	Columns   []string `help:"Columns of an ATTLOG file in their order: user, time, state, verify, work, skip. By default the USB and the push layout are recognised from the file." placeholder:"NAME"`
 	Repeated  string   `name:"repeated-hour" help:"Meaning of a local time that the zone has twice: first, second, or refuse its line." enum:"refuse,first,second" default:"refuse"`
 	Each      bool     `help:"Print a line for each line of the file."`
+	DryRun    bool     `help:"Show the columns and the counts by kind, and change nothing."`
+	Undo      bool     `help:"Take back the punches that this file recorded with these options, as audited corrections. Needs the token of a manager or an operator. Importing the file again restores them."`
 	File      *os.File `arg:"" help:"File, - for standard input."`
 }
 
@@ -42,7 +45,7 @@ func (c *importPunchesCommand) Run(ctx context.Context, out io.Writer) error {
 	if err != nil {
 		return err
 	}
-	lines, err := terminal.NewReader(c.File, terminal.Config{
+	file, err := readPunchFile(c.File, terminal.Config{
 		Format: terminal.Format(c.Format), Company: c.Company, Source: c.Source, Zone: loc, Repeated: terminal.Repeated(c.Repeated), Columns: c.Columns,
 	})
 	if err != nil {
@@ -62,52 +65,57 @@ func (c *importPunchesCommand) Run(ctx context.Context, out io.Writer) error {
 	}
 	defer sender.Close()
 	in := &punchImport{sender: sender, company: c.Company, out: out, each: c.Each}
-	return in.run(ctx, lines)
+	file.describe(out)
+	for _, r := range file.refusals {
+		in.refuse(r.Line, r.Err)
+	}
+	switch {
+	case c.Undo && len(file.punches) > 0:
+		return in.undo(ctx, file, c.DryRun)
+	case c.DryRun:
+		return in.preview(file)
+	default:
+		return in.run(ctx, file)
+	}
 }
-
-// farAhead is how far a line may lie ahead of this machine's clock and still be sent. Nodes refuse such a line too, but
-// each batch with one would then wait for a minute.
-const farAhead = 15 * time.Minute
 
 // punchImport sends the punches of a file and accounts for its lines.
 type punchImport struct {
-	sender  client.Sender
+	sender  *client.Client
 	company string
 	out     io.Writer
 	each    bool
 
-	recorded, replayed, refused int
-	newest                      time.Time // of the lines that were sent
+	recorded, refused int
+	replayed          []terminal.Punch
+	newest            time.Time // of the lines that were sent
 }
 
-func (in *punchImport) run(ctx context.Context, lines *terminal.Reader) error {
-	var batch []terminal.Punch
-	for {
-		p, err := lines.Next()
-		refusal, bad := errors.AsType[*terminal.Refusal](err)
-		switch {
-		case bad:
-			in.refuse(refusal.Line, refusal.Err)
-			continue
-		case err == nil && time.Until(p.At) > farAhead:
-			in.refuse(p.Line, fmt.Errorf("%s lies ahead of this machine's clock; correct the clock of the terminal or of this machine", p.At.Format(time.RFC3339)))
-			continue
-		case err == nil && len(batch) < client.MaxBatch:
-			batch = append(batch, p)
-			continue
-		}
-		open := in.send(in.reporting(ctx, batch, errors.Is(err, io.EOF)), batch)
-		batch = append(batch[:0], p)
-		switch {
-		case open != nil:
+func (in *punchImport) preview(f *punchFile) error {
+	for i := range f.punches {
+		in.line(&f.punches[i], "readable")
+	}
+	fmt.Fprintf(in.out, "%d lines read: %d readable, %d refused; dry run, nothing was recorded\n", f.lines(), len(f.punches), in.refused)
+	if in.refused > 0 {
+		return errors.New("some lines cannot be imported")
+	}
+	return nil
+}
+
+func (in *punchImport) run(ctx context.Context, f *punchFile) error {
+	left := len(f.punches)
+	for batch := range slices.Chunk(f.punches, client.MaxBatch) {
+		left -= len(batch)
+		if open := in.send(in.reporting(ctx, batch, left == 0), batch); open != nil {
 			return &client.ExitError{Status: client.ExitKept, Err: fmt.Errorf(
 				"line %d and perhaps later ones are not settled; run the same command again, which replays the settled lines: %w", open.Line, open.Err)}
-		case errors.Is(err, io.EOF):
-			return in.report(lines)
-		case err != nil:
-			return err
 		}
 	}
+	var err error
+	if len(f.punches) > 0 {
+		err = in.reconcile(ctx, f)
+	}
+	return errors.Join(err, in.report(f.lines()))
 }
 
 // reporting returns the context of a batch. The last one makes the terminal complete until the file's newest punch.
@@ -164,13 +172,16 @@ func (in *punchImport) settle(p *terminal.Punch, o client.Outcome) bool {
 	case o.Err == nil && o.Receipt.Company != in.company:
 		in.refuse(p.Line, fmt.Errorf("the punch was recorded for company %s: the token is of that company", o.Receipt.Company))
 	case o.Err == nil && o.Receipt.Replayed:
-		in.replayed++
+		in.replayed = append(in.replayed, *p)
 		in.line(p, "replayed")
 	case o.Err == nil:
 		in.recorded++
 		in.line(p, "recorded")
 	case failed && failure.Code == punch.ClockAhead:
 		in.refuse(p.Line, fmt.Errorf("%s lies ahead of the service's clock; import the line again when its time has come", p.At.Format(time.RFC3339)))
+	case failed && failure.Final && failure.Code == punch.Conflict:
+		in.refuse(p.Line, fmt.Errorf("%w. If an earlier import had the wrong --zone, --undo cannot free its ids: "+
+			"keep or repeat that import, and move its punches with a shift correction", o.Err))
 	case failed && failure.Final:
 		in.refuse(p.Line, o.Err)
 	default:
@@ -194,10 +205,10 @@ func (in *punchImport) refuse(line int, err error) {
 	fmt.Fprintf(os.Stderr, "line %d: refused: %v\n", line, err)
 }
 
-func (in *punchImport) report(lines *terminal.Reader) error {
-	fmt.Fprintf(in.out, "%d lines read: %d recorded, %d replayed, %d refused\n", lines.Lines(), in.recorded, in.replayed, in.refused)
-	if sum := in.recorded + in.replayed + in.refused; sum != lines.Lines() {
-		return fmt.Errorf("%d lines are settled, %d were read: report this", sum, lines.Lines())
+func (in *punchImport) report(lines int) error {
+	fmt.Fprintf(in.out, "%d lines read: %d recorded, %d replayed, %d refused\n", lines, in.recorded, len(in.replayed), in.refused)
+	if sum := in.recorded + len(in.replayed) + in.refused; sum != lines {
+		return fmt.Errorf("%d lines are settled, %d were read: report this", sum, lines)
 	}
 	if in.refused > 0 {
 		return errBadLines
