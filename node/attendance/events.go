@@ -26,7 +26,7 @@ type event struct {
 	fixed    bool   // a correction has touched it
 	added    bool   // a correction has added it: no terminal recorded its time
 	retimed  bool   // a correction states its time
-	paired   bool   // it is the in or the out of a session
+	paired   bool   // it is the in or the out of a session, or the end of a break
 	stored   *Punch // nil if it was added
 }
 

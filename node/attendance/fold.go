@@ -184,7 +184,7 @@ func (w *dayWork) listUnpaired() {
 		case skipUnknown:
 			w.unpaired(e, MarkUnknownEmployee)
 		}
-		if !e.paired && e.sentLate() { // an in or an out marks the date of its session instead
+		if !e.paired && e.sentLate() { // a paired punch marks the date that lists it instead
 			w.mark(MarkSentLate)
 		}
 		if e.fixed {

@@ -138,3 +138,13 @@ func TestWithoutSourcesAbsenceFollowsTheClock(t *testing.T) {
 	w.punch(in, "2026-11-02 08:00")
 	w.wants(want{"2026-11-02", attendance.Working, "0h", nil})
 }
+
+func TestALateBreakAcrossTheBoundaryMarksOnlyItsNight(t *testing.T) {
+	w := newWorld(t, "Europe/Berlin")
+	w.inOut("2026-11-02 22:00", "2026-11-03 06:30")
+	w.punch(breakStart, "2026-11-03 03:45")
+	w.punch(breakEnd, "2026-11-03 04:15")
+	w.line.Punches[3].SenderRole, w.line.Punches[3].ReceivedAt = "employee", w.now
+	w.wants(want{"2026-11-02", attendance.Present, "8h", []attendance.Mark{attendance.MarkSentLate}},
+		want{"2026-11-03", attendance.Off, "0h", nil})
+}

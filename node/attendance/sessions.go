@@ -150,6 +150,7 @@ func (f *folding) pairBreaks() {
 			continue
 		}
 		from, to := f.breakTaps[open].last, t.first
+		f.events[to].paired = true
 		b := breakSpan{plan: f.events[from].plan, from: from, to: to, start: f.events[from].sec, end: f.events[to].sec}
 		f.breaks, f.pressed = append(f.breaks, b), append(f.pressed, interval{b.start, b.end})
 		open = -1
