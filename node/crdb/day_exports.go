@@ -30,7 +30,8 @@ const (
 			ORDER BY 1, 2, 3 LIMIT $8)
 		ORDER BY 1, 2, 3 LIMIT $8`
 	exportPunchesSQL = `SELECT employee_id, punch_id, coalesce(home_region, crdb_region::text), kind, punched_at, received_at, recorded_at,
-			zone, utc_offset, entry_region, late, review, coalesce(source, ''), coalesce(note, '') FROM punches
+			zone, utc_offset, entry_region, late, review, coalesce(source, ''), coalesce(note, ''),
+			coalesce(sender_role, ''), coalesce(sender_subject, '') FROM punches
 		WHERE HERE(punches)
 			AND day BETWEEN $4::date - 1 AND $5::date + 1 AND punched_at >= $6 AND punched_at < $7
 			AND (day, employee_id, punch_id) > ($8, $9, $10)
@@ -48,8 +49,11 @@ FOR SHARE OF h`
 			AND day BETWEEN $4::date - 1 AND $5::date + 1 AND punched_at >= $6 AND punched_at < $7`
 )
 
-// dayBounds returns the dates of a query, and the instants at which they begin and end in UTC.
+// dayBounds returns the UTC dates that a query touches, and the instants at which it begins and ends.
 func dayBounds(q *feed.ExportQuery) (from, to, start, end time.Time) {
+	if !q.End.IsZero() {
+		return q.Start.UTC().Truncate(24 * time.Hour), q.End.UTC().Truncate(24 * time.Hour), q.Start, q.End
+	}
 	from, to = q.From.Time(), q.To.Time()
 	return from, to, from, to.Add(24 * time.Hour)
 }
@@ -71,7 +75,7 @@ func (db *DB) ExportDays(
 		if err != nil {
 			return err
 		}
-		list, err = pgx.CollectRows(rows, func(row pgx.CollectableRow) (d feed.DayRow, err error) {
+		list, err = collectDayPage(rows, func(row pgx.CollectableRow) (d feed.DayRow, err error) {
 			var date time.Time
 			err = row.Scan(&d.Employee, &date, &d.Revision, &d.Document)
 			d.Date = dateOf(date)
@@ -97,12 +101,16 @@ func (db *DB) exportTotals(
 		if len(next) > 0 {
 			args, bound = append(args, next[0]), `AND a.employee_id <= $10`
 		}
-		list, err = collect(ctx, v, func(row pgx.CollectableRow) (d feed.DayRow, err error) {
+		rows, err := v.query(ctx, fmt.Sprintf(exportTotalsSQL, bound), args...)
+		if err != nil {
+			return err
+		}
+		list, err = collectDayPage(rows, func(row pgx.CollectableRow) (d feed.DayRow, err error) {
 			var date time.Time
 			err = row.Scan(&d.Employee, &date, &d.Adjustment, &d.Document)
 			d.Date = dateOf(date)
 			return d, err
-		}, fmt.Sprintf(exportTotalsSQL, bound), args...)
+		})
 		return err
 	})
 	return list, err
@@ -133,7 +141,7 @@ func (db *DB) ExportPunches(
 		var kind string
 		_, err = pgx.ForEachRow(rows, []any{
 			&p.Employee, &id, &p.HomeRegion, &kind, &p.PunchedAt, &p.ReceivedAt, &p.RecordedAt, &p.Zone, &p.UTCOffset, &p.EntryRegion, &p.Late,
-			&p.NeedsReview, &p.Source, &p.Note,
+			&p.NeedsReview, &p.Source, &p.Note, &p.Sender.Role, &p.Sender.Subject,
 		}, func() error {
 			p.ID, p.Kind = punch.ID(id), punch.Kind(kind)
 			list = append(list, p)
