@@ -50,9 +50,10 @@ ON CONFLICT (crdb_region, company_id) DO NOTHING`
 			seq = excluded.seq, status = excluded.status, fold_version = excluded.fold_version, zone_version = excluded.zone_version,
 			punches = excluded.punches, digest = excluded.digest, rules = excluded.rules, folded_at = excluded.folded_at,
 			fold_again_at = excluded.fold_again_at, document = excluded.document`
-	touchDaysSQL = `UPDATE days SET fold_again_at = u.fold_again_at, fold_version = u.fold_version
-		FROM unnest($2::text[], $3::date[], $4::text[], $5::timestamptz[], $6::int8[])
-			AS u (company_id, work_date, employee_id, fold_again_at, fold_version)
+	touchDaysSQL = `UPDATE days SET fold_again_at = u.fold_again_at, fold_version = u.fold_version,
+			zone_version = u.zone_version, punches = u.punches, digest = u.digest, rules = u.rules
+		FROM unnest($2::text[], $3::date[], $4::text[], $5::timestamptz[], $6::int8[], $7::text[], $8::int8[], $9::text[], $10::text[])
+			AS u (company_id, work_date, employee_id, fold_again_at, fold_version, zone_version, punches, digest, rules)
 		WHERE days.crdb_region = $1::text::crdb_internal_region AND days.company_id = u.company_id
 			AND days.work_date = u.work_date AND days.employee_id = u.employee_id`
 	saveAdjustmentsSQL = `INSERT INTO adjustments (crdb_region, company_id, period, employee_id, work_date, seq, document, made_at)
@@ -218,7 +219,8 @@ func (db *DB) saveOutcomes(ctx context.Context, tx pgx.Tx, home region.Name, loc
 		b.Queue(saveAdjustmentsSQL, adjusted.args(home)...)
 	}
 	if len(touched.company) > 0 {
-		b.Queue(touchDaysSQL, string(home), touched.company, touched.date, touched.employee, touched.again, touched.version)
+		b.Queue(touchDaysSQL, string(home), touched.company, touched.date, touched.employee, touched.again, touched.version,
+			touched.zone, touched.punches, touched.digest, touched.rules)
 	}
 	all.queue(&b, home)
 	if b.Len() == 0 {
@@ -251,15 +253,17 @@ func (a *dayArrays) args(home region.Name) []any {
 }
 
 type touchArrays struct {
-	company, employee []string
-	date              []time.Time
-	again             []*time.Time
-	version           []int64
+	company, employee, zone, digest, rules []string
+	date                                   []time.Time
+	again                                  []*time.Time
+	version, punches                       []int64
 }
 
 func (a *touchArrays) add(company string, key timesheet.DayKey, t timesheet.Touched) {
 	a.company, a.employee, a.date = append(a.company, company), append(a.employee, key.Employee), append(a.date, key.Date.Time())
 	a.again, a.version = append(a.again, optionalTime(t.FoldAgain)), append(a.version, int64(t.FoldVersion))
+	a.zone, a.punches = append(a.zone, t.Inputs.ZoneVersion), append(a.punches, int64(t.Inputs.Punches))
+	a.digest, a.rules = append(a.digest, t.Inputs.Digest), append(a.rules, t.Inputs.Rules)
 }
 
 type adjustmentArrays struct {

@@ -15,6 +15,7 @@ import (
 // over any order of events.
 func derive(s *Sheet, rules *attendance.Rules, now time.Time) Outcome {
 	out := Outcome{Company: s.Company}
+	s.rules = rules
 	for i := range s.Rows {
 		row := &s.Rows[i]
 		for _, day := range attendance.Fold(row.Timeline, rules, now) {
@@ -55,15 +56,15 @@ func (s *Sheet) place(out *Outcome, row *Row, day attendance.Day, now time.Time)
 		return // the newer release knows better, and nothing has happened since
 	}
 	if closed {
-		s.adjust(out, key, day, document)
+		s.adjust(out, row, day, now)
 	}
 	switch {
 	case !exists && closed:
 	case closed || sameInputs(stored.Inputs, day.Inputs) && sameDay(stored.Document, document): // a document holds its inputs
-		// A closed day keeps its document. Without another time it would be due for ever, and without the version of the
+		// A closed day keeps its document. Without another time it would be due for ever, and without the inputs of this
 		// fold the sweep would fold it for ever.
-		if !stored.FoldAgain.Equal(again) || stored.Inputs.FoldVersion != day.Inputs.FoldVersion {
-			out.touch(key, Touched{again, day.Inputs.FoldVersion})
+		if !stored.FoldAgain.Equal(again) || stored.Inputs.FoldVersion != day.Inputs.FoldVersion || !sameInputs(stored.Inputs, day.Inputs) {
+			out.touch(key, Touched{again, day.Inputs.FoldVersion, day.Inputs})
 		}
 	default:
 		out.Days = append(out.Days, NewDay{Day: day, Document: document, Revision: stored.Revision + 1, FoldAgain: again})
@@ -98,8 +99,13 @@ func (s *Sheet) keeps(row *Row, day *attendance.Day, now time.Time) bool {
 	}
 	t := today(day, now)
 	fill := row.Fill && (s.fillOnly == nil || s.fillOnly.From <= day.Date && day.Date <= s.fillOnly.To) &&
-		(day.Date >= t-emptyBack || day.Totals != attendance.Totals{} || len(day.Absences) > 0)
+		(day.Date >= t-emptyBack || counts(day))
 	return row.Rostered && day.Status != attendance.NotEmployed && day.Date <= t && (fill || day.Date >= t-fillBack)
+}
+
+// counts reports whether a day adds anything to a total.
+func counts(day *attendance.Day) bool {
+	return day.Totals != attendance.Totals{} || len(day.AbsenceTotals) > 0
 }
 
 // today returns the date on the employee's clocks.
@@ -153,72 +159,4 @@ func (s *Sheet) periodOn(d attendance.Date, closed bool) *Period {
 		return nil
 	}
 	return &s.Periods[i]
-}
-
-// adjust compares the day with what payroll knows: the stored day and all its adjustments. The latest adjustment holds
-// the day that they add up to.
-func (s *Sheet) adjust(out *Outcome, key DayKey, day attendance.Day, document string) {
-	known := s.Days[key].Document
-	if text, adjusted := s.Adjusted[key]; adjusted {
-		if last, err := decodeAdjustment(text); err == nil {
-			known = encode(&last.Day)
-		}
-	}
-	before, err := decodeDay(known)
-	if known == "" {
-		// The period was closed without the day. An absence or a day off is no news: only punches are.
-		if day.Inputs.Punches == 0 && len(day.Sessions) == 0 {
-			return
-		}
-	} else if err != nil || sameDay(known, document) {
-		return // the fold of another release wrote a document that this one cannot read, so the difference is not known
-	}
-	a := difference(&before, &day)
-	a.Employee, a.WorkDate, a.Day = key.Employee, key.Date, day
-	for a.BookedOn = key.Date + 1; s.closed(a.BookedOn); {
-		a.BookedOn = s.periodOn(a.BookedOn, true).To + 1
-	}
-	if p := s.periodOn(a.BookedOn, false); p != nil {
-		a.Period = p.Name
-	}
-	out.Adjustments = append(out.Adjustments, a)
-}
-
-// difference returns what the day is more than before.
-func difference(before, day *attendance.Day) Adjustment {
-	a := Adjustment{
-		Totals:        day.Totals.Minus(before.Totals),
-		WorkedRounded: day.Rounding.Round(day.Totals.Worked) - before.Rounding.Round(before.Totals.Worked),
-	}
-	for _, p := range attendance.Sum([]attendance.Day{*day}).Premiums {
-		a.addPremium(p.Premium, p.Seconds)
-	}
-	for _, p := range attendance.Sum([]attendance.Day{*before}).Premiums {
-		a.addPremium(p.Premium, -p.Seconds)
-	}
-	a.Premiums = slices.DeleteFunc(a.Premiums, func(p attendance.Amount) bool { return p.Seconds == 0 })
-	return a
-}
-
-func (a *Adjustment) addPremium(name string, seconds int64) {
-	for i := range a.Premiums {
-		if a.Premiums[i].Premium == name {
-			a.Premiums[i].Seconds += seconds
-			return
-		}
-	}
-	a.Premiums = append(a.Premiums, attendance.Amount{Premium: name, Seconds: seconds})
-}
-
-// Document returns the JSON of the adjustment, as the feed and the table hold it.
-func (a *Adjustment) Document() string {
-	text, err := json.Marshal(a, json.Deterministic(true))
-	if err != nil {
-		panic(fmt.Sprintf("encoding an adjustment: %v", err))
-	}
-	return string(text)
-}
-
-func decodeAdjustment(text string) (a Adjustment, err error) {
-	return a, json.Unmarshal([]byte(text), &a)
 }

@@ -25,6 +25,7 @@ func Anonymous(kind ChangeKind, document, employee string) (string, error) {
 			return "", fmt.Errorf("an adjustment of a newer release: erase with the newest release: %w", err)
 		}
 		a.Employee, a.Day = employee, totalsOf(&a.Day, employee)
+		a.AbsenceTotals = withoutKinds(a.AbsenceTotals)
 		return a.Document(), nil
 	default:
 		return "{}", nil
@@ -34,9 +35,19 @@ func Anonymous(kind ChangeKind, document, employee string) (string, error) {
 // totalsOf leaves out when and where a person worked, and why not.
 func totalsOf(d *attendance.Day, employee string) attendance.Day {
 	return attendance.Day{
-		Company: d.Company, Employee: employee, Date: d.Date, Zone: d.Zone, Status: d.Status, Totals: d.Totals, Premiums: d.Premiums,
+		AbsenceTotals: withoutKinds(d.AbsenceTotals),
+		Company:       d.Company, Employee: employee, Date: d.Date, Zone: d.Zone, Status: d.Status, Totals: d.Totals, Premiums: d.Premiums,
 		Rounding: d.Rounding, Inputs: attendance.Inputs{FoldVersion: d.Inputs.FoldVersion, ZoneVersion: d.Inputs.ZoneVersion, Punches: d.Inputs.Punches},
 	}
+}
+
+// withoutKinds keeps the hours of absences but not their kinds, because sickness is health data.
+func withoutKinds(list []attendance.AbsenceTotal) []attendance.AbsenceTotal {
+	list = slices.Clone(list)
+	for i := range list {
+		list[i].Kind = "erased"
+	}
+	return attendance.AddAbsences(nil, list)
 }
 
 // Times is the time from Since to before Until.

@@ -55,6 +55,7 @@ type Sheet struct {
 	// Adjusted holds the document of the latest adjustment of a day that has one.
 	Adjusted map[DayKey]string
 	Periods  []Period
+	rules    *attendance.Rules // compiled, during a fold
 	purpose
 }
 

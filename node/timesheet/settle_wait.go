@@ -16,8 +16,6 @@ type Settled struct {
 	After string
 	// Folded says that days were folded, so rows that were read before may be out of date.
 	Folded bool
-	// Earlier says that an earlier request began the check, so it may have missed changes since.
-	Earlier bool
 }
 
 const (
@@ -57,7 +55,7 @@ func (f *Folder) Settle(ctx context.Context, store SettleStore, s Settlement, pa
 	defer timer.Stop()
 	select {
 	case <-run.ended:
-		return Settled{Done: run.err == nil, Folded: run.folded, After: *run.after.Load(), Earlier: earlier}
+		return Settled{Done: run.err == nil, Folded: run.folded, After: *run.after.Load()}
 	case <-timer.C:
 		f.park(run)
 	case <-ctx.Done():
@@ -67,7 +65,7 @@ func (f *Folder) Settle(ctx context.Context, store SettleStore, s Settlement, pa
 			run.cancel()
 		}
 	}
-	return Settled{After: *run.after.Load(), Earlier: earlier}
+	return Settled{After: *run.after.Load()}
 }
 
 // startSettling returns nil on a node that is stopping, or that does no background work at present.

@@ -61,6 +61,7 @@ type Outcome struct {
 type Touched struct {
 	FoldAgain   time.Time
 	FoldVersion int
+	Inputs      attendance.Inputs // differ from those in the document only for a closed day
 }
 
 // NewDay is a day with another document than the stored one.

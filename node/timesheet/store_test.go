@@ -183,7 +183,7 @@ func (m *modelStore) save(o Outcome) {
 	}
 	for key, t := range o.Touched {
 		stored := c.days[key]
-		stored.FoldAgain, stored.Inputs.FoldVersion = t.FoldAgain, t.FoldVersion
+		stored.FoldAgain, stored.Inputs = t.FoldAgain, t.Inputs
 		c.days[key] = stored
 	}
 }

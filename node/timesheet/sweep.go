@@ -349,13 +349,10 @@ func stale(s *Sheet, rules *attendance.Rules, now time.Time) (spans []Span) {
 			case exists && (newer(known, in) || known.FoldVersion == in.FoldVersion && sameInputs(known, in)):
 				continue
 			case !exists && in.Punches == 0:
-				if s.closed(d) {
-					continue
-				}
 				if folded == nil {
 					folded = attendance.Fold(row.Timeline, rules, now)
 				}
-				if !s.keeps(row, &folded[d-row.From], now) {
+				if day := &folded[d-row.From]; !s.keeps(row, day, now) || s.closed(d) && !counts(day) {
 					continue
 				}
 			}
@@ -365,15 +362,12 @@ func stale(s *Sheet, rules *attendance.Rules, now time.Time) (spans []Span) {
 	return spans
 }
 
-// inputs returns the inputs of the stored day, or of the latest adjustment of a closed one. The row of a closed day has
-// the version of its latest fold, also when that gave no other adjustment.
+// inputs returns the inputs of a day's latest fold. Its row has them, even in a closed period. A day that was closed
+// without a row has those of its latest adjustment.
 func (s *Sheet) inputs(key DayKey) (attendance.Inputs, bool) {
 	stored, exists := s.Days[key]
-	if text, adjusted := s.Adjusted[key]; adjusted && s.closed(key.Date) {
+	if text, adjusted := s.Adjusted[key]; adjusted && !exists {
 		if a, err := decodeAdjustment(text); err == nil {
-			if exists {
-				a.Day.Inputs.FoldVersion = stored.Inputs.FoldVersion
-			}
 			return a.Day.Inputs, true
 		}
 	}

@@ -1,0 +1,106 @@
+package timesheet
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/go-json-experiment/json"
+
+	"github.com/punchclock/punchclock/node/attendance"
+)
+
+// adjust compares the day with what payroll knows: the stored day and all its adjustments. The latest adjustment holds
+// the day that they add up to. Only a difference in a total is an adjustment.
+func (s *Sheet) adjust(out *Outcome, row *Row, day attendance.Day, now time.Time) {
+	key := DayKey{row.Employee, day.Date}
+	var before attendance.Day // empty if the period was closed without the day
+	var err error
+	if text, adjusted := s.Adjusted[key]; adjusted {
+		var last Adjustment
+		last, err = decodeAdjustment(text)
+		before = last.Day
+	} else if stored, exists := s.Days[key]; exists {
+		before, err = decodeDay(stored.Document)
+	} else if !s.keeps(row, &day, now) {
+		return
+	}
+	if err != nil {
+		return // the fold of another release wrote a document that this one cannot read, so the difference is not known
+	}
+	if before.Inputs.FoldVersion == 1 {
+		s.supplement(&before, row, &day, now)
+	}
+	a := difference(&before, &day)
+	if a.Totals == (attendance.Totals{}) && a.WorkedRounded == 0 && len(a.Premiums) == 0 && len(a.AbsenceTotals) == 0 {
+		return
+	}
+	a.Employee, a.WorkDate, a.Day = key.Employee, key.Date, day
+	for a.BookedOn = key.Date + 1; s.closed(a.BookedOn); {
+		a.BookedOn = s.periodOn(a.BookedOn, true).To + 1
+	}
+	if p := s.periodOn(a.BookedOn, false); p != nil {
+		a.Period = p.Name
+	}
+	out.Adjustments = append(out.Adjustments, a)
+}
+
+// supplement gives a day of fold version 1 the totals that it lacks. Payroll has dealt with that day's leave and
+// overtime by other means, so the new totals must show only what has changed since.
+func (s *Sheet) supplement(before *attendance.Day, row *Row, day *attendance.Day, now time.Time) {
+	was, is := &before.Totals, &day.Totals
+	rounded := func(exactBefore, exactNow, roundedNow int64) int64 {
+		if exactBefore == exactNow {
+			return roundedNow
+		}
+		return exactBefore // as exports show it
+	}
+	was.OvertimeDailyRounded = rounded(was.OvertimeDaily, is.OvertimeDaily, is.OvertimeDailyRounded)
+	was.OvertimeWeeklyRounded = rounded(was.OvertimeWeekly, is.OvertimeWeekly, is.OvertimeWeeklyRounded)
+	was.WorkedNotEmployed = min(is.WorkedNotEmployed, was.Worked)
+	if len(before.Absences) > 0 {
+		then := row.Timeline
+		then.From, then.To, then.Absences = day.Date, day.Date, before.Absences
+		before.AbsenceTotals = attendance.Fold(then, s.rules, now)[0].AbsenceTotals
+	}
+}
+
+// difference returns day minus before.
+func difference(before, day *attendance.Day) Adjustment {
+	a := Adjustment{
+		Totals:        day.Totals.Minus(before.Totals),
+		AbsenceTotals: attendance.SubtractAbsences(day.AbsenceTotals, before.AbsenceTotals),
+		WorkedRounded: day.Rounding.Round(day.Totals.Worked) - before.Rounding.Round(before.Totals.Worked),
+	}
+	for _, p := range attendance.Sum([]attendance.Day{*day}).Premiums {
+		a.addPremium(p.Premium, p.Seconds)
+	}
+	for _, p := range attendance.Sum([]attendance.Day{*before}).Premiums {
+		a.addPremium(p.Premium, -p.Seconds)
+	}
+	a.Premiums = slices.DeleteFunc(a.Premiums, func(p attendance.Amount) bool { return p.Seconds == 0 })
+	return a
+}
+
+func (a *Adjustment) addPremium(name string, seconds int64) {
+	for i := range a.Premiums {
+		if a.Premiums[i].Premium == name {
+			a.Premiums[i].Seconds += seconds
+			return
+		}
+	}
+	a.Premiums = append(a.Premiums, attendance.Amount{Premium: name, Seconds: seconds})
+}
+
+// Document returns the JSON of the adjustment, as the feed and the table hold it.
+func (a *Adjustment) Document() string {
+	text, err := json.Marshal(a, json.Deterministic(true))
+	if err != nil {
+		panic(fmt.Sprintf("encoding an adjustment: %v", err))
+	}
+	return string(text)
+}
+
+func decodeAdjustment(text string) (a Adjustment, err error) {
+	return a, json.Unmarshal([]byte(text), &a)
+}
