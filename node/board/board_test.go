@@ -65,8 +65,11 @@ func TestAnEndedDateIsComplete(t *testing.T) {
 	if c := Complete(sources, end, end.Add(time.Minute), 15*time.Minute); c.Complete || len(c.Outstanding) != 1 {
 		t.Errorf("a source that has not reported since the end: %+v", c)
 	}
-	if c := Complete(nil, end, end.Add(time.Hour), 15*time.Minute); c.Complete || !c.Until.IsZero() {
-		t.Errorf("without a source nothing is known to be complete, got %+v", c)
+	if c := Complete(nil, end, end.Add(time.Hour), 15*time.Minute); !c.Complete || !c.Until.Equal(end) {
+		t.Errorf("without a source a date is complete when it is over, got %+v", c)
+	}
+	if now := end.Add(-time.Hour); !Complete(nil, end, now, 15*time.Minute).Until.Equal(now) {
+		t.Error("without a source a running date is not complete until now")
 	}
 }
 

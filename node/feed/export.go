@@ -37,7 +37,7 @@ type PunchRow struct {
 
 // Completeness says up to when the rows of an export are complete.
 type Completeness struct {
-	Until       string   // local time with its offset, empty if no source is known
+	Until       string   // local time with its offset
 	Outstanding []string // sources that hold the last date back
 	// Dates says up to when each date is complete.
 	Dates map[attendance.Date]time.Time

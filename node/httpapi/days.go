@@ -134,14 +134,26 @@ func (a *API) totals(c *call) (reply, error) {
 	if err != nil {
 		return reply{}, err
 	}
+	settled := a.settlePage(c, &s, people, more)
+	if settled.Done && a.deps.Settle != nil { // the queue may have folded since the first read, even if the settlement has not
+		err = a.deps.Homes.AtHome(c.ctx, scope.Company, func(home string) (err error) {
+			people, more, _, err = a.deps.Attendance.People(c.ctx, home, s, board.Look{Fresh: true})
+			return err
+		})
+		if err != nil {
+			return reply{}, err
+		}
+	}
 	body := struct {
 		From attendance.Date `json:"from"`
 		To   attendance.Date `json:"to"`
 		Zone string          `json:"zone"`
 		wireComplete
+		Unchecked string       `json:"unchecked,omitempty"`
 		Employees []wireTotals `json:"employees"`
 		Next      string       `json:"next,omitempty"`
 	}{From: s.From, To: s.To, Zone: co.On(s.To).Zone, wireComplete: co.complete(s.To), Employees: make([]wireTotals, len(people))}
+	body.Complete, body.Unchecked = body.Complete && settled.Done, unchecked(settled)
 	for i := range people {
 		body.Employees[i] = newWireTotals(&co, &people[i], &s)
 	}

@@ -14,6 +14,8 @@ import (
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/feed"
 	"github.com/punchclock/punchclock/node/punch"
+	"github.com/punchclock/punchclock/node/timesheet"
+	"github.com/punchclock/punchclock/region"
 )
 
 const (
@@ -106,7 +108,13 @@ func (a *API) beginExport(c *call, q exportQuery) (*feed.Export, error) {
 			co.fill(&d)
 			complete.Dates[d.Date] = d.Complete.Until
 		}
-		return nil
+		if q.What == "punches" {
+			return nil
+		}
+		days := timesheet.Settlement{Home: region.Name(home), Company: q.Company, From: q.From, To: q.To}
+		settled, err := a.settle(c.ctx, days, settlePatience)
+		complete.Unchecked = unchecked(settled)
+		return err
 	})
 	if err != nil {
 		return nil, err

@@ -676,6 +676,7 @@ paths:
         - All sources have reported until the night shifts of the last date end, in the company's zone.
         - After an in without an out, all sources have reported until the longest session ends.
         - No correction and no change of the roster waits for its fold, up to three dates after the period.
+        - Every day of the period has been folded again. If that takes over 20 s, it goes on and the response is 503.
 
         Closing does not wait for the fold of a punch that has just arrived. Such a punch becomes an adjustment.
       requestBody:
@@ -1036,7 +1037,8 @@ paths:
         were closed.
 
         `folds_pending` in the last line of `days` and `totals` is true while corrections or changes of the roster wait
-        for their fold. The rows may lack these changes, so export again later.
+        for their fold. The rows may lack these changes, so export again later. It is also true if the days could not all
+        be brought up to date within 20 s; `unchecked` then says whose.
       parameters:
         - name: from
           in: query
@@ -1063,7 +1065,7 @@ paths:
             Punchclock-Node: {$ref: "#/components/headers/Node"}
             ETag: {$ref: "#/components/headers/ETag"}
             Punchclock-Complete-Until:
-              description: Up to when every source has reported. Absent when no source is known.
+              description: Up to when every source has reported. Without sources it follows the clock.
               schema: {type: string, format: date-time}
             Punchclock-Outstanding:
               description: How many sources hold the last date back; the last line names them.
@@ -1675,7 +1677,7 @@ components:
         zone: {type: string}
         complete_until:
           allOf: [{$ref: "#/components/schemas/LocalTime"}]
-          description: All punches up to this time have arrived from every source. Missing while no source is known.
+          description: All punches up to this time have arrived from every source. Without sources it follows the clock.
         complete:
           type: boolean
           description: The last date is over, and every source has reported since.
@@ -1743,7 +1745,7 @@ components:
         zone: {type: string, description: The time zone of the company.}
         complete_until:
           allOf: [{$ref: "#/components/schemas/LocalTime"}]
-          description: All punches up to this time have arrived from every source. Missing while no source is known.
+          description: All punches up to this time have arrived from every source. Without sources it follows the clock.
         complete:
           type: boolean
           description: The last date is over, and every source has reported since.
@@ -1831,12 +1833,16 @@ components:
       type: object
       required: [from, to, zone, complete, outstanding, employees]
       properties:
+        unchecked:
+          type: string
+          example: employees after e0412
+          description: Whose days may be missing or out of date, if the page could not be checked in time. `complete` is then false.
         from: {type: string, format: date}
         to: {type: string, format: date}
         zone: {type: string}
         complete_until:
           allOf: [{$ref: "#/components/schemas/LocalTime"}]
-          description: All punches up to this time have arrived from every source. Missing while no source is known.
+          description: All punches up to this time have arrived from every source. Without sources it follows the clock.
         complete:
           type: boolean
           description: The last date is over, and every source has reported since.
@@ -1916,7 +1922,7 @@ components:
         zone: {type: string}
         complete_until:
           allOf: [{$ref: "#/components/schemas/LocalTime"}]
-          description: All punches up to this time have arrived from every source. Missing while no source is known.
+          description: All punches up to this time have arrived from every source. Without sources it follows the clock.
         complete:
           type: boolean
           description: The last date is over, and every source has reported since.
@@ -2036,7 +2042,7 @@ components:
         changed_at: {type: string, format: date-time}
         complete_until:
           allOf: [{$ref: "#/components/schemas/LocalTime"}]
-          description: All punches up to this time have arrived from every source. Missing while no source is known.
+          description: All punches up to this time have arrived from every source. Without sources it follows the clock.
         complete:
           type: boolean
           description: The last date is over, and every source has reported since.

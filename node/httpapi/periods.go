@@ -93,8 +93,15 @@ func (a *API) setPeriod(c *call) (reply, error) {
 		if err != nil {
 			return err
 		}
+		wasClosed, err := a.isClosed(c, home, p.Name)
+		if err != nil {
+			return err
+		}
 		stored, err := a.deps.Timesheet.SetPeriod(c.ctx, region.Name(home), c.caller.Company, p, string(document))
 		body = wirePeriod{stored, complete}
+		if err == nil && wasClosed && !p.Closed { // changes without an effect on totals have not reached its days
+			_, err = a.refold(c, home, &p)
+		}
 		return err
 	})
 	if err != nil {
@@ -103,9 +110,24 @@ func (a *API) setPeriod(c *call) (reply, error) {
 	return c.answerChange(body, true)
 }
 
+func (a *API) isClosed(c *call, home, period string) (bool, error) {
+	stored, err := a.deps.Timesheet.Periods(c.ctx, region.Name(home), c.caller.Company)
+	return slices.ContainsFunc(stored, func(o timesheet.Period) bool { return o.Name == period && o.Closed }), err
+}
+
+// refold folds every day of a period from its punches.
+func (a *API) refold(c *call, home string, p *timesheet.Period) (timesheet.Settled, error) {
+	days := timesheet.Settlement{Home: region.Name(home), Company: c.caller.Company, From: p.From, To: p.To, Refold: true}
+	return a.settle(c.ctx, days, settlePatience)
+}
+
 // checkClosing returns how complete a period is with its last night and its folds. It refuses an incomplete period
 // unless the caller accepts that, or repeats a closing whose answer was lost.
 func (a *API) checkClosing(c *call, home string, co *company, p *timesheet.Period, accept bool) (wireComplete, error) {
+	settled, err := a.refold(c, home, p)
+	if err != nil {
+		return wireComplete{}, err
+	}
 	u, err := a.deps.Timesheet.Unsettled(c.ctx, region.Name(home), c.caller.Company, p.From, p.To)
 	if err != nil {
 		return wireComplete{}, err
@@ -113,22 +135,21 @@ func (a *API) checkClosing(c *call, home string, co *company, p *timesheet.Perio
 	settings, loc := co.On(p.To), co.location(p.To)
 	silentAfter := time.Duration(settings.SilentAfterMinutes) * time.Minute
 	w := newWireComplete(board.Complete(co.Sources, u.End(p.To, settings, loc), co.now, silentAfter), loc)
-	w.Complete = w.Complete && !u.Open && !u.FoldsPending
-	if w.Complete || accept {
+	reported := w.Complete && !u.Open && !u.FoldsPending
+	if w.Complete = reported && settled.Done; w.Complete || accept {
 		return w, nil
 	}
-	stored, err := a.deps.Timesheet.Periods(c.ctx, region.Name(home), c.caller.Company)
-	if err != nil || slices.ContainsFunc(stored, func(o timesheet.Period) bool { return o.Name == p.Name && o.Closed }) {
+	if closed, err := a.isClosed(c, home, p.Name); err != nil || closed {
 		return w, err
+	}
+	if reported {
+		return w, punch.Retryable(punch.Unavailable, settlePatience/2,
+			"the days of "+unchecked(settled)+" have not been computed yet; close the period again in a moment", nil)
 	}
 	return w, incomplete(&w, &u)
 }
 
 func incomplete(w *wireComplete, u *board.Unsettled) error {
-	until := w.CompleteUntil
-	if until == "" {
-		until = "no time that is known"
-	}
 	held := ""
 	if len(w.Outstanding) > 0 {
 		held = ", and " + w.Outstanding[0].Source + " is outstanding"
@@ -139,5 +160,5 @@ func incomplete(w *wireComplete, u *board.Unsettled) error {
 	if u.FoldsPending {
 		held += ", and corrections or changes of the roster wait for their fold"
 	}
-	return punch.InvalidField("closed", "the period is complete until %s%s; wait, or send accept_incomplete true", until, held)
+	return punch.InvalidField("closed", "the period is complete until %s%s; wait, or send accept_incomplete true", w.CompleteUntil, held)
 }

@@ -44,7 +44,6 @@ type settling struct {
 	step func(ctx context.Context, do func() error) error
 	// reached is told the employee up to whom all days are settled.
 	reached func(employee string)
-	folded  bool
 }
 
 // inputDates returns the dates whose punches and rules can change the days: weekly overtime looks back, and an out on a
@@ -104,7 +103,6 @@ func (s *settling) settle(ctx context.Context, employees []string) error {
 		touches = extend(touches, t)
 	}
 	for part := range transactions(touches) {
-		s.folded = true
 		err := s.step(ctx, func() error {
 			now := s.clock()
 			work := workOf(part, attendance.DateOf(now.UTC()))[0]

@@ -14,8 +14,6 @@ type Settled struct {
 	// Done says that every day was checked. Otherwise the employees after After were not: all of them, if it is empty.
 	Done  bool
 	After string
-	// Folded says that days were folded, so rows that were read before may be out of date.
-	Folded bool
 }
 
 const (
@@ -36,7 +34,6 @@ type settleRun struct {
 	ended  chan struct{}
 	// These may be read once ended is closed.
 	err     error
-	folded  bool
 	endedAt time.Time
 }
 
@@ -55,7 +52,7 @@ func (f *Folder) Settle(ctx context.Context, store SettleStore, s Settlement, pa
 	defer timer.Stop()
 	select {
 	case <-run.ended:
-		return Settled{Done: run.err == nil, Folded: run.folded, After: *run.after.Load()}
+		return Settled{Done: run.err == nil, After: *run.after.Load()}
 	case <-timer.C:
 		f.park(run)
 	case <-ctx.Done():
@@ -84,7 +81,7 @@ func (f *Folder) startSettling(store SettleStore, s *Settlement) *settleRun {
 		defer close(run.ended)
 		defer cancel()
 		run.err = safely(func() error { return work.run(ctx) })
-		run.folded, run.endedAt = work.folded, time.Now()
+		run.endedAt = time.Now()
 		if run.err != nil && ctx.Err() == nil {
 			f.log.WarnContext(ctx, "days were not brought up to date for a total, an export or a closing", "company", s.Company, "error", run.err)
 		}

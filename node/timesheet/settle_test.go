@@ -1,0 +1,57 @@
+package timesheet
+
+import (
+	"context"
+	"fmt"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/region"
+)
+
+func (m *modelStore) Everyone(ctx context.Context, s Settlement, limit int) ([]string, error) {
+	return m.Folded(ctx, s.Home, s.Company, s.After, limit)
+}
+
+func TestALongSettlementGoesOnAndAnswersTheNextRequest(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		const employees = 600 // more than one page
+		company, date := ownedBy("b"), attendance.DateOf(time.Now().UTC())-60
+		m := newModel(company)
+		m.took = time.Second
+		for i := range employees {
+			m.employee(company, fmt.Sprint("e", i)).known = true
+		}
+		n := startNode(t, m, nil)
+		defer n.close()
+		s := Settlement{Home: "eu-west", Company: company, From: date, To: date, Refold: true}
+		settle := func() bool { return n.Settle(t.Context(), m, s, 3*time.Second).Done }
+
+		n.set(func() { n.level = region.NoBackground })
+		if settle() || m.folds.Load() > 0 {
+			t.Fatal("a node without background work has settled days")
+		}
+		n.set(func() { n.level = 0 })
+		if settle() {
+			t.Fatal("ten transactions of a second each are done after three seconds")
+		}
+		time.Sleep(time.Minute)
+		if done, days := settle(), len(m.companies[company].days); !done || days != employees {
+			t.Fatalf("a minute later done is %t with %d days, want one for each of %d employees", done, days, employees)
+		}
+		if settle() {
+			t.Error("one check has answered two later requests")
+		}
+	})
+}
+
+func TestARebuildOfDecadesWritesNoOldEmptyDays(t *testing.T) {
+	m, today := newModel("acme"), attendance.DateOf(time.Now().UTC())
+	m.employee("acme", "anna").known = true
+	p, err := Rebuild{Home: "eu-west", Company: "acme", From: today - 7300, To: today + 1, Chunk: 9, Clock: time.Now}.Run(t.Context(), m)
+	if err != nil || p.Days != emptyBack+1 {
+		t.Errorf("wrote %d days, want %d: %v", p.Days, emptyBack+1, err)
+	}
+}
