@@ -14,7 +14,7 @@ func TestUncheckedDaysAreNeverCalledComplete(t *testing.T) {
 	s := newSheets(t)
 	s.rules.Sources = nil
 	h := newHarness(t, withSheets(s))
-	h.api.deps.Settle = func(context.Context, timesheet.Settlement, time.Duration) timesheet.Settled {
+	h.deps.Settle = func(context.Context, timesheet.Settlement, time.Duration) timesheet.Settled {
 		return timesheet.Settled{After: "ben"}
 	}
 	const period = `{"from":"2026-02-01","to":"2026-02-27","closed":true`
