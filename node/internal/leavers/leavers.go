@@ -17,10 +17,8 @@ import (
 )
 
 const (
-	// freshFor is how long a change of the roster may go unnoticed by reads.
+	// freshFor is how long a change of the roster may go unnoticed.
 	freshFor = 15 * time.Second
-	// trustedFor is the oldest list on which a punch is refused for good, because the person may have been rehired since.
-	trustedFor = time.Minute
 	// lastShift lets a shift that began on the last day end after midnight.
 	lastShift = 16 * time.Hour
 	// refreshPause keeps background reads to ten a second, however many companies are punching.
@@ -123,9 +121,9 @@ func (g *Guard) CheckPunch(caller auth.Identity, r punch.Request, now time.Time)
 	switch {
 	case r.Employee != who: // not final, so that the device keeps the punches of others for a new token
 		return hasLeft(punch.Unauthenticated, who)
-	case at.Before(end), r.Kind != punch.In && at.Before(end.Add(lastShift)):
+	case at.Before(end.Add(lastShift)):
 		return nil
-	case age > trustedFor:
+	case age >= freshFor: // the person may have been rehired since
 		return punch.Retryable(punch.Unavailable, time.Second, "the end of this employment is being checked; send the punch again", nil)
 	}
 	return hasLeft(punch.Forbidden, who)

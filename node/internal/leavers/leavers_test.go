@@ -37,7 +37,7 @@ func TestWhatALeaverMaySend(t *testing.T) {
 	}{
 		"a punch that waited":             {punch.In, -time.Hour, ""},
 		"the end of the last night shift": {punch.Out, 6 * time.Hour, ""},
-		"a new shift":                     {punch.In, 6 * time.Hour, punch.Forbidden},
+		"the return from its pause":       {punch.In, 2 * time.Hour, ""},
 		"a day later":                     {punch.Out, 24 * time.Hour, punch.Forbidden},
 	} {
 		wantCode(t, what, g.CheckPunch(lea, punch.Request{Employee: "lea", Kind: tt.kind, ID: punch.IDAt(end.Add(tt.after))}, now), tt.want)
@@ -55,9 +55,9 @@ func TestAPunchNeverWaitsForTheRoster(t *testing.T) {
 		}
 		wantCode(t, "before the first read", press(), "")
 		wantCode(t, "during the first read", press(), "")
-		database <- map[string]time.Time{"lea": time.Now()}
+		database <- map[string]time.Time{"lea": time.Now().Add(-lastShift)}
 		wantCode(t, "after it", press(), punch.Forbidden)
-		time.Sleep(time.Hour)
+		time.Sleep(freshFor)
 		wantCode(t, "on an old list", press(), punch.Unavailable)
 		database <- nil
 		wantCode(t, "after she was rehired", press(), "")
