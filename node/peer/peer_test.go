@@ -123,7 +123,7 @@ func TestAFieldOfANewerReleaseIsNotDropped(t *testing.T) {
 		recorded += len(items)
 		return make([]punch.Outcome, len(items))
 	})}
-	for field, known := range map[protowire.Number]bool{23: false, 99: false, firstHint: true} {
+	for field, known := range map[protowire.Number]bool{21: false, 99: false, firstHint + 2: true} {
 		item := anItem(t.Context(), "anna")
 		w := toWire(&item, time.Now(), time.Now().Add(time.Second))
 		w.ProtoReflect().SetUnknown(protowire.AppendString(protowire.AppendTag(nil, field, protowire.BytesType), "new"))

@@ -231,6 +231,6 @@ func (s *Stored) Resolve(p *Punch) (Receipt, error) {
 	}
 	r := s.Receipt
 	// A row with the very stamp of this request was written for it, even if the answer of the writing statement was lost.
-	r.Replayed = !s.ReceivedAt.Equal(p.ReceivedAt) || s.TraceID != p.TraceID || s.Sender != p.Sender
+	r.Replayed = !s.ReceivedAt.Equal(p.ReceivedAt) || s.TraceID != p.TraceID || s.Sender != p.Sender && s.Sender != Sender{}
 	return r, nil
 }

@@ -151,9 +151,9 @@ type Item struct {
 	Tracestate  string `protobuf:"bytes,19,opt,name=tracestate,proto3" json:"tracestate,omitempty"`
 	// The punch comes from an outbox: no person waits for the answer.
 	Outbox bool `protobuf:"varint,20,opt,name=outbox,proto3" json:"outbox,omitempty"`
-	// The holder of the credential that the entry node verified.
-	SenderRole    string `protobuf:"bytes,21,opt,name=sender_role,json=senderRole,proto3" json:"sender_role,omitempty"`
-	SenderSubject string `protobuf:"bytes,22,opt,name=sender_subject,json=senderSubject,proto3" json:"sender_subject,omitempty"`
+	// The holder of the credential that the entry node verified. An older release records the punch without it.
+	SenderRole    string `protobuf:"bytes,100,opt,name=sender_role,json=senderRole,proto3" json:"sender_role,omitempty"`
+	SenderSubject string `protobuf:"bytes,101,opt,name=sender_subject,json=senderSubject,proto3" json:"sender_subject,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -895,9 +895,9 @@ const file_peer_proto_rawDesc = "" +
 	"tracestate\x18\x13 \x01(\tR\n" +
 	"tracestate\x12\x16\n" +
 	"\x06outbox\x18\x14 \x01(\bR\x06outbox\x12\x1f\n" +
-	"\vsender_role\x18\x15 \x01(\tR\n" +
+	"\vsender_role\x18d \x01(\tR\n" +
 	"senderRole\x12%\n" +
-	"\x0esender_subject\x18\x16 \x01(\tR\rsenderSubjectB\x05\n" +
+	"\x0esender_subject\x18e \x01(\tR\rsenderSubjectB\x05\n" +
 	"\x03_at\"\xf1\x01\n" +
 	"\x06Result\x12\x1f\n" +
 	"\vrecorded_at\x18\x01 \x01(\x03R\n" +
