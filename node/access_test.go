@@ -43,6 +43,8 @@ func TestASourceIsBoundToItsReporter(t *testing.T) {
 	f.run("source", "assign", f.id, "gate-1", "spare")
 	f.want(204, f.link(auth.Kiosk, "spare"), "POST /v1/sources/gate-1/contact", nil)
 	f.awaitSource("gate-1", 0)
+	f.want(204, other, "POST /v1/sources/gate-1/contact", nil, "7; oldest=2026-03-03T08:00:00Z") // the gate with a new token
+	f.awaitSource("gate-1", 7)
 	f.run("source", "retire", f.id, "gate-2", "--discard-waiting")
 	if list := f.run("source", "list", f.id); !strings.Contains(list, "spare") || strings.Contains(list, "gate-2") {
 		t.Errorf("want gate-1 with spare, and no gate-2:\n%s", list)

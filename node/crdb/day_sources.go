@@ -16,7 +16,7 @@ import (
 
 // saveContactsSQL joins the contacts with the fence, as dml/insert.sql does. The later report counts, whichever node
 // brings it first. Rows are sorted by key, so that two nodes cannot block each other for ever on PostgreSQL. A source keeps
-// its first reporter, and the contacts of any other change nothing.
+// its first reporter, and any other can only make it less complete: that may be the same terminal with a new token.
 const saveContactsSQL = `
 INSERT INTO sources AS s (crdb_region, company_id, source, last_contact, reported_at, waiting, oldest, complete_until, clock_offset_ms,
     reporter_role, reporter)
@@ -47,6 +47,7 @@ ON CONFLICT (crdb_region, company_id, source) DO UPDATE SET
             THEN greatest(s.last_contact, excluded.last_contact)
         ELSE least(s.oldest, greatest(s.last_contact, excluded.last_contact)) END
 WHERE s.reporter = '' OR excluded.reporter = '' OR s.reporter = excluded.reporter AND s.reporter_role = excluded.reporter_role
+    OR excluded.waiting > 0 AND excluded.oldest < s.complete_until AND excluded.reported_at > coalesce(s.reported_at, 'epoch'::timestamptz)
 RETURNING company_id, source`
 
 var saveContactsLookupSQL = withLookupJoins(saveContactsSQL)

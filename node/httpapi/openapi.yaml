@@ -860,7 +860,7 @@ paths:
         without a punch is `not_known_yet` and not `absent`.
 
         Employees cannot report. A source is bound to the role and subject that first reported for it, and reports of other
-        callers get 204 but are ignored.
+        callers get 204 but are ignored, unless they reveal an older backlog.
       parameters:
         - {$ref: "#/components/parameters/Waiting"}
       responses:
