@@ -15,8 +15,8 @@ import (
 	"github.com/punchclock/punchclock/node/punch"
 )
 
-// firm is a company without terminals in a real cluster, with a copy of all that it has entered.
-type firm struct {
+// employer is a company without terminals in a real cluster, with a copy of all that it has entered.
+type employer struct {
 	t         *testing.T
 	w         *world
 	dice      *rand.Rand
@@ -26,8 +26,8 @@ type firm struct {
 	employees []*attendance.Timeline
 }
 
-func newFirm(t *testing.T, w *world, seed uint64) *firm {
-	f := &firm{
+func newEmployer(t *testing.T, w *world, seed uint64) *employer {
+	f := &employer{
 		t: t, w: w, dice: rand.New(rand.NewPCG(seed, 29)), id: w.company(t, "eu-west"), url: w.cluster.Region("eu-west")[0].PublicURL,
 		first: attendance.DateOf(time.Now().UTC()) - 95,
 		rules: attendance.RuleSet{Settings: []attendance.Settings{attendance.DefaultSettings("Europe/Berlin")}},
@@ -50,7 +50,7 @@ func newFirm(t *testing.T, w *world, seed uint64) *firm {
 }
 
 // call repeats a request that a busy node turns away.
-func (f *firm) call(method, path string, in any) body {
+func (f *employer) call(method, path string, in any) body {
 	f.t.Helper()
 	for deadline := time.Now().Add(time.Minute); ; time.Sleep(100 * time.Millisecond) { // poll
 		a := send(f.t, method, f.url+path, token(f.t, f.id), in)
@@ -61,31 +61,36 @@ func (f *firm) call(method, path string, in any) body {
 	}
 }
 
-func (f *firm) enter(kind string, entry any) {
+func (f *employer) enter(kind string, entry any) {
 	f.t.Helper()
 	if refused, _ := f.call(http.MethodPost, "/v1/roster/"+kind+"?rebuild=1", entry)["refused"].([]any); len(refused) > 0 {
 		f.t.Fatalf("%s %v: %v", kind, entry, refused)
 	}
 }
 
-func (f *firm) exec(sql string, args ...any) {
+func (f *employer) exec(sql string, args ...any) {
 	f.t.Helper()
 	if _, err := f.w.db.Exec(testContext(f.t), sql, append([]any{f.id}, args...)...); err != nil {
 		f.t.Fatal(err)
 	}
 }
 
-func (f *firm) assign(e *attendance.Timeline, from attendance.Date) {
+func (f *employer) hire(e *attendance.Timeline) {
 	if !e.Rostered {
 		e.Rostered = true
 		f.enter("employees", body{"employee": e.Employee, "name": e.Employee})
 	}
+}
+
+func (f *employer) assign(e *attendance.Timeline, from attendance.Date) {
+	f.hire(e)
 	a := attendance.Assignment{From: from, Schedule: []string{"days", "nights"}[f.dice.IntN(2)]}
 	e.Assignments = append(slices.DeleteFunc(e.Assignments, func(o attendance.Assignment) bool { return o.From == from }), a)
 	f.enter("assignments", body{"employee": e.Employee, "schedule": a.Schedule, "from": from})
 }
 
-func (f *firm) absence(e *attendance.Timeline, date attendance.Date) {
+func (f *employer) absence(e *attendance.Timeline, date attendance.Date) {
+	f.hire(e) // the absence of an unknown employee gets a warning, and no day
 	a := attendance.Absence{
 		Date: date, Kind: []string{"sick", "leave"}[f.dice.IntN(2)],
 		Part: []attendance.Part{attendance.Full, attendance.FirstHalf, attendance.SecondHalf}[f.dice.IntN(3)],
@@ -95,7 +100,7 @@ func (f *firm) absence(e *attendance.Timeline, date attendance.Date) {
 }
 
 // work imports the punches of three dates.
-func (f *firm) work(e *attendance.Timeline, first attendance.Date) {
+func (f *employer) work(e *attendance.Timeline, first attendance.Date) {
 	var batch []body
 	hour := time.Duration([]int{6, 20}[f.dice.IntN(2)]) * time.Hour
 	for date := first; date < first+3; date++ {
@@ -110,7 +115,7 @@ func (f *firm) work(e *attendance.Timeline, first attendance.Date) {
 }
 
 // upgrade leaves the open days as an earlier release would: without rows, or with the hours of another fold version.
-func (f *firm) upgrade(open attendance.Date) {
+func (f *employer) upgrade(open attendance.Date) {
 	f.call(http.MethodGet, fmt.Sprintf("/v1/totals?from=%s&to=%s", open, open+14), nil)
 	if f.dice.IntN(2) == 0 {
 		f.exec(`DELETE FROM days WHERE company_id = $1 AND work_date >= $2`, open.Time())
@@ -121,7 +126,7 @@ func (f *firm) upgrade(open attendance.Date) {
 }
 
 // exported returns the export of totals by employee. No sweep has got to the pending work before it.
-func (f *firm) exported(from, to attendance.Date) map[string]attendance.Period {
+func (f *employer) exported(from, to attendance.Date) map[string]attendance.Period {
 	f.t.Helper()
 	f.exec(`DELETE FROM pending WHERE company_id = $1`)
 	for deadline := time.Now().Add(2 * time.Minute); time.Now().Before(deadline); time.Sleep(100 * time.Millisecond) { // poll
@@ -133,7 +138,7 @@ func (f *firm) exported(from, to attendance.Date) map[string]attendance.Period {
 	return nil
 }
 
-func (f *firm) tryExport(from, to attendance.Date) (rows map[string]attendance.Period, whole bool) {
+func (f *employer) tryExport(from, to attendance.Date) (rows map[string]attendance.Period, whole bool) {
 	url := fmt.Sprintf("%s/v1/export/totals?from=%s&to=%s&format=jsonl", f.url, from, to)
 	req, _ := http.NewRequestWithContext(testContext(f.t), http.MethodGet, url, nil)
 	req.Header.Set("Authorization", "Bearer "+tokenFor(f.t, f.id, auth.Payroll))
@@ -161,7 +166,7 @@ func (f *firm) tryExport(from, to attendance.Date) (rows map[string]attendance.P
 }
 
 // wantPaid compares the sum of the exports with one fold of everything that was entered, which uses no stored day.
-func (f *firm) wantPaid(exports []map[string]attendance.Period, to attendance.Date) {
+func (f *employer) wantPaid(exports []map[string]attendance.Period, to attendance.Date) {
 	f.t.Helper()
 	rules, err := attendance.NewRules(f.rules)
 	if err != nil {
@@ -188,12 +193,12 @@ func TestEachClosedPeriodPaysWhatAFoldFromScratchGives(t *testing.T) {
 	t.Parallel()
 	onEveryEngine(t, func(t *testing.T, w *world) {
 		for seed := range uint64(3) {
-			t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) { newFirm(t, w, seed).payAQuarter() })
+			t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) { newEmployer(t, w, seed).payAQuarter() })
 		}
 	})
 }
 
-func (f *firm) payAQuarter() {
+func (f *employer) payAQuarter() {
 	const length = 15
 	var exports []map[string]attendance.Period
 	f.assign(f.employees[0], f.first)
@@ -232,7 +237,7 @@ func (f *firm) payAQuarter() {
 func TestTotalsFindPunchesThatWereNeverFolded(t *testing.T) {
 	t.Parallel()
 	onEveryEngine(t, func(t *testing.T, w *world) {
-		f := newFirm(t, w, 0)
+		f := newEmployer(t, w, 0)
 		for _, e := range f.employees {
 			f.work(e, f.first)
 		}

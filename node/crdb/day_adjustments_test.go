@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 	"testing"
+	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/punch"
@@ -51,6 +52,24 @@ func TestAnAdjustmentExistsOnlyWhereATotalDiffers(t *testing.T) {
 		want := []attendance.AbsenceTotal{{Kind: "leave", Seconds: -2 * 9 * 3600, Days: -2}, {Kind: "sick", Seconds: 3 * 9 * 3600, Days: 3}}
 		if err != nil || !slices.Equal(got, want) {
 			t.Errorf("late sick notes adjust by %+v, want %+v: %v", got, want, err)
+		}
+	})
+}
+
+func TestAnOldAbsenceOfANewEmployeeAdjustsAClosedPeriod(t *testing.T) {
+	onEveryEngine(t, func(t *testing.T, s *store) {
+		s.longOnCockroach("it runs many transactions, and each takes CockroachDB far longer")
+		r := s.rosterOf(s.company(string(foldHome)))
+		company, date := r.change.Company, attendance.DateOf(time.Now().UTC())-80
+		if _, err := s.SetPeriod(s.ctx, foldHome, company, timesheet.Period{Name: "p", From: date - 3, To: date + 3, Closed: true}, ""); err != nil {
+			t.Fatal(err)
+		}
+		r.imports("employees", "employee,name\nben,Ben\n", 1, 0, 0, 0)
+		r.imports("absences", fmt.Sprintf("employee,date,kind\nben,%s,sick\n", date), 1, 0, 0, 0)
+		defer s.folder(company).Close(s.ctx) //nolint:errcheck // it returns no error
+		await(t, "the roster is folded", func() bool { return s.count(`SELECT count(*) FROM pending WHERE company_id = $1`, company) == 0 })
+		if n := s.count(`SELECT count(*) FROM adjustments WHERE company_id = $1`, company); n != 1 {
+			t.Errorf("%d adjustments, want one for the sick day", n)
 		}
 	})
 }

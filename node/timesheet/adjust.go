@@ -22,7 +22,7 @@ func (s *Sheet) adjust(out *Outcome, row *Row, day attendance.Day, now time.Time
 		before = last.Day
 	} else if stored, exists := s.Days[key]; exists {
 		before, err = decodeDay(stored.Document)
-	} else if !s.keeps(row, &day, now) {
+	} else if !s.keeps(row, &day, now) && (!row.Rostered || day.Date > today(&day, now)) {
 		return
 	}
 	if err != nil {

@@ -104,8 +104,13 @@ func (s *sweeper) pendingPage(ctx context.Context, j *job, now time.Time) (done 
 	return done, nil
 }
 
-// foldPending folds the recent dates of a page, and those older dates that have a row.
+// foldPending folds the recent dates of a page, and those older dates that have a row or lie in a closed period.
+// Nobody settles an old closed period again, so a new employee's adjustments there must be found now.
 func (s *sweeper) foldPending(ctx context.Context, page []touch, today attendance.Date) error {
+	closed, err := s.oldClosedDates(ctx, page, today)
+	if err != nil {
+		return err
+	}
 	var touches []touch
 	for _, p := range page {
 		if from, to := p.from-affectedBack, min(p.to+affectedForward, today-fillBack); from <= to {
@@ -113,8 +118,10 @@ func (s *sweeper) foldPending(ctx context.Context, page []touch, today attendanc
 			if err != nil {
 				return err
 			}
+			dates = slices.DeleteFunc(append(dates, closed...), func(d attendance.Date) bool { return d < from || d > to })
+			slices.Sort(dates)
 			var old []touch
-			for _, d := range dates {
+			for _, d := range slices.Compact(dates) {
 				old = extend(old, touch{company: p.company, employee: p.employee, from: d, to: d})
 			}
 			touches = append(touches, old...)
@@ -130,6 +137,21 @@ func (s *sweeper) foldPending(ctx context.Context, page []touch, today attendanc
 		}
 	}
 	return nil
+}
+
+// oldClosedDates returns the closed dates between emptyBack and fillBack, if the page of a company reaches so far.
+func (s *sweeper) oldClosedDates(ctx context.Context, page []touch, today attendance.Date) (dates []attendance.Date, err error) {
+	if !slices.ContainsFunc(page, func(t touch) bool { return t.from <= today-fillBack }) {
+		return nil, nil
+	}
+	work := Work{Company: page[0].company, Spans: []Span{{Employee: page[0].employee, From: today, To: today}}}
+	sheet, err := s.w.f.deps.Store.Look(ctx, s.w.home, work, s.w.f.rules.version) // any sheet has the company's periods
+	for d := today - emptyBack; d <= today-fillBack; d++ {
+		if sheet.closed(d) {
+			dates = append(dates, d)
+		}
+	}
+	return dates, err
 }
 
 // transactions splits touches into parts that reach about mostDates dates each.
