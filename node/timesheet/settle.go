@@ -142,7 +142,7 @@ func (s *settling) outdated(ctx context.Context, employees []string) ([]Span, er
 	now := s.clock()
 	spans := stale(&sheet, rules, now)
 	for key, stored := range sheet.Days {
-		over := key.Date < attendance.DateOf(now.UTC())-slack
+		over := s.From <= key.Date && key.Date <= s.To && key.Date < attendance.DateOf(now.UTC())-slack
 		if !stored.FoldAgain.IsZero() && (over || !stored.FoldAgain.After(now)) {
 			spans = append(spans, Span{Employee: key.Employee, From: key.Date, To: key.Date})
 		}

@@ -20,6 +20,8 @@ const (
 	// maxParked bounds the settlements that go on without a request, and parkedPerCompany those of one company: an export
 	// and a closing.
 	maxParked, parkedPerCompany = 32, 2
+	// idlePressure is the most at which a settlement works without pauses, because somebody waits for it.
+	idlePressure = 0.1
 	// parkedFor is how long a finished settlement waits for its request to be repeated.
 	parkedFor = 15 * time.Minute
 	// longestSettlement ends a settlement that an overloaded node never gets to.
@@ -89,12 +91,15 @@ func (f *Folder) startSettling(store SettleStore, s *Settlement) *settleRun {
 	return run
 }
 
-// paced returns the step function of one settlement. A home's settlements take turns on one connection, and each rests
-// between its steps as the worker does, so that punches go first.
+// paced returns the step function of one settlement. A home's settlements take turns on one connection, and under
+// pressure each rests between its steps as the worker does, so that punches go first.
 func (w *worker) paced() func(context.Context, func() error) error {
 	var took time.Duration
 	return func(ctx context.Context, do func() error) error {
-		if w.rest(ctx, took); w.f.drains() {
+		if w.pressed() > idlePressure {
+			w.rest(ctx, took)
+		}
+		if w.f.drains() {
 			return context.Canceled
 		}
 		select {
