@@ -86,6 +86,11 @@ func differences(path string, old, now any) (found []string) {
 	return []string{fmt.Sprintf("%s was %v and is %v", path, old, now)}
 }
 
+// corrected matches what fold version 2 changes on purpose, all on the last, open date. Anna's half shift of 4 hours needs
+// no break, so its target is 4 hours, and Ben's leave gains a total. Both days get a new revision.
+var corrected = regexp.MustCompile(`\.target_seconds was (13950 and is 14400|69750 and is 70200)$` +
+	`|(\.days\[2]|^\[[67]])\.(revision|inputs\.fold_version) was \d+ and is \d+$`)
+
 // sameTime reports whether two values are the same instant with the same offset.
 func sameTime(a, b any) bool {
 	x, errA := time.Parse(time.RFC3339Nano, fmt.Sprint(a))

@@ -20,6 +20,7 @@ var subjects = []struct {
 	store func(*site) (use func())
 }{
 	{"punches", storePunches},
+	{"punches", storeAnOldMonth},
 	{"outbox", storeOutbox},
 	{"links", storeLinks},
 	{"sessions", storeSessions},
@@ -125,6 +126,19 @@ func storePunches(s *site) func() {
 			s.Errorf("a repeated punch has the receipt %s, want the time of %s", again, receipt)
 		}
 		s.refuses(http.StatusConflict, s.manager, "POST", "/v1/punches", strings.Replace(sent[0], `"in"`, `"out"`, 1))
+	}
+}
+
+// storeAnOldMonth stores punches that are too old for the first sweep. Release ce74aa8 has no days at all.
+func storeAnOldMonth(s *site) func() {
+	day := closedDay.AddDate(0, 0, -60)
+	for hour, kind := range map[int]string{7: "in", 15: "out"} {
+		s.call(s.manager, "POST", "/v1/punches", fmt.Sprintf(`{"id":%q,"employee":"dora","kind":%q,"at":%q}`, idAt(day, hour), kind, at(day, hour)))
+	}
+	return func() {
+		if got := s.call(s.manager, "GET", "/v1/export/totals?from="+date(day)+"&to="+date(day), ""); !strings.Contains(got, ",28800,") {
+			s.Errorf("the export of %s lacks dora's 8 hours:\n%s", date(day), got)
+		}
 	}
 }
 
