@@ -107,10 +107,11 @@ func (db *DB) checkMaker(ctx context.Context, tx pgx.Tx, s *enrol.Session) error
 
 // Revocations returns the revocations made within a time before now, or all of them for 0.
 func (db *DB) Revocations(ctx context.Context, within time.Duration) (list []enrol.Revocation, err error) {
-	if within == 0 {
-		within = time.Since(time.Unix(0, 0))
+	read := db.query
+	if within == 0 { // a node cannot start without them, so it waits out a failover
+		within, read = time.Since(time.Unix(0, 0)), db.retryUntilAnswer
 	}
-	err = db.query(ctx, func(ctx context.Context, pool *pool) error {
+	err = read(ctx, func(ctx context.Context, pool *pool) error {
 		rows, _ := pool.Query(ctx, `SELECT company_id, role, subject, revoked_at FROM revocations
 			WHERE revoked_at > now() - $1::float8 * interval '1 second'`, within.Seconds())
 		list, err = pgx.CollectRows(rows, pgx.RowToStructByPos[enrol.Revocation])
