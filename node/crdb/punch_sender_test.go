@@ -16,7 +16,7 @@ func TestTheFirstSenderSurvivesReplaysAndMoves(t *testing.T) {
 			item := s.item(company, "us-east", "anna")
 			item.Sender = want
 			wantCode(t, s.Writer("us-east").Write(s.ctx, []punch.Item{item})[0], "")
-			item.Sender = punch.Sender{Role: "kiosk", Subject: "gate-1"}
+			item.Sender, item.ReceivedAt = punch.Sender{Role: "kiosk", Subject: "gate-1"}, item.ReceivedAt.Add(time.Second)
 			check := func(when string) {
 				t.Helper()
 				if o := s.Writer(item.HomeRegion).Write(s.ctx, []punch.Item{item})[0]; o.Err != nil || !o.Receipt.Replayed || o.Receipt.Sender != want {
