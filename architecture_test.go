@@ -97,6 +97,7 @@ var mayImport = map[string][]string{
 	"node/lab/payroll":        {}, // an integrator may copy it
 	"node/lab/traceview":      {},
 	"node/lab/longtest":       {},
+	"node/lab/replicas":       {"node/lab/cluster"},
 	"node/lab/bench":          {"node/lab/cluster", "node/lab/drill", "node/lab/drill/audit", "node/lab/load", "node/punch"},
 	"node/lab/bench/peers":    {"node/auth", "node/punch", "node/zone"}, // a module of its own
 
@@ -125,14 +126,14 @@ var allMay = []string{"tracing"}
 // Tests always may import their package and node/lab/longtest.
 var testsMayImport = map[string][]string{
 	"node":                {"node/internal/leavers", "node/...", "region/...", "tracing/monitoring"},
-	"node/cmd/punchclock": {"node/internal/undo", "node/client/clienttest", "node/lab/cluster"},
+	"node/cmd/punchclock": {"node/internal/undo", "node/client/clienttest", "node/lab/cluster", "node/lab/replicas"},
 	"tracing":             {"node/lab/traceview"},
 	"tracing/monitoring":  {"node/lab/cluster", "node/lab/traceview"},
 	"node/httpapi":        {"node/client"},
 	"node/peer":           {"node/punch/punchtest", "node/certs", "node/batcher", "node/lab/traceview"},
 	"node/dispatch":       {"node/admission", "node/punch/punchtest", "node/zone", "node/batcher", "node/peer", "node/lab/traceview"},
 	"node/batcher":        {"node/punch/punchtest", "node/lab/traceview"},
-	"node/crdb":           {"node/certs", "node/lab/cluster", "node/batcher", "node/lab/traceview"},
+	"node/crdb":           {"node/certs", "node/lab/cluster", "node/lab/replicas", "node/batcher", "node/lab/traceview"},
 	"node/board":          {"node/zone"},
 	"node/backup":         {"node/crdb", "node/lab/cluster"},
 	"node/rehome":         {"node/crdb", "node/lab/cluster"},
