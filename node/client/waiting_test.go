@@ -116,16 +116,9 @@ func TestRunReportsAnIdleDevice(t *testing.T) {
 	}
 	r.setAway(false)
 	r.take()
-	ctx, cancel := context.WithCancel(t.Context())
-	ended := make(chan struct{})
-	go func() {
-		defer close(ended)
-		o.Run(ctx, c, nil)
-	}()
-	for deadline := time.Now().Add(20 * time.Second); len(r.peek()) == 0 && time.Now().Before(deadline); time.Sleep(5 * time.Millisecond) {
-	}
-	cancel()
-	<-ended
+	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+	defer cancel()
+	o.Run(ctx, afterContact{c, cancel}, nil)
 	if lines := r.take(); len(lines) != 1 || lines[0] != "/v1/sources/kiosk/contact kiosk  -" {
 		t.Errorf("an idle device reported %q", lines)
 	}
@@ -134,10 +127,15 @@ func TestRunReportsAnIdleDevice(t *testing.T) {
 	}
 }
 
-func (r *reports) peek() []string {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	return slices.Clone(r.lines)
+// afterContact calls then once a contact has its response. Cancelling any earlier would fail the contact.
+type afterContact struct {
+	*Client
+	then func()
+}
+
+func (a afterContact) Contact(ctx context.Context, source string) error {
+	defer a.then()
+	return a.Client.Contact(ctx, source)
 }
 
 // TestALargeBatchReportsItsRest sends a call in two requests: the first one says that the second follows.
