@@ -18,6 +18,9 @@ type revocationStore interface {
 // rereadRevocations is how often all revocations are read. A company that comes from another deployment brings old ones.
 const rereadRevocations = 10 * time.Minute
 
+// firstRevocationsTimeout outlasts a failover of the database, because a node does not start without this read.
+const firstRevocationsTimeout = 2 * time.Minute
+
 // revocations holds every revocation in memory, so that checking a token reads no database. Nodes cannot write the file
 // of links, so this is how the API ends one. A nil *revocations has none.
 type revocations struct {
@@ -53,7 +56,11 @@ func (r *revocations) follow(ctx context.Context) error {
 	if r.readAt.IsZero() || now.Sub(r.readAllAt) > rereadRevocations {
 		within, r.readAllAt = 0, now
 	}
-	ctx, cancel := context.WithTimeout(ctx, sessionTimeout)
+	patience := sessionTimeout
+	if r.readAt.IsZero() {
+		patience = firstRevocationsTimeout
+	}
+	ctx, cancel := context.WithTimeout(ctx, patience)
 	defer cancel()
 	list, err := r.store.Revocations(ctx, within)
 	if err != nil {
