@@ -19,6 +19,8 @@ type Scope struct {
 type Look struct {
 	// Fresh asks for the present rows instead of rows that are some seconds old.
 	Fresh bool
+	// Nearby lets a local standby serve a Fresh read once it has caught up with the primary. The rows are the same.
+	Nearby bool
 }
 
 // Query asks for a page of the board of one date, in the order of the employees' ids.

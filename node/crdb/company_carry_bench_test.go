@@ -44,10 +44,10 @@ func BenchmarkCarry(b *testing.B) {
 			var savepoint, plain time.Duration
 			b.ResetTimer()
 			for range b.N {
-				savepoint += s.carryAll(company, "us-east", executeTx)
+				savepoint += s.carryAll(company, "us-east", s.executeTx)
 				plain += s.carryAll(company, "eu-west", begin)
 				plain += s.carryAll(company, "us-east", begin)
-				savepoint += s.carryAll(company, "eu-west", executeTx)
+				savepoint += s.carryAll(company, "eu-west", s.executeTx)
 				b.Logf("so far: cockroach-go %s, plain %s", savepoint, plain)
 			}
 			b.ReportMetric(float64(2*b.N*rows)/savepoint.Seconds(), "cockroach-go-rows/s")

@@ -1,4 +1,4 @@
-// Package crdb stores punches and companies in CockroachDB. On one machine PostgreSQL may stand in for it. The package
+// Package crdb stores punches and companies in CockroachDB or PostgreSQL, which may have standbys. The package
 // holds the schema, the batch writer, the queries and their retries; node/internal/dbconn holds the connections. It does
 // not queue and does not route. DESIGN.md has the reasons.
 package crdb
@@ -38,7 +38,7 @@ func statement(name string) string {
 // Engine is the kind of database that the URL leads to.
 type Engine string
 
-// The engines. PostgreSQL cannot show how the loss of a region is survived.
+// The engines. PostgreSQL has one write region at a time.
 const (
 	CockroachDB Engine = "cockroach"
 	PostgreSQL  Engine = "postgres"
@@ -47,7 +47,8 @@ const (
 // Config says how to reach the database.
 type Config struct {
 	// URL may name several gateways, the nearest first. Each gateway has its own pools, so that an attempt can be
-	// repeated through another gateway.
+	// repeated through another gateway. On PostgreSQL they are the primary and its standbys, in any order; if the first
+	// is a standby, it serves the reads that allow one.
 	URL string
 	// Home is the region whose statements a new connection for punches prepares before its first use. Empty means that
 	// it prepares none.
@@ -184,6 +185,7 @@ func (db *DB) detect(ctx context.Context, cc *pgx.ConnConfig) error {
 	}
 }
 
+// serverVersion also refuses a pooler that would break the sessions.
 func serverVersion(ctx context.Context, cc *pgx.ConnConfig) (string, error) {
 	conn, err := pgx.ConnectConfig(ctx, cc.Copy())
 	if err != nil {
@@ -191,14 +193,18 @@ func serverVersion(ctx context.Context, cc *pgx.ConnConfig) (string, error) {
 	}
 	defer conn.Close(context.WithoutCancel(ctx)) //nolint:errcheck // the version was read
 	var version string
-	err = conn.QueryRow(ctx, "SELECT version()").Scan(&version)
+	err = conn.QueryRow(ctx, "SELECT version()", pgx.QueryExecModeSimpleProtocol).Scan(&version) // any pooler passes this
+	if err == nil && !strings.HasPrefix(version, "CockroachDB") {
+		err = dbconn.CheckPooler(ctx, conn)
+	}
 	return version, err
 }
 
-// permanent reports errors that waiting does not fix: a wrong password, user or database name.
+// permanent reports errors that waiting does not fix: a wrong password, user, database name or pool mode.
 func permanent(err error) bool {
 	var pg *pgconn.PgError
-	return errors.As(err, &pg) && (strings.HasPrefix(pg.Code, "28") || strings.HasPrefix(pg.Code, "3D"))
+	return errors.Is(err, dbconn.ErrPoolMode) ||
+		errors.As(err, &pg) && (strings.HasPrefix(pg.Code, "28") || strings.HasPrefix(pg.Code, "3D"))
 }
 
 // Regions returns the labels of the database's regions. It tries until ctx is done.

@@ -58,6 +58,9 @@ func dayBounds(q *feed.ExportQuery) (from, to, start, end time.Time) {
 	return from, to, from, to.Add(24 * time.Hour)
 }
 
+// exportLook never accepts old rows, because an export must include the folds that its request has just caused.
+func exportLook(q *feed.ExportQuery) board.Look { return board.Look{Fresh: true, Nearby: !q.Primary} }
+
 // ExportDays implements feed.ExportStore.
 func (db *DB) ExportDays(
 	ctx context.Context, home string, q feed.ExportQuery, after *feed.DayRow, byEmployee bool, limit int,
@@ -70,7 +73,7 @@ func (db *DB) ExportDays(
 		lastDate, last = after.Date.Time(), after.Employee
 	}
 	from, to, _, _ := dayBounds(&q)
-	err = db.readHere(ctx, home, q.Company, func(ctx context.Context, pool *pool, old string) error {
+	err = db.readHereAs(ctx, home, q.Company, exportLook(&q), func(ctx context.Context, pool *pool, old string) error {
 		rows, err := pool.Query(ctx, atHomeSQL(sql, home, old), home, old, q.Company, from, to, lastDate, last, limit)
 		if err != nil {
 			return err
@@ -90,7 +93,7 @@ func (db *DB) ExportDays(
 func (db *DB) exportTotals(
 	ctx context.Context, home string, q feed.ExportQuery, after *feed.DayRow, limit int,
 ) (list []feed.DayRow, err error) {
-	_, err = db.look(ctx, home, q.Company, board.Look{Fresh: true}, func(ctx context.Context, v *view) error {
+	_, err = db.look(ctx, home, q.Company, exportLook(&q), func(ctx context.Context, v *view) error {
 		args := []any{q.From.Time(), q.To.Time(), after.Date.Time(), after.Employee, limit}
 		next, err := collect(ctx, v, pgx.RowTo[string],
 			`SELECT employee_id`+daysByEmployee+` LIMIT 1 OFFSET $8`, args...)
@@ -127,7 +130,7 @@ func (db *DB) ExportPunches(
 	if after != nil {
 		day, employee, id = after.ID.Day(), after.Employee, after.ID
 	}
-	_, err = db.look(ctx, home, q.Company, board.Look{Fresh: true}, func(ctx context.Context, v *view) error {
+	_, err = db.look(ctx, home, q.Company, exportLook(&q), func(ctx context.Context, v *view) error {
 		if err := db.expectPage(ctx, v, limit); err != nil {
 			return err
 		}

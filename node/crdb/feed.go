@@ -6,6 +6,7 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
+	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/feed"
 	"github.com/punchclock/punchclock/node/internal/dbconn"
 	"github.com/punchclock/punchclock/node/punch"
@@ -28,8 +29,14 @@ const (
 func (db *DB) readHere(
 	ctx context.Context, home, company string, do func(ctx context.Context, pool *pool, from string) error,
 ) error {
+	return db.readHereAs(ctx, home, company, board.Look{Fresh: true}, do)
+}
+
+func (db *DB) readHereAs(
+	ctx context.Context, home, company string, look board.Look, do func(ctx context.Context, pool *pool, from string) error,
+) error {
 	here := false
-	err := db.readPunches(ctx, home, func(ctx context.Context, pool *pool) error {
+	_, err := db.readNearby(ctx, home, look, func(ctx context.Context, pool *pool) error {
 		var from *string
 		rows, err := pool.Query(ctx, fenceSQL, home, company)
 		if err != nil {
@@ -92,8 +99,10 @@ func (db *DB) ChangesAt(ctx context.Context, home, company string, seqs []int64)
 	return list, err
 }
 
+// readChanges returns only changes that survive a failover. A lost change's number would be used again, and a consumer
+// whose cursor had passed it would miss the new change.
 func readChanges(ctx context.Context, pool *pool, sql string, args ...any) ([]feed.Change, error) {
-	rows, err := pool.Query(ctx, sql, args...)
+	rows, err := pool.QueryConfirmed(ctx, sql, args...)
 	if err != nil {
 		return nil, err
 	}

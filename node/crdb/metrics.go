@@ -20,7 +20,7 @@ type metrics struct {
 // retriedCauses are the causes after which an attempt is repeated.
 var retriedCauses = []dbconn.Cause{
 	dbconn.CauseConflict, dbconn.CauseAmbiguous, dbconn.CauseConnection, dbconn.CauseTimeout, dbconn.CauseDraining, dbconn.CauseUnavailable,
-	dbconn.CauseLicence, dbconn.CauseStale, dbconn.CauseUnknown, dbconn.CauseUnresolved,
+	dbconn.CauseLicence, dbconn.CauseStale, dbconn.CauseUnknown, dbconn.CauseUnresolved, dbconn.CauseWrongHost, dbconn.CauseUnconfirmed,
 }
 
 func newMetrics(provider metric.MeterProvider) (m metrics, err error) {

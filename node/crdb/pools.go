@@ -41,7 +41,7 @@ func (db *DB) openGateways(ctx context.Context, base *pgxpool.Config, deps Deps)
 	control, statement, perHome := max(controlConnections, db.cfg.MoveConnections), db.cfg.AttemptTimeout, db.cfg.ConnectionsPerHome
 	// Reads and background work have no orphans: those of a home that is away would take the connections of the others.
 	return dbconn.Open(ctx, dbconn.Config{
-		Base: base, NoCancelRequests: db.Engine == CockroachDB,
+		Base: base, NoCancelRequests: db.Engine == CockroachDB, PostgreSQL: db.Engine == PostgreSQL,
 		Writes: dbconn.PoolConfig{
 			Name: "punches", Attempt: statement, Size: perHome * maxHomes, Idle: perHome, Opens: mostConnects,
 			Orphans: 2 * perHome, Params: db.writeParams(), Warm: db.prepare,

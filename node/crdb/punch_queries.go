@@ -110,7 +110,7 @@ func (db *DB) readOnce(
 	ctx context.Context, home, sql string, args []any, reset func(), take func(*scannedPunch, punch.Key),
 ) (fence fenced, err error) {
 	err = db.readPunches(ctx, home, func(ctx context.Context, pool *pool) error {
-		rows, err := pool.Query(ctx, sql, args...)
+		rows, err := pool.QueryConfirmed(ctx, sql, args...)
 		if err != nil {
 			return err
 		}

@@ -9,13 +9,15 @@ import (
 
 	"github.com/jackc/pgx/v5"
 	"golang.org/x/sync/errgroup"
+
+	"github.com/punchclock/punchclock/node/internal/dbconn"
 )
 
 // prepare runs the statements of a punch without a punch. The first punch on the connection then does not wait until
 // the server has planned them. One text serves all homes, because the home is a parameter.
 func (db *DB) prepare(ctx context.Context, conn *pgx.Conn) error {
 	return db.prepareAll(ctx, conn,
-		prepared{db.insertSQL(), insertArgs(db.cfg.Home, nil)}, prepared{db.readbackSQL(), keyArgs(db.cfg.Home, nil)})
+		prepared{db.insertSQL(), insertArgs(db.cfg.Home, nil)}, prepared{db.readbackSQL(), keyArgs(db.cfg.Home, nil)}, db.confirmation())
 }
 
 // prepareLookup does the same for the lookup of a company that the directory does not know.
@@ -25,12 +27,15 @@ func (db *DB) prepareLookup(ctx context.Context, conn *pgx.Conn) error {
 
 // prepareRead does the same for the look at a punch that may be recorded already.
 func (db *DB) prepareRead(ctx context.Context, conn *pgx.Conn) error {
-	return db.prepareAll(ctx, conn, prepared{findSQL, []any{db.cfg.Home, db.cfg.Home, "", time.Time{}, "", [16]byte{}}})
+	return db.prepareAll(ctx, conn, prepared{findSQL, []any{db.cfg.Home, db.cfg.Home, "", time.Time{}, "", [16]byte{}}}, db.confirmation())
 }
+
+// confirmation is the statement that QueryConfirmed adds on PostgreSQL.
+func (db *DB) confirmation() prepared { return prepared{sql: db.dialect("", dbconn.ConfirmSQL)} }
 
 type prepared struct {
 	sql  string
-	args []any
+	args []any // nil for a statement that must not run
 }
 
 // prepareAll runs statements that find and change nothing. The tools of an operator have no home and prepare nothing.
@@ -39,7 +44,14 @@ func (db *DB) prepareAll(ctx context.Context, conn *pgx.Conn, statements ...prep
 		return nil
 	}
 	for _, s := range statements {
-		if _, err = conn.Exec(ctx, s.sql, s.args...); err != nil {
+		switch {
+		case s.sql == "":
+		case s.args == nil, dbconn.ReadOnly(conn): // a standby would refuse the insert, which it needs once it is promoted
+			_, err = conn.Prepare(ctx, s.sql, s.sql)
+		default:
+			_, err = conn.Exec(ctx, s.sql, s.args...)
+		}
+		if err != nil {
 			break
 		}
 	}
@@ -104,7 +116,7 @@ func (db *DB) touch(ctx context.Context, g *gateway, home string) error {
 	ctx, cancel := context.WithTimeout(ctx, db.cfg.ConnectTimeout)
 	defer cancel()
 	args := []any{home, []string{""}, []time.Time{{}}, []string{""}, [][16]byte{{}}}
-	if _, err := g.Writes.Exec(ctx, db.readbackSQL(), args...); err != nil {
+	if _, err := g.Writes.Exec(dbconn.OnAnyServer(ctx), db.readbackSQL(), args...); err != nil {
 		return fmt.Errorf("home %s: %w", home, err)
 	}
 	return nil

@@ -80,10 +80,14 @@ func (w *Writer) resolve(ctx context.Context, rows []*row, refusals *int) {
 	unresolved := 0
 	for attempt := 0; ; attempt++ {
 		g := w.db.gateways.Pick(attempt)
-		began := time.Now()
-		err := w.attempt(ctx, g, rows, attempt)
-		reason := dbconn.Classify(err)
-		w.db.gateways.Observe(g, reason, time.Since(began))
+		// A peer's punch has less time than a caller's. The second gateway must be reached within that time, too.
+		timeout := max(attemptTimeout(ctx, g.Writes.Attempt, 2), shortestAttempt)
+		reason, err := w.db.gateways.Try(ctx, g, g.Writes, timeout, func(ctx context.Context) error {
+			return w.attempt(ctx, g, rows, attempt)
+		})
+		if reason == dbconn.CauseUnconfirmed {
+			reopen(rows)
+		}
 		if rows = openRows(rows); len(rows) == 0 {
 			return
 		}
@@ -158,9 +162,6 @@ const shortestAttempt = time.Second
 // attempt inserts the rows and reads back the rows that the insert did not return. Rows of companies that are moving
 // here take a second insert.
 func (w *Writer) attempt(ctx context.Context, g *gateway, rows []*row, n int) error {
-	// A peer's punch has less time than a caller's. The second gateway must be reached within that time, too.
-	ctx, cancel := context.WithTimeout(ctx, max(attemptTimeout(ctx, g.Writes.Attempt, 2), shortestAttempt))
-	defer cancel()
 	trace.SpanFromContext(ctx).SetAttributes(tracing.Attempt.Int(n+1), attribute.String("punchclock.database.host", g.Addr))
 	if err := w.insert(ctx, g, w.db.insertSQL(), rows); err != nil {
 		return err
@@ -212,7 +213,7 @@ func (w *Writer) insert(ctx context.Context, g *gateway, sql string, rows []*row
 // readBack explains the rows that the insert did not return. A company without a home in this region may be unknown: the
 // entry node finds out. Rows in inTransit are in neither region, and their company is moving here.
 func (w *Writer) readBack(ctx context.Context, g *gateway, rows []*row) (inTransit []*row, err error) {
-	found, err := g.Writes.Query(ctx, w.db.readbackSQL(), keyArgs(w.home, rows)...)
+	found, err := g.Writes.QueryConfirmed(ctx, w.db.readbackSQL(), keyArgs(w.home, rows)...)
 	if err != nil {
 		return nil, err
 	}
@@ -236,7 +237,17 @@ func (w *Writer) readBack(ctx context.Context, g *gateway, rows []*row) (inTrans
 		}
 		return nil
 	})
+	if err != nil {
+		reopen(rows) // the primary alone may have what was read
+	}
 	return inTransit, err
+}
+
+// reopen forgets what an attempt has learnt about rows.
+func reopen(rows []*row) {
+	for _, r := range rows {
+		r.stored, r.err = nil, nil
+	}
 }
 
 func notHome(epoch int64) error {

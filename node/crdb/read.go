@@ -3,6 +3,7 @@ package crdb
 import (
 	"context"
 	"errors"
+	"fmt"
 	"strconv"
 	"strings"
 	"time"
@@ -29,32 +30,55 @@ func settled(tx pgx.Tx, home region.Name, company string) *view {
 }
 
 // look runs do in a read-only transaction at the company's home. Without look.Fresh, CockroachDB answers from the nearest
-// follower with rows of some seconds ago, and PostgreSQL from the present rows. It returns NotHome when the home is in
-// another region. do may run more than once.
+// follower with rows of some seconds ago, and PostgreSQL from the local standby if it has one. It returns NotHome when the
+// home is in another region. do may run more than once.
 func (db *DB) look(ctx context.Context, home, company string, look board.Look, do func(context.Context, *view) error) (age time.Duration, err error) {
-	here := true
-	err = db.readPunches(ctx, home, func(ctx context.Context, pool *pool) error {
+	lag, err := db.readNearby(ctx, home, look, func(ctx context.Context, pool *pool) error {
 		age, err = db.lookOnce(ctx, pool, home, company, look, do)
 		if errors.Is(err, errNoFence) && !look.Fresh && db.Engine == CockroachDB {
 			// The company is younger than the followers' rows, or came here within the last seconds.
 			age, err = db.lookOnce(ctx, pool, home, company, board.Look{Fresh: true}, do)
 		}
-		if here = !errors.Is(err, errNoFence); !here {
-			return nil // an answer: another attempt would get the same
-		}
 		return err
 	})
 	switch {
-	case !here, dbconn.Classify(err) == dbconn.CauseNoRegion:
+	case errors.Is(err, errNoFence), dbconn.Classify(err) == dbconn.CauseNoRegion:
 		return 0, notHome(0)
 	case err != nil:
 		return 0, unreadable(err)
 	}
-	return age, nil
+	return age + lag, nil
 }
 
-// errNoFence says that the company has no row in homes for the region.
-var errNoFence = errors.New("the company's home is not here")
+// errNoFence says that the company has no row in homes for the region. As a missing row it is not retried.
+var errNoFence = fmt.Errorf("the company's home is not here: %w", pgx.ErrNoRows)
+
+// readNearby is readPunches on PostgreSQL's local standby, as far as look allows, and returns how old the rows may be.
+// After any failure there the primary answers: the standby may lack a new company, or have cancelled the read to replay.
+func (db *DB) readNearby(
+	ctx context.Context, home string, look board.Look, do func(context.Context, *pool) error,
+) (lag time.Duration, err error) {
+	err = db.inReadSlot(ctx, home, func() error {
+		if g, age := db.gateways.Standby(); g != nil && (!look.Fresh || look.Nearby) {
+			_, err := db.gateways.Try(ctx, g, g.Reads, attemptTimeout(ctx, g.Reads.Attempt, 2), func(ctx context.Context) error {
+				if look.Fresh {
+					if age = 0; !db.gateways.CatchUp(ctx, g) {
+						return errBehind
+					}
+				}
+				return do(dbconn.OnAnyServer(ctx), g.Reads)
+			})
+			if err == nil {
+				lag = age
+				return nil
+			}
+		}
+		return db.readPrimary(ctx, do)
+	})
+	return lag, err
+}
+
+var errBehind = errors.New("the standby is behind the primary")
 
 func (db *DB) lookOnce(
 	ctx context.Context, pool *pool, home, company string, look board.Look, do func(context.Context, *view) error,

@@ -116,6 +116,11 @@ func (db *DB) connect(ctx context.Context) (*pgx.Conn, error) {
 		return nil, fmt.Errorf("--database-url: %w", err)
 	}
 	cc.ConnectTimeout, cc.DialFunc = db.cfg.ConnectTimeout, db.dial
+	if db.Engine == PostgreSQL {
+		if cc, err = dbconn.Primary(ctx, cc, db.log); err != nil {
+			return nil, err
+		}
+	}
 	return pgx.ConnectConfig(ctx, cc)
 }
 

@@ -32,19 +32,23 @@ func (db *DB) transaction(ctx context.Context, do func(context.Context, pgx.Tx) 
 // attempts take 2 s.
 const noRegionRetries = 8
 
+// readOnlyRetries is how often a transaction reconnects to the only host while that is read-only. Such a URL is more
+// likely a mistake than a failover, and an operator should hear of it within seconds.
+const readOnlyRetries = 8
+
 func (db *DB) transactionOn(ctx context.Context, of func(*gateway) *pool, do func(context.Context, pgx.Tx) error) error {
 	ctx, cancel := context.WithTimeout(ctx, transactionTimeout)
 	defer cancel()
 	for n := 0; ; n++ {
 		g := db.gateways.Pick(n)
-		began := time.Now()
 		p := of(g)
-		attempt, cancel := context.WithTimeout(ctx, p.Attempt)
-		err := executeTx(attempt, p.Pool, func(tx pgx.Tx) error { return do(attempt, tx) })
-		cancel()
-		reason := dbconn.Classify(err)
-		db.gateways.Observe(g, reason, time.Since(began))
+		reason, err := db.gateways.Try(ctx, g, p, p.Attempt, func(ctx context.Context) error {
+			return db.executeTx(ctx, p.Pool, func(tx pgx.Tx) error { return do(ctx, tx) })
+		})
 		if _, refused := errors.AsType[*punch.Error](err); err == nil || refused {
+			return err
+		}
+		if reason == dbconn.CauseWrongHost && len(db.gateways.All) == 1 && n >= readOnlyRetries {
 			return err
 		}
 		stale := reason == dbconn.CauseStale || reason == dbconn.CauseNoRegion && n < noRegionRetries
@@ -65,9 +69,10 @@ const maxRestarts = 5
 // executeTx runs do in a transaction of cockroach-go. After a conflict it returns to a savepoint and runs do again.
 //
 // crdb.ExecuteInTx drops the error of COMMIT. On CockroachDB RELEASE has committed by then. On PostgreSQL COMMIT does,
-// so its error decides.
-func executeTx(ctx context.Context, pool *pgxpool.Pool, do func(pgx.Tx) error) error {
-	tx, err := pool.Begin(ctx)
+// so its error decides. It also waits for the standby if do found its work done by an earlier attempt, because that
+// attempt may have reached the primary alone.
+func (db *DB) executeTx(ctx context.Context, pool *pgxpool.Pool, do func(pgx.Tx) error) error {
+	tx, err := pool.BeginTx(ctx, pgx.TxOptions{CommitQuery: db.dialect("", dbconn.ConfirmSQL+"; COMMIT")})
 	if err != nil {
 		return err
 	}
@@ -127,6 +132,14 @@ func (db *DB) retryUntilAnswer(ctx context.Context, do func(context.Context, *po
 // readPunches runs do on the reads pool in one of the home's slots. A home has half of the connections, so that a home
 // whose database is down cannot hold them all.
 func (db *DB) readPunches(ctx context.Context, home string, do func(context.Context, *pool) error) error {
+	return db.inReadSlot(ctx, home, func() error { return db.readPrimary(ctx, do) })
+}
+
+func (db *DB) readPrimary(ctx context.Context, do func(context.Context, *pool) error) error {
+	return db.read(ctx, (*gateway).ReadsPool, 0, do) // an unknown region means a stale route
+}
+
+func (db *DB) inReadSlot(ctx context.Context, home string, read func() error) error {
 	found, ok := db.readSlots.Load(home)
 	if !ok {
 		found, _ = db.readSlots.LoadOrStore(home, make(chan struct{}, max(1, db.cfg.ReadConnections/2)))
@@ -138,7 +151,7 @@ func (db *DB) readPunches(ctx context.Context, home string, do func(context.Cont
 	case <-ctx.Done():
 		return punch.Retryable(punch.Overloaded, time.Second, "too many reads of this home region are waiting; try again", ctx.Err())
 	}
-	return db.read(ctx, (*gateway).ReadsPool, 0, do) // an unknown region means a stale route
+	return read()
 }
 
 // maxStale limits the repetitions of a read after a change of regions. With the pauses in between they take several
@@ -154,13 +167,10 @@ func (db *DB) read(
 	stale := 0
 	for i := 0; ; {
 		g := db.gateways.Pick(i)
-		began := time.Now()
 		p := of(g)
-		attempt, cancel := context.WithTimeout(ctx, attemptTimeout(ctx, p.Attempt, attempts-i))
-		err := do(attempt, p)
-		cancel()
-		reason := dbconn.Classify(err)
-		db.gateways.Observe(g, reason, time.Since(began))
+		reason, err := db.gateways.Try(ctx, g, p, attemptTimeout(ctx, p.Attempt, attempts-i), func(ctx context.Context) error {
+			return do(ctx, p)
+		})
 		if err == nil || errors.Is(err, pgx.ErrNoRows) {
 			return err
 		}
@@ -172,13 +182,22 @@ func (db *DB) read(
 			p.ResetSometimes()
 			stale++
 		} else if i++; i == attempts {
-			return err
+			if !db.outwaitFailover(ctx) {
+				return err
+			}
+			i = 0
 		}
 		if !dbconn.Sleep(ctx, dbconn.Backoff(reason, i+stale)) {
 			return err
 		}
 		db.metrics.retried(ctx, reason)
 	}
+}
+
+// outwaitFailover reports whether PostgreSQL had no primary and has one now. Only the tools of an operator wait, because
+// nobody repeats their reads. A node refuses at once.
+func (db *DB) outwaitFailover(ctx context.Context) bool {
+	return db.cfg.Home == "" && db.gateways.OutwaitFailover(ctx)
 }
 
 // attemptTimeout returns the time of an attempt when left attempts remain, including this one: at most longest. The last

@@ -1,6 +1,7 @@
 package crdb
 
 import (
+	"cmp"
 	"context"
 	"embed"
 	"errors"
@@ -83,24 +84,30 @@ func isConcurrentDDL(err error) bool {
 	return ok && slices.Contains(concurrentDDLCodes, pg.Code)
 }
 
+// migrateConnectTimeout lets Migrate go on to the next host when one is frozen or cut off.
+const migrateConnectTimeout = 15 * time.Second
+
 func migrateOnce(ctx context.Context, url string, regions []string, log *slog.Logger) (done Migrations, err error) {
 	cc, err := pgx.ParseConfig(url)
 	if err != nil {
 		return done, fmt.Errorf("--database-url: %w", err)
+	}
+	cc.ConnectTimeout = cmp.Or(cc.ConnectTimeout, migrateConnectTimeout)
+	version, err := serverVersion(ctx, cc)
+	if err != nil {
+		return done, fmt.Errorf("connect to the database: %w", err)
+	}
+	if done.Engine = CockroachDB; !strings.HasPrefix(version, "CockroachDB") {
+		done.Engine = PostgreSQL
+		if cc, err = dbconn.Primary(ctx, cc, log); err != nil {
+			return done, fmt.Errorf("connect to the database: %w", err)
+		}
 	}
 	conn, err := pgx.ConnectConfig(ctx, cc)
 	if err != nil {
 		return done, fmt.Errorf("connect to the database: %w", err)
 	}
 	defer conn.Close(context.WithoutCancel(ctx)) //nolint:errcheck // no statement is running
-	version, err := serverVersion(ctx, cc)
-	if err != nil {
-		return done, fmt.Errorf("read the database's version: %w", err)
-	}
-	done.Engine = PostgreSQL
-	if strings.HasPrefix(version, "CockroachDB") {
-		done.Engine = CockroachDB
-	}
 	if done.Version, done.Newer, err = readVersion(ctx, conn, done.Engine); err != nil {
 		return done, err
 	}

@@ -42,7 +42,7 @@ func TestACommitThatFailsIsAnError(t *testing.T) {
 		s.exec(`CREATE TABLE parents (id INT8 PRIMARY KEY)`)
 		s.exec(`CREATE TABLE children (id INT8 PRIMARY KEY, parent INT8 REFERENCES parents DEFERRABLE INITIALLY DEFERRED)`)
 		defer s.exec(`DROP TABLE children, parents`)
-		err := executeTx(s.ctx, s.adminPool(), func(tx pgx.Tx) error {
+		err := s.executeTx(s.ctx, s.adminPool(), func(tx pgx.Tx) error {
 			_, err := tx.Exec(s.ctx, `INSERT INTO children VALUES (1, 1)`)
 			return err
 		})
@@ -74,7 +74,7 @@ func TestConflictsAreRetriedInPlace(t *testing.T) {
 		for i := range errs {
 			first := true
 			done.Go(func() {
-				errs[i] = executeTx(s.ctx, pool, func(tx pgx.Tx) error {
+				errs[i] = s.executeTx(s.ctx, pool, func(tx pgx.Tx) error {
 					runs.Add(1)
 					if first && s.Engine == CockroachDB { // wait for the other, so that both have read before one writes
 						first = false

@@ -69,6 +69,8 @@ type ExportQuery struct {
 	Format   string          // csv or jsonl
 	// Start and End, if set, select the punches with Start <= punched_at < End instead of those of the UTC dates.
 	Start, End time.Time
+	// Primary reads the rows from the database's primary even if a local standby has them.
+	Primary bool
 }
 
 // Exports are the exports and the columns of their CSV form.

@@ -137,7 +137,7 @@ func (a *API) totals(c *call) (reply, error) {
 	settled := a.settlePage(c, &s, people, more)
 	if settled.Done && a.deps.Settle != nil { // the queue may have folded since the first read, even if the settlement has not
 		err = a.deps.Homes.AtHome(c.ctx, scope.Company, func(home string) (err error) {
-			people, more, _, err = a.deps.Attendance.People(c.ctx, home, s, board.Look{Fresh: true})
+			people, more, _, err = a.deps.Attendance.People(c.ctx, home, s, board.Look{Fresh: true, Nearby: !a.look(p).Fresh})
 			return err
 		})
 		if err != nil {

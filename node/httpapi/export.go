@@ -161,7 +161,7 @@ func parseExportQuery(what, raw string) (q exportQuery, err error) {
 	}
 	for name, given := range values {
 		switch {
-		case !slices.Contains([]string{"from", "to", "format", "dates"}, name):
+		case !slices.Contains([]string{"from", "to", "format", "dates", "fresh"}, name):
 			return q, punch.InvalidField(name[:min(len(name), punch.MaxName)], "is not a parameter of this path")
 		case len(given) > 1:
 			return q, punch.InvalidField(name, "must appear only once")
@@ -172,6 +172,9 @@ func parseExportQuery(what, raw string) (q exportQuery, err error) {
 	}
 	if q.Format != "csv" && q.Format != "jsonl" {
 		return q, punch.InvalidField("format", "must be csv or jsonl")
+	}
+	if q.Primary = values.Has("fresh"); q.Primary && values.Get("fresh") != "1" {
+		return q, punch.InvalidField("fresh", "must be 1, or absent")
 	}
 	switch dates := values.Get("dates"); {
 	case !values.Has("dates"):

@@ -1057,6 +1057,12 @@ paths:
         - name: format
           in: query
           schema: {type: string, enum: [csv, jsonl], default: csv}
+        - name: fresh
+          in: query
+          description: |
+            1 reads the database's primary. Otherwise a local standby serves each page once it has caught up, so an export
+            never has old rows and needs no `Age`.
+          schema: {type: integer, enum: [1]}
         - {$ref: "#/components/parameters/IfNoneMatch"}
       responses:
         "200":
@@ -1337,8 +1343,8 @@ components:
       name: fresh
       in: query
       description: |
-        1 asks for the present rows. Otherwise the answer may come from a follower, and `Age` says how old it is. At a
-        level of degradation it has no effect.
+        1 asks for the present rows. Otherwise the answer may come from a follower or standby, and `Age` says how old it
+        is. At a level of degradation it has no effect.
       schema: {type: integer, enum: [1]}
     IfNoneMatch:
       name: If-None-Match

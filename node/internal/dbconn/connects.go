@@ -27,6 +27,7 @@ type connects struct {
 	files    *tlsFiles
 	warm     func(context.Context, *pgx.Conn) error // prepares a new connection; may be nil
 	noCancel bool                                   // Config.NoCancelRequests
+	settings map[string]string                      // for startSession; nil on CockroachDB
 
 	timeout time.Duration // of the first attempt
 	slots   chan struct{} // holds a value for each attempt that is under way, and for each closed slot
@@ -97,10 +98,16 @@ func (c *connects) TraceConnectEnd(ctx context.Context, data pgx.TraceConnectEnd
 }
 
 func (c *connects) prepare(ctx context.Context, conn *pgx.Conn) (err error) {
-	if c.warm != nil {
+	step := func(do func(context.Context, *pgx.Conn) error) error {
 		limited, cancel := context.WithTimeout(ctx, c.patience())
 		defer cancel()
-		err = c.warm(limited, conn)
+		return do(limited, conn)
+	}
+	if c.settings != nil {
+		err = step(func(ctx context.Context, conn *pgx.Conn) error { return startSession(ctx, conn, c.settings) })
+	}
+	if err == nil && c.warm != nil {
+		err = step(c.warm)
 	}
 	c.end(err)
 	return err

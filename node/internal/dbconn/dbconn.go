@@ -1,6 +1,6 @@
-// Package dbconn manages the connections to the database: the pools of each gateway, the choice of a healthy gateway,
-// TLS, and the meaning of a failed attempt. It holds no SQL and repeats no statement; package crdb does both, and
-// node/crdb/DESIGN.md gives the reasons.
+// Package dbconn manages the connections to the database: the pools of each gateway, the choice of a healthy gateway
+// or of PostgreSQL's primary, TLS, and the meaning of a failed attempt. It knows no table and repeats no statement;
+// package crdb does both, and node/crdb/DESIGN.md gives the reasons.
 package dbconn
 
 import (
@@ -27,6 +27,8 @@ type Config struct {
 	Base *pgxpool.Config
 	// NoCancelRequests is for a server that ends a statement when its connection closes, as CockroachDB does.
 	NoCancelRequests bool
+	// PostgreSQL says that one server at most accepts writes, and that a commit may have to wait for a standby.
+	PostgreSQL bool
 
 	Writes, Reads, Control, Background PoolConfig
 }
@@ -51,7 +53,8 @@ type Deps struct {
 	Prepares metric.Int64Counter // counts prepared statements by pool
 }
 
-// Open creates the pools, which connect in the background, and starts to watch the health of the gateways.
+// Open creates the pools, which connect in the background, and starts to watch the health of the gateways. Among
+// several PostgreSQL servers it waits for a primary until ctx ends.
 func Open(ctx context.Context, cfg Config, deps Deps) (*Gateways, error) {
 	traced := otelpgx.NewTracer(
 		otelpgx.WithDisableAcquireTracer(), otelpgx.WithDisableConnectionDetailsInAttributes(),
@@ -69,13 +72,21 @@ func Open(ctx context.Context, cfg Config, deps Deps) (*Gateways, error) {
 			if c.Size == 0 {
 				continue
 			}
-			pc := poolConfig(cfg.Base, addr, c.Size, c.Idle, c.Params)
-			pc.ConnConfig.RuntimeParams["application_name"] = "punchclock " + c.Name
-			pc.ConnConfig.RuntimeParams["statement_timeout"] = fmt.Sprint(serverTimeout(c.Attempt).Milliseconds())
-			(&connects{
+			pc := poolConfig(cfg.Base, addr, c.PoolConfig)
+			opener := &connects{
 				Tracer: traced, pool: c.Name, prepares: deps.Prepares, files: files, warm: c.Warm,
 				noCancel: cfg.NoCancelRequests, timeout: cfg.Base.ConnConfig.ConnectTimeout,
-			}).use(pc, c.Opens)
+			}
+			opener.use(pc, c.Opens)
+			settings := map[string]string{"statement_timeout": fmt.Sprint(serverTimeout(c.Attempt).Milliseconds())}
+			maps.Copy(settings, c.Params)
+			if cfg.PostgreSQL {
+				opener.settings = settings
+				pc.ConnConfig.OnNotice, pc.ConnConfig.DialFunc = onNotice, g.severable(pc.ConnConfig.DialFunc)
+				pc.PrepareConn = func(ctx context.Context, conn *pgx.Conn) (bool, error) { return gs.admit(ctx, g, conn) }
+			} else {
+				maps.Copy(pc.ConnConfig.RuntimeParams, settings)
+			}
 			p, err := pgxpool.NewWithConfig(ctx, pc)
 			if err == nil {
 				err = otelpgx.RecordStats(p, otelpgx.WithStatsMeterProvider(deps.Meter),
@@ -86,22 +97,27 @@ func Open(ctx context.Context, cfg Config, deps Deps) (*Gateways, error) {
 				return nil, fmt.Errorf("database pool for %s: %w", g.Addr, err)
 			}
 			*c.target = newPool(p, c.Attempt, c.Orphans)
+			(*c.target).confirms = cfg.PostgreSQL
 		}
-		g.pingConfig = poolConfig(cfg.Base, addr, 1, 0, map[string]string{"application_name": "punchclock probe"}).ConnConfig
+		g.pingConfig = poolConfig(cfg.Base, addr, PoolConfig{Name: "probe"}).ConnConfig
 	}
-	gs.start()
+	if err := gs.start(ctx, cfg.PostgreSQL && len(gs.All) > 1); err != nil {
+		gs.Close()
+		return nil, fmt.Errorf("database: %w", err)
+	}
 	return gs, nil
 }
 
-func poolConfig(base *pgxpool.Config, addr address, size, idle int, params map[string]string) *pgxpool.Config {
+func poolConfig(base *pgxpool.Config, addr address, c PoolConfig) *pgxpool.Config {
 	cfg := base.Copy()
-	cfg.ConnConfig.Host, cfg.ConnConfig.Port, cfg.ConnConfig.TLSConfig = addr.host, addr.port, addr.tls
-	cfg.ConnConfig.Fallbacks = addr.alternatives
-	maps.Copy(cfg.ConnConfig.RuntimeParams, params)
-	cfg.MaxConns = int32(min(size, 1024))
+	if len(addresses(base.ConnConfig)) > 1 {
+		addr.only(cfg.ConnConfig)
+	}
+	cfg.ConnConfig.RuntimeParams["application_name"] = "punchclock " + c.Name
+	cfg.MaxConns = int32(min(c.Size, 1024))
 	// Idle connections spare sudden load the handshake: the first punch after a quiet minute, and all punches after a
 	// change of gateway.
-	cfg.MinIdleConns = int32(idle)
+	cfg.MinIdleConns = int32(c.Idle)
 	// After a gateway came back, connections spread again within the sum of both. The jitter is as long as the lifetime:
 	// connections that were made together must not end together, or a quiet minute would find none.
 	cfg.MaxConnLifetime = 10 * time.Minute

@@ -24,6 +24,8 @@ const (
 	CauseConnection  Cause = "connection"  // lost or refused: may be committed; use another gateway
 	CauseTimeout     Cause = "timeout"     // no answer in time: may be committed; use another gateway
 	CauseDraining    Cause = "draining"    // 57P01 to 57P03: the server stops or starts; use another gateway
+	CauseWrongHost   Cause = "wrong_host"  // 25006: the server is no primary; nothing was written; use the primary
+	CauseUnconfirmed Cause = "unconfirmed" // committed on the primary only; run it again to wait for the standby
 	CauseUnavailable Cause = "unavailable" // ranges or resources are unavailable; wait
 	CauseLicence     Cause = "licence"     // CockroachDB throttles because it has no licence
 	CauseStale       Cause = "stale"       // XX000: a cached plan is older than a change of regions
@@ -45,6 +47,12 @@ func (c Cause) IsAnswer() bool {
 func Classify(err error) Cause {
 	if err == nil {
 		return CauseNone
+	}
+	if errors.Is(err, ErrUnconfirmed) {
+		return CauseUnconfirmed
+	}
+	if errors.Is(err, ErrNotPrimary) {
+		return CauseWrongHost
 	}
 	if _, ok := errors.AsType[*crdb.AmbiguousCommitError](err); ok {
 		return CauseAmbiguous // for any SQLSTATE inside: the commit had begun
@@ -73,6 +81,8 @@ func classifyState(code string) Cause {
 		return CauseConflict
 	case "40003":
 		return CauseAmbiguous
+	case "25006":
+		return CauseWrongHost
 	case "57014": // statement_timeout, or a cancel request that overtook the answer
 		return CauseTimeout
 	case "57P01", "57P02", "57P03":

@@ -3,6 +3,8 @@ package dbconn
 import (
 	"context"
 	"crypto/tls"
+	"errors"
+	"fmt"
 	"log/slog"
 	"net"
 	"strconv"
@@ -25,6 +27,12 @@ type address struct {
 }
 
 func (a address) String() string { return net.JoinHostPort(a.host, strconv.Itoa(int(a.port))) }
+
+// only narrows the settings of a connection with several hosts to this one. target_session_attrs is dropped, because
+// it chooses among hosts and would keep a node from watching the standbys.
+func (a address) only(cc *pgx.ConnConfig) {
+	cc.Host, cc.Port, cc.TLSConfig, cc.Fallbacks, cc.ValidateConnect = a.host, a.port, a.tls, a.alternatives, nil
+}
 
 // addresses returns the addresses of a connection URL in their order. pgx lists an address once for each way of
 // encryption. The further ways become its alternatives.
@@ -55,6 +63,7 @@ type Gateway struct {
 	health      atomic.Int32    // a Health
 	promptPings int             // fast pings in a row; only the watcher uses it
 	pingLimit   rate.Sometimes  // limits the pings that slow attempts cause
+	sockets
 }
 
 // ReadsPool returns Reads, for callers that choose the kind of pool before the gateway is known.
@@ -99,10 +108,12 @@ func newGateway(addr string, files *tlsFiles) *Gateway {
 }
 
 // Gateways chooses the gateway for each attempt: the nearest of the healthiest. A gateway that accepts and never
-// answers is down once a ping times out. A gateway is slow when its pings are slow and those of another are fast.
+// answers is down once a ping times out. A gateway is slow when its pings are slow and those of another are fast. With
+// several PostgreSQL servers the choice is among the gateways of the primary.
 type Gateways struct {
-	All []*Gateway
-	log *slog.Logger
+	All   []*Gateway
+	log   *slog.Logger
+	roles *roles // nil unless the gateways are several PostgreSQL servers
 
 	stop   context.CancelFunc
 	wg     sync.WaitGroup
@@ -124,11 +135,16 @@ const (
 	closeTimeout = 2 * time.Second
 )
 
-func (gs *Gateways) start() {
+func (gs *Gateways) start(opening context.Context, replicated bool) (err error) {
 	ctx, cancel := context.WithCancel(context.Background())
 	gs.stop = cancel
 	gs.probes = make(chan *Gateway, len(gs.All))
+	if replicated {
+		gs.roles = watchRoles(ctx, &gs.wg, gs.All, gs.log)
+		_, err = gs.roles.await(opening)
+	}
 	gs.wg.Go(func() { gs.watch(ctx) })
+	return err
 }
 
 // Close stops the pings and closes the pools. It waits a short time for running statements.
@@ -164,7 +180,7 @@ func (gs *Gateways) Close() {
 // nearest first.
 func (gs *Gateways) Pick(attempt int) *Gateway {
 	best, least := make([]*Gateway, 0, 8), Down
-	for _, g := range gs.All {
+	for _, g := range gs.roles.candidates(gs.All) {
 		switch t := g.Health(); {
 		case t < least:
 			best, least = append(best[:0], g), t
@@ -173,6 +189,28 @@ func (gs *Gateways) Pick(attempt int) *Gateway {
 		}
 	}
 	return best[attempt%len(best)]
+}
+
+// Try runs one attempt on a pool of g, and learns from how it ends. It returns ErrUnconfirmed if a commit within it
+// did not wait for the standby, whatever do returned.
+func (gs *Gateways) Try(ctx context.Context, g *Gateway, p *Pool, timeout time.Duration, do func(context.Context) error) (Cause, error) {
+	ctx, cancel := context.WithTimeout(ctx, timeout)
+	defer cancel()
+	var unconfirmed atomic.Bool
+	began := time.Now()
+	err := do(context.WithValue(ctx, unconfirmedKey{}, &unconfirmed))
+	if unconfirmed.Load() {
+		err = ErrUnconfirmed
+	}
+	reason := Classify(err)
+	if reason == CauseWrongHost && !errors.Is(err, ErrNotPrimary) {
+		// The address may be a DNS name or a proxy that leads to the new primary by now.
+		p.Reset()
+		g.Reads.ResetSometimes() // reads never get this error
+		err = fmt.Errorf("%s is read-only; --database-url must lead to the primary or list all servers: %w", g.Addr, err)
+	}
+	gs.Observe(g, reason, time.Since(began))
+	return reason, err
 }
 
 // Observe learns from how an attempt through g ended. A lost connection proves that the gateway is down. Silence and
@@ -298,7 +336,7 @@ func roundTrip(ctx context.Context, conn *pgx.Conn) (time.Duration, error) {
 // a new connection takes it too long.
 func (g *Gateway) idleConn(ctx context.Context) *pgxpool.Conn {
 	for _, p := range []*Pool{g.Control, g.Reads, g.Writes} {
-		if all := p.AcquireAllIdle(ctx); len(all) > 0 {
+		if all := p.AcquireAllIdle(OnAnyServer(ctx)); len(all) > 0 {
 			for _, conn := range all[1:] {
 				conn.Release()
 			}

@@ -1,6 +1,7 @@
 package dbconn
 
 import (
+	"cmp"
 	"context"
 	"time"
 
@@ -21,6 +22,8 @@ type Pool struct {
 	orphans chan struct{}   // holds a value for each; without room a statement ends with its caller
 	open    context.Context //nolint:containedctx // the lifetime of the orphans
 	stop    context.CancelFunc
+
+	confirms bool // the server is PostgreSQL
 }
 
 // resetEvery is longer than all gateways need to learn of a change of regions.
@@ -52,6 +55,28 @@ func serverTimeout(attempt time.Duration) time.Duration { return attempt + time.
 
 // Query is that of pgxpool, but for orphans. The caller must not change args afterwards: an orphan may still read them.
 func (p *Pool) Query(ctx context.Context, sql string, args ...any) (pgx.Rows, error) {
+	return p.query(ctx, func(ctx context.Context, rows *heldRows) {
+		rows.Rows, _ = rows.conn.Conn().Query(ctx, sql, args...) // the rows hold the error
+	})
+}
+
+// QueryConfirmed is Query for rows that a caller will rely on, such as a receipt. On PostgreSQL the rows end without an
+// error only once a synchronous standby has them too. ConfirmSQL travels in the same round trip and transaction, so no
+// failover can come between the two.
+func (p *Pool) QueryConfirmed(ctx context.Context, sql string, args ...any) (pgx.Rows, error) {
+	if !p.confirms {
+		return p.Query(ctx, sql, args...)
+	}
+	return p.query(ctx, func(ctx context.Context, rows *heldRows) {
+		var b pgx.Batch
+		b.Queue(sql, args...)
+		b.Queue(ConfirmSQL)
+		rows.batch = rows.conn.Conn().SendBatch(ctx, &b)
+		rows.Rows, _ = rows.batch.Query() // the rows hold the error
+	})
+}
+
+func (p *Pool) query(ctx context.Context, send func(context.Context, *heldRows)) (pgx.Rows, error) {
 	conn, err := p.Acquire(withoutDeadline{ctx}) // pgxpool pings an idle connection, and closes it at a deadline
 	if err != nil {
 		return noRows{err: err}, err
@@ -60,7 +85,7 @@ func (p *Pool) Query(ctx context.Context, sql string, args ...any) (pgx.Rows, er
 	rows, answered := &heldRows{conn: conn, cancel: cancel}, make(chan struct{})
 	go func() {
 		defer close(answered)
-		rows.Rows, _ = conn.Conn().Query(statement, sql, args...) // the rows hold the error
+		send(statement, rows)
 	}()
 	select {
 	case <-ctx.Done():
@@ -108,7 +133,13 @@ type heldRows struct {
 	pgx.Rows
 	conn   *pgxpool.Conn
 	cancel context.CancelFunc
+
+	batch    pgx.BatchResults // of QueryConfirmed, until Close
+	batchErr error
 }
+
+// Err implements pgx.Rows.
+func (r *heldRows) Err() error { return cmp.Or(r.Rows.Err(), r.batchErr) }
 
 // Next implements pgx.Rows, which close themselves after the last row.
 func (r *heldRows) Next() bool {
@@ -122,6 +153,9 @@ func (r *heldRows) Next() bool {
 // Close implements pgx.Rows. It may be called again.
 func (r *heldRows) Close() {
 	r.Rows.Close()
+	if r.batch != nil {
+		r.batch, r.batchErr = nil, r.batch.Close()
+	}
 	r.conn.Release()
 	r.cancel()
 }

@@ -3,6 +3,7 @@ package dbconn
 import (
 	"context"
 	"net"
+	"sync"
 	"time"
 
 	"github.com/jackc/pgx/v5/pgconn"
@@ -13,16 +14,49 @@ import (
 // was still new, or belonged to no pool.
 func Dialer(life context.Context, timeout time.Duration) pgconn.DialFunc {
 	// The timeout does not grow with that of a handshake. A host that does not answer at all is no busy host.
-	d := &net.Dialer{Timeout: timeout}
+	return dialDuring(life, (&net.Dialer{Timeout: timeout}).DialContext)
+}
+
+func dialDuring(life context.Context, dial pgconn.DialFunc) pgconn.DialFunc {
 	return func(ctx context.Context, network, addr string) (net.Conn, error) {
 		ctx, cancel := context.WithCancel(ctx)
 		defer cancel()
 		defer context.AfterFunc(life, cancel)()
-		conn, err := d.DialContext(ctx, network, addr)
+		conn, err := dial(ctx, network, addr)
 		if err != nil {
 			return nil, err
 		}
 		return &socket{Conn: conn, forget: context.AfterFunc(life, func() { _ = conn.Close() })}, nil
+	}
+}
+
+// sockets is the lifetime of the sockets that a gateway's pools have open.
+type sockets struct {
+	mu   sync.Mutex      // guards the fields below
+	life context.Context //nolint:containedctx // see above; nil until the next dial
+	end  context.CancelFunc
+}
+
+// severable returns a dialer whose sockets close at the next sever.
+func (s *sockets) severable(dial pgconn.DialFunc) pgconn.DialFunc {
+	return func(ctx context.Context, network, addr string) (net.Conn, error) {
+		s.mu.Lock()
+		if s.life == nil {
+			s.life, s.end = context.WithCancel(context.Background())
+		}
+		life := s.life
+		s.mu.Unlock()
+		return dialDuring(life, dial)(ctx, network, addr)
+	}
+}
+
+// sever fails the running statements and handshakes at once.
+func (s *sockets) sever() {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.life != nil {
+		s.end()
+		s.life = nil
 	}
 }
 

@@ -80,8 +80,8 @@ func newServer(tb testing.TB, bin string) *Server {
 func (s *Server) Start() {
 	s.tb.Helper()
 	host, port, _ := net.SplitHostPort(s.Addr)
-	s.process, s.leash = leashed(s.tb, filepath.Dir(s.data), filepath.Join(s.bin, "postgres"), "-D", s.data, "-h", host, "-p", port,
-		"-k", "", "-c", "shared_buffers=16MB", "-c", "wal_keep_size=256MB", "-c", "wal_retrieve_retry_interval=100ms")
+	s.process, s.leash = leashed(s.tb, filepath.Dir(s.data), "QUIT", filepath.Join(s.bin, "postgres"), "-D", s.data,
+		"-h", host, "-p", port, "-k", "", "-c", "shared_buffers=16MB", "-c", "wal_keep_size=256MB", "-c", "wal_retrieve_retry_interval=100ms")
 	s.Await(`SELECT true`)
 }
 
@@ -132,8 +132,7 @@ func (s *Server) Exec(sql string) {
 func (s *Server) Await(sql string) {
 	s.tb.Helper()
 	for deadline := time.Now().Add(patience); ; time.Sleep(20 * time.Millisecond) {
-		var holds bool
-		err := s.session(func(ctx context.Context, conn *pgx.Conn) error { return conn.QueryRow(ctx, sql).Scan(&holds) })
+		holds, err := s.ask(sql)
 		if holds {
 			return
 		}
@@ -142,6 +141,21 @@ func (s *Server) Await(sql string) {
 			s.tb.Fatalf("%s never returned true for %s (last error: %v). Its log:\n%s", s.Addr, sql, err, log)
 		}
 	}
+}
+
+// Holds reports whether a query returns true.
+func (s *Server) Holds(sql string) bool {
+	s.tb.Helper()
+	holds, err := s.ask(sql)
+	must(s.tb, err)
+	return holds
+}
+
+func (s *Server) ask(sql string) (holds bool, err error) {
+	err = s.session(func(ctx context.Context, conn *pgx.Conn) error {
+		return conn.QueryRow(ctx, sql, pgx.QueryExecModeSimpleProtocol).Scan(&holds)
+	})
+	return holds, err
 }
 
 func (s *Server) session(do func(context.Context, *pgx.Conn) error) error {
@@ -162,10 +176,10 @@ func (s *Server) run(program string, args ...string) {
 	}
 }
 
-// leashed starts a program that gets SIGQUIT when the returned pipe closes, which it also does if the test is killed.
-func leashed(tb testing.TB, dir string, args ...string) (*exec.Cmd, io.Closer) {
+// leashed starts a program that gets a signal when the returned pipe closes, which it also does if the test is killed.
+func leashed(tb testing.TB, dir, signal string, args ...string) (*exec.Cmd, io.Closer) {
 	tb.Helper()
-	cmd := command(tb, dir, "sh", append([]string{"-c", `"$@" >>log 2>&1 & read -r _; kill -QUIT $!; wait`, "sh"}, args...)...)
+	cmd := command(tb, dir, "sh", append([]string{"-c", `"$@" >>log 2>&1 & read -r _; kill -$0 $!; wait`, signal}, args...)...)
 	leash, err := cmd.StdinPipe()
 	must(tb, err)
 	must(tb, cmd.Start())

@@ -1,0 +1,120 @@
+package dbconn
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"sync/atomic"
+
+	"github.com/jackc/pgx/v5"
+	"github.com/jackc/pgx/v5/pgconn"
+)
+
+// ErrUnconfirmed says that PostgreSQL committed on the primary without hearing from a synchronous standby. The commit
+// would not survive a failover, so nobody may be told of it yet.
+var ErrUnconfirmed = errors.New("the commit was not confirmed by a synchronous standby")
+
+// ConfirmSQL makes its transaction wait for a synchronous standby even if it changed nothing, by writing an empty
+// message to the write-ahead log. The log is replicated in order, so after the commit the standby has every row that the
+// transaction saw. Seeing a row proves less, because a primary shows rows whose wait was cancelled or ended by a restart.
+const ConfirmSQL = `SELECT pg_logical_emit_message(true, 'punchclock', '')
+	WHERE current_setting('synchronous_standby_names') <> '' AND NOT pg_is_in_recovery()`
+
+// Keys of a connection's CustomData.
+const (
+	readOnlyData    = "punchclock read-only"   // bool
+	unconfirmedData = "punchclock unconfirmed" // *atomic.Bool of the attempt that holds the connection
+)
+
+type unconfirmedKey struct{}
+
+// onNotice recognises a cancelled wait for the standby. PostgreSQL then reports success, with only a warning. The
+// warning has no SQLSTATE of its own and its text is translated, so it is known by the routine that raised it.
+func onNotice(conn *pgconn.PgConn, n *pgconn.Notice) {
+	if unconfirmed, ok := conn.CustomData()[unconfirmedData].(*atomic.Bool); ok && n.Routine == "SyncRepWaitForLSN" {
+		unconfirmed.Store(true)
+	}
+}
+
+// startSession applies the settings of a new PostgreSQL connection. They are no startup parameters, because PgBouncer
+// refuses those that it does not know. A receipt depends on the first two, so the server's defaults do not count.
+func startSession(ctx context.Context, conn *pgx.Conn, settings map[string]string) error {
+	names, values := []string{"synchronous_commit", "client_min_messages"}, []string{"on", "warning"}
+	for name, value := range settings {
+		names, values = append(names, name), append(values, value)
+	}
+	var readOnly bool
+	err := conn.QueryRow(ctx, `SELECT count(set_config(name, value, false)), current_setting('transaction_read_only') = 'on'
+		FROM unnest($1::text[], $2::text[]) AS s (name, value)`, pgx.QueryExecModeExec, names, values).Scan(nil, &readOnly)
+	conn.PgConn().CustomData()[readOnlyData] = readOnly
+	return err
+}
+
+// ReadOnly reports whether a connection was last seen on a standby.
+func ReadOnly(conn *pgx.Conn) bool {
+	readOnly, _ := conn.PgConn().CustomData()[readOnlyData].(bool)
+	return readOnly
+}
+
+// admit runs whenever a PostgreSQL connection leaves its pool. The polled roles are only a hint, so it is the connection
+// that proves its server to be no standby: a primary cannot become one without closing its connections. A standby's
+// connections survive its promotion, which spares the first punches after a failover their handshakes.
+func (gs *Gateways) admit(ctx context.Context, g *Gateway, conn *pgx.Conn) (keep bool, err error) {
+	data := conn.PgConn().CustomData()
+	data[unconfirmedData] = ctx.Value(unconfirmedKey{})
+	if gs.roles == nil || ctx.Value(anyServerKey{}) != nil {
+		return true, nil
+	}
+	if ReadOnly(conn) {
+		r, err := readRole(ctx, conn)
+		if err != nil {
+			return false, err
+		}
+		data[readOnlyData] = !r.writable
+	}
+	if ReadOnly(conn) || gs.roles.replaced(g) {
+		if _, none := gs.roles.primary(); none != nil {
+			return true, none
+		}
+		return true, fmt.Errorf("%s: %w", g.Addr, ErrNotPrimary)
+	}
+	return true, nil
+}
+
+// CheckPooler returns an error that wraps ErrPoolMode if conn leads through a pooler that shares server connections
+// between clients. Prepared statements and session settings would then reach the wrong session.
+func CheckPooler(ctx context.Context, conn *pgx.Conn) error {
+	backend := func(conn *pgx.Conn) (pid uint32, err error) {
+		err = conn.QueryRow(ctx, `SELECT pg_backend_pid()`, pgx.QueryExecModeSimpleProtocol).Scan(&pid)
+		return pid, err
+	}
+	first, err := backend(conn)
+	if err != nil || first == conn.PgConn().PID() { // a pooler invents the process id that it announces
+		return err
+	}
+	other, err := pgx.ConnectConfig(ctx, conn.Config())
+	if err != nil {
+		return err
+	}
+	defer other.Close(ctx) //nolint:errcheck // it has only read
+	// A sharing pooler gives the other client this one's backend, or moves this client to another. On a busy pooler that
+	// may take a few rounds.
+	for range 10 {
+		theirs, err := backend(other)
+		if err != nil {
+			return err
+		}
+		ours, err := backend(conn)
+		if err != nil {
+			return err
+		}
+		if theirs == first || ours != first {
+			return ErrPoolMode
+		}
+	}
+	return nil
+}
+
+// ErrPoolMode names the setting that CheckPooler needs.
+var ErrPoolMode = errors.New("--database-url leads through a pooler that shares server connections between clients: " +
+	"set pool_mode = session for this database in PgBouncer, or connect to PostgreSQL directly")
