@@ -45,7 +45,8 @@ type Config struct {
 	AttemptTimeout time.Duration
 	// FirstAttemptTimeout bounds the request of a single punch while there is an endpoint that this call has not asked.
 	// The default is 2 s. A person waits at the gate, and an endpoint that is silent for 2 s has probably stopped. Asking
-	// another endpoint is safe because the id is kept. A link with slow handshakes needs a higher value.
+	// another endpoint is safe because the id is kept. A link with slow handshakes needs a higher value. An endpoint that
+	// stays silent while others respond gets twice the time with each attempt, up to AttemptTimeout.
 	FirstAttemptTimeout time.Duration
 	// Patience is read when FirstAttemptTimeout is 0.
 	//

@@ -48,12 +48,13 @@ func (e *endpoints) with(urls []string, regions []Region) *endpoints {
 	return next
 }
 
-// pick returns the first endpoint that calls need not skip and that was not just tried. Without one it returns the
-// endpoint behind the last tried: a call never gives up while there is time. Doubted endpoints come last.
+// pick returns the first endpoint that calls need not skip and that was not just tried. A call never gives up while there
+// is time, so without one it returns the endpoint whose cool-down ends first: when every node fails during a failover of
+// the database, that is one that has responded rather than one that was lost. Doubted endpoints come last.
 func (e *endpoints) pick(last int, doubted []int, now time.Time) int {
 	e.mu.Lock()
 	defer e.mu.Unlock()
-	undoubted := none
+	soonest := none
 	for i := range e.urls {
 		if i == last || slices.Contains(doubted, i) {
 			continue
@@ -61,12 +62,12 @@ func (e *endpoints) pick(last int, doubted []int, now time.Time) int {
 		if !now.Before(e.until[i]) {
 			return i
 		}
-		if undoubted == none {
-			undoubted = i
+		if soonest == none || e.until[i].Before(e.until[soonest]) {
+			soonest = i
 		}
 	}
-	if undoubted != none && len(doubted) > 0 {
-		return undoubted
+	if soonest != none {
+		return soonest
 	}
 	return (last + 1) % len(e.urls)
 }

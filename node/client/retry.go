@@ -21,14 +21,15 @@ func (c *Client) do(
 	c.budget.call(time.Now())
 	attempts, last := 0, none
 	var doubted []int          // endpoints that answered clock_ahead, each as often as it did
+	var failed failures        // the attempts so far
 	denied := false            // an endpoint answered unauthenticated
 	list := c.endpoints.Load() // a Refresh does not change the endpoints of a call under way
 	for {
 		i := list.pick(last, doubted, time.Now())
 		attempts++
-		timeout := c.cfg.AttemptTimeout
-		if attempts < len(list.urls) {
-			timeout = min(timeout, firstTimeout)
+		timeout := min(c.cfg.AttemptTimeout, firstTimeout)
+		if attempts >= len(list.urls) {
+			timeout = failed.timeout(list.urls[i], timeout, c.cfg.AttemptTimeout)
 		}
 		err := c.attempt(ctx, timeout, list.urls[i], try)
 		if err == nil {
@@ -36,6 +37,7 @@ func (c *Client) do(
 			return attempts, nil
 		}
 		err.Endpoint, err.Attempts, last = list.urls[i], attempts, i
+		failed = append(failed, err)
 		// Until a node knows that its clock is wrong, it refuses good tokens as expired or not yet valid. So one other
 		// endpoint is asked before the token counts as bad.
 		if err.Code == punch.Unauthenticated && !denied && len(list.urls) > 1 && ctx.Err() == nil {
@@ -66,6 +68,30 @@ func (c *Client) do(
 			return attempts, err
 		}
 	}
+}
+
+// failures are the errors of a call's attempts.
+type failures []*Error
+
+// timeout returns the time for an attempt after the call's first round. If nothing has responded, the device's own link
+// may be slow, so the attempt gets the longest time. If only other endpoints have responded, this one is probably lost and
+// would keep the punch from them when they work again. Its time then merely doubles with each attempt.
+func (f failures) timeout(endpoint string, first, longest time.Duration) time.Duration {
+	timeout, responded := first, false
+	for _, err := range f {
+		switch {
+		case err.Endpoint != endpoint:
+			responded = responded || err.Status != 0
+		case err.Status != 0:
+			return longest
+		default:
+			timeout = min(2*timeout, longest)
+		}
+	}
+	if !responded {
+		return longest
+	}
+	return timeout
 }
 
 func (c *Client) attempt(ctx context.Context, timeout time.Duration, endpoint string, try func(context.Context, string) *Error) *Error {
