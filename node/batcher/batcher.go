@@ -37,7 +37,9 @@ type Config struct {
 	MaxWait time.Duration
 	// MaxSpacing bounds the time between the starts of two writes while writes wait for each other. 0 is the least, 20 ms.
 	MaxSpacing time.Duration
-	// MaxHold is how long a late write keeps the next one back, from its own start. 0 is not at all.
+	// MaxHold was how long a late write kept the next one back.
+	//
+	// Deprecated: It has no effect. MaxSpacing alone bounds the time between two writes.
 	MaxHold time.Duration
 	// Spans names the spans of a write: one of the batch and one of each item.
 	Spans tracing.BatchSpec
@@ -101,7 +103,6 @@ type Batcher struct {
 	began        time.Time   // when the latest write began
 	timer        *time.Timer // starts a writer later; nil before its first use
 	due          time.Time   // of the timer; zero while it does not run
-	latest       time.Time   // when the latest write reached the Writer; zero after its end
 	pace         pace
 	waitingSince time.Time // when the queue was empty for the last time; zero while it is
 	breaker      breaker

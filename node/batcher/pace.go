@@ -63,12 +63,6 @@ func (p *pace) wrote(now time.Time, took time.Duration) {
 // database. LEDBAT (RFC 6817) measures a queue in the same way.
 func (p *pace) queueing() time.Duration { return max(0, p.write-2*p.quickest.get()) }
 
-// late reports whether a write that is in flight for so long waits in the database. The smoothed duration would say so
-// only seconds later.
-func (p *pace) late(inFlight time.Duration) bool {
-	return !p.last.IsZero() && inFlight > 2*p.quickest.get()
-}
-
 // spacing is the least time between the start of a write and that of the next one, which has so many items. A busy
 // database thus gets fewer and larger writes, which cost it less. One that is only far away gets as many as are allowed.
 // Small writes leave it a pause, up to a fifth of the longest spacing. They would take all of its time at any load.

@@ -17,7 +17,7 @@ func withWindow(t *testing.T, took func(items int) time.Duration, test func(*tes
 	t.Helper()
 	synctest.Test(t, func(t *testing.T) {
 		var mu sync.Mutex // guards what took changes
-		cfg := Config{MaxItems: 16384, MaxBytes: 1 << 30, MaxBatchItems: 512, MaxWrites: 4, MaxWait: 500 * time.Millisecond, MaxHold: 700 * time.Millisecond}
+		cfg := Config{MaxItems: 16384, MaxBytes: 1 << 30, MaxBatchItems: 512, MaxWrites: 4, MaxWait: 500 * time.Millisecond}
 		b := mustBatcher(t, cfg, writerFunc(func(ctx context.Context, items []punch.Item) []punch.Outcome {
 			mu.Lock()
 			wait := took(len(items))

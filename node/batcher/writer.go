@@ -24,11 +24,7 @@ func (b *Batcher) early() time.Duration {
 	if b.queue.len() >= b.cfg.MaxBatchItems {
 		return 0
 	}
-	spacing := b.pace.spacing(b.queue.len(), b.cfg.MaxSpacing)
-	if !b.latest.IsZero() && b.pace.late(time.Since(b.latest)) {
-		spacing = max(spacing, b.cfg.MaxHold)
-	}
-	return time.Until(b.began.Add(spacing))
+	return time.Until(b.began.Add(b.pace.spacing(b.queue.len(), b.cfg.MaxSpacing)))
 }
 
 // startSpaced starts a writer for items that have just come. While a write has just begun, it starts the writer later:
@@ -172,7 +168,7 @@ func (b *Batcher) write(batch []*entry) {
 	took := time.Since(start)
 	b.metrics.write.Record(ctx, took.Seconds(), b.metrics.attrs)
 	b.metrics.size.Record(ctx, int64(len(batch)), b.metrics.attrs)
-	b.writeFinished(start, took, batch, succeeded)
+	b.writeFinished(took, batch, succeeded)
 }
 
 // callWriter turns a panic of the writer into Unavailable for its batch. Otherwise the panic would end the process, with
@@ -212,18 +208,14 @@ func (b *Batcher) writeStarted() time.Time {
 	defer b.mu.Unlock()
 	now := time.Now()
 	b.breaker.writeStarted(now)
-	b.latest = now
 	return now
 }
 
-func (b *Batcher) writeFinished(start time.Time, took time.Duration, batch []*entry, succeeded bool) {
+func (b *Batcher) writeFinished(took time.Duration, batch []*entry, succeeded bool) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	now := time.Now()
 	b.breaker.writeFinished(now, succeeded)
-	if b.latest.Equal(start) {
-		b.latest = time.Time{}
-	}
 	for _, e := range batch {
 		b.window.remove(e)
 	}

@@ -260,41 +260,68 @@ func TestABusyDatabaseGetsFewerWrites(t *testing.T) {
 	}
 }
 
-// TestALateWriteKeepsTheNextOneBack has a database whose second write is slow. A punch comes every 10 ms.
-func TestALateWriteKeepsTheNextOneBack(t *testing.T) {
-	const quick, hold = 2 * time.Millisecond, time.Second
-	for name, c := range map[string]struct{ slow, wantPause time.Duration }{
-		"until its end":          {slow: 600 * time.Millisecond, wantPause: 600 * time.Millisecond},
-		"only once, if it hangs": {slow: 5 * time.Second, wantPause: hold},
-	} {
-		t.Run(name, func(t *testing.T) {
-			synctest.Test(t, func(t *testing.T) {
-				var mu sync.Mutex // guards starts
-				var starts []time.Time
-				cfg := Config{MaxBatchItems: 512, MaxWrites: 4, MaxHold: hold}
-				b := mustBatcher(t, cfg, writerFunc(func(ctx context.Context, items []punch.Item) []punch.Outcome {
-					took := quick
-					mu.Lock()
-					if starts = append(starts, time.Now()); len(starts) == 2 {
-						took = c.slow
+// movedAway is a database whose round trip can grow, with the round trips that a real write needs: a ping if its
+// connection was idle for a second, the insert, and a read-back if a punch is a replay.
+type movedAway struct {
+	mu        sync.Mutex // guards the fields below
+	roundTrip time.Duration
+	idleSince []time.Time // of the free connections; like pgxpool, a write takes the one that was used last
+	stored    map[punch.ID]bool
+}
+
+func (d *movedAway) Write(ctx context.Context, items []punch.Item) []punch.Outcome {
+	d.mu.Lock()
+	took, last := d.roundTrip, len(d.idleSince)-1
+	if time.Since(d.idleSince[last]) > time.Second {
+		took += d.roundTrip
+	}
+	if slices.ContainsFunc(items, func(i punch.Item) bool { return d.stored[i.ID] }) {
+		took += d.roundTrip
+	}
+	d.idleSince = d.idleSince[:last]
+	for i := range items {
+		d.stored[items[i].ID] = true
+	}
+	d.mu.Unlock()
+	time.Sleep(took)
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	d.idleSince = append(d.idleSince, time.Now())
+	return record(ctx, items)
+}
+
+// TestADatabaseThatHasMovedAwayAnswersBeforeCallersLeave is the drill slow-database at one node. A caller who leaves comes
+// back with a replay, which costs its whole batch another round trip, so that more callers leave. Therefore none may.
+func TestADatabaseThatHasMovedAwayAnswersBeforeCallersLeave(t *testing.T) {
+	const forwarding = 150 * time.Millisecond // what a punch from another region has spent of its caller's patience
+	synctest.Test(t, func(t *testing.T) {
+		db := &movedAway{roundTrip: 3 * time.Millisecond, idleSince: make([]time.Time, 4), stored: make(map[punch.ID]bool)}
+		b := mustBatcher(t, Config{MaxBatchItems: 512, MaxWrites: 4, MaxWait: 300 * time.Millisecond}, db)
+		var callers sync.WaitGroup
+		var late atomic.Int64
+		for i := range 1200 { // a minute
+			if i == 200 {
+				db.mu.Lock()
+				db.roundTrip = 610 * time.Millisecond
+				db.mu.Unlock()
+			}
+			callers.Go(func() {
+				p := aPunch("p")
+				send := func() {
+					began := time.Now()
+					if _, err := b.Record(t.Context(), p); err != nil || time.Since(began) > patience-forwarding {
+						late.Add(1)
 					}
-					mu.Unlock()
-					time.Sleep(took)
-					return record(ctx, items)
-				}))
-				var people crowd
-				people.arrive(t, b, "acme", 100, 4*time.Second, false)
-				people.callers.Wait()
-				mustClose(t, b)
-				if pause := starts[2].Sub(starts[1]); pause != c.wantPause {
-					t.Errorf("the third write began %s after the slow one, want %s", pause, c.wantPause)
 				}
-				for i := 3; i < len(starts); i++ {
-					if pause := starts[i].Sub(starts[i-1]); pause > hold/4 {
-						t.Errorf("write %d began %s after the one before, which was quick", i+1, pause)
-					}
+				if send(); i%50 == 49 {
+					send()
 				}
 			})
-		})
-	}
+			time.Sleep(50 * time.Millisecond)
+		}
+		callers.Wait()
+		if mustClose(t, b); late.Load() > 0 {
+			t.Errorf("%d punches failed or took longer than %s, want none", late.Load(), patience-forwarding)
+		}
+	})
 }
