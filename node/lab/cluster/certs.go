@@ -39,7 +39,7 @@ func (w *workspace) makeCertificates(cfg Config, life time.Duration) error {
 	}
 	err := w.certs.Make(certs.Dev{
 		Deployment: w.deployment(), Regions: cfg.Regions, Hosts: hosts, DatabaseHosts: hosts,
-		DatabaseUsers: []string{"root", "postgres", nodeUser, operatorUser, migratorUser}, Life: life,
+		DatabaseUsers: []string{"root", "postgres", replicationUser, nodeUser, operatorUser, migratorUser}, Life: life,
 	})
 	if err != nil {
 		return fmt.Errorf("cluster: %w", err)

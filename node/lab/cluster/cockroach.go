@@ -153,8 +153,12 @@ func (d *Database) prepareCockroach(ctx context.Context) error {
 
 // WaitReplicated returns when every range has its replicas in as many regions as it should. From then on the cluster
 // survives the loss of a region. A new cluster has all replicas in one region, and takes about 5 s on two idle cores.
-// Call it after the tables are made. It returns at once on PostgreSQL.
+// Call it after the tables are made. It returns at once on PostgreSQL, and waits for Roles on Patroni.
 func (d *Database) WaitReplicated(ctx context.Context) error {
+	if d.Engine == Patroni {
+		_, err := d.Roles(ctx)
+		return err
+	}
 	if d.Engine != Cockroach {
 		return nil
 	}

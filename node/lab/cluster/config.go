@@ -18,7 +18,7 @@ type Config struct {
 	// Dir is an existing folder, in which the cluster makes its own for data and logs. Default: the system's temporary
 	// folder.
 	Dir string
-	// Engine is Cockroach or Postgres. Default: the choice of FindEngine.
+	// Engine is Cockroach, Postgres or Patroni. Default: the choice of FindEngine.
 	Engine string
 	// Regions are the names of the regions, the primary one first. Default: us-east, eu-west and ap-south.
 	Regions []string

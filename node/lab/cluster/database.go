@@ -37,7 +37,7 @@ const (
 // Database is a database on this machine, run by this process. Its methods also make it fail. They may be called at the
 // same time.
 type Database struct {
-	Engine  string // Cockroach or Postgres
+	Engine  string // Cockroach, Postgres or Patroni
 	Version string
 
 	engine Engine
@@ -53,7 +53,8 @@ type Database struct {
 type host struct {
 	region  string // AllRegions for PostgreSQL
 	addr    string
-	added   bool // by AddServer
+	added   bool    // by AddServer
+	member  *member // nil unless the engine is Patroni
 	command command
 	process *process
 	crashes atomic.Int64 // how often the process ended by itself
@@ -95,7 +96,7 @@ func startDatabase(ctx context.Context, cfg Config, engine Engine, ws *workspace
 		stop, cancel := context.WithTimeout(context.WithoutCancel(ctx), killWait)
 		_ = d.halt(stop) // err is the failure to report
 		cancel()
-		if ctx.Err() != nil || attempt == startAttempts || !ws.taken(d.addrs()...) {
+		if ctx.Err() != nil || attempt == startAttempts || !ws.taken(d.listeners()...) {
 			return nil, err
 		}
 		ws.log.Warn("another process has taken a port of the database; trying others", "attempt", attempt)
@@ -106,42 +107,53 @@ func startDatabase(ctx context.Context, cfg Config, engine Engine, ws *workspace
 
 // bringUp makes an empty database on new addresses.
 func (d *Database) bringUp(ctx context.Context) (err error) {
-	if d.Engine == Cockroach {
+	start := d.startHosts
+	switch d.Engine {
+	case Cockroach:
 		d.hosts, err = d.cockroachHosts()
-	} else {
+	case Patroni:
+		start = d.startPatroni
+		d.hosts, err = d.patroniHosts()
+	default:
 		d.hosts, err = d.postgresHosts(ctx)
 	}
 	if err != nil {
 		return err
 	}
-	if err := d.spawn(d.hosts); err != nil {
+	if err := start(ctx); err != nil {
 		return err
-	}
-	if d.Engine == Cockroach {
-		if err := d.initCockroach(ctx); err != nil {
-			return err
-		}
-	}
-	if err := d.await(ctx, d.hosts); err != nil {
-		return err
-	}
-	if d.Engine == Cockroach {
-		if err := d.prepareCockroach(ctx); err != nil {
-			return err
-		}
 	}
 	return d.CreateDatabase(ctx, DatabaseName)
 }
 
-// URL returns the superuser's connection URL from a region. On CockroachDB the region's own process comes first.
+// startHosts starts all processes of a new CockroachDB or PostgreSQL at once.
+func (d *Database) startHosts(ctx context.Context) error {
+	if err := d.spawn(d.hosts); err != nil {
+		return err
+	}
+	if d.Engine != Cockroach {
+		return d.await(ctx, d.hosts)
+	}
+	if err := d.initCockroach(ctx); err != nil {
+		return err
+	}
+	if err := d.await(ctx, d.hosts); err != nil {
+		return err
+	}
+	return d.prepareCockroach(ctx)
+}
+
+// URL returns the superuser's connection URL from a region. The region's own process comes first. On Patroni
+// the URL makes any driver find the primary.
 func (d *Database) URL(region string) string { return d.URLOf(DatabaseName, region) }
 
 // URLOf is URL for another database than DatabaseName.
 func (d *Database) URLOf(database, region string) string {
-	return d.url(d.superuser(), database, d.from(region))
+	return d.toPrimary(d.url(d.superuser(), database, d.from(region)))
 }
 
-// URLAs is URLOf for another user, such as a role of node/crdb.
+// URLAs is URLOf for another user, such as a role of node/crdb. On Patroni it only lists the hosts, because the product
+// must find the primary by itself.
 func (d *Database) URLAs(user, database, region string) string {
 	return d.url(user, database, d.from(region))
 }
@@ -170,7 +182,22 @@ func (d *Database) near(region string) []*host {
 }
 
 // AdminURL returns a connection URL to the engine's own database, for statements about the whole server.
-func (d *Database) AdminURL() string { return d.url(d.superuser(), d.maintenance(), d.addrs()) }
+func (d *Database) AdminURL() string {
+	return d.toPrimary(d.url(d.superuser(), d.maintenance(), d.addrs()))
+}
+
+// toPrimary makes a driver pass over standbys and over hosts that do not answer.
+func (d *Database) toPrimary(url string) string {
+	if d.Engine != Patroni {
+		return url
+	}
+	return fmt.Sprintf("%s&target_session_attrs=read-write&connect_timeout=%.0f", url, pingTimeout.Seconds())
+}
+
+// urlOfHost is the superuser's connection URL of one process.
+func (d *Database) urlOfHost(h *host) string {
+	return d.url(d.superuser(), d.maintenance(), []string{h.addr})
+}
 
 func (d *Database) url(user, database string, addrs []string) string {
 	u := url.URL{Scheme: "postgres", Host: strings.Join(addrs, ","), Path: "/" + database}
@@ -204,6 +231,17 @@ func (d *Database) addrs() []string {
 	var addrs []string
 	for _, h := range d.all() {
 		addrs = append(addrs, h.addr)
+	}
+	return addrs
+}
+
+// listeners returns every address on which a process of the database listens.
+func (d *Database) listeners() []string {
+	addrs := d.addrs()
+	for _, h := range d.all() {
+		if m := h.member; m != nil {
+			addrs = append(addrs, m.api, m.peer, m.etcd.addr)
+		}
 	}
 	return addrs
 }
@@ -277,7 +315,7 @@ func Pause(ctx context.Context, d time.Duration) bool {
 func (d *Database) ping(ctx context.Context, h *host) error {
 	ctx, cancel := context.WithTimeout(ctx, pingTimeout)
 	defer cancel()
-	return execute(ctx, d.url(d.superuser(), d.maintenance(), []string{h.addr}), "SELECT 1")
+	return execute(ctx, d.urlOfHost(h), "SELECT 1")
 }
 
 // execute runs statements, separated by semicolons, on a connection of its own.

@@ -20,6 +20,9 @@ import (
 const (
 	Cockroach = "cockroach" // one process per region
 	Postgres  = "postgres"  // one process for all regions
+	// Patroni is replicated PostgreSQL: one PostgreSQL, one Patroni and one etcd member per region. It runs only when it is
+	// asked for by name, so Engines does not list it.
+	Patroni = "patroni"
 )
 
 // TestEngineVariable names the environment variable that chooses the engine of tests: a name or "all". With
@@ -35,7 +38,7 @@ const oldestPostgres = 15
 
 // Engine is a database engine found on this machine.
 type Engine struct {
-	Name    string // Cockroach or Postgres
+	Name    string // Cockroach, Postgres or Patroni
 	Path    string // the cockroach executable, or the folder of PostgreSQL's executables
 	Version string // in the engine's own form, such as v26.1.0 or 15.18
 }
@@ -74,6 +77,8 @@ func FindEngine(prefer string) (Engine, error) {
 		return findCockroach()
 	case Postgres:
 		return findPostgres()
+	case Patroni:
+		return findPatroni()
 	case "":
 		e, errC := findCockroach()
 		if errors.Is(errC, errPostgresOnly) {
@@ -88,7 +93,7 @@ func FindEngine(prefer string) (Engine, error) {
 		}
 		return Engine{}, errors.Join(errC, errP)
 	default:
-		return Engine{}, fmt.Errorf("cluster: no engine has the name %q; use %q or %q", prefer, Cockroach, Postgres)
+		return Engine{}, fmt.Errorf("cluster: no engine has the name %q; use %q, %q or %q", prefer, Cockroach, Postgres, Patroni)
 	}
 }
 

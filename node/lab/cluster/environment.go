@@ -19,7 +19,7 @@ import (
 
 // Setup describes an environment as flags.
 type Setup struct {
-	Engine             string `help:"Database engine, cockroach or postgres. Default: CockroachDB if it is installed." enum:",cockroach,postgres" default:""`
+	Engine             string `help:"Database engine: cockroach, postgres, or patroni for replicated PostgreSQL. Default: CockroachDB if it is installed." enum:",cockroach,postgres,patroni" default:""`
 	NodesPerRegion     int    `help:"Nodes in each region." default:"2"`
 	CompaniesPerRegion int    `help:"Companies with their home in each region." default:"10"`
 	Binary             string `help:"The punchclock executable that the nodes run. Default: the one beside this executable, then the PATH." type:"path"`

@@ -31,10 +31,18 @@ func (d *Database) in(region string) ([]*host, error) {
 }
 
 // Kill crashes the database in a region and returns when it is gone. A database that is gone already is no error.
+// On Patroni it hits Patroni, PostgreSQL with all its backends, and the etcd member, as do Freeze, Thaw and Restart.
 func (d *Database) Kill(region string) error {
 	hosts, err := d.in(region)
 	if err != nil {
 		return err
+	}
+	for _, h := range hosts {
+		if p := d.processOf(h); h.member != nil && !p.exited() {
+			p.asked.Store(true)
+			signalDescendants(p.pid(), syscall.SIGSTOP) // so that none reacts to the death of another
+			signalDescendants(p.pid(), syscall.SIGKILL)
+		}
 	}
 	ctx, cancel := context.WithTimeout(context.Background(), killWait)
 	defer cancel()
@@ -42,7 +50,7 @@ func (d *Database) Kill(region string) error {
 }
 
 // Freeze stops the database's process in a region. It keeps its connections, the kernel accepts more for it, and it
-// answers nothing. CockroachDB only: each connection of PostgreSQL is a process of its own, which the signal misses.
+// answers nothing. Not on the engine Postgres: each connection is a process of its own, which the signal misses.
 func (d *Database) Freeze(region string) error { return d.signal(region, syscall.SIGSTOP) }
 
 // Thaw undoes Freeze.
@@ -57,8 +65,12 @@ func (d *Database) signal(region string, sig syscall.Signal) error {
 		return err
 	}
 	var errs []error
-	for _, h := range hosts {
-		errs = append(errs, d.processOf(h).signal(sig))
+	for _, h := range withEtcd(hosts) {
+		if p := d.processOf(h); h.member != nil && !p.exited() {
+			signalDescendants(p.pid(), sig) // the keeper stays awake, to end them if this process dies
+		} else {
+			errs = append(errs, p.signal(sig))
+		}
 	}
 	return errors.Join(errs...)
 }
@@ -69,7 +81,7 @@ func (d *Database) Running(region string) bool {
 	if err != nil {
 		return false
 	}
-	for _, h := range hosts {
+	for _, h := range withEtcd(hosts) {
 		if d.processOf(h).exited() {
 			return false
 		}
@@ -78,7 +90,7 @@ func (d *Database) Running(region string) bool {
 }
 
 // Restart kills the database in a region if it runs, and starts it again on the same addresses and data. It returns when
-// the database answers SQL. On CockroachDB that needs a majority of the regions.
+// the database answers SQL. On CockroachDB and Patroni that needs a majority of the regions.
 func (d *Database) Restart(ctx context.Context, region string) error {
 	hosts, err := d.in(region)
 	if err != nil {
@@ -87,7 +99,7 @@ func (d *Database) Restart(ctx context.Context, region string) error {
 	if err := d.Kill(region); err != nil {
 		return err
 	}
-	if err := d.spawn(hosts); err != nil {
+	if err := d.spawn(withEtcd(hosts)); err != nil {
 		return err
 	}
 	return d.await(ctx, hosts)
@@ -135,7 +147,7 @@ func (d *Database) Stop(ctx context.Context) error {
 func (d *Database) halt(ctx context.Context) error {
 	var errs []error
 	hosts := d.all()
-	for _, h := range hosts {
+	for _, h := range withEtcd(hosts) {
 		if p := d.processOf(h); p != nil && p.exited() && !p.asked.Swap(true) {
 			errs = append(errs, p.failure(fmt.Errorf("ended by itself: %w", p.ending())))
 		}
@@ -148,22 +160,15 @@ func (d *Database) halt(ctx context.Context) error {
 // leaves data as a crash does, and still ends PostgreSQL's own processes and frees its shared memory.
 func (d *Database) end(ctx context.Context, hosts []*host) error {
 	var g errgroup.Group
-	for _, h := range hosts {
+	for _, h := range withEtcd(hosts) {
 		g.Go(func() error {
 			if p := d.processOf(h); p != nil {
-				return p.end(ctx, d.killSignal())
+				return p.end(ctx, p.lastSignal)
 			}
 			return nil
 		})
 	}
 	return g.Wait()
-}
-
-func (d *Database) killSignal() syscall.Signal {
-	if d.Engine == Postgres {
-		return syscall.SIGQUIT
-	}
-	return syscall.SIGKILL
 }
 
 func (d *Database) processOf(h *host) *process {

@@ -7,6 +7,8 @@ import (
 	"net"
 	"os"
 	"runtime"
+	"slices"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -43,7 +45,7 @@ const (
 
 // newNetwork makes the networks of some regions. The caller must close it.
 func newNetwork(regions int, roundTrip time.Duration) (_ *network, err error) {
-	n := &network{number: rand.IntN(256), oneWay: roundTrip / 2, done: make(chan struct{}), cut: make([]atomic.Bool, regions+1)}
+	n := &network{number: freeNetworkNumber(), oneWay: roundTrip / 2, done: make(chan struct{}), cut: make([]atomic.Bool, regions+1)}
 	defer func() {
 		if err != nil {
 			err = errors.Join(fmt.Errorf("networks: %w", err), n.close())
@@ -67,6 +69,18 @@ func newNetwork(regions int, roundTrip time.Duration) (_ *network, err error) {
 		n.running.Go(func() { n.collect(from, links) })
 	}
 	return n, nil
+}
+
+// freeNetworkNumber returns a number that no other cluster on this machine has in its addresses, unless all are in use.
+func freeNetworkNumber() (number int) {
+	addrs, _ := net.InterfaceAddrs() // without the list any number is as good as another
+	for _, number = range rand.Perm(256) {
+		own := (&network{number: number}).host(0) + "/"
+		if !slices.ContainsFunc(addrs, func(a net.Addr) bool { return strings.HasPrefix(a.String(), own) }) {
+			break
+		}
+	}
+	return number
 }
 
 // host is the address of a region by its number from 1. Number 0 is this process. The range is reserved for benchmarks

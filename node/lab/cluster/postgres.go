@@ -66,19 +66,23 @@ func (d *Database) postgresHosts(ctx context.Context) ([]*host, error) {
 func (d *Database) givePostgresKey(data string, credential *syscall.Credential) error {
 	certificate, key := d.ws.certs.DatabaseServer()
 	for to, from := range map[string]string{"server.crt": certificate, "server.key": key, "ca.crt": d.ws.certs.CAFile()} {
-		to = filepath.Join(data, to)
-		text, err := os.ReadFile(from)
-		if err == nil {
-			err = os.WriteFile(to, text, 0o600)
-		}
-		if err == nil && credential != nil {
-			err = os.Chown(to, int(credential.Uid), int(credential.Gid))
-		}
-		if err != nil {
+		if err := copyFor(credential, filepath.Join(data, to), from); err != nil {
 			return fmt.Errorf("postgres: %w", err)
 		}
 	}
 	return nil
+}
+
+// copyFor makes a copy of a file that only the account may read.
+func copyFor(credential *syscall.Credential, to, from string) error {
+	text, err := os.ReadFile(from)
+	if err == nil {
+		err = os.WriteFile(to, text, 0o600)
+	}
+	if err == nil && credential != nil {
+		err = os.Chown(to, int(credential.Uid), int(credential.Gid))
+	}
+	return err
 }
 
 func postgresArgs(data, addr string) ([]string, error) {

@@ -119,7 +119,7 @@ func TestDatabaseDies(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := d.hosts[0].process.signal(d.killSignal()); err != nil {
+	if err := d.hosts[0].process.signal(d.hosts[0].command.lastSignal); err != nil {
 		t.Fatal(err)
 	}
 	<-d.hosts[0].process.gone.Done()

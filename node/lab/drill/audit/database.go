@@ -2,16 +2,18 @@ package audit
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"io"
 
 	"github.com/jackc/pgx/v5"
+	"github.com/jackc/pgx/v5/pgconn"
 )
 
 // Run reads a ledger and compares it with the database at the given URL, in one read-only snapshot. Run it after the
 // last request has its answer: a request under way may still be committed.
 func Run(ctx context.Context, ledger io.Reader, databaseURL string) (Report, error) {
-	conn, err := pgx.Connect(ctx, databaseURL)
+	conn, err := connect(ctx, databaseURL)
 	if err != nil {
 		return Report{}, fmt.Errorf("audit: %w", err)
 	}
@@ -22,6 +24,27 @@ func Run(ctx context.Context, ledger io.Reader, databaseURL string) (Report, err
 		return err
 	})
 	return report, err
+}
+
+// connect picks the primary if the URL lists several hosts, because a standby may lack the newest rows.
+func connect(ctx context.Context, databaseURL string) (*pgx.Conn, error) {
+	cfg, err := pgx.ParseConfig(databaseURL)
+	if err != nil {
+		return nil, err
+	}
+	for _, other := range cfg.Fallbacks {
+		if cfg.ValidateConnect == nil && (other.Host != cfg.Host || other.Port != cfg.Port) {
+			cfg.ValidateConnect = onPrimary
+		}
+	}
+	return pgx.ConnectConfig(ctx, cfg)
+}
+
+func onPrimary(ctx context.Context, conn *pgconn.PgConn) error {
+	if conn.ParameterStatus("in_hot_standby") == "on" {
+		return errors.New("the server is a standby")
+	}
+	return nil
 }
 
 // database reads the product's tables with SQL of its own.
