@@ -5,6 +5,7 @@ import (
 	"log/slog"
 	"path/filepath"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"go.opentelemetry.io/otel/metric/noop"
@@ -62,4 +63,28 @@ func TestARevokedLinkStaysRevokedAfterARestart(t *testing.T) {
 			t.Errorf("the link %q gave %v, want only the revoked one refused", name, err)
 		}
 	}
+}
+
+// failingOver is a store that answers after a failover of its database.
+type failingOver struct{}
+
+func (failingOver) Revocations(ctx context.Context, _ time.Duration) ([]enrol.Revocation, error) {
+	select {
+	case <-ctx.Done():
+		return nil, ctx.Err()
+	case <-time.After(40 * time.Second):
+		return nil, nil
+	}
+}
+
+func TestOnlyTheFirstReadOfRevocationsWaitsOutAFailover(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		r := &revocations{store: failingOver{}}
+		if err := r.follow(t.Context()); err != nil {
+			t.Errorf("a starting node gave up: %v", err)
+		}
+		if err := r.follow(t.Context()); err == nil {
+			t.Error("a later read waited too, which holds up the lookups of sessions")
+		}
+	})
 }

@@ -112,7 +112,9 @@ func TestAStatementOnAReplacedPrimaryIsAborted(t *testing.T) {
 	s, old, standby := replicated(t)
 	item := s.item(s.tool().company("us-east"), "us-east", "anna")
 	disconnect(old, standby)
-	written := start(func() error { return s.writeOne(s.ctx, item).Err })
+	ctx, cancel := context.WithCancel(t.Context()) // a deadline would end the first attempt halfway
+	defer context.AfterFunc(s.ctx, cancel)()
+	written := start(func() error { return s.writeOne(ctx, item).Err })
 	old.Await(waitsForStandby)
 	standby.Promote()
 	if err := <-written; err != nil {

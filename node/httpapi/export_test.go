@@ -10,6 +10,7 @@ import (
 	"github.com/punchclock/punchclock/node/auth"
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/feed"
+	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 // askedRange remembers which punches an export asked for.
@@ -51,5 +52,38 @@ func TestLocalDatesOfAnExportFollowTheCompanysClocks(t *testing.T) {
 		if got := h.get(t, "/v1/export/"+query+"&from=2025-01-01&to=2025-01-01", auth.Payroll, "p"); got.status != http.StatusBadRequest {
 			t.Errorf("%s: %d, want 400", query, got.status)
 		}
+	}
+}
+
+// askedLook remembers how the latest page of people was read.
+type askedLook struct {
+	*sheets
+	look board.Look
+}
+
+func (a *askedLook) People(ctx context.Context, home string, q board.Span, look board.Look) ([]board.Person, bool, time.Duration, error) {
+	a.look = look
+	return a.sheets.People(ctx, home, q, look)
+}
+
+func TestTotalsAndExportsMayUseACurrentStandbyUnlessFresh(t *testing.T) {
+	rows, s := &askedRange{}, &askedLook{sheets: newSheets(t)}
+	h := newHarness(t, withSheets(s.sheets), func(_ *Config, d *Deps) {
+		d.Exports, d.Attendance = rows, s
+		d.Settle = func(context.Context, timesheet.Settlement, time.Duration) timesheet.Settled {
+			return timesheet.Settled{Done: true}
+		}
+	})
+	const dates = "?from=2026-02-01&to=2026-02-27"
+	for query, primary := range map[string]bool{dates: false, dates + "&fresh=1": true} {
+		if got := h.get(t, "/v1/export/punches"+query, auth.Payroll, "p"); got.status != http.StatusOK || rows.query.Primary != primary {
+			t.Errorf("the export %s: %d with the query %+v", query, got.status, rows.query)
+		}
+		if got := h.get(t, "/v1/totals"+query, auth.Payroll, "p"); got.status != http.StatusOK || s.look != (board.Look{Fresh: true, Nearby: !primary}) {
+			t.Errorf("the totals %s: %d, read with %+v", query, got.status, s.look)
+		}
+	}
+	if got := h.get(t, "/v1/export/punches"+dates+"&fresh=yes", auth.Payroll, "p"); got.status != http.StatusBadRequest {
+		t.Errorf("fresh=yes: %d, want 400", got.status)
 	}
 }
