@@ -9,11 +9,12 @@ import (
 	"github.com/jackc/pgx/v5"
 )
 
-// The accounts. They log in with certificates. On PostgreSQL accounts belong to the server, so databases share them.
+// The accounts. They log in with certificates or passwords. On PostgreSQL accounts belong to the server, so databases
+// share them.
 const (
 	NodeRole     = "punchclock_node"     // for nodes
 	OperatorRole = "punchclock_operator" // for companies, rosters, webhooks, `punchclock attendance` and `punchclock audit-log`
-	MigratorRole = "punchclock_migrator" // for `punchclock migrate`; owns the database and its tables
+	MigratorRole = "punchclock_migrator" // for `punchclock migrate`; owns the tables
 )
 
 // grant is the right of a role to some tables.
@@ -53,12 +54,13 @@ var limited = []string{NodeRole, OperatorRole}
 // statements have no lock there (see insertSQL).
 const lockGrant = `GRANT UPDATE (moving_from) ON homes TO `
 
-// prepareRoles creates the accounts, gives the database to the migrator and continues as the migrator, if the caller is
-// an administrator. For other callers all of this must be done already.
+// prepareRoles creates the accounts, gives the tables to the migrator and continues as the migrator, if the caller is
+// an administrator: a superuser, or on PostgreSQL an owner of the database with CREATEROLE. For other callers all of this
+// must be done already.
 func prepareRoles(ctx context.Context, conn *pgx.Conn, engine Engine) error {
-	var admin bool
-	if err := conn.QueryRow(ctx, `SELECT rolsuper FROM pg_roles WHERE rolname = current_user`).Scan(&admin); err != nil {
-		return fmt.Errorf("read the rights of this account: %w", err)
+	me, err := readAccount(ctx, conn, engine)
+	if err != nil {
+		return err
 	}
 	var statements []string
 	for _, role := range append([]string{MigratorRole}, limited...) {
@@ -69,41 +71,42 @@ func prepareRoles(ctx context.Context, conn *pgx.Conn, engine Engine) error {
 		if there {
 			continue
 		}
-		if !admin {
-			return fmt.Errorf("the role %s does not exist: run `punchclock migrate` once as an administrator of the database", role)
+		if !me.admin() {
+			return fmt.Errorf("the role %s does not exist: run `punchclock migrate` once as an administrator of the database%s", role, me.lacks())
 		}
 		statements = append(statements, `CREATE ROLE `+role+` LOGIN`)
 	}
-	if !admin {
-		return nil
+	if !me.admin() {
+		return me.actAsMigrator(ctx, conn)
 	}
 	if err := runAll(ctx, conn, engine, statements); err != nil {
 		return err
 	}
-	if err := revokeExtras(ctx, conn, engine); err != nil {
+	if engine == PostgreSQL {
+		err = me.preparePostgres(ctx, conn)
+	} else {
+		err = revokeExtras(ctx, conn)
+	}
+	if err != nil {
 		return err
 	}
 	if err := markRestored(ctx, conn); err != nil {
 		return err
 	}
-	if err := transferOwnership(ctx, conn, engine); err != nil {
+	if err := transferOwnership(ctx, conn, engine, me.super); err != nil {
 		return err
 	}
 	return setRole(ctx, conn)
 }
 
 // revokeExtras revokes from the node's and the operator's role all that bypasses the rights on tables. These are
-// memberships, attributes, and the right to create schemas.
-func revokeExtras(ctx context.Context, conn *pgx.Conn, engine Engine) error {
-	attributes := `NOCREATEDB NOCREATEROLE`
-	if engine == PostgreSQL {
-		attributes += ` NOSUPERUSER NOREPLICATION NOBYPASSRLS`
-	}
+// memberships, attributes, and the right to create schemas. This is for CockroachDB; PostgreSQL has postgresExtras.
+func revokeExtras(ctx context.Context, conn *pgx.Conn) error {
 	statements, err := queryStrings(ctx, conn, `
 		SELECT 'REVOKE ' || quote_ident(pg_get_userbyid(m.roleid)) || ' FROM ' || r.rolname
 		FROM pg_auth_members AS m JOIN pg_roles AS r ON r.oid = m.member WHERE r.rolname = ANY ($1::text[])
 		UNION ALL
-		SELECT 'ALTER ROLE ' || rolname || ' WITH `+attributes+`' FROM pg_roles
+		SELECT 'ALTER ROLE ' || rolname || ' WITH NOCREATEDB NOCREATEROLE' FROM pg_roles
 		WHERE rolname = ANY ($1::text[]) AND (rolcreatedb OR rolcreaterole OR rolsuper OR rolreplication OR rolbypassrls)
 		UNION ALL
 		SELECT 'REVOKE CREATE ON DATABASE ' || quote_ident(current_database()) || ' FROM ' || r
@@ -111,7 +114,7 @@ func revokeExtras(ctx context.Context, conn *pgx.Conn, engine Engine) error {
 	if err != nil {
 		return fmt.Errorf("read the attributes of the roles: %w", err)
 	}
-	return runAll(ctx, conn, engine, statements)
+	return runAll(ctx, conn, CockroachDB, statements)
 }
 
 // setRole continues as the migrator, so that the migrator owns all that is created.
@@ -125,7 +128,10 @@ func setRole(ctx context.Context, conn *pgx.Conn) error {
 
 // transferOwnership makes the migrator the owner of all tables. An administrator who restored a backup owns its tables.
 // It also revokes the right of all accounts to create tables, which CockroachDB grants by default.
-func transferOwnership(ctx context.Context, conn *pgx.Conn, engine Engine) error {
+//
+// Only a superuser also gives the database away. Another owner would need CREATEDB for it, and the migrator needs no more
+// than the right to create tables.
+func transferOwnership(ctx context.Context, conn *pgx.Conn, engine Engine, super bool) error {
 	statements, err := queryStrings(ctx, conn, `
 		SELECT statement FROM (
 			SELECT 1, 'ALTER DATABASE ' || quote_ident(datname) || ' OWNER TO ' || $1 FROM pg_database
@@ -142,6 +148,9 @@ func transferOwnership(ctx context.Context, conn *pgx.Conn, engine Engine) error
 		) AS todo (step, statement) ORDER BY step`, MigratorRole, NodeRole)
 	if err != nil {
 		return fmt.Errorf("read the owners of the tables: %w", err)
+	}
+	if !super {
+		statements = slices.DeleteFunc(statements, func(s string) bool { return strings.HasPrefix(s, "ALTER DATABASE ") })
 	}
 	// CockroachDB's type belongs to the database, and PostgreSQL's sequences to their tables.
 	question := `SELECT 'ALTER SEQUENCE ' || quote_ident(c.relname) || ' OWNER TO ' || $1
