@@ -3,6 +3,7 @@ package main
 import (
 	"context"
 	"log/slog"
+	"net"
 	"net/url"
 	"os"
 	"os/exec"
@@ -16,6 +17,7 @@ import (
 	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 	"github.com/punchclock/punchclock/node/lab/longtest"
+	"github.com/punchclock/punchclock/node/lab/replicas"
 )
 
 // TestBackupsOfOneMachine runs the program of the backup timer. It must refuse a backup that misses rows. A good one is
@@ -100,6 +102,54 @@ func TestBackupsOfOneMachine(t *testing.T) {
 		t.Fatalf("migrate takes the restored database for complete: %+v, %v", done, err)
 	}
 	mustExec(t, db.URLAs(crdb.NodeRole, "restored", "us-east"), `SELECT 1 / (count(*) / 1000) FROM punches`) // fails without rows or rights
+}
+
+// TestTheBackupFindsThePrimary names a lost server and a standby before the primary. The account is the owner of a managed
+// database, who also restores the backup.
+func TestTheBackupFindsThePrimary(t *testing.T) {
+	longtest.Skip(t, "it backs up and restores a replicated database")
+	servers := replicas.Start(t, 2)
+	primary, standby, lost := servers[0], servers[1], servers[2]
+	lost.Crash()
+	primary.Exec(`CREATE ROLE shop LOGIN CREATEROLE CREATEDB`)
+	var hosts, ports []string
+	for _, s := range []*replicas.Server{lost, standby, primary} {
+		host, port, _ := net.SplitHostPort(s.Addr)
+		hosts, ports = append(hosts, host), append(ports, port)
+	}
+	engine, err := cluster.FindEngine(cluster.Postgres)
+	if err != nil {
+		t.Fatal(err)
+	}
+	folder := t.TempDir()
+	shell := func(command string) {
+		t.Helper()
+		cmd := exec.CommandContext(t.Context(), "sh", "-ec", command)
+		cmd.Env = []string{"PATH=" + engine.Path + ":" + os.Getenv("PATH"), "BACKUP_FOLDER=" + folder,
+			"PGUSER=shop", "PGHOST=" + strings.Join(hosts, ","), "PGPORT=" + strings.Join(ports, ",")}
+		if text, err := cmd.CombinedOutput(); err != nil {
+			t.Fatalf("%s: %v: %s", command, err, text)
+		}
+	}
+	migrate := func(database string) crdb.Migrations {
+		t.Helper()
+		done, err := crdb.Migrate(t.Context(), "postgres://shop@"+primary.Addr+"/"+database+"?sslmode=disable", []string{"shop"}, slog.New(slog.DiscardHandler))
+		if err != nil {
+			t.Fatal(err)
+		}
+		return done
+	}
+	primary.Exec(`CREATE DATABASE punchclock OWNER shop`)
+	migrate("punchclock")
+	standby.Await(`SELECT EXISTS (SELECT FROM pg_database WHERE datname = 'punchclock')`)
+	standby.Exec(`SELECT pg_wal_replay_pause()`) // it never gets the scratch database
+	shell(`../../../scripts/release/files/backup-postgres`)
+	shell(`PGHOST=${PGHOST##*,} PGPORT=${PGPORT##*,}
+		createdb restored
+		pg_restore --exit-on-error --no-owner --no-privileges --dbname restored "$BACKUP_FOLDER"/punchclock-*.dump`)
+	if done := migrate("restored"); done.Restored == "" || len(done.Applied) != 0 {
+		t.Errorf("migrate does not find a restored database with the whole schema: %+v", done)
+	}
 }
 
 func mustExec(t *testing.T, url, sql string) {
