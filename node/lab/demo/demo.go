@@ -1,6 +1,7 @@
 // Package demo contains the lab's commands other than drills. The demo runs real nodes and a real database on one machine
-// and sends a morning rush through every region. It compares every receipt with the rows, and follows one punch through
-// two regions. The work itself is done by node/lab/cluster, node/lab/load and node/lab/drill.
+// and sends a morning rush through every region, one of which it kills halfway. It compares every receipt with the rows,
+// and follows one punch through two regions. The work itself is done by node/lab/cluster, node/lab/load and
+// node/lab/drill.
 package demo
 
 import (
@@ -11,6 +12,8 @@ import (
 	"os"
 	"strconv"
 	"time"
+
+	"golang.org/x/sync/errgroup"
 
 	"github.com/punchclock/punchclock/node/lab/cluster"
 	"github.com/punchclock/punchclock/node/lab/drill"
@@ -68,7 +71,8 @@ func (c *Demo) Run(ctx context.Context, out io.Writer) (err error) {
 		defer cancel()
 	}
 	early := newMorning(time.Now())
-	result, report, err := c.show(ctx, st, early)
+	lost := &outage{region: st.Regions()[1]} // the first region is the bakery's home
+	result, report, err := c.show(ctx, st, early, lost)
 	if err != nil {
 		return err
 	}
@@ -76,7 +80,7 @@ func (c *Demo) Run(ctx context.Context, out io.Writer) (err error) {
 	if err != nil {
 		return err
 	}
-	if err := summary(out, st, &result, &report, trace); err != nil {
+	if err := summary(out, st, &result, &report, trace, lost); err != nil {
 		return err
 	}
 	state := st.State()
@@ -96,8 +100,8 @@ func closeSink(ctx context.Context, sink *traceview.Server) error {
 	return sink.Close(ctx)
 }
 
-// show sends the rush, opens a company with a roster meanwhile, and audits both.
-func (c *Demo) show(ctx context.Context, st *cluster.Environment, early *morning) (load.Result, audit.Report, error) {
+// show sends the rush, opens a company with a roster and loses a region meanwhile, and audits all punches.
+func (c *Demo) show(ctx context.Context, st *cluster.Environment, early *morning, lost *outage) (load.Result, audit.Report, error) {
 	path := c.Ledger
 	if path == "" {
 		path = st.Path("ledger.jsonl")
@@ -109,11 +113,7 @@ func (c *Demo) show(ctx context.Context, st *cluster.Environment, early *morning
 			return load.Result{}, audit.Report{}, err
 		}
 	}
-	state := st.State()
-	st.Say("morning rush")
-	result, err := rushWithLedger(ctx, load.Config{
-		Load: c.Load, Entries: state.Entries(), Companies: state.Companies, Progress: load.ShowProgress(os.Stderr),
-	}, path, func(ledger *drill.Ledger) error { return early.open(ctx, st, ledger) })
+	result, err := c.rush(ctx, st, path, early, lost)
 	if err != nil {
 		return result, audit.Report{}, err
 	}
@@ -127,6 +127,27 @@ func (c *Demo) show(ctx context.Context, st *cluster.Environment, early *morning
 		st.Keep() // the evidence
 	}
 	return result, report, err
+}
+
+func (c *Demo) rush(ctx context.Context, st *cluster.Environment, path string, early *morning, lost *outage) (result load.Result, err error) {
+	if err := lost.prepare(ctx, st); err != nil {
+		return result, err
+	}
+	state := st.State()
+	st.Say("morning rush")
+	g, ctx := errgroup.WithContext(ctx)
+	g.Go(func() error { return lost.run(ctx, st, c.Duration/2) })
+	g.Go(func() (err error) {
+		result, err = rushWithLedger(ctx, load.Config{
+			Load: c.Load, Entries: state.Entries(), Companies: state.Companies,
+			Progress: load.ShowProgress(os.Stderr), Observe: lost.observe,
+		}, path, func(ledger *drill.Ledger) error { return early.open(ctx, st, ledger) })
+		return err
+	})
+	if err := g.Wait(); err != nil {
+		return result, err
+	}
+	return result, lost.count(path)
 }
 
 func auditLedger(ctx context.Context, path, databaseURL string) (audit.Report, error) {
@@ -147,6 +168,9 @@ func verdict(result *load.Result, report *audit.Report, others int) error {
 	}
 	if result.Refused > 0 {
 		errs = append(errs, fmt.Errorf("%d good punches were refused", result.Refused))
+	}
+	if result.Unresolved > 0 {
+		errs = append(errs, fmt.Errorf("%d punches got no receipt, although two regions were left", result.Unresolved))
 	}
 	if result.RepeatsWrong > 0 {
 		errs = append(errs, fmt.Errorf("%d punches that were sent again did not get their receipt again", result.RepeatsWrong))

@@ -66,16 +66,18 @@ func crossed(t traceview.Trace) bool {
 }
 
 // summary writes the outcome of the demo.
-func summary(out io.Writer, st *cluster.Environment, result *load.Result, report *audit.Report, t traceview.Trace) error {
+func summary(out io.Writer, st *cluster.Environment, result *load.Result, report *audit.Report, t traceview.Trace, lost *outage) error {
 	var b strings.Builder
 	line := func(format string, args ...any) { _, _ = fmt.Fprintf(&b, format+"\n", args...) } // a Builder never fails
 	state := st.State()
 	switch db := state.Database; db.Engine {
 	case cluster.Postgres:
 		line("\nengine  PostgreSQL %s, one process for all regions;", db.Version)
-		line("        it cannot lose a database region, CockroachDB can (name its binary in COCKROACH_BINARY)")
-	default:
+		line("        to lose a region with its database: punchclock-lab drill kill-region-with-database --engine patroni")
+	case cluster.Cockroach:
 		line("\nengine  CockroachDB %s, %d processes, one per region", db.Version, len(db.Hosts))
+	default:
+		line("\nengine  PostgreSQL %s, replicated by Patroni, one server per region", db.Version)
 	}
 	line("nodes   %d processes in %s; %d companies\n", len(state.Nodes), strings.Join(state.Regions, ", "), len(st.Companies))
 	line("One of %d punches that entered in another region than their home:", report.Crossed)
@@ -84,6 +86,7 @@ func summary(out io.Writer, st *cluster.Environment, result *load.Result, report
 	}
 	line("\nThe rush, by entry region; latencies count from the moment at which a punch was due:")
 	line("%s", result)
+	line("%s", lost)
 	line("The audit, which compared the ledger of all requests and receipts with the rows:")
 	b.WriteString(report.String())
 	_, err := io.WriteString(out, b.String())
