@@ -29,23 +29,18 @@ func (l *Loss) String() string {
 		l.Backup.Format(time.TimeOnly), brief(l.Restored), l.Missing, l.Resent)
 }
 
-// sinceBackup is how long people punch after the last backup. In production it is up to ten minutes.
+// sinceBackup is how long people punch after the last backup. In production it is up to ten minutes on
+// CockroachDB, and hours on PostgreSQL.
 const sinceBackup = 5 * time.Second
 
 // loseEverything makes a backup, lets people punch on, and destroys all servers of the database with their disks.
 func loseEverything(ctx context.Context, s *target) error {
-	schedule := []string{"backup", "schedule"}
-	for i, region := range s.state.Regions {
-		locality := "default"
-		if i > 0 {
-			locality = "region%3D" + region
-		}
-		schedule = append(schedule, fmt.Sprintf("--place=nodelocal://1/%s/clock?COCKROACH_LOCALITY=%s", region, locality))
+	backUp := backUpPostgres
+	if s.state.Database.Engine == cluster.Cockroach {
+		backUp = backUpCockroach
 	}
-	for _, args := range [][]string{schedule, {"backup", "now"}} {
-		if text, err := s.operate(ctx, args...); err != nil {
-			return fmt.Errorf("backup %s: %w\n%s", args[1], err, text)
-		}
+	if err := backUp(ctx, s); err != nil {
+		return err
 	}
 	err := s.createNewcomer(ctx)
 	if err == nil {
@@ -61,33 +56,60 @@ func loseEverything(ctx context.Context, s *target) error {
 	return s.environment.Database.Lose(ctx)
 }
 
+func backUpCockroach(ctx context.Context, s *target) error {
+	schedule := []string{"backup", "schedule"}
+	for i, region := range s.state.Regions {
+		locality := "default"
+		if i > 0 {
+			locality = "region%3D" + region
+		}
+		schedule = append(schedule, fmt.Sprintf("--place=nodelocal://1/%s/clock?COCKROACH_LOCALITY=%s", region, locality))
+	}
+	for _, args := range [][]string{schedule, {"backup", "now"}} {
+		if text, err := s.operate(ctx, args...); err != nil {
+			return fmt.Errorf("backup %s: %w\n%s", args[1], err, text)
+		}
+	}
+	return nil
+}
+
 // resendSince is what `punchclock backup restore` tells the devices.
 var resendSince = regexp.MustCompile(`--resend-since (\S+)`)
 
-// restoreEverything does what an operator does who has the buckets alone. Then the devices send again.
-func restoreEverything(ctx context.Context, s *target) error {
+// restoreCockroach restores from the buckets, and returns since when devices must send again.
+func restoreCockroach(ctx context.Context, s *target) (since time.Time, err error) {
 	first := s.state.Regions[0]
 	folders, err := os.ReadDir(filepath.Join(s.environment.Database.Buckets(), first, "clock"))
 	if err != nil || len(folders) == 0 {
-		return fmt.Errorf("found %d folders with backups: %w", len(folders), err)
+		return since, fmt.Errorf("found %d folders with backups: %w", len(folders), err)
 	}
-	began := time.Now()
 	from := fmt.Sprintf("--from=nodelocal://1/%s/clock/%s", first, folders[len(folders)-1].Name())
 	said, err := s.operate(ctx, "backup", "restore", from)
 	if err != nil {
-		return fmt.Errorf("backup restore %s: %w\n%s", from, err, said)
+		return since, fmt.Errorf("backup restore %s: %w\n%s", from, err, said)
+	}
+	found := resendSince.FindSubmatch(said)
+	if found == nil {
+		return since, fmt.Errorf("backup restore does not say since when devices must send again:\n%s", said)
+	}
+	return time.Parse(time.RFC3339, string(found[1]))
+}
+
+// restoreEverything does what an operator does who has the backups alone. Then the devices send again.
+func restoreEverything(ctx context.Context, s *target) error {
+	restore := restorePostgres
+	if s.state.Database.Engine == cluster.Cockroach {
+		restore = restoreCockroach
+	}
+	began := time.Now()
+	since, err := restore(ctx, s)
+	if err != nil {
+		return err
 	}
 	if text, err := s.operate(ctx, "migrate"); err != nil {
 		return fmt.Errorf("migrate: %w\n%s", err, text)
 	}
-	s.loss = &Loss{Restored: time.Since(began)}
-	found := resendSince.FindSubmatch(said)
-	if found == nil {
-		return fmt.Errorf("backup restore does not say since when devices must send again:\n%s", said)
-	}
-	if s.loss.Backup, err = time.Parse(time.RFC3339, string(found[1])); err != nil {
-		return err
-	}
+	s.loss = &Loss{Backup: since, Restored: time.Since(began)}
 	if err := s.ledger.lines.Restored(s.loss.Backup); err != nil {
 		return err
 	}
