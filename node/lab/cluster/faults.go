@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -37,16 +38,9 @@ func (d *Database) Kill(region string) error {
 	if err != nil {
 		return err
 	}
-	for _, h := range hosts {
-		if p := d.processOf(h); h.member != nil && !p.exited() {
-			p.asked.Store(true)
-			signalDescendants(p.pid(), syscall.SIGSTOP) // so that none reacts to the death of another
-			signalDescendants(p.pid(), syscall.SIGKILL)
-		}
-	}
 	ctx, cancel := context.WithTimeout(context.Background(), killWait)
 	defer cancel()
-	return d.end(ctx, hosts)
+	return endAll(ctx, d.processesOf(hosts), func(p *process) syscall.Signal { return cmp.Or(p.crashSignal, p.lastSignal) })
 }
 
 // Freeze stops the database's process in a region. It keeps its connections, the kernel accepts more for it, and it
@@ -159,16 +153,26 @@ func (d *Database) halt(ctx context.Context) error {
 // the last process would wait for a majority that never comes. PostgreSQL gets SIGQUIT, its immediate shutdown. That
 // leaves data as a crash does, and still ends PostgreSQL's own processes and frees its shared memory.
 func (d *Database) end(ctx context.Context, hosts []*host) error {
+	return endAll(ctx, d.processesOf(hosts), func(p *process) syscall.Signal { return p.lastSignal })
+}
+
+// endAll ends processes at once, each by its own signal.
+func endAll(ctx context.Context, processes []*process, signal func(*process) syscall.Signal) error {
 	var g errgroup.Group
-	for _, h := range withEtcd(hosts) {
-		g.Go(func() error {
-			if p := d.processOf(h); p != nil {
-				return p.end(ctx, p.lastSignal)
-			}
-			return nil
-		})
+	for _, p := range processes {
+		g.Go(func() error { return p.end(ctx, signal(p)) })
 	}
 	return g.Wait()
+}
+
+// processesOf returns the processes that were started for the hosts and their etcd members.
+func (d *Database) processesOf(hosts []*host) (processes []*process) {
+	for _, h := range withEtcd(hosts) {
+		if p := d.processOf(h); p != nil {
+			processes = append(processes, p)
+		}
+	}
+	return processes
 }
 
 func (d *Database) processOf(h *host) *process {

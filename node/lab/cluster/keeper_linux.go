@@ -38,24 +38,25 @@ const quitWait = 2 * time.Second
 // checkKeeper is nil where a keeper can run.
 func checkKeeper() error { return nil }
 
-// kept returns a command that runs c below a keeper. SIGTERM ends the keeper with all its descendants.
+// kept returns a command that runs c below a keeper. SIGTERM ends the keeper with all its descendants, and SIGHUP
+// does so without any shutdown.
 func kept(c command) command {
 	account := "-"
 	if c.credential != nil {
 		account = fmt.Sprintf("%d:%d", c.credential.Uid, c.credential.Gid)
 	}
 	c.args = append([]string{keeperArgument, account, c.path}, c.args...)
-	c.path, c.credential, c.lastSignal = "/proc/self/exe", nil, syscall.SIGTERM
+	c.path, c.credential, c.lastSignal, c.crashSignal = "/proc/self/exe", nil, syscall.SIGTERM, syscall.SIGHUP
 	return c
 }
 
-// keep runs a program until it ends or SIGTERM comes. It returns the reason when no descendant is left.
+// keep runs a program until it ends or a signal comes. It returns the reason when no descendant is left.
 func keep(account string, program []string) error {
 	if err := unix.Prctl(unix.PR_SET_CHILD_SUBREAPER, 1, 0, 0, 0); err != nil {
 		return err
 	}
 	signals := make(chan os.Signal, 1)
-	signal.Notify(signals, syscall.SIGTERM)
+	signal.Notify(signals, syscall.SIGTERM, syscall.SIGHUP)
 	c := command{lastSignal: syscall.SIGTERM}
 	var as syscall.Credential
 	if _, err := fmt.Sscanf(account, "%d:%d", &as.Uid, &as.Gid); err == nil {
@@ -68,14 +69,17 @@ func keep(account string, program []string) error {
 	}
 	ended, empty := make(chan syscall.WaitStatus, 1), make(chan struct{})
 	go reap(cmd.Process.Pid, ended, empty)
-	reason := errors.New("told to end")
+	reason, ending := errors.New("told to end"), []syscall.Signal{syscall.SIGQUIT, syscall.SIGCONT}
 	select {
-	case <-signals:
+	case sig := <-signals:
+		if sig == syscall.SIGHUP {
+			ending = []syscall.Signal{syscall.SIGSTOP, syscall.SIGKILL} // so that none reacts to the death of another
+		}
 		_ = cmd.Process.Kill() // first, or it would start its children again
 	case status := <-ended:
 		reason = fmt.Errorf("%s ended with wait status %#x", program[0], status)
 	}
-	for _, sig := range []syscall.Signal{syscall.SIGQUIT, syscall.SIGCONT} {
+	for _, sig := range ending {
 		signalDescendants(os.Getpid(), sig)
 	}
 	for {

@@ -98,14 +98,13 @@ func memberEnvironment(m *member) []string {
 
 // placeholders turns the addresses and paths of patroni.yml and etcd.env into those of a member.
 func (d *Database) placeholders(h *host, all []*host) *strings.Replacer {
-	var clients, peers []string
+	var peers []string
 	for _, other := range all {
-		clients = append(clients, other.member.etcd.addr)
 		peers = append(peers, other.region+"=https://"+other.member.peer)
 	}
 	m := h.member
 	return strings.NewReplacer(
-		"$REGION", h.region, "$ETCD_HOSTS", strings.Join(clients, ","), "$ETCD_PEERS", strings.Join(peers, ","),
+		"$REGION", h.region, "$ETCD_PEERS", strings.Join(peers, ","),
 		"$ADDRESS:5432", h.addr, "$ADDRESS:8008", m.api, "$ADDRESS:2379", m.etcd.addr, "$ADDRESS:2380", m.peer,
 		"/etc/patroni/tls", m.dir, "/etc/etcd/tls", m.dir, "/usr/lib/postgresql/15/bin", d.engine.Path,
 		"/var/lib/postgresql/punchclock", filepath.Join(m.dir, "postgres"), "/var/lib/etcd/punchclock", filepath.Join(m.dir, "etcd"),

@@ -17,7 +17,10 @@ ctl:
   cacert: /etc/patroni/tls/member-ca.crt
 
 etcd3:
-  hosts: $ETCD_HOSTS
+  # Patroni uses its own region's etcd member alone; use_proxies stops it from discovering the others. It learns of a new
+  # primary through a watch, and a watch on a member in a lost region stays silent without failing.
+  hosts: $ADDRESS:2379
+  use_proxies: true
   protocol: https
   cert: /etc/patroni/tls/member.crt
   key: /etc/patroni/tls/member.key

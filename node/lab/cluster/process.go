@@ -29,6 +29,8 @@ type command struct {
 	region     int                 // its network, if regions have networks of their own; this process's when 0
 	// lastSignal is sent by the kernel when this process is gone.
 	lastSignal syscall.Signal
+	// crashSignal makes the process end as in a crash, if lastSignal does not.
+	crashSignal syscall.Signal
 	// died is called when the process ended and had not been told to; it may be nil.
 	died func()
 }
