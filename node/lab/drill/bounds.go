@@ -17,6 +17,7 @@ func (o *Outcome) checkBounds(b Bounds, settle time.Duration) {
 	}
 	o.checkLatencies(b)
 	o.checkGaps(b)
+	o.checkFailover(b, settle)
 	o.checkOverloads(b)
 	o.checkRecovery(b, settle)
 	o.checkOutboxes()
@@ -74,16 +75,8 @@ func (o *Outcome) checkLatencies(b Bounds) {
 
 func (o *Outcome) checkGaps(b Bounds) {
 	cells := func(limit time.Duration, what string, bound func(*Gap) bool) {
-		if limit == 0 {
-			return
-		}
-		switch gap := o.longest(bound); {
-		case gap == nil:
-			o.fail(what, "within "+limit.String(), "nothing")
-		case gap.Open:
-			o.fail(what, "within "+limit.String(), "never, for "+gap.cell())
-		default:
-			o.checkTime(what, gap.Took, gap.cell(), limit)
+		if limit != 0 {
+			o.checkGap(what, longest(o.Gaps, bound), limit)
 		}
 	}
 	cells(b.Gap, "recovery of every home through every entry", func(*Gap) bool { return true })
@@ -91,10 +84,21 @@ func (o *Outcome) checkGaps(b Bounds) {
 	cells(b.MajorityGap, "recovery of the majority's side", func(g *Gap) bool { return g.Entry != o.Victim })
 }
 
+func (o *Outcome) checkGap(what string, gap *Gap, limit time.Duration) {
+	switch {
+	case gap == nil:
+		o.fail(what, "within "+limit.String(), "nothing")
+	case gap.Open:
+		o.fail(what, "within "+limit.String(), "never, for "+gap.cell())
+	default:
+		o.checkTime(what, gap.Took, gap.cell(), limit)
+	}
+}
+
 // longest returns nil if there is no gap.
-func (o *Outcome) longest(among func(*Gap) bool) (longest *Gap) {
-	for i := range o.Gaps {
-		g := &o.Gaps[i]
+func longest(gaps []Gap, among func(*Gap) bool) (longest *Gap) {
+	for i := range gaps {
+		g := &gaps[i]
 		if among(g) && (longest == nil || g.Open && !longest.Open || g.Open == longest.Open && g.Took >= longest.Took) {
 			longest = g
 		}
@@ -139,23 +143,25 @@ const lateGenerator = impatience / 8
 const membersBack = 30 * time.Second
 
 func (o *Outcome) checkRecovery(b Bounds, settle time.Duration) {
-	within := func(what string, took *time.Duration, limit time.Duration) {
-		if took == nil {
-			o.fail(what, "under "+limit.String(), "not seen")
-			return
-		}
-		o.checkTime(what, *took, "", limit)
-	}
 	if settle == 0 {
 		return
 	}
 	if b.LossSeen > 0 {
-		within("time until all others miss the node, after the break", o.Recovery.LossSeen, b.LossSeen)
+		o.checkSeen("time until all others miss the node, after the break", o.Recovery.LossSeen, b.LossSeen)
 	}
-	within("time until all nodes know each other, after the heal", o.Recovery.MembersBack, membersBack)
+	o.checkSeen("time until all nodes know each other, after the heal", o.Recovery.MembersBack, membersBack)
 	if o.hasLeases() {
-		within("time until all leases are at home, after the heal", o.Recovery.LeasesBack, settle)
+		o.checkSeen("time until all leases are at home, after the heal", o.Recovery.LeasesBack, settle)
 	}
+}
+
+// checkSeen checks the time until an event, which is nil if the event was not seen.
+func (o *Outcome) checkSeen(what string, took *time.Duration, limit time.Duration) {
+	if took == nil {
+		o.fail(what, "under "+limit.String(), "not seen")
+		return
+	}
+	o.checkTime(what, *took, "", limit)
 }
 
 // checkOutboxes checks that devices kept the punches that the victim rejected, and that these punches are recorded
@@ -165,7 +171,7 @@ func (o *Outcome) checkOutboxes() {
 	if boxes == nil {
 		return
 	}
-	if o.hasLeases() {
+	if !strings.HasPrefix(o.Engine, cluster.Postgres) {
 		const what, limit = "punches that devices kept because they reach the victim alone", "at least 1"
 		o.Checks = append(o.Checks, Check{What: what, Limit: limit, Measured: fmt.Sprint(boxes.Kept), OK: boxes.Kept > 0})
 	}
@@ -208,7 +214,9 @@ func (o *Outcome) checkAttendance(b Bounds) {
 }
 
 // hasLeases reports whether the engine is CockroachDB, which keeps rows in regions.
-func (o *Outcome) hasLeases() bool { return !strings.HasPrefix(o.Engine, cluster.Postgres) }
+func (o *Outcome) hasLeases() bool {
+	return !strings.HasPrefix(o.Engine, cluster.Postgres) && !strings.HasPrefix(o.Engine, cluster.Patroni)
+}
 
 func (o *Outcome) checkZero(what string, n int) {
 	o.Checks = append(o.Checks, Check{What: what, Limit: "0", Measured: fmt.Sprint(n), OK: n == 0})

@@ -112,6 +112,11 @@ func (s *skipped) Error() string { return "skipped: " + s.reason }
 
 // one runs a scenario and leaves its ledger, its result and its page.
 func (c *Command) one(ctx context.Context, sc Scenario, out io.Writer) (err error) {
+	own := *c // the next scenario chooses its engine and its binary anew
+	c = &own
+	if err := c.chooseEngine(&sc); err != nil {
+		return err
+	}
 	if err := c.adapt(&sc); err != nil {
 		return err
 	}
@@ -181,10 +186,17 @@ func (c *Command) adapt(sc *Scenario) error {
 	return nil
 }
 
-// folder creates the folder of one drill.
+// folder creates the folder of one drill. It is a new one, also if another process begins the same drill in this second.
 func (c *Command) folder(name string) (string, error) {
-	dir := filepath.Join(c.Out, time.Now().UTC().Format("20060102-150405-")+name)
-	return dir, os.MkdirAll(dir, 0o755)
+	if err := os.MkdirAll(c.Out, 0o755); err != nil {
+		return "", err
+	}
+	for at := time.Now().UTC(); ; at = at.Add(time.Second) {
+		dir := filepath.Join(c.Out, at.Format("20060102-150405-")+name)
+		if err := os.Mkdir(dir, 0o755); !errors.Is(err, os.ErrExist) {
+			return dir, err
+		}
+	}
 }
 
 // target starts a cluster, or finds the cluster that runs. The caller must call stop, also after an error.
@@ -199,6 +211,9 @@ func (c *Command) target(ctx context.Context, sc *Scenario) (s *target, stop fun
 		err = c.find(s)
 	} else if err = c.possible(sc); err == nil {
 		err = c.start(ctx, s, sc.needs)
+	}
+	if err == nil && sc.failover != nil {
+		err = s.chooseVictim(ctx, sc.failover)
 	}
 	if err != nil {
 		return s, stop, err
@@ -262,20 +277,16 @@ func (c *Command) possible(sc *Scenario) error {
 			return &skipped{err.Error()}
 		}
 	}
-	if !sc.needs.cockroach {
-		return nil
-	}
-	engine, err := cluster.FindEngine(c.Engine)
-	if err == nil && engine.Name != cluster.Cockroach {
-		err = &skipped{"needs CockroachDB: PostgreSQL is one process for all regions and cannot lose one region"}
-	}
-	return err
+	return nil
 }
 
 // load returns the steady load of a drill.
 func (c *Command) load(sc *Scenario) load.Load {
 	// This is longer than the longest break in which punches must be served: the 25 s of a frozen database region.
-	const totalTimeout = 45 * time.Second
+	totalTimeout := 45 * time.Second
+	if sc.failover != nil {
+		totalTimeout = failoverTimeout // Patroni's own time has no bound, so it must not make punches fail
+	}
 	return load.Load{
 		Rate: c.Rate, Steady: true,
 		Duration: sc.Before + sc.During + sc.After + 2*actTimeout, // the end of the scenario stops it before

@@ -26,6 +26,8 @@ type Outcome struct {
 	Folding  *Folding  `json:"folding,omitempty"` // nil if the scenario kills no folder
 	Loss     *Loss     `json:"loss,omitempty"`    // nil if the scenario keeps the database
 	Payday   *Payday   `json:"payday,omitempty"`  // nil if the scenario has no payroll consumer
+	// Failover is nil unless the scenario made Patroni act.
+	Failover *Failover `json:"failover,omitempty"`
 	// Plain is the plain client beside the reference client. All other figures but the ledger's leave it out.
 	Plain *Plain `json:"plain,omitempty"`
 	// Overloads are parts of the drill with more punches than the nodes could carry.

@@ -68,7 +68,8 @@ func moveAndLose(ctx context.Context, s *target) error {
 	if err := s.movePayee(ctx, s.victim); err != nil {
 		return err
 	}
-	if s.state.Database.Engine == cluster.Cockroach {
+	s.diedAt = time.Now()
+	if s.state.Database.Engine != cluster.Postgres {
 		return killRegionWithDatabase(ctx, s)
 	}
 	return killRegion(ctx, s)
@@ -76,7 +77,7 @@ func moveAndLose(ctx context.Context, s *target) error {
 
 func healAndMoveBack(ctx context.Context, s *target) error {
 	heal := restartRegion
-	if s.state.Database.Engine == cluster.Cockroach {
+	if s.state.Database.Engine != cluster.Postgres {
 		heal = restartRegionWithDatabase
 	}
 	if err := heal(ctx, s); err != nil {

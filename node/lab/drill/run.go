@@ -23,11 +23,12 @@ type run struct {
 	settle   time.Duration
 	progress func(load.Progress)
 
-	samples samples
-	watcher *watcher
-	devices []*device // devices that can reach the victim alone
-	plain   *Plain    // written by runPlain alone
-	payday  *Payday   // written by playPayday alone
+	samples  samples
+	watcher  *watcher
+	devices  []*device // devices that can reach the victim alone
+	plain    *Plain    // written by runPlain alone
+	payday   *Payday   // written by playPayday alone
+	failover *Failover // written by runScenario alone
 
 	seen recoveryTimes // written by observe alone
 
@@ -131,6 +132,9 @@ func (r *run) runScenario(ctx context.Context) error {
 	if err := errors.Join(broke, r.heal(context.WithoutCancel(ctx))); err != nil {
 		return err
 	}
+	if r.failover != nil {
+		r.awaitRejoin(ctx)
+	}
 	if !cluster.Pause(ctx, r.scenario.After) {
 		return context.Cause(ctx)
 	}
@@ -162,6 +166,20 @@ var errActTimeout = fmt.Errorf("took longer than %s", actTimeout)
 
 // inject breaks, and returns when it is time to heal.
 func (r *run) inject(ctx context.Context) error {
+	act := r.breakNow
+	if r.target.primary != "" {
+		act = r.breakAndFailOver
+	}
+	if err := act(ctx); err != nil {
+		return err
+	}
+	if !cluster.Pause(ctx, r.scenario.During) {
+		return context.Cause(ctx)
+	}
+	return nil
+}
+
+func (r *run) breakNow(ctx context.Context) error {
 	r.target.say("breaking: %s (%s)", r.scenario.About, r.target.victim)
 	r.mark(func(m *Moments) *time.Time { return &m.Breaking })
 	acting, cancel := context.WithTimeoutCause(ctx, actTimeout, errActTimeout)
@@ -170,9 +188,6 @@ func (r *run) inject(ctx context.Context) error {
 		return fmt.Errorf("breaking: %w", err)
 	}
 	r.mark(func(m *Moments) *time.Time { return &m.Broken })
-	if !cluster.Pause(ctx, r.scenario.During) {
-		return context.Cause(ctx)
-	}
 	return nil
 }
 
@@ -303,15 +318,18 @@ func (r *run) outcome(result *load.Result, report *audit.Report, boxes *Outboxes
 		Engine: state.Database.Engine + " " + state.Database.Version, Nodes: len(state.Nodes),
 		Victim: r.target.victim, Rate: r.load.Rate, Notes: r.target.notes, Moments: r.moments, Recovery: r.seen.watch(&r.moments),
 		Ledger: report, Outboxes: boxes, Folding: r.target.folding, Loss: r.target.loss, Payday: r.payday, Plain: r.plain, Overloads: r.target.overloads, WrongTimes: wrongTimes(r.samples.all, &r.moments), Dropped: result.Dropped, Late: result.Late, Failed: result.Sent - result.Acknowledged, Retries: result.Retries, Codes: result.Codes,
-		Homes:   homeFigures(r.samples.all, homes, &r.moments),
-		Gaps:    gaps(r.samples.all, homes, entries, &r.moments),
-		Seconds: timeline(r.samples.all, homes, r.moments.Begin),
+		Failover: r.failoverOutcome(),
+		Homes:    homeFigures(r.samples.all, homes, &r.moments),
+		Gaps:     gaps(r.samples.all, homes, entries, &r.moments),
+		Seconds:  timeline(r.samples.all, homes, r.moments.Begin),
 	}
 	if result.Late > lateAlready {
 		o.Notes = append(o.Notes, "the machine was busy: the generator began punches "+brief(result.Late)+" late at the 99th percentile, so the figures do not measure Punchclock")
 	}
+	if !o.hasLeases() {
+		o.Recovery.LeasesBack = nil
+	}
 	if state.Database.Engine == cluster.Postgres {
-		o.Recovery.LeasesBack = nil // PostgreSQL has no leases
 		o.Notes = append(o.Notes, "PostgreSQL takes the place of the databases of all regions, so this shows nothing about the loss of one database region")
 	}
 	return o

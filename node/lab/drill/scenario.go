@@ -21,12 +21,15 @@ type Scenario struct {
 	offlineDevices bool
 	payday         bool // a payroll consumer reads the feed of a company; see payday
 	needs          needs
+	failover       *failover                                  // nil unless the scenario makes Patroni act
 	inject, heal   func(ctx context.Context, s *target) error // heal may be nil
 }
 
 // needs lists the requirements of a scenario.
 type needs struct {
-	cockroach bool // a database that can lose one region
+	cockroach bool // CockroachDB and no other engine
+	regional  bool // a database that can lose one region: CockroachDB or Patroni
+	patroni   bool // a primary with standbys
 	proxies   bool // proxies between nodes and database
 	networks  bool // a network for each region, which needs root
 	collector bool // a collector of the nodes' spans
@@ -47,6 +50,8 @@ type Bounds struct {
 	Gap         time.Duration // the longest gap of any home and entry
 	VictimGap   time.Duration // the longest gap of the victim's home, through any entry
 	MajorityGap time.Duration // the longest gap of any home, through entries outside the victim
+	// Resumed is the longest gap of any home after Patroni's primary accepts writes, through entries that reach it.
+	Resumed time.Duration
 	// LossSeen is the time until all nodes outside the victim miss a node.
 	LossSeen time.Duration
 	// Folded is the time until the punches have their days that a dead node had committed and not folded.
@@ -68,7 +73,7 @@ const (
 
 // Scenarios returns all scenarios.
 func Scenarios() []Scenario {
-	return slices.Concat(regionScenarios(), lossScenarios(), nodeScenarios(), attendanceScenarios())
+	return slices.Concat(regionScenarios(), standbyScenarios(), lossScenarios(), nodeScenarios(), attendanceScenarios())
 }
 
 // regionScenarios take a region or a part of it away.
@@ -85,14 +90,14 @@ func regionScenarios() []Scenario {
 			// Time for the leases to move and for the circuit breakers to open and close.
 			Before: before, During: 30 * second, After: 2 * after,
 			Bounds: Bounds{VictimGap: 10 * second, OthersP99: second, LossSeen: regionLoss},
-			needs:  needs{cockroach: true},
+			needs:  needs{regional: true}, failover: &failover{},
 			inject: killRegionWithDatabase, heal: restartRegionWithDatabase,
 		},
 		{
 			Name: "freeze-region-database", About: "the database of a region holds its connections and answers nothing (SIGSTOP)",
 			Before: before, During: 40 * second, After: 2 * after,
 			Bounds: Bounds{VictimGap: 25 * second, OthersP99: second},
-			needs:  needs{cockroach: true},
+			needs:  needs{regional: true}, failover: &failover{nodesServe: true},
 			inject: func(_ context.Context, s *target) error { return s.environment.Database.Freeze(s.victim) },
 			heal:   thawDatabase,
 		},
@@ -102,9 +107,9 @@ func regionScenarios() []Scenario {
 			Before: before, During: 60 * second, After: 2 * after,
 			Bounds:         Bounds{MajorityGap: 20 * second, LossSeen: regionLoss},
 			offlineDevices: true,
-			needs:          needs{networks: true},
-			inject:         func(_ context.Context, s *target) error { return s.environment.Cut(s.victim) },
-			heal:           func(_ context.Context, s *target) error { return s.environment.Mend(s.victim) },
+			needs:          needs{networks: true}, failover: &failover{},
+			inject: func(_ context.Context, s *target) error { return s.environment.Cut(s.victim) },
+			heal:   func(_ context.Context, s *target) error { return s.environment.Mend(s.victim) },
 		},
 		{
 			Name: "evacuate-region", About: "the operator takes a region out of service and puts it back",
@@ -134,6 +139,24 @@ func regionScenarios() []Scenario {
 			Before: before, After: after,
 			Bounds: Bounds{Goodput: leastGoodput, Calm: calmWithin},
 			inject: stampede, heal: endStampede,
+		},
+	}
+}
+
+// standbyScenarios exist on Patroni alone. fitToFailover gives them their times and their bound.
+func standbyScenarios() []Scenario {
+	return []Scenario{
+		{
+			Name: "kill-region-with-standby", About: "all nodes of a region and its database, the synchronous standby, die at once",
+			Bounds: Bounds{LossSeen: regionLoss},
+			needs:  needs{patroni: true}, failover: &failover{standby: true},
+			inject: killRegionWithDatabase, heal: restartRegionWithDatabase,
+		},
+		{
+			Name: "switchover", About: "the operator makes the synchronous standby the primary",
+			Bounds: Bounds{NoneFailed: true},
+			needs:  needs{patroni: true}, failover: &failover{nodesServe: true},
+			inject: func(ctx context.Context, s *target) error { return s.environment.Database.Switchover(ctx) },
 		},
 	}
 }
@@ -221,7 +244,7 @@ func attendanceScenarios() []Scenario {
 			Before: before, During: 15 * second, After: after,
 			// The move, and then the loss of the home: with its database where regions have one each.
 			Bounds: Bounds{VictimGap: 10 * second, LossSeen: regionLoss},
-			payday: true,
+			payday: true, failover: &failover{},
 			inject: moveAndLose, heal: healAndMoveBack,
 		},
 	}

@@ -217,7 +217,7 @@ func TestSaysWhatItCannotPlay(t *testing.T) {
 	if !errors.Is(err, ErrSkipped) {
 		t.Errorf("got %v, want %v", err, ErrSkipped)
 	}
-	if !strings.Contains(out.String(), "SKIPPED  kill-region-with-database: needs CockroachDB") {
+	if !strings.Contains(out.String(), "SKIPPED  kill-region-with-database: needs CockroachDB or Patroni") {
 		t.Errorf("it says:\n%s", &out)
 	}
 	if left, err := filepath.Glob(filepath.Join(c.Out, "*")); err != nil || len(left) > 0 {

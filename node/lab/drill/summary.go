@@ -32,6 +32,9 @@ func (o *Outcome) String() string {
 	o.writeHomes(line)
 	o.writeGaps(line)
 	line("%s\n", o.members())
+	if o.Failover != nil {
+		line("%s\n", o.Failover)
+	}
 	if o.Outboxes != nil {
 		line("%s\n", o.outboxes())
 	}

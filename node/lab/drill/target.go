@@ -21,10 +21,11 @@ import (
 
 // target is the cluster that a drill breaks.
 type target struct {
-	state  cluster.State
-	victim string // the region that is broken
-	binary string // the punchclock executable
-	lab    string // the punchclock-lab executable
+	state   cluster.State
+	victim  string // the region that is broken
+	primary string // the region of Patroni's primary before the break; empty unless the drill measures a failover
+	binary  string // the punchclock executable
+	lab     string // the punchclock-lab executable
 	// environment is nil for a cluster that the drill did not start.
 	environment *cluster.Environment
 	control     *cluster.Control  // nil unless Terraform runs nodes
@@ -40,7 +41,7 @@ type target struct {
 	notes       []string  // what the reader of the result must know
 	overloads   []Overload
 	folding     *Folding         // of killFolder
-	diedAt      time.Time        // the node of killFolder
+	diedAt      time.Time        // the node of killFolder, or the region of moveAndLose
 	devices     []*device        // of the drill that runs, if it has any
 	loss        *Loss            // of restoreEverything
 	processors  *load.Processors // nil until a scenario splits them
@@ -115,7 +116,7 @@ func thawDatabase(ctx context.Context, s *target) error {
 	if err := s.environment.Database.Thaw(s.victim); err != nil {
 		return err
 	}
-	for began := time.Now(); time.Since(began) < wakingUp; {
+	for began := time.Now(); s.state.Database.Engine == cluster.Cockroach && time.Since(began) < wakingUp; {
 		if !s.environment.Database.Running(s.victim) {
 			s.notes = append(s.notes, "the database of "+s.victim+" ended itself when it woke up, as CockroachDB does after 20 s without its disk; the drill started it again")
 			return s.environment.Database.Restart(ctx, s.victim)
