@@ -17,6 +17,8 @@ type Finding struct {
 	Nodes  int    `json:"nodes"`
 	// Around says that other regions carry the region's punches.
 	Around bool `json:"around"`
+	// Evacuated is set whatever the kind, because a worse finding must not hide an operator's switch.
+	Evacuated bool `json:"evacuated,omitempty"`
 }
 
 // The kinds of findings, the worst first.
@@ -36,12 +38,15 @@ var kinds = []string{homeStuck, regionLost, regionNotReady, regionRefuses, regio
 // text is a finding for a terminal.
 func (f *Finding) text() string {
 	others := ""
-	if f.Around {
-		others = " Other regions take its punches."
+	if f.Evacuated && f.Kind != regionEvacuated {
+		others = fmt.Sprintf(" %s is evacuated.", f.Region)
+	}
+	if f.Around && f.Kind != homeStuck && f.Kind != regionEmpty {
+		others += " Other regions take its punches."
 	}
 	switch f.Kind {
 	case homeStuck:
-		return fmt.Sprintf("The database does not take punches of companies in %s. Devices keep them.", f.Region)
+		return fmt.Sprintf("The database does not take punches of companies in %s. Devices keep them.%s", f.Region, others)
 	case regionLost:
 		return fmt.Sprintf("No node of %s answers.%s", f.Region, others)
 	case regionNotReady:
@@ -55,7 +60,7 @@ func (f *Finding) text() string {
 	case regionDegraded:
 		return fmt.Sprintf("%s serves less than usual. Punches go first.", f.Region)
 	default:
-		return fmt.Sprintf("%s has no nodes.", f.Region)
+		return fmt.Sprintf("%s has no nodes.%s", f.Region, others)
 	}
 }
 
@@ -64,7 +69,7 @@ func (s *State) findings(nodes map[string]*followed, shown, now time.Time) {
 	stuck := s.stuckHomes()
 	taking := 0
 	for _, r := range s.Regions {
-		f := Finding{Region: r.Name}
+		f := Finding{Region: r.Name, Evacuated: r.Evacuated}
 		answering, limited := f.count(s, nodes, shown, now)
 		f.Kind = f.judge(answering, limited, r.Evacuated, r.Level)
 		if f.Kind == regionEmpty && (s.Stored.Homes == nil || s.Stored.Homes[r.Name].Companies > 0) {

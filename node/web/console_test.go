@@ -110,6 +110,18 @@ func TestConsoleShowsAnEvacuationAndALostRegion(t *testing.T) {
 	p.shows("findings", "No node of eu-west answers. Other regions take its punches.")
 	w.punchUntil(t, p, "is-around")
 	p.picture("console-lost-region")
+
+	const badge = `document.querySelector('#regions [data-key="eu-west"] .badge').textContent`
+	p.do(chromedp.Click(chromedp.CSS(`#regions [data-key="eu-west"] .evacuate`)))
+	p.shows("change-says", "Nodes that return stay out of service.")
+	p.do(chromedp.Click(chromedp.CSS("#change-do")))
+	p.shows("findings", "No node of eu-west answers. eu-west is evacuated. Other regions take its punches.")
+	p.await(badge + ` === "Does not answer · Evacuated"`)
+	p.do(chromedp.Click(chromedp.CSS(`#regions [data-key="eu-west"] .restore`)))
+	p.shows("change-says", "it gets no punches until one is running")
+	p.do(chromedp.Click(chromedp.CSS("#change-do")))
+	p.await(badge + ` === "Does not answer"`)
+
 	if err := node.Restart(w.browser); err != nil {
 		t.Fatal(err)
 	}

@@ -29,12 +29,14 @@ const part = (name, tag = "span") => element(tag, { className: name });
 const host = (node) => node.slice(0, node.lastIndexOf("-"));
 const names = () => state.regions.map((region) => region.name);
 const finding = (name) => state.findings.find((found) => found.region === name);
+const dead = (name) => state.nodes.every((node) => node.region !== name || ["gone", "silent"].includes(condition(node)));
 const time = (at) => new Intl.DateTimeFormat(language(), { timeStyle: "medium", timeZone: "UTC", hourCycle: "h23" }).format(new Date(at));
 const until = (at) => (at ? t("until", { time: time(at) }) : "");
 
 function renderTop() {
   const found = state.findings.map((one) => element("p", { className: `is-${one.kind}` },
-    t(`finding_${one.kind}`, { region: one.region, ready: number(one.ready), nodes: number(one.nodes) }), one.around ? ` ${t("others_take")}` : ""));
+    t(`finding_${one.kind}`, { region: one.region, ready: number(one.ready), nodes: number(one.nodes) }),
+    one.evacuated && one.kind !== "evacuated" ? ` ${t("finding_evacuated", { region: one.region })}` : "", one.around ? ` ${t("others_take")}` : ""));
   show(get("findings"), ...(found.length ? found : [element("p", { className: "is-fine" }, t("all_well", { n: number(state.regions.length) }))]));
   const entries = Object.values(state.entries);
   const sum = (name) => entries.reduce((total, entry) => total + entry[name], 0);
@@ -57,7 +59,7 @@ function renderSeen() {
 }
 
 function makeRegion(name) {
-  const button = (kind) => element("button", { type: "button", className: kind, onclick: () => openChange(kind, name, names()) });
+  const button = (kind) => element("button", { type: "button", className: kind, onclick: () => openChange(kind, name, names(), dead(name)) });
   return element("article", {}, element("h3", {}, element("bdi", {}, name)), part("badge"), part("dots"), part("nodes"), element("dl"),
     element("div", { className: "buttons" }, button("evacuate"), button("restore"), button("degrade")));
 }
@@ -67,7 +69,8 @@ function renderRegions() {
     const region = state.regions.find((one) => one.name === card.dataset.key);
     const kind = finding(region.name)?.kind ?? "fine";
     card.className = `is-${kind}`;
-    set(card.querySelector(".badge"), `${t(`region_${kind}`)} ${until(region.until)}`.trim());
+    const evacuated = region.evacuated && kind !== "evacuated" ? ` · ${t("region_evacuated")}` : "";
+    set(card.querySelector(".badge"), `${t(`region_${kind}`)}${evacuated} ${until(region.until)}`.trim());
     const members = state.nodes.filter((node) => node.region === region.name);
     const dots = card.querySelector(".dots");
     for (const [i, dot] of rows(dots, members.map((node) => node.name), () => part("dot")).entries()) dot.className = `dot is-${condition(members[i])}`;

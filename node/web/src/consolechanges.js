@@ -34,11 +34,11 @@ const bounded = (values) => (gossip ? gossipOnly : { for_nanoseconds: durations[
 const changes = {
   evacuate: {
     fields: duration,
-    says: ({ duration: long }) => [t("evacuate_says"), t(gossip || long !== "until_back" ? "ends_itself" : "ends_restore")],
+    says: ({ duration: long }) => [t(change.dead ? "evacuate_dead_says" : "evacuate_says"), t(gossip || long !== "until_back" ? "ends_itself" : "ends_restore")],
     call: (values) => ["PUT", path("regions", values.region, "evacuation"), bounded(values)],
   },
   restore: {
-    says: () => [t("restore_says")],
+    says: () => [t(change.dead ? "restore_dead_says" : "restore_says")],
     call: ({ region }) => ["DELETE", path("regions", region, "evacuation") + (gossip ? "?gossip_only" : "")],
   },
   degrade: {
@@ -84,8 +84,8 @@ function explain() {
   get("change-cancel").textContent = t(command ? "close_window" : "cancel");
 }
 
-export function openChange(kind, region, regions) {
-  change = { kind, region };
+export function openChange(kind, region, regions, dead) {
+  change = { kind, region, dead };
   gossip = false;
   get("change-title").textContent = region ? `${t(kind)}: ${region}` : t(kind);
   get("change-fields").replaceChildren(...[changes[kind].fields?.(region, regions) ?? []].flat());
