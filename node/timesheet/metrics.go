@@ -55,7 +55,9 @@ func (m *instruments) observe(meter metric.Meter, f *Folder) error {
 		metric.WithDescription("Employees whose days wait to be folded."))
 	age, err2 := meter.Float64ObservableGauge("punchclock.fold.queue.age", metric.WithUnit("s"),
 		metric.WithDescription("How long the oldest company waits to be folded."))
-	if err := errors.Join(err1, err2); err != nil {
+	failing, err3 := meter.Int64ObservableGauge("punchclock.fold.failing", metric.WithUnit("{home}"),
+		metric.WithDescription("Homes whose folds keep failing on this node. Its status has the cause."))
+	if err := errors.Join(err1, err2, err3); err != nil {
 		return err
 	}
 	var err error
@@ -63,8 +65,9 @@ func (m *instruments) observe(meter metric.Meter, f *Folder) error {
 		entries, oldest := f.waiting()
 		o.ObserveInt64(length, int64(entries))
 		o.ObserveFloat64(age, oldest.Seconds())
+		o.ObserveInt64(failing, int64(len(f.Failures())))
 		return nil
-	}, length, age)
+	}, length, age, failing)
 	return err
 }
 

@@ -68,6 +68,7 @@ func newSweeper(w *worker) *sweeper { return &sweeper{w: w, companies: make(map[
 func (s *sweeper) run(ctx context.Context) {
 	f := s.w.f
 	for ctx.Err() == nil {
+		s.w.retryFailed(ctx)
 		if s.w.pressed() > highPressure || !s.mayOwn() {
 			wait(ctx, pauseInterval)
 			continue

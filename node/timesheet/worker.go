@@ -21,6 +21,7 @@ type worker struct {
 	home     region.Name
 	queue    *queue
 	pressure pressure
+	streak   streak
 	settling chan struct{} // held during a step of a settlement
 }
 
@@ -133,6 +134,8 @@ func (w *worker) fold(ctx context.Context, touches []touch) (err error) {
 	f := w.f
 	ctx, cancel := context.WithTimeout(ctx, chunkTimeout)
 	defer cancel()
+	var result folded
+	defer func(asked []touch) { w.judge(asked, &result, err) }(touches)
 	if touches, err = w.withHolders(ctx, touches); err != nil {
 		return err
 	}
@@ -144,7 +147,6 @@ func (w *worker) fold(ctx context.Context, touches []touch) (err error) {
 		ItemKind: trace.SpanKindInternal}, contexts)
 	defer func() { spans.End(err) }()
 	now := f.deps.Clock()
-	var result folded
 	began := time.Now()
 	skipped, err := f.deps.Store.Fold(ctx, w.home, workOf(touches, attendance.DateOf(now.UTC())), f.rules.version, func(sheets []Sheet) []Outcome {
 		result = folded{missed: make(map[missedDay]time.Time)}
@@ -170,9 +172,10 @@ type missedDay struct {
 
 // folded is what a transaction has written.
 type folded struct {
-	outcomes []Outcome
-	missed   map[missedDay]time.Time // days with other punches than before: when the latest punch of the employee was recorded
-	again    bool
+	outcomes  []Outcome
+	missed    map[missedDay]time.Time // days with other punches than before: when the latest punch of the employee was recorded
+	again     bool
+	underived error // why a company has no outcome
 }
 
 // The dates that a punch can change, seen from its UTC date, without the rules: the reach of attendance.Rules.Affected
@@ -218,6 +221,7 @@ func (f *Folder) deriveAll(ctx context.Context, sheets []Sheet, now time.Time, r
 		}
 		result.again = result.again || !ok
 		if err != nil {
+			result.underived = fmt.Errorf("company %s: %w", s.Company, err)
 			f.metrics.failed.Add(1)
 			f.log.ErrorContext(ctx, "a company is not folded: its rules are wrong; repair its settings or schedules", "company", s.Company, "error", err)
 		}
