@@ -101,3 +101,31 @@ func (k *knownRegions) keepFresh(ctx context.Context) {
 		cancel()
 	}
 }
+
+// staffedEvery is several times shorter than gossip needs to declare a node dead.
+const staffedEvery = time.Second
+
+// staffedRegions remembers the regions in which this node has seen a node. Gossip forgets dead nodes, so its view cannot
+// tell a lost region from a new one.
+type staffedRegions struct{ seen sync.Map }
+
+func (s *staffedRegions) has(name region.Name) bool {
+	_, found := s.seen.Load(name)
+	return found
+}
+
+// watch samples the view until ctx ends.
+func (s *staffedRegions) watch(ctx context.Context, cluster *region.Cluster) {
+	tick := time.NewTicker(staffedEvery)
+	defer tick.Stop()
+	for {
+		for _, name := range cluster.Snapshot().Regions() {
+			s.seen.Store(name, true)
+		}
+		select {
+		case <-ctx.Done():
+			return
+		case <-tick.C:
+		}
+	}
+}

@@ -10,6 +10,7 @@ import (
 	"github.com/punchclock/punchclock/node/admission"
 	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/dispatch"
+	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/node/zone"
 	"github.com/punchclock/punchclock/region"
 	"github.com/punchclock/punchclock/region/gossip"
@@ -25,24 +26,47 @@ type reporter struct {
 	dispatch *dispatch.Dispatch
 	gossip   *gossip.Gossip
 	db       *crdb.DB
+	folder   *timesheet.Folder // nil when the node does not fold
+	staffed  *staffedRegions
 	log      *slog.Logger
 	clock    func() time.Time
 }
 
 // status is the cluster as this node sees it, with what the database says of the companies.
 func (r *reporter) status(ctx context.Context) adminapi.Status {
-	s := r.view()
 	ctx, cancel := context.WithTimeout(ctx, companiesTimeout)
 	defer cancel()
+	_, _ = r.regions.refresh(ctx) // a region may just have been added or removed; without a database the old list serves
+	s := r.view()
 	var err error
 	if s.Companies, err = r.switchedCompanies(ctx); err == nil {
 		s.RestoredAt, err = r.db.RestoredAt(ctx)
+	}
+	if err == nil {
+		err = r.markUnused(ctx, s.Regions)
 	}
 	if err != nil {
 		s.CompaniesUnknown = "the database did not answer"
 		r.log.WarnContext(ctx, "could not read the state of the companies", "error", err)
 	}
 	return s
+}
+
+// markUnused tells regions that are not in use yet from those that have lost their nodes. Counting the companies reads
+// all of them, so it is done only when the answer depends on it.
+func (r *reporter) markUnused(ctx context.Context, regions []adminapi.Region) error {
+	neverStaffed := func(one adminapi.Region) bool { return one.Nodes == 0 && !r.staffed.has(region.Name(one.Name)) }
+	if !slices.ContainsFunc(regions, neverStaffed) {
+		return nil
+	}
+	uses, err := r.db.RegionUses(ctx)
+	if err != nil {
+		return err
+	}
+	for i, one := range regions {
+		regions[i].Unused = neverStaffed(one) && !slices.ContainsFunc(uses, func(u crdb.RegionUse) bool { return u.Name == one.Name && u.Homes > 0 })
+	}
+	return nil
 }
 
 // view is the cluster as this node sees it. It asks no database.
@@ -54,6 +78,11 @@ func (r *reporter) view() adminapi.Status {
 	}
 	for _, b := range r.dispatch.Batchers() {
 		s.Homes = append(s.Homes, adminapi.Home{Region: string(b.Home), Way: b.Kind, Waiting: b.Waiting, CircuitOpen: b.Open})
+	}
+	if r.folder != nil {
+		for _, f := range r.folder.Failures() {
+			s.FoldFailures = append(s.FoldFailures, adminapi.FoldFailure{Home: string(f.Home), Since: f.Since.UTC(), Cause: f.Cause})
+		}
 	}
 	view := r.cluster.Snapshot()
 	names := view.Regions()

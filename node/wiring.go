@@ -305,8 +305,9 @@ func (n *Node) startGossip(ctx context.Context) error {
 func (n *Node) startControls(ctx context.Context) error {
 	n.reporter = reporter{
 		self: n.self, cluster: n.cluster, switches: &n.switches, regions: n.regions, gate: n.gate, dispatch: n.dispatch,
-		gossip: n.gossip, db: n.db, log: n.log, clock: n.clock,
+		gossip: n.gossip, db: n.db, folder: n.folder, staffed: new(staffedRegions), log: n.log, clock: n.clock,
 	}
+	n.closer.goUntilClosed(ctx, "regions with nodes", func(ctx context.Context) { n.reporter.staffed.watch(ctx, n.cluster) })
 	n.operators.verifier, n.operators.controls, n.operators.regions = n.verifier, n.controls, n.regions
 	n.closer.add("console", 0, func(context.Context) error { n.console.Close(); return nil }) // it asks all parts that start before
 	n.closer.add("controls", reserveForGossip, func(context.Context) error { n.controls.Close(); return nil })

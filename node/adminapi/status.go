@@ -25,6 +25,8 @@ type Status struct {
 	Companies []Company `json:"companies,omitempty"`
 	// CompaniesUnknown says why Companies and RestoredAt are empty when the database did not answer.
 	CompaniesUnknown string `json:"companies_unknown,omitempty"`
+	// FoldFailures are the homes whose days the answering node cannot fold.
+	FoldFailures []FoldFailure `json:"fold_failures,omitempty"`
 }
 
 // Company is a company that an operator has suspended or limited.
@@ -67,6 +69,8 @@ type Region struct {
 	// Level is the level of degradation that an operator has set, and LevelUntil its end.
 	Level      uint8      `json:"level"`
 	LevelUntil *time.Time `json:"level_until,omitempty"`
+	// Unused marks a region without companies in which the answering node has never seen a node, such as one being added.
+	Unused bool `json:"unused,omitempty"`
 }
 
 // Member is a node.
@@ -138,6 +142,12 @@ func (s *Status) WriteTable(out io.Writer) error {
 		for _, c := range s.Companies {
 			line(c.ID, yesUntil(c.Suspended, c.Until), limitOf(c.RateLimit), c.By)
 		}
+	}
+	for i, text := range s.warnings() { // last, where a terminal still shows them
+		if i == 0 {
+			line()
+		}
+		line("WARNING: " + text)
 	}
 	return w.Flush()
 }

@@ -8,11 +8,13 @@ import (
 	"io"
 	"net/http"
 	"os"
+	"slices"
 	"strings"
 	"time"
 
 	"github.com/punchclock/punchclock/node/adminapi"
 	"github.com/punchclock/punchclock/node/certs"
+	"github.com/punchclock/punchclock/node/client"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -59,22 +61,30 @@ type statusCommand struct {
 	JSON bool `help:"Print JSON."`
 }
 
+// exitRegionLost differs from exitFailure, so that a script can tell a lost region from a node that it could not ask.
+const exitRegionLost = 3
+
 // Run implements the command.
 func (c *statusCommand) Run(ctx context.Context, out io.Writer) error {
-	client, err := c.client()
+	ops, err := c.client()
 	if err != nil {
 		return err
 	}
-	status, err := client.Status(ctx)
+	status, err := ops.Status(ctx)
 	if err != nil {
 		return err
 	}
 	if c.JSON {
 		encoder := json.NewEncoder(out)
 		encoder.SetIndent("", "  ")
-		return encoder.Encode(status)
+		err = encoder.Encode(status)
+	} else {
+		err = status.WriteTable(out)
 	}
-	return status.WriteTable(out)
+	if lost := status.LostRegions(); err == nil && len(lost) > 0 {
+		return &client.ExitError{Status: exitRegionLost, Err: fmt.Errorf("no live node in %s", strings.Join(lost, ", "))}
+	}
+	return err
 }
 
 // regionCommand is `punchclock region`.
@@ -127,7 +137,12 @@ func (c *restoreCommand) Run(ctx context.Context, out io.Writer) error {
 	if err != nil {
 		return err
 	}
-	return printRegionSwitches(out, list, c.GossipOnly)
+	err = printRegionSwitches(out, list, c.GossipOnly)
+	status, _ := client.Status(ctx) // the region is restored, with or without this warning
+	if slices.ContainsFunc(status.Regions, func(r adminapi.Region) bool { return r.Name == c.Region && r.Nodes == 0 }) {
+		fmt.Fprintf(os.Stderr, "warning: %s has no live node, so it takes no punches until one is running\n", c.Region)
+	}
+	return err
 }
 
 func printRegionSwitches(out io.Writer, list []region.Switch, gossipOnly bool) error {

@@ -276,6 +276,16 @@ groups:
           summary: 'Folds fail in {{ $labels.cloud_region }}'
           description: 'In 15 minutes {{ $value | printf "%.0f" }} folds or steps of the sweep have failed in {{ $labels.cloud_region }}. Days of some companies are out of date. No punch is affected.'
           runbook_url: RUNBOOK.md#foldfails
+      # FoldFails counts failures, and a node with few punches has few. This one holds for as long as the fault does.
+      - alert: NodeCannotFold
+        expr: punchclock_fold_failing > 0
+        for: 5m
+        labels:
+          severity: ticket
+        annotations:
+          summary: '{{ $labels.instance }} cannot fold days'
+          description: 'For 5 minutes the folds of {{ $labels.instance }} in {{ $labels.cloud_region }} have failed. It still records punches, but boards and totals are out of date. `punchclock status` on that node shows the cause.'
+          runbook_url: RUNBOOK.md#nodecannotfold
       - alert: SweepRepaired
         expr: sum by (cloud_region) (increase(punchclock_sweep_repaired_total[15m])) > 0
         labels:

@@ -59,3 +59,28 @@ tests:
               summary: 'Folds fail in eu-west'
               description: 'In 15 minutes 30 folds or steps of the sweep have failed in eu-west. Days of some companies are out of date. No punch is affected.'
               runbook_url: RUNBOOK.md#foldfails
+  - name: one node cannot fold for 20 minutes, and another fails only during a failover
+    interval: 1m
+    input_series:
+      - series: 'punchclock_fold_failing{cloud_region="us-east",instance="n1"}'
+        values: '0x5 1x1 0x30'
+      - series: 'punchclock_fold_failing{cloud_region="eu-west",instance="n2"}'
+        values: '0x5 1x19 0x10'
+    alert_rule_test:
+      - eval_time: 7m
+        alertname: NodeCannotFold
+        exp_alerts: []
+      - eval_time: 12m
+        alertname: NodeCannotFold
+        exp_alerts:
+          - exp_labels:
+              severity: ticket
+              cloud_region: eu-west
+              instance: n2
+            exp_annotations:
+              summary: 'n2 cannot fold days'
+              description: 'For 5 minutes the folds of n2 in eu-west have failed. It still records punches, but boards and totals are out of date. `punchclock status` on that node shows the cause.'
+              runbook_url: RUNBOOK.md#nodecannotfold
+      - eval_time: 27m
+        alertname: NodeCannotFold
+        exp_alerts: []
