@@ -73,6 +73,10 @@ func Examine(ctx context.Context, cfg config.Node, deps Deps) (found []Finding) 
 	}
 	report("database", fmt.Sprintf("%s, regions %v", n.db.Engine, n.regions.all()), nil)
 	report("rights", "", step(func(ctx context.Context) error { return examineRights(ctx, n.db) }))
+	if n.db.Engine == crdb.PostgreSQL {
+		err = step(func(ctx context.Context) (err error) { note, err = examineDurability(ctx, n.db); return err })
+		report("durability", note, err)
+	}
 	report("token keys", "", step(n.startTokens)) // sessions are in the database
 	if err = step(n.startWatcher); err == nil && n.monitor.Has(health.WrongClock) {
 		err = fmt.Errorf("the clock differs by %s from the database's: set it by NTP, or devices are judged by a wrong time", n.watcher.ClockOffset())

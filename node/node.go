@@ -9,8 +9,10 @@ import (
 	"log/slog"
 	"net/http"
 	"runtime"
+	"sync/atomic"
 	"time"
 
+	"github.com/punchclock/punchclock/node/adminapi"
 	"github.com/punchclock/punchclock/node/admission"
 	"github.com/punchclock/punchclock/node/auth"
 	"github.com/punchclock/punchclock/node/config"
@@ -82,6 +84,8 @@ type Node struct {
 	figures   func() (*peerpb.FiguresResponse, error) // what this node has counted
 	api       *httpapi.API
 
+	replication atomic.Pointer[adminapi.Replication] // nil on CockroachDB, and while the state is unknown
+
 	publicAddr string // the address that the public listener is bound to
 }
 
@@ -152,6 +156,7 @@ func (n *Node) start(ctx context.Context) error {
 		{"certificates", n.startCertificates},
 		{"operations listener", n.startOps},
 		{"database", n.startDatabase},
+		{"replication", n.startReplicationWatch},
 		{"company directory", n.startDirectory},
 		{"--token-jwks", n.startTokens},
 		{"attendance", n.openTimesheet},

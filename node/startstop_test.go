@@ -24,7 +24,15 @@ var deps = node.Deps{Log: discard, Clock: time.Now}
 // settings returns the settings of a node in this process, on free ports.
 func (w *world) settings(t *testing.T) config.Node {
 	t.Helper()
-	settings := config.Node{
+	settings := plainSettings(t, w.nodeURL("us-east"))
+	secure(t, &settings)
+	return settings
+}
+
+// plainSettings lack certificates and keys.
+func plainSettings(t *testing.T, databaseURL string) config.Node {
+	t.Helper()
+	return config.Node{
 		Region: "us-east", Name: "in-process", Weight: 100,
 		Public:     config.Public{Addr: "127.0.0.1:0", MaxBody: 1 << 20, MaxConnections: 100},
 		Peer:       config.Peer{Addr: "127.0.0.1:0", MaxCalls: 1},
@@ -32,7 +40,7 @@ func (w *world) settings(t *testing.T) config.Node {
 		Gossip:     config.Gossip{Addr: "127.0.0.1:0"},
 		Deployment: t.Name(), // a cluster of its own, see secure
 		DB: config.DB{
-			URL: w.nodeURL("us-east"), ConnectionsPerHome: 1, ReadConnections: 1, ConnectTimeout: 2 * time.Second,
+			URL: databaseURL, ConnectionsPerHome: 1, ReadConnections: 1, ConnectTimeout: 2 * time.Second,
 		},
 		Tokens:   config.Tokens{JWKS: shared.jwks, Issuer: "punchclock", Audience: "punchclock", EmployeeClaim: "sub"},
 		Overload: config.Overload{Wait: time.Second},
@@ -41,8 +49,6 @@ func (w *world) settings(t *testing.T) config.Node {
 		Fold:         true,
 		PunchTimeout: 15 * time.Second, ShutdownTimeout: 20 * time.Second, Development: true,
 	}
-	secure(t, &settings)
-	return settings
 }
 
 func freeAddr(t *testing.T) string {

@@ -18,18 +18,19 @@ import (
 
 // reporter tells an operator what this node knows of the cluster.
 type reporter struct {
-	self     region.Member
-	cluster  *region.Cluster
-	switches *region.Switches
-	regions  *knownRegions
-	gate     *admission.Gate
-	dispatch *dispatch.Dispatch
-	gossip   *gossip.Gossip
-	db       *crdb.DB
-	folder   *timesheet.Folder // nil when the node does not fold
-	staffed  *staffedRegions
-	log      *slog.Logger
-	clock    func() time.Time
+	self        region.Member
+	cluster     *region.Cluster
+	switches    *region.Switches
+	regions     *knownRegions
+	gate        *admission.Gate
+	dispatch    *dispatch.Dispatch
+	gossip      *gossip.Gossip
+	db          *crdb.DB
+	folder      *timesheet.Folder // nil when the node does not fold
+	staffed     *staffedRegions
+	replication func() *adminapi.Replication
+	log         *slog.Logger
+	clock       func() time.Time
 }
 
 // status is the cluster as this node sees it, with what the database says of the companies.
@@ -71,7 +72,7 @@ func (r *reporter) markUnused(ctx context.Context, regions []adminapi.Region) er
 
 // view is the cluster as this node sees it. It asks no database.
 func (r *reporter) view() adminapi.Status {
-	s := adminapi.Status{Node: r.self.Node, Region: string(r.self.Region), TimeZones: zone.Version()}
+	s := adminapi.Status{Node: r.self.Node, Region: string(r.self.Region), TimeZones: zone.Version(), Replication: r.replication()}
 	gate := r.gate.State()
 	s.Admission = adminapi.Admission{
 		Limit: gate.Limit, Wait: gate.Wait, Refused: gate.RefusedShare, Largest: gate.Largest, LargestShare: gate.LargestShare,

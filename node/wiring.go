@@ -305,7 +305,8 @@ func (n *Node) startGossip(ctx context.Context) error {
 func (n *Node) startControls(ctx context.Context) error {
 	n.reporter = reporter{
 		self: n.self, cluster: n.cluster, switches: &n.switches, regions: n.regions, gate: n.gate, dispatch: n.dispatch,
-		gossip: n.gossip, db: n.db, folder: n.folder, staffed: new(staffedRegions), log: n.log, clock: n.clock,
+		gossip: n.gossip, db: n.db, folder: n.folder, staffed: new(staffedRegions), replication: n.replication.Load,
+		log: n.log, clock: n.clock,
 	}
 	n.closer.goUntilClosed(ctx, "regions with nodes", func(ctx context.Context) { n.reporter.staffed.watch(ctx, n.cluster) })
 	n.operators.verifier, n.operators.controls, n.operators.regions = n.verifier, n.controls, n.regions

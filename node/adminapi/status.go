@@ -27,6 +27,8 @@ type Status struct {
 	CompaniesUnknown string `json:"companies_unknown,omitempty"`
 	// FoldFailures are the homes whose days the answering node cannot fold.
 	FoldFailures []FoldFailure `json:"fold_failures,omitempty"`
+	// Replication is a few seconds old. It is nil on CockroachDB, and while the database does not answer.
+	Replication *Replication `json:"replication,omitempty"`
 }
 
 // Company is a company that an operator has suspended or limited.
@@ -109,6 +111,9 @@ func (s *Status) WriteTable(out io.Writer) error {
 	line("as seen by", s.Node)
 	line("time zones", s.TimeZones)
 	line("admission", s.Admission.String())
+	if s.Replication != nil {
+		line("replication", s.Replication.State)
+	}
 	if s.RestoredAt != "" {
 		line("RESTORED", s.RestoredAt+": devices of unknown companies keep their punches until `punchclock company complete`")
 	}

@@ -12,6 +12,12 @@ type FoldFailure struct {
 	Cause string    `json:"cause"` // the latest error
 }
 
+// Replication is the state of PostgreSQL's replication.
+type Replication struct {
+	State   string `json:"state"`             // single, synchronous, asynchronous, no_standby or no_primary
+	Warning string `json:"warning,omitempty"` // for the last three: the consequence, and what was seen
+}
+
 // LostRegions returns the regions that should have a live node and have none. Evacuated and unused regions need none.
 func (s *Status) LostRegions() (names []string) {
 	for _, r := range s.Regions {
@@ -34,6 +40,9 @@ func (s *Status) warnings() (list []string) {
 		default:
 			list = append(list, r.Name+" has no live node: start its nodes or evacuate it; see RUNBOOK.md#regionunreachable")
 		}
+	}
+	if s.Replication != nil && s.Replication.Warning != "" {
+		list = append(list, s.Replication.Warning)
 	}
 	for _, f := range s.FoldFailures {
 		list = append(list, fmt.Sprintf("this node cannot fold days of %s since %s: %s; see RUNBOOK.md#nodecannotfold",

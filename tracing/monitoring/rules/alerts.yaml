@@ -254,7 +254,6 @@ groups:
           summary: 'Level {{ $value }} has held in {{ $labels.cloud_region }} for 2 h, set by the {{ $labels.source }}'
           description: 'For 2 h nodes of {{ $labels.cloud_region }} have served less, at level {{ $value }}, set by the {{ $labels.source }}. Level 3 serves no reads. Either an operator has forgotten a level, or nodes have refused punches all the time.'
           runbook_url: RUNBOOK.md#degradedforlong
-  # These read CockroachDB's own metrics. On PostgreSQL they stay silent.
   - name: punchclock-folding-alerts
     rules:
       # A quantile of the lag would hide companies that are not folded at all: only a fold has a lag.
@@ -313,6 +312,38 @@ groups:
           summary: '{{ $value }} changes for webhooks in {{ $labels.cloud_region }} were given up'
           description: 'The nodes of {{ $labels.cloud_region }} have tried to deliver {{ $value }} changes 16 times each and have given up. The systems behind these webhooks, such as payroll, lack days until the changes are delivered again.'
           runbook_url: RUNBOOK.md#deadletters
+  # Nodes read these states from PostgreSQL. On one server and on CockroachDB the alerts stay silent. Patroni passes through
+  # such states during a failover, for well under 2 minutes with its default timings.
+  - name: punchclock-replication-alerts
+    rules:
+      - alert: ReplicationAsynchronous
+        expr: max(punchclock_database_replication{state="asynchronous"}) == 1
+        for: 2m
+        labels:
+          severity: page
+        annotations:
+          summary: 'PostgreSQL replicates asynchronously'
+          description: 'For 2 minutes the primary has committed without waiting for a standby. Punches get receipts, but a failover can lose acknowledged punches.'
+          runbook_url: RUNBOOK.md#replicationasynchronous
+      - alert: NoSynchronousStandby
+        expr: max(punchclock_database_replication{state="no_standby"}) == 1
+        for: 2m
+        labels:
+          severity: page
+        annotations:
+          summary: 'PostgreSQL has no synchronous standby'
+          description: 'For 2 minutes the standbys that commits wait for have not been connected to the primary. No punch gets a receipt. Devices keep their punches.'
+          runbook_url: RUNBOOK.md#nosynchronousstandby
+      - alert: NoPrimary
+        expr: max by (cloud_region) (punchclock_database_replication{state="no_primary"}) == 1
+        for: 2m
+        labels:
+          severity: page
+        annotations:
+          summary: 'Nodes of {{ $labels.cloud_region }} reach no primary of PostgreSQL'
+          description: 'For 2 minutes the database URL of nodes in {{ $labels.cloud_region }} has led to no server that accepts writes. These nodes cannot write punches.'
+          runbook_url: RUNBOOK.md#noprimary
+  # These read CockroachDB's own metrics. On PostgreSQL they stay silent.
   - name: punchclock-database-alerts
     rules:
       - alert: DatabaseRangesUnavailable

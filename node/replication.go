@@ -1,0 +1,107 @@
+package node
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"sync/atomic"
+	"time"
+
+	"go.opentelemetry.io/otel/attribute"
+	"go.opentelemetry.io/otel/metric"
+
+	"github.com/punchclock/punchclock/node/adminapi"
+	"github.com/punchclock/punchclock/node/crdb"
+)
+
+// replicationEvery is the pause between two looks at replication, and the time limit of one. Prometheus scrapes less often.
+const replicationEvery = 5 * time.Second
+
+// replicationWarnings has the consequence and the remedy of each state that is a fault.
+var replicationWarnings = map[crdb.ReplicationState]string{
+	crdb.Asynchronous: "replication is asynchronous, so a failover can lose acknowledged punches (%s); see RUNBOOK.md#replicationasynchronous",
+	crdb.NoStandby:    "commits wait for a synchronous standby, so punches get no receipt (%s); see RUNBOOK.md#nosynchronousstandby",
+	crdb.NoPrimary:    "--database-url leads to no primary, so punches cannot be written (%s); see RUNBOOK.md#noprimary",
+}
+
+func describeReplication(r crdb.Replication) *adminapi.Replication {
+	if r.State == "" {
+		return nil
+	}
+	described := &adminapi.Replication{State: string(r.State)}
+	if format, bad := replicationWarnings[r.State]; bad {
+		described.Warning = fmt.Sprintf(format, r.Evidence)
+	}
+	return described
+}
+
+// startReplicationWatch keeps the state of replication for the status and the metrics, so that neither waits for a
+// database that hangs.
+func (n *Node) startReplicationWatch(ctx context.Context) error {
+	n.closer.goUntilClosed(ctx, "replication watch", n.watchReplication)
+	return observeReplication(n.meter(), &n.replication)
+}
+
+func (n *Node) watchReplication(ctx context.Context) {
+	var logged crdb.ReplicationState
+	for {
+		attempt, cancel := context.WithTimeout(ctx, replicationEvery)
+		r, err := n.db.Replication(attempt)
+		cancel()
+		if ctx.Err() != nil {
+			return
+		}
+		now := describeReplication(r)
+		n.replication.Store(now)
+		if err != nil { // the health watcher reports a database that does not answer
+			n.log.DebugContext(ctx, "the state of replication is unknown", "error", err)
+		} else if r.State != logged {
+			if logged = r.State; now.Warning != "" {
+				n.log.WarnContext(ctx, "the database's replication needs attention", "warning", now.Warning)
+			}
+		}
+		select {
+		case <-ctx.Done():
+			return
+		case <-time.After(replicationEvery):
+		}
+	}
+}
+
+func observeReplication(meter metric.Meter, latest *atomic.Pointer[adminapi.Replication]) error {
+	_, err := meter.Int64ObservableGauge("punchclock.database.replication", metric.WithUnit("{state}"),
+		metric.WithDescription("1 for the state of PostgreSQL's replication: single, synchronous, asynchronous, no_standby or no_primary. All are 0 on CockroachDB, or while the state is unknown."),
+		metric.WithInt64Callback(func(_ context.Context, o metric.Int64Observer) error {
+			now := latest.Load()
+			for _, state := range []crdb.ReplicationState{crdb.SingleServer, crdb.Synchronous, crdb.Asynchronous, crdb.NoStandby, crdb.NoPrimary} {
+				var holds int64
+				if now != nil && now.State == string(state) {
+					holds = 1
+				}
+				o.Observe(holds, metric.WithAttributes(attribute.String("state", string(state))))
+			}
+			return nil
+		}))
+	if err != nil {
+		return fmt.Errorf("node metrics: %w", err)
+	}
+	return nil
+}
+
+// examineDurability looks for settings of PostgreSQL under which a receipt promises too much, or cannot be given.
+func examineDurability(ctx context.Context, db *crdb.DB) (note string, err error) {
+	r, err := db.Replication(ctx)
+	if err != nil {
+		return "", err
+	}
+	if described := describeReplication(r); described != nil && described.Warning != "" {
+		err = errors.New(described.Warning)
+	}
+	if r.FsyncOff {
+		err = errors.Join(err, errors.New("fsync is off, so a power failure can lose punches and corrupt the database: set fsync = on"))
+	}
+	if r.State == crdb.SingleServer {
+		return "one server, no standby", err
+	}
+	return "synchronous replication: " + r.Evidence, err
+}
