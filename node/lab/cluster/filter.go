@@ -16,10 +16,12 @@ import (
 // them in the counter "dropped". Packets within the region and those of this process always pass.
 type Filter string
 
-// BlockUDP drops UDP in both directions and leaves TCP open.
+// BlockUDP drops UDP in both directions and leaves TCP open. An outgoing packet gets an address that the lab's network
+// does not deliver to, because the sender of a packet that its own host drops gets an error. memberlist then skips the
+// probe, whereas a firewall in the network makes it wait and fall back to TCP.
 const BlockUDP Filter = `
-	chain in  { type filter hook input  priority 0; ip saddr $others meta l4proto udp counter name dropped drop; }
-	chain out { type filter hook output priority 0; ip daddr $others meta l4proto udp counter name dropped drop; }`
+	chain in { type filter hook input priority 0; ip saddr $others meta l4proto udp counter name dropped drop; }
+	chain out { type filter hook postrouting priority 0; ip daddr $others meta l4proto udp counter name dropped ip daddr set 198.19.0.0; }`
 
 // BlockInbound is a stateful firewall without an inbound rule: the region can call others and gets their replies, but
 // cannot be called. TCP is matched by the ports on which the lab's servers listen, because connection tracking cannot

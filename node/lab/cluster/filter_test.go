@@ -83,8 +83,10 @@ func TestFiltersDropOnlyWhatTheyName(t *testing.T) {
 				if blocked[c] {
 					patience = 200 * time.Millisecond
 				}
-				if err := sendByte(n, c.from, protocol, addrs[c.to], patience); (err != nil) != blocked[c] {
-					t.Errorf("%s, %+v: error %v, want blocked: %t", when, c, err, blocked[c])
+				err := sendByte(n, c.from, protocol, addrs[c.to], patience)
+				failure, failed := errors.AsType[net.Error](err)
+				if (err != nil) != blocked[c] || failed && !failure.Timeout() {
+					t.Errorf("%s, %+v: error %v, want a timeout: %t", when, c, err, blocked[c])
 				}
 			}
 		}
