@@ -79,5 +79,6 @@ func TestReplicationShowsInStatusMetricsAndDoctor(t *testing.T) {
 	standby.Start()
 	reported("synchronous", "")
 	primary.Crash()
+	reported("no_primary", "leads to no primary")
 	doctor(asNode(standby, primary), standby.Addr+" is read-only")
 }

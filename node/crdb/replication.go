@@ -1,6 +1,7 @@
 package crdb
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -59,6 +60,9 @@ func (db *DB) Replication(ctx context.Context) (r Replication, err error) {
 	err = db.query(ctx, func(ctx context.Context, pool *pool) error {
 		return pool.QueryRow(ctx, replicationSQL).Scan(&readOnly, &r.FsyncOff, &setting, &started, &standbys, &slots)
 	})
+	if err != nil { // the query went to the last known primary, which may be dead
+		err = cmp.Or(db.gateways.CheckPrimary(), err)
+	}
 	switch {
 	case errors.Is(err, dbconn.ErrNotPrimary):
 		r.State, r.Evidence = NoPrimary, strings.Join(strings.Fields(err.Error()), " ")

@@ -56,6 +56,10 @@ func TestReplicationIsJudgedWithoutPrivileges(t *testing.T) {
 	awaitReplication(t, direct, Asynchronous, "slots: [eu_west]")
 	primary.Set("synchronous_standby_names", "*")
 	awaitReplication(t, both, NoStandby, "'*'")
+
+	standby.Start()
+	primary.Crash()
+	awaitReplication(t, both, NoPrimary, standby.Addr+" is read-only")
 }
 
 func TestBackupsAndSubscribersAreNoStandbys(t *testing.T) {

@@ -176,6 +176,15 @@ func (rs *roles) primary() (*Gateway, error) {
 	return nil, fmt.Errorf("%w: %s", ErrNotPrimary, strings.Join(states, "; "))
 }
 
+// CheckPrimary returns an error that wraps ErrNotPrimary if none of several PostgreSQL servers answered its latest poll
+// as the primary. It asks no server.
+func (gs *Gateways) CheckPrimary() (err error) {
+	if gs.roles != nil {
+		_, err = gs.roles.primary()
+	}
+	return err
+}
+
 // await waits out a failover.
 func (rs *roles) await(ctx context.Context) (*Gateway, error) {
 	for n := 0; ; n++ {
