@@ -16,9 +16,11 @@ ctl:
   keyfile: /etc/patroni/tls/member.key
   cacert: /etc/patroni/tls/member-ca.crt
 
-etcd3:
-  # Patroni uses its own region's etcd member alone; use_proxies stops it from discovering the others. It learns of a new
-  # primary through a watch, and a watch on a member in a lost region stays silent without failing.
+# This is etcd's API v2. Do not change it to etcd3 on Patroni 3.0.2: there a primary that wakes from a pause overwrites its
+# successor's lock, and the successor's commits are lost (https://github.com/patroni/patroni/pull/2689).
+etcd:
+  # Patroni uses its own region's member alone, so it never waits for one in a lost region, nor reads old data from one
+  # that has just returned. use_proxies stops it from discovering the others.
   hosts: $ADDRESS:2379
   use_proxies: true
   protocol: https

@@ -162,6 +162,28 @@ func TestPatroniCommitsAgainWhenASecondRegionReturns(t *testing.T) {
 	}
 }
 
+// With etcd3 in patroni.yml, Patroni 3.0.2 gives the lock back to the old primary and rewinds the new one.
+func TestPatroniKeepsTheNewPrimaryWhenTheOldOneWakes(t *testing.T) {
+	d, ctx := mustStartPatroni(t), testContext(t)
+	old := d.hosts[0].region
+	if err := d.Freeze(old); err != nil {
+		t.Fatal(err)
+	}
+	commit, err := d.AwaitCommit(ctx, old)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := errors.Join(execute(ctx, d.URL(commit.Region), "CREATE TABLE kept AS SELECT 1 AS one"), d.Thaw(old)); err != nil {
+		t.Fatal(err)
+	}
+	if roles, err := d.Roles(ctx); err != nil || roles.Primary != commit.Region {
+		t.Fatalf("roles %+v, %v; want %s to stay the primary", roles, err, commit.Region)
+	}
+	if got := mustQuery[int](t, d.URL(old), "SELECT one FROM kept"); got != 1 {
+		t.Errorf("got %d, want 1", got)
+	}
+}
+
 // The drills measure from the commit that AwaitCommit sees, so it must wait for a standby as a punch does.
 func TestAwaitCommitWaitsForAStandby(t *testing.T) {
 	d, ctx := mustStartPatroni(t), testContext(t)
