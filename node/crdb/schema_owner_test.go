@@ -200,3 +200,27 @@ func TestMigrateNamesTheMissingRight(t *testing.T) {
 	}
 	m.migrate("plain", "plain")
 }
+
+// Nodes keep sending statements while a restored database is migrated, and each locks several tables before it is refused.
+// A migration that waits for one table while it holds others deadlocks with them.
+func TestTheMigratorTakesRestoredTablesOneByOne(t *testing.T) {
+	m := startManaged(t)
+	m.migrate(customer, "clock")
+	m.exec(provider, "clock", `REASSIGN OWNED BY `+MigratorRole+` TO "shop-admin"`)
+	node := mustOpen(t, m.server, m.url(provider, "clock"))
+	node.exec(`BEGIN; LOCK TABLE punches_ap_south IN ACCESS SHARE MODE`)
+	ended := make(chan error, 1)
+	go func() {
+		_, err := Migrate(t.Context(), m.url(customer, "clock"), nil, testDeps().Log)
+		ended <- err
+	}()
+	const locks = `SELECT count(*) FROM pg_locks WHERE locktype = 'relation' AND mode = 'AccessExclusiveLock' AND granted = $1`
+	await(t, "migrate waits for the table", func() bool { return node.count(locks, false) > 0 })
+	if n := node.count(locks, true); n != 0 {
+		t.Errorf("migrate holds %d locks while it waits for another one", n)
+	}
+	node.exec(`COMMIT`)
+	if err := <-ended; err != nil {
+		t.Error(err)
+	}
+}

@@ -165,7 +165,17 @@ func transferOwnership(ctx context.Context, conn *pgx.Conn, engine Engine, super
 		return fmt.Errorf("read the owners of types and sequences: %w", err)
 	}
 	statements = append(statements, more...)
-	return runAll(ctx, conn, engine, statements)
+	if engine == CockroachDB {
+		return runAll(ctx, conn, engine, statements)
+	}
+	// Each change of an owner locks its table. In one transaction they would deadlock with the statements of running nodes,
+	// which lock their tables before they are refused, and each deadlock takes PostgreSQL a second to find.
+	for _, s := range statements {
+		if _, err := conn.Exec(ctx, s); err != nil {
+			return fmt.Errorf("%s: %w", s, err)
+		}
+	}
+	return nil
 }
 
 // applyGrants gives the roles exactly the rights on tables that grants names. It does nothing when a newer release has
