@@ -167,7 +167,7 @@ func (db *DB) detect(ctx context.Context, cc *pgx.ConnConfig) error {
 			fresh.ConnConfig.ConnectTimeout, fresh.ConnConfig.DialFunc = cc.ConnectTimeout, cc.DialFunc
 			cc = fresh.ConnConfig
 		}
-		version, err := serverVersion(ctx, cc)
+		version, err := dbconn.Version(ctx, cc)
 		if err == nil {
 			db.Version, db.Engine = version, PostgreSQL
 			if strings.HasPrefix(version, "CockroachDB") {
@@ -183,21 +183,6 @@ func (db *DB) detect(ctx context.Context, cc *pgx.ConnConfig) error {
 			return fmt.Errorf("database: %w", errors.Join(context.Cause(ctx), err))
 		}
 	}
-}
-
-// serverVersion also refuses a pooler that would break the sessions.
-func serverVersion(ctx context.Context, cc *pgx.ConnConfig) (string, error) {
-	conn, err := pgx.ConnectConfig(ctx, cc.Copy())
-	if err != nil {
-		return "", err
-	}
-	defer conn.Close(context.WithoutCancel(ctx)) //nolint:errcheck // the version was read
-	var version string
-	err = conn.QueryRow(ctx, "SELECT version()", pgx.QueryExecModeSimpleProtocol).Scan(&version) // any pooler passes this
-	if err == nil && !strings.HasPrefix(version, "CockroachDB") {
-		err = dbconn.CheckPooler(ctx, conn)
-	}
-	return version, err
 }
 
 // permanent reports errors that waiting does not fix: a wrong password, user, database name or pool mode.

@@ -5,6 +5,7 @@ import (
 	"log/slog"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/punchclock/punchclock/node/lab/replicas"
 )
@@ -12,7 +13,7 @@ import (
 func TestPgBouncerWorksInSessionModeAndIsRefusedInOthers(t *testing.T) {
 	t.Parallel()
 	server, log := replicas.Start(t, 0)[0], slog.New(slog.DiscardHandler)
-	url := server.Pooler("pool_mode = session")
+	url := replicas.URL(server.Pooler("pool_mode = session"))
 	if _, err := Migrate(t.Context(), url, regions, log); err != nil {
 		t.Fatalf("migrate in session mode: %v", err)
 	}
@@ -29,7 +30,7 @@ func TestPgBouncerWorksInSessionModeAndIsRefusedInOthers(t *testing.T) {
 	}
 
 	for _, settings := range []string{"pool_mode = transaction", "pool_mode = transaction\nserver_round_robin = 1", "pool_mode = statement"} {
-		url := server.Pooler(settings)
+		url := replicas.URL(server.Pooler(settings))
 		_, migrateErr := Migrate(s.ctx, url, regions, log)
 		_, openErr := Open(s.ctx, testConfig(url), testDeps())
 		for _, err := range []error{migrateErr, openErr} {
@@ -38,4 +39,24 @@ func TestPgBouncerWorksInSessionModeAndIsRefusedInOthers(t *testing.T) {
 			}
 		}
 	}
+}
+
+func TestEachHostsPgBouncerIsChecked(t *testing.T) {
+	t.Parallel()
+	servers := replicas.Start(t, 1)
+	primary, standby := servers[0].Pooler("pool_mode = session"), servers[1].Pooler("pool_mode = session")
+	wrong := servers[1].Pooler("pool_mode = transaction")
+	_, err := Open(t.Context(), testConfig(replicas.URL(primary, wrong)), testDeps())
+	if err == nil || !strings.Contains(err.Error(), wrong.Addr) || !strings.Contains(err.Error(), "set pool_mode = session") {
+		t.Errorf("with the second host in transaction mode the error is %v", err)
+	}
+
+	servers[1].Crash() // its PgBouncer still accepts logins
+	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+	defer cancel()
+	db, err := Open(ctx, testConfig(replicas.URL(standby, primary)), testDeps())
+	if err != nil {
+		t.Fatalf("with the first host's server down: %v", err)
+	}
+	db.Close()
 }

@@ -58,8 +58,9 @@ var errNoFence = fmt.Errorf("the company's home is not here: %w", pgx.ErrNoRows)
 func (db *DB) readNearby(
 	ctx context.Context, home string, look board.Look, do func(context.Context, *pool) error,
 ) (lag time.Duration, err error) {
-	err = db.inReadSlot(ctx, home, func() error {
-		if g, age := db.gateways.Standby(); g != nil && (!look.Fresh || look.Nearby) {
+	if g, age := db.gateways.Standby(); g != nil && (!look.Fresh || look.Nearby) {
+		// It has slots of its own, because reads on the primary hold theirs while they wait for the synchronous standby.
+		err := db.inReadSlot(ctx, home+" on the standby", func() error {
 			_, err := db.gateways.Try(ctx, g, g.Reads, attemptTimeout(ctx, g.Reads.Attempt, 2), func(ctx context.Context) error {
 				if look.Fresh {
 					if age = 0; !db.gateways.CatchUp(ctx, g) {
@@ -68,14 +69,13 @@ func (db *DB) readNearby(
 				}
 				return do(dbconn.OnAnyServer(ctx), g.Reads)
 			})
-			if err == nil {
-				lag = age
-				return nil
-			}
+			return err
+		})
+		if err == nil {
+			return age, nil
 		}
-		return db.readPrimary(ctx, do)
-	})
-	return lag, err
+	}
+	return 0, db.readPunches(ctx, home, do)
 }
 
 var errBehind = errors.New("the standby is behind the primary")

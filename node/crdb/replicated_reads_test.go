@@ -2,12 +2,15 @@ package crdb
 
 import (
 	"context"
+	"log/slog"
 	"testing"
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/feed"
+	"github.com/punchclock/punchclock/node/lab/replicas"
+	"github.com/punchclock/punchclock/node/punch"
 )
 
 func TestReadsUseTheLocalStandbyWhileItKeepsUp(t *testing.T) {
@@ -65,5 +68,65 @@ func TestReadsUseTheLocalStandbyWhileItKeepsUp(t *testing.T) {
 	standby.Crash()
 	if got, _ := read(company, old); got != (seen{punches: 1}) {
 		t.Errorf("a read without the standby saw %+v", got)
+	}
+}
+
+// TestAStandbyOfTheOldPrimaryServesNoRead is the minority side of a partition, whose log is ahead and abandoned.
+func TestAStandbyOfTheOldPrimaryServesNoRead(t *testing.T) {
+	t.Parallel()
+	servers := replicas.Start(t, 2)
+	old, promoted, local := servers[0], servers[1], servers[2]
+	url := replicas.URL(local, old, promoted)
+	if _, err := Migrate(t.Context(), url, regions, slog.New(slog.DiscardHandler)); err != nil {
+		t.Fatal(err)
+	}
+	s := openAsNode(t, url)
+	company := s.tool().company("us-east")
+	promoted.Await(`SELECT EXISTS (SELECT FROM companies)`)
+	promoted.Promote()
+	old.Exec(`CREATE TABLE ahead AS SELECT generate_series(1, 100000)`)
+	local.Await(`SELECT to_regclass('ahead') IS NOT NULL`)
+	s = openAsNode(t, url)
+	s.mustWrite(s.item(company, "us-east", "anna"))
+	read := func(look board.Look) (standby bool) {
+		t.Helper()
+		var punches int
+		_, err := s.look(s.ctx, "us-east", company, look, func(ctx context.Context, v *view) error {
+			return v.tx.QueryRow(ctx, `SELECT pg_is_in_recovery(), count(*) FROM punches`).Scan(&standby, &punches)
+		})
+		if err != nil || punches != 1 {
+			t.Fatalf("a read with %+v saw %d punches (%v), want 1", look, punches, err)
+		}
+		return standby
+	}
+	read(board.Look{})
+	read(board.Look{Fresh: true, Nearby: true})
+
+	local.Follow(promoted)
+	await(t, "the standby serves reads on the new timeline", func() bool { return read(board.Look{}) })
+}
+
+func TestLookupsThatWaitForTheSynchronousStandbyDoNotHoldUpBoards(t *testing.T) {
+	s, primary, _ := replicated(t)
+	company := s.tool().company("us-east")
+	primary.Set("synchronous_standby_names", "absent")
+	calls := make(map[string]<-chan error)
+	for _, employee := range []string{"anna", "ben"} { // as many as the home has slots
+		calls[employee] = start(func() error {
+			_, err := s.Find(s.ctx, "us-east", punch.Key{Company: company, Employee: employee, ID: punch.NewID()})
+			return err
+		})
+	}
+	awaitOrAnswer(t, primary, len(calls), calls)
+	await(t, "a board is read", func() bool {
+		ctx, cancel := context.WithTimeout(s.ctx, time.Second)
+		defer cancel()
+		_, err := s.look(ctx, "us-east", company, board.Look{}, func(context.Context, *view) error { return nil })
+		return err == nil
+	})
+	awaitOrAnswer(t, primary, len(calls), calls)
+	primary.Set("synchronous_standby_names", "*")
+	for _, done := range calls {
+		<-done
 	}
 }

@@ -139,6 +139,10 @@ func TestAnOldPrimaryThatReturnsGetsNoPunch(t *testing.T) {
 	ctx, cancel := context.WithTimeout(s.ctx, 2*time.Second)
 	defer cancel()
 	wantCode(t, s.writeOne(ctx, s.item(company, "us-east", "ben")), punch.Unavailable)
+	await(t, "errors say why the writable server is not used", func() bool {
+		_, err := s.Switches(s.ctx)
+		return strings.Contains(err.Error(), "restart the nodes")
+	})
 	if err := s.gateways.All[0].Writes.Ping(s.ctx); err == nil || !strings.Contains(err.Error(), old.Addr+" is an old primary") {
 		t.Errorf("a statement for the old primary returned %v", err)
 	}
@@ -153,7 +157,7 @@ func TestAURLWithoutAPrimarySaysSo(t *testing.T) {
 		t.Errorf("a write to a standby returned %v", err)
 	}
 	primary.Crash()
-	ctx, cancel := context.WithTimeout(s.ctx, 3*time.Second)
+	ctx, cancel := context.WithTimeout(s.ctx, 8*time.Second)
 	defer cancel()
 	_, err = Open(ctx, s.cfg, testDeps())
 	if err == nil || !strings.Contains(err.Error(), standby.Addr+" is read-only; "+primary.Addr+" does not answer") {

@@ -132,11 +132,9 @@ func (db *DB) retryUntilAnswer(ctx context.Context, do func(context.Context, *po
 // readPunches runs do on the reads pool in one of the home's slots. A home has half of the connections, so that a home
 // whose database is down cannot hold them all.
 func (db *DB) readPunches(ctx context.Context, home string, do func(context.Context, *pool) error) error {
-	return db.inReadSlot(ctx, home, func() error { return db.readPrimary(ctx, do) })
-}
-
-func (db *DB) readPrimary(ctx context.Context, do func(context.Context, *pool) error) error {
-	return db.read(ctx, (*gateway).ReadsPool, 0, do) // an unknown region means a stale route
+	return db.inReadSlot(ctx, home, func() error {
+		return db.read(ctx, (*gateway).ReadsPool, 0, do) // an unknown region means a stale route
+	})
 }
 
 func (db *DB) inReadSlot(ctx context.Context, home string, read func() error) error {

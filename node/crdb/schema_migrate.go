@@ -93,7 +93,7 @@ func migrateOnce(ctx context.Context, url string, regions []string, log *slog.Lo
 		return done, fmt.Errorf("--database-url: %w", err)
 	}
 	cc.ConnectTimeout = cmp.Or(cc.ConnectTimeout, migrateConnectTimeout)
-	version, err := serverVersion(ctx, cc)
+	version, err := dbconn.Version(ctx, cc)
 	if err != nil {
 		return done, fmt.Errorf("connect to the database: %w", err)
 	}

@@ -140,8 +140,9 @@ func (gs *Gateways) start(opening context.Context, replicated bool) (err error) 
 	gs.stop = cancel
 	gs.probes = make(chan *Gateway, len(gs.All))
 	if replicated {
-		gs.roles = watchRoles(ctx, &gs.wg, gs.All, gs.log)
-		_, err = gs.roles.await(opening)
+		if gs.roles, err = watchRoles(ctx, &gs.wg, gs.All, gs.log); err == nil {
+			_, err = gs.roles.await(opening)
+		}
 	}
 	gs.wg.Go(func() { gs.watch(ctx) })
 	return err
@@ -208,6 +209,11 @@ func (gs *Gateways) Try(ctx context.Context, g *Gateway, p *Pool, timeout time.D
 		p.Reset()
 		g.Reads.ResetSometimes() // reads never get this error
 		err = fmt.Errorf("%s is read-only; --database-url must lead to the primary or list all servers: %w", g.Addr, err)
+	}
+	if reason == CauseConnection {
+		if none := gs.CheckPrimary(); none != nil {
+			err = fmt.Errorf("%w; %s", err, none.Error())
+		}
 	}
 	gs.Observe(g, reason, time.Since(began))
 	return reason, err

@@ -19,20 +19,27 @@ var ErrNotPrimary = errors.New("not connected to a writable primary")
 // pollEvery is how late a node learns of a promotion. Each poll is one small query on an open connection.
 const pollEvery = 500 * time.Millisecond
 
-// roleSQL needs no privileges. A server that only defaults to read-only transactions counts as a standby without a
-// position. So does a standby that is not streaming, because its position may lie on an abandoned timeline.
+// roleSQL needs no privileges. A standby therefore tells its timeline from its control file, which learns of a new one
+// late, at the next restartpoint at the latest. A server that only defaults to read-only transactions has no position.
 const roleSQL = `SELECT writable,
-	CASE WHEN writable THEN ('x' || left(pg_walfile_name(pg_current_wal_lsn()), 8))::bit(32)::int8 ELSE 0 END,
+	CASE WHEN writable THEN ('x' || left(pg_walfile_name(pg_current_wal_lsn()), 8))::bit(32)::int8
+		ELSE greatest((pg_control_checkpoint()).timeline_id, (pg_control_recovery()).min_recovery_end_timeline) END,
 	coalesce(CASE WHEN writable THEN pg_current_wal_flush_lsn()
-		WHEN EXISTS (SELECT FROM pg_stat_wal_receiver) THEN pg_last_wal_replay_lsn() END - '0/0', 0)::int8
+		WHEN pg_is_in_recovery() THEN pg_last_wal_replay_lsn() END - '0/0', 0)::int8
 FROM (SELECT current_setting('transaction_read_only') = 'off' AS writable) AS s`
 
 // role is what a PostgreSQL server has said about itself.
 type role struct {
 	writable bool
-	timeline int64     // of a primary; each promotion raises it
+	timeline int64     // each promotion raises it
 	position int64     // in the write-ahead log: flushed by a primary, replayed by a standby
 	asked    time.Time // the position is at least this recent
+}
+
+// has reports whether a standby has all commits that a primary had. Positions on different timelines say nothing: a
+// standby that still follows the old primary may be further in a log that has been abandoned.
+func (r role) has(primary role) bool {
+	return r.timeline == primary.timeline && r.position >= primary.position
 }
 
 // querier is a connection or a pool.
@@ -61,7 +68,7 @@ type roles struct {
 }
 
 // watchRoles polls until ctx ends, in goroutines of wg. It returns when each server has answered or failed once.
-func watchRoles(ctx context.Context, wg *sync.WaitGroup, all []*Gateway, log *slog.Logger) *roles {
+func watchRoles(ctx context.Context, wg *sync.WaitGroup, all []*Gateway, log *slog.Logger) (*roles, error) {
 	rs := &roles{all: all, log: log, last: make(map[*Gateway]role), silent: make(map[*Gateway]error)}
 	var first sync.WaitGroup
 	first.Add(len(all))
@@ -69,20 +76,19 @@ func watchRoles(ctx context.Context, wg *sync.WaitGroup, all []*Gateway, log *sl
 		wg.Go(func() { rs.poll(ctx, g, sync.OnceFunc(first.Done)) })
 	}
 	first.Wait()
-	return rs
+	return rs, rs.checkPoolers()
 }
 
 func (rs *roles) poll(ctx context.Context, g *Gateway, polled func()) {
 	var conn *pgx.Conn
 	ask := func() (r role, err error) {
-		// A standby may be far away and busy, and the connection is kept, so the handshake gets more time than a query.
-		limited, cancel := context.WithTimeout(ctx, 2*PingTimeout)
-		defer cancel()
 		if conn == nil || conn.IsClosed() {
-			if conn, err = pgx.ConnectConfig(limited, g.ConnConfig(ctx)); err != nil {
+			if conn, err = connectChecked(ctx, g.ConnConfig(ctx)); err != nil {
 				return r, err
 			}
 		}
+		limited, cancel := context.WithTimeout(ctx, PingTimeout)
+		defer cancel()
 		return readRole(limited, conn)
 	}
 	for again := true; again; again = Sleep(ctx, pollEvery) {
@@ -149,11 +155,23 @@ func (rs *roles) candidates(all []*Gateway) []*Gateway {
 	return all
 }
 
-// replaced reports whether g claims to be the primary although it has a successor.
-func (rs *roles) replaced(g *Gateway) bool {
+// refused reports whether g claims to be the primary although it has a successor, or has the wrong kind of pooler.
+func (rs *roles) refused(g *Gateway) bool {
 	rs.mu.Lock()
 	defer rs.mu.Unlock()
-	return rs.last[g].writable && !rs.isPrimary(g)
+	return rs.last[g].writable && !rs.isPrimary(g) || errors.Is(rs.silent[g], ErrPoolMode)
+}
+
+// checkPoolers looks at the standbys too, whose poolers would otherwise be found out by a failover.
+func (rs *roles) checkPoolers() error {
+	rs.mu.Lock()
+	defer rs.mu.Unlock()
+	for g, err := range rs.silent {
+		if errors.Is(err, ErrPoolMode) {
+			return fmt.Errorf("%s: %w", g.Addr, err)
+		}
+	}
+	return nil
 }
 
 // primary returns a gateway that answered its latest poll as the primary. The error describes each server.
@@ -168,7 +186,8 @@ func (rs *roles) primary() (*Gateway, error) {
 		case rs.isPrimary(g):
 			return g, nil
 		case r.writable:
-			states = append(states, fmt.Sprintf("%s is an old primary (timeline %d, not %d)", g.Addr, r.timeline, rs.newest()))
+			states = append(states, fmt.Sprintf("%s is an old primary (timeline %d, not %d; if it was restored from a backup, restart the nodes)",
+				g.Addr, r.timeline, rs.newest()))
 		default:
 			states = append(states, g.Addr+" is read-only")
 		}
@@ -240,7 +259,11 @@ func Primary(ctx context.Context, cc *pgx.ConnConfig, log *slog.Logger) (*pgx.Co
 	defer polls.Wait()
 	ctx, cancel := context.WithTimeout(ctx, failoverPatience)
 	defer cancel()
-	g, err := watchRoles(ctx, &polls, all, log).await(ctx)
+	rs, err := watchRoles(ctx, &polls, all, log)
+	if err != nil {
+		return nil, err
+	}
+	g, err := rs.await(ctx)
 	if err != nil {
 		return nil, err
 	}

@@ -72,7 +72,7 @@ func (gs *Gateways) admit(ctx context.Context, g *Gateway, conn *pgx.Conn) (keep
 		}
 		data[readOnlyData] = !r.writable
 	}
-	if ReadOnly(conn) || gs.roles.replaced(g) {
+	if ReadOnly(conn) || gs.roles.refused(g) {
 		if _, none := gs.roles.primary(); none != nil {
 			return true, none
 		}
@@ -80,41 +80,3 @@ func (gs *Gateways) admit(ctx context.Context, g *Gateway, conn *pgx.Conn) (keep
 	}
 	return true, nil
 }
-
-// CheckPooler returns an error that wraps ErrPoolMode if conn leads through a pooler that shares server connections
-// between clients. Prepared statements and session settings would then reach the wrong session.
-func CheckPooler(ctx context.Context, conn *pgx.Conn) error {
-	backend := func(conn *pgx.Conn) (pid uint32, err error) {
-		err = conn.QueryRow(ctx, `SELECT pg_backend_pid()`, pgx.QueryExecModeSimpleProtocol).Scan(&pid)
-		return pid, err
-	}
-	first, err := backend(conn)
-	if err != nil || first == conn.PgConn().PID() { // a pooler invents the process id that it announces
-		return err
-	}
-	other, err := pgx.ConnectConfig(ctx, conn.Config())
-	if err != nil {
-		return err
-	}
-	defer other.Close(ctx) //nolint:errcheck // it has only read
-	// A sharing pooler gives the other client this one's backend, or moves this client to another. On a busy pooler that
-	// may take a few rounds.
-	for range 10 {
-		theirs, err := backend(other)
-		if err != nil {
-			return err
-		}
-		ours, err := backend(conn)
-		if err != nil {
-			return err
-		}
-		if theirs == first || ours != first {
-			return ErrPoolMode
-		}
-	}
-	return nil
-}
-
-// ErrPoolMode names the setting that CheckPooler needs.
-var ErrPoolMode = errors.New("--database-url leads through a pooler that shares server connections between clients: " +
-	"set pool_mode = session for this database in PgBouncer, or connect to PostgreSQL directly")

@@ -39,7 +39,7 @@ func (gs *Gateways) Standby() (g *Gateway, age time.Duration) {
 		return nil, 0
 	}
 	for _, primary := range slices.Backward(rs.history) {
-		if age = time.Since(primary.asked); primary.position <= standby.position && age <= maxStandbyAge {
+		if age = time.Since(primary.asked); standby.has(primary) && age <= maxStandbyAge {
 			return g, age
 		}
 	}
@@ -49,13 +49,13 @@ func (gs *Gateways) Standby() (g *Gateway, age time.Duration) {
 // CatchUp reports whether a standby has every commit made before the call, and waits briefly for that. It costs one
 // round trip to the primary, however many statements and rows follow.
 func (gs *Gateways) CatchUp(ctx context.Context, standby *Gateway) bool {
-	primary, err := readRole(ctx, gs.Pick(0).Reads)
+	primary, err := readRole(ctx, gs.Pick(0).Control)
 	if err != nil || !primary.writable {
 		return false
 	}
 	for deadline := time.Now().Add(catchUpPatience); ; {
 		r, err := readRole(OnAnyServer(ctx), standby.Reads)
-		if err == nil && r.position >= primary.position {
+		if err == nil && r.has(primary) {
 			return true
 		}
 		if err != nil || time.Now().After(deadline) || !Sleep(ctx, catchUpPatience/20) {

@@ -8,9 +8,9 @@ import (
 	"path/filepath"
 )
 
-// Pooler starts PgBouncer in front of the server and returns its URL. Everything but settings has PgBouncer's default.
+// Pooler starts PgBouncer in front of the server and returns it for URL. Everything but settings has PgBouncer's default.
 // Without PgBouncer the test is skipped.
-func (s *Server) Pooler(settings string) string {
+func (s *Server) Pooler(settings string) *Server {
 	s.tb.Helper()
 	program, err := exec.LookPath("pgbouncer")
 	if err != nil {
@@ -36,5 +36,5 @@ auth_file = users
 	pooler.process, pooler.leash = leashed(s.tb, dir, "TERM", program, "pgbouncer.ini")
 	s.tb.Cleanup(pooler.Crash)
 	pooler.Await(`SELECT true`)
-	return URL(pooler)
+	return pooler
 }

@@ -1,0 +1,99 @@
+package dbconn
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"strings"
+
+	"github.com/jackc/pgx/v5"
+)
+
+// ErrPoolMode refuses a pooler that shares server connections between clients. Prepared statements and session settings
+// would reach the wrong session.
+var ErrPoolMode = errors.New("--database-url leads through a pooler that shares server connections between clients: " +
+	"set pool_mode = session for this database in PgBouncer, or connect to PostgreSQL directly")
+
+// Version returns the version text of the first host that answers. It tries the hosts itself, because pgx stops at the
+// first that accepts a login, and PgBouncer does so even while its server is down.
+func Version(ctx context.Context, cc *pgx.ConnConfig) (string, error) {
+	var errs []error
+	addrs := addresses(cc)
+	for _, addr := range addrs {
+		one := cc.Copy()
+		if len(addrs) > 1 {
+			addr.only(one)
+		}
+		version, err := versionOf(ctx, one, len(addrs) == 1) // the polls check each of several hosts for a pooler
+		if err == nil {
+			return version, nil
+		}
+		errs = append(errs, err)
+	}
+	return "", errors.Join(errs...)
+}
+
+func versionOf(ctx context.Context, cc *pgx.ConnConfig, pooler bool) (version string, err error) {
+	conn, err := pgx.ConnectConfig(ctx, cc)
+	if err != nil {
+		return "", err
+	}
+	defer conn.Close(ctx) //nolint:errcheck // it has only read
+	if err := ask(ctx, conn, `SELECT version()`, &version); err != nil {
+		return "", err
+	}
+	if pooler && !strings.HasPrefix(version, "CockroachDB") {
+		err = checkPooler(ctx, conn)
+	}
+	return version, err
+}
+
+// ask runs a query in a form that every pooler passes. A pooler may have to log in to its server first.
+func ask(ctx context.Context, conn *pgx.Conn, sql string, answer any) error {
+	ctx, cancel := context.WithTimeout(ctx, max(PingTimeout, conn.Config().ConnectTimeout))
+	defer cancel()
+	if err := conn.QueryRow(ctx, sql, pgx.QueryExecModeSimpleProtocol).Scan(answer); err != nil {
+		return fmt.Errorf("%s accepts a login and answers no query (behind PgBouncer, check its server and default_pool_size): %w",
+			address{host: conn.Config().Host, port: conn.Config().Port}, err)
+	}
+	return nil
+}
+
+// connectChecked opens a PostgreSQL connection that stays one session.
+func connectChecked(ctx context.Context, cc *pgx.ConnConfig) (*pgx.Conn, error) {
+	// A standby may be far away and busy, and the connection is kept, so the handshake gets more time than a ping.
+	cc.ConnectTimeout = 2 * PingTimeout
+	conn, err := pgx.ConnectConfig(ctx, cc)
+	if err != nil {
+		return nil, err
+	}
+	if err := checkPooler(ctx, conn); err != nil {
+		_ = conn.Close(ctx) // the first error says more
+		return nil, err
+	}
+	return conn, nil
+}
+
+// checkPooler returns ErrPoolMode if a second client gets the backend of conn, or conn is moved to another. On a busy
+// pooler that may take a few rounds.
+func checkPooler(ctx context.Context, conn *pgx.Conn) error {
+	const backend, rounds = `SELECT pg_backend_pid()`, 5
+	var first, ours, theirs uint32
+	if err := ask(ctx, conn, backend, &first); err != nil || first == conn.PgConn().PID() {
+		return err // there is no pooler, which would have announced a process id of its own
+	}
+	other, err := pgx.ConnectConfig(ctx, conn.Config())
+	if err != nil {
+		return err
+	}
+	defer other.Close(ctx) //nolint:errcheck // it has only read
+	for range rounds {
+		if err := errors.Join(ask(ctx, other, backend, &theirs), ask(ctx, conn, backend, &ours)); err != nil {
+			return err
+		}
+		if theirs == first || ours != first {
+			return ErrPoolMode
+		}
+	}
+	return nil
+}
