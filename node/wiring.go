@@ -245,12 +245,9 @@ func (n *Node) present(node string) bool {
 }
 
 // maxSpacing bounds how long a kind of batcher lets a batch grow. A busy database gains much by fewer statements. A call
-// gains little, and its punches wait again at the home. Both together must leave most of a caller's two seconds.
-var maxSpacing = map[string]time.Duration{"database": 500 * time.Millisecond, "peer": 100 * time.Millisecond}
-
-// maxHold bounds how long a late statement keeps the next one back. Statements in flight share a busy database, so all of
-// them end late. With a longer hold, the punches of a very slow database would use up their callers' two seconds.
-var maxHold = map[string]time.Duration{"database": 700 * time.Millisecond}
+// gains little, and its punches wait again at the home. Both together must leave most of a caller's two seconds, because
+// a database that has moved farther away looks busy too, and a batch with a replay takes two round trips to it.
+var maxSpacing = map[string]time.Duration{"database": 250 * time.Millisecond, "peer": 100 * time.Millisecond}
 
 func (n *Node) openBatcher(
 	home region.Name, w dispatch.Writer, o batcher.Observer, kind string, maxWrites int, spans tracing.BatchSpec,
@@ -258,7 +255,7 @@ func (n *Node) openBatcher(
 	return batcher.New(batcher.Config{
 		Home: string(home), Kind: kind, MaxItems: n.cfg.Queue.MaxItems, MaxBytes: n.cfg.Queue.MaxBytes,
 		MaxBatchItems: n.cfg.Batch.MaxItems, MaxWrites: maxWrites, MaxWait: n.cfg.Queue.MaxWait,
-		MaxSpacing: maxSpacing[kind], MaxHold: maxHold[kind], Spans: spans,
+		MaxSpacing: maxSpacing[kind], Spans: spans,
 	}, batcher.Deps{Writer: w, Observer: o, Log: n.log, Tracer: n.telemetry.TracerProvider, Meter: n.telemetry.MeterProvider})
 }
 
