@@ -35,7 +35,7 @@ help: ## Print this list
 
 .PHONY: setup
 setup: ## Install the packages that the other targets need, so that none of them needs root (scripts/setup)
-	@scripts/setup postgres patroni pgbouncer compiler promtool dns browser linters generators redis
+	@scripts/setup postgres patroni pgbouncer compiler promtool dns browser linters generators redis firewall
 
 .PHONY: demo
 demo: build database ## Start three regions, send a morning rush, audit every punch, show one trace
@@ -47,7 +47,7 @@ up: build database ## Start the same cluster and leave it running until Ctrl-C
 
 .PHONY: drill
 drill: DRILL = all
-drill: build database patroni pgbouncer ## Break the cluster in every way under load and audit every punch (DRILL=kill-node for one)
+drill: build database patroni pgbouncer firewall ## Break the cluster in every way under load and audit every punch (DRILL=kill-node for one)
 	CGO_ENABLED=0 go build -trimpath -tags lab_clock -o bin/punchclock-lab-clock ./node/cmd/punchclock
 	@exec bin/punchclock-lab drill $(DRILL) $(ARGS)
 
@@ -140,8 +140,8 @@ clean: ## Remove what was built, and cached tools
 	rm -rf bin dist .cache
 
 # Needs of the targets above, not for the list.
-.PHONY: database postgres patroni pgbouncer compiler promtool dns browser redis machines
-database postgres patroni pgbouncer compiler promtool dns browser redis machines:
+.PHONY: database postgres patroni pgbouncer compiler promtool dns browser redis firewall machines
+database postgres patroni pgbouncer compiler promtool dns browser redis firewall machines:
 	@scripts/setup $@
 
 # The builder writes a program and builds it, once, within some minutes.

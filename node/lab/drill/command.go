@@ -266,6 +266,11 @@ func (c *Command) possible(sc *Scenario) error {
 			return &skipped{"this account or system cannot give each region a network of its own: " + err.Error()}
 		}
 	}
+	if sc.needs.filters {
+		if err := cluster.CheckFilters(); err != nil {
+			return &skipped{err.Error()}
+		}
+	}
 	if sc.needs.clock && c.Binary == "" {
 		var err error
 		if c.Binary, err = findClockBinary(); err != nil {

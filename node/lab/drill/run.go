@@ -319,6 +319,7 @@ func (r *run) outcome(result *load.Result, report *audit.Report, boxes *Outboxes
 		Victim: r.target.victim, Rate: r.load.Rate, Notes: r.target.notes, Moments: r.moments, Recovery: r.seen.watch(&r.moments),
 		Ledger: report, Outboxes: boxes, Folding: r.target.folding, Loss: r.target.loss, Payday: r.payday, Plain: r.plain, Overloads: r.target.overloads, WrongTimes: wrongTimes(r.samples.all, &r.moments), Dropped: result.Dropped, Late: result.Late, Failed: result.Sent - result.Acknowledged, Retries: result.Retries, Codes: result.Codes,
 		Failover: r.failoverOutcome(),
+		Checks:   r.target.checks,
 		Homes:    homeFigures(r.samples.all, homes, &r.moments),
 		Gaps:     gaps(r.samples.all, homes, entries, &r.moments),
 		Seconds:  timeline(r.samples.all, homes, r.moments.Begin),

@@ -32,6 +32,7 @@ type needs struct {
 	patroni   bool // a primary with standbys
 	proxies   bool // proxies between nodes and database
 	networks  bool // a network for each region, which needs root
+	filters   bool // nftables, for a firewall in such a network
 	collector bool // a collector of the nodes' spans
 	clock     bool // a binary whose clock can be set
 	terraform bool // Terraform runs the victim's nodes instead of the cluster
@@ -73,7 +74,7 @@ const (
 
 // Scenarios returns all scenarios.
 func Scenarios() []Scenario {
-	return slices.Concat(regionScenarios(), standbyScenarios(), lossScenarios(), nodeScenarios(), attendanceScenarios())
+	return slices.Concat(regionScenarios(), standbyScenarios(), lossScenarios(), gossipScenarios(), nodeScenarios(), attendanceScenarios())
 }
 
 // regionScenarios take a region or a part of it away.

@@ -39,6 +39,7 @@ type target struct {
 	say         func(format string, args ...any)
 	progress    io.Writer // for people
 	notes       []string  // what the reader of the result must know
+	checks      []Check   // that the scenario has made itself
 	overloads   []Overload
 	folding     *Folding         // of killFolder
 	diedAt      time.Time        // the node of killFolder, or the region of moveAndLose
