@@ -185,6 +185,7 @@ func TestMigrateNamesTheMissingRight(t *testing.T) {
 	m.exec(provider, "clock", `ALTER SCHEMA public OWNER TO pg_database_owner`)
 	m.migrate(customer, "clock")
 	m.mustFail("plain", "plain", "GRANT "+MigratorRole+" TO plain")
+	m.mustFail("plain", "clock", "connect as "+MigratorRole)
 
 	m.exec(provider, "clock", `ALTER ROLE `+NodeRole+` BYPASSRLS`)
 	m.mustFail(customer, "clock", "ALTER ROLE "+NodeRole+" WITH NOBYPASSRLS")

@@ -73,6 +73,9 @@ func readVersion(ctx context.Context, conn *pgx.Conn, engine Engine) (have int64
 		return 0, false, err
 	}
 	have, err = versionOf(ctx, conn)
+	if denied(err) {
+		err = fmt.Errorf("%w: connect as %s or as a member of it", err, MigratorRole)
+	}
 	return have, have > need, err
 }
 

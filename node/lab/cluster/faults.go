@@ -99,9 +99,12 @@ func (d *Database) Restart(ctx context.Context, region string) error {
 	return d.await(ctx, hosts)
 }
 
-// Lose kills all servers of CockroachDB, destroys their disks, and starts a new cluster on the same addresses. It has no
+// Lose kills all servers of the database, destroys their disks, and starts a new cluster on the same addresses. It has no
 // database yet. Buckets stays.
 func (d *Database) Lose(ctx context.Context) error {
+	if d.Engine == Postgres {
+		return d.losePostgres(ctx)
+	}
 	if d.Engine != Cockroach {
 		return fmt.Errorf("a new cluster: %w", errors.ErrUnsupported)
 	}

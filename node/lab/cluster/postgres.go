@@ -61,6 +61,18 @@ func (d *Database) postgresHosts(ctx context.Context) ([]*host, error) {
 	return []*host{{addr: addrs[0], command: c}}, err
 }
 
+// losePostgres replaces the server by one with an empty data folder.
+func (d *Database) losePostgres(ctx context.Context) error {
+	if err := d.Kill(AllRegions); err != nil {
+		return err
+	}
+	// Only the new folder is wanted: the server keeps the address that the nodes know.
+	if _, err := d.postgresHosts(ctx); err != nil {
+		return err
+	}
+	return d.Restart(ctx, AllRegions)
+}
+
 // givePostgresKey copies the server's certificate, its key and the CA's certificate into a folder that the server's
 // account may read.
 func (d *Database) givePostgresKey(data string, credential *syscall.Credential) error {

@@ -50,8 +50,8 @@ func (c *Command) engineFor(sc *Scenario) (string, error) {
 // unmetBy says why a scenario cannot run on an engine. It is empty if it can.
 func (n needs) unmetBy(engine string) string {
 	switch {
-	case n.cockroach && engine != cluster.Cockroach:
-		return "needs CockroachDB"
+	case n.restores && engine == cluster.Patroni:
+		return "the lab restores only CockroachDB and a single PostgreSQL: use --engine postgres"
 	case n.regional && engine == cluster.Postgres:
 		return "needs CockroachDB or Patroni: PostgreSQL is one process for all regions and cannot lose one region"
 	case n.patroni && engine != cluster.Patroni:

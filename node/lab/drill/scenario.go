@@ -27,7 +27,7 @@ type Scenario struct {
 
 // needs lists the requirements of a scenario.
 type needs struct {
-	cockroach bool // CockroachDB and no other engine
+	restores  bool // a database that the lab can destroy and restore: CockroachDB or a single PostgreSQL
 	regional  bool // a database that can lose one region: CockroachDB or Patroni
 	patroni   bool // a primary with standbys
 	proxies   bool // proxies between nodes and database
@@ -169,7 +169,7 @@ func lossScenarios() []Scenario {
 		// The nodes refuse punches meanwhile. Devices must keep them, and send again what came after the backup.
 		Before: before, During: 10 * second, After: 2 * after,
 		offlineDevices: true,
-		needs:          needs{cockroach: true},
+		needs:          needs{restores: true},
 		inject:         loseEverything, heal: restoreEverything,
 	}}
 }
