@@ -38,7 +38,7 @@ setup: ## Install the packages that the other targets need, so that none of them
 	@scripts/setup postgres patroni pgbouncer compiler promtool dns browser linters generators redis firewall
 
 .PHONY: demo
-demo: build database ## Start three regions, send a morning rush, audit every punch, show one trace
+demo: build database ## Start three regions, kill one in a morning rush, audit every punch, show one trace
 	@exec bin/punchclock-lab demo $(ARGS)
 
 .PHONY: up
