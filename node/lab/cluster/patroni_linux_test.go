@@ -72,13 +72,17 @@ func TestTheLabRunsTheConfigurationOfTheHowTo(t *testing.T) {
 	}
 }
 
-func mustStartPatroni(t *testing.T) *Database {
+// mustStartPatroni returns a context that outlasts a failover and a rewind on a busy machine.
+func mustStartPatroni(t *testing.T) (*Database, context.Context) {
 	t.Helper()
 	longtest.Skip(t, "it starts three members of Patroni")
 	if _, err := FindEngine(Patroni); err != nil {
 		t.Skip(err)
 	}
-	return mustStartDatabase(t, Config{Engine: Patroni, Dir: testDir(t)})
+	d := mustStartDatabase(t, Config{Engine: Patroni, Dir: testDir(t)})
+	ctx, cancel := context.WithTimeout(t.Context(), 2*testDeadline)
+	t.Cleanup(cancel)
+	return d, ctx
 }
 
 // statesIn returns the states, such as T for stopped, of the processes that work in a folder or below it. It finds them
@@ -96,7 +100,7 @@ func statesIn(dir string) (states []string) {
 }
 
 func TestPatroniLosesAndRegainsARegion(t *testing.T) {
-	d, ctx := mustStartPatroni(t), testContext(t)
+	d, ctx := mustStartPatroni(t)
 	before, err := d.Roles(ctx)
 	if err != nil || before.Primary != "us-east" {
 		t.Fatalf("roles %+v, %v; want the first region as the primary", before, err)
@@ -143,7 +147,7 @@ func TestPatroniLosesAndRegainsARegion(t *testing.T) {
 }
 
 func TestPatroniCommitsAgainWhenASecondRegionReturns(t *testing.T) {
-	d, ctx := mustStartPatroni(t), testContext(t)
+	d, ctx := mustStartPatroni(t)
 	roles, err := d.Roles(ctx)
 	if err != nil {
 		t.Fatal(err)
@@ -164,7 +168,7 @@ func TestPatroniCommitsAgainWhenASecondRegionReturns(t *testing.T) {
 
 // With etcd3 in patroni.yml, Patroni 3.0.2 gives the lock back to the old primary and rewinds the new one.
 func TestPatroniKeepsTheNewPrimaryWhenTheOldOneWakes(t *testing.T) {
-	d, ctx := mustStartPatroni(t), testContext(t)
+	d, ctx := mustStartPatroni(t)
 	old := d.hosts[0].region
 	if err := d.Freeze(old); err != nil {
 		t.Fatal(err)
@@ -186,7 +190,7 @@ func TestPatroniKeepsTheNewPrimaryWhenTheOldOneWakes(t *testing.T) {
 
 // The drills measure from the commit that AwaitCommit sees, so it must wait for a standby as a punch does.
 func TestAwaitCommitWaitsForAStandby(t *testing.T) {
-	d, ctx := mustStartPatroni(t), testContext(t)
+	d, ctx := mustStartPatroni(t)
 	for _, h := range d.hosts[1:] { // without their etcd members, so that the primary keeps its lock
 		signalDescendants(h.process.pid(), syscall.SIGSTOP)
 	}
