@@ -127,6 +127,8 @@ func TestLookupsThatWaitForTheSynchronousStandbyDoNotHoldUpBoards(t *testing.T) 
 	awaitOrAnswer(t, primary, len(calls), calls)
 	primary.Set("synchronous_standby_names", "*")
 	for _, done := range calls {
-		<-done
+		if err := <-done; punch.CodeOf(err) != punch.NotFound {
+			t.Errorf("a lookup of a punch that nobody made returned %v", err)
+		}
 	}
 }

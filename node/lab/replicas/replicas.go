@@ -210,7 +210,7 @@ func account(tb testing.TB) *syscall.Credential {
 // folder returns a temporary folder of the account. It could not enter one from TempDir.
 func folder(tb testing.TB) string {
 	tb.Helper()
-	dir, err := os.MkdirTemp("", "punchclock-replica-") //nolint:usetesting // see above
+	dir, err := os.MkdirTemp("", "punchclock-replica-")
 	must(tb, err)
 	tb.Cleanup(func() { _ = os.RemoveAll(dir) })
 	if a := account(tb); a != nil {
