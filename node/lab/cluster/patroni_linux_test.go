@@ -233,3 +233,22 @@ func TestAKeeperEndsDetachedProcesses(t *testing.T) {
 		t.Errorf("the keeper has left processes in the states %v", left)
 	}
 }
+
+// On an overloaded machine a keeper may not finish in time, and is killed. Its descendants must not stay behind.
+func TestAKeeperThatIsKilledLeavesNoProcess(t *testing.T) {
+	dir, ctx := t.TempDir(), testContext(t)
+	script := `(setsid sleep 600 &); exec sleep 600`
+	p, err := newTestSpawner(t).start(kept(command{path: "/bin/sh", args: []string{"-c", script}, dir: dir, log: filepath.Join(dir, "log")}))
+	if err != nil {
+		t.Fatal(err)
+	}
+	for len(statesIn(dir)) < 3 && Pause(ctx, pollEvery) {
+	}
+	pids := processesIn(t, dir)
+	late, cancel := context.WithCancel(ctx)
+	cancel()
+	if err := p.end(late, syscall.Signal(0)); err == nil { // a signal without effect
+		t.Error("got no error, want that the keeper was killed")
+	}
+	mustVanish(t, pids...)
+}

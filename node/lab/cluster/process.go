@@ -189,6 +189,9 @@ func (p *process) end(ctx context.Context, sig syscall.Signal) error {
 		return nil
 	case <-ctx.Done():
 	}
+	if p.crashSignal != 0 { // a keeper, without which nothing would find its descendants
+		signalDescendants(p.pid(), syscall.SIGKILL)
+	}
 	_ = p.cmd.Process.Kill() // fails only when the child is gone
 	select {
 	case <-p.gone.Done():
