@@ -2,6 +2,7 @@ package cluster
 
 import (
 	"bufio"
+	"bytes"
 	"context"
 	"errors"
 	"fmt"
@@ -92,7 +93,7 @@ func statesIn(dir string) (states []string) {
 	for _, link := range links {
 		if cwd, _ := os.Readlink(link); strings.HasPrefix(cwd, dir) {
 			if stat, err := os.ReadFile(filepath.Join(filepath.Dir(link), "stat")); err == nil {
-				states = append(states, strings.Fields(string(stat[strings.LastIndexByte(string(stat), ')')+1:]))[0])
+				states = append(states, strings.Fields(string(stat[bytes.LastIndexByte(stat, ')')+1:]))[0])
 			}
 		}
 	}

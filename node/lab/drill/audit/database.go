@@ -40,7 +40,7 @@ func connect(ctx context.Context, databaseURL string) (*pgx.Conn, error) {
 	return pgx.ConnectConfig(ctx, cfg)
 }
 
-func onPrimary(ctx context.Context, conn *pgconn.PgConn) error {
+func onPrimary(_ context.Context, conn *pgconn.PgConn) error {
 	if conn.ParameterStatus("in_hot_standby") == "on" {
 		return errors.New("the server is a standby")
 	}
