@@ -47,7 +47,7 @@ func TestCrossed(t *testing.T) {
 
 func TestVerdict(t *testing.T) {
 	good := func() (load.Result, audit.Report) {
-		return load.Result{Counts: load.Counts{Sent: 3, Acknowledged: 2, Unresolved: 1}}, audit.Report{Sent: 3, Acknowledged: 2}
+		return load.Result{Counts: load.Counts{Sent: 2, Acknowledged: 2}}, audit.Report{Sent: 2, Acknowledged: 2}
 	}
 	result, report := good()
 	if err := verdict(&result, &report, 0); err != nil {
@@ -59,6 +59,7 @@ func TestVerdict(t *testing.T) {
 	}{
 		"lost":           {func(_ *load.Result, r *audit.Report) { r.Lost = 1 }, audit.ErrNotClean},
 		"dropped":        {func(r *load.Result, _ *audit.Report) { r.Dropped = 1 }, load.ErrVoid},
+		"unresolved":     {func(r *load.Result, _ *audit.Report) { r.Unresolved = 1 }, nil},
 		"no receipt":     {func(r *load.Result, p *audit.Report) { r.Acknowledged, p.Acknowledged = 0, 0 }, audit.ErrNoEvidence},
 		"other receipts": {func(r *load.Result, _ *audit.Report) { r.Acknowledged = 3 }, nil},
 		"refused":        {func(r *load.Result, _ *audit.Report) { r.Refused = 1 }, nil},
