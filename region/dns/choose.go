@@ -61,6 +61,8 @@ type choice struct {
 // family reports whether an address is of the requested family.
 type family func(netip.Addr) bool
 
+func either(netip.Addr) bool { return true }
+
 // forApex chooses for clock.<zone>. The near regions come before all others.
 func (p *snapshot) forApex(near []region.Name, of family) choice {
 	return p.choose(near, of, func(s regionHealth) pool { return s.commits })
@@ -70,6 +72,12 @@ func (p *snapshot) forApex(near []region.Name, of family) choice {
 // companies wait everywhere, and punches of other companies do not wait.
 func (p *snapshot) forRegion(own region.Name, of family) choice {
 	return p.choose([]region.Name{own}, of, func(s regionHealth) pool { return s.good })
+}
+
+// Choose returns the addresses, of both families, from which a Server that has just started would answer a region's
+// name. It needs no socket, and of deps only Cluster is required.
+func Choose(deps Deps, own region.Name) []netip.Addr {
+	return newSnapshot(nil, nil, deps, time.Now()).forRegion(own, either).addrs
 }
 
 // choose walks the tiers from best to worst, and returns the first region that has addresses in that tier. The order is
@@ -85,7 +93,6 @@ func (p *snapshot) choose(first []region.Name, of family, best func(regionHealth
 	if preferred < 0 {
 		return choice{}
 	}
-	either := func(netip.Addr) bool { return true }
 	if !slices.ContainsFunc(p.regions[order[preferred]].lastKnown, of) {
 		of = either
 	}

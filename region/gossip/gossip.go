@@ -109,7 +109,7 @@ func (g *Gossip) begin(ctx context.Context) error {
 	}
 	dials, stopDials := context.WithCancel(context.Background())
 	logger := newLineLogger(g.log)
-	transport, err := listen(dials, bind, logger)
+	transport, err := g.timings.listen(dials, bind, logger)
 	if err != nil {
 		stopDials()
 		return err

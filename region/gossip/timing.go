@@ -1,6 +1,9 @@
 package gossip
 
 import (
+	"context"
+	"log"
+	"net/netip"
 	"time"
 
 	"github.com/hashicorp/memberlist"
@@ -100,13 +103,14 @@ const (
 type timings struct {
 	load, loadRepeat, view, keys, rejoin, rejoinRetry, firstJoin time.Duration
 	tune                                                         func(*memberlist.Config)
+	listen                                                       func(context.Context, netip.AddrPort, *log.Logger) (memberlist.NodeAwareTransport, error)
 	wrap                                                         func(memberlist.NodeAwareTransport) memberlist.NodeAwareTransport
 }
 
 func defaultTimings() timings {
 	return timings{
 		load: loadInterval, loadRepeat: loadRepeatInterval, view: viewInterval, keys: keysInterval,
-		rejoin: rejoinInterval, rejoinRetry: firstJoinRetry, firstJoin: firstJoin,
+		rejoin: rejoinInterval, rejoinRetry: firstJoinRetry, firstJoin: firstJoin, listen: listen,
 		tune: func(*memberlist.Config) {},
 		wrap: func(t memberlist.NodeAwareTransport) memberlist.NodeAwareTransport { return t },
 	}

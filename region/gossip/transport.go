@@ -22,7 +22,7 @@ type transport struct {
 var _ memberlist.NodeAwareTransport = (*transport)(nil)
 
 // listen binds TCP and UDP to one port.
-func listen(ctx context.Context, addr netip.AddrPort, logger *log.Logger) (*transport, error) {
+func listen(ctx context.Context, addr netip.AddrPort, logger *log.Logger) (memberlist.NodeAwareTransport, error) {
 	// A port that is free for TCP may be in use for UDP.
 	tries := 1
 	if addr.Port() == 0 {
