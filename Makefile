@@ -107,7 +107,7 @@ bench: build peers database redis ## Measure and write BENCHMARKS.md (BENCH=over
 simulate: MEMBERS = 30,100,300
 simulate: SEEDS = 3
 simulate: ## Simulate gossip in 20 regions with faults, on virtual time (MEMBERS=30,100,300 SEEDS=3)
-	go test -count=1 -timeout=0 -v -run TestSimulationAtScale ./region/gossip -sim.members=$(MEMBERS) -sim.seeds=$(SEEDS)
+	go test -count=1 -timeout=0 -v -run TestSimulationAtScale ./region/gossip -sim.members=$(MEMBERS) -sim.seeds=$(SEEDS) $(TESTFLAGS)
 
 .PHONY: pgo
 pgo: build database ## Take the CPU profile by which Go optimises the node, under real load (node/cmd/punchclock/default.pgo)

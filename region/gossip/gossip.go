@@ -256,41 +256,6 @@ func (g *Gossip) updateLoop(ctx context.Context) {
 	}
 }
 
-// loadLoop sends this node's load when it has changed. It also sends it now and then, because a message can be lost.
-func (g *Gossip) loadLoop(ctx context.Context) {
-	if g.deps.Load == nil {
-		return
-	}
-	ticker := time.NewTicker(g.timings.load)
-	defer ticker.Stop()
-	var sent region.Load
-	var at time.Time
-	for {
-		load := g.deps.Load()
-		message := g.members.setSelfLoad(load)
-		if now := time.Now(); now.Sub(at) >= g.timings.loadRepeat || loadChanged(sent, load) {
-			g.broadcastLoad(message)
-			sent, at = load, now
-		}
-		select {
-		case <-ticker.C:
-		case <-ctx.Done():
-			return
-		}
-	}
-}
-
-// loadChanged reports whether another node would choose differently. A few punches more or fewer change no choice, and
-// each message wakes every node of the cluster.
-func loadChanged(sent, load region.Load) bool {
-	more := max(sent.InFlight, load.InFlight) - min(sent.InFlight, load.InFlight)
-	if more > max(fewInFlight, sent.InFlight/4) {
-		return true
-	}
-	sent.InFlight = load.InFlight
-	return sent != load
-}
-
 // viewLoop publishes new loads, many of them in one view.
 func (g *Gossip) viewLoop(ctx context.Context) {
 	for {

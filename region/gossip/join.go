@@ -53,7 +53,7 @@ func (g *Gossip) targets(ctx context.Context) (targets []string, all bool) {
 	var mu sync.Mutex // guards seeds and all
 	var seeds []string
 	all = true
-	eachOf(g.cfg.Seeds, func(seed string) {
+	eachOf(g.dueSeeds(), func(seed string) {
 		addrs, err := resolve(ctx, seed)
 		mu.Lock()
 		defer mu.Unlock()
@@ -79,6 +79,16 @@ func (g *Gossip) targets(ctx context.Context) (targets []string, all bool) {
 		}
 	}
 	return targets, all
+}
+
+// dueSeeds returns the seeds if this node asks them in this round. A seed that is a load balancer never becomes a
+// member, so it is asked forever, and each join exchanges the state of all nodes. One join is enough to merge two
+// clusters, so only a few members of a large one ask. A node that is alone or in a small group always does.
+func (g *Gossip) dueSeeds() []string {
+	if rand.IntN(g.members.others()+1) >= seedAskers {
+		return nil
+	}
+	return g.cfg.Seeds
 }
 
 // eachOf calls do for each item, a few in parallel, and waits for all.

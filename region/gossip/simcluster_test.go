@@ -103,12 +103,6 @@ func (c *simCluster) start() time.Duration {
 	return c.untilWhole()
 }
 
-// settle waits until the announcements of the start have been sent. Keys go last into a packet.
-func (c *simCluster) settle() {
-	c.until("has sent its announcements", func(n *simNode) bool { return n.keys.waiting() == 0 })
-	time.Sleep(5 * time.Second)
-}
-
 func (c *simCluster) kill(nodes []*simNode) {
 	for _, n := range nodes {
 		n.up.Store(false)
@@ -154,8 +148,11 @@ func (c *simCluster) untilWhole() time.Duration {
 	})
 }
 
-// traffic returns the bytes per second that the average node sends during the next d.
-func (c *simCluster) traffic(d time.Duration) float64 {
+// traffic returns the bytes per second that the average node sends in at least the next 10 s. Nodes that start
+// together report their loads together, so it measures whole periods of the reports, which are a stretched interval.
+func (c *simCluster) traffic(interval time.Duration) float64 {
+	period := interval * time.Duration((len(c.nodes)-1)/loadReporters+1)
+	d := (10*time.Second + period - 1).Truncate(period)
 	before := c.sent.Load()
 	time.Sleep(d)
 	return float64(c.sent.Load()-before) / d.Seconds() / float64(len(c.nodes))

@@ -14,6 +14,7 @@ import (
 
 var (
 	simMembers = flag.String("sim.members", "", "cluster sizes for TestSimulationAtScale, such as 30,100,300")
+	simSplit   = flag.Duration("sim.split", time.Minute, "length of the split; 0 ends it as soon as all nodes have detected it")
 	simSeeds   = flag.Uint64("sim.seeds", 3, "runs of each size in TestSimulationAtScale")
 )
 
@@ -39,11 +40,12 @@ func (c *simCluster) simulate(seed uint64, report func(figure string, value floa
 	victim := func() *simNode { return c.nodes[faults.IntN(len(c.nodes))] }
 	began, members := time.Now(), float64(len(c.nodes))
 	report(figureJoin, c.start().Seconds())
-	c.settle()
-	report(figureIdle, c.traffic(30*time.Second)/1000)
+	// Each node relays each announcement up to 24 times, which fills its packets for about 0.2 s per member.
+	time.Sleep(15*time.Second + time.Duration(members)*200*time.Millisecond)
+	report(figureIdle, c.traffic(loadRepeatInterval)/1000)
 	c.busy.Store(true)
 	time.Sleep(10 * time.Second)
-	report(figureBusy, c.traffic(10*time.Second)/1000)
+	report(figureBusy, c.traffic(loadInterval)/1000)
 
 	lost := []*simNode{victim()}
 	lost[0].databaseAway.Store(true)
@@ -66,7 +68,7 @@ func (c *simCluster) simulate(seed uint64, report func(figure string, value floa
 
 	detected := c.splitAt(victim().place)
 	report(figureSplit, detected.Seconds())
-	time.Sleep(time.Minute - detected)
+	time.Sleep(*simSplit - detected)
 	c.split.Store(false)
 	report(figureHeal, c.untilWhole().Seconds())
 	report(figureSplitRemovals, float64(c.falseRemovals.Load())/members)

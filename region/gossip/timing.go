@@ -61,6 +61,8 @@ const (
 	loadInterval = time.Second
 	// How often a load is sent that has not changed. A node that missed the change chooses by the old load until then.
 	loadRepeatInterval = 5 * time.Second
+	// The two intervals above hold up to this many members. They double up to twice as many, and so on.
+	loadReporters = 30
 	// A difference of so few punches in flight is no change: one batch has hundreds.
 	fewInFlight = 8
 	// Loads are repeated, so each of them need not reach all nodes. Fewer transmissions leave room for the loads of a
@@ -88,6 +90,8 @@ const (
 	firstJoinRetry = 500 * time.Millisecond
 	// How soon a healed partition is noticed. Jitter keeps the nodes from asking at the same time.
 	rejoinInterval = 10 * time.Second
+	// How many members of a cluster ask the seeds in one round, on average.
+	seedAskers = 10
 	// Joins of one round that run in parallel. Each costs a connection and up to three stream timeouts.
 	joinParallel = 8
 	// The number of addresses in a round, half of them seeds. One answer is enough: gossip does the rest.
