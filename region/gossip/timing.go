@@ -10,8 +10,8 @@ import (
 )
 
 // Failure detection. One cluster spans all regions, with timings near those of a local network. Measured with nine
-// nodes in three regions 200 ms apart, all views lost a dead node after 3 to 5 s and a dead region after 4 to 7 s. With
-// 30 nodes a region took up to 10 s. With memberlist's WAN profile detection takes 36 to 59 s, which is longer than
+// nodes in three regions 200 ms apart, all views lost a dead node after 3 to 5 s and a dead region after 4 to 7 s.
+// DESIGN.md has larger clusters. With memberlist's WAN profile detection takes 36 to 59 s, which is longer than
 // callers wait.
 const (
 	// Each node probes one other node at a time, so nine nodes probe each node more than once a second together. With
