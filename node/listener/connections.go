@@ -109,7 +109,7 @@ func isHTTP2(conn net.Conn) bool {
 // more than a reset. The connection that has been idle longest makes room for a new one.
 func (c *connections) takes() bool {
 	if c.admit != nil && !c.admit() {
-		c.countShed(1)
+		c.countShed()
 		return false
 	}
 	c.mu.Lock()
@@ -126,10 +126,10 @@ func (c *connections) takes() bool {
 	return true
 }
 
-func (c *connections) countShed(n uint64) {
+func (c *connections) countShed() {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	c.shed += n
+	c.shed++
 }
 
 // lose forgets a connection that was taken and never reached the server.
@@ -230,22 +230,15 @@ func (l bounded) Accept() (net.Conn, error) {
 		if err != nil {
 			return nil, err
 		}
-		left := socketOf(conn).left()
-		if !left && l.connections.takes() {
-			return newDirect(conn), nil
+		if !socketOf(conn).left() && l.connections.takes() {
+			return conn, nil
 		}
 		if tcp, ok := conn.(*net.TCPConn); ok {
 			_ = tcp.SetLinger(0) // a reset leaves nothing behind in the kernel, and the client knows at once
 		}
 		_ = conn.Close()
-		if !left {
-			l.connections.countShed(resetWaiting(l.Listener, resetAtOnce))
-		}
 	}
 }
-
-// resetAtOnce is how many waiting connections share the refusal of the one before them. That takes about a millisecond.
-const resetAtOnce = 64
 
 // arrivalKey is the key of a connection's doorway or socket in the context of its requests.
 type arrivalKey struct{}

@@ -80,7 +80,6 @@ func (l *Listener) Start(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	reserveFiles(plain, l.connections.limit)
 	port, serve := l.connections.listen(plain, l.deps.Server)
 	l.port = port
 	go func() {

@@ -60,21 +60,6 @@ func (s *socket) tookAll() (took bool) {
 	return took
 }
 
-// resetWaiting resets connections that wait to be accepted, and returns their number. Go would first register each with
-// its poller. No call here can block, so none tells the scheduler.
-func resetWaiting(l net.Listener, most uint64) (n uint64) {
-	control(l, func(listener uintptr) {
-		for ; n < most; n++ {
-			fd, _, errno := unix.RawSyscall6(unix.SYS_ACCEPT4, listener, 0, 0, unix.SOCK_CLOEXEC, 0, 0)
-			if errno != 0 {
-				return
-			}
-			_, _, _ = unix.RawSyscall(unix.SYS_CLOSE, fd, 0, 0) // the kernel answers unread bytes with a reset
-		}
-	})
-	return n
-}
-
 // openFiles returns how many files this process may have open.
 func openFiles() int {
 	var limit unix.Rlimit
@@ -82,24 +67,4 @@ func openFiles() int {
 		return math.MaxInt32
 	}
 	return int(min(limit.Cur, math.MaxInt32))
-}
-
-// reserveFiles lets the table of open files grow to its full size, at 8 bytes for each file. Linux otherwise doubles the
-// table in the rush, and each time no connection is accepted for tens of milliseconds.
-func reserveFiles(l net.Listener, files int) {
-	files = min(files, openFiles()-1) // Linux refuses a higher number
-	control(l, func(fd uintptr) {
-		if high, err := unix.FcntlInt(fd, unix.F_DUPFD_CLOEXEC, files); err == nil {
-			_ = unix.Close(high) // the table stays
-		}
-	})
-}
-
-// control calls a function with the file of a listener, unless the listener is closed.
-func control(l net.Listener, do func(fd uintptr)) {
-	if tcp, ok := l.(*net.TCPListener); ok {
-		if raw, err := tcp.SyscallConn(); err == nil {
-			_ = raw.Control(do)
-		}
-	}
 }
