@@ -368,27 +368,6 @@ func TestHandshakesFollowTheRequestsThatEnter(t *testing.T) {
 	})
 }
 
-// TestACallerInALoopGainsNothing asks again at once after each refusal.
-func TestACallerInALoopGainsNothing(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		var r Repeats
-		began, answers := time.Now(), 0
-		r.Refused("anna", []byte("in"), 30*time.Second)
-		r.Refused("gate", nil, time.Second)
-		for _, other := range [][2]string{{"anna", "out"}, {"ben", "in"}, {"gate", ""}} {
-			if left := r.Hold(other[0], []byte(other[1])); left != 0 || time.Since(began) != 0 || !r.Active() {
-				t.Errorf("%q was held for %s, and must wait %s more; active: %t", other, time.Since(began), left, r.Active())
-			}
-		}
-		for r.Hold("anna", []byte("in")) > 0 {
-			answers++
-		}
-		if time.Since(began) != 30*time.Second || answers > 40 || r.Active() {
-			t.Errorf("the caller reached the gate after %s and %d answers, want 30s and about one a second", time.Since(began), answers)
-		}
-	})
-}
-
 // TestIdleComesAfterTheWorkUnderWay holds the behaviour of Go's scheduler on which the gate relies. The runtime's own look
 // at the poller may end any single wait early, so most of them count.
 func TestIdleComesAfterTheWorkUnderWay(t *testing.T) {

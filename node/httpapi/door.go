@@ -1,8 +1,6 @@
 package httpapi
 
 import (
-	"bytes"
-	"io"
 	"math/rand/v2"
 	"net/http"
 	"strconv"
@@ -65,52 +63,13 @@ func (a *API) arrival(metrics *routeMetrics, r *http.Request) (arrival admission
 	return arrival
 }
 
-const (
-	// longestEarlyBody is the most bytes that are read before the gate. A punch without a note has about 150.
-	longestEarlyBody = 2 << 10
-	// mostEarlyBodies bounds the requests that wait for such a body or are held as repeats, at 20 to 40 kB each. Their
-	// tokens are not verified, so they must not use the memory of admitted punches. Further requests ask the gate at once.
-	mostEarlyBodies = 4096
-)
-
-// ask waits for the turn of a request. While the node refuses punches, it first reads a short punch to recognise a repeat.
+// ask waits for the turn of a request.
 func (a *API) ask(class admission.Class, r *http.Request) (retryAfter time.Duration, ok bool) {
+	company := a.deps.Auth.CompanyHint(bearer(r))
 	if class != admission.Interactive {
-		return a.deps.Gate.Enter(class, a.deps.Auth.CompanyHint(bearer(r)), a.weight(class, r))
+		return a.deps.Gate.Enter(class, company, a.weight(class, r))
 	}
-	if r.ContentLength <= 0 || r.ContentLength > longestEarlyBody || !a.repeats.Active() {
-		return a.askForPunch(bearer(r), nil)
-	}
-	select {
-	case a.early <- struct{}{}:
-		defer func() { <-a.early }()
-	default:
-		return a.askForPunch(bearer(r), nil)
-	}
-	body, err := io.ReadAll(r.Body)
-	if err != nil { // the route must get the error too, or it would refuse half a body for good
-		r.Body = failedBody{err}
-		return a.askForPunch(bearer(r), nil)
-	}
-	r.Body = io.NopCloser(bytes.NewReader(body))
-	return a.askForPunch(bearer(r), body)
-}
-
-// failedBody is a body that did not arrive whole.
-type failedBody struct{ err error }
-
-func (b failedBody) Read([]byte) (int, error) { return 0, b.err }
-func (failedBody) Close() error               { return nil }
-
-// askForPunch waits for the turn of a person's punch, unless it comes again too early. body is nil if it was not read.
-func (a *API) askForPunch(token string, body []byte) (retryAfter time.Duration, ok bool) {
-	if retryAfter = a.repeats.Hold(token, body); retryAfter > 0 {
-		return retryAfter, false
-	}
-	if retryAfter, ok = a.askHomeAndGate(a.deps.Auth.CompanyHint(token)); !ok {
-		a.repeats.Refused(token, body, retryAfter)
-	}
-	return retryAfter, ok
+	return a.askHomeAndGate(company)
 }
 
 // askHomeAndGate lets a punch wait for the gate only if the company's home has room.

@@ -156,18 +156,16 @@ type API struct {
 	tracer  trace.Tracer
 	node    []string // the header's value, made once
 
-	full       atDoor            // the answers of a node that has too much to do
-	fullRaw    []rawRefusal      // the same in HTTP/1.1, by seconds
-	repeats    admission.Repeats // of the punches that are refused
-	early      chan struct{}     // holds one value per body that is read before the gate
-	punchDoor  *routeMetrics     // of the requests that AtDoor refuses
-	degraded   atDoor            // the answers to classes that are not served at the level
-	buffers    sync.Pool         // of *bytes.Buffer
-	reading    chan struct{}     // holds one value per read under way
-	exporting  chan struct{}     // holds one value per export under way
-	rostering  chan struct{}     // holds one value per change of a roster under way
-	hashing    chan struct{}     // holds one value per PIN under way
-	shares     shares            // of exports, long polls and event streams
+	full       atDoor        // the answers of a node that has too much to do
+	fullRaw    []rawRefusal  // the same in HTTP/1.1, by seconds
+	punchDoor  *routeMetrics // of the requests that AtDoor refuses
+	degraded   atDoor        // the answers to classes that are not served at the level
+	buffers    sync.Pool     // of *bytes.Buffer
+	reading    chan struct{} // holds one value per read under way
+	exporting  chan struct{} // holds one value per export under way
+	rostering  chan struct{} // holds one value per change of a roster under way
+	hashing    chan struct{} // holds one value per PIN under way
+	shares     shares        // of exports, long polls and event streams
 	wrongPINs  guesses
 	inFlight   atomic.Int64 // punches
 	memory     memory       // of punches and batches
@@ -185,7 +183,6 @@ func New(cfg Config, deps Deps) (*API, error) {
 	a := &API{
 		cfg: cfg, deps: deps, node: []string{cfg.Node}, tracer: deps.Tracer.Tracer("punchclock/httpapi"),
 		full:       newAtDoor(punch.Overloaded, "this node has more requests than it can answer; come again after Retry-After"),
-		early:      make(chan struct{}, mostEarlyBodies),
 		degraded:   newAtDoor(punch.Degraded, "punches are taken, and nothing else is served for now; come again after Retry-After"),
 		buffers:    sync.Pool{New: func() any { return new(bytes.Buffer) }},
 		reading:    make(chan struct{}, maxReads),

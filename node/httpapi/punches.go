@@ -17,9 +17,6 @@ func (a *API) record(c *call) (reply, error) {
 	request, receipt, err := a.recordBody(c)
 	a.heard(c, request, err)
 	if err != nil {
-		if refusal := punch.AsError(err); refusal.Code == punch.Overloaded { // of a queue or a peer, behind the gate
-			a.repeats.Refused(bearer(c.r), c.buf.Bytes(), refusal.RetryAfter)
-		}
 		a.metrics.punch(outcomeOf(c.ctx, punch.CodeOf(err)))
 		return reply{}, err
 	}

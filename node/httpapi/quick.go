@@ -23,12 +23,12 @@ const punchesPath = "/v1/punches"
 // Under overload most requests are refused. net/http takes more than half of the time of a refusal: it parses, allocates,
 // and follows the connection's state. So the answer is made before. It has no Date, which RFC 9110 leaves open for 503.
 func (a *API) AtDoor(request []byte) (answer []byte, v admission.Verdict) {
-	token, body, ok := plainPunch(request)
+	token, _, ok := plainPunch(request)
 	if !ok || a.deps.Draining() || a.deps.ClockWrong() { // these add headers to an answer
 		return nil, admission.Pass
 	}
 	start := time.Now()
-	wait, ok := a.askForPunch(token, body)
+	wait, ok := a.askHomeAndGate(a.deps.Auth.CompanyHint(token))
 	if ok {
 		return nil, admission.Admitted
 	}

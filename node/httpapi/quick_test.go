@@ -3,22 +3,17 @@ package httpapi
 import (
 	"bufio"
 	"bytes"
-	"context"
 	"encoding/binary"
 	"fmt"
 	"io"
 	"net/http"
-	"net/http/httptest"
 	"reflect"
 	"strings"
-	"sync/atomic"
 	"testing"
-	"testing/iotest"
 	"time"
 
 	"github.com/punchclock/punchclock/node/admission"
 	"github.com/punchclock/punchclock/node/auth"
-	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -76,60 +71,6 @@ func TestTheDoorAsksTheQueue(t *testing.T) {
 		_, verdict := h.AtDoor([]byte(rawPunch(h.as(t, auth.Employee, "anna"), string(full))))
 		if counted := gate.State().Counts[admission.Interactive].Refused; verdict != c.verdict || counted != c.counted {
 			t.Errorf("verdict %d, and the gate counts %d refusals; want %+v", verdict, counted, c)
-		}
-	}
-}
-
-// TestAnEarlyRepeatDoesNotReachTheGate holds that a caller gains nothing by ignoring Retry-After.
-func TestAnEarlyRepeatDoesNotReachTheGate(t *testing.T) {
-	gate := &fullGate{wait: time.Hour}
-	h := newHarness(t, func(_ *Config, deps *Deps) { deps.Gate = gate })
-	for i := range 3 {
-		if _, verdict := h.AtDoor([]byte(rawPunch("Bearer a.b.c", `{}`, fmt.Sprint("X-Press: ", i)))); verdict != admission.Refused || len(gate.asked) != 1 {
-			t.Errorf("press %d: verdict %d, and the gate was asked %d times; want Refused and once", i+1, verdict, len(gate.asked))
-		}
-	}
-	for _, c := range []struct { // browsers and HTTP/2 pass the door
-		body  string
-		asked int
-	}{{`{}`, 1}, {`{"kind":"in"}`, 2}, {`{"kind":"in"}`, 2}} {
-		got := h.send(t, request{method: "POST", path: "/v1/punches", authorization: "Bearer a.b.c", body: c.body})
-		if got.status != http.StatusServiceUnavailable || len(gate.asked) != c.asked {
-			t.Errorf("%s behind the door: %d, and the gate was asked %d times; want 503 and %d", c.body, got.status, len(gate.asked), c.asked)
-		}
-	}
-}
-
-// TestARefusalBehindTheGateIsRemembered holds that an early repeat does not reach a queue or a peer that has room again.
-func TestARefusalBehindTheGateIsRemembered(t *testing.T) {
-	h := newHarness(t)
-	var asked atomic.Int32
-	h.store.fail = func(context.Context, string) error {
-		asked.Add(1)
-		return punch.Retryable(punch.Overloaded, time.Hour, "full", nil)
-	}
-	for range 2 {
-		got := h.send(t, request{method: "POST", path: "/v1/punches", authorization: h.as(t, auth.Kiosk, "gate"), body: benchPunch})
-		if got.problem(t).Code != punch.Overloaded || asked.Load() != 1 {
-			t.Errorf("%s, and the home was asked %d times; want a refusal and once", got.body, asked.Load())
-		}
-	}
-}
-
-// TestABodyThatIsReadBeforeTheGateLosesNothing sends a whole punch and half of one to a node that has just refused
-// another.
-func TestABodyThatIsReadBeforeTheGateLosesNothing(t *testing.T) {
-	h := newHarness(t)
-	h.repeats.Refused("", nil, time.Hour)
-	for want, body := range map[int]io.Reader{
-		http.StatusCreated:            strings.NewReader(benchPunch),
-		http.StatusServiceUnavailable: iotest.TimeoutReader(strings.NewReader(benchPunch[:20])),
-	} {
-		r, w := httptest.NewRequestWithContext(t.Context(), http.MethodPost, "/v1/punches", body), httptest.NewRecorder()
-		r.ContentLength = int64(len(benchPunch))
-		r.Header = http.Header{"Authorization": {h.as(t, auth.Kiosk, "gate")}, "Content-Type": {"application/json"}}
-		if h.ServeHTTP(w, r); w.Code != want {
-			t.Errorf("%d %s, want %d", w.Code, w.Body, want)
 		}
 	}
 }
