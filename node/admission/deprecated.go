@@ -15,3 +15,8 @@ func (*Repeats) Refused(string, []byte, time.Duration) {}
 
 // Hold returns 0: the punch may ask the gate.
 func (*Repeats) Hold(string, []byte) (retryAfter time.Duration) { return 0 }
+
+// WasteConnection counted a connection that its caller closed after a refusal.
+//
+// Deprecated: It has no effect.
+func (*Gate) WasteConnection(time.Duration) {}

@@ -37,7 +37,7 @@ type Config struct {
 	MaxWait time.Duration
 	// Round is how many items enter before the gate waits for an idle processor.
 	Round int
-	// Handshakes says that each new connection costs a TLS handshake. Without it only wasted connections count, because a
+	// Handshakes says that each new connection costs a TLS handshake. Without it no connection is refused, because a
 	// load balancer may take a reset for a node that is down.
 	Handshakes bool
 }
@@ -78,8 +78,7 @@ type Gate struct {
 	busySince, roundBegan time.Time
 	items, seconds        float64   // of the latest full rounds; older rounds fade
 	conns                 float64   // connections that may enter now
-	waste                 int       // items that must enter until no wasted connection counts
-	refused, wasted       time.Time // the latest refusal, and the latest wasted connection
+	refused               time.Time // the latest refusal
 	recent                recent
 	pause                 pause
 	counts                [classes]Count
@@ -127,14 +126,6 @@ const (
 	// leastConnShare takes its place while callers waste connections. Health checks and the callers of a quiet company get
 	// in, unless the others open more connections than this.
 	leastConnShare = 0.025
-	// wasteCost is for how many items one wasted connection counts. It costs half as much as a punch, so one for so many
-	// takes less than a hundredth of the node.
-	wasteCost = 80
-	// mostWaste, in rounds, bounds how long wasted connections count: about a second on a processor of the node's own.
-	mostWaste = 300
-	// wasteWithin covers a round trip and a node that is late. A pool closes an idle connection much later, whatever its
-	// last answer was.
-	wasteWithin = 2 * time.Second
 )
 
 // New makes a gate. Close must be called.
@@ -235,7 +226,7 @@ func (g *Gate) EnterConnection() bool {
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	now := g.tick()
-	if !g.stands(now) || !g.overloaded(now) || !g.cfg.Handshakes && g.waste == 0 {
+	if !g.stands(now) || !g.overloaded(now) || !g.cfg.Handshakes {
 		return true
 	}
 	if g.conns < 1 {
@@ -244,16 +235,6 @@ func (g *Gate) EnterConnection() bool {
 	}
 	g.conns--
 	return true
-}
-
-// WasteConnection counts a connection that its caller has closed so long after a refusal. While many callers do so at
-// once, the gate refuses connections instead of requests, which costs far less.
-func (g *Gate) WasteConnection(after time.Duration) {
-	g.mu.Lock()
-	defer g.mu.Unlock()
-	if now := g.tick(); g.overloaded(now) && after < wasteWithin {
-		g.waste, g.wasted = min(g.waste+wasteCost, mostWaste*g.cfg.Round), now
-	}
 }
 
 // stands reports whether the queues have not been empty for a while. A burst is over in less (CoDel, RFC 8289).
@@ -279,11 +260,7 @@ func (g *Gate) before(class Class, company string) (items float64) {
 func (g *Gate) tooMany(now time.Time, items float64) bool {
 	round := float64(g.cfg.Round)
 	speed := (g.items + round) / (g.seconds + g.roundTook(now))
-	wait := g.cfg.MaxWait.Seconds()
-	if g.waste > 0 { // a refusal would waste one more connection, and resets shorten the queues meanwhile
-		wait *= 2
-	}
-	return items > max(leastRounds*round, speed*wait)
+	return items > max(leastRounds*round, speed*g.cfg.MaxWait.Seconds())
 }
 
 // roundTook returns the seconds of the present round. A stall counts in part only: it says nothing about later rounds.
@@ -358,11 +335,7 @@ func (g *Gate) nextClass() Class {
 
 // admit counts a request that enters. It makes room for new connections.
 func (g *Gate) admit(class Class, n int, waited time.Duration) {
-	share := connShare
-	if g.waste > 0 {
-		g.waste, share = g.waste-1, leastConnShare
-	}
-	g.allowConnections(share)
+	g.allowConnections(connShare)
 	g.countAdmitted(class, n, waited)
 }
 
@@ -384,9 +357,6 @@ func (g *Gate) refuse(now time.Time, class Class, n int) (retryAfter time.Durati
 // tick returns the time, and lets the figures follow it. Requests call it, so an idle node does not wake up for them.
 func (g *Gate) tick() time.Time {
 	now := time.Now()
-	if g.waste > 0 && now.Sub(g.wasted) > overloadedFor { // a node with little load would count them until the next rush
-		g.waste = 0
-	}
 	if took := g.recent.fade(now); took > 0 {
 		g.pause.follow(took, g.recent.refusedShare(), g.overloaded(now))
 	}
