@@ -375,7 +375,7 @@ func (n *Node) startPublic(ctx context.Context) error {
 		IdleTimeout:       2 * time.Minute,                     // devices come back within the rush, balancers close after a minute or so
 		MaxHeaderBytes:    16 << 10,                            // a token is about 1 kB
 	}
-	door := &listener.Door{Judge: api.AtDoor, Connect: n.gate.EnterConnection, Wasted: n.gate.WasteConnection, Timeout: server.IdleTimeout}
+	door := &listener.Door{Connect: n.gate.EnterConnection}
 	l, err := n.serve(ctx, "public", listener.Config{Addr: n.cfg.Public.Addr, MaxConnections: n.cfg.Public.MaxConnections}, door, server)
 	if err != nil {
 		return err

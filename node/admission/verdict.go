@@ -1,6 +1,6 @@
 package admission
 
-// Verdict is the decision about a request that net/http has not read yet.
+// Verdict is the decision about a request that net/http has not read yet. Only deprecated functions use it.
 type Verdict int
 
 // The verdicts.
@@ -13,5 +13,5 @@ const (
 // Arrival is how a request has arrived at its handler.
 type Arrival struct {
 	Left     bool // its caller has closed the connection
-	Admitted bool // before net/http has read it
+	Admitted bool // the gate was asked before the handler; package listener never does that
 }

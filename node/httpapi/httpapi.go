@@ -157,8 +157,6 @@ type API struct {
 	node    []string // the header's value, made once
 
 	full       atDoor        // the answers of a node that has too much to do
-	fullRaw    []rawRefusal  // the same in HTTP/1.1, by seconds
-	punchDoor  *routeMetrics // of the requests that AtDoor refuses
 	degraded   atDoor        // the answers to classes that are not served at the level
 	buffers    sync.Pool     // of *bytes.Buffer
 	reading    chan struct{} // holds one value per read under way
@@ -196,7 +194,6 @@ func New(cfg Config, deps Deps) (*API, error) {
 	if a.metrics, err = newInstruments(deps.Meter.Meter("punchclock/httpapi"), cfg.Secure, a.InFlight, a.memory.held.Load); err != nil {
 		return nil, fmt.Errorf("public API: %w", err)
 	}
-	a.fullRaw = newRawRefusals(&a.full, cfg.Node)
 	a.handler = a.mux()
 	return a, nil
 }

@@ -130,10 +130,7 @@ func (m *instruments) forRoute(rt route) *routeMetrics {
 
 // record counts a request. Status is 0 when the caller left before the answer.
 func (rm *routeMetrics) record(ctx context.Context, r *http.Request, outcome string, status int, took time.Duration) {
-	rm.recordKind(ctx, requestKind{requestCount{knownMethod(r.Method), outcome}, status}, took)
-}
-
-func (rm *routeMetrics) recordKind(ctx context.Context, kind requestKind, took time.Duration) {
+	kind := requestKind{requestCount{knownMethod(r.Method), outcome}, status}
 	rm.mu.RLock()
 	counter, attrs := rm.counters[kind.requestCount], rm.attrs[kind]
 	rm.mu.RUnlock()

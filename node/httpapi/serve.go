@@ -33,7 +33,7 @@ type route struct {
 
 func (a *API) routes() []route {
 	return append([]route{
-		{method: http.MethodPost, path: punchesPath, action: auth.RecordPunches, gated: true, class: admission.Interactive, deadline: a.cfg.PunchTimeout, answer: a.record},
+		{method: http.MethodPost, path: "/v1/punches", action: auth.RecordPunches, gated: true, class: admission.Interactive, deadline: a.cfg.PunchTimeout, answer: a.record},
 		{method: http.MethodPost, path: "/v1/punches/batch", action: auth.RecordPunches, gated: true, class: admission.Stored, deadline: a.cfg.PunchTimeout, answer: a.recordBatch},
 		{method: http.MethodGet, path: "/v1/employees/{employee}/punches", action: auth.ReadPunches, gated: true, class: admission.Read, deadline: readDeadline, answer: a.limitReads(a.list)},
 		{method: http.MethodGet, path: "/v1/employees/{employee}/punches/{id}", action: auth.ReadPunches, gated: true, class: admission.Read, deadline: readDeadline, answer: a.limitReads(a.find)},
@@ -131,9 +131,6 @@ func (a *API) serve(rt route) http.Handler {
 	// The pattern and never the path: callers must not make up span names.
 	pattern := strings.TrimSpace(rt.method + " " + rt.path)
 	metrics := a.metrics.forRoute(rt)
-	if rt.method == http.MethodPost && rt.path == punchesPath {
-		a.punchDoor = metrics
-	}
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if rt.gated && (!a.served(&rt, metrics, w, r) || !a.enter(&rt, metrics, w, r)) {
 			return

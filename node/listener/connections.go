@@ -17,7 +17,6 @@ type connections struct {
 	limit int           // most connections; 0 for no limit
 	admit func() bool   // whether a new connection may enter now; nil for always
 	last  time.Duration // lastCall, also the grace period of an eviction; a test on a busy machine needs more
-	door  *Door         // nil: net/http reads every request
 
 	mu   sync.Mutex // guards the fields below
 	open int
@@ -42,13 +41,6 @@ func newConnections(limit int, admit func() bool) *connections {
 
 // follow is the server's ConnState.
 func (c *connections) follow(conn net.Conn, state http.ConnState) {
-	if d, ok := conn.(*doorway); ok {
-		d.follow(state)
-	}
-	c.touch(conn, state)
-}
-
-func (c *connections) touch(conn net.Conn, state http.ConnState) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	switch state {
@@ -132,13 +124,6 @@ func (c *connections) countShed() {
 	c.shed++
 }
 
-// lose forgets a connection that was taken and never reached the server.
-func (c *connections) lose() {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	c.open--
-}
-
 func (c *connections) count() (open int, shed uint64) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -162,7 +147,7 @@ func (c *connections) lastCall(ctx context.Context, listener net.Listener) {
 	}
 	end := time.Now().Add(c.last)
 	for conn := range c.idle {
-		_ = endReads(conn, end) // it fails for a connection that is closed already
+		_ = conn.SetReadDeadline(end) // it fails for a connection that is closed already
 	}
 	var gone chan struct{}
 	if len(c.places) > 0 {
@@ -181,40 +166,14 @@ func (c *connections) lastCall(ctx context.Context, listener net.Listener) {
 	}
 }
 
-// endReads sets the deadline of a connection that is idle. A doorway moves only the deadlines that net/http sets.
-func endReads(conn net.Conn, end time.Time) error {
-	if d, ok := conn.(*doorway); ok {
-		conn = d.Conn
-	}
-	return conn.SetReadDeadline(end)
-}
-
 // listen returns the listener for a server and how the server serves it. The server's configuration for TLS holds the
 // certificate.
 func (c *connections) listen(plain net.Listener, server *http.Server) (l net.Listener, serve func(net.Listener) error) {
 	inner := bounded{Listener: plain, connections: c}
-	switch {
-	case c.door == nil && server.TLSConfig == nil:
+	if server.TLSConfig == nil {
 		return inner, server.Serve
-	case c.door == nil:
-		return inner, func(l net.Listener) error { return server.ServeTLS(l, "", "") }
-	case server.TLSConfig == nil:
-		return doorways{inner}, server.Serve
-	default:
-		server.TLSConfig = withHTTP(server.TLSConfig)
-		return newHandshakes(inner, server.TLSConfig), server.Serve
 	}
-}
-
-// doorways is a listener whose connections have a doorway.
-type doorways struct{ bounded }
-
-func (l doorways) Accept() (net.Conn, error) {
-	conn, err := l.bounded.Accept()
-	if err != nil {
-		return nil, err
-	}
-	return newDoorway(conn, l.connections), nil
+	return inner, func(l net.Listener) error { return server.ServeTLS(l, "", "") }
 }
 
 // bounded refuses the connections that the server does not take. It drops a connection whose caller has left. After a
@@ -240,25 +199,16 @@ func (l bounded) Accept() (net.Conn, error) {
 	}
 }
 
-// arrivalKey is the key of a connection's doorway or socket in the context of its requests.
+// arrivalKey is the key of a connection's socket in the context of its requests.
 type arrivalKey struct{}
 
 // withArrival is the public server's ConnContext.
 func withArrival(ctx context.Context, conn net.Conn) context.Context {
-	if d, ok := conn.(*doorway); ok {
-		return context.WithValue(ctx, arrivalKey{}, d)
-	}
 	return context.WithValue(ctx, arrivalKey{}, socketOf(conn))
 }
 
 // Arrival tells how a request has arrived when its handler begins.
-func Arrival(ctx context.Context) (a admission.Arrival) {
-	switch from := ctx.Value(arrivalKey{}).(type) {
-	case *doorway:
-		a.Admitted, from.admitted = from.admitted, false
-		a.Left = from.socket.left()
-	case *socket:
-		a.Left = from.left()
-	}
-	return a
+func Arrival(ctx context.Context) admission.Arrival {
+	from, _ := ctx.Value(arrivalKey{}).(*socket)
+	return admission.Arrival{Left: from.left()}
 }

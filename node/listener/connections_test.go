@@ -113,3 +113,15 @@ func TestAnOverloadedNodeRefusesConnections(t *testing.T) {
 		t.Error("no answer after the overload")
 	}
 }
+
+// awaitOpen waits until so many connections are counted.
+func awaitOpen(t *testing.T, c *connections, want int) {
+	t.Helper()
+	for end := time.Now().Add(30 * time.Second); ; time.Sleep(time.Millisecond) {
+		if open, _ := c.count(); open == want {
+			return
+		} else if time.Now().After(end) {
+			t.Fatalf("%d connections are open, want %d", open, want)
+		}
+	}
+}

@@ -26,7 +26,7 @@ func (c *connections) followHTTP2(conn net.Conn, state http.ConnState) {
 	}
 	if c.http2[conn].evicted {
 		c.http2[conn] = multiplexed{}
-		_ = endReads(conn, time.Time{}) // it fails for a connection that is closed already
+		_ = conn.SetReadDeadline(time.Time{}) // it fails for a connection that is closed already
 		if !c.closed {
 			c.evict()
 		}
@@ -43,7 +43,7 @@ func (c *connections) evict() (room bool) {
 			end = m.idleSince.Add(c.last)
 			c.http2[longest] = multiplexed{evicted: true}
 		}
-		_ = endReads(longest, end) // the server closes it; it fails for a connection that is closed already
+		_ = longest.SetReadDeadline(end) // the server closes it; it fails for a connection that is closed already
 		return !graceful || c.open < c.limit+c.overshoot()
 	}
 	return false

@@ -6,6 +6,7 @@ import (
 	"io"
 	"log/slog"
 	"net/http"
+	"net/http/httptest"
 	"sync"
 	"sync/atomic"
 	"testing"
@@ -138,4 +139,14 @@ func TestARequestPassesAnHTTP2EvictionOn(t *testing.T) {
 	if err := finish(); err != nil {
 		t.Errorf("the request in flight: %v", err)
 	}
+}
+
+// mustMakeTLS returns the configurations of a server and of its client.
+func mustMakeTLS(t *testing.T) (server, client *tls.Config) {
+	t.Helper()
+	s := httptest.NewTLSServer(http.NotFoundHandler())
+	t.Cleanup(s.Close)
+	server, client = s.TLS.Clone(), s.Client().Transport.(*http.Transport).TLSClientConfig.Clone()
+	server.NextProtos, client.NextProtos, client.ServerName = nil, nil, "example.com"
+	return server, client
 }

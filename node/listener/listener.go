@@ -1,6 +1,5 @@
-// Package listener serves HTTP on a port. It bounds the connections, refuses requests before net/http reads them, and
-// answers the requests that have arrived before it closes. It does not decide which request may enter: package
-// admission does.
+// Package listener serves HTTP on a port. It bounds the connections, and answers the requests that have arrived before
+// it closes. It does not decide which connection or request may enter: package admission does.
 package listener
 
 import (
@@ -11,6 +10,8 @@ import (
 	"net"
 	"net/http"
 	"time"
+
+	"github.com/punchclock/punchclock/node/admission"
 )
 
 const (
@@ -38,6 +39,18 @@ func (c Config) Validate() error {
 	return nil
 }
 
+// Door decides about new connections. Its functions may be nil.
+type Door struct {
+	// Deprecated: Judge is not called. The handler decides about every request.
+	Judge func(request []byte) (answer []byte, v admission.Verdict)
+	// Connect reports whether a new connection may enter now.
+	Connect func() bool
+	// Deprecated: Wasted is not called.
+	Wasted func(after time.Duration)
+	// Deprecated: The server's IdleTimeout applies.
+	Timeout time.Duration
+}
+
 // Deps is what a listener serves. Door may be nil.
 type Deps struct {
 	// Server speaks TLS if it has a configuration for it. The listener sets its hooks for connections and its log.
@@ -62,8 +75,8 @@ func New(cfg Config, deps Deps) (*Listener, error) {
 		return nil, err
 	}
 	c := newConnections(min(cfg.MaxConnections, openFiles()/10*9), nil)
-	if c.door = deps.Door; c.door != nil {
-		c.admit, deps.Server.ConnContext = c.door.Connect, withArrival
+	if deps.Door != nil {
+		c.admit, deps.Server.ConnContext = deps.Door.Connect, withArrival
 	}
 	deps.Server.ConnState = c.follow
 	deps.Server.ErrorLog = slog.NewLogLogger(deps.Log.Handler(), slog.LevelDebug) // what clients do to connections is no warning

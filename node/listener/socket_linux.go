@@ -43,23 +43,6 @@ func (s *socket) left() (left bool) {
 	return left
 }
 
-// tcpCloseWait is TCP_CLOSE_WAIT of the kernel: the caller has closed the connection without a reset. With TLS the
-// caller says goodbye before, while the connection is established.
-const tcpCloseWait = 8
-
-// tookAll reports whether a caller that has closed its connection got all that was written. A caller that had closed it
-// before acknowledges nothing, and resets it.
-func (s *socket) tookAll() (took bool) {
-	if s == nil {
-		return true
-	}
-	_ = s.raw.Control(func(fd uintptr) { // it fails for a connection that is closed already
-		info, err := unix.GetsockoptTCPInfo(int(fd), unix.IPPROTO_TCP, unix.TCP_INFO)
-		took = err == nil && (info.State == tcpCloseWait || info.State == tcpEstablished) && info.Unacked == 0
-	})
-	return took
-}
-
 // openFiles returns how many files this process may have open.
 func openFiles() int {
 	var limit unix.Rlimit

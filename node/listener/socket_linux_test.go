@@ -1,14 +1,9 @@
 package listener
 
 import (
-	"io"
-	"maps"
 	"net"
-	"slices"
 	"testing"
 	"time"
-
-	"github.com/punchclock/punchclock/node/admission"
 )
 
 // TestSocketState sends a byte, looks at the connection, and closes it at the caller's end.
@@ -65,29 +60,5 @@ func TestACallerThatLeftIsDroppedAtOnce(t *testing.T) {
 	defer accepted.Close() //nolint:errcheck // nothing is sent
 	if got, want := accepted.RemoteAddr().String(), stays.LocalAddr().String(); got != want {
 		t.Errorf("the server got the connection of %s, want that of %s, whose caller waits", got, want)
-	}
-}
-
-// TestACallerThatGaveUpWastesNoConnection refuses a request whose caller has closed the connection meanwhile.
-func TestACallerThatGaveUpWastesNoConnection(t *testing.T) {
-	h := mustOpenHouse(t, nil, nil)
-	judged, left := make(chan struct{}), make(chan struct{})
-	h.before.Store(new(func() { close(judged); <-left }))
-	h.verdict.Store(int64(admission.Refused))
-	conn := mustDial(t, h.addr)
-	if _, err := io.WriteString(conn, getX); err != nil {
-		t.Fatal(err)
-	}
-	<-judged
-	_ = conn.Close()
-	h.connections.mu.Lock()
-	served := slices.Collect(maps.Keys(h.connections.places))[0].(*doorway)
-	h.connections.mu.Unlock()
-	for end := time.Now().Add(30 * time.Second); !served.socket.left() && time.Now().Before(end); { // the kernel hands the end over
-		time.Sleep(time.Millisecond)
-	}
-	close(left)
-	if awaitOpen(t, h.connections, 0); h.wasted.Load() != 0 {
-		t.Errorf("%d wasted connections, want 0", h.wasted.Load())
 	}
 }

@@ -15,5 +15,3 @@ func socketOf(net.Conn) *socket { return nil }
 func (*socket) left() bool { return false }
 
 func openFiles() int { return math.MaxInt32 }
-
-func (*socket) tookAll() bool { return true }
