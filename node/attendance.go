@@ -72,11 +72,8 @@ const (
 	// rush, and its slowest hundredth waits several times as long as this mean.
 	longestQueueing = 50 * time.Millisecond
 	// slowDatabase is how busy such a database makes a node. It leaves folding 7 % of the time, because a database
-	// may be slow all day.
+	// may be slow all day. Refusals in another region count as much, because each fold writes replicas there too.
 	slowDatabase = 0.5
-	// refusedElsewhere is how busy refusals in another region make a node. Each fold writes replicas there too. It leaves
-	// folding 3 % of the time, and the sweep goes on.
-	refusedElsewhere = 0.69
 )
 
 // busy says how much the punches of a home need what folding would take: from 0 to 1, and 1 when this node or a node of
@@ -95,7 +92,7 @@ func busyOf(home region.Name, gate admission.State, members []region.Member, que
 			if m.Region == home {
 				return 1
 			}
-			busy = max(busy, refusedElsewhere)
+			busy = max(busy, slowDatabase)
 		}
 	}
 	return busy

@@ -20,7 +20,7 @@ func TestFoldingGivesWayToRefusalsInEveryRegion(t *testing.T) {
 	}{
 		{name: "idle", members: []region.Member{{Region: "eu-west"}}},
 		{name: "a slow database", queueing: time.Minute, want: slowDatabase},
-		{name: "another region refuses", members: []region.Member{other}, want: refusedElsewhere},
+		{name: "another region refuses", members: []region.Member{other}, want: slowDatabase},
 		{name: "and this node is full", members: []region.Member{other}, gate: admission.State{Busy: 0.9}, want: 1},
 		{name: "the home refuses too", members: []region.Member{other, home}, want: 1},
 		{name: "this node refuses", gate: admission.State{Limit: 100}, want: 1},

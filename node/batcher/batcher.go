@@ -245,19 +245,13 @@ func (b *Batcher) admit(e *entry) error {
 
 var errNoRoom = punch.Retryable(punch.Overloaded, time.Second, "too many punches of this home region are waiting here", nil)
 
-// tooLong refuses an item whose write would come too late.
+// tooLong refuses an item that would wait longer than MaxWait. It bounds outboxes and forwarded punches, for which nobody
+// asks Full.
 func (b *Batcher) tooLong(e *entry) error {
-	before := b.queue.before(e)
-	if rounds := before / (b.cfg.MaxBatchItems * b.cfg.MaxWrites); rounds > 0 {
-		wait := b.pace.write * time.Duration(rounds+1)
-		if deadline, ok := e.item.Ctx.Deadline(); ok && time.Until(deadline) < wait {
-			return tooMany(wait)
-		}
-	}
 	if b.cfg.MaxWait == 0 || b.queue.len() == 0 || e.queuedAt.Sub(b.waitingSince) < standing || !b.pace.fresh(e.queuedAt) {
 		return nil
 	}
-	if wait := b.pace.wait(before/b.cfg.MaxBatchItems, b.cfg.MaxWrites); wait > b.cfg.MaxWait {
+	if wait := b.pace.wait(b.queue.before(e)/b.cfg.MaxBatchItems, b.cfg.MaxWrites); wait > b.cfg.MaxWait {
 		return tooMany(wait)
 	}
 	return nil

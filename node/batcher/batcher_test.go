@@ -200,37 +200,6 @@ func TestBoundsRefuseAtOnce(t *testing.T) {
 	}
 }
 
-func TestADeadlineThatCannotBeMetIsRefusedBeforeItIsQueued(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		b := mustBatcher(t, Config{MaxWrites: 1, MaxBatchItems: 1}, writerFunc(func(ctx context.Context, items []punch.Item) []punch.Outcome {
-			time.Sleep(time.Second)
-			return record(ctx, items)
-		}))
-		if _, err := b.Record(t.Context(), aPunch("first")); err != nil {
-			t.Fatal(err)
-		}
-		var wg sync.WaitGroup
-		for i := range 6 {
-			wg.Go(func() { _, _ = b.Record(t.Context(), aPunch(fmt.Sprint(i))) })
-			synctest.Wait()
-		}
-		short, cancel := context.WithTimeout(t.Context(), 3*time.Second)
-		defer cancel()
-		start := time.Now()
-		_, err := b.Record(short, aPunch("in a hurry"))
-		if punch.CodeOf(err) != punch.Overloaded || time.Since(start) != 0 {
-			t.Errorf("refused with %v after %s, want at once", err, time.Since(start))
-		}
-		long, cancel2 := context.WithTimeout(t.Context(), time.Minute)
-		defer cancel2()
-		if _, err := b.Record(long, aPunch("patient")); err != nil {
-			t.Errorf("a deadline that can be met: %v", err)
-		}
-		wg.Wait()
-		mustClose(t, b)
-	})
-}
-
 // TestFailedWritesDoNotChangeTheEstimate lets writes fail slowly, as in an outage. After the outage the batcher must admit
 // as before it.
 func TestFailedWritesDoNotChangeTheEstimate(t *testing.T) {
