@@ -356,7 +356,7 @@ func (n *Node) startPublic(ctx context.Context) error {
 		Node: n.self.Node, Region: n.self.Region, PunchTimeout: n.cfg.PunchTimeout, MaxBody: n.cfg.Public.MaxBody,
 		Secure: n.certs.public != nil, Origins: n.cfg.Public.Origins, Mail: n.cfg.Mail.Server != "",
 	}, httpapi.Deps{
-		Gate: n.gate, Levels: n.levels, ResendSince: n.db.ResendSince, Arrival: listener.Arrival, Full: n.dispatch.Full, Recorder: n.dispatch, Reader: reads, Auth: n.verifier, Cluster: n.cluster,
+		Gate: n.gate, Swamped: n.gate.Swamped, Levels: n.levels, ResendSince: n.db.ResendSince, Arrival: listener.Arrival, Full: n.dispatch.Full, Recorder: n.dispatch, Reader: reads, Auth: n.verifier, Cluster: n.cluster,
 		Homes: reads, Attendance: n.db, Timesheet: n.db, Corrected: n.corrected(), Settle: n.settle(), Roster: n.db, Sessions: n.db, Contacts: n.sources, Feed: n.feed, Exports: n.db, Pages: pages,
 		Leavers: n.startLeavers(ctx, reads), App: n.db, Providers: n.providers,
 		Ready: n.monitor.Ready, Draining: n.monitor.Leaving, ClockWrong: func() bool { return n.monitor.Has(health.WrongClock) },
@@ -375,7 +375,7 @@ func (n *Node) startPublic(ctx context.Context) error {
 		IdleTimeout:       2 * time.Minute,                     // devices come back within the rush, balancers close after a minute or so
 		MaxHeaderBytes:    16 << 10,                            // a token is about 1 kB
 	}
-	door := &listener.Door{Connect: n.gate.EnterConnection}
+	door := &listener.Door{Connect: n.gate.EnterConnection, Handshake: n.gate.EnterHandshake}
 	l, err := n.serve(ctx, "public", listener.Config{Addr: n.cfg.Public.Addr, MaxConnections: n.cfg.Public.MaxConnections}, door, server)
 	if err != nil {
 		return err

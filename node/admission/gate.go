@@ -23,13 +23,16 @@ const (
 	classes
 )
 
+// TLS handshakes wait in a lane beside those of the classes.
+const handshakes, lanes = classes, classes + 1
+
 func (c Class) String() string {
 	return [...]string{"interactive", "stored", "read", "board", "export"}[c]
 }
 
 // weights say how the classes that wait share the node. No class gets nothing: an outbox that never empties would be lost
 // pay as well.
-var weights = [classes]float64{Interactive: 82, Stored: 10, Read: 5, Board: 2, Export: 1}
+var weights = [lanes]float64{Interactive: 82, Stored: 10, Read: 5, Board: 2, Export: 1, handshakes: 82}
 
 // Config bounds a gate.
 type Config struct {
@@ -37,8 +40,8 @@ type Config struct {
 	MaxWait time.Duration
 	// Round is how many items enter before the gate waits for an idle processor.
 	Round int
-	// Handshakes says that each new connection costs a TLS handshake. Without it no connection is refused, because a
-	// load balancer may take a reset for a node that is down.
+	// Handshakes says that each new connection costs a TLS handshake. Without it, connections are refused only while
+	// the gate is swamped.
 	Handshakes bool
 }
 
@@ -69,23 +72,20 @@ type Gate struct {
 
 	mu      sync.Mutex // guards the fields below
 	credit  int        // items that may still enter in this round; run is under way while it is not positive
-	queues  [classes]fair.Queue[*waiter]
+	queues  [lanes]fair.Queue[*waiter]
 	waiting int
 	// Start-time fair queueing (Goyal, Vin, Cheng, SIGCOMM 1996): the class with the earliest virtual start goes next.
-	starts  [classes]float64
+	starts  [lanes]float64
 	virtual float64
 
 	busySince, roundBegan time.Time
 	items, seconds        float64   // of the latest full rounds; older rounds fade
-	conns                 float64   // connections that may enter now
 	refused               time.Time // the latest refusal
+	swamped               bool
 	recent                recent
 	pause                 pause
 	counts                [classes]Count
 }
-
-// Count is what became of the items of a class since the start.
-type Count struct{ Admitted, Refused uint64 }
 
 type waiter struct {
 	n     int
@@ -93,7 +93,7 @@ type waiter struct {
 	turn  chan time.Duration // gets 0, or the Retry-After of a refusal
 }
 
-// owed is a turn that forwarded punches have had in advance. No request waits for it.
+// owed is a turn that forwarded punches or a connection have had in advance. No request waits for it.
 var owed = &waiter{n: 1}
 
 const (
@@ -120,12 +120,6 @@ const (
 	speedOver = 500 * time.Millisecond
 	// overloadedFor is how long a node counts as overloaded after a refusal. A rush comes in waves.
 	overloadedFor = 2 * time.Second
-	// connShare is how many new connections are taken for each item that enters. Most new connections bring one request,
-	// and some of these are refused.
-	connShare = 1.25
-	// leastConnShare takes its place while callers waste connections. Health checks and the callers of a quiet company get
-	// in, unless the others open more connections than this.
-	leastConnShare = 0.025
 )
 
 // New makes a gate. Close must be called.
@@ -185,16 +179,20 @@ func (g *Gate) EnterForwarded(class Class, company string, n int) (retryAfter ti
 	if g.waiting >= maxWaiting || (g.stands(now) || g.overloaded(now)) && g.tooMany(now, g.before(class, line)/wait) {
 		return g.refuse(now, class, n), false
 	}
-	g.countAdmitted(class, n, 0)
-	g.allowConnections(leastConnShare * float64(n))
+	g.admit(class, n, 0)
 	for ; n > 0; n -= forwardedPerTurn {
-		if g.credit > 0 {
-			g.spend(now, 1)
-		} else {
-			g.push(class, line, owed)
-		}
+		g.owe(now, class, line)
 	}
 	return 0, true
+}
+
+// owe charges a turn for work that does not wait for it.
+func (g *Gate) owe(now time.Time, class Class, line string) {
+	if g.credit > 0 {
+		g.spend(now, 1)
+	} else {
+		g.push(class, line, owed)
+	}
 }
 
 // spend takes n items from a round that is not used up.
@@ -221,22 +219,6 @@ func (g *Gate) Refuse(class Class, company string, n int) (retryAfter time.Durat
 	return g.refuse(now, class, n)
 }
 
-// EnterConnection asks for a connection whose caller is not known yet. It never waits.
-func (g *Gate) EnterConnection() bool {
-	g.mu.Lock()
-	defer g.mu.Unlock()
-	now := g.tick()
-	if !g.stands(now) || !g.overloaded(now) || !g.cfg.Handshakes {
-		return true
-	}
-	if g.conns < 1 {
-		g.refuse(now, Interactive, 1) // most connections bring the punch of a person
-		return false
-	}
-	g.conns--
-	return true
-}
-
 // stands reports whether the queues have not been empty for a while. A burst is over in less (CoDel, RFC 8289).
 func (g *Gate) stands(now time.Time) bool {
 	return g.waiting > 0 && now.Sub(g.busySince) > g.cfg.MaxWait/2
@@ -250,7 +232,7 @@ func (g *Gate) before(class Class, company string) (items float64) {
 	if q := &g.queues[class]; q.Len() > 0 {
 		own = float64(q.Before(company)*q.Size()) / float64(q.Len())
 	}
-	for other := range classes {
+	for other := range lanes {
 		items += min(float64(g.queues[other].Size()), own*weights[other]/weights[class])
 	}
 	return items
@@ -304,14 +286,14 @@ func (g *Gate) nextRound(first bool) (full bool) {
 		}
 	}
 	if g.waiting == 0 {
-		g.starts, g.virtual = [classes]float64{}, 0
+		g.starts, g.virtual = [lanes]float64{}, 0
 	}
 	return g.credit <= 0
 }
 
 // expire refuses the next requests of each class while they have waited too long.
 func (g *Gate) expire(now time.Time) {
-	for class := range classes {
+	for class := range lanes {
 		for q := &g.queues[class]; q.Len() > 0 && q.Next() != owed && now.Sub(q.Next().since) > expiry*g.cfg.MaxWait; g.waiting-- {
 			w := q.Pop()
 			w.turn <- g.refuse(now, class, w.n)
@@ -324,30 +306,29 @@ func (g *Gate) expire(now time.Time) {
 func (g *Gate) cost(n int) int { return min(n, g.cfg.Round) }
 
 func (g *Gate) nextClass() Class {
-	next := classes
-	for class := range classes {
-		if g.queues[class].Len() > 0 && (next == classes || g.starts[class] < g.starts[next]) {
+	next := lanes
+	for class := range lanes {
+		if g.queues[class].Len() > 0 && (next == lanes || g.starts[class] < g.starts[next]) {
 			next = class
 		}
 	}
 	return next
 }
 
-// admit counts a request that enters. It makes room for new connections.
 func (g *Gate) admit(class Class, n int, waited time.Duration) {
-	g.allowConnections(connShare)
-	g.countAdmitted(class, n, waited)
-}
-
-func (g *Gate) allowConnections(n float64) { g.conns = min(g.conns+n, 2*float64(g.cfg.Round)) }
-
-func (g *Gate) countAdmitted(class Class, n int, waited time.Duration) {
+	if class == handshakes { // its request is counted when it comes
+		g.recent.waited += waited.Seconds()
+		return
+	}
 	g.counts[class].Admitted += uint64(n)
 	g.recent.admitted += float64(n)
 	g.recent.waited += float64(n) * waited.Seconds()
 }
 
 func (g *Gate) refuse(now time.Time, class Class, n int) (retryAfter time.Duration) {
+	if class == handshakes { // most connections bring the punch of a person
+		class, n = Interactive, 1
+	}
 	g.counts[class].Refused += uint64(n)
 	g.recent.refused += float64(n)
 	g.refused = now
@@ -359,32 +340,7 @@ func (g *Gate) tick() time.Time {
 	now := time.Now()
 	if took := g.recent.fade(now); took > 0 {
 		g.pause.follow(took, g.recent.refusedShare(), g.overloaded(now))
+		g.swamped = g.isSwamped(now)
 	}
 	return now
-}
-
-// State is what an operator sees of a gate. Rates and shares are those of about the last second.
-type State struct {
-	Limit        float64 // items that enter in a second, at least 1; 0 when nothing is refused
-	Wait         float64 // seconds that an item waits for its turn, on average
-	Busy         float64 // the share of the time in which requests wait for a processor, 0 to 1
-	Largest      string  // the company whose people punch most; empty when none does
-	LargestShare float64 // of all punches of people, 0 to 1
-	RefusedShare float64 // of all items, 0 to 1
-	Counts       [classes]Count
-}
-
-// State returns the present state.
-func (g *Gate) State() State {
-	g.mu.Lock()
-	defer g.mu.Unlock()
-	now, r := g.tick(), &g.recent
-	s := State{Wait: r.waited / max(1, r.admitted), Busy: min(1, r.busy), Counts: g.counts}
-	if g.overloaded(now) {
-		s.Limit, s.RefusedShare = max(1, r.admitted), r.refusedShare()
-	}
-	if r.punches >= 1 {
-		s.Largest, s.LargestShare = r.largest, min(1, r.largestRate/r.punches)
-	}
-	return s
 }

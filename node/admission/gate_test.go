@@ -279,27 +279,6 @@ func TestRetryAfterGrowsWithTheBacklog(t *testing.T) {
 	})
 }
 
-func TestHandshakesFollowTheRequestsThatEnter(t *testing.T) {
-	withStation(t, func(t *testing.T, s *station) {
-		s.cfg.Handshakes = true
-		connect := func() (taken int) {
-			for range 4 * capacity {
-				if time.Sleep(time.Second / (4 * capacity)); s.EnterConnection() {
-					taken++
-				}
-			}
-			return taken
-		}
-		s.send(Interactive, "acme", 1, 2*capacity, 2*time.Second)
-		time.Sleep(time.Second)
-		during := connect()
-		s.callers.Wait()
-		if after := connect(); during < capacity || during > 1.3*capacity || after != 4*capacity {
-			t.Errorf("of 4,000 connections %d were taken under overload and %d after it, want about 1,200 and all", during, after)
-		}
-	})
-}
-
 // TestIdleComesAfterTheWorkUnderWay holds the behaviour of Go's scheduler on which the gate relies. The runtime's own look
 // at the poller may end any single wait early, so most of them count.
 func TestIdleComesAfterTheWorkUnderWay(t *testing.T) {

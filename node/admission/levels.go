@@ -126,8 +126,7 @@ func (l *Levels) look(now time.Time) {
 	// Stored punches do not count: a device that must wait with its outbox is no reason to refuse a person's reads. Reads do
 	// not count either, or refusing them would hold the level.
 	refused := state.Counts[Interactive].Refused
-	flooded := state.LargestShare > mostOfAll && state.LargestShare < allOfAll
-	if refused > l.refused && !flooded {
+	if refused > l.refused && !floods(state.LargestShare) {
 		if now.Sub(l.last) > calmAfter {
 			l.since = now
 		}
@@ -142,6 +141,9 @@ func (l *Levels) look(now time.Time) {
 		l.own, l.changed = l.own-1, now
 	}
 }
+
+// floods reports whether a company with this share of the punches floods a node that others use too.
+func floods(share float64) bool { return share > mostOfAll && share < allOfAll }
 
 func later(a, b time.Time) time.Time {
 	if a.After(b) {

@@ -11,6 +11,8 @@ const (
 	shortestPause = 1.0
 	// longestPause bounds Retry-After. A caller that stays away for longer does not see that the rush is over.
 	longestPause = 60.0
+	// Above the refused share manyRefused a node takes further measures, and below fewRefused it ends them.
+	manyRefused, fewRefused = 0.5, 0.25
 )
 
 // pause chooses Retry-After. The callers that wait for their next attempt cannot be counted, but the refused share
@@ -24,9 +26,9 @@ func (p *pause) follow(took, refusedShare float64, overloaded bool) {
 	switch {
 	case !overloaded:
 		p.seconds = shortestPause
-	case refusedShare > 0.5:
+	case refusedShare > manyRefused:
 		p.seconds = min(longestPause, p.seconds*math.Exp(0.25*took))
-	case refusedShare < 0.25:
+	case refusedShare < fewRefused:
 		p.seconds = max(shortestPause, p.seconds*math.Exp(-0.5*took))
 	}
 }

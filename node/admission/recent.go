@@ -71,3 +71,10 @@ func (r *recent) fade(now time.Time) (seconds float64) {
 }
 
 func (r *recent) refusedShare() float64 { return r.refused / max(1, r.admitted+r.refused) }
+
+func (r *recent) largestShare() float64 {
+	if r.punches < 1 {
+		return 0
+	}
+	return min(1, r.largestRate/r.punches)
+}

@@ -44,6 +44,9 @@ func (a *API) enter(rt *route, metrics *routeMetrics, w http.ResponseWriter, r *
 	}
 	wait, ok := a.ask(rt.class, r)
 	if !ok {
+		if a.deps.Swamped != nil && a.deps.Swamped() {
+			w.Header()["Connection"] = closeConnection
+		}
 		a.refuseAtDoor(&a.full, wait, metrics, w, r, start)
 	} else if time.Since(start) > time.Millisecond { // it has waited for its turn
 		a.arrival(metrics, r)

@@ -2,6 +2,7 @@ package httpapi
 
 import (
 	"net/http"
+	"net/http/httptest"
 	"testing"
 	"time"
 
@@ -30,6 +31,19 @@ func TestAFullHomeRefusesBeforeTheGate(t *testing.T) {
 		status := h.send(t, request{method: "POST", path: "/v1/punches", authorization: h.as(t, auth.Kiosk, "gate"), body: benchPunch}).status
 		if counted := gate.State().Counts[admission.Interactive].Refused; status != c.status || counted != c.counted {
 			t.Errorf("status %d, and the gate counts %d refusals; want %+v", status, counted, c)
+		}
+	}
+}
+
+func TestOnlyASwampedNodeClosesTheConnectionOfARefusal(t *testing.T) {
+	for swamped, want := range map[bool]string{false: "", true: "close"} {
+		h := newHarness(t, func(_ *Config, deps *Deps) {
+			deps.Gate, deps.Swamped = &fullGate{wait: time.Second}, func() bool { return swamped }
+		})
+		w := httptest.NewRecorder()
+		h.ServeHTTP(w, httptest.NewRequestWithContext(t.Context(), http.MethodPost, "/v1/punches", nil))
+		if w.Code != http.StatusServiceUnavailable || w.Header().Get("Retry-After") != "1" || w.Header().Get("Connection") != want {
+			t.Errorf("swamped %t: %d %v, want 503 with Retry-After and Connection %q", swamped, w.Code, w.Header(), want)
 		}
 	}
 }

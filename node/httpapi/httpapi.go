@@ -112,6 +112,8 @@ type Deps struct {
 	Levels Levels
 	// ResendSince returns since when devices must send recorded punches again, or "". With nil, they never must.
 	ResendSince func() string
+	// Swamped reports whether a refusal for overload should close its connection. With nil, it never does.
+	Swamped func() bool
 	// Arrival tells how the request of a context has arrived. With nil, no caller has left.
 	Arrival func(ctx context.Context) admission.Arrival
 	// Full reports whether a punch of a company would wait too long for its write. The API asks before it

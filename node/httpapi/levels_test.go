@@ -42,7 +42,7 @@ func TestEveryRouteHasAClass(t *testing.T) {
 		switch {
 		case slices.Contains(always, rt.path) == rt.gated:
 			t.Errorf("%s %s: gated is %t; a route has a class, or is listed here as one that is always served", rt.method, rt.path, rt.gated)
-		case rt.gated && (rt.class == admission.Interactive) != (rt.method == http.MethodPost && rt.path == punchesPath):
+		case rt.gated && (rt.class == admission.Interactive) != (rt.method == http.MethodPost && rt.path == "/v1/punches"):
 			t.Errorf("%s %s has the class %s; only a person's punch is interactive", rt.method, rt.path, rt.class)
 		}
 	}

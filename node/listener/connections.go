@@ -8,15 +8,15 @@ import (
 	"net/http"
 	"sync"
 	"time"
-
-	"github.com/punchclock/punchclock/node/admission"
 )
 
 // connections follows the connections of a server: it bounds their number and ends idle ones in order.
 type connections struct {
-	limit int           // most connections; 0 for no limit
-	admit func() bool   // whether a new connection may enter now; nil for always
-	last  time.Duration // lastCall, also the grace period of an eviction; a test on a busy machine needs more
+	limit       int           // most connections; 0 for no limit
+	admit       func() bool   // whether a new connection may enter now; nil for always
+	last        time.Duration // lastCall, also the grace period of an eviction; a test on a busy machine needs more
+	crowd       int           // the constants of these names, but in tests
+	crowdedIdle time.Duration
 
 	mu   sync.Mutex // guards the fields below
 	open int
@@ -35,7 +35,7 @@ func newConnections(limit int, admit func() bool) *connections {
 	order := list.New()
 	return &connections{
 		limit: limit, admit: admit, last: lastCall, order: order, divider: order.PushBack(nil), places: make(map[net.Conn]*list.Element),
-		http2: make(map[net.Conn]multiplexed),
+		crowd: crowd, crowdedIdle: crowdedIdle, http2: make(map[net.Conn]multiplexed),
 	}
 }
 
@@ -97,13 +97,17 @@ func isHTTP2(conn net.Conn) bool {
 	return ok && secured.ConnectionState().NegotiatedProtocol == "h2"
 }
 
-// takes decides about a new connection. Under overload a node must refuse it before the TLS handshake, which costs far
-// more than a reset. The connection that has been idle longest makes room for a new one.
-func (c *connections) takes() bool {
+// admits asks the door about a new connection.
+func (c *connections) admits() bool {
 	if c.admit != nil && !c.admit() {
 		c.countShed()
 		return false
 	}
+	return true
+}
+
+// takes reports whether a new connection fits the limit. The connection that has been idle longest makes room for it.
+func (c *connections) takes() bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if c.limit == 0 || c.open < c.limit {
@@ -164,51 +168,4 @@ func (c *connections) lastCall(ctx context.Context, listener net.Listener) {
 	case <-time.After(2 * c.last): // an answer in these moments made its connection idle again
 	case <-ctx.Done():
 	}
-}
-
-// listen returns the listener for a server and how the server serves it. The server's configuration for TLS holds the
-// certificate.
-func (c *connections) listen(plain net.Listener, server *http.Server) (l net.Listener, serve func(net.Listener) error) {
-	inner := bounded{Listener: plain, connections: c}
-	if server.TLSConfig == nil {
-		return inner, server.Serve
-	}
-	return inner, func(l net.Listener) error { return server.ServeTLS(l, "", "") }
-}
-
-// bounded refuses the connections that the server does not take. It drops a connection whose caller has left. After a
-// stall these are thousands, and the server would read and handle a request of each.
-type bounded struct {
-	net.Listener
-	connections *connections
-}
-
-func (l bounded) Accept() (net.Conn, error) {
-	for {
-		conn, err := l.Listener.Accept()
-		if err != nil {
-			return nil, err
-		}
-		if !socketOf(conn).left() && l.connections.takes() {
-			return conn, nil
-		}
-		if tcp, ok := conn.(*net.TCPConn); ok {
-			_ = tcp.SetLinger(0) // a reset leaves nothing behind in the kernel, and the client knows at once
-		}
-		_ = conn.Close()
-	}
-}
-
-// arrivalKey is the key of a connection's socket in the context of its requests.
-type arrivalKey struct{}
-
-// withArrival is the public server's ConnContext.
-func withArrival(ctx context.Context, conn net.Conn) context.Context {
-	return context.WithValue(ctx, arrivalKey{}, socketOf(conn))
-}
-
-// Arrival tells how a request has arrived when its handler begins.
-func Arrival(ctx context.Context) admission.Arrival {
-	from, _ := ctx.Value(arrivalKey{}).(*socket)
-	return admission.Arrival{Left: from.left()}
 }

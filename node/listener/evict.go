@@ -11,8 +11,14 @@ import (
 // for a short grace period, which has usually long passed. If a request begins meanwhile, another connection goes instead.
 type multiplexed struct {
 	idleSince time.Time
+	expires   bool // it has a read deadline
 	evicted   bool
 }
+
+// An idle HTTP/2 connection holds two goroutines and their buffers, which every garbage collection scans, and a phone that
+// has punched will not use it again. So with more than crowd connections open, it is closed after crowdedIdle, which leaves
+// time to open the page and press. HTTP/1.1 is exempt, because a balancer turns a race with the close into a 502.
+const crowd, crowdedIdle = 500, 5 * time.Second
 
 // overshoot is how many connections beyond the limit may wait out their grace period. A sixteenth stays within the files
 // that the limit leaves free, and 64 lets a small limit absorb a burst.
@@ -21,13 +27,16 @@ func (c *connections) overshoot() int { return max(c.limit/16, 64) }
 // followHTTP2 records a change of state. The lock is held.
 func (c *connections) followHTTP2(conn net.Conn, state http.ConnState) {
 	if state == http.StateIdle {
-		c.http2[conn] = multiplexed{idleSince: time.Now()}
+		m := multiplexed{idleSince: time.Now(), expires: c.open > c.crowd}
+		if c.http2[conn] = m; m.expires {
+			_ = conn.SetReadDeadline(m.idleSince.Add(c.crowdedIdle)) // it fails for a connection that is closed already
+		}
 		return
 	}
-	if c.http2[conn].evicted {
+	if m := c.http2[conn]; m.expires {
 		c.http2[conn] = multiplexed{}
-		_ = conn.SetReadDeadline(time.Time{}) // it fails for a connection that is closed already
-		if !c.closed {
+		_ = conn.SetReadDeadline(time.Time{})
+		if m.evicted && !c.closed {
 			c.evict()
 		}
 	}
@@ -41,7 +50,7 @@ func (c *connections) evict() (room bool) {
 		m, graceful := c.http2[longest]
 		if graceful {
 			end = m.idleSince.Add(c.last)
-			c.http2[longest] = multiplexed{evicted: true}
+			c.http2[longest] = multiplexed{expires: true, evicted: true}
 		}
 		_ = longest.SetReadDeadline(end) // the server closes it; it fails for a connection that is closed already
 		return !graceful || c.open < c.limit+c.overshoot()

@@ -2,6 +2,7 @@ package listener
 
 import (
 	"crypto/tls"
+	"errors"
 	"fmt"
 	"io"
 	"log/slog"
@@ -9,6 +10,7 @@ import (
 	"net/http/httptest"
 	"sync"
 	"sync/atomic"
+	"syscall"
 	"testing"
 	"time"
 )
@@ -19,6 +21,7 @@ type phones struct {
 	t                *testing.T
 	tls              *tls.Config
 	entered, release chan struct{}
+	overloaded       atomic.Bool // handshakes get no turn
 }
 
 func mustServePhones(t *testing.T, limit int, grace time.Duration) *phones {
@@ -37,7 +40,7 @@ func mustServePhones(t *testing.T, limit int, grace time.Duration) *phones {
 	})
 	var err error
 	p.Listener, err = New(Config{Addr: "127.0.0.1:0", MaxConnections: limit}, Deps{
-		Server: &http.Server{Handler: handler, TLSConfig: server}, Door: &Door{},
+		Server: &http.Server{Handler: handler, TLSConfig: server}, Door: &Door{Handshake: func() bool { return !p.overloaded.Load() }},
 		Log: slog.New(slog.DiscardHandler), Failed: func(err error) { t.Error(err) },
 	})
 	if err != nil {
@@ -149,4 +152,46 @@ func mustMakeTLS(t *testing.T) (server, client *tls.Config) {
 	server, client = s.TLS.Clone(), s.Client().Transport.(*http.Transport).TLSClientConfig.Clone()
 	server.NextProtos, client.NextProtos, client.ServerName = nil, nil, "example.com"
 	return server, client
+}
+
+func TestARefusedHandshakeIsAResetAndNoTLSError(t *testing.T) {
+	p := mustServePhones(t, 10, lastCall)
+	connected := p.phone()
+	if err := connected("/"); err != nil {
+		t.Fatal(err)
+	}
+	p.overloaded.Store(true)
+	if err := p.phone()("/"); !errors.Is(err, syscall.ECONNRESET) {
+		t.Errorf("a new phone got %v, want a reset", err)
+	}
+	if err := connected("/"); err != nil {
+		t.Errorf("a phone with a connection: %v", err)
+	}
+	awaitOpen(t, p.connections, 1)
+	if _, shed := p.Connections(); shed != 1 {
+		t.Errorf("%d connections count as shed, want 1", shed)
+	}
+}
+
+// TestACrowdsIdleConnectionsCloseEarly has a server without an idle timeout.
+func TestACrowdsIdleConnectionsCloseEarly(t *testing.T) {
+	p := mustServePhones(t, 100, lastCall)
+	p.connections.mu.Lock()
+	p.connections.crowd, p.connections.crowdedIdle = 0, 2*time.Second
+	p.connections.mu.Unlock()
+	balancer := tls.Client(mustDial(t, p.Addr()), p.tls)
+	finish := p.hold(p.phone())
+	if !ask(balancer) {
+		t.Fatal("no answer over HTTP/1.1")
+	}
+	if err := p.phone()("/"); err != nil {
+		t.Fatal(err)
+	}
+	awaitOpen(t, p.connections, 2)
+	if err := finish(); err != nil {
+		t.Errorf("the request in flight: %v", err)
+	}
+	if !ask(balancer) {
+		t.Error("the idle HTTP/1.1 connection was closed")
+	}
 }

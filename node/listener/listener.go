@@ -49,6 +49,8 @@ type Door struct {
 	Wasted func(after time.Duration)
 	// Deprecated: The server's IdleTimeout applies.
 	Timeout time.Duration
+	// Handshake waits for the turn of a TLS handshake. If it returns false, the connection is reset.
+	Handshake func() bool
 }
 
 // Deps is what a listener serves. Door may be nil.
@@ -77,6 +79,9 @@ func New(cfg Config, deps Deps) (*Listener, error) {
 	c := newConnections(min(cfg.MaxConnections, openFiles()/10*9), nil)
 	if deps.Door != nil {
 		c.admit, deps.Server.ConnContext = deps.Door.Connect, withArrival
+		if deps.Door.Handshake != nil && deps.Server.TLSConfig != nil {
+			deps.Server.TLSConfig = c.paceHandshakes(deps.Server.TLSConfig, deps.Door.Handshake)
+		}
 	}
 	deps.Server.ConnState = c.follow
 	deps.Server.ErrorLog = slog.NewLogLogger(deps.Log.Handler(), slog.LevelDebug) // what clients do to connections is no warning
@@ -114,7 +119,8 @@ func (l *Listener) Connections() (open int, shed uint64) { return l.connections.
 // and reports false.
 func (l *Listener) Close(ctx context.Context) (answered bool) {
 	l.connections.lastCall(ctx, l.port)
-	if answered = l.deps.Server.Shutdown(ctx) == nil; !answered {
+	err := l.deps.Server.Shutdown(ctx) // it may close the port a second time
+	if answered = err == nil || errors.Is(err, net.ErrClosed); !answered {
 		_ = l.deps.Server.Close() // it only fails to close the port again
 	}
 	<-l.done

@@ -1,0 +1,82 @@
+package listener
+
+import (
+	"context"
+	"crypto/tls"
+	"errors"
+	"net"
+	"net/http"
+
+	"github.com/punchclock/punchclock/node/admission"
+)
+
+// listen returns the listener for a server and how the server serves it. The server's configuration for TLS holds the
+// certificate.
+func (c *connections) listen(plain net.Listener, server *http.Server) (l net.Listener, serve func(net.Listener) error) {
+	inner := bounded{Listener: plain, connections: c}
+	if server.TLSConfig == nil {
+		return inner, server.Serve
+	}
+	return inner, func(l net.Listener) error { return server.ServeTLS(l, "", "") }
+}
+
+// bounded refuses the connections that the server does not take. It drops a connection whose caller has left. After a
+// stall these are thousands, and the server would read and handle a request of each.
+type bounded struct {
+	net.Listener
+	connections *connections
+}
+
+func (l bounded) Accept() (net.Conn, error) {
+	for {
+		conn, err := l.Listener.Accept()
+		if err != nil {
+			return nil, err
+		}
+		if l.connections.admits() && !socketOf(conn).left() && l.connections.takes() {
+			return conn, nil
+		}
+		reset(conn)
+	}
+}
+
+func reset(conn net.Conn) {
+	if tcp, ok := conn.(*net.TCPConn); ok {
+		_ = tcp.SetLinger(0) // a reset leaves nothing behind in the kernel, and the client knows at once
+	}
+	_ = conn.Close()
+}
+
+var errShed = errors.New("the node is overloaded, or the client has left")
+
+// paceHandshakes makes each handshake wait for its turn after the ClientHello, before any cryptography. A refused one gets
+// a reset and no TLS alert, which a browser would show as a security error.
+func (c *connections) paceHandshakes(config *tls.Config, turn func() bool) *tls.Config {
+	paced := config.Clone()
+	paced.GetConfigForClient = func(hello *tls.ClientHelloInfo) (*tls.Config, error) {
+		if !turn() || socketOf(hello.Conn).left() {
+			c.countShed()
+			reset(hello.Conn)
+			return nil, errShed
+		}
+		if config.GetConfigForClient != nil {
+			return config.GetConfigForClient(hello)
+		}
+		return nil, nil
+	}
+	return paced
+}
+
+// arrivalKey is the key of a connection's socket in the context of its requests.
+type arrivalKey struct{}
+
+// withArrival is the public server's ConnContext.
+func withArrival(ctx context.Context, conn net.Conn) context.Context {
+	return context.WithValue(ctx, arrivalKey{}, socketOf(conn))
+}
+
+// Arrival tells how a request has arrived when its handler begins.
+func Arrival(ctx context.Context) admission.Arrival {
+	from, _ := ctx.Value(arrivalKey{}).(*socket)
+	return admission.Arrival{Left: from.left()}
+}
