@@ -141,7 +141,7 @@ func (r *result) stolenFrom(first int) (most float64) {
 
 // send sends a load and returns its result. stress chooses the manners.
 func (c *crowd) send(ctx context.Context, rate float64, duration time.Duration, stress load.Stress) (result, error) {
-	stress.Client, stress.Impatience, stress.Presses = load.Plain, impatience, presses
+	stress.Client, stress.Impatience, stress.Presses = load.Balancer, impatience, presses
 	state := c.target.environment.State()
 	running, end := context.WithCancel(ctx)
 	supply := c.target.processors.Supply(running)

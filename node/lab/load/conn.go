@@ -3,6 +3,7 @@ package load
 import (
 	"bufio"
 	"bytes"
+	"cmp"
 	"context"
 	"crypto/tls"
 	"errors"
@@ -22,11 +23,12 @@ import (
 
 // target is one endpoint with its idle connections.
 type target struct {
-	fleet *fleet
-	addr  string
-	ip    netip.AddrPort // valid if the poller can serve the target
-	tls   *tls.Config    // nil without TLS
-	heads [][]byte       // of a request, by company, up to the value of Content-Length
+	fleet  *fleet
+	addr   string
+	ip     netip.AddrPort // valid if the poller can serve the target
+	tls    *tls.Config    // nil without TLS
+	heads  [][]byte       // of a request, by company, up to the value of Content-Length
+	phones *phones        // nil unless the client is a phone
 
 	mu   sync.Mutex // guards idle
 	idle []*conn    // the newest last; it is used first, so that connections beyond the need stay idle
@@ -49,9 +51,17 @@ func newTarget(f *fleet, endpoint string) (*target, error) {
 	} else if ip, err := netip.ParseAddrPort(t.addr); err == nil && ip.Addr().Is4() {
 		t.ip = ip
 	}
+	var more []byte
+	switch origin := cmp.Or(f.cfg.Stress.Origin, u.Scheme+"://"+u.Host); f.cfg.Stress.Client {
+	case Phone, Preflight:
+		t.phones, err = newPhones(t, endpoint, origin)
+		return t, err
+	case Balancer:
+		more = BalancerHeader(origin)
+	}
 	for i := range f.cfg.Companies {
 		t.heads = append(t.heads, fmt.Appendf(nil, "POST %s/v1/punches HTTP/1.1\r\nHost: %s\r\nAuthorization: Bearer %s\r\n"+
-			"Content-Type: application/json\r\nContent-Length: ", u.Path, u.Host, f.cfg.Companies[i].Token))
+			"%sContent-Type: application/json\r\nContent-Length: ", u.Path, u.Host, f.cfg.Companies[i].Token, more))
 	}
 	return t, nil
 }
@@ -132,13 +142,17 @@ func (t *target) opened(c *conn, a *attempt, err error) {
 // answerBuffer holds a receipt with its header, which takes about 1,000 bytes.
 const answerBuffer = 2048
 
-// connect needs no timer of its own: the patience of the caller bounds it.
-func (t *target) connect(ctx context.Context) (*conn, error) {
-	dialer := net.Dialer{KeepAlive: -1} // a run is shorter than a keep-alive
+func (t *target) dialer() *net.Dialer {
+	dialer := &net.Dialer{KeepAlive: -1} // a run is shorter than a keep-alive
 	if ip, err := netip.ParseAddrPort(t.addr); err == nil && ip.Addr().Is4() && ip.Addr().IsLoopback() {
 		dialer.Control = fromAnyLoopback
 	}
-	raw, err := dialer.DialContext(ctx, "tcp", t.addr)
+	return dialer
+}
+
+// connect needs no timer of its own: the patience of the caller bounds it.
+func (t *target) connect(ctx context.Context) (*conn, error) {
+	raw, err := t.dialer().DialContext(ctx, "tcp", t.addr)
 	if err != nil {
 		return nil, err
 	}

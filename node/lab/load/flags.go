@@ -78,12 +78,24 @@ const (
 	Reference = "reference"
 	// Plain is an HTTP/1.1 client without retries. It costs the generator far less CPU, so it is the one to measure with.
 	Plain = "plain"
+	// Balancer is Plain with the headers of a browser, as a balancer that terminates TLS sends them on kept connections.
+	Balancer = "balancer"
+	// Phone opens a TLS connection for each punch, speaks HTTP/2, and then stays idle.
+	Phone = "phone"
+	// Preflight is a Phone whose page has another origin, so a CORS preflight comes before the punch.
+	Preflight = "preflight"
 )
+
+// measuring reports whether a client sends one request for each press.
+func measuring(client string) bool {
+	return client == Plain || client == Balancer || client == Phone || client == Preflight
+}
 
 // Stress is what a load does besides, as flags: callers without patience or manners, one company that floods, and an
 // overload. The zero value is a load of reference clients without any of it.
 type Stress struct {
-	Client string `help:"plain: HTTP/1.1 with keep-alive and no retries, for measurements. reference: the client for devices." enum:"plain,reference" default:"plain"`
+	Client string `help:"plain: HTTP/1.1 with keep-alive and no retries, for measurements. balancer: plain with a browser's headers. phone: a new TLS connection with HTTP/2 for each punch. preflight: phone with a CORS preflight. reference: the client for devices." enum:"plain,balancer,phone,preflight,reference" default:"plain"`
+	Origin string `help:"Origin header of balancer, phone and preflight. Default: the endpoint's own origin."`
 	// Callers on a phone or at a gate look away after about 2 s.
 	Impatience time.Duration `help:"A caller gives up after this time, closes the connection, and soon presses again with the same id; never when 0." default:"0s"`
 	Presses    int           `help:"How often a caller presses at most, with --impatience or --stampede. Who presses again takes the place of a new caller, so the rate counts presses." default:"4"`
@@ -96,13 +108,13 @@ type Stress struct {
 }
 
 func (s *Stress) validate() error {
-	switch plain := s.Client == Plain; {
+	switch plain := measuring(s.Client); {
 	case s.Client != "" && s.Client != Reference && !plain:
-		return fmt.Errorf("--client: must be %s or %s, is %q", Plain, Reference, s.Client)
+		return fmt.Errorf("--client: must be %s, %s, %s, %s or %s, is %q", Plain, Balancer, Phone, Preflight, Reference, s.Client)
 	case s.Impatience < 0:
 		return fmt.Errorf("--impatience: must not be negative, is %s", s.Impatience)
 	case (s.Impatience > 0 || s.Stampede) && !plain:
-		return fmt.Errorf("--impatience and --stampede need --client=%s", Plain)
+		return fmt.Errorf("--impatience and --stampede need a client without retries, such as --client=%s", Plain)
 	case s.Reconnect && s.Impatience == 0 && !s.Stampede:
 		return errors.New("--reconnect: needs --impatience or --stampede, or no caller presses again")
 	case (s.Impatience > 0 || s.Stampede) && s.Presses < 1:

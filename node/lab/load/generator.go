@@ -118,7 +118,7 @@ type generator struct {
 
 // sender returns the function that sends all arrivals and returns after the last answer.
 func (g *generator) sender() (func(context.Context), error) {
-	if g.cfg.Stress.Client != Plain {
+	if !measuring(g.cfg.Stress.Client) {
 		r, err := newReference(g)
 		if err != nil {
 			return nil, err

@@ -5,6 +5,7 @@ import (
 	"container/heap"
 	"context"
 	"errors"
+	"net/http"
 	"slices"
 	"sync"
 	"sync/atomic"
@@ -61,7 +62,8 @@ type call struct {
 	presses    int
 	reconnects bool // it has closed its connection after a refusal, and opens another one
 	requests   atomic.Int32
-	seq        uint64 // of the journal, which has one line for all presses, as for all retries of a reference client
+	phone      atomic.Pointer[http.ClientConn] // a phone's connection
+	seq        uint64                          // of the journal, which has one line for all presses, as for all retries of a reference client
 	// first is the receipt that this call must get again. It is nil unless this is the planned repeat of a punch.
 	first *punch.Receipt
 }
@@ -309,6 +311,10 @@ func (f *fleet) press(c *call, region int, due time.Time) {
 // transmit sends an attempt on a connection that is idle, or on a new one.
 func (f *fleet) transmit(a *attempt) {
 	a.call.requests.Add(1)
+	if phones := a.target.phones; phones != nil {
+		f.running.Go(func() { phones.press(a) })
+		return
+	}
 	if !a.call.reconnects {
 		for c := a.target.take(); c != nil; c = a.target.take() {
 			if c.start(a) {

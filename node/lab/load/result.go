@@ -98,18 +98,26 @@ var ErrVoid = errors.New("the generator could not keep up: punches were due and 
 // its own delay to the result.
 const lateBound = 25 * time.Millisecond
 
+// phoneLateBound is higher, because the handshakes of a burst queue for the generator's CPU even when it is half idle. A
+// real phone loses more time to its network.
+const phoneLateBound = 100 * time.Millisecond
+
 // Void returns ErrVoid if the figures are not those of the configured load. A run with reference clients is not void
 // because it was late: it shows that answers are true, and not how fast a node is.
 func (r *Result) Void() error {
-	switch plain := r.Client == Plain; {
+	bound := lateBound
+	if r.Client == Phone || r.Client == Preflight {
+		bound = phoneLateBound
+	}
+	switch plain := measuring(r.Client); {
 	case r.Dropped > 0:
 		return fmt.Errorf("%w (%d of %d)", ErrVoid, r.Dropped, r.Dropped+r.Sent)
 	case r.LocalErrors > 0:
 		return fmt.Errorf("%w: %d presses lacked a file descriptor, a port or memory", ErrVoid, r.LocalErrors)
-	case plain && r.Late > lateBound:
-		return fmt.Errorf("%w in time: begun %s late at p99, the bound is %s", ErrVoid, brief(r.Late), lateBound)
-	case plain && r.Waited > lateBound:
-		return fmt.Errorf("%w in time: goroutines waited %s for a processor at p99, the bound is %s", ErrVoid, brief(r.Waited), lateBound)
+	case plain && r.Late > bound:
+		return fmt.Errorf("%w in time: begun %s late at p99, the bound is %s", ErrVoid, brief(r.Late), bound)
+	case plain && r.Waited > bound:
+		return fmt.Errorf("%w in time: goroutines waited %s for a processor at p99, the bound is %s", ErrVoid, brief(r.Waited), bound)
 	default:
 		return nil
 	}
@@ -142,7 +150,7 @@ func (r *Result) String() string {
 	for _, code := range slices.Sorted(maps.Keys(r.Codes)) {
 		s.row("  %d × %s", r.Codes[code], code)
 	}
-	if r.Client == Plain {
+	if measuring(r.Client) {
 		r.presses(&s)
 	}
 	r.stress(&s)
