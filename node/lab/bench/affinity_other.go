@@ -3,11 +3,14 @@
 package bench
 
 import (
+	"context"
 	"errors"
 	"os/exec"
 )
 
 var errLinux = errors.New("only Linux can keep a process on one core and tell the CPU of processes")
+
+func limitCPU(context.Context, float64, []int) {} // pinSelf has failed before
 
 func pinSelf(int) error { return errLinux }
 

@@ -20,6 +20,7 @@ import (
 	"github.com/HdrHistogram/hdrhistogram-go"
 
 	"github.com/punchclock/punchclock/node/lab/cluster"
+	"github.com/punchclock/punchclock/node/lab/load"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -230,8 +231,8 @@ func newRequestWriter(host string, job *closedJob, number int) *requestWriter {
 	if w.batch > 1 {
 		path, body = "/v1/punches/batch", `{"punches":[`+string(bytes.Repeat([]byte(item+","), w.batch-1))+item+`]}`
 	}
-	w.request = fmt.Appendf(nil, "POST %s HTTP/1.1\r\nHost: %s\r\nAuthorization: Bearer %s\r\nContent-Type: application/json\r\nContent-Length: %d\r\n\r\n%s",
-		path, host, company.Token, len(body), body)
+	w.request = fmt.Appendf(nil, "POST %s HTTP/1.1\r\nHost: %s\r\nAuthorization: Bearer %s\r\n%sContent-Type: application/json\r\nContent-Length: %d\r\n\r\n%s",
+		path, host, company.Token, load.BalancerHeader("http://"+host), len(body), body)
 	for from := 0; ; {
 		i := bytes.Index(w.request[from:], []byte(noID))
 		if i < 0 {

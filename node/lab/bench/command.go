@@ -17,7 +17,7 @@ import (
 
 // Command is `punchclock-lab bench`.
 type Command struct {
-	Parts []string `arg:"" optional:"" help:"Parts to measure: first, overload, stampede, flood, cpu, nodes, group, queues, rows, region, memory, morning, folding, board, screens, payrun, routing. Default: all. 'report' measures none and writes the report again."`
+	Parts []string `arg:"" optional:"" help:"Parts to measure: first, overload, recovery, stampede, flood, cpu, costs, nodes, group, queues, rows, region, memory, morning, folding, storage, board, screens, payrun, routing. Default: all of these. 'versions' compares executables. 'report' measures none and writes the report again."`
 
 	Engine string `help:"Measure on one database engine, cockroach or postgres. Default: every engine that is installed." enum:",cockroach,postgres" default:""`
 	Binary string `help:"The punchclock executable. Default: the one beside this executable, then the PATH." type:"path"`
@@ -25,13 +25,18 @@ type Command struct {
 	Out    string `help:"Folder for results, plots and profiles." default:"docs/benchmarks" type:"path"`
 	Report string `help:"The report to write." default:"BENCHMARKS.md" type:"path"`
 
+	Clients      []string `help:"Clients of the parts that load one node." enum:"phone,preflight,balancer" default:"phone,preflight,balancer"`
+	Share        float64  `help:"Share of a core that this node gets under overload. Lower it if the generator cannot keep up." default:"0.2"`
+	Against      []string `help:"Executables that the part 'versions' compares with --binary." type:"path"`
+	SlowDatabase bool     `help:"In the part 'versions', limit the database to a quarter of --share, and not the node."`
+
 	// The defaults keep a run of all parts within the budget for each engine.
 	Budget   time.Duration `help:"Time for one engine. A part that would begin later is left out, and a part that runs is ended." default:"90m"`
 	Round    time.Duration `help:"Length of one measurement in a comparison." default:"4s"`
-	Rounds   int           `help:"Measurements of each side of a comparison. Their median counts." default:"3"`
+	Rounds   int           `help:"Measurements of each side of a comparison. Their median counts." default:"5"`
 	Step     time.Duration `help:"Length of one step of the search for the capacity." default:"4s"`
-	Overload time.Duration `help:"Length of an overload." default:"8s"`
-	Recovery time.Duration `help:"Length of the last and largest overload, after which the recovery is measured." default:"60s"`
+	Overload time.Duration `help:"Length of an overload." default:"6s"`
+	Recovery time.Duration `help:"Length of the overload after which the recovery is measured." default:"60s"`
 	Growth   time.Duration `help:"Length of the overload in which growing memory is looked for; 10m is the full length." default:"60s"`
 	Morning  time.Duration `help:"Length of the morning; 30m is the full length." default:"90s"`
 	Rush     time.Duration `help:"How long punches are sent as fast as the machine can record them." default:"15s"`
@@ -51,10 +56,14 @@ type part struct {
 
 // parts in the order in which they run. The early ones find the capacity, which later ones use.
 var parts = []part{
-	{"first", measureFirst, false}, {"overload", measureOverload, false}, {"stampede", measureStampede, false}, {"flood", measureFlood, false},
-	{"cpu", measureCPU, true}, {"nodes", measureNodes, true}, {"group", measureGroup, true}, {"queues", measureQueues, true},
+	{"first", measureFirst, false}, {"overload", measureOverload, false}, {"recovery", measureRecovery, false},
+	{"stampede", measureStampede, false}, {"flood", measureFlood, false},
+	{"cpu", measureCPU, true},
+	{"costs", measureCosts, false},
+	{"nodes", measureNodes, true}, {"group", measureGroup, true}, {"queues", measureQueues, true},
 	{"rows", measureRows, true}, {"region", measureWrong, true}, {"memory", measureMemory, false}, {"morning", measureMorning, false},
-	{"folding", measureFolding, false}, {"board", measureBoard, false}, {"screens", measureScreens, false}, {"payrun", measurePayRun, false},
+	{"folding", measureFolding, false}, {"storage", measureStorage, false},
+	{"board", measureBoard, false}, {"screens", measureScreens, false}, {"payrun", measurePayRun, false},
 	{"routing", measureRouting, false},
 }
 
@@ -71,6 +80,8 @@ func (c *Command) chosen() ([]part, error) {
 		switch {
 		case i >= 0:
 			list = append(list, parts[i])
+		case name == "versions":
+			list = append(list, part{name, measureVersions, false})
 		case name != onlyReport:
 			return nil, fmt.Errorf("there is no part %q", name)
 		}
@@ -93,6 +104,8 @@ func (c *Command) validate() error {
 		return fmt.Errorf("--morning: must be more than its minute of %s, is %s", morningBusiest, c.Morning)
 	case c.Punches < leastPunches:
 		return fmt.Errorf("--punches: must be at least %d, is %d", leastPunches, c.Punches)
+	case !(c.Share >= 0.05 && c.Share <= 1):
+		return fmt.Errorf("--share: must be 0.05 to 1, is %g", c.Share)
 	case c.Budget <= 0:
 		return fmt.Errorf("--budget: must be more than 0, is %s", c.Budget)
 	default:
@@ -189,7 +202,10 @@ func (c *Command) measureEngine(ctx context.Context, engine string, chosen []par
 // partLimit is a bound for a part that hangs: far more than a part takes beside the lengths that flags set.
 const partLimit = 15 * time.Minute
 
-func (c *Command) partLimit() time.Duration { return partLimit + c.Recovery + c.Growth + c.Morning }
+func (c *Command) partLimit() time.Duration {
+	round := c.Recovery + time.Duration(5+len(c.Against))*c.Overload
+	return partLimit + time.Duration(c.Rounds*len(c.Clients))*round + c.Growth + c.Morning
+}
 
 func (s *session) runPart(ctx context.Context, p part, deadline time.Time) error {
 	limited, cancel := context.WithDeadline(ctx, earlier(deadline, time.Now().Add(s.cmd.partLimit())))
@@ -216,6 +232,10 @@ func (s *session) runPart(ctx context.Context, p part, deadline time.Time) error
 		run.Failure = err.Error()
 	}
 	s.results.Parts[p.name] = run
+	for i := range run.Figures {
+		f := &run.Figures[i]
+		s.say("%s: %s %s %s", f.Key, f.spread(func(v float64) string { return fmt.Sprintf("%.4g", v) }), f.Text, f.Void)
+	}
 	s.say("%s took %s", p.name, run.Took)
 	return errors.Join(err, s.results.write(s.cmd.Out))
 }

@@ -2,12 +2,14 @@ package bench
 
 import (
 	"context"
+	"crypto/x509"
 	"encoding/json"
 	"fmt"
 	"io"
 	"net"
 	"net/http"
 	"os"
+	"runtime/debug"
 	"time"
 
 	"github.com/punchclock/punchclock/node/lab/cluster"
@@ -41,7 +43,9 @@ type openJob struct {
 	Stress    load.Stress       `json:"stress"`
 	Entries   []cluster.Entry   `json:"entries"`
 	Companies []cluster.Company `json:"companies"`
-	Ledger    string            `json:"ledger,omitempty"` // the file for the evidence of an audit
+	Ledger    string            `json:"ledger,omitempty"`    // the file for the evidence of an audit
+	Authority string            `json:"authority,omitempty"` // the file of the CA of https endpoints
+	Processes load.Processes    `json:"processes"`
 }
 
 // idleJob opens connections, sends one request on each, and keeps them open for a time.
@@ -62,6 +66,9 @@ func (g *Generate) Run(ctx context.Context, out io.Writer) error {
 	if err := json.NewDecoder(os.Stdin).Decode(&j); err != nil {
 		return fmt.Errorf("the job on standard input: %w", err)
 	}
+	// A garbage collection scans every phone's connection, and on one core it makes the generator late.
+	debug.SetGCPercent(-1)
+	debug.SetMemoryLimit(3 << 30)
 	result, err := j.run(ctx)
 	if err != nil {
 		return err
@@ -84,7 +91,15 @@ func (j *job) run(ctx context.Context) (result outcome, err error) {
 }
 
 func runOpen(ctx context.Context, j *openJob) (result load.Result, err error) {
-	cfg := load.Config{Load: j.Load, Stress: j.Stress, Entries: j.Entries, Companies: j.Companies}
+	cfg := load.Config{Load: j.Load, Stress: j.Stress, Entries: j.Entries, Companies: j.Companies, Processes: j.Processes}
+	if j.Authority != "" {
+		pem, err := os.ReadFile(j.Authority)
+		if err != nil {
+			return result, err
+		}
+		cfg.Roots = x509.NewCertPool()
+		cfg.Roots.AppendCertsFromPEM(pem)
+	}
 	if j.Ledger != "" {
 		ledger, err := drill.CreateLedger(j.Ledger)
 		if err != nil {

@@ -27,11 +27,12 @@ const (
 type payMonth struct {
 	cluster.Company
 	first time.Time
+	only  punch.Kind // of the punches to send; empty for all
 }
 
 func newPayMonth(c cluster.Company, people int) *payMonth {
 	c.Employees = people
-	return &payMonth{c, time.Now().UTC().AddDate(0, 0, -monthDays-2)}
+	return &payMonth{Company: c, first: time.Now().UTC().AddDate(0, 0, -monthDays-2)}
 }
 
 func (m *payMonth) dates() string {
@@ -46,7 +47,9 @@ func (m *payMonth) punches(employee int, loc *time.Location) (list []client.Requ
 		var id punch.ID // a UUID of version 7
 		binary.BigEndian.PutUint64(id[:8], uint64(at.UnixMilli())<<16|0x7000)
 		binary.BigEndian.PutUint64(id[8:], 1<<63|random.Uint64()>>2)
-		list = append(list, client.Request{ID: id, Employee: fmt.Sprintf("e%06d", employee), Kind: kind, At: at})
+		if m.only == "" || m.only == kind {
+			list = append(list, client.Request{ID: id, Employee: fmt.Sprintf("e%06d", employee), Kind: kind, At: at})
+		}
 	}
 	for day := range monthDays {
 		luck, start := random.IntN(100), 8*60+20

@@ -49,8 +49,8 @@ func measureFolding(ctx context.Context, s *session, run *partRun) error {
 			}
 		}
 	}
-	run.add("folding.cost", ratio(with.rates, without.rates), "%.0f punches/s of one node that folds them on the same core, %.0f of one that does not",
-		median(with.rates), median(without.rates))
+	run.addRatio("folding.cost", with.rates, without.rates, fmt.Sprintf("%.0f punches/s of one node that folds them on the same core, %.0f of one that does not",
+		median(with.rates), median(without.rates)))
 	run.again = s.profileRound(with)
 	run.Ran = fmt.Sprintf("%d rounds of %s with %d connections", s.cmd.Rounds, s.cmd.Round, patient)
 	return nil

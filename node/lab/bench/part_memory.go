@@ -27,7 +27,7 @@ const (
 
 func mebi(bytes int64) float64 { return float64(bytes) / (1 << 20) }
 
-// measureMemory looks at the memory of a node, and of six nodes under a long overload.
+// measureMemory looks at the memory of nodes with idle connections, with full queues and under a long overload.
 func measureMemory(ctx context.Context, s *session, run *partRun) error {
 	if err := s.six(ctx); err != nil {
 		return err
@@ -44,7 +44,7 @@ func measureMemory(ctx context.Context, s *session, run *partRun) error {
 	if err := s.measureGrowth(ctx, run); err != nil {
 		return fmt.Errorf("growth: %w", err)
 	}
-	run.Ran = fmt.Sprintf("%d connections to six nodes; one node for %s with full queues while the database is frozen; six nodes for %s at three times capacity",
+	run.Ran = fmt.Sprintf("%d connections to six nodes; one node for %s with full queues while the database is frozen; one node for %s at three times capacity",
 		idleConnections, fillTime, s.cmd.Growth)
 	return nil
 }
@@ -164,20 +164,17 @@ func short(text string) string { return text[:min(len(text), 120)] }
 // measureGrowth compares the memory in the last third of a long overload with the third before. The first third is
 // left out, because caches and pools fill.
 func (s *session) measureGrowth(ctx context.Context, run *partRun) error {
-	if err := s.six(ctx); err != nil {
+	r := &rig{session: s, client: load.Balancer}
+	capacity, err := r.capacity(ctx)
+	if err := errors.Join(err, r.restart(ctx)); err != nil {
 		return err
 	}
-	capacity, err := s.capacity(ctx)
-	if err != nil {
-		return err
-	}
-	_, pids := s.running()
-	run.again = s.profileOverload(3*capacity, load.Stress{})
+	pids := []int{r.node().PID()}
 	done := make(chan error, 1)
 	var result load.Result
 	go func() {
 		var err error
-		result, err = s.send(ctx, s.open(3*capacity, s.cmd.Growth, load.Stress{}))
+		result, err = r.limited(ctx, r.job(3*capacity, s.cmd.Growth, load.Stress{}))
 		done <- err
 	}()
 	var samples []float64
@@ -196,9 +193,9 @@ func (s *session) measureGrowth(ctx context.Context, run *partRun) error {
 			}
 			third := len(samples) / 3
 			middle, last := median(samples[third:2*third]), median(samples[2*third:])
-			run.add("memory.growth", last/middle, "%.0f MiB of six nodes in the last third of %s, %.0f MiB in the third before", last, s.cmd.Growth, middle)
+			run.add("memory.growth", last/middle, "%.0f MiB in the last third of %s, %.0f MiB in the third before", last, s.cmd.Growth, middle)
 			run.void("memory.growth", &result)
-			return s.settle(ctx)
+			return nil
 		case <-time.After(250 * time.Millisecond):
 		}
 	}

@@ -1,11 +1,9 @@
 package bench
 
 import (
-	"cmp"
 	"fmt"
 	"html"
 	"math"
-	"slices"
 	"strings"
 )
 
@@ -14,7 +12,7 @@ const (
 	plotWide, plotHigh    = 720.0, 300.0
 	plotLeft, plotRight   = 56.0, 16.0
 	plotTop, plotBottom   = 44.0, 46.0
-	mostOffered, mostGood = 5.0, 1.2
+	mostOffered, mostGood = 3.2, 1.2
 )
 
 // The colours differ also for people with a colour vision deficiency, and are readable on white and on black.
@@ -22,7 +20,6 @@ const (
 	colourIdeal    = "#8a929c"
 	colourFirst    = "#0b6bcb"
 	colourSecond   = "#d1660a"
-	colourThird    = "#b3261e"
 	colourDuration = "#6b3fa0"
 )
 
@@ -57,10 +54,8 @@ func plotY(goodput float64) float64 {
 }
 
 // overloadSeries are the curves of goodput. All callers give up after 2 s.
-var overloadSeries = []struct{ part, series, name, colour string }{
-	{"overload", "overload", "admission control", colourFirst},
-	{"stampede", "stampede", "callers ignore Retry-After", colourSecond},
-	{"overload", openDoorSeries, "no admission control", colourThird},
+var overloadSeries = []struct{ series, name, colour string }{
+	{"phone", "phones", colourFirst}, {"preflight", "phones with preflight", colourDuration}, {"balancer", "balancer", colourSecond},
 }
 
 // plotOverload draws goodput over offered load, both relative to capacity. It is empty without such points.
@@ -86,7 +81,7 @@ func plotOverload(r *results) string {
 	drawn := 0
 	for _, one := range overloadSeries {
 		var points []point
-		for _, p := range r.Parts[one.part].Points {
+		for _, p := range r.Parts["overload"].Points {
 			if p.Series == one.series {
 				points = append(points, p)
 			}
@@ -95,7 +90,7 @@ func plotOverload(r *results) string {
 			continue
 		}
 		legend(one.name, one.colour)
-		s.curve(points, one.colour)
+		s.dots(points, one.colour)
 		drawn++
 	}
 	if drawn == 0 {
@@ -105,17 +100,10 @@ func plotOverload(r *results) string {
 	return s.end()
 }
 
-// curve draws the points from the capacity on.
-func (s *svg) curve(points []point, colour string) {
-	points = slices.SortedFunc(slices.Values(points), func(a, b point) int { return cmp.Compare(a.Offered, b.Offered) })
-	var path strings.Builder
-	fmt.Fprintf(&path, "M%.1f %.1fL%.1f %.1f", plotX(0), plotY(0), plotX(1), plotY(1))
+// dots draws every step of every round, so that the spread shows.
+func (s *svg) dots(points []point, colour string) {
 	for _, p := range points {
-		fmt.Fprintf(&path, "L%.1f %.1f", plotX(p.Offered), plotY(p.Acknowledged))
-	}
-	s.out(`<path d="%s" fill="none" stroke="%s" stroke-width="2"/>`, path.String(), colour)
-	for _, p := range points {
-		s.out(`<circle cx="%.1f" cy="%.1f" r="3.5" fill="%s"><title>%s</title></circle>`, plotX(p.Offered), plotY(p.Acknowledged), colour,
+		s.out(`<circle cx="%.1f" cy="%.1f" r="3.5" fill-opacity="0.75" fill="%s"><title>%s</title></circle>`, plotX(p.Offered), plotY(p.Acknowledged), colour,
 			html.EscapeString(fmt.Sprintf("%.1f × capacity offered: %.2f acknowledged, p99 %s", p.Offered, p.Acknowledged, brief(p.P99))))
 	}
 }
@@ -126,7 +114,7 @@ const (
 	mostRatio        = 3.0
 )
 
-// plotQueues draws how a node compares with each queue: rate and time until rows, relative to the queue's. It is empty
+// plotQueues draws how a node compares with each queue: acknowledged and committed punches per second, relative to the queue's. It is empty
 // without such figures.
 func plotQueues(r *results) string {
 	var s svg
@@ -137,7 +125,7 @@ func plotQueues(r *results) string {
 	for i := range designs {
 		d := &designs[i]
 		rate, measured := r.value("queues", "queue.rate."+d.key)
-		rows, _ := r.value("queues", "queue.rows."+d.key)
+		rows, _ := r.value("queues", "queue.committed."+d.key)
 		if !measured || math.IsNaN(rate) {
 			continue
 		}
@@ -159,8 +147,8 @@ func plotQueues(r *results) string {
 	one := barLeft + scale(1)
 	s.out(`<line x1="%.1f" y1="%.0f" x2="%.1f" y2="%.1f" stroke="%s" stroke-dasharray="4 3"/>`, one, plotTop-8, one, plotTop+barStep*float64(drawn), colourIdeal)
 	s.out(`<rect x="%.0f" y="27" width="12" height="6" fill="%s"/>`, barLeft, colourFirst)
-	s.text(barLeft+18, 34, "start", "punches/s (more is better)")
+	s.text(barLeft+18, 34, "start", "acknowledged punches/s")
 	s.out(`<rect x="%.0f" y="27" width="12" height="6" fill="%s"/>`, barLeft+200, colourDuration)
-	s.text(barLeft+218, 34, "start", "time until all are rows (less is better)")
+	s.text(barLeft+218, 34, "start", "committed punches/s")
 	return s.end()
 }

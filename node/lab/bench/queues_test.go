@@ -30,7 +30,7 @@ func mustSession(t *testing.T) *session {
 	ctx, cancel := context.WithTimeout(t.Context(), 5*time.Minute)
 	defer cancel()
 	dir := t.TempDir()
-	c := Command{Peers: filepath.Join(dir, "peers"), Out: filepath.Join(dir, "out"), Report: filepath.Join(dir, "B.md"), Punches: 600, Round: time.Second}
+	c := Command{Peers: filepath.Join(dir, "peers"), Out: filepath.Join(dir, "out"), Report: filepath.Join(dir, "B.md"), Punches: 600, Round: time.Second, Rounds: 1}
 	build := exec.CommandContext(ctx, "go", "build", "-mod=mod", "-o", c.Peers, ".")
 	build.Dir = "peers"
 	if out, err := build.CombinedOutput(); err != nil {
@@ -56,21 +56,26 @@ func mustSession(t *testing.T) *session {
 // columns that a node would write.
 func TestDesignsRecordEveryPunch(t *testing.T) {
 	s := mustSession(t)
+	if err := s.one(t.Context()); err != nil {
+		t.Fatal(err)
+	}
+	nodes, _ := s.running()
 	for i := range designs {
 		d := &designs[i]
 		t.Run(d.key, func(t *testing.T) {
 			ctx, cancel := context.WithTimeout(t.Context(), 2*time.Minute)
 			defer cancel()
-			company := s.companies("us-east")[s.turn%len(s.companies("us-east"))]
-			run, err := s.measureDesign(ctx, d)
+			company := s.companies("us-east")[(s.turn+1)%len(s.companies("us-east"))] // the node goes first
+			var run partRun
+			err := s.measureDesign(ctx, &run, d, nodes[0])
 			if errors.Is(err, errNoRedis) {
 				t.Skip(err)
 			}
 			if err != nil {
 				t.Fatal(err)
 			}
-			if run.rate <= 0 || run.rows <= 0 {
-				t.Errorf("rate %f, rows after %s", run.rate, run.rows)
+			if f := run.figure("queue.committed." + d.key); f == nil || f.Value <= 0 {
+				t.Errorf("the comparison is missing in %+v", run.Figures)
 			}
 			checkRows(t, s, company.ID)
 		})

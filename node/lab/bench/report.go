@@ -1,6 +1,7 @@
 package bench
 
 import (
+	"cmp"
 	_ "embed"
 	"errors"
 	"fmt"
@@ -10,7 +11,6 @@ import (
 	"slices"
 	"strings"
 	"time"
-	"unicode/utf8"
 
 	"github.com/google/renameio/v2"
 
@@ -21,6 +21,9 @@ import (
 //
 //go:embed introduction.md
 var introduction string
+
+//go:embed further.md
+var furtherIntroduction string
 
 // engineNames are the columns of the report.
 var engineNames = []struct{ id, name string }{{cluster.Postgres, "PostgreSQL"}, {cluster.Cockroach, "CockroachDB"}}
@@ -50,21 +53,20 @@ func (c *Command) writeReport() (missed int, err error) {
 			}
 		}
 	}
-	old, err := os.ReadFile(c.Report)
-	if err != nil && !errors.Is(err, os.ErrNotExist) {
-		return 0, err
-	}
 	folder, err := filepath.Rel(filepath.Dir(c.Report), c.Out)
 	if err != nil {
 		return 0, err
 	}
-	w := &reportWriter{results: all, notes: readNotes(string(old)), root: filepath.Dir(c.Report), folder: filepath.ToSlash(folder)}
-	text := w.write()
-	return w.missed, renameio.WriteFile(c.Report, []byte(text), 0o644)
+	main, more := &reportWriter{results: all, folder: filepath.ToSlash(folder)}, &reportWriter{results: all}
+	main.WriteString(introduction)
+	main.plots()
+	more.WriteString(furtherIntroduction)
+	err = errors.Join(main.finish(c.Report, headlines), more.finish(filepath.Join(c.Out, "README.md"), further))
+	return main.missed + more.missed, err
 }
 
 // note marks text in the report that a person wrote. It stays when the report is written again.
-var note = regexp.MustCompile(`(?s)<!-- note (\S+) -->\n(.*?)\n?<!-- end of note -->`)
+var note = regexp.MustCompile(`(?s)<!-- note (\S+) -->(.*?)<!-- end of note -->`)
 
 func readNotes(report string) map[string]string {
 	notes := make(map[string]string)
@@ -78,8 +80,8 @@ type reportWriter struct {
 	strings.Builder
 	results []*results
 	notes   map[string]string
-	root    string // the folder of the report
-	folder  string // of plots and profiles, from the report
+	rows    []target
+	folder  string // of the plots, from the report
 	missed  int
 }
 
@@ -87,15 +89,17 @@ func (w *reportWriter) line(format string, args ...any) {
 	_, _ = fmt.Fprintf(&w.Builder, format+"\n", args...) // a Builder never fails
 }
 
-func (w *reportWriter) write() string {
-	w.WriteString(introduction)
-	w.plots()
-	w.table()
-	w.misses()
-	for _, r := range w.results {
-		w.details(r)
+// finish adds the results of these rows and replaces the file, whose notes it keeps.
+func (w *reportWriter) finish(file string, rows []target) error {
+	old, err := os.ReadFile(file)
+	if err != nil && !errors.Is(err, os.ErrNotExist) {
+		return err
 	}
-	return strings.TrimSpace(w.String()) + "\n"
+	w.rows, w.notes = rows, readNotes(string(old))
+	w.table()
+	w.origins()
+	w.misses()
+	return renameio.WriteFile(file, []byte(w.String()), 0o644)
 }
 
 func nameOf(engine string) string {
@@ -121,187 +125,79 @@ func (w *reportWriter) plots() {
 }
 
 func (w *reportWriter) table() {
-	w.line("\n## Results\n")
+	w.line("")
 	head, rule := "| Measurement | Target |", "|---|---|"
 	for _, r := range w.results {
 		head, rule = head+" "+nameOf(r.Engine)+" |", rule+"---|"
 	}
 	w.line("%s\n%s", head, rule)
-	for i := range targets {
-		t := &targets[i]
+	for i := range w.rows {
+		t := &w.rows[i]
 		cells := []string{t.title, t.want()}
 		for _, r := range w.results {
 			cells = append(cells, t.cell(r))
 		}
-		w.line("| %s |", strings.Join(cells, " | "))
+		if slices.ContainsFunc(cells[2:], func(cell string) bool { return cell != notMeasured }) {
+			w.line("| %s |", strings.Join(cells, " | "))
+		}
 	}
 }
+
+const notMeasured = "not measured"
 
 func (t *target) cell(r *results) string {
 	value, measured := r.value(t.part, t.key)
 	switch f := r.figure(t.part, t.key); {
 	case measured && f.Void != "":
-		return t.format(value) + ", **void**"
+		return f.spread(t.format) + ", **void**"
 	case !measured && r.Parts[t.part].Failure != "":
 		return "the part failed"
 	case !measured:
-		return "not measured"
-	case t.direction == stated:
-		return t.format(value)
+		return notMeasured
 	case t.met(r.Engine, value):
-		return t.format(value) + ", met"
+		return f.spread(t.format)
 	default:
-		return t.format(value) + ", **missed**"
+		return f.spread(t.format) + ", **missed**"
 	}
 }
 
-// misses names each missed target, with the figures behind it, its profile and the note of a person.
-func (w *reportWriter) misses() {
-	w.line("\n## Missed targets")
+// origins says when and on what the rows were measured.
+func (w *reportWriter) origins() {
+	var said []string
 	for _, r := range w.results {
-		for i := range targets {
-			t := &targets[i]
-			value, measured := r.value(t.part, t.key)
-			if !measured || t.met(r.Engine, value) {
+		for i := range w.rows {
+			run, measured := r.Parts[w.rows[i].part]
+			m := &run.Machine
+			text := fmt.Sprintf("Measured on %s with %s %s and %s, on %d cores of %s.", run.When.Format(time.DateOnly),
+				nameOf(r.Engine), r.Version, m.Go, m.Cores, m.Processor)
+			if measured && !slices.Contains(said, text) {
+				said = append(said, text)
+			}
+		}
+	}
+	w.line("\n%s", strings.Join(said, "\n"))
+}
+
+// misses gives each missed target a line, whose cause a person fills in.
+func (w *reportWriter) misses() {
+	w.line("\n## Missed targets\n")
+	for _, r := range w.results {
+		for i := range w.rows {
+			t := &w.rows[i]
+			if value, measured := r.value(t.part, t.key); !measured || t.met(r.Engine, value) {
 				continue
 			}
 			w.missed++
-			w.miss(r, t, value)
+			id, title := r.Engine+":"+t.key, strings.ToUpper(t.title[:1])+t.title[1:]
+			if len(w.results) > 1 {
+				title += ", on " + nameOf(r.Engine)
+			}
+			w.line("- **%s.** <!-- note %s -->\n  %s <!-- end of note -->", title, id, cmp.Or(w.notes[id], noCause))
 		}
 	}
 	if w.missed == 0 {
-		w.line("\nNone of the measured figures misses its target.")
+		w.line("None.")
 	}
 }
 
-func (w *reportWriter) miss(r *results, t *target, value float64) {
-	w.line("\n### %s misses: %s\n", nameOf(r.Engine), t.title)
-	w.paragraph(fmt.Sprintf("Target %s, measured %s.", t.want(), t.format(value)), "")
-	for _, f := range r.Parts[t.part].Figures {
-		if f.Key != t.key {
-			continue
-		}
-		w.line("")
-		w.paragraph(sentence(f.Text), "")
-		if f.Void != "" {
-			w.line("")
-			w.paragraph("Void: "+sentence(f.Void), "")
-		}
-		w.profile(&f)
-	}
-	id := r.Engine + ":" + t.key
-	w.line("\n<!-- note %s -->\n%s\n<!-- end of note -->", id, w.notes[id])
-}
-
-// profileLines is how many functions of a profile the report shows. The file has more.
-const profileLines = 8
-
-// profile shows where a node spent its CPU. The lines of a function begin after the head of pprof's table.
-func (w *reportWriter) profile(f *figure) {
-	if f.Profile == "" {
-		return
-	}
-	file := filepath.ToSlash(f.Profile)
-	text, err := os.ReadFile(filepath.Join(w.root, f.Profile))
-	if err != nil {
-		w.line("\nThe profile %s cannot be read.", file)
-		return
-	}
-	w.line("\nFrom the [CPU profile of the nodes](%s):\n\n```", file)
-	_, table, _ := strings.Cut(string(text), "flat%")
-	lines := strings.Split(table, "\n")
-	for _, line := range lines[1:min(len(lines), 1+profileLines)] {
-		w.line("%s", strings.TrimRight(line[:min(len(line), width)], " "))
-	}
-	w.line("```")
-}
-
-// details lists the figures behind the ratios, part by part.
-func (w *reportWriter) details(r *results) {
-	w.line("\n## %s %s", nameOf(r.Engine), r.Version)
-	for _, p := range parts {
-		run, measured := r.Parts[p.name]
-		if !measured {
-			continue
-		}
-		w.line("\n### %s: %s\n", nameOf(r.Engine), p.name)
-		w.item(fmt.Sprintf("Measured: %s UTC at commit %s, in %s", run.When.Format("2006-01-02 15:04"), run.Commit, run.Took.Round(time.Second)))
-		w.item("Machine: " + run.Machine.String())
-		w.item("Other processes: " + others(&run.Machine))
-		if run.Ran != "" {
-			w.item("Ran: " + run.Ran)
-		}
-		if run.Failure != "" {
-			w.item("Failed: " + strings.ReplaceAll(oneLine(run.Failure), "|", "/"))
-		}
-		for i := range run.Figures {
-			f := &run.Figures[i]
-			w.item(f.String())
-		}
-	}
-}
-
-// String names the figure, its value and what is behind it. A figure without a target only explains.
-func (f *figure) String() string {
-	i := slices.IndexFunc(targets, func(t target) bool { return t.key == f.Key })
-	if i < 0 {
-		return f.Text
-	}
-	text := fmt.Sprintf("%s: %s. %s", capital(targets[i].title), targets[i].format(f.Value), capital(f.Text))
-	if f.Void != "" {
-		text += ". Void: " + f.Void
-	}
-	return text
-}
-
-func (m *machine) String() string {
-	return fmt.Sprintf("%s, %d cores, %.0f GiB, Linux %s, %s", m.Processor, m.Cores, m.MemoryGB, m.Kernel, m.Go)
-}
-
-func others(m *machine) string {
-	text := "none used more than 2 %"
-	if len(m.Others) > 0 {
-		text = strings.Join(m.Others, ", ")
-	}
-	text += " of a core; load averages " + m.Load
-	if m.Stolen > 0 {
-		text += fmt.Sprintf("; the host took %.0f %% of the nodes' core", 100*m.Stolen)
-	}
-	return text
-}
-
-func capital(s string) string {
-	if s == "" {
-		return s
-	}
-	return strings.ToUpper(s[:1]) + s[1:]
-}
-
-func sentence(s string) string { return capital(strings.TrimSuffix(s, ".")) + "." }
-
-func oneLine(s string) string {
-	s = strings.Join(strings.Fields(s), " ")
-	return s[:min(len(s), 200)]
-}
-
-func (w *reportWriter) item(text string) { w.paragraph("- "+text, "  ") }
-
-// width leaves room below the limit of a document's lines.
-const width = 116
-
-// paragraph breaks text into lines. The lines after the first begin with the indent.
-func (w *reportWriter) paragraph(text, indent string) {
-	line := ""
-	for word := range strings.FieldsSeq(text) {
-		switch {
-		case line == "":
-			line = word
-		case utf8.RuneCountInString(line)+1+utf8.RuneCountInString(word) > width:
-			w.line("%s", line)
-			line = indent + word
-		default:
-			line += " " + word
-		}
-	}
-	w.line("%s", line)
-}
+const noCause = "The cause is not recorded."

@@ -10,6 +10,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/punchclock/punchclock/node/lab/load"
 )
 
 var update = flag.Bool("update", false, "write the golden files again")
@@ -21,24 +23,19 @@ func fixed() []*results {
 	}
 	when := time.Date(2026, 11, 28, 12, 0, 0, 0, time.UTC)
 	overload := partRun{When: when, Took: 95 * time.Second, Commit: "abc1234", Machine: m, Ran: "10s for each overload"}
-	overload.add("overload.capacity", 4000, "the highest rate")
-	overload.add("overload.goodput.1.5", 0.99, "3960/s acknowledged of 6000 presses/s")
-	overload.add("overload.goodput.5", 0.42, "1680/s acknowledged of 20000 presses/s; 9000/s refused")
-	overload.add("overload.refusals", 0.04, "the slowest step")
-	overload.Figures[3].Void = "the generator could not keep up"
-	overload.Points = []point{
-		{Series: "overload", Offered: 1.5, Acknowledged: 0.99, P99: 300 * time.Millisecond},
-		{Series: openDoorSeries, Offered: 3, Acknowledged: 0.05, P99: 2900 * time.Millisecond},
-		{Series: "overload", Offered: 5, Acknowledged: 0.42, P99: 1900 * time.Millisecond, RefusalP99: 40 * time.Millisecond},
+	for _, goodput := range []float64{0.9, 0.7, 0.95} {
+		overload.sample("overload.phone.goodput.2", goodput, nil)
+		overload.sample("overload.balancer.goodput.3", goodput/2, nil)
+		overload.sample("overload.balancer.half", 0, &load.Result{Dropped: 1})
+		overload.Points = append(overload.Points, point{Series: load.Phone, Offered: 2, Acknowledged: goodput, P99: 300 * time.Millisecond})
 	}
 	cpu := partRun{When: when, Took: time.Minute, Commit: "abc1234", Machine: m}
-	cpu.add("cpu.full", 2.5, "100 µs against 40 µs of the bare handler")
-	cpu.Figures[0].Profile = "docs/benchmarks/profiles/postgres-node--full-load.txt"
+	cpu.add("cpu.phone", 2.5, "100 µs against 40 µs of the bare handler")
 	group := partRun{When: when, Took: time.Minute, Commit: "abc1234", Machine: m}
 	group.add("group.insert", 6, "9000 punches/s against 1500")
 	queues := partRun{When: when, Took: time.Minute, Commit: "abc1234", Machine: m}
 	queues.add("queue.rate.nats", 1.2, "9000 punches/s against 7500")
-	queues.add("queue.rows.nats", 0.8, "2s against 2.5s")
+	queues.add("queue.committed.nats", 0.8, "2s against 2.5s")
 	queues.Figures = append(queues.Figures, figure{Key: "skipped.redis", Text: "Skipped: Redis list, because redis-server is not installed"})
 	memory := partRun{When: when, Commit: "abc1234", Machine: m, Failure: "full queues: the database\nis gone"}
 	return []*results{
@@ -49,20 +46,10 @@ func fixed() []*results {
 	}
 }
 
-// profileText begins as pprof writes it, with more functions than the report shows.
-var profileText = "File: punchclock\nType: cpu\n      flat  flat%   sum%        cum   cum%\n" +
-	strings.Repeat("     0.50s 10.00% 10.00%      0.60s 12.00%  internal/runtime/syscall.Syscall6\n", profileLines+1)
-
 func mustWriteReport(t *testing.T, all []*results) (c Command, missed int) {
 	t.Helper()
 	dir := t.TempDir()
 	c = Command{Out: filepath.Join(dir, "docs", "benchmarks"), Report: filepath.Join(dir, "BENCHMARKS.md")}
-	if err := os.MkdirAll(filepath.Join(c.Out, "profiles"), 0o755); err != nil {
-		t.Fatal(err)
-	}
-	if err := os.WriteFile(filepath.Join(c.Out, "profiles", "postgres-node--full-load.txt"), []byte(profileText), 0o644); err != nil {
-		t.Fatal(err)
-	}
 	for _, r := range all {
 		if err := r.write(c.Out); err != nil {
 			t.Fatal(err)
@@ -77,16 +64,18 @@ func mustWriteReport(t *testing.T, all []*results) (c Command, missed int) {
 
 func TestReportIsGolden(t *testing.T) {
 	c, missed := mustWriteReport(t, fixed())
-	if missed != 4 { // goodput at 5 times, CPU, time until rows, group commit on CockroachDB
+	if missed != 4 { // goodput at 3 times, CPU, committed punches, group commit on CockroachDB
 		t.Errorf("%d figures miss their target, want 4", missed)
 	}
 	for golden, written := range map[string]string{
-		"report.md": c.Report, "overload.svg": filepath.Join(c.Out, "overload-postgres.svg"), "queues.svg": filepath.Join(c.Out, "queues-postgres.svg"),
+		"report.md": c.Report, "further.md": filepath.Join(c.Out, "README.md"),
+		"overload.svg": filepath.Join(c.Out, "overload-postgres.svg"), "queues.svg": filepath.Join(c.Out, "queues-postgres.svg"),
 	} {
 		got, err := os.ReadFile(written)
 		if err != nil {
 			t.Fatal(err)
 		}
+		got = []byte(strings.TrimPrefix(string(got), introduction))
 		golden = filepath.Join("testdata", golden)
 		if *update {
 			if err := os.WriteFile(golden, got, 0o644); err != nil {
@@ -129,12 +118,12 @@ func TestNotesStayInANewReport(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	const empty = "<!-- note postgres:cpu.full -->\n\n<!-- end of note -->"
-	const mine = "The profile shows TLS.\n\nIt takes half of the time."
+	const empty = noCause
+	const mine = "The profile shows TLS.\n  It takes half of the time."
 	if !strings.Contains(string(text), empty) {
 		t.Fatalf("the report has no place for a note:\n%s", text)
 	}
-	with := strings.Replace(string(text), empty, "<!-- note postgres:cpu.full -->\n"+mine+"\n<!-- end of note -->", 1)
+	with := strings.Replace(string(text), empty, mine, 1)
 	if err := os.WriteFile(c.Report, []byte(with), 0o644); err != nil {
 		t.Fatal(err)
 	}

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"time"
 
 	"github.com/google/renameio/v2"
@@ -40,6 +41,8 @@ type partRun struct {
 type figure struct {
 	Key   string  `json:"key"` // as in the table of targets
 	Value float64 `json:"value"`
+	// Samples are the values of the rounds, if Value is their median.
+	Samples []float64 `json:"samples,omitempty"`
 	// Text has the absolute figures behind a ratio, and what else a reader must know.
 	Text string `json:"text,omitempty"`
 	// Void says why the figure is not that of the load: the generator could not keep up.
@@ -54,12 +57,46 @@ type point struct {
 	Offered      float64       `json:"offered"`      // relative to capacity
 	Acknowledged float64       `json:"acknowledged"` // relative to capacity
 	P99          time.Duration `json:"p99"`          // of acknowledged punches
-	RefusalP99   time.Duration `json:"refusal_p99"`
-	Void         string        `json:"void,omitempty"` // why the generator's figures are not those of the load
 }
 
 func (r *partRun) add(key string, value float64, format string, args ...any) {
 	r.Figures = append(r.Figures, figure{Key: key, Value: value, Text: fmt.Sprintf(format, args...)})
+}
+
+// sample adds the value of one round to a figure. from is the load behind it, or nil.
+func (r *partRun) sample(key string, value float64, from *load.Result) {
+	if r.figure(key) == nil {
+		r.Figures = append(r.Figures, figure{Key: key})
+	}
+	f := r.figure(key)
+	f.Samples = append(f.Samples, value)
+	f.Value = median(f.Samples)
+	if from != nil {
+		r.void(key, from)
+	}
+}
+
+// addRatio adds the ratios of two sides, round by round.
+func (r *partRun) addRatio(key string, a, b []float64, text string) {
+	for i := range a {
+		r.sample(key, a[i]/b[i], nil)
+	}
+	r.figure(key).Text = text
+}
+
+func (r *partRun) figure(key string) *figure {
+	if i := slices.IndexFunc(r.Figures, func(f figure) bool { return f.Key == key }); i >= 0 {
+		return &r.Figures[i]
+	}
+	return nil
+}
+
+// spread formats the value, with the range of the rounds.
+func (f *figure) spread(format func(float64) string) string {
+	if len(f.Samples) < 2 {
+		return format(f.Value)
+	}
+	return fmt.Sprintf("%s (%s to %s)", format(f.Value), format(slices.Min(f.Samples)), format(slices.Max(f.Samples)))
 }
 
 // void marks the figures from a load whose generator could not keep up.
@@ -83,13 +120,8 @@ func (r *results) value(part, key string) (float64, bool) {
 }
 
 func (r *results) figure(part, key string) *figure {
-	figures := r.Parts[part].Figures
-	for i := range figures {
-		if figures[i].Key == key {
-			return &figures[i]
-		}
-	}
-	return nil
+	run := r.Parts[part]
+	return run.figure(key)
 }
 
 func resultsFile(dir, engine string) string { return filepath.Join(dir, engine+".json") }

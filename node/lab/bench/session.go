@@ -36,14 +36,14 @@ type session struct {
 	results *results
 	say     cluster.Say
 
-	found float64 // the capacity of six nodes in punches per second, 0 before it is measured
-	turn  int     // of nextCompany
+	capacities map[string]float64 // punches per second, by the key of a rig
+	turn       int                // of nextCompany
 
 	receiptOnly bool // of the part that runs
 }
 
 func (c *Command) start(ctx context.Context, engine string, progress io.Writer) (*session, error) {
-	s := &session{cmd: c, engine: engine}
+	s := &session{cmd: c, engine: engine, capacities: make(map[string]float64)}
 	var err error
 	if s.results, err = readResults(c.Out, engine); err != nil {
 		return nil, err
@@ -256,6 +256,8 @@ type peerConfig struct {
 	Region      string        `json:"region"`
 	Connections int           `json:"connections"`
 	Batch       int           `json:"batch"`
+	CertFile    string        `json:"cert_file,omitempty"`
+	KeyFile     string        `json:"key_file,omitempty"`
 	Redis       string        `json:"redis,omitempty"`
 	Dir         string        `json:"dir,omitempty"`
 	SyncAlways  bool          `json:"sync_always,omitempty"`
@@ -299,13 +301,4 @@ func median(values []float64) float64 {
 	}
 	sorted := slices.Sorted(slices.Values(values))
 	return (sorted[(len(sorted)-1)/2] + sorted[len(sorted)/2]) / 2
-}
-
-// ratio returns the median of the ratios of the rounds.
-func ratio(a, b []float64) float64 {
-	list := make([]float64, min(len(a), len(b)))
-	for i := range list {
-		list[i] = a[i] / b[i]
-	}
-	return median(list)
 }

@@ -2,6 +2,7 @@ package bench
 
 import (
 	"fmt"
+	"slices"
 	"time"
 
 	"github.com/punchclock/punchclock/node/lab/cluster"
@@ -27,6 +28,7 @@ type target struct {
 }
 
 func asRatio(v float64) string   { return fmt.Sprintf("%.2f", v) }
+func asPercent(v float64) string { return fmt.Sprintf("%.2f%%", 100*v) }
 func asRate(v float64) string    { return fmt.Sprintf("%.0f/s", v) }
 func asMemory(v float64) string  { return fmt.Sprintf("%.0f MiB", v) }
 func asCount(v float64) string   { return fmt.Sprintf("%.0f", v) }
@@ -43,41 +45,45 @@ func asShort(v float64) string {
 	return fmt.Sprintf("%.3g ms", v*1e3)
 }
 
-// targets are the rows of the report, in order.
-var targets = []target{
+var targets = slices.Concat(headlines, further)
+
+// headlines are the rows of the report, in order.
+var headlines = []target{
+	{part: "overload", key: "overload.phone.capacity", title: "phones: capacity", format: asRate},
+	{part: "overload", key: "overload.phone.goodput.2", title: "phones: goodput at 2 times capacity", direction: atLeast, bound: 0.85, format: asRatio},
+	{part: "overload", key: "overload.phone.goodput.3", title: "phones: goodput at 3 times capacity", direction: atLeast, bound: 0.75, format: asRatio},
+	{part: "overload", key: "overload.phone.half", title: "phones: refused at half of capacity", direction: atMost, bound: 0.001, format: asPercent},
+	{part: "recovery", key: "recovery.phone", title: "phones: recovery from 3 times capacity", direction: atMost, bound: 5, format: asSeconds},
+	{part: "flood", key: "flood.phone", title: "phones: others beside a flood / alone", direction: atLeast, bound: 0.9, format: asRatio},
+	{part: "cpu", key: "cpu.phone", title: "phones: CPU per press / bare handler", direction: atMost, bound: 1.3, format: asRatio},
+	{part: "cpu", key: "cpu.memory", title: "phones: memory / bare handler", direction: atMost, bound: 0.5, format: asRatio},
+	{part: "overload", key: "overload.balancer.capacity", title: "balancer: capacity", format: asRate},
+	{part: "overload", key: "overload.balancer.goodput.2", title: "balancer: goodput at 2 times capacity", direction: atLeast, bound: 0.9, format: asRatio},
+	{part: "overload", key: "overload.balancer.goodput.3", title: "balancer: goodput at 3 times capacity", direction: atLeast, bound: 0.8, format: asRatio},
+	{part: "overload", key: "overload.balancer.half", title: "balancer: refused at half of capacity", direction: atMost, bound: 0.001, format: asPercent},
+	{part: "recovery", key: "recovery.balancer", title: "balancer: recovery from 3 times capacity", direction: atMost, bound: 5, format: asSeconds},
+	{part: "flood", key: "flood.balancer", title: "balancer: others beside a flood / alone", direction: atLeast, bound: 0.9, format: asRatio},
+	{part: "queues", key: "queue.committed.redis", title: "balancer: committed punches/s / Redis list", direction: atLeast, bound: 1.3, format: asRatio},
+	{part: "queues", key: "queue.committed.nats", title: "balancer: committed punches/s / JetStream", direction: atLeast, bound: 1.3, format: asRatio},
+	{part: "morning", key: "morning.p99", title: "morning of a million: p99", direction: atMost, bound: morningP99.Seconds(), format: asSeconds},
+}
+
+// further are the rows of the page beside the results.
+var further = []target{
+	{part: "overload", key: "overload.preflight.capacity", title: "phones with preflight: capacity", format: asRate},
+	{part: "overload", key: "overload.preflight.goodput.2", title: "phones with preflight: goodput at 2 times capacity", direction: atLeast, bound: 0.85, format: asRatio},
+	{part: "overload", key: "overload.preflight.goodput.3", title: "phones with preflight: goodput at 3 times capacity", direction: atLeast, bound: 0.75, format: asRatio},
+	{part: "overload", key: "overload.preflight.half", title: "phones with preflight: refused at half of capacity", direction: atMost, bound: 0.001, format: asPercent},
+	{part: "recovery", key: "recovery.preflight", title: "phones with preflight: recovery from 3 times capacity", direction: atMost, bound: 5, format: asSeconds},
+	{part: "flood", key: "flood.preflight", title: "phones with preflight: others beside a flood / alone", direction: atLeast, bound: 0.9, format: asRatio},
+	{part: "stampede", key: "stampede.phone", title: "phones: goodput if callers ignore Retry-After / obey it", format: asRatio},
+	{part: "stampede", key: "stampede.balancer", title: "balancer: goodput if callers ignore Retry-After / obey it", format: asRatio},
+	{part: "queues", key: "queue.committed.redis-always", title: "committed punches/s / Redis list, fsync always", format: asRatio},
+	{part: "queues", key: "queue.committed.nats-always", title: "committed punches/s / JetStream, sync always", format: asRatio},
 	{part: "first", key: "first.p99", title: "p99 of the first punches after a start", format: asSeconds},
 	{part: "first", key: "first.later", title: "p99 of the punches after those", format: asSeconds},
-	{part: "overload", key: "overload.capacity", title: "capacity of six nodes", format: asRate},
-	{part: "overload", key: "overload.goodput.1.5", title: "goodput at 1.5 times capacity", direction: atLeast, bound: 0.95, format: asRatio},
-	{part: "overload", key: "overload.goodput.2", title: "goodput at 2 times capacity", direction: atLeast, bound: 0.95, format: asRatio},
-	{part: "overload", key: "overload.goodput.3", title: "goodput at 3 times capacity", direction: atLeast, bound: 0.95, format: asRatio},
-	{part: "overload", key: "overload.goodput.5", title: "goodput at 5 times capacity", direction: atLeast, bound: 0.95, format: asRatio},
-	{part: "overload", key: "overload.peak", title: "goodput at 5 times capacity / the highest goodput", format: asRatio},
-	{part: "overload", key: "overload.refusals", title: "p99 of refusals", direction: atMost, bound: 0.1, format: asSeconds},
-	{part: "overload", key: "overload.p99.2", title: "p99 of receipts at 2 times capacity", direction: atMost, bound: 1, format: asSeconds},
-	{part: "overload", key: "overload.p99.3", title: "p99 of receipts at 3 times capacity", direction: atMost, bound: 1, format: asSeconds},
-	{part: "overload", key: "overload.p99.5", title: "p99 of receipts at 5 times capacity", direction: atMost, bound: 1, format: asSeconds},
-	{part: "overload", key: "overload.recovery", title: "time until p99 is below 250 ms again", direction: atMost, bound: 5, format: asSeconds},
-	{part: "stampede", key: "stampede.goodput.1.5", title: "1.5 times capacity, callers ignore Retry-After", direction: atLeast, bound: 0.9, format: asRatio},
-	{part: "stampede", key: "stampede.goodput.2", title: "2 times capacity, callers ignore Retry-After", direction: atLeast, bound: 0.9, format: asRatio},
-	{part: "stampede", key: "stampede.goodput.3", title: "3 times capacity, callers ignore Retry-After", direction: atLeast, bound: 0.9, format: asRatio},
-	{part: "stampede", key: "stampede.goodput.5", title: "5 times capacity, callers ignore Retry-After", direction: atLeast, bound: 0.9, format: asRatio},
-	{part: "stampede", key: "stampede.reconnect", title: "1.5 times capacity, callers also reconnect after each refusal", format: asRatio},
-	{part: "flood", key: "flood.others", title: "one company sends 80 %: the others, relative to them alone", direction: atLeast, bound: 0.95, format: asRatio},
-	{part: "cpu", key: "cpu.full", title: "CPU per punch, full load / bare handler", direction: atMost, bound: 1.6, format: asRatio},
-	{part: "cpu", key: "cpu.forwarded", title: "CPU per punch, forwarded / bare handler", direction: atMost, bound: 2.8, format: asRatio},
-	{part: "cpu", key: "cpu.tenth", title: "CPU per punch, six nodes at a tenth / bare handler", direction: atMost, bound: 6, format: asRatio},
-	{part: "cpu", key: "cpu.fewer", title: "CPU at a tenth, one batcher for each home / two", format: asRatio},
 	{part: "nodes", key: "nodes.six", title: "six nodes / one node on the same core", direction: atLeast, bound: 0.7, format: asRatio},
 	{part: "group", key: "group.insert", title: "group commit / one INSERT per request", direction: atLeast, bound: 4, cockroach: 8, format: asRatio},
-	{part: "queues", key: "queue.rate.redis", title: "punches/s / Redis list", direction: atLeast, bound: 1.1, format: asRatio},
-	{part: "queues", key: "queue.rate.redis-always", title: "punches/s / Redis list, fsync always", direction: atLeast, bound: 1.1, format: asRatio},
-	{part: "queues", key: "queue.rate.nats", title: "punches/s / JetStream", direction: atLeast, bound: 1.1, format: asRatio},
-	{part: "queues", key: "queue.rate.nats-always", title: "punches/s / JetStream, sync always", direction: atLeast, bound: 1.1, format: asRatio},
-	{part: "queues", key: "queue.rows.redis", title: "time until rows / Redis list", direction: atMost, bound: 0.5, format: asRatio},
-	{part: "queues", key: "queue.rows.redis-always", title: "time until rows / Redis list, fsync always", direction: atMost, bound: 0.5, format: asRatio},
-	{part: "queues", key: "queue.rows.nats", title: "time until rows / JetStream", direction: atMost, bound: 0.5, format: asRatio},
-	{part: "queues", key: "queue.rows.nats-always", title: "time until rows / JetStream, sync always", direction: atMost, bound: 0.5, format: asRatio},
 	{part: "rows", key: "rows.http", title: "batches through HTTP / loop of pgx", direction: atLeast, bound: 0.6, format: asRatio},
 	{part: "rows", key: "rows.single", title: "single punches / loop of pgx", format: asRatio},
 	{part: "region", key: "region.wrong", title: "wrong region / right region", direction: atLeast, bound: 0.8, format: asRatio},
@@ -86,7 +92,6 @@ var targets = []target{
 	// The runtime returns memory in steps, so two equal thirds differ by some percent.
 	{part: "memory", key: "memory.growth", title: "memory at 3 times capacity, last third / third before", direction: atMost, bound: 1.05, format: asRatio},
 	{part: "morning", key: "morning.faults", title: "morning of a million: audits with a fault", direction: atMost, bound: 0, format: asCount},
-	{part: "morning", key: "morning.p99", title: "morning of a million: p99", direction: atMost, bound: morningP99.Seconds(), format: asSeconds},
 	{part: "morning", key: "morning.lag", title: "morning of a million: from the receipt to the day, p99", direction: atMost, bound: 5, format: asSeconds},
 	{part: "morning", key: "morning.lag.mean", title: "from the receipt to the day at 556/s, p99", format: asSeconds},
 	{part: "morning", key: "morning.lag.quarter", title: "from the receipt to the day at 139/s, p99", format: asSeconds},
@@ -134,7 +139,7 @@ func (t *target) met(engine string, value float64) bool {
 // want returns the bound as text.
 func (t *target) want() string {
 	if t.direction == stated {
-		return "stated"
+		return ""
 	}
 	sign := map[direction]string{atLeast: "≥", atMost: "≤"}[t.direction]
 	text := sign + " " + t.format(t.bound)

@@ -32,6 +32,10 @@ type config struct {
 	Connections int `json:"connections"`
 	Batch       int `json:"batch"` // most punches in one statement, as in a node
 
+	// CertFile and KeyFile make a design serve TLS and HTTP/2.
+	CertFile string `json:"cert_file"`
+	KeyFile  string `json:"key_file"`
+
 	Redis string `json:"redis"` // host:port
 	Dir   string `json:"dir"`   // where JetStream keeps its files
 	// SyncAlways makes JetStream answer after fsync. Its default is to sync every two minutes.
@@ -66,7 +70,7 @@ func run(ctx context.Context, in io.Reader, out io.Writer) error {
 	}()
 	switch cfg.Design {
 	case "bare":
-		return serveBare(ctx, out)
+		return serveBare(ctx, &cfg, out)
 	case "redis", "nats":
 		return serveQueue(ctx, &cfg, out)
 	case "rows":

@@ -1,0 +1,64 @@
+package bench
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"github.com/punchclock/punchclock/node/lab/cluster"
+	"github.com/punchclock/punchclock/node/lab/load"
+)
+
+const (
+	impatience = 2 * time.Second // how long a caller at a gate looks at the screen
+	// maxInFlight holds the callers of five times the capacity of a fast machine, for as long as they wait. A process may
+	// have fewer files, and then fewer callers.
+	maxInFlight = 60_000
+)
+
+// open returns a load of impatient callers behind a balancer. A quarter of the punches enters in another region than the home.
+func (s *session) open(rate float64, duration time.Duration, stress load.Stress) *openJob {
+	stress.Client = load.Balancer
+	stress.Impatience, stress.Presses = impatience, 4
+	return &openJob{
+		Load: load.Load{
+			Rate: rate, Duration: duration, Steady: true, CrossRegion: 0.25, Seed: 1, MaxInFlight: s.cmd.inFlight, TotalTimeout: 45 * time.Second,
+		},
+		Stress: stress, Entries: s.entries(), Companies: large(s.env.Companies),
+	}
+}
+
+// large gives the companies so many employees that none punches twice in a run.
+func large(companies []cluster.Company) []cluster.Company {
+	companies = slices.Clone(companies)
+	for i := range companies {
+		companies[i].Employees = employees
+	}
+	return companies
+}
+
+func (s *session) send(ctx context.Context, j *openJob) (load.Result, error) {
+	result, err := s.generate(ctx, &job{Open: j})
+	return result.Open, err
+}
+
+func (s *session) sayStep(r *load.Result, factor float64) {
+	for i := range r.Phases {
+		p := &r.Phases[i]
+		s.say("%.1f × capacity, %-8s: %6.0f/s sent, %6.0f/s acknowledged (p99 %s), %6.0f/s refused (p99 %s), %6.0f/s given up", factor, p.Name,
+			p.Sent, p.Acknowledged, p.P99.Round(time.Millisecond), p.Refused, p.RefusalP99.Round(time.Millisecond), p.GaveUp)
+	}
+	if err := r.Void(); err != nil {
+		s.say("void: %v", err)
+	}
+}
+
+func brief(d time.Duration) string {
+	if d < 10*time.Millisecond {
+		return d.Round(100 * time.Microsecond).String()
+	}
+	if d < time.Second {
+		return d.Round(time.Millisecond).String()
+	}
+	return d.Round(10 * time.Millisecond).String()
+}

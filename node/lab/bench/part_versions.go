@@ -1,0 +1,50 @@
+package bench
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"path/filepath"
+
+	"github.com/punchclock/punchclock/node/lab/load"
+)
+
+// measureVersions decides whether a change is worth its code. --binary and the executables of --against take turns at
+// twice the capacity of --binary, and each is compared with the one before it in the list.
+func measureVersions(ctx context.Context, s *session, run *partRun) error {
+	if len(s.cmd.Against) == 0 {
+		return errors.New("--against: name at least one other punchclock executable")
+	}
+	run.Ran = fmt.Sprintf("%d rounds of %s at twice the capacity", s.cmd.Rounds, s.cmd.Overload)
+	binaries := append([]string{s.env.Binary}, s.cmd.Against...)
+	for _, client := range s.cmd.Clients {
+		r := &rig{session: s, client: client, slowDatabase: s.cmd.SlowDatabase}
+		capacity, err := r.capacity(ctx)
+		if err != nil {
+			return err
+		}
+		for round := range s.cmd.Rounds {
+			trials := make([]trial, len(binaries))
+			for i := range binaries {
+				if round%2 == 1 { // so that a drift of the machine favours no side
+					i = len(binaries) - 1 - i
+				}
+				r.binary = binaries[i]
+				if err := r.restartWarm(ctx, capacity); err != nil {
+					return err
+				}
+				if trials[i], err = r.offer(ctx, r.job(2*capacity, s.cmd.Overload, load.Stress{Stampede: true})); err != nil {
+					return err
+				}
+			}
+			for i := range trials {
+				key := fmt.Sprintf("versions.%s.%d.%s", client, i, filepath.Base(binaries[i]))
+				run.sample(key+".goodput", trials[i].goodput, &trials[i].Result)
+				if i > 0 {
+					run.sample(key+".ratio", trials[i].goodput/max(1, trials[i-1].goodput), nil)
+				}
+			}
+		}
+	}
+	return nil
+}
