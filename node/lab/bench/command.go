@@ -31,7 +31,7 @@ type Command struct {
 	SlowDatabase bool     `help:"In the part 'versions', limit the database to a quarter of --share, and not the node."`
 
 	// The defaults keep a run of all parts within the budget for each engine.
-	Budget   time.Duration `help:"Time for one engine. A part that would begin later is left out, and a part that runs is ended." default:"90m"`
+	Budget   time.Duration `help:"Time for one engine. A part that would begin later is left out, and a part that runs is ended." default:"120m"`
 	Round    time.Duration `help:"Length of one measurement in a comparison." default:"4s"`
 	Rounds   int           `help:"Measurements of each side of a comparison. Their median counts." default:"5"`
 	Step     time.Duration `help:"Length of one step of the search for the capacity." default:"4s"`
