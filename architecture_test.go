@@ -124,7 +124,7 @@ var mayImport = map[string][]string{
 	"node/lab/traceview":      {},
 	"node/lab/longtest":       {},
 	"node/lab/replicas":       {"node/lab/cluster"},
-	"node/lab/bench":          {"node/zone", "node/client", "node/lab/cluster", "node/lab/drill", "node/lab/drill/audit", "node/lab/load", "node/punch"},
+	"node/lab/bench":          {"node/certs", "node/zone", "node/client", "node/lab/cluster", "node/lab/drill", "node/lab/drill/audit", "node/lab/load", "node/punch"},
 	"node/lab/bench/peers":    {"node/auth", "node/punch", "node/zone"}, // a module of its own
 
 	// Only tests, of data that releases have stored.
@@ -151,6 +151,7 @@ var allMay = []string{"tracing"}
 // testsMayImport lists what the tests of a package may import besides: real parts, where a fake would prove less.
 // Tests always may import their package and node/lab/longtest.
 var testsMayImport = map[string][]string{
+	"region/gossip":         {"region/dns"},
 	"node":                  {"node/internal/leavers", "node/...", "region/...", "tracing/monitoring"},
 	"node/cmd/punchclock":   {"node/internal/undo", "node/client/clienttest", "node/lab/cluster", "node/lab/replicas"},
 	"tracing":               {"node/lab/traceview"},

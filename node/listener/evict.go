@@ -20,6 +20,10 @@ type multiplexed struct {
 // time to open the page and press. HTTP/1.1 is exempt, because a balancer turns a race with the close into a 502.
 const crowd, crowdedIdle = 500, 5 * time.Second
 
+// fewBytes hold a handshake and some receipts. A connection that has carried more keeps the usual timeout, because net/http
+// calls it idle while a download is still on its way over a slow link.
+const fewBytes = 16 << 10
+
 // overshoot is how many connections beyond the limit may wait out their grace period. A sixteenth stays within the files
 // that the limit leaves free, and 64 lets a small limit absorb a burst.
 func (c *connections) overshoot() int { return max(c.limit/16, 64) }
@@ -27,7 +31,7 @@ func (c *connections) overshoot() int { return max(c.limit/16, 64) }
 // followHTTP2 records a change of state. The lock is held.
 func (c *connections) followHTTP2(conn net.Conn, state http.ConnState) {
 	if state == http.StateIdle {
-		m := multiplexed{idleSince: time.Now(), expires: c.open > c.crowd}
+		m := multiplexed{idleSince: time.Now(), expires: c.open > c.crowd && socketOf(conn).written() < fewBytes}
 		if c.http2[conn] = m; m.expires {
 			_ = conn.SetReadDeadline(m.idleSince.Add(c.crowdedIdle)) // it fails for a connection that is closed already
 		}

@@ -8,6 +8,7 @@ import (
 	"log/slog"
 	"net/http"
 	"net/http/httptest"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"syscall"
@@ -35,6 +36,9 @@ func mustServePhones(t *testing.T, limit int, grace time.Duration) *phones {
 			case <-p.release:
 			case <-r.Context().Done():
 			}
+		}
+		if r.URL.Path == "/large" {
+			_, _ = w.Write(make([]byte, 80<<10))
 		}
 		_, _ = io.WriteString(w, "receipt")
 	})
@@ -64,7 +68,7 @@ func (p *phones) phone() func(path string) error {
 			return err
 		}
 		defer res.Body.Close() //nolint:errcheck // it was only read
-		if body, err := io.ReadAll(res.Body); err != nil || string(body) != "receipt" || res.ProtoMajor != 2 {
+		if body, err := io.ReadAll(res.Body); err != nil || !strings.HasSuffix(string(body), "receipt") || res.ProtoMajor != 2 {
 			return fmt.Errorf("got %q over %s, %v; want a receipt over HTTP/2", body, res.Proto, err)
 		}
 		return nil
@@ -170,28 +174,5 @@ func TestARefusedHandshakeIsAResetAndNoTLSError(t *testing.T) {
 	awaitOpen(t, p.connections, 1)
 	if _, shed := p.Connections(); shed != 1 {
 		t.Errorf("%d connections count as shed, want 1", shed)
-	}
-}
-
-// TestACrowdsIdleConnectionsCloseEarly has a server without an idle timeout.
-func TestACrowdsIdleConnectionsCloseEarly(t *testing.T) {
-	p := mustServePhones(t, 100, lastCall)
-	p.connections.mu.Lock()
-	p.connections.crowd, p.connections.crowdedIdle = 0, 2*time.Second
-	p.connections.mu.Unlock()
-	balancer := tls.Client(mustDial(t, p.Addr()), p.tls)
-	finish := p.hold(p.phone())
-	if !ask(balancer) {
-		t.Fatal("no answer over HTTP/1.1")
-	}
-	if err := p.phone()("/"); err != nil {
-		t.Fatal(err)
-	}
-	awaitOpen(t, p.connections, 2)
-	if err := finish(); err != nil {
-		t.Errorf("the request in flight: %v", err)
-	}
-	if !ask(balancer) {
-		t.Error("the idle HTTP/1.1 connection was closed")
 	}
 }

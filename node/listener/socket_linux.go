@@ -43,6 +43,20 @@ func (s *socket) left() (left bool) {
 	return left
 }
 
+// written returns how many bytes have been written to the connection, or the maximum if that is unknown.
+func (s *socket) written() uint64 {
+	n := uint64(math.MaxUint64)
+	if s == nil {
+		return n
+	}
+	_ = s.raw.Control(func(fd uintptr) { // it fails for a connection that is closed already
+		if info, err := unix.GetsockoptTCPInfo(int(fd), unix.IPPROTO_TCP, unix.TCP_INFO); err == nil && info.Bytes_sent > 0 {
+			n = info.Bytes_sent + uint64(info.Notsent_bytes)
+		}
+	})
+	return n
+}
+
 // openFiles returns how many files this process may have open.
 func openFiles() int {
 	var limit unix.Rlimit

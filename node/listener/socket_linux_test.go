@@ -1,6 +1,7 @@
 package listener
 
 import (
+	"crypto/tls"
 	"net"
 	"testing"
 	"time"
@@ -60,5 +61,38 @@ func TestACallerThatLeftIsDroppedAtOnce(t *testing.T) {
 	defer accepted.Close() //nolint:errcheck // nothing is sent
 	if got, want := accepted.RemoteAddr().String(), stays.LocalAddr().String(); got != want {
 		t.Errorf("the server got the connection of %s, want that of %s, whose caller waits", got, want)
+	}
+}
+
+// TestACrowdsIdleConnectionsCloseEarly has a server without an idle timeout.
+func TestACrowdsIdleConnectionsCloseEarly(t *testing.T) {
+	p := mustServePhones(t, 100, lastCall)
+	p.connections.mu.Lock()
+	p.connections.crowd, p.connections.crowdedIdle = 0, 2*time.Second
+	p.connections.mu.Unlock()
+	balancer := tls.Client(mustDial(t, p.Addr()), p.tls)
+	finish := p.hold(p.phone())
+	if !ask(balancer) {
+		t.Fatal("no answer over HTTP/1.1")
+	}
+	if err := p.phone()("/large"); err != nil { // on a slow link it would still be arriving
+		t.Fatal(err)
+	}
+	if err := p.phone()("/"); err != nil {
+		t.Fatal(err)
+	}
+	awaitOpen(t, p.connections, 3)
+	p.connections.mu.Lock()
+	for _, m := range p.connections.http2 {
+		if m.expires {
+			t.Error("a connection with a request in flight or a large response is about to close")
+		}
+	}
+	p.connections.mu.Unlock()
+	if err := finish(); err != nil {
+		t.Errorf("the request in flight: %v", err)
+	}
+	if !ask(balancer) {
+		t.Error("the idle HTTP/1.1 connection was closed")
 	}
 }

@@ -15,3 +15,5 @@ func socketOf(net.Conn) *socket { return nil }
 func (*socket) left() bool { return false }
 
 func openFiles() int { return math.MaxInt32 }
+
+func (*socket) written() uint64 { return math.MaxUint64 }

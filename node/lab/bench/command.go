@@ -28,6 +28,7 @@ type Command struct {
 	Clients      []string `help:"Clients of the parts that load one node." enum:"phone,preflight,balancer" default:"phone,preflight,balancer"`
 	Share        float64  `help:"Share of a core that this node gets under overload. Lower it if the generator cannot keep up." default:"0.2"`
 	Against      []string `help:"Executables that the part 'versions' compares with --binary." type:"path"`
+	Factor       float64  `help:"Load of the part 'versions', relative to capacity." default:"2"`
 	SlowDatabase bool     `help:"In the part 'versions', limit the database to a quarter of --share, and not the node."`
 
 	// The defaults keep a run of all parts within the budget for each engine.
@@ -106,6 +107,8 @@ func (c *Command) validate() error {
 		return fmt.Errorf("--punches: must be at least %d, is %d", leastPunches, c.Punches)
 	case !(c.Share >= 0.05 && c.Share <= 1):
 		return fmt.Errorf("--share: must be 0.05 to 1, is %g", c.Share)
+	case !(c.Factor > 0 && c.Factor <= 10):
+		return fmt.Errorf("--factor: must be more than 0 and at most 10, is %g", c.Factor)
 	case c.Budget <= 0:
 		return fmt.Errorf("--budget: must be more than 0, is %s", c.Budget)
 	default:

@@ -94,12 +94,12 @@ func measureCPU(ctx context.Context, s *session, run *partRun) error {
 		if err != nil {
 			return err
 		}
-		run.sample("cpu.phone", node.cpu/bare.cpu, nil)
-		run.sample("cpu.memory", node.memory/bare.memory, nil)
+		run.sample("cpu.phone", node.cpu/bare.cpu, &node.Result, &bare.Result)
+		run.sample("cpu.memory", node.memory/bare.memory, &node.Result, &bare.Result)
 		run.sample("cpu.node.us", node.cpu, &node.Result)
 		run.sample("cpu.bare.us", bare.cpu, &bare.Result)
-		run.sample("cpu.node.mib", node.memory, nil)
-		run.sample("cpu.bare.mib", bare.memory, nil)
+		run.sample("cpu.node.mib", node.memory)
+		run.sample("cpu.bare.mib", bare.memory)
 	}
 	run.again = func(ctx context.Context) error {
 		_, err := s.send(ctx, r.job(phoneRate, profileTime+2*time.Second, load.Stress{}))
@@ -118,8 +118,8 @@ func measureCosts(ctx context.Context, s *session, run *partRun) error {
 				return err
 			}
 			run.sample("costs."+client+".node.us", c.cpu, &c.Result)
-			run.sample("costs."+client+".database.us", c.database, nil)
-			run.sample("costs."+client+".mib", c.memory, nil)
+			run.sample("costs."+client+".database.us", c.database)
+			run.sample("costs."+client+".mib", c.memory)
 		}
 	}
 	return nil

@@ -39,7 +39,8 @@ func measureOverload(ctx context.Context, s *session, run *partRun) error {
 	return s.eachClient(ctx, run, func(r *rig, capacity float64) (err error) {
 		factors := []float64{0.5, 1, 1.3, 2, 3}
 		trials, rates, best := make([]trial, len(factors)), make([]float64, len(factors)), 0.0
-		for i, factor := range factors {
+		for i := 0; i < len(factors); i++ {
+			factor := factors[i]
 			if factor >= 2 {
 				capacity = best
 			}
@@ -48,17 +49,21 @@ func measureOverload(ctx context.Context, s *session, run *partRun) error {
 				return err
 			}
 			best = max(best, trials[i].goodput)
+			if factor >= 2 && best > 1.1*capacity { // the load was less than its name says
+				i--
+			}
 		}
 		key, half := "overload."+r.client, &trials[0].Presses
-		run.sample(key+".capacity", best, nil)
+		run.sample(key+".capacity", best)
 		run.sample(key+".half", 1-float64(half.Acknowledged)/float64(half.Sent), &trials[0].Result)
+		run.figure(key + ".half").useMean()
 		for i, factor := range factors {
 			t := &trials[i]
 			run.Points = append(run.Points, point{Series: r.client, Offered: rates[i] / best, Acknowledged: t.goodput / best, P99: t.Presses.AcknowledgedIn.P99})
 			if factor >= 2 {
 				run.sample(fmt.Sprintf("%s.goodput.%g", key, factor), t.goodput/best, &t.Result)
-				run.sample(fmt.Sprintf("%s.generator.%g", key, factor), t.CPU.Shares.Generator, nil)
-				run.sample(fmt.Sprintf("%s.database.%g", key, factor), t.CPU.Shares.Database, nil)
+				run.sample(fmt.Sprintf("%s.generator.%g", key, factor), t.CPU.Shares.Generator)
+				run.sample(fmt.Sprintf("%s.database.%g", key, factor), t.CPU.Shares.Database)
 			}
 		}
 		s.capacities[r.key()] = median(run.figure(key + ".capacity").Samples)

@@ -157,9 +157,9 @@ func (s *session) measureDesign(ctx context.Context, run *partRun, d *design, no
 		if err != nil {
 			return err
 		}
-		run.sample("queue.node", ours.rate, nil)
-		run.sample("queue.rate."+d.key, ours.rate/theirs.rate, nil)
-		run.sample("queue.committed."+d.key, theirs.rows.Seconds()/ours.rows.Seconds(), nil)
+		run.sample("queue.node", ours.rate)
+		run.sample("queue.rate."+d.key, ours.rate/theirs.rate)
+		run.sample("queue.committed."+d.key, theirs.rows.Seconds()/ours.rows.Seconds())
 	}
 	return nil
 }

@@ -10,12 +10,12 @@ import (
 )
 
 // measureVersions decides whether a change is worth its code. --binary and the executables of --against take turns at
-// twice the capacity of --binary, and each is compared with the one before it in the list.
+// --factor times the capacity of --binary, and each is compared with the one before it in the list.
 func measureVersions(ctx context.Context, s *session, run *partRun) error {
 	if len(s.cmd.Against) == 0 {
 		return errors.New("--against: name at least one other punchclock executable")
 	}
-	run.Ran = fmt.Sprintf("%d rounds of %s at twice the capacity", s.cmd.Rounds, s.cmd.Overload)
+	run.Ran = fmt.Sprintf("%d rounds of %s at %g times capacity; callers ignore Retry-After", s.cmd.Rounds, s.cmd.Overload, s.cmd.Factor)
 	binaries := append([]string{s.env.Binary}, s.cmd.Against...)
 	for _, client := range s.cmd.Clients {
 		r := &rig{session: s, client: client, slowDatabase: s.cmd.SlowDatabase}
@@ -33,7 +33,7 @@ func measureVersions(ctx context.Context, s *session, run *partRun) error {
 				if err := r.restartWarm(ctx, capacity); err != nil {
 					return err
 				}
-				if trials[i], err = r.offer(ctx, r.job(2*capacity, s.cmd.Overload, load.Stress{Stampede: true})); err != nil {
+				if trials[i], err = r.offer(ctx, r.job(s.cmd.Factor*capacity, s.cmd.Overload, load.Stress{Stampede: true})); err != nil {
 					return err
 				}
 			}
@@ -41,7 +41,7 @@ func measureVersions(ctx context.Context, s *session, run *partRun) error {
 				key := fmt.Sprintf("versions.%s.%d.%s", client, i, filepath.Base(binaries[i]))
 				run.sample(key+".goodput", trials[i].goodput, &trials[i].Result)
 				if i > 0 {
-					run.sample(key+".ratio", trials[i].goodput/max(1, trials[i-1].goodput), nil)
+					run.sample(key+".ratio", trials[i].goodput/max(1, trials[i-1].goodput), &trials[i].Result, &trials[i-1].Result)
 				}
 			}
 		}

@@ -24,8 +24,8 @@ func fixed() []*results {
 	when := time.Date(2026, 11, 28, 12, 0, 0, 0, time.UTC)
 	overload := partRun{When: when, Took: 95 * time.Second, Commit: "abc1234", Machine: m, Ran: "10s for each overload"}
 	for _, goodput := range []float64{0.9, 0.7, 0.95} {
-		overload.sample("overload.phone.goodput.2", goodput, nil)
-		overload.sample("overload.balancer.goodput.3", goodput/2, nil)
+		overload.sample("overload.phone.goodput.2", goodput)
+		overload.sample("overload.balancer.goodput.3", goodput/2)
 		overload.sample("overload.balancer.half", 0, &load.Result{Dropped: 1})
 		overload.Points = append(overload.Points, point{Series: load.Phone, Offered: 2, Acknowledged: goodput, P99: 300 * time.Millisecond})
 	}

@@ -41,7 +41,7 @@ type partRun struct {
 type figure struct {
 	Key   string  `json:"key"` // as in the table of targets
 	Value float64 `json:"value"`
-	// Samples are the values of the rounds, if Value is their median.
+	// Samples are the values of the rounds, of which Value is the median, or the mean for refusals.
 	Samples []float64 `json:"samples,omitempty"`
 	// Text has the absolute figures behind a ratio, and what else a reader must know.
 	Text string `json:"text,omitempty"`
@@ -63,23 +63,23 @@ func (r *partRun) add(key string, value float64, format string, args ...any) {
 	r.Figures = append(r.Figures, figure{Key: key, Value: value, Text: fmt.Sprintf(format, args...)})
 }
 
-// sample adds the value of one round to a figure. from is the load behind it, or nil.
-func (r *partRun) sample(key string, value float64, from *load.Result) {
+// sample adds the value of one round to a figure. from are the loads behind it.
+func (r *partRun) sample(key string, value float64, from ...*load.Result) {
 	if r.figure(key) == nil {
 		r.Figures = append(r.Figures, figure{Key: key})
 	}
 	f := r.figure(key)
 	f.Samples = append(f.Samples, value)
 	f.Value = median(f.Samples)
-	if from != nil {
-		r.void(key, from)
+	for _, result := range from {
+		r.void(key, result)
 	}
 }
 
 // addRatio adds the ratios of two sides, round by round.
 func (r *partRun) addRatio(key string, a, b []float64, text string) {
 	for i := range a {
-		r.sample(key, a[i]/b[i], nil)
+		r.sample(key, a[i]/b[i])
 	}
 	r.figure(key).Text = text
 }
@@ -89,6 +89,14 @@ func (r *partRun) figure(key string) *figure {
 		return &r.Figures[i]
 	}
 	return nil
+}
+
+// useMean is for rare events, which a median would hide.
+func (f *figure) useMean() {
+	f.Value = 0
+	for _, value := range f.Samples {
+		f.Value += value / float64(len(f.Samples))
+	}
 }
 
 // spread formats the value, with the range of the rounds.

@@ -81,6 +81,9 @@ func (p *phones) punch(ctx context.Context, c *call) (o answer, err error) {
 // open connects, and sends the CORS preflight if the client has one.
 func (p *phones) open(ctx context.Context) (*http.ClientConn, error) {
 	conn, err := p.transport.NewClientConn(ctx, "https", p.addr)
+	if _, untrusted := errors.AsType[*tls.CertificateVerificationError](err); untrusted {
+		p.fleet.fail(fmt.Errorf("%s: %w; --ca-file names the CA", p.addr, err))
+	}
 	if err != nil {
 		return nil, err
 	}

@@ -75,3 +75,18 @@ func TestPhonesNeedHTTPS(t *testing.T) {
 		t.Errorf("got %v, want an error that asks for https", err)
 	}
 }
+
+func TestPhonesNameAnUntrustedCertificate(t *testing.T) {
+	cfg, _ := mustConfig(t)
+	cfg.Stress.Client = Phone
+	server := httptest.NewUnstartedServer(http.NotFoundHandler())
+	server.EnableHTTP2 = true
+	server.StartTLS()
+	t.Cleanup(server.Close)
+	for i := range cfg.Entries {
+		cfg.Entries[i].Endpoints = []string{server.URL}
+	}
+	if _, err := Run(bounded(t), cfg); err == nil || !strings.Contains(err.Error(), "--ca-file") {
+		t.Errorf("got %v, want an error that asks for the CA", err)
+	}
+}

@@ -114,8 +114,9 @@ func (s *series) overload(lead, during time.Duration, used []usage) ([]PhaseResu
 	return phases, &Recovery{Recovered: good < last, After: time.Duration(good-end) * time.Second}
 }
 
+// recovered counts a refusal as slow.
 func (s *secondTally) recovered() bool {
-	return s.sent == 0 || len(s.acknowledged) > 0 && percentile(s.acknowledged, 99) < recoveredP99
+	return s.sent == 0 || 100*len(s.acknowledged) >= 99*s.sent && percentile(s.acknowledged, 99) < recoveredP99
 }
 
 func phase(name string, list []*secondTally, from int, used []usage) PhaseResult {
