@@ -5,7 +5,9 @@ import "time"
 const (
 	// handshakeCost is about how many requests on an open connection cost as much as one TLS handshake.
 	handshakeCost = 6
-	// floodRefused replaces manyRefused and fewRefused while one company floods. Resets hit all companies alike, so they
+	// mostRefused is the refused share at which a node becomes swamped. Its 503s then take about half of its CPU.
+	mostRefused = 2.0 / 3
+	// floodRefused replaces mostRefused and fewRefused while one company floods. Resets hit all companies alike, so they
 	// begin only when the fair queues no longer protect the others.
 	floodRefused = 0.9
 )
@@ -49,7 +51,7 @@ func (g *Gate) Swamped() bool {
 }
 
 func (g *Gate) isSwamped(now time.Time) bool {
-	share := manyRefused
+	share := mostRefused
 	if floods(g.recent.largestShare()) {
 		share = floodRefused
 	} else if g.swamped {

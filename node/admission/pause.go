@@ -11,7 +11,7 @@ const (
 	shortestPause = 1.0
 	// longestPause bounds Retry-After. A caller that stays away for longer does not see that the rush is over.
 	longestPause = 60.0
-	// Above the refused share manyRefused a node takes further measures, and below fewRefused it ends them.
+	// Above the refused share manyRefused the pause grows, and below fewRefused it shrinks.
 	manyRefused, fewRefused = 0.5, 0.25
 )
 

@@ -19,8 +19,9 @@ type window struct {
 	quickest   minimum   // of the latest writes
 	left       float64   // callers who left a slow punch in a second
 	lastLeft   time.Time
-	abandoned  time.Time // when more than a few had left
-	last       time.Time // of the latest answer
+	abandoned  time.Time     // when more than a few had left
+	last       time.Time     // of the latest answer
+	took       time.Duration // by the latest write
 }
 
 const (
@@ -66,7 +67,7 @@ func (w *window) answered(now time.Time, took time.Duration, items int) {
 	since := now.Sub(w.last)
 	w.rate = w.rate*fade(since, rateOver) + float64(items)/rateOver.Seconds()
 	w.best = max(w.rate, w.best*fade(since, bestOver))
-	w.last = now
+	w.last, w.took = now, took
 }
 
 // leave counts a caller who has left a slow punch.
@@ -96,6 +97,8 @@ func (w *window) room(now time.Time, wait time.Duration) int {
 		narrow := strictWindow + w.rate*wait.Seconds()
 		return int(narrow * math.Pow(wide/narrow, calm.Seconds()/strictFor.Seconds()))
 	case w.total <= leastWindow || now.Sub(w.crowded) < wait/2: // a burst
+		return math.MaxInt
+	case max(w.took, now.Sub(w.last)) < wait/3: // the database keeps up, so the best rate is only what has been offered
 		return math.MaxInt
 	}
 	return int(wide)

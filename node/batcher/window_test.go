@@ -169,3 +169,17 @@ func TestTheWindowOpensForADatabaseThatIsAlwaysSlow(t *testing.T) {
 		}
 	})
 }
+
+// TestAQuickDatabaseTakesARisingLoad holds that the best rate so far, which is only what was offered, is no limit.
+func TestAQuickDatabaseTakesARisingLoad(t *testing.T) {
+	withWindow(t, func(int) time.Duration { return 90 * time.Millisecond }, func(t *testing.T, b *Batcher) {
+		b.cfg.MaxWait = 300 * time.Millisecond // a node's default
+		c := crowd{asks: true}
+		c.arrive(t, b, "acme", 20, 3*time.Second, false)
+		time.Sleep(time.Second)
+		c.arrive(t, b, "acme", 2000, 2*time.Second, false)
+		if c.callers.Wait(); c.refused > 0 {
+			t.Errorf("%d punches were refused, although the slowest took %s", c.refused, c.slowest)
+		}
+	})
+}

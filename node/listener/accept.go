@@ -33,7 +33,12 @@ func (l bounded) Accept() (net.Conn, error) {
 		if err != nil {
 			return nil, err
 		}
-		if l.connections.admits() && !socketOf(conn).left() && l.connections.takes() {
+		if !l.connections.admits() {
+			reset(conn)
+			resetWaiting(l.Listener, l.connections.admits)
+			continue
+		}
+		if !socketOf(conn).left() && l.connections.takes() {
 			return conn, nil
 		}
 		reset(conn)

@@ -65,3 +65,31 @@ func openFiles() int {
 	}
 	return int(min(limit.Cur, math.MaxInt32))
 }
+
+// resetAtOnce bounds resetWaiting, which holds up Close, to about a millisecond.
+const resetAtOnce = 64
+
+// resetWaiting drops the connections in the backlog after a refusal, until admits is true again. Each takes two system
+// calls, far fewer than in package net. Neither can block, so neither tells the scheduler.
+func resetWaiting(l net.Listener, admits func() bool) {
+	tcp, ok := l.(*net.TCPListener)
+	if !ok {
+		return
+	}
+	raw, err := tcp.SyscallConn()
+	if err != nil {
+		return
+	}
+	_ = raw.Control(func(listener uintptr) { // it fails for a listener that is closed already
+		for range resetAtOnce {
+			fd, _, errno := unix.RawSyscall6(unix.SYS_ACCEPT4, listener, 0, 0, unix.SOCK_CLOEXEC, 0, 0)
+			if errno != 0 {
+				return
+			}
+			_, _, _ = unix.RawSyscall(unix.SYS_CLOSE, fd, 0, 0) // the kernel answers unread bytes with a reset
+			if admits() {
+				return
+			}
+		}
+	})
+}

@@ -96,3 +96,25 @@ func TestACrowdsIdleConnectionsCloseEarly(t *testing.T) {
 		t.Error("the idle HTTP/1.1 connection was closed")
 	}
 }
+
+func TestTheBacklogIsDroppedUntilThereIsRoom(t *testing.T) {
+	l, err := net.Listen("tcp", "127.0.0.1:0")
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { _ = l.Close() })
+	const refusals = 3
+	for range refusals + 3 {
+		mustDial(t, l.Addr().String())
+	}
+	asked := 0
+	c := newConnections(0, func() bool { asked++; return asked > refusals })
+	conn, err := bounded{Listener: l, connections: c}.Accept()
+	if err != nil {
+		t.Fatal(err)
+	}
+	_ = conn.Close()
+	if open, shed := c.count(); open != 1 || shed != refusals {
+		t.Errorf("%d connections are open and %d shed, want 1 and %d", open, shed, refusals)
+	}
+}

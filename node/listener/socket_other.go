@@ -17,3 +17,5 @@ func (*socket) left() bool { return false }
 func openFiles() int { return math.MaxInt32 }
 
 func (*socket) written() uint64 { return math.MaxUint64 }
+
+func resetWaiting(net.Listener, func() bool) {}
