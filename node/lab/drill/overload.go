@@ -28,7 +28,8 @@ type Overload struct {
 	// Stolen is the share of the processor that the host of the virtual machine took. The worst three seconds in or after
 	// the overload count.
 	Stolen float64 `json:"stolen"`
-	// Repeated says that a bound was missed on a slower or stolen processor. A later overload of this name counts instead.
+	// Repeated says that a bound was missed on a slower or stolen processor, or that the generator fell behind. A later
+	// overload of this name counts instead.
 	Repeated bool `json:"repeated,omitempty"`
 	// P99 belongs to receipts and RefusalP99 to refusals.
 	P99        time.Duration `json:"p99_ns"`
@@ -74,7 +75,7 @@ func (o *Overload) String() string {
 // saysNothing reports whether the machine may be the reason why the overload has missed a bound.
 func (o *Overload) saysNothing() bool {
 	low, late := o.Goodput < leastGoodput, o.Recovered == nil || *o.Recovered > calmWithin
-	return low && o.Speed > 0 && o.Speed < sameSpeed || (low || late) && o.Stolen > mostStolen
+	return low && o.Speed > 0 && o.Speed < sameSpeed || (low || late) && o.Stolen > mostStolen || o.Late >= lateGenerator
 }
 
 const (

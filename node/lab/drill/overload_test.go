@@ -55,3 +55,11 @@ func TestOnlyAMissOnASlowerProcessorSaysNothing(t *testing.T) {
 		}
 	}
 }
+
+func TestAnOverloadWithALateGeneratorSaysNothing(t *testing.T) {
+	for late, want := range map[time.Duration]bool{lateGenerator / 2: false, lateGenerator: true} {
+		if o := (Overload{Goodput: 1, Recovered: new(time.Duration), Late: late}); o.saysNothing() != want {
+			t.Errorf("an overload whose generator was %s late says nothing: %t", late, !want)
+		}
+	}
+}
