@@ -3,8 +3,9 @@ package admission
 import "time"
 
 const (
-	// handshakeCost is about how many requests on an open connection cost as much as one TLS handshake.
-	handshakeCost = 6
+	// handshakeCost is how many items of a round a TLS handshake takes. It costs at least twice as much, but with fewer
+	// phones in a round nearly every punch gets a statement of its own.
+	handshakeCost = 3
 	// mostRefused is the refused share at which a node becomes swamped. Its 503s then take about half of its CPU.
 	mostRefused = 2.0 / 3
 	// floodRefused replaces mostRefused and fewRefused while one company floods. Resets hit all companies alike, so they

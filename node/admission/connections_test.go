@@ -28,7 +28,7 @@ func (s *station) phone(p *presses) {
 		s.work(0.1)
 		return
 	}
-	time.Sleep(s.work(handshakeCost) + 60*time.Millisecond) // the round trip of a mobile network
+	time.Sleep(s.work(handshake) + 60*time.Millisecond) // the round trip of a mobile network
 	if _, ok := s.Enter(Interactive, "shop", 1); !ok {
 		p.refused.Add(1)
 		return
@@ -37,7 +37,10 @@ func (s *station) phone(p *presses) {
 	s.work(1)
 }
 
-const phoneCapacity = capacity / (handshakeCost + 1.0)
+const (
+	handshake     = 6.0 // its cost in punches
+	phoneCapacity = capacity / (handshake + 1)
+)
 
 func TestPhonesAreRefusedBeforeTheirHandshake(t *testing.T) {
 	for _, times := range []float64{0.5, 2, 3} {

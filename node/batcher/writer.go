@@ -24,7 +24,7 @@ func (b *Batcher) early() time.Duration {
 	if b.queue.len() >= b.cfg.MaxBatchItems {
 		return 0
 	}
-	return time.Until(b.began.Add(b.pace.spacing(b.cfg.MaxSpacing)))
+	return time.Until(b.began.Add(b.pace.spacing(b.queue.len(), b.cfg.MaxSpacing)))
 }
 
 // startSpaced starts a writer for items that have just come. While a write has just begun, it starts the writer later:

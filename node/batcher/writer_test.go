@@ -215,7 +215,7 @@ func TestABusyDatabaseGetsFewerWrites(t *testing.T) {
 		atLeast    bool
 		afterQuick bool
 	}{
-		"busy": {took: func(n int) time.Duration { return time.Duration(n) * 40 * time.Millisecond }, inFlight: 3, afterQuick: true},
+		"busy": {took: func(n int) time.Duration { return time.Duration(n) * 40 * time.Millisecond }, inFlight: 2, afterQuick: true},
 		"far":  {took: func(int) time.Duration { return 80 * time.Millisecond }, inFlight: 4, atLeast: true},
 	} {
 		t.Run(name, func(t *testing.T) {
