@@ -1,11 +1,13 @@
 package bench
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"time"
 
+	"github.com/punchclock/punchclock/node/lab/drill"
 	"github.com/punchclock/punchclock/node/lab/load"
 )
 
@@ -83,7 +85,10 @@ func measureRecovery(ctx context.Context, s *session, run *partRun) error {
 			return err
 		}
 		s.sayStep(&result, 3)
-		run.sample("recovery."+r.client, result.Recovery.After.Seconds(), &result)
+		second := func(d time.Duration) int { return min(int(d/time.Second), len(result.Series)) }
+		usual, after := drill.BackToUsual(result.Series[:second(lead)], result.Series[second(lead+s.cmd.Recovery):])
+		run.sample("recovery."+r.client, cmp.Or(after, new(lead)).Seconds(), &result)
+		run.sample("recovery."+r.client+".usual", usual.Seconds())
 		run.sample("recovery."+r.client+".goodput", result.Phases[1].Acknowledged/capacity, &result)
 		return nil
 	})

@@ -302,14 +302,14 @@ func overloadOf(r *result, from, to time.Duration, peak float64, capacity measur
 	lead, end := int(overloadLead/time.Second), int((overloadLead+to)/time.Second)
 	o.Stolen = r.stolenFrom(lead)
 	if len(r.Series) >= end+lead {
-		o.Usual, o.Recovered = recovery(r.Series[:lead], r.Series[end:end+lead])
+		o.Usual, o.Recovered = BackToUsual(r.Series[:lead], r.Series[end:end+lead])
 	}
 	return o
 }
 
-// recovery returns Overload's Usual and Recovered for the seconds before and after an overload, which have the same load.
+// BackToUsual returns Overload's Usual and Recovered for the seconds before and after an overload, which have the same load.
 // Three servers of CockroachDB and six nodes on one processor miss 250 ms without any overload.
-func recovery(before, after []load.Second) (usual time.Duration, recovered *time.Duration) {
+func BackToUsual(before, after []load.Second) (usual time.Duration, recovered *time.Duration) {
 	sorted := slices.SortedFunc(slices.Values(before), func(a, b load.Second) int { return cmp.Compare(a.P99, b.P99) })
 	usual = min(max(usualP99, 2*sorted[len(sorted)/2].P99), impatience/2)
 	slow := func(s load.Second) bool { return s.P99 >= usual || float64(s.Acknowledged) < nearlyAll*float64(s.Sent) }

@@ -26,7 +26,7 @@ func TestRecovery(t *testing.T) {
 		"still slow":       {seconds(50), seconds(100, 100, 300, 100), "250ms <nil>"},
 		"still refusing":   {seconds(50), slices.Repeat([]load.Second{{Sent: 100, Acknowledged: 50}}, 5), "250ms <nil>"},
 	} {
-		if got := fmt.Sprint(recovery(c.before, c.after)); got != c.want {
+		if got := fmt.Sprint(BackToUsual(c.before, c.after)); got != c.want {
 			t.Errorf("%s: %s, want %s", name, got, c.want)
 		}
 	}
