@@ -22,7 +22,7 @@ type forecastCommand struct {
 	Terraform   bool    `help:"Print the peaks as Terraform's variable peaks, as JSON: live/peaks.json." xor:"form"`
 	Split       bool    `help:"Split the ranges of companies that punch in large numbers, for today and tomorrow (UTC). CockroachDB only. The account needs the right to insert punches: punchclock_node has it." xor:"form"`
 	MaxPunches  int64   `help:"Read no more than so many of last week's punches. The days that remain are named." default:"20000000"`
-	NodeRate    float64 `help:"Punches a second that a node carries. The default is half of what six nodes and PostgreSQL acknowledged on one core; make bench measures yours." default:"${node_rate}"`
+	NodeRate    float64 `help:"Punches a second that a node carries. The default assumes two cores and phones with TLS; make bench measures yours." default:"${node_rate}"`
 	ServerRate  float64 `help:"Punches a second that a database server carries. The default is a third of what three CockroachDB servers stored on two cores." default:"${server_rate}"`
 	Headroom    float64 `help:"Capacity divided by expected load. The default leaves half for the busiest second and the loss of a zone." default:"${headroom}"`
 	LeastNodes  int     `help:"Nodes that a region always has." default:"${least_nodes}"`

@@ -41,7 +41,7 @@ type Command struct {
 	Growth   time.Duration `help:"Length of the overload in which growing memory is looked for; 10m is the full length." default:"60s"`
 	Morning  time.Duration `help:"Length of the morning; 30m is the full length." default:"90s"`
 	Rush     time.Duration `help:"How long punches are sent as fast as the machine can record them." default:"15s"`
-	Punches  int           `help:"Punches that are sent to each queue; a quarter of them on CockroachDB." default:"20000"`
+	Punches  int           `help:"Punches that are sent to each queue; a quarter of them on CockroachDB." default:"10000"`
 
 	inFlight int // punches under way at the same time
 }

@@ -18,19 +18,20 @@ type cost struct {
 }
 
 const (
-	// phonePresses come at phoneRate, which leaves the generator's core half idle. Balancers send four times as fast.
-	phonePresses, phoneRate = 10_000, 400
+	phonePresses = 10_000
+	// phoneRate leaves a slow generator's core a third idle. costRate nearly fills a slow node's core, as sizing assumes.
+	// A balancer sends four times as fast.
+	phoneRate, costRate = 250, 400
 	// closing is the time that a server gets to close the connections, which is part of their cost.
 	closing = time.Second
 )
 
 // steady returns the load whose cost is measured.
-func (r *rig) steady() *openJob {
-	rate := time.Duration(phoneRate)
+func (r *rig) steady(rate int) *openJob {
 	if r.client == load.Balancer {
 		rate *= 4
 	}
-	return r.job(float64(rate), phonePresses*time.Second/rate, load.Stress{})
+	return r.job(float64(rate), phonePresses*time.Second/time.Duration(rate), load.Stress{})
 }
 
 // costOf sends a load, and counts until its days are folded and its connections closed.
@@ -61,11 +62,11 @@ func (s *session) costOf(ctx context.Context, j *openJob, pid int) (c cost, err 
 	return c, err
 }
 
-func (r *rig) nodeCost(ctx context.Context) (cost, error) {
+func (r *rig) nodeCost(ctx context.Context, rate int) (cost, error) {
 	if err := r.restart(ctx); err != nil {
 		return cost{}, err
 	}
-	return r.costOf(ctx, r.steady(), r.node().PID())
+	return r.costOf(ctx, r.steady(rate), r.node().PID())
 }
 
 func (r *rig) bareCost(ctx context.Context) (cost, error) {
@@ -75,7 +76,7 @@ func (r *rig) bareCost(ctx context.Context) (cost, error) {
 	if err != nil {
 		return cost{}, err
 	}
-	j := r.steady()
+	j := r.steady(phoneRate)
 	j.Entries[0].Endpoints = []string{bare.url}
 	c, err := r.costOf(ctx, j, bare.pid())
 	return c, errors.Join(err, bare.stop())
@@ -86,7 +87,7 @@ func measureCPU(ctx context.Context, s *session, run *partRun) error {
 	run.Ran = fmt.Sprintf("%d rounds of about %d phones at %d/s, each side a new process", s.cmd.Rounds, phonePresses, phoneRate)
 	r := &rig{session: s, client: load.Phone, noFold: true}
 	for range s.cmd.Rounds {
-		node, err := r.nodeCost(ctx)
+		node, err := r.nodeCost(ctx, phoneRate)
 		if err != nil {
 			return err
 		}
@@ -110,10 +111,10 @@ func measureCPU(ctx context.Context, s *session, run *partRun) error {
 
 // measureCosts measures the whole cost of a punch, folding included, for the capacity page.
 func measureCosts(ctx context.Context, s *session, run *partRun) error {
-	run.Ran = fmt.Sprintf("%d rounds of about %d presses, at %d/s from phones and four times as fast from a balancer", s.cmd.Rounds, phonePresses, phoneRate)
+	run.Ran = fmt.Sprintf("%d rounds of about %d presses, at %d/s from phones and four times as fast from a balancer", s.cmd.Rounds, phonePresses, costRate)
 	for range s.cmd.Rounds {
 		for _, client := range s.cmd.Clients {
-			c, err := (&rig{session: s, client: client}).nodeCost(ctx)
+			c, err := (&rig{session: s, client: client}).nodeCost(ctx, costRate)
 			if err != nil {
 				return err
 			}
