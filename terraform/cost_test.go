@@ -10,6 +10,10 @@ import (
 // monthHours are the hours of a month, as AWS counts them.
 const monthHours = 730
 
+// punchKB is what a punch stores with its share of days and changes: a working day of four punches, by the measured costs
+// of docs/operations/capacity.md.
+const punchKB = (6.1 + 2*(0.3+1.2)) / 4
+
 // instancePrices are in USD an hour. Like all prices here they are on-demand list prices of us-east-1 in mid-2025.
 var instancePrices = map[string]float64{
 	"t4g.small": 0.0168, "c7g.medium": 0.03625, "c7g.large": 0.0725, "c7g.xlarge": 0.145,
@@ -50,13 +54,22 @@ func sizings() []sizing {
 		},
 		{
 			label: "1,000,000", employees: 1e6, regions: 3, node: "c7g.xlarge", server: "m7g.2xlarge", collector: "m7g.large",
-			servers: 6, disk: 500, gateways: 3, morningNodes: 3, iops: 3000, throughput: 125, capacityUnits: 950, natGB: 20,
+			servers: 6, disk: 1000, gateways: 3, morningNodes: 3, iops: 3000, throughput: 125, capacityUnits: 950, natGB: 20,
 		},
 	}
 }
 
 // millions are the punches of one region in a month. Times kilobytes a punch, they are gigabytes.
 func (s *sizing) millions() float64 { return s.employees / max(s.regions, 1) * 4 * 22 / 1e6 }
+
+// yearlyGB is what a year adds to the disks of one region, or of the single instance.
+func (s *sizing) yearlyGB() float64 {
+	replicas := 5.0
+	if s.regions == 0 {
+		replicas = 1
+	}
+	return 12 * s.millions() * punchKB * replicas
+}
 
 // lines are the bill of one region, or of the single instance.
 func (s *sizing) lines() []costLine {
@@ -65,7 +78,7 @@ func (s *sizing) lines() []costLine {
 		rootDisk    = 10 // GB; twice that on a database server
 		secretReads = nodes * 3 * 60 * monthHours / 1e4
 	)
-	backups := costLine{"backups: 35 full ones of a year of punches, GB", 35 * 12 * 0.25 * s.millions(), 0.023}
+	backups := costLine{"backups: 35 full ones of a year of punches, GB", 35 * 12 * punchKB * s.millions(), 0.023}
 	if s.regions == 0 {
 		return []costLine{
 			{"instance hours", monthHours, instancePrices[s.node]},
@@ -118,6 +131,9 @@ func TestCostsAreComputed(t *testing.T) {
 	const global = 2*0.5 + 20*0.023 // two DNS zones, and 20 GB of artifacts; the CDN stays within its free terabyte
 	for _, s := range sizings() {
 		t.Logf("%s employees, %v regions, in each:", s.label, s.regions)
+		if disks := max(1, s.servers) * s.disk; s.yearlyGB() > 0.7*disks {
+			t.Errorf("%s employees store %.0f GB in a year, too much for disks of %.0f GB", s.label, s.yearlyGB(), disks)
+		}
 		var total float64
 		for _, line := range s.lines() {
 			t.Logf("%10.1f × %-7v = %7.2f  %s", line.quantity, line.price, line.quantity*line.price, line.item)
@@ -140,8 +156,7 @@ func TestStorageGrowthIsComputed(t *testing.T) {
 		t.Fatal(err)
 	}
 	s := sizing{employees: 1e5, regions: 3}
-	const kilobytes, replicas = 0.25, 5
-	want := fmt.Sprintf("100,000 employees add %.0f GB a year to each of three regions", 12*s.millions()*kilobytes*replicas)
+	want := fmt.Sprintf("100,000 employees add %.0f GB a year to each of three regions", s.yearlyGB())
 	if !strings.Contains(strings.Join(strings.Fields(string(page)), " "), want) {
 		t.Errorf("COST.md should say %q", want)
 	}
