@@ -99,9 +99,11 @@ func Run(ctx context.Context, cfg Config) (Result, error) {
 	}
 	g.tally = newTally(&cfg)
 	stopProgress, stopUsage := g.reportProgress(), g.measureUsage()
-	send(ctx)
+	var waited time.Duration
+	before := schedulerWaits()
+	send(ctx, func() { waited = waitedP99(before, schedulerWaits()) })
 	took := time.Since(g.tally.begin)
-	used, waited := stopUsage()
+	used := stopUsage()
 	stopProgress()
 	result := g.tally.result(&cfg, took, used)
 	result.Waited = waited
@@ -116,14 +118,18 @@ type generator struct {
 	tally    *tally
 }
 
-// sender returns the function that sends all arrivals and returns after the last answer.
-func (g *generator) sender() (func(context.Context), error) {
+// sender returns the function that sends all arrivals. It calls answered after the last answer, before it closes the
+// connections: closing thousands at once makes goroutines wait, but delays no press.
+func (g *generator) sender() (func(ctx context.Context, answered func()), error) {
 	if !measuring(g.cfg.Stress.Client) {
 		r, err := newReference(g)
 		if err != nil {
 			return nil, err
 		}
-		return r.send, nil
+		return func(ctx context.Context, answered func()) {
+			r.send(ctx)
+			answered()
+		}, nil
 	}
 	f, err := newFleet(g)
 	if err != nil {
@@ -132,17 +138,16 @@ func (g *generator) sender() (func(context.Context), error) {
 	return f.send, nil
 }
 
-// measureUsage measures CPU and the waits of goroutines until the returned function is called.
-func (g *generator) measureUsage() (stop func() ([]usage, time.Duration)) {
+// measureUsage measures CPU until the returned function is called.
+func (g *generator) measureUsage() (stop func() []usage) {
 	ctx, cancel := context.WithCancel(context.Background())
-	before := schedulerWaits()
 	var used []usage
 	var sampler sync.WaitGroup
 	sampler.Go(func() { used = sampleUsage(ctx, g.tally.begin, g.cfg.Processes) })
-	return func() ([]usage, time.Duration) {
+	return func() []usage {
 		cancel()
 		sampler.Wait()
-		return used, waitedP99(before, schedulerWaits())
+		return used
 	}
 }
 

@@ -117,11 +117,12 @@ func newTargets(f *fleet, e cluster.Entry) (targets []*target, err error) {
 }
 
 // send runs the load and returns after the last answer.
-func (f *fleet) send(ctx context.Context) {
+func (f *fleet) send(ctx context.Context, answered func()) {
 	f.dials, f.noDials = context.WithCancel(ctx)
 	var journal sync.WaitGroup
 	journal.Go(f.keepOutcomes)
 	f.run(ctx)
+	answered()
 	f.closeAll()
 	if f.poller != nil {
 		f.poller.close()
