@@ -29,6 +29,7 @@ type Command struct {
 	Share        float64  `help:"Share of a core that this node gets under overload. Lower it if the generator cannot keep up." default:"0.2"`
 	Against      []string `help:"Executables that the part 'versions' compares with --binary." type:"path"`
 	Factor       float64  `help:"Load of the part 'versions', relative to capacity." default:"2"`
+	Flood        bool     `help:"In the part 'versions', let one company send 80% of the load, and compare the goodput of the others."`
 	SlowDatabase bool     `help:"In the part 'versions', limit the database to a quarter of --share, and not the node."`
 
 	// The defaults keep a run of all parts within the budget for each engine.

@@ -21,13 +21,13 @@ func (s *session) eachClient(ctx context.Context, run *partRun, round func(r *ri
 			if err == nil {
 				err = r.restart(ctx)
 			}
+			run.again = r.profile(3*capacity, load.Stress{})
 			if err == nil {
 				err = round(r, capacity)
 			}
 			if err != nil {
 				return fmt.Errorf("%s: %w", client, err)
 			}
-			run.again = r.profile(3 * capacity)
 		}
 	}
 	run.Ran = fmt.Sprintf("%d rounds on one node with %g of a core; %s", s.cmd.Rounds, s.cmd.Share, run.Ran)
@@ -110,17 +110,25 @@ func measureStampede(ctx context.Context, s *session, run *partRun) error {
 	})
 }
 
+const floodShare = 0.8
+
+// flood returns a load of which one company sends the given share.
+func (r *rig) flood(rate, share float64) *openJob {
+	j := r.job(rate, r.cmd.Overload, load.Stress{Flood: r.companies(regions[0])[0].ID, FloodShare: share})
+	// A second press takes the place of a new caller. The flood's would leave the others fewer presses than they have alone.
+	j.Stress.Presses = 1
+	return j
+}
+
 // measureFlood compares the other companies beside a flood with the same companies alone. The total is twice the
 // capacity, and one company sends 80 % of it, so the others send 40 % of the capacity.
 func measureFlood(ctx context.Context, s *session, run *partRun) error {
-	const total, share = 2.0, 0.8
+	const total = 2.0
 	run.Ran = fmt.Sprintf("%s for each side, at %g times capacity", s.cmd.Overload, total)
-	flooder := s.companies(regions[0])[0].ID
 	return s.eachClient(ctx, run, func(r *rig, capacity float64) error {
-		alone := r.job((1-share)*total*capacity, s.cmd.Overload, load.Stress{Flood: flooder})
-		beside := r.job(total*capacity, s.cmd.Overload, load.Stress{Flood: flooder, FloodShare: share})
-		// A second press takes the place of a new caller. The flood's would leave the others fewer presses than they have alone.
-		alone.Stress.Presses, beside.Stress.Presses = 1, 1
+		alone := r.flood((1-floodShare)*total*capacity, 0)
+		beside := r.flood(total*capacity, floodShare)
+		run.again = r.profile(total*capacity, beside.Stress)
 		without, err := r.offer(ctx, alone)
 		if err != nil {
 			return err

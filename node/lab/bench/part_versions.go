@@ -15,7 +15,7 @@ func measureVersions(ctx context.Context, s *session, run *partRun) error {
 	if len(s.cmd.Against) == 0 {
 		return errors.New("--against: name at least one other punchclock executable")
 	}
-	run.Ran = fmt.Sprintf("%d rounds of %s at %g times capacity; callers ignore Retry-After", s.cmd.Rounds, s.cmd.Overload, s.cmd.Factor)
+	run.Ran = fmt.Sprintf("%d rounds of %s at %g times capacity; flood: %t", s.cmd.Rounds, s.cmd.Overload, s.cmd.Factor, s.cmd.Flood)
 	binaries := append([]string{s.env.Binary}, s.cmd.Against...)
 	for _, client := range s.cmd.Clients {
 		r := &rig{session: s, client: client, slowDatabase: s.cmd.SlowDatabase}
@@ -33,7 +33,7 @@ func measureVersions(ctx context.Context, s *session, run *partRun) error {
 				if err := r.restartWarm(ctx, capacity); err != nil {
 					return err
 				}
-				if trials[i], err = r.offer(ctx, r.job(s.cmd.Factor*capacity, s.cmd.Overload, load.Stress{Stampede: true})); err != nil {
+				if trials[i], err = r.tryVersion(ctx, s.cmd.Factor*capacity); err != nil {
 					return err
 				}
 			}
@@ -47,4 +47,17 @@ func measureVersions(ctx context.Context, s *session, run *partRun) error {
 		}
 	}
 	return nil
+}
+
+// tryVersion offers callers who ignore Retry-After. With --flood, it offers a flood and counts the other companies only.
+func (r *rig) tryVersion(ctx context.Context, rate float64) (trial, error) {
+	if !r.cmd.Flood {
+		return r.offer(ctx, r.job(rate, r.cmd.Overload, load.Stress{Stampede: true}))
+	}
+	t, err := r.offer(ctx, r.flood(rate, floodShare))
+	if err == nil {
+		t.goodput = float64(t.Others.Acknowledged) / r.cmd.Overload.Seconds()
+		r.say("the other companies: %d of %d presses", t.Others.Acknowledged, t.Others.Sent)
+	}
+	return t, err
 }

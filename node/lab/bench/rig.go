@@ -167,9 +167,9 @@ func (r *rig) capacity(ctx context.Context) (best float64, err error) {
 }
 
 // profile returns the load whose profile explains a missed target.
-func (r *rig) profile(rate float64) func(context.Context) error {
+func (r *rig) profile(rate float64, stress load.Stress) func(context.Context) error {
 	return func(ctx context.Context) error {
-		_, err := r.limited(ctx, r.job(rate, profileTime+2*time.Second, load.Stress{}))
+		_, err := r.limited(ctx, r.job(rate, profileTime+2*time.Second, stress))
 		return err
 	}
 }
