@@ -98,6 +98,9 @@ func measureRecovery(ctx context.Context, s *session, run *partRun) error {
 func measureStampede(ctx context.Context, s *session, run *partRun) error {
 	run.Ran = fmt.Sprintf("%s for each side", s.cmd.Overload)
 	return s.eachClient(ctx, run, func(r *rig, capacity float64) error {
+		if err := r.warm(ctx, capacity); err != nil {
+			return err
+		}
 		polite, err := r.offer(ctx, r.job(2*capacity, s.cmd.Overload, load.Stress{}))
 		if err != nil {
 			return err

@@ -30,7 +30,10 @@ func measureVersions(ctx context.Context, s *session, run *partRun) error {
 					i = len(binaries) - 1 - i
 				}
 				r.binary = binaries[i]
-				if err := r.restartWarm(ctx, capacity); err != nil {
+				if err := r.restart(ctx); err != nil {
+					return err
+				}
+				if err := r.warm(ctx, capacity); err != nil {
 					return err
 				}
 				if trials[i], err = r.tryVersion(ctx, s.cmd.Factor*capacity); err != nil {

@@ -51,11 +51,8 @@ func (r *rig) restart(ctx context.Context) error {
 	return r.env.SetNodes(ctx, regions[0], cluster.NodeGroup{Count: 1, Binary: cmp.Or(r.binary, r.env.Binary), Settings: settings}, quietly)
 }
 
-// restartWarm also sends a load without the CPU limit. A new process is slower until it has touched its whole heap.
-func (r *rig) restartWarm(ctx context.Context, capacity float64) error {
-	if err := r.restart(ctx); err != nil {
-		return err
-	}
+// warm sends a load without the CPU limit. A new process is slower until it has touched its whole heap.
+func (r *rig) warm(ctx context.Context, capacity float64) error {
 	_, err := r.send(ctx, r.job(capacity/r.cmd.Share/2, 3*time.Second, load.Stress{}))
 	return err
 }
