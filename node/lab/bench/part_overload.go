@@ -21,8 +21,8 @@ func (s *session) eachClient(ctx context.Context, run *partRun, round func(r *ri
 			if err == nil {
 				err = r.restart(ctx)
 			}
-			run.again = r.profile(3*capacity, load.Stress{})
 			if err == nil {
+				run.again = r.profile(r.job(3*capacity, 0, load.Stress{}))
 				err = round(r, capacity)
 			}
 			if err != nil {
@@ -131,7 +131,7 @@ func measureFlood(ctx context.Context, s *session, run *partRun) error {
 	return s.eachClient(ctx, run, func(r *rig, capacity float64) error {
 		alone := r.flood((1-floodShare)*total*capacity, 0)
 		beside := r.flood(total*capacity, floodShare)
-		run.again = r.profile(total*capacity, beside.Stress)
+		run.again = r.profile(r.flood(total*capacity, floodShare))
 		without, err := r.offer(ctx, alone)
 		if err != nil {
 			return err

@@ -15,7 +15,11 @@ func measureVersions(ctx context.Context, s *session, run *partRun) error {
 	if len(s.cmd.Against) == 0 {
 		return errors.New("--against: name at least one other punchclock executable")
 	}
-	run.Ran = fmt.Sprintf("%d rounds of %s at %g times capacity; flood: %t", s.cmd.Rounds, s.cmd.Overload, s.cmd.Factor, s.cmd.Flood)
+	callers := "callers ignore Retry-After"
+	if s.cmd.Flood {
+		callers = "one company floods, and goodput is that of the others over the whole time"
+	}
+	run.Ran = fmt.Sprintf("%d rounds of %s at %g times capacity; %s", s.cmd.Rounds, s.cmd.Overload, s.cmd.Factor, callers)
 	binaries := append([]string{s.env.Binary}, s.cmd.Against...)
 	for _, client := range s.cmd.Clients {
 		r := &rig{session: s, client: client, slowDatabase: s.cmd.SlowDatabase}
@@ -30,13 +34,7 @@ func measureVersions(ctx context.Context, s *session, run *partRun) error {
 					i = len(binaries) - 1 - i
 				}
 				r.binary = binaries[i]
-				if err := r.restart(ctx); err != nil {
-					return err
-				}
-				if err := r.warm(ctx, capacity); err != nil {
-					return err
-				}
-				if trials[i], err = r.tryVersion(ctx, s.cmd.Factor*capacity); err != nil {
+				if trials[i], err = r.tryVersion(ctx, capacity); err != nil {
 					return err
 				}
 			}
@@ -52,8 +50,15 @@ func measureVersions(ctx context.Context, s *session, run *partRun) error {
 	return nil
 }
 
-// tryVersion offers callers who ignore Retry-After. With --flood, it offers a flood and counts the other companies only.
-func (r *rig) tryVersion(ctx context.Context, rate float64) (trial, error) {
+// tryVersion loads a new node with callers who ignore Retry-After. With --flood, it counts the others beside a flood.
+func (r *rig) tryVersion(ctx context.Context, capacity float64) (trial, error) {
+	if err := r.restart(ctx); err != nil {
+		return trial{}, err
+	}
+	if err := r.warm(ctx, capacity); err != nil {
+		return trial{}, err
+	}
+	rate := r.cmd.Factor * capacity
 	if !r.cmd.Flood {
 		return r.offer(ctx, r.job(rate, r.cmd.Overload, load.Stress{Stampede: true}))
 	}

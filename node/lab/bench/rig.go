@@ -163,10 +163,11 @@ func (r *rig) capacity(ctx context.Context) (best float64, err error) {
 	return 0, errors.New("capacity: the node carried every load; lower --share")
 }
 
-// profile returns the load whose profile explains a missed target.
-func (r *rig) profile(rate float64, stress load.Stress) func(context.Context) error {
+// profile sets the length of a job whose profile explains a missed target, and returns the function that sends it.
+func (r *rig) profile(j *openJob) func(context.Context) error {
+	j.Load.Duration = profileTime + 2*time.Second
 	return func(ctx context.Context) error {
-		_, err := r.limited(ctx, r.job(rate, profileTime+2*time.Second, stress))
+		_, err := r.limited(ctx, j)
 		return err
 	}
 }
