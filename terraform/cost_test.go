@@ -131,7 +131,7 @@ func TestCostsAreComputed(t *testing.T) {
 	const global = 2*0.5 + 20*0.023 // two DNS zones, and 20 GB of artifacts; the CDN stays within its free terabyte
 	for _, s := range sizings() {
 		t.Logf("%s employees, %v regions, in each:", s.label, s.regions)
-		if disks := max(1, s.servers) * s.disk; s.yearlyGB() > 0.7*disks {
+		if disks := max(1, s.servers) * s.disk; s.yearlyGB() > 0.7*disks { // the rest is for WAL and compaction
 			t.Errorf("%s employees store %.0f GB in a year, too much for disks of %.0f GB", s.label, s.yearlyGB(), disks)
 		}
 		var total float64
