@@ -42,6 +42,7 @@ type settling struct {
 	Settlement
 	store SettleStore
 	clock func() time.Time
+	rules *attendance.Rules // shorten the dates to check, unless nil
 	// step runs one piece of database work when it has its turn.
 	step func(ctx context.Context, do func() error) error
 	// reached is told the employee up to whom all days are settled.
@@ -51,7 +52,12 @@ type settling struct {
 // inputDates returns the dates whose punches and rules can change the days: weekly overtime looks back, and an out on a
 // later date ends a session. Later holidays count too.
 func (s *settling) inputDates() (from, to attendance.Date) {
-	return max(s.From-affectedForward, attendance.MinDate), s.To + plansBack
+	for from = max(s.From-affectedForward, attendance.MinDate); s.rules != nil; from++ {
+		if _, reach := s.rules.Affected(from.Time()); reach >= s.From {
+			break
+		}
+	}
+	return from, s.To + plansBack
 }
 
 func (s *settling) run(ctx context.Context) error {
@@ -130,6 +136,16 @@ func (s *settling) outdated(ctx context.Context, employees []string) ([]Span, er
 	rules, err := attendance.NewRules(*sheet.RuleSet)
 	if err != nil {
 		return nil, fmt.Errorf("company %s: %w", s.Company, err)
+	}
+	// Earlier closed periods pass their adjustments on, and recent settings may have replaced others with a different week.
+	recent := func(v attendance.Settings) bool {
+		return s.From-affectedForward <= v.EffectiveFrom && v.EffectiveFrom <= s.To
+	}
+	if s.rules = rules; sheet.closed(s.From) || slices.ContainsFunc(sheet.RuleSet.Settings, recent) {
+		s.rules = nil
+	}
+	if needed, _ := s.inputDates(); needed < from {
+		return s.outdated(ctx, employees)
 	}
 	sheet.purpose = s.purpose()
 	now := s.clock()

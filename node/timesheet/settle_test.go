@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -53,5 +54,29 @@ func TestARebuildOfDecadesWritesNoOldEmptyDays(t *testing.T) {
 	p, err := Rebuild{Home: "eu-west", Company: "acme", From: today - 7300, To: today + 1, Chunk: 9, Clock: time.Now}.Run(t.Context(), m)
 	if err != nil || p.Days != emptyBack+1 {
 		t.Errorf("wrote %d days, want %d: %v", p.Days, emptyBack+1, err)
+	}
+}
+
+func TestASettlementChecksTheWeekOfThePresentRules(t *testing.T) {
+	monday := attendance.DateOf(time.Date(2026, 10, 19, 0, 0, 0, 0, time.UTC))
+	for name, change := range map[string]func(*modelCompany){
+		"nothing":         func(*modelCompany) {},
+		"Tuesday weeks":   func(c *modelCompany) { c.rules.Settings[0].WeekStart = attendance.Weekday(time.Tuesday) },
+		"recent settings": func(c *modelCompany) { c.rules.Settings[0].EffectiveFrom = monday - 6 },
+		"a closed period": func(c *modelCompany) { c.periods = []Period{{From: monday, To: monday, Closed: true}} },
+	} {
+		m := newModel("acme")
+		c := m.companies["acme"]
+		cached, err := attendance.NewRules(c.rules)
+		if err != nil {
+			t.Fatal(err)
+		}
+		c.rules.Settings = []attendance.Settings{attendance.DefaultSettings("UTC")}
+		change(c)
+		m.commit("acme", "anna", punch.In, (monday - 6).Time().Add(9*time.Hour))
+		s := settling{Settlement: Settlement{Company: "acme", From: monday, To: monday}, store: m, clock: (monday + 30).Time, rules: cached}
+		if spans, err := s.outdated(t.Context(), []string{"anna"}); err != nil || (len(spans) > 0) == (name == "nothing") {
+			t.Errorf("after %s, Monday's settlement finds %v (%v) for last Tuesday's punch", name, spans, err)
+		}
 	}
 }

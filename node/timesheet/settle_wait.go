@@ -79,6 +79,7 @@ func (f *Folder) startSettling(store SettleStore, s *Settlement) *settleRun {
 	run := &settleRun{Settlement: *s, cancel: cancel, ended: make(chan struct{})}
 	run.after.Store(&s.After)
 	work := settling{Settlement: *s, store: store, clock: f.deps.Clock, step: w.paced(), reached: func(e string) { run.after.Store(&e) }}
+	work.rules = f.store.RuleCache().Get(s.Company).Rules
 	f.wg.Go(func() {
 		defer close(run.ended)
 		defer cancel()

@@ -1,6 +1,7 @@
 package timesheet
 
 import (
+	"slices"
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
@@ -11,28 +12,34 @@ import (
 func stale(s *Sheet, rules *attendance.Rules, now time.Time) (spans []Span) {
 	for i := range s.Rows {
 		row := &s.Rows[i]
-		var folded []attendance.Day // only when a date has no row
+		add := func(d attendance.Date, replanned bool) {
+			spans = append(spans, Span{Employee: row.Employee, From: d, To: d})
+			if replanned {
+				spans[len(spans)-1].From -= plansBack
+			}
+		}
+		var empty []attendance.Date // only a fold tells whether these need a row
 		inputs := attendance.InputsOf(row.Timeline, rules)
 		for d, in := range inputs {
 			known, exists := s.inputs(DayKey{row.Employee, d})
 			switch {
 			case exists && (newer(known, in) || known.FoldVersion == in.FoldVersion && sameInputs(known, in)):
-				continue
-			case !exists && in.Punches+inputs[d-1].Punches == 0 && !s.mayFill(row, d, now):
-				continue // a session that reaches it from further away shows in the inputs of its own date
-			case !exists && in.Punches == 0:
-				if folded == nil {
-					folded = attendance.Fold(row.Timeline, rules, now)
-				}
-				if day := &folded[d-row.From]; !s.keeps(row, day, now) || s.closed(d) && !counts(day) {
-					continue
-				}
+			case exists || in.Punches > 0:
+				add(d, known.Rules != in.Rules && (exists || s.closed(d)))
+			case inputs[d-1].Punches > 0 || s.mayFill(row, d, now): // a session from further away shows in the inputs of its own date
+				empty = append(empty, d)
 			}
-			span := Span{Employee: row.Employee, From: d, To: d}
-			if known.Rules != in.Rules && (exists || s.closed(d)) {
-				span.From -= plansBack
+		}
+		if empty == nil {
+			continue
+		}
+		part := row.Timeline
+		part.From, part.To = slices.Min(empty), slices.Max(empty)
+		folded := attendance.Fold(part, rules, now)
+		for _, d := range empty {
+			if day := &folded[d-part.From]; s.keeps(row, day, now) && (!s.closed(d) || counts(day)) {
+				add(d, s.closed(d))
 			}
-			spans = append(spans, span)
 		}
 	}
 	return spans
