@@ -45,6 +45,7 @@ func (n *Node) startMail(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	n.mail.Store(sender)
 	ctx, stop := context.WithCancel(context.WithoutCancel(ctx))
 	done := make(chan struct{})
 	go func() {

@@ -25,6 +25,7 @@ import (
 	"github.com/punchclock/punchclock/node/httpapi"
 	"github.com/punchclock/punchclock/node/internal/dbconn"
 	"github.com/punchclock/punchclock/node/internal/forward"
+	"github.com/punchclock/punchclock/node/internal/notify"
 	"github.com/punchclock/punchclock/node/internal/placement"
 	"github.com/punchclock/punchclock/node/internal/provider"
 	"github.com/punchclock/punchclock/node/listener"
@@ -94,6 +95,7 @@ type Node struct {
 	api       *httpapi.API
 
 	replication atomic.Pointer[adminapi.Replication] // nil on CockroachDB, and while the state is unknown
+	mail        atomic.Pointer[notify.Sender]        // nil without --mail-server
 
 	publicAddr string // the address that the public listener is bound to
 }

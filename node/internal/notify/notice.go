@@ -34,6 +34,7 @@ const (
 	LeaveApproved       Kind = "leave_approved"
 	LeaveDeclined       Kind = "leave_declined"
 	LeaveCancelled      Kind = "leave_cancelled"
+	signInCode          Kind = "sign_in_code" // never stored
 )
 
 const (

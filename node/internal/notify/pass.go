@@ -206,22 +206,6 @@ func (p *pass) deliver(ctx context.Context, to envelope, list []*Notice) (again 
 	return time.Time{}, p.save(ctx, list)
 }
 
-// send counts and traces a message. The span leaves out the server's reply, which may name the recipient.
-func (p *pass) send(ctx context.Context, m Message, kind Kind) error {
-	ctx, span := p.tracer.Start(ctx, "mail.send", trace.WithSpanKind(trace.SpanKindClient))
-	defer span.End()
-	outcome, err := "sent", p.deps.Send(ctx, m)
-	if err != nil {
-		if outcome = "rejected"; errors.Is(err, ErrServer) {
-			outcome = "failed"
-		}
-		span.SetStatus(codes.Error, outcome)
-	}
-	span.SetAttributes(attribute.String("punchclock.mail.kind", string(kind)), attribute.String("punchclock.mail.outcome", outcome))
-	p.count(ctx, outcome, 1)
-	return err
-}
-
 // save also works while the node stops, because a message that is sent and not recorded would be repeated.
 func (p *pass) save(ctx context.Context, list []*Notice) error {
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), storeTimeout)

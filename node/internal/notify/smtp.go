@@ -21,6 +21,8 @@ var (
 	ErrServer = errors.New("the SMTP server takes no mail")
 	// ErrAddress means that the recipient is proven not to exist, so a retry is pointless.
 	ErrAddress = errors.New("the recipient's address is not valid")
+	// ErrLater accompanies a 4xx reply, with which a server asks for another attempt.
+	ErrLater = errors.New("try again later")
 )
 
 // sendTimeout bounds a whole SMTP conversation.
@@ -47,7 +49,7 @@ func (s SMTP) Send(ctx context.Context, m Message) error {
 	msg.Subject(encodeSubject(m.Subject))
 	msg.SetBodyString(mail.TypeTextPlain, m.Body)
 	msg.SetGenHeader("Auto-Submitted", "auto-generated")
-	if msg.SetListUnsubscribeOneClick(m.Unsubscribe) != nil { // RFC 8058 allows one click over HTTPS only
+	if m.Unsubscribe != "" && msg.SetListUnsubscribeOneClick(m.Unsubscribe) != nil { // RFC 8058 allows one click over HTTPS only
 		msg.SetListUnsubscribe(m.Unsubscribe)
 	}
 	err := s.submit(ctx, msg)
@@ -55,6 +57,9 @@ func (s SMTP) Send(ctx context.Context, m Message) error {
 		return nil
 	}
 	refusal, ok := errors.AsType[*mail.SendError](err)
+	if ok && refusal.ErrorCode()/100 == 4 && m.Unsubscribe == "" {
+		return ErrLater
+	}
 	if !ok || refusal.ErrorCode() == 0 || refusal.Reason != mail.ErrSMTPRcptTo && refusal.Reason != mail.ErrSMTPDataClose {
 		return fmt.Errorf("%w: %w", ErrServer, err)
 	}

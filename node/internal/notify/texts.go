@@ -40,6 +40,7 @@ var texts = map[string][4]string{
 	string(LeaveApproved):       {"Time off approved", "Abwesenheit genehmigt", "Ausencia aprobada", "تمت الموافقة على الإجازة"},
 	string(LeaveDeclined):       {"Time off declined", "Abwesenheit abgelehnt", "Ausencia rechazada", "رُفضت الإجازة"},
 	string(LeaveCancelled):      {"Time off cancelled", "Abwesenheit storniert", "Ausencia cancelada", "أُلغيت الإجازة"},
+	string(signInCode):          {"Your Punchclock sign-in code", "Ihr Anmeldecode für Punchclock", "Tu código de acceso a Punchclock", "رمز تسجيل الدخول إلى Punchclock"},
 
 	"language": {"English", "Deutsch", "Español", "العربية"},
 	"date":     {"Mon 2 Jan 2006", "02.01.2006", "02/01/2006", "2006/01/02"},
@@ -58,6 +59,12 @@ var texts = map[string][4]string{
 		"Hallo %s,\n\n%s erfasst die Arbeitszeit mit Punchclock. Öffnen Sie diesen Link auf Ihrem Handy, um sich anzumelden:\n\n%s\n\nEr funktioniert einmal. Nutzen Sie ihn bis zum %s und leiten Sie ihn nicht weiter.\n",
 		"Hola, %s:\n\n%s usa Punchclock para registrar la jornada. Abre este enlace en tu móvil para iniciar sesión:\n\n%s\n\nSolo funciona una vez. Tienes hasta el %s. No lo reenvíes.\n",
 		"مرحبًا %s،\n\nتستخدم %s تطبيق Punchclock لتسجيل الدوام. افتح هذا الرابط على هاتفك لتسجيل الدخول:\n\n%s\n\nيعمل الرابط مرة واحدة حتى %s. لا تشاركه مع أحد.\n",
+	},
+	"code": {
+		"%s\n\nType this code where you asked for it, within 15 minutes. Do not share it, even with your manager.\n\nIf you did not ask for it, ignore this message.\n",
+		"%s\n\nGeben Sie diesen Code innerhalb von 15 Minuten dort ein, wo Sie ihn angefordert haben. Geben Sie ihn nicht weiter, auch nicht an Vorgesetzte.\n\nFalls Sie ihn nicht angefordert haben, ignorieren Sie diese Nachricht.\n",
+		"%s\n\nEscribe este código donde lo pediste, en un plazo de 15 minutos. No lo compartas, ni siquiera con tu responsable.\n\nSi no lo has pedido, ignora este mensaje.\n",
+		"%s\n\nأدخل هذا الرمز حيث طلبته خلال 15 دقيقة. لا تشاركه مع أحد، ولا حتى مع مديرك.\n\nإذا لم تطلبه، فتجاهل هذه الرسالة.\n",
 	},
 	"footer":      {"Unsubscribe or change the language:", "Abbestellen oder Sprache ändern:", "Darse de baja o cambiar el idioma:", "لإلغاء الاشتراك أو تغيير اللغة:"},
 	"on":          {"Email notifications are on", "E-Mail-Benachrichtigungen sind aktiviert", "Los avisos por correo están activados", "إشعارات البريد مفعّلة"},

@@ -1,0 +1,40 @@
+package notify
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"time"
+
+	"go.opentelemetry.io/otel/attribute"
+	"go.opentelemetry.io/otel/codes"
+	"go.opentelemetry.io/otel/trace"
+)
+
+// SendCode mails a sign-in code at once, because someone is waiting for it, and retries a 4xx reply until ctx ends. The
+// message names no company, since one address may belong to several. The caller limits how many codes are sent.
+func (s *Sender) SendCode(ctx context.Context, to, language, code string) error {
+	l := languageOf(&Person{Preference: Preference{Language: language}}, "")
+	m := Message{To: to, Subject: l.say(string(signInCode)), Body: fmt.Sprintf(l.say("code"), code)}
+	for wait := time.Second / 2; ; wait = min(2*wait, 8*time.Second) {
+		if err := s.send(ctx, m, signInCode); !errors.Is(err, ErrLater) || !sleep(ctx, wait) {
+			return err
+		}
+	}
+}
+
+// send counts and traces a message. The span leaves out the server's reply, which may name the recipient.
+func (s *Sender) send(ctx context.Context, m Message, kind Kind) error {
+	ctx, span := s.tracer.Start(ctx, "mail.send", trace.WithSpanKind(trace.SpanKindClient))
+	defer span.End()
+	outcome, err := "sent", s.deps.Send(ctx, m)
+	if err != nil {
+		if outcome = "rejected"; errors.Is(err, ErrServer) {
+			outcome = "failed"
+		}
+		span.SetStatus(codes.Error, outcome)
+	}
+	span.SetAttributes(attribute.String("punchclock.mail.kind", string(kind)), attribute.String("punchclock.mail.outcome", outcome))
+	s.count(ctx, outcome, 1)
+	return err
+}
