@@ -11,6 +11,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"strconv"
 	"strings"
 
 	"github.com/andybalholm/brotli"
@@ -53,26 +54,15 @@ func build(src string) (map[string][]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	result := api.Build(api.BuildOptions{
-		AbsWorkingDir: src, EntryNames: "[name]-[hash]", Outdir: "assets",
-		EntryPoints: []string{
-			"app.js", "style.css", "../app/board.tsx", "kiosk.js", "kiosk.css", "console.js", "console.css", "openid.js",
-		},
-		// Preact is vendored so that building needs no Node.js. Keep its version equal to that in package.json.
-		Alias: map[string]string{
-			"preact": "./vendor/preact.js", "preact/hooks": "./vendor/preact-hooks.js", "preact/jsx-runtime": "./vendor/preact-jsx-runtime.js",
-		},
-		Bundle: true, Format: api.FormatESModule, Target: api.ES2022, Charset: api.CharsetUTF8,
-		MinifyWhitespace: true, MinifyIdentifiers: true, MinifySyntax: true,
-	})
-	if err := failure(result.Errors); err != nil {
+	assets, err := bundleAll(src)
+	if err != nil {
 		return nil, err
 	}
 	files := make(map[string][]byte)
 	if err := copyFiles(files, src, append(pages, "sw.js", "manifest.webmanifest", "icon.svg", "icon.png")...); err != nil {
 		return nil, err
 	}
-	for _, f := range result.OutputFiles {
+	for _, f := range assets {
 		name := "assets/" + filepath.Base(f.Path)
 		source, _, _ := strings.Cut(filepath.Base(f.Path), "-")
 		source += filepath.Ext(name)
@@ -85,6 +75,34 @@ func build(src string) (map[string][]byte, error) {
 		}
 	}
 	return files, finishWorker(files)
+}
+
+// bundleAll builds the account module first, because the scripts that load it on demand need the names of its files. No
+// page names them, so the service worker does not fetch them.
+func bundleAll(src string) ([]api.OutputFile, error) {
+	account, err := bundle(src, nil, "../app/account/account.tsx")
+	if err != nil {
+		return nil, err
+	}
+	names := make(map[string]string) // ACCOUNT.js and ACCOUNT.css
+	for _, f := range account {
+		names["ACCOUNT"+filepath.Ext(f.Path)] = strconv.Quote(filepath.Base(f.Path))
+	}
+	rest, err := bundle(src, names, "app.js", "style.css", "../app/board.tsx", "kiosk.js", "kiosk.css", "console.js", "console.css", "openid.js")
+	return append(account, rest...), err
+}
+
+func bundle(src string, constants map[string]string, entries ...string) ([]api.OutputFile, error) {
+	result := api.Build(api.BuildOptions{
+		AbsWorkingDir: src, EntryNames: "[name]-[hash]", Outdir: "assets", EntryPoints: entries, Define: constants,
+		// Preact is vendored so that building needs no Node.js. Keep its version equal to that in package.json.
+		Alias: map[string]string{
+			"preact": "./vendor/preact.js", "preact/hooks": "./vendor/preact-hooks.js", "preact/jsx-runtime": "./vendor/preact-jsx-runtime.js",
+		},
+		Bundle: true, Format: api.FormatESModule, Target: api.ES2022, Charset: api.CharsetUTF8,
+		MinifyWhitespace: true, MinifyIdentifiers: true, MinifySyntax: true,
+	})
+	return result.OutputFiles, failure(result.Errors)
 }
 
 func failure(messages []api.Message) error {

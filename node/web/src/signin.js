@@ -1,11 +1,14 @@
 // The ways to sign in and out, as both pages show them.
 
+import { loadAccount } from "./account";
 import { clockOffset } from "./api.js";
 import { element, get } from "./dom.js";
 import { extend, language, t } from "./messages.js";
 import { enrol, issuer, leaveForIssuer, signOut } from "./session.js";
 import { read, write } from "./store.js";
 import { longDate } from "./time.js";
+
+export { openAccount, startAccount } from "./account";
 
 const week = 7 * 24 * 3_600_000; // time to ask for a new code
 
@@ -62,7 +65,10 @@ export function showWays(needed, done, failed) {
   };
   const leave = (provider) => leaveForIssuer(provider).catch((error) => { answer.textContent = why(error.code); });
   const button = ([id, name]) => element("button", { type: "button", className: "main", onclick: () => leave(id) }, name ? t("sign_in_with", { name }) : t("sign_in_account"));
-  ways.replaceChildren(...accounts().map(button), form, answer);
+  const back = element("div");
+  ways.replaceChildren(...accounts().map(button), form, answer, back);
+  const redeem = (offered) => enrol(offered).then(() => done());
+  loadAccount().then((account) => account.showWaysBack(back, redeem), () => {}); // they need a connection anyway
 }
 
 // endsSoon returns a warning before a session ends that no one renews.
