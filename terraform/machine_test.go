@@ -313,7 +313,7 @@ func TestSecretsHoldWhatMachinesRead(t *testing.T) {
 	secrets, env := store(t)
 	authority := t.TempDir()
 	for _, name := range []string{
-		"ca.crt", "gossip.keys", "operators.json", "licence", "database-url", "acme.client-secret", "nodes/eu-west-1.crt", "nodes/eu-west-1.key", "database/ca.crt", "database/node.crt", "database/node.key",
+		"ca.crt", "gossip.keys", "operators.json", "licence", "database-url", "acme.client-secret", "mail-password", "nodes/eu-west-1.crt", "nodes/eu-west-1.key", "database/ca.crt", "database/node.crt", "database/node.key",
 		"database/client.root.crt", "database/client.root.key", "database/client.punchclock_node.crt", "database/client.punchclock_node.key",
 		"database/client.punchclock_migrator.crt", "database/client.punchclock_migrator.key", "database/client.punchclock_operator.crt", "database/client.punchclock_operator.key",
 	} {

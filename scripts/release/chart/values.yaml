@@ -38,6 +38,8 @@ secrets:
   public: ""
   # url for the role punchclock_migrator. With it, `punchclock migrate` runs before each installation and upgrade.
   migrator: ""
+  # password for the SMTP server. Add mail-password-file: /secrets/mail/password to the settings.
+  mail: ""
 
 service:
   type: ClusterIP

@@ -12,7 +12,7 @@ locals {
   }
   internet   = "0.0.0.0/0"
   deployment = var.network
-  open = merge(local.own_database, {
+  open = merge(local.own_database, local.mail, {
     "clients reach the balancer"            = { from = local.internet, to = "balancer", port = 443, protocol = "tcp" }
     "balancer reaches the public API"       = { from = "balancer", to = "nodes", port = 8080, protocol = "tcp" }
     "balancer checks nodes"                 = { from = "balancer", to = "nodes", port = 9090, protocol = "tcp" }
@@ -36,6 +36,7 @@ locals {
     "collector reaches AWS and trace store" = { from = "collector", to = local.internet, port = 443, protocol = "tcp" }
   })
   own_database = { for cidr in compact([var.database_cidr]) : "nodes reach a database of your own" => { from = "nodes", to = cidr, port = 26257, protocol = "tcp" } }
+  mail         = { for server in compact([var.mail_server]) : "nodes send mail" => { from = "nodes", to = local.internet, port = tonumber(regex("[0-9]+$", server)), protocol = "tcp" } }
 
   # EC2 refuses a rule that differs from another only in its description. Lines with regions = true can result in the
   # same rule, because the deployment's addresses replace their other end. Such lines share a rule that names them all.

@@ -77,3 +77,13 @@ variable "database_cidr" {
     error_message = "own_database: must be a network such as 10.9.0.0/16, is ${var.database_cidr}."
   }
 }
+
+variable "mail_server" {
+  description = "host:port of the nodes' SMTP server. Its port is opened to all addresses, because a security group cannot name a host. Null: there is none."
+  type        = string
+  default     = null
+  validation {
+    condition     = var.mail_server == null || try(tonumber(regex("^[^/ ]+:([1-9][0-9]*)$", var.mail_server)[0]) <= 65535, false)
+    error_message = "settings: mail-server must be host:port, such as smtp.example.com:587, is ${jsonencode(var.mail_server)}."
+  }
+}

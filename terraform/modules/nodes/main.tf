@@ -24,6 +24,7 @@ locals {
     database_url         = length(var.database_hosts) == 0 ? "" : "postgres://punchclock_node@${join(",", var.database_hosts)}/clock?sslmode=verify-full&sslrootcert=/run/punchclock/secrets/database-ca.crt&sslcert=/run/punchclock/secrets/client.punchclock_node.crt&sslkey=/run/punchclock/secrets/client.punchclock_node.key"
     connections_per_home = var.connections_per_home
     identity_providers   = var.identity_providers
+    settings             = var.settings
     sign_in              = var.sign_in == null ? {} : tomap(var.sign_in)
     drain_delay          = local.drain_delay, deadline = local.deadline, stop_timeout = local.stop_timeout
   })

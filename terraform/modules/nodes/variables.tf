@@ -171,6 +171,7 @@ variable "connections_per_home" {
   description = "Statements in flight for each home region and node. About 4 for each vCPU of the database, over all nodes."
   type        = number
   default     = 4
+  nullable    = false
   validation {
     condition     = var.connections_per_home >= 1
     error_message = "connections_per_home: must be at least 1."

@@ -28,6 +28,7 @@ module "network" {
   # The regions with lower addresses: see peering.tf.
   peers         = { for i, r in values(local.by_address) : r.name => { cidr = r.cidr } if i < index(local.regions, var.name) && !r.leaving }
   database_cidr = var.deployment.own_database
+  mail_server   = lookup(var.deployment.settings, "mail-server", null)
 }
 
 # The private zone's names, seen from here.
@@ -92,8 +93,9 @@ module "nodes" {
   tokens          = var.deployment.tokens
   sign_in         = var.deployment.sign_in
 
-  identity_providers = var.deployment.identity_providers
-
+  identity_providers   = var.deployment.identity_providers
+  settings             = var.deployment.settings
+  connections_per_home = var.nodes.connections_per_home
 }
 
 module "observability" {

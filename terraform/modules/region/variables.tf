@@ -25,6 +25,8 @@ variable "deployment" {
     sign_in = optional(object({ client_id = string, authorize_url = string, token_url = string, scope = optional(string, "openid") }))
 
     identity_providers = optional(any)
+    # Any other settings of the nodes, including e-mail: see modules/nodes/settings.tf.
+    settings = optional(map(string), {})
 
     organisation = string
     # Raise it whenever another licence of CockroachDB is put into its secret.
@@ -61,6 +63,8 @@ variable "nodes" {
     least         = optional(number, 3)
     most          = optional(number, 12)
     trace_ratio   = optional(number, 1)
+
+    connections_per_home = optional(number)
   })
   default = {}
 }

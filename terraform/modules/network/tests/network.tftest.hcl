@@ -232,3 +232,22 @@ run "a_name_that_balancers_reserve" {
   variables { deployment = "internal" }
   expect_failures = [var.deployment]
 }
+
+run "mail_opens_its_port_outwards" {
+  command = plan
+  variables { mail_server = "smtp.example.com:465" }
+  assert {
+    condition     = [for r in aws_vpc_security_group_egress_rule.open : "${r.description} ${r.to_port} ${r.cidr_ipv4}" if r.from_port == 465] == ["nodes send mail 465 0.0.0.0/0"]
+    error_message = "the open ports are ${jsonencode(output.open)}"
+  }
+  assert {
+    condition     = !contains([for r in aws_vpc_security_group_ingress_rule.open : r.from_port], 465)
+    error_message = "port 465 is open inwards"
+  }
+}
+
+run "a_mail_server_without_a_port" {
+  command = plan
+  variables { mail_server = "smtp.example.com" }
+  expect_failures = [var.mail_server]
+}

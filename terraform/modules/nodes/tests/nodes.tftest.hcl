@@ -257,6 +257,22 @@ run "what_a_node_is_started_with" {
     sign_in = { client_id = "pages: #1", authorize_url = "https://id.example.com/authorize", token_url = "https://id.example.com/token" }
 
     identity_providers = { acme = { issuer = "https://id.acme.example", client-id = "c: #1", company = "acme", unlisted = true } }
+    settings = {
+      mail-server     = "smtp.example.com:587", mail-from = "\"Zoë's: #1 $HOME `id` $${x}\" <clock@example.com>", mail-user = "0123"
+      queue-max-bytes = 67108864, webhook-private = true
+    }
+  }
+  assert {
+    condition     = alltrue([for name, value in var.settings : yamldecode(output.settings)[name] == tostring(value)])
+    error_message = "want each value as text: ${output.settings}"
+  }
+  assert {
+    condition     = yamldecode(output.settings)["mail-password-file"] == "/run/punchclock/secrets/mail-password"
+    error_message = "the settings are ${output.settings}"
+  }
+  assert {
+    condition     = setsubtract(keys(yamldecode(output.settings)), local.own_settings) == toset(keys(var.settings))
+    error_message = "own_settings lacks a key of ${output.settings}"
   }
   assert {
     condition     = yamldecode(output.settings)["identity-providers"] == var.identity_providers
@@ -442,4 +458,39 @@ run "two_zones_at_one_moment" {
     ]
   }
   expect_failures = [terraform_data.schedule]
+}
+
+run "no_settings_unless_given" {
+  command = plan
+  assert {
+    condition     = endswith(output.settings, "\nshutdown-timeout: 35s\n")
+    error_message = "an older release may refuse ${output.settings}"
+  }
+}
+
+run "settings_of_several_lines" {
+  command = plan
+  variables { settings = { name = "a\nregion: b" } }
+  assert {
+    condition     = yamldecode(output.settings).name == "a\nregion: b"
+    error_message = "the settings are ${output.settings}"
+  }
+}
+
+run "settings_that_the_module_owns" {
+  command = plan
+  variables { settings = { public-url = "https://example.com" } }
+  expect_failures = [var.settings]
+}
+
+run "settings_written_as_flags" {
+  command = plan
+  variables { settings = { "--log-level" = "debug" } }
+  expect_failures = [var.settings]
+}
+
+run "settings_of_mail_without_a_sender" {
+  command = plan
+  variables { settings = { mail-server = "smtp.example.com:587" } }
+  expect_failures = [var.settings]
 }

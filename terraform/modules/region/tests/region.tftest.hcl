@@ -202,7 +202,7 @@ run "a_witness_region_has_a_part_of_the_database_and_no_nodes" {
   }
 }
 
-run "a_database_of_your_own" {
+run "a_database_and_a_mail_relay_of_your_own" {
   command   = plan
   state_key = "own-database"
   variables {
@@ -214,6 +214,7 @@ run "a_database_of_your_own" {
       primary      = "eu-west-1"
       regions      = [{ name = "eu-west-1", cidr = "10.65.0.0/16", zones = ["eu-west-1a", "eu-west-1b", "eu-west-1c"], image = "ami-0123456789abcdef0" }]
       own_database = "10.9.0.0/16"
+      settings     = { mail-server = "10.9.0.25:2525", mail-from = "clock@example.com" }
       tokens       = { jwks = "https://id.example.com/jwks.json", issuer = "https://id.example.com/", audience = "punchclock" }
       organisation = "Example"
       release = {
@@ -235,5 +236,9 @@ run "a_database_of_your_own" {
   assert {
     condition     = module.network.open["nodes reach a database of your own"].to == "10.9.0.0/16"
     error_message = "the way to the database is closed"
+  }
+  assert {
+    condition     = module.network.open["nodes send mail"].port == 2525 && yamldecode(module.nodes.settings)["mail-server"] == "10.9.0.25:2525" && !strcontains(module.nodes.settings, "mail-password")
+    error_message = "want the relay's port open, and no password without a user: ${module.nodes.settings}"
   }
 }
