@@ -28,6 +28,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/notify"
 	"github.com/punchclock/punchclock/node/internal/placement"
 	"github.com/punchclock/punchclock/node/internal/provider"
+	"github.com/punchclock/punchclock/node/internal/signin"
 	"github.com/punchclock/punchclock/node/listener"
 	"github.com/punchclock/punchclock/node/peer"
 	"github.com/punchclock/punchclock/node/peer/peerpb"
@@ -78,6 +79,7 @@ type Node struct {
 	placement *placement.Placement
 	directory *region.Directory
 	providers []*provider.Provider
+	signIn    *signin.Service
 	verifier  *auth.Verifier
 	operators operators
 	peers     *peer.Client
@@ -188,6 +190,7 @@ func (n *Node) start(ctx context.Context) error {
 		{"sources", n.startSources},
 		{"feed", n.startFeed},
 		{"mail", n.startMail},
+		{"sign-in", n.startSignIn},
 		{"public listener", n.startPublic},
 	} {
 		n.monitor.Set(health.Starting, "starting: "+step.name)

@@ -43,7 +43,10 @@ type Node struct {
 
 	Fold bool `help:"Fold the punches that this node records into days, and sweep its companies. --fold=false is for measurements: other nodes then fold by their sweeps." default:"true"`
 
-	PunchTimeout    time.Duration `help:"Time limit for one punch. Then its device is told to retry. The default outlasts the failover of a database region (2 to 7 s), and is about as long as a person waits at a gate." default:"15s"`
+	PunchTimeout time.Duration `help:"Time limit for one punch. Then its device is told to retry. The default outlasts the failover of a database region (2 to 7 s), and is about as long as a person waits at a gate." default:"15s"`
+
+	PasskeyDomain string `help:"Domain that passkeys belong to, if not the common parent of --public-url and --public-origins. A change makes all passkeys useless."`
+
 	MaxFutureSkew   time.Duration `help:"How far in the future a punch may lie. A terminal without time synchronization drifts by the default in about a month." default:"2m"`
 	DrainDelay      time.Duration `help:"How long a stopping node keeps serving while /readyz answers 503. The default lets a load balancer miss a few health checks." default:"5s"`
 	ShutdownTimeout time.Duration `help:"Time limit for stopping, counted from the signal. It must be at least --drain-delay plus --punch-timeout. systemd and Kubernetes kill a process after 30s or more." default:"25s"`

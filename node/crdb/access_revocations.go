@@ -56,6 +56,9 @@ func (db app) RevokeAs(ctx context.Context, by access.Actor, company string, s a
 		if err := revokeTokens(ctx, tx, company, []string{subject}, roles); err != nil {
 			return err
 		}
+		if !slices.Equal(roles, []string{"kiosk"}) {
+			queueOf(tx).Queue(deleteCredentialsSQL+`subject = $2`, company, subject)
+		}
 		if slices.Contains(roles, "employee") { // a lost phone holds two weeks of keys for kiosk codes
 			if err := execLater(ctx, tx, `UPDATE employees SET code_secret = gen_random_uuid()
 				WHERE crdb_region = $1::text::crdb_internal_region AND company_id = $2 AND employee_id = $3`, home, company, subject); err != nil {
@@ -170,10 +173,10 @@ func forgetSessions(ctx context.Context, v *view, employees []string) (int, erro
 	if _, err := v.tx.Exec(ctx, endSessionsSQL+heldBy, v.company, employees, roles); err != nil {
 		return 0, err
 	}
-	for _, column := range []string{"maker", "sponsor"} {
-		if _, err := v.tx.Exec(ctx, `UPDATE sessions SET `+column+` = '(erased)' WHERE company_id = $1 AND `+column+` = ANY ($2::text[])`,
-			v.company, employees); err != nil {
-			return 0, err
+	v.tx.Queue(`DELETE FROM credentials WHERE company_id = $1 AND subject = ANY ($2::text[])`, v.company, employees)
+	for _, table := range []string{"sessions", "credentials"} {
+		for _, column := range []string{"maker", "sponsor"} {
+			v.tx.Queue(`UPDATE `+table+` SET `+column+` = '(erased)' WHERE company_id = $1 AND `+column+` = ANY ($2::text[])`, v.company, employees)
 		}
 	}
 	tag, err := v.tx.Exec(ctx, `UPDATE sessions SET subject = '' WHERE company_id = $1 AND subject = ANY ($2::text[]) AND role = ANY ($3::text[])`,

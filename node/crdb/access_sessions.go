@@ -12,6 +12,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/dbconn"
 	"github.com/punchclock/punchclock/node/internal/memo"
 	"github.com/punchclock/punchclock/node/punch"
+	"github.com/punchclock/punchclock/region"
 )
 
 // Entries of the audit log about codes and sessions.
@@ -34,8 +35,12 @@ const pruneSessionsSQL = `DELETE FROM sessions WHERE company_id = $1
 // sessionColumns are the columns of an enrol.Session, in the order of scanSession.
 const sessionColumns = `company_id, role, subject, team, ends_at, coalesce(token, ''), code_ends_at, maker, sponsor, roles`
 
+func sessionFields(s *enrol.Session) []any {
+	return []any{&s.Company, &s.Role, &s.Subject, &s.Team, &s.Ends, &s.Token, &s.CodeEnds, &s.Maker, &s.Sponsor, &s.Roles}
+}
+
 func scanSession(row pgx.CollectableRow) (s enrol.Session, err error) {
-	err = row.Scan(&s.Company, &s.Role, &s.Subject, &s.Team, &s.Ends, &s.Token, &s.CodeEnds, &s.Maker, &s.Sponsor, &s.Roles)
+	err = row.Scan(sessionFields(&s)...)
 	return s, err
 }
 
@@ -80,6 +85,13 @@ func (db *DB) BeginSessionOn(ctx context.Context, code, token, device string) (s
 			changed_at = statement_timestamp() WHERE code = $1`, code, token, device); err != nil {
 			return err
 		}
+		home, err := db.auditHome(ctx, tx, s.Company)
+		if err != nil {
+			return err
+		}
+		if err := welcome(ctx, settled(tx, region.Name(home), s.Company), &s, code, device); err != nil {
+			return err
+		}
 		return db.auditSession(board.WithActor(ctx, board.Actor{Name: s.Subject, Role: s.Role}), tx, signedIn, &s)
 	})
 	if dbconn.Classify(err) == dbconn.CauseConstraint {
@@ -90,8 +102,10 @@ func (db *DB) BeginSessionOn(ctx context.Context, code, token, device string) (s
 
 // EndSession ends the session of a token, if there is one.
 func (db *DB) EndSession(ctx context.Context, token string) error {
-	_, err := db.endSessions(ctx, `token = $1`, token)
-	return err
+	return db.transaction(ctx, func(ctx context.Context, tx pgx.Tx) error {
+		_, err := db.endSessionsIn(ctx, tx, `token = $1`, token)
+		return err
+	})
 }
 
 // EndSessions does what Revoke does, in one role or, if that is empty, in all. With an empty subject it ends the sessions
@@ -104,12 +118,14 @@ func (db *DB) EndSessions(ctx context.Context, company, role, subject string) (e
 	if subject != "" {
 		return db.Revoke(ctx, company, subject, roles)
 	}
-	return db.endSessions(ctx, `company_id = $1 AND (role = ANY ($2::text[]) OR string_to_array(roles, ' ') && $2::text[])`, company, roles)
+	const inRoles = `company_id = $1 AND (role = ANY ($2::text[]) OR string_to_array(roles, ' ') && $2::text[])`
+	return db.endSessions(ctx, inRoles, `('employee' = ANY ($2::text[]) OR subject IN (SELECT subject FROM sessions WHERE role <> 'kiosk' AND `+inRoles+`))`,
+		company, roles)
 }
 
 // EndEnrolledBy ends the sessions and codes that a manager made or sponsored.
 func (db *DB) EndEnrolledBy(ctx context.Context, company, manager string) (ended int, err error) {
-	return db.endSessions(ctx, enrolledBy, company, manager)
+	return db.endSessions(ctx, enrolledBy, enrolledBy, company, manager)
 }
 
 // EnrolledBy returns the live sessions that a manager made or sponsored, in the order of role and subject.
@@ -119,10 +135,13 @@ func (db *DB) EnrolledBy(ctx context.Context, company, manager string) ([]enrol.
 
 const enrolledBy = `company_id = $1 AND maker <> '' AND (maker = $2 OR sponsor = $2)`
 
-func (db *DB) endSessions(ctx context.Context, where string, args ...any) (ended int, err error) {
+// endSessions takes a condition for sessions and one for credentials.
+func (db *DB) endSessions(ctx context.Context, sessions, credentials string, args ...any) (ended int, err error) {
 	err = db.transaction(ctx, func(ctx context.Context, tx pgx.Tx) error {
-		ended, err = db.endSessionsIn(ctx, tx, where, args...)
-		return err
+		if ended, err = db.endSessionsIn(ctx, tx, sessions, args...); err != nil {
+			return err
+		}
+		return execLater(ctx, tx, deleteCredentialsSQL+credentials, args...)
 	})
 	return ended, err
 }
@@ -130,8 +149,13 @@ func (db *DB) endSessions(ctx context.Context, where string, args ...any) (ended
 func (db *DB) endSessionsIn(ctx context.Context, tx pgx.Tx, where string, args ...any) (int, error) {
 	rows, _ := tx.Query(ctx, endSessionsSQL+where+` RETURNING `+sessionColumns, args...)
 	list, err := pgx.CollectRows(rows, scanSession)
+	var subjects []string
 	for i := 0; err == nil && i < len(list); i++ {
-		err = db.auditSession(ctx, tx, endedSession, &list[i])
+		subjects, err = append(subjects, list[i].Subject), db.auditSession(ctx, tx, endedSession, &list[i])
+	}
+	if err == nil && subjects != nil { // see lineage
+		err = execLater(ctx, tx, endSessionsSQL+`company_id = $1 AND role = ANY ($2::text[]) AND subject = ANY ($3::text[]) AND root <> ''
+			AND EXISTS (SELECT 1 FROM sessions AS r WHERE r.code = sessions.root AND r.ends_at <= statement_timestamp())`, list[0].Company, personRoles, subjects)
 	}
 	return len(list), err
 }

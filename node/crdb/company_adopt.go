@@ -247,7 +247,7 @@ func (db *DB) copyCompany(ctx context.Context, old *DB, c Company) (copied Adopt
 			return copied, err
 		}
 	}
-	for _, t := range append(slices.Clip(companyTables), companyTable{name: "sessions"}, companyTable{name: "revocations"}) {
+	for _, t := range append(slices.Clip(companyTables), companyTable{name: "sessions"}, companyTable{name: "credentials"}, companyTable{name: "revocations"}) {
 		if err := t.copy(ctx, from, to, c); err != nil {
 			return copied, fmt.Errorf("table %s: %w", t.name, err)
 		}

@@ -35,7 +35,7 @@ func TestTheListHasEveryTableOfACompany(t *testing.T) {
 			t.Fatal(err)
 		}
 		// What a move changes and does not carry, and what every region has.
-		want := []string{"companies: company_id", "homes: crdb_region, company_id", "sessions: code", "revocations: company_id, subject, role"}
+		want := []string{"companies: company_id", "homes: crdb_region, company_id", "sessions: code", "credentials: digest, company_id, subject", "revocations: company_id, subject, role"}
 		for _, c := range companyTables {
 			want = append(want, strings.TrimSuffix(c.name+": crdb_region, company_id, "+c.key, ", "))
 		}

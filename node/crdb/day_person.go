@@ -114,7 +114,7 @@ func (db *DB) ExportEmployee(ctx context.Context, company, employee string, take
 	}); err != nil {
 		return err
 	}
-	for _, t := range slices.Concat(companyTables, []companyTable{{name: "sessions", erased: treated}}) {
+	for _, t := range slices.Concat(companyTables, []companyTable{{name: "sessions", erased: treated}, {name: "credentials", erased: treated}}) {
 		if t.erased == notPersonal {
 			continue
 		}
@@ -143,8 +143,12 @@ func (t companyTable) rowsOf(ctx context.Context, v *view, employee string) (all
 	row := `to_jsonb(t) - 'pin_hash' - 'code_secret' - 'name_key' - 'keyed_name'`
 	switch t.name {
 	case "sessions": // it has no region
-		rows, _ := v.tx.Query(ctx, `SELECT (to_jsonb(t) - 'code' - 'token')::text FROM sessions AS t
+		rows, _ := v.tx.Query(ctx, `SELECT (to_jsonb(t) - 'code' - 'token' - 'root')::text FROM sessions AS t
 			WHERE t.company_id = $1 AND t.role = ANY ($2::text[]) AND t.subject = $3 ORDER BY t.code_ends_at`, v.company, personRoles, employee)
+		return pgx.CollectRows(rows, pgx.RowTo[string])
+	case "credentials":
+		rows, _ := v.tx.Query(ctx, `SELECT (to_jsonb(t) - 'digest' - 'document' - 'root')::text FROM credentials AS t
+			WHERE t.company_id = $1 AND t.subject = $2 ORDER BY t.made_at`, v.company, employee)
 		return pgx.CollectRows(rows, pgx.RowTo[string])
 	case "audit": // what the employee has done to others is their data, too
 		row = `CASE WHEN ` + auditSubject + ` THEN to_jsonb(t) ELSE to_jsonb(t) - 'subject' - 'document' END`

@@ -35,11 +35,11 @@ var grants = []grant{
 	{NodeRole, "SELECT", "companies, homes, goose_db_version, erasures"},
 	{NodeRole, "SELECT, INSERT, UPDATE", "controls, timesheets, days, periods, revocations"},
 	{NodeRole, "SELECT, INSERT, UPDATE, DELETE", "pending, webhooks, deliveries, sessions, sources, company_documents, " + rosterTableNames},
-	{NodeRole, "SELECT, INSERT, UPDATE, DELETE", "leave_requests, employee_documents, notices"},
+	{NodeRole, "SELECT, INSERT, UPDATE, DELETE", "leave_requests, employee_documents, notices, credentials, challenges"},
 
 	{OperatorRole, "SELECT, INSERT", "companies, homes, audit, adjustments, changes"},
 	{OperatorRole, "SELECT, INSERT, UPDATE", "timesheets, days, revocations"}, // days for a rebuild
-	{OperatorRole, "SELECT, UPDATE, DELETE", "sources"},
+	{OperatorRole, "SELECT, UPDATE, DELETE", "sources, credentials"},
 	{OperatorRole, "SELECT", "punches, controls, goose_db_version, corrections, decisions, periods, erasures"},
 	{OperatorRole, "SELECT", "employee_documents, notices"},
 	{OperatorRole, "SELECT, INSERT, UPDATE", "leave_requests"}, // imported sickness shortens leave

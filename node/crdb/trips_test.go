@@ -26,6 +26,7 @@ import (
 	"github.com/punchclock/punchclock/node/enrol"
 	"github.com/punchclock/punchclock/node/feed"
 	"github.com/punchclock/punchclock/node/httpapi"
+	"github.com/punchclock/punchclock/node/internal/signin"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
@@ -174,8 +175,10 @@ func newTripsAPI(s *store) *tripsAPI {
 	changes, err := feed.New(feed.DefaultConfig(), feed.Deps{Store: db, AtHome: reads.AtHome, Log: deps.Log, Meter: deps.Meter})
 	a.check(err)
 	s.tb.Cleanup(changes.Close)
+	ways, err := signin.New(app{db}, signin.Party{Domain: "clock.example", Origins: []string{"https://clock.example"}}, new(signin.Mail), deps.Log)
+	a.check(err)
 	api, err := httpapi.New(httpapi.Config{Node: "n", Region: "us-east", PunchTimeout: time.Minute, MaxBody: 1 << 20, Mail: true}, httpapi.Deps{
-		Reader: reads, Homes: reads, Attendance: db, Timesheet: db, Roster: db, Sessions: db, Exports: db, App: db, Feed: changes,
+		Reader: reads, Homes: reads, Attendance: db, Timesheet: db, Roster: db, Sessions: db, Exports: db, App: db, Feed: changes, SignIn: ways,
 		Settle: func(_ context.Context, days timesheet.Settlement, _ time.Duration) timesheet.Settled {
 			a.check(days.Run(s.ctx, Present{db})) // as in a node, without the request's memo
 			return timesheet.Settled{Done: true}

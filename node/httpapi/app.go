@@ -51,6 +51,8 @@ func (a *API) appRoutes() []route {
 		a.punchFileRoutes(),
 		a.sheetRoutes(),
 		a.shiftRoutes(),
+		a.signInRoutes(),
+		a.ownRoutes(),
 		a.staffRoutes(),
 		a.visitRoutes(),
 	)

@@ -37,6 +37,7 @@ var travels = map[string]travel{
 	"POST /v1/punches/batch":              stays,
 	"POST /v1/sources/{source}/contact":   stays,
 	"GET /v1/session":                     stays,
+	"GET /v1/sign-in":                     stays,
 	"GET /v1/presets":                     stays,
 	"GET /v1/countries":                   stays,
 	"GET /v1/providers/{provider}":        stays,
@@ -63,6 +64,10 @@ var travels = map[string]travel{
 	"POST /v1/leave-requests":            idempotent,
 	"POST /v1/people/{employee}/pin":     idempotent,
 	"POST /v1/punch-files":               idempotent,
+	"POST /v1/sign-in/preview":           idempotent,
+	"POST /v1/sign-in/mail":              idempotent,
+	"POST /v1/sign-in/recovery":          idempotent,
+	"POST /v1/sign-in/passkey/options":   idempotent,
 	"POST /v1/session":                   idempotent,
 	"DELETE /v1/session":                 idempotent,
 }

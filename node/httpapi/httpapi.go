@@ -24,6 +24,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/boardcache"
 	"github.com/punchclock/punchclock/node/internal/forward"
 	"github.com/punchclock/punchclock/node/internal/provider"
+	"github.com/punchclock/punchclock/node/internal/signin"
 	"github.com/punchclock/punchclock/node/internal/turns"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/timesheet"
@@ -107,6 +108,8 @@ type Deps struct {
 	App appStore
 	// Providers are the identity providers whose codes this node exchanges. There may be none.
 	Providers []*provider.Provider
+	// SignIn serves the ways back in. With nil, their routes answer unavailable.
+	SignIn *signin.Service
 	// Forwarder takes requests to a node near their data. With nil, this node serves them all.
 	Forwarder *forward.Forwarder
 	// Pages are served at paths that the API does not have.

@@ -34,7 +34,7 @@ var start = sync.OnceValue(func() (err error) {
 	}
 	env, err = setup.Start(ctx, os.Stderr, func(c *cluster.Config) {
 		c.Regions = []string{home}
-		c.ExtraFlags = []string{"--overload-wait=1h", providersFlag()} // a busy machine would refuse requests
+		c.ExtraFlags = []string{"--overload-wait=1h", providersFlag(), "--public-origins=" + passkeyOrigin} // a busy machine would refuse requests
 	})
 	return err
 })

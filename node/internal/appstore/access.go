@@ -6,10 +6,12 @@ import (
 
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/notify"
+	"github.com/punchclock/punchclock/node/internal/signin"
 )
 
 // Access is the part of Store about roles and sign-ins.
 type Access interface {
+	signin.Store
 	AccessLimits(ctx context.Context, home, company string) (access.Limits, error)
 	SetRolesAs(ctx context.Context, by access.Actor, company string, c access.RoleChange) error
 	InviteAs(ctx context.Context, by access.Actor, in access.Invite) ([]access.Invitation, error)

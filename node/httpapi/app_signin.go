@@ -1,0 +1,131 @@
+package httpapi
+
+import (
+	"net/http"
+	"time"
+
+	"github.com/go-json-experiment/json/jsontext"
+
+	"github.com/punchclock/punchclock/node/auth"
+	"github.com/punchclock/punchclock/node/enrol"
+	"github.com/punchclock/punchclock/node/internal/access"
+	"github.com/punchclock/punchclock/node/internal/signin"
+	"github.com/punchclock/punchclock/node/punch"
+)
+
+type (
+	wireTyped struct {
+		Code string `json:"code"`
+	}
+	wireAddress struct {
+		Email string `json:"email"`
+	}
+	wireMailRequest struct {
+		Email    string `json:"email"`
+		Request  string `json:"request"`
+		Language string `json:"language"`
+	}
+	wireMailCode struct {
+		Request string `json:"request"`
+		Code    string `json:"code"`
+	}
+	wirePasskey struct {
+		Credential jsontext.Value `json:"credential"`
+	}
+	wirePolicy struct {
+		RequireProvider *bool `json:"require_provider"`
+	}
+	wireOffers struct {
+		Offers []signin.Offer `json:"offers"`
+	}
+	// created is a body with the status 201.
+	created map[string]any
+)
+
+// signInRoute decodes the body into W. An empty action needs no token, and a nil result is 204.
+func signInRoute[W any](a *API, pattern string, action auth.Action, answer func(*call, W) (any, error)) route {
+	limit := newCodeLimit() // one for each way, so that a flood leaves the others open
+	rt := a.appRoute(pattern, action, func(c *call) (reply, error) {
+		var w W
+		if a.deps.SignIn == nil {
+			return reply{}, noAttendance()
+		}
+		if c.r.Method == http.MethodPost || c.r.Method == http.MethodPut {
+			if err := decodeObject(c.buf.Bytes(), &w); err != nil {
+				return reply{}, err
+			}
+			if !limit.Allow() {
+				return reply{}, c.noSlot(punch.RateLimited, time.Second, "too many sign-ins are tried at this node; try again")
+			}
+		}
+		body, err := answer(c, w)
+		if err != nil || body == nil {
+			return reply{status: http.StatusNoContent}, err
+		}
+		_, isNew := body.(created)
+		return c.answerChange(body, !isNew)
+	})
+	rt.anonymous = action == ""
+	return rt
+}
+
+func (c *call) self() signin.Caller {
+	token, _ := enrol.TokenDigest(bearer(c.r))
+	return signin.Caller{Actor: c.by(), Token: token}
+}
+
+func oneOffer(o signin.Offer, err error) (any, error) { return wireOffers{[]signin.Offer{o}}, err }
+
+func asJSON(text []byte, err error) (any, error) { return jsontext.Value(text), err }
+
+func (a *API) signInRoutes() []route {
+	s := a.deps.SignIn
+	return []route{
+		signInRoute(a, "GET /v1/sign-in", "", func(*call, struct{}) (any, error) { return s.Ways(), nil }),
+		signInRoute(a, "POST /v1/sign-in/preview", "", func(c *call, w wireTyped) (any, error) { return s.PreviewCode(c.ctx, w.Code) }),
+		signInRoute(a, "POST /v1/sign-in/mail", "", func(c *call, w wireMailRequest) (any, error) {
+			return nil, s.AskByMail(c.ctx, w.Email, w.Request, w.Language)
+		}),
+		signInRoute(a, "POST /v1/sign-in/mail/code", "", func(c *call, w wireMailCode) (any, error) {
+			offers, err := s.ByMail(c.ctx, w.Request, w.Code)
+			return wireOffers{offers}, err
+		}),
+		signInRoute(a, "POST /v1/sign-in/recovery", "", func(c *call, w wireTyped) (any, error) { return oneOffer(s.ByRecoveryCode(c.ctx, w.Code)) }),
+		signInRoute(a, "POST /v1/sign-in/passkey/options", "", func(c *call, _ struct{}) (any, error) { return asJSON(s.BeginPasskey(c.ctx)) }),
+		signInRoute(a, "POST /v1/sign-in/passkey", "", func(c *call, w wirePasskey) (any, error) { return oneOffer(s.ByPasskey(c.ctx, w.Credential)) }),
+	}
+}
+
+// ownRoutes are open to every token, because the store judges the caller's session itself.
+func (a *API) ownRoutes() []route {
+	s := a.deps.SignIn
+	remove := func(c *call, _ struct{}) (any, error) { return nil, s.RemoveOwn(c.ctx, c.self(), c.r.PathValue("id")) }
+	return []route{
+		signInRoute(a, "GET /v1/me/sign-in", auth.ReadSession, func(c *call, _ struct{}) (any, error) { return s.OwnAccount(c.ctx, c.self()) }),
+		signInRoute(a, "DELETE /v1/me/devices/{id}", auth.EndSession, remove),
+		signInRoute(a, "DELETE /v1/me/passkeys/{id}", auth.EndSession, remove),
+		signInRoute(a, "POST /v1/me/device-codes", auth.ReadSession, func(c *call, _ struct{}) (any, error) {
+			code := enrol.NewCode()
+			return created{"code": code, "code_ends_at": c.at.Add(signin.OfferValid).UTC()}, s.AddDeviceCode(c.ctx, c.self(), code)
+		}),
+		signInRoute(a, "POST /v1/me/passkeys/options", auth.ReadSession, func(c *call, _ struct{}) (any, error) {
+			return asJSON(s.BeginRegistration(c.ctx, c.self()))
+		}),
+		signInRoute(a, "POST /v1/me/passkeys", auth.ReadSession, func(c *call, w wirePasskey) (any, error) {
+			return nil, s.Register(c.ctx, c.self(), w.Credential, access.Platform(c.r.UserAgent()))
+		}),
+		signInRoute(a, "POST /v1/me/recovery-codes", auth.AssignRoles, func(c *call, _ struct{}) (any, error) {
+			codes, err := s.NewRecoveryCodes(c.ctx, c.self())
+			return created{"codes": codes}, err
+		}),
+		signInRoute(a, "PUT /v1/me/confirmed-email", auth.ReadSession, func(c *call, w wireAddress) (any, error) {
+			return nil, s.ConfirmAddress(c.ctx, c.self(), w.Email)
+		}),
+		signInRoute(a, "PUT /v1/company/sign-in", auth.AssignRoles, func(c *call, w wirePolicy) (any, error) {
+			if w.RequireProvider == nil {
+				return nil, punch.InvalidField("require_provider", "must be true or false")
+			}
+			return nil, s.RequireProvider(c.ctx, c.self(), *w.RequireProvider)
+		}),
+	}
+}

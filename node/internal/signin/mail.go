@@ -1,0 +1,132 @@
+package signin
+
+import (
+	"cmp"
+	"context"
+	"crypto/rand"
+	"crypto/subtle"
+	"fmt"
+	"math/big"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/punchclock/punchclock/node/enrol"
+	"github.com/punchclock/punchclock/node/punch"
+)
+
+const (
+	maxAddress = 254
+	// homeTimeout keeps a home that is away from holding up the person's other companies.
+	homeTimeout = 7 * time.Second
+	// letterTimeout frees a sender from a mailbox that keeps answering 4xx.
+	letterTimeout = 2 * time.Minute
+)
+
+type letter struct{ to, language, code string }
+
+// AskByMail does the same work for every address, so that neither the response nor its time tells whether the address is
+// known. The code holds only together with request, a secret of the asking device. Others can therefore not use up its
+// tries, and a reader of the database cannot search its eight digits.
+func (s *Service) AskByMail(ctx context.Context, email, request, language string) error {
+	email = strings.ToLower(strings.TrimSpace(email))
+	_, random := enrol.TokenDigest(request)
+	switch {
+	case s.mail == nil:
+		return punch.Retryable(punch.Unavailable, time.Minute, "this deployment sends no e-mail", nil)
+	case len(email) > maxAddress || !strings.Contains(email, "@"):
+		return punch.InvalidField("email", "must be an e-mail address of at most %d bytes", maxAddress)
+	case !random:
+		return punch.InvalidField("request", "must be pcs_ and 32 random bytes in base64url without padding")
+	}
+	n, err := rand.Int(rand.Reader, big.NewInt(1e8))
+	if err != nil {
+		return err
+	}
+	code := fmt.Sprintf("%08d", n)
+	added, err := s.AddChallenge(ctx, Challenge{Digest("request", request), AddressDigest(email), Digest("answer", request, code)})
+	if err != nil || !added {
+		return err
+	}
+	select {
+	case s.letters <- letter{email, language, code}:
+		return nil
+	default:
+		return punch.Retryable(punch.RateLimited, time.Minute, "too many codes are waiting to be sent; ask for a new one later", nil)
+	}
+}
+
+func (s *Service) sendLetters(ctx context.Context) {
+	for {
+		select {
+		case <-ctx.Done():
+			return
+		case l := <-s.letters:
+			s.attempt(ctx, "a code was not sent", func(ctx context.Context) error { return s.sendIfKnown(ctx, l) })
+		}
+	}
+}
+
+func (s *Service) sendIfKnown(ctx context.Context, l letter) error {
+	ctx, cancel := context.WithTimeout(ctx, letterTimeout)
+	defer cancel()
+	address := AddressDigest(l.to)
+	_, err := s.eachCompany(ctx, address, func(ctx context.Context, h Holders) (Offer, error) {
+		if h.Suspended {
+			return Offer{}, Refused()
+		}
+		return Offer{Company: h.Company}, s.CheckAddress(ctx, h, address)
+	})
+	switch {
+	case err == nil:
+		return s.mail.Send(ctx, l.to, l.language, l.code)
+	case final(err):
+		return nil
+	}
+	return err
+}
+
+// ByMail returns an offer for each company in which the address belongs to someone now.
+func (s *Service) ByMail(ctx context.Context, request, code string) ([]Offer, error) {
+	c, err := s.TryChallenge(ctx, Digest("request", request), mailGuesses)
+	if err != nil {
+		return nil, err
+	}
+	if code = plain(code); subtle.ConstantTimeCompare([]byte(c.Answer), []byte(Digest("answer", request, code))) != 1 {
+		return nil, Refused()
+	}
+	return s.eachCompany(ctx, c.Address, func(ctx context.Context, h Holders) (Offer, error) {
+		return s.OfferToAddress(ctx, h, c.Address, offerCode(request, code, h.Company))
+	})
+}
+
+// eachCompany fails only if do succeeds for no company.
+func (s *Service) eachCompany(ctx context.Context, address string, do func(context.Context, Holders) (Offer, error)) ([]Offer, error) {
+	companies, err := s.HoldersOf(ctx, address)
+	if err != nil {
+		return nil, err
+	}
+	ctx, cancel := context.WithTimeout(ctx, homeTimeout)
+	defer cancel()
+	offers, failures := make([]Offer, len(companies)), make([]error, len(companies))
+	var work sync.WaitGroup
+	for i, h := range companies {
+		work.Go(func() {
+			if o, err := do(ctx, h); err == nil {
+				offers[i] = o
+			} else if !final(err) {
+				failures[i] = err
+			}
+		})
+	}
+	work.Wait()
+	if offers = slices.DeleteFunc(offers, func(o Offer) bool { return o.Company == "" }); len(offers) == 0 {
+		return nil, cmp.Or(append(failures, Refused())...)
+	}
+	return offers, nil
+}
+
+func final(err error) bool {
+	return punch.CodeOf(err) == punch.NotFound || punch.CodeOf(err) == punch.Forbidden
+}

@@ -1,0 +1,176 @@
+package signin
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"net"
+	"net/url"
+	"strings"
+
+	"github.com/go-webauthn/webauthn/protocol"
+	"github.com/go-webauthn/webauthn/webauthn"
+	"golang.org/x/net/publicsuffix"
+
+	"github.com/punchclock/punchclock/node/enrol"
+	"github.com/punchclock/punchclock/node/punch"
+)
+
+// Party is the WebAuthn relying party: passkeys belong to Domain, and are accepted from Origins.
+type Party struct {
+	Domain  string
+	Origins []string
+}
+
+// PartyOf derives a missing domain as the common parent of a deployment's URLs. It leaves out a first label that is the
+// node's region, so that passkeys still work once there is a second one.
+func PartyOf(domain, region string, urls []string) (Party, error) {
+	p := Party{Domain: strings.ToLower(domain)}
+	for _, text := range urls {
+		u, err := url.Parse(strings.ToLower(text))
+		if err != nil || u.Host == "" || net.ParseIP(u.Hostname()) != nil {
+			continue
+		}
+		if domain == "" && p.Origins == nil {
+			p.Domain = strings.TrimPrefix(u.Hostname(), region+".")
+		}
+		within := func() bool { return strings.HasSuffix("."+u.Hostname(), "."+p.Domain) }
+		for domain == "" && p.Domain != "" && !within() {
+			_, p.Domain, _ = strings.Cut(p.Domain, ".")
+		}
+		if within() {
+			p.Origins = append(p.Origins, u.Scheme+"://"+u.Host)
+		}
+	}
+	suffix, _ := publicsuffix.PublicSuffix(p.Domain)
+	if _, err := p.open(); err == nil && (suffix != p.Domain || p.Domain == "localhost") {
+		return p, nil
+	}
+	if domain != "" {
+		return Party{}, fmt.Errorf("%q must be the host of --public-url or --public-origins, or a domain of yours above it", domain)
+	}
+	return Party{}, nil
+}
+
+func (p Party) open() (*webauthn.WebAuthn, error) {
+	return webauthn.New(&webauthn.Config{
+		RPID: p.Domain, RPDisplayName: "Punchclock", RPOrigins: p.Origins,
+		AuthenticatorSelection: protocol.AuthenticatorSelection{
+			ResidentKey: protocol.ResidentKeyRequirementRequired, RequireResidentKey: new(true), UserVerification: protocol.VerificationRequired,
+		},
+	})
+}
+
+// holder implements webauthn.User.
+type holder struct {
+	company, subject, name string
+	keys                   []webauthn.Credential
+}
+
+func (h holder) WebAuthnID() []byte                         { return []byte(enrol.SubjectDigest(h.company, h.subject)) }
+func (h holder) WebAuthnName() string                       { return h.name }
+func (h holder) WebAuthnDisplayName() string                { return h.name }
+func (h holder) WebAuthnCredentials() []webauthn.Credential { return h.keys }
+
+func noPasskeys() error {
+	return punch.Errorf(punch.NotFound, "this deployment has no domain for passkeys; see --passkey-domain")
+}
+
+// keep stores a ceremony, so that any node can finish it. Its purpose keeps another session from doing so.
+func (s *Service) keep(ctx context.Context, purpose string, options any, ceremony *webauthn.SessionData) ([]byte, error) {
+	state, err := json.Marshal(ceremony)
+	if err == nil {
+		_, err = s.AddChallenge(ctx, Challenge{Digest: Digest(purpose, ceremony.Challenge), Answer: string(state)})
+	}
+	if err != nil {
+		return nil, err
+	}
+	return json.Marshal(options)
+}
+
+func (s *Service) resume(ctx context.Context, purpose, challenge string) (ceremony webauthn.SessionData, err error) {
+	if s.party == nil {
+		return ceremony, noPasskeys()
+	}
+	c, err := s.TryChallenge(ctx, Digest(purpose, challenge), 1)
+	if err == nil {
+		err = json.Unmarshal([]byte(c.Answer), &ceremony)
+	}
+	return ceremony, err
+}
+
+// BeginRegistration returns the options of navigator.credentials.create as JSON.
+func (s *Service) BeginRegistration(ctx context.Context, by Caller) ([]byte, error) {
+	if s.party == nil {
+		return nil, noPasskeys()
+	}
+	a, err := s.OwnAccount(ctx, by)
+	if err != nil {
+		return nil, err
+	}
+	options, ceremony, err := s.party.BeginRegistration(holder{company: by.Company, subject: by.Person(), name: a.Name + " (" + a.CompanyName + ")"})
+	if err != nil {
+		return nil, err
+	}
+	return s.keep(ctx, "registration "+by.Token, options, ceremony)
+}
+
+// Register stores the passkey that the browser has made.
+func (s *Service) Register(ctx context.Context, by Caller, response []byte, platform string) error {
+	made, err := protocol.ParseCredentialCreationResponseBytes(response)
+	if err != nil {
+		return punch.InvalidField("credential", "must be the JSON of a new PublicKeyCredential: %v", err)
+	}
+	ceremony, err := s.resume(ctx, "registration "+by.Token, made.Response.CollectedClientData.Challenge)
+	if err != nil {
+		return err
+	}
+	h := holder{company: by.Company, subject: by.Person()}
+	key, err := s.party.CreateCredential(h, ceremony, made)
+	if err != nil {
+		return punch.InvalidField("credential", "was not accepted: %v", err)
+	}
+	key.Attestation = webauthn.CredentialAttestation{} // large, and never checked again
+	document, err := json.Marshal(key)
+	if err != nil {
+		return err
+	}
+	digest := Digest(Passkey, string(h.WebAuthnID()), string(key.ID))
+	return s.AddCredentials(ctx, by, Passkey, []Credential{{Digest: digest, Platform: platform, Document: string(document)}})
+}
+
+// BeginPasskey returns the options of navigator.credentials.get as JSON. They name nobody.
+func (s *Service) BeginPasskey(ctx context.Context) ([]byte, error) {
+	if s.party == nil {
+		return nil, noPasskeys()
+	}
+	options, ceremony, err := s.party.BeginDiscoverableLogin()
+	if err != nil {
+		return nil, err
+	}
+	return s.keep(ctx, "assertion", options, ceremony)
+}
+
+// ByPasskey checks an assertion. It keeps no signature counter, because synced passkeys have none.
+func (s *Service) ByPasskey(ctx context.Context, response []byte) (Offer, error) {
+	signed, err := protocol.ParseCredentialRequestResponseBytes(response)
+	if err != nil {
+		return Offer{}, punch.InvalidField("credential", "must be the JSON of a PublicKeyCredential: %v", err)
+	}
+	ceremony, err := s.resume(ctx, "assertion", signed.Response.CollectedClientData.Challenge)
+	if err != nil {
+		return Offer{}, err
+	}
+	c, err := s.FindCredential(ctx, Digest(Passkey, string(signed.Response.UserHandle), string(signed.RawID)))
+	if err != nil {
+		return Offer{}, err
+	}
+	h := holder{company: c.Company, subject: c.Subject, keys: make([]webauthn.Credential, 1)}
+	if err := json.Unmarshal([]byte(c.Document), &h.keys[0]); err != nil {
+		return Offer{}, err
+	}
+	if _, err := s.party.ValidateDiscoverableLogin(func(_, _ []byte) (webauthn.User, error) { return h, nil }, ceremony, signed); err != nil {
+		return Offer{}, Refused()
+	}
+	return s.OfferToCredential(ctx, c, enrol.NewCode()) // the challenge is spent, so nothing repeats
+}

@@ -1,0 +1,46 @@
+package signin
+
+import (
+	"context"
+	"strings"
+	"unicode"
+
+	"github.com/punchclock/punchclock/node/enrol"
+)
+
+// plain undoes what typing does to a code: case, separators, look-alike letters and the digits of Arabic keyboards.
+func plain(code string) string {
+	return strings.Map(func(r rune) rune {
+		switch r = unicode.ToUpper(r); {
+		case r == 'O':
+			return '0'
+		case r == 'I' || r == 'L':
+			return '1'
+		case '٠' <= r && r <= '٩':
+			return '0' + r - '٠'
+		case unicode.In(r, unicode.White_Space, unicode.Dash, unicode.Cf):
+			return -1
+		}
+		return r
+	}, code)
+}
+
+// NewRecoveryCodes replaces an owner's recovery codes.
+func (s *Service) NewRecoveryCodes(ctx context.Context, by Caller) ([]string, error) {
+	codes, list := make([]string, recoveryCodes), make([]Credential, recoveryCodes)
+	for i := range codes {
+		codes[i] = newRecoveryCode()
+		list[i].Digest = Digest(Recovery, plain(codes[i]))
+		list[i].Document, _ = enrol.CodeDigest(offerCode(plain(codes[i])))
+	}
+	return codes, s.AddCredentials(ctx, by, Recovery, list)
+}
+
+// ByRecoveryCode leaves the code valid until its offer is redeemed.
+func (s *Service) ByRecoveryCode(ctx context.Context, code string) (Offer, error) {
+	c, err := s.FindCredential(ctx, Digest(Recovery, plain(code)))
+	if err != nil {
+		return Offer{}, err
+	}
+	return s.OfferToCredential(ctx, c, offerCode(plain(code)))
+}

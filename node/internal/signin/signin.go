@@ -1,0 +1,160 @@
+// Package signin lets people get back in by themselves: with a code by e-mail, a passkey, a recovery code, or from another
+// device. It has no SQL.
+//
+// Each way ends in an Offer, which is an ordinary one-time code. So sessions begin, are cached and end in one way, on
+// older nodes too. An offer's code is derived from the secret that earned it, which makes a repeated request harmless and
+// lets each secret begin only one session.
+package signin
+
+import (
+	"context"
+	"crypto/rand"
+	"crypto/sha256"
+	"encoding/base32"
+	"encoding/base64"
+	"strings"
+	"time"
+
+	"github.com/punchclock/punchclock/node/auth"
+	"github.com/punchclock/punchclock/node/internal/access"
+	"github.com/punchclock/punchclock/node/punch"
+)
+
+// The limits of the ways back. Those of mail count for an address, across all nodes.
+const (
+	OfferValid     = 5 * time.Minute
+	ChallengeValid = 15 * time.Minute
+	MailsAtOnce    = 3 // within ChallengeValid
+	MailsPerDay    = 10
+	MaxCompanies   = 20 // of one address
+	MaxPasskeys    = 10
+	MaxDevices     = 50
+	mailGuesses    = 5
+	recoveryCodes  = 8
+)
+
+// The kinds of credentials. The values are stored.
+const (
+	Passkey  = "passkey"
+	Recovery = "recovery"
+)
+
+// Refused is the response to every secret that does not hold, so that it tells nothing more.
+func Refused() error {
+	return punch.Errorf(punch.NotFound, "this code or passkey is wrong, used or too old; ask for a new one")
+}
+
+// Offer is a one-time code, and whom it signs in.
+type Offer struct {
+	Code        string      `json:"code"`
+	Company     string      `json:"company"`
+	CompanyName string      `json:"company_name"`
+	Subject     string      `json:"subject"`
+	Name        string      `json:"name"`
+	Role        auth.Role   `json:"role"`
+	Roles       []auth.Role `json:"roles"`
+}
+
+// Caller is a person who manages their own ways in.
+type Caller struct {
+	access.Actor
+	Token string // the digest of a session's token; empty for a link or a provider's token
+}
+
+// Account is what a caller may see of their own ways in.
+type Account struct {
+	Name            string   `json:"name"`
+	CompanyName     string   `json:"company_name"`
+	Email           string   `json:"email,omitempty"`
+	EmailConfirmed  bool     `json:"email_confirmed"`
+	CanAdd          bool     `json:"can_add"`
+	Limited         bool     `json:"limited"`
+	RequireProvider bool     `json:"require_provider"`
+	RecoveryCodes   int      `json:"recovery_codes"`
+	Devices         []Device `json:"devices"`
+	Passkeys        []Key    `json:"passkeys"`
+}
+
+// Device is a session.
+type Device struct {
+	ID       string    `json:"id"`
+	Platform string    `json:"device,omitempty"`
+	Current  bool      `json:"current"`
+	SignedIn time.Time `json:"signed_in_at"`
+	Ends     time.Time `json:"ends_at"`
+}
+
+// Key is a passkey in a list.
+type Key struct {
+	ID       string    `json:"id"`
+	Platform string    `json:"device,omitempty"`
+	MadeAt   time.Time `json:"made_at"`
+}
+
+// Credential is a passkey, whose Document has its public key, or a recovery code, whose Document is the digest of its offer.
+type Credential struct{ Digest, Company, Subject, Platform, Document string }
+
+// Challenge is a sign-in that has begun. Address is a digest, and empty for a passkey.
+type Challenge struct{ Digest, Address, Answer string }
+
+// Holders are the people of a company who have had an address.
+type Holders struct {
+	Company   string
+	Employees []string
+	Suspended bool
+}
+
+// Store is the database. Its methods return Refused for whatever they do not find.
+type Store interface {
+	PreviewCode(ctx context.Context, code string) (Offer, error)
+	// AddChallenge applies the limits of mail. It returns false if an earlier request has made the challenge.
+	AddChallenge(ctx context.Context, c Challenge) (bool, error)
+	// TryChallenge uses up one of a challenge's tries.
+	TryChallenge(ctx context.Context, digest string, tries int) (Challenge, error)
+	PruneChallenges(ctx context.Context) error
+
+	// IndexAddresses makes the addresses that have changed since a time known to HoldersOf.
+	IndexAddresses(ctx context.Context, home string, since time.Time, owns func(company string) bool) error
+	// HoldersOf is only a hint. CheckAddress and OfferToAddress ask the roster.
+	HoldersOf(ctx context.Context, address string) ([]Holders, error)
+	CheckAddress(ctx context.Context, h Holders, address string) error
+	OfferToAddress(ctx context.Context, h Holders, address, code string) (Offer, error)
+	FindCredential(ctx context.Context, digest string) (Credential, error)
+	OfferToCredential(ctx context.Context, c Credential, code string) (Offer, error)
+
+	OwnAccount(ctx context.Context, by Caller) (Account, error)
+	AddDeviceCode(ctx context.Context, by Caller, code string) error
+	// AddCredentials adds a passkey, or replaces the recovery codes.
+	AddCredentials(ctx context.Context, by Caller, kind string, list []Credential) error
+	// RemoveOwn ends a device or removes a passkey.
+	RemoveOwn(ctx context.Context, by Caller, id string) error
+	ConfirmAddress(ctx context.Context, by Caller, email string) error
+	RequireProvider(ctx context.Context, by Caller, required bool) error
+}
+
+// Digest returns what is stored of a secret or an address. The first part keeps different uses apart.
+func Digest(parts ...string) string {
+	sum := sha256.Sum256([]byte(strings.Join(parts, "\x00")))
+	return base64.RawURLEncoding.EncodeToString(sum[:])
+}
+
+// AddressDigest takes an address in lower case, as the roster stores it.
+func AddressDigest(email string) string { return Digest("address", email) }
+
+// letters are those of one-time codes.
+var letters = base32.NewEncoding("0123456789ABCDEFGHJKMNPQRSTVWXYZ")
+
+// derive returns groups of four letters.
+func derive(groups int, secret ...string) string {
+	sum := sha256.Sum256([]byte("code\x00" + strings.Join(secret, "\x00")))
+	text, parts := letters.EncodeToString(sum[:]), make([]string, groups)
+	for i := range parts {
+		parts[i] = text[4*i : 4*i+4]
+	}
+	return strings.Join(parts, "-")
+}
+
+func offerCode(secret ...string) string { return derive(3, secret...) }
+
+// newRecoveryCode has 100 bits, because it never expires.
+func newRecoveryCode() string { return derive(5, rand.Text()) }

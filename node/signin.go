@@ -1,0 +1,42 @@
+package node
+
+import (
+	"context"
+	"fmt"
+	"sync"
+
+	"github.com/punchclock/punchclock/node/internal/appstore"
+	"github.com/punchclock/punchclock/node/internal/signin"
+	"github.com/punchclock/punchclock/region"
+)
+
+func (n *Node) openSignIn() error {
+	urls := append([]string{n.cfg.Public.URL}, n.cfg.Public.Origins...)
+	party, err := signin.PartyOf(n.cfg.PasskeyDomain, string(n.self.Region), urls)
+	if err != nil {
+		return fmt.Errorf("--passkey-domain: %w", err)
+	}
+	var mail *signin.Mail
+	if n.cfg.Mail.Server != "" {
+		mail = &signin.Mail{
+			Interval: n.cfg.Mail.Interval, Homes: n.deliveryHomes, Owns: n.owns,
+			Send: func(ctx context.Context, to, language, code string) error {
+				return n.mail.Load().SendCode(ctx, to, language, code)
+			},
+			Paused: func(home string) bool {
+				return n.levels.Level() >= region.NoBackground || n.busy(region.Name(home)) >= slowDatabase
+			},
+		}
+	}
+	n.signIn, err = signin.New(appstore.Of(n.db), party, mail, n.log)
+	return err
+}
+
+// startSignIn follows startMail, whose sender it uses.
+func (n *Node) startSignIn(ctx context.Context) error {
+	ctx, stop := context.WithCancel(context.WithoutCancel(ctx))
+	var work sync.WaitGroup
+	work.Go(func() { n.signIn.Run(ctx) })
+	n.closer.add("sign-in", reserveForDatabase, func(context.Context) error { stop(); work.Wait(); return nil })
+	return nil
+}
