@@ -29,7 +29,7 @@ func TestOwnerReadsWhoChangedWhat(t *testing.T) {
 	}
 
 	p := s.tab(t)
-	p.open(s.URL() + "/board/history#code=" + s.OwnerCode("olga"))
+	p.accept(s.URL() + "/board/history#code=" + s.OwnerCode("olga"))
 	p.sees("Managers can edit and approve their own time: No → Yes")
 	p.sees("Role: Employee → ")
 	p.sound()

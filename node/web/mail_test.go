@@ -84,7 +84,7 @@ func TestMailFromInvitationToUnsubscribing(t *testing.T) {
 	invitation := receive("ben", "Hello Ben")
 	api[object](s, s.token, "POST /v1/mail/invitations", object{"employees": []string{"ben"}}, 200)
 	phone := s.tab(t)
-	phone.open(regexp.MustCompile(`\S+#code=\S+`).FindString(invitation.Body))
+	phone.accept(regexp.MustCompile(`\S+#code=\S+`).FindString(invitation.Body))
 	phone.sees("Ben")
 
 	link := strings.Trim(invitation.Get("List-Unsubscribe"), "<>")

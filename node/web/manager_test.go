@@ -173,7 +173,7 @@ func TestSignOutEverywhereEndsLinksCodesAndSessions(t *testing.T) {
 	ben := person{s.world, s.company, "ben"}
 	byLink, byCode := s.open("/", s.TokenOf("employee", "ben")), s.tab(t)
 	_, link := ben.code(t, "employee")
-	byCode.open(link)
+	byCode.accept(link)
 	byCode.shows("who", "BEN")
 	byLink.shows("who", "BEN")
 	unused, _ := ben.code(t, "manager")

@@ -17,7 +17,7 @@ func TestOwnerRetiresADevice(t *testing.T) {
 		api[object](s, token, "DELETE /v1/sources/door", nil, 403)
 	}
 	p := s.tab(t)
-	p.open(s.node("eu-west").PublicURL + "/board/settings#code=" + s.OwnerCode("olga"))
+	p.accept(s.node("eu-west").PublicURL + "/board/settings#code=" + s.OwnerCode("olga"))
 	p.hit("Kiosks")
 	js[int](p, fmt.Sprintf(`fetch("/v1/sources/door/contact", { method: "POST", headers: {
 		Authorization: "Bearer %s", "Punchclock-Waiting": "3; oldest=%s" } });

@@ -101,7 +101,7 @@ func TestClerkClosesAPayRunAndFindsAdjustmentsInTheNext(t *testing.T) {
 	clerk := w.TokenOf("payroll", "pat")
 	p := w.tab(t)
 	p.do(chromedp.EmulateViewport(1280, 800))
-	p.open(w.node("eu-west").PublicURL + "/board/payrun#code=" + w.Invitation(w.owner, "pat"))
+	p.accept(w.node("eu-west").PublicURL + "/board/payrun#code=" + w.Invitation(w.owner, "pat"))
 	p.sees("In progress")
 	js[int](p, fmt.Sprintf(`fetch("/v1/sources/door/contact", { method: "POST", headers: {
 		Authorization: "Bearer %s", "Punchclock-Waiting": "1; oldest=%s" } }).then((r) => r.status)`, w.kiosk, w.on(2, 1).UTC().Format(time.RFC3339)))

@@ -64,7 +64,7 @@ func TestAnOwnerHiresAndInvitesPeople(t *testing.T) {
 	p.sound()
 
 	phone := s.tab(t)
-	phone.open(link)
+	phone.accept(link)
 	phone.sees("José Weiß")
 	phone.press("Clock in")
 	phone.sees("Clock out")

@@ -74,6 +74,7 @@ func upgradePages(t *testing.T, release, today string) {
 	atDoor := door.shutDown(2)
 	phone.want(anna, "in")
 
+	anna.manager(t, "POST", "/v1/codes", map[string]string{"role": "employee", "subject": "e1043"}, &made)
 	w.upgrade(t, today)
 
 	phone = w.device(t, "phone", origin)
@@ -104,6 +105,13 @@ func upgradePages(t *testing.T, release, today string) {
 		}
 	}
 	phone.want(anna, "in out")
+
+	// A link of the release still works, and the release's session stays beside the new one.
+	call(phone, page.AddScriptToEvaluateOnNewDocument, page.AddScriptToEvaluateOnNewDocumentParams{Source: "connected = true"})
+	phone.accept(origin + "/#code=" + made.Code)
+	phone.shows("who", "Ben Ott")
+	phone.switchTo("anna")
+	phone.shows("status", "Clocked out at ")
 }
 
 // releaseWorld starts one node of a release. Its browsers are started by device.

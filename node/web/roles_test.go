@@ -23,7 +23,9 @@ func TestRolesAndKioskShareABrowser(t *testing.T) {
 	p.open(site + "/readyz")
 	js[bool](p, fmt.Sprintf(`localStorage.setItem("punchclock.session", JSON.stringify(
 		{ token: %q, company: %q, role: "kiosk", subject: "door", ends: Date.now() + 1e10 })), true`, kiosk, s.company)) // as releases did
-	p.open(site + "/#code=" + s.OwnerCode("olga"))
+	p.accept(site + "/#code=" + s.OwnerCode("olga"))
+	p.hit("More")
+	p.hit("My time clock")
 	p.press("Clock in")
 	p.shows("status", "Clocked in at ")
 

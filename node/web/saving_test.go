@@ -122,7 +122,7 @@ func TestProfilesAndLayoutsKeepAColleaguesSave(t *testing.T) {
 	s := newShop(t, "olga", "anna")
 	const anna = "/v1/employees/anna"
 	p := s.tab(t)
-	p.open(s.URL() + "/board/people?person=anna#code=" + s.OwnerCode("olga"))
+	p.accept(s.URL() + "/board/people?person=anna#code=" + s.OwnerCode("olga"))
 	p.hit("Edit")
 	p.enter("Team", "bar")
 	p.overtaken("Save", s.colleague("PUT "+anna, object{"name": hostile}, 204))

@@ -67,7 +67,7 @@ func TestFromAnEmptyDatabaseToTheFirstClockIn(t *testing.T) {
 	origin, url := "http://"+addrs[0], server.URLOf("first", "us-east")
 	args := []string{addrs[0], "--ops-addr=" + addrs[1], "--folder=" + t.TempDir(), "--database-url=" + url}
 	p := w.tab(t)
-	p.open(w.runInit(t, args...))
+	p.accept(w.runInit(t, args...))
 	zone := "Europe/Berlin"
 	if time.Now().UTC().Hour() >= 21 {
 		zone = "America/Chicago" // so that the day does not end during the test
@@ -79,7 +79,7 @@ func TestFromAnEmptyDatabaseToTheFirstClockIn(t *testing.T) {
 	invitation := `[...document.querySelectorAll(".invitation")].find((e) => e.textContent.includes("Ben Ott"))?.querySelector("code").textContent`
 	p.await(invitation)
 	phone := w.tab(t)
-	phone.open(origin + "/#code=" + js[string](p, invitation))
+	phone.accept(origin + "/#code=" + js[string](p, invitation))
 	phone.press("Clock in")
 	phone.sees("Clocked in")
 
@@ -91,7 +91,7 @@ func TestFromAnEmptyDatabaseToTheFirstClockIn(t *testing.T) {
 	code := `document.body.innerText.match(/\w{4}-\w{4}-\w{4}/)?.[0]`
 	p.await(code)
 	kiosk := w.tab(t)
-	kiosk.open(origin + "/kiosk#code=" + js[string](p, code))
+	kiosk.accept(origin + "/kiosk#code=" + js[string](p, code))
 	for _, key := range []string{"Anna Berg", "4", "7", "1", "6", "Done"} {
 		kiosk.hit(key)
 	}
@@ -99,7 +99,7 @@ func TestFromAnEmptyDatabaseToTheFirstClockIn(t *testing.T) {
 
 	// A second run changes nothing, and signs the owner in on another device.
 	owner := w.tab(t)
-	owner.open(w.runInit(t, args...))
+	owner.accept(w.runInit(t, args...))
 	owner.sees("Corner Cafe")
 	owner.sees("Olga Roth")
 	owner.open(origin)
@@ -162,7 +162,7 @@ func TestSetupWithoutSelfApproval(t *testing.T) {
 	s := newShop(t, "owner")
 	s.WorkedHours("owner", 2, 9)
 	p := s.tab(t)
-	p.open(s.URL() + "/board/setup#code=" + s.OwnerCode("owner"))
+	p.accept(s.URL() + "/board/setup#code=" + s.OwnerCode("owner"))
 	followGuide(p, "Europe/Berlin")
 	if all := apitest.Stored[attendance.Settings](s.Shop, "settings"); all[len(all)-1].SelfApproval {
 		t.Errorf("self-approval is on: %+v", all)

@@ -67,7 +67,7 @@ func TestOneTimeCodeSignsInUntilSignOut(t *testing.T) {
 	p.shows("sign-in", "Please sign in")
 	next, link := lena.code(t, "employee")
 	p.open("about:blank") // another fragment alone would load no page
-	p.open(link)
+	p.accept(link)
 	p.shows("status", "Clocked out at ")
 	if url := js[string](p, "location.href"); strings.Contains(url, next) {
 		t.Errorf("the code stays in the address bar: %s", url)
@@ -91,7 +91,7 @@ func TestRevokedSessionKeepsItsPunches(t *testing.T) {
 	w := mustWorld(t)
 	maria, p := w.person("maria"), w.tab(t)
 	_, link := maria.code(t, "employee")
-	p.open(link)
+	p.accept(link)
 	p.press("Clock in")
 	p.shows("status", "Clocked in at ")
 	js[bool](p, lateRefusal)
@@ -123,7 +123,7 @@ func TestManagerMakesACode(t *testing.T) {
 	w := s.world
 	boss, olga, board, phone := person{w, s.company, "boss"}, person{w, s.company, "olga"}, w.tab(t), w.tab(t)
 	_, link := boss.code(t, "manager")
-	board.open(link)
+	board.accept(link)
 	board.hit("More")
 	board.hit("People")
 	board.click(`tbody a[href*=olga]`)

@@ -17,6 +17,14 @@ func (p *tab) hit(text string) {
 	p.await(`((e) => e && (e.focus(), e.click(), true))(` + labelled("button, a, summary, [type=checkbox], [type=radio]", text) + `)`)
 }
 
+// accept opens a link with a one-time code, and presses the button that redeems it.
+func (p *tab) accept(link string) {
+	p.Helper()
+	p.open(link)
+	p.await(`((e) => e && (e.click(), true))(document.getElementById("agree"))`)
+	p.await(`!location.hash`)
+}
+
 // enter sets the field with a label.
 func (p *tab) enter(label, value string) {
 	p.Helper()

@@ -50,7 +50,7 @@ func (s *shop) watchedPhone() *watchedPhone {
 	}))
 	s.t.Cleanup(server.Close)
 	p.origin = server.URL
-	p.open(p.origin + "/#code=" + s.Invitation(s.token, "felix"))
+	p.accept(p.origin + "/#code=" + s.Invitation(s.token, "felix"))
 	p.sees("Upcoming shifts")
 	p.await("navigator.serviceWorker.controller")
 	return p

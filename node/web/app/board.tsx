@@ -3,9 +3,11 @@
 import "./lib/base.css";
 import { render } from "preact";
 import { learnEndpoints } from "../src/api.js";
+import { startBacklog } from "../src/backlog";
 import { watch } from "../src/live.js";
 import { use } from "../src/reads.js";
 import { redeemLink, signIn } from "../src/session.js";
+import { everyone } from "../src/sessions";
 import { authorize } from "./lib/api";
 import { restoreAddress, type Session } from "./shell/account";
 import { Shell } from "./shell/shell";
@@ -24,7 +26,8 @@ else {
     };
     authorize(session);
     use(session);
-    restoreAddress();
+    restoreAddress(session);
+    startBacklog(everyone);
     const changed = (): boolean => dispatchEvent(new Event("days")); // any screen may listen
     watch(session, changed, changed);
     learnEndpoints(session.token).catch(() => {}); // the stored ones stay

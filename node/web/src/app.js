@@ -1,6 +1,7 @@
 // The clock-in page: one button, what it did, and what else the person wants to know.
 
 import { clockOffset, learnEndpoints, request } from "./api.js";
+import { startBacklog } from "./backlog";
 import { addMissing, followPunch, renderAll, startDays } from "./days.js";
 import { element, get, show } from "./dom.js";
 import { action, hours } from "./hours";
@@ -9,9 +10,11 @@ import { forgetLeave, renderLeave, startLeave } from "./leave";
 import { choose, direction, language, languages, t } from "./messages.js";
 import { startCode } from "./mycode.js";
 import { flush, local, needsPerson, pause, press, seen, start } from "./outbox.js";
-import { follow, redeemLink, signIn } from "./session.js";
+import { openSwitcher } from "./questions";
+import { follow, redeemLink, signIn, stored } from "./session.js";
+import { amend, everyone, firstScreen, parked, samePerson } from "./sessions";
 import { endsSoon, how, showWays, startSignOut } from "./signin.js";
-import { read, refusesStorage, write } from "./store.js";
+import { claimCache, outlivesPage, read, refusesStorage, write } from "./store.js";
 import { deadline, forgottenDay, keep, readSummary, renderSummary } from "./summary";
 import { clockDate, hour, hourParts, isoDate, minutes, nearDay, shortDate } from "./time.js";
 import { readVisit } from "./visit";
@@ -26,6 +29,8 @@ let here = { punches: [], others: 0 }; // the punches of this device
 let ready = true; // the button counts a press
 let refreshed = 0; // by performance.now()
 let held = 0; // until when the service wants no read, likewise
+let adding = false; // the person wants to sign in to another company
+let previous = stored(); // who was signed in before the latest sign-in
 let failed; // why the sign-in did not work that has led here
 
 const now = () => Date.now() + (Math.abs(clockOffset()) > wrongClock ? clockOffset() : 0);
@@ -42,6 +47,7 @@ function forgetPerson() {
     const kind = { in: "out", out: "in", break_end: "break_start" }[action(list, deadline())];
     write("refused", { token: session.token, last: list.slice(0, 1).map(({ at, order }) => ({ kind, at, order, state: "recorded" })) });
     forgetLeave();
+    amend(session.token, { name: undefined });
   }
   known = undefined;
   for (const name of ["summary", "code", "name", "known"]) write(name, undefined);
@@ -103,12 +109,13 @@ function notes(list) {
 function renderSignIn() {
   const employee = session?.employee;
   let text = how();
-  if (session) text = t(employee ? "sign_in_again" : "not_employee");
+  if (session && !adding) text = t(employee ? "sign_in_again" : "not_employee");
   const needed = !employee || session.expired || signedOut();
-  get("sign-in").hidden = !needed;
+  get("sign-in").hidden = !needed && !adding;
   get("to-board").hidden = !["manager", "payroll", "operator"].includes(session?.role);
-  if (needed) show(get("why"), element("strong", {}, t("sign_in")), element("p", {}, text));
-  showWays(needed, begin, failed);
+  if (needed || adding) show(get("why"), element("strong", {}, t("sign_in")), element("p", {}, text));
+  showWays(needed || adding, arrive, failed);
+  get("switch").hidden = !everyone().length;
   get("sign-out").hidden = !session;
   get("punch").hidden = !employee;
   for (const id of ["forgot", "days", "leave", "code", "corrections"]) get(id).hidden = needed;
@@ -243,13 +250,21 @@ function translate() {
   get("language").value = language();
 }
 
+// arrive follows a sign-in. Someone new gets their first screen, on a fresh page if this one has shown another person.
+function arrive() {
+  const next = stored();
+  const leaves = next && !samePerson(next, previous) && (firstScreen(next) !== "/" || (session && !samePerson(next, session)));
+  previous = next;
+  adding = false;
+  if (leaves && outlivesPage("session")) location.replace(firstScreen(next));
+  else if (next?.token !== session?.token) begin();
+  else render();
+}
+
 function begin() {
   session = signIn();
-  if (session && read("person") !== `${session.company} ${session.employee}`) {
-    for (const name of ["known", "name", "zone", "code", "summary"]) write(name, undefined);
-    zone = undefined;
-    write("person", `${session.company} ${session.employee}`);
-  }
+  if (session) claimCache(`${session.company} ${session.employee}`);
+  zone = read("zone");
   if (!session?.employee) write("summary", undefined);
   known = undefined;
   held = 0;
@@ -276,6 +291,8 @@ get("break").onclick = () => {
 };
 get("forgot").onclick = () => addMissing(get("punch").dataset.kind);
 addEventListener("hashchange", () => location.hash && location.reload()); // another sign-in link in the same tab
+get("switch").onclick = openSwitcher;
+addEventListener("adding", () => { adding = true; render(); });
 addEventListener("offline", render);
 for (const name of ["online", "renewed", "requested"]) addEventListener(name, refresh);
 document.addEventListener("visibilitychange", refresh);
@@ -291,5 +308,6 @@ begin(); // the person may punch while a code is exchanged
 startDays(() => session, () => zone, (days) => hours(days, merged(), now(), (at) => isoDate(at, zone), deadline()).byDate);
 startLeave(() => session, () => isoDate(now(), zone));
 startCode(() => session);
+startBacklog(parked);
 failed = await redeemLink();
-if (failed || read("session")?.token !== session?.token) begin();
+arrive();

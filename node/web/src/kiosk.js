@@ -359,7 +359,6 @@ function translate() {
 // open begins to work with a session. The kiosk may have a new one after the old one has ended.
 async function open(found) {
   if (!found) return;
-  if (found.role !== "kiosk") return void (get("enrolled").textContent = t("not_kiosk"));
   const first = !session;
   session = found;
   session.source = session.subject; // names this kiosk in its punches
@@ -373,16 +372,18 @@ async function open(found) {
   learnEndpoints(session.token).catch(() => {}); // the stored ones stay
 }
 
+const whyNot = (code) => t({ not_found: "enrol_wrong", invalid: "enrol_wrong", not_kiosk: code }[code] ?? "enrol_later");
+
 async function enterCode(event) {
   event.preventDefault();
   const { code } = event.target;
   get("enrolled").textContent = "";
   clear();
   try {
-    await open(await enrol(code.value, "kiosk"));
+    await open(await enrol(code.value));
     code.value = "";
   } catch (error) {
-    get("enrolled").textContent = t(["not_found", "invalid"].includes(error.code) ? "enrol_wrong" : "enrol_later");
+    get("enrolled").textContent = whyNot(error.code);
   }
 }
 
@@ -425,7 +426,7 @@ stayAwake();
 translate();
 tick();
 await open(signIn()); // people may pass while a new code is exchanged
-const failed = await redeemLink("kiosk");
-if (failed) get("enrolled").textContent = t(["not_found", "invalid"].includes(failed) ? "enrol_wrong" : "enrol_later");
+const failed = await redeemLink();
+if (failed) get("enrolled").textContent = whyNot(failed);
 if (stored()?.token !== session?.token) await open(signIn());
 render();

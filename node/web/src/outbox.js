@@ -65,15 +65,16 @@ function tell() {
 // press makes a punch of an employee, or finds the one that was made just before, such as by another tab. It returns it
 // when it is on disk. more has the kind, and what else the punch says.
 export async function press(employee, more, newest = 0) {
-  const { company } = session();
+  const who = session();
+  const { company } = who;
   const at = Date.now();
   // The newest press is the last thing that the person did, also after the clock was set back.
   const order = Math.max(at, newest + 1);
   const made = { id: newID(at), company, employee, ...more, at, order, state: "waiting" };
   const punch = await store.add(made, pause);
   tell();
-  if (punch !== made || session().expired) return punch;
-  if (sending.size < atOnce) send([punch], false);
+  if (punch !== made || who.expired) return punch;
+  if (sending.size < atOnce) send(who, [punch], false);
   else late = true;
   return punch;
 }
@@ -97,13 +98,13 @@ export async function flush() {
 }
 
 // waitAgain lets punches wait again that a restored database has lost. It does so once for each restore.
-async function waitAgain({ company }) {
+async function waitAgain({ company }, mark = "resent") {
   const since = resendSince();
   const done = `${company} ${since}`;
-  if (!since || store.read("resent") === done) return;
+  if (!since || store.read(mark) === done) return;
   const recorded = await store.punches("state", ["recorded", company]);
   const lost = recorded.filter(({ receipt }) => Date.parse(receipt.recorded_at) >= Date.parse(since));
-  if (await store.change(lost.map(({ id }) => id), (old) => ({ ...old, state: "waiting" }))) store.write("resent", done);
+  if (await store.change(lost.map(({ id }) => id), (old) => ({ ...old, state: "waiting" }))) store.write(mark, done);
 }
 
 // sendLive retries the latest presses one by one. It stops and returns false at the first that the service leaves undecided.
@@ -111,7 +112,7 @@ async function sendLive(who) {
   const recent = await waitingOf(who, batch, Date.now() - liveFor);
   const live = recent.filter((punch) => !sending.has(punch.id) && !punch.receipt && punch.problem?.code !== "clock_ahead");
   if (live.length > mostLive && !uploadsIn()) return true;
-  for (const punch of live.slice(-mostLive)) if (!await send([punch], false)) return false;
+  for (const punch of live.slice(-mostLive)) if (!await send(who, [punch], false)) return false;
   return true;
 }
 
@@ -133,13 +134,13 @@ async function sendOldest(who) {
   if (!list.length || !takeSlot()) return false;
   const doubted = list.filter((punch) => punch.problem?.code === "clock_ahead" && isFarAhead(punch));
   const others = list.filter((punch) => !doubted.includes(punch));
-  const decided = !others.length || await send(others, true);
-  return await sendEach(doubted) && decided && list.length >= batch - atOnce; // alone, they are shown to two nodes
+  const decided = !others.length || await send(who, others, true);
+  return await sendEach(who, doubted) && decided && list.length >= batch - atOnce; // alone, they are shown to two nodes
 }
 
-async function sendEach(list) {
+async function sendEach(who, list) {
   let decided = true;
-  for (const punch of list) decided = await send([punch], false) && decided;
+  for (const punch of list) decided = await send(who, [punch], false) && decided;
   return decided;
 }
 
@@ -180,17 +181,17 @@ export async function report() {
 const wire = ({ id, employee, kind, source, note }) => ({ id, employee, kind, source, note });
 
 // send returns whether the service has decided about all of the punches.
-async function send(list, stored) {
+async function send(who, list, stored) {
   const ids = list.map(({ id }) => id);
   for (const id of ids) sending.add(id);
-  const { token } = session();
+  const { token } = who; // not session(), which may be someone else's by now
   let wait = -1;
   try {
-    const waiting = await stillHeld(session(), ids);
+    const waiting = await stillHeld(who, ids);
     const { status, data } = await request(token, stored
       ? { method: "POST", path: "/v1/punches/batch", body: { punches: list.map(wire) }, waiting, punch: ids[0] }
       : { method: "POST", path: "/v1/punches", body: wire(list[0]), waiting, punch: ids[0] });
-    if (stored && !data.results) return await sendEach(list); // one bad punch must not set the others aside
+    if (stored && !data.results) return await sendEach(who, list); // one bad punch must not set the others aside
     wait = await settle(list, data.results ?? list.map(() => (status < 300 ? { receipt: data } : { problem: data })));
   } catch (error) {
     if (!(error instanceof Trouble)) throw error;
@@ -207,6 +208,22 @@ async function send(list, stored) {
     flush();
   }
   return wait < 0;
+}
+
+// sendFor makes one attempt to send the waiting punches of a session that this page does not show. It returns how long the
+// next attempt must wait, and the code of a failure.
+export async function sendFor(who) {
+  await waitAgain(who, `resent.${who.company}`);
+  const post = async (list) => {
+    const { data } = await request(who.token, { method: "POST", path: "/v1/punches/batch", body: { punches: list.map(wire) } });
+    if (data.results || list.length === 1) return settle(list, data.results ?? [{ problem: data }]);
+    let wait = -1;
+    for (const punch of list) wait = Math.max(wait, await post([punch])); // one bad punch must not hold the others
+    return wait;
+  };
+  const list = (await waitingOf(who, batch)).slice(0, batch);
+  if (!list.length) return { wait: 0 };
+  return post(list).then((wait) => ({ wait }), (error) => error).finally(tell);
 }
 
 const farTime = () => Date.now() + clockOffset() + farAhead;

@@ -128,24 +128,56 @@ export const readList = (name) => transact("lists", "readonly", (store, done) =>
 
 export const writeList = (name, list) => transact("lists", "readwrite", (store) => store.put(list, name)).catch(() => {});
 
-const values = new Map();
+const values = new Map(); // those that the browser has refused to store
 
-// read returns a small value, and undefined without one.
-export function read(name) {
+// outlivesPage reports whether a value will still be there after a reload.
+export const outlivesPage = (name) => !values.has(name);
+
+function load(name) {
+  if (values.has(name)) return values.get(name);
   try {
-    return JSON.parse(localStorage.getItem(`punchclock.${name}`)) ?? values.get(name);
+    return JSON.parse(localStorage.getItem(`punchclock.${name}`)) ?? undefined;
   } catch {
-    return values.get(name);
+    return undefined;
   }
 }
 
-// write keeps a small value; undefined removes it.
-export function write(name, value) {
-  values.set(name, value);
+function save(name, value) {
   try {
     if (value === undefined) localStorage.removeItem(`punchclock.${name}`);
     else localStorage.setItem(`punchclock.${name}`, JSON.stringify(value));
+    values.delete(name);
   } catch {
-    // values has it until the page closes
+    values.set(name, value);
   }
+}
+
+// These values belong to whoever "person" names. After a switch, a page that still shows someone else can neither read nor
+// write them, so a late response never lands in the wrong person's cache.
+const cached = ["known", "name", "zone", "code", "summary", "refused"];
+let shown;
+const isForeign = (name) => shown && cached.includes(name) && shown !== load("person");
+
+// claimCache says whom this page shows, and empties a cache that is someone else's.
+export function claimCache(person) {
+  shown = person;
+  if (load("person") !== person) swapCache({ person });
+}
+
+// swapCache replaces the cached values, and returns the old ones.
+export function swapCache(next = {}) {
+  const old = {};
+  for (const name of ["person", ...cached]) {
+    old[name] = load(name);
+    save(name, next[name]);
+  }
+  return old;
+}
+
+// read returns a small value, and undefined without one.
+export const read = (name) => (isForeign(name) ? undefined : load(name));
+
+// write keeps a small value; undefined removes it.
+export function write(name, value) {
+  if (!isForeign(name)) save(name, value);
 }

@@ -3,19 +3,16 @@
 import type { VNode } from "preact";
 import { useLayoutEffect, useState } from "preact/hooks";
 import { choose, language, languages, t as shared } from "../../src/messages.js";
+import { openSwitcher } from "../../src/questions";
 import { issuer, signOut } from "../../src/session.js";
+import { everyone, firstScreen, inUse, type Person, samePerson } from "../../src/sessions";
 import { how, showWays } from "../../src/signin.js";
 import { read, write } from "../../src/store.js";
 import type { Credentials } from "../lib/api";
 import { Form } from "../lib/form";
 import { Dialog } from "../lib/ui";
 
-export interface Session extends Credentials {
-  role: string;
-  roles?: string[];
-  subject: string;
-  employee?: string;
-  team?: string;
+export interface Session extends Credentials, Person {
   expired: boolean;
 }
 
@@ -27,14 +24,28 @@ function storeAddress(): void {
   history.replaceState(null, "", "/board");
 }
 
-export function restoreAddress(): void {
+/** Leads from /board to the stored address, or else to the role's first screen. A reload stays on Today. */
+export function restoreAddress(session: Session): void {
   const stored = read("return");
   write("return", undefined);
-  if (stored && location.pathname === "/board") history.replaceState(null, "", stored);
+  if (location.pathname !== "/board") return;
+  const [load] = performance.getEntriesByType("navigation") as PerformanceNavigationTiming[];
+  const lands = !location.search && load?.type === "navigate" && firstScreen(session).startsWith("/board");
+  if (stored || lands) history.replaceState(null, "", stored ?? firstScreen(session));
+}
+
+/** Follows a sign-in. A deeper address is kept, unless it was another person's. */
+function arrive(previous?: Person): void {
+  const next = inUse();
+  const changed = previous && !samePerson(previous, next);
+  if (changed) write("return", undefined);
+  if (next && (changed || (location.pathname + location.search === "/board" && !read("return")))) location.replace(firstScreen(next));
+  else location.reload();
 }
 
 export function SignIn({ why, failed }: { why?: string; failed?: string }): VNode {
-  useLayoutEffect(() => showWays(true, () => location.reload(), failed));
+  const [previous] = useState(inUse);
+  useLayoutEffect(() => showWays(true, () => arrive(previous), failed));
   return (
     <div id="sign-in" class="card stack">
       <div id="why" role="status">
@@ -43,6 +54,14 @@ export function SignIn({ why, failed }: { why?: string; failed?: string }): VNod
       </div>
       <div id="ways" onClickCapture={storeAddress} />
     </div>
+  );
+}
+
+export function Switch(): VNode {
+  return (
+    <button id="switch" type="button" class="quiet" hidden={!everyone().length} onClick={openSwitcher}>
+      {shared("switch_company")}
+    </button>
   );
 }
 

@@ -1,9 +1,11 @@
 // The frame around every screen: a sidebar on a desktop, and a tab bar on a phone.
 
+import "./choice.css";
 import "./shell.css";
 import type { ComponentChildren, VNode } from "preact";
 import { useEffect, useLayoutEffect, useState } from "preact/hooks";
 import { direction, language } from "../../src/messages.js";
+import { amend } from "../../src/sessions";
 import { useGet } from "../lib/api";
 import { type App, AppContext, useApp } from "../lib/context";
 import { Link, navigate, useRoute } from "../lib/router";
@@ -11,7 +13,7 @@ import { texts } from "../lib/text";
 import { Loaded, Page } from "../lib/ui";
 import { problem } from "../lib/words";
 import { Setup } from "../setup/setup";
-import { Language, type Session, SignIn, SignOut } from "./account";
+import { Language, type Session, SignIn, SignOut, Switch } from "./account";
 import { screens, title } from "./screens";
 
 const t = texts({
@@ -51,7 +53,18 @@ function SignedIn({ session, failed }: { session: Session; failed?: string }): V
   const [name = "today"] = useRoute().path;
   const company = loaded.data;
   if (name === "setup") guided = true;
-  const again = session.expired && <SignIn why={t("ended")} failed={failed} />; // above the screen, which keeps unsaved input
+  const [addingAt, setAddingAt] = useState<string>();
+  useLayoutEffect(() => {
+    const add = (): void => setAddingAt(name);
+    setAddingAt(undefined);
+    addEventListener("adding", add);
+    return () => removeEventListener("adding", add);
+  }, [name]);
+  useEffect(() => {
+    if (company?.name) amend(session.token, { company_name: company.name }); // for the switcher
+  }, [session, company?.name]);
+  // Above the screen, which keeps unsaved input.
+  const again = (session.expired || addingAt === name) && <SignIn why={session.expired ? t("ended") : undefined} failed={failed} />;
   if (!company) return <Plain signedIn>{again || <Loaded from={loaded}>{() => null}</Loaded>}</Plain>;
   const correct = holds(session, "manager", "operator");
   const may = { correct, administer: correct && !session.team, pay: !session.team };
@@ -96,6 +109,7 @@ function Plain({ signedIn, children }: { signedIn: boolean; children: ComponentC
       <header class="row no-print">
         <Brand name="Punchclock" />
         <Language />
+        <Switch />
         {signedIn && <SignOut />}
       </header>
       <main>{children}</main>
@@ -124,6 +138,7 @@ function Navigation({ current, clocksIn }: { current: string; clocksIn: boolean 
   const { company, team, may } = useApp();
   const [open, setOpen] = useState(false);
   useLayoutEffect(() => setOpen(false), [current]);
+  useEffect(() => addEventListener("adding", () => setOpen(false)), []);
   const links = screens
     .filter(({ needs }) => !needs || may[needs])
     .map(({ name, icon }) => (
@@ -151,6 +166,7 @@ function Navigation({ current, clocksIn }: { current: string; clocksIn: boolean 
               </a>
             )}
             <Language />
+            <Switch />
             <SignOut />
           </div>
         </div>
