@@ -55,9 +55,9 @@ export function showWays(needed, done, failed) {
     event.preventDefault();
     answer.textContent = t("loading");
     try {
-      await enrol(code.value);
+      const session = await enrol(code.value);
       code.value = answer.textContent = "";
-      done();
+      if (session) done();
     } catch (error) {
       answer.textContent = why(error.code);
       code.select();
@@ -67,8 +67,7 @@ export function showWays(needed, done, failed) {
   const button = ([id, name]) => element("button", { type: "button", className: "main", onclick: () => leave(id) }, name ? t("sign_in_with", { name }) : t("sign_in_account"));
   const back = element("div");
   ways.replaceChildren(...accounts().map(button), form, answer, back);
-  const redeem = (offered) => enrol(offered).then(() => done());
-  loadAccount().then((account) => account.showWaysBack(back, redeem), () => {}); // they need a connection anyway
+  loadAccount().then((account) => account.showWaysBack(back, { enrol, done })).catch(() => {}); // offline, or a node of 0.3
 }
 
 // endsSoon returns a warning before a session ends that no one renews.

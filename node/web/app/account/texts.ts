@@ -1,0 +1,208 @@
+import type { Text, Values } from "../lib/text";
+import { page } from "./page";
+
+const table = {
+  title: ["Your account", "Ihr Konto", "Su cuenta", "حسابك"],
+  close: ["Close", "Schließen", "Cerrar", "إغلاق"],
+  back: ["Back", "Zurück", "Atrás", "رجوع"],
+  cancel: ["Cancel", "Abbrechen", "Cancelar", "إلغاء"],
+  confirm: ["Confirm", "Bestätigen", "Confirmar", "تأكيد"],
+  loading: ["Loading…", "Wird geladen…", "Cargando…", "جارٍ التحميل…"],
+  failed: [
+    "This isn't available right now. Try again later.",
+    "Das ist gerade nicht möglich. Versuchen Sie es später.",
+    "No está disponible ahora. Inténtelo más tarde.",
+    "هذا غير متاح حاليًا. حاول لاحقًا.",
+  ],
+  too_often: [
+    "Too many attempts. Try again later.",
+    "Zu viele Versuche. Versuchen Sie es später.",
+    "Demasiados intentos. Inténtelo más tarde.",
+    "محاولات كثيرة جدًا. حاول لاحقًا.",
+  ],
+  forbidden: [
+    "You can't do this with your current sign-in.",
+    "Mit Ihrer aktuellen Anmeldung ist das nicht möglich.",
+    "No puede hacerlo con su sesión actual.",
+    "لا يمكنك فعل ذلك بجلستك الحالية.",
+  ],
+  expired: [
+    "Your session has expired. Sign in again.",
+    "Ihre Sitzung ist abgelaufen. Melden Sie sich erneut an.",
+    "Su sesión ha caducado. Vuelva a iniciarla.",
+    "انتهت جلستك. سجّل الدخول مجددًا.",
+  ],
+  by_passkey: ["Use a passkey", "Passkey verwenden", "Usar una llave de acceso", "استخدام مفتاح مرور"],
+  by_mail: ["Email me a code", "Code per E-Mail erhalten", "Recibir un código por correo", "إرسال رمز إلى بريدي"],
+  by_recovery: ["Use a recovery code", "Notfallcode verwenden", "Usar un código de recuperación", "استخدام رمز استرداد"],
+  email: ["Email address", "E-Mail-Adresse", "Correo electrónico", "البريد الإلكتروني"],
+  email_wrong: ["Check the email address.", "Prüfen Sie die E-Mail-Adresse.", "Revise la dirección de correo.", "تحقق من عنوان البريد."],
+  send: ["Send code", "Code senden", "Enviar código", "إرسال الرمز"],
+  sent: [
+    "If your company has {email} on file, a code is on its way. It works here for 15 minutes.",
+    "Wenn {email} bei Ihrer Firma hinterlegt ist, ist ein Code unterwegs. Er gilt hier 15 Minuten.",
+    "Si su empresa tiene registrado {email}, recibirá un código. Vale aquí durante 15 minutos.",
+    "إذا كان {email} مسجلًا لدى شركتك فسيصلك رمز صالح هنا لمدة 15 دقيقة.",
+  ],
+  mail_code: ["Code from the email", "Code aus der E-Mail", "Código del correo", "الرمز الوارد في البريد"],
+  recovery_code: ["Recovery code", "Notfallcode", "Código de recuperación", "رمز الاسترداد"],
+  check: ["Continue", "Weiter", "Continuar", "متابعة"],
+  code_wrong: [
+    "This code is wrong, used or expired.",
+    "Dieser Code ist falsch, verbraucht oder abgelaufen.",
+    "El código es incorrecto, ya se usó o ha caducado.",
+    "هذا الرمز خاطئ أو مستخدم أو منتهي الصلاحية.",
+  ],
+  offer: [
+    "Sign in to {company} as {name}",
+    "Als {name} bei {company} anmelden",
+    "Entrar en {company} como {name}",
+    "الدخول إلى {company} باسم {name}",
+  ],
+  all_offers: ["Sign in to all of them", "Bei allen anmelden", "Entrar en todas", "الدخول إليها جميعًا"],
+  passkey_wrong: [
+    "This passkey wasn't accepted. Sign in another way.",
+    "Dieser Passkey wurde abgelehnt. Melden Sie sich anders an.",
+    "No se aceptó esta llave de acceso. Entre de otra forma.",
+    "لم يُقبل مفتاح المرور هذا. سجّل الدخول بطريقة أخرى.",
+  ],
+  passkey_cancelled: [
+    "The passkey request was cancelled or timed out.",
+    "Die Passkey-Abfrage wurde abgebrochen oder ist abgelaufen.",
+    "La solicitud de llave de acceso se canceló o caducó.",
+    "أُلغي طلب مفتاح المرور أو انتهت مهلته.",
+  ],
+  passkey_exists: [
+    "This device already has your passkey.",
+    "Dieses Gerät hat Ihren Passkey bereits.",
+    "Este dispositivo ya tiene su llave de acceso.",
+    "مفتاح مرورك موجود على هذا الجهاز.",
+  ],
+  new_device: [
+    "New sign-in to your account: {devices}",
+    "Neue Anmeldung bei Ihrem Konto: {devices}",
+    "Nuevo inicio de sesión en su cuenta: {devices}",
+    "تسجيل دخول جديد إلى حسابك: {devices}",
+  ],
+  no_way_back: [
+    "Print recovery codes, so that you can sign in if you lose this device.",
+    "Drucken Sie Notfallcodes, damit Sie sich auch ohne dieses Gerät anmelden können.",
+    "Imprima códigos de recuperación para poder entrar si pierde este dispositivo.",
+    "اطبع رموز الاسترداد لتتمكن من الدخول إذا فقدت هذا الجهاز.",
+  ],
+  review: ["Go to account", "Zum Konto", "Ir a la cuenta", "الانتقال إلى الحساب"],
+  dismiss: ["Dismiss", "Ausblenden", "Descartar", "تجاهل"],
+  devices: ["Devices", "Geräte", "Dispositivos", "الأجهزة"],
+  browser: ["Browser", "Browser", "Navegador", "متصفح"],
+  current: ["This device", "Dieses Gerät", "Este dispositivo", "هذا الجهاز"],
+  new: ["New", "Neu", "Nuevo", "جديد"],
+  end: ["Sign out", "Abmelden", "Cerrar sesión", "تسجيل الخروج"],
+  add_device: ["Add a device", "Gerät hinzufügen", "Añadir un dispositivo", "إضافة جهاز"],
+  add_device_how: [
+    "Within 5 minutes, scan this with your other device, or type the code in the app or at {host}. Whoever uses it signs in as you.",
+    "Scannen Sie den Code innerhalb von 5 Minuten mit Ihrem anderen Gerät, oder geben Sie ihn in der App oder auf {host} ein. Wer ihn nutzt, ist in Ihrem Namen angemeldet.",
+    "Tiene 5 minutos para escanearlo con su otro dispositivo o escribirlo en la aplicación o en {host}. Quien lo use entrará como usted.",
+    "خلال 5 دقائق، امسح الرمز بجهازك الآخر أو اكتبه في التطبيق أو على {host}. من يستخدمه يدخل باسمك.",
+  ],
+  cannot_add: [
+    "On another device, use the same link or work account as here.",
+    "Nutzen Sie auf anderen Geräten denselben Link oder dasselbe Firmenkonto wie hier.",
+    "En otro dispositivo, use el mismo enlace o cuenta de trabajo que aquí.",
+    "على جهاز آخر، استخدم الرابط نفسه أو حساب العمل نفسه.",
+  ],
+  limited: [
+    "You signed in with a manager's invitation. Whatever you add here stops working when that sign-in ends.",
+    "Sie sind über die Einladung einer Führungskraft angemeldet. Was Sie hier hinzufügen, endet mit dieser Anmeldung.",
+    "Entró con la invitación de un responsable. Lo que añada aquí dejará de funcionar cuando termine esa sesión.",
+    "دخلت بدعوة من مدير. كل ما تضيفه هنا يتوقف عند انتهاء تلك الجلسة.",
+  ],
+  passkeys: ["Passkeys", "Passkeys", "Llaves de acceso", "مفاتيح المرور"],
+  passkeys_how: [
+    "Sign in with your fingerprint, face or screen lock.",
+    "Melden Sie sich per Fingerabdruck, Gesicht oder Displaysperre an.",
+    "Entre con su huella, su cara o el bloqueo de pantalla.",
+    "سجّل الدخول ببصمتك أو وجهك أو قفل الشاشة.",
+  ],
+  add_passkey: ["Add a passkey", "Passkey hinzufügen", "Añadir una llave de acceso", "إضافة مفتاح مرور"],
+  remove: ["Remove", "Entfernen", "Quitar", "إزالة"],
+  email_works: [
+    "You can get a sign-in code at {email}.",
+    "Sie können Anmeldecodes an {email} erhalten.",
+    "Puede recibir un código de acceso en {email}.",
+    "يمكنك تلقي رمز دخول على {email}.",
+  ],
+  email_none: [
+    "To get sign-in codes by email, have your address added to your profile.",
+    "Für Anmeldecodes per E-Mail muss Ihre Adresse in Ihrem Profil stehen.",
+    "Para recibir códigos por correo, su dirección debe figurar en su perfil.",
+    "لتلقي رموز الدخول بالبريد، يجب إضافة عنوانك إلى ملفك.",
+  ],
+  email_unconfirmed: [
+    "Until {email} is confirmed, a code sent there only signs you in as an employee.",
+    "Solange {email} nicht bestätigt ist, gibt ein Code an diese Adresse nur Mitarbeiterrechte.",
+    "Hasta que se confirme {email}, un código enviado allí solo da acceso de empleado.",
+    "إلى أن يتم تأكيد {email}، يمنحك الرمز المرسل إليه صلاحيات موظف فقط.",
+  ],
+  email_confirm: ["This is my address", "Das ist meine Adresse", "Esta es mi dirección", "هذا عنواني"],
+  recovery: ["Recovery codes", "Notfallcodes", "Códigos de recuperación", "رموز الاسترداد"],
+  recovery_left: [
+    "They get you back in without a device or email. Unused codes: {n}",
+    "Damit melden Sie sich ohne Ihr Gerät und ohne E-Mail an. Unbenutzte Codes: {n}",
+    "Permiten entrar sin su dispositivo ni correo. Códigos sin usar: {n}",
+    "تتيح لك الدخول دون جهازك أو بريدك. الرموز غير المستخدمة: {n}",
+  ],
+  recovery_make: ["Create recovery codes", "Notfallcodes erstellen", "Crear códigos de recuperación", "إنشاء رموز استرداد"],
+  recovery_replace: [
+    "Your earlier codes will stop working.",
+    "Ihre bisherigen Codes werden ungültig.",
+    "Sus códigos anteriores dejarán de funcionar.",
+    "ستتوقف رموزك السابقة عن العمل.",
+  ],
+  recovery_how: [
+    "Each code signs you in once at {host}. Keep them somewhere safe: they won't be shown again.",
+    "Jeder Code meldet Sie einmal auf {host} an. Bewahren Sie die Codes sicher auf: Sie werden nicht erneut angezeigt.",
+    "Cada código permite entrar una vez en {host}. Guárdelos bien: no se volverán a mostrar.",
+    "يتيح كل رمز الدخول مرة واحدة على {host}. احفظها في مكان آمن، فلن تُعرض مجددًا.",
+  ],
+  print: ["Print", "Drucken", "Imprimir", "طباعة"],
+  provider: ["Company sign-in", "Anmeldung in der Firma", "Acceso de la empresa", "تسجيل الدخول للشركة"],
+  provider_only: [
+    "Your company requires signing in with a work account.",
+    "Ihre Firma verlangt die Anmeldung per Firmenkonto.",
+    "Su empresa exige entrar con la cuenta de trabajo.",
+    "تشترط شركتك الدخول بحساب العمل.",
+  ],
+  provider_first: [
+    "To require work accounts for everyone, first sign in with yours.",
+    "Um Firmenkonten für alle vorzuschreiben, melden Sie sich zuerst mit Ihrem an.",
+    "Para exigir cuentas de trabajo a todos, entre primero con la suya.",
+    "لاشتراط حسابات العمل على الجميع، سجّل الدخول بحسابك أولًا.",
+  ],
+  provider_optional: [
+    "People can sign in without a work account.",
+    "Die Anmeldung ist auch ohne Firmenkonto möglich.",
+    "Se puede entrar sin cuenta de trabajo.",
+    "يمكن تسجيل الدخول دون حساب عمل.",
+  ],
+  provider_on: ["Require work accounts", "Firmenkonten vorschreiben", "Exigir cuentas de trabajo", "اشتراط حسابات العمل"],
+  provider_off: [
+    "Allow codes and passkeys",
+    "Codes und Passkeys erlauben",
+    "Permitir códigos y llaves de acceso",
+    "السماح بالرموز ومفاتيح المرور",
+  ],
+  provider_warning: [
+    "Everyone who used a code or passkey will be signed out. All invitations, passkeys and recovery codes will stop working.",
+    "Alle, die einen Code oder Passkey genutzt haben, werden abgemeldet. Alle Einladungen, Passkeys und Notfallcodes werden ungültig.",
+    "Se cerrará la sesión de quienes usaron un código o una llave. Se anularán todas las invitaciones, llaves de acceso y códigos de recuperación.",
+    "سيُسجَّل خروج كل من استخدم رمزًا أو مفتاح مرور، وستتوقف كل الدعوات ومفاتيح المرور ورموز الاسترداد.",
+  ],
+} satisfies Record<string, Text>;
+
+export type Key = keyof typeof table;
+
+export function t(key: Key, values: Values = {}): string {
+  const language = page.language();
+  const text = table[key][["en", "de", "es", "ar"].indexOf(language)] ?? table[key][0];
+  return text.replace(/\{(\w+)\}/g, (_, name: string) => (language === "ar" ? `\u2068${values[name]}\u2069` : String(values[name])));
+}
