@@ -134,7 +134,7 @@ func TestKioskSignsEveryoneOut(t *testing.T) {
 	door.sees("This signs everyone out of this browser: ANNA")
 	door.hit("Start kiosk door · Cafe")
 	door.shows("who", "door")
-	door.await(`!/olga|anna/i.test(JSON.stringify(localStorage))`)
+	door.await(`!/OLGA|ANNA|parked/.test(JSON.stringify(localStorage))`)
 	p.shows("sign-in", "Please sign in")
 	wait(t, "the punch at the other company", func() bool { return person{s.world, other.company, "anna"}.rows(t) == "in" })
 	s.Holds(owner)

@@ -67,8 +67,8 @@ func TestPageAndItsFilesAreServedForCachesAndStrictly(t *testing.T) {
 		t.Errorf("GET / with the ETag of the page: status %d, want 304 without a body", again.StatusCode)
 	}
 	assets := asset.FindAllStringSubmatch(page, -1)
-	if len(assets) != 3 {
-		t.Fatalf("the page names %d assets, want two scripts and a style:\n%s", len(assets), page)
+	if len(assets) != 4 {
+		t.Fatalf("the page names %d assets, want three scripts and a style:\n%s", len(assets), page)
 	}
 	for _, a := range assets {
 		plain := get(t, pages, a[1], http.Header{})

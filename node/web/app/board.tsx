@@ -8,6 +8,7 @@ import { watch } from "../src/live.js";
 import { use } from "../src/reads.js";
 import { redeemLink, signIn } from "../src/session.js";
 import { everyone } from "../src/sessions";
+import { startAccount } from "../src/signin.js";
 import { authorize } from "./lib/api";
 import { restoreAddress, type Session } from "./shell/account";
 import { Shell } from "./shell/shell";
@@ -34,4 +35,5 @@ else {
   }
   document.getElementById("splash")?.remove();
   render(<Shell session={session} failed={failed} />, document.getElementById("app") as HTMLElement);
+  startAccount(session);
 }

@@ -88,7 +88,8 @@ func bundleAll(src string) ([]api.OutputFile, error) {
 	for _, f := range account {
 		names["ACCOUNT"+filepath.Ext(f.Path)] = strconv.Quote(filepath.Base(f.Path))
 	}
-	rest, err := bundle(src, names, "app.js", "style.css", "../app/board.tsx", "kiosk.js", "kiosk.css", "console.js", "console.css", "openid.js")
+	rest, err := bundle(src, names, "app.js", "style.css", "../app/board.tsx", "kiosk.js", "kiosk.css", "console.js", "console.css", "openid.js",
+		"../app/day/explain.ts")
 	return append(account, rest...), err
 }
 

@@ -13,7 +13,7 @@ import { flush, local, needsPerson, pause, press, seen, start } from "./outbox.j
 import { openSwitcher } from "./questions";
 import { follow, redeemLink, signIn, stored } from "./session.js";
 import { amend, everyone, firstScreen, parked, samePerson } from "./sessions";
-import { endsSoon, how, showWays, startSignOut } from "./signin.js";
+import { endsSoon, how, openAccount, showWays, startAccount, startSignOut } from "./signin.js";
 import { claimCache, outlivesPage, read, refusesStorage, write } from "./store.js";
 import { deadline, forgottenDay, keep, readSummary, renderSummary } from "./summary";
 import { clockDate, hour, hourParts, isoDate, minutes, nearDay, shortDate } from "./time.js";
@@ -118,7 +118,7 @@ function renderSignIn() {
   get("switch").hidden = !everyone().length;
   get("sign-out").hidden = !session;
   get("punch").hidden = !employee;
-  for (const id of ["forgot", "days", "leave", "code", "corrections"]) get(id).hidden = needed;
+  for (const id of ["forgot", "days", "leave", "code", "corrections", "account"]) get(id).hidden = needed;
   if (!employee) get("latest").hidden = get("break").hidden = true;
   show(get("who"), needed ? "" : read("name") || employee);
   return employee;
@@ -268,6 +268,7 @@ function begin() {
   if (!session?.employee) write("summary", undefined);
   known = undefined;
   held = 0;
+  startAccount(session);
   forgetLeave();
   render();
   reload();
@@ -291,6 +292,7 @@ get("break").onclick = () => {
 };
 get("forgot").onclick = () => addMissing(get("punch").dataset.kind);
 addEventListener("hashchange", () => location.hash && location.reload()); // another sign-in link in the same tab
+get("account").onclick = () => openAccount(session);
 get("switch").onclick = openSwitcher;
 addEventListener("adding", () => { adding = true; render(); });
 addEventListener("offline", render);

@@ -27,6 +27,11 @@ export function choose(tag) {
   write("language", tag);
 }
 
+// speak sets the language without storing it as the person's choice.
+export function speak(tag) {
+  chosen = tag;
+}
+
 export const direction = () => (language() === "ar" ? "rtl" : "ltr");
 
 // extend adds the texts of another page.

@@ -2,10 +2,11 @@
 
 import { render, type VNode } from "preact";
 import { request } from "../../src/api.js";
-import { t as shared } from "../../src/messages.js";
+import { language, t as shared } from "../../src/messages.js";
 import { date as dateText } from "../lib/format";
 import { word } from "../lib/words";
-import { Why } from "./why";
+
+let failures = 0; // browsers remember a failed import, so each attempt has its own URL
 
 /** Returns a function that fills the dialog. */
 export function openDialog(title: string): (content: VNode) => void {
@@ -32,6 +33,8 @@ export function openDialog(title: string): (content: VNode) => void {
 export async function explainDay({ token, employee }: { token: string; employee: string }, date: string): Promise<void> {
   const show = openDialog(dateText(date, { weekday: "long", day: "numeric", month: "long" }));
   const path = `/v1/employees/${encodeURIComponent(employee)}/days/${date}/explanation`;
-  const response = await request(token, { path }).catch(() => undefined);
-  show(response?.status === 200 ? <Why report={response.data} /> : <p role="alert">{shared("not_now")}</p>);
+  const loading: Promise<typeof import("./explain")> = import(`${document.documentElement.dataset.explain}#${failures}`);
+  const [response, loaded] = await Promise.all([request(token, { path }).catch(() => undefined), loading.catch(() => void failures++)]);
+  loaded?.speak(language());
+  show(loaded && response?.status === 200 ? <loaded.Why report={response.data} /> : <p role="alert">{shared("not_now")}</p>);
 }

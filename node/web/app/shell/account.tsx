@@ -6,7 +6,7 @@ import { choose, language, languages, t as shared } from "../../src/messages.js"
 import { openSwitcher } from "../../src/questions";
 import { issuer, signOut } from "../../src/session.js";
 import { everyone, firstScreen, inUse, type Person, samePerson } from "../../src/sessions";
-import { how, showWays } from "../../src/signin.js";
+import { how, openAccount, showWays } from "../../src/signin.js";
 import { read, write } from "../../src/store.js";
 import type { Credentials } from "../lib/api";
 import { Form } from "../lib/form";
@@ -54,6 +54,14 @@ export function SignIn({ why, failed }: { why?: string; failed?: string }): VNod
       </div>
       <div id="ways" onClickCapture={storeAddress} />
     </div>
+  );
+}
+
+export function Account({ session }: { session: Session }): VNode {
+  return (
+    <button id="account" type="button" class="quiet" hidden={!session.employee} onClick={() => openAccount(session)}>
+      {shared("your_account")}
+    </button>
   );
 }
 

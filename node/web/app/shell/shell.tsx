@@ -13,7 +13,7 @@ import { texts } from "../lib/text";
 import { Loaded, Page } from "../lib/ui";
 import { problem } from "../lib/words";
 import { Setup } from "../setup/setup";
-import { Language, type Session, SignIn, SignOut, Switch } from "./account";
+import { Account, Language, type Session, SignIn, SignOut, Switch } from "./account";
 import { screens, title } from "./screens";
 
 const t = texts({
@@ -78,7 +78,7 @@ function SignedIn({ session, failed }: { session: Session; failed?: string }): V
         </Plain>
       ) : (
         <div class="shell">
-          <Navigation current={name} clocksIn={Boolean(session.employee)} />
+          <Navigation current={name} session={session} />
           <main>
             {again}
             <Content name={name} />
@@ -134,7 +134,7 @@ function Icon({ path }: { path: string }): VNode {
   );
 }
 
-function Navigation({ current, clocksIn }: { current: string; clocksIn: boolean }): VNode {
+function Navigation({ current, session }: { current: string; session: Session }): VNode {
   const { company, team, may } = useApp();
   const [open, setOpen] = useState(false);
   useLayoutEffect(() => setOpen(false), [current]);
@@ -159,13 +159,14 @@ function Navigation({ current, clocksIn }: { current: string; clocksIn: boolean 
         <div class="shell-more">
           {links.slice(4)}
           <div class="shell-account">
-            {clocksIn && (
+            {session.employee && (
               <a href="/">
                 <Icon path="M7 3h10v18H7zM11 17h2" />
                 {t("mine")}
               </a>
             )}
             <Language />
+            <Account session={session} />
             <Switch />
             <SignOut />
           </div>

@@ -57,6 +57,7 @@ export const de: typeof en = {
   once_wrong: "Der Code ist ungültig oder abgelaufen. Bitte fordern Sie einen neuen an.",
   once_later: "Keine Verbindung. Versuchen Sie es mit demselben Code erneut.",
   ends_soon: "Ihre Anmeldung läuft am {date} ab. Bitte fordern Sie einen neuen Code an.",
+  your_account: "Ihr Konto",
   switch_company: "Firma wechseln",
   sign_out: "Abmelden",
   sign_out_how: "Zum Anmelden brauchen Sie wieder Ihren Link oder einen neuen Code. Nicht übertragene Buchungen bleiben gespeichert.",

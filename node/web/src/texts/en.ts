@@ -57,6 +57,7 @@ export const en = {
   once_wrong: "This code is invalid or has expired. Ask for a new one.",
   once_later: "Can't connect right now. Try the same code again.",
   ends_soon: "Your session expires on {date}. Ask your manager for a new code.",
+  your_account: "Your account",
   switch_company: "Switch company",
   sign_out: "Sign out",
   sign_out_how: "You'll need your link or a new code to sign back in. Unsent punches stay on this device.",

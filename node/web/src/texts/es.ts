@@ -57,6 +57,7 @@ export const es: typeof en = {
   once_wrong: "El código no es válido o ha caducado. Pida uno nuevo.",
   once_later: "El servicio no responde. El código sigue siendo válido: inténtelo de nuevo.",
   ends_soon: "Su sesión termina el {date}. Pida antes un código nuevo a su empresa.",
+  your_account: "Su cuenta",
   switch_company: "Cambiar de empresa",
   sign_out: "Cerrar sesión",
   sign_out_how: "Para volver necesita su enlace o un código nuevo. Los fichajes sin enviar quedan guardados en este dispositivo.",
