@@ -196,7 +196,7 @@ var testsMayImport = map[string][]string{
 	"node/web":              {"node/lab/visit", "node/internal/explain", "node/lab/mailbox", "node/internal/apitest", "node/internal/grid", "node/internal/exception", "node/lab/tour", "node/lab/traceview", "node/lab/sample", "node/internal/rota", "node/internal/access", "node/attendance", "node/adminapi", "node/auth", "node/crdb", "node/lab/cluster"},
 
 	"node/internal/compat/stored": {"node/lab/cluster"},
-	"node/internal/apitest":       {"node/attendance", "node/internal/..."},
+	"node/internal/apitest":       {"node/attendance", "node/internal/...", "node/lab/mailbox"},
 	"node/internal/paytest":       {"node/internal/apitest", "node/lab/cluster", "node/zone"},
 	"node/internal/sqlrelay":      {"node/lab/cluster", "node/internal/dbconn"},
 	"node/internal/compat":        {"node/lab/cluster"},

@@ -10,7 +10,8 @@ import (
 	"github.com/punchclock/punchclock/region"
 )
 
-func (n *Node) openSignIn() error {
+// startSignIn follows startMail, whose sender it uses.
+func (n *Node) startSignIn(ctx context.Context) error {
 	urls := append([]string{n.cfg.Public.URL}, n.cfg.Public.Origins...)
 	party, err := signin.PartyOf(n.cfg.PasskeyDomain, string(n.self.Region), urls)
 	if err != nil {
@@ -28,12 +29,9 @@ func (n *Node) openSignIn() error {
 			},
 		}
 	}
-	n.signIn, err = signin.New(appstore.Of(n.db), party, mail, n.log)
-	return err
-}
-
-// startSignIn follows startMail, whose sender it uses.
-func (n *Node) startSignIn(ctx context.Context) error {
+	if n.signIn, err = signin.New(appstore.Of(n.db), party, mail, n.log); err != nil {
+		return err
+	}
 	ctx, stop := context.WithCancel(context.WithoutCancel(ctx))
 	var work sync.WaitGroup
 	work.Go(func() { n.signIn.Run(ctx) })

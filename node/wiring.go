@@ -361,9 +361,6 @@ func (n *Node) startPublic(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	if err := n.openSignIn(); err != nil {
-		return err
-	}
 	api, err := httpapi.New(httpapi.Config{
 		Node: n.self.Node, Region: n.self.Region, PunchTimeout: n.cfg.PunchTimeout, MaxBody: n.cfg.Public.MaxBody,
 		Secure: n.certs.public != nil, Origins: n.cfg.Public.Origins, Mail: n.cfg.Mail.Server != "",

@@ -113,6 +113,9 @@ func (a *tripsAPI) Verify(_ context.Context, token string) (auth.Identity, error
 	if token == a.values["token"] {
 		token = "door"
 	}
+	if token == a.values["phone"] {
+		token = "owner"
+	}
 	caller := tripsCallers[token]
 	caller.Company = a.values["company"]
 	return caller, nil
@@ -156,7 +159,7 @@ func newTripsAPI(s *store) *tripsAPI {
 	recent, old := s.item(company, "us-east", "anna"), s.item(company, "us-east", "anna")
 	a := &tripsAPI{store: s, today: dateOf(now), values: map[string]string{
 		"company": company, "punch": recent.ID.String(), "id": punch.NewID().String(), "other": punch.NewID().String(),
-		"token": enrol.NewToken(), "calendar": strings.Repeat("c", 64),
+		"token": enrol.NewToken(), "phone": enrol.NewToken(), "calendar": strings.Repeat("c", 64),
 	}}
 	old.ID = punch.IDAt((a.today - 15).Time().Add(8 * time.Hour))
 	old.At = old.ID.Time()
@@ -238,11 +241,13 @@ func (a *tripsAPI) serve(r *http.Request) (body string, trips int) {
 	a.trips.Store(0)
 	a.handler.ServeHTTP(w, r)
 	var answer struct {
-		Code    string `json:"code"`
-		Refused []any  `json:"refused"`
+		Refused []any `json:"refused"`
 	}
 	_ = json.Unmarshal(w.Body.Bytes(), &answer) // not every body is JSON
-	if a.values["code"] = answer.Code; w.Code >= 300 || len(answer.Refused) > 0 {
+	if code := regexp.MustCompile(`"codes?":\[?"(.*?)"`).FindStringSubmatch(w.Body.String()); code != nil {
+		a.values["code"] = code[1]
+	}
+	if w.Code >= 300 || len(answer.Refused) > 0 {
 		a.tb.Errorf("%s %s: %d %s", r.Method, r.URL, w.Code, w.Body)
 	}
 	return w.Body.String(), int(a.trips.Load())

@@ -87,13 +87,15 @@ func (a *API) mux() *http.ServeMux {
 		}
 		allowed[rt.path] = allow
 	}
+	rest := http.NewServeMux() // in one mux, a path without a method conflicts with a wildcard beside it
+	mux.Handle("/", rest)
 	for path, allow := range allowed {
-		mux.Handle(path, a.serve(route{path: path, anonymous: true, deadline: readDeadline, answer: func(c *call) (reply, error) {
+		rest.Handle(path, a.serve(route{path: path, anonymous: true, deadline: readDeadline, answer: func(c *call) (reply, error) {
 			c.w.Header().Set("Allow", allow)
 			return reply{}, punch.Errorf(punch.MethodNotAllowed, "this path answers %s only", allow)
 		}}))
 	}
-	mux.Handle("/", a.serve(route{path: "/", anonymous: true, deadline: readDeadline, answer: func(c *call) (reply, error) {
+	rest.Handle("/", a.serve(route{path: "/", anonymous: true, deadline: readDeadline, answer: func(c *call) (reply, error) {
 		if a.deps.Pages != nil {
 			a.setCommonHeaders(c.w.Header())
 			if status := a.deps.Pages.Serve(c.w, c.r); status != 0 {
