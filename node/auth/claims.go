@@ -139,7 +139,8 @@ func (p *trustedProvider) account(ctx context.Context, all claimSet, needed bool
 	if address == "" {
 		return Account{}, refuse("the token has no e-mail address (" + p.EmailClaim + ")")
 	}
-	if proven := proof == true || proof == "true" || proof == nil && p.TrustEmail; !proven {
+	// Entra may write xms_edov as "1".
+	if proven := proof == true || proof == "true" || proof == "1" || proof == 1.0 || proof == nil && p.TrustEmail; !proven {
 		return Account{}, refuse("the token's e-mail address is not verified (" + p.VerifiedClaim + ")")
 	}
 	account, err := p.emails.find(ctx, address)

@@ -158,6 +158,11 @@ func TestRecipes(t *testing.T) {
 			s.want(v, s.token(i, tt.manager, `"email":"mia@acme.example"`), "acme/mia/manager/")
 			s.want(v, s.token(i, tt.manager, tt.employee, `"email":"Kim@Acme.example"`), "acme/kim/employee/")
 			s.want(v, s.token(i, tt.manager, tt.outsider, `"email":"mia@acme.example"`), tt.refusal)
+			if name == "entra" {
+				for proof, want := range map[string]string{`"1"`: "acme/mia/manager/", `1`: "acme/mia/manager/", `"0"`: tt.refusal, `[true]`: tt.refusal} {
+					s.want(v, s.token(i, tt.manager, `"email":"mia@acme.example"`, `"xms_edov":`+proof), want)
+				}
+			}
 			s.want(v, s.token(i, tt.manager, `"email":"stranger@acme.example"`), "in the roster")
 		})
 	}
