@@ -21,8 +21,8 @@ const module = "github.com/punchclock/punchclock"
 // mayImport is the import table. For each package it lists the packages of this module that it may
 // import, besides allMay. "x/..." is x and all packages below it.
 var mayImport = map[string][]string{
-	"node":                {"node/internal/signin", "node/internal/access", "node/internal/appstore", "node/internal/dbconn", "node/internal/forward", "node/internal/placement", "node/internal/notify", "node/attendance", "node/internal/provider", "node/internal/leavers", "node/feed", "node/zone", "node/certs", "node/config", "node/console", "node/punch", "node/httpapi", "node/web", "node/adminapi", "node/admission", "node/auth", "node/dispatch", "node/batcher", "node/health", "node/listener", "node/controls", "node/peer/...", "node/crdb", "node/rehome", "region/...", "node/sources", "node/timesheet"},
-	"node/cmd/punchclock": {"node/internal/timecard", "node/internal/history", "node/internal/appstore", "node/internal/change", "node/internal/rulechange", "node/internal/statements", "node/internal/dbconn", "node/internal/firstrun", "node/internal/access", "node/internal/table", "node/internal/presets", "node/internal/holidays", "node/internal/undo", "node/internal/nearmatch", "node/internal/printable", "node/internal/bearer", "node/internal/renamed", "node/web", "node/enrol", "node/feed", "node", "node/backup", "node/adminapi", "node/auth", "node/canary", "node/certs", "node/client", "node/companies", "node/config", "node/console", "node/crdb", "node/forecast", "node/gateway", "node/keyrotation", "node/punch", "node/roster", "node/rehome", "node/terminal", "node/zone", "region/...", "node/attendance", "node/board", "node/timesheet"},
+	"node":                {"node/internal/signin", "node/internal/access", "node/internal/appstore", "node/internal/dbconn", "node/internal/forward", "node/internal/placement", "node/internal/mailconfig", "node/internal/notify", "node/attendance", "node/internal/provider", "node/internal/leavers", "node/feed", "node/zone", "node/certs", "node/config", "node/console", "node/punch", "node/httpapi", "node/web", "node/adminapi", "node/admission", "node/auth", "node/dispatch", "node/batcher", "node/health", "node/listener", "node/controls", "node/peer/...", "node/crdb", "node/rehome", "region/...", "node/sources", "node/timesheet"},
+	"node/cmd/punchclock": {"node/internal/timecard", "node/internal/history", "node/internal/appstore", "node/internal/change", "node/internal/rulechange", "node/internal/statements", "node/internal/dbconn", "node/internal/firstrun", "node/internal/mailconfig", "node/internal/notify", "node/internal/access", "node/internal/table", "node/internal/presets", "node/internal/holidays", "node/internal/undo", "node/internal/nearmatch", "node/internal/printable", "node/internal/bearer", "node/internal/renamed", "node/web", "node/enrol", "node/feed", "node", "node/backup", "node/adminapi", "node/auth", "node/canary", "node/certs", "node/client", "node/companies", "node/config", "node/console", "node/crdb", "node/forecast", "node/gateway", "node/keyrotation", "node/punch", "node/roster", "node/rehome", "node/terminal", "node/zone", "region/...", "node/attendance", "node/board", "node/timesheet"},
 
 	// The domain is a leaf, and the settings nearly so.
 	"node/punch":  {},
@@ -92,7 +92,8 @@ var mayImport = map[string][]string{
 	"node/internal/grid":       {"node/internal/exception", "node/board", "node/attendance"},
 	"node/internal/ledger":     {"node/punch", "node/attendance"},
 	"node/internal/leave":      {"node/internal/ledger", "node/punch", "node/board", "node/attendance"},
-	"node/internal/notify":     {"node/internal/direction", "node/internal/profile", "node/internal/access", "node/board", "node/auth", "node/attendance"},
+	"node/internal/mailconfig": {"node/config", "node/internal/notify"},
+	"node/internal/notify":     {"node/zone", "node/internal/direction", "node/internal/profile", "node/internal/access", "node/board", "node/auth", "node/attendance"},
 	"node/internal/payexport":  {"node/internal/etag", "node/timesheet", "node/punch", "node/internal/xlsx", "node/internal/safecsv", "node/internal/exception", "node/board", "node/attendance"},
 	"node/internal/payrun":     {"node/timesheet", "node/internal/profile", "node/attendance"},
 	"node/internal/safecsv":    {},
@@ -174,7 +175,7 @@ var allMay = []string{"tracing"}
 var testsMayImport = map[string][]string{
 	"region/gossip":         {"region/dns"},
 	"node":                  {"node/internal/leavers", "node/...", "region/...", "tracing/monitoring"},
-	"node/cmd/punchclock":   {"node/internal/undo", "node/client/clienttest", "node/lab/cluster", "node/lab/replicas"},
+	"node/cmd/punchclock":   {"node/internal/undo", "node/lab/mailbox", "node/client/clienttest", "node/lab/cluster", "node/lab/replicas"},
 	"tracing":               {"node/lab/traceview"},
 	"tracing/monitoring":    {"node/lab/cluster", "node/lab/traceview"},
 	"node/httpapi":          {"node/client"},

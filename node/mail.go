@@ -3,17 +3,12 @@ package node
 import (
 	"cmp"
 	"context"
-	"crypto/tls"
-	"crypto/x509"
-	"fmt"
-	"net"
-	"os"
 	"strings"
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
-	"github.com/punchclock/punchclock/node/config"
 	"github.com/punchclock/punchclock/node/internal/appstore"
+	"github.com/punchclock/punchclock/node/internal/mailconfig"
 	"github.com/punchclock/punchclock/node/internal/notify"
 	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
@@ -25,13 +20,14 @@ func (n *Node) startMail(ctx context.Context) error {
 	if cfg.Server == "" {
 		return nil
 	}
-	server, err := smtpServer(cfg)
+	server, err := mailconfig.Server(cfg, n.cfg.Public.URL)
 	if err != nil {
 		return err
 	}
 	base, settle := strings.TrimRight(cmp.Or(cfg.BaseURL, n.cfg.Public.URL), "/"), n.settle()
-	sender, err := notify.New(notify.Config{Interval: cfg.Interval, BaseURL: base}, notify.Deps{
-		Store: appstore.Of(n.db), Send: server.Send, Log: n.log, Meter: n.telemetry.MeterProvider, Clock: n.clock,
+	client := notify.NewClient(server)
+	sender, err := notify.New(notify.Config{Interval: cfg.Interval, BaseURL: base, Rate: cfg.Rate, CompanyLimit: cfg.CompanyLimit}, notify.Deps{
+		Store: appstore.Of(n.db), Send: client.Send, HangUp: client.HangUp, Log: n.log, Meter: n.telemetry.MeterProvider, Clock: n.clock,
 		Homes: n.deliveryHomes, Owns: n.owns,
 		Paused: func(home string) bool {
 			return n.levels.Level() >= region.NoBackground || n.busy(region.Name(home)) >= 1
@@ -62,30 +58,4 @@ func (n *Node) startMail(ctx context.Context) error {
 		}
 	})
 	return nil
-}
-
-func smtpServer(cfg *config.Mail) (notify.SMTP, error) {
-	s := notify.SMTP{Addr: cfg.Server, From: cfg.From, User: cfg.User, Implicit: cfg.TLS == "implicit"}
-	if cfg.PasswordFile != "" {
-		password, err := os.ReadFile(cfg.PasswordFile)
-		if err != nil {
-			return s, fmt.Errorf("--mail-password-file: %w", err)
-		}
-		s.Password = strings.TrimRight(string(password), "\r\n")
-	}
-	if cfg.TLS == "none" {
-		return s, nil
-	}
-	host, _, _ := net.SplitHostPort(cfg.Server) // validated
-	s.TLS = &tls.Config{ServerName: host, MinVersion: tls.VersionTLS12}
-	if cfg.CAFile != "" {
-		pem, err := os.ReadFile(cfg.CAFile)
-		if err != nil {
-			return s, fmt.Errorf("--mail-ca-file: %w", err)
-		}
-		if s.TLS.RootCAs = x509.NewCertPool(); !s.TLS.RootCAs.AppendCertsFromPEM(pem) {
-			return s, fmt.Errorf("--mail-ca-file: %s has no PEM certificate", cfg.CAFile)
-		}
-	}
-	return s, nil
 }

@@ -34,6 +34,7 @@ var seldom = map[string]string{
 var unseen = map[string]string{
 	"punchclock_backup_verified":            "of a command that ends before anybody could scrape it",
 	"punchclock_admission_limit_per_second": "of a node that is full",
+	"punchclock_mail_stuck_total":           "of a node with a mail server",
 	"punchclock_mail_messages_total":        "of a node with a mail server",
 }
 

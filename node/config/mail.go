@@ -15,14 +15,21 @@ type Mail struct {
 	TLS          string        `help:"Encryption: starttls (usually port 587), implicit (port 465), or none for a server on loopback." default:"starttls"`
 	CAFile       string        `help:"PEM file with the CA certificates that verify the SMTP server. The default is the system's." type:"path"`
 	User         string        `help:"User name at the SMTP server."`
-	PasswordFile string        `help:"File that holds the password of --mail-user." type:"path"`
+	PasswordFile string        `help:"File that holds the password of --mail-user. With OAuth it holds the client secret, and on a second line the refresh token if there is one." type:"path"`
 	BaseURL      string        `help:"Base URL of the links in messages. The default is --public-url."`
 	Interval     time.Duration `help:"Pause between two searches for notifications. What one search finds for a person goes into one message." default:"2m"`
+
+	Rate         int `help:"Most messages a minute from this node. 0 means no limit."`
+	CompanyLimit int `help:"Most messages an hour for one company, from all nodes. Invitations, warnings of new devices and other notifications count separately. 0 means no limit." default:"2000"`
+
+	OAuthTokenURL string `name:"oauth-token-url" help:"OAuth token endpoint. With it --mail-user logs in by XOAUTH2."`
+	OAuthClientID string `name:"oauth-client-id" help:"Client id at --mail-oauth-token-url."`
+	OAuthScope    string `name:"oauth-scope" help:"Scopes to request when there is no refresh token, separated by spaces."`
 }
 
 func (m *Mail) check(wrong *problems, publicURL string) {
 	if m.Server == "" {
-		if m.From+m.User+m.PasswordFile+m.CAFile+m.BaseURL != "" {
+		if m.From+m.User+m.PasswordFile+m.CAFile+m.BaseURL+m.OAuthTokenURL+m.OAuthClientID+m.OAuthScope != "" {
 			wrong.add("mail-server", "is required with the other --mail settings")
 		}
 		return
@@ -46,5 +53,22 @@ func (m *Mail) check(wrong *problems, publicURL string) {
 	}
 	if m.Interval < time.Second || m.Interval > time.Hour {
 		wrong.add("mail-interval", "must be 1s to 1h, is %s", m.Interval)
+	}
+	if m.Rate < 0 {
+		wrong.add("mail-rate", "must not be negative, is %d", m.Rate)
+	}
+	if m.CompanyLimit < 0 {
+		wrong.add("mail-company-limit", "must not be negative, is %d", m.CompanyLimit)
+	}
+	m.checkOAuth(wrong)
+}
+
+func (m *Mail) checkOAuth(wrong *problems) {
+	switch u, err := url.Parse(m.OAuthTokenURL); {
+	case m.OAuthTokenURL+m.OAuthClientID+m.OAuthScope == "":
+	case err != nil || u.Host == "" || u.Scheme != "https" && (u.Scheme != "http" || !Loopback(u.Host)):
+		wrong.add("mail-oauth-token-url", "must be an https URL, is %q", m.OAuthTokenURL)
+	case m.OAuthClientID == "" || m.User == "":
+		wrong.add("mail-oauth-token-url", "needs --mail-oauth-client-id, --mail-user and --mail-password-file")
 	}
 }

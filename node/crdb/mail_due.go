@@ -35,7 +35,8 @@ JOIN corrections AS c
 	UNION ALL SELECT company_id, employee_id, 'leave_' || state || '/' || request_id::text, changed_at, NULL
 		FROM leave_requests AS l WHERE ` + acrossHome + ` AND changed_at > $2 AND ` + leaveEvent + `
 	UNION ALL SELECT company_id, employee_id, notice, made_at, NULL
-		FROM notices WHERE ` + acrossHome + ` AND due_at IS NOT NULL AND notice LIKE 'invitation/%' AND made_at > $2) AS u
+		FROM notices WHERE ` + acrossHome + ` AND due_at IS NOT NULL AND made_at > $2
+		AND (notice LIKE 'invitation/%' OR notice LIKE 'new_device/%')) AS u
 LEFT JOIN notices AS n
     ON n.crdb_region = $1::text::crdb_internal_region AND n.company_id = u.company_id AND n.employee_id = u.employee_id AND n.notice = u.notice
 JOIN company_documents AS m

@@ -38,6 +38,8 @@ const (
 		WHERE HERE(d) AND d.made_at > $4 AND c.decision = 'requested' AND d.decision IN ('accepted', 'refused')
 	UNION ALL SELECT l.employee_id, 'leave_' || l.state, l.request_id::text, l.from_date, l.to_date FROM leave_requests AS l
 		WHERE HERE(l) AND l.changed_at > $4 AND ` + leaveEvent + `
+	UNION ALL SELECT n.employee_id, 'new_device', split_part(n.notice, '/', 2), n.made_at::date, n.made_at::date FROM notices AS n
+		WHERE HERE(n) AND n.due_at IS NOT NULL AND n.notice LIKE 'new_device/%' AND n.made_at > $4
 	UNION ALL SELECT n.employee_id, 'invitation', split_part(n.notice, '/', 2), n.made_at::date, n.made_at::date FROM notices AS n
 		WHERE HERE(n) AND n.due_at IS NOT NULL AND n.notice LIKE 'invitation/%' AND n.made_at > $5`
 	dayEventsSQL = `SELECT d.employee_id, d.status, '', d.work_date, d.work_date FROM days AS d

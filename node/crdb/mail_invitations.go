@@ -15,8 +15,8 @@ import (
 	"github.com/punchclock/punchclock/node/internal/notify"
 )
 
-// reinviteAfter makes a repeated request harmless, and bounds how often a manager can mail someone.
-const reinviteAfter = 10 * time.Minute
+// reinviteAfter makes a repeated request harmless.
+const reinviteAfter = notify.ReinviteAfter
 
 // InviteByMail queues invitations. Each is an ordinary one, which is audited and can be revoked, but its code is thrown
 // away: RenewInvitations replaces it just before sending, so the database never holds a usable code.

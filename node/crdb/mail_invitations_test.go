@@ -134,7 +134,7 @@ func TestRejectedInvitationsAreNamedInTheLogAndNotInSpans(t *testing.T) {
 		m.hire("unknown", "", "employee")
 		m.inviteByMail("full", "tom", "unknown")
 		m.expect("tom")
-		m.reads(logged.String(), "employee=full kind=invitation", "@cafe")
+		m.reads(logged.String(), "employee=full kind=invitation", "full@")
 		m.reads(logged.String(), "employee=unknown kind=invitation", "employee=tom")
 		var traced strings.Builder
 		for _, s := range spans.Ended() {

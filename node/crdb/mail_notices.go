@@ -2,6 +2,9 @@ package crdb
 
 import (
 	"context"
+	"crypto/sha256"
+	"fmt"
+	"strings"
 	"time"
 
 	"github.com/go-json-experiment/json"
@@ -23,7 +26,7 @@ const insertNoticesSQL = `INSERT INTO notices AS n (crdb_region, company_id, emp
 func noticeArgs(list []*notify.Notice, more ...any) []any {
 	var employees, keys, documents []string
 	for _, n := range list {
-		document, _ := json.Marshal(n.Progress) // holds only digests
+		document, _ := json.Marshal(n.Progress) // holds only valid UTF-8
 		employees, keys, documents = append(employees, n.Employee), append(keys, n.Key()), append(documents, string(document))
 	}
 	return append([]any{employees, keys, documents}, more...)
@@ -38,11 +41,12 @@ func (db *DB) ClaimNotices(ctx context.Context, company string, list []*notify.N
 	scan := func(row pgx.CollectableRow) (*notify.Notice, error) {
 		var key [2]string
 		var document string
-		if err := row.Scan(&key[0], &key[1], &document); err != nil {
+		var made time.Time
+		if err := row.Scan(&key[0], &key[1], &document, &made); err != nil {
 			return nil, err
 		}
 		n := byKey[key]
-		n.Due = until
+		n.Made, n.Due = made, until
 		return &n, json.Unmarshal([]byte(document), &n.Progress)
 	}
 	err = db.unattended(ctx, company, func(ctx context.Context, v *view, _ sheetLock) (err error) {
@@ -50,7 +54,7 @@ func (db *DB) ClaimNotices(ctx context.Context, company string, list []*notify.N
 			return err
 		}
 		claimed, err = collect(ctx, v, scan, insertNoticesSQL+`DO UPDATE SET due_at = excluded.due_at WHERE n.due_at <= excluded.made_at
-			RETURNING employee_id, notice, document`, noticeArgs(list, now, until)...)
+			RETURNING employee_id, notice, document, made_at`, noticeArgs(list, now, until)...)
 		return err
 	})
 	return claimed, err
@@ -71,4 +75,17 @@ func (v *view) queueNotices(list []*notify.Notice, lease time.Time) {
 	v.queue(`UPDATE notices AS n SET document = u.document, due_at = u.due
 		FROM unnest($4::text[], $5::text[], $6::text[], $7::timestamptz[]) AS u (employee, notice, document, due)
 		WHERE HERE(n) AND n.employee_id = u.employee AND n.notice = u.notice AND n.due_at = $8`, noticeArgs(list, due, lease)...)
+}
+
+// noticeNewDevice queues a warning for a person who has an address, if the company's mail is switched on. Its key holds
+// the minute, so that a transaction which is run again rarely adds another. Nodes of 0.3 leave it alone.
+func (v *view) noticeNewDevice(employee, device string) {
+	now := time.Now()
+	n := notify.Notice{Kind: notify.NewDevice, Ref: fmt.Sprintf("%d-%.4x", now.Unix()/60, sha256.Sum256([]byte(device)))}
+	document, _ := json.Marshal(notify.Progress{Device: strings.ToValidUTF8(device, "")}) // fails only on invalid UTF-8
+	v.queue(`INSERT INTO notices (crdb_region, company_id, employee_id, notice, document, made_at, due_at)
+		SELECT $1::text::crdb_internal_region, e.company_id, e.employee_id, $5::text, $6::text, $7::timestamptz, $7::timestamptz
+		FROM employees AS e WHERE HERE(e) AND e.employee_id = $4 AND e.email > ''
+		AND EXISTS (SELECT 1 FROM company_documents AS m WHERE HERE(m) AND m.name = $8)
+		ON CONFLICT (crdb_region, company_id, employee_id, notice) DO NOTHING`, employee, n.Key(), string(document), now, mailDocument)
 }

@@ -12,13 +12,16 @@ import (
 
 	"github.com/punchclock/punchclock/node"
 	"github.com/punchclock/punchclock/node/config"
+	"github.com/punchclock/punchclock/node/internal/mailconfig"
+	"github.com/punchclock/punchclock/node/internal/notify"
 )
 
 // doctorCommand is `punchclock doctor`. It takes the settings of `punchclock node`.
 type doctorCommand struct {
 	Node       nodeSettings `embed:""`
 	JSON       bool         `help:"Print JSON."`
-	Statements bool         `help:"Instead, have the database prepare and explain the SQL of this release. It changes nothing, and needs only --database-url."`
+	Statements bool         `help:"Instead, have the database prepare and explain the SQL of this release. It changes nothing, and needs only --database-url." xor:"instead"`
+	TestMail   string       `help:"Instead, send a test message to this address." placeholder:"ADDRESS" xor:"instead"`
 }
 
 // nodeSettings is config.Node without its Validate, which the parser would call even for --statements.
@@ -37,9 +40,12 @@ func (c *doctorCommand) Validate() error {
 // Run implements the command.
 func (c *doctorCommand) Run(ctx context.Context, out io.Writer) error {
 	var found []node.Finding
-	if c.Statements {
+	switch {
+	case c.TestMail != "":
+		found = []node.Finding{c.sendTestMail(ctx)}
+	case c.Statements:
 		found = (&database{DB: c.Node.DB, Insecure: c.Node.Insecure}).examineStatements(ctx)
-	} else {
+	default:
 		found = node.Examine(ctx, config.Node(c.Node), node.Deps{Log: slog.New(slog.DiscardHandler), Clock: time.Now})
 	}
 	var left error
@@ -61,4 +67,18 @@ func (c *doctorCommand) Run(ctx context.Context, out io.Writer) error {
 		fmt.Fprintln(out, strings.TrimRight(fmt.Sprintf("%s  %-22s %s", state, f.Subject, text), " "))
 	}
 	return left
+}
+
+func (c *doctorCommand) sendTestMail(ctx context.Context) node.Finding {
+	if c.Node.Mail.Server == "" {
+		return node.Finding{Subject: "e-mail", Wrong: "set --mail-server and --mail-from"}
+	}
+	server, err := mailconfig.Server(&c.Node.Mail, c.Node.Public.URL)
+	if err == nil {
+		err = server.Send(ctx, notify.Message{To: c.TestMail, Subject: "Punchclock test message", Body: "Your mail settings work.\n"})
+	}
+	if err != nil {
+		return node.Finding{Subject: "e-mail", Wrong: err.Error()}
+	}
+	return node.Finding{Subject: "e-mail", Note: server.Addr + " took a message for " + c.TestMail + "; check that it arrives"}
 }

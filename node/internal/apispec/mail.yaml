@@ -23,7 +23,8 @@ paths:
       summary: Send sign-in links by e-mail
       description: |
         Like `POST /v1/invitations`, but each code goes to the person's address in the background. Inviting someone again
-        within 10 minutes sends no second message. Unavailable unless e-mail is set up.
+        within 10 minutes sends no second message. Messages wait while the company is suspended or a limit is reached.
+        Unavailable unless e-mail is set up.
       requestBody:
         required: true
         content:

@@ -10,12 +10,13 @@ import (
 	"unicode"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/zone"
 )
 
 // Message is an e-mail in plain text.
 type Message struct {
 	To, Subject, Body string
-	Unsubscribe       string // a URL
+	Unsubscribe       string // a URL, or empty
 }
 
 // maxLines bounds the notices of one kind that a message lists. The rest are counted.
@@ -40,8 +41,9 @@ func (p *pass) invitation(to *Person, code string, ends time.Time) Message {
 func (p *pass) digest(to *Person, list []*Notice) Message {
 	l := languageOf(to, p.profile.Country)
 	slices.SortFunc(list, func(a, b *Notice) int {
-		return cmp.Or(cmp.Compare(a.Kind, b.Kind), cmp.Compare(a.From, b.From), cmp.Compare(a.Employee, b.Employee))
+		return cmp.Or(cmp.Compare(a.Kind, b.Kind), cmp.Compare(a.From, b.From), cmp.Compare(a.Employee, b.Employee), a.Made.Compare(b.Made))
 	})
+	warning := list[0].Kind == NewDevice
 	var headings, sections []string
 	for len(list) > 0 {
 		kind, count := list[0].Kind, len(list)
@@ -50,6 +52,9 @@ func (p *pass) digest(to *Person, list []*Notice) Message {
 		}
 		headings, sections = append(headings, l.say(string(kind))), append(sections, p.section(l, to, list[:count]))
 		list = list[count:]
+	}
+	if warning { // unsubscribing would not stop it
+		return Message{To: to.Email, Subject: oneLine(p.profile.Name) + ": " + headings[0], Body: sections[0]}
 	}
 	return p.message(to, strings.Join(headings, " · "), strings.Join(sections, "\n"))
 }
@@ -68,6 +73,8 @@ func (p *pass) section(l language, to *Person, list []*Notice) string {
 	case first.Kind == NoShow:
 		dates := url.Values{"from": {first.From.String()}, "to": {list[len(list)-1].From.String()}}
 		hint, path = "offline", "/board/timesheets?"+dates.Encode()
+	case first.Kind == NewDevice:
+		hint = "not_you"
 	case first.Kind == MissingOut:
 		hint = "correct"
 	case first.Kind.forManagers():
@@ -77,6 +84,13 @@ func (p *pass) section(l language, to *Person, list []*Notice) string {
 }
 
 func (p *pass) line(l language, to *Person, n *Notice) string {
+	if n.Kind == NewDevice {
+		at := n.Made.UTC()
+		if place, err := zone.Load(cmp.Or(to.Zone, p.state.On(n.From).Zone)); err == nil {
+			at = at.In(place)
+		}
+		return oneLine(fmt.Sprintf("%s (%s) %s", at.Format(l.say("date")+", 15:04"), at.Location(), n.Device))
+	}
 	text := l.date(n.From)
 	if n.To > n.From {
 		text += " – " + l.date(n.To)

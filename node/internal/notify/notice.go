@@ -1,7 +1,7 @@
 // Package notify tells people by e-mail about invitations, no-shows, forgotten clock-outs, requests and decisions. It has
 // no SQL, and nothing on the path of a punch calls it.
 //
-// Only invitations are queued. Every other notice is derived from the present state on each pass, so one that stops
+// Invitations and new devices are queued. Other notices are derived from the present state on each pass, so one that stops
 // being true while the mail server is down is never sent. The database holds a lease on each notice and the list of those
 // who were told, which is updated after every message: a crash repeats at most the message that was in flight.
 package notify
@@ -25,6 +25,7 @@ type Kind string
 // The kinds of notices.
 const (
 	Invitation          Kind = "invitation"
+	NewDevice           Kind = "new_device"
 	NoShow              Kind = Kind(attendance.Absent)
 	MissingOut          Kind = Kind(attendance.MissingOuts)
 	CorrectionRequested Kind = "correction_requested"
@@ -51,6 +52,7 @@ type Notice struct {
 	Ref      string // distinguishes the employee's notices of one kind
 	From, To attendance.Date
 	Day      *attendance.Day // of NoShow and MissingOut
+	Made     time.Time       // when it was queued or first claimed
 	Progress
 	// Due is when the notice may be claimed again. It is zero once nothing is left to send.
 	Due time.Time
@@ -61,8 +63,9 @@ func (n *Notice) Key() string { return string(n.Kind) + "/" + n.Ref }
 
 // Progress is the stored part of a notice.
 type Progress struct {
-	Told []string `json:"told,omitempty"` // Person.Digest of each recipient who needs no further attempt
-	Code string   `json:"code,omitempty"` // the digest of an invitation's current code
+	Told   []string `json:"told,omitempty"`   // Person.Digest of each recipient who needs no further attempt
+	Code   string   `json:"code,omitempty"`   // the digest of an invitation's current code
+	Device string   `json:"device,omitempty"` // of NewDevice
 }
 
 // Code is the sign-in code for an invitation's message. It is zero if the invitation was used or revoked.

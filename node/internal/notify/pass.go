@@ -6,6 +6,7 @@ import (
 	"maps"
 	"slices"
 	"strings"
+	"sync"
 	"time"
 
 	"go.opentelemetry.io/otel/attribute"
@@ -24,7 +25,11 @@ const (
 	turn = time.Minute
 	// leaseFor exceeds the deadline of a pass by more than the clocks of two nodes may differ.
 	leaseFor = 5 * time.Minute
-	// retryRejected outlasts the usual greylisting.
+	// After a 4xx reply a message waits a quarter of its age, within these bounds.
+	retrySoon, retryLatest = 20 * time.Second, 10 * time.Minute
+	// stuckAfter is the age from which a postponed message is reported.
+	stuckAfter = time.Hour
+	// retryRejected applies to a rejection that someone must act on.
 	retryRejected = 30 * time.Minute
 )
 
@@ -36,6 +41,8 @@ type pass struct {
 	profile       profile.Profile
 	people        map[string]*Person
 	codes         map[*Notice]Code
+	slots         map[envelope]Slot // reserved and not yet used
+	warned        sync.Once
 	began, lease  time.Time
 }
 
@@ -60,31 +67,64 @@ func (s *Sender) Pass(ctx context.Context, home, company string) (err error) {
 		span.End()
 	}()
 	groups := p.group(notices)
-	if err := p.renew(ctx, groups); err != nil {
-		return err // the lease must run out: the renewal may have committed, and saving would bring back the old digests
+	if err = p.reserve(ctx, slices.Collect(maps.Keys(groups))); err == nil {
+		err = p.renew(ctx)
 	}
-	retry := make(map[*Notice]time.Time)
-	for to, list := range groups {
-		again := now
-		if err == nil && !s.deps.Paused(home) && s.deps.Clock().Sub(now) < turn {
+	if err != nil {
+		// The lease must run out: the renewal may have committed, and saving would bring back the old digests.
+		return errors.Join(err, p.release(ctx))
+	}
+	retry, err := p.deliverAll(ctx, groups)
+	for _, n := range notices {
+		n.Due = retry[n]
+	}
+	return errors.Join(err, p.release(ctx), p.save(ctx, notices))
+}
+
+// deliverAll sends until the company's turn ends, and returns when each unfinished notice is due. Invitations go last,
+// because they come in bulk and can wait.
+func (p *pass) deliverAll(ctx context.Context, groups map[envelope][]*Notice) (retry map[*Notice]time.Time, err error) {
+	retry = make(map[*Notice]time.Time)
+	rank := map[Kind]int{NewDevice: -1, Invitation: 1}
+	for _, to := range slices.SortedFunc(maps.Keys(groups), func(a, b envelope) int { return rank[a.class] - rank[b.class] }) {
+		again, list := p.began, groups[to]
+		switch _, allowed := p.slots[to]; {
+		case !allowed:
+			again = again.Add(retryLimited)
+			p.postpone(ctx, list, "limit")
+		case to.invitation != nil && p.codes[to.invitation].Text == "": // used or revoked
+			continue
+		case err != nil || p.deps.Paused(p.home):
+		case !p.pace(ctx, turn-p.deps.Clock().Sub(p.began)):
+			p.hurry.Store(true)
+			p.postpone(ctx, list, "rate")
+		default:
 			again, err = p.deliver(ctx, to, list)
 		}
 		for _, n := range list {
-			if !again.IsZero() && !retry[n].Equal(now) {
+			if !again.IsZero() && (retry[n].IsZero() || again.Before(retry[n])) {
 				retry[n] = again
 			}
 		}
 	}
-	for _, n := range notices {
-		n.Due = retry[n]
+	return retry, err
+}
+
+// postpone reports a message that stays unsent, if it has waited too long.
+func (p *pass) postpone(ctx context.Context, list []*Notice, cause string) {
+	if slices.ContainsFunc(list, func(n *Notice) bool { return p.began.Sub(n.Made) >= stuckAfter }) {
+		p.stuck.Add(ctx, 1)
+		p.warned.Do(func() { p.deps.Log.WarnContext(ctx, "e-mail is stuck", "company", p.company, "cause", cause) })
 	}
-	return errors.Join(err, p.save(ctx, notices))
 }
 
 // claim leases the notices that can be sent now, and reads what their messages need.
 func (p *pass) claim(ctx context.Context) (notices []*Notice, err error) {
 	ctx, cancel := context.WithTimeout(ctx, 2*storeTimeout)
 	defer cancel()
+	if suspended, err := p.deps.Store.MailSuspended(ctx, p.company, p.began); err != nil || suspended {
+		return nil, err
+	}
 	if notices, err = p.confirmed(ctx); err != nil || len(notices) == 0 {
 		return nil, err
 	}
@@ -131,6 +171,7 @@ func (p *pass) confirmed(ctx context.Context) (_ []*Notice, err error) {
 // envelope identifies a message. An invitation travels alone, so that nobody forwards a code along with other news.
 type envelope struct {
 	*Person
+	class      Kind // Invitation, NewDevice, or empty for a digest
 	invitation *Notice
 }
 
@@ -146,7 +187,9 @@ func (p *pass) group(notices []*Notice) map[envelope][]*Notice {
 		switch subject := p.people[n.Employee]; {
 		case subject == nil || p.state.expired(n):
 		case n.Kind == Invitation: // only to the address that the inviter saw
-			add(envelope{subject, n}, n, strings.HasPrefix(n.Ref, subject.Digest()))
+			add(envelope{subject, Invitation, n}, n, strings.HasPrefix(n.Ref, subject.Digest()))
+		case n.Kind == NewDevice: // a security warning, so the opt-out does not apply
+			add(envelope{Person: subject, class: NewDevice}, n, true)
 		case n.Kind.forManagers():
 			for _, m := range managers {
 				add(envelope{Person: m}, n, !m.Off && m.manages(subject))
@@ -159,9 +202,9 @@ func (p *pass) group(notices []*Notice) map[envelope][]*Notice {
 }
 
 // renew makes the codes of all invitations that the pass may send.
-func (p *pass) renew(ctx context.Context, groups map[envelope][]*Notice) error {
+func (p *pass) renew(ctx context.Context) error {
 	var list []*Notice
-	for to := range groups {
+	for to := range p.slots {
 		if to.invitation != nil {
 			list = append(list, to.invitation)
 		}
@@ -182,28 +225,45 @@ func (p *pass) deliver(ctx context.Context, to envelope, list []*Notice) (again 
 		}
 	}
 	var m Message
-	switch code := p.codes[to.invitation]; {
-	case to.invitation == nil:
-		m = p.digest(to.Person, list)
-	case code.Text == "":
-		return time.Time{}, nil
-	default:
+	if code := p.codes[to.invitation]; to.invitation != nil {
 		m = p.invitation(to.Person, code.Text, code.Ends)
+	} else {
+		m = p.digest(to.Person, list)
 	}
-	switch err := p.send(ctx, m, list[0].Kind); {
-	case errors.Is(err, ErrServer):
-		return p.began, err
-	case err != nil:
-		// Every rejection is logged, because each needs someone to correct an address. retryRejected bounds the rate.
-		p.deps.Log.WarnContext(ctx, "e-mail was not sent", "company", p.company, "employee", to.ID, "kind", list[0].Kind, "error", err)
-		if !errors.Is(err, ErrAddress) {
-			return p.began.Add(retryRejected), nil
+	if err := p.send(ctx, m, list[0].Kind); err != nil {
+		if again, err = p.failed(ctx, to, list, err); !again.IsZero() {
+			return again, err
 		}
 	}
+	delete(p.slots, to)
 	for _, n := range list {
 		n.Told = append(n.Told, to.Digest())
 	}
 	return time.Time{}, p.save(ctx, list)
+}
+
+// failed decides what follows from a message that the server did not take. Its results are those of deliver.
+func (p *pass) failed(ctx context.Context, to envelope, list []*Notice, err error) (time.Time, error) {
+	later, away := errors.Is(err, ErrLater), errors.Is(err, ErrServer)
+	if later {
+		p.hurry.Store(true)
+	}
+	if later || away {
+		p.postpone(ctx, list, "server")
+	}
+	if away {
+		return p.began, err
+	}
+	// Every rejection is logged, because it may need someone to correct an address. The backoff bounds the rate.
+	p.deps.Log.WarnContext(ctx, "e-mail was not sent", "company", p.company, "employee", to.ID, "kind", list[0].Kind, "error", err)
+	switch {
+	case later:
+		newest := slices.MaxFunc(list, func(a, b *Notice) int { return a.Made.Compare(b.Made) })
+		return p.began.Add(min(max(p.began.Sub(newest.Made)/4, retrySoon), retryLatest)), nil
+	case errors.Is(err, ErrAddress):
+		return time.Time{}, nil
+	}
+	return p.began.Add(retryRejected), nil
 }
 
 // save also works while the node stops, because a message that is sent and not recorded would be repeated.

@@ -11,14 +11,42 @@ import (
 	"go.opentelemetry.io/otel/trace"
 )
 
-// SendCode mails a sign-in code at once, because someone is waiting for it, and retries a 4xx reply until ctx ends. The
+// SendCode mails a sign-in code first, because someone is waiting for it, and retries a 4xx reply until ctx ends. The
 // message names no company, since one address may belong to several. The caller limits how many codes are sent.
 func (s *Sender) SendCode(ctx context.Context, to, language, code string) error {
 	l := languageOf(&Person{Preference: Preference{Language: language}}, "")
 	m := Message{To: to, Subject: l.say(string(signInCode)), Body: fmt.Sprintf(l.say("code"), code)}
+	if err := s.rate.Wait(ctx); err != nil {
+		return fmt.Errorf("--mail-rate: %w", err)
+	}
 	for wait := time.Second / 2; ; wait = min(2*wait, 8*time.Second) {
 		if err := s.send(ctx, m, signInCode); !errors.Is(err, ErrLater) || !sleep(ctx, wait) {
 			return err
+		}
+	}
+}
+
+// pace waits until the rate allows a message of a pass, and reports whether that was in time. Passes take a token only
+// from a full bucket and never reserve one, so a sign-in code finds the spare token or gets the next.
+func (s *Sender) pace(ctx context.Context, within time.Duration) bool {
+	if within <= 0 || s.cfg.Rate == 0 {
+		return within > 0
+	}
+	ctx, cancel := context.WithTimeout(ctx, within)
+	defer cancel()
+	select {
+	case s.pacing <- struct{}{}:
+		defer func() { <-s.pacing }()
+	case <-ctx.Done():
+		return false
+	}
+	for {
+		missing := rateBurst - s.rate.Tokens()
+		if missing <= 0 && s.rate.Allow() {
+			return true
+		}
+		if !sleep(ctx, time.Duration(missing*float64(time.Minute))/time.Duration(s.cfg.Rate)+time.Microsecond) {
+			return false
 		}
 	}
 }

@@ -2,7 +2,9 @@ package notify
 
 import (
 	"context"
+	"errors"
 	"log/slog"
+	"sync/atomic"
 	"time"
 
 	"go.opentelemetry.io/otel/attribute"
@@ -34,18 +36,28 @@ type Store interface {
 	SaveNotices(ctx context.Context, company string, list []*Notice, lease time.Time) error
 	// RenewInvitations gives invitations that share a lease new codes, and returns them in the same order.
 	RenewInvitations(ctx context.Context, company string, list []*Notice) ([]Code, error)
+	// MailSuspended reports whether an operator has suspended the company.
+	MailSuspended(ctx context.Context, company string, now time.Time) (bool, error)
+	// ReserveMail shows choose the slots of the last SlotAge under the company's lock, and adds those that it returns.
+	ReserveMail(ctx context.Context, company string, now time.Time, choose func(taken []Slot) []Slot) error
+	// ReleaseMail removes slots.
+	ReleaseMail(ctx context.Context, company string, slots []Slot) error
 }
 
 // Config says how often a Sender works, and where its links lead.
 type Config struct {
-	Interval time.Duration
-	BaseURL  string // without a final slash
+	Interval     time.Duration
+	BaseURL      string // without a final slash
+	Rate         int    // messages a minute from this node; zero for any number
+	CompanyLimit int    // messages of one class an hour; zero for any number
 }
 
 // Deps are the parts that a Sender uses.
 type Deps struct {
 	Store Store
 	Send  func(context.Context, Message) error
+	// HangUp closes the connections that Send has kept. Run calls it before each pause.
+	HangUp func(context.Context)
 	// Homes and Owns choose this node's companies. They are hints: the lease keeps two nodes from sending one notice.
 	Homes func() []string
 	Owns  func(home, company string) bool
@@ -62,6 +74,8 @@ type Deps struct {
 const (
 	// storeTimeout outlasts the failover of a database region.
 	storeTimeout = 15 * time.Second
+	// rateBurst is one message of a pass and one sign-in code.
+	rateBurst = 2
 )
 
 // Sender sends the notifications of this node's companies, one message at a time for each.
@@ -72,17 +86,27 @@ type Sender struct {
 	messages metric.Int64Counter
 	failures rate.Sometimes
 	searched map[string]search // by home; only Round uses it
+	stuck    metric.Int64Counter
+	rate     *rate.Limiter
+	pacing   chan struct{} // held by the pass that gets the next token
+	hurry    atomic.Bool   // shortens the next pause to retrySoon
 }
 
 // New makes a Sender.
 func New(cfg Config, deps Deps) (*Sender, error) {
 	messages, err := deps.Meter.Meter("punchclock/notify").Int64Counter("punchclock.mail.messages", metric.WithUnit("{message}"),
 		metric.WithDescription("Attempts to hand an e-mail to the SMTP server, by outcome: sent, rejected or failed."))
+	stuck, errStuck := deps.Meter.Meter("punchclock/notify").Int64Counter("punchclock.mail.stuck", metric.WithUnit("{message}"),
+		metric.WithDescription("Postponements of e-mail that has waited an hour for the server or a limit."))
+	perSecond := rate.Inf
+	if cfg.Rate > 0 {
+		perSecond = rate.Limit(cfg.Rate) / 60
+	}
 	tracer := deps.Tracer.Tracer("punchclock/notify")
 	return &Sender{
 		cfg: cfg, deps: deps, tracer: tracer, messages: messages, failures: rate.Sometimes{Interval: time.Minute},
-		searched: make(map[string]search),
-	}, err
+		searched: make(map[string]search), stuck: stuck, rate: rate.NewLimiter(perSecond, rateBurst), pacing: make(chan struct{}, 1),
+	}, errors.Join(err, errStuck)
 }
 
 // Run serves the companies until the context ends.
@@ -90,9 +114,15 @@ func (s *Sender) Run(ctx context.Context) {
 	s.count(ctx, "sent", 0)
 	s.count(ctx, "rejected", 0)
 	s.count(ctx, "failed", 0)
-	for awake := true; awake; awake = sleep(ctx, s.cfg.Interval) {
+	s.stuck.Add(ctx, 0)
+	defer s.deps.HangUp(ctx)
+	for pause := time.Duration(0); sleep(ctx, pause); {
 		for _, home := range s.deps.Homes() {
 			s.warn(ctx, s.Round(ctx, home), "home", home)
+		}
+		s.deps.HangUp(ctx)
+		if pause = s.cfg.Interval; s.hurry.Swap(false) {
+			pause = min(pause, retrySoon)
 		}
 	}
 }

@@ -1,19 +1,20 @@
 package notify
 
 import (
+	"cmp"
 	"context"
+	"crypto/rand"
 	"crypto/tls"
 	"encoding/base64"
 	"errors"
 	"fmt"
 	"mime"
-	"net"
+	"net/textproto"
 	"slices"
 	"strings"
 	"time"
 
 	"github.com/wneessen/go-mail"
-	"github.com/wneessen/go-mail/smtp"
 )
 
 var (
@@ -25,49 +26,70 @@ var (
 	ErrLater = errors.New("try again later")
 )
 
-// sendTimeout bounds a whole SMTP conversation.
+// sendTimeout bounds the submission of one message, including a new connection.
 const sendTimeout = 30 * time.Second
 
 // SMTP is the server to which messages are submitted.
 type SMTP struct {
-	Addr, From     string
+	Addr, From string
+	// Name is the full domain name for EHLO and Message-ID. The default is the domain of From.
+	Name           string
 	User, Password string
+	OAuth          *OAuth // replaces Password
 	// TLS is nil for plain text. Otherwise STARTTLS is mandatory, unless Implicit starts the connection with TLS.
 	TLS      *tls.Config
 	Implicit bool
 }
 
-// Send submits a message on a connection of its own. An error other than ErrServer concerns only this message.
+// Send submits a message on a connection of its own.
 func (s SMTP) Send(ctx context.Context, m Message) error {
-	msg := mail.NewMsg(mail.WithNoDefaultUserAgent())
+	c := NewClient(s)
+	defer c.HangUp(ctx)
+	return c.Send(ctx, m)
+}
+
+// compose returns the message, and the name under which it is submitted.
+func (s SMTP) compose(m Message) (msg *mail.Msg, name string, err error) {
+	msg = mail.NewMsg(mail.WithNoDefaultUserAgent())
 	if err := msg.From(s.From); err != nil {
-		return fmt.Errorf("%w: %w", ErrServer, err)
+		return nil, "", fmt.Errorf("%w: %w", ErrServer, err)
 	}
 	if msg.To(m.To) != nil {
-		return ErrAddress
+		return nil, "", ErrAddress
 	}
+	from := msg.GetFrom()[0].Address
+	name = cmp.Or(s.Name, from[strings.LastIndex(from, "@")+1:])
+	msg.SetMessageIDWithValue(rand.Text() + "@" + name)
 	msg.Subject(encodeSubject(m.Subject))
 	msg.SetBodyString(mail.TypeTextPlain, m.Body)
 	msg.SetGenHeader("Auto-Submitted", "auto-generated")
 	if m.Unsubscribe != "" && msg.SetListUnsubscribeOneClick(m.Unsubscribe) != nil { // RFC 8058 allows one click over HTTPS only
 		msg.SetListUnsubscribe(m.Unsubscribe)
 	}
-	err := s.submit(ctx, msg)
-	if msg.IsDelivered() { // even if the connection broke afterwards
-		return nil
+	return msg, name, nil
+}
+
+// classify says whom a failure concerns and whether it will pass soon. It removes the recipient from the text.
+func classify(err error, to string) error {
+	const closing, noMailbox, fullMailbox = 421, "5.1.1", "4.2.2"
+	code, status, ofMessage := 0, "", false
+	if refusal, ok := errors.AsType[*mail.SendError](err); ok {
+		code, status = refusal.ErrorCode(), refusal.EnhancedStatusCode()
+		ofMessage = code != 0 && code != closing && (refusal.Reason == mail.ErrSMTPRcptTo || refusal.Reason == mail.ErrSMTPDataClose)
+		err = errors.New(strings.ReplaceAll(err.Error(), to, "recipient"))
+	} else if reply, ok := errors.AsType[*textproto.Error](err); ok {
+		code = reply.Code
 	}
-	refusal, ok := errors.AsType[*mail.SendError](err)
-	if ok && refusal.ErrorCode()/100 == 4 && m.Unsubscribe == "" {
-		return ErrLater
+	if code/100 == 4 && status != fullMailbox {
+		err = fmt.Errorf("%w (%w)", err, ErrLater)
 	}
-	if !ok || refusal.ErrorCode() == 0 || refusal.Reason != mail.ErrSMTPRcptTo && refusal.Reason != mail.ErrSMTPDataClose {
+	switch {
+	case !ofMessage:
 		return fmt.Errorf("%w: %w", ErrServer, err)
-	}
-	// A bare 550 proves nothing: servers also send it when the operator has not been allowed to relay yet.
-	if refusal.EnhancedStatusCode() == "5.1.1" {
+	case status == noMailbox: // a bare 550 proves nothing: servers also send it when the operator may not relay yet
 		return ErrAddress
 	}
-	return fmt.Errorf("the SMTP server rejected a message: %s", strings.ReplaceAll(err.Error(), m.To, "recipient"))
+	return fmt.Errorf("the SMTP server rejected a message: %w", err)
 }
 
 // encodeSubject also encodes ASCII text that a mail reader would take for an encoded word (RFC 2047), which package mime
@@ -81,44 +103,4 @@ func encodeSubject(text string) string {
 		words = append(words, "=?UTF-8?b?"+base64.StdEncoding.EncodeToString(part)+"?=")
 	}
 	return strings.Join(words, " ")
-}
-
-// submit owns the connection, because go-mail neither closes it after a failed handshake nor watches the context.
-func (s SMTP) submit(ctx context.Context, msg *mail.Msg) error {
-	ctx, cancel := context.WithTimeout(ctx, sendTimeout)
-	defer cancel()
-	socket, err := new(net.Dialer).DialContext(ctx, "tcp", s.Addr)
-	if err != nil {
-		return err
-	}
-	context.AfterFunc(ctx, func() { _ = socket.Close() })
-	conn, policy := socket, mail.NoTLS
-	options := []mail.Option{
-		mail.WithTimeout(sendTimeout),
-		mail.WithDialContextFunc(func(context.Context, string, string) (net.Conn, error) { return conn, nil }),
-	}
-	if s.Implicit {
-		conn = tls.Client(socket, s.TLS)
-	} else if s.TLS != nil {
-		policy, options = mail.TLSMandatory, append(options, mail.WithTLSConfig(s.TLS))
-	}
-	host, _, _ := net.SplitHostPort(s.Addr) // the dialer has accepted it
-	client, err := mail.NewClient(host, append(options, mail.WithTLSPolicy(policy))...)
-	if err != nil {
-		return err
-	}
-	session, err := client.DialToSMTPClientWithContext(ctx)
-	if err != nil {
-		return err
-	}
-	if s.User != "" {
-		login := smtp.LoginAuth(s.User, s.Password, host, false)
-		if _, offered := session.Extension("AUTH"); strings.Contains(offered, "PLAIN") {
-			login = smtp.PlainAuth("", s.User, s.Password, host, false)
-		}
-		if err := session.Auth(login); err != nil {
-			return err
-		}
-	}
-	return errors.Join(client.SendWithSMTPClient(session, msg), session.Quit())
 }

@@ -31,6 +31,7 @@ func (l language) date(d attendance.Date) string { return d.Time().Format(l.say(
 
 var texts = map[string][4]string{
 	string(Invitation):          {"Your invitation to Punchclock", "Ihre Einladung zu Punchclock", "Tu invitación a Punchclock", "دعوتك إلى Punchclock"},
+	string(NewDevice):           {"Sign-in on a new device", "Anmeldung auf einem neuen Gerät", "Inicio de sesión en un dispositivo nuevo", "تسجيل دخول من جهاز جديد"},
 	string(NoShow):              {"Not clocked in", "Nicht eingestempelt", "Entrada sin fichar", "لم يُسجَّل الحضور"},
 	string(MissingOut):          {"Did you forget to clock out?", "Ausstempeln vergessen?", "¿Olvidaste fichar la salida?", "هل نسيت تسجيل الانصراف؟"},
 	string(CorrectionRequested): {"Correction requested", "Korrektur beantragt", "Corrección solicitada", "طلب تصحيح جديد"},
@@ -53,6 +54,12 @@ var texts = map[string][4]string{
 		"Eine Buchung von einem Handy ohne Netz kann noch eintreffen. Stundenzettel öffnen:",
 		"Aún puede llegar un fichaje de un móvil sin conexión. Abrir la hoja de horas:",
 		"قد يصل لاحقًا تسجيل من هاتف غير متصل. افتح سجل الدوام:",
+	},
+	"not_you": {
+		"If this was not you, sign the device out in your account and tell your manager:",
+		"Falls Sie das nicht waren, melden Sie das Gerät in Ihrem Konto ab und informieren Sie Ihre Führungskraft:",
+		"Si no has sido tú, cierra la sesión de ese dispositivo en tu cuenta y avisa a tu responsable:",
+		"إذا لم تكن أنت، فسجّل خروج الجهاز من حسابك وأبلغ مديرك:",
 	},
 	"welcome": {
 		"Hello %s,\n\n%s uses Punchclock to record working time. Open this link on your phone to sign in:\n\n%s\n\nIt works once. Use it by %s, and do not forward it.\n",

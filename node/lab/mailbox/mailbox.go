@@ -27,7 +27,8 @@ const python = "/usr/bin/python3"
 //go:embed server.py
 var script string
 
-// Server is an SMTP server. Its user is clock with the password secret. It rejects unknown@ for good and full@ for now.
+// Server is an SMTP server. Its user is clock with the password secret or the access token "token". It rejects
+// unknown@ for good, full@ for now, and the first message to busy@.
 type Server struct {
 	Addr, CAFile string
 	TLS          *tls.Config // of a client that trusts the server

@@ -1,6 +1,7 @@
 """Runs aiosmtpd on loopback until standard input closes. It stores messages in a Maildir and relays nothing."""
 
 import asyncio
+import base64
 import ssl
 import sys
 
@@ -11,6 +12,22 @@ REJECTIONS = {"unknown": "550 5.1.1 No such user", "full": "452 4.2.2 Mailbox fu
 
 
 class Handler(Mailbox):
+    throttled = False
+
+    def prepare_message(self, session, envelope):
+        message = super().prepare_message(session, envelope)
+        message["X-Helo"] = session.host_name
+        return message
+
+    async def auth_XOAUTH2(self, _server, args):
+        return AuthResult(success=base64.b64decode(args[1]) == b"user=clock\1auth=Bearer token\1\1", handled=False)
+
+    async def handle_DATA(self, server, session, envelope):
+        if envelope.rcpt_tos[0].startswith("busy@") and not self.throttled:
+            self.throttled = True
+            return "432 4.3.2 Too many messages"
+        return await super().handle_DATA(server, session, envelope)
+
     async def handle_EHLO(self, _server, session, _envelope, hostname, responses):
         session.host_name = hostname
         return [responses[0], "250-ENHANCEDSTATUSCODES", *responses[1:]]

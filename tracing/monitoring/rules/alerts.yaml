@@ -305,6 +305,16 @@ groups:
           summary: '{{ $labels.instance }} cannot send e-mail'
           description: 'For 60 minutes every e-mail of {{ $labels.instance }} has failed or been rejected. Invitations and notifications are dropped after 48 hours.'
           runbook_url: RUNBOOK.md#mailnotsent
+      # Unlike MailNotSent, this also fires while other messages leave.
+      - alert: MailStuck
+        expr: sum by (instance) (increase(punchclock_mail_stuck_total[30m])) > 0
+        for: 5m
+        labels:
+          severity: ticket
+        annotations:
+          summary: 'E-mail is stuck on {{ $labels.instance }}'
+          description: 'For 5 minutes {{ $labels.instance }} has held e-mail that has waited over an hour for the server or a limit. It is dropped after 48 hours.'
+          runbook_url: RUNBOOK.md#mailstuck
       # A receiver that is down is tried every 5 minutes at least, and most are back within minutes.
       - alert: FeedLags
         expr: max by (cloud_region) (punchclock_feed_lag_seconds) > 900

@@ -40,3 +40,22 @@ tests:
               summary: 'n2 cannot send e-mail'
               description: 'For 60 minutes every e-mail of n2 has failed or been rejected. Invitations and notifications are dropped after 48 hours.'
               runbook_url: RUNBOOK.md#mailnotsent
+  - name: n1 postpones old messages for 20 minutes
+    interval: 1m
+    input_series:
+      - series: 'punchclock_mail_stuck_total{instance="n1"}'
+        values: '0+1x20 20x40'
+    alert_rule_test:
+      - eval_time: 15m
+        alertname: MailStuck
+        exp_alerts:
+          - exp_labels:
+              severity: ticket
+              instance: n1
+            exp_annotations:
+              summary: 'E-mail is stuck on n1'
+              description: 'For 5 minutes n1 has held e-mail that has waited over an hour for the server or a limit. It is dropped after 48 hours.'
+              runbook_url: RUNBOOK.md#mailstuck
+      - eval_time: 55m
+        alertname: MailStuck
+        exp_alerts: []

@@ -1,0 +1,58 @@
+package crdb
+
+import (
+	"context"
+	"time"
+
+	"github.com/go-json-experiment/json"
+	"github.com/jackc/pgx/v5"
+
+	"github.com/punchclock/punchclock/node/internal/notify"
+)
+
+// MailSuspended implements notify.Store.
+func (db app) MailSuspended(ctx context.Context, company string, now time.Time) (bool, error) {
+	c, err := db.Company(ctx, company)
+	return c.SuspendedAt(now), err
+}
+
+// ReserveMail implements notify.Store. A slot is stored as a finished notice of its recipient, so that moves and erasure
+// cover it and nodes of 0.3 ignore it.
+func (db app) ReserveMail(ctx context.Context, company string, now time.Time, choose func([]notify.Slot) []notify.Slot) error {
+	return db.unattended(ctx, company, func(ctx context.Context, v *view, _ sheetLock) error {
+		v.queue(`DELETE FROM notices AS n WHERE HERE(n) AND n.notice LIKE 'slot/%' AND n.made_at < $4`, now.Add(-notify.SlotAge))
+		taken, err := collect(ctx, v, scanSlot,
+			`SELECT split_part(n.notice, '/', 2), n.made_at, n.document FROM notices AS n WHERE HERE(n) AND n.notice LIKE 'slot/%'`)
+		if err != nil {
+			return err
+		}
+		employees, keys, documents := slotColumns(choose(taken))
+		v.queue(insertNoticesSQL+`DO NOTHING`, employees, keys, documents, now, nil)
+		return nil
+	})
+}
+
+// ReleaseMail implements notify.Store.
+func (db app) ReleaseMail(ctx context.Context, company string, slots []notify.Slot) error {
+	_, keys, _ := slotColumns(slots)
+	return db.unattended(ctx, company, func(_ context.Context, v *view, _ sheetLock) error {
+		v.queue(`DELETE FROM notices AS n WHERE HERE(n) AND n.notice IN (SELECT u.notice FROM unnest($4::text[]) AS u (notice))`, keys)
+		return nil
+	})
+}
+
+func scanSlot(row pgx.CollectableRow) (s notify.Slot, err error) {
+	var document string
+	if err = row.Scan(&s.ID, &s.At, &document); err == nil {
+		err = json.Unmarshal([]byte(document), &s)
+	}
+	return s, err
+}
+
+func slotColumns(slots []notify.Slot) (employees, keys, documents []string) {
+	for _, s := range slots {
+		document, _ := json.Marshal(s) // holds only digests and a kind
+		employees, keys, documents = append(employees, s.Employee), append(keys, "slot/"+s.ID), append(documents, string(document))
+	}
+	return employees, keys, documents
+}
