@@ -174,7 +174,7 @@ func welcome(ctx context.Context, v *view, s *enrol.Session, code, device string
 		return signin.Refused()
 	}
 	if known && s.Role != "kiosk" {
-		_ = device // NEWDEVICE
+		v.noticeNewDevice(s.Subject, device)
 	}
 	return cmp.Or(err, policy.checkCode(s))
 }

@@ -148,7 +148,7 @@ var routeTrips = []struct {
 	{7, "owner", "DELETE /v1/employees/anna/devices", ""},
 	{7, "owner", "DELETE /v1/sessions/employee/ben", ""},
 
-	{9, "owner", "POST /v1/roster/employees", `[{"employee":"mia","email":"mia@cafe.example"}]`},
+	{9, "owner", "POST /v1/roster/employees", `[{"employee":"mia","name":"Mia","email":"mia@cafe.example"}]`},
 	{7, "owner", "PUT /v1/employees/mia/roles", `{"roles":["owner"]}`},
 	{7, "owner", "POST /v1/invitations", `{"employees":["mia"]}`},
 	{0, "", "GET /v1/sign-in", ""},
@@ -164,5 +164,5 @@ var routeTrips = []struct {
 	{5, "{phone}", "POST /v1/me/passkeys/options", `{}`},
 	{5, "{phone}", "DELETE /v1/me/passkeys/gone", ""},
 	{5, "{phone}", "DELETE /v1/me/devices/gone", ""},
-	{5, "owner", "PUT /v1/company/sign-in", `{"require_provider":true}`},
+	{6, "owner", "PUT /v1/company/sign-in", `{"require_provider":true}`},
 }

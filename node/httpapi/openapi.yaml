@@ -1293,7 +1293,8 @@ paths:
       summary: Send sign-in links by e-mail
       description: |
         Like `POST /v1/invitations`, but each code goes to the person's address in the background. Inviting someone again
-        within 10 minutes sends no second message. Unavailable unless e-mail is set up.
+        within 10 minutes sends no second message. Messages wait while the company is suspended or a limit is reached.
+        Unavailable unless e-mail is set up.
       requestBody:
         required: true
         content:
@@ -2207,6 +2208,7 @@ paths:
             application/json:
               schema: {$ref: "#/components/schemas/Session"}
         "400": {$ref: "#/components/responses/Invalid"}
+        "403": {$ref: "#/components/responses/Forbidden"}
         "404": {$ref: "#/components/responses/NotFound"}
         "413": {$ref: "#/components/responses/TooLarge"}
         "415": {$ref: "#/components/responses/UnsupportedMedia"}

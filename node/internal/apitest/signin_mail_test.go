@@ -38,7 +38,7 @@ func TestCodesByMailAreNoWayIn(t *testing.T) {
 	}
 	address := func(s *Shop, by, id, email string) {
 		t.Helper()
-		s.PostAs(by, "/v1/roster/employees", []object{{"employee": id, "email": email}})
+		s.PostAs(by, "/v1/roster/employees", []object{{"employee": id, "name": id, "email": email}})
 		await("index of "+email, func() bool {
 			return strings.Contains(s.Run("employee", "export", s.Company, id, s.database()), `"address"`)
 		})

@@ -91,7 +91,7 @@ func TestEndingAccessEndsPasskeys(t *testing.T) {
 	s := newShop(t, "olga", "out", "left", "erased", "enrolled")
 	olga := s.SessionOf(s.OwnerCode("olga"))
 	leave := func(id string) {
-		s.PostAs(olga, "/v1/roster/employees?rebuild=1", []object{{"employee": id, "active_to": s.DateIn(-3)}})
+		s.PostAs(olga, "/v1/roster/employees?rebuild=1", []object{{"employee": id, "name": id, "active_to": s.DateIn(-3)}})
 	}
 	for _, c := range []struct {
 		id  string
