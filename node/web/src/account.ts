@@ -55,4 +55,5 @@ export function startAccount(session?: Session): void {
   if (location.pathname !== "/") look();
 }
 
-addEventListener("click", ({ target }) => (target as Element).closest?.("summary") && look?.());
+// Showing the code to a kiosk is a clock-in too.
+addEventListener("click", ({ target }) => (target as Element).closest?.(":not(#code) > summary") && look?.());

@@ -37,7 +37,7 @@ function AddDevice({ session, me, reload }: Props): VNode {
     const { code } = await call<{ code: string }>("POST /v1/me/device-codes", session, {});
     setMade({ code, before: me.devices.map(({ id }) => id) });
   };
-  if (!made) return <Action text={t("add_device")} run={make} />;
+  if (!made) return <Action text={t("add_device")} reasons={{ conflict: "too_many" }} run={make} />;
   return (
     <div class="account account-secret" tabIndex={-1} ref={focus}>
       <QR text={`${location.origin}/#code=${made.code}`} label={t("add_device")} size={200} />
@@ -100,7 +100,7 @@ function Passkeys({ session, me, ways, reload }: Props): VNode | null {
           </li>
         ))}
       </ul>
-      {canAdd && <Action text={t("add_passkey")} run={() => addPasskey(session).then(reload)} />}
+      {canAdd && <Action text={t("add_passkey")} reasons={{ conflict: "too_many" }} run={() => addPasskey(session).then(reload)} />}
     </Section>
   );
 }
@@ -171,7 +171,7 @@ function Sections(props: Props): VNode {
       <Devices {...props} />
       <Passkeys {...props} />
       {ways.mail && !me.require_provider && <Address {...props} />}
-      {isOwner(session) && me.can_add && <Recovery {...props} />}
+      {isOwner(session) && me.can_add && !me.limited && <Recovery {...props} />}
       {isOwner(session) && hasProvider && <Provider {...props} />}
     </>
   );

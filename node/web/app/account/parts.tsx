@@ -51,7 +51,8 @@ interface ActionProps {
 export function Action({ text, about, warning, main, reasons, run }: ActionProps): VNode {
   const { busy, failure, start } = useWork(reasons);
   const [asking, setAsking] = useState(false);
-  const press = (): void => {
+  const press = (event: MouseEvent): void => {
+    if (asking && event.detail > 1) return; // a double click is no confirmation
     const ask = Boolean(warning) && !asking;
     setAsking(ask);
     if (!ask) start(run);
@@ -118,4 +119,5 @@ export function Section({ title, children }: { title: Key; children: ComponentCh
 /** A ref for content that replaces the button that was pressed, so that a screen reader continues there. */
 export function focus(node: HTMLElement | null): void {
   node?.focus();
+  node?.scrollIntoView({ block: "nearest" });
 }

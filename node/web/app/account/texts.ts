@@ -20,6 +20,12 @@ const table = {
     "Demasiados intentos. Inténtelo más tarde.",
     "محاولات كثيرة جدًا. حاول لاحقًا.",
   ],
+  too_many: [
+    "You have too many. Remove one first.",
+    "Es sind zu viele. Entfernen Sie zuerst einen Eintrag.",
+    "Ha llegado al límite. Quite antes una entrada.",
+    "بلغت الحد الأقصى. أزل واحدًا أولًا.",
+  ],
   forbidden: [
     "You can't do this with your current sign-in.",
     "Mit Ihrer aktuellen Anmeldung ist das nicht möglich.",
