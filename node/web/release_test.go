@@ -105,11 +105,25 @@ func upgradePages(t *testing.T, release, today string) {
 		}
 	}
 	phone.want(anna, "in out")
+	w.addSessionAndRollBack(phone, origin+"/#code="+made.Code, release)
+}
 
-	// A link of the release still works, and the release's session stays beside the new one.
+// addSessionAndRollBack opens a link that the release has made. The release's page must then find the new session, and leave
+// the parked one alone.
+func (w *world) addSessionAndRollBack(phone *tab, link, release string) {
+	today := w.Binary
 	call(phone, page.AddScriptToEvaluateOnNewDocument, page.AddScriptToEvaluateOnNewDocumentParams{Source: "connected = true"})
-	phone.accept(origin + "/#code=" + made.Code)
+	phone.accept(link)
 	phone.shows("who", "Ben Ott")
+
+	w.replaceNode(phone.T, release)
+	phone.fetchPage()
+	phone.await(`!document.getElementById("switch")`)
+	phone.press("Clock ")
+	wait(phone.T, "the punch", func() bool { return w.person("e1043").rows(phone.T) != "" })
+
+	w.replaceNode(phone.T, today)
+	phone.update()
 	phone.switchTo("anna")
 	phone.shows("status", "Clocked out at ")
 }
@@ -148,6 +162,11 @@ func (w *world) upgrade(t *testing.T, binary string) {
 	if _, err := w.Run(t.Context(), "migrate", "--database-url="+w.DatabaseURL("eu-west"), "--regions=eu-west"); err != nil {
 		t.Fatal(err)
 	}
+	w.replaceNode(t, binary)
+}
+
+func (w *world) replaceNode(t *testing.T, binary string) {
+	t.Helper()
 	if err := w.RemoveNodes(t.Context(), "eu-west", w.Say); err != nil {
 		t.Fatal(err)
 	}
@@ -197,12 +216,18 @@ func (p *tab) shutDown(punches int) []map[string]any {
 	return list
 }
 
-// update replaces the release's page, which the service worker has kept, by today's.
-func (p *tab) update() {
+// fetchPage replaces the page that the service worker has kept by the node's.
+func (p *tab) fetchPage() {
 	p.Helper()
 	js[bool](p, `navigator.serviceWorker.getRegistration().then((found) => found.update()).then((found) => Boolean(window.worker = found))`)
 	p.await(`!worker.installing && !worker.waiting && worker.active.state === "activated"`)
 	p.do(chromedp.Reload())
+}
+
+// update replaces the release's page by today's.
+func (p *tab) update() {
+	p.Helper()
+	p.fetchPage()
 	script := js[string](p, `new URL(document.querySelector("script[type=module]").src).pathname`)
 	if _, err := os.Stat("dist" + script); err != nil { // its name has a hash of its content
 		p.Fatalf("after the upgrade the page runs %s, which is not today's: %v", script, err)
