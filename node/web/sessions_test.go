@@ -111,6 +111,7 @@ func TestBookkeeperHoldsThreeCompanies(t *testing.T) {
 
 	p.open(site + "/#code=" + codes[1]) // a spent link leads to its own company
 	at("Cafe")
+	p.hit("More")
 	p.click("#sign-out")
 	p.hit("Sign out")
 	at("Bakery")
