@@ -100,6 +100,7 @@ func TestEndingAccessEndsPasskeys(t *testing.T) {
 		{"out", func(id string) { Call[object](s, olga, "DELETE /v1/employees/"+id+"/devices", nil, 200) }},
 		{"left", leave},
 		{"erased", func(id string) {
+			leave(id)
 			s.Run("employee", "erase", s.Company, id, "--reason=request", "--database-url="+s.Env.DatabaseURL(home))
 			s.Post("/v1/roster/employees", []object{{"employee": id, "name": "A successor"}})
 		}},
