@@ -39,8 +39,8 @@ func (s rootedSession) lineage() lineage {
 func (s rootedSession) id() string { return signin.Digest("device", s.Token) }
 
 type credentialRow struct {
-	Digest, Kind, Device string
-	MadeAt               time.Time
+	Digest, Kind, Device, Document string
+	MadeAt                         time.Time
 	lineage
 }
 
@@ -60,9 +60,9 @@ func readWaysIn(ctx context.Context, v *view, subject string) (w waysIn, err err
 		WHERE company_id = $1 AND role = ANY ($2::text[]) AND subject = $3 AND ends_at > statement_timestamp()
 		AND (token IS NOT NULL OR code_ends_at > now()) ORDER BY roles = '', token IS NULL, changed_at DESC LIMIT $4`, v.company, personRoles, subject, maxDevices))
 	into(&w.credentials, func(row pgx.CollectableRow) (c credentialRow, err error) {
-		err = row.Scan(&c.Digest, &c.Kind, &c.Device, &c.MadeAt, &c.Root, &c.Maker, &c.Sponsor)
+		err = row.Scan(&c.Digest, &c.Kind, &c.Device, &c.Document, &c.MadeAt, &c.Root, &c.Maker, &c.Sponsor)
 		return c, err
-	}, v.tx.Queue(`SELECT digest, kind, device, made_at, root, maker, sponsor FROM credentials AS c
+	}, v.tx.Queue(`SELECT digest, kind, device, document, made_at, root, maker, sponsor FROM credentials AS c
 		WHERE company_id = $1 AND subject = $2 AND kind <> 'address' AND NOT EXISTS (SELECT 1 FROM revocations AS r
 			WHERE r.company_id = $1 AND r.subject = $3 AND r.role = 'employee' AND r.revoked_at >= c.made_at) ORDER BY made_at`,
 		v.company, subject, enrol.SubjectDigest(v.company, subject)))
@@ -139,7 +139,7 @@ func (w *ownWays) account(by signin.Caller) signin.Account {
 		if c.Kind == signin.Recovery {
 			a.RecoveryCodes++
 		} else {
-			a.Passkeys = append(a.Passkeys, signin.Key{ID: c.Digest, Platform: c.Device, MadeAt: c.MadeAt.UTC()})
+			a.Passkeys = append(a.Passkeys, signin.Key{ID: c.Digest, Platform: c.Device, MadeAt: c.MadeAt.UTC(), Document: c.Document})
 		}
 	}
 	return a
@@ -191,8 +191,10 @@ func (db app) AddCredentials(ctx context.Context, by signin.Caller, kind string,
 		switch err := w.mayAdd(); {
 		case err != nil:
 			return err
-		case kind == signin.Passkey && len(w.account(by).Passkeys) >= signin.MaxPasskeys:
-			return punch.Errorf(punch.Conflict, "you have %d passkeys, which is the limit; remove one first", signin.MaxPasskeys)
+		case kind == signin.Passkey:
+			if err := w.account(by).CheckNewPasskey(); err != nil {
+				return err
+			}
 		case kind == signin.Recovery && (w.Root != "" || !w.person().grant.Has(auth.Owner)):
 			return punch.Errorf(punch.Forbidden, "only owners have recovery codes")
 		case kind == signin.Recovery:

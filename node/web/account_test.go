@@ -149,6 +149,8 @@ func (w namedWorld) byPasskey(t *testing.T) {
 	p.open(w.origins["eu-west"])
 	p.hit("Your account")
 	add()
+	p.hit("Add a passkey")
+	p.sees("already has your passkey")
 	p.sound()
 	try()
 	p.hit("Back")

@@ -37,7 +37,7 @@ func (p passkey) body(response object) object {
 	return object{"credential": object{"id": b64([]byte(p.id)), "rawId": b64([]byte(p.id)), "type": "public-key", "response": response}}
 }
 
-func addPasskey(s *Shop, token string, want int) passkey {
+func addPasskey(s *Shop, token string) passkey {
 	s.T.Helper()
 	const presentAndVerified, withKey = 5, 64
 	options := Call[passkeyOptions](s, token, "POST /v1/me/passkeys/options", object{}, 200).PublicKey
@@ -46,7 +46,7 @@ func addPasskey(s *Shop, token string, want int) passkey {
 	client, data := p.data("create", options.Challenge, withKey)
 	data = slices.Concat(data, make([]byte, 17), []byte{byte(len(p.id))}, []byte(p.id), []byte("\xa4\x01\x01\x03\x27\x20\x06\x21\x58\x20"), public)
 	attestation := slices.Concat([]byte("\xa3\x63fmt\x64none\x67attStmt\xa0\x68authData\x58"), []byte{byte(len(data))}, data)
-	Call[object](s, token, "POST /v1/me/passkeys", p.body(object{"clientDataJSON": b64(client), "attestationObject": b64(attestation)}), want)
+	Call[object](s, token, "POST /v1/me/passkeys", p.body(object{"clientDataJSON": b64(client), "attestationObject": b64(attestation)}), 204)
 	return p
 }
 
@@ -67,7 +67,7 @@ func TestAPasskeyNeedsItsKeyOriginAndAFreshChallenge(t *testing.T) {
 	t.Parallel()
 	s := newShop(t, "olga")
 	olga := s.SessionOf(s.OwnerCode("olga"))
-	key := addPasskey(s, olga, 204)
+	key := addPasskey(s, olga)
 	signed := key.assertion(s)
 	s.Holds(s.SessionOf(offered(s, "passkey", signed, 200)), ownerRoles...)
 	offered(s, "passkey", signed, 404)

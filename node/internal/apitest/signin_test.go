@@ -63,7 +63,7 @@ func TestABorrowedSessionMakesNothingThatOutlivesIt(t *testing.T) {
 	olga, borrowed := s.SessionOf(s.OwnerCode("olga")), s.SessionOf(s.Invitation(s.Token, "olga"))
 	first := ownAccount(s, borrowed).Devices
 	second := s.SessionOf(deviceCode(s, borrowed, 201))
-	key, unused := addPasskey(s, second, 204), deviceCode(s, second, 201)
+	key, unused := addPasskey(s, second), deviceCode(s, second, 201)
 	third := s.SessionOf(key.try(s, 200))
 	s.Holds(third, "employee")
 	recoveryCodes(s, third, 403)
@@ -82,7 +82,7 @@ func TestABorrowedSessionMakesNothingThatOutlivesIt(t *testing.T) {
 
 	link := s.TokenOf("employee", "olga")
 	deviceCode(s, link, 403)
-	addPasskey(s, link, 403)
+	Call[object](s, link, "POST /v1/me/passkeys/options", object{}, 403)
 	deviceCode(s, s.TokenOf("kiosk", "olga"), 403)
 }
 
@@ -106,7 +106,7 @@ func TestEndingAccessEndsPasskeys(t *testing.T) {
 		}},
 		{"enrolled", func(string) { s.Run("enrol", "revoke", s.Company, "olga", "--enrolled", s.database()) }},
 	} {
-		key := addPasskey(s, s.SessionOf(s.Invitation(olga, c.id)), 204)
+		key := addPasskey(s, s.SessionOf(s.Invitation(olga, c.id)))
 		key.try(s, 200)
 		c.end(c.id)
 		t.Log(c.id)
@@ -118,7 +118,7 @@ func TestACompanyRequiresItsProvider(t *testing.T) {
 	t.Parallel()
 	s := newShop(t, "olga", "anna")
 	olga := s.SessionOf(s.OwnerCode("olga"))
-	key, codes := addPasskey(s, olga, 204), recoveryCodes(s, olga, 201)
+	key, codes := addPasskey(s, olga), recoveryCodes(s, olga, 201)
 	require := func(token string, on bool, want int) {
 		t.Helper()
 		Call[object](s, token, "PUT /v1/company/sign-in", object{"require_provider": on}, want)

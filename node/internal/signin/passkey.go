@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"net"
 	"net/url"
+	"strconv"
 	"strings"
 
 	"github.com/go-webauthn/webauthn/protocol"
@@ -63,11 +64,12 @@ func (p Party) open() (*webauthn.WebAuthn, error) {
 
 // holder implements webauthn.User.
 type holder struct {
-	company, subject, name string
-	keys                   []webauthn.Credential
+	id   []byte
+	name string
+	keys []webauthn.Credential
 }
 
-func (h holder) WebAuthnID() []byte                         { return []byte(enrol.SubjectDigest(h.company, h.subject)) }
+func (h holder) WebAuthnID() []byte                         { return h.id }
 func (h holder) WebAuthnName() string                       { return h.name }
 func (h holder) WebAuthnDisplayName() string                { return h.name }
 func (h holder) WebAuthnCredentials() []webauthn.Credential { return h.keys }
@@ -99,6 +101,17 @@ func (s *Service) resume(ctx context.Context, purpose, challenge string) (ceremo
 	return ceremony, err
 }
 
+// CheckNewPasskey says why the caller cannot add one.
+func (a Account) CheckNewPasskey() error {
+	switch {
+	case !a.CanAdd:
+		return punch.Errorf(punch.Forbidden, "this sign-in cannot add a passkey; ask for an invitation")
+	case len(a.Passkeys) >= maxPasskeys:
+		return punch.Errorf(punch.Conflict, "you have %d passkeys, which is the limit; remove one first", maxPasskeys)
+	}
+	return nil
+}
+
 // BeginRegistration returns the options of navigator.credentials.create as JSON.
 func (s *Service) BeginRegistration(ctx context.Context, by Caller) ([]byte, error) {
 	if s.party == nil {
@@ -108,7 +121,18 @@ func (s *Service) BeginRegistration(ctx context.Context, by Caller) ([]byte, err
 	if err != nil {
 		return nil, err
 	}
-	options, ceremony, err := s.party.BeginRegistration(holder{company: by.Company, subject: by.Person(), name: a.Name + " (" + a.CompanyName + ")"})
+	// An authenticator overwrites its passkey for the same id, so whatever can refuse the new one must come first.
+	if err := a.CheckNewPasskey(); err != nil {
+		return nil, err
+	}
+	known := make(webauthn.Credentials, len(a.Passkeys))
+	for i, key := range a.Passkeys {
+		if err := json.Unmarshal([]byte(key.Document), &known[i]); err != nil {
+			return nil, err
+		}
+	}
+	h := holder{id: []byte(Digest("holder", by.Company, by.Person(), strconv.FormatBool(a.Limited))), name: a.Name + " (" + a.CompanyName + ")"}
+	options, ceremony, err := s.party.BeginRegistration(h, webauthn.WithExclusions(known.CredentialDescriptors()))
 	if err != nil {
 		return nil, err
 	}
@@ -125,7 +149,7 @@ func (s *Service) Register(ctx context.Context, by Caller, response []byte, plat
 	if err != nil {
 		return err
 	}
-	h := holder{company: by.Company, subject: by.Person()}
+	h := holder{id: ceremony.UserID}
 	key, err := s.party.CreateCredential(h, ceremony, made)
 	if err != nil {
 		return punch.InvalidField("credential", "was not accepted: %v", err)
@@ -165,7 +189,7 @@ func (s *Service) ByPasskey(ctx context.Context, response []byte) (Offer, error)
 	if err != nil {
 		return Offer{}, err
 	}
-	h := holder{company: c.Company, subject: c.Subject, keys: make([]webauthn.Credential, 1)}
+	h := holder{id: signed.Response.UserHandle, keys: make([]webauthn.Credential, 1)}
 	if err := json.Unmarshal([]byte(c.Document), &h.keys[0]); err != nil {
 		return Offer{}, err
 	}

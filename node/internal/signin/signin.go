@@ -27,7 +27,7 @@ const (
 	MailsAtOnce    = 3 // within ChallengeValid
 	MailsPerDay    = 10
 	MaxCompanies   = 20 // of one address
-	MaxPasskeys    = 10
+	maxPasskeys    = 10
 	MaxDevices     = 50
 	mailGuesses    = 5
 	recoveryCodes  = 8
@@ -89,6 +89,7 @@ type Key struct {
 	ID       string    `json:"id"`
 	Platform string    `json:"device,omitempty"`
 	MadeAt   time.Time `json:"made_at"`
+	Document string    `json:"-"`
 }
 
 // Credential is a passkey, whose Document has its public key, or a recovery code, whose Document is the digest of its offer.
