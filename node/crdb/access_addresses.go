@@ -1,6 +1,7 @@
 package crdb
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"time"
@@ -59,28 +60,42 @@ func (db app) HoldersOf(ctx context.Context, address string) (list []signin.Hold
 	return list, err
 }
 
-// holderOf gives a shared address to its only privileged holder, as Accounts does.
+// holderOf gives a shared address to its only privileged holder, so that a manager cannot lock out an owner by copying it. If it
+// is confirmed for others too, the mailbox is really shared, and carries no roles.
 func holderOf(ctx context.Context, v *view, h signin.Holders, address string) (*signInFacts, error) {
 	f, err := readSignInFacts(ctx, v, h.Employees...)
 	if err != nil {
 		return nil, err
 	}
 	f.people = slices.DeleteFunc(f.people, func(p signInPerson) bool { return p.left || signin.AddressDigest(p.email) != address })
-	if len(f.people) > 1 {
-		f.people = slices.DeleteFunc(f.people, func(p signInPerson) bool { return !p.grant.Privileged() })
+	holders := f.people
+	if len(holders) > 1 {
+		holders = slices.DeleteFunc(slices.Clone(holders), func(p signInPerson) bool { return !p.grant.Privileged() })
 	}
-	if len(f.people) != 1 {
-		return nil, signin.Refused()
+	if len(holders) != 1 {
+		return f, signin.Refused()
 	}
+	if slices.ContainsFunc(f.people, func(p signInPerson) bool { return p.confirmed && p.id != holders[0].id }) {
+		holders[0].confirmed = false
+	}
+	f.people = holders
 	return f, f.policy.check()
 }
 
-// CheckAddress implements signin.Store.
+// CheckAddress implements signin.Store. A company in which nobody has the address goes to the end of HoldersOf, so that
+// former employers do not hide new ones.
 func (db app) CheckAddress(ctx context.Context, h signin.Holders, address string) error {
-	return db.present(ctx, h.Company, func(ctx context.Context, v *view) error {
-		_, err := holderOf(ctx, v, h, address)
+	var f *signInFacts
+	err := db.present(ctx, h.Company, func(ctx context.Context, v *view) (err error) {
+		f, err = holderOf(ctx, v, h, address)
 		return err
 	})
+	if f == nil || len(f.people) > 0 {
+		return err
+	}
+	return cmp.Or(db.anonymous(ctx, func(ctx context.Context, tx pgx.Tx) error {
+		return execLater(ctx, tx, `UPDATE credentials SET made_at = now() WHERE digest = $1 AND company_id = $2`, address, h.Company)
+	}), err)
 }
 
 // OfferToAddress implements signin.Store. A manager may have entered her own address before the person was promoted, so
@@ -93,7 +108,7 @@ func (db app) OfferToAddress(ctx context.Context, h signin.Holders, address, cod
 		}
 		s := f.fullSession(v.company)
 		if !f.person().confirmed {
-			s.Roles, s.Team = "", ""
+			s.Roles, s.Team, s.byAddress = "", "", true
 		}
 		o, err = db.offer(ctx, v, f, s, code)
 		return err
@@ -103,15 +118,23 @@ func (db app) OfferToAddress(ctx context.Context, h signin.Holders, address, cod
 
 const confirmAddressesSQL = `UPDATE employees AS e SET confirmed_email = e.email WHERE HERE(e) AND e.employee_id = ANY ($4::text[])`
 
-// confirmEntered confirms the addresses that an owner or an operator has entered.
-func (v *view) confirmEntered(by access.Actor, p *change.Plan) {
-	var entered []string
+// followAddresses confirms the addresses that an owner or an operator has entered, and signs out whoever came in by a
+// replaced one that was not confirmed.
+func (v *view) followAddresses(by access.Actor, p *change.Plan) {
+	var entered, replaced []string
 	for _, c := range p.People {
-		if by.Governs() && c.New != nil && c.New.Email != "" && (c.Old == nil || c.New.Email != c.Old.Email) {
+		old, next := cmp.Or(c.Old, new(change.Person)).Email, cmp.Or(c.New, new(change.Person)).Email
+		if next != old && by.Governs() {
 			entered = append(entered, c.Key)
+		}
+		if next != old && old != "" {
+			replaced = append(replaced, c.Key)
 		}
 	}
 	if entered != nil {
 		v.queue(confirmAddressesSQL, entered)
+	}
+	if replaced != nil {
+		v.tx.Queue(endSessionsSQL+`company_id = $1 AND role = 'employee' AND subject = ANY ($2::text[]) AND by_address`, v.company, replaced)
 	}
 }

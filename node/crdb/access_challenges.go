@@ -11,14 +11,17 @@ import (
 	"github.com/punchclock/punchclock/node/punch"
 )
 
+// anonymous is transaction for writes that anyone can cause. They get the connections of one home at most.
+func (db *DB) anonymous(ctx context.Context, do func(context.Context, pgx.Tx) error) error {
+	return db.homeTransaction(ctx, "", do)
+}
+
 // AddChallenge implements signin.Store. Each mail of a day takes the next slot of its address. Slots are unique, so of two
 // nodes that count at once only one gets through.
 func (db app) AddChallenge(ctx context.Context, c signin.Challenge) (added bool, err error) {
 	now := time.Now()
 	day := now.Truncate(24 * time.Hour)
-	limited := punch.Retryable(punch.RateLimited, signin.ChallengeValid, fmt.Sprintf(
-		"an address gets at most %d codes in 15 minutes and %d a day; try again later", signin.MailsAtOnce, signin.MailsPerDay), nil)
-	err = db.transaction(ctx, func(ctx context.Context, tx pgx.Tx) error {
+	err = db.anonymous(ctx, func(ctx context.Context, tx pgx.Tx) error {
 		slot, keep := c.Digest, now
 		var today, recent int
 		if c.Address != "" {
@@ -35,19 +38,23 @@ func (db app) AddChallenge(ctx context.Context, c signin.Challenge) (added bool,
 			}
 		}
 		err := tx.QueryRow(ctx, `SELECT answer = $2 FROM challenges WHERE digest = $1`, c.Digest, c.Answer).Scan(&added)
-		if isNoRows(err) {
-			return limited
+		switch {
+		case !isNoRows(err):
+			return err
+		case today >= signin.MailsPerDay:
+			return punch.Retryable(punch.RateLimited, keep.Sub(now), "this address has had all its codes for today; use another way in", nil)
 		}
-		return err
+		return punch.Retryable(punch.RateLimited, signin.ChallengeValid, "this address has just had several codes; try again in 15 minutes", nil)
 	})
 	return added, err
 }
 
 // TryChallenge implements signin.Store.
-func (db app) TryChallenge(ctx context.Context, digest string, tries int) (c signin.Challenge, err error) {
-	err = db.transaction(ctx, func(ctx context.Context, tx pgx.Tx) error {
-		return orRefused(tx.QueryRow(ctx, `UPDATE challenges SET tries = tries + 1 WHERE digest = $1 AND tries < $2 AND made_at > $3
-			RETURNING digest, address, answer`, digest, tries, time.Now().Add(-signin.ChallengeValid)).Scan(&c.Digest, &c.Address, &c.Answer))
+func (db app) TryChallenge(ctx context.Context, digest, answer string, tries int) (c signin.Challenge, err error) {
+	err = db.anonymous(ctx, func(ctx context.Context, tx pgx.Tx) error {
+		return orRefused(tx.QueryRow(ctx, `UPDATE challenges SET tries = CASE WHEN answer = $4 THEN tries ELSE tries + 1 END
+			WHERE digest = $1 AND tries < $2 AND made_at > $3 RETURNING digest, address, answer`,
+			digest, tries, time.Now().Add(-signin.ChallengeValid), answer).Scan(&c.Digest, &c.Address, &c.Answer))
 	})
 	return c, err
 }

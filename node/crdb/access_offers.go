@@ -106,11 +106,12 @@ func (db *DB) offer(ctx context.Context, v *view, f *signInFacts, s rootedSessio
 		return o, err
 	}
 	digest, _ := enrol.CodeDigest(code)
-	if err := v.tx.QueryRow(ctx, `INSERT INTO sessions (code, company_id, role, subject, team, roles, code_ends_at, ends_at, maker, sponsor, root)
-		VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11) ON CONFLICT (code) DO UPDATE
-		SET team = excluded.team, roles = excluded.roles, code_ends_at = excluded.code_ends_at, ends_at = excluded.ends_at
+	if err := v.tx.QueryRow(ctx, `INSERT INTO sessions (code, company_id, role, subject, team, roles, code_ends_at, ends_at, maker, sponsor, root, by_address)
+		VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12) ON CONFLICT (code) DO UPDATE
+		SET by_address = excluded.by_address, team = excluded.team, roles = excluded.roles, code_ends_at = excluded.code_ends_at, ends_at = excluded.ends_at
 		WHERE sessions.token IS NULL AND sessions.company_id = excluded.company_id AND sessions.subject = excluded.subject RETURNING code`,
-		digest, s.Company, s.Role, s.Subject, s.Team, s.Roles, time.Now().Add(signin.OfferValid), s.Ends, s.Maker, s.Sponsor, s.root).Scan(&digest); err != nil {
+		digest, s.Company, s.Role, s.Subject, s.Team, s.Roles, time.Now().Add(signin.OfferValid), s.Ends, s.Maker, s.Sponsor, s.root, s.byAddress,
+	).Scan(&digest); err != nil {
 		return o, orRefused(err)
 	}
 	return f.describe(&s.Session, code), db.auditSession(board.WithActor(ctx, board.Actor{Name: s.Subject, Role: s.Role}), v.tx, madeCode, &s.Session)

@@ -26,6 +26,7 @@ type rootedSession struct {
 	enrol.Session
 	code, root, device string
 	began              time.Time
+	byAddress          bool
 }
 
 func (s rootedSession) lineage() lineage {
@@ -54,9 +55,9 @@ type waysIn struct {
 // readWaysIn also compares credentials with revocations, because an older node revokes without knowing them.
 func readWaysIn(ctx context.Context, v *view, subject string) (w waysIn, err error) {
 	into(&w.sessions, func(row pgx.CollectableRow) (s rootedSession, err error) {
-		err = row.Scan(append(sessionFields(&s.Session), &s.code, &s.root, &s.device, &s.began)...)
+		err = row.Scan(append(sessionFields(&s.Session), &s.code, &s.root, &s.device, &s.began, &s.byAddress)...)
 		return s, err
-	}, v.tx.Queue(`SELECT `+sessionColumns+`, code, root, device, coalesce(began_at, changed_at) FROM sessions
+	}, v.tx.Queue(`SELECT `+sessionColumns+`, code, root, device, coalesce(began_at, changed_at), by_address FROM sessions
 		WHERE company_id = $1 AND role = ANY ($2::text[]) AND subject = $3 AND ends_at > statement_timestamp()
 		AND (token IS NOT NULL OR code_ends_at > now()) ORDER BY roles = '', token IS NULL, changed_at DESC LIMIT $4`, v.company, personRoles, subject, maxDevices))
 	into(&w.credentials, func(row pgx.CollectableRow) (c credentialRow, err error) {
@@ -167,6 +168,15 @@ func (db *DB) changeOwn(ctx context.Context, by signin.Caller, do func(context.C
 	})
 }
 
+// endOffers keeps what is being removed from coming back through a code that it has ready.
+func (w *ownWays) endOffers(v *view) {
+	for _, s := range w.sessions {
+		if s.Token == "" && time.Until(s.CodeEnds) < 2*signin.OfferValid { // invitations stay
+			v.tx.Queue(endSessionsSQL+`code = $1`, s.code)
+		}
+	}
+}
+
 func auditOwn(ctx context.Context, v *view, by signin.Caller, action, kind string) error {
 	return writeAudit(ctx, v.tx, v.home, v.company, audited{action: action, subject: by.Person(), document: `{"credential":"` + kind + `"}`})
 }
@@ -198,6 +208,7 @@ func (db app) AddCredentials(ctx context.Context, by signin.Caller, kind string,
 		case kind == signin.Recovery && (w.Root != "" || !w.person().grant.Has(auth.Owner)):
 			return punch.Errorf(punch.Forbidden, "only owners have recovery codes")
 		case kind == signin.Recovery:
+			w.endOffers(v)
 			v.tx.Queue(deleteCredentialsSQL+`subject = $2 AND kind = $3`, v.company, by.Person(), kind)
 		}
 		for _, c := range list {
@@ -213,12 +224,14 @@ func (db app) AddCredentials(ctx context.Context, by signin.Caller, kind string,
 func (db app) RemoveOwn(ctx context.Context, by signin.Caller, id string) error {
 	return db.changeOwn(ctx, by, func(ctx context.Context, v *view, w *ownWays) error {
 		if at := slices.IndexFunc(w.sessions, func(s rootedSession) bool { return s.Token != "" && s.id() == id }); at >= 0 {
+			w.endOffers(v)
 			_, err := db.endSessionsIn(ctx, v.tx, `token = $1`, w.sessions[at].Token)
 			return err
 		}
 		if !slices.ContainsFunc(w.credentials, func(c credentialRow) bool { return c.Digest == id }) {
 			return nil // it is gone already, or not the caller's
 		}
+		w.endOffers(v)
 		v.tx.Queue(deleteCredentialsSQL+`digest = $2`, v.company, id)
 		return auditOwn(ctx, v, by, endedSession, signin.Passkey)
 	})

@@ -136,12 +136,15 @@ func (db *DB) EnrolledBy(ctx context.Context, company, manager string) ([]enrol.
 const enrolledBy = `company_id = $1 AND maker <> '' AND (maker = $2 OR sponsor = $2)`
 
 // endSessions takes a condition for sessions and one for credentials.
-func (db *DB) endSessions(ctx context.Context, sessions, credentials string, args ...any) (ended int, err error) {
+func (db *DB) endSessions(ctx context.Context, sessions, credentials, company string, of any) (ended int, err error) {
 	err = db.transaction(ctx, func(ctx context.Context, tx pgx.Tx) error {
-		if ended, err = db.endSessionsIn(ctx, tx, sessions, args...); err != nil {
+		if _, err := db.lockAccess(ctx, tx, company); err != nil && punch.CodeOf(err) != punch.UnknownCompany {
 			return err
 		}
-		return execLater(ctx, tx, deleteCredentialsSQL+credentials, args...)
+		if ended, err = db.endSessionsIn(ctx, tx, sessions, company, of); err != nil {
+			return err
+		}
+		return execLater(ctx, tx, deleteCredentialsSQL+credentials, company, of)
 	})
 	return ended, err
 }

@@ -78,6 +78,9 @@ func TestCodesByMailAreNoWayIn(t *testing.T) {
 
 	right := mailed("Olga@cafe.example")
 	offered(s, "mail/code", object{"request": enrol.NewToken(), "code": right["code"]}, 404)
+	for range 5 { // lost responses cost no try
+		offered(s, "mail/code", right, 200)
+	}
 	offers := Call[struct{ Offers []signin.Offer }](s, "", "POST /v1/sign-in/mail/code", right, 200).Offers
 	if len(offers) != 2 {
 		t.Fatalf("got %+v, want both companies", offers)
@@ -103,6 +106,7 @@ func TestCodesByMailAreNoWayIn(t *testing.T) {
 	s.Holds(s.SessionOf(offered(s, "mail/code", mailed("mia@cafe.example"), 200)), ownerRoles...)
 
 	right = mailed("mia@cafe.example")
-	address(s, olga, "anna", "anna@cafe.example")
+	address(s, olga, "anna", "olga@cafe.example")
 	offered(s, "mail/code", right, 404)
+	deviceCode(s, planted, 401)
 }

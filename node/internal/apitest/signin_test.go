@@ -53,6 +53,11 @@ func TestARecoveryCodeBeginsOneSession(t *testing.T) {
 	if a := ownAccount(s, olga); a.RecoveryCodes != 7 || len(a.Devices) != 2 {
 		t.Errorf("got %+v, want 7 codes and 2 devices", a)
 	}
+	stolen := s.SessionOf(deviceCode(s, olga, 201))
+	ready := deviceCode(s, stolen, 201)
+	Call[object](s, olga, "DELETE /v1/me/devices/"+ownAccount(s, olga).Devices[0].ID, nil, 204) // the newest
+	deviceCode(s, stolen, 401)
+	refusesCode(s, ready, 404)
 	s.Grant(s.SessionOf(s.OwnerCode("otto")), "olga", "manager", "", 200)
 	offered(s, "recovery", object{"code": codes[1]}, 404)
 }

@@ -37,6 +37,8 @@ func (s *Service) AskByMail(ctx context.Context, email, request, language string
 		return punch.Retryable(punch.Unavailable, time.Minute, "this deployment sends no e-mail", nil)
 	case len(email) > maxAddress || !strings.Contains(email, "@"):
 		return punch.InvalidField("email", "must be an e-mail address of at most %d bytes", maxAddress)
+	case len(s.letters) > maxLetters/2: // the other half is for requests that are storing their challenge
+		return punch.Retryable(punch.RateLimited, time.Minute, "too many codes are waiting to be sent; try again", nil)
 	case !random:
 		return punch.InvalidField("request", "must be pcs_ and 32 random bytes in base64url without padding")
 	}
@@ -52,8 +54,8 @@ func (s *Service) AskByMail(ctx context.Context, email, request, language string
 	select {
 	case s.letters <- letter{email, language, code}:
 		return nil
-	default:
-		return punch.Retryable(punch.RateLimited, time.Minute, "too many codes are waiting to be sent; ask for a new one later", nil)
+	case <-ctx.Done():
+		return ctx.Err()
 	}
 }
 
@@ -89,11 +91,13 @@ func (s *Service) sendIfKnown(ctx context.Context, l letter) error {
 
 // ByMail returns an offer for each company in which the address belongs to someone now.
 func (s *Service) ByMail(ctx context.Context, request, code string) ([]Offer, error) {
-	c, err := s.TryChallenge(ctx, Digest("request", request), mailGuesses)
+	code = plain(code)
+	answer := Digest("answer", request, code)
+	c, err := s.TryChallenge(ctx, Digest("request", request), answer, mailGuesses)
 	if err != nil {
 		return nil, err
 	}
-	if code = plain(code); subtle.ConstantTimeCompare([]byte(c.Answer), []byte(Digest("answer", request, code))) != 1 {
+	if subtle.ConstantTimeCompare([]byte(c.Answer), []byte(answer)) != 1 {
 		return nil, Refused()
 	}
 	return s.eachCompany(ctx, c.Address, func(ctx context.Context, h Holders) (Offer, error) {

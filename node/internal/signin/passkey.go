@@ -94,7 +94,7 @@ func (s *Service) resume(ctx context.Context, purpose, challenge string) (ceremo
 	if s.party == nil {
 		return ceremony, noPasskeys()
 	}
-	c, err := s.TryChallenge(ctx, Digest(purpose, challenge), 1)
+	c, err := s.TryChallenge(ctx, Digest(purpose, challenge), "", 1)
 	if err == nil {
 		err = json.Unmarshal([]byte(c.Answer), &ceremony)
 	}

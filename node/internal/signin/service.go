@@ -28,7 +28,7 @@ type Service struct {
 }
 
 const (
-	maxLetters = 256
+	maxLetters = 512
 	senders    = 4
 	// indexOverlap covers late commits and a change of a company's owner. The daily search of everything finds the rest,
 	// such as a company that has come from another deployment.

@@ -110,8 +110,8 @@ type Store interface {
 	PreviewCode(ctx context.Context, code string) (Offer, error)
 	// AddChallenge applies the limits of mail. It returns false if an earlier request has made the challenge.
 	AddChallenge(ctx context.Context, c Challenge) (bool, error)
-	// TryChallenge uses up one of a challenge's tries.
-	TryChallenge(ctx context.Context, digest string, tries int) (Challenge, error)
+	// TryChallenge uses up one of a challenge's tries, unless the answer is right.
+	TryChallenge(ctx context.Context, digest, answer string, tries int) (Challenge, error)
 	PruneChallenges(ctx context.Context) error
 
 	// IndexAddresses makes the addresses that have changed since a time known to HoldersOf.

@@ -32,10 +32,13 @@ CREATE INDEX IF NOT EXISTS challenges_addresses ON challenges (address);
 CREATE INDEX IF NOT EXISTS challenges_old ON challenges (kept_until);
 
 ALTER TABLE sessions ADD COLUMN IF NOT EXISTS root TEXT NOT NULL DEFAULT '';
+-- Such a session ends when its unconfirmed address changes.
+ALTER TABLE sessions ADD COLUMN IF NOT EXISTS by_address BOOL NOT NULL DEFAULT false;
 ALTER TABLE employees ADD COLUMN IF NOT EXISTS confirmed_email TEXT;
 
 -- +goose Down
 ALTER TABLE employees DROP COLUMN IF EXISTS confirmed_email;
+ALTER TABLE sessions DROP COLUMN IF EXISTS by_address;
 ALTER TABLE sessions DROP COLUMN IF EXISTS root;
 DROP TABLE IF EXISTS challenges;
 DROP TABLE IF EXISTS credentials;
