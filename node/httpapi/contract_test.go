@@ -244,10 +244,11 @@ func situations(tb testing.TB, h *harness) map[string]map[int]situation {
 		tb.Fatal(err)
 	}
 	signIn := changes(request{method: "POST", path: "/v1/session", body: `{"code":"k7qm 3xhp rd4t","token":"` + enrol.NewToken() + `"}`}, 200, auth.Payroll)
-	for _, status := range []int{401, 403, 409} {
+	for _, status := range []int{401, 409} {
 		delete(signIn, status)
 	}
 	signIn[429] = situation{request: signIn[200].request, fail: refused(punch.RateLimited)}
+	signIn[403] = situation{request: signIn[200].request, fail: refused(punch.Forbidden)}
 	signOut := request{method: "DELETE", path: "/v1/session", authorization: h.mustSignIn(tb, "employee", "anna")}
 	revoke := request{method: "DELETE", path: "/v1/sessions/kiosk/gate-7", authorization: manager}
 
