@@ -106,7 +106,7 @@ func TestCodesByMailAreNoWayIn(t *testing.T) {
 	s.Holds(s.SessionOf(offered(s, "mail/code", mailed("mia@cafe.example"), 200)), ownerRoles...)
 
 	right = mailed("mia@cafe.example")
-	address(s, olga, "anna", "olga@cafe.example")
+	address(s, olga, "anna", "anna@cafe.example")
 	offered(s, "mail/code", right, 404)
 	deviceCode(s, planted, 401)
 }

@@ -107,7 +107,9 @@ func TestEndingAccessEndsPasskeys(t *testing.T) {
 		{"erased", func(id string) {
 			leave(id)
 			s.Run("employee", "erase", s.Company, id, "--reason=request", "--database-url="+s.Env.DatabaseURL(home))
-			s.Post("/v1/roster/employees", []object{{"employee": id, "name": "A successor"}})
+			if rows := s.Run("employee", "export", s.Company, id, s.database()); strings.Contains(rows, "credentials") {
+				t.Errorf("the erasure has left %s", rows)
+			}
 		}},
 		{"enrolled", func(string) { s.Run("enrol", "revoke", s.Company, "olga", "--enrolled", s.database()) }},
 	} {
