@@ -58,7 +58,7 @@ var texts = map[string][4]string{
 	"not_you": {
 		"If this was not you, sign the device out in your account and tell your manager:",
 		"Falls Sie das nicht waren, melden Sie das Gerät in Ihrem Konto ab und informieren Sie Ihre Führungskraft:",
-		"Si no has sido tú, cierra la sesión de ese dispositivo en tu cuenta y avisa a tu responsable:",
+		"Si no has sido tú, cierra la sesión de ese dispositivo en tu cuenta y avisa a tu supervisor:",
 		"إذا لم تكن أنت، فسجّل خروج الجهاز من حسابك وأبلغ مديرك:",
 	},
 	"welcome": {
@@ -70,7 +70,7 @@ var texts = map[string][4]string{
 	"code": {
 		"%s\n\nType this code where you asked for it, within 15 minutes. Do not share it, even with your manager.\n\nIf you did not ask for it, ignore this message.\n",
 		"%s\n\nGeben Sie diesen Code innerhalb von 15 Minuten dort ein, wo Sie ihn angefordert haben. Geben Sie ihn nicht weiter, auch nicht an Vorgesetzte.\n\nFalls Sie ihn nicht angefordert haben, ignorieren Sie diese Nachricht.\n",
-		"%s\n\nEscribe este código donde lo pediste, en un plazo de 15 minutos. No lo compartas, ni siquiera con tu responsable.\n\nSi no lo has pedido, ignora este mensaje.\n",
+		"%s\n\nEscribe este código donde lo pediste, en un plazo de 15 minutos. No lo compartas, ni siquiera con tu supervisor.\n\nSi no lo has pedido, ignora este mensaje.\n",
 		"%s\n\nأدخل هذا الرمز حيث طلبته خلال 15 دقيقة. لا تشاركه مع أحد، ولا حتى مع مديرك.\n\nإذا لم تطلبه، فتجاهل هذه الرسالة.\n",
 	},
 	"footer":      {"Unsubscribe or change the language:", "Abbestellen oder Sprache ändern:", "Darse de baja o cambiar el idioma:", "لإلغاء الاشتراك أو تغيير اللغة:"},
