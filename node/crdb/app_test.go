@@ -33,7 +33,9 @@ func TestRightsComeFromTheActorAlone(t *testing.T) {
 		signOut := func(by access.Actor, subject, role string) error {
 			return failure(db.RevokeAs(ctx, by, company, access.SignOut{Subject: subject, Roles: []string{role}}))
 		}
-		invite, promote := access.Invite{Company: company, Employees: []string{"pia"}}, access.RoleChange{Employee: "ana", Grant: access.Parse("owner", "")}
+		ends := time.Now().Add(time.Hour) // a retry would prune a code that ended long ago, and make it again
+		invite := access.Invite{Company: company, Employees: []string{"pia"}, CodeEnds: ends, Ends: ends}
+		promote := access.RoleChange{Employee: "ana", Grant: access.Parse("owner", "")}
 		for what, err := range map[string]error{
 			"nobody promotes":                   db.SetRolesAs(ctx, nobody, company, promote),
 			"nobody invites":                    failure(db.InviteAs(ctx, nobody, invite)),
