@@ -10,12 +10,18 @@ import (
 // Honolulu and Kiritimati show the same time of day, a date apart, so one of them never has the company's date.
 var farZones = map[string]int{"Pacific/Honolulu": -10, "Pacific/Kiritimati": 14}
 
+// dayBoundary is when a work date begins by default.
+const dayBoundary = 4 * time.Hour
+
 func TestReadsAreInThePersonsZone(t *testing.T) {
 	t.Parallel()
 	for name, ahead := range farZones {
 		s, loc := newShopAhead(t, mustEnv(t), 1, []string{"ben"}), time.FixedZone("", ahead*3600)
 		s.given("employees employee,name,zone ana,Ana,"+name, "badges badge,employee 77,ana")
-		s.wantView(shown("/v1/employees/ana/days?fresh=1", "zone", "to"), name+" "+time.Now().In(loc).Format(time.DateOnly))
+		today := func() string { return name + " " + time.Now().In(loc).Add(-dayBoundary).Format(time.DateOnly) }
+		if before, got := today(), shown("/v1/employees/ana/days?fresh=1", "zone", "to")(s); got != before && got != today() {
+			t.Errorf("her days end on %q, want %q", got, before)
+		}
 		s.wantView(shown("/v1/history?employee=ana&fresh=1", "entries.0.zone"), name)
 
 		wanted := make(map[string]bool)
