@@ -69,6 +69,10 @@ const (
 	// busyGate is the share of the time with requests at the gate at which folding has its least part of the time. A node
 	// with spare processors stays far below it.
 	busyGate = 0.5
+	// ownGate is the share that folds alone can cause on a core that is 70% busy, although requests then wait only a
+	// millisecond on average. Up to there the node counts as lightlyBusy at most, which slows the sweep but leaves folding
+	// a third of the time. Otherwise folds would pause because of themselves, and boards would fall further and further behind.
+	ownGate, lightlyBusy = 0.22, 0.11
 	// longestQueueing is the wait of writes for each other in the database that counts in full. A punch may take 250 ms in a
 	// rush, and its slowest hundredth waits several times as long as this mean.
 	longestQueueing = 50 * time.Millisecond
@@ -87,7 +91,8 @@ func busyOf(home region.Name, gate admission.State, members []region.Member, que
 	if gate.Limit > 0 {
 		return 1
 	}
-	busy := max(min(1, gate.Busy/busyGate), slowDatabase*min(1, queueing.Seconds()/longestQueueing.Seconds()))
+	processors := max(min(lightlyBusy, gate.Busy/busyGate), min(1, (gate.Busy-ownGate)/(busyGate-ownGate)))
+	busy := max(processors, slowDatabase*min(1, queueing.Seconds()/longestQueueing.Seconds()))
 	for i := range members {
 		if m := &members[i]; m.Load.Refuses {
 			if m.Region == home {

@@ -19,6 +19,7 @@ func TestFoldingGivesWayToRefusalsInEveryRegion(t *testing.T) {
 		want     float64
 	}{
 		{name: "idle", members: []region.Member{{Region: "eu-west"}}},
+		{name: "requests wait for a fold now and then", gate: admission.State{Busy: 0.2}, want: lightlyBusy},
 		{name: "a slow database", queueing: time.Minute, want: slowDatabase},
 		{name: "another region refuses", members: []region.Member{other}, want: slowDatabase},
 		{name: "and this node is full", members: []region.Member{other}, gate: admission.State{Busy: 0.9}, want: 1},
