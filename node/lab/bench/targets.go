@@ -51,6 +51,7 @@ var targets = slices.Concat(headlines, further)
 var headlines = []target{
 	{part: "morning", key: "morning.capacity", title: "whole visits on one core: capacity", format: asRate},
 	{part: "morning", key: "morning.whole", title: "at 0.7 of capacity: whole visits", format: asPercent},
+	{part: "morning", key: "morning.busy", title: "at 0.7 of capacity: share of the core", format: asPercent},
 	{part: "morning", key: "morning.lag", title: "at 0.7 of capacity: receipt to board, p99", direction: atMost, bound: 5, format: asSeconds},
 	{part: "morning", key: "morning.absent", title: "at 0.7 of capacity: grace period to absent, p99", direction: atMost, bound: absentWithin.Seconds(), format: asSeconds},
 	{part: "morning", key: "morning.goodput", title: "goodput of presses at 3 times capacity in visits", direction: atLeast, bound: 0.8, format: asRatio},
