@@ -32,6 +32,7 @@ func (n *Node) startMail(ctx context.Context) error {
 		Paused: func(home string) bool {
 			return n.levels.Level() >= region.NoBackground || n.busy(region.Name(home)) >= 1
 		},
+		Crowded: func(home string) bool { return n.busy(region.Name(home)) >= lightlyBusy },
 		Settle: func(ctx context.Context, home, company string, date attendance.Date, employees []string) bool {
 			days := timesheet.Settlement{Home: region.Name(home), Company: company, From: date, To: date, Only: employees}
 			return settle != nil && settle(ctx, days, time.Hour).Done // ctx ends first, so the work is never parked

@@ -37,6 +37,7 @@ func inMailroom(t *testing.T, test func(*testing.T, *mailroom)) {
 		m := &mailroom{store: s, id: s.company(string(foldHome)), box: mailbox.New(t, "none")}
 		m.deps = notify.Deps{
 			Store: app{s.DB}, Send: notify.SMTP{Addr: m.box.Addr, From: "clock@cafe.example"}.Send, Paused: func(string) bool { return false },
+			Crowded: func(string) bool { return false },
 			Settle: func(_ context.Context, _, _ string, d attendance.Date, _ []string) bool {
 				s.rebuild(m.id, d, d)
 				return true

@@ -19,6 +19,9 @@ const (
 	// parallelPasses shortens the round after nine, when many companies have a no-show. It is small because mail servers
 	// limit the connections of one sender.
 	parallelPasses = 3
+	// crowdedPause precedes each pass on a crowded node. That round falls into the rush, and without pauses it takes a third
+	// of a core from folds and requests. The pause is bounded, because a database may be slow all day.
+	crowdedPause = time.Second
 )
 
 // Event is a reason for a notice that is not finished.
@@ -68,6 +71,9 @@ func (s *Sender) Round(ctx context.Context, home string) error {
 
 // yield waits while punches need the home, and reports whether ctx is still alive.
 func (s *Sender) yield(ctx context.Context, home string) bool {
+	if s.deps.Crowded(home) {
+		sleep(ctx, crowdedPause)
+	}
 	for ctx.Err() == nil && s.deps.Paused(home) {
 		sleep(ctx, time.Second)
 	}

@@ -63,6 +63,8 @@ type Deps struct {
 	Owns  func(home, company string) bool
 	// Paused reports whether punches need the node or the database.
 	Paused func(home string) bool
+	// Crowded reports whether requests have begun to wait, so that passes must slow down.
+	Crowded func(home string) bool
 	// Settle folds the committed punches of some employees into a date, and reports whether it has finished.
 	Settle func(ctx context.Context, home, company string, date attendance.Date, employees []string) bool
 	Log    *slog.Logger

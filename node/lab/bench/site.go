@@ -180,6 +180,7 @@ func (t *site) startNode(ctx context.Context) (err error) {
 		return err
 	}
 	settings := map[string]string{"mail-server": t.mail.Addr().String(), "mail-tls": "none", "mail-from": "clock@example.com"}
+	settings["mail-interval"] = "30s" // so that the no-shows' mail falls into the measured minute
 	if t.phones {
 		settings["public-cert-file"], settings["public-key-file"] = t.certificates().Node(regions[0])
 	}
