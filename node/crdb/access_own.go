@@ -90,6 +90,7 @@ type ownWays struct {
 	waysIn
 	lineage
 	session bool // the caller's token is a live session
+	whole   bool // the caller has all of the person's roles
 }
 
 // readOwnWays limits a caller who lacks some of the person's roles to what has the same root. A manager could otherwise
@@ -108,10 +109,10 @@ func readOwnWays(ctx context.Context, v *view, by signin.Caller) (w ownWays, err
 		}
 		w.lineage, w.session = w.sessions[at].lineage(), true
 	}
-	whole := !slices.ContainsFunc(w.person().grant.Roles, func(r auth.Role) bool { return !by.Has(r) })
+	w.whole = !slices.ContainsFunc(w.person().grant.Roles, func(r auth.Role) bool { return !by.Has(r) })
 	hidden := func(s rootedSession) bool {
 		related := w.session && s.lineage().Root == w.Root
-		return !related && (!whole || !by.Has(auth.Role(s.Role)))
+		return !related && (!w.whole || !by.Has(auth.Role(s.Role)))
 	}
 	w.credentials = slices.DeleteFunc(w.credentials, func(c credentialRow) bool { return hidden(w.sessionFrom(v.company, c.lineage)) })
 	w.sessions = slices.DeleteFunc(w.sessions, hidden)
@@ -129,7 +130,7 @@ func (w *ownWays) account(by signin.Caller) signin.Account {
 	p := w.person()
 	a := signin.Account{
 		Name: cmp.Or(p.name, by.Person()), CompanyName: w.profile.Name, Email: p.email, EmailConfirmed: p.confirmed,
-		CanAdd: w.mayAdd() == nil, Limited: w.Root != "", RequireProvider: w.policy.RequireProvider,
+		CanAdd: w.mayAdd() == nil, Limited: w.Root != "", FewerRoles: !w.whole, RequireProvider: w.policy.RequireProvider,
 	}
 	for _, s := range w.sessions {
 		if s.Token != "" {

@@ -4374,7 +4374,7 @@ components:
         credential: {type: object, description: "The result of PublicKeyCredential.toJSON()."}
     OwnSignIn:
       type: object
-      required: [name, company_name, email_confirmed, can_add, limited, require_provider, recovery_codes, devices, passkeys]
+      required: [name, company_name, email_confirmed, can_add, limited, fewer_roles, require_provider, recovery_codes, devices, passkeys]
       properties:
         name: {type: string}
         company_name: {type: string}
@@ -4382,6 +4382,7 @@ components:
         email_confirmed: {type: boolean}
         can_add: {type: boolean, description: "This token can add devices and passkeys."}
         limited: {type: boolean, description: "What it adds ends with the first session of its code."}
+        fewer_roles: {type: boolean, description: "The person has a role that this token lacks."}
         require_provider: {type: boolean}
         recovery_codes: {type: integer}
         devices: {type: array, items: {$ref: "#/components/schemas/OwnDevice"}}

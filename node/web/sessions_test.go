@@ -117,6 +117,37 @@ func TestBookkeeperHoldsThreeCompanies(t *testing.T) {
 	at("Bakery")
 }
 
+// The three clock-in pages of a bookkeeper would otherwise look alike.
+func TestAPageThatHasReadNothingNamesItsCompany(t *testing.T) {
+	t.Parallel()
+	s := namedShop(t, "Cafe", "anna")
+	p := s.tab(t)
+	call(p, page.AddScriptToEvaluateOnNewDocument, page.AddScriptToEvaluateOnNewDocumentParams{
+		Source: `{ const ask = fetch; window.fetch = (url, options) => /\/v1\/(session|sign-in)/.test(url) ? ask(url, options) : Promise.reject(new TypeError()); }`,
+	})
+	p.open(s.URL())
+	for _, other := range []string{"1234 5678", "AAAA-BBBB-CCCC-DDDD-EEEE"} {
+		p.use(other)
+		p.sees("use its button below")
+	}
+	p.use(s.Invitation(s.token, "anna"))
+	p.shows("company", "Cafe")
+	p.shows("who", "ANNA")
+	p.click("#sign-out")
+	p.sees("Devices and passkeys that you added here may be signed out too")
+}
+
+func TestASignInWithFewerRolesSaysSo(t *testing.T) {
+	t.Parallel()
+	s := namedShop(t, "Cafe", "olga")
+	s.SessionOf(s.OwnerCode("olga"))
+	p := s.tab(t)
+	p.open(s.URL())
+	p.use(s.Invitation(s.token, "olga"))
+	p.hit("Your account")
+	p.sees("This sign-in lacks some of your roles")
+}
+
 func TestKioskSignsEveryoneOut(t *testing.T) {
 	t.Parallel()
 	s, other := namedShop(t, "Cafe", "olga"), newShop(t, "anna")

@@ -78,7 +78,7 @@ func (c *doctorCommand) sendTestMail(ctx context.Context) node.Finding {
 		err = server.Send(ctx, notify.Message{To: c.TestMail, Subject: "Punchclock test message", Body: "Your mail settings work.\n"})
 	}
 	if err != nil {
-		return node.Finding{Subject: "e-mail", Wrong: err.Error()}
+		return node.Finding{Subject: "e-mail", Wrong: err.Error() + "\ncheck --mail-server, --mail-tls and the login: see docs/operations/email.md"}
 	}
 	return node.Finding{Subject: "e-mail", Note: server.Addr + " took a message for " + c.TestMail + "; check that it arrives"}
 }

@@ -61,3 +61,11 @@ func TestACodeNeedsOneWorkingCompany(t *testing.T) {
 		}
 	})
 }
+
+func TestACodeMayBeTypedOnAnyKeyboard(t *testing.T) {
+	for _, typed := range []string{"0189", "٠١٨٩", "۰۱۸۹", "０１８９", "o l-89"} {
+		if got := plain(typed); got != "0189" {
+			t.Errorf("%s is read as %s", typed, got)
+		}
+	}
+}

@@ -8,7 +8,7 @@ import (
 	"github.com/punchclock/punchclock/node/enrol"
 )
 
-// plain undoes what typing does to a code: case, separators, look-alike letters and the digits of Arabic keyboards.
+// plain undoes what typing does to a code: case, separators, look-alike letters and the digits of other keyboards.
 func plain(code string) string {
 	return strings.Map(func(r rune) rune {
 		switch r = unicode.ToUpper(r); {
@@ -16,8 +16,8 @@ func plain(code string) string {
 			return '0'
 		case r == 'I' || r == 'L':
 			return '1'
-		case '٠' <= r && r <= '٩':
-			return '0' + r - '٠'
+		case '٠' <= r && r <= '٩', '۰' <= r && r <= '۹', '０' <= r && r <= '９':
+			return '0' + r%16
 		case unicode.In(r, unicode.White_Space, unicode.Dash, unicode.Cf):
 			return -1
 		}

@@ -69,6 +69,7 @@ type Account struct {
 	EmailConfirmed  bool     `json:"email_confirmed"`
 	CanAdd          bool     `json:"can_add"`
 	Limited         bool     `json:"limited"`
+	FewerRoles      bool     `json:"fewer_roles"`
 	RequireProvider bool     `json:"require_provider"`
 	RecoveryCodes   int      `json:"recovery_codes"`
 	Devices         []Device `json:"devices"`

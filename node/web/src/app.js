@@ -120,7 +120,7 @@ function renderSignIn() {
   get("punch").hidden = !employee;
   for (const id of ["forgot", "days", "leave", "code", "corrections", "account"]) get(id).hidden = needed;
   if (!employee) get("latest").hidden = get("break").hidden = true;
-  show(get("who"), needed ? "" : read("name") || employee);
+  show(get("who"), needed ? "" : read("name") || stored()?.name || employee);
   return employee;
 }
 

@@ -2,9 +2,9 @@
 
 import { loadAccount } from "./account";
 import { clockOffset } from "./api.js";
-import { element, get } from "./dom.js";
+import { element, get, show } from "./dom.js";
 import { extend, language, t } from "./messages.js";
-import { enrol, issuer, leaveForIssuer, signOut } from "./session.js";
+import { enrol, issuer, leaveForIssuer, signOut, stored } from "./session.js";
 import { read, write } from "./store.js";
 import { longDate } from "./time.js";
 
@@ -48,11 +48,13 @@ export function showWays(needed, done, failed) {
   ways.dataset.shown = shown;
   const answer = element("p", { role: "alert" }, failed ? why(failed) : "");
   const code = element("input", {
-    name: "code", required: true, maxLength: 20, autocomplete: "one-time-code", autocapitalize: "characters", spellcheck: false, placeholder: "XXXX-XXXX-XXXX", dir: "ltr",
+    name: "code", required: true, maxLength: 40, autocomplete: "one-time-code", autocapitalize: "characters", spellcheck: false, placeholder: "XXXX-XXXX-XXXX", dir: "ltr",
   });
   const form = element("form", {}, element("label", {}, element("span", {}, t("once")), code), element("button", {}, t("once_use")));
   form.onsubmit = async (event) => {
     event.preventDefault();
+    // A mailed code has 8 characters and a recovery code 20.
+    if ([8, 20].includes(code.value.replace(/[\s-]/g, "").length)) return show(answer, t("once_other"));
     answer.textContent = t("loading");
     try {
       const session = await enrol(code.value);
@@ -77,12 +79,18 @@ export function endsSoon(session) {
   return !session.expired && left > 0 && left < soon && !accounts().length ? t("ends_soon", { date: longDate(session.ends) }) : "";
 }
 
+// signOutQuestion warns a session with a single role, because whatever it has added ends with it.
+export function signOutQuestion() {
+  const { token = "", roles } = stored() ?? {};
+  return `${t(issuer ? "sign_out_account" : "sign_out_how")} ${token.startsWith("pcs_") && !roles ? t("sign_out_added") : ""}`;
+}
+
 // startSignOut makes the button at the end of the page ask before it signs out.
 export function startSignOut() {
   get("sign-out").onclick = () => {
     const dialog = element("dialog", { className: "question", ariaLabel: t("sign_out") });
     const button = (text, properties) => element("button", { type: "button", ...properties }, t(text));
-    dialog.append(element("p", {}, t(issuer ? "sign_out_account" : "sign_out_how")), element("div", { className: "buttons" },
+    dialog.append(element("p", {}, signOutQuestion()), element("div", { className: "buttons" },
       button("sign_out", { className: "main", onclick: () => signOut().then(() => location.reload()) }), button("stay", { onclick: () => dialog.close() })));
     dialog.onclose = () => dialog.remove();
     document.body.append(dialog);

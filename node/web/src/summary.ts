@@ -116,7 +116,7 @@ function upcoming({ plan = [] }: Summary, now: number): HTMLElement[] {
 
 export function renderSummary(punches: Punch[], now: number, zone: string): void {
   const summary = kept();
-  show(part("company"), summary.company?.name || "Punchclock");
+  show(part("company"), summary.company?.name || (!read("refused") && read("session")?.company_name) || "Punchclock");
   show(part("hours"), ...figures(summary, punches, now, zone));
   part("hours").hidden = !summary.me;
   const shifts = upcoming(summary, now);

@@ -59,6 +59,7 @@ function Entry({ device, at, mark }: { device?: string; at: string; mark?: strin
 function Devices(props: Props): VNode {
   const { session, me, reload } = props;
   const [added] = useState(() => newDevices(session, me).map(({ id }) => id));
+  const [first] = [...me.devices].sort((a, b) => Date.parse(a.signed_in_at) - Date.parse(b.signed_in_at));
   useEffect(() => markSeen(session, me), [me]);
   return (
     <Section title="devices">
@@ -70,6 +71,7 @@ function Devices(props: Props): VNode {
               <Action
                 text={t("end")}
                 about={`${device ?? ""} ${when(signed_in_at)}`}
+                warning={me.limited && id === first?.id ? t("end_first") : undefined}
                 run={() => call(`DELETE /v1/me/devices/${id}`, session).finally(reload)}
               />
             )}
@@ -107,7 +109,7 @@ function Passkeys({ session, me, ways, reload }: Props): VNode | null {
 
 function Address({ session, me, reload }: Props): VNode {
   const { email = "" } = me;
-  const unconfirmed = email && !me.email_confirmed && session.roles?.some((role) => role !== "employee");
+  const unconfirmed = email && !me.email_confirmed && (me.fewer_roles || session.roles?.some((role) => role !== "employee"));
   return (
     <Section title="email">
       <p role="status">{t(unconfirmed ? "email_unconfirmed" : email ? "email_works" : "email_none", { email })}</p>
@@ -168,6 +170,7 @@ function Sections(props: Props): VNode {
       <p>
         <bdi>{me.name || session.subject}</bdi> · <bdi>{me.company_name || session.company}</bdi>
       </p>
+      {me.fewer_roles && <p>{t("fewer_roles")}</p>}
       <Devices {...props} />
       <Passkeys {...props} />
       {ways.mail && !me.require_provider && <Address {...props} />}

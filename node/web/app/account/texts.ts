@@ -117,10 +117,22 @@ const table = {
     "على جهاز آخر، استخدم الرابط نفسه أو حساب العمل نفسه.",
   ],
   limited: [
-    "You signed in with a manager's invitation. Whatever you add here stops working when that sign-in ends.",
-    "Sie sind über die Einladung einer Führungskraft angemeldet. Was Sie hier hinzufügen, endet mit dieser Anmeldung.",
-    "Entró con la invitación de un responsable. Lo que añada aquí dejará de funcionar cuando termine esa sesión.",
-    "دخلت بدعوة من مدير. كل ما تضيفه هنا يتوقف عند انتهاء تلك الجلسة.",
+    "This sign-in began with a manager's invitation or an unconfirmed address. Whatever you add here stops working when it ends.",
+    "Diese Anmeldung begann mit der Einladung einer Führungskraft oder einer unbestätigten Adresse. Was Sie hier hinzufügen, endet mit ihr.",
+    "Esta sesión empezó con la invitación de un responsable o una dirección sin confirmar. Lo que añada aquí dejará de funcionar cuando termine.",
+    "بدأت هذه الجلسة بدعوة من مدير أو بعنوان غير مؤكد. كل ما تضيفه هنا يتوقف عند انتهائها.",
+  ],
+  end_first: [
+    "This also signs out the devices that were added from it, which may include this one.",
+    "Damit werden auch die von dort hinzugefügten Geräte abgemeldet, möglicherweise auch dieses.",
+    "También se cerrará la sesión de los dispositivos añadidos desde él, quizá también la de este.",
+    "سيُسجَّل أيضًا خروج الأجهزة المضافة منه، وقد يكون هذا الجهاز منها.",
+  ],
+  fewer_roles: [
+    "This sign-in lacks some of your roles. To get them, use a passkey, a recovery code or a device that has them, or ask an owner or the server's operator for an invitation.",
+    "Dieser Anmeldung fehlen einige Ihrer Rollen. Nutzen Sie einen Passkey, einen Notfallcode oder ein Gerät, das sie hat, oder bitten Sie den Inhaber oder den Betreiber des Servers um eine Einladung.",
+    "A esta sesión le faltan algunos de sus roles. Use una llave de acceso, un código de recuperación o un dispositivo que los tenga, o pida una invitación al propietario o al operador del servidor.",
+    "تنقص هذه الجلسة بعض أدوارك. استخدم مفتاح مرور أو رمز استرداد أو جهازًا يملكها، أو اطلب دعوة من المالك أو من مشغّل الخادم.",
   ],
   passkeys: ["Passkeys", "Passkeys", "Llaves de acceso", "مفاتيح المرور"],
   passkeys_how: [

@@ -6,7 +6,7 @@ import { choose, language, languages, t as shared } from "../../src/messages.js"
 import { openSwitcher } from "../../src/questions";
 import { issuer, signOut } from "../../src/session.js";
 import { everyone, firstScreen, inUse, type Person, samePerson } from "../../src/sessions";
-import { how, openAccount, showWays } from "../../src/signin.js";
+import { how, openAccount, showWays, signOutQuestion } from "../../src/signin.js";
 import { read, write } from "../../src/store.js";
 import type { Credentials } from "../lib/api";
 import { Form } from "../lib/form";
@@ -84,7 +84,7 @@ export function SignOut(): VNode {
       {asking && (
         <Dialog title={shared("sign_out")} onClose={close}>
           <Form submit={shared("sign_out")} onCancel={close} onSubmit={() => signOut().then(() => location.reload())}>
-            <p>{shared(issuer ? "sign_out_account" : "sign_out_how")}</p>
+            <p>{signOutQuestion()}</p>
           </Form>
         </Dialog>
       )}
