@@ -11,6 +11,7 @@ from typing import Any
 
 from moto.ec2.models import ec2_backends
 
+import mail
 import workarounds
 from cloud import ACCOUNT
 from machine import CREDENTIALS, STAND_INS
@@ -38,7 +39,7 @@ class Checkout:
             self.primary in self.regions and set(regions) <= set(self._listed),
             f"REGIONS must include {self.primary}, and may name only {', '.join(self._listed)}. It is: {regions}",
         )
-        self.deployment.update(account=ACCOUNT, sign_in=SIGN_IN)
+        self.deployment.update(account=ACCOUNT, sign_in=SIGN_IN, settings=mail.SETTINGS)
         self.deployment["regions"] = [r for r in self.deployment["regions"] if r["name"] in self.regions]
         for region in self.deployment["regions"]:
             region["image"] = next(iter(ec2_backends[ACCOUNT][region["name"]].amis))

@@ -19,7 +19,7 @@ class Issuer:
         self._tokens = tokens
         self._key = ECKey.generate_key("P-256", {"kid": "1", "alg": "ES256", "use": "sig"})
         self.certificate, key = work / "public.crt", work / "public.key"
-        names = f"subjectAltName=DNS:id.example.com,DNS:{domain},DNS:*.{domain}"
+        names = f"subjectAltName=DNS:id.example.com,DNS:smtp.example.com,DNS:{domain},DNS:*.{domain}"
         request = "req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=rehearsal"
         run("openssl", *request.split(), "-addext", names, "-keyout", key, "-out", self.certificate)
         self.tls = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)

@@ -69,7 +69,7 @@ class Network:
         return Path("/run/netns", name)
 
     def publish(self, names: dict[str, list[str]]) -> None:
-        text = f"127.0.0.1 localhost 123456789012.localhost\n{ISSUER} id.example.com\n"
+        text = f"127.0.0.1 localhost 123456789012.localhost\n{ISSUER} id.example.com smtp.example.com\n"
         text += "".join(f"{address} {name}\n" for name, addresses in sorted(names.items()) for address in addresses)
         if text != self.hosts.read_text():
             with self.hosts.open("r+") as file:  # in place and never empty, because the machines have it mounted

@@ -6,6 +6,7 @@ from pathlib import Path
 
 import boto3
 
+import mail
 from checkout import SIGN_IN, Checkout
 from cloud import Cloud, dns_records
 from issuer import Issuer
@@ -54,7 +55,7 @@ def trace_name(cloud: Cloud, name: str) -> None:
         for rule in ec2.describe_security_group_rules()["SecurityGroupRules"]
         if rule["IpProtocol"] == "tcp"
     }
-    needed = {(front, False, listener["Port"], "0.0.0.0/0")}
+    needed = {(front, False, listener["Port"], "0.0.0.0/0"), (nodes, True, mail.PORT, "0.0.0.0/0")}
     for port in (targets["Port"], int(targets["HealthCheckPort"])):
         needed |= {(front, True, port, nodes), (nodes, False, port, front)}
     expect(needed <= rules, f"security groups lack these rules (group, egress, port, other end): {needed - rules}")

@@ -10,6 +10,7 @@ from pathlib import Path
 
 import emulator
 import incidents
+import mail
 import punches
 from balancers import Balancers
 from checkout import Checkout
@@ -48,7 +49,8 @@ def rehearse(cloud: Cloud, checkout: Checkout, issuer: Issuer) -> None:
     say("Applying _global")
     say(f"  {added(checkout.sh('_global-apply', checkout.step(1) + checkout.step(3)))} resources")
     say("Filling the secrets, and uploading the artifacts")
-    checkout.sh("secrets", checkout.step(4))
+    mail_server = mail.MailServer(cloud.host.network, issuer.tls)
+    checkout.sh("secrets", f"mkdir ca; echo '{mail.PASSWORD}' >ca/mail-password\n" + checkout.step(4))
     checkout.upload_artifacts(cloud.host.collector)
 
     say(f"Applying {cloud.region}, and booting its machines")
@@ -82,6 +84,9 @@ def rehearse(cloud: Cloud, checkout: Checkout, issuer: Issuer) -> None:
     say("Clocking in")
     punches.send_and_audit(cloud, checkout, issuer, server)
     punches.expect_telemetry(cloud)
+    say("Inviting an employee")
+    url = f"https://{cloud.region}.{checkout.deployment['domain']}"
+    mail.invite(cloud.host.network, issuer, mail_server, url, punches.COMPANY)
 
 
 def main() -> None:
