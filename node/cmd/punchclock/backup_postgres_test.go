@@ -58,22 +58,59 @@ func TestBackupsOfOneMachine(t *testing.T) {
 	if err := os.WriteFile(filepath.Join(folder, "links.json"), []byte("{}"), 0o600); err != nil { // as the unit does
 		t.Fatal(err)
 	}
-	backup := func(path string) (string, error) {
+	backup := func(env ...string) (string, error) {
 		cmd := exec.CommandContext(ctx, program, cluster.DatabaseName)
-		cmd.Env = append(os.Environ(), append(libpq(t, live), "BACKUP_FOLDER="+folder, "BACKUP_COPY="+copies, "PATH="+path)...)
+		cmd.Env = append(os.Environ(), append(libpq(t, live), "BACKUP_FOLDER="+folder, "BACKUP_COPY="+copies)...)
+		cmd.Env = append(cmd.Env, env...)
 		text, err := cmd.CombinedOutput()
 		return string(text), err
 	}
-	if text, err := backup(os.Getenv("PATH")); err != nil || !strings.Contains(text, ": 1000 punches, restored and compared") {
+	// noted checks the rows about backups, with TIME for a time.
+	noted := func(want string) {
+		t.Helper()
+		got := mustQuery(t, live, `SELECT string_agg(name || '=' || regexp_replace(value, '^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ$', 'TIME'), ','
+			ORDER BY name) FROM controls WHERE name LIKE 'last backup%'`)
+		if got != want {
+			t.Errorf("controls has %q, want %q", got, want)
+		}
+	}
+	text, err := backup("BACKUP_COPY=" + filepath.Join(copies, "unmounted"))
+	files, _ := filepath.Glob(filepath.Join(folder, "*.dump"))
+	if err == nil || !strings.Contains(text, "no copy was made") || len(files) != 1 {
+		t.Fatalf("without the second disk: %v, %v: %s; want a local backup and a failure", files, err, text)
+	}
+	noted("last backup=TIME,last backup copy=never")
+	if text, err := backup("BACKUP_COPY="); err != nil {
 		t.Fatalf("%v: %s", err, text)
 	}
-	files, err := filepath.Glob(filepath.Join(folder, "*.dump"))
+	noted("last backup=TIME")
+	files, _ = filepath.Glob(filepath.Join(folder, "*.dump"))
+	for _, file := range files {
+		_ = os.Remove(file) // the next count notices a failure
+	}
+
+	machine := t.TempDir()
+	collect := exec.CommandContext(ctx, "sh", "-ec", `mkdir -p etc/punchclock/mail etc/default
+		echo 'alone: true' >etc/punchclock/node.yaml; echo secret >etc/punchclock/mail/password; chmod 640 etc/punchclock/mail/password
+		echo BACKUP_COPY=/mnt/nas >etc/default/punchclock-backup; "$0" --settings .`, program)
+	collect.Dir, collect.Env = machine, append(os.Environ(), "BACKUP_FOLDER="+folder)
+	if text, err := collect.CombinedOutput(); err != nil {
+		t.Fatalf("%v: %s", err, text)
+	}
+	if text, err := backup(); err != nil || !strings.Contains(text, ": 1000 punches, restored and compared") {
+		t.Fatalf("%v: %s", err, text)
+	}
+	noted("last backup=TIME,last backup copy=TIME")
+	files, err = filepath.Glob(filepath.Join(folder, "*.dump"))
 	if err != nil || len(files) != 1 {
 		t.Fatalf("%v, %v; want one backup", files, err)
 	}
-	for _, name := range []string{filepath.Base(files[0]), "links.json"} {
-		if _, err := os.Stat(filepath.Join(copies, name)); err != nil {
-			t.Errorf("the folder for copies: %v", err)
+	name := strings.TrimSuffix(filepath.Base(files[0]), ".dump")
+	for _, name := range []string{name + ".dump", name + ".settings.tar", "links.json"} {
+		for _, place := range []string{folder, copies} {
+			if info, err := os.Stat(filepath.Join(place, name)); err != nil || info.Mode() != 0o600 {
+				t.Errorf("%s in %s: %v, %v; want a file for its owner alone", name, place, info, err)
+			}
 		}
 	}
 
@@ -82,11 +119,11 @@ func TestBackupsOfOneMachine(t *testing.T) {
 	if err := os.WriteFile(filepath.Join(broken, "pg_dump"), []byte("#!/bin/sh\nexec "+dump+" --exclude-table-data='punches*' \"$@\"\n"), 0o700); err != nil {
 		t.Fatal(err)
 	}
-	text, err := backup(broken + ":" + os.Getenv("PATH"))
+	text, err = backup("PATH=" + broken + ":" + os.Getenv("PATH"))
 	if err == nil || !strings.Contains(text, "other rows than the database") || !strings.Contains(text, "< punches|shop|2026-11-01|99") {
 		t.Errorf("a backup without punches: %v: %s", err, text)
 	}
-	if left, err := os.ReadDir(folder); err != nil || len(left) != 3 { // the good one, the links and the lock
+	if left, err := os.ReadDir(folder); err != nil || len(left) != 4 { // the good one, its settings, the links and the lock
 		t.Errorf("the folder has %v, %v; want the first backup alone", left, err)
 	}
 
@@ -162,6 +199,19 @@ func mustExec(t *testing.T, url, sql string) {
 	if err != nil {
 		t.Fatal(err)
 	}
+}
+
+func mustQuery(t *testing.T, url, sql string) (value string) {
+	t.Helper()
+	conn, err := pgx.Connect(t.Context(), url)
+	if err == nil {
+		defer conn.Close(context.Background()) //nolint:errcheck // the statement was answered
+		err = conn.QueryRow(t.Context(), sql).Scan(&value)
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	return value
 }
 
 // libpq returns the variables by which PostgreSQL's programs find a server.
