@@ -17,7 +17,7 @@ var rules = []rule{
 	replace(`^SELECT version\(\)$`, `SELECT 'CockroachDB imitated by a test relay on ' || version()`),
 	// PostgreSQL accepts and ignores any setting with a dot. Its SERIALIZABLE would fail transactions that CockroachDB
 	// commits, so the isolation level is ignored too.
-	replace(`\b(allow_unsafe_internals|autocommit_before_ddl|copy_from_atomic_enabled|disallow_full_table_scans|`+
+	replace(`\b(allow_unsafe_internals|autocommit_before_ddl|disallow_full_table_scans|`+
 		`default_transaction_(?:isolation|quality_of_service)|large_full_scan_rows|optimizer_min_row_count)\b`, `relay.$1`),
 
 	// Queries. A follower read sees the present.
