@@ -35,7 +35,7 @@ help: ## Print this list
 
 .PHONY: setup
 setup: ## Install the packages that the other targets need, so that none of them needs root (scripts/setup)
-	@scripts/setup postgres patroni pgbouncer compiler promtool dns browser linters generators redis firewall office smtp
+	@scripts/setup postgres patroni pgbouncer compiler promtool dns browser linters generators redis firewall office smtp spin
 
 .PHONY: demo
 demo: build database ## Start three regions 80 to 190 ms apart, kill one in a morning rush, audit every punch, show one trace
@@ -56,7 +56,7 @@ test: SUITE = short
 test-long: SUITE = long
 test-cockroach: SUITE = cockroach
 test: ## Check format, and run all but the long tests, on PostgreSQL and real processes
-test-long: patroni pgbouncer office ## The same with the long tests, and nearly everything with -race
+test-long: patroni pgbouncer office spin ## The same with the long tests, and nearly everything with -race
 test test-long: postgres compiler promtool dns browser smtp
 	@scripts/check-format
 	TIMEOUT=$(TIMEOUT) scripts/test $(SUITE) $(PKG)
@@ -148,8 +148,8 @@ clean: ## Remove what was built, and cached tools
 	rm -rf bin dist .cache
 
 # Needs of the targets above, not for the list.
-.PHONY: database postgres patroni pgbouncer compiler promtool dns browser redis firewall machines office smtp
-database postgres patroni pgbouncer compiler promtool dns browser redis firewall machines office smtp:
+.PHONY: database postgres patroni pgbouncer compiler promtool dns browser redis firewall machines office smtp spin
+database postgres patroni pgbouncer compiler promtool dns browser redis firewall machines office smtp spin:
 	@scripts/setup $@
 
 # The builder writes a program and builds it, once, within some minutes.

@@ -185,15 +185,16 @@ func (m *killableStore) Finish(ctx context.Context, which region.Move) (bool, er
 }
 
 // TestAnotherMoverContinues kills a mover before and after each of its steps. Punches and retries are right at each of
-// these moments, and the next mover finishes the move.
+// these moments, and the next mover finishes or reverses the move.
 func TestAnotherMoverContinues(t *testing.T) {
 	onEveryEngine(t, func(t *testing.T, s *store) {
 		company := s.company("us-east")
 		items, receipts := s.fill(company, 15)
 		homes := []region.Name{"us-east", "eu-west"}
 		for calls := 1; ; calls++ {
-			for _, answer := range []bool{false, true} {
-				from := s.where(company).Home
+			for _, c := range []struct{ answer, reverse bool }{{false, false}, {true, false}, {true, true}} {
+				answer, stale := c.answer, s.where(company)
+				from := stale.Home
 				to := homes[0]
 				if from == to {
 					to = homes[1]
@@ -216,6 +217,15 @@ func TestAnotherMoverContinues(t *testing.T) {
 				s.wantReceipts(items, receipts)
 				fresh := item(s.ctx, s.where(company), "new", time.Now())
 				items, receipts = append(items, fresh), append(receipts, s.write(fresh))
+				if fresh.Epoch != stale.Epoch {
+					wantCode(t, s.Writer(string(from)).Write(s.ctx, []punch.Item{again(fresh, stale)})[0].Err, punch.NotHome)
+				}
+				if n := s.count(`SELECT count(*) FROM homes WHERE company_id = $1`, company); n != 1 {
+					t.Fatalf("%d fences after a death at call %d, want 1", n, calls)
+				}
+				if c.reverse {
+					to = from
+				}
 				if _, err := s.mover(rehome.Config{Batch: 10, Parallel: 1}).Company(s.ctx, company, to); err != nil {
 					t.Fatalf("after a death at call %d (answered: %t): %v", calls, answer, err)
 				}

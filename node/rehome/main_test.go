@@ -105,7 +105,7 @@ func (s *store) open() *crdb.DB {
 	db, err := crdb.Open(s.ctx, crdb.Config{
 		URL: s.url, ConnectionsPerHome: 4, ReadConnections: 4, MoveConnections: 4,
 		ConnectTimeout: 2 * time.Second, AttemptTimeout: 5 * time.Second,
-	}, crdb.Deps{Log: discard, Meter: metricnoop.NewMeterProvider(), Tracer: tracenoop.NewTracerProvider()})
+	}, crdb.Deps{Log: slog.New(stepLog{slog.DiscardHandler}), Meter: metricnoop.NewMeterProvider(), Tracer: tracenoop.NewTracerProvider()})
 	if err != nil {
 		s.t.Fatal(err)
 	}
