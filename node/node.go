@@ -111,6 +111,9 @@ func New(cfg config.Node, deps Deps) (*Node, error) {
 	if err := cfg.Validate(); err != nil {
 		return nil, err
 	}
+	if cfg.Gossip.Off {
+		cfg.Gossip.Addr = "" // neither opened nor examined
+	}
 	home, err := region.ParseName(cfg.Region)
 	if err != nil {
 		return nil, fmt.Errorf("--region: %w", err)

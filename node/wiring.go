@@ -287,7 +287,7 @@ func (n *Node) startGossip(ctx context.Context) error {
 		return err
 	}
 	n.gossip, err = gossip.New(gossip.Config{
-		Self: n.self, Addr: n.cfg.Gossip.Addr, Advertise: n.cfg.Gossip.Advertise,
+		Self: n.self, Addr: cmp.Or(n.cfg.Gossip.Addr, "none"), Advertise: n.cfg.Gossip.Advertise,
 		Seeds: n.cfg.Gossip.Seeds, Label: n.cfg.Deployment, Keys: keys,
 	}, gossip.Deps{
 		Cluster: n.cluster, Log: n.log, Meter: n.telemetry.MeterProvider,

@@ -107,6 +107,7 @@ type Gossip struct {
 	Advertise string   `help:"Address (host:port) that other nodes gossip to. The default is the listening address."`
 	Seeds     []string `help:"Addresses (host:port) of some nodes to join. The node resolves names again at each attempt."`
 	KeyFile   string   `help:"File with one base64 key of 16, 24 or 32 bytes in each line. The first key encrypts, all keys decrypt. The node loads a changed file." type:"path"`
+	Off       bool     `help:"Open no gossip port. It needs --alone, which opens no peer port."`
 }
 
 // DB is how the node reaches its database.

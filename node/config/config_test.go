@@ -200,6 +200,9 @@ func TestANodeAloneNeedsFewSettings(t *testing.T) {
 			t.Errorf("%s: %v, want an error that names both settings", arg, err)
 		}
 	}
+	if err := check("--alone=false"); err == nil || !strings.Contains(err.Error(), "--gossip-off: needs --alone") {
+		t.Errorf("a cluster's node without gossip: %v, want it refused", err)
+	}
 	for _, url := range []string{"http://clock.example.com", "https://localhost", "https://192.0.2.1"} {
 		if err := check("--public-url=" + url); err == nil || !strings.Contains(err.Error(), "--public-url: ") {
 			t.Errorf("a certificate by ACME for %s: %v", url, err)

@@ -53,6 +53,9 @@ func (c *Node) checkSecurity(wrong *problems) {
 // checkAlone refuses settings that a node without other nodes does not use. One of them shows that there are other nodes.
 func (c *Node) checkAlone(wrong *problems) {
 	if !c.Alone {
+		if c.Gossip.Off {
+			wrong.add("gossip-off", "needs --alone, because nodes find each other by gossip")
+		}
 		return
 	}
 	for setting, value := range map[string]string{

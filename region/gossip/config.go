@@ -22,6 +22,7 @@ type Config struct {
 	// and Release. State is its first state.
 	Self region.Member
 	// Addr is the IP address and port to listen on, TCP and UDP. Port 0 is a free port, and no address means all.
+	// With "none" no socket is opened, and the view shows only this node, with its state and load.
 	Addr string
 	// Advertise is the host:port at which other nodes reach this node. Empty means the listening address. A name is
 	// resolved once, at the start.
@@ -63,6 +64,9 @@ func NodeName(regionName, host string) string {
 	return regionName + "-" + host + "-" + hex.EncodeToString(boot[:])
 }
 
+// noAddr is the Addr of a node that opens no socket.
+const noAddr = "none"
+
 // maxNodeName has room for a region, a host of 63 bytes and a boot id. Every message about a node carries its name.
 const maxNodeName = 128
 
@@ -76,6 +80,9 @@ func (c Config) Validate() error {
 	}
 	if _, err := bindAddr(c.Addr); err != nil {
 		return fmt.Errorf("gossip: Addr: %w", err)
+	}
+	if c.Addr == noAddr && len(c.Seeds) > 0 {
+		return errors.New("gossip: Seeds must be empty when Addr is none")
 	}
 	if c.Advertise != "" {
 		host, port, err := splitHostPort(c.Advertise)
@@ -148,7 +155,11 @@ func (d *Deps) validate() error {
 var errNoKeys = errors.New("gossip: Keys is empty, and encryption cannot be turned on or off while a node runs")
 
 // bindAddr parses the address to listen on. It refuses a name, which memberlist would take for "all addresses".
+// For noAddr it returns the zero address.
 func bindAddr(s string) (netip.AddrPort, error) {
+	if s == noAddr {
+		return netip.AddrPort{}, nil
+	}
 	host, port, err := splitHostPort(s)
 	if err != nil {
 		return netip.AddrPort{}, err

@@ -2,6 +2,7 @@ package gossip
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"log"
 	"net"
@@ -21,8 +22,11 @@ type transport struct {
 
 var _ memberlist.NodeAwareTransport = (*transport)(nil)
 
-// listen binds TCP and UDP to one port.
+// listen binds TCP and UDP to one port, or nothing for the zero address.
 func listen(ctx context.Context, addr netip.AddrPort, logger *log.Logger) (memberlist.NodeAwareTransport, error) {
+	if !addr.IsValid() {
+		return offline{}, nil
+	}
 	// A port that is free for TCP may be in use for UDP.
 	tries := 1
 	if addr.Port() == 0 {
@@ -52,6 +56,26 @@ func (t *transport) DialTimeout(addr string, timeout time.Duration) (net.Conn, e
 
 func (t *transport) DialAddressTimeout(a memberlist.Address, timeout time.Duration) (net.Conn, error) {
 	return t.DialTimeout(a.Addr, timeout)
+}
+
+// offline is a transport without sockets. A single node still runs the loops that keep its own view up to date.
+type offline struct{}
+
+var errOffline = errors.New("gossip: this node has no address")
+
+func (offline) FinalAdvertiseAddr(string, int) (net.IP, int, error) { return net.IPv6loopback, 0, nil }
+func (offline) WriteTo([]byte, string) (time.Time, error)           { return time.Time{}, errOffline }
+func (offline) DialTimeout(string, time.Duration) (net.Conn, error) { return nil, errOffline }
+func (offline) PacketCh() <-chan *memberlist.Packet                 { return nil }
+func (offline) StreamCh() <-chan net.Conn                           { return nil }
+func (offline) Shutdown() error                                     { return nil }
+
+func (offline) WriteToAddress([]byte, memberlist.Address) (time.Time, error) {
+	return time.Time{}, errOffline
+}
+
+func (offline) DialAddressTimeout(memberlist.Address, time.Duration) (net.Conn, error) {
+	return nil, errOffline
 }
 
 type conn struct {

@@ -2,6 +2,7 @@
 # docs/operations/one-machine.md has the steps.
 region: shop                                             # the database keeps this name for ever
 alone: true                                              # there are no other nodes
+gossip-off: true                                         # so it needs no port for them
 database-url: postgres:///punchclock?host=/var/run/postgresql
 public-url: https://clock.example.com                    # how people reach this machine from everywhere
 public-addr: ":443"
