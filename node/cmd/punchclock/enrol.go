@@ -19,7 +19,7 @@ import (
 // enrolCommand is `punchclock enrol`.
 type enrolCommand struct {
 	Create createCodeCommand   `cmd:"" help:"Print a one-time code for each person or kiosk. The first browser that uses it is signed in."`
-	Owner  enrolOwnerCommand   `cmd:"" help:"Make a person on the roster an owner, and print a one-time code that is valid for an hour."`
+	Owner  enrolOwnerCommand   `cmd:"" help:"Make a person an owner, and print a one-time code that is valid for an hour."`
 	List   listSessionsCommand `cmd:"" help:"List whose codes and sessions are valid, and until when."`
 	Revoke endSessionsCommand  `cmd:"" help:"End all links, codes and sessions of persons or kiosks. Nodes refuse them within 5 seconds."`
 }

@@ -5,20 +5,19 @@ import (
 	"fmt"
 	"io"
 	"strings"
-	"time"
 
-	"github.com/punchclock/punchclock/node/auth"
 	"github.com/punchclock/punchclock/node/enrol"
-	"github.com/punchclock/punchclock/node/internal/access"
+	"github.com/punchclock/punchclock/node/internal/firstrun"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
 // enrolOwnerCommand gives an existing company its first owner, or lets an owner without a device back in.
 type enrolOwnerCommand struct {
 	acting
-	Company  string `arg:"" help:"Company's id."`
-	Employee string `arg:"" help:"Id of a person on the roster."`
-	URL      string `name:"public-url" help:"Address of the pages, as --public-url of the nodes. With it the command also prints a link."`
+	Company   string `arg:"" help:"Company's id."`
+	Employee  string `arg:"" help:"Id of the person. In a company that is not set up yet, they are added to the roster."`
+	OwnerName string `help:"Add the person to the roster with this name, if they are missing."`
+	URL       string `name:"public-url" help:"Address of the pages, as --public-url of the nodes. With it the command also prints a link."`
 }
 
 // Run implements the command.
@@ -31,19 +30,20 @@ func (c *enrolOwnerCommand) Run(ctx context.Context, out io.Writer) error {
 		return err
 	}
 	defer done()
-	if err := db.SetRoles(ctx, c.Company, c.Employee, access.Grant{Roles: []auth.Role{auth.Owner}}, ""); err != nil {
-		return err
-	}
-	now := time.Now()
-	list, err := db.Invite(ctx, access.Invite{
-		Company: c.Company, Employees: []string{c.Employee}, CodeEnds: now.Add(enrol.DefaultValid), Ends: now.Add(enrol.DefaultSession),
-	})
+	company, err := db.Company(ctx, c.Company)
 	if err != nil {
 		return err
 	}
-	line := c.Employee + "\t" + list[0].Code
+	if _, err := firstrun.MakeOwner(ctx, db, &company, firstrun.Owner{ID: c.Employee, Name: c.OwnerName}); err != nil {
+		return err
+	}
+	code, err := firstrun.Invite(ctx, db, c.Company, c.Employee, enrol.DefaultValid)
+	if err != nil {
+		return err
+	}
+	line := c.Employee + "\t" + code
 	if c.URL != "" {
-		line += "\t" + strings.TrimSuffix(c.URL, "/") + "/board#code=" + list[0].Code
+		line += "\t" + strings.TrimSuffix(c.URL, "/") + "/board#code=" + code
 	}
 	_, err = fmt.Fprintln(out, line)
 	return err

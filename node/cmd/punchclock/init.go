@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io"
 	"maps"
+	"regexp"
 	"strings"
 	"time"
 
@@ -21,25 +22,44 @@ import (
 
 // initCommand is `punchclock init`.
 type initCommand struct {
-	Address     string `arg:"" optional:"" help:"DNS name of this server, such as clock.example.com. It gets a certificate from Let's Encrypt, whose terms you accept. localhost is for a trial."`
-	TimeZone    string `help:"IANA time zone of a new company. The default is that of this machine."`
-	Company     string `help:"Company's id." default:"shop"`
-	Owner       string `help:"Make the employee with this id an owner, and print the link for that person."`
-	Folder      string `help:"Folder for node.yaml. The default is /etc/punchclock for root, and punchclock in the configuration folder of other users." type:"path"`
-	DatabaseURL string `help:"PostgreSQL connection URL of an administrator. The default is the database punchclock on this machine's socket."`
-	Insecure    bool   `help:"Connect to the database without TLS. Only for a trial on loopback."`
-	PublicAddr  string `help:"Address (host:port) to listen on. On loopback the node speaks plain HTTP, for a reverse proxy."`
-	OpsAddr     string `help:"Loopback address (host:port) of health checks and metrics, if 127.0.0.1:9090 is taken."`
-	NoStart     bool   `help:"Prepare everything, but do not start the node."`
+	Address        string `arg:"" optional:"" help:"DNS name of this server, such as clock.example.com. Unless you have a certificate, it gets one from Let's Encrypt, whose terms you accept. localhost needs none."`
+	Trial          string `help:"Try Punchclock without root: keep everything in this folder, and run a private PostgreSQL there until Ctrl-C." type:"path" placeholder:"DIR"`
+	TimeZone       string `help:"IANA time zone of a new company. The default is that of this machine."`
+	Company        string `help:"Company's id." default:"shop"`
+	Owner          string `help:"Make the employee with this id an owner, and print the link for that person."`
+	OwnerName      string `help:"Add the owner to the roster with this name, if they are missing."`
+	Folder         string `help:"Folder for node.yaml. The default is /etc/punchclock for root, and punchclock in the configuration folder of other users." type:"path"`
+	DatabaseURL    string `help:"PostgreSQL connection URL of an administrator. The default is the database punchclock on this machine's socket."`
+	Insecure       bool   `help:"Connect to the database without TLS. Only for a trial on loopback."`
+	PublicAddr     string `help:"Address (host:port) to listen on. On loopback the node speaks plain HTTP, for a reverse proxy."`
+	PublicCertFile string `help:"PEM file with your own certificate for the DNS name, followed by its intermediates." type:"path"`
+	PublicKeyFile  string `help:"PEM file with the key of --public-cert-file." type:"path"`
+	OpsAddr        string `help:"Loopback address (host:port) of health checks and metrics, if 127.0.0.1:9090 is taken."`
+	NoStart        bool   `help:"Prepare everything, but do not start the node."`
 }
 
 // Run implements the command.
 func (c *initCommand) Run(ctx context.Context, out io.Writer) error {
+	if c.Trial != "" {
+		return c.runTrial(ctx, out)
+	}
 	m, err := firstrun.Detect(c.Folder)
 	if err != nil {
 		return err
 	}
 	return c.setUp(ctx, out, m)
+}
+
+func (c *initCommand) runTrial(ctx context.Context, out io.Writer) error {
+	if c.Folder != "" || c.DatabaseURL != "" || c.NoStart {
+		return errors.New("--trial runs its own database in its own folder; leave out --folder, --database-url and --no-start, and their PUNCHCLOCK_ variables")
+	}
+	if _, err := c.settings(); err != nil { // before the folder is made
+		return err
+	}
+	return firstrun.RunTrial(ctx, c.Trial, func(ctx context.Context) error {
+		return c.setUp(ctx, out, firstrun.Machine{Folder: c.Trial})
+	})
 }
 
 func (c *initCommand) setUp(ctx context.Context, out io.Writer, m firstrun.Machine) error {
@@ -55,12 +75,10 @@ func (c *initCommand) setUp(ctx context.Context, out io.Writer, m firstrun.Machi
 	if err != nil {
 		return err
 	}
-	if planned != nil {
-		if err := firstrun.CheckPorts(&n.Node); err != nil {
-			return err
-		}
+	if err := c.check(ctx, m, &n.Node, planned == nil); err != nil {
+		return err
 	}
-	welcome, err := c.prepare(ctx, out, m, &n.Node)
+	welcome, err := c.prepare(ctx, out, m, &n.Node, planned == nil)
 	if err != nil {
 		return err
 	}
@@ -84,11 +102,33 @@ func (c *initCommand) setUp(ctx context.Context, out io.Writer, m firstrun.Machi
 	return err
 }
 
+// check finds what would keep the node from starting. With saved settings the node may be running already, except in a trial.
+func (c *initCommand) check(ctx context.Context, m firstrun.Machine, cfg *config.Node, saved bool) error {
+	if !saved {
+		return errors.Join(m.CheckCertificate(ctx, &cfg.Public), firstrun.CheckPorts(cfg))
+	}
+	if c.Trial != "" {
+		if err := firstrun.CheckPorts(cfg); err != nil {
+			return fmt.Errorf("%w, by editing %s", err, m.File())
+		}
+	}
+	return nil
+}
+
 func (c *initCommand) settings() (firstrun.Settings, error) {
+	if (c.PublicCertFile == "") != (c.PublicKeyFile == "") {
+		return nil, errors.New("give both --public-cert-file and --public-key-file")
+	}
 	if c.Owner != "" && !punch.ValidEmployee(c.Owner) {
 		return nil, fmt.Errorf("--owner: %s", punch.EmployeeRule)
 	}
-	given := firstrun.Settings{"database-url": c.DatabaseURL, "public-addr": c.PublicAddr, "ops-addr": c.OpsAddr}
+	given := firstrun.Settings{
+		"database-url": c.DatabaseURL, "public-addr": c.PublicAddr, "ops-addr": c.OpsAddr,
+		"public-cert-file": c.PublicCertFile, "public-key-file": c.PublicKeyFile,
+	}
+	if c.Trial != "" {
+		given["database-url-file"] = firstrun.TrialURLFile(c.Trial)
+	}
 	if c.Insecure {
 		given["insecure"] = "true"
 	}
@@ -118,8 +158,8 @@ func plannedNode(m firstrun.Machine, planned, given firstrun.Settings) (*nodeCom
 	return &app.Node, err
 }
 
-// prepare sets up the database, and returns the text with the owner's link.
-func (c *initCommand) prepare(ctx context.Context, out io.Writer, m firstrun.Machine, cfg *config.Node) (string, error) {
+// prepare sets up the database, and returns the text with the owner's link. again is true if init has run before.
+func (c *initCommand) prepare(ctx context.Context, out io.Writer, m firstrun.Machine, cfg *config.Node, again bool) (string, error) {
 	ctx, cancel := context.WithTimeout(ctx, commandTimeout)
 	defer cancel()
 	company := crdb.Company{ID: c.Company, Name: c.Company, HomeRegion: cfg.Region, TimeZone: cmp.Or(c.TimeZone, firstrun.Zone())}
@@ -133,7 +173,8 @@ func (c *initCommand) prepare(ctx context.Context, out io.Writer, m firstrun.Mac
 		return "", err
 	}
 	if migrated.Restored != "" {
-		fmt.Fprintln(out, "The database was restored from a backup: finish with `punchclock company complete`.")
+		fmt.Fprintln(out, "The database was restored from a backup, and devices have been asked to resend their punches.",
+			"Recreate any company that is newer than the backup, then run `punchclock company complete`.")
 	}
 	db, err := d.open(ctx, 0)
 	if err != nil {
@@ -146,12 +187,33 @@ func (c *initCommand) prepare(ctx context.Context, out io.Writer, m firstrun.Mac
 	if c.TimeZone != "" && c.TimeZone != company.TimeZone {
 		fmt.Fprintf(out, "The company keeps its time zone %s; `punchclock company set-zone` changes it.\n", company.TimeZone)
 	}
-	code, err := firstrun.InviteOwner(ctx, db, &company, c.Owner)
+	owner, err := firstrun.MakeOwner(ctx, db, &company, firstrun.Owner{ID: c.Owner, Name: c.OwnerName})
 	if errors.Is(err, firstrun.ErrNoOwner) {
 		return fmt.Sprintf("The company is already set up; %s.\n", err), nil
 	}
+	if err != nil {
+		return "", err
+	}
+	if again && c.Trial == "" {
+		revoke := fmt.Sprintf("punchclock --settings %s enrol revoke %s %s", shellWord(m.File()), company.ID, shellWord(owner))
+		if m.Service {
+			revoke = "sudo " + revoke
+		}
+		fmt.Fprintf(out, "The owner's devices and unused links keep working. If one is lost, sign out everywhere, then run init again:\n\n  %s\n\n", revoke)
+	}
+	code, err := firstrun.Invite(ctx, db, company.ID, owner, 24*time.Hour)
 	origin := cmp.Or(strings.TrimSuffix(cfg.Public.URL, "/"), "http://"+cfg.Public.Addr)
 	return fmt.Sprintf("Open this link to sign in as the owner. It works once, within 24 hours:\n\n  %s/board#code=%s\n\n", origin, code), err
+}
+
+var plainWord = regexp.MustCompile(`^[\w@./-]+$`)
+
+// shellWord quotes text for a command that the user will paste.
+func shellWord(text string) string {
+	if plainWord.MatchString(text) {
+		return text
+	}
+	return "'" + strings.ReplaceAll(text, "'", `'\''`) + "'"
 }
 
 func startService(ctx context.Context, out io.Writer, cfg *config.Node) error {

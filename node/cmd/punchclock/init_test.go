@@ -46,11 +46,16 @@ func TestInitAsAService(t *testing.T) {
 	expect(first, "choose another address with --ops-addr")
 	first.OpsAddr, first.TimeZone = addrs[1], "Europe/Berln"
 	expect(first, "Europe/Berln")
-	first.TimeZone = "Europe/Berlin"
+	first.TimeZone, first.PublicCertFile = "Europe/Berlin", m.File()+".crt"
+	expect(first, "give both")
+	first.PublicKeyFile = m.File() + ".key"
+	expect(first, "node.yaml.crt: no such file")
+	first.PublicCertFile, first.PublicKeyFile = "", ""
 	expect(first, link)
 
 	t.Setenv("PUNCHCLOCK_OPS_ADDR", node.Listener.Addr().String())
 	expect(initCommand{}, link)
+	expect(initCommand{}, "sudo punchclock --settings "+m.File()+" enrol revoke shop owner")
 	if args, err := os.ReadFile(filepath.Join(m.Folder, "systemctl.args")); string(args) != "enable --now punchclock.service\n" {
 		t.Errorf("systemctl got %q, %v; want the service enabled and started", args, err)
 	}
@@ -59,6 +64,9 @@ func TestInitAsAService(t *testing.T) {
 	mustExec(t, url, `DELETE FROM company_documents`)
 	mustExec(t, url, `UPDATE employees SET roles = ''`)
 	expect(initCommand{}, "run init again with --owner")
-	expect(initCommand{Owner: "nobody"}, `no employee "nobody"`)
+	expect(initCommand{Owner: "nobody"}, `no employee "nobody"; correct the id, or add this person with --owner-name`)
+	expect(initCommand{Owner: "boss", OwnerName: "Bo Boss"}, link)
+	expect(initCommand{Owner: "boss"}, link)
+	expect(initCommand{}, "run init again with --owner") // the guide has not been opened again
 	expect(initCommand{Owner: "owner"}, link)
 }

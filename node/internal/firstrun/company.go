@@ -39,30 +39,41 @@ func EnsureCompany(ctx context.Context, db *crdb.DB, want crdb.Company) (crdb.Co
 	return want, errors.Join(append(outcomes, err)...)
 }
 
-// InviteOwner returns a sign-in code that is valid for a day. A named employee becomes an owner. Without a name nobody
-// gains a role once the guide is finished, because the first owner may have handed the company over.
-func InviteOwner(ctx context.Context, db *crdb.DB, c *crdb.Company, named string) (string, error) {
+// Owner says whom to make an owner.
+type Owner struct {
+	ID   string // empty for the first owner
+	Name string // lets a person who is missing from the roster be added to it
+}
+
+// MakeOwner gives a person the owner's role, and returns their id. Once the guide is finished, nobody gains the role
+// without being named, because the first owner may have handed the company over, and nobody joins the roster without a
+// name, because the id may be mistyped.
+func MakeOwner(ctx context.Context, db *crdb.DB, c *crdb.Company, who Owner) (string, error) {
 	p, _, err := db.Profile(ctx, c.HomeRegion, c.ID, board.Look{Fresh: true})
 	if err != nil {
 		return "", err
 	}
-	id := cmp.Or(named, firstOwner)
+	id := cmp.Or(who.ID, firstOwner)
 	grant, err := db.RolesOf(ctx, c.HomeRegion, c.ID, id)
 	switch missing := punch.CodeOf(err) == punch.NotFound; {
-	case missing && !p.SetupDone:
-		err = addOwner(ctx, db, c.ID, id)
-	case (missing || err == nil) && p.SetupDone && named == "" && !grant.Has(auth.Owner):
+	case (missing || err == nil) && p.SetupDone && who.ID == "" && !grant.Has(auth.Owner):
 		err = ErrNoOwner
+	case missing && p.SetupDone && who.Name == "":
+		err = fmt.Errorf("%w; correct the id, or add this person with --owner-name 'Full Name'", err)
+	case missing:
+		err = addPerson(ctx, db, c.ID, roster.Employee{ID: id, Name: cmp.Or(who.Name, id)}, p.SetupDone)
 	}
 	if err != nil {
 		return "", err
 	}
-	if err := db.SetRoles(ctx, c.ID, id, access.Grant{Roles: []auth.Role{auth.Owner}}, ""); err != nil {
-		return "", err
-	}
+	return id, db.SetRoles(ctx, c.ID, id, access.Grant{Roles: []auth.Role{auth.Owner}}, "")
+}
+
+// Invite returns a sign-in code for a person on the roster.
+func Invite(ctx context.Context, db *crdb.DB, company, id string, valid time.Duration) (string, error) {
 	now := punch.Microseconds(time.Now())
 	list, err := db.Invite(ctx, access.Invite{
-		Company: c.ID, Employees: []string{id}, CodeEnds: now.Add(24 * time.Hour), Ends: now.Add(enrol.DefaultSession),
+		Company: company, Employees: []string{id}, CodeEnds: now.Add(valid), Ends: now.Add(enrol.DefaultSession),
 	})
 	if err != nil {
 		return "", err
@@ -70,16 +81,17 @@ func InviteOwner(ctx context.Context, db *crdb.DB, c *crdb.Company, named string
 	return list[0].Code, nil
 }
 
-func addOwner(ctx context.Context, db *crdb.DB, company, id string) error {
-	// First, because a company with an employee otherwise counts as set up.
-	if err := db.PatchProfile(ctx, company, profile.Patch{SetupDone: new(false)}); err != nil {
-		return err
+func addPerson(ctx context.Context, db *crdb.DB, company string, person roster.Employee, setupDone bool) error {
+	if !setupDone { // stored first, because a company with an employee otherwise counts as set up
+		if err := db.PatchProfile(ctx, company, profile.Patch{SetupDone: new(false)}); err != nil {
+			return err
+		}
 	}
 	in, err := roster.Begin(ctx, db, roster.Change{Company: company}, time.Now())
 	if err != nil {
 		return err
 	}
-	outcomes, err := db.SaveEmployees(ctx, in.Change, []roster.Employee{{ID: id, Name: id}})
+	outcomes, err := db.SaveEmployees(ctx, in.Change, []roster.Employee{person})
 	if err != nil {
 		return err
 	}

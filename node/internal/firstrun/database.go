@@ -46,7 +46,7 @@ func (m Machine) PrepareDatabase(ctx context.Context, url, region string) (done 
 		err = statement(ctx, admin, "CREATE DATABASE "+pgx.Identifier{cfg.Database}.Sanitize()+" TEMPLATE template0 ENCODING 'UTF8'")
 	}
 	if err != nil {
-		return done, fmt.Errorf("%w\ninit needs a running PostgreSQL 15 or newer, and either sudo or an administrator's --database-url", err)
+		return done, fmt.Errorf("%w\ninit needs a running PostgreSQL 15 or newer, and either sudo or an administrator's --database-url; `punchclock init --trial DIR` needs neither", err)
 	}
 	if done, err = crdb.Migrate(ctx, url, []string{region}, slog.New(slog.DiscardHandler)); err != nil || !m.Service || !socket {
 		return done, err

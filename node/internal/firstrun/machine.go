@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io/fs"
 	"net"
 	"net/http"
 	"os"
@@ -23,7 +24,7 @@ const (
 	startTimeout = 2 * time.Minute
 )
 
-// Machine says where the settings are kept, and whether the package's systemd service runs the node.
+// Machine says where the settings are kept, and whether a systemd service runs the node.
 type Machine struct {
 	Folder  string
 	Service bool
@@ -31,18 +32,32 @@ type Machine struct {
 
 // Detect looks at this machine. folder may be empty.
 func Detect(folder string) (Machine, error) {
-	exists := func(path string) bool { _, err := os.Stat(path); return err == nil }
-	packaged := exists("/run/systemd/system") && exists("/usr/lib/systemd/system/punchclock.service")
-	switch {
-	case folder != "" && folder != packageFolder:
+	if folder != "" && folder != packageFolder {
 		return Machine{Folder: folder}, nil
+	}
+	service, err := hasService(context.Background(), "/run/systemd/system")
+	switch {
 	case os.Geteuid() == 0:
-		return Machine{Folder: packageFolder, Service: packaged}, nil
-	case packaged || folder != "":
-		return Machine{}, errors.New("run init with sudo, or name a --folder of your own for a trial")
+		return Machine{Folder: packageFolder, Service: service}, err
+	case service || err != nil || folder != "":
+		return Machine{}, errors.New("run init with sudo, or try Punchclock without root: punchclock init --trial DIR")
 	}
 	dir, err := os.UserConfigDir()
 	return Machine{Folder: filepath.Join(dir, "punchclock")}, err
+}
+
+// hasService asks systemd for the unit, which the package and the tarball put into different folders. The folder booted
+// exists only while systemd runs. A unit that cannot be used is an error, because init would otherwise run the node as
+// root and leave settings that the service cannot read.
+func hasService(ctx context.Context, booted string) (bool, error) {
+	if _, err := os.Stat(booted); errors.Is(err, fs.ErrNotExist) {
+		return false, nil
+	}
+	state, err := output(ctx, "systemctl", "show", "--property=LoadState", "--value", "punchclock.service")
+	if err == nil && state != "loaded" && state != "not-found" {
+		err = fmt.Errorf("systemd reports punchclock.service as %q; see `systemctl status punchclock`, then run init again", state)
+	}
+	return state == "loaded", err
 }
 
 // Zone returns the machine's time zone, or UTC if it has no IANA name.
@@ -82,14 +97,22 @@ func StartService(ctx context.Context, databaseURL string) (backups bool, err er
 }
 
 func execute(ctx context.Context, name string, args ...string) error {
+	_, err := output(ctx, name, args...)
+	return err
+}
+
+func output(ctx context.Context, name string, args ...string) (string, error) {
 	ctx, cancel := context.WithTimeout(ctx, startTimeout)
 	defer cancel()
 	cmd := exec.CommandContext(ctx, name, args...)
 	cmd.Dir = "/" // another account may be unable to enter ours
-	if out, err := cmd.CombinedOutput(); err != nil {
-		return fmt.Errorf("%s: %w: %s", cmd, err, bytes.TrimSpace(out))
+	var complaints bytes.Buffer
+	cmd.Stderr = &complaints
+	out, err := cmd.Output()
+	if err != nil {
+		return "", fmt.Errorf("%s: %w: %s", cmd, err, bytes.TrimSpace(append(out, complaints.Bytes()...)))
 	}
-	return nil
+	return string(bytes.TrimSpace(out)), nil
 }
 
 // Ready reports whether a node takes punches.
@@ -112,10 +135,8 @@ func Await(ctx context.Context, opsAddr string) error {
 	ctx, cancel := context.WithTimeoutCause(ctx, startTimeout, fmt.Errorf("the node is not ready after %s", startTimeout))
 	defer cancel()
 	for !Ready(ctx, opsAddr) {
-		select {
-		case <-ctx.Done():
-			return context.Cause(ctx)
-		case <-time.After(100 * time.Millisecond):
+		if err := pause(ctx); err != nil {
+			return err
 		}
 	}
 	return nil

@@ -94,7 +94,7 @@ func (m Machine) complete(given Settings) (Settings, error) {
 	}
 	s := Settings{
 		"region": "shop", "alone": "true", "database-url": LocalDatabase, "public-url": u.String(), "public-addr": u.Host,
-		"token-jwks": filepath.Join(m.Folder, "links.json"), "gossip-addr": "127.0.0.1:0",
+		"token-jwks": filepath.Join(m.Folder, "links.json"), "gossip-off": "true",
 		"drain-delay": "0s", // there is no load balancer to wait for
 	}
 	if u.Scheme == "https" && !config.Loopback(given["public-addr"]) { // on loopback, a reverse proxy has the certificate
@@ -102,6 +102,12 @@ func (m Machine) complete(given Settings) (Settings, error) {
 		if m.Service {
 			s["public-acme-dir"] = "/var/lib/punchclock/acme"
 		}
+	}
+	if given["public-cert-file"] != "" {
+		delete(s, "public-acme-dir")
+	}
+	if given["database-url-file"] != "" {
+		delete(s, "database-url")
 	}
 	for key, value := range given {
 		if value != "" {

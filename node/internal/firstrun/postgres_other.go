@@ -1,0 +1,8 @@
+//go:build !linux
+
+package firstrun
+
+import "syscall"
+
+// endWithParent does nothing, because only Linux offers it. The next run stops a server that was left behind.
+func endWithParent(*syscall.SysProcAttr) {}
