@@ -13,11 +13,14 @@ import (
 // A database that was restored from a backup lacks the companies that were created later. "Unknown company" is final for a
 // device, so no node may say it before an operator has confirmed that all companies are there. Until then the table
 // controls has a row with this name. Its value is the time at which `migrate` found the restored database, or an operator
-// said so.
+// said so. Its version is 1 until devices have been asked to resend, and then 2.
 const restoredControl = "restored"
 
 // resendControl names the row that says since when a restored database lacks punches, as an RFC 3339 time.
 const resendControl = "resend since"
+
+// restoredAgain renews a note that came back with the backup, so that devices are asked again.
+const restoredAgain = `version = 1, updated_at = now()`
 
 // markRestored finds out whether the database was restored, and notes it. A restore gives the tables to the administrator
 // who ran it, and every other table belongs to the migrator. Nodes may read nothing before applyGrants, so none has seen
@@ -26,7 +29,8 @@ func markRestored(ctx context.Context, conn *pgx.Conn) error {
 	_, err := conn.Exec(ctx, `INSERT INTO controls (name, value, version)
 		SELECT $1, $2, 1 FROM pg_class AS c JOIN pg_namespace AS n ON n.oid = c.relnamespace
 		WHERE n.nspname = 'public' AND c.relname = 'companies' AND pg_get_userbyid(c.relowner) <> $3
-		ON CONFLICT (name) DO NOTHING`, restoredControl, time.Now().UTC().Format(time.RFC3339), MigratorRole)
+		ON CONFLICT (name) DO UPDATE SET value = excluded.value, `+restoredAgain,
+		restoredControl, time.Now().UTC().Format(time.RFC3339), MigratorRole)
 	if pg, ok := errors.AsType[*pgconn.PgError](err); ok && pg.Code == "42P01" { // a new database has no tables
 		return nil
 	}
@@ -34,6 +38,64 @@ func markRestored(ctx context.Context, conn *pgx.Conn) error {
 		return fmt.Errorf("note that the database was restored: %w", err)
 	}
 	return nil
+}
+
+const (
+	// commitMargin is more than a punch takes from its statement, whose time is in the receipt, to its commit.
+	commitMargin = time.Minute
+	// receiptsKept is how long phones and kiosks keep a recorded punch.
+	receiptsKept = 14 * 24 * time.Hour
+)
+
+// askToResend asks devices for the punches that a restore has lost, once for each note of a restore. A request that is too
+// early costs some replays, and one that is too late loses pay, so every doubt is settled for the earlier time.
+func askToResend(ctx context.Context, tx pgx.Tx) error {
+	var found time.Time
+	err := tx.QueryRow(ctx, `UPDATE controls SET version = 2 WHERE name = $1 AND version = 1 RETURNING updated_at`, restoredControl).Scan(&found)
+	if errors.Is(err, pgx.ErrNoRows) {
+		return nil
+	}
+	if err != nil {
+		return err
+	}
+	since, err := lastSignOfLife(ctx, tx, found)
+	if err != nil {
+		return fmt.Errorf("work out the time of the backup: %w", err)
+	}
+	since = since.Add(-commitMargin)
+	// A device may not have answered the request of an earlier restore when this backup was made.
+	earlier, err := queryStrings(ctx, tx, `SELECT value FROM controls WHERE name = $1 AND updated_at > $2`, resendControl, since.Add(-receiptsKept))
+	if err != nil {
+		return err
+	}
+	for _, value := range earlier {
+		if at, err := time.Parse(time.RFC3339, value); err == nil && at.Before(since) {
+			since = at
+		}
+	}
+	// A device answers each value once. The fraction makes it another value when the same backup is restored again.
+	since = since.Truncate(time.Second).Add(time.Duration(found.Nanosecond()) - time.Second)
+	return setControl(ctx, tx, resendControl, since.UTC().Format(time.RFC3339Nano))
+}
+
+// lastSignOfLife returns a time at which the backup had not been made yet: that of a late punch in it. Any punch that was
+// recorded before the restore was found will do, so the search is bounded and begins with recent days.
+func lastSignOfLife(ctx context.Context, tx pgx.Tx, found time.Time) (time.Time, error) {
+	var at *time.Time
+	for _, days := range []int{2, 32, 36_500} {
+		err := tx.QueryRow(ctx, `SELECT max(p.recorded_at) FROM (SELECT p.recorded_at FROM homes AS h
+			JOIN punches AS p ON p.crdb_region = h.crdb_region AND p.company_id = h.company_id
+			WHERE p.day >= $1::date AND p.recorded_at < $2 LIMIT 1000000) AS p`, found.AddDate(0, 0, -days), found).Scan(&at)
+		if err != nil {
+			return found, err
+		}
+		if at != nil {
+			return *at, nil
+		}
+	}
+	var created time.Time
+	err := tx.QueryRow(ctx, `SELECT coalesce(max(created_at), 'epoch'::timestamptz) FROM companies WHERE created_at < $1`, found).Scan(&created)
+	return created, err
 }
 
 // restoredAt returns the time of markRestored's note, or "" if the database lacks no company.
@@ -56,13 +118,18 @@ func (db *DB) RestoredAt(ctx context.Context) (at string, err error) {
 }
 
 // CompaniesIncomplete notes that the database may lack companies. Tables from a copy of disks belong to the migrator as
-// before, so markRestored does not find them. It returns false if the note was there.
+// before, so markRestored does not find them. It asks devices to resend, and returns false if the note was there.
 func (db *DB) CompaniesIncomplete(ctx context.Context) (changed bool, err error) {
 	err = db.transaction(ctx, func(ctx context.Context, tx pgx.Tx) error {
 		done, err := tx.Exec(ctx, `INSERT INTO controls (name, value, version) VALUES ($1, $2, 1) ON CONFLICT (name) DO NOTHING`,
 			restoredControl, time.Now().UTC().Format(time.RFC3339))
-		changed = done.RowsAffected() > 0
-		return err
+		if changed = done.RowsAffected() > 0; err == nil && !changed {
+			_, err = tx.Exec(ctx, `UPDATE controls SET `+restoredAgain+` WHERE name = $1`, restoredControl)
+		}
+		if err != nil {
+			return err
+		}
+		return askToResend(ctx, tx)
 	})
 	return changed, err
 }
@@ -70,9 +137,13 @@ func (db *DB) CompaniesIncomplete(ctx context.Context) (changed bool, err error)
 // CompaniesComplete notes that the database has all companies, after a restore. From then on an unknown company is refused
 // for good. It returns false if the database was not restored, or all companies were there already.
 //
-// Unless resendSince is zero, devices are asked to send again what was recorded since then.
+// The restore has asked devices to resend. Unless resendSince is zero, they are asked to send again what was recorded since
+// then instead.
 func (db *DB) CompaniesComplete(ctx context.Context, resendSince time.Time) (changed bool, err error) {
 	err = db.transaction(ctx, func(ctx context.Context, tx pgx.Tx) error {
+		if err := askToResend(ctx, tx); err != nil { // an older release may have noted the restore
+			return err
+		}
 		done, err := tx.Exec(ctx, `DELETE FROM controls WHERE name = $1`, restoredControl)
 		changed = done.RowsAffected() > 0
 		if err != nil || resendSince.IsZero() {

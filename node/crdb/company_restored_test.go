@@ -2,16 +2,31 @@ package crdb
 
 import (
 	"errors"
+	"slices"
 	"testing"
 	"time"
 
+	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
 )
 
 // aRestoredDatabaseMayLackCompanies gives a table to the administrator, as a restore does. The tests of backups show that
 // a real restore does it on both engines.
 func aRestoredDatabaseMayLackCompanies(t *testing.T, own *store) {
-	own.company("us-east")
+	company := own.company(string(foldHome))
+	own.record(company, "anna", punch.In, time.Now())
+	last := time.Now().Add(-3 * time.Hour)
+	own.exec(`UPDATE punches SET recorded_at = $1`, last)
+	var requests []string
+	asked := func(when string) {
+		t.Helper()
+		_, err := own.Switches(own.ctx)
+		since, _ := time.Parse(time.RFC3339, own.ResendSince())
+		if early := last.Sub(since); err != nil || early < time.Minute || early > 2*time.Minute || slices.Contains(requests, own.ResendSince()) {
+			t.Errorf("%s: devices resend since %q, %v; want a minute before %s, and none of %v", when, own.ResendSince(), err, last, requests)
+		}
+		requests = append(requests, own.ResendSince())
+	}
 	expect := func(when string, want error) {
 		t.Helper()
 		if _, err := own.Home(own.ctx, "created-later"); !errors.Is(err, want) {
@@ -30,9 +45,17 @@ func aRestoredDatabaseMayLackCompanies(t *testing.T, own *store) {
 	own.exec(`ALTER TABLE companies OWNER TO ` + own.admin.Config().User)
 	at := migrate()
 	expect("restored", region.ErrMaybeMissing)
+	asked("restored")
+	own.record(company, "ben", punch.In, time.Now())
 	if again := migrate(); at == "" || again != at {
 		t.Errorf("restored at %q, and at %q after a second migrate", at, again)
 	}
+	if _, err := own.Switches(own.ctx); err != nil || own.ResendSince() != requests[0] {
+		t.Errorf("a second migrate asks since %q, %v, want %s", own.ResendSince(), err, requests[0])
+	}
+	own.exec(`ALTER TABLE companies OWNER TO ` + own.admin.Config().User)
+	migrate()
+	asked("restored from a backup that was made before all devices had resent")
 	backup := time.Date(2026, 11, 28, 9, 0, 0, 0, time.UTC)
 	for _, want := range []bool{true, false} {
 		if changed, err := own.CompaniesComplete(own.ctx, backup); err != nil || changed != want {

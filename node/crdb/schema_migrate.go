@@ -142,6 +142,9 @@ func migrateOnce(ctx context.Context, url string, regions []string, empty *bool,
 			return done, err
 		}
 	}
+	if err := pgx.BeginFunc(ctx, conn, func(tx pgx.Tx) error { return askToResend(ctx, tx) }); err != nil {
+		return done, fmt.Errorf("ask devices to resend after the restore: %w", err)
+	}
 	if err := applyGrants(ctx, conn, done.Engine); err != nil {
 		return done, err
 	}

@@ -188,7 +188,7 @@ func printSwitches(out io.Writer, c *crdb.Company) {
 // allCompaniesCommand is `punchclock company complete`.
 type allCompaniesCommand struct {
 	database
-	ResendSince time.Time `help:"Time that 'backup restore' has printed, RFC 3339. Phones and kiosks send again what was recorded since then. The command may run again with it." format:"2006-01-02T15:04:05Z07:00"`
+	ResendSince time.Time `help:"Ask phones and kiosks to send again what was recorded since then, RFC 3339. A restore asks them by itself, so this is only for an earlier time. The command may run again with it." format:"2006-01-02T15:04:05Z07:00"`
 }
 
 // Run implements the command.
@@ -198,16 +198,47 @@ func (c *allCompaniesCommand) Run(ctx context.Context, out io.Writer) error {
 		return err
 	}
 	defer done()
-	changed, err := db.CompaniesComplete(ctx, c.ResendSince)
+	if c.ResendSince.After(time.Now()) {
+		return fmt.Errorf("--resend-since: %s is in the future, so no device would resend", c.ResendSince.Format(time.RFC3339))
+	}
+	changed, err := db.CompaniesComplete(ctx, time.Time{})
 	if err != nil {
 		return err
 	}
-	said := "nothing to do: the database lacks no company"
-	if changed {
-		said = "from now on nodes refuse punches of unknown companies for good"
+	asked, err := resendSince(ctx, db)
+	if err != nil {
+		return err
 	}
-	_, err = fmt.Fprintln(out, said)
-	return err
+	// A later time must not withdraw the request of this restore from devices that have not seen it yet.
+	if !c.ResendSince.IsZero() && (!changed || c.ResendSince.Before(asked)) {
+		if _, err := db.CompaniesComplete(ctx, c.ResendSince); err != nil {
+			return err
+		}
+		asked = c.ResendSince
+	}
+	switch {
+	case changed:
+		fmt.Fprintln(out, "from now on nodes refuse punches of unknown companies for good")
+	case c.ResendSince.IsZero():
+		fmt.Fprintln(out, "nothing to do: the database lacks no company")
+	}
+	printResending(out, asked)
+	return nil
+}
+
+// resendSince returns since when devices are asked to resend, or the zero time.
+func resendSince(ctx context.Context, db *crdb.DB) (time.Time, error) {
+	if _, err := db.Switches(ctx); err != nil || db.ResendSince() == "" {
+		return time.Time{}, err
+	}
+	return time.Parse(time.RFC3339, db.ResendSince())
+}
+
+func printResending(out io.Writer, since time.Time) {
+	if !since.IsZero() {
+		fmt.Fprintf(out, "phones and kiosks are asked to resend what was recorded since %s; each does so when it is next opened\n"+
+			"other devices need: punchclock punch --resend-since %[1]s\n", since.UTC().Format(time.RFC3339))
+	}
 }
 
 // missingCompaniesCommand is `punchclock company incomplete`.
@@ -223,6 +254,11 @@ func (c *missingCompaniesCommand) Run(ctx context.Context, out io.Writer) error 
 	if _, err := db.CompaniesIncomplete(ctx); err != nil {
 		return err
 	}
+	asked, err := resendSince(ctx, db)
+	if err != nil {
+		return err
+	}
+	printResending(out, asked)
 	_, err = fmt.Fprintln(out, "devices of unknown companies keep their punches: create the missing companies, then run `punchclock company complete`")
 	return err
 }
