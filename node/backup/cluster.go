@@ -35,7 +35,7 @@ func Open(ctx context.Context, url string) (*Cluster, error) {
 		return nil, fmt.Errorf("connect to the database: %w", err)
 	}
 	if c.conn.PgConn().ParameterStatus("crdb_version") == "" {
-		return nil, errors.Join(errors.New("the database is not CockroachDB: back PostgreSQL up with its own tools"), c.Close(ctx))
+		return nil, errors.Join(errors.New("the database is not CockroachDB: punchclock-backup.timer backs PostgreSQL up, and `backup restore --from FOLDER` restores it"), c.Close(ctx))
 	}
 	if err := c.allowInternals(ctx); err != nil {
 		return nil, errors.Join(err, c.Close(ctx))

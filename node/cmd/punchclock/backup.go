@@ -16,12 +16,12 @@ import (
 	"github.com/punchclock/punchclock/tracing"
 )
 
-// backupCommand is `punchclock backup`. All of it needs an administrator of CockroachDB.
+// backupCommand is `punchclock backup`. All of it needs an administrator, and only restore also works on PostgreSQL.
 type backupCommand struct {
 	Schedule backupScheduleCommand `cmd:"" help:"Let CockroachDB back the database up: changes every ten minutes, everything once a day. The command may run twice."`
 	Now      backupNowCommand      `cmd:"" help:"Make a backup at once, as before an upgrade."`
 	List     backupListCommand     `cmd:"" help:"List the backups of this cluster or of another one, with the time that each can restore."`
-	Restore  backupRestoreCommand  `cmd:"" help:"Restore the database, also on a new and empty cluster. After an interruption, run the same command again."`
+	Restore  backupRestoreCommand  `cmd:"" help:"Restore the database, also on a new and empty cluster. On PostgreSQL also restore the settings, and migrate. After an interruption, run the same command again."`
 	Verify   backupVerifyCommand   `cmd:"" help:"Restore the newest backup beside the live database, compare the number of punches of each company and day, and remove it again. Exit status 1: some differ."`
 }
 
@@ -117,15 +117,20 @@ func (c *backupListCommand) Run(ctx context.Context, out io.Writer) error {
 
 type backupRestoreCommand struct {
 	administrator
-	From string    `help:"Folder of the backups, as 'backup schedule' prints it. The default is that of this cluster." placeholder:"URI"`
-	Name string    `help:"Name of the backup, as 'backup list' prints it. The default is the newest one in the folder." placeholder:"NAME"`
+	From string    `help:"Folder of the backups, as 'backup schedule' prints it. The default is that of this cluster. For PostgreSQL, the path of a .dump file or of its folder; the database then defaults to punchclock on this machine." placeholder:"URI"`
+	Name string    `help:"Name of the backup, as 'backup list' prints it, or of a .dump file. The default is the newest one in the folder." placeholder:"NAME"`
 	At   time.Time `help:"Moment to restore, RFC 3339. The default is the end of the backup." format:"2006-01-02T15:04:05Z07:00"`
 	Into string    `help:"Name of the new database. The default is that of --database-url." placeholder:"DATABASE"`
 	Once bool      `help:"Do nothing if the database has companies already. A setup that runs every day needs it."`
+
+	Folder string `help:"Folder for the settings from a backup of PostgreSQL. The default is that of 'init'." type:"path"`
 }
 
 // Run implements the command.
 func (c *backupRestoreCommand) Run(ctx context.Context, out io.Writer) error {
+	if c.isDump() {
+		return c.restorePostgres(ctx, out)
+	}
 	cluster, done, err := c.connect(ctx)
 	if err != nil {
 		return err
@@ -152,7 +157,7 @@ func (c *backupRestoreCommand) Run(ctx context.Context, out io.Writer) error {
 	}
 	_, err = fmt.Fprintf(out, "restored as of %s in %s\nnow run `punchclock migrate`, which sets the rights of the roles\n"+
 		"devices send what is missing: punchclock punch --resend-since %[3]s\n"+
-		"phones and kiosks do so after: punchclock company complete --resend-since %[3]s\n",
+		"phones and kiosks do so after migrate; finish with: punchclock company complete --resend-since %[3]s\n",
 		at.UTC().Format(time.RFC3339), time.Since(began).Round(time.Second), at.Add(-commitMargin).UTC().Format(time.RFC3339))
 	return err
 }

@@ -2,6 +2,8 @@ package main
 
 import (
 	"context"
+	"fmt"
+	"io"
 	"log/slog"
 	"net"
 	"net/url"
@@ -12,8 +14,10 @@ import (
 	"testing"
 	"time"
 
+	"github.com/alecthomas/kong"
 	"github.com/jackc/pgx/v5"
 
+	"github.com/punchclock/punchclock/node/config"
 	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 	"github.com/punchclock/punchclock/node/lab/longtest"
@@ -21,7 +25,7 @@ import (
 )
 
 // TestBackupsOfOneMachine runs the program of the backup timer. It must refuse a backup that misses rows. A good one is
-// restored by the steps of docs/operations/one-machine.md.
+// restored by `backup restore`.
 func TestBackupsOfOneMachine(t *testing.T) {
 	longtest.Skip(t, "it backs up and restores a database")
 	program, err := filepath.Abs("../../../scripts/release/files/backup-postgres")
@@ -48,6 +52,7 @@ func TestBackupsOfOneMachine(t *testing.T) {
 			zone, utc_offset, entry_region, late, review, fingerprint)
 		SELECT 'shop', 'shop', date '2026-11-01' + n / 100, 'e' || n % 40, gen_random_uuid(), 'in', now(), now(), now(),
 			'UTC', 0, 'shop', false, false, decode(md5(n::text), 'hex') FROM generate_series(1, 1000) AS n`)
+	mustExec(t, live, `UPDATE punches SET note = E'Zoë\n\\.\nCOPY x FROM stdin;\n' WHERE employee_id = 'e1'`)
 
 	folder := t.TempDir()
 	copies, err := os.MkdirTemp("/dev/shm", "") // the folder for copies must be on another disk
@@ -127,18 +132,110 @@ func TestBackupsOfOneMachine(t *testing.T) {
 		t.Errorf("the folder has %v, %v; want the first backup alone", left, err)
 	}
 
-	if err := db.CreateDatabase(ctx, "restored"); err != nil {
+	restoreOneMachine(t, db, filepath.Join(copies, name))
+}
+
+// runOnDatabase runs a command on a database, and returns what it said with its error.
+func runOnDatabase(t *testing.T, url string, args ...string) (string, error) {
+	t.Helper()
+	var out strings.Builder
+	parser := kong.Must(&commands{}, append(config.Options(), kong.Vars(moveDefaults()), kong.Vars(forecastDefaults()),
+		kong.BindTo(asOperator(t.Context(), "test"), (*context.Context)(nil)), kong.BindTo(&out, (*io.Writer)(nil)))...)
+	chosen, err := parser.Parse(append(args, "--database-url="+url, fmt.Sprint("--insecure=", strings.Contains(url, "sslmode=disable"))))
+	if err == nil {
+		err = chosen.Run()
+	}
+	if err != nil {
+		fmt.Fprint(&out, err)
+	}
+	return out.String(), err
+}
+
+func restoreFrom(t *testing.T, from, url, folder string) (string, error) {
+	t.Helper()
+	return runOnDatabase(t, url, "backup", "restore", "--from="+from, "--folder="+folder)
+}
+
+// restoreOneMachine restores a backup, which is named without its endings, after each kind of failure.
+func restoreOneMachine(t *testing.T, db *cluster.Database, backup string) {
+	url, folder, place := db.URLOf("restored", "us-east"), t.TempDir(), filepath.Dir(backup)
+	fails := func(from, url, folder, want string) {
+		t.Helper()
+		if text, err := restoreFrom(t, from, url, folder); err == nil || !strings.Contains(text, want) {
+			t.Fatalf("from %s: %s; want a failure with %q", from, text, want)
+		}
+	}
+	write := func(path string, content []byte) string {
+		t.Helper()
+		if err := os.WriteFile(path, content, 0o600); err != nil {
+			t.Fatal(err)
+		}
+		return path
+	}
+	holds := func(path, want string) {
+		t.Helper()
+		got, _ := os.ReadFile(path)
+		if info, err := os.Stat(path); err != nil || info.Mode() != 0o600 || string(got) != want {
+			t.Errorf("%s has %q, %v, %v; want %q for its owner alone", path, got, info, err, want)
+		}
+	}
+	whole, err := os.ReadFile(backup + ".dump")
+	if err != nil {
 		t.Fatal(err)
 	}
-	restore := exec.CommandContext(ctx, "pg_restore", "--exit-on-error", "--no-owner", "--no-privileges", "--dbname=restored", files[0])
-	restore.Env = append(os.Environ(), libpq(t, live)...)
-	if text, err := restore.CombinedOutput(); err != nil {
-		t.Fatalf("%v: %s", err, text)
+	fails(t.TempDir(), url, folder, "has no backup")
+	fails(filepath.Join(place, "links.json"), url, folder, "cannot be read as a backup")
+	fails(place, db.URL("us-east"), folder, "never overwrites")
+	cut := write(filepath.Join(t.TempDir(), "cut.dump"), whole[:len(whole)-5000])
+	fails(cut, url, folder, "still empty")
+	if left, _ := os.ReadDir(folder); len(left) > 0 {
+		t.Errorf("failed restores left %v", left)
 	}
-	if done, err := crdb.Migrate(ctx, db.URLOf("restored", "us-east"), nil, slog.New(slog.DiscardHandler)); err != nil || done.Restored == "" {
-		t.Fatalf("migrate takes the restored database for complete: %+v, %v", done, err)
+	blocked := write(filepath.Join(folder, "mail"), nil) // a file in place of a folder stops the restore after its commit
+	fails(place, url, folder, "the same command again")
+	fails(cut, url, folder, "never overwrites")
+	if err := os.Remove(blocked); err != nil {
+		t.Fatal(err)
 	}
-	mustExec(t, db.URLAs(crdb.NodeRole, "restored", "us-east"), `SELECT 1 / (count(*) / 1000) FROM punches`) // fails without rows or rights
+	write(filepath.Join(folder, "node.yaml"), []byte("# the package's comments\n"))
+	text, err := restoreFrom(t, place, url, folder)
+	if err != nil || !strings.Contains(text, "asked to resend") || !strings.Contains(text, "sign-outs") {
+		t.Fatal(text)
+	}
+	holds(filepath.Join(folder, "node.yaml"), "alone: true\n")
+	holds(filepath.Join(folder, "mail/password"), "secret\n")
+	holds(filepath.Join(folder, "punchclock-backup"), "BACKUP_COPY=/mnt/nas\n")
+	const digest = `SELECT count(*) || ' ' || md5(string_agg(p::text, '' ORDER BY punch_id)) FROM punches AS p`
+	node := db.URLAs(crdb.NodeRole, "restored", "us-east")
+	if got, want := mustQuery(t, node, digest), mustQuery(t, db.URL("us-east"), digest); got != want {
+		t.Errorf("a node reads the punches %s, want %s", got, want)
+	}
+	mustQuery(t, node, `SELECT value FROM controls WHERE name = 'resend since' AND value::timestamptz < (SELECT max(recorded_at) FROM punches)`)
+	fails(place, url, folder, "never overwrites")
+
+	// A later time does not withdraw the request of the restore.
+	said, err := runOnDatabase(t, url, "company", "complete", "--resend-since="+time.Now().Format(time.RFC3339))
+	if _, asked, _ := strings.Cut(said, "for good\n"); err != nil || asked == "" || !strings.Contains(text, asked) {
+		t.Errorf("company complete: %s", said)
+	}
+
+	write(filepath.Join(folder, "node.yaml"), []byte("region: own\n"))
+	if text, err := restoreFrom(t, backup+".dump", db.URLOf("beside", "us-east"), folder); err != nil || !strings.Contains(text, ".from-backup") {
+		t.Fatal(text)
+	}
+	holds(filepath.Join(folder, "node.yaml"), "region: own\n")
+	holds(filepath.Join(folder, "node.yaml.from-backup"), "alone: true\n")
+
+	write(backup+".settings.tar", []byte("damaged"))
+	folder = filepath.Join(t.TempDir(), "new")
+	fails(place, db.URLOf("older", "us-east"), folder, "no complete archive")
+	if err := os.Remove(backup + ".settings.tar"); err != nil { // the rest is what release 0.3 keeps
+		t.Fatal(err)
+	}
+	if text, err := restoreFrom(t, place, db.URLOf("older", "us-east"), folder); err != nil || !strings.Contains(text, "has no settings") {
+		t.Fatal(text)
+	}
+	holds(filepath.Join(folder, "links.json"), "{}")
 }
 
 // TestTheBackupFindsThePrimary names a lost server and a standby before the primary. The account is the owner of a managed
@@ -186,6 +283,10 @@ func TestTheBackupFindsThePrimary(t *testing.T) {
 		pg_restore --exit-on-error --no-owner --no-privileges --dbname restored "$BACKUP_FOLDER"/punchclock-*.dump`)
 	if done := migrate("restored"); done.Restored == "" || len(done.Applied) != 0 {
 		t.Errorf("migrate does not find a restored database with the whole schema: %+v", done)
+	}
+	all := "postgres://shop@" + lost.Addr + "," + standby.Addr + "," + primary.Addr + "/again?sslmode=disable"
+	if text, err := restoreFrom(t, folder, all, t.TempDir()); err != nil || !strings.Contains(text, "asked to resend") {
+		t.Errorf("backup restore with all hosts: %s", text)
 	}
 }
 

@@ -47,7 +47,7 @@ type commands struct {
 	Status    statusCommand    `cmd:"" group:"operate" help:"Show the cluster as a node sees it. Exit status 3: a region that is in use and not evacuated has no live node."`
 	Top       topCommand       `cmd:"" group:"operate" help:"Watch regions, nodes and punches, as the console shows them. It changes once a second."`
 	Console   consoleCommand   `cmd:"" group:"operate" help:"Serve the console on this machine and print its link. With the migrator's account it also suspends and moves companies."`
-	Backup    backupCommand    `cmd:"" group:"operate" help:"Make, restore and check backups of CockroachDB."`
+	Backup    backupCommand    `cmd:"" group:"operate" help:"Restore a backup. Make and check backups of CockroachDB."`
 	Retention retentionCommand `cmd:"" group:"operate" help:"Set for how long companies keep their attendance, and remove what has expired."`
 	Version   versionCommand   `cmd:"" group:"operate" help:"Print the version and what it was built from."`
 

@@ -1,0 +1,136 @@
+package main
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"log/slog"
+	"strings"
+	"time"
+
+	"github.com/jackc/pgx/v5"
+
+	"github.com/punchclock/punchclock/node/crdb"
+	"github.com/punchclock/punchclock/node/internal/dbconn"
+	"github.com/punchclock/punchclock/node/internal/firstrun"
+	"github.com/punchclock/punchclock/node/internal/printable"
+)
+
+// isDump reports whether --from is a path. The backups of CockroachDB have URIs.
+func (c *backupRestoreCommand) isDump() bool { return c.From != "" && !strings.Contains(c.From, ":/") }
+
+// restorePostgres checks all input before it changes anything. Each later step can be repeated.
+func (c *backupRestoreCommand) restorePostgres(ctx context.Context, out io.Writer) error {
+	if !c.At.IsZero() || c.Into != "" {
+		return errors.New("--at and --into are for CockroachDB: choose the backup with --name, and the database with --database-url")
+	}
+	if c.URLFile == "" {
+		c.URL = cmp.Or(c.URL, firstrun.LocalDatabase)
+	}
+	url, err := c.url()
+	if err != nil {
+		return err
+	}
+	m, err := firstrun.Detect(c.Folder)
+	if err != nil {
+		return errors.New("run the restore with sudo, or name a --folder of your own for the settings")
+	}
+	dump, err := firstrun.FindDump(ctx, c.From, c.Name)
+	if err != nil {
+		return err
+	}
+	settings, err := dump.Settings()
+	if err != nil {
+		return err
+	}
+	primary, err := findPrimary(ctx, url)
+	if err != nil {
+		return err
+	}
+	fmt.Fprintln(out, "restoring", printable.Text(dump.Path))
+	err = dump.Load(ctx, primary)
+	if refusal, ok := errors.AsType[*firstrun.HasData](err); ok && c.Once && refusal.Companies > 0 {
+		_, err = fmt.Fprintf(out, "nothing to restore: the database has %d companies\n", refusal.Companies)
+		return err
+	}
+	if err != nil {
+		return err
+	}
+	if err = c.afterLoad(ctx, out, m, settings); err == nil {
+		err = dump.Finish(ctx, primary)
+	}
+	if err != nil {
+		return fmt.Errorf("%w\nthe data is loaded; run the same command again to finish", err)
+	}
+	return nil
+}
+
+// findPrimary returns the settings of a connection to the URL's database, which need not exist, on the server that accepts writes.
+func findPrimary(ctx context.Context, url string) (*pgx.ConnConfig, error) {
+	cfg, err := pgx.ParseConfig(url)
+	if err != nil {
+		return nil, fmt.Errorf("--database-url: %w", err)
+	}
+	name := cfg.Database
+	if name == "" {
+		return nil, errors.New("--database-url: must name the database, such as punchclock")
+	}
+	cfg.Database, cfg.ConnectTimeout = "postgres", cmp.Or(cfg.ConnectTimeout, connectTimeout)
+	if cfg, err = dbconn.Primary(ctx, cfg, slog.New(slog.DiscardHandler)); err != nil {
+		return nil, fmt.Errorf("connect to the database: %w", err)
+	}
+	cfg = cfg.Copy()
+	cfg.Database = name
+	return cfg, nil
+}
+
+func (c *backupRestoreCommand) afterLoad(ctx context.Context, out io.Writer, m firstrun.Machine, settings []firstrun.SavedFile) error {
+	notes, err := m.RestoreSettings(settings)
+	for _, note := range notes {
+		fmt.Fprintln(out, note)
+	}
+	if err != nil {
+		return err
+	}
+	url, err := c.url()
+	if err != nil {
+		return err
+	}
+	migrated, err := crdb.Migrate(ctx, url, nil, slog.New(slog.DiscardHandler))
+	switch {
+	case err != nil:
+		return err
+	case migrated.Newer:
+		return errors.New("a newer release made this backup: install that release")
+	case migrated.Restored == "":
+		return fmt.Errorf("the restore was not noted: --database-url needs an administrator other than %s", crdb.MigratorRole)
+	}
+	ctx, db, done, err := c.begin(ctx)
+	if err != nil {
+		return err
+	}
+	defer done()
+	since, err := resendSince(ctx, db)
+	if err != nil {
+		return err
+	}
+	start := "`sudo punchclock init` on one machine, or else the nodes and punchclock-backup.timer"
+	if firstrun.HasNodeSettings(settings) {
+		fmt.Fprintln(out, "restored the database, and the settings in", m.Folder)
+	} else {
+		start = "`sudo punchclock init DNS-NAME` on one machine, or else the nodes and punchclock-backup.timer"
+		fmt.Fprintln(out, "restored the database; this backup has no settings, so set up mail and BACKUP_COPY again")
+	}
+	if len(settings) == 0 {
+		fmt.Fprintln(out, "links.json is not beside the backup: without it, links from `punchclock link` must be made again")
+	}
+	printResending(out, since)
+	_, err = fmt.Fprintf(out, `what is left to do:
+  1. start Punchclock: %s
+  2. repeat what was done after the backup, %s at the earliest:
+     sign-outs (a lost phone works again), erasures, invitations, corrections, approvals, closings and other edits
+  3. create any company that is newer than the backup, then run `+"`punchclock company complete`\n", start, since.UTC().Format(time.RFC3339))
+	return err
+}

@@ -1,0 +1,245 @@
+package firstrun
+
+import (
+	"bufio"
+	"bytes"
+	"context"
+	"crypto/sha256"
+	"encoding/hex"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"strings"
+
+	"github.com/jackc/pgx/v5"
+)
+
+// Dump is a backup of PostgreSQL, as scripts/release/files/backup-postgres makes it.
+type Dump struct {
+	Path   string
+	digest string
+}
+
+var dumpName = regexp.MustCompile(`^(.+)-\d{8}T\d{6}Z\.dump$`)
+
+// FindDump returns the backup that from names. Of a folder it returns the named one, or else the newest.
+func FindDump(ctx context.Context, from, name string) (d Dump, err error) {
+	info, err := os.Stat(from)
+	switch {
+	case err != nil:
+		return d, fmt.Errorf("--from: %w", err)
+	case !info.IsDir() && name != "":
+		return d, fmt.Errorf("--name: needs a folder in --from, and %s is a file", from)
+	case info.IsDir() && name == "":
+		if name, err = newestDump(from); err != nil {
+			return d, err
+		}
+	}
+	if d.Path, err = filepath.Abs(filepath.Join(from, name)); err != nil {
+		return d, err
+	}
+	file, err := os.Open(d.Path)
+	if err != nil {
+		return d, err
+	}
+	defer file.Close() //nolint:errcheck // only read
+	var complaint bytes.Buffer
+	list := exec.CommandContext(ctx, "pg_restore", "--list", d.Path)
+	list.Stderr = &complaint
+	contents, err := list.Output()
+	switch {
+	case errors.Is(err, exec.ErrNotFound):
+		return d, errors.New("pg_restore was not found: install PostgreSQL, as with `apt install postgresql`")
+	case err != nil:
+		return d, fmt.Errorf("%s cannot be read as a backup: %w: %s", d.Path, err, bytes.TrimSpace(complaint.Bytes()))
+	case !bytes.Contains(contents, []byte(" TABLE public punches ")) || !bytes.Contains(contents, []byte(" TABLE DATA public companies ")):
+		return d, fmt.Errorf("%s is no backup of Punchclock: it lacks punches or companies", d.Path)
+	}
+	sum := sha256.New()
+	_, err = io.Copy(sum, file)
+	d.digest = hex.EncodeToString(sum.Sum(nil))
+	return d, err
+}
+
+func newestDump(folder string) (newest string, err error) {
+	entries, err := os.ReadDir(folder) // sorted by name, and so by time
+	if err != nil {
+		return "", fmt.Errorf("--from: %w", err)
+	}
+	database := ""
+	for _, e := range entries {
+		found := dumpName.FindStringSubmatch(e.Name())
+		if found == nil {
+			continue
+		}
+		if database != "" && database != found[1] {
+			return "", fmt.Errorf("%s has backups of %q and of %q: choose one with --name", folder, database, found[1])
+		}
+		database, newest = found[1], e.Name()
+	}
+	if newest == "" {
+		return "", fmt.Errorf("%s has no backup with a name such as punchclock-20261128T091500Z.dump", folder)
+	}
+	return newest, nil
+}
+
+// unfinishedControl names a row of the table controls that has the digest of the loaded dump until the restore is
+// finished. It commits with the data, so that a second run can tell its own work from data that it must refuse.
+const unfinishedControl = "unfinished restore"
+
+// HasData is the refusal to restore into a database that is not empty.
+type HasData struct {
+	Database  string
+	Companies int
+}
+
+func (e *HasData) Error() string {
+	return fmt.Sprintf("the database %q already has tables (companies: %d), and a restore never overwrites; nothing was changed\n"+
+		"stop the nodes and rename it (ALTER DATABASE … RENAME TO …), or name a new one in --database-url", e.Database, e.Companies)
+}
+
+// Load creates the database on the primary if it is missing, and loads the dump in one transaction, so that an
+// interruption leaves it empty. It does nothing after an earlier Load of this dump, until Finish.
+func (d Dump) Load(ctx context.Context, primary *pgx.ConnConfig) error {
+	conn, err := connectCreating(ctx, primary)
+	if err != nil {
+		return fmt.Errorf("%w\nthe restore needs a running PostgreSQL 15 or newer, and either sudo or an administrator's --database-url", err)
+	}
+	defer conn.Close(context.WithoutCancel(ctx)) //nolint:errcheck // it rolls back what was not committed
+	// The server may still be working for an interrupted run, even on its commit.
+	if _, err := conn.Exec(ctx, `SELECT pg_advisory_lock(hashtext($1))`, unfinishedControl); err != nil {
+		return err
+	}
+	if loaded, err := d.loaded(ctx, conn); loaded || err != nil {
+		return err
+	}
+	return pgx.BeginFunc(ctx, conn, func(tx pgx.Tx) error {
+		if err := d.replay(ctx, conn); err != nil {
+			return fmt.Errorf("load %s: %w\nthe database is still empty", d.Path, err)
+		}
+		_, err := tx.Exec(ctx, `INSERT INTO public.controls (name, value, version) VALUES ($1, $2, 1)
+			ON CONFLICT (name) DO UPDATE SET value = excluded.value`, unfinishedControl, d.digest)
+		return err
+	})
+}
+
+// Finish ends a restore. From then on the database is refused like any other that has data.
+func (d Dump) Finish(ctx context.Context, primary *pgx.ConnConfig) error {
+	return statement(ctx, primary, `DELETE FROM controls WHERE name = '`+unfinishedControl+`'`)
+}
+
+func connectCreating(ctx context.Context, cfg *pgx.ConnConfig) (*pgx.Conn, error) {
+	conn, err := pgx.ConnectConfig(ctx, cfg)
+	if hasCode(err, unknownRole) && filepath.IsAbs(cfg.Host) && cfg.User == "root" && os.Geteuid() == 0 {
+		if err := execute(ctx, "runuser", "-u", "postgres", "--",
+			"createuser", "--no-password", "--host="+cfg.Host, fmt.Sprint("--port=", cfg.Port), "--superuser", "root"); err != nil {
+			return nil, err
+		}
+		conn, err = pgx.ConnectConfig(ctx, cfg)
+	}
+	if !hasCode(err, unknownDatabase) {
+		return conn, err
+	}
+	admin := cfg.Copy()
+	admin.Database = "postgres"
+	if err := statement(ctx, admin, "CREATE DATABASE "+pgx.Identifier{cfg.Database}.Sanitize()+" TEMPLATE template0 ENCODING 'UTF8'"); err != nil {
+		return nil, err
+	}
+	return pgx.ConnectConfig(ctx, cfg)
+}
+
+// loaded returns false for an empty database, true for one with an unfinished restore of this dump, and otherwise HasData.
+func (d Dump) loaded(ctx context.Context, conn *pgx.Conn) (ours bool, err error) {
+	var tables, punchclock bool
+	err = conn.QueryRow(ctx, `SELECT count(*) > 0, to_regclass('public.controls') IS NOT NULL AND to_regclass('public.companies') IS NOT NULL
+		FROM pg_class AS c JOIN pg_namespace AS n ON n.oid = c.relnamespace
+		WHERE c.relkind IN ('r', 'p') AND n.nspname <> 'information_schema' AND n.nspname !~ '^pg_'`).Scan(&tables, &punchclock)
+	if err != nil || !tables {
+		return false, err
+	}
+	refusal := &HasData{Database: conn.Config().Database}
+	if punchclock {
+		err = conn.QueryRow(ctx, `SELECT EXISTS (SELECT FROM public.controls WHERE name = $1 AND value = $2), count(*) FROM public.companies`,
+			unfinishedControl, d.digest).Scan(&ours, &refusal.Companies)
+	}
+	if err != nil || ours {
+		return ours, err
+	}
+	return false, refusal
+}
+
+// replay runs the dump's SQL on conn. pg_restore only translates the archive, because on a connection of its own it could
+// not share our transaction, and would need the URL's hosts, certificates and password in libpq's terms. Without owners
+// the tables belong to the administrator, by which Migrate detects the restore.
+func (d Dump) replay(ctx context.Context, conn *pgx.Conn) error {
+	var complaint bytes.Buffer
+	cmd := exec.CommandContext(ctx, "pg_restore", "--no-owner", "--no-privileges", "--no-tablespaces", "--file=-", d.Path)
+	cmd.Stderr = &complaint
+	script, err := cmd.StdoutPipe()
+	if err == nil {
+		err = cmd.Start()
+	}
+	if err != nil {
+		return err
+	}
+	if err = runScript(ctx, conn, bufio.NewReader(script)); err != nil {
+		_ = cmd.Process.Kill() // it may have ended
+	}
+	if ended := cmd.Wait(); ended != nil && (err == nil || complaint.Len() > 0) {
+		return fmt.Errorf("%w: %s", ended, bytes.TrimSpace(complaint.Bytes()))
+	}
+	return err
+}
+
+// runScript runs the output of pg_restore: statements, and after each COPY its rows.
+func runScript(ctx context.Context, conn *pgx.Conn, script *bufio.Reader) error {
+	var statements strings.Builder
+	flush := func() error {
+		defer statements.Reset()
+		return conn.PgConn().Exec(ctx, statements.String()).Close()
+	}
+	for {
+		line, err := script.ReadString('\n')
+		switch {
+		case errors.Is(err, io.EOF):
+			statements.WriteString(line)
+			return flush()
+		case err != nil:
+			return err
+		case strings.HasPrefix(line, `\restrict `), strings.HasPrefix(line, `\unrestrict `): // these are for psql
+		case strings.HasPrefix(line, "COPY ") && strings.HasSuffix(line, " FROM stdin;\n"):
+			if err := flush(); err != nil {
+				return err
+			}
+			if _, err := conn.PgConn().CopyFrom(ctx, &copyRows{script: script}, line); err != nil {
+				return err
+			}
+		default:
+			statements.WriteString(line)
+		}
+	}
+}
+
+// copyRows reads the rows of one COPY. They end at the line \. which no value can imitate, because COPY escapes backslashes.
+type copyRows struct {
+	script *bufio.Reader
+	rest   bytes.Buffer
+	ended  bool
+}
+
+func (r *copyRows) Read(p []byte) (int, error) {
+	for !r.ended && r.rest.Len() < len(p) {
+		line, err := r.script.ReadBytes('\n')
+		if err != nil {
+			return 0, errors.New("the backup ends within a table") // io.EOF would complete the COPY
+		}
+		if r.ended = string(line) == "\\.\n"; !r.ended {
+			r.rest.Write(line)
+		}
+	}
+	return r.rest.Read(p)
+}
