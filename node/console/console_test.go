@@ -66,6 +66,9 @@ func watch(t *testing.T, c *Console, last string, d time.Duration) (events []Eve
 	r.Header.Set("Last-Event-ID", last)
 	w := httptest.NewRecorder()
 	c.ServeHTTP(w, r)
+	if w.Code == http.StatusOK && w.Header().Get("X-Accel-Buffering") != "no" {
+		t.Errorf("the stream's headers %v let a proxy buffer it", w.Header())
+	}
 	for line := range strings.Lines(w.Body.String()) {
 		if text, ok := strings.CutPrefix(line, "id: "); ok {
 			id = strings.TrimSpace(text)

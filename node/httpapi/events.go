@@ -91,6 +91,7 @@ func (a *API) writeEvent(c *call, first bool, text string) bool {
 	if first {
 		a.setCommonHeaders(c.w.Header())
 		c.w.Header().Set("Content-Type", "text/event-stream")
+		c.w.Header().Set("X-Accel-Buffering", "no") // nginx would hold events back until its buffer is full
 		c.w.WriteHeader(http.StatusOK)
 	}
 	control := http.NewResponseController(c.w)
