@@ -152,7 +152,7 @@ type situation struct {
 // situations has, for each operation, one situation per documented status.
 func situations(tb testing.TB, h *harness) map[string]map[int]situation {
 	tb.Helper()
-	ready := request{method: "GET", path: "/readyz"}
+	ready, writable := request{method: "GET", path: "/readyz"}, request{method: "GET", path: "/writez"}
 	kiosk, manager := h.as(tb, auth.Kiosk, "gate"), h.as(tb, auth.Manager, "boss")
 	plain := request{method: "POST", path: "/v1/punches", authorization: kiosk, body: `{"id":"` + idAt(0) + `","employee":"e-1","kind":"in"}`}
 	replay := request{method: "POST", path: "/v1/punches", authorization: kiosk, body: `{"id":"` + idAt(0) + `","employee":"known","kind":"in"}`}
@@ -308,9 +308,10 @@ func situations(tb testing.TB, h *harness) map[string]map[int]situation {
 			400: with(revoke, func(r *request) { r.path = "/v1/sessions/chef/anna" }),
 			503: {request: revoke, fail: errors.New("connection refused by 10.0.0.7")},
 		},
-		"listRegions":  {200: {request: regions}, 401: with(regions, anonymous)},
-		"getReadiness": {200: {request: ready}, 503: {request: ready, away: true}},
-		"getDocument":  {200: {request: request{method: "GET", path: "/openapi.yaml"}}},
+		"listRegions":    {200: {request: regions}, 401: with(regions, anonymous)},
+		"getReadiness":   {200: {request: ready}, 503: {request: ready, away: true}},
+		"getWritability": {200: {request: writable}, 503: {request: writable, fail: errors.New("connection refused by 10.0.0.7")}},
+		"getDocument":    {200: {request: request{method: "GET", path: "/openapi.yaml"}}},
 	}
 }
 
@@ -347,6 +348,7 @@ func TestEveryDocumentedStatusIsAnsweredAsDocumented(t *testing.T) {
 				h.store.fail = func(context.Context, string) error { return s.fail }
 				kept.fail = func() error { return s.fail }
 				h.sessions.fail = kept.fail
+				h.probe.write = func(context.Context) error { return s.fail }
 				if s.deaf {
 					h.deps.Contacts = nil
 				}

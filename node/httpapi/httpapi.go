@@ -180,6 +180,7 @@ type API struct {
 	logLimiter rate.Sometimes
 	counts     *boardcache.Cache
 	settled    *settledBoards
+	probe      *writeProbe
 	codes      *rate.Limiter // of codes that callers try
 	eventsFor  time.Duration // eventsFor, but in tests
 }
@@ -201,7 +202,7 @@ func New(cfg Config, deps Deps) (*API, error) {
 		hashing:    turns.NewSlots(maxPINChecks, maxPINChecks-1),
 		logLimiter: rate.Sometimes{Interval: logInterval},
 		counts:     newCountCache(boardcache.DefaultConfig(), &deps), codes: newCodeLimit(), eventsFor: eventsFor,
-		settled: newSettledBoards(),
+		settled: newSettledBoards(), probe: newWriteProbe(deps.App),
 	}
 	var err error
 	if a.metrics, err = newInstruments(deps.Meter.Meter("punchclock/httpapi"), cfg.Secure, a.InFlight, a.memory.held.Load); err != nil {

@@ -34,10 +34,10 @@ func (l level) UploadAfter(refused bool) time.Duration {
 }
 
 // TestEveryRouteHasAClass holds that a new route must say at which levels of degradation it is served: by its class, or by
-// standing in this list of routes that cost no database.
+// standing in this list of routes that cost no database, or one shared probe.
 func TestEveryRouteHasAClass(t *testing.T) {
 	h := newHarness(t)
-	always := []string{"/v1/regions", "/readyz", "/openapi.yaml"}
+	always := []string{"/v1/regions", "/readyz", "/writez", "/openapi.yaml"}
 	for _, rt := range h.routes() {
 		switch {
 		case slices.Contains(always, rt.path) == rt.gated:

@@ -68,6 +68,7 @@ func (a *API) routes() []route {
 		{method: http.MethodDelete, path: "/v1/sessions/{role}/{subject}", action: auth.MakeCode, gated: true, class: admission.Read, deadline: sessionDeadline, answer: a.signing(a.endSessions)},
 		{method: http.MethodGet, path: "/v1/regions", action: auth.ReadRegions, deadline: readDeadline, answer: a.regions},
 		{method: http.MethodGet, path: "/readyz", anonymous: true, noSpan: true, deadline: readDeadline, answer: a.ready},
+		{method: http.MethodGet, path: "/writez", anonymous: true, noSpan: true, deadline: readDeadline, answer: a.writable},
 		{method: http.MethodGet, path: "/openapi.yaml", anonymous: true, deadline: readDeadline, answer: serveOpenAPI},
 	}, a.appRoutes()...)
 }

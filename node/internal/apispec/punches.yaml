@@ -244,6 +244,29 @@ paths:
                 properties:
                   status: {type: string, enum: [ready]}
         "503": {$ref: "#/components/responses/Unavailable"}
+  /writez:
+    get:
+      operationId: getWritability
+      tags: [service]
+      summary: Can punches be written?
+      description: |
+        For uptime monitors, not for balancers. It fails while the database commits nothing within four seconds, while
+        PostgreSQL's disk is full, while the node's writes to its own region fail, or while its clock is wrong. It writes no
+        punch, and reuses a probe's result for five seconds.
+      security: []
+      responses:
+        "200":
+          description: The database has committed a write.
+          headers:
+            Punchclock-Node: {$ref: "#/components/headers/Node"}
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [status]
+                properties:
+                  status: {type: string, enum: [writable]}
+        "503": {$ref: "#/components/responses/Unavailable"}
   /openapi.yaml:
     get:
       operationId: getDocument

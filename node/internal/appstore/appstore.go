@@ -24,6 +24,7 @@ type Store interface {
 	visitStore
 	upgradeStore
 	zoneStore
+	upkeepStore
 	Access
 	notify.Store
 	lookup.Store
