@@ -4,9 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"net"
 	"strings"
-	"syscall"
 	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
@@ -14,6 +12,7 @@ import (
 	"github.com/punchclock/punchclock/node/config"
 	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/health"
+	"github.com/punchclock/punchclock/node/internal/appstore"
 )
 
 // Finding is the result of one check of Examine.
@@ -32,7 +31,7 @@ const (
 	failsSoon   = 2 * 24 * time.Hour
 )
 
-// Examine does what a node does before it serves, and reports each step. It joins no cluster, takes no punch and writes
+// Examine does what a node does before it serves, and reports each step. It joins no cluster, takes no punch and stores
 // nothing.
 func Examine(ctx context.Context, cfg config.Node, deps Deps) (found []Finding) {
 	cfg.Tokens.CacheFile = "" // keys must come from their source, and a file of this account would be in the node's way
@@ -62,7 +61,8 @@ func Examine(ctx context.Context, cfg config.Node, deps Deps) (found []Finding) 
 	}
 	_, _, err = gossipKeys(&cfg, n.log)
 	report("gossip key", "", err)
-	note, err := examinePorts(ctx, &cfg)
+	var note string
+	err = step(func(ctx context.Context) (err error) { note, err = n.examinePorts(ctx); return err })
 	report("ports", note, err)
 	if err := step(n.startDatabase); err != nil {
 		if errors.Is(err, context.DeadlineExceeded) {
@@ -76,6 +76,7 @@ func Examine(ctx context.Context, cfg config.Node, deps Deps) (found []Finding) 
 	if n.db.Engine == crdb.PostgreSQL {
 		err = step(func(ctx context.Context) (err error) { note, err = examineDurability(ctx, n.db); return err })
 		report("durability", note, err)
+		found = append(found, examineUpkeep(ctx, appstore.Of(n.db), n.clock())...)
 	}
 	report("token keys", "", step(n.startTokens)) // sessions are in the database
 	if err = step(n.startWatcher); err == nil && n.monitor.Has(health.WrongClock) {
@@ -111,56 +112,6 @@ func examineEnds(metrics prometheus.Gatherer) (found []Finding) {
 		}
 	}
 	return found
-}
-
-// examinePorts listens on each address for a moment. If all of them are taken, a node runs here.
-func examinePorts(ctx context.Context, cfg *config.Node) (note string, err error) {
-	var lc net.ListenConfig
-	var taken, wrong []error
-	all := 0
-	try := func(setting, network, addr string) {
-		if addr == "" {
-			return
-		}
-		all++
-		var err error
-		if network == "udp" {
-			var conn net.PacketConn
-			if conn, err = lc.ListenPacket(ctx, network, addr); err == nil {
-				err = conn.Close()
-			}
-		} else {
-			var l net.Listener
-			if l, err = lc.Listen(ctx, network, addr); err == nil {
-				err = l.Close()
-			}
-		}
-		switch {
-		case errors.Is(err, syscall.EADDRINUSE):
-			taken = append(taken, fmt.Errorf("--%s: %w", setting, err))
-		case err != nil:
-			wrong = append(wrong, fmt.Errorf("--%s: %w", setting, err))
-		}
-	}
-	try("public-addr", "tcp", cfg.Public.Addr)
-	try("ops-addr", "tcp", cfg.Ops.Addr)
-	try("gossip-addr", "tcp", cfg.Gossip.Addr)
-	try("gossip-addr", "udp", cfg.Gossip.Addr)
-	try("dns-addr", "udp", cfg.DNS.Addr)
-	if !cfg.Alone {
-		try("peer-addr", "tcp", cfg.Peer.Addr)
-	}
-	if len(wrong) > 0 {
-		return "", fmt.Errorf("%w: choose an address of this machine, and a port that this account may use", errors.Join(wrong...))
-	}
-	switch len(taken) {
-	case 0:
-		return "free", nil
-	case all:
-		return "all in use, so a node runs here", nil
-	default:
-		return "", fmt.Errorf("%w: end the program that has the port (ss -lntup), or choose another", errors.Join(taken...))
-	}
 }
 
 // examineRights looks for rights that a node needs and the account has not.

@@ -32,10 +32,14 @@ var seldom = map[string]string{
 
 // unseen are the metrics that no process of this test has, with the reason.
 var unseen = map[string]string{
-	"punchclock_backup_verified":            "of a command that ends before anybody could scrape it",
-	"punchclock_admission_limit_per_second": "of a node that is full",
-	"punchclock_mail_stuck_total":           "of a node with a mail server",
-	"punchclock_mail_messages_total":        "of a node with a mail server",
+	"punchclock_backup_verified":             "of a command that ends before anybody could scrape it",
+	"punchclock_admission_limit_per_second":  "of a node that is full",
+	"punchclock_backup_last_success_seconds": "of a PostgreSQL that has been backed up",
+	"punchclock_database_disk_free_ratio":    "of a node beside Debian's PostgreSQL",
+	"node_filesystem_avail_bytes":            "of node_exporter",
+	"node_filesystem_size_bytes":             "of node_exporter",
+	"punchclock_mail_stuck_total":            "of a node with a mail server",
+	"punchclock_mail_messages_total":         "of a node with a mail server",
 }
 
 // TestRulesAndPanelsNameExistingMetrics compares rules, panels and the queries of RUNBOOK with the metrics of nodes and

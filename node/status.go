@@ -4,6 +4,7 @@ import (
 	"context"
 	"log/slog"
 	"slices"
+	"sync/atomic"
 	"time"
 
 	"github.com/punchclock/punchclock/node/adminapi"
@@ -29,6 +30,7 @@ type reporter struct {
 	folder      *timesheet.Folder // nil when the node does not fold
 	staffed     *staffedRegions
 	replication func() *adminapi.Replication
+	upkeep      atomic.Pointer[adminapi.Upkeep] // nil on CockroachDB
 	log         *slog.Logger
 	clock       func() time.Time
 }
@@ -73,6 +75,7 @@ func (r *reporter) markUnused(ctx context.Context, regions []adminapi.Region) er
 // view is the cluster as this node sees it. It asks no database.
 func (r *reporter) view() adminapi.Status {
 	s := adminapi.Status{Node: r.self.Node, Region: string(r.self.Region), TimeZones: zone.Version(), Replication: r.replication()}
+	s.Upkeep = r.upkeep.Load()
 	gate := r.gate.State()
 	s.Admission = adminapi.Admission{
 		Limit: gate.Limit, Wait: gate.Wait, Refused: gate.RefusedShare, Largest: gate.Largest, LargestShare: gate.LargestShare,

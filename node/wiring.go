@@ -317,7 +317,7 @@ func (n *Node) startControls(ctx context.Context) error {
 	n.operators.verifier, n.operators.controls, n.operators.regions = n.verifier, n.controls, n.regions
 	n.closer.add("console", 0, func(context.Context) error { n.console.Close(); return nil }) // it asks all parts that start before
 	n.closer.add("controls", reserveForGossip, func(context.Context) error { n.controls.Close(); return nil })
-	return n.controls.Start(ctx)
+	return errors.Join(n.startUpkeepWatch(ctx), n.controls.Start(ctx))
 }
 
 func (n *Node) startWatcher(ctx context.Context) error {

@@ -29,6 +29,8 @@ type Status struct {
 	FoldFailures []FoldFailure `json:"fold_failures,omitempty"`
 	// Replication is a few seconds old. It is nil on CockroachDB, and while the database does not answer.
 	Replication *Replication `json:"replication,omitempty"`
+	// Upkeep is nil on CockroachDB.
+	Upkeep *Upkeep `json:"upkeep,omitempty"`
 }
 
 // Company is a company that an operator has suspended or limited.
@@ -114,6 +116,7 @@ func (s *Status) WriteTable(out io.Writer) error {
 	if s.Replication != nil {
 		line("replication", s.Replication.State)
 	}
+	s.Upkeep.Each(func(subject, text, _ string) { line(subject, text) })
 	if s.RestoredAt != "" {
 		line("RESTORED", s.RestoredAt+": devices of unknown companies keep their punches until `punchclock company complete`")
 	}

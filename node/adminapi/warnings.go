@@ -44,6 +44,11 @@ func (s *Status) warnings() (list []string) {
 	if s.Replication != nil && s.Replication.Warning != "" {
 		list = append(list, s.Replication.Warning)
 	}
+	s.Upkeep.Each(func(_, _, warning string) {
+		if warning != "" {
+			list = append(list, warning)
+		}
+	})
 	for _, f := range s.FoldFailures {
 		list = append(list, fmt.Sprintf("this node cannot fold days of %s since %s: %s; see RUNBOOK.md#nodecannotfold",
 			f.Home, f.Since.UTC().Format(time.RFC3339), f.Cause))

@@ -1,6 +1,7 @@
 package console
 
 import (
+	"cmp"
 	"fmt"
 	"io"
 	"maps"
@@ -39,6 +40,7 @@ func (s Screen) Write(out io.Writer, state *State) error {
 	for i := range state.Findings {
 		p.marked(state.Findings[i].Kind != regionEvacuated, state.Findings[i].text())
 	}
+	state.Upkeep.Each(func(subject, text, warning string) { p.marked(warning != "", cmp.Or(warning, subject+": "+text)) })
 	p.regions(state)
 	p.flows(state)
 	p.nodes(state)

@@ -33,11 +33,20 @@ const dead = (name) => state.nodes.every((node) => node.region !== name || ["gon
 const time = (at) => new Intl.DateTimeFormat(language(), { timeStyle: "medium", timeZone: "UTC", hourCycle: "h23" }).format(new Date(at));
 const until = (at) => (at ? t("until", { time: time(at) }) : "");
 
+// upkeep returns a line for each thing that the node knows of PostgreSQL's backups and disk.
+function upkeep() {
+  const format = (at) => new Intl.DateTimeFormat(language(), { dateStyle: "medium", timeStyle: "short", timeZone: "UTC", hourCycle: "h23" }).format(new Date(at));
+  return Object.entries(state.upkeep ?? {}).map(([name, { at, free, warning }]) => element("p", { className: warning ? "is-lost" : "is-fine" },
+    t(`upkeep_${name}`, { time: at ? `${format(at)} UTC` : t("upkeep_never"), n: number(Math.round(100 * (free ?? 0))) }),
+    warning ? ` ${t("upkeep_warning")}` : ""));
+}
+
 function renderTop() {
   const found = state.findings.map((one) => element("p", { className: `is-${one.kind}` },
     t(`finding_${one.kind}`, { region: one.region, ready: number(one.ready), nodes: number(one.nodes) }),
     one.evacuated && one.kind !== "evacuated" ? ` ${t("finding_evacuated", { region: one.region })}` : "", one.around ? ` ${t("others_take")}` : ""));
-  show(get("findings"), ...(found.length ? found : [element("p", { className: "is-fine" }, t("all_well", { n: number(state.regions.length) }))]));
+  if (!found.length) found.push(element("p", { className: "is-fine" }, t("all_well", { n: number(state.regions.length) })));
+  show(get("findings"), ...found, ...upkeep());
   const entries = Object.values(state.entries);
   const sum = (name) => entries.reduce((total, entry) => total + entry[name], 0);
   const totals = {

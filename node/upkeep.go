@@ -1,0 +1,164 @@
+package node
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"regexp"
+	"sync/atomic"
+	"time"
+
+	"go.opentelemetry.io/otel/attribute"
+	"go.opentelemetry.io/otel/metric"
+
+	"github.com/punchclock/punchclock/node/adminapi"
+	"github.com/punchclock/punchclock/node/crdb"
+	"github.com/punchclock/punchclock/node/internal/appstore"
+)
+
+const (
+	// upkeepEvery is the pause between two looks at backups and the disk, whose alerts wait ten minutes or more.
+	upkeepEvery = time.Minute
+	// backupTooOld is as in the ticket BackupTooOld. The packaged timer pauses for nine hours at most.
+	backupTooOld = 12 * time.Hour
+	// diskNearlyFull is the free share at which DatabaseDiskFills pages.
+	diskNearlyFull = 0.10
+	// debianClusters has the settings of each server of Debian and Ubuntu, in the folder that its cluster_name names.
+	debianClusters = "/etc/postgresql"
+)
+
+// startUpkeepWatch keeps the state of PostgreSQL's backups and disk for the status and the metrics.
+func (n *Node) startUpkeepWatch(ctx context.Context) error {
+	if n.db.Engine != crdb.PostgreSQL {
+		return nil
+	}
+	n.closer.goUntilClosed(ctx, "backups and disk", n.watchUpkeep)
+	return observeUpkeep(n.meter(), &n.reporter.upkeep)
+}
+
+// watchUpkeep goes on with its last reading while the database is away, because a full disk may be why it is.
+func (n *Node) watchUpkeep(ctx context.Context) {
+	var last appstore.Upkeep
+	for {
+		attempt, cancel := context.WithTimeout(ctx, examineTimeout)
+		if now, err := appstore.Of(n.db).Upkeep(attempt); err == nil {
+			last = now
+		} else { // the health watcher reports a database that does not answer
+			n.log.DebugContext(ctx, "the time of the last backup is unknown", "error", err)
+		}
+		cancel()
+		n.reporter.upkeep.Store(describeUpkeep(last, n.clock()))
+		select {
+		case <-ctx.Done():
+			return
+		case <-time.After(upkeepEvery):
+		}
+	}
+}
+
+func describeUpkeep(u appstore.Upkeep, now time.Time) *adminapi.Upkeep {
+	return &adminapi.Upkeep{
+		Backup: describeBackup("backup", u.Backup, now), BackupCopy: describeBackup("backup on the second disk", u.BackupCopy, now),
+		Disk: localDisk(debianClusters, u.LocalCluster),
+	}
+}
+
+func describeBackup(what, recorded string, now time.Time) *adminapi.Backup {
+	const remedy = ": read `journalctl -u punchclock-backup`; see RUNBOOK.md#backuptooold"
+	at, err := time.Parse(time.RFC3339, recorded)
+	switch {
+	case recorded == "":
+		return nil
+	case recorded == "never":
+		return &adminapi.Backup{Warning: "there is no " + what + remedy}
+	case err != nil:
+		return &adminapi.Backup{Warning: fmt.Sprintf("the record of the last %s is %.40q, which is not a time%s", what, recorded, remedy)}
+	case now.Sub(at) > backupTooOld:
+		return &adminapi.Backup{At: at, Warning: fmt.Sprintf("the last good %s is %.0f hours old%s", what, now.Sub(at).Hours(), remedy)}
+	default:
+		return &adminapi.Backup{At: at}
+	}
+}
+
+var dataDirectory = regexp.MustCompile(`(?m)^\s*data_directory\s*=?\s*'(/[^']*)'`)
+
+// localDisk measures the disk of a server on this machine, or returns nil. PostgreSQL hides data_directory from a node's
+// account, but Debian's pg_createcluster writes it to a file that all may read. Any other folder would be a guess, and
+// the wrong disk is worse than none.
+func localDisk(clusters, name string) *adminapi.Disk {
+	if !filepath.IsLocal(name) {
+		return nil
+	}
+	settings, _ := os.ReadFile(filepath.Join(clusters, name, "postgresql.conf")) // without it nothing is found
+	found := dataDirectory.FindAllSubmatch(settings, -1)
+	if found == nil {
+		return nil
+	}
+	free, used, known := diskSpace(string(found[len(found)-1][1]))
+	if !known {
+		return nil
+	}
+	return describeDisk(free, used)
+}
+
+func describeDisk(free, used float64) *adminapi.Disk {
+	d := &adminapi.Disk{Free: free / max(free+used, 1), FreeBytes: int64(free)}
+	if d.Free < diskNearlyFull {
+		d.Warning = fmt.Sprintf("the database's disk has only %s: make room; see RUNBOOK.md#databasediskfills", d)
+	}
+	return d
+}
+
+func observeUpkeep(meter metric.Meter, latest *atomic.Pointer[adminapi.Upkeep]) error {
+	backup, err1 := meter.Int64ObservableGauge("punchclock.backup.last_success", metric.WithUnit("s"),
+		metric.WithDescription("Unix time of PostgreSQL's last good backup, by place: local or copy (0: never)."))
+	disk, err2 := meter.Float64ObservableGauge("punchclock.database.disk.free", metric.WithUnit("1"),
+		metric.WithDescription("Free share of a local PostgreSQL's disk."))
+	if err := errors.Join(err1, err2); err != nil {
+		return fmt.Errorf("node metrics: %w", err)
+	}
+	_, err := meter.RegisterCallback(func(_ context.Context, o metric.Observer) error {
+		u := latest.Load()
+		if u == nil {
+			return nil
+		}
+		for place, b := range map[string]*adminapi.Backup{"local": u.Backup, "copy": u.BackupCopy} {
+			if b != nil {
+				o.ObserveInt64(backup, max(b.At.Unix(), 0), metric.WithAttributes(attribute.String("place", place)))
+			}
+		}
+		if u.Disk != nil {
+			o.ObserveFloat64(disk, u.Disk.Free)
+		}
+		return nil
+	}, backup, disk)
+	return err
+}
+
+// examineUpkeep reports PostgreSQL's backups and disk. No record of a backup is no fault: the installation may be new,
+// or have backups of its own.
+func examineUpkeep(ctx context.Context, store appstore.Store, now time.Time) (found []Finding) {
+	ctx, cancel := context.WithTimeout(ctx, examineTimeout)
+	defer cancel()
+	recorded, err := store.Upkeep(ctx)
+	if err != nil {
+		return []Finding{{Subject: "last backup", Wrong: err.Error()}}
+	}
+	u := describeUpkeep(recorded, now)
+	if u.Backup == nil {
+		found = append(found, Finding{Subject: "last backup", Note: "none recorded: punchclock-backup has not succeeded yet, or backups are up to you"})
+	}
+	disk := Finding{Subject: "database disk", Note: "a node cannot see its free space: see docs/operations/monitoring.md"}
+	if u.Disk != nil {
+		disk.Note, disk.Wrong, u.Disk = u.Disk.String(), u.Disk.Warning, nil
+	}
+	if err := store.ProbeDisk(ctx); err != nil {
+		disk.Wrong = err.Error()
+	}
+	u.Each(func(subject, text, warning string) {
+		found = append(found, Finding{Subject: subject, Note: text, Wrong: warning})
+	})
+	return append(found, disk)
+}
