@@ -365,6 +365,70 @@ groups:
           summary: 'Nodes of {{ $labels.cloud_region }} reach no primary of PostgreSQL'
           description: 'For 2 minutes the database URL of nodes in {{ $labels.cloud_region }} has led to no server that accepts writes. These nodes cannot write punches.'
           runbook_url: RUNBOOK.md#noprimary
+  # Nodes read what backup-postgres records; without a record these stay silent. A node sees only the disk of a server on
+  # its own machine, so other servers need node_exporter.
+  - name: punchclock-postgresql-alerts
+    rules:
+      - alert: BackupTooOld
+        expr: time() - max(punchclock_backup_last_success_seconds{place="local"}) > 12 * 3600
+        for: 10m
+        labels:
+          severity: ticket
+          engine: postgresql
+        annotations:
+          summary: 'No backup of PostgreSQL for more than 12 hours'
+          description: 'The last good backup is more than 12 hours old. There should be 4 a day. If the database is lost, devices must send all punches since then again.'
+          runbook_url: RUNBOOK.md#backuptooold
+      - alert: BackupTooOld
+        expr: time() - max(punchclock_backup_last_success_seconds{place="local"}) > 24 * 3600
+        for: 10m
+        labels:
+          severity: page
+          engine: postgresql
+        annotations:
+          summary: 'No backup of PostgreSQL for more than 24 hours'
+          description: 'The last good backup is more than 24 hours old. There should be 4 a day. If the database is lost, devices must send all punches since then again.'
+          runbook_url: RUNBOOK.md#backuptooold
+      - alert: BackupNotCopied
+        expr: |
+          time() - max(punchclock_backup_last_success_seconds{place="copy"}) > 12 * 3600
+          and time() - max(punchclock_backup_last_success_seconds{place="local"}) <= 12 * 3600
+        for: 10m
+        labels:
+          severity: ticket
+          engine: postgresql
+        annotations:
+          summary: 'No backup has reached the second disk for more than 12 hours'
+          description: 'The local backup is recent, but the second disk has none of the last 12 hours. One lost disk can take the database and its backups.'
+          runbook_url: RUNBOOK.md#backupnotcopied
+      - alert: DatabaseDiskFills
+        expr: |
+          min by (instance) (
+            punchclock_database_disk_free_ratio
+            or node_filesystem_avail_bytes{job="postgresql",fstype=~"ext4|xfs|btrfs|zfs",mountpoint!~"/boot.*"} / node_filesystem_size_bytes
+          ) < 0.25
+        for: 30m
+        labels:
+          severity: ticket
+          engine: postgresql
+        annotations:
+          summary: 'The disk of PostgreSQL at {{ $labels.instance }} has {{ $value | humanizePercentage }} left'
+          description: 'The disk has {{ $value | humanizePercentage }} left, less than 25%. On a full disk no punch gets a receipt, and PostgreSQL may stop.'
+          runbook_url: RUNBOOK.md#databasediskfills
+      - alert: DatabaseDiskFills
+        expr: |
+          min by (instance) (
+            punchclock_database_disk_free_ratio
+            or node_filesystem_avail_bytes{job="postgresql",fstype=~"ext4|xfs|btrfs|zfs",mountpoint!~"/boot.*"} / node_filesystem_size_bytes
+          ) < 0.10
+        for: 10m
+        labels:
+          severity: page
+          engine: postgresql
+        annotations:
+          summary: 'The disk of PostgreSQL at {{ $labels.instance }} has {{ $value | humanizePercentage }} left'
+          description: 'The disk has {{ $value | humanizePercentage }} left, less than 10%. On a full disk no punch gets a receipt, and PostgreSQL may stop.'
+          runbook_url: RUNBOOK.md#databasediskfills
   # These read CockroachDB's own metrics. On PostgreSQL they stay silent.
   - name: punchclock-database-alerts
     rules:
