@@ -222,11 +222,15 @@ JOIN absences AS a
 
 func (l *factLoader) queueDocuments(keys []change.DocumentKey) {
 	for _, key := range keys {
-		sql, args := companyDocumentSQL, []any{key.Name}
+		table, sql, args := "company_documents", companyDocumentSQL, []any{key.Name}
 		if key.Employee != "" {
-			sql, args = employeeDocumentSQL, []any{key.Employee, key.Name}
+			table, sql, args = "employee_documents", employeeDocumentSQL, []any{key.Employee, key.Name}
 		}
-		each(l.v.queue(sql, args...), pgx.RowTo[string], func(text *string) { l.Documents[key] = jsontext.Value(*text) })
+		var text string
+		forEach(l.v.queue(sql, args...), []any{&text}, func() error {
+			l.Documents[key] = jsontext.Value(text)
+			return checkRule(text, table, l.v.company)
+		})
 	}
 }
 

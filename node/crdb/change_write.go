@@ -14,6 +14,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/history"
 	"github.com/punchclock/punchclock/node/internal/lookup"
+	"github.com/punchclock/punchclock/node/internal/ruleversion"
 	"github.com/punchclock/punchclock/node/timesheet"
 )
 
@@ -24,6 +25,11 @@ func (v *view) write(by access.Actor, p *change.Plan) (err error) {
 		err = cmp.Or(err, failed)
 		return cells{"document": string(text), "changed_by": by.Logged.Name}
 	}
+	rule := func(t *rosterTable, value any) cells {
+		r := document(value)
+		r["rules_version"] = ruleversion.Of(t.name, "", r["document"].(string))
+		return r
+	}
 	personal := func(k change.DayKey) []any { return []any{k.Employee, k.Date.Time(), k.Name} }
 	named := func(k change.DayKey) []any { return []any{k.Name, k.Date.Time()} }
 	save(v, employeesTable, p.People, func(id string) []any { return []any{id} }, personRow)
@@ -31,13 +37,14 @@ func (v *view) write(by access.Actor, p *change.Plan) (err error) {
 	save(v, badgesTable, p.Badges, func(k change.BadgeKey) []any { return []any{k.Badge, k.From} },
 		func(h *change.Holding) cells { return cells{"employee_id": h.Employee, "valid_to": orNull(h.To)} })
 	save(v, assignmentsTable, p.Assignments, personal, func(schedule *string) cells { return cells{"schedule": *schedule} })
-	save(v, shiftsTable, p.Shifts, personal, func(s **attendance.Shift) cells { return document(s) })
+	save(v, shiftsTable, p.Shifts, personal, func(s **attendance.Shift) cells { return rule(shiftsTable, s) })
 	save(v, absencesTable, p.Absences, personal, func(a *attendance.Absence) cells {
 		return cells{"kind": a.Kind, "part": string(a.Part), "minutes": orNull(int64(a.Minutes)), "standard": int64(a.Standard)}
 	})
 	save(v, calendarsTable, p.Holidays, named, func(h *attendance.Holiday) cells { return cells{"name": h.Name, "part": string(h.Part)} })
-	save(v, schedulesTable, p.Schedules, named, func(s *attendance.Schedule) cells { return document(s) })
-	save(v, settingsTable, p.Settings, func(d attendance.Date) []any { return []any{d.Time()} }, func(s *attendance.Settings) cells { return document(s) })
+	save(v, schedulesTable, p.Schedules, named, func(s *attendance.Schedule) cells { return rule(schedulesTable, s) })
+	save(v, settingsTable, p.Settings, func(d attendance.Date) []any { return []any{d.Time()} },
+		func(s *attendance.Settings) cells { return rule(settingsTable, s) })
 	var requests []cells
 	for _, c := range p.Leave {
 		r := document(c.New)
@@ -47,10 +54,10 @@ func (v *view) write(by access.Actor, p *change.Plan) (err error) {
 	}
 	v.putLeave(requests)
 	for _, c := range p.Documents {
-		if c.Key.Employee == "" {
-			v.tx.Queue(putCompanyDocumentSQL, v.home, v.company, c.Key.Name, string(*c.New))
+		if name, text := c.Key.Name, string(*c.New); c.Key.Employee == "" {
+			v.tx.Queue(putCompanyDocumentSQL, v.home, v.company, name, text, ruleversion.Of(ruleversion.CompanyDocuments, name, text))
 		} else {
-			v.tx.Queue(putEmployeeDocumentSQL, v.home, v.company, c.Key.Employee, c.Key.Name, string(*c.New))
+			v.tx.Queue(putEmployeeDocumentSQL, v.home, v.company, c.Key.Employee, name, text, ruleversion.Of(ruleversion.EmployeeDocuments, name, text))
 		}
 	}
 	for _, c := range p.Entries {

@@ -8,15 +8,15 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/internal/ruleversion"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
-const (
-	companyDocumentSQL    = `SELECT d.document FROM company_documents AS d WHERE HERE(d) AND d.name = $4`
-	putCompanyDocumentSQL = `INSERT INTO company_documents (crdb_region, company_id, name, document)
-		VALUES ($1::text::crdb_internal_region, $2, $3, $4) ON CONFLICT (crdb_region, company_id, name)
-		DO UPDATE SET document = excluded.document WHERE company_documents.document <> excluded.document`
-)
+var companyDocumentSQL = `SELECT ` + ruleText("d") + ` FROM company_documents AS d WHERE HERE(d) AND d.name = $4`
+
+const putCompanyDocumentSQL = `INSERT INTO company_documents (crdb_region, company_id, name, document, rules_version)
+	VALUES ($1::text::crdb_internal_region, $2, $3, $4, $5) ON CONFLICT (crdb_region, company_id, name)
+	DO UPDATE SET document = excluded.document, rules_version = excluded.rules_version WHERE company_documents.document <> excluded.document`
 
 // maxDocument bounds a company's document, in bytes of JSON.
 const maxDocument = 64 << 10
@@ -44,12 +44,7 @@ func (v *view) queueDocument(name string, into any) *pgx.QueuedQuery {
 // decode makes a queued statement decode the document that it finds, if any.
 func (v *view) decode(table string, into any, q *pgx.QueuedQuery) *pgx.QueuedQuery {
 	var text string
-	return forEach(q, []any{&text}, func() error {
-		if err := json.Unmarshal([]byte(text), into); err != nil {
-			return unknownDocument(table, v.company, err)
-		}
-		return nil
-	})
+	return forEach(q, []any{&text}, func() error { return decodeRule(text, table, v.company, into) })
 }
 
 func encodeDocument(name string, document any) (string, error) {
@@ -66,7 +61,7 @@ func (v *view) putDocument(ctx context.Context, name string, document any) error
 	if err != nil {
 		return err
 	}
-	tag, err := v.tx.Exec(ctx, putCompanyDocumentSQL, v.home, v.company, name, text)
+	tag, err := v.tx.Exec(ctx, putCompanyDocumentSQL, v.home, v.company, name, text, ruleversion.Of(ruleversion.CompanyDocuments, name, text))
 	if err != nil || tag.RowsAffected() == 0 {
 		return err
 	}

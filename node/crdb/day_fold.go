@@ -2,9 +2,7 @@ package crdb
 
 import (
 	"context"
-	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/jackc/pgx/v5"
@@ -340,7 +338,3 @@ func (db *DB) loadSheet(ctx context.Context, tx *dbconn.Tx, home region.Name, wo
 
 // dateOf returns the date of a column of type DATE.
 func dateOf(t time.Time) attendance.Date { return attendance.DateOf(t.UTC()) }
-
-func unknownDocument(table, company string, err error) error {
-	return fmt.Errorf("table %s, company %s: %w", table, strings.ToValidUTF8(company, "?"), err)
-}

@@ -43,7 +43,7 @@ func (l *sheetLoader) queueRules(tx *dbconn.Tx) {
 		sql := `SELECT company_id, ` + columns + ` WHERE crdb_region = $1::text::crdb_internal_region AND company_id = ANY ($2) ORDER BY company_id, ` + order
 		return forEach(tx.Queue(sql, string(l.home), companies), append([]any{&company}, targets...), func() error { return take(l.byName[company].RuleSet) })
 	}
-	stored := read(`document FROM settings`, `effective_from`, []any{&document}, func(set *attendance.RuleSet) error {
+	stored := read(ruleText("t")+` FROM settings AS t`, `effective_from`, []any{&document}, func(set *attendance.RuleSet) error {
 		s, err := parseRule(document, "settings", company, attendance.ParseSettings)
 		set.Settings = append(set.Settings, s)
 		return err
@@ -57,7 +57,7 @@ func (l *sheetLoader) queueRules(tx *dbconn.Tx) {
 			return nil
 		})
 	})
-	read(`document FROM schedules`, `schedule, effective_from`, []any{&document}, func(set *attendance.RuleSet) error {
+	read(ruleText("t")+` FROM schedules AS t`, `schedule, effective_from`, []any{&document}, func(set *attendance.RuleSet) error {
 		s, err := parseRule(document, "schedules", company, attendance.ParseSchedule)
 		set.Schedules = append(set.Schedules, s)
 		return err
@@ -71,9 +71,9 @@ func (l *sheetLoader) queueRules(tx *dbconn.Tx) {
 	})
 }
 
-const (
-	settingsSQL  = `SELECT s.document FROM settings AS s WHERE HERE(s) ORDER BY s.effective_from`
-	schedulesSQL = `SELECT s.document FROM schedules AS s WHERE HERE(s) ORDER BY s.schedule, s.effective_from`
+var (
+	settingsSQL  = `SELECT ` + ruleText("s") + ` FROM settings AS s WHERE HERE(s) ORDER BY s.effective_from`
+	schedulesSQL = `SELECT ` + ruleText("s") + ` FROM schedules AS s WHERE HERE(s) ORDER BY s.schedule, s.effective_from`
 	holidaysSQL  = `SELECT c.calendar, c.date, c.name, c.part FROM calendars AS c WHERE HERE(c)`
 )
 
@@ -112,13 +112,6 @@ func scanRule[T any](row pgx.CollectableRow, table, company string, parse func([
 		return rule, err
 	}
 	return parseRule(document, table, company, parse)
-}
-
-func parseRule[T any](document, table, company string, parse func([]byte) (T, error)) (rule T, err error) {
-	if rule, err = parse([]byte(document)); err != nil {
-		err = unknownDocument(table, company, err)
-	}
-	return rule, err
 }
 
 func scanHoliday(row pgx.CollectableRow) (h attendance.Holiday, err error) {

@@ -3,7 +3,6 @@ package crdb
 import (
 	"time"
 
-	"github.com/go-json-experiment/json"
 	"github.com/jackc/pgx/v5"
 
 	"github.com/punchclock/punchclock/node/attendance"
@@ -11,7 +10,7 @@ import (
 	"github.com/punchclock/punchclock/node/timesheet"
 )
 
-const shiftsOfSQL = `SELECT s.company_id, s.employee_id, s.date, s.document
+var shiftsOfSQL = `SELECT s.company_id, s.employee_id, s.date, ` + ruleText("s") + `
 ` + spansSQL + `
 JOIN shifts AS s
     ON s.crdb_region = $1::text::crdb_internal_region AND s.company_id = u.company_id AND s.employee_id = u.employee_id
@@ -23,10 +22,11 @@ func (l *sheetLoader) queueShifts(b *pgx.Batch, company, employee []string) {
 	var document string
 	window := []any{company, employee, (l.first - l.load.back - change.ShiftReach).Time(), (l.last + l.load.forward + change.ShiftReach).Time()}
 	l.queue(b, shiftsOfSQL, window, []any{&k.company, &k.employee, &date, &document}, func() error {
-		s := attendance.DatedShift{Date: dateOf(date)}
-		if err := json.Unmarshal([]byte(document), &s.Shift, json.RejectUnknownMembers(true)); err != nil {
-			return unknownDocument("shifts", k.company, err)
+		shift, err := parseShift(document, k.company)
+		if err != nil {
+			return err
 		}
+		s := attendance.DatedShift{Date: dateOf(date), Shift: shift}
 		l.each(k, func(r *timesheet.Row) { r.Shifts = append(r.Shifts, s) })
 		return nil
 	})

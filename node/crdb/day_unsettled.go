@@ -3,7 +3,6 @@ package crdb
 import (
 	"context"
 
-	"github.com/go-json-experiment/json"
 	"github.com/jackc/pgx/v5"
 
 	"github.com/punchclock/punchclock/node/attendance"
@@ -45,10 +44,10 @@ func (db *DB) Unsettled(
 		into(&u.Shifts, func(row pgx.CollectableRow) (shift *attendance.Shift, err error) {
 			var document string
 			if err = row.Scan(&document); err == nil {
-				err = json.Unmarshal([]byte(document), &shift)
+				shift, err = parseShift(document, company)
 			}
 			return shift, err
-		}, v.queue(`SELECT DISTINCT s.document FROM shifts AS s WHERE HERE(s) AND s.date = $4`, to.Time()))
+		}, v.queue(`SELECT DISTINCT `+ruleText("s")+` FROM shifts AS s WHERE HERE(s) AND s.date = $4`, to.Time()))
 		into(&u.Zones, pgx.RowTo[string], v.queue(`SELECT DISTINCT e.zone FROM employees AS e WHERE HERE(e) AND e.zone <> '' AND `+employed, to.Time()))
 		for date := max(from, to-sessionDates); date <= to; date++ {
 			v.queueUnended(date, &u)

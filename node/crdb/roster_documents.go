@@ -2,14 +2,15 @@ package crdb
 
 import (
 	"context"
+
+	"github.com/punchclock/punchclock/node/internal/ruleversion"
 )
 
-const (
-	employeeDocumentSQL    = `SELECT d.document FROM employee_documents AS d WHERE HERE(d) AND d.employee_id = $4 AND d.name = $5`
-	putEmployeeDocumentSQL = `INSERT INTO employee_documents (crdb_region, company_id, employee_id, name, document)
-		VALUES ($1::text::crdb_internal_region, $2, $3, $4, $5) ON CONFLICT (crdb_region, company_id, employee_id, name)
-		DO UPDATE SET document = excluded.document WHERE employee_documents.document <> excluded.document`
-)
+var employeeDocumentSQL = `SELECT ` + ruleText("d") + ` FROM employee_documents AS d WHERE HERE(d) AND d.employee_id = $4 AND d.name = $5`
+
+const putEmployeeDocumentSQL = `INSERT INTO employee_documents (crdb_region, company_id, employee_id, name, document, rules_version)
+	VALUES ($1::text::crdb_internal_region, $2, $3, $4, $5, $6) ON CONFLICT (crdb_region, company_id, employee_id, name)
+	DO UPDATE SET document = excluded.document, rules_version = excluded.rules_version WHERE employee_documents.document <> excluded.document`
 
 // employeeDocument decodes one of a person's named JSON documents. Without such a document, into stays as it is.
 func (v *view) employeeDocument(ctx context.Context, employee, name string, into any) error {
@@ -29,7 +30,7 @@ func (v *view) putEmployeeDocument(ctx context.Context, employee, name string, d
 	if err != nil {
 		return err
 	}
-	tag, err := v.tx.Exec(ctx, putEmployeeDocumentSQL, v.home, v.company, employee, name, text)
+	tag, err := v.tx.Exec(ctx, putEmployeeDocumentSQL, v.home, v.company, employee, name, text, ruleversion.Of(ruleversion.EmployeeDocuments, name, text))
 	if err != nil || tag.RowsAffected() == 0 {
 		return err
 	}

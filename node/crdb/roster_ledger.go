@@ -13,6 +13,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/leave"
 	"github.com/punchclock/punchclock/node/internal/ledger"
+	"github.com/punchclock/punchclock/node/internal/ruleversion"
 )
 
 // Each payout and manual entry is one of a person's documents, named by its id.
@@ -29,14 +30,12 @@ func (v *view) scanBalanceEntry(row pgx.CollectableRow) (e ledger.Listed, err er
 	if err := row.Scan(&e.Employee, &e.Name, &document); err != nil {
 		return e, err
 	}
-	if err := json.Unmarshal([]byte(document), &e.Entry); err != nil {
-		return e, unknownDocument("employee_documents", v.company, err)
-	}
-	return e, nil
+	err = decodeRule(document, "employee_documents", v.company, &e.Entry)
+	return e, err
 }
 
 func (v *view) queueBalanceEntries(employees []string, take func(*ledger.Listed)) {
-	const sql = `SELECT t.employee_id, '', t.document FROM employee_documents AS t WHERE HERE(t) AND ` + ofEmployee + ` AND ` + isEntry
+	sql := `SELECT t.employee_id, '', ` + ruleText("t") + ` FROM employee_documents AS t WHERE HERE(t) AND ` + ofEmployee + ` AND ` + isEntry
 	each(v.queue(sql, employees), v.scanBalanceEntry, take)
 }
 
@@ -54,7 +53,7 @@ func (v *view) putBalanceEntry(key change.LeaveKey, e *ledger.Entry) error {
 func (v *view) queuePutEmployeeDocument(employee, name string, document any) error {
 	text, err := encodeDocument(name, document)
 	if err == nil {
-		v.tx.Queue(putEmployeeDocumentSQL, v.home, v.company, employee, name, text)
+		v.tx.Queue(putEmployeeDocumentSQL, v.home, v.company, employee, name, text, ruleversion.Of(ruleversion.EmployeeDocuments, name, text))
 	}
 	return err
 }
@@ -65,7 +64,7 @@ func (v *view) queueKeptFrom(date *attendance.Date) {
 
 // Payouts implements appstore.Store.
 func (db app) Payouts(ctx context.Context, home string, q appstore.PayoutQuery) (list []ledger.Listed, err error) {
-	sql := `SELECT t.employee_id, coalesce(e.name, ''), t.document FROM employee_documents AS t` + db.joinEmployeeUnhinted("t.employee_id") + `
+	sql := `SELECT t.employee_id, coalesce(e.name, ''), ` + ruleText("t") + ` FROM employee_documents AS t` + db.joinEmployeeUnhinted("t.employee_id") + `
 		WHERE HERE(t) AND ` + isEntry + ` AND t.document::jsonb->>'type' = 'payout' AND ` + entryDate + ` BETWEEN $4 AND $5
 			AND ($6::text = '' OR e.team = $6::text) AND (t.employee_id, t.name) > ($7::text, $8::text)
 		ORDER BY t.employee_id, t.name LIMIT $9`

@@ -38,7 +38,7 @@ func (db *DB) RosterPage(ctx context.Context, home string, q roster.Query, look 
 		}
 		page = roster.Page{Entries: make([]jsontext.Value, min(len(rows), q.Limit))}
 		for i := range page.Entries {
-			if page.Entries[i], err = t.entry(rows[i]); err != nil {
+			if page.Entries[i], err = t.entry(q.Company, rows[i]); err != nil {
 				return err
 			}
 		}
@@ -76,7 +76,11 @@ func (t *rosterTable) pageSQL(q *roster.Query) (sql string, args []any, err erro
 		return fmt.Sprintf("$%d::%s", len(args)+3, kind)
 	}
 	keys := namesOf(t.keys, "t.")
-	sql = `SELECT ` + keys + `, ` + namesOf(t.values, "t.") + ` FROM ` + t.name + ` AS t WHERE HERE(t)`
+	values := namesOf(t.values, "t.")
+	if t.document {
+		values = ruleText("t")
+	}
+	sql = `SELECT ` + keys + `, ` + values + ` FROM ` + t.name + ` AS t WHERE HERE(t)`
 	if len(q.After) > 0 {
 		after := make([]string, len(t.keys))
 		for i, k := range t.keys {
@@ -144,10 +148,10 @@ func signedHours(seconds int64) string {
 // sparseMembers are left out when they have no value, so that a node of an older release accepts the entry.
 var sparseMembers = []string{"email", "employment_gaps", "flexitime_from", "flexitime_balance", "minutes"}
 
-func (t *rosterTable) entry(row []any) (jsontext.Value, error) {
+func (t *rosterTable) entry(company string, row []any) (jsontext.Value, error) {
 	texts := t.texts(row)
 	if t.document {
-		return jsontext.Value(texts[len(t.keys)]), nil
+		return jsontext.Value(texts[len(t.keys)]), checkRule(texts[len(t.keys)], t.name, company)
 	}
 	members := make(map[string]string, len(texts))
 	for i, c := range slices.Concat(t.keys, t.values) {

@@ -43,12 +43,14 @@ var (
 		keys:   []column{{"employee_id", "text", "employee"}, {"date", "date", "date"}, {"absence_id", "text", "id"}},
 		values: []column{{"kind", "text", "kind"}, {"part", "text", "part"}, {"minutes", "int8", "minutes"}, {"standard", "int8", ""}}}
 	schedulesTable = &rosterTable{kind: roster.Schedules, name: "schedules", keys: []column{{"schedule", "text", ""}, {"effective_from", "date", ""}},
-		values: []column{{"document", "text", ""}}, document: true}
+		values: ruleColumns, document: true}
 	settingsTable = &rosterTable{kind: roster.Settings, name: "settings", keys: []column{{"effective_from", "date", ""}},
-		values: []column{{"document", "text", ""}}, document: true}
+		values: ruleColumns, document: true}
 	// A document is an attendance.Shift, or null for a day off. Shifts have no import.
-	shiftsTable = &rosterTable{name: "shifts", keys: []column{{"employee_id", "text", ""}, {"date", "date", ""}}, values: []column{{"document", "text", ""}}}
+	shiftsTable = &rosterTable{name: "shifts", keys: []column{{"employee_id", "text", ""}, {"date", "date", ""}}, values: ruleColumns}
 )
+
+var ruleColumns = []column{{"document", "text", ""}, {"rules_version", "int8", ""}}
 
 var rosterTables = []*rosterTable{employeesTable, badgesTable, assignmentsTable, calendarsTable, absencesTable, schedulesTable, settingsTable}
 

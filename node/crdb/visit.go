@@ -12,8 +12,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/go-json-experiment/json"
-
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/internal/appstore"
@@ -176,11 +174,11 @@ func (r *visitRows) plan(from, to attendance.Date) (list []appstore.PlannedDay, 
 		})
 	}
 	for _, row := range r.rows.byDate("shifts") {
-		s := attendance.DatedShift{Date: row.day()}
-		if err := json.Unmarshal([]byte(row.text.String), &s.Shift, json.RejectUnknownMembers(true)); err != nil {
-			return nil, unknownDocument("shifts", r.Company, err)
+		shift, err := parseShift(row.text.String, r.Company)
+		if err != nil {
+			return nil, err
 		}
-		t.Shifts = append(t.Shifts, s)
+		t.Shifts = append(t.Shifts, attendance.DatedShift{Date: row.day(), Shift: shift})
 	}
 	plans := attendance.RosterOf(t, r.rules.Rules)
 	for i, d := range attendance.Fold(t, r.rules.Rules, r.Now) {

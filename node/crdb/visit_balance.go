@@ -6,8 +6,6 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/go-json-experiment/json"
-
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/appstore"
 	"github.com/punchclock/punchclock/node/internal/change"
@@ -33,8 +31,8 @@ var balanceUnion = newUnion("",
 		part: "adjustments", date: `a.work_date`, text: `a.document`,
 		from: `adjustments AS a WHERE HERE(a) AND a.employee_id = $4 AND a.work_date <= $6 ORDER BY a.work_date`,
 	},
-	branch{part: "entries", text: `t.document`, from: `employee_documents AS t WHERE HERE(t) AND t.employee_id = $4 AND ` + isEntry},
-	branch{part: "policy", text: `t.document`, from: `company_documents AS t WHERE HERE(t) AND t.name = '` + change.AllowancesDocument + `'`},
+	branch{part: "entries", text: ruleText("t"), from: `employee_documents AS t WHERE HERE(t) AND t.employee_id = $4 AND ` + isEntry},
+	branch{part: "policy", text: ruleText("t"), from: `company_documents AS t WHERE HERE(t) AND t.name = '` + change.AllowancesDocument + `'`},
 	branch{part: "closed", date: `p.from_date`, n: `p.to_date - p.from_date`, from: `periods AS p WHERE HERE(p) AND p.state = 'closed' AND p.to_date > $5`},
 )
 
@@ -67,17 +65,17 @@ func (db app) VisitBalance(ctx context.Context, home string, q appstore.VisitQue
 			return new(appstore.VisitBalance), nil
 		}
 		if s == (subtotal{}) || s.digest == s.digestOf(rows, rows.one("earlier").n.Int64) {
-			return s.balance(rows, today)
+			return s.balance(q.Company, rows, today)
 		}
 	}
 }
 
-func (s subtotal) balance(rows unionRows, today attendance.Date) (*appstore.VisitBalance, error) {
+func (s subtotal) balance(company string, rows unionRows, today attendance.Date) (*appstore.VisitBalance, error) {
 	account := rows.one("account")
 	a := &flexitime.Account{
 		Balance: flexitime.Balance{From: account.day(), Seconds: new(s.seconds), Carried: account.text.String == "true"}, Policy: new(flexitime.Policy),
 	}
-	if err := json.Unmarshal([]byte(cmp.Or(rows.one("policy").text.String, "{}")), a.Policy); err != nil {
+	if err := decodeRule(cmp.Or(rows.one("policy").text.String, "{}"), "company_documents", company, a.Policy); err != nil {
 		return nil, err
 	}
 	b, err := s.addDays(a, rows, today)
@@ -86,7 +84,7 @@ func (s subtotal) balance(rows unionRows, today attendance.Date) (*appstore.Visi
 	}
 	for _, row := range rows["entries"] {
 		var e ledger.Entry
-		err = cmp.Or(err, json.Unmarshal([]byte(row.text.String), &e))
+		err = cmp.Or(err, decodeRule(row.text.String, "employee_documents", company, &e))
 		a.AddEntry(&e, today)
 	}
 	b.Seconds = new(*a.Seconds + account.n.Int64)

@@ -6,8 +6,6 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/go-json-experiment/json"
-
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/appstore"
 	"github.com/punchclock/punchclock/node/internal/change"
@@ -32,7 +30,7 @@ var visitBranches = []branch{
 	{part: "settings version", text: tableVersion, from: `settings AS s WHERE HERE(s)`},
 	{part: "schedules version", text: tableVersion, from: `schedules AS s WHERE HERE(s)`},
 	{part: "calendars version", text: tableVersion, from: `calendars AS s WHERE HERE(s)`},
-	{part: "profile", text: `t.document`, from: `company_documents AS t WHERE HERE(t) AND t.name = '` + change.ProfileDocument + `'`},
+	{part: "profile", text: ruleText("t"), from: `company_documents AS t WHERE HERE(t) AND t.name = '` + change.ProfileDocument + `'`},
 	{
 		part: "company", name: `c.name`, text: `c.time_zone`, fromOnPostgreSQL: `companies AS c WHERE c.company_id = $3`,
 		from: `(SELECT ''::text AS name, ''::text AS time_zone) AS c WHERE false`, // see orOfCompany
@@ -47,7 +45,7 @@ var visitBranches = []branch{
 		from: `employees AS e WHERE HERE(e) AND e.employee_id = $4`, fromOnPostgreSQL: theEmployee,
 	},
 	{part: "assignments", name: `a.roster`, text: `a.schedule`, date: `a.from_date`, from: `assignments AS a WHERE HERE(a) AND a.employee_id = $4`},
-	{part: "shifts", text: `s.document`, date: `s.date`, from: `shifts AS s WHERE HERE(s) AND s.employee_id = $4 AND s.date BETWEEN $7 AND $8`},
+	{part: "shifts", text: ruleText("s"), date: `s.date`, from: `shifts AS s WHERE HERE(s) AND s.employee_id = $4 AND s.date BETWEEN $7 AND $8`},
 	{
 		part: "absences", name: `a.kind`, text: `a.part`, date: `a.date`, n: `a.minutes`, extra: standardSQL,
 		from: `absences AS a WHERE HERE(a) AND a.employee_id = $4 AND a.date BETWEEN $7 AND $8`,
@@ -83,8 +81,8 @@ JOIN punches AS p
 var (
 	visitUnion          = newUnion(visitIDs, visitBranches...)
 	visitUnionWithRules = newUnion(visitIDs, slices.Concat(visitBranches, []branch{
-		{part: "settings", text: `s.document`, date: `s.effective_from`, from: `settings AS s WHERE HERE(s)`},
-		{part: "schedules", name: `s.schedule`, text: `s.document`, date: `s.effective_from`, from: `schedules AS s WHERE HERE(s)`},
+		{part: "settings", text: ruleText("s"), date: `s.effective_from`, from: `settings AS s WHERE HERE(s)`},
+		{part: "schedules", name: `s.schedule`, text: ruleText("s"), date: `s.effective_from`, from: `schedules AS s WHERE HERE(s)`},
 		{part: "calendars", name: `c.calendar`, text: `c.part || ' ' || c.name`, date: `c.date`, from: `calendars AS c WHERE HERE(c)`},
 	})...)
 	companyUnion = newUnion("", branch{part: "company", name: `c.name`, text: `c.time_zone`, from: `companies AS c WHERE c.company_id = $3`})
@@ -118,8 +116,8 @@ func (db *DB) readVisit(ctx context.Context, home string, r *visitRows, args ...
 	var profile struct {
 		Name string `json:"name"`
 	}
-	if err := json.Unmarshal([]byte(cmp.Or(r.rows.one("profile").text.String, "{}")), &profile); err != nil {
-		return unknownDocument("company_documents", r.Company, err)
+	if err := decodeRule(cmp.Or(r.rows.one("profile").text.String, "{}"), "company_documents", r.Company, &profile); err != nil {
+		return err
 	}
 	if r.rows["company"] == nil && (profile.Name == "" || stale && r.rows["settings"] == nil) {
 		more, err := db.readUnion(ctx, home, r.Company, r.Look, companyUnion)
@@ -141,9 +139,9 @@ func (db *DB) readVisit(ctx context.Context, home string, r *visitRows, args ...
 func (r *visitRows) ruleSet() (*attendance.RuleSet, error) {
 	set := new(attendance.RuleSet)
 	for _, row := range r.rows.byDate("settings") {
-		s, err := attendance.ParseSettings([]byte(row.text.String))
+		s, err := parseRule(row.text.String, "settings", r.Company, attendance.ParseSettings)
 		if err != nil {
-			return nil, unknownDocument("settings", r.Company, err)
+			return nil, err
 		}
 		set.Settings = append(set.Settings, s)
 	}
@@ -151,9 +149,9 @@ func (r *visitRows) ruleSet() (*attendance.RuleSet, error) {
 		set.Settings = []attendance.Settings{attendance.DefaultSettings(r.rows.one("company").text.String)}
 	}
 	for _, row := range r.rows.byDate("schedules") {
-		s, err := attendance.ParseSchedule([]byte(row.text.String))
+		s, err := parseRule(row.text.String, "schedules", r.Company, attendance.ParseSchedule)
 		if err != nil {
-			return nil, unknownDocument("schedules", r.Company, err)
+			return nil, err
 		}
 		set.Schedules = append(set.Schedules, s)
 	}

@@ -8,11 +8,13 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/internal/appstore"
+	"github.com/punchclock/punchclock/node/internal/ruleversion"
 )
 
 // upgradeCommand is `punchclock upgrade`.
 type upgradeCommand struct {
 	Status   upgradeStatusCommand   `cmd:"" help:"Show whether the upgrade is finalized, and whether older releases are connected."`
+	Check    upgradeCheckCommand    `cmd:"" help:"List what each company has stored that an older release cannot read or would ignore. Exit status 1: a rollback is unsafe."`
 	Finalize upgradeFinalizeCommand `cmd:"" help:"Store days and changes compactly from now on. This ends the option to roll back. Use the migrator's account."`
 }
 
@@ -26,6 +28,47 @@ func (c *upgradeStatusCommand) Run(ctx context.Context, out io.Writer) error {
 	}
 	defer done()
 	return printUpgrade(ctx, out, appstore.Of(db))
+}
+
+type upgradeCheckCommand struct {
+	database
+	To           string `required:"" placeholder:"VERSION" help:"Release to roll back to. Only the previous one is supported."`
+	AllowIgnored bool   `help:"Accept what that release would ignore, and fail only for what it cannot read."`
+}
+
+// Validate runs before the command, so that a mistyped version has the exit status of an invalid command line.
+func (c *upgradeCheckCommand) Validate() error {
+	if c.To != "" && !ruleversion.IsPrevious(c.To) {
+		return fmt.Errorf("--to: a rollback goes back one release, to %s, not to %.32q; an earlier release needs a backup from its time",
+			ruleversion.Previous, c.To)
+	}
+	return nil
+}
+
+// Run implements the command.
+func (c *upgradeCheckCommand) Run(ctx context.Context, out io.Writer) error {
+	if c.To == "" {
+		return errors.New("--to is empty: the previous release is " + ruleversion.Previous)
+	}
+	ctx, db, done, err := c.begin(ctx)
+	if err != nil {
+		return err
+	}
+	defer done()
+	store := appstore.Of(db)
+	switch u, err := store.Upgrade(ctx); {
+	case err != nil:
+		return err
+	case !u.FinalizedAt.IsZero():
+		return fmt.Errorf("a rollback is unsafe: the database was finalized at %s, and %s cannot read compact days; it needs an earlier backup",
+			u.FinalizedAt.Format(time.RFC3339), ruleversion.Previous)
+	}
+	report, err := store.CheckRollback(ctx)
+	if err != nil {
+		return err
+	}
+	report.Print(out)
+	return report.Verdict(out, c.AllowIgnored)
 }
 
 type upgradeFinalizeCommand struct {

@@ -3,6 +3,8 @@ package appstore
 import (
 	"context"
 	"time"
+
+	"github.com/punchclock/punchclock/node/internal/ruleversion"
 )
 
 // Upgrade says which stored forms a database allows.
@@ -17,6 +19,8 @@ type upgradeStore interface {
 	Upgrade(ctx context.Context) (Upgrade, error)
 	// OlderConnections counts the connections of releases that cannot read the compact form. Only PostgreSQL shows them.
 	OlderConnections(ctx context.Context) (n int, known bool, err error)
+	// CheckRollback finds what all companies have stored that the previous release does not know. It only reads.
+	CheckRollback(ctx context.Context) (ruleversion.Report, error)
 	// Finalize allows the compact form for good. A repetition can only change jsonChanges.
 	Finalize(ctx context.Context, jsonChanges bool) error
 }

@@ -1,0 +1,98 @@
+package crdb
+
+import (
+	"context"
+	"fmt"
+	"strings"
+
+	"github.com/punchclock/punchclock/node/internal/ruleversion"
+)
+
+// rollbackPage is how many companies one statement of the check reads. Each of their rotas is scanned whole.
+const rollbackPage = 200
+
+// rollbackTables say how the check names a row t of each table with versioned documents.
+var rollbackTables = []struct{ table, name, place string }{
+	{ruleversion.Settings, `''`, `'from ' || t.effective_from::text`},
+	{ruleversion.Schedules, `''`, `t.schedule || ' from ' || t.effective_from::text`},
+	{ruleversion.Shifts, `''`, `t.employee_id || ' on ' || t.date::text`},
+	{ruleversion.CompanyDocuments, `t.name`, `''`},
+	{ruleversion.EmployeeDocuments, `t.name`, `t.employee_id`},
+}
+
+// rollbackSQL finds the rows of the companies $1 that may use a new feature, in the regions $2 and on. It looks in all
+// regions at once, so it sees each row of a moving company exactly once.
+func rollbackSQL(regions int) string {
+	in := make([]string, regions)
+	for i := range in {
+		in[i] = fmt.Sprintf("$%d::text::crdb_internal_region", i+2)
+	}
+	parts := []string{
+		`SELECT 'credentials', company_id, subject, '', '' FROM credentials WHERE company_id = ANY ($1::text[]) AND kind <> 'address'`,
+		`SELECT 'sessions', company_id, subject, '', '' FROM sessions WHERE company_id = ANY ($1::text[])
+			AND token IS NOT NULL AND ends_at > now() AND (root <> '' OR by_address)`,
+	}
+	for _, t := range rollbackTables {
+		used := []string{isNewer("t")}
+		for _, f := range ruleversion.Features {
+			if f.Table == t.table {
+				used = append(used, t.name+`::text LIKE '`+f.Document+`%' AND strpos(t.document, '`+f.Marker+`') > 0`)
+			}
+		}
+		parts = append(parts, `SELECT '`+t.table+`', t.company_id, `+t.place+`, `+t.name+`, `+ruleText("t")+` FROM `+t.table+` AS t
+			WHERE t.crdb_region IN (`+strings.Join(in, ", ")+`) AND t.company_id = ANY ($1::text[]) AND (`+strings.Join(used, ` OR `)+`)`)
+	}
+	return strings.Join(parts, "\nUNION ALL ") + ` ORDER BY 2, 3`
+}
+
+// CheckRollback implements appstore.Store.
+func (db app) CheckRollback(ctx context.Context) (ruleversion.Report, error) {
+	regions, err := db.Regions(ctx)
+	if err != nil {
+		return nil, err
+	}
+	report := ruleversion.Report{}
+	for after := ""; ; {
+		var companies []string
+		var page ruleversion.Report
+		err := db.background(ctx, func(ctx context.Context, pool *pool) (err error) {
+			companies, err = queryStrings(ctx, pool, `SELECT company_id FROM companies WHERE company_id > $1 ORDER BY company_id LIMIT $2`,
+				after, rollbackPage)
+			if err == nil {
+				page, err = checkRollbackOf(ctx, pool, companies, regions)
+			}
+			return err
+		})
+		if err != nil {
+			return nil, err
+		}
+		if report.Merge(page); len(companies) < rollbackPage {
+			return report, nil
+		}
+		after = companies[len(companies)-1]
+	}
+}
+
+func checkRollbackOf(ctx context.Context, q querier, companies, regions []string) (ruleversion.Report, error) {
+	args := []any{companies}
+	for _, r := range regions {
+		args = append(args, r)
+	}
+	report := ruleversion.Report{}
+	var table, company, place, name, text string
+	return report, eachRow(ctx, q, rollbackSQL(len(regions)), args, []any{&table, &company, &place, &name, &text}, func() error {
+		switch {
+		case table == "credentials":
+			report.Add(ruleversion.Credentials, company, place)
+		case table == "sessions":
+			report.Add(ruleversion.DependentSessions, company, place)
+		case text == newerRule:
+			report.Add(ruleversion.Newer, company, strings.Join(strings.Fields(table+" "+name+" "+place), " "))
+		default:
+			for _, f := range ruleversion.Used(table, name, text) {
+				report.Add(f, company, place)
+			}
+		}
+		return nil
+	})
+}

@@ -1,0 +1,186 @@
+package crdb
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/internal/appstore"
+	"github.com/punchclock/punchclock/node/internal/change"
+	"github.com/punchclock/punchclock/node/internal/flexitime"
+	"github.com/punchclock/punchclock/node/internal/leave"
+	"github.com/punchclock/punchclock/node/internal/payexport"
+	"github.com/punchclock/punchclock/node/internal/ruleversion"
+	"github.com/punchclock/punchclock/node/lab/cluster"
+	"github.com/punchclock/punchclock/node/punch"
+	"github.com/punchclock/punchclock/node/roster"
+	"github.com/punchclock/punchclock/node/timesheet"
+)
+
+func errorOf[T any](_ T, err error) error { return err }
+
+func errorOfLook[T any](_ T, _ time.Duration, err error) error { return err }
+
+// ruledOffice has a row in each table of versioned documents, and all but the settings use a feature that 0.3 lacks.
+func (s *store) ruledOffice(today attendance.Date) (c roster.Change, settings attendance.Settings) {
+	c, settings = s.office().change, attendance.DefaultSettings("Europe/Berlin")
+	c.Rebuild, settings.DoubleTapSeconds = true, 30
+	saved := func(o []roster.Outcome, err error) {
+		s.must(err)
+		s.must(o[0].Err)
+	}
+	saved(s.SaveSettings(s.ctx, c, []attendance.Settings{settings}))
+	saved(s.SaveSchedules(s.ctx, c, []attendance.Schedule{{
+		Name: "split", EffectiveFrom: today, CycleStart: today,
+		Cycle: []*attendance.Shift{{Start: 480, End: 600, Next: &attendance.Shift{Start: 900, End: 960}}},
+	}}))
+	s.must(s.PutLeavePolicy(s.ctx, c.Company, "", leave.Policy{
+		Allowances: []leave.Allowance{{Kind: "leave"}}, Rules: []leave.Rule{{Kind: "leave", FromYear: 2020}},
+	}))
+	s.exec(`INSERT INTO shifts (crdb_region, company_id, employee_id, date, document, changed_at) VALUES
+		('us-east', $1, 'anna', $2, '{"start":"08:00","end":"09:00","next":{"start":"15:00","end":"16:00"}}', now())`, c.Company, today.Time())
+	s.exec(`INSERT INTO employee_documents VALUES ('us-east', $1, 'anna', 'entry:1', $2)`, c.Company,
+		`{"type":"payout","date":"`+today.String()+`","hours":2}`)
+	s.exec(`UPDATE employees SET flexitime_from = $2, flexitime_seconds = 0 WHERE company_id = $1`, c.Company, today.Time())
+	return c, settings
+}
+
+func TestRulesOfANewerReleaseAreRefused(t *testing.T) {
+	onEveryEngine(t, func(t *testing.T, s *store) {
+		today, home, fresh := attendance.DateOf(time.Now().UTC()), string(foldHome), board.Look{Fresh: true}
+		c, settings := s.ruledOffice(today)
+		span := board.Span{Scope: board.Scope{Company: c.Company, Employee: "anna"}, From: today, To: today}
+		span.Limit = 9
+		visit := appstore.VisitQuery{Company: c.Company, Employee: "anna", Now: time.Now(), Look: fresh}
+		page := func(kind roster.Kind) error {
+			return errorOfLook(s.RosterPage(s.ctx, home, roster.Query{Company: c.Company, Kind: kind, Limit: 9}, fresh))
+		}
+		const rules, documents = "settings schedules shifts", "company_documents employee_documents"
+		loaders := []struct {
+			name, tables string
+			load         func() error
+		}{
+			{"a fold", rules, func() error {
+				r := timesheet.Rebuild{Home: foldHome, Company: c.Company, From: today, To: today, Chunk: 10, Clock: time.Now}
+				return errorOf(r.Run(s.ctx, Present{s.DB}))
+			}},
+			{"a visit", rules, func() error { return errorOf(app{s.DB}.Visit(s.ctx, home, visit)) }},
+			{"the rota", rules, func() error { return errorOfLook(s.Rota(s.ctx, home, span, fresh)) }},
+			{"the board", "settings", func() error { return errorOfLook(s.CompanyRules(s.ctx, home, c.Company, fresh)) }},
+			{"a closing", "schedules shifts", func() error { return errorOf(s.Unsettled(s.ctx, foldHome, c.Company, today, today)) }},
+			{"a page of settings", "settings", func() error { return page(roster.Settings) }},
+			{"a page of schedules", "schedules", func() error { return page(roster.Schedules) }},
+			{"saving settings", "settings", func() error { return errorOf(s.SaveSettings(s.ctx, c, []attendance.Settings{settings})) }},
+			{"saving allowances", "company_documents", func() error {
+				return s.PutLeavePolicy(s.ctx, c.Company, "", leave.Policy{Allowances: []leave.Allowance{{Kind: "leave"}}})
+			}},
+			{"leave", documents, func() error { return errorOf(app{s.DB}.LeaveLedger(s.ctx, home, span, today)) }},
+			{"a phone's balance", documents, func() error { return errorOf(app{s.DB}.VisitBalance(s.ctx, home, visit, today)) }},
+			{"flexitime", documents, func() error {
+				return errorOf(s.FlexitimeBalances(s.ctx, home, flexitime.Query{Company: c.Company, Date: today, Limit: 1}))
+			}},
+			{"payouts", "employee_documents", func() error {
+				return errorOf(app{s.DB}.Payouts(s.ctx, home, appstore.PayoutQuery{Span: span, Limit: 9}))
+			}},
+		}
+		for table := range strings.FieldsSeq(rules + " " + documents) {
+			for _, version := range []int{ruleversion.Current + 1, ruleversion.Current} {
+				set := `rules_version = $2`
+				if strings.Contains(rules, table) {
+					set += `, changed_at = now()` // as every writer does, for the cache of rules
+				}
+				s.exec(`UPDATE `+table+` SET `+set+` WHERE company_id = $1`, c.Company, version)
+				for _, l := range loaders {
+					if !strings.Contains(l.tables, table) {
+						continue
+					}
+					err := l.load()
+					refused := punch.CodeOf(err) == punch.Unavailable && strings.Contains(punch.AsError(err).Message, "written by a newer release")
+					if version > ruleversion.Current && !refused || version == ruleversion.Current && err != nil {
+						t.Errorf("%s with %s of version %d returned %v", l.name, table, version, err)
+					}
+				}
+			}
+		}
+		s.exec(`UPDATE settings SET document = '{"zone":"UTC","of_tomorrow":1}' WHERE company_id = $1`, c.Company)
+		if err := errorOf(s.Settings(s.ctx, c.Company)); punch.CodeOf(err) != punch.Unavailable {
+			t.Errorf("stored settings with an unknown member returned %v, want an error that is not the caller's fault", err)
+		}
+	})
+}
+
+func TestADocumentGetsTheLowestVersion(t *testing.T) {
+	onEveryEngine(t, func(t *testing.T, s *store) {
+		c, settings := s.ruledOffice(attendance.DateOf(time.Now().UTC()))
+		expect := func(where string, want int) {
+			t.Helper()
+			if got := s.count(`SELECT max(rules_version) FROM `+where+` AND company_id = $1`, c.Company); got != want {
+				t.Errorf("%s: version %d, want %d", where, got, want)
+			}
+		}
+		expect(`schedules WHERE schedule = 'split'`, 2)
+		expect(`schedules WHERE schedule <> 'split'`, 1)
+		expect(`company_documents WHERE name = '`+change.AllowancesDocument+`'`, 2)
+		for _, step := range []struct {
+			field   string
+			version int
+		}{{"holiday_hours", 2}, {"name", 1}} {
+			settings.DeductLunch = step.version == 2
+			s.must(errorOf(s.SaveSettings(s.ctx, c, []attendance.Settings{settings})))
+			expect(`settings WHERE true`, step.version)
+			s.must(errorOf(s.PutExportLayout(s.ctx, c.Company, "pay", &payexport.Layout{
+				Name: "Pay", Separator: ",", DecimalMark: ".", Columns: []payexport.Field{{Field: step.field, Label: "A"}},
+			})))
+			expect(`company_documents WHERE name = '`+layoutsDocument+`'`, step.version)
+		}
+	})
+}
+
+func TestTheRollbackCheckNamesWhatThePreviousReleaseLacks(t *testing.T) {
+	onEveryEngine(t, func(t *testing.T, s *store) {
+		today := attendance.DateOf(time.Now().UTC())
+		c, _ := s.ruledOffice(today)
+		// These sort first, so that the company is on a later page.
+		s.exec(`INSERT INTO companies (company_id, name, home_region, time_zone)
+			SELECT '0' || $1::text || n::text, 'Other', 'us-east', 'UTC' FROM generate_series(1, $2::int8) AS g (n)`, c.Company, rollbackPage)
+		defer s.exec(`DELETE FROM companies WHERE company_id LIKE '0' || $1::text || '%'`, c.Company)
+		s.must(s.PutDocument(s.ctx, c.Company, signInDocument, signInPolicy{RequireProvider: true}))
+		s.exec(`INSERT INTO credentials (digest, company_id, subject, kind) VALUES ('a', $1, 'anna', 'passkey'), ('b', $1, 'ben', 'address')`, c.Company)
+		s.exec(`INSERT INTO employee_documents VALUES ('us-east', $1, 'anna', 'future', '{}', 99)`, c.Company)
+		// Release 0.3 has overwritten the settings and left their version behind.
+		s.exec(`UPDATE settings SET rules_version = 2 WHERE company_id = $1`, c.Company)
+		m, err := s.Flip(s.ctx, c.Company, "eu-west")
+		s.must(err)
+		s.exec(`UPDATE shifts SET crdb_region = 'eu-west' WHERE company_id = $1`, c.Company)
+		date := today.String()
+		want := strings.Join([]string{
+			"unreadable: rules written by a release newer than this program: employee_documents future anna",
+			"unreadable: schedules with several shifts on a day (next): split from " + date,
+			"unreadable: dates of the rota with several shifts: anna on " + date,
+			"ignored: leave rules (accrual, carry-over, hours)",
+			"ignored: payouts and manual entries of balances: anna",
+			"ignored: a required identity provider",
+			"note: passkeys and recovery codes: anna",
+		}, "\n")
+		for _, role := range []string{OperatorRole, MigratorRole} {
+			db := s.mustOpenWith(testConfig(s.server.URLAs(role, cluster.DatabaseName, "us-east")), testDeps())
+			report, err := app{db}.CheckRollback(s.ctx)
+			s.must(err)
+			var out strings.Builder
+			report.Print(&out)
+			var got []string
+			for section := range strings.SplitSeq(out.String(), "\n\n") {
+				if _, rest, named := strings.Cut(section+"\n", "  company "+c.Company); named {
+					got = append(got, section[:strings.Index(section, "\n")]+rest[:strings.Index(rest, "\n")])
+				}
+			}
+			if got := strings.Join(got, "\n"); got != want {
+				t.Errorf("as %s the check found\n%s\nwant\n%s", role, got, want)
+			}
+		}
+		s.must(errorOf(s.CarryAttendance(s.ctx, m, 1000)))
+		s.must(errorOf(s.Finish(s.ctx, m)))
+	})
+}

@@ -1,0 +1,152 @@
+// Package ruleversion knows what this release can store that the previous one does not understand. From that one list it
+// gives each stored document its version, and explains whether a rollback is safe. It does no I/O.
+package ruleversion
+
+import (
+	"slices"
+	"strings"
+)
+
+// The version of a document is the lowest that can express it, so that a company which uses nothing new stays readable.
+// Release 0.3 leaves the column alone when it overwrites a row. The version may therefore be too high, up to Current,
+// which no reader minds, and a rollback is judged by the documents themselves.
+const (
+	// First is what release 0.3 understands. A row without a version counts as such.
+	First = 1
+	// Current is the highest version that this release understands. Raise it for the first new Feature after a release.
+	Current = 2
+
+	// Previous is the only release to which this one can be rolled back.
+	Previous = "0.3"
+)
+
+// Effect is what the previous release does with a feature.
+type Effect string
+
+// The effects, worst first.
+const (
+	Unreadable Effect = "unreadable" // requests and folds fail
+	Ignored    Effect = "ignored"    // pay, balances or access are silently wrong
+	Note       Effect = "note"       // nothing stored is misread, but people will notice
+)
+
+// Feature is something stored that the previous release does not know.
+type Feature struct {
+	Table string
+	// Document is the name, or the beginning of the names, in a table of named documents.
+	Document string
+	// Marker is in the text of exactly the documents that use the feature. Stored JSON has no spaces and escapes the
+	// quotes in users' text, so the database can search for it without parsing.
+	Marker  string
+	Version int64 // of the documents that use it
+
+	Effect                    Effect
+	What, Consequence, Advice string
+}
+
+// The tables with versioned documents.
+const (
+	Settings          = "settings"
+	Schedules         = "schedules"
+	Shifts            = "shifts"
+	CompanyDocuments  = "company_documents"
+	EmployeeDocuments = "employee_documents"
+)
+
+const (
+	allowances = "leave_allowances"
+
+	breaksCompany = "The company's days are not computed, and its board, totals and exports fail. Punches are still recorded."
+	stopsFolds    = "The company's days are not computed, its rota fails, and its totals and exports stay incomplete."
+	editSettings  = "Run `punchclock company settings COMPANY > FILE`, remove the member from every version, and run " +
+		"`punchclock company settings COMPANY FILE --rebuild`. This can change past hours."
+	editSchedules = "Save the entries of GET /v1/roster/schedules, remove the member from every version, and run " +
+		"`punchclock schedule import FILE --company COMPANY --rebuild`. This can change past hours."
+	wrongBalances = "Balances are wrong, and saving the allowances deletes this for good."
+	keepLeave     = "Have the company leave its allowances alone, and decide no leave by its balances, until the next upgrade."
+)
+
+// Features lists what documents can hold since the previous release. A test compares it with the stored types.
+var Features = []*Feature{
+	{Settings, "", `"open_on_holidays":`, 2, Unreadable, "settings with open_on_holidays", breaksCompany, editSettings},
+	{Settings, "", `"deduct_lunch":`, 2, Unreadable, "settings with deduct_lunch", breaksCompany, editSettings},
+	{Settings, "", `"standard_day_minutes":`, 2, Unreadable, "settings with standard_day_minutes", breaksCompany, editSettings},
+	{Schedules, "", `"standard_day_minutes":`, 2, Unreadable, "schedules with standard_day_minutes", stopsFolds, editSchedules},
+	{Schedules, "", `"next":{`, 2, Unreadable, "schedules with several shifts on a day (next)", stopsFolds, editSchedules},
+	{
+		Shifts, "", `"next":{`, 2, Unreadable, "dates of the rota with several shifts",
+		"Days near these dates are not computed, the rota fails there, and totals and exports stay incomplete.",
+		"In the rota, give each of these dates one shift, with a lunch for the gap.",
+	},
+	{CompanyDocuments, allowances, `"rules":[`, 2, Ignored, "leave rules (accrual, carry-over, hours)", wrongBalances, keepLeave},
+	{CompanyDocuments, allowances, `"in_lieu":{`, 2, Ignored, "time off in lieu", wrongBalances, keepLeave},
+	{EmployeeDocuments, allowances, `"rules":[`, 2, Ignored, "personal leave rules", wrongBalances, keepLeave},
+	{
+		EmployeeDocuments, "entry:", "{", 2, Ignored, "payouts and manual entries of balances",
+		"Balances and exports leave them out, so the same hours could be paid twice. They return with the next upgrade.",
+		"Give payroll the statements of these people first.",
+	},
+	{
+		EmployeeDocuments, "leave_closing", "{", 2, Ignored, "leave balances that retention has closed",
+		"Balances leave out what was carried over. It returns with the next upgrade.", "Apply no retention until then.",
+	},
+	{CompanyDocuments, "export_layouts", `"field":"holiday_hours"`, 2, Ignored, "export layouts with holiday_hours", unpaid, editLayout},
+	{CompanyDocuments, "export_layouts", `"field":"holiday_worked_hours"`, 2, Ignored, "export layouts with holiday_worked_hours", unpaid, editLayout},
+	{
+		CompanyDocuments, "sign-in", `"require_provider":true`, 2, Ignored, "a required identity provider",
+		"Managers' codes and invitations sign people in again without a work account.",
+		"Tell the owner, who should end such sign-ins after the next upgrade.",
+	},
+}
+
+const (
+	unpaid     = "Payroll files have zero for this amount."
+	editLayout = "Export open pay runs first, or have payroll add these hours by hand."
+)
+
+// What the check finds outside of the documents' text.
+var (
+	Newer = &Feature{
+		Effect: Unreadable, What: "rules written by a release newer than this program", Consequence: "This program cannot judge them.",
+		Advice: "Run the check with the newest release that has used this database.",
+	}
+	Credentials = &Feature{
+		Effect: Note, What: "passkeys and recovery codes", Consequence: "They do not work, and ending a person's access does not delete them.",
+		Advice: "Invite people who are locked out. After the next upgrade, end again any access that was ended meanwhile.",
+	}
+	DependentSessions = &Feature{
+		Effect: Note, What: "devices signed in through another device or an unconfirmed address",
+		Consequence: "They stay signed in when that device is signed out or the address changes.",
+		Advice:      "End all of the person's access instead.",
+	}
+)
+
+// Used returns the features in a document. name is empty unless the table has named documents.
+func Used(table, name, text string) (used []*Feature) {
+	for _, f := range Features {
+		if f.Table == table && strings.HasPrefix(name, f.Document) && strings.Contains(text, f.Marker) {
+			used = append(used, f)
+		}
+	}
+	return used
+}
+
+// Of returns the version with which a document is stored.
+func Of(table, name, text string) int64 {
+	version := int64(First)
+	for _, f := range Used(table, name, text) {
+		version = max(version, f.Version)
+	}
+	return version
+}
+
+// IsPrevious accepts a version as people write it: 0.3, v0.3 or 0.3.1.
+func IsPrevious(version string) bool {
+	patch, ok := strings.CutPrefix(strings.TrimPrefix(version, "v"), Previous)
+	number, dotted := strings.CutPrefix(patch, ".")
+	return ok && (patch == "" || dotted && number != "" && strings.Trim(number, "0123456789") == "")
+}
+
+func all() []*Feature {
+	return slices.Concat([]*Feature{Newer}, Features, []*Feature{Credentials, DependentSessions})
+}
