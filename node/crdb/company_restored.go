@@ -8,6 +8,9 @@ import (
 
 	"github.com/jackc/pgx/v5"
 	"github.com/jackc/pgx/v5/pgconn"
+
+	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/internal/appstore"
 )
 
 // A database that was restored from a backup lacks the companies that were created later. "Unknown company" is final for a
@@ -47,6 +50,13 @@ const (
 	receiptsKept = 14 * 24 * time.Hour
 )
 
+// awaitRestoreSQL gives every company the source of a restore: last_contact and reported_at are the ends of the lost span. It
+// has a reporter, so that no device can report for it.
+const awaitRestoreSQL = `INSERT INTO sources AS s (crdb_region, company_id, source, last_contact, complete_until, reported_at, reporter_role, reporter)
+	SELECT home_region, company_id, $1::text, $2::timestamptz, $2::timestamptz, $3::timestamptz, 'operator', $1::text FROM companies
+	ON CONFLICT (crdb_region, company_id, source) DO UPDATE SET last_contact = least(s.last_contact, excluded.last_contact),
+		complete_until = least(s.complete_until, excluded.complete_until), reported_at = excluded.reported_at`
+
 // askToResend asks devices for the punches that a restore has lost, once for each note of a restore. A request that is too
 // early costs some replays, and one that is too late loses pay, so every doubt is settled for the earlier time.
 func askToResend(ctx context.Context, tx pgx.Tx) error {
@@ -63,6 +73,9 @@ func askToResend(ctx context.Context, tx pgx.Tx) error {
 		return fmt.Errorf("work out the time of the backup: %w", err)
 	}
 	since = since.Add(-commitMargin)
+	if _, err := tx.Exec(ctx, awaitRestoreSQL, appstore.RestoreSource, since, found); err != nil {
+		return fmt.Errorf("mark totals as incomplete: %w", err)
+	}
 	// A device may not have answered the request of an earlier restore when this backup was made.
 	earlier, err := queryStrings(ctx, tx, `SELECT value FROM controls WHERE name = $1 AND updated_at > $2`, resendControl, since.Add(-receiptsKept))
 	if err != nil {
@@ -158,4 +171,26 @@ func (db *DB) CompaniesComplete(ctx context.Context, resendSince time.Time) (cha
 func (db *DB) ResendSince() string {
 	since, _ := db.resendSince.Load().(string)
 	return since
+}
+
+// Restore implements appstore.Store. It counts punches, so that recording one needs no further read or write.
+func (db app) Restore(ctx context.Context, home, company string) (r appstore.Restore, err error) {
+	_, err = db.look(ctx, home, company, board.Look{Fresh: true}, func(ctx context.Context, v *view) error {
+		r = appstore.Restore{} // of an attempt that failed
+		spans, err := collect(ctx, v, pgx.RowToStructByPos[struct{ From, Until time.Time }],
+			`SELECT s.last_contact, coalesce(s.reported_at, s.last_contact) FROM sources AS s WHERE HERE(s) AND s.source = $4`, appstore.RestoreSource)
+		if err != nil || len(spans) == 0 {
+			return err
+		}
+		r.From, r.Until = spans[0].From, spans[0].Until
+		r.Senders, err = collect(ctx, v.last(), pgx.RowToStructByPos[appstore.Resender], `
+			SELECT t.subject, t.kiosk, CASE WHEN t.kiosk THEN '' ELSE coalesce(e.name, '') END, t.punches FROM (
+				SELECT p.sender_subject AS subject, p.sender_role = 'kiosk' AS kiosk,
+					count(CASE WHEN p.recorded_at >= $5 AND p.punched_at < $5 THEN 1 END) AS punches
+				FROM punches AS p WHERE HERE(p) AND p.day >= $4::date AND p.sender_subject <> ''
+				GROUP BY 1, 2 ORDER BY 3, 1, 2 LIMIT $6) AS t`+db.joinEmployeeUnhinted("t.subject")+`
+			ORDER BY t.punches, t.subject, t.kiosk`, r.From.Add(-receiptsKept), r.Until, appstore.MaxResenders+1)
+		return err
+	})
+	return r, err
 }

@@ -130,6 +130,7 @@ var routeTrips = []struct {
 	{1, "owner", "GET /v1/source-names", ""},
 	{5, "owner", "DELETE /v1/source-names/door", ""},
 	{4, "owner", "DELETE /v1/sources/door", ""},
+	{2, "owner", "GET /v1/restore", ""},
 
 	{5, "owner", "POST /v1/codes", `{"role":"kiosk","subject":"door"}`},
 	{5, "", "POST /v1/session", `{"code":"{code}","token":"{token}"}`},

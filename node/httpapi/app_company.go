@@ -40,6 +40,7 @@ func (a *API) companyRoutes() []route {
 		a.appRoute("PUT /v1/source-names/{source}", auth.MakeCode, a.nameSource),
 		a.appRoute("DELETE /v1/source-names/{source}", auth.MakeCode, a.nameSource),
 		a.appRoute("DELETE /v1/sources/{source}", auth.RetireSource, a.retireSource),
+		a.appRoute("GET /v1/restore", auth.RetireSource, a.restore),
 	}
 }
 

@@ -417,6 +417,20 @@ paths:
             application/json:
               schema: {$ref: "#/components/schemas/Countries"}
         default: {$ref: "#/components/responses/Refused"}
+  /v1/restore:
+    get:
+      operationId: readRestore
+      tags: [attendance]
+      summary: What a restore of the database has lost
+      description: |
+        After a restore, dates wait for the source `restored-backup` until it is retired. For owners and operators.
+      responses:
+        "200":
+          description: The lost span, which is absent if no date waits for a restore.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/Restore"}
+        default: {$ref: "#/components/responses/Refused"}
   /v1/source-names:
     get:
       operationId: listSourceNames
@@ -3270,6 +3284,25 @@ components:
               code: {type: string}
               name: {type: string}
               confirmed: {type: boolean, description: Whether the list was checked against a statute or a government's list.}
+    Restore:
+      type: object
+      required: [senders]
+      properties:
+        lost_from: {type: string, format: date-time, description: No later than the backup.}
+        lost_until: {type: string, format: date-time}
+        senders:
+          type: array
+          maxItems: 500
+          description: Who has sent punches of the two weeks before the span or of a later day, fewest `punches` first.
+          items:
+            type: object
+            required: [subject, kiosk, punches]
+            properties:
+              subject: {type: string}
+              kiosk: {type: boolean}
+              name: {type: string}
+              punches: {type: integer, description: Made before the restore and recorded after it.}
+        more: {type: boolean, description: Whether the list is cut.}
     SourceNames:
       type: object
       required: [names]

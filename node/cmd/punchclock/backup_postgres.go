@@ -131,6 +131,8 @@ func (c *backupRestoreCommand) afterLoad(ctx context.Context, out io.Writer, m f
   1. start Punchclock: %s
   2. repeat what was done after the backup, %s at the earliest:
      sign-outs (a lost phone works again), erasures, invitations, corrections, approvals, closings and other edits
-  3. create any company that is newer than the backup, then run `+"`punchclock company complete`\n", start, since.UTC().Format(time.RFC3339))
+  3. create any company that is newer than the backup, then run %s
+  4. when devices have resent, the owner stops waiting on the page Today; totals are incomplete until then
+`, start, since.UTC().Format(time.RFC3339), "`punchclock company complete`")
 	return err
 }

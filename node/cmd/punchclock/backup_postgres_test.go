@@ -10,6 +10,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 	"time"
@@ -215,7 +216,7 @@ func restoreOneMachine(t *testing.T, db *cluster.Database, backup string) {
 
 	// A later time does not withdraw the request of the restore.
 	said, err := runOnDatabase(t, url, "company", "complete", "--resend-since="+time.Now().Format(time.RFC3339))
-	if _, asked, _ := strings.Cut(said, "for good\n"); err != nil || asked == "" || !strings.Contains(text, asked) {
+	if asked := regexp.MustCompile(`recorded since \S+`).FindString(said); err != nil || asked == "" || !strings.Contains(text, asked) {
 		t.Errorf("company complete: %s", said)
 	}
 

@@ -11,6 +11,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/crdb"
+	"github.com/punchclock/punchclock/node/internal/appstore"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -189,6 +190,7 @@ func printSwitches(out io.Writer, c *crdb.Company) {
 type allCompaniesCommand struct {
 	database
 	ResendSince time.Time `help:"Ask phones and kiosks to send again what was recorded since then, RFC 3339. A restore asks them by itself, so this is only for an earlier time. The command may run again with it." format:"2006-01-02T15:04:05Z07:00"`
+	StopWaiting bool      `help:"Let the totals of all companies count as complete again, once devices have resent. Otherwise each owner decides it."`
 }
 
 // Run implements the command.
@@ -219,11 +221,37 @@ func (c *allCompaniesCommand) Run(ctx context.Context, out io.Writer) error {
 	switch {
 	case changed:
 		fmt.Fprintln(out, "from now on nodes refuse punches of unknown companies for good")
-	case c.ResendSince.IsZero():
+	case c.ResendSince.IsZero() && !c.StopWaiting:
 		fmt.Fprintln(out, "nothing to do: the database lacks no company")
 	}
 	printResending(out, asked)
+	if c.StopWaiting {
+		return stopWaiting(ctx, out, db)
+	}
+	if changed {
+		fmt.Fprintln(out, "a company's totals are incomplete until its owner stops waiting on the page Today; --stop-waiting does it for all")
+	}
 	return nil
+}
+
+// stopWaiting retires the source of a restore in every company.
+func stopWaiting(ctx context.Context, out io.Writer, db *crdb.DB) error {
+	for after := ""; ; {
+		page, err := db.ListCompanies(ctx, after, 1000)
+		if err != nil {
+			return err
+		}
+		if len(page) == 0 {
+			_, err = fmt.Fprintln(out, "no company's totals wait for a restore any longer")
+			return err
+		}
+		for i := range page {
+			after = page[i].ID
+			if err := db.RetireSource(ctx, after, appstore.RestoreSource, false); err != nil && punch.CodeOf(err) != punch.NotFound {
+				return fmt.Errorf("company %s: %w; run the command again", after, err)
+			}
+		}
+	}
 }
 
 // resendSince returns since when devices are asked to resend, or the zero time.

@@ -21,6 +21,7 @@ type Store interface {
 	historyStore
 	backgroundStore
 	ledgerStore
+	restoreStore
 	visitStore
 	upgradeStore
 	zoneStore

@@ -26,7 +26,9 @@ async function readDevices(): Promise<Device[]> {
     call("get", "/v1/source-names", { fresh: true }),
   ]);
   const names = new Map(Object.entries(named.names));
-  return [...new Set([...names.keys(), ...devices.map((d) => d.subject), ...sources.map((s) => s.source)])].sort().map((id) => ({
+  const ids = new Set([...names.keys(), ...devices.map((d) => d.subject), ...sources.map((s) => s.source)]);
+  ids.delete("restored-backup"); // no device: Today has its notice
+  return [...ids].sort().map((id) => ({
     id,
     name: names.get(id) ?? id,
     sessions: devices.filter((d) => d.subject === id),

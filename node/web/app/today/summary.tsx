@@ -8,6 +8,7 @@ import { addDays, dateTime, zonedTime } from "../lib/format";
 import { Link, setQuery } from "../lib/router";
 import { locale } from "../lib/text";
 import { useTick } from "./live";
+import { restoreSource } from "./restored";
 import { type Board, type Filter, filters, readRows, size } from "./rows";
 import { label, t } from "./texts";
 
@@ -40,12 +41,13 @@ export function Counts({ board }: { board: Board }): VNode {
 }
 
 export function Outstanding({
-  board: { outstanding, more_outstanding = 0, zone },
+  board: { outstanding: all, more_outstanding = 0, zone },
   nameOf,
 }: {
   board: Board;
   nameOf(source: string): string;
 }): VNode | null {
+  const outstanding = all.filter(({ source }) => source !== restoreSource); // it has a notice of its own
   if (!outstanding.length) return null;
   const lines = outstanding
     .slice(0, 3)

@@ -14,6 +14,7 @@ import { word } from "../lib/words";
 import { List } from "./list";
 import { useBoard } from "./live";
 import { Missed } from "./missed";
+import { Restored } from "./restored";
 import { type Board, type Filter, filters, readRows, size, type View } from "./rows";
 import { Counts, Freshness, Outstanding, Yesterday } from "./summary";
 import { t } from "./texts";
@@ -63,6 +64,7 @@ export function Today(): VNode {
           <Loaded from={{ data: printed ?? data, error }}>
             {(board) => (
               <>
+                <Restored nameOf={nameOf} board={board} />
                 <Outstanding nameOf={nameOf} board={board} />
                 {!view.date && <Yesterday key={view.team} today={day} team={view.team} />}
                 {!view.date && <Missed key={`missed ${view.team}`} team={view.team} asOf={board.asOf} />}

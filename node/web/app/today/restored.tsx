@@ -1,0 +1,131 @@
+// After a restore of the database: what was lost, what has come back, and the owner's way to stop waiting.
+
+import type { VNode } from "preact";
+import { useState } from "preact/hooks";
+import { call, useGet } from "../lib/api";
+import { Form } from "../lib/form";
+import { dateTime } from "../lib/format";
+import { texts } from "../lib/text";
+import { Dialog, Loaded } from "../lib/ui";
+import { word } from "../lib/words";
+import type { Board } from "./rows";
+
+/** The source that stands for the lost punches. */
+export const restoreSource = "restored-backup";
+
+const t = texts({
+  title: ["Restored from a backup", "Aus einer Sicherung wiederhergestellt", "Restaurado desde una copia", "استعادة من نسخة احتياطية"],
+  notice: [
+    "Punchclock was restored from a backup. Punches and changes since {from} may be missing.",
+    "Punchclock wurde aus einer Sicherung wiederhergestellt. Buchungen und Änderungen seit {from} können fehlen.",
+    "Punchclock se restauró desde una copia. Pueden faltar fichajes y cambios desde {from}.",
+    "تمت استعادة Punchclock من نسخة احتياطية. قد تنقص تسجيلات وتغييرات منذ {from}.",
+  ],
+  review: ["Review", "Prüfen", "Revisar", "مراجعة"],
+  span: [
+    "What happened between {from} and {until} may be lost.",
+    "Was zwischen {from} und {until} geschah, kann verloren sein.",
+    "Puede haberse perdido lo ocurrido entre {from} y {until}.",
+    "قد يكون ما جرى بين {from} و{until} مفقودًا.",
+  ],
+  repeat: [
+    "Repeat the sign-outs, erasures, invitations and edits of that time. A phone that was signed out then works again.",
+    "Wiederholen Sie Abmeldungen, Löschungen, Einladungen und Änderungen aus dieser Zeit. Damals abgemeldete Handys funktionieren wieder.",
+    "Repite los cierres de sesión, borrados, invitaciones y cambios de ese periodo. Un móvil desconectado entonces vuelve a funcionar.",
+    "كرّر عمليات تسجيل الخروج والمحو والدعوات والتعديلات في تلك الفترة. الهاتف الذي سُجّل خروجه حينها يعمل من جديد.",
+  ],
+  resend: [
+    "Ask everyone who worked then to open Punchclock: phones and kiosks resend the last two weeks. Time clocks need your administrator.",
+    "Wer damals gearbeitet hat, sollte Punchclock öffnen: Handys und Kioske senden die letzten zwei Wochen erneut. Um Stempeluhren kümmert sich Ihr Administrator.",
+    "Pide a quienes trabajaron que abran Punchclock: móviles y quioscos reenvían las últimas dos semanas. Los relojes de fichar requieren a tu administrador.",
+    "اطلب ممن عملوا حينها فتح Punchclock: تعيد الهواتف والأكشاك إرسال آخر أسبوعين. أما أجهزة الدوام فتحتاج إلى مسؤول النظام.",
+  ],
+  resent: ["Punches resent", "Erneut gesendete Buchungen", "Fichajes reenviados", "التسجيلات المعاد إرسالها"],
+  none: ["None yet", "Noch keine", "Aún ninguno", "لا شيء بعد"],
+  more: [
+    "The list shows only the first.",
+    "Die Liste zeigt nur die ersten.",
+    "La lista solo muestra los primeros.",
+    "تعرض القائمة الأوائل فقط.",
+  ],
+  effect: [
+    "Totals are incomplete until you stop waiting. Add the hours of a device that never returns by hand. Later punches still count.",
+    "Summen sind unvollständig, bis Sie das Warten beenden. Tragen Sie Zeiten verlorener Geräte von Hand nach. Spätere Buchungen zählen weiterhin.",
+    "Los totales están incompletos hasta que dejes de esperar. Añade a mano las horas de un dispositivo que no vuelva. Los fichajes tardíos siguen contando.",
+    "تبقى الإجماليات ناقصة حتى توقف الانتظار. أضف يدويًا ساعات أي جهاز لن يعود. تُحتسب التسجيلات المتأخرة أيضًا.",
+  ],
+  stop: ["Stop waiting", "Nicht mehr warten", "Dejar de esperar", "إيقاف الانتظار"],
+});
+
+interface Props {
+  board: Board;
+  nameOf(source: string): string;
+}
+
+export function Restored(props: Props): VNode | null {
+  const lost = props.board.outstanding.find(({ source }) => source === restoreSource);
+  return lost ? <Notice {...props} from={lost.complete_until} /> : null;
+}
+
+function Notice({ from, ...props }: Props & { from: string }): VNode {
+  const [open, setOpen] = useState(false);
+  const owner = useGet("/v1/session").data?.roles.some((role) => role === "owner" || role === "operator");
+  return (
+    <>
+      <div id="restored" class="notice wait row">
+        {t("notice", { from: dateTime(from, props.board.zone) })}
+        {owner && (
+          <button type="button" class="quiet no-print" onClick={() => setOpen(true)}>
+            {t("review")}
+          </button>
+        )}
+      </div>
+      {open && <Review {...props} onClose={() => setOpen(false)} />}
+    </>
+  );
+}
+
+function Review({ board: { zone }, nameOf, onClose }: Props & { onClose(): void }): VNode {
+  const restore = useGet("/v1/restore");
+  const stop = async (): Promise<void> => {
+    await call("delete", "/v1/sources/{source}", { source: restoreSource });
+    onClose();
+  };
+  return (
+    <Dialog title={t("title")} onClose={onClose}>
+      <Loaded from={restore}>
+        {({ lost_from, lost_until, senders, more }) => (
+          <>
+            {lost_from && lost_until && <p>{t("span", { from: dateTime(lost_from, zone), until: dateTime(lost_until, zone) })}</p>}
+            <p class="notice wait">{t("repeat")}</p>
+            <p>{t("resend")}</p>
+            {senders.length > 0 && (
+              <table>
+                <thead>
+                  <tr>
+                    <th scope="col">{word("name")}</th>
+                    <th scope="col">{t("resent")}</th>
+                  </tr>
+                </thead>
+                <tbody>
+                  {senders.map(({ subject, kiosk, name, punches }) => (
+                    <tr key={`${kiosk} ${subject}`}>
+                      <td>
+                        <bdi>{kiosk ? nameOf(subject) : name || subject}</bdi>
+                      </td>
+                      <td>{punches || t("none")}</td>
+                    </tr>
+                  ))}
+                </tbody>
+              </table>
+            )}
+            {more && <small>{t("more")}</small>}
+          </>
+        )}
+      </Loaded>
+      <Form submit={t("stop")} onSubmit={stop} onCancel={onClose}>
+        <p>{t("effect")}</p>
+      </Form>
+    </Dialog>
+  );
+}

@@ -1,0 +1,66 @@
+package web_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/punchclock/punchclock/node/lab/longtest"
+)
+
+func TestOwnerReviewsARestore(t *testing.T) {
+	longtest.Skip(t, "a restore concerns all companies, so it starts a cluster of its own")
+	t.Parallel()
+	s := newShopIn(t, ownWorld(t), "olga", "ann", "ben")
+	admin := "--database-url=" + s.DatabaseURL("eu-west")
+	olga, ann := s.SessionOf(s.OwnerCode("olga")), s.TokenOf("employee", "ann")
+	api[object](s, olga, "PUT /v1/company", object{"setup_done": true}, 200)
+	yesterday := func(hour int) { s.Punch(ann, "ann", "auto", s.At(hour, 0).AddDate(0, 0, -1)) }
+	yesterday(6)
+	s.Punch(s.TokenOf("employee", "ben"), "ben", "in", s.At(6, 0).AddDate(0, 0, -1))
+	wantComplete := func(want bool) {
+		t.Helper()
+		for _, path := range []string{"/v1/days?fresh=1&date=%s", "/v1/totals?fresh=1&from=%s&to=%[1]s"} {
+			if got := api[object](s, olga, "GET "+fmt.Sprintf(path, s.DateIn(-1)), nil, 200); got["complete"] != want {
+				t.Errorf("%s: complete is %v with %v outstanding, want %t", path, got["complete"], got["outstanding"], want)
+			}
+		}
+	}
+	wantComplete(true)
+	restore := func() {
+		t.Helper()
+		if _, err := s.db.Exec(t.Context(), `UPDATE punches SET recorded_at = $1`, s.At(7, 0).AddDate(0, 0, -1)); err != nil {
+			t.Fatal(err)
+		}
+		s.Shop.Run("company", "incomplete", admin)
+	}
+	restore()
+	s.Shop.Run("company", "complete", admin)
+	wantComplete(false)
+	yesterday(14)
+	for _, token := range []string{s.token, ann} {
+		api[object](s, token, "GET /v1/restore", nil, 403)
+	}
+	if got := fmt.Sprint(api[object](s, olga, "GET /v1/restore", nil, 200)["senders"]); got !=
+		"[map[kiosk:false name:BEN punches:0 subject:ben] map[kiosk:false name:ANN punches:1 subject:ann]]" {
+		t.Fatalf("the senders are %s; want Ben without a punch, and Ann with one", got)
+	}
+
+	p := s.tab(t)
+	p.accept(s.node("eu-west").PublicURL + "/board#code=" + s.OwnerCode("olga"))
+	p.sees("Punchclock was restored from a backup")
+	p.hit("Review")
+	p.sees("Repeat the sign-outs, erasures")
+	p.sees("BEN None yet ANN 1")
+	p.sound()
+	p.hit("Stop waiting")
+	p.await(`!document.getElementById("restored")`)
+	wantComplete(true)
+
+	restore()
+	wantComplete(false)
+	if said := s.Shop.Run("company", "complete", "--stop-waiting", admin); !strings.Contains(said, "no company's totals wait") {
+		t.Errorf("company complete --stop-waiting says %q", said)
+	}
+	wantComplete(true)
+}
