@@ -11,6 +11,7 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
+	"github.com/punchclock/punchclock/node/internal/ruleversion"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 )
 
@@ -18,6 +19,7 @@ import (
 type releases struct {
 	dir        string // of an executable that the drill has built, else empty
 	older, own string
+	phones     []phone
 }
 
 // findReleases returns this release and the one before. Without a named executable it builds the release before from
@@ -46,6 +48,10 @@ func (r *releases) remove() error {
 
 // upgrade migrates the database with this release and then replaces node after node.
 func upgrade(ctx context.Context, s *target) error {
+	s.binary = s.releases.older
+	if err := s.enrolPhones(ctx, "older"); err != nil {
+		return err
+	}
 	before, err := s.rights(ctx)
 	if err != nil {
 		return err
@@ -60,7 +66,19 @@ func upgrade(ctx context.Context, s *target) error {
 	if gone := without(before, now); len(gone) > 0 {
 		s.notes = append(s.notes, "migrate revoked rights of the release before, which its nodes must not need: "+strings.Join(gone, "; "))
 	}
-	return s.replaceNodes(ctx, s.releases.own)
+	if err := s.replaceNodes(ctx, s.releases.own); err != nil {
+		return err
+	}
+	if err := s.enrolPhones(ctx, "newer"); err != nil {
+		return err
+	}
+	s.checkReads(ctx, "after the upgrade")
+	text, err := s.operate(ctx, "upgrade", "check", "--to="+ruleversion.Previous)
+	if err != nil {
+		err = fmt.Errorf("%w\n%s", err, text)
+	}
+	s.checkThat("upgrade check allows the rollback", err)
+	return nil
 }
 
 // rollBack replaces node after node by the release before. Then it runs the migrate of that release, as a deployment
@@ -69,6 +87,7 @@ func rollBack(ctx context.Context, s *target) error {
 	if err := s.replaceNodes(ctx, s.releases.older); err != nil {
 		return err
 	}
+	s.checkReads(ctx, "after the rollback")
 	before, err := s.rights(ctx)
 	if err != nil {
 		return err
