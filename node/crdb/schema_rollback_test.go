@@ -149,6 +149,9 @@ func TestTheRollbackCheckNamesWhatThePreviousReleaseLacks(t *testing.T) {
 		s.must(s.PutDocument(s.ctx, c.Company, signInDocument, signInPolicy{RequireProvider: true}))
 		s.exec(`INSERT INTO credentials (digest, company_id, subject, kind) VALUES ('a', $1, 'anna', 'passkey'), ('b', $1, 'ben', 'address')`, c.Company)
 		s.exec(`INSERT INTO employee_documents VALUES ('us-east', $1, 'anna', 'future', '{}', 99)`, c.Company)
+		s.exec(`INSERT INTO sessions (code, token, company_id, role, subject, team, code_ends_at, ends_at, root) VALUES
+			('a' || $1::text, 'a' || $1, $1, 'employee', 'anna', '', now(), now() + interval '1 hour', 'b'),
+			('b' || $1, 'b' || $1, $1, 'employee', 'ben', '', now(), now() + interval '1 hour', '')`, c.Company)
 		// Release 0.3 has overwritten the settings and left their version behind.
 		s.exec(`UPDATE settings SET rules_version = 2 WHERE company_id = $1`, c.Company)
 		m, err := s.Flip(s.ctx, c.Company, "eu-west")
@@ -163,6 +166,7 @@ func TestTheRollbackCheckNamesWhatThePreviousReleaseLacks(t *testing.T) {
 			"ignored: payouts and manual entries of balances: anna",
 			"ignored: a required identity provider",
 			"note: passkeys and recovery codes: anna",
+			"note: devices signed in through another device or an unconfirmed address: anna",
 		}, "\n")
 		for _, role := range []string{OperatorRole, MigratorRole} {
 			db := s.mustOpenWith(testConfig(s.server.URLAs(role, cluster.DatabaseName, "us-east")), testDeps())
