@@ -140,7 +140,7 @@ release: ## Build binaries, packages, image and chart of this commit in dist/ (V
 	scripts/release/build $(TOOLS) dist $(if $(filter file,$(origin VERSION)),,$(VERSION))
 
 .PHONY: release-test
-release-test: ## Install the package in a fresh Debian, render the chart, and build the release again elsewhere to compare it
+release-test: machines browser ## Follow the manual with the package in a fresh Debian, render the chart, and build the release again to compare it
 	cd scripts/release && go test -count=1 -timeout=40m ./...
 
 .PHONY: clean

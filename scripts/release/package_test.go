@@ -1,5 +1,5 @@
-// Package release_test installs the files that `make release` has made in dist/, and builds them again. Tests of the units
-// and of the example settings are in terraform/.
+// Package release_test installs the files that `make release` has made in dist/, follows the manual with them under
+// systemd, and builds them again. Tests of the units and of the example settings are in terraform/.
 package release_test
 
 import (
