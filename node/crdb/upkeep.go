@@ -18,17 +18,17 @@ const upkeepSQL = `SELECT coalesce((SELECT value FROM controls WHERE name = 'las
 	coalesce((SELECT value FROM controls WHERE name = 'last backup copy'), ''), current_setting('cluster_name')`
 
 // Upkeep implements appstore.Store.
-func (a app) Upkeep(ctx context.Context) (u appstore.Upkeep, err error) {
-	if a.Engine != PostgreSQL {
+func (db app) Upkeep(ctx context.Context) (u appstore.Upkeep, err error) {
+	if db.Engine != PostgreSQL {
 		return u, nil
 	}
-	err = a.query(ctx, func(ctx context.Context, pool *pool) error {
+	err = db.query(ctx, func(ctx context.Context, pool *pool) error {
 		return pool.QueryRow(ctx, upkeepSQL).Scan(&u.Backup, &u.BackupCopy, &u.LocalCluster)
 	})
 	if err != nil {
 		return appstore.Upkeep{}, fmt.Errorf("read the time of the last backup: %w", err)
 	}
-	if all := a.gateways.All; len(all) > 1 || !strings.HasPrefix(all[0].ConnConfig(ctx).Host, "/") {
+	if all := db.gateways.All; len(all) > 1 || !strings.HasPrefix(all[0].ConnConfig(ctx).Host, "/") {
 		u.LocalCluster = ""
 	}
 	return u, nil
@@ -38,11 +38,11 @@ func (a app) Upkeep(ctx context.Context) (u appstore.Upkeep, err error) {
 // in its log, so an update still commits when new punches no longer fit. No function tells an ordinary account the free
 // space either. The probe therefore makes a result too large for work_mem, which PostgreSQL spills to a temporary file
 // in its data directory and deletes at once.
-func (a app) ProbeDisk(ctx context.Context) error {
-	if a.Engine != PostgreSQL {
+func (db app) ProbeDisk(ctx context.Context) error {
+	if db.Engine != PostgreSQL {
 		return nil
 	}
-	err := a.transaction(ctx, func(ctx context.Context, tx pgx.Tx) error {
+	err := db.transaction(ctx, func(ctx context.Context, tx pgx.Tx) error {
 		if _, err := tx.Exec(ctx, `SELECT set_config('work_mem', '64kB', true)`); err != nil {
 			return err
 		}
@@ -69,9 +69,9 @@ var errNoTemporaryFiles = punch.Errorf(punch.Unavailable, "temp_file_limit forbi
 const probeControl = "write probe "
 
 // ProbeWrite implements appstore.Store.
-func (a app) ProbeWrite(ctx context.Context) error {
-	if err := a.ProbeDisk(ctx); err != nil {
+func (db app) ProbeWrite(ctx context.Context) error {
+	if err := db.ProbeDisk(ctx); err != nil {
 		return err
 	}
-	return a.transaction(ctx, func(ctx context.Context, tx pgx.Tx) error { return setControl(ctx, tx, probeControl+a.cfg.Home, "") })
+	return db.transaction(ctx, func(ctx context.Context, tx pgx.Tx) error { return setControl(ctx, tx, probeControl+db.cfg.Home, "") })
 }

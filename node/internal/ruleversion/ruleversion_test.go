@@ -102,7 +102,7 @@ func TestEveryStoredMemberHasItsVersion(t *testing.T) {
 	} {
 		all := members(reflect.TypeOf(stored.value))
 		for _, member := range slices.Sorted(maps.Keys(all)) {
-			if s, ok := all[member].Addr().Interface().(*attendance.Settings); ok {
+			if s, ok := reflect.TypeAssert[*attendance.Settings](all[member].Addr()); ok {
 				s.WeekStart = 1 // zero is no weekday
 			}
 			text, err := json.Marshal(all[member].Interface())
