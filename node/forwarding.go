@@ -59,7 +59,7 @@ func (n *Node) startForwarder(ctx context.Context) (err error) {
 		return nil
 	}
 	n.forwarder, err = forward.New(forward.Deps{
-		Placement: n.placement, Directory: n.directory, Release: Version, TLS: n.certs.peerClient(n.cfg.Deployment),
+		Placement: n.placement, Keeps: n.placement.Keeps, Directory: n.directory, Release: Version, TLS: n.certs.peerClient(n.cfg.Deployment),
 		HasReplica: func() bool { return n.proximity == nil || n.proximity.HasStandby() },
 		Log:        n.log, Meter: n.telemetry.MeterProvider, Tracer: n.telemetry.TracerProvider,
 	})

@@ -140,7 +140,8 @@ func (r *reporter) regionStatus(name region.Name, members []region.Member) admin
 	now := r.clock()
 	e := r.switches.Get(region.Evacuation, name)
 	out.Version, out.Evacuated = e.Version, e.LevelAt(now) > 0
-	if out.Evacuated && !e.Until.IsZero() {
+	out.Share = e.ShareAt(now)
+	if (out.Evacuated || out.Share > 0) && !e.Until.IsZero() {
 		out.Until = &e.Until
 	}
 	d := r.switches.Get(region.Degradation, name)

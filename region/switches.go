@@ -2,6 +2,8 @@ package region
 
 import (
 	"cmp"
+	"fmt"
+	"hash/crc32"
 	"slices"
 	"sync"
 	"time"
@@ -32,6 +34,31 @@ type Switch struct {
 	Level   uint8     // 0 is normal service
 	Version int64     // the higher version of a kind and region wins, see newerThan
 	Until   time.Time // the level ends at this time without a further switch; zero for never
+	// Share makes an Evacuation of level 0 a partial one: this percentage of companies and clients goes elsewhere, and the
+	// region's nodes stay ready. Release 0.3 does not know the field, and so sees a region in service.
+	Share uint8 `json:",omitzero"`
+}
+
+// ShareAt returns the share at the given time.
+func (s Switch) ShareAt(now time.Time) uint8 {
+	if s.Until.IsZero() || now.Before(s.Until) {
+		return s.Share
+	}
+	return 0
+}
+
+// MayReplace returns an error if the switch would undo one that outranks it.
+func (s Switch) MayReplace(old Switch, now time.Time) error {
+	if s.Share > 0 && old.LevelAt(now) > 0 {
+		return fmt.Errorf("%s is fully evacuated; restore it before you evacuate a share", s.Region)
+	}
+	return nil
+}
+
+// InShare reports whether a company or client is among the given percentage of them. All nodes agree, and a larger share
+// includes every smaller one.
+func InShare(key string, share uint8) bool {
+	return share > 0 && crc32.ChecksumIEEE([]byte(key))%100 < uint32(share)
 }
 
 // LevelAt returns the level at the given time.
@@ -48,7 +75,7 @@ func (s Switch) LevelAt(now time.Time) uint8 {
 // Two switches have the same version if two operators use gossip alone at the same time. It also happens if an operator
 // repeats a command through gossip alone because the database stored the switch and the confirmation was lost. A switch
 // without an end wins, because a level through gossip alone always has an end. Otherwise the later end wins, and then
-// the higher level.
+// the higher level, and then the larger share, which a node of 0.3 drops when it passes a switch on.
 func (s Switch) newerThan(old Switch) bool {
 	if s.Version != old.Version {
 		return s.Version > old.Version
@@ -56,7 +83,7 @@ func (s Switch) newerThan(old Switch) bool {
 	if s.Until.IsZero() != old.Until.IsZero() {
 		return s.Until.IsZero()
 	}
-	return s.Until.After(old.Until) || s.Until.Equal(old.Until) && s.Level > old.Level
+	return cmp.Or(s.Until.Compare(old.Until), cmp.Compare(s.Level, old.Level), cmp.Compare(s.Share, old.Share)) > 0
 }
 
 // switchKey is what a switch is about. Of one key the newest switch counts.
@@ -105,6 +132,9 @@ func (s *Switches) Level(kind SwitchKind, r Name, now time.Time) uint8 {
 
 // Evacuated reports whether the region is out of service at the given time.
 func (s *Switches) Evacuated(r Name, now time.Time) bool { return s.Level(Evacuation, r, now) > 0 }
+
+// Share returns the percentage of the region's traffic that a partial evacuation moves at the given time.
+func (s *Switches) Share(r Name, now time.Time) uint8 { return s.Get(Evacuation, r).ShareAt(now) }
 
 // All returns the newest switch of each kind and region that has one, in this order.
 func (s *Switches) All() []Switch {

@@ -8,6 +8,7 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
+	"fmt"
 	"log/slog"
 	"net/http"
 	"net/http/pprof"
@@ -69,6 +70,12 @@ type Request struct {
 	GossipOnly bool `json:"gossip_only,omitempty"`
 }
 
+// shareRequest is a Request that may name a percentage. A node of 0.3 refuses the member, rather than evacuate fully.
+type shareRequest struct {
+	Request
+	Share int `json:"share"`
+}
+
 // DegradeRequest is the body of PUT /degradation.
 type DegradeRequest struct {
 	Request
@@ -119,12 +126,7 @@ func New(cfg Config, deps Deps) (http.Handler, error) {
 	mux.HandleFunc("GET /gossip/keys", deps.operator(func(w http.ResponseWriter, _ *http.Request) {
 		answer(w, http.StatusOK, deps.Keyrings())
 	}))
-	mux.HandleFunc("PUT /regions/{region}/evacuation", deps.operator(func(w http.ResponseWriter, r *http.Request) {
-		var req Request
-		if decode(w, r, &req) {
-			deps.set(w, r, region.Switch{Kind: region.Evacuation, Level: 1}, r.PathValue("region"), req)
-		}
-	}))
+	mux.HandleFunc("PUT /regions/{region}/evacuation", deps.operator(deps.evacuate))
 	mux.HandleFunc("DELETE /regions/{region}/evacuation", deps.operator(func(w http.ResponseWriter, r *http.Request) {
 		deps.set(w, r, region.Switch{Kind: region.Evacuation}, r.PathValue("region"), Request{GossipOnly: r.URL.Query().Has("gossip_only")})
 	}))
@@ -193,6 +195,19 @@ var ErrNotConfirmed = errors.New("the database did not confirm the change; repea
 // maxGossipOnly bounds a switch that is not in the database.
 const maxGossipOnly = time.Hour
 
+func (d Deps) evacuate(w http.ResponseWriter, r *http.Request) {
+	req := shareRequest{Share: 100}
+	switch {
+	case !decode(w, r, &req):
+	case req.Share < 1 || req.Share > 100:
+		answer(w, http.StatusBadRequest, Answer{Error: fmt.Sprintf("--share must be 1 to 100, is %d", req.Share)})
+	case req.Share == 100:
+		d.set(w, r, region.Switch{Kind: region.Evacuation, Level: 1}, r.PathValue("region"), req.Request)
+	default:
+		d.set(w, r, region.Switch{Kind: region.Evacuation, Share: uint8(req.Share)}, r.PathValue("region"), req.Request)
+	}
+}
+
 func (d Deps) set(w http.ResponseWriter, r *http.Request, s region.Switch, name string, req Request) {
 	var err error
 	if name != "" || s.Kind == region.Evacuation {
@@ -209,7 +224,7 @@ func (d Deps) set(w http.ResponseWriter, r *http.Request, s region.Switch, name 
 		answer(w, http.StatusBadRequest, Answer{Error: err.Error()})
 		return
 	}
-	if s.Level > 0 && req.For > 0 {
+	if (s.Level > 0 || s.Share > 0) && req.For > 0 {
 		// Whole seconds read better, and the time is never shorter than the operator asked for.
 		s.Until = d.Clock().Add(req.For + time.Second - 1).UTC().Truncate(time.Second)
 	}
@@ -226,7 +241,7 @@ func (d Deps) set(w http.ResponseWriter, r *http.Request, s region.Switch, name 
 	}
 	for _, s := range set {
 		d.Log.WarnContext(r.Context(), "an operator set a switch", "kind", s.Kind.String(),
-			"target", string(s.Region), "level", s.Level, "until", s.Until, "version", s.Version, "gossip_only", req.GossipOnly)
+			"target", string(s.Region), "level", s.Level, "share", s.Share, "until", s.Until, "version", s.Version, "gossip_only", req.GossipOnly)
 	}
 	answer(w, http.StatusOK, Answer{Switches: set})
 }

@@ -32,6 +32,14 @@ func (c Client) Evacuate(ctx context.Context, name string, d time.Duration, goss
 	return c.set(ctx, http.MethodPut, "/regions/"+name+"/evacuation", Request{For: d, GossipOnly: gossipOnly})
 }
 
+// EvacuateShare moves a percentage of a region's traffic elsewhere. With 100 it is Evacuate.
+func (c Client) EvacuateShare(ctx context.Context, name string, share int, r Request) ([]region.Switch, error) {
+	if share == 100 { // also through a node of 0.3
+		return c.Evacuate(ctx, name, r.For, r.GossipOnly)
+	}
+	return c.set(ctx, http.MethodPut, "/regions/"+name+"/evacuation", shareRequest{Request: r, Share: share})
+}
+
 // Restore puts a region back into service.
 func (c Client) Restore(ctx context.Context, name string, gossipOnly bool) ([]region.Switch, error) {
 	path := "/regions/" + name + "/evacuation"

@@ -70,6 +70,8 @@ type Region struct {
 	Evacuated bool       `json:"evacuated"`
 	Until     *time.Time `json:"until,omitempty"`
 	Version   int64      `json:"version,omitempty"` // of its evacuation
+	// Share is the percentage of traffic that a partial evacuation moves. Until is then its end.
+	Share uint8 `json:"share,omitzero"`
 	// Level is the level of degradation that an operator has set, and LevelUntil its end.
 	Level      uint8      `json:"level"`
 	LevelUntil *time.Time `json:"level_until,omitempty"`
@@ -127,7 +129,7 @@ func (s *Status) WriteTable(out io.Writer) error {
 		if r.LevelUntil != nil {
 			level += " until " + r.LevelUntil.UTC().Format(time.RFC3339)
 		}
-		line(r.Name, fmt.Sprintf("%d/%d", r.Ready, r.Nodes), yesUntil(r.Evacuated, r.Until), level)
+		line(r.Name, fmt.Sprintf("%d/%d", r.Ready, r.Nodes), r.evacuation(), level)
 	}
 	line()
 	line("NODE", "REGION", "STATE", "LOAD", "WEIGHT", "CIRCUIT", "DATABASE", "LEVEL", "RELEASE")
@@ -158,6 +160,17 @@ func (s *Status) WriteTable(out io.Writer) error {
 		line("WARNING: " + text)
 	}
 	return w.Flush()
+}
+
+func (r *Region) evacuation() string {
+	switch {
+	case r.Share == 0:
+		return yesUntil(r.Evacuated, r.Until)
+	case r.Until == nil:
+		return fmt.Sprintf("%d%%", r.Share)
+	default:
+		return fmt.Sprintf("%d%% %s", r.Share, yesUntil(true, r.Until))
+	}
 }
 
 func yesUntil(yes bool, until *time.Time) string {

@@ -19,6 +19,8 @@ type Finding struct {
 	Around bool `json:"around"`
 	// Evacuated is set whatever the kind, because a worse finding must not hide an operator's switch.
 	Evacuated bool `json:"evacuated,omitempty"`
+	// Share is that of a partial evacuation, also whatever the kind.
+	Share uint8 `json:"share,omitempty"`
 }
 
 // The kinds of findings, the worst first.
@@ -29,14 +31,26 @@ const (
 	regionRefuses   = "refuses"   // nodes of the region refuse punches under overload
 	regionPartly    = "partly"    // some nodes of the region take punches, and others do not
 	regionEvacuated = "evacuated"
+	regionShared    = "shared" // a share of the region's traffic is evacuated
 	regionDegraded  = "degraded"
 	regionEmpty     = "empty" // the database has the region, and no node was seen there
 )
 
-var kinds = []string{homeStuck, regionLost, regionNotReady, regionRefuses, regionPartly, regionEvacuated, regionDegraded, regionEmpty}
+var kinds = []string{homeStuck, regionLost, regionNotReady, regionRefuses, regionPartly, regionEvacuated, regionDegraded, regionShared, regionEmpty}
 
 // text is a finding for a terminal.
 func (f *Finding) text() string {
+	if f.Share == 0 {
+		return f.condition()
+	}
+	share := fmt.Sprintf("%s is %d%% evacuated.", f.Region, f.Share)
+	if f.Kind == regionShared {
+		return share
+	}
+	return f.condition() + " " + share
+}
+
+func (f *Finding) condition() string {
 	others := ""
 	if f.Evacuated && f.Kind != regionEvacuated {
 		others = fmt.Sprintf(" %s is evacuated.", f.Region)
@@ -69,7 +83,7 @@ func (s *State) findings(nodes map[string]*followed, shown, now time.Time) {
 	stuck := s.stuckHomes()
 	taking := 0
 	for _, r := range s.Regions {
-		f := Finding{Region: r.Name, Evacuated: r.Evacuated}
+		f := Finding{Region: r.Name, Evacuated: r.Evacuated, Share: r.Share}
 		answering, limited := f.count(s, nodes, shown, now)
 		f.Kind = f.judge(answering, limited, r.Evacuated, r.Level)
 		if f.Kind == regionEmpty && (s.Stored.Homes == nil || s.Stored.Homes[r.Name].Companies > 0) {
@@ -142,6 +156,8 @@ func (f *Finding) judge(answering int, limited, evacuated bool, level uint8) str
 		return regionPartly
 	case level > 0:
 		return regionDegraded
+	case f.Share > 0:
+		return regionShared
 	default:
 		return ""
 	}

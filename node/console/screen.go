@@ -38,7 +38,7 @@ func (s Screen) Write(out io.Writer, state *State) error {
 		p.line("All %d regions take punches.", len(state.Regions))
 	}
 	for i := range state.Findings {
-		p.marked(state.Findings[i].Kind != regionEvacuated, state.Findings[i].text())
+		p.marked(state.Findings[i].Kind != regionEvacuated && state.Findings[i].Kind != regionShared, state.Findings[i].text())
 	}
 	state.Upkeep.Each(func(subject, text, warning string) { p.marked(warning != "", cmp.Or(warning, subject+": "+text)) })
 	p.regions(state)

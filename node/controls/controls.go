@@ -162,8 +162,8 @@ func (c *Controls) LastRead() time.Time {
 func (c *Controls) Set(ctx context.Context, list []region.Switch, gossipOnly bool) ([]region.Switch, error) {
 	set := slices.Clone(list)
 	for i := range set {
-		if s := &set[i]; s.Kind == region.Evacuation && s.Level > 0 && !c.othersReady(s.Region) {
-			return nil, fmt.Errorf("no other region has a ready node in service: evacuating %s would leave no region", s.Region)
+		if err := c.check(set[i], gossipOnly); err != nil {
+			return nil, err
 		}
 		set[i].Version = c.deps.Known.Next()
 	}
@@ -182,6 +182,20 @@ func (c *Controls) Set(ctx context.Context, list []region.Switch, gossipOnly boo
 		c.deps.Broadcast(s)
 	}
 	return set, nil
+}
+
+// check refuses a switch by what this node knows, which includes switches that the database does not have.
+func (c *Controls) check(s region.Switch, gossipOnly bool) error {
+	switch {
+	case s.Kind != region.Evacuation:
+		return nil
+	case s.Share > 0 && gossipOnly:
+		return errors.New("--share needs the database, so it cannot be used with --gossip-only")
+	case (s.Level > 0 || s.Share > 0) && !c.othersReady(s.Region):
+		return fmt.Errorf("no other region has a ready node in service: evacuating %s would leave no region", s.Region)
+	default:
+		return s.MayReplace(c.deps.Known.Get(s.Kind, s.Region), c.deps.Clock())
+	}
 }
 
 func (c *Controls) othersReady(leaving region.Name) bool {
@@ -241,7 +255,7 @@ func (c *Controls) take(list []region.Switch) {
 }
 
 func (c *Controls) log(s region.Switch) {
-	c.deps.Log.Info(s.Kind.String(), "target", string(s.Region), "level", s.Level, "version", s.Version, "until", s.Until)
+	c.deps.Log.Info(s.Kind.String(), "target", string(s.Region), "level", s.Level, "share", s.Share, "version", s.Version, "until", s.Until)
 }
 
 func (c *Controls) apply() {

@@ -29,6 +29,8 @@ type RegionUse struct {
 	// Evacuated is the operator's switch. Until is its end, if it has one.
 	Evacuated bool       `json:"evacuated"`
 	Until     *time.Time `json:"until,omitempty"`
+	// Share is the percentage that a partial evacuation moves. Until is then its end.
+	Share uint8 `json:"share,omitzero"`
 	// Level is the level of degradation that an operator has set.
 	Level uint8 `json:"level"`
 }
@@ -99,7 +101,8 @@ func (db *DB) findSwitched(ctx context.Context, uses []RegionUse) error {
 		u := find(uses, string(s.Region))
 		switch s.Kind {
 		case region.Evacuation:
-			if u.Evacuated = s.LevelAt(now) > 0; u.Evacuated && !s.Until.IsZero() {
+			u.Evacuated, u.Share = s.LevelAt(now) > 0, s.ShareAt(now)
+			if (u.Evacuated || u.Share > 0) && !s.Until.IsZero() {
 				u.Until = &s.Until
 			}
 		case region.Degradation:

@@ -26,13 +26,14 @@ type storedSwitch struct {
 	Level   uint8     `json:"level,omitzero"`
 	Version int64     `json:"version"`
 	Until   time.Time `json:"until,omitzero"`
+	Share   uint8     `json:"share,omitzero"`
 }
 
 func (s storedSwitch) of(kind region.SwitchKind, name string) region.Switch {
 	if s.On && s.Level == 0 {
 		s.Level = 1
 	}
-	return region.Switch{Kind: kind, Region: region.Name(name), Level: s.Level, Version: s.Version, Until: s.Until}
+	return region.Switch{Kind: kind, Region: region.Name(name), Level: s.Level, Version: s.Version, Until: s.Until, Share: s.Share}
 }
 
 // switchesSQL runs every second on every node. Without parameters CockroachDB plans it once.
@@ -120,7 +121,10 @@ func (db *DB) SetSwitches(ctx context.Context, kind region.SwitchKind, list []re
 		for i := range stored {
 			s := &stored[i]
 			s.Kind, s.Version = kind, version
-			byRegion[string(s.Region)] = storedSwitch{On: s.Level > 0, Level: s.Level, Version: version, Until: s.Until}
+			if err := s.MayReplace(byRegion[string(s.Region)].of(kind, string(s.Region)), time.Now()); err != nil {
+				return punch.Errorf(punch.Conflict, "%v", err)
+			}
+			byRegion[string(s.Region)] = storedSwitch{On: s.Level > 0, Level: s.Level, Version: version, Until: s.Until, Share: s.Share}
 		}
 		if err := checkSwitches(ctx, tx, db.Engine, stored, byRegion); err != nil {
 			return err

@@ -97,6 +97,8 @@ type Deps struct {
 	Store     Store
 	Peers     Peers
 	Rates     Rates // nil: punches may arrive at any rate
+	// Keeps reports whether this node writes a company's punches itself, whatever the router says. It may be nil.
+	Keeps func(home region.Name, company string) bool
 	// Present reports whether a node is still a member of the cluster.
 	Present func(node string) bool
 	// OpenLocal opens the batcher that writes a home's punches to the database. For a region that the database does not
@@ -150,6 +152,10 @@ func (d *Dispatch) candidates(home region.Name) []region.Candidate {
 	return d.deps.Router.Route(home, d.breakers.usable)
 }
 
+func (d *Dispatch) writesHere(home region.Name, company string) bool {
+	return d.deps.Router.Local(home, d.breakers.usable) || d.deps.Keeps != nil && d.deps.Keeps(home, company)
+}
+
 // OpenBreakers lists the peers that are not called, or only to probe them.
 func (d *Dispatch) OpenBreakers() []string { return d.breakers.open() }
 
@@ -199,7 +205,7 @@ func (d *Dispatch) Full(company string) (_ region.Name, full bool) {
 		return "", false
 	}
 	batchers := &d.remote
-	if d.deps.Router.Local(home.Region, d.breakers.usable) {
+	if d.writesHere(home.Region, company) {
 		batchers = &d.local
 	}
 	batcher := batchers.find(home.Region)
@@ -255,7 +261,7 @@ func (d *Dispatch) existing(ctx context.Context, p *punch.Punch, refusal error) 
 func (d *Dispatch) send(ctx context.Context, p punch.Punch, dispatch int) (punch.Receipt, error) {
 	home := region.Name(p.HomeRegion)
 	_, span := tracing.StartItem(ctx, d.tracer, "dispatch.route", trace.SpanKindInternal)
-	local := d.deps.Router.Local(home, d.breakers.usable)
+	local := d.writesHere(home, p.Company)
 	batchers := &d.remote
 	if local {
 		batchers = &d.local

@@ -128,6 +128,8 @@ type Deps struct {
 	Full    func(company string) (home region.Name, full bool)
 	Cluster *region.Cluster
 	Ready   func() bool // reports whether the node may be sent punches
+	// Withholds reports whether /v1/regions shows a region as unavailable to a company. It may be nil.
+	Withholds func(from region.Name, company string) bool
 	// Draining reports whether the node has begun to drain, or its region is evacuated. Every answer then ends its
 	// connection: a client must choose another node before this one closes the connection under its next request.
 	Draining func() bool

@@ -31,7 +31,11 @@ func (a *API) regions(c *call) (reply, error) {
 		Regions []wireRegion `json:"regions"`
 	}{Regions: []wireRegion{}}
 	for _, name := range view.Regions() {
-		answer.Regions = append(answer.Regions, describeRegion(name, view.In(name)))
+		r := describeRegion(name, view.In(name))
+		if company := c.caller.Company; company != "" && a.deps.Withholds != nil && a.deps.Withholds(name, company) {
+			r.State, r.Endpoints, r.Nodes.Ready = "unavailable", []string{}, 0 // as in a full evacuation, which all clients follow
+		}
+		answer.Regions = append(answer.Regions, r)
 	}
 	if err := json.MarshalWrite(c.buf, answer); err != nil {
 		return reply{}, err

@@ -107,13 +107,16 @@ func (s *Server) resolve(reply *miekg.Msg, client netip.Prefix) (scope int) {
 	switch q.Qtype {
 	case miekg.TypeA, miekg.TypeAAAA:
 		of := func(a netip.Addr) bool { return a.Is4() == (q.Qtype == miekg.TypeA) }
-		if own != "" {
-			s.address(reply, p.forRegion(own, of), of)
-			break
+		choose := func(p *snapshot) choice { return p.forRegion(own, of) }
+		if own == "" {
+			var near []region.Name
+			near, scope = files.networks.near(client)
+			choose = func(p *snapshot) choice { return p.forApex(near, of) }
 		}
-		var near []region.Name
-		near, scope = files.networks.near(client)
-		s.address(reply, p.forApex(near, of), of)
+		if len(p.shares) > 0 { // or a resolver would give one network's answer to all
+			scope = max(scope, client.Bits())
+		}
+		s.address(reply, p.forClient(client, of, choose), of)
 	case miekg.TypeANY: // a short answer instead of all records: RFC 8482
 		reply.Answer = []miekg.RR{&miekg.HINFO{Hdr: s.header(q.Name, miekg.TypeHINFO), Cpu: "RFC8482"}}
 	case miekg.TypeSOA:

@@ -2,6 +2,7 @@ package dns
 
 import (
 	"cmp"
+	"maps"
 	"math/rand/v2"
 	"net/netip"
 	"slices"
@@ -42,6 +43,7 @@ type snapshot struct {
 	configured []region.Name // in the order of preference
 	others     []region.Name // by name
 	regions    map[region.Name]regionHealth
+	shares     map[region.Name]uint8 // of the partly evacuated regions
 }
 
 // The reasons for an answer.
@@ -72,6 +74,31 @@ func (p *snapshot) forApex(near []region.Name, of family) choice {
 // companies wait everywhere, and punches of other companies do not wait.
 func (p *snapshot) forRegion(own region.Name, of family) choice {
 	return p.choose([]region.Name{own}, of, func(s regionHealth) pool { return s.good })
+}
+
+// forClient applies partial evacuations to a choice. A client in a region's share gets what it would get if the region
+// were evacuated, unless that answer is worse: no other region is good, or none has the requested family.
+func (p *snapshot) forClient(client netip.Prefix, of family, choose func(*snapshot) choice) choice {
+	usual := choose(p)
+	if p.shares[usual.region] == 0 {
+		return usual
+	}
+	key := client.Masked().String()
+	if !region.InShare(key, p.shares[usual.region]) {
+		return usual
+	}
+	without := *p
+	without.regions = maps.Clone(p.regions)
+	for name, share := range p.shares {
+		if region.InShare(key, share) {
+			without.regions[name] = regionHealth{lastKnown: p.regions[name].lastKnown, evacuated: true}
+		}
+	}
+	moved := choose(&without)
+	if moved.reason != reasonGood || slices.ContainsFunc(usual.addrs, of) && !slices.ContainsFunc(moved.addrs, of) {
+		return usual
+	}
+	return moved
 }
 
 // Choose returns the addresses, of both families, from which a Server that has just started would answer a region's
@@ -159,7 +186,7 @@ const maxRegions = 256
 
 // newSnapshot returns the snapshot after before, which is nil for the first one.
 func newSnapshot(before *snapshot, configured []region.Name, d Deps, now time.Time) *snapshot {
-	p := &snapshot{at: now, configured: configured, regions: make(map[region.Name]regionHealth)}
+	p := &snapshot{at: now, configured: configured, regions: make(map[region.Name]regionHealth), shares: make(map[region.Name]uint8)}
 	for _, name := range configured {
 		p.regions[name] = regionHealth{}
 	}
@@ -190,6 +217,11 @@ func newSnapshot(before *snapshot, configured []region.Name, d Deps, now time.Ti
 		s.evacuated = d.Evacuated != nil && d.Evacuated(name)
 		if !s.evacuated {
 			s.fill(view.In(name), suspects)
+		}
+		if d.Share != nil {
+			if share := d.Share(name); share > 0 {
+				p.shares[name] = share
+			}
 		}
 		if slices.Contains(stuck, name) { // as this node sees it, whatever their nodes report
 			s.commits.addrs = nil

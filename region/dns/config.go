@@ -43,6 +43,8 @@ type Deps struct {
 	Regions func() []region.Name
 	// Evacuated reports whether a region is out of service.
 	Evacuated func(region.Name) bool
+	// Share returns the percentage of a region's clients that a partial evacuation moves.
+	Share func(region.Name) uint8
 	// Stuck returns the regions whose database commits nothing. clock.<zone> prefers other regions.
 	Stuck func() []region.Name
 	// Suspects returns the nodes that do not answer this node's calls.

@@ -183,7 +183,8 @@ func (g *Gossip) BroadcastSwitch(s region.Switch) {
 	g.switching.Lock()
 	defer g.switching.Unlock()
 	for _, newest := range g.deps.Switches() {
-		if newest.Kind == s.Kind && newest.Region == s.Region {
+		// Gossip does not carry a share, and without it the switch would restore the region until the next poll.
+		if newest.Kind == s.Kind && newest.Region == s.Region && newest.Share == 0 {
 			g.switches.put(string([]byte{byte(s.Kind)})+string(s.Region), switchMessage(newest))
 		}
 	}

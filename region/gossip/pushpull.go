@@ -60,7 +60,7 @@ func encodePushPull(switches []region.Switch, loads []*gossippb.Load, keys []*go
 	for _, known := range switches {
 		encoded := encodeSwitch(known)
 		switch {
-		case !fits(encoded):
+		case known.Share > 0, !fits(encoded): // see BroadcastSwitch for the share
 		case known.Kind == region.Degradation:
 			s.Degradations = append(s.Degradations, encoded)
 		default:

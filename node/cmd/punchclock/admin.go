@@ -104,6 +104,7 @@ type regionCommand struct {
 type evacuateCommand struct {
 	operator
 	Region     string        `arg:"" help:"Region to take out of service."`
+	Share      int           `help:"Percentage of the region's companies and clients to move elsewhere. Below 100 its nodes stay ready." default:"100"`
 	For        time.Duration `help:"Time after which the evacuation ends by itself. With 0 it lasts until 'region restore'."`
 	GossipOnly bool          `help:"Tell the nodes by gossip alone, for a database that cannot be written. Needs --for of at most 1h. A node that starts later does not know of it."`
 }
@@ -114,7 +115,7 @@ func (c *evacuateCommand) Run(ctx context.Context, out io.Writer) error {
 	if err != nil {
 		return err
 	}
-	list, err := client.Evacuate(ctx, c.Region, c.For, c.GossipOnly)
+	list, err := client.EvacuateShare(ctx, c.Region, c.Share, adminapi.Request{For: c.For, GossipOnly: c.GossipOnly})
 	if err != nil {
 		return err
 	}
@@ -151,6 +152,8 @@ func printRegionSwitches(out io.Writer, list []region.Switch, gossipOnly bool) e
 		switch {
 		case s.Kind == region.Evacuation && s.Level > 0:
 			state = "is evacuated"
+		case s.Share > 0:
+			state = fmt.Sprintf("is %d%% evacuated", s.Share)
 		case s.Kind == region.Evacuation:
 			state = "is in service"
 		}

@@ -168,8 +168,16 @@ func yesNo(b bool) string {
 }
 
 func evacuated(u crdb.RegionUse) string {
-	if u.Evacuated && u.Until != nil {
-		return "until " + u.Until.Format(time.RFC3339)
+	until := ""
+	if u.Until != nil {
+		until = " until " + u.Until.Format(time.RFC3339)
 	}
-	return yesNo(u.Evacuated)
+	switch {
+	case u.Share > 0:
+		return fmt.Sprintf("%d%%%s", u.Share, until)
+	case u.Evacuated && until != "":
+		return until[1:]
+	default:
+		return yesNo(u.Evacuated)
+	}
 }

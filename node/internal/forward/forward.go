@@ -44,6 +44,8 @@ type Directory interface {
 type Deps struct {
 	Placement Placement
 	Directory Directory
+	// Keeps reports whether this node serves a company itself rather than ask nodes of that region. It may be nil.
+	Keeps func(from region.Name, company string) bool
 	// Release is this node's. Peers of another release get no requests, because they may lack a route or a parameter.
 	Release string
 	// HasReplica reports whether a follower or a standby in this region answers reads that may be a little old.
@@ -94,7 +96,7 @@ func (f *Forwarder) Serve(ctx context.Context, w http.ResponseWriter, r *Request
 		return 0, nil
 	}
 	peers := f.deps.Placement.Peers(f.home(ctx, r))
-	if len(peers) == 0 {
+	if len(peers) == 0 || f.deps.Keeps != nil && f.deps.Keeps(peers[0].Region, cmp.Or(r.Company, r.Caller)) {
 		return 0, nil
 	}
 	h, result := hop{link: f.choose(peers, cmp.Or(r.Caller, r.RemoteAddr)), request: r}, "local"

@@ -18,16 +18,17 @@ const margin = 20 * time.Millisecond
 
 // Placement is safe for concurrent use. It also is the router of punches.
 type Placement struct {
-	own     region.Name
-	atHome  bool
-	cluster *region.Cluster
-	router  *region.Router
-	last    atomic.Pointer[layout]
+	own      region.Name
+	atHome   bool
+	cluster  *region.Cluster
+	router   *region.Router
+	switches *region.Switches
+	last     atomic.Pointer[layout]
 }
 
 // New returns the placement as the node self sees it. atHome says that the database keeps data in its home region.
 func New(self region.Member, cluster *region.Cluster, switches *region.Switches, atHome bool) *Placement {
-	return &Placement{own: self.Region, atHome: atHome, cluster: cluster, router: region.NewRouter(self, cluster, switches)}
+	return &Placement{own: self.Region, atHome: atHome, cluster: cluster, switches: switches, router: region.NewRouter(self, cluster, switches)}
 }
 
 // layout is derived once from each view, because every punch consults it.

@@ -43,7 +43,8 @@ function upkeep() {
 
 function renderTop() {
   const found = state.findings.map((one) => element("p", { className: `is-${one.kind}` },
-    t(`finding_${one.kind}`, { region: one.region, ready: number(one.ready), nodes: number(one.nodes) }),
+    t(`finding_${one.kind}`, { region: one.region, ready: number(one.ready), nodes: number(one.nodes), n: number(one.share ?? 0) }),
+    one.share && one.kind !== "shared" ? ` ${t("finding_shared", { region: one.region, n: number(one.share) })}` : "",
     one.evacuated && one.kind !== "evacuated" ? ` ${t("finding_evacuated", { region: one.region })}` : "", one.around ? ` ${t("others_take")}` : ""));
   if (!found.length) found.push(element("p", { className: "is-fine" }, t("all_well", { n: number(state.regions.length) })));
   show(get("findings"), ...found, ...upkeep());
@@ -96,7 +97,7 @@ function renderRegions() {
       set(line.lastChild, Object.values(lines)[i]);
     }
     card.querySelector(".evacuate").hidden = region.evacuated;
-    card.querySelector(".restore").hidden = !region.evacuated;
+    card.querySelector(".restore").hidden = !region.evacuated && !region.share;
     for (const name of ["evacuate", "restore", "degrade"]) set(card.querySelector(`button.${name}`), t(name));
     if (region.level) set(card.querySelector(".degrade"), `${t("level")} ${region.level} ${until(region.level_until)}`.trim());
   }
