@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/punchclock/punchclock/node/adminapi"
 	"github.com/punchclock/punchclock/node/auth"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 	"github.com/punchclock/punchclock/node/punch"
@@ -32,6 +33,16 @@ func offers(t *testing.T, n *cluster.Node, company string) bool {
 		t.Fatalf("/v1/regions: %s %s, %v", res.Status, text, err)
 	}
 	return strings.Contains(string(text), `"name":"eu-west","state":"ready"`)
+}
+
+func awaitOffer(t *testing.T, n *cluster.Node, company string, want bool) {
+	t.Helper()
+	for deadline := time.Now().Add(time.Minute); offers(t, n, company) != want; {
+		if time.Now().After(deadline) {
+			t.Fatalf("after a minute %s offers the region: %t", n.Name, !want)
+		}
+		time.Sleep(50 * time.Millisecond) // poll
+	}
 }
 
 func mustRefuse(t *testing.T, n *cluster.Node, command, want string) {
@@ -75,17 +86,22 @@ func TestAShareOfARegionIsEvacuated(t *testing.T) {
 				t.Errorf("the region was sent %v batches of a company that has moved", sent)
 			}
 		}
-		// Other nodes learn the share from the database.
-		for other, deadline := w.cluster.Region("us-east")[0], time.Now().Add(time.Minute); offers(t, other, companies[true]); {
-			if time.Now().After(deadline) {
-				t.Fatal("after a minute another node still offers the region")
-			}
-			time.Sleep(50 * time.Millisecond) // poll
+		mustRefuse(t, far, "region practice us-east --no-forecast", "eu-west is not in normal service")
+		ops := adminapi.Client{URL: far.OpsURL, Token: tokenFor(t, "ops", auth.Operator)}
+		if _, err := ops.Practice(testContext(t), "eu-west", 0, adminapi.Request{}); err == nil || !strings.Contains(err.Error(), "an operator has") {
+			t.Errorf("the end of a practice, during an operator's evacuation: %v", err)
 		}
+		// Other nodes learn the share from the database.
+		awaitOffer(t, w.cluster.Region("us-east")[0], companies[true], false)
 		mustOperate(t, far, "region", "restore", "eu-west")
 		if !offers(t, far, companies[true]) {
 			t.Error("restore did not end the partial evacuation")
 		}
+		// A step whose command has died ends by itself.
+		if _, err := ops.Practice(testContext(t), "eu-west", 100, adminapi.Request{For: time.Second}); err != nil {
+			t.Fatal(err)
+		}
+		awaitOffer(t, far, companies[false], true)
 		mustOperate(t, far, "region", "evacuate", "eu-west")
 		mustRefuse(t, far, "region evacuate eu-west --share=50", "is fully evacuated")
 		mustOperate(t, far, "region", "restore", "eu-west")

@@ -141,6 +141,7 @@ func (r *reporter) regionStatus(name region.Name, members []region.Member) admin
 	e := r.switches.Get(region.Evacuation, name)
 	out.Version, out.Evacuated = e.Version, e.LevelAt(now) > 0
 	out.Share = e.ShareAt(now)
+	out.Practice = e.Practice && out.Share > 0
 	if (out.Evacuated || out.Share > 0) && !e.Until.IsZero() {
 		out.Until = &e.Until
 	}

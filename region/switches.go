@@ -37,6 +37,8 @@ type Switch struct {
 	// Share makes an Evacuation of level 0 a partial one: this percentage of companies and clients goes elsewhere, and the
 	// region's nodes stay ready. Release 0.3 does not know the field, and so sees a region in service.
 	Share uint8 `json:",omitzero"`
+	// Practice marks a step or the end of a practice, which gives way to an operator's own evacuation.
+	Practice bool `json:",omitzero"`
 }
 
 // ShareAt returns the share at the given time.
@@ -49,6 +51,9 @@ func (s Switch) ShareAt(now time.Time) uint8 {
 
 // MayReplace returns an error if the switch would undo one that outranks it.
 func (s Switch) MayReplace(old Switch, now time.Time) error {
+	if s.Practice && !old.Practice && (old.LevelAt(now) > 0 || old.ShareAt(now) > 0) {
+		return fmt.Errorf("an operator has evacuated %s, and a practice does not change that", s.Region)
+	}
 	if s.Share > 0 && old.LevelAt(now) > 0 {
 		return fmt.Errorf("%s is fully evacuated; restore it before you evacuate a share", s.Region)
 	}

@@ -127,6 +127,7 @@ func New(cfg Config, deps Deps) (http.Handler, error) {
 		answer(w, http.StatusOK, deps.Keyrings())
 	}))
 	mux.HandleFunc("PUT /regions/{region}/evacuation", deps.operator(deps.evacuate))
+	mux.HandleFunc("PUT /regions/{region}/practice", deps.operator(deps.practice))
 	mux.HandleFunc("DELETE /regions/{region}/evacuation", deps.operator(func(w http.ResponseWriter, r *http.Request) {
 		deps.set(w, r, region.Switch{Kind: region.Evacuation}, r.PathValue("region"), Request{GossipOnly: r.URL.Query().Has("gossip_only")})
 	}))

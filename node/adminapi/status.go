@@ -71,7 +71,8 @@ type Region struct {
 	Until     *time.Time `json:"until,omitempty"`
 	Version   int64      `json:"version,omitempty"` // of its evacuation
 	// Share is the percentage of traffic that a partial evacuation moves. Until is then its end.
-	Share uint8 `json:"share,omitzero"`
+	Share    uint8 `json:"share,omitzero"`
+	Practice bool  `json:"practice,omitzero"` // `region practice` has set Share
 	// Level is the level of degradation that an operator has set, and LevelUntil its end.
 	Level      uint8      `json:"level"`
 	LevelUntil *time.Time `json:"level_until,omitempty"`
@@ -168,6 +169,8 @@ func (r *Region) evacuation() string {
 		return yesUntil(r.Evacuated, r.Until)
 	case r.Until == nil:
 		return fmt.Sprintf("%d%%", r.Share)
+	case r.Practice:
+		return fmt.Sprintf("%d%% %s (practice)", r.Share, yesUntil(true, r.Until))
 	default:
 		return fmt.Sprintf("%d%% %s", r.Share, yesUntil(true, r.Until))
 	}

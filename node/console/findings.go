@@ -20,7 +20,8 @@ type Finding struct {
 	// Evacuated is set whatever the kind, because a worse finding must not hide an operator's switch.
 	Evacuated bool `json:"evacuated,omitempty"`
 	// Share is that of a partial evacuation, also whatever the kind.
-	Share uint8 `json:"share,omitempty"`
+	Share    uint8 `json:"share,omitempty"`
+	Practice bool  `json:"practice,omitempty"`
 }
 
 // The kinds of findings, the worst first.
@@ -44,6 +45,9 @@ func (f *Finding) text() string {
 		return f.condition()
 	}
 	share := fmt.Sprintf("%s is %d%% evacuated.", f.Region, f.Share)
+	if f.Practice {
+		share += " This is a practice."
+	}
 	if f.Kind == regionShared {
 		return share
 	}
@@ -83,7 +87,7 @@ func (s *State) findings(nodes map[string]*followed, shown, now time.Time) {
 	stuck := s.stuckHomes()
 	taking := 0
 	for _, r := range s.Regions {
-		f := Finding{Region: r.Name, Evacuated: r.Evacuated, Share: r.Share}
+		f := Finding{Region: r.Name, Evacuated: r.Evacuated, Share: r.Share, Practice: r.Practice}
 		answering, limited := f.count(s, nodes, shown, now)
 		f.Kind = f.judge(answering, limited, r.Evacuated, r.Level)
 		if f.Kind == regionEmpty && (s.Stored.Homes == nil || s.Stored.Homes[r.Name].Companies > 0) {

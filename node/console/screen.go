@@ -176,7 +176,10 @@ func (p *page) drills(drills []adminapi.Drill) {
 		if d.Passed {
 			result = "passed"
 		}
-		p.marked(!d.Passed, fmt.Sprintf("%s %s %s %s %9d %5d", name(d.Scenario, 26), name(d.Region, 14), d.At.Format(time.DateOnly), result, d.Acknowledged, d.Lost))
+		if d.Scenario != adminapi.PracticeScenario {
+			result += fmt.Sprintf(" %9d %5d", d.Acknowledged, d.Lost)
+		}
+		p.marked(!d.Passed, fmt.Sprintf("%s %s %s %s", name(d.Scenario, 26), name(d.Region, 14), d.At.Format(time.DateOnly), result))
 	}
 }
 

@@ -22,18 +22,19 @@ var rowOf = map[region.SwitchKind]string{region.Evacuation: "evacuations", regio
 // storedSwitch is the stored form of a region's switch. An evacuation also has On: a release before degradation levels
 // reads no Level, and wrote none.
 type storedSwitch struct {
-	On      bool      `json:"on"`
-	Level   uint8     `json:"level,omitzero"`
-	Version int64     `json:"version"`
-	Until   time.Time `json:"until,omitzero"`
-	Share   uint8     `json:"share,omitzero"`
+	On       bool      `json:"on"`
+	Level    uint8     `json:"level,omitzero"`
+	Version  int64     `json:"version"`
+	Until    time.Time `json:"until,omitzero"`
+	Share    uint8     `json:"share,omitzero"`
+	Practice bool      `json:"practice,omitzero"`
 }
 
 func (s storedSwitch) of(kind region.SwitchKind, name string) region.Switch {
 	if s.On && s.Level == 0 {
 		s.Level = 1
 	}
-	return region.Switch{Kind: kind, Region: region.Name(name), Level: s.Level, Version: s.Version, Until: s.Until, Share: s.Share}
+	return region.Switch{Kind: kind, Region: region.Name(name), Level: s.Level, Version: s.Version, Until: s.Until, Share: s.Share, Practice: s.Practice}
 }
 
 // switchesSQL runs every second on every node. Without parameters CockroachDB plans it once.
@@ -124,7 +125,7 @@ func (db *DB) SetSwitches(ctx context.Context, kind region.SwitchKind, list []re
 			if err := s.MayReplace(byRegion[string(s.Region)].of(kind, string(s.Region)), time.Now()); err != nil {
 				return punch.Errorf(punch.Conflict, "%v", err)
 			}
-			byRegion[string(s.Region)] = storedSwitch{On: s.Level > 0, Level: s.Level, Version: version, Until: s.Until, Share: s.Share}
+			byRegion[string(s.Region)] = storedSwitch{On: s.Level > 0, Level: s.Level, Version: version, Until: s.Until, Share: s.Share, Practice: s.Practice}
 		}
 		if err := checkSwitches(ctx, tx, db.Engine, stored, byRegion); err != nil {
 			return err

@@ -91,6 +91,7 @@ func (c *statusCommand) Run(ctx context.Context, out io.Writer) error {
 type regionCommand struct {
 	Evacuate evacuateCommand `cmd:"" help:"Take a region out of service. It finishes the punches that it has and gets no more."`
 	Restore  restoreCommand  `cmd:"" help:"Put a region back into service."`
+	Practice practiceCommand `cmd:"" help:"Evacuate a region in steps, and restore it at the end or as soon as refusals or latency pass a limit."`
 
 	List      listRegionsCommand  `cmd:"" help:"Show the regions of the database, with the number of companies whose home is there."`
 	Add       addRegionCommand    `cmd:"" help:"Add a region to the database. Database servers must run there already. The command may run twice."`

@@ -44,7 +44,7 @@ function upkeep() {
 function renderTop() {
   const found = state.findings.map((one) => element("p", { className: `is-${one.kind}` },
     t(`finding_${one.kind}`, { region: one.region, ready: number(one.ready), nodes: number(one.nodes), n: number(one.share ?? 0) }),
-    one.share && one.kind !== "shared" ? ` ${t("finding_shared", { region: one.region, n: number(one.share) })}` : "",
+    one.share && one.kind !== "shared" ? ` ${t("finding_shared", { region: one.region, n: number(one.share) })}` : "", one.practice ? ` ${t("practice_runs")}` : "",
     one.evacuated && one.kind !== "evacuated" ? ` ${t("finding_evacuated", { region: one.region })}` : "", one.around ? ` ${t("others_take")}` : ""));
   if (!found.length) found.push(element("p", { className: "is-fine" }, t("all_well", { n: number(state.regions.length) })));
   show(get("findings"), ...found, ...upkeep());
@@ -167,7 +167,8 @@ function renderDrills() {
   get("no-drill").hidden = !homes || drills.length > 0;
   show(get("drills"), ...drills.map((drill) => element("li", { className: drill.passed ? "passed" : "failed" },
     element("strong", {}, element("bdi", {}, `${drill.scenario}, ${drill.region}`)),
-    t(drill.passed ? "drill_passed" : "drill_failed", { date: date(drill.at), n: number(drill.acknowledged), lost: number(drill.lost) }))));
+    t(drill.scenario === "practice" ? (drill.passed ? "practice_passed" : "practice_failed") : drill.passed ? "drill_passed" : "drill_failed",
+      { date: date(drill.at), n: number(drill.acknowledged), lost: number(drill.lost) }))));
 }
 
 function render() {

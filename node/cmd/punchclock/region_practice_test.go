@@ -1,0 +1,80 @@
+package main
+
+import (
+	"encoding/json"
+	"fmt"
+	"io"
+	"net/http"
+	"net/http/httptest"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/punchclock/punchclock/node/adminapi"
+)
+
+func TestAPracticeEndsAtTheFirstBreach(t *testing.T) {
+	const own = `"regions":[{"name":"eu","nodes":1,"version":1}]`
+	for state, want := range map[string]string{
+		own + `,"entries":{"us":{"punches":90,"refused":10}}`:                                "10.0% of punches are refused [10 0 failed]",
+		own + `,"entries":{"us":{"punches":90,"slow":2}}`:                                    "--max-latency=1s [10 0 failed]",
+		own + `,"findings":[{"region":"us","kind":"lost"}]`:                                  "us is not in normal service",
+		own + `,"findings":[{"region":"eu","kind":"shared"}],"entries":{"us":{"punches":1}}`: "<nil> [10 50 0 passed]",
+		own: "has shown nothing [10 50 0 failed]",
+		`"regions":[{"name":"eu","nodes":1,"version":2}]`: "stays as they set it [10]",
+		"": "stopped sending figures [10 0 failed]",
+	} {
+		calls := make(chan string, 8)
+		node := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+			var in struct {
+				Share  int
+				Passed bool
+			}
+			_ = json.NewDecoder(r.Body).Decode(&in)
+			switch r.URL.Path {
+			case "/regions/eu/practice":
+				calls <- fmt.Sprint(in.Share)
+				fmt.Fprint(w, `{"switches":[{"Version":1}]}`)
+			case "/drills":
+				calls <- map[bool]string{true: "passed", false: "failed"}[in.Passed]
+				fmt.Fprint(w, `{}`)
+			default:
+				if state != "" {
+					fmt.Fprintf(w, "data: {\"state\":{%s}}\n\n", state)
+				}
+			}
+		}))
+		p := practice{
+			practiceCommand: &practiceCommand{Region: "eu", Steps: []int{10, 50}, MaxRefused: 1, MaxLatency: time.Second},
+			ops:             adminapi.Client{URL: node.URL, HTTP: node.Client()}, out: io.Discard,
+		}
+		err := p.finish(t.Context(), p.steps(t.Context()))
+		node.Close()
+		close(calls)
+		var made []string
+		for call := range calls {
+			made = append(made, call)
+		}
+		text, wantCalls, _ := strings.Cut(want, " [")
+		if !strings.Contains(fmt.Sprint(err), text) || wantCalls != "" && fmt.Sprint(made) != "["+wantCalls {
+			t.Errorf("with {%s}: %v %v, want %s", state, err, made, want)
+		}
+	}
+}
+
+func TestAPracticeAvoidsTheRush(t *testing.T) {
+	c := practiceCommand{Steps: []int{50, 100}, Hold: 5 * time.Minute, Peaks: filepath.Join(t.TempDir(), "peaks.json")}
+	peaks := `{"peaks":{"us":[{"zone":"UTC","from":"08:00","to":"09:00","days":["MON"]}]}}`
+	if err := os.WriteFile(c.Peaks, []byte(peaks), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	eight := time.Date(2026, 1, 5, 8, 0, 0, 0, time.UTC)
+	for minutes, rush := range map[time.Duration]bool{-11: false, -10: true, 30: true, 60: false} {
+		err := c.checkPeaks(eight.Add(minutes * time.Minute))
+		if rush != (err != nil) || rush && !strings.Contains(err.Error(), "the rush of us") {
+			t.Errorf("%d minutes after the rush begins: %v, want a refusal: %t", int(minutes), err, rush)
+		}
+	}
+}
