@@ -74,7 +74,8 @@ const (
 
 // Scenarios returns all scenarios.
 func Scenarios() []Scenario {
-	return slices.Concat(regionScenarios(), standbyScenarios(), lossScenarios(), gossipScenarios(), nodeScenarios(), attendanceScenarios())
+	return slices.Concat(regionScenarios(), shareScenarios(), standbyScenarios(), lossScenarios(),
+		gossipScenarios(), nodeScenarios(), attendanceScenarios())
 }
 
 // regionScenarios take a region or a part of it away.

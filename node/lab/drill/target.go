@@ -150,15 +150,14 @@ func rollingRestart(nodes func(*target) []*cluster.Node) func(context.Context, *
 
 // switchRegion runs the operator's command at a node outside the region. If the database did not confirm the switch,
 // it goes on to the next node. Repeating the command sets the same switch.
-func switchRegion(verb string) func(context.Context, *target) error {
+func switchRegion(verb string, flags ...string) func(context.Context, *target) error {
 	return func(ctx context.Context, s *target) error {
 		failed := errors.New("no node outside the region took the switch")
 		for _, n := range s.state.Nodes {
 			if n.Region == s.victim {
 				continue
 			}
-			text, err := s.operate(ctx, "region", verb, s.victim, "--ops-url", n.OpsURL,
-				"--ops-ca-file="+s.state.Authority, "--ops-deployment="+s.state.Deployment)
+			text, err := s.operateAt(ctx, n.OpsURL, append([]string{"region", verb, s.victim}, flags...)...)
 			if err == nil {
 				return nil
 			}
