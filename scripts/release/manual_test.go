@@ -99,7 +99,7 @@ func TestManualRestoresEveryAcknowledgedPunch(t *testing.T) {
 	apt, _ := installation(t)
 	second.as("admin", apt)
 	advice := second.as("admin", blocks(t, "backup.md", "Restore PostgreSQL", 1)[0])
-	second.as("admin", find(t, "start Punchclock: `(.*?)`", advice))
+	advice = second.as("admin", find(t, "start Punchclock: `(.*?)`", advice))
 	second.wantPunches(1)
 	second.startNginx()
 	p.open(origin) // still signed in
@@ -107,8 +107,7 @@ func TestManualRestoresEveryAcknowledgedPunch(t *testing.T) {
 		rows := second.punches()
 		return rows, rows == acknowledged
 	})
-	second.as("admin", blocks(t, "one-machine.md", "Commands", 1)[0])
-	second.as("admin", "pc "+find(t, "`punchclock (company complete)`", advice))
+	second.as("admin", find(t, `(?m)^ +(.* company complete)$`, advice))
 	p.clock("out")
 	second.wantPunches(4)
 

@@ -173,8 +173,8 @@ func (c *initCommand) prepare(ctx context.Context, out io.Writer, m firstrun.Mac
 		return "", err
 	}
 	if migrated.Restored != "" {
-		fmt.Fprintln(out, "The database was restored from a backup, and devices have been asked to resend their punches.",
-			"Recreate any company that is newer than the backup, then run `punchclock company complete`.")
+		fmt.Fprintln(out, "The database was restored from a backup, and devices have been asked to resend their punches.")
+		fmt.Fprintf(out, "Recreate any company that is newer than the backup, then run:\n\n  %s company complete\n\n", withSettings(m))
 	}
 	db, err := d.open(ctx, 0)
 	if err != nil {
@@ -195,15 +195,21 @@ func (c *initCommand) prepare(ctx context.Context, out io.Writer, m firstrun.Mac
 		return "", err
 	}
 	if again && c.Trial == "" {
-		revoke := fmt.Sprintf("punchclock --settings %s enrol revoke %s %s", shellWord(m.File()), company.ID, shellWord(owner))
-		if m.Service {
-			revoke = "sudo " + revoke
-		}
+		revoke := fmt.Sprintf("%s enrol revoke %s %s", withSettings(m), company.ID, shellWord(owner))
 		fmt.Fprintf(out, "The owner's devices and unused links keep working. If one is lost, sign out everywhere, then run init again:\n\n  %s\n\n", revoke)
 	}
 	code, err := firstrun.Invite(ctx, db, company.ID, owner, 24*time.Hour)
 	origin := cmp.Or(strings.TrimSuffix(cfg.Public.URL, "/"), "http://"+cfg.Public.Addr)
 	return fmt.Sprintf("Open this link to sign in as the owner. It works once, within 24 hours:\n\n  %s/board#code=%s\n\n", origin, code), err
+}
+
+// withSettings begins a command that the user will paste. Without the settings it would not find the database.
+func withSettings(m firstrun.Machine) string {
+	command := "punchclock --settings " + shellWord(m.File())
+	if m.Service {
+		return "sudo " + command
+	}
+	return command
 }
 
 var plainWord = regexp.MustCompile(`^[\w@./-]+$`)
