@@ -2,6 +2,7 @@ package release_test
 
 import (
 	"bufio"
+	"crypto/rand"
 	"crypto/sha256"
 	"fmt"
 	"os"
@@ -96,6 +97,7 @@ func controlGroups(t *testing.T) (groups []string) {
 	t.Helper()
 	own, err := os.ReadFile("/proc/self/cgroup")
 	must(t, err)
+	name := "punchclock-release-test." + rand.Text() // the same in each, because nspawn copies it from one to the other
 	for line := range strings.Lines(run(t, "findmnt", "-rn", "-t", "cgroup,cgroup2", "-o", "FSTYPE,TARGET,OPTIONS")) {
 		mount, controller := strings.Fields(line), ""
 		if mount[0] == "cgroup" {
@@ -105,8 +107,8 @@ func controlGroups(t *testing.T) (groups []string) {
 			continue
 		}
 		path := regexp.MustCompile(`(?m)^\d+:` + controller + `:(.*)$`).FindSubmatch(own)[1]
-		group, err := os.MkdirTemp(mount[1]+string(path), "punchclock-release-test.") //nolint:usetesting // a control group
-		must(t, err)
+		group := filepath.Join(mount[1], string(path), name)
+		must(t, os.Mkdir(group, 0o755))
 		t.Cleanup(func() { run(t, "find", group, "-depth", "-type", "d", "-delete") })
 		groups = append(groups, group)
 	}
