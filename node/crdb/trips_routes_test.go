@@ -14,6 +14,7 @@ var overBudget = map[string]string{
 
 // uncounted are the routes that have no count of their own.
 var uncounted = map[string]string{
+	"GET /writez":                         "all callers share one probe every five seconds",
 	"POST /v1/punches":                    "punches share the one statement of their batch",
 	"POST /v1/punches/batch":              "punches share the one statement of their batch",
 	"POST /v1/sources/{source}/contact":   "contacts are stored later, in batches",

@@ -120,7 +120,7 @@ func (c *backupRestoreCommand) afterLoad(ctx context.Context, out io.Writer, m f
 	if firstrun.HasNodeSettings(settings) {
 		fmt.Fprintln(out, "restored the database, and the settings in", m.Folder)
 	} else {
-		start = "`sudo punchclock init DNS-NAME` on one machine, or else the nodes and punchclock-backup.timer"
+		start = "`sudo punchclock init DNS-NAME` with its first options on one machine, or else the nodes and punchclock-backup.timer"
 		fmt.Fprintln(out, "restored the database; this backup has no settings, so set up mail and BACKUP_COPY again")
 	}
 	if len(settings) == 0 {
@@ -131,7 +131,7 @@ func (c *backupRestoreCommand) afterLoad(ctx context.Context, out io.Writer, m f
   1. start Punchclock: %s
   2. repeat what was done after the backup, %s at the earliest:
      sign-outs (a lost phone works again), erasures, invitations, corrections, approvals, closings and other edits
-  3. create any company that is newer than the backup, then run %s
+  3. create any company that is newer than the backup, then run %s (on one machine, as init prints it)
   4. when devices have resent, the owner stops waiting on the page Today; totals are incomplete until then
 `, start, since.UTC().Format(time.RFC3339), "`punchclock company complete`")
 	return err

@@ -265,7 +265,7 @@ func resendSince(ctx context.Context, db *crdb.DB) (time.Time, error) {
 func printResending(out io.Writer, since time.Time) {
 	if !since.IsZero() {
 		fmt.Fprintf(out, "phones and kiosks are asked to resend what was recorded since %s; each does so when it is next opened\n"+
-			"other devices need: punchclock punch --resend-since %[1]s\n", since.UTC().Format(time.RFC3339))
+			"other devices need: punchclock punch --resend-since %[1]s --endpoint URL --token-file FILE\n", since.UTC().Format(time.RFC3339))
 	}
 }
 
