@@ -124,7 +124,7 @@ func TestCollectorKeepsTheDatabaseMetricsInUse(t *testing.T) {
 	ofNodes := regexp.MustCompile(`^(punchclock|http_server|pgxpool|db_client|go|process|target)_|^up$`)
 	asked := 0
 	for name, where := range named {
-		if ofNodes.MatchString(name) {
+		if ofNodes.MatchString(name) || strings.HasPrefix(name, "node_filesystem_") { // the operator scrapes node_exporter
 			continue
 		}
 		if asked++; !kept.MatchString(name) {
