@@ -125,6 +125,12 @@ func (o *office) morning(t *testing.T) {
 	}
 	o.kioskHolds(t, o.at(8, 31))
 	wait(t, "20 employees who are in and 1 who is not known yet", func() bool {
+		// A real source cannot go back in time, so a day that was folded before kioskHolds would stay absent.
+		const refold = `UPDATE days SET fold_again_at = now() WHERE company_id = $1 AND employee_id = 'e1012' AND status = 'absent'
+			AND fold_again_at > now()`
+		if _, err := o.db.Exec(t.Context(), refold, o.company); err != nil {
+			t.Fatal(err)
+		}
 		c := o.counts(t)
 		return c.inside() == 20 && c.Counts["not_known_yet"] == 1
 	})
