@@ -18,6 +18,7 @@ var acrossRegions = []string{
 	`ON old.crdb_region = h.moving_from`,                        // a lookup by key, which reads nothing unless the company moves
 	`WHERE p.day = $1 AND p.punch_id = $2`,                      // `why` without a company
 	`SELECT EXISTS (SELECT 1 FROM homes WHERE company_id = $1)`, // migrate-from must not miss a fence anywhere
+	`SELECT max(p.recorded_at) FROM (SELECT`,                    // a restore has brought back all regions, and asks once how old they are
 }
 
 // TestStatementsStayAtHome plans every statement that the tests have recorded. A plan names the empty region unless the
