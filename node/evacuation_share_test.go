@@ -27,7 +27,7 @@ func offers(t *testing.T, n *cluster.Node, company string) bool {
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer res.Body.Close()
+	defer res.Body.Close() //nolint:errcheck // only read
 	text, err := io.ReadAll(res.Body)
 	if err != nil || res.StatusCode != http.StatusOK {
 		t.Fatalf("/v1/regions: %s %s, %v", res.Status, text, err)

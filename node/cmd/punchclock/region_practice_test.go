@@ -71,10 +71,10 @@ func TestAPracticeAvoidsTheRush(t *testing.T) {
 		t.Fatal(err)
 	}
 	eight := time.Date(2026, 1, 5, 8, 0, 0, 0, time.UTC)
-	for minutes, rush := range map[time.Duration]bool{-11: false, -10: true, 30: true, 60: false} {
-		err := c.checkPeaks(eight.Add(minutes * time.Minute))
+	for minutes, rush := range map[int]bool{-11: false, -10: true, 30: true, 60: false} {
+		err := c.checkPeaks(eight.Add(time.Duration(minutes) * time.Minute))
 		if rush != (err != nil) || rush && !strings.Contains(err.Error(), "the rush of us") {
-			t.Errorf("%d minutes after the rush begins: %v, want a refusal: %t", int(minutes), err, rush)
+			t.Errorf("%d minutes after the rush begins: %v, want a refusal: %t", minutes, err, rush)
 		}
 	}
 }

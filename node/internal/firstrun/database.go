@@ -31,19 +31,9 @@ func (m Machine) PrepareDatabase(ctx context.Context, url, region string) (done 
 	}
 	cfg.ConnectTimeout = 15 * time.Second
 	socket := filepath.IsAbs(cfg.Host)
-	err = statement(ctx, cfg, "SELECT 1")
-	if hasCode(err, unknownRole) && socket && cfg.User == "root" && os.Geteuid() == 0 {
-		err = execute(ctx, "runuser", "-u", "postgres", "--",
-			"createuser", "--no-password", "--host="+cfg.Host, fmt.Sprint("--port=", cfg.Port), "--superuser", "root")
-		if err == nil {
-			err = statement(ctx, cfg, "SELECT 1")
-		}
-	}
-	if hasCode(err, unknownDatabase) && cfg.Database != "" {
-		admin := cfg.Copy()
-		admin.Database = "postgres"
-		// A server that was installed without a locale would default to SQL_ASCII.
-		err = statement(ctx, admin, "CREATE DATABASE "+pgx.Identifier{cfg.Database}.Sanitize()+" TEMPLATE template0 ENCODING 'UTF8'")
+	conn, err := connectCreating(ctx, cfg)
+	if err == nil {
+		err = conn.Close(ctx)
 	}
 	if err != nil {
 		return done, fmt.Errorf("%w\ninit needs a running PostgreSQL 15 or newer, and either sudo or an administrator's --database-url; `punchclock init --trial DIR` needs neither", err)
@@ -55,6 +45,28 @@ func (m Machine) PrepareDatabase(ctx context.Context, url, region string) (done 
 		return done, err
 	}
 	return done, nil
+}
+
+// connectCreating creates the database if it is missing, and over a local socket the account of root.
+func connectCreating(ctx context.Context, cfg *pgx.ConnConfig) (*pgx.Conn, error) {
+	conn, err := pgx.ConnectConfig(ctx, cfg)
+	if hasCode(err, unknownRole) && filepath.IsAbs(cfg.Host) && cfg.User == "root" && os.Geteuid() == 0 {
+		if err := execute(ctx, "runuser", "-u", "postgres", "--",
+			"createuser", "--no-password", "--host="+cfg.Host, fmt.Sprint("--port=", cfg.Port), "--superuser", "root"); err != nil {
+			return nil, err
+		}
+		conn, err = pgx.ConnectConfig(ctx, cfg)
+	}
+	if !hasCode(err, unknownDatabase) || cfg.Database == "" {
+		return conn, err
+	}
+	admin := cfg.Copy()
+	admin.Database = "postgres"
+	// A server that was installed without a locale would default to SQL_ASCII.
+	if err := statement(ctx, admin, "CREATE DATABASE "+pgx.Identifier{cfg.Database}.Sanitize()+" TEMPLATE template0 ENCODING 'UTF8'"); err != nil {
+		return nil, err
+	}
+	return pgx.ConnectConfig(ctx, cfg)
 }
 
 func statement(ctx context.Context, cfg *pgx.ConnConfig, sql string) error {

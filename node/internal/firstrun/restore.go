@@ -132,26 +132,6 @@ func (d Dump) Finish(ctx context.Context, primary *pgx.ConnConfig) error {
 	return statement(ctx, primary, `DELETE FROM controls WHERE name = '`+unfinishedControl+`'`)
 }
 
-func connectCreating(ctx context.Context, cfg *pgx.ConnConfig) (*pgx.Conn, error) {
-	conn, err := pgx.ConnectConfig(ctx, cfg)
-	if hasCode(err, unknownRole) && filepath.IsAbs(cfg.Host) && cfg.User == "root" && os.Geteuid() == 0 {
-		if err := execute(ctx, "runuser", "-u", "postgres", "--",
-			"createuser", "--no-password", "--host="+cfg.Host, fmt.Sprint("--port=", cfg.Port), "--superuser", "root"); err != nil {
-			return nil, err
-		}
-		conn, err = pgx.ConnectConfig(ctx, cfg)
-	}
-	if !hasCode(err, unknownDatabase) {
-		return conn, err
-	}
-	admin := cfg.Copy()
-	admin.Database = "postgres"
-	if err := statement(ctx, admin, "CREATE DATABASE "+pgx.Identifier{cfg.Database}.Sanitize()+" TEMPLATE template0 ENCODING 'UTF8'"); err != nil {
-		return nil, err
-	}
-	return pgx.ConnectConfig(ctx, cfg)
-}
-
 // loaded returns false for an empty database, true for one with an unfinished restore of this dump, and otherwise HasData.
 func (d Dump) loaded(ctx context.Context, conn *pgx.Conn) (ours bool, err error) {
 	var tables, punchclock bool
