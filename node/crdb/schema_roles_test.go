@@ -151,7 +151,13 @@ func migrateRestoresTheRoles(t *testing.T, own *store) {
 		own.exec(`ALTER TABLE ` + table + ` OWNER TO ` + admin)
 	}
 	if own.Engine == CockroachDB {
-		own.exec(`ALTER SEQUENCE goose_db_version_id_seq OWNER TO ` + admin)
+		// The name ends in a number if the first of two concurrent migrations was rolled back.
+		var sequence string
+		err := own.admin.QueryRow(own.ctx, `SELECT relname::text FROM pg_class WHERE relname LIKE 'goose_db_version_id_seq%'`).Scan(&sequence)
+		if err != nil {
+			t.Fatal(err)
+		}
+		own.exec(`ALTER SEQUENCE ` + sequence + ` OWNER TO ` + admin)
 	}
 	own.exec(`DELETE FROM goose_db_version WHERE version_id = (SELECT max(version_id) FROM goose_db_version)`) // its statements can run twice
 	if _, err := own.as(NodeRole).Exec(own.ctx, `DELETE FROM punches`); err != nil {
