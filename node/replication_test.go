@@ -28,18 +28,7 @@ func TestReplicationShowsInStatusMetricsAndDoctor(t *testing.T) {
 	}
 	running := settings(asNode(standby, primary))
 	n := &cluster.Node{OpsURL: "http://" + running.Ops.Addr}
-	process, err := node.New(running, deps)
-	if err != nil {
-		t.Fatal(err)
-	}
-	ended := make(chan error, 1)
-	go func() { ended <- process.Run(t.Context()) }()
-	t.Cleanup(func() {
-		if err := <-ended; err != nil {
-			t.Error(err)
-		}
-	})
-	eventually(t, "the node is ready", func() bool { return ready(running.Ops.Addr) })
+	runUntilCleanup(t, running)
 	doctor := func(url, want string) {
 		t.Helper()
 		found := node.Examine(testContext(t), settings(url), deps)
