@@ -114,9 +114,13 @@ func (s *Source) CompleteUntil() time.Time {
 // The time is a month and the month in which it is paid: a terminal without a network cannot report its punches.
 const forgetAfter = 62 * 24 * time.Hour
 
+// restoreSource is appstore.RestoreSource, which stands for the punches that a restore has lost. Its LastContact is the
+// time of the backup, and its ReportedAt that of the restore.
+const restoreSource = "restored-backup"
+
 // Expected reports whether readers wait for the source at a time.
 func (s *Source) Expected(at time.Time) bool {
-	return s.Waiting > 0 || at.Sub(s.LastContact) < forgetAfter
+	return s.Waiting > 0 || at.Sub(s.LastContact) < forgetAfter || s.Name == restoreSource && at.Sub(s.ReportedAt) < forgetAfter
 }
 
 // Completeness says up to when dates are complete, and which sources hold them back.

@@ -84,6 +84,24 @@ func TestATerminalThatHoldsAMonthIsAwaited(t *testing.T) {
 	}
 }
 
+// TestARestoreIsOutstandingWhateverItsAge has a backup that is newer than a terminal may be silent, and one that is older
+// than a terminal is remembered.
+func TestARestoreIsOutstandingWhateverItsAge(t *testing.T) {
+	now, end := at(t, "2026-11-28T09:05:00Z"), at(t, "2026-11-29T03:00:00Z")
+	for _, age := range []time.Duration{3 * time.Minute, 100 * 24 * time.Hour} {
+		sources := []Source{{Name: "restored-backup", LastContact: now.Add(-age), ReportedAt: now}}
+		if c := Complete(sources, end, now, 15*time.Minute); len(c.Outstanding) != 1 || !c.Until.Equal(now.Add(-age)) {
+			t.Errorf("with a backup that is %s old: %+v, want the restore outstanding", age, c)
+		}
+		if c := Complete(sources, now.Add(-age-time.Hour), now, 15*time.Minute); !c.Complete || len(c.Outstanding) > 0 {
+			t.Errorf("a date before a backup that is %s old: %+v, want it complete", age, c)
+		}
+		if c := Complete(sources, end, now.Add(forgetAfter), 15*time.Minute); !c.Complete {
+			t.Errorf("two months after the restore of a backup that was %s old: %+v, want it forgotten", age, c)
+		}
+	}
+}
+
 func TestTodayFarFromGreenwich(t *testing.T) {
 	for name, boundary := range map[string]string{ // of 2026-07-01
 		"America/New_York": "2026-07-01T08:00:00Z", "Pacific/Pago_Pago": "2026-07-01T15:00:00Z",

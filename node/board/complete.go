@@ -25,7 +25,8 @@ func Complete(sources []Source, end, now time.Time, silentAfter time.Duration) C
 		if c.Until.IsZero() || until.Before(c.Until) {
 			c.Until = until
 		}
-		if s.CompleteUntil().Before(need) {
+		// No report will come for a restore, so it is outstanding however recent the backup is.
+		if s.CompleteUntil().Before(need) || s.Name == restoreSource && until.Before(end) {
 			c.Outstanding = append(c.Outstanding, s)
 		} else if c.Apart.IsZero() || until.Before(c.Apart) {
 			c.Apart = until
