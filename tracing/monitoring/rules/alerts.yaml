@@ -365,10 +365,21 @@ groups:
           summary: 'Nodes of {{ $labels.cloud_region }} reach no primary of PostgreSQL'
           description: 'For 2 minutes the database URL of nodes in {{ $labels.cloud_region }} has led to no server that accepts writes. These nodes cannot write punches.'
           runbook_url: RUNBOOK.md#noprimary
-  # Nodes read what backup-postgres records; without a record these stay silent. A node sees only the disk of a server on
-  # its own machine, so other servers need node_exporter.
+  # Nodes read what backup-postgres records. A node sees only the disk of a server on its own machine, so other servers
+  # need node_exporter.
   - name: punchclock-postgresql-alerts
     rules:
+      # A timer that was never enabled, or that cannot reach the database, records nothing, not even its failure.
+      - alert: BackupMissing
+        expr: max(punchclock_database_replication) == 1 unless max(punchclock_backup_last_success_seconds{place="local"})
+        for: 12h
+        labels:
+          severity: ticket
+          engine: postgresql
+        annotations:
+          summary: 'No backup of PostgreSQL has been recorded'
+          description: 'Nodes have run for 12 hours without a record of any backup. If the database is lost, so is all attendance.'
+          runbook_url: RUNBOOK.md#backupmissing
       - alert: BackupTooOld
         expr: time() - max(punchclock_backup_last_success_seconds{place="local"}) > 12 * 3600
         for: 10m

@@ -128,3 +128,42 @@ tests:
               summary: 'The disk of PostgreSQL at db1 has 5% left'
               description: 'The disk has 5% left, less than 10%. On a full disk no punch gets a receipt, and PostgreSQL may stop.'
               runbook_url: RUNBOOK.md#databasediskfills
+  - name: no backup has ever been recorded
+    interval: 5m
+    input_series:
+      - series: 'punchclock_database_replication{instance="n1",state="synchronous"}'
+        values: '1x156'
+    alert_rule_test:
+      - eval_time: 11h
+        alertname: BackupMissing
+        exp_alerts: []
+      - eval_time: 13h
+        alertname: BackupMissing
+        exp_alerts:
+          - exp_labels:
+              severity: ticket
+              engine: postgresql
+            exp_annotations:
+              summary: 'No backup of PostgreSQL has been recorded'
+              description: 'Nodes have run for 12 hours without a record of any backup. If the database is lost, so is all attendance.'
+              runbook_url: RUNBOOK.md#backupmissing
+  - name: the first backup comes after nine hours
+    interval: 5m
+    input_series:
+      - series: 'punchclock_database_replication{instance="n1",state="single"}'
+        values: '1x156'
+      - series: 'punchclock_backup_last_success_seconds{instance="n1",place="local"}'
+        values: '_x108 32400x48'
+    alert_rule_test:
+      - eval_time: 13h
+        alertname: BackupMissing
+        exp_alerts: []
+  - name: CockroachDB has alerts of its own
+    interval: 5m
+    input_series:
+      - series: 'punchclock_database_replication{instance="n1",state="single"}'
+        values: '0x156'
+    alert_rule_test:
+      - eval_time: 13h
+        alertname: BackupMissing
+        exp_alerts: []
