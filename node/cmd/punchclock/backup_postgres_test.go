@@ -74,12 +74,16 @@ func TestBackupsOfOneMachine(t *testing.T) {
 	// noted checks the rows about backups, with TIME for a time.
 	noted := func(want string) {
 		t.Helper()
-		got := mustQuery(t, live, `SELECT string_agg(name || '=' || regexp_replace(value, '^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ$', 'TIME'), ','
-			ORDER BY name) FROM controls WHERE name LIKE 'last backup%'`)
+		got := mustQuery(t, live, `SELECT coalesce(string_agg(name || '=' || regexp_replace(value, '^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ$', 'TIME'), ','
+			ORDER BY name), '') FROM controls WHERE name LIKE 'last backup%'`)
 		if got != want {
 			t.Errorf("controls has %q, want %q", got, want)
 		}
 	}
+	if text, err := backup("BACKUP_KEEP_DAYS=a month"); err == nil {
+		t.Fatalf("with a wrong setting: %s; want a failure", text)
+	}
+	noted("last backup=never")
 	text, err := backup("BACKUP_COPY=" + filepath.Join(copies, "unmounted"))
 	files, _ := filepath.Glob(filepath.Join(folder, "*.dump"))
 	if err == nil || !strings.Contains(text, "no copy was made") || len(files) != 1 {
@@ -132,6 +136,7 @@ func TestBackupsOfOneMachine(t *testing.T) {
 	if left, err := os.ReadDir(folder); err != nil || len(left) != 4 { // the good one, its settings, the links and the lock
 		t.Errorf("the folder has %v, %v; want the first backup alone", left, err)
 	}
+	noted("last backup=TIME,last backup copy=TIME")
 
 	restoreOneMachine(t, db, filepath.Join(copies, name))
 }
