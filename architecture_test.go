@@ -22,7 +22,7 @@ const module = "github.com/punchclock/punchclock"
 // import, besides allMay. "x/..." is x and all packages below it.
 var mayImport = map[string][]string{
 	"node":                {"node/internal/signin", "node/internal/access", "node/internal/appstore", "node/internal/dbconn", "node/internal/forward", "node/internal/placement", "node/internal/mailconfig", "node/internal/notify", "node/attendance", "node/internal/provider", "node/internal/leavers", "node/feed", "node/zone", "node/certs", "node/config", "node/console", "node/punch", "node/httpapi", "node/web", "node/adminapi", "node/admission", "node/auth", "node/dispatch", "node/batcher", "node/health", "node/listener", "node/controls", "node/peer/...", "node/crdb", "node/rehome", "region/...", "node/sources", "node/timesheet"},
-	"node/cmd/punchclock": {"node/internal/ruleversion", "node/internal/timecard", "node/internal/history", "node/internal/appstore", "node/internal/change", "node/internal/rulechange", "node/internal/statements", "node/internal/dbconn", "node/internal/firstrun", "node/internal/mailconfig", "node/internal/notify", "node/internal/access", "node/internal/table", "node/internal/presets", "node/internal/holidays", "node/internal/undo", "node/internal/nearmatch", "node/internal/printable", "node/internal/bearer", "node/internal/renamed", "node/web", "node/enrol", "node/feed", "node", "node/backup", "node/adminapi", "node/auth", "node/canary", "node/certs", "node/client", "node/companies", "node/config", "node/console", "node/crdb", "node/forecast", "node/gateway", "node/keyrotation", "node/punch", "node/roster", "node/rehome", "node/terminal", "node/zone", "region/...", "node/attendance", "node/board", "node/timesheet"},
+	"node/cmd/punchclock": {"node/internal/ruleversion", "node/internal/timecard", "node/internal/history", "node/internal/appstore", "node/internal/change", "node/internal/rulechange", "node/internal/statements", "node/internal/dbconn", "node/internal/firstrun", "node/internal/mailconfig", "node/internal/notify", "node/internal/access", "node/internal/table", "node/internal/presets", "node/internal/holidays", "node/internal/undo", "node/internal/nearmatch", "node/internal/printable", "node/internal/bearer", "node/internal/renamed", "node/web", "node/enrol", "node/feed", "node", "node/backup", "node/adminapi", "node/auth", "node/canary", "node/certs", "node/client", "node/companies", "node/config", "node/console", "node/crdb", "node/forecast", "node/gateway", "node/keyrotation", "node/punch", "node/roster", "node/rehome", "node/terminal", "node/zone", "region/...", "node/attendance", "node/board", "node/timesheet", "node/internal/evacuation"},
 
 	// The domain is a leaf, and the settings nearly so.
 	"node/punch":  {},
@@ -42,7 +42,7 @@ var mayImport = map[string][]string{
 	"node/listener":    {"node/admission"},
 	"node/httpapi":     {"node/internal/signin", "node/internal/employment", "node/internal/timecard", "node/terminal", "node/internal/ledger", "node/internal/change", "node/internal/turns", "node/internal/etag", "node/internal/appstore", "node/internal/history", "node/internal/memo", "node/internal/forward", "node/internal/xlsx", "node/internal/payrun", "node/internal/payexport", "node/internal/notify", "node/internal/leave", "node/internal/grid", "node/internal/explain", "node/internal/exception", "node/internal/table", "node/internal/staff", "node/internal/rulechange", "node/internal/rota", "node/internal/provider", "node/internal/profile", "node/internal/presets", "node/internal/holidays", "node/internal/flexitime", "node/internal/direction", "node/internal/access", "node/internal/correction", "node/internal/boardcache", "node/enrol", "node/feed", "node/admission", "node/attendance", "node/auth", "node/board", "node/punch", "node/roster", "node/timesheet", "node/zone", "region"},
 	"node/adminapi":    {"node/punch", "region"},
-	"node/console":     {"node/adminapi", "node/peer/peerpb", "region"},
+	"node/console":     {"node/adminapi", "node/peer/peerpb", "region", "node/internal/evacuation"},
 	"node/auth":        {"node/internal/provider", "node/enrol", "node/punch"},
 	"node/dispatch":    {"node/punch", "region"},
 	"node/fair":        {},
@@ -50,9 +50,9 @@ var mayImport = map[string][]string{
 	"node/admission":   {"node/fair", "node/punch", "region"},
 	"node/peer":        {"node/admission", "node/punch", "node/peer/peerpb"},
 	"node/peer/peerpb": {},
-	"node/crdb":        {"node/internal/ruleversion", "node/internal/signin", "node/internal/compact", "node/internal/rulecache", "node/internal/ledger", "node/internal/change", "node/internal/turns", "node/internal/etag", "node/internal/appstore", "node/internal/history", "node/internal/memo", "node/internal/payrun", "node/internal/payexport", "node/internal/notify", "node/internal/leave", "node/internal/grid", "node/internal/explain", "node/internal/exception", "node/internal/staff", "node/internal/rota", "node/internal/profile", "node/internal/flexitime", "node/internal/access", "node/auth", "node/internal/employment", "node/internal/correction", "node/internal/dbconn", "node/enrol", "node/feed", "node/attendance", "node/punch", "node/roster", "node/timesheet", "node/zone", "region", "node/board", "node/internal/lookup"},
+	"node/crdb":        {"node/internal/ruleversion", "node/internal/signin", "node/internal/compact", "node/internal/rulecache", "node/internal/ledger", "node/internal/change", "node/internal/turns", "node/internal/etag", "node/internal/appstore", "node/internal/history", "node/internal/memo", "node/internal/payrun", "node/internal/payexport", "node/internal/notify", "node/internal/leave", "node/internal/grid", "node/internal/explain", "node/internal/exception", "node/internal/staff", "node/internal/rota", "node/internal/profile", "node/internal/flexitime", "node/internal/access", "node/auth", "node/internal/employment", "node/internal/correction", "node/internal/dbconn", "node/enrol", "node/feed", "node/attendance", "node/punch", "node/roster", "node/timesheet", "node/zone", "region", "node/board", "node/internal/lookup", "node/internal/evacuation"},
 	"node/health":      {"region"},
-	"node/controls":    {"node/health", "node/punch", "region"},
+	"node/controls":    {"node/health", "node/punch", "region", "node/internal/evacuation"},
 
 	// Machinery that is no part of the public API.
 	"node/internal/boardcache":  {"node/attendance", "node/board"},
@@ -64,7 +64,8 @@ var mayImport = map[string][]string{
 	"node/internal/compact":     {},
 	"node/internal/dbconn":      {},
 	"node/internal/forward":     {"node/punch", "region"},
-	"node/internal/placement":   {"region"},
+	"node/internal/placement":   {"region", "node/internal/evacuation"},
+	"node/internal/evacuation":  {"region"},
 	"node/internal/leavers":     {"region", "node/internal/access", "node/auth", "node/punch"},
 	"node/internal/nearmatch":   {},
 	"node/internal/lookup":      {},

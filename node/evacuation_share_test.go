@@ -10,9 +10,9 @@ import (
 
 	"github.com/punchclock/punchclock/node/adminapi"
 	"github.com/punchclock/punchclock/node/auth"
+	"github.com/punchclock/punchclock/node/internal/evacuation"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/region"
 )
 
 // offers reports whether /v1/regions offers a company the region eu-west.
@@ -58,7 +58,7 @@ func TestAShareOfARegionIsEvacuated(t *testing.T) {
 		companies := map[bool]string{} // by whether they move
 		for len(companies) < 2 {
 			company := w.company(t, "eu-west")
-			companies[region.InShare(company, 50)] = company
+			companies[evacuation.InShare(company, 50)] = company
 		}
 		mustRefuse(t, far, "region evacuate eu-west --share=0", "1 to 100")
 		mustRefuse(t, far, "region evacuate eu-west --share=306", "1 to 100")

@@ -2,8 +2,6 @@ package region
 
 import (
 	"cmp"
-	"fmt"
-	"hash/crc32"
 	"slices"
 	"sync"
 	"time"
@@ -47,23 +45,6 @@ func (s Switch) ShareAt(now time.Time) uint8 {
 		return s.Share
 	}
 	return 0
-}
-
-// MayReplace returns an error if the switch would undo one that outranks it.
-func (s Switch) MayReplace(old Switch, now time.Time) error {
-	if s.Practice && !old.Practice && (old.LevelAt(now) > 0 || old.ShareAt(now) > 0) {
-		return fmt.Errorf("an operator has evacuated %s, and a practice does not change that", s.Region)
-	}
-	if s.Share > 0 && old.LevelAt(now) > 0 {
-		return fmt.Errorf("%s is fully evacuated; restore it before you evacuate a share", s.Region)
-	}
-	return nil
-}
-
-// InShare reports whether a company or client is among the given percentage of them. All nodes agree, and a larger share
-// includes every smaller one.
-func InShare(key string, share uint8) bool {
-	return share > 0 && crc32.ChecksumIEEE([]byte(key))%100 < uint32(share)
 }
 
 // LevelAt returns the level at the given time.
@@ -137,9 +118,6 @@ func (s *Switches) Level(kind SwitchKind, r Name, now time.Time) uint8 {
 
 // Evacuated reports whether the region is out of service at the given time.
 func (s *Switches) Evacuated(r Name, now time.Time) bool { return s.Level(Evacuation, r, now) > 0 }
-
-// Share returns the percentage of the region's traffic that a partial evacuation moves at the given time.
-func (s *Switches) Share(r Name, now time.Time) uint8 { return s.Get(Evacuation, r).ShareAt(now) }
 
 // All returns the newest switch of each kind and region that has one, in this order.
 func (s *Switches) All() []Switch {

@@ -9,9 +9,6 @@ import (
 	"github.com/punchclock/punchclock/region"
 )
 
-// PracticeScenario is the Scenario of the Drill that `region practice` reports. It counts no punches.
-const PracticeScenario = "practice"
-
 // practice sets a step of a practice, or ends it with a share of 0. It has its own route, so that a node of 0.3 cannot
 // take the end for a restore.
 func (d Deps) practice(w http.ResponseWriter, r *http.Request) {

@@ -2,6 +2,7 @@ package dns
 
 import (
 	"cmp"
+	"hash/crc32"
 	"maps"
 	"math/rand/v2"
 	"net/netip"
@@ -84,13 +85,13 @@ func (p *snapshot) forClient(client netip.Prefix, of family, choose func(*snapsh
 		return usual
 	}
 	key := client.Masked().String()
-	if !region.InShare(key, p.shares[usual.region]) {
+	if !inShare(key, p.shares[usual.region]) {
 		return usual
 	}
 	without := *p
 	without.regions = maps.Clone(p.regions)
 	for name, share := range p.shares {
-		if region.InShare(key, share) {
+		if inShare(key, share) {
 			without.regions[name] = regionHealth{lastKnown: p.regions[name].lastKnown, evacuated: true}
 		}
 	}
@@ -99,6 +100,12 @@ func (p *snapshot) forClient(client netip.Prefix, of family, choose func(*snapsh
 		return usual
 	}
 	return moved
+}
+
+// inShare reports whether a client's network is among the given percentage of all networks. All servers agree, and a larger
+// share includes every smaller one.
+func inShare(network string, share uint8) bool {
+	return crc32.ChecksumIEEE([]byte(network))%100 < uint32(share)
 }
 
 // Choose returns the addresses, of both families, from which a Server that has just started would answer a region's

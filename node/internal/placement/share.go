@@ -3,6 +3,7 @@ package placement
 import (
 	"time"
 
+	"github.com/punchclock/punchclock/node/internal/evacuation"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -29,15 +30,19 @@ func (p *Placement) moved(from region.Name, company string, suits func(*region.V
 		return false
 	}
 	now, view := time.Now(), p.cluster.Snapshot()
-	if !region.InShare(company, p.switches.Share(from, now)) {
+	if !p.inShare(from, company, now) {
 		return false
 	}
 	members := view.Members()
 	for i := range members {
 		if m := &members[i]; suits(view, m) && m.State == region.Ready && !m.Load.DatabaseAway && !m.Load.HomeStuck &&
-			!p.switches.Evacuated(m.Region, now) && !region.InShare(company, p.switches.Share(m.Region, now)) {
+			!p.switches.Evacuated(m.Region, now) && !p.inShare(m.Region, company, now) {
 			return true
 		}
 	}
 	return false
+}
+
+func (p *Placement) inShare(of region.Name, company string, now time.Time) bool {
+	return evacuation.InShare(company, p.switches.Get(region.Evacuation, of).ShareAt(now))
 }

@@ -1,0 +1,30 @@
+// Package evacuation holds the rules of partial evacuations that several parts of a node share. It stores and sends nothing.
+package evacuation
+
+import (
+	"fmt"
+	"hash/crc32"
+	"time"
+
+	"github.com/punchclock/punchclock/region"
+)
+
+// PracticeScenario is the scenario of the drill that `region practice` reports. It counts no punches.
+const PracticeScenario = "practice"
+
+// InShare reports whether a company is among the given percentage of all companies. All nodes agree, and a larger share
+// includes every smaller one.
+func InShare(company string, share uint8) bool {
+	return share > 0 && crc32.ChecksumIEEE([]byte(company))%100 < uint32(share)
+}
+
+// MayReplace returns an error if the switch s would undo one that outranks it.
+func MayReplace(s, old region.Switch, now time.Time) error {
+	if s.Practice && !old.Practice && (old.LevelAt(now) > 0 || old.ShareAt(now) > 0) {
+		return fmt.Errorf("an operator has evacuated %s, and a practice does not change that", s.Region)
+	}
+	if s.Share > 0 && old.LevelAt(now) > 0 {
+		return fmt.Errorf("%s is fully evacuated; restore it before you evacuate a share", s.Region)
+	}
+	return nil
+}
