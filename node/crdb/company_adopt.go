@@ -76,7 +76,7 @@ func (db *DB) Adopt(ctx context.Context, old *DB, id string, home region.Name) (
 	if err := company.Validate(regions); err != nil { // before the company is closed
 		return Adopted{}, err
 	}
-	if company, err = old.leave(ctx, id); err != nil {
+	if company, err = old.leaveFor(ctx, db, id); err != nil {
 		return Adopted{}, fmt.Errorf("close company %s in the old deployment: %w", id, err)
 	}
 	db.stepDone(ctx, id, "leave", "")
@@ -158,6 +158,32 @@ func (db *DB) open(ctx context.Context, id string) (open bool, err error) {
 		return pool.QueryRow(ctx, hasFenceSQL, id).Scan(&open)
 	})
 	return open, err
+}
+
+// leaveFor is leave, and refuses a target that is this database under any URL. After an interrupted run nothing else tells
+// the two apart, and the company would be taken for a stale copy and emptied. Each leave raises the epoch, which then
+// shows in the target too.
+func (db *DB) leaveFor(ctx context.Context, target *DB, id string) (Company, error) {
+	before, err := target.Company(ctx, id)
+	if punch.CodeOf(err) == punch.UnknownCompany {
+		return db.leave(ctx, id)
+	}
+	if err != nil {
+		return Company{}, err
+	}
+	left, err := db.leave(ctx, id)
+	if err != nil {
+		return left, err
+	}
+	after, err := target.Company(ctx, id)
+	switch {
+	case punch.CodeOf(err) == punch.UnknownCompany: // --give-up has dropped a copy
+		return left, nil
+	case err == nil && after.Epoch != before.Epoch && before.Reason != arriving && after.Reason != arriving:
+		return left, punch.Errorf(punch.Conflict, "company %s has changed in the new database too: "+
+			"check that --from-url and --database-url name different databases", id)
+	}
+	return left, err
 }
 
 // leave takes the fence away, and returns the closed company. It waits for the punches that have passed the fence.

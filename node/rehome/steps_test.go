@@ -166,6 +166,20 @@ func TestACopyIsNoSource(t *testing.T) {
 	})
 }
 
+// TestADatabaseIsNotCopiedOntoItself repeats an interrupted run with the old database as both source and target.
+func TestADatabaseIsNotCopiedOntoItself(t *testing.T) {
+	onEveryEngine(t, func(t *testing.T, s *store) {
+		p := mustPassages(t, s, "itself")(t)
+		home := p.old.where(p.company).Home
+		p.kill("leave", func(ctx context.Context) error { return p.adopt(ctx, "eu-west") })
+		_, err := p.old.Adopt(s.ctx, p.old.DB, p.company, home)
+		p.old.wantRows(p.company, string(home), len(p.items))
+		wantCode(t, err, punch.Conflict)
+		wantCode(t, p.adopt(s.ctx, "eu-west"), "")
+		p.wantOpen(p.next)
+	})
+}
+
 // TestASuspensionIsNoEarlierRun gives the reason by which migrate-from knows that it has taken the fence away.
 func TestASuspensionIsNoEarlierRun(t *testing.T) {
 	onEveryEngine(t, func(t *testing.T, s *store) {

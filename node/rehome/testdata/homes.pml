@@ -32,6 +32,7 @@
 #define HAND_OVER_EPOCH  21 // only the latest run hands over
 #define OPEN_EPOCH       22 // and only its copy is opened
 #define HAND_OVER        23 // without it, migrate-from is that of release 0.3
+#define TWO_DATABASES    24 // leaveFor refuses a target that is the source
 
 #define has(guard) (without != guard)
 #define V03 (without == HAND_OVER)
@@ -153,7 +154,7 @@ end:	do
 		:: regions > 1 -> pick(home, 1, regions); at = flip
 		:: at = raise_epoch
 		:: deployments > 1 ->
-			pick(t, 1, deployments - 1); t = (s + t) % deployments;
+			pick(t, has(TWO_DATABASES), deployments - 1); t = (s + t) % deployments;
 			if :: pick(home, 1, regions); at = read_old :: at = check_new fi
 		fi }
 	:: atomic { at != 0 -> // a crash, or any error; the database rolls back
