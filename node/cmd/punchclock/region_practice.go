@@ -127,8 +127,23 @@ func readingOf(s *console.State) (r reading) {
 	return r
 }
 
-func (p *practice) report(step string, r reading) {
-	fmt.Fprintf(p.out, "%-7s at most %.0f punches/s, %.1f%% refused, p99 %s\n", step, r.punches, r.refused, r.slow.Round(time.Millisecond))
+// entered sums the rates of a step: of the practised region's entry, and of all entries. Clients that follow neither our DNS
+// nor /v1/regions stay where they are, and without this figure a practice that has moved none of them would look like proof.
+type entered struct{ there, all float64 }
+
+func (e *entered) add(s *console.State, practised string) {
+	e.all += readingOf(s).punches
+	if own := s.Entries[practised]; own != nil {
+		e.there += own.Punches + own.Refused
+	}
+}
+
+func (p *practice) report(step string, r reading, e entered) {
+	line := fmt.Sprintf("%-7s at most %.0f punches/s, %.1f%% refused, p99 %s", step, r.punches, r.refused, r.slow.Round(time.Millisecond))
+	if e.all > 0 {
+		line += fmt.Sprintf("; %.0f%% entered in %s", 100*e.there/e.all, p.Region)
+	}
+	fmt.Fprintln(p.out, line)
 }
 
 // breach returns why the practice must not start or go on.
@@ -191,10 +206,11 @@ func (p *practice) watch(ctx context.Context, long time.Duration, see func(*cons
 // baseline judges the cluster before anything moves. Only the last state counts, since the first ones have no rates yet.
 func (p *practice) baseline(ctx context.Context) error {
 	var last *console.State
-	if err := p.watch(ctx, practiceWindow, func(s *console.State) error { last = s; return nil }); err != nil {
+	var in entered
+	if err := p.watch(ctx, practiceWindow, func(s *console.State) error { last = s; in.add(s, p.Region); return nil }); err != nil {
 		return err
 	}
-	p.report("before", readingOf(last))
+	p.report("before", readingOf(last), in)
 	return p.breach(last)
 }
 
@@ -209,12 +225,14 @@ func (p *practice) steps(ctx context.Context) error {
 		}
 		p.version = set[0].Version
 		var worst reading
+		var in entered
 		err = p.watch(ctx, p.Hold, func(s *console.State) error {
+			in.add(s, p.Region)
 			r := readingOf(s)
 			worst = reading{max(worst.punches, r.punches), max(worst.refused, r.refused), max(worst.slow, r.slow)}
 			return p.breach(s)
 		})
-		p.report(fmt.Sprintf("%d%%", share), worst)
+		p.report(fmt.Sprintf("%d%%", share), worst, in)
 		if err != nil {
 			return fmt.Errorf("at %d%%: %w", share, err)
 		}

@@ -64,6 +64,27 @@ func TestAPracticeEndsAtTheFirstBreach(t *testing.T) {
 	}
 }
 
+// TestAPracticeShowsTrafficThatStays uses clients that follow neither DNS nor /v1/regions, as behind Route 53.
+func TestAPracticeShowsTrafficThatStays(t *testing.T) {
+	node := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if r.Method == http.MethodPut {
+			fmt.Fprint(w, `{"switches":[{"Version":1}]}`)
+			return
+		}
+		fmt.Fprint(w, `data: {"state":{"regions":[{"name":"eu","nodes":1}],"entries":{"eu":{"punches":20},"us":{"punches":30}}}}`+"\n\n")
+	}))
+	defer node.Close()
+	var out strings.Builder
+	p := practice{
+		practiceCommand: &practiceCommand{Region: "eu", Steps: []int{100}, MaxLatency: time.Second},
+		ops:             adminapi.Client{URL: node.URL, HTTP: node.Client()}, out: &out,
+	}
+	const want = "40% entered in eu"
+	if err := p.steps(t.Context()); err != nil || !strings.Contains(out.String(), want) {
+		t.Errorf("the report is %q (%v), want %q", out.String(), err, want)
+	}
+}
+
 func TestAPracticeAvoidsTheRush(t *testing.T) {
 	c := practiceCommand{Steps: []int{50, 100}, Hold: 5 * time.Minute, Peaks: filepath.Join(t.TempDir(), "peaks.json")}
 	peaks := `{"peaks":{"us":[{"zone":"UTC","from":"08:00","to":"09:00","days":["MON"]}]}}`
