@@ -132,6 +132,9 @@ func (c *backupRestoreCommand) Run(ctx context.Context, out io.Writer) error {
 		return c.restorePostgres(ctx, out)
 	}
 	cluster, done, err := c.connect(ctx)
+	if err != nil && c.From == "" {
+		return fmt.Errorf("%w\nto restore PostgreSQL, name the folder of its backups with --from", err)
+	}
 	if err != nil {
 		return err
 	}

@@ -189,8 +189,15 @@ func restoreOneMachine(t *testing.T, db *cluster.Database, backup string) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	if text, _ := restoreFrom(t, "", url, folder); !strings.Contains(text, "--from") {
+		t.Errorf("without a backup: %s; want it to ask for --from", text)
+	}
 	fails(t.TempDir(), url, folder, "has no backup")
 	fails(filepath.Join(place, "links.json"), url, folder, "cannot be read as a backup")
+	for _, size := range []int{0, len(whole) - 5000} { // the first lacks its table of contents
+		damaged := write(filepath.Join(t.TempDir(), filepath.Base(backup)+".dump"), whole[:size])
+		fails(filepath.Dir(damaged), url, folder, "an older backup with --name")
+	}
 	fails(place, db.URL("us-east"), folder, "never overwrites")
 	cut := write(filepath.Join(t.TempDir(), "cut.dump"), whole[:len(whole)-5000])
 	fails(cut, url, folder, "still empty")

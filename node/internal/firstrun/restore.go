@@ -26,6 +26,9 @@ type Dump struct {
 
 var dumpName = regexp.MustCompile(`^(.+)-\d{8}T\d{6}Z\.dump$`)
 
+// ifDamaged leaves the choice to the operator, because an older backup loses more than another copy of this one.
+const ifDamaged = "if the file is damaged, copy it again, or choose an older backup with --name"
+
 // FindDump returns the backup that from names. Of a folder it returns the named one, or else the newest.
 func FindDump(ctx context.Context, from, name string) (d Dump, err error) {
 	info, err := os.Stat(from)
@@ -55,7 +58,7 @@ func FindDump(ctx context.Context, from, name string) (d Dump, err error) {
 	case errors.Is(err, exec.ErrNotFound):
 		return d, errors.New("pg_restore was not found: install PostgreSQL, as with `apt install postgresql`")
 	case err != nil:
-		return d, fmt.Errorf("%s cannot be read as a backup: %w: %s", d.Path, err, bytes.TrimSpace(complaint.Bytes()))
+		return d, fmt.Errorf("%s cannot be read as a backup: %w: %s\n%s", d.Path, err, bytes.TrimSpace(complaint.Bytes()), ifDamaged)
 	case !bytes.Contains(contents, []byte(" TABLE public punches ")) || !bytes.Contains(contents, []byte(" TABLE DATA public companies ")):
 		return d, fmt.Errorf("%s is no backup of Punchclock: it lacks punches or companies", d.Path)
 	}
@@ -170,7 +173,7 @@ func (d Dump) replay(ctx context.Context, conn *pgx.Conn) error {
 		_ = cmd.Process.Kill() // it may have ended
 	}
 	if ended := cmd.Wait(); ended != nil && (err == nil || complaint.Len() > 0) {
-		return fmt.Errorf("%w: %s", ended, bytes.TrimSpace(complaint.Bytes()))
+		return fmt.Errorf("%w: %s\n%s", ended, bytes.TrimSpace(complaint.Bytes()), ifDamaged)
 	}
 	return err
 }
