@@ -57,6 +57,8 @@ const (
 	MarkAbsenceOverlap  Mark = "overlapping_absences" // two kinds claim the same hours, and only one gets them
 	MarkSentLate        Mark = "sent_late"            // an employee or a manager sent a punch more than SentLateAfter after its time
 	MarkLateOut         Mark = "late_out"             // an out so long after the shift that it was probably forgotten
+	MarkOffSite         Mark = "off_site"             // a punch from a person's own device that its site does not accept
+	MarkUnknownJob      Mark = "unknown_job"          // a punch names a job that the company does not have
 	MarkShortened       Mark = "shortened"            // a list was cut to MaxListed entries; the totals still count every punch
 )
 
@@ -65,7 +67,7 @@ var Marks = []Mark{
 	MarkMissingOut, MarkMissingIn, MarkMissingBreakEnd, MarkMissingBreakIn, MarkShortSession, MarkLongBreak, MarkNeedsReview,
 	MarkFuturePunch, MarkCorrected, MarkLate, MarkLeftEarly, MarkMissedShift, MarkRosterConflict, MarkUnknownSchedule,
 	MarkWorkedOnLeave, MarkWorkedOnHoliday, MarkNotEmployed, MarkUnknownEmployee, MarkShortRest, MarkLongDay, MarkLongWeek,
-	MarkMissingBreak, MarkOverlap, MarkAbsenceOverlap, MarkSentLate, MarkLateOut, MarkShortened,
+	MarkMissingBreak, MarkOverlap, MarkAbsenceOverlap, MarkSentLate, MarkLateOut, MarkOffSite, MarkUnknownJob, MarkShortened,
 }
 
 // SessionState says how a session ends.
@@ -107,6 +109,10 @@ type Day struct {
 	Omitted       Omitted        `json:"omitted,omitzero"`
 	// OvertimeRates divides the overtime in Totals by rising multiplier. Only overtime tiers fill it.
 	OvertimeRates []OvertimeRate `json:"overtime_rates,omitempty"`
+	// Site is the one whose zone and rules apply. Switches are the punches that named a job during a session.
+	Site     string  `json:"site,omitempty"`
+	Switches []Stamp `json:"switches,omitempty"`
+	Shares   []Share `json:"shares,omitempty"`
 }
 
 // OvertimeRate is the overtime at one multiplier. The seconds are time worked, not yet multiplied.
@@ -129,6 +135,7 @@ type Omitted struct {
 	Breaks   int `json:"breaks,omitzero"`
 	Unpaired int `json:"unpaired,omitzero"`
 	Absences int `json:"absences,omitzero"`
+	Switches int `json:"switches,omitzero"`
 }
 
 // Planned is the shift that was expected, after leave, holidays and employment.
@@ -137,6 +144,8 @@ type Planned struct {
 	ScheduleFrom Date      `json:"schedule_from"` // the version
 	Start        time.Time `json:"start"`
 	End          time.Time `json:"end"`
+	Site         string    `json:"site,omitempty"`
+	Job          string    `json:"job,omitempty"`
 }
 
 // Session is the time from an in to its out.
@@ -147,6 +156,9 @@ type Session struct {
 	// Start and End are what counts for this date. A derived end is no punch. An open session has no length.
 	Start time.Time `json:"start"`
 	End   time.Time `json:"end"`
+	// Site and Job are those at Start.
+	Site string `json:"site,omitempty"`
+	Job  string `json:"job,omitempty"`
 }
 
 // Pause is a break as pressed. To is absent when the end was not pressed.
@@ -166,6 +178,9 @@ type Stamp struct {
 	Sender Sender `json:"sender,omitzero"`
 	// SentLateAt is when the punch arrived. It is set only on the punches that cause the mark "sent_late".
 	SentLateAt time.Time `json:"sent_late_at,omitzero"`
+	Job        string    `json:"job,omitempty"`
+	// Place is set where the site asks for it. Any verdict but punch.Near causes the mark "off_site".
+	Place punch.Place `json:"place,omitzero"`
 }
 
 // Sender is the credential that sent a punch. Unlike the source, it is not the caller's choice.

@@ -1,12 +1,14 @@
 package attendance
 
 import (
+	"cmp"
 	"crypto/sha256"
 	"encoding/binary"
 	"encoding/hex"
 	"math/bits"
 	"reflect"
 
+	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/zone"
 )
 
@@ -36,6 +38,9 @@ func (e *event) digest() digest {
 	b = append(b, flag(void), flag(review), flag(e.fixed))
 	b = appendText(b, string(e.kind))
 	b = appendText(b, e.source)
+	if place := cmp.Or(e.stored, &Punch{}).Place; e.job != "" || place != (punch.Place{}) { // other punches keep their digest
+		b = appendText(appendText(b, e.job), place.String())
+	}
 	sum := sha256.Sum256(b)
 	return digest(sum[:len(digest{})])
 }
@@ -91,6 +96,12 @@ func (p *plan) digest(end int64) digest {
 	}
 	if p.dated && p.closed != "" && p.weeklyTarget > 0 && reflect.DeepEqual(p.stated, p.schedule.shiftOn(p.date)) {
 		b = append(b, 5) // nothing else shows that the shift now stands, if another date of its week is replanned too
+	}
+	if p.settings.Workplace != nil {
+		b = appendText(appendText(append(b, 6), p.usual.site), p.usual.job)
+		for _, block := range p.blocks {
+			b = appendText(appendText(b, block.site), block.job)
+		}
 	}
 	if p.replanned { // otherwise the schedule's digest covers these
 		b = append(b, 4, flag(p.flexible), flag(p.hasLunch))

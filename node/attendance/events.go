@@ -28,6 +28,9 @@ type event struct {
 	retimed  bool   // a correction states its time
 	paired   bool   // it is the in or the out of a session, or the end of a break
 	stored   *Punch // nil if it was added
+
+	job, pressedJob string
+	place           punch.Place // as judged by its site
 }
 
 // skip says why an event does not count.
@@ -50,7 +53,7 @@ func (f *folding) collectEvents() {
 	for i := range f.in.Punches {
 		p := &f.in.Punches[i]
 		e := event{id: p.ID, kind: p.Kind, pressed: p.Kind, source: p.Source, micro: p.At.UnixMicro(), stored: p}
-		e.recorded = e.micro
+		e.recorded, e.job, e.pressedJob = e.micro, p.Job, p.Job
 		if p.Review {
 			e.skip = skipReview
 		}
@@ -129,6 +132,7 @@ func (f *folding) applyCorrections() {
 				index[c.ID] = len(f.events)
 				micro := c.At.UnixMicro()
 				e := event{id: c.ID, kind: c.Kind, pressed: c.Kind, source: c.Source, micro: micro, recorded: micro, fixed: true, added: true}
+				e.job, e.pressedJob = c.Job, c.Job
 				f.events = append(f.events, e)
 			}
 		}
@@ -145,7 +149,7 @@ func (f *folding) applyCorrections() {
 		case OpRetime:
 			e.micro, e.retimed = c.At.UnixMicro(), true
 		case OpRekind:
-			e.kind = c.Kind
+			e.kind, e.job = c.Kind, cmp.Or(c.Job, e.job)
 		default:
 			continue
 		}

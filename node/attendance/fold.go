@@ -3,6 +3,8 @@ package attendance
 import (
 	"slices"
 	"time"
+
+	"github.com/punchclock/punchclock/node/punch"
 )
 
 // Fold returns the days of a timeline from From to To, in order. It depends on its arguments alone: not on the order of
@@ -48,6 +50,7 @@ var stagesOfTimeline = []func(*folding){
 	(*folding).planDates,
 	(*folding).collectEvents,
 	(*folding).sumInputs,
+	(*folding).checkPlaces,
 	(*folding).dropWrongKeys,
 	(*folding).endBreaksByIn,
 	(*folding).mergeTaps,
@@ -63,6 +66,7 @@ var stagesOfTimeline = []func(*folding){
 var stepsOfDay = []func(*dayWork){
 	(*dayWork).describe,
 	(*dayWork).presence,
+	(*dayWork).findStints,
 	(*dayWork).pressedBreaks,
 	(*dayWork).findDuties,
 	(*dayWork).paidBreaks,
@@ -75,6 +79,7 @@ var stepsOfDay = []func(*dayWork){
 	(*dayWork).lateAndEarly,
 	(*dayWork).lateOuts,
 	(*dayWork).overtime,
+	(*dayWork).shares,
 	(*dayWork).premiums,
 	(*dayWork).legalMarks,
 	(*dayWork).completeness,
@@ -124,6 +129,7 @@ type dayWork struct {
 	// shifts are the shifts of this work date: under some rules, the shift of the date before.
 	shifts  []*plan
 	duties  []duty
+	stints  []stint
 	present []interval // disjoint and in order
 	work    []interval // without breaks
 	open    bool       // the employee is in
@@ -148,7 +154,7 @@ func (w *dayWork) describe() {
 	p, f := w.own, w.f
 	w.day = Day{
 		Company: f.in.Company, Employee: f.in.Employee, Date: p.date, Zone: p.loc.String(),
-		Absences: p.absences,
+		Absences: p.absences, Site: p.site,
 	}
 	if p.holiday != nil {
 		w.day.Holiday = p.holiday.Name
@@ -183,6 +189,7 @@ func (w *dayWork) addShift(p *plan) {
 	for b := range p.expected {
 		w.day.Shifts = append(w.day.Shifts, Planned{
 			Schedule: p.schedule.Name, ScheduleFrom: p.schedule.EffectiveFrom, Start: p.local(b.start), End: p.local(b.end),
+			Site: b.site, Job: b.job,
 		})
 		w.f.trace.addOn(ruleShift, w.own.date, entry{from: b.start * 1e6, until: b.end * 1e6, detail: p.schedule.Name})
 		if b.lunch != (interval{}) {
@@ -244,11 +251,14 @@ func (w *dayWork) unpaired(e *event, reason Mark) {
 	w.f.trace.addOn(ruleUnpaired, w.own.date, entry{punch: e.id, from: e.micro, detail: string(reason)})
 }
 
-// stamp returns a punch for a list of the day, and marks the day if that punch was sent late.
+// stamp returns a punch for a list of the day, and marks the day if that punch was sent late or from elsewhere.
 func (w *dayWork) stamp(e *event) *Stamp {
 	s := e.stamp(w.own.loc)
 	if !s.SentLateAt.IsZero() {
 		w.mark(MarkSentLate)
+	}
+	if v := s.Place.Verdict; v != "" && v != punch.Near {
+		w.mark(MarkOffSite)
 	}
 	return &s
 }

@@ -69,6 +69,9 @@ func (p *pairing) alternate(taps []tap) {
 	f := p.f
 	for i := range taps {
 		t := &taps[i]
+		if p.switchesJob(t) {
+			continue
+		}
 		if n := len(f.sessions); len(p.open) > 0 && f.events[t.last].sec <= f.sessions[n-1].limit {
 			f.close(n-1, t.last, ruleAlternate)
 			p.open = p.open[:0]
@@ -81,6 +84,9 @@ func (p *pairing) alternate(taps []tap) {
 func (p *pairing) firstLast(taps []tap) {
 	f := p.f
 	s := f.begin(taps[0].first, ruleFirstLast)
+	for len(taps) > 1 && f.events[taps[len(taps)-1].last].is(punch.In) && f.events[taps[len(taps)-1].last].job != "" {
+		taps = taps[:len(taps)-1] // nobody leaves by choosing a job
+	}
 	if len(taps) == 1 {
 		p.open = append(p.open, s)
 		return
@@ -116,6 +122,9 @@ func (p *pairing) press(t *tap) {
 	f := p.f
 	if t.kind == punch.Out || t.kind == punch.Auto && p.candidate(t) >= 0 {
 		p.leave(t)
+		return
+	}
+	if p.switchesJob(t) {
 		return
 	}
 	// An in and an out at one instant, without an open session, are a session without length. The out is first in order.

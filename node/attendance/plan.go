@@ -53,6 +53,8 @@ type plan struct {
 	review              bool   // the punches of an unknown employee do not count
 	stated              *Shift // by the schedule or a DatedShift
 	replanned           bool   // a DatedShift has set the shift, or has a part in its target
+	site                string // whose zone and rules apply
+	usual               post   // by the employee's posting
 }
 
 // planDates makes the plans of all dates that the fold looks at, with one more at each end for the boundaries.
@@ -81,15 +83,16 @@ func (f *folding) planDates() {
 
 // planOn says what the employee was to work on a date. Timesheets, leave, the rota and calendars all rest on it.
 func (f *folding) planOn(d Date) plan {
-	p := plan{date: d, settings: f.rules.settingsOn(d), loc: f.in.Location, workDate: d}
-	if p.loc == nil {
-		p.loc = p.settings.loc
-	}
+	p := plan{date: d, settings: f.rules.settingsOn(d), workDate: d}
+	p.assign(f.rules, f.in.Assignments)
+	shift := p.findShift(&f.in)
+	p.locate(&f.in, shift)
 	p.review = !f.in.Rostered && p.settings.UnknownEmployees == ReviewUnknown
 	midnight := interval{d.at(0, p.loc), (d + 1).at(0, p.loc)}
 	p.employed = overlap(f.employed, midnight) > 0
-	p.assign(f.rules, f.in.Assignments)
-	p.placeShift(f)
+	if p.layOut(shift); shift != nil && p.weeklyTarget > 0 {
+		p.flexible, p.statedTarget = true, p.weeklyShare(&f.in, f.rules.firstDate(p.workDate))
+	}
 	if p.schedule != nil {
 		p.pay = p.schedule.payRules(p.settings.Pay)
 	} else if p.settings.Pay != nil {
@@ -144,9 +147,9 @@ func (p *plan) assign(rules *Rules, assignments []Assignment) {
 	p.unknown = p.schedule == nil
 }
 
-// placeShift finds the shift of the date. A DatedShift comes first, and also settles a date whose schedule is unclear.
-func (p *plan) placeShift(f *folding) {
-	shift, dated := f.in.datedShift(p.date)
+// findShift returns the shift of the date. A DatedShift comes first, and also settles a date whose schedule is unclear.
+func (p *plan) findShift(t *Timeline) *Shift {
+	shift, dated := t.datedShift(p.date)
 	if p.dated = dated; dated {
 		p.replanned, p.conflict, p.unknown = true, false, false
 	}
@@ -154,19 +157,13 @@ func (p *plan) placeShift(f *folding) {
 		p.schedule = &noSchedule
 	}
 	if p.schedule == nil || p.conflict {
-		return
+		return nil
 	}
 	p.weeklyTarget = int64(p.schedule.WeeklyTargetMinutes) * 60
 	if !dated {
 		shift = p.schedule.shiftOn(p.date)
 	}
-	if shift == nil {
-		return
-	}
-	p.layOut(shift)
-	if p.weeklyTarget > 0 {
-		p.flexible, p.statedTarget = true, p.weeklyShare(&f.in, f.rules.firstDate(p.workDate))
-	}
+	return shift
 }
 
 func (s *Schedule) shiftOn(d Date) *Shift {

@@ -37,7 +37,8 @@ type RosterDay struct {
 	Expected Span
 	MinRest  time.Duration
 	WorkDate Date
-	Closed   bool // a holiday closes the business for all or half of the work date
+	Closed   bool   // a holiday closes the business for all or half of the work date
+	Site     string // whose zone and rules apply
 }
 
 // RosterOf returns the plan that Fold uses for each date from From to To.
@@ -52,7 +53,7 @@ func RosterOf(t Timeline, r *Rules) []RosterDay {
 		p := &f.plans[f.index(t.From)+i]
 		days[i] = RosterDay{
 			Date: p.date, Shift: p.stated, Unclear: p.conflict || p.unknown, Employed: p.employed, Flexible: p.flexible,
-			WorkDate: p.workDate, Closed: p.closed != "", Changed: p.dated,
+			WorkDate: p.workDate, Closed: p.closed != "", Changed: p.dated, Site: p.site,
 			MinRest: time.Duration(p.settings.Limits.RestMinutes) * time.Minute,
 		}
 		if p.schedule != nil {

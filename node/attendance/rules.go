@@ -35,6 +35,25 @@ type settings struct {
 	Settings
 	loc    *time.Location
 	digest digest
+	sites  map[string]*settings // as they apply at each site
+}
+
+func compile(s Settings) (compiled settings, err error) {
+	s.SelfApproval = false // it changes no day, so it stays out of the digest
+	compiled = settings{Settings: s, digest: digestJSON(s)}
+	if compiled.loc, err = zone.Load(s.Zone); err != nil || s.Workplace == nil {
+		return compiled, err
+	}
+	compiled.sites = make(map[string]*settings)
+	for i := range s.Workplace.Sites {
+		id := s.Workplace.Sites[i].ID
+		local := &settings{Settings: s.At(id), digest: compiled.digest}
+		if local.loc, err = zone.Load(local.Zone); err != nil {
+			return compiled, err
+		}
+		compiled.sites[id] = local
+	}
+	return compiled, nil
 }
 
 type schedule struct {
@@ -58,12 +77,11 @@ func NewRules(set RuleSet) (*Rules, error) {
 		if err := s.Validate(); err != nil {
 			return nil, fmt.Errorf("settings from %s: %w", s.EffectiveFrom, err)
 		}
-		loc, err := zone.Load(s.Zone)
+		compiled, err := compile(s)
 		if err != nil {
 			return nil, punch.InvalidField("zone", "%s", err)
 		}
-		s.SelfApproval = false // it changes no day, so it stays out of the digest
-		r.settings = append(r.settings, settings{Settings: s, loc: loc, digest: digestJSON(s)})
+		r.settings = append(r.settings, compiled)
 	}
 	for _, s := range set.Schedules {
 		if err := s.Validate(); err != nil {

@@ -9,16 +9,17 @@ const SentLateAfter = time.Hour
 // sentLate reports whether a person may have back-dated the punch. Kiosks and terminals deliver old punches after every
 // outage, and operators load history, so neither is suspect. Nor is a time that an accepted correction states.
 func (e *event) sentLate() bool {
-	if e.stored == nil || e.retimed || e.skip == skipVoid {
-		return false
-	}
-	personal := e.stored.SenderRole == "employee" || e.stored.SenderRole == "manager"
-	return personal && e.stored.ReceivedAt.Sub(time.UnixMicro(e.micro)) > SentLateAfter
+	return e.personal() && e.stored.ReceivedAt.Sub(time.UnixMicro(e.micro)) > SentLateAfter
+}
+
+// personal reports whether the punch rests on nothing but the word of a person's own device.
+func (e *event) personal() bool {
+	return e.stored != nil && !e.retimed && e.skip != skipVoid && (e.stored.SenderRole == "employee" || e.stored.SenderRole == "manager")
 }
 
 // stamp returns the punch as a day lists it, with its sender.
 func (e *event) stamp(loc *time.Location) Stamp {
-	s := Stamp{ID: e.id, Kind: e.kind, At: time.UnixMicro(e.micro).In(loc), Source: e.source}
+	s := Stamp{ID: e.id, Kind: e.kind, At: time.UnixMicro(e.micro).In(loc), Source: e.source, Job: e.job, Place: e.place}
 	if e.stored != nil {
 		s.Sender = Sender{Role: e.stored.SenderRole, Subject: e.stored.SenderSubject}
 	}

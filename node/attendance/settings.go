@@ -75,7 +75,8 @@ type Settings struct {
 	// DeductLunch takes a planned lunch that was not punched off the work. Otherwise the day is only marked.
 	DeductLunch bool `json:"deduct_lunch,omitzero"`
 	// StandardDayMinutes is what a day of absence pays where nothing is planned; 0 means 8 hours.
-	StandardDayMinutes int `json:"standard_day_minutes,omitzero"`
+	StandardDayMinutes int        `json:"standard_day_minutes,omitzero"`
+	Workplace          *Workplace `json:"workplace,omitzero"`
 }
 
 // Limits make legal marks. A limit of 0 makes none.
@@ -147,6 +148,9 @@ type Shift struct {
 	Lunch         *Lunch `json:"lunch,omitzero"`
 	// Next is a later shift that starts on the same date.
 	Next *Shift `json:"next,omitzero"`
+	// Site and Job are ids of the Workplace. Without them the employee's Posting applies.
+	Site string `json:"site,omitempty"`
+	Job  string `json:"job,omitempty"`
 }
 
 // Lunch lies between the two halves of a shift and is no part of its target. See also Settings.DeductLunch.

@@ -1,11 +1,15 @@
 package attendance
 
-import "slices"
+import (
+	"cmp"
+	"slices"
+)
 
 // block is one of the shifts that start on a date. Its lunch is zero if it has none.
 type block struct {
 	interval
 	lunch interval
+	post
 }
 
 var halves = [2]Part{FirstHalf, SecondHalf}
@@ -18,7 +22,7 @@ func (p *plan) layOut(first *Shift) {
 	var pauses []interval
 	for s := first; s != nil; s = s.Next {
 		at := func(c Clock) int64 { return p.date.at(s.Start+s.until(c), p.loc) }
-		b := block{interval: interval{p.date.at(s.Start, p.loc), at(s.End)}}
+		b := block{interval: interval{p.date.at(s.Start, p.loc), at(s.End)}, post: post{cmp.Or(s.Site, p.usual.site), cmp.Or(s.Job, p.usual.job)}}
 		if n := len(p.blocks); n > 0 {
 			b.start = max(b.start, p.blocks[n-1].end)
 			pauses = append(pauses, interval{p.blocks[n-1].end, b.start})

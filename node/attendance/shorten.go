@@ -2,7 +2,7 @@ package attendance
 
 import "slices"
 
-// MaxListed bounds each list of a day: sessions, breaks, unpaired punches and absences. Every revision of a day is stored
+// MaxListed bounds each list of a day: sessions, breaks, switches, unpaired punches and absences. Every revision of a day is stored
 // and sent to the feed, so without a bound one employee's punches could fill the memory of a node.
 const MaxListed = 50
 
@@ -16,6 +16,7 @@ func (w *dayWork) shorten() {
 	d.Breaks, d.Omitted.Breaks = keepEnds(d.Breaks, MaxListed)
 	d.Unpaired, d.Omitted.Unpaired = keepEnds(d.Unpaired, MaxListed)
 	d.Absences, d.Omitted.Absences = keepEnds(d.Absences, MaxListed)
+	d.Switches, d.Omitted.Switches = keepEnds(d.Switches, MaxListed)
 	if d.Omitted != (Omitted{}) {
 		w.mark(MarkShortened) // the last of Marks, so the order holds
 	}

@@ -13,7 +13,7 @@ func (w *dayWork) completeness() {
 	if absence, judged := w.absenceNeeds(); judged {
 		need = max(need, absence)
 	}
-	for _, s := range f.in.Sources {
+	for _, s := range w.sources() {
 		if until := w.own.local(s.CompleteUntil.Unix()); w.day.Complete.Until.IsZero() || until.Before(w.day.Complete.Until) {
 			w.day.Complete.Until = until
 		}
@@ -139,7 +139,7 @@ func (w *dayWork) withoutPunch() Status {
 	if !judged {
 		return Expected
 	}
-	for _, s := range w.f.in.Sources {
+	for _, s := range w.sources() {
 		if s.CompleteUntil.Unix() < need {
 			return w.awaitReport()
 		}

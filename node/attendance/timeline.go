@@ -13,7 +13,7 @@ type Timeline struct {
 	Employee string
 	// From and To are the first and the last work date that Fold returns.
 	From, To Date
-	// Location is the employee's own time zone. Nil means the company's.
+	// Location is the employee's own time zone. Nil means that of the site or the company.
 	Location *time.Location
 	// Punches and Corrections should cover Rules.Window of From and To. Fold ignores what lies outside.
 	Punches     []Punch
@@ -28,6 +28,10 @@ type Timeline struct {
 	Employments []Employment
 	// Shifts has at most one entry for a date. Like Absences, it should cover Rules.Window and six more dates at each end.
 	Shifts []DatedShift
+	// Postings has at most one entry for a date.
+	Postings []Posting
+	// AllSources are the company's. A date at a site waits for those that stand there, even if the employee never used them.
+	AllSources []Source
 }
 
 // ID is the id of a punch or of a correction. It is written in its canonical form of 36 characters.
@@ -57,9 +61,11 @@ type Punch struct {
 	// a punch only after a correction.
 	Review bool `json:"needs_review,omitempty"`
 	// SenderRole and SenderSubject name the credential that sent the punch. They are empty if it was not stored.
-	SenderRole    string    `json:"sender_role,omitempty"`
-	SenderSubject string    `json:"sender_subject,omitempty"`
-	ReceivedAt    time.Time `json:"received_at,omitzero"`
+	SenderRole    string      `json:"sender_role,omitempty"`
+	SenderSubject string      `json:"sender_subject,omitempty"`
+	ReceivedAt    time.Time   `json:"received_at,omitzero"`
+	Job           string      `json:"job,omitempty"`
+	Place         punch.Place `json:"place,omitzero"`
 }
 
 // PunchOf returns the punch of a stored row.
@@ -75,7 +81,7 @@ const (
 	OpAdd    Op = "add"    // adds a punch; its id is the id of the correction
 	OpVoid   Op = "void"   // removes a punch, or cancels an earlier correction
 	OpRetime Op = "retime" // gives a punch another time
-	OpRekind Op = "rekind" // gives a punch another kind
+	OpRekind Op = "rekind" // gives a punch another kind, and another job if it names one
 	OpShift  Op = "shift"  // moves all punches of a source in a span of time: its clock was wrong
 	OpNote   Op = "note"   // changes nothing
 )
@@ -109,7 +115,8 @@ type Correction struct {
 	Decision  Decision  `json:"decision"`
 	Reason    string    `json:"reason"`
 	Author    string    `json:"author"`
-	MadeAt    time.Time `json:"made_at"` // by the server's clock; corrections apply in the order of (MadeAt, ID)
+	MadeAt    time.Time `json:"made_at"`       // by the server's clock; corrections apply in the order of (MadeAt, ID)
+	Job       string    `json:"job,omitempty"` // of OpAdd and OpRekind
 }
 
 // Employment is the span in which the person is employed. A zero time is an open end.

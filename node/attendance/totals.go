@@ -21,6 +21,7 @@ type Period struct {
 	CompleteUntil time.Time      `json:"complete_until,omitzero"`
 	AbsenceTotals []AbsenceTotal `json:"absence_totals,omitempty"` // ordered by kind
 	OvertimeRates []OvertimeRate `json:"overtime_rates,omitempty"` // ordered by multiplier
+	Shares        []Share        `json:"shares,omitempty"`
 }
 
 // Sum adds up days.
@@ -31,6 +32,7 @@ func Sum(days []Day) Period {
 		p.Totals = p.Plus(d.Totals.Upgraded(d.Inputs.FoldVersion))
 		p.AbsenceTotals = AddAbsences(p.AbsenceTotals, d.AbsenceTotals)
 		p.OvertimeRates = AddOvertime(p.OvertimeRates, d.OvertimeRates)
+		p.Shares = AddShares(p.Shares, d.Shares)
 		p.WorkedRounded += d.Rounding.Round(d.Totals.Worked)
 		for _, a := range d.Premiums {
 			p.addPremium(a)

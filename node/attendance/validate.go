@@ -33,7 +33,7 @@ func (s *Settings) Validate() error {
 	if s.Calendar != "" && !ValidName(s.Calendar) {
 		return punch.InvalidField("calendar", NameRule)
 	}
-	if err := s.Pay.validate("pay."); err != nil {
+	if err := cmp.Or(s.Pay.validate("pay."), s.Limits.validate("limits."), s.Workplace.validate()); err != nil {
 		return err
 	}
 	return firstError(
@@ -51,9 +51,14 @@ func (s *Settings) Validate() error {
 		within("silent_after_minutes", s.SilentAfterMinutes, 1, minutesPerDay, "minutes"),
 		oneOf("unknown_employees", cmp.Or(s.UnknownEmployees, CountUnknown), CountUnknown, ReviewUnknown),
 		within("standard_day_minutes", s.StandardDayMinutes, 0, minutesPerDay, "minutes"),
-		within("limits.rest_minutes", s.Limits.RestMinutes, 0, minutesPerDay, "minutes"),
-		within("limits.day_minutes", s.Limits.DayMinutes, 0, minutesPerDay, "minutes"),
-		within("limits.week_minutes", s.Limits.WeekMinutes, 0, 7*minutesPerDay, "minutes"),
+	)
+}
+
+func (l *Limits) validate(prefix string) error {
+	return firstError(
+		within(prefix+"rest_minutes", l.RestMinutes, 0, minutesPerDay, "minutes"),
+		within(prefix+"day_minutes", l.DayMinutes, 0, minutesPerDay, "minutes"),
+		within(prefix+"week_minutes", l.WeekMinutes, 0, 7*minutesPerDay, "minutes"),
 	)
 }
 
@@ -107,6 +112,8 @@ func (s *Shift) validate(field string) error {
 			within(field+".end", int(each.End), 0, int(endOfDay), unitClock),
 			within(field+".target_minutes", each.TargetMinutes, 0, minutesPerDay, "minutes"),
 			each.validLunch(field+".lunch"),
+			validReference(field+".site", each.Site),
+			validReference(field+".job", each.Job),
 		); {
 		case err != nil:
 			return err
@@ -264,11 +271,14 @@ func (c *Correction) Validate() error {
 		return punch.InvalidField("until", "must be after from")
 	case c.Op == OpShift && (c.BySeconds == 0 || c.BySeconds > maxShift || c.BySeconds < -maxShift):
 		return punch.InvalidField("by_seconds", "must be from -%d to %d and not 0", maxShift, maxShift)
+	case c.Job != "" && (c.Op != OpAdd && c.Op != OpRekind || c.Kind == punch.Out):
+		return punch.InvalidField("job", "is only for the ops add and rekind, and not for an out")
 	case c.MadeAt.IsZero():
 		return punch.InvalidField("made_at", "must be the time of the correction")
 	}
 	return firstError(
 		oneOf("op", c.Op, OpAdd, OpVoid, OpRetime, OpRekind, OpShift, OpNote),
+		validReference("job", c.Job),
 		oneOf("decision", c.Decision, Accepted, Requested, Refused),
 		validDate("work_date", c.WorkDate),
 	)

@@ -185,6 +185,9 @@ func version(s *attendance.Shift) string {
 		return "off"
 	}
 	sum := sha256.Sum256(fmt.Appendln(nil, s.Start, s.End, s.Flexible, s.TargetMinutes, s.Lunch))
+	if s.Site != "" || s.Job != "" {
+		sum = sha256.Sum256(fmt.Appendf(sum[:], "%s/%s", s.Site, s.Job))
+	}
 	if s.Next != nil {
 		sum = sha256.Sum256(append(sum[:], version(s.Next)...))
 	}

@@ -135,5 +135,6 @@ func sameResult(a, b *attendance.Day) bool {
 // SameHours reports whether payroll gets the same figures for two days.
 func SameHours(a, b *attendance.Day) bool {
 	return a.Totals == b.Totals && a.Rounding.Round(a.Totals.Worked) == b.Rounding.Round(b.Totals.Worked) &&
-		slices.Equal(a.Premiums, b.Premiums) && slices.Equal(a.OvertimeRates, b.OvertimeRates) && slices.Equal(a.AbsenceTotals, b.AbsenceTotals)
+		slices.Equal(a.Premiums, b.Premiums) && slices.Equal(a.OvertimeRates, b.OvertimeRates) && slices.Equal(a.AbsenceTotals, b.AbsenceTotals) &&
+		slices.Equal(a.Shares, b.Shares)
 }

@@ -1,0 +1,181 @@
+package attendance
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/punchclock/punchclock/node/punch"
+)
+
+// post is a site and a job. Either may be empty.
+type post struct{ site, job string }
+
+// stint is a post that holds from an instant until the next stint begins.
+type stint struct {
+	from int64
+	post
+}
+
+// Share is the work at one site, in one job and at one rate. The shares of a day add up to its worked time and to its
+// overtime, except for work that has neither a site nor a job.
+type Share struct {
+	Site     string `json:"site,omitempty"`
+	Job      string `json:"job,omitempty"`
+	Overtime bool   `json:"overtime,omitzero"`
+	// Multiplier is that of an overtime tier. It is 0 for regular work, and for overtime without tiers.
+	Multiplier     float64 `json:"multiplier,omitzero"`
+	Seconds        int64   `json:"seconds"`
+	RoundedSeconds int64   `json:"rounded_seconds"` // computed from each day's rounded worked time
+}
+
+// AddShares returns a plus b, ordered by site, job and rate, and without the shares that come to zero.
+func AddShares(a, b []Share) (sum []Share) {
+	for _, s := range slices.Concat(a, b) {
+		i, found := slices.BinarySearchFunc(sum, s, func(x, y Share) int {
+			return cmp.Or(cmp.Compare(x.Site, y.Site), cmp.Compare(x.Job, y.Job),
+				cmp.Compare(flag(x.Overtime), flag(y.Overtime)), cmp.Compare(x.Multiplier, y.Multiplier))
+		})
+		if !found {
+			sum = slices.Insert(sum, i, s)
+			continue
+		}
+		sum[i].Seconds += s.Seconds
+		sum[i].RoundedSeconds += s.RoundedSeconds
+	}
+	return slices.DeleteFunc(sum, func(s Share) bool { return s.Seconds == 0 && s.RoundedSeconds == 0 })
+}
+
+// SubtractShares returns a minus b, in the form of AddShares.
+func SubtractShares(a, b []Share) []Share {
+	b = slices.Clone(b)
+	for i := range b {
+		b[i].Seconds, b[i].RoundedSeconds = -b[i].Seconds, -b[i].RoundedSeconds
+	}
+	return AddShares(a, b)
+}
+
+func (e *event) namesJob() bool { return e.job != "" && e.skip == counts && !e.is(punch.Out) }
+
+// switchesJob reports whether a tap is an in with another job than the open session has, which then goes on. With the same
+// job it is an ordinary second in, so that a forgotten out still shows. Correcting a switch's job leaves it a switch.
+func (p *pairing) switchesJob(t *tap) bool {
+	f := p.f
+	e := &f.events[t.last]
+	if !e.is(punch.In) || e.job == "" || len(p.open) == 0 {
+		return false
+	}
+	s := &f.sessions[p.open[len(p.open)-1]]
+	before := t.first - 1
+	for before > s.in && !f.events[before].namesJob() {
+		before--
+	}
+	same := f.events[before].job == e.job && f.events[before].pressedJob == e.pressedJob
+	return !same && !s.followed && s.plan == t.plan && e.sec <= s.limit
+}
+
+// stintsOf lists the posts of a session in order. A job that a punch names holds until the next one or the out. Otherwise
+// the job is the shift's, or the employee's usual one. The site is that of the kiosk of the in, or else the planned one.
+func (w *dayWork) stintsOf(s *session) []stint {
+	f, p := w.f, &w.f.plans[s.plan]
+	workplace, end := p.settings.Workplace, s.end
+	if s.state == SessionOpen {
+		end = s.limit
+	}
+	planned := []stint{{s.start, p.postAt(s.start)}}
+	for i, b := range p.blocks {
+		if i > 0 && s.start < p.blocks[i-1].end && b.start < end {
+			planned = append(planned, stint{b.start, b.post})
+		}
+	}
+	var named []stint
+	for i := s.in; i < len(f.events) && (i == s.in || f.events[i].sec < end && i != s.out); i++ {
+		switch e := &f.events[i]; {
+		case !e.namesJob():
+		case workplace.Job(e.job) == nil:
+			w.mark(MarkUnknownJob)
+		case i == s.in:
+			named = append(named, stint{s.start, post{job: e.job}})
+		default:
+			named = append(named, stint{max(e.sec, s.start), post{job: e.job}})
+			if dateAt(e.sec, p.loc) == w.own.date || p.settings.WorkDate != BySplit {
+				w.day.Switches = append(w.day.Switches, *w.stamp(e))
+			}
+		}
+	}
+	all := slices.Concat(planned, named)
+	slices.SortStableFunc(all, func(a, b stint) int { return cmp.Compare(a.from, b.from) })
+	kiosk := cmp.Or(workplace.SiteOf(f.events[s.in].source), &Site{})
+	for i := range all {
+		plan := postOf(planned, all[i].from)
+		all[i].post = post{cmp.Or(kiosk.ID, plan.site), cmp.Or(postOf(named, all[i].from).job, plan.job)}
+	}
+	return all
+}
+
+// postOf returns the post at an instant, which is empty before the first stint.
+func postOf(stints []stint, at int64) post {
+	i, _ := slices.BinarySearchFunc(stints, at+1, func(s stint, t int64) int { return cmp.Compare(s.from, t) })
+	if i == 0 {
+		return post{}
+	}
+	return stints[i-1].post
+}
+
+// findStints notes the posts of the date's sessions. A paid pause between two of them belongs to the post before it.
+func (w *dayWork) findStints() {
+	for i, part := range w.parts {
+		s := &w.f.sessions[part.session]
+		if w.f.plans[s.plan].settings.Workplace == nil {
+			continue
+		}
+		stints := w.stintsOf(s)
+		first := postOf(stints, part.span.start)
+		w.day.Sessions[i].Site, w.day.Sessions[i].Job = first.site, first.job
+		if c := part.counted; c.length() > 0 {
+			w.stints = append(w.stints, stint{c.start, postOf(stints, c.start)})
+			w.stints = append(w.stints, slices.DeleteFunc(stints, func(s stint) bool { return s.from <= c.start || s.from >= c.end })...)
+		}
+	}
+}
+
+// shares divides the work among its posts. Overtime is the last work of the day, with the highest rate last, because
+// that is when its limits were passed. Rounding likewise lengthens or shortens the day at its end.
+func (w *dayWork) shares() {
+	if len(w.stints) == 0 || len(w.work) == 0 {
+		return
+	}
+	t := &w.day.Totals
+	rates := []Share{{
+		Seconds:        t.Worked - t.OvertimeDaily - t.OvertimeWeekly,
+		RoundedSeconds: w.day.Rounding.Round(t.Worked) - t.OvertimeDailyRounded - t.OvertimeWeeklyRounded,
+	}}
+	for _, r := range w.day.OvertimeRates {
+		rates = append(rates, Share{Overtime: true, Multiplier: r.Multiplier, Seconds: r.Seconds, RoundedSeconds: r.RoundedSeconds})
+	}
+	if len(rates) == 1 {
+		rates = append(rates, Share{
+			Overtime: true, Seconds: t.OvertimeDaily + t.OvertimeWeekly, RoundedSeconds: t.OvertimeDailyRounded + t.OvertimeWeeklyRounded,
+		})
+	}
+	var all []Share
+	var own interval // the seconds of the day's work, counted from its start, that belong to the stint
+	for i, s := range w.stints {
+		own = interval{own.end, t.Worked}
+		if i+1 < len(w.stints) {
+			own.end = overlap(w.work, interval{w.work[0].start, w.stints[i+1].from})
+		}
+		if own.length() == 0 || s.post == (post{}) {
+			continue
+		}
+		open := own
+		if own.end == t.Worked {
+			open.end += secondsPerDay
+		}
+		var exact, rounded interval
+		for _, r := range rates {
+			exact, rounded = interval{exact.end, exact.end + r.Seconds}, interval{rounded.end, rounded.end + r.RoundedSeconds}
+			all = append(all, Share{s.site, s.job, r.Overtime, r.Multiplier, clip(own, exact).length(), clip(open, rounded).length()})
+		}
+	}
+	w.day.Shares = AddShares(nil, all)
+}

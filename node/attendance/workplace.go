@@ -1,0 +1,194 @@
+package attendance
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"github.com/punchclock/punchclock/node/punch"
+	"github.com/punchclock/punchclock/node/zone"
+)
+
+// The limits of a Workplace. All of it must also fit into MaxRulesText.
+const (
+	maxSites  = 100
+	maxJobs   = 200
+	maxKiosks = 100 // of one site
+	jobColors = 8
+)
+
+// Workplace lists the sites and jobs of a company. Its methods accept nil, which has neither.
+type Workplace struct {
+	Sites []Site `json:"sites,omitempty"`
+	Jobs  []Job  `json:"jobs,omitempty"`
+}
+
+// ClockIn says where the people of a site may use their own devices. A punch from elsewhere counts, and marks its day.
+type ClockIn string
+
+// The choices. An empty one is Anywhere.
+const (
+	Anywhere  ClockIn = "anywhere"
+	NearSite  ClockIn = "near"
+	KioskOnly ClockIn = "kiosk"
+)
+
+// Site is a place of work. Each of Zone, Calendar, Pay and Limits that it sets replaces the company's as a whole.
+type Site struct {
+	ID       string    `json:"site"`
+	Name     string    `json:"name"`
+	PayCode  string    `json:"pay_code,omitempty"`
+	Zone     string    `json:"zone,omitempty"`
+	Calendar string    `json:"calendar,omitempty"`
+	Pay      *PayRules `json:"pay,omitzero"`
+	Limits   *Limits   `json:"limits,omitzero"`
+	Kiosks   []string  `json:"kiosks,omitempty"` // the sources that stand there
+	ClockIn  ClockIn   `json:"clock_in,omitzero"`
+	Area     *Area     `json:"area,omitzero"`
+	Retired  bool      `json:"retired,omitzero"` // no longer offered, but old hours keep its name
+}
+
+// Area is the circle within which a phone is near a site.
+type Area struct {
+	Latitude     float64 `json:"latitude"`
+	Longitude    float64 `json:"longitude"`
+	RadiusMeters int     `json:"radius_meters"`
+}
+
+// Job is a kind of work that payroll may pay at its own rate.
+type Job struct {
+	ID      string `json:"job"`
+	Name    string `json:"name"`
+	PayCode string `json:"pay_code,omitempty"`
+	Color   int    `json:"color,omitzero"` // in the pages' palette, from 1; 0 leaves the choice to them
+	Retired bool   `json:"retired,omitzero"`
+}
+
+// Posting gives an employee a site and jobs from a date on, until the next posting. The first job is the usual one.
+type Posting struct {
+	From Date     `json:"from"`
+	Site string   `json:"site,omitempty"`
+	Jobs []string `json:"jobs,omitempty"`
+}
+
+// PostingOn returns the posting in effect on a date, or the zero Posting.
+func PostingOn(postings []Posting, d Date) (current Posting) {
+	for _, p := range postings {
+		if p.From <= d && p.From >= current.From {
+			current = p
+		}
+	}
+	return current
+}
+
+// Site returns the site with an id, or nil.
+func (w *Workplace) Site(id string) *Site {
+	return w.findSite(func(s *Site) bool { return s.ID == id })
+}
+
+// SiteOf returns the site at which a source stands, or nil.
+func (w *Workplace) SiteOf(source string) *Site {
+	return w.findSite(func(s *Site) bool { return slices.Contains(s.Kiosks, source) })
+}
+
+func (w *Workplace) findSite(match func(*Site) bool) *Site {
+	for i := 0; w != nil && i < len(w.Sites); i++ {
+		if match(&w.Sites[i]) {
+			return &w.Sites[i]
+		}
+	}
+	return nil
+}
+
+// Job returns the job with an id, or nil.
+func (w *Workplace) Job(id string) *Job {
+	for i := 0; w != nil && i < len(w.Jobs); i++ {
+		if w.Jobs[i].ID == id {
+			return &w.Jobs[i]
+		}
+	}
+	return nil
+}
+
+// At returns the settings that apply at a site, which are the company's for an unknown one.
+func (s *Settings) At(site string) Settings {
+	local := *s
+	if own := s.Workplace.Site(site); own != nil {
+		local.Zone, local.Calendar = cmp.Or(own.Zone, s.Zone), cmp.Or(own.Calendar, s.Calendar)
+		local.Pay, local.Limits = cmp.Or(own.Pay, s.Pay), *cmp.Or(own.Limits, &s.Limits)
+	}
+	return local
+}
+
+func (w *Workplace) validate() error {
+	if w == nil {
+		return nil
+	}
+	if err := firstError(
+		within("workplace.sites", len(w.Sites), 0, maxSites, "sites"), within("workplace.jobs", len(w.Jobs), 0, maxJobs, "jobs"),
+	); err != nil {
+		return err
+	}
+	for i := range w.Sites {
+		s, field := &w.Sites[i], fmt.Sprintf("workplace.sites[%d].", i)
+		if err := cmp.Or(validEntry(field, "site", s.ID, s.Name, s.PayCode, w.Site(s.ID) != s), s.validate(field)); err != nil {
+			return err
+		}
+		for _, kiosk := range s.Kiosks {
+			if !punch.ValidSource(kiosk) {
+				return punch.InvalidField(field+"kiosks", punch.NameRule)
+			}
+			if other := w.SiteOf(kiosk); other != s {
+				return punch.InvalidField(field+"kiosks", "%s already stands at the site %s", kiosk, other.ID)
+			}
+		}
+	}
+	for i := range w.Jobs {
+		j, field := &w.Jobs[i], fmt.Sprintf("workplace.jobs[%d].", i)
+		err := validEntry(field, "job", j.ID, j.Name, j.PayCode, w.Job(j.ID) != j)
+		if err = cmp.Or(err, firstError(within(field+"color", j.Color, 0, jobColors, "in the palette"))); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// validEntry checks what sites and jobs have in common.
+func validEntry(prefix, kind, id, name, payCode string, repeated bool) error {
+	switch {
+	case !punch.ValidSource(id):
+		return punch.InvalidField(prefix+kind, punch.NameRule)
+	case repeated:
+		return punch.InvalidField(prefix+kind, "must appear only once; %s appears twice", id)
+	}
+	return firstError(validLabel(prefix+"name", name), validLabel(prefix+"pay_code", cmp.Or(payCode, name)))
+}
+
+func (s *Site) validate(prefix string) error {
+	if _, err := zone.Load(cmp.Or(s.Zone, "UTC")); err != nil {
+		return punch.InvalidField(prefix+"zone", "%s", err)
+	}
+	switch a := s.Area; {
+	case s.Calendar != "" && !ValidName(s.Calendar):
+		return punch.InvalidField(prefix+"calendar", NameRule)
+	case a == nil && s.ClockIn == NearSite:
+		return punch.InvalidField(prefix+"area", "is required if clock_in is %q", NearSite)
+	case a == nil:
+	case !(a.Latitude >= -90 && a.Latitude <= 90 && a.Longitude >= -180 && a.Longitude <= 180):
+		return punch.InvalidField(prefix+"area", "needs a latitude from -90 to 90 and a longitude from -180 to 180, has %v and %v", a.Latitude, a.Longitude)
+	case a.RadiusMeters < 25 || a.RadiusMeters > 50_000: // phones are rarely more precise indoors
+		return punch.InvalidField(prefix+"area.radius_meters", "must be from 25 to 50000 metres, is %d", a.RadiusMeters)
+	}
+	return cmp.Or(s.Pay.validate(prefix+"pay."), cmp.Or(s.Limits, &Limits{}).validate(prefix+"limits."), firstError(
+		within(prefix+"kiosks", len(s.Kiosks), 0, maxKiosks, "devices"),
+		oneOf(prefix+"clock_in", cmp.Or(s.ClockIn, Anywhere), Anywhere, NearSite, KioskOnly),
+	))
+}
+
+// validReference checks the id of a site or a job, which may be empty. Whether it exists depends on the date.
+func validReference(field, id string) *punch.Error {
+	if id != "" && !punch.ValidSource(id) {
+		return punch.InvalidField(field, punch.NameRule)
+	}
+	return nil
+}

@@ -1,0 +1,39 @@
+package punch
+
+import (
+	"strconv"
+	"strings"
+)
+
+// Verdict says where a phone was, relative to the site at which its owner was to work.
+type Verdict string
+
+// The verdicts that a phone can send.
+const (
+	Near        Verdict = "near"
+	Far         Verdict = "far"
+	Imprecise   Verdict = "imprecise"   // the position is too vague to tell
+	Denied      Verdict = "denied"      // the person or the browser withheld permission
+	NotObtained Verdict = "unavailable" // the phone could not find its position
+)
+
+// Place is what is kept of a position. The phone works it out, so coordinates never leave it.
+type Place struct {
+	Verdict Verdict `json:"verdict"`
+	Meters  int     `json:"distance_meters,omitzero"` // from the centre of the site
+}
+
+// String returns the stored form, which is empty for the zero Place.
+func (p Place) String() string {
+	if p.Meters == 0 {
+		return string(p.Verdict)
+	}
+	return string(p.Verdict) + " " + strconv.Itoa(p.Meters)
+}
+
+// ParsePlace reads what String has returned.
+func ParsePlace(stored string) Place {
+	verdict, distance, _ := strings.Cut(stored, " ")
+	meters, _ := strconv.Atoi(distance) // 0 without one
+	return Place{Verdict(verdict), meters}
+}
