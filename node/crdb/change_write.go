@@ -12,6 +12,7 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/change"
+	"github.com/punchclock/punchclock/node/internal/employment"
 	"github.com/punchclock/punchclock/node/internal/history"
 	"github.com/punchclock/punchclock/node/internal/lookup"
 	"github.com/punchclock/punchclock/node/internal/ruleversion"
@@ -75,6 +76,9 @@ func personRow(p *change.Person) cells {
 		"name": p.Name, "team": p.Team, "zone": orNull(p.Zone), "email": orNull(p.Email), "pin_hash": orNull(p.PINHash),
 		"active_from": orNull(from), "active_to": orNull(to), "employment_gaps": orNull(gaps),
 		"name_key": lookup.Fold(p.Name), "keyed_name": p.Name,
+	}
+	if site, former, since := employment.LastMove(p.Postings); len(p.Postings) > 0 {
+		r["postings"], r["site"], r["former_site"], r["site_from"] = employment.FormatPostings(p.Postings), site, former, since.Time()
 	}
 	if opening, err := time.Parse(time.DateOnly, p.FlexitimeFrom); err == nil {
 		r["flexitime_from"], r["flexitime_seconds"] = opening, p.FlexitimeSeconds

@@ -1,6 +1,7 @@
 package crdb
 
 import (
+	"cmp"
 	"context"
 	"time"
 
@@ -51,7 +52,7 @@ JOIN periods AS p
 FROM unnest($2::text[]) AS u (company_id)
 JOIN sources AS s
     ON s.crdb_region = $1::text::crdb_internal_region AND s.company_id = u.company_id`
-	employeesOfSQL = `SELECT e.company_id, e.employee_id, e.zone, e.active_from, e.active_to, coalesce(e.employment_gaps, '')
+	employeesOfSQL = `SELECT e.company_id, e.employee_id, e.zone, e.active_from, e.active_to, coalesce(e.employment_gaps, ''), coalesce(e.postings, '')
 ` + spansSQL + `
 JOIN employees AS e
     ON e.crdb_region = $1::text::crdb_internal_region AND e.company_id = u.company_id AND e.employee_id = u.employee_id`
@@ -251,21 +252,22 @@ func (l *sheetLoader) queueEmployees(b *pgx.Batch, company, employee []string) {
 	var k employeeKey
 	var zoneName *string
 	var from, to *time.Time
-	var gaps string
-	l.queue(b, employeesOfSQL, []any{company, employee}, []any{&k.company, &k.employee, &zoneName, &from, &to, &gaps}, func() error {
+	var gaps, posted string
+	l.queue(b, employeesOfSQL, []any{company, employee}, []any{&k.company, &k.employee, &zoneName, &from, &to, &gaps, &posted}, func() error {
 		periods, err := employment.Parse(valueOf(from), valueOf(to), gaps)
+		postings, unreadable := employment.ParsePostings(posted)
 		var loc *time.Location
 		if zoneName != nil && *zoneName != "" {
 			loc, _ = zone.Load(*zoneName) // a name that a newer release stored and this one does not know: the company's zone
 		}
 		l.each(k, func(r *timesheet.Row) {
-			r.Rostered, r.Location = true, loc
+			r.Rostered, r.Location, r.Postings = true, loc, postings
 			r.Employment = attendance.Employment{From: valueOf(from), To: valueOf(to)}
 			if len(periods) > 1 {
 				r.Employments = periods
 			}
 		})
-		return err
+		return cmp.Or(err, unreadable)
 	})
 	var date time.Time
 	var schedule string
@@ -361,7 +363,7 @@ func (l *sheetLoader) chooseSources() {
 					r.Sources = append(r.Sources, src)
 				}
 			}
-			if r.Sources == nil {
+			if r.AllSources = all; r.Sources == nil {
 				r.Sources = all
 			}
 		}

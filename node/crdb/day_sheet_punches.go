@@ -25,7 +25,7 @@ const (
 	// punchesOfSQL reads the punches of some ids on the same days, each by its key. With a list of days in the condition,
 	// PostgreSQL would read all punches of the company for each id while it has no statistics.
 	punchesOfSQL = `SELECT p.company_id, p.employee_id, p.punch_id, p.kind, p.punched_at, p.source, p.review, p.recorded_at,
-    p.received_at, coalesce(p.sender_role, ''), coalesce(p.sender_subject, '')
+    p.received_at, coalesce(p.sender_role, ''), coalesce(p.sender_subject, ''), coalesce(p.job, ''), coalesce(p.place, '')
 ` + spansSQL + ` CROSS JOIN unnest($4::date[]) AS d (day)
 JOIN punches AS p
     ON p.crdb_region = $1::text::crdb_internal_region AND p.company_id = u.company_id AND p.day = d.day
@@ -109,16 +109,16 @@ func (l *sheetLoader) queuePunchesOf(
 	b *pgx.Batch, g *idsOfDays, wanted map[employeeKey]map[attendance.Date]struct{}, seen map[punchKey]struct{},
 ) {
 	var (
-		k          employeeKey
-		punchID    [16]byte
-		kind       string
-		source     *string
-		p          attendance.Punch
-		recordedAt time.Time
+		k           employeeKey
+		punchID     [16]byte
+		kind, place string
+		source      *string
+		p           attendance.Punch
+		recordedAt  time.Time
 	)
 	targets := []any{
 		&k.company, &k.employee, &punchID, &kind, &p.At, &source, &p.Review, &recordedAt,
-		&p.ReceivedAt, &p.SenderRole, &p.SenderSubject,
+		&p.ReceivedAt, &p.SenderRole, &p.SenderSubject, &p.Job, &place,
 	}
 	l.queue(b, punchesOfSQL, []any{g.company, g.id, g.days}, targets, func() error {
 		if l.erased.has(k, p.At) {
@@ -135,7 +135,7 @@ func (l *sheetLoader) queuePunchesOf(
 			}
 			seen[key] = struct{}{}
 		}
-		p.ID, p.Kind, p.Source = attendance.ID(punchID), punch.Kind(kind), ""
+		p.ID, p.Kind, p.Source, p.Place = attendance.ID(punchID), punch.Kind(kind), "", punch.ParsePlace(place)
 		if source != nil {
 			p.Source = *source
 		}

@@ -146,7 +146,7 @@ func signedHours(seconds int64) string {
 }
 
 // sparseMembers are left out when they have no value, so that a node of an older release accepts the entry.
-var sparseMembers = []string{"email", "employment_gaps", "flexitime_from", "flexitime_balance", "minutes"}
+var sparseMembers = []string{"email", "employment_gaps", "flexitime_from", "flexitime_balance", "minutes", "postings"}
 
 func (t *rosterTable) entry(company string, row []any) (jsontext.Value, error) {
 	texts := t.texts(row)

@@ -70,20 +70,23 @@ func readStaff(ctx context.Context, v *view, q *staff.Query, by nameOrder) ([]st
 }
 
 const staffColumns = `e.employee_id, e.name, e.team, coalesce(e.email, ''), coalesce(e.zone, ''), coalesce(e.pin_hash, ''),
-	e.active_from, e.active_to, coalesce(e.employment_gaps, ''), e.flexitime_from, coalesce(e.flexitime_seconds, 0)`
+	e.active_from, e.active_to, coalesce(e.employment_gaps, ''), e.flexitime_from, coalesce(e.flexitime_seconds, 0), coalesce(e.postings, '')`
 
 func scanStaff(row pgx.CollectableRow) (staff.Person, error) { return scanStaffAnd(row) }
 
 // scanStaffAnd scans staffColumns and those after them.
 func scanStaffAnd(row pgx.CollectableRow, more ...any) (p staff.Person, err error) {
 	var from, to, flexitime *time.Time
-	var gaps string
-	targets := []any{&p.ID, &p.Name, &p.Team, &p.Email, &p.Zone, &p.PINHash, &from, &to, &gaps, &flexitime, &p.FlexitimeSeconds}
+	var gaps, postings string
+	targets := []any{&p.ID, &p.Name, &p.Team, &p.Email, &p.Zone, &p.PINHash, &from, &to, &gaps, &flexitime, &p.FlexitimeSeconds, &postings}
 	if err := row.Scan(append(targets, more...)...); err != nil {
 		return p, err
 	}
 	if flexitime != nil {
 		p.FlexitimeFrom = flexitime.Format(time.DateOnly)
+	}
+	if p.Postings, err = employment.ParsePostings(postings); err != nil {
+		return p, err
 	}
 	p.Periods, err = employment.Parse(valueOf(from), valueOf(to), gaps)
 	return p, err

@@ -31,7 +31,8 @@ var (
 		values: []column{{"name", "text", "name"}, {"team", "text", "team"}, {"zone", "text", "zone"},
 			{"active_from", "timestamptz", "active_from"}, {"active_to", "timestamptz", "active_to"}, {"employment_gaps", "text", "employment_gaps"},
 			{"pin_hash", "text", ""}, {"email", "text", "email"}, {"name_key", "text", ""}, {"keyed_name", "text", ""},
-			{"flexitime_from", "date", "flexitime_from"}, {"flexitime_seconds", "int8", "flexitime_balance"}}}
+			{"flexitime_from", "date", "flexitime_from"}, {"flexitime_seconds", "int8", "flexitime_balance"},
+			{"postings", "text", "postings"}, {"site", "text", ""}, {"former_site", "text", ""}, {"site_from", "date", ""}}}
 	badgesTable = &rosterTable{kind: roster.Badges, name: "badges", keys: []column{{"badge", "text", "badge"}, {"valid_from", "timestamptz", "from"}},
 		values: []column{{"valid_to", "timestamptz", "to"}, {"employee_id", "text", "employee"}}}
 	assignmentsTable = &rosterTable{kind: roster.Assignments, name: "assignments",

@@ -56,6 +56,24 @@ type wireCompany struct {
 	DeductLunch    bool `json:"deduct_lunch,omitzero"`
 	StandardDay    int  `json:"standard_day_minutes,omitzero"`
 	LongestSession int  `json:"longest_session_minutes"`
+
+	Workplace *attendance.Workplace `json:"workplace,omitzero"`
+}
+
+// outline leaves out what only the readers of the settings may see, because everybody can read the company.
+func outline(w *attendance.Workplace) *attendance.Workplace {
+	if w == nil {
+		return nil
+	}
+	shown := new(attendance.Workplace)
+	for _, s := range w.Sites {
+		shown.Sites = append(shown.Sites, attendance.Site{ID: s.ID, Name: s.Name, Zone: s.Zone, ClockIn: s.ClockIn, Retired: s.Retired})
+	}
+	for _, j := range w.Jobs {
+		j.PayCode = ""
+		shown.Jobs = append(shown.Jobs, j)
+	}
+	return shown
 }
 
 func (a *API) getCompany(c *call) (reply, error) {
@@ -81,6 +99,7 @@ func (a *API) describeCompany(c *call, look board.Look) (w wireCompany, co compa
 			Company: c.caller.Company, Zone: settings.Zone, Today: co.today(), WeekStart: settings.WeekStart,
 			OpenOnHolidays: settings.OpenOnHolidays, DeductLunch: settings.DeductLunch,
 			StandardDay: settings.StandardDayMinutes, LongestSession: settings.LongestSessionMinutes,
+			Workplace: outline(settings.Workplace),
 		}
 		w.Profile, _, err = a.deps.App.Profile(c.ctx, home, c.caller.Company, look)
 		return err

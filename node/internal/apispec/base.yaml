@@ -308,6 +308,9 @@ components:
         premiums: {type: array, items: {$ref: "#/components/schemas/PremiumTotal"}}
         absence_totals: {type: array, items: {$ref: "#/components/schemas/AbsenceTotal"}}
         overtime_rates: {type: array, items: {$ref: "#/components/schemas/OvertimeRate"}}
+        site: {type: string, description: The site whose zone and rules apply.}
+        switches: {type: array, description: Punches that named a job during a session., items: {$ref: "#/components/schemas/Stamp"}}
+        shares: {type: array, items: {$ref: "#/components/schemas/Share"}}
         rounding: {$ref: "#/components/schemas/Rounding"}
         complete: {$ref: "#/components/schemas/DayCompleteness"}
         provisional: {type: boolean, description: "The date is not over, or a session is open."}
@@ -323,6 +326,8 @@ components:
         schedule_from: {type: string, format: date}
         start: {type: string, format: date-time}
         end: {type: string, format: date-time}
+        site: {type: string}
+        job: {type: string}
     DayAbsence:
       type: object
       required: [date, kind, part]
@@ -340,6 +345,8 @@ components:
         state: {type: string, enum: [closed, open, missing_out]}
         start: {type: string, format: date-time}
         end: {type: string, format: date-time}
+        site: {type: string}
+        job: {type: string}
     Pause:
       type: object
       required: [from]
@@ -358,6 +365,8 @@ components:
         reason: {type: string, description: Why an unpaired punch does not count.}
         sender: {$ref: "#/components/schemas/Sender"}
         sent_late_at: {type: string, format: date-time}
+        job: {type: string}
+        place: {$ref: "#/components/schemas/Place"}
     Sender:
       type: object
       required: [role, subject]
@@ -431,6 +440,7 @@ components:
         breaks: {type: integer}
         unpaired: {type: integer}
         absences: {type: integer}
+        switches: {type: integer}
     Adjustment:
       type: object
       description: The difference to what was paid.
@@ -444,6 +454,7 @@ components:
         premiums: {type: array, items: {$ref: "#/components/schemas/PremiumTotal"}}
         absence_totals: {type: array, items: {$ref: "#/components/schemas/AbsenceTotal"}}
         overtime_rates: {type: array, items: {$ref: "#/components/schemas/OvertimeRate"}}
+        shares: {type: array, items: {$ref: "#/components/schemas/Share"}}
         day: {type: object, description: "The `Day` as it would be without the closing, with no `revision`."}
     Days:
       type: object
@@ -516,6 +527,7 @@ components:
           items: {$ref: "#/components/schemas/AbsenceTotal"}
         premiums: {type: array, items: {$ref: "#/components/schemas/PremiumTotal"}}
         overtime_rates: {type: array, items: {$ref: "#/components/schemas/OvertimeRate"}}
+        shares: {type: array, items: {$ref: "#/components/schemas/Share"}}
         days: {type: integer, minimum: 0}
         not_known_yet_days: {type: integer, minimum: 0}
         provisional_days: {type: integer, minimum: 0}
@@ -549,6 +561,7 @@ components:
         from: {type: string, format: date-time}
         until: {type: string, format: date-time}
         by_seconds: {type: integer}
+        job: {type: string}
         decision: {type: string, enum: [accepted, requested, refused]}
         reason: {type: string}
         author: {type: string, description: The subject of the token that made it.}
@@ -638,6 +651,7 @@ components:
         unknown_employees: {type: string, enum: [count, review]}
         self_approval: {type: boolean}
         pay: {$ref: "#/components/schemas/PayRules"}
+        workplace: {$ref: "#/components/schemas/Workplace"}
     Limits:
       type: object
       description: Breaking a limit marks the day. 0 turns a limit off.
@@ -691,12 +705,80 @@ components:
         target_minutes: {type: integer}
         lunch: {$ref: "#/components/schemas/Lunch"}
         next: {$ref: "#/components/schemas/Shift"}
+        site: {type: string, description: Without it the person's own.}
+        job: {type: string, description: Without it the person's usual one.}
     Lunch:
       type: object
       required: [start, end]
       properties:
         start: {$ref: "#/components/schemas/Clock"}
         end: {$ref: "#/components/schemas/Clock"}
+    Workplace:
+      type: object
+      properties:
+        sites: {type: array, maxItems: 100, items: {$ref: "#/components/schemas/Site"}}
+        jobs: {type: array, maxItems: 200, items: {$ref: "#/components/schemas/Job"}}
+    Site:
+      type: object
+      description: Each of `zone`, `calendar`, `pay` and `limits` replaces the company's as a whole.
+      required: [site, name]
+      properties:
+        site: {type: string}
+        name: {type: string}
+        pay_code: {type: string}
+        zone: {type: string}
+        calendar: {type: string}
+        pay: {$ref: "#/components/schemas/PayRules"}
+        limits: {$ref: "#/components/schemas/Limits"}
+        kiosks: {type: array, maxItems: 100, description: The sources that stand there., items: {type: string}}
+        clock_in:
+          type: string
+          enum: [anywhere, near, kiosk]
+          description: Where people may use their own devices. A punch from elsewhere counts, and marks its day `off_site`.
+        area:
+          type: object
+          required: [latitude, longitude, radius_meters]
+          properties:
+            latitude: {type: number}
+            longitude: {type: number}
+            radius_meters: {type: integer, minimum: 25, maximum: 50000}
+        retired: {type: boolean}
+    Job:
+      type: object
+      required: [job, name]
+      properties:
+        job: {type: string}
+        name: {type: string}
+        pay_code: {type: string}
+        color: {type: integer, minimum: 0, maximum: 8}
+        retired: {type: boolean}
+    Posting:
+      type: object
+      description: A person's site and jobs from a date on. The first job is the usual one.
+      required: [from]
+      properties:
+        from: {type: string, format: date}
+        site: {type: string}
+        jobs: {type: array, items: {type: string}}
+    Share:
+      type: object
+      description: The work at one site, in one job and at one rate. Work with neither a site nor a job has no share.
+      required: [seconds, rounded_seconds]
+      properties:
+        site: {type: string}
+        job: {type: string}
+        overtime: {type: boolean}
+        multiplier: {type: number, description: Of an overtime tier.}
+        seconds: {type: integer}
+        rounded_seconds: {type: integer}
+    Place:
+      type: object
+      required: [verdict]
+      properties:
+        verdict:
+          type: string
+          description: A phone sends `near`, `far`, `imprecise`, `denied` or `unavailable`. A day may also have `missing` and `not_at_kiosk`.
+        distance_meters: {type: integer, minimum: 0}
     Grace:
       type: object
       properties:

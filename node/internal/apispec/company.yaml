@@ -191,6 +191,9 @@ components:
         deduct_lunch: {type: boolean, description: Deducts a planned lunch that was not punched.}
         standard_day_minutes: {type: integer, description: What a day of time off pays without a pattern or shift. 0 or absent means 480.}
         longest_session_minutes: {type: integer}
+        workplace:
+          allOf: [{$ref: "#/components/schemas/Workplace"}]
+          description: Today's sites and jobs, without rules, devices, areas and pay codes.
         country: {type: string, description: "An ISO 3166 code, such as `DE` or `DE-BE`."}
         setup_done: {type: boolean, description: "Until it is set, true if the company has employees or punches."}
         pay_period: {$ref: "#/components/schemas/PayPeriod"}

@@ -37,7 +37,8 @@ type Person struct {
 	Periods                     employment.Periods
 	FlexitimeFrom               string
 	FlexitimeSeconds            int64
-	Badges                      []string // held now; read only when the query names the employee
+	Postings                    []attendance.Posting // in the order of their dates
+	Badges                      []string             // held now; read only when the query names the employee
 }
 
 // State returns the person's state of employment.

@@ -1,0 +1,45 @@
+package employment
+
+import (
+	"fmt"
+	"strings"
+
+	"github.com/punchclock/punchclock/node/attendance"
+)
+
+// FormatPostings returns the form in which postings are stored and exported: "2026-01-05/soho/bar,serving 2026-06-01/venice/".
+func FormatPostings(list []attendance.Posting) string {
+	texts := make([]string, len(list))
+	for i, p := range list {
+		texts[i] = p.From.String() + "/" + p.Site + "/" + strings.Join(p.Jobs, ",")
+	}
+	return strings.Join(texts, " ")
+}
+
+// ParsePostings reads what FormatPostings has returned.
+func ParsePostings(text string) (list []attendance.Posting, err error) {
+	for entry := range strings.FieldsSeq(text) {
+		parts := strings.Split(entry, "/")
+		from, err := attendance.ParseDate(parts[0])
+		if err != nil || len(parts) != 3 || len(list) > 0 && from <= list[len(list)-1].From {
+			return nil, fmt.Errorf("%.80q must be a date, a site and jobs, such as 2026-01-05/soho/bar,serving, and follow the date before it", entry)
+		}
+		p := attendance.Posting{From: from, Site: parts[1]}
+		if parts[2] != "" {
+			p.Jobs = strings.Split(parts[2], ",")
+		}
+		list = append(list, p)
+	}
+	return list, nil
+}
+
+// LastMove returns the last site of ordered postings, the site before it, and the date of that change. With at most one
+// change of site ahead, these say where a person belongs on any date from today on.
+func LastMove(list []attendance.Posting) (site, former string, since attendance.Date) {
+	for _, p := range list {
+		if p.Site != site {
+			site, former, since = p.Site, site, p.From
+		}
+	}
+	return site, former, since
+}
