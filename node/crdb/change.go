@@ -19,6 +19,9 @@ func (db app) Apply(ctx context.Context, r *change.Request, c change.Change) (pl
 	}
 	err = db.atHome(ctx, r.Company, func(ctx context.Context, v *view, _ sheetLock) error {
 		l := factLoader{db: db.DB, v: v, Facts: change.NewFacts()}
+		if u := db.upgrade.Load(); u != nil {
+			l.Unfinalized = u.FinalizedAt.IsZero()
+		}
 		err := l.load(ctx, &needs)
 		for plan = nil; err == nil && plan == nil; {
 			plan, err = change.Decide(r, l.Facts, c)

@@ -3,6 +3,7 @@ package httpapi
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
@@ -114,6 +115,38 @@ type wireCompanyChange struct {
 	Zone           *string             `json:"zone"`
 	Preset         *string             `json:"preset"`
 	WeekStart      *attendance.Weekday `json:"week_start"`
+	Workplace      *wireWorkplace      `json:"workplace"`
+}
+
+type wireWorkplace struct {
+	Sites []struct {
+		attendance.Site
+		Preset string `json:"preset"`
+	} `json:"sites"`
+	Jobs []attendance.Job `json:"jobs"`
+}
+
+// resolve gives the sites the rules of their presets.
+func (w *wireWorkplace) resolve() (*attendance.Workplace, error) {
+	if w == nil {
+		return nil, nil
+	}
+	workplace := &attendance.Workplace{Jobs: w.Jobs}
+	for i := range w.Sites {
+		site := w.Sites[i].Site
+		if name := w.Sites[i].Preset; name != "" {
+			preset, err := presets.Find(name)
+			if err != nil {
+				return nil, punch.InvalidField(fmt.Sprintf("workplace.sites[%d].preset", i), "there is no preset %.64q; see GET /v1/presets", name)
+			}
+			rules := preset.Apply(attendance.Settings{Pay: site.Pay})
+			site.Pay, site.Limits = cmp.Or(rules.Pay, new(attendance.PayRules)), &rules.Limits // nil would mean the company's
+		}
+		workplace.Sites = append(workplace.Sites, site)
+	}
+	probe := attendance.DefaultSettings("UTC")
+	probe.Workplace = workplace
+	return workplace, probe.Validate()
 }
 
 // settingsEdit validates the members that belong to the settings, and returns what applies them.
@@ -143,10 +176,11 @@ func (a *API) putCompany(c *call) (reply, error) {
 		return reply{}, err
 	}
 	edit, err := w.settingsEdit()
-	if err := cmp.Or(w.Validate(), err); err != nil {
+	workplace, invalid := w.Workplace.resolve()
+	if err := cmp.Or(w.Validate(), err, invalid); err != nil {
 		return reply{}, err
 	}
-	if _, err := a.apply(c, roster.Change{}, change.Company{Profile: w.Patch, Settings: edit}); err != nil {
+	if _, err := a.apply(c, roster.Change{}, change.Company{Profile: w.Patch, Settings: edit, Workplace: workplace}); err != nil {
 		return reply{}, err
 	}
 	body, _, err := a.describeCompany(c, board.Look{Fresh: true})

@@ -34,6 +34,7 @@ func (a *API) addCountryHolidays(c *call) (reply, error) {
 	var w struct {
 		Country string         `json:"country"`
 		Dates   holidays.Dates `json:"dates"`
+		Site    string         `json:"site"`
 	}
 	p := c.parameters("impact")
 	preview := p.flag("impact")
@@ -57,7 +58,11 @@ func (a *API) addCountryHolidays(c *call) (reply, error) {
 	how := roster.Change{Today: co.today(), Rebuild: true, DryRun: preview}
 	_, err = a.apply(c, how, change.Rules(func(set *attendance.RuleSet) (_ rulechange.Draft, err error) {
 		co.Settings = set.Settings
-		draft, calendar, err = rulechange.AddCountry(set, co.On(how.Today).Calendar, place, dates, how.Today)
+		if current := co.On(how.Today); w.Site == "" {
+			draft, calendar, err = rulechange.AddCountry(set, current.Calendar, place, dates, how.Today)
+		} else {
+			draft, calendar, err = rulechange.AddSiteCountry(set, &current, w.Site, place, dates, how.Today)
+		}
 		return draft, err
 	}))
 	body := map[string]any{"calendar": calendar, "added": len(draft.Holidays)}

@@ -10,12 +10,14 @@ import (
 	"time"
 	"unicode/utf8"
 
+	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/auth"
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/staff"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/roster"
+	"github.com/punchclock/punchclock/node/zone"
 )
 
 // staffStore is what the routes of the staff list need of the database.
@@ -47,13 +49,30 @@ type wireEmployee struct {
 	FlexitimeSeconds int64          `json:"flexitime_seconds,omitzero"`
 	Employment       []staff.Period `json:"employment,omitempty"`
 	Badges           []string       `json:"badges,omitempty"`
+
+	Site     string               `json:"site,omitempty"`
+	Jobs     []string             `json:"jobs,omitempty"`
+	Postings []attendance.Posting `json:"postings,omitempty"`
 }
 
-func newWireEmployee(p *staff.Person, now time.Time) wireEmployee {
+func newWireEmployee(p *staff.Person, now time.Time, today attendance.Date) wireEmployee {
+	posting := attendance.PostingOn(p.Postings, today)
 	return wireEmployee{
 		Employee: p.ID, Name: p.Name, Team: p.Team, Email: p.Email, Zone: p.Zone, State: p.State(now), HasPIN: p.PINHash != "",
-		FlexitimeFrom: p.FlexitimeFrom, FlexitimeSeconds: p.FlexitimeSeconds, Badges: p.Badges,
+		FlexitimeFrom: p.FlexitimeFrom, FlexitimeSeconds: p.FlexitimeSeconds, Badges: p.Badges, Site: posting.Site, Jobs: posting.Jobs,
 	}
+}
+
+// staffToday returns the company's date, as far as it decides between postings. Far from any of their dates, UTC's does
+// as well and needs no read.
+func (a *API) staffToday(c *call, list []staff.Person) (attendance.Date, error) {
+	utc := attendance.DateOf(c.at.UTC())
+	near := func(p attendance.Posting) bool { return p.From == utc || p.From == utc+1 }
+	if !slices.ContainsFunc(list, func(p staff.Person) bool { return slices.ContainsFunc(p.Postings, near) }) {
+		return utc, nil
+	}
+	in, err := roster.Begin(c.ctx, a.deps.Roster, roster.Change{Company: c.caller.Company}, c.at)
+	return in.Change.Today, err
 }
 
 // staffID returns an employee or badge from the path.
@@ -100,12 +119,16 @@ func (a *API) listEmployees(c *call) (reply, error) {
 	if err != nil {
 		return reply{}, err
 	}
+	today, err := a.staffToday(c, list)
+	if err != nil {
+		return reply{}, err
+	}
 	var body struct {
 		Employees []wireEmployee `json:"employees"`
 		Next      string         `json:"next,omitempty"`
 	}
 	for i := range min(len(list), limit) {
-		body.Employees = append(body.Employees, newWireEmployee(&list[i], c.at))
+		body.Employees = append(body.Employees, newWireEmployee(&list[i], c.at, today))
 	}
 	if len(list) > limit {
 		body.Next = base64.RawURLEncoding.EncodeToString([]byte(list[limit-1].ID + " " + list[limit-1].Name))
@@ -124,16 +147,18 @@ func (a *API) readEmployee(c *call) (reply, error) {
 	if len(list) == 0 {
 		return reply{}, punch.Errorf(punch.NotFound, "there is no employee %s that this token may see", q.Employee)
 	}
-	in, err := roster.Begin(c.ctx, a.deps.Roster, roster.Change{Company: q.Company}, c.at)
+	settings, err := a.deps.Roster.Settings(c.ctx, q.Company)
 	if err != nil {
 		return reply{}, err
 	}
-	loc, err := list[0].Location(in.Zone)
+	co := board.Company{Settings: settings}
+	loc, err := zone.Load(co.On(attendance.DateOf(c.at.UTC())).Zone)
 	if err != nil {
 		return reply{}, err
 	}
-	body := newWireEmployee(&list[0], c.at)
-	body.Employment = list[0].Employment(loc)
+	today := attendance.DateOf(c.at.In(loc))
+	body := newWireEmployee(&list[0], c.at, today)
+	body.Employment, body.Postings = list[0].Employment(list[0].Zones(loc, co.On(today).Workplace)), list[0].Postings
 	return c.answerEditable(body, age, change.PersonVersion(list[0]))
 }
 

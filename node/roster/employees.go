@@ -1,6 +1,7 @@
 package roster
 
 import (
+	"cmp"
 	"context"
 	"strings"
 	"time"
@@ -19,7 +20,7 @@ func cell(r row, column string) Cell[string] {
 func (in Import) employee(r row) (e Employee, err error) {
 	e = Employee{ID: r.Field("employee"), Name: fullName(r), Team: cell(r, "team"), Zone: cell(r, "zone")}
 	e.Email, e.Gaps = cell(r, "email"), cell(r, "employment_gaps")
-	if err := e.readFlexitime(r); err != nil {
+	if err := cmp.Or(e.readFlexitime(r), e.readPostings(r)); err != nil {
 		return e, err
 	}
 	if pin := r.Field("pin"); pin != "" {

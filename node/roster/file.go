@@ -45,6 +45,9 @@ func (in Import) File(ctx context.Context, kind Kind, file io.Reader, opts FileO
 		return Result{}, punch.Errorf(punch.UnsupportedMedia, "%s must be JSON", kind)
 	}
 	in.calendar = cmp.Or(opts.Calendar, in.calendar)
+	if kind == Employees {
+		schema = in.withPostings(schema)
+	}
 	if opts.IDsFromNames {
 		if kind != Employees {
 			return Result{}, punch.InvalidField("ids_from_names", "applies only to employees")

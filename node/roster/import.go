@@ -47,7 +47,7 @@ var Kinds = []Kind{Employees, Badges, Assignments, Holidays, Absences, Schedules
 // Columns are the columns of the tables. An entry in JSON has them as members.
 var Columns = map[Kind]spreadsheet.Columns{
 	Employees: {Required: []string{"employee", "name"}, Optional: []string{"team", "zone", "active_from", "active_to", "pin",
-		"email", "employment_gaps", "flexitime_balance", "flexitime_from"}},
+		"email", "employment_gaps", "flexitime_balance", "flexitime_from", "site", "jobs", "site_from", "postings"}},
 	Badges:      {Required: []string{"badge", "employee"}, Optional: []string{"from", "to", "remove"}},
 	Assignments: {Required: []string{"employee", "schedule", "from"}, Optional: []string{"roster", "remove"}},
 	Holidays:    {Required: []string{"calendar", "date", "name"}, Optional: []string{"part", "remove"}},
@@ -65,8 +65,9 @@ type Import struct {
 	// MaxEntries and MaxPINs bound an import that must be short: more are TooLarge, and nothing is stored. 0 is no bound.
 	MaxEntries, MaxPINs int
 
-	calendar      string // of holidays that name none
-	literalHalves bool   // see edges
+	calendar          string // of holidays that name none
+	literalHalves     bool   // see edges
+	hasSites, hasJobs bool
 }
 
 // Begin prepares an import. It reads the zone of the company, and what date it is there at now.
@@ -86,7 +87,11 @@ func Begin(ctx context.Context, store Store, c Change, now time.Time) (Import, e
 		return Import{}, err
 	}
 	c.Today = attendance.DateOf(now.In(loc))
-	return Import{Store: store, Change: c, Zone: loc, calendar: current.Calendar}, nil
+	in := Import{Store: store, Change: c, Zone: loc, calendar: current.Calendar}
+	if w := list[len(list)-1].Workplace; w != nil {
+		in.hasSites, in.hasJobs = len(w.Sites) > 0, len(w.Jobs) > 0
+	}
+	return in, nil
 }
 
 // Refusal is an entry that was not imported, with the reason.

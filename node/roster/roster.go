@@ -113,7 +113,7 @@ type Employee struct {
 	ID         string
 	Name       string
 	Team       Cell[string]
-	Zone       Cell[string] // IANA name, empty for the zone of the company
+	Zone       Cell[string] // IANA name, empty for the zone of the site or the company
 	ActiveFrom Cell[time.Time]
 	ActiveTo   Cell[time.Time] // the first instant at which the person is not employed any more
 	PINHash    Cell[string]
@@ -124,6 +124,12 @@ type Employee struct {
 	// Flexitime is the balance in seconds at the start of FlexitimeFrom. Without that date no balance is kept.
 	Flexitime     Cell[int64]
 	FlexitimeFrom Cell[attendance.Date]
+	// Site and Jobs are ids or names, and Jobs is a list such as "Bar, Serving". They apply from SiteFrom on, which is by
+	// default today, or the beginning for someone without old days.
+	Site, Jobs Cell[string]
+	SiteFrom   attendance.Date
+	// Postings replaces all sites and jobs that the person has had: "2026-01-05/soho/bar,serving 2026-06-01/venice/".
+	Postings Cell[string]
 }
 
 // Badge is what stands for an employee in punches: a card, the number at a terminal, an address.
@@ -159,6 +165,9 @@ type Absence struct {
 // maxText is longer than any name of a person or a team.
 const maxText = 200
 
+// maxJobsText holds the names of all jobs that a person may have.
+const maxJobsText = 4096
+
 // badgePrefix begins the ids that stand for the users of terminals. An employee with such an id would collide with them.
 const badgePrefix = "@@"
 
@@ -175,6 +184,12 @@ func (e *Employee) Validate() error {
 	}
 	if err := validText("team", e.Team.Value); err != nil {
 		return err
+	}
+	if err := validText("site", e.Site.Value); err != nil {
+		return err
+	}
+	if len(e.Jobs.Value) > maxJobsText {
+		return punch.InvalidField("jobs", "must have at most %d bytes", maxJobsText)
 	}
 	if name := e.Zone.Value; name != "" {
 		if _, err := zone.Load(name); err != nil {

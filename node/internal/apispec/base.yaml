@@ -585,6 +585,10 @@ components:
         employment_gaps: {type: string, description: The times between periods of employment.}
         flexitime_balance: {type: string, description: "The opening balance in hours, such as -12:30."}
         flexitime_from: {type: string, description: The date at whose start that balance holds.}
+        site: {type: string, description: An id or a name. Never returned.}
+        jobs: {type: string, description: "Ids or names, such as `Bar, Serving`. Never returned."}
+        site_from: {type: string, description: The date from which `site` and `jobs` apply. Never returned.}
+        postings: {type: string, description: "All sites and jobs, such as `2026-01-05/soho/bar,serving 2026-06-01/venice/`."}
     BadgeEntry:
       type: object
       required: [badge, employee]

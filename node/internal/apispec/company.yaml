@@ -21,7 +21,7 @@ paths:
       tags: [attendance]
       summary: Change the company's profile
       description: |
-        Members that are left out stay as they are. `zone`, `week_start`, `preset` and `self_approval` change the settings from today on,
+        Members that are left out stay as they are. `zone`, `week_start`, `preset`, `self_approval` and `workplace` change the settings from today on,
         or from the start if there is no punch before today. The zone in receipts changes only by an operator's command.
         For managers of the company and operators.
       parameters:
@@ -218,12 +218,18 @@ components:
         country: {type: string, description: "An ISO 3166 code, or empty for none. It adds no holidays."}
         open_on_holidays: {type: boolean, description: Holidays do not cancel the shifts of work patterns.}
         self_approval: {type: boolean, description: "If the company has an owner, only owners and operators may change it."}
+        workplace:
+          allOf: [{$ref: "#/components/schemas/Workplace"}]
+          description: |
+            All sites and jobs, in full as the settings have them. A site may also have `preset`, which gives it that preset's `pay` and
+            `limits`. Once the company has a punch, an entry can only be retired. `clock_in: near` needs a finalized upgrade.
         setup_done: {type: boolean}
         pay_period: {$ref: "#/components/schemas/PayPeriod"}
     CountryChoice:
       type: object
       properties:
         country: {type: string, description: A code from `/v1/countries`.}
+        site: {type: string, description: "Adds to this site's own calendar, which it gets if it has none."}
         dates:
           type: string
           enum: [observed, actual, both]

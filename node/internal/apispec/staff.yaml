@@ -75,7 +75,7 @@ paths:
         - {$ref: "#/components/parameters/IfMatch"}
         - name: rebuild
           in: query
-          description: 1 accepts another `zone` although the company has past days. The person's days are derived again.
+          description: 1 accepts another `zone`, or a `from` before today, although the company has past days. The person's days are derived again.
           schema: {type: integer, enum: [1]}
         - name: create
           in: query
@@ -138,6 +138,9 @@ components:
         flexitime_seconds: {type: integer, description: The opening balance on `flexitime_from`.}
         employment: {$ref: "#/components/schemas/EmploymentPeriods"}
         badges: {type: array, description: The badges held now., items: {type: string}}
+        site: {type: string, description: Today's.}
+        jobs: {type: array, description: "Today's, the usual one first.", items: {type: string}}
+        postings: {type: array, description: "All in order, if one person is read.", items: {$ref: "#/components/schemas/Posting"}}
     EmployeeEdit:
       type: object
       additionalProperties: false
@@ -145,8 +148,14 @@ components:
         name: {type: string, minLength: 1, maxLength: 200}
         team: {type: string, maxLength: 200}
         email: {type: string, maxLength: 254}
-        zone: {type: string, description: "An IANA name, or empty for the company's zone. Dates of employment and badges stay the same dates."}
+        zone: {type: string, description: "An IANA name, or empty for the zone of the site or the company. Dates of employment and badges stay the same dates."}
         pin: {type: string, pattern: "^([0-9]{4,12})?$"}
+        site: {type: string, description: "An id or a name. It applies from `from` on, and replaces later changes. Only one change may lie ahead."}
+        jobs: {type: array, maxItems: 20, description: "Like `site`. The first is the usual one.", items: {type: string}}
+        from:
+          type: string
+          format: date
+          description: By default today, or the beginning for a new person and while the company has no punch before today.
         employment: {$ref: "#/components/schemas/EmploymentPeriods"}
     EmploymentPeriods:
       type: array

@@ -24,11 +24,11 @@ func (list Badges) needs() (n Needs, _ error) {
 func (list Badges) decide(d *decision) error {
 	list = slices.Clone(list)
 	for i, b := range list {
-		loc := d.zoneOf(d.stored.People[b.Employee])
+		zones := d.zonesOf(d.stored.People[b.Employee])
 		if _, stored := d.stored.Badges[BadgeKey{b.Badge, b.From.UTC()}]; !stored { // earlier releases used the company's zone
-			b.From = employment.Anchor(b.From, d.zone, loc)
+			b.From = zones.Anchor(b.From, staff.Start, d.zone)
 		}
-		b.To = employment.Anchor(b.To, d.zone, loc)
+		b.To = zones.Anchor(b.To, staff.End, d.zone)
 		list[i] = b
 		d.entry(b.Badge, func() roster.Outcome { return d.putBadge(b) })
 	}

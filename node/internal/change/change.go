@@ -86,6 +86,8 @@ type decision struct {
 
 	addressed map[string][]string               // the people to whom this change has given each e-mail address
 	rules     func() (*attendance.Rules, error) // as stored
+
+	workplaces map[attendance.Date]*attendance.Workplace // as stored, for the dates asked about so far
 }
 
 // Decide returns what a change must write. It leaves f as it is. If the error is a *NeedsHours, the caller adds them to
@@ -112,6 +114,7 @@ func Decide(r *Request, f *Facts, c Change) (*Plan, error) {
 
 func (d *decision) run(c Change) (err error) {
 	now := d.stored.Now
+	d.workplaces = make(map[attendance.Date]*attendance.Workplace)
 	if d.zone, err = zone.Load(d.stored.settingsOn(attendance.DateOf(now.UTC())).Zone); err != nil {
 		return err
 	}

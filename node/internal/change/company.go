@@ -38,7 +38,7 @@ func (list Schedules) decide(d *decision) error {
 	for i := range list {
 		s := &list[i]
 		d.entry(d.stored.SoleUsers[s.Name], func() roster.Outcome {
-			return set(d.next.Schedules, DayKey{Name: s.Name, Date: s.EffectiveFrom}, *s, false, d.spareOldDays(s.EffectiveFrom))
+			return set(d.next.Schedules, DayKey{Name: s.Name, Date: s.EffectiveFrom}, *s, false, cmp.Or(d.checkCycle(s), d.spareOldDays(s.EffectiveFrom)))
 		})
 	}
 	return nil
@@ -59,9 +59,11 @@ func (list Settings) decide(d *decision) error {
 			return refuse(punch.Forbidden, "self_approval", "only an owner may change self_approval; send its current value")
 		}
 		d.entry("", func() roster.Outcome {
-			return set(d.next.Settings, s.EffectiveFrom, *s, false, d.spareOldDays(s.EffectiveFrom))
+			whole := rulechange.WithWorkplace(*s, inOrder(d.next.Settings, cmp.Compare))
+			return set(d.next.Settings, s.EffectiveFrom, whole, false, cmp.Or(d.checkWorkplace(&whole), d.spareOldDays(s.EffectiveFrom)))
 		})
 	}
+	d.warnOfLaterVersions(list)
 	return nil
 }
 
@@ -91,8 +93,9 @@ const ProfileDocument = "profile"
 // Company edits the profile and the settings: every version for a company that has not worked yet, and otherwise those
 // from today on.
 type Company struct {
-	Profile  profile.Patch
-	Settings func(*attendance.Settings) // may be nil
+	Profile   profile.Patch
+	Settings  func(*attendance.Settings) // may be nil
+	Workplace *attendance.Workplace      // as it is to be today; nil keeps it
 }
 
 func (Company) needs() (Needs, error) {
@@ -100,12 +103,20 @@ func (Company) needs() (Needs, error) {
 }
 
 func (c Company) decide(d *decision) (err error) {
-	if c.Settings != nil {
-		from := attendance.MinDate
-		if d.stored.FirstPunch < d.today {
-			from = d.today
+	from := attendance.MinDate
+	if d.stored.FirstPunch < d.today {
+		from = d.today
+	}
+	err = Settings(rulechange.Edit(d.stored.versions(), from, func(s *attendance.Settings) {
+		if c.Settings != nil {
+			c.Settings(s)
 		}
-		err = Settings(rulechange.Edit(d.stored.versions(), from, c.Settings)).decide(d)
+		if c.Workplace != nil {
+			s.Workplace = rulechange.CarryWorkplace(s.Workplace, d.workplaceFrom(d.today), c.Workplace)
+		}
+	})).decide(d)
+	for _, o := range d.plan.Outcomes {
+		err = cmp.Or(err, o.Err)
 	}
 	d.version = new(CompanyVersion(d.stored.Profile, d.stored.versions()))
 	if key := (DocumentKey{Name: ProfileDocument}); err == nil && c.Profile != (profile.Patch{}) {

@@ -10,6 +10,7 @@ import (
 	"github.com/go-json-experiment/json/jsontext"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/employment"
 	"github.com/punchclock/punchclock/node/internal/history"
 	"github.com/punchclock/punchclock/node/internal/leave"
 	"github.com/punchclock/punchclock/node/internal/staff"
@@ -43,17 +44,21 @@ type shownPerson struct {
 	PIN              string         `json:"pin,omitempty"`
 	FlexitimeFrom    string         `json:"flexitime_from,omitempty"`
 	FlexitimeSeconds int64          `json:"flexitime_seconds,omitzero"`
+
+	Postings []attendance.Posting `json:"postings,omitempty"`
 }
 
 func (d *decision) personChanged(id string, old, next *Person) {
 	if old == nil || old.Zone != next.Zone || !slices.Equal(old.Periods, next.Periods) {
 		d.refold(id, attendance.MinDate, attendance.MaxDate)
+	} else if first, differ := employment.FirstDifference(old.Postings, next.Postings); differ {
+		d.refold(id, first-ShiftReach, attendance.MaxDate) // another site's holidays can lower a weekly target
 	}
 	if old != nil && d.demotes(old, next) {
 		d.plan.Demoted = append(d.plan.Demoted, id)
 	}
 	note(d, history.Change{Employee: id, Kind: string(roster.Employees)}, old, next, func(p *Person) any {
-		shown := shownPerson{p.Name, p.Team, p.Zone, p.Email, p.Employment(d.zoneOf(*p)), "set", p.FlexitimeFrom, p.FlexitimeSeconds}
+		shown := shownPerson{p.Name, p.Team, p.Zone, p.Email, p.Employment(d.zonesOf(*p)), "set", p.FlexitimeFrom, p.FlexitimeSeconds, p.Postings}
 		if p.PINHash == "" {
 			shown.PIN = ""
 		} else if old != nil && old.PINHash != "" && old.PINHash != p.PINHash {

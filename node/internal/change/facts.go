@@ -55,6 +55,8 @@ type Facts struct {
 	Claims     map[Claim][]string // the employees who have each
 	SoleUsers  map[string]string  // by schedule
 	Hours      map[string]Hours
+
+	Unfinalized bool // nodes of the previous release may still run
 }
 
 // Claim is a badge, an e-mail address or an erased id, which a new person cannot have too.

@@ -20,6 +20,8 @@ const (
 	maxEntries     = 2000    // of one employee's balances
 	maxHoldings    = 5000    // of one badge
 	maxAbsences    = 20      // of one employee on one date
+	maxPostings    = 200     // of one employee
+	maxOwnJobs     = 20      // of one employee on one date
 )
 
 // checkLimits refuses only growth, so a company that stored more with an earlier release can still edit and remove.

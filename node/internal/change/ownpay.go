@@ -180,6 +180,7 @@ func (d *decision) ownSchedules(id string) *rulechange.Draft {
 func (d *decision) edited(t attendance.Timeline) attendance.Timeline {
 	p := d.next.People[t.Employee]
 	t.Location, _ = p.Location(nil)
+	t.Postings = p.Postings
 	if slices.ContainsFunc(d.plan.Assignments, func(c Delta[DayKey, string]) bool { return c.Key.Employee == t.Employee }) {
 		t.Assignments = nil
 		for key, schedule := range d.next.Assignments {

@@ -39,11 +39,11 @@ func (p *Person) awayUntil(now time.Time) time.Time {
 type Employees []roster.Employee
 
 func (list Employees) needs() (Needs, error) {
-	n := Needs{Past: slices.ContainsFunc(list, func(e roster.Employee) bool { return e.Zone.Set })}
+	var n Needs
 	for i := range list {
 		n.People = append(n.People, list[i].ID)
-		if list[i].Zone.Set {
-			n.BadgesOf = append(n.BadgesOf, list[i].ID)
+		if list[i].Zone.Set || posts(&list[i]) {
+			n.BadgesOf, n.Past = append(n.BadgesOf, list[i].ID), true
 		}
 		if email := list[i].Email.Value; email != "" {
 			n.Emails = append(n.Emails, strings.ToLower(email))
@@ -77,7 +77,7 @@ func (e Employee) needs() (Needs, error) {
 	if e.Create {
 		n.NewPeople = n.People
 	}
-	if e.Edit.Zone != nil {
+	if e.Edit.Zone != nil || e.Edit.Site != nil || e.Edit.Jobs != nil {
 		n.BadgesOf, n.Past = n.People, true
 	}
 	if e.Edit.Email != nil {
@@ -94,11 +94,14 @@ func (e Employee) decide(d *decision) error {
 		return punch.Errorf(punch.NotFound, "there is no employee %s; send create=1 to add one", e.ID)
 	}
 	old.ID, d.Today = e.ID, d.today // a form spares old days unless it asks for a rebuild
-	if e.Edit.Zone != nil {
-		old = d.inZone(old, strings.TrimSpace(*e.Edit.Zone))
-	}
-	entry, err := e.Edit.Entry(&old.Person, d.zone)
+	entry, err := e.Edit.Place(e.ID)
 	if err != nil {
+		return err
+	}
+	if old, err = d.placed(old, &entry); err != nil {
+		return err
+	}
+	if entry, err = e.Edit.Entry(&old.Person, d.zonesOf(old)); err != nil {
 		return err
 	}
 	outcome := d.putPerson(&entry)
@@ -116,14 +119,15 @@ func PersonVersion(p staff.Person) string {
 
 func (d *decision) putPerson(e *roster.Employee) roster.Outcome {
 	old, exists := d.next.People[e.ID]
-	formerZone := d.zoneOf(old)
-	if e.Zone.Set {
-		old = d.inZone(old, e.Zone.Value)
+	formerZones := d.zonesOf(old)
+	old, err := d.placed(old, e)
+	if err != nil {
+		return roster.Outcome{Err: err}
 	}
-	local := *e
-	if !e.Zone.Set {
-		local.ActiveFrom.Value = employment.Anchor(e.ActiveFrom.Value, d.zone, formerZone)
-		local.ActiveTo.Value = employment.Anchor(e.ActiveTo.Value, d.zone, formerZone)
+	local, zones := *e, d.zonesOf(old)
+	if e.Zone.Value == "" {
+		local.ActiveFrom.Value = zones.Anchor(e.ActiveFrom.Value, staff.Start, d.zone)
+		local.ActiveTo.Value = zones.Anchor(e.ActiveTo.Value, staff.End, d.zone)
 	}
 	p, err := merge(old, exists, &local)
 	if err != nil {
@@ -143,8 +147,8 @@ func (d *decision) putPerson(e *roster.Employee) roster.Outcome {
 		err = refuse(punch.Forbidden, "employee", "%s signs in as payroll, so only an owner or an operator may add this id", p.ID)
 	}
 	o := set(d.next.People, p.ID, p, false, err)
-	if o.Err == nil && d.zoneOf(p) != formerZone {
-		d.rezoneBadges(p.ID, formerZone, d.zoneOf(p))
+	if o.Err == nil && !slices.Equal(zones, formerZones) {
+		d.rezoneBadges(p.ID, formerZones, zones)
 	}
 	if o.Err == nil && p.Email != old.Email {
 		d.addressed[p.Email] = append(d.addressed[p.Email], p.ID)
@@ -259,7 +263,7 @@ func (d *decision) checkProtected(old, p *Person) error {
 func (d *decision) demotes(old, p *Person) bool {
 	now := d.stored.Now
 	if !p.awayUntil(now).IsZero() { // the same date of return in another zone is no earlier
-		old = new(d.inZone(*old, p.Zone))
+		old = new(d.inZone(*old, p.Zone, p.Postings))
 	}
 	return !d.By.Governs() && (d.hasOwner() || old.Grant.Privileged()) && p.awayUntil(now).Before(old.awayUntil(now))
 }

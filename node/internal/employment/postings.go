@@ -1,7 +1,9 @@
 package employment
 
 import (
+	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/punchclock/punchclock/node/attendance"
@@ -43,3 +45,40 @@ func LastMove(list []attendance.Posting) (site, former string, since attendance.
 	}
 	return site, former, since
 }
+
+// Repost applies an edit from a date on. It leaves the given list as it is.
+func Repost(list []attendance.Posting, from attendance.Date, edit func(*attendance.Posting)) []attendance.Posting {
+	i, found := slices.BinarySearchFunc(list, from, func(p attendance.Posting, d attendance.Date) int { return cmp.Compare(p.From, d) })
+	if list = slices.Clone(list); !found {
+		p := attendance.PostingOn(list, from)
+		p.From = from
+		list = slices.Insert(list, i, p)
+	}
+	for ; i < len(list); i++ {
+		edit(&list[i])
+	}
+	return CompactPostings(list)
+}
+
+// CompactPostings leaves out the postings that change nothing.
+func CompactPostings(list []attendance.Posting) (kept []attendance.Posting) {
+	var last attendance.Posting
+	for _, p := range list {
+		if !samePost(p, last) {
+			kept, last = append(kept, p), p
+		}
+	}
+	return kept
+}
+
+// FirstDifference returns the first date on which two lists give another site or other jobs.
+func FirstDifference(a, b []attendance.Posting) (first attendance.Date, found bool) {
+	for _, p := range slices.Concat(a, b) {
+		if (!found || p.From < first) && !samePost(attendance.PostingOn(a, p.From), attendance.PostingOn(b, p.From)) {
+			first, found = p.From, true
+		}
+	}
+	return first, found
+}
+
+func samePost(a, b attendance.Posting) bool { return a.Site == b.Site && slices.Equal(a.Jobs, b.Jobs) }

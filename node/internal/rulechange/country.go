@@ -2,9 +2,11 @@ package rulechange
 
 import (
 	"cmp"
+	"slices"
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/holidays"
+	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/roster"
 )
 
@@ -24,15 +26,43 @@ func CalendarFor(code, current string) string {
 // another place is replaced from this year on.
 func AddCountry(set *attendance.RuleSet, current string, place holidays.Place, dates holidays.Dates, today attendance.Date) (d Draft, calendar string, err error) {
 	calendar = CalendarFor(place.Code, current)
-	from := attendance.MinDate
-	if current != "" { // earlier years keep their calendar
-		from = today - attendance.Date(today.Time().YearDay()-1)
-	}
-	d.Settings = Edit(set.Settings, from, func(s *attendance.Settings) {
+	d.Settings = Edit(set.Settings, replacedFrom(current, today), func(s *attendance.Settings) {
 		if s.Calendar == current {
 			s.Calendar = calendar
 		}
 	})
+	err = d.addDays(set, calendar, place, dates, today)
+	return d, calendar, err
+}
+
+// AddSiteCountry is AddCountry for a site among today's settings, which gets a calendar of its own.
+func AddSiteCountry(
+	set *attendance.RuleSet, current *attendance.Settings, id string, place holidays.Place, dates holidays.Dates, today attendance.Date,
+) (d Draft, calendar string, err error) {
+	site := current.Workplace.Site(id)
+	if site == nil {
+		return d, "", punch.InvalidField("site", "there is no site %.64q", id)
+	}
+	calendar = CalendarFor(place.Code, cmp.Or(site.Calendar, place.Code, "Site "+id[:min(len(id), attendance.MaxLabel-len("Site "))]))
+	d.Settings = Edit(set.Settings, replacedFrom(current.At(id).Calendar, today), func(s *attendance.Settings) {
+		if own := s.Workplace.Site(id); own != nil && own.Calendar == site.Calendar {
+			s.Workplace = &attendance.Workplace{Sites: slices.Clone(s.Workplace.Sites), Jobs: s.Workplace.Jobs}
+			s.Workplace.Site(id).Calendar = calendar
+		}
+	})
+	err = d.addDays(set, calendar, place, dates, today)
+	return d, calendar, err
+}
+
+// replacedFrom lets earlier years keep their calendar, if they have one.
+func replacedFrom(current string, today attendance.Date) attendance.Date {
+	if current == "" {
+		return attendance.MinDate
+	}
+	return today - attendance.Date(today.Time().YearDay()-1)
+}
+
+func (d *Draft) addDays(set *attendance.RuleSet, calendar string, place holidays.Place, dates holidays.Dates, today attendance.Date) error {
 	taken := make(map[key]bool)
 	for _, h := range set.Holidays {
 		taken[key{h.Calendar, h.Date}] = true
@@ -40,17 +70,17 @@ func AddCountry(set *attendance.RuleSet, current string, place holidays.Place, d
 	for ahead := range countryYears {
 		days, err := place.Days(today.Time().Year()+ahead, dates)
 		if err != nil {
-			return d, "", err
+			return err
 		}
 		for _, day := range days {
 			h := attendance.Holiday{Calendar: calendar, Name: day.Name, Part: attendance.Full}
 			if h.Date, err = attendance.ParseDate(day.Date); err != nil {
-				return d, "", err
+				return err
 			}
 			if day.Skipped == "" && !taken[key{calendar, h.Date}] {
 				d.Holidays = append(d.Holidays, roster.Holiday{Holiday: h})
 			}
 		}
 	}
-	return d, calendar, nil
+	return nil
 }

@@ -84,8 +84,13 @@ func (d *Draft) Rules(set *attendance.RuleSet) (*attendance.Rules, error) {
 			put = append(put, h.Holiday)
 		}
 	}
+	settings := set.Settings
+	for i := range d.Settings {
+		whole := []attendance.Settings{WithWorkplace(d.Settings[i], settings)}
+		settings = overlay(settings, whole, nil, func(s attendance.Settings) key { return key{"", s.EffectiveFrom} })
+	}
 	return attendance.NewRules(attendance.RuleSet{
-		Settings:  overlay(set.Settings, d.Settings, nil, func(s attendance.Settings) key { return key{"", s.EffectiveFrom} }),
+		Settings:  settings,
 		Schedules: overlay(set.Schedules, d.Schedules, nil, func(s attendance.Schedule) key { return key{s.Name, s.EffectiveFrom} }),
 		Holidays:  overlay(set.Holidays, put, removed, func(h attendance.Holiday) key { return key{h.Calendar, h.Date} }),
 	})

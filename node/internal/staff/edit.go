@@ -20,6 +20,11 @@ type Edit struct {
 	Zone       *string  `json:"zone"`
 	PIN        *string  `json:"pin"`
 	Employment []Period `json:"employment"`
+
+	// Site and Jobs apply from the date From on.
+	Site *string   `json:"site"`
+	Jobs *[]string `json:"jobs"`
+	From string    `json:"from"`
 }
 
 // Conflict refuses a value that belongs to someone else.
@@ -36,14 +41,34 @@ func text(s *string) roster.Cell[string] {
 	return set(strings.TrimSpace(*s))
 }
 
+// Place returns the part of the entry that decides in which zones its dates are read.
+func (e *Edit) Place(id string) (entry roster.Employee, err error) {
+	entry = roster.Employee{ID: id, Zone: text(e.Zone), Site: text(e.Site)}
+	if e.Jobs != nil {
+		entry.Jobs = set(strings.Join(*e.Jobs, ";"))
+	}
+	if e.From == "" {
+		return entry, nil
+	}
+	if entry.SiteFrom, err = attendance.ParseDate(e.From); err != nil {
+		return entry, punch.InvalidField("from", "%s", err)
+	}
+	if e.Site == nil && e.Jobs == nil {
+		return entry, punch.InvalidField("from", "applies only to site and jobs; send one of them")
+	}
+	return entry, nil
+}
+
 // Entry returns the valid roster entry that applies the edit to old. An unchanged PIN keeps its hash, so that repeating
-// an edit changes nothing. Dates are read in the zone of old.
-func (e *Edit) Entry(old *Person, company *time.Location) (entry roster.Employee, err error) {
-	entry = roster.Employee{ID: old.ID, Name: text(cmp.Or(e.Name, &old.Name)).Value, Team: text(e.Team), Email: text(e.Email)}
+// an edit changes nothing.
+func (e *Edit) Entry(old *Person, z Zones) (entry roster.Employee, err error) {
+	if entry, err = e.Place(old.ID); err != nil {
+		return entry, err
+	}
+	entry.Name, entry.Team, entry.Email = text(cmp.Or(e.Name, &old.Name)).Value, text(e.Team), text(e.Email)
 	entry.Email.Value = strings.ToLower(entry.Email.Value)
-	entry.Zone = text(e.Zone)
 	if e.Employment != nil {
-		periods, err := e.periods(old, company)
+		periods, err := e.periods(old, z)
 		if err != nil {
 			return entry, err
 		}
@@ -65,18 +90,14 @@ func (e *Edit) Entry(old *Person, company *time.Location) (entry roster.Employee
 }
 
 // periods turns dates into instants. A date that has not changed keeps the time of day that an import gave it.
-func (e *Edit) periods(old *Person, company *time.Location) (employment.Periods, error) {
+func (e *Edit) periods(old *Person, z Zones) (employment.Periods, error) {
 	if n := len(e.Employment); n == 0 || n > employment.MaxPeriods {
 		return nil, punch.InvalidField("employment", "must have 1 to %d periods, has %d", employment.MaxPeriods, n)
 	}
-	loc, err := old.Location(company)
-	if err != nil {
-		return nil, punch.InvalidField("zone", "%s", err)
-	}
-	before, list := old.Employment(loc), make(employment.Periods, len(e.Employment))
+	before, list := old.Employment(z), make(employment.Periods, len(e.Employment))
 	for i, p := range e.Employment {
-		from, badFirst := startOf(p.FirstDay, 0, loc)
-		to, badLast := startOf(p.LastDay, 1, loc)
+		from, badFirst := startOf(p.FirstDay, 0, z)
+		to, badLast := startOf(p.LastDay, 1, z)
 		if err := cmp.Or(badFirst, badLast); err != nil {
 			return nil, punch.InvalidField("employment", "period %d: %s", i+1, err)
 		}
@@ -98,7 +119,7 @@ func (e *Edit) periods(old *Person, company *time.Location) (employment.Periods,
 }
 
 // startOf returns the first instant of the date some days after day, or the zero time for an empty day.
-func startOf(day string, after attendance.Date, loc *time.Location) (time.Time, error) {
+func startOf(day string, after attendance.Date, z Zones) (time.Time, error) {
 	if day == "" {
 		return time.Time{}, nil
 	}
@@ -106,5 +127,5 @@ func startOf(day string, after attendance.Date, loc *time.Location) (time.Time, 
 	if err != nil {
 		return time.Time{}, err
 	}
-	return employment.StartOf(date+after, loc), nil
+	return employment.StartOf(date+after, z.On(date)), nil
 }

@@ -37,7 +37,7 @@ type Person struct {
 	Periods                     employment.Periods
 	FlexitimeFrom               string
 	FlexitimeSeconds            int64
-	Postings                    []attendance.Posting // in the order of their dates
+	Postings                    []attendance.Posting `json:",omitempty"` // in the order of their dates
 	Badges                      []string             // held now; read only when the query names the employee
 }
 
@@ -55,7 +55,7 @@ func (p *Person) State(now time.Time) string {
 	return Left
 }
 
-// Location returns the zone in which the person's dates begin.
+// Location returns the person's own zone, or else the given one.
 func (p *Person) Location(company *time.Location) (*time.Location, error) {
 	if p.Zone == "" {
 		return company, nil
@@ -70,14 +70,14 @@ type Period struct {
 }
 
 // Employment returns the person's periods as dates.
-func (p *Person) Employment(loc *time.Location) []Period {
+func (p *Person) Employment(z Zones) []Period {
 	list := make([]Period, len(p.Periods))
 	for i, e := range p.Periods {
 		if !e.From.IsZero() {
-			list[i].FirstDay = attendance.DateOf(e.From.In(loc)).String()
+			list[i].FirstDay = Start.date(z.Local(e.From, Start)).String()
 		}
 		if !e.To.IsZero() {
-			list[i].LastDay = attendance.DateOf(e.To.Add(-time.Nanosecond).In(loc)).String()
+			list[i].LastDay = End.date(z.Local(e.To, End)).String()
 		}
 	}
 	return list

@@ -1,0 +1,113 @@
+package change
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/employment"
+	"github.com/punchclock/punchclock/node/punch"
+	"github.com/punchclock/punchclock/node/roster"
+)
+
+// posts reports whether an entry says where or as what a person works.
+func posts(e *roster.Employee) bool { return e.Site.Set || e.Jobs.Set || e.Postings.Set }
+
+// postingsAfter returns a person's postings with an entry applied.
+func (d *decision) postingsAfter(old []attendance.Posting, e *roster.Employee) (list []attendance.Posting, err error) {
+	if !posts(e) {
+		return old, nil
+	}
+	if list = old; e.Postings.Set {
+		if list, err = d.readPostings(e.Postings.Value); err != nil {
+			return nil, err
+		}
+	}
+	if list, err = d.repost(list, e); err != nil {
+		return nil, err
+	}
+	first, differ := employment.FirstDifference(old, list)
+	if !differ {
+		return old, nil
+	}
+	if _, stored := d.stored.People[e.ID]; stored {
+		err = d.spareOldDays(first)
+	}
+	return list, cmp.Or(d.checkPostings(list), err)
+}
+
+// readPostings reads a person's whole past, in which retired sites and jobs have their place.
+func (d *decision) readPostings(text string) ([]attendance.Posting, error) {
+	list, err := employment.ParsePostings(text)
+	if err != nil {
+		return nil, punch.InvalidField("postings", "%s", err)
+	}
+	if len(list) > maxPostings {
+		return nil, errPostings
+	}
+	for _, p := range list {
+		w := d.workplaceFrom(p.From)
+		if err := cmp.Or(sitesOf(w).exist("postings", p.Site), jobsOf(w).exist("postings", p.Jobs...)); err != nil {
+			return nil, err
+		}
+	}
+	return employment.CompactPostings(list), nil
+}
+
+// repost applies an entry's site and jobs from its date on. Without a date, a value that the person has today changes
+// nothing, so that importing the same file again keeps a planned move.
+func (d *decision) repost(list []attendance.Posting, e *roster.Employee) ([]attendance.Posting, error) {
+	asOf := cmp.Or(e.SiteFrom, d.today)
+	from, held, w := asOf, attendance.PostingOn(list, asOf), d.workplaceFrom(asOf)
+	if _, stored := d.stored.People[e.ID]; e.SiteFrom == 0 && (!stored || d.stored.FirstPunch >= d.today) {
+		from = attendance.MinDate
+	}
+	if e.Site.Set {
+		site, err := sitesOf(w).find("site", e.Site.Value, held.Site)
+		if err != nil {
+			return nil, err
+		}
+		if site != held.Site || e.SiteFrom != 0 {
+			list = employment.Repost(list, from, func(p *attendance.Posting) { p.Site = site })
+		}
+	}
+	if e.Jobs.Set {
+		jobs, err := jobsOf(w).findAll("jobs", e.Jobs.Value, held.Jobs)
+		if err != nil {
+			return nil, err
+		}
+		if !slices.Equal(jobs, held.Jobs) || e.SiteFrom != 0 {
+			list = employment.Repost(list, from, func(p *attendance.Posting) { p.Jobs = jobs })
+		}
+	}
+	return list, nil
+}
+
+var errPostings error = punch.InvalidField("postings", "a person may have at most %d changes of site or jobs", maxPostings)
+
+// checkPostings allows one change of site ahead, because the columns that select the people of a site hold no more.
+func (d *decision) checkPostings(list []attendance.Posting) error {
+	if len(list) > maxPostings {
+		return errPostings
+	}
+	var site string
+	var ahead []string
+	for _, p := range list {
+		if len(p.Jobs) > maxOwnJobs {
+			return punch.InvalidField("jobs", "a person may have at most %d jobs, has %d", maxOwnJobs, len(p.Jobs))
+		}
+		if len(slices.Compact(slices.Sorted(slices.Values(p.Jobs)))) < len(p.Jobs) || slices.Contains(p.Jobs, "") {
+			return punch.InvalidField("postings", "must name each job once, has %q", strings.Join(p.Jobs, ","))
+		}
+		if p.Site != site && p.From > d.today {
+			ahead = append(ahead, p.From.String())
+		}
+		site = p.Site
+	}
+	if len(ahead) > 1 {
+		return refuse(punch.Conflict, "site", "only one change of site can be planned, and there would be one on %s and one on %s; "+
+			"give the shifts of a short stay their own site instead", ahead[0], ahead[1])
+	}
+	return nil
+}

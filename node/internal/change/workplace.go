@@ -1,0 +1,208 @@
+package change
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/go-json-experiment/json"
+
+	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/lookup"
+	"github.com/punchclock/punchclock/node/internal/nearmatch"
+	"github.com/punchclock/punchclock/node/punch"
+)
+
+// workplaceFrom returns the sites and jobs that a record from a date on may name. Today's count for earlier dates too, so
+// that a company can divide its past hours among sites that it has only just entered.
+func (d *decision) workplaceFrom(date attendance.Date) *attendance.Workplace {
+	date = max(date, d.today)
+	w, known := d.workplaces[date]
+	if !known {
+		w = d.stored.settingsOn(date).Workplace
+		d.workplaces[date] = w
+	}
+	return w
+}
+
+// catalog is the sites or the jobs of a workplace.
+type catalog struct {
+	kind    string
+	entries []catalogEntry
+}
+
+type catalogEntry struct {
+	id, name string
+	retired  bool
+}
+
+func sitesOf(w *attendance.Workplace) catalog {
+	c := catalog{kind: "site"}
+	for i := 0; w != nil && i < len(w.Sites); i++ {
+		c.entries = append(c.entries, catalogEntry{w.Sites[i].ID, w.Sites[i].Name, w.Sites[i].Retired})
+	}
+	return c
+}
+
+func jobsOf(w *attendance.Workplace) catalog {
+	c := catalog{kind: "job"}
+	for i := 0; w != nil && i < len(w.Jobs); i++ {
+		c.entries = append(c.entries, catalogEntry{w.Jobs[i].ID, w.Jobs[i].Name, w.Jobs[i].Retired})
+	}
+	return c
+}
+
+func (c catalog) index(id string) int {
+	return slices.IndexFunc(c.entries, func(e catalogEntry) bool { return e.id == id })
+}
+
+// exist refuses an unknown id. An empty one names nothing.
+func (c catalog) exist(field string, ids ...string) error {
+	for _, id := range ids {
+		if id != "" && c.index(id) < 0 {
+			return c.unknown(field, id)
+		}
+	}
+	return nil
+}
+
+func (c catalog) unknown(field, text string) error {
+	var known []string
+	for _, e := range c.entries {
+		known = append(known, e.id, e.name)
+	}
+	if near := nearmatch.Find(text, known); near != "" {
+		return punch.InvalidField(field, "there is no %s %.64q; did you mean %q?", c.kind, text, near)
+	}
+	return punch.InvalidField(field, "there is no %s %.64q; add it under Settings first", c.kind, text)
+}
+
+// matches returns the entry with an id, or else those whose name or id differs only in case and accents. Retired ones
+// count only if nothing else fits.
+func (c catalog) matches(text string) []catalogEntry {
+	if i := c.index(text); i >= 0 {
+		return c.entries[i : i+1]
+	}
+	folded := lookup.Fold(text)
+	all := slices.DeleteFunc(slices.Clone(c.entries), func(e catalogEntry) bool {
+		return lookup.Fold(e.name) != folded && !strings.EqualFold(e.id, text)
+	})
+	if used := slices.DeleteFunc(slices.Clone(all), func(e catalogEntry) bool { return e.retired }); len(used) > 0 {
+		return used
+	}
+	return all
+}
+
+// find returns the id for an id or a name. A person may keep what she holds, even if it has been retired or removed.
+func (c catalog) find(field, text string, held ...string) (string, error) {
+	if text == "" || slices.Contains(held, text) {
+		return text, nil
+	}
+	switch found := c.matches(text); {
+	case len(found) == 0:
+		return "", c.unknown(field, text)
+	case len(found) > 1:
+		return "", punch.InvalidField(field, "%.64q could be the %s %s or %s; write its id", text, c.kind, found[0].id, found[1].id)
+	case found[0].retired && !slices.Contains(held, found[0].id):
+		return "", punch.InvalidField(field, "the %s %.64q is retired; choose another, or bring it back under Settings", c.kind, text)
+	default:
+		return found[0].id, nil
+	}
+}
+
+// findAll reads a list such as "Bar, Serving". A text is split only as far as it names nothing, since a name may contain a
+// separator.
+func (c catalog) findAll(field, text string, held []string) (ids []string, _ error) {
+	parts := []string{text}
+	for _, separators := range []string{";|", ",،", "/+&"} {
+		var finer []string
+		for _, part := range parts {
+			if part = strings.TrimSpace(part); len(c.matches(part)) > 0 {
+				finer = append(finer, part)
+			} else {
+				finer = append(finer, strings.FieldsFunc(part, func(r rune) bool { return strings.ContainsRune(separators, r) })...)
+			}
+		}
+		if parts = finer; len(parts) > maxOwnJobs {
+			return nil, punch.InvalidField(field, "a person may have at most %d jobs", maxOwnJobs)
+		}
+	}
+	for _, part := range parts {
+		id, err := c.find(field, strings.TrimSpace(part), held...)
+		if err != nil {
+			return nil, err
+		}
+		if id != "" && !slices.Contains(ids, id) {
+			ids = append(ids, id)
+		}
+	}
+	return ids, nil
+}
+
+// missingFrom names an entry that another catalog lacks, or is empty.
+func (c catalog) missingFrom(other catalog) string {
+	for _, e := range c.entries {
+		if other.index(e.id) < 0 {
+			return "the " + c.kind + " " + e.id
+		}
+	}
+	return ""
+}
+
+func dropped(before, after *attendance.Workplace) string {
+	return cmp.Or(sitesOf(before).missingFrom(sitesOf(after)), jobsOf(before).missingFrom(jobsOf(after)))
+}
+
+// checkWorkplace compares a version of the settings with the stored one in effect on its date. A rebuild may remove the
+// whole workplace, which a rollback needs.
+func (d *decision) checkWorkplace(s *attendance.Settings) error {
+	before := d.stored.settingsOn(s.EffectiveFrom).Workplace
+	if gone := dropped(before, s.Workplace); gone != "" && d.stored.FirstPunch != attendance.MaxDate && (s.Workplace != nil || !d.Rebuild) {
+		return refuse(punch.Conflict, "workplace", "%s may have hours, so it cannot be removed; set its member retired instead", gone)
+	}
+	if s.Workplace == nil {
+		return nil
+	}
+	for i := range s.Workplace.Sites {
+		site := &s.Workplace.Sites[i]
+		if site.ClockIn == attendance.NearSite && d.stored.Unfinalized {
+			return refuse(punch.Conflict, "clock_in", "%s cannot have near yet, because phones send no position "+
+				"until an operator has run `punchclock upgrade finalize`", site.ID)
+		}
+	}
+	if text, _ := json.Marshal(s); len(text) > attendance.MaxRulesText { // the write reports a failure
+		return refuse(punch.TooLarge, "workplace", "the settings may have %d bytes with all sites and jobs, and would have %d",
+			attendance.MaxRulesText, len(text))
+	}
+	return s.Validate()
+}
+
+// warnOfLaterVersions points out a site or job that would vanish when a later version begins.
+func (d *decision) warnOfLaterVersions(list Settings) {
+	versions, outcomes := inOrder(d.next.Settings, cmp.Compare), d.plan.Outcomes[len(d.plan.Outcomes)-len(list):]
+	for n := range list {
+		i := slices.IndexFunc(versions, func(s attendance.Settings) bool { return s.EffectiveFrom > list[n].EffectiveFrom })
+		if i < 0 || outcomes[n].Err != nil {
+			continue
+		}
+		if gone := dropped(list[n].Workplace, versions[i].Workplace); gone != "" {
+			outcomes[n].WarningField = "workplace"
+			outcomes[n].Warning = fmt.Sprintf("has %s, which the settings from %s lack; add it there too", gone, versions[i].EffectiveFrom)
+		}
+	}
+}
+
+// checkCycle refuses a work pattern whose shifts name an unknown site or job.
+func (d *decision) checkCycle(s *attendance.Schedule) error {
+	w := d.workplaceFrom(s.EffectiveFrom)
+	sites, jobs := sitesOf(w), jobsOf(w)
+	for i, shift := range s.Cycle {
+		for field := fmt.Sprintf("cycle[%d].", i); shift != nil; shift, field = shift.Next, field+"next." {
+			if err := cmp.Or(sites.exist(field+"site", shift.Site), jobs.exist(field+"job", shift.Job)); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}

@@ -1,0 +1,36 @@
+package roster
+
+import (
+	"slices"
+
+	"github.com/punchclock/punchclock/node/internal/table"
+	"github.com/punchclock/punchclock/node/punch"
+)
+
+// withPostings adds the columns of sites and jobs for a company that has some. Any other ignores a column such as Location.
+// "Job title" is left out, because personnel files have far more titles than a rota has jobs.
+func (in Import) withPostings(schema table.Schema) table.Schema {
+	add := func(wanted bool, c table.Column) {
+		if wanted {
+			schema.Columns = append(slices.Clip(schema.Columns), c)
+		}
+	}
+	add(in.hasSites, column("site", table.Text, "site id, site name, home site, standort, sede, centro de trabajo",
+		"location, work location, home location, primary location, branch, store, filiale, betriebsstätte, arbeitsort, sucursal, ubicación"))
+	add(in.hasJobs, column("jobs", table.Text, "job, job id, tätigkeit, tätigkeiten, puesto, puestos", "role, roles, position, positions"))
+	add(in.hasSites || in.hasJobs, column("site_from", table.Date, "jobs from, job from, transfer date, standort ab, sede desde", ""))
+	add(in.hasSites || in.hasJobs, column("postings", table.Text, "", ""))
+	return schema
+}
+
+func (e *Employee) readPostings(r row) (err error) {
+	e.Site, e.Jobs, e.Postings = cell(r, "site"), cell(r, "jobs"), cell(r, "postings")
+	switch from := r.Field("site_from"); {
+	case from == "":
+	case !e.Site.Set && !e.Jobs.Set:
+		err = punch.InvalidField("site_from", "needs the column site or jobs")
+	default:
+		e.SiteFrom, err = date("site_from", from)
+	}
+	return err
+}
