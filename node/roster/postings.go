@@ -15,7 +15,7 @@ func (in Import) withPostings(schema table.Schema) table.Schema {
 			schema.Columns = append(slices.Clip(schema.Columns), c)
 		}
 	}
-	add(in.hasSites, column("site", table.Text, "site id, site name, home site, standort, sede, centro de trabajo",
+	add(in.hasSites, column("site", table.Text, "site id, site name, home site, standort, sede, centro, centro de trabajo",
 		"location, work location, home location, primary location, branch, store, filiale, betriebsstätte, arbeitsort, sucursal, ubicación"))
 	add(in.hasJobs, column("jobs", table.Text, "job, job id, tätigkeit, tätigkeiten, puesto, puestos", "role, roles, position, positions"))
 	add(in.hasSites || in.hasJobs, column("site_from", table.Date, "jobs from, job from, transfer date, standort ab, sede desde", ""))

@@ -83,7 +83,7 @@ func TestFilesPostPeople(t *testing.T) {
 		s.wantView(postingsOf(id), "2020-02-01/maui/serving,cook")
 		s.wantView(shown("/v1/employees/"+id+"?fresh=1", "employment.0.first_day"), "2020-03-01")
 	}
-	file := []byte("Employee ID;Name;Location;Role\nben;BEN;maui cafe;Bar / Serving\nzoe;Zoe;Sohoo;Bar\n")
+	file := []byte("Employee ID;Name;Location;Role\nben;BEN;maui\u00a0cafe;Bar / Serving\nzoe;Zoe;Sohoo;Bar\n")
 	s.wantVerdict(s.outcomeOf(s.Token, "POST /v1/roster/employees", file, 1), "line 2 invalid")
 	s.wantView(postingsOf("ben"), "1970-01-01/maui/bar,serving")
 

@@ -78,15 +78,16 @@ func (c catalog) unknown(field, text string) error {
 	return punch.InvalidField(field, "there is no %s %.64q; add it under Settings first", c.kind, text)
 }
 
-// matches returns the entry with an id, or else those whose name or id differs only in case and accents. Retired ones
-// count only if nothing else fits.
+// matches returns the entry with an id, or else those whose name or id differs only in case, accents and spacing. Retired
+// ones count only if nothing else fits.
 func (c catalog) matches(text string) []catalogEntry {
 	if i := c.index(text); i >= 0 {
 		return c.entries[i : i+1]
 	}
-	folded := lookup.Fold(text)
+	fold := func(name string) string { return strings.Join(strings.Fields(lookup.Fold(name)), " ") }
+	folded := fold(text)
 	all := slices.DeleteFunc(slices.Clone(c.entries), func(e catalogEntry) bool {
-		return lookup.Fold(e.name) != folded && !strings.EqualFold(e.id, text)
+		return fold(e.name) != folded && !strings.EqualFold(e.id, text)
 	})
 	if used := slices.DeleteFunc(slices.Clone(all), func(e catalogEntry) bool { return e.retired }); len(used) > 0 {
 		return used

@@ -1,0 +1,67 @@
+package change
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/etag"
+	"github.com/punchclock/punchclock/node/internal/staff"
+	"github.com/punchclock/punchclock/node/punch"
+	"github.com/punchclock/punchclock/node/roster"
+)
+
+func TestNearNeedsAFinalizedUpgrade(t *testing.T) {
+	site := attendance.Site{ID: "soho", Name: "Soho", ClockIn: attendance.NearSite, Area: &attendance.Area{RadiusMeters: 100}}
+	for _, unfinalized := range []bool{false, true} {
+		f := shop()
+		f.Unfinalized = unfinalized
+		_, err := Decide(operator, f, Company{Workplace: &attendance.Workplace{Sites: []attendance.Site{site}}})
+		if (err != nil) != unfinalized || unfinalized && punch.CodeOf(err) != punch.Conflict {
+			t.Errorf("unfinalized is %t: got %v", unfinalized, err)
+		}
+	}
+}
+
+func TestPostingsAreBounded(t *testing.T) {
+	f, many := shop(), new(strings.Builder)
+	f.Defaults.Workplace = new(attendance.Workplace)
+	var jobs []string
+	for i := range maxOwnJobs + 1 {
+		jobs = append(jobs, fmt.Sprint("j", i))
+		f.Defaults.Workplace.Jobs = append(f.Defaults.Workplace.Jobs, attendance.Job{ID: jobs[i], Name: jobs[i]})
+	}
+	for i := range maxPostings + 1 {
+		fmt.Fprintf(many, "%s//%s ", today-attendance.Date(maxPostings-i), jobs[i%2])
+	}
+	for text, want := range map[string]string{
+		many.String():                            "at most 200",
+		"2027-01-01//" + strings.Join(jobs, ","): "at most 20 jobs",
+		"2027-01-01//j1,j1":                      "each job once",
+		"2027-01-01/mars/":                       "no site",
+		"2027-02-01//j1 2027-01-01//j2":          "follow the date",
+	} {
+		plan, err := Decide(operator, f, Employees{{ID: "ben", Name: "ben", Postings: roster.Cell[string]{Set: true, Value: text}}})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got := fmt.Sprint(plan.Outcomes[0].Err); !strings.Contains(got, want) || len(plan.People) > 0 {
+			t.Errorf("%.40s: got %s, want a refusal with %q", text, got, want)
+		}
+	}
+}
+
+// During an upgrade, a form may be read through a node of one release and saved through a node of the other.
+func TestAPersonWithoutPostingsKeepsHerVersion(t *testing.T) {
+	type earlier struct {
+		ID, Name, Team, Email, Zone, PINHash string
+		Periods                              []string
+		FlexitimeFrom                        string
+		FlexitimeSeconds                     int64
+		Badges                               []string
+	}
+	if got, want := PersonVersion(staff.Person{ID: "ben"}), etag.Version(earlier{ID: "ben"}); got != want {
+		t.Errorf("the version is %s, want %s", got, want)
+	}
+}
