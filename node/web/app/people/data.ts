@@ -16,14 +16,19 @@ interface Entries {
 /** The id is in the query because any word, even "invite", can be one. */
 export const pageOf = (person: string): string => address("/board/people", { person });
 
-export const change = (person: Person, edit: Schemas["EmployeeEdit"]): Promise<unknown> =>
-  call("put", "/v1/employees/{employee}", { employee: person.employee, rebuild: edit.zone !== undefined }, edit, person);
+export const change = (person: Person, edit: Schemas["EmployeeEdit"], rebuild = edit.zone !== undefined): Promise<unknown> =>
+  call("put", "/v1/employees/{employee}", { employee: person.employee, rebuild }, edit, person);
 
-export const zoneName = (own: string | undefined, company: string): string =>
-  (own || t("companyZone", { zone: company })).replaceAll("_", " ");
+export const zoneName = (own: string | undefined, company: string, site?: string): string =>
+  (own || t(site ? "siteZone" : "companyZone", { zone: site ?? company })).replaceAll("_", " ");
+
+/** The zone of a site, unless it has the company's. */
+export const useSiteZone = (id?: string): string | undefined => useApp().company.workplace?.sites?.find(({ site }) => site === id)?.zone;
 
 /** The date where a person is. */
-export function useToday({ zone }: Pick<Person, "zone">): string {
+export function useToday(person: Pick<Person, "zone" | "site">): string {
+  const ofSite = useSiteZone(person.site);
+  const zone = person.zone || ofSite;
   const { today } = useApp().company;
   return zone ? isoDate(Date.now() + clockOffset(), zone) : today;
 }

@@ -6,8 +6,9 @@ import { type Binding, useEdit } from "../lib/edit";
 import { type Explain, Field, Message } from "../lib/form";
 import { changed } from "../lib/merge";
 import { word } from "../lib/words";
-import { change, findPerson, freeId, type Person, slug, useTeams, useToday, zoneName } from "./data";
+import { change, findPerson, freeId, type Person, slug, useSiteZone, useTeams, useToday, zoneName } from "./data";
 import { type Editing, FormDialog, PinField } from "./parts";
+import { type Post, PostFields } from "./posting";
 import { t } from "./texts";
 
 type Details = Pick<Person, "name" | "team" | "email" | "zone">;
@@ -23,9 +24,10 @@ const details = (value: (name: string) => string): Schemas["EmployeeEdit"] => ({
   zone: value("zone") || undefined, // older nodes refuse the member
 });
 
-function DetailFields({ bind }: { bind(name: keyof Details): Partial<Binding> }): VNode {
+function DetailFields({ bind, site }: { site?: string; bind(name: keyof Details): Partial<Binding> }): VNode {
   const teams = useTeams();
   const { company } = useApp();
+  const siteZone = useSiteZone(site);
   const zones = [...new Set(["", bind("zone").value ?? "", ...Intl.supportedValuesOf("timeZone")])].sort();
   return (
     <>
@@ -44,7 +46,7 @@ function DetailFields({ bind }: { bind(name: keyof Details): Partial<Binding> })
         <select {...bind("zone")}>
           {zones.map((name) => (
             <option key={name} value={name}>
-              {zoneName(name, company.zone)}
+              {zoneName(name, company.zone, siteZone)}
             </option>
           ))}
         </select>
@@ -63,7 +65,7 @@ export function DetailsDialog({ person, onClose }: Editing): VNode {
   const submit = (): Promise<unknown> => save((stored) => change(stored, changed(detailsOf(stored), value)));
   return (
     <FormDialog title={t("details")} onClose={onClose} explain={explain} onSubmit={submit}>
-      <DetailFields bind={bind} />
+      <DetailFields bind={bind} site={person.site} />
       {value.zone !== (person.zone ?? "") && <p class="notice wait">{t("rezones")}</p>}
     </FormDialog>
   );
@@ -72,7 +74,8 @@ export function DetailsDialog({ person, onClose }: Editing): VNode {
 /** Adds a person. The id follows the name unless the manager types one. */
 export function PersonDialog({ onClose, onAdded }: { onClose(): void; onAdded?(employee: string): void }): VNode {
   const [entered, setEntered] = useState<Details>({ name: "" });
-  const today = useToday(entered);
+  const [post, setPost] = useState<Post>({});
+  const today = useToday({ ...entered, ...post });
   const [typed, setTyped] = useState<string>();
   // A second try after a lost response must use the same id, or it would add the person twice.
   const tried = useRef(new Map<string, string>()).current;
@@ -91,15 +94,17 @@ export function PersonDialog({ onClose, onAdded }: { onClose(): void; onAdded?(e
       "put",
       "/v1/employees/{employee}",
       { employee, create: true },
-      { ...details(value), pin: value("pin") || undefined, employment },
+      { ...details(value), ...post, pin: value("pin") || undefined, employment },
     );
     onAdded?.(employee);
   };
   return (
     <FormDialog title={t("add")} submit={word("add")} onClose={onClose} explain={explain} onSubmit={add}>
       <DetailFields
+        site={post.site}
         bind={(field) => ({ name: field, onInput: (event) => setEntered({ ...entered, [field]: event.currentTarget.value }) })}
       />
+      <PostFields value={post} set={(edit) => setPost({ ...post, ...edit })} />
       <div class="columns">
         <Field label={t("firstDay")}>
           <input name="employment" type="date" defaultValue={today} />

@@ -2,6 +2,7 @@
 
 import type { VNode } from "preact";
 import type { Schemas } from "../lib/api";
+import { useApp } from "../lib/context";
 import { Field } from "../lib/form";
 import { heading, label, type Result } from "./import_result";
 import { t } from "./import_texts";
@@ -73,11 +74,15 @@ function Check({ text, on, set }: { text: string; on?: boolean; set(on: boolean)
 }
 
 function Columns({ kind, choices, choose, result, fault }: Props): VNode | null {
+  const { workplace } = useApp().company;
+  const posted = kind === "employees" ? [workplace?.sites && "site", workplace?.jobs && "jobs"].flatMap((name) => name ?? []) : [];
   const file = result?.file;
   const asked = /column|header/.test(fault?.code ?? "") ? fault?.candidates : undefined;
   const headers = file ? [...file.columns.map((match) => match.header), ...(file.ignored ?? [])] : asked;
   if (!headers) return null;
-  const names = fault?.column ? [fault.column] : [...new Set([...fields[kind], ...(file?.columns.map((match) => match.column) ?? [])])];
+  const names = fault?.column
+    ? [fault.column]
+    : [...new Set([...fields[kind], ...posted, ...(file?.columns.map((match) => match.column) ?? [])])];
   const current = (name: string): string | undefined =>
     choices.map[name] ?? (file && (file.columns.find((match) => match.column === name)?.header ?? ""));
   const pick = (name: string, header: string): void => {

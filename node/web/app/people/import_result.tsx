@@ -20,6 +20,7 @@ export const label = (name = "", file?: Result["file"]): string =>
 
 function reason({ code, field = "", fault: cause }: Result["refused"][number], file: Result["file"]): string {
   const values = { field: label(field, file), value: cause?.value ?? "" };
+  if (code === "conflict" && field === "site") return people("oneMove");
   const general = ["email", "active_to"].includes(field) ? "guarded" : "value";
   return (
     brokenRule({ code, field }) ?? fault.maybe(cause?.code ?? code, values) ?? fault.maybe(field) ?? fault(field ? general : "row", values)

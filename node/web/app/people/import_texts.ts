@@ -103,6 +103,9 @@ export const column = texts({
   email: ["Email", "E-Mail", "Correo", "البريد الإلكتروني"],
   pin: ["PIN", "PIN", "PIN", "الرمز السري"],
   zone: ["Time zone", "Zeitzone", "Zona horaria", "المنطقة الزمنية"],
+  site: ["Site", "Standort", "Centro", "الموقع"],
+  jobs: ["Jobs", "Tätigkeiten", "Puestos", "الوظائف"],
+  site_from: ["Site and jobs from", "Standort und Tätigkeiten ab", "Centro y puestos desde", "الموقع والوظائف من"],
   active_from: ["Start date", "Eintritt", "Fecha de alta", "تاريخ البدء"],
   active_to: ["Last day", "Austritt", "Fecha de baja", "آخر يوم"],
   badge: ["Badge", "Ausweis", "Tarjeta", "البطاقة"],
@@ -124,6 +127,18 @@ export const column = texts({
 
 /** What is wrong with a file or a row, by the API's fault code or by the field. */
 export const fault = texts({
+  site: [
+    "This site is unknown or retired. Write it as under Settings.",
+    "Dieser Standort ist unbekannt oder stillgelegt. Schreiben Sie ihn wie in den Einstellungen.",
+    "Este centro no existe o está retirado. Escríbelo como en Ajustes.",
+    "هذا الموقع غير معروف أو متوقف. اكتبه كما في الإعدادات.",
+  ],
+  jobs: [
+    "A job is unknown or retired. Write each as under Settings, 20 at most.",
+    "Eine Tätigkeit ist unbekannt oder stillgelegt. Schreiben Sie jede wie in den Einstellungen, höchstens 20.",
+    "Un puesto no existe o está retirado. Escribe cada uno como en Ajustes, 20 como máximo.",
+    "إحدى الوظائف غير معروفة أو متوقفة. اكتب كلًا منها كما في الإعدادات، بحد أقصى 20.",
+  ],
   needs_terminal: [
     "This file is from a time clock. Enter its serial number and time zone.",
     "Diese Datei stammt von einem Terminal. Geben Sie Seriennummer und Zeitzone an.",

@@ -4,11 +4,14 @@ import { useApp } from "../lib/context";
 import { Link, navigate, setQuery, useRoute } from "../lib/router";
 import { Loaded, Page, Search, usePages } from "../lib/ui";
 import { word } from "../lib/words";
+import { siteName } from "../lib/workplace";
+import { t as settings } from "../settings/texts";
 import { type Person, pageOf } from "./data";
 import { PersonDialog } from "./edit";
 import { ImportDialog } from "./import";
 import { InviteSheet } from "./invite";
 import { Opens, State, TeamFilter } from "./parts";
+import { SiteFilter } from "./posting";
 import { Profile } from "./profile";
 import { t } from "./texts";
 import "./people.css";
@@ -16,16 +19,16 @@ import "./people.css";
 export function People(): VNode {
   const { path, query } = useRoute();
   const { may } = useApp();
-  const { person, team = "", search = "", state = "" } = Object.fromEntries(query);
+  const { person, team = "", site = "", search = "", state = "" } = Object.fromEntries(query);
   if (person) return <Profile key={person} employee={person} />;
   if (path[1] === "invite" && may.administer) return <InviteSheet team={team} />;
-  return <List team={team} search={search} state={state} />;
+  return <List team={team} site={site} search={search} state={state} />;
 }
 
-function List({ team, search, state }: Record<"team" | "search" | "state", string>): VNode {
+function List({ team, site, search, state }: Record<"team" | "site" | "search" | "state", string>): VNode {
   const { may } = useApp();
-  const { cursor, pager } = usePages(JSON.stringify([team, search, state]));
-  const page = useGet("/v1/employees", { team, search, state, cursor, limit: 50, fresh: true });
+  const { cursor, pager } = usePages(JSON.stringify([team, site, search, state]));
+  const page = useGet("/v1/employees", { team, site, search, state, cursor, limit: 50, fresh: true });
   const actions = may.administer && (
     <>
       <Opens label={t("import")} class="button">
@@ -47,12 +50,13 @@ function List({ team, search, state }: Record<"team" | "search" | "state", strin
       <div class="row">
         <Search initial={search} onSearch={(text) => setQuery({ search: text })} />
         <TeamFilter team={team} />
+        <SiteFilter site={site} />
       </div>
       <nav class="tabs" aria-label={t("status")}>
-        <Link to={address("/board/people", { team, search })} current={!state}>
+        <Link to={address("/board/people", { team, site, search })} current={!state}>
           {t("current")}
         </Link>
-        <Link to={address("/board/people", { team, search, state: "left" })} current={state === "left"}>
+        <Link to={address("/board/people", { team, site, search, state: "left" })} current={state === "left"}>
           {t("former")}
         </Link>
       </nav>
@@ -63,7 +67,7 @@ function List({ team, search, state }: Record<"team" | "search" | "state", strin
               {employees.length ? (
                 <Table people={employees} />
               ) : (
-                <p class="empty">{t(team || search || state || !may.administer ? "noMatch" : "nobody")}</p>
+                <p class="empty">{t(team || site || search || state || !may.administer ? "noMatch" : "nobody")}</p>
               )}
             </div>
             {pager(next)}
@@ -81,6 +85,7 @@ const initials = (name: string): string =>
     .join("\u200c");
 
 function Table({ people }: { people: Person[] }): VNode {
+  const { workplace } = useApp().company;
   return (
     <table class="staff">
       <thead>
@@ -90,6 +95,7 @@ function Table({ people }: { people: Person[] }): VNode {
             {t("id")}
           </th>
           <th scope="col">{word("team")}</th>
+          {workplace?.sites && <th scope="col">{settings("site")}</th>}
           <th scope="col" class="desktop">
             {t("email")}
           </th>
@@ -113,6 +119,11 @@ function Table({ people }: { people: Person[] }): VNode {
             <td>
               <bdi>{person.team}</bdi>
             </td>
+            {workplace?.sites && (
+              <td>
+                <bdi>{person.site && siteName(workplace, person.site)}</bdi>
+              </td>
+            )}
             <td class="desktop soft">
               <bdi>{person.email}</bdi>
             </td>

@@ -7,13 +7,14 @@ import { Card, Loaded, Page } from "../lib/ui";
 import { word } from "../lib/words";
 import { BalancesCard } from "../requests/allowances";
 import { AccessCard } from "./access";
-import { type Person, zoneName } from "./data";
+import { type Person, useSiteZone, zoneName } from "./data";
 import { DetailsDialog } from "./edit";
 import { EmploymentCard } from "./employment";
 import { InviteDialog } from "./invite";
 import { KioskCard } from "./kiosk";
 import { Opens, State } from "./parts";
 import { PatternCard } from "./pattern";
+import { PostingCard } from "./posting";
 import { t } from "./texts";
 import { TimeOffCard } from "./timeoff";
 
@@ -37,6 +38,7 @@ export function Profile({ employee }: { employee: string }): VNode {
             <div class="profile">
               <div class="stack">
                 <DetailsCard person={person} />
+                <PostingCard person={person} />
                 <TimeOffCard person={person} />
                 <BalancesCard employee={employee} />
                 <PatternCard person={person} />
@@ -74,7 +76,7 @@ function DetailsCard({ person }: { person: Person }): VNode {
           <bdi>{person.email ?? t("none")}</bdi>
         </dd>
         <dt>{t("zone")}</dt>
-        <dd>{zoneName(person.zone, useApp().company.zone)}</dd>
+        <dd>{zoneName(person.zone, useApp().company.zone, useSiteZone(person.site))}</dd>
       </dl>
     </Card>
   );

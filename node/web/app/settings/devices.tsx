@@ -19,7 +19,7 @@ interface Device {
   source?: Schemas["Source"];
 }
 
-async function readDevices(): Promise<Device[]> {
+export async function readDevices(): Promise<Device[]> {
   const [{ devices }, { sources }, named] = await Promise.all([
     call("get", "/v1/kiosks"),
     call("get", "/v1/sources", { fresh: true }),

@@ -5,9 +5,11 @@ import { useApp } from "../lib/context";
 import { useEdit } from "../lib/edit";
 import { Action, Field, Form, Message } from "../lib/form";
 import { date } from "../lib/format";
+import { setQuery, useRoute } from "../lib/router";
 import { locale } from "../lib/text";
 import { Card, Dialog, Loaded } from "../lib/ui";
 import { word } from "../lib/words";
+import { offered, siteName } from "../lib/workplace";
 import { ImportDialog } from "../people/import";
 import { Choice } from "./controls";
 import { chosenDates, HolidayDates } from "./dates";
@@ -17,7 +19,7 @@ import { on, type Rules, useAll } from "./versions";
 
 type Holiday = Schemas["HolidayEntry"];
 
-function CountryDialog({ calendar, onClose }: { calendar?: string; onClose(): void }): VNode {
+function CountryDialog({ calendar, site, onClose }: { calendar?: string; site?: string; onClose(): void }): VNode {
   const edit = useEdit(useApp().company, ({ country = "" }) => ({ country }));
   const { country } = edit.value;
   const { save, question } = useSave(onClose);
@@ -28,8 +30,8 @@ function CountryDialog({ calendar, onClose }: { calendar?: string; onClose(): vo
     .sort((a, b) => a.name.localeCompare(b.name, locale()));
   const replaced = country && places.find(({ code }) => code === calendar && code !== country);
   const send = async (impact: boolean, value: (name: string) => string): Promise<Schemas["AddedHolidays"]> => {
-    const result = await edit.check(() => call("post", "/v1/company/holidays", { impact }, { country, dates: chosenDates(value) }));
-    if (!impact) await edit.save((stored) => call("put", "/v1/company", {}, { country }, stored));
+    const result = await edit.check(() => call("post", "/v1/company/holidays", { impact }, { country, site, dates: chosenDates(value) }));
+    if (!impact && !site) await edit.save((stored) => call("put", "/v1/company", {}, { country }, stored));
     return result;
   };
   return (
@@ -126,12 +128,17 @@ function Year({ list }: { list: Holiday[] }): VNode {
 }
 
 export function Holidays({ versions }: { versions: Rules[] }): VNode {
-  const { calendar } = on(versions, useApp().company.today);
+  const { today } = useApp().company;
+  const { workplace } = on(versions, today);
+  const wanted = useRoute().query.get("site");
+  const site = workplace?.sites?.find((one) => one.site === wanted)?.site;
+  const own = (rules: Rules): string | undefined => (site ? rules.workplace?.sites?.find((one) => one.site === site) : rules)?.calendar;
+  const calendar = own(on(versions, today));
   const holidays = useAll("holidays");
   const [open, setOpen] = useState("");
   const { save, question } = useSave();
   const close = (): void => setOpen("");
-  const calendarOn = (day: string): string => on(versions, day).calendar ?? calendar ?? "";
+  const calendarOn = (day: string): string => own(on(versions, day)) ?? on(versions, day).calendar ?? calendar ?? "";
   const list = (holidays.data ?? []).filter((holiday) => holiday.calendar === calendarOn(holiday.date));
   const opener = (name: Parameters<typeof t>[0], primary = false): VNode => (
     <button type="button" class={primary ? "primary" : undefined} onClick={() => setOpen(name)}>
@@ -145,14 +152,29 @@ export function Holidays({ versions }: { versions: Rules[] }): VNode {
       {calendar ? (
         opener("add_holiday", true)
       ) : (
-        <Action run={() => save((impact) => call("post", "/v1/company/holidays", { impact }, {}))}>{t("own_list")}</Action>
+        <Action run={() => save((impact) => call("post", "/v1/company/holidays", { impact }, { site }))}>{t("own_list")}</Action>
       )}
     </>
   );
   return (
     <Card title={t("holidays")} actions={actions}>
-      <Loaded from={holidays}>{() => (list.length ? <Year list={list} /> : <p class="empty">{t("empty")}</p>)}</Loaded>
-      {open === "by_country" && <CountryDialog calendar={calendar} onClose={close} />}
+      {workplace?.sites && (
+        <div class="row">
+          <Choice
+            label={t("holidays_of")}
+            options={["", ...offered(workplace.sites, site).map((one) => one.site)]}
+            text={(id) => (id ? siteName(workplace, id) : t("company"))}
+            value={site ?? ""}
+            set={(id) => setQuery({ site: id })}
+          />
+        </div>
+      )}
+      {site && !calendar ? (
+        <p class="empty">{t("shared_holidays")}</p>
+      ) : (
+        <Loaded from={holidays}>{() => (list.length ? <Year list={list} /> : <p class="empty">{t("empty")}</p>)}</Loaded>
+      )}
+      {open === "by_country" && <CountryDialog calendar={calendar} site={site} onClose={close} />}
       {open === "by_file" && <ImportDialog kind="holidays" calendar={calendar} onClose={close} />}
       {open === "add_holiday" && <HolidayDialog calendarOn={calendarOn} list={list} onClose={close} />}
       {question}

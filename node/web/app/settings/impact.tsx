@@ -3,7 +3,7 @@
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { call, Refusal, refresh, type Schemas } from "../lib/api";
-import { Form } from "../lib/form";
+import { type Explain, Form } from "../lib/form";
 import { Dialog, toast } from "../lib/ui";
 import { word } from "../lib/words";
 import { t } from "./texts";
@@ -55,7 +55,7 @@ export function saved(): void {
   refresh();
 }
 
-export function useSave(onSaved?: () => void): { save(send: Send): Promise<void>; question?: VNode } {
+export function useSave(onSaved?: () => void, explain: Explain = explainRefusal): { save(send: Send): Promise<void>; question?: VNode } {
   const [asked, setAsked] = useState<{ send: Send; impact: Impact }>();
   const close = (): void => setAsked(undefined);
   const commit = async (send: Send): Promise<void> => {
@@ -70,7 +70,7 @@ export function useSave(onSaved?: () => void): { save(send: Send): Promise<void>
   };
   const question = asked && (
     <Dialog title={t("past")} onClose={close}>
-      <Form explain={explainRefusal} submit={t("recalculate")} onSubmit={() => commit(asked.send)} onCancel={close}>
+      <Form explain={explain} submit={t("recalculate")} onSubmit={() => commit(asked.send)} onCancel={close}>
         <ImpactNote impact={asked.impact} />
         <p>{t("past_hint")}</p>
       </Form>

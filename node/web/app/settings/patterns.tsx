@@ -7,11 +7,12 @@ import { addDays, date, duration, startOfWeek } from "../lib/format";
 import { setQuery, useRoute } from "../lib/router";
 import { Card, Dialog, Loaded } from "../lib/ui";
 import { word } from "../lib/words";
+import { jobName, offered } from "../lib/workplace";
 import { explainTimes, LunchHint, ShiftTimes, shiftsOf, spanText } from "../rota/times";
 import { AppliesFrom, Check, Minutes } from "./controls";
 import { drafted, useSave } from "./impact";
 import { t } from "./texts";
-import { on, type Part, useAll, useDraft } from "./versions";
+import { idOf, on, type Part, useAll, useDraft } from "./versions";
 
 type Schedule = Schemas["Schedule"];
 type Shift = Schemas["Shift"];
@@ -26,7 +27,20 @@ function shiftOn({ cycle, cycle_start }: Schedule, day: string): Shift {
 }
 
 function hasHiddenRules(schedule: Schedule): boolean {
-  const shown = ["schedule", "effective_from", "cycle_start", "cycle", "grace", "standard_day_minutes", "start", "end", "lunch", "next"];
+  const shown = [
+    "schedule",
+    "effective_from",
+    "cycle_start",
+    "cycle",
+    "grace",
+    "standard_day_minutes",
+    "start",
+    "end",
+    "lunch",
+    "next",
+    "site",
+    "job",
+  ];
   return [schedule, ...schedule.cycle].some((part) => Object.entries(part ?? {}).some(([key, value]) => value && !shown.includes(key)));
 }
 
@@ -35,7 +49,37 @@ function useWeek(): string[] {
   return Array.from({ length: 7 }, (_, i) => addDays(startOfWeek(today, week_start), i));
 }
 
+/** Chooses the job and the site of a shift, and of those after it on its date. */
+function Posts({ shift, set, day, n }: { shift: NonNullable<Shift>; set(shift: Shift): void; day: string; n: number }): VNode {
+  const { workplace } = useApp().company;
+  const select = (key: "site" | "job", entries: (Schemas["Site"] | Schemas["Job"])[]): VNode | false =>
+    entries.length > 0 && (
+      <select
+        aria-label={`${t(key)}, ${day}${n > 1 ? ` (${n})` : ""}`}
+        value={shift[key] ?? ""}
+        onChange={(event) => set({ ...shift, [key]: event.currentTarget.value || undefined })}
+      >
+        <option value="">{t(`own_${key}`)}</option>
+        {entries.map((entry) => (
+          <option key={idOf(entry)} value={idOf(entry)}>
+            {entry.name}
+          </option>
+        ))}
+      </select>
+    );
+  return (
+    <>
+      <div class="pattern-posts">
+        {select("job", offered(workplace?.jobs, shift.job))}
+        {select("site", offered(workplace?.sites, shift.site))}
+      </div>
+      {shift.next && <Posts shift={shift.next} set={(next) => set({ ...shift, next })} day={day} n={n + 1} />}
+    </>
+  );
+}
+
 function Week({ value, set, stored }: Part<Schedule> & { stored: Schedule }): VNode {
+  const { workplace } = useApp().company;
   const week = useWeek();
   const change = (edit: (shift: Shift, day: string) => Shift): void =>
     set({ cycle_start: week[0], cycle: week.map((day) => edit(shiftOn(value, day), day)) });
@@ -56,6 +100,7 @@ function Week({ value, set, stored }: Part<Schedule> & { stored: Schedule }): VN
         return (
           <div key={day} class="pattern-day">
             <ShiftTimes value={shift} set={put} day={date(day, { weekday: "long" })} head={head} />
+            {workplace && shift && <Posts shift={shift} set={put} day={date(day, { weekday: "long" })} n={1} />}
           </div>
         );
       })}
@@ -146,7 +191,7 @@ function PatternDialog({ all, versions, start, onClose }: Versions & { start?: s
 }
 
 function Pattern({ all, versions }: Versions): VNode {
-  const { today } = useApp().company;
+  const { today, workplace } = useApp().company;
   const week = useWeek();
   const [editing, setEditing] = useState(false);
   const current = on(versions, today);
@@ -167,7 +212,13 @@ function Pattern({ all, versions }: Versions): VNode {
             return (
               <p key={day} class={shift ? "notice good" : "notice"}>
                 <strong>{date(day, { weekday: "short" })}</strong>
-                {shift ? shiftsOf(shift).map((one) => <span key={one.start}>{spanText(one)}</span>) : t("day_off")}
+                {shift
+                  ? shiftsOf(shift).map((one) => (
+                      <span key={one.start}>
+                        {spanText(one)} <bdi>{one.job && jobName(workplace, one.job)}</bdi>
+                      </span>
+                    ))
+                  : t("day_off")}
               </p>
             );
           })}

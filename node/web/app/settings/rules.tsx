@@ -8,9 +8,10 @@ import { t } from "./texts";
 import { type Part, type Rules, useDraft } from "./versions";
 
 type Pay = Part<Schemas["PayRules"]>;
+type OwnRules = Part<Pick<Rules, "pay" | "limits">>;
 type Tier = Schemas["OvertimeTier"];
 
-function Preset({ value, set }: Part<Rules>): VNode {
+function Preset({ value, set }: OwnRules): VNode {
   const presets = useGet("/v1/presets").data?.presets ?? [];
   const [chosen, setChosen] = useState("choose");
   const find = (name: string): (typeof presets)[number] | undefined => presets.find(({ preset }) => preset === name);
@@ -32,7 +33,7 @@ function Preset({ value, set }: Part<Rules>): VNode {
   );
 }
 
-function Breaks({ value: pay, set: setPay, children }: Pay & { children: ComponentChildren }): VNode {
+function Breaks({ value: pay, set: setPay, children }: Pay & { children?: ComponentChildren }): VNode {
   const rule = (key: keyof Schemas["BreakRules"], hours = false): VNode => (
     <Minutes
       label={t(key)}
@@ -156,13 +157,60 @@ function Rounding({ value: pay, set, of }: Pay & { of: "rounding" | "punch_round
   );
 }
 
-export function PayRules({ versions }: { versions: Rules[] }): VNode {
-  const draft = useDraft(versions);
-  const { value, set } = draft;
-  const pay: Pay = { value: value.pay ?? {}, set: (change) => set({ pay: { ...value.pay, ...change } }) };
+const payOf = ({ value, set }: OwnRules): Pay => ({ value: value.pay ?? {}, set: (change) => set({ pay: { ...value.pay, ...change } }) });
+
+function Roundings(pay: Pay): VNode {
+  return (
+    <Card title={t("round")}>
+      <Rounding {...pay} of="punch_rounding" />
+      <Rounding {...pay} of="rounding" />
+    </Card>
+  );
+}
+
+function Limits({ value, set }: OwnRules): VNode {
   const limit = (key: keyof Schemas["Limits"], max: number): VNode => (
     <Minutes label={t(key)} hours max={max} value={value.limits?.[key]} set={(n) => set({ limits: { ...value.limits, [key]: n } })} />
   );
+  return (
+    <>
+      {limit("day_minutes", 24)}
+      {limit("week_minutes", 168)}
+      {limit("rest_minutes", 24)}
+    </>
+  );
+}
+
+/** The rules that a site can have instead of the company's. */
+export function SiteRules(rules: OwnRules): VNode {
+  const pay = payOf(rules);
+  return (
+    <>
+      <div class="columns">
+        <Preset {...rules} />
+      </div>
+      <small>{t("preset_hint")}</small>
+      <details>
+        <summary>{t("rule_details")}</summary>
+        <div class="stack">
+          <Breaks {...pay} />
+          <Overtime {...pay} />
+          <Roundings {...pay} />
+          <Card title={t("limits")}>
+            <div class="columns">
+              <Limits {...rules} />
+            </div>
+          </Card>
+        </div>
+      </details>
+    </>
+  );
+}
+
+export function PayRules({ versions }: { versions: Rules[] }): VNode {
+  const draft = useDraft(versions);
+  const { value, set } = draft;
+  const pay = payOf(draft);
   return (
     <SettingsForm draft={draft} submit={t("save_changes")}>
       <div class="card stack">
@@ -191,15 +239,10 @@ export function PayRules({ versions }: { versions: Rules[] }): VNode {
         </div>
         <small>{t("standard_hint")}</small>
       </Card>
-      <Card title={t("round")}>
-        <Rounding {...pay} of="punch_rounding" />
-        <Rounding {...pay} of="rounding" />
-      </Card>
+      <Roundings {...pay} />
       <Card title={t("limits")}>
         <div class="columns">
-          {limit("day_minutes", 24)}
-          {limit("week_minutes", 168)}
-          {limit("rest_minutes", 24)}
+          <Limits {...draft} />
           <Minutes
             label={t("longest_session_minutes")}
             name="longest_session_minutes"

@@ -5,14 +5,18 @@ import { Allowances } from "../requests/allowances";
 import { Company } from "./company";
 import { Devices } from "./devices";
 import { Holidays } from "./holidays";
+import { Jobs } from "./jobs";
 import { Patterns } from "./patterns";
 import { PayRules } from "./rules";
+import { Sites } from "./sites";
 import { t } from "./texts";
 import { useAll } from "./versions";
 import "./settings.css";
 
 const tabs = [
   ["company", Company],
+  ["sites", Sites],
+  ["jobs", Jobs],
   ["patterns", Patterns],
   ["rules", PayRules],
   ["holidays", Holidays],

@@ -7,6 +7,7 @@ import { useApp } from "../lib/context";
 import { differences, type Edit, useEdit } from "../lib/edit";
 import { date } from "../lib/format";
 import { same } from "../lib/merge";
+import type { Job, Site } from "../lib/workplace";
 
 export type Rules = Schemas["Settings"] & Dated;
 export interface Entries {
@@ -22,7 +23,7 @@ export const useAll = <K extends keyof Entries>(kind: K): Load<Entries[K][]> => 
 /** Returns the version that applies on a day, or the first one. The list is ordered by date and not empty. */
 export const on = <T extends Dated>(versions: T[], day: string): T => versions.reduce((a, b) => (b.effective_from <= day ? b : a));
 
-const groups = ["pay", "limits", "break_rules", "grace"];
+const groups = ["pay", "limits", "break_rules", "grace", "workplace"];
 /** Members that are only valid together. */
 const partner: Record<string, string> = { cycle: "cycle_start", overtime: "overtime_tiers", overtime_tiers: "overtime" };
 
@@ -31,11 +32,26 @@ function carry<T>(target: T, before: T, after: T): T {
   const [result, old, edited] = [target, before, after].map((one) => ({ ...one })) as [Members, Members, Members];
   for (const key of Object.keys({ ...old, ...edited })) {
     if (same(old[key], edited[key])) continue;
-    result[key] = groups.includes(key) ? carry(result[key], old[key], edited[key]) : edited[key];
+    if (key === "sites" || key === "jobs") result[key] = carryEntries(...([result[key], old[key], edited[key]] as Lists));
+    else result[key] = groups.includes(key) && edited[key] ? carry(result[key], old[key], edited[key]) : edited[key];
     const other = partner[key];
     if (other) result[other] = edited[other];
   }
   return result as T;
+}
+
+export const idOf = (entry: Site | Job): string => ("site" in entry ? entry.site : entry.job);
+
+type Lists = [target?: (Site | Job)[], before?: (Site | Job)[], after?: (Site | Job)[]];
+
+/** Carries the edits of sites or jobs one by one. No form removes any. */
+function carryEntries(...[target = [], before = [], after = []]: Lists): (Site | Job)[] {
+  const result = new Map(target.map((entry) => [idOf(entry), entry]));
+  for (const entry of after) {
+    const [own, old] = [target, before].map((list) => list.find((other) => idOf(other) === idOf(entry)));
+    if (!same(old, entry)) result.set(idOf(entry), own ? carry(own, old ?? own, entry) : entry);
+  }
+  return [...result.values()];
 }
 
 export interface Part<T> {

@@ -1,0 +1,167 @@
+import type { VNode } from "preact";
+import { useState } from "preact/hooks";
+import { address, useLoad } from "../lib/api";
+import { Action, Field, Message } from "../lib/form";
+import { Link } from "../lib/router";
+import { Loaded } from "../lib/ui";
+import type { Site } from "../lib/workplace";
+import { zoneName } from "../people/data";
+import { Check, Choice } from "./controls";
+import { readDevices } from "./devices";
+import { SiteRules } from "./rules";
+import { t } from "./texts";
+import type { Part, Rules } from "./versions";
+import { Entries, type Kind } from "./workplace";
+
+type Props = Part<Site> & { rules: Rules };
+type Area = NonNullable<Site["area"]>;
+
+/** Covers a building and the error of a phone indoors. */
+const usualRadius = 150;
+
+function position(): Promise<GeolocationCoordinates> {
+  return new Promise((found, failed) => {
+    const fail = (): void => failed(new Message(t("no_position")));
+    if (!navigator.geolocation) return fail();
+    navigator.geolocation.getCurrentPosition(({ coords }) => found(coords), fail, { enableHighAccuracy: true, timeout: 20_000 });
+  });
+}
+
+function Circle({ value, set }: Part<Partial<Area>>): VNode {
+  const [accuracy, setAccuracy] = useState<number>();
+  const locate = async (): Promise<void> => {
+    const here = await position();
+    set({ latitude: Number(here.latitude.toFixed(5)), longitude: Number(here.longitude.toFixed(5)) });
+    setAccuracy(Math.ceil(here.accuracy));
+  };
+  const field = (key: keyof Area, min: number, max: number, step: 1 | "any"): VNode => (
+    <Field label={t(key)}>
+      <input
+        type="number"
+        required
+        {...{ min, max, step }}
+        value={value[key] ?? ""}
+        onChange={({ currentTarget: input }) => set({ [key]: input.value ? Number(input.value) : undefined })}
+      />
+    </Field>
+  );
+  return (
+    <>
+      <div class="row">
+        <Action run={locate}>{t("use_position")}</Action>
+        <small role="status">{accuracy !== undefined && t("accuracy", { n: accuracy })}</small>
+      </div>
+      <div class="columns">
+        {field("latitude", -90, 90, "any")}
+        {field("longitude", -180, 180, "any")}
+        {field("radius_meters", 25, 50_000, 1)}
+      </div>
+    </>
+  );
+}
+
+function Kiosks({ value: { site, kiosks = [] }, set, rules }: Props): VNode {
+  const elsewhere = rules.workplace?.sites?.flatMap((other) => (other.site === site ? [] : (other.kiosks ?? []))) ?? [];
+  return (
+    <fieldset class="choices">
+      <legend>{t("kiosks")}</legend>
+      <Loaded from={useLoad("devices", readDevices)}>
+        {(devices) => {
+          const ids = [...new Set([...devices.map(({ id }) => id), ...kiosks])].filter((id) => !elsewhere.includes(id));
+          if (!ids.length) return <small>{t("no_kiosks")}</small>;
+          return ids.map((id) => (
+            <Check
+              key={id}
+              label={devices.find((device) => device.id === id)?.name ?? id}
+              value={kiosks.includes(id)}
+              set={(here) => set({ kiosks: here ? [...kiosks, id] : kiosks.filter((other) => other !== id) })}
+            />
+          ));
+        }}
+      </Loaded>
+    </fieldset>
+  );
+}
+
+function Fields(props: Props): VNode {
+  const { value, set, rules } = props;
+  const own = Boolean(value.pay || value.limits);
+  const calendars = new Set(rules.workplace?.sites?.flatMap(({ calendar }) => calendar ?? []));
+  return (
+    <>
+      <div class="columns">
+        <Choice
+          label={t("zone")}
+          options={["", ...Intl.supportedValuesOf("timeZone")]}
+          text={(zone) => zoneName(zone, rules.zone)}
+          value={value.zone ?? ""}
+          set={(zone) => set({ zone: zone || undefined })}
+        />
+        <Choice<NonNullable<Site["clock_in"]>>
+          label={t("clock_in")}
+          name="clock_in"
+          options={["anywhere", "near", "kiosk"]}
+          text={(where) => t(`at_${where}`)}
+          value={value.clock_in ?? "anywhere"}
+          set={(clock_in) => set({ clock_in, area: clock_in === "near" ? ({ radius_meters: usualRadius } as Area) : undefined })}
+        />
+        {calendars.size > 0 && (
+          <Choice
+            label={t("holidays")}
+            options={["", ...calendars]}
+            text={(calendar) => calendar || t("as_company")}
+            value={value.calendar ?? ""}
+            set={(calendar) => set({ calendar: calendar || undefined })}
+          />
+        )}
+      </div>
+      {value.clock_in && value.clock_in !== "anywhere" && <small>{t("clock_in_hint")}</small>}
+      {value.clock_in === "near" && (
+        <Circle value={value.area ?? {}} set={(change) => set({ area: { ...value.area, ...change } as Area })} />
+      )}
+      <Kiosks {...props} />
+      <fieldset class="choices">
+        <legend>{t("rules")}</legend>
+        <Check
+          label={t("own_rules")}
+          value={own}
+          set={(on) => set(on ? { pay: rules.pay ?? {}, limits: rules.limits } : { pay: undefined, limits: undefined })}
+        />
+      </fieldset>
+      {own && <SiteRules value={{ pay: value.pay ?? rules.pay, limits: value.limits ?? rules.limits }} set={set} />}
+    </>
+  );
+}
+
+function Summary({ entry, rules }: { entry: Site; rules: Rules }): VNode {
+  const parts = [
+    (entry.zone ?? rules.zone).replaceAll("_", " "),
+    t(`at_${entry.clock_in ?? "anywhere"}`),
+    entry.kiosks?.length && t("kiosk_count", { n: entry.kiosks.length }),
+    (entry.pay || entry.limits) && t("own_rules"),
+    entry.pay_code && t("coded", { code: entry.pay_code }),
+  ];
+  return (
+    <small>
+      {parts.filter(Boolean).join(" · ")} ·{" "}
+      <Link to={address("/board/settings/holidays", { site: entry.site })}>
+        {t("holidays")}
+        <span class="unseen"> {entry.name}</span>
+      </Link>
+    </small>
+  );
+}
+
+const sites: Kind<Site> = { list: "sites", withId: (entry, site) => ({ name: "", ...entry, site }), Fields, Summary };
+
+export function Sites({ versions }: { versions: Rules[] }): VNode {
+  return (
+    <Entries kind={sites} versions={versions}>
+      {({ name }) => (
+        <strong>
+          <bdi>{name}</bdi>
+        </strong>
+      )}
+    </Entries>
+  );
+}
