@@ -18,7 +18,7 @@ import (
 
 // employeeCommand is `punchclock employee`.
 type employeeCommand struct {
-	Import employeeImport `cmd:"" help:"Import employees from a CSV file or workbook with the columns employee and name, and if wanted team, zone, active_from, active_to, pin, email, flexitime_balance and flexitime_from. A column that the file lacks stays as it is."`
+	Import employeeImport `cmd:"" help:"Import employees from a CSV file or workbook with the columns employee and name, and if wanted team, zone, active_from, active_to, pin, email, site, jobs, site_from, flexitime_balance and flexitime_from. A column that the file lacks stays as it is."`
 	Export employeeExport `cmd:"" help:"Print all that a company has stored about an employee, a line of JSON for each row."`
 	Erase  employeeErase  `cmd:"" help:"Erase an employee who has left. Only totals stay, under a pseudonym. It cannot be undone. Run it as the account that runs company move."`
 }

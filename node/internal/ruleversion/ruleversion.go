@@ -62,6 +62,8 @@ const (
 		"`punchclock company settings COMPANY FILE --rebuild`. This can change past hours."
 	editSchedules = "Save the entries of GET /v1/roster/schedules, remove the member from every version, and run " +
 		"`punchclock schedule import FILE --company COMPANY --rebuild`. This can change past hours."
+	editWorkplace = "Run `punchclock company settings COMPANY > FILE`, set workplace to {} in every version, and run " +
+		"`punchclock company settings COMPANY FILE --rebuild`. This can change past hours."
 	editShifts    = "In the rota, take the site and the job off each of these shifts."
 	wrongBalances = "Balances are wrong, and saving the allowances deletes this for good."
 	keepLeave     = "Have the company leave its allowances alone, and decide no leave by its balances, until the next upgrade."
@@ -79,7 +81,7 @@ var Features = []*Feature{
 		"Days near these dates are not computed, the rota fails there, and totals and exports stay incomplete.",
 		"In the rota, give each of these dates one shift, with a lunch for the gap.",
 	},
-	{Settings, "", `"workplace":`, 2, Unreadable, "sites and jobs (workplace)", breaksCompany, editSettings},
+	{Settings, "", `"workplace":`, 2, Unreadable, "sites and jobs (workplace)", breaksCompany, editWorkplace},
 	{Schedules, "", `"site":`, 2, Unreadable, "schedules with a site", stopsFolds, editSchedules},
 	{Schedules, "", `"job":`, 2, Unreadable, "schedules with a job", stopsFolds, editSchedules},
 	{Shifts, "", `"site":`, 2, Unreadable, "shifts with a site", stopsFolds, editShifts},

@@ -91,6 +91,8 @@ function flatten(name: string, value: unknown, path: string): [string, string][]
     if (name === "allowances") return value.map((one) => [kindName(one.kind), one.days?.toLocaleString(locale()) ?? t("unlimited")]);
     if (name === "rules") return value.map((one) => [ruleName(one), ruleText(one) || "–"]);
     if (name === "employment") return [[path, join(...value.map((one) => span(one.first_day, one.last_day))) || people("ongoing")]];
+    if (name === "postings")
+      return value.map((one) => [join(path, span(start(one.from), "")), join(one.site, ...(one.jobs ?? [])) || people("none")]);
     if (typeof value[0] === "string") return [[path, join(...value.map((one) => scalar(name, one)))]];
     return value.flatMap((one, i) => flatten(name, one, `${path} ${i + 1}`));
   }
