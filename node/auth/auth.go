@@ -37,6 +37,7 @@ type Identity struct {
 	// Employee is a valid employee id when the caller has the role Employee, and empty otherwise.
 	Employee string
 	// Team limits a manager to the employees of a team. It is empty for a manager of the company, and for other roles.
+	// If the roster gives a manager several teams or sites, it is an opaque text for which May matches no team.
 	Team string
 	// Role is the highest of the caller's roles. Has and Roles know the others.
 	Role Role

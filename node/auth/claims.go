@@ -103,7 +103,7 @@ func (p *trustedProvider) identity(ctx context.Context, all claimSet) (Identity,
 	}
 	team := all.get(p.TeamClaim)
 	if account.Team != "" {
-		team = account.Team
+		team = rosterTeam(account.Team)
 	}
 	return complete(id, append(roles, account.Roles...), account.Employee, team)
 }

@@ -150,11 +150,17 @@ func validTeam(s string) bool { return len(s) <= maxTeam && validSubject(s) }
 // teamClaim names the team of a manager.
 const teamClaim = "team"
 
+// rosterTeam is a limit that the roster sets. It can stand for several teams or sites, in a form that a claim may not have.
+type rosterTeam string
+
 // teamOf returns the team of a manager's token, empty without the claim. A claim that cannot be a team is refused: its
 // issuer meant a limit, and the caller must not get the whole company instead.
 func teamOf(claim any) (string, error) {
 	if claim == nil {
 		return "", nil
+	}
+	if team, ok := claim.(rosterTeam); ok {
+		return string(team), nil
 	}
 	team, _ := claim.(string)
 	if !validTeam(team) {

@@ -10,7 +10,8 @@ import (
 
 // Scope says whose attendance is read. Empty members do not limit it.
 type Scope struct {
-	Company  string
+	Company string
+	// Team is the name of a team, or the opaque text in which the API passes on several teams or sites.
 	Team     string
 	Employee string
 }
@@ -80,7 +81,8 @@ type Person struct {
 	Team        string
 	Days        []StoredDay
 	Adjustments []Adjustment
-	Zone        string // as in Member; read only when the span names the employee
+	Zone        string // as in Member, on the last date; read only when the span names the employee
+	Site        string // on the last date; read only for timesheets
 }
 
 // Adjustment is a difference of a day in a closed period that an open period pays.
@@ -169,5 +171,7 @@ func (c *Company) On(d attendance.Date) attendance.Settings {
 // Member is what the roster says of an employee.
 type Member struct {
 	Team string
-	Zone string // empty: the company's
+	Zone string // the employee's own, or else the site's; empty: the company's
+	// Site is today's, and NextSite the one to which the employee is about to move.
+	Site, NextSite string
 }

@@ -33,7 +33,7 @@ func (db *DB) demote(ctx context.Context, v *view, by access.Actor, employees []
 	}
 	var lost []history.Change
 	for _, a := range cleared {
-		lost = append(lost, history.Change{Employee: a.Employee, Kind: changedRoles, Old: a.Grant, New: access.Grant{}.Complete()})
+		lost = append(lost, history.Change{Employee: a.Employee, Kind: changedRoles, Old: a.Assignment(), New: access.Grant{}.Assignment()})
 	}
 	for _, s := range ended {
 		if s.Role != "kiosk" { // an unused code, whose subject is not a person

@@ -143,9 +143,9 @@ func (db *DB) setRoles(ctx context.Context, by access.Actor, maker enrol.Session
 			}
 		}
 		document, err := json.Marshal(struct {
-			access.Grant
-			Old access.Grant `json:"old"`
-		}{g.Complete(), old.Complete()})
+			access.Assignment
+			Old access.Assignment `json:"old"`
+		}{g.Assignment(), old.Assignment()})
 		if err != nil {
 			return err
 		}

@@ -90,7 +90,7 @@ func (db *DB) boardSQL(q board.Query, by nameOrder) (sql string, args []any) {
 	search := strings.ToLower(q.Search)
 	rostered := func() string {
 		return `SELECT e.employee_id, ` + columns + ` FROM employees AS e` + db.joinDay(`e.employee_id`) +
-			` WHERE HERE(e) AND e.employee_id > $5` + cmp.Or(ofDay, ` AND `+employed) + and(`e.team = $%d`, q.Team) +
+			` WHERE HERE(e) AND e.employee_id > $5` + cmp.Or(ofDay, ` AND `+employed) + amongOrVisiting(&args, q.Team, `$4`) +
 			and(`e.employee_id = $%d`, q.Employee) + and(`strpos(lower(`+by.key+` || ' ' || e.employee_id), lower($%d::text)) > 0`, by.fold(q.Search))
 	}
 	unknown := func() string { // EXCEPT compares ids of two indexes, and reads no document of a day that it does not find
@@ -139,7 +139,7 @@ func decodeDay(d *attendance.Day, document string) error {
 	return nil
 }
 
-// Counts returns how many employees have each status on the date, in a team or in the whole company.
+// Counts returns how many employees have each status on the date, in a scope.
 func (db *DB) Counts(ctx context.Context, home string, q board.Query, look board.Look) (c board.Counts, age time.Duration, err error) {
 	// Each row has a status, its employees, and employees who came late. Employees without a day have an empty status.
 	const onDate = ` FROM days AS d WHERE HERE(d) AND d.work_date = $4`
@@ -148,8 +148,8 @@ func (db *DB) Counts(ctx context.Context, home string, q board.Query, look board
 		FULL JOIN (SELECT e.employee_id FROM employees AS e WHERE HERE(e) AND `+employed+`) AS e ON e.employee_id = d.employee_id GROUP BY 1
 		UNION ALL SELECT '', 0, count(*)`+onDate+` AND `+cameLate, []any{q.Date.Time()}
 	if q.Team != "" {
-		sql, args = `SELECT coalesce(d.status, ''), count(*), count(*) FILTER (WHERE `+cameLate+`) FROM employees AS e`+db.joinDay(`e.employee_id`)+`
-			WHERE HERE(e) AND e.team = $5 AND (d.status IS NOT NULL OR `+employed+`) GROUP BY 1`, append(args, q.Team)
+		sql = `SELECT coalesce(d.status, ''), count(*), count(*) FILTER (WHERE ` + cameLate + `) FROM employees AS e` + db.joinDay(`e.employee_id`) + `
+			WHERE HERE(e)` + amongOrVisiting(&args, q.Team, `$4`) + ` AND (d.status IS NOT NULL OR ` + employed + `) GROUP BY 1`
 	}
 	age, err = db.look(ctx, home, q.Company, look, func(ctx context.Context, v *view) error {
 		c = board.Counts{ByStatus: make(map[attendance.Status]int)}

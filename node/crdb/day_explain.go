@@ -69,9 +69,7 @@ const missingOutsSQL = `SELECT d.employee_id, d.work_date,
 		coalesce((SELECT e.name FROM employees AS e WHERE HERE(e) AND e.employee_id = d.employee_id LIMIT 1), '')
 	FROM days AS d
 	WHERE HERE(d) AND d.work_date = ANY ($4::date[]) AND d.status = 'missing_out' AND ($5 = '' OR d.employee_id = $5)
-		AND ($6 = '' OR EXISTS (SELECT 1 FROM employees AS e WHERE HERE(e) AND e.employee_id = d.employee_id AND e.team = $6))
-		AND NOT EXISTS (SELECT 1 FROM periods AS p WHERE HERE(p) AND p.state = 'closed' AND d.work_date BETWEEN p.from_date AND p.to_date)
-	ORDER BY d.work_date DESC, d.employee_id LIMIT $7`
+		AND NOT EXISTS (SELECT 1 FROM periods AS p WHERE HERE(p) AND p.state = 'closed' AND d.work_date BETWEEN p.from_date AND p.to_date)`
 
 // MissingOuts lists the days of open periods that lack a clock-out, the latest first.
 func (db *DB) MissingOuts(ctx context.Context, home string, s board.Span, look board.Look) (list []explain.MissingOut, age time.Duration, err error) {
@@ -79,13 +77,15 @@ func (db *DB) MissingOuts(ctx context.Context, home string, s board.Span, look b
 	for d := s.From; d <= s.To; d++ {
 		dates = append(dates, d.Time())
 	}
+	args := []any{dates, s.Employee, s.Limit}
+	sql := missingOutsSQL + inScope(&args, s.Team, `d.employee_id`) + ` ORDER BY d.work_date DESC, d.employee_id LIMIT $6`
 	age, err = db.look(ctx, home, s.Company, look, func(ctx context.Context, v *view) (err error) {
 		list, err = collect(ctx, v.last(), func(row pgx.CollectableRow) (m explain.MissingOut, err error) {
 			var date time.Time
 			err = row.Scan(&m.Employee, &date, &m.Name)
 			m.Date = dateOf(date)
 			return m, err
-		}, missingOutsSQL, dates, s.Employee, s.Team, s.Limit)
+		}, sql, args...)
 		return err
 	})
 	return list, age, err

@@ -85,11 +85,12 @@ const (
 
 func (v *view) accounts(ctx context.Context, q flexitime.Query) ([]flexitime.Balance, error) {
 	sql := `SELECT e.employee_id, e.name, e.team, e.flexitime_from, coalesce(e.flexitime_seconds, 0), ` + accountRemoved + `, ` + accountCarried + `
-		FROM employees AS e WHERE HERE(e) AND e.flexitime_from <= $4 AND e.employee_id > $5 AND ($6::text = '' OR e.team = $6::text)`
-	args := []any{q.Date.Time(), q.After, q.Team, q.Limit}
+		FROM employees AS e WHERE HERE(e) AND e.flexitime_from <= $4 AND e.employee_id > $5`
+	args := []any{q.Date.Time(), q.After, q.Limit}
 	if q.Only != nil {
-		sql, args = sql+` AND e.employee_id = ANY ($8::text[])`, append(args, q.Only)
+		sql, args = sql+` AND e.employee_id = ANY ($7::text[])`, append(args, q.Only)
 	}
+	sql += among(&args, q.Team)
 	return collect(ctx, v, func(row pgx.CollectableRow) (b flexitime.Balance, err error) {
 		var from time.Time
 		var removed bool
@@ -98,7 +99,7 @@ func (v *view) accounts(ctx context.Context, q flexitime.Query) ([]flexitime.Bal
 			b.Seconds = new(b.Opening)
 		}
 		return b, err
-	}, sql+` ORDER BY 1 LIMIT $7`, args...)
+	}, sql+` ORDER BY 1 LIMIT $6`, args...)
 }
 
 // addFlexitime returns the accounts by employee, with their days and entries until to, and those adjustments of dates until

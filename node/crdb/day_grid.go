@@ -46,29 +46,31 @@ func (db *DB) GridEntries(ctx context.Context, home string, q *grid.Query, look 
 
 // gridEntries groups a union instead of joining, which leaves stale statistics no nested loop to choose.
 func (v *view) gridEntries(ctx context.Context, q *grid.Query, lastRank int, by nameOrder) ([]grid.Entry, error) {
-	args := []any{q.From.Time(), q.To.Time(), lastRank, q.After.Rank, by.fold(q.After.Name), q.After.Employee, q.Team, by.fold(q.Search), q.Limit}
+	args := []any{q.From.Time(), q.To.Time(), lastRank, q.After.Rank, by.fold(q.After.Name), q.After.Employee, q.Team == "", by.fold(q.Search), q.Limit}
 	var one string
 	if q.Employee != "" {
 		one, args = ` AND employee_id = $13::text`, append(args, q.Employee)
 	}
+	chosen := among(&args, q.Team) // only those whom it finds have postings that are not NULL
 	days := ` FROM days AS d WHERE HERE(d) AND d.work_date BETWEEN $4 AND $5` + one
 	parts := []string{
 		fmt.Sprintf(`SELECT e.employee_id, e.name, %s AS name_key, e.team, CASE WHEN (e.active_from IS NULL OR e.active_from < $5::date + 2)
-			AND (e.active_to IS NULL OR e.active_to > $4::date - 1) THEN %d END AS place FROM employees AS e WHERE HERE(e)`, by.key, grid.RankEmployed) + one,
-		fmt.Sprintf(`SELECT d.employee_id, '', '', '', CASE d.status WHEN 'missing_out' THEN %d WHEN 'absent' THEN %d ELSE %d END`,
+			AND (e.active_to IS NULL OR e.active_to > $4::date - 1) THEN %d END AS place, coalesce(e.postings, '') AS postings
+			FROM employees AS e WHERE HERE(e)`, by.key, grid.RankEmployed) + one + chosen,
+		fmt.Sprintf(`SELECT d.employee_id, '', '', '', CASE d.status WHEN 'missing_out' THEN %d WHEN 'absent' THEN %d ELSE %d END, NULL::text`,
 			grid.RankMissingOut, grid.RankAbsent, grid.RankException) + days + ` AND ` + hasException + ofKind(q.Filter),
 	}
 	if lastRank == grid.RankOther {
-		others := fmt.Sprintf(`SELECT employee_id, '', '', '', %d`, grid.RankOther)
+		others := fmt.Sprintf(`SELECT employee_id, '', '', '', %d, NULL::text`, grid.RankOther)
 		parts = append(parts, others+` FROM adjustments AS a WHERE HERE(a) AND (a.work_date BETWEEN $4 AND $5 OR `+booked+`)`+one)
 		if q.Team == "" { // as in totals, a team is what the roster says
 			parts = append(parts, others+days+` GROUP BY employee_id`)
 		}
 	}
 	return collect(ctx, v, pgx.RowToStructByPos[grid.Entry], `SELECT place, name, employee_id, team FROM (
-			SELECT employee_id, max(name) AS name, max(name_key) AS name_key, max(team) AS team, min(place) AS place
+			SELECT employee_id, max(name) AS name, max(name_key) AS name_key, max(team) AS team, min(place) AS place, max(postings) AS postings
 			FROM (`+strings.Join(parts, ` UNION ALL `)+`) AS u GROUP BY employee_id) AS p
-		WHERE place <= $6::int8 AND (place, name_key, employee_id) > ($7::int8, lower($8::text), $9::text) AND $10::text IN ('', team)
+		WHERE place <= $6::int8 AND (place, name_key, employee_id) > ($7::int8, lower($8::text), $9::text) AND ($10::bool OR postings IS NOT NULL)
 			AND ($11::text = '' OR strpos(lower(name_key || ' ' || employee_id), lower($11::text)) > 0)
 		ORDER BY place, name_key, employee_id LIMIT $12::int8`, args...)
 }

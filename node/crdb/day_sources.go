@@ -149,13 +149,21 @@ func scanSource(row pgx.CollectableRow) (s board.Source, err error) {
 
 // Member returns an employee of the roster, and false without one.
 func (db *DB) Member(ctx context.Context, home, company, employee string) (m board.Member, known bool, err error) {
-	list, err := memo.Get(ctx, memberKey{company, employee}, func() (list []board.Member, err error) {
-		_, err = db.look(ctx, home, company, board.Look{Fresh: true}, func(ctx context.Context, v *view) error {
-			list, err = collect(ctx, v.last(), pgx.RowToStructByPos[board.Member], `SELECT e.team, coalesce(e.zone, '') FROM employees AS e
-			WHERE HERE(e) AND e.employee_id = $4`, employee)
-			return err
+	list, err := memo.Get(ctx, memberKey{company, employee}, func() ([]board.Member, error) {
+		var w whereabouts
+		look := board.Look{Fresh: true}
+		var team *string
+		_, err := db.look(ctx, home, company, look, func(_ context.Context, v *view) error {
+			forEach(v.queue(`SELECT e.team, `+whereaboutsColumns+` FROM employees AS e WHERE HERE(e) AND e.employee_id = $4`, employee),
+				[]any{&team, &w.zone, &w.postings}, func() error { return nil })
+			return nil
 		})
-		return list, err
+		if err != nil || team == nil {
+			return nil, err
+		}
+		l := db.locator(ctx, home, company, look)
+		m := l.member(*team, w, time.Now())
+		return []board.Member{m}, l.err
 	})
 	if len(list) == 0 {
 		return m, false, err

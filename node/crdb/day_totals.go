@@ -14,8 +14,9 @@ import (
 func (db *DB) People(ctx context.Context, home string, s board.Span, look board.Look) (
 	people []board.Person, more bool, age time.Duration, err error,
 ) {
+	var w whereabouts
 	age, err = db.look(ctx, home, s.Company, look, func(ctx context.Context, v *view) error {
-		people, more, err = db.people(ctx, v, s)
+		people, more, err = db.peopleAnd(ctx, v, s, &w)
 		if err != nil || len(people) == 0 {
 			return err
 		}
@@ -23,6 +24,11 @@ func (db *DB) People(ctx context.Context, home string, s board.Span, look board.
 		v.queueAdjustments(s, people)
 		return nil
 	})
+	if err == nil && s.Employee != "" {
+		l := db.locator(ctx, home, s.Company, look)
+		people[0].Zone = l.zoneOn(w, s.To)
+		err = l.err
+	}
 	return people, more, age, err
 }
 
@@ -30,12 +36,17 @@ func (db *DB) People(ctx context.Context, home string, s board.Span, look board.
 const booked = `a.work_date < $5 AND (a.document::jsonb->>'booked_on')::date BETWEEN $4 AND $5`
 
 // people returns the employees of a page without their days: the roster's, and those with a day or an adjustment. The
-// name, team and zone of a single employee are only queued.
+// name and team of a single employee are only queued.
 func (db *DB) people(ctx context.Context, v *view, s board.Span) (people []board.Person, more bool, err error) {
+	return db.peopleAnd(ctx, v, s, new(whereabouts))
+}
+
+// peopleAnd also queues the whereabouts of a single employee.
+func (db *DB) peopleAnd(ctx context.Context, v *view, s board.Span, w *whereabouts) (people []board.Person, more bool, err error) {
 	if s.Employee != "" {
 		one := []board.Person{{Employee: s.Employee}}
-		forEach(v.queue(`SELECT e.name, e.team, coalesce(e.zone, '') FROM employees AS e WHERE HERE(e) AND e.employee_id = $4`, s.Employee),
-			[]any{&one[0].Name, &one[0].Team, &one[0].Zone}, func() error { return nil })
+		forEach(v.queue(`SELECT e.name, e.team, `+whereaboutsColumns+` FROM employees AS e WHERE HERE(e) AND e.employee_id = $4`, s.Employee),
+			[]any{&one[0].Name, &one[0].Team, &w.zone, &w.postings}, func() error { return nil })
 		return one, false, nil
 	}
 	db.planForArguments(v)
@@ -49,9 +60,9 @@ func (db *DB) people(ctx context.Context, v *view, s board.Span) (people []board
 		WHERE HERE(d) AND d.employee_id > $6 AND d.work_date BETWEEN $4 AND $5` + page
 	args := []any{s.From.Time(), s.To.Time(), s.After, s.Limit + 1}
 	if s.Team != "" {
-		ids = roster + ` AND e.team = $8` + page + adjusted +
-			` AND a.employee_id IN (SELECT e.employee_id FROM employees AS e WHERE HERE(e) AND e.team = $8)` + page
-		args = append(args, s.Team)
+		chosen := among(&args, s.Team)
+		ids = roster + chosen + page + adjusted +
+			` AND a.employee_id IN (SELECT e.employee_id FROM employees AS e WHERE HERE(e)` + chosen + `)` + page
 	}
 	sql := `SELECT i.employee_id, coalesce(e.name, ''), coalesce(e.team, '') FROM (` + ids + `) AS i` +
 		db.joinEmployeeUnhinted(`i.employee_id`) + ` ORDER BY 1 LIMIT $7`

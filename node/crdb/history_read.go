@@ -1,8 +1,10 @@
 package crdb
 
 import (
+	"cmp"
 	"context"
 	"strconv"
+	"strings"
 	"time"
 
 	"github.com/go-json-experiment/json"
@@ -39,11 +41,12 @@ const (
 func entriesSQL(entries string) string {
 	const name = `coalesce((SELECT e.name FROM employees AS e WHERE HERE(e) AND e.employee_id = `
 	return `SELECT t.done_at, t.audit_id, t.actor, t.role, t.writer, ` + name + `t.writer LIMIT 1), ''), t.person, ` + name + `t.person LIMIT 1), ''),
-		coalesce((SELECT e.zone FROM employees AS e WHERE HERE(e) AND e.employee_id = t.person LIMIT 1), ''),
+		coalesce((SELECT coalesce(e.zone, '') || ' ' || coalesce(e.postings, '') FROM employees AS e WHERE HERE(e) AND e.employee_id = t.person LIMIT 1), ''),
 		` + auditKind + `, t.listing, t.kind <> '', t.subject, t.document
 		FROM (SELECT t.*, ` + auditAuthor + ` AS writer, ` + auditPerson + ` AS person FROM (` + entries + `) AS t) AS t` + newestFirst
 }
 
+// scanEntry leaves the zone and the postings in Zone, separated by a space, for History to resolve.
 func scanEntry(row pgx.CollectableRow) (e history.Entry, err error) {
 	var isRecord bool
 	var subject, document string
@@ -113,7 +116,12 @@ func (db app) History(ctx context.Context, home string, q *history.Query, look b
 	if len(owners) > 0 {
 		return history.Page{}, 0, history.OwnersOnly()
 	}
-	return history.NewPage(rows, q.Limit), age, err
+	l := db.locator(ctx, home, q.Company, look)
+	for i := range rows {
+		own, postings, _ := strings.Cut(rows[i].Zone, " ")
+		rows[i].Zone = l.member("", whereabouts{own, postings}, rows[i].At).Zone
+	}
+	return history.NewPage(rows, q.Limit), age, cmp.Or(err, l.err)
 }
 
 // queuePlanHistory reads the entries that history.Authors needs. The subject of a record ends with its dates.

@@ -1,6 +1,7 @@
 package crdb
 
 import (
+	"cmp"
 	"context"
 	"crypto/hmac"
 	"crypto/rand"
@@ -18,42 +19,58 @@ import (
 
 const namedPeople = `e.employee_id = ANY ($4::text[])`
 
+// addressee is a person whose site and zone are still to be worked out.
+type addressee struct {
+	*notify.Person
+	whereabouts
+}
+
+// addressees returns people without their sites and zones, by id.
 func addressees(ctx context.Context, v *view, where string, employees []string) (map[string]*notify.Person, error) {
-	list, err := collect(ctx, v, scanAddressee, `SELECT e.employee_id, e.name, e.team, coalesce(e.email, ''), coalesce(e.roles, ''),
-		coalesce(e.managed_team, ''), e.active_to, coalesce(e.employment_gaps, ''), coalesce(e.zone, ''),
-		coalesce((SELECT d.document FROM employee_documents AS d WHERE HERE(d) AND d.employee_id = e.employee_id AND d.name = $5 LIMIT 1), '{}')
-		FROM employees AS e WHERE HERE(e) AND (`+where+`)`, employees, mailDocument)
+	list, err := readAddressees(ctx, v, where, employees)
 	people := make(map[string]*notify.Person, len(list))
 	for _, p := range list {
-		people[p.ID] = p
+		people[p.ID] = p.Person
 	}
 	return people, err
 }
 
-func scanAddressee(row pgx.CollectableRow) (*notify.Person, error) {
-	var p notify.Person
+func readAddressees(ctx context.Context, v *view, where string, employees []string) ([]addressee, error) {
+	return collect(ctx, v, scanAddressee, `SELECT e.employee_id, e.name, e.team, coalesce(e.email, ''), coalesce(e.roles, ''),
+		coalesce(e.managed_team, ''), e.active_to, coalesce(e.employment_gaps, ''), `+whereaboutsColumns+`,
+		coalesce((SELECT d.document FROM employee_documents AS d WHERE HERE(d) AND d.employee_id = e.employee_id AND d.name = $5 LIMIT 1), '{}')
+		FROM employees AS e WHERE HERE(e) AND (`+where+`)`, employees, mailDocument)
+}
+
+func scanAddressee(row pgx.CollectableRow) (addressee, error) {
+	p := addressee{Person: new(notify.Person)}
 	var roles, managed, gaps, preference string
 	var last *time.Time
-	if err := row.Scan(&p.ID, &p.Name, &p.Team, &p.Email, &roles, &managed, &last, &gaps, &p.Zone, &preference); err != nil {
-		return nil, err
+	if err := row.Scan(&p.ID, &p.Name, &p.Team, &p.Email, &roles, &managed, &last, &gaps, &p.zone, &p.postings, &preference); err != nil {
+		return p, err
 	}
 	periods, err := employment.Parse(time.Time{}, valueOf(last), gaps)
 	if err != nil {
-		return nil, err
+		return p, err
 	}
 	now := time.Now()
 	end := periods.EndAt(now)
 	p.Left, p.Grant = !end.IsZero() && !end.After(now), access.Parse(roles, managed)
-	return &p, json.Unmarshal([]byte(preference), &p.Preference)
+	return p, json.Unmarshal([]byte(preference), &p.Preference)
 }
 
 // Addressees implements notify.Store.
-func (db *DB) Addressees(ctx context.Context, home, company string, employees []string) (people map[string]*notify.Person, err error) {
-	_, err = db.look(ctx, home, company, board.Look{Fresh: true}, func(ctx context.Context, v *view) (err error) {
-		people, err = addressees(ctx, v.last(), namedPeople+` OR e.roles LIKE '%manager%'`, employees)
+func (db *DB) Addressees(ctx context.Context, home, company string, employees []string) (map[string]*notify.Person, error) {
+	var list []addressee
+	_, err := db.look(ctx, home, company, board.Look{Fresh: true}, func(ctx context.Context, v *view) (err error) {
+		list, err = readAddressees(ctx, v.last(), namedPeople+` OR e.roles LIKE '%manager%'`, employees)
 		return err
 	})
-	return people, err
+	people, l := make(map[string]*notify.Person, len(list)), db.locator(ctx, home, company, board.Look{Fresh: true})
+	for _, p := range list {
+		p.Member, people[p.ID] = l.member(p.Team, p.whereabouts, time.Now()), p.Person
+	}
+	return people, cmp.Or(err, l.err)
 }
 
 // Subscriber returns the person whose link has the key, or NotFound.

@@ -64,12 +64,13 @@ func (v *view) queueKeptFrom(date *attendance.Date) {
 
 // Payouts implements appstore.Store.
 func (db app) Payouts(ctx context.Context, home string, q appstore.PayoutQuery) (list []ledger.Listed, err error) {
+	args := []any{q.From.Time(), q.To.Time(), q.AfterEmployee, entryPrefix + q.AfterID, q.Limit}
 	sql := `SELECT t.employee_id, coalesce(e.name, ''), ` + ruleText("t") + ` FROM employee_documents AS t` + db.joinEmployeeUnhinted("t.employee_id") + `
 		WHERE HERE(t) AND ` + isEntry + ` AND t.document::jsonb->>'type' = 'payout' AND ` + entryDate + ` BETWEEN $4 AND $5
-			AND ($6::text = '' OR e.team = $6::text) AND (t.employee_id, t.name) > ($7::text, $8::text)
-		ORDER BY t.employee_id, t.name LIMIT $9`
+			AND (t.employee_id, t.name) > ($6::text, $7::text)` + among(&args, q.Team) + `
+		ORDER BY t.employee_id, t.name LIMIT $8`
 	_, err = db.look(ctx, home, q.Company, board.Look{Fresh: true}, func(ctx context.Context, v *view) error {
-		list, err = collect(ctx, v.last(), v.scanBalanceEntry, sql, q.From.Time(), q.To.Time(), q.Team, q.AfterEmployee, entryPrefix+q.AfterID, q.Limit)
+		list, err = collect(ctx, v.last(), v.scanBalanceEntry, sql, args...)
 		return err
 	})
 	return list, err

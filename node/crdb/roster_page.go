@@ -98,9 +98,7 @@ func (t *rosterTable) pageSQL(q *roster.Query) (sql string, args []any, err erro
 	if q.Employee != "" {
 		sql += ` AND t.employee_id = ` + param(q.Employee, "text")
 	}
-	if q.Team != "" {
-		sql += ` AND EXISTS (SELECT 1 FROM employees AS e WHERE HERE(e) AND e.employee_id = t.employee_id AND e.team = ` + param(q.Team, "text") + `)`
-	}
+	sql += inScope(&args, q.Team, `t.employee_id`)
 	return sql + ` ORDER BY ` + keys + ` LIMIT ` + param(q.Limit+1, "int8"), args, nil
 }
 

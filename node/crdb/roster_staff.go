@@ -44,12 +44,9 @@ func readStaff(ctx context.Context, v *view, q *staff.Query, by nameOrder) ([]st
 		args = append(args, value)
 		return fmt.Sprintf("$%d::%s", len(args)+3, kind)
 	}
-	where := []string{`HERE(e)`}
+	where := []string{`HERE(e)` + among(&args, q.Team)}
 	if q.Employee != "" {
 		where = append(where, `e.employee_id = `+param(q.Employee, "text"))
-	}
-	if q.Team != "" {
-		where = append(where, `e.team = `+param(q.Team, "text"))
 	}
 	switch q.State {
 	case staff.Active:
@@ -94,13 +91,10 @@ func scanStaffAnd(row pgx.CollectableRow, more ...any) (p staff.Person, err erro
 
 // Teams returns the names of the teams in a scope.
 func (db *DB) Teams(ctx context.Context, home string, s board.Scope, look board.Look) (teams []string, age time.Duration, err error) {
-	match := `<>` // the empty name
-	if s.Team != "" {
-		match = `=`
-	}
+	args := []any{staff.MaxTeams}
+	sql := `SELECT DISTINCT e.team FROM employees AS e WHERE HERE(e) AND e.team <> ''` + among(&args, s.Team) + ` ORDER BY e.team LIMIT $4::int8`
 	age, err = db.look(ctx, home, s.Company, look, func(ctx context.Context, v *view) error {
-		teams, err = collect(ctx, v.last(), pgx.RowTo[string], `SELECT DISTINCT e.team FROM employees AS e
-			WHERE HERE(e) AND e.team `+match+` $4::text ORDER BY e.team LIMIT $5::int8`, s.Team, staff.MaxTeams)
+		teams, err = collect(ctx, v.last(), pgx.RowTo[string], sql, args...)
 		return err
 	})
 	slices.SortStableFunc(teams, func(a, b string) int { return strings.Compare(lookup.Fold(a), lookup.Fold(b)) })

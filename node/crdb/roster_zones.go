@@ -1,25 +1,51 @@
 package crdb
 
 import (
+	"cmp"
 	"context"
+	"time"
 
+	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 // OwnZones implements appstore.Store.
-func (db app) OwnZones(ctx context.Context, home, company, first, last string, look board.Look) (zones map[string]string, err error) {
-	sql, args := `SELECT e.employee_id, e.zone FROM employees AS e WHERE HERE(e) AND e.zone <> ''`, []any{}
-	if last != "" {
-		sql, args = sql+` AND e.employee_id BETWEEN $4 AND $5`, []any{first, last}
+func (db app) OwnZones(ctx context.Context, home, company, first, last string, look board.Look) (map[string]string, error) {
+	people, err := db.whereabouts(ctx, home, company, look, ` AND e.employee_id BETWEEN $4 AND $5`, first, last)
+	l, zones, now := db.locator(ctx, home, company, look), make(map[string]string), time.Now()
+	for id, w := range people {
+		if name := l.member("", w, now).Zone; name != "" {
+			zones[id] = name
+		}
 	}
+	return zones, cmp.Or(err, l.err)
+}
+
+// ZonesOn implements appstore.Store.
+func (db app) ZonesOn(ctx context.Context, home, company string, from, to attendance.Date) (map[string][2]string, error) {
+	look := board.Look{Fresh: true}
+	people, err := db.whereabouts(ctx, home, company, look, ``)
+	l, zones := db.locator(ctx, home, company, look), make(map[string][2]string)
+	for id, w := range people {
+		if names := [2]string{l.zoneOn(w, from), l.zoneOn(w, to)}; names != [2]string{} {
+			zones[id] = names
+		}
+	}
+	return zones, cmp.Or(err, l.err)
+}
+
+// whereabouts reads the people who may have another zone than the company, by id.
+func (db app) whereabouts(ctx context.Context, home, company string, look board.Look, and string, args ...any) (all map[string]whereabouts, err error) {
 	_, err = db.look(ctx, home, company, look, func(_ context.Context, v *view) error {
-		zones = make(map[string]string)
-		var id, name string
-		forEach(v.queue(sql, args...), []any{&id, &name}, func() error { zones[id] = name; return nil })
+		all = make(map[string]whereabouts)
+		var id string
+		var w whereabouts
+		forEach(v.queue(`SELECT e.employee_id, `+whereaboutsColumns+` FROM employees AS e WHERE HERE(e) AND (e.zone <> '' OR e.postings <> '')`+and, args...),
+			[]any{&id, &w.zone, &w.postings}, func() error { all[id] = w; return nil })
 		return nil
 	})
-	return zones, err
+	return all, err
 }
 
 // Holdings implements appstore.Store.

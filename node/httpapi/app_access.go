@@ -43,7 +43,7 @@ func (a *API) describeCaller(c *call) (reply, error) {
 	ctx, cancel := context.WithTimeout(c.ctx, time.Second)
 	defer cancel()
 	_ = a.limitToTeam(ctx, c)
-	id := c.caller
+	id, limit := c.caller, access.Grant{Team: c.caller.Team}.Assignment()
 	return c.answerChange(struct {
 		Company  string      `json:"company"`
 		Subject  string      `json:"subject"`
@@ -51,7 +51,9 @@ func (a *API) describeCaller(c *call) (reply, error) {
 		Roles    []auth.Role `json:"roles"`
 		Employee string      `json:"employee,omitempty"`
 		Team     string      `json:"team,omitempty"`
-	}{id.Company, id.Subject, id.Role, id.Roles(), id.Employee, id.Team}, true)
+		Teams    []string    `json:"teams,omitempty"`
+		Sites    []string    `json:"sites,omitempty"`
+	}{id.Company, id.Subject, id.Role, id.Roles(), id.Employee, id.Team, limit.Teams, limit.Sites}, true)
 }
 
 func (c *call) readInvite() (in access.Invite, err error) {
@@ -104,7 +106,7 @@ func (a *API) readRoles(c *call) (reply, error) {
 	if err != nil {
 		return reply{}, err
 	}
-	return c.answerEditable(g, 0, g.Version())
+	return c.answerEditable(g.Assignment(), 0, g.Version())
 }
 
 func (a *API) setRoles(c *call) (reply, error) {
@@ -112,8 +114,15 @@ func (a *API) setRoles(c *call) (reply, error) {
 	if err != nil {
 		return reply{}, err
 	}
-	var g access.Grant
-	if err := decodeObject(c.buf.Bytes(), &g); err != nil {
+	var w access.Assignment
+	if err := decodeObject(c.buf.Bytes(), &w); err != nil {
+		return reply{}, err
+	}
+	g, err := w.Grant()
+	if err == nil {
+		err = a.checkSites(c, w.Sites)
+	}
+	if err != nil {
 		return reply{}, err
 	}
 	change := access.RoleChange{Employee: employee, Grant: g, IfMatch: c.ifMatch()}
@@ -123,7 +132,7 @@ func (a *API) setRoles(c *call) (reply, error) {
 	if limits, ok := a.deps.Leavers.(teamLimits); ok {
 		limits.Changed(c.caller.Company)
 	}
-	return c.answerSaved(g.Complete(), g.Version())
+	return c.answerSaved(g.Assignment(), g.Version())
 }
 
 func (a *API) listDevices(c *call) (reply, error) {

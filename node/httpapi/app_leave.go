@@ -48,7 +48,7 @@ func (a *API) authorizeLeave(c *call, employee string) error {
 }
 
 func (a *API) listLeave(c *call) (reply, error) {
-	p := c.parameters("employee", "state", "cursor", "limit")
+	p := c.parameters("employee", "team", "state", "cursor", "limit")
 	before, limit := p.correctionsPage()
 	q := leave.Query{Scope: c.scope(p), State: leave.State(p.text("state")), Before: before, Limit: limit + 1}
 	if q.State != "" && !q.State.Valid() {

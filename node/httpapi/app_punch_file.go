@@ -13,6 +13,7 @@ import (
 	"github.com/punchclock/punchclock/node/admission"
 	"github.com/punchclock/punchclock/node/auth"
 	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/internal/bysite"
 	"github.com/punchclock/punchclock/node/internal/staff"
 	"github.com/punchclock/punchclock/node/internal/table"
 	"github.com/punchclock/punchclock/node/internal/timecard"
@@ -138,18 +139,23 @@ func (c *call) filePunches(cfg terminal.Config, opts table.Options, people *time
 
 // everyone returns the caller's roster, including leavers, and the company's zone.
 func (a *API) everyone(c *call) (people []timecard.Person, companyZone string, err error) {
-	in, err := roster.Begin(c.ctx, a.deps.Roster, roster.Change{Company: c.caller.Company}, c.at)
-	if err != nil {
-		return nil, "", err
-	}
+	var co company
 	var list []staff.Person
 	q := staff.Query{Scope: board.Scope{Company: c.caller.Company}, Limit: timecard.MaxPeople + 1}
 	err = a.deps.Homes.AtHome(c.ctx, q.Company, func(home string) (err error) {
-		list, _, err = a.deps.App.Staff(c.ctx, home, &q, board.Look{Fresh: true})
+		if co, err = a.company(c, home, board.Look{Fresh: true}); err == nil {
+			list, _, err = a.deps.App.Staff(c.ctx, home, &q, board.Look{Fresh: true})
+		}
 		return err
 	})
-	for i := range list {
-		people = append(people, timecard.Person{ID: list[i].ID, Name: list[i].Name, Zone: list[i].Zone})
+	if err != nil {
+		return nil, "", err
 	}
-	return people, in.Zone.String(), err
+	today := bysite.Today(&co.Company, c.at)
+	settings := co.On(today)
+	for i := range list {
+		p := &list[i]
+		people = append(people, timecard.Person{ID: p.ID, Name: p.Name, Zone: bysite.Zone(p.Zone, p.Postings, settings.Workplace, today)})
+	}
+	return people, settings.Zone, nil
 }

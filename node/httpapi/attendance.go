@@ -14,7 +14,6 @@ import (
 	"github.com/go-json-experiment/json"
 
 	"github.com/punchclock/punchclock/node/attendance"
-	"github.com/punchclock/punchclock/node/auth"
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/internal/etag"
 	"github.com/punchclock/punchclock/node/internal/memo"
@@ -73,7 +72,7 @@ type parameters struct {
 	err    error
 }
 
-// parameters reads the query and refuses every other name.
+// parameters reads the query and refuses every other name. Where team is a parameter, so is site.
 func (c *call) parameters(names ...string) *parameters {
 	values, err := url.ParseQuery(c.r.URL.RawQuery)
 	p := &parameters{values: values}
@@ -82,7 +81,7 @@ func (c *call) parameters(names ...string) *parameters {
 	}
 	for name, given := range values {
 		switch {
-		case !slices.Contains(names, name):
+		case !slices.Contains(names, name) && (name != "site" || !slices.Contains(names, "team")):
 			p.fail(punch.InvalidField(name[:min(len(name), punch.MaxName)], "is not a parameter of this path"))
 		case len(given) > 1 && name != "map" && name != "ignore": // an import has one for each column
 			p.fail(punch.InvalidField(name, "must appear only once"))
@@ -158,21 +157,6 @@ func (p *parameters) flag(name string) bool {
 	return s == "1"
 }
 
-// scope limits a read to the reach of the caller.
-func (c *call) scope(p *parameters) board.Scope {
-	s := board.Scope{Company: c.caller.Company, Team: p.text("team")}
-	switch {
-	case c.reach == auth.Own:
-		s.Employee = c.caller.Employee
-	case c.reach != auth.Team:
-	case s.Team != "" && s.Team != c.caller.Team:
-		p.fail(&punch.Error{Code: punch.Forbidden, Field: "team", Message: "this token is for the employees of the team " + c.caller.Team})
-	default:
-		s.Team = c.caller.Team
-	}
-	return s
-}
-
 // maxDates bounds a span of dates: two months, as for punches.
 const maxDates = 62
 
@@ -227,7 +211,7 @@ func (co *company) location(d attendance.Date) *time.Location {
 	return loc
 }
 
-// locationOf returns a person's own zone, or the company's if the name is empty or unknown.
+// locationOf returns a person's zone, or the company's if the name is empty or unknown.
 func (co *company) locationOf(own string, d attendance.Date) *time.Location {
 	if loc, err := zone.Load(own); own != "" && err == nil {
 		return loc
@@ -292,7 +276,7 @@ func newWireComplete(c board.Completeness, loc *time.Location) wireComplete {
 // fill says in a day up to when it is complete. The stored day leaves that to its reader, because it changes without the
 // day.
 func (co *company) fill(d *attendance.Day) {
-	c, loc := co.completeness(d.Date)
+	c, loc := co.forDay(d).completeness(d.Date)
 	d.Complete = attendance.Complete{}
 	if !c.Until.IsZero() {
 		d.Complete.Until = c.Until.In(loc).Truncate(time.Second)

@@ -2,11 +2,13 @@ package httpapi
 
 import (
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/internal/boardcache"
+	"github.com/punchclock/punchclock/node/internal/bysite"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
 )
@@ -26,6 +28,7 @@ type wireBoardRow struct {
 	Employee string            `json:"employee"`
 	Name     string            `json:"name,omitempty"`
 	Team     string            `json:"team,omitempty"`
+	Site     string            `json:"site,omitempty"` // of the day
 	Zone     string            `json:"zone,omitempty"`
 	Rostered bool              `json:"rostered"`
 	Status   attendance.Status `json:"status"`
@@ -37,7 +40,7 @@ type wireBoardRow struct {
 	Worked   int64             `json:"worked_seconds"`
 	Running  *wireBoardRunning `json:"running,omitempty"`
 	LateBy   int64             `json:"late_seconds"`
-	Silent   []string          `json:"silent,omitempty"` // the company's outstanding sources
+	Silent   []string          `json:"silent,omitempty"` // the outstanding sources that concern the day
 	Folded   bool              `json:"folded"`
 	Revision int64             `json:"revision,omitzero"`
 }
@@ -105,6 +108,9 @@ func (a *API) board(c *call) (reply, error) {
 		if co, err = a.company(c, home, look); err != nil {
 			return err
 		}
+		if sites := sitesOf(q.Scope); len(sites) == 1 {
+			co = *co.at(sites[0])
+		}
 		if q.Date = date; !given {
 			q.Date = co.today()
 		}
@@ -126,11 +132,19 @@ func (a *API) board(c *call) (reply, error) {
 
 func newWireBoard(co *company, q *board.Query, page *board.Page, counts *board.Counts) wireBoard {
 	body := wireBoard{
-		Date: q.Date, Zone: co.On(q.Date).Zone, wireComplete: co.complete(q.Date), Counts: counts.ByStatus, NotFolded: counts.NotFolded,
-		Late: counts.Late, Total: totalOf(counts), Employees: make([]wireBoardRow, len(page.Rows)),
+		Date: q.Date, Zone: co.On(q.Date).Zone, wireComplete: co.waitingFor(sitesOfBoard(q, page), q.Date).complete(q.Date),
+		Counts: counts.ByStatus, NotFolded: counts.NotFolded, Late: counts.Late, Total: totalOf(counts), Employees: make([]wireBoardRow, len(page.Rows)),
+	}
+	bySites := make(map[string][]wireSource)
+	silent := func(d *attendance.Day) []wireSource {
+		key := strings.Join(bysite.OfDay(d), " ")
+		if bySites[key] == nil {
+			bySites[key] = co.forDay(d).complete(d.Date).Outstanding
+		}
+		return bySites[key]
 	}
 	for i := range page.Rows {
-		body.Employees[i] = newWireBoardRow(&page.Rows[i], body.Outstanding)
+		body.Employees[i] = newWireBoardRow(&page.Rows[i], silent)
 	}
 	if page.More {
 		body.Next = nextAfter(page.Rows[len(page.Rows)-1].Employee)
@@ -138,14 +152,26 @@ func newWireBoard(co *company, q *board.Query, page *board.Page, counts *board.C
 	return body
 }
 
+// sitesOfBoard returns the sites whose devices a board waits for: its own, and those where the people of the page work that
+// day. It returns nothing for a board that waits for all.
+func sitesOfBoard(q *board.Query, page *board.Page) []string {
+	sites := sitesOf(q.Scope)
+	for i := 0; len(sites) > 0 && i < len(page.Rows); i++ {
+		if d := page.Rows[i].Day; d != nil {
+			sites = append(sites, bysite.OfDay(d)...)
+		}
+	}
+	return slices.Compact(sites)
+}
+
 // newWireBoardRow describes an employee. Without a folded day nothing is known yet, and the row says so.
-func newWireBoardRow(r *board.Row, outstanding []wireSource) wireBoardRow {
+func newWireBoardRow(r *board.Row, silent func(*attendance.Day) []wireSource) wireBoardRow {
 	w := wireBoardRow{Employee: r.Employee, Name: r.Name, Team: r.Team, Rostered: r.Rostered, Status: attendance.NotKnownYet, Revision: r.Revision}
 	if r.Day == nil {
 		return w
 	}
 	d := r.Day
-	w.Zone = d.Zone
+	w.Site, w.Zone = d.Site, d.Zone
 	w.Status, w.Marks, w.Worked, w.LateBy, w.Folded = d.Status, d.Marks, d.Totals.Worked, d.Totals.Late, true
 	if n := len(d.Sessions); n > 0 {
 		w.Since = d.Sessions[0].Start.Format(time.RFC3339)
@@ -164,8 +190,8 @@ func newWireBoardRow(r *board.Row, outstanding []wireSource) wireBoardRow {
 		w.Shift = d.Shifts[0].Start.Format(time.RFC3339)
 	}
 	if d.Status == attendance.NotKnownYet {
-		for i := range outstanding {
-			w.Silent = append(w.Silent, outstanding[i].Source)
+		for _, s := range silent(d) {
+			w.Silent = append(w.Silent, s.Source)
 		}
 	}
 	return w

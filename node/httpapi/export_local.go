@@ -4,7 +4,6 @@ import (
 	"context"
 	"time"
 
-	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/feed"
 	"github.com/punchclock/punchclock/node/internal/employment"
 	"github.com/punchclock/punchclock/node/internal/etag"
@@ -15,35 +14,38 @@ import (
 // that have the dates in any of the company's zones, and the surplus is dropped here.
 type localPunches struct {
 	feed.ExportStore
-	zones  map[string]string // by employee
+	zones  map[string][2]string // by employee, at the start and at the end, between which a person can change sites
 	badges map[string][]timesheet.Holding
-	spans  map[string]struct{ Start, End time.Time } // by zone; the company's has no name
+	spans  map[string]struct{ Start, End time.Time } // by spanKey
 }
+
+// spanKey joins two zones. The company's has no name.
+func spanKey(zones [2]string) string { return zones[0] + " " + zones[1] }
 
 // localExport sets the instants of q from its dates, and returns the store to read it from.
 func (a *API) localExport(c *call, home string, co *company, q *feed.ExportQuery) (_ feed.ExportStore, err error) {
 	l := &localPunches{ExportStore: a.deps.Exports, spans: make(map[string]struct{ Start, End time.Time })}
-	cover := func(name string) {
-		s, known := l.spans[name]
+	cover := func(names [2]string) {
+		s, known := l.spans[spanKey(names)]
 		if known {
 			return
 		}
-		s.Start, s.End = employment.StartOf(q.From, co.locationOf(name, q.From)), employment.StartOf(q.To+1, co.locationOf(name, q.To+1))
-		if l.spans[name] = s; q.Start.IsZero() || s.Start.Before(q.Start) {
+		s.Start, s.End = employment.StartOf(q.From, co.locationOf(names[0], q.From)), employment.StartOf(q.To+1, co.locationOf(names[1], q.To+1))
+		if l.spans[spanKey(names)] = s; q.Start.IsZero() || s.Start.Before(q.Start) {
 			q.Start = s.Start
 		}
 		if s.End.After(q.End) {
 			q.End = s.End
 		}
 	}
-	if cover(""); a.store() != nil {
-		l.zones, err = a.store().OwnZones(c.ctx, home, q.Company, "", "", board.Look{Fresh: true})
+	if cover([2]string{}); a.store() != nil {
+		l.zones, err = a.store().ZonesOn(c.ctx, home, q.Company, q.From, q.To+1)
 	}
 	if err != nil || len(l.zones) == 0 {
 		return a.deps.Exports, err
 	}
-	for _, name := range l.zones {
-		cover(name)
+	for _, names := range l.zones {
+		cover(names)
 	}
 	l.badges, err = a.store().Holdings(c.ctx, home, q.Company)
 	return l, err
@@ -74,6 +76,6 @@ func (l *localPunches) includes(p *feed.PunchRow) bool {
 	if h, held := timesheet.HolderAt(l.badges[id], p.PunchedAt); held {
 		id = h.Employee
 	}
-	s := l.spans[l.zones[id]]
+	s := l.spans[spanKey(l.zones[id])]
 	return !p.PunchedAt.Before(s.Start) && p.PunchedAt.Before(s.End)
 }

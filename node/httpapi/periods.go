@@ -151,7 +151,13 @@ func (a *API) checkClosing(c *call, home string, co *company, p *timesheet.Perio
 func (co *company) closing(last attendance.Date, u *board.Unsettled) (wireComplete, time.Time) {
 	settings, loc := co.On(last), co.location(last)
 	end, silentAfter := u.End(last, settings, loc), time.Duration(settings.SilentAfterMinutes)*time.Minute
-	for _, name := range u.Zones {
+	zones := slices.Clone(u.Zones)
+	for i := 0; settings.Workplace != nil && i < len(settings.Workplace.Sites); i++ {
+		if site := &settings.Workplace.Sites[i]; !site.Retired {
+			zones = append(zones, site.Zone)
+		}
+	}
+	for _, name := range zones {
 		if there := u.End(last, settings, co.locationOf(name, last)); there.After(end) {
 			end = there
 		}

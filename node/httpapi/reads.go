@@ -91,8 +91,8 @@ func (a *API) authorizeFor(c *call, employee string) error {
 		return noAttendance()
 	}
 	m, err := a.member(c, employee)
-	if err == nil && m.Team != c.caller.Team {
-		err = &punch.Error{Code: punch.Forbidden, Field: "employee", Message: "this token is for the employees of one team"}
+	if err == nil && !c.manages(m) {
+		err = &punch.Error{Code: punch.Forbidden, Field: "employee", Message: "this token is for the employees of other teams or sites"}
 	}
 	return err
 }

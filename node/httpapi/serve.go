@@ -110,6 +110,7 @@ func (a *API) mux() *http.ServeMux {
 
 // call is one request under way.
 type call struct {
+	api    *API
 	ctx    context.Context // with the route's deadline
 	w      http.ResponseWriter
 	r      *http.Request
@@ -162,7 +163,7 @@ func (a *API) serve(rt route) http.Handler {
 		}
 		ctx, cancel := context.WithTimeout(traced, rt.deadline)
 		defer cancel()
-		c := &call{ctx: ctx, w: w, r: r, at: a.deps.Clock(), buf: a.buffer()}
+		c := &call{api: a, ctx: ctx, w: w, r: r, at: a.deps.Clock(), buf: a.buffer()}
 		defer a.release(c.buf)
 
 		// These values stay when the route panics. net/http then closes the connection.

@@ -86,10 +86,9 @@ func (s *sweeper) wakeAtMidnight(now time.Time) func(*Sheet, rulecache.Entry) {
 				zones[row.Location] = true
 			}
 		}
-		for i := 0; zones[nil] && i < len(rules.Settings); i++ { // nil is the company's zone
+		for i := 0; len(zones) > 0 && i < len(rules.Settings); i++ {
 			if i+1 == len(rules.Settings) || rules.Settings[i+1].EffectiveFrom >= attendance.DateOf(now.UTC()) {
-				loc, _ := zone.Load(rules.Settings[i].Zone) // the rules have compiled
-				zones[loc] = true
+				addZones(zones, &rules.Settings[i])
 			}
 		}
 		for loc := range zones {
@@ -97,5 +96,19 @@ func (s *sweeper) wakeAtMidnight(now time.Time) func(*Sheet, rulecache.Entry) {
 				s.companies[sheet.Company].wakeBy(employment.StartOf(attendance.DateOf(now.In(loc))+1, loc))
 			}
 		}
+	}
+}
+
+// addZones adds the company's zone if someone has none, for which nil stands. Anybody can have a shift at any site.
+func addZones(zones map[*time.Location]bool, s *attendance.Settings) {
+	add := func(name string) {
+		loc, _ := zone.Load(name) // the rules have compiled
+		zones[loc] = true
+	}
+	if zones[nil] {
+		add(s.Zone)
+	}
+	for i := 0; s.Workplace != nil && i < len(s.Workplace.Sites); i++ {
+		add(s.At(s.Workplace.Sites[i].ID).Zone)
 	}
 }

@@ -7,7 +7,10 @@ import (
 	"net/url"
 	"slices"
 
+	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/client"
+	"github.com/punchclock/punchclock/node/internal/bysite"
+	"github.com/punchclock/punchclock/node/internal/employment"
 	"github.com/punchclock/punchclock/node/internal/table"
 	"github.com/punchclock/punchclock/node/internal/timecard"
 	"github.com/punchclock/punchclock/node/internal/undo"
@@ -20,24 +23,39 @@ func readPeople(ctx context.Context, api *client.Client) (people []timecard.Pers
 	if err := undo.CheckReach(ctx, api); err != nil {
 		return nil, "", err
 	}
+	var company struct {
+		Zone      string                `json:"zone"`
+		Today     attendance.Date       `json:"today"`
+		Workplace *attendance.Workplace `json:"workplace"`
+	}
+	if err := api.Call(ctx, http.MethodGet, "/v1/company?fresh=1", nil, &company); err != nil {
+		return nil, "", err
+	}
 	for query := (url.Values{"fresh": {"1"}, "limit": {"500"}}); len(people) <= timecard.MaxPeople; {
 		var page struct {
-			Entries []timecard.Person `json:"entries"`
-			Next    string            `json:"next"`
+			Entries []struct {
+				timecard.Person
+				Postings string `json:"postings"`
+			} `json:"entries"`
+			Next string `json:"next"`
 		}
 		if err := api.Call(ctx, http.MethodGet, "/v1/roster/employees?"+query.Encode(), nil, &page); err != nil {
 			return nil, "", err
 		}
-		if people = append(people, page.Entries...); page.Next == "" || len(page.Entries) == 0 {
+		for _, e := range page.Entries {
+			postings, err := employment.ParsePostings(e.Postings)
+			if err != nil {
+				return nil, "", err
+			}
+			e.Zone = bysite.Zone(e.Zone, postings, company.Workplace, company.Today)
+			people = append(people, e.Person)
+		}
+		if page.Next == "" || len(page.Entries) == 0 {
 			break
 		}
 		query.Set("cursor", page.Next)
 	}
-	var company struct {
-		Zone string `json:"zone"`
-	}
-	err = api.Call(ctx, http.MethodGet, "/v1/company?fresh=1", nil, &company)
-	return people, company.Zone, err
+	return people, company.Zone, nil
 }
 
 func (f *punchFile) has(column string) bool {

@@ -6,8 +6,6 @@ import (
 	"slices"
 	"strings"
 	"time"
-	"unicode"
-	"unicode/utf8"
 
 	"github.com/punchclock/punchclock/node/auth"
 	"github.com/punchclock/punchclock/node/punch"
@@ -20,7 +18,7 @@ const maxTeam = 200
 
 var assignable = []auth.Role{auth.Employee, auth.Manager, auth.Payroll, auth.Owner}
 
-// Grant is the roles of a person. Team limits the role manager.
+// Grant is the roles of a person. Team limits the role manager, and is the text of a Selection.
 type Grant struct {
 	Roles []auth.Role `json:"roles"`
 	Team  string      `json:"team,omitempty"`
@@ -64,7 +62,7 @@ func (g Grant) Validate() error {
 		return punch.InvalidField("roles", "must be one or more of %v", assignable)
 	case g.Team != "" && (!g.Has(auth.Manager) || g.Has(auth.Owner)):
 		return punch.InvalidField("team", "is only for a manager who is not an owner")
-	case len(g.Team) > maxTeam || !utf8.ValidString(g.Team) || strings.ContainsFunc(g.Team, unicode.IsControl):
+	case slices.ContainsFunc(Select(g.Team).Teams, func(team string) bool { return !ValidTeam(team) }):
 		return punch.InvalidField("team", "must be at most %d bytes of UTF-8 without control characters", maxTeam)
 	}
 	return nil
@@ -73,7 +71,7 @@ func (g Grant) Validate() error {
 // Reduced returns the roles of tokens in which next may do less than g.
 func (g Grant) Reduced(next Grant) (roles []string) {
 	lost := func(r auth.Role) bool { return g.Has(r) && !next.Has(r) }
-	if lost(auth.Owner) || lost(auth.Manager) || g.Has(auth.Manager) && next.Team != "" && next.Team != g.Team {
+	if lost(auth.Owner) || lost(auth.Manager) || g.Has(auth.Manager) && !Select(next.Team).includes(Select(g.Team)) {
 		roles = append(roles, string(auth.Manager))
 	}
 	if lost(auth.Payroll) {
@@ -91,7 +89,7 @@ type Account struct {
 // Limits is what a company's roster takes away from any credential, by employee id.
 type Limits struct {
 	Ends  map[string]time.Time // of employments
-	Teams map[string]string    // of managers who are limited to one
+	Teams map[string]string    // of managers who are limited, as in Grant
 }
 
 // Invite asks for one sign-in code for each of some people on the roster.

@@ -114,7 +114,9 @@ components:
         role: {type: string, enum: [operator, manager, payroll, employee, kiosk], description: The first of these that the caller holds.}
         roles: {type: array, items: {$ref: "#/components/schemas/HeldRole"}}
         employee: {$ref: "#/components/schemas/EmployeeID"}
-        team: {type: string, description: The team to which a manager is limited.}
+        team: {type: string, description: "The team to which a manager is limited. Opaque if there are `teams` or `sites`."}
+        teams: {type: array, items: {type: string}}
+        sites: {type: array, items: {type: string}}
     Grant:
       type: object
       required: [roles]
@@ -124,7 +126,13 @@ components:
           minItems: 1
           description: Everyone is an employee, and an owner has all four.
           items: {type: string, enum: [employee, manager, payroll, owner]}
-        team: {type: string, maxLength: 200, description: Limits a manager to one team.}
+        team: {type: string, maxLength: 200, description: "Limits a manager to one team. A response has it for one team alone, and otherwise `teams` and `sites`."}
+        teams:
+          type: array
+          maxItems: 20
+          description: Limits a manager to the people of any of these teams and `sites`, together at most 20.
+          items: {type: string, maxLength: 200}
+        sites: {type: array, maxItems: 20, items: {type: string}}
     Invitees:
       type: object
       required: [employees]

@@ -206,6 +206,11 @@ components:
       in: query
       description: Only employees of this team. The token of a team's manager names the team already.
       schema: {type: string, maxLength: 200}
+    Site:
+      name: site
+      in: query
+      description: Only employees who belong to this site today, or are about to move there.
+      schema: {type: string}
     Cursor:
       name: cursor
       in: query

@@ -28,6 +28,7 @@ paths:
           description: Only employees with a day who are not in the roster.
           schema: {type: string, enum: ["1"]}
         - {$ref: "#/components/parameters/Team"}
+        - {$ref: "#/components/parameters/Site"}
         - name: search
           in: query
           description: Only employees whose name or id contains this text, in any case.
@@ -161,6 +162,7 @@ components:
               employee: {$ref: "#/components/schemas/EmployeeID"}
               name: {type: string}
               team: {type: string}
+              site: {type: string, description: The site of the employee's day.}
               zone: {type: string, description: The time zone of the employee's day.}
               rostered: {type: boolean, description: Whether the roster has the employee.}
               status: {$ref: "#/components/schemas/DayStatus"}

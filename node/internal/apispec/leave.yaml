@@ -7,6 +7,8 @@ paths:
       description: Employees read their own, and the manager of a team reads that team's.
       parameters:
         - {name: employee, in: query, description: Only this employee's., schema: {$ref: "#/components/schemas/EmployeeID"}}
+        - {$ref: "#/components/parameters/Team"}
+        - {$ref: "#/components/parameters/Site"}
         - {name: state, in: query, description: Only in this state., schema: {$ref: "#/components/schemas/LeaveState"}}
         - {name: limit, in: query, description: Requests per page., schema: {type: integer, minimum: 1, maximum: 500, default: 500}}
         - {$ref: "#/components/parameters/Cursor"}

@@ -43,7 +43,7 @@ type Entry struct {
 	Origin
 	Record
 	Name string `json:"name,omitempty"`
-	Zone string `json:"zone,omitempty"` // the employee's own
+	Zone string `json:"zone,omitempty"` // the employee's own, or that of the employee's site
 	// Subject is the audit log's own text, for entries about the company that are not a Record.
 	Subject string `json:"subject,omitempty"`
 	Details *Bulk  `json:"details,omitzero"`
@@ -54,7 +54,7 @@ type Entry struct {
 var shown = map[string][]string{
 	"correction":       {"op", "kind", "at", "source", "by_seconds", "decision", "reason"},
 	"decision":         {"decision", "reason"},
-	"roles":            {"roles", "team"},
+	"roles":            {"roles", "team", "teams", "sites"},
 	"sign-in code":     {"role", "team"},
 	"assignments":      {"schedule"},
 	"leave_allowances": {"allowances"},

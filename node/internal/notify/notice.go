@@ -16,6 +16,7 @@ import (
 	"github.com/punchclock/punchclock/node/auth"
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/internal/access"
+	"github.com/punchclock/punchclock/node/internal/bysite"
 	"github.com/punchclock/punchclock/node/internal/direction"
 )
 
@@ -92,10 +93,10 @@ type Preference struct {
 
 // Person is the subject or the recipient of a notice.
 type Person struct {
-	ID, Name, Team, Email string
-	Zone                  string // empty for the company's
-	Grant                 access.Grant
-	Left                  bool
+	ID, Name, Email string
+	board.Member
+	Grant access.Grant
+	Left  bool
 	Preference
 }
 
@@ -124,7 +125,7 @@ func (k Kind) forManagers() bool {
 
 // manages reports whether p may see the attendance of another person.
 func (p *Person) manages(other *Person) bool {
-	return p.ID != other.ID && p.Grant.Has(auth.Manager) && (p.Grant.Team == "" || p.Grant.Team == other.Team)
+	return p.ID != other.ID && p.Grant.Has(auth.Manager) && (p.Grant.Team == "" || access.Select(p.Grant.Team).Covers(other.Member))
 }
 
 // gap returns when the missing punch of a day became worth reporting, and the latest time that the punch could have.
@@ -152,15 +153,16 @@ func (c *Company) expired(n *Notice) bool {
 	return due.Before(c.Since)
 }
 
-// certain reports whether no device of the company can still hold the missing punch. This is stricter than the status
+// certain reports whether no device at the sites of the day can still hold the missing punch. This is stricter than the status
 // of the day, because a board corrects itself and a message cannot be taken back.
 func (c *Company) certain(n *Notice, now time.Time) bool {
 	due, last := c.gap(n)
-	for _, s := range c.Sources {
+	sources := bysite.Sources(&c.Company, n.From, bysite.OfDay(n.Day))
+	for _, s := range sources {
 		if s.Expected(now) && (s.CompleteUntil().Before(due) || s.Waiting > 0 && !s.Oldest.After(last)) {
 			return false
 		}
 	}
 	silentAfter := time.Duration(c.On(n.From).SilentAfterMinutes) * time.Minute
-	return !now.Before(due) && len(board.Complete(c.Sources, last, now, silentAfter).Outstanding) == 0
+	return !now.Before(due) && len(board.Complete(sources, last, now, silentAfter).Outstanding) == 0
 }

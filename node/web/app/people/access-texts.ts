@@ -16,10 +16,19 @@ export const t = texts({
     "يسجّل حضوره ويطّلع على ساعاته.",
   ],
   lead_hint: [
-    "Edits and approves the hours of one team.",
-    "Bearbeitet und genehmigt die Zeiten eines Teams.",
-    "Edita y aprueba las horas de un equipo.",
-    "يعدّل ساعات فريق واحد ويعتمدها.",
+    "Edits and approves the hours of everyone in the groups that you tick.",
+    "Bearbeitet und genehmigt die Zeiten aller Personen in den gewählten Gruppen.",
+    "Edita y aprueba las horas de todas las personas de los grupos que marque.",
+    "يعدّل ساعات كل من في المجموعات المحددة ويعتمدها.",
+  ],
+  teams: ["Teams", "Teams", "Equipos", "الفرق"],
+  sites: ["Sites", "Standorte", "Centros", "المواقع"],
+  choose: ["Tick at least one group.", "Wählen Sie mindestens eine Gruppe.", "Marque al menos un grupo.", "حدّد مجموعة واحدة على الأقل."],
+  invalid_teams: [
+    "Tick fewer groups: at most 20.",
+    "Wählen Sie weniger Gruppen: höchstens 20.",
+    "Marque menos grupos: 20 como máximo.",
+    "حدّد مجموعات أقل: 20 على الأكثر.",
   ],
   manager_hint: [
     "Manages people, hours and settings.",

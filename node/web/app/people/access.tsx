@@ -5,10 +5,11 @@ import { useState } from "preact/hooks";
 import { call, refresh, type Schemas, useGet } from "../lib/api";
 import { useApp } from "../lib/context";
 import { differences, useEdit } from "../lib/edit";
-import { Field, Form } from "../lib/form";
+import { Field, Form, Message } from "../lib/form";
 import { dateTime } from "../lib/format";
 import { Card, Dialog, Loaded, toast } from "../lib/ui";
 import { word } from "../lib/words";
+import { offered, siteName } from "../lib/workplace";
 import { t } from "./access-texts";
 import { useOwner } from "./data";
 
@@ -17,24 +18,55 @@ type Grant = Schemas["Grant"];
 const levels = ["employee", "lead", "manager", "owner"] as const;
 type Level = (typeof levels)[number];
 
-function levelOf({ roles, team }: Grant): Level {
+const teamsOf = ({ team, teams = [] }: Grant): string[] => (team ? [team] : teams);
+
+function levelOf(grant: Grant): Level {
+  const { roles } = grant;
   if (roles.includes("owner")) return "owner";
   if (!roles.includes("manager")) return "employee";
-  return team ? "lead" : "manager";
+  return teamsOf(grant).length || grant.sites ? "lead" : "manager";
+}
+
+interface ChoicesProps {
+  legend: string;
+  all: [id: string, name: string][];
+  chosen: string[];
+  onChange(chosen: string[]): void;
+}
+
+function Choices({ legend, all, chosen, onChange }: ChoicesProps): VNode | null {
+  if (!all.length) return null;
+  const toggle = (id: string): void => onChange(chosen.includes(id) ? chosen.filter((one) => one !== id) : [...chosen, id]);
+  return (
+    <fieldset>
+      <legend>{legend}</legend>
+      {all.map(([id, name]) => (
+        <label key={id} class="check">
+          <input type="checkbox" checked={chosen.includes(id)} onChange={() => toggle(id)} />
+          <bdi>{name}</bdi>
+        </label>
+      ))}
+    </fieldset>
+  );
 }
 
 function RoleDialog({ employee, grant, onClose }: { employee: string; grant: Grant; onClose(): void }): VNode {
   const edit = useEdit(
     grant,
-    (one) => ({ level: levelOf(one), team: one.team, payroll: levelOf(one) !== "owner" && one.roles.includes("payroll") }),
+    (one) => ({ level: levelOf(one), teams: teamsOf(one), sites: one.sites ?? [], payroll: levelOf(one) !== "owner" && one.roles.includes("payroll") }),
     { compare: differences },
   );
-  const { level, team, payroll } = edit.value;
-  const teams = useGet("/v1/teams").data?.teams ?? [];
+  const { level, teams, sites, payroll } = edit.value;
+  const allTeams = [...new Set([...(useGet("/v1/teams").data?.teams ?? []), ...teamsOf(grant), ...teams])];
+  const { workplace } = useApp().company;
+  const allSites = [...new Set([...offered(workplace?.sites).map((one) => one.site), ...(grant.sites ?? []), ...sites])];
   const save = async (value: (name: string) => string): Promise<void> => {
     const roles: Grant["roles"] = [level === "lead" ? "manager" : level];
     if (value("payroll")) roles.push("payroll");
-    await edit.save((stored) => call("put", "/v1/employees/{employee}/roles", { employee }, { roles, team: value("team") }, stored));
+    if (level === "lead" && !teams.length && !sites.length) throw new Message(t("choose"));
+    const limit = teams.length === 1 && !sites.length ? { team: teams[0] } : { teams, sites }; // nodes of 0.3 know only team
+    const body = { roles, ...(level === "lead" && limit) };
+    await edit.save((stored) => call("put", "/v1/employees/{employee}/roles", { employee }, body, stored));
     toast(word("saved"));
     refresh();
     onClose();
@@ -45,22 +77,17 @@ function RoleDialog({ employee, grant, onClose }: { employee: string; grant: Gra
         <Field label={t("role")} hint={t(`${level}_hint`)}>
           <select {...edit.bind("level")} name="roles">
             {levels.map((one) => (
-              <option key={one} value={one} disabled={one === "lead" && !teams.length && !grant.team}>
+              <option key={one} value={one} disabled={one === "lead" && !allTeams.length && !allSites.length}>
                 {t(one)}
               </option>
             ))}
           </select>
         </Field>
         {level === "lead" && (
-          <Field label={word("team")}>
-            <select {...edit.bind("team")} value={team ?? teams[0]} required>
-              {[...new Set([grant.team, ...teams, team])].filter(Boolean).map((name) => (
-                <option key={name} value={name}>
-                  {name}
-                </option>
-              ))}
-            </select>
-          </Field>
+          <>
+            <Choices legend={t("teams")} all={allTeams.map((name) => [name, name])} chosen={teams} onChange={(teams) => edit.set({ teams })} />
+            <Choices legend={t("sites")} all={allSites.map((id) => [id, siteName(workplace, id)])} chosen={sites} onChange={(sites) => edit.set({ sites })} />
+          </>
         )}
         {level !== "owner" && (
           <label class="check">
@@ -100,6 +127,7 @@ export function AccessCard({ employee }: { employee: string }): VNode {
   const roles = useGet("/v1/employees/{employee}/roles", { employee });
   const devices = useGet("/v1/employees/{employee}/devices", { employee });
   const owner = useOwner();
+  const { workplace } = useApp().company;
   const out = t(devices.data?.devices.some((one) => one.current) ? "out_others" : "out");
   const close = (): void => setOpen(undefined);
   const signOut = async (): Promise<void> => {
@@ -120,7 +148,11 @@ export function AccessCard({ employee }: { employee: string }): VNode {
           <>
             <div class="row">
               <span class="badge info">{t(levelOf(grant))}</span>
-              {grant.team && <bdi>{grant.team}</bdi>}
+              {[...teamsOf(grant), ...(grant.sites ?? []).map((id) => siteName(workplace, id))].map((name) => (
+                <bdi key={name} class="badge">
+                  {name}
+                </bdi>
+              ))}
               {levelOf(grant) !== "owner" && grant.roles.includes("payroll") && <span class="badge info">{t("payroll")}</span>}
               {owner === false && <span class="soft">{t("only_owner")}</span>}
             </div>

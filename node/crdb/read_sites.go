@@ -1,0 +1,114 @@
+package crdb
+
+import (
+	"context"
+	"fmt"
+	"strings"
+	"time"
+
+	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/internal/access"
+	"github.com/punchclock/punchclock/node/internal/bysite"
+	"github.com/punchclock/punchclock/node/internal/employment"
+)
+
+// among returns " AND" and the condition that the employee e is in a Scope's Team, or nothing for an empty one. It appends
+// its parameters to those of a view's statement. access.Selection.Covers is the same rule for one person.
+func among(args *[]any, team string) string { return amongOrVisiting(args, team, "") }
+
+// amongOrVisiting also lets the filter of a site pass people for whom the rota has a shift there on a date, given in SQL.
+// That never widens a manager's limit.
+func amongOrVisiting(args *[]any, team, date string) (sql string) {
+	param := func(value any, kind string) string {
+		*args = append(*args, value)
+		return fmt.Sprintf("$%d::%s", len(*args)+3, kind)
+	}
+	s := access.Select(team)
+	at := func(sites ...string) string {
+		match := ` = ANY (` + param(sites, "text[]") + `)`
+		return `e.site` + match + ` OR e.former_site` + match + ` AND e.site_from > ` + param(s.Today, "text::date")
+	}
+	var limit []string
+	if len(s.Teams) == 1 {
+		limit = append(limit, `e.team = `+param(s.Teams[0], "text"))
+	} else if len(s.Teams) > 1 {
+		limit = append(limit, `e.team = ANY (`+param(s.Teams, "text[]")+`)`)
+	}
+	if len(s.Sites) > 0 {
+		limit = append(limit, at(s.Sites...))
+	}
+	if len(limit) > 0 {
+		sql = ` AND (` + strings.Join(limit, ` OR `) + `)`
+	}
+	if s.Team != "" {
+		sql += ` AND e.team = ` + param(s.Team, "text")
+	}
+	switch {
+	case s.Site == "":
+	case date == "":
+		sql += ` AND (` + at(s.Site) + `)`
+	default:
+		sql += ` AND (` + at(s.Site) + ` OR e.employee_id IN (SELECT s.employee_id FROM shifts AS s WHERE HERE(s) AND s.date = ` + date +
+			` AND strpos(s.document, ` + param(`"site":"`+s.Site+`"`, "text") + `) > 0))`
+	}
+	return sql
+}
+
+// inScope is among for the employee whom a column of another table names.
+func inScope(args *[]any, team, id string) string {
+	if team == "" {
+		return ""
+	}
+	return ` AND EXISTS (SELECT 1 FROM employees AS e WHERE HERE(e) AND e.employee_id = ` + id + among(args, team) + `)`
+}
+
+// whereabouts is what decides an employee's site and zone.
+type whereabouts struct{ zone, postings string }
+
+const whereaboutsColumns = `coalesce(e.zone, ''), coalesce(e.postings, '')`
+
+// locator places the people of a company at their sites. It reads the company's rules for the first one who has a posting,
+// so a company without sites pays nothing. It must not be used inside a look.
+type locator struct {
+	read  func() (board.Company, time.Duration, error)
+	rules *board.Company
+	err   error // the first
+}
+
+func (db *DB) locator(ctx context.Context, home, company string, look board.Look) *locator {
+	return &locator{read: func() (board.Company, time.Duration, error) { return db.CompanyRules(ctx, home, company, look) }}
+}
+
+// postings returns nothing after an error.
+func (l *locator) postings(w whereabouts) (list []attendance.Posting) {
+	if w.postings != "" && l.rules == nil && l.err == nil {
+		l.rules = new(board.Company)
+		*l.rules, _, l.err = l.read()
+	}
+	if l.err == nil {
+		list, l.err = employment.ParsePostings(w.postings)
+	}
+	return list
+}
+
+// zoneOn returns the person's own zone or that of the site on a date, and "" for the company's.
+func (l *locator) zoneOn(w whereabouts, d attendance.Date) string {
+	postings := l.postings(w)
+	if postings == nil {
+		return w.zone
+	}
+	return bysite.Zone(w.zone, postings, l.rules.On(d).Workplace, d)
+}
+
+// member returns the person's sites and zone on the day of an instant.
+func (l *locator) member(team string, w whereabouts, at time.Time) board.Member {
+	postings := l.postings(w)
+	if postings == nil {
+		return board.Member{Team: team, Zone: w.zone}
+	}
+	today := bysite.Today(l.rules, at)
+	m := bysite.Member(team, postings, today)
+	m.Zone = bysite.Zone(w.zone, postings, l.rules.On(today).Workplace, today)
+	return m
+}

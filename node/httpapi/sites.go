@@ -1,0 +1,141 @@
+package httpapi
+
+import (
+	"slices"
+	"strings"
+	"time"
+	"unicode"
+
+	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/auth"
+	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/internal/access"
+	"github.com/punchclock/punchclock/node/internal/bysite"
+	"github.com/punchclock/punchclock/node/internal/correction"
+	"github.com/punchclock/punchclock/node/punch"
+)
+
+// scope limits a read to the reach of the caller, and to the parameters team and site.
+func (c *call) scope(p *parameters) board.Scope {
+	scope := board.Scope{Company: c.caller.Company}
+	var s access.Selection
+	switch c.reach {
+	case auth.Own:
+		scope.Employee = c.caller.Employee
+	case auth.Team:
+		s = access.Select(c.caller.Team)
+	}
+	if c.reach != auth.Team || p.values.Get("team") != c.caller.Team { // a client may repeat the team of its session
+		s.Team = p.text("team")
+	}
+	switch s.Site = p.text("site"); {
+	case strings.ContainsFunc(s.Team, unicode.IsControl):
+		p.fail(punch.InvalidField("team", "must have no control characters"))
+	case s.Site != "" && !punch.ValidSource(s.Site):
+		p.fail(punch.InvalidField("site", punch.NameRule))
+	case s.Team != "" && c.reach == auth.Team && len(s.Sites) == 0 && !slices.Contains(s.Teams, s.Team):
+		p.fail(&punch.Error{Code: punch.Forbidden, Field: "team", Message: "this token is for the employees of the team " + s.Names()})
+	}
+	if s.BySite() && p.err == nil {
+		s.Today, p.err = c.api.dateOfSites(c, c.api.look(p))
+	}
+	scope.Team = s.String()
+	return scope
+}
+
+// dateOfSites returns the date on which a query takes people's sites. Most routes read the same rules anyway.
+func (a *API) dateOfSites(c *call, look board.Look) (today string, err error) {
+	err = a.deps.Homes.AtHome(c.ctx, c.caller.Company, func(home string) error {
+		co, err := a.company(c, home, look)
+		if err == nil {
+			today = bysite.Today(&co.Company, c.at).String()
+		}
+		return err
+	})
+	return today, err
+}
+
+// manages reports whether a person is in the teams or at the sites to which the caller is limited.
+func (c *call) manages(m board.Member) bool { return access.Select(c.caller.Team).Covers(m) }
+
+// sitesOf returns the sites at which all people of a scope are, or nothing if they can be anywhere.
+func sitesOf(scope board.Scope) []string {
+	switch s := access.Select(scope.Team); {
+	case s.Site != "":
+		return []string{s.Site}
+	case len(s.Teams) == 0:
+		return s.Sites
+	}
+	return nil
+}
+
+// at returns the company with the zone and rules of a site.
+func (co *company) at(site string) *company {
+	local := *co
+	local.Settings = make([]attendance.Settings, len(co.Settings))
+	for i := range co.Settings {
+		local.Settings[i] = co.Settings[i].At(site)
+	}
+	return &local
+}
+
+// waitingFor returns the company with only the devices that can hold a punch of a date at some sites, or with all.
+func (co *company) waitingFor(sites []string, d attendance.Date) *company {
+	local := *co
+	local.Sources = bysite.Sources(&co.Company, d, sites)
+	return &local
+}
+
+// forDay returns the company as far as it concerns a day.
+func (co *company) forDay(d *attendance.Day) *company {
+	if d.Site == "" {
+		return co
+	}
+	return co.at(d.Site).waitingFor(bysite.OfDay(d), d.Date)
+}
+
+// zoneOfCorrection returns the zone of the day that is corrected, which a shift at another site can make that site's.
+func (a *API) zoneOfCorrection(c *call, home string, w *correction.Input) (*time.Location, error) {
+	day := w.WorkDate
+	if day == "" {
+		day = w.At[:min(len(w.At), len(time.DateOnly))]
+	}
+	date, malformed := attendance.ParseDate(day) // Parse reports that
+	if malformed != nil || w.Employee == "" || w.At == "" || a.deps.App == nil {
+		return a.zoneOf(c, home, w.Employee)
+	}
+	co, err := a.company(c, home, board.Look{Fresh: true})
+	if err != nil {
+		return nil, err
+	}
+	if co.On(date).Workplace == nil {
+		return a.zoneOf(c, home, w.Employee)
+	}
+	s := board.Span{Scope: board.Scope{Company: c.caller.Company, Employee: w.Employee}, From: date, To: date, Limit: 1}
+	page, _, err := a.deps.App.Rota(c.ctx, home, s, board.Look{Fresh: true})
+	if err != nil {
+		return nil, err
+	}
+	rows, err := page.Rows(c.at)
+	if err != nil {
+		return nil, err
+	}
+	if len(rows) == 0 || len(rows[0].Days) == 0 {
+		return a.zoneOf(c, home, w.Employee)
+	}
+	return co.locationOf(rows[0].Days[0].Zone, date), nil
+}
+
+// checkSites refuses sites that the company does not have, because a mistyped one would silently give a manager nobody.
+func (a *API) checkSites(c *call, sites []string) error {
+	if len(sites) == 0 {
+		return nil
+	}
+	co, err := a.freshCompany(c)
+	for _, id := range sites {
+		if err == nil && !slices.ContainsFunc(co.Settings, func(s attendance.Settings) bool { return s.Workplace.Site(id) != nil }) {
+			err = punch.InvalidField("sites", "has %s, which is not a site of the company; GET /v1/company lists them", id)
+		}
+	}
+	return err
+}

@@ -1,0 +1,64 @@
+package access
+
+import (
+	"slices"
+	"strings"
+	"unicode"
+	"unicode/utf8"
+
+	"github.com/punchclock/punchclock/node/auth"
+	"github.com/punchclock/punchclock/node/punch"
+)
+
+// The limits of one manager's teams and sites. They keep her sessions within the cache that punches rely on.
+const (
+	maxManaged     = 20
+	maxManagedText = 1000
+)
+
+// Assignment is a Grant as the API and the audit log spell it. A manager has the people of any of Team, Teams and Sites.
+type Assignment struct {
+	Roles []auth.Role `json:"roles"`
+	Team  string      `json:"team,omitempty"`
+	Teams []string    `json:"teams,omitempty"`
+	Sites []string    `json:"sites,omitempty"`
+}
+
+// Assignment spells the grant out, with its implied roles. One team alone is in Team, where older clients look for it.
+func (g Grant) Assignment() Assignment {
+	a, s := Assignment{Roles: g.Complete().Roles}, Select(g.Team)
+	if len(s.Teams) == 1 && len(s.Sites) == 0 {
+		a.Team = s.Teams[0]
+	} else {
+		a.Teams, a.Sites = s.Teams, s.Sites
+	}
+	return a
+}
+
+// Grant returns the stored form, or an Invalid error that names the wrong field.
+func (a Assignment) Grant() (Grant, error) {
+	s := Selection{Teams: a.Teams, Sites: a.Sites}
+	if a.Team != "" {
+		s.Teams = append(slices.Clone(s.Teams), a.Team)
+	}
+	s.Teams = slices.Compact(slices.Sorted(slices.Values(s.Teams)))
+	g := Grant{a.Roles, s.String()}
+	switch {
+	case a.Team != "" && !ValidTeam(a.Team):
+		return g, punch.InvalidField("team", "must be at most %d bytes of UTF-8 without control characters", maxTeam)
+	case slices.ContainsFunc(a.Teams, func(team string) bool { return !ValidTeam(team) }):
+		return g, punch.InvalidField("teams", "must each have 1 to %d bytes of UTF-8 without control characters", maxTeam)
+	case slices.ContainsFunc(a.Sites, func(site string) bool { return !punch.ValidSource(site) }):
+		return g, punch.InvalidField("sites", punch.NameRule)
+	case !s.limited() && (a.Teams != nil || a.Sites != nil): // an empty choice must not give the whole company
+		return g, punch.InvalidField("teams", "or sites must name at least one; leave both out for a manager of the whole company")
+	case len(s.Teams)+len(s.Sites) > maxManaged || len(g.Team) > maxManagedText:
+		return g, punch.InvalidField("teams", "and sites must together be at most %d, with at most %d bytes", maxManaged, maxManagedText)
+	}
+	return g, g.Validate()
+}
+
+// ValidTeam reports whether a text can be the name of a team.
+func ValidTeam(name string) bool {
+	return name != "" && len(name) <= maxTeam && utf8.ValidString(name) && !strings.ContainsFunc(name, unicode.IsControl)
+}

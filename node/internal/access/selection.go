@@ -1,0 +1,104 @@
+package access
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/punchclock/punchclock/node/auth"
+	"github.com/punchclock/punchclock/node/board"
+)
+
+// Selection chooses people by team and site. It travels as text in every place that holds the name of one team: a grant, a
+// session, an Identity and a Scope. One team is written as its name. Anything more begins with a control character, which
+// no team, claim or parameter may contain. So nobody can imitate a selection, and code that takes it for a name, as release
+// 0.3 does, matches nobody.
+type Selection struct {
+	// Teams and Sites are a manager's limit: the people of any of them. Both are empty without a limit.
+	Teams, Sites []string
+	// Team and Site are a reader's filters, which apply on top.
+	Team, Site string
+	// Today is the date, as 2026-03-01, on which a query takes people's sites. It is never stored.
+	Today string
+}
+
+// unit begins each item of a selection. A letter for its kind follows, and then its value.
+const unit = "\x1f"
+
+// Select reads what Selection.String returned.
+func Select(text string) (s Selection) {
+	if text != "" && !strings.HasPrefix(text, unit) {
+		return Selection{Teams: []string{text}}
+	}
+	for item := range strings.SplitSeq(text, unit) {
+		if item == "" {
+			continue
+		}
+		switch kind, value := item[0], item[1:]; kind {
+		case 't':
+			s.Teams = append(s.Teams, value)
+		case 's':
+			s.Sites = append(s.Sites, value)
+		case 'T':
+			s.Team = value
+		case 'S':
+			s.Site = value
+		case 'D':
+			s.Today = value
+		default: // a limit of a later release, which matches nobody here
+			s.Teams = append(s.Teams, unit+item)
+		}
+	}
+	return s
+}
+
+func (s Selection) String() string {
+	if s.Team != "" && (!s.limited() || slices.Contains(s.Teams, s.Team)) {
+		s.Teams, s.Sites, s.Team = []string{s.Team}, nil, ""
+	}
+	if len(s.Teams) == 1 && s.Team == "" && !s.BySite() {
+		return s.Teams[0]
+	}
+	var text strings.Builder
+	write := func(kind string, values ...string) {
+		for _, value := range slices.Compact(slices.Sorted(slices.Values(values))) {
+			if value != "" {
+				text.WriteString(unit + kind + value)
+			}
+		}
+	}
+	write("t", s.Teams...)
+	write("s", s.Sites...)
+	write("T", s.Team)
+	write("S", s.Site)
+	write("D", s.Today)
+	return text.String()
+}
+
+func (s Selection) limited() bool { return len(s.Teams)+len(s.Sites) > 0 }
+
+// BySite reports whether the selection depends on people's sites, and so on the date.
+func (s Selection) BySite() bool { return len(s.Sites) > 0 || s.Site != "" }
+
+// Names lists the teams and sites of the limit, for a message.
+func (s Selection) Names() string { return strings.Join(slices.Concat(s.Teams, s.Sites), ", ") }
+
+// Covers reports whether a person is in one of the limit's teams, belongs to one of its sites, or is about to.
+func (s Selection) Covers(m board.Member) bool {
+	return slices.Contains(s.Teams, m.Team) || slices.Contains(s.Sites, m.Site) || slices.Contains(s.Sites, m.NextSite)
+}
+
+// includes reports whether the limit leaves a manager everyone that another one does.
+func (s Selection) includes(other Selection) bool {
+	lacks := func(all, some []string) bool {
+		return slices.ContainsFunc(some, func(name string) bool { return !slices.Contains(all, name) })
+	}
+	return !s.limited() || other.limited() && !lacks(s.Teams, other.Teams) && !lacks(s.Sites, other.Sites)
+}
+
+// Reaches is Identity.May for an actor who can have several teams or sites.
+func (a Actor) Reaches(action auth.Action, employee string, m board.Member) bool {
+	if Select(a.Team).Covers(m) {
+		return a.May(action, employee, a.Team)
+	}
+	return a.May(action, employee, "")
+}

@@ -1,0 +1,72 @@
+// Package bysite answers what sites mean to readers: where a person belongs, in which zone, and which devices a day waits
+// for. It does no I/O and derives no day; package attendance applies the same rules in the fold.
+package bysite
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/zone"
+)
+
+// Today returns the date that decides who belongs to a site: the one on the company's calendar.
+func Today(c *board.Company, now time.Time) attendance.Date {
+	loc, err := zone.Load(c.On(attendance.DateOf(now.UTC())).Zone)
+	if err != nil {
+		loc = time.UTC
+	}
+	return attendance.DateOf(now.In(loc))
+}
+
+// Member returns a person's team, today's site, and the site to which the person is about to move.
+func Member(team string, postings []attendance.Posting, today attendance.Date) board.Member {
+	m := board.Member{Team: team, Site: attendance.PostingOn(postings, today).Site}
+	if n := len(postings); n > 0 && postings[n-1].Site != m.Site {
+		m.NextSite = postings[n-1].Site
+	}
+	return m
+}
+
+// Zone returns a person's own zone, or else that of the person's site on a date. It is empty if the company's applies.
+func Zone(own string, postings []attendance.Posting, w *attendance.Workplace, d attendance.Date) string {
+	if site := w.Site(attendance.PostingOn(postings, d).Site); site != nil {
+		return cmp.Or(own, site.Zone)
+	}
+	return own
+}
+
+// OfDay returns the sites at which a day was planned or worked. A day without a site of its own has none.
+func OfDay(d *attendance.Day) []string {
+	if d.Site == "" {
+		return nil
+	}
+	sites := []string{d.Site}
+	for i := range d.Shifts {
+		sites = append(sites, d.Shifts[i].Site)
+	}
+	for i := range d.Sessions {
+		sites = append(sites, d.Sessions[i].Site)
+	}
+	return sites
+}
+
+// Sources returns the devices that can hold a punch of a date at some sites: theirs, and those that stand at no site.
+// Without sites it returns all.
+func Sources(c *board.Company, d attendance.Date, sites []string) []board.Source {
+	workplace := c.On(d).Workplace
+	if workplace == nil || len(sites) == 0 {
+		return c.Sources
+	}
+	elsewhere := make(map[string]bool)
+	for i := range workplace.Sites {
+		if site := &workplace.Sites[i]; !slices.Contains(sites, site.ID) {
+			for _, kiosk := range site.Kiosks {
+				elsewhere[kiosk] = true
+			}
+		}
+	}
+	return slices.DeleteFunc(slices.Clone(c.Sources), func(s board.Source) bool { return elsewhere[s.Name] })
+}
