@@ -233,6 +233,11 @@ func TestAddressesAreMatchedFromMemory(t *testing.T) {
 	s.clock.Advance(addressPeriod)
 	s.want(v, of("new", `"team":"kitchen"`), "acme/new/manager/bar")
 	s.want(v, kim, "in the roster")
+
+	const several = "\x1ftbar\x1fssoho"
+	s.roster.Store(&map[string]Account{"two@acme.example": {Employee: "two", Roles: []Role{Manager}, Team: several}})
+	s.clock.Advance(addressPeriod)
+	s.want(v, of("two"), "acme/two/manager/"+several)
 }
 
 func TestRoleClaimMayBeAList(t *testing.T) {

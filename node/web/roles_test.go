@@ -33,7 +33,7 @@ func TestRolesAndKioskShareABrowser(t *testing.T) {
 	p.hit("Change role")
 	p.await(`document.querySelector("option[value=lead]:enabled")`)
 	p.enter("Role", "lead")
-	p.enter("Team", team)
+	p.hit(team)
 	p.hit("Payroll access")
 	p.sound()
 	p.picture("role")

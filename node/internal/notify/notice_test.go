@@ -23,3 +23,26 @@ func TestAReminderWaitsForADeviceThatMayHoldTheOutOfALongShift(t *testing.T) {
 		}
 	}
 }
+
+func TestANoShowWaitsOnlyForTheDevicesOfItsSites(t *testing.T) {
+	at := func(hour int) time.Time { return time.Date(2026, 3, 2, hour, 0, 0, 0, time.UTC) }
+	var c Company
+	c.Settings = []attendance.Settings{{SilentAfterMinutes: 15, Workplace: &attendance.Workplace{Sites: []attendance.Site{
+		{ID: "soho", Kiosks: []string{"front"}}, {ID: "venice", Kiosks: []string{"beach"}},
+	}}}}
+	for _, tc := range []struct {
+		asleep, first, second string
+		want                  bool
+	}{
+		{"beach", "soho", "soho", true}, {"front", "soho", "soho", false}, {"van", "soho", "soho", false},
+		{"beach", "soho", "venice", false}, {"beach", "", "", false},
+	} {
+		c.Sources = []board.Source{{Name: tc.asleep, LastContact: at(7)}}
+		n := Notice{Kind: NoShow, Day: &attendance.Day{Site: tc.first, Shifts: []attendance.Planned{
+			{Start: at(8), End: at(11), Site: tc.first}, {Start: at(14), End: at(17), Site: tc.second},
+		}}}
+		if got := c.certain(&n, at(9)); got != tc.want {
+			t.Errorf("%+v: certain is %t", tc, got)
+		}
+	}
+}

@@ -53,7 +53,12 @@ function Choices({ legend, all, chosen, onChange }: ChoicesProps): VNode | null 
 function RoleDialog({ employee, grant, onClose }: { employee: string; grant: Grant; onClose(): void }): VNode {
   const edit = useEdit(
     grant,
-    (one) => ({ level: levelOf(one), teams: teamsOf(one), sites: one.sites ?? [], payroll: levelOf(one) !== "owner" && one.roles.includes("payroll") }),
+    (one) => ({
+      level: levelOf(one),
+      teams: teamsOf(one),
+      sites: one.sites ?? [],
+      payroll: levelOf(one) !== "owner" && one.roles.includes("payroll"),
+    }),
     { compare: differences },
   );
   const { level, teams, sites, payroll } = edit.value;
@@ -83,17 +88,27 @@ function RoleDialog({ employee, grant, onClose }: { employee: string; grant: Gra
             ))}
           </select>
         </Field>
-        {level === "lead" && (
-          <>
-            <Choices legend={t("teams")} all={allTeams.map((name) => [name, name])} chosen={teams} onChange={(teams) => edit.set({ teams })} />
-            <Choices legend={t("sites")} all={allSites.map((id) => [id, siteName(workplace, id)])} chosen={sites} onChange={(sites) => edit.set({ sites })} />
-          </>
-        )}
         {level !== "owner" && (
           <label class="check">
             <input type="checkbox" name="payroll" checked={payroll} onChange={() => edit.set({ payroll: !payroll })} />
             {t("payroll_hint")}
           </label>
+        )}
+        {level === "lead" && (
+          <>
+            <Choices
+              legend={t("teams")}
+              all={allTeams.map((name) => [name, name])}
+              chosen={teams}
+              onChange={(teams) => edit.set({ teams })}
+            />
+            <Choices
+              legend={t("sites")}
+              all={allSites.map((id) => [id, siteName(workplace, id)])}
+              chosen={sites}
+              onChange={(sites) => edit.set({ sites })}
+            />
+          </>
         )}
       </Form>
     </Dialog>
