@@ -223,10 +223,7 @@ func (db *DB) Corrections(ctx context.Context, home region.Name, company string,
 	sql := correctionRows + ` AND ($4 = '' OR c.employee_id = $4) AND c.work_date BETWEEN $5 AND $6
 		AND (NOT $7 OR c.decision = 'requested' AND d.decision IS NULL)`
 	args := []any{q.Employee, q.From.Time(), q.To.Time(), q.Waiting, q.Limit}
-	if q.Team != "" { // before the limit: the corrections of other teams must not fill the answer
-		sql += ` AND EXISTS (SELECT 1 FROM employees AS e WHERE HERE(e) AND e.employee_id = c.employee_id AND e.team = $9)`
-		args = append(args, q.Team)
-	}
+	sql += inScope(&args, q.Team, `c.employee_id`) // before the limit: the corrections of other teams must not fill the answer
 	if q.After != (attendance.ID{}) {
 		args = append(args, [16]byte(q.After))
 		sql += fmt.Sprintf(` AND (c.made_at, c.correction_id) >

@@ -10,6 +10,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/internal/employment"
 	"github.com/punchclock/punchclock/node/internal/exception"
 	"github.com/punchclock/punchclock/node/internal/grid"
 	"github.com/punchclock/punchclock/node/internal/memo"
@@ -67,7 +68,16 @@ func (v *view) gridEntries(ctx context.Context, q *grid.Query, lastRank int, by 
 			parts = append(parts, others+days+` GROUP BY employee_id`)
 		}
 	}
-	return collect(ctx, v, pgx.RowToStructByPos[grid.Entry], `SELECT place, name, employee_id, team FROM (
+	scan := func(row pgx.CollectableRow) (e grid.Entry, err error) {
+		var posted string
+		if err := row.Scan(&e.Rank, &e.Name, &e.Employee, &e.Team, &posted); err != nil {
+			return e, err
+		}
+		postings, err := employment.ParsePostings(posted)
+		e.Site = attendance.PostingOn(postings, q.To).Site
+		return e, err
+	}
+	return collect(ctx, v, scan, `SELECT place, name, employee_id, team, coalesce(postings, '') FROM (
 			SELECT employee_id, max(name) AS name, max(name_key) AS name_key, max(team) AS team, min(place) AS place, max(postings) AS postings
 			FROM (`+strings.Join(parts, ` UNION ALL `)+`) AS u GROUP BY employee_id) AS p
 		WHERE place <= $6::int8 AND (place, name_key, employee_id) > ($7::int8, lower($8::text), $9::text) AND ($10::bool OR postings IS NOT NULL)
@@ -101,7 +111,7 @@ func (db *DB) GridPeople(ctx context.Context, home string, q *grid.Query, list [
 		db.planForArguments(v)
 		people = make([]board.Person, len(list))
 		for i, e := range list {
-			people[i] = board.Person{Employee: e.Employee, Name: e.Name, Team: e.Team}
+			people[i] = board.Person{Employee: e.Employee, Name: e.Name, Team: e.Team, Site: e.Site}
 		}
 		v.queueDays(span, people)
 		v.queueAdjustments(span, people)

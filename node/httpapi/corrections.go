@@ -90,7 +90,7 @@ func (a *API) correct(c *call) (reply, error) {
 	var entry timesheet.Entry
 	var replayed bool
 	err = a.deps.Homes.AtHome(c.ctx, c.caller.Company, func(home string) error {
-		loc, err := a.zoneOf(c, home, w.Employee)
+		loc, err := a.zoneOfCorrection(c, home, &w)
 		if err != nil {
 			return err
 		}
@@ -149,7 +149,7 @@ func (a *API) mayApprove(c *call, employee string) (bool, error) {
 	if err == nil && c.reach == auth.Team { // she may manage another team than her own
 		m, err = a.member(c, employee)
 	}
-	return err == nil && change.MayApprove(c.by(), employee, m.Team, co.On(co.today()).SelfApproval), err
+	return err == nil && change.MayApprove(c.by(), employee, m, co.On(co.today()).SelfApproval), err
 }
 
 // zoneOf returns the zone of an employee, or of the company for an empty employee.
@@ -223,8 +223,8 @@ func (a *API) authorizeDecision(c *call, home string, d *timesheet.Decision) err
 		if err != nil {
 			return err
 		}
-		if m.Team != c.caller.Team {
-			return &punch.Error{Code: punch.Forbidden, Field: "id", Message: "this token is for the employees of one team"}
+		if !c.manages(m) {
+			return &punch.Error{Code: punch.Forbidden, Field: "id", Message: "this token is for the employees of other teams or sites"}
 		}
 	}
 	if d.Decision != attendance.Accepted || entry.Decision != attendance.Requested {
@@ -250,7 +250,7 @@ func (p *parameters) correctionsPage() (after attendance.ID, limit int) {
 
 // corrections answers GET /v1/corrections.
 func (a *API) corrections(c *call) (reply, error) {
-	p := c.parameters("employee", "from", "to", "waiting", "cursor", "limit")
+	p := c.parameters("employee", "team", "from", "to", "waiting", "cursor", "limit")
 	after, limit := p.correctionsPage()
 	scope := c.scope(p)
 	if employee := p.text("employee"); employee != "" {
@@ -277,8 +277,8 @@ func (a *API) corrections(c *call) (reply, error) {
 		to = attendance.MaxDate
 	}
 	q := timesheet.CorrectionQuery{Employee: scope.Employee, From: from, To: to, Waiting: waiting == "1", Limit: limit + 1, After: after}
-	if c.reach == auth.Team && q.Employee == "" {
-		q.Team = c.caller.Team // an employee of the query is of the team already
+	if q.Employee == "" {
+		q.Team = scope.Team // an employee of the query is of the team already
 	}
 	body := struct {
 		Corrections []timesheet.Entry `json:"corrections"`

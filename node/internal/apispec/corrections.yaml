@@ -60,6 +60,8 @@ paths:
       tags: [attendance]
       summary: Corrections and requests, the oldest first
       parameters:
+        - {$ref: "#/components/parameters/Team"}
+        - {$ref: "#/components/parameters/Site"}
         - name: employee
           in: query
           description: Only of this employee.

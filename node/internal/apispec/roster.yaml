@@ -29,6 +29,7 @@ paths:
           description: Only entries of this employee. Holidays, schedules and settings have no such parameter.
           schema: {type: string, maxLength: 200}
         - {$ref: "#/components/parameters/Team"}
+        - {$ref: "#/components/parameters/Site"}
         - name: cursor
           in: query
           description: The `next` of the previous page. Opaque.

@@ -13,6 +13,7 @@ paths:
         - {$ref: "#/components/parameters/FromDate"}
         - {$ref: "#/components/parameters/ToDate"}
         - {$ref: "#/components/parameters/Team"}
+        - {$ref: "#/components/parameters/Site"}
         - {name: employee, in: query, description: Only this employee., schema: {$ref: "#/components/schemas/EmployeeID"}}
         - {name: search, in: query, description: Part of a name or id., schema: {type: string, maxLength: 200}}
         - name: filter
@@ -71,6 +72,7 @@ components:
             employee: {$ref: "#/components/schemas/EmployeeID"}
             name: {type: string}
             team: {type: string}
+            site: {type: string, description: On the last date.}
             adjustment_seconds: {type: integer, description: Worked time of closed periods that these dates pay on top of the total.}
             days:
               type: array

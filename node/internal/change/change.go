@@ -151,9 +151,9 @@ func (d *decision) checkActor() error {
 // checkReach refuses people who are outside the actor's team, or not on the roster.
 func (d *decision) checkReach(employees ...string) error {
 	for _, id := range employees {
-		switch p, rostered := d.stored.People[id]; {
-		case !d.By.May(d.action, id, p.Team):
-			return punch.Errorf(punch.Forbidden, "%s is not in the team %s", id, d.By.Team)
+		switch _, rostered := d.stored.People[id]; {
+		case !d.By.Reaches(d.action, id, d.member(id)):
+			return punch.Errorf(punch.Forbidden, "%s is not in the team %s", id, access.Select(d.By.Team).Names())
 		case !rostered:
 			return punch.Errorf(punch.NotFound, "there is no employee %s", id)
 		}

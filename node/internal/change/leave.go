@@ -135,7 +135,7 @@ func (c LeaveDecision) decide(d *decision) error {
 func (d *decision) leaveCaller(employee string) leave.Caller {
 	return leave.Caller{
 		Manages: d.By.Reach(auth.DecideRequest) != auth.None, Today: d.today, Now: d.stored.Now,
-		MayApprove: MayApprove(d.By, employee, d.stored.People[employee].Team, d.selfApproval()),
+		MayApprove: MayApprove(d.By, employee, d.member(employee), d.selfApproval()),
 	}
 }
 

@@ -7,7 +7,9 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/auth"
+	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/internal/access"
+	"github.com/punchclock/punchclock/node/internal/bysite"
 	"github.com/punchclock/punchclock/node/internal/ledger"
 	"github.com/punchclock/punchclock/node/internal/rulechange"
 	"github.com/punchclock/punchclock/node/punch"
@@ -20,10 +22,16 @@ var ErrOwnPay error = &punch.Error{Code: punch.Forbidden, Field: "self_approval"
 	Message: "this would change your own paid hours, balances or employment; another manager or an owner must do it, " +
 		"unless the company turns on self_approval"}
 
-// MayApprove reports whether the actor's word is enough for the pay of an employee, who belongs to team. If it is not, a
+// MayApprove reports whether the actor's word is enough for the pay of an employee. If it is not, a
 // correction or leave waits for someone else, and any other change is refused.
-func MayApprove(by access.Actor, employee, team string, selfApproval bool) bool {
-	return by.May(auth.DecideRequest, employee, team) && (selfApproval || !by.Is(employee))
+func MayApprove(by access.Actor, employee string, m board.Member, selfApproval bool) bool {
+	return by.Reaches(auth.DecideRequest, employee, m) && (selfApproval || !by.Is(employee))
+}
+
+// member returns the team and the sites through which a manager may reach an employee.
+func (d *decision) member(id string) board.Member {
+	p := d.stored.People[id]
+	return bysite.Member(p.Team, p.Postings, attendance.DateOf(d.stored.Now.In(d.zone)))
 }
 
 func (d *decision) selfApproval() bool { return d.stored.settingsOn(d.today).SelfApproval }
@@ -64,7 +72,7 @@ func (d *decision) ownPay() (subjects []string, err error) {
 		return nil, nil
 	}
 	for _, id := range d.selves() {
-		if MayApprove(d.By, id, d.stored.People[id].Team, d.selfApproval()) {
+		if MayApprove(d.By, id, d.member(id), d.selfApproval()) {
 			continue
 		}
 		if d.altersEntitlements(id) {

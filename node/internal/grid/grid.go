@@ -29,6 +29,7 @@ const (
 type Entry struct {
 	Rank                 int
 	Name, Employee, Team string
+	Site                 string `json:"-"` // on the last date; a cursor does without it
 }
 
 // Query asks for a page of people.
@@ -105,6 +106,7 @@ type Row struct {
 	Employee string `json:"employee"`
 	Name     string `json:"name,omitempty"`
 	Team     string `json:"team,omitempty"`
+	Site     string `json:"site,omitempty"`
 	Hours
 	// Adjustment is worked time from closed periods that these dates pay. As in /v1/totals, Hours exclude it.
 	Adjustment int64  `json:"adjustment_seconds,omitzero"`
@@ -130,7 +132,7 @@ func (q *Query) matches(c Cell) bool {
 }
 
 func (q *Query) row(p *board.Person) (Row, error) {
-	row := Row{Employee: p.Employee, Name: p.Name, Team: p.Team, Days: make([]Cell, len(p.Days))}
+	row := Row{Employee: p.Employee, Name: p.Name, Team: p.Team, Site: p.Site, Days: make([]Cell, len(p.Days))}
 	adjusted := make(map[attendance.Date]bool)
 	for _, a := range p.Adjustments {
 		var change struct {

@@ -8,6 +8,7 @@ import { direction, language } from "../../src/messages.js";
 import { amend } from "../../src/sessions";
 import { useGet } from "../lib/api";
 import { type App, AppContext, useApp } from "../lib/context";
+import { reachName } from "../lib/reach";
 import { Link, navigate, useRoute } from "../lib/router";
 import { texts } from "../lib/text";
 import { Loaded, Page } from "../lib/ui";
@@ -149,7 +150,7 @@ function Navigation({ current, session }: { current: string; session: Session })
     ));
   return (
     <header>
-      <Brand name={[company.name || company.company, team].filter(Boolean).join(" · ")} />
+      <Brand name={[company.name || company.company, reachName(company.workplace, team)].filter(Boolean).join(" · ")} />
       <nav id="menu" aria-label={t("menu")}>
         {links.slice(0, 4)}
         <button id="more" type="button" aria-expanded={open} onClick={() => setOpen(!open)}>
