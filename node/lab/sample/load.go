@@ -37,7 +37,7 @@ func (c *Cafe) Load(ctx context.Context, env *cluster.Environment, company strin
 	if l.manager, err = env.Token(ctx, company, "manager", Manager); err != nil {
 		return err
 	}
-	for _, step := range []func(context.Context) error{l.roster, l.punches, l.corrections, l.leave, l.settle} {
+	for _, step := range []func(context.Context) error{l.sites, l.roster, l.postings, l.punches, l.corrections, l.leave, l.settle} {
 		if err := step(ctx); err != nil {
 			return fmt.Errorf("sample company %s: %w", company, err)
 		}
@@ -55,6 +55,10 @@ func (l *loader) call(ctx context.Context, token, method, path, body string, ans
 }
 
 func (l *loader) post(ctx context.Context, token, path string, body any) error {
+	return l.send(ctx, token, http.MethodPost, path, body)
+}
+
+func (l *loader) send(ctx context.Context, token, method, path string, body any) error {
 	text, err := json.Marshal(body)
 	if err != nil {
 		return err
@@ -62,8 +66,8 @@ func (l *loader) post(ctx context.Context, token, path string, body any) error {
 	var answer struct {
 		Refused []any `json:"refused"`
 	}
-	if err = l.call(ctx, token, http.MethodPost, path, string(text), &answer); err == nil && len(answer.Refused) > 0 {
-		err = fmt.Errorf("POST %s refused %v", path, answer.Refused)
+	if err = l.call(ctx, token, method, path, string(text), &answer); err == nil && len(answer.Refused) > 0 {
+		err = fmt.Errorf("%s %s refused %v", method, path, answer.Refused)
 	}
 	return err
 }
@@ -74,6 +78,7 @@ func (p pattern) schedule(from time.Time) object {
 	for i, day := range p.days {
 		if day != '-' {
 			cycle[i] = object{"start": clock(p.start), "end": clock(p.end)}
+			p.place(cycle[i], i)
 		}
 	}
 	monday := from.AddDate(0, 0, -int(from.Weekday()+6)%7).Format(time.DateOnly)
@@ -82,6 +87,20 @@ func (p pattern) schedule(from time.Time) object {
 		"grace": object{"late_minutes": 5}, "breaks": []object{{"after_minutes": 360, "minutes": 30, "deduct": true}},
 		"overtime": object{"daily_after_minutes": 480},
 	}
+}
+
+// sites and postings come before the punches, because they then apply from the beginning.
+func (l *loader) sites(ctx context.Context) error {
+	return l.send(ctx, l.manager, http.MethodPut, "/v1/company", object{"workplace": workplace})
+}
+
+func (l *loader) postings(ctx context.Context) error {
+	for _, p := range l.People {
+		if err := l.send(ctx, l.manager, http.MethodPut, "/v1/employees/"+p.ID, p.posting()); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 func (l *loader) roster(ctx context.Context) error {

@@ -1,5 +1,5 @@
-// Package sample invents a cafe with staff, shifts and weeks of punches, and loads it through the public API. It does not
-// create the company, which is an operator's job.
+// Package sample invents a cafe with two sites, staff, shifts and weeks of punches, and loads it through the public API. It
+// does not create the company, which is an operator's job.
 package sample
 
 import (
