@@ -212,11 +212,11 @@ func TestBoardCountsFiltersAndStaysLive(t *testing.T) {
 	p := o.board(t)
 	p.sees("kiosk-7: last seen 8:31 AM")
 	p.sees("· 12 punches to sync")
-	const tiles = `["inside", "late", "absent", "not_known_yet", "all"].map((name) =>
+	const tiles = `["inside", "late", "absent", "due", "all"].map((name) =>
 		document.querySelector(".count.is-" + name + " strong").textContent).join(" ")`
 	wait(t, "the counts of the API on the board", func() bool {
 		c := o.counts(t)
-		return js[string](p, tiles) == fmt.Sprintf("%d 4 %d %d 25", c.inside(), c.Counts["absent"], c.Counts["not_known_yet"]+c.NotFolded)
+		return js[string](p, tiles) == fmt.Sprintf("%d 4 %d %d 25", c.inside(), c.Counts["absent"], c.Counts["not_known_yet"]+c.Counts["expected"]+c.NotFolded)
 	})
 	p.firstScreen("board")
 
@@ -249,8 +249,8 @@ func TestATeamIsChosenByKeyboardAndPrinted(t *testing.T) {
 	longtest.Skip(t, "the short suite keeps to the main path of each page in a browser")
 	t.Parallel()
 	p := mustWorld(t).office(t).board(t)
-	p.do(chromedp.SendKeys(chromedp.CSS("#filter select"), "P"))
-	p.await(list + `.match(/e\d{4}/g)?.join() === "e1002,e1006,e1010,e1014,e1018,e1022"`)
+	p.do(chromedp.SendKeys(chromedp.CSS("#filter [aria-label=Team]"), "P"))
+	p.await(list + `.match(/e\d{4}/g)?.sort().join() === "e1002,e1006,e1010,e1014,e1018,e1022"`)
 	call(p, emulation.SetEmulatedMedia, emulation.SetEmulatedMediaParams{Media: "print"})
 	p.await(`!document.getElementById("filter").checkVisibility() && document.querySelector("#people th").checkVisibility()`)
 }
@@ -270,8 +270,8 @@ func TestABoardOf100000EmployeesHoldsOnePage(t *testing.T) {
 	}()
 	p := o.board(t)
 	p.shows("counts", "100,000")
-	if rows := js[int](p, `document.querySelectorAll("#people th").length`); rows != 100 {
-		t.Errorf("the page has %d rows, want 100", rows)
+	if rows := js[int](p, `document.querySelectorAll("#people th").length`); rows < 100 || rows > 125 {
+		t.Errorf("the page has %d rows, want 100 and those from later pages who need attention", rows)
 	}
 	p.hit("Next")
 	p.sees("Person 100150")

@@ -18,8 +18,8 @@ func TestLatePeopleLeave(t *testing.T) {
 	s.Punch(s.token, "ben", "in", s.At(1, 30))
 	p := s.board()
 	p.comesTo(".count.is-late", "2")
-	p.comesTo(".count.is-left", "1")
-	p.click(".count.is-left")
+	p.comesTo(rowOf("anna"), "Clocked out")
+	p.enter("Status", "left")
 	p.await(list + ` === "ANNAanna"`)
 	p.shows("people", "Clocked out30 min late")
 }

@@ -6,6 +6,8 @@ import (
 	"time"
 
 	"github.com/chromedp/chromedp"
+
+	"github.com/punchclock/punchclock/node/lab/longtest"
 )
 
 func TestTodayShowsRunningHoursAndFitsAPhone(t *testing.T) {
@@ -47,4 +49,39 @@ func TestTodayShowsRunningHoursAndFitsAPhone(t *testing.T) {
 	p.click("dialog[open] .primary")
 	p.await(`document.querySelector("#sign-in input")`)
 	p.sound()
+}
+
+func TestTodayStartsWithWhoNeedsAttentionOnAnyPage(t *testing.T) {
+	longtest.Skip(t, "it waits for the folds of two pages of people")
+	t.Parallel()
+	s := newShop(t, "zed", "zoe")
+	idle := []object{{"employee": "a-night", "name": "Nina"}}
+	for i := range 100 {
+		idle = append(idle, object{"employee": fmt.Sprint("b", i), "name": fmt.Sprint("Aaron ", i)})
+	}
+	s.Post("/v1/roster/employees", idle)
+	s.Punch(s.token, "a-night", "in", s.At(-1, 0))
+	s.Punch(s.token, "zed", "in", s.At(1, 30))
+	wait(t, "a night worker, a late arrival and an absence", func() bool {
+		today := api[counts](s, s.token, "GET /v1/days?fresh=1", nil, 200)
+		return today.NotFolded == 0 && today.Counts["absent"] == 1 && today.inside() == 1 &&
+			api[counts](s, s.token, "GET /v1/days?fresh=1&date="+s.DateIn(-1), nil, 200).Counts["working"] == 1
+	})
+	p := s.board()
+	p.await(list + `.startsWith("ZOEzoe,ZEDzed,Aaron 0b0,") && document.querySelectorAll(".count").length === 5`)
+	p.comesTo(rowOf("a-night"), "Clocked inSince yesterday, 11:00 PM")
+	p.comesTo(".count.is-inside", "2")
+	p.sound()
+	p.hit("Show all")
+	p.await(list + ` === "ZOEzoe,ZEDzed"`)
+	p.click(".count.is-inside")
+	p.await(list + ` === "ZEDzed,Ninaa-night"`)
+	p.click(`[data-employee="a-night"]`)
+	p.dayShows("In 11:00 PM")
+	p.closeDay()
+	p.enter("Status", "away")
+	p.sees("Showing 99 of 100")
+	if js[bool](p, list+`.includes("Nina")`) {
+		t.Error("Nina is listed as off while she works")
+	}
 }

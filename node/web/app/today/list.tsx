@@ -1,12 +1,16 @@
-import type { VNode } from "preact";
+import { Fragment, type VNode } from "preact";
 import { clockOffset } from "../../src/api.js";
 import { marksOf } from "../../src/messages.js";
+import { useApp } from "../lib/context";
 import { duration, time, zonedTime } from "../lib/format";
+import { JobTag } from "../lib/places";
 import { setQuery } from "../lib/router";
 import { locale } from "../lib/text";
 import { word } from "../lib/words";
+import { siteName } from "../lib/workplace";
+import { label as exception } from "../timesheets/texts";
 import { useTick } from "./live";
-import type { Board, Row } from "./rows";
+import { type Board, keyOf, type Row } from "./rows";
 import { label, t } from "./texts";
 
 const tones: Record<string, string> = { working: "good", on_break: "info", absent: "bad", missing_out: "wait", left_early: "wait" };
@@ -23,36 +27,60 @@ function hours({ worked_seconds: worked, running, status }: Row): string {
   return duration(worked + running.seconds + stretch);
 }
 
-function times({ since, until, shift, status, running }: Row, zone: string): string {
+function times({ since, until, shift, status, running, overnight }: Row, zone: string): string {
   if (status === "on_break" && running) return t("since", { time: zonedTime(running.since, zone) });
   if (since && until)
     return status === "missing_out" ? `${zonedTime(since, zone)} – …` : `${time(since, zone)} – ${zonedTime(until, zone)}`;
-  if (since) return t("since", { time: zonedTime(since, zone) });
+  if (since) return t(overnight ? "overnight" : "since", { time: zonedTime(since, zone) });
   return shift && ["expected", "absent", "not_known_yet"].includes(status) ? t("due", { time: zonedTime(shift, zone) }) : "";
 }
 
+const calm = 3;
+
+/** The lower, the more urgent. Someone whose time clock is silent may well be at work, and only leads the calm ones. */
+function rank({ status, exceptions, late_seconds, folded }: Row): number {
+  if (status === "absent") return 0;
+  if (status === "missing_out") return 1;
+  if (exceptions || late_seconds) return 2;
+  return status === "not_known_yet" && folded ? calm : calm + 1;
+}
+
+/** What the status does not say. A mark is more specific than its kind of exception. */
+function notes({ status, late_seconds: late, marks = [], exceptions = [] }: Row): string[] {
+  const own = (mark: string): string | undefined => (["off_site", "unknown_job"].includes(mark) ? exception.maybe(mark) : undefined);
+  const marked = marks.flatMap((mark): string[] => [own(mark) ?? marksOf({ marks: [mark] } as object)].flat());
+  const said = ["absent", "late", "back_dated", status === "missing_out" ? "missing_punch" : status, marked.length > 0 && "review"];
+  return [
+    ...(late ? [t("lateBy", { n: Math.max(1, Math.round(late / 60)) })] : []),
+    ...marked,
+    ...exceptions.filter((kind) => !said.includes(kind)).flatMap((kind) => exception.maybe(kind) ?? []),
+  ];
+}
+
 function Person({ row, board, nameOf }: { nameOf(source: string): string; row: Row; board: Board }): VNode {
-  const { employee, name, team, status, silent } = row;
-  const late = row.late_seconds ? [t("lateBy", { n: Math.max(1, Math.round(row.late_seconds / 60)) })] : [];
+  const { employee, name, team, site, job, status, silent } = row;
+  const { workplace } = useApp().company;
+  const details = [site && siteName(workplace, site), team, name && employee].filter(Boolean);
   return (
     <tr>
       <th scope="row">
-        <button type="button" data-employee={employee} onClick={() => setQuery({ employee, day: board.date })}>
+        <button type="button" data-employee={employee} onClick={() => setQuery({ employee, day: row.overnight ?? board.date })}>
           <i aria-hidden="true" data-initials={initials(name || employee)} />
           <bdi>{name || employee}</bdi>
           <small>
-            {team && (
-              <>
-                <bdi>{team}</bdi> ·{" "}
-              </>
-            )}
-            <bdi>{name && employee}</bdi>
+            {job && <JobTag job={job} />}{" "}
+            {details.map((text, i) => (
+              <Fragment key={text}>
+                {i > 0 && " · "}
+                <bdi>{text}</bdi>
+              </Fragment>
+            ))}
           </small>
         </button>
       </th>
       <td>
         <span class={`state badge ${tones[status] ?? ""}`}>{label.maybe(status === "late" || status === "present" ? "left" : status)}</span>
-        {[...late, ...marksOf(row as object)].map((mark) => (
+        {notes(row).map((mark) => (
           <small key={mark} class="mark">
             {mark}
           </small>
@@ -68,11 +96,35 @@ function Person({ row, board, nameOf }: { nameOf(source: string): string; row: R
   );
 }
 
+function Group({ name, more }: { name: "attention" | "rest"; more?: boolean }): VNode {
+  return (
+    <tr class="group">
+      <td colSpan={4}>
+        {label(name)}{" "}
+        {more && (
+          <button type="button" class="quiet no-print" onClick={() => setQuery({ show: name })}>
+            {t("seeAll")}
+          </button>
+        )}
+      </td>
+    </tr>
+  );
+}
+
 export function List({ board, busy, nameOf }: { nameOf(source: string): string; board: Board; busy: boolean }): VNode {
   useTick(15_000); // running hours
   if (!board.employees.length) return <p class="card empty">{t("nobody")}</p>;
   const { compare } = new Intl.Collator(locale()); // the API pages by id
-  const rows = [...board.employees].sort((a, b) => compare(a.name || a.employee, b.name || b.employee));
+  const rows = [...board.employees].sort((a, b) => rank(a) - rank(b) || compare(a.name || a.employee, b.name || b.employee));
+  const urgent = board.filter === "all" ? rows.filter((row) => rank(row) < calm) : [];
+  const people = (some: Row[]): VNode[] => some.map((row) => <Person key={keyOf(row)} row={row} nameOf={nameOf} board={board} />);
+  // One keyed list, so that a row keeps the focus when it moves to the other group.
+  const lines = [
+    urgent.length > 0 && <Group key="attention" name="attention" more={Boolean(board.next)} />,
+    ...people(urgent),
+    urgent.length > 0 && urgent.length < rows.length && <Group key="rest" name="rest" />,
+    ...people(rows.slice(urgent.length)),
+  ];
   return (
     <div class="card flush" aria-busy={busy}>
       <table>
@@ -86,11 +138,7 @@ export function List({ board, busy, nameOf }: { nameOf(source: string): string; 
             </th>
           </tr>
         </thead>
-        <tbody id="people">
-          {rows.map((row) => (
-            <Person key={row.employee} row={row} nameOf={nameOf} board={board} />
-          ))}
-        </tbody>
+        <tbody id="people">{lines}</tbody>
       </table>
     </div>
   );

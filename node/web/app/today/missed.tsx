@@ -6,10 +6,10 @@ import { setQuery } from "../lib/router";
 import { t } from "./texts";
 
 /** The latest days without a clock-out, read again with the list. Older ones move up as these are fixed. */
-export function Missed({ team, asOf }: { team: string; asOf: number }): VNode | null {
+export function Missed({ team, site, asOf }: { team: string; site: string; asOf: number }): VNode | null {
   const [missed, setMissed] = useState<Schemas["MissingClockOuts"]>();
   useEffect(() => {
-    call("get", "/v1/missing-clock-outs", { team, limit: 3 }).then(setMissed, () => {}); // the list reports an outage
+    call("get", "/v1/missing-clock-outs", { team, site, limit: 3 }).then(setMissed, () => {}); // the list reports an outage
   }, [asOf]);
   if (!missed?.days.length) return null;
   return (

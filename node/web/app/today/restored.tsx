@@ -62,18 +62,24 @@ interface Props {
   nameOf(source: string): string;
 }
 
-export function Restored(props: Props): VNode | null {
-  const lost = props.board.outstanding.find(({ source }) => source === restoreSource);
-  return lost ? <Notice {...props} from={lost.complete_until} /> : null;
+/** Says what a restore may have lost, while the list still waits for it. */
+export function restoreNotice({ outstanding, zone }: Pick<Board, "outstanding" | "zone">): string | undefined {
+  const lost = outstanding.find(({ source }) => source === restoreSource);
+  return lost && t("notice", { from: dateTime(lost.complete_until, zone) });
 }
 
-function Notice({ from, ...props }: Props & { from: string }): VNode {
+export function Restored(props: Props): VNode | null {
+  const text = restoreNotice(props.board);
+  return text ? <Notice {...props} text={text} /> : null;
+}
+
+function Notice({ text, ...props }: Props & { text: string }): VNode {
   const [open, setOpen] = useState(false);
   const owner = useGet("/v1/session").data?.roles.some((role) => role === "owner" || role === "operator");
   return (
     <>
       <div id="restored" class="notice wait row">
-        {t("notice", { from: dateTime(from, props.board.zone) })}
+        {text}
         {owner && (
           <button type="button" class="quiet no-print" onClick={() => setOpen(true)}>
             {t("review")}

@@ -3,6 +3,9 @@ import { texts } from "../lib/text";
 /** The names of filters, and of the statuses of a day. */
 export const label = texts({
   all: ["Everyone", "Alle", "Todos", "الجميع"],
+  attention: ["Needs attention", "Zu prüfen", "Requiere atención", "يحتاج إلى متابعة"],
+  rest: ["Everyone else", "Alle anderen", "Los demás", "الباقون"],
+  due: ["Not in yet", "Noch nicht da", "Sin llegar", "لم يصل بعد"],
   inside: ["Clocked in", "Anwesend", "Presentes", "الحاضرون"],
   working: ["Clocked in", "Anwesend", "Presente", "حاضر"],
   on_break: ["On break", "In Pause", "En pausa", "في استراحة"],
@@ -32,6 +35,8 @@ export const t = texts({
   lateBy: ["{n} min late", "{n} Min. zu spät", "{n} min de retraso", "تأخير {n} د"],
   nobody: ["No one to show", "Keine Einträge", "No hay nadie que mostrar", "لا يوجد أحد لعرضه"],
   shown: ["Showing {n} of {total}", "{n} von {total}", "Se muestran {n} de {total}", "عرض {n} من {total}"],
+  listed: ["Showing {n}", "{n} angezeigt", "Se muestran {n}", "عرض {n}"],
+  seeAll: ["Show all", "Alle anzeigen", "Ver todos", "عرض الكل"],
   unfolded: ["Find {n} more under Everyone.", "{n} weitere unter „Alle“.", "Hay {n} más en «Todos».", "تجد الباقين ({n}) ضمن «الجميع»."],
   updated: ["Updated {time}", "Stand {time}", "Actualizado: {time}", "آخر تحديث {time}"],
   phones: [
@@ -72,12 +77,8 @@ export const t = texts({
   ],
   more: ["and {n} more", "und {n} weitere", "y {n} más", "وأجهزة أخرى: {n}"],
   waitsFor: ["Waiting for {sources}", "Wartet auf {sources}", "Esperando a {sources}", "بانتظار {sources}"],
-  inside: [
-    "Still clocked in from yesterday: {n}",
-    "Seit gestern eingestempelt: {n}",
-    "Siguen dentro desde ayer: {n}",
-    "حاضرون منذ أمس: {n}",
-  ],
+  lost: ["punches lost in the restore", "verlorene Buchungen", "los fichajes perdidos al restaurar", "التسجيلات المفقودة في الاستعادة"],
+  overnight: ["Since yesterday, {time}", "Seit gestern, {time}", "Desde ayer, {time}", "منذ أمس، {time}"],
   missed: ["No clock-out:", "Nicht ausgestempelt:", "Falta la salida:", "بلا انصراف:"],
   others: ["and more", "und weitere", "y más", "وغيرهم"],
 });

@@ -1,4 +1,4 @@
-// Today: who is in, on a break, late, absent or expected.
+// Today: who needs attention, and where everyone else is.
 
 import "./today.css";
 import type { VNode } from "preact";
@@ -8,6 +8,7 @@ import { useGet } from "../lib/api";
 import { useApp } from "../lib/context";
 import { Action } from "../lib/form";
 import { date } from "../lib/format";
+import { SiteFilter, useSite } from "../lib/places";
 import { setQuery, useRoute } from "../lib/router";
 import { Loaded, Page, Search, usePages } from "../lib/ui";
 import { word } from "../lib/words";
@@ -15,22 +16,28 @@ import { List } from "./list";
 import { useBoard } from "./live";
 import { Missed } from "./missed";
 import { Restored } from "./restored";
-import { type Board, type Filter, filters, readRows, size, type View } from "./rows";
-import { Counts, Freshness, Outstanding, Yesterday } from "./summary";
-import { t } from "./texts";
+import { awaitsFold, type Board, type Filter, filters, readRows, size, type View } from "./rows";
+import { useSourceNames } from "./sources";
+import { Counts, Freshness, Outstanding } from "./summary";
+import { label, t } from "./texts";
 
 const mostPrinted = 5_000; // a browser needs seconds for more rows
 
 function useView(): View {
   const { show = "", search = "", team = "", date = "" } = Object.fromEntries(useRoute().query);
-  return { filter: Object.hasOwn(filters, show) ? (show as Filter) : "all", search, team: useApp().team ?? team, date };
+  return {
+    filter: Object.hasOwn(filters, show) ? (show as Filter) : "all",
+    search,
+    team: useApp().team ?? team,
+    site: useSite(),
+    date,
+  };
 }
 
 export function Today(): VNode {
   const { company, team } = useApp();
   const view = useView();
-  const sources = new Map(Object.entries(useGet("/v1/source-names").data?.names ?? {}));
-  const nameOf = (source: string): string => sources.get(source) ?? source;
+  const nameOf = useSourceNames();
   const { cursor, pager } = usePages(JSON.stringify(view));
   const { data, error, busy } = useBoard(view, cursor);
   const [printed, setPrinted] = useState<Board>();
@@ -57,21 +64,23 @@ export function Today(): VNode {
         </p>
         {data && <Counts board={printed ?? data} />}
         <div class="stack">
-          <search id="filter" class="row no-print">
+          <search id="filter" class="row filters no-print">
             <Search initial={view.search} onSearch={(search) => setQuery({ search })} />
             {!team && <Teams chosen={view.team} />}
+            <SiteFilter />
+            <Statuses chosen={view.filter} />
           </search>
           <Loaded from={{ data: printed ?? data, error }}>
             {(board) => (
               <>
-                <Restored nameOf={nameOf} board={board} />
-                <Outstanding nameOf={nameOf} board={board} />
-                {!view.date && <Yesterday key={view.team} today={day} team={view.team} />}
-                {!view.date && <Missed key={`missed ${view.team}`} team={view.team} asOf={board.asOf} />}
+                <div class="today-notices">
+                  <Restored nameOf={nameOf} board={board} />
+                  <Outstanding nameOf={nameOf} board={board} />
+                  {!view.date && <Missed key={`${view.team}/${view.site}`} team={view.team} site={view.site} asOf={board.asOf} />}
+                </div>
                 <List nameOf={nameOf} board={board} busy={busy} />
                 <div class="heading soft">
-                  {t("shown", { n: board.employees.length, total: size(board, board.filter) })}
-                  {board.filter === "not_known_yet" && board.not_folded > 0 && ` · ${t("unfolded", { n: board.not_folded })}`}
+                  {shown(board)}
                   {pager(busy ? undefined : board.next)}
                 </div>
                 <Freshness board={board} />
@@ -82,6 +91,27 @@ export function Today(): VNode {
       </Page>
       <OpenDay board={data} />
     </div>
+  );
+}
+
+function shown(board: Board): string {
+  const { filter, employees, dropped, not_folded } = board;
+  if (filter === "attention") return t("listed", { n: employees.length });
+  const n = new Set(employees.map((row) => row.employee)).size;
+  const unfolded = awaitsFold(filter) && not_folded > 0 ? ` · ${t("unfolded", { n: not_folded })}` : "";
+  return t("shown", { n, total: size(board, filter) - dropped }) + unfolded;
+}
+
+function Statuses({ chosen }: { chosen: Filter }): VNode {
+  const choose = (name: string): void => setQuery({ show: name !== "all" && name });
+  return (
+    <select aria-label={t("status")} value={chosen} onChange={(event) => choose(event.currentTarget.value)}>
+      {(Object.keys(filters) as Filter[]).map((name) => (
+        <option key={name} value={name}>
+          {label(name)}
+        </option>
+      ))}
+    </select>
   );
 }
 

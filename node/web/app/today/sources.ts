@@ -1,0 +1,28 @@
+// Words for the sources that hold a list back, on Today and on timesheets.
+
+import { type Schemas, useGet } from "../lib/api";
+import { restoreSource } from "./restored";
+import { t } from "./texts";
+
+export function useSourceNames(): (source: string) => string {
+  const names = new Map(Object.entries(useGet("/v1/source-names").data?.names ?? {}));
+  return (source) => (source === restoreSource ? t("lost") : (names.get(source) ?? source));
+}
+
+/** Names the first few silent devices. */
+export function silentDevices(
+  { outstanding, more_outstanding = 0 }: Pick<Schemas["Board"], "outstanding" | "more_outstanding">,
+  nameOf: (source: string) => string,
+  when: (at: string) => string,
+): string {
+  const devices = outstanding.filter(({ source }) => source !== restoreSource);
+  const lines = devices
+    .slice(0, 3)
+    .map(
+      ({ source, last_contact, complete_until, waiting }) =>
+        t("silent", { source: nameOf(source), time: when(last_contact ?? complete_until) }) +
+        (waiting ? ` · ${t("holds", { n: waiting })}` : ""),
+    );
+  const n = devices.length - lines.length + more_outstanding;
+  return [...lines, ...(n ? [t("more", { n })] : [])].join("; ");
+}
