@@ -149,6 +149,12 @@ func TestTimesheetsOrderAndScope(t *testing.T) {
 			t.Errorf("%q lists %q, want %q", c.query, got, c.want)
 		}
 	}
+	for query, want := range map[string]int{"": 3, "&team=bar": 1, "&search=anna": 0, "&search=carla": 1, "&status=absent": 1} {
+		board := api[struct{ Employees []object }](s, s.token, "GET /v1/days?fresh=1&exceptions=1&date="+day.Format(time.DateOnly)+query, nil, 200)
+		if len(board.Employees) != want {
+			t.Errorf("the board's exceptions with %q are %v, want %d people", query, board.Employees, want)
+		}
+	}
 	for token, query := range map[string]string{anna: "employee=ben", bar: "team=kitchen", s.TokenOf("kiosk", "door"): ""} {
 		api[object](s, token, "GET /v1/timesheets?"+query, nil, 403)
 	}
@@ -167,7 +173,7 @@ func TestTimesheetsByKeyboardAndOnPaper(t *testing.T) {
 	date := day.Format(time.DateOnly)
 	p := s.open("/board/timesheets?"+sheetDates(day, day), s.token, `window.print = () => { window.printed = document.querySelectorAll(".signatures").length }`)
 	p.sees("Missing punch")
-	p.sees("Complete.")
+	p.sees("1 day has a missing punch.")
 	p.sound()
 	p.await(`((stops) => stops.length === 1 && (stops[0].focus(), true))([...document.querySelectorAll(".sheet-grid *")].filter((e) => !e.tabIndex))`)
 	p.do(chromedp.KeyEvent(kb.ArrowDown + kb.ArrowDown + kb.ArrowRight + kb.Enter))
@@ -187,10 +193,13 @@ func TestTimesheetsByKeyboardAndOnPaper(t *testing.T) {
 	p.hit("Pay period")
 	p.await(`document.querySelectorAll("[data-person=dora] [data-date]").length >= 28`)
 	p.do(chromedp.EmulateViewport(390, 760))
-	p.await(`innerWidth === 390 && document.documentElement.scrollWidth <= 390`)
+	p.click(fmt.Sprintf("[data-day=%q]", date))
+	p.sees("1:30 AM – 2:00 AM Late")
+	p.await(`document.querySelectorAll("[data-date]").length === 4 && document.documentElement.scrollWidth <= 390`)
 	p.sound()
 	p.hit("Print")
 	p.await(`window.printed === 4`)
+	p.do(chromedp.EmulateViewport(1280, 800))
 	pdf, err := chromedp.Call(p.ctx, page.PrintToPDF, page.PrintToPDFParams{})
 	if err != nil {
 		t.Fatal(err)
@@ -202,6 +211,43 @@ func TestTimesheetsByKeyboardAndOnPaper(t *testing.T) {
 	p.await(`document.querySelector("dialog[open]")?.textContent.includes("DORA")`)
 	p.hit("End of shift")
 	p.await(fmt.Sprintf(`document.querySelector(%q)?.textContent === "1:00Corrected"`, sheetCell("dora", date)))
+}
+
+func TestTheCafeIsSplitBySiteAndJob(t *testing.T) {
+	longtest.Skip(t, "it is a journey in the browser")
+	t.Parallel()
+	s, _ := newCafe(t, 6, 2)
+	dates := sheetDates(s.At(-14*24, 0), s.At(-24, 0))
+	places := make(map[string]bool)
+	for _, row := range s.timesheets(s.token, dates) {
+		var regular, overtime int64
+		for _, part := range row.Parts {
+			regular, overtime = regular+part.Regular, overtime+part.Overtime
+			places[part.Site], places[part.Job] = true, true
+		}
+		if regular != row.Regular || overtime != row.Overtime {
+			t.Errorf("%s: the parts %v do not add up to %+v", row.Employee, row.Parts, row.Hours)
+		}
+	}
+	if len(places) != 6 || places[""] {
+		t.Errorf("the hours are in %v, want two sites and four jobs", places)
+	}
+	p := s.board()
+	p.await(fmt.Sprintf(`document.querySelector(%q)?.textContent.includes("Market Square")`, rowOf("ben")))
+	p.sound()
+	p.open(s.URL() + "/board/timesheets?" + dates)
+	p.hit("Hours by site and job")
+	const addsUp = `((sum) => sum(".sheet-parts .total") > 0 && sum(".sheet-parts .total") === sum("tfoot .total"))((cells) =>
+		[...document.querySelectorAll(cells)].reduce((n, e) => n + e.textContent.split(":").reduce((h, m) => 60 * h + Number(m)), 0))`
+	p.await(addsUp)
+	p.sound()
+	p.checkSchemes("the colours of jobs")
+	p.enter("Site", "harbour")
+	p.await(`[...document.querySelectorAll("[data-person]")].map((row) => row.dataset.person).sort().join() === "carla,chen,dina"`)
+	p.hit("Carla Ruiz")
+	p.sees("Harbour Baking")
+	p.await(addsUp)
+	p.sound()
 }
 
 func TestTimesheetsOfTheCafe(t *testing.T) {
@@ -218,6 +264,7 @@ func TestTimesheetsOfTheCafe(t *testing.T) {
 	js[bool](p, `document.activeElement.blur(), true`)
 	p.sound()
 	p.picture("timesheet")
+	p.do(chromedp.EmulateViewport(1280, 800))
 	p.click(".sheet-grid .total a")
 	p.sees("In and out")
 	p.picture("timesheet-person")

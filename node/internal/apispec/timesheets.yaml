@@ -74,11 +74,24 @@ components:
             team: {type: string}
             site: {type: string, description: On the last date.}
             adjustment_seconds: {type: integer, description: Worked time of closed periods that these dates pay on top of the total.}
+            parts:
+              type: array
+              description: Divides regular hours and overtime by site and job. Missing if none of the work has either.
+              items: {$ref: "#/components/schemas/GridPart"}
             days:
               type: array
               description: Dates that have no derived day, such as future ones, are left out.
               maxItems: 62
               items: {$ref: "#/components/schemas/GridCell"}
+    GridPart:
+      type: object
+      description: The part without site and job holds the rest, so the parts add up to the row.
+      required: [regular_seconds, overtime_seconds]
+      properties:
+        site: {type: string}
+        job: {type: string}
+        regular_seconds: {type: integer}
+        overtime_seconds: {type: integer}
     GridCell:
       allOf:
         - {$ref: "#/components/schemas/GridHours"}
@@ -89,6 +102,7 @@ components:
             status: {$ref: "#/components/schemas/DayStatus"}
             break_seconds: {type: integer, description: Punched and automatic breaks.}
             exceptions: {type: array, description: The most urgent first., items: {$ref: "#/components/schemas/GridException"}}
+            review: {type: array, description: "The marks behind the exception `review`, such as `off_site`.", items: {type: string}}
             zone: {type: string, description: The employee's time zone.}
             corrected: {type: boolean}
             adjusted: {type: boolean, description: The day changed after its period was closed. It is shown as it was paid.}

@@ -70,11 +70,12 @@ type Cell struct {
 	Zone   string            `json:"zone"`
 	Status attendance.Status `json:"status"`
 	Hours
-	Break      int64            `json:"break_seconds"`
-	Sessions   []Session        `json:"sessions,omitempty"`
-	Exceptions []exception.Kind `json:"exceptions,omitempty"`
-	Corrected  bool             `json:"corrected,omitzero"`
-	Adjusted   bool             `json:"adjusted,omitzero"` // changed after its period was closed
+	Break      int64             `json:"break_seconds"`
+	Sessions   []Session         `json:"sessions,omitempty"`
+	Exceptions []exception.Kind  `json:"exceptions,omitempty"`
+	Review     []attendance.Mark `json:"review,omitempty"` // the marks behind exception.Review
+	Corrected  bool              `json:"corrected,omitzero"`
+	Adjusted   bool              `json:"adjusted,omitzero"` // changed after its period was closed
 }
 
 // Session has the times of two punches. An end that the rules assumed is left out.
@@ -87,6 +88,11 @@ func newCell(d *attendance.Day) Cell {
 	c := Cell{
 		Date: d.Date, Zone: d.Zone, Status: d.Status, Hours: hoursOf([]attendance.Day{*d}), Break: d.Totals.Break + d.Totals.AutomaticBreak,
 		Exceptions: exception.Of(d), Corrected: slices.Contains(d.Marks, attendance.MarkCorrected),
+	}
+	for _, m := range d.Marks {
+		if exception.OfMark(m) == exception.Review {
+			c.Review = append(c.Review, m)
+		}
 	}
 	for _, s := range d.Sessions {
 		c.Sessions = append(c.Sessions, Session{timeOf(s.In), timeOf(s.Out)})
@@ -111,6 +117,35 @@ type Row struct {
 	// Adjustment is worked time from closed periods that these dates pay. As in /v1/totals, Hours exclude it.
 	Adjustment int64  `json:"adjustment_seconds,omitzero"`
 	Days       []Cell `json:"days"`
+	Parts      []Part `json:"parts,omitempty"`
+}
+
+// Part is the work at one site in one job, after rounding.
+type Part struct {
+	Site     string `json:"site,omitempty"`
+	Job      string `json:"job,omitempty"`
+	Regular  int64  `json:"regular_seconds"`
+	Overtime int64  `json:"overtime_seconds"`
+}
+
+// partsOf divides the hours of some days. Work that has no share becomes a last part without site and job, so that the parts
+// add up to the total. Days without any share have no parts.
+func partsOf(days []attendance.Day, total Hours) (parts []Part) {
+	rest := Part{Regular: total.Regular, Overtime: total.Overtime}
+	for _, s := range attendance.Sum(days).Shares { // ordered by site and job
+		if n := len(parts); n == 0 || parts[n-1].Site != s.Site || parts[n-1].Job != s.Job {
+			parts = append(parts, Part{Site: s.Site, Job: s.Job})
+		}
+		if p := &parts[len(parts)-1]; s.Overtime {
+			p.Overtime, rest.Overtime = p.Overtime+s.RoundedSeconds, rest.Overtime-s.RoundedSeconds
+		} else {
+			p.Regular, rest.Regular = p.Regular+s.RoundedSeconds, rest.Regular-s.RoundedSeconds
+		}
+	}
+	if len(parts) > 0 && rest != (Part{}) {
+		parts = append(parts, rest)
+	}
+	return parts
 }
 
 // Rows returns the timesheets of those people who pass the filter.
@@ -154,5 +189,6 @@ func (q *Query) row(p *board.Person) (Row, error) {
 		row.Days[i].Adjusted = adjusted[days[i].Date]
 	}
 	row.Hours = hoursOf(days)
+	row.Parts = partsOf(days, row.Hours)
 	return row, nil
 }

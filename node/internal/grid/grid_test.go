@@ -35,3 +35,28 @@ func TestRowsAreRoundedAndKeepAdjustmentsApart(t *testing.T) {
 		t.Errorf("got %+v, want an adjusted, corrected day that broke a limit and began late", c)
 	}
 }
+
+func TestPartsAddUpToTheTotal(t *testing.T) {
+	plain := attendance.Day{Totals: attendance.Totals{Worked: 500, OvertimeWeekly: 50, OvertimeWeeklyRounded: 50}}
+	split := attendance.Day{
+		Totals: attendance.Totals{Worked: 1000, OvertimeDaily: 300, OvertimeDailyRounded: 300},
+		Marks:  []attendance.Mark{attendance.MarkLate, attendance.MarkOffSite},
+		Shares: []attendance.Share{
+			{Site: "soho", Job: "bar", Seconds: 290, RoundedSeconds: 300},
+			{Site: "soho", Job: "bar", Overtime: true, Multiplier: 1.5, RoundedSeconds: 200},
+			{Site: "soho", Job: "bar", Overtime: true, Multiplier: 2, RoundedSeconds: 100},
+			{Site: "venice", Job: "bar", RoundedSeconds: 400},
+		},
+	}
+	rows, err := new(Query).Rows([]board.Person{{Days: []board.StoredDay{{Day: split}, {Day: plain}}}, {Days: []board.StoredDay{{Day: plain}}}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	want := []Part{{"soho", "bar", 300, 300}, {"venice", "bar", 400, 0}, {"", "", 450, 50}}
+	if !slices.Equal(rows[0].Parts, want) || rows[1].Parts != nil {
+		t.Errorf("got parts %v and %v, want %v and none", rows[0].Parts, rows[1].Parts, want)
+	}
+	if got := rows[0].Days[0].Review; !slices.Equal(got, []attendance.Mark{attendance.MarkOffSite}) {
+		t.Errorf("the day needs review for %v, want only off_site", got)
+	}
+}

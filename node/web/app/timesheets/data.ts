@@ -1,7 +1,7 @@
 // What the grid and a person's sheet share.
 
 import { address, type Schemas } from "../lib/api";
-import { addDays, duration } from "../lib/format";
+import { addDays, clock, duration } from "../lib/format";
 import { label } from "./texts";
 
 export type Sheet = Schemas["Grid"];
@@ -27,6 +27,9 @@ export const tones: Record<Schemas["GridException"], string> = {
 
 export const hours = (seconds = 0): string => (seconds ? duration(seconds) : "–");
 export const signed = (seconds: number): string => (seconds > 0 ? "+" : "") + duration(seconds);
+/** Times arrive with the offset of the employee's zone, which may differ from the company's. */
+const wallClock = (at?: string): string => (at ? clock(at.slice(11, 16)) : "…");
+export const timesOf = (cell?: Cell): string[] => cell?.sessions?.map((one) => `${wallClock(one.in)} – ${wallClock(one.out)}`) ?? [];
 export const cellOn = (row: Row, day: string): Cell | undefined => row.days.find((cell) => cell.date === day);
 export const daysBetween = (from: string, to: string): number => (Date.parse(to) - Date.parse(from)) / 86_400_000;
 export const datesOf = ({ from, to }: Sheet): string[] => Array.from({ length: daysBetween(from, to) + 1 }, (_, i) => addDays(from, i));
@@ -38,14 +41,22 @@ export const sheetOf = (person?: string): string =>
 /** What is notable about a day, the most urgent first. */
 export function notesOf(cell?: Cell): { text: string; tone: string }[] {
   if (!cell) return [];
+  const reasons = cell.review?.map((mark) => (label.maybe(mark) ? mark : "review")) ?? ["review"];
   const keys = [
-    ...(cell.exceptions ?? []),
+    ...(cell.exceptions ?? []).flatMap((kind) => (kind === "review" ? reasons : kind)),
     cell.status,
     cell.leave_seconds && "leave",
     cell.adjusted && "adjusted",
     cell.corrected && "corrected",
   ];
-  const known: Record<string, string> = { ...tones, working: "good", on_break: "good", not_known_yet: "wait" };
+  const known: Record<string, string> = {
+    ...tones,
+    off_site: "wait",
+    unknown_job: "wait",
+    working: "good",
+    on_break: "good",
+    not_known_yet: "wait",
+  };
   return [...new Set(keys)].flatMap((key) => {
     const text = key && label.maybe(key);
     return text ? { text, tone: known[key] ?? "info" } : [];

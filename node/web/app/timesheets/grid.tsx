@@ -6,7 +6,9 @@ import { useApp } from "../lib/context";
 import { date } from "../lib/format";
 import { Link, setQuery } from "../lib/router";
 import { word } from "../lib/words";
-import { cellOn, datesOf, hours, notesOf, type Row, type Sheet, type Sum, sheetOf, signed, sumsOf } from "./data";
+import { cellOn, datesOf, hours, notesOf, type Row, type Sheet, type Sum, sheetOf, signed, sumsOf, timesOf } from "./data";
+import { DayStrip, useSingleDay } from "./days";
+import { hasParts, Parts } from "./parts";
 import { t } from "./texts";
 
 const controls = "a, button";
@@ -35,8 +37,24 @@ function move(event: KeyboardEvent, body: HTMLTableSectionElement): void {
   cells?.[within(cell.cellIndex + step[1], cells.length)]?.querySelector<HTMLElement>(controls)?.focus();
 }
 
-/** The grid is a single tab stop, which follows the focus. Arrow keys move within it. */
 export function Grid({ sheet, paged }: { sheet: Sheet; paged: boolean }): VNode {
+  const single = useSingleDay(sheet);
+  return (
+    <>
+      {single && <DayStrip key={sheet.from} sheet={sheet} chosen={single} />}
+      <Table sheet={sheet} paged={paged} single={single} />
+      {hasParts(sheet.employees) && (
+        <details class="card flush sheet-split">
+          <summary>{t("parts") + (paged ? ` · ${t("page")}` : "")}</summary>
+          <Parts rows={sheet.employees} />
+        </details>
+      )}
+    </>
+  );
+}
+
+/** The table is a single tab stop, which follows the focus. Arrow keys move within it. */
+function Table({ sheet, paged, single }: { sheet: Sheet; paged: boolean; single?: string }): VNode {
   const { today } = useApp().company;
   const body = useRef<HTMLTableSectionElement>(null);
   const stop = useRef<HTMLElement | undefined>(undefined);
@@ -50,11 +68,11 @@ export function Grid({ sheet, paged }: { sheet: Sheet; paged: boolean }): VNode 
     rove(stop.current);
     if (hadFocus) stop.current?.focus({ preventScroll: true }); // a row loses the focus when a fix moves it down
   });
-  const dates = datesOf(sheet);
-  const sums = sumsOf(sheet.employees);
+  const dates = single ? [single] : datesOf(sheet);
+  const sums: Sum[] = single ? ["total"] : sumsOf(sheet.employees);
   const sum = (of: (row: Row) => number | undefined): string => hours(sheet.employees.reduce((n, row) => n + (of(row) ?? 0), 0));
   return (
-    <div class={`card flush sheet-grid ${dates.length > 7 ? "dense" : ""}`}>
+    <div class={`card flush sheet-grid ${single ? "single" : dates.length > 7 ? "dense" : ""}`}>
       <table aria-label={t("title")}>
         <thead>
           <tr>
@@ -73,7 +91,7 @@ export function Grid({ sheet, paged }: { sheet: Sheet; paged: boolean }): VNode 
         </thead>
         <tbody ref={body} onKeyDown={(event) => move(event, event.currentTarget)} onFocusIn={(event) => rove(event.target as HTMLElement)}>
           {sheet.employees.map((row) => (
-            <Line key={row.employee} row={row} dates={dates} sums={sums} />
+            <Line key={row.employee} row={row} dates={dates} sums={sums} detailed={Boolean(single)} />
           ))}
         </tbody>
         <tfoot>
@@ -94,7 +112,7 @@ export function Grid({ sheet, paged }: { sheet: Sheet; paged: boolean }): VNode 
   );
 }
 
-function Line({ row, dates, sums }: { row: Row; dates: string[]; sums: Sum[] }): VNode {
+function Line({ row, dates, sums, detailed }: { row: Row; dates: string[]; sums: Sum[]; detailed: boolean }): VNode {
   const to = sheetOf(row.employee);
   const n = row.days.filter((cell) => cell.exceptions).length; // those days may be scrolled out of view
   const adjustment = row.adjustment_seconds && signed(row.adjustment_seconds);
@@ -115,7 +133,7 @@ function Line({ row, dates, sums }: { row: Row; dates: string[]; sums: Sum[] }):
       </th>
       {dates.map((day) => (
         <td key={day}>
-          <Day row={row} day={day} />
+          <Day row={row} day={day} detailed={detailed} />
         </td>
       ))}
       {sums.map((name) => (
@@ -134,7 +152,7 @@ function Line({ row, dates, sums }: { row: Row; dates: string[]; sums: Sum[] }):
   );
 }
 
-function Day({ row, day }: { row: Row; day: string }): VNode {
+function Day({ row, day, detailed }: { row: Row; day: string; detailed: boolean }): VNode {
   const cell = cellOn(row, day);
   const notes = notesOf(cell);
   const [first] = notes;
@@ -147,7 +165,9 @@ function Day({ row, day }: { row: Row; day: string }): VNode {
       onClick={() => setQuery({ employee: row.employee, date: day })}
     >
       {(cell?.total_seconds || !first) && hours(cell?.total_seconds)}
-      {first && <small>{first.text}</small>}
+      {(detailed ? [...timesOf(cell), ...notes.map((note) => note.text)] : first ? [first.text] : []).map((text) => (
+        <small key={text}>{text}</small>
+      ))}
     </button>
   );
 }

@@ -3,18 +3,19 @@
 import type { ComponentChildren, VNode } from "preact";
 import type { Schemas } from "../lib/api";
 import { useApp } from "../lib/context";
-import { clock, date, dateRange, zoneSuffix } from "../lib/format";
+import { date, dateRange, zoneSuffix } from "../lib/format";
 import { setQuery } from "../lib/router";
 import { word } from "../lib/words";
-import { cellOn, datesOf, hours, notesOf, type Row, type Sheet, signed, sumsOf } from "./data";
+import { cellOn, datesOf, hours, notesOf, type Row, type Sheet, signed, sumsOf, timesOf } from "./data";
+import { Parts } from "./parts";
 import { t } from "./texts";
 
-/** Times arrive with the offset of the employee's zone, which may differ from the company's. */
-const wallClock = (at?: string): string => (at ? clock(at.slice(11, 16)) : "…");
+/** A phone has room only for the total. */
+const columnClass = (name: string): string => `number ${name} ${name === "total" ? "" : "desktop"}`;
 
 const figures = (row: Row, of?: Schemas["GridHours"]): VNode[] =>
   sumsOf([row]).map((name) => (
-    <td key={name} class={`number ${name}`}>
+    <td key={name} class={columnClass(name)}>
       {hours(of?.[`${name}_seconds`])}
     </td>
   ));
@@ -37,7 +38,7 @@ export function PersonSheet({ sheet, row, children }: { sheet: Sheet; row: Row; 
               <th scope="col">{word("date")}</th>
               <th scope="col">{t("times") + zoneSuffix(row.days.at(-1))}</th>
               {(["breaks", ...sumsOf([row])] as const).map((name) => (
-                <th key={name} scope="col" class="number">
+                <th key={name} scope="col" class={columnClass(name)}>
                   {t(name)}
                 </th>
               ))}
@@ -50,14 +51,20 @@ export function PersonSheet({ sheet, row, children }: { sheet: Sheet; row: Row; 
           </tbody>
           <tfoot>
             <tr>
-              <th scope="row" colSpan={3}>
+              <th scope="row" colSpan={2}>
                 {t("total")}
               </th>
+              <td class="desktop" />
               {figures(row, row)}
             </tr>
           </tfoot>
         </table>
       </div>
+      {row.parts && (
+        <div class="card flush">
+          <Parts rows={[row]} />
+        </div>
+      )}
       {row.adjustment_seconds && <p class="notice info">{t("adjustment", { hours: signed(row.adjustment_seconds) })}</p>}
       {children}
       <div class="signatures">
@@ -79,10 +86,8 @@ function Line({ row, day }: { row: Row; day: string }): VNode {
       </th>
       <td>
         <div class="row">
-          {cell?.sessions?.map((session) => (
-            <span key={session.in}>
-              {wallClock(session.in)} – {wallClock(session.out)}
-            </span>
+          {timesOf(cell).map((text) => (
+            <span key={text}>{text}</span>
           ))}
           {notesOf(cell).map(({ text, tone }) => (
             <span key={text} class={`badge ${tone}`}>
@@ -91,7 +96,7 @@ function Line({ row, day }: { row: Row; day: string }): VNode {
           ))}
         </div>
       </td>
-      <td class="number">{hours(cell?.break_seconds)}</td>
+      <td class={columnClass("breaks")}>{hours(cell?.break_seconds)}</td>
       {figures(row, cell)}
     </tr>
   );

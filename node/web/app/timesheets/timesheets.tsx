@@ -7,10 +7,13 @@ import { DayDialog } from "../day/day";
 import { refresh, useGet } from "../lib/api";
 import { useApp } from "../lib/context";
 import { dateTime } from "../lib/format";
+import { SiteFilter, useSite } from "../lib/places";
 import { Link, setQuery, useRoute } from "../lib/router";
 import { Loaded, Page, Search, usePages } from "../lib/ui";
 import { word } from "../lib/words";
 import { TeamFilter } from "../people/parts";
+import { restoreNotice } from "../today/restored";
+import { silentDevices, useSourceNames } from "../today/sources";
 import { t as shared } from "../today/texts";
 import { type Sheet, sheetOf, tones } from "./data";
 import { Grid } from "./grid";
@@ -23,9 +26,10 @@ export function Timesheets(): VNode {
   const { person, employee, date = "", search = "", team = "", filter: asked = "" } = Object.fromEntries(useRoute().query);
   const filter = asked === "any" || Object.hasOwn(tones, asked) ? asked : "";
   const range = useRange();
-  const { cursor, pager } = usePages(JSON.stringify([range, search, team, filter]));
-  const load = useGet("/v1/timesheets", { ...range, fresh: true, ...(person ? { employee: person } : { search, team, filter, cursor }) });
-  const sources = new Map(Object.entries(useGet("/v1/source-names").data?.names ?? {}));
+  const chosen = { search, team, site: useSite(), filter };
+  const { cursor, pager } = usePages(JSON.stringify([range, chosen]));
+  const load = useGet("/v1/timesheets", { ...range, fresh: true, ...(person ? { employee: person } : { ...chosen, cursor }) });
+  const nameOf = useSourceNames();
   const { may } = useApp();
   const [printing, setPrinting] = useState(false);
   useEffect(() => {
@@ -50,12 +54,12 @@ export function Timesheets(): VNode {
     (person || printing) && sheet.employees.length ? (
       sheet.employees.map((row) => (
         <PersonSheet key={row.employee} sheet={sheet} row={row}>
-          <Completeness sheet={sheet} sources={sources} />
+          <Completeness sheet={{ ...sheet, employees: [row] }} nameOf={nameOf} />
         </PersonSheet>
       ))
     ) : (
       <>
-        <Completeness sheet={sheet} sources={sources} />
+        <Completeness sheet={sheet} nameOf={nameOf} />
         {sheet.employees.length ? <Grid sheet={sheet} paged={Boolean(cursor ?? sheet.next)} /> : <p class="card empty">{t("nobody")}</p>}
         <div class="heading no-print">
           <small>{t("hint")}</small>
@@ -84,9 +88,10 @@ function OpenDay({ employee, date, sheet }: { employee: string; date: string; sh
 
 function Filters({ search, team, filter }: { search: string; team: string; filter: string }): VNode {
   return (
-    <search class="row">
+    <search class="row filters">
       <Search initial={search} onSearch={(text) => setQuery({ search: text })} />
       <TeamFilter team={team} />
+      <SiteFilter />
       <select aria-label={t("show")} value={filter} onChange={(event) => setQuery({ filter: event.currentTarget.value })}>
         <option value="">{t("all")}</option>
         <option value="any">{t("any")}</option>
@@ -100,21 +105,16 @@ function Filters({ search, team, filter }: { search: string; team: string; filte
   );
 }
 
-function Completeness({ sheet, sources }: { sheet: Sheet; sources: Map<string, string> }): VNode {
-  const { settled, complete, complete_until: until, outstanding, more_outstanding = 0, zone } = sheet;
-  const devices = outstanding
-    .slice(0, 3)
-    .map(
-      ({ source, last_contact, waiting }) =>
-        shared("silent", { source: sources.get(source) ?? source, time: dateTime(last_contact, zone) }) +
-        (waiting ? ` · ${shared("holds", { n: waiting })}` : ""),
-    );
-  const n = outstanding.length - devices.length + more_outstanding;
-  if (n) devices.push(shared("more", { n }));
+/** Says what the hours still lack. It is never green, because a filter or the next page may hide a missing punch. */
+function Completeness({ sheet, nameOf }: { sheet: Sheet; nameOf(source: string): string }): VNode {
+  const { settled, complete, complete_until: until, zone } = sheet;
+  const n = sheet.employees.flatMap((row) => row.days).filter((cell) => cell.exceptions?.includes("missing_punch")).length;
+  const warnings = [!settled && t("unsettled"), n > 0 && t("missing", { n }), restoreNotice(sheet)].filter(Boolean).join(" ");
+  const devices = silentDevices(sheet, nameOf, (at) => dateTime(at, zone));
   const state = complete ? t("done") : until ? t("until", { time: dateTime(until, zone) }) : shared("none");
   return (
-    <p class={`notice ${settled && !devices.length ? "good" : "wait"}`}>
-      <strong>{settled ? state : t("unsettled")}</strong> {devices.join("; ") || shared("phones")}
+    <p class={`notice sheet-state ${warnings || devices ? "wait" : ""}`}>
+      <strong>{warnings}</strong> {state} {devices || shared("phones")}
     </p>
   );
 }
