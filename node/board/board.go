@@ -34,6 +34,8 @@ type Query struct {
 	Search  string            // part of a name or of an id, in any case; empty: everyone
 	After   string            // the last employee of the page before
 	Limit   int
+
+	Exceptions bool // only employees whose day has an exception
 }
 
 // Row is an employee on the board. Employees that have punched and are not in the roster have no name.

@@ -21,7 +21,7 @@ func (db *DB) Board(ctx context.Context, home string, q board.Query, look board.
 	age, err = db.lookByName(ctx, home, q.Company, look, q.Search != "", func(ctx context.Context, v *view, by nameOrder) error {
 		sql, args := db.boardSQL(q, by)
 		page = board.Page{}
-		if q.Team+q.Employee+q.Search+string(q.Status) == "" && !q.Late && !q.Unknown { // filters choose among indexes
+		if q.Team+q.Employee+q.Search+string(q.Status) == "" && !q.Late && !q.Unknown && !q.Exceptions { // filters choose among indexes
 			if err := db.expectPage(ctx, v, q.Limit+1); err != nil {
 				return err
 			}
@@ -81,6 +81,9 @@ func (db *DB) boardSQL(q board.Query, by nameOrder) (sql string, args []any) {
 	ofDay := and(`d.status = $%d`, string(q.Status))
 	if q.Late {
 		ofDay += ` AND ` + cameLate
+	}
+	if q.Exceptions {
+		ofDay += ` AND ` + hasException
 	}
 	const (
 		columns = `coalesce(e.name, ''), coalesce(e.team, ''), e.employee_id IS NOT NULL, coalesce(d.revision, 0), d.document`

@@ -9,6 +9,7 @@ import (
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/internal/boardcache"
 	"github.com/punchclock/punchclock/node/internal/bysite"
+	"github.com/punchclock/punchclock/node/internal/exception"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
 )
@@ -43,6 +44,9 @@ type wireBoardRow struct {
 	Silent   []string          `json:"silent,omitempty"` // the outstanding sources that concern the day
 	Folded   bool              `json:"folded"`
 	Revision int64             `json:"revision,omitzero"`
+
+	Job        string           `json:"job,omitempty"`
+	Exceptions []exception.Kind `json:"exceptions,omitempty"`
 }
 
 // wireBoardRunning describes an open session, which a day's totals leave out. It does not depend on the time of the
@@ -87,9 +91,9 @@ func newCountCache(cfg boardcache.Config, deps *Deps) *boardcache.Cache {
 
 // board answers GET /v1/days: a date of the company in pages, and how many employees have each status.
 func (a *API) board(c *call) (reply, error) {
-	p := c.parameters("date", "status", "late", "unknown", "team", "search", "cursor", "limit", "fresh")
+	p := c.parameters("date", "status", "late", "exceptions", "unknown", "team", "search", "cursor", "limit", "fresh")
 	q := board.Query{Scope: c.scope(p), Status: attendance.Status(p.text("status")), Search: p.text("search"), After: p.cursor(), Limit: p.limit(maxBoardPage)}
-	q.Late, q.Unknown = p.flag("late"), p.flag("unknown")
+	q.Late, q.Exceptions, q.Unknown = p.flag("late"), p.flag("exceptions"), p.flag("unknown")
 	date, given := p.date("date")
 	look := a.look(p)
 	if q.Status != "" && !slices.Contains(statuses, q.Status) {
@@ -172,6 +176,7 @@ func newWireBoardRow(r *board.Row, silent func(*attendance.Day) []wireSource) wi
 	}
 	d := r.Day
 	w.Site, w.Zone = d.Site, d.Zone
+	w.Job, w.Exceptions = currentJob(d), exception.Of(d)
 	w.Status, w.Marks, w.Worked, w.LateBy, w.Folded = d.Status, d.Marks, d.Totals.Worked, d.Totals.Late, true
 	if n := len(d.Sessions); n > 0 {
 		w.Since = d.Sessions[0].Start.Format(time.RFC3339)

@@ -23,6 +23,10 @@ paths:
           in: query
           description: Only employees who came late. Their status is `working` while they are in.
           schema: {type: string, enum: ["1"]}
+        - name: exceptions
+          in: query
+          description: Only employees whose day has an exception.
+          schema: {type: string, enum: ["1"]}
         - name: unknown
           in: query
           description: Only employees with a day who are not in the roster.
@@ -167,6 +171,8 @@ components:
               rostered: {type: boolean, description: Whether the roster has the employee.}
               status: {$ref: "#/components/schemas/DayStatus"}
               marks: {type: array, items: {type: string}}
+              exceptions: {type: array, description: The most urgent first., items: {$ref: "#/components/schemas/GridException"}}
+              job: {type: string, description: "The latest job, or before the first punch that of the first shift."}
               since: {type: string, format: date-time, description: Begin of the first session.}
               until: {type: string, format: date-time, description: End of the last session; missing while the employee is in.}
               shift: {type: string, format: date-time, description: When the first shift begins.}
