@@ -254,6 +254,7 @@ func (e *Export) totals(ctx context.Context, w *rowWriter, flush func() error) e
 		total.Adjust(adjusted.Totals, adjusted.WorkedRounded, adjusted.Premiums)
 		total.AbsenceTotals = attendance.AddAbsences(total.AbsenceTotals, adjusted.AbsenceTotals)
 		total.OvertimeRates = attendance.AddOvertime(total.OvertimeRates, adjusted.OvertimeRates)
+		total.Shares = attendance.AddShares(total.Shares, adjusted.Shares)
 		total.CompleteUntil = e.Complete.Dates[e.To]
 		return w.total(&total)
 	}
@@ -266,13 +267,14 @@ func (e *Export) totals(ctx context.Context, w *rowWriter, flush func() error) e
 			}
 		}
 		if row.Adjustment == 0 {
-			d.Sessions, d.Breaks, d.Unpaired = nil, nil, nil // a sum needs none of them, and they can be large
+			d.Sessions, d.Breaks, d.Unpaired, d.Switches = nil, nil, nil, nil // a sum needs none of them, and they can be large
 			days = append(days, d.Day)
 		} else {
 			total.Adjustments++
 			total.Adjust(d.Totals.Upgraded(d.Adjusted.Inputs.FoldVersion), d.WorkedRounded, d.Premiums)
 			total.AbsenceTotals = attendance.AddAbsences(total.AbsenceTotals, d.AbsenceTotals)
 			total.OvertimeRates = attendance.AddOvertime(total.OvertimeRates, d.OvertimeRates)
+			total.Shares = attendance.AddShares(total.Shares, d.Shares)
 		}
 		return err
 	}, func() error { return w.flush(flush) })

@@ -11,7 +11,7 @@ import (
 )
 
 // adjust compares the day with what payroll knows: the stored day and all its adjustments. The latest adjustment holds
-// the day that they add up to. Only a difference in a total is an adjustment.
+// the day that they add up to. Only a difference in a total or a share is an adjustment.
 func (s *Sheet) adjust(out *Outcome, row *Row, day attendance.Day, now time.Time) {
 	key := DayKey{row.Employee, day.Date}
 	var before attendance.Day // empty if the period was closed without the day
@@ -34,8 +34,11 @@ func (s *Sheet) adjust(out *Outcome, row *Row, day attendance.Day, now time.Time
 	if before.Inputs.FoldVersion < 3 {
 		supplementHoliday(&before, &day, now)
 	}
+	if staysUndivided(&before, &day) {
+		day.Shares = nil
+	}
 	a := difference(&before, &day)
-	if a.Totals == (attendance.Totals{}) && a.WorkedRounded == 0 && len(a.Premiums)+len(a.AbsenceTotals)+len(a.OvertimeRates) == 0 {
+	if a.Totals == (attendance.Totals{}) && a.WorkedRounded == 0 && len(a.Premiums)+len(a.AbsenceTotals)+len(a.OvertimeRates)+len(a.Shares) == 0 {
 		return
 	}
 	a.Employee, a.WorkDate, a.Day = key.Employee, key.Date, day
@@ -46,6 +49,14 @@ func (s *Sheet) adjust(out *Outcome, row *Row, day attendance.Day, now time.Time
 		a.Period = p.Name
 	}
 	out.Adjustments = append(out.Adjustments, a)
+}
+
+// staysUndivided reports whether work that was paid without a site or a job is to be adjusted without them too. Otherwise
+// a company's first sites would adjust every closed day that they reach. A punch that names a job ends this, because
+// somebody has then said so about this very day.
+func staysUndivided(before, day *attendance.Day) bool {
+	namesJob := func(s attendance.Session) bool { return s.In != nil && s.In.Job != "" }
+	return before.Totals.Worked > 0 && len(before.Shares)+len(day.Switches) == 0 && !slices.ContainsFunc(day.Sessions, namesJob)
 }
 
 // supplement gives a day of fold version 1 the totals that it lacks. Payroll has dealt with that day's leave and
@@ -88,6 +99,7 @@ func difference(before, day *attendance.Day) Adjustment {
 		Totals:        day.Totals.Minus(before.Totals),
 		AbsenceTotals: attendance.SubtractAbsences(day.AbsenceTotals, before.AbsenceTotals),
 		OvertimeRates: attendance.SubtractOvertime(day.OvertimeRates, before.OvertimeRates),
+		Shares:        attendance.SubtractShares(day.Shares, before.Shares),
 		WorkedRounded: day.Rounding.Round(day.Totals.Worked) - before.Rounding.Round(before.Totals.Worked),
 	}
 	for _, p := range attendance.Sum([]attendance.Day{*day}).Premiums {

@@ -1,6 +1,7 @@
 package timesheet
 
 import (
+	"fmt"
 	"testing"
 
 	"github.com/punchclock/punchclock/node/attendance"
@@ -24,5 +25,46 @@ func TestANewAmountMakesNoAdjustment(t *testing.T) {
 	}
 	if got, want := s.differences(&out)[0].What, "an adjustment of the closed day is missing; worked +2.00 h; worked on a holiday +2.00 h"; got != want {
 		t.Errorf("a check says %q, want %q", got, want)
+	}
+}
+
+func TestSharesInAdjustments(t *testing.T) {
+	const date, hour = attendance.Date(20_000), 3600
+	worked := func(hours int64, job, named string) attendance.Day {
+		d := attendance.Day{
+			Date: date, Totals: attendance.Totals{Worked: hours * hour}, Inputs: attendance.Inputs{FoldVersion: attendance.FoldVersion},
+			Sessions: []attendance.Session{{In: &attendance.Stamp{ID: attendance.ID{6: 0x70, 8: 0x80}, Job: named}}},
+		}
+		if job != "" {
+			d.Shares = []attendance.Share{{Job: job, Seconds: hours * hour}}
+		}
+		return d
+	}
+	for name, c := range map[string]struct {
+		days []attendance.Day // the first was paid
+		want string
+	}{
+		"another job":          {[]attendance.Day{worked(2, "bar", ""), worked(2, "door", ""), worked(2, "door", "")}, "0h bar-2 door+2;"},
+		"the first jobs":       {[]attendance.Day{worked(2, "", ""), worked(2, "bar", "")}, ""},
+		"then more hours":      {[]attendance.Day{worked(2, "", ""), worked(3, "bar", ""), worked(3, "bar", "")}, "1h;"},
+		"then a corrected job": {[]attendance.Day{worked(2, "", ""), worked(2, "bar", "bar")}, "0h bar+2;"},
+		"a late day":           {[]attendance.Day{worked(0, "", ""), worked(2, "bar", "")}, "2h bar+2;"},
+	} {
+		key, got := DayKey{Date: date}, ""
+		s := Sheet{Days: map[DayKey]Stored{key: {Document: encode(&c.days[0])}}, Adjusted: map[DayKey]string{}}
+		for _, day := range c.days[1:] {
+			var out Outcome
+			s.adjust(&out, &Row{}, day, (date + 30).Time())
+			for _, a := range out.Adjustments {
+				s.Adjusted[key], got = a.Document(), got+fmt.Sprintf("%dh", a.Totals.Worked/hour)
+				for _, share := range a.Shares {
+					got += fmt.Sprintf(" %s%+d", share.Job, share.Seconds/hour)
+				}
+				got += ";"
+			}
+		}
+		if got != c.want {
+			t.Errorf("%s: got the adjustments %q, want %q", name, got, c.want)
+		}
 	}
 }

@@ -102,6 +102,8 @@ type Adjustment struct {
 	MadeAt        time.Time      `json:"-"`
 	// OvertimeRates are the differences by multiplier. Hours can move between multipliers while Totals stay the same.
 	OvertimeRates []attendance.OvertimeRate `json:"overtime_rates,omitempty"`
+	// Shares are the differences by site, job and rate. A corrected job changes nothing else.
+	Shares []attendance.Share `json:"shares,omitempty"`
 }
 
 // ChangeKind says what a change is about.

@@ -66,10 +66,23 @@ func (c *Change) rosterCauses() (causes []Cause) {
 	case len(causes) > 0: // leave and holidays also change the shifts and the digest of the rules
 	case !slices.EqualFunc(before.Shifts, after.Shifts, sameTimes):
 		causes = append(causes, Cause{Kind: "shift"})
+	case c.reposted():
+		causes = append(causes, Cause{Kind: "site_or_job"})
 	case before.Inputs.FoldVersion == after.Inputs.FoldVersion && before.Inputs.Rules != after.Inputs.Rules:
 		causes = append(causes, Cause{Kind: "rules"})
 	}
 	return causes
+}
+
+// reposted reports whether the roster has moved the day's hours to another site or job.
+func (c *Change) reposted() bool {
+	before, after := &c.Before, &c.Day
+	if len(c.Shares) == 0 || len(before.Shares) == 0 || before.Inputs.Rules == after.Inputs.Rules {
+		return false
+	}
+	samePost := func(a, b attendance.Planned) bool { return a.Site == b.Site && a.Job == b.Job }
+	onlyMoved := c.Totals == attendance.Totals{} && len(c.OvertimeRates) == 0 && c.WorkedRounded == 0 && before.Inputs.Digest == after.Inputs.Digest
+	return onlyMoved || before.Site != after.Site || !slices.EqualFunc(before.Shifts, after.Shifts, samePost)
 }
 
 func (c *Change) punchCauses() (causes []Cause) {
@@ -113,6 +126,9 @@ func stamps(d *attendance.Day) (list []*attendance.Stamp) {
 	}
 	for i := range d.Unpaired {
 		list = append(list, &d.Unpaired[i])
+	}
+	for i := range d.Switches {
+		list = append(list, &d.Switches[i])
 	}
 	return slices.DeleteFunc(list, func(s *attendance.Stamp) bool { return s == nil })
 }
