@@ -155,6 +155,7 @@ func (a *API) describePayExport(c *call, q *payExportQuery) (*payexport.Run, err
 			return err
 		}
 		run.Sources, run.Zone = co.completeness(q.To)
+		run.Settings = co.Settings
 		if run.Periods, err = a.deps.Timesheet.Periods(c.ctx, region.Name(home), q.Company); err != nil {
 			return err
 		}

@@ -6,7 +6,7 @@ paths:
       summary: Hours to pay, as a workbook or plain CSV
       description: |
         Each person's hours are those of `/v1/totals` plus the adjustments booked on the dates, of which there may be 367.
-        The workbook has the sheets Summary, Days, Exceptions and Completeness. The CSV has no footer; it has a
+        The workbook has the sheets Summary, Days, Exceptions and Completeness, and Sites and jobs if there are any. The CSV has no footer; it has a
         Content-Length, so a download that is cut off fails. A saved layout need not have columns for completeness, so
         incomplete hours are refused with `conflict` unless `accept_incomplete` is set.
       parameters:
@@ -111,7 +111,10 @@ components:
         omit_header: {type: boolean}
         columns:
           description: |
-            Each field is `employee`, `name`, `team`, `from`, `to`, `complete`, `complete_until`, `outstanding` or an amount.
+            Each field is `employee`, `name`, `first_name`, `last_name`, `team`, `from`, `to`, `complete`, `complete_until`,
+            `outstanding`, `blank`, `text:` followed by a fixed text of up to 60 characters, or an amount.
+            Any of `site`, `site_name` and `site_code` divides a person's row by site, and any of `job`, `job_name` and
+            `job_code` by job. Amounts other than worked hours and overtime are then in the row that has neither.
             With pay codes, `pay_code` and `quantity` take the place of amounts. The label is the column's header.
           type: array
           minItems: 1
@@ -124,6 +127,9 @@ components:
           type: array
           maxItems: 50
           items: {$ref: "#/components/schemas/PayField"}
+        amounts_row:
+          type: boolean
+          description: Allows amounts as columns beside pay codes. They get a row of their own, unless all are zero.
     PayField:
       type: object
       required: [field, label]

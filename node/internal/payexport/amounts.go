@@ -1,6 +1,7 @@
 package payexport
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 	"strconv"
@@ -51,7 +52,7 @@ func hoursOfDay(d *attendance.Day) hours { return hours{Period: attendance.Sum([
 func hoursOfAdjustment(a *timesheet.Adjustment) hours {
 	return hours{Adjusted: a.WorkedRounded, Period: attendance.Period{
 		Totals: a.Totals.Upgraded(a.Day.Inputs.FoldVersion), WorkedRounded: a.WorkedRounded,
-		Premiums: a.Premiums, AbsenceTotals: a.AbsenceTotals, OvertimeRates: a.OvertimeRates,
+		Premiums: a.Premiums, AbsenceTotals: a.AbsenceTotals, OvertimeRates: a.OvertimeRates, Shares: a.Shares,
 	}}
 }
 
@@ -59,6 +60,7 @@ func (h *hours) add(other hours) {
 	h.Adjust(other.Totals, other.WorkedRounded, other.Premiums)
 	h.AbsenceTotals = attendance.AddAbsences(h.AbsenceTotals, other.AbsenceTotals)
 	h.OvertimeRates = attendance.AddOvertime(h.OvertimeRates, other.OvertimeRates)
+	h.Shares = attendance.AddShares(h.Shares, other.Shares)
 	h.Adjusted += other.Adjusted
 }
 
@@ -139,8 +141,14 @@ func Amounts(rules *attendance.RuleSet, absenceKinds []string) []string {
 		}
 	}
 	for _, settings := range rules.Settings {
-		if settings.Pay != nil {
-			include(settings.Pay.OvertimeTiers, settings.Pay.Premiums)
+		all := []*attendance.PayRules{settings.Pay}
+		for _, site := range cmp.Or(settings.Workplace, &attendance.Workplace{}).Sites {
+			all = append(all, site.Pay)
+		}
+		for _, pay := range all {
+			if pay != nil {
+				include(pay.OvertimeTiers, pay.Premiums)
+			}
 		}
 	}
 	for _, schedule := range rules.Schedules {

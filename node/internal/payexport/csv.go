@@ -62,36 +62,80 @@ func (f *CSV) Write(out io.Writer) error {
 			return err
 		}
 	}
-	row := func(amounts map[string]int64) error {
-		for i, c := range l.Columns {
-			if text, ok := texts[c.Field]; ok {
-				cells[i] = w.Guard(text)
-			} else {
-				cells[i] = decimal(amounts[c.Field], l.DecimalMark)
-			}
-		}
-		return w.WriteGuarded(cells)
-	}
-	err := f.spool.each(func(p *person) (err error) {
+	r := &rows{w: w, layout: l, directory: f.run.directory(), texts: texts, cells: cells, amounts: l.amountColumns()}
+	err := f.spool.each(func(p *person) error {
 		texts["employee"], texts["name"], texts["team"] = p.Employee, p.Name, p.Team
+		texts["first_name"], texts["last_name"] = splitName(p.Name)
 		texts["complete"] = strconv.FormatBool(f.run.complete(p.OpenDays))
-		amounts := p.Hours.amounts()
-		if len(l.PayCodes) == 0 {
-			return row(amounts)
-		}
-		unwritten := map[string]int64{}
-		for _, code := range l.PayCodes {
-			unwritten[code.Label] += amounts[code.Field]
-		}
-		for _, code := range l.PayCodes {
-			if n := unwritten[code.Label]; n != 0 && err == nil {
-				texts[payCode], unwritten[code.Label] = code.Label, 0
-				err = row(map[string]int64{quantity: n})
-			}
-		}
-		return err
+		return r.person(&p.Hours)
 	})
 	return cmp.Or(err, w.Flush())
+}
+
+// splitName divides a name at its comma, as in "de la Cruz, Ana", or else before its last word.
+func splitName(name string) (first, last string) {
+	if last, first, found := strings.Cut(name, ","); found {
+		return strings.TrimSpace(first), strings.TrimSpace(last)
+	}
+	name = strings.TrimSpace(name)
+	i := strings.LastIndexByte(name, ' ') + 1
+	return strings.TrimSpace(name[:i]), name[i:]
+}
+
+// rows writes the rows of a layout.
+type rows struct {
+	w         *safecsv.Writer
+	layout    *Layout
+	directory directory
+	texts     map[string]string // of the current row, by field
+	cells     []string
+	amounts   []string // that have columns
+}
+
+func (r *rows) person(h *hours) error {
+	l := r.layout
+	parts := h.parts(l.hasAny(siteFields), l.hasAny(jobFields))
+	var codes []string
+	for _, code := range l.PayCodes {
+		key := payCode + ":" + code.Label // kept among the amounts, so that a code's sum is rounded once
+		for _, p := range parts {
+			p.amounts[key] += p.amounts[code.Field]
+		}
+		if !slices.Contains(codes, key) {
+			codes = append(codes, key)
+		}
+	}
+	roundTogether(parts)
+	var err error
+	for _, p := range withoutEmptyRest(parts, slices.Concat(r.amounts, codes)) {
+		r.directory.describe(&p, r.texts)
+		if r.texts[payCode] = ""; len(codes) == 0 || p.hasAny(r.amounts) {
+			err = cmp.Or(err, r.write(r.amounts, p.amounts))
+		}
+		for _, key := range codes {
+			if n := p.amounts[key]; n != 0 {
+				r.texts[payCode] = strings.TrimPrefix(key, payCode+":")
+				err = cmp.Or(err, r.write([]string{quantity}, map[string]int64{quantity: n}))
+			}
+		}
+	}
+	return err
+}
+
+// write leaves the numbers that are not among fields blank.
+func (r *rows) write(fields []string, amounts map[string]int64) error {
+	for i, c := range r.layout.Columns {
+		text, fixed := strings.CutPrefix(c.Field, fixedText)
+		switch {
+		case fixed:
+			r.cells[i] = r.w.Guard(text)
+		case slices.Contains(fields, c.Field):
+			r.cells[i] = decimal(amounts[c.Field], r.layout.DecimalMark)
+		default:
+			r.cells[i] = r.w.Guard(r.texts[c.Field])
+		}
+	}
+	return r.w.WriteGuarded(r.cells)
 }
 
 // CompleteUntil returns the local time up to which every source has reported, or "" if there is no such time.
@@ -114,8 +158,9 @@ func (r *Run) periodTexts() map[string]string {
 	return map[string]string{"from": r.From.String(), "to": r.To.String(), "complete_until": r.CompleteUntil(), "outstanding": strings.Join(names, " / ")}
 }
 
-// decimal rounds to hundredths, half away from zero, so that an adjustment cancels the hours it reverses.
+// hundredths rounds half away from zero, so that an adjustment cancels the hours it reverses.
+func hundredths(n int64) int64 { return int64(math.Round(float64(n) / (unit / 100))) }
+
 func decimal(n int64, mark string) string {
-	hundredths := int64(math.Round(float64(n) / (unit / 100))) // an integer has no negative zero
-	return strings.Replace(strconv.FormatFloat(float64(hundredths)/100, 'f', 2, 64), ".", mark, 1)
+	return strings.Replace(strconv.FormatFloat(float64(hundredths(n))/100, 'f', 2, 64), ".", mark, 1)
 }

@@ -57,6 +57,11 @@ var labels = map[string][4]string{
 	"sick":                 {"Sick", "Krank", "Baja médica", "إجازة مرضية"},
 
 	"summary":      {"Summary", "Übersicht", "Resumen", "الملخص"},
+	"parts":        {"Sites and jobs", "Standorte und Tätigkeiten", "Centros y puestos", "المواقع والوظائف"},
+	"site_name":    {"Site", "Standort", "Centro", "الموقع"},
+	"site_code":    {"Site code", "Standortcode", "Código de centro", "رمز الموقع"},
+	"job_name":     {"Job", "Tätigkeit", "Puesto", "الوظيفة"},
+	"job_code":     {"Job code", "Tätigkeitscode", "Código de puesto", "رمز الوظيفة"},
 	"days":         {"Days", "Tage", "Días", "الأيام"},
 	"exceptions":   {"Exceptions", "Auffälligkeiten", "Incidencias", "الاستثناءات"},
 	"completeness": {"Completeness", "Vollständigkeit", "Integridad", "اكتمال البيانات"},
@@ -101,5 +106,7 @@ var labels = map[string][4]string{
 	"late_out":         {"Very late clock-out", "Sehr spätes Gehen", "Salida muy tardía", "تسجيل خروج متأخر جدًا"},
 	"worked_on_leave":  {"Worked during leave", "Trotz Abwesenheit gearbeitet", "Trabajo durante una ausencia", "عمل أثناء الإجازة"},
 	"not_employed":     {"Not employed on this date", "An diesem Tag nicht beschäftigt", "Sin contrato en esta fecha", "خارج فترة التوظيف"},
+	"off_site":         {"Not confirmed at the site", "Nicht am Standort bestätigt", "Sin confirmar en el centro", "لم يتأكد الحضور في الموقع"},
+	"unknown_job":      {"Unknown job", "Unbekannte Tätigkeit", "Puesto desconocido", "وظيفة غير معروفة"},
 	"unknown_employee": {"Unknown employee", "Unbekannte Person", "Empleado desconocido", "موظف غير معروف"},
 }

@@ -26,7 +26,14 @@ const (
 	quantity = "quantity"
 )
 
+// The fields that are the same in every row. The text follows the colon.
+const (
+	fixedText = "text:"
+	blank     = "blank"
+)
+
 var (
+	nameFields   = []string{"first_name", "last_name"}
 	personFields = []string{"employee", "name", "team"}
 	periodFields = []string{"from", "to", "complete", "complete_until", "outstanding"}
 	layoutID     = regexp.MustCompile(`^[A-Za-z0-9_-]{1,64}$`)
@@ -38,7 +45,8 @@ type Field struct {
 	Label string `json:"label"`
 }
 
-// Layout is the shape of a CSV file. It has a row per person, or per person and pay code if it has pay codes.
+// Layout is the shape of a CSV file. It has a row per person, which its columns may divide by site and by job, and
+// its pay codes by code.
 type Layout struct {
 	Name        string  `json:"name"`
 	Separator   string  `json:"separator"`
@@ -46,6 +54,21 @@ type Layout struct {
 	OmitHeader  bool    `json:"omit_header,omitzero"`
 	Columns     []Field `json:"columns"`
 	PayCodes    []Field `json:"pay_codes,omitempty"`
+	// AmountsRow lets a layout with pay codes also have amounts as columns. They get a row before those of the codes.
+	AmountsRow bool `json:"amounts_row,omitzero"`
+}
+
+func (l *Layout) hasAny(fields []string) bool {
+	return slices.ContainsFunc(l.Columns, func(c Field) bool { return slices.Contains(fields, c.Field) })
+}
+
+func (l *Layout) amountColumns() (fields []string) {
+	for _, c := range l.Columns {
+		if isAmount(c.Field) {
+			fields = append(fields, c.Field)
+		}
+	}
+	return fields
 }
 
 // Layouts are a company's saved layouts, by id.
@@ -93,14 +116,15 @@ func (l *Layout) Validate() error {
 		if field == payCode || field == quantity {
 			return coded
 		}
-		return slices.Contains(personFields, field) || slices.Contains(periodFields, field) || !coded && isAmount(field)
+		known := slices.Contains(slices.Concat(personFields, nameFields, periodFields, siteFields, jobFields), field)
+		return known || field == blank || strings.HasPrefix(field, fixedText) || (!coded || l.AmountsRow) && isAmount(field)
 	}
 	err := cmp.Or(checkLabel("name", l.Name), checkFields("columns", l.Columns, isColumn), checkFields("pay_codes", l.PayCodes, isAmount))
 	if err != nil {
 		return err
 	}
 	for i, code := range l.PayCodes {
-		if has(l.PayCodes[:i], code.Field) {
+		if has(l.PayCodes[:i], code.Field) || has(l.Columns, code.Field) {
 			return punch.InvalidField("pay_codes", "lists %.80q twice, which would pay it twice", code.Field)
 		}
 	}
@@ -119,6 +143,11 @@ func checkFields(member string, list []Field, allowed func(string) bool) error {
 		at := fmt.Sprintf("%s[%d]", member, i)
 		if !allowed(f.Field) {
 			return punch.InvalidField(at+".field", "%.80q cannot be used here; GET /v1/payroll/amounts lists the amounts", f.Field)
+		}
+		if text, fixed := strings.CutPrefix(f.Field, fixedText); fixed {
+			if err := checkLabel(at+".field", text); err != nil {
+				return err
+			}
 		}
 		if err := checkLabel(at+".label", f.Label); err != nil {
 			return err

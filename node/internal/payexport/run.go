@@ -32,6 +32,8 @@ type Run struct {
 	SourceNames map[string]string
 	// Calculating says that some days may not reflect the latest punches, corrections or roster yet.
 	Calculating bool
+	// Settings are the company's, in the order of their dates. They name its sites and jobs.
+	Settings []attendance.Settings
 	// Periods are the company's pay periods.
 	Periods []timesheet.Period
 	// People reads the page of people after an employee id, and reports whether more follow.

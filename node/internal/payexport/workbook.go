@@ -13,26 +13,31 @@ import (
 	"github.com/punchclock/punchclock/node/timesheet"
 )
 
-var sheetOrder = []string{"summary", "days", "exceptions", "completeness"}
+var sheetOrder = []string{"summary", "parts", "days", "exceptions", "completeness"}
 
 // widths are those of the columns whose cells are longer than their headers.
-var widths = map[string]int{"name": 26, "team": 16, "date": 12, "note": 44, "exception": 50, "item": 48, "value": 22, "complete_until": 18}
+var widths = map[string]int{"name": 26, "site_name": 20, "job_name": 20, "team": 16, "date": 12, "note": 44, "exception": 50, "item": 48, "value": 22, "complete_until": 18}
 
 type workbook struct {
 	*xlsx.Writer
 	language
-	run *Run
+	run       *Run
+	directory directory
 }
 
 // Workbook streams the period in one of Languages. After an error, what it has written is not a readable file.
 func (r *Run) Workbook(out io.Writer, lang string) error {
-	w := &workbook{xlsx.NewWriter(out, lang == "ar"), language(slices.Index(Languages, lang)), r}
-	w.begin("days", personFields, []string{"date", "in", "out", breakHours, regularHours, overtimeHours, workedHours, absenceHours, "note"})
+	w := &workbook{xlsx.NewWriter(out, lang == "ar"), language(slices.Index(Languages, lang)), r, r.directory()}
+	columns := []string{"date", "in", "out", breakHours, regularHours, overtimeHours, workedHours, absenceHours, "note"}
+	if !w.directory.empty() {
+		columns = append(columns, "site_name", "job_name")
+	}
+	w.begin("days", personFields, columns)
 	s, err := r.read(w.days)
 	if err != nil {
 		return err
 	}
-	if err := cmp.Or(w.summary(s), w.exceptions(s)); err != nil {
+	if err := cmp.Or(w.summary(s), w.parts(s), w.exceptions(s)); err != nil {
 		return err
 	}
 	w.completeness(s)
@@ -88,9 +93,16 @@ func (w *workbook) day(p *board.Person, d *attendance.Day, h hours, notes ...str
 		absent += a.Seconds
 		notes = append(notes, w.kind(a.Kind))
 	}
-	w.Row(xlsx.Text(p.Employee), xlsx.Text(p.Name), xlsx.Text(p.Team), xlsx.Date(d.Date.Time()), in, out,
-		amountOrBlank(h.Break+h.AutomaticBreak), amountOrBlank(h.WorkedRounded-h.overtime()), amountOrBlank(h.overtime()),
-		amountCell(h.WorkedRounded), amountOrBlank(absent), xlsx.Text(strings.Join(w.appendNotes(notes, d), ", ")))
+	cells := []xlsx.Cell{
+		xlsx.Text(p.Employee), xlsx.Text(p.Name), xlsx.Text(p.Team), xlsx.Date(d.Date.Time()), in, out,
+		amountOrBlank(h.Break + h.AutomaticBreak), amountOrBlank(h.WorkedRounded - h.overtime()), amountOrBlank(h.overtime()),
+		amountCell(h.WorkedRounded), amountOrBlank(absent), xlsx.Text(strings.Join(w.appendNotes(notes, d), ", ")),
+	}
+	if !w.directory.empty() {
+		sites, jobs := w.directory.names(h.Shares)
+		cells = append(cells, xlsx.Text(sites), xlsx.Text(jobs))
+	}
+	w.Row(cells...)
 }
 
 func (w *workbook) appendNotes(notes []string, d *attendance.Day) []string {
@@ -133,6 +145,36 @@ func (w *workbook) summary(s *spool) error {
 			cells = append(cells, amountCell(amounts[field]))
 		}
 		w.Row(cells...)
+		return w.Err()
+	})
+}
+
+// parts writes the hours by site and job. Unlike other sheets it holds rounded values, so that a clerk who types them
+// into another program arrives at the summary's.
+func (w *workbook) parts(s *spool) error {
+	if w.directory.empty() {
+		return nil
+	}
+	described := []string{"site_name", "site_code", "job_name", "job_code"}
+	fields := slices.DeleteFunc(append(s.amounts.columns(), laterAmounts...), func(field string) bool {
+		return slices.Contains([]string{adjustedHours, unroundedHours, breakHours, plannedHours}, field) // nobody pays these
+	})
+	w.begin("parts", personFields, slices.Concat(described, fields))
+	texts := map[string]string{}
+	return s.each(func(p *person) error {
+		parts := p.Hours.parts(true, true)
+		roundTogether(parts)
+		for _, part := range withoutEmptyRest(parts, fields) {
+			cells := []xlsx.Cell{xlsx.Text(p.Employee), xlsx.Text(p.Name), xlsx.Text(p.Team)}
+			w.directory.describe(&part, texts)
+			for _, field := range described {
+				cells = append(cells, xlsx.Text(texts[field]))
+			}
+			for _, field := range fields {
+				cells = append(cells, amountOrBlank(part.amounts[field]))
+			}
+			w.Row(cells...)
+		}
 		return w.Err()
 	})
 }
