@@ -34,18 +34,54 @@ func (db *DB) PayRunChecklist(ctx context.Context, home, company string, run pay
 		for sql, items := range map[string]*payrun.Items{
 			clockedInOfRun: &list.ClockedIn, missingOfRun: &list.MissingPunches, requestsOfRun: &list.Corrections, leaveOfRun: &list.Leave,
 		} {
-			into(&items.First, func(row pgx.CollectableRow) (item payrun.Item, err error) {
-				var date time.Time
-				err = row.Scan(&date, &item.Employee, &item.Name, &items.Count)
-				item.Date = dateOf(date)
-				return item, err
-			}, v.queue(`SELECT i.work_date, i.employee_id, coalesce(e.name, ''), i.total FROM
-				(SELECT work_date, employee_id, count(*) OVER () AS total FROM (`+sql+`) AS found ORDER BY 1, 2 LIMIT $6) AS i`+
-				db.joinEmployeeUnhinted(`i.employee_id`)+` ORDER BY 1, 2`, run.From.Time(), run.To.Time(), payrun.MaxItems))
+			db.queueItems(v, run, sql, items)
 		}
 		return nil
 	})
 	return list, err
+}
+
+func (db *DB) queueItems(v *view, run payrun.Run, sql string, items *payrun.Items) {
+	into(&items.First, func(row pgx.CollectableRow) (item payrun.Item, err error) {
+		var date time.Time
+		err = row.Scan(&date, &item.Employee, &item.Name, &items.Count)
+		item.Date = dateOf(date)
+		return item, err
+	}, v.queue(`SELECT i.work_date, i.employee_id, coalesce(e.name, ''), i.total FROM
+				(SELECT work_date, employee_id, count(*) OVER () AS total FROM (`+sql+`) AS found ORDER BY 1, 2 LIMIT $6) AS i`+
+		db.joinEmployeeUnhinted(`i.employee_id`)+` ORDER BY 1, 2`, run.From.Time(), run.To.Time(), payrun.MaxItems))
+}
+
+// MarkedDays returns the days of a run with a punch from elsewhere, or with an unknown job.
+func (db app) MarkedDays(ctx context.Context, home, company string, run payrun.Run) (list payrun.Marked, err error) {
+	marked := func(m attendance.Mark) string {
+		quoted := `'"` + string(m) + `"'`
+		return daysOfRun + ` AND ` + hasException + ` AND CASE WHEN strpos(d.document, ` + quoted + `) = 0 THEN false
+			WHEN ` + isPacked + ` THEN true ELSE strpos(d.document::jsonb->>'marks', ` + quoted + `) > 0 END`
+	}
+	_, err = db.look(ctx, home, company, board.Look{Fresh: true}, func(_ context.Context, v *view) error {
+		list = payrun.Marked{}
+		db.queueItems(v, run, marked(attendance.MarkOffSite), &list.OffSite)
+		db.queueItems(v, run, marked(attendance.MarkUnknownJob), &list.UnknownJob)
+		return nil
+	})
+	return list, err
+}
+
+// FirstWorkDate returns the first date on which somebody worked or was on leave, or zero. Other days do not count,
+// because a new roster also gets rows for past dates.
+func (db app) FirstWorkDate(ctx context.Context, home, company string) (first attendance.Date, err error) {
+	_, err = db.look(ctx, home, company, board.Look{Fresh: true}, func(_ context.Context, v *view) error {
+		var date time.Time
+		forEach(v.queue(`SELECT d.work_date FROM days AS d WHERE HERE(d)
+			AND d.status IN ('present', 'late', 'left_early', 'missing_out', 'working', 'on_break', 'leave') ORDER BY d.work_date LIMIT 1`),
+			[]any{&date}, func() error {
+				first = dateOf(date)
+				return nil
+			})
+		return nil
+	})
+	return first, err
 }
 
 // PayRunAdjusted reports whether days of a run have adjustments, which keeps it from being reopened.

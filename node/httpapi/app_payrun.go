@@ -3,6 +3,7 @@ package httpapi
 import (
 	"cmp"
 	"context"
+	"slices"
 	"strconv"
 	"time"
 
@@ -72,11 +73,22 @@ func (a *API) answerPayRun(c *call, p *parameters, describe func(*chosenRun) (an
 	return c.answerDerived(body, 0)
 }
 
+type wirePayRuns struct {
+	Runs      []payrun.Run    `json:"runs"`
+	FirstDate attendance.Date `json:"first_date,omitzero"`
+}
+
 func (a *API) payRuns(c *call) (reply, error) {
 	p := c.parameters("date", "limit")
 	limit := p.limit(maxPayRunPage)
 	return a.answerPayRun(c, p, func(r *chosenRun) (any, error) {
-		return map[string][]payrun.Run{"runs": r.calendar.Back(r.From, limit)}, nil
+		w := wirePayRuns{Runs: r.calendar.Back(r.From, limit)}
+		if limit == 1 { // a caller that looks up one run is spared the read
+			return w, nil
+		}
+		first, err := a.store().FirstWorkDate(c.ctx, r.home, c.caller.Company)
+		w.FirstDate = r.calendar.First(first)
+		return w, err
 	})
 }
 
@@ -84,6 +96,7 @@ type wireChecklist struct {
 	Run payrun.Run `json:"run"`
 	wireComplete
 	payrun.Checklist
+	payrun.Marked
 	EndsAt       string `json:"ends_at"`
 	Ended        bool   `json:"ended"`
 	Computing    bool   `json:"computing"`
@@ -104,8 +117,11 @@ func (a *API) payRunChecklist(c *call) (reply, error) {
 		}
 		if r.State == payrun.Closed {
 			w.Adjusted, err = a.deps.App.PayRunAdjusted(c.ctx, r.home, c.caller.Company, r.Run)
-		} else {
-			w.Checklist, err = a.deps.App.PayRunChecklist(c.ctx, r.home, c.caller.Company, r.Run)
+			return w, err
+		}
+		w.Checklist, err = a.deps.App.PayRunChecklist(c.ctx, r.home, c.caller.Company, r.Run)
+		if err == nil && slices.ContainsFunc(r.co.Settings, func(s attendance.Settings) bool { return s.Workplace != nil }) {
+			w.Marked, err = a.store().MarkedDays(c.ctx, r.home, c.caller.Company, r.Run)
 		}
 		return w, err
 	})

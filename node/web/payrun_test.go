@@ -18,6 +18,12 @@ func (p *tab) openPayRun(from string) {
 	p.click(fmt.Sprintf(`.pay-runs a[href$=%q]`, from))
 }
 
+// visitPayRun goes to the run of a date by its address, because the list leaves out runs before the first hours.
+func (p *tab) visitPayRun(date string) {
+	p.Helper()
+	js[bool](p, fmt.Sprintf(`history.pushState(null, "", %q), dispatchEvent(new Event("popstate"))`, "/board/payrun/"+date))
+}
+
 // seesOnRefresh waits for a text that depends on a fold or on a device's report.
 func (p *tab) seesOnRefresh(text string) {
 	p.Helper()

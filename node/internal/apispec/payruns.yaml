@@ -65,6 +65,7 @@ components:
       required: [runs]
       properties:
         runs: {type: array, maxItems: 100, items: {$ref: "#/components/schemas/PayRun"}}
+        first_date: {type: string, format: date, description: Earlier runs have no work or leave and are not stored. Absent if `limit` is 1.}
     PayRun:
       type: object
       required: [period, from, to, state]
@@ -96,6 +97,8 @@ components:
         missing_punches: {$ref: "#/components/schemas/PayRunItems"}
         correction_requests: {$ref: "#/components/schemas/PayRunItems"}
         leave_requests: {$ref: "#/components/schemas/PayRunItems"}
+        off_site: {$ref: "#/components/schemas/PayRunItems"}
+        unknown_job: {$ref: "#/components/schemas/PayRunItems"}
     PayRunItems:
       type: object
       required: [count, first]
@@ -135,7 +138,7 @@ components:
         kind:
           type: string
           description: |
-            `late_punch`, `correction`, `leave`, `holiday`, `shift`, `rules` (settings, schedule or employment), `week`
+            `late_punch`, `correction`, `leave`, `holiday`, `shift`, `site_or_job`, `rules` (settings, schedule or employment), `week`
             (another day moved the weekly overtime), `closed_early` (the day was not over), or `recalculated` if none of
             these is found. Kinds may be added.
         source: {type: string, description: The device that sent a late punch.}

@@ -7,6 +7,7 @@
 package payrun
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"time"
@@ -67,6 +68,15 @@ func (c *Calendar) Back(d attendance.Date, n int) (runs []Run) {
 		runs, d = append(runs, r), r.From-1
 	}
 	return runs
+}
+
+// First returns the date from which runs concern the company, given its first date with hours, or zero if it has none.
+func (c *Calendar) First(worked attendance.Date) attendance.Date {
+	first := min(cmp.Or(worked, c.Today), c.Today)
+	for _, p := range c.Stored {
+		first = min(first, p.From)
+	}
+	return first
 }
 
 // Skipped reports whether the run before r is still open although an earlier one is closed. Adjustments go to the first

@@ -25,3 +25,9 @@ type Checklist struct {
 	Corrections    Items `json:"correction_requests"`
 	Leave          Items `json:"leave_requests"`
 }
+
+// Marked has the days with a mark that only a company with sites or jobs can have.
+type Marked struct {
+	OffSite    Items `json:"off_site,omitzero"`
+	UnknownJob Items `json:"unknown_job,omitzero"`
+}

@@ -3,9 +3,11 @@
 import type { VNode } from "preact";
 import { fieldName } from "../exports/texts";
 import { address, type Schemas, useGet } from "../lib/api";
+import { useApp } from "../lib/context";
 import { date, duration } from "../lib/format";
 import { Link } from "../lib/router";
 import { Card, Loaded, usePages } from "../lib/ui";
+import { jobName, siteName, type Workplace } from "../lib/workplace";
 import { kindName } from "../requests/kinds";
 import { cause, t } from "./texts";
 
@@ -34,17 +36,22 @@ export function Adjustments(props: { date: string }): VNode {
 
 type Amount = [label: string, text: string];
 
-function amounts({ totals, ...d }: Schemas["Adjustment"]): Amount[] {
+function amounts({ totals, ...d }: Schemas["Adjustment"], workplace?: Workplace): Amount[] {
   const hours = (label: string, seconds = 0): Amount[] => (seconds ? [[label, (seconds > 0 ? "+" : "") + duration(seconds)]] : []);
   const overtime = (kind: "daily" | "weekly"): number => totals?.[`overtime_${kind}_rounded_seconds`] ?? 0;
   const absence = ({ kind, seconds, days }: Schemas["AbsenceTotal"]): Amount[] => {
     const label = kindName(kind);
     return seconds ? hours(label, seconds) : [[label, (days > 0 ? "+" : "−") + t("days", { n: Math.abs(days) })]];
   };
+  const share = ({ site, job, overtime, multiplier, rounded_seconds }: Schemas["Share"]): Amount[] => {
+    const rate = multiplier ? t("overtime_at", { rate: multiplier }) : overtime && t("overtime");
+    return hours([site && siteName(workplace, site), job && jobName(workplace, job), rate].filter(Boolean).join(" · "), rounded_seconds);
+  };
   return [
     ...hours(t("worked"), d.worked_rounded_seconds),
     ...(d.overtime_rates?.flatMap((rate) => hours(t("overtime_at", { rate: rate.multiplier }), rate.rounded_seconds)) ??
       hours(t("overtime"), overtime("daily") + overtime("weekly"))),
+    ...(d.shares ?? []).flatMap(share),
     ...(d.premiums ?? []).flatMap(({ premium, seconds }) => hours(premium, seconds)),
     ...(d.absence_totals ?? []).flatMap(absence),
     ...hours(fieldName("holiday_hours"), totals?.holiday_seconds),
@@ -54,7 +61,7 @@ function amounts({ totals, ...d }: Schemas["Adjustment"]): Amount[] {
 }
 
 function Row({ adjustment: a, devices }: { adjustment: Schemas["PayRunAdjustment"]; devices: Map<string, string> }): VNode {
-  const changes = amounts(a.difference);
+  const changes = amounts(a.difference, useApp().company.workplace);
   return (
     <li>
       <div>

@@ -7,11 +7,13 @@ import { useApp } from "../lib/context";
 import { addDays, date, dateTime } from "../lib/format";
 import { Link } from "../lib/router";
 import { Card } from "../lib/ui";
+import { restoreSource } from "../today/restored";
 import { CloseButton } from "./closing";
 import { t } from "./texts";
 
 type List = Schemas["PayRunChecklist"];
 type Kind = "clocked_in" | "missing_punches" | "correction_requests" | "leave_requests";
+type Marked = "off_site" | "unknown_job";
 
 interface Check {
   passed?: boolean;
@@ -23,10 +25,17 @@ function checksOf(list: List, zone: string): Check[] {
   const counted = (kind: Kind | "devices", n: number, detail: VNode): Check =>
     n ? { text: t(kind, { n }), detail } : { passed: true, text: t(`no_${kind}`) };
   const kinds: Kind[] = ["clocked_in", "missing_punches", "correction_requests", "leave_requests"];
+  const devices = list.outstanding.filter(({ source }) => source !== restoreSource);
   const checks = [
-    counted("devices", list.outstanding.length + (list.more_outstanding ?? 0), <Devices list={list} />),
+    counted("devices", devices.length + (list.more_outstanding ?? 0), <Devices devices={devices} />),
     ...kinds.map((kind) => counted(kind, list[kind].count, <Days list={list} kind={kind} />)),
   ];
+  for (const kind of ["off_site", "unknown_job"] as const) {
+    const n = list[kind]?.count;
+    if (n) checks.push({ text: t(kind, { n }), detail: <Days list={list} kind={kind} /> });
+  }
+  const restore = list.outstanding.find(({ source }) => source === restoreSource);
+  if (restore) checks.unshift({ text: t("restored", { time: dateTime(restore.complete_until, zone) }), detail: <RestoreAdvice /> });
   if (!list.ended) checks.unshift({ text: t("not_ended", { time: dateTime(list.ends_at, zone) }) });
   if (list.previous_open)
     checks.push({ text: t("previous_open"), detail: <Link to={`/board/payrun/${addDays(list.run.from, -1)}`}>{t("go_previous")}</Link> });
@@ -66,12 +75,16 @@ export function Checklist({ list }: { list: List }): VNode {
   );
 }
 
-function Devices({ list }: { list: List }): VNode {
+function RestoreAdvice(): VNode {
+  return useApp().may.correct ? <Link to="/board">{t("review_restore")}</Link> : <p class="soft">{t("ask_manager")}</p>;
+}
+
+function Devices({ devices }: { devices: List["outstanding"] }): VNode {
   const { company, may } = useApp();
   const names = new Map(Object.entries(useGet("/v1/source-names").data?.names ?? {}));
   return (
     <>
-      {list.outstanding.map(({ source, waiting, complete_until }) => (
+      {devices.map(({ source, waiting, complete_until }) => (
         <p key={source}>
           <bdi>{names.get(source) ?? source}</bdi>:{" "}
           {waiting ? t("holds", { n: waiting }) : t("silent", { time: dateTime(complete_until, company.zone) })}
@@ -84,9 +97,9 @@ function Devices({ list }: { list: List }): VNode {
   );
 }
 
-function Days({ list, kind }: { list: List; kind: Kind }): VNode {
+function Days({ list, kind }: { list: List; kind: Kind | Marked }): VNode {
   const { may } = useApp();
-  const { count, first } = list[kind];
+  const { count, first } = list[kind] ?? { count: 0, first: [] };
   const { from, to } = list.run;
   const fix = (item?: Schemas["PayRunItem"]): string =>
     kind.endsWith("requests")
@@ -96,7 +109,7 @@ function Days({ list, kind }: { list: List; kind: Kind }): VNode {
           to,
           employee: item?.employee,
           date: item?.date,
-          filter: kind === "missing_punches" && "missing_punch",
+          filter: kind === "missing_punches" ? "missing_punch" : kind !== "clocked_in" && "review",
         });
   return (
     <>

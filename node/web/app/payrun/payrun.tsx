@@ -36,18 +36,20 @@ function Runs(): VNode {
   return (
     <Page title={t("pay_runs")} actions={settings}>
       <Loaded from={page}>
-        {({ runs }) => (
+        {({ runs, first_date = "" }) => (
           <>
             <ul class="card flush pay-runs">
-              {runs.map((run) => (
-                <li key={run.from}>
-                  <Link class="heading" to={`/board/payrun/${run.from}`}>
-                    {dateRange(run.from, run.to)} <State {...run} />
-                  </Link>
-                </li>
-              ))}
+              {runs
+                .filter((run) => run.to >= first_date)
+                .map((run) => (
+                  <li key={run.from}>
+                    <Link class="heading" to={`/board/payrun/${run.from}`}>
+                      {dateRange(run.from, run.to)} <State {...run} />
+                    </Link>
+                  </li>
+                ))}
             </ul>
-            {pager(runs.map(({ from }) => addDays(from, -1)).at(-1))}
+            {pager(runs.map(({ from }) => (from > first_date ? addDays(from, -1) : undefined)).at(-1))}
           </>
         )}
       </Loaded>

@@ -40,6 +40,30 @@ export const t = texts({
     "Enciende el dispositivo y conéctalo a la red.",
     "شغّل الجهاز وصِله بالشبكة.",
   ],
+  restored: [
+    "Punchclock was restored from a backup, so punches since {time} may be missing",
+    "Punchclock wurde aus einer Sicherung wiederhergestellt. Buchungen seit {time} können fehlen",
+    "Punchclock se restauró desde una copia y pueden faltar fichajes desde el {time}",
+    "تمت استعادة Punchclock من نسخة احتياطية، وقد تنقص تسجيلات منذ {time}",
+  ],
+  review_restore: [
+    "Review the restore on Today",
+    "Wiederherstellung unter „Heute“ prüfen",
+    "Revisar la restauración en Hoy",
+    "مراجعة الاستعادة في صفحة اليوم",
+  ],
+  off_site: [
+    "1 day has a punch that was not confirmed at the site|{n} days have a punch that was not confirmed at the site",
+    "An 1 Tag ist eine Buchung nicht am Standort bestätigt|An {n} Tagen ist eine Buchung nicht am Standort bestätigt",
+    "1 día tiene un fichaje sin confirmar en el centro|{n} días tienen un fichaje sin confirmar en el centro",
+    "أيام فيها تسجيل لم يتأكد في الموقع: {n}",
+  ],
+  unknown_job: [
+    "1 day names an unknown job|{n} days name an unknown job",
+    "1 Tag nennt eine unbekannte Tätigkeit|{n} Tage nennen eine unbekannte Tätigkeit",
+    "1 día indica un puesto desconocido|{n} días indican un puesto desconocido",
+    "أيام فيها وظيفة غير معروفة: {n}",
+  ],
   manage_devices: ["Manage devices", "Geräte verwalten", "Gestionar dispositivos", "إدارة الأجهزة"],
   clocked_in: [
     "1 person is still clocked in|{n} people are still clocked in",
@@ -180,6 +204,12 @@ export const cause = texts({
   ],
   holiday: ["A public holiday changed", "Feiertag geändert", "Cambió un festivo", "تغيّرت عطلة رسمية"],
   shift: ["The planned shift changed", "Geplante Schicht geändert", "Cambió el turno previsto", "تغيّرت الوردية المخططة"],
+  site_or_job: [
+    "The site or the job changed",
+    "Standort oder Tätigkeit geändert",
+    "Cambió el centro o el puesto",
+    "تغيّر الموقع أو الوظيفة",
+  ],
   rules: [
     "Pay rules or employment dates changed",
     "Regeln oder Beschäftigungsdaten geändert",

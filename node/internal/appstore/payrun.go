@@ -1,0 +1,15 @@
+package appstore
+
+import (
+	"context"
+
+	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/payrun"
+)
+
+type payRunStore interface {
+	// MarkedDays returns the days of a run with a punch from elsewhere, or with an unknown job.
+	MarkedDays(ctx context.Context, home, company string, run payrun.Run) (payrun.Marked, error)
+	// FirstWorkDate returns the first date on which somebody worked or was on leave, or zero.
+	FirstWorkDate(ctx context.Context, home, company string) (attendance.Date, error)
+}
