@@ -17,7 +17,12 @@ const formulaName = `=1+1 <img src=x> _x0041_ & "Zoë"`
 // payFile downloads the payroll export of some days, counted from today.
 func (s *shop) payFile(from, to int, query string) []byte {
 	s.t.Helper()
-	url := fmt.Sprintf("%s/v1/payroll/export?from=%s&to=%s&%s", s.node("eu-west").PublicURL, s.DateIn(from), s.DateIn(to), query)
+	return s.exported("/v1/payroll/export", from, to, query)
+}
+
+func (s *shop) exported(path string, from, to int, query string) []byte {
+	s.t.Helper()
+	url := fmt.Sprintf("%s%s?from=%s&to=%s&%s", s.node("eu-west").PublicURL, path, s.DateIn(from), s.DateIn(to), query)
 	r, _ := http.NewRequestWithContext(s.t.Context(), http.MethodGet, url, nil)
 	r.Header.Set("Authorization", "Bearer "+s.token)
 	response, err := http.DefaultClient.Do(r)

@@ -3,10 +3,13 @@
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { call, refresh, type Schemas, useGet } from "../lib/api";
+import { useApp } from "../lib/context";
 import { differences, useEdit } from "../lib/edit";
 import { Action, type Explain, Field, Form } from "../lib/form";
 import { Dialog, Loaded, toast } from "../lib/ui";
 import { word } from "../lib/words";
+import type { Workplace } from "../lib/workplace";
+import { fixed, type Program } from "./programs";
 import { fieldName, t } from "./texts";
 
 export type Layout = Schemas["PayLayout"];
@@ -14,6 +17,7 @@ type Entry = Schemas["PayField"];
 
 const path = "/v1/payroll/layouts/{layout}";
 const details = ["employee", "name", "team", "from", "to", "complete", "complete_until", "outstanding"];
+const extras = ["first_name", "last_name", "blank", fixed];
 const separators = { ",": "comma", ";": "semicolon", "\t": "tab", "|": "bar" } as const;
 const maxEntries = 50;
 const maxLabel = 60;
@@ -26,6 +30,32 @@ function payable(amounts: string[]): string[] {
   const others = amounts.filter((field) => field === "holiday_hours" || /^(absence|premium)_hours:/.test(field));
   return ["regular_hours", ...(overtime.length ? overtime : ["overtime_hours"]), ...others].slice(0, maxEntries - 2);
 }
+
+const divides = ({ field }: Entry): boolean => /^(site|job)(_|$)/.test(field);
+const isAmount = ({ field }: Entry): boolean => /^[a-z_]+_(hours|days)(:|$)/.test(field);
+
+/** Whether a person's hours are divided by site or job, which any column of theirs brings about. */
+export const isDivided = (layout: Pick<Layout, "columns">): boolean => layout.columns.some(divides);
+
+/** The columns for the sites and jobs that the company has. */
+function placeFields(workplace?: Workplace): string[] {
+  const kinds = [...(workplace?.sites?.length ? ["site"] : []), ...(workplace?.jobs?.length ? ["job"] : [])];
+  return kinds.flatMap((kind) => [kind, `${kind}_name`, `${kind}_code`]);
+}
+
+/** Replaces the columns of sites and jobs. They go before the first number or pay code. */
+function withPlaces(columns: Entry[], places: Entry[]): Entry[] {
+  const others = columns.filter((one) => !divides(one));
+  const found = others.findIndex((one) => isAmount(one) || one.field === "pay_code" || one.field === "quantity");
+  const at = found < 0 ? others.length : found;
+  return [...others.slice(0, at), ...places, ...others.slice(at)];
+}
+
+/** Adds the member by which a node of 0.3 is known to misread the layout. */
+const toStore = (layout: Layout): Layout => ({
+  ...layout,
+  amounts_row: (!!layout.pay_codes?.length && layout.columns.some(isAmount)) || undefined,
+});
 
 const explain: Explain = ({ code, field }) => (code === "too_large" ? t("tooMany") : t.maybe(`bad_${field}`));
 
@@ -47,22 +77,30 @@ interface Props {
   all: Schemas["PayLayouts"];
   id: string;
   layout?: Layout;
+  program?: Program;
   onClose(): void;
 }
 
 export function LayoutDialog(props: Props): VNode {
   const known = useGet("/v1/payroll/amounts");
   return (
-    <Dialog wide title={props.layout?.name ?? t("newLayout")} onClose={props.onClose}>
+    <Dialog wide title={props.layout?.name ?? props.program?.name ?? t("newLayout")} onClose={props.onClose}>
       <Loaded from={known}>{({ amounts }) => <Editor {...props} amounts={amounts} />}</Loaded>
     </Dialog>
   );
 }
 
-function Editor({ all, id, layout, amounts, onClose }: Props & { amounts: string[] }): VNode {
+function Editor({ all, id, layout, program, amounts, onClose }: Props & { amounts: string[] }): VNode {
+  const { workplace } = useApp().company;
+  const places = placeFields(workplace);
   const perPerson = { columns: ["employee", "name", ...payable(amounts)].map(entry), pay_codes: [] };
   const perCode = { columns: ["employee", "pay_code", "quantity"].map(entry), pay_codes: payable(amounts).map(entry) };
-  const opened: Layout = layout ?? { name: "", separator: ",", decimal_mark: ".", ...perPerson };
+  const opened: Layout = layout ?? {
+    name: program?.name ?? "",
+    separator: ",",
+    decimal_mark: ".",
+    ...(program?.shape(payable(amounts), workplace) ?? perPerson),
+  };
   const edit = useEdit(all, ({ layouts }) => layouts[id] ?? opened, {
     compare: (a, b) => differences(words(a.layouts[id]), words(b.layouts[id])),
   });
@@ -70,10 +108,10 @@ function Editor({ all, id, layout, amounts, onClose }: Props & { amounts: string
   const { columns, pay_codes = [] } = draft;
   const coded = pay_codes.length > 0;
   // Switching the kind of rows back and forth keeps what was entered for each.
-  const [other, setOther] = useState<Partial<Layout>>(coded ? perPerson : perCode);
+  const [other, setOther] = useState<Pick<Layout, "columns" | "pay_codes">>(coded ? perPerson : perCode);
   const switchRows = (): void => {
     setOther({ columns, pay_codes });
-    set(other);
+    set({ ...other, columns: withPlaces(other.columns, columns.filter(divides)) });
   };
   const done = (): void => {
     refresh();
@@ -84,8 +122,13 @@ function Editor({ all, id, layout, amounts, onClose }: Props & { amounts: string
     <Form
       explain={explain}
       onCancel={onClose}
-      onSubmit={() => save((stored) => call("put", path, { layout: id }, draft, stored)).then(done)}
+      onSubmit={() => save((stored) => call("put", path, { layout: id }, toStore(draft), stored)).then(done)}
     >
+      {program && (
+        <p class="soft">
+          {t(program.id)} {t("untried")}
+        </p>
+      )}
       <div class="columns">
         <Field label={word("name")}>
           <input name="name" required maxLength={maxLabel} value={draft.name} onInput={(e) => set({ name: e.currentTarget.value })} />
@@ -97,6 +140,7 @@ function Editor({ all, id, layout, amounts, onClose }: Props & { amounts: string
           onChange={switchRows}
         />
       </div>
+      {places.length > 0 && <Divide columns={columns} fields={places} onChange={(columns) => set({ columns })} />}
       <div class="columns">
         <Choice label={t("separator")} value={draft.separator} options={separators} onChange={(separator) => set({ separator })} />
         <Choice
@@ -113,7 +157,7 @@ function Editor({ all, id, layout, amounts, onClose }: Props & { amounts: string
       <Entries
         kind="column"
         list={columns}
-        fields={[...details, ...(coded ? ["pay_code", "quantity"] : amounts)]}
+        fields={[...details, ...(coded ? ["pay_code", "quantity"] : []), ...amounts, ...places, ...extras]}
         onChange={(columns) => set({ columns })}
       />
       {coded && <Entries kind="code" list={pay_codes} fields={amounts} onChange={(pay_codes) => set({ pay_codes })} />}
@@ -125,6 +169,28 @@ function Editor({ all, id, layout, amounts, onClose }: Props & { amounts: string
         </div>
       )}
     </Form>
+  );
+}
+
+function Divide({ columns, fields, onChange }: { columns: Entry[]; fields: string[]; onChange(columns: Entry[]): void }): VNode {
+  const added = fields.filter((field) => field.includes("_")).map(entry);
+  return (
+    <label class="check">
+      <input
+        type="checkbox"
+        checked={isDivided({ columns })}
+        onChange={(e) => onChange(withPlaces(columns, e.currentTarget.checked ? added : []))}
+      />
+      {t("divided")}
+    </label>
+  );
+}
+
+function FixedText({ one, onChange }: { one: Entry; onChange(field: string): void }): VNode {
+  return (
+    <Field label={t("fixedFor", { header: one.label })}>
+      <input required maxLength={maxLabel} value={one.field.slice(fixed.length)} onInput={(e) => onChange(fixed + e.currentTarget.value)} />
+    </Field>
   );
 }
 
@@ -161,11 +227,12 @@ function Entries({
       <legend>{t(`${kind}s`)}</legend>
       {list.map((one, i) => {
         const place = t(kind, { i: i + 1 });
-        const choose = (field: string): void => splice(i, 1, one.label === entry(one.field).label ? entry(field) : { ...one, field });
+        const chosen = one.field.startsWith(fixed) ? fixed : one.field;
+        const choose = (field: string): void => splice(i, 1, one.label === entry(chosen).label ? entry(field) : { ...one, field });
         return (
           <div key={place}>
-            <select aria-label={place} value={one.field} onChange={(e) => choose(e.currentTarget.value)}>
-              {[...new Set([...fields, one.field])].map((field) => (
+            <select aria-label={place} value={chosen} onChange={(e) => choose(e.currentTarget.value)}>
+              {[...new Set([...fields, chosen])].map((field) => (
                 <option key={field} value={field}>
                   {fieldName(field)}
                 </option>
@@ -196,6 +263,7 @@ function Entries({
             >
               ✕
             </button>
+            {chosen === fixed && <FixedText one={one} onChange={(field) => splice(i, 1, { ...one, field })} />}
           </div>
         );
       })}

@@ -7,7 +7,8 @@ import { download, Refusal, useGet } from "../lib/api";
 import { Action, Field, Form } from "../lib/form";
 import { Card, Dialog, Loaded } from "../lib/ui";
 import { word } from "../lib/words";
-import { type Layout, LayoutDialog } from "./layout";
+import { isDivided, type Layout, LayoutDialog } from "./layout";
+import { type Program, programs } from "./programs";
 import { t } from "./texts";
 import "./exports.css";
 
@@ -18,11 +19,12 @@ interface Span {
 
 export function ExportPanel({ from, to }: Span): VNode {
   const saved = useGet("/v1/payroll/layouts");
-  const [editing, setEditing] = useState<{ id: string; layout?: Layout }>();
+  const [editing, setEditing] = useState<{ id: string; layout?: Layout; program?: Program }>();
+  const create = (program?: Program): void => setEditing({ id: Date.now().toString(36), program });
   const save = (format: string): Promise<void> =>
     download("/v1/payroll/export", { from, to, format, language: language() }, `payroll-${from}-${to}.${format}`);
   const add = (
-    <button type="button" onClick={() => setEditing({ id: Date.now().toString(36) })}>
+    <button type="button" onClick={() => create()}>
       {t("newLayout")}
     </button>
   );
@@ -40,13 +42,20 @@ export function ExportPanel({ from, to }: Span): VNode {
         {Object.entries(saved.data?.layouts ?? {})
           .sort(([, a], [, b]) => a.name.localeCompare(b.name))
           .map(([id, layout]) => (
-            <Offer key={id} name={layout.name} hint={t(layout.pay_codes?.length ? "perCode" : "perPerson")}>
+            <Offer key={id} name={layout.name} hint={rowsOf(layout)}>
               <button type="button" aria-label={`${word("edit")} ${layout.name}`} onClick={() => setEditing({ id, layout })}>
                 {word("edit")}
               </button>
               <LayoutDownload id={id} name={layout.name} from={from} to={to} />
             </Offer>
           ))}
+        <Offer name={t("programs")} hint={t("programsHint")}>
+          {programs.map((program) => (
+            <button key={program.id} type="button" onClick={() => create(program)}>
+              <bdi>{program.name}</bdi>
+            </button>
+          ))}
+        </Offer>
       </ul>
       <Loaded from={saved}>{() => null}</Loaded>
       <RawExports key={from + to} from={from} to={to} />
@@ -54,6 +63,9 @@ export function ExportPanel({ from, to }: Span): VNode {
     </Card>
   );
 }
+
+const rowsOf = (layout: Layout): string =>
+  t(layout.pay_codes?.length ? "perCode" : "perPerson") + (isDivided(layout) ? ` · ${t("divided")}` : "");
 
 function Offer({ name, hint, children }: { name: string; hint: string; children: ComponentChildren }): VNode {
   return (

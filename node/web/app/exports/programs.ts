@@ -1,0 +1,83 @@
+// Layouts for payroll programs, as starting points for the editor. docs/using/exports.md cites their sources.
+//
+// What only the clerk knows is left empty, and the editor does not save until she has filled it in.
+
+import type { Schemas } from "../lib/api";
+import type { Workplace } from "../lib/workplace";
+
+type Entry = Schemas["PayField"];
+type Shape = Pick<Schemas["PayLayout"], "columns" | "pay_codes" | "omit_header">;
+
+/** The field of a fixed text, which follows the colon. */
+export const fixed = "text:";
+
+export interface Program {
+  id: "adp" | "gusto" | "sage";
+  name: string;
+  /** payable are the amounts that count each of the company's hours once. */
+  shape(payable: string[], workplace?: Workplace): Shape;
+}
+
+const column = (label: string, field: string): Entry => ({ field, label });
+const uncoded = (field: string): Entry => ({ field, label: "" });
+const isOvertime = (field: string): boolean => field.startsWith("overtime_hours");
+
+/** The overtime that an American program means by that word. Higher rates need columns or codes of their own. */
+const usualOvertime = (payable: string[]): string =>
+  payable.includes("overtime_hours:1.5") ? "overtime_hours:1.5" : (payable.find(isOvertime) ?? "overtime_hours");
+
+function adp(payable: string[], workplace?: Workplace): Shape {
+  const overtime = usualOvertime(payable);
+  return {
+    columns: [
+      column("Co Code", fixed),
+      column("Batch ID", fixed),
+      column("File #", "employee"),
+      ...(workplace?.jobs?.length ? [column("Temp Dept", "job_code")] : []),
+      ...(workplace?.sites?.length ? [column("Temp Cost Number", "site_code")] : []),
+      column("Reg Hours", "regular_hours"),
+      column("O/T Hours", overtime),
+      column("Hours 3 Code", "pay_code"),
+      column("Hours 3 Amount", "quantity"),
+    ],
+    pay_codes: payable.filter((field) => field !== "regular_hours" && field !== overtime).map(uncoded),
+  };
+}
+
+function gusto(payable: string[], workplace?: Workplace): Shape {
+  const overtime = usualOvertime(payable);
+  const further = payable.filter((field) => isOvertime(field) && field !== overtime);
+  return {
+    columns: [
+      column("last_name", "last_name"),
+      column("first_name", "first_name"),
+      ...(workplace?.jobs?.length ? [column("title", "job_name")] : []),
+      column("regular_hours", "regular_hours"),
+      column("overtime_hours", overtime),
+      ...further.map((field) => column(field === "overtime_hours:2" ? "double_overtime_hours" : "", field)),
+    ],
+    pay_codes: [],
+  };
+}
+
+function sage(payable: string[], workplace?: Workplace): Shape {
+  return {
+    omit_header: true,
+    columns: [
+      column("Record type", `${fixed}2`),
+      column("Employee number", "employee"),
+      column("Payment number", "pay_code"),
+      column("Department", workplace?.jobs?.length ? "job_code" : "blank"),
+      column("Cost centre", workplace?.sites?.length ? "site_code" : "blank"),
+      column("Hours", "quantity"),
+      column("Rate", "blank"),
+    ],
+    pay_codes: payable.map(uncoded),
+  };
+}
+
+export const programs: Program[] = [
+  { id: "adp", name: "ADP Workforce Now", shape: adp },
+  { id: "gusto", name: "Gusto", shape: gusto },
+  { id: "sage", name: "Sage Payroll (Ireland)", shape: sage },
+];
