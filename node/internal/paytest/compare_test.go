@@ -34,8 +34,8 @@ func (all days) sum(from, to date) amounts {
 // differences names the amounts that differ by more than their rounding to two decimals.
 func differences(got, want amounts) string {
 	names := amounts{}
-	maps.Copy(names, got)
-	maps.Copy(names, want)
+	maps.Copy(names, got.undivided())
+	maps.Copy(names, want.undivided())
 	var list []string
 	for _, name := range slices.Sorted(maps.Keys(names)) {
 		if math.Abs(got[name]-want[name]) > 0.0051 {
@@ -48,17 +48,20 @@ func differences(got, want amounts) string {
 // fail reports a difference with the person's inputs for some dates.
 func (r *run) fail(p *person, dates []date, difference string) {
 	own := p.pattern
-	own.Cycle, own.payRules = nil, p.rules()
+	own.Cycle, own.payRules = nil, p.rules(dates[0])
 	general := r.settings
 	general.Pay = payRules{}
 	text := fmt.Appendf(nil, "-seeds=%d-%[1]d -today=%s: %s: %s\nsettings %s, %s from %s\nrules %s\nin %s from %s to %s", r.seed, r.today, p.id, difference,
 		r.encode(general), r.newWeek, r.newWeekFrom, r.encode(own), p.zone, p.joins, p.quits)
 	for _, d := range dates {
 		text = fmt.Appendf(text, "\n%.3s %s: pattern %s", d.time().Weekday(), d, r.encode(p.usualShift(d)))
+		if p.postings != nil {
+			text = fmt.Appendf(text, ", posted %v", p.postingOn(d))
+		}
 		if s, changed := p.rota[d]; changed {
 			text = fmt.Appendf(text, ", rota %s", r.encode(s))
 		}
-		if part := r.holidays[d]; part != "" {
+		if part := p.holidayOn(d); part != "" {
 			text = fmt.Append(text, ", holiday ", part)
 		}
 		if a, absent := p.absences[d]; absent {
@@ -66,7 +69,7 @@ func (r *run) fail(p *person, dates []date, difference string) {
 		}
 		for _, e := range p.punches {
 			if p.dateAt(e.at) == d {
-				text = fmt.Append(text, ", ", e.kind, p.local(e.at).Format(" 15:04"))
+				text = fmt.Append(text, ", ", e.kind, p.local(e.at).Format(" 15:04 "), e.job)
 			}
 		}
 	}
@@ -93,6 +96,10 @@ func (r *run) export(from, to date) map[string]amounts {
 // compareRuns expects the closed run to keep what was paid, and the next one to have all else that is now due.
 func (r *run) compareRuns(paid, due map[*person]days) {
 	next, closed := r.export(r.closed+1, r.last), r.export(r.first, r.closed)
+	var nextParts, closedParts map[string]amounts
+	if r.hasSites() {
+		nextParts, closedParts = r.exportParts(r.closed+1, r.last), r.exportParts(r.first, r.closed)
+	}
 	for _, p := range r.people {
 		shown := maps.Clone(due[p])
 		for d := r.first; d <= r.closed; d++ {
@@ -104,7 +111,12 @@ func (r *run) compareRuns(paid, due map[*person]days) {
 		}
 		wantNext["adjusted_hours"] = due[p].sum(r.first, r.closed)["worked_hours"] - wantClosed["worked_hours"]
 		inClosed, inNext := differences(closed[p.id], wantClosed), differences(next[p.id], wantNext)
-		if !r.comparePhone(p, shown) || inClosed+inNext == "" {
+		if !r.comparePhone(p, shown) {
+			continue
+		}
+		if inClosed+inNext == "" {
+			r.compareParts(p, closedParts[p.id], closed[p.id], wantClosed)
+			r.compareParts(p, nextParts[p.id], next[p.id], wantNext)
 			continue
 		}
 		from, to := r.first, r.closed+1 // the adjustments, and the date on which they are booked

@@ -84,15 +84,18 @@ func (r *run) randomShift() *shift {
 		start := s.Start + 30*between[clock](r, 5, 9)
 		s.Lunch = &shift{Start: start, End: start + pick[clock](r, 30, 60)}
 	}
+	if r.hasSites() {
+		r.planPosts(s)
+	}
 	return s
 }
 
-// clash reports whether a date's shifts leave less than an hour before those of the next date.
-func clash(s, next *shift) bool {
+// clash reports whether a date's shifts leave less than an hour before those of the next date, in any zones.
+func (r *run) clash(s, next *shift) bool {
 	if s == nil || next == nil {
 		return false
 	}
-	return s.End > next.Start+23*hour || clash(s.Next, next)
+	return s.End > next.Start+23*hour || r.hasSites() && s.End > next.Start+20*hour || r.clash(s.Next, next)
 }
 
 func (r *run) randomPattern(kind string) pattern {
@@ -116,7 +119,7 @@ func (r *run) randomPattern(kind string) pattern {
 	}
 	for i := range n.Cycle {
 		s, size := pick(r, shifts...), len(n.Cycle)
-		if i == 0 || !r.oneIn(4) && !clash(n.Cycle[i-1], s) && !clash(s, n.Cycle[(i+1)%size]) {
+		if i == 0 || !r.oneIn(4) && !r.clash(n.Cycle[i-1], s) && !r.clash(s, n.Cycle[(i+1)%size]) {
 			n.Cycle[i] = s
 		}
 	}
@@ -130,6 +133,9 @@ func (r *run) setUp() {
 		Zone: pick(r, zones...), Calendar: "public", WeekStart: strings.ToLower(r.oldWeek.String()), Pay: r.randomRules(),
 		WorkDate: []string{"start", "end", "longer-part", "split", "start"}[r.seed%5],
 		Open:     r.oneIn(3), DeductLunch: r.oneIn(2), StandardDay: pick(r, 0., 450),
+	}
+	if r.hasSites() {
+		r.addSites()
 	}
 	r.chooseDates()
 	r.store("settings", r.settings)
@@ -147,8 +153,13 @@ func (r *run) setUp() {
 		}
 		entry := object{"employee": id, "name": id}
 		if r.oneIn(4) {
-			p.zone = r.zone(pick(r, zones...))
+			if p.zone, p.ownZone = r.zone(pick(r, zones...)), true; r.hasSites() {
+				p.zone = r.zone("America/Chicago")
+			}
 			entry["zone"] = p.zone.String()
+		}
+		if r.hasSites() {
+			r.post(p, entry)
 		}
 		if r.oneIn(10) {
 			p.joins, p.quits = between(r, r.first, r.first+6), between(r, r.last-6, r.last)
@@ -174,6 +185,9 @@ func (r *run) addHolidays(from date, count int) {
 		}
 	}
 	r.store("holidays", entries...)
+	if r.hasSites() {
+		r.addSiteHolidays(from, count)
+	}
 }
 
 // changeRota changes about one in so many of 28 dates, and more on holidays and for people without usual shifts.
@@ -192,7 +206,7 @@ func (r *run) changeRota(from date, oneIn int) {
 			switch {
 			case r.oneIn(3) && p.startingOn(d) != nil:
 				p.rota[d], change["off"] = nil, true
-			case clash(p.startingOn(d-1), s) || clash(s, p.startingOn(d+1)):
+			case r.clash(p.startingOn(d-1), s) || r.clash(s, p.startingOn(d+1)):
 				continue
 			default:
 				change["shift"] = s
@@ -255,7 +269,18 @@ func (r *run) attend(s slot) []punch {
 	if kinds := pick(r, nil, []string{"out", "in"}, []string{"break_start", "break_end"}); kinds != nil && in+5 < pause.from && pause.from+2 < pause.to && pause.to+5 < out {
 		list = append(list, punch{kind: kinds[0], at: pause.from}, punch{kind: kinds[1], at: pause.to})
 	}
-	return append(list, punch{kind: "out", at: max(out, in+10)})
+	if list = append(list, punch{kind: "out", at: max(out, in+10)}); r.hasSites() {
+		return r.nameJobs(list)
+	}
+	return list
+}
+
+func (e punch) body(employee string) object {
+	body := object{"id": e.id, "employee": employee, "kind": e.kind}
+	if e.job != "" {
+		body["job"] = e.job
+	}
+	return body
 }
 
 // work punches most shifts and some days off, and forgets some clock-outs.
@@ -279,7 +304,7 @@ func (r *run) work() {
 				for _, e := range list {
 					if busyUntil = e.at; e.kind != "out" || !r.oneIn(12) {
 						e.id = apitest.IDAt(p.local(e.at))
-						p.punches, batch = append(p.punches, e), append(batch, object{"id": e.id, "employee": p.id, "kind": e.kind})
+						p.punches, batch = append(p.punches, e), append(batch, e.body(p.id))
 					}
 				}
 			}
@@ -312,7 +337,7 @@ func (r *run) correct() {
 		case e.kind != "out" && after.kind == "in" && after.at-e.at > 4:
 			at := between(r, e.at+2, min(e.at+10*hour, after.at-2))
 			body["op"], body["kind"], body["at"] = "add", "out", p.typed(at)
-			p.punches = slices.Insert(p.punches, i+1, punch{id, "out", at})
+			p.punches = slices.Insert(p.punches, i+1, punch{id: id, kind: "out", at: at})
 		case e.kind == "out" && r.oneIn(3):
 			body["op"], body["target"], body["work_date"] = "void", e.id, p.dateAt(e.at)
 			p.punches = slices.Delete(p.punches, i, i+1)
@@ -324,9 +349,10 @@ func (r *run) correct() {
 	}
 }
 
-// typed is a time in the employee's zone. It has an offset only where it might occur twice.
+// typed is a time in the employee's zone. It has an offset only where it might occur twice, or where sites have
+// zones of their own.
 func (p *person) typed(t instant) string {
-	if p.wall(t+hour)-p.wall(t-hour) < 2*hour {
+	if p.postings != nil || p.wall(t+hour)-p.wall(t-hour) < 2*hour {
 		return p.local(t).Format(time.RFC3339)
 	}
 	return p.local(t).Format("2006-01-02T15:04")

@@ -40,6 +40,8 @@ type shift struct {
 	Target float64 `json:"target_minutes,omitzero"`
 	Lunch  *shift  `json:"lunch,omitzero"`
 	Next   *shift  `json:"next,omitzero"`
+	Site   string  `json:"site,omitzero"`
+	Job    string  `json:"job,omitzero"`
 }
 
 type requiredBreak struct {
@@ -85,15 +87,16 @@ type pattern struct {
 }
 
 type settings struct {
-	From        date     `json:"effective_from"`
-	Zone        string   `json:"zone"`
-	Calendar    string   `json:"calendar"`
-	WorkDate    string   `json:"work_date"`
-	WeekStart   string   `json:"week_start"`
-	Open        bool     `json:"open_on_holidays,omitzero"`
-	DeductLunch bool     `json:"deduct_lunch,omitzero"`
-	StandardDay float64  `json:"standard_day_minutes,omitzero"`
-	Pay         payRules `json:"pay,omitzero"`
+	From        date       `json:"effective_from"`
+	Zone        string     `json:"zone"`
+	Calendar    string     `json:"calendar"`
+	WorkDate    string     `json:"work_date"`
+	WeekStart   string     `json:"week_start"`
+	Open        bool       `json:"open_on_holidays,omitzero"`
+	DeductLunch bool       `json:"deduct_lunch,omitzero"`
+	StandardDay float64    `json:"standard_day_minutes,omitzero"`
+	Pay         payRules   `json:"pay,omitzero"`
+	Workplace   *workplace `json:"workplace,omitzero"`
 }
 
 type company struct {
@@ -117,8 +120,9 @@ type absence struct {
 }
 
 type punch struct {
-	id, kind string
-	at       instant
+	id, kind     string
+	at           instant
+	job, pressed string // the job after corrections, and before them
 }
 
 // person is all that has been entered about an employee.
@@ -126,6 +130,8 @@ type person struct {
 	*company
 	id           string
 	zone         *time.Location
+	ownZone      bool
+	postings     []posting // in order; nil in a company without sites
 	joins, quits date
 	pattern      pattern
 	rota         map[date]*shift // nil is a day off
@@ -138,17 +144,19 @@ func (p *person) local(t instant) time.Time { return time.Unix(int64(t)*60, 0).I
 func (p *person) dateAt(t instant) date     { return date(p.wall(t) / (24 * hour)) }
 
 // wall is what the person's clock shows, in minutes since 1970.
-func (p *person) wall(t instant) int {
-	_, offset := p.local(t).Zone()
+func (p *person) wall(t instant) int { return wallIn(p.zone, t) }
+
+func wallIn(zone *time.Location, t instant) int {
+	_, offset := time.Unix(int64(t)*60, 0).In(zone).Zone()
 	return int(t) + offset/60
 }
 
-// at returns when the person's clock first shows a time, or would have shown it without a clock change.
+// at returns when the clock of a date first shows a time, or would have shown it without a clock change.
 func (p *person) at(d date, c clock) instant {
-	want := int(d)*24*hour + int(c)
-	withOffsetOf := func(t int) instant { return instant(want + t - p.wall(instant(t))) }
+	want, zone := int(d)*24*hour+int(c), p.zoneOn(d)
+	withOffsetOf := func(t int) instant { return instant(want + t - wallIn(zone, instant(t))) }
 	before, after := withOffsetOf(want-24*hour), withOffsetOf(want+24*hour)
-	if p.wall(before) != want && p.wall(after) == want {
+	if wallIn(zone, before) != want && wallIn(zone, after) == want {
 		return after
 	}
 	return before

@@ -15,6 +15,7 @@ type amounts map[string]float64
 type day struct {
 	plan
 	present []instant // on the clock
+	posts   []post    // of each of those
 	minutes []instant // of those, not on a break
 	paid    []instant // after the rules for breaks
 	exact   float64   // the paid minutes after any cut at midnight, before rounding
@@ -34,6 +35,7 @@ func (p *person) calculate(first, last date) days {
 		d, work := p.place(s)
 		for t := max(work.from, counted); t < work.to; t++ {
 			all[d].present = append(all[d].present, t)
+			all[d].posts = append(all[d].posts, p.postAt(s, d, t))
 			if !slices.ContainsFunc(s.breaks, func(b span) bool { return b.has(t) }) {
 				all[d].minutes = append(all[d].minutes, t)
 			}
@@ -41,9 +43,9 @@ func (p *person) calculate(first, last date) days {
 		counted = max(counted, work.from, work.to)
 	}
 	for d, y := range all {
-		y.paid = p.afterBreaks(y)
+		y.paid = p.afterBreaks(d, y)
 		if p.absences[d].part == "rest" {
-			done := min(y.timeOff, p.rules().Rounding.round(float64(len(y.paid))))
+			done := min(y.timeOff, p.rules(d).Rounding.round(float64(len(y.paid))))
 			y.timeOff -= done
 			if y.duties != nil {
 				y.target = done
@@ -60,21 +62,23 @@ func (p *person) calculate(first, last date) days {
 	weekSoFar := map[date]float64{}
 	for d := first; d <= last; d++ {
 		y, a := all[d], p.absences[d]
-		worked := p.rules().Rounding.round(y.exact)
+		worked := p.rules(d).Rounding.round(y.exact)
 		y.amounts = amounts{
 			"unrounded_hours": y.exact / hour, "worked_hours": worked / hour, "planned_hours": y.target / hour, "holiday_hours": y.holiday / hour,
 			"absence_hours": y.timeOff / hour, "absence_hours:" + a.kind: y.timeOff / hour, "absence_days:" + a.kind: y.daysOff,
 		}
-		if p.holidays[d] == full {
+		if p.holidayOn(d) == full {
 			y.amounts["holiday_worked_hours"] = worked / hour
 		}
-		for multiplier, minutes := range p.overtime(d, worked, all, weekSoFar) {
-			if multiplier == 0 {
-				y.amounts["regular_hours"] = minutes / hour
-				continue
+		for i, multiplier := range p.overtime(d, worked, all, weekSoFar) {
+			name := "regular_hours"
+			if multiplier > 0 {
+				name = fmt.Sprint("overtime_hours:", multiplier)
+				y.amounts["overtime_hours"] += step / hour
 			}
-			y.amounts["overtime_hours"] += minutes / hour
-			y.amounts[fmt.Sprint("overtime_hours:", multiplier)] = minutes / hour
+			if y.amounts[name] += step / hour; p.postings != nil {
+				y.amounts[y.postOf(int(float64(i)*step)).name(name)] += step / hour
+			}
 		}
 	}
 	return all
@@ -88,9 +92,9 @@ func (r rounding) round(minutes float64) float64 {
 	return mode(minutes/r.Minutes) * r.Minutes
 }
 
-func (p *person) roundPunch(t instant) instant {
+func (p *person) roundPunch(d date, t instant) instant {
 	wall := float64(p.wall(t))
-	return t + instant(p.rules().PunchRounding.round(wall)-wall)
+	return t + instant(p.rules(d).PunchRounding.round(wall)-wall)
 }
 
 const never = instant(math.MaxInt32)
@@ -99,6 +103,7 @@ type session struct {
 	in, out, nextIn instant
 	rounded         span
 	breaks          []span
+	named           []punch // its clock-in, and the switches of job
 }
 
 func (p *person) sessions() (list []*session) {
@@ -106,12 +111,16 @@ func (p *person) sessions() (list []*session) {
 	for _, e := range slices.SortedFunc(slices.Values(p.punches), func(a, b punch) int { return cmp.Compare(a.at, b.at) }) {
 		switch e.kind {
 		case "in":
-			next := &session{in: e.at, out: never, nextIn: never, rounded: span{from: p.roundPunch(e.at)}}
+			if p.switchesJob(s, e) {
+				s.named = append(s.named, e)
+				continue
+			}
+			next := &session{in: e.at, out: never, nextIn: never, rounded: span{from: p.roundPunch(p.dayOf(e.at), e.at)}, named: []punch{e}}
 			s.nextIn = e.at
 			s, list = next, append(list, next)
 		case "out":
 			if s.out == never && e.at <= p.lastOut(s.in) {
-				s.out, s.rounded.to = e.at, p.roundPunch(e.at)
+				s.out, s.rounded.to = e.at, p.roundPunch(p.dayOf(s.in), e.at)
 			}
 		case "break_start":
 			s.breaks = append(s.breaks, span{e.at, never})
@@ -121,7 +130,7 @@ func (p *person) sessions() (list []*session) {
 	}
 	for i := 1; i < len(list); i++ {
 		a, b := list[i-1], list[i]
-		if max(a.out, b.out) != never && float64(b.in-a.out) <= p.rules().BreakRules.PaidUpTo && p.dayOf(a.in) == p.dayOf(b.in) {
+		if max(a.out, b.out) != never && float64(b.in-a.out) <= p.rules(p.dayOf(a.in)).BreakRules.PaidUpTo && p.dayOf(a.in) == p.dayOf(b.in) {
 			a.rounded.to, b.rounded.from = a.out, b.in
 		}
 	}
@@ -204,11 +213,11 @@ func (s *session) assumedEnd(slots []slot) instant {
 }
 
 // afterBreaks returns a day's minutes with its paid pauses, and without those that are deducted.
-func (p *person) afterBreaks(y *day) (paid []instant) {
+func (p *person) afterBreaks(d date, y *day) (paid []instant) {
 	if y.present == nil {
 		return nil
 	}
-	rules, work, rested := p.rules(), slices.Clone(y.minutes), 0.0
+	rules, work, rested := p.rules(d), slices.Clone(y.minutes), 0.0
 	var pauses []span
 	edges := slices.Concat([]instant{y.present[0] - 1}, y.minutes, []instant{slices.Max(y.present) + 1})
 	for i := 1; i < len(edges); i++ {
@@ -250,13 +259,15 @@ func missingBreak(rules []requiredBreak, worked, rested float64) (missing float6
 	return missing
 }
 
-// overtime divides a day's work by multiplier, with 0 for regular time, and adds it to the weeks that it counts in.
-func (p *person) overtime(d date, worked float64, all days, weekSoFar map[date]float64) map[float64]float64 {
+const step = 0.5 // minutes; half a target can end in half a minute
+
+// overtime returns the multiplier of each step of a day's work, with 0 for regular time, and adds the work to the weeks
+// that it counts in, at whichever site it was done.
+func (p *person) overtime(d date, worked float64, all days, weekSoFar map[date]float64) (paid []float64) {
 	if worked == 0 {
 		return nil
 	}
-	const step = 0.5 // half a target can end in half a minute
-	paid, weeks := map[float64]float64{}, p.weeks(d)
+	weeks := p.weeks(d)
 	daily, weekly := p.tiers(d, worked, all)
 	for done := step; done <= worked; done += step {
 		multiplier := 0.0
@@ -275,7 +286,7 @@ func (p *person) overtime(d date, worked float64, all days, weekSoFar map[date]f
 				}
 			}
 		}
-		paid[multiplier] += step
+		paid = append(paid, multiplier)
 	}
 	return paid
 }
@@ -289,7 +300,7 @@ func (p *person) tiers(d date, worked float64, all days) (daily []tier, weekly m
 			seventh = seventh && all[other].exact > 0
 			holidays += all[other].holiday
 		}
-		for _, t := range p.rules().Tiers {
+		for _, t := range p.rules(d).Tiers {
 			switch {
 			case t.Basis == "day", t.Basis == "seventh_day" && seventh:
 				daily = append(daily, t)
@@ -299,7 +310,7 @@ func (p *person) tiers(d date, worked float64, all days) (daily []tier, weekly m
 				t.After += p.pattern.WeeklyTarget - holidays
 				weekly[week] = append(weekly[week], t)
 			case t.Basis == "target" && p.WorkDate == "split":
-				t.After = worked - p.rules().Rounding.round(p.beyondTargets(d, t.After, all))
+				t.After = worked - p.rules(d).Rounding.round(p.beyondTargets(d, t.After, all))
 				daily = append(daily, t)
 			case t.Basis == "target" && (p.hasUsualShifts() || all[d].duties != nil):
 				t.After += all[d].target

@@ -8,20 +8,20 @@ import (
 
 // This file follows the manual's sections on the plan of a day, holidays and time off. Amounts are in minutes.
 
-func (p *person) rules() payRules {
-	own := p.pattern.payRules
+func (p *person) rules(d date) payRules {
+	own, general := p.pattern.payRules, p.payOn(d)
 	if p.pattern.Exempt {
 		return own
 	}
 	if own.Breaks == nil {
-		own.Breaks = p.Pay.Breaks
+		own.Breaks = general.Breaks
 	}
 	if own.Tiers == nil {
-		own.Tiers = p.Pay.Tiers
+		own.Tiers = general.Tiers
 	}
-	own.BreakRules = cmp.Or(own.BreakRules, p.Pay.BreakRules)
-	own.Rounding = cmp.Or(own.Rounding, p.Pay.Rounding)
-	own.PunchRounding = cmp.Or(own.PunchRounding, p.Pay.PunchRounding)
+	own.BreakRules = cmp.Or(own.BreakRules, general.BreakRules)
+	own.Rounding = cmp.Or(own.Rounding, general.Rounding)
+	own.PunchRounding = cmp.Or(own.PunchRounding, general.PunchRounding)
 	return own
 }
 
@@ -43,6 +43,7 @@ func (c *company) week(d date) date { return slices.Max(c.weeks(d)) }
 type slot struct {
 	span
 	lunch span
+	post  post
 }
 
 // duty is the shifts that start on one date.
@@ -90,16 +91,17 @@ func (p *person) dutyFrom(d date, rota map[date]*shift) duty {
 	}
 	u := duty{fromRota: fromRota, employed: p.employed(d)}
 	for s := first; s != nil; s = s.Next {
-		next := slot{span: span{p.at(d, s.Start), p.at(d, s.End)}}
+		own := p.postingOn(d)
+		next := slot{span: span{p.at(d, s.Start), p.at(d, s.End)}, post: post{cmp.Or(s.Site, own.site), cmp.Or(s.Job, own.job)}}
 		if s.Lunch != nil && p.at(d, s.Lunch.Start) <= p.at(d, s.Lunch.End) { // a skipped hour can swallow it
 			next.lunch = span{p.at(d, s.Lunch.Start), p.at(d, s.Lunch.End)}
 		}
 		u.slots = append(u.slots, next)
 		u.target += next.length() - next.lunch.length()
 	}
-	u.target = cmp.Or(first.Target, u.target-missingBreak(p.rules().Breaks, u.target, extent(u.slots).length()-u.target))
+	u.target = cmp.Or(first.Target, u.target-missingBreak(p.rules(d).Breaks, u.target, extent(u.slots).length()-u.target))
 	u.half = u.target / 2
-	for u.half-missingBreak(p.rules().Breaks, u.half, 0) < u.target/2 {
+	for u.half-missingBreak(p.rules(d).Breaks, u.half, 0) < u.target/2 {
 		u.half++
 	}
 	if first.Target+p.pattern.WeeklyTarget > 0 {
@@ -165,7 +167,7 @@ func (p *person) open(d date, fromRota bool) halves {
 	if p.Open || fromRota {
 		return halvesOf[full]
 	}
-	return halvesOf[full] &^ halvesOf[p.holidays[d]]
+	return halvesOf[full] &^ halvesOf[p.holidayOn(d)]
 }
 
 // during returns the shifts that are left to work in some halves of a duty.
@@ -186,7 +188,7 @@ func (u duty) during(h halves) (left []slot) {
 	}
 	for _, s := range u.slots {
 		if s.shared(keep) > 0 {
-			left = append(left, slot{span{max(s.from, keep.from), min(s.to, keep.to)}, s.lunch})
+			left = append(left, slot{span{max(s.from, keep.from), min(s.to, keep.to)}, s.lunch, s.post})
 		}
 	}
 	return left
@@ -220,7 +222,7 @@ func (p *person) plan(d date) (n plan) {
 	for _, u := range p.duties(d, nil) {
 		usual += p.target(u, nil)
 	}
-	n.holiday = max(0, min(usual-due, usual*halvesOf[p.holidays[d]].share()))
+	n.holiday = max(0, min(usual-due, usual*halvesOf[p.holidayOn(d)].share()))
 	if p.pattern.WeeklyTarget > 0 {
 		n.holiday = whole - due
 	}

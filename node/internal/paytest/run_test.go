@@ -69,6 +69,9 @@ func (r *run) play() {
 	r.changeRota(r.first, 30)
 	r.work()
 	r.correct()
+	if r.hasSites() {
+		r.correctJobs()
+	}
 	r.call(r.manager, "PUT /v1/periods/first", object{"from": r.first, "to": r.closed, "closed": true, "accept_incomplete": true}, nil)
 	paid := r.calculate()
 	r.compareRuns(paid, paid)
@@ -80,6 +83,10 @@ func (r *run) play() {
 	r.changeRota(r.first, 45)
 	r.addTimeOff(r.first, 1)
 	r.correct()
+	if r.hasSites() {
+		r.correctJobs()
+		r.changeUsualJob()
+	}
 	r.compareRuns(paid, r.calculate())
 
 	r.addHolidays(r.current, 4)

@@ -1,0 +1,126 @@
+package paytest
+
+import (
+	"cmp"
+	"slices"
+	"time"
+)
+
+// This file follows the manual on sites and jobs.
+
+type site struct {
+	ID       string    `json:"site"`
+	Name     string    `json:"name"`
+	Zone     string    `json:"zone,omitzero"`
+	Calendar string    `json:"calendar,omitzero"`
+	Pay      *payRules `json:"pay,omitzero"`
+
+	zone     *time.Location  // the company's if it has none
+	holidays map[date]string // likewise
+}
+
+type workplace struct {
+	Sites []*site  `json:"sites"`
+	Jobs  []object `json:"jobs"`
+}
+
+// post is where somebody works, and as what.
+type post struct{ site, job string }
+
+// posting is a person's own site and usual job from a date on.
+type posting struct {
+	from date
+	post
+}
+
+func (p *person) postingOn(d date) (own post) {
+	for _, posting := range p.postings {
+		if posting.from <= d {
+			own = posting.post
+		}
+	}
+	return own
+}
+
+// siteOn returns the site whose zone, holidays and rules apply to a date, or nil in a company without sites.
+func (p *person) siteOn(d date) *site {
+	if p.postings == nil {
+		return nil
+	}
+	id := p.postingOn(d).site
+	if first := p.startingOn(d); first != nil {
+		id = cmp.Or(first.Site, id)
+	}
+	return p.Workplace.Sites[slices.IndexFunc(p.Workplace.Sites, func(s *site) bool { return s.ID == id })]
+}
+
+func (p *person) zoneOn(d date) *time.Location {
+	if s := p.siteOn(d); s != nil && (!p.ownZone || s.ID != p.postingOn(d).site) {
+		return s.zone
+	}
+	return p.zone
+}
+
+func (p *person) holidayOn(d date) string {
+	if s := p.siteOn(d); s != nil {
+		return s.holidays[d]
+	}
+	return p.holidays[d]
+}
+
+func (p *person) payOn(d date) payRules {
+	if s := p.siteOn(d); s != nil && s.Pay != nil {
+		return *s.Pay
+	}
+	return p.Pay
+}
+
+// switchesJob reports whether a clock-in only changes the job of the open session.
+func (p *person) switchesJob(s *session, e punch) bool {
+	if e.job == "" || s.out != never || e.at > p.lastOut(s.in) || p.dayOf(e.at) != p.dayOf(s.in) {
+		return false
+	}
+	last := s.named[len(s.named)-1]
+	return last.job != e.job || last.pressed != e.pressed
+}
+
+// postAt returns the post of a minute of a session on a date. A shift decides it even if time off has cancelled the shift.
+func (p *person) postAt(s *session, d date, t instant) post {
+	at, slots := p.postingOn(d), p.dutyFrom(d, p.rota).slots
+	for i, shift := range slots {
+		arrivedFor := i == 0 || s.rounded.from >= slots[i-1].to
+		if arrivedFor || t >= shift.from {
+			at = shift.post
+		}
+	}
+	for i, e := range s.named {
+		if i == 0 || e.at <= t {
+			at.job = cmp.Or(e.job, at.job)
+		}
+	}
+	return at
+}
+
+// postOf returns the post of the day's nth paid minute. A paid pause belongs to the post before it, and so do the
+// minutes that rounding adds at the end.
+func (y *day) postOf(n int) post {
+	i, found := slices.BinarySearch(y.present, y.paid[min(n, len(y.paid)-1)])
+	if !found {
+		i--
+	}
+	return y.posts[i]
+}
+
+// undivided returns a person's amounts without those by site and job.
+func (a amounts) undivided() amounts {
+	whole := amounts{}
+	for name, value := range a {
+		if name[0] != '/' {
+			whole[name] = value
+		}
+	}
+	return whole
+}
+
+// name is the key of an amount at a post, such as "/east/bar/regular_hours".
+func (at post) name(amount string) string { return "/" + at.site + "/" + at.job + "/" + amount }
