@@ -106,7 +106,7 @@ var labels = map[string][4]string{
 	"late_out":         {"Very late clock-out", "Sehr spätes Gehen", "Salida muy tardía", "تسجيل خروج متأخر جدًا"},
 	"worked_on_leave":  {"Worked during leave", "Trotz Abwesenheit gearbeitet", "Trabajo durante una ausencia", "عمل أثناء الإجازة"},
 	"not_employed":     {"Not employed on this date", "An diesem Tag nicht beschäftigt", "Sin contrato en esta fecha", "خارج فترة التوظيف"},
-	"off_site":         {"Not confirmed at the site", "Nicht am Standort bestätigt", "Sin confirmar en el centro", "لم يتأكد الحضور في الموقع"},
+	"off_site":         {"Off site", "Nicht vor Ort", "Fuera del centro", "خارج الموقع"},
 	"unknown_job":      {"Unknown job", "Unbekannte Tätigkeit", "Puesto desconocido", "وظيفة غير معروفة"},
 	"unknown_employee": {"Unknown employee", "Unbekannte Person", "Empleado desconocido", "موظف غير معروف"},
 }

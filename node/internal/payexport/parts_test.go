@@ -94,7 +94,7 @@ func TestOnlyACompanyWithSitesGetsTheirSheet(t *testing.T) {
 		return text
 	}
 	got := read(twoSites())
-	for _, want := range []string{"Sites and jobs", "Venice W Bar 7 0.33 1.00 1.00 1.33]", "Notes Site Job]", "Venice, =Soho Bar]", "Not confirmed at the site", "Unknown job"} {
+	for _, want := range []string{"Sites and jobs", "Venice W Bar 7 0.33 1.00 1.00 1.33]", "Notes Site Job]", "Venice, =Soho Bar]", "Off site", "Unknown job"} {
 		if !strings.Contains(got, want) {
 			t.Errorf("want %q in\n%s", want, got)
 		}
