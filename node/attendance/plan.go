@@ -50,11 +50,12 @@ type plan struct {
 	conflict            bool // two rosters disagree
 	unknown             bool // the assigned schedule does not exist on the date
 	employed            bool
-	review              bool   // the punches of an unknown employee do not count
-	stated              *Shift // by the schedule or a DatedShift
-	replanned           bool   // a DatedShift has set the shift, or has a part in its target
-	site                string // whose zone and rules apply
-	usual               post   // by the employee's posting
+	home                *time.Location // the zone of the employee or of her own site, in which her employment is dated
+	review              bool           // the punches of an unknown employee do not count
+	stated              *Shift         // by the schedule or a DatedShift
+	replanned           bool           // a DatedShift has set the shift, or has a part in its target
+	site                string         // whose zone and rules apply
+	usual               post           // by the employee's posting
 }
 
 // planDates makes the plans of all dates that the fold looks at, with one more at each end for the boundaries.
@@ -88,7 +89,7 @@ func (f *folding) planOn(d Date) plan {
 	shift := p.findShift(&f.in)
 	p.locate(&f.in, shift)
 	p.review = !f.in.Rostered && p.settings.UnknownEmployees == ReviewUnknown
-	midnight := interval{d.at(0, p.loc), (d + 1).at(0, p.loc)}
+	midnight := interval{d.at(0, p.home), (d + 1).at(0, p.home)}
 	p.employed = overlap(f.employed, midnight) > 0
 	if p.layOut(shift); shift != nil && p.weeklyTarget > 0 {
 		p.flexible, p.statedTarget = true, p.weeklyShare(&f.in, f.rules.firstDate(p.workDate))

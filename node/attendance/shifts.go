@@ -80,7 +80,7 @@ func (p *plan) targetOf(span interval) int64 {
 // value divides the target between the halves, and returns the span of the roster within the employment. An employment
 // that begins or ends at midnight is one of whole dates, so it cuts no night: the shift's start decides.
 func (f *folding) value(p *plan) interval {
-	p.employment = f.employmentAt(p.roster)
+	p.employment = p.visiting(f.employmentAt(p.roster))
 	owed := clip(p.roster, p.employment)
 	if owed != p.roster {
 		switch (p.date + 1).at(0, p.loc) {
@@ -140,7 +140,7 @@ func (f *folding) holidayHours(date Date) int64 {
 		if p.workDate == date {
 			cancelled, planned = cancelled+p.cancelled, planned+p.worth[0]+p.worth[1]
 		}
-		pattern := plan{date: d, loc: p.loc, settings: p.settings, pay: p.pay}
+		pattern := plan{date: d, loc: p.loc, home: p.home, settings: p.settings, pay: p.pay}
 		if pattern.layOut(p.schedule.shiftOn(d)); pattern.workDate != date {
 			continue
 		}

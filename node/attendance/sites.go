@@ -23,11 +23,26 @@ func (p *plan) locate(t *Timeline, shift *Shift) {
 	if shift != nil {
 		p.site = cmp.Or(shift.Site, p.site)
 	}
+	p.home = cmp.Or(t.Location, cmp.Or(p.settings.sites[p.usual.site], p.settings).loc)
 	local := p.settings.sites[p.site]
 	p.settings = cmp.Or(local, p.settings)
 	if p.loc = t.Location; p.loc == nil || local != nil && p.site != p.usual.site {
 		p.loc = p.settings.loc
 	}
+}
+
+// visiting moves the midnights at which an employment begins or ends from the employee's zone to that of the date, so
+// that an employment of whole dates is one at every site.
+func (p *plan) visiting(period interval) interval {
+	move := func(at int64) int64 {
+		for d := p.date; p.home != p.loc && d <= p.date+1; d++ {
+			if at == d.at(0, p.home) {
+				return d.at(0, p.loc)
+			}
+		}
+		return at
+	}
+	return interval{move(period.start), move(period.end)}
 }
 
 // postAt returns the site and job of the shift that an arrival at an instant is for.

@@ -105,7 +105,7 @@ var routeTrips = []struct {
 	{11, "owner", "GET /v1/totals?from={-16}&to={-10}", ""},
 	{12, "anna", "GET /v1/flexitime?date={-10}", ""},
 
-	{3, "owner", "GET /v1/pay-runs", ""},
+	{4, "owner", "GET /v1/pay-runs", ""},
 	{5, "owner", "GET /v1/pay-runs/checklist?date={-10}", ""},
 	{14, "owner", "PUT /v1/periods/first", `{"from":"{-16}","to":"{-10}","closed":true,"accept_incomplete":true}`},
 	{6, "lead", "POST /v1/corrections", `{"id":"{other}","employee":"anna","op":"add","kind":"out","at":"{-10}T17:00:00Z","reason":"forgot"}`},

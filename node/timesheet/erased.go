@@ -32,11 +32,12 @@ func Anonymous(kind ChangeKind, document, employee string) (string, error) {
 	}
 }
 
-// totalsOf leaves out when and where a person worked, and why not.
+// totalsOf leaves out when and at which device a person worked, and why not.
 func totalsOf(d *attendance.Day, employee string) attendance.Day {
 	return attendance.Day{
 		AbsenceTotals: withoutKinds(d.AbsenceTotals),
 		OvertimeRates: d.OvertimeRates,
+		Shares:        d.Shares,
 		Company:       d.Company, Employee: employee, Date: d.Date, Zone: d.Zone, Status: d.Status, Totals: d.Totals, Premiums: d.Premiums,
 		Rounding: d.Rounding, Inputs: attendance.Inputs{FoldVersion: d.Inputs.FoldVersion, ZoneVersion: d.Inputs.ZoneVersion, Punches: d.Inputs.Punches},
 	}

@@ -49,6 +49,8 @@ func TestOwnerReviewsARestore(t *testing.T) {
 	p := s.tab(t)
 	p.accept(s.node("eu-west").PublicURL + "/board#code=" + s.OwnerCode("olga"))
 	p.sees("Punchclock was restored from a backup")
+	p.visitPayRun(s.DateIn(-1))
+	p.hit("Review the restore on Today")
 	p.hit("Timesheets")
 	p.await(`document.querySelector(".sheet-state")?.textContent.includes("restored from a backup") && !document.body.innerText.includes("restored-backup")`)
 	p.hit("Today")

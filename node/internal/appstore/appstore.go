@@ -21,6 +21,7 @@ type Store interface {
 	historyStore
 	backgroundStore
 	ledgerStore
+	payRunStore
 	restoreStore
 	visitStore
 	upgradeStore

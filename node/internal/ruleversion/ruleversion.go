@@ -100,6 +100,13 @@ var Features = []*Feature{
 	},
 	{CompanyDocuments, "export_layouts", `"field":"holiday_hours"`, 2, Ignored, "export layouts with holiday_hours", unpaid, editLayout},
 	{CompanyDocuments, "export_layouts", `"field":"holiday_worked_hours"`, 2, Ignored, "export layouts with holiday_worked_hours", unpaid, editLayout},
+	{CompanyDocuments, "export_layouts", `"field":"site`, 2, Ignored, "export layouts by site", wrongColumns, otherLayout},
+	{CompanyDocuments, "export_layouts", `"field":"job`, 2, Ignored, "export layouts by job", wrongColumns, otherLayout},
+	{CompanyDocuments, "export_layouts", `"field":"text:`, 2, Ignored, "export layouts with a fixed text", wrongColumns, otherLayout},
+	{CompanyDocuments, "export_layouts", `"field":"blank"`, 2, Ignored, "export layouts with a blank column", wrongColumns, otherLayout},
+	{CompanyDocuments, "export_layouts", `"field":"first_name"`, 2, Ignored, "export layouts with first_name", wrongColumns, otherLayout},
+	{CompanyDocuments, "export_layouts", `"field":"last_name"`, 2, Ignored, "export layouts with last_name", wrongColumns, otherLayout},
+	{CompanyDocuments, "export_layouts", `"amounts_row":`, 2, Ignored, "export layouts with amounts beside pay codes", wrongColumns, otherLayout},
 	{
 		CompanyDocuments, "sign-in", `"require_provider":true`, 2, Ignored, "a required identity provider",
 		"Managers' codes and invitations sign people in again without a work account.",
@@ -110,6 +117,9 @@ var Features = []*Feature{
 const (
 	unpaid     = "Payroll files have zero for this amount."
 	editLayout = "Export open pay runs first, or have payroll add these hours by hand."
+
+	wrongColumns = "Payroll files have zero in these columns."
+	otherLayout  = "Export open pay runs first, and use another layout until the next upgrade."
 )
 
 // What the check finds outside of the documents' text.
