@@ -233,6 +233,9 @@ type Request struct {
 	At       time.Time // when the employee punched; if zero, the service takes the time in the id
 	Source   string    // the recorder, such as the name of a terminal; may be empty
 	Note     string    // free text; may be empty
+	// Job and Place are optional. A node of 0.3 refuses them with unknown_field, which is not final.
+	Job   string
+	Place punch.Place
 }
 
 // WithID returns r with an id. A new id has the time At, or the present time if At is zero. The service refuses an id

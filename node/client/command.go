@@ -44,6 +44,7 @@ type Command struct {
 	Kind     string    `help:"in, out, break_start, break_end or auto." default:"auto"`
 	At       time.Time `help:"Time of the punch, RFC 3339. The default is now. With --correct it is the right time." format:"2006-01-02T15:04:05Z07:00"`
 	Note     string    `help:"Free text."`
+	Job      string    `help:"Id of the job that begins with the punch."`
 	Source   string    `help:"Recorder of the punch, such as the name of a terminal."`
 	ID       string    `name:"id" help:"Id of the punch, to repeat an earlier attempt. The default is a new id."`
 
@@ -92,12 +93,12 @@ func (c *Command) Validate() error {
 		return err
 	}
 	// The token names the company.
-	full := punch.Request{Company: "any", Employee: r.Employee, ID: r.ID, Kind: r.Kind, At: r.At, Source: r.Source, Note: r.Note}
+	full := punch.Request{Company: "any", Employee: r.Employee, ID: r.ID, Kind: r.Kind, At: r.At, Source: r.Source, Note: r.Note, Job: r.Job}
 	return full.Validate()
 }
 
 func (c *Command) request() (Request, error) {
-	r := Request{Employee: c.Employee, Kind: punch.Kind(c.Kind), At: c.At, Source: c.Source, Note: c.Note}
+	r := Request{Employee: c.Employee, Kind: punch.Kind(c.Kind), At: c.At, Source: c.Source, Note: c.Note, Job: c.Job}
 	if c.ID != "" {
 		id, err := punch.ParseID(c.ID)
 		if err != nil {

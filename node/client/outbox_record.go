@@ -162,7 +162,7 @@ func decodeEntry(content []byte, id punch.ID) (Entry, error) {
 }
 
 func (w *wirePunch) request(id punch.ID) Request {
-	return Request{ID: id, Employee: w.Employee, Kind: punch.Kind(w.Kind), At: w.At, Source: w.Source, Note: w.Note}
+	return Request{ID: id, Employee: w.Employee, Kind: punch.Kind(w.Kind), At: w.At, Source: w.Source, Note: w.Note, Job: w.Job, Place: w.Place}
 }
 
 // refusalError is the refusal as Punch returned it.
@@ -176,7 +176,7 @@ func (e *Entry) refusalError() *Error {
 	}
 }
 
-// equals reports whether r is the punch of e, by the rule of the service: source and note do not make another punch.
+// equals reports whether r is the punch of e, by the rule of the service: only kind and time make another punch.
 func (e *Entry) equals(r Request) bool {
 	other := Entry{Request: r}
 	return e.ID == r.ID && e.Employee == r.Employee && e.Kind == r.Kind &&

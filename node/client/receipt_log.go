@@ -25,10 +25,13 @@ type loggedReceipt struct {
 	At     time.Time `json:"at,omitzero"` // zero if the device sent no time
 	Source string    `json:"source,omitempty"`
 	Note   string    `json:"note,omitempty"`
+
+	Job   string      `json:"job,omitempty"`
+	Place punch.Place `json:"place,omitzero"`
 }
 
 func (l *loggedReceipt) request(r *punch.Receipt) Request {
-	again := Request{ID: r.ID, Employee: r.Employee, Kind: r.Kind, At: l.At, Source: l.Source, Note: l.Note}
+	again := Request{ID: r.ID, Employee: r.Employee, Kind: r.Kind, At: l.At, Source: l.Source, Note: l.Note, Job: l.Job, Place: l.Place}
 	if again.At.IsZero() && !r.PunchedAt.Equal(r.ID.Time()) { // an older program wrote the line
 		again.At = r.PunchedAt
 	}
@@ -40,7 +43,9 @@ func (o *Outbox) logReceipts(recorded []Request, receipts []Receipt) error {
 	var lines []byte
 	for i := range receipts {
 		sent := toWire(recorded[i])
-		line, err := json.Marshal(loggedReceipt{wireReceipt: receipts[i].wire(), At: sent.At, Source: sent.Source, Note: sent.Note})
+		line, err := json.Marshal(loggedReceipt{
+			wireReceipt: receipts[i].wire(), At: sent.At, Source: sent.Source, Note: sent.Note, Job: sent.Job, Place: sent.Place,
+		})
 		if err != nil {
 			return fmt.Errorf("outbox: receipt of %s: %w", receipts[i].ID, err)
 		}

@@ -28,6 +28,9 @@ type wirePunch struct {
 	At       time.Time `json:"at,omitzero"`
 	Source   string    `json:"source,omitempty"`
 	Note     string    `json:"note,omitempty"`
+
+	Job   string      `json:"job,omitempty"`
+	Place punch.Place `json:"place,omitzero"`
 }
 
 // wireReceipt is a receipt as openapi.yaml defines it. Unknown fields are ignored, because a device may be older than the
@@ -63,7 +66,7 @@ type wireProblem struct {
 }
 
 func toWire(r Request) wirePunch {
-	w := wirePunch{ID: r.ID.String(), Employee: r.Employee, Kind: string(r.Kind), Source: r.Source, Note: r.Note}
+	w := wirePunch{ID: r.ID.String(), Employee: r.Employee, Kind: string(r.Kind), Source: r.Source, Note: r.Note, Job: r.Job, Place: r.Place}
 	if !r.At.IsZero() {
 		w.At = punch.Microseconds(r.At) // the service keeps microseconds, and the receipt must compare equal
 	}

@@ -95,6 +95,7 @@ func insertArgs(home string, rows []*row) []any {
 		late, review                         = make([]bool, n), make([]bool, n)
 		fingerprint                          = make([][]byte, n)
 		senderRole, senderSubject            = make([]*string, n), make([]*string, n)
+		job, place                           = make([]*string, n), make([]*string, n)
 	)
 	for i, r := range rows {
 		p := r.punch
@@ -108,11 +109,14 @@ func insertArgs(home string, rows []*row) []any {
 		digest := p.Fingerprint()
 		fingerprint[i] = digest[:]
 		senderRole[i], senderSubject[i] = optional(p.Sender.Role), optional(p.Sender.Subject)
+		if p.Job != "" || p.Place.Verdict != "" { // most punches have neither, and optional allocates
+			job[i], place[i] = optional(p.Job), optional(p.Place.String())
+		}
 	}
 	return []any{
 		home, company, day, employee, id, epoch,
 		kind, deviceAt, punchedAt, receivedAt, zone, offset,
-		entry, source, note, late, review, traceID, fingerprint, senderRole, senderSubject,
+		entry, source, note, late, review, traceID, fingerprint, senderRole, senderSubject, job, place,
 	}
 }
 

@@ -72,6 +72,9 @@ type wirePunch struct {
 	At       *string `json:"at"`
 	Source   *string `json:"source"`
 	Note     *string `json:"note"`
+
+	Job   string       `json:"job"`
+	Place *punch.Place `json:"place"`
 }
 
 var strict = json.RejectUnknownMembers(true)
@@ -93,7 +96,7 @@ func decodePunch(raw []byte, company string) (punch.Request, error) {
 }
 
 func (w *wirePunch) toRequest(company string) (punch.Request, error) {
-	c := punch.Request{Company: company, Employee: w.Employee, Kind: punch.Kind(w.Kind)}
+	c := punch.Request{Company: company, Employee: w.Employee, Kind: punch.Kind(w.Kind), Job: w.Job}
 	var err error
 	if c.ID, err = punch.ParseID(w.ID); err != nil {
 		return punch.Request{}, punch.InvalidField("id", "%s", punch.ErrNotUUIDv7)
@@ -111,6 +114,10 @@ func (w *wirePunch) toRequest(company string) (punch.Request, error) {
 	}
 	if w.Note != nil { // an empty note is the same as none
 		c.Note = *w.Note
+	}
+	if w.Place != nil {
+		c.Place = *w.Place
+		return c, c.Place.Validate() // in a Request an empty place is none
 	}
 	return c, nil
 }
@@ -162,7 +169,7 @@ func decodeErrorOf(err error, what string) *punch.Error {
 			return unknownField(field, what)
 		case field == "":
 			return punch.Errorf(punch.Invalid, "the %s must be a JSON object", what)
-		case what == "punch":
+		case what == "punch" && field != "place" && field != "distance_meters":
 			return punch.InvalidField(field, "must be a string")
 		default:
 			return punch.InvalidField(field, "has a type or value that openapi.yaml does not allow")

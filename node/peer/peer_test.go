@@ -123,7 +123,7 @@ func TestAFieldOfANewerReleaseIsNotDropped(t *testing.T) {
 		recorded += len(items)
 		return make([]punch.Outcome, len(items))
 	})}
-	for field, known := range map[protowire.Number]bool{21: false, 99: false, firstHint + 2: true} {
+	for field, known := range map[protowire.Number]bool{23: false, 99: false, firstHint + 2: true} {
 		item := anItem(t.Context(), "anna")
 		w := toWire(&item, time.Now(), time.Now().Add(time.Second))
 		w.ProtoReflect().SetUnknown(protowire.AppendString(protowire.AppendTag(nil, field, protowire.BytesType), "new"))
@@ -255,6 +255,7 @@ func TestItemsSurviveTheWire(t *testing.T) {
 		p := punch.Punch{Request: punch.Request{
 			Company: name.Draw(t, "company"), Employee: name.Draw(t, "employee"), ID: punch.NewID(),
 			Kind: rapid.SampledFrom(punch.Kinds).Draw(t, "kind"), Note: rapid.StringN(0, 50, 200).Draw(t, "note"),
+			Job: name.Draw(t, "job"), Place: punch.Place{Verdict: punch.Far, Meters: rapid.IntRange(0, 9000).Draw(t, "meters")},
 		},
 			Stamp: punch.Stamp{
 				ReceivedAt:  time.UnixMicro(rapid.Int64Range(1, 4e15).Draw(t, "received")).UTC(),

@@ -18,6 +18,7 @@ func toWire(it *punch.Item, now, callEnds time.Time) *peerpb.Item {
 		ReceivedAt: it.ReceivedAt.UnixMicro(), EntryRegion: it.EntryRegion, TraceId: it.TraceID, Late: it.Late, Review: it.NeedsReview,
 		HomeRegion: it.HomeRegion, Epoch: it.Epoch, Zone: it.Zone, UtcOffset: it.UTCOffset,
 		Outbox: punch.FromOutbox(it.Ctx), SenderRole: it.Sender.Role, SenderSubject: it.Sender.Subject,
+		Job: it.Job, Place: it.Place.String(),
 	}
 	if !it.At.IsZero() {
 		at := it.At.UnixMicro()
@@ -43,6 +44,7 @@ func shave(left time.Duration) time.Duration {
 func fromWire(ctx context.Context, w *peerpb.Item) (punch.Item, context.CancelFunc) {
 	p := punch.Punch{Request: punch.Request{
 		Company: w.GetCompany(), Employee: w.GetEmployee(), Kind: punch.Kind(w.GetKind()), Source: w.GetSource(), Note: w.GetNote(),
+		Job: w.GetJob(), Place: punch.ParsePlace(w.GetPlace()),
 	},
 		Stamp: punch.Stamp{
 			ReceivedAt: time.UnixMicro(w.GetReceivedAt()).UTC(), EntryRegion: w.GetEntryRegion(), TraceID: w.GetTraceId(),

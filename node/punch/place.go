@@ -23,6 +23,22 @@ type Place struct {
 	Meters  int     `json:"distance_meters,omitzero"` // from the centre of the site
 }
 
+// maxMeters is a little more than half the way around the earth.
+const maxMeters = 21_000_000
+
+// Validate returns an Invalid *Error unless a phone may send p.
+func (p Place) Validate() error {
+	switch p.Verdict {
+	case Near, Far, Imprecise, Denied, NotObtained:
+	default:
+		return InvalidField("verdict", "must be one of near, far, imprecise, denied, unavailable")
+	}
+	if p.Meters < 0 || p.Meters > maxMeters {
+		return InvalidField("distance_meters", "must be from 0 to %d, is %d", maxMeters, p.Meters)
+	}
+	return nil
+}
+
 // String returns the stored form, which is empty for the zero Place.
 func (p Place) String() string {
 	if p.Meters == 0 {

@@ -9,8 +9,8 @@
 // # The same punch
 //
 // Two requests with one identity are the same punch when they agree on everything that matters for pay: the kind and
-// the instant (Stored.Same). Such a request gets the receipt of the stored row. Source, note and sender do not count,
-// because a renamed or newly enrolled terminal may repeat an old punch. The stored row keeps those of the first request.
+// the instant (Stored.Same). Such a request gets the receipt of the stored row. Source, note, job, place and sender do
+// not count, because a renamed terminal or an older program may repeat a punch. The row keeps those of the first request.
 // A request with another kind or instant is refused with Conflict.
 //
 // # Fingerprint
@@ -66,6 +66,8 @@ type Request struct {
 	At     time.Time
 	Source string // name of the terminal or program that recorded the punch; may be empty
 	Note   string // free text; may be empty
+	Job    string // may be empty; it need not exist, because no rule of attendance refuses a punch
+	Place  Place  // may be zero
 }
 
 // Stamp is added by the entry node, once, when the request arrives.
@@ -121,7 +123,7 @@ func (r *Request) PunchedAt() time.Time {
 func (p *Punch) Size() int {
 	// 512 covers the fixed fields, the queue entry and the caller's wait.
 	const fixed = 512
-	return fixed + len(p.Company) + len(p.Employee) + len(p.Source) + len(p.Note) + len(p.Zone) + len(p.Sender.Subject)
+	return fixed + len(p.Company) + len(p.Employee) + len(p.Source) + len(p.Note) + len(p.Job) + len(p.Zone) + len(p.Sender.Subject)
 }
 
 // Fingerprint is a digest of the kind, time, source and note that a caller sent under one Key.

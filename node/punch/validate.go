@@ -79,6 +79,14 @@ func (r *Request) Validate() error {
 	if err := validNote(r.Note); err != nil {
 		return err
 	}
+	if r.Job != "" && !ValidSource(r.Job) {
+		return InvalidField("job", NameRule)
+	}
+	if r.Place != (Place{}) {
+		if err := r.Place.Validate(); err != nil {
+			return err
+		}
+	}
 	if d := r.PunchedAt().Sub(r.ID.Time()); d > MaxSkewToID || d < -MaxSkewToID {
 		return InvalidField("at", "must be within 24 hours of the time in the id, which is %s", r.ID.Time().Format(time.RFC3339))
 	}

@@ -312,6 +312,25 @@ components:
           nullable: true
           description: Free text of at most 500 bytes in UTF-8, without NUL. An empty text, or null, is no note.
           maxLength: 500
+        job:
+          type: string
+          nullable: true
+          description: |
+            The job that begins with the punch. During a session, an `in` with another job switches to it. An unknown job
+            is stored, and marks the day. Like `place`, it does not make another punch, and a node of 0.3 answers `unknown_field`.
+          pattern: "^[A-Za-z0-9._-]{0,64}$"
+        place:
+          type: object
+          nullable: true
+          allOf: [{$ref: "#/components/schemas/NewPlace"}]
+    NewPlace:
+      type: object
+      description: Where the device was, relative to the site's `area`. Coordinates are never sent.
+      additionalProperties: false
+      required: [verdict]
+      properties:
+        verdict: {type: string, enum: [near, far, imprecise, denied, unavailable]}
+        distance_meters: {type: integer, minimum: 0, maximum: 21000000, description: From the centre of the area.}
     Batch:
       type: object
       additionalProperties: false

@@ -150,7 +150,10 @@ type Item struct {
 	Traceparent string `protobuf:"bytes,18,opt,name=traceparent,proto3" json:"traceparent,omitempty"`
 	Tracestate  string `protobuf:"bytes,19,opt,name=tracestate,proto3" json:"tracestate,omitempty"`
 	// The punch comes from an outbox: no person waits for the answer.
-	Outbox bool `protobuf:"varint,20,opt,name=outbox,proto3" json:"outbox,omitempty"`
+	Outbox bool   `protobuf:"varint,20,opt,name=outbox,proto3" json:"outbox,omitempty"`
+	Job    string `protobuf:"bytes,21,opt,name=job,proto3" json:"job,omitempty"`
+	// The verdict and the distance, as the database stores them.
+	Place string `protobuf:"bytes,22,opt,name=place,proto3" json:"place,omitempty"`
 	// The holder of the credential that the entry node verified. An older release records the punch without it.
 	SenderRole    string `protobuf:"bytes,100,opt,name=sender_role,json=senderRole,proto3" json:"sender_role,omitempty"`
 	SenderSubject string `protobuf:"bytes,101,opt,name=sender_subject,json=senderSubject,proto3" json:"sender_subject,omitempty"`
@@ -326,6 +329,20 @@ func (x *Item) GetOutbox() bool {
 		return x.Outbox
 	}
 	return false
+}
+
+func (x *Item) GetJob() string {
+	if x != nil {
+		return x.Job
+	}
+	return ""
+}
+
+func (x *Item) GetPlace() string {
+	if x != nil {
+		return x.Place
+	}
+	return ""
 }
 
 func (x *Item) GetSenderRole() string {
@@ -867,7 +884,7 @@ const file_peer_proto_rawDesc = "" +
 	"\x05items\x18\x01 \x03(\v2\x18.punchclock.peer.v1.ItemR\x05items\"m\n" +
 	"\x0eRecordResponse\x124\n" +
 	"\aresults\x18\x01 \x03(\v2\x1a.punchclock.peer.v1.ResultR\aresults\x12%\n" +
-	"\x0ehandled_micros\x18\x02 \x01(\x03R\rhandledMicros\"\xe6\x04\n" +
+	"\x0ehandled_micros\x18\x02 \x01(\x03R\rhandledMicros\"\x8e\x05\n" +
 	"\x04Item\x12\x18\n" +
 	"\acompany\x18\x01 \x01(\tR\acompany\x12\x1a\n" +
 	"\bemployee\x18\x02 \x01(\tR\bemployee\x12\x0e\n" +
@@ -894,7 +911,9 @@ const file_peer_proto_rawDesc = "" +
 	"\n" +
 	"tracestate\x18\x13 \x01(\tR\n" +
 	"tracestate\x12\x16\n" +
-	"\x06outbox\x18\x14 \x01(\bR\x06outbox\x12\x1f\n" +
+	"\x06outbox\x18\x14 \x01(\bR\x06outbox\x12\x10\n" +
+	"\x03job\x18\x15 \x01(\tR\x03job\x12\x14\n" +
+	"\x05place\x18\x16 \x01(\tR\x05place\x12\x1f\n" +
 	"\vsender_role\x18d \x01(\tR\n" +
 	"senderRole\x12%\n" +
 	"\x0esender_subject\x18e \x01(\tR\rsenderSubjectB\x05\n" +
