@@ -20,7 +20,7 @@ import (
 
 // correctionColumns are the columns of a correction c with its decision d, which may be missing.
 const correctionColumns = `c.employee_id, c.work_date, c.correction_id, c.op, c.target, c.kind, c.corrected_at, c.source, c.span_from,
-    c.span_until, c.by_seconds, c.decision, c.reason, c.author, c.made_at, d.decision, d.reason, d.author, d.made_at`
+    c.span_until, c.by_seconds, c.decision, c.reason, c.author, c.made_at, d.decision, d.reason, d.author, d.made_at, coalesce(c.job, '')`
 
 // scannedCorrection reads one correction.
 type scannedCorrection struct {
@@ -33,12 +33,13 @@ type scannedCorrection struct {
 	by                                                   int64
 	decided, decidedReason, decidedBy                    *string
 	decidedAt                                            *time.Time
+	job                                                  string
 }
 
 func (s *scannedCorrection) targets() []any {
 	return []any{
 		&s.employee, &s.date, &s.id, &s.op, &s.target, &s.kind, &s.at, &s.source, &s.from, &s.until, &s.by, &s.decision, &s.reason,
-		&s.author, &s.madeAt, &s.decided, &s.decidedReason, &s.decidedBy, &s.decidedAt,
+		&s.author, &s.madeAt, &s.decided, &s.decidedReason, &s.decidedBy, &s.decidedAt, &s.job,
 	}
 }
 
@@ -47,7 +48,7 @@ func (s *scannedCorrection) entry() timesheet.Entry {
 	e := timesheet.Entry{Employee: s.employee, Correction: attendance.Correction{
 		ID: s.id, Op: attendance.Op(s.op), WorkDate: dateOf(s.date), Kind: punch.Kind(s.kind), At: valueOf(s.at), Source: s.source,
 		From: valueOf(s.from), Until: valueOf(s.until), BySeconds: s.by, Decision: attendance.Decision(s.decision), Reason: s.reason,
-		Author: s.author, MadeAt: s.madeAt.UTC(),
+		Author: s.author, MadeAt: s.madeAt.UTC(), Job: s.job,
 	}}
 	if s.target != nil {
 		e.Target = *s.target
@@ -114,11 +115,11 @@ func insertCorrection(ctx context.Context, tx pgx.Tx, home region.Name, company,
 		target = (*[16]byte)(&c.Target)
 	}
 	return tx.QueryRow(ctx, `INSERT INTO corrections (crdb_region, company_id, employee_id, work_date, correction_id, op, target, kind,
-			corrected_at, source, span_from, span_until, by_seconds, decision, reason, author, made_at)
-		VALUES ($1::text::crdb_internal_region, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16, statement_timestamp())
+			corrected_at, source, span_from, span_until, by_seconds, decision, reason, author, job, made_at)
+		VALUES ($1::text::crdb_internal_region, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16, $17, statement_timestamp())
 		RETURNING made_at`,
 		string(home), company, employee, c.WorkDate.Time(), [16]byte(c.ID), string(c.Op), target, string(c.Kind), optionalTime(c.At),
-		c.Source, optionalTime(c.From), optionalTime(c.Until), c.BySeconds, string(c.Decision), c.Reason, c.Author).Scan(&c.MadeAt)
+		c.Source, optionalTime(c.From), optionalTime(c.Until), c.BySeconds, string(c.Decision), c.Reason, c.Author, optional(c.Job)).Scan(&c.MadeAt)
 }
 
 // correctionRows are the corrections c of a company with their decisions d. While the company moves, the two may be in

@@ -28,7 +28,7 @@ func (db *DB) LatestPunches(ctx context.Context, home string, q punch.Query, loo
 				continue
 			}
 			since := slices.MaxFunc([]time.Time{p.Since, q.From}, time.Time.Compare)
-			v.queue(`SELECT t.punch_id, t.kind, t.punched_at FROM punches AS t
+			v.queue(`SELECT t.punch_id, t.kind, t.punched_at, coalesce(t.job, '') FROM punches AS t
 				WHERE HERE(t) AND `+punchesAs+` ORDER BY t.punched_at DESC, t.punch_id DESC LIMIT $8`,
 				daysOf(q), p.id, since, p.Until, q.Limit).Query(func(rows pgx.Rows) (err error) {
 				list, err = pgx.AppendRows(list, rows, scanLatest)
@@ -45,7 +45,7 @@ func (db *DB) LatestPunches(ctx context.Context, home string, q punch.Query, loo
 }
 
 func scanLatest(row pgx.CollectableRow) (s attendance.Stamp, err error) {
-	err = row.Scan((*[16]byte)(&s.ID), (*string)(&s.Kind), &s.At)
+	err = row.Scan((*[16]byte)(&s.ID), (*string)(&s.Kind), &s.At, &s.Job)
 	s.At = s.At.UTC()
 	return s, err
 }

@@ -25,11 +25,14 @@ const (
 	// punchesOfSQL reads the punches of some ids on the same days, each by its key. With a list of days in the condition,
 	// PostgreSQL would read all punches of the company for each id while it has no statistics.
 	punchesOfSQL = `SELECT p.company_id, p.employee_id, p.punch_id, p.kind, p.punched_at, p.source, p.review, p.recorded_at,
-    p.received_at, coalesce(p.sender_role, ''), coalesce(p.sender_subject, ''), coalesce(p.job, ''), coalesce(p.place, '')
+    p.received_at, coalesce(p.sender_role, ''), coalesce(p.sender_subject, ''), coalesce(p.job, ''), coalesce(p.place, l.place, '')
 ` + spansSQL + ` CROSS JOIN unnest($4::date[]) AS d (day)
 JOIN punches AS p
     ON p.crdb_region = $1::text::crdb_internal_region AND p.company_id = u.company_id AND p.day = d.day
-    AND p.employee_id = u.employee_id`
+    AND p.employee_id = u.employee_id
+LEFT JOIN punch_places AS l
+    ON l.crdb_region = $1::text::crdb_internal_region AND l.company_id = p.company_id AND l.employee_id = p.employee_id
+    AND l.day = p.day AND l.punch_id = p.punch_id AND p.place IS NULL`
 )
 
 // queuePunchedDays reads which days of the windows have punches of the companies. A fold looks up each employee on each

@@ -47,22 +47,30 @@ func (db app) Visit(ctx context.Context, home string, q appstore.VisitQuery) (*a
 	if err != nil {
 		return nil, err
 	}
+	if err := r.parseEmployee(); err != nil {
+		return nil, err
+	}
 	person := r.rows.one("employee")
-	own, gaps := person.cut()
 	v := &appstore.Visit{
 		Company: board.Company{Settings: r.rules.Settings, Sources: r.sources()}, CompanyName: r.companyName, Name: person.name.String,
-		Staying: person.name.Valid && !person.until.Valid && gaps == "", Flexitime: person.date.Valid, Versions: appstore.Versions{},
+		Staying: person.name.Valid && !person.until.Valid && r.gaps == "", Flexitime: person.date.Valid, Versions: appstore.Versions{},
 	}
-	settings := v.On(dateOf(q.Now.UTC()))
-	v.Today = board.Today(q.Now, settings, cmp.Or(knownZone(own), knownZone(settings.Zone), time.UTC))
-	v.Zone, v.Requests = cmp.Or(own, v.On(v.Today).Zone), r.requests(v.Today)
+	settings := r.atOwnSite(v, dateOf(q.Now.UTC()))
+	v.Today = board.Today(q.Now, settings, cmp.Or(knownZone(r.ownZone), knownZone(settings.Zone), time.UTC))
+	settings = r.atOwnSite(v, v.Today)
+	v.Zone, v.Requests = cmp.Or(r.ownZone, settings.Zone), r.requests(v.Today)
 	if v.Latest, err = r.latest(recent); err != nil {
 		return nil, err
 	}
-	if v.Versions.Offer(q.Have, "plan", r.planVersion(to)) {
+	finalized, version := db.Finalized(), r.planVersion(to)
+	if settings.Workplace != nil { // the phone keeps the sites and jobs of today's settings
+		version = shortDigest(fmt.Appendln(nil, version, settings.EffectiveFrom, finalized))
+	}
+	if v.Versions.Offer(q.Have, "plan", version) {
 		if v.Plan, err = r.plan(max(from, v.Today-1), to); err != nil {
 			return nil, err
 		}
+		v.Workplace = r.workplace(v, finalized)
 	}
 	return v, r.addDays(v)
 }
@@ -130,8 +138,9 @@ func (r *visitRows) latest(q punch.Query) (list []attendance.Stamp, err error) {
 		if holder != r.Employee || at.Before(q.From) || !at.Before(q.To) {
 			continue
 		}
-		kind, id := row.cut()
-		s := attendance.Stamp{Kind: punch.Kind(kind), At: at}
+		kind, rest := row.cut()
+		id, job, _ := strings.Cut(rest, " ")
+		s := attendance.Stamp{Kind: punch.Kind(kind), At: at, Job: job}
 		if err := s.ID.UnmarshalText([]byte(id)); err != nil {
 			return nil, err
 		}
@@ -155,13 +164,12 @@ func (r *visitRows) planVersion(to attendance.Date) string {
 
 func (r *visitRows) plan(from, to attendance.Date) (list []appstore.PlannedDay, err error) {
 	person := r.rows.one("employee")
-	own, gaps := person.cut()
 	t := attendance.Timeline{
-		Company: r.Company, Employee: r.Employee, From: from, To: to, Location: knownZone(own), Rostered: person.name.Valid,
-		Employment: attendance.Employment{From: person.since.Time, To: person.until.Time},
+		Company: r.Company, Employee: r.Employee, From: from, To: to, Location: knownZone(r.ownZone), Rostered: person.name.Valid,
+		Employment: attendance.Employment{From: person.since.Time, To: person.until.Time}, Postings: r.postings,
 	}
-	if gaps != "" {
-		if t.Employments, err = employment.Parse(person.since.Time, person.until.Time, gaps); err != nil {
+	if r.gaps != "" {
+		if t.Employments, err = employment.Parse(person.since.Time, person.until.Time, r.gaps); err != nil {
 			return nil, err
 		}
 	}

@@ -5,10 +5,12 @@ import (
 	"context"
 	"slices"
 	"strconv"
+	"strings"
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/appstore"
 	"github.com/punchclock/punchclock/node/internal/change"
+	"github.com/punchclock/punchclock/node/internal/employment"
 	"github.com/punchclock/punchclock/node/internal/rulecache"
 )
 
@@ -40,8 +42,8 @@ var visitBranches = []branch{
 		extra: `s.clock_offset_ms`, from: `sources AS s WHERE HERE(s) ORDER BY s.source LIMIT ` + strconv.Itoa(maxSourcesRead),
 	},
 	{
-		part: "employee", name: `e.name`, text: `coalesce(e.zone, '') || ' ' || coalesce(e.employment_gaps, '')`,
-		since: `e.active_from`, until: `e.active_to`, date: `e.flexitime_from`,
+		part: "employee", name: `e.name`, since: `e.active_from`, until: `e.active_to`, date: `e.flexitime_from`,
+		text: `coalesce(e.zone, '') || ' ' || coalesce(e.employment_gaps, '') || coalesce('|' || e.postings, '')`,
 		from: `employees AS e WHERE HERE(e) AND e.employee_id = $4`, fromOnPostgreSQL: theEmployee,
 	},
 	{part: "assignments", name: `a.roster`, text: `a.schedule`, date: `a.from_date`, from: `assignments AS a WHERE HERE(a) AND a.employee_id = $4`},
@@ -68,7 +70,7 @@ JOIN badges AS b
     ON HERE(b) AND b.badge = ids.id`, fromOnPostgreSQL: `ids,
 		LATERAL (SELECT * FROM badges AS b WHERE HERE(b) AND b.badge = ids.id ORDER BY b.valid_from OFFSET 0) AS b`},
 	{
-		part: "punches", name: `p.employee_id`, text: `p.kind || ' ' || p.punch_id::text`, at: `p.punched_at`,
+		part: "punches", name: `p.employee_id`, text: `p.kind || ' ' || p.punch_id::text || ' ' || coalesce(p.job, '')`, at: `p.punched_at`,
 		// Without a hint a join may read the whole company's week, so only holders of badges need one on CockroachDB.
 		from: `(SELECT * FROM punches AS p WHERE HERE(p) AND p.day = ANY ($6::date[]) AND p.employee_id = $4
 			UNION ALL SELECT p.* FROM ids JOIN punches AS p ON HERE(p) AND p.day = ANY ($6::date[]) AND p.employee_id = ids.id WHERE ids.id <> $4) AS p`,
@@ -94,6 +96,9 @@ type visitRows struct {
 	rows        unionRows
 	rules       rulecache.Entry
 	companyName string
+	// These are the parts of the employee's row.
+	ownZone, gaps string
+	postings      []attendance.Posting
 }
 
 // readVisit reads the rules along unless they are cached. Only the first visit after their change reads twice.
@@ -133,6 +138,14 @@ func (db *DB) readVisit(ctx context.Context, home string, r *visitRows, args ...
 	if err == nil {
 		r.rules, err = db.rules.Put(r.Company, version(), set)
 	}
+	return err
+}
+
+func (r *visitRows) parseEmployee() (err error) {
+	var rest, postings string
+	r.ownZone, rest = r.rows.one("employee").cut()
+	r.gaps, postings, _ = strings.Cut(rest, "|")
+	r.postings, err = employment.ParsePostings(postings)
 	return err
 }
 

@@ -18,7 +18,7 @@ const maxHave = 1000
 func (a *API) visitRoutes() []route {
 	visit := a.appRoute("GET /v1/me/visit", auth.ReadMe, a.visit)
 	visit.deadline, visit.readsCaller = readDeadline, true
-	return []route{visit}
+	return []route{visit, a.appRoute("PUT /v1/me/punches/{id}/place", auth.ReadMe, a.addPlace)}
 }
 
 type wireVisit struct {
@@ -28,13 +28,14 @@ type wireVisit struct {
 	Team    string           `json:"managed_team,omitempty"`
 	Company wireVisitCompany `json:"company"`
 	wireComplete
-	Latest    []attendance.Stamp      `json:"latest_punches"`
-	Requests  []appstore.VisitRequest `json:"requests"`
-	Versions  appstore.Versions       `json:"versions"`
-	Days      []appstore.VisitDay     `json:"days"`
-	Plan      []appstore.PlannedDay   `json:"plan,omitzero"`
-	Regions   [][]string              `json:"regions,omitzero"`
-	Flexitime *appstore.VisitBalance  `json:"flexitime,omitzero"`
+	Latest    []attendance.Stamp       `json:"latest_punches"`
+	Requests  []appstore.VisitRequest  `json:"requests"`
+	Versions  appstore.Versions        `json:"versions"`
+	Days      []appstore.VisitDay      `json:"days"`
+	Plan      []appstore.PlannedDay    `json:"plan,omitzero"`
+	Workplace *appstore.VisitWorkplace `json:"workplace,omitzero"`
+	Regions   [][]string               `json:"regions,omitzero"`
+	Flexitime *appstore.VisitBalance   `json:"flexitime,omitzero"`
 }
 
 type wireVisitCompany struct {
@@ -75,7 +76,7 @@ func (a *API) visit(c *call) (reply, error) {
 	body := wireVisit{
 		Name: v.Name, Zone: v.Zone, Roles: c.caller.Roles(), Team: c.caller.Team, wireComplete: co.complete(v.Today),
 		Company: wireVisitCompany{v.CompanyName, settings.WeekStart, settings.LongestSessionMinutes},
-		Latest:  v.Latest, Requests: v.Requests, Versions: v.Versions, Days: v.Days, Plan: v.Plan, Flexitime: balance,
+		Latest:  v.Latest, Requests: v.Requests, Versions: v.Versions, Days: v.Days, Plan: v.Plan, Workplace: v.Workplace, Flexitime: balance,
 	}
 	for i := range body.Days {
 		co.fill(&body.Days[i].Day)

@@ -1,15 +1,19 @@
 package httpapi
 
 import (
+	"cmp"
 	"context"
 	"crypto/hmac"
 	"crypto/sha256"
 	"encoding/base64"
+	"slices"
 	"strconv"
 	"sync"
 	"time"
 
+	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/internal/appstore"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/roster"
 )
@@ -35,6 +39,32 @@ type wirePerson struct {
 	Badges   []string          `json:"badges,omitempty"`
 	PIN      bool              `json:"pin,omitzero"`
 	CodeKeys map[string]string `json:"code_keys"`
+	Jobs     []string          `json:"jobs,omitempty"` // only if there is a choice
+}
+
+// wirePeople is a page of a kiosk's list.
+type wirePeople struct {
+	Zone     string            `json:"zone"`
+	SiteZone string            `json:"site_zone,omitempty"`
+	Device   string            `json:"device_name,omitempty"`
+	Jobs     map[string]string `json:"jobs,omitempty"`
+	People   []wirePerson      `json:"people"`
+	Next     string            `json:"next,omitempty"`
+}
+
+// post gives a person the zone of her site, unless she has her own, and her jobs if she may choose.
+func (w *wirePeople) post(p *wirePerson, posting attendance.Posting, workplace *attendance.Workplace, choose bool) {
+	if site := workplace.Site(posting.Site); site != nil {
+		p.Zone = cmp.Or(p.Zone, site.Zone)
+	}
+	jobs := slices.DeleteFunc(posting.Jobs, func(id string) bool { return workplace.Job(id) == nil || workplace.Job(id).Retired })
+	if !choose || len(jobs) < 2 {
+		return
+	}
+	p.Jobs = jobs
+	for _, id := range jobs {
+		w.Jobs[id] = workplace.Job(id).Name
+	}
 }
 
 // codeKeys returns the keys of this week and the next one, by the number of the week since 1970. A device that is stolen
@@ -63,29 +93,38 @@ func (a *API) people(c *call) (reply, error) {
 	var (
 		co    company
 		list  []roster.Person
-		zones map[string]string
+		facts appstore.KioskFacts
 		age   time.Duration
 	)
 	err := a.deps.Homes.AtHome(c.ctx, c.caller.Company, func(home string) (err error) {
 		if co, err = a.company(c, home, look); err == nil {
 			list, age, err = a.deps.Roster.RosterPeople(c.ctx, home, roster.PeopleQuery{Company: c.caller.Company, After: after, Limit: limit + 1}, look)
 		}
-		if err == nil && len(list) > 0 && a.store() != nil {
-			zones, err = a.store().OwnZones(c.ctx, home, c.caller.Company, list[0].Employee, list[len(list)-1].Employee, look)
+		if err == nil && a.store() != nil {
+			last := after
+			if len(list) > 0 {
+				last = list[len(list)-1].Employee
+			}
+			facts, err = a.store().KioskFacts(c.ctx, home, c.caller.Company, after, last, look)
 		}
 		return err
 	})
 	if err != nil {
 		return reply{}, err
 	}
-	body := struct {
-		Zone   string       `json:"zone"`
-		People []wirePerson `json:"people"`
-		Next   string       `json:"next,omitempty"`
-	}{Zone: co.On(co.today()).Zone, People: make([]wirePerson, min(len(list), limit))}
+	today, settings := co.today(), co.On(co.today())
+	body := wirePeople{
+		Zone: settings.Zone, Device: facts.Devices[c.caller.Subject], Jobs: map[string]string{}, People: make([]wirePerson, min(len(list), limit)),
+	}
+	if site := settings.Workplace.SiteOf(c.caller.Subject); site != nil {
+		body.SiteZone = cmp.Or(site.Zone, settings.Zone)
+		today = board.Today(c.at, settings, co.locationOf(body.SiteZone, today))
+	}
+	finalized := a.store() != nil && a.store().Finalized() // until then a node of 0.3 may refuse a job
 	for i := range body.People {
 		p := &list[i]
-		body.People[i] = wirePerson{p.Employee, p.Name, zones[p.Employee], p.Badges, p.PIN, codeKeys(p.CodeSecret, c.at)}
+		body.People[i] = wirePerson{p.Employee, p.Name, facts.Zones[p.Employee], p.Badges, p.PIN, codeKeys(p.CodeSecret, c.at), nil}
+		body.post(&body.People[i], attendance.PostingOn(facts.Postings[p.Employee], today), settings.Workplace, finalized)
 	}
 	if len(list) > limit {
 		body.Next = nextAfter(list[limit-1].Employee)

@@ -210,6 +210,7 @@ components:
         from: {type: string, description: The recorded time from which punches move. Written as `at` is.}
         until: {type: string, description: The recorded time before which punches move. Written as `at` is.}
         by_seconds: {type: integer, description: Negative for a clock that was ahead.}
+        job: {type: string, pattern: "^[A-Za-z0-9._-]{0,64}$", description: "For `add` and `rekind`: the job that begins with the punch, which is no `out`."}
         reason: {type: string, minLength: 1, maxLength: 500}
     Corrections:
       type: object

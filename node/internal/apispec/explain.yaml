@@ -74,6 +74,8 @@ components:
             holiday: {type: string}
             shifts: {type: array, items: {$ref: "#/components/schemas/PlannedShift"}}
             sessions: {type: array, items: {$ref: "#/components/schemas/WorkSession"}}
+            switches: {type: array, items: {$ref: "#/components/schemas/Stamp"}}
+            shares: {type: array, items: {$ref: "#/components/schemas/Share"}}
             totals: {$ref: "#/components/schemas/Durations"}
             rounding: {$ref: "#/components/schemas/Rounding"}
         punches: {type: array, maxItems: 1000, items: {$ref: "#/components/schemas/ExplainedPunch"}}
@@ -110,6 +112,10 @@ components:
                   detail: {type: string, description: "The kind of absence, or the work pattern."}
         people: {type: object, additionalProperties: {type: string}, description: The names of the people mentioned.}
         devices: {type: object, additionalProperties: {type: string}, description: The names of the sources mentioned.}
+        workplace:
+          allOf: [{$ref: "#/components/schemas/Workplace"}]
+          description: The names of the date's sites and jobs.
+        pin_not_checked: {type: array, items: {$ref: "#/components/schemas/PunchID"}, description: Punches that a kiosk took without checking their PIN.}
         complete: {type: boolean, description: "The last date is over, and every source has reported since."}
         complete_until: {$ref: "#/components/schemas/LocalTime"}
         complete_until_apart_from_outstanding: {$ref: "#/components/schemas/LocalTime"}

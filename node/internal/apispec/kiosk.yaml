@@ -101,6 +101,7 @@ paths:
                   counts_as: {type: string, enum: [in, out]}
                   at: {type: string, format: date-time}
                   repeated: {type: boolean, description: "A neighbouring punch, made at `at`, counts instead."}
+                  switched: {type: boolean, description: It changed the job of a session that goes on.}
         default: {$ref: "#/components/responses/Refused"}
 components:
   schemas:
@@ -109,6 +110,9 @@ components:
       required: [zone, people]
       properties:
         zone: {type: string, description: The time zone of the company.}
+        site_zone: {type: string, description: "The time zone of the kiosk's site, if it has one."}
+        device_name: {type: string, description: The name of the kiosk.}
+        jobs: {type: object, additionalProperties: {type: string}, description: The names of this page's jobs by id.}
         people:
           type: array
           maxItems: 2000
@@ -118,7 +122,8 @@ components:
             properties:
               employee: {$ref: "#/components/schemas/EmployeeID"}
               name: {type: string}
-              zone: {type: string, description: "The employee's own time zone, if any."}
+              zone: {type: string, description: "The employee's own time zone or her site's, if any."}
+              jobs: {type: array, items: {type: string}, description: "Her jobs if she has several, once the upgrade is finalized."}
               badges: {type: array, items: {$ref: "#/components/schemas/EmployeeID"}}
               code_keys: {$ref: "#/components/schemas/CodeKeys"}
               pin: {type: boolean, description: Whether the employee has a PIN.}

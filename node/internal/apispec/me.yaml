@@ -53,6 +53,36 @@ paths:
         "403": {$ref: "#/components/responses/Forbidden"}
         "404": {$ref: "#/components/responses/UnknownCompany"}
         "503": {$ref: "#/components/responses/Unavailable"}
+  /v1/me/punches/{id}/place:
+    parameters:
+      - name: id
+        in: path
+        required: true
+        description: A punch that the caller has sent for herself, and that has a receipt.
+        schema: {$ref: "#/components/schemas/PunchID"}
+    put:
+      operationId: addPlace
+      tags: [attendance]
+      summary: Say where a punch was made, after the punch
+      description: For a position that comes late. The first place of a punch stands.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/NewPlace"}
+            example: {verdict: near, distance_meters: 40}
+      responses:
+        "200":
+          description: The place that the punch already had.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/Place"}
+        "201":
+          description: The place is stored.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/Place"}
+        default: {$ref: "#/components/responses/Refused"}
   /v1/me/code-keys:
     get:
       operationId: readCodeKeys
@@ -88,7 +118,7 @@ components:
       required: [zone, roles, company, complete, outstanding, latest_punches, requests, versions, days]
       properties:
         name: {type: string}
-        zone: {type: string, description: The employee's time zone.}
+        zone: {type: string, description: "The employee's time zone, or that of her site."}
         roles: {type: array, items: {$ref: "#/components/schemas/HeldRole"}}
         managed_team: {type: string, description: The team to which a manager is limited.}
         company:
@@ -114,6 +144,7 @@ components:
               id: {$ref: "#/components/schemas/PunchID"}
               kind: {$ref: "#/components/schemas/Kind"}
               at: {type: string, format: date-time}
+              job: {type: string}
         requests:
           type: array
           description: Some members of the corrections of these days, oldest first.
@@ -143,6 +174,15 @@ components:
               zone: {type: string}
               shifts: {type: array, items: {$ref: "#/components/schemas/PlannedShift"}}
               flexible: {type: boolean}
+        workplace:
+          description: |
+            Comes with `plan`: the company's jobs, and the employee's sites and postings on those dates. Areas, and the
+            jobs of postings, are left out until the upgrade is finalized.
+          allOf:
+            - {$ref: "#/components/schemas/Workplace"}
+            - type: object
+              properties:
+                postings: {type: array, items: {$ref: "#/components/schemas/Posting"}}
         regions:
           type: array
           description: The endpoints of each region.
@@ -173,6 +213,7 @@ components:
                   id: {$ref: "#/components/schemas/PunchID"}
                   kind: {$ref: "#/components/schemas/Kind"}
                   at: {type: string, format: date-time}
+                  job: {type: string}
             requests:
               type: array
               description: The corrections of the employee in the span, with the requests and their decisions.

@@ -6,6 +6,8 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/punch"
+	"github.com/punchclock/punchclock/region"
 )
 
 type visitStore interface {
@@ -13,6 +15,26 @@ type visitStore interface {
 	Visit(ctx context.Context, home string, q VisitQuery) (*Visit, error)
 	// VisitBalance adds up the stored days of a flexitime account until today.
 	VisitBalance(ctx context.Context, home string, q VisitQuery, today attendance.Date) (*VisitBalance, error)
+	// AddPlace stores the place of a punch that subject has sent, unless it has one, and leaves its dates to be folded.
+	AddPlace(ctx context.Context, key punch.Key, subject string, place punch.Place) (Placed, error)
+	// KioskFacts reads what a kiosk shows besides the roster, for the people from first to last.
+	KioskFacts(ctx context.Context, home, company, first, last string, look board.Look) (KioskFacts, error)
+	// Finalized reports whether no older release can run any more, as far as this node has heard. It reads nothing.
+	Finalized() bool
+}
+
+// Placed is the place that a punch has. Home and PunchedAt are set only if it is New.
+type Placed struct {
+	Place     punch.Place
+	New       bool
+	Home      region.Name
+	PunchedAt time.Time
+}
+
+// KioskFacts has people's own zones and their postings, and the names of devices, each by id.
+type KioskFacts struct {
+	Zones, Devices map[string]string
+	Postings       map[string][]attendance.Posting
 }
 
 // VisitQuery says who asks, and what their phone has kept.
@@ -33,7 +55,7 @@ func (v Versions) Offer(have Versions, name, version string) bool {
 	return !ok || kept != "" && kept != version
 }
 
-// Visit has Days and Plan only as far as the phone lacks them.
+// Visit has Days, Plan and Workplace only as far as the phone lacks them.
 type Visit struct {
 	board.Company
 	CompanyName, Name, Zone string
@@ -43,8 +65,15 @@ type Visit struct {
 	Versions                Versions
 	Days                    []VisitDay
 	Plan                    []PlannedDay
+	Workplace               *VisitWorkplace // comes with Plan
 	Latest                  []attendance.Stamp
 	Requests                []VisitRequest
+}
+
+// VisitWorkplace has the company's jobs, and the sites and postings of a plan's dates.
+type VisitWorkplace struct {
+	attendance.Workplace
+	Postings []attendance.Posting `json:"postings,omitempty"`
 }
 
 // VisitDay is a stored day.

@@ -26,6 +26,7 @@ type Input struct {
 	Until     string `json:"until"`
 	BySeconds int64  `json:"by_seconds"`
 	Reason    string `json:"reason"`
+	Job       string `json:"job"`
 }
 
 // Parse reads what a caller has sent. loc is the zone of the employee, for times without an offset. Without a work date
@@ -33,6 +34,7 @@ type Input struct {
 func (w *Input) Parse(loc *time.Location) (c attendance.Correction, err error) {
 	c = attendance.Correction{
 		Op: attendance.Op(w.Op), Kind: punch.Kind(w.Kind), Source: w.Source, BySeconds: w.BySeconds, Reason: strings.TrimSpace(w.Reason),
+		Job: w.Job,
 	}
 	if err = ParseID("id", w.ID, &c.ID); err != nil {
 		return c, err

@@ -13,11 +13,12 @@ import (
 // longestRun is how far a repeated tap may lie from the tap that counts. Beyond it the direction is left unknown.
 const longestRun = 10 * time.Minute
 
-// Result is how a punch counts. It is zero for a punch that neither starts nor ends a session.
+// Result is how a punch counts. It is zero for a punch that neither starts nor ends a session, nor changes its job.
 type Result struct {
 	Kind     punch.Kind `json:"counts_as,omitempty"`
 	At       time.Time  `json:"at,omitzero"`
 	Repeated bool       `json:"repeated,omitzero"` // a neighbouring punch, made at At, counts instead
+	Switched bool       `json:"switched,omitzero"` // it changed the job of a session that goes on
 }
 
 // OutDue returns until when a day's shifts let a missing clock-out still come, however short the company's longest
@@ -52,6 +53,9 @@ func Of(id attendance.ID, t attendance.Timeline, rules *attendance.Rules, now ti
 	for _, day := range attendance.Fold(t, rules, now) {
 		if slices.ContainsFunc(day.Unpaired, func(s attendance.Stamp) bool { return s.ID == id }) {
 			return Result{}, true
+		}
+		if i := slices.IndexFunc(day.Switches, func(s attendance.Stamp) bool { return s.ID == id }); i >= 0 {
+			return Result{Kind: punch.In, At: day.Switches[i].At, Switched: true}, true
 		}
 		for _, s := range day.Sessions {
 			consider(punch.In, s.In)

@@ -27,9 +27,13 @@ type Report struct {
 	// People and Devices name the ids that the report mentions, and no others: employees may not list either.
 	People  map[string]string `json:"people"`
 	Devices map[string]string `json:"devices"`
+	// Workplace names the sites and jobs of the date.
+	Workplace *attendance.Workplace `json:"workplace,omitzero"`
+	// PINNotChecked lists the punches that a kiosk took while it could not check their PIN.
+	PINNotChecked []attendance.ID `json:"pin_not_checked,omitempty"`
 }
 
-// New folds the day from a sheet of one employee. The caller adds Decisions, People and Devices.
+// New folds the day from a sheet of one employee. The caller adds Decisions, People, Devices and PINNotChecked.
 func New(sheet *timesheet.Sheet, key timesheet.DayKey, now time.Time) (r Report, err error) {
 	var stored attendance.Day
 	row, found := sheet.Days[key]
@@ -48,12 +52,37 @@ func New(sheet *timesheet.Sheet, key timesheet.DayKey, now time.Time) (r Report,
 	default:
 		return r, punch.Errorf(punch.NotFound, "retention or an erasure has removed the records of %s", key.Date)
 	}
+	r.Workplace = namesOn(sheet.RuleSet, key.Date)
 	r.WorkedRounded = r.Day.Rounding.Round(r.Day.Totals.Worked)
 	if slices.ContainsFunc(sheet.Periods, func(p timesheet.Period) bool { return p.Closed && p.From <= key.Date && key.Date <= p.To }) {
 		closed := stored.Rounding.Round(stored.Totals.Worked)
 		r.ClosedRounded = &closed
 	}
 	return r, nil
+}
+
+// namesOn returns the sites and jobs of a date with nothing but their names, because employees read reports too.
+func namesOn(rules *attendance.RuleSet, date attendance.Date) *attendance.Workplace {
+	if rules == nil {
+		return nil
+	}
+	var all *attendance.Workplace
+	for i := range rules.Settings {
+		if s := &rules.Settings[i]; i == 0 || s.EffectiveFrom <= date {
+			all = s.Workplace
+		}
+	}
+	if all == nil {
+		return nil
+	}
+	names := new(attendance.Workplace)
+	for _, s := range all.Sites {
+		names.Sites = append(names.Sites, attendance.Site{ID: s.ID, Name: s.Name})
+	}
+	for _, j := range all.Jobs {
+		names.Jobs = append(names.Jobs, attendance.Job{ID: j.ID, Name: j.Name, Retired: j.Retired})
+	}
+	return names
 }
 
 // NameDevices picks the names of the devices that sent a punch or are outstanding.

@@ -1,0 +1,58 @@
+package crdb
+
+import (
+	"context"
+	"time"
+
+	"github.com/jackc/pgx/v5"
+
+	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/auth"
+	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/internal/appstore"
+	"github.com/punchclock/punchclock/node/internal/employment"
+	"github.com/punchclock/punchclock/node/internal/explain"
+	"github.com/punchclock/punchclock/node/punch"
+)
+
+// kioskFactsSQL also reads the document $6, as a row without an employee.
+var kioskFactsSQL = `SELECT e.employee_id, coalesce(e.zone, ''), coalesce(e.postings, '') FROM employees AS e
+		WHERE HERE(e) AND e.employee_id BETWEEN $4 AND $5 AND (e.zone <> '' OR e.postings <> '')
+	UNION ALL SELECT '', '', ` + ruleText("t") + ` FROM company_documents AS t WHERE HERE(t) AND t.name = $6`
+
+// KioskFacts implements appstore.Store.
+func (db app) KioskFacts(ctx context.Context, home, company, first, last string, look board.Look) (f appstore.KioskFacts, err error) {
+	_, err = db.look(ctx, home, company, look, func(_ context.Context, v *view) error {
+		f = appstore.KioskFacts{Zones: make(map[string]string), Postings: make(map[string][]attendance.Posting)}
+		var id, zone, text string
+		forEach(v.queue(kioskFactsSQL, first, last, sourceNamesDocument), []any{&id, &zone, &text}, func() (err error) {
+			if id == "" {
+				return decodeRule(text, "company_documents", company, &f.Devices)
+			}
+			f.Zones[id] = zone
+			f.Postings[id], err = employment.ParsePostings(text)
+			return err
+		})
+		return nil
+	})
+	return f, err
+}
+
+// queueUncheckedPINs finds the punches of a report that a kiosk took without their PIN. Folds do not read notes.
+func (v *view) queueUncheckedPINs(r *explain.Report) {
+	var days []time.Time
+	var ids [][16]byte
+	for i := range r.Punches {
+		if p := &r.Punches[i]; p.Sender.Role == string(auth.Kiosk) {
+			days, ids = append(days, punch.ID(p.ID).Day()), append(ids, p.ID)
+		}
+	}
+	if ids == nil {
+		return
+	}
+	into(&r.PINNotChecked, func(row pgx.CollectableRow) (id attendance.ID, err error) {
+		err = row.Scan((*[16]byte)(&id))
+		return id, err
+	}, v.queue(visitIDs+`SELECT DISTINCT p.punch_id FROM ids JOIN punches AS p ON HERE(p) AND p.day = ANY ($5::date[]) AND p.employee_id = ids.id
+		WHERE p.punch_id = ANY ($6::uuid[]) AND p.note LIKE 'PIN not checked%' ORDER BY 1`, r.Day.Employee, days, ids))
+}

@@ -1,0 +1,36 @@
+package httpapi
+
+import (
+	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/punch"
+	"github.com/punchclock/punchclock/node/timesheet"
+)
+
+// addPlace answers PUT /v1/me/punches/{id}/place, by which a position that came late follows its punch.
+func (a *API) addPlace(c *call) (reply, error) {
+	id, err := punch.ParseID(c.r.PathValue("id"))
+	if err != nil {
+		return reply{}, punch.InvalidField("id", "%s", punch.ErrNotUUIDv7)
+	}
+	var place punch.Place
+	if err := decodeObject(c.buf.Bytes(), &place); err != nil {
+		return reply{}, err
+	}
+	if err := place.Validate(); err != nil {
+		return reply{}, err
+	}
+	if a.store() == nil {
+		return reply{}, noAttendance()
+	}
+	key := punch.Key{Company: c.caller.Company, Employee: c.caller.Employee, ID: id}
+	placed, err := a.store().AddPlace(c.ctx, key, c.caller.Subject, place)
+	if err != nil {
+		return reply{}, err
+	}
+	if placed.New && a.deps.Corrected != nil { // the same dates change as if the punch had been added now
+		a.deps.Corrected(placed.Home, key.Company, &timesheet.Entry{Employee: key.Employee, Correction: attendance.Correction{
+			Op: attendance.OpAdd, Decision: attendance.Accepted, At: placed.PunchedAt, WorkDate: attendance.DateOf(placed.PunchedAt.UTC()),
+		}})
+	}
+	return c.answerChange(placed.Place, !placed.New)
+}
