@@ -5,11 +5,13 @@ import { startBacklog } from "./backlog";
 import { addMissing, followPunch, renderAll, startDays } from "./days.js";
 import { element, get, show } from "./dom.js";
 import { action, hours } from "./hours";
+import { nameOfJob, postOf, renderJobs, switchText } from "./jobs";
 import { lateOutNote } from "./lateout";
 import { forgetLeave, renderLeave, startLeave } from "./leave";
 import { choose, direction, language, languages, t } from "./messages.js";
 import { startCode } from "./mycode.js";
 import { flush, local, needsPerson, pause, press, seen, start } from "./outbox.js";
+import { followPlaces, placeOfPress, renderPlace, startPlace } from "./place";
 import { openSwitcher } from "./questions";
 import { follow, redeemLink, signIn, stored } from "./session.js";
 import { amend, everyone, firstScreen, parked, samePerson } from "./sessions";
@@ -79,7 +81,7 @@ function statusText(list) {
   if (!newest && signedOut()) return "";
   if (!newest) return known ? t("none") : t("loading");
   if (newest.state === "waiting") return t(refusesStorage() ? "unstored" : "stored");
-  return t(`${isToday(newest.at) ? "did" : "earlier"}_${newest.kind}`, { day: dayText(newest.at), time: hour(newest.at, zone) });
+  return (isToday(newest.at) && switchText(list, hour(newest.at, zone))) || t(`${isToday(newest.at) ? "did" : "earlier"}_${newest.kind}`, { day: dayText(newest.at), time: hour(newest.at, zone) });
 }
 
 function notes(list) {
@@ -128,11 +130,22 @@ function renderTime() {
   show(get("time"), ...hourParts(now(), zone).map(({ type, value }) => (type === "dayPeriod" || !value.trim() ? element("small", {}, value) : value)));
   show(get("date"), clockDate(now(), zone));
   renderSummary(merged(), now(), zone);
+  renderPost(); // the next shift may be at another site
+}
+
+const nextPost = () => postOf(forButton(), get("punch").dataset.kind, now(), zone);
+
+function renderPost() {
+  const post = nextPost();
+  renderJobs(post, get("punch").dataset.kind, ready, (job) => (job ? punch("in", job) : renderPost()));
+  renderPlace(post.site, here.punches);
 }
 
 function render() {
   if (session?.expired) forgetPerson();
+  get("punch").dataset.kind = action(forButton(), deadline());
   renderTime();
+  followPlaces(here.punches, session?.expired ? undefined : session?.token);
   if (!renderSignIn()) {
     show(get("status"), "");
     show(get("notes"), ...(here.others ? [element("p", { className: "note" }, t("kept", { n: here.others }))] : []));
@@ -141,7 +154,6 @@ function render() {
   const list = merged();
   followPunch(list.find((punch) => punch.state === "recorded")?.id);
   const button = get("punch");
-  button.dataset.kind = action(forButton(), deadline());
   get("break").hidden = button.dataset.kind !== "out";
   for (const each of [button, get("break")]) each.setAttribute("aria-disabled", !ready);
   show(button, t(button.dataset.kind));
@@ -151,7 +163,7 @@ function render() {
   get("latest").hidden = !list.length;
   const icons = { recorded: "✓", waiting: "…", refused: "✕" };
   show(get("punches"), ...list.slice(0, 6).map((punch) => element("li", { className: punch.state },
-    element("span", {}, t(`kind_${punch.kind}`)), element("time", {}, whenText(punch.at)),
+    element("span", {}, t(`kind_${punch.kind}`), ...(punch.job ? [" · ", element("bdi", {}, nameOfJob(punch.job))] : [])), element("time", {}, whenText(punch.at)),
     element("span", { className: "state", title: t(punch.state) }, element("span", { ariaHidden: "true" }, icons[punch.state]),
       element("span", { className: "unseen" }, t(punch.state))))));
 }
@@ -166,14 +178,15 @@ async function reload() {
   render();
 }
 
-const recorded = ({ id, kind, at }) => ({ id, kind, at: Date.parse(at), order: Date.parse(at), state: "recorded" });
+const recorded = ({ id, kind, at, job }) => ({ id, kind, job, at: Date.parse(at), order: Date.parse(at), state: "recorded" });
 
 // counted returns the latest punches as the days count them: corrected, and with a kind in place of auto. A punch that no
 // day has yet stays as it was recorded.
 function counted({ latest_punches: latest, days, requests }) {
   const list = new Map(latest.map((punch) => [punch.id, recorded(punch)]));
   const put = (stamp, kind) => stamp && list.set(stamp.id, recorded(stamp.kind === "auto" ? { ...stamp, kind } : stamp));
-  for (const { sessions = [], breaks = [], unpaired = [] } of days) {
+  for (const { sessions = [], breaks = [], unpaired = [], switches = [] } of days) {
+    for (const stamp of switches) put(stamp, "in");
     for (const stamp of unpaired) put(stamp, "auto");
     for (const { from, to } of breaks) { put(from, "break_start"); put(to, "break_end"); }
     for (const part of sessions) { put(part.in, "in"); put(part.out, "out"); }
@@ -233,10 +246,12 @@ function setZone(name) {
   write("zone", zone);
 }
 
-async function punch(kind) {
+async function punch(kind, switchTo) {
   if (!ready) return;
   ready = false;
-  const done = press(session.employee, { kind }, forButton()[0]?.order);
+  const { site, job } = nextPost();
+  const more = { ...(kind === "in" && job && { job: switchTo ?? job }), ...(!kind.startsWith("break") && placeOfPress(site)) };
+  const done = press(session.employee, { kind, ...more }, forButton()[0]?.order);
   setTimeout(() => { ready = true; render(); }, pause);
   render();
   await done;
@@ -304,6 +319,7 @@ navigator.storage?.persist?.().catch(() => {});
 translate();
 tick();
 startSignOut();
+startPlace(render);
 show(get("status"), t("loading"));
 start(() => session, reload);
 begin(); // the person may punch while a code is exchanged

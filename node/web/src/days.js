@@ -2,9 +2,11 @@
 // the service is there for punches.
 
 import { explainDay } from "../app/day/phone";
-import { t as why } from "../app/day/texts";
+import { why } from "../app/day/question";
+import { texts } from "../app/lib/text";
 import { readCorrections, request } from "./api.js";
 import { element, get } from "./dom.js";
+import { nameOfJob } from "./jobs";
 import { direction, marksOf, t } from "./messages.js";
 import { newID } from "./outbox.js";
 import { duration, hour, instants, isoDate, shortDate, withOffset, zoneLabel } from "./time.js";
@@ -140,7 +142,7 @@ function correctable(stamp, day) {
 // explainable is a day's hours, as a button that explains them.
 function explainable(date, hours) {
   const onclick = () => explainDay(session(), date);
-  return element("button", { type: "button", className: "why-open", value: date, ariaLabel: `${hours} ${why("why")}`, onclick }, hours);
+  return element("button", { type: "button", className: "why-open", value: date, ariaLabel: `${hours} ${texts({ why })("why")}`, onclick }, hours);
 }
 
 function statusOf(day) {
@@ -156,8 +158,9 @@ function renderDays({ days, to, complete, complete_until: until, not_folded: mis
     const times = (day.sessions ?? []).map((s) => element("span", { className: "span" }, correctable(s.in, day), "\u00a0–\u00a0", correctable(s.out, day)));
     const others = [...(day.breaks ?? []).flatMap((b) => [b.from, b.to]), ...(day.unpaired ?? [])].filter(Boolean)
       .map((stamp) => element("span", { className: "span" }, `${t(`kind_${stamp.kind}`)} `, correctable(stamp, day)));
+    const switches = (day.switches ?? []).map((stamp) => element("span", { className: "span" }, `${nameOfJob(stamp.job)} `, correctable(stamp, day)));
     return element("tr", {}, element("th", { scope: "row" }, shortDate(Date.parse(`${day.date}T12:00Z`), "UTC")),
-      element("td", {}, element("bdi", {}, ...times), element("em", {}, statusOf(day)), element("em", {}, ...others),
+      element("td", {}, element("bdi", {}, ...times), element("em", {}, statusOf(day)), element("em", {}, ...switches, ...others),
         ...marksOf(day).map((text) => element("em", {}, text))),
       cell("td", explainable(day.date, duration(worked.get(day.date)))));
   };
@@ -173,7 +176,7 @@ function renderRequests({ corrections, more }) {
   const states = { requested: "requested", accepted: "accepted", refused: "declined" };
   get("requests").replaceChildren(...corrections.toReversed().map((r) => {
     const at = r.at ? `${shortDate(Date.parse(r.at), zone())}, ${hour(Date.parse(r.at), zone())}` : shortDate(Date.parse(`${r.work_date}T12:00Z`), "UTC");
-    const what = [r.op !== "add" && t(`op_${r.op}`), r.kind && t(`kind_${r.kind}`), at].filter(Boolean).join(", ");
+    const what = [r.op !== "add" && !r.job && t(`op_${r.op}`), r.kind && t(`kind_${r.kind}`), r.job && nameOfJob(r.job), at].filter(Boolean).join(", ");
     return element("li", { className: r.decision }, element("strong", {}, what),
       element("span", { className: "state" }, t(states[r.decision])), element("q", { dir: "auto" }, r.reason),
       ...(r.decided?.reason ? [element("q", { dir: "auto" }, r.decided.reason)] : []));

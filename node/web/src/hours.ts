@@ -27,6 +27,7 @@ export interface Punch {
   kind: Kind | "auto";
   at: number;
   state: string;
+  job?: string;
 }
 
 /** Takes punches newest first and returns them oldest first. Those of the kind auto alternate, unless they are double taps. */
@@ -47,6 +48,17 @@ function resolved(punches: Punch[], deadline: Deadline): (Punch & { kind: Kind }
 export function action(punches: Punch[], deadline: Deadline): Kind {
   const last = resolved(punches, deadline).at(-1);
   return last && Date.now() <= deadline(last.at) ? next[last.kind] : "in";
+}
+
+/** The punches of the session that was open at the newest of them, oldest first. It is empty after a clock-out. */
+export function sessionOf(punches: Punch[], deadline: Deadline): Punch[] {
+  let session: Punch[] = [];
+  for (const punch of resolved(punches, deadline)) {
+    const goesOn = session[0] && punch.at <= deadline(session[0].at) && (punch.kind !== "in" || punch.job);
+    if (goesOn && punch.kind !== "out") session.push(punch);
+    else session = punch.kind === "in" ? [punch] : [];
+  }
+  return session;
 }
 
 /** A session with its running total in milliseconds. since is unset during a break. */

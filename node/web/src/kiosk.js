@@ -6,11 +6,12 @@ import { canScan, scan } from "./camera.js";
 import { employeeIn, isFresh } from "./code.js";
 import { element, get, show } from "./dom.js";
 import { isTyping, listen, text, type } from "./keys.js";
+import { endChoice, hasChoice, isChoosing, offerChoice } from "./kioskjobs";
 import { number } from "./kioskmessages.js";
 import { showNames } from "./kiosknames";
 import { choose, direction, language, languages, t } from "./messages.js";
 import { flush, heldHere, press, report, seen, start } from "./outbox.js";
-import { everyone, find, findNumber, isKnown, loadPeople, mayBePIN, refreshPeople, zone, zoneOf } from "./people.js";
+import { deviceName, everyone, find, findNumber, isKnown, jobName, loadPeople, mayBePIN, refreshPeople, zone, zoneOf } from "./people.js";
 import { enrol, redeemLink, signIn, stored } from "./session.js";
 import { punches, read, refusesStorage, write } from "./store.js";
 import { clockDate, hour, minutes, withZone } from "./time.js";
@@ -44,6 +45,7 @@ let peopleRead = 0;
 
 // greet shows something to the person at the kiosk. The ones before move aside.
 function greet(greeting) {
+  if (!greeting.punch) endChoice();
   greetings = [{ ...greeting, at: Date.now() }, ...greetings].slice(0, shown);
   setTimeout(render, greets + 10);
   render();
@@ -59,10 +61,19 @@ function takeKind() {
 // record makes a punch. An id that the list does not know is recorded, as that of a terminal's user.
 async function record(id, person, more) {
   const asOf = Date.now();
-  const punch = await press(id, { kind: takeKind(), source: session.source, ...more });
+  const said = { kind: takeKind(), source: session.source, ...more };
+  const punch = await press(id, { ...said, ...(hasChoice(person, said.kind) && { choosing: true }) });
+  offerChoice(punch, person?.jobs, released);
   greet({ punch, person, state: !person && isKnown() ? "unknown" : "done", again: punch.at < asOf });
   learnDirection();
   if (!person && Date.now() - peopleRead > 60_000) readPeople(); // perhaps the list is old
+}
+
+// released shows a punch that was kept back as it is sent. Someone who has chosen gets time to read that.
+function released(punch, chosen) {
+  greetings = greetings.map((greeting) => (greeting.punch?.id === punch.id ? { ...greeting, punch, again: false } : greeting));
+  if (chosen && greetings[0]?.punch === punch) greet(greetings.shift());
+  reload();
 }
 
 // learnDirection asks whether the punch on the screen was an in or an out. The kiosk never guesses, because the person
@@ -126,6 +137,7 @@ function enter() {
 
 // identify goes on with a number, which proves nothing: the person may need a PIN.
 function identify(person, value) {
+  endChoice();
   doubted = undefined;
   asksSince = Date.now();
   if (!person && (isKnown() || mayBePIN(value) || !isID.test(value))) doubted = value;
@@ -178,6 +190,7 @@ function reset() {
 }
 
 function typed() {
+  endChoice();
   doubted = undefined;
   asksSince = Date.now();
   wait();
@@ -189,9 +202,11 @@ const hourOf = (at, person) => withZone(hour(at, zoneOf(person)), at, zoneOf(per
 function greetingText({ punch, person, state, again, counted }) {
   const name = element("strong", {}, element("bdi", {}, person?.name || punch?.employee || ""));
   if (!punch) return [name, element("span", {}, t(state))];
+  if (punch.choosing) return [name, element("span", {}, hourOf(punch.at, person)), element("small", {}, t("choose_job"))];
   let did = again ? "again" : `did_${punch.state === "refused" ? "auto" : punch.kind}`;
   if (counted) did = `${again || counted.repeated ? "already" : "did"}_${counted.counts_as}`;
-  const done = t(did, { time: hourOf(counted ? Date.parse(counted.at) : punch.at, person) });
+  const values = { time: hourOf(counted ? Date.parse(counted.at) : punch.at, person), job: punch.job && jobName(punch.job) };
+  const done = counted?.switched ? t("switched", values) : [t(did, values), values.job].filter(Boolean).join(" · ");
   const kept = { waiting: refusesStorage() ? "unstored" : "stored", recorded: "recorded", refused: "refused" }[punch.state];
   return [name, element("span", {}, done), element("small", {}, t(state === "unknown" ? "unknown" : kept))];
 }
@@ -201,7 +216,7 @@ function renderGreetings() {
   greetings = greetings.filter((greeting, i) => i === 0 || isNew(greeting)); // the first hears when its punch is recorded
   const asks = Boolean(asked || doubted);
   const [first, ...others] = greetings;
-  const greeted = first && isNew(first) && (!asks || first.at > asksSince);
+  const greeted = first && (isNew(first) || isChoosing()) && (!asks || first.at > asksSince);
   get("idle").hidden = greeted;
   get("greeting").hidden = !greeted;
   get("screen").dataset.state = greeted ? first.state : asks ? "asks" : "idle";
@@ -221,11 +236,12 @@ function renderPrompt() {
 function renderSide() {
   const hasNames = everyone().length > 0;
   const pad = asked ? asked.pin : byNumber || isTyping() || !hasNames;
-  get("pad").hidden = !pad;
-  get("picker").hidden = Boolean(asked || pad);
-  get("confirm").hidden = Boolean(!asked || pad);
+  get("choice").hidden = !isChoosing();
+  get("pad").hidden = !pad || isChoosing();
+  get("picker").hidden = Boolean(asked || pad || isChoosing());
+  get("confirm").hidden = Boolean(!asked || pad || isChoosing());
   get("way").hidden = !hasNames;
-  show(get("way"), t(asked ? "cancel" : pad ? "by_name" : "by_number"));
+  show(get("way"), t(isChoosing() ? "skip" : asked ? "cancel" : pad ? "by_name" : "by_number"));
   if (!get("picker").hidden) showNames(get("names"), everyone(), get("search").value, pick);
 }
 
@@ -254,9 +270,10 @@ function render() {
   get("enrol").hidden = Boolean(ready);
   get("gate").hidden = !session;
   if (!session) return;
+  show(get("who"), deviceName() ?? session.source);
   const offline = isOffline();
   document.body.dataset.link = offline ? "offline" : "online";
-  const holds = here.waiting && (offline || Date.now() - here.since > soon);
+  const holds = here.waiting && (offline || (Date.now() - here.since > soon && !isChoosing()));
   show(get("link"), t(offline ? "kiosk_offline" : "connected"), holds ? ` ${t("waiting_here", { n: number(here.waiting) })}` : "");
   renderTime();
   renderNotes();
@@ -339,6 +356,7 @@ function makeKeys() {
     key("✓", () => text() && enter(), { ariaLabel: t("done_typing"), className: "enter" }));
   get("kinds").replaceChildren(...kinds.map((value) => key(t(`do_${value}`), (event) => {
     if (event.detail) event.target.blur(); // after a tap, a stray Enter must not undo the choice
+    endChoice(); // these keys come before a badge, so this is the next person
     if (asked) asked.chosen = asked.chosen === value ? "auto" : value;
     else kind = kind === value ? "auto" : value;
     wait();
@@ -362,7 +380,6 @@ async function open(found) {
   const first = !session;
   session = found;
   session.source = session.subject; // names this kiosk in its punches
-  show(get("who"), session.source);
   if (first) start(() => session, reload);
   else flush();
   await loadPeople(session); // punches do not wait for it
@@ -406,6 +423,7 @@ get("enrol").onsubmit = enterCode;
 get("search").oninput = typed;
 get("confirm").onclick = confirmName;
 get("way").onclick = () => {
+  if (isChoosing()) return endChoice();
   if (asked) return reset();
   byNumber = get("pad").hidden;
   write("keypad", byNumber);

@@ -11,6 +11,7 @@ const keepFor = 14 * 24 * 3_600_000; // settled punches, so that the page knows 
 const atOnce = 4; // punches sent one by one: a browser has six connections to a node. Others follow as a batch
 const batch = 500; // punches of one request
 const liveFor = 5 * 60_000; // a younger press is retried like its first attempt, without waiting for the upload slot
+export const choiceFor = 8_000; // a kiosk keeps a punch back for this long while its person chooses a job
 const mostLive = 20; // more recent presses than this are a backlog, which is cheaper as a batch
 
 const channel = new BroadcastChannel("punchclock");
@@ -37,9 +38,13 @@ export function newID(now) {
 
 const waits = (punch) => punch.state === "waiting";
 
+// A punch that is kept back is on disk, and no tab sends it. The time limit frees it if its page is closed meanwhile.
+const heldFor = choiceFor + 2_000;
+const isHeld = (punch) => punch.choosing && Math.abs(Date.now() - punch.at) < heldFor;
+
 // waitingOf returns the oldest punches that wait and that the session may send: a kiosk sends those of everybody.
 async function waitingOf({ company, employee, role }, most, from) {
-  if (role === "kiosk") return store.punches("state", ["waiting", company], most, from);
+  if (role === "kiosk") return (await store.punches("state", ["waiting", company], most, from)).filter((punch) => !isHeld(punch));
   if (!employee) return []; // a refusal of another role would set good punches aside
   return (await store.punches("person", [company, employee], undefined, from)).filter(waits);
 }
@@ -55,6 +60,7 @@ export function start(getSession, onChange) {
   for (const name of ["online", "renewed", "restored"]) addEventListener(name, () => flush());
   document.addEventListener("visibilitychange", () => document.hidden || flush());
   flush();
+  if (session()?.role === "kiosk") setTimeout(flush, heldFor); // the page before may have kept a punch back
 }
 
 function tell() {
@@ -73,10 +79,29 @@ export async function press(employee, more, newest = 0) {
   const made = { id: newID(at), company, employee, ...more, at, order, state: "waiting" };
   const punch = await store.add(made, pause);
   tell();
-  if (punch !== made || who.expired) return punch;
+  if (punch === made && !punch.choosing) sendNow(who, punch);
+  return punch;
+}
+
+function sendNow(who, punch) {
+  if (who.expired) return;
   if (sending.size < atOnce) send(who, [punch], false);
   else late = true;
+}
+
+// release sends a punch that was kept back, and returns it. The choice counts only while no tab can have sent the punch.
+export async function release(held, choice) {
+  let next;
+  const stored = await store.change([held.id], (old) => (next = { ...old, ...(isHeld(old) && choice), choosing: undefined }));
+  const punch = (stored && next) || { ...held, choosing: undefined }; // what is sent must be what a retry reads from the disk
+  tell();
+  sendNow(session(), punch);
   return punch;
+}
+
+// amend changes what does not identify a punch.
+export async function amend(id, more) {
+  if (await store.change([id], (old) => ({ ...old, ...more }))) tell();
 }
 
 // flush sends what waits. One tab at a time does it.
@@ -178,7 +203,7 @@ export async function report() {
   }
 }
 
-const wire = ({ id, employee, kind, source, note }) => ({ id, employee, kind, source, note });
+const wire = ({ id, employee, kind, source, note, job, place }) => ({ id, employee, kind, source, note, job, place });
 
 // send returns whether the service has decided about all of the punches.
 async function send(who, list, stored) {

@@ -34,11 +34,15 @@ export const mayBePIN = (text) => /^\d+$/.test(text) && (!kept || kept.pages.som
 
 export const everyone = () => people;
 
-// zone is that of the kiosk's clock. The device's own setting counts only if someone works in that zone, because tablets
-// are often left in the wrong one.
-export const zone = () => zones.find((name) => !zoneLabel(Date.now(), name)) ?? kept?.pages[0].zone;
+export const deviceName = () => kept?.pages[0].device_name;
 
-export const zoneOf = (person) => (person ? person.zone ?? kept.pages[0].zone : zone());
+export const jobName = (id) => kept?.pages.find((page) => Object.hasOwn(page.jobs ?? {}, id))?.jobs[id] ?? id;
+
+// zone is that of the kiosk's clock. Without a site, the device's own setting counts only if someone works in that zone,
+// because tablets are often left in the wrong one.
+export const zone = () => kept?.pages[0].site_zone ?? zones.find((name) => !zoneLabel(Date.now(), name)) ?? kept?.pages[0].zone;
+
+export const zoneOf = (person) => (person ? kept.pages[0].site_zone ?? person.zone ?? kept.pages[0].zone : zone());
 
 // find returns who has a badge or an id. The id of the result is what a punch must say.
 export const find = (key) => keys.get(key.toLowerCase());

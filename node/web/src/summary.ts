@@ -3,6 +3,7 @@
 import { line } from "../app/balances/statement";
 import type { Schemas } from "../app/lib/api";
 import { addDays, duration, startOfWeek } from "../app/lib/format";
+import { jobName, siteName } from "../app/lib/workplace";
 import { learnEndpoints, request } from "./api.js";
 import { authorizeCalendar, renderCalendar } from "./calendar";
 import { element, get, show } from "./dom.js";
@@ -23,6 +24,7 @@ interface Summary {
   me?: Pick<Schemas["Visit"], "days" | "requests"> & { versions?: Record<string, string> };
   company?: Partial<Schemas["Visit"]["company"]> & Pick<Schemas["Company"], "week_start">;
   plan?: PlannedDay[];
+  workplace?: Schemas["Visit"]["workplace"];
   balance?: { seconds?: number; readAt: number };
   /** The id of a late clock-out that the person has called right. */
   confirmed?: string;
@@ -102,15 +104,17 @@ function figures({ me, company, balance }: Summary, punches: Punch[], now: numbe
   return list;
 }
 
-function upcoming({ plan = [] }: Summary, now: number): HTMLElement[] {
+function upcoming({ plan = [], workplace }: Summary, now: number): HTMLElement[] {
   return plan
     .filter(({ shifts }) => shifts.some(({ end }) => Date.parse(end) > now))
     .slice(0, shownDays)
-    .flatMap(({ shifts, zone }) => shifts.map((shift) => ({ start: Date.parse(shift.start), end: Date.parse(shift.end), zone })))
+    .flatMap(({ shifts, zone }) => shifts.map((shift) => ({ ...shift, start: Date.parse(shift.start), end: Date.parse(shift.end), zone })))
     .filter(({ end }) => end > now)
-    .map(({ start, end, zone }) => {
+    .map(({ start, end, zone, site, job }) => {
       const day = element("span", {}, nearDay(start, now, zone) ?? shortDate(start, zone));
-      return element("li", {}, day, element("bdi", {}, `${hour(start, zone)} – ${hour(end, zone)}`));
+      const post = [job && jobName(workplace, job), site && siteName(workplace, site)].filter(Boolean).join(" · ");
+      const times = element("bdi", {}, `${hour(start, zone)} – ${hour(end, zone)}`);
+      return element("li", {}, day, times, post ? element("small", {}, element("bdi", {}, post)) : "");
     });
 }
 

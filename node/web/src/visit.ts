@@ -19,7 +19,7 @@ export async function readVisit(token: string): Promise<Schemas["Visit"] | undef
   const byDate = new Map([...(before.me?.days ?? []), ...visit.days].map((day) => [day.date, day]));
   const days = [...byDate.values()].filter(({ date }) => date in versions).sort((a, b) => a.date.localeCompare(b.date));
   const plan = visit.plan?.map(({ flexible, ...day }) => ({ ...day, planned: { flexible } })) ?? before.plan;
-  keep({ me: { days, requests, versions }, company, plan });
+  keep({ me: { days, requests, versions }, company, plan, workplace: visit.plan ? visit.workplace : before.workplace });
   if (!flexitime?.unsettled) keep({ balance: { seconds: flexitime?.balance_seconds, readAt: 0 } });
   if (regions) keepEndpoints(regions);
   void follow(token, { roles: visit.roles, team: visit.managed_team });

@@ -16,6 +16,7 @@ import { word } from "../lib/words";
 import { SickButton } from "../requests/sick";
 import { type Change, type Draft, PunchForm } from "./edit";
 import { t } from "./edit-texts";
+import { begunBy } from "./posts";
 import { clockOuts, nextPunch } from "./presets";
 import { Why } from "./why";
 import { type Correction, kindName, nameIn, type Punch, type Report, when } from "./wording";
@@ -86,6 +87,27 @@ function Undo({ report, corrections, save }: { report: Report; corrections: Corr
   );
 }
 
+function PunchActions({ report, punch: { id, kind, at }, edit }: { report: Report; punch: Punch; edit(draft: Draft): void }): VNode {
+  const begun = report.workplace?.jobs && begunBy(report, id);
+  const button = (action: Draft["action"], label: string): VNode => (
+    <button
+      type="button"
+      class="quiet"
+      aria-label={`${label}: ${kindName(kind)} ${when(report, at)}`}
+      onClick={() => edit({ action, id, kind, at, job: begun?.job })}
+    >
+      {label}
+    </button>
+  );
+  return (
+    <span>
+      {begun && button("job", t("job"))}
+      {button("edit", word("edit"))}
+      {button("remove", word("remove"))}
+    </span>
+  );
+}
+
 function Editor({ report }: { report: Report }): VNode {
   const [draft, setDraft] = useState<Draft>();
   const [saved, setSaved] = useState<Correction[]>([]);
@@ -96,18 +118,6 @@ function Editor({ report }: { report: Report }): VNode {
   useEffect(() => {
     if (message && document.activeElement === document.body) status.current?.focus(); // the pressed button is gone
   }, [report]);
-  const punchActions = ({ id, kind, at, void: removed }: Punch): VNode[] =>
-    (removed ? [] : (["edit", "remove"] as const)).map((action) => (
-      <button
-        key={action}
-        type="button"
-        class="quiet"
-        aria-label={`${word(action)}: ${kindName(kind)} ${when(report, at)}`}
-        onClick={() => setDraft({ action, id, kind, at })}
-      >
-        {word(action)}
-      </button>
-    ));
   const actions = (
     <div class="row">
       <button type="button" onClick={() => setDraft(nextPunch(report))}>
@@ -126,7 +136,7 @@ function Editor({ report }: { report: Report }): VNode {
       <Why
         report={report}
         actions={actions}
-        punchActions={punchActions}
+        punchActions={(punch) => !punch.void && <PunchActions report={report} punch={punch} edit={setDraft} />}
         changeActions={(correction) => <Undo report={report} corrections={[correction]} save={save} />}
       />
       {draft && <PunchForm report={report} draft={draft} save={save} onClose={() => setDraft(undefined)} />}

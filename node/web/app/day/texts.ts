@@ -1,8 +1,9 @@
 import { texts } from "../lib/text";
+import { why } from "./question";
 
 /** The texts of an explanation, which the phone page shares. */
 export const t = texts({
-  why: ["Why this number?", "Wie kommt die Zahl zustande?", "¿De dónde sale esta cifra?", "كيف حُسب هذا الرقم؟"],
+  why,
   punches: ["Punches", "Buchungen", "Fichajes", "التسجيلات"],
   none: ["No punches on this day.", "Keine Buchungen an diesem Tag.", "No hay fichajes este día.", "لا تسجيلات في هذا اليوم."],
   changes: ["Changes", "Änderungen", "Cambios", "التعديلات"],
@@ -50,10 +51,39 @@ export const t = texts({
   added: ["Added by {name}", "Nachgetragen von {name}", "Añadido por {name}", "أضافه {name}"],
   arrived: ["Received late: {time}", "Verspätet eingegangen: {time}", "Recibido con retraso: {time}", "وصل متأخرًا: {time}"],
   original: ["Originally {punch}", "Ursprünglich {punch}", "Original: {punch}", "الأصل: {punch}"],
+  switched: ["Switched to {job}", "Wechsel zu {job}", "Cambio a {job}", "تبديل إلى {job}"],
+  unknownJob: ["Unknown job “{job}”", "Unbekannte Tätigkeit „{job}“", "Puesto desconocido «{job}»", "وظيفة غير معروفة «{job}»"],
+  shares: ["Hours by job and site", "Stunden nach Tätigkeit und Standort", "Horas por puesto y centro", "الساعات حسب الوظيفة والموقع"],
+  unassigned: ["No job or site", "Ohne Zuordnung", "Sin puesto ni centro", "بلا وظيفة أو موقع"],
+  overtime: ["overtime", "Überstunden", "horas extra", "وقت إضافي"],
+  place_near: ["At the site", "Am Standort", "En el centro", "في الموقع"],
+  place_far: ["{distance} from the site", "{distance} vom Standort entfernt", "A {distance} del centro", "على بعد {distance} من الموقع"],
+  place_imprecise: [
+    "Imprecise location, about {distance} from the site",
+    "Ungenaue Ortung, etwa {distance} vom Standort",
+    "Ubicación imprecisa, a unos {distance} del centro",
+    "موقع غير دقيق، على بعد نحو {distance}",
+  ],
+  place_denied: ["Location access was off", "Standortzugriff war aus", "Acceso a la ubicación desactivado", "كان الوصول إلى الموقع متوقفًا"],
+  place_unavailable: [
+    "The phone found no location",
+    "Das Handy fand keinen Standort",
+    "El móvil no obtuvo ubicación",
+    "لم يحدد الهاتف موقعه",
+  ],
+  place_missing: ["No location was sent", "Kein Standort gesendet", "No se envió ubicación", "لم يُرسل موقع"],
+  place_not_at_kiosk: ["Not made at a kiosk", "Nicht am Terminal gebucht", "No se fichó en un terminal", "لم يُسجَّل على جهاز الحضور"],
+  noPIN: ["PIN not checked", "PIN nicht geprüft", "PIN sin comprobar", "لم يُتحقق من الرقم السري"],
   removed: ["Removed", "Entfernt", "Eliminado", "محذوف"],
   op_add: ["New punch: {kind} {time}", "Nachtrag: {kind} {time}", "Nuevo fichaje: {kind} {time}", "تسجيل جديد: {kind} {time}"],
   op_retime: ["{punch} moved to {time}", "{punch} auf {time} verlegt", "{punch} pasa a {time}", "نقل {punch} إلى {time}"],
   op_rekind: ["{punch} changed to {kind}", "{punch} in {kind} geändert", "{punch} pasa a {kind}", "تغيير {punch} إلى {kind}"],
+  op_job: [
+    "{punch}: job changed to {job}",
+    "{punch}: Tätigkeit in {job} geändert",
+    "{punch}: el puesto pasa a {job}",
+    "{punch}: تغيير الوظيفة إلى {job}",
+  ],
   op_void: ["Removed: {punch}", "Entfernt: {punch}", "Eliminado: {punch}", "حذف: {punch}"],
   op_shift: [
     "Clock of {name} corrected by {length}",

@@ -3,6 +3,7 @@
 import type { ComponentChildren, VNode } from "preact";
 import { marksOf, t as shared } from "../../src/messages.js";
 import { dateTime, zoneSuffix } from "../lib/format";
+import { shares } from "./posts";
 import { t } from "./texts";
 import {
   type Correction,
@@ -26,19 +27,31 @@ interface Props {
   changeActions?(correction: Correction): ComponentChildren;
 }
 
+function Figures({ lines }: { lines: [string, string][] }): VNode {
+  return (
+    <dl>
+      {lines.map(([label, figure]) => (
+        <div key={label}>
+          <dt>{label}</dt>
+          <dd dir="ltr">{figure}</dd>
+        </div>
+      ))}
+    </dl>
+  );
+}
+
 function Sum({ report }: Props): VNode {
   const marks = report.day.marks?.filter((mark) => mark !== "shortened"); // an explanation lists more than a stored day
   return (
     <section class="why-sum">
       <h3>{t("why")}</h3>
-      <dl>
-        {sum(report).map(([label, figure]) => (
-          <div key={label}>
-            <dt>{label}</dt>
-            <dd dir="ltr">{figure}</dd>
-          </div>
-        ))}
-      </dl>
+      <Figures lines={sum(report)} />
+      {report.day.shares && (
+        <div class="why-shares">
+          <h4>{t("shares")}</h4>
+          <Figures lines={shares(report)} />
+        </div>
+      )}
       <ul>
         {[...sentences(report), ...marksOf({ marks } as object), ...caveats(report)].map((text) => (
           <li key={text}>{text}</li>

@@ -5,7 +5,9 @@ import { isoDate, shortDate } from "../../src/time.js";
 import type { Schemas } from "../lib/api";
 import { dateTime, duration, time } from "../lib/format";
 import { locale } from "../lib/text";
+import { jobName } from "../lib/workplace";
 import { kindName as leaveName } from "../requests/kinds";
+import { postOfPunch } from "./posts";
 import { rule } from "./rules";
 import { t } from "./texts";
 
@@ -102,6 +104,7 @@ export function origin(report: Report, punch: Punch): string[] {
   const author = report.corrections.find(({ id }) => id === punch.id)?.author;
   return [
     punch.void && t("removed"),
+    ...postOfPunch(report, punch),
     punch.added && t("added", { name: nameIn(report.people, author) }),
     source && t("device", { name: nameIn(report.devices, source) }),
     sender && !(kiosk && sender.subject === source) && t("sent", { name: nameIn(kiosk ? report.devices : report.people, sender.subject) }),
@@ -115,9 +118,11 @@ export function change(report: Report, correction: Correction, depth = 0): strin
   const earlier = report.corrections.find(({ id }) => id === correction.target);
   if (correction.op === "void" && earlier) return t("undoes", { change: depth < 2 ? change(report, earlier, depth + 1) : "…" });
   const target = report.punches.find(({ id }) => id === correction.target);
+  const job = correction.job && jobName(report.workplace, correction.job);
+  if (job && correction.op === "rekind") return t("op_job", { punch: asRecorded(report, target), job });
   return t(`op_${correction.op}`, {
     punch: asRecorded(report, target),
-    kind: kindName(correction.kind),
+    kind: kindName(correction.kind) + (job ? ` (${job})` : ""),
     time: when(report, correction.at),
     name: nameIn(report.devices, correction.source),
     length: length(correction.by_seconds),

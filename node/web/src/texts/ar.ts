@@ -93,6 +93,8 @@ export const ar: typeof en = {
   absent: "غائب",
   mark_sent_late: "أُرسل متأخرًا",
   mark_late_out: "انصراف متأخر على غير العادة",
+  mark_off_site: "لم يُؤكَّد في الموقع",
+  mark_unknown_job: "وظيفة غير معروفة",
   mark_missed_shift: "غياب عن وردية",
   mark_overlapping_absences: "غيابات متداخلة",
   mark_not_employed: "خارج فترة التوظيف في هذا التاريخ",

@@ -93,6 +93,8 @@ export const de: typeof en = {
   absent: "Fehlt",
   mark_sent_late: "Verspätet übertragen",
   mark_late_out: "Ungewöhnlich spät ausgestempelt",
+  mark_off_site: "Nicht am Standort bestätigt",
+  mark_unknown_job: "Unbekannte Tätigkeit",
   mark_missed_shift: "Schicht versäumt",
   mark_overlapping_absences: "Abwesenheiten überschneiden sich",
   mark_not_employed: "An diesem Tag nicht beschäftigt",

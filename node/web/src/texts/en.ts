@@ -93,6 +93,8 @@ export const en = {
   absent: "Absent",
   mark_sent_late: "Sent late",
   mark_late_out: "Unusually late clock-out",
+  mark_off_site: "Not confirmed at the site",
+  mark_unknown_job: "Unknown job",
   mark_missed_shift: "Missed a shift",
   mark_overlapping_absences: "Absences overlap",
   mark_not_employed: "Not employed on this date",

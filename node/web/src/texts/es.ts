@@ -93,6 +93,8 @@ export const es: typeof en = {
   absent: "Ausente",
   mark_sent_late: "Enviado con retraso",
   mark_late_out: "Salida inusualmente tardía",
+  mark_off_site: "Sin confirmar en el centro",
+  mark_unknown_job: "Puesto desconocido",
   mark_missed_shift: "Faltó a un turno",
   mark_overlapping_absences: "Ausencias solapadas",
   mark_not_employed: "Sin contrato en esta fecha",
