@@ -140,6 +140,7 @@ func TestAPunchFromElsewhereCountsAndMarksTheDay(t *testing.T) {
 		{attendance.NearSite, "employee", punch.Far, punch.Far, true},
 		{attendance.NearSite, "employee", "", attendance.NoPosition, true},
 		{attendance.NearSite, "kiosk", "", "", false},
+		{attendance.KioskOnly, "manager", "", "", false}, // for someone else
 		{attendance.KioskOnly, "employee", punch.Near, attendance.NotAtKiosk, true},
 	} {
 		w := restaurants(t)

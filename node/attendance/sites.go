@@ -64,6 +64,9 @@ func (f *folding) checkPlaces() {
 		if p.settings.Workplace == nil || !e.personal() || e.is(punch.BreakStart, punch.BreakEnd) {
 			continue
 		}
+		if e.stored.SenderRole == "manager" && e.stored.SenderSubject != f.in.Employee {
+			continue // imported, or entered for someone else
+		}
 		at := e.sec
 		if e.is(punch.Out) { // it ends the shift that began last
 			for _, b := range p.blocks {

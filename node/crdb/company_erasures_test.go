@@ -67,6 +67,7 @@ func (s *store) leaver() *leaver {
 	s.exec(`INSERT INTO shifts VALUES ('us-east', $1, $2, $3, 'null', now())`, l.company, l.id, (l.date - 20).Time())
 	s.exec(`INSERT INTO leave_requests VALUES ('us-east', $1, $2, gen_random_uuid(), $3, $3, 'declined', '{}', now(), now())`, l.company, l.id, l.date.Time())
 	s.exec(`INSERT INTO employee_documents VALUES ('us-east', $1, $2, 'calendar', '{}')`, l.company, l.id)
+	s.exec(`INSERT INTO punch_places VALUES ('us-east', $1, $2, $3, gen_random_uuid(), 'near', $4)`, l.company, l.id, l.date.Time(), l.at("09:00"))
 	s.exec(`INSERT INTO notices VALUES ('us-east', $1, $2, 'sent', '{}', $3, NULL)`, l.company, l.id, l.at("09:00"))
 	return l
 }

@@ -37,6 +37,7 @@ const (
 var companyTables = []companyTable{
 	// A terminal with a wrong clock may have made a punch of 1970 yesterday. The punch and its day count from then.
 	{"punches", "day, employee_id, punch_id", ofEmployee, treated, `t.day < ` + older + ` AND t.recorded_at < ` + older},
+	{"punch_places", "employee_id, day, punch_id", ofEmployee, removed, `t.day < ` + older + ` AND t.made_at < ` + older},
 	{"timesheets", "", "", notPersonal, ""},
 	{"settings", "effective_from", "", notPersonal, ""},
 	{"company_documents", "name", "", notPersonal, ""},

@@ -31,6 +31,7 @@ func (db *DB) ExplainDay(ctx context.Context, home, company string, key timeshee
 		}
 		if r, refusal = explain.New(&sheet, key, now); refusal == nil {
 			v.queueAttribution(&r)
+			v.queueUncheckedPINs(&r)
 			db.queuePlanHistory(v, key.Employee, key.Date, &planned)
 		}
 		return nil

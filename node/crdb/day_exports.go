@@ -32,7 +32,9 @@ const (
 		ORDER BY 1, 2, 3 LIMIT $8`
 	exportPunchesSQL = `SELECT employee_id, punch_id, coalesce(home_region, crdb_region::text), kind, punched_at, received_at, recorded_at,
 			zone, utc_offset, entry_region, late, review, coalesce(source, ''), coalesce(note, ''),
-			coalesce(sender_role, ''), coalesce(sender_subject, '') FROM punches
+			coalesce(sender_role, ''), coalesce(sender_subject, ''), coalesce(job, ''),
+			coalesce(place, (SELECT l.place FROM punch_places AS l WHERE HERE(l) AND l.employee_id = punches.employee_id
+				AND l.day = punches.day AND l.punch_id = punches.punch_id LIMIT 1), '') FROM punches
 		WHERE HERE(punches)
 			AND day BETWEEN $4::date - 1 AND $5::date + 1 AND punched_at >= $6 AND punched_at < $7
 			AND (day, employee_id, punch_id) > ($8, $9, $10)
@@ -147,12 +149,12 @@ func (db *DB) ExportPunches(
 		list = make([]feed.PunchRow, 0, limit)
 		p := feed.PunchRow{Receipt: punch.Receipt{Company: q.Company}}
 		var id [16]byte
-		var kind string
+		var kind, place string
 		_, err = pgx.ForEachRow(rows, []any{
 			&p.Employee, &id, &p.HomeRegion, &kind, &p.PunchedAt, &p.ReceivedAt, &p.RecordedAt, &p.Zone, &p.UTCOffset, &p.EntryRegion, &p.Late,
-			&p.NeedsReview, &p.Source, &p.Note, &p.Sender.Role, &p.Sender.Subject,
+			&p.NeedsReview, &p.Source, &p.Note, &p.Sender.Role, &p.Sender.Subject, &p.Job, &place,
 		}, func() error {
-			p.ID, p.Kind = punch.ID(id), punch.Kind(kind)
+			p.ID, p.Kind, p.Place = punch.ID(id), punch.Kind(kind), punch.ParsePlace(place)
 			list = append(list, p)
 			return nil
 		})

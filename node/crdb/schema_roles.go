@@ -31,7 +31,7 @@ type grant struct {
 // after the code that used it. Each change of the table comes with a migration, which may be empty: `migrate` of the
 // older release then sees that the rights are not its own.
 var grants = []grant{
-	{NodeRole, "SELECT, INSERT", "punches, corrections, decisions, adjustments, changes, audit"},
+	{NodeRole, "SELECT, INSERT", "punches, punch_places, corrections, decisions, adjustments, changes, audit"},
 	{NodeRole, "SELECT", "companies, homes, goose_db_version, erasures"},
 	{NodeRole, "SELECT, INSERT, UPDATE", "controls, timesheets, days, periods, revocations"},
 	{NodeRole, "SELECT, INSERT, UPDATE, DELETE", "pending, webhooks, deliveries, sessions, sources, company_documents, " + rosterTableNames},
@@ -40,7 +40,7 @@ var grants = []grant{
 	{OperatorRole, "SELECT, INSERT", "companies, homes, audit, adjustments, changes"},
 	{OperatorRole, "SELECT, INSERT, UPDATE", "timesheets, days, revocations"}, // days for a rebuild
 	{OperatorRole, "SELECT, UPDATE, DELETE", "sources, credentials"},
-	{OperatorRole, "SELECT", "punches, controls, goose_db_version, corrections, decisions, periods, erasures"},
+	{OperatorRole, "SELECT", "punches, punch_places, controls, goose_db_version, corrections, decisions, periods, erasures"},
 	{OperatorRole, "SELECT", "employee_documents, notices"},
 	{OperatorRole, "SELECT, INSERT, UPDATE", "leave_requests"}, // imported sickness shortens leave
 	{OperatorRole, "SELECT, INSERT, UPDATE, DELETE", "pending, webhooks, deliveries, sessions, company_documents, " + rosterTableNames},

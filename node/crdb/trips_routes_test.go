@@ -100,6 +100,7 @@ var routeTrips = []struct {
 	{6, "lead", "GET /v1/employees/anna/days/{-10}/explanation", ""},
 	{2, "lead", "GET /v1/employees/anna/punches", ""},
 	{2, "lead", "GET /v1/employees/anna/punches/{punch}", ""},
+	{6, "anna", "PUT /v1/me/punches/{punch}/place", `{"verdict":"near"}`},
 	{6, "owner", "GET /v1/timesheets?from={-16}&to={-10}", ""},
 	{6, "owner", "GET /v1/timesheets?from={-16}&to={-10}&filter=any", ""},
 	{11, "owner", "GET /v1/totals?from={-16}&to={-10}", ""},

@@ -157,6 +157,7 @@ func (a *tripsAPI) check(err error) {
 func newTripsAPI(s *store) *tripsAPI {
 	company, now := s.company("us-east"), time.Now()
 	recent, old := s.item(company, "us-east", "anna"), s.item(company, "us-east", "anna")
+	recent.Sender.Subject = "anna"
 	a := &tripsAPI{store: s, today: dateOf(now), values: map[string]string{
 		"company": company, "punch": recent.ID.String(), "id": punch.NewID().String(), "other": punch.NewID().String(),
 		"token": enrol.NewToken(), "phone": enrol.NewToken(), "calendar": strings.Repeat("c", 64),

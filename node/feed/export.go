@@ -35,6 +35,8 @@ type DayRow struct {
 type PunchRow struct {
 	punch.Receipt
 	Source, Note string
+	Job          string
+	Place        punch.Place // sent with the punch, or after it
 }
 
 // Completeness says up to when the rows of an export are complete.
@@ -78,7 +80,7 @@ type ExportQuery struct {
 // Exports are the exports and the columns of their CSV form.
 var Exports = map[string][]string{
 	"punches": {"employee", "id", "kind", "punched_at", "received_at", "recorded_at", "zone", "utc_offset_seconds", "source", "note",
-		"late", "needs_review", "home_region", "entry_region", "sender_role", "sender_subject"},
+		"late", "needs_review", "home_region", "entry_region", "sender_role", "sender_subject", "job", "place", "distance_meters"},
 	"days": slices.Concat([]string{"date", "employee", "revision", "status", "marks", "zone", "shift", "provisional", "complete_until", "punches"},
 		totalColumns, laterTotalColumns, holidayColumns),
 	"totals": slices.Concat([]string{"employee", "days", "not_known_yet_days", "provisional_days", "complete_until"},

@@ -27,21 +27,24 @@ type wirePunch struct {
 	EntryRegion string `json:"entry_region"`
 
 	Sender punch.Sender `json:"sender,omitzero"`
+	Job    string       `json:"job,omitempty"`
+	Place  punch.Place  `json:"place,omitzero"`
 }
 
 func (w *rowWriter) punch(p *PunchRow) error {
 	row := wirePunch{
 		Employee: p.Employee, ID: p.ID.String(), Kind: string(p.Kind), PunchedAt: stamp(p.PunchedAt.UTC()), ReceivedAt: stamp(p.ReceivedAt.UTC()),
 		RecordedAt: stamp(p.RecordedAt.UTC()), Zone: p.Zone, UTCOffset: p.UTCOffset, Source: p.Source, Note: p.Note, Late: p.Late,
-		NeedsReview: p.NeedsReview, HomeRegion: p.HomeRegion, EntryRegion: p.EntryRegion, Sender: p.Sender,
+		NeedsReview: p.NeedsReview, HomeRegion: p.HomeRegion, EntryRegion: p.EntryRegion, Sender: p.Sender, Job: p.Job, Place: p.Place,
 	}
 	if w.csv == nil {
 		return w.object(row)
 	}
+	verdict, meters, _ := strings.Cut(row.Place.String(), " ")
 	return w.cells([]string{
 		row.Employee, row.ID, row.Kind, row.PunchedAt, row.ReceivedAt, row.RecordedAt, row.Zone, strconv.Itoa(int(row.UTCOffset)), row.Source,
 		row.Note, strconv.FormatBool(row.Late), strconv.FormatBool(row.NeedsReview), row.HomeRegion, row.EntryRegion,
-		row.Sender.Role, row.Sender.Subject,
+		row.Sender.Role, row.Sender.Subject, row.Job, verdict, meters,
 	})
 }
 
