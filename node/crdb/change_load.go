@@ -17,7 +17,7 @@ import (
 	"github.com/punchclock/punchclock/node/timesheet"
 )
 
-// factLoader reads what a change needs, in one round trip unless approved leave is involved.
+// factLoader reads what a change needs, in one round trip unless approved leave or an offer is involved.
 type factLoader struct {
 	*change.Facts
 	db *DB
@@ -50,10 +50,10 @@ func (l *factLoader) load(ctx context.Context, n *change.Needs) error {
 	if n.Leave.ID != (attendance.ID{}) {
 		l.queueLeave(leaveByIDSQL+` UNION ALL `+leaveSQL+`r.employee_id = $5 AND r.state = 'pending'`, [][16]byte{n.Leave.ID}, n.Leave.Employee)
 	}
-	if len(n.Absences) == 0 && n.Leave.ID == (attendance.ID{}) {
-		return l.loadTimelines(ctx, n.Timelines)
+	spans, err := l.loadRota(ctx, n)
+	if err == nil && (len(n.Absences) > 0 || n.Leave.ID != (attendance.ID{})) {
+		spans, err = l.loadLeave(ctx, n.Leave)
 	}
-	spans, err := l.loadLeave(ctx, n.Leave)
 	if err != nil {
 		return err
 	}

@@ -64,6 +64,8 @@ func (v *view) write(by access.Actor, p *change.Plan) (err error) {
 	for _, c := range p.Entries {
 		err = cmp.Or(err, v.putBalanceEntry(c.Key, c.New))
 	}
+	err = cmp.Or(err, v.writeRota(p.Rota))
+	v.noticeRota(p.Notices)
 	if len(p.Refold) > 0 {
 		v.addPending(maps.Values(p.Refold))
 	}

@@ -8,6 +8,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/rota"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/timesheet"
@@ -16,6 +17,15 @@ import (
 
 // Rota reads what decides the planned shifts of the same page of employees as People.
 func (db *DB) Rota(ctx context.Context, home string, s board.Span, look board.Look) (page rota.Page, age time.Duration, err error) {
+	return db.rotaPage(ctx, home, s, look, false)
+}
+
+// RotaPlan implements appstore.Store.
+func (db app) RotaPlan(ctx context.Context, home string, s board.Span, look board.Look) (rota.Page, time.Duration, error) {
+	return db.rotaPage(ctx, home, s, look, true)
+}
+
+func (db *DB) rotaPage(ctx context.Context, home string, s board.Span, look board.Look, entries bool) (page rota.Page, age time.Duration, err error) {
 	var moving bool
 	age, err = db.look(ctx, home, s.Company, look, func(ctx context.Context, v *view) error {
 		page = rota.Page{}
@@ -26,7 +36,7 @@ func (db *DB) Rota(ctx context.Context, home string, s board.Span, look board.Lo
 		if err != nil || len(people) == 0 {
 			return err
 		}
-		page, err = db.rotaOf(ctx, v.last(), people, s.From, s.To)
+		page, err = db.planOf(ctx, v.last(), people, s.From, s.To, entries)
 		page.More = more
 		return err
 	})
@@ -38,6 +48,30 @@ func (db *DB) Rota(ctx context.Context, home string, s board.Span, look board.Lo
 
 func rotaIsMoving() error {
 	return punch.Retryable(punch.Unavailable, time.Minute, "the company is moving to another region; try again when it has arrived", nil)
+}
+
+// planOf is rotaOf, and optionally reads limits and drafts in the same round trip. The drafts of the weeks around count
+// towards rest and weekly hours.
+func (db *DB) planOf(ctx context.Context, v *view, people []board.Person, from, to attendance.Date, entries bool) (rota.Page, error) {
+	found := make(map[string][]rota.Entry)
+	if entries {
+		ids, _ := byEmployee(people)
+		v.queueEntriesOf(rota.Extent{Employees: ids, From: from - change.ShiftReach, To: to + 1}, rota.DraftKind, func(e *rota.Listed) {
+			found[e.Employee] = append(found[e.Employee], e.Entry)
+		})
+	}
+	page, err := db.rotaOf(ctx, v, people, from, to)
+	for i := range page.Members {
+		m := &page.Members[i]
+		for _, e := range found[m.Employee] {
+			if e.Kind == rota.LimitsKind {
+				m.Limits = e.Limits
+			} else {
+				m.Drafts = append(m.Drafts, e)
+			}
+		}
+	}
+	return page, err
 }
 
 func (db *DB) rotaOf(ctx context.Context, v *view, people []board.Person, from, to attendance.Date) (rota.Page, error) {

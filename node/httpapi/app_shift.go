@@ -3,6 +3,7 @@ package httpapi
 import (
 	"cmp"
 	"context"
+	"slices"
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
@@ -23,18 +24,38 @@ type shiftStore interface {
 
 // shiftRoutes lets whoever may correct a person's hours plan their shifts.
 func (a *API) shiftRoutes() []route {
-	return append(a.calendarRoutes(),
+	return slices.Concat(a.calendarRoutes(), a.offerRoutes(), []route{
 		a.appRoute("GET /v1/shifts", auth.ReadDays, a.shifts),
-		a.appRoute("POST /v1/shifts", auth.MakeCorrection, planning(a, func(body *rota.Changes) change.Change {
-			return change.Shifts{Edit: body}
-		})),
-		a.appRoute("POST /v1/shifts/copy", auth.MakeCorrection, planning(a, func(body *rota.Copy) change.Change {
-			return change.Shifts{Edit: body}
-		})),
-		a.appRoute("POST /v1/shifts/pattern", auth.MakeCorrection, planning(a, func(body *rota.Pattern) change.Change {
+		a.appRoute("POST /v1/shifts", auth.MakeCorrection, planning(a, editOf[*rota.Changes], "draft")),
+		a.appRoute("POST /v1/shifts/copy", auth.MakeCorrection, planning(a, editOf[*rota.Copy], "draft")),
+		a.appRoute("POST /v1/shifts/pattern", auth.MakeCorrection, planning(a, func(body *rota.Pattern, _ bool) change.Change {
 			return change.Pattern{Pattern: body}
-		})),
-	)
+		}, "")),
+		a.appRoute("POST /v1/shifts/publish", auth.MakeCorrection, planning(a, func(body *rota.Week, discard bool) change.Change {
+			return change.Publication{Week: body, Discard: discard}
+		}, "discard")),
+		a.appRoute("PUT /v1/shifts/options", auth.WriteRoster, func(c *call) (reply, error) {
+			var options change.RotaOptions
+			if err := cmp.Or(c.parameters().err, decodeObject(c.buf.Bytes(), &options.Rota)); err != nil {
+				return reply{}, err
+			}
+			return a.answerApplied(c, roster.Change{}, options)
+		}),
+		a.appRoute("PUT /v1/employees/{employee}/work-limits", auth.MakeCorrection, func(c *call) (reply, error) {
+			limits := change.WorkLimits{Employee: c.r.PathValue("employee")}
+			if err := cmp.Or(c.parameters().err, decodeObject(c.buf.Bytes(), &limits.Limits)); err != nil {
+				return reply{}, err
+			}
+			return a.answerApplied(c, roster.Change{}, limits)
+		}),
+	})
+}
+
+func editOf[E rota.Edit](edit E, draft bool) change.Change {
+	if draft {
+		return change.Drafts{Edit: edit}
+	}
+	return change.Shifts{Edit: edit}
 }
 
 type wireRota struct {
@@ -46,7 +67,7 @@ type wireRota struct {
 
 // shifts answers GET /v1/shifts.
 func (a *API) shifts(c *call) (reply, error) {
-	p := c.parameters("from", "to", "employee", "team", "cursor", "limit", "fresh")
+	p := c.parameters("from", "to", "employee", "team", "cursor", "limit", "fresh", "drafts", "limits")
 	s, look := board.Span{Scope: c.scope(p), After: p.cursor(), Limit: p.limit(maxTotalsPage)}, a.look(p)
 	if employee := p.text("employee"); employee != "" && p.err == nil {
 		if !punch.ValidEmployee(employee) {
@@ -54,6 +75,12 @@ func (a *API) shifts(c *call) (reply, error) {
 		}
 		s.Employee = employee
 		p.fail(a.authorizeFor(c, employee))
+	}
+	read, drafts, limits := a.deps.App.Rota, p.flag("drafts"), p.flag("limits")
+	if drafts || limits {
+		if read = a.store().RotaPlan; c.caller.Reach(auth.MakeCorrection) < c.reach {
+			p.fail(punch.Errorf(punch.Forbidden, "only those who plan the rota see its drafts and limits"))
+		}
 	}
 	if p.err != nil {
 		return reply{}, p.err
@@ -68,11 +95,19 @@ func (a *API) shifts(c *call) (reply, error) {
 		if s.From, s.To = p.spanAhead(co.today()); p.err != nil {
 			return p.err
 		}
-		page, age, err = a.deps.App.Rota(c.ctx, home, s, look)
+		page, age, err = read(c.ctx, home, s, look)
 		return err
 	})
 	if err != nil {
 		return reply{}, err
+	}
+	for i := range page.Members {
+		if !drafts {
+			page.Members[i].Drafts = nil
+		}
+		if !limits {
+			page.Members[i].Limits = nil
+		}
 	}
 	body := wireRota{From: s.From, To: s.To}
 	if body.Employees, err = page.Rows(c.at); err != nil {
@@ -94,11 +129,11 @@ func (p *parameters) spanAhead(today attendance.Date) (from, to attendance.Date)
 	return p.span(min(from+13, attendance.MaxDate))
 }
 
-// planning answers a change of the rota whose body is a T.
-func planning[T any](a *API, translate func(*T) change.Change) func(*call) (reply, error) {
+// planning answers a change of the rota whose body is a T. flag names a parameter for translate, if there is one.
+func planning[T any](a *API, translate func(*T, bool) change.Change, flag string) func(*call) (reply, error) {
 	return func(c *call) (reply, error) {
-		p := c.parameters("rebuild")
-		rebuild := p.flag("rebuild")
+		p := c.parameters("rebuild", cmp.Or(flag, "rebuild"))
+		rebuild, set := p.flag("rebuild"), p.flag(flag)
 		var body T
 		if err := cmp.Or(p.err, decodeObject(c.buf.Bytes(), &body)); err != nil {
 			return reply{}, err
@@ -107,6 +142,6 @@ func planning[T any](a *API, translate func(*T) change.Change) func(*call) (repl
 		if err != nil {
 			return reply{}, err
 		}
-		return a.answerApplied(c, roster.Change{Today: co.today(), Rebuild: rebuild}, translate(&body))
+		return a.answerApplied(c, roster.Change{Today: co.today(), Rebuild: rebuild}, translate(&body, set))
 	}
 }

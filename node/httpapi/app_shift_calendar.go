@@ -6,7 +6,6 @@ import (
 	"net/url"
 
 	"github.com/punchclock/punchclock/node/admission"
-	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/auth"
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/internal/rota"
@@ -49,11 +48,11 @@ func (a *API) calendar(c *call) (reply, error) {
 	if len(page.Members) == 0 {
 		return reply{}, unknown
 	}
-	rules, err := attendance.NewRules(page.Rules)
+	text, err := page.Calendar(query.Get("language"), c.at)
 	if err != nil {
 		return reply{}, err
 	}
-	c.buf.WriteString(page.Members[0].Calendar(rules, query.Get("language"), c.at))
+	c.buf.WriteString(text)
 	return reply{status: http.StatusOK, contentType: "text/calendar; charset=utf-8"}, nil
 }
 

@@ -16,6 +16,8 @@ paths:
         - {$ref: "#/components/parameters/Site"}
         - {$ref: "#/components/parameters/Cursor"}
         - {name: limit, in: query, description: People per page., schema: {type: integer, minimum: 1, maximum: 200, default: 100}}
+        - {name: drafts, in: query, description: Shows the rota with its drafts. Only for those who plan it., schema: {type: string, enum: ["1"]}}
+        - {name: limits, in: query, description: Adds personal limits. Only for those who plan the rota., schema: {type: string, enum: ["1"]}}
         - {$ref: "#/components/parameters/Fresh"}
         - {$ref: "#/components/parameters/IfNoneMatch"}
       responses:
@@ -35,6 +37,7 @@ paths:
         To swap, give each person the other's `planned` shift. The manager of a team plans that team.
       parameters:
         - {name: rebuild, in: query, description: Allows changes before today., schema: {type: string, enum: ["1"]}}
+        - {name: draft, in: query, description: "Stores drafts, if the company plans in them. Otherwise the change counts at once.", schema: {type: string, enum: ["1"]}}
       requestBody:
         required: true
         content:
@@ -57,6 +60,7 @@ paths:
         dates with an absence, holidays on which the business is closed, and past dates unless `rebuild` is set.
       parameters:
         - {name: rebuild, in: query, description: Allows changes before today., schema: {type: string, enum: ["1"]}}
+        - {name: draft, in: query, description: "Stores drafts, if the company plans in them. Otherwise the change counts at once.", schema: {type: string, enum: ["1"]}}
       requestBody:
         required: true
         content:
@@ -93,13 +97,179 @@ paths:
       responses:
         "204": {description: "Saved, now or by an earlier attempt."}
         default: {$ref: "#/components/responses/Refused"}
+  /v1/shifts/publish:
+    post:
+      operationId: publishShifts
+      tags: [attendance]
+      summary: Publish or discard a week's drafts
+      description: |
+        Publishing makes the drafts count, all or none, and tells each person what changed for them.
+      parameters:
+        - {name: rebuild, in: query, description: Allows changes before today., schema: {type: string, enum: ["1"]}}
+        - {name: discard, in: query, description: Removes the drafts instead., schema: {type: string, enum: ["1"]}}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [employees, week]
+              properties:
+                employees: {type: array, minItems: 1, maxItems: 100, items: {$ref: "#/components/schemas/EmployeeID"}}
+                week: {type: string, format: date, description: The first of seven dates.}
+      responses:
+        "204": {description: "Done, now or by an earlier attempt."}
+        default: {$ref: "#/components/responses/Refused"}
+  /v1/shifts/options:
+    put:
+      operationId: setRotaOptions
+      tags: [attendance]
+      summary: Choose the parts of the rota that the company uses
+      description: |
+        Replaces `rota` of the company. Turning a part off hides what it has stored.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/RotaOptions"}
+      responses:
+        "204": {description: "Done, now or by an earlier attempt."}
+        default: {$ref: "#/components/responses/Refused"}
+  /v1/employees/{employee}/work-limits:
+    put:
+      operationId: setWorkLimits
+      tags: [attendance]
+      summary: Replace a person's limits on planned hours
+      description: |
+        An empty object removes them. `GET /v1/shifts?limits=1` returns them.
+      parameters:
+        - {$ref: "#/components/parameters/Employee"}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/WorkLimits"}
+      responses:
+        "204": {description: "Done, now or by an earlier attempt."}
+        default: {$ref: "#/components/responses/Refused"}
+  /v1/shift-offers:
+    get:
+      operationId: listShiftOffers
+      tags: [attendance]
+      summary: Open shifts, offers and their pending claims
+      description: |
+        Lists the first 100 that the caller plans, claimed ones first and then by date. It leaves out those that have lapsed.
+      parameters:
+        - {name: claimed, in: query, description: Only those that wait for a decision., schema: {type: string, enum: ["1"]}}
+        - {$ref: "#/components/parameters/IfNoneMatch"}
+      responses:
+        "200":
+          description: The offers.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/ShiftOffers"}
+        "304": {$ref: "#/components/responses/NotModified"}
+        default: {$ref: "#/components/responses/Refused"}
+  /v1/shift-offers/{date}/{id}:
+    parameters:
+      - {name: date, in: path, required: true, description: The date on which the shift starts., schema: {type: string, format: date}}
+      - {name: id, in: path, required: true, description: Chosen by the offer's author., schema: {type: string, pattern: "^[0-9a-z-]{1,40}$"}}
+    put:
+      operationId: offerShift
+      tags: [attendance]
+      summary: Offer a shift, or post an open one
+      description: |
+        An employee names her own shift by `start`, and keeps it until a claim is approved. A manager sends `shift`. It must
+        not have begun, and be at most 61 days ahead. A date has at most 200 open offers.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                start: {$ref: "#/components/schemas/Clock"}
+                shift: {$ref: "#/components/schemas/Shift"}
+                team: {type: string, maxLength: 200, description: Only this team may claim the open shift.}
+      responses:
+        "204": {description: "Done, now or by an earlier attempt."}
+        default: {$ref: "#/components/responses/Refused"}
+    delete:
+      operationId: withdrawShiftOffer
+      tags: [attendance]
+      summary: Withdraw an offer
+      responses:
+        "204": {description: "Done, now or by an earlier attempt."}
+        default: {$ref: "#/components/responses/Refused"}
+  /v1/shift-offers/{date}/{id}/claim:
+    parameters:
+      - {name: date, in: path, required: true, description: The date on which the shift starts., schema: {type: string, format: date}}
+      - {name: id, in: path, required: true, description: Chosen by the offer's author., schema: {type: string, pattern: "^[0-9a-z-]{1,40}$"}}
+    put:
+      operationId: claimShift
+      tags: [attendance]
+      summary: Claim an offered shift
+      description: |
+        An offer has one pending claim at a time. The `field` of a 409 says why not: `claim` if a colleague was first, `offer`
+        if it has lapsed, `employee` if the caller does not fit, and `state` if her claim was declined.
+      responses:
+        "204": {description: "Done, now or by an earlier attempt."}
+        default: {$ref: "#/components/responses/Refused"}
+    delete:
+      operationId: withdrawShiftClaim
+      tags: [attendance]
+      summary: Take back a pending claim
+      responses:
+        "204": {description: "Done, now or by an earlier attempt."}
+        default: {$ref: "#/components/responses/Refused"}
+  /v1/shift-offers/{date}/{id}/decision:
+    parameters:
+      - {name: date, in: path, required: true, description: The date on which the shift starts., schema: {type: string, format: date}}
+      - {name: id, in: path, required: true, description: Chosen by the offer's author., schema: {type: string, pattern: "^[0-9a-z-]{1,40}$"}}
+    post:
+      operationId: decideShiftClaim
+      tags: [attendance]
+      summary: Approve or decline a claim
+      description: |
+        Approval moves the shift. It gets 409 if the offer has lapsed, the claimant no longer fits, or either person has a
+        draft on the date. After a refusal others can claim the offer.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [employee, state]
+              properties:
+                employee: {$ref: "#/components/schemas/EmployeeID"}
+                state: {type: string, enum: [approved, declined]}
+      responses:
+        "204": {description: "Done, now or by an earlier attempt."}
+        default: {$ref: "#/components/responses/Refused"}
+  /v1/me/rota:
+    get:
+      operationId: readOwnRota
+      tags: [attendance]
+      summary: The caller's shifts, their changes, colleagues and offers
+      description: |
+        Has four weeks of shifts. Colleagues and offers need the option `sharing`.
+      parameters:
+        - {$ref: "#/components/parameters/IfNoneMatch"}
+      responses:
+        "200":
+          description: The caller's view of the rota.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/OwnRota"}
+        "304": {$ref: "#/components/responses/NotModified"}
+        default: {$ref: "#/components/responses/Refused"}
   /v1/shifts.ics:
     get:
       operationId: readCalendar
       tags: [attendance]
       summary: Shifts as an iCalendar feed
       description: |
-        Has the times of one person's shifts from 14 days ago to 90 days ahead. A wrong or ended link gets 404.
+        Has the times, sites and jobs of one person's shifts from 14 days ago to 90 days ahead. A wrong or ended link gets 404.
       security: []
       parameters:
         - {name: company, in: query, required: true, schema: {type: string}}
@@ -184,6 +354,7 @@ components:
         name: {type: string}
         team: {type: string}
         rostered: {type: boolean, description: False for an id that has only punches. It cannot be planned.}
+        limits: {$ref: "#/components/schemas/WorkLimits"}
         days: {type: array, maxItems: 62, items: {$ref: "#/components/schemas/RotaDay"}}
     RotaDay:
       type: object
@@ -191,7 +362,7 @@ components:
       description: "`planned` has the shifts that start on the date. `shifts` lists each one expected on that work date."
       properties:
         date: {type: string, format: date}
-        zone: {type: string, description: The employee's time zone.}
+        zone: {type: string, description: "That of the first shift's site, or else the employee's."}
         employed: {type: boolean}
         shifts: {type: array, items: {$ref: "#/components/schemas/PlannedShift"}}
         target_seconds: {type: integer}
@@ -202,6 +373,11 @@ components:
         cancelled: {type: boolean, description: "A holiday takes off all or part of `planned`. Saving a shift, even the same, makes it stand."}
         pattern: {type: string, description: The assigned work pattern.}
         changed: {type: boolean, description: The date does not follow the pattern.}
+        site: {type: string, description: "The person's site, which applies to a shift without one."}
+        job: {type: string, description: "The person's usual job, which applies to a shift without one."}
+        draft: {type: boolean, description: The day shows a draft.}
+        published: {$ref: "#/components/schemas/Shift"}
+        exceeds: {type: array, items: {$ref: "#/components/schemas/ShiftWarning"}}
         version: {type: string, description: Identifies the planned shift.}
         warnings:
           type: array
@@ -211,3 +387,90 @@ components:
             properties:
               kind: {type: string, enum: [short_rest, overlap, leave]}
               seconds: {type: integer, description: The length of the rest or overlap.}
+    ShiftWarning:
+      type: object
+      required: [kind]
+      properties:
+        kind: {type: string, description: "`day_hours`, `week_hours`, `early_start` or `late_end`; for a claim also `short_rest`."}
+        seconds: {type: integer, description: "By how much the limit is exceeded, or the length of the rest."}
+    RotaOptions:
+      type: object
+      properties:
+        drafts: {type: boolean, description: The pages save shifts as drafts.}
+        sharing: {type: boolean, description: "Staff see who works with them, and offer and claim shifts."}
+        limits: {type: boolean, description: The pages show personal limits.}
+    WorkLimits:
+      type: object
+      description: They cause warnings only. 0 and 00:00 are no limit. A latest end that is not after the earliest start is on the next day.
+      properties:
+        day_minutes: {type: integer, minimum: 0, maximum: 1440}
+        week_minutes: {type: integer, minimum: 0, maximum: 10080}
+        earliest_start: {$ref: "#/components/schemas/Clock"}
+        latest_end: {$ref: "#/components/schemas/Clock"}
+    ShiftOffers:
+      type: object
+      required: [offers]
+      properties:
+        offers: {type: array, maxItems: 100, items: {$ref: "#/components/schemas/ShiftOffer"}}
+    ShiftOffer:
+      type: object
+      required: [id, date, zone, shift]
+      properties:
+        id: {type: string}
+        date: {type: string, format: date}
+        zone: {type: string}
+        shift: {$ref: "#/components/schemas/Shift"}
+        team: {type: string}
+        employee: {type: string, description: Who offers it. Only managers see the id.}
+        name: {type: string, description: Absent for an open shift.}
+        claim:
+          type: object
+          description: For a manager the pending claim, and for an employee the state of her own.
+          required: [state]
+          properties:
+            state: {type: string, enum: [pending, approved, declined, lapsed]}
+            employee: {type: string}
+            name: {type: string}
+            unfit: {type: boolean, description: The claimant can no longer take the shift.}
+            warnings: {type: array, items: {$ref: "#/components/schemas/ShiftWarning"}}
+    OwnRota:
+      type: object
+      required: [sharing, changes, shifts, offers]
+      properties:
+        sharing: {type: boolean}
+        workplace: {$ref: "#/components/schemas/Workplace"}
+        changes:
+          type: array
+          description: What was published or approved in the last 14 days. A missing shift is a day off.
+          items:
+            type: object
+            required: [date, zone]
+            properties:
+              date: {type: string, format: date}
+              zone: {type: string}
+              old: {$ref: "#/components/schemas/Shift"}
+              new: {$ref: "#/components/schemas/Shift"}
+        shifts:
+          type: array
+          items:
+            type: object
+            required: [date, zone, shift, with]
+            properties:
+              date: {type: string, format: date}
+              zone: {type: string}
+              shift: {$ref: "#/components/schemas/Shift"}
+              may_offer: {type: boolean}
+              offer: {type: string, description: The id under which it is on offer.}
+              claimed: {type: boolean}
+              with:
+                type: array
+                description: Who works at the same time and site, or without sites in the same team. Compares up to 200 people.
+                items:
+                  type: object
+                  required: [name, start, end]
+                  properties:
+                    name: {type: string}
+                    start: {type: string, format: date-time}
+                    end: {type: string, format: date-time}
+                    job: {type: string}
+        offers: {type: array, description: Those that the caller can claim or has claimed., items: {$ref: "#/components/schemas/ShiftOffer"}}

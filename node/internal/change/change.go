@@ -30,7 +30,10 @@ type Change interface {
 }
 
 // The changes that are not slices.
-var _ = []Change{Employee{}, Handover{}, Pattern{}, Shifts{}, LeaveRequest{}, LeaveDecision{}, Allowances{}, BalanceEntry{}, Company{}, Rules(nil)}
+var _ = []Change{
+	Employee{}, Handover{}, Pattern{}, Shifts{}, LeaveRequest{}, LeaveDecision{}, Allowances{}, BalanceEntry{}, Company{}, Rules(nil),
+	Drafts{}, Publication{}, WorkLimits{}, RotaOptions{}, ShiftOffer{}, OpenShift{}, OfferWithdrawal{}, ShiftClaim{}, ClaimDecision{},
+}
 
 // Request says who makes a change, and how far it may reach. Without Today, imports may change any date.
 type Request struct {
@@ -60,9 +63,9 @@ func (r *Request) selves() []string {
 
 func actionOf(c Change) auth.Action {
 	switch c.(type) {
-	case Shifts, Pattern:
+	case Shifts, Pattern, Drafts, Publication, WorkLimits, OpenShift, ClaimDecision:
 		return auth.MakeCorrection
-	case LeaveRequest, LeaveDecision:
+	case LeaveRequest, LeaveDecision, ShiftOffer, OfferWithdrawal, ShiftClaim:
 		return auth.RequestCorrection
 	}
 	return auth.WriteRoster

@@ -15,6 +15,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/leave"
 	"github.com/punchclock/punchclock/node/internal/ledger"
 	"github.com/punchclock/punchclock/node/internal/profile"
+	"github.com/punchclock/punchclock/node/internal/rota"
 	"github.com/punchclock/punchclock/node/roster"
 	"github.com/punchclock/punchclock/node/timesheet"
 )
@@ -35,6 +36,9 @@ type Needs struct {
 	Documents []DocumentKey
 	Entries   string   // of this employee's balances, with KeptFrom
 	SoleUsers []string // for the schedules that only one of these employees has
+
+	Drafts rota.Extent   // and these people's limits
+	Offer  rota.OfferRef // with all offers and claims of its date, and its owner's record, timeline and draft
 
 	Schedules, Holidays, Profile, Periods, Owner bool
 	Past                                         bool // FirstPunch
@@ -83,6 +87,7 @@ type Records struct {
 	Settings    map[attendance.Date]attendance.Settings
 	Documents   map[DocumentKey]jsontext.Value
 	Entries     map[LeaveKey]ledger.Entry
+	Rota        map[rota.Key]rota.Entry
 }
 
 // DayKey identifies a record with a date. Employee is empty for the company's.
@@ -124,7 +129,7 @@ func NewFacts() *Facts {
 func (r *Records) clone() Records {
 	return Records{
 		clone(r.People), clone(r.Badges), clone(r.Assignments), clone(r.Shifts), clone(r.Absences), clone(r.Leave),
-		clone(r.Holidays), clone(r.Schedules), clone(r.Settings), clone(r.Documents), clone(r.Entries),
+		clone(r.Holidays), clone(r.Schedules), clone(r.Settings), clone(r.Documents), clone(r.Entries), clone(r.Rota),
 	}
 }
 

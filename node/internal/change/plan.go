@@ -10,6 +10,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/history"
 	"github.com/punchclock/punchclock/node/internal/leave"
 	"github.com/punchclock/punchclock/node/internal/ledger"
+	"github.com/punchclock/punchclock/node/internal/rota"
 	"github.com/punchclock/punchclock/node/roster"
 	"github.com/punchclock/punchclock/node/timesheet"
 )
@@ -27,11 +28,13 @@ type Plan struct {
 	Settings    []Delta[attendance.Date, attendance.Settings]
 	Documents   []Delta[DocumentKey, jsontext.Value]
 	Entries     []Delta[LeaveKey, ledger.Entry]
+	Rota        []Delta[rota.Key, rota.Entry]
 
 	Refold  map[string]timesheet.Span // by employee; an empty one means everyone
 	Demoted []string                  // rehired people, who start as employees
 	History []history.Change
 	Log     []Summary
+	Notices []rota.Notice
 
 	Outcomes []roster.Outcome // of the entries of a batch
 	Request  leave.Request    // after a LeaveRequest or a LeaveDecision
@@ -70,6 +73,7 @@ func (d *decision) derive() {
 	p.Settings = counted(d, roster.Settings, diff(old.Settings, next.Settings, d.settingsChanged))
 	p.Leave = diff(old.Leave, next.Leave, d.leaveChanged)
 	p.Entries = diff(old.Entries, next.Entries, d.entryChanged)
+	p.Rota = diff(old.Rota, next.Rota, d.rotaChanged)
 	p.Documents = diff(old.Documents, next.Documents, d.documentChanged)
 	// The first version of the settings applies before its date too, so the defaults are stored for the old days.
 	if _, replaced := next.Settings[attendance.MinDate]; len(old.Settings) == 0 && len(p.Settings) > 0 && !replaced {

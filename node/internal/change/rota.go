@@ -3,6 +3,7 @@ package change
 import (
 	"cmp"
 
+	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/rota"
 	"github.com/punchclock/punchclock/node/roster"
 	"github.com/punchclock/punchclock/node/timesheet"
@@ -71,33 +72,59 @@ type Shifts struct{ rota.Edit }
 
 func (e Shifts) needs() (Needs, error) {
 	x, err := e.Extent()
+	return needsOf(x), err
+}
+
+func needsOf(x rota.Extent) Needs {
 	n := Needs{People: x.Employees}
 	for _, id := range x.Employees {
 		n.Timelines = append(n.Timelines, timesheet.Span{Employee: id, From: x.From, To: x.To})
 	}
-	return n, err
+	return n
 }
 
 func (e Shifts) decide(d *decision) error {
-	x, invalid := e.Extent()
+	x, err := e.Extent()
+	if err != nil {
+		return err
+	}
+	return d.eachMember(x, func(m *rota.Member, rules *attendance.Rules) error {
+		writes, err := d.resolve(m, e.Edit, rules, d.planner())
+		d.storeShifts(m.Employee, writes)
+		return err
+	})
+}
+
+// eachMember calls edit for each person of an extent, if the actor may plan them all.
+func (d *decision) eachMember(x rota.Extent, edit func(*rota.Member, *attendance.Rules) error) error {
 	rules, err := d.rules()
-	if err := cmp.Or(invalid, d.checkReach(x.Employees...), err); err != nil {
+	if err := cmp.Or(d.checkReach(x.Employees...), err); err != nil {
 		return err
 	}
 	for _, id := range x.Employees {
-		m := rota.Member{Timeline: d.stored.timeline(id, x.From, x.To)}
-		writes, err := m.Resolve(e.Edit, rules, d.planner())
-		if err != nil {
+		if err := edit(d.stored.member(id, x.From, x.To), rules); err != nil {
 			return err
-		}
-		for _, w := range writes {
-			set(d.next.Shifts, DayKey{Employee: id, Date: w.Date}, w.Shift, w.Reset, nil)
-		}
-		if len(writes) > 0 {
-			d.log("shift", id+" shifts", rota.Changes{List: writes})
 		}
 	}
 	return nil
+}
+
+// resolve returns the writes of an edit, whose sites and jobs must be the company's.
+func (d *decision) resolve(m *rota.Member, e rota.Edit, rules *attendance.Rules, by *rota.Planner) ([]rota.Change, error) {
+	writes, err := m.Resolve(e, rules, by)
+	for _, w := range writes {
+		err = cmp.Or(err, m.CheckPosts(w.Date, w.Shift, d.stored.settingsOn(max(w.Date, d.today))))
+	}
+	return writes, err
+}
+
+func (d *decision) storeShifts(id string, writes []rota.Change) {
+	for _, w := range writes {
+		set(d.next.Shifts, DayKey{Employee: id, Date: w.Date}, w.Shift, w.Reset, nil)
+	}
+	if len(writes) > 0 {
+		d.log("shift", id+" shifts", rota.Changes{List: writes})
+	}
 }
 
 func (d *decision) planner() *rota.Planner { return &rota.Planner{Today: d.Today, Rebuild: d.Rebuild} }

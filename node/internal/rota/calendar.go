@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 	"time"
+	"unicode/utf8"
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/punch"
@@ -53,9 +54,14 @@ func (m *Member) Holds(l Link, now time.Time) bool {
 
 var eventTitles = map[string]string{"de": "Schicht", "es": "Turno", "ar": "وردية"}
 
-// Calendar writes the expected shifts as iCalendar (RFC 5545). Calendars get shared, so it holds times only. With no
-// user's text in it, nothing needs escaping and every line is within the limit of 75 octets.
-func (m *Member) Calendar(rules *attendance.Rules, language string, now time.Time) string {
+// Calendar writes the first member's expected shifts as iCalendar (RFC 5545). Calendars get shared, so it holds only
+// times, sites and jobs.
+func (p Page) Calendar(language string, now time.Time) (string, error) {
+	rules, err := attendance.NewRules(p.Rules)
+	if err != nil {
+		return "", err
+	}
+	m := &p.Members[0]
 	utc := func(t time.Time) string { return t.UTC().Format("20060102T150405Z") }
 	lines := []string{
 		"BEGIN:VCALENDAR", "VERSION:2.0", "PRODID:-//Punchclock//Rota//EN", "X-WR-CALNAME:Punchclock", "X-PUBLISHED-TTL:PT1H",
@@ -67,8 +73,30 @@ func (m *Member) Calendar(rules *attendance.Rules, language string, now time.Tim
 	for _, d := range attendance.Fold(m.Timeline, rules, now) {
 		for i, s := range d.Shifts { // the UID leaves out the times, so a changed shift updates its event
 			lines = append(lines, "BEGIN:VEVENT", fmt.Sprintf("UID:%s-%s%x@punchclock", d.Date, strings.Repeat("n", i), person[:12]), "DTSTAMP:"+utc(now),
-				"DTSTART:"+utc(s.Start), "DTEND:"+utc(s.End), "SUMMARY:"+cmp.Or(eventTitles[language], "Shift"), "END:VEVENT")
+				"DTSTART:"+utc(s.Start), "DTEND:"+utc(s.End))
+			site, job := names(settingsOn(p.Rules.Settings, d.Date).Workplace, s.Site, s.Job)
+			lines = append(lines, property("SUMMARY", strings.TrimSuffix(cmp.Or(eventTitles[language], "Shift")+": "+job, ": ")))
+			if site != "" {
+				lines = append(lines, property("LOCATION", site))
+			}
+			lines = append(lines, "END:VEVENT")
 		}
 	}
-	return strings.Join(lines, "\r\n") + "\r\nEND:VCALENDAR\r\n"
+	return strings.Join(lines, "\r\n") + "\r\nEND:VCALENDAR\r\n", nil
+}
+
+var escapeText = strings.NewReplacer(`\`, `\\`, ";", `\;`, ",", `\,`, "\n", `\n`, "\r", "")
+
+// property escapes a user's text, and folds the line between characters so that no part exceeds 75 octets.
+func property(name, text string) string {
+	var line strings.Builder
+	octets := 0
+	for _, r := range name + ":" + escapeText.Replace(text) {
+		if octets += utf8.RuneLen(r); octets > 75 {
+			line.WriteString("\r\n ")
+			octets = 1 + utf8.RuneLen(r)
+		}
+		line.WriteRune(r)
+	}
+	return line.String()
 }

@@ -11,12 +11,10 @@ import (
 )
 
 func TestCalendarParses(t *testing.T) {
-	rules, err := attendance.NewRules(attendance.RuleSet{Settings: []attendance.Settings{attendance.DefaultSettings("Europe/Berlin")}})
-	if err != nil {
-		t.Fatal(err)
-	}
+	settings, site := attendance.DefaultSettings("Europe/Berlin"), strings.Repeat("مطعم, ", 8)+"Soho"
+	settings.Workplace = &attendance.Workplace{Sites: []attendance.Site{{ID: "soho", Name: site}}, Jobs: []attendance.Job{{ID: "bar", Name: "Bar"}}}
 	begin := time.Date(2026, 3, 28, 21, 0, 0, 0, time.UTC) // the clocks go forward in this night
-	date, night := attendance.DateOf(begin), &attendance.Shift{Start: 22 * 60, End: 6 * 60}
+	date, night := attendance.DateOf(begin), &attendance.Shift{Start: 22 * 60, End: 6 * 60, Site: "soho", Job: "bar"}
 	m := Member{Timeline: attendance.Timeline{
 		Employee: "anna", From: date, To: date + 6,
 		Shifts:   []attendance.DatedShift{{Date: date, Shift: night}, {Date: date + 1, Shift: night}},
@@ -24,7 +22,10 @@ func TestCalendarParses(t *testing.T) {
 	}}
 	events := func(want int) []*ics.VEvent {
 		t.Helper()
-		text := m.Calendar(rules, "ar", begin)
+		text, err := Page{Rules: attendance.RuleSet{Settings: []attendance.Settings{settings}}, Members: []Member{m}}.Calendar("ar", begin)
+		if err != nil {
+			t.Fatal(err)
+		}
 		for line := range strings.Lines(text) {
 			if len(line) > 75+2 || !strings.HasSuffix(line, "\r\n") || strings.Contains(line, "sick") || strings.Contains(line, "anna") {
 				t.Errorf("line %q is too long, lacks CRLF or is private", line)
@@ -40,6 +41,9 @@ func TestCalendarParses(t *testing.T) {
 	start, _ := event.GetStartAt()
 	if end, _ := event.GetEndAt(); !start.Equal(begin) || end.Sub(start) != 7*time.Hour {
 		t.Errorf("got %s to %s, want seven hours from %s", start, end, begin)
+	}
+	if title, place := event.GetProperty(ics.ComponentPropertySummary), event.GetProperty(ics.ComponentPropertyLocation); title.Value != "وردية: Bar" || place.Value != site {
+		t.Errorf("got %q at %q, want the job Bar at %q", title.Value, place.Value, site)
 	}
 	night.Start -= 60
 	if id := events(1)[0].Id(); id != event.Id() {

@@ -1,8 +1,9 @@
 // Package rota computes the shifts that people are expected to work, checks changes to them and writes them as a
-// calendar. It ignores punches and does no I/O.
+// calendar. It also has the rules of drafts, offers and personal limits. It ignores punches and does no I/O.
 package rota
 
 import (
+	"slices"
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
@@ -19,15 +20,18 @@ type Page struct {
 type Member struct {
 	attendance.Timeline
 	Name, Team string
+	Drafts     []Entry
+	Limits     *Limits
 }
 
 // Row is one person's line of the rota, with an entry for every date.
 type Row struct {
-	Employee string `json:"employee"`
-	Name     string `json:"name,omitempty"`
-	Team     string `json:"team,omitempty"`
-	Rostered bool   `json:"rostered"`
-	Days     []Day  `json:"days"`
+	Employee string  `json:"employee"`
+	Name     string  `json:"name,omitempty"`
+	Team     string  `json:"team,omitempty"`
+	Rostered bool    `json:"rostered"`
+	Days     []Day   `json:"days"`
+	Limits   *Limits `json:"limits,omitzero"`
 }
 
 // Day is the plan for one work date.
@@ -48,6 +52,13 @@ type Day struct {
 	WorkDate  attendance.Date   `json:"work_date,omitzero"` // unless it is Date
 	Version   string            `json:"version"`
 	Warnings  []Warning         `json:"warnings,omitempty"`
+	Exceeds   []Warning         `json:"exceeds,omitempty"` // personal limits, apart because 0.3 has published the kinds of Warnings
+	Draft     bool              `json:"draft,omitzero"`
+	Published *attendance.Shift `json:"published,omitzero"` // what a draft replaces
+
+	// Site and Job are the person's usual ones, which apply to a shift that names none.
+	Site string `json:"site,omitempty"`
+	Job  string `json:"job,omitempty"`
 }
 
 // Rows folds each timeline without punches, so the rota shows the same shifts that attendance is later measured against.
@@ -60,24 +71,40 @@ func (p Page) Rows(now time.Time) ([]Row, error) {
 		return nil, err
 	}
 	rows := make([]Row, len(p.Members))
-	for i, m := range p.Members {
-		rows[i] = Row{Employee: m.Employee, Name: m.Name, Team: m.Team, Rostered: m.Rostered}
-		wider := m.Timeline
-		wider.From, wider.To = m.From-1, m.To+1
-		plans := attendance.RosterOf(wider, rules)
-		for j, d := range attendance.Fold(m.Timeline, rules, now) {
-			plan := &plans[j+1]
-			rows[i].Days = append(rows[i].Days, Day{
-				Date: d.Date, Zone: d.Zone, Employed: d.Status != attendance.NotEmployed,
-				Shifts: d.Shifts, Target: d.Totals.Target, Holiday: d.Holiday, Absences: d.Absences,
-				Planned: plan.Shift, Pattern: plan.Schedule, Changed: plan.Changed, Version: version(plan.Shift),
-				Warnings:  warnings(&plans[j], plan, &plans[j+2], m.absentOn(plan.WorkDate)),
-				Cancelled: plan.Closed && !plan.Changed && plan.Shift != nil,
-			})
-			if plan.Shift != nil && plan.WorkDate != d.Date {
-				rows[i].Days[j].WorkDate = plan.WorkDate
-			}
-		}
+	for i := range p.Members {
+		m := &p.Members[i]
+		rows[i] = Row{Employee: m.Employee, Name: m.Name, Team: m.Team, Rostered: m.Rostered, Limits: m.Limits, Days: p.days(m, rules, now)}
 	}
 	return rows, nil
+}
+
+func (p Page) days(published *Member, rules *attendance.Rules, now time.Time) (days []Day) {
+	m, margin := published.Drafted(), 1
+	if m.Limits != nil {
+		margin = week
+	}
+	plans := m.between(m.From-attendance.Date(margin), m.To+1, rules)
+	for i, d := range attendance.Fold(m.Timeline, rules, now) {
+		before, plan, after := &plans[i+margin-1], &plans[i+margin], &plans[i+margin+1]
+		day := Day{
+			Date: d.Date, Zone: d.Zone, Employed: d.Status != attendance.NotEmployed,
+			Shifts: d.Shifts, Target: d.Totals.Target, Holiday: d.Holiday, Absences: d.Absences,
+			Planned: plan.Shift, Pattern: plan.Schedule, Changed: plan.Changed, Version: version(plan.Shift),
+			Warnings:  warnings(before, plan, after, m.absentOn(plan.WorkDate)),
+			Cancelled: plan.Closed && !plan.Changed && plan.Shift != nil,
+			Draft:     slices.ContainsFunc(m.Drafts, func(e Entry) bool { return e.Date == d.Date }),
+		}
+		day.Site, day.Job = m.usual(d.Date)
+		if plan.Shift != nil && plan.WorkDate != d.Date {
+			day.WorkDate = plan.WorkDate
+		}
+		if day.Draft {
+			day.Published = published.on(d.Date, rules).Shift
+		}
+		if m.Limits != nil {
+			day.Exceeds = m.Limits.exceeded(plan, weekUntil(plans, d.Date, d.Date, settingsOn(p.Rules.Settings, d.Date)))
+		}
+		days = append(days, day)
+	}
+	return days
 }

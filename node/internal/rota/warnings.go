@@ -4,8 +4,8 @@ import "github.com/punchclock/punchclock/node/attendance"
 
 // Warning is a possible problem with a shift. It never blocks a change.
 type Warning struct {
-	Kind    string `json:"kind"`             // short_rest, overlap or leave
-	Seconds int64  `json:"seconds,omitzero"` // of the rest or the overlap
+	Kind    string `json:"kind"`             // short_rest, overlap or leave, or one of Limits.exceeded
+	Seconds int64  `json:"seconds,omitzero"` // of the rest, the overlap or the excess
 }
 
 // warnings checks a shift against both neighbours, so that a clash across two weeks shows in each of them. Leave on a

@@ -1,0 +1,135 @@
+package httpapi
+
+import (
+	"cmp"
+
+	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/auth"
+	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/internal/change"
+	"github.com/punchclock/punchclock/node/internal/rota"
+	"github.com/punchclock/punchclock/node/punch"
+	"github.com/punchclock/punchclock/node/roster"
+)
+
+func (a *API) offerRoutes() []route {
+	const offer = "/v1/shift-offers/{date}/{id}"
+	claim := func(withdraw bool) func(*call, rota.OfferRef) (change.Change, error) {
+		return func(c *call, ref rota.OfferRef) (change.Change, error) {
+			return change.ShiftClaim{OfferRef: ref, Employee: c.caller.Employee, Withdraw: withdraw}, nil
+		}
+	}
+	return []route{
+		a.appRoute("GET /v1/me/rota", auth.ReadMe, a.ownRota),
+		a.appRoute("GET /v1/shift-offers", auth.DecideRequest, a.offers),
+		a.appRoute("PUT "+offer, auth.RequestCorrection, a.trading(newOffer)),
+		a.appRoute("DELETE "+offer, auth.RequestCorrection, a.trading(func(_ *call, ref rota.OfferRef) (change.Change, error) {
+			return change.OfferWithdrawal{OfferRef: ref}, nil
+		})),
+		a.appRoute("PUT "+offer+"/claim", auth.ReadMe, a.trading(claim(false))),
+		a.appRoute("DELETE "+offer+"/claim", auth.ReadMe, a.trading(claim(true))),
+		a.appRoute("POST "+offer+"/decision", auth.DecideRequest, a.trading(func(c *call, ref rota.OfferRef) (change.Change, error) {
+			var decision change.ClaimDecision
+			err := decodeObject(c.buf.Bytes(), &decision)
+			decision.OfferRef = ref
+			return decision, err
+		})),
+	}
+}
+
+// trading answers a change to the offer in the path.
+func (a *API) trading(translate func(*call, rota.OfferRef) (change.Change, error)) func(*call) (reply, error) {
+	return func(c *call) (reply, error) {
+		date, err := attendance.ParseDate(c.r.PathValue("date"))
+		if err != nil {
+			return reply{}, punch.InvalidField("date", "%s", err)
+		}
+		what, err := translate(c, rota.OfferRef{Date: date, ID: c.r.PathValue("id")})
+		if err := cmp.Or(c.parameters().err, err); err != nil {
+			return reply{}, err
+		}
+		return a.answerApplied(c, roster.Change{}, what)
+	}
+}
+
+func newOffer(c *call, ref rota.OfferRef) (change.Change, error) {
+	var body struct {
+		Start *attendance.Clock `json:"start"`
+		Shift *attendance.Shift `json:"shift"`
+		Team  string            `json:"team"`
+	}
+	switch err := decodeObject(c.buf.Bytes(), &body); {
+	case err != nil:
+		return nil, err
+	case (body.Start == nil) == (body.Shift == nil), body.Start != nil && body.Team != "":
+		return nil, punch.InvalidField("shift", "send either start, to offer your own shift, or shift and optionally team, to post an open one")
+	case body.Shift != nil:
+		return change.OpenShift{OfferRef: ref, Shift: body.Shift, Team: body.Team}, nil
+	}
+	return change.ShiftOffer{OfferRef: ref, Employee: c.caller.Employee, Start: *body.Start}, nil
+}
+
+// atYesterday calls read with the first date on which a shift may not have begun in some zone.
+func (a *API) atYesterday(c *call, read func(home string, yesterday attendance.Date) error) error {
+	return a.deps.Homes.AtHome(c.ctx, c.caller.Company, func(home string) error {
+		co, err := a.company(c, home, board.Look{})
+		if err != nil {
+			return err
+		}
+		return read(home, co.today()-1)
+	})
+}
+
+// offers answers GET /v1/shift-offers. A manager sees a claim only if she plans both people.
+func (a *API) offers(c *call) (reply, error) {
+	p := c.parameters("claimed")
+	claimed := p.flag("claimed")
+	if p.err != nil {
+		return reply{}, p.err
+	}
+	choose := func(m *rota.Market) []rota.Trade {
+		return m.Trades(c.at, func(t rota.Trade) bool {
+			return change.MayPlanOffer(c.by(), t.Offer) && (t.Claim == nil && !claimed || t.Claim != nil && change.MayPlanOffer(c.by(), t.Claim))
+		})
+	}
+	var body struct {
+		Offers []rota.ShownOffer `json:"offers"`
+	}
+	err := a.atYesterday(c, func(home string, from attendance.Date) error {
+		market, trades, err := a.store().Trades(c.ctx, home, c.caller.Company, from, choose)
+		if err == nil {
+			body.Offers, err = market.ForManager(trades)
+		}
+		return err
+	})
+	if err != nil {
+		return reply{}, err
+	}
+	return c.answerDerived(body, 0)
+}
+
+// ownRota answers GET /v1/me/rota.
+func (a *API) ownRota(c *call) (reply, error) {
+	if err := c.parameters().err; err != nil {
+		return reply{}, err
+	}
+	var body struct {
+		rota.Own
+		Workplace *attendance.Workplace `json:"workplace,omitzero"`
+	}
+	s := board.Scope{Company: c.caller.Company, Employee: c.caller.Employee}
+	err := a.atYesterday(c, func(home string, from attendance.Date) error {
+		market, trades, err := a.store().OwnRota(c.ctx, home, s, from, c.at)
+		if err == nil {
+			body.Own, err = market.ForEmployee(s.Employee, trades, c.at)
+		}
+		if err == nil && len(market.Members) > 0 {
+			body.Workplace = outline(market.Rules.Settings[len(market.Rules.Settings)-1].Workplace)
+		}
+		return err
+	})
+	if err != nil {
+		return reply{}, err
+	}
+	return c.answerDerived(body, 0)
+}

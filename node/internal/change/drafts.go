@@ -1,0 +1,166 @@
+package change
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/history"
+	"github.com/punchclock/punchclock/node/internal/profile"
+	"github.com/punchclock/punchclock/node/internal/rota"
+	"github.com/punchclock/punchclock/node/punch"
+)
+
+// RotaOptions chooses what the company's rota offers.
+type RotaOptions struct{ profile.Rota }
+
+func (RotaOptions) needs() (Needs, error) {
+	return Needs{Profile: true, Documents: []DocumentKey{{Name: ProfileDocument}}}, nil
+}
+
+func (o RotaOptions) decide(d *decision) (err error) {
+	if key := (DocumentKey{Name: ProfileDocument}); o.Rota != d.stored.Profile.Rota {
+		d.next.Documents[key], err = overlay(d.stored.Documents[key], object{"rota": o.Rota})
+	}
+	return err
+}
+
+// WorkLimits replaces a person's limits.
+type WorkLimits struct {
+	Employee string
+	rota.Limits
+}
+
+func (l WorkLimits) needs() (Needs, error) {
+	if !punch.ValidEmployee(l.Employee) {
+		return Needs{}, punch.InvalidField("employee", punch.EmployeeRule)
+	}
+	return Needs{People: []string{l.Employee}, Drafts: rota.Extent{Employees: []string{l.Employee}}}, l.Validate()
+}
+
+func (l WorkLimits) decide(d *decision) error {
+	entry := rota.Entry{Kind: rota.LimitsKind, Limits: &l.Limits}
+	set(d.next.Rota, entry.Key(l.Employee), entry, l.Limits == rota.Limits{}, nil)
+	return d.checkReach(l.Employee)
+}
+
+// Drafts edits the rota as it would be with its drafts, and stores the result as drafts.
+type Drafts struct{ rota.Edit }
+
+func (e Drafts) needs() (Needs, error) {
+	x, err := e.Extent()
+	n := needsOf(x)
+	n.Drafts, n.Profile = x, true
+	return n, err
+}
+
+func (e Drafts) decide(d *decision) error {
+	if !d.stored.Profile.Rota.Drafts {
+		return refuse(punch.Conflict, "draft", "the company does not plan in drafts; turn that on in the rota's options")
+	}
+	x, err := e.Extent()
+	if err != nil {
+		return err
+	}
+	return d.eachMember(x, func(m *rota.Member, rules *attendance.Rules) error {
+		writes, err := d.resolve(m.Drafted(), e.Edit, rules, d.planner())
+		for _, w := range writes {
+			draft := rota.Entry{Kind: rota.DraftKind, Date: w.Date, Reset: w.Reset}
+			if !w.Reset {
+				draft.Shift = w.Shift
+			}
+			set(d.next.Rota, draft.Key(m.Employee), draft, m.Published(w), nil)
+		}
+		return err
+	})
+}
+
+// Publication publishes or discards the drafts of a week.
+type Publication struct {
+	*rota.Week
+	Discard bool
+}
+
+func (p Publication) needs() (Needs, error) {
+	x, err := p.Extent()
+	n := needsOf(x)
+	n.Drafts = x
+	return n, err
+}
+
+func (p Publication) decide(d *decision) error {
+	x, err := p.Extent()
+	if err != nil {
+		return err
+	}
+	return d.eachMember(x, func(m *rota.Member, rules *attendance.Rules) error {
+		for i := range m.Drafts {
+			delete(d.next.Rota, m.Drafts[i].Key(m.Employee))
+		}
+		if p.Discard {
+			return nil
+		}
+		return d.announce(m, m.Publication(rules), rules, d.planner())
+	})
+}
+
+// announce stores an edit, and tells the member what it changes for her from today on.
+func (d *decision) announce(m *rota.Member, e rota.Edit, rules *attendance.Rules, by *rota.Planner) error {
+	writes, err := d.resolve(m, e, rules, by)
+	d.storeShifts(m.Employee, writes)
+	for _, w := range writes {
+		if news, changed := m.News(w, rules); changed && w.Date >= d.today {
+			news.At = d.stored.Now
+			d.next.Rota[news.Key(m.Employee)] = news
+			d.notify(m.Employee, rota.ChangedNotice, &news)
+		}
+	}
+	return err
+}
+
+func (d *decision) notify(employee, kind string, about *rota.Entry) {
+	settings := d.stored.settingsOn(about.Date)
+	text := rota.Describe(about.Shift, settings.Workplace)
+	if text != "" && about.Zone != settings.Zone {
+		text += " (" + about.Zone + ")"
+	}
+	d.plan.Notices = append(d.plan.Notices, rota.Notice{Employee: employee, Kind: kind, Date: about.Date, Shifts: text})
+}
+
+// member returns a person whose timeline is loaded, with her drafts on these dates.
+func (f *Facts) member(id string, from, to attendance.Date) *rota.Member {
+	m := &rota.Member{Timeline: f.timeline(id, from, to), Team: f.People[id].Team}
+	for date := from; date <= to; date++ {
+		if draft, found := f.Rota[rota.Key{Employee: id, Kind: rota.DraftKind, Date: date}]; found {
+			m.Drafts = append(m.Drafts, draft)
+		}
+	}
+	return m
+}
+
+// rotaChanged leaves out news, and drafts that are published, because the history has the changed shift itself.
+func (d *decision) rotaChanged(key rota.Key, old, next *rota.Entry) {
+	c := history.Change{Employee: key.Employee, Key: key.ID, From: key.Date, To: key.Date}
+	switch key.Kind {
+	case rota.LimitsKind:
+		c.Kind = "work_limits"
+		note(d, c, old, cmp.Or(next, &rota.Entry{Limits: new(rota.Limits)}), func(e *rota.Entry) any { return e.Limits })
+	case rota.OfferKind, rota.ClaimKind:
+		c.Kind = "shift_" + string(key.Kind) + "s"
+		note(d, c, old, next, func(e *rota.Entry) any { return object{"state": e.State, "shift": e.Shift} })
+	case rota.DraftKind:
+		if slices.ContainsFunc(d.plan.Shifts, func(s Delta[DayKey, *attendance.Shift]) bool { return s.Key == DayKey{key.Employee, key.Date, ""} }) {
+			return
+		}
+		c.Kind = "shift_drafts"
+		note(d, c, old, next, func(e *rota.Entry) any {
+			switch {
+			case e.Reset:
+				return object{"reset": true}
+			case e.Shift == nil:
+				return object{"off": true}
+			}
+			return e.Shift
+		})
+	}
+}

@@ -1,0 +1,293 @@
+package change
+
+import (
+	"cmp"
+	"reflect"
+
+	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/auth"
+	"github.com/punchclock/punchclock/node/internal/access"
+	"github.com/punchclock/punchclock/node/internal/rota"
+	"github.com/punchclock/punchclock/node/punch"
+	"github.com/punchclock/punchclock/node/zone"
+)
+
+// Limits on the offers of one date, which every claim reads. Ended offers count for their author, so that nobody can
+// fill the table by offering and withdrawing.
+const (
+	maxOpenOffers = 200
+	maxOwnOffers  = 20
+	maxOpenShifts = 400
+	maxTeamName   = 200
+)
+
+// MayPlanOffer reports whether the actor plans the person who offers a shift, or the place of an open one.
+func MayPlanOffer(by access.Actor, offer *rota.Listed) bool {
+	team := offer.EmployeeTeam
+	if offer.Employee == "" {
+		team = offer.Team
+	}
+	return by.May(auth.MakeCorrection, offer.Employee, team)
+}
+
+func offerNeeds(ref rota.OfferRef, people ...string) (Needs, error) {
+	n := needsOf(rota.Extent{Employees: people, From: ref.Date - 1, To: ref.Date + 1})
+	n.Offer, n.Profile = ref, true
+	for _, id := range people {
+		if !punch.ValidEmployee(id) {
+			return n, punch.InvalidField("employee", punch.EmployeeRule)
+		}
+	}
+	return n, ref.Validate()
+}
+
+// Offer returns a loaded offer, or nil.
+func (f *Facts) Offer(ref rota.OfferRef) *rota.Listed {
+	for key := range f.Rota {
+		if key.Kind == rota.OfferKind && key.Date == ref.Date && key.ID == ref.ID {
+			owner := f.People[key.Employee]
+			return &rota.Listed{Entry: f.Rota[key], Employee: key.Employee, EmployeeTeam: owner.Team, Postings: owner.Postings}
+		}
+	}
+	return nil
+}
+
+func (d *decision) findOffer(ref rota.OfferRef) (*rota.Listed, error) {
+	if offer := d.stored.Offer(ref); offer != nil {
+		return offer, nil
+	}
+	return nil, punch.Errorf(punch.NotFound, "there is no offer %s on %s", ref.ID, ref.Date)
+}
+
+func (d *decision) checkSharing() error {
+	if !d.stored.Profile.Rota.Sharing {
+		return refuse(punch.Conflict, "sharing", "the company does not trade shifts; a manager can turn that on in the rota's options")
+	}
+	return nil
+}
+
+// ShiftOffer offers the shift of an employee's own that begins at Start.
+type ShiftOffer struct {
+	rota.OfferRef
+	Employee string
+	Start    attendance.Clock
+}
+
+func (o ShiftOffer) needs() (Needs, error) { return offerNeeds(o.OfferRef, o.Employee) }
+
+func (o ShiftOffer) decide(d *decision) error {
+	rules, err := d.rules()
+	if err := cmp.Or(d.checkSharing(), d.checkReach(o.Employee), err); err != nil {
+		return err
+	}
+	if old := d.stored.Offer(o.OfferRef); old != nil && old.Employee == o.Employee && old.Shift.Start == o.Start {
+		return nil
+	}
+	offer, err := d.stored.member(o.Employee, o.Date, o.Date).Offer(o.OfferRef, o.Start, rules)
+	if err != nil {
+		return err
+	}
+	for key := range d.stored.Rota {
+		if e := d.stored.Rota[key]; key.Employee == o.Employee && key.Kind == rota.OfferKind && e.State == rota.Open && reflect.DeepEqual(e.Shift, offer.Shift) {
+			return nil // from another of her devices
+		}
+	}
+	return d.addOffer(o.Employee, &offer, maxOwnOffers)
+}
+
+// OpenShift posts a shift that nobody has.
+type OpenShift struct {
+	rota.OfferRef
+	Shift *attendance.Shift
+	Team  string
+}
+
+func (o OpenShift) needs() (Needs, error) {
+	n, err := offerNeeds(o.OfferRef)
+	switch {
+	case o.Shift.Next != nil:
+		return n, punch.InvalidField("shift.next", "an open shift is one shift; post the next one separately")
+	case o.Shift.Start == 0 && o.Shift.End == 0:
+		return n, punch.InvalidField("shift", "needs a start and an end; a whole day is 00:00 to 24:00")
+	case len(o.Team) > maxTeamName:
+		return n, punch.InvalidField("team", "must have at most %d bytes", maxTeamName)
+	}
+	return n, cmp.Or(err, attendance.DatedShift{Shift: o.Shift}.Validate())
+}
+
+func (o OpenShift) decide(d *decision) error {
+	settings := d.stored.settingsOn(o.Date)
+	loc, err := zone.Load(settings.At(o.Shift.Site).Zone)
+	if err := cmp.Or(d.checkSharing(), new(rota.Member).CheckPosts(o.Date, o.Shift, settings), err); err != nil {
+		return err
+	}
+	offer := rota.NewOffer(o.OfferRef, o.Shift, loc)
+	if offer.Team = o.Team; !MayPlanOffer(d.By, &rota.Listed{Entry: offer}) {
+		return refuse(punch.Forbidden, "team", "an open shift must be for a team or site that this caller plans")
+	}
+	if old := d.stored.Offer(o.OfferRef); old != nil && old.Employee == "" && old.Team == o.Team && same(old.Shift, o.Shift) {
+		return nil
+	}
+	return d.addOffer("", &offer, maxOpenShifts)
+}
+
+func (d *decision) addOffer(employee string, offer *rota.Entry, most int) error {
+	open, own := 0, 0
+	for key := range d.stored.Rota {
+		if d.stored.Rota[key].State == rota.Open {
+			open++
+		}
+		if key.Kind == rota.OfferKind && key.Employee == employee {
+			own++
+		}
+	}
+	switch {
+	case d.stored.Offer(rota.OfferRef{Date: offer.Date, ID: offer.ID}) != nil:
+		return refuse(punch.Conflict, "id", "another offer has the id %s", offer.ID)
+	case !offer.At.After(d.stored.Now) || offer.Date > d.today+rota.OfferAhead:
+		return punch.InvalidField("date", "the shift must not have begun, and be at most %d days ahead; it is on %s", rota.OfferAhead, offer.Date)
+	}
+	d.next.Rota[offer.Key(employee)] = *offer
+	return cmp.Or(limit("open offers on one date", maxOpenOffers, open, open+1), limit("offers by one author on one date", most, own, own+1))
+}
+
+// OfferWithdrawal ends an offer. The entry stays, so that a late retry of the offer does not open it again.
+type OfferWithdrawal struct{ rota.OfferRef }
+
+func (w OfferWithdrawal) needs() (Needs, error) { return offerNeeds(w.OfferRef) }
+
+func (w OfferWithdrawal) decide(d *decision) error {
+	offer, err := d.findOffer(w.OfferRef)
+	switch {
+	case err != nil:
+		return err
+	case !MayPlanOffer(d.By, offer) && (offer.Employee == "" || offer.Employee != d.By.Employee):
+		return punch.Errorf(punch.Forbidden, "only the person who offered a shift, or a manager of it, may withdraw it")
+	case offer.State == rota.Approved:
+		return refuse(punch.Conflict, "offer", "a colleague has this shift now; change it in the rota")
+	}
+	offer.State = rota.Withdrawn
+	d.next.Rota[offer.Key(offer.Employee)] = offer.Entry
+	return nil
+}
+
+// ShiftClaim asks for an offered shift, or takes that back. An offer has one pending claim at most. The company's lock
+// decides between two that arrive together.
+type ShiftClaim struct {
+	rota.OfferRef
+	Employee string
+	Withdraw bool
+}
+
+func (c ShiftClaim) needs() (Needs, error) { return offerNeeds(c.OfferRef, c.Employee) }
+
+func (c ShiftClaim) decide(d *decision) error {
+	offer, err := d.findOffer(c.OfferRef)
+	if err := cmp.Or(d.checkReach(c.Employee), err); err != nil {
+		return err
+	}
+	claim := rota.Entry{Kind: rota.ClaimKind, Date: c.Date, ID: c.ID, Shift: offer.Shift, State: rota.Pending}
+	key := claim.Key(c.Employee)
+	switch state := d.stored.Rota[key].State; {
+	case state == rota.Approved && c.Withdraw, state == rota.Declined && !c.Withdraw:
+		return refuse(punch.Conflict, "state", "a manager has %s this claim", state)
+	case state == rota.Pending && c.Withdraw:
+		delete(d.next.Rota, key)
+		return nil
+	case state != "" || c.Withdraw:
+		return nil
+	}
+	for other := range d.stored.Rota {
+		if state := d.stored.Rota[other].State; other.Kind == rota.ClaimKind && other.ID == c.ID && state != rota.Declined {
+			return refuse(punch.Conflict, "claim", "a colleague has claimed this shift first")
+		}
+	}
+	if _, err := d.trade(offer, c.Employee); err != nil {
+		return err
+	}
+	d.next.Rota[key] = claim
+	d.notify(c.Employee, rota.ClaimedNotice, &offer.Entry)
+	return nil
+}
+
+// trade returns the changes that give an offered shift to a claimant.
+func (d *decision) trade(offer *rota.Listed, claimant string) (*rota.Changes, error) {
+	rules, err := d.rules()
+	switch err := cmp.Or(d.checkSharing(), err); {
+	case err != nil:
+		return nil, err
+	case offer.State != rota.Open || !offer.At.After(d.stored.Now):
+		return nil, rota.ErrLapsed
+	case offer.Employee == claimant:
+		return nil, refuse(punch.Conflict, "employee", "this is your own shift; withdraw the offer instead")
+	}
+	edit := new(rota.Changes)
+	if offer.Employee != "" {
+		kept, err := d.stored.member(offer.Employee, offer.Date, offer.Date).Without(&offer.Entry, rules)
+		if err != nil {
+			return nil, err
+		}
+		edit.List = append(edit.List, rota.Change{Employee: offer.Employee, Date: offer.Date, Shift: kept, Off: kept == nil})
+	}
+	shift, err := d.stored.member(claimant, offer.Date, offer.Date).With(&offer.Entry, rules)
+	edit.List = append(edit.List, rota.Change{Employee: claimant, Date: offer.Date, Shift: shift})
+	return edit, err
+}
+
+// ClaimDecision approves or declines the claim of an employee. A declined offer is open to the others again.
+type ClaimDecision struct {
+	rota.OfferRef `json:"-"`
+	Employee      string     `json:"employee"`
+	State         rota.State `json:"state"`
+}
+
+func (c ClaimDecision) needs() (Needs, error) {
+	if c.State != rota.Approved && c.State != rota.Declined {
+		return Needs{}, punch.InvalidField("state", "must be approved or declined")
+	}
+	return offerNeeds(c.OfferRef, c.Employee)
+}
+
+func (c ClaimDecision) decide(d *decision) error {
+	offer, err := d.findOffer(c.OfferRef)
+	if err := cmp.Or(d.checkReach(c.Employee), err); err != nil {
+		return err
+	}
+	key := rota.Key{Employee: c.Employee, Kind: rota.ClaimKind, Date: c.Date, ID: c.ID}
+	claim := d.stored.Rota[key]
+	switch {
+	case !MayPlanOffer(d.By, offer):
+		return punch.Errorf(punch.Forbidden, "this shift is planned by another manager")
+	case claim.State == c.State:
+		return nil
+	case claim.State != rota.Pending:
+		return refuse(punch.Conflict, "state", "the claim of %s is %s", c.Employee, cmp.Or(claim.State, rota.Withdrawn))
+	}
+	claim.State = c.State
+	if d.next.Rota[key] = claim; c.State == rota.Declined {
+		d.notify(c.Employee, rota.DeclinedNotice, &offer.Entry)
+		return nil
+	}
+	return d.approve(offer, c.Employee)
+}
+
+func (d *decision) approve(offer *rota.Listed, claimant string) error {
+	edit, err := d.trade(offer, claimant)
+	if err != nil {
+		return err
+	}
+	rules, _ := d.rules() // trade has checked them
+	for _, c := range edit.List {
+		m := d.stored.member(c.Employee, c.Date, c.Date)
+		if d.stored.Profile.Rota.Drafts && len(m.Drafts) > 0 { // publishing it would undo the trade
+			return refuse(punch.Conflict, "draft", "%s has a draft on %s; publish or discard it first", c.Employee, c.Date)
+		}
+		// The shift has not begun, although in a site far to the west its date may be yesterday's.
+		if err := d.announce(m, edit, rules, &rota.Planner{Rebuild: true}); err != nil {
+			return err
+		}
+	}
+	offer.State = rota.Approved
+	d.next.Rota[offer.Key(offer.Employee)] = offer.Entry
+	return nil
+}

@@ -1,0 +1,18 @@
+package notify
+
+import "cmp"
+
+// The kinds of notices about shifts. A change to the rota queues them, with the date as their Ref.
+const (
+	ShiftsChanged Kind = "rota_changed"
+	ShiftClaimed  Kind = "rota_claimed"
+	ClaimDeclined Kind = "rota_declined"
+)
+
+// shifts continues the line of a notice about shifts.
+func (l language) shifts(n *Notice) string {
+	if n.Kind != ShiftsChanged && n.Kind != ShiftClaimed && n.Kind != ClaimDeclined {
+		return ""
+	}
+	return ", " + cmp.Or(oneLine(n.Shifts), l.say("day_off"))
+}

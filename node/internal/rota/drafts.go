@@ -1,0 +1,66 @@
+package rota
+
+import (
+	"slices"
+
+	"github.com/punchclock/punchclock/node/attendance"
+)
+
+// Week names seven dates of some people.
+type Week struct {
+	Employees []string        `json:"employees"`
+	Week      attendance.Date `json:"week"` // the first date
+}
+
+// Extent validates the request.
+func (w *Week) Extent() (Extent, error) { return newExtent(w.Employees, w.Week, w.Week+week-1) }
+
+// Drafted returns the member as if the drafts were published.
+func (m *Member) Drafted() *Member {
+	drafted := m
+	for i := range m.Drafts {
+		drafted = drafted.planning(m.Drafts[i].Date, m.Drafts[i].Shift, m.Drafts[i].Reset)
+	}
+	return drafted
+}
+
+// planning returns a copy of the member with another shift on a date.
+func (m *Member) planning(date attendance.Date, shift *attendance.Shift, reset bool) *Member {
+	next := *m
+	next.Shifts = slices.DeleteFunc(slices.Clone(m.Shifts), func(s attendance.DatedShift) bool { return s.Date == date })
+	if !reset {
+		next.Shifts = append(next.Shifts, attendance.DatedShift{Date: date, Shift: shift})
+	}
+	return &next
+}
+
+// Published reports whether a write that Resolve returned says what is stored already.
+func (m *Member) Published(c Change) bool {
+	i := slices.IndexFunc(m.Shifts, func(s attendance.DatedShift) bool { return s.Date == c.Date })
+	if i < 0 {
+		return c.Reset
+	}
+	return !c.Reset && version(m.Shifts[i].Shift) == version(c.Shift)
+}
+
+// Publication returns the edit that publishes the drafts. It leaves out shifts on dates that the employment no longer covers.
+func (m *Member) Publication(rules *attendance.Rules) Edit {
+	edit := new(Changes)
+	for i := range m.Drafts {
+		if d := &m.Drafts[i]; d.Shift == nil || m.on(d.Date, rules).Employed {
+			edit.List = append(edit.List, Change{Employee: m.Employee, Date: d.Date, Shift: d.Shift, Off: d.Shift == nil && !d.Reset, Reset: d.Reset})
+		}
+	}
+	return edit
+}
+
+// News returns what a write changes for the member, and false if she would notice nothing.
+func (m *Member) News(c Change, rules *attendance.Rules) (Entry, bool) {
+	next := m.planning(c.Date, c.Shift, c.Reset)
+	before, after := m.on(c.Date, rules), next.on(c.Date, rules)
+	news := Entry{Kind: NewsKind, Date: c.Date, Old: chain(m.blocks(before)), Shift: chain(next.blocks(after))}
+	if news.Zone = after.Expected.From.Location().String(); news.Shift == nil {
+		news.Zone = before.Expected.From.Location().String()
+	}
+	return news, version(news.Old) != version(news.Shift)
+}

@@ -1,0 +1,95 @@
+package rota
+
+import (
+	"time"
+
+	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/punch"
+)
+
+// Limits are what one person should not be planned beyond. They only cause warnings. Zero is no limit.
+type Limits struct {
+	DayMinutes  int              `json:"day_minutes,omitzero"`
+	WeekMinutes int              `json:"week_minutes,omitzero"`
+	Earliest    attendance.Clock `json:"earliest_start,omitzero"`
+	// Latest is on the next day unless it is after Earliest.
+	Latest attendance.Clock `json:"latest_end,omitzero"`
+}
+
+// Validate names the first member that is out of range.
+func (l *Limits) Validate() error {
+	switch {
+	case l.DayMinutes < 0 || l.DayMinutes > minutesPerDay:
+		return punch.InvalidField("day_minutes", "must be from 0 to %d, is %d", minutesPerDay, l.DayMinutes)
+	case l.WeekMinutes < 0 || l.WeekMinutes > week*minutesPerDay:
+		return punch.InvalidField("week_minutes", "must be from 0 to %d, is %d", week*minutesPerDay, l.WeekMinutes)
+	case l.Earliest >= minutesPerDay:
+		return punch.InvalidField("earliest_start", "must be before 24:00")
+	}
+	return nil
+}
+
+// work returns the planned time without lunches and gaps. The times of a flexible shift are only a window.
+func work(day *attendance.RosterDay) time.Duration {
+	if day.Expected.From.IsZero() {
+		return 0
+	}
+	expected := day.Expected.Until.Sub(day.Expected.From)
+	if day.Flexible {
+		return min(time.Duration(day.Shift.TargetMinutes)*time.Minute, expected)
+	}
+	var sum time.Duration
+	for s := day.Shift; s != nil; s = s.Next {
+		start, end := spanOf(day, s)
+		if sum += max(end.Sub(start), 0); s.Lunch != nil {
+			lunch := Instant(day.Date, s.Start+attendance.Clock(minutes(s.Start, s.Lunch.Start)), start.Location())
+			if lunch.After(start) && lunch.Before(end) {
+				sum -= time.Duration(minutes(s.Lunch.Start, s.Lunch.End)) * time.Minute
+			}
+		}
+	}
+	return sum
+}
+
+// spanOf returns what holidays and leave have left of one shift of a date. If that is nothing, start is not before end.
+func spanOf(day *attendance.RosterDay, s *attendance.Shift) (start, end time.Time) {
+	loc := day.Expected.From.Location()
+	start, end = Instant(day.Date, s.Start, loc), Instant(day.Date, s.Start+attendance.Clock(minutes(s.Start, s.End)), loc)
+	if start.Before(day.Expected.From) {
+		start = day.Expected.From
+	}
+	if end.After(day.Expected.Until) {
+		end = day.Expected.Until
+	}
+	return start, end
+}
+
+// weekUntil adds up the work of the week that has a date, up to the last date. days must cover it.
+func weekUntil(days []attendance.RosterDay, date, last attendance.Date, settings *attendance.Settings) (sum time.Duration) {
+	first := date - attendance.Date((int(date.Time().Weekday())-int(settings.WeekStart)+week)%week)
+	for d := first; d <= min(last, first+week-1); d++ {
+		sum += work(&days[d-days[0].Date])
+	}
+	return sum
+}
+
+// exceeded returns by how much a date's shifts go beyond each limit.
+func (l *Limits) exceeded(day *attendance.RosterDay, inWeek time.Duration) (list []Warning) {
+	if day.Expected.From.IsZero() {
+		return nil
+	}
+	over := func(kind string, applies bool, by time.Duration) {
+		if applies && by > 0 {
+			list = append(list, Warning{kind, int64(by.Seconds())})
+		}
+	}
+	loc, latest := day.Expected.From.Location(), l.Latest
+	if latest <= l.Earliest {
+		latest += minutesPerDay
+	}
+	over("day_hours", l.DayMinutes > 0, work(day)-time.Duration(l.DayMinutes)*time.Minute)
+	over("week_hours", l.WeekMinutes > 0, inWeek-time.Duration(l.WeekMinutes)*time.Minute)
+	over("early_start", l.Earliest > 0 && !day.Flexible, Instant(day.Date, l.Earliest, loc).Sub(day.Expected.From))
+	over("late_end", l.Latest > 0 && !day.Flexible, day.Expected.Until.Sub(Instant(day.Date, latest, loc)))
+	return list
+}

@@ -1,0 +1,114 @@
+package rota
+
+import (
+	"cmp"
+	"regexp"
+	"slices"
+	"time"
+
+	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/punch"
+)
+
+// OfferAhead is how many days ahead a shift can be offered.
+const OfferAhead = maxDates - 1
+
+// OfferRef names an offer. The caller chooses the id, so that a retry makes no second offer.
+type OfferRef struct {
+	Date attendance.Date
+	ID   string
+}
+
+var offerID = regexp.MustCompile(`^[0-9a-z-]{1,40}$`)
+
+// Validate checks the id and the date.
+func (r OfferRef) Validate() error {
+	if !offerID.MatchString(r.ID) {
+		return punch.InvalidField("id", "must have 1 to 40 lower-case letters, digits or hyphens")
+	}
+	if r.Date < attendance.MinDate+2*week || r.Date > attendance.MaxDate-2*week {
+		return punch.InvalidField("date", "is out of range: %s", r.Date)
+	}
+	return nil
+}
+
+func conflict(field, message string) error {
+	return &punch.Error{Code: punch.Conflict, Field: field, Message: message}
+}
+
+// ErrLapsed refuses a claim of a shift that is no longer on offer, or its approval.
+var ErrLapsed = conflict("offer", "this offer has ended: it was withdrawn, or its shift has changed or begun")
+
+// Offer returns the offer of the member's shift that starts at a time of a date.
+func (m *Member) Offer(ref OfferRef, start attendance.Clock, rules *attendance.Rules) (Entry, error) {
+	day := m.on(ref.Date, rules)
+	blocks := m.blocks(day)
+	i := slices.IndexFunc(blocks, func(s attendance.Shift) bool { return s.Start == start })
+	if i < 0 || m.absentOn(day.WorkDate) {
+		return Entry{}, conflict("start", "no shift of yours starts at "+start.String()+" on "+ref.Date.String()+", or that day has time off")
+	}
+	offer := NewOffer(ref, &blocks[i], day.Expected.From.Location())
+	if offer.Shift.Site == "" && offer.Shift.Job == "" { // nothing else says who could do the work
+		offer.Team = m.Team
+	}
+	return offer, nil
+}
+
+// NewOffer returns an open offer of a shift whose times are those of a zone.
+func NewOffer(ref OfferRef, shift *attendance.Shift, loc *time.Location) Entry {
+	return Entry{Kind: OfferKind, Date: ref.Date, ID: ref.ID, Shift: shift, At: Instant(ref.Date, shift.Start, loc).UTC(), Zone: loc.String(), State: Open}
+}
+
+// Without returns the shifts that the member keeps if her offer is taken, or ErrLapsed if she no longer has that shift.
+// Time off also ends the offer, because it pays the shift that it replaces.
+func (m *Member) Without(offer *Entry, rules *attendance.Rules) (*attendance.Shift, error) {
+	day := m.on(offer.Date, rules)
+	i := slices.IndexFunc(m.blocks(day), func(s attendance.Shift) bool { return version(&s) == version(offer.Shift) })
+	if i < 0 || m.absentOn(day.WorkDate) {
+		return nil, ErrLapsed
+	}
+	return chain(slices.Delete(unchain(day.Shift), i, i+1)), nil
+}
+
+// Suits reports whether an offer is meant for someone with this team and these postings.
+func (e *Entry) Suits(team string, postings []attendance.Posting) bool {
+	posting := attendance.PostingOn(postings, e.Date)
+	return (e.Team == "" || e.Team == team) && (e.Shift.Site == "" || e.Shift.Site == posting.Site) &&
+		(e.Shift.Job == "" || slices.Contains(posting.Jobs, e.Shift.Job))
+}
+
+// With returns the member's shifts of the date if she takes an offer, or why she cannot.
+func (m *Member) With(offer *Entry, rules *attendance.Rules) (*attendance.Shift, error) {
+	unfit := func(why string) (*attendance.Shift, error) {
+		return nil, conflict("employee", m.Employee+" cannot take this shift: "+why)
+	}
+	if !offer.Suits(m.Team, m.Postings) {
+		return unfit("it is for another site, job or team")
+	}
+	old := m.on(offer.Date, rules)
+	list := []attendance.Shift{*offer.Shift}
+	if !old.Expected.From.IsZero() {
+		list = append(list, unchain(old.Shift)...)
+	}
+	slices.SortFunc(list, func(a, b attendance.Shift) int { return cmp.Compare(a.Start, b.Start) })
+	shift := chain(list)
+	if (attendance.DatedShift{Shift: shift}).Validate() != nil {
+		return unfit("it does not fit with the other shifts of the date")
+	}
+	days := m.planning(offer.Date, shift, false).between(offer.Date-1, offer.Date+1, rules)
+	day := &days[1]
+	inZone := func(d *attendance.RosterDay) bool {
+		return d.Expected.From.IsZero() || Instant(d.Date, offer.Shift.Start, d.Expected.From.Location()).Equal(offer.At)
+	}
+	switch {
+	case m.absentOn(day.WorkDate) || m.absentOn(old.WorkDate):
+		return unfit("the date has time off")
+	case !m.Rostered || !day.Employed || day.Expected.From.IsZero():
+		return unfit("the date is outside the employment")
+	case !inZone(day) || !inZone(old):
+		return unfit("the date is worked in another time zone")
+	case slices.ContainsFunc(warnings(&days[0], day, &days[2], false), func(w Warning) bool { return w.Kind == "overlap" }):
+		return unfit("it overlaps another shift")
+	}
+	return shift, nil
+}

@@ -1,0 +1,125 @@
+package rota
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/punch"
+)
+
+// between returns the plans of some dates, which the timeline must cover.
+func (m *Member) between(from, to attendance.Date, rules *attendance.Rules) []attendance.RosterDay {
+	t := m.Timeline
+	t.From, t.To = from, to
+	return attendance.RosterOf(t, rules)
+}
+
+func (m *Member) on(date attendance.Date, rules *attendance.Rules) *attendance.RosterDay {
+	return &m.between(date, date, rules)[0]
+}
+
+// usual returns the site and job of a shift that names neither.
+func (m *Member) usual(date attendance.Date) (site, job string) {
+	posting := attendance.PostingOn(m.Postings, date)
+	if len(posting.Jobs) > 0 {
+		job = posting.Jobs[0]
+	}
+	return posting.Site, job
+}
+
+// unchain returns the shifts of a date one by one.
+func unchain(first *attendance.Shift) (list []attendance.Shift) {
+	for s := first; s != nil; s = s.Next {
+		list = append(list, *s)
+		list[len(list)-1].Next = nil
+	}
+	return list
+}
+
+func chain(list []attendance.Shift) (first *attendance.Shift) {
+	for _, s := range slices.Backward(list) {
+		s.Next = first
+		first = &s
+	}
+	return first
+}
+
+// blocks returns the shifts that are to be worked on a date, each with its site and job.
+func (m *Member) blocks(day *attendance.RosterDay) []attendance.Shift {
+	if day.Expected.From.IsZero() {
+		return nil
+	}
+	list := unchain(day.Shift)
+	site, job := m.usual(day.Date)
+	for i := range list {
+		list[i].Site, list[i].Job = cmp.Or(list[i].Site, site), cmp.Or(list[i].Job, job)
+	}
+	return list
+}
+
+const minutesPerDay = 24 * 60
+
+// minutes returns how long it takes until clocks next show end.
+func minutes(start, end attendance.Clock) int {
+	return (int(end-start)+minutesPerDay-1)%minutesPerDay + 1
+}
+
+// Instant returns when the clocks of a zone show a number of minutes after the midnight that begins a date.
+func Instant(date attendance.Date, clock attendance.Clock, loc *time.Location) time.Time {
+	year, month, day := date.Time().Date()
+	return time.Date(year, month, day, 0, int(clock), 0, 0, loc)
+}
+
+// CheckPosts refuses sites and jobs that the settings lack. It also refuses two time zones on one date, because all times
+// of a date are read in the zone of its first shift.
+func (m *Member) CheckPosts(date attendance.Date, first *attendance.Shift, settings *attendance.Settings) error {
+	usual, _ := m.usual(date)
+	zoneOf := func(s *attendance.Shift) string { return settings.At(cmp.Or(s.Site, usual)).Zone }
+	for s := first; s != nil; s = s.Next {
+		switch {
+		case s.Site != "" && settings.Workplace.Site(s.Site) == nil:
+			return punch.InvalidField("shift.site", "the company has no site %s on %s", s.Site, date)
+		case s.Job != "" && settings.Workplace.Job(s.Job) == nil:
+			return punch.InvalidField("shift.job", "the company has no job %s on %s", s.Job, date)
+		case zoneOf(s) != zoneOf(first):
+			return punch.InvalidField("shift.zone", "the shifts of %s are at sites in two time zones, %s and %s; plan them on separate dates", date, zoneOf(first), zoneOf(s))
+		}
+	}
+	return nil
+}
+
+// names returns what people call a site and a job.
+func names(w *attendance.Workplace, site, job string) (string, string) {
+	if s := w.Site(site); s != nil {
+		site = s.Name
+	}
+	if j := w.Job(job); j != nil {
+		job = j.Name
+	}
+	return site, job
+}
+
+// Describe writes the shifts of a date for a message, in no particular language.
+func Describe(first *attendance.Shift, w *attendance.Workplace) string {
+	var parts []string
+	for s := first; s != nil; s = s.Next {
+		site, job := names(w, s.Site, s.Job)
+		words := []string{s.Start.String() + "–" + s.End.String(), job, site}
+		parts = append(parts, strings.Join(slices.DeleteFunc(words, func(word string) bool { return word == "" }), " · "))
+	}
+	return strings.Join(parts, ", ")
+}
+
+// settingsOn returns the version in effect on a date. The first one also applies before its date.
+func settingsOn(versions []attendance.Settings, date attendance.Date) *attendance.Settings {
+	current := &versions[0]
+	for i := range versions {
+		if s := &versions[i]; s.EffectiveFrom <= date && (s.EffectiveFrom > current.EffectiveFrom || current.EffectiveFrom > date) {
+			current = s
+		}
+	}
+	return current
+}
