@@ -212,6 +212,11 @@ paths:
       description: |
         An offer has one pending claim at a time. The `field` of a 409 says why not: `claim` if a colleague was first, `offer`
         if it has lapsed, `employee` if the caller does not fit, and `state` if her claim was declined.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/NoMembers"}
       responses:
         "204": {description: "Done, now or by an earlier attempt."}
         default: {$ref: "#/components/responses/Refused"}

@@ -45,6 +45,10 @@ export const kind = texts({
   assignments: ["Assigned pattern", "Zugewiesenes Arbeitszeitmodell", "Horario asignado", "نمط العمل المعيّن"],
   absences: ["Time off", "Abwesenheit", "Ausencia", "الإجازات"],
   shifts: ["Shifts", "Schichten", "Turnos", "الورديات"],
+  shift_drafts: ["Draft shifts", "Schichtentwürfe", "Borradores de turnos", "مسودات الورديات"],
+  shift_offers: ["Offered shift", "Angebotene Schicht", "Turno ofrecido", "وردية معروضة"],
+  shift_claims: ["Claimed shift", "Schichtübernahme", "Turno solicitado", "وردية مطلوبة"],
+  work_limits: ["Personal limits", "Persönliche Grenzen", "Límites personales", "الحدود الشخصية"],
   leave_requests: ["Leave request", "Abwesenheitsantrag", "Solicitud de ausencia", "طلب إجازة"],
   balance_entries: ["Balance", "Saldo", "Saldo", "الرصيد"],
   leave_allowances: ["Leave allowance", "Urlaubsanspruch", "Días de ausencia asignados", "رصيد الإجازات"],
@@ -81,6 +85,8 @@ export const kind = texts({
 
 /** Members and values of the API that no other screen has a word for. */
 export const member = texts({
+  open: ["On offer", "Angeboten", "Ofrecido", "معروضة"],
+  withdrawn: ["Withdrawn", "Zurückgezogen", "Retirado", "مسحوبة"],
   flexitime_from: ["Flexitime starts", "Gleitzeit ab", "Inicio de la bolsa de horas", "بداية الرصيد المرن"],
   cycle: ["Day", "Tag", "Día", "اليوم"],
   cycle_start: ["First day of the pattern", "Erster Tag des Modells", "Primer día del horario", "أول أيام النمط"],

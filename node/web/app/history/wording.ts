@@ -10,6 +10,7 @@ import { word } from "../lib/words";
 import { t as access } from "../people/access-texts";
 import { t as people } from "../people/texts";
 import { kindName, term } from "../requests/kinds";
+import { t as rota } from "../rota/texts";
 import { t as settings } from "../settings/texts";
 import { member, t } from "./texts";
 
@@ -61,8 +62,11 @@ function span(from: unknown, to: unknown, write = day): string {
 
 function shift(v: Values | null): string {
   if (!v || v.off) return settings("day_off");
+  if (v.reset) return people("pattern");
   return join(
     `${clock(String(v.start))} – ${clock(String(v.end))}`,
+    v.job,
+    v.site,
     v.flexible && member("flexible"),
     v.target_minutes && `${member("target_minutes")} ${scalar("minutes", v.target_minutes)}`,
     v.lunch && `${member("lunch")} ${shift(v.lunch as Values)}`,
@@ -106,9 +110,16 @@ function flatten(name: string, value: unknown, path: string): [string, string][]
 
 const partOf = (v: Values): unknown => (v.minutes ? scalar("minutes", v.minutes) : v.part && v.part !== "full" && label(String(v.part)));
 
+const trade = (v: Values): string => join(shift(v.shift as Values), label(String(v.state)));
+
 /** The kinds whose value reads as one phrase. */
 const phrases: Record<string, (v: Values, zone: string) => string> = {
   shifts: shift,
+  shift_drafts: shift,
+  shift_offers: trade,
+  shift_claims: trade,
+  work_limits: (v) =>
+    join(...Object.entries(v).map(([name, value]) => `${rota.maybe(name) ?? name} ${scalar(name, value)}`)) || t("unlimited"),
   absences: (v) => join(kindName(String(v.kind)), partOf(v)),
   holidays: (v) => join(v.name, partOf(v)) || term("full"),
   assignments: (v) => join(v.schedule) || people("noPattern"),

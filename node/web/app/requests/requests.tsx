@@ -1,10 +1,13 @@
-// The inbox: leave and time corrections that wait for a manager.
+// The inbox: leave, time corrections and claims of shifts that wait for a manager.
 
 import type { VNode } from "preact";
 import { useEffect } from "preact/hooks";
-import { refresh, useGet } from "../lib/api";
+import { call, refresh, useGet, useLoad } from "../lib/api";
+import { useApp } from "../lib/context";
 import { Link, useRoute } from "../lib/router";
 import { Card, Loaded, Page, usePages } from "../lib/ui";
+import { t as rota } from "../rota/texts";
+import { ClaimRow } from "./claims";
 import { term } from "./kinds";
 import { CorrectionRow, LeaveRow } from "./rows";
 import { t } from "./texts";
@@ -22,6 +25,9 @@ export function Requests(): VNode {
   const correctionPages = usePages(tab);
   const leave = useGet("/v1/leave-requests", { state: tab !== "all" && tab, cursor: leavePages.cursor, limit });
   const corrections = useGet("/v1/corrections", { waiting: true, cursor: correctionPages.cursor, limit });
+  const { company, may } = useApp();
+  const trading = waiting && may.correct && company.rota?.sharing;
+  const claims = useLoad(`${trading}`, async () => (trading ? (await call("get", "/v1/shift-offers", { claimed: true })).offers : []));
   useEffect(() => {
     const timer = setInterval(() => document.hidden || document.querySelector("dialog[open]") || refresh(), pollEvery);
     return () => clearInterval(timer);
@@ -37,7 +43,22 @@ export function Requests(): VNode {
           </Link>
         ))}
       </nav>
-      {noLeave && noCorrections && <p class="card empty">{t(waiting ? "empty" : "noLeave")}</p>}
+      {noLeave && noCorrections && claims.data?.length === 0 && <p class="card empty">{t(waiting ? "empty" : "noLeave")}</p>}
+      {trading && (
+        <Loaded from={claims}>
+          {(offers) =>
+            offers.length > 0 && (
+              <Card title={rota("claims")}>
+                <ul class="list inbox">
+                  {offers.map((offer) => (
+                    <ClaimRow key={offer.date + offer.id} offer={offer} />
+                  ))}
+                </ul>
+              </Card>
+            )
+          }
+        </Loaded>
+      )}
       <Loaded from={leave}>
         {({ requests, next }) =>
           !noLeave && (

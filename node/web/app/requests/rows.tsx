@@ -24,6 +24,12 @@ function useDetail<T>(key: string, load: () => Promise<T>): T | undefined {
   }).data;
 }
 
+export function decided(outcome: Outcome): void {
+  toast(term(outcome));
+  // The row is about to disappear, and would take the focus with it.
+  setTimeout(() => document.querySelector<HTMLElement>("#inbox-tabs [aria-current]")?.focus({ preventScroll: true }));
+}
+
 interface RowProps {
   employee: string;
   name?: string;
@@ -39,9 +45,7 @@ function Row({ employee, name, state, decide, children }: RowProps): VNode {
   const send = async (outcome: Outcome, reason?: string): Promise<void> => {
     await decide(outcome, reason);
     close();
-    toast(term(outcome));
-    // The row is about to disappear, and would take the focus with it.
-    setTimeout(() => document.querySelector<HTMLElement>("#inbox-tabs [aria-current]")?.focus({ preventScroll: true }));
+    decided(outcome);
     refresh();
   };
   const pending = state === "pending";

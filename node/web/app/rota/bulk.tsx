@@ -12,6 +12,7 @@ import { word } from "../lib/words";
 import { useEntries } from "../people/data";
 import { FormDialog } from "../people/parts";
 import { t as people } from "../people/texts";
+import type { Day } from "./shift";
 import { t } from "./texts";
 
 interface Bulk {
@@ -23,9 +24,13 @@ interface Bulk {
 }
 
 export function CopyDialog({ employees, who, week, onClose }: Bulk): VNode {
-  const { today } = useApp().company;
+  const { today, rota } = useApp().company;
   return (
-    <FormDialog title={t("copy")} onClose={onClose} onSubmit={() => call("post", "/v1/shifts/copy", {}, { employees, week })}>
+    <FormDialog
+      title={t("copy")}
+      onClose={onClose}
+      onSubmit={() => call("post", "/v1/shifts/copy", { draft: rota?.drafts }, { employees, week })}
+    >
       <strong>{who}</strong>
       <p>{t("copyHow", { dates: dateRange(week < today ? today : week, addDays(week, 6)) })}</p>
     </FormDialog>
@@ -34,7 +39,7 @@ export function CopyDialog({ employees, who, week, onClose }: Bulk): VNode {
 
 export function AssignDialog({ employees, who, week, onClose }: Bulk): VNode {
   const {
-    company: { today },
+    company: { today, rota },
     may,
   } = useApp();
   const schedules = useEntries("schedules");
@@ -64,6 +69,7 @@ export function AssignDialog({ employees, who, week, onClose }: Bulk): VNode {
           </Field>
         )}
       </Loaded>
+      {rota?.drafts && <p class="notice info">{t("noDraft")}</p>}
       {may.administer && schedules.data?.length === 0 && <Link to="/board/settings/patterns">{people("makePattern")}</Link>}
       <Field label={word("from")}>
         <input type="date" required value={from} onInput={(event) => setFrom(event.currentTarget.value)} />
@@ -73,6 +79,29 @@ export function AssignDialog({ employees, who, week, onClose }: Bulk): VNode {
           {t("past")}
         </p>
       )}
+    </FormDialog>
+  );
+}
+
+export function PublishDialog({
+  employees,
+  who,
+  week,
+  onClose,
+  action,
+  days,
+}: Bulk & { action: "publish" | "discard"; days: Day[] }): VNode {
+  const { today } = useApp().company;
+  const discard = action === "discard";
+  const rebuild = !discard && days.some((day) => day.date < today);
+  const warned = discard ? 0 : days.filter((day) => day.warnings ?? day.exceeds).length;
+  const send = (): Promise<unknown> => call("post", "/v1/shifts/publish", { discard, rebuild }, { employees, week });
+  return (
+    <FormDialog title={t(action)} submit={t(action)} onClose={onClose} onSubmit={send}>
+      <strong>{who}</strong>
+      <p>{t(`${action}How`, { dates: dateRange(week, addDays(week, 6)) })}</p>
+      {warned > 0 && <p class="notice wait">{t("check", { n: warned })}</p>}
+      {rebuild && <p class="notice wait">{t("past")}</p>}
     </FormDialog>
   );
 }

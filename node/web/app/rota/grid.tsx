@@ -2,69 +2,76 @@ import type { VNode } from "preact";
 import { useApp } from "../lib/context";
 import { date, duration, zoneSuffix } from "../lib/format";
 import { word } from "../lib/words";
-import { type Cell, nameOf, type Row, standing, warningsOf } from "./shift";
+import { homeDay, OpenCell, ShiftCell } from "./cells";
+import type { Offer } from "./open";
+import { type Cell, type Day, nameOf, type Row } from "./shift";
 import { t } from "./texts";
-import { shiftsOf, spanText } from "./times";
+
+/** What a click in the grid opens: a day, a person's limits, an open shift, or a new one. */
+export type Opened = Cell | Row | Offer | { post: string };
 
 interface GridProps {
+  /** In the order of their teams. */
   rows: Row[];
+  /** Undefined unless the company trades shifts. */
+  offers?: Offer[];
+  /** The only date that a narrow screen shows. */
+  shown: string;
   selected: string[];
   onSelect(employees: string[]): void;
-  onOpen(cell: Cell): void;
+  onOpen(what: Opened): void;
 }
 
-function moveFocus(event: KeyboardEvent): void {
-  const cell = (event.currentTarget as HTMLElement).closest("td");
-  const right = document.dir === "rtl" ? -1 : 1;
-  const steps: Record<string, [number, number]> = { ArrowUp: [-1, 0], ArrowDown: [1, 0], ArrowLeft: [0, -right], ArrowRight: [0, right] };
-  const step = steps[event.key];
-  if (!cell || !step || event.altKey) return;
-  event.preventDefault();
-  const row = cell.closest("table")?.rows[(cell.parentElement as HTMLTableRowElement).rowIndex + step[0]];
-  row?.cells[cell.cellIndex + step[1]]?.querySelector("button")?.focus();
-}
+const hoursOf = (days: Day[]): string => t("hours", { time: duration(days.reduce((sum, day) => sum + day.target_seconds, 0)) });
 
-function Shift({ row, day, onOpen }: Cell & Pick<GridProps, "onOpen">): VNode {
-  const { may } = useApp();
-  const warnings = warningsOf(day);
-  const away = day.cancelled || day.absences;
-  const reasons = [day.holiday, day.absences && t("away")].filter(Boolean);
-  const origin = [day.changed && day.pattern ? t("changed") : day.planned && day.pattern].filter(Boolean);
-  const notes = [warnings, reasons].find((list) => list.length) ?? origin;
-  const tone = warnings.length ? "wait" : away ? "away" : !day.planned ? "free" : day.changed ? "info" : "good";
-  const content = (
-    <>
-      {standing(day) ? shiftsOf(day.planned).map((shift) => <span key={shift.start}>{spanText(shift)} </span>) : <span>{t("off")}</span>}
-      {notes.map((note) => (
-        <small key={note}>
-          <bdi>{note}</bdi>
-        </small>
-      ))}
-    </>
-  );
-  if (!may.correct) return <div class={`rota-shift ${tone}`}>{content}</div>;
-  return (
-    <button type="button" class={`rota-shift ${tone}`} data-date={day.date} onClick={() => onOpen({ row, day })} onKeyDown={moveFocus}>
-      <span class="unseen">
-        {nameOf(row)}, {date(day.date)}:{" "}
-      </span>
-      {content}
-    </button>
-  );
-}
-
-export function Grid({ rows, selected, onSelect, onOpen }: GridProps): VNode {
+export function Grid({ rows, offers, shown, selected, onSelect, onOpen }: GridProps): VNode {
   const { company, may } = useApp();
   const dates = rows[0]?.days.map((day) => day.date) ?? [];
-  const box = (label: string, ids: string[]): VNode | false =>
-    may.correct && (
-      <input
-        type="checkbox"
-        aria-label={label}
-        checked={ids.every((id) => selected.includes(id))}
-        onChange={(event) => onSelect([...selected.filter((id) => !ids.includes(id)), ...(event.currentTarget.checked ? ids : [])])}
-      />
+  const teams = [...new Set(rows.map((row) => row.team))];
+  const column = (day: string): string | undefined => (day === shown ? undefined : "rota-other");
+  const box = (label: string, people: Row[]): VNode | false => {
+    const ids = people.map((row) => row.employee);
+    return (
+      may.correct && (
+        <input
+          type="checkbox"
+          aria-label={label}
+          checked={ids.every((id) => selected.includes(id))}
+          onChange={(event) => onSelect([...selected.filter((id) => !ids.includes(id)), ...(event.currentTarget.checked ? ids : [])])}
+        />
+      )
     );
+  };
+  const person = (row: Row): VNode => (
+    <tr key={row.employee}>
+      <th scope="row">
+        <div class="check">
+          {box(nameOf(row), [row])}
+          <span>
+            {may.correct && company.rota?.limits ? (
+              <button type="button" class="rota-name" aria-label={t("limitsOf", { name: nameOf(row) })} onClick={() => onOpen(row)}>
+                <bdi>{nameOf(row)}</bdi>
+              </button>
+            ) : (
+              <bdi>{nameOf(row)}</bdi>
+            )}
+            <small>
+              {hoursOf(row.days)}
+              {zoneSuffix(homeDay(row))}
+            </small>
+          </span>
+        </div>
+      </th>
+      {row.days.map((day) => {
+        const offered = offers?.some((offer) => offer.employee === row.employee && offer.date === day.date) ?? false;
+        return (
+          <td key={day.date} class={column(day.date)}>
+            {day.employed && <ShiftCell row={row} day={day} offered={offered} onOpen={onOpen} />}
+          </td>
+        );
+      })}
+    </tr>
+  );
   return (
     <section class="card flush" aria-label={t("rota")} tabIndex={may.correct ? undefined : 0}>
       <table class="rota">
@@ -72,49 +79,54 @@ export function Grid({ rows, selected, onSelect, onOpen }: GridProps): VNode {
           <tr>
             <th scope="col">
               <div class="check">
-                {box(
-                  t("all"),
-                  rows.map((row) => row.employee),
-                )}
+                {box(t("all"), rows)}
                 {word("name")}
               </div>
             </th>
             {dates.map((day) => (
-              <th key={day} scope="col" aria-current={day === company.today ? "date" : undefined}>
+              <th key={day} scope="col" class={column(day)} aria-current={day === company.today ? "date" : undefined}>
                 {date(day)}
               </th>
             ))}
           </tr>
         </thead>
-        <tbody>
-          {rows.map((row) => (
-            <tr key={row.employee}>
-              <th scope="row">
-                <div class="check">
-                  {box(nameOf(row), [row.employee])}
-                  <span>
-                    <bdi>{nameOf(row)}</bdi>
-                    <small>
-                      {t("hours", { time: duration(row.days.reduce((sum, day) => sum + day.target_seconds, 0)) })}
-                      {zoneSuffix(row.days[0])}
-                    </small>
-                  </span>
-                </div>
-              </th>
-              {row.days.map((day) => (
-                <td key={day.date}>{day.employed && <Shift row={row} day={day} onOpen={onOpen} />}</td>
+        {offers && (
+          <tbody>
+            <tr>
+              <th scope="row">{t("openShifts")}</th>
+              {dates.map((day) => (
+                <td key={day} class={column(day)}>
+                  <OpenCell day={day} offers={offers.filter((offer) => !offer.employee && offer.date === day)} onOpen={onOpen} />
+                </td>
               ))}
             </tr>
-          ))}
-        </tbody>
-        <tfoot>
+          </tbody>
+        )}
+        {teams.map((team) => (
+          <tbody key={team}>
+            {teams.length > 1 && (
+              <tr class="rota-team">
+                <th scope="rowgroup" colSpan={dates.length + 1}>
+                  <bdi>{team || t("noTeam")}</bdi>
+                </th>
+              </tr>
+            )}
+            {rows.filter((row) => row.team === team).map(person)}
+          </tbody>
+        ))}
+        <tbody class="rota-totals">
           <tr>
             <th scope="row">{t("working")}</th>
-            {dates.map((day, i) => (
-              <td key={day}>{rows.filter(({ days }) => days[i]?.planned && days[i].shifts.length).length}</td>
-            ))}
+            {dates.map((on) => {
+              const working = rows.flatMap(({ days }) => days.filter((day) => day.date === on && day.planned && day.shifts.length));
+              return (
+                <td key={on} class={column(on)}>
+                  {t("people", { n: working.length })} <small>{hoursOf(working)}</small>
+                </td>
+              );
+            })}
           </tr>
-        </tfoot>
+        </tbody>
       </table>
     </section>
   );

@@ -1,57 +1,97 @@
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
-import { useGet } from "../lib/api";
+import { call, useGet, useLoad } from "../lib/api";
 import { useApp } from "../lib/context";
-import { addDays, dateRange, startOfWeek } from "../lib/format";
+import { addDays, date, dateRange, startOfWeek } from "../lib/format";
+import { SiteFilter, useSite } from "../lib/places";
 import { setQuery, useRoute } from "../lib/router";
+import { locale } from "../lib/text";
 import { Loaded, Page, usePages } from "../lib/ui";
+import { word } from "../lib/words";
 import { TeamFilter } from "../people/parts";
-import { AssignDialog, CopyDialog } from "./bulk";
-import { Grid } from "./grid";
-import { type Cell, type Row, ShiftDialog } from "./shift";
+import { AssignDialog, CopyDialog, PublishDialog } from "./bulk";
+import { Grid, type Opened } from "./grid";
+import { PostDialog, WithdrawDialog } from "./open";
+import { LimitsDialog, OptionsDialog } from "./options";
+import { nameOf, type Row, ShiftDialog } from "./shift";
 import { t } from "./texts";
 import "./rota.css";
+
+type Command = "copy" | "assign" | "options" | "publish" | "discard";
 
 /** As many people as one request may change. */
 const pageSize = 100;
 
-/** A cell stands where its shifts start, but has the holiday and time off of their work date, which may be just outside the week. */
+/** A cell stands where its shifts start, but has the holiday, time off and hours of their work date, which may be just outside the week. */
 function weekOf(row: Row): Row {
   const days = row.days.slice(1, -1).map((day) => {
-    const { holiday, absences, shifts } = row.days.find(({ date }) => date === day.work_date) ?? day;
-    return { ...day, holiday, absences, shifts };
+    const { holiday, absences, shifts, target_seconds } = row.days.find((other) => other.date === day.work_date) ?? day;
+    return { ...day, holiday, absences, shifts, target_seconds: day.planned ? target_seconds : 0 };
   });
   return { ...row, days };
+}
+
+/** Sorts by team and name, with people without a team last, and adds the id to the names of namesakes. */
+function arrange(all: Row[] = []): Row[] {
+  const rows = all.map(weekOf).filter((row) => row.rostered && row.days.some((day) => day.employed));
+  const { compare } = new Intl.Collator(locale());
+  return rows
+    .map((row) =>
+      rows.some((other) => other !== row && nameOf(other) === row.name) ? { ...row, name: `${row.name} (${row.employee})` } : row,
+    )
+    .sort((a, b) => Number(!a.team) - Number(!b.team) || compare(a.team ?? "", b.team ?? "") || compare(nameOf(a), nameOf(b)));
 }
 
 export function Rota(): VNode {
   const { company, may } = useApp();
   const { query } = useRoute();
   const asked = query.get("week") ?? "";
-  const week = startOfWeek(/^2\d{3}-\d\d-\d\d$/.test(asked) && Date.parse(asked) ? asked : company.today, company.week_start);
+  const shown = /^2\d{3}-\d\d-\d\d$/.test(asked) && Date.parse(asked) ? asked : company.today;
+  const week = startOfWeek(shown, company.week_start);
   const to = addDays(week, 6);
   const team = query.get("team") ?? "";
-  const { cursor, pager } = usePages(team);
-  const load = useGet("/v1/shifts", { from: addDays(week, -1), to: addDays(to, 1), team, cursor, limit: pageSize, fresh: true });
+  const site = useSite();
+  const { drafts, sharing, limits } = (may.correct && company.rota) || {};
+  const { cursor, pager } = usePages(`${site} ${team}`);
+  const span = { from: addDays(week, -1), to: addDays(to, 1) };
+  const load = useGet("/v1/shifts", { ...span, team, site, drafts, limits, cursor, limit: pageSize, fresh: true });
+  const trades = useLoad(`${sharing}`, async () => (sharing ? (await call("get", "/v1/shift-offers")).offers : undefined));
+  const offers = trades.data?.filter(
+    (o) => o.employee || ((!site || (o.shift?.site ?? site) === site) && (!team || (o.team ?? team) === team)),
+  );
   const [ticked, setTicked] = useState<string[]>([]);
-  const [open, setOpen] = useState<Cell | "copy" | "assign">();
-  const rows = load.data?.employees.map(weekOf).filter((row) => row.rostered && row.days.some((day) => day.employed)) ?? [];
+  const [open, setOpen] = useState<Opened | Command>();
+  const rows = arrange(load.data?.employees);
   const everyone = rows.map((row) => row.employee);
   const selected = everyone.filter((id) => ticked.includes(id));
   const employees = selected.length ? selected : everyone;
   const onClose = (): void => setOpen(undefined);
   const bulk = { employees, week, onClose, who: t(selected.length ? "selected" : "everyone", { n: employees.length }) };
-  const warned = rows.flatMap((row) => row.days).filter((day) => day.warnings).length;
-  const actions = may.correct && (
+  const warned = rows.flatMap((row) => row.days).filter((day) => day.warnings ?? day.exceeds).length;
+  const drafted = rows.flatMap((row) => (employees.includes(row.employee) ? row.days.filter((day) => day.draft) : []));
+  const opens = (what: Command, disabled = false, look?: string): VNode => (
+    <button type="button" class={look} disabled={disabled} onClick={() => setOpen(what)}>
+      {t(what)}
+    </button>
+  );
+  const actions = (
     <>
-      <button type="button" disabled={!rows.length || to < company.today} onClick={() => setOpen("copy")}>
-        {t("copy")}
+      <button type="button" class="desktop" onClick={() => print()}>
+        {word("print")}
       </button>
-      <button type="button" class="primary" disabled={!rows.length} onClick={() => setOpen("assign")}>
-        {t("assign")}
-      </button>
+      {may.administer && opens("options")}
+      {may.correct && opens("copy", !rows.length || to < company.today)}
+      {may.correct && opens("assign", !rows.length, drafts ? undefined : "primary")}
     </>
   );
+  const teams = [...new Set(rows.flatMap((row) => row.team ?? []))];
+  const dialog = (what: Opened): VNode => {
+    if ("day" in what) return <ShiftDialog cell={what} rows={rows} onClose={onClose} />;
+    if ("days" in what) return <LimitsDialog row={what} onClose={onClose} />;
+    if ("id" in what) return <WithdrawDialog offer={what} onClose={onClose} />;
+    const own = may.administer || teams.length > 1 ? "" : teams[0];
+    return <PostDialog day={what.post} teams={teams} team={team || (own ?? "")} site={site} onClose={onClose} />;
+  };
   return (
     <Page title={t("rota")} actions={actions}>
       <div class="row">
@@ -65,14 +105,30 @@ export function Rota(): VNode {
         <button type="button" class="quiet no-print" onClick={() => setQuery({ week: undefined })}>
           {t("thisWeek")}
         </button>
+        <SiteFilter />
         <TeamFilter team={team} />
         <span role="status">{warned > 0 && <span class="badge wait">{t("check", { n: warned })}</span>}</span>
       </div>
+      {drafted.length > 0 && (
+        <div class="notice info row rota-drafts no-print">
+          <span>{t("unpublished", { n: drafted.length })}</span>
+          {opens("discard")}
+          {opens("publish", false, "primary")}
+        </div>
+      )}
+      <div class="rota-days">
+        {rows[0]?.days.map((day) => (
+          <button key={day.date} type="button" aria-pressed={day.date === shown} onClick={() => setQuery({ week: day.date })}>
+            <small>{date(day.date, { weekday: "short" })}</small> {date(day.date, { day: "numeric" })}
+          </button>
+        ))}
+      </div>
+      {trades.error ? <Loaded from={trades}>{() => null}</Loaded> : null}
       <Loaded from={load}>
         {({ next }) => (
           <>
             {rows.length ? (
-              <Grid rows={rows} selected={selected} onSelect={setTicked} onOpen={setOpen} />
+              <Grid rows={rows} offers={offers} shown={shown} selected={selected} onSelect={setTicked} onOpen={setOpen} />
             ) : (
               <p class="card empty">{t("nobody")}</p>
             )}
@@ -82,7 +138,9 @@ export function Rota(): VNode {
       </Loaded>
       {open === "copy" && <CopyDialog {...bulk} />}
       {open === "assign" && <AssignDialog {...bulk} />}
-      {typeof open === "object" && <ShiftDialog cell={open} rows={rows} onClose={onClose} />}
+      {open === "options" && <OptionsDialog onClose={onClose} />}
+      {(open === "publish" || open === "discard") && <PublishDialog {...bulk} action={open} days={drafted} />}
+      {typeof open === "object" && dialog(open)}
     </Page>
   );
 }

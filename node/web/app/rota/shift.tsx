@@ -9,8 +9,9 @@ import { date, duration, zoneSuffix } from "../lib/format";
 import { same } from "../lib/merge";
 import { Dialog, toast } from "../lib/ui";
 import { word } from "../lib/words";
+import { type Shift, shiftsOf, spanText } from "./posts";
 import { t } from "./texts";
-import { explainTimes, LunchHint, type Shift, ShiftTimes, shiftsOf, spanText } from "./times";
+import { explainTimes, LunchHint, ShiftTimes } from "./times";
 
 export type Row = Schemas["RotaRow"];
 export type Day = Schemas["RotaDay"];
@@ -32,12 +33,12 @@ const times = (first: Day["planned"]): string => shiftsOf(first).map(spanText).j
 /** The planned shifts, unless a holiday has cancelled all of them. */
 export const standing = (day: Day): Day["planned"] => (day.cancelled && !day.shifts.length ? undefined : day.planned);
 
-export const warningsOf = (day: Day): string[] => [
-  ...new Set(day.warnings?.flatMap((w) => t.maybe(w.kind, { time: duration(w.seconds ?? 0) }) ?? [])),
+export const warningsOf = ({ warnings = [], exceeds = [] }: Pick<Day, "warnings" | "exceeds">): string[] => [
+  ...new Set([...warnings, ...exceeds].flatMap((w) => t.maybe(w.kind, { time: duration(w.seconds ?? 0) }) ?? [])),
 ];
 
 export function ShiftDialog({ cell, rows, onClose }: { cell: Cell; rows: Row[]; onClose(): void }): VNode {
-  const { today } = useApp().company;
+  const { today, rota, workplace } = useApp().company;
   const [swapping, setSwapping] = useState(false);
   const save: Save = async (moves) => {
     const changes = moves.map(({ row, day, shift, reset }) => ({
@@ -48,11 +49,14 @@ export function ShiftDialog({ cell, rows, onClose }: { cell: Cell; rows: Row[]; 
       reset,
       off: !shift && !reset,
     }));
-    await call("post", "/v1/shifts", { rebuild: moves.some(({ day }) => day.date < today) }, { changes }).finally(refresh);
-    toast(word("saved"));
+    await call("post", "/v1/shifts", { rebuild: moves.some(({ day }) => day.date < today), draft: rota?.drafts }, { changes }).finally(
+      refresh,
+    );
+    toast(rota?.drafts ? t("drafted") : word("saved"));
     onClose();
   };
-  const title = `${nameOf(cell.row)} · ${date(cell.day.date)}${zoneSuffix(cell.day)}`;
+  const zoned = workplace?.sites?.some(({ zone }) => zone); // then the form names the zone, which follows the chosen site
+  const title = `${nameOf(cell.row)} · ${date(cell.day.date)}${zoned ? "" : zoneSuffix(cell.day)}`;
   return swapping ? (
     <Dialog key="swap" title={title} onClose={onClose}>
       <SwapForm cell={cell} rows={rows} save={save} onClose={onClose} />
@@ -64,6 +68,7 @@ export function ShiftDialog({ cell, rows, onClose }: { cell: Cell; rows: Row[]; 
           {text}
         </p>
       ))}
+      {cell.day.draft && <p class="notice info">{t("published", { shifts: times(cell.day.published) })}</p>}
       <TimesForm cell={cell} save={save} onClose={onClose} />
       <div class="row rota-more">
         <button type="button" class="quiet" onClick={() => setSwapping(true)}>
@@ -103,12 +108,18 @@ function TimesForm({ cell, save, onClose }: { cell: Cell; save: Save; onClose():
   const shift = { ...edited, target_minutes: keepsTarget ? usual.target_minutes : undefined };
   return (
     <Form onSubmit={() => save([{ ...cell, shift }])} onCancel={onClose} explain={explainTimes}>
-      <ShiftTimes value={shift} set={setEdited} />
+      <ShiftTimes value={shift} set={setEdited} usual={cell.day} />
       <LunchHint days={[shift]} />
       {cell.day.work_date && <small>{t("countsOn", { date: date(cell.day.work_date) })}</small>}
       <Effects cells={[cell]} />
     </Form>
   );
+}
+
+/** A shift keeps its site and job, even where they were only its former owner's usual ones. */
+function handOver(shift: Day["planned"], from: Day, to: Day): Day["planned"] {
+  const kept = (key: "site" | "job"): string | undefined => shift?.[key] ?? (from[key] === to[key] ? undefined : from[key]);
+  return shift && { ...shift, site: kept("site"), job: kept("job"), next: handOver(shift.next, from, to) };
 }
 
 /** Two people exchange their plans on both dates, so each shift stays on its date. One person exchanges two dates. */
@@ -121,14 +132,11 @@ function swap(a: Cell, b: Cell): Move[] {
           [a, ...on(b.row, a.day)],
           [b, ...on(a.row, b.day)],
         ];
-  return pairs.flatMap(([x, y]) =>
-    x && y && !same(standing(x.day), standing(y.day))
-      ? [
-          { ...x, shift: standing(y.day) },
-          { ...y, shift: standing(x.day) },
-        ]
-      : [],
-  );
+  return pairs.flatMap(([x, y]) => {
+    if (!x || !y) return [];
+    const take = (to: Cell, from: Cell): Move => ({ ...to, shift: handOver(standing(from.day), from.day, to.day) });
+    return same(take(x, y).shift, take(x, x).shift) ? [] : [take(x, y), take(y, x)];
+  });
 }
 
 function SwapForm({ cell, rows, save, onClose }: { cell: Cell; rows: Row[]; save: Save; onClose(): void }): VNode {

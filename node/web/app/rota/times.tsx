@@ -4,22 +4,70 @@ import { Fragment, type VNode } from "preact";
 import type { Schemas } from "../lib/api";
 import { useApp } from "../lib/context";
 import type { Explain } from "../lib/form";
-import { clock } from "../lib/format";
+import { placeWord } from "../lib/places";
 import { word } from "../lib/words";
+import { offered } from "../lib/workplace";
+import { postText, type Shift, shiftsOf, zoneName } from "./posts";
 import { t } from "./texts";
 
-export type Shift = NonNullable<Schemas["Shift"]>;
+export { type Shift, shiftsOf, spanText } from "./posts";
+
 type Span = Schemas["Lunch"];
+type Post = Pick<Partial<Schemas["RotaDay"]>, "site" | "job" | "date" | "zone" | "planned">;
 
 const maxShifts = 4;
 const empty = { start: "", end: "" };
 
-export const shiftsOf = (first?: Shift | null): Shift[] => (first ? [first, ...shiftsOf(first.next)] : []);
-
-export const spanText = ({ start, end }: Span): string => [start, end].map((at) => clock(at).replace(/ /g, "\u00a0")).join("\u00a0– ");
-
 export const explainTimes: Explain = ({ field = "" }) =>
-  field.endsWith(".lunch") ? t("badLunch") : field.includes(".next") ? t("badNext") : undefined;
+  field.endsWith(".lunch") ? t("badLunch") : field.includes(".next") ? t("badNext") : field === "shift.zone" ? t("twoZones") : undefined;
+
+/** The site and job of one shift, as far as the company has any. */
+function Posts({
+  shift,
+  usual,
+  name,
+  put,
+}: {
+  shift: Shift;
+  usual: Post;
+  name(label: string): string;
+  put(change: Partial<Shift>): void;
+}): VNode {
+  const { workplace, zone: home, today } = useApp().company;
+  const zoneOf = (id?: string): string => workplace?.sites?.find((one) => one.site === id)?.zone ?? home;
+  const site = shift.site ?? usual.site;
+  const zone = (site === (usual.planned?.site ?? usual.site) && usual.zone) || zoneOf(site); // a person can have her own
+  const choice = (key: "site" | "job", entries: [string, string][]): VNode | false =>
+    entries.length > 0 && (
+      <select
+        aria-label={name(placeWord(key))}
+        value={shift[key] ?? ""}
+        onChange={(e) => put({ [key]: e.currentTarget.value || undefined })}
+      >
+        <option value="">{usual[key] ? t("usual", { name: postText(workplace, { [key]: usual[key] }) }) : t(`no_${key}`)}</option>
+        {entries.map(([id, label]) => (
+          <option key={id} value={id}>
+            {label}
+          </option>
+        ))}
+      </select>
+    );
+  return (
+    <div class="row shift-posts">
+      {choice(
+        "site",
+        offered(workplace?.sites, shift.site).map((s) => [s.site, s.name]),
+      )}
+      {choice(
+        "job",
+        offered(workplace?.jobs, shift.job).map((j) => [j.job, j.name]),
+      )}
+      {workplace?.sites && (zone !== home || zone !== zoneOf(usual.site)) && (
+        <small>{t("inZone", { zone: zoneName(usual.date ?? today, zone) ?? zone })}</small>
+      )}
+    </div>
+  );
+}
 
 export function LunchHint({ days }: { days: (Shift | null)[] }): VNode | null {
   const { deduct_lunch } = useApp().company;
@@ -33,13 +81,16 @@ interface Props {
   day?: string;
   /** Replaces the title of the first row. */
   head?: VNode;
+  /** Offers a site and a job for each shift. These apply if none is chosen. */
+  usual?: Post;
+  single?: boolean;
 }
 
-export function ShiftTimes({ value, set, day, head }: Props): VNode {
+export function ShiftTimes({ value, set, day, head, usual, single }: Props): VNode {
   const shifts = shiftsOf(value);
   const link = ([first, ...rest]: Shift[]): Shift | undefined => first && { ...first, next: link(rest) };
   const replace = (i: number, ...others: Shift[]): void => set(link(shifts.toSpliced(i, 1, ...others)) as Shift);
-  const mayAdd = shifts.length < maxShifts && !value?.flexible && !value?.target_minutes;
+  const mayAdd = !single && shifts.length < maxShifts && !value?.flexible && !value?.target_minutes;
   const rows = (shift: Shift, i: number): VNode => {
     const title = shifts.length > 1 ? t("nth", { n: i + 1 }) : t("shift");
     const name = (label: string): string => (i ? `${title}: ` : "") + (day ? t("on", { label, day }) : label);
@@ -72,6 +123,7 @@ export function ShiftTimes({ value, set, day, head }: Props): VNode {
             {mayAdd && !shift.next && button(t("addShift"), () => replace(i, shift, empty))}
           </div>
         </div>
+        {usual && <Posts shift={shift} usual={usual} name={name} put={put} />}
         {shift.lunch && (
           <div class="shift-times">
             <span class="soft">{t("lunch")}</span>

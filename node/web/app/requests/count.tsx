@@ -1,0 +1,40 @@
+// How many requests wait, for the navigation.
+
+import type { VNode } from "preact";
+import { useEffect, useRef, useState } from "preact/hooks";
+import { call, useLoad } from "../lib/api";
+import { useApp } from "../lib/context";
+import { t } from "./texts";
+import "./requests.css";
+
+/** Counting stops here, so each list costs one small page. */
+const most = 20;
+const pollEvery = 120_000;
+
+/** Reads one list at a time, because a node limits a company's concurrent reads and the screen comes first. */
+async function count(claims?: boolean): Promise<number> {
+  const limit = most + 1;
+  const leave = await call("get", "/v1/leave-requests", { state: "pending", limit });
+  const { corrections } = await call("get", "/v1/corrections", { waiting: true, limit });
+  const offers = claims ? (await call("get", "/v1/shift-offers", { claimed: true })).offers : [];
+  return leave.requests.length + corrections.length + offers.length;
+}
+
+export function RequestCount(): VNode | null {
+  const { company, may } = useApp();
+  const [round, setRound] = useState(0);
+  useEffect(() => {
+    const timer = setInterval(() => document.hidden || setRound((n) => n + 1), pollEvery);
+    return () => clearInterval(timer);
+  }, []);
+  const claims = company.rota?.sharing;
+  const { data } = useLoad(`${round} ${claims}`, async () => (may.correct ? count(claims) : 0));
+  const last = useRef(0);
+  last.current = data ?? last.current;
+  return last.current ? (
+    <span class="inbox-count">
+      <span class="unseen">, {t("tab_pending")}: </span>
+      {last.current > most ? `${most}+` : last.current}
+    </span>
+  ) : null;
+}

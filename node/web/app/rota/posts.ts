@@ -1,0 +1,27 @@
+// How shifts are written, on the phone and in the manager's application.
+
+import type { Schemas } from "../lib/api";
+import { clock } from "../lib/format";
+import { locale } from "../lib/text";
+import { jobName, siteName, type Workplace } from "../lib/workplace";
+
+export type Shift = NonNullable<Schemas["Shift"]>;
+
+export const shiftsOf = (first?: Shift | null): Shift[] => (first ? [first, ...shiftsOf(first.next)] : []);
+
+export const spanText = ({ start, end }: Schemas["Lunch"]): string =>
+  [start, end].map((at) => clock(at).replace(/ /g, "\u00a0")).join("\u00a0– ");
+
+export const join = (...parts: unknown[]): string => parts.filter(Boolean).join(" · ");
+
+export const postText = (w: Workplace | undefined, { site, job }: Pick<Shift, "site" | "job">): string =>
+  join(job && jobName(w, job), site && siteName(w, site));
+
+/** The short name of a zone on a date, such as PST. */
+export const zoneName = (day: string, timeZone: string): string | undefined =>
+  new Intl.DateTimeFormat(locale(), { timeZone, timeZoneName: "short" })
+    .formatToParts(Date.parse(`${day}T12:00Z`))
+    .find(({ type }) => type === "timeZoneName")?.value;
+
+/** An offer keeps its id until it is stored, so a second press is a replay. */
+export const offerId = (): string => crypto.getRandomValues(new Uint32Array(3)).join("-");
