@@ -36,7 +36,7 @@ JOIN corrections AS c
 		FROM leave_requests AS l WHERE ` + acrossHome + ` AND changed_at > $2 AND ` + leaveEvent + `
 	UNION ALL SELECT company_id, employee_id, notice, made_at, NULL
 		FROM notices WHERE ` + acrossHome + ` AND due_at IS NOT NULL AND made_at > $2
-		AND (notice LIKE 'invitation/%' OR notice LIKE 'new_device/%')) AS u
+		AND (notice LIKE 'invitation/%' OR notice LIKE 'new_device/%' OR notice LIKE 'rota%')) AS u
 LEFT JOIN notices AS n
     ON n.crdb_region = $1::text::crdb_internal_region AND n.company_id = u.company_id AND n.employee_id = u.employee_id AND n.notice = u.notice
 JOIN company_documents AS m

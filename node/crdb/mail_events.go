@@ -40,6 +40,8 @@ const (
 		WHERE HERE(l) AND l.changed_at > $4 AND ` + leaveEvent + `
 	UNION ALL SELECT n.employee_id, 'new_device', split_part(n.notice, '/', 2), n.made_at::date, n.made_at::date FROM notices AS n
 		WHERE HERE(n) AND n.due_at IS NOT NULL AND n.notice LIKE 'new_device/%' AND n.made_at > $4
+	UNION ALL SELECT n.employee_id, split_part(n.notice, '/', 1), '', split_part(n.notice, '/', 2)::date, split_part(n.notice, '/', 2)::date
+		FROM notices AS n WHERE HERE(n) AND n.due_at IS NOT NULL AND n.notice LIKE 'rota%' AND n.made_at > $4
 	UNION ALL SELECT n.employee_id, 'invitation', split_part(n.notice, '/', 2), n.made_at::date, n.made_at::date FROM notices AS n
 		WHERE HERE(n) AND n.due_at IS NOT NULL AND n.notice LIKE 'invitation/%' AND n.made_at > $5`
 	dayEventsSQL = `SELECT d.employee_id, d.status, '', d.work_date, d.work_date FROM days AS d

@@ -55,6 +55,7 @@ func (db app) Visit(ctx context.Context, home string, q appstore.VisitQuery) (*a
 		Company: board.Company{Settings: r.rules.Settings, Sources: r.sources()}, CompanyName: r.companyName, Name: person.name.String,
 		Staying: person.name.Valid && !person.until.Valid && r.gaps == "", Flexitime: person.date.Valid, Versions: appstore.Versions{},
 	}
+	v.Rota = r.rota
 	settings := r.atOwnSite(v, dateOf(q.Now.UTC()))
 	v.Today = board.Today(q.Now, settings, cmp.Or(knownZone(r.ownZone), knownZone(settings.Zone), time.UTC))
 	settings = r.atOwnSite(v, v.Today)

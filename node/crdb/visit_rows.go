@@ -96,6 +96,7 @@ type visitRows struct {
 	rows        unionRows
 	rules       rulecache.Entry
 	companyName string
+	rota        bool
 	// These are the parts of the employee's row.
 	ownZone, gaps string
 	postings      []attendance.Posting
@@ -119,11 +120,13 @@ func (db *DB) readVisit(ctx context.Context, home string, r *visitRows, args ...
 		}
 	}
 	var profile struct {
-		Name string `json:"name"`
+		Rota map[string]bool `json:"rota"`
+		Name string          `json:"name"`
 	}
 	if err := decodeRule(cmp.Or(r.rows.one("profile").text.String, "{}"), "company_documents", r.Company, &profile); err != nil {
 		return err
 	}
+	r.rota = profile.Rota["drafts"] || profile.Rota["sharing"]
 	if r.rows["company"] == nil && (profile.Name == "" || stale && r.rows["settings"] == nil) {
 		more, err := db.readUnion(ctx, home, r.Company, r.Look, companyUnion)
 		if err != nil {

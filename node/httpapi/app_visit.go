@@ -42,6 +42,7 @@ type wireVisitCompany struct {
 	Name           string             `json:"name"`
 	WeekStart      attendance.Weekday `json:"week_start"`
 	LongestSession int                `json:"longest_session_minutes"`
+	Rota           bool               `json:"shows_rota,omitzero"`
 }
 
 // visit answers GET /v1/me/visit, the one read of a phone that opens.
@@ -75,7 +76,7 @@ func (a *API) visit(c *call) (reply, error) {
 	co, settings := company{Company: v.Company, now: c.at}, v.On(v.Today)
 	body := wireVisit{
 		Name: v.Name, Zone: v.Zone, Roles: c.caller.Roles(), Team: c.caller.Team, wireComplete: co.complete(v.Today),
-		Company: wireVisitCompany{v.CompanyName, settings.WeekStart, settings.LongestSessionMinutes},
+		Company: wireVisitCompany{v.CompanyName, settings.WeekStart, settings.LongestSessionMinutes, v.Rota},
 		Latest:  v.Latest, Requests: v.Requests, Versions: v.Versions, Days: v.Days, Plan: v.Plan, Workplace: v.Workplace, Flexitime: balance,
 	}
 	for i := range body.Days {

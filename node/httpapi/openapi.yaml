@@ -229,11 +229,16 @@ paths:
           in: query
           description: Only employees who came late. Their status is `working` while they are in.
           schema: {type: string, enum: ["1"]}
+        - name: exceptions
+          in: query
+          description: Only employees whose day has an exception.
+          schema: {type: string, enum: ["1"]}
         - name: unknown
           in: query
           description: Only employees with a day who are not in the roster.
           schema: {type: string, enum: ["1"]}
         - {$ref: "#/components/parameters/Team"}
+        - {$ref: "#/components/parameters/Site"}
         - name: search
           in: query
           description: Only employees whose name or id contains this text, in any case.
@@ -346,7 +351,7 @@ paths:
       tags: [attendance]
       summary: Change the company's profile
       description: |
-        Members that are left out stay as they are. `zone`, `week_start`, `preset` and `self_approval` change the settings from today on,
+        Members that are left out stay as they are. `zone`, `week_start`, `preset`, `self_approval` and `workplace` change the settings from today on,
         or from the start if there is no punch before today. The zone in receipts changes only by an operator's command.
         For managers of the company and operators.
       parameters:
@@ -562,6 +567,8 @@ paths:
       tags: [attendance]
       summary: Corrections and requests, the oldest first
       parameters:
+        - {$ref: "#/components/parameters/Team"}
+        - {$ref: "#/components/parameters/Site"}
         - name: employee
           in: query
           description: Only of this employee.
@@ -726,6 +733,7 @@ paths:
         - {$ref: "#/components/parameters/FromDate"}
         - {$ref: "#/components/parameters/ToDate"}
         - {$ref: "#/components/parameters/Team"}
+        - {$ref: "#/components/parameters/Site"}
         - {$ref: "#/components/parameters/Cursor"}
         - name: limit
           in: query
@@ -771,6 +779,7 @@ paths:
           description: Only this employee.
           schema: {type: string, maxLength: 200}
         - {$ref: "#/components/parameters/Team"}
+        - {$ref: "#/components/parameters/Site"}
         - {$ref: "#/components/parameters/Cursor"}
         - name: limit
           in: query
@@ -822,6 +831,7 @@ paths:
       description: Covers the 31 dates before today, the latest first, apart from closed pay periods.
       parameters:
         - {$ref: "#/components/parameters/Team"}
+        - {$ref: "#/components/parameters/Site"}
         - {name: limit, in: query, description: The most days., schema: {type: integer, minimum: 1, maximum: 200, default: 100}}
         - {$ref: "#/components/parameters/Fresh"}
       responses:
@@ -1081,6 +1091,7 @@ paths:
                   counts_as: {type: string, enum: [in, out]}
                   at: {type: string, format: date-time}
                   repeated: {type: boolean, description: "A neighbouring punch, made at `at`, counts instead."}
+                  switched: {type: boolean, description: It changed the job of a session that goes on.}
         default: {$ref: "#/components/responses/Refused"}
   /v1/leave-requests:
     get:
@@ -1090,6 +1101,8 @@ paths:
       description: Employees read their own, and the manager of a team reads that team's.
       parameters:
         - {name: employee, in: query, description: Only this employee's., schema: {$ref: "#/components/schemas/EmployeeID"}}
+        - {$ref: "#/components/parameters/Team"}
+        - {$ref: "#/components/parameters/Site"}
         - {name: state, in: query, description: Only in this state., schema: {$ref: "#/components/schemas/LeaveState"}}
         - {name: limit, in: query, description: Requests per page., schema: {type: integer, minimum: 1, maximum: 500, default: 500}}
         - {$ref: "#/components/parameters/Cursor"}
@@ -1273,6 +1286,7 @@ paths:
         - {name: to, in: query, required: true, description: The last date., schema: {type: string, format: date}}
         - {name: limit, in: query, description: Payouts per page., schema: {type: integer, minimum: 1, maximum: 200, default: 100}}
         - {$ref: "#/components/parameters/Team"}
+        - {$ref: "#/components/parameters/Site"}
         - {$ref: "#/components/parameters/Cursor"}
         - {$ref: "#/components/parameters/IfNoneMatch"}
       responses:
@@ -1405,6 +1419,36 @@ paths:
         "403": {$ref: "#/components/responses/Forbidden"}
         "404": {$ref: "#/components/responses/UnknownCompany"}
         "503": {$ref: "#/components/responses/Unavailable"}
+  /v1/me/punches/{id}/place:
+    parameters:
+      - name: id
+        in: path
+        required: true
+        description: A punch that the caller has sent for herself, and that has a receipt.
+        schema: {$ref: "#/components/schemas/PunchID"}
+    put:
+      operationId: addPlace
+      tags: [attendance]
+      summary: Say where a punch was made, after the punch
+      description: For a position that comes late. The first place of a punch stands.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/NewPlace"}
+            example: {verdict: near, distance_meters: 40}
+      responses:
+        "200":
+          description: The place that the punch already had.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/Place"}
+        "201":
+          description: The place is stored.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/Place"}
+        default: {$ref: "#/components/responses/Refused"}
   /v1/me/code-keys:
     get:
       operationId: readCodeKeys
@@ -1440,7 +1484,7 @@ paths:
       summary: Hours to pay, as a workbook or plain CSV
       description: |
         Each person's hours are those of `/v1/totals` plus the adjustments booked on the dates, of which there may be 367.
-        The workbook has the sheets Summary, Days, Exceptions and Completeness. The CSV has no footer; it has a
+        The workbook has the sheets Summary, Days, Exceptions and Completeness, and Sites and jobs if there are any. The CSV has no footer; it has a
         Content-Length, so a download that is cut off fails. A saved layout need not have columns for completeness, so
         incomplete hours are refused with `conflict` unless `accept_incomplete` is set.
       parameters:
@@ -2069,6 +2113,7 @@ paths:
           description: Only entries of this employee. Holidays, schedules and settings have no such parameter.
           schema: {type: string, maxLength: 200}
         - {$ref: "#/components/parameters/Team"}
+        - {$ref: "#/components/parameters/Site"}
         - name: cursor
           in: query
           description: The `next` of the previous page. Opaque.
@@ -2360,8 +2405,11 @@ paths:
         - {name: to, in: query, description: The last work date; 13 days after the first by default., schema: {type: string, format: date}}
         - {name: employee, in: query, description: Only this employee., schema: {$ref: "#/components/schemas/EmployeeID"}}
         - {$ref: "#/components/parameters/Team"}
+        - {$ref: "#/components/parameters/Site"}
         - {$ref: "#/components/parameters/Cursor"}
         - {name: limit, in: query, description: People per page., schema: {type: integer, minimum: 1, maximum: 200, default: 100}}
+        - {name: drafts, in: query, description: Shows the rota with its drafts. Only for those who plan it., schema: {type: string, enum: ["1"]}}
+        - {name: limits, in: query, description: Adds personal limits. Only for those who plan the rota., schema: {type: string, enum: ["1"]}}
         - {$ref: "#/components/parameters/Fresh"}
         - {$ref: "#/components/parameters/IfNoneMatch"}
       responses:
@@ -2381,6 +2429,7 @@ paths:
         To swap, give each person the other's `planned` shift. The manager of a team plans that team.
       parameters:
         - {name: rebuild, in: query, description: Allows changes before today., schema: {type: string, enum: ["1"]}}
+        - {name: draft, in: query, description: "Stores drafts, if the company plans in them. Otherwise the change counts at once.", schema: {type: string, enum: ["1"]}}
       requestBody:
         required: true
         content:
@@ -2403,6 +2452,7 @@ paths:
         dates with an absence, holidays on which the business is closed, and past dates unless `rebuild` is set.
       parameters:
         - {name: rebuild, in: query, description: Allows changes before today., schema: {type: string, enum: ["1"]}}
+        - {name: draft, in: query, description: "Stores drafts, if the company plans in them. Otherwise the change counts at once.", schema: {type: string, enum: ["1"]}}
       requestBody:
         required: true
         content:
@@ -2439,13 +2489,184 @@ paths:
       responses:
         "204": {description: "Saved, now or by an earlier attempt."}
         default: {$ref: "#/components/responses/Refused"}
+  /v1/shifts/publish:
+    post:
+      operationId: publishShifts
+      tags: [attendance]
+      summary: Publish or discard a week's drafts
+      description: |
+        Publishing makes the drafts count, all or none, and tells each person what changed for them.
+      parameters:
+        - {name: rebuild, in: query, description: Allows changes before today., schema: {type: string, enum: ["1"]}}
+        - {name: discard, in: query, description: Removes the drafts instead., schema: {type: string, enum: ["1"]}}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [employees, week]
+              properties:
+                employees: {type: array, minItems: 1, maxItems: 100, items: {$ref: "#/components/schemas/EmployeeID"}}
+                week: {type: string, format: date, description: The first of seven dates.}
+      responses:
+        "204": {description: "Done, now or by an earlier attempt."}
+        default: {$ref: "#/components/responses/Refused"}
+  /v1/shifts/options:
+    put:
+      operationId: setRotaOptions
+      tags: [attendance]
+      summary: Choose the parts of the rota that the company uses
+      description: |
+        Replaces `rota` of the company. Turning a part off hides what it has stored.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/RotaOptions"}
+      responses:
+        "204": {description: "Done, now or by an earlier attempt."}
+        default: {$ref: "#/components/responses/Refused"}
+  /v1/employees/{employee}/work-limits:
+    put:
+      operationId: setWorkLimits
+      tags: [attendance]
+      summary: Replace a person's limits on planned hours
+      description: |
+        An empty object removes them. `GET /v1/shifts?limits=1` returns them.
+      parameters:
+        - {$ref: "#/components/parameters/Employee"}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/WorkLimits"}
+      responses:
+        "204": {description: "Done, now or by an earlier attempt."}
+        default: {$ref: "#/components/responses/Refused"}
+  /v1/shift-offers:
+    get:
+      operationId: listShiftOffers
+      tags: [attendance]
+      summary: Open shifts, offers and their pending claims
+      description: |
+        Lists the first 100 that the caller plans, claimed ones first and then by date. It leaves out those that have lapsed.
+      parameters:
+        - {name: claimed, in: query, description: Only those that wait for a decision., schema: {type: string, enum: ["1"]}}
+        - {$ref: "#/components/parameters/IfNoneMatch"}
+      responses:
+        "200":
+          description: The offers.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/ShiftOffers"}
+        "304": {$ref: "#/components/responses/NotModified"}
+        default: {$ref: "#/components/responses/Refused"}
+  /v1/shift-offers/{date}/{id}:
+    parameters:
+      - {name: date, in: path, required: true, description: The date on which the shift starts., schema: {type: string, format: date}}
+      - {name: id, in: path, required: true, description: Chosen by the offer's author., schema: {type: string, pattern: "^[0-9a-z-]{1,40}$"}}
+    put:
+      operationId: offerShift
+      tags: [attendance]
+      summary: Offer a shift, or post an open one
+      description: |
+        An employee names her own shift by `start`, and keeps it until a claim is approved. A manager sends `shift`. It must
+        not have begun, and be at most 61 days ahead. A date has at most 200 open offers.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                start: {$ref: "#/components/schemas/Clock"}
+                shift: {$ref: "#/components/schemas/Shift"}
+                team: {type: string, maxLength: 200, description: Only this team may claim the open shift.}
+      responses:
+        "204": {description: "Done, now or by an earlier attempt."}
+        default: {$ref: "#/components/responses/Refused"}
+    delete:
+      operationId: withdrawShiftOffer
+      tags: [attendance]
+      summary: Withdraw an offer
+      responses:
+        "204": {description: "Done, now or by an earlier attempt."}
+        default: {$ref: "#/components/responses/Refused"}
+  /v1/shift-offers/{date}/{id}/claim:
+    parameters:
+      - {name: date, in: path, required: true, description: The date on which the shift starts., schema: {type: string, format: date}}
+      - {name: id, in: path, required: true, description: Chosen by the offer's author., schema: {type: string, pattern: "^[0-9a-z-]{1,40}$"}}
+    put:
+      operationId: claimShift
+      tags: [attendance]
+      summary: Claim an offered shift
+      description: |
+        An offer has one pending claim at a time. The `field` of a 409 says why not: `claim` if a colleague was first, `offer`
+        if it has lapsed, `employee` if the caller does not fit, and `state` if her claim was declined.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/NoMembers"}
+      responses:
+        "204": {description: "Done, now or by an earlier attempt."}
+        default: {$ref: "#/components/responses/Refused"}
+    delete:
+      operationId: withdrawShiftClaim
+      tags: [attendance]
+      summary: Take back a pending claim
+      responses:
+        "204": {description: "Done, now or by an earlier attempt."}
+        default: {$ref: "#/components/responses/Refused"}
+  /v1/shift-offers/{date}/{id}/decision:
+    parameters:
+      - {name: date, in: path, required: true, description: The date on which the shift starts., schema: {type: string, format: date}}
+      - {name: id, in: path, required: true, description: Chosen by the offer's author., schema: {type: string, pattern: "^[0-9a-z-]{1,40}$"}}
+    post:
+      operationId: decideShiftClaim
+      tags: [attendance]
+      summary: Approve or decline a claim
+      description: |
+        Approval moves the shift. It gets 409 if the offer has lapsed, the claimant no longer fits, or either person has a
+        draft on the date. After a refusal others can claim the offer.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [employee, state]
+              properties:
+                employee: {$ref: "#/components/schemas/EmployeeID"}
+                state: {type: string, enum: [approved, declined]}
+      responses:
+        "204": {description: "Done, now or by an earlier attempt."}
+        default: {$ref: "#/components/responses/Refused"}
+  /v1/me/rota:
+    get:
+      operationId: readOwnRota
+      tags: [attendance]
+      summary: The caller's shifts, their changes, colleagues and offers
+      description: |
+        Has four weeks of shifts. Colleagues and offers need the option `sharing`.
+      parameters:
+        - {$ref: "#/components/parameters/IfNoneMatch"}
+      responses:
+        "200":
+          description: The caller's view of the rota.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/OwnRota"}
+        "304": {$ref: "#/components/responses/NotModified"}
+        default: {$ref: "#/components/responses/Refused"}
   /v1/shifts.ics:
     get:
       operationId: readCalendar
       tags: [attendance]
       summary: Shifts as an iCalendar feed
       description: |
-        Has the times of one person's shifts from 14 days ago to 90 days ahead. A wrong or ended link gets 404.
+        Has the times, sites and jobs of one person's shifts from 14 days ago to 90 days ahead. A wrong or ended link gets 404.
       security: []
       parameters:
         - {name: company, in: query, required: true, schema: {type: string}}
@@ -2794,6 +3015,7 @@ paths:
           description: "`active` includes people who start or return later."
           schema: {type: string, enum: [active, left, all], default: active}
         - {$ref: "#/components/parameters/Team"}
+        - {$ref: "#/components/parameters/Site"}
         - {name: cursor, in: query, description: The `next` of the previous page., schema: {type: string}}
         - {name: limit, in: query, description: The size of a page., schema: {type: integer, minimum: 1, maximum: 500, default: 100}}
         - {$ref: "#/components/parameters/Fresh"}
@@ -2838,7 +3060,7 @@ paths:
         - {$ref: "#/components/parameters/IfMatch"}
         - name: rebuild
           in: query
-          description: 1 accepts another `zone` although the company has past days. The person's days are derived again.
+          description: 1 accepts another `zone`, or a `from` before today, although the company has past days. The person's days are derived again.
           schema: {type: integer, enum: [1]}
         - name: create
           in: query
@@ -2898,6 +3120,7 @@ paths:
         - {$ref: "#/components/parameters/FromDate"}
         - {$ref: "#/components/parameters/ToDate"}
         - {$ref: "#/components/parameters/Team"}
+        - {$ref: "#/components/parameters/Site"}
         - {name: employee, in: query, description: Only this employee., schema: {$ref: "#/components/schemas/EmployeeID"}}
         - {name: search, in: query, description: Part of a name or id., schema: {type: string, maxLength: 200}}
         - name: filter
@@ -3019,6 +3242,11 @@ components:
       in: query
       description: Only employees of this team. The token of a team's manager names the team already.
       schema: {type: string, maxLength: 200}
+    Site:
+      name: site
+      in: query
+      description: Only employees who belong to this site today, or are about to move there.
+      schema: {type: string}
     Cursor:
       name: cursor
       in: query
@@ -3047,7 +3275,9 @@ components:
         role: {type: string, enum: [operator, manager, payroll, employee, kiosk], description: The first of these that the caller holds.}
         roles: {type: array, items: {$ref: "#/components/schemas/HeldRole"}}
         employee: {$ref: "#/components/schemas/EmployeeID"}
-        team: {type: string, description: The team to which a manager is limited.}
+        team: {type: string, description: "The team to which a manager is limited. Opaque if there are `teams` or `sites`."}
+        teams: {type: array, items: {type: string}}
+        sites: {type: array, items: {type: string}}
     Grant:
       type: object
       required: [roles]
@@ -3057,7 +3287,13 @@ components:
           minItems: 1
           description: Everyone is an employee, and an owner has all four.
           items: {type: string, enum: [employee, manager, payroll, owner]}
-        team: {type: string, maxLength: 200, description: Limits a manager to one team.}
+        team: {type: string, maxLength: 200, description: "Limits a manager to one team. A response has it for one team alone, and otherwise `teams` and `sites`."}
+        teams:
+          type: array
+          maxItems: 20
+          description: Limits a manager to the people of any of these teams and `sites`, together at most 20.
+          items: {type: string, maxLength: 200}
+        sites: {type: array, maxItems: 20, items: {type: string}}
     Invitees:
       type: object
       required: [employees]
@@ -3140,10 +3376,13 @@ components:
               employee: {$ref: "#/components/schemas/EmployeeID"}
               name: {type: string}
               team: {type: string}
+              site: {type: string, description: The site of the employee's day.}
               zone: {type: string, description: The time zone of the employee's day.}
               rostered: {type: boolean, description: Whether the roster has the employee.}
               status: {$ref: "#/components/schemas/DayStatus"}
               marks: {type: array, items: {type: string}}
+              exceptions: {type: array, description: The most urgent first., items: {$ref: "#/components/schemas/GridException"}}
+              job: {type: string, description: "The latest job, or before the first punch that of the first shift."}
               since: {type: string, format: date-time, description: Begin of the first session.}
               until: {type: string, format: date-time, description: End of the last session; missing while the employee is in.}
               shift: {type: string, format: date-time, description: When the first shift begins.}
@@ -3202,6 +3441,7 @@ components:
         deduct_lunch: {type: boolean, description: Deducts a planned lunch that was not punched.}
         standard_day_minutes: {type: integer, description: What a day of time off pays without a pattern or shift. 0 or absent means 480.}
         longest_session_minutes: {type: integer}
+        rota: {$ref: "#/components/schemas/RotaOptions"}
         workplace:
           allOf: [{$ref: "#/components/schemas/Workplace"}]
           description: Today's sites and jobs, without rules, devices, areas and pay codes.
@@ -3229,12 +3469,18 @@ components:
         country: {type: string, description: "An ISO 3166 code, or empty for none. It adds no holidays."}
         open_on_holidays: {type: boolean, description: Holidays do not cancel the shifts of work patterns.}
         self_approval: {type: boolean, description: "If the company has an owner, only owners and operators may change it."}
+        workplace:
+          allOf: [{$ref: "#/components/schemas/Workplace"}]
+          description: |
+            All sites and jobs, in full as the settings have them. A site may also have `preset`, which gives it that preset's `pay` and
+            `limits`. Once the company has a punch, an entry can only be retired. `clock_in: near` needs a finalized upgrade.
         setup_done: {type: boolean}
         pay_period: {$ref: "#/components/schemas/PayPeriod"}
     CountryChoice:
       type: object
       properties:
         country: {type: string, description: A code from `/v1/countries`.}
+        site: {type: string, description: "Adds to this site's own calendar, which it gets if it has none."}
         dates:
           type: string
           enum: [observed, actual, both]
@@ -3340,6 +3586,7 @@ components:
         from: {type: string, description: The recorded time from which punches move. Written as `at` is.}
         until: {type: string, description: The recorded time before which punches move. Written as `at` is.}
         by_seconds: {type: integer, description: Negative for a clock that was ahead.}
+        job: {type: string, pattern: "^[A-Za-z0-9._-]{0,64}$", description: "For `add` and `rekind`: the job that begins with the punch, which is no `out`."}
         reason: {type: string, minLength: 1, maxLength: 500}
     Corrections:
       type: object
@@ -3466,6 +3713,8 @@ components:
             holiday: {type: string}
             shifts: {type: array, items: {$ref: "#/components/schemas/PlannedShift"}}
             sessions: {type: array, items: {$ref: "#/components/schemas/WorkSession"}}
+            switches: {type: array, items: {$ref: "#/components/schemas/Stamp"}}
+            shares: {type: array, items: {$ref: "#/components/schemas/Share"}}
             totals: {$ref: "#/components/schemas/Durations"}
             rounding: {$ref: "#/components/schemas/Rounding"}
         punches: {type: array, maxItems: 1000, items: {$ref: "#/components/schemas/ExplainedPunch"}}
@@ -3502,6 +3751,10 @@ components:
                   detail: {type: string, description: "The kind of absence, or the work pattern."}
         people: {type: object, additionalProperties: {type: string}, description: The names of the people mentioned.}
         devices: {type: object, additionalProperties: {type: string}, description: The names of the sources mentioned.}
+        workplace:
+          allOf: [{$ref: "#/components/schemas/Workplace"}]
+          description: The names of the date's sites and jobs.
+        pin_not_checked: {type: array, items: {$ref: "#/components/schemas/PunchID"}, description: Punches that a kiosk took without checking their PIN.}
         complete: {type: boolean, description: "The last date is over, and every source has reported since."}
         complete_until: {$ref: "#/components/schemas/LocalTime"}
         complete_until_apart_from_outstanding: {$ref: "#/components/schemas/LocalTime"}
@@ -3611,6 +3864,9 @@ components:
       required: [zone, people]
       properties:
         zone: {type: string, description: The time zone of the company.}
+        site_zone: {type: string, description: "The time zone of the kiosk's site, if it has one."}
+        device_name: {type: string, description: The name of the kiosk.}
+        jobs: {type: object, additionalProperties: {type: string}, description: The names of this page's jobs by id.}
         people:
           type: array
           maxItems: 2000
@@ -3620,7 +3876,8 @@ components:
             properties:
               employee: {$ref: "#/components/schemas/EmployeeID"}
               name: {type: string}
-              zone: {type: string, description: "The employee's own time zone, if any."}
+              zone: {type: string, description: "The employee's own time zone or her site's, if any."}
+              jobs: {type: array, items: {type: string}, description: "Her jobs if she has several, once the upgrade is finalized."}
               badges: {type: array, items: {$ref: "#/components/schemas/EmployeeID"}}
               code_keys: {$ref: "#/components/schemas/CodeKeys"}
               pin: {type: boolean, description: Whether the employee has a PIN.}
@@ -3806,7 +4063,7 @@ components:
       required: [zone, roles, company, complete, outstanding, latest_punches, requests, versions, days]
       properties:
         name: {type: string}
-        zone: {type: string, description: The employee's time zone.}
+        zone: {type: string, description: "The employee's time zone, or that of her site."}
         roles: {type: array, items: {$ref: "#/components/schemas/HeldRole"}}
         managed_team: {type: string, description: The team to which a manager is limited.}
         company:
@@ -3816,6 +4073,7 @@ components:
             name: {type: string}
             week_start: {type: string, enum: [monday, tuesday, wednesday, thursday, friday, saturday, sunday]}
             longest_session_minutes: {type: integer}
+            shows_rota: {type: boolean, description: "The company publishes or shares its rota, so `/v1/me/rota` has something to show."}
         complete: {type: boolean, description: This and the next four members are as in `/v1/me`.}
         complete_until: {$ref: "#/components/schemas/LocalTime"}
         complete_until_apart_from_outstanding: {$ref: "#/components/schemas/LocalTime"}
@@ -3832,6 +4090,7 @@ components:
               id: {$ref: "#/components/schemas/PunchID"}
               kind: {$ref: "#/components/schemas/Kind"}
               at: {type: string, format: date-time}
+              job: {type: string}
         requests:
           type: array
           description: Some members of the corrections of these days, oldest first.
@@ -3861,6 +4120,15 @@ components:
               zone: {type: string}
               shifts: {type: array, items: {$ref: "#/components/schemas/PlannedShift"}}
               flexible: {type: boolean}
+        workplace:
+          description: |
+            Comes with `plan`: the company's jobs, and the employee's sites and postings on those dates. Areas, and the
+            jobs of postings, are left out until the upgrade is finalized.
+          allOf:
+            - {$ref: "#/components/schemas/Workplace"}
+            - type: object
+              properties:
+                postings: {type: array, items: {$ref: "#/components/schemas/Posting"}}
         regions:
           type: array
           description: The endpoints of each region.
@@ -3891,6 +4159,7 @@ components:
                   id: {$ref: "#/components/schemas/PunchID"}
                   kind: {$ref: "#/components/schemas/Kind"}
                   at: {type: string, format: date-time}
+                  job: {type: string}
             requests:
               type: array
               description: The corrections of the employee in the span, with the requests and their decisions.
@@ -3910,7 +4179,10 @@ components:
         omit_header: {type: boolean}
         columns:
           description: |
-            Each field is `employee`, `name`, `team`, `from`, `to`, `complete`, `complete_until`, `outstanding` or an amount.
+            Each field is `employee`, `name`, `first_name`, `last_name`, `team`, `from`, `to`, `complete`, `complete_until`,
+            `outstanding`, `blank`, `text:` followed by a fixed text of up to 60 characters, or an amount.
+            Any of `site`, `site_name` and `site_code` divides a person's row by site, and any of `job`, `job_name` and
+            `job_code` by job. Amounts other than worked hours and overtime are then in the row that has neither.
             With pay codes, `pay_code` and `quantity` take the place of amounts. The label is the column's header.
           type: array
           minItems: 1
@@ -3923,6 +4195,9 @@ components:
           type: array
           maxItems: 50
           items: {$ref: "#/components/schemas/PayField"}
+        amounts_row:
+          type: boolean
+          description: Allows amounts as columns beside pay codes. They get a row of their own, unless all are zero.
     PayField:
       type: object
       required: [field, label]
@@ -3934,6 +4209,7 @@ components:
       required: [runs]
       properties:
         runs: {type: array, maxItems: 100, items: {$ref: "#/components/schemas/PayRun"}}
+        first_date: {type: string, format: date, description: Earlier runs have no work or leave and are not stored. Absent if `limit` is 1.}
     PayRun:
       type: object
       required: [period, from, to, state]
@@ -3965,6 +4241,8 @@ components:
         missing_punches: {$ref: "#/components/schemas/PayRunItems"}
         correction_requests: {$ref: "#/components/schemas/PayRunItems"}
         leave_requests: {$ref: "#/components/schemas/PayRunItems"}
+        off_site: {$ref: "#/components/schemas/PayRunItems"}
+        unknown_job: {$ref: "#/components/schemas/PayRunItems"}
     PayRunItems:
       type: object
       required: [count, first]
@@ -4004,7 +4282,7 @@ components:
         kind:
           type: string
           description: |
-            `late_punch`, `correction`, `leave`, `holiday`, `shift`, `rules` (settings, schedule or employment), `week`
+            `late_punch`, `correction`, `leave`, `holiday`, `shift`, `site_or_job`, `rules` (settings, schedule or employment), `week`
             (another day moved the weekly overtime), `closed_early` (the day was not over), or `recalculated` if none of
             these is found. Kinds may be added.
         source: {type: string, description: The device that sent a late punch.}
@@ -4117,6 +4395,25 @@ components:
           nullable: true
           description: Free text of at most 500 bytes in UTF-8, without NUL. An empty text, or null, is no note.
           maxLength: 500
+        job:
+          type: string
+          nullable: true
+          description: |
+            The job that begins with the punch. During a session, an `in` with another job switches to it. An unknown job
+            is stored, and marks the day. Like `place`, it does not make another punch, and a node of 0.3 answers `unknown_field`.
+          pattern: "^[A-Za-z0-9._-]{0,64}$"
+        place:
+          type: object
+          nullable: true
+          allOf: [{$ref: "#/components/schemas/NewPlace"}]
+    NewPlace:
+      type: object
+      description: Where the device was, relative to the site's `area`. Coordinates are never sent.
+      additionalProperties: false
+      required: [verdict]
+      properties:
+        verdict: {type: string, enum: [near, far, imprecise, denied, unavailable]}
+        distance_meters: {type: integer, minimum: 0, maximum: 21000000, description: From the centre of the area.}
     Batch:
       type: object
       additionalProperties: false
@@ -4352,6 +4649,7 @@ components:
         name: {type: string}
         team: {type: string}
         rostered: {type: boolean, description: False for an id that has only punches. It cannot be planned.}
+        limits: {$ref: "#/components/schemas/WorkLimits"}
         days: {type: array, maxItems: 62, items: {$ref: "#/components/schemas/RotaDay"}}
     RotaDay:
       type: object
@@ -4359,7 +4657,7 @@ components:
       description: "`planned` has the shifts that start on the date. `shifts` lists each one expected on that work date."
       properties:
         date: {type: string, format: date}
-        zone: {type: string, description: The employee's time zone.}
+        zone: {type: string, description: "That of the first shift's site, or else the employee's."}
         employed: {type: boolean}
         shifts: {type: array, items: {$ref: "#/components/schemas/PlannedShift"}}
         target_seconds: {type: integer}
@@ -4370,6 +4668,11 @@ components:
         cancelled: {type: boolean, description: "A holiday takes off all or part of `planned`. Saving a shift, even the same, makes it stand."}
         pattern: {type: string, description: The assigned work pattern.}
         changed: {type: boolean, description: The date does not follow the pattern.}
+        site: {type: string, description: "The person's site, which applies to a shift without one."}
+        job: {type: string, description: "The person's usual job, which applies to a shift without one."}
+        draft: {type: boolean, description: The day shows a draft.}
+        published: {$ref: "#/components/schemas/Shift"}
+        exceeds: {type: array, items: {$ref: "#/components/schemas/ShiftWarning"}}
         version: {type: string, description: Identifies the planned shift.}
         warnings:
           type: array
@@ -4379,6 +4682,93 @@ components:
             properties:
               kind: {type: string, enum: [short_rest, overlap, leave]}
               seconds: {type: integer, description: The length of the rest or overlap.}
+    ShiftWarning:
+      type: object
+      required: [kind]
+      properties:
+        kind: {type: string, description: "`day_hours`, `week_hours`, `early_start` or `late_end`; for a claim also `short_rest`."}
+        seconds: {type: integer, description: "By how much the limit is exceeded, or the length of the rest."}
+    RotaOptions:
+      type: object
+      properties:
+        drafts: {type: boolean, description: The pages save shifts as drafts.}
+        sharing: {type: boolean, description: "Staff see who works with them, and offer and claim shifts."}
+        limits: {type: boolean, description: The pages show personal limits.}
+    WorkLimits:
+      type: object
+      description: They cause warnings only. 0 and 00:00 are no limit. A latest end that is not after the earliest start is on the next day.
+      properties:
+        day_minutes: {type: integer, minimum: 0, maximum: 1440}
+        week_minutes: {type: integer, minimum: 0, maximum: 10080}
+        earliest_start: {$ref: "#/components/schemas/Clock"}
+        latest_end: {$ref: "#/components/schemas/Clock"}
+    ShiftOffers:
+      type: object
+      required: [offers]
+      properties:
+        offers: {type: array, maxItems: 100, items: {$ref: "#/components/schemas/ShiftOffer"}}
+    ShiftOffer:
+      type: object
+      required: [id, date, zone, shift]
+      properties:
+        id: {type: string}
+        date: {type: string, format: date}
+        zone: {type: string}
+        shift: {$ref: "#/components/schemas/Shift"}
+        team: {type: string}
+        employee: {type: string, description: Who offers it. Only managers see the id.}
+        name: {type: string, description: Absent for an open shift.}
+        claim:
+          type: object
+          description: For a manager the pending claim, and for an employee the state of her own.
+          required: [state]
+          properties:
+            state: {type: string, enum: [pending, approved, declined, lapsed]}
+            employee: {type: string}
+            name: {type: string}
+            unfit: {type: boolean, description: The claimant can no longer take the shift.}
+            warnings: {type: array, items: {$ref: "#/components/schemas/ShiftWarning"}}
+    OwnRota:
+      type: object
+      required: [sharing, changes, shifts, offers]
+      properties:
+        sharing: {type: boolean}
+        workplace: {$ref: "#/components/schemas/Workplace"}
+        changes:
+          type: array
+          description: What was published or approved in the last 14 days. A missing shift is a day off.
+          items:
+            type: object
+            required: [date, zone]
+            properties:
+              date: {type: string, format: date}
+              zone: {type: string}
+              old: {$ref: "#/components/schemas/Shift"}
+              new: {$ref: "#/components/schemas/Shift"}
+        shifts:
+          type: array
+          items:
+            type: object
+            required: [date, zone, shift, with]
+            properties:
+              date: {type: string, format: date}
+              zone: {type: string}
+              shift: {$ref: "#/components/schemas/Shift"}
+              may_offer: {type: boolean}
+              offer: {type: string, description: The id under which it is on offer.}
+              claimed: {type: boolean}
+              with:
+                type: array
+                description: Who works at the same time and site, or without sites in the same team. Compares up to 200 people.
+                items:
+                  type: object
+                  required: [name, start, end]
+                  properties:
+                    name: {type: string}
+                    start: {type: string, format: date-time}
+                    end: {type: string, format: date-time}
+                    job: {type: string}
+        offers: {type: array, description: Those that the caller can claim or has claimed., items: {$ref: "#/components/schemas/ShiftOffer"}}
     SignInWays:
       type: object
       required: [mail]
@@ -4498,6 +4888,9 @@ components:
         flexitime_seconds: {type: integer, description: The opening balance on `flexitime_from`.}
         employment: {$ref: "#/components/schemas/EmploymentPeriods"}
         badges: {type: array, description: The badges held now., items: {type: string}}
+        site: {type: string, description: Today's.}
+        jobs: {type: array, description: "Today's, the usual one first.", items: {type: string}}
+        postings: {type: array, description: "All in order, if one person is read.", items: {$ref: "#/components/schemas/Posting"}}
     EmployeeEdit:
       type: object
       additionalProperties: false
@@ -4505,8 +4898,14 @@ components:
         name: {type: string, minLength: 1, maxLength: 200}
         team: {type: string, maxLength: 200}
         email: {type: string, maxLength: 254}
-        zone: {type: string, description: "An IANA name, or empty for the company's zone. Dates of employment and badges stay the same dates."}
+        zone: {type: string, description: "An IANA name, or empty for the zone of the site or the company. Dates of employment and badges stay the same dates."}
         pin: {type: string, pattern: "^([0-9]{4,12})?$"}
+        site: {type: string, description: "An id or a name. It applies from `from` on, and replaces later changes. Only one change may lie ahead."}
+        jobs: {type: array, maxItems: 20, description: "Like `site`. The first is the usual one.", items: {type: string}}
+        from:
+          type: string
+          format: date
+          description: By default today, or the beginning for a new person and while the company has no punch before today.
         employment: {$ref: "#/components/schemas/EmploymentPeriods"}
     EmploymentPeriods:
       type: array
@@ -4556,12 +4955,26 @@ components:
             employee: {$ref: "#/components/schemas/EmployeeID"}
             name: {type: string}
             team: {type: string}
+            site: {type: string, description: On the last date.}
             adjustment_seconds: {type: integer, description: Worked time of closed periods that these dates pay on top of the total.}
+            parts:
+              type: array
+              description: Divides regular hours and overtime by site and job. Missing if none of the work has either.
+              items: {$ref: "#/components/schemas/GridPart"}
             days:
               type: array
               description: Dates that have no derived day, such as future ones, are left out.
               maxItems: 62
               items: {$ref: "#/components/schemas/GridCell"}
+    GridPart:
+      type: object
+      description: The part without site and job holds the rest, so the parts add up to the row.
+      required: [regular_seconds, overtime_seconds]
+      properties:
+        site: {type: string}
+        job: {type: string}
+        regular_seconds: {type: integer}
+        overtime_seconds: {type: integer}
     GridCell:
       allOf:
         - {$ref: "#/components/schemas/GridHours"}
@@ -4572,6 +4985,7 @@ components:
             status: {$ref: "#/components/schemas/DayStatus"}
             break_seconds: {type: integer, description: Punched and automatic breaks.}
             exceptions: {type: array, description: The most urgent first., items: {$ref: "#/components/schemas/GridException"}}
+            review: {type: array, description: "The marks behind the exception `review`, such as `off_site`.", items: {type: string}}
             zone: {type: string, description: The employee's time zone.}
             corrected: {type: boolean}
             adjusted: {type: boolean, description: The day changed after its period was closed. It is shown as it was paid.}
@@ -4945,6 +5359,10 @@ components:
         employment_gaps: {type: string, description: The times between periods of employment.}
         flexitime_balance: {type: string, description: "The opening balance in hours, such as -12:30."}
         flexitime_from: {type: string, description: The date at whose start that balance holds.}
+        site: {type: string, description: An id or a name. Never returned.}
+        jobs: {type: string, description: "Ids or names, such as `Bar, Serving`. Never returned."}
+        site_from: {type: string, description: The date from which `site` and `jobs` apply. Never returned.}
+        postings: {type: string, description: "All sites and jobs, such as `2026-01-05/soho/bar,serving 2026-06-01/venice/`."}
     BadgeEntry:
       type: object
       required: [badge, employee]

@@ -191,6 +191,7 @@ components:
         deduct_lunch: {type: boolean, description: Deducts a planned lunch that was not punched.}
         standard_day_minutes: {type: integer, description: What a day of time off pays without a pattern or shift. 0 or absent means 480.}
         longest_session_minutes: {type: integer}
+        rota: {$ref: "#/components/schemas/RotaOptions"}
         workplace:
           allOf: [{$ref: "#/components/schemas/Workplace"}]
           description: Today's sites and jobs, without rules, devices, areas and pay codes.

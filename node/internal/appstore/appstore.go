@@ -23,6 +23,7 @@ type Store interface {
 	ledgerStore
 	payRunStore
 	restoreStore
+	rotaStore
 	visitStore
 	upgradeStore
 	zoneStore

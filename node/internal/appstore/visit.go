@@ -62,6 +62,7 @@ type Visit struct {
 	Today                   attendance.Date // in Zone
 	Staying                 bool            // on the roster, with no end or gap of employment
 	Flexitime               bool            // has an account
+	Rota                    bool            // the company publishes or shares its rota
 	Versions                Versions
 	Days                    []VisitDay
 	Plan                    []PlannedDay

@@ -6,7 +6,9 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/auth"
+	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/internal/access"
+	"github.com/punchclock/punchclock/node/internal/bysite"
 	"github.com/punchclock/punchclock/node/internal/rota"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/zone"
@@ -23,11 +25,10 @@ const (
 
 // MayPlanOffer reports whether the actor plans the person who offers a shift, or the place of an open one.
 func MayPlanOffer(by access.Actor, offer *rota.Listed) bool {
-	team := offer.EmployeeTeam
 	if offer.Employee == "" {
-		team = offer.Team
+		return by.Reaches(auth.MakeCorrection, "", board.Member{Team: offer.Team, Site: offer.Shift.Site})
 	}
-	return by.May(auth.MakeCorrection, offer.Employee, team)
+	return by.Reaches(auth.MakeCorrection, offer.Employee, bysite.Member(offer.EmployeeTeam, offer.Postings, offer.Date))
 }
 
 func offerNeeds(ref rota.OfferRef, people ...string) (Needs, error) {

@@ -91,7 +91,7 @@ func (p *pass) line(l language, to *Person, n *Notice) string {
 		}
 		return oneLine(fmt.Sprintf("%s (%s) %s", at.Format(l.say("date")+", 15:04"), at.Location(), n.Device))
 	}
-	text := l.date(n.From)
+	text := l.date(n.From) + l.shifts(n)
 	if n.To > n.From {
 		text += " – " + l.date(n.To)
 	}

@@ -67,6 +67,7 @@ type Progress struct {
 	Told   []string `json:"told,omitempty"`   // Person.Digest of each recipient who needs no further attempt
 	Code   string   `json:"code,omitempty"`   // the digest of an invitation's current code
 	Device string   `json:"device,omitempty"` // of NewDevice
+	Shifts string   `json:"shifts,omitempty"` // of the kinds about the rota
 }
 
 // Code is the sign-in code for an invitation's message. It is zero if the invitation was used or revoked.
@@ -120,7 +121,7 @@ type Invited struct {
 }
 
 func (k Kind) forManagers() bool {
-	return k == NoShow || k == CorrectionRequested || k == LeaveRequested
+	return k == NoShow || k == CorrectionRequested || k == LeaveRequested || k == ShiftClaimed
 }
 
 // manages reports whether p may see the attendance of another person.

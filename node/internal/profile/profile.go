@@ -18,6 +18,7 @@ type Profile struct {
 	Country   string    `json:"country,omitempty"`
 	SetupDone bool      `json:"setup_done"`
 	PayPeriod PayPeriod `json:"pay_period"`
+	Rota      Rota      `json:"rota,omitzero"`
 }
 
 // Rhythm is how often a pay period begins.

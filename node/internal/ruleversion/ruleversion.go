@@ -86,6 +86,14 @@ var Features = []*Feature{
 	{Schedules, "", `"job":`, 2, Unreadable, "schedules with a job", stopsFolds, editSchedules},
 	{Shifts, "", `"site":`, 2, Unreadable, "shifts with a site", stopsFolds, editShifts},
 	{Shifts, "", `"job":`, 2, Unreadable, "shifts with a job", stopsFolds, editShifts},
+	{
+		CompanyDocuments, "profile", `"rota":{`, 2, Note, "options of the rota",
+		"Staff cannot trade shifts, and saving the company's details turns the options off.", "Turn them on again after the next upgrade.",
+	},
+	{
+		EmployeeDocuments, "rota:", "{", 2, Note, "drafts, offers, claims and personal limits of the rota",
+		"They are hidden until the next upgrade, and saved shifts reach staff at once.", "Publish the drafts and decide the claims first.",
+	},
 	{CompanyDocuments, allowances, `"rules":[`, 2, Ignored, "leave rules (accrual, carry-over, hours)", wrongBalances, keepLeave},
 	{CompanyDocuments, allowances, `"in_lieu":{`, 2, Ignored, "time off in lieu", wrongBalances, keepLeave},
 	{EmployeeDocuments, allowances, `"rules":[`, 2, Ignored, "personal leave rules", wrongBalances, keepLeave},

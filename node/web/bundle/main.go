@@ -77,20 +77,21 @@ func build(src string) (map[string][]byte, error) {
 	return files, finishWorker(files)
 }
 
-// bundleAll builds the account module first, because the scripts that load it on demand need the names of its files. No
+// bundleAll builds the account and rota modules first, because the scripts that load them on demand need their names. No
 // page names them, so the service worker does not fetch them.
 func bundleAll(src string) ([]api.OutputFile, error) {
-	account, err := bundle(src, nil, "../app/account/account.tsx")
+	modules, err := bundle(src, nil, "../app/account/account.tsx", "../app/rota/myrota.tsx")
 	if err != nil {
 		return nil, err
 	}
-	names := make(map[string]string) // ACCOUNT.js and ACCOUNT.css
-	for _, f := range account {
-		names["ACCOUNT"+filepath.Ext(f.Path)] = strconv.Quote(filepath.Base(f.Path))
+	names := make(map[string]string) // such as ACCOUNT.js and ACCOUNT.css
+	for _, f := range modules {
+		module, _, _ := strings.Cut(filepath.Base(f.Path), "-")
+		names[strings.ToUpper(module)+filepath.Ext(f.Path)] = strconv.Quote(filepath.Base(f.Path))
 	}
 	rest, err := bundle(src, names, "app.js", "style.css", "../app/board.tsx", "kiosk.js", "kiosk.css", "console.js", "console.css", "openid.js",
 		"../app/day/explain.ts")
-	return append(account, rest...), err
+	return append(modules, rest...), err
 }
 
 func bundle(src string, constants map[string]string, entries ...string) ([]api.OutputFile, error) {

@@ -4,6 +4,7 @@ import { line } from "../app/balances/statement";
 import type { Schemas } from "../app/lib/api";
 import { addDays, duration, startOfWeek } from "../app/lib/format";
 import { jobName, siteName } from "../app/lib/workplace";
+import { authorizeRota, renderRota } from "../app/rota/phone";
 import { learnEndpoints, request } from "./api.js";
 import { authorizeCalendar, renderCalendar } from "./calendar";
 import { element, get, show } from "./dom.js";
@@ -49,6 +50,7 @@ export async function readSummary(
   visit?: Schemas["Visit"],
 ): Promise<void> {
   authorizeCalendar(token);
+  authorizeRota(token);
   if (visit && !visit.flexitime?.unsettled) return;
   const person = read("person");
   const load = async <T>(path: string, pick: (data: T) => Summary): Promise<void> => {
@@ -127,4 +129,5 @@ export function renderSummary(punches: Punch[], now: number, zone: string): void
   show(part("shifts"), ...shifts);
   part("upcoming").hidden = !shifts.length;
   renderCalendar(Boolean(summary.plan));
+  renderRota(summary.company?.shows_rota, summary.plan);
 }

@@ -13,6 +13,7 @@ import { Link, navigate, useRoute } from "../lib/router";
 import { texts } from "../lib/text";
 import { Loaded, Page } from "../lib/ui";
 import { problem } from "../lib/words";
+import { RequestCount } from "../requests/count";
 import { Setup } from "../setup/setup";
 import { Account, Language, type Session, SignIn, SignOut, Switch } from "./account";
 import { screens, title } from "./screens";
@@ -146,6 +147,7 @@ function Navigation({ current, session }: { current: string; session: Session })
       <Link key={name} to={name === "today" ? "/board" : `/board/${name}`} current={name === current}>
         <Icon path={icon} />
         {title(name)}
+        {name === "requests" && <RequestCount />}
       </Link>
     ));
   return (
