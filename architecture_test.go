@@ -78,7 +78,7 @@ var mayImport = map[string][]string{
 	"node/internal/table":       {},
 	"node/internal/signin":      {"node/auth", "node/enrol", "node/internal/access", "node/punch"},
 	"node/internal/access":      {"node/internal/etag", "node/punch", "node/auth", "node/board"},
-	"node/internal/appstore":    {"node/internal/rota", "node/internal/payrun", "node/internal/ruleversion", "node/internal/signin", "node/enrol", "node/internal/leavers", "region", "node/internal/rulecache", "node/timesheet", "node/internal/ledger", "node/internal/leave", "node/internal/flexitime", "node/internal/history", "node/attendance", "node/board", "node/internal/change", "node/internal/etag", "node/roster", "node/internal/access", "node/internal/notify", "node/internal/dbconn", "node/internal/payexport", "node/internal/lookup"},
+	"node/internal/appstore":    {"node/punch", "node/internal/rota", "node/internal/payrun", "node/internal/ruleversion", "node/internal/signin", "node/enrol", "node/internal/leavers", "region", "node/internal/rulecache", "node/timesheet", "node/internal/ledger", "node/internal/leave", "node/internal/flexitime", "node/internal/history", "node/attendance", "node/board", "node/internal/change", "node/internal/etag", "node/roster", "node/internal/access", "node/internal/notify", "node/internal/dbconn", "node/internal/payexport", "node/internal/lookup"},
 	"node/internal/apispec":     {},
 	"node/internal/direction":   {"node/punch", "node/attendance"},
 	"node/internal/firstrun":    {"node/zone", "node/roster", "node/punch", "node/internal/profile", "node/internal/access", "node/enrol", "node/crdb", "node/config", "node/board", "node/auth"},
