@@ -11,6 +11,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -80,7 +81,7 @@ func build(src string) (map[string][]byte, error) {
 // bundleAll builds the account and rota modules first, because the scripts that load them on demand need their names. No
 // page names them, so the service worker does not fetch them.
 func bundleAll(src string) ([]api.OutputFile, error) {
-	modules, err := bundle(src, nil, "../app/account/account.tsx", "../app/rota/myrota.tsx")
+	modules, err := bundle(src, nil, false, "../app/account/account.tsx", "../app/rota/myrota.tsx")
 	if err != nil {
 		return nil, err
 	}
@@ -89,19 +90,27 @@ func bundleAll(src string) ([]api.OutputFile, error) {
 		module, _, _ := strings.Cut(filepath.Base(f.Path), "-")
 		names[strings.ToUpper(module)+filepath.Ext(f.Path)] = strconv.Quote(filepath.Base(f.Path))
 	}
-	rest, err := bundle(src, names, "app.js", "style.css", "../app/board.tsx", "kiosk.js", "kiosk.css", "console.js", "console.css", "openid.js",
+	rest, err := bundle(src, names, false, "app.js", "style.css", "kiosk.js", "kiosk.css", "console.js", "console.css", "openid.js",
 		"../app/day/explain.ts")
-	return append(modules, rest...), err
+	if err != nil {
+		return nil, err
+	}
+	// This yields board.js, rare.js and what they share, chunk.js. board.css has the styles of all three.
+	board, err := bundle(src, names, true, "../app/board.tsx")
+	board = slices.DeleteFunc(board, func(f api.OutputFile) bool {
+		return filepath.Ext(f.Path) == ".css" && !strings.HasPrefix(filepath.Base(f.Path), "board-")
+	})
+	return slices.Concat(modules, rest, board), err
 }
 
-func bundle(src string, constants map[string]string, entries ...string) ([]api.OutputFile, error) {
+func bundle(src string, constants map[string]string, split bool, entries ...string) ([]api.OutputFile, error) {
 	result := api.Build(api.BuildOptions{
 		AbsWorkingDir: src, EntryNames: "[name]-[hash]", Outdir: "assets", EntryPoints: entries, Define: constants,
 		// Preact is vendored so that building needs no Node.js. Keep its version equal to that in package.json.
 		Alias: map[string]string{
 			"preact": "./vendor/preact.js", "preact/hooks": "./vendor/preact-hooks.js", "preact/jsx-runtime": "./vendor/preact-jsx-runtime.js",
 		},
-		Bundle: true, Format: api.FormatESModule, Target: api.ES2022, Charset: api.CharsetUTF8,
+		Bundle: true, Splitting: split, Format: api.FormatESModule, Target: api.ES2022, Charset: api.CharsetUTF8,
 		MinifyWhitespace: true, MinifyIdentifiers: true, MinifySyntax: true,
 	})
 	return result.OutputFiles, failure(result.Errors)

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 )
@@ -48,10 +49,13 @@ func TestPagesAreSmall(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for page, limit := range map[string]int{"index.html": maxScript, "board.html": maxApplication} {
+	for page, limit := range map[string]int{"index.html": maxScript, "kiosk.html": maxScript, "board.html": maxApplication} {
 		t.Run(page, func(t *testing.T) { checkSize(t, files, page, limit) })
 	}
 }
+
+// imported finds the files that a script needs before it runs.
+var imported = regexp.MustCompile(`(?:from|import)"\./([^"]+)"`)
 
 func checkSize(t *testing.T, files map[string][]byte, page string, limit int) {
 	t.Helper()
@@ -61,6 +65,11 @@ func checkSize(t *testing.T, files map[string][]byte, page string, limit int) {
 		switch filepath.Ext(name) {
 		case ".js":
 			script += len(files[name+".gz"])
+			for _, other := range imported.FindAllSubmatch(files[name], -1) {
+				if !bytes.Contains(files[page], other[1]) {
+					t.Errorf("the page does not name %s, so it is not counted and costs a round trip", other[1])
+				}
+			}
 		case ".css":
 			first += len(files[name+".gz"])
 		}

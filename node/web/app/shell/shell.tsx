@@ -14,8 +14,8 @@ import { texts } from "../lib/text";
 import { Loaded, Page } from "../lib/ui";
 import { problem } from "../lib/words";
 import { RequestCount } from "../requests/count";
-import { Setup } from "../setup/setup";
 import { Account, Language, type Session, SignIn, SignOut, Switch } from "./account";
+import { onDemand } from "./demand";
 import { screens, title } from "./screens";
 
 const t = texts({
@@ -31,6 +31,8 @@ const t = texts({
     "هذه الصفحة للمديرين وموظفي الرواتب.",
   ],
 });
+
+const Setup = onDemand("Setup");
 
 let guided = false;
 

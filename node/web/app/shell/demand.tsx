@@ -1,0 +1,42 @@
+// Loads the rare screens when the first of them opens.
+
+import type { ComponentType, VNode } from "preact";
+import { useLayoutEffect, useState } from "preact/hooks";
+import { texts } from "../lib/text";
+import { Loaded, Page } from "../lib/ui";
+import { word } from "../lib/words";
+
+type Rare = typeof import("./rare");
+
+const t = texts({
+  failed: ["Page could not be loaded", "Seite konnte nicht geladen werden", "No se pudo cargar la página", "تعذّر تحميل الصفحة"],
+});
+
+let rare: Rare | undefined;
+
+export function onDemand(name: keyof Rare): ComponentType {
+  return (): VNode => {
+    const [state, setState] = useState<"loaded" | "failed">();
+    useLayoutEffect(() => {
+      if (rare) return;
+      import("./rare").then(
+        (module) => {
+          rare = module;
+          setState("loaded");
+        },
+        () => setState("failed"),
+      );
+    }, []);
+    if (state !== "failed") return <Loaded from={{ data: rare }}>{({ [name]: View }) => <View />}</Loaded>;
+    // Only a reload helps: browsers remember a failed import, and after an upgrade the file has another name.
+    return (
+      <Page title={t("failed")}>
+        <p>
+          <button type="button" onClick={() => location.reload()}>
+            {word("retry")}
+          </button>
+        </p>
+      </Page>
+    );
+  };
+}

@@ -1,0 +1,49 @@
+package web_test
+
+import (
+	"net/http"
+	"net/http/httptest"
+	"net/http/httputil"
+	"strings"
+	"sync/atomic"
+	"testing"
+
+	"github.com/punchclock/punchclock/node/web"
+)
+
+// The files come from a second origin, which lacks the rare screens at first, as a node of another release would.
+func TestRareScreensLoadWhenOpened(t *testing.T) {
+	t.Parallel()
+	s := newShop(t, "ann")
+	node := httputil.NewSingleHostReverseProxy(mustURL(t, s.URL()))
+	var asked atomic.Int32
+	files := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if strings.HasPrefix(r.URL.Path, "/assets/rare-") && asked.Add(1) == 1 {
+			http.NotFound(w, r)
+			return
+		}
+		node.ServeHTTP(w, r)
+	}))
+	t.Cleanup(files.Close)
+	pages := newPages(t, web.Config{EmployeeClaim: "sub", AssetBaseURL: files.URL})
+	site := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if pages.Serve(w, r) == 0 {
+			node.ServeHTTP(w, r)
+		}
+	}))
+	t.Cleanup(site.Close)
+
+	p := s.tab(t)
+	p.open(site.URL + "/board#token=" + s.token)
+	p.await(`document.querySelector("#people th")`)
+	if asked.Load() != 0 {
+		t.Error("Today loaded the rare screens")
+	}
+	p.hit("More")
+	p.hit("Settings")
+	p.sees("Page could not be loaded")
+	p.sound()
+	p.hit("Try again")
+	p.hit("Jobs")
+	p.sees("Add job")
+}
