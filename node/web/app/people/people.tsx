@@ -1,6 +1,7 @@
 import type { VNode } from "preact";
 import { address, useGet } from "../lib/api";
 import { useApp } from "../lib/context";
+import { SiteFilter, useSite } from "../lib/places";
 import { Link, navigate, setQuery, useRoute } from "../lib/router";
 import { Loaded, Page, Search, usePages } from "../lib/ui";
 import { word } from "../lib/words";
@@ -11,7 +12,6 @@ import { PersonDialog } from "./edit";
 import { ImportDialog } from "./import";
 import { InviteSheet } from "./invite";
 import { Opens, State, TeamFilter } from "./parts";
-import { SiteFilter } from "./posting";
 import { Profile } from "./profile";
 import { t } from "./texts";
 import "./people.css";
@@ -19,7 +19,8 @@ import "./people.css";
 export function People(): VNode {
   const { path, query } = useRoute();
   const { may } = useApp();
-  const { person, team = "", site = "", search = "", state = "" } = Object.fromEntries(query);
+  const site = useSite();
+  const { person, team = "", search = "", state = "" } = Object.fromEntries(query);
   if (person) return <Profile key={person} employee={person} />;
   if (path[1] === "invite" && may.administer) return <InviteSheet team={team} />;
   return <List team={team} site={site} search={search} state={state} />;
@@ -50,7 +51,7 @@ function List({ team, site, search, state }: Record<"team" | "site" | "search" |
       <div class="row">
         <Search initial={search} onSearch={(text) => setQuery({ search: text })} />
         <TeamFilter team={team} />
-        <SiteFilter site={site} />
+        <SiteFilter />
       </div>
       <nav class="tabs" aria-label={t("status")}>
         <Link to={address("/board/people", { team, site, search })} current={!state}>

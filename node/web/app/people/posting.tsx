@@ -6,7 +6,6 @@ import { useApp } from "../lib/context";
 import { useEdit } from "../lib/edit";
 import { type Explain, Field } from "../lib/form";
 import { changed } from "../lib/merge";
-import { setQuery } from "../lib/router";
 import { locale } from "../lib/text";
 import { Card } from "../lib/ui";
 import { word } from "../lib/words";
@@ -118,20 +117,5 @@ export function PostingCard({ person }: { person: Person }): VNode | null {
           ))}
       </ul>
     </Card>
-  );
-}
-
-export function SiteFilter({ site }: { site: string }): VNode | null {
-  const sites = offered(useApp().company.workplace?.sites, site);
-  if (!sites.length) return null;
-  return (
-    <select aria-label={settings("site")} value={site} onChange={(event) => setQuery({ site: event.currentTarget.value })}>
-      <option value="">{t("allSites")}</option>
-      {sites.map((one) => (
-        <option key={one.site} value={one.site}>
-          {one.name}
-        </option>
-      ))}
-    </select>
   );
 }

@@ -8,7 +8,6 @@ export const t = texts({
   invite: ["Invite", "Einladen", "Invitar", "دعوة"],
   inviteAll: ["Invite everyone", "Alle einladen", "Invitar a todos", "دعوة الجميع"],
   allTeams: ["All teams", "Alle Teams", "Todos los equipos", "كل الفرق"],
-  allSites: ["All sites", "Alle Standorte", "Todos los centros", "كل المواقع"],
   usualJob: ["Usual job", "Übliche Tätigkeit", "Puesto habitual", "الوظيفة المعتادة"],
   repost: ["Change", "Ändern", "Cambiar", "تغيير"],
   reposts: [

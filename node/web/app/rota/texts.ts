@@ -48,6 +48,8 @@ export const t = texts({
   people: ["{n} person|{n} people", "{n} Person|{n} Personen", "{n} persona|{n} personas", "الموظفون: {n}"],
   noTeam: ["No team", "Ohne Team", "Sin equipo", "بلا فريق"],
   usual: ["Usual ({name})", "Wie üblich ({name})", "Habitual ({name})", "المعتاد ({name})"],
+  own_site: ["Usual site", "Üblicher Standort", "Centro habitual", "الموقع المعتاد"],
+  own_job: ["Usual job", "Übliche Tätigkeit", "Puesto habitual", "الوظيفة المعتادة"],
   no_site: ["No site", "Kein Standort", "Sin centro", "بلا موقع"],
   no_job: ["No job", "Keine Tätigkeit", "Sin puesto", "بلا وظيفة"],
   inZone: ["Times are in {zone}", "Zeiten in {zone}", "Horas en {zone}", "الأوقات بتوقيت {zone}"],

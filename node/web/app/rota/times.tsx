@@ -21,22 +21,21 @@ const empty = { start: "", end: "" };
 export const explainTimes: Explain = ({ field = "" }) =>
   field.endsWith(".lunch") ? t("badLunch") : field.includes(".next") ? t("badNext") : field === "shift.zone" ? t("twoZones") : undefined;
 
-/** The site and job of one shift, as far as the company has any. */
-function Posts({
-  shift,
-  usual,
-  name,
-  put,
-}: {
+interface PostsProps extends Pick<Props, "usual"> {
   shift: Shift;
-  usual: Post;
   name(label: string): string;
   put(change: Partial<Shift>): void;
-}): VNode {
+}
+
+/** The site and job of one shift, as far as the company has any. */
+function Posts({ shift, usual: given, name, put }: PostsProps): VNode {
+  const usual = given ?? {};
   const { workplace, zone: home, today } = useApp().company;
   const zoneOf = (id?: string): string => workplace?.sites?.find((one) => one.site === id)?.zone ?? home;
   const site = shift.site ?? usual.site;
   const zone = (site === (usual.planned?.site ?? usual.site) && usual.zone) || zoneOf(site); // a person can have her own
+  const unchosen = (key: "site" | "job"): string =>
+    usual[key] ? t("usual", { name: postText(workplace, { [key]: usual[key] }) }) : t(`${given ? "no" : "own"}_${key}`);
   const choice = (key: "site" | "job", entries: [string, string][]): VNode | false =>
     entries.length > 0 && (
       <select
@@ -44,7 +43,7 @@ function Posts({
         value={shift[key] ?? ""}
         onChange={(e) => put({ [key]: e.currentTarget.value || undefined })}
       >
-        <option value="">{usual[key] ? t("usual", { name: postText(workplace, { [key]: usual[key] }) }) : t(`no_${key}`)}</option>
+        <option value="">{unchosen(key)}</option>
         {entries.map(([id, label]) => (
           <option key={id} value={id}>
             {label}
@@ -81,7 +80,7 @@ interface Props {
   day?: string;
   /** Replaces the title of the first row. */
   head?: VNode;
-  /** Offers a site and a job for each shift. These apply if none is chosen. */
+  /** The site and job that apply if none is chosen. A pattern does not know them. */
   usual?: Post;
   single?: boolean;
 }
@@ -94,6 +93,7 @@ export function ShiftTimes({ value, set, day, head, usual, single }: Props): VNo
   const rows = (shift: Shift, i: number): VNode => {
     const title = shifts.length > 1 ? t("nth", { n: i + 1 }) : t("shift");
     const name = (label: string): string => (i ? `${title}: ` : "") + (day ? t("on", { label, day }) : label);
+    const postName = day ? (label: string): string => `${label}, ${day}${i ? ` (${i + 1})` : ""}` : name;
     const put = (change: Partial<Shift>): void => replace(i, { ...shift, ...change });
     const inputs = (span: Span, labels: Span, change: (span: Span) => void): VNode[] =>
       (["start", "end"] as const).map((key) => (
@@ -123,7 +123,7 @@ export function ShiftTimes({ value, set, day, head, usual, single }: Props): VNo
             {mayAdd && !shift.next && button(t("addShift"), () => replace(i, shift, empty))}
           </div>
         </div>
-        {usual && <Posts shift={shift} usual={usual} name={name} put={put} />}
+        <Posts shift={shift} usual={usual} name={postName} put={put} />
         {shift.lunch && (
           <div class="shift-times">
             <span class="soft">{t("lunch")}</span>

@@ -7,12 +7,12 @@ import { addDays, date, duration, startOfWeek } from "../lib/format";
 import { setQuery, useRoute } from "../lib/router";
 import { Card, Dialog, Loaded } from "../lib/ui";
 import { word } from "../lib/words";
-import { jobName, offered } from "../lib/workplace";
+import { jobName } from "../lib/workplace";
 import { explainTimes, LunchHint, ShiftTimes, shiftsOf, spanText } from "../rota/times";
 import { AppliesFrom, Check, Minutes } from "./controls";
 import { drafted, useSave } from "./impact";
 import { t } from "./texts";
-import { idOf, on, type Part, useAll, useDraft } from "./versions";
+import { on, type Part, useAll, useDraft } from "./versions";
 
 type Schedule = Schemas["Schedule"];
 type Shift = Schemas["Shift"];
@@ -49,37 +49,7 @@ function useWeek(): string[] {
   return Array.from({ length: 7 }, (_, i) => addDays(startOfWeek(today, week_start), i));
 }
 
-/** Chooses the job and the site of a shift, and of those after it on its date. */
-function Posts({ shift, set, day, n }: { shift: NonNullable<Shift>; set(shift: Shift): void; day: string; n: number }): VNode {
-  const { workplace } = useApp().company;
-  const select = (key: "site" | "job", entries: (Schemas["Site"] | Schemas["Job"])[]): VNode | false =>
-    entries.length > 0 && (
-      <select
-        aria-label={`${t(key)}, ${day}${n > 1 ? ` (${n})` : ""}`}
-        value={shift[key] ?? ""}
-        onChange={(event) => set({ ...shift, [key]: event.currentTarget.value || undefined })}
-      >
-        <option value="">{t(`own_${key}`)}</option>
-        {entries.map((entry) => (
-          <option key={idOf(entry)} value={idOf(entry)}>
-            {entry.name}
-          </option>
-        ))}
-      </select>
-    );
-  return (
-    <>
-      <div class="pattern-posts">
-        {select("job", offered(workplace?.jobs, shift.job))}
-        {select("site", offered(workplace?.sites, shift.site))}
-      </div>
-      {shift.next && <Posts shift={shift.next} set={(next) => set({ ...shift, next })} day={day} n={n + 1} />}
-    </>
-  );
-}
-
 function Week({ value, set, stored }: Part<Schedule> & { stored: Schedule }): VNode {
-  const { workplace } = useApp().company;
   const week = useWeek();
   const change = (edit: (shift: Shift, day: string) => Shift): void =>
     set({ cycle_start: week[0], cycle: week.map((day) => edit(shiftOn(value, day), day)) });
@@ -100,7 +70,6 @@ function Week({ value, set, stored }: Part<Schedule> & { stored: Schedule }): VN
         return (
           <div key={day} class="pattern-day">
             <ShiftTimes value={shift} set={put} day={date(day, { weekday: "long" })} head={head} />
-            {workplace && shift && <Posts shift={shift} set={put} day={date(day, { weekday: "long" })} n={1} />}
           </div>
         );
       })}

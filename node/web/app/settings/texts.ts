@@ -314,8 +314,6 @@ export const t = texts({
     "Este centro sigue los festivos de la empresa.",
     "يتبع هذا الموقع عطلات الشركة.",
   ],
-  own_site: ["Usual site", "Üblicher Standort", "Centro habitual", "الموقع المعتاد"],
-  own_job: ["Usual job", "Übliche Tätigkeit", "Puesto habitual", "الوظيفة المعتادة"],
 
   leave: ["Leave", "Abwesenheiten", "Ausencias", "الإجازات"],
   devices: ["Kiosks and terminals", "Kioske und Terminals", "Quioscos y terminales", "الأكشاك وأجهزة الحضور"],
