@@ -53,7 +53,7 @@ func TestPunchesOfLocalDatesAreExportedWithTheirSender(t *testing.T) {
 			wantCode(t, s.Writer("us-east").Write(s.ctx, []punch.Item{item})[0], "")
 		}
 		for format, wanted := range map[string][]string{
-			"csv":   {",kiosk,first\r\n", ",kiosk,last\r\n", "rows=2,"},
+			"csv":   {",kiosk,first,,,\r\n", ",kiosk,last,,,\r\n", "rows=2,"},
 			"jsonl": {`"sender":{"role":"kiosk","subject":"first"}`},
 		} {
 			got, _ := s.exportPages(feed.ExportQuery{Company: company, What: "punches", Format: format, From: date, To: date, Start: start, End: end})
