@@ -4,6 +4,8 @@ import (
 	"slices"
 	"testing"
 
+	"pgregory.net/rapid"
+
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/punch"
 )
@@ -89,6 +91,53 @@ func TestASwitchOfJobKeepsTheSession(t *testing.T) {
 		w.correct(attendance.Correction{Op: attendance.OpRekind, Target: change, Kind: punch.In, Job: "serving"})
 		wantShares(t, w.day("2026-11-02"), share("la", "serving", 0, 480), share("la", "serving", 1.5, 120))
 	}
+}
+
+func TestASwitchThatIsTakenBackKeepsTheSession(t *testing.T) {
+	for _, pairing := range []attendance.Pairing{attendance.AsPressed, attendance.Alternating} {
+		w := restaurants(t)
+		w.settings.Pairing = pairing
+		w.inAs("serving", "2026-11-02 12:00")
+		w.inAs("bar", "2026-11-02T15:00:00-05:00")
+		w.inAs("serving", "2026-11-02T15:00:20-05:00") // within a double tap
+		w.punch(punch.Out, "2026-11-02 18:00")
+		if d := w.day("2026-11-02"); d.Totals.Worked != 6*3600 || d.Status != attendance.Present {
+			t.Errorf("%s: the day is %s with %d seconds, want present for 6 hours", pairing, d.Status, d.Totals.Worked)
+		}
+
+		w.inAs("serving", "2026-11-03 12:00")
+		mistake := w.inAs("bar", "2026-11-03 15:00")
+		w.inAs("serving", "2026-11-03 16:00")
+		w.punch(punch.Out, "2026-11-03 18:00")
+		w.correct(attendance.Correction{Op: attendance.OpVoid, Target: mistake})
+		wantShares(t, w.day("2026-11-03"), share("ny", "serving", 0, 360))
+	}
+}
+
+func TestSharesAddUp(t *testing.T) {
+	rapid.Check(t, func(t *rapid.T) {
+		w := draw(t)
+		w.settings.Workplace = &attendance.Workplace{
+			Sites: []attendance.Site{{ID: "home", Name: "Home"}, {ID: "away", Name: "Away", Kiosks: []string{"gate"}}},
+			Jobs:  []attendance.Job{{ID: "bar", Name: "Bar"}, {ID: "serving", Name: "Serving"}},
+		}
+		w.line.Postings = []attendance.Posting{{Site: "home"}}
+		for i := range w.line.Punches {
+			w.line.Punches[i].Job = rapid.SampledFrom([]string{"", "bar", "serving"}).Draw(t, "job")
+		}
+		for _, d := range w.wide() {
+			sum := d.Totals
+			left := [...]int64{sum.Worked, d.Rounding.Round(sum.Worked), sum.OvertimeDaily + sum.OvertimeWeekly, sum.OvertimeDailyRounded + sum.OvertimeWeeklyRounded}
+			for _, s := range d.Shares {
+				if left[0], left[1] = left[0]-s.Seconds, left[1]-s.RoundedSeconds; s.Overtime {
+					left[2], left[3] = left[2]-s.Seconds, left[3]-s.RoundedSeconds
+				}
+			}
+			if left != [4]int64{} {
+				t.Fatalf("%s: the shares %+v leave %v of %+v", d.Date, d.Shares, left, sum)
+			}
+		}
+	})
 }
 
 func TestASecondInWithTheSameJobShowsAForgottenOut(t *testing.T) {

@@ -57,7 +57,8 @@ func SubtractShares(a, b []Share) []Share {
 func (e *event) namesJob() bool { return e.job != "" && e.skip == counts && !e.is(punch.Out) }
 
 // switchesJob reports whether a tap is an in with another job than the open session has, which then goes on. With the same
-// job it is an ordinary second in, so that a forgotten out still shows. Correcting a switch's job leaves it a switch.
+// job it is an ordinary second in, so that a forgotten out still shows. Correcting a switch's job leaves it a switch, and
+// so does the way back from a switch that was removed or is part of the same tap.
 func (p *pairing) switchesJob(t *tap) bool {
 	f := p.f
 	e := &f.events[t.last]
@@ -65,12 +66,19 @@ func (p *pairing) switchesJob(t *tap) bool {
 		return false
 	}
 	s := &f.sessions[p.open[len(p.open)-1]]
-	before := t.first - 1
-	for before > s.in && !f.events[before].namesJob() {
-		before--
+	if s.followed || s.plan != t.plan || e.sec > s.limit {
+		return false
 	}
-	same := f.events[before].job == e.job && f.events[before].pressedJob == e.pressedJob
-	return !same && !s.followed && s.plan == t.plan && e.sec <= s.limit
+	for i := t.last - 1; i >= s.in; i-- {
+		switch before := &f.events[i]; {
+		case i > s.in && (before.job == "" || before.is(punch.Out)):
+		case before.job != e.job || before.pressedJob != e.pressedJob:
+			return true
+		case i < t.first && before.skip == counts:
+			return false
+		}
+	}
+	return false
 }
 
 // stintsOf lists the posts of a session in order. A job that a punch names holds until the next one or the out. Otherwise
