@@ -7,6 +7,7 @@ import (
 	"github.com/go-json-experiment/json/jsontext"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/internal/etag"
 	"github.com/punchclock/punchclock/node/internal/profile"
 	"github.com/punchclock/punchclock/node/internal/rulechange"
@@ -103,6 +104,9 @@ func (Company) needs() (Needs, error) {
 }
 
 func (c Company) decide(d *decision) (err error) {
+	if c.Workplace != nil { // readers take the sites of the work date, which until the day's boundary is yesterday
+		d.today = board.Today(d.stored.Now, *d.stored.settingsOn(d.today), d.zone)
+	}
 	from := attendance.MinDate
 	if d.stored.FirstPunch < d.today {
 		from = d.today

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/etag"
@@ -20,6 +21,21 @@ func TestNearNeedsAFinalizedUpgrade(t *testing.T) {
 		_, err := Decide(operator, f, Company{Workplace: &attendance.Workplace{Sites: []attendance.Site{site}}})
 		if (err != nil) != unfinalized || unfinalized && punch.CodeOf(err) != punch.Conflict {
 			t.Errorf("unfinalized is %t: got %v", unfinalized, err)
+		}
+	}
+}
+
+func TestASiteAddedAfterMidnightBelongsToTheWorkDate(t *testing.T) {
+	f := shop()
+	f.Defaults.Zone, f.Now, f.FirstPunch = "UTC", (today + 1).Time().Add(time.Hour), today-9
+	by := &Request{By: operator.By}
+	plan, err := Decide(by, f, Company{Workplace: &attendance.Workplace{Sites: []attendance.Site{{ID: "soho", Name: "Soho"}}}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, s := range plan.Settings {
+		if s.New.Workplace != nil && s.Key != today {
+			t.Errorf("the site exists from %s, want %s", s.Key, today)
 		}
 	}
 }
