@@ -122,7 +122,7 @@ func (db *DB) setRoles(ctx context.Context, by access.Actor, maker enrol.Session
 		if err != nil || old.Stored() == g.Stored() && old.Team == g.Team {
 			return err
 		}
-		if err := c.IfMatch.Check(old.Version()); err != nil {
+		if err := c.Check(old); err != nil {
 			return err
 		}
 		if old.Has(auth.Owner) {

@@ -35,6 +35,17 @@ type RoleChange struct {
 // Version is what RoleChange.IfMatch is compared with.
 func (g Grant) Version() string { return etag.Version(g.Complete()) }
 
+// Check compares the change with the stored grant. Lifting a limit of several teams or sites needs If-Match, which no
+// client of 0.3 sends: such a client sees no limit, and would lift it by writing back what it has read.
+func (c RoleChange) Check(old Grant) error {
+	lifts := Several(old.Team) && c.Grant.Team == "" && c.Grant.Has(auth.Manager) && !c.Grant.Has(auth.Owner)
+	if lifts && c.IfMatch == "" {
+		return &punch.Error{Code: punch.Conflict, Field: "teams",
+			Message: "this manager has teams or sites; send them again, or send If-Match to give the manager the whole company"}
+	}
+	return c.IfMatch.Check(old.Version())
+}
+
 // SignOut ends the links, codes and sessions of a subject in some roles.
 type SignOut struct {
 	Subject string

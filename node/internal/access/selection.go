@@ -24,9 +24,12 @@ type Selection struct {
 // unit begins each item of a selection. A letter for its kind follows, and then its value.
 const unit = "\x1f"
 
+// Several reports whether a text stands for more than the name of one team.
+func Several(text string) bool { return strings.HasPrefix(text, unit) }
+
 // Select reads what Selection.String returned.
 func Select(text string) (s Selection) {
-	if text != "" && !strings.HasPrefix(text, unit) {
+	if text != "" && !Several(text) {
 		return Selection{Teams: []string{text}}
 	}
 	for item := range strings.SplitSeq(text, unit) {

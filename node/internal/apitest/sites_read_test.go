@@ -101,6 +101,20 @@ func TestAManagerOfSeveralTeamsAndSites(t *testing.T) {
 	s.changeShifts(lea, 403, s.shiftChange("ana", 3, "09:00", "12:00"))
 }
 
+func TestAnOlderClientCannotWidenAManagerUnawares(t *testing.T) {
+	t.Parallel()
+	s := newShop(t, "lea")
+	const put = "PUT /v1/employees/lea/roles"
+	root, unlimited := s.TokenOf("operator", "root"), object{"roles": []string{"manager", "payroll"}}
+	Call[object](s, root, put, object{"roles": []string{"manager"}, "teams": []string{"bar", "kitchen"}}, 200)
+	Call[object](s, root, put, unlimited, 409)
+	if got := s.send(root, put, unlimited, http.Header{"If-Match": {"*"}}); got.status != 200 {
+		t.Errorf("with If-Match the answer is %d %s", got.status, got.body)
+	}
+	s.Grant(root, "lea", "manager", "bar", 200)
+	Call[object](s, root, put, unlimited, 200)
+}
+
 func TestASelectionCannotBeImitated(t *testing.T) {
 	t.Parallel()
 	s := newShop(t, spreadPeople...)
