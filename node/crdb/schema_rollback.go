@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"strings"
 
+	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/ruleversion"
 )
 
@@ -31,6 +32,8 @@ func rollbackSQL(regions int) string {
 		`SELECT 'credentials', company_id, subject, '', '' FROM credentials WHERE company_id = ANY ($1::text[]) AND kind <> 'address'`,
 		`SELECT 'sessions', company_id, subject, '', '' FROM sessions WHERE company_id = ANY ($1::text[])
 			AND token IS NOT NULL AND ends_at > now() AND (root <> '' OR by_address)`,
+		`SELECT 'employees', company_id, employee_id, '', managed_team FROM employees
+			WHERE crdb_region IN (` + strings.Join(in, ", ") + `) AND company_id = ANY ($1::text[]) AND managed_team <> ''`,
 	}
 	for _, t := range rollbackTables {
 		used := []string{isNewer("t")}
@@ -86,6 +89,10 @@ func checkRollbackOf(ctx context.Context, q querier, companies, regions []string
 			report.Add(ruleversion.Credentials, company, place)
 		case table == "sessions":
 			report.Add(ruleversion.DependentSessions, company, place)
+		case table == "employees":
+			if access.Several(text) {
+				report.Add(ruleversion.SiteManagers, company, place)
+			}
 		case text == newerRule:
 			report.Add(ruleversion.Newer, company, strings.Join(strings.Fields(table+" "+name+" "+place), " "))
 		default:

@@ -6,7 +6,9 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/auth"
 	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/appstore"
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/flexitime"
@@ -152,6 +154,7 @@ func TestTheRollbackCheckNamesWhatThePreviousReleaseLacks(t *testing.T) {
 		s.exec(`INSERT INTO sessions (code, token, company_id, role, subject, team, code_ends_at, ends_at, root) VALUES
 			('a' || $1::text, 'a' || $1, $1, 'employee', 'anna', '', now(), now() + interval '1 hour', 'b'),
 			('b' || $1, 'b' || $1, $1, 'employee', 'ben', '', now(), now() + interval '1 hour', '')`, c.Company)
+		s.must(s.SetRoles(s.ctx, c.Company, "anna", access.Grant{Roles: []auth.Role{auth.Manager}, Team: access.Selection{Sites: []string{"soho"}}.String()}, ""))
 		// Release 0.3 has overwritten the settings and left their version behind.
 		s.exec(`UPDATE settings SET rules_version = 2 WHERE company_id = $1`, c.Company)
 		m, err := s.Flip(s.ctx, c.Company, "eu-west")
@@ -167,6 +170,7 @@ func TestTheRollbackCheckNamesWhatThePreviousReleaseLacks(t *testing.T) {
 			"ignored: a required identity provider",
 			"note: passkeys and recovery codes: anna",
 			"note: devices signed in through another device or an unconfirmed address: anna",
+			"note: managers of sites or of several teams: anna",
 		}, "\n")
 		for _, role := range []string{OperatorRole, MigratorRole} {
 			db := s.mustOpenWith(testConfig(s.server.URLAs(role, cluster.DatabaseName, "us-east")), testDeps())

@@ -145,6 +145,11 @@ var (
 		Consequence: "They stay signed in when that device is signed out or the address changes.",
 		Advice:      "End all of the person's access instead.",
 	}
+	SiteManagers = &Feature{
+		Effect: Note, What: "managers of sites or of several teams",
+		Consequence: "They see nobody, and an identity provider cannot sign them in, not even to punch.",
+		Advice:      "Give each of them one team, or the whole company.",
+	}
 )
 
 // Used returns the features in a document. name is empty unless the table has named documents.
@@ -174,5 +179,5 @@ func IsPrevious(version string) bool {
 }
 
 func all() []*Feature {
-	return slices.Concat([]*Feature{Newer}, Features, []*Feature{Credentials, DependentSessions})
+	return slices.Concat([]*Feature{Newer}, Features, []*Feature{Credentials, DependentSessions, SiteManagers})
 }
