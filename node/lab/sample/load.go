@@ -37,7 +37,7 @@ func (c *Cafe) Load(ctx context.Context, env *cluster.Environment, company strin
 	if l.manager, err = env.Token(ctx, company, "manager", Manager); err != nil {
 		return err
 	}
-	for _, step := range []func(context.Context) error{l.sites, l.roster, l.postings, l.punches, l.corrections, l.leave, l.settle} {
+	for _, step := range []func(context.Context) error{l.sites, l.sharing, l.roster, l.postings, l.punches, l.corrections, l.leave, l.settle} {
 		if err := step(ctx); err != nil {
 			return fmt.Errorf("sample company %s: %w", company, err)
 		}
@@ -92,6 +92,10 @@ func (p pattern) schedule(from time.Time) object {
 // sites and postings come before the punches, because they then apply from the beginning.
 func (l *loader) sites(ctx context.Context) error {
 	return l.send(ctx, l.manager, http.MethodPut, "/v1/company", object{"workplace": workplace})
+}
+
+func (l *loader) sharing(ctx context.Context) error {
+	return l.send(ctx, l.manager, http.MethodPut, "/v1/shifts/options", object{"sharing": true})
 }
 
 func (l *loader) postings(ctx context.Context) error {
