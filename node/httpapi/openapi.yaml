@@ -149,7 +149,8 @@ paths:
         - {name: If-Match, in: header, description: The ETag of the roles. A stale one gets 412., schema: {type: string}}
       description: |
         For owners and operators. Invited devices follow within 5 seconds, and links and other sessions of a reduced role
-        end. Removing the last owner, or making an owner of someone with a leaving date, is a conflict.
+        end. Removing the last owner, or making an owner of someone with a leaving date, is a conflict. So is giving a
+        manager of `teams` or `sites` the whole company without If-Match.
       requestBody:
         required: true
         content:
