@@ -48,7 +48,7 @@ function List({ team, site, search, state }: Record<"team" | "site" | "search" |
   );
   return (
     <Page title={t("people")} actions={actions}>
-      <div class="row">
+      <div class="row filters">
         <Search initial={search} onSearch={(text) => setQuery({ search: text })} />
         <TeamFilter team={team} />
         <SiteFilter />

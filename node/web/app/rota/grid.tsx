@@ -1,9 +1,12 @@
 import type { VNode } from "preact";
 import { useApp } from "../lib/context";
 import { date, duration, zoneSuffix } from "../lib/format";
+import { useSite } from "../lib/places";
 import { word } from "../lib/words";
+import { siteName } from "../lib/workplace";
 import { homeDay, OpenCell, ShiftCell } from "./cells";
 import type { Offer } from "./open";
+import { shiftsOf } from "./posts";
 import { type Cell, type Day, nameOf, type Row } from "./shift";
 import { t } from "./texts";
 
@@ -24,8 +27,24 @@ interface GridProps {
 
 const hoursOf = (days: Day[]): string => t("hours", { time: duration(days.reduce((sum, day) => sum + day.target_seconds, 0)) });
 
+const worksAt = (day: Day, site: string): boolean =>
+  day.shifts.length > 0 && shiftsOf(day.planned).some((shift) => !site || (shift.site ?? day.site) === site);
+
+/** Cells name a site only if it is not the person's own, so a rota of all sites names that one here. */
+function OwnSites({ row }: { row: Row }): VNode | null {
+  const { workplace } = useApp().company;
+  const own = [...new Set(row.days.flatMap(({ site }) => site ?? []))];
+  if (useSite() || !own.length) return null;
+  return (
+    <small>
+      <bdi>{own.map((id) => siteName(workplace, id)).join(" · ")}</bdi>
+    </small>
+  );
+}
+
 export function Grid({ rows, offers, shown, selected, onSelect, onOpen }: GridProps): VNode {
   const { company, may } = useApp();
+  const site = useSite();
   const dates = rows[0]?.days.map((day) => day.date) ?? [];
   const teams = [...new Set(rows.map((row) => row.team))];
   const column = (day: string): string | undefined => (day === shown ? undefined : "rota-other");
@@ -59,6 +78,7 @@ export function Grid({ rows, offers, shown, selected, onSelect, onOpen }: GridPr
               {hoursOf(row.days)}
               {zoneSuffix(homeDay(row))}
             </small>
+            <OwnSites row={row} />
           </span>
         </div>
       </th>
@@ -91,7 +111,7 @@ export function Grid({ rows, offers, shown, selected, onSelect, onOpen }: GridPr
           </tr>
         </thead>
         {offers && (
-          <tbody>
+          <tbody class={offers.some((offer) => !offer.employee && dates.includes(offer.date)) ? undefined : "no-print"}>
             <tr>
               <th scope="row">{t("openShifts")}</th>
               {dates.map((day) => (
@@ -118,7 +138,7 @@ export function Grid({ rows, offers, shown, selected, onSelect, onOpen }: GridPr
           <tr>
             <th scope="row">{t("working")}</th>
             {dates.map((on) => {
-              const working = rows.flatMap(({ days }) => days.filter((day) => day.date === on && day.planned && day.shifts.length));
+              const working = rows.flatMap(({ days }) => days.filter((day) => day.date === on && worksAt(day, site)));
               return (
                 <td key={on} class={column(on)}>
                   {t("people", { n: working.length })} <small>{hoursOf(working)}</small>

@@ -105,8 +105,10 @@ export function Rota(): VNode {
         <button type="button" class="quiet no-print" onClick={() => setQuery({ week: undefined })}>
           {t("thisWeek")}
         </button>
-        <SiteFilter />
-        <TeamFilter team={team} />
+        <div class="row filters rota-filters">
+          <TeamFilter team={team} />
+          <SiteFilter />
+        </div>
         <span role="status">{warned > 0 && <span class="badge wait">{t("check", { n: warned })}</span>}</span>
       </div>
       {drafted.length > 0 && (
