@@ -51,6 +51,8 @@ func TestLeaveFromThePhoneToTheInbox(t *testing.T) {
 		m.sees(text)
 	}
 	m.sound()
+	m.await(`document.querySelector(".inbox-count")?.textContent.endsWith(" 2")`)
+	js[bool](m, `document.activeElement.blur(), true`)
 	m.picture("requests")
 	p.enter("Duration", "minutes")
 	p.enter("Hours per day", "0.25")

@@ -4,6 +4,7 @@ import type { VNode } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { call, useLoad } from "../lib/api";
 import { useApp } from "../lib/context";
+import { useRoute } from "../lib/router";
 import { t } from "./texts";
 import "./requests.css";
 
@@ -28,7 +29,8 @@ export function RequestCount(): VNode | null {
     return () => clearInterval(timer);
   }, []);
   const claims = company.rota?.sharing;
-  const { data } = useLoad(`${round} ${claims}`, async () => (may.correct ? count(claims) : 0));
+  const inInbox = useRoute().path[0] === "requests"; // an older count would contradict the list beside it
+  const { data } = useLoad(`${round} ${claims} ${inInbox}`, async () => (may.correct ? count(claims) : 0));
   const last = useRef(0);
   last.current = data ?? last.current;
   return last.current ? (
