@@ -27,19 +27,20 @@ function sumParts(rows: Row[]): Part[] {
 
 const nearestMinute = (seconds: number): number => Math.round(seconds / 60) * 60;
 
-/** Rounds the running sums instead of each part, so that the minutes on screen add up to the total on screen. */
-function inMinutes(parts: Part[]): Part[] {
-  const sum = { regular_seconds: 0, overtime_seconds: 0 };
-  const step = (part: Part, column: keyof typeof sum): number => {
+/** Rounds each column's running sum instead of each part, so that it adds up to the figure in the timesheet. */
+function inMinutes(parts: Part[]): (Part & { total: number })[] {
+  const sum = { regular: 0, overtime: 0, total: 0 };
+  const step = (column: keyof typeof sum, seconds: number): number => {
     const before = nearestMinute(sum[column]);
-    sum[column] += part[column];
+    sum[column] += seconds;
     return nearestMinute(sum[column]) - before;
   };
-  const rounded = parts.map((p) => ({ ...p, regular_seconds: step(p, "regular_seconds"), overtime_seconds: step(p, "overtime_seconds") }));
-  const { regular_seconds: regular, overtime_seconds: overtime } = sum;
-  const [longest] = [...rounded].sort((a, b) => b.regular_seconds - a.regular_seconds);
-  if (longest) longest.regular_seconds += nearestMinute(regular + overtime) - nearestMinute(regular) - nearestMinute(overtime);
-  return rounded;
+  return parts.map(({ regular_seconds: regular, overtime_seconds: overtime, ...part }) => ({
+    ...part,
+    regular_seconds: step("regular", regular),
+    overtime_seconds: step("overtime", overtime),
+    total: step("total", regular + overtime),
+  }));
 }
 
 export const hasParts = (rows: Row[]): boolean => rows.some((row) => row.parts);
@@ -61,7 +62,7 @@ export function Parts({ rows }: { rows: Row[] }): VNode {
         </tr>
       </thead>
       <tbody>
-        {parts.map(({ site, job, regular_seconds: regular, overtime_seconds: overtime }) => (
+        {parts.map(({ site, job, regular_seconds: regular, overtime_seconds: overtime, total }) => (
           <tr key={`${site} ${job}`}>
             <th scope="row">
               {site && <bdi>{siteName(workplace, site)}</bdi>} {job && <JobTag job={job} />}
@@ -69,7 +70,7 @@ export function Parts({ rows }: { rows: Row[] }): VNode {
             </th>
             <td class="number">{hours(regular)}</td>
             <td class="number">{hours(overtime)}</td>
-            <td class="number total">{hours(regular + overtime)}</td>
+            <td class="number total">{hours(total)}</td>
           </tr>
         ))}
       </tbody>
