@@ -299,9 +299,10 @@ func (p *tab) picture(name string) {
 	for size, width := range map[string]int64{"phone": 390, "desktop": 1200} {
 		p.do(chromedp.EmulateViewport(width, 760))
 		p.await(fmt.Sprintf("innerWidth === %d", width))
-		js[bool](p, "new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(() => drawn(true))))")
+		js[bool](p, "scrollTo(0, 0), new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(() => drawn(true))))")
 		capture := chromedp.FullScreenshot(100)
-		if js[bool](p, "document.documentElement.scrollHeight <= innerHeight") { // it would shift such a page in Arabic
+		// It would shift a short page in Arabic, and reach beyond a dialog's backdrop.
+		if js[bool](p, `document.documentElement.scrollHeight <= innerHeight || !!document.querySelector(":modal")`) {
 			capture = chromedp.CaptureScreenshot()
 		}
 		picture, err := chromedp.Run(p.ctx, capture)
