@@ -51,6 +51,7 @@ func TestJobsAndPlacesFromPhoneAndKioskToTheDay(t *testing.T) {
 	p.shows("place", "You're at Soho")
 	p.sound()
 	p.picture("jobs")
+	p.await(kept("punches", "getAll()") + `.then(([punch]) => Date.now() - punch.at > 3000)`) // or the press would repeat the switch
 	p.press("Clock out")
 	p.shows("status", "Clocked out")
 	p.await(`(Object.defineProperty(document, "hidden", { value: true, configurable: true }),

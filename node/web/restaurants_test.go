@@ -242,6 +242,7 @@ func (r *restaurants) clockInFromHome() {
 	phone.shows("status", "Clocked in at")
 	phone.sentAVisit()
 	phone.await(`document.querySelector("#jobs [aria-pressed=true]")?.textContent === "Bar"`)
+	phone.await(`document.getElementById("punch").getAttribute("aria-disabled") === "false"`)
 	phone.hit("Serving")
 	phone.shows("status", "Switched to Serving")
 	phone.sound()
