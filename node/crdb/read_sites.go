@@ -27,7 +27,7 @@ func amongOrVisiting(args *[]any, team, date string) (sql string) {
 	s := access.Select(team)
 	at := func(sites ...string) string {
 		match := ` = ANY (` + param(sites, "text[]") + `)`
-		return `e.site` + match + ` OR e.former_site` + match + ` AND e.site_from > ` + param(s.Today, "text::date")
+		return `e.site` + match + ` OR e.former_site` + match + ` AND e.site_from > ` + param(s.Today, "date")
 	}
 	var limit []string
 	if len(s.Teams) == 1 {
