@@ -197,7 +197,7 @@ var testsMayImport = map[string][]string{
 	"node/canary":           {"node/client/clienttest"},
 	"node/internal/presets": {"node/zone"},
 	"node/internal/notify":  {"node/lab/mailbox"},
-	"node/web":              {"node/lab/visit", "node/internal/explain", "node/lab/mailbox", "node/internal/apitest", "node/internal/grid", "node/internal/exception", "node/lab/tour", "node/lab/traceview", "node/lab/sample", "node/internal/rota", "node/internal/access", "node/attendance", "node/adminapi", "node/auth", "node/crdb", "node/lab/cluster"},
+	"node/web":              {"node/zone", "node/lab/visit", "node/internal/explain", "node/lab/mailbox", "node/internal/apitest", "node/internal/grid", "node/internal/exception", "node/lab/tour", "node/lab/traceview", "node/lab/sample", "node/internal/rota", "node/internal/access", "node/attendance", "node/adminapi", "node/auth", "node/crdb", "node/lab/cluster"},
 
 	"node/internal/compat/stored": {"node/lab/cluster"},
 	"node/internal/ruleversion":   {"node/attendance", "node/internal/..."},

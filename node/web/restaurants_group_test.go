@@ -15,6 +15,7 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"github.com/punchclock/punchclock/node/internal/apitest"
+	"github.com/punchclock/punchclock/node/zone"
 )
 
 // restaurantFiles begins the names of a fortnight's work and of its pay, which paytest holds to its calculator.
@@ -63,11 +64,11 @@ func (r *restaurants) chooseFortnight() {
 func (r *restaurants) date(day int) string { return r.from.AddDate(0, 0, day).Format(time.DateOnly) }
 
 func (r *restaurants) zone(site string) *time.Location {
-	zone, err := time.LoadLocation(restaurantZones[site])
+	loc, err := zone.Load(restaurantZones[site])
 	if err != nil {
 		r.t.Fatal(err)
 	}
-	return zone
+	return loc
 }
 
 func (r *restaurants) goTo(path string) { r.t.Helper(); r.manager.open(r.URL() + "/board" + path) }

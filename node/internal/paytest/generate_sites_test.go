@@ -71,9 +71,10 @@ func (r *run) changeUsualJob() {
 	r.store("employees", object{"employee": p.id, "name": p.id, "postings": p.postingsText()})
 }
 
+// planPosts keeps a date at one site, because the rota refuses two time zones on a date.
 func (r *run) planPosts(s *shift) {
-	for ; s != nil; s = s.Next {
-		s.Site, s.Job = pick(r, "", "", pick(r, siteIDs...)), pick(r, "", pick(r, jobIDs...))
+	for site := pick(r, "", "", pick(r, siteIDs...)); s != nil; s = s.Next {
+		s.Site, s.Job = site, pick(r, "", pick(r, jobIDs...))
 	}
 }
 

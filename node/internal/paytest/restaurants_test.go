@@ -8,6 +8,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/punchclock/punchclock/node/zone"
 )
 
 // The browser test of the restaurant group enters the same work, and compares its export with the same file. Its
@@ -49,9 +51,9 @@ func readRows(t *testing.T, path string) [][]string {
 
 // restaurants has federal rules, and California's at one site. It is open on holidays, and has one in the fortnight.
 func restaurants(t *testing.T, from date) *company {
-	east, err := time.LoadLocation("America/New_York")
+	east, err := zone.Load("America/New_York")
 	must(t, err)
-	west, err := time.LoadLocation("America/Los_Angeles")
+	west, err := zone.Load("America/Los_Angeles")
 	must(t, err)
 	federal := payRules{BreakRules: breakRules{PaidUpTo: 20}, Tiers: []tier{{Basis: "week", After: 40 * hour, Multiplier: 1.5}}}
 	california := payRules{BreakRules: breakRules{PaidUpTo: 29, Minimum: 30}, Tiers: []tier{
