@@ -31,6 +31,12 @@ func TestJobsAndPlacesFromPhoneAndKioskToTheDay(t *testing.T) {
 	s.Punch(s.token, "ana", "in", time.Now().Add(-30*time.Minute))
 
 	p := s.open("/", s.TokenOf("employee", "ana"), fakePosition)
+	switchComesTo := func(condition string) {
+		t.Helper()
+		wait(t, condition, func() bool {
+			return js[bool](p, kept("punches", "getAll()")+`.then(([punch]) => Boolean(`+condition+`))`)
+		})
+	}
 	p.shows("shifts", "Bar · Soho")
 	p.shows("place", "only while this page is open")
 	p.shows("punch", "Clock out")
@@ -42,16 +48,16 @@ func TestJobsAndPlacesFromPhoneAndKioskToTheDay(t *testing.T) {
 	p.shows("place", "imprecise")
 	p.locate(3000, 20)
 	p.shows("place", "You're not at Soho")
-	p.await(kept("punches", "getAll()") + `.then(([punch]) => punch.place && !JSON.stringify([punch, localStorage]).includes("40.72"))`)
+	switchComesTo(`punch.place && !JSON.stringify([punch, localStorage]).includes("40.72")`)
 	p.reloadOffline()
 	p.await(`document.querySelector("#jobs [aria-pressed=true]")?.textContent === "Bar"`)
 	p.offline(false)
-	p.await(kept("punches", "getAll()") + `.then(([punch]) => !punch.follows)`)
+	switchComesTo(`!punch.follows`)
 	p.locate(40, 20)
 	p.shows("place", "You're at Soho")
 	p.sound()
 	p.picture("jobs")
-	p.await(kept("punches", "getAll()") + `.then(([punch]) => Date.now() - punch.at > 3000)`) // or the press would repeat the switch
+	switchComesTo(`Date.now() - punch.at > 3000`) // or the press would repeat the switch
 	p.press("Clock out")
 	p.shows("status", "Clocked out")
 	p.await(`(Object.defineProperty(document, "hidden", { value: true, configurable: true }),
