@@ -1,6 +1,7 @@
 package crdb
 
 import (
+	"cmp"
 	"context"
 	"time"
 
@@ -79,6 +80,11 @@ func (db app) FirstWorkDate(ctx context.Context, home, company string) (first at
 				first = dateOf(date)
 				return nil
 			})
+		// The first punch may not be folded yet. Its day is in UTC, so its work date is the next one at the latest.
+		forEach(v.queue(`SELECT p.day FROM punches AS p WHERE HERE(p) ORDER BY p.day LIMIT 1`), []any{&date}, func() error {
+			first = min(cmp.Or(first, attendance.MaxDate), dateOf(date)+1)
+			return nil
+		})
 		return nil
 	})
 	return first, err
