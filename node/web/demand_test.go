@@ -12,13 +12,14 @@ import (
 )
 
 // The files come from a second origin, which lacks the rare screens at first, as a node of another release would.
-func TestRareScreensLoadWhenOpened(t *testing.T) {
+func TestRareScreensThatFailedToLoadOfferAReload(t *testing.T) {
 	t.Parallel()
 	s := newShop(t, "ann")
 	node := httputil.NewSingleHostReverseProxy(mustURL(t, s.URL()))
-	var asked atomic.Int32
+	var asked, available atomic.Bool
 	files := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		if strings.HasPrefix(r.URL.Path, "/assets/rare-") && asked.Add(1) == 1 {
+		if strings.HasPrefix(r.URL.Path, "/assets/rare-") && !available.Load() {
+			asked.Store(true)
 			http.NotFound(w, r)
 			return
 		}
@@ -36,13 +37,12 @@ func TestRareScreensLoadWhenOpened(t *testing.T) {
 	p := s.tab(t)
 	p.open(site.URL + "/board#token=" + s.token)
 	p.await(`document.querySelector("#people th")`)
-	if asked.Load() != 0 {
-		t.Error("Today loaded the rare screens")
-	}
+	wait(t, "the request for the rare screens", asked.Load)
 	p.hit("More")
 	p.hit("Settings")
 	p.sees("Page could not be loaded")
 	p.sound()
+	available.Store(true)
 	p.hit("Try again")
 	p.hit("Jobs")
 	p.sees("Add job")

@@ -1,4 +1,4 @@
-// Loads the rare screens when the first of them opens.
+// Loads the rare screens apart from the first one.
 
 import type { ComponentType, VNode } from "preact";
 import { useLayoutEffect, useState } from "preact/hooks";
@@ -14,16 +14,18 @@ const t = texts({
 
 let rare: Rare | undefined;
 
+/** Fetches them in the background, because the node that served the page may have failed by the time one opens. */
+export async function loadRare(): Promise<void> {
+  rare = await import("./rare");
+}
+
 export function onDemand(name: keyof Rare): ComponentType {
   return (): VNode => {
     const [state, setState] = useState<"loaded" | "failed">();
     useLayoutEffect(() => {
       if (rare) return;
-      import("./rare").then(
-        (module) => {
-          rare = module;
-          setState("loaded");
-        },
+      loadRare().then(
+        () => setState("loaded"),
         () => setState("failed"),
       );
     }, []);

@@ -15,7 +15,7 @@ import { Loaded, Page } from "../lib/ui";
 import { problem } from "../lib/words";
 import { RequestCount } from "../requests/count";
 import { Account, Language, type Session, SignIn, SignOut, Switch } from "./account";
-import { onDemand } from "./demand";
+import { loadRare, onDemand } from "./demand";
 import { screens, title } from "./screens";
 
 const t = texts({
@@ -100,6 +100,9 @@ function Content({ name }: { name: string }): VNode | null {
   useEffect(() => {
     if (guide) navigate("/board/setup", true);
   }, [guide]);
+  useEffect(() => {
+    if (may.pay || may.administer) loadRare().catch(() => {}); // the screen reports that when it opens
+  }, []);
   if (guide) return null;
   const screen = screens.find((entry) => entry.name === name);
   if (!screen) return <Page title={t("missing")} />;
