@@ -28,6 +28,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/notify"
 	"github.com/punchclock/punchclock/node/internal/placement"
 	"github.com/punchclock/punchclock/node/internal/provider"
+	"github.com/punchclock/punchclock/node/internal/sealing"
 	"github.com/punchclock/punchclock/node/internal/signin"
 	"github.com/punchclock/punchclock/node/listener"
 	"github.com/punchclock/punchclock/node/peer"
@@ -80,6 +81,7 @@ type Node struct {
 	directory *region.Directory
 	providers []*provider.Provider
 	signIn    *signin.Service
+	sealer    *sealing.Sealer
 	verifier  *auth.Verifier
 	operators operators
 	peers     *peer.Client
@@ -194,6 +196,7 @@ func (n *Node) start(ctx context.Context) error {
 		{"feed", n.startFeed},
 		{"mail", n.startMail},
 		{"sign-in", n.startSignIn},
+		{"sealing", n.startSealing},
 		{"public listener", n.startPublic},
 	} {
 		n.monitor.Set(health.Starting, "starting: "+step.name)

@@ -27,6 +27,7 @@ const (
 	MakeCode          Action = "make codes for signing in, and end sessions"
 	MakePayrollCode   Action = "make codes for payroll"
 	AssignRoles       Action = "assign roles"
+	InviteInspector   Action = "give an inspector a link"
 	ReadSession       Action = "read one's own session"
 	EndSession        Action = "sign out"
 	ReadChanges       Action = "read the feed of changes"
@@ -82,6 +83,7 @@ var permissions = map[Action]permission{
 	MakeCode:          {manager: Company, operator: Company},
 	MakePayrollCode:   {owner: Company, operator: Company}, // payroll reads the feed, which a manager may not
 	AssignRoles:       {owner: Company, operator: Company},
+	InviteInspector:   {owner: Company, operator: Company},
 	ReadSession:       {employee: Company, kiosk: Company, teamManager: Company, manager: Company, payroll: Company, operator: Company},
 	EndSession:        {employee: Company, kiosk: Company, teamManager: Company, manager: Company, payroll: Company, operator: Company},
 	ReadChanges:       {payroll: Company, operator: Company},

@@ -12,6 +12,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/compact"
+	"github.com/punchclock/punchclock/node/internal/seal"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
@@ -148,6 +149,9 @@ func removeRows(ctx context.Context, v *view, employees ...string) (done Rows, e
 	}
 	// Their history holds copies of these rows, and may be younger than the retention.
 	if _, err := v.exec(ctx, `UPDATE audit AS t SET document = '{}' WHERE HERE(t) AND t.kind <> '' AND `+auditSubject, employees); err != nil {
+		return nil, err
+	}
+	if done["seals"], err = v.removeStatements(ctx, seal.Erased, ofEmployee, employees); err != nil {
 		return nil, err
 	}
 	done["sessions"], err = forgetSessions(ctx, v, employees)

@@ -153,6 +153,8 @@ func (r *Retained) count(ctx context.Context, v *view) error {
 		switch {
 		case t.name == "employees":
 			from = leaversSQL
+		case t.name == "seals":
+			from += expiredStatements
 		case t.expired == "":
 			continue
 		}
@@ -167,11 +169,13 @@ func (r *Retained) count(ctx context.Context, v *view) error {
 
 // expire removes the expired rows of a table.
 func (db *DB) expire(ctx context.Context, company string, t companyTable, keptFrom attendance.Date) (total int, err error) {
-	if t.expired == "" {
-		return 0, nil
-	}
-	if t.name == "changes" {
+	switch {
+	case t.name == "seals":
+		return db.expireStatements(ctx, company, keptFrom)
+	case t.name == "changes":
 		return db.expireChanges(ctx, company, keptFrom)
+	case t.expired == "":
+		return 0, nil
 	}
 	from := t.name + ` AS t WHERE HERE(t) AND ` + t.expired
 	// PostgreSQL knows no limit of a deletion. A region is one partition there, so a ctid names one row.

@@ -49,7 +49,7 @@ var companyTables = []companyTable{
 	{"absences", "employee_id, date, absence_id", ofEmployee, removed, `t.date < ` + older},
 	{"shifts", "employee_id, date", ofEmployee, removed, `t.date < ` + older},
 	{"leave_requests", "employee_id, request_id", ofEmployee, removed, `t.to_date < ` + older},
-	{"employee_documents", "employee_id, name", ofEmployee, removed, `(` + isEntry + ` OR ` + isRotaEntry + `) AND ` + entryDate + ` < $4::date`},
+	{"employee_documents", "employee_id, name", ofEmployee, removed, `(` + isEntry + ` OR ` + isRotaEntry + ` OR ` + isConfirmation + `) AND ` + entryDate + ` < $4::date`},
 	{"notices", "employee_id, notice", ofEmployee, removed, `t.made_at < $4::date`},
 	{"corrections", "employee_id, work_date, correction_id", ofEmployee, removed,
 		`t.work_date < ` + older + ` AND t.made_at < ` + older + ` AND coalesce(t.span_until, t.made_at) < ` + older},
@@ -63,6 +63,8 @@ var companyTables = []companyTable{
 	{"adjustments", "period, employee_id, work_date, seq", ofEmployee, renamed,
 		`t.work_date < $4::date AND (t.document::jsonb->>'booked_on')::date < $4::date`},
 	{"changes", "seq", ofEmployee, renamed, `t.changed_at < $4::date AND t.kind <> 'retention'`},
+	// A statement that is erased or has expired leaves its hash in the tree: see seal_removal.go.
+	{"seals", "leaf", ofEmployee, treated, ""},
 	{"pending", "employee_id", ofEmployee, removed, ""},
 	{"sources", "source", "", notPersonal, ""},
 	{"audit", "done_at, audit_id", `(` + bareActor + ` = ANY ($4::text[]) OR t.author = ANY ($4::text[]) OR ` + auditSubject + `)`,

@@ -222,6 +222,9 @@ func (db *DB) queueOutcomes(tx *dbconn.Tx, home region.Name, locks map[string]sh
 	}
 	if len(adjusted.company) > 0 {
 		tx.Queue(saveAdjustmentsSQL, adjusted.args(home)...)
+		for _, company := range slices.Compact(slices.Clone(adjusted.company)) {
+			settled(tx, home, company).queue(sealsDueSQL)
+		}
 	}
 	if len(touched.company) > 0 {
 		tx.Queue(touchDaysSQL, string(home), touched.company, touched.date, touched.employee, touched.again, touched.version,

@@ -42,8 +42,12 @@ func (db *DB) SetPeriod(ctx context.Context, home region.Name, company string, p
 			return err
 		}
 		same, err := checkPeriod(ctx, tx, home, company, &p)
-		if err != nil || same {
+		if err != nil {
 			return err
+		}
+		defer settled(tx, home, company).queueSealing(p.Name) // after the row is written, and also for a repeated closing
+		if same {
+			return nil
 		}
 		err = tx.QueryRow(ctx, `INSERT INTO periods (crdb_region, company_id, period, from_date, to_date, state, changed_at, changed_by, document)
 			VALUES ($1::text::crdb_internal_region, $2, $3, $4, $5, $6, statement_timestamp(), $7, $8)

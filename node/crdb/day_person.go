@@ -150,6 +150,8 @@ func (t companyTable) rowsOf(ctx context.Context, v *view, employee string) (all
 		rows, _ := v.tx.Query(ctx, `SELECT (to_jsonb(t) - 'digest' - 'document' - 'root')::text FROM credentials AS t
 			WHERE t.company_id = $1 AND t.subject = $2 ORDER BY t.made_at`, v.company, employee)
 		return pgx.CollectRows(rows, pgx.RowTo[string])
+	case "seals":
+		return exportedStatements(ctx, v, employee)
 	case "audit": // what the employee has done to others is their data, too
 		row = `CASE WHEN ` + auditSubject + ` THEN to_jsonb(t) ELSE to_jsonb(t) - 'subject' - 'document' END`
 	}

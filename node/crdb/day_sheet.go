@@ -11,6 +11,7 @@ import (
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/internal/dbconn"
 	"github.com/punchclock/punchclock/node/internal/employment"
+	"github.com/punchclock/punchclock/node/internal/seal"
 	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/node/zone"
 	"github.com/punchclock/punchclock/region"
@@ -23,6 +24,9 @@ type loading struct {
 	back, forward attendance.Date
 	documents     bool // and sources: what a fold compares and judges with
 	last          bool // the transaction reads nothing after the sheets
+	// evidence is set by a caller that has the rules and needs no stored days. It gets the decisions and what is erased.
+	evidence *seal.Evidence
+	rules    *attendance.Rules // narrow the punches to their window, unless nil
 }
 
 // The window of attendance.Rules.Window for a week that begins on any day: a week, the one that it overlaps after a change
@@ -137,6 +141,11 @@ func (db *DB) loadSheets(
 	}
 	l.chooseSources()
 	l.leaveErased()
+	if load.evidence != nil {
+		load.evidence.Gone = func(employee string, at time.Time) bool {
+			return l.erased.gone(employeeKey{work[0].Company, employee}, at)
+		}
+	}
 	return l.sheets, nil
 }
 
@@ -207,6 +216,9 @@ func (l *sheetLoader) readRoster(ctx context.Context, tx pgx.Tx) error {
 	var c scannedCorrection
 	l.queue(&b, correctionsOfSQL, []any{company, employee}, append([]any{&k.company}, c.targets()...), func() error {
 		entry := c.entry()
+		if l.load.evidence != nil {
+			l.load.evidence.Decisions[entry.ID] = entry.Decided
+		}
 		if entry.Employee != "" {
 			l.each(employeeKey{k.company, entry.Employee}, func(r *timesheet.Row) { r.Corrections = append(r.Corrections, entry.Correction) })
 			return nil
@@ -287,6 +299,9 @@ func (l *sheetLoader) queueEmployees(b *pgx.Batch, company, employee []string) {
 		})
 		return nil
 	})
+	if l.load.evidence != nil {
+		return
+	}
 	var document string
 	l.queue(b, adjustmentsOfSQL, []any{company, employee}, []any{&k.company, &k.employee, &date, &document}, func() error {
 		l.byName[k.company].Adjusted[timesheet.DayKey{Employee: k.employee, Date: dateOf(date)}] = document // the latest comes last
@@ -300,6 +315,10 @@ func (l *sheetLoader) readPunches(ctx context.Context, tx *dbconn.Tx) error {
 	l.queueErased(&b) // first: the punches are compared with it
 	l.queuePunches(&b)
 	l.queueBadgeVoids(&b)
+	if l.load.evidence != nil {
+		tx.QueueBatch(&b)
+		return tx.Flush(ctx)
+	}
 	l.queueDays(&b)
 	tx.QueueBatch(&b)
 	l.queueRules(tx)

@@ -23,16 +23,16 @@ const (
 		(SELECT p.day FROM punches AS p WHERE p.crdb_region = $1::text::crdb_internal_region AND p.company_id = $2
 			AND p.day BETWEEN $3 AND $4 ORDER BY p.day DESC LIMIT 1)`
 	// punchesOfSQL reads the punches of some ids on the same days, each by its key. With a list of days in the condition,
-	// PostgreSQL would read all punches of the company for each id while it has no statistics.
+	// PostgreSQL would read all punches of the company for each id while it has no statistics. A late place is a subquery,
+	// because byKey would give a join a hint.
 	punchesOfSQL = `SELECT p.company_id, p.employee_id, p.punch_id, p.kind, p.punched_at, p.source, p.review, p.recorded_at,
-    p.received_at, coalesce(p.sender_role, ''), coalesce(p.sender_subject, ''), coalesce(p.job, ''), coalesce(p.place, l.place, '')
+    p.received_at, coalesce(p.sender_role, ''), coalesce(p.sender_subject, ''), coalesce(p.job, ''),
+    coalesce(p.place, (SELECT l.place FROM punch_places AS l WHERE l.crdb_region = $1::text::crdb_internal_region
+        AND l.company_id = p.company_id AND l.employee_id = p.employee_id AND l.day = p.day AND l.punch_id = p.punch_id LIMIT 1), '')
 ` + spansSQL + ` CROSS JOIN unnest($4::date[]) AS d (day)
 JOIN punches AS p
     ON p.crdb_region = $1::text::crdb_internal_region AND p.company_id = u.company_id AND p.day = d.day
-    AND p.employee_id = u.employee_id
-LEFT JOIN punch_places AS l
-    ON l.crdb_region = $1::text::crdb_internal_region AND l.company_id = p.company_id AND l.employee_id = p.employee_id
-    AND l.day = p.day AND l.punch_id = p.punch_id AND p.place IS NULL`
+    AND p.employee_id = u.employee_id`
 )
 
 // queuePunchedDays reads which days of the windows have punches of the companies. A fold looks up each employee on each
@@ -161,11 +161,14 @@ func (l *sheetLoader) daysOf(rows []*timesheet.Row) map[attendance.Date]struct{}
 	seen := make(map[attendance.Date]struct{})
 	company := rows[0].Company
 	punched, cached := l.punched[company], l.db.rules.Get(company)
-	exact := l.load.documents && cached.Version == l.byName[company].RulesVersion && cached.Version == l.load.known(company)
+	rules := l.load.rules
+	if l.load.documents && cached.Version == l.byName[company].RulesVersion && cached.Version == l.load.known(company) {
+		rules = cached.Rules
+	}
 	for _, r := range rows {
 		start, end := (r.From - l.load.back).Time(), (r.To + l.load.forward).Time()
-		if exact && cached.Rules != nil { // otherwise the week may begin on any day
-			start, end = cached.Rules.Window(r.From, r.To)
+		if rules != nil { // otherwise the week may begin on any day
+			start, end = rules.Window(r.From, r.To)
 		}
 		for _, span := range attendance.PunchSpans(start, end, r.Corrections) {
 			for d := attendance.DateOf(span.From.UTC()) - 1; d <= attendance.DateOf(span.Until.UTC())+1; d++ {

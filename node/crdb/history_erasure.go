@@ -4,6 +4,8 @@ import (
 	"context"
 
 	"github.com/jackc/pgx/v5"
+
+	"github.com/punchclock/punchclock/node/internal/seal"
 )
 
 // forgetAccounts replaces an employee's work accounts in the audit log by the employee's id, which forgetEntries then
@@ -43,9 +45,12 @@ func forgetEntries(ctx context.Context, v *view, t *tombstone) error {
 }
 
 // forgetLeftovers removes what erasures by release 0.3 and earlier have missed: an author or account beside its
-// pseudonym, and sign-ins as manager or payroll. The tombstone of a pseudonym spans no time, and that of a badge
+// pseudonym, sign-ins as manager or payroll, and sealed statements. The tombstone of a pseudonym spans no time, and that of a badge
 // keeps no dates.
 func forgetLeftovers(ctx context.Context, v *view, _ sheetLock) error {
+	if _, err := v.removeStatements(ctx, seal.Erased, ofErased); err != nil {
+		return err
+	}
 	const pseudonyms = `(SELECT e.employee_id FROM erasures AS e WHERE HERE(e) AND e.since = e.until AND e.employee_id <> '')`
 	if _, err := v.exec(ctx, `UPDATE audit AS t SET actor = '(erased)', author = '' WHERE HERE(t) AND t.author NOT IN ('', '`+ownEntry+`')
 		AND t.done_at IN (SELECT t.done_at FROM audit AS t WHERE HERE(t) AND t.author = '`+ownEntry+`' AND `+auditPerson+` IN `+pseudonyms+`)`); err != nil {

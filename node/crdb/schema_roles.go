@@ -25,13 +25,13 @@ type grant struct {
 }
 
 // grants are all rights of the node's and the operator's role. Only the migrator can change or remove evidence: punches,
-// corrections and their decisions, adjustments, changes, and the audit log.
+// corrections and their decisions, adjustments, changes, seals, and the audit log.
 //
 // Nodes of the previous release run under these rights during an upgrade. A right therefore leaves the table one release
 // after the code that used it. Each change of the table comes with a migration, which may be empty: `migrate` of the
 // older release then sees that the rights are not its own.
 var grants = []grant{
-	{NodeRole, "SELECT, INSERT", "punches, punch_places, corrections, decisions, adjustments, changes, audit"},
+	{NodeRole, "SELECT, INSERT", "punches, punch_places, corrections, decisions, adjustments, changes, audit, seals"},
 	{NodeRole, "SELECT", "companies, homes, goose_db_version, erasures"},
 	{NodeRole, "SELECT, INSERT, UPDATE", "controls, timesheets, days, periods, revocations"},
 	{NodeRole, "SELECT, INSERT, UPDATE, DELETE", "pending, webhooks, deliveries, sessions, sources, company_documents, " + rosterTableNames},
@@ -41,7 +41,7 @@ var grants = []grant{
 	{OperatorRole, "SELECT, INSERT, UPDATE", "timesheets, days, revocations"}, // days for a rebuild
 	{OperatorRole, "SELECT, UPDATE, DELETE", "sources, credentials"},
 	{OperatorRole, "SELECT", "punches, punch_places, controls, goose_db_version, corrections, decisions, periods, erasures"},
-	{OperatorRole, "SELECT", "employee_documents, notices"},
+	{OperatorRole, "SELECT", "employee_documents, notices, seals"},
 	{OperatorRole, "SELECT, INSERT, UPDATE", "leave_requests"}, // imported sickness shortens leave
 	{OperatorRole, "SELECT, INSERT, UPDATE, DELETE", "pending, webhooks, deliveries, sessions, company_documents, " + rosterTableNames},
 }

@@ -49,6 +49,8 @@ func (a *API) appRoutes() []route {
 		a.payExportRoutes(),
 		a.payRunRoutes(),
 		a.punchFileRoutes(),
+		a.sealRoutes(),
+		a.inspectionRoutes(),
 		a.sheetRoutes(),
 		a.shiftRoutes(),
 		a.signInRoutes(),

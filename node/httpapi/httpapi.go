@@ -24,6 +24,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/boardcache"
 	"github.com/punchclock/punchclock/node/internal/forward"
 	"github.com/punchclock/punchclock/node/internal/provider"
+	"github.com/punchclock/punchclock/node/internal/sealing"
 	"github.com/punchclock/punchclock/node/internal/signin"
 	"github.com/punchclock/punchclock/node/internal/turns"
 	"github.com/punchclock/punchclock/node/punch"
@@ -110,6 +111,8 @@ type Deps struct {
 	Providers []*provider.Provider
 	// SignIn serves the ways back in. With nil, their routes answer unavailable.
 	SignIn *signin.Service
+	// Sealer is told of closings, and has the keys. With nil, this node has no key.
+	Sealer *sealing.Sealer
 	// Forwarder takes requests to a node near their data. With nil, this node serves them all.
 	Forwarder *forward.Forwarder
 	// Pages are served at paths that the API does not have.

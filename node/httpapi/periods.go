@@ -9,6 +9,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/internal/seal"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
@@ -77,7 +78,10 @@ func (a *API) setPeriod(c *call) (reply, error) {
 	if err := p.Validate(); err != nil {
 		return reply{}, err
 	}
-	var body wirePeriod
+	var body struct {
+		wirePeriod
+		Seal seal.State `json:"seal,omitempty"`
+	}
 	err := a.deps.Homes.AtHome(c.ctx, c.caller.Company, func(home string) error {
 		co, err := a.company(c, home, board.Look{Fresh: true})
 		if err != nil {
@@ -98,7 +102,9 @@ func (a *API) setPeriod(c *call) (reply, error) {
 			return err
 		}
 		stored, err := a.deps.Timesheet.SetPeriod(c.ctx, region.Name(home), c.caller.Company, p, string(document))
-		body = wirePeriod{stored, complete}
+		if body.wirePeriod = (wirePeriod{stored, complete}); err == nil {
+			body.Seal = a.startSealing(c, home, p.Name)
+		}
 		if err == nil && wasClosed && !p.Closed { // changes without an effect on totals have not reached its days
 			_, err = a.refold(c, home, &p)
 		}

@@ -103,6 +103,7 @@ func (w *world) start(engine string, flags ...string) error {
 	setup := cluster.Setup{Engine: engine, NodesPerRegion: 1, CompaniesPerRegion: 2, Binary: binary}
 	if w.Environment, err = setup.Start(ctx, os.Stderr, func(c *cluster.Config) {
 		c.Regions = regions
+		c.Seals = true
 		c.ExtraFlags = append(flags, "--overload-wait=1h") // a busy machine would tell the pages to upload minutes later
 	}); err != nil {
 		return err

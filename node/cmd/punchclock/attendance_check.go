@@ -11,6 +11,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/crdb"
+	"github.com/punchclock/punchclock/node/internal/sealing"
 	"github.com/punchclock/punchclock/node/timesheet"
 )
 
@@ -21,6 +22,7 @@ type checkCommand struct {
 	From    string   `help:"First work date." required:""`
 	To      string   `help:"Last work date. The default is today in UTC."`
 	JSON    bool     `help:"Print JSON."`
+	sealChecks
 }
 
 var errOtherDays = errors.New("some days are stored in another way than a rebuild gives them; days of the last minute may still be folded")
@@ -32,6 +34,9 @@ const checkChunk = 128
 func (c *checkCommand) Run(ctx context.Context, out io.Writer) error {
 	from, to, err := workDates(c.From, c.To)
 	if err != nil {
+		return err
+	}
+	if err := c.load(c.Company); err != nil {
 		return err
 	}
 	ctx, db, done, err := c.begin(ctx)
@@ -46,12 +51,18 @@ func (c *checkCommand) Run(ctx context.Context, out io.Writer) error {
 			return fmt.Errorf("company %s: %w", company, err)
 		}
 		rebuild := timesheet.Rebuild{Home: home.Region, Company: company, From: from, To: to, Chunk: checkChunk, Clock: time.Now}
-		if _, err := rebuild.Run(ctx, &all); err != nil {
+		if _, err = rebuild.Run(ctx, &all); err == nil {
+			err = c.checkSeals(ctx, db, sealing.Check{Home: string(home.Region), Company: company, From: from, To: to})
+		}
+		if err != nil {
 			return fmt.Errorf("company %s: %w", company, err)
 		}
 	}
 	if err := c.print(out, &all); err != nil {
 		return err
+	}
+	if c.found.faults() > 0 {
+		return errOtherSeals
 	}
 	if len(all.Differences) > 0 {
 		return errOtherDays
@@ -64,11 +75,13 @@ func (c *checkCommand) print(out io.Writer, all *timesheet.Comparison) error {
 		return json.MarshalWrite(out, struct {
 			Days        int                    `json:"days"`
 			Differences []timesheet.Difference `json:"differences"`
-		}{all.Days, all.Differences})
+			Seals       sealFindings           `json:"seals,omitzero"`
+		}{all.Days, all.Differences, c.found})
 	}
 	for _, d := range all.Differences {
 		fmt.Fprintf(out, "%s %s %s: %s\n", d.Company, d.Employee, d.Date, d.What)
 	}
+	c.printSeals(out)
 	_, err := fmt.Fprintf(out, "%d days from %s compared with a rebuild, %d differ\n", all.Days, c.From, len(all.Differences))
 	return err
 }

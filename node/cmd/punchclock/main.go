@@ -37,6 +37,7 @@ type commands struct {
 	Source     sourceCommand     `cmd:"" group:"people" help:"List the terminals that report, hand one to another token, or retire it."`
 	Attendance attendanceCommand `cmd:"" group:"people" help:"Look at what is derived from punches."`
 	Why        whyCommand        `cmd:"" group:"people" help:"Show where a punch is and what happened to it. Exit status 1: the database has no row of it."`
+	Verify     verifyCommand     `cmd:"" group:"people" help:"Verify a sealed statement or pay period, without a network or a database. Exit status 1: it is not what was sealed, 3: it is, but its hours were not recomputed."`
 	AuditLog   auditLogCommand   `cmd:"" group:"people" name:"audit-log" help:"Print who changed a company, and who exported its attendance."`
 
 	Init      initCommand      `cmd:"" group:"operate" help:"Set up Punchclock on this machine, start it, and print the owner's sign-in link. Safe to repeat."`
@@ -49,6 +50,7 @@ type commands struct {
 	Console   consoleCommand   `cmd:"" group:"operate" help:"Serve the console on this machine and print its link. With the migrator's account it also suspends and moves companies."`
 	Backup    backupCommand    `cmd:"" group:"operate" help:"Restore a backup. Make and check backups of CockroachDB."`
 	Retention retentionCommand `cmd:"" group:"operate" help:"Set for how long companies keep their attendance, and remove what has expired."`
+	SealKey   sealKeyCommand   `cmd:"" group:"operate" name:"seal-key" help:"Make, show and rotate the keys that seal pay periods."`
 	Version   versionCommand   `cmd:"" group:"operate" help:"Print the version and what it was built from."`
 
 	Region   regionCommand   `cmd:"" group:"regions" help:"Evacuate, restore, add and remove regions."`

@@ -49,6 +49,8 @@ paths:
         - Every day of the period has been folded again. If that takes over 20 s, it goes on and the response is 503.
 
         Closing does not wait for the fold of a punch that has just arrived. Such a punch becomes an adjustment.
+
+        The period is sealed in the background. To seal one that an earlier release closed, close it again.
       requestBody:
         required: true
         content:
@@ -95,6 +97,9 @@ components:
         closed: {type: boolean}
         changed_by: {type: string}
         changed_at: {type: string, format: date-time}
+        seal:
+          allOf: [{$ref: "#/components/schemas/SealState"}]
+          description: Only in the response to a change.
         complete_until:
           allOf: [{$ref: "#/components/schemas/LocalTime"}]
           description: All punches up to this time have arrived from every source. Without sources it follows the clock.

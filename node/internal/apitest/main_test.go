@@ -33,7 +33,7 @@ var start = sync.OnceValue(func() (err error) {
 		return err
 	}
 	env, err = setup.Start(ctx, os.Stderr, func(c *cluster.Config) {
-		c.Regions = []string{home}
+		c.Regions, c.Seals = []string{home}, true
 		c.ExtraFlags = []string{"--overload-wait=1h", providersFlag(), "--public-origins=" + passkeyOrigin} // a busy machine would refuse requests
 	})
 	return err

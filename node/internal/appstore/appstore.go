@@ -9,9 +9,11 @@ import (
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/dbconn"
+	"github.com/punchclock/punchclock/node/internal/inspection"
 	"github.com/punchclock/punchclock/node/internal/lookup"
 	"github.com/punchclock/punchclock/node/internal/notify"
 	"github.com/punchclock/punchclock/node/internal/payexport"
+	"github.com/punchclock/punchclock/node/internal/sealing"
 	"github.com/punchclock/punchclock/node/roster"
 )
 
@@ -24,6 +26,8 @@ type Store interface {
 	payRunStore
 	restoreStore
 	rotaStore
+	sealing.Store
+	inspection.Store
 	visitStore
 	upgradeStore
 	zoneStore

@@ -1,11 +1,13 @@
 package cluster
 
 import (
+	"context"
 	"crypto/rand"
 	"encoding/base64"
 	"fmt"
 	"net/http"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"time"
 
@@ -80,4 +82,19 @@ func (w *workspace) opsClient() (*http.Client, error) {
 		return nil, fmt.Errorf("cluster: %w", err)
 	}
 	return &http.Client{Transport: &http.Transport{DisableKeepAlives: true, TLSClientConfig: config}}, nil
+}
+
+// SealKeyFile is the key file that all nodes read, if Config.Seals is set.
+func (c *Cluster) SealKeyFile() string { return filepath.Join(c.ws.dir, "seal.key") }
+
+func (c *Cluster) writeSealKey(ctx context.Context) error {
+	if !c.cfg.Seals {
+		return nil
+	}
+	add := exec.CommandContext(ctx, c.cfg.Binary, "seal-key", "add", c.SealKeyFile())
+	add.Env = inheritedEnv("PUNCHCLOCK_")
+	if out, err := add.CombinedOutput(); err != nil {
+		return fmt.Errorf("cluster: make the seal key: %w: %s", err, out)
+	}
+	return nil
 }

@@ -78,6 +78,9 @@ func (c *Cluster) bringUp(ctx context.Context, engine Engine) (err error) {
 	if err := c.writeGossipKey(); err != nil {
 		return err
 	}
+	if err := c.writeSealKey(ctx); err != nil {
+		return err
+	}
 	if c.cfg.Proxies {
 		if err := c.startProxies(); err != nil {
 			return err

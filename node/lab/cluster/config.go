@@ -36,6 +36,8 @@ type Config struct {
 	ExtraEnv func(*Node) []string
 	// ExtraFlags come after the cluster's own flags of every node, and override them.
 	ExtraFlags []string
+	// Seals gives the nodes a key for sealing pay periods, which no binary up to release 0.3 accepts.
+	Seals bool
 	// Proxies puts a Proxy between the nodes and each region's database.
 	Proxies bool
 	// DNSZone makes every node answer DNS for clock.<zone> with the addresses of the nodes. Default: no DNS.

@@ -261,6 +261,9 @@ func (c *Cluster) nodeFlags(n *Node) []string {
 		// No load balancer has to notice the drain here, and gossip tells the peers within a second.
 		"--drain-delay=" + time.Second.String(),
 	}
+	if c.cfg.Seals {
+		flags = append(flags, "--seal-key-file="+c.SealKeyFile())
+	}
 	if n.advertised != "" {
 		flags = append(flags, "--peer-advertise="+n.advertised)
 	}

@@ -1,0 +1,105 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"slices"
+	"strings"
+
+	"github.com/punchclock/punchclock/node/crdb"
+	"github.com/punchclock/punchclock/node/internal/appstore"
+	"github.com/punchclock/punchclock/node/internal/printable"
+	"github.com/punchclock/punchclock/node/internal/seal"
+	"github.com/punchclock/punchclock/node/internal/sealing"
+)
+
+// sealChecks is the part of `punchclock attendance check` that compares rows with their seals.
+type sealChecks struct {
+	SealKeyFile string   `help:"The nodes' key file, or a file of its public keys. Without it the seals' signature is not checked." type:"path"`
+	Witness     []string `help:"A sealed file that was downloaded earlier. The company's seals must extend it, which not even the key's holder can fake. It needs --seal-key-file." type:"path" sep:"none" placeholder:"FILE"`
+
+	keys      *seal.Keys
+	witnesses []seal.Checkpoint
+	found     sealFindings
+}
+
+type sealFindings struct {
+	Statements int            `json:"statements"`
+	Removed    int            `json:"removed"`
+	Findings   []seal.Finding `json:"findings"`
+}
+
+func (f *sealFindings) faults() int {
+	return len(slices.DeleteFunc(slices.Clone(f.Findings), func(f seal.Finding) bool { return !f.Fault }))
+}
+
+var errOtherSeals = errors.New("some rows or seals were changed past Punchclock, or lost; see docs/reference/seals.md")
+
+func (c *sealChecks) load(companies []string) (err error) {
+	if c.SealKeyFile != "" {
+		if c.keys, err = sealing.ReadKeys(c.SealKeyFile); err != nil {
+			return fmt.Errorf("--seal-key-file: %w", err)
+		}
+	}
+	for _, name := range c.Witness {
+		head, err := c.readWitness(name)
+		if err == nil && !slices.Contains(companies, head.Company) {
+			err = fmt.Errorf("it is of the company %s", head.Company)
+		}
+		if err != nil {
+			return fmt.Errorf("--witness %s: %s", name, printable.Text(err.Error()))
+		}
+		c.witnesses = append(c.witnesses, head)
+	}
+	return nil
+}
+
+func (c *sealChecks) readWitness(name string) (seal.Checkpoint, error) {
+	if c.keys == nil {
+		return seal.Checkpoint{}, errors.New("anyone can write such a file, so it needs --seal-key-file")
+	}
+	file, err := os.Open(name)
+	if err != nil {
+		return seal.Checkpoint{}, err
+	}
+	defer file.Close()
+	h, err := seal.ReadHeader(file)
+	if err != nil {
+		return seal.Checkpoint{}, err
+	}
+	return c.keys.Open(h.Checkpoint)
+}
+
+func (c *sealChecks) checkSeals(ctx context.Context, db *crdb.DB, check sealing.Check) error {
+	check.Store, check.Keys = appstore.Of(db), c.keys
+	check.Witnesses = slices.DeleteFunc(slices.Clone(c.witnesses), func(w seal.Checkpoint) bool { return w.Company != check.Company })
+	if len(check.Witnesses) > 0 {
+		if _, err := db.Switches(ctx); err != nil { // it reads ResendSince too
+			return err
+		}
+		check.RestoredFrom = db.ResendSince()
+	}
+	err := check.Run(ctx)
+	c.found.Statements, c.found.Removed = c.found.Statements+check.Statements, c.found.Removed+check.Removed
+	c.found.Findings = append(c.found.Findings, check.Findings...)
+	return err
+}
+
+func (c *sealChecks) printSeals(out io.Writer) {
+	found := &c.found
+	if found.Statements+found.Removed+found.faults() == 0 { // a company without seals
+		return
+	}
+	for _, f := range found.Findings {
+		class := map[bool]string{true: "FAULT", false: "note"}[f.Fault]
+		fmt.Fprintf(out, "%s %s\n", class, printable.Text(strings.Join(strings.Fields(f.Company+" "+f.Period+" "+f.Employee), " ")+": "+f.What))
+	}
+	fmt.Fprintf(out, "%d sealed statements compared with their rows, %d faults; %d were removed by erasure or retention\n",
+		found.Statements, found.faults(), found.Removed)
+	if c.keys == nil {
+		fmt.Fprintln(out, "The signature was not checked: that needs --seal-key-file.")
+	}
+}

@@ -1,0 +1,226 @@
+package crdb
+
+import (
+	"context"
+	"fmt"
+	"time"
+
+	"github.com/go-json-experiment/json"
+	"github.com/jackc/pgx/v5"
+
+	"github.com/punchclock/punchclock/node/internal/seal"
+	"github.com/punchclock/punchclock/node/internal/sealing"
+	"github.com/punchclock/punchclock/region"
+)
+
+// sealBatch is the people of one transaction. The company's folds and changes wait for it.
+const sealBatch = 128
+
+// sealsDueSQL leaves work for the nodes with a key, in the transaction that causes it. It only says that there may be
+// some. What is to do follows from the rows, so the next step also finds what a node of 0.3 has changed.
+const sealsDueSQL = `UPDATE timesheets AS t SET seal_due_at = statement_timestamp() WHERE HERE(t) AND t.seal_due_at IS NULL
+	AND EXISTS (SELECT 1 FROM periods AS p WHERE HERE(p) AND p.seal IS NOT NULL)`
+
+// queueSealing asks for the seal of a period that has been closed or reopened.
+func (v *view) queueSealing(period string) {
+	v.queue(`UPDATE periods AS p SET seal = '{}' WHERE HERE(p) AND p.period = $4 AND p.state = 'closed' AND p.seal IS NULL`, period)
+	v.queue(sealsDueSQL)
+}
+
+// SealsDue implements sealing.Store.
+func (db app) SealsDue(ctx context.Context, home string, limit int) (list []sealing.Due, err error) {
+	err = db.background(ctx, func(ctx context.Context, pool *pool) error {
+		list = nil
+		var company string
+		var due, now time.Time
+		return eachRow(ctx, pool, `SELECT company_id, seal_due_at, statement_timestamp() FROM timesheets
+			WHERE crdb_region = $1::text::crdb_internal_region AND seal_due_at IS NOT NULL AND seal_due_at <= statement_timestamp()
+			ORDER BY seal_due_at LIMIT $2`, []any{home, limit}, []any{&company, &due, &now}, func() error {
+			list = append(list, sealing.Due{Company: company, Waited: now.Sub(due)})
+			return nil
+		})
+	})
+	return list, err
+}
+
+func (v *view) queueSealsDue(at time.Time) {
+	v.queue(`UPDATE timesheets AS t SET seal_due_at = $4 WHERE HERE(t)`, optionalTime(at))
+}
+
+// PostponeSeals implements sealing.Store.
+func (db app) PostponeSeals(ctx context.Context, home, company string, by time.Duration) error {
+	return db.transactionOn(ctx, (*gateway).BackgroundPool, db.underLock(region.Name(home), company, func(_ context.Context, v *view, _ sheetLock) error {
+		v.queueSealsDue(time.Now().Add(by))
+		return nil
+	}))
+}
+
+// sealStep is one transaction of sealing. It holds the lock that folds and closings take.
+type sealStep struct {
+	db   *DB
+	v    *view
+	lock sheetLock
+	now  time.Time
+	rows []seal.Row
+}
+
+// SealNext implements sealing.Store.
+func (db app) SealNext(ctx context.Context, home, company string, k *seal.Keys) (appended int, more bool, err error) {
+	var refusal error // kept apart from the database's errors, which are retried
+	err = db.transactionOn(ctx, (*gateway).BackgroundPool, db.underLock(region.Name(home), company, func(ctx context.Context, v *view, lock sheetLock) error {
+		s := sealStep{db: db.DB, v: v, lock: lock}
+		appended, more, refusal = 0, false, nil
+		var periods []seal.Period
+		var head seal.Head
+		v.queueSealPeriods(&periods)
+		v.queueHead(&head)
+		v.queueNow(&s.now)
+		if err := v.tx.Flush(ctx); err != nil {
+			return err
+		}
+		edge := v.queueHashes(seal.Edge(head.Size))
+		p, err := s.advance(ctx, periods)
+		if err == nil {
+			err = v.tx.Flush(ctx)
+		}
+		switch {
+		case err != nil:
+			return err
+		case p == nil:
+			v.queueSealsDue(time.Time{})
+			return nil
+		}
+		if refusal = seal.Append(k, company, head, edge, s.rows); refusal != nil {
+			return nil //nolint:nilerr // nothing has been written
+		}
+		appended, more = len(s.rows), true
+		return s.save(p)
+	}))
+	if err == nil {
+		err = refusal
+	}
+	return appended, more, err
+}
+
+// advance makes the next rows, and returns the period whose progress they are. It returns nil if nothing is left.
+func (s *sealStep) advance(ctx context.Context, periods []seal.Period) (*seal.Period, error) {
+	switch p, kind := seal.Next(periods); kind {
+	case seal.KindReopening:
+		err := s.add(p.Entry(s.v.company, kind, s.now))
+		p.Progress = &seal.Progress{}
+		return p, err
+	case seal.KindStatement:
+		return p, s.close(ctx, p)
+	default:
+		return s.amend(ctx, periods)
+	}
+}
+
+func (s *sealStep) add(e *seal.Entry) error {
+	row, err := e.Row()
+	s.rows = append(s.rows, row)
+	return err
+}
+
+// close seals the next people of a closing. The closing has just folded everyone with a punch, so these have days.
+func (s *sealStep) close(ctx context.Context, p *seal.Period) error {
+	at := p.Progress
+	if at.ClosedAt.IsZero() {
+		at.ClosedAt, at.Through = p.ChangedAt, s.lock.nextSeq
+	}
+	ids, err := queryStrings(ctx, s.v.tx, foldedSQL, s.v.home, s.v.company, at.After, sealBatch)
+	if err == nil {
+		err = s.statements(ctx, p, seal.KindStatement, ids)
+	}
+	if at.People += len(s.rows); err != nil || at.After != "" {
+		return err
+	}
+	at.SealedAt = s.now
+	return s.add(p.Entry(s.v.company, seal.KindClosing, s.now))
+}
+
+// amend seals the next people whose days in a sealed period have new adjustments.
+func (s *sealStep) amend(ctx context.Context, periods []seal.Period) (*seal.Period, error) {
+	type adjusted struct {
+		Date time.Time
+		Seq  int64
+	}
+	dates, err := collect(ctx, s.v, pgx.RowToStructByPos[adjusted], `SELECT a.work_date, max(a.seq) FROM adjustments AS a WHERE HERE(a) GROUP BY 1`)
+	for i := range periods {
+		p, due := &periods[i], false
+		if err != nil || p.State(nil) != seal.Sealed {
+			continue
+		}
+		at := p.Progress
+		for _, a := range dates {
+			due = due || p.From <= dateOf(a.Date) && dateOf(a.Date) <= p.To && a.Seq >= at.Through
+		}
+		if !due {
+			continue
+		}
+		if at.Pass == 0 {
+			at.Pass = s.lock.nextSeq
+		}
+		ids, err := collect(ctx, s.v, pgx.RowTo[string], `SELECT DISTINCT a.employee_id FROM adjustments AS a WHERE HERE(a) AND a.employee_id > $4
+			AND a.work_date BETWEEN $5 AND $6 AND a.seq >= $7 AND a.seq < $8 ORDER BY 1 LIMIT $9`,
+			at.After, p.From.Time(), p.To.Time(), at.Through, at.Pass, sealBatch)
+		if err == nil {
+			err = s.statements(ctx, p, seal.KindAmendment, ids)
+		}
+		if at.After == "" {
+			at.Through, at.Pass = at.Pass, 0
+		}
+		return p, err
+	}
+	return nil, err
+}
+
+// statements adds the statements of a page of people, and moves the cursor, which is empty after the last page.
+func (s *sealStep) statements(ctx context.Context, p *seal.Period, kind seal.Kind, ids []string) error {
+	if p.Progress.After = ""; len(ids) == sealBatch {
+		p.Progress.After = ids[len(ids)-1]
+	}
+	if len(ids) == 0 {
+		return nil
+	}
+	evidence, err := s.db.readEvidence(ctx, s.v, ids, p.From, p.To, true)
+	for i := 0; err == nil && i < len(evidence.People); i++ {
+		e := p.Entry(s.v.company, kind, s.now)
+		var active bool
+		if active, err = evidence.Statement(e, &evidence.People[i]); err == nil && (active || kind == seal.KindAmendment) {
+			err = s.add(e)
+		}
+	}
+	return err
+}
+
+func (s *sealStep) save(p *seal.Period) error {
+	progress, err := json.Marshal(p.Progress)
+	if err != nil {
+		return fmt.Errorf("encode the progress of period %s: %w", p.Name, err)
+	}
+	s.v.queue(`UPDATE periods AS p SET seal = $5 WHERE HERE(p) AND p.period = $4`, p.Name, string(progress))
+	s.v.queueSealsDue(s.now)
+	if len(s.rows) == 0 {
+		return nil
+	}
+	var leaves []int64
+	var hashes, bodies [][]byte
+	var checkpoints, kinds, employees, disclosures []string
+	for i := range s.rows {
+		r := &s.rows[i]
+		var joined []byte
+		for _, h := range r.Hashes {
+			joined = append(joined, h[:]...)
+		}
+		leaves, hashes, bodies, checkpoints = append(leaves, r.Index), append(hashes, joined), append(bodies, r.Body), append(checkpoints, r.Checkpoint)
+		kinds, employees, disclosures = append(kinds, string(r.Kind)), append(employees, r.Employee), append(disclosures, r.Disclosures)
+	}
+	s.v.tx.Queue(`INSERT INTO seals (crdb_region, company_id, period, sealed_at, leaf, hashes, checkpoint, kind, employee_id, body, disclosures)
+		SELECT $1::text::crdb_internal_region, $2::text, $3::text, $4::timestamptz,
+			u.leaf, u.hashes, u.checkpoint, u.kind, u.employee_id, u.body, u.disclosures
+		FROM unnest($5::int8[], $6::bytea[], $7::text[], $8::text[], $9::text[], $10::bytea[], $11::text[])
+			AS u (leaf, hashes, checkpoint, kind, employee_id, body, disclosures)`,
+		s.v.home, s.v.company, p.Name, s.now, leaves, hashes, checkpoints, kinds, employees, bodies, disclosures)
+	return nil
+}

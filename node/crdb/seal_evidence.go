@@ -1,0 +1,120 @@
+package crdb
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"github.com/jackc/pgx/v5"
+
+	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/internal/seal"
+	"github.com/punchclock/punchclock/node/punch"
+	"github.com/punchclock/punchclock/node/timesheet"
+	"github.com/punchclock/punchclock/region"
+)
+
+const rulesChangedSQL = `SELECT 'settings', '', t.effective_from, t.changed_at FROM settings AS t WHERE HERE(t)
+	UNION ALL SELECT 'schedules', t.schedule, t.effective_from, t.changed_at FROM schedules AS t WHERE HERE(t)
+	UNION ALL SELECT 'calendars', t.calendar, t.date, t.changed_at FROM calendars AS t WHERE HERE(t)`
+
+func (v *view) queueNow(now *time.Time) {
+	forEach(v.tx.Queue(`SELECT statement_timestamp()`), []any{now}, func() error { *now = now.UTC(); return nil })
+}
+
+func (v *view) queueNames(ids []string) map[string]string {
+	names := make(map[string]string)
+	var id, name string
+	forEach(v.queue(`SELECT e.employee_id, e.name FROM employees AS e WHERE HERE(e) AND e.name <> '' AND e.employee_id = ANY ($4::text[])`, ids),
+		[]any{&id, &name}, func() error { names[id] = name; return nil })
+	return names
+}
+
+// readEvidence reads what a fold of some people reads, from a company that is not moving. It leaves out people whose dates
+// are erased or have expired. Unless narrow is set it reads the punches of any week start, as a comparison needs them.
+func (db *DB) readEvidence(ctx context.Context, v *view, ids []string, from, to attendance.Date, narrow bool) (e *seal.Evidence, err error) {
+	e = &seal.Evidence{RuleSet: v.queueRules(), RulesChanged: make(map[string]time.Time), Decisions: make(map[attendance.ID]*timesheet.Decision)}
+	v.queueNow(&e.At)
+	var table, name string
+	var date, at time.Time
+	forEach(v.queue(rulesChangedSQL), []any{&table, &name, &date, &at}, func() error {
+		e.RulesChanged[seal.RuleName(table, name, dateOf(date))] = at
+		return nil
+	})
+	if err := v.tx.Flush(ctx); err != nil {
+		return nil, err
+	}
+	if e.Rules, err = attendance.NewRules(*e.RuleSet); err != nil {
+		return nil, err
+	}
+	load, work := loadAll(nil), timesheet.Work{Company: v.company}
+	if load.documents, load.evidence = false, e; narrow {
+		load.rules = e.Rules
+	}
+	for _, id := range ids {
+		work.Spans = append(work.Spans, timesheet.Span{Employee: id, From: from, To: to})
+	}
+	sheets, err := db.loadSheets(ctx, v.tx, region.Name(v.home), []timesheet.Work{work}, nil, load)
+	if err != nil {
+		return nil, err
+	}
+	named := slices.Clone(ids)
+	for i := range sheets[0].Rows {
+		if r := &sheets[0].Rows[i]; r.To == to && !e.Gone("", to.Time()) {
+			e.People = append(e.People, r.Timeline)
+			for j := range r.Corrections {
+				c := e.Correction(&r.Corrections[j])
+				named = append(named, c.Author, c.DecidedBy)
+			}
+		}
+	}
+	e.Names = v.queueNames(slices.Compact(slices.Sorted(slices.Values(named))))
+	return e, v.tx.Flush(ctx)
+}
+
+// Evidence implements sealing.Store.
+func (db app) Evidence(ctx context.Context, home, company string, ids []string, from, to attendance.Date) (e *seal.Evidence, err error) {
+	moving := false
+	_, err = db.look(ctx, home, company, board.Look{Fresh: true}, func(ctx context.Context, v *view) (err error) {
+		if moving = v.from != v.home; !moving {
+			e, err = db.readEvidence(ctx, v, ids, from, to, false)
+		}
+		return err
+	})
+	if err == nil && moving {
+		err = punch.Retryable(punch.Unavailable, movingRetryAfter, "the company is moving to another region; try again", nil)
+	}
+	return e, err
+}
+
+// SealedPeople implements sealing.Store.
+func (db app) SealedPeople(ctx context.Context, home, company, after string, limit int) (ids []string, err error) {
+	of := func(table string) string {
+		return `(SELECT DISTINCT t.employee_id FROM ` + table + ` AS t WHERE HERE(t) AND t.employee_id > $4 ORDER BY t.employee_id LIMIT $5)`
+	}
+	_, err = db.look(ctx, home, company, board.Look{Fresh: true}, func(ctx context.Context, v *view) (err error) {
+		ids, err = collect(ctx, v.last(), pgx.RowTo[string],
+			`SELECT employee_id FROM (`+of("days")+` UNION `+of("employees")+` UNION `+of("seals")+`) AS e ORDER BY employee_id LIMIT $5`, after, limit)
+		return err
+	})
+	return ids, err
+}
+
+// Rebadged implements sealing.Store.
+func (db app) Rebadged(ctx context.Context, home, company string, punches []attendance.ID, since time.Time) (moved []attendance.ID, err error) {
+	var ids [][16]byte
+	var days []time.Time
+	for _, id := range punches {
+		ids, days = append(ids, id), append(days, punch.ID(id).Day())
+	}
+	_, err = db.look(ctx, home, company, board.Look{Fresh: true}, func(ctx context.Context, v *view) (err error) {
+		moved, err = collect(ctx, v.last(), func(row pgx.CollectableRow) (id attendance.ID, err error) {
+			err = row.Scan((*[16]byte)(&id))
+			return id, err
+		}, `SELECT p.punch_id FROM punches AS p WHERE HERE(p) AND p.day = ANY ($4::date[]) AND p.punch_id = ANY ($5::uuid[])
+			AND p.employee_id IN (SELECT b.badge FROM badges AS b WHERE HERE(b) AND b.changed_at > $6)`, days, ids, since)
+		return err
+	})
+	return moved, err
+}

@@ -1,0 +1,142 @@
+package crdb
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"time"
+
+	"github.com/go-json-experiment/json"
+	"github.com/jackc/pgx/v5"
+	"golang.org/x/mod/sumdb/tlog"
+
+	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/internal/seal"
+	"github.com/punchclock/punchclock/node/internal/sealing"
+	"github.com/punchclock/punchclock/node/punch"
+)
+
+const (
+	sealColumns = `SELECT t.leaf, t.hashes, t.checkpoint, t.kind, t.period, coalesce(t.employee_id, ''), t.removed, t.disclosures, `
+	sealRows    = sealColumns + `t.body FROM seals AS t WHERE HERE(t) AND `
+)
+
+func splitHashes(joined []byte) (list []tlog.Hash) {
+	for ; len(joined) >= tlog.HashSize; joined = joined[tlog.HashSize:] {
+		list = append(list, tlog.Hash(joined))
+	}
+	return list
+}
+
+func scanSeal(row pgx.CollectableRow) (r seal.Row, err error) {
+	var hashes []byte
+	err = row.Scan(&r.Index, &hashes, &r.Checkpoint, (*string)(&r.Kind), &r.Period, &r.Employee, (*string)(&r.Removed), &r.Disclosures, &r.Body)
+	r.Hashes = splitHashes(hashes)
+	return r, err
+}
+
+func (v *view) queueHead(head *seal.Head) {
+	forEach(v.queue(`SELECT t.leaf + 1, t.checkpoint FROM seals AS t WHERE HERE(t) ORDER BY t.leaf DESC LIMIT 1`),
+		[]any{&head.Size, &head.Checkpoint}, func() error { return nil })
+}
+
+// queueHashes returns the hashes of some leaves, which are empty until the queue is flushed.
+func (v *view) queueHashes(leaves []int64) seal.Hashes {
+	hashes := seal.Hashes{}
+	var leaf int64
+	var joined []byte
+	forEach(v.queue(`SELECT t.leaf, t.hashes FROM seals AS t WHERE HERE(t) AND t.leaf = ANY ($4::int8[])`, leaves), []any{&leaf, &joined}, func() error {
+		hashes[leaf] = splitHashes(joined)
+		return nil
+	})
+	return hashes
+}
+
+func (v *view) queueSealPeriods(list *[]seal.Period) {
+	into(list, func(row pgx.CollectableRow) (p seal.Period, err error) {
+		var from, to time.Time
+		var progress *string
+		if err := row.Scan(&p.Name, &from, &to, &p.Closed, &p.ChangedBy, &p.ChangedAt, &progress); err != nil {
+			return p, err
+		}
+		if p.From, p.To, p.ChangedAt = dateOf(from), dateOf(to), p.ChangedAt.UTC(); progress == nil {
+			return p, nil
+		}
+		if err := json.Unmarshal([]byte(*progress), &p.Progress); err != nil {
+			return p, unknownDocument("periods", v.company, err)
+		}
+		return p, nil
+	}, v.queue(`SELECT p.period, p.from_date, p.to_date, p.state = 'closed', p.changed_by, p.changed_at, p.seal FROM periods AS p
+		WHERE HERE(p) ORDER BY p.from_date`))
+}
+
+// SealPeriods implements sealing.Store.
+func (db app) SealPeriods(ctx context.Context, home, company string) (list []seal.Period, err error) {
+	_, err = db.look(ctx, home, company, board.Look{Fresh: true}, func(_ context.Context, v *view) error { v.queueSealPeriods(&list); return nil })
+	return list, err
+}
+
+func (db app) readSeals(ctx context.Context, home, company, sql string, args ...any) (rows []seal.Row, err error) {
+	_, err = db.look(ctx, home, company, board.Look{Fresh: true}, func(_ context.Context, v *view) error {
+		into(&rows, scanSeal, v.queue(sql, args...))
+		return nil
+	})
+	return rows, err
+}
+
+// SealRows implements sealing.Store.
+func (db app) SealRows(ctx context.Context, home, company string, from int64, periods []string, limit int) ([]seal.Row, error) {
+	return db.readSeals(ctx, home, company, sealColumns+`CASE WHEN t.kind IN ('closing', 'reopening') OR t.period = ANY ($5::text[]) THEN t.body END
+		FROM seals AS t WHERE HERE(t) AND t.leaf >= $4 ORDER BY t.leaf LIMIT $6`, from, periods, limit)
+}
+
+// Statements implements sealing.Store.
+func (db app) Statements(ctx context.Context, home, company, period string, employees []string) ([]seal.Row, error) {
+	return db.readSeals(ctx, home, company, sealRows+`t.period = $4 AND t.employee_id = ANY ($5::text[]) ORDER BY t.employee_id, t.leaf`, period, employees)
+}
+
+// SealedItems implements sealing.Store.
+func (db app) SealedItems(ctx context.Context, home string, q sealing.Query) (page sealing.Page, err error) {
+	var hashes seal.Hashes
+	prove := func(r tlog.HashReader) (err error) {
+		if 0 < q.Since && q.Since <= page.Head.Size {
+			page.Consistency, err = tlog.ProveTree(page.Head.Size, q.Since, r)
+		}
+		return errors.Join(err, seal.Prove(page.Items, page.Head.Size, r))
+	}
+	_, err = db.look(ctx, home, q.Company, board.Look{Fresh: true}, func(ctx context.Context, v *view) error {
+		if page = (sealing.Page{Head: q.Head}); q.Head.Size == 0 {
+			v.queueHead(&page.Head)
+		}
+		rows, err := v.sealedRows(ctx, &q)
+		var people []string
+		for i := 0; i < len(rows) && rows[i].Index < page.Head.Size; i++ {
+			item := rows[i].Item()
+			page.Items = append(page.Items, item)
+			for _, d := range item.Disclosures {
+				if d != nil && d.Of == seal.Person {
+					people = append(people, d.Value)
+				}
+			}
+		}
+		if hashes = v.queueHashes(seal.Needed(prove)); q.Employee != "" {
+			page.People = v.queueNames(people)
+		}
+		return err
+	})
+	if err == nil && prove(hashes) != nil {
+		err = punch.Errorf(punch.Conflict, "%s", seal.ErrDamaged)
+	}
+	return page, err
+}
+
+func (v *view) sealedRows(ctx context.Context, q *sealing.Query) ([]seal.Row, error) {
+	if q.Employee == "" {
+		return collect(ctx, v, scanSeal, sealRows+`t.period = $4 AND t.leaf >= $5 ORDER BY t.leaf LIMIT $6`, q.Period, q.From, sealing.PeriodPage)
+	}
+	// Without the sum, the order would invite a plan that reads everybody's rows of the period.
+	rows, err := collect(ctx, v, scanSeal, sealRows+`t.period = $4 AND t.employee_id IN ('', $5) AND t.kind <> 'closing' ORDER BY t.leaf + 0 DESC LIMIT $6`,
+		q.Period, q.Employee, sealing.PersonPage)
+	slices.Reverse(rows)
+	return rows, err
+}

@@ -1,0 +1,59 @@
+package crdb
+
+import (
+	"context"
+
+	"github.com/go-json-experiment/json"
+	"github.com/go-json-experiment/json/jsontext"
+	"github.com/jackc/pgx/v5"
+
+	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/seal"
+)
+
+// Erasure and retention empty a statement's row. Its hashes stay, so every other proof still holds, and they reveal
+// nothing, because the salt goes with the statement.
+
+const (
+	// expiredStatements finds those of periods that ended before $4.
+	expiredStatements = `t.employee_id > '' AND t.period IN (SELECT p.period FROM periods AS p WHERE HERE(p) AND p.to_date < $4::date)`
+	// ofErased finds those that were sealed before their person was erased.
+	ofErased = `t.employee_id > '' AND EXISTS (SELECT 1 FROM erasures AS e
+		WHERE HERE(e) AND e.employee_id = t.employee_id AND t.sealed_at < e.until AND e.kept_from > '1970-01-01'::date)`
+)
+
+func (v *view) removeStatements(ctx context.Context, why seal.Absent, where string, args ...any) (int, error) {
+	return v.exec(ctx, `UPDATE seals AS t SET employee_id = NULL, body = NULL, disclosures = '', removed = '`+string(why)+`' WHERE HERE(t) AND `+where, args...)
+}
+
+func (db *DB) expireStatements(ctx context.Context, company string, keptFrom attendance.Date) (total int, err error) {
+	for n := erasureBatch; n == erasureBatch && err == nil; total += n {
+		err = db.unattended(ctx, company, func(ctx context.Context, v *view, _ sheetLock) error {
+			leaves, err := collect(ctx, v, pgx.RowTo[int64], `SELECT t.leaf FROM seals AS t WHERE HERE(t) AND `+expiredStatements+` LIMIT $5`,
+				keptFrom.Time(), erasureBatch)
+			if n = len(leaves); err == nil && n > 0 {
+				_, err = v.removeStatements(ctx, seal.Expired, `t.leaf = ANY ($4::int8[])`, leaves)
+			}
+			return err
+		})
+	}
+	return total, err
+}
+
+// exportedStatements returns an employee's rows with their bodies expanded.
+func exportedStatements(ctx context.Context, v *view, employee string) ([]string, error) {
+	return collect(ctx, v, func(row pgx.CollectableRow) (string, error) {
+		r, err := scanSeal(row)
+		if err != nil {
+			return "", err
+		}
+		item := r.Item()
+		text, err := json.Marshal(struct {
+			Leaf        int64              `json:"leaf"`
+			Employee    string             `json:"employee_id"`
+			Body        jsontext.Value     `json:"body,omitempty"`
+			Disclosures []*seal.Disclosure `json:"disclosures"`
+		}{r.Index, employee, jsontext.Value(item.Text), item.Disclosures})
+		return string(text), err
+	}, sealRows+`t.employee_id = $4 ORDER BY t.period, t.leaf`, employee)
+}

@@ -1,0 +1,126 @@
+package crdb
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"github.com/jackc/pgx/v5"
+
+	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/internal/seal"
+	"github.com/punchclock/punchclock/node/internal/sealing"
+	"github.com/punchclock/punchclock/node/punch"
+)
+
+// A confirmation is a document of its employee, named after its period.
+const (
+	confirmedPrefix = "confirmed:"
+	isConfirmation  = `t.name LIKE '` + confirmedPrefix + `%'`
+	// latestStatements selects each person's latest entry in the period $4.
+	latestStatements = `(SELECT t.employee_id, max(t.leaf) AS leaf FROM seals AS t WHERE HERE(t) AND t.period = $4 AND t.employee_id > '' GROUP BY 1)`
+)
+
+type confirmation struct {
+	Date  attendance.Date `json:"date"` // the period's last, for the retention
+	Entry int64           `json:"entry"`
+	At    time.Time       `json:"at"`
+}
+
+func findPeriod(list []seal.Period, name string) (seal.Period, error) {
+	if i := slices.IndexFunc(list, func(p seal.Period) bool { return p.Name == name }); i >= 0 {
+		return list[i], nil
+	}
+	return seal.Period{}, punch.Errorf(punch.NotFound, "the company has no period %.64q", name)
+}
+
+// SealStatus implements sealing.Store.
+func (db app) SealStatus(ctx context.Context, home, company, period string) (s sealing.Status, err error) {
+	var periods []seal.Period
+	_, err = db.look(ctx, home, company, board.Look{Fresh: true}, func(_ context.Context, v *view) error {
+		s = sealing.Status{}
+		v.queueSealPeriods(&periods)
+		forEach(v.queue(`SELECT coalesce(s.seal_due_at > statement_timestamp(), false),
+			(SELECT count(*) FROM seals AS t WHERE HERE(t) AND t.period = $4 AND t.kind = 'amendment') FROM timesheets AS s WHERE HERE(s)`, period),
+			[]any{&s.Failing, &s.Amendments}, func() error { return nil })
+		into(&s.Unconfirmed, func(row pgx.CollectableRow) (p sealing.Person, err error) {
+			err = row.Scan(&p.Employee, &p.Name, &s.Waiting)
+			return p, err
+		}, v.queue(`SELECT i.employee_id, coalesce(e.name, ''), i.total FROM (SELECT s.employee_id, count(*) OVER () AS total FROM `+latestStatements+` AS s
+			WHERE s.leaf > coalesce((SELECT (d.document::jsonb->>'entry')::int8 FROM employee_documents AS d
+				WHERE HERE(d) AND d.employee_id = s.employee_id AND d.name = $5 LIMIT 1), -1) ORDER BY 1 LIMIT $6) AS i`+
+			db.joinEmployeeUnhinted(`i.employee_id`)+` ORDER BY 1`, period, confirmedPrefix+period, sealing.MaxUnconfirmed))
+		return nil
+	})
+	if err == nil {
+		s.Period, err = findPeriod(periods, period)
+	}
+	return s, err
+}
+
+// queueOwn reads a person's periods. The list is complete once the returned function is called after a flush.
+func (v *view) queueOwn(employee string) func() []sealing.Own {
+	var periods []seal.Period
+	v.queueSealPeriods(&periods)
+	entries, confirmed := make(map[string]int64), make(map[string]confirmation)
+	var name, document string
+	var leaf int64
+	forEach(v.queue(`SELECT t.period, max(t.leaf) FROM seals AS t WHERE HERE(t) AND t.employee_id = $4 GROUP BY 1`, employee),
+		[]any{&name, &leaf}, func() error { entries[name] = leaf; return nil })
+	forEach(v.queue(`SELECT t.name, t.document FROM employee_documents AS t WHERE HERE(t) AND t.employee_id = $4 AND `+isConfirmation, employee),
+		[]any{&name, &document}, func() error {
+			var c confirmation
+			err := decodeRule(document, "employee_documents", v.company, &c)
+			confirmed[name] = c
+			return err
+		})
+	return func() (list []sealing.Own) {
+		for _, p := range slices.Backward(periods) {
+			own := sealing.Own{Period: p}
+			if entry, found := entries[p.Name]; found {
+				own.Entry = &entry
+				if c := confirmed[confirmedPrefix+p.Name]; c.Entry == entry {
+					own.ConfirmedAt = c.At
+				}
+			}
+			if p.Closed || own.Entry != nil {
+				list = append(list, own)
+			}
+		}
+		return list
+	}
+}
+
+// OwnPeriods implements sealing.Store.
+func (db app) OwnPeriods(ctx context.Context, home, company, employee string) ([]sealing.Own, error) {
+	var own func() []sealing.Own
+	if _, err := db.look(ctx, home, company, board.Look{Fresh: true}, func(_ context.Context, v *view) error { own = v.queueOwn(employee); return nil }); err != nil {
+		return nil, err
+	}
+	return own(), nil
+}
+
+// Confirm implements sealing.Store.
+func (db app) Confirm(ctx context.Context, company, employee, period string, entry int64) (at time.Time, err error) {
+	err = db.atHome(ctx, company, func(ctx context.Context, v *view, _ sheetLock) error {
+		own := v.queueOwn(employee)
+		v.queueNow(&at)
+		if err := v.tx.Flush(ctx); err != nil {
+			return err
+		}
+		list := own()
+		i := slices.IndexFunc(list, func(o sealing.Own) bool { return o.Name == period && o.Entry != nil })
+		switch {
+		case i < 0:
+			return punch.Errorf(punch.NotFound, "you have no statement in the period %.64q", period)
+		case *list[i].Entry != entry || list[i].State(nil) != seal.Sealed:
+			return punch.Errorf(punch.Conflict, "the statement has been amended or its period reopened; read it again before you confirm it")
+		case !list[i].ConfirmedAt.IsZero():
+			at = list[i].ConfirmedAt
+			return nil
+		}
+		return v.putEmployeeDocument(ctx, employee, confirmedPrefix+period, confirmation{list[i].To, entry, at})
+	})
+	return at, err
+}

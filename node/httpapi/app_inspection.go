@@ -1,0 +1,226 @@
+package httpapi
+
+import (
+	"cmp"
+	"net/http"
+	"net/url"
+	"time"
+
+	"github.com/punchclock/punchclock/node/admission"
+	"github.com/punchclock/punchclock/node/auth"
+	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/internal/inspection"
+	"github.com/punchclock/punchclock/node/internal/seal"
+	"github.com/punchclock/punchclock/node/punch"
+)
+
+const (
+	maxInspectedDates = 31
+	// An inspector's page looks at people in steps, until it has found some at the link's sites or has seen the most.
+	inspectedStep, maxInspected = 50, 1000
+)
+
+func (a *API) inspectionRoutes() []route {
+	linked := func(pattern string, class admission.Class, answer func(*call, *inspection.Link) (reply, error)) route {
+		r := a.appRoute(pattern, "", a.inspecting(answer))
+		r.anonymous, r.class = true, class
+		return r
+	}
+	file := linked("GET /v1/inspection/statements/{period}", admission.Export, a.inspectFile)
+	file.deadline = exportDeadline
+	return []route{
+		a.appRoute("GET /v1/inspections", auth.InviteInspector, a.inspections),
+		a.appRoute("POST /v1/inspections", auth.InviteInspector, a.addInspection),
+		a.appRoute("DELETE /v1/inspections/{id}", auth.InviteInspector, a.endInspection),
+		linked("GET /v1/inspection", admission.Board, a.inspect),
+		linked("GET /v1/inspection/days", admission.Board, a.inspectDays),
+		file,
+	}
+}
+
+func (a *API) readInspections(c *call, company string, log bool) (links inspection.Links, uses []inspection.Use, err error) {
+	err = a.deps.Homes.AtHome(c.ctx, company, func(home string) (err error) {
+		links, uses, err = a.store().Inspections(c.ctx, home, company, log)
+		return err
+	})
+	return links, uses, err
+}
+
+func (a *API) inspections(c *call) (reply, error) {
+	if p := c.parameters(); p.err != nil {
+		return reply{}, p.err
+	}
+	links, uses, err := a.readInspections(c, c.caller.Company, true)
+	if err != nil {
+		return reply{}, err
+	}
+	active := links.Active(c.at)
+	for i := range active {
+		active[i].Hash = ""
+	}
+	return c.answerDerived(struct {
+		Links []inspection.Link `json:"links"`
+		Log   []inspection.Use  `json:"log"`
+	}{active, uses}, 0)
+}
+
+func (a *API) addInspection(c *call) (reply, error) {
+	var body struct {
+		inspection.Grant
+		Days int `json:"days"`
+	}
+	if err := cmp.Or(c.parameters().err, decodeObject(c.buf.Bytes(), &body)); err != nil {
+		return reply{}, err
+	}
+	co, err := a.freshCompany(c)
+	if err != nil {
+		return reply{}, err
+	}
+	link, key, err := inspection.NewLink(body.Grant, body.Days, co.On(co.today()).Workplace, c.at)
+	if err == nil {
+		err = a.store().EditInspections(c.ctx, c.caller.Company, func(all *inspection.Links) (inspection.Use, error) { return all.Add(link, c.at) })
+	}
+	if link.Hash = ""; err != nil {
+		return reply{}, err
+	}
+	// The key is in the fragment, which browsers send to no server and no log.
+	return c.answerChange(struct {
+		inspection.Link
+		Path string `json:"path"`
+	}{link, "/inspect#" + url.Values{"company": {c.caller.Company}, "key": {key}}.Encode()}, false)
+}
+
+func (a *API) endInspection(c *call) (reply, error) {
+	return reply{status: http.StatusNoContent}, a.store().EditInspections(c.ctx, c.caller.Company, func(all *inspection.Links) (inspection.Use, error) {
+		return all.End(c.r.PathValue("id"))
+	})
+}
+
+// inspecting finds the link whose key is the bearer token, and makes it the caller. That caller has no role.
+func (a *API) inspecting(answer func(*call, *inspection.Link) (reply, error)) func(*call) (reply, error) {
+	return func(c *call) (reply, error) {
+		company := c.r.URL.Query().Get("company")
+		if !punch.ValidCompany(company) || bearer(c.r) == "" {
+			return reply{}, inspection.ErrNoLink()
+		}
+		links, _, err := a.readInspections(c, company, false)
+		if err != nil && punch.CodeOf(err) != punch.UnknownCompany {
+			return reply{}, err
+		}
+		link, err := links.Find(bearer(c.r), c.at)
+		if link.Hash = ""; err != nil {
+			return reply{}, err
+		}
+		c.caller = auth.Identity{Company: company, Subject: "inspection:" + link.ID}
+		c.ctx = board.WithActor(c.ctx, board.Actor{Name: c.caller.Subject, Role: "inspector"})
+		return answer(c, &link)
+	}
+}
+
+// logInspection comes before the response, so that nothing is read without an entry.
+func (a *API) logInspection(c *call, use inspection.Use) error {
+	return a.store().EditInspections(c.ctx, c.caller.Company, func(*inspection.Links) (inspection.Use, error) { return use, nil })
+}
+
+func (a *API) inspect(c *call, link *inspection.Link) (reply, error) {
+	if p := c.parameters("company"); p.err != nil {
+		return reply{}, p.err
+	}
+	body := struct {
+		*inspection.Link
+		Company   string            `json:"company"`
+		SiteNames map[string]string `json:"site_names"`
+		Keys      []string          `json:"keys"`
+		Periods   []wireSeal        `json:"periods"`
+	}{Link: link, Keys: a.deps.Sealer.Keys().Public(), SiteNames: make(map[string]string)}
+	co, err := a.freshCompany(c)
+	if err != nil {
+		return reply{}, err
+	}
+	for i, w := 0, co.On(co.today()).Workplace; w != nil && i < len(w.Sites); i++ {
+		body.SiteNames[w.Sites[i].ID] = w.Sites[i].Name
+	}
+	var periods []seal.Period
+	err = a.deps.Homes.AtHome(c.ctx, c.caller.Company, func(home string) error {
+		profile, _, err := a.deps.App.Profile(c.ctx, home, c.caller.Company, board.Look{})
+		if body.Company = cmp.Or(profile.Name, c.caller.Company); err == nil {
+			periods, err = a.store().SealPeriods(c.ctx, home, c.caller.Company)
+		}
+		return err
+	})
+	for i := range periods {
+		if p := &periods[i]; p.Closed && link.Covers(p.From, p.To) {
+			body.Periods = append(body.Periods, a.wireSeal(p))
+		}
+	}
+	if err == nil {
+		err = a.logInspection(c, link.Use("opened"))
+	}
+	if err != nil {
+		return reply{}, err
+	}
+	return c.answerDerived(body, 0)
+}
+
+func (a *API) inspectDays(c *call, link *inspection.Link) (reply, error) {
+	p, use := c.parameters("company", "from", "to", "cursor"), link.Use("days")
+	use.From, _ = p.date("from")
+	use.To, _ = p.date("to")
+	after := p.cursor()
+	if use.To < use.From || use.To-use.From >= maxInspectedDates || !link.Covers(use.From, use.To) {
+		p.fail(punch.InvalidField("from", "and to must name up to %d of the link's dates, %s to %s", maxInspectedDates, link.From, link.To))
+	}
+	if p.err != nil {
+		return reply{}, p.err
+	}
+	co, err := a.freshCompany(c)
+	if err == nil {
+		err = a.logInspection(c, use)
+	}
+	if err != nil {
+		return reply{}, err
+	}
+	body := struct {
+		People []inspection.Person `json:"people"`
+		Next   string              `json:"next,omitempty"`
+		wireComplete
+	}{wireComplete: co.complete(use.To)}
+	deadline := time.Now().Add(appDeadline / 3)
+	err = a.deps.Homes.AtHome(c.ctx, c.caller.Company, func(home string) error {
+		for seen := 0; seen == 0 || len(body.People) == 0 && seen < maxInspected && time.Now().Before(deadline); seen += inspectedStep {
+			ids, err := a.store().SealedPeople(c.ctx, home, c.caller.Company, after, inspectedStep)
+			if body.Next = ""; err != nil || len(ids) == 0 {
+				return err
+			}
+			evidence, err := a.store().Evidence(c.ctx, home, c.caller.Company, ids, use.From, use.To)
+			if err != nil {
+				return err
+			}
+			if body.People, after = link.People(evidence), ids[len(ids)-1]; len(ids) < inspectedStep {
+				return nil
+			}
+			body.Next = nextAfter(after)
+		}
+		return nil
+	})
+	if err != nil {
+		return reply{}, err
+	}
+	return c.answerDerived(body, 0)
+}
+
+func (a *API) inspectFile(c *call, link *inspection.Link) (reply, error) {
+	p := c.parameters("company", "since")
+	q := c.fileQuery(p)
+	if p.err != nil {
+		return reply{}, p.err
+	}
+	return a.streamFile(c, q, link.Redact, func(period *seal.Period) error {
+		if !link.Covers(period.From, period.To) {
+			return punch.Errorf(punch.NotFound, "the period %s is not within the link's dates, %s to %s", q.Period, link.From, link.To)
+		}
+		use := link.Use("file")
+		use.Period, use.From, use.To = period.Name, period.From, period.To
+		return a.logInspection(c, use)
+	})
+}

@@ -1,0 +1,239 @@
+package httpapi
+
+import (
+	"cmp"
+	"io"
+	"net/http"
+	"slices"
+	"strconv"
+	"time"
+
+	"github.com/punchclock/punchclock/node/admission"
+	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/auth"
+	"github.com/punchclock/punchclock/node/feed"
+	"github.com/punchclock/punchclock/node/internal/seal"
+	"github.com/punchclock/punchclock/node/internal/sealing"
+	"github.com/punchclock/punchclock/node/punch"
+)
+
+func (a *API) sealRoutes() []route {
+	file := a.appRoute("GET /v1/periods/{period}/statements", auth.Export, a.periodFile)
+	file.class, file.deadline = admission.Export, exportDeadline
+	return []route{
+		file,
+		a.appRoute("GET /v1/periods/{period}/seal", auth.ClosePeriods, a.sealStatus),
+		a.appRoute("GET /v1/me/statements", auth.ReadMe, a.ownStatements),
+		a.appRoute("GET /v1/me/statements/{period}", auth.ReadMe, a.ownFile),
+		a.appRoute("PUT /v1/me/statements/{period}/confirmation", auth.ReadMe, a.confirmStatement),
+	}
+}
+
+// startSealing follows a change of a period, and returns the state of its seal. The change stands even if that is unknown.
+func (a *API) startSealing(c *call, home, period string) seal.State {
+	if a.store() == nil {
+		return ""
+	}
+	a.deps.Sealer.Wake(home, c.caller.Company)
+	list, _ := a.store().SealPeriods(c.ctx, home, c.caller.Company)
+	if i := slices.IndexFunc(list, func(p seal.Period) bool { return p.Name == period }); i >= 0 {
+		return list[i].State(a.deps.Sealer.Keys())
+	}
+	return ""
+}
+
+type wireSeal struct {
+	Period   string          `json:"period"`
+	From     attendance.Date `json:"from"`
+	To       attendance.Date `json:"to"`
+	State    seal.State      `json:"state"`
+	SealedAt time.Time       `json:"sealed_at,omitzero"`
+}
+
+func (a *API) wireSeal(p *seal.Period) wireSeal {
+	w := wireSeal{Period: p.Name, From: p.From, To: p.To, State: p.State(a.deps.Sealer.Keys())}
+	if w.State == seal.Sealed {
+		w.SealedAt = p.Progress.SealedAt
+	}
+	return w
+}
+
+func (a *API) sealStatus(c *call) (reply, error) {
+	var s sealing.Status
+	err := c.parameters().err
+	if err == nil {
+		err = a.deps.Homes.AtHome(c.ctx, c.caller.Company, func(home string) (err error) {
+			s, err = a.store().SealStatus(c.ctx, home, c.caller.Company, c.r.PathValue("period"))
+			return err
+		})
+	}
+	if err != nil {
+		return reply{}, err
+	}
+	return c.answerDerived(struct {
+		wireSeal
+		Keys        []string         `json:"keys"`
+		Failing     bool             `json:"failing"`
+		People      int              `json:"people"`
+		Amendments  int              `json:"amendments"`
+		Waiting     int              `json:"unconfirmed"`
+		Unconfirmed []sealing.Person `json:"first_unconfirmed"`
+	}{a.wireSeal(&s.Period), a.deps.Sealer.Keys().Public(), s.Failing, cmp.Or(s.Progress, &seal.Progress{}).People, s.Amendments, s.Waiting, s.Unconfirmed}, 0)
+}
+
+func (a *API) ownStatements(c *call) (reply, error) {
+	var list []sealing.Own
+	err := c.parameters().err
+	if err == nil {
+		err = a.deps.Homes.AtHome(c.ctx, c.caller.Company, func(home string) (err error) {
+			list, err = a.store().OwnPeriods(c.ctx, home, c.caller.Company, c.caller.Employee)
+			return err
+		})
+	}
+	if err != nil {
+		return reply{}, err
+	}
+	type wireOwn struct {
+		wireSeal
+		Entry       *int64    `json:"entry,omitzero"`
+		ConfirmedAt time.Time `json:"confirmed_at,omitzero"`
+	}
+	body := struct {
+		Periods      []wireOwn `json:"periods"`
+		RestoredFrom string    `json:"restored_from,omitempty"`
+	}{RestoredFrom: a.restoredFrom()}
+	for i := range list {
+		body.Periods = append(body.Periods, wireOwn{a.wireSeal(&list[i].Period), list[i].Entry, list[i].ConfirmedAt})
+	}
+	return c.answerDerived(body, 0)
+}
+
+func (a *API) restoredFrom() string {
+	if a.deps.ResendSince == nil {
+		return ""
+	}
+	return a.deps.ResendSince()
+}
+
+// fileQuery reads the period and the parameter since.
+func (c *call) fileQuery(p *parameters) sealing.Query {
+	q := sealing.Query{Company: c.caller.Company, Period: c.r.PathValue("period")}
+	var err error
+	if q.Since, err = strconv.ParseInt(cmp.Or(p.text("since"), "0"), 10, 64); err != nil || q.Since < 0 || q.Since > seal.MaxSize {
+		p.fail(punch.InvalidField("since", "must be the size of a tree, as in the second line of its checkpoint"))
+	}
+	if !punch.ValidSource(q.Period) {
+		p.fail(punch.InvalidField("period", punch.NameRule))
+	}
+	return q
+}
+
+// ownFile also responds without a statement, so that the phone can compare the tree with the one that it knows.
+func (a *API) ownFile(c *call) (reply, error) {
+	p := c.parameters("since")
+	q := c.fileQuery(p)
+	if q.Employee = c.caller.Employee; p.err != nil {
+		return reply{}, p.err
+	}
+	page, err := a.sealedItems(c, q)
+	if err == nil && page.Head.Size == 0 {
+		err = punch.Errorf(punch.NotFound, "the company has no sealed period")
+	}
+	if err == nil {
+		err = a.writeFile(c, c.buf, q, page, func(*seal.Item) {})
+	}
+	return reply{status: http.StatusOK}, err
+}
+
+func (a *API) periodFile(c *call) (reply, error) {
+	p := c.parameters("since", "employee")
+	q := c.fileQuery(p)
+	if q.Employee = p.text("employee"); q.Employee != "" && !punch.ValidEmployee(q.Employee) {
+		p.fail(punch.InvalidField("employee", "must be the id of an employee"))
+	}
+	if p.err != nil {
+		return reply{}, p.err
+	}
+	return a.streamFile(c, q, func(*seal.Item) {}, func(period *seal.Period) error {
+		export := feed.ExportQuery{Company: q.Company, What: "sealed statements", From: period.From, To: period.To}
+		return a.deps.Homes.AtHome(c.ctx, q.Company, func(home string) error { return a.deps.Exports.AuditExport(c.ctx, home, export) })
+	})
+}
+
+// streamFile sends a period's file if admit accepts the period. After a later error the connection breaks, as for any export.
+func (a *API) streamFile(c *call, q sealing.Query, edit func(*seal.Item), admit func(*seal.Period) error) (reply, error) {
+	release, err := a.takeExportSlot(c)
+	if err != nil {
+		return reply{}, err
+	}
+	defer release()
+	periods, err := a.sealPeriods(c)
+	if err != nil {
+		return reply{}, err
+	}
+	i := slices.IndexFunc(periods, func(p seal.Period) bool { return p.Name == q.Period })
+	switch {
+	case i >= 0 && periods[i].State(a.deps.Sealer.Keys()) == seal.Sealing:
+		return reply{}, punch.Retryable(punch.Unavailable, 5*time.Second, "the period is being sealed; try again in a moment", nil)
+	case i < 0:
+		return reply{}, punch.Errorf(punch.NotFound, "the company has no period %s", q.Period)
+	}
+	page, err := a.sealedItems(c, q)
+	if err == nil && len(page.Items) == 0 {
+		err = punch.Errorf(punch.NotFound, "the period %s has no such sealed statement", q.Period)
+	}
+	if err == nil {
+		err = admit(&periods[i])
+	}
+	if err != nil {
+		return reply{}, err
+	}
+	a.setCommonHeaders(c.w.Header())
+	c.w.Header()["Content-Type"] = jsonContent
+	c.w.Header().Set("Content-Disposition", `attachment; filename="sealed-`+periods[i].From.String()+"-"+periods[i].To.String()+`.json"`)
+	if c.w.WriteHeader(http.StatusOK); c.r.Method != http.MethodHead {
+		a.abortExportOn(c, a.writeFile(c, c.w, q, page, edit))
+	}
+	return reply{status: http.StatusOK, streamed: true}, nil
+}
+
+func (a *API) sealPeriods(c *call) (list []seal.Period, err error) {
+	err = a.deps.Homes.AtHome(c.ctx, c.caller.Company, func(home string) (err error) {
+		list, err = a.store().SealPeriods(c.ctx, home, c.caller.Company)
+		return err
+	})
+	return list, err
+}
+
+func (a *API) sealedItems(c *call, q sealing.Query) (page sealing.Page, err error) {
+	err = a.deps.Homes.AtHome(c.ctx, q.Company, func(home string) (err error) {
+		page, err = a.store().SealedItems(c.ctx, home, q)
+		return err
+	})
+	return page, err
+}
+
+func (a *API) writeFile(c *call, w io.Writer, q sealing.Query, first sealing.Page, edit func(*seal.Item)) error {
+	h := seal.Header{Keys: a.deps.Sealer.Keys().Public(), RestoredFrom: a.restoredFrom()}
+	return sealing.WriteFile(w, h, q, first, func(q sealing.Query) (sealing.Page, error) {
+		_ = http.NewResponseController(c.w).SetWriteDeadline(time.Now().Add(exportStall)) // a writer without deadlines has its own
+		return a.sealedItems(c, q)
+	}, edit)
+}
+
+func (a *API) confirmStatement(c *call) (reply, error) {
+	var body struct {
+		Entry *int64 `json:"entry"`
+	}
+	if err := cmp.Or(c.parameters().err, decodeObject(c.buf.Bytes(), &body)); err != nil {
+		return reply{}, err
+	}
+	if body.Entry == nil {
+		return reply{}, punch.InvalidField("entry", "must be the index of the statement that you confirm")
+	}
+	at, err := a.store().Confirm(c.ctx, c.caller.Company, c.caller.Employee, c.r.PathValue("period"), *body.Entry)
+	if err != nil {
+		return reply{}, err
+	}
+	return c.answerChange(map[string]time.Time{"confirmed_at": at}, true)
+}

@@ -1,0 +1,222 @@
+package seal
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/go-json-experiment/json"
+	"github.com/go-json-experiment/json/jsontext"
+
+	"github.com/punchclock/punchclock/node/attendance"
+)
+
+// Finding is a difference between a seal and the database.
+type Finding struct {
+	Company  string `json:"company"`
+	Period   string `json:"period,omitempty"`
+	Employee string `json:"employee,omitempty"`
+	What     string `json:"what"`
+	// Fault marks what Punchclock never does. Other findings look like ordinary work after a closing, such as a late punch.
+	Fault bool `json:"fault"`
+	// Punch is set if handing over a badge would explain the fault.
+	Punch attendance.ID `json:"-"`
+}
+
+// inFlight is more than a punch takes from its arrival to its commit, so one that arrived just before a seal may miss it.
+const inFlight = time.Minute
+
+type comparison struct {
+	*Entry
+	live     *Evidence
+	findings []Finding
+}
+
+func (c *comparison) add(fault bool, punch attendance.ID, format string, args ...any) {
+	c.findings = append(c.findings, Finding{c.Company, c.Period, c.Statement.Employee, fmt.Sprintf(format, args...), fault, punch})
+}
+
+func (c *comparison) inPeriod(at time.Time) bool {
+	return !at.Before((c.From - 1).Time()) && at.Before((c.To + 2).Time()) // in any zone
+}
+
+func (c *comparison) backdated(at time.Time) bool { return at.Before(c.SealedAt.Add(-inFlight)) }
+
+// Compare names what differs between a statement and the person's present rows.
+func (v *Evidence) Compare(e *Entry, t *attendance.Timeline) []Finding {
+	c := comparison{Entry: e, live: v}
+	c.punches(t.Punches)
+	c.corrections(t.Corrections)
+	now := v.inputs(t, e.From, e.To)
+	sealed := e.Statement.Plan
+	sealed.Absences = slices.Clone(sealed.Absences)
+	for i := range sealed.Absences {
+		sealed.Absences[i].Kind, _ = e.Reveal(sealed.Absences[i].Kind)
+	}
+	c.parts(sealed.named(e.From), now.Plan.named(e.From), func(string) bool { return false })
+	// Saving a rule renews its time, so one that differs without a newer time was written past Punchclock.
+	c.parts(e.Statement.Rules.named(), now.Rules.named(), func(name string) bool {
+		return !v.RulesChanged[name].IsZero() && !v.RulesChanged[name].After(e.Statement.Rules.ChangedAt)
+	})
+	return c.findings
+}
+
+// Unsealed names a person who has no statement in a closing, and would get one now.
+func (v *Evidence) Unsealed(closing *Entry, t *attendance.Timeline) []Finding {
+	c := comparison{Entry: &Entry{Company: closing.Company, Period: closing.Period, From: closing.From, To: closing.To}, live: v}
+	if active, err := v.Statement(c.Entry, t); err != nil || !active {
+		return nil
+	}
+	c.SealedAt = closing.ClosedAt
+	for i := range t.Punches {
+		if p := &t.Punches[i]; c.inPeriod(p.At) && c.backdated(p.ReceivedAt) && c.Statement.Totals.Worked > 0 {
+			c.add(true, p.ID, "has no statement, although punches had arrived before the closing")
+			return c.findings
+		}
+	}
+	c.add(false, attendance.ID{}, "has no statement")
+	return c.findings
+}
+
+// shown returns a sealed value, or the present one if the sealed one is withheld.
+func (c *comparison) shown(reference, present string) string {
+	if value, known := c.Reveal(reference); known {
+		return value
+	}
+	return present
+}
+
+func describe(p *attendance.Punch) string {
+	return fmt.Sprintf("punch %s (%s at %s)", p.ID, p.Kind, p.At.UTC().Format(time.RFC3339))
+}
+
+func (c *comparison) punches(list []attendance.Punch) {
+	s, live := c.Statement, make(map[attendance.ID]attendance.Punch, len(list))
+	for _, p := range list {
+		live[p.ID] = sealable(p)
+	}
+	for _, was := range s.Punches {
+		is, there := live[was.ID]
+		delete(live, was.ID)
+		was.SenderSubject = c.shown(was.SenderSubject, is.SenderSubject)
+		switch {
+		case !there && !c.live.Gone(s.Employee, was.At):
+			c.add(true, was.ID, "%s was removed", describe(&was))
+		case there && !same(was, is):
+			c.add(true, attendance.ID{}, "%s was altered: %s", describe(&was), changes(was, is))
+		}
+	}
+	for i := range list {
+		p := &list[i]
+		switch _, added := live[p.ID]; {
+		case !added || p.At.Before(s.Since) || !p.At.Before(s.Until):
+		case c.backdated(p.ReceivedAt):
+			c.add(true, p.ID, "%s was added with a time of arrival before the seal", describe(p))
+		case c.inPeriod(p.At) && p.At.Before(c.SealedAt):
+			c.add(false, attendance.ID{}, "%s arrived after the seal", describe(p))
+		}
+	}
+}
+
+func (c *comparison) corrections(list []attendance.Correction) {
+	live := make(map[attendance.ID]Correction, len(list))
+	for i := range list {
+		live[list[i].ID] = c.live.Correction(&list[i])
+	}
+	name := func(x *Correction) string { return fmt.Sprintf("correction %s (%s on %s)", x.ID, x.Op, x.WorkDate) }
+	for _, was := range c.Statement.Corrections {
+		is, there := live[was.ID]
+		delete(live, was.ID)
+		was.Author, was.Reason = c.shown(was.Author, is.Author), c.shown(was.Reason, is.Reason)
+		was.DecidedBy, was.DecisionReason = c.shown(was.DecidedBy, is.DecidedBy), c.shown(was.DecisionReason, is.DecisionReason)
+		if there && was.Decision == attendance.Requested && is.DecidedBy != "" && !c.backdated(is.MadeAt) {
+			c.add(false, attendance.ID{}, "%s was %s after the seal", name(&was), is.Decision)
+			was.Decision, was.MadeAt, was.DecidedBy, was.DecisionReason = is.Decision, is.MadeAt, is.DecidedBy, is.DecisionReason
+		}
+		switch {
+		case !there && !c.live.Gone(c.Statement.Employee, was.WorkDate.Time()):
+			c.add(true, was.Target, "%s was removed", name(&was)) // the holder of a badge inherits its voids
+		case there && !same(was, is):
+			c.add(true, attendance.ID{}, "%s was altered: %s", name(&was), changes(was, is))
+		}
+	}
+	for i := range list {
+		switch x, added := live[list[i].ID]; {
+		case !added || x.WorkDate < c.From || x.WorkDate > c.To:
+		case c.backdated(x.MadeAt):
+			c.add(true, x.Target, "%s was added with a time before the seal", name(&x))
+		default:
+			c.add(false, attendance.ID{}, "%s was made after the seal", name(&x))
+		}
+	}
+}
+
+// parts compares rules or parts of a plan by name. Ordinary changes count only up to the period's last date.
+func (c *comparison) parts(sealed, live []named, unsaved func(name string) bool) {
+	find := func(list []named, name string) int {
+		return slices.IndexFunc(list, func(n named) bool { return n.name == name })
+	}
+	for _, was := range sealed {
+		i := find(live, was.name)
+		switch differs := i < 0 || !same(was.value, live[i].value); {
+		case differs && i >= 0 && unsaved(was.name):
+			c.add(true, attendance.ID{}, "a rule was altered, %s: %s", was.name, changes(was.value, live[i].value))
+		case differs && was.date <= c.To:
+			c.add(false, attendance.ID{}, "%s changed after the seal", was.name)
+		}
+	}
+	for _, is := range live {
+		if is.date <= c.To && find(sealed, is.name) < 0 {
+			c.add(false, attendance.ID{}, "%s changed after the seal", is.name)
+		}
+	}
+}
+
+// named returns the parts of a plan from a date on. It names no kind of absence.
+func (p *Plan) named(from attendance.Date) []named {
+	list := []named{{"the time zone", from, p.Zone}}
+	for _, e := range p.Employments {
+		list = append(list, named{"the employment from " + e.From.UTC().Format(time.DateOnly), attendance.DateOf(e.From), e.To.UTC()})
+	}
+	for _, a := range p.Assignments {
+		list = append(list, named{fmt.Sprintf("the assignment to %q from %s", a.Schedule, a.From), a.From, a})
+	}
+	for _, x := range p.Postings {
+		list = append(list, named{"the site or job from " + x.From.String(), x.From, x})
+	}
+	for _, s := range p.Shifts {
+		if s.Date >= from {
+			list = append(list, named{"the shift on " + s.Date.String(), s.Date, s})
+		}
+	}
+	for i, a := range p.Absences {
+		if a.Date >= from && (i == 0 || p.Absences[i-1].Date != a.Date) {
+			list = append(list, named{"an absence on " + a.Date.String(), a.Date, slices.DeleteFunc(slices.Clone(p.Absences), func(b Absence) bool { return b.Date != a.Date })})
+		}
+	}
+	return list
+}
+
+// changes lists the members in which two objects differ.
+func changes(was, is any) string {
+	members := func(v any) (m map[string]jsontext.Value) {
+		text, _ := json.Marshal(v) // same has encoded it
+		_ = json.Unmarshal(text, &m)
+		return m
+	}
+	before, after := members(was), members(is)
+	var list []string
+	for name := range after {
+		if before[name] == nil {
+			before[name] = jsontext.Value("null")
+		}
+	}
+	for name, value := range before {
+		if string(value) != string(after[name]) {
+			list = append(list, fmt.Sprintf("%s was %.80s and is %.80s", name, value.String(), after[name].String()))
+		}
+	}
+	slices.Sort(list)
+	return strings.Join(list, "; ")
+}

@@ -1,0 +1,160 @@
+package seal
+
+import (
+	"bytes"
+	"compress/flate"
+	"crypto/rand"
+	"crypto/sha256"
+	"errors"
+	"fmt"
+	"io"
+	"strconv"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/go-json-experiment/json"
+	"golang.org/x/mod/sumdb/tlog"
+
+	"github.com/punchclock/punchclock/node/attendance"
+)
+
+// MaxEntry bounds the text of an entry that is read, in bytes. That is room for 100,000 punches.
+const MaxEntry = 32 << 20
+
+// Kind says what an entry records.
+type Kind string
+
+// The kinds of entries.
+const (
+	KindStatement Kind = "statement" // one person's hours at a closing
+	KindAmendment Kind = "amendment" // a whole new statement, after an adjustment
+	KindClosing   Kind = "closing"   // directly follows the statements of its closing, and counts them
+	KindReopening Kind = "reopening"
+)
+
+// Entry is a leaf of the tree. Its JSON text is what gets hashed, so it is stored and passed on as that text.
+type Entry struct {
+	Kind Kind `json:"kind"`
+	// Salt keeps a colleague, whose proof has this entry's hash, from confirming a guess of its content.
+	Salt     string          `json:"salt"`
+	Company  string          `json:"company"`
+	Period   string          `json:"period"`
+	From     attendance.Date `json:"from"`
+	To       attendance.Date `json:"to"`
+	ClosedAt time.Time       `json:"closed_at"`
+	SealedAt time.Time       `json:"sealed_at"`
+	By       string          `json:"by,omitempty"` // who closed or reopened, hidden
+	People   int             `json:"people,omitzero"`
+	// Hidden has the hash of each value that the entry only refers to, as "#000" for the first.
+	Hidden    []tlog.Hash `json:"hidden,omitempty"`
+	Statement *Statement  `json:"statement,omitzero"`
+
+	disclosures []*Disclosure
+}
+
+// Secret says what a hidden value is, so that one sort can be withheld.
+type Secret string
+
+// The sorts of hidden values.
+const (
+	Name        Secret = "name"
+	Person      Secret = "person" // the id of a sender or an author
+	Reason      Secret = "reason"
+	AbsenceKind Secret = "absence"
+)
+
+// Disclosure opens one hidden value. An entry verifies without it.
+type Disclosure struct {
+	Of    Secret `json:"of"`
+	Salt  string `json:"salt"`
+	Value string `json:"value"`
+}
+
+func (d *Disclosure) hash() tlog.Hash {
+	return sha256.Sum256([]byte(string(d.Of) + "\n" + d.Salt + "\n" + d.Value))
+}
+
+// hider replaces values by references. Equal values share one, because the fold compares kinds of absence.
+type hider struct {
+	*Entry
+	known map[Disclosure]string
+}
+
+func (e *Entry) hider() hider { return hider{e, make(map[Disclosure]string)} }
+
+func (h hider) hide(of Secret, value string) string {
+	d := Disclosure{Of: of, Value: strings.ToValidUTF8(value, "\ufffd")}
+	if value == "" || h.known[d] != "" {
+		return h.known[d]
+	}
+	reference := fmt.Sprintf("#%03d", len(h.Hidden))
+	h.known[d] = reference
+	d.Salt = rand.Text()
+	h.Hidden, h.disclosures = append(h.Hidden, d.hash()), append(h.disclosures, &d)
+	return reference
+}
+
+// Reveal returns the value behind a reference, and false if it is withheld.
+func (e *Entry) Reveal(reference string) (string, bool) {
+	i, err := strconv.Atoi(strings.TrimPrefix(reference, "#"))
+	if err != nil || i < 0 || i >= len(e.disclosures) || e.disclosures[i] == nil {
+		return "", reference == ""
+	}
+	return e.disclosures[i].Value, true
+}
+
+// compressors are reused, because each has about a megabyte of tables.
+var compressors = sync.Pool{New: func() any { w, _ := flate.NewWriter(nil, flate.BestSpeed); return w }}
+
+// Row salts and encodes the entry. Append gives the row its place.
+func (e *Entry) Row() (Row, error) {
+	e.Salt = rand.Text()
+	text, err := json.Marshal(e)
+	disclosures, hidden := json.Marshal(e.disclosures)
+	body := bytes.NewBuffer(make([]byte, 0, len(text)/4))
+	w := compressors.Get().(*flate.Writer)
+	defer compressors.Put(w)
+	w.Reset(body)
+	_, written := w.Write(text)
+	err = errors.Join(err, hidden, written, w.Close())
+	r := Row{Hashes: []tlog.Hash{tlog.RecordHash(text)}, Kind: e.Kind, Period: e.Period, Body: body.Bytes(), Disclosures: string(disclosures)}
+	if e.Statement != nil {
+		r.Employee = e.Statement.Employee
+	}
+	return r, err
+}
+
+// Item returns the row as a file has it, without a proof. A row that cannot be read is Missing there, so that one
+// damaged statement does not keep the others from being verified.
+func (r *Row) Item() Item {
+	item := Item{Index: r.Index, Absent: r.Removed}
+	text, err := io.ReadAll(io.LimitReader(flate.NewReader(bytes.NewReader(r.Body)), MaxEntry+1))
+	if err == nil && json.Unmarshal([]byte(r.Disclosures), &item.Disclosures) == nil {
+		item.Text, item.Absent = strings.ToValidUTF8(string(text), "\ufffd"), ""
+		return item
+	}
+	if item.Absent == "" {
+		item.Absent = Missing
+	}
+	if item.Disclosures = nil; len(r.Hashes) > 0 {
+		item.Hash = r.Hashes[0]
+	}
+	return item
+}
+
+// Open verifies a stored row against its own hash, and decodes it.
+func (r *Row) Open() (*Entry, error) {
+	item := r.Item()
+	switch {
+	case item.Absent != "":
+		return nil, errors.New("its content is missing, although no erasure or retention has removed it")
+	case len(r.Hashes) == 0 || tlog.RecordHash([]byte(item.Text)) != r.Hashes[0]:
+		return nil, errors.New("it was altered after it was sealed")
+	}
+	e, err := item.Open()
+	if err == nil && (e.Kind != r.Kind || e.Period != r.Period || e.Statement != nil && e.Statement.Employee != r.Employee) {
+		err = errors.New("it is filed under another kind, period or person than it was sealed for")
+	}
+	return e, err
+}

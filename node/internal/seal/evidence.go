@@ -1,0 +1,244 @@
+package seal
+
+import (
+	"bytes"
+	"cmp"
+	"slices"
+	"time"
+
+	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/punch"
+	"github.com/punchclock/punchclock/node/timesheet"
+	"github.com/punchclock/punchclock/node/zone"
+)
+
+// Evidence is what the database holds about some people and dates, read at one moment.
+type Evidence struct {
+	At      time.Time // by the database's clock
+	RuleSet *attendance.RuleSet
+	Rules   *attendance.Rules
+	// RulesChanged has the time at which each rule was saved, by its RuleName.
+	RulesChanged map[string]time.Time
+	People       []attendance.Timeline
+	Names        map[string]string // of these people and the authors of their corrections
+	Decisions    map[attendance.ID]*timesheet.Decision
+	// Gone reports whether an erasure or the retention may have removed what a person did at a time.
+	Gone func(employee string, at time.Time) bool
+}
+
+// RuleName names a version of the settings, a version of a schedule, or a holiday.
+func RuleName(table, name string, date attendance.Date) string {
+	switch table {
+	case "settings":
+		return "the settings from " + date.String()
+	case "schedules":
+		return "the schedule " + name + " from " + date.String()
+	default:
+		return "the holiday on " + date.String() + " in the calendar " + name
+	}
+}
+
+// A fold reads plans and rules up to 26 dates before a period and 16 after it. These have some days to spare.
+const rulesBack, rulesForward = 35, 21
+
+// Statement fills in an entry whose period is set. It reports whether the person was employed or punched in the period.
+func (v *Evidence) Statement(e *Entry, t *attendance.Timeline) (active bool, err error) {
+	s := v.inputs(t, e.From, e.To)
+	e.Statement, e.SealedAt = s, v.At
+	h := e.hider()
+	h.hideKinds(s.Plan.Absences)
+	s.Name = h.hide(Name, v.Names[t.Employee])
+	for i := range s.Punches {
+		s.Punches[i].SenderSubject = h.hide(Person, s.Punches[i].SenderSubject)
+	}
+	for i := range s.Corrections {
+		c := &s.Corrections[i]
+		c.Author, c.DecidedBy = h.hide(Person, c.Author), h.hide(Person, c.DecidedBy)
+		c.Reason, c.DecisionReason = h.hide(Reason, c.Reason), h.hide(Reason, c.DecisionReason)
+	}
+	days, err := e.fold(v.Rules)
+	s.Days, s.Totals = DaysOf(days), hoursOf(days)
+	employed := t.Rostered && slices.ContainsFunc(days, func(d attendance.Day) bool { return d.Status != attendance.NotEmployed })
+	return employed || len(s.Days) > 0, err
+}
+
+// hideKinds must come first. Where two kinds claim one date the fold prefers the first in byte order, so their references
+// keep that order. Otherwise they go by date, because the order would hint at which kind is "sick".
+func (h hider) hideKinds(list []Absence) {
+	var kinds []string
+	contested := false
+	for i, a := range list {
+		kinds = append(kinds, a.Kind)
+		contested = contested || i > 0 && list[i-1].Date == a.Date && list[i-1].Kind != a.Kind
+	}
+	if contested {
+		slices.Sort(kinds)
+	}
+	for _, kind := range kinds {
+		h.hide(AbsenceKind, kind)
+	}
+	for i := range list {
+		list[i].Kind = h.hide(AbsenceKind, list[i].Kind)
+	}
+}
+
+// inputs returns what the fold of some dates reads, in a fixed order and with nothing hidden yet.
+func (v *Evidence) inputs(t *attendance.Timeline, from, to attendance.Date) *Statement {
+	s := &Statement{Employee: t.Employee, FoldVersion: attendance.FoldVersion, ZoneVersion: zone.Version(), Plan: planOf(t, from, to)}
+	s.Since, s.Until = v.Rules.Window(from, to)
+	s.Rules = v.rulesOf(s.Plan.Assignments, from, to)
+	wanted := relevant(t, s.Since, s.Until)
+	s.Punches = make([]attendance.Punch, 0, len(t.Punches))
+	for _, p := range t.Punches {
+		if wanted[p.ID] {
+			s.Punches = append(s.Punches, sealable(p))
+		}
+	}
+	for i := range t.Corrections {
+		if c := &t.Corrections[i]; wanted[c.ID] {
+			s.Corrections = append(s.Corrections, v.Correction(c))
+		}
+	}
+	slices.SortFunc(s.Punches, func(a, b attendance.Punch) int { return cmp.Or(a.At.Compare(b.At), bytes.Compare(a.ID[:], b.ID[:])) })
+	slices.SortFunc(s.Corrections, func(a, b Correction) int { return cmp.Or(a.MadeAt.Compare(b.MadeAt), bytes.Compare(a.ID[:], b.ID[:])) })
+	return s
+}
+
+// sealable leaves out where a phone was, which changes no hours and is not for an inspector to see.
+func sealable(p attendance.Punch) attendance.Punch {
+	p.At, p.ReceivedAt, p.Place = p.At.UTC(), p.ReceivedAt.UTC(), punch.Place{}
+	return p
+}
+
+// Correction adds the decision, if there is one.
+func (v *Evidence) Correction(c *attendance.Correction) Correction {
+	if d := v.Decisions[c.ID]; d != nil {
+		return Correction{*c, d.Author, d.Reason}
+	}
+	return Correction{Correction: *c}
+}
+
+// relevant returns the ids of the punches and corrections in a window, and of all that are linked to them by a target. A
+// correction can bring a punch of 1970 into the window, and another one can cancel that correction.
+func relevant(t *attendance.Timeline, since, until time.Time) map[attendance.ID]bool {
+	ids := make(map[attendance.ID]bool, len(t.Punches))
+	spans := attendance.PunchSpans(since, until, t.Corrections)
+	for i := range t.Punches {
+		if p := &t.Punches[i]; slices.ContainsFunc(spans, func(s attendance.Span) bool { return !p.At.Before(s.From) && p.At.Before(s.Until) }) {
+			ids[p.ID] = true
+		}
+	}
+	for i := range t.Corrections {
+		e := timesheet.Entry{Correction: t.Corrections[i]}
+		if first, last := e.Dates(); first <= attendance.DateOf(until) && last >= attendance.DateOf(since) {
+			ids[e.ID] = true
+		}
+	}
+	for grown := true; grown; {
+		grown = false
+		for i := range t.Corrections {
+			if c := &t.Corrections[i]; c.Target != (attendance.ID{}) && ids[c.ID] != ids[c.Target] {
+				ids[c.ID], ids[c.Target], grown = true, true, true
+			}
+		}
+	}
+	return ids
+}
+
+// inEffect returns the versions that apply near some dates, in order.
+func inEffect[T any](versions []T, from, to attendance.Date, begins func(T) attendance.Date) (list []T) {
+	first := attendance.MinDate
+	for _, v := range versions {
+		if begins(v) <= from-rulesBack {
+			first = max(first, begins(v))
+		}
+	}
+	for _, v := range versions {
+		if first <= begins(v) && begins(v) <= to+rulesForward {
+			list = append(list, v)
+		}
+	}
+	slices.SortStableFunc(list, func(a, b T) int { return cmp.Compare(begins(a), begins(b)) })
+	return list
+}
+
+func planOf(t *attendance.Timeline, from, to attendance.Date) Plan {
+	p := Plan{
+		Rostered: t.Rostered, Employments: t.Employments,
+		Assignments: inEffect(t.Assignments, from, to, func(a attendance.Assignment) attendance.Date { return a.From }),
+		Postings:    inEffect(t.Postings, from, to, func(p attendance.Posting) attendance.Date { return p.From }),
+	}
+	if len(p.Employments) == 0 {
+		p.Employments = []attendance.Employment{t.Employment}
+	}
+	if t.Location != nil {
+		p.Zone = t.Location.String()
+	}
+	for _, s := range t.Shifts {
+		p.Shifts = append(p.Shifts, Shift(s))
+	}
+	for _, a := range t.Absences {
+		p.Absences = append(p.Absences, Absence(a))
+	}
+	slices.SortFunc(p.Shifts, func(a, b Shift) int { return cmp.Compare(a.Date, b.Date) })
+	slices.SortFunc(p.Absences, func(a, b Absence) int {
+		return cmp.Or(cmp.Compare(a.Date, b.Date), cmp.Compare(a.Part, b.Part), cmp.Compare(a.Kind, b.Kind), cmp.Compare(a.Minutes, b.Minutes))
+	})
+	return p
+}
+
+// rulesOf leaves out the schedules of others, whose names and times would tell about colleagues.
+func (v *Evidence) rulesOf(assignments []attendance.Assignment, from, to attendance.Date) Rules {
+	all := v.RuleSet
+	r := Rules{Settings: inEffect(all.Settings, from, to, func(s attendance.Settings) attendance.Date { return s.EffectiveFrom })}
+	if len(r.Settings) == 0 { // the first version also applies before its date
+		r.Settings = all.Settings[:1]
+	}
+	var names []string
+	for _, a := range assignments {
+		names = append(names, a.Schedule)
+	}
+	for _, name := range slices.Compact(slices.Sorted(slices.Values(names))) {
+		var versions []attendance.Schedule
+		for i := range all.Schedules {
+			if all.Schedules[i].Name == name {
+				versions = append(versions, all.Schedules[i])
+			}
+		}
+		r.Schedules = append(r.Schedules, inEffect(versions, from, to, func(s attendance.Schedule) attendance.Date { return s.EffectiveFrom })...)
+	}
+	for _, h := range all.Holidays {
+		if from-rulesBack <= h.Date && h.Date <= to+rulesForward {
+			r.Holidays = append(r.Holidays, h)
+		}
+	}
+	for _, rule := range r.named() {
+		if at := v.RulesChanged[rule.name]; at.After(r.ChangedAt) {
+			r.ChangedAt = at.UTC()
+		}
+	}
+	return r
+}
+
+// named is a rule or a part of a plan, with the first date that it affects.
+type named struct {
+	name  string
+	date  attendance.Date
+	value any
+}
+
+func (r *Rules) named() (list []named) {
+	for i := range r.Settings {
+		s := &r.Settings[i]
+		list = append(list, named{RuleName("settings", "", s.EffectiveFrom), s.EffectiveFrom, s})
+	}
+	for i := range r.Schedules {
+		s := &r.Schedules[i]
+		list = append(list, named{RuleName("schedules", s.Name, s.EffectiveFrom), s.EffectiveFrom, s})
+	}
+	for i := range r.Holidays {
+		h := &r.Holidays[i]
+		list = append(list, named{RuleName("calendars", h.Calendar, h.Date), h.Date, h})
+	}
+	return list
+}

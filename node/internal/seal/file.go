@@ -1,0 +1,106 @@
+package seal
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+
+	"github.com/go-json-experiment/json"
+	"golang.org/x/mod/sumdb/tlog"
+
+	"github.com/punchclock/punchclock/node/attendance"
+)
+
+// Format names the layout of files and entries.
+const Format = "punchclock-seal/1"
+
+// Header is the members of a file apart from "entries". Only the checkpoint is signed; the rest is checked against it,
+// or is there for the reader's convenience.
+type Header struct {
+	Format     string   `json:"format"`
+	Checkpoint string   `json:"checkpoint"`
+	Keys       []string `json:"keys"`
+	Period     string   `json:"period"`
+	Employee   string   `json:"employee,omitempty"` // empty for a whole period
+	// Consistency proves that the tree extends an earlier one, whose size the caller has named.
+	Consistency  tlog.TreeProof    `json:"consistency,omitempty"`
+	RestoredFrom string            `json:"restored_from,omitempty"`
+	People       map[string]string `json:"people,omitempty"` // today's names of senders and authors
+}
+
+// Absent says why a file has only the hash of an entry.
+type Absent string
+
+// The reasons. All but Missing are in order.
+const (
+	Erased   Absent = "erased"
+	Expired  Absent = "expired"
+	Withheld Absent = "withheld"
+	Missing  Absent = "missing"
+)
+
+// Item is an entry in a file, with the proof of its place in the tree.
+type Item struct {
+	Index       int64            `json:"index"`
+	Proof       tlog.RecordProof `json:"proof"`
+	Text        string           `json:"text,omitempty"`
+	Disclosures []*Disclosure    `json:"disclosures,omitempty"` // in the order of Entry.Hidden; null where withheld
+	Absent      Absent           `json:"absent,omitempty"`
+	Hash        tlog.Hash        `json:"hash,omitzero"` // of an absent entry
+}
+
+// Prove gives items their proofs in a tree of some size.
+func Prove(items []Item, size int64, hashes tlog.HashReader) (err error) {
+	for i := range items {
+		if items[i].Proof, err = tlog.ProveRecord(size, items[i].Index, hashes); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// Withhold drops some sorts of hidden values.
+func (it *Item) Withhold(sorts ...Secret) {
+	for i, d := range it.Disclosures {
+		if d != nil && slices.Contains(sorts, d.Of) {
+			it.Disclosures[i] = nil
+		}
+	}
+}
+
+// WithholdAll leaves only the entry's hash.
+func (it *Item) WithholdAll() {
+	*it = Item{Index: it.Index, Proof: it.Proof, Absent: Withheld, Hash: tlog.RecordHash([]byte(it.Text))}
+}
+
+// Open decodes the entry and checks its disclosures. If it has members of a newer release, it is returned as far as it
+// is known, together with ErrNotRecomputed.
+func (it *Item) Open() (*Entry, error) {
+	e := &Entry{}
+	err := json.Unmarshal([]byte(it.Text), e, json.RejectUnknownMembers(true))
+	var newer error
+	if errors.Is(err, json.ErrUnknownName) {
+		e, newer = &Entry{}, fmt.Errorf("%w: the entry has members that this release does not know; verify with a newer one", ErrNotRecomputed)
+		err = json.Unmarshal([]byte(it.Text), e)
+	}
+	switch {
+	case err != nil:
+		return nil, fmt.Errorf("it is no entry of the format %s: %w", Format, err)
+	case e.From < attendance.MinDate || e.To > attendance.MaxDate || e.From > e.To || e.To-e.From >= maxDates:
+		return nil, fmt.Errorf("its period must have 1 to %d dates", maxDates)
+	case (e.Statement != nil) != (e.Kind == KindStatement || e.Kind == KindAmendment) && newer == nil:
+		return nil, errors.New("its content does not fit its kind")
+	case len(it.Disclosures) > len(e.Hidden):
+		return nil, errors.New("it has more disclosures than hidden values")
+	}
+	for i, d := range it.Disclosures {
+		// A line break in the first two parts would let the same text be cut differently.
+		if d != nil && (d.hash() != e.Hidden[i] || !oneLine(string(d.Of)+d.Salt)) {
+			return nil, fmt.Errorf("its hidden value #%03d, such as a name or a reason, was altered", i)
+		}
+	}
+	e.disclosures = it.Disclosures
+	return e, newer
+}
+
+func oneLine(s string) bool { return !slices.Contains([]byte(s), '\n') }

@@ -1,0 +1,45 @@
+package sealing
+
+import (
+	"bytes"
+	"io"
+
+	"github.com/go-json-experiment/json"
+
+	"github.com/punchclock/punchclock/node/internal/seal"
+)
+
+// WriteFile writes a file with one entry in each line. It has one page in memory at a time: next reads those after the
+// first, and edit may withhold from each entry.
+func WriteFile(w io.Writer, h seal.Header, q Query, page Page, next func(Query) (Page, error), edit func(*seal.Item)) error {
+	h.Format, h.Period, h.Employee = seal.Format, q.Period, q.Employee
+	h.Checkpoint, h.Consistency, h.People = page.Head.Checkpoint, page.Consistency, page.People
+	var b bytes.Buffer
+	if err := json.MarshalWrite(&b, h, json.Deterministic(true)); err != nil {
+		return err
+	}
+	b.Truncate(b.Len() - len("}"))
+	b.WriteString(`,"entries":[`)
+	for separator := "\n"; ; {
+		for i := range page.Items {
+			edit(&page.Items[i])
+			b.WriteString(separator)
+			if err := json.MarshalWrite(&b, &page.Items[i]); err != nil {
+				return err
+			}
+			separator = ",\n"
+		}
+		last := q.Employee != "" || len(page.Items) < PeriodPage
+		if last {
+			b.WriteString("\n]}\n")
+		}
+		_, err := b.WriteTo(w)
+		if err != nil || last {
+			return err
+		}
+		q.Head, q.From, q.Since = page.Head, page.Items[len(page.Items)-1].Index+1, 0
+		if page, err = next(q); err != nil {
+			return err
+		}
+	}
+}
