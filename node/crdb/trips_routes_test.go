@@ -10,6 +10,10 @@ var overBudget = map[string]string{
 	"GET /v1/export/{what}":    "it settles everyone, writes an audit entry and streams pages",
 	"GET /v1/payroll/export":   "it settles everyone, writes an audit entry and streams pages",
 	"PUT /v1/periods/{period}": "a closing folds every day again before its own transaction",
+
+	"GET /v1/inspection":                     "it finds the link and writes to its log",
+	"GET /v1/inspection/days":                "the same, and it reads what a fold reads",
+	"GET /v1/inspection/statements/{period}": "the same, and it streams pages",
 }
 
 // uncounted are the routes that have no count of their own.
@@ -120,7 +124,18 @@ var routeTrips = []struct {
 
 	{4, "owner", "GET /v1/pay-runs", ""},
 	{5, "owner", "GET /v1/pay-runs/checklist?date={-10}", ""},
-	{14, "owner", "PUT /v1/periods/first", `{"from":"{-16}","to":"{-10}","closed":true,"accept_incomplete":true}`},
+	{15, "owner", "PUT /v1/periods/first", `{"from":"{-16}","to":"{-10}","closed":true,"accept_incomplete":true}`},
+	{1, "owner", "GET /v1/periods/first/seal", ""},
+	{6, "owner", "GET /v1/periods/first/statements", ""},
+	{1, "anna", "GET /v1/me/statements", ""},
+	{2, "anna", "GET /v1/me/statements/first?since=1", ""},
+	{5, "anna", "PUT /v1/me/statements/first/confirmation", `{"entry":0}`},
+	{6, "owner", "POST /v1/inspections", `{"label":"Case 12","from":"{-16}","to":"{-1}","days":7}`},
+	{9, "{inspector}", "GET /v1/inspection?company={company}", ""},
+	{12, "{inspector}", "GET /v1/inspection/days?company={company}&from={-16}&to={-10}", ""},
+	{8, "{inspector}", "GET /v1/inspection/statements/first?company={company}", ""},
+	{1, "owner", "GET /v1/inspections", ""},
+	{4, "owner", "DELETE /v1/inspections/{inspection}", ""},
 	{6, "lead", "POST /v1/corrections", `{"id":"{other}","employee":"anna","op":"add","kind":"out","at":"{-10}T17:00:00Z","reason":"forgot"}`},
 	{5, "owner", "GET /v1/pay-runs/adjustments?date={-9}", ""},
 	{5, "owner", "GET /v1/pay-runs/checklist?date={-10}", ""},

@@ -248,6 +248,9 @@ func (a *tripsAPI) serve(r *http.Request) (body string, trips int) {
 	if code := regexp.MustCompile(`"codes?":\[?"(.*?)"`).FindStringSubmatch(w.Body.String()); code != nil {
 		a.values["code"] = code[1]
 	}
+	if link := regexp.MustCompile(`"id":"(\w+)".*/inspect#.*key=(\w+)`).FindStringSubmatch(w.Body.String()); link != nil {
+		a.values["inspection"], a.values["inspector"] = link[1], link[2]
+	}
 	if w.Code >= 300 || len(answer.Refused) > 0 {
 		a.tb.Errorf("%s %s: %d %s", r.Method, r.URL, w.Code, w.Body)
 	}
@@ -258,4 +261,5 @@ func (a *tripsAPI) serve(r *http.Request) (body string, trips int) {
 func (a *tripsAPI) settle() {
 	days := timesheet.Settlement{Home: "us-east", Company: a.values["company"], From: a.today - 30, To: a.today}
 	a.check(days.Run(a.ctx, Present{a.DB}))
+	a.sealAll("us-east", days.Company)
 }

@@ -88,6 +88,7 @@ func (r *run) play() {
 		r.changeUsualJob()
 	}
 	r.compareRuns(paid, r.calculate())
+	r.compareSeals(r.calculate())
 
 	r.addHolidays(r.current, 4)
 	r.addTimeOff(r.current, 1)
@@ -120,7 +121,7 @@ func startNode(t *testing.T, from, to uint64) *cluster.Environment {
 	must(t, err)
 	setup := cluster.Setup{Engine: engines[0].Name, NodesPerRegion: 1, CompaniesPerRegion: 1, Binary: binary}
 	env, err := setup.Start(t.Context(), os.Stderr, func(c *cluster.Config) {
-		c.Regions = []string{"eu-west"}
+		c.Regions, c.Seals = []string{"eu-west"}, true
 		c.ExtraFlags = []string{"--overload-wait=1h"} // a busy machine would refuse requests
 	})
 	must(t, err)

@@ -17,7 +17,7 @@ import (
 
 // Command is `punchclock-lab bench`.
 type Command struct {
-	Parts []string `arg:"" optional:"" help:"Parts to measure: idle, visits, screens, morning, companies, phones, history, backlog, storage, overload, recovery, flood, cpu, group, queues, region, memory, folding, board, payrun, distance, routing. Default: all of these. 'versions' compares executables. 'report' measures none and writes the report again."`
+	Parts []string `arg:"" optional:"" help:"Parts to measure: idle, visits, screens, morning, companies, phones, history, backlog, storage, overload, recovery, flood, cpu, group, queues, region, memory, folding, board, payrun, sealing, distance, routing. Default: all of these. 'versions' compares executables. 'report' measures none and writes the report again."`
 
 	Engine string `help:"Measure on one database engine, cockroach or postgres. Default: every engine that is installed." enum:",cockroach,postgres" default:""`
 	Binary string `help:"The punchclock executable. Default: the one beside this executable, then the PATH." type:"path"`
@@ -78,7 +78,7 @@ var parts = []part{
 	{"overload", measureOverload, ordinary}, {"recovery", measureRecovery, ordinary}, {"flood", measureFlood, ordinary},
 	{"cpu", measureCPU, receiptOnly}, {"group", measureGroup, receiptOnly}, {"queues", measureQueues, receiptOnly},
 	{"region", measureWrong, receiptOnly}, {"memory", measureMemory, ordinary}, {"folding", measureFolding, ordinary},
-	{"board", measureBoard, ordinary}, {"payrun", measurePayRun, onSites},
+	{"board", measureBoard, ordinary}, {"payrun", measurePayRun, onSites}, {"sealing", measureSealing, onSites},
 	{"distance", measureDistance, ordinary}, {"routing", measureRouting, ordinary},
 }
 

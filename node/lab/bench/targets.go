@@ -129,6 +129,10 @@ var further = []target{
 	{part: "payrun", key: "payrun.workbook", title: "a month's workbook, 10,000 employees", direction: atMost, bound: 20, format: asSeconds},
 	{part: "payrun", key: "payrun.workbook_small_memory", title: "memory during a workbook, 1,000 employees", format: asMemory},
 	{part: "payrun", key: "payrun.workbook_memory", title: "memory during a workbook, 10,000 employees", format: asMemory},
+	{part: "sealing", key: "sealing.closing", title: "closing a month, 10,000 employees", format: asSeconds},
+	{part: "sealing", key: "sealing.added", title: "sealing that month / closing it", direction: atMost, bound: 0.3, format: asRatio},
+	{part: "sealing", key: "sealing.memory_small", title: "memory during sealing, 1,000 employees", format: asMemory},
+	{part: "sealing", key: "sealing.memory", title: "memory during sealing, 10,000 employees", format: asMemory},
 	{part: "routing", key: "routing.decision", title: "routing decision, 300 nodes", direction: atMost, bound: 1e-6, format: asShort},
 	{part: "routing", key: "routing.view", title: "applying a membership view, 300 nodes", direction: atMost, bound: 1e-3, format: asShort},
 }

@@ -1,0 +1,167 @@
+package crdb
+
+import (
+	"bytes"
+	"errors"
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/seal"
+	"github.com/punchclock/punchclock/node/internal/sealing"
+	"github.com/punchclock/punchclock/node/punch"
+	"github.com/punchclock/punchclock/node/timesheet"
+)
+
+var sealKeys, _ = seal.ParseKeys(seal.NewKey())
+
+// sealAll does what a node's sealer does.
+func (s *store) sealAll(home, company string) {
+	s.tb.Helper()
+	for more := true; more; {
+		var err error
+		_, more, err = app{s.DB}.SealNext(s.ctx, home, company, sealKeys)
+		s.must(err)
+	}
+}
+
+// sealedKinds verifies a period's file, and returns how many entries of each kind follow each other.
+func (s *store) sealedKinds(home, company, period string) string {
+	s.tb.Helper()
+	var file bytes.Buffer
+	q := sealing.Query{Company: company, Period: period}
+	read := func(q sealing.Query) (sealing.Page, error) { return app{s.DB}.SealedItems(s.ctx, home, q) }
+	first, err := read(q)
+	s.must(errors.Join(err, sealing.WriteFile(&file, seal.Header{}, q, first, read, func(*seal.Item) {})))
+	var runs []string
+	last, n := "", 0
+	_, _, err = seal.Verify(&file, sealKeys, func(r seal.Result) {
+		s.must(r.Err)
+		kind := string(r.Absent)
+		if r.Entry != nil {
+			kind = string(r.Entry.Kind)
+		}
+		if kind != last {
+			runs, last, n = append(runs, ""), kind, 0
+		}
+		n++
+		runs[len(runs)-1] = fmt.Sprint(n, " ", kind)
+	})
+	s.must(err)
+	return strings.Join(runs, ", ")
+}
+
+func (s *store) wantSeals(home, company, period, want string) {
+	s.tb.Helper()
+	if got := s.sealedKinds(home, company, period); got != want {
+		s.tb.Errorf("the file of %s has %s, want %s", period, got, want)
+	}
+	check := sealing.Check{Store: app{s.DB}, Home: home, Company: company, To: attendance.MaxDate, Keys: sealKeys}
+	s.must(check.Run(s.ctx))
+	for _, f := range check.Findings {
+		if f.Fault {
+			s.tb.Errorf("the check has found %+v", f)
+		}
+	}
+}
+
+// Each step is a transaction that leaves nothing in memory, so stopping between two is a crash.
+func TestSealingGoesOnAfterACrashAReopeningAndAMove(t *testing.T) {
+	onEveryEngine(t, func(t *testing.T, s *store) {
+		s.longOnCockroach("it runs many transactions, and each takes CockroachDB far longer")
+		const people = sealBatch + 2
+		company, list := s.company(string(foldHome)), "employee,name\n"
+		for i := range people {
+			list += fmt.Sprintf("e%03d,E\n", i)
+		}
+		s.rosterOf(company).imports("employees", list, people, 0, 0, 0)
+		date, at := workday()
+		s.record(company, "e129", punch.In, at("08:00"))
+		s.record(company, "e129", punch.Out, at("12:00"))
+		s.rebuild(company, date, date)
+		p, other := timesheet.Period{Name: "p", From: date, To: date + 1, Closed: true}, timesheet.Period{Name: "earlier", From: date - 2, To: date - 1, Closed: true}
+		step := func(want int) {
+			t.Helper()
+			if n, more, err := (app{s.DB}).SealNext(s.ctx, "us-east", company, sealKeys); n != want || !more || err != nil {
+				t.Fatalf("a step appended %d entries, want %d; more: %t, %v", n, want, more, err)
+			}
+		}
+		s.must(errorOf(s.SetPeriod(s.ctx, foldHome, company, p, "")))
+		step(sealBatch)
+		// Release 0.3 reopens and closes again, and knows nothing of seals.
+		s.exec(`UPDATE periods SET changed_at = now() WHERE company_id = $1`, company)
+		step(1)
+		step(sealBatch)
+		s.must(errorOf(s.SetPeriod(s.ctx, foldHome, company, other, ""))) // it must wait for the closing that has begun
+		step(3)
+		s.record(company, "e000", punch.In, at("08:00"))
+		s.record(company, "e000", punch.Out, at("09:00"))
+		s.rebuild(company, date, date)
+		step(sealBatch)
+
+		move, err := s.Flip(s.ctx, company, "eu-west")
+		s.must(err)
+		for carried := 1; carried > 0; {
+			if got := s.sealedKinds("eu-west", company, "p"); got != "128 statement, 1 reopening, 130 statement, 1 closing" {
+				t.Errorf("during the move the file has %s", got)
+			}
+			if _, _, err := (app{s.DB}).SealNext(s.ctx, "eu-west", company, sealKeys); punch.CodeOf(err) != punch.Unavailable {
+				t.Errorf("sealing during the move: %v, want Unavailable", err)
+			}
+			carried, err = s.CarryAttendance(s.ctx, move, 300)
+			s.must(err)
+		}
+		s.mustFinish(move)
+		due := func() (n int) {
+			list, err := app{s.DB}.SealsDue(s.ctx, "eu-west", 100_000)
+			s.must(err)
+			return strings.Count(fmt.Sprint(list), "{"+company+" ")
+		}
+		if due() != 1 {
+			t.Error("the work has not moved with the company")
+		}
+		s.sealAll("eu-west", company)
+		s.wantSeals("eu-west", company, "p", "128 statement, 1 reopening, 130 statement, 1 closing, 1 amendment")
+		s.wantSeals("eu-west", company, "earlier", "130 statement, 1 closing")
+		if due() != 0 {
+			t.Error("the company still has work")
+		}
+	})
+}
+
+func TestRemovedStatementsLeaveTheRestVerifiable(t *testing.T) {
+	onEveryEngine(t, func(t *testing.T, s *store) {
+		s.longOnCockroach("it runs many transactions, and each takes CockroachDB far longer")
+		l := s.leaver()
+		next := timesheet.Period{Name: "p2", From: l.date + 7, To: l.date + 30, Closed: true}
+		s.must(errorOf(s.SetPeriod(s.ctx, foldHome, l.company, next, "")))
+		s.sealAll("us-east", l.company)
+		s.exec(`UPDATE seals SET employee_id = 'kept' WHERE company_id = $1 AND employee_id = $2 AND period = 'p2'`, l.company, l.id)
+		s.must(errorOf(s.EraseEmployee(s.ctx, l.company, l.id, "request")))
+		// An erasure by release 0.3 leaves the statement, and the next retention run finds it.
+		s.exec(`UPDATE seals SET employee_id = $2 WHERE company_id = $1 AND employee_id = 'kept'`, l.company, l.id)
+		s.must(errorOf(s.ApplyRetention(s.ctx, l.company, l.date, false)))
+		s.wantSeals("us-east", l.company, "p1", "1 erased, 1 statement, 1 closing")
+		s.wantSeals("us-east", l.company, "p2", "1 erased, 1 statement, 1 closing")
+
+		s.must(s.SetRetention(s.ctx, l.company, 13))
+		s.exec(`UPDATE punches SET recorded_at = punched_at WHERE company_id = $1`, l.company)
+		if r, err := s.ApplyRetention(s.ctx, l.company, attendance.DateOf((l.date+12).Time().AddDate(0, 13, 0)), false); err != nil || r.Removed["seals"] != 1 {
+			t.Errorf("the retention removed %+v, %v; want one statement", r, err)
+		}
+		s.wantSeals("us-east", l.company, "p1", "1 erased, 1 expired, 1 closing")
+		s.wantSeals("us-east", l.company, "p2", "1 erased, 1 statement, 1 closing")
+	})
+}
+
+func TestASealThatARestoreLostIsReportedAsSuch(t *testing.T) {
+	onEveryEngine(t, func(t *testing.T, s *store) {
+		company, since := s.company(string(foldHome)), time.Now().UTC().Format(time.RFC3339)
+		check := sealing.Check{Store: app{s.DB}, Home: "us-east", Company: company, Witnesses: []seal.Checkpoint{{Company: company, Size: 3}}, RestoredFrom: since}
+		if s.must(check.Run(s.ctx)); len(check.Findings) != 1 || !strings.Contains(check.Findings[0].What, "restored from a backup, which lost the seals made after "+since) {
+			t.Errorf("the check has found %+v", check.Findings)
+		}
+	})
+}
