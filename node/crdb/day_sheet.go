@@ -27,6 +27,8 @@ type loading struct {
 	// evidence is set by a caller that has the rules and needs no stored days. It gets the decisions and what is erased.
 	evidence *seal.Evidence
 	rules    *attendance.Rules // narrow the punches to their window, unless nil
+	// neighbours says that the spans are a page of one company's people, in the database's order.
+	neighbours bool
 }
 
 // The window of attendance.Rules.Window for a week that begins on any day: a week, the one that it overlaps after a change

@@ -25,14 +25,18 @@ const (
 	// punchesOfSQL reads the punches of some ids on the same days, each by its key. With a list of days in the condition,
 	// PostgreSQL would read all punches of the company for each id while it has no statistics. A late place is a subquery,
 	// because byKey would give a join a hint.
-	punchesOfSQL = `SELECT p.company_id, p.employee_id, p.punch_id, p.kind, p.punched_at, p.source, p.review, p.recorded_at,
-    p.received_at, coalesce(p.sender_role, ''), coalesce(p.sender_subject, ''), coalesce(p.job, ''),
+	punchesOfSQL = selectPunches + `
     coalesce(p.place, (SELECT l.place FROM punch_places AS l WHERE l.crdb_region = $1::text::crdb_internal_region
         AND l.company_id = p.company_id AND l.employee_id = p.employee_id AND l.day = p.day AND l.punch_id = p.punch_id LIMIT 1), '')
 ` + spansSQL + ` CROSS JOIN unnest($4::date[]) AS d (day)
 JOIN punches AS p
     ON p.crdb_region = $1::text::crdb_internal_region AND p.company_id = u.company_id AND p.day = d.day
     AND p.employee_id = u.employee_id`
+	selectPunches = `SELECT p.company_id, p.employee_id, p.punch_id, p.kind, p.punched_at, p.source, p.review, p.recorded_at,
+    p.received_at, coalesce(p.sender_role, ''), coalesce(p.sender_subject, ''), coalesce(p.job, ''),`
+	// inRange finds the punches of the ids from $3 to $4. For a page of neighbours that is one range of the key for each
+	// day, instead of a lookup for each id and day.
+	inRange = `p.crdb_region = $1::text::crdb_internal_region AND p.company_id = $2 AND p.employee_id BETWEEN $3 AND $4`
 )
 
 // queuePunchedDays reads which days of the windows have punches of the companies. A fold looks up each employee on each
@@ -123,7 +127,7 @@ func (l *sheetLoader) queuePunchesOf(
 		&k.company, &k.employee, &punchID, &kind, &p.At, &source, &p.Review, &recordedAt,
 		&p.ReceivedAt, &p.SenderRole, &p.SenderSubject, &p.Job, &place,
 	}
-	l.queue(b, punchesOfSQL, []any{g.company, g.id, g.days}, targets, func() error {
+	take := func() error {
 		if l.erased.has(k, p.At) {
 			return nil
 		}
@@ -151,7 +155,33 @@ func (l *sheetLoader) queuePunchesOf(
 			}
 		})
 		return nil
+	}
+	if l.load.neighbours && 2*len(g.id) > len(l.keys) {
+		g = l.queueRange(b, g, targets, &k.employee, take)
+	}
+	if len(g.id) > 0 {
+		l.queue(b, punchesOfSQL, []any{g.company, g.id, g.days}, targets, take)
+	}
+}
+
+// queueRange reads the group's people as a range, and returns what is left of it: their badges. It leaves out places,
+// which no seal has. scanned is the id among the targets.
+func (l *sheetLoader) queueRange(b *pgx.Batch, g *idsOfDays, targets []any, scanned *string, take func() error) *idsOfDays {
+	rest, ranged := &idsOfDays{days: g.days}, make(map[string]bool, len(g.id))
+	for i, id := range g.id {
+		if ranged[id] = l.rows[employeeKey{g.company[i], id}] != nil; !ranged[id] {
+			rest.company, rest.id = append(rest.company, g.company[i]), append(rest.id, id)
+		}
+	}
+	sql := selectPunches + ` '' FROM ` + l.db.dialect(`punches AS p WHERE `+inRange+` AND p.day = ANY ($5::date[])`,
+		withLookups("unnest($5::date[]) AS d (day)\nJOIN punches AS p\n    ON "+inRange+` AND p.day = d.day`))
+	l.queueAs(b, sql, []any{l.keys[0].company, l.keys[0].employee, l.keys[len(l.keys)-1].employee, g.days}, targets, func() error {
+		if !ranged[*scanned] {
+			return nil
+		}
+		return take()
 	})
+	return rest
 }
 
 // daysOf returns the id days that can hold punches of an employee's spans: the window, the spans of shifted sources, and

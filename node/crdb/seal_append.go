@@ -183,7 +183,7 @@ func (s *sealStep) statements(ctx context.Context, p *seal.Period, kind seal.Kin
 	if len(ids) == 0 {
 		return nil
 	}
-	evidence, err := s.db.readEvidence(ctx, s.v, ids, p.From, p.To, true)
+	evidence, err := s.db.readEvidence(ctx, s.v, ids, p.From, p.To, kind)
 	for i := 0; err == nil && i < len(evidence.People); i++ {
 		e := p.Entry(s.v.company, kind, s.now)
 		var active bool

@@ -32,8 +32,9 @@ func (v *view) queueNames(ids []string) map[string]string {
 }
 
 // readEvidence reads what a fold of some people reads, from a company that is not moving. It leaves out people whose dates
-// are erased or have expired. Unless narrow is set it reads the punches of any week start, as a comparison needs them.
-func (db *DB) readEvidence(ctx context.Context, v *view, ids []string, from, to attendance.Date, narrow bool) (e *seal.Evidence, err error) {
+// are erased or have expired. Without the kind of entry that it is for, it reads the punches of any week start, as a
+// comparison needs them.
+func (db *DB) readEvidence(ctx context.Context, v *view, ids []string, from, to attendance.Date, kind seal.Kind) (e *seal.Evidence, err error) {
 	e = &seal.Evidence{RuleSet: v.queueRules(), RulesChanged: make(map[string]time.Time), Decisions: make(map[attendance.ID]*timesheet.Decision)}
 	v.queueNow(&e.At)
 	var table, name string
@@ -49,8 +50,8 @@ func (db *DB) readEvidence(ctx context.Context, v *view, ids []string, from, to 
 		return nil, err
 	}
 	load, work := loadAll(nil), timesheet.Work{Company: v.company}
-	if load.documents, load.evidence = false, e; narrow {
-		load.rules = e.Rules
+	if load.documents, load.evidence = false, e; kind != "" {
+		load.rules, load.neighbours = e.Rules, kind == seal.KindStatement
 	}
 	for _, id := range ids {
 		work.Spans = append(work.Spans, timesheet.Span{Employee: id, From: from, To: to})
@@ -78,7 +79,7 @@ func (db app) Evidence(ctx context.Context, home, company string, ids []string, 
 	moving := false
 	_, err = db.look(ctx, home, company, board.Look{Fresh: true}, func(ctx context.Context, v *view) (err error) {
 		if moving = v.from != v.home; !moving {
-			e, err = db.readEvidence(ctx, v, ids, from, to, false)
+			e, err = db.readEvidence(ctx, v, ids, from, to, "")
 		}
 		return err
 	})

@@ -132,7 +132,10 @@ func (c *call) fileQuery(p *parameters) sealing.Query {
 func (a *API) ownFile(c *call) (reply, error) {
 	p := c.parameters("since")
 	q := c.fileQuery(p)
-	if q.Employee = c.caller.Employee; p.err != nil {
+	if q.Employee = c.caller.Employee; q.Employee == "" { // which would select everybody
+		p.fail(punch.Errorf(punch.Forbidden, "the token names no employee"))
+	}
+	if p.err != nil {
 		return reply{}, p.err
 	}
 	page, err := a.sealedItems(c, q)

@@ -38,7 +38,7 @@ info:
     ones to `/v1/punches/batch`.
 
     **Upload slots.** Any answer may carry `Punchclock-Upload-After`. A device that holds stored punches waits for that
-    many seconds before its next batch; the latest answer counts. The seconds differ from answer to answer, so that
+    many seconds before its next batch; a later answer does not postpone that. The seconds differ from answer to answer, so that
     devices come one after the other. A punch that a person makes now is always sent at once.
 
     **After a restore of the database** any answer may carry `Punchclock-Resend-Since` with a time. A device then sends

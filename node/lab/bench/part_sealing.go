@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"net/http"
 	"strings"
 	"time"
@@ -70,25 +71,44 @@ func (t *site) closeAndSeal(ctx context.Context, run *partRun, company string, r
 // closeMonth repeats the request as the page does, because a large company's closing outlasts one.
 func (t *site) closeMonth(ctx context.Context, company string) error {
 	token, err := t.env.Token(ctx, company, "payroll", "clerk")
+	if err != nil {
+		return err
+	}
 	body := fmt.Sprintf(`{"from":%q,"to":%q,"closed":true}`, t.date(-monthDays), t.date(-2))
-	for state := t.env.State(); err == nil; {
-		if err = state.Call(ctx, token, http.MethodPut, "/v1/periods/month", body, &struct{}{}); err == nil {
-			break
+	for {
+		r, err := http.NewRequestWithContext(ctx, http.MethodPut, t.node().PublicURL+"/v1/periods/month", strings.NewReader(body))
+		if err != nil {
+			return err
 		}
-		if strings.Contains(err.Error(), "close the period again") {
-			err = nil
+		r.Header = http.Header{"Authorization": {"Bearer " + token}, "Content-Type": {"application/json"}}
+		got, err := http.DefaultClient.Do(r)
+		if err != nil {
+			return err
+		}
+		text, err := io.ReadAll(got.Body)
+		if err := errors.Join(err, got.Body.Close()); err != nil || got.StatusCode == http.StatusOK {
+			return err
+		}
+		if !strings.Contains(string(text), "close the period again") {
+			return fmt.Errorf("close the month of %s: %s: %s", company, got.Status, text)
+		}
+	}
+}
+
+// awaitSeal asks as an employee, which is the cheapest way.
+func (t *site) awaitSeal(ctx context.Context, company string) error {
+	token, err := t.env.Token(ctx, company, "employee", "watcher")
+	for state := t.env.State(); err == nil; cluster.Pause(ctx, 100*time.Millisecond) {
+		var got struct {
+			Periods []struct {
+				State string `json:"state"`
+			} `json:"periods"`
+		}
+		if err = state.Call(ctx, token, http.MethodGet, "/v1/me/statements", "", &got); err == nil && got.Periods[0].State == "sealed" {
+			break
 		}
 	}
 	return err
-}
-
-func (t *site) awaitSeal(ctx context.Context, company string) error {
-	for sealed := false; !sealed; cluster.Pause(ctx, 50*time.Millisecond) {
-		if err := t.query(ctx, `SELECT seal LIKE '%sealed_at%' FROM periods WHERE company_id = '`+company+`'`, &sealed); err != nil {
-			return err
-		}
-	}
-	return nil
 }
 
 func (t *site) measureSealMemory(ctx context.Context, run *partRun, key, company string) error {
