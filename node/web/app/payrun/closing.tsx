@@ -8,6 +8,7 @@ import { Form } from "../lib/form";
 import { addDays, dateTime } from "../lib/format";
 import { Link } from "../lib/router";
 import { Card, Dialog, toast } from "../lib/ui";
+import { t as seal } from "./seal-texts";
 import { t } from "./texts";
 
 type List = Schemas["PayRunChecklist"];
@@ -82,6 +83,7 @@ export function Closed({ list: { run, adjusted } }: { list: List }): VNode {
             explain={({ code }) => (code === "conflict" ? t("stays_closed") : undefined)}
           >
             <p>{t("reopen_effect")}</p>
+            <p>{seal("reopen")}</p>
           </Form>
         </Dialog>
       )}

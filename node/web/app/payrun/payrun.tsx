@@ -11,6 +11,7 @@ import { Loaded, Page, usePages } from "../lib/ui";
 import { Adjustments } from "./adjustments";
 import { Checklist } from "./checklist";
 import { Closed } from "./closing";
+import { Seal } from "./seal";
 import { t } from "./texts";
 import "./payrun.css";
 
@@ -74,6 +75,7 @@ function Run({ date }: { date: string }): VNode {
         {(list) => (
           <>
             {list.run.state === "closed" ? <Closed list={list} /> : <Checklist list={list} />}
+            {list.run.state === "closed" && <Seal period={list.run.period} />}
             <Adjustments date={date} />
             <Payouts from={list.run.from} to={list.run.to} />
             <ExportPanel from={list.run.from} to={list.run.to} />

@@ -1,0 +1,33 @@
+import type { VNode } from "preact";
+import { useRef, useState } from "preact/hooks";
+import { texts } from "./text";
+
+const t = texts({
+  copy: ["Copy", "Kopieren", "Copiar", "نسخ"],
+  copied: ["Copied", "Kopiert", "Copiado", "تم النسخ"],
+});
+
+/** A key or link to copy. It wraps, so that all of it can be compared and printed. */
+export function Copy({ text }: { text: string }): VNode {
+  const shown = useRef<HTMLElement>(null);
+  const [copied, setCopied] = useState(false);
+  const copy = async (): Promise<void> => {
+    if (shown.current) getSelection()?.selectAllChildren(shown.current);
+    try {
+      await navigator.clipboard.writeText(text);
+      setCopied(true);
+    } catch {
+      setCopied(document.execCommand("copy")); // the clipboard API needs HTTPS and a permission
+    }
+  };
+  return (
+    <div class="row copy">
+      <code ref={shown} dir="ltr">
+        {text}
+      </code>
+      <button type="button" class="no-print" aria-live="polite" onClick={copy}>
+        {t(copied ? "copied" : "copy")}
+      </button>
+    </div>
+  );
+}
