@@ -13,6 +13,7 @@ import { addDays, date as dateText } from "../lib/format";
 import { Link } from "../lib/router";
 import { Dialog, Loaded } from "../lib/ui";
 import { word } from "../lib/words";
+import { isDispute } from "../requests/kinds";
 import { SickButton } from "../requests/sick";
 import { type Change, type Draft, PunchForm } from "./edit";
 import { t } from "./edit-texts";
@@ -73,7 +74,7 @@ function Undo({ report, corrections, save }: { report: Report; corrections: Corr
   const { me } = useApp();
   const live = corrections.filter(({ id, op, decision }) => decision !== "refused" && op !== "shift" && !report.undone?.includes(id));
   const pending = live.filter(({ decision }) => decision === "requested");
-  if (!live.length) return null;
+  if (!live.length || (!pending.length && live.every(isDispute))) return null; // an accepted dispute has changed nothing
   if (pending.some(({ author }) => author !== me)) return <Link to="/board/requests">{t("review")}</Link>;
   const reason = t("mistake");
   const undo = async (): Promise<void> => {

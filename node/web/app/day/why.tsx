@@ -3,6 +3,7 @@
 import type { ComponentChildren, VNode } from "preact";
 import { marksOf, t as shared } from "../../src/messages.js";
 import { dateTime, zoneSuffix } from "../lib/format";
+import { isDispute } from "../requests/kinds";
 import { shares } from "./posts";
 import { t } from "./texts";
 import {
@@ -72,7 +73,9 @@ function Change({ report, correction }: { report: Report; correction: Correction
       </small>
       {decided && (
         <small>
-          <bdi>{t(decided.decision, { name: nameIn(report.people, decided.author) })}</bdi>{" "}
+          <bdi>
+            {t(isDispute(correction) ? `dispute_${decided.decision}` : decided.decision, { name: nameIn(report.people, decided.author) })}
+          </bdi>{" "}
           {decided.reason && <q dir="auto">{decided.reason}</q>}
         </small>
       )}

@@ -6,7 +6,7 @@ import type { Schemas } from "../lib/api";
 import { dateTime, duration, time } from "../lib/format";
 import { locale } from "../lib/text";
 import { jobName } from "../lib/workplace";
-import { kindName as leaveName } from "../requests/kinds";
+import { isDispute, kindName as leaveName } from "../requests/kinds";
 import { postOfPunch } from "./posts";
 import { rule } from "./rules";
 import { t } from "./texts";
@@ -115,6 +115,7 @@ export function origin(report: Report, punch: Punch): string[] {
 
 /** What a correction does. Reversals are followed only so far, because callers choose the ids and may form a cycle. */
 export function change(report: Report, correction: Correction, depth = 0): string {
+  if (isDispute(correction)) return t("dispute");
   const earlier = report.corrections.find(({ id }) => id === correction.target);
   if (correction.op === "void" && earlier) return t("undoes", { change: depth < 2 ? change(report, earlier, depth + 1) : "…" });
   const target = report.punches.find(({ id }) => id === correction.target);

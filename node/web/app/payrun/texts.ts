@@ -85,10 +85,10 @@ export const t = texts({
     "لا ينقص أي حضور أو انصراف",
   ],
   correction_requests: [
-    "1 correction request is pending|{n} correction requests are pending",
-    "1 offener Korrekturantrag|{n} offene Korrekturanträge",
-    "1 corrección pendiente|{n} correcciones pendientes",
-    "طلبات تصحيح معلّقة: {n}",
+    "1 correction request or dispute is pending|{n} correction requests or disputes are pending",
+    "1 offener Korrekturantrag oder Einspruch|{n} offene Korrekturanträge oder Einsprüche",
+    "1 corrección o reclamación pendiente|{n} correcciones o reclamaciones pendientes",
+    "طلبات تصحيح أو اعتراضات معلّقة: {n}",
   ],
   no_correction_requests: [
     "No pending correction requests",

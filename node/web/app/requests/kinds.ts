@@ -67,3 +67,6 @@ export function balanceText(balance: Balance): string {
 }
 
 export const yearOf = (date: string): number => Number(date.slice(0, 4));
+
+/** An employee disputes a sealed day by requesting a note, which changes no hours even if it is accepted. */
+export const isDispute = ({ op, source }: { op?: unknown; source?: unknown }): boolean => op === "note" && source === "dispute";

@@ -8,7 +8,7 @@ import { date, dateTime } from "../lib/format";
 import { Link } from "../lib/router";
 import { Dialog, toast } from "../lib/ui";
 import { pageOf } from "../people/data";
-import { balanceText, kindName, type Leave, period, term, yearOf } from "./kinds";
+import { balanceText, isDispute, kindName, type Leave, period, term, yearOf } from "./kinds";
 import { explain, t } from "./texts";
 
 type Outcome = Schemas["LeaveDecision"]["state"];
@@ -24,8 +24,8 @@ function useDetail<T>(key: string, load: () => Promise<T>): T | undefined {
   }).data;
 }
 
-export function decided(outcome: Outcome): void {
-  toast(term(outcome));
+export function decided(outcome: Outcome, text = term(outcome)): void {
+  toast(text);
   // The row is about to disappear, and would take the focus with it.
   setTimeout(() => document.querySelector<HTMLElement>("#inbox-tabs [aria-current]")?.focus({ preventScroll: true }));
 }
@@ -34,22 +34,23 @@ interface RowProps {
   employee: string;
   name?: string;
   state: Leave["state"];
+  dispute?: boolean;
   decide(outcome: Outcome, reason?: string): Promise<unknown>;
   children: ComponentChildren;
 }
 
-function Row({ employee, name, state, decide, children }: RowProps): VNode {
+function Row({ employee, name, state, dispute, decide, children }: RowProps): VNode {
   const { may } = useApp();
   const [refusal, setRefusal] = useState<Outcome>();
   const close = (): void => setRefusal(undefined);
   const send = async (outcome: Outcome, reason?: string): Promise<void> => {
     await decide(outcome, reason);
     close();
-    decided(outcome);
+    decided(outcome, dispute ? t(outcome === "approved" ? "accepted" : "rejected") : undefined);
     refresh();
   };
   const pending = state === "pending";
-  const label = pending ? t("decline") : term("cancel");
+  const label = pending ? t(dispute ? "reject" : "decline") : term("cancel");
   return (
     <li>
       <Link to={pageOf(employee)}>
@@ -65,7 +66,7 @@ function Row({ employee, name, state, decide, children }: RowProps): VNode {
         )}
         {may.correct && pending && (
           <Action class="primary" explain={explain} run={() => send("approved")}>
-            {t("approve")}
+            {t(dispute ? "accept" : "approve")}
           </Action>
         )}
       </div>
@@ -131,12 +132,14 @@ export function CorrectionRow({ request }: { request: Schemas["Correction"] }): 
     [kind && phoneText(`kind_${kind}`), at ? dateTime(at, person?.zone || company.zone) : date(day)].filter(Boolean).join(" · ");
   const decide: RowProps["decide"] = (outcome, reason) =>
     call("post", "/v1/corrections/{id}/decision", { id }, { decision: outcome === "approved" ? "accepted" : "refused", reason });
+  const dispute = isDispute(request);
   return (
-    <Row employee={employee} name={person?.name} state="pending" decide={decide}>
-      <strong>{t.maybe(`op_${op}`) ?? t("other")}</strong>
+    <Row employee={employee} name={person?.name} state="pending" dispute={dispute} decide={decide}>
+      <strong>{dispute ? t("dispute") : (t.maybe(`op_${op}`) ?? t("other"))}</strong>
       <span>{punch(request.kind, request.at)}</span>
       {old && <small>{t("recorded", { punch: punch(old.kind, old.punched_at) })}</small>}
       <q dir="auto">{request.reason}</q>
+      {dispute && <small>{t("disputeHint")}</small>}
       <Link to={address("/board/timesheets", { from: day, to: day, employee, date: day })}>{t("viewDay")}</Link>
     </Row>
   );
