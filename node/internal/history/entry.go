@@ -25,7 +25,7 @@ var (
 	Kinds = append(slices.Clone(ProfileKinds),
 		"holidays", "schedules", "settings", "profile", "zone", "period", "rebuild", "export", "export_layouts", "employee export",
 		"sign-in code", "sign-in", "sign-out", "revocation", "calendar", "mail", "source_names", "source assigned", "source retired",
-		"webhook", "company", "move", "limit", "suspension", "erasure", "retention", "shift_drafts")
+		"webhook", "company", "move", "limit", "suspension", "erasure", "retention", "shift_drafts", "inspection")
 )
 
 // Origin says who made an entry, and when.
@@ -54,7 +54,7 @@ type Entry struct {
 // out until it is listed, so that no secret leaks by default.
 var shown = map[string][]string{
 	"correction":       {"op", "kind", "at", "source", "by_seconds", "decision", "reason"},
-	"decision":         {"decision", "reason"},
+	"decision":         {"decision", "reason", "op", "source"},
 	"roles":            {"roles", "team", "teams", "sites"},
 	"sign-in code":     {"role", "team"},
 	"assignments":      {"schedule"},
@@ -63,6 +63,7 @@ var shown = map[string][]string{
 	"zone":             {"zone"},
 	"erasure":          {"reason"},
 	"retention":        {"months", "before"},
+	"inspection":       {"label", "what", "from", "to"},
 }
 
 // Describe fills an entry whose Kind and Employee are set from an audit entry that is not a Record. That includes
@@ -70,6 +71,9 @@ var shown = map[string][]string{
 func (e *Entry) Describe(subject, document string) {
 	if e.Employee == "" && subject != e.Kind {
 		e.Subject = subject
+	}
+	if period, found := strings.CutPrefix(e.Kind, "confirmed:"); found { // the document is named after its period
+		e.Kind, e.Subject = "confirmation", period
 	}
 	var counts Counts
 	if _, err := fmt.Sscanf(strings.TrimPrefix(subject, e.Kind), ": %d created, %d changed", &counts.Created, &counts.Changed); err == nil {
@@ -89,7 +93,11 @@ func (e *Entry) Describe(subject, document string) {
 			values["role"], _ = json.Marshal(roles) // valid text cannot fail
 		}
 	case "decision":
-		values = member[Values](values["decided"])
+		decided := member[Values](values["decided"])
+		if decided != nil && member[string](values["source"]) == "dispute" { // its outcome is worded differently
+			decided["op"], decided["source"] = values["op"], values["source"]
+		}
+		values = decided
 	case "leave_requests":
 		if words := strings.Fields(subject); len(words) == 3 {
 			state, _ := jsontext.AppendQuote(nil, words[2]) // invalid UTF-8 is replaced

@@ -7,7 +7,7 @@ import { dateTime } from "../lib/format";
 import { locale } from "../lib/text";
 import { Card, Dialog, Loaded, usePages } from "../lib/ui";
 import { kind, t } from "./texts";
-import { authorOf, type Entry, type Line, label, lines, nameOf, subjectOf } from "./wording";
+import { authorOf, type Entry, kindOf, type Line, label, lines, nameOf, subjectOf } from "./wording";
 import "./history.css";
 
 export function HistoryCard({ employee }: { employee: string }): VNode {
@@ -45,7 +45,7 @@ function Item({ entry, named }: { entry: Entry; named: boolean }): VNode {
   const { company } = useApp();
   const zone = entry.zone ?? company.zone;
   const subject = subjectOf(entry);
-  const told = entry.changes?.flatMap((change) => lines(entry.kind, change, zone));
+  const told = entry.changes?.flatMap((change) => lines(kindOf(entry), change, zone));
   return (
     <li>
       <div>
@@ -55,7 +55,7 @@ function Item({ entry, named }: { entry: Entry; named: boolean }): VNode {
               <bdi>{nameOf(entry.employee, entry.name)}</bdi> ·{" "}
             </>
           )}
-          {kind.maybe(entry.kind) ?? entry.kind}
+          {kind.maybe(kindOf(entry)) ?? entry.kind}
         </strong>
         {subject && <Told label="" after={subject} />}
         {told?.map((line) => (

@@ -17,6 +17,7 @@ const groups = [
   ["settings", "schedules", "holidays", "profile", "zone"],
   ["period", "rebuild"],
   ["export", "export_layouts", "employee export"],
+  ["inspection"],
   ["roles"],
   ["sign-in", "sign-in code", "sign-out", "revocation"],
 ] as const;

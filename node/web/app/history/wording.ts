@@ -9,10 +9,12 @@ import { locale } from "../lib/text";
 import { word } from "../lib/words";
 import { t as access } from "../people/access-texts";
 import { t as people } from "../people/texts";
-import { kindName, term } from "../requests/kinds";
+import { isDispute, kindName, term } from "../requests/kinds";
+import { t as requests } from "../requests/texts";
 import { t as rota } from "../rota/texts";
 import { t as settings } from "../settings/texts";
-import { member, t } from "./texts";
+import { describeUse } from "./inspection";
+import { kind as kindWord, member, t } from "./texts";
 
 export type Entry = Schemas["HistoryEntry"];
 type Change = Schemas["HistoryChange"];
@@ -127,6 +129,9 @@ const phrases: Record<string, (v: Values, zone: string) => string> = {
   leave_requests: (v) => join(v.kind && kindName(String(v.kind)), v.days && term("days", { n: Number(v.days) }), label(String(v.state))),
   balance_entries: (v) => join(line.maybe(String(v.type)), accountOf(v.kind as string | undefined), quantity(v), v.reason),
   decision: (v) => join(label(String(v.decision)), v.reason),
+  dispute: (v) => join(v.reason),
+  dispute_decision: (v) => join(requests(v.decision === "accepted" ? "accepted" : "rejected"), v.reason),
+  inspection: (v) => join(v.label, describeUse(v)),
   correction: (v, zone) =>
     join(
       v.decision === "requested" && member("requested"),
@@ -138,6 +143,12 @@ const phrases: Record<string, (v: Values, zone: string) => string> = {
       v.reason,
     ),
 };
+
+/** The API lists a dispute as a correction, and its outcome as a decision. */
+export function kindOf({ kind, changes }: Entry): string {
+  if (!isDispute(changes?.[0]?.new ?? {})) return kind;
+  return kind === "decision" ? "dispute_decision" : "dispute";
+}
 
 export function lines(kind: string, change: Change, zone: string): Line[] {
   const heading = join(span(start(change.from), change.to), ["badges", "schedules", "holidays"].includes(kind) && change.key);
@@ -160,7 +171,8 @@ export function lines(kind: string, change: Change, zone: string): Line[] {
 /** Translates the audit log's own words where they have a known form. */
 export function subjectOf({ kind, subject = "" }: Entry): string {
   const [, from, to] = /from (\d{4}-\d\d-\d\d) to (\d{4}-\d\d-\d\d)$/.exec(subject) ?? [];
-  if (from && ["export", "rebuild"].includes(kind)) return span(from, to);
+  if (from && ["export", "rebuild"].includes(kind)) return join(subject.startsWith("sealed statements") && t("sealedFile"), span(from, to));
+  if (kind === "confirmation") return `${kindWord("period")} ${subject}`;
   if (kind === "period") return subject.replace(/ (closed|open)$/, (_, state: "closed" | "open") => ` · ${t(state)}`);
   return ["company", "erasure", "retention"].includes(kind) ? "" : subject.replace(/^kiosk:/, `${member("kiosk")} `);
 }
@@ -169,6 +181,7 @@ export const nameOf = (id: string, name?: string): string => name ?? (/^(erased-
 
 export function authorOf({ actor, role, author_name }: Entry): string {
   if (role === "node") return "Punchclock";
+  if (role === "inspector") return t("inspector");
   if (role === "operator") return t("operator", { name: actor });
   return actor.includes(" (via ") ? actor : nameOf(actor, author_name); // either of the two may have held the token
 }
