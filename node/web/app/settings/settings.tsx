@@ -1,10 +1,12 @@
 import type { VNode } from "preact";
+import { useGet } from "../lib/api";
 import { Link, useRoute } from "../lib/router";
 import { Loaded, Page } from "../lib/ui";
 import { Allowances } from "../requests/allowances";
 import { Company } from "./company";
 import { Devices } from "./devices";
 import { Holidays } from "./holidays";
+import { Inspection } from "./inspection";
 import { Jobs } from "./jobs";
 import { Patterns } from "./patterns";
 import { PayRules } from "./rules";
@@ -22,21 +24,25 @@ const tabs = [
   ["holidays", Holidays],
   ["leave", Allowances],
   ["devices", Devices],
+  ["inspection", Inspection],
 ] as const;
 
 export function Settings(): VNode {
   const { path } = useRoute();
   const settings = useAll("settings");
+  const owner = useGet("/v1/session").data?.roles.some((role) => role === "owner" || role === "operator");
   const [current, View] = tabs.find(([name]) => name === path[1]) ?? tabs[0];
   return (
     <Page title={t("settings")}>
       <div class="stack settings">
         <nav class="tabs" aria-label={t("settings")}>
-          {tabs.map(([name]) => (
-            <Link key={name} to={`/board/settings/${name}`} current={name === current}>
-              {t(name)}
-            </Link>
-          ))}
+          {tabs
+            .filter(([name]) => owner || name !== "inspection")
+            .map(([name]) => (
+              <Link key={name} to={`/board/settings/${name}`} current={name === current}>
+                {t(name)}
+              </Link>
+            ))}
         </nav>
         <Loaded from={settings}>{(versions) => <View versions={versions} />}</Loaded>
       </div>

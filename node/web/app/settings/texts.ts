@@ -316,6 +316,7 @@ export const t = texts({
   ],
 
   leave: ["Leave", "Abwesenheiten", "Ausencias", "الإجازات"],
+  inspection: ["Inspection", "Prüfung", "Inspección", "التفتيش"],
   devices: ["Kiosks and terminals", "Kioske und Terminals", "Quioscos y terminales", "الأكشاك وأجهزة الحضور"],
   devices_hint: [
     "Any tablet can be a shared kiosk. Terminals appear here after their first contact.",
