@@ -79,7 +79,7 @@ var types = map[string]string{
 }
 
 // documents are the pages of the public listener by their files, and the paths at which they are served.
-var documents = map[string]string{"/index.html": "/", "/board.html": "/board", "/kiosk.html": "/kiosk"}
+var documents = map[string]string{"/index.html": "/", "/board.html": "/board", "/kiosk.html": "/kiosk", "/inspect.html": "/inspect"}
 
 // assetsPath is where the files are that have names by their content.
 const assetsPath = "/assets/"
@@ -119,7 +119,7 @@ func New(cfg Config) (*Pages, error) {
 		content[path] = []byte(settings.Replace(string(content[file])))
 		delete(content, file)
 	}
-	for _, path := range []string{"/", "/board", "/kiosk", "/sw.js"} {
+	for _, path := range []string{"/", "/board", "/kiosk", "/inspect", "/sw.js"} {
 		content[path] = bytes.ReplaceAll(content[path], []byte(`"`+assetsPath), []byte(`"`+cfg.AssetBaseURL+assetsPath))
 	}
 	// A browser keeps the policy with the page, so another policy is another version of the page.

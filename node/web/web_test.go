@@ -92,7 +92,7 @@ func TestPageAndItsFilesAreServedForCachesAndStrictly(t *testing.T) {
 
 func TestPagesNameTheOriginOfTheirFiles(t *testing.T) {
 	pages := newPages(t, web.Config{EmployeeClaim: "sub", AssetBaseURL: "https://cdn.example/clock"})
-	for _, path := range []string{"/", "/board", "/kiosk", "/sw.js"} {
+	for _, path := range []string{"/", "/board", "/kiosk", "/inspect", "/sw.js"} {
 		resp := get(t, pages, path, http.Header{})
 		if policy := resp.Header.Get("Content-Security-Policy"); !strings.Contains(policy, "; script-src https://cdn.example/clock/assets/; style-src https://cdn.example/clock/assets/; ") {
 			t.Errorf("GET %s: the policy is %q", path, policy)
@@ -125,7 +125,7 @@ func TestPageMayCallTheIssuerForTokensAlone(t *testing.T) {
 // TestAnotherDeploymentIsAnotherVersion: browsers keep page and policy, and replace them when the service worker changes.
 func TestAnotherDeploymentIsAnotherVersion(t *testing.T) {
 	one, two := newPages(t, web.Config{EmployeeClaim: "sub"}), newPages(t, web.Config{EmployeeClaim: "sub", Origins: []string{"https://eu.example"}})
-	for _, path := range []string{"/", "/board", "/kiosk", "/sw.js"} {
+	for _, path := range []string{"/", "/board", "/kiosk", "/inspect", "/sw.js"} {
 		if a, b := get(t, one, path, http.Header{}), get(t, two, path, http.Header{}); a.Header.Get("ETag") == b.Header.Get("ETag") {
 			t.Errorf("GET %s: two policies have the same ETag", path)
 		}

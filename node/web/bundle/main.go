@@ -19,7 +19,7 @@ import (
 	"github.com/evanw/esbuild/pkg/api"
 )
 
-var pages = []string{"index.html", "board.html", "kiosk.html", "console.html"}
+var pages = []string{"index.html", "board.html", "kiosk.html", "console.html", "inspect.html"}
 
 func main() {
 	files, err := build("src")
@@ -91,7 +91,7 @@ func bundleAll(src string) ([]api.OutputFile, error) {
 		names[strings.ToUpper(module)+filepath.Ext(f.Path)] = strconv.Quote(filepath.Base(f.Path))
 	}
 	rest, err := bundle(src, names, false, "app.js", "style.css", "kiosk.js", "kiosk.css", "console.js", "console.css", "openid.js",
-		"../app/day/explain.ts")
+		"../app/day/explain.ts", "../app/inspect/inspect.tsx")
 	if err != nil {
 		return nil, err
 	}

@@ -49,7 +49,7 @@ func TestPagesAreSmall(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for page, limit := range map[string]int{"index.html": maxScript, "kiosk.html": maxScript, "board.html": maxApplication} {
+	for page, limit := range map[string]int{"index.html": maxScript, "kiosk.html": maxScript, "inspect.html": maxScript, "board.html": maxApplication} {
 		t.Run(page, func(t *testing.T) { checkSize(t, files, page, limit) })
 	}
 }

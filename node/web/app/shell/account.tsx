@@ -1,8 +1,8 @@
-// Signing in and out, and the choice of language.
+// Signing in and out.
 
 import type { VNode } from "preact";
 import { useLayoutEffect, useState } from "preact/hooks";
-import { choose, language, languages, t as shared } from "../../src/messages.js";
+import { t as shared } from "../../src/messages.js";
 import { openSwitcher } from "../../src/questions";
 import { issuer, signOut } from "../../src/session.js";
 import { everyone, firstScreen, inUse, type Person, samePerson } from "../../src/sessions";
@@ -89,21 +89,5 @@ export function SignOut(): VNode {
         </Dialog>
       )}
     </>
-  );
-}
-
-export function Language(): VNode {
-  const change = (tag: string): void => {
-    choose(tag);
-    dispatchEvent(new Event("languagechange"));
-  };
-  return (
-    <select id="language" aria-label={shared("language")} value={language()} onChange={(event) => change(event.currentTarget.value)}>
-      {Object.entries(languages).map(([tag, name]) => (
-        <option key={tag} value={tag} lang={tag}>
-          {name}
-        </option>
-      ))}
-    </select>
   );
 }

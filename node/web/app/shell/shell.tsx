@@ -8,13 +8,14 @@ import { direction, language } from "../../src/messages.js";
 import { amend } from "../../src/sessions";
 import { useGet } from "../lib/api";
 import { type App, AppContext, useApp } from "../lib/context";
+import { Language } from "../lib/language";
 import { reachName } from "../lib/reach";
 import { Link, navigate, useRoute } from "../lib/router";
 import { texts } from "../lib/text";
 import { Loaded, Page } from "../lib/ui";
 import { problem } from "../lib/words";
 import { RequestCount } from "../requests/count";
-import { Account, Language, type Session, SignIn, SignOut, Switch } from "./account";
+import { Account, type Session, SignIn, SignOut, Switch } from "./account";
 import { loadRare, onDemand } from "./demand";
 import { screens, title } from "./screens";
 
