@@ -28,30 +28,33 @@ type mailSwitch struct {
 // leaveEvent excludes the leave that a manager has recorded without a request.
 const leaveEvent = `(l.state = 'pending' OR l.state IN ('approved', 'declined', 'cancelled') AND l.changed_at > l.made_at)`
 
-// These statements return the employee, kind, reference and dates of the events after $4. openEventsSQL must agree.
+const isDispute = `c.op = 'note' AND c.source = 'dispute'`
+
+// These statements return the employee, kind, reference and dates of the events after $4, and whether each is about a
+// dispute. openEventsSQL must agree.
 const (
-	requestEventsSQL = `SELECT c.employee_id, 'correction_requested', c.correction_id::text, c.work_date, c.work_date
+	requestEventsSQL = `SELECT c.employee_id, 'correction_requested', c.correction_id::text, c.work_date, c.work_date, ` + isDispute + `
 		FROM corrections AS c WHERE HERE(c) AND c.decision = 'requested' AND c.made_at > $4
 		AND NOT EXISTS (SELECT 1 FROM decisions AS d WHERE HERE(d) AND d.correction_id = c.correction_id)
-	UNION ALL SELECT c.employee_id, 'correction_' || d.decision, c.correction_id::text, c.work_date, c.work_date
+	UNION ALL SELECT c.employee_id, 'correction_' || d.decision, c.correction_id::text, c.work_date, c.work_date, ` + isDispute + `
 		FROM decisions AS d JOIN corrections AS c ON HERE(c) AND c.correction_id = d.correction_id
 		WHERE HERE(d) AND d.made_at > $4 AND c.decision = 'requested' AND d.decision IN ('accepted', 'refused')
-	UNION ALL SELECT l.employee_id, 'leave_' || l.state, l.request_id::text, l.from_date, l.to_date FROM leave_requests AS l
+	UNION ALL SELECT l.employee_id, 'leave_' || l.state, l.request_id::text, l.from_date, l.to_date, false FROM leave_requests AS l
 		WHERE HERE(l) AND l.changed_at > $4 AND ` + leaveEvent + `
-	UNION ALL SELECT n.employee_id, 'new_device', split_part(n.notice, '/', 2), n.made_at::date, n.made_at::date FROM notices AS n
+	UNION ALL SELECT n.employee_id, 'new_device', split_part(n.notice, '/', 2), n.made_at::date, n.made_at::date, false FROM notices AS n
 		WHERE HERE(n) AND n.due_at IS NOT NULL AND n.notice LIKE 'new_device/%' AND n.made_at > $4
-	UNION ALL SELECT n.employee_id, split_part(n.notice, '/', 1), '', split_part(n.notice, '/', 2)::date, split_part(n.notice, '/', 2)::date
+	UNION ALL SELECT n.employee_id, split_part(n.notice, '/', 1), '', split_part(n.notice, '/', 2)::date, split_part(n.notice, '/', 2)::date, false
 		FROM notices AS n WHERE HERE(n) AND n.due_at IS NOT NULL AND n.notice LIKE 'rota%' AND n.made_at > $4
-	UNION ALL SELECT n.employee_id, 'invitation', split_part(n.notice, '/', 2), n.made_at::date, n.made_at::date FROM notices AS n
+	UNION ALL SELECT n.employee_id, 'invitation', split_part(n.notice, '/', 2), n.made_at::date, n.made_at::date, false FROM notices AS n
 		WHERE HERE(n) AND n.due_at IS NOT NULL AND n.notice LIKE 'invitation/%' AND n.made_at > $5`
-	dayEventsSQL = `SELECT d.employee_id, d.status, '', d.work_date, d.work_date FROM days AS d
+	dayEventsSQL = `SELECT d.employee_id, d.status, '', d.work_date, d.work_date, false FROM days AS d
 		WHERE HERE(d) AND d.work_date = ANY ($5::date[]) AND d.status IN ('absent', 'missing_out') AND d.folded_at > $4 ORDER BY d.work_date`
 )
 
 func scanEvent(row pgx.CollectableRow) (*notify.Notice, error) {
 	var n notify.Notice
 	var from, to time.Time
-	err := row.Scan(&n.Employee, &n.Kind, &n.Ref, &from, &to)
+	err := row.Scan(&n.Employee, &n.Kind, &n.Ref, &from, &to, &n.Dispute)
 	if n.From, n.To = attendance.DateOf(from), attendance.DateOf(to); n.Ref == "" {
 		n.Ref = n.From.String()
 	}

@@ -120,6 +120,24 @@ func (m *mailroom) reads(body, want, never string) {
 	}
 }
 
+func TestADisputeIsMailedAsOne(t *testing.T) {
+	inMailroom(t, func(_ *testing.T, m *mailroom) {
+		m.expect() // switches mail on
+		m.request("ana")
+		date, _ := workday()
+		c := attendance.Correction{
+			ID: attendance.ID(punch.NewID()), Op: attendance.OpNote, Source: "dispute", WorkDate: date,
+			Decision: attendance.Requested, Reason: "dentist", Author: "ben",
+		}
+		_, _, err := m.AddCorrection(m.ctx, foldHome, m.id, "ben", c)
+		m.must(err)
+		m.reads(m.expect("mia", "tom")["mia"], "Correction requested.*ANA.*Sealed day disputed.*BEN.*/board/requests", "dentist")
+		_, _, err = m.DecideCorrection(m.ctx, foldHome, m.id, timesheet.Decision{Correction: c.ID, Decision: attendance.Accepted, Author: "mia"})
+		m.must(err)
+		m.reads(m.expect("ben")["ben"], "Dispute accepted", "Correction")
+	})
+}
+
 func TestMailIsGroupedAndSentOnce(t *testing.T) {
 	inMailroom(t, func(t *testing.T, m *mailroom) {
 		m.request("ana")

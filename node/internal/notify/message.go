@@ -41,16 +41,16 @@ func (p *pass) invitation(to *Person, code string, ends time.Time) Message {
 func (p *pass) digest(to *Person, list []*Notice) Message {
 	l := languageOf(to, p.profile.Country)
 	slices.SortFunc(list, func(a, b *Notice) int {
-		return cmp.Or(cmp.Compare(a.Kind, b.Kind), cmp.Compare(a.From, b.From), cmp.Compare(a.Employee, b.Employee), a.Made.Compare(b.Made))
+		return cmp.Or(cmp.Compare(a.topic(), b.topic()), cmp.Compare(a.From, b.From), cmp.Compare(a.Employee, b.Employee), a.Made.Compare(b.Made))
 	})
 	warning := list[0].Kind == NewDevice
 	var headings, sections []string
 	for len(list) > 0 {
-		kind, count := list[0].Kind, len(list)
-		if next := slices.IndexFunc(list, func(n *Notice) bool { return n.Kind != kind }); next >= 0 {
+		topic, count := list[0].topic(), len(list)
+		if next := slices.IndexFunc(list, func(n *Notice) bool { return n.topic() != topic }); next >= 0 {
 			count = next
 		}
-		headings, sections = append(headings, l.say(string(kind))), append(sections, p.section(l, to, list[:count]))
+		headings, sections = append(headings, l.say(topic)), append(sections, p.section(l, to, list[:count]))
 		list = list[count:]
 	}
 	if warning { // unsubscribing would not stop it
@@ -61,7 +61,7 @@ func (p *pass) digest(to *Person, list []*Notice) Message {
 
 func (p *pass) section(l language, to *Person, list []*Notice) string {
 	first := list[0]
-	lines := []string{l.say(string(first.Kind)), ""}
+	lines := []string{l.say(first.topic()), ""}
 	for _, n := range list[:min(len(list), maxLines)] {
 		lines = append(lines, "- "+p.line(l, to, n))
 	}
@@ -77,6 +77,8 @@ func (p *pass) section(l language, to *Person, list []*Notice) string {
 		hint = "not_you"
 	case first.Kind == MissingOut:
 		hint = "correct"
+	case first.Kind == CorrectionRequested && first.Dispute:
+		path = "/board/requests"
 	case first.Kind.forManagers():
 		hint, path = "decide", "/board/requests"
 	}

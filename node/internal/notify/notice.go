@@ -53,6 +53,7 @@ type Notice struct {
 	Ref      string // distinguishes the employee's notices of one kind
 	From, To attendance.Date
 	Day      *attendance.Day // of NoShow and MissingOut
+	Dispute  bool            // the correction is an employee's dispute of a sealed day
 	Made     time.Time       // when it was queued or first claimed
 	Progress
 	// Due is when the notice may be claimed again. It is zero once nothing is left to send.
@@ -61,6 +62,14 @@ type Notice struct {
 
 // Key identifies a notice among those of its employee.
 func (n *Notice) Key() string { return string(n.Kind) + "/" + n.Ref }
+
+// topic names the notice's heading. A dispute keeps the kind of a correction, under which older releases store it too.
+func (n *Notice) topic() string {
+	if n.Dispute {
+		return string(n.Kind) + "/dispute"
+	}
+	return string(n.Kind)
+}
 
 // Progress is the stored part of a notice.
 type Progress struct {

@@ -46,6 +46,10 @@ var texts = map[string][4]string{
 	string(ClaimDeclined):       {"Shift claim declined", "Schichtübernahme abgelehnt", "Solicitud de turno rechazada", "رُفض طلب الوردية"},
 	string(signInCode):          {"Your Punchclock sign-in code", "Ihr Anmeldecode für Punchclock", "Tu código de acceso a Punchclock", "رمز تسجيل الدخول إلى Punchclock"},
 
+	"correction_requested/dispute": {"Sealed day disputed", "Einspruch gegen einen versiegelten Tag", "Día sellado reclamado", "اعتراض على يوم مختوم"},
+	"correction_accepted/dispute":  {"Dispute accepted", "Einspruch angenommen", "Reclamación aceptada", "قُبل الاعتراض"},
+	"correction_refused/dispute":   {"Dispute rejected", "Einspruch zurückgewiesen", "Reclamación rechazada", "رُفض الاعتراض"},
+
 	"language": {"English", "Deutsch", "Español", "العربية"},
 	"date":     {"Mon 2 Jan 2006", "02.01.2006", "02/01/2006", "2006/01/02"},
 	"day_off":  {"day off", "frei", "libre", "راحة"},
