@@ -58,7 +58,7 @@ export const t = texts({
   hours: ["Hours", "Stunden", "Horas", "الساعات"],
   total: ["Total", "Summe", "Total", "المجموع"],
   overtime: ["Overtime {length}", "Überstunden {length}", "Extra {length}", "إضافي {length}"],
-  absence: ["Absence {length}", "Abwesenheit {length}", "Ausencia {length}", "غياب {length}"],
+  absence: ["Absent for {length} h", "{length} Std. abwesend", "Ausencia de {length} h", "غياب لمدة {length}"],
   unpunched: ["no punch", "keine Buchung", "sin fichar", "بلا تسجيل"],
   unpaired: ["{punch} (unpaired)", "{punch} (ohne Gegenbuchung)", "{punch} (sin pareja)", "{punch} (بلا مقابل)"],
   add: ["Added: {is}", "Nachgetragen: {is}", "Añadido: {is}", "إضافة: {is}"],

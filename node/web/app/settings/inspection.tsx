@@ -15,7 +15,7 @@ import { siteName } from "../lib/workplace";
 import { t } from "./inspection-texts";
 
 /** The form disappears, and would take the focus with it. */
-const focus = (element: HTMLElement | null): void => element?.focus();
+const focusCopy = (element: HTMLElement | null): void => element?.querySelector("button")?.focus();
 
 function NewLink({ onClose }: { onClose(): void }): VNode {
   const { today, workplace } = useApp().company;
@@ -28,8 +28,10 @@ function NewLink({ onClose }: { onClose(): void }): VNode {
   return (
     <Dialog title={t("add")} onClose={onClose}>
       {path ? (
-        <div class="stack" tabIndex={-1} ref={focus}>
-          <p class="notice wait">{t("once")}</p>
+        <div class="stack" ref={focusCopy}>
+          <p role="alert" class="notice wait">
+            {t("once")}
+          </p>
           <Copy text={location.origin + path} />
         </div>
       ) : (
