@@ -8,6 +8,7 @@ export const pause = 3_000;
 
 const farAhead = 15 * 60_000; // a punch this far ahead would be recorded with a wrong hour
 const keepFor = 14 * 24 * 3_600_000; // settled punches, so that the page knows them offline
+const witnessFor = 400 * 24 * 3_600_000; // a phone's receipts whose period it has not verified: a year, and time to close it
 const atOnce = 4; // punches sent one by one: a browser has six connections to a node. Others follow as a batch
 const batch = 500; // punches of one request
 const liveFor = 5 * 60_000; // a younger press is retried like its first attempt, without waiting for the upload slot
@@ -115,12 +116,17 @@ export async function flush() {
     if (!who || who.expired) return;
     if (!lock) return void again(0); // the other tab may close before it is done
     await waitAgain(who);
-    await store.forget("recorded", who.company, Date.now() - keepFor);
+    await store.forget("recorded", who.company, Date.now() - keepFor, undefined, who.role === "kiosk" ? undefined : archived);
+    await store.forget("archived", who.company, Date.now() - witnessFor);
     // The time of a refused punch may be years ahead, and the clock may have been set right since a person saw it.
     await store.forget("refused", who.company, Infinity, ({ seen }) => seen && Math.abs(Date.now() - seen) > keepFor);
     if (await sendLive(who)) while (await sendOldest(who));
   });
 }
+
+// archived returns what stays of a phone's punch until app/record has found it in a sealed statement. It has no employee, so
+// it leaves the index that a visit reads, and its state keeps it from being sent again after a restore.
+const archived = ({ id, company, at, receipt, source, verified }) => !source && !verified && { id, company, at, receipt, state: "archived" };
 
 // waitAgain lets punches wait again that a restored database has lost. It does so once for each restore.
 async function waitAgain({ company }, mark = "resent") {

@@ -6,7 +6,7 @@ import { clockOffset, request } from "./api.js";
 import { sendFor } from "./outbox.js";
 import { agree, tellFailure } from "./questions";
 import { add, affectedBy, amend, everyone, parked, samePerson, switchTo } from "./sessions";
-import { forget, read, write } from "./store.js";
+import { forget, read, write, writeList } from "./store.js";
 
 const early = 60_000; // a session is renewed this long before it ends
 
@@ -238,10 +238,14 @@ export async function leaveForIssuer(provider) {
 
 const briefly = (work) => Promise.race([work.catch(() => {}), new Promise((done) => setTimeout(done, 3_000))]); // the person waits
 
-// end removes a session's receipts, and ends it on the server if that answers. Punches that wait stay on the device.
+// end removes a session's receipts and statements, and ends it on the server if that answers. Punches that wait stay on the device.
 async function end({ token, company, employee }) {
   write("left", true); // the issuer must ask for the password again
-  if (employee) await forget("recorded", company, Infinity, (punch) => punch.employee === employee);
+  if (employee) {
+    await forget("recorded", company, Infinity, (punch) => punch.employee === employee);
+    await forget("archived", company, Infinity, (punch) => punch.receipt.employee === employee);
+    await writeList(`records ${company} ${employee}`, undefined);
+  }
   if (token.startsWith("pcs_")) await briefly(request(token, { method: "DELETE", path: "/v1/session" }));
 }
 

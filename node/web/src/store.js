@@ -109,13 +109,18 @@ export async function change(ids, callback) {
   }).catch(() => false); // the punches are sent again, which makes no second ones
 }
 
-// forget removes the punches of a state that are older than a time. A punch stays unless done accepts it.
-export async function forget(state, company, before, done = () => true) {
+// forget removes the punches of a state that are older than a time. A punch stays unless done accepts it. If remains
+// returns a record, that takes the punch's place on the disk.
+export async function forget(state, company, before, done = () => true, remains = undefined) {
   const range = span([state, company], -Infinity, before);
   for (const { id } of inMemory("state", range).filter(done)) memory.delete(id);
   await transact("punches", "readwrite", (store) => {
     store.index("state").openCursor(range).onsuccess = ({ target: { result: cursor } }) => {
-      if (cursor && done(cursor.value)) cursor.delete();
+      if (cursor && done(cursor.value)) {
+        const rest = remains?.(cursor.value);
+        if (rest) cursor.update(rest);
+        else cursor.delete();
+      }
       cursor?.continue();
     };
   }).catch(() => {}); // later
@@ -126,7 +131,9 @@ export const readList = (name) => transact("lists", "readonly", (store, done) =>
   store.get(name).onsuccess = (event) => done(event.target.result);
 }).catch(() => undefined);
 
-export const writeList = (name, list) => transact("lists", "readwrite", (store) => store.put(list, name)).catch(() => {});
+// writeList keeps a long list; undefined removes it. It returns whether that is stored.
+export const writeList = (name, list) => transact("lists", "readwrite", (store) => (list ? store.put(list, name) : store.delete(name)))
+  .then(() => true, () => false);
 
 const values = new Map(); // those that the browser has refused to store
 
