@@ -1,5 +1,6 @@
 // The clock-in page: one button, what it did, and what else the person wants to know.
 
+import { hideRecords, renderRecords, startRecords } from "../app/record/phone";
 import { clockOffset, learnEndpoints, request } from "./api.js";
 import { startBacklog } from "./backlog";
 import { addMissing, followPunch, renderAll, startDays } from "./days.js";
@@ -54,6 +55,7 @@ function forgetPerson() {
   known = undefined;
   for (const name of ["summary", "code", "name", "known"]) write(name, undefined);
   for (const id of ["sheet", "requests"]) show(get(id));
+  hideRecords();
 }
 
 // merged returns the newest punches of device and server, the newest first.
@@ -299,6 +301,7 @@ get("language").onchange = (event) => {
   render();
   renderAll();
   renderLeave();
+  renderRecords();
 };
 get("punch").onclick = () => punch(get("punch").dataset.kind);
 get("break").onclick = () => {
@@ -325,6 +328,7 @@ start(() => session, reload);
 begin(); // the person may punch while a code is exchanged
 startDays(() => session, () => zone, (days) => hours(days, merged(), now(), (at) => isoDate(at, zone), deadline()).byDate);
 startLeave(() => session, () => isoDate(now(), zone));
+startRecords(() => session);
 startCode(() => session);
 startBacklog(parked);
 failed = await redeemLink();

@@ -109,6 +109,7 @@ export const ar: typeof en = {
   op_retime: "وقت خاطئ",
   op_rekind: "نوع خاطئ",
   op_void: "حذف التسجيل",
+  op_note: "ملاحظة على يوم",
   correct: "تصحيح: {punch}",
   what: "النوع",
   when: "التاريخ والوقت",

@@ -109,6 +109,7 @@ export const de: typeof en = {
   op_retime: "Falsche Uhrzeit",
   op_rekind: "Falsche Buchungsart",
   op_void: "Buchung löschen",
+  op_note: "Anmerkung zu einem Tag",
   correct: "Ändern: {punch}",
   what: "Buchungsart",
   when: "Datum und Uhrzeit",

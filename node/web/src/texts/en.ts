@@ -109,6 +109,7 @@ export const en = {
   op_retime: "Wrong time",
   op_rekind: "Wrong type",
   op_void: "Remove this punch",
+  op_note: "Note on a day",
   correct: "Edit: {punch}",
   what: "Type",
   when: "Date and time",

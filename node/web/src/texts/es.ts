@@ -109,6 +109,7 @@ export const es: typeof en = {
   op_retime: "Hora incorrecta",
   op_rekind: "Tipo incorrecto",
   op_void: "Eliminar el fichaje",
+  op_note: "Nota sobre un día",
   correct: "Corregir: {punch}",
   what: "Tipo",
   when: "Fecha y hora",

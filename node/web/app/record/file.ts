@@ -1,0 +1,102 @@
+// Reads a person's sealed file, and compares its latest statement with what the phone has seen.
+
+import { isoDate } from "../../src/time.js";
+import type { Schemas } from "../lib/api";
+import { addDays } from "../lib/format";
+import { type Head, hashText, includes } from "./proof";
+
+export type File = Schemas["SealedFile"];
+export type Period = Schemas["OwnSeal"];
+export type Receipt = Schemas["Receipt"];
+export type Punch = { id: string; kind: string; at: string };
+export type Entry = Schemas["SealedEntry"] & { index: number; item: Schemas["SealedItem"] };
+
+export const entriesOf = (file?: File): Entry[] =>
+  (file?.entries ?? []).flatMap((item) => (item.text ? [{ ...JSON.parse(item.text), index: item.index, item }] : []));
+
+export const latestOf = (file?: File): Entry | undefined => entriesOf(file).findLast((entry) => entry.statement);
+
+/** Returns the value behind a reference such as #000, unless it is withheld. */
+export const reveal = ({ item }: Entry, reference?: string): string | undefined =>
+  reference ? item.disclosures?.[Number(reference.slice(1))]?.value : undefined;
+
+/** Reports whether every entry is in the tree, and is of this person and period. */
+export async function isProven(file: File, head: Head, who: { company: string; employee: string }, period: Period): Promise<boolean> {
+  const entries = entriesOf(file);
+  if (entries.length < file.entries.length || file.period !== period.period || file.employee !== who.employee) return false;
+  for (const [i, { item, index, hidden = [], statement, ...entry }] of entries.entries()) {
+    const expected =
+      entry.company === who.company && entry.period === period.period && entry.from === period.from && entry.to === period.to;
+    if (!expected || (statement && statement.employee !== who.employee) || index <= (entries[i - 1]?.index ?? -1)) return false;
+    if (!(await includes(head, index, item.text ?? "", item.proof ?? []))) return false;
+    for (const [n, d] of (item.disclosures ?? []).entries()) {
+      // A line break in the first two parts would let the same text be cut differently.
+      if (d && ((d.of + d.salt).includes("\n") || (await hashText(`${d.of}\n${d.salt}\n${d.value}`)) !== hidden[n])) return false;
+    }
+  }
+  return true;
+}
+
+/** A file has only this many of the person's latest entries. */
+const mostEntries = 50;
+
+/** Reports whether a file still has the statement of an older one. */
+export function continues(file: File, old?: File): boolean {
+  const before = latestOf(old)?.item;
+  if (!before || (file.entries.length >= mostEntries && (file.entries[0]?.index ?? 0) > before.index)) return true;
+  return file.entries.some(({ index, text }) => index === before.index && text === before.text);
+}
+
+export interface Finding {
+  what: "missing" | "vanished" | "differs" | "late";
+  punch: Punch;
+  sealed?: Punch;
+}
+
+export interface Comparison {
+  /** The ids of this phone's punches of the period that the statement has. */
+  found: string[];
+  findings: Finding[];
+}
+
+/** A punch that is recorded just before a statement is read may be committed just after it. */
+const commitMargin = 60_000;
+
+/**
+ * Every punch belongs to the period of its calendar date, so none falls between two. Punches of the day before and of later
+ * days are compared too, because a night shift needs them, but their own period counts them.
+ */
+export function compare(period: Period, file: File, seen: { receipts: Receipt[]; own: string[]; files: File[] }, zone: string): Comparison {
+  const entry = latestOf(file);
+  const { punches = [], since = "", until = "" } = entry?.statement ?? {};
+  const sealed = new Map(punches.map((punch) => [punch.id, punch]));
+  const sealedAt = Date.parse(entry?.sealed_at ?? period.sealed_at ?? "");
+  const earlier = [...seen.files, file].flatMap(entriesOf).flatMap(({ statement }) => statement?.punches ?? []);
+  // The oldest word on a punch counts, or an alteration would pass once it has been sealed twice.
+  const witnessed = new Map<string, Punch & { recorded?: string }>(earlier.reverse().map((punch) => [punch.id, punch]));
+  const wasSealed = new Set(witnessed.keys());
+  for (const { id, kind, punched_at: at, recorded_at: recorded } of seen.receipts) witnessed.set(id, { id, kind, at, recorded });
+  const result: Comparison = { found: [], findings: [] };
+  for (const punch of [...witnessed.values()].sort((a, b) => Date.parse(a.at) - Date.parse(b.at))) {
+    const at = Date.parse(punch.at);
+    const date = isoDate(at, zone);
+    const inside = period.from <= date && date <= period.to;
+    if (!inside && !(date >= addDays(period.from, -1) && Date.parse(since) <= at && at < Date.parse(until))) continue;
+    const match = sealed.get(punch.id);
+    if (match?.kind === punch.kind && Date.parse(match.at) === at) {
+      if (inside && (punch.recorded || seen.own.includes(punch.id))) result.found.push(punch.id);
+    } else if (match) result.findings.push({ what: "differs", punch, sealed: match });
+    else if (wasSealed.has(punch.id)) result.findings.push({ what: "vanished", punch });
+    else if (!(Date.parse(punch.recorded ?? "") >= sealedAt - commitMargin)) result.findings.push({ what: "missing", punch });
+    else if (inside) result.findings.push({ what: "late", punch });
+  }
+  return result;
+}
+
+/** Saves a file for `punchclock verify`, which needs the checkpoint before the entries. */
+export function download({ format, checkpoint, keys, period, employee, people, entries }: File, name: string): void {
+  const text = JSON.stringify({ format, checkpoint, keys, period, employee, people, entries });
+  const href = URL.createObjectURL(new Blob([text], { type: "application/json" }));
+  Object.assign(document.createElement("a"), { href, download: `${name}.json` }).click();
+  setTimeout(() => URL.revokeObjectURL(href), 60_000);
+}

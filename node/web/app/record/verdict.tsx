@@ -1,0 +1,97 @@
+// What the phone has found out about a period, in words.
+
+import type { VNode } from "preact";
+import { t as shared } from "../../src/messages.js";
+import { addDays, date, dateRange, dateTime } from "../lib/format";
+import { download, type Finding, latestOf, type Period, type Punch } from "./file";
+import { t } from "./texts";
+import { isAlarming, type Report, zoneOf } from "./witness";
+
+export const when = (at: string | number): string => dateTime(at, zoneOf());
+
+export const punchText = ({ kind, at }: Omit<Punch, "id">): string => `${shared(`kind_${kind}`)}, ${when(at)}`;
+
+export function periodName({ from, to }: Period): string {
+  const isMonth = from.endsWith("-01") && addDays(to, 1).endsWith("-01") && from.slice(0, 7) === to.slice(0, 7);
+  return isMonth ? date(from, { month: "long", year: "numeric" }) : dateRange(from, to);
+}
+
+const findingText = ({ what, punch, sealed }: Finding): string =>
+  t(what, { punch: punchText(punch), sealed: sealed ? punchText(sealed) : "" });
+
+function warnings({ alarm, lost, newKeys, file, findings = [] }: Report): string[] {
+  const wrong = findings.filter(({ what }) => what !== "late");
+  const values = { date: lost ? when(lost.checked) : "", time: lost?.backup ? when(lost.backup) : "" };
+  return [
+    alarm && t(lost?.backup ? "restored" : alarm, values),
+    newKeys && t("newKey"),
+    wrong.length > 0 && !latestOf(file) && t("noStatement"),
+    ...wrong.map(findingText),
+  ].filter((text) => typeof text === "string");
+}
+
+function success(report: Report): string | undefined {
+  const { status, file, found = [], findings = [], period } = report;
+  if (isAlarming(report) || !latestOf(file) || (status !== "verified" && status !== "kept")) return undefined;
+  if (!found.length) return t(findings.length ? "sound" : "noPunches");
+  return t(findings.length ? "allBefore" : "all", { n: found.length, period: periodName(period) });
+}
+
+function remarks(report: Report): string[] {
+  const { status, period, file, last, alarm, findings = [] } = report;
+  const isSealed = period.state === "sealed";
+  return [
+    status === "unverified" && t("unverified"),
+    status === "unavailable" && t("unavailable"),
+    (status === "kept" || status === "unavailable") && last && t("checked", { date: when(last.checked) }),
+    !alarm && period.state !== "sealed" && t(period.state === "open" && period.entry === undefined ? "none" : period.state),
+    isSealed && !isAlarming(report) && !latestOf(file) && t(period.entry === undefined ? "none" : "unchecked"),
+    ...findings.filter(({ what }) => what === "late").map(findingText),
+  ].filter((text) => typeof text === "string");
+}
+
+export function Verdict({ report }: { report: Report }): VNode {
+  const [bad, good] = [warnings(report), success(report)];
+  return (
+    <>
+      {bad.length > 0 && (
+        <div class="record-alarm" role="alert">
+          {bad.map((text) => (
+            <p key={text}>{text}</p>
+          ))}
+          {report.newKeys && <Keys keys={report.newKeys} />}
+        </div>
+      )}
+      {good && <p class="record-good">{good}</p>}
+      {remarks(report).map((text) => (
+        <p key={text} class="record-soft">
+          {text}
+        </p>
+      ))}
+    </>
+  );
+}
+
+export const Keys = ({ keys }: { keys: string[] }): VNode => (
+  <>
+    {keys.map((key) => (
+      <code key={key} dir="ltr">
+        {key}
+      </code>
+    ))}
+  </>
+);
+
+export function Evidence({ report }: { report: Report }): VNode {
+  const { evidence, last, alarm, newKeys, period } = report;
+  const copies = (alarm || newKeys) && last && latestOf(last.file) ? [...evidence, last] : evidence;
+  return (
+    <>
+      {copies.map(({ file, checked }) => (
+        <button key={checked} type="button" onClick={() => download(file, `evidence-${period.from}-${period.to}-${checked}`)}>
+          {t("evidence", { date: when(checked) })}
+        </button>
+      ))}
+    </>
+  );
+}
