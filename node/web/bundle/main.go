@@ -81,7 +81,7 @@ func build(src string) (map[string][]byte, error) {
 // bundleAll builds the account and rota modules first, because the scripts that load them on demand need their names. No
 // page names them, so the service worker does not fetch them.
 func bundleAll(src string) ([]api.OutputFile, error) {
-	modules, err := bundle(src, nil, false, "../app/account/account.tsx", "../app/rota/myrota.tsx")
+	modules, err := bundle(src, nil, false, "../app/account/account.tsx", "../app/rota/myrota.tsx", "../app/record/record.tsx")
 	if err != nil {
 		return nil, err
 	}
