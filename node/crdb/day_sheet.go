@@ -24,7 +24,7 @@ type loading struct {
 	back, forward attendance.Date
 	documents     bool // and sources: what a fold compares and judges with
 	last          bool // the transaction reads nothing after the sheets
-	// evidence is set by a caller that has the rules and needs no stored days. It gets the decisions and what is erased.
+	// evidence is set by a caller that has the rules and needs no stored days. It gets what a sheet has no place for.
 	evidence *seal.Evidence
 	rules    *attendance.Rules // narrow the punches to their window, unless nil
 	// neighbours says that the spans are a page of one company's people, in the database's order.
@@ -144,9 +144,7 @@ func (db *DB) loadSheets(
 	l.chooseSources()
 	l.leaveErased()
 	if load.evidence != nil {
-		load.evidence.Gone = func(employee string, at time.Time) bool {
-			return l.erased.gone(employeeKey{work[0].Company, employee}, at)
-		}
+		load.evidence.KeptFrom = l.erased.keptFrom[employeeKey{work[0].Company, ""}]
 	}
 	return l.sheets, nil
 }

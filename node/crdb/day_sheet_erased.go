@@ -26,11 +26,6 @@ func (e *erased) has(id employeeKey, at time.Time) bool {
 	return slices.ContainsFunc(e.times[id], func(t timesheet.Times) bool { return !at.Before(t.Since) && at.Before(t.Until) })
 }
 
-// gone reports whether an erasure or the retention may have removed a row of some time.
-func (e *erased) gone(id employeeKey, at time.Time) bool {
-	return e.has(id, at) || dateOf(at) < e.keptFrom[employeeKey{id.company, ""}]
-}
-
 // queueErased reads what is erased of the employees, their badges and their companies.
 func (l *sheetLoader) queueErased(b *pgx.Batch) {
 	l.erased = erased{times: make(map[employeeKey][]timesheet.Times), keptFrom: make(map[employeeKey]attendance.Date)}

@@ -10,6 +10,7 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/seal"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/timesheet"
 )
@@ -22,22 +23,28 @@ const (
 			AND p.day BETWEEN $3 AND $4 ORDER BY p.day LIMIT 1),
 		(SELECT p.day FROM punches AS p WHERE p.crdb_region = $1::text::crdb_internal_region AND p.company_id = $2
 			AND p.day BETWEEN $3 AND $4 ORDER BY p.day DESC LIMIT 1)`
-	// punchesOfSQL reads the punches of some ids on the same days, each by its key. With a list of days in the condition,
-	// PostgreSQL would read all punches of the company for each id while it has no statistics. A late place is a subquery,
-	// because byKey would give a join a hint.
-	punchesOfSQL = selectPunches + `
-    coalesce(p.place, (SELECT l.place FROM punch_places AS l WHERE l.crdb_region = $1::text::crdb_internal_region
-        AND l.company_id = p.company_id AND l.employee_id = p.employee_id AND l.day = p.day AND l.punch_id = p.punch_id LIMIT 1), '')
+	// punchesByKey reads the punches of some ids on the same days, each by its key. With a list of days in the condition,
+	// PostgreSQL would read all punches of the company for each id while it has no statistics.
+	punchesByKey = selectPunches + ` coalesce(p.place, l.place, '')
 ` + spansSQL + ` CROSS JOIN unnest($4::date[]) AS d (day)
 JOIN punches AS p
     ON p.crdb_region = $1::text::crdb_internal_region AND p.company_id = u.company_id AND p.day = d.day
     AND p.employee_id = u.employee_id`
+	latePlaces = `LEFT JOIN punch_places AS l
+    ON l.crdb_region = $1::text::crdb_internal_region AND l.company_id = p.company_id AND l.employee_id = p.employee_id
+    AND l.day = p.day AND l.punch_id = p.punch_id AND p.place IS NULL`
 	selectPunches = `SELECT p.company_id, p.employee_id, p.punch_id, p.kind, p.punched_at, p.source, p.review, p.recorded_at,
     p.received_at, coalesce(p.sender_role, ''), coalesce(p.sender_subject, ''), coalesce(p.job, ''),`
 	// inRange finds the punches of the ids from $3 to $4. For a page of neighbours that is one range of the key for each
 	// day, instead of a lookup for each id and day.
 	inRange = `p.crdb_region = $1::text::crdb_internal_region AND p.company_id = $2 AND p.employee_id BETWEEN $3 AND $4`
 )
+
+// punchesOfSQL joins the places without a hint. On CockroachDB the lists keep any plan to these people's rows.
+func (db *DB) punchesOfSQL() string {
+	const listed = ` AND l.company_id = ANY ($2::text[]) AND l.employee_id = ANY ($3::text[])`
+	return db.byKey(punchesByKey) + db.dialect("\n"+latePlaces+listed, withLookups("\n"+latePlaces))
+}
 
 // queuePunchedDays reads which days of the windows have punches of the companies. A fold looks up each employee on each
 // day, and most windows reach into the future. A punch that is committed later is folded later.
@@ -146,6 +153,9 @@ func (l *sheetLoader) queuePunchesOf(
 		if source != nil {
 			p.Source = *source
 		}
+		if l.load.evidence != nil && owner != k {
+			l.load.evidence.Badges[seal.Owned{Employee: owner.employee, ID: p.ID}] = k.employee
+		}
 		l.each(owner, func(r *timesheet.Row) {
 			r.Punches = append(r.Punches, p)
 			for _, t := range [...]time.Time{recordedAt, since} {
@@ -160,7 +170,7 @@ func (l *sheetLoader) queuePunchesOf(
 		g = l.queueRange(b, g, targets, &k.employee, take)
 	}
 	if len(g.id) > 0 {
-		l.queue(b, punchesOfSQL, []any{g.company, g.id, g.days}, targets, take)
+		l.queueAs(b, l.db.punchesOfSQL(), []any{g.company, g.id, g.days}, targets, take)
 	}
 }
 

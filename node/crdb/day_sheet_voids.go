@@ -6,6 +6,7 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/seal"
 	"github.com/punchclock/punchclock/node/timesheet"
 )
 
@@ -42,6 +43,9 @@ func (l *sheetLoader) queueBadgeVoids(b *pgx.Batch) {
 			inherits := c.madeAt.Before(h.ChangedAt) && h.Reaches(void.WorkDate-slack, void.WorkDate+slack)
 			if inherits && h.Employee != void.Employee && !slices.Contains(heirs, h.Employee) {
 				heirs = append(heirs, h.Employee)
+				if e := l.load.evidence; e != nil {
+					e.Badges[seal.Owned{Employee: h.Employee, ID: void.ID}], e.Decisions[void.ID] = void.Employee, void.Decided
+				}
 				l.each(employeeKey{of, h.Employee}, func(r *timesheet.Row) { r.Corrections = append(r.Corrections, void.Correction) })
 			}
 		}

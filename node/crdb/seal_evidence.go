@@ -35,7 +35,10 @@ func (v *view) queueNames(ids []string) map[string]string {
 // are erased or have expired. Without the kind of entry that it is for, it reads the punches of any week start, as a
 // comparison needs them.
 func (db *DB) readEvidence(ctx context.Context, v *view, ids []string, from, to attendance.Date, kind seal.Kind) (e *seal.Evidence, err error) {
-	e = &seal.Evidence{RuleSet: v.queueRules(), RulesChanged: make(map[string]time.Time), Decisions: make(map[attendance.ID]*timesheet.Decision)}
+	e = &seal.Evidence{
+		RuleSet: v.queueRules(), RulesChanged: make(map[string]time.Time),
+		Decisions: make(map[attendance.ID]*timesheet.Decision), Badges: make(map[seal.Owned]string),
+	}
 	v.queueNow(&e.At)
 	var table, name string
 	var date, at time.Time
@@ -62,10 +65,10 @@ func (db *DB) readEvidence(ctx context.Context, v *view, ids []string, from, to 
 	}
 	named := slices.Clone(ids)
 	for i := range sheets[0].Rows {
-		if r := &sheets[0].Rows[i]; r.To == to && !e.Gone("", to.Time()) {
+		if r := &sheets[0].Rows[i]; r.To == to && to >= e.KeptFrom {
 			e.People = append(e.People, r.Timeline)
 			for j := range r.Corrections {
-				c := e.Correction(&r.Corrections[j])
+				c := e.Correction(r.Employee, &r.Corrections[j])
 				named = append(named, c.Author, c.DecidedBy)
 			}
 		}
@@ -102,20 +105,19 @@ func (db app) SealedPeople(ctx context.Context, home, company, after string, lim
 	return ids, err
 }
 
-// Rebadged implements sealing.Store.
-func (db app) Rebadged(ctx context.Context, home, company string, punches []attendance.ID, since time.Time) (moved []attendance.ID, err error) {
-	var ids [][16]byte
-	var days []time.Time
-	for _, id := range punches {
-		ids, days = append(ids, id), append(days, punch.ID(id).Day())
-	}
-	_, err = db.look(ctx, home, company, board.Look{Fresh: true}, func(ctx context.Context, v *view) (err error) {
-		moved, err = collect(ctx, v.last(), func(row pgx.CollectableRow) (id attendance.ID, err error) {
-			err = row.Scan((*[16]byte)(&id))
-			return id, err
-		}, `SELECT p.punch_id FROM punches AS p WHERE HERE(p) AND p.day = ANY ($4::date[]) AND p.punch_id = ANY ($5::uuid[])
-			AND p.employee_id IN (SELECT b.badge FROM badges AS b WHERE HERE(b) AND b.changed_at > $6)`, days, ids, since)
-		return err
+// Fates implements sealing.Store. The tombstone of a badge keeps no dates.
+func (db app) Fates(ctx context.Context, home, company string, punches []*seal.Moved, sealedAt time.Time) ([]seal.Fate, error) {
+	fates := make([]seal.Fate, len(punches))
+	_, err := db.look(ctx, home, company, board.Look{Fresh: true}, func(_ context.Context, v *view) error {
+		for i, p := range punches {
+			forEach(v.queue(`SELECT
+				EXISTS (SELECT 1 FROM punches AS p WHERE HERE(p) AND p.employee_id = $4 AND p.day = $5 AND p.punch_id = $6 AND p.kind = $7 AND p.punched_at = $8),
+				EXISTS (SELECT 1 FROM erasures AS e WHERE HERE(e) AND e.employee_id = $4 AND e.since <= $8 AND e.until > $8 AND e.kept_from = '1970-01-01'::date),
+				EXISTS (SELECT 1 FROM badges AS b WHERE HERE(b) AND b.badge = $4 AND b.changed_at > $9)`,
+				p.StoredAs, punch.ID(p.ID).Day(), [16]byte(p.ID), string(p.Kind), p.At, sealedAt),
+				[]any{&fates[i].Stored, &fates[i].Erased, &fates[i].Rebadged}, func() error { return nil })
+		}
+		return nil
 	})
-	return moved, err
+	return fates, err
 }

@@ -42,6 +42,13 @@ func (a *API) startSealing(c *call, home, period string) seal.State {
 	return ""
 }
 
+// resumeSealing is for a period that a node of 0.3 has closed again, which leaves no work in the database.
+func (a *API) resumeSealing(c *call, home string, periods ...seal.Period) {
+	if slices.ContainsFunc(periods, func(p seal.Period) bool { return p.State(a.deps.Sealer.Keys()) == seal.Sealing && !p.Begun() }) {
+		a.deps.Sealer.Wake(home, c.caller.Company)
+	}
+}
+
 type wireSeal struct {
 	Period   string          `json:"period"`
 	From     attendance.Date `json:"from"`
@@ -63,7 +70,9 @@ func (a *API) sealStatus(c *call) (reply, error) {
 	err := c.parameters().err
 	if err == nil {
 		err = a.deps.Homes.AtHome(c.ctx, c.caller.Company, func(home string) (err error) {
-			s, err = a.store().SealStatus(c.ctx, home, c.caller.Company, c.r.PathValue("period"))
+			if s, err = a.store().SealStatus(c.ctx, home, c.caller.Company, c.r.PathValue("period")); !s.Failing {
+				a.resumeSealing(c, home, s.Period)
+			}
 			return err
 		})
 	}
@@ -176,7 +185,7 @@ func (a *API) streamFile(c *call, q sealing.Query, edit func(*seal.Item), admit 
 	}
 	i := slices.IndexFunc(periods, func(p seal.Period) bool { return p.Name == q.Period })
 	switch {
-	case i >= 0 && periods[i].State(a.deps.Sealer.Keys()) == seal.Sealing:
+	case i >= 0 && (periods[i].Begun() || periods[i].State(a.deps.Sealer.Keys()) == seal.Sealing):
 		return reply{}, punch.Retryable(punch.Unavailable, 5*time.Second, "the period is being sealed; try again in a moment", nil)
 	case i < 0:
 		return reply{}, punch.Errorf(punch.NotFound, "the company has no period %s", q.Period)
@@ -203,6 +212,7 @@ func (a *API) streamFile(c *call, q sealing.Query, edit func(*seal.Item), admit 
 func (a *API) sealPeriods(c *call) (list []seal.Period, err error) {
 	err = a.deps.Homes.AtHome(c.ctx, c.caller.Company, func(home string) (err error) {
 		list, err = a.store().SealPeriods(c.ctx, home, c.caller.Company)
+		a.resumeSealing(c, home, list...)
 		return err
 	})
 	return list, err

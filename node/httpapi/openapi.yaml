@@ -2443,7 +2443,7 @@ paths:
       operationId: inspectStatements
       tags: [attendance]
       summary: The sealed file of a period for an inspector
-      description: Reasons and kinds of absence are withheld, and so are the statements of people without a day at the link's sites.
+      description: Reasons, badges and kinds of absence are withheld, and so are the statements of people without a day at the link's sites.
       security: []
       parameters:
         - {name: period, in: path, required: true, schema: {$ref: "#/components/schemas/Name"}}
@@ -4837,7 +4837,7 @@ components:
             nullable: true
             required: [of, salt, value]
             properties:
-              of: {type: string, description: "name, person, reason or absence"}
+              of: {type: string, description: "name, person, badge, reason or absence"}
               salt: {type: string}
               value: {type: string}
         absent: {type: string, description: "Why there is no text: erased, expired, withheld or missing."}
@@ -4845,8 +4845,8 @@ components:
     SealedEntry:
       type: object
       description: |
-        A hidden value is written as `#000` for the first of `hidden`. These are names, senders, authors, reasons and kinds
-        of absence.
+        A hidden value is written as `#000` for the first of `hidden`. These are names, senders, authors, badges,
+        reasons and kinds of absence.
       required: [kind, salt, company, period, from, to, closed_at, sealed_at]
       properties:
         kind: {type: string, description: "statement, amendment, closing or reopening"}
@@ -4858,7 +4858,7 @@ components:
         closed_at: {type: string, format: date-time}
         sealed_at: {type: string, format: date-time}
         by: {type: string, description: Who closed or reopened the period.}
-        people: {type: integer, description: "Of a closing: how many statements directly precede it."}
+        people: {type: integer, description: "Of a closing, or a reopening that interrupts one: how many statements directly precede it."}
         hidden:
           type: array
           description: For each disclosure, the SHA-256 of its `of`, `salt` and `value`, joined by line feeds.
@@ -4889,6 +4889,7 @@ components:
               sender_subject: {type: string}
               received_at: {type: string, format: date-time}
               job: {type: string}
+              badge: {type: string, description: "The id under which the punch is stored, if that is not the person's."}
         corrections:
           type: array
           items:
@@ -4912,6 +4913,7 @@ components:
               made_at: {type: string, format: date-time, description: "For a request that was decided, the time of the decision."}
               decided_by: {type: string}
               decision_reason: {type: string}
+              inherited: {type: boolean, description: The void was filed under a badge of the person.}
         plan: {type: object, description: "The person's `zone`, `rostered`, `employments`, `assignments`, `postings`, `shifts` and `absences` near the period."}
         rules: {type: object, description: "The `settings`, own `schedules` and `holidays` near the period, and when the latest was saved (`changed_at`)."}
         days:

@@ -90,7 +90,7 @@ func (c *sealChecks) checkSeals(ctx context.Context, db *crdb.DB, check sealing.
 
 func (c *sealChecks) printSeals(out io.Writer) {
 	found := &c.found
-	if found.Statements+found.Removed+found.faults() == 0 { // a company without seals
+	if found.Statements+found.Removed+found.faults() == 0 && c.keys == nil { // a company without seals
 		return
 	}
 	for _, f := range found.Findings {

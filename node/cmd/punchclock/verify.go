@@ -49,6 +49,12 @@ func (c *verifyCommand) Run(out io.Writer) error {
 			tally.line("Not checked, because the file says that they are %s: %d of its statements.", why, n)
 		}
 	}
+	if tally.reopened {
+		tally.line("The period was reopened, so these hours are not final.")
+	}
+	if tally.statements+tally.skipped == 0 {
+		return &client.ExitError{Status: exitNotRecomputed, Err: errors.New("the file has no statement whose hours could be checked")}
+	}
 	if tally.skipped > 0 {
 		return &client.ExitError{Status: exitNotRecomputed, Err: fmt.Errorf("the file is as it was sealed, but the hours of %d of its statements were not recomputed", tally.skipped)}
 	}
@@ -80,7 +86,7 @@ func (c *verifyCommand) keys(file io.Reader) (k *seal.Keys, err error) {
 // verified prints and counts the results of a file's entries.
 type verified struct {
 	out                         io.Writer
-	days                        bool
+	days, reopened              bool
 	statements, skipped, failed int
 	absent                      map[seal.Absent]int
 }
@@ -92,6 +98,7 @@ func (v *verified) line(format string, args ...any) {
 func (v *verified) take(r seal.Result) {
 	if r.Entry != nil {
 		v.describe(r.Index, r.Entry)
+		v.reopened = r.Entry.Kind == seal.KindReopening
 	}
 	switch {
 	case errors.Is(r.Err, seal.ErrNotRecomputed):

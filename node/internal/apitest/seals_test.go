@@ -193,6 +193,10 @@ func TestTheCheckNamesWhatAnAdministratorDid(t *testing.T) {
 		{"drops a person's rows", `ben: punch \S+ \(in at \S+\) was removed`, []string{`DELETE FROM punches` + bens, `DELETE FROM days` + bens, `DELETE FROM employees` + bens}, ""},
 		{"empties a statement", `ben: the statement in entry 1 cannot be trusted: its content is missing`, []string{`UPDATE seals SET body = NULL` + bens}, "missing without an erasure"},
 		{"feigns an erasure", `ben: has no statement, although punches had arrived`, []string{`UPDATE seals SET body = NULL, employee_id = NULL, removed = 'erased'` + bens}, ""},
+		{"feigns a retention", `statements are marked as expired, but no retention`, []string{`UPDATE seals SET body = NULL, employee_id = NULL, removed = 'expired'` + own + ` AND employee_id = 'mia'`}, ""},
+		{"forges a tombstone", `ben: is marked as erased, but still has a statement`, []string{`DELETE FROM punches` + bens,
+			`INSERT INTO erasures (crdb_region, company_id, employee_id, since, until, kept_from) VALUES ('eu-west', $1, 'ben', '2000-01-01', now(), current_date)`}, ""},
+		{"files a punch under another id", `ben: punch \S+ \(in at \S+\) was removed`, []string{`UPDATE punches SET employee_id = 'nobody'` + bens}, ""},
 		{"deletes a statement", `1 sealed entries were deleted from the tree, beginning with entry 1(.|\n)*ben: has no statement`, []string{`DELETE FROM seals` + bens}, "409"},
 		{"swaps a statement", `ben: the statement in entry 1 cannot be trusted: it was altered`, []string{`UPDATE seals SET body = (SELECT body FROM seals` + own + ` AND leaf = 2)` + bens}, "not in the signed tree"},
 		{"deletes all seals", `marked as sealed, but the tree lacks its closing`, []string{`DELETE FROM seals` + own}, "404"},
@@ -224,6 +228,12 @@ func TestAnAmendmentDoesNotHideARemovedPunch(t *testing.T) {
 	s.Run("attendance", "rebuild", s.Company, "--from="+s.DateIn(-9), s.database())
 	s.awaitSeal(func(got sealStatus) bool { return got.Amendments > 0 })
 	s.wantCommand(1, s.check(), `FAULT .* ben: punch \S+ \(in at \S+\) was removed`, "0 differ")
+
+	s.sql(`UPDATE punches SET punched_at = punched_at - interval '1 hour' WHERE company_id = $1 AND kind = 'out'`)
+	s.Run("attendance", "rebuild", s.Company, "--from="+s.DateIn(-9), s.database())
+	s.awaitSeal(func(got sealStatus) bool { return got.Amendments > 1 })
+	s.sql(`UPDATE seals SET body = NULL, employee_id = NULL, removed = 'erased' WHERE company_id = $1 AND leaf = 0`)
+	s.wantCommand(1, s.check(), `FAULT .* ana: has no statement, although`)
 }
 
 func TestOnlyAWitnessSeesASealReplacedWithTheRealKey(t *testing.T) {
@@ -250,13 +260,43 @@ func TestADamagedTreeIsNotExtended(t *testing.T) {
 	}
 }
 
-func TestABadgeThatChangesHandsIsNoTampering(t *testing.T) {
+func TestABadgeThatChangesHandsIsNoTamperingAndHidesNone(t *testing.T) {
 	t.Parallel()
-	s := newShop(t, "ana", "ben")
+	s := newShop(t, "ana", "ben", "cem")
+	s.given("badges badge,employee,from 88,ana,<-30> 99,cem,<-30>")
 	s.WorkedHours("77", 8, 8)
+	s.WorkedHours("88", 7, 8)
+	in := s.Punch(s.Token, "99", "in", s.At(9, 0).AddDate(0, 0, -5))
+	s.Post("/v1/corrections", object{"id": IDAt(time.Now()), "employee": "cem", "op": "retime", "target": in, "at": s.At(8, 0).AddDate(0, 0, -5), "reason": "queue"})
 	s.sql(`UPDATE punches SET received_at = received_at - interval '1 hour' WHERE company_id = $1`)
 	s.sealWeek()
-	s.given("badges badge,employee,from 77,ben,<-30>")
-	s.awaitSeal(func(got sealStatus) bool { return got.Amendments >= 2 })
-	s.wantCommand(0, s.check(), "note .* 77: punches have moved with a badge", "note .* ben: punches have moved with a badge")
+	s.given("badges badge,employee,from 77,ben,<-30> 88,ben,<-29>")
+	s.sql(`DELETE FROM badges WHERE company_id = $1 AND badge = '99'`) // as an import that removes the line
+	s.Run("attendance", "rebuild", s.Company, "--from="+s.DateIn(-9), s.database())
+	const moved = `: punch .* counts for another id now`
+	s.wantCommand(0, s.check(), "note .* 77"+moved, "note .* ana"+moved, "note .* cem"+moved, "note .* ben: punch .* came with a badge")
+
+	s.given("employees employee,name,active_to ben,BEN,<-2>")
+	s.Run("employee", "erase", s.Company, "ben", "--reason=request", "--database-url="+s.Env.DatabaseURL(home))
+	s.wantCommand(0, s.check(), "note .* ana: punch .* was erased with the holder of its badge")
+
+	s.sql(`DELETE FROM corrections WHERE company_id = $1`)
+	s.wantCommand(1, s.check(), `FAULT .* cem: correction .* was removed`)
+}
+
+func TestLookingAtASealResumesWhatAnOlderReleaseLeft(t *testing.T) {
+	t.Parallel()
+	s := workedWeek(t)
+	s.sealWeek()
+	s.sql(`UPDATE periods SET changed_at = now() WHERE company_id = $1`) // 0.3 has reopened and closed it, and marks no work
+	s.awaitSeal(func(got sealStatus) bool { return got.State == "sealed" })
+	file, _ := s.download(s.Token, "/v1/periods/week/statements")
+	s.wantCommand(0, s.verify(file), "entry 4: reopening", "entry 8: closing")
+	s.setWeek(false)
+	s.awaitSeal(func(sealStatus) bool {
+		var text []byte
+		file, text = s.download(s.Token, "/v1/periods/week/statements")
+		return bytes.Contains(text, []byte(`"index":9`))
+	})
+	s.wantCommand(0, s.verify(file), "The period was reopened")
 }

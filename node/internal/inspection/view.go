@@ -109,7 +109,7 @@ func correctionsOf(v *seal.Evidence, t *attendance.Timeline, d *attendance.Day) 
 		return Punch{kind, at.In(loc)}
 	}
 	for i := range t.Corrections {
-		c := v.Correction(&t.Corrections[i])
+		c := v.Correction(t.Employee, &t.Corrections[i])
 		if !concerns(&c.Correction, d) {
 			continue
 		}
@@ -139,10 +139,10 @@ func concerns(c *attendance.Correction, d *attendance.Day) bool {
 		slices.ContainsFunc(d.Sessions, func(s attendance.Session) bool { return at(s.In) || at(s.Out) })
 }
 
-// Redact withholds reasons and kinds of absence from an entry of a sealed file, and the whole statement of a person who
+// Redact withholds reasons, kinds of absence and badges from an entry of a sealed file, and the whole statement of a person who
 // has no day at the link's sites.
 func (g *Grant) Redact(it *seal.Item) {
-	it.Withhold(seal.Reason, seal.AbsenceKind)
+	it.Withhold(seal.Reason, seal.AbsenceKind, seal.Badge)
 	if it.Absent != "" || len(g.Sites) == 0 {
 		return
 	}

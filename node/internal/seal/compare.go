@@ -1,6 +1,7 @@
 package seal
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -20,8 +21,35 @@ type Finding struct {
 	What     string `json:"what"`
 	// Fault marks what Punchclock never does. Other findings look like ordinary work after a closing, such as a late punch.
 	Fault bool `json:"fault"`
-	// Punch is set if handing over a badge would explain the fault.
-	Punch attendance.ID `json:"-"`
+	// Moved is set if a badge that has changed hands would explain the fault.
+	Moved *Moved `json:"-"`
+}
+
+// Moved is a punch that a person has gained or lost.
+type Moved struct {
+	attendance.Punch
+	StoredAs string
+	Gained   bool
+}
+
+// Fate is what the database says about a Moved punch.
+type Fate struct {
+	Stored   bool // with the same kind and time
+	Erased   bool // as a punch under the badge of an erased person
+	Rebadged bool // its badge has had another holder since the seal
+}
+
+// Excuse turns the fault into a note if the punch's fate explains it.
+func (f *Finding) Excuse(fate Fate) {
+	switch m := f.Moved; {
+	case m.Gained && fate.Rebadged:
+		f.Fault, f.What = false, describe(&m.Punch)+" came with a badge that changed hands after the seal"
+	case m.Gained:
+	case fate.Stored:
+		f.Fault, f.What = false, describe(&m.Punch)+" counts for another id now, because a badge changed hands"
+	case fate.Erased:
+		f.Fault, f.What = false, describe(&m.Punch)+" was erased with the holder of its badge"
+	}
 }
 
 // inFlight is more than a punch takes from its arrival to its commit, so one that arrived just before a seal may miss it.
@@ -33,8 +61,8 @@ type comparison struct {
 	findings []Finding
 }
 
-func (c *comparison) add(fault bool, punch attendance.ID, format string, args ...any) {
-	c.findings = append(c.findings, Finding{c.Company, c.Period, c.Statement.Employee, fmt.Sprintf(format, args...), fault, punch})
+func (c *comparison) add(fault bool, moved *Moved, format string, args ...any) {
+	c.findings = append(c.findings, Finding{c.Company, c.Period, c.Statement.Employee, fmt.Sprintf(format, args...), fault, moved})
 }
 
 func (c *comparison) inPeriod(at time.Time) bool {
@@ -71,12 +99,16 @@ func (v *Evidence) Unsealed(closing *Entry, t *attendance.Timeline) []Finding {
 	c.SealedAt = closing.ClosedAt
 	for i := range t.Punches {
 		if p := &t.Punches[i]; c.inPeriod(p.At) && c.backdated(p.ReceivedAt) && c.Statement.Totals.Worked > 0 {
-			c.add(true, p.ID, "has no statement, although punches had arrived before the closing")
+			c.add(true, c.gained(p), "has no statement, although punches had arrived before the closing")
 			return c.findings
 		}
 	}
-	c.add(false, attendance.ID{}, "has no statement")
+	c.add(false, nil, "has no statement")
 	return c.findings
+}
+
+func (c *comparison) gained(p *attendance.Punch) *Moved {
+	return &Moved{*p, cmp.Or(c.live.punch(c.Statement.Employee, *p).Badge, c.Statement.Employee), true}
 }
 
 // shown returns a sealed value, or the present one if the sealed one is withheld.
@@ -92,19 +124,19 @@ func describe(p *attendance.Punch) string {
 }
 
 func (c *comparison) punches(list []attendance.Punch) {
-	s, live := c.Statement, make(map[attendance.ID]attendance.Punch, len(list))
+	s, live := c.Statement, make(map[attendance.ID]Punch, len(list))
 	for _, p := range list {
-		live[p.ID] = sealable(p)
+		live[p.ID] = c.live.punch(s.Employee, p)
 	}
 	for _, was := range s.Punches {
 		is, there := live[was.ID]
 		delete(live, was.ID)
-		was.SenderSubject = c.shown(was.SenderSubject, is.SenderSubject)
+		was.SenderSubject, was.Badge = c.shown(was.SenderSubject, is.SenderSubject), c.shown(was.Badge, is.Badge)
 		switch {
-		case !there && !c.live.Gone(s.Employee, was.At):
-			c.add(true, was.ID, "%s was removed", describe(&was))
+		case !there && attendance.DateOf(was.At) >= c.live.KeptFrom:
+			c.add(true, &Moved{was.Punch, cmp.Or(was.Badge, s.Employee), false}, "%s was removed", describe(&was.Punch))
 		case there && !same(was, is):
-			c.add(true, attendance.ID{}, "%s was altered: %s", describe(&was), changes(was, is))
+			c.add(true, nil, "%s was altered: %s", describe(&was.Punch), changes(was, is))
 		}
 	}
 	for i := range list {
@@ -112,9 +144,9 @@ func (c *comparison) punches(list []attendance.Punch) {
 		switch _, added := live[p.ID]; {
 		case !added || p.At.Before(s.Since) || !p.At.Before(s.Until):
 		case c.backdated(p.ReceivedAt):
-			c.add(true, p.ID, "%s was added with a time of arrival before the seal", describe(p))
+			c.add(true, c.gained(p), "%s was added with a time of arrival before the seal", describe(p))
 		case c.inPeriod(p.At) && p.At.Before(c.SealedAt):
-			c.add(false, attendance.ID{}, "%s arrived after the seal", describe(p))
+			c.add(false, nil, "%s arrived after the seal", describe(p))
 		}
 	}
 }
@@ -122,7 +154,7 @@ func (c *comparison) punches(list []attendance.Punch) {
 func (c *comparison) corrections(list []attendance.Correction) {
 	live := make(map[attendance.ID]Correction, len(list))
 	for i := range list {
-		live[list[i].ID] = c.live.Correction(&list[i])
+		live[list[i].ID] = c.live.Correction(c.Statement.Employee, &list[i])
 	}
 	name := func(x *Correction) string { return fmt.Sprintf("correction %s (%s on %s)", x.ID, x.Op, x.WorkDate) }
 	for _, was := range c.Statement.Corrections {
@@ -131,23 +163,24 @@ func (c *comparison) corrections(list []attendance.Correction) {
 		was.Author, was.Reason = c.shown(was.Author, is.Author), c.shown(was.Reason, is.Reason)
 		was.DecidedBy, was.DecisionReason = c.shown(was.DecidedBy, is.DecidedBy), c.shown(was.DecisionReason, is.DecisionReason)
 		if there && was.Decision == attendance.Requested && is.DecidedBy != "" && !c.backdated(is.MadeAt) {
-			c.add(false, attendance.ID{}, "%s was %s after the seal", name(&was), is.Decision)
+			c.add(false, nil, "%s was %s after the seal", name(&was), is.Decision)
 			was.Decision, was.MadeAt, was.DecidedBy, was.DecisionReason = is.Decision, is.MadeAt, is.DecidedBy, is.DecisionReason
 		}
 		switch {
-		case !there && !c.live.Gone(c.Statement.Employee, was.WorkDate.Time()):
-			c.add(true, was.Target, "%s was removed", name(&was)) // the holder of a badge inherits its voids
+		case !there && was.WorkDate >= c.live.KeptFrom:
+			c.add(!was.Inherited, nil, "%s was removed", name(&was))
 		case there && !same(was, is):
-			c.add(true, attendance.ID{}, "%s was altered: %s", name(&was), changes(was, is))
+			c.add(true, nil, "%s was altered: %s", name(&was), changes(was, is))
 		}
 	}
 	for i := range list {
 		switch x, added := live[list[i].ID]; {
 		case !added || x.WorkDate < c.From || x.WorkDate > c.To:
+		case x.Op == attendance.OpShift && !slices.ContainsFunc(c.Statement.Punches, func(p Punch) bool { return p.Source == x.Source }):
 		case c.backdated(x.MadeAt):
-			c.add(true, x.Target, "%s was added with a time before the seal", name(&x))
+			c.add(!x.Inherited, nil, "%s was added with a time before the seal", name(&x))
 		default:
-			c.add(false, attendance.ID{}, "%s was made after the seal", name(&x))
+			c.add(false, nil, "%s was made after the seal", name(&x))
 		}
 	}
 }
@@ -161,14 +194,14 @@ func (c *comparison) parts(sealed, live []named, unsaved func(name string) bool)
 		i := find(live, was.name)
 		switch differs := i < 0 || !same(was.value, live[i].value); {
 		case differs && i >= 0 && unsaved(was.name):
-			c.add(true, attendance.ID{}, "a rule was altered, %s: %s", was.name, changes(was.value, live[i].value))
+			c.add(true, nil, "a rule was altered, %s: %s", was.name, changes(was.value, live[i].value))
 		case differs && was.date <= c.To:
-			c.add(false, attendance.ID{}, "%s changed after the seal", was.name)
+			c.add(false, nil, "%s changed after the seal", was.name)
 		}
 	}
 	for _, is := range live {
 		if is.date <= c.To && find(sealed, is.name) < 0 {
-			c.add(false, attendance.ID{}, "%s changed after the seal", is.name)
+			c.add(false, nil, "%s changed after the seal", is.name)
 		}
 	}
 }

@@ -30,7 +30,7 @@ const (
 	KindStatement Kind = "statement" // one person's hours at a closing
 	KindAmendment Kind = "amendment" // a whole new statement, after an adjustment
 	KindClosing   Kind = "closing"   // directly follows the statements of its closing, and counts them
-	KindReopening Kind = "reopening"
+	KindReopening Kind = "reopening" // counts the statements of a closing that it interrupts
 )
 
 // Entry is a leaf of the tree. Its JSON text is what gets hashed, so it is stored and passed on as that text.
@@ -60,6 +60,7 @@ type Secret string
 const (
 	Name        Secret = "name"
 	Person      Secret = "person" // the id of a sender or an author
+	Badge       Secret = "badge"
 	Reason      Secret = "reason"
 	AbsenceKind Secret = "absence"
 )

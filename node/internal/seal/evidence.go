@@ -22,8 +22,15 @@ type Evidence struct {
 	People       []attendance.Timeline
 	Names        map[string]string // of these people and the authors of their corrections
 	Decisions    map[attendance.ID]*timesheet.Decision
-	// Gone reports whether an erasure or the retention may have removed what a person did at a time.
-	Gone func(employee string, at time.Time) bool
+	// Badges has the id under which a punch or a void is stored, where that is not its person's.
+	Badges   map[Owned]string
+	KeptFrom attendance.Date // the retention may have removed what is earlier
+}
+
+// Owned is a punch or a correction of a person.
+type Owned struct {
+	Employee string
+	ID       attendance.ID
 }
 
 // RuleName names a version of the settings, a version of a schedule, or a holiday.
@@ -49,7 +56,8 @@ func (v *Evidence) Statement(e *Entry, t *attendance.Timeline) (active bool, err
 	h.hideKinds(s.Plan.Absences)
 	s.Name = h.hide(Name, v.Names[t.Employee])
 	for i := range s.Punches {
-		s.Punches[i].SenderSubject = h.hide(Person, s.Punches[i].SenderSubject)
+		p := &s.Punches[i]
+		p.SenderSubject, p.Badge = h.hide(Person, p.SenderSubject), h.hide(Badge, p.Badge)
 	}
 	for i := range s.Corrections {
 		c := &s.Corrections[i]
@@ -88,34 +96,32 @@ func (v *Evidence) inputs(t *attendance.Timeline, from, to attendance.Date) *Sta
 	s.Since, s.Until = v.Rules.Window(from, to)
 	s.Rules = v.rulesOf(s.Plan.Assignments, from, to)
 	wanted := relevant(t, s.Since, s.Until)
-	s.Punches = make([]attendance.Punch, 0, len(t.Punches))
+	s.Punches = make([]Punch, 0, len(t.Punches))
 	for _, p := range t.Punches {
 		if wanted[p.ID] {
-			s.Punches = append(s.Punches, sealable(p))
+			s.Punches = append(s.Punches, v.punch(t.Employee, p))
 		}
 	}
 	for i := range t.Corrections {
 		if c := &t.Corrections[i]; wanted[c.ID] {
-			s.Corrections = append(s.Corrections, v.Correction(c))
+			s.Corrections = append(s.Corrections, v.Correction(t.Employee, c))
 		}
 	}
-	slices.SortFunc(s.Punches, func(a, b attendance.Punch) int { return cmp.Or(a.At.Compare(b.At), bytes.Compare(a.ID[:], b.ID[:])) })
+	slices.SortFunc(s.Punches, func(a, b Punch) int { return cmp.Or(a.At.Compare(b.At), bytes.Compare(a.ID[:], b.ID[:])) })
 	slices.SortFunc(s.Corrections, func(a, b Correction) int { return cmp.Or(a.MadeAt.Compare(b.MadeAt), bytes.Compare(a.ID[:], b.ID[:])) })
 	return s
 }
 
-// sealable leaves out where a phone was, which changes no hours and is not for an inspector to see.
-func sealable(p attendance.Punch) attendance.Punch {
+// punch leaves out where a phone was, which changes no hours and is not for an inspector to see.
+func (v *Evidence) punch(employee string, p attendance.Punch) Punch {
 	p.At, p.ReceivedAt, p.Place = p.At.UTC(), p.ReceivedAt.UTC(), punch.Place{}
-	return p
+	return Punch{p, v.Badges[Owned{employee, p.ID}]}
 }
 
 // Correction adds the decision, if there is one.
-func (v *Evidence) Correction(c *attendance.Correction) Correction {
-	if d := v.Decisions[c.ID]; d != nil {
-		return Correction{*c, d.Author, d.Reason}
-	}
-	return Correction{Correction: *c}
+func (v *Evidence) Correction(employee string, c *attendance.Correction) Correction {
+	d := cmp.Or(v.Decisions[c.ID], &timesheet.Decision{})
+	return Correction{*c, d.Author, d.Reason, v.Badges[Owned{employee, c.ID}] != ""}
 }
 
 // relevant returns the ids of the punches and corrections in a window, and of all that are linked to them by a target. A
@@ -130,6 +136,9 @@ func relevant(t *attendance.Timeline, since, until time.Time) map[attendance.ID]
 	}
 	for i := range t.Corrections {
 		e := timesheet.Entry{Correction: t.Corrections[i]}
+		if e.Op == attendance.OpShift && !slices.ContainsFunc(t.Punches, func(p attendance.Punch) bool { return p.Source == e.Source }) {
+			continue // it is about colleagues
+		}
 		if first, last := e.Dates(); first <= attendance.DateOf(until) && last >= attendance.DateOf(since) {
 			ids[e.ID] = true
 		}

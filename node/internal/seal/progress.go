@@ -53,6 +53,11 @@ func (p *Period) State(k *Keys) State {
 	}
 }
 
+// Begun reports whether the tree has some statements of a closing, and not yet the entry that counts them.
+func (p *Period) Begun() bool {
+	return p.Progress != nil && !p.Progress.ClosedAt.IsZero() && p.Progress.SealedAt.IsZero()
+}
+
 // reopened compares times, so that it also sees a period that is closed again, by any release.
 func (p *Period) reopened() bool {
 	return !p.Progress.ClosedAt.IsZero() && (!p.Closed || !p.ChangedAt.Equal(p.Progress.ClosedAt))
@@ -61,13 +66,10 @@ func (p *Period) reopened() bool {
 // Next returns a period whose closing or reopening is not in the tree yet, and the kind of entry that it needs. A closing
 // that has begun goes first, because nothing may come between its statements.
 func Next(periods []Period) (*Period, Kind) {
-	begun := func(p Period) bool {
-		return p.Progress != nil && !p.Progress.ClosedAt.IsZero() && p.Progress.SealedAt.IsZero()
-	}
 	waiting := func(p Period) bool {
 		return p.Progress != nil && (p.reopened() || p.Closed && p.Progress.ClosedAt.IsZero())
 	}
-	i := slices.IndexFunc(periods, begun)
+	i := slices.IndexFunc(periods, func(p Period) bool { return p.Begun() })
 	if i < 0 {
 		i = slices.IndexFunc(periods, waiting)
 	}
@@ -84,7 +86,7 @@ func Next(periods []Period) (*Period, Kind) {
 // Entry returns an entry of the period. A statement's is filled in by Evidence.Statement.
 func (p *Period) Entry(company string, kind Kind, now time.Time) *Entry {
 	e := &Entry{Kind: kind, Company: company, Period: p.Name, From: p.From, To: p.To, ClosedAt: p.Progress.ClosedAt, SealedAt: now}
-	if kind == KindClosing {
+	if kind == KindClosing || kind == KindReopening && p.Begun() {
 		e.People = p.Progress.People
 	}
 	if kind == KindClosing || kind == KindReopening && !p.Closed { // a later closing has replaced the name of who reopened

@@ -21,14 +21,20 @@ type Statement struct {
 	ZoneVersion string `json:"zone_version"`
 	// The statement has every punch from Since to before Until. That is more than the period, because weekly overtime
 	// looks back and a night shift ends later.
-	Since       time.Time          `json:"since"`
-	Until       time.Time          `json:"until"`
-	Punches     []attendance.Punch `json:"punches"`
-	Corrections []Correction       `json:"corrections"`
-	Plan        Plan               `json:"plan"`
-	Rules       Rules              `json:"rules"`
-	Days        []Day              `json:"days"`
-	Totals      Hours              `json:"totals"`
+	Since       time.Time    `json:"since"`
+	Until       time.Time    `json:"until"`
+	Punches     []Punch      `json:"punches"`
+	Corrections []Correction `json:"corrections"`
+	Plan        Plan         `json:"plan"`
+	Rules       Rules        `json:"rules"`
+	Days        []Day        `json:"days"`
+	Totals      Hours        `json:"totals"`
+}
+
+// Punch is a punch with the badge under which it is stored, if that is not the person's own id.
+type Punch struct {
+	attendance.Punch
+	Badge string `json:"badge,omitempty"` // hidden
 }
 
 // Correction is a correction, or a request with the decision about it. MadeAt is then the time of the decision.
@@ -36,6 +42,7 @@ type Correction struct {
 	attendance.Correction
 	DecidedBy      string `json:"decided_by,omitempty"`
 	DecisionReason string `json:"decision_reason,omitempty"`
+	Inherited      bool   `json:"inherited,omitzero"` // a void that was filed under a badge of the person
 }
 
 // Plan is what the person was to work.
@@ -141,11 +148,14 @@ func DaysOf(days []attendance.Day) (list []Day) {
 func (e *Entry) fold(rules *attendance.Rules) (_ []attendance.Day, err error) {
 	s := e.Statement
 	t := attendance.Timeline{
-		Company: e.Company, Employee: s.Employee, From: e.From, To: e.To, Punches: s.Punches, Rostered: s.Plan.Rostered,
+		Company: e.Company, Employee: s.Employee, From: e.From, To: e.To, Punches: make([]attendance.Punch, len(s.Punches)), Rostered: s.Plan.Rostered,
 		Employments: s.Plan.Employments, Assignments: s.Plan.Assignments, Postings: s.Plan.Postings,
 	}
 	if s.Plan.Zone != "" {
 		t.Location, err = zone.Load(s.Plan.Zone)
+	}
+	for i := range s.Punches {
+		t.Punches[i] = s.Punches[i].Punch
 	}
 	for i := range s.Corrections {
 		t.Corrections = append(t.Corrections, s.Corrections[i].Correction)

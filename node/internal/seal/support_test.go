@@ -29,7 +29,7 @@ func must[T any](value T, err error) T {
 // cafe has people who work a week by schedules of their own, with a correction and two absences that claim one date.
 func cafe(people int) *Evidence {
 	set := &attendance.RuleSet{Settings: []attendance.Settings{attendance.DefaultSettings("Europe/Madrid")}}
-	v := &Evidence{At: sealed, RuleSet: set, Names: map[string]string{}, Gone: func(string, time.Time) bool { return false }}
+	v := &Evidence{At: sealed, RuleSet: set, Names: map[string]string{}}
 	for i := range people {
 		id := fmt.Sprint("person", i)
 		set.Schedules = append(set.Schedules, attendance.Schedule{

@@ -62,7 +62,7 @@ type verifier struct {
 	head             Checkpoint
 	period, employee string
 	several          bool  // people
-	closed           bool  // the latest statement has its closing or reopening
+	closed           bool  // the latest statement has been counted
 	run, next        int64 // the entries from run to before next are all in the file
 }
 
@@ -102,16 +102,13 @@ func (v *verifier) follow(index int64, e *Entry) error {
 	if s := e.Statement; s != nil {
 		v.several, v.employee = v.several || v.employee != "" && v.employee != s.Employee, s.Employee
 	}
-	switch e.Kind {
-	case KindStatement:
-		v.closed = false
-	case KindClosing, KindReopening:
-		v.closed = true
+	if e.Kind == KindStatement || e.Kind == KindClosing || e.People > 0 {
+		v.closed = e.Kind != KindStatement
 	}
 	switch {
 	case e.Company != v.head.Company || e.Period != v.period:
 		return errors.New("it belongs to another company or period")
-	case e.Kind == KindClosing && index-v.run < int64(e.People):
+	case index-v.run < int64(e.People):
 		return fmt.Errorf("the closing sealed %d statements, and the file lacks entry %d or more of them", e.People, v.run-1)
 	}
 	return nil

@@ -66,6 +66,16 @@ func TestAnAlteredFileIsRefused(t *testing.T) {
 	}
 }
 
+func TestAReopeningDoesNotStandInForAClosing(t *testing.T) {
+	k, p := newKeys(t), week(2)
+	p.Progress.SealedAt = sealed
+	f := logOf(k, append(closing(cafe(2)), p.Entry("cafe", KindReopening, sealed))).file()
+	f.Entries = slices.Delete(f.Entries, 1, 3)
+	if _, err := verdict(f.text(), k); err == nil || !strings.Contains(err.Error(), "entry of its closing") {
+		t.Errorf("a file without a person and its closing: got %v", err)
+	}
+}
+
 type endless struct{ read int }
 
 func (e *endless) Read(p []byte) (int, error) {
@@ -120,6 +130,10 @@ func signed(k *Keys, text string) []byte {
 
 func TestAStatementTellsNothingOfOthersAndCanWithhold(t *testing.T) {
 	k, v := newKeys(t), cafe(3)
+	v.People[1].Corrections = append(v.People[1].Corrections, attendance.Correction{ // of everyone at a door that person1 never used
+		ID: attendance.ID{1}, Op: attendance.OpShift, WorkDate: monday, Source: "back", From: monday.Time(), Until: sealed, BySeconds: 60,
+		Decision: attendance.Accepted, Reason: "person0 noticed it", MadeAt: sealed,
+	})
 	entries := closing(v)
 	f := logOf(k, entries).file()
 	f.Employee, f.Entries = "person1", f.Entries[1:2]

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"time"
 
 	"golang.org/x/mod/sumdb/tlog"
 
@@ -31,7 +32,8 @@ type Check struct {
 	Statements int // that were compared
 	Removed    int // by erasure or retention
 
-	latest map[string]*seal.Entry // closing or reopening, by period
+	latest  map[string]*seal.Entry // closing or reopening, by period
+	expired map[string]bool        // periods with such a statement
 }
 
 func (c *Check) fault(period, employee, format string, args ...any) {
@@ -66,7 +68,7 @@ func (c *Check) Run(ctx context.Context) error {
 
 // walk recomputes the tree from its leaves. It keeps only the hashes of the right edge.
 func (c *Check) walk(ctx context.Context, periods []string) error {
-	c.latest = make(map[string]*seal.Entry)
+	c.latest, c.expired = make(map[string]*seal.Entry), make(map[string]bool)
 	t := tree{edge: seal.Hashes{}}
 	for {
 		rows, err := c.Store.SealRows(ctx, c.Home, c.Company, t.Size, periods, checkPage)
@@ -155,6 +157,7 @@ func (c *Check) open(r *seal.Row, chosen bool) {
 		return
 	case personal && r.Body == nil && (r.Removed == seal.Erased || r.Removed == seal.Expired):
 		c.Removed++
+		c.expired[r.Period] = c.expired[r.Period] || r.Removed == seal.Expired
 		return
 	}
 	e, err := r.Open()
@@ -202,6 +205,7 @@ func (c *Check) comparePeople(ctx context.Context, last *seal.Entry) error {
 		if err != nil {
 			return err
 		}
+		c.compareRemovals(last, live, rows)
 		for i := range live.People {
 			if err := c.comparePerson(ctx, last, live, &live.People[i], rows); err != nil {
 				return err
@@ -210,10 +214,27 @@ func (c *Check) comparePeople(ctx context.Context, last *seal.Entry) error {
 	}
 }
 
+// compareRemovals checks that rows and statements were erased or have expired together.
+func (c *Check) compareRemovals(last *seal.Entry, live *seal.Evidence, rows []seal.Row) {
+	if last.To < live.KeptFrom {
+		return
+	}
+	if c.expired[last.Period] {
+		c.expired[last.Period] = false
+		c.fault(last.Period, "", "statements are marked as expired, but no retention has reached the period")
+	}
+	for i := range rows {
+		id := rows[i].Employee
+		if (i == 0 || rows[i-1].Employee != id) && !slices.ContainsFunc(live.People, func(t attendance.Timeline) bool { return t.Employee == id }) {
+			c.fault(last.Period, id, "is marked as erased, but still has a statement; after an erasure by release 0.3, run `punchclock retention apply`")
+		}
+	}
+}
+
 func (c *Check) comparePerson(ctx context.Context, last *seal.Entry, live *seal.Evidence, t *attendance.Timeline, rows []seal.Row) error {
 	first, known := len(c.Findings), false
-	add := func(e *seal.Entry, found []seal.Finding, changes bool) error {
-		found, err := c.excuse(ctx, e, found)
+	add := func(sealedAt time.Time, found []seal.Finding, changes bool) error {
+		err := c.excuse(ctx, sealedAt, found)
 		for _, f := range found {
 			if (f.Fault || changes) && !slices.Contains(c.Findings[first:], f) {
 				c.Findings = append(c.Findings, f)
@@ -231,8 +252,8 @@ func (c *Check) comparePerson(ctx context.Context, last *seal.Entry, live *seal.
 			continue
 		}
 		c.Statements++
-		current := last.Kind == seal.KindClosing && e.ClosedAt.Equal(last.ClosedAt)
-		if err := add(e, live.Compare(e, t), current && !known); err != nil {
+		current := last.Kind == seal.KindClosing && e.Kind == seal.KindStatement && e.ClosedAt.Equal(last.ClosedAt)
+		if err := add(e.SealedAt, live.Compare(e, t), current); err != nil {
 			return err
 		}
 		known = known || current
@@ -240,25 +261,26 @@ func (c *Check) comparePerson(ctx context.Context, last *seal.Entry, live *seal.
 	if known || last.Kind != seal.KindClosing {
 		return nil
 	}
-	return add(&seal.Entry{SealedAt: last.ClosedAt}, live.Unsealed(last, t), true)
+	return add(last.ClosedAt, live.Unsealed(last, t), true)
 }
 
-// excuse turns a fault into a change if a badge was handed over, which moves its punches from one person to another.
-func (c *Check) excuse(ctx context.Context, e *seal.Entry, found []seal.Finding) ([]seal.Finding, error) {
-	var suspects []attendance.ID
+// excuse asks what has become of the punches that a person has gained or lost.
+func (c *Check) excuse(ctx context.Context, sealedAt time.Time, found []seal.Finding) error {
+	var moved []*seal.Moved
 	for _, f := range found {
-		if f.Punch != (attendance.ID{}) {
-			suspects = append(suspects, f.Punch)
+		if f.Moved != nil {
+			moved = append(moved, f.Moved)
 		}
 	}
-	if len(suspects) == 0 {
-		return found, nil
+	if moved == nil {
+		return nil
 	}
-	moved, err := c.Store.Rebadged(ctx, c.Home, c.Company, suspects, e.SealedAt)
-	for i := range found {
-		if f := &found[i]; slices.Contains(moved, f.Punch) {
-			f.Fault, f.What, f.Punch = false, "punches have moved with a badge that changed hands after the seal", attendance.ID{}
+	fates, err := c.Store.Fates(ctx, c.Home, c.Company, moved, sealedAt)
+	for i := 0; err == nil && i < len(found); i++ {
+		if found[i].Moved != nil {
+			found[i].Excuse(fates[0])
+			found[i].Moved, fates = nil, fates[1:]
 		}
 	}
-	return found, err
+	return err
 }

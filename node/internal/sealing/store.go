@@ -42,8 +42,8 @@ type checkStore interface {
 	// SealedPeople returns, in order, the ids that are in the roster or have a day or a statement.
 	SealedPeople(ctx context.Context, home, company, after string, limit int) ([]string, error)
 	Evidence(ctx context.Context, home, company string, employees []string, from, to attendance.Date) (*seal.Evidence, error)
-	// Rebadged returns those of some punches that are stored under a badge whose holders have changed since a time.
-	Rebadged(ctx context.Context, home, company string, punches []attendance.ID, since time.Time) ([]attendance.ID, error)
+	// Fates looks up some punches of a statement that was sealed at a time.
+	Fates(ctx context.Context, home, company string, punches []*seal.Moved, sealedAt time.Time) ([]seal.Fate, error)
 }
 
 // Due is a company with work.

@@ -3,10 +3,10 @@ import { texts } from "../lib/text";
 export const t = texts({
   links: ["Links for inspectors", "Links für Prüfer", "Enlaces para la inspección", "روابط المفتشين"],
   hint: [
-    "A link shows daily times, corrections and sealed files for the dates you choose, without notes, reasons or kinds of absence. It allows no changes, and each use is logged.",
-    "Ein Link zeigt tägliche Zeiten, Korrekturen und versiegelte Dateien der gewählten Tage, ohne Notizen, Gründe und Abwesenheitsarten. Er erlaubt keine Änderungen, und jeder Zugriff wird protokolliert.",
-    "Un enlace muestra horarios diarios, correcciones y archivos sellados de las fechas que elijas, sin notas, motivos ni tipos de ausencia. No permite cambios y cada uso queda registrado.",
-    "يعرض الرابط الأوقات اليومية والتصحيحات والملفات المختومة للتواريخ التي تختارها، دون ملاحظات أو أسباب أو أنواع غياب. لا يسمح بأي تغيير، ويُسجَّل كل استخدام.",
+    "A link shows daily times, corrections and sealed files for the dates you choose, without notes, reasons or kinds of absence. It allows no changes, and each use is logged. Sealed files hold whole statements, so they also show other sites and some days around a period.",
+    "Ein Link zeigt tägliche Zeiten, Korrekturen und versiegelte Dateien der gewählten Tage, ohne Notizen, Gründe und Abwesenheitsarten. Er erlaubt keine Änderungen, und jeder Zugriff wird protokolliert. Versiegelte Dateien enthalten ganze Nachweise, also auch andere Standorte und einige Tage um den Zeitraum.",
+    "Un enlace muestra horarios diarios, correcciones y archivos sellados de las fechas que elijas, sin notas, motivos ni tipos de ausencia. No permite cambios y cada uso queda registrado. Los archivos sellados contienen registros completos, así que también muestran otros centros y algunos días en torno al periodo.",
+    "يعرض الرابط الأوقات اليومية والتصحيحات والملفات المختومة للتواريخ التي تختارها، دون ملاحظات أو أسباب أو أنواع غياب. لا يسمح بأي تغيير، ويُسجَّل كل استخدام. تحتوي الملفات المختومة على كشوف كاملة، فتُظهر أيضًا مواقع أخرى وبعض الأيام حول الفترة.",
   ],
   none: ["No active links.", "Keine aktiven Links.", "No hay enlaces activos.", "لا توجد روابط سارية."],
   add: ["New link", "Neuer Link", "Nuevo enlace", "رابط جديد"],
