@@ -304,16 +304,15 @@ func TestSecretsAreWrittenWholeOrKept(t *testing.T) {
 	}
 }
 
-// TestSecretsHoldWhatMachinesRead fills the secrets as an operator does, and
-// looks whether each machine finds in its secrets every file that it reads.
-func TestSecretsHoldWhatMachinesRead(t *testing.T) {
+// authorityFolder returns a folder with every file that scripts/aws-secrets reads.
+func authorityFolder(t *testing.T) string {
+	t.Helper()
 	if _, err := exec.LookPath("jq"); err != nil {
 		t.Skip("jq is not installed")
 	}
-	secrets, env := store(t)
 	authority := t.TempDir()
 	for _, name := range []string{
-		"ca.crt", "gossip.keys", "operators.json", "licence", "database-url", "acme.client-secret", "mail-password", "nodes/eu-west-1.crt", "nodes/eu-west-1.key", "database/ca.crt", "database/node.crt", "database/node.key",
+		"ca.crt", "gossip.keys", "operators.json", "licence", "database-url", "acme.client-secret", "mail-password", "seal.key", "nodes/eu-west-1.crt", "nodes/eu-west-1.key", "database/ca.crt", "database/node.crt", "database/node.key",
 		"database/client.root.crt", "database/client.root.key", "database/client.punchclock_node.crt", "database/client.punchclock_node.key",
 		"database/client.punchclock_migrator.crt", "database/client.punchclock_migrator.key", "database/client.punchclock_operator.crt", "database/client.punchclock_operator.key",
 	} {
@@ -322,6 +321,42 @@ func TestSecretsHoldWhatMachinesRead(t *testing.T) {
 		}
 		mustWrite(t, authority, name, "content of "+name+"\n")
 	}
+	return authority
+}
+
+func TestAnOutdatedFolderDropsNoSealKey(t *testing.T) {
+	secrets, env := store(t)
+	authority := authorityFolder(t)
+	const first, second, retired = "PRIVATE+KEY+punchclock+0000000a+secret\n", "PRIVATE+KEY+punchclock+0000000b+secret\n", "punchclock+0000000a+public\n"
+	var stored string
+	for _, step := range []struct{ file, lacks string }{
+		{"", ""}, {first, ""}, {"", "0000000a"}, {first + second, ""}, {first, "0000000b"}, {retired + second, ""},
+		{"# punchclock+0000000a\n" + second, ""}, {second, ""},
+	} {
+		if mustWrite(t, authority, "seal.key", step.file); step.file == "" {
+			_ = os.Remove(filepath.Join(authority, "seal.key")) // a failure shows below
+		}
+		cmd := exec.Command("../scripts/aws-secrets", authority, "punchclock", "eu-west-1")
+		cmd.Env = env
+		out, err := cmd.CombinedOutput()
+		if (err != nil) != (step.lacks != "") || !strings.Contains(string(out), step.lacks) || strings.Contains(string(out), "+secret") {
+			t.Fatalf("%+v over %q: %v\n%s", step, stored, err, out)
+		}
+		if err == nil {
+			stored = step.file
+		}
+		var files map[string]string
+		if text, err := os.ReadFile(filepath.Join(secrets, "punchclock_gossip")); err != nil || json.Unmarshal(text, &files) != nil || files["seal.key"] != stored {
+			t.Fatalf("after %+v the secret is %v, %v; want the key file %q", step, files, err, stored)
+		}
+	}
+}
+
+// TestSecretsHoldWhatMachinesRead fills the secrets as an operator does, and
+// looks whether each machine finds in its secrets every file that it reads.
+func TestSecretsHoldWhatMachinesRead(t *testing.T) {
+	secrets, env := store(t)
+	authority := authorityFolder(t)
 	cmd := exec.Command("../scripts/aws-secrets", authority, "punchclock", "eu-west-1")
 	cmd.Env = env
 	if out, err := cmd.CombinedOutput(); err != nil {
@@ -334,7 +369,7 @@ func TestSecretsHoldWhatMachinesRead(t *testing.T) {
 		secrets, reads []string
 		from           string // where the paths stand
 	}{
-		{[]string{"eu-west-1_node", "gossip", "database_node"}, []string{"modules/nodes/files/node.yaml.tftpl", "modules/nodes/main.tf"}, "/run/punchclock/secrets/"},
+		{[]string{"eu-west-1_node", "gossip", "database_node"}, []string{"modules/nodes/files/node.yaml.tftpl", "modules/nodes/main.tf", "modules/nodes/settings.tf"}, "/run/punchclock/secrets/"},
 		{[]string{"authorities"}, []string{"modules/observability/files/aws.yaml.tftpl", "modules/observability/collector.tf"}, "/run/otelcol/"},
 		{[]string{"eu-west-1_database", "database_operator"}, []string{"modules/cockroachdb/files/setup", "modules/cockroachdb/files/console.sh"}, "$certs/"},
 		{[]string{"authorities"}, []string{"modules/cockroachdb/files/console.sh"}, "/etc/punchclock/"},

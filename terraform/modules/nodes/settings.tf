@@ -18,9 +18,14 @@ variable "settings" {
     condition     = !anytrue([for name in keys(var.settings) : startswith(name, "mail-")]) || length(setsubtract(["mail-server", "mail-from"], keys(var.settings))) == 0
     error_message = "settings: e-mail needs both mail-server and mail-from."
   }
+  validation {
+    condition     = lookup(var.settings, "seal-key-file", local.seal_key_file) == local.seal_key_file
+    error_message = "settings: seal-key-file must be ${local.seal_key_file}, where nodes get the file seal.key that scripts/aws-secrets stores."
+  }
 }
 
 locals {
+  seal_key_file = "/run/punchclock/secrets/seal.key"
   own_settings = concat(
     flatten(regexall("(?m)^([a-z-]+):", file("${path.module}/files/node.yaml.tftpl"))),
     ["sign-in-client-id", "sign-in-authorize-url", "sign-in-token-url", "sign-in-scope"],

@@ -259,7 +259,7 @@ run "what_a_node_is_started_with" {
     identity_providers = { acme = { issuer = "https://id.acme.example", client-id = "c: #1", company = "acme", unlisted = true } }
     settings = {
       mail-server     = "smtp.example.com:587", mail-from = "\"Zoë's: #1 $HOME `id` $${x}\" <clock@example.com>", mail-user = "0123"
-      queue-max-bytes = 67108864, webhook-private = true
+      queue-max-bytes = 67108864, webhook-private = true, seal-key-file = "/run/punchclock/secrets/seal.key"
     }
   }
   assert {
@@ -492,5 +492,11 @@ run "settings_written_as_flags" {
 run "settings_of_mail_without_a_sender" {
   command = plan
   variables { settings = { mail-server = "smtp.example.com:587" } }
+  expect_failures = [var.settings]
+}
+
+run "settings_with_a_seal_key_that_nodes_do_not_get" {
+  command = plan
+  variables { settings = { seal-key-file = "ca/seal.key" } }
   expect_failures = [var.settings]
 }
