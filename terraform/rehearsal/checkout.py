@@ -39,7 +39,8 @@ class Checkout:
             self.primary in self.regions and set(regions) <= set(self._listed),
             f"REGIONS must include {self.primary}, and may name only {', '.join(self._listed)}. It is: {regions}",
         )
-        self.deployment.update(account=ACCOUNT, sign_in=SIGN_IN, settings=mail.SETTINGS)
+        self.deployment.update(account=ACCOUNT, sign_in=SIGN_IN)
+        self.deployment["settings"].update(mail.SETTINGS)
         self.deployment["regions"] = [r for r in self.deployment["regions"] if r["name"] in self.regions]
         for region in self.deployment["regions"]:
             region["image"] = next(iter(ec2_backends[ACCOUNT][region["name"]].amis))

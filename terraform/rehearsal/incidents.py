@@ -88,7 +88,7 @@ def renew_certificates(cloud: Cloud, checkout: Checkout, server: Machine) -> Non
         return (checkout.root / "ca" / certificate).read_text().strip() in shown
 
     before = processes()
-    checkout.sh("renewal", re.sub(r".*(gossip keys|link create).*", "", checkout.step(4)))
+    checkout.sh("renewal", re.sub(r".*(gossip keys|seal-key|link create).*", "", checkout.step(4)))
     expect(active(server, "database-secrets.timer"), "the database server would not fetch new certificates")
     server.run("systemctl start database-secrets")  # the timer would take up to six minutes
     until(

@@ -1,17 +1,15 @@
 """An SMTP server on the machines' network, and one invitation that a booted node sends to it."""
 
 import asyncio
-import json
 import re
 import ssl
 from email import message_from_bytes, policy
-from typing import Any
 
 from aiosmtpd.smtp import SMTP, AuthResult, Envelope, Session
 
 import network
-from issuer import Issuer
-from shell import background, expect, run, say, until
+from api import Api
+from shell import background, expect, say, until
 
 PORT, USER, PASSWORD = 587, "clock", "rehearsal: #1"
 SETTINGS = {
@@ -45,19 +43,13 @@ class MailServer:
         return "250 OK"
 
 
-def invite(private: network.Network, issuer: Issuer, server: MailServer, url: str, company: str) -> None:
-    def post(path: str, body: object) -> Any:
-        token = f"Authorization: Bearer {issuer.manager_token(company)}"
-        with private.inside():
-            options = ["--fail-with-body", "--cacert", str(issuer.certificate), "-H", token, "--json", json.dumps(body)]
-            return json.loads(run("curl", "-sS", *options, url + path))
-
-    post("/v1/roster/employees", [{"employee": "anna", "name": "Anna", "email": RECIPIENT}])
-    post("/v1/mail/invitations", {"employees": ["anna"]})
+def invite(api: Api, server: MailServer) -> None:
+    api.call("POST", "/v1/roster/employees", [{"employee": "anna", "name": "Anna", "email": RECIPIENT}])
+    api.call("POST", "/v1/mail/invitations", {"employees": ["anna"]})
     [envelope] = until("the invitation arrives", lambda: server.received, 60)
     text = message_from_bytes(envelope.original_content or b"", policy=policy.default).get_content()
-    codes = re.findall(re.escape(url) + r"/#code=([\w-]+)", text)
-    expect(envelope.rcpt_tos == [RECIPIENT] and codes, f"{envelope.rcpt_tos} got no link to {url}:\n{text}")
-    offer = post("/v1/sign-in/preview", {"code": codes[0]})
+    codes = re.findall(re.escape(api.url) + r"/#code=([\w-]+)", text)
+    expect(envelope.rcpt_tos == [RECIPIENT] and codes, f"{envelope.rcpt_tos} got no link to {api.url}:\n{text}")
+    offer = api.call("POST", "/v1/sign-in/preview", {"code": codes[0]})
     expect(offer["subject"] == "anna", f"the invitation's code is not Anna's: {offer}")
     say("  a node logged in to the SMTP server over TLS, and delivered an invitation with a valid code")

@@ -12,6 +12,8 @@ import emulator
 import incidents
 import mail
 import punches
+import seals
+from api import Api
 from balancers import Balancers
 from checkout import Checkout
 from cloud import Cloud
@@ -86,7 +88,10 @@ def rehearse(cloud: Cloud, checkout: Checkout, issuer: Issuer) -> None:
     punches.expect_telemetry(cloud)
     say("Inviting an employee")
     url = f"https://{cloud.region}.{checkout.deployment['domain']}"
-    mail.invite(cloud.host.network, issuer, mail_server, url, punches.COMPANY)
+    api = Api(cloud.host.network, issuer, url, punches.COMPANY)
+    mail.invite(api, mail_server)
+    say("Sealing pay periods")
+    seals.seal_and_rotate(cloud, checkout, api)
 
 
 def main() -> None:
