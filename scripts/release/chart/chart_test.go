@@ -5,6 +5,7 @@ package chart_test
 import (
 	"bytes"
 	"io"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -27,7 +28,7 @@ func everything() map[string]any {
 	return map[string]any{
 		"region":     "eu-west",
 		"settings":   map[string]any{"token-jwks": "https://id.example.com/jwks.json", "gossip-seeds": []any{"10.2.0.1:7946"}},
-		"secrets":    map[string]any{"public": "punchclock-public", "migrator": "punchclock-migrator"},
+		"secrets":    map[string]any{"public": "punchclock-public", "migrator": "punchclock-migrator", "seal": "punchclock-seal"},
 		"monitoring": map[string]any{"enabled": true, "labels": map[string]any{"release": "prometheus"}},
 		"env":        []any{map[string]any{"name": "OTEL_TRACES_EXPORTER", "value": "otlp"}},
 	}
@@ -132,5 +133,30 @@ func TestPodsDrain(t *testing.T) {
 	}
 	if pod.EnableServiceLinks == nil || *pod.EnableServiceLinks {
 		t.Error("Kubernetes would set PUNCHCLOCK_PORT, and a node refuses it")
+	}
+}
+
+func TestTheSealKeyIsOptional(t *testing.T) {
+	settings := func(objects map[string]runtime.Object) string {
+		return objects["ConfigMap punchclock"].(*core.ConfigMap).Data["node.yaml"]
+	}
+	if got := settings(render(t, map[string]any{"region": "eu-west"})); strings.Contains(got, "seal") {
+		t.Errorf("release 0.3 would refuse the default settings:\n%s", got)
+	}
+	objects := render(t, everything())
+	if got := settings(objects); !strings.Contains(got, "\nseal-key-file: /secrets/seal/seal.key\n") {
+		t.Errorf("the settings lack the key file:\n%s", got)
+	}
+	pod := objects["Deployment punchclock"].(*apps.Deployment).Spec.Template.Spec
+	// A mount with a subPath would not follow a rotation.
+	if mounts := pod.Containers[0].VolumeMounts; !slices.ContainsFunc(mounts, func(m core.VolumeMount) bool {
+		return m.Name == "seal" && m.MountPath == "/secrets/seal" && m.SubPath == ""
+	}) {
+		t.Errorf("the mounts are %v, want the whole Secret at /secrets/seal", mounts)
+	}
+	if !slices.ContainsFunc(pod.Volumes, func(v core.Volume) bool {
+		return v.Name == "seal" && v.Secret.SecretName == "punchclock-seal" && *v.Secret.DefaultMode == 0o440
+	}) {
+		t.Errorf("the volumes are %v, want the Secret punchclock-seal, closed to others", pod.Volumes)
 	}
 }

@@ -38,6 +38,9 @@ seccompProfile: {type: RuntimeDefault}
 {{- if .Values.secrets.public }}
 {{- $own = merge $own (dict "public-cert-file" "/secrets/public/tls.crt" "public-key-file" "/secrets/public/tls.key") }}
 {{- end }}
+{{- if .Values.secrets.seal }}
+{{- $own = set $own "seal-key-file" "/secrets/seal/seal.key" }}
+{{- end }}
 {{- $settings := mergeOverwrite $own (deepCopy .Values.settings) }}
 {{- $seeds := append (index .Values.settings "gossip-seeds" | default list) (printf "%s-nodes.%s.svc:7946" .Release.Name .Release.Namespace) }}
 {{- toYaml (set $settings "gossip-seeds" $seeds) }}
