@@ -38,6 +38,7 @@ var unseen = map[string]string{
 	"punchclock_database_disk_free_ratio":    "of a node beside Debian's PostgreSQL",
 	"node_filesystem_avail_bytes":            "of node_exporter",
 	"node_filesystem_size_bytes":             "of node_exporter",
+	"punchclock_seals_failures_total":        "of a node with a seal key",
 	"punchclock_mail_stuck_total":            "of a node with a mail server",
 	"punchclock_mail_messages_total":         "of a node with a mail server",
 }

@@ -293,6 +293,16 @@ groups:
           summary: 'The sweep has repaired {{ $value | printf "%.0f" }} days in {{ $labels.cloud_region }}'
           description: 'In 15 minutes the sweep of {{ $labels.cloud_region }} has folded {{ $value | printf "%.0f" }} days whose punches were older than a minute. A node has died with its queue, or a queue has lost work.'
           runbook_url: RUNBOOK.md#sweeprepaired
+      # A company is retried every minute, by any node, so the sum over a region stays above 0 for as long as the fault lasts.
+      - alert: SealingFails
+        expr: sum by (cloud_region) (increase(punchclock_seals_failures_total[10m])) > 0
+        for: 15m
+        labels:
+          severity: ticket
+        annotations:
+          summary: 'Sealing fails in {{ $labels.cloud_region }}'
+          description: 'For 15 minutes nodes in {{ $labels.cloud_region }} have failed to read their seal key or to seal a closed period. Punches and payroll are unaffected.'
+          runbook_url: RUNBOOK.md#sealingfails
       # A rejected message is retried every 30 minutes, so the window spans two attempts.
       - alert: MailNotSent
         expr: |
