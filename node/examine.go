@@ -61,7 +61,8 @@ func Examine(ctx context.Context, cfg config.Node, deps Deps) (found []Finding) 
 	}
 	_, _, err = gossipKeys(&cfg, n.log)
 	report("gossip key", "", err)
-	var note string
+	note, err := examineSealKey(cfg.SealKeyFile)
+	report("seal key", note, err)
 	err = step(func(ctx context.Context) (err error) { note, err = n.examinePorts(ctx); return err })
 	report("ports", note, err)
 	if err := step(n.startDatabase); err != nil {

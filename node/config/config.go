@@ -45,7 +45,7 @@ type Node struct {
 
 	PunchTimeout time.Duration `help:"Time limit for one punch. Then its device is told to retry. The default outlasts the failover of a database region (2 to 7 s), and is about as long as a person waits at a gate." default:"15s"`
 
-	SealKeyFile string `help:"File of the keys that seal closed pay periods, the same on every node. punchclock seal-key add makes it. Without it periods close unsealed. The node loads a changed file." type:"path"`
+	SealKeyFile string `help:"File of the keys that seal closed pay periods, the same on every node. punchclock seal-key add makes it. Without it periods close unsealed. The node loads a changed file." type:"path" default:""`
 
 	PasskeyDomain string `help:"Domain that passkeys belong to, if not the common parent of --public-url and --public-origins. A change makes all passkeys useless."`
 
