@@ -52,6 +52,7 @@ func (c *Up) Run(ctx context.Context, out io.Writer) (err error) {
 	}
 	env, err := c.Start(ctx, os.Stderr, func(cfg *cluster.Config) {
 		cfg.WithoutNodes = c.WithoutNodes
+		cfg.Seals = cafe != nil && cluster.CanSeal(ctx, cfg.Binary)
 		traced(cfg)
 	})
 	if err != nil {
