@@ -67,6 +67,10 @@ func (c *adoptCommand) Run(ctx context.Context, out io.Writer) error {
 		}
 		fmt.Fprintf(out, "company %s is in %s with %d punches and %d other rows\n", id, home, copied.Punches, copied.Rows)
 	}
+	if !c.GiveUp && len(failed) < len(list) {
+		fmt.Fprintln(out, "if the old deployment sealed pay periods, add the lines of its --seal-key-file to that of the new nodes:",
+			"sealing cannot continue without at least their public keys")
+	}
 	return errors.Join(failed...)
 }
 
