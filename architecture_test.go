@@ -81,7 +81,7 @@ var mayImport = map[string][]string{
 	"node/internal/appstore":    {"node/internal/sealing", "node/internal/inspection", "node/punch", "node/internal/rota", "node/internal/payrun", "node/internal/ruleversion", "node/internal/signin", "node/enrol", "node/internal/leavers", "region", "node/internal/rulecache", "node/timesheet", "node/internal/ledger", "node/internal/leave", "node/internal/flexitime", "node/internal/history", "node/attendance", "node/board", "node/internal/change", "node/internal/etag", "node/roster", "node/internal/access", "node/internal/notify", "node/internal/dbconn", "node/internal/payexport", "node/internal/lookup"},
 	"node/internal/apispec":     {},
 	"node/internal/direction":   {"node/punch", "node/attendance"},
-	"node/internal/firstrun":    {"node/zone", "node/roster", "node/punch", "node/internal/profile", "node/internal/access", "node/enrol", "node/crdb", "node/config", "node/board", "node/auth"},
+	"node/internal/firstrun":    {"node/internal/seal", "node/internal/sealing", "node/zone", "node/roster", "node/punch", "node/internal/profile", "node/internal/access", "node/enrol", "node/crdb", "node/config", "node/board", "node/auth"},
 	"node/internal/flexitime":   {"node/internal/ledger", "node/attendance"},
 	"node/internal/profile":     {"node/punch", "node/attendance"},
 	"node/internal/provider":    {"node/punch"},

@@ -92,6 +92,8 @@ func TestManualRestoresEveryAcknowledgedPunch(t *testing.T) {
 	p.clock("out")
 	p.clock("in")
 	acknowledged := first.wantPunches(3)
+	const showKey = "stat -c '%U:%G %a' /etc/punchclock/seal.key\npunchclock seal-key show /etc/punchclock/seal.key"
+	key := find(t, `(root:punchclock 640\n\S+\n)$`, first.as("root", showKey))
 	p.open("about:blank")
 	first.destroy()
 
@@ -101,6 +103,9 @@ func TestManualRestoresEveryAcknowledgedPunch(t *testing.T) {
 	advice := second.as("admin", blocks(t, "backup.md", "Restore PostgreSQL", 1)[0])
 	advice = second.as("admin", find(t, "start Punchclock: `(.*?)`", advice))
 	second.wantPunches(1)
+	if restored := second.as("root", showKey); !strings.HasSuffix(restored, key) {
+		t.Errorf("after the restore and init the seal key is %s, want %s", restored, key)
+	}
 	second.startNginx()
 	p.open(origin) // still signed in
 	until(t, "the phone has resent its punches:\n"+acknowledged, func() (string, bool) {

@@ -122,6 +122,7 @@ func (c *backupRestoreCommand) afterLoad(ctx context.Context, out io.Writer, m f
 	} else {
 		start = "`sudo punchclock init DNS-NAME` with its first options on one machine, or else the nodes and punchclock-backup.timer"
 		fmt.Fprintln(out, "restored the database; this backup has no settings, so set up mail and BACKUP_COPY again")
+		fmt.Fprintln(out, "if pay periods were sealed, put seal.key back into", m.Folder, "before init makes another key")
 	}
 	if len(settings) == 0 {
 		fmt.Fprintln(out, "links.json is not beside the backup: without it, links from `punchclock link` must be made again")

@@ -20,6 +20,8 @@ import (
 
 	"github.com/punchclock/punchclock/node/config"
 	"github.com/punchclock/punchclock/node/crdb"
+	"github.com/punchclock/punchclock/node/internal/firstrun"
+	"github.com/punchclock/punchclock/node/internal/seal"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/node/lab/replicas"
@@ -99,10 +101,10 @@ func TestBackupsOfOneMachine(t *testing.T) {
 		_ = os.Remove(file) // the next count notices a failure
 	}
 
-	machine := t.TempDir()
+	machine, key := t.TempDir(), seal.NewKey()
 	collect := exec.CommandContext(ctx, "sh", "-ec", `mkdir -p etc/punchclock/mail etc/default
 		echo 'alone: true' >etc/punchclock/node.yaml; echo secret >etc/punchclock/mail/password; chmod 640 etc/punchclock/mail/password
-		echo BACKUP_COPY=/mnt/nas >etc/default/punchclock-backup; "$0" --settings .`, program)
+		echo BACKUP_COPY=/mnt/nas >etc/default/punchclock-backup; echo "$1" >etc/punchclock/seal.key; "$0" --settings .`, program, key)
 	collect.Dir, collect.Env = machine, append(os.Environ(), "BACKUP_FOLDER="+folder)
 	if text, err := collect.CombinedOutput(); err != nil {
 		t.Fatalf("%v: %s", err, text)
@@ -138,7 +140,7 @@ func TestBackupsOfOneMachine(t *testing.T) {
 	}
 	noted("last backup=TIME,last backup copy=TIME")
 
-	restoreOneMachine(t, db, filepath.Join(copies, name))
+	restoreOneMachine(t, db, filepath.Join(copies, name), key)
 }
 
 // runOnDatabase runs a command on a database, and returns what it said with its error.
@@ -163,7 +165,7 @@ func restoreFrom(t *testing.T, from, url, folder string) (string, error) {
 }
 
 // restoreOneMachine restores a backup, which is named without its endings, after each kind of failure.
-func restoreOneMachine(t *testing.T, db *cluster.Database, backup string) {
+func restoreOneMachine(t *testing.T, db *cluster.Database, backup, key string) {
 	url, folder, place := db.URLOf("restored", "us-east"), t.TempDir(), filepath.Dir(backup)
 	fails := func(from, url, folder, want string) {
 		t.Helper()
@@ -216,6 +218,10 @@ func restoreOneMachine(t *testing.T, db *cluster.Database, backup string) {
 		t.Fatal(text)
 	}
 	holds(filepath.Join(folder, "node.yaml"), "alone: true\n")
+	if _, err := (firstrun.Machine{Folder: folder}).AddSealKey(); err != nil { // as init does next
+		t.Fatal(err)
+	}
+	holds(filepath.Join(folder, "seal.key"), key+"\n")
 	holds(filepath.Join(folder, "mail/password"), "secret\n")
 	holds(filepath.Join(folder, "punchclock-backup"), "BACKUP_COPY=/mnt/nas\n")
 	const digest = `SELECT count(*) || ' ' || md5(string_agg(p::text, '' ORDER BY punch_id)) FROM punches AS p`

@@ -17,6 +17,7 @@ import (
 	"github.com/punchclock/punchclock/node/config"
 	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/firstrun"
+	"github.com/punchclock/punchclock/node/internal/sealing"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -88,6 +89,9 @@ func (c *initCommand) setUp(ctx context.Context, out io.Writer, m firstrun.Machi
 		}
 	}
 	fmt.Fprintln(out, "Settings are in", m.File())
+	if err := c.setUpSeals(ctx, out, m, &n.Node, planned == nil); err != nil { // it must not keep an owner from a new link
+		fmt.Fprintln(out, "Pay periods may close unsealed:", err)
+	}
 	switch {
 	case c.NoStart:
 		fmt.Fprintln(out, "To start the node: punchclock node --settings", m.File())
@@ -100,6 +104,28 @@ func (c *initCommand) setUp(ctx context.Context, out io.Writer, m firstrun.Machi
 		fmt.Fprint(out, welcome)
 	}
 	return err
+}
+
+// setUpSeals gives the node a seal key, unless it has one. again is true if init has run before.
+func (c *initCommand) setUpSeals(ctx context.Context, out io.Writer, m firstrun.Machine, cfg *config.Node, again bool) error {
+	added, err := m.AddSealKey()
+	if cfg.SealKeyFile = cmp.Or(cfg.SealKeyFile, added); err != nil || cfg.SealKeyFile == "" {
+		return err
+	}
+	if _, err := sealing.ReadKeys(cfg.SealKeyFile); err != nil {
+		return fmt.Errorf("%w; put the file back from a backup, or see RUNBOOK.md#sealingfails", err)
+	}
+	if added == "" || !again {
+		return nil
+	}
+	fmt.Fprintf(out, "Added seal-key-file, so that %s seals closed pay periods. Remove the setting before a rollback to 0.3.\n", added)
+	switch {
+	case m.Service && !c.NoStart:
+		return firstrun.RestartService(ctx)
+	case c.Trial == "":
+		fmt.Fprintln(out, "If the node is running, restart it.")
+	}
+	return nil
 }
 
 // check finds what would keep the node from starting. With saved settings the node may be running already, except in a trial.

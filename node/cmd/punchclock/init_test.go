@@ -26,7 +26,7 @@ func TestInitAsAService(t *testing.T) {
 	m, url := firstrun.Machine{Folder: t.TempDir(), Service: true}, db.URLOf("first", "us-east")
 	addrs, err := cluster.FreeAddrs(2)
 	if err == nil {
-		err = os.WriteFile(filepath.Join(m.Folder, "systemctl"), []byte("#!/bin/sh\necho \"$@\" >\"$0.args\"\n"), 0o700)
+		err = os.WriteFile(filepath.Join(m.Folder, "systemctl"), []byte("#!/bin/sh\necho \"$@\" >>\"$0.args\"\n"), 0o700)
 	}
 	if err != nil {
 		t.Fatal(err)
@@ -53,11 +53,27 @@ func TestInitAsAService(t *testing.T) {
 	first.PublicCertFile, first.PublicKeyFile = "", ""
 	expect(first, link)
 
+	keyFile := filepath.Join(m.Folder, "seal.key")
+	_, key := sealKey(t, "show", keyFile)
 	t.Setenv("PUNCHCLOCK_OPS_ADDR", node.Listener.Addr().String())
 	expect(initCommand{}, link)
+	settings, _ := os.ReadFile(m.File())
+	ofRelease03, found := strings.CutSuffix(string(settings), "seal-key-file: "+keyFile+"\n")
+	if err := os.WriteFile(m.File(), []byte(ofRelease03), 0o600); err != nil || !found {
+		t.Fatalf("the settings are %s, %v; want the seal key in them", settings, err)
+	}
+	expect(initCommand{}, "Remove the setting before a rollback")
+	if _, kept := sealKey(t, "show", keyFile); kept != key || key == "" {
+		t.Errorf("the key file changed from %q to %q", key, kept)
+	}
+	if err := os.Remove(keyFile); err != nil {
+		t.Fatal(err)
+	}
+	expect(initCommand{}, "put the file back from a backup")
 	expect(initCommand{}, "sudo punchclock --settings "+m.File()+" enrol revoke shop owner")
-	if args, err := os.ReadFile(filepath.Join(m.Folder, "systemctl.args")); string(args) != "enable --now punchclock.service\n" {
-		t.Errorf("systemctl got %q, %v; want the service enabled and started", args, err)
+	const start, restart = "enable --now punchclock.service\n", "try-restart punchclock.service\n"
+	if args, err := os.ReadFile(filepath.Join(m.Folder, "systemctl.args")); string(args) != start+restart+start+start+start {
+		t.Errorf("systemctl got %q, %v; want the service started each time, and restarted for its new setting", args, err)
 	}
 
 	// A company that is in use and has no owner, as after an upgrade.

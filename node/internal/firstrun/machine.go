@@ -96,6 +96,11 @@ func StartService(ctx context.Context, databaseURL string) (backups bool, err er
 	return backups, execute(ctx, "systemctl", args...)
 }
 
+// RestartService lets a running node take changed settings. It starts none.
+func RestartService(ctx context.Context) error {
+	return execute(ctx, "systemctl", "try-restart", "punchclock.service")
+}
+
 func execute(ctx context.Context, name string, args ...string) error {
 	_, err := output(ctx, name, args...)
 	return err

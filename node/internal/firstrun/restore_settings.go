@@ -88,7 +88,7 @@ var setting = regexp.MustCompile(`(?m)^\s*[^#\s]`)
 
 // RestoreSettings writes the files, and loses none that is there. On a machine that has node settings of its own, a
 // differing file stays and the backup's becomes NAME.from-backup. On a new machine the backup's takes its place, and the
-// other becomes NAME.before-restore. The notes name these files.
+// other becomes NAME.before-restore. Seal keys are merged. The notes name these files.
 func (m Machine) RestoreSettings(files []SavedFile) (notes []string, err error) {
 	own, err := m.read()
 	if err != nil || len(files) == 0 {
@@ -106,7 +106,13 @@ func (m Machine) RestoreSettings(files []SavedFile) (notes []string, err error) 
 			path = "/" + backupDefaults
 		}
 		have, err := os.ReadFile(path)
+		merged := false
+		if err == nil && f.name == sealKeyName && !bytes.Equal(have, f.content) {
+			merged, err = mergeSealKeys(path, have, f.content)
+		}
 		switch {
+		case merged:
+			notes = append(notes, fmt.Sprintf("%q has this machine's keys and the backup's; give all nodes this file", path))
 		case errors.Is(err, fs.ErrNotExist):
 			err = m.place(path, f)
 		case f.header.Typeflag == tar.TypeDir:

@@ -8,3 +8,4 @@ public-url: https://clock.example.com                    # how people reach this
 public-addr: ":443"
 public-acme-dir: /var/lib/punchclock/acme                # Let's Encrypt gives the certificate
 token-jwks: /etc/punchclock/links.json                   # `punchclock link` writes it
+seal-key-file: /etc/punchclock/seal.key                  # `punchclock seal-key add` writes it
