@@ -53,7 +53,7 @@ func ParseKeys(text string) (*Keys, error) {
 		}
 	}
 	if n := len(k.public); n == 0 || n > maxKeys {
-		return nil, fmt.Errorf("there must be 1 to %d keys, not %d; `punchclock seal-key add` makes one", maxKeys, n)
+		return nil, fmt.Errorf("there must be 1 to %d keys, not %d; `punchclock seal-key add` makes a new file", maxKeys, n)
 	}
 	return k, nil
 }
