@@ -228,7 +228,7 @@ func anOlderMigrateChangesNothing(t *testing.T, own *store) {
 // TestRightsChangeWithTheSchema holds that each change of the rights has a migration. Without one, two releases with
 // different rights have the same version, and the daily migrate of the older one revokes what the newer one needs.
 func TestRightsChangeWithTheSchema(t *testing.T) {
-	const known = "schema 28, rights 64ff55f6"
+	const known = "schema 29, rights 80bdc200"
 	for _, engine := range []Engine{CockroachDB, PostgreSQL} {
 		version, err := SchemaVersion(engine)
 		if err != nil {

@@ -65,6 +65,8 @@ func (s *store) columnsOf(table string) (names, values []string) {
 			value = fmt.Sprintf(`'2026-01-01T00:00:00Z'::timestamptz + n * interval '1 second' + interval '%d days'`, i)
 		case kind == "uuid":
 			value = fmt.Sprintf(`('01900000-0000-7000-8000-0000000%02d' || lpad(n::text, 3, '0'))::uuid`, i)
+		case kind == "bytea":
+			value = `decode(lpad(n::text, 4, '0'), 'hex')`
 		case kind == "boolean":
 			value = `n % 2 = 0`
 		case strings.Contains(kind, "int"):
