@@ -65,7 +65,7 @@ func (c *sealChecks) readWitness(name string) (seal.Checkpoint, error) {
 	if err != nil {
 		return seal.Checkpoint{}, err
 	}
-	defer file.Close()
+	defer file.Close() //nolint:errcheck // only read
 	h, err := seal.ReadHeader(file)
 	if err != nil {
 		return seal.Checkpoint{}, err

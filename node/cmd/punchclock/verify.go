@@ -30,7 +30,7 @@ func (c *verifyCommand) Run(out io.Writer) error {
 	if err != nil {
 		return err
 	}
-	defer file.Close()
+	defer file.Close() //nolint:errcheck // only read
 	keys, err := c.keys(file)
 	if err != nil {
 		return &client.ExitError{Status: exitInvalid, Err: errors.New(printable.Text(err.Error()))}
@@ -138,13 +138,13 @@ func (v *verified) describe(index int64, e *seal.Entry) {
 
 func sealedHours(e *seal.Entry, h *seal.Hours) string {
 	hours := func(seconds int64) string { return fmt.Sprintf("%d:%02d", seconds/3600, seconds%3600/60) }
-	text := "worked " + hours(h.Rounded)
+	parts := []string{"worked " + hours(h.Rounded)}
 	if h.Overtime != 0 {
-		text += ", overtime " + hours(h.Overtime)
+		parts = append(parts, "overtime "+hours(h.Overtime))
 	}
 	for _, a := range h.Absences {
 		kind, _ := e.Reveal(a.Kind)
-		text += ", " + cmp.Or(kind, "absence") + " " + hours(a.Seconds)
+		parts = append(parts, cmp.Or(kind, "absence")+" "+hours(a.Seconds))
 	}
-	return text
+	return strings.Join(parts, ", ")
 }

@@ -79,7 +79,7 @@ func (m Machine) ensureSealKey(path string) error {
 func mergeSealKeys(path string, own, saved []byte) (merged bool, err error) {
 	have, errOwn := seal.ParseKeys(string(own))
 	if _, errSaved := seal.ParseKeys(string(saved)); errOwn != nil || errSaved != nil {
-		return false, nil
+		return false, nil //nolint:nilerr // the caller then keeps both files
 	}
 	var missing []byte
 	for line := range strings.Lines(string(saved)) {

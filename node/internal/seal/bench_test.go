@@ -13,8 +13,8 @@ func BenchmarkAMonthsStatement(b *testing.B) {
 	p.To = monday + 29
 	t := &v.People[0]
 	for d := monday + 7; d <= p.To; d++ {
-		for kind, hour := range map[punch.Kind]time.Duration{punch.In: 8, punch.Out: 16} {
-			at := d.Time().Add(hour*time.Hour + time.Duration(d)*time.Millisecond)
+		for kind, hour := range map[punch.Kind]time.Duration{punch.In: 8 * time.Hour, punch.Out: 16 * time.Hour} {
+			at := d.Time().Add(hour + time.Duration(d)*time.Millisecond)
 			t.Punches = append(t.Punches, attendance.Punch{ID: attendance.ID(punch.IDAt(at)), Kind: kind, At: at, ReceivedAt: at, SenderRole: "employee", SenderSubject: t.Employee})
 		}
 	}

@@ -44,8 +44,8 @@ func cafe(people int) *Evidence {
 			},
 		}
 		for d := range attendance.Date(4) {
-			for kind, hour := range map[punch.Kind]time.Duration{punch.In: 8, punch.Out: 16} {
-				at := (monday + d).Time().Add(hour * time.Hour)
+			for kind, hour := range map[punch.Kind]time.Duration{punch.In: 8 * time.Hour, punch.Out: 16 * time.Hour} {
+				at := (monday + d).Time().Add(hour)
 				t.Punches = append(t.Punches, attendance.Punch{ID: attendance.ID(punch.IDAt(at)), Kind: kind, At: at, ReceivedAt: at, SenderRole: "employee", SenderSubject: id})
 			}
 		}

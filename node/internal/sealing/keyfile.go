@@ -18,7 +18,7 @@ func ReadKeys(name string) (*seal.Keys, error) {
 	if err != nil {
 		return nil, err
 	}
-	defer file.Close()
+	defer file.Close() //nolint:errcheck // only read
 	_, k, err := parseFile(file)
 	return k, err
 }
