@@ -28,6 +28,7 @@ func TestWhatRolesMayDo(t *testing.T) {
 		MakeCode:          "---c-c",
 		MakePayrollCode:   "-----c",
 		AssignRoles:       "-----c",
+		InviteInspector:   "-----c",
 		ReadSession:       "cccccc",
 		EndSession:        "cccccc",
 		ReadChanges:       "----cc",
