@@ -273,6 +273,8 @@ def s3(call: Call) -> Response | None:
     # Replication forgets its keys.
     if "replication" in request.args and request.method == "PUT":
         STORE["replication"] = request.data
+    if "replication" in request.args and request.method == "DELETE":
+        STORE.pop("replication", None)
     if "replication" in request.args and request.method == "GET" and "replication" in STORE:
         return Response(STORE["replication"], mimetype="text/xml")
     # A bucket forgets the tags with which it is created.
