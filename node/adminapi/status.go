@@ -24,7 +24,8 @@ type Status struct {
 	RestoredAt string `json:"restored_at,omitempty"`
 	// Companies are the first companies that an operator has suspended or limited.
 	Companies []Company `json:"companies,omitempty"`
-	// CompaniesUnknown says why Companies and RestoredAt are empty when the database did not answer.
+	// CompaniesUnknown is a fixed message that is set if Companies, RestoredAt or the regions' Unused flags could not be
+	// read from the database. Values that were read before the failure are kept.
 	CompaniesUnknown string `json:"companies_unknown,omitempty"`
 	// FoldFailures are the homes whose days the answering node cannot fold.
 	FoldFailures []FoldFailure `json:"fold_failures,omitempty"`

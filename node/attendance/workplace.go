@@ -9,7 +9,8 @@ import (
 	"github.com/punchclock/punchclock/node/zone"
 )
 
-// The limits of a Workplace. All of it must also fit into MaxRulesText.
+// These are the limits of a Workplace. The JSON of the whole Settings, including the Workplace, must also fit into
+// MaxRulesText bytes.
 const (
 	maxSites  = 100
 	maxJobs   = 200

@@ -15,7 +15,8 @@ import (
 	"github.com/punchclock/punchclock/region"
 )
 
-// RegionUse is a region of the database and its use.
+// RegionUse describes a region of the database: whether it is the primary, how many companies have their home there or
+// are moving in or out, and whether an operator has evacuated or degraded it.
 type RegionUse struct {
 	Name string `json:"name"`
 	// Primary is set for the region where CockroachDB keeps the leases of the global tables.

@@ -50,8 +50,8 @@ func (in Import) absences(r row) (list []Absence, err error) {
 	return list, nil
 }
 
-// readParts sets how much of each date an absence covers. It returns the parts of the first and the last date separately,
-// because these may be half days.
+// readParts returns how much of its first and its last date an absence covers, because either may be a half day. The caller
+// must have set a.Part. For an absence that is measured in minutes, readParts also stores the minutes of each date in a.
 func (in Import) readParts(r row, a *Absence, dates int) (first, last attendance.Part, err error) {
 	switch half := attendance.Part(r.Field("half_day")); {
 	case a.Part == attendance.SomeMinutes:
