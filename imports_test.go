@@ -38,8 +38,8 @@ var mayImport = map[string][]string{
 		"node/punch",
 	},
 	"node/timesheet": {
-		"node/attendance", "node/internal/leave/ledger", "node/internal/people/employment", "node/internal/store/optional",
-		"node/internal/store/storedrules", "node/punch", "node/zone", "region",
+		"node/attendance", "node/internal/leave/ledger", "node/internal/people/employment", "node/internal/store/fairshare",
+		"node/internal/store/optional", "node/internal/store/storedrules", "node/punch", "node/zone", "region",
 	},
 	"node/board": {
 		"node/attendance", "node/internal/days/correction", "node/internal/days/direction", "node/punch",
@@ -146,7 +146,7 @@ var mayImport = map[string][]string{
 		"node/internal/files/table", "node/internal/files/xlsx", "node/punch", "node/timesheet",
 	},
 	"node/internal/seal":         {"node/attendance", "node/punch", "node/timesheet", "node/zone"},
-	"node/internal/seal/sealing": {"node/attendance", "node/internal/seal", "node/punch"},
+	"node/internal/seal/sealing": {"node/internal/store/fairshare", "node/attendance", "node/internal/seal", "node/punch"},
 	"node/internal/seal/inspection": {
 		"node/attendance", "node/internal/people", "node/internal/seal", "node/punch", "node/timesheet", "node/zone",
 	},
@@ -191,7 +191,7 @@ var mayImport = map[string][]string{
 	"node/lab/drill": {
 		"node/adminapi", "node/certs", "node/client", "node/enrol", "node/internal/store/compact",
 		"node/internal/store/storedrules", "node/lab/cluster", "node/lab/drill/audit", "node/lab/load", "node/lab/payroll",
-		"node/lab/traceview", "node/punch", "region",
+		"node/lab/traceview", "node/lab/workload", "node/punch", "region",
 	},
 	"node/lab/drill/audit": {"node/lab/cluster"}, // shares no code with the product whose work it checks, and runs its command
 	"node/lab/demo": {
@@ -201,6 +201,7 @@ var mayImport = map[string][]string{
 	"node/lab/payroll":   {}, // an integrator may copy it
 	"node/lab/sample":    {"node/client", "node/lab/cluster", "node/punch"},
 	"node/lab/tour":      {"node/client", "node/lab/cluster", "node/lab/sample", "node/punch"},
+	"node/lab/workload":  {"node/lab/cluster"},
 	"node/lab/mailbox":   {},
 	"node/lab/visit":     {},
 	"node/lab/traceview": {},

@@ -9,7 +9,6 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/store/dbconn"
-	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
 )
@@ -20,32 +19,6 @@ import (
 // node/timesheet/DESIGN.md shows why this is correct.
 
 const (
-	// lockSheetsSQL locks each company's row in timesheets, which serializes the company's changes. It skips companies
-	// that have no fence in this region or that are moving. Rows are locked in the order of their ids, so that two folds
-	// cannot deadlock.
-	lockSheetsSQL = `SELECT t.company_id, t.next_seq, h.epoch
-FROM unnest($2::text[]) AS u (company_id)
-JOIN homes AS h
-    ON h.crdb_region = $1::text::crdb_internal_region AND h.company_id = u.company_id AND h.moving_from IS NULL
-JOIN timesheets AS t
-    ON t.crdb_region = $1::text::crdb_internal_region AND t.company_id = u.company_id
-ORDER BY t.company_id
-FOR UPDATE OF t
-FOR SHARE OF h`
-	// lockListedSQL is lockSheetsSQL for PostgreSQL, which would merge-join the rows of unnest with all companies of the
-	// home.
-	lockListedSQL = `SELECT t.company_id, t.next_seq, h.epoch FROM homes AS h
-JOIN timesheets AS t ON t.crdb_region = $1::text::crdb_internal_region AND t.company_id = h.company_id
-WHERE h.crdb_region = $1::text::crdb_internal_region AND h.company_id = ANY ($2::text[]) AND h.moving_from IS NULL
-ORDER BY t.company_id FOR UPDATE OF t FOR SHARE OF h`
-	openSheetsSQL = `INSERT INTO timesheets (crdb_region, company_id)
-SELECT h.crdb_region, h.company_id
-FROM unnest($2::text[]) AS u (company_id)
-JOIN homes AS h
-    ON h.crdb_region = $1::text::crdb_internal_region AND h.company_id = u.company_id AND h.moving_from IS NULL
-ORDER BY h.company_id
-FOR SHARE OF h
-ON CONFLICT (crdb_region, company_id) DO NOTHING`
 	// saveDaysSQL stores the start of the transaction as folded_at, because the fold has seen every punch that was
 	// committed before that time.
 	saveDaysSQL = `INSERT INTO days (crdb_region, company_id, work_date, employee_id, revision, seq, status, fold_version,
@@ -71,13 +44,6 @@ ON CONFLICT (crdb_region, company_id) DO NOTHING`
 		FROM unnest($2::text[], $3::text[], $4::text[], $5::date[], $6::int8[], $7::text[])
 			AS u (company_id, period, employee_id, work_date, seq, document)`
 )
-
-// sheetLock is what was read when a company's row in timesheets was locked: the number of the company's next change, and
-// its epoch.
-type sheetLock struct {
-	nextSeq int64
-	epoch   int64
-}
 
 // Fold implements timesheet.Store. The inputs are read after the lock, in the same transaction, so a fold of older inputs
 // cannot replace one of newer inputs.
@@ -118,68 +84,7 @@ func (db *DB) Fold(
 		db.queueOutcomes(pipelineOf(tx), home, locks, do(sheets))
 		return nil
 	})
-	return skipped, err
-}
-
-// lockSheets locks the rows in timesheets of the companies that are at this home and not moving, and creates the rows
-// that do not exist yet. Other companies are left out of the result.
-func (db *DB) lockSheets(ctx context.Context, tx pgx.Tx, home region.Name, companies []string) (map[string]sheetLock, error) {
-	locks, err := db.lockExisting(ctx, tx, home, companies)
-	if err != nil || len(locks) == len(companies) {
-		return locks, err
-	}
-	// If another transaction inserts the row first, this insert waits for it and does nothing, and the second attempt to
-	// lock finds the row.
-	if err := execLater(ctx, tx, db.dialect(withLookupJoins(openSheetsSQL), openSheetsSQL), string(home), companies); err != nil {
-		return nil, err
-	}
-	return db.lockExisting(ctx, tx, home, companies)
-}
-
-func (db *DB) lockExisting(ctx context.Context, tx pgx.Tx, home region.Name, companies []string) (map[string]sheetLock, error) {
-	rows, err := tx.Query(ctx, db.dialect(withLookupJoins(lockSheetsSQL), lockListedSQL), string(home), companies)
-	if err != nil {
-		return nil, err
-	}
-	locks := make(map[string]sheetLock, len(companies))
-	var company string
-	var lock sheetLock
-	_, err = pgx.ForEachRow(rows, []any{&company, &lock.nextSeq, &lock.epoch}, func() error {
-		locks[company] = lock
-		return nil
-	})
-	return locks, err
-}
-
-// lockSheet locks one company's row for a change. It refuses a company that is not here or that is moving.
-func (db *DB) lockSheet(ctx context.Context, tx pgx.Tx, home region.Name, company string) (sheetLock, error) {
-	locks, err := db.lockSheets(ctx, tx, home, []string{company})
-	if err != nil {
-		return sheetLock{}, err
-	}
-	lock, ok := locks[company]
-	if !ok {
-		return lock, db.explainClosed(ctx, tx, home, company)
-	}
-	return lock, nil
-}
-
-// movingRetryAfter is the Retry-After for a change of attendance while the company is moving. Moving a small company
-// takes seconds.
-const movingRetryAfter = 10 * time.Second
-
-func (db *DB) explainClosed(ctx context.Context, tx pgx.Tx, home region.Name, company string) error {
-	var moving bool
-	err := tx.QueryRow(ctx, `SELECT moving_from IS NOT NULL FROM homes
-		WHERE crdb_region = $1::text::crdb_internal_region AND company_id = $2`, string(home), company).Scan(&moving)
-	switch {
-	case err == nil && moving:
-		return punch.Retryable(punch.Unavailable, movingRetryAfter,
-			"the company is moving to another region, and its attendance cannot be changed meanwhile; try again", nil)
-	case err == nil, err == pgx.ErrNoRows: //nolint:errorlint // QueryRow.Scan returns it unwrapped
-		return notHome(0)
-	}
-	return err
+	return skipped, db.narrowLocked(ctx, home, err)
 }
 
 // changed collects the feed's changes of one transaction, and gives each the next sequence number of its company. The

@@ -12,6 +12,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/internal/store/dbconn"
+	"github.com/punchclock/punchclock/node/internal/store/fairshare"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
 )
@@ -39,7 +40,9 @@ func (db *DB) transaction(ctx context.Context, do func(context.Context, pgx.Tx) 
 // connections, so that lookups for the punches of other homes can go on while that home's database is unavailable.
 func (db *DB) homeTransaction(ctx context.Context, home region.Name, do func(context.Context, pgx.Tx) error) error {
 	slots := slotsOf(&db.changeSlots, string(home), controlConnections, changesPerCompany)
-	return inSlot(ctx, slots, func() error { return db.transaction(ctx, do) })
+	return db.retryTransaction(ctx, (*gateway).ControlPool, do, func(attempts func() error) error {
+		return inSlot(ctx, slots, func() error { return inShare(ctx, db.transactions, attempts) })
+	})
 }
 
 // noRegionRetries is how often a statement is retried when the database says that its region is unknown. It does not
@@ -52,21 +55,36 @@ const noRegionRetries = 8
 const readOnlyRetries = 8
 
 func (db *DB) transactionOn(ctx context.Context, of func(*gateway) *pool, do func(context.Context, pgx.Tx) error) error {
-	return inShare(ctx, db.transactions, func() error { return db.retryTransaction(ctx, of, do) })
+	return db.retryTransaction(ctx, of, do, func(attempts func() error) error { return inShare(ctx, db.transactions, attempts) })
 }
 
-func (db *DB) retryTransaction(ctx context.Context, of func(*gateway) *pool, do func(context.Context, pgx.Tx) error) error {
+// retryTransaction runs a transaction in the slots that inSlots takes. If its company is locked, it gives the slots back
+// and queues for them again, so that other companies get their turns.
+func (db *DB) retryTransaction(
+	ctx context.Context, of func(*gateway) *pool, do func(context.Context, pgx.Tx) error, inSlots func(attempts func() error) error,
+) error {
 	ctx, cancel := context.WithTimeout(ctx, transactionTimeout)
 	defer cancel()
 	defer store.ForgetMemo(ctx)
 	do = unlessCommitted(do)
+	for {
+		err := inSlots(func() error { return db.attemptTransaction(ctx, of, do) })
+		if !fairshare.IsLocked(err) || fairshare.IsImpatient(ctx) {
+			return err
+		}
+		db.metrics.retried(ctx, dbconn.CauseConflict)
+	}
+}
+
+// attemptTransaction repeats a transaction until it commits, is refused, finds its company locked, or ctx ends.
+func (db *DB) attemptTransaction(ctx context.Context, of func(*gateway) *pool, do func(context.Context, pgx.Tx) error) error {
 	for n := 0; ; n++ {
 		g := db.gateways.Pick(n)
 		p := of(g)
 		reason, err := db.gateways.TryPatiently(ctx, g, p, p.Attempt, func(ctx context.Context) error {
 			return db.executeTx(ctx, p.Pool, func(tx pgx.Tx) error { return do(store.WithMemo(ctx), tx) })
 		})
-		if _, refused := errors.AsType[*punch.Error](err); err == nil || refused {
+		if _, refused := errors.AsType[*punch.Error](err); err == nil || refused || fairshare.IsLocked(err) {
 			return err
 		}
 		if reason == dbconn.CauseWrongHost && len(db.gateways.All) == 1 && n >= readOnlyRetries {

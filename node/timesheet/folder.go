@@ -146,6 +146,7 @@ func (f *Folder) Written(items []punch.Item, outcomes []punch.Outcome) {
 	var w *worker
 	for i := range items {
 		if outcomes[i].Err != nil {
+			f.maybeWritten(&items[i].Punch, outcomes[i].Err, now)
 			continue
 		}
 		p := &items[i].Punch
@@ -162,6 +163,20 @@ func (f *Folder) Written(items []punch.Item, outcomes []punch.Outcome) {
 		w.queue.put(now, t)
 	}
 	if w != nil {
+		w.queue.signal()
+	}
+}
+
+// maybeWritten queues the fold of a late punch whose write may have committed although it failed. Its sender need not
+// retry, and the routine search for unfolded punches covers only the current dates.
+func (f *Folder) maybeWritten(p *punch.Punch, err error, now time.Time) {
+	if punch.CodeOf(err) != punch.Unavailable {
+		return
+	}
+	date := attendance.DateOf(p.Receipt(now).PunchedAt)
+	if date < attendance.DateOf(now.UTC())-missedDatesBack {
+		w := f.workerOf(region.Name(p.HomeRegion))
+		w.queue.put(now, touch{company: p.Company, employee: p.Employee, from: date, to: date})
 		w.queue.signal()
 	}
 }

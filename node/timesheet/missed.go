@@ -26,6 +26,8 @@ const (
 	// missedBack is how far back the scan goes. It covers a whole rush, during which an overloaded node may have folded
 	// nothing. Older punches are left to the passes over the current dates.
 	missedBack = 40 * time.Minute
+	// missedDatesBack is how many dates before today the scan covers. Older dates are left to the lateScan.
+	missedDatesBack = 1
 )
 
 // maxMissed is the most rows that one query returns. It is a fifth of the queue, and more than a worker can fold before
@@ -118,15 +120,21 @@ func (s *sweeper) missedStep(ctx context.Context, now time.Time) (worked bool, e
 func (s *sweeper) queueMissed(ctx context.Context, g *group, after, until, now time.Time) (all bool, err error) {
 	today := attendance.DateOf(now.UTC())
 	began := time.Now()
-	missed, err := s.w.f.deps.Store.Missed(ctx, s.w.home, g.companies, Recorded{today - 1, today + ahead, after, until}, maxMissed)
-	for _, d := range missed {
-		s.w.queue.put(now, touch{company: d.Company, employee: d.Employee, from: d.Date, to: d.Date, sweep: true})
-	}
-	s.w.queue.signal()
+	found, err := s.queueUnfolded(ctx, g.companies, Recorded{today - missedDatesBack, today + ahead, after, until}, now)
 	s.missed.pause = now.Add(s.pauseUnderPressure(began))
-	if all = err == nil && len(missed) < maxMissed; !all {
+	if all = err == nil && found < maxMissed; !all {
 		g.span = missedSpan
 		s.missed.pause = s.missed.pause.Add(s.w.f.cfg.PollEvery)
 	}
 	return all, err
+}
+
+// queueUnfolded queues the days of those selected punches that no fold has seen, and returns their number.
+func (s *sweeper) queueUnfolded(ctx context.Context, companies []string, punches Recorded, now time.Time) (int, error) {
+	missed, err := s.w.f.deps.Store.Missed(ctx, s.w.home, companies, punches, maxMissed)
+	for _, d := range missed {
+		s.w.queue.put(now, touch{company: d.Company, employee: d.Employee, from: d.Date, to: d.Date, sweep: true})
+	}
+	s.w.queue.signal()
+	return len(missed), err
 }

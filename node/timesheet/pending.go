@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/store/fairshare"
 )
 
 const (
@@ -112,7 +113,7 @@ func (s *sweeper) pendingStep(ctx context.Context, now time.Time) (worked bool, 
 	}
 	if len(done) > 0 {
 		scan.jobs = slices.DeleteFunc(scan.jobs, func(j *job) bool { return len(j.rows) == 0 })
-		err = errors.Join(err, s.w.f.store.DoneWithAll(ctx, s.w.home, done))
+		err = errors.Join(err, s.w.f.store.DoneWithAll(fairshare.Impatient(ctx), s.w.home, done))
 	}
 	return worked || len(pages) > 0, err
 }

@@ -1,6 +1,7 @@
 package timesheet
 
 import (
+	"slices"
 	"sync"
 	"time"
 
@@ -20,6 +21,7 @@ type queue struct {
 	mu        sync.Mutex // guards the fields below
 	companies map[string]*line
 	turns     []string // companies with entries, the next one first
+	resting   []rest   // companies with entries that are not in turns because they were locked, the earliest first
 	entries   int
 	lost      map[string]struct{} // companies to sweep
 	lostAll   bool                // so many companies were lost that every one is swept
@@ -101,6 +103,39 @@ func (q *queue) put(now time.Time, t touch) {
 	q.entries++
 }
 
+// lockedPause is how long a company that was locked stays out of the worker's transactions. Each further attempt makes
+// the other companies of its transaction wait for a second.
+const lockedPause = 2 * time.Second
+
+// rest is a company that takes no turn before a time.
+type rest struct {
+	company string
+	until   time.Time
+}
+
+// putOff returns the touches of one company to the queue, and lets the company rest for lockedPause.
+func (q *queue) putOff(now time.Time, touches []touch) {
+	for _, t := range touches {
+		q.put(now, t)
+	}
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	company := touches[0].company
+	i := slices.Index(q.turns, company)
+	if i < 0 {
+		return // the queue was full, or another worker has taken the company
+	}
+	q.turns = slices.Delete(q.turns, i, i+1)
+	q.resting = append(q.resting, rest{company, now.Add(lockedPause)})
+	// The age of the queue must go on growing, so that a lock which is never released raises an alert.
+	l := q.companies[company]
+	for _, t := range touches {
+		if !t.at.IsZero() && t.at.Before(l.since) {
+			l.since = t.at
+		}
+	}
+}
+
 // weekOf numbers the seven-day blocks of dates. It rounds down, so that the blocks before 1970 have seven dates too.
 func weekOf(d attendance.Date) attendance.Date {
 	if d < 0 {
@@ -145,10 +180,14 @@ func (q *queue) lose(company string) {
 // take removes and returns up to limit entries, provided that the first company was queued no later than due. Companies
 // that were queued later go along with it, because each transaction has an overhead of a dozen statements. A company
 // whose entries do not all fit goes to the back, so that a large company does not keep the others waiting. next is when
-// the company that is now first was queued, or zero if the queue is empty.
+// the company that is now first was queued or ends its rest, or zero if the queue is empty.
 func (q *queue) take(due time.Time, limit int) (touches []touch, next time.Time) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
+	for len(q.resting) > 0 && !q.resting[0].until.After(due) {
+		q.turns = append(q.turns, q.resting[0].company)
+		q.resting = q.resting[1:]
+	}
 	for len(q.turns) > 0 && len(touches) < limit {
 		company := q.turns[0]
 		l := q.companies[company]
@@ -174,6 +213,8 @@ func (q *queue) take(due time.Time, limit int) (touches []touch, next time.Time)
 	}
 	if len(q.turns) > 0 {
 		next = q.companies[q.turns[0]].since
+	} else if len(q.resting) > 0 {
+		next = q.resting[0].until
 	}
 	return touches, next
 }

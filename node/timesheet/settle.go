@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/store/fairshare"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -106,18 +107,27 @@ func (s *settling) settle(ctx context.Context, employees []string) error {
 		return err
 	}
 	for part := range transactions(touchesOf(s.Company, spans), s.clock()) {
-		err := s.step(ctx, func() error {
-			now := s.clock()
-			work := workOf(part, attendance.DateOf(now.UTC()))[0]
-			work.Fill = true
-			_, err := foldOnce(ctx, s.store, s.Home, work, s.purpose(), now)
-			return err
-		})
-		if err != nil {
+		if err := s.fold(ctx, part); err != nil {
 			return err
 		}
 	}
 	return s.settleBalances(ctx, employees)
+}
+
+// fold folds touches in one transaction. While the company is locked, it leaves the turns to other settlements.
+func (s *settling) fold(ctx context.Context, touches []touch) error {
+	for {
+		err := s.step(ctx, func() error {
+			now := s.clock()
+			work := workOf(touches, attendance.DateOf(now.UTC()))[0]
+			work.Fill = true
+			_, err := foldOnce(fairshare.Impatient(ctx), s.store, s.Home, work, s.purpose(), now)
+			return err
+		})
+		if !fairshare.IsLocked(err) || !wait(ctx, pauseInterval) {
+			return err
+		}
+	}
 }
 
 func (s *settling) purpose() purpose { return purpose{fillOnly: &Span{From: s.From, To: s.To}} }

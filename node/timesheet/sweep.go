@@ -8,12 +8,13 @@ import (
 	"slices"
 	"time"
 
+	"github.com/punchclock/punchclock/node/internal/store/fairshare"
 	"github.com/punchclock/punchclock/region"
 )
 
 // sweeper does all folding of a home that no punch on this node has asked for. One goroutine runs it in small steps, and
 // each step advances four kinds of work: days that have become due (dueScan), punches that no node has folded
-// (missedScan), refolds that are queued in the database (pendingScan), and comparisons of digests (lane).
+// (missedScan and lateScan), refolds that are queued in the database (pendingScan), and comparisons of digests (lane).
 //
 // Work that is known to exist, such as due days, is found by one query and done as fast as the load from punches allows.
 // The search for unknown differences has a fixed budget, so more companies make its rounds longer rather than more
@@ -29,6 +30,7 @@ type sweeper struct {
 	due                 []dueScan
 	pending             pendingScan
 	missed              missedScan
+	late                lateScan
 	urgent, recent, old lane
 }
 
@@ -69,6 +71,11 @@ func (s *sweeper) holdBack(company string, now time.Time) {
 // fail logs the failure of one company and backs off from it. The failure is not returned as an error of the step,
 // because that would pause the work for all other companies.
 func (s *sweeper) fail(ctx context.Context, company string, err error, now time.Time) {
+	if fairshare.IsLocked(err) {
+		// A dead node's lock ends by itself, and a backoff that had grown meanwhile would outlast it.
+		s.companies[company].retry = now.Add(s.w.f.cfg.PollEvery)
+		return
+	}
 	s.holdBack(company, now)
 	if ctx.Err() == nil {
 		s.w.f.metrics.failed.Add(1)
@@ -154,7 +161,7 @@ func (s *sweeper) step(ctx context.Context) (worked bool, err error) {
 		s.polled = now
 		s.pending.more = true
 	}
-	for _, piece := range []func(context.Context, time.Time) (bool, error){s.dueStep, s.missedStep, s.pendingStep, s.compareStep} {
+	for _, piece := range []func(context.Context, time.Time) (bool, error){s.dueStep, s.missedStep, s.lateStep, s.pendingStep, s.compareStep} {
 		did, failure := piece(ctx, now)
 		worked = worked || did
 		err = errors.Join(err, failure)
@@ -200,6 +207,11 @@ func (s *sweeper) list(ctx context.Context, now time.Time) (changed bool, err er
 		changed = true
 		s.members = members
 		s.missed = missedScan{alarm: now, turn: s.missed.turn}
+		for name, c := range s.companies {
+			if c.owned {
+				s.late.add(name)
+			}
+		}
 	}
 	if changed {
 		s.divide(view, now)
@@ -223,6 +235,7 @@ func (s *sweeper) divide(view *region.View, now time.Time) {
 		if owns && !c.owned {
 			c.wake = now
 			c.fresh = true
+			s.late.add(name)
 		}
 		s.companies[name] = c
 		c.owned = owns
@@ -254,6 +267,7 @@ func (s *sweeper) takeLost(now time.Time) {
 		if c := s.companies[name]; c != nil {
 			c.wake = now
 			c.fresh = true
+			s.late.add(name)
 			c.lost = true
 		}
 	}

@@ -2,11 +2,13 @@ package timesheet
 
 import (
 	"context"
+	"errors"
 	"iter"
 	"slices"
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/store/fairshare"
 )
 
 // mostDates bounds the days that one transaction folds, summed over its employees. CockroachDB needs about a second to
@@ -113,6 +115,19 @@ func apart(ctx context.Context, touches []touch, do func([]touch) error, failed 
 	parts := slices.Collect(chunkByCompany(touches))
 	if len(parts) == 1 {
 		failed(touches, err)
+		return
+	}
+	if locked, ok := errors.AsType[*fairshare.LockedError](err); ok && len(locked.Companies) > 0 {
+		// The error names the companies, which saves a bisection that would wait for their locks at every step.
+		var others []touch
+		for _, part := range parts {
+			if slices.Contains(locked.Companies, part[0].company) {
+				failed(part, err)
+			} else {
+				others = append(others, part...)
+			}
+		}
+		apart(ctx, others, do, failed)
 		return
 	}
 	apart(ctx, slices.Concat(parts[:len(parts)/2]...), do, failed)

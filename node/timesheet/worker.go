@@ -11,6 +11,7 @@ import (
 	"go.opentelemetry.io/otel/trace"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/store/fairshare"
 	"github.com/punchclock/punchclock/node/internal/store/storedrules"
 	"github.com/punchclock/punchclock/region"
 	"github.com/punchclock/punchclock/tracing"
@@ -95,10 +96,14 @@ func (w *worker) await(ctx context.Context, until time.Time) {
 }
 
 // foldOrRetry folds touches. The touches of a company whose fold fails go back into the queue, until they have been tried
-// maxTries times.
+// maxTries times. A company that is only locked uses up no tries, and waits for lockedPause.
 func (w *worker) foldOrRetry(ctx context.Context, touches []touch) {
 	apart(ctx, touches, func(part []touch) error { return w.fold(ctx, part) }, func(part []touch, err error) {
 		if ctx.Err() != nil {
+			return
+		}
+		if fairshare.IsLocked(err) {
+			w.queue.putOff(w.f.deps.Clock(), part)
 			return
 		}
 		w.f.metrics.failed.Add(1)
@@ -126,7 +131,7 @@ func (w *worker) fold(ctx context.Context, touches []touch) error {
 func (w *worker) foldAnd(ctx context.Context, touches []touch, see func(*Sheet, storedrules.Compiled)) (written int, err error) {
 	f := w.f
 	held := w.f.holdRules()
-	ctx, cancel := context.WithTimeout(ctx, chunkTimeout)
+	ctx, cancel := context.WithTimeout(fairshare.Impatient(ctx), chunkTimeout)
 	defer cancel()
 	var result folded
 	defer func(asked []touch) { w.judge(asked, &result, err) }(touches)

@@ -14,6 +14,7 @@ import (
 	"go.opentelemetry.io/otel/metric"
 
 	"github.com/punchclock/punchclock/node/internal/seal"
+	"github.com/punchclock/punchclock/node/internal/store/fairshare"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -207,11 +208,11 @@ func (s *Sealer) step(ctx context.Context, j job) (appended int, more bool, err 
 			err = fmt.Errorf("panic: %v", p)
 		}
 	}()
-	return s.deps.Store.SealNext(ctx, j.home, j.company, s.Keys())
+	return s.deps.Store.SealNext(fairshare.Impatient(ctx), j.home, j.company, s.Keys())
 }
 
 func (s *Sealer) failed(ctx context.Context, j job, err error) {
-	if code := punch.CodeOf(err); ctx.Err() != nil || code == punch.NotHome {
+	if code := punch.CodeOf(err); ctx.Err() != nil || code == punch.NotHome || fairshare.IsLocked(err) {
 		return
 	}
 	// While the company is moving or its database is unavailable, PostponeSeals fails too. That is not a failure of
