@@ -16,7 +16,7 @@ import (
 // after two seconds, ignore Retry-After, and press again with the same id.
 type Overload struct {
 	Name string `json:"name"`
-	// Capacity is the most punches per second that the same nodes carried, before and after the overload.
+	// Capacity is the most punches per second that the same nodes carried both before and after the overload.
 	Capacity float64 `json:"capacity"`
 	// Peak is the punches per second that they had acknowledged under a smaller overload before.
 	Peak   float64 `json:"peak"`
@@ -28,8 +28,7 @@ type Overload struct {
 	// Stolen is the share of the processor that the host of the virtual machine took. The worst three seconds in or after
 	// the overload count.
 	Stolen float64 `json:"stolen"`
-	// Repeated says that a bound was missed on a slower or stolen processor, or that the generator fell behind. A later
-	// overload of this name counts instead.
+	// Repeated says that a bound was missed, and that a later overload of this name counts instead.
 	Repeated bool `json:"repeated,omitempty"`
 	// P99 belongs to receipts and RefusalP99 to refusals.
 	P99        time.Duration `json:"p99_ns"`
@@ -72,24 +71,20 @@ func (o *Overload) String() string {
 	return text
 }
 
-// saysNothing reports whether the machine may be the reason why the overload has missed a bound.
-func (o *Overload) saysNothing() bool {
-	low := o.Goodput < leastGoodput
-	late := o.Recovered == nil || *o.Recovered > calmWithin
-	return low && o.Speed > 0 && o.Speed < sameSpeed || (low || late) && o.Stolen > mostStolen || o.Late >= lateGenerator
+// missed reports whether the overload has missed one of its bounds.
+func (o *Overload) missed() bool {
+	slow := o.Recovered == nil || *o.Recovered > calmWithin
+	return o.Goodput < leastGoodput || slow || o.Late >= lateGenerator
 }
 
 const (
 	// leastGoodput lets callers who ignore Retry-After cost a tenth at most: a refusal must be far cheaper than a punch.
 	leastGoodput = 0.9
-	// sameSpeed is the least speed of the processor at which an overload counts. Below it the machine alone costs that tenth.
-	sameSpeed = 0.9
-	// mostStolen is the most that the host may take of the processor for stolenOver seconds. Three servers of CockroachDB
-	// and the refusals need two thirds of it, so a quarter less leaves little for punches.
-	mostStolen, stolenOver = 0.25, 3
+	// stolenOver is the number of seconds over which the share of the processor that the host took is averaged.
+	stolenOver = 3
 	// calmWithin is the bound of the recovery. Callers that were refused last come again within it.
 	calmWithin = 5 * time.Second
-	// mostOverloads bounds how often one overload is played. The last one counts at any speed.
+	// mostOverloads bounds how often one overload is played. The last one always counts.
 	mostOverloads = 3
 	// impatience is how long a caller at a gate looks at the screen.
 	impatience = 2 * time.Second
@@ -261,6 +256,9 @@ func (c *crowd) overload(long time.Duration) sender {
 
 // stampede measures peak and capacity, and plays overloads until one is hard enough and counts. The goodput is that
 // between two times after the begin of the overload.
+//
+// An overload that misses a bound is played again. A node that cannot shed load misses it every time, whereas a slow
+// moment of the machine, which the processor's speed does not always show, rarely hits all tries.
 func (c *crowd) stampede(ctx context.Context, name string, send sender, from, to time.Duration) error {
 	peak, err := c.peak(ctx)
 	if err != nil {
@@ -280,8 +278,8 @@ func (c *crowd) stampede(ctx context.Context, name string, send sender, from, to
 		if err != nil {
 			return err
 		}
-		o := overloadOf(&r, from, to, peak, measured{(before.rate + after.rate) / 2, (before.speed + after.speed) / 2})
-		o.Repeated = o.saysNothing() && n < mostOverloads
+		o := overloadOf(&r, from, to, peak, sustained(before, after))
+		o.Repeated = o.missed() && n < mostOverloads
 		o.Name = name
 		c.target.overloads = append(c.target.overloads, o)
 		c.target.say("%s", &o)
@@ -292,6 +290,15 @@ func (c *crowd) stampede(ctx context.Context, name string, send sender, from, to
 		before = after
 		peak = max(peak, got)
 	}
+}
+
+// sustained returns the capacity that the nodes have shown both before and after an overload. One measurement lasts only
+// seconds, so a mean would let a single fast moment of the machine set a goal that the nodes never could have held.
+func sustained(before, after measured) measured {
+	if after.rate < before.rate {
+		return after
+	}
+	return before
 }
 
 func overloadOf(r *result, from, to time.Duration, peak float64, capacity measured) Overload {

@@ -32,15 +32,14 @@ func TestRecovery(t *testing.T) {
 	}
 }
 
-// TestOnlyAMissOnASlowerProcessorSaysNothing has a capacity of 100 punches a second at a speed of 1.
-func TestOnlyAMissOnASlowerProcessorSaysNothing(t *testing.T) {
+func TestAnOverloadIsJudgedByTheCapacityThatLasted(t *testing.T) {
 	for _, c := range []struct {
-		acknowledged   int
-		speed, stolen  float64
-		recovers, want bool
+		acknowledged     int
+		before, after    float64
+		recovers, missed bool
 	}{
-		{80, 0.7, 0, true, true}, {80, 0.95, 0, true, false}, {80, 1.5, 0, true, false}, {95, 0.7, 0, true, false}, {80, 0, 0, true, false},
-		{80, 1, 0.4, true, true}, {80, 1, 0.2, true, false}, {95, 1, 0.4, true, false}, {95, 1, 0.4, false, true}, {95, 0.7, 0, false, false},
+		{95, 100, 100, true, false}, {95, 100, 200, true, false}, {95, 200, 100, true, false},
+		{80, 100, 200, true, true}, {95, 200, 200, true, true}, {95, 100, 100, false, true},
 	} {
 		var r result
 		lead := int(overloadLead / time.Second)
@@ -49,17 +48,21 @@ func TestOnlyAMissOnASlowerProcessorSaysNothing(t *testing.T) {
 			r.Series = append(r.Series, make([]load.Second, lead)...)
 		}
 		r.supply = slices.Concat(slices.Repeat([]load.Supply{{Speed: 9, Stolen: 1}}, lead),
-			slices.Repeat([]load.Supply{{Speed: c.speed}}, 7), slices.Repeat([]load.Supply{{Speed: c.speed, Stolen: c.stolen}}, 3))
-		if o := overloadOf(&r, 0, 10*time.Second, 120, measured{rate: 100, speed: 1}); o.saysNothing() != c.want {
-			t.Errorf("%+v: goodput %.2f at a speed of %.2f says nothing: %t", c, o.Goodput, o.Speed, !c.want)
+			slices.Repeat([]load.Supply{{Speed: 1}}, 7), slices.Repeat([]load.Supply{{Speed: 1, Stolen: 0.4}}, 3))
+		o := overloadOf(&r, 0, 10*time.Second, 120, sustained(measured{c.before, 2}, measured{c.after, 2}))
+		if o.missed() != c.missed {
+			t.Errorf("%+v: a goodput of %.2f has missed a bound: %t", c, o.Goodput, !c.missed)
+		}
+		if got := fmt.Sprintf("%.2f %.2f", o.Speed, o.Stolen); got != "0.50 0.40" {
+			t.Errorf("%+v: the processor's speed and its stolen share are %s, want 0.50 0.40", c, got)
 		}
 	}
 }
 
-func TestAnOverloadWithALateGeneratorSaysNothing(t *testing.T) {
+func TestAnOverloadWithALateGeneratorIsRepeated(t *testing.T) {
 	for late, want := range map[time.Duration]bool{lateGenerator / 2: false, lateGenerator: true} {
-		if o := (Overload{Goodput: 1, Recovered: new(time.Duration), Late: late}); o.saysNothing() != want {
-			t.Errorf("an overload whose generator was %s late says nothing: %t", late, !want)
+		if o := (Overload{Goodput: 1, Recovered: new(time.Duration), Late: late}); o.missed() != want {
+			t.Errorf("an overload whose generator was %s late is repeated: %t", late, !want)
 		}
 	}
 }
