@@ -52,6 +52,9 @@ type Config struct {
 	// CheckNetworks says whether this machine permits it. Proxies cannot be used with it.
 	Networks  bool
 	RoundTrip time.Duration
+	// PostgresInRegion puts a single PostgreSQL into the first region's network, so that partitions cut it off too. It has
+	// an effect only with Networks.
+	PostgresInRegion bool
 	// Distance puts round trips of 80 ms between the first two regions, 190 ms between the first and the third, and 120 ms
 	// between any others. A single PostgreSQL is in the first region. Proxies delay peer calls, the nodes' database
 	// connections and PostgreSQL's replication, which needs no root. Gossip, etcd, Patroni's REST API and the traffic among

@@ -82,7 +82,7 @@ func always(roundTrip time.Duration) func(net.Conn) time.Duration {
 // linkDatabase returns the address at which the nodes of a region reach a database server, or the Proxy in front of it.
 func (c *Cluster) linkDatabase(region string, h *host, addr string) (string, error) {
 	place := h.region
-	if place == AllRegions {
+	if place == AllRegions && c.cfg.postgresNetwork() == 0 {
 		place = c.cfg.Regions[0] // with Networks too, because it runs in no region's network
 	} else if c.cfg.Networks {
 		return addr, nil

@@ -40,6 +40,9 @@ func (c *Cluster) sever(region string, off bool) error {
 	return nil
 }
 
+// Host returns the IP address of a region. For "" it returns the address at which all regions reach this process.
+func (c *Cluster) Host(region string) string { return c.ws.host(c.regionNumber(region)) }
+
 // host is the address of a region by its number from 1. Number 0 is for processes that belong to no region.
 func (w *workspace) host(region int) string {
 	if w.network != nil {

@@ -64,6 +64,16 @@ func (c *Cluster) SetNodes(ctx context.Context, region string, group NodeGroup, 
 	return forEach(nodes[group.Count:], func(n *Node) error { return stopGroupNode(ctx, n, say) })
 }
 
+// Replace restarts one node with another executable, and returns when it is ready.
+func (c *Cluster) Replace(ctx context.Context, n *Node, binary string) error {
+	l, err := newLaunch(binary, nil)
+	if err != nil {
+		return err
+	}
+	c.prepare(n, l)
+	return n.Restart(ctx)
+}
+
 // KillRegion kills all nodes of a region without a drain. Its database stays up.
 func (c *Cluster) KillRegion(ctx context.Context, region string) error {
 	return c.changeRegion(ctx, region, (*Node).Kill)

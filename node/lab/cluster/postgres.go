@@ -25,7 +25,7 @@ func (d *Database) postgresHosts(ctx context.Context) ([]*host, error) {
 	if err := ownFolder(data, credential); err != nil {
 		return nil, err
 	}
-	addrs, err := d.ws.pick(d.ws.host(0), 1)
+	addrs, err := d.ws.pick(d.ws.host(d.cfg.postgresNetwork()), 1)
 	if err != nil {
 		return nil, err
 	}
@@ -53,6 +53,7 @@ func (d *Database) postgresHosts(ctx context.Context) ([]*host, error) {
 		return nil, fmt.Errorf("postgres: %w", err)
 	}
 	c.name = "postgres"
+	c.region = d.cfg.postgresNetwork()
 	c.path = filepath.Join(d.engine.Path, "postgres")
 	c.log = d.ws.logFile("postgres")
 	c.lastSignal = syscall.SIGQUIT // see end
@@ -64,6 +65,14 @@ func (d *Database) postgresHosts(ctx context.Context) ([]*host, error) {
 		c.args = append(c.args, noFsyncArgs...)
 	}
 	return []*host{{addr: addrs[0], command: c}}, err
+}
+
+// postgresNetwork returns the number of the network in which a single PostgreSQL runs. Number 0 is that of this process.
+func (c Config) postgresNetwork() int {
+	if c.Networks && c.PostgresInRegion {
+		return 1
+	}
+	return 0
 }
 
 // losePostgres replaces the server by one with an empty data folder.

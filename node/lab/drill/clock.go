@@ -9,6 +9,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"sync"
 	"sync/atomic"
 	"time"
 
@@ -37,12 +38,19 @@ func findClockBinary() (string, error) {
 }
 
 // clocks sets the clocks of nodes. Each node reads how far its clock is ahead from a file of its own.
-type clocks struct{ dir string }
+type clocks struct {
+	dir string
+	// fixed holds the names of the nodes that run a released executable, which refuses to start with such a file.
+	fixed sync.Map
+}
 
 func (c *clocks) file(node string) string { return filepath.Join(c.dir, node) }
 
 // env returns the setting that names a node's file.
 func (c *clocks) env(n *cluster.Node) []string {
+	if _, fixed := c.fixed.Load(n.Name); fixed {
+		return nil
+	}
 	return []string{"PUNCHCLOCK_LAB_CLOCK_FILE=" + c.file(n.Name)}
 }
 

@@ -23,11 +23,12 @@ import (
 type Command struct {
 	Name          string `arg:"" help:"Scenario to play, or all. Without a name the drill lists the scenarios." optional:""`
 	cluster.Setup `embed:""`
-	Cluster       string `help:"State file of a cluster that runs already, as 'punchclock-lab up' writes it. Its companies must have no other traffic: a row that the drill did not send counts as a fault." type:"existingfile"`
-	ReportTo      string `help:"State file of the cluster whose console shows the result. The default is --cluster." type:"existingfile"`
-	Inject        string `help:"Shell command that breaks something, instead of the scenario's own break." placeholder:"CMD"`
-	Heal          string `help:"Shell command that heals it." placeholder:"CMD"`
-	Region        string `help:"Region to break. The default is the database's primary region, which is the hardest to lose."`
+	Cluster       string  `help:"State file of a cluster that runs already, as 'punchclock-lab up' writes it. Its companies must have no other traffic: a row that the drill did not send counts as a fault." type:"existingfile"`
+	ReportTo      string  `help:"State file of the cluster whose console shows the result. The default is --cluster." type:"existingfile"`
+	Inject        string  `help:"Shell command that breaks something, instead of the scenario's own break." placeholder:"CMD"`
+	Heal          string  `help:"Shell command that heals it." placeholder:"CMD"`
+	Region        string  `help:"Region to break. The default is the database's primary region, which is the hardest to lose."`
+	Seed          *uint64 `help:"Seed from which the drill random draws its schedule of faults. Without --engine, odd seeds run on PostgreSQL and even seeds on Patroni. Default: a new seed."`
 	// Two cores that also run the whole cluster hold this rate easily. Each of nine pairs of home and entry gets
 	// eleven punches a second.
 	Rate   float64       `help:"Punches per second." default:"100"`
@@ -36,7 +37,7 @@ type Command struct {
 	After  time.Duration `help:"How long the load runs after the heal; 0 means the scenario's own time."`
 	// After the loss of a database region, leases return within about a minute.
 	Settle   time.Duration `help:"How long members and leases may take to be back after the heal." default:"90s"`
-	Previous string        `help:"The punchclock executable of the release before, for mixed-releases. Default: the drill builds it from the git history of the working folder." type:"existingfile"`
+	Previous string        `help:"The punchclock executable of the release before, for mixed-releases and random. Default: the drill builds it from the git history of the working folder." type:"existingfile"`
 	// make drill runs in the root of the source.
 	Terraform string `help:"Folder of the configuration that terraform-region applies." default:"terraform/local" type:"path"`
 	Out       string `help:"Folder for ledgers, results and pages." default:".run/drills" type:"path"`
@@ -55,6 +56,12 @@ var ErrSkipped = errors.New("the scenario cannot run here")
 func (c *Command) Run(ctx context.Context, out io.Writer) error {
 	if c.Distance && c.Cluster != "" {
 		return errors.New("--distance cannot change the running cluster of --cluster: give it to `punchclock-lab up` instead")
+	}
+	if c.Seed != nil && c.Name != randomName && c.Name != "all" {
+		return errors.New("--seed applies only to the drill random")
+	}
+	if c.Name == randomName && (c.Region != "" || c.Before != 0 || c.During != 0 || c.After != 0) {
+		return errors.New("the seed chooses the regions and times of the drill random: leave out --region, --before, --during and --after")
 	}
 	switch c.Name {
 	case "":
@@ -117,6 +124,9 @@ func (s *skipped) Error() string { return "skipped: " + s.reason }
 func (c *Command) one(ctx context.Context, sc Scenario, out io.Writer) (err error) {
 	own := *c // the next scenario chooses its engine and its binary anew
 	c = &own
+	if sc.Name == randomName {
+		return c.random(ctx, &sc, out)
+	}
 	if err := c.chooseEngine(&sc); err != nil {
 		return err
 	}
@@ -209,8 +219,9 @@ func (c *Command) folder(name string) (string, error) {
 
 // target starts a cluster, or finds the cluster that runs. The caller must call stop, also after an error.
 func (c *Command) target(ctx context.Context, sc *Scenario) (s *target, stop func() error, err error) {
-	say := func(format string, args ...any) { fmt.Fprintf(os.Stderr, format+"\n", args...) }
-	s = &target{victim: c.Region, local: c.Terraform, progress: os.Stderr, say: say}
+	s = newTarget()
+	s.victim = c.Region
+	s.local = c.Terraform
 	stop = func() error { return s.close(ctx) }
 	if s.lab, err = os.Executable(); err != nil {
 		return s, stop, err
@@ -242,15 +253,21 @@ func (c *Command) target(ctx context.Context, sc *Scenario) (s *target, stop fun
 func (c *Command) start(ctx context.Context, s *target, n needs) (err error) {
 	setup := c.Setup
 	if n.releases {
-		if s.releases, err = findReleases(ctx, c.Binary, c.Previous, s.say); err != nil {
-			if lacksOlderRelease(err) {
-				err = &skipped{err.Error()}
-			}
+		if err := c.findReleases(ctx, s); err != nil {
 			return err
 		}
 		setup.Binary = s.releases.older
 	}
 	return s.start(ctx, setup, n)
+}
+
+// findReleases gives a target this release and the one before, or returns a *skipped if there is none before.
+func (c *Command) findReleases(ctx context.Context, s *target) (err error) {
+	s.releases, err = findReleases(ctx, c.Binary, c.Previous, s.say)
+	if lacksOlderRelease(err) {
+		return &skipped{err.Error()}
+	}
+	return err
 }
 
 // find takes a cluster that runs already.

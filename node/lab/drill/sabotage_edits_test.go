@@ -100,3 +100,13 @@ func mustEdit(t *testing.T, edits []edit) map[string]string {
 	}
 	return texts
 }
+
+// threeFaults gives a node faults that break three different rules of the random drill.
+var threeFaults = sabotage(
+	// A dead node keeps its locks.
+	edit{"node/internal/store/dbconn/dbconn.go", `maps.Copy(settings, abandonmentSettings(c.Attempt))`, `maps.Copy(settings, settings)`},
+	// A change that finds its company locked is acknowledged instead of repeated.
+	edit{"node/crdb/retry.go", `		db.metrics.retried(ctx, dbconn.CauseConflict)`, `		return nil`},
+	// A fold overwrites the days of a closed period.
+	edit{"node/timesheet/derive.go", `closed := s.closed(day.Date)`, `closed := false`},
+)

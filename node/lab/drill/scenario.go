@@ -37,6 +37,7 @@ type needs struct {
 	clock     bool // a binary whose clock can be set
 	terraform bool // Terraform runs the victim's nodes instead of the cluster
 	releases  bool // the release before this one, with which the cluster starts
+	workload  bool // nodes that seal periods and deliver webhooks, and a database inside the regions' networks
 	// outside is set if the operator's own commands are enough. Then the drill can break a cluster that it did not
 	// start.
 	outside bool
@@ -75,7 +76,7 @@ const (
 // Scenarios returns all scenarios.
 func Scenarios() []Scenario {
 	return slices.Concat(regionScenarios(), shareScenarios(), standbyScenarios(), lossScenarios(),
-		gossipScenarios(), nodeScenarios(), attendanceScenarios())
+		gossipScenarios(), nodeScenarios(), attendanceScenarios(), randomScenarios())
 }
 
 // regionScenarios take a region or a part of it away.

@@ -48,6 +48,12 @@ type target struct {
 	processors  *load.Processors // nil until a scenario splits them
 }
 
+// newTarget returns a target that reports its progress on standard error.
+func newTarget() *target {
+	say := func(format string, args ...any) { fmt.Fprintf(os.Stderr, format+"\n", args...) }
+	return &target{progress: os.Stderr, say: say}
+}
+
 // nodes returns the victim's nodes.
 func (s *target) nodes() []*cluster.Node { return s.environment.Region(s.victim) }
 
@@ -237,12 +243,17 @@ func (s *target) start(ctx context.Context, setup cluster.Setup, n needs) (err e
 		if err != nil {
 			return err
 		}
-		s.clocks = &clocks{dir}
+		s.clocks = &clocks{dir: dir}
 	}
 	s.environment, err = setup.Start(ctx, s.progress, func(cfg *cluster.Config) {
 		cfg.Proxies = n.proxies
 		cfg.Networks = n.networks
 		cfg.RoundTrip = 40 * time.Millisecond
+		if n.workload {
+			cfg.Seals = true
+			cfg.PostgresInRegion = true
+			cfg.ExtraFlags = []string{"--webhook-private"}
+		}
 		cfg.ExtraEnv = func(node *cluster.Node) (env []string) {
 			if n.collector {
 				env = append(env, s.traced()...)

@@ -1,0 +1,173 @@
+package workload
+
+import (
+	"context"
+	"crypto/rand"
+	"encoding/base64"
+	"fmt"
+	"regexp"
+	"sync"
+	"time"
+	_ "time/tzdata" // the machine need not have the companies' time zones
+)
+
+// Each journey has its own employees, so that no journey can make another one's write invalid.
+const (
+	owner     = "olga"
+	corrected = "cora"
+	planned   = "paul"
+	absent    = "leah"
+	imported  = "ivan"
+	signer    = "sam"
+	// punchers is the number of employees who punch. Each punches rarely enough for her day to stay small.
+	punchers = 12
+)
+
+var claimants = []string{"carl", "cleo"}
+
+func puncher(number int) string { return fmt.Sprintf("p%02d", number%punchers) }
+
+// company is one company with what its users remember.
+type company struct {
+	*Workload
+	id     string
+	today  time.Time         // when the company was created, in its zone
+	tokens map[string]string // by employee
+
+	mu       sync.Mutex // guards the fields below
+	counters map[Kind]int
+	progress map[Activity]time.Time
+	sessions map[string]string // the token of each sign-in, by its key
+	closed   map[period]totals // as they were read after the closing
+	feed     []change
+}
+
+func newCompany(w *Workload, id string) *company {
+	return &company{
+		Workload: w, id: id, tokens: make(map[string]string), counters: make(map[Kind]int),
+		progress: make(map[Activity]time.Time), sessions: make(map[string]string), closed: make(map[period]totals),
+	}
+}
+
+// setupTimeout is many times what a company's setup takes across distant regions.
+const setupTimeout = 2 * time.Minute
+
+var signInCode = regexp.MustCompile(`\b[0-9A-Z]{4}-[0-9A-Z]{4}-[0-9A-Z]{4}\b`)
+
+// create takes the steps that only an operator can take, and then lets the owner set the company up.
+func (c *company) create(ctx context.Context, region, zone string) error {
+	ctx, cancel := context.WithTimeout(ctx, setupTimeout)
+	defer cancel()
+	location, err := time.LoadLocation(zone)
+	if err != nil {
+		return err
+	}
+	c.today = time.Now().In(location)
+
+	var output []byte
+	for _, args := range [][]string{
+		{"company", "create", c.id, "--name=" + c.id, "--home-region=" + region, "--time-zone=" + zone},
+		{"webhook", "add", c.id, "payroll", c.receiver.url, "--private"},
+		{"enrol", "owner", c.id, owner, "--owner-name=" + owner},
+	} {
+		if output, err = c.cfg.Operate(ctx, args...); err != nil {
+			return fmt.Errorf("%s %s %s: %w\n%s", args[0], args[1], c.id, err, output)
+		}
+	}
+	if err := c.redeem(ctx, owner, string(signInCode.Find(output))); err != nil {
+		return err
+	}
+	return c.hireStaff(ctx)
+}
+
+func (c *company) hireStaff(ctx context.Context) error {
+	withPhones := append([]string{corrected, absent}, claimants...)
+	names := append([]string{planned, imported, signer}, withPhones...)
+	for number := range punchers {
+		names = append(names, puncher(number))
+	}
+	var staff []object
+	for _, name := range names {
+		staff = append(staff, object{"employee": name, "name": name, "active_from": c.date(-pastDays)})
+	}
+	if _, err := c.api.fetch(ctx, c.asOwner("POST /v1/roster/employees", staff)); err != nil {
+		return err
+	}
+	if _, err := c.api.fetch(ctx, c.asOwner("PUT /v1/shifts/options", object{"sharing": true})); err != nil {
+		return err
+	}
+	for _, name := range withPhones {
+		code, err := c.invite(ctx, name)
+		if err != nil {
+			return err
+		}
+		if err := c.redeem(ctx, name, code); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// invitation is a request for a sign-in code. Like every change, it needs the company's lock.
+func (c *company) invitation(employee string) request {
+	return c.asOwner("POST /v1/invitations", object{"employees": []string{employee}})
+}
+
+// invite returns a new sign-in code. The ledger does not record invitations, because each retry is meant to make one more.
+func (c *company) invite(ctx context.Context, employee string) (string, error) {
+	var made struct{ Invitations [1]struct{ Code string } }
+	err := c.api.fetchJSON(ctx, c.invitation(employee), &made)
+	if err == nil {
+		c.advance(Saving)
+	}
+	return made.Invitations[0].Code, err
+}
+
+func (c *company) redeem(ctx context.Context, employee, code string) error {
+	c.tokens[employee] = newToken()
+	_, err := c.api.fetch(ctx, request{line: "POST /v1/session", body: object{"code": code, "token": c.tokens[employee]}})
+	return err
+}
+
+func (c *company) as(employee, line string, body any) request {
+	return request{token: c.tokens[employee], line: line, body: body}
+}
+
+func (c *company) asOwner(line string, body any) request { return c.as(owner, line, body) }
+
+// date returns a date, counted from the day on which the company was created.
+func (c *company) date(days int) string { return c.today.AddDate(0, 0, days).Format(time.DateOnly) }
+
+// next numbers the writes of a kind from 0.
+func (c *company) next(kind Kind) int {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.counters[kind]++
+	return c.counters[kind] - 1
+}
+
+func (c *company) advance(activity Activity) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.progress[activity] = time.Now()
+}
+
+func (c *company) last(activity Activity) time.Time {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return c.progress[activity]
+}
+
+func randomBytes(n int) []byte {
+	random := make([]byte, n)
+	_, _ = rand.Read(random) // it never fails
+	return random
+}
+
+func newToken() string { return "pcs_" + base64.RawURLEncoding.EncodeToString(randomBytes(32)) }
+
+// newID returns a UUID of version 7 with the current time.
+func newID() string {
+	ms := time.Now().UnixMilli()
+	return fmt.Sprintf("%08x-%04x-7000-8000-%x", ms>>16, ms&0xffff, randomBytes(6))
+}
