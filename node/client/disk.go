@@ -75,6 +75,7 @@ func makeFolder(dir string) error {
 const lockPoll = 5 * time.Millisecond
 
 func (root folder) lock(ctx context.Context, name string, wait time.Duration) (func(), error) {
+	root.createForOwner(name, fileMode)
 	l := flock.New(root.path(name), flock.SetPermissions(fileMode))
 	locked, err := l.TryLock()
 	if !locked && err == nil && wait > 0 {
@@ -120,6 +121,7 @@ func (root folder) read(name string, limit int) ([]byte, error) {
 }
 
 func (root folder) write(name string, content []byte) error {
+	root.createForOwner(name, fileMode)
 	f, err := os.OpenFile(root.path(name), os.O_CREATE|os.O_WRONLY|os.O_TRUNC, fileMode)
 	if err != nil {
 		return err
@@ -132,6 +134,7 @@ func (root folder) write(name string, content []byte) error {
 }
 
 func (root folder) append(name string, lines []byte) error {
+	root.createForOwner(name, fileMode)
 	f, err := os.OpenFile(root.path(name), os.O_CREATE|os.O_RDWR|os.O_APPEND, fileMode)
 	if err != nil {
 		return err

@@ -112,6 +112,8 @@ func OpenOutbox(cfg OutboxConfig) (*Outbox, error) {
 	if err := cfg.Validate(); err != nil {
 		return nil, fmt.Errorf("outbox: %w", err)
 	}
+	folder(cfg.Dir).createForOwner(waitingDir, fs.ModeDir|folderMode)
+	folder(cfg.Dir).createForOwner(quarantineDir, fs.ModeDir|folderMode)
 	for _, dir := range []string{cfg.Dir, folder(cfg.Dir).path(waitingDir), folder(cfg.Dir).path(quarantineDir)} {
 		if err := makeFolder(dir); err != nil {
 			return nil, fmt.Errorf("outbox: %w", err)
