@@ -34,11 +34,23 @@ const t = texts({
     "Repite los cierres de sesión, borrados, invitaciones y cambios de ese periodo. Un móvil desconectado entonces vuelve a funcionar.",
     "كرّر عمليات تسجيل الخروج والمحو والدعوات والتعديلات في تلك الفترة. الهاتف الذي سُجّل خروجه حينها يعمل من جديد.",
   ],
+  hired: [
+    "People who were hired after the backup are missing. Add them again with the same employee ID and invite them again, so that their punches can return.",
+    "Wer nach der Sicherung eingestellt wurde, fehlt. Legen Sie diese Personen mit derselben Personalnummer neu an und laden Sie sie erneut ein, damit ihre Buchungen zurückkommen.",
+    "Faltan las personas contratadas después de la copia. Añádelas con el mismo ID de empleado e invítalas de nuevo para recuperar sus fichajes.",
+    "الأشخاص الذين عُيّنوا بعد النسخة الاحتياطية غير موجودين. أضفهم بمعرّف الموظف نفسه وادعُهم من جديد لتعود تسجيلاتهم.",
+  ],
+  payroll: [
+    "If a payroll program is connected to Punchclock, tell whoever runs it: the program must read the change feed again from the beginning.",
+    "Ist ein Lohnprogramm mit Punchclock verbunden, informieren Sie die zuständige Person: Das Programm muss alle Änderungen noch einmal von Anfang an abrufen.",
+    "Si hay un programa de nóminas conectado a Punchclock, avisa a quien lo gestiona: el programa debe volver a leer todos los cambios desde el principio.",
+    "إذا كان برنامج رواتب متصلًا بـ Punchclock فأبلغ المسؤول عنه: يجب أن يقرأ البرنامج كل التغييرات من البداية مرة أخرى.",
+  ],
   resend: [
-    "Ask everyone who worked then to open Punchclock: phones and kiosks resend the last two weeks. Time clocks need your administrator.",
-    "Wer damals gearbeitet hat, sollte Punchclock öffnen: Handys und Kioske senden die letzten zwei Wochen erneut. Um Stempeluhren kümmert sich Ihr Administrator.",
-    "Pide a quienes trabajaron que abran Punchclock: móviles y quioscos reenvían las últimas dos semanas. Los relojes de fichar requieren a tu administrador.",
-    "اطلب ممن عملوا حينها فتح Punchclock: تعيد الهواتف والأكشاك إرسال آخر أسبوعين. أما أجهزة الدوام فتحتاج إلى مسؤول النظام.",
+    "Ask everyone who worked then to open Punchclock: phones and kiosks resend the last two weeks. Ask your administrator to check time clocks.",
+    "Wer damals gearbeitet hat, sollte Punchclock öffnen: Handys und Kioske senden die letzten zwei Wochen erneut. Lassen Sie Stempeluhren von Ihrem Administrator prüfen.",
+    "Pide a quienes trabajaron que abran Punchclock: móviles y quioscos reenvían las últimas dos semanas. Pide a tu administrador que revise los relojes de fichar.",
+    "اطلب ممن عملوا حينها فتح Punchclock: تعيد الهواتف والأكشاك إرسال آخر أسبوعين. اطلب من مسؤول النظام فحص أجهزة الدوام.",
   ],
   resent: ["Punches resent", "Erneut gesendete Buchungen", "Fichajes reenviados", "التسجيلات المعاد إرسالها"],
   none: ["None yet", "Noch keine", "Aún ninguno", "لا شيء بعد"],
@@ -104,6 +116,8 @@ function Review({ board: { zone }, nameOf, onClose }: Props & { onClose(): void 
           <>
             {lost_from && lost_until && <p>{t("span", { from: dateTime(lost_from, zone), until: dateTime(lost_until, zone) })}</p>}
             <p class="notice wait">{t("repeat")}</p>
+            <p>{t("hired")}</p>
+            <p>{t("payroll")}</p>
             <p>{t("resend")}</p>
             {senders.length > 0 && (
               <table>
