@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io"
 	"log/slog"
+	"net/http"
 	"os"
 	"path/filepath"
 	"time"
@@ -51,9 +52,9 @@ type Command struct {
 	Outbox         string `help:"Folder that keeps unsent punches. The default is a folder in the user's configuration." placeholder:"DIR" type:"path"`
 	OutboxMaxItems int    `help:"Most punches in the outbox, waiting and quarantined. A full outbox refuses the next punch with exit status 4." default:"10000"`
 	// Without receipts a device cannot close the gap between the last backup and the loss of the service's database.
-	Receipts    bool      `help:"Keep the last 20,000 receipts in receipts.jsonl of the outbox. --resend-since needs them." default:"true" negatable:""`
+	Receipts    bool      `help:"Keep the last 20,000 receipts in receipts.jsonl of the outbox. Resending after a restore needs them." default:"true" negatable:""`
 	Flush       bool      `help:"Send the waiting punches."`
-	ResendSince time.Time `help:"Resend the punches that got a receipt since this time, RFC 3339. The operator names the time after restoring the database. Punches that the service still has are not doubled." format:"2006-01-02T15:04:05Z07:00"`
+	ResendSince time.Time `help:"Resend the punches that got a receipt since this time, RFC 3339. After a restore the command resends by itself, so use this only to repeat that or to name an earlier time. Punches that the service still has are not doubled." format:"2006-01-02T15:04:05Z07:00"`
 	List        bool      `help:"Print the waiting punches." xor:"local"`
 	Quarantine  bool      `help:"Print the quarantined punches, which the service has refused permanently, with the reasons." xor:"local"`
 	Release     string    `help:"Queue a quarantined punch for the next --flush, after the cause of its refusal has been fixed." placeholder:"ID" xor:"local"`
@@ -145,6 +146,12 @@ func (c *Command) run(ctx context.Context, out io.Writer) error {
 	if c.Flush && boxErr == nil {
 		err = moreUrgent(err, c.flush(ctx, box, sender, out))
 	}
+	if !c.Flush && boxErr == nil && err == nil && box.resendDue() {
+		// Scripts take the output and the exit status for those of the person's own punch, so this flush changes neither.
+		if failure := c.flush(ctx, box, sender, io.Discard); failure != nil {
+			c.log().WarnContext(ctx, "not all punches were sent again after the restore; run the command with --flush", "error", failure)
+		}
+	}
 	return err
 }
 
@@ -227,10 +234,29 @@ func (c *Command) refresh(ctx context.Context, sender *Client) {
 	_ = sender.Refresh(ctx, c.Prefer)
 }
 
+// askForRestore makes a request for an empty outbox, which would otherwise get no response that could tell it of a
+// restore. A failure is ignored, because the next flush asks again.
+func askForRestore(ctx context.Context, box *Outbox, sender *Client) {
+	if waiting, _, err := box.Len(ctx); err != nil || waiting > 0 || box.resendSince.Load() != nil || !box.hasReceipts() {
+		return
+	}
+	// Each endpoint gets one short attempt, so that a device that is offline does not wait when it has nothing to send.
+	const timeout = 5 * time.Second
+	for _, endpoint := range sender.cfg.Endpoints {
+		attempt, cancel := context.WithTimeout(box.listening(ctx), min(timeout, sender.cfg.TotalTimeout))
+		_, failure := sender.send(attempt, endpoint, http.MethodGet, "/v1/regions", nil, maxBatchBytes)
+		cancel()
+		if failure == nil {
+			return
+		}
+	}
+}
+
 func (c *Command) flush(ctx context.Context, box *Outbox, sender *Client, out io.Writer) error {
 	if len(c.Prefer) > 0 {
 		c.refresh(ctx, sender)
 	}
+	askForRestore(ctx, box, sender)
 	done, err := box.Flush(ctx, sender)
 	if errors.Is(err, ErrFlushing) {
 		return &ExitError{ExitKept, err}

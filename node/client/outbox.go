@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io/fs"
 	"log/slog"
+	"sync/atomic"
 	"time"
 
 	"github.com/go-json-experiment/json"
@@ -28,6 +29,8 @@ type Outbox struct {
 	slot   uploadSlot
 	report report
 	fresh  chan struct{} // holds a token after Put, which wakes Run
+
+	resendSince atomic.Pointer[time.Time] // the latest value of resendHeader, or nil
 }
 
 // OutboxConfig names the folder of an Outbox and its bounds. Dir is required.
@@ -50,9 +53,11 @@ type OutboxConfig struct {
 	// Concurrency is how many batches are sent at once. The default is 2: one is on its way while the answers of the
 	// other are written to disk. More would slow down the punches of people at the gate.
 	Concurrency int
-	// Receipts keeps each receipt as a line of JSON in receipts.jsonl.
+	// Receipts keeps each receipt as a line of JSON in receipts.jsonl. Without them, the outbox cannot resend the
+	// punches that a restore of the service has lost.
 	Receipts bool
-	// Log receives the disk failures that lose no punch, which no return value reports. By default they are dropped.
+	// Log receives the disk failures that lose no punch, which no return value reports, and a line for each restore of
+	// the service. By default they are dropped.
 	Log *slog.Logger
 	// Logger is read when Log is nil.
 	//

@@ -48,7 +48,7 @@ func (o *Outbox) Punch(ctx context.Context, s Sender, r Request) (Receipt, error
 	return receipt, err
 }
 
-// Flushed is the result of a flush for the punches that waited when it began.
+// Flushed is the result of a flush for the punches that waited when it began, or that it resent after a restore.
 type Flushed struct {
 	Receipts []Receipt
 	Refused  []Entry // in quarantine now
@@ -66,6 +66,9 @@ type Flushed struct {
 // same answer. It also ends early when the service asks to upload later. It sends nothing before that time, which
 // RetryAfter names. The error is about the outbox itself: ErrFlushing, or an error of the disk. The result is valid with
 // it.
+//
+// If a response to this outbox has carried a new value of Punchclock-Resend-Since, Flush also does what Resend does, and
+// sends those punches.
 func (o *Outbox) Flush(ctx context.Context, s Sender) (Flushed, error) {
 	unlock, err := o.disk.lock(ctx, flushLock, 0)
 	if errors.Is(err, errBusy) {
@@ -75,15 +78,28 @@ func (o *Outbox) Flush(ctx context.Context, s Sender) (Flushed, error) {
 		return Flushed{}, fmt.Errorf("outbox: %w", err)
 	}
 	defer unlock()
+	f := &flush{outbox: o, sender: s}
+	f.resendIfAsked(ctx)
+	f.sendWaiting(ctx)
+	if f.putBack {
+		f.sendWaiting(ctx)
+	}
+	return f.Flushed, errors.Join(f.errs...)
+}
+
+// sendWaiting sends the punches that wait now. If the flush has ended early, it only counts them.
+func (f *flush) sendWaiting(ctx context.Context) {
+	o := f.outbox
+	f.putBack = false
 	in, err := o.lockedScan(ctx)
 	if err != nil {
-		return Flushed{}, err
+		f.addError(err)
+		return
 	}
-	f := &flush{outbox: o, sender: s}
 	f.Kept = len(in.waiting)
 	f.left = in.waiting
-	if f.RetryAfter = o.slot.take(time.Now()); f.RetryAfter > 0 {
-		return f.Flushed, nil
+	if f.RetryAfter = max(f.RetryAfter, o.slot.take(time.Now())); f.RetryAfter > 0 {
+		return
 	}
 	workers := make(chan struct{}, o.cfg.Concurrency)
 	var all sync.WaitGroup
@@ -100,7 +116,6 @@ func (o *Outbox) Flush(ctx context.Context, s Sender) (Flushed, error) {
 		})
 	}
 	all.Wait()
-	return f.Flushed, errors.Join(f.errs...)
 }
 
 // flush is one call of Flush.
@@ -113,6 +128,9 @@ type flush struct {
 	left    []string   // names of the files that still wait
 	errs    []error
 	stop    bool
+
+	triedResend bool
+	putBack     bool // punches were put back since sendWaiting listed the folder
 }
 
 func (f *flush) ended() bool {
@@ -139,6 +157,8 @@ func (f *flush) send(ctx context.Context, names []string) {
 	f.mu.Unlock()
 	outcomes, err := f.sender.PunchBatch(reporting, requests)
 	f.outbox.slot.hear(time.Now(), outcomes...)
+	// This comes before the new receipts are logged, because they need no resending and may push older ones out of the log.
+	f.resendIfAsked(ctx)
 	if err == nil {
 		err = f.outbox.apply(context.WithoutCancel(ctx), requests, outcomes)
 	}

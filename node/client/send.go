@@ -58,6 +58,7 @@ func (c *Client) send(ctx context.Context, endpoint, method, path string, body [
 		return answer{}, noAnswer(0, err)
 	}
 	defer res.Body.Close() //nolint:errcheck // the body was read to its end, or reading failed already
+	hearRestore(ctx, res.Header)
 	node := res.Header.Get(nodeHeader)
 	content, err := io.ReadAll(io.LimitReader(res.Body, limit+1))
 	if err != nil {

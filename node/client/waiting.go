@@ -97,7 +97,7 @@ func (r *report) due(now time.Time) bool {
 }
 
 // reporting returns a context whose requests report the punches in waiting, except for those in sent. Both lists are
-// sorted file names.
+// sorted file names. The responses tell the outbox of a restore.
 func (o *Outbox) reporting(ctx context.Context, waiting, sent []string) context.Context {
 	w := punch.Waiting{Source: o.cfg.Source}
 	for _, name := range waiting {
@@ -112,7 +112,7 @@ func (o *Outbox) reporting(ctx context.Context, waiting, sent []string) context.
 		w.Count++
 	}
 	o.report.set(w.Count)
-	return WithWaiting(ctx, w)
+	return WithWaiting(o.listening(ctx), w)
 }
 
 // Contact sends a heartbeat that says that the outbox is empty, if one is due and the outbox has a Source. Run calls it

@@ -68,7 +68,7 @@ func newDevice(cfg *Config, serial string, t Terminal, deps Deps) (*device, erro
 	log := deps.Log.With("terminal", serial)
 	box, err := client.OpenOutbox(client.OutboxConfig{
 		Dir: folder, Company: cfg.Company, Source: serial, MaxItems: maxWaiting, MaxBytes: maxWaiting * punchBytes, Log: log, Clock: deps.Clock,
-		Receipts: true, // `punchclock punch --resend-since` needs them after a restore of the database
+		Receipts: true, // the outbox resends from them after a restore of the database
 	})
 	return &device{
 		serial: serial, settings: t, network: network, folder: folder, box: box, deps: deps, log: log,
