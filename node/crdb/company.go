@@ -274,7 +274,7 @@ func createCompanies(ctx context.Context, tx pgx.Tx, list []Company, outcomes []
 	}
 
 	actor := board.ActorOf(ctx)
-	_, err := tx.Exec(ctx, `
+	rows, err := tx.Query(ctx, `
 		WITH created AS (
 			INSERT INTO companies (company_id, name, home_region, time_zone)
 			SELECT u.id, u.name, u.region::crdb_internal_region, u.zone
@@ -288,8 +288,16 @@ func createCompanies(ctx context.Context, tx pgx.Tx, list []Company, outcomes []
 			FROM created RETURNING company_id
 		)
 		INSERT INTO homes (crdb_region, company_id, epoch)
-		SELECT home_region, company_id, epoch FROM created`, ids, names, regions, zones, actor.Name, actor.Role)
+		SELECT home_region, company_id, epoch FROM created
+		RETURNING crdb_region::text, company_id, 1::int8`, ids, names, regions, zones, actor.Name, actor.Role)
 	if err != nil {
+		return err
+	}
+	created, err := pgx.CollectRows(rows, pgx.RowToStructByPos[feedCounter])
+	if err != nil {
+		return err
+	}
+	if err := markNewFeeds(ctx, tx, created); err != nil {
 		return err
 	}
 

@@ -62,9 +62,9 @@ const awaitRestoreSQL = `INSERT INTO sources AS s (crdb_region, company_id, sour
 	ON CONFLICT (crdb_region, company_id, source) DO UPDATE SET last_contact = least(s.last_contact, excluded.last_contact),
 		complete_until = least(s.complete_until, excluded.complete_until), reported_at = excluded.reported_at`
 
-// askToResend asks devices to resend the punches that a restore has lost. It acts once for each restore that is noted in
-// restoredControl. Asking from too early a time only costs some replays, whereas asking from too late a time loses pay,
-// so wherever there is doubt it chooses the earlier time.
+// askToResend asks devices to resend the punches that a restore has lost, and marks the restore in the change feeds. It
+// acts once for each restore that is noted in restoredControl. Asking from too early a time only costs some replays,
+// whereas asking from too late a time loses pay, so wherever there is doubt it chooses the earlier time.
 func askToResend(ctx context.Context, tx pgx.Tx) error {
 	var found time.Time
 	err := tx.QueryRow(ctx, `UPDATE controls SET version = 2 WHERE name = $1 AND version = 1 RETURNING updated_at`, restoredControl).Scan(&found)
@@ -73,6 +73,9 @@ func askToResend(ctx context.Context, tx pgx.Tx) error {
 	}
 	if err != nil {
 		return err
+	}
+	if err := markRestoredFeeds(ctx, tx, found); err != nil {
+		return fmt.Errorf("skip the lost numbers of the change feeds: %w", err)
 	}
 	since, err := lastSignOfLife(ctx, tx, found)
 	if err != nil {

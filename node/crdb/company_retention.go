@@ -231,10 +231,6 @@ func (db *DB) expireLeavers(ctx context.Context, company string, r *Retained) er
 // expireChanges deletes the changes that were made before keptFrom. The last of them is not deleted but turned into a
 // retention change, which stands for all earlier numbers and tells consumers of the feed that these are gone.
 func (db *DB) expireChanges(ctx context.Context, company string, keptFrom attendance.Date) (total int, err error) {
-	document, err := json.Marshal(map[string]any{"before": keptFrom}, json.Deterministic(true))
-	if err != nil {
-		return 0, err
-	}
 	for {
 		var n int
 		err := db.withCompanyLockInBackground(ctx, company, func(ctx context.Context, v *companyView, _ sheetLock) error {
@@ -255,11 +251,15 @@ func (db *DB) expireChanges(ctx context.Context, company string, keptFrom attend
 			}); err != nil || n <= 1 {
 				return err
 			}
+			document, err := retentionDocument(ctx, v, keptFrom.String(), last)
+			if err != nil {
+				return err
+			}
 			if _, err := v.exec(ctx, `DELETE FROM changes AS t WHERE HERE(t) AND t.seq < $4`, last); err != nil {
 				return err
 			}
 			_, err = v.exec(ctx, `UPDATE changes AS t SET kind = $5, employee_id = '', work_date = NULL, document = $6 WHERE HERE(t) AND t.seq = $4`,
-				last, string(timesheet.ChangeRetention), string(document))
+				last, string(timesheet.ChangeRetention), document)
 			return err
 		})
 		total += max(0, n-1)

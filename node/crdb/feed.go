@@ -8,9 +8,9 @@ import (
 
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/feed"
+	"github.com/punchclock/punchclock/node/internal/payroll/feedgap"
 	"github.com/punchclock/punchclock/node/internal/store/dbconn"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 const (
@@ -69,8 +69,8 @@ func (db *DB) readHereAs(
 }
 
 // Changes implements feed.Store. It ends the page before a gap in the sequence numbers. A gap is visible only for a
-// moment, while a move carries rows that an earlier statement of this call did not see. A page that starts with a
-// retention change has no gap before it, because that change stands for all earlier numbers.
+// moment, while a move carries rows that an earlier statement of this call did not see. The permanent gaps that
+// retention and restores leave end with a retention change, and the next page starts with that change.
 func (db *DB) Changes(ctx context.Context, home, company string, after int64, limit int) (list []feed.Change, err error) {
 	err = db.readHere(ctx, home, company, func(ctx context.Context, pool *pool, from string) error {
 		sizes, err := readChangeSizes(ctx, pool, expandHere(changeSizesSQL+changesAfter, home, from), home, from, company, after, limit)
@@ -84,8 +84,14 @@ func (db *DB) Changes(ctx context.Context, home, company string, after int64, li
 	if err != nil {
 		return nil, err
 	}
-	if len(list) > 0 && list[0].Kind == string(timesheet.ChangeRetention) {
-		after = list[0].Seq - 1
+	if len(list) > 0 && list[0].Kind == feedgap.Kind {
+		marker, err := feedgap.Parse(list[0].Document)
+		if err != nil {
+			return nil, unreadable(err)
+		}
+		if marker.Follows(after) {
+			after = list[0].Seq - 1
+		}
 	}
 	for i := range list {
 		if list[i].Seq != after+int64(i)+1 {

@@ -10,6 +10,7 @@ import (
 	"go.opentelemetry.io/otel/metric"
 	"golang.org/x/time/rate"
 
+	"github.com/punchclock/punchclock/node/internal/payroll/feedgap"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -137,13 +138,25 @@ func (f *Feed) Close() {
 	<-f.done
 }
 
-// Changes returns at most limit changes of a company after a number, in order and without a gap.
+// Changes returns at most limit changes of a company after a number, in order and without a gap. The error is Conflict
+// if a restore has lost the change with that number, because the caller then holds data that the database lacks.
 func (f *Feed) Changes(ctx context.Context, company string, after int64, limit int) (list []Change, err error) {
 	err = f.deps.AtHome(ctx, company, func(home string) error {
 		list, err = f.deps.Store.Changes(ctx, home, company, after, limit)
 		return err
 	})
-	return list, err
+	if err != nil || len(list) == 0 || list[0].Kind != feedgap.Kind {
+		return list, err
+	}
+	marker, err := feedgap.Parse(list[0].Document)
+	if err != nil {
+		return nil, err
+	}
+	if marker.IsLost(after) {
+		return nil, punch.Errorf(punch.Conflict, "change %d was lost when the database was restored from a backup; "+
+			"keep your record of what you have paid, and read the feed again with after=0", after)
+	}
+	return list, nil
 }
 
 // Wait blocks until the company has a change with a number above after, and returns the number of the latest change. If

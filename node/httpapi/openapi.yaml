@@ -848,13 +848,17 @@ paths:
       tags: [attendance]
       summary: What has changed, in order
       description: |
-        The changes of the company after a number, in order and without gaps. Each one holds the whole day, correction,
+        The changes of the company after a number, in order and with none left out. Each one holds the whole day, correction,
         adjustment or period, so no second request is needed. A day appears once for each of its versions, the newest
         last. The number of the last change that a program has handled is all that it must keep: numbers stay when the
         company moves to another region. `docs/integrating/payroll-consumer.md` says how a consumer pays everybody exactly once.
         For the roles `payroll` and `operator`. A response has at most 4 MiB of documents, or a single larger change, so
         only an empty list means that the caller is up to date. A node keeps 20 long polls open for a caller and 100 for a
         company. Together with event streams it keeps 200 for a company and 2,000 in all, and answers others 503.
+
+        Numbers are consecutive, except directly before a `retention`, and stay below 2^53. After a restore of the database
+        they continue above all that were used before. If `after` names a change that the restore has lost, the response
+        is 409 `conflict`, also with `wait`. The caller must then read again from 0.
       parameters:
         - name: after
           in: query
@@ -882,6 +886,7 @@ paths:
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/Forbidden"}
         "404": {$ref: "#/components/responses/UnknownCompany"}
+        "409": {$ref: "#/components/responses/Conflict"}
         "503": {$ref: "#/components/responses/Unavailable"}
   /v1/export/{what}:
     parameters:
@@ -4013,7 +4018,8 @@ components:
           description: >-
             `day`, `correction`, `decision`, `adjustment`, `period`, `erasure` or `retention`. Kinds are added; skip the
             kinds that you do not know. An `erasure` names an employee whose data must go. A `retention` stands for all
-            changes before it, which are gone.
+            changes before it, which are gone, unless its document has `restored_at`: then it marks a restore of the
+            database, and only the changes in `lost` are gone.
           type: string
         employee: {$ref: "#/components/schemas/EmployeeID"}
         date: {type: string, format: date}
@@ -4021,7 +4027,9 @@ components:
         document:
           description: >-
             The whole day, correction, adjustment or period; with a decision its correction. After an erasure only totals
-            are left, and nothing of a correction.
+            are left, and nothing of a correction. A `retention` has `before`, the date before which changes have expired.
+            It may have `restored_at`, a time, and `lost`, a list of objects with the numbers `after` and `before`. A
+            restore has lost any change whose number is strictly between those two.
           type: object
     HistoryOrigin:
       type: object

@@ -1,0 +1,120 @@
+package crdb
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/go-json-experiment/json"
+	"github.com/jackc/pgx/v5"
+
+	"github.com/punchclock/punchclock/node/internal/payroll/feedgap"
+)
+
+// feedRestoredControl names the row of the table controls that holds the time of the latest restore. Unlike
+// restoredControl it is never deleted, because a company that the backup lacked may be created again at any time.
+const feedRestoredControl = "feed restored"
+
+const (
+	// openAllSheetsSQL gives every company a row in timesheets. A moving company may still have its row at its old home,
+	// and a second row would stop the move.
+	openAllSheetsSQL = `INSERT INTO timesheets (crdb_region, company_id)
+		SELECT c.home_region, c.company_id FROM companies AS c WHERE c.moving_from IS NULL
+			OR NOT EXISTS (SELECT 1 FROM timesheets AS t WHERE t.crdb_region = c.moving_from AND t.company_id = c.company_id)
+		ON CONFLICT (crdb_region, company_id) DO NOTHING`
+	// lockAllSheetsSQL locks in the same order as folds do, in case a node is running.
+	lockAllSheetsSQL = `SELECT crdb_region::text, company_id, next_seq FROM timesheets ORDER BY company_id FOR UPDATE`
+
+	saveMarkersSQL = `INSERT INTO changes (crdb_region, company_id, seq, kind, document, changed_at)
+		SELECT u.region::crdb_internal_region, u.company_id, u.seq, $5::text, u.document, statement_timestamp()
+		FROM unnest($1::text[], $2::text[], $3::int8[], $4::text[]) AS u (region, company_id, seq, document)`
+	passMarkersSQL = `INSERT INTO timesheets (crdb_region, company_id, next_seq)
+		SELECT u.region::crdb_internal_region, u.company_id, u.seq + 1
+		FROM unnest($1::text[], $2::text[], $3::int8[]) AS u (region, company_id, seq)
+		ON CONFLICT (crdb_region, company_id) DO UPDATE SET next_seq = excluded.next_seq`
+)
+
+// feedCounter is the number of a company's next change, and the region that stores that number.
+type feedCounter struct {
+	Region, Company string
+	Next            int64
+}
+
+// markRestoredFeeds makes every company's feed skip the numbers that may have been used between the backup and the
+// restore.
+func markRestoredFeeds(ctx context.Context, tx pgx.Tx, restored time.Time) error {
+	if _, err := tx.Exec(ctx, openAllSheetsSQL); err != nil {
+		return err
+	}
+	rows, _ := tx.Query(ctx, lockAllSheetsSQL) // CollectRows returns the error
+	counters, err := pgx.CollectRows(rows, pgx.RowToStructByPos[feedCounter])
+	if err != nil {
+		return err
+	}
+	if err := writeRestoreMarkers(ctx, tx, restored, counters); err != nil {
+		return err
+	}
+	return setControl(ctx, tx, feedRestoredControl, restored.UTC().Format(time.RFC3339Nano))
+}
+
+// markNewFeeds begins the feeds of new companies with the marker of the latest restore, if there was one. The database
+// cannot tell a company that is really new from one that the restore has lost, whose consumers still have cursors.
+func markNewFeeds(ctx context.Context, tx pgx.Tx, created []feedCounter) error {
+	values, err := queryStrings(ctx, tx, `SELECT value FROM controls WHERE name = $1`, feedRestoredControl)
+	if err != nil || len(values) == 0 {
+		return err
+	}
+	restored, err := time.Parse(time.RFC3339, values[0])
+	if err != nil {
+		return fmt.Errorf("read the row %q of the table controls: %w", feedRestoredControl, err)
+	}
+	return writeRestoreMarkers(ctx, tx, restored, created)
+}
+
+// writeRestoreMarkers appends a marker to each feed and moves the counter past it. A marker is stored in the region of
+// its counter, whose lock keeps a move from finishing before the marker is there to be carried.
+func writeRestoreMarkers(ctx context.Context, tx pgx.Tx, restored time.Time, counters []feedCounter) error {
+	for page := range slices.Chunk(counters, companiesPage) {
+		var homes, ids, documents []string
+		var numbers []int64
+		for _, c := range page {
+			marker, seq := feedgap.Restore(restored, c.Next)
+			document, err := json.Marshal(marker)
+			if err != nil {
+				return err
+			}
+			homes = append(homes, c.Region)
+			ids = append(ids, c.Company)
+			numbers = append(numbers, seq)
+			documents = append(documents, string(document))
+		}
+		if _, err := tx.Exec(ctx, saveMarkersSQL, homes, ids, numbers, documents, feedgap.Kind); err != nil {
+			return err
+		}
+		if _, err := tx.Exec(ctx, passMarkersSQL, homes, ids, numbers); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// retentionDocument returns the document of the marker that replaces all changes up to the number last. It inherits the
+// lost spans of the markers among them, so that a lost cursor is refused even after its restore has expired.
+func retentionDocument(ctx context.Context, v *companyView, before string, last int64) (string, error) {
+	replaced, err := collect(ctx, v, pgx.RowTo[string],
+		`SELECT t.document FROM changes AS t WHERE HERE(t) AND t.seq <= $4 AND t.kind = $5 ORDER BY t.seq`, last, feedgap.Kind)
+	if err != nil {
+		return "", err
+	}
+	marker := feedgap.Marker{Before: before}
+	for _, document := range replaced {
+		old, err := feedgap.Parse(document)
+		if err != nil {
+			return "", err
+		}
+		marker.Lost = append(marker.Lost, old.Lost...)
+	}
+	document, err := json.Marshal(marker)
+	return string(document), err
+}
