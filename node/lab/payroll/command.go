@@ -27,6 +27,9 @@ const (
 	silent = 15 * time.Second
 )
 
+// errLost stops the consumer, because every node would refuse its number again.
+var errLost = errors.New("the books hold changes that a restore has lost; see \"After a restore\" in docs/integrating/payroll-consumer.md")
+
 // Run polls the change feed and prints each payment to out. The payments of one response are saved together with the number
 // of its last change, in one atomic write. After a crash the consumer resumes from that number, so nothing is paid twice.
 func (c *Consumer) Run(ctx context.Context, out io.Writer) error {
@@ -36,6 +39,9 @@ func (c *Consumer) Run(ctx context.Context, out io.Writer) error {
 	}
 	for next := 0; ctx.Err() == nil; {
 		changes, err := c.ask(ctx, c.Endpoint[next%len(c.Endpoint)], books.Last)
+		if errors.Is(err, errLost) {
+			return err
+		}
 		if err != nil { // a node or a region is away, or the token has expired: the numbers are the same everywhere
 			fmt.Fprintln(os.Stderr, err)
 			next++
@@ -88,6 +94,9 @@ func (c *Consumer) ask(ctx context.Context, endpoint string, after int64) ([]cha
 	defer answer.Body.Close() //nolint:errcheck // only read
 	if answer.StatusCode != http.StatusOK {
 		text, _ := io.ReadAll(io.LimitReader(answer.Body, 1000)) // a part is better than nothing
+		if answer.StatusCode == http.StatusConflict {
+			return nil, fmt.Errorf("%w: %s", errLost, text)
+		}
 		return nil, fmt.Errorf("%s: %s: %s", endpoint, answer.Status, text)
 	}
 	var body struct{ Changes []change }

@@ -121,3 +121,20 @@ func TestAnErasedEmployeeIsPaidOnce(t *testing.T) {
 		}
 	}
 }
+
+func TestALostCursorStopsTheConsumer(t *testing.T) {
+	ctx, cancel := context.WithCancel(t.Context())
+	defer cancel()
+	var requests atomic.Int64
+	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
+		if requests.Add(1) > 1 {
+			cancel()
+		}
+		http.Error(w, "lost in a restore", http.StatusConflict)
+	}))
+	defer server.Close()
+	c := Consumer{Endpoint: []string{server.URL}, TokenFile: os.DevNull, Books: filepath.Join(t.TempDir(), "books")}
+	if err := c.Run(ctx, io.Discard); err == nil || !strings.Contains(err.Error(), "lost in a restore") {
+		t.Errorf("after %d responses with 409: %v, want the first as an error", requests.Load(), err)
+	}
+}
