@@ -268,7 +268,9 @@ func resendSince(ctx context.Context, db *crdb.DB) (time.Time, error) {
 func printResending(out io.Writer, since time.Time) {
 	if !since.IsZero() {
 		fmt.Fprintf(out, "phones and kiosks are asked to resend what was recorded since %s; each does so when it is next opened\n"+
+			"gateways and `punchclock punch` resend at their next request, unless they are of 0.4 or older\n"+
 			"other devices need: punchclock punch --resend-since %[1]s --endpoint URL --token-file FILE\n", since.UTC().Format(time.RFC3339))
+		fmt.Fprintln(out, "payroll programs must read the change feed again from 0; those that have read a lost change get status 409")
 	}
 }
 
