@@ -37,6 +37,7 @@ type company struct {
 	mu       sync.Mutex // guards the fields below
 	counters map[Kind]int
 	progress map[Activity]time.Time
+	dayOwed  bool              // a punch was acknowledged after the feed's latest day
 	sessions map[string]string // the token of each sign-in, by its key
 	closed   map[period]totals // as they were read after the closing
 	feed     []change
@@ -150,11 +151,21 @@ func (c *company) advance(activity Activity) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.progress[activity] = time.Now()
+	switch {
+	case activity == Folding:
+		c.dayOwed = false
+	case activity == Punching && !c.dayOwed:
+		c.dayOwed = true
+		c.progress[Folding] = time.Now()
+	}
 }
 
 func (c *company) last(activity Activity) time.Time {
 	c.mu.Lock()
 	defer c.mu.Unlock()
+	if activity == Folding && !c.dayOwed {
+		return time.Now()
+	}
 	return c.progress[activity]
 }
 

@@ -175,7 +175,8 @@ const (
 	Folding  Activity = "day in its feed"
 )
 
-// Progress says when an activity of a company last succeeded. Last is zero if it never has.
+// Progress says when an activity of a company last succeeded. Last is zero if it never has. No day is due without a
+// punch, so for Folding it is the time of the first punch since the latest day, or now if there has been none.
 type Progress struct {
 	Company  string
 	Activity Activity
