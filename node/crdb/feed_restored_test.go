@@ -199,11 +199,9 @@ func TestMigrateMarksTheFeedsOfManyCompanies(t *testing.T) {
 		SELECT 'many-' || n, 'Many', 'us-east', 'UTC' FROM generate_series(1, 50000) AS n`)
 	s.exec(`ALTER TABLE companies OWNER TO ` + s.admin.Config().User)
 	for range 2 {
-		began := time.Now()
 		if _, err := Migrate(s.ctx, s.cfg.URL, nil, testDeps().Log); err != nil {
 			t.Fatal(err)
 		}
-		t.Logf("migrate took %s", time.Since(began))
 		if n := s.count(`SELECT count(*) FROM changes WHERE company_id LIKE 'many-%'`); n != 50_000 {
 			t.Fatalf("%d markers, want one for each of 50,000 companies", n)
 		}
