@@ -118,13 +118,14 @@ func (c *backupListCommand) Run(ctx context.Context, out io.Writer) error {
 
 type backupRestoreCommand struct {
 	administrator
-	From string    `help:"Folder of the backups, as 'backup schedule' prints it. The default is that of this cluster. For PostgreSQL, the path of a .dump file or of its folder; the database then defaults to punchclock on this machine." placeholder:"URI"`
-	Name string    `help:"Name of the backup, as 'backup list' prints it, or of a .dump file. The default is the newest one in the folder." placeholder:"NAME"`
+	From string    `help:"Folder of the backups, as 'backup schedule' prints it. The default is that of this cluster. For PostgreSQL, the path of a .dump or .dump.age file or of its folder; the database then defaults to punchclock on this machine." placeholder:"URI"`
+	Name string    `help:"Name of the backup, as 'backup list' prints it, or of a .dump or .dump.age file. The default is the newest one in the folder." placeholder:"NAME"`
 	At   time.Time `help:"Moment to restore, RFC 3339. The default is the end of the backup." format:"2006-01-02T15:04:05Z07:00"`
 	Into string    `help:"Name of the new database. The default is that of --database-url." placeholder:"DATABASE"`
 	Once bool      `help:"Do nothing if the database has companies already. Use it in a set-up script that runs repeatedly."`
 
-	Folder string `help:"Folder for the settings from a backup of PostgreSQL. The default is that of 'init'." type:"path"`
+	Folder       string `help:"Folder for the settings from a backup of PostgreSQL. The default is that of 'init'." type:"path"`
+	IdentityFile string `help:"File with the secret key for an encrypted backup of PostgreSQL, as age-keygen writes it." type:"path" placeholder:"FILE"`
 }
 
 // Run implements the command.

@@ -38,11 +38,12 @@ func (c *backupRestoreCommand) restorePostgres(ctx context.Context, out io.Write
 	if err != nil {
 		return errors.New("run the restore with sudo, or name a --folder of your own for the settings")
 	}
-	dump, err := firstrun.FindDump(ctx, c.From, c.Name)
+	dump, err := firstrun.FindDump(ctx, c.From, c.Name, c.IdentityFile)
 	if err != nil {
 		return err
 	}
-	settings, err := dump.Settings()
+	defer dump.Close()
+	settings, err := dump.Settings(ctx)
 	if err != nil {
 		return err
 	}

@@ -20,19 +20,21 @@ import (
 
 // Dump is a backup of PostgreSQL, as scripts/release/files/backup-postgres makes it.
 type Dump struct {
-	Path   string
-	digest string
+	Path         string
+	digest       string
+	archive      *os.File // in clear text
+	identityFile string
 }
 
-var dumpName = regexp.MustCompile(`^(.+)-\d{8}T\d{6}Z\.dump$`)
+var dumpName = regexp.MustCompile(`^(.+)-\d{8}T\d{6}Z\.dump(\.age)?$`)
 
 // ifDamaged is the advice for a backup that cannot be read. The restore does not fall back on an older backup by itself,
 // because that loses more data than another copy of the same backup would.
 const ifDamaged = "if the file is damaged, copy it again, or choose an older backup with --name"
 
 // FindDump returns the backup at the path from. If from is a folder, it returns the backup with the given name, or else
-// the newest one.
-func FindDump(ctx context.Context, from, name string) (d Dump, err error) {
+// the newest one. Only an encrypted backup needs age's identityFile. If FindDump succeeds, the caller must call Close.
+func FindDump(ctx context.Context, from, name, identityFile string) (d Dump, err error) {
 	info, err := os.Stat(from)
 	switch {
 	case err != nil:
@@ -48,33 +50,57 @@ func FindDump(ctx context.Context, from, name string) (d Dump, err error) {
 	if d.Path, err = filepath.Abs(filepath.Join(from, name)); err != nil {
 		return d, err
 	}
-	file, err := os.Open(d.Path)
-	if err != nil {
+	d.identityFile = identityFile
+	if d.archive, err = openClear(ctx, d.Path, identityFile); err != nil {
 		return d, err
 	}
-	defer file.Close() //nolint:errcheck // only read
+	sum := sha256.New()
+	if _, err = io.Copy(sum, d.archive); err == nil {
+		err = d.check(ctx)
+	}
+	if err != nil {
+		d.Close()
+		return d, err
+	}
+	d.digest = hex.EncodeToString(sum.Sum(nil))
+	return d, nil
+}
 
+// Close releases the dump's file, and with it the decrypted copy of an encrypted dump.
+func (d Dump) Close() {
+	_ = d.archive.Close() // its content is no longer needed
+}
+
+// pgRestore prepares a run of pg_restore, which gets the archive as its input because a decrypted archive has no name.
+func (d Dump) pgRestore(ctx context.Context, args ...string) (*exec.Cmd, error) {
+	cmd := exec.CommandContext(ctx, "pg_restore", args...)
+	cmd.Stdin = d.archive
+	_, err := d.archive.Seek(0, io.SeekStart)
+	return cmd, err
+}
+
+// check returns an error unless pg_restore can read the dump's table of contents and finds Punchclock's tables there.
+func (d Dump) check(ctx context.Context) error {
+	list, err := d.pgRestore(ctx, "--list")
+	if err != nil {
+		return err
+	}
 	var complaint bytes.Buffer
-	list := exec.CommandContext(ctx, "pg_restore", "--list", d.Path)
 	list.Env = append(os.Environ(), "LC_ALL=C") // so that its complaint is not translated
 	list.Stderr = &complaint
 	contents, err := list.Output()
 	switch {
 	case errors.Is(err, exec.ErrNotFound):
-		return d, errors.New("pg_restore was not found: install PostgreSQL, as with `apt install postgresql`")
+		return errors.New("pg_restore was not found: install PostgreSQL, as with `apt install postgresql`")
 	case err != nil && bytes.Contains(complaint.Bytes(), []byte("unsupported version")):
-		return d, fmt.Errorf("%s was made by a newer PostgreSQL than this machine has: %s\n"+
+		return fmt.Errorf("%s was made by a newer PostgreSQL than this machine has: %s\n"+
 			"install the major version of PostgreSQL that made the backup, or a later one", d.Path, bytes.TrimSpace(complaint.Bytes()))
 	case err != nil:
-		return d, fmt.Errorf("%s cannot be read as a backup: %w: %s\n%s", d.Path, err, bytes.TrimSpace(complaint.Bytes()), ifDamaged)
+		return fmt.Errorf("%s cannot be read as a backup: %w: %s\n%s", d.Path, err, bytes.TrimSpace(complaint.Bytes()), ifDamaged)
 	case !bytes.Contains(contents, []byte(" TABLE public punches ")) || !bytes.Contains(contents, []byte(" TABLE DATA public companies ")):
-		return d, fmt.Errorf("%s is no backup of Punchclock: it lacks punches or companies", d.Path)
+		return fmt.Errorf("%s is no backup of Punchclock: it lacks punches or companies", d.Path)
 	}
-
-	sum := sha256.New()
-	_, err = io.Copy(sum, file)
-	d.digest = hex.EncodeToString(sum.Sum(nil))
-	return d, err
+	return nil
 }
 
 func newestDump(folder string) (newest string, err error) {
@@ -172,8 +198,11 @@ func (d Dump) loaded(ctx context.Context, conn *pgx.Conn) (ours bool, err error)
 // terms. The dump's owners are dropped, so the tables belong to the administrator, which is how Migrate detects the
 // restore.
 func (d Dump) replay(ctx context.Context, conn *pgx.Conn) error {
+	cmd, err := d.pgRestore(ctx, "--no-owner", "--no-privileges", "--no-tablespaces", "--file=-")
+	if err != nil {
+		return err
+	}
 	var complaint bytes.Buffer
-	cmd := exec.CommandContext(ctx, "pg_restore", "--no-owner", "--no-privileges", "--no-tablespaces", "--file=-", d.Path)
 	cmd.Stderr = &complaint
 	script, err := cmd.StdoutPipe()
 	if err == nil {

@@ -3,6 +3,7 @@ package firstrun
 import (
 	"archive/tar"
 	"bytes"
+	"context"
 	"errors"
 	"fmt"
 	"io"
@@ -30,9 +31,15 @@ type SavedFile struct {
 }
 
 // Settings reads the settings that were backed up with the dump. Backups of release 0.3 have only links.json.
-func (d Dump) Settings() ([]SavedFile, error) {
-	path := strings.TrimSuffix(d.Path, ".dump") + ".settings.tar"
-	file, err := os.Open(path)
+func (d Dump) Settings(ctx context.Context) ([]SavedFile, error) {
+	name := strings.TrimSuffix(d.Path, encryptedSuffix)
+	path := strings.TrimSuffix(name, ".dump") + ".settings.tar"
+	// The settings may be encrypted although the dump is not, because an operator may have decrypted the dump by hand.
+	_, err := os.Stat(path)
+	if errors.Is(err, fs.ErrNotExist) {
+		path += encryptedSuffix
+		_, err = os.Stat(path)
+	}
 	if errors.Is(err, fs.ErrNotExist) {
 		links, err := os.ReadFile(filepath.Join(filepath.Dir(d.Path), "links.json"))
 		if errors.Is(err, fs.ErrNotExist) {
@@ -40,6 +47,7 @@ func (d Dump) Settings() ([]SavedFile, error) {
 		}
 		return []SavedFile{{&tar.Header{Typeflag: tar.TypeReg, Mode: 0o644}, "links.json", links}}, err
 	}
+	file, err := openClear(ctx, path, d.identityFile)
 	if err != nil {
 		return nil, err
 	}

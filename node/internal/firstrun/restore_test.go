@@ -17,7 +17,7 @@ func TestADumpOfANewerPostgreSQLIsNotCalledDamaged(t *testing.T) {
 	if err := os.WriteFile(path, []byte("PGDMP\x01\x63\x00\x04\x08\x01"), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	_, err := FindDump(t.Context(), path, "")
+	_, err := FindDump(t.Context(), path, "", "")
 	if err == nil || !strings.Contains(err.Error(), "newer PostgreSQL") || strings.Contains(err.Error(), "damaged") {
 		t.Errorf("a dump in format 1.99 is refused with %v, want the advice to install a newer PostgreSQL", err)
 	}
