@@ -161,8 +161,10 @@ func (c *backupRestoreCommand) Run(ctx context.Context, out io.Writer) error {
 		return err
 	}
 	_, err = fmt.Fprintf(out, "restored as of %s in %s\nnow run `punchclock migrate`, which sets the rights of the roles\n"+
-		"devices send what is missing: punchclock punch --resend-since %[3]s\n"+
-		"phones and kiosks do so after migrate; finish with: punchclock company complete --resend-since %[3]s\n",
+		"devices then resend by themselves; clients and gateways of 0.4 or earlier need: punchclock punch --resend-since %[3]s\n"+
+		"people who were hired after the backup must be added and invited again\n"+
+		"payroll programs must read the change feed again\n"+
+		"finish with: punchclock company complete --resend-since %[3]s\n",
 		at.UTC().Format(time.RFC3339), time.Since(began).Round(time.Second), at.Add(-commitMargin).UTC().Format(time.RFC3339))
 	return err
 }

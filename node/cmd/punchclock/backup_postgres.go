@@ -123,7 +123,7 @@ func (c *backupRestoreCommand) afterLoad(ctx context.Context, out io.Writer, m f
 		return err
 	}
 
-	start := "`sudo punchclock init` on one machine, or else the nodes and punchclock-backup.timer"
+	start := startAfterRestore
 	if firstrun.HasNodeSettings(settings) {
 		fmt.Fprintln(out, "restored the database, and the settings in", m.Folder)
 	} else {
@@ -135,12 +135,23 @@ func (c *backupRestoreCommand) afterLoad(ctx context.Context, out io.Writer, m f
 		fmt.Fprintln(out, "links.json is not beside the backup: without it, links from `punchclock link` must be made again")
 	}
 	printResending(out, since)
-	_, err = fmt.Fprintf(out, `what is left to do:
+	return printStepsAfterRestore(out, start, since)
+}
+
+// startAfterRestore says how to start a deployment that has its settings.
+const startAfterRestore = "`sudo punchclock init` on one machine, or else the nodes and punchclock-backup.timer"
+
+// printStepsAfterRestore prints a summary of "After a restore" in docs/operations/backup.md.
+func printStepsAfterRestore(out io.Writer, start string, since time.Time) error {
+	_, err := fmt.Fprintf(out, `what is left to do:
   1. start Punchclock: %s
   2. repeat what was done after the backup, %s at the earliest:
      sign-outs (a lost phone works again), erasures, invitations, corrections, approvals, closings and other edits
   3. create any company that is newer than the backup, then run %s (on one machine, as init prints it)
-  4. when devices have resent, the owner stops waiting on the page Today; totals are incomplete until then
+  4. add and invite again the people who were hired after the backup; their phones cannot resend until then
+  5. have payroll programs read the change feed again; its numbers have jumped, and a cursor in the lost span gets an error
+     (docs/integrating/payroll-consumer.md#after-a-restore)
+  6. when devices have resent, the owner stops waiting on the page Today; totals are incomplete until then
 `, start, since.UTC().Format(time.RFC3339), "`punchclock company complete`")
 	return err
 }

@@ -25,7 +25,7 @@ type companyCommand struct {
 	Limit      limitCommand            `cmd:"" help:"Limit the punches a second that each node takes from a company's devices. Punches above the limit are refused with 429, and devices keep them."`
 	Settings   settingsCommand         `cmd:"" help:"Print a company's attendance rules, or import a new version of them."`
 	Complete   allCompaniesCommand     `cmd:"" help:"Declare that a restored database has all its companies again. Until then, devices of a company that the database lacks keep their punches. Afterwards, nodes refuse those punches permanently. Run it as punchclock_migrator."`
-	Incomplete missingCompaniesCommand `cmd:"" help:"Declare that companies may be missing, because the disks were restored from a snapshot. Run it before any node starts. Until 'company complete', devices of a company that the database lacks keep their punches. Run it as punchclock_migrator."`
+	Incomplete missingCompaniesCommand `cmd:"" help:"Declare that the database was restored from its files, as with pgBackRest or a disk snapshot. Run it before any node starts. Devices are asked to resend their punches, and open pay periods become incomplete. Until 'company complete', devices of a company that the database lacks keep their punches. Run it as punchclock_migrator or as an administrator."`
 	Import     importCommand           `cmd:"" help:"Create companies from a CSV file or .xlsx workbook with the columns company,name,home_region,time_zone. One line is one company. Each line is counted as created, unchanged or refused. Refused lines are named by their number."`
 }
 

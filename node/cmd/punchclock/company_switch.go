@@ -189,7 +189,7 @@ func printSwitches(out io.Writer, c *crdb.Company) {
 // allCompaniesCommand is `punchclock company complete`.
 type allCompaniesCommand struct {
 	database
-	ResendSince time.Time `help:"Ask phones and kiosks to resend the punches that were recorded since this time, RFC 3339. A restore asks them by itself, so use this only to name an earlier time. The command may be repeated with this flag." format:"2006-01-02T15:04:05Z07:00"`
+	ResendSince time.Time `help:"Ask devices to resend the punches that were recorded since this time, RFC 3339. A restore asks them by itself, so use this only to name an earlier time. The command may be repeated with this flag." format:"2006-01-02T15:04:05Z07:00"`
 	StopWaiting bool      `help:"Let the totals of all companies count as complete again, once devices have resent their punches. Without this flag, each company's owner decides when."`
 }
 
@@ -267,10 +267,9 @@ func resendSince(ctx context.Context, db *crdb.DB) (time.Time, error) {
 
 func printResending(out io.Writer, since time.Time) {
 	if !since.IsZero() {
-		fmt.Fprintf(out, "phones and kiosks are asked to resend what was recorded since %s; each does so when it is next opened\n"+
-			"gateways and `punchclock punch` resend at their next request, unless they are of 0.4 or older\n"+
-			"other devices need: punchclock punch --resend-since %[1]s --endpoint URL --token-file FILE\n", since.UTC().Format(time.RFC3339))
-		fmt.Fprintln(out, "payroll programs must read the change feed again from 0; those that have read a lost change get status 409")
+		fmt.Fprintf(out, "devices are asked to resend what was recorded since %s\n"+
+			"phones, kiosks, gateways and `punchclock punch` do so by themselves when they next reach a node\n"+
+			"clients and gateways of 0.4 or earlier need: punchclock punch --resend-since %[1]s --endpoint URL --token-file FILE\n", since.UTC().Format(time.RFC3339))
 	}
 }
 
@@ -292,6 +291,6 @@ func (c *missingCompaniesCommand) Run(ctx context.Context, out io.Writer) error 
 		return err
 	}
 	printResending(out, asked)
-	_, err = fmt.Fprintln(out, "devices of unknown companies keep their punches: create the missing companies, then run `punchclock company complete`")
-	return err
+	fmt.Fprintln(out, "devices of unknown companies keep their punches")
+	return printStepsAfterRestore(out, startAfterRestore, asked)
 }

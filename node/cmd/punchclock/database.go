@@ -103,7 +103,7 @@ func (c *migrateCommand) Run(ctx context.Context, out io.Writer) error {
 	}
 	fmt.Fprintf(out, "%s schema version %d, regions %s\n", done.Engine, done.Version, strings.Join(done.Regions, ", "))
 	if done.Restored != "" {
-		fmt.Fprintln(out, "the database was restored from a backup, so phones and kiosks have been asked to resend their punches")
+		fmt.Fprintln(out, "the database was restored from a backup, so devices have been asked to resend their punches")
 		fmt.Fprintln(out, "devices of companies that it lacks keep their punches:",
 			"create these companies, then run `punchclock company complete`")
 	}
