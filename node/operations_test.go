@@ -47,8 +47,10 @@ func TestOperationsRunFromTopToBottom(t *testing.T) {
 		t.Fatal(err)
 	}
 	ran, left := 0, make(map[string]int)
-	// Drills start clusters of their own, and monitoring sets up other programs.
-	pages = slices.DeleteFunc(pages, func(p string) bool { return filepath.Base(p) == "drills.md" || filepath.Base(p) == "monitoring.md" })
+	// Drills start clusters of their own, and monitoring sets up other programs. The page on continuous backups destroys
+	// its database, so it has its own tests in node/lab/cluster.
+	elsewhere := []string{"drills.md", "monitoring.md", "continuous-backup.md"}
+	pages = slices.DeleteFunc(pages, func(p string) bool { return slices.Contains(elsewhere, filepath.Base(p)) })
 	for _, page := range append([]string{"../RUNBOOK.md"}, pages...) {
 		for _, command := range shellCommands(t, page, page == "../RUNBOOK.md") {
 			if why := reasonNotToRun(command); why != "" {

@@ -145,9 +145,8 @@ func (d *Database) fillMemberFolder(m *member, config string, credential *syscal
 	return os.WriteFile(m.configFile(), []byte(config), 0o644)
 }
 
-// startPatroni starts etcd, then the first region's Patroni, which so becomes the primary, and then the others. It returns
-// when the primary can commit.
-func (d *Database) startPatroni(ctx context.Context) error {
+// startEtcd starts all members of etcd, and waits until they are healthy.
+func (d *Database) startEtcd(ctx context.Context) error {
 	var etcd []*host
 	for _, h := range d.hosts {
 		etcd = append(etcd, h.member.etcd)
@@ -159,6 +158,15 @@ func (d *Database) startPatroni(ctx context.Context) error {
 		if err := poll(ctx, d.processOf(h), func(ctx context.Context) error { return d.askMember(ctx, h.addr, "/health") }); err != nil {
 			return err
 		}
+	}
+	return nil
+}
+
+// startPatroni starts etcd, then the first region's Patroni, which so becomes the primary, and then the others. It returns
+// when the primary can commit.
+func (d *Database) startPatroni(ctx context.Context) error {
+	if err := d.startEtcd(ctx); err != nil {
+		return err
 	}
 	groups := [][]*host{d.hosts[:1], d.hosts[1:]}
 	if d.cfg.Distance {
