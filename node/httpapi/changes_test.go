@@ -274,3 +274,14 @@ func TestExportedRowsSayUpToWhenTheyAreComplete(t *testing.T) {
 		}
 	}
 }
+
+func TestALostCursorIsRefusedWithoutWaiting(t *testing.T) {
+	lost := &numbered{fail: punch.Errorf(punch.Conflict, "change 7 was lost")}
+	h := newHarness(t, func(_ *Config, deps *Deps) { deps.Feed = lost })
+	for _, query := range []string{"?after=7", "?after=7&wait=30s"} {
+		got := h.send(t, request{method: "GET", path: "/v1/changes" + query, authorization: h.as(t, auth.Payroll, "p")})
+		if got.status != http.StatusConflict || !strings.Contains(string(got.body), "change 7 was lost") {
+			t.Errorf("%s: %d %s, want 409 with the reason", query, got.status, got.body)
+		}
+	}
+}
