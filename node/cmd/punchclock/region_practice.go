@@ -109,6 +109,8 @@ type practice struct {
 	version   int64     // of the practice's latest switch; 0 before the first
 	until     time.Time // when the latest switch that may have been stored expires
 	punches   bool      // whether any punch was seen during a step
+	before    entered   // before the first step
+	after     entered   // in the second half of the latest step, because clients need time to follow
 }
 
 // errTakenOver ends a practice without a restore.
@@ -145,10 +147,12 @@ func (e *entered) add(s *console.State, practised string) {
 	}
 }
 
+func (e *entered) percent() float64 { return 100 * e.there / e.all }
+
 func (p *practice) report(step string, r reading, e entered) {
 	line := fmt.Sprintf("%-7s at most %.0f punches/s, %.1f%% refused, p99 %s", step, r.punches, r.refused, r.slow.Round(time.Millisecond))
 	if e.all > 0 {
-		line += fmt.Sprintf("; %.0f%% entered in %s", 100*e.there/e.all, p.Region)
+		line += fmt.Sprintf("; %.0f%% entered in %s", e.percent(), p.Region)
 	}
 	fmt.Fprintln(p.out, line)
 }
@@ -214,15 +218,14 @@ func (p *practice) watch(ctx context.Context, long time.Duration, see func(*cons
 // baseline judges the cluster before anything moves. Only the last state counts, since the first ones have no rates yet.
 func (p *practice) baseline(ctx context.Context) error {
 	var last *console.State
-	var in entered
 	if err := p.watch(ctx, practiceWindow, func(s *console.State) error {
 		last = s
-		in.add(s, p.Region)
+		p.before.add(s, p.Region)
 		return nil
 	}); err != nil {
 		return err
 	}
-	p.report("before", readingOf(last), in)
+	p.report("before", readingOf(last), p.before)
 	return p.breach(last)
 }
 
@@ -239,8 +242,13 @@ func (p *practice) steps(ctx context.Context) error {
 
 		var worst reading
 		var in entered
+		p.after = entered{}
+		halfway := time.Now().Add(p.Hold / 2)
 		err = p.watch(ctx, p.Hold, func(s *console.State) error {
 			in.add(s, p.Region)
+			if !time.Now().Before(halfway) {
+				p.after.add(s, p.Region)
+			}
 			r := readingOf(s)
 			worst = reading{max(worst.punches, r.punches), max(worst.refused, r.refused), max(worst.slow, r.slow)}
 			return p.breach(s)
@@ -255,6 +263,24 @@ func (p *practice) steps(ctx context.Context) error {
 		return errors.New("no punch arrived, so the practice has shown nothing")
 	}
 	return nil
+}
+
+// whyInconclusive returns why the steps have not shown that other regions can take the traffic, or "" if they have. Half of
+// the last step's share must have moved. The whole share would be too much to ask, because open connections stay and
+// companies differ in size.
+func (p *practice) whyInconclusive() string {
+	if p.before.there == 0 {
+		return fmt.Sprintf("no punch entered in %s before the first step; repeat it when the region has traffic", p.Region)
+	}
+	if p.after.all == 0 {
+		return "no punch arrived at the end of the last step; repeat it when there is more traffic"
+	}
+	share := float64(p.Steps[len(p.Steps)-1]) / 100
+	if p.after.percent() > p.before.percent()*(1-share/2) {
+		return fmt.Sprintf("%.0f%% of punches still entered in %s at the end, against %.0f%% before; "+
+			"check that clients follow Punchclock's DNS or /v1/regions, or raise --hold", p.after.percent(), p.Region, p.before.percent())
+	}
+	return ""
 }
 
 // finish restores the region, and gives the result to the console.
@@ -278,6 +304,12 @@ func (p *practice) finish(ctx context.Context, failure error) error {
 
 	passed := cmp.Or(failure, err) == nil
 	if passed {
+		if reason := p.whyInconclusive(); reason != "" {
+			// This is no error, because scripts rely on the exit status 0 when no limit was exceeded. The console can only
+			// show "passed" or "failed", so it keeps its previous result.
+			fmt.Fprintf(p.out, "the practice is inconclusive: %s\n", reason)
+			return nil
+		}
 		fmt.Fprintln(p.out, "the practice passed")
 	}
 	if unsent := p.ops.ReportDrill(ctx, adminapi.Drill{Scenario: routing.PracticeScenario, Region: p.Region, Passed: passed}); unsent != nil {

@@ -9,6 +9,7 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -49,6 +50,7 @@ func TestAPracticeEndsAtTheFirstBreach(t *testing.T) {
 		p := practice{
 			practiceCommand: &practiceCommand{Region: "eu", Steps: []int{10, 50}, MaxRefused: 1, MaxLatency: time.Second},
 			ops:             adminapi.Client{URL: node.URL, HTTP: node.Client()}, out: io.Discard,
+			before: entered{there: 1, all: 2},
 		}
 		err := p.finish(t.Context(), p.steps(t.Context()))
 		node.Close()
@@ -82,6 +84,49 @@ func TestAPracticeShowsTrafficThatStays(t *testing.T) {
 	const want = "40% entered in eu"
 	if err := p.steps(t.Context()); err != nil || !strings.Contains(out.String(), want) {
 		t.Errorf("the report is %q (%v), want %q", out.String(), err, want)
+	}
+}
+
+func TestAPracticePassesOnlyIfTrafficMoves(t *testing.T) {
+	for _, c := range []struct {
+		share         int
+		before, after float64 // of 100 punches, those that enter in the region
+		want          string
+	}{
+		{100, 28, 31, "is inconclusive: 31% of punches still entered in eu"},
+		{100, 28, 15, "is inconclusive"},
+		{100, 0, 0, "is inconclusive: no punch entered in eu"},
+		{100, 28, 13, "passed"},
+		{20, 50, 48, "is inconclusive"},
+		{20, 50, 41, "passed"},
+	} {
+		var reported atomic.Bool
+		node := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+			switch r.URL.Path {
+			case "/regions/eu/practice":
+				fmt.Fprint(w, `{"switches":[{"Version":1}]}`)
+			case "/drills":
+				reported.Store(true)
+				fmt.Fprint(w, `{}`)
+			default:
+				fmt.Fprintf(w, `data: {"state":{"regions":[{"name":"eu","nodes":1}],"entries":{"eu":{"punches":%v},"us":{"punches":%v}}}}`+"\n\n",
+					c.after, 100-c.after)
+			}
+		}))
+		var out strings.Builder
+		p := practice{
+			practiceCommand: &practiceCommand{Region: "eu", Steps: []int{10, c.share}, MaxLatency: time.Second},
+			ops:             adminapi.Client{URL: node.URL, HTTP: node.Client()}, out: &out,
+			before: entered{there: c.before, all: 100},
+		}
+		err := p.finish(t.Context(), p.steps(t.Context()))
+		node.Close()
+		if err != nil || !strings.Contains(out.String(), "region eu is in service\nthe practice "+c.want) {
+			t.Errorf("%+v: the command printed %q and returned %v, want no error", c, out.String(), err)
+		}
+		if want := c.want == "passed"; reported.Load() != want {
+			t.Errorf("%+v: the console got a result: %t, want %t", c, reported.Load(), want)
+		}
 	}
 }
 
