@@ -7,7 +7,6 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/exaring/otelpgx"
 	"github.com/jackc/pgx/v5"
 	"github.com/jackc/pgx/v5/pgconn"
 	"github.com/jackc/pgx/v5/pgxpool"
@@ -23,7 +22,7 @@ const mostPatience = 2
 // timeout of the next attempt. Each success reopens one slot and resets the timeout. The price is that a pool fills up
 // slowly after an overload.
 type connects struct {
-	*otelpgx.Tracer
+	*sqlTracer
 	pool     string
 	prepares metric.Int64Counter
 	files    *tlsFiles
@@ -102,6 +101,7 @@ func withoutCancelRequests(cc *pgconn.Config) {
 // TraceConnectEnd implements pgx.ConnectTracer. It ends a failed attempt. A successful attempt keeps its slot until
 // prepare has run.
 func (c *connects) TraceConnectEnd(ctx context.Context, data pgx.TraceConnectEndData) {
+	noteErrorType(ctx, data.Err)
 	c.Tracer.TraceConnectEnd(ctx, data)
 	if data.Err != nil {
 		c.end(data.Err)

@@ -57,13 +57,10 @@ type Deps struct {
 // Open creates the pools, which connect in the background, and starts to watch the health of the gateways. Among
 // several PostgreSQL servers it waits for a primary until ctx ends.
 func Open(ctx context.Context, cfg Config, deps Deps) (*Gateways, error) {
-	traced := otelpgx.NewTracer(
-		otelpgx.WithDisableAcquireTracer(), otelpgx.WithDisableConnectionDetailsInAttributes(),
-		otelpgx.WithTracerProvider(deps.Tracer), otelpgx.WithMeterProvider(deps.Meter),
-	)
 	files := &tlsFiles{url: cfg.Base.ConnString(), log: deps.Log}
 	gs := &Gateways{log: deps.Log}
 	for _, addr := range addresses(cfg.Base.ConnConfig) {
+		traced := newSQLTracer(cfg, addr, deps)
 		g := newGateway(addr.String(), files)
 		gs.All = append(gs.All, g) // before its pools open, so that Close covers it after any failure
 		for _, c := range []struct {
@@ -75,7 +72,7 @@ func Open(ctx context.Context, cfg Config, deps Deps) (*Gateways, error) {
 			}
 			pc := poolConfig(cfg.Base, addr, c.PoolConfig)
 			opener := &connects{
-				Tracer: traced, pool: c.Name, prepares: deps.Prepares, files: files, warm: c.Warm,
+				sqlTracer: traced, pool: c.Name, prepares: deps.Prepares, files: files, warm: c.Warm,
 				noCancel: cfg.NoCancelRequests, timeout: cfg.Base.ConnConfig.ConnectTimeout,
 			}
 			opener.use(pc, c.Opens)

@@ -68,7 +68,7 @@ type execution struct {
 
 // pipeline is one round trip to PostgreSQL.
 type pipeline struct {
-	ctx    context.Context //nolint:containedctx // of the round trip, for its spans
+	ctx    context.Context //nolint:containedctx // of the round trip, for its span
 	conn   *pgx.Conn
 	tracer pgx.BatchTracer
 	wire   *pgconn.Pipeline
@@ -80,21 +80,29 @@ type pipeline struct {
 
 var allBinary = []int16{pgx.BinaryFormatCode}
 
+var errBadArgument = errors.New("an argument does not fit its SQL parameter")
+
 func sendPipeline(ctx context.Context, conn *pgx.Conn, queries []*pgx.QueuedQuery) (replies, error) {
 	all := statementsOf(conn)
+	// The span starts first, because encoding may have to prepare a statement, which can block or fail.
+	if all.tracer != nil {
+		ctx = all.tracer.TraceBatchStart(ctx, conn, pgx.TraceBatchStartData{Batch: &pgx.Batch{QueuedQueries: queries}})
+	}
+
 	sent := make([]execution, len(queries))
 	// All arguments are encoded before anything is sent, so that a bad argument cannot leave a pipeline half sent.
 	for i, q := range queries {
 		sent[i].statement = all.get(q.SQL)
 		sent[i].sql = q.SQL
 		if err := sent[i].encode(ctx, conn, q.Arguments); err != nil {
+			if all.tracer != nil {
+				noteFailedStatement(ctx, q.SQL, err)
+				all.tracer.TraceBatchEnd(ctx, conn, pgx.TraceBatchEndData{Err: err})
+			}
 			return nil, err
 		}
 	}
 
-	if all.tracer != nil {
-		ctx = all.tracer.TraceBatchStart(ctx, conn, pgx.TraceBatchStartData{Batch: &pgx.Batch{QueuedQueries: queries}})
-	}
 	wire := conn.PgConn().StartPipeline(ctx)
 	parsed := make(map[*statement]bool)
 	for i := range sent {
@@ -119,7 +127,10 @@ func (e *execution) encode(ctx context.Context, conn *pgx.Conn, args []any) (err
 			return err
 		}
 	}
-	return e.args.Build(conn.TypeMap(), description, args)
+	if err := e.args.Build(conn.TypeMap(), description, args); err != nil {
+		return fmt.Errorf("%w: %w", errBadArgument, err)
+	}
+	return nil
 }
 
 // asText encodes arguments as text. It supports only the Go types whose text does not depend on the type of the
@@ -155,6 +166,9 @@ func (p *pipeline) Query() (pgx.Rows, error) {
 	for p.endRows(); p.err == nil; {
 		var reply any
 		if reply, p.err = p.wire.GetResults(); p.err != nil {
+			if p.tracer != nil {
+				noteFailedStatement(p.ctx, p.sent[p.read].sql, p.err)
+			}
 			break
 		}
 		switch reply := reply.(type) {
