@@ -251,6 +251,75 @@ func TestCollectorSamples(t *testing.T) {
 	}
 }
 
+// TestCollectorJudgesAPunchWithoutItsFold keeps no share of good traces, so every trace that arrives was judged slow or
+// failed.
+func TestCollectorJudgesAPunchWithoutItsFold(t *testing.T) {
+	binary := otelcol(t)
+	sink, err := traceview.Start("127.0.0.1:0", traceview.DefaultConfig())
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { _ = sink.Close(context.Background()) }) // the collector has stopped
+	t.Setenv("OTEL_EXPORTER_OTLP_ENDPOINT", startCollector(t, binary, "PUNCHCLOCK_TRACE_ENDPOINT="+sink.URL, "PUNCHCLOCK_TRACE_SHARE=0"))
+	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+	defer cancel()
+
+	type span struct {
+		name        string
+		from, until int // in milliseconds
+		status      codes.Code
+	}
+	send := func(spans ...span) string {
+		node, err := tracing.Setup(ctx, tracing.Config{Service: "punchclock", Log: slog.New(slog.DiscardHandler)})
+		if err != nil {
+			t.Fatal(err)
+		}
+		parent := ctx
+		began := time.Now().Add(-time.Minute)
+		for _, s := range spans {
+			var started trace.Span
+			parent, started = node.TracerProvider.Tracer("test").Start(parent, s.name, trace.WithTimestamp(began.Add(time.Duration(s.from)*time.Millisecond)))
+			started.SetStatus(s.status, "")
+			started.End(trace.WithTimestamp(began.Add(time.Duration(s.until) * time.Millisecond)))
+		}
+		if err := node.Shutdown(ctx); err != nil {
+			t.Fatal(err)
+		}
+		return tracing.TraceID(parent)
+	}
+	await := func(what, id string) {
+		if _, err := sink.WaitFor(ctx, func(tr traceview.Trace) bool { return tr.ID == id }); err != nil {
+			t.Fatalf("the trace of %s does not arrive: %v", what, err)
+		}
+	}
+
+	quick := span{"POST /v1/punches", 0, 20, codes.Unset}
+	slow := span{"POST /v1/punches", 0, 1100, codes.Unset}
+	late := span{"punch.fold", 5000, 5010, codes.Unset}
+	dropped := map[string]string{
+		send(quick, late): "late",
+		send(quick, span{"punch.fold", 30, 3000, codes.Unset}): "slow",
+		send(quick, span{"punch.fold", 30, 40, codes.Error}):   "failed",
+	}
+	for what, id := range map[string]string{
+		"a slow punch":                  send(slow, late),
+		"a slow punch in its home":      send(span{"peer.receive", 0, 1100, codes.Unset}),
+		"a punch with a failed attempt": send(quick, span{"peer.call", 1, 5, codes.Error}),
+		"a slow batch":                  send(span{"batch.write", 0, 1100, codes.Unset}),
+		"a slow fold":                   send(span{"timesheet.fold", 0, 3000, codes.Unset}),
+		"a failed fold":                 send(span{"timesheet.fold", 0, 10, codes.Error}),
+	} {
+		await(what, id)
+	}
+	// The collector decides in rounds. This trace is in a later round than all others, so they have been decided before it.
+	await("the last punch", send(slow))
+	for _, tr := range sink.All() {
+		if fold, ok := dropped[tr.ID]; ok {
+			t.Errorf("the collector kept a punch of 20 ms with a %s fold, want it dropped", fold)
+		}
+	}
+}
+
 // TestCollectorOfAnInstalledNode takes the variables from the manual, and changes only their addresses.
 func TestCollectorOfAnInstalledNode(t *testing.T) {
 	binary := otelcol(t)

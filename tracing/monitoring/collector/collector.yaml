@@ -41,16 +41,22 @@ processors:
     decision_cache:
       sampled_cache_size: 200000
       non_sampled_cache_size: 200000
+    # The span punch.fold joins a punch's trace after the response, in a rush many seconds later. The first two policies
+    # ignore it, or one slow or failed fold would keep all of its punches. They keep the fold's own trace instead.
     policies:
       - name: errors
-        type: status_code
-        status_code:
-          status_codes: [ERROR]
-      # Half of the objective of 2 s.
+        type: ottl_condition
+        ottl_condition:
+          error_mode: ignore
+          span:
+            - span.status.code == STATUS_CODE_ERROR and span.name != "punch.fold"
+      # Half of the objective of 2 s. The policy type latency would measure the whole trace, with the wait for the fold.
       - name: slow
-        type: latency
-        latency:
-          threshold_ms: 1000
+        type: ottl_condition
+        ottl_condition:
+          error_mode: ignore
+          span:
+            - span.end_time_unix_nano - span.start_time_unix_nano >= 1000000000 and span.name != "punch.fold"
       # A final refusal is no error of the service. Its trace names the punch. A few a second are enough: one faulty
       # integration sends many.
       - name: refused
