@@ -202,7 +202,7 @@ var mayImport = map[string][]string{
 	"node/lab/payroll":   {}, // an integrator may copy it
 	"node/lab/sample":    {"node/client", "node/lab/cluster", "node/punch"},
 	"node/lab/tour":      {"node/client", "node/lab/cluster", "node/lab/sample", "node/punch"},
-	"node/lab/workload":  {"node/lab/cluster"},
+	"node/lab/workload":  {"node/lab/cluster", "node/zone"},
 	"node/lab/mailbox":   {},
 	"node/lab/visit":     {},
 	"node/lab/traceview": {},

@@ -8,7 +8,8 @@ import (
 	"regexp"
 	"sync"
 	"time"
-	_ "time/tzdata" // the machine need not have the companies' time zones
+
+	"github.com/punchclock/punchclock/node/zone"
 )
 
 // Each journey has its own employees, so that no journey can make another one's write invalid.
@@ -56,10 +57,10 @@ const setupTimeout = 2 * time.Minute
 var signInCode = regexp.MustCompile(`\b[0-9A-Z]{4}-[0-9A-Z]{4}-[0-9A-Z]{4}\b`)
 
 // create takes the steps that only an operator can take, and then lets the owner set the company up.
-func (c *company) create(ctx context.Context, region, zone string) error {
+func (c *company) create(ctx context.Context, region, zoneName string) error {
 	ctx, cancel := context.WithTimeout(ctx, setupTimeout)
 	defer cancel()
-	location, err := time.LoadLocation(zone)
+	location, err := zone.Load(zoneName)
 	if err != nil {
 		return err
 	}
@@ -67,7 +68,7 @@ func (c *company) create(ctx context.Context, region, zone string) error {
 
 	var output []byte
 	for _, args := range [][]string{
-		{"company", "create", c.id, "--name=" + c.id, "--home-region=" + region, "--time-zone=" + zone},
+		{"company", "create", c.id, "--name=" + c.id, "--home-region=" + region, "--time-zone=" + zoneName},
 		{"webhook", "add", c.id, "payroll", c.receiver.url, "--private"},
 		{"enrol", "owner", c.id, owner, "--owner-name=" + owner},
 	} {

@@ -1,6 +1,7 @@
 // Package workload does what the users of a deployment do, through its public API, and then audits what became of every
 // write. It injects no faults and starts no processes, so it can run against any deployment whose operator's commands it
-// may use. It shares no code with the product, so that one mistake cannot both cause a fault and hide it.
+// may use. It shares only the table of time zones with the product, so that one mistake cannot both cause a fault and
+// hide it.
 package workload
 
 import (
