@@ -26,7 +26,11 @@ func (d delegate) NotifyJoin(n *memberlist.Node) { d.put(n, "node joined") }
 func (d delegate) NotifyUpdate(n *memberlist.Node) { d.put(n, "node changed") }
 
 func (d delegate) put(n *memberlist.Node, event string) {
-	if n.Name == d.g.cfg.Self.Node || !d.g.enter() {
+	if n.Name == d.g.cfg.Self.Node {
+		d.g.published.Store(string(n.Meta))
+		return
+	}
+	if !d.g.enter() {
 		return
 	}
 	defer d.g.exit()

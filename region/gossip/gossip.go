@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"log/slog"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/hashicorp/memberlist"
@@ -29,6 +30,7 @@ type Gossip struct {
 	update     chan struct{} // holds a token while a state waits to be published
 	joined     chan struct{} // closed once another node is known
 	joinedOnce sync.Once
+	published  atomic.Value // this node's metadata as memberlist has it, as a string
 
 	life    sync.Mutex // guards started and closed, and orders Start, Leave and Close
 	started bool
@@ -259,6 +261,10 @@ func (g *Gossip) markJoined() { g.joinedOnce.Do(func() { close(g.joined) }) }
 
 // updateLoop publishes this node's state. memberlist blocks until an update is sent, so several changes become one
 // update.
+//
+// memberlist discards an update if it refutes a report of this node's death at the same moment, because the refutation
+// has a higher incarnation number and the old metadata. That is likely when a frozen node wakes up, and the others would
+// keep its old state until it changes again. So the loop repeats an update until memberlist has the current metadata.
 func (g *Gossip) updateLoop(ctx context.Context) {
 	for {
 		select {
@@ -268,6 +274,9 @@ func (g *Gossip) updateLoop(ctx context.Context) {
 		}
 		if err := g.list.UpdateNode(updateTimeout); err != nil {
 			g.log.Debug("the state was not sent to all nodes", "error", err)
+		}
+		if ctx.Err() == nil && g.published.Load() != string(g.members.meta()) {
+			g.announce()
 		}
 	}
 }
