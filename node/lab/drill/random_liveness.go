@@ -68,7 +68,9 @@ func (l *liveness) observe(o observation) (found []workload.Violation) {
 		if p.Last.After(s.since) {
 			s = stall{since: p.Last}
 		}
-		if needsLock && o.abandoned[p.Company] {
+		if needsLock && o.abandoned[p.Company] && !s.locked {
+			// The node is to blame from the moment at which it fell silent, and not for the users' pause before that.
+			s.since = later(s.since, o.at.Add(-abandonedAfter-observeEvery))
 			s.locked = true
 		}
 

@@ -18,7 +18,7 @@ type databaseProbe struct {
 const answerWithin = 2 * time.Second
 
 // probeRows returns the rows of a statement, or none if the database does not respond in time.
-func probeRows[T any](ctx context.Context, p *databaseProbe, scan pgx.RowToFunc[T], sql string) []T {
+func probeRows[T any](ctx context.Context, p *databaseProbe, scan pgx.RowToFunc[T], sql string, args ...any) []T {
 	ctx, cancel := context.WithTimeout(ctx, answerWithin)
 	defer cancel()
 	if p.conn == nil {
@@ -28,7 +28,7 @@ func probeRows[T any](ctx context.Context, p *databaseProbe, scan pgx.RowToFunc[
 		}
 		p.conn = conn
 	}
-	rows, _ := p.conn.Query(ctx, sql) // CollectRows returns the error
+	rows, _ := p.conn.Query(ctx, sql, args...) // CollectRows returns the error
 	list, err := pgx.CollectRows(rows, scan)
 	if err != nil {
 		p.close(ctx)
@@ -54,13 +54,16 @@ func (p *databaseProbe) commit(ctx context.Context) string {
 	return hosts[0]
 }
 
+// abandonedAfter is longer than any living node pauses within a transaction.
+const abandonedAfter = 3 * time.Second
+
 // heldLock is a company's lock with the session that holds it.
 type heldLock struct {
 	Company string
 	Host    string
 	Port    int
 	Idle    bool // the session waits for its client
-	// Abandoned is set if the session has waited for its client for longer than any living node takes.
+	// Abandoned is set if the session has waited for its client for abandonedAfter.
 	Abandoned bool
 }
 
@@ -68,6 +71,6 @@ type heldLock struct {
 func (p *databaseProbe) locks(ctx context.Context) []heldLock {
 	return probeRows(ctx, p, pgx.RowToStructByPos[heldLock], `SELECT t.company_id, host(a.client_addr), a.client_port,
 			a.wait_event_type IS NOT DISTINCT FROM 'Client',
-			a.wait_event_type IS NOT DISTINCT FROM 'Client' AND a.state_change < now() - INTERVAL '3 seconds'
-		FROM timesheets AS t JOIN pg_stat_activity AS a ON a.backend_xid = t.xmax`)
+			a.wait_event_type IS NOT DISTINCT FROM 'Client' AND a.state_change < now() - $1::interval
+		FROM timesheets AS t JOIN pg_stat_activity AS a ON a.backend_xid = t.xmax`, abandonedAfter)
 }
