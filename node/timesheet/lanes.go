@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/store/fairshare"
 )
 
 const (
@@ -140,6 +141,16 @@ func (s *sweeper) advance(ctx context.Context, l *lane, now time.Time) (written 
 		return err
 	}, func(part []touch, failure error) {
 		c := s.companies[part[0].company]
+		if fairshare.IsLocked(failure) {
+			// The queue folds this page later, so that a large company's pass need not start over. A blind step has not
+			// learned when the company's midnight is, which another pass makes up for.
+			s.w.queue.putOff(now, part)
+			s.w.queue.signal()
+			if l.blind {
+				c.wakeBy(now)
+			}
+			return
+		}
 		s.fail(ctx, c.company, failure, now)
 		l.active = slices.DeleteFunc(l.active, func(p *pass) bool { return p.sweep == c })
 		if l == &s.urgent {

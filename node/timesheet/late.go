@@ -20,6 +20,7 @@ type lateScan struct {
 	waiting   map[string]bool
 	companies []string        // those that are being scanned
 	to, dates attendance.Date // the last date of their next query, and the number of its dates
+	began     time.Time       // when their scan began
 	pause     time.Time       // no query runs before this time
 }
 
@@ -49,6 +50,7 @@ func (s *sweeper) lateStep(ctx context.Context, now time.Time) (worked bool, err
 	today := attendance.DateOf(now.UTC())
 	if len(l.companies) == 0 {
 		l.begin(today)
+		l.began = now
 	}
 	backlog, _ := s.w.queue.length(now)
 	if len(l.companies) == 0 || now.Before(l.pause) || backlog > s.w.f.cfg.MaxChunk {
@@ -59,7 +61,13 @@ func (s *sweeper) lateStep(ctx context.Context, now time.Time) (worked bool, err
 	_, err = s.queueUnfolded(ctx, l.companies, Recorded{From: l.to - l.dates + 1, To: l.to, After: now.Add(-missedBack), Until: now}, now)
 	l.pause = now.Add(s.pauseUnderPressure(began))
 	if err != nil {
+		if l.dates == 1 && time.Since(began) > s.w.f.cfg.PollEvery {
+			l.pause = now.Add(time.Since(began) + routinePause) // so that repeated timeouts leave the sweep time for its other work
+		}
 		l.dates = max(1, l.dates/2) // the query may have timed out
+		if now.Sub(l.began) > missedBack {
+			l.companies = nil // the punches that the scan was looking for no longer count as recent
+		}
 		return true, err
 	}
 	l.to -= l.dates

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/internal/store/fairshare"
+	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -77,5 +78,40 @@ func TestLockedCompaniesDelayNoOthers(t *testing.T) {
 		}
 		time.Sleep(5 * time.Second)
 		wantDays(locked)
+	})
+}
+
+func TestAStoppingNodeFoldsACompanyThatWasLocked(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		time.Sleep(9 * time.Hour)
+		company := ownedBy("b")
+		m := newModel(company)
+		n := startNode(t, m, nil)
+		n.deps.Store = lockedStore{m, []string{company}, time.Now().Add(2 * time.Second)}
+		n.Start()
+		n.clockIn(m, company)
+		time.Sleep(2500 * time.Millisecond)
+		n.close()
+		if _, found := m.day(company, "anna", dateNow()); !found {
+			t.Error("the node stopped without folding the company")
+		}
+	})
+}
+
+func TestALockDoesNotCostAnOldDateItsRound(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		time.Sleep(9 * time.Hour)
+		company := ownedBy("a")
+		m := newModel(company)
+		m.commit(company, "anna", punch.In, time.Now().AddDate(0, 0, -20))
+		time.Sleep(missedBack)
+		n := startNode(t, m, func(c *Config) { c.OldEvery = time.Hour })
+		n.deps.Store = lockedStore{m, []string{company}, time.Now().Add(62 * time.Minute)}
+		n.Start()
+		defer n.close()
+		time.Sleep(65 * time.Minute)
+		if _, found := m.day(company, "anna", dateNow()-20); !found {
+			t.Error("the old date has no day, although its company is no longer locked")
+		}
 	})
 }

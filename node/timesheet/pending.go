@@ -113,9 +113,21 @@ func (s *sweeper) pendingStep(ctx context.Context, now time.Time) (worked bool, 
 	}
 	if len(done) > 0 {
 		scan.jobs = slices.DeleteFunc(scan.jobs, func(j *job) bool { return len(j.rows) == 0 })
-		err = errors.Join(err, s.w.f.store.DoneWithAll(fairshare.Impatient(ctx), s.w.home, done))
+		err = errors.Join(err, s.removePending(ctx, done))
 	}
 	return worked || len(pages) > 0, err
+}
+
+// removePending deletes the rows whose days are written. It tries a few times if a company is locked, because the work
+// of rows that stay is done again. It does not wait for as long as a dead node's lock lasts, which would stop the sweep.
+func (s *sweeper) removePending(ctx context.Context, done []Pending) (err error) {
+	const tries = 5
+	for range tries {
+		if err = s.w.f.store.DoneWithAll(fairshare.Impatient(ctx), s.w.home, done); !fairshare.IsLocked(err) {
+			break
+		}
+	}
+	return err
 }
 
 // pageOf returns the next employees of a job.

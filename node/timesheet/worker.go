@@ -55,7 +55,7 @@ func (w *worker) work(ctx context.Context) {
 		due := w.f.deps.Clock().Add(-w.f.cfg.Linger)
 		if drains {
 			// While draining, every entry is due at once and batches have the full size.
-			due = due.Add(2 * w.f.cfg.Linger)
+			due = due.Add(2*w.f.cfg.Linger + lockedPause)
 			chunk = w.f.cfg.MaxChunk
 		}
 		touches, next := w.queue.take(due, chunk)
@@ -96,13 +96,13 @@ func (w *worker) await(ctx context.Context, until time.Time) {
 }
 
 // foldOrRetry folds touches. The touches of a company whose fold fails go back into the queue, until they have been tried
-// maxTries times. A company that is only locked uses up no tries, and waits for lockedPause.
+// maxTries times. A company that is only locked uses up no tries, and waits for lockedPause, unless the node is stopping.
 func (w *worker) foldOrRetry(ctx context.Context, touches []touch) {
 	apart(ctx, touches, func(part []touch) error { return w.fold(ctx, part) }, func(part []touch, err error) {
 		if ctx.Err() != nil {
 			return
 		}
-		if fairshare.IsLocked(err) {
+		if fairshare.IsLocked(err) && !w.f.drains() {
 			w.queue.putOff(w.f.deps.Clock(), part)
 			return
 		}
