@@ -20,7 +20,7 @@ const randomName = "random"
 
 func randomScenarios() []Scenario {
 	return []Scenario{{
-		Name: randomName, About: "overlapping faults, drawn from --seed, hit users who do everything that the API offers",
+		Name: randomName, About: "overlapping faults, drawn from --seed, hit users who punch, plan, import, sign in and close periods",
 		needs: needs{networks: true, filters: true, clock: true, workload: true},
 	}}
 }

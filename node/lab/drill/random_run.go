@@ -60,6 +60,9 @@ func (r *randomRun) execute(ctx context.Context) ([]workload.Violation, error) {
 	err := r.playSchedule(ctx)
 	stop()
 	background.Wait()
+	if err == nil && r.counted == 0 {
+		err = errors.New("progress was never judged, because the drill never saw the database accept a write")
+	}
 	if err != nil {
 		return r.stalls, err
 	}

@@ -112,6 +112,13 @@ func (c *company) checkFeed(ctx context.Context) ([]Violation, error) {
 	if names := differentDays(c.consumed(), exported, c.firstDate(), c.lastDate()); len(names) > 0 {
 		return c.violation(FeedIsWhole, "%d of %d days differ, such as %s", len(names), len(exported), names[0]), nil
 	}
+	logged := countInFeed(c.consumed())
+	for _, w := range c.ledger.of(c.id) {
+		published := w.Kind == Correction || w.Kind == Decision || w.Kind == Closing
+		if published && w.Outcome == Acknowledged && logged[item{w.Kind, w.Key}] == 0 {
+			return []Violation{w.violates(FeedIsWhole, "is not in the feed")}, nil
+		}
+	}
 	return nil, nil
 }
 

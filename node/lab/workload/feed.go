@@ -35,7 +35,7 @@ func (c *company) consume(ctx context.Context) {
 			continue
 		}
 		for _, next := range page.Changes {
-			if next.Seq != after+1 {
+			if next.Seq != after+1 && next.Kind != "retention" { // in a restored database, a feed begins with a gap
 				c.ledger.report(Violation{Rule: FeedIsWhole, Company: c.id, Detail: fmt.Sprintf("change %d followed change %d", next.Seq, after)})
 			}
 			after = next.Seq

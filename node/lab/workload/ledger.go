@@ -65,6 +65,7 @@ const (
 	AtMostOnce       Rule = "a write without a verdict is stored at most once"
 	NothingInvented  Rule = "everything that is stored was sent"
 	RightVerdict     Rule = "a write is finally refused if, and only if, its sender is at fault"
+	NoInternalError  Rule = "no write gets status 500"
 	DaysEqualRebuild Rule = "days equal a rebuild"
 	ClosedStaysSame  Rule = "the totals of a closed period never change"
 	SealsVerify      Rule = "every closed period has a seal that verifies"

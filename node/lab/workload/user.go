@@ -3,6 +3,7 @@ package workload
 import (
 	"context"
 	"math/rand/v2"
+	"net/http"
 	"time"
 
 	"github.com/punchclock/punchclock/node/lab/cluster"
@@ -74,6 +75,9 @@ func (u user) attempt(ctx context.Context, node string, in intent, w *Write) {
 		got = in.verdict(got)
 	}
 	w.Attempts = append(w.Attempts, Attempt{Sent: sent, Ended: time.Now(), Node: node, Response: got.String()})
+	if got.status == http.StatusInternalServerError {
+		u.ledger.report(w.violates(NoInternalError, "got "+got.String()))
+	}
 	if got.final() {
 		w.Outcome = Refused
 	}
