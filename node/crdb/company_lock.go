@@ -95,27 +95,33 @@ func (db *DB) narrowLocked(ctx context.Context, home region.Name, failure error)
 }
 
 func (db *DB) lockOrCreate(ctx context.Context, tx pgx.Tx, home region.Name, companies []string) (map[string]sheetLock, error) {
-	locks, err := db.lockExisting(ctx, tx, home, companies)
+	lock := db.dialect(withLookupJoins(lockSheetsSQL), lockListedSQL)
+	rows, err := tx.Query(ctx, lock, string(home), companies)
+	if err != nil {
+		return nil, err
+	}
+	locks, err := scanLocks(rows)
 	if err != nil || len(locks) == len(companies) {
 		return locks, err
 	}
 	// If another transaction inserts the row first, this insert waits for it and does nothing, and the second attempt to
-	// lock finds the row.
-	if _, err := tx.Exec(ctx, db.dialect(withLookupJoins(openSheetsSQL), openSheetsSQL), string(home), companies); err != nil {
-		return nil, err
-	}
-	return db.lockExisting(ctx, tx, home, companies)
+	// lock finds the row. Both share a round trip. They form a batch instead of being queued, because the error of a queued
+	// statement would replace the error that lockSheets returns.
+	var both pgx.Batch
+	both.Queue(db.dialect(withLookupJoins(openSheetsSQL), openSheetsSQL), string(home), companies)
+	both.Queue(lock, string(home), companies).Query(func(rows pgx.Rows) (err error) {
+		locks, err = scanLocks(rows)
+		return err
+	})
+	err = tx.SendBatch(ctx, &both).Close()
+	return locks, err
 }
 
-func (db *DB) lockExisting(ctx context.Context, tx pgx.Tx, home region.Name, companies []string) (map[string]sheetLock, error) {
-	rows, err := tx.Query(ctx, db.dialect(withLookupJoins(lockSheetsSQL), lockListedSQL), string(home), companies)
-	if err != nil {
-		return nil, err
-	}
-	locks := make(map[string]sheetLock, len(companies))
+func scanLocks(rows pgx.Rows) (map[string]sheetLock, error) {
+	locks := make(map[string]sheetLock)
 	var company string
 	var lock sheetLock
-	_, err = pgx.ForEachRow(rows, []any{&company, &lock.nextSeq, &lock.epoch}, func() error {
+	_, err := pgx.ForEachRow(rows, []any{&company, &lock.nextSeq, &lock.epoch}, func() error {
 		locks[company] = lock
 		return nil
 	})

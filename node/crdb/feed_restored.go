@@ -3,6 +3,7 @@ package crdb
 import (
 	"context"
 	"fmt"
+	"maps"
 	"slices"
 	"time"
 
@@ -17,14 +18,9 @@ import (
 const feedRestoredControl = "feed restored"
 
 const (
-	// openAllSheetsSQL gives every company a row in timesheets. A moving company may still have its row at its old home,
-	// and a second row would stop the move.
-	openAllSheetsSQL = `INSERT INTO timesheets (crdb_region, company_id)
-		SELECT c.home_region, c.company_id FROM companies AS c WHERE c.moving_from IS NULL
-			OR NOT EXISTS (SELECT 1 FROM timesheets AS t WHERE t.crdb_region = c.moving_from AND t.company_id = c.company_id)
-		ON CONFLICT (crdb_region, company_id) DO NOTHING`
-	// lockAllSheetsSQL locks in the same order as folds do, in case a node is running.
-	lockAllSheetsSQL = `SELECT crdb_region::text, company_id, next_seq FROM timesheets ORDER BY company_id FOR UPDATE`
+	// lockCountersSQL locks in the same order as folds do, in case a node is running.
+	lockCountersSQL = `SELECT crdb_region::text, company_id, next_seq FROM timesheets
+		WHERE crdb_region = $1::text::crdb_internal_region AND company_id = ANY ($2::text[]) ORDER BY company_id FOR UPDATE`
 
 	saveMarkersSQL = `INSERT INTO changes (crdb_region, company_id, seq, kind, document, changed_at)
 		SELECT u.region::crdb_internal_region, u.company_id, u.seq, $5::text, u.document, statement_timestamp()
@@ -44,11 +40,7 @@ type feedCounter struct {
 // markRestoredFeeds makes every company's feed skip the numbers that may have been used between the backup and the
 // restore.
 func markRestoredFeeds(ctx context.Context, tx pgx.Tx, restored time.Time) error {
-	if _, err := tx.Exec(ctx, openAllSheetsSQL); err != nil {
-		return err
-	}
-	rows, _ := tx.Query(ctx, lockAllSheetsSQL) // CollectRows returns the error
-	counters, err := pgx.CollectRows(rows, pgx.RowToStructByPos[feedCounter])
+	counters, err := lockFeedCounters(ctx, tx)
 	if err != nil {
 		return err
 	}
@@ -56,6 +48,39 @@ func markRestoredFeeds(ctx context.Context, tx pgx.Tx, restored time.Time) error
 		return err
 	}
 	return setControl(ctx, tx, feedRestoredControl, restored.UTC().Format(time.RFC3339Nano))
+}
+
+// lockFeedCounters returns the counter of every company. A moving company may still have its counter at its old home, and
+// a company without any change may have none, in which case it starts with 1 at its home.
+func lockFeedCounters(ctx context.Context, tx pgx.Tx) ([]feedCounter, error) {
+	rows, _ := tx.Query(ctx, `SELECT company_id, home_region::text, moving_from::text FROM companies`) // ForEachRow returns the error
+	counters := make(map[string]feedCounter)
+	byRegion := make(map[string][]string)
+	var company, home string
+	var from *string
+	_, err := pgx.ForEachRow(rows, []any{&company, &home, &from}, func() error {
+		counters[company] = feedCounter{Region: home, Company: company, Next: 1}
+		byRegion[home] = append(byRegion[home], company)
+		if from != nil {
+			byRegion[*from] = append(byRegion[*from], company)
+		}
+		return nil
+	})
+	if err != nil {
+		return nil, err
+	}
+
+	for name, companies := range byRegion {
+		rows, _ := tx.Query(ctx, lockCountersSQL, name, companies) // CollectRows returns the error
+		stored, err := pgx.CollectRows(rows, pgx.RowToStructByPos[feedCounter])
+		if err != nil {
+			return nil, err
+		}
+		for _, counter := range stored {
+			counters[counter.Company] = counter
+		}
+	}
+	return slices.Collect(maps.Values(counters)), nil
 }
 
 // markNewFeeds begins the feeds of new companies with the marker of the latest restore, if there was one. The database
