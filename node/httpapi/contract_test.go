@@ -219,6 +219,7 @@ func situations(tb testing.TB, h *harness) map[string]map[int]situation {
 
 	feedChanges := derived("/v1/changes", auth.Payroll, auth.Manager)
 	delete(feedChanges, 304)
+	feedChanges[409] = situation{request: feedChanges[200].request, fail: refused(punch.Conflict)}
 
 	h.eventsFor = 10 * time.Millisecond // a stream has no other end
 	events := derived("/v1/days/events", auth.Manager, auth.Employee)
