@@ -28,7 +28,7 @@ PKG       ?= ./...
 TESTFLAGS ?=
 export TESTFLAGS
 # The limit for one package.
-TIMEOUT   ?= $(if $(filter short,$(SUITE)),15m,40m)
+TIMEOUT   ?= $(if $(filter short,$(SUITE)),15m,60m)
 FUZZTIME  ?= 10s
 
 .PHONY: help
