@@ -51,7 +51,10 @@ func TestABlockedBatchHasOneSpanWithItsSQL(t *testing.T) {
 				return pipelineOf(tx).Flush(ctx)
 			})
 		}()
-		await(t, "a span shows the blocked statement", func() bool { return len(spansWithSQL(spans.Started(), lock)) > 0 })
+		// Reading the attributes of a span that has not ended would race with their writer.
+		await(t, "the blocked batch has a span", func() bool {
+			return slices.ContainsFunc(spans.Started(), func(span sdktrace.ReadWriteSpan) bool { return span.Name() == "LOCK timesheets" })
+		})
 		released := time.Now()
 		s.exec("COMMIT")
 		if err := <-done; err != nil {
