@@ -281,6 +281,26 @@ func TestPhoneTellsFaultsFromForgeries(t *testing.T) {
 	w.await(`document.getElementById("days").hidden && !document.querySelector(".record")`)
 }
 
+// changeSealKeys runs commands of seal-key on a copy of the nodes' key file, which then replaces that file. The nodes read
+// the file every few seconds, and would otherwise go on signing with the keys that they found between two commands.
+func (s *shop) changeSealKeys(commands ...string) {
+	s.t.Helper()
+	keys, err := os.ReadFile(s.SealKeyFile())
+	if err != nil {
+		s.t.Fatal(err)
+	}
+	draft := s.SealKeyFile() + ".draft"
+	if err := os.WriteFile(draft, keys, 0o600); err != nil {
+		s.t.Fatal(err)
+	}
+	for _, command := range commands {
+		s.Shop.Run("seal-key", command, draft)
+	}
+	if err := os.Rename(draft, s.SealKeyFile()); err != nil {
+		s.t.Fatal(err)
+	}
+}
+
 func TestPhoneFollowsKeysAndARestore(t *testing.T) {
 	t.Parallel()
 	s := newShopIn(t, ownWorld(t), "anna", "ben")
@@ -290,9 +310,7 @@ func TestPhoneFollowsKeysAndARestore(t *testing.T) {
 	rotate := func(steps ...string) string {
 		t.Helper()
 		want := len(w.status().Keys) + 1
-		for _, step := range steps {
-			s.Shop.Run("seal-key", step, s.SealKeyFile())
-		}
+		s.changeSealKeys(steps...)
 		wait(t, "the new key", func() bool { return len(w.status().Keys) == want })
 		w.setClosed(false)
 		w.setClosed(true)
