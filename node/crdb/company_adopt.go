@@ -271,6 +271,11 @@ func (db *DB) openFence(ctx context.Context, id, reason string, check func(Compa
 		if err := check(c); err != nil || c.Reason != reason { // with any other reason the fence exists already
 			return err
 		}
+		if reason == arriving {
+			if err := markAdoptedFeed(ctx, tx, c); err != nil {
+				return err
+			}
+		}
 		if err := execOne(ctx, tx, `UPDATE companies SET suspended = false, suspension_reason = '', epoch = epoch + 1, version = version + 1
 			WHERE company_id = $1`, id); err != nil {
 			return err

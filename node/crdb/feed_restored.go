@@ -83,18 +83,41 @@ func lockFeedCounters(ctx context.Context, tx pgx.Tx) ([]feedCounter, error) {
 	return slices.Collect(maps.Values(counters)), nil
 }
 
-// markNewFeeds begins the feeds of new companies with the marker of the latest restore, if there was one. The database
-// cannot tell a company that is really new from one that the restore has lost, whose consumers still have cursors.
-func markNewFeeds(ctx context.Context, tx pgx.Tx, created []feedCounter) error {
-	values, err := queryStrings(ctx, tx, `SELECT value FROM controls WHERE name = $1`, feedRestoredControl)
+// latestRestore returns the time at which the database was last restored, or zero if it never was.
+func latestRestore(ctx context.Context, q querier) (time.Time, error) {
+	values, err := queryStrings(ctx, q, `SELECT value FROM controls WHERE name = $1`, feedRestoredControl)
 	if err != nil || len(values) == 0 {
-		return err
+		return time.Time{}, err
 	}
 	restored, err := time.Parse(time.RFC3339, values[0])
 	if err != nil {
-		return fmt.Errorf("read the row %q of the table controls: %w", feedRestoredControl, err)
+		return time.Time{}, fmt.Errorf("read the row %q of the table controls: %w", feedRestoredControl, err)
+	}
+	return restored, nil
+}
+
+// markNewFeeds appends the marker of the latest restore, if there was one, to the feeds of companies that are new to this
+// database. It cannot tell a company that is really new from one that the restore has lost, whose consumers still have
+// cursors.
+func markNewFeeds(ctx context.Context, tx pgx.Tx, created []feedCounter) error {
+	restored, err := latestRestore(ctx, tx)
+	if err != nil || restored.IsZero() {
+		return err
 	}
 	return writeRestoreMarkers(ctx, tx, restored, created)
+}
+
+// markAdoptedFeed does the same for a company that has brought its feed from another database.
+func markAdoptedFeed(ctx context.Context, tx pgx.Tx, c Company) error {
+	rows, _ := tx.Query(ctx, lockCountersSQL, c.HomeRegion, []string{c.ID}) // CollectRows returns the error
+	counters, err := pgx.CollectRows(rows, pgx.RowToStructByPos[feedCounter])
+	if err != nil {
+		return err
+	}
+	if len(counters) == 0 {
+		counters = []feedCounter{{Region: c.HomeRegion, Company: c.ID, Next: 1}}
+	}
+	return markNewFeeds(ctx, tx, counters)
 }
 
 // writeRestoreMarkers appends a marker to each feed and moves the counter past it. A marker is stored in the region of

@@ -3,10 +3,12 @@ package crdb
 import (
 	"context"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
 	"github.com/punchclock/punchclock/node/feed"
+	"github.com/punchclock/punchclock/node/internal/store/storedrules"
 	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/node/punch"
 )
@@ -80,6 +82,8 @@ func TestTheFeedAfterARestore(t *testing.T) {
 			{"no changes", aCompanyWithoutChangesIsRestored},
 			{"retention", retentionRemembersLostChanges},
 			{"webhooks", webhooksPassLostChanges},
+			{"a rollback", theRollbackCheckNamesARestore},
+			{"migrate-from", func(t *testing.T, restored *testStore, _ string) { aLostCompanyIsAdoptedAgain(t, s, restored) }},
 		} {
 			t.Run(step.name, func(t *testing.T) {
 				s := mustOpen(t, own.server, own.cfg.URL)
@@ -146,6 +150,42 @@ func aCompanyWithoutChangesIsRestored(t *testing.T, s *testStore, company string
 	for _, id := range []string{company, "recreated"} {
 		s.wantLost(id, 1, 841)
 		s.mustConsume(id, 1)
+	}
+}
+
+func aLostCompanyIsAdoptedAgain(t *testing.T, old, restored *testStore) {
+	adopt := func(changes int64) string {
+		company := old.company("us-east")
+		if changes > 0 {
+			old.change("us-east", company, 1, changes, "")
+		}
+		for range 2 {
+			if _, err := restored.Adopt(restored.ctx, old.DB, company, "eu-west"); err != nil {
+				t.Fatal(err)
+			}
+		}
+		return company
+	}
+	restored.mustConsume(adopt(3), 3) // before any restore
+	restored.reportRestore(MigratorRole)
+	for _, changes := range []int64{0, 3} {
+		company := adopt(changes)
+		restored.wantLost(company, changes+1, 841)
+		restored.mustConsume(company, int(changes)+1)
+	}
+}
+
+func theRollbackCheckNamesARestore(t *testing.T, s *testStore, _ string) {
+	previous, _ := storedrules.FindRelease("0.4")
+	for _, want := range []bool{false, true} {
+		report, err := app{s.mustOpenForBackground(OperatorRole)}.CheckRollback(s.ctx)
+		s.must(err)
+		var out strings.Builder
+		report.UnknownTo(previous).Print(&out)
+		if got := strings.Contains(out.String(), "every company: restored at 20"); got != want {
+			t.Errorf("the check names a restore: %t, want %t. It says:\n%s", got, want, &out)
+		}
+		s.reportRestore(MigratorRole)
 	}
 }
 

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"strings"
+	"time"
 
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/store/storedrules"
@@ -55,7 +56,10 @@ func (db app) CheckRollback(ctx context.Context) (storedrules.Report, error) {
 	if err != nil {
 		return nil, err
 	}
-	report := storedrules.Report{}
+	report, err := db.checkRollbackOfFeeds(ctx)
+	if err != nil {
+		return nil, err
+	}
 	for after := ""; ; {
 		var companies []string
 		var page storedrules.Report
@@ -76,6 +80,19 @@ func (db app) CheckRollback(ctx context.Context) (storedrules.Report, error) {
 		}
 		after = companies[len(companies)-1]
 	}
+}
+
+// checkRollbackOfFeeds reports the latest restore, which has left a marker in the feed of every company.
+func (db app) checkRollbackOfFeeds(ctx context.Context) (storedrules.Report, error) {
+	report := storedrules.Report{}
+	err := db.queryInBackground(ctx, func(ctx context.Context, pool *pool) error {
+		restored, err := latestRestore(ctx, pool)
+		if !restored.IsZero() {
+			report.Add(storedrules.RestoredFeeds, storedrules.EveryCompany, "restored at "+restored.Format(time.RFC3339))
+		}
+		return err
+	})
+	return report, err
 }
 
 func checkRollbackOf(ctx context.Context, q querier, companies, regions []string) (storedrules.Report, error) {

@@ -14,6 +14,9 @@ import (
 // of dates.
 const maxPlaces = 10
 
+// EveryCompany takes the place of a company's id for a feature that concerns the whole database.
+const EveryCompany = ""
+
 // Report has the uses of each feature by company.
 type Report map[*Feature]map[string]*uses
 
@@ -80,6 +83,9 @@ func (r Report) Print(out io.Writer) {
 		fmt.Fprintf(out, "%s: %s\n  Effect: %s\n  To do:  %s\n", f.Effect, f.What, f.Consequence, f.Advice)
 		for _, company := range slices.Sorted(maps.Keys(r[f])) {
 			line := "company " + company
+			if company == EveryCompany {
+				line = "every company"
+			}
 			u := r[f][company]
 			if len(u.places) > 0 {
 				line += ": " + strings.Join(u.places, ", ")

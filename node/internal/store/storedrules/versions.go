@@ -170,6 +170,13 @@ var (
 		Consequence: "They see nobody, and an identity provider cannot sign them in, not even to punch.",
 		Advice:      "Give each of them one team, or the whole company.",
 	}
+	// RestoredFeeds is only a note, because it stays for good and matters only until each consumer has read once.
+	RestoredFeeds = &Feature{
+		Version: 3,
+		Effect:  Note, What: "changes that a restore has lost",
+		Consequence: "A payroll program that had read a lost change gets no 409, so it keeps hours that no longer exist.",
+		Advice:      "Before the rollback, have each payroll program read the change feed once, and recover if it gets 409.",
+	}
 )
 
 // Used returns the features in a document. name is empty unless the table has named documents.
@@ -213,5 +220,5 @@ func ReleaseNames() string {
 }
 
 func all() []*Feature {
-	return slices.Concat([]*Feature{Newer}, Features, []*Feature{Credentials, DependentSessions, SiteManagers})
+	return slices.Concat([]*Feature{Newer}, Features, []*Feature{Credentials, DependentSessions, SiteManagers, RestoredFeeds})
 }
