@@ -71,7 +71,8 @@ const resetAtOnce = 64
 
 // resetWaiting drops the connections in the accept backlog after a refusal, until admits returns true again. It needs two
 // system calls for each connection, far fewer than package net. They are raw calls, which bypass the Go scheduler, because
-// neither can block.
+// neither can block. The backlog is counted first, so that each refusal hits a connection that was already waiting, and
+// never one that arrives after the overload has ended.
 func resetWaiting(l net.Listener, admits func() bool) {
 	tcp, ok := l.(*net.TCPListener)
 	if !ok {
@@ -82,15 +83,20 @@ func resetWaiting(l net.Listener, admits func() bool) {
 		return
 	}
 	_ = raw.Control(func(listener uintptr) { // it fails for a listener that is closed already
-		for range resetAtOnce {
+		info, err := unix.GetsockoptTCPInfo(int(listener), unix.IPPROTO_TCP, unix.TCP_INFO)
+		if err != nil {
+			return
+		}
+		waiting := info.Unacked // for a listening socket, the kernel reports the length of the backlog in this field
+		for range min(waiting, resetAtOnce) {
+			if admits() {
+				return
+			}
 			fd, _, errno := unix.RawSyscall6(unix.SYS_ACCEPT4, listener, 0, 0, unix.SOCK_CLOEXEC, 0, 0)
 			if errno != 0 {
 				return
 			}
 			_, _, _ = unix.RawSyscall(unix.SYS_CLOSE, fd, 0, 0) // the kernel answers unread bytes with a reset
-			if admits() {
-				return
-			}
 		}
 	})
 }

@@ -104,8 +104,9 @@ func TestTheBacklogIsDroppedUntilThereIsRoom(t *testing.T) {
 	}
 	t.Cleanup(func() { _ = l.Close() })
 	const refusals = 3
+	var dialed []net.Conn
 	for range refusals + 3 {
-		mustDial(t, l.Addr().String())
+		dialed = append(dialed, mustDial(t, l.Addr().String()))
 	}
 	asked := 0
 	c := newConnections(0, func() bool { asked++; return asked > refusals })
@@ -116,5 +117,34 @@ func TestTheBacklogIsDroppedUntilThereIsRoom(t *testing.T) {
 	_ = conn.Close()
 	if open, shed := c.count(); open != 1 || shed != refusals {
 		t.Errorf("%d connections are open and %d shed, want 1 and %d", open, shed, refusals)
+	}
+	if want := dialed[refusals].LocalAddr(); conn.RemoteAddr().String() != want.String() {
+		t.Errorf("accepted the connection from %s, want the first one that was not refused, from %s", conn.RemoteAddr(), want)
+	}
+}
+
+func TestAConnectionThatArrivesAfterTheOverloadIsNotDroppedWithTheBacklog(t *testing.T) {
+	l, err := net.ListenTCP("tcp", &net.TCPAddr{IP: net.IPv4(127, 0, 0, 1)})
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { _ = l.Close() })
+	_ = l.SetDeadline(time.Now().Add(30 * time.Second)) // a test that hangs must end
+	mustDial(t, l.Addr().String())
+	var late net.Conn
+	c := newConnections(0, func() bool {
+		if late != nil {
+			return true
+		}
+		late = mustDial(t, l.Addr().String())
+		return false
+	})
+	conn, err := bounded{Listener: l, connections: c}.Accept()
+	if err != nil {
+		t.Fatalf("admission refused only the first connection, but the second was not accepted: %v", err)
+	}
+	_ = conn.Close()
+	if conn.RemoteAddr().String() != late.LocalAddr().String() {
+		t.Errorf("accepted the connection from %s, want the one from %s", conn.RemoteAddr(), late.LocalAddr())
 	}
 }
