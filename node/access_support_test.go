@@ -14,6 +14,7 @@ import (
 	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/enrol"
 	"github.com/punchclock/punchclock/node/lab/cluster"
+	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -100,7 +101,7 @@ func (f *firm) enrol(maker, role, subject string) (token string) {
 func (f *firm) run(args ...string) string {
 	f.t.Helper()
 	url := f.w.cluster.Database.URLAs(crdb.OperatorRole, cluster.DatabaseName, "us-east")
-	out, err := exec.CommandContext(testContext(f.t), shared.command, append(args, "--database-url="+url)...).CombinedOutput()
+	out, err := exec.CommandContext(longtest.Context(f.t), shared.command, append(args, "--database-url="+url)...).CombinedOutput()
 	if err != nil {
 		f.t.Fatalf("punchclock %v: %v\n%s", args, err, out)
 	}

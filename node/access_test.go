@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/auth"
+	"github.com/punchclock/punchclock/node/lab/longtest"
 )
 
 // awaitSource waits until a source is stored with a number of waiting punches.
@@ -144,13 +145,13 @@ func TestLeaversAndErasedPeopleLoseAccess(t *testing.T) {
 	f.want(201, f.link(auth.Kiosk, "door"), "POST /v1/punches", clockIn("lea", "door", now))
 	f.want(200, f.link(auth.Employee, "anna"), "GET /v1/me", nil)
 
-	if _, err := f.w.store.EraseEmployee(testContext(t), f.id, "lea", "request"); err != nil {
+	if _, err := f.w.store.EraseEmployee(longtest.Context(t), f.id, "lea", "request"); err != nil {
 		t.Fatal(err)
 	}
 	f.awaitSignedOut(phone, desk)
 	// The tombstone also keeps out new tokens, and people whom an earlier release erased.
 	eventually(t, "the ends of employments are anna's, and 1970 for lea", func() bool {
-		ends, err := f.w.store.Leavers(testContext(t), "us-east", f.id)
+		ends, err := f.w.store.Leavers(longtest.Context(t), "us-east", f.id)
 		return err == nil && len(ends) == 2 && ends["lea"].Unix() == 0
 	})
 }

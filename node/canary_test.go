@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/canary"
+	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/tracing"
 )
 
@@ -24,7 +25,7 @@ func (w *world) canary(t *testing.T) (c *canary.Canary, metrics string) {
 		cfg.Home = append(cfg.Home, canary.Home{Region: r, TokenFile: file})
 		cfg.Entry = append(cfg.Entry, canary.Entry{Name: r, URL: w.cluster.Region(r)[0].PublicURL})
 	}
-	telemetry, err := tracing.Setup(testContext(t), tracing.Config{Service: "canary", Node: "canary", Log: discard})
+	telemetry, err := tracing.Setup(longtest.Context(t), tracing.Config{Service: "canary", Node: "canary", Log: discard})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -43,20 +44,20 @@ func TestTheCanarySeesAFailedHome(t *testing.T) {
 	onOneEngine(t, func(t *testing.T, w *world) {
 		c, _ := w.canary(t)
 		w.awaitCanary(t, c)
-		tx, err := w.db.Begin(testContext(t))
+		tx, err := w.db.Begin(longtest.Context(t))
 		if err != nil {
 			t.Fatal(err)
 		}
 		defer tx.Rollback(context.Background()) //nolint:errcheck // a failure must not keep the lock
-		if _, err := tx.Exec(testContext(t), `UPDATE homes SET epoch = epoch WHERE crdb_region = 'eu-west'`); err != nil {
+		if _, err := tx.Exec(longtest.Context(t), `UPDATE homes SET epoch = epoch WHERE crdb_region = 'eu-west'`); err != nil {
 			t.Fatal(err)
 		}
-		for _, r := range c.Check(testContext(t)) {
+		for _, r := range c.Check(longtest.Context(t)) {
 			if down := r.Home == "eu-west"; down != (r.Err != nil) {
 				t.Errorf("through %s to %s, while eu-west does not answer: %v", r.Entry, r.Home, r.Err)
 			}
 		}
-		if err := tx.Rollback(testContext(t)); err != nil {
+		if err := tx.Rollback(longtest.Context(t)); err != nil {
 			t.Fatal(err)
 		}
 		w.awaitCanary(t, c)
@@ -69,7 +70,7 @@ func (*world) awaitCanary(t *testing.T, c *canary.Canary) {
 	for end := time.Now().Add(time.Minute); ; {
 		bad := 0
 		var last error
-		for _, r := range c.Check(testContext(t)) {
+		for _, r := range c.Check(longtest.Context(t)) {
 			if r.Err != nil {
 				bad, last = bad+1, r.Err
 			}

@@ -14,6 +14,7 @@ import (
 	"github.com/miekg/dns"
 
 	"github.com/punchclock/punchclock/node/lab/cluster"
+	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -45,7 +46,7 @@ func awaitDNS(t *testing.T, servers []*cluster.Node, name string, of ...*cluster
 	began := time.Now()
 	for _, s := range servers {
 		for {
-			got := askDNS(testContext(t), s, name)
+			got := askDNS(longtest.Context(t), s, name)
 			if slices.Equal(got, want) {
 				break
 			}
@@ -114,7 +115,7 @@ func TestDNSFollowsTheCluster(t *testing.T) {
 
 		last := lastAnswer(us[0], "clock.test") // a draining node still answers, without its own address
 		stopped := make(chan error, 1)
-		go func() { stopped <- us[0].Stop(testContext(t)) }()
+		go func() { stopped <- us[0].Stop(longtest.Context(t)) }()
 		t.Logf("a draining node was withdrawn after %s", awaitDNS(t, all[1:], "clock.test", us[1]))
 		if err := <-stopped; err != nil {
 			t.Error(err)
@@ -131,7 +132,7 @@ func TestDNSFollowsTheCluster(t *testing.T) {
 		t.Logf("a lost region was withdrawn after %s", awaitDNS(t, left, "clock.test", eu...))
 		awaitDNS(t, left, "us-east.clock.test", eu...)
 		for _, n := range us {
-			if err := n.Restart(testContext(t)); err != nil {
+			if err := n.Restart(longtest.Context(t)); err != nil {
 				t.Fatal(err)
 			}
 		}
@@ -149,15 +150,15 @@ func TestDNSPrefersRegionsThatCommit(t *testing.T) {
 	onOneEngine(t, func(t *testing.T, w *world) {
 		us, eu := w.cluster.Region("us-east"), w.cluster.Region("eu-west")
 		company := w.company(t, "us-east")
-		tx, err := w.db.Begin(testContext(t))
+		tx, err := w.db.Begin(longtest.Context(t))
 		if err != nil {
 			t.Fatal(err)
 		}
 		defer tx.Rollback(context.Background()) //nolint:errcheck // it is committed below
-		if _, err := tx.Exec(testContext(t), `UPDATE homes SET epoch = epoch WHERE crdb_region = 'us-east'`); err != nil {
+		if _, err := tx.Exec(longtest.Context(t), `UPDATE homes SET epoch = epoch WHERE crdb_region = 'us-east'`); err != nil {
 			t.Fatal(err)
 		}
-		ctx, cancel := context.WithCancel(testContext(t))
+		ctx, cancel := context.WithCancel(longtest.Context(t))
 		var waiting sync.WaitGroup
 		for i := range 4 {
 			waiting.Go(func() {
@@ -171,7 +172,7 @@ func TestDNSPrefersRegionsThatCommit(t *testing.T) {
 		awaitDNS(t, all, "us-east.clock.test", us...)
 		cancel()
 		waiting.Wait()
-		if err := tx.Commit(testContext(t)); err != nil {
+		if err := tx.Commit(longtest.Context(t)); err != nil {
 			t.Fatal(err)
 		}
 		// A successful write closes the circuit.

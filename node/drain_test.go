@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/lab/cluster"
+	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -100,10 +101,10 @@ func TestARollingRestartBreaksNoConnection(t *testing.T) {
 			restarted := make(chan struct{})
 			go func() {
 				defer close(restarted)
-				if err := n.Stop(testContext(t)); err != nil {
+				if err := n.Stop(longtest.Context(t)); err != nil {
 					t.Errorf("the node did not drain cleanly: %v", err)
 				}
-				if err := n.Restart(testContext(t)); err != nil {
+				if err := n.Restart(longtest.Context(t)); err != nil {
 					t.Error(err)
 				}
 			}()

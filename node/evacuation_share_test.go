@@ -12,13 +12,14 @@ import (
 	"github.com/punchclock/punchclock/node/auth"
 	"github.com/punchclock/punchclock/node/internal/routing"
 	"github.com/punchclock/punchclock/node/lab/cluster"
+	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
 // offers reports whether /v1/regions offers a company the region eu-west.
 func offers(t *testing.T, n *cluster.Node, company string) bool {
 	t.Helper()
-	req, err := http.NewRequestWithContext(testContext(t), http.MethodGet, n.PublicURL+"/v1/regions", http.NoBody)
+	req, err := http.NewRequestWithContext(longtest.Context(t), http.MethodGet, n.PublicURL+"/v1/regions", http.NoBody)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -91,7 +92,7 @@ func TestAShareOfARegionIsEvacuated(t *testing.T) {
 		}
 		mustRefuse(t, far, "region practice us-east --no-forecast", "eu-west is not in normal service")
 		ops := adminapi.Client{URL: far.OpsURL, Token: tokenFor(t, "ops", auth.Operator)}
-		if _, err := ops.Practice(testContext(t), "eu-west", 0, adminapi.Request{}); err == nil || !strings.Contains(err.Error(), "an operator has") {
+		if _, err := ops.Practice(longtest.Context(t), "eu-west", 0, adminapi.Request{}); err == nil || !strings.Contains(err.Error(), "an operator has") {
 			t.Errorf("the end of a practice, during an operator's evacuation: %v", err)
 		}
 		// Other nodes learn the share from the database.
@@ -101,7 +102,7 @@ func TestAShareOfARegionIsEvacuated(t *testing.T) {
 			t.Error("restore did not end the partial evacuation")
 		}
 		// A step whose command has died ends by itself.
-		if _, err := ops.Practice(testContext(t), "eu-west", 100, adminapi.Request{For: time.Second}); err != nil {
+		if _, err := ops.Practice(longtest.Context(t), "eu-west", 100, adminapi.Request{For: time.Second}); err != nil {
 			t.Fatal(err)
 		}
 		awaitOffer(t, far, companies[false], true)

@@ -15,6 +15,7 @@ import (
 	"github.com/punchclock/punchclock/node/auth"
 	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/lab/cluster"
+	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/zone"
 )
@@ -23,7 +24,7 @@ import (
 func operate(t *testing.T, n *cluster.Node, role auth.Role, args ...string) (string, error) {
 	t.Helper()
 	args = append(args, "--ops-url="+n.OpsURL, "--token="+tokenFor(t, "ops", role))
-	out, err := exec.CommandContext(testContext(t), shared.command, args...).CombinedOutput()
+	out, err := exec.CommandContext(longtest.Context(t), shared.command, args...).CombinedOutput()
 	return string(out), err
 }
 
@@ -92,11 +93,11 @@ func TestARegionIsEvacuatedAndRestored(t *testing.T) {
 		}
 		// The evacuation survives a restart: the node comes up, and is not ready.
 		victim := w.cluster.Region("eu-west")[0]
-		if err := victim.Stop(testContext(t)); err != nil {
+		if err := victim.Stop(longtest.Context(t)); err != nil {
 			t.Error(err)
 		}
 		restarted := make(chan error, 1)
-		go func() { restarted <- victim.Restart(testContext(t)) }()
+		go func() { restarted <- victim.Restart(longtest.Context(t)) }()
 		awaitEvacuated(t, victim)
 		mustOperate(t, far, "region", "evacuate", "us-east")
 		if out, err := operate(t, far, auth.Operator, "region", "evacuate", "ap-south"); err == nil {

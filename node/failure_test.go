@@ -23,7 +23,7 @@ import (
 
 func (w *world) createWithBinary(t *testing.T, id, home string) {
 	t.Helper()
-	out, err := exec.CommandContext(testContext(t), shared.command, "company", "create", id, "--name=x", "--home-region="+home,
+	out, err := exec.CommandContext(longtest.Context(t), shared.command, "company", "create", id, "--name=x", "--home-region="+home,
 		"--time-zone=Asia/Kolkata", "--database-url="+w.cluster.DatabaseURL("us-east")).CombinedOutput()
 	if err != nil {
 		t.Fatalf("company create: %v\n%s", err, out)
@@ -99,7 +99,7 @@ func TestAKilledPeerLosesNothing(t *testing.T) {
 		w.awaitRows(t, company, w.count(t, `SELECT count(*) FROM punches WHERE company_id = $1`, company)+500)
 		close(stop)
 		w.wantAll(t, company, acknowledged())
-		if err := victim.Restart(testContext(t)); err != nil {
+		if err := victim.Restart(longtest.Context(t)); err != nil {
 			t.Fatal(err)
 		}
 		w.awaitMembers(t, 6)
@@ -113,13 +113,13 @@ func TestSIGTERMUnderLoadLosesNothing(t *testing.T) {
 		acknowledged := w.load(t, company, "eu-west", stop)
 		w.awaitRows(t, company, 200)
 		victim := w.cluster.Region("eu-west")[1]
-		if err := victim.Stop(testContext(t)); err != nil {
+		if err := victim.Stop(longtest.Context(t)); err != nil {
 			t.Errorf("the node did not drain cleanly: %v", err)
 		}
 		w.awaitRows(t, company, w.count(t, `SELECT count(*) FROM punches WHERE company_id = $1`, company)+200)
 		close(stop)
 		w.wantAll(t, company, acknowledged())
-		if err := victim.Restart(testContext(t)); err != nil {
+		if err := victim.Restart(longtest.Context(t)); err != nil {
 			t.Fatal(err)
 		}
 		w.awaitMembers(t, 6)
@@ -159,7 +159,7 @@ func TestAnOldEpochIsRerouted(t *testing.T) {
 		for _, n := range w.cluster.Nodes() { // so that every node has the old home in its directory
 			wantStatus(t, post(t, n, tok, body{"id": punch.NewID().String(), "employee": "before", "kind": "in"}), http.StatusCreated, "")
 		}
-		tx, err := w.db.Begin(testContext(t))
+		tx, err := w.db.Begin(longtest.Context(t))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -168,11 +168,11 @@ func TestAnOldEpochIsRerouted(t *testing.T) {
 			`INSERT INTO homes (crdb_region, company_id, epoch) VALUES ('ap-south', $1, 2)`,
 			`UPDATE companies SET home_region = 'ap-south', epoch = 2, version = 2 WHERE company_id = $1`,
 		} {
-			if _, err := tx.Exec(testContext(t), sql, company); err != nil {
+			if _, err := tx.Exec(longtest.Context(t), sql, company); err != nil {
 				t.Fatal(err)
 			}
 		}
-		if err := tx.Commit(testContext(t)); err != nil {
+		if err := tx.Commit(longtest.Context(t)); err != nil {
 			t.Fatal(err)
 		}
 		for _, n := range w.cluster.Nodes() {
@@ -213,7 +213,7 @@ func othersGoOn(t *testing.T, w *world, n *cluster.Node, stuck, free string) (he
 	t.Helper()
 	// The circuit breaker of the home may be open from an earlier round.
 	for end, in := time.Now().Add(time.Minute), (body{"id": punch.NewID().String(), "employee": "before", "kind": "in"}); ; time.Sleep(100 * time.Millisecond) {
-		status, err := statusOf(testContext(t), n, token(t, stuck), in)
+		status, err := statusOf(longtest.Context(t), n, token(t, stuck), in)
 		if status == http.StatusCreated || status == http.StatusOK {
 			break
 		}
@@ -221,16 +221,16 @@ func othersGoOn(t *testing.T, w *world, n *cluster.Node, stuck, free string) (he
 			t.Fatalf("%s records no punch of the home before the lock: status %d, %v", n.Name, status, err)
 		}
 	}
-	tx, err := w.db.Begin(testContext(t))
+	tx, err := w.db.Begin(longtest.Context(t))
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer tx.Rollback(context.Background()) //nolint:errcheck // after a failure the lock must not stop the other tests
-	if _, err := tx.Exec(testContext(t), `UPDATE homes SET epoch = epoch WHERE crdb_region = 'eu-west'`); err != nil {
+	if _, err := tx.Exec(longtest.Context(t), `UPDATE homes SET epoch = epoch WHERE crdb_region = 'eu-west'`); err != nil {
 		t.Fatal(err)
 	}
 	// The batcher of the stuck home has fewer writers than there are punches: some are being written, and some wait.
-	ctx, cancel := context.WithCancel(testContext(t))
+	ctx, cancel := context.WithCancel(longtest.Context(t))
 	defer cancel()
 	var waiting sync.WaitGroup
 	var answered atomic.Int64
@@ -262,7 +262,7 @@ func othersGoOn(t *testing.T, w *world, n *cluster.Node, stuck, free string) (he
 	}
 	cancel()
 	waiting.Wait()
-	if err := tx.Commit(testContext(t)); err != nil {
+	if err := tx.Commit(longtest.Context(t)); err != nil {
 		t.Logf("the lock of the stuck home is gone: %v", err)
 	}
 	return held
@@ -288,10 +288,10 @@ func TestASecondSignalEndsAtOnce(t *testing.T) {
 			awaitNotReady(t, victim)
 		}
 		var exit *exec.ExitError
-		if err := victim.Wait(testContext(t)); !errors.As(err, &exit) || exit.ExitCode() != 130 {
+		if err := victim.Wait(longtest.Context(t)); !errors.As(err, &exit) || exit.ExitCode() != 130 {
 			t.Errorf("the node ended with %v, want by the second signal", err)
 		}
-		if err := victim.Restart(testContext(t)); err != nil {
+		if err := victim.Restart(longtest.Context(t)); err != nil {
 			t.Fatal(err)
 		}
 		w.awaitMembers(t, 6)

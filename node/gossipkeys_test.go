@@ -14,6 +14,7 @@ import (
 	"github.com/punchclock/punchclock/node/adminapi"
 	"github.com/punchclock/punchclock/node/auth"
 	"github.com/punchclock/punchclock/node/lab/cluster"
+	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
 	"github.com/punchclock/punchclock/region/gossip"
@@ -118,12 +119,12 @@ func (w *world) joinWithKey(t *testing.T, key []byte, want int) {
 		t.Fatal(err)
 	}
 	defer func() {
-		if err := errors.Join(g.Leave(testContext(t)), g.Close()); err != nil {
+		if err := errors.Join(g.Leave(longtest.Context(t)), g.Close()); err != nil {
 			t.Error(err)
 		}
 	}()
 	// There is time for four attempts. A successful join takes one.
-	ctx, cancel := context.WithTimeout(testContext(t), 2*time.Second)
+	ctx, cancel := context.WithTimeout(longtest.Context(t), 2*time.Second)
 	defer cancel()
 	if err := g.Start(ctx); err != nil {
 		t.Fatal(err)

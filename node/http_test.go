@@ -20,6 +20,7 @@ import (
 	"github.com/punchclock/punchclock/node/auth"
 	"github.com/punchclock/punchclock/node/client"
 	"github.com/punchclock/punchclock/node/lab/cluster"
+	"github.com/punchclock/punchclock/node/lab/longtest"
 )
 
 var (
@@ -67,7 +68,7 @@ func send(t *testing.T, method, url, token string, in any) answer {
 		}
 		payload = bytes.NewReader(b)
 	}
-	req, err := http.NewRequestWithContext(testContext(t), method, url, payload)
+	req, err := http.NewRequestWithContext(longtest.Context(t), method, url, payload)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -205,7 +205,7 @@ func mustWorld(t *testing.T, e cluster.Engine) *world {
 func (w *world) company(t *testing.T, home string) string {
 	t.Helper()
 	c := crdb.Company{ID: "c-" + punch.NewID().String(), Name: t.Name(), HomeRegion: home, TimeZone: "Europe/Berlin"}
-	out, err := w.store.CreateCompanies(testContext(t), []crdb.Company{c})
+	out, err := w.store.CreateCompanies(longtest.Context(t), []crdb.Company{c})
 	if err != nil || out[0] != nil {
 		t.Fatalf("create company: %v, %v", err, out)
 	}
@@ -215,7 +215,7 @@ func (w *world) company(t *testing.T, home string) string {
 // rows returns the regions of an employee's rows.
 func (w *world) rows(t *testing.T, company, employee string) (in []string) {
 	t.Helper()
-	rows, err := w.db.Query(testContext(t), `SELECT crdb_region::text FROM punches WHERE company_id = $1 AND employee_id = $2`, company, employee)
+	rows, err := w.db.Query(longtest.Context(t), `SELECT crdb_region::text FROM punches WHERE company_id = $1 AND employee_id = $2`, company, employee)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -235,15 +235,8 @@ func (w *world) rows(t *testing.T, company, employee string) (in []string) {
 
 func (w *world) count(t *testing.T, query string, args ...any) (n int) {
 	t.Helper()
-	if err := w.db.QueryRow(testContext(t), query, args...).Scan(&n); err != nil {
+	if err := w.db.QueryRow(longtest.Context(t), query, args...).Scan(&n); err != nil {
 		t.Fatalf("%s: %v", query, err)
 	}
 	return n
-}
-
-func testContext(t *testing.T) context.Context {
-	t.Helper()
-	ctx, cancel := context.WithTimeout(context.Background(), 2*time.Minute)
-	t.Cleanup(cancel)
-	return ctx
 }

@@ -14,6 +14,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/client"
 	"github.com/punchclock/punchclock/node/lab/cluster"
+	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -130,7 +131,7 @@ func (s *shopDevices) acknowledged() int {
 // recordedIn returns the microsecond of recording of each punch. Each must have one row, in the home.
 func recordedIn(t *testing.T, c *cluster.Cluster, home string) map[string]int64 {
 	t.Helper()
-	ctx := testContext(t)
+	ctx := longtest.Context(t)
 	conn, err := pgx.Connect(ctx, c.DatabaseURL(home))
 	if err != nil {
 		t.Fatal(err)
@@ -157,7 +158,7 @@ func recordedIn(t *testing.T, c *cluster.Cluster, home string) map[string]int64 
 
 func mustPunchclock(t *testing.T, args ...string) {
 	t.Helper()
-	if out, err := exec.CommandContext(testContext(t), mustBinary(t), args...).CombinedOutput(); err != nil {
+	if out, err := exec.CommandContext(longtest.Context(t), mustBinary(t), args...).CombinedOutput(); err != nil {
 		t.Fatalf("punchclock %v: %v\n%s", args, err, out)
 	}
 }

@@ -19,6 +19,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/gateway"
+	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/tracing"
 	"github.com/punchclock/punchclock/tracing/monitoring"
@@ -75,7 +76,7 @@ func TestRulesAndPanelsNameExistingMetrics(t *testing.T) {
 			there.scrape(t, n.OpsURL+"/metrics", byScraper("instance", n.Name))
 		}
 		canary, url := w.canary(t)
-		canary.Check(testContext(t))
+		canary.Check(longtest.Context(t))
 		there.scrape(t, url, byScraper("instance", "canary"))
 		there.scrape(t, timeClocks(t), byScraper("instance", "gateway"))
 		if w.store.Engine == crdb.CockroachDB { // which does not tell its region
@@ -98,7 +99,7 @@ func TestRulesAndPanelsNameExistingMetrics(t *testing.T) {
 // timeClocks returns the URL of the metrics of a gateway for time clocks.
 func timeClocks(t *testing.T) (url string) {
 	t.Helper()
-	telemetry, err := tracing.Setup(testContext(t), tracing.Config{Service: "gateway", Node: "gateway", Log: discard})
+	telemetry, err := tracing.Setup(longtest.Context(t), tracing.Config{Service: "gateway", Node: "gateway", Log: discard})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -133,15 +134,15 @@ func (w *world) punchInEveryWay(t *testing.T) {
 // console returns the base URL of CockroachDB's metrics.
 func (w *world) console(t *testing.T) (url string) {
 	t.Helper()
-	conn, err := w.db.Acquire(testContext(t))
+	conn, err := w.db.Acquire(longtest.Context(t))
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer conn.Release()
-	if _, err := conn.Exec(testContext(t), `SET allow_unsafe_internals = on`); err != nil {
+	if _, err := conn.Exec(longtest.Context(t), `SET allow_unsafe_internals = on`); err != nil {
 		t.Fatal(err)
 	}
-	if err := conn.QueryRow(testContext(t), `SELECT value FROM crdb_internal.node_runtime_info WHERE component = 'UI' AND field = 'URL'`).Scan(&url); err != nil {
+	if err := conn.QueryRow(longtest.Context(t), `SELECT value FROM crdb_internal.node_runtime_info WHERE component = 'UI' AND field = 'URL'`).Scan(&url); err != nil {
 		t.Fatal(err)
 	}
 	return strings.TrimSuffix(url, "/")

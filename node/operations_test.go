@@ -17,6 +17,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/auth"
 	"github.com/punchclock/punchclock/node/lab/cluster"
+	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -114,7 +115,7 @@ func (w *walk) run(t *testing.T, page, command string) string {
 		script += "PUNCHCLOCK_DATABASE_URL=$" + role + "\n"
 	}
 	command = strings.NewReplacer(slices.Concat(ownNames[page], w.names)...).Replace(command)
-	cmd := exec.CommandContext(testContext(t), "bash", "-c", script+command)
+	cmd := exec.CommandContext(longtest.Context(t), "bash", "-c", script+command)
 	cmd.Dir, cmd.Env = w.dir, w.env
 	out, err := cmd.CombinedOutput()
 	if err != nil {

@@ -73,7 +73,7 @@ func (f *employer) enter(kind string, entry any) {
 
 func (f *employer) exec(sql string, args ...any) {
 	f.t.Helper()
-	if _, err := f.w.db.Exec(testContext(f.t), sql, append([]any{f.id}, args...)...); err != nil {
+	if _, err := f.w.db.Exec(longtest.Context(f.t), sql, append([]any{f.id}, args...)...); err != nil {
 		f.t.Fatal(err)
 	}
 }
@@ -126,7 +126,7 @@ func (f *employer) upgrade(open attendance.Date) {
 	}
 	var seqs []int64
 	var documents []string
-	err := f.w.db.QueryRow(testContext(f.t), `SELECT array_agg(seq), array_agg(document) FROM days WHERE company_id = $1 AND work_date >= $2`,
+	err := f.w.db.QueryRow(longtest.Context(f.t), `SELECT array_agg(seq), array_agg(document) FROM days WHERE company_id = $1 AND work_date >= $2`,
 		f.id, open.Time()).Scan(&seqs, &documents)
 	for i := 0; err == nil && i < len(documents); i++ {
 		err = compact.Expand(&documents[i])
@@ -159,7 +159,7 @@ func (f *employer) exported(from, to attendance.Date) map[string]paid {
 
 func (f *employer) tryExport(from, to attendance.Date) (rows map[string]paid, whole bool) {
 	url := fmt.Sprintf("%s/v1/export/totals?from=%s&to=%s&format=jsonl", f.url, from, to)
-	req, _ := http.NewRequestWithContext(testContext(f.t), http.MethodGet, url, nil)
+	req, _ := http.NewRequestWithContext(longtest.Context(f.t), http.MethodGet, url, nil)
 	req.Header.Set("Authorization", "Bearer "+tokenFor(f.t, f.id, auth.Payroll))
 	res, err := http.DefaultClient.Do(req)
 	if err != nil {

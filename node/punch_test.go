@@ -190,7 +190,7 @@ func TestTheClock(t *testing.T) {
 			Stamp: punch.Stamp{ReceivedAt: punch.Microseconds(time.Now()), EntryRegion: "us-east"},
 			Route: punch.Route{HomeRegion: "us-east", Epoch: 1, Zone: "Europe/Berlin"},
 		}
-		if out := w.store.Writer("us-east").Write(testContext(t), []punch.Item{{Ctx: testContext(t), Punch: p}}); out[0].Err != nil {
+		if out := w.store.Writer("us-east").Write(longtest.Context(t), []punch.Item{{Ctx: longtest.Context(t), Punch: p}}); out[0].Err != nil {
 			t.Fatal(out[0].Err)
 		}
 		a = post(t, n, tok, body{"id": known.String(), "employee": "ben", "kind": "in"})

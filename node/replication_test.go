@@ -7,6 +7,7 @@ import (
 	"github.com/punchclock/punchclock/node"
 	"github.com/punchclock/punchclock/node/config"
 	"github.com/punchclock/punchclock/node/lab/cluster"
+	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/node/lab/replicas"
 )
 
@@ -29,7 +30,7 @@ func TestReplicationShowsInStatusMetricsAndDoctor(t *testing.T) {
 	runUntilCleanup(t, running)
 	doctor := func(url, want string) {
 		t.Helper()
-		found := node.Examine(testContext(t), settings(url), deps)
+		found := node.Examine(longtest.Context(t), settings(url), deps)
 		var wrong string
 		for _, f := range found {
 			wrong += f.Wrong

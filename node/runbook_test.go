@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/auth"
+	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -54,7 +55,7 @@ func TestRunbookCommandsRun(t *testing.T) {
 					continue // it reads PostgreSQL's own statistics, and this test runs on every engine
 				}
 				ran++
-				cmd := exec.CommandContext(testContext(t), "bash", "-c", names.Replace(command))
+				cmd := exec.CommandContext(longtest.Context(t), "bash", "-c", names.Replace(command))
 				cmd.Env = env
 				if out, err := cmd.CombinedOutput(); err != nil {
 					t.Errorf("%s: %s: %v\n%s", file, command, err, out)

@@ -20,6 +20,7 @@ import (
 	"github.com/punchclock/punchclock/node/config"
 	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/lab/cluster"
+	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -33,7 +34,7 @@ func TestRenewalUnderLoad(t *testing.T) {
 		company := w.company(t, "eu-west")
 		tok := token(t, company)
 		entry := w.cluster.Region("us-east")[0]
-		ctx, stop := context.WithCancel(testContext(t))
+		ctx, stop := context.WithCancel(longtest.Context(t))
 		var sent atomic.Int64
 		var load sync.WaitGroup
 		load.Go(func() {

@@ -17,6 +17,7 @@ import (
 	"github.com/punchclock/punchclock/node"
 	"github.com/punchclock/punchclock/node/config"
 	"github.com/punchclock/punchclock/node/lab/cluster"
+	"github.com/punchclock/punchclock/node/lab/longtest"
 )
 
 var deps = node.Deps{Log: discard, Clock: time.Now}
@@ -91,7 +92,7 @@ func TestANewNodeStartsWhileTheIssuerIsAway(t *testing.T) {
 		first, second := w.settings(t), w.settings(t)
 		first.Tokens.JWKS, second.Tokens.JWKS, second.Public.Addr = issuer.URL, issuer.URL, freeAddr(t)
 		runWhileReady(t, first, func() {
-			for ctx := testContext(t); cluster.Pause(ctx, 10*time.Millisecond); {
+			for ctx := longtest.Context(t); cluster.Pause(ctx, 10*time.Millisecond); {
 				if _, err := w.store.TokenKeys(ctx, issuer.URL); err == nil {
 					return
 				}
@@ -187,7 +188,7 @@ func (w *world) emptyDatabase(t *testing.T) string {
 	if w.cluster.Database == nil {
 		t.Fatal("the cluster has no database of its own")
 	}
-	if err := w.cluster.Database.CreateDatabase(testContext(t), name); err != nil {
+	if err := w.cluster.Database.CreateDatabase(longtest.Context(t), name); err != nil {
 		t.Fatal(err)
 	}
 	return name

@@ -11,6 +11,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/auth"
 	"github.com/punchclock/punchclock/node/lab/cluster"
+	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -44,7 +45,7 @@ func awaitStatus(t *testing.T, n *cluster.Node, text string, code int) {
 
 func mustRun(t *testing.T, databaseURL string, args ...string) {
 	t.Helper()
-	cmd := exec.CommandContext(testContext(t), shared.command, append(args, "--database-url="+databaseURL)...)
+	cmd := exec.CommandContext(longtest.Context(t), shared.command, append(args, "--database-url="+databaseURL)...)
 	if out, err := cmd.CombinedOutput(); err != nil {
 		t.Fatalf("%v: %v\n%s", args, err, out)
 	}
@@ -52,7 +53,7 @@ func mustRun(t *testing.T, databaseURL string, args ...string) {
 
 func mustSQL(t *testing.T, url, sql string) {
 	t.Helper()
-	ctx := testContext(t)
+	ctx := longtest.Context(t)
 	conn, err := pgx.Connect(ctx, url)
 	if err == nil {
 		_, err = conn.Exec(ctx, sql)

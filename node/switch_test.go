@@ -14,6 +14,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/client"
 	"github.com/punchclock/punchclock/node/lab/cluster"
+	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -21,7 +22,7 @@ import (
 func (w *world) mustSwitch(t *testing.T, args ...string) {
 	t.Helper()
 	args = append(append([]string{"company"}, args...), "--by=alice", "--database-url="+w.cluster.DatabaseURL("us-east"))
-	if out, err := exec.CommandContext(testContext(t), shared.command, args...).CombinedOutput(); err != nil {
+	if out, err := exec.CommandContext(longtest.Context(t), shared.command, args...).CombinedOutput(); err != nil {
 		t.Fatalf("%v: %v\n%s", args, err, out)
 	}
 }
@@ -55,7 +56,7 @@ func TestASuspendedCompanyLosesNothing(t *testing.T) {
 				mu.Lock()
 				made = append(made, r)
 				mu.Unlock()
-				if _, err := box.Punch(testContext(t), device, r); client.IsFinal(err) {
+				if _, err := box.Punch(longtest.Context(t), device, r); client.IsFinal(err) {
 					t.Errorf("punch %s: %v, want a receipt or a kept punch", r.ID, err)
 				}
 			}
@@ -75,11 +76,11 @@ func TestASuspendedCompanyLosesNothing(t *testing.T) {
 		}) {
 			t.Errorf("the status does not show %s as suspended by alice:\n%s", company, out)
 		}
-		flushed, err := openOutbox(t, keeps).Flush(testContext(t), device)
+		flushed, err := openOutbox(t, keeps).Flush(longtest.Context(t), device)
 		if err != nil || flushed.Last == nil || flushed.Last.Code != punch.Suspended || len(flushed.Receipts)+len(flushed.Refused) != 0 {
 			t.Errorf("a flush while the company is suspended: %+v, %v, want all punches kept", flushed, err)
 		}
-		if waiting, quarantined, err := box.Len(testContext(t)); err != nil || waiting == 0 || quarantined != 0 {
+		if waiting, quarantined, err := box.Len(longtest.Context(t)); err != nil || waiting == 0 || quarantined != 0 {
 			t.Errorf("%d punches wait, %d are in quarantine, %v", waiting, quarantined, err)
 		}
 		rows := w.count(t, `SELECT count(*) FROM punches WHERE company_id = $1`, company)
@@ -94,7 +95,7 @@ func TestASuspendedCompanyLosesNothing(t *testing.T) {
 			w.awaitResumed(t, n, tok, fmt.Sprint("after-", i))
 		}
 		eventually(t, "the outbox is empty", func() bool {
-			flushed, err := openOutbox(t, keeps).Flush(testContext(t), device)
+			flushed, err := openOutbox(t, keeps).Flush(longtest.Context(t), device)
 			if err != nil || len(flushed.Refused) != 0 {
 				t.Fatalf("a flush of the resumed company: %d refused, %v, %v", len(flushed.Refused), flushed.Last, err)
 			}
@@ -186,7 +187,7 @@ func TestPunchesAboveALimitArriveLater(t *testing.T) {
 		}
 		// The reference client waits as long as it is told, so every punch arrives.
 		device := w.device(t, company, "ap-south")
-		ctx, cancel := context.WithTimeout(testContext(t), time.Minute)
+		ctx, cancel := context.WithTimeout(longtest.Context(t), time.Minute)
 		defer cancel()
 		for i := range 7 {
 			r := client.Request{ID: punch.NewID(), Employee: "ben", Kind: punch.In}
@@ -229,7 +230,7 @@ func TestASnapshotThatCameBackLosesNoCompany(t *testing.T) {
 		w.company(t, "us-east") // without any company, none is unknown
 		say := func(word string) {
 			t.Helper()
-			out, err := exec.CommandContext(testContext(t), shared.command, "company", word, "--database-url="+w.cluster.DatabaseURL("us-east")).CombinedOutput()
+			out, err := exec.CommandContext(longtest.Context(t), shared.command, "company", word, "--database-url="+w.cluster.DatabaseURL("us-east")).CombinedOutput()
 			if err != nil {
 				t.Fatalf("company %s: %v\n%s", word, err, out)
 			}

@@ -116,7 +116,7 @@ func TestTheCallerDoesNotDecideOnSampling(t *testing.T) {
 		company := w.company(t, "us-east")
 		n := w.cluster.Region("us-east")[0]
 		theirs := strings.Repeat("ab", 16)
-		req, err := http.NewRequestWithContext(testContext(t), http.MethodGet, n.PublicURL+"/v1/regions", nil)
+		req, err := http.NewRequestWithContext(longtest.Context(t), http.MethodGet, n.PublicURL+"/v1/regions", nil)
 		if err != nil {
 			t.Fatal(err)
 		}

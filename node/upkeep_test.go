@@ -11,6 +11,7 @@ import (
 	"github.com/punchclock/punchclock/node/config"
 	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/lab/cluster"
+	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/node/lab/replicas"
 )
 
@@ -47,7 +48,7 @@ func TestBackupsAndPortsShowInDoctorStatusAndMetrics(t *testing.T) {
 	doctor := func(cfg config.Node, want ...string) {
 		t.Helper()
 		var text string
-		for _, f := range node.Examine(testContext(t), cfg, deps) {
+		for _, f := range node.Examine(longtest.Context(t), cfg, deps) {
 			if f.Wrong != "" {
 				text += "TODO " + f.Subject + ": " + f.Wrong + "\n"
 			} else {

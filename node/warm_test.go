@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/punchclock/punchclock/node/lab/cluster"
+	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -20,7 +21,7 @@ func TestTheFirstPunchOfEachHomeFindsANodeWarm(t *testing.T) {
 		entry := w.cluster.Region("us-east")[1]
 		var cost map[string]float64
 		for range 3 {
-			if err := entry.Restart(testContext(t)); err != nil {
+			if err := entry.Restart(longtest.Context(t)); err != nil {
 				t.Fatal(err)
 			}
 			before := opened(t, entry)

@@ -60,7 +60,7 @@ func testMain(m *testing.M) int {
 
 var regions = []string{"us-east", "eu-west", "ap-south"}
 
-// onEveryEngine runs a test on each engine in parallel. The test has three minutes.
+// onEveryEngine runs a test on each engine in parallel.
 func onEveryEngine(t *testing.T, test func(t *testing.T, s *testStore)) {
 	t.Parallel()
 	for _, db := range databases {
@@ -83,8 +83,7 @@ type testStore struct {
 
 func mustOpen(tb testing.TB, server *cluster.Database, url string) *testStore {
 	tb.Helper()
-	ctx, cancel := context.WithTimeout(context.Background(), 3*time.Minute)
-	tb.Cleanup(cancel)
+	ctx := longtest.Context(tb)
 	db, err := Open(ctx, testConfig(url), testDeps())
 	if err != nil {
 		tb.Fatal(err)

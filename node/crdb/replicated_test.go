@@ -30,8 +30,7 @@ func replicated(t *testing.T) (s *testStore, primary, standby *replicas.Server) 
 
 func openAsNode(t *testing.T, url string) *testStore {
 	t.Helper()
-	ctx, cancel := context.WithTimeout(context.Background(), 3*time.Minute)
-	t.Cleanup(cancel)
+	ctx := longtest.Context(t)
 	cfg := testConfig(strings.Replace(url, "postgres@", "punchclock_node@", 1))
 	cfg.Home, cfg.MoveConnections, cfg.AttemptTimeout = "us-east", 1, 10*time.Minute // no timeout hides a statement that hangs
 	s := &testStore{tb: t, ctx: ctx}

@@ -19,6 +19,7 @@ import (
 	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/testkit/testdb"
 	"github.com/punchclock/punchclock/node/lab/cluster"
+	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/rehome"
 	"github.com/punchclock/punchclock/region"
@@ -95,9 +96,7 @@ type store struct {
 
 func mustOpen(t *testing.T, server *cluster.Database, url string) *store {
 	t.Helper()
-	ctx, cancel := context.WithTimeout(context.Background(), 3*time.Minute)
-	t.Cleanup(cancel)
-	s := &store{t: t, ctx: ctx, server: server, url: url}
+	s := &store{t: t, ctx: longtest.Context(t), server: server, url: url}
 	s.DB = s.open()
 	s.admin = s.connect()
 	return s

@@ -57,8 +57,7 @@ func mustPassages(t *testing.T, s *store) func(*testing.T) *passage {
 	old, home := mustOldDeployment(t)
 	return func(t *testing.T) *passage {
 		from, to := *old, *s
-		ctx, cancel := context.WithTimeout(t.Context(), time.Minute) // the store's own limit is too short for all companies
-		t.Cleanup(cancel)
+		ctx := longtest.Context(t) // each company has a limit of its own
 		from.t, to.t, from.ctx, to.ctx = t, t, ctx, ctx
 		p := &passage{old: &from, next: &to, company: from.company(home)}
 		p.items, p.receipts = from.fill(p.company, 3)

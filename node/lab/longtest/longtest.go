@@ -1,13 +1,16 @@
-// Package longtest marks the tests that `make test` leaves out and `make test-long` runs. It is for tests only.
+// Package longtest marks the tests that `make test` leaves out and `make test-long` runs. It also limits the time of
+// a test that hangs. It is for tests only.
 package longtest
 
 import (
+	"context"
 	"errors"
 	"os"
 	"regexp"
 	"strings"
 	"sync"
 	"testing"
+	"time"
 )
 
 // Skip skips a long test under -short. The reason says why the test takes long. If the variable LONG_TESTS names a file,
@@ -43,6 +46,18 @@ func System(tb testing.TB) {
 func Keep(tb testing.TB, reason string) {
 	tb.Helper()
 	kept.Store(tb.Name(), reason)
+}
+
+// hangAfter is far longer than any test needs. Under the race detector, with other packages on the same two processors, a
+// test takes many times as long as it does alone, and a limit must not turn that into a failure.
+const hangAfter = 10 * time.Minute
+
+// Context returns a context that ends a test which hangs. Unlike the test's own context, it lasts until the clean-ups
+// that are registered later have run, so they can still use the database.
+func Context(tb testing.TB) context.Context {
+	ctx, cancel := context.WithTimeout(context.Background(), hangAfter)
+	tb.Cleanup(cancel)
+	return ctx
 }
 
 func appendLine(file, line string) error {
