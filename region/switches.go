@@ -121,7 +121,7 @@ func (s *Switches) Level(kind SwitchKind, r Name, now time.Time) uint8 {
 // Evacuated reports whether the region is out of service at the given time.
 func (s *Switches) Evacuated(r Name, now time.Time) bool { return s.Level(Evacuation, r, now) > 0 }
 
-// All returns the newest switch of each kind and region that has one, in this order.
+// All returns the newest switch for each combination of kind and region that has one, sorted by kind and then by region.
 func (s *Switches) All() []Switch {
 	s.mu.RLock()
 	defer s.mu.RUnlock()

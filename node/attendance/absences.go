@@ -78,7 +78,9 @@ func (w *dayWork) partialAbsences() {
 	w.day.Totals.Target = max(w.day.Totals.Target-w.creditPartial(p, limit), 0)
 }
 
-// creditPartial adds the partial absences of a plan to the day, up to a limit, and returns their sum.
+// creditPartial adds the plan's partial absences to the day's totals, and returns the seconds that it has credited. Their
+// sum is capped at limit seconds, so that they cover only the time that other absences have left. On a day without shifts,
+// the limit is merely that of a standard day, so an absence that is stated in minutes may exceed it, up to 24 hours.
 func (w *dayWork) creditPartial(p *plan, limit int64) (sum int64) {
 	restKind := ""
 	// The absences are sorted by part, so SomeMinutes is credited before RestOfDay.

@@ -61,7 +61,9 @@ type plan struct {
 	usual        post           // the site and job of the employee's Posting
 }
 
-// planDates makes the plans of all dates that the fold looks at, with one more at each end for the boundaries.
+// planDates works out what the employee was expected to work on each date, and the instant at which each date begins. It
+// covers reachBack days before calcFrom and reachForward days after the last date, because sessions, rest periods and day
+// boundaries depend on the neighbouring dates.
 func (f *folding) planDates() {
 	f.in.Assignments = slices.Clone(f.in.Assignments)
 	slices.SortFunc(f.in.Assignments, func(a, b Assignment) int {

@@ -66,7 +66,7 @@ func (p *pace) wrote(now time.Time, took time.Duration) {
 }
 
 // queueing estimates how long writes wait for each other in the database, as the latency beyond twice that of the quickest
-// write. LEDBAT (RFC 6817) measures a queue in the same way.
+// write. LEDBAT (RFC 6817) estimates a queue in a similar way.
 func (p *pace) queueing() time.Duration { return max(0, p.write-2*p.quickest.get()) }
 
 // spacing returns the minimum time between the start of a write and the start of the next one, which has the given number

@@ -25,8 +25,9 @@ type rosterTable struct {
 	document bool // the whole entry is stored in the column document, and the table has changed_by
 }
 
-// These are the tables of a roster. Unless document is set, an entry is a JSON object with a member for each column that
-// names one.
+// These tables store a company's roster. When the roster is read, each row becomes a JSON object, called an entry. If a
+// table's field document is set, the row already holds that object. Otherwise the object is built from the columns, with
+// each column's field member as the key, and without the columns for which that field is empty.
 var (
 	employeesTable = &rosterTable{kind: roster.Employees, name: "employees", keys: []column{{"employee_id", "text", "employee"}},
 		values: []column{{"name", "text", "name"}, {"team", "text", "team"}, {"zone", "text", "zone"},

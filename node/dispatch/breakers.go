@@ -37,7 +37,8 @@ type breakers struct {
 	byNode map[string]*peerBreaker
 }
 
-// peerBreaker is the breaker of one peer, with the peer's latest answer.
+// peerBreaker is the circuit breaker of one peer. It also records how long the peer's latest call took, so that
+// recordAnswer can compare peers, and tell a slow peer from a slow database.
 type peerBreaker struct {
 	circuitbreaker.CircuitBreaker[any]
 	latest answer

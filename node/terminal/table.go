@@ -10,7 +10,8 @@ import (
 	"github.com/punchclock/punchclock/node/punch"
 )
 
-// badValue is the code of a cell that is undamaged but does not fit its column.
+// badValue is the error code for a value that its column does not allow, such as an unknown kind of punch. A value that a
+// spreadsheet program seems to have altered, such as the id 1042 saved as 1042.0, gets table.DamagedCell instead.
 const badValue table.Code = "bad_value"
 
 var decimalID = regexp.MustCompile(`^\d+\.00?$`)

@@ -19,7 +19,8 @@ type Invite struct {
 	// Limited is set if the maker may not assign roles. She could use the codes herself, so they sign in as an employee
 	// only, even after the invited person is promoted.
 	Limited bool
-	// Self is the maker's own id on the roster. Her code for herself is not limited.
+	// Self is the maker's own employee id. A code that she creates for herself carries her roles even if Limited is set,
+	// because it gives her no right that she does not already have.
 	Self string
 }
 
