@@ -43,7 +43,7 @@ type Node struct {
 
 	Fold bool `help:"Calculate days from the punches that this node records, and check its companies for stale days in the background. --fold=false is for measurements, and leaves that work to the background checks of other nodes." default:"true"`
 
-	PunchTimeout time.Duration `help:"Time limit for one punch. Then its device is told to retry. The default outlasts the failover of a database region (2 to 7 s), and is about as long as a person waits at a gate." default:"15s"`
+	PunchTimeout time.Duration `help:"Time limit for one punch. Then its device is told to retry. The default is about as long as a person waits at a gate. It outlasts the failover of a region on CockroachDB (2 to 7 s), but not that of replicated PostgreSQL (about 30 s), during which devices retry." default:"15s"`
 
 	SealKeyFile string `help:"File of the keys that seal closed pay periods, the same on every node. 'punchclock seal-key add' creates it. Without it, periods close unsealed. The node reloads the file when it changes." type:"path" default:""`
 
@@ -100,7 +100,7 @@ type Peer struct {
 type Ops struct {
 	Addr string `help:"Address (host:port) of health checks, metrics, profiles and the admin API. Keep it private. On loopback it speaks plain HTTP, elsewhere TLS with --peer-cert-file." default:"127.0.0.1:9090"`
 	// LinksFile exists so that an outage of the identity provider cannot keep an operator from evacuating a region.
-	LinksFile string `help:"File of sign-in links that 'punchclock link' writes. Operators with such a link may use this listener in addition to those of --token-jwks, even while the identity provider is down." type:"path"`
+	LinksFile string `help:"File of sign-in links that 'punchclock link' writes. The operations listener (--ops-addr) accepts the operators' links in this file, even while the identity provider is down. It also accepts the operators' tokens that --token-jwks verifies." type:"path"`
 }
 
 // Gossip is the node's membership in the cluster.
