@@ -19,6 +19,7 @@ type Consumer struct {
 	Endpoint  []string `help:"Base URLs of the service, in several regions, the nearest first." placeholder:"URL" required:""`
 	TokenFile string   `help:"File with a token of the role payroll. It names the company." type:"existingfile" required:""`
 	Books     string   `help:"File that keeps the number of the last change and all payments." default:"books.json" type:"path"`
+	Recover   bool     `help:"If a restore has lost changes that the books contain, read the feed again from the start instead of stopping."`
 }
 
 // wait is how long an answer waits for a change. silent is how long a node may say nothing before another one is asked.
@@ -28,7 +29,8 @@ const (
 )
 
 // errLost stops the consumer, because every node would refuse its number again.
-var errLost = errors.New("the books hold changes that a restore has lost; see \"After a restore\" in docs/integrating/payroll-consumer.md")
+var errLost = errors.New("the books hold changes that a restore has lost; " +
+	"read \"After a restore\" in docs/integrating/payroll-consumer.md, and run the consumer with --recover")
 
 // Run polls the change feed and prints each payment to out. The payments of one response are saved together with the number
 // of its last change, in one atomic write. After a crash the consumer resumes from that number, so nothing is paid twice.
@@ -39,6 +41,10 @@ func (c *Consumer) Run(ctx context.Context, out io.Writer) error {
 	}
 	for next := 0; ctx.Err() == nil; {
 		changes, err := c.ask(ctx, c.Endpoint[next%len(c.Endpoint)], books.Last)
+		if errors.Is(err, errLost) && c.Recover {
+			books.rewind()
+			continue
+		}
 		if errors.Is(err, errLost) {
 			return err
 		}

@@ -15,6 +15,7 @@ type Books struct {
 	Days     map[string]Day // by date and employee
 	Payments []Payment
 	Unnamed  []int64 // changes that an erasure renamed before they were read
+	Handled  int64   // after a restore, the changes up to this number are read for the second time
 }
 
 // Day is a work date of an employee, in seconds.
@@ -36,7 +37,32 @@ type change struct {
 		Totals   map[string]int64 // of a day; of an adjustment the difference
 		From, To string           // of a period
 		Closed   bool
+		// Day is the whole day that results from an adjustment.
+		Day struct{ Totals map[string]int64 }
 	}
+}
+
+// rewind prepares the books for reading the feed from the start, after a restore has lost changes that they contain.
+//
+// What was paid is taken from the payments, because the books have dropped the days of erased employees, and the restore
+// may have lost the erasure. Each day then counts as settled until the feed delivers it again, so that nothing is taken
+// back for a day that retention has deleted. Only the unpaid days of erased employees stay as they are, because the feed
+// no longer has them under their names.
+func (b *Books) rewind() {
+	days := make(map[string]Day)
+	for _, p := range b.Payments {
+		key := p.Date + " " + p.Employee
+		paid := days[key].Paid + p.Seconds
+		days[key] = Day{Worked: paid, Paid: paid}
+	}
+	for key, d := range b.Days {
+		if d.Erased {
+			days[key] = d
+		}
+	}
+	b.Days = days
+	b.Handled = max(b.Handled, b.Last)
+	b.Last = 0
 }
 
 // take notes one change. A closing pays what each closed day has now, less what was paid for it.
@@ -48,9 +74,15 @@ func (b *Books) take(c *change) error {
 	key := c.Date + " " + c.Employee
 	doc := &c.Document
 	was := b.Days[key]
+	again := c.Seq <= b.Handled
 	switch {
 	case strings.HasPrefix(c.Employee, "erased-"): // the books may have the same day under the real name
-		b.Unnamed = append(b.Unnamed, c.Seq)
+		if !again {
+			b.Unnamed = append(b.Unnamed, c.Seq)
+		}
+	case again && c.Kind == "period": // this closing has been paid
+	case again && c.Kind == "adjustment": // the difference is of no use if retention has deleted the day
+		b.Days[key] = Day{Worked: doc.Day.Totals["worked_seconds"], Paid: was.Paid, Adjusted: true}
 	case c.Kind == "day":
 		b.Days[key] = Day{Worked: doc.Totals["worked_seconds"], Paid: was.Paid}
 	case c.Kind == "adjustment":

@@ -3,6 +3,7 @@ package payroll
 import (
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"io"
 	"net/http"
@@ -119,6 +120,88 @@ func TestAnErasedEmployeeIsPaidOnce(t *testing.T) {
 		if !slices.Equal(b.Payments, once) || len(b.Days) != 0 || len(b.Unnamed) != unnamed {
 			t.Errorf("after %s the books are %+v, want %v, no day and %d unnamed", feed, b, once, unnamed)
 		}
+	}
+}
+
+func TestRecoveryFromARestorePaysNothingTwiceAndTakesNothingBack(t *testing.T) {
+	day := func(seq int64, employee, date string, seconds int) string {
+		return fmt.Sprintf(`"seq":%d,"kind":"day","employee":%q,"date":%q,"document":{"totals":{"worked_seconds":%d}}`,
+			seq, employee, date, seconds)
+	}
+	numbered := func(seq int64, text string) string { return fmt.Sprintf(`"seq":%d,%s`, seq, text) }
+	annaIn7200, november, annaLoses1200, december := changes[1], changes[5], changes[6], changes[8]
+	marker := numbered(1000, `"kind":"retention"`)
+	adjusted := []string{numbered(1, annaIn7200), numbered(2, november), numbered(3, annaLoses1200), numbered(4, december)}
+	for name, c := range map[string]struct {
+		before, after []string
+		want          []Payment // after the restore
+	}{
+		"the closing and the erasure of a leaver are lost": {
+			before: []string{numbered(1, annaIn7200), numbered(2, november), numbered(3, `"kind":"erasure","employee":"anna"`)},
+			after:  []string{numbered(1, annaIn7200), marker, numbered(1001, november)},
+		},
+		"retention has deleted an adjusted day": {
+			before: append(adjusted[:4:4], day(5, "ben", "2026-12-02", 7)),
+			after:  []string{numbered(4, `"kind":"retention"`), marker, numbered(1001, december)},
+		},
+		"retention has deleted a day but not its adjustment": {
+			before: append(adjusted[:4:4], day(5, "ben", "2026-12-02", 7)),
+			after:  []string{numbered(2, `"kind":"retention"`), adjusted[2], adjusted[3], marker, numbered(1001, december)},
+		},
+		"an unpaid adjustment survives": {
+			before: append(adjusted[:3:3], day(4, "ben", "2026-12-02", 7)),
+			after:  append(adjusted[:3:3], marker, numbered(1001, december)),
+			want:   []Payment{{"anna", "2026-11-02", 1001, -1200}},
+		},
+		"a lost day comes back longer": {
+			before: []string{day(1, "ben", "2026-11-30", 100), numbered(2, november)},
+			after:  []string{marker, day(1001, "ben", "2026-11-30", 150), numbered(1002, november)},
+			want:   []Payment{{"ben", "2026-11-30", 1002, 50}},
+		},
+		"an erased person is still owed a day": {
+			before: []string{numbered(1, annaIn7200), numbered(2, `"kind":"erasure","employee":"anna"`), day(3, "ben", "2026-12-02", 7)},
+			after:  []string{day(1, "erased-5c1d", "2026-11-02", 7200), numbered(2, `"kind":"erasure","employee":"anna"`), marker, numbered(1001, november)},
+			want:   []Payment{{"anna", "2026-11-02", 1001, 7200}},
+		},
+	} {
+		b := &Books{Days: map[string]Day{}}
+		read := func(feed []string) {
+			for _, text := range feed {
+				var next change
+				if err := errors.Join(json.Unmarshal([]byte("{"+text+"}"), &next), b.take(&next)); err != nil {
+					t.Fatalf("%s: %s was not taken: %v", name, text, err)
+				}
+			}
+		}
+		read(c.before)
+		paid := len(b.Payments)
+		b.rewind()
+		read(c.after)
+		if got := b.Payments[paid:]; !slices.Equal(got, c.want) || len(b.Unnamed) > 0 {
+			t.Errorf("%s: paid %v after the restore with %d unnamed changes, want %v and none", name, got, len(b.Unnamed), c.want)
+		}
+	}
+}
+
+func TestTheConsumerRecoversFromARestoreOnRequest(t *testing.T) {
+	ctx, end := context.WithCancel(t.Context())
+	defer end()
+	node := serve(t, len(changes), end)
+	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if r.FormValue("after") == "500" {
+			http.Error(w, "lost in a restore", http.StatusConflict)
+			return
+		}
+		node.Config.Handler.ServeHTTP(w, r)
+	}))
+	defer server.Close()
+	c := Consumer{Endpoint: []string{server.URL}, TokenFile: filepath.Join(t.TempDir(), "token"), Books: filepath.Join(t.TempDir(), "books"), Recover: true}
+	lost := &Books{Last: 500, Days: map[string]Day{}, Payments: want}
+	if err := errors.Join(os.WriteFile(c.TokenFile, []byte("secret"), 0o600), lost.save(c.Books), c.Run(ctx, io.Discard)); err != nil {
+		t.Fatal(err)
+	}
+	if books, err := Open(c.Books); err != nil || books.Last != int64(len(changes)) || !slices.Equal(books.Payments, want) {
+		t.Errorf("after the recovery the books are %+v, %v; want change %d and no new payment", books, err, len(changes))
 	}
 }
 
