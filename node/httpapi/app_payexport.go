@@ -160,7 +160,7 @@ func (a *API) describePayExport(c *call, q *payExportQuery) (*payroll.Export, er
 		}
 		run.Sources, run.Zone = co.completeness(q.To)
 		if run.Closed(q.From, q.To) {
-			run.Sources, run.Zone = days.ClosedCompleteUntil(&co.Company, q.To, co.now)
+			run.Sources, run.Zone = days.ClosedCompleteUntil(&co.Company, q.To, run.ClosedAt(), co.now)
 		}
 		run.SourceNames, err = a.store.SourceNames(c.ctx, home, q.Company, board.Look{Fresh: true})
 		return err

@@ -34,9 +34,21 @@ func TestOwnerReviewsARestore(t *testing.T) {
 		}
 		s.Shop.Run("company", "incomplete", admin)
 	}
+	closeDay := func(days int) {
+		period := object{"from": s.DateIn(days), "to": s.DateIn(days), "closed": true, "accept_incomplete": true}
+		api[object](s, olga, "PUT /v1/periods/"+s.DateIn(days), period, 200)
+	}
+	closeDay(-12)
+	if _, err := s.db.Exec(t.Context(), `UPDATE periods SET changed_at = changed_at - interval '5 days'`); err != nil {
+		t.Fatal(err)
+	}
 	restore()
 	s.Shop.Run("company", "complete", admin)
 	wantComplete(false)
+	closeDay(-11) // after the restore, so the hours that it has lost are missing from the closed period too
+	for days, want := range map[int]string{-12: "true", -11: "false"} {
+		wantRecord(t, readRecords(t, s.payFile(days, days, "format=csv")), record{"employee": "ann", "complete": want})
+	}
 	yesterday(14)
 	for _, token := range []string{s.token, ann} {
 		api[object](s, token, "GET /v1/restore", nil, 403)

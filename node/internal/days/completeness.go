@@ -44,13 +44,13 @@ func CompleteUntil(c *board.Company, date attendance.Date, now time.Time) (board
 // RestoreSource is the name of the artificial source that stands for what a restore has lost.
 const RestoreSource = "restored-backup"
 
-// ClosedCompleteUntil is CompleteUntil for dates whose pay periods are closed. Corrections no longer change their hours,
-// so a restore makes them incomplete only if the backup is older than their end.
-func ClosedCompleteUntil(c *board.Company, date attendance.Date, now time.Time) (board.Completeness, *time.Location) {
+// ClosedCompleteUntil is CompleteUntil for dates whose pay periods have all been closed since closedAt. A restore makes
+// them incomplete only if the backup is older than their end or their closing, because otherwise it holds their final hours.
+func ClosedCompleteUntil(c *board.Company, date attendance.Date, closedAt, now time.Time) (board.Completeness, *time.Location) {
 	end := board.EndOf(date, c.On(date), Location(c, "", date))
 	closed := *c
 	closed.Sources = slices.DeleteFunc(slices.Clone(c.Sources), func(s board.Source) bool {
-		return s.Name == RestoreSource && !s.CompleteUntil().Before(end)
+		return s.Name == RestoreSource && !s.CompleteUntil().Before(end) && closedAt.Before(s.CompleteUntil())
 	})
 	return CompleteUntil(&closed, date, now)
 }

@@ -20,10 +20,13 @@ func TestARestoreLeavesOnlyPeriodsThatWereClosedBeforeItsBackupComplete(t *testi
 		if c, _ := CompleteUntil(company, before, now); c.Complete || len(c.Outstanding) != 1 {
 			t.Errorf("%s: an open period that ended before the backup is %+v, want it to wait for the restore", zone, c)
 		}
-		if c, _ := ClosedCompleteUntil(company, before, now); !c.Complete || len(c.Outstanding) > 0 {
+		if c, _ := ClosedCompleteUntil(company, before, backup.Add(-time.Hour), now); !c.Complete || len(c.Outstanding) > 0 {
 			t.Errorf("%s: a closed period that ended before the backup is %+v, want it complete", zone, c)
 		}
-		if c, _ := ClosedCompleteUntil(company, after, now); c.Complete {
+		if c, _ := ClosedCompleteUntil(company, before, now, now); c.Complete {
+			t.Errorf("%s: a period that was closed after the backup is %+v, want it incomplete", zone, c)
+		}
+		if c, _ := ClosedCompleteUntil(company, after, backup.Add(-time.Hour), now); c.Complete {
 			t.Errorf("%s: a closed period that ended after the backup is %+v, want it incomplete", zone, c)
 		}
 	}

@@ -51,6 +51,16 @@ func (r *Export) Closed(from, to attendance.Date) bool {
 	return true
 }
 
+// ClosedAt returns the latest time at which a period that overlaps the export was closed, or zero if none is closed.
+func (r *Export) ClosedAt() (latest time.Time) {
+	for _, p := range r.Periods {
+		if p.Closed && p.From <= r.To && r.From <= p.To && p.ChangedAt.After(latest) {
+			latest = p.ChangedAt
+		}
+	}
+	return latest
+}
+
 // complete reports whether hours are final, given how many of their days can still change.
 func (r *Export) complete(openDays int) bool {
 	return r.Sources.Complete && !r.Calculating && openDays == 0
