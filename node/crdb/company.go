@@ -297,7 +297,7 @@ func createCompanies(ctx context.Context, tx pgx.Tx, list []Company, outcomes []
 	if err != nil {
 		return err
 	}
-	if err := markNewFeeds(ctx, tx, created); err != nil {
+	if err := markNewCompanies(ctx, tx, created); err != nil {
 		return err
 	}
 

@@ -272,7 +272,7 @@ func (db *DB) openFence(ctx context.Context, id, reason string, check func(Compa
 			return err
 		}
 		if reason == arriving {
-			if err := markAdoptedFeed(ctx, tx, c); err != nil {
+			if err := markAdoptedCompany(ctx, tx, c); err != nil {
 				return err
 			}
 		}

@@ -54,13 +54,44 @@ const (
 	receiptsKept = 14 * 24 * time.Hour
 )
 
-// awaitRestoreSQL adds to every company an artificial source that stands for the restore, so that its totals show as
-// incomplete. last_contact and reported_at hold the start and the end of the lost time span. The source is bound to a
-// reporter, so that no device can report in its name.
-const awaitRestoreSQL = `INSERT INTO sources AS s (crdb_region, company_id, source, last_contact, complete_until, reported_at, reporter_role, reporter)
+// awaitRestoreSQL adds an artificial source that stands for the restore to the companies that match a condition, so that
+// their totals show as incomplete. last_contact and reported_at hold the start and the end of the lost time span. The
+// source is bound to a reporter, so that no device can report in its name.
+func awaitRestoreSQL(condition string) string {
+	return `INSERT INTO sources AS s (crdb_region, company_id, source, last_contact, complete_until, reported_at, reporter_role, reporter)
 	SELECT home_region, company_id, $1::text, $2::timestamptz, $2::timestamptz, $3::timestamptz, 'operator', $1::text FROM companies
+	WHERE ` + condition + `
 	ON CONFLICT (crdb_region, company_id, source) DO UPDATE SET last_contact = least(s.last_contact, excluded.last_contact),
 		complete_until = least(s.complete_until, excluded.complete_until), reported_at = excluded.reported_at`
+}
+
+// markNewCompanies treats companies that are new to a restored database as if the restore had lost them, because it cannot
+// tell them from those that it has lost. Their feeds skip the lost numbers, since their consumers may still have cursors.
+// Until the operator has confirmed that all companies are back, their totals also wait for their devices to resend.
+func markNewCompanies(ctx context.Context, tx pgx.Tx, created []feedCounter) error {
+	restored, err := latestRestore(ctx, tx)
+	if err != nil || restored.IsZero() {
+		return err
+	}
+	if err := writeRestoreMarkers(ctx, tx, restored, created); err != nil {
+		return err
+	}
+
+	lackingSince, err := restoredAt(ctx, tx)
+	if err != nil || lackingSince == "" {
+		return err
+	}
+	since, err := controlTime(ctx, tx, resendControl)
+	if err != nil {
+		return err
+	}
+	var ids []string
+	for _, c := range created {
+		ids = append(ids, c.Company)
+	}
+	_, err = tx.Exec(ctx, awaitRestoreSQL(`company_id = ANY ($4::text[])`), store.RestoreSource, since, restored, ids)
+	return err
+}
 
 // askToResend asks devices to resend the punches that a restore has lost, and marks the restore in the change feeds. It
 // acts once for each restore that is noted in restoredControl. Asking from too early a time only costs some replays,
@@ -82,7 +113,7 @@ func askToResend(ctx context.Context, tx pgx.Tx) error {
 		return fmt.Errorf("work out the time of the backup: %w", err)
 	}
 	since = since.Add(-commitMargin)
-	if _, err := tx.Exec(ctx, awaitRestoreSQL, store.RestoreSource, since, found); err != nil {
+	if _, err := tx.Exec(ctx, awaitRestoreSQL(`true`), store.RestoreSource, since, found); err != nil {
 		return fmt.Errorf("mark totals as incomplete: %w", err)
 	}
 	// A device may not have answered the request of an earlier restore when this backup was made.
@@ -95,9 +126,17 @@ func askToResend(ctx context.Context, tx pgx.Tx) error {
 			since = at
 		}
 	}
-	// A device resends only once for each distinct value. Taking the fraction of a second from the time of the restore
-	// gives a new value when the same backup is restored again.
-	since = since.Truncate(time.Second).Add(time.Duration(found.Nanosecond()) - time.Second)
+	return setResendSince(ctx, tx, since, found)
+}
+
+// setResendSince stores the request to resend. A device resends only once for each distinct value, so the time is moved
+// back to the fraction of a second at which the database was restored, if it was. That gives a new value when the same
+// backup is restored again.
+func setResendSince(ctx context.Context, tx pgx.Tx, since, restored time.Time) error {
+	since = since.Truncate(time.Second)
+	if !restored.IsZero() {
+		since = since.Add(time.Duration(restored.Nanosecond()) - time.Second)
+	}
 	return setControl(ctx, tx, resendControl, since.UTC().Format(time.RFC3339Nano))
 }
 
@@ -175,7 +214,11 @@ func (db *DB) CompaniesComplete(ctx context.Context, resendSince time.Time) (cha
 		if err != nil || resendSince.IsZero() {
 			return err
 		}
-		return setControl(ctx, tx, resendControl, resendSince.UTC().Format(time.RFC3339))
+		restored, err := latestRestore(ctx, tx)
+		if err != nil {
+			return err
+		}
+		return setResendSince(ctx, tx, resendSince, restored)
 	})
 	return changed, err
 }

@@ -3,6 +3,7 @@ package crdb
 import (
 	"errors"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -62,8 +63,8 @@ func aRestoredDatabaseMayLackCompanies(t *testing.T, own *testStore) {
 			t.Errorf("all companies are there: changed %t, %v, want %t", changed, err, want)
 		}
 	}
-	if _, err := own.Switches(own.ctx); err != nil || own.ResendSince() != "2026-11-28T09:00:00Z" {
-		t.Errorf("devices send again since %q, %v, want the time of the backup", own.ResendSince(), err)
+	if _, err := own.Switches(own.ctx); err != nil || !strings.HasPrefix(own.ResendSince(), "2026-11-28T08:59:59") {
+		t.Errorf("devices send again since %q, %v, want the second before the backup", own.ResendSince(), err)
 	}
 	if at := migrate(); at != "" {
 		t.Errorf("the operator's word is forgotten: restored at %s", at)

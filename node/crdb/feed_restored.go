@@ -85,30 +85,24 @@ func lockFeedCounters(ctx context.Context, tx pgx.Tx) ([]feedCounter, error) {
 
 // latestRestore returns the time at which the database was last restored, or zero if it never was.
 func latestRestore(ctx context.Context, q querier) (time.Time, error) {
-	values, err := queryStrings(ctx, q, `SELECT value FROM controls WHERE name = $1`, feedRestoredControl)
+	return controlTime(ctx, q, feedRestoredControl)
+}
+
+// controlTime returns the time that a row of the table controls holds, or zero if there is no such row.
+func controlTime(ctx context.Context, q querier, name string) (time.Time, error) {
+	values, err := queryStrings(ctx, q, `SELECT value FROM controls WHERE name = $1`, name)
 	if err != nil || len(values) == 0 {
 		return time.Time{}, err
 	}
-	restored, err := time.Parse(time.RFC3339, values[0])
+	at, err := time.Parse(time.RFC3339, values[0])
 	if err != nil {
-		return time.Time{}, fmt.Errorf("read the row %q of the table controls: %w", feedRestoredControl, err)
+		return time.Time{}, fmt.Errorf("read the row %q of the table controls: %w", name, err)
 	}
-	return restored, nil
+	return at, nil
 }
 
-// markNewFeeds appends the marker of the latest restore, if there was one, to the feeds of companies that are new to this
-// database. It cannot tell a company that is really new from one that the restore has lost, whose consumers still have
-// cursors.
-func markNewFeeds(ctx context.Context, tx pgx.Tx, created []feedCounter) error {
-	restored, err := latestRestore(ctx, tx)
-	if err != nil || restored.IsZero() {
-		return err
-	}
-	return writeRestoreMarkers(ctx, tx, restored, created)
-}
-
-// markAdoptedFeed does the same for a company that has brought its feed from another database.
-func markAdoptedFeed(ctx context.Context, tx pgx.Tx, c Company) error {
+// markAdoptedCompany is markNewCompanies for a company that has brought its feed from another database.
+func markAdoptedCompany(ctx context.Context, tx pgx.Tx, c Company) error {
 	rows, _ := tx.Query(ctx, lockCountersSQL, c.HomeRegion, []string{c.ID}) // CollectRows returns the error
 	counters, err := pgx.CollectRows(rows, pgx.RowToStructByPos[feedCounter])
 	if err != nil {
@@ -117,7 +111,7 @@ func markAdoptedFeed(ctx context.Context, tx pgx.Tx, c Company) error {
 	if len(counters) == 0 {
 		counters = []feedCounter{{Region: c.HomeRegion, Company: c.ID, Next: 1}}
 	}
-	return markNewFeeds(ctx, tx, counters)
+	return markNewCompanies(ctx, tx, counters)
 }
 
 // writeRestoreMarkers appends a marker to each feed and moves the counter past it. A marker is stored in the region of

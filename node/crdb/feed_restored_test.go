@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/feed"
+	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/internal/store/storedrules"
 	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/node/punch"
@@ -80,6 +81,8 @@ func TestTheFeedAfterARestore(t *testing.T) {
 			{"the same backup twice", theSameBackupIsRestoredTwice},
 			{"a move", aMovingCompanyIsRestored},
 			{"no changes", aCompanyWithoutChangesIsRestored},
+			{"a company that the backup lacks", aRecreatedCompanyWaitsForTheRestore},
+			{"the same time twice", theSameTimeIsNamedAfterTwoRestores},
 			{"retention", retentionRemembersLostChanges},
 			{"webhooks", webhooksPassLostChanges},
 			{"a rollback", theRollbackCheckNamesARestore},
@@ -134,6 +137,51 @@ func aMovingCompanyIsRestored(t *testing.T, s *testStore, company string) {
 		t.Fatalf("the move has ended: %t, %v", done, err)
 	}
 	s.mustConsume(company, 5)
+}
+
+func aRecreatedCompanyWaitsForTheRestore(t *testing.T, s *testStore, company string) {
+	operator := s.mustOpenForBackground(OperatorRole)
+	create := func(id string) store.Restore {
+		if _, err := operator.CreateCompanies(s.ctx, []Company{{ID: id, Name: id, HomeRegion: "eu-west", TimeZone: "Asia/Shanghai"}}); err != nil {
+			t.Fatal(err)
+		}
+		restore, err := app{s.DB}.Restore(s.ctx, "eu-west", id)
+		if err != nil {
+			t.Fatal(err)
+		}
+		return restore
+	}
+	s.reportRestore(MigratorRole)
+	others, err := app{s.DB}.Restore(s.ctx, "us-east", company)
+	if got := create("lost"); err != nil || got.From.IsZero() || got.From.After(others.From) || !got.Until.Equal(others.Until) {
+		t.Errorf("a company that is created again waits for %+v, and the others for %+v (%v)", got, others, err)
+	}
+	if _, err := s.CompaniesComplete(s.ctx, time.Time{}); err != nil {
+		t.Fatal(err)
+	}
+	if got := create("really-new"); !got.From.IsZero() {
+		t.Errorf("a company that is created after all companies were back waits for %+v", got)
+	}
+}
+
+func theSameTimeIsNamedAfterTwoRestores(t *testing.T, s *testStore, _ string) {
+	named := time.Date(2026, time.November, 28, 9, 0, 0, 0, time.UTC)
+	ask := func() string {
+		if _, err := s.CompaniesComplete(s.ctx, named); err != nil {
+			t.Fatal(err)
+		}
+		if _, err := s.Switches(s.ctx); err != nil {
+			t.Fatal(err)
+		}
+		return s.ResendSince()
+	}
+	s.reportRestore(MigratorRole)
+	first, repeated := ask(), ask()
+	s.reportRestore(MigratorRole)
+	if second := ask(); repeated != first || second == first {
+		t.Errorf("devices are asked with %s and %s after one restore, and with %s after the next; want one value for each restore",
+			first, repeated, second)
+	}
 }
 
 func aCompanyWithoutChangesIsRestored(t *testing.T, s *testStore, company string) {

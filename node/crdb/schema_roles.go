@@ -37,7 +37,7 @@ var grants = []grant{
 	{NodeRole, "SELECT, INSERT, UPDATE, DELETE", "pending, webhooks, deliveries, sessions, sources, company_documents, " + rosterTableNames},
 	{NodeRole, "SELECT, INSERT, UPDATE, DELETE", "leave_requests, employee_documents, notices, credentials, challenges"},
 
-	{OperatorRole, "SELECT, INSERT", "companies, homes, audit, adjustments, changes"},
+	{OperatorRole, "SELECT, INSERT", "companies, homes, audit, adjustments, changes, sources"},
 	{OperatorRole, "SELECT, INSERT, UPDATE", "timesheets, days, revocations"}, // a rebuild writes days
 	{OperatorRole, "SELECT, UPDATE, DELETE", "sources, credentials"},
 	{OperatorRole, "SELECT", "punches, punch_places, controls, goose_db_version, corrections, decisions, periods, erasures"},
