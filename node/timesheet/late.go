@@ -52,7 +52,7 @@ func (s *sweeper) lateStep(ctx context.Context, now time.Time) (worked bool, err
 		l.begin(today)
 		l.began = now
 	}
-	backlog, _ := s.w.queue.length(now)
+	backlog, _ := s.w.queue.backlog(now)
 	if len(l.companies) == 0 || now.Before(l.pause) || backlog > s.w.f.cfg.MaxChunk {
 		return false, nil
 	}

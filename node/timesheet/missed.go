@@ -80,7 +80,7 @@ func (m *missedScan) divide(companies []string) {
 func (s *sweeper) missedStep(ctx context.Context, now time.Time) (worked bool, err error) {
 	// During a rush the queues of all nodes are long. A punch then counts as missed only when it is twice as old as the
 	// oldest entry in this node's queue.
-	n, waits := s.w.queue.length(now)
+	n, waits := s.w.queue.backlog(now)
 	// While this node is behind, the scan rests, because its query is expensive and would only add to the backlog.
 	if n > s.w.f.cfg.MaxChunk && waits > missedAge {
 		return false, nil

@@ -241,3 +241,16 @@ func (q *queue) length(now time.Time) (entries int, age time.Duration) {
 	}
 	return q.entries, age
 }
+
+// backlog is like length, but leaves out the companies that rest because they are locked. It tells whether the node is
+// behind, which one lock that is never released must not suggest.
+func (q *queue) backlog(now time.Time) (entries int, age time.Duration) {
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	for _, company := range q.turns {
+		l := q.companies[company]
+		entries += len(l.byWeek)
+		age = max(age, now.Sub(l.since))
+	}
+	return entries, age
+}
