@@ -94,13 +94,28 @@ func (d Dump) check(ctx context.Context) error {
 		return errors.New("pg_restore was not found: install PostgreSQL, as with `apt install postgresql`")
 	case err != nil && bytes.Contains(complaint.Bytes(), []byte("unsupported version")):
 		return fmt.Errorf("%s was made by a newer PostgreSQL than this machine has: %s\n"+
-			"install the major version of PostgreSQL that made the backup, or a later one", d.Path, bytes.TrimSpace(complaint.Bytes()))
+			"install %s or a later version", d.Path, bytes.TrimSpace(complaint.Bytes()), d.madeBy())
 	case err != nil:
 		return fmt.Errorf("%s cannot be read as a backup: %w: %s\n%s", d.Path, err, bytes.TrimSpace(complaint.Bytes()), ifDamaged)
 	case !bytes.Contains(contents, []byte(" TABLE public punches ")) || !bytes.Contains(contents, []byte(" TABLE DATA public companies ")):
 		return fmt.Errorf("%s is no backup of Punchclock: it lacks punches or companies", d.Path)
 	}
 	return nil
+}
+
+// versionInHeader matches a major version at the start of a string of a dump's header, which follows the string's length.
+var versionInHeader = regexp.MustCompile(`\x00(\d\d)\.\d`)
+
+// madeBy names the PostgreSQL that can read the dump. An older pg_restore stops before it prints that, so madeBy looks at
+// the header itself, which ends with the server's version and then the version of pg_dump.
+func (d Dump) madeBy() string {
+	header := make([]byte, 512)
+	n, _ := d.archive.ReadAt(header, 0) // whatever could be read is searched
+	versions := versionInHeader.FindAllSubmatch(header[:n], 2)
+	if len(versions) < 2 {
+		return "the version of PostgreSQL that made the backup"
+	}
+	return "PostgreSQL " + string(versions[1][1])
 }
 
 func newestDump(folder string) (newest string, err error) {

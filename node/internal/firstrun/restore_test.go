@@ -14,11 +14,14 @@ func TestADumpOfANewerPostgreSQLIsNotCalledDamaged(t *testing.T) {
 	}
 	// A dump begins with a signature, and then the major, minor and patch version of its format.
 	path := filepath.Join(t.TempDir(), "punchclock-20261128T091500Z.dump")
-	if err := os.WriteFile(path, []byte("PGDMP\x01\x63\x00\x04\x08\x01"), 0o600); err != nil {
+	// The header ends with the database's name, the server's version and the version of pg_dump, each after its length.
+	const header = "PGDMP\x01\x63\x00\x04\x08\x01" + "\x00\x0a\x00\x00\x00punchclock" +
+		"\x00\x04\x00\x00\x0041.2" + "\x00\x0d\x00\x00\x0042.1 (Debian)"
+	if err := os.WriteFile(path, []byte(header), 0o600); err != nil {
 		t.Fatal(err)
 	}
 	_, err := FindDump(t.Context(), path, "", "")
-	if err == nil || !strings.Contains(err.Error(), "newer PostgreSQL") || strings.Contains(err.Error(), "damaged") {
-		t.Errorf("a dump in format 1.99 is refused with %v, want the advice to install a newer PostgreSQL", err)
+	if err == nil || !strings.Contains(err.Error(), "install PostgreSQL 42 ") || strings.Contains(err.Error(), "damaged") {
+		t.Errorf("a dump in format 1.99 is refused with %v, want the advice to install PostgreSQL 42", err)
 	}
 }
