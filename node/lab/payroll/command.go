@@ -41,6 +41,9 @@ func (c *Consumer) Run(ctx context.Context, out io.Writer) error {
 	}
 	for next := 0; ctx.Err() == nil; {
 		changes, err := c.ask(ctx, c.Endpoint[next%len(c.Endpoint)], books.Last)
+		if err != nil && ctx.Err() != nil {
+			return nil //nolint:nilerr // the consumer was interrupted while it waited, which is how it normally ends
+		}
 		if errors.Is(err, errLost) && c.Recover {
 			books.rewind()
 			continue
