@@ -39,7 +39,8 @@ var weights = [lanes]float64{Interactive: 82, Stored: 10, Read: 5, Board: 2, Exp
 
 // Config bounds a gate.
 type Config struct {
-	// MaxWait is how long a request may have to wait for its turn. A request that would wait longer is refused at once.
+	// MaxWait is the estimated queueing delay above which a new request is refused at once. Because the estimate can be too
+	// low, a request that is already queued may wait several times as long before it is refused (see expiry).
 	MaxWait time.Duration
 	// Round is how many items enter before the gate waits for an idle processor.
 	Round int

@@ -24,7 +24,7 @@ type Finding struct {
 	Practice bool  `json:"practice,omitempty"`
 }
 
-// The kinds of findings, the worst first.
+// These are the kinds of findings. The slice kinds ranks them by severity, so that an operator sees the worst first.
 const (
 	homeStuck       = "stuck"     // no write to the region's home succeeds
 	regionLost      = "lost"      // no node of the region answers

@@ -21,7 +21,8 @@ type Screen struct {
 	Color  bool // highlights problems in red
 }
 
-// ways are the short labels for the ways of a flow. The normal ways have none.
+// ways maps Flow.Way, which says how punches get from an entry region to a home or why they do not, to the label that is
+// printed beside the rate of punches. The healthy routes have no label, so that problems stand out.
 var ways = map[string]string{Own: "", Direct: "", Around: "around", Failed: "fails", Stuck: "stuck", Closed: "closed"}
 
 // Write writes a state. Each line ends with a line feed.

@@ -156,8 +156,9 @@ func (l *factLoader) queuePeople(ids []string) {
 	}, func(p *change.StoredPerson) { l.People[p.ID] = *p })
 }
 
-// queueClaims reads who already uses the ids and e-mail addresses (see change.Claim). The table erasures also has
-// tombstones for an erased person's badges. These keep all dates, so the condition on kept_from leaves them out.
+// queueClaims reads who already uses the ids and e-mail addresses (see change.Claim). The table erasures has
+// tombstones both for erased people and for their badges. A badge may be given to someone else, so the query skips the
+// tombstones of badges, which it recognises by their kept_from of 1970-01-01.
 func (l *factLoader) queueClaims(ids, emails []string) {
 	if len(ids)+len(emails) == 0 {
 		return
