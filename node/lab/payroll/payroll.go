@@ -22,6 +22,7 @@ type Books struct {
 type Day struct {
 	Worked, Paid     int64
 	Adjusted, Erased bool
+	SetAside         int64 // what was owed before a restore, until the feed delivers the day again
 }
 
 // Payment has the key Change, Employee and Date, for a bank that must not pay twice either.
@@ -45,9 +46,8 @@ type change struct {
 // rewind prepares the books for reading the feed from the start, after a restore has lost changes that they contain.
 //
 // What was paid is taken from the payments, because the books have dropped the days of erased employees, and the restore
-// may have lost the erasure. Each day then counts as settled until the feed delivers it again, so that nothing is taken
-// back for a day that retention has deleted. Only the unpaid days of erased employees stay as they are, because the feed
-// no longer has them under their names.
+// may have lost the erasure. Each day then counts as settled until the feed delivers it again, so that nothing is paid for
+// a day that the restore has lost, and nothing is taken back for a day that retention has deleted.
 func (b *Books) rewind() {
 	days := make(map[string]Day)
 	for _, p := range b.Payments {
@@ -56,9 +56,7 @@ func (b *Books) rewind() {
 		days[key] = Day{Worked: paid, Paid: paid}
 	}
 	for key, d := range b.Days {
-		if d.Erased {
-			days[key] = d
-		}
+		days[key] = Day{Worked: d.Paid, Paid: d.Paid, SetAside: d.SetAside + d.Worked - d.Paid}
 	}
 	b.Days = days
 	b.Handled = max(b.Handled, b.Last)
@@ -80,27 +78,49 @@ func (b *Books) take(c *change) error {
 		if !again {
 			b.Unnamed = append(b.Unnamed, c.Seq)
 		}
-	case again && c.Kind == "period": // this closing has been paid
-	case again && c.Kind == "adjustment": // the difference is of no use if retention has deleted the day
-		b.Days[key] = Day{Worked: doc.Day.Totals["worked_seconds"], Paid: was.Paid, Adjusted: true}
 	case c.Kind == "day":
 		b.Days[key] = Day{Worked: doc.Totals["worked_seconds"], Paid: was.Paid}
+	case c.Kind == "adjustment" && b.Handled > 0: // after a restore, the books may lack the day that the difference refers to
+		b.Days[key] = Day{Worked: doc.Day.Totals["worked_seconds"], Paid: was.Paid, Adjusted: true}
 	case c.Kind == "adjustment":
 		b.Days[key] = Day{Worked: was.Worked + doc.Totals["worked_seconds"], Paid: was.Paid, Adjusted: true}
-	case c.Kind == "period", c.Kind == "erasure":
-		for _, key := range slices.Sorted(maps.Keys(b.Days)) {
-			date, employee, _ := strings.Cut(key, " ")
-			d := b.Days[key]
-			if doc.Closed && (d.Adjusted || doc.From <= date && date <= doc.To) && d.Worked != d.Paid {
-				b.Payments = append(b.Payments, Payment{employee, date, c.Seq, d.Worked - d.Paid})
-				d.Paid = d.Worked
-			}
-			d.Erased = d.Erased || employee == c.Employee // a period has no employee
-			b.Days[key] = d
-			if d.Erased && d.Worked == d.Paid {
-				delete(b.Days, key)
-			}
+	case c.Kind == "period" && doc.Closed && !again:
+		b.pay(c)
+		b.dropErased()
+	case c.Kind == "erasure":
+		b.markErased(c.Employee)
+		if !again { // the id may have been used again, and the days of that employment are still to come
+			b.dropErased()
 		}
 	}
 	return nil
+}
+
+// pay pays what is owed for the days of a period that has closed, and for every adjusted day.
+func (b *Books) pay(closing *change) {
+	for _, key := range slices.Sorted(maps.Keys(b.Days)) {
+		date, employee, _ := strings.Cut(key, " ")
+		d := b.Days[key]
+		inPeriod := closing.Document.From <= date && date <= closing.Document.To
+		if (inPeriod || d.Adjusted) && d.Worked != d.Paid {
+			b.Payments = append(b.Payments, Payment{employee, date, closing.Seq, d.Worked - d.Paid})
+			d.Paid = d.Worked
+			b.Days[key] = d
+		}
+	}
+}
+
+// markErased notes an erasure in the employee's days. The feed no longer has these days under her id, so what rewind has
+// set aside is owed again, at the next closing.
+func (b *Books) markErased(employee string) {
+	for key, d := range b.Days {
+		if _, whose, _ := strings.Cut(key, " "); whose == employee {
+			b.Days[key] = Day{Worked: d.Worked + d.SetAside, Paid: d.Paid, Adjusted: d.Adjusted || d.SetAside != 0, Erased: true}
+		}
+	}
+}
+
+// dropErased deletes the days of erased employees for which nothing is owed.
+func (b *Books) dropErased() {
+	maps.DeleteFunc(b.Days, func(_ string, d Day) bool { return d.Erased && d.Worked == d.Paid })
 }

@@ -158,6 +158,22 @@ func TestRecoveryFromARestorePaysNothingTwiceAndTakesNothingBack(t *testing.T) {
 			after:  []string{marker, day(1001, "ben", "2026-11-30", 150), numbered(1002, november)},
 			want:   []Payment{{"ben", "2026-11-30", 1002, 50}},
 		},
+		"a paid day comes back as an adjustment": {
+			before: []string{day(1, "cleo", "2026-11-03", 10), numbered(2, november)},
+			after:  []string{marker, numbered(1001, november), numbered(1002, changes[7]), numbered(1003, december)},
+		},
+		"a leaver is erased before the consumer recovers": {
+			before: []string{numbered(1, annaIn7200), day(2, "ben", "2026-12-02", 7)},
+			after: []string{
+				day(1, "erased-5c1d", "2026-11-02", 7200), marker, numbered(1001, november),
+				numbered(1002, `"kind":"erasure","employee":"anna"`), numbered(1003, december),
+			},
+			want: []Payment{{"anna", "2026-11-02", 1003, 7200}},
+		},
+		"an erased id is used again": {
+			before: []string{numbered(1, `"kind":"erasure","employee":"anna"`), numbered(2, annaIn7200), numbered(3, november)},
+			after:  []string{numbered(1, `"kind":"erasure","employee":"anna"`), numbered(2, annaIn7200), marker, numbered(1001, november)},
+		},
 		"an erased person is still owed a day": {
 			before: []string{numbered(1, annaIn7200), numbered(2, `"kind":"erasure","employee":"anna"`), day(3, "ben", "2026-12-02", 7)},
 			after:  []string{day(1, "erased-5c1d", "2026-11-02", 7200), numbered(2, `"kind":"erasure","employee":"anna"`), marker, numbered(1001, november)},
