@@ -114,7 +114,7 @@ type Gossip struct {
 
 // DB is how the node reaches its database.
 type DB struct {
-	URL     string `help:"PostgreSQL connection URL with sslmode=verify-full. The node tries several hosts in order, so name the nearest first. Each new connection reads the certificate files again."`
+	URL     string `help:"PostgreSQL connection URL with sslmode=verify-full. Among several hosts, the node uses PostgreSQL's primary or the first healthy server of CockroachDB, so name the nearest first. Each new connection reads the certificate files again."`
 	URLFile string `help:"File that holds --database-url, for a URL with a password." type:"path"`
 	// CockroachDB works best with about 4 active connections for each vCPU. A statement carries hundreds of punches, so
 	// a few connections already saturate a small database.

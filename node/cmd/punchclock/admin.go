@@ -107,7 +107,7 @@ type evacuateCommand struct {
 	Region     string        `arg:"" help:"Region to take out of service."`
 	Share      int           `help:"Percentage of the region's companies and clients to move elsewhere. Below 100 its nodes stay ready." default:"100"`
 	For        time.Duration `help:"Time after which the evacuation ends by itself. With 0 it lasts until 'region restore'."`
-	GossipOnly bool          `help:"Tell the nodes by gossip only, for when the database cannot be written. Needs --for of at most 1h. A node that starts later does not learn of the evacuation."`
+	GossipOnly bool          `help:"Tell the nodes by gossip only, for when the database cannot be written. Needs --for of at most 1h. The evacuation is lost if all nodes stop."`
 }
 
 // Run implements the command.

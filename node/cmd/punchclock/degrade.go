@@ -22,7 +22,7 @@ type degradeCommand struct {
 	Region     string        `help:"Region whose nodes get the level. The default is every region of the database."`
 	For        time.Duration `help:"Time after which the level ends by itself. With 0 it lasts until 'degrade 0'." xor:"end"`
 	During     string        `help:"File of peak times, as 'forecast --terraform' writes it. Only regions whose peak is under way get the level, until that peak ends. Run it from a timer." xor:"end,stored" placeholder:"FILE"`
-	GossipOnly bool          `help:"Tell the nodes by gossip only, for when the database cannot be written. Needs --for of at most 1h. A node that starts later does not learn of the level." xor:"stored"`
+	GossipOnly bool          `help:"Tell the nodes by gossip only, for when the database cannot be written. Needs --for of at most 1h. The level is lost if all nodes stop." xor:"stored"`
 }
 
 // Run implements the command.
