@@ -17,7 +17,7 @@ import (
 	"time"
 
 	"github.com/moby/sys/atomicwriter"
-	"gopkg.in/yaml.v3"
+	"go.yaml.in/yaml/v3"
 
 	"github.com/punchclock/punchclock/node/auth"
 	"github.com/punchclock/punchclock/node/config"
