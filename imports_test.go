@@ -39,7 +39,8 @@ var mayImport = map[string][]string{
 	},
 	"node/timesheet": {
 		"node/attendance", "node/internal/leave/ledger", "node/internal/people/employment", "node/internal/store/fairshare",
-		"node/internal/store/optional", "node/internal/store/storedrules", "node/punch", "node/zone", "region",
+		"node/internal/store/lookback", "node/internal/store/optional", "node/internal/store/storedrules", "node/punch",
+		"node/zone", "region",
 	},
 	"node/board": {
 		"node/attendance", "node/internal/days/correction", "node/internal/days/direction", "node/punch",
@@ -78,7 +79,8 @@ var mayImport = map[string][]string{
 		"node/internal/people/employment", "node/internal/people/names", "node/internal/rota", "node/internal/routing",
 		"node/internal/seal", "node/internal/seal/inspection", "node/internal/seal/sealing", "node/internal/store",
 		"node/internal/store/compact", "node/internal/store/dbconn", "node/internal/store/fairshare",
-		"node/internal/store/storedrules", "node/punch", "node/roster", "node/timesheet", "node/zone", "region",
+		"node/internal/store/readbatch", "node/internal/store/storedrules", "node/punch", "node/roster", "node/timesheet",
+		"node/zone", "region",
 	},
 	"node/health":   {"region"},
 	"node/controls": {"node/health", "node/internal/routing", "node/punch", "region"},
@@ -93,6 +95,8 @@ var mayImport = map[string][]string{
 	"node/internal/days/correction": {"node/attendance", "node/punch", "node/timesheet"},
 	"node/internal/api/etag":        {"node/punch"},
 	"node/internal/store/fairshare": {},
+	"node/internal/store/readbatch": {"node/internal/store/fairshare", "node/punch"},
+	"node/internal/store/lookback":  {},
 	"node/internal/payroll/feedgap": {},
 	"node/internal/change": {
 		"node/attendance", "node/auth", "node/board", "node/internal/access", "node/internal/api/etag",
@@ -146,8 +150,10 @@ var mayImport = map[string][]string{
 		"node/attendance", "node/board", "node/internal/api/etag", "node/internal/company/settings", "node/internal/days",
 		"node/internal/files/table", "node/internal/files/xlsx", "node/punch", "node/timesheet",
 	},
-	"node/internal/seal":         {"node/attendance", "node/punch", "node/timesheet", "node/zone"},
-	"node/internal/seal/sealing": {"node/attendance", "node/internal/seal", "node/internal/store/fairshare", "node/punch"},
+	"node/internal/seal": {"node/attendance", "node/punch", "node/timesheet", "node/zone"},
+	"node/internal/seal/sealing": {
+		"node/attendance", "node/internal/seal", "node/internal/store/fairshare", "node/internal/store/lookback", "node/punch",
+	},
 	"node/internal/seal/inspection": {
 		"node/attendance", "node/internal/people", "node/internal/seal", "node/punch", "node/timesheet", "node/zone",
 	},
@@ -199,17 +205,25 @@ var mayImport = map[string][]string{
 		"node/client", "node/lab/cluster", "node/lab/drill/...", "node/lab/load", "node/lab/sample", "node/lab/tour",
 		"node/lab/traceview", "node/punch",
 	},
-	"node/lab/payroll":   {}, // an integrator may copy it
-	"node/lab/sample":    {"node/client", "node/lab/cluster", "node/punch"},
-	"node/lab/tour":      {"node/client", "node/lab/cluster", "node/lab/sample", "node/punch"},
-	"node/lab/workload":  {"node/lab/cluster", "node/zone"},
-	"node/lab/mailbox":   {},
+	"node/lab/payroll":  {}, // an integrator may copy it
+	"node/lab/sample":   {"node/client", "node/lab/cluster", "node/punch"},
+	"node/lab/tour":     {"node/client", "node/lab/cluster", "node/lab/sample", "node/punch"},
+	"node/lab/workload": {"node/lab/cluster", "node/zone"},
+	"node/lab/mailbox":  {},
+	"node/lab/mailsink": {},
+	"node/lab/passkey":  {},
+	"node/lab/routes":   {},
+	"node/lab/certify": {
+		"node/internal/store/statements", "node/lab/cluster", "node/lab/mailsink", "node/lab/passkey", "node/lab/routes",
+		"node/lab/workload", "node/enrol", "node/punch",
+	},
 	"node/lab/visit":     {},
 	"node/lab/traceview": {},
 	"node/lab/longtest":  {},
 	"node/lab/replicas":  {"node/lab/cluster", "node/lab/longtest"},
 	"node/lab/bench": {
-		"node/certs", "node/client", "node/lab/cluster", "node/lab/drill", "node/lab/load", "node/lab/sample", "node/lab/visit",
+		"node/certs", "node/client", "node/lab/cluster", "node/lab/drill", "node/lab/load", "node/lab/mailsink", "node/lab/sample",
+		"node/lab/visit",
 		"node/punch", "node/zone",
 	},
 	"node/lab/bench/peers": {"node/auth", "node/punch", "node/zone"}, // a module of its own
@@ -262,9 +276,10 @@ var testsMayImport = map[string][]string{
 	"node/batcher": {"node/lab/traceview", "node/punch/punchtest"},
 	"node/crdb": {
 		"node/admission", "node/batcher", "node/certs", "node/dispatch", "node/httpapi", "node/internal/store/statements",
-		"node/lab/cluster", "node/lab/mailbox", "node/lab/replicas", "node/lab/traceview", "node/lab/visit",
+		"node/lab/cluster", "node/lab/mailbox", "node/lab/replicas", "node/lab/routes", "node/lab/traceview",
 	},
 	"node/board":                     {"node/zone"},
+	"node/lab/certify":               {"node/internal/testkit/sqlrelay"},
 	"node/lab/demo":                  {"node/internal/store/compact"},
 	"node/backup":                    {"node/crdb", "node/lab/cluster"},
 	"node/rehome":                    {"node/crdb", "node/lab/cluster"},
@@ -282,9 +297,11 @@ var testsMayImport = map[string][]string{
 	},
 
 	"node/internal/store/storedrules": {"node/attendance", "node/internal/..."},
-	"node/internal/api/apitest":       {"node/attendance", "node/internal/...", "node/lab/mailbox"},
-	"node/internal/payroll/paytest":   {"node/internal/api/apitest", "node/zone"},
-	"node/internal/testkit/testdb":    {"node/crdb"},
-	"node/internal/testkit/sqlrelay":  {"node/internal/store/dbconn", "node/lab/cluster"},
-	"node/internal/compat":            {"node/lab/cluster"},
+	"node/internal/api/apitest": {
+		"node/attendance", "node/internal/...", "node/lab/cluster", "node/lab/mailbox", "node/lab/mailsink", "node/lab/passkey",
+	},
+	"node/internal/payroll/paytest":  {"node/internal/api/apitest", "node/zone"},
+	"node/internal/testkit/testdb":   {"node/crdb"},
+	"node/internal/testkit/sqlrelay": {"node/internal/store/dbconn", "node/lab/cluster"},
+	"node/internal/compat":           {"node/lab/cluster"},
 }

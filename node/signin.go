@@ -29,7 +29,8 @@ func (n *Node) startSignIn(ctx context.Context) error {
 			},
 		}
 	}
-	if n.signIn, err = signin.New(store.Of(n.db), party, mail, n.log); err != nil {
+	deps := signin.Deps{Database: store.Of(n.db), Mail: mail, Mixed: n.besideAnotherRelease, Log: n.log}
+	if n.signIn, err = signin.New(party, deps); err != nil {
 		return err
 	}
 	ctx, stop := context.WithCancel(context.WithoutCancel(ctx))
@@ -41,4 +42,15 @@ func (n *Node) startSignIn(ctx context.Context) error {
 		return nil
 	})
 	return nil
+}
+
+// besideAnotherRelease reports whether gossip knows a node of another release. A stale view can only make a sign-in fail,
+// which the person then repeats.
+func (n *Node) besideAnotherRelease() bool {
+	view := n.cluster.Snapshot()
+	releases := make(map[string]bool)
+	for _, m := range view.Members() {
+		releases[m.Release] = true
+	}
+	return len(releases) > 1
 }

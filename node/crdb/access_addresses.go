@@ -8,7 +8,6 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
-	"github.com/punchclock/punchclock/node/enrol"
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/access/signin"
 	"github.com/punchclock/punchclock/node/internal/change"
@@ -27,17 +26,17 @@ const (
 // and because a write to a GLOBAL table would slow down every such change. The price is that a new address can be found
 // only after the next run.
 func (db app) IndexAddresses(ctx context.Context, home string, since time.Time, owns func(string) bool) error {
-	companies, err := db.homeStrings(ctx, home, `SELECT DISTINCT company_id FROM employees WHERE `+acrossHome+` AND changed_at > $2 AND email > ''`, home, since)
+	companies, err := db.pollStrings(ctx, home, `SELECT DISTINCT company_id FROM employees WHERE `+acrossHome+` AND changed_at > $2 AND email > ''`, home, since)
 	for page := range slices.Chunk(companies, companiesPerIndex) {
 		if page = slices.DeleteFunc(page, func(c string) bool { return !owns(c) }); err != nil || len(page) == 0 {
 			continue
 		}
 		var digest, company, subject []string
-		err = db.queryInBackground(ctx, func(ctx context.Context, pool *pool) error {
+		err = db.pollInBackground(ctx, func(ctx context.Context, q querier) error {
 			digest = nil
 			company = nil
 			subject = nil
-			rows, _ := pool.Query(ctx, `SELECT email, company_id, employee_id FROM employees WHERE crdb_region = $1::text::crdb_internal_region
+			rows, _ := q.Query(ctx, `SELECT email, company_id, employee_id FROM employees WHERE crdb_region = $1::text::crdb_internal_region
 				AND company_id = ANY ($2::text[]) AND changed_at > $3 AND email > '' ORDER BY company_id, employee_id`, home, page, since)
 			var e, c, s string
 			_, err := pgx.ForEachRow(rows, []any{&e, &c, &s}, func() error {
@@ -88,26 +87,21 @@ func (db app) CheckAddress(ctx context.Context, h signin.Holders, address string
 	if len(facts.People) > 0 {
 		return refusal
 	}
-	err = db.anonymous(ctx, func(ctx context.Context, tx pgx.Tx) error {
+	err = db.signInTransaction(ctx, askingForMail, func(ctx context.Context, tx pgx.Tx) error {
 		return execLater(ctx, tx, `UPDATE credentials SET made_at = now() WHERE digest = $1 AND company_id = $2`, address, h.Company)
 	})
 	return cmp.Or(err, refusal)
 }
 
 // OfferToAddress implements signin.Store.
-func (db app) OfferToAddress(ctx context.Context, h signin.Holders, address, code string) (o signin.Ticket, err error) {
-	err = db.changeAccess(ctx, enrol.Session{Company: h.Company}, func(ctx context.Context, v *companyView) error {
+func (db app) OfferToAddress(ctx context.Context, h signin.Holders, address, code string) (signin.Ticket, error) {
+	return db.offer(ctx, enteringMailCode, h.Company, code, func(ctx context.Context, v *companyView) (*signin.Facts, signin.Session, error) {
 		facts, err := readSignInFacts(ctx, v, h.Employees...)
-		if err != nil {
-			return err
+		if err == nil {
+			facts, err = facts.ForAddress(address)
 		}
-		if facts, err = facts.ForAddress(address); err != nil {
-			return err
-		}
-		o, err = db.issueTicket(ctx, v, &facts, facts.SessionByAddress(), code)
-		return err
+		return &facts, facts.SessionByAddress(), err
 	})
-	return o, err
 }
 
 const confirmAddressesSQL = `UPDATE employees AS e SET confirmed_email = e.email WHERE HERE(e) AND e.employee_id = ANY ($4::text[])`

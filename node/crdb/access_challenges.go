@@ -3,18 +3,43 @@ package crdb
 import (
 	"cmp"
 	"context"
+	"crypto/rand"
 	"fmt"
 	"time"
 
 	"github.com/jackc/pgx/v5"
 
 	"github.com/punchclock/punchclock/node/internal/access/signin"
+	"github.com/punchclock/punchclock/node/internal/store/dbconn"
 )
 
-// anonymous runs a transaction on behalf of a caller who has no token. All such transactions together get no more
-// connections than one home does, so that a flood of sign-in attempts cannot exhaust the pool.
-func (db *DB) anonymous(ctx context.Context, do func(context.Context, pgx.Tx) error) error {
-	return db.homeTransaction(ctx, "", do)
+// challengeKeyControl names the row of controls that holds the key for signing challenges.
+const challengeKeyControl = "challenge key"
+
+// ChallengeKey implements signin.Database. It reads the key each time, so that all nodes agree even after a restore.
+func (db app) ChallengeKey(ctx context.Context) (key string, err error) {
+	const read = `SELECT value FROM controls WHERE name = $1`
+	err = db.query(ctx, func(ctx context.Context, pool *pool) error {
+		return pool.QueryRow(ctx, read, challengeKeyControl).Scan(&key)
+	})
+	if !isNoRows(err) {
+		return key, err
+	}
+	proposed := rand.Text()
+	err = db.signInTransaction(ctx, makingChallenge, func(ctx context.Context, tx pgx.Tx) error {
+		pipelineOf(tx).Queue(`INSERT INTO controls (name, value, version) VALUES ($1, $2, 1) ON CONFLICT (name) DO NOTHING`, challengeKeyControl, proposed)
+		return tx.QueryRow(ctx, read, challengeKeyControl).Scan(&key)
+	})
+	return key, err
+}
+
+// queueSpending stores the digest of a signed challenge, and fails the transaction with signin.Refused if it is already
+// stored. The row is kept for twice the life of a challenge, because the clocks of nodes differ.
+func queueSpending(tx *dbconn.Tx, digest string) {
+	now := time.Now()
+	tx.Queue(`INSERT INTO challenges (digest, slot, address, answer, made_at, kept_until) VALUES ($1, $1, '', '', $2, $3)
+		ON CONFLICT DO NOTHING RETURNING digest`, digest, now, now.Add(2*signin.ChallengeValid),
+	).QueryRow(func(row pgx.Row) error { return orRefused(row.Scan(new(string))) })
 }
 
 // AddChallenge implements signin.Store. It enforces the limits on mails to one address across nodes without a lock. The
@@ -24,7 +49,11 @@ func (db *DB) anonymous(ctx context.Context, do func(context.Context, pgx.Tx) er
 func (db app) AddChallenge(ctx context.Context, c signin.Challenge) (added bool, err error) {
 	now := time.Now()
 	day := now.Truncate(24 * time.Hour)
-	err = db.anonymous(ctx, func(ctx context.Context, tx pgx.Tx) error {
+	step := askingForMail
+	if c.Address == "" {
+		step = makingChallenge
+	}
+	err = db.signInTransaction(ctx, step, func(ctx context.Context, tx pgx.Tx) error {
 		slot := c.Digest
 		keep := now
 		var today, recent int
@@ -54,12 +83,20 @@ func (db app) AddChallenge(ctx context.Context, c signin.Challenge) (added bool,
 	return added, err
 }
 
-// TryChallenge implements signin.Store.
+// TryChallenge implements signin.Store. The right answer writes nothing. It still takes the row's lock, so that it cannot
+// overtake wrong answers that have not been counted yet.
 func (db app) TryChallenge(ctx context.Context, digest, answer string, tries int) (c signin.Challenge, err error) {
-	err = db.anonymous(ctx, func(ctx context.Context, tx pgx.Tx) error {
-		return orRefused(tx.QueryRow(ctx, `UPDATE challenges SET tries = CASE WHEN answer = $4 THEN tries ELSE tries + 1 END
-			WHERE digest = $1 AND tries < $2 AND made_at > $3 RETURNING digest, address, answer`,
-			digest, tries, time.Now().Add(-signin.ChallengeValid), answer).Scan(&c.Digest, &c.Address, &c.Answer))
+	step := enteringMailCode
+	if answer == "" { // a passkey's stored challenge has no right answer, so that its only try spends it
+		step = showingCredential
+	}
+	err = db.signInTransaction(ctx, step, func(ctx context.Context, tx pgx.Tx) error {
+		err := tx.QueryRow(ctx, `SELECT digest, address, answer FROM challenges WHERE digest = $1 AND tries < $2 AND made_at > $3 FOR UPDATE`,
+			digest, tries, time.Now().Add(-signin.ChallengeValid)).Scan(&c.Digest, &c.Address, &c.Answer)
+		if err != nil || c.Answer == answer {
+			return orRefused(err)
+		}
+		return execLater(ctx, tx, `UPDATE challenges SET tries = tries + 1 WHERE digest = $1`, digest)
 	})
 	return c, err
 }

@@ -103,7 +103,7 @@ func (db app) LimitsOf(ctx context.Context, home region.Name, companies []string
 // do not set changed_at in the roster.
 func (db app) ChangedLimits(ctx context.Context, home region.Name, within time.Duration) ([]string, error) {
 	const since = ` > now() - $2::float8 * interval '1 second'`
-	return db.homeStrings(ctx, string(home), `SELECT company_id FROM employees WHERE `+acrossHome+` AND changed_at`+since+`
+	return db.pollStrings(ctx, string(home), `SELECT company_id FROM employees WHERE `+acrossHome+` AND changed_at`+since+`
 		UNION SELECT company_id FROM audit WHERE `+acrossHome+` AND action IN ('roles', 'erasure', 'retention') AND done_at`+since,
 		string(home), within.Seconds())
 }

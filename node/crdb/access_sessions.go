@@ -2,18 +2,16 @@ package crdb
 
 import (
 	"context"
-	"errors"
 	"time"
 
 	"github.com/go-json-experiment/json"
 	"github.com/jackc/pgx/v5"
-	"github.com/jackc/pgx/v5/pgconn"
 
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/enrol"
+	"github.com/punchclock/punchclock/node/internal/access/signin"
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/store"
-	"github.com/punchclock/punchclock/node/internal/store/dbconn"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
 )
@@ -75,37 +73,38 @@ func (db *DB) BeginSession(ctx context.Context, code, token string) (s enrol.Ses
 
 // BeginSessionOn is BeginSession that also records the kind of device.
 func (db *DB) BeginSessionOn(ctx context.Context, code, token, device string) (s enrol.Session, err error) {
-	err = db.transaction(ctx, func(ctx context.Context, tx pgx.Tx) error {
-		// CollectOneRow returns any error of the query.
-		rows, _ := tx.Query(ctx, `SELECT `+sessionColumns+` FROM sessions WHERE code = $1 AND ends_at > statement_timestamp()
-			AND (token = $2 OR token IS NULL AND code_ends_at > statement_timestamp()) FOR UPDATE`, code, token)
-		if s, err = pgx.CollectOneRow(rows, scanSession); isNoRows(err) {
-			return punch.Errorf(punch.NotFound, "this code is wrong, already used or expired; ask for a new one")
-		}
-		if err != nil || s.Token == token {
-			return err
-		}
-		s.Token = token
-		if err := execLater(ctx, tx, `UPDATE sessions SET token = $2, device = $3, began_at = statement_timestamp(),
-			changed_at = statement_timestamp() WHERE code = $1`, code, token, device); err != nil {
-			return err
-		}
-		home, err := db.auditHome(ctx, tx, s.Company)
-		if err != nil {
-			return err
-		}
-		if err := redeemCode(ctx, homeView(tx, region.Name(home), s.Company), &s, code, device); err != nil {
-			return err
-		}
-		return db.auditSession(board.WithActor(ctx, board.Actor{Name: s.Subject, Role: s.Role}), tx, signedIn, &s)
+	err = db.signInTransaction(ctx, redeemingCode, func(ctx context.Context, tx pgx.Tx) error {
+		s, err = db.beginSession(ctx, tx, code, signin.Arrival{Token: token, Platform: device})
+		return err
 	})
-	// Only a unique violation is the caller's fault, because it means that the token is in use. Other errors are returned
-	// unchanged.
-	pg, refused := errors.AsType[*pgconn.PgError](err)
-	if refused && pg.Code == "23505" && dbconn.Classify(err) == dbconn.CauseConstraint {
-		err = punch.InvalidField("token", "is the token of another session; make a new one")
+	return s, orTokenInUse(err)
+}
+
+// beginSession redeems a code for a device. If that device has redeemed it before, it writes and locks nothing.
+func (db *DB) beginSession(ctx context.Context, tx pgx.Tx, code string, device signin.Arrival) (enrol.Session, error) {
+	const live = ` WHERE code = $1 AND ends_at > statement_timestamp() AND `
+	// CollectOneRow returns any error of a query.
+	rows, _ := tx.Query(ctx, `UPDATE sessions SET token = $2, device = $3, began_at = statement_timestamp(), changed_at = statement_timestamp()`+
+		live+`token IS NULL AND code_ends_at > statement_timestamp() RETURNING `+sessionColumns, code, device.Token, device.Platform)
+	s, err := pgx.CollectOneRow(rows, scanSession)
+	if isNoRows(err) {
+		rows, _ = tx.Query(ctx, `SELECT `+sessionColumns+` FROM sessions`+live+`token = $2`, code, device.Token)
+		if s, err = pgx.CollectOneRow(rows, scanSession); isNoRows(err) {
+			err = punch.Errorf(punch.NotFound, "this code is wrong, already used or expired; ask for a new one")
+		}
+		return s, err
 	}
-	return s, err
+	if err != nil {
+		return s, err
+	}
+	home, err := db.auditHome(ctx, tx, s.Company)
+	if err != nil {
+		return s, err
+	}
+	if err := redeemCode(ctx, homeView(tx, region.Name(home), s.Company), &s, code, device.Platform); err != nil {
+		return s, err
+	}
+	return s, db.auditSession(board.WithActor(ctx, board.Actor{Name: s.Subject, Role: s.Role}), tx, signedIn, &s)
 }
 
 // EndSession ends the session of a token, if there is one.

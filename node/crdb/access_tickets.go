@@ -43,9 +43,9 @@ func (v *companyView) queueSignInPeople(list *[]signin.Employee, employees ...st
 		FROM employees AS e WHERE HERE(e) AND `+namedPeople, employees))
 }
 
-// issueTicket stores a one-time sign-in code for a session, or renews the code if it is stored and unused. The caller holds the
-// lock of lockAccess, so a concurrent revocation either comes later and ends the new code, or came earlier and shows in
-// f.
+// issueTicket stores a one-time sign-in code for a session, or renews the code if it is stored and unused. The caller is offer,
+// or holds the lock of lockAccess. So a concurrent revocation either comes later and ends the new code, or came earlier and
+// shows in f.
 func (db *DB) issueTicket(ctx context.Context, v *companyView, f *signin.Facts, s signin.Session, code string) (o signin.Ticket, err error) {
 	if err := f.CheckTicket(&s); err != nil {
 		return o, err
@@ -65,7 +65,8 @@ func (db *DB) issueTicket(ctx context.Context, v *companyView, f *signin.Facts, 
 // PreviewCode implements signin.Store.
 func (db app) PreviewCode(ctx context.Context, code string) (o signin.Ticket, err error) {
 	digest, _ := enrol.CodeDigest(code)
-	list, err := db.sessions(ctx, `code = $1 AND token IS NULL AND least(code_ends_at, ends_at) > now()`, digest)
+	list, err := db.sessions(ctx, `code = $1 AND ends_at > now() AND (token IS NULL AND code_ends_at > now() OR token = $2)`,
+		digest, signin.ArrivalOf(ctx).Token)
 	if err != nil {
 		return o, err
 	}
@@ -93,7 +94,10 @@ func (db app) FindCredential(ctx context.Context, digest string) (signin.Credent
 	var list []signin.Credential
 	err := db.query(ctx, func(ctx context.Context, pool *pool) (err error) {
 		rows, _ := pool.Query(ctx, `SELECT digest, company_id, subject, device, document FROM credentials WHERE digest = $1`, digest)
-		list, err = pgx.CollectRows(rows, pgx.RowToStructByPos[signin.Credential])
+		list, err = pgx.CollectRows(rows, func(row pgx.CollectableRow) (c signin.Credential, err error) {
+			err = row.Scan(&c.Digest, &c.Company, &c.Subject, &c.Platform, &c.Document)
+			return c, err
+		})
 		return err
 	})
 	if err != nil {
@@ -106,20 +110,18 @@ func (db app) FindCredential(ctx context.Context, digest string) (signin.Credent
 }
 
 // OfferToCredential implements signin.Store.
-func (db app) OfferToCredential(ctx context.Context, c signin.Credential, code string) (o signin.Ticket, err error) {
-	err = db.changeAccess(ctx, enrol.Session{Company: c.Company}, func(ctx context.Context, v *companyView) error {
+func (db app) OfferToCredential(ctx context.Context, c signin.Credential, code string) (signin.Ticket, error) {
+	return db.offer(ctx, showingCredential, c.Company, code, func(ctx context.Context, v *companyView) (*signin.Facts, signin.Session, error) {
+		if c.Spends != "" {
+			queueSpending(v.tx, c.Spends)
+		}
 		ways, err := readWaysIn(ctx, v, c.Subject)
 		if err != nil {
-			return err
+			return nil, signin.Session{}, err
 		}
 		session, err := ways.SessionByCredential(c.Digest)
-		if err != nil {
-			return err
-		}
-		o, err = db.issueTicket(ctx, v, &ways.Facts, session, code)
-		return err
+		return &ways.Facts, session, err
 	})
-	return o, err
 }
 
 // redeemCode finishes the transaction in which a code becomes a session. It applies the rules of signin.Facts.Redeem. If

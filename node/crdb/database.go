@@ -116,22 +116,25 @@ type DB struct {
 	Version string // the version string that the server reports
 
 	appHandle
-	rules        *storedrules.Cache
-	cfg          Config
-	log          *slog.Logger
-	metrics      metrics
-	dial         pgconn.DialFunc
-	closeSockets context.CancelFunc
-	gateways     *dbconn.Gateways
-	homeReads    homeReads
-	readSlots    sync.Map         // home region to *fairshare.Slots: a slot for each concurrent read
-	changeSlots  sync.Map         // home region to *fairshare.Slots: a slot for each concurrent change
-	transactions *fairshare.Slots // limits the concurrent transactions of each company's requests
-	queries      *fairshare.Slots // limits each company's concurrent queries on the control and background pools
-	unknownZones sync.Map         // time zones that this build does not know and that were logged
-	refusalLog   rate.Sometimes   // limits how often punches that the schema refuses are logged
-	tablesKnown  atomic.Bool      // the database has no regional table that a move would leave behind
-	resendSince  atomic.Value     // a string, for ResendSince
+	rules         *storedrules.Cache
+	cfg           Config
+	log           *slog.Logger
+	metrics       metrics
+	dial          pgconn.DialFunc
+	closeSockets  context.CancelFunc
+	gateways      *dbconn.Gateways
+	homeReads     homeReads
+	readSlots     sync.Map         // home region to *fairshare.Slots: a slot for each concurrent read
+	visitSQL      sync.Map         // region to *visitStatements
+	visitBatchers sync.Map         // visitLane to *visitBatcher
+	changeSlots   sync.Map         // home region to *fairshare.Slots: a slot for each concurrent change
+	transactions  *fairshare.Slots // limits the concurrent transactions of each company's requests
+	queries       *fairshare.Slots // limits each company's concurrent queries on the control and background pools
+	signIns       *fairshare.Slots // limits the concurrent transactions of each signInStep, and of all together
+	unknownZones  sync.Map         // time zones that this build does not know and that were logged
+	refusalLog    rate.Sometimes   // limits how often punches that the schema refuses are logged
+	tablesKnown   atomic.Bool      // the database has no regional table that a move would leave behind
+	resendSince   atomic.Value     // a string, for ResendSince
 
 	upgrade atomic.Pointer[store.Upgrade] // as last read, for storedForms
 }
@@ -163,6 +166,7 @@ func Open(ctx context.Context, cfg Config, deps Deps) (*DB, error) {
 	base.ConnConfig.ConnectTimeout = cfg.ConnectTimeout
 	base.ConnConfig.DialFunc = db.dial
 	if err = db.detect(ctx, base.ConnConfig); err == nil {
+		db.signIns = fairshare.NewSlots(db.signInRoom(), db.signInRoom()/2)
 		db.gateways, err = db.openGateways(ctx, base, deps)
 	}
 	if err != nil {
@@ -176,6 +180,7 @@ func Open(ctx context.Context, cfg Config, deps Deps) (*DB, error) {
 func (db *DB) Close() {
 	db.gateways.Close()
 	db.closeSockets()
+	db.closeVisitBatchers()
 }
 
 func (db *DB) detect(ctx context.Context, cc *pgx.ConnConfig) error {

@@ -72,7 +72,7 @@ func (v *companyView) queueAttribution(r *days.Explanation) {
 // missingOutsSQL lists its dates, so that each is one short range of the index days_board. Closed periods are left out,
 // because their stored days keep their status after a correction.
 const missingOutsSQL = `SELECT d.employee_id, d.work_date,
-		coalesce((SELECT e.name FROM employees AS e WHERE HERE(e) AND e.employee_id = d.employee_id LIMIT 1), '')
+		coalesce((SELECT e.name FROM employees AS e WHERE HERE(e) AND e.employee_id = d.employee_id), '')
 	FROM days AS d
 	WHERE HERE(d) AND d.work_date = ANY ($4::date[]) AND d.status = 'missing_out' AND ($5 = '' OR d.employee_id = $5)
 		AND NOT EXISTS (SELECT 1 FROM periods AS p WHERE HERE(p) AND p.state = 'closed' AND d.work_date BETWEEN p.from_date AND p.to_date)`

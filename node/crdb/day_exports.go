@@ -11,6 +11,7 @@ import (
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/feed"
 	"github.com/punchclock/punchclock/node/internal/change"
+	"github.com/punchclock/punchclock/node/internal/leave/ledger"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -35,28 +36,25 @@ const (
 			zone, utc_offset, entry_region, late, review, coalesce(source, ''), coalesce(note, ''),
 			coalesce(sender_role, ''), coalesce(sender_subject, ''), coalesce(job, ''),
 			coalesce(place, (SELECT l.place FROM punch_places AS l WHERE HERE(l) AND l.employee_id = punches.employee_id
-				AND l.day = punches.day AND l.punch_id = punches.punch_id LIMIT 1), '') FROM punches
+				AND l.day = punches.day AND l.punch_id = punches.punch_id), '') FROM punches
 		WHERE HERE(punches)
 			AND day BETWEEN $4::date - 1 AND $5::date + 1 AND punched_at >= $6 AND punched_at < $7
 			AND (day, employee_id, punch_id) > ($8, $9, $10)
 		ORDER BY day, employee_id, punch_id LIMIT $11`
-	// exportMarkSQL returns a text that changes whenever an export of days or totals would. It starts with the number of
-	// the next change, because every new version of a day adds a change. The other parts cover what happens without one:
-	// an erasure renames days after it has written its change, and opening balances and the rules for time off in lieu
-	// alter totals without altering a day.
-	exportMarkSQL = `SELECT coalesce(max(next_seq), 1)::text || ' ' ||
-			(SELECT count(*) FROM erasures AS e WHERE HERE(e) AND e.pseudonym <> '')::text || ' ' ||
-			(SELECT count(*)::text || ' ' || coalesce(max(f.changed_at)::text, '') FROM employees AS f
-				WHERE HERE(f) AND f.flexitime_from IS NOT NULL) ||
-			coalesce((SELECT max(d.document::jsonb->>'in_lieu') FROM company_documents AS d
-				WHERE HERE(d) AND d.name = '` + change.AllowancesDocument + `'), '')
-		FROM timesheets WHERE HERE(timesheets)`
+	// exportMarkSQL returns values of which one changes whenever an export of days or totals would. The first is the number
+	// of the next change, because every new version of a day adds a change. The others cover what happens without one: an
+	// erasure renames days after it has written its change, and opening balances and the rules for time off in lieu alter
+	// totals without altering a day.
+	exportMarkSQL = `SELECT coalesce((SELECT max(t.next_seq) FROM timesheets AS t WHERE HERE(t)), 1),
+			(SELECT count(*) FROM erasures AS e WHERE HERE(e) AND e.pseudonym <> ''), count(*), max(f.changed_at),
+			coalesce((SELECT d.document FROM company_documents AS d WHERE HERE(d) AND d.name = '` + change.AllowancesDocument + `'), '{}')
+		FROM employees AS f WHERE HERE(f) AND f.flexitime_from IS NOT NULL`
 	// lockHomeSQL keeps the company at its home until the commit.
 	lockHomeSQL = `SELECT h.epoch FROM homes AS h WHERE h.crdb_region = $1::text::crdb_internal_region AND h.company_id = $2
 FOR SHARE OF h`
-	// punchesMarkSQL returns a text that changes with each new punch. A count and the latest time are enough, because a
+	// punchesMarkSQL returns values that change with each new punch. A count and the latest time are enough, because a
 	// node never changes or deletes a punch.
-	punchesMarkSQL = `SELECT count(*)::text || ' ' || coalesce(max(recorded_at)::text, '') FROM punches
+	punchesMarkSQL = `SELECT count(*), max(recorded_at) FROM punches
 		WHERE HERE(punches)
 			AND day BETWEEN $4::date - 1 AND $5::date + 1 AND punched_at >= $6 AND punched_at < $7`
 )
@@ -196,11 +194,21 @@ func (db *DB) AuditExport(ctx context.Context, home string, q feed.ExportQuery) 
 // ExportMark implements feed.ExportStore.
 func (db *DB) ExportMark(ctx context.Context, home string, q feed.ExportQuery) (mark string, err error) {
 	from, to, start, end := dayBounds(&q)
+	var nextChange, erasures, rows int64
+	var latest *time.Time
+	allowances := "{}"
 	err = db.readHere(ctx, home, q.Company, func(ctx context.Context, pool *pool, old string) error {
 		if q.What == "punches" {
-			return pool.QueryRow(ctx, expandHere(punchesMarkSQL, home, old), home, old, q.Company, from, to, start, end).Scan(&mark)
+			return pool.QueryRow(ctx, expandHere(punchesMarkSQL, home, old), home, old, q.Company, from, to, start, end).Scan(&rows, &latest)
 		}
-		return pool.QueryRow(ctx, expandHere(exportMarkSQL, home, old), home, old, q.Company).Scan(&mark)
+		return pool.QueryRow(ctx, expandHere(exportMarkSQL, home, old), home, old, q.Company).Scan(&nextChange, &erasures, &rows, &latest, &allowances)
 	})
-	return mark, err
+	if err != nil {
+		return "", err
+	}
+	var policy ledger.FlexitimePolicy
+	if err := decodeRule(allowances, "company_documents", q.Company, &policy); err != nil {
+		return "", err
+	}
+	return fmt.Sprint(nextChange, erasures, rows, valueOf(latest).UnixMicro(), policy.InLieu), nil
 }

@@ -82,25 +82,30 @@ const (
 				AND t.name = '` + carriedDocument + `' AND ` + entryDate + ` = e.flexitime_from)`
 )
 
+// flexitimeColumns selects what scanFlexitimeAccount reads.
+const flexitimeColumns = `SELECT e.employee_id, e.name, e.team, e.flexitime_from, coalesce(e.flexitime_seconds, 0), ` + accountRemoved + `, ` + accountCarried
+
+// scanFlexitimeAccount returns an opening balance. Its Seconds are nil if some of the account's days have been removed.
+func scanFlexitimeAccount(row pgx.CollectableRow) (b ledger.FlexitimeBalance, err error) {
+	var from time.Time
+	var removed bool
+	err = row.Scan(&b.Employee, &b.Name, &b.Team, &from, &b.Opening, &removed, &b.Carried)
+	b.From = dateOf(from)
+	if !removed {
+		b.Seconds = new(b.Opening)
+	}
+	return b, err
+}
+
 func (v *companyView) accounts(ctx context.Context, q ledger.FlexitimeQuery) ([]ledger.FlexitimeBalance, error) {
-	sql := `SELECT e.employee_id, e.name, e.team, e.flexitime_from, coalesce(e.flexitime_seconds, 0), ` + accountRemoved + `, ` + accountCarried + `
-		FROM employees AS e WHERE HERE(e) AND e.flexitime_from <= $4 AND e.employee_id > $5`
+	sql := flexitimeColumns + ` FROM employees AS e WHERE HERE(e) AND e.flexitime_from <= $4 AND e.employee_id > $5`
 	args := []any{q.Date.Time(), q.After, q.Limit}
 	if q.Only != nil {
 		sql += ` AND e.employee_id = ANY ($7::text[])`
 		args = append(args, q.Only)
 	}
 	sql += among(&args, q.Team)
-	return collect(ctx, v, func(row pgx.CollectableRow) (b ledger.FlexitimeBalance, err error) {
-		var from time.Time
-		var removed bool
-		err = row.Scan(&b.Employee, &b.Name, &b.Team, &from, &b.Opening, &removed, &b.Carried)
-		b.From = dateOf(from)
-		if !removed {
-			b.Seconds = new(b.Opening)
-		}
-		return b, err
-	}, sql+` ORDER BY 1 LIMIT $6`, args...)
+	return collect(ctx, v, scanFlexitimeAccount, sql+` ORDER BY 1 LIMIT $6`, args...)
 }
 
 // addFlexitime sums the listed accounts and returns them by employee. It adds the days and ledger entries up to the date

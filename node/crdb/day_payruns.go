@@ -11,6 +11,7 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/internal/payroll"
+	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 // Each of these selects an employee and a date in the run from $4 to $5.
@@ -105,32 +106,42 @@ func (db *DB) PayRunAdjusted(ctx context.Context, home, company string, run payr
 // PayRunChanges returns the adjustments that are paid within a span, in the order in which they were made, starting after
 // a sequence number.
 func (db *DB) PayRunChanges(ctx context.Context, home string, s board.Span, after int64) (list []payroll.ExplainedAdjustment, err error) {
-	const previous = ` FROM adjustments AS b WHERE HERE(b) AND b.employee_id = a.employee_id AND b.work_date = a.work_date
-		AND b.seq < a.seq ORDER BY b.seq DESC LIMIT 1)`
-	sql := `SELECT a.seq, a.made_at, coalesce(e.name, ''), a.document,
-			coalesce((SELECT b.document::jsonb->>'day'` + previous + `,
-				(SELECT d.document FROM days AS d WHERE HERE(d) AND d.employee_id = a.employee_id AND d.work_date = a.work_date LIMIT 1), '{}'),
-			coalesce((SELECT b.made_at` + previous + `,
-				(SELECT max(p.changed_at) FROM periods AS p WHERE HERE(p) AND a.work_date BETWEEN p.from_date AND p.to_date), a.made_at)
-		FROM (SELECT * FROM adjustments AS a WHERE HERE(a) AND a.seq > $6 AND ` + booked + ` ORDER BY a.seq LIMIT $7) AS a` +
-		db.joinEmployeeUnhinted(`a.employee_id`) + ` ORDER BY 1`
+	// The subquery finds the number of the day's previous adjustment. Without one, the stored day is what was paid.
+	sql := `SELECT a.seq, a.made_at, coalesce(e.name, ''), a.document, b.document,
+			coalesce((SELECT d.document FROM days AS d WHERE HERE(d) AND d.employee_id = a.employee_id AND d.work_date = a.work_date), '{}'),
+			coalesce(b.made_at, (SELECT max(p.changed_at) FROM periods AS p WHERE HERE(p) AND a.work_date BETWEEN p.from_date AND p.to_date), a.made_at)
+		FROM (SELECT * FROM adjustments AS a WHERE HERE(a) AND a.seq > $6 AND ` + booked + ` ORDER BY a.seq LIMIT $7) AS a
+		LEFT JOIN adjustments AS b ON HERE(b) AND b.employee_id = a.employee_id AND b.work_date = a.work_date
+			AND b.seq = (SELECT max(o.seq) FROM adjustments AS o WHERE HERE(o) AND o.employee_id = a.employee_id AND o.work_date = a.work_date
+				AND o.seq < a.seq)` + db.joinEmployeeUnhinted(`a.employee_id`) + ` ORDER BY 1`
 	_, err = db.readCompany(ctx, home, s.Company, board.Look{Fresh: true}, func(ctx context.Context, v *companyView) error {
-		list, err = collect(ctx, v, func(row pgx.CollectableRow) (c payroll.ExplainedAdjustment, err error) {
-			var document, before string
-			if err := row.Scan(&c.Seq, &c.MadeAt, &c.Name, &document, &before, &c.Since); err != nil {
-				return c, err
-			}
-			if err := json.Unmarshal([]byte(document), &c.Adjustment); err != nil {
-				return c, unknownDocument("adjustments", s.Company, err)
-			}
-			return c, decodeDay(&c.Before, before)
-		}, sql, s.From.Time(), s.To.Time(), after, s.Limit)
+		list, err = collect(ctx, v, v.scanExplainedAdjustment, sql, s.From.Time(), s.To.Time(), after, s.Limit)
 		if err != nil || len(list) == 0 {
 			return err
 		}
 		return v.last().attachCorrections(ctx, list)
 	})
 	return list, err
+}
+
+func (v *companyView) scanExplainedAdjustment(row pgx.CollectableRow) (c payroll.ExplainedAdjustment, err error) {
+	var document, paidDay string
+	var previous *string
+	if err := row.Scan(&c.Seq, &c.MadeAt, &c.Name, &document, &previous, &paidDay, &c.Since); err != nil {
+		return c, err
+	}
+	if err := json.Unmarshal([]byte(document), &c.Adjustment); err != nil {
+		return c, unknownDocument("adjustments", v.company, err)
+	}
+	if previous == nil {
+		return c, decodeDay(&c.Before, paidDay)
+	}
+	var before timesheet.Adjustment
+	if err := json.Unmarshal([]byte(*previous), &before); err != nil {
+		return c, unknownDocument("adjustments", v.company, err)
+	}
+	c.Before = before.Day
+	return c, nil
 }
 
 // attachCorrections adds to each adjustment the accepted corrections within a day of its work date. These include
@@ -145,7 +156,7 @@ func (v *companyView) attachCorrections(ctx context.Context, list []payroll.Expl
 		to = max(to, list[i].WorkDate+1)
 	}
 	rows, err := v.query(ctx, `SELECT c.correction_id, coalesce(c.target, c.correction_id), c.employee_id, c.work_date, c.span_until,
-			coalesce((SELECT nullif(e.name, '') FROM employees AS e WHERE HERE(e) AND e.employee_id = c.author LIMIT 1), c.author),
+			coalesce((SELECT nullif(e.name, '') FROM employees AS e WHERE HERE(e) AND e.employee_id = c.author), c.author),
 			c.reason, coalesce(d.made_at, c.made_at)
 		FROM corrections AS c LEFT JOIN decisions AS d ON HERE(d) AND d.correction_id = c.correction_id
 		WHERE HERE(c) AND c.employee_id = ANY ($4::text[]) AND (c.work_date >= $5 OR c.employee_id = '') AND c.work_date <= $6

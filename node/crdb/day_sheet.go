@@ -261,9 +261,12 @@ func (l *sheetLoader) readRoster(ctx context.Context, tx pgx.Tx) error {
 }
 
 func (l *sheetLoader) queueCompanies(b *pgx.Batch, companies []string) {
-	var company, settings, schedules, calendars string
-	l.queueAs(b, l.db.rulesVersionSQL(), []any{companies}, []any{&company, &settings, &schedules, &calendars}, func() error {
-		l.byName[company].RulesVersion = rulesVersion(l.epochs[company], settings, schedules, calendars)
+	var company string
+	var version rulesVersion
+	versionsSQL := `SELECT u.company_id, ` + l.db.rulesVersionColumns() + ` FROM unnest($2::text[]) AS u (company_id)`
+	l.queueAs(b, versionsSQL, []any{companies}, append([]any{&company}, version.targets()...), func() error {
+		version.epoch = l.epochs[company]
+		l.byName[company].RulesVersion = version.String()
 		return nil
 	})
 	var p timesheet.Period
@@ -356,11 +359,21 @@ func (l *sheetLoader) readPunches(ctx context.Context, tx *dbconn.Tx) error {
 	}
 	l.queueDays(&b)
 	tx.QueueBatch(&b)
-	l.queueRules(tx)
+	rules := l.queueRules(tx)
 	if l.load.last {
 		tx.Last()
 	}
-	return tx.Flush(ctx)
+	if err := tx.Flush(ctx); err != nil {
+		return err
+	}
+	for company, rows := range rules {
+		set, err := rows.parse(company)
+		if err != nil {
+			return err
+		}
+		l.byName[company].RuleSet = set
+	}
+	return nil
 }
 
 func (l *sheetLoader) queueDays(b *pgx.Batch) {

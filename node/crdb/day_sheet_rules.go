@@ -1,78 +1,142 @@
 package crdb
 
 import (
+	"cmp"
 	"context"
 	"fmt"
+	"maps"
+	"math/big"
 	"slices"
 	"time"
 
 	"github.com/jackc/pgx/v5"
+	"github.com/jackc/pgx/v5/pgtype"
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/store/dbconn"
 )
 
-// rulesVersion returns the version under which a company's compiled rules are cached. It changes whenever the rules do,
-// because each table contributes its number of rows and the sum of their modification times, and a change of the
-// company's time zone raises the epoch. Readers compute it from the tables each time, so no writer has to invalidate a
-// cache.
-func rulesVersion(epoch int64, settings, schedules, calendars string) string {
-	return fmt.Sprintf("%d;%s;%s;%s", epoch, settings, schedules, calendars)
+// rulesVersion identifies a state of a company's rules, under which their compiled form is cached. Each table contributes
+// the sum of its rows' modification times, and a change of the company's time zone raises the epoch. Readers compute the
+// version from the tables each time, so no writer has to invalidate a cache. The sums can exceed 64 bits.
+type rulesVersion struct {
+	epoch                          int64
+	settings, schedules, calendars pgtype.Text
 }
 
-// rulesVersionSQL reads the parts of rulesVersion for the companies $2.
-func (db *DB) rulesVersionSQL() string {
+// targets returns the scan targets for rulesVersionColumns.
+func (v *rulesVersion) targets() []any { return []any{&v.settings, &v.schedules, &v.calendars} }
+
+// add adds the sums of another region's rows.
+func (v *rulesVersion) add(other rulesVersion) {
+	v.settings = addSums(v.settings, other.settings)
+	v.schedules = addSums(v.schedules, other.schedules)
+	v.calendars = addSums(v.calendars, other.calendars)
+}
+
+// addSums adds two integers in decimal notation. The sum of no rows is NULL.
+func addSums(a, b pgtype.Text) pgtype.Text {
+	x, hasA := new(big.Int).SetString(a.String, 10)
+	y, hasB := new(big.Int).SetString(b.String, 10)
+	if !hasA || !hasB {
+		return cmp.Or(a, b)
+	}
+	return pgtype.Text{String: x.Add(x, y).String(), Valid: true}
+}
+
+func (v *rulesVersion) String() string {
+	return fmt.Sprintf("%d;%s;%s;%s", v.epoch, v.settings.String, v.schedules.String, v.calendars.String)
+}
+
+// rulesVersionColumns selects the sums of a rulesVersion for the company u, which is one of those in $2.
+func (db *DB) rulesVersionColumns() string {
 	of := func(table string) string {
-		return `, (SELECT count(*)::text || ',' || coalesce(sum((extract(epoch FROM t.changed_at) * 1000000)::int8), 0)::text
-			FROM ` + table + db.ofListed() + `)`
+		return `(SELECT sum((extract(epoch FROM t.changed_at) * 1000000)::int8) FROM ` + table + db.ofListed() + `)`
 	}
-	return `SELECT u.company_id` + of("settings") + of("schedules") + of("calendars") + ` FROM unnest($2::text[]) AS u (company_id)`
+	return of("settings") + `, ` + of("schedules") + `, ` + of("calendars")
 }
 
-// queueRules reads the rules of the companies for which the caller does not have the current version. All these companies
-// share one statement for each table.
-func (l *sheetLoader) queueRules(tx *dbconn.Tx) {
-	var companies []string
-	for i := range l.sheets {
-		if s := &l.sheets[i]; l.load.known(s.Company) != s.RulesVersion {
-			s.RuleSet = &attendance.RuleSet{}
-			companies = append(companies, s.Company)
-		}
+// ruleRows are the stored rules of a company. They are parsed after they have been read, so that one company's bad
+// document does not fail a statement that serves several companies.
+type ruleRows struct {
+	settings, schedules []string
+	holidays            []attendance.Holiday
+	zone                string // of the company's row, which applies while there are no settings
+}
+
+// queueRuleRows adds the rules that a region stores to those of each company. All companies share one statement for each
+// table.
+func queueRuleRows(tx *dbconn.Tx, region string, rules map[string]*ruleRows) {
+	companies := slices.Sorted(maps.Keys(rules))
+	var company, text string
+	read := func(columns string, targets []any, take func(*ruleRows)) *pgx.QueuedQuery {
+		sql := `SELECT company_id, ` + columns + ` WHERE crdb_region = $1::text::crdb_internal_region AND company_id = ANY ($2)`
+		return forEach(tx.Queue(sql, region, companies), append([]any{&company}, targets...), func() error {
+			take(rules[company])
+			return nil
+		})
 	}
-	if companies == nil {
-		return
-	}
-	var company, document string
-	read := func(columns, order string, targets []any, take func(*attendance.RuleSet) error) *pgx.QueuedQuery {
-		sql := `SELECT company_id, ` + columns + ` WHERE crdb_region = $1::text::crdb_internal_region AND company_id = ANY ($2) ORDER BY company_id, ` + order
-		return forEach(tx.Queue(sql, string(l.home), companies), append([]any{&company}, targets...), func() error { return take(l.byName[company].RuleSet) })
-	}
-	stored := read(ruleText("t")+` FROM settings AS t`, `effective_from`, []any{&document}, func(set *attendance.RuleSet) error {
-		s, err := parseRule(document, "settings", company, attendance.ParseSettings)
-		set.Settings = append(set.Settings, s)
-		return err
+	settings := read(ruleText("t")+` FROM settings AS t`, []any{&text}, func(r *ruleRows) { r.settings = append(r.settings, text) })
+	read(ruleText("t")+` FROM schedules AS t`, []any{&text}, func(r *ruleRows) { r.schedules = append(r.schedules, text) })
+	var h attendance.Holiday
+	var date time.Time
+	read(`calendar, date, name, part FROM calendars`, []any{&h.Calendar, &date, &h.Name, (*string)(&h.Part)}, func(r *ruleRows) {
+		h.Date = dateOf(date)
+		r.holidays = append(r.holidays, h)
 	})
-	unset := func(c string) bool { return len(l.byName[c].RuleSet.Settings) == 0 }
-	askGlobal(tx, stored, func() bool { return slices.ContainsFunc(companies, unset) }, func() {
-		forEach(tx.Queue(`SELECT company_id, time_zone FROM companies WHERE company_id = ANY ($1)`, companies), []any{&company, &document}, func() error {
-			if unset(company) {
-				l.byName[company].RuleSet.Settings = []attendance.Settings{attendance.DefaultSettings(document)}
-			}
+
+	unset := func(company string) bool { return len(rules[company].settings) == 0 }
+	askGlobal(tx, settings, func() bool { return slices.ContainsFunc(companies, unset) }, func() {
+		forEach(tx.Queue(`SELECT company_id, time_zone FROM companies WHERE company_id = ANY ($1)`, companies), []any{&company, &text}, func() error {
+			rules[company].zone = text
 			return nil
 		})
 	})
-	read(ruleText("t")+` FROM schedules AS t`, `schedule, effective_from`, []any{&document}, func(set *attendance.RuleSet) error {
+}
+
+// parse returns the rules, each kind in the order of its table's key.
+func (r *ruleRows) parse(company string) (*attendance.RuleSet, error) {
+	set := &attendance.RuleSet{Holidays: slices.Clone(r.holidays)}
+	for _, document := range r.settings {
+		s, err := parseRule(document, "settings", company, attendance.ParseSettings)
+		if err != nil {
+			return nil, err
+		}
+		set.Settings = append(set.Settings, s)
+	}
+	if set.Settings == nil {
+		set.Settings = []attendance.Settings{attendance.DefaultSettings(r.zone)}
+	}
+	for _, document := range r.schedules {
 		s, err := parseRule(document, "schedules", company, attendance.ParseSchedule)
+		if err != nil {
+			return nil, err
+		}
 		set.Schedules = append(set.Schedules, s)
-		return err
+	}
+
+	slices.SortFunc(set.Settings, func(a, b attendance.Settings) int { return cmp.Compare(a.EffectiveFrom, b.EffectiveFrom) })
+	slices.SortFunc(set.Schedules, func(a, b attendance.Schedule) int {
+		return cmp.Or(cmp.Compare(a.Name, b.Name), cmp.Compare(a.EffectiveFrom, b.EffectiveFrom))
 	})
-	var h attendance.Holiday
-	var date time.Time
-	read(`calendar, date, name, part FROM calendars`, `calendar, date`, []any{&h.Calendar, &date, &h.Name, (*string)(&h.Part)}, func(set *attendance.RuleSet) error {
-		h.Date = dateOf(date)
-		set.Holidays = append(set.Holidays, h)
-		return nil
+	slices.SortFunc(set.Holidays, func(a, b attendance.Holiday) int {
+		return cmp.Or(cmp.Compare(a.Calendar, b.Calendar), cmp.Compare(a.Date, b.Date))
 	})
+	return set, nil
+}
+
+// queueRules reads the rules of the companies for which the caller does not have the current version.
+func (l *sheetLoader) queueRules(tx *dbconn.Tx) map[string]*ruleRows {
+	rules := make(map[string]*ruleRows)
+	for i := range l.sheets {
+		if s := &l.sheets[i]; l.load.known(s.Company) != s.RulesVersion {
+			rules[s.Company] = new(ruleRows)
+		}
+	}
+	if len(rules) > 0 {
+		queueRuleRows(tx, string(l.home), rules)
+	}
+	return rules
 }
 
 var (

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/jackc/pgx/v5"
+	"github.com/jackc/pgx/v5/pgtype"
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/board"
@@ -147,21 +148,31 @@ func (db *DB) CompanyRules(ctx context.Context, home, company string, look board
 	return found.Company, found.age, err
 }
 
-func scanSource(row pgx.CollectableRow) (s board.Source, err error) {
-	var reported, oldest *time.Time
-	var offset *int64
-	err = row.Scan(&s.Name, &s.LastContact, &reported, &s.Waiting, &oldest, &offset)
-	if reported != nil {
-		s.ReportedAt = *reported
+// scannedSource reads the columns of a source.
+type scannedSource struct {
+	board.Source
+	reported, oldest pgtype.Timestamptz
+	offset           pgtype.Int8
+}
+
+func (s *scannedSource) targets() []any {
+	return []any{&s.Name, &s.LastContact, &s.reported, &s.Waiting, &s.oldest, &s.offset}
+}
+
+func (s *scannedSource) source() board.Source {
+	source := s.Source
+	source.ReportedAt = s.reported.Time
+	source.Oldest = s.oldest.Time
+	if s.offset.Valid {
+		source.ClockOffset = new(time.Duration(s.offset.Int64) * time.Millisecond)
 	}
-	if oldest != nil {
-		s.Oldest = *oldest
-	}
-	if offset != nil {
-		d := time.Duration(*offset) * time.Millisecond
-		s.ClockOffset = &d
-	}
-	return s, err
+	return source
+}
+
+func scanSource(row pgx.CollectableRow) (board.Source, error) {
+	var s scannedSource
+	err := row.Scan(s.targets()...)
+	return s.source(), err
 }
 
 // Member returns an employee of the roster, and false without one.

@@ -31,7 +31,7 @@ func (db *DB) sweepStrings(ctx context.Context, sql string, args ...any) (list [
 
 // Companies implements timesheet.Store.
 func (db *DB) Companies(ctx context.Context, home region.Name, after string, limit int) ([]string, error) {
-	return db.sweepStrings(ctx, `SELECT company_id FROM homes
+	return db.sweepStrings(ctx, `SELECT company_id FROM homes`+db.follower()+`
 		WHERE crdb_region = $1::text::crdb_internal_region AND company_id > $2 AND moving_from IS NULL ORDER BY company_id LIMIT $3`,
 		string(home), after, limit)
 }

@@ -31,11 +31,11 @@ func (db app) DueAtHome(
 	ctx context.Context, home region.Name, at time.Time, after timesheet.Due, until time.Time, limit int,
 ) (list []timesheet.Due, last time.Time, err error) {
 	const key = `fold_again_at, company_id, employee_id, work_date`
-	err = db.queryInBackground(ctx, func(ctx context.Context, pool *pool) error {
+	err = db.pollInBackground(ctx, func(ctx context.Context, q querier) error {
 		list = nil
 		var d timesheet.Due
 		var date time.Time
-		return eachRow(ctx, pool, `SELECT `+key+` FROM days WHERE crdb_region = $1::text::crdb_internal_region
+		return eachRow(ctx, q, `SELECT `+key+` FROM days WHERE crdb_region = $1::text::crdb_internal_region
 			AND (`+key+`) > ($2::timestamptz, $3::text, $4::text, $5::date) AND fold_again_at <= $6 ORDER BY `+key+` LIMIT $7`,
 			[]any{string(home), at, after.Company, after.Employee, after.Date.Time(), until, limit}, []any{&last, &d.Company, &d.Employee, &date},
 			func() error {
@@ -50,18 +50,13 @@ func (db app) DueAtHome(
 	return list, last, err
 }
 
-// PendingAtHome implements store.Store. It needs no index beside the primary key, because the table holds only
-// outstanding work.
-func (db app) PendingAtHome(ctx context.Context, home region.Name, after string, limit int) (list []timesheet.Pending, err error) {
-	err = db.queryInBackground(ctx, func(ctx context.Context, pool *pool) error {
-		rows, err := pool.Query(ctx, `SELECT company_id, employee_id, from_date, to_date, mark FROM pending
-			WHERE crdb_region = $1::text::crdb_internal_region AND company_id > $2 ORDER BY company_id, employee_id LIMIT $3`, string(home), after, limit)
-		if err == nil {
-			list, err = pgx.CollectRows(rows, scanPending)
-		}
+// WithPending implements store.Store.
+func (db app) WithPending(ctx context.Context, home region.Name, since time.Time) (companies []string, err error) {
+	err = db.pollInBackground(ctx, func(ctx context.Context, q querier) error {
+		companies, err = queryStrings(ctx, q, `SELECT DISTINCT company_id FROM pending WHERE `+acrossHome+` AND added_at > $2`, string(home), since)
 		return err
 	})
-	return list, err
+	return companies, err
 }
 
 // DoneWithAll implements store.Store. It skips a company that is moving, whose rows in pending move with it and are
@@ -88,47 +83,46 @@ func (db app) DoneWithAll(ctx context.Context, home region.Name, rows []timeshee
 	})
 }
 
+// smallCompanySQL counts the rows of each employee of the company $2: on the roster if $5 is set, and in punches and days
+// on the dates from $3 to $4. It reads at most $6 rows of each table. Each company gets a statement of its own, because
+// in a join with a list of companies CockroachDB would apply the limits only after it has read all rows.
+const smallCompanySQL = `SELECT employee_id, count(*) FROM (
+	(SELECT employee_id FROM employees WHERE crdb_region = $1::text::crdb_internal_region AND company_id = $2 AND $5::bool LIMIT $6)
+	UNION ALL (SELECT employee_id FROM punches WHERE crdb_region = $1::text::crdb_internal_region AND company_id = $2
+		AND day BETWEEN $3 AND $4 LIMIT $6)
+	UNION ALL (SELECT employee_id FROM days WHERE crdb_region = $1::text::crdb_internal_region AND company_id = $2
+		AND work_date BETWEEN $3 AND $4 ORDER BY work_date LIMIT $6)) AS found GROUP BY 1`
+
 // SmallCompanies implements store.Store.
 func (db app) SmallCompanies(ctx context.Context, home region.Name, work []timesheet.Work, roster bool) (ids map[string][]string, err error) {
 	const mostRows = 5000 // a month of 30 people
-	var companies []string
-	var from, to []time.Time
-	for _, w := range work {
-		companies = append(companies, w.Company)
-		from = append(from, w.Spans[0].From.Time())
-		to = append(to, w.Spans[0].To.Time())
-	}
-	of := func(table, rest string) string {
-		return `SELECT u.company_id, t.employee_id FROM unnest($2::text[], $3::date[], $4::date[]) AS u (company_id, from_date, to_date),
-			LATERAL (SELECT t.employee_id FROM ` + table + db.ofListed() + ` AND ` + rest + ` LIMIT $6) AS t`
-	}
-	sql := `SELECT company_id, employee_id, count(*) FROM (` + of(`employees`, `$5::bool`) + ` UNION ALL ` +
-		of(`punches`, `t.day BETWEEN u.from_date AND u.to_date AND t.day BETWEEN $7 AND $8`) + ` UNION ALL ` +
-		of(`days`, `t.work_date BETWEEN u.from_date AND u.to_date AND t.work_date BETWEEN $7 AND $8 ORDER BY t.work_date`) + `) AS a GROUP BY 1, 2`
 	if len(work) == 0 {
-		return ids, nil
+		return nil, nil
 	}
-	args := []any{string(home), companies, from, to, roster, mostRows, slices.MinFunc(from, time.Time.Compare), slices.MaxFunc(to, time.Time.Compare)}
+	var rows map[string]int
 	err = db.queryInBackground(ctx, func(ctx context.Context, pool *pool) error {
-		found := make(map[string][]string)
-		rows := make(map[string]int)
-		for _, c := range companies {
-			found[c] = nil
-		}
-		var company, id string
-		var n int
-		err := eachRow(ctx, pool, sql, args, []any{&company, &id, &n}, func() error {
-			found[company] = append(found[company], id)
-			rows[company] += n
+		ids = make(map[string][]string)
+		rows = make(map[string]int)
+		return db.snapshot(ctx, pool, false, func(tx *dbconn.Tx) error {
+			var id string
+			var n int
+			for _, w := range work {
+				ids[w.Company] = nil
+				q := tx.Queue(smallCompanySQL, string(home), w.Company, w.Spans[0].From.Time(), w.Spans[0].To.Time(), roster, mostRows)
+				forEach(q, []any{&id, &n}, func() error {
+					ids[w.Company] = append(ids[w.Company], id)
+					rows[w.Company] += n
+					return nil
+				})
+			}
 			return nil
 		})
-		maps.DeleteFunc(found, func(c string, _ []string) bool { return rows[c] >= mostRows })
-		if err == nil {
-			ids = found
-		}
-		return err
 	})
-	return ids, err
+	if err != nil {
+		return nil, err
+	}
+	maps.DeleteFunc(ids, func(company string, _ []string) bool { return rows[company] >= mostRows })
+	return ids, nil
 }
 
 // LookAtAll implements store.Store.

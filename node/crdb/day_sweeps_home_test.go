@@ -34,8 +34,9 @@ func TestSmallCompaniesShareFoldsAndABadOneFailsAlone(t *testing.T) {
 		if n := s.count(`SELECT count(DISTINCT folded_at) FROM days`); n > 30 {
 			t.Errorf("120 companies took %d transactions", n)
 		}
-		s.exec(`UPDATE days SET fold_again_at = '2026-01-01'`)
-		await(t, "due days are folded", func() bool { return s.count(`SELECT count(*) FROM days WHERE fold_again_at = '2026-01-01'`) == 0 })
+		due := time.Now().Truncate(time.Second)
+		s.exec(`UPDATE days SET fold_again_at = $1`, due)
+		await(t, "due days are folded", func() bool { return s.count(`SELECT count(*) FROM days WHERE fold_again_at = $1`, due) == 0 })
 		_ = f.Close(context.Background())
 		if day, _ := s.storedDay("shop1", "anna", dateOf(time.Now())-2); day.Zone != "America/Lima" {
 			t.Errorf("a company in Lima has a day in %s", day.Zone)

@@ -155,7 +155,8 @@ func (db *DB) ListWebhooks(ctx context.Context, company string) (list []WebhookI
 				coalesce((SELECT max(t.next_seq) - 1 FROM timesheets AS t WHERE HERE(t)), 0),
 				(SELECT count(*) FROM deliveries AS d WHERE HERE(d) AND d.webhook = w.webhook AND d.state = 'waiting'),
 				(SELECT count(*) FROM deliveries AS d WHERE HERE(d) AND d.webhook = w.webhook AND d.state = 'dead'),
-				coalesce((SELECT d.last_error FROM deliveries AS d WHERE HERE(d) AND d.webhook = w.webhook ORDER BY d.changed_at DESC LIMIT 1), ''),
+				coalesce((SELECT max(d.last_error) FROM deliveries AS d WHERE HERE(d) AND d.webhook = w.webhook
+					AND d.changed_at = (SELECT max(l.changed_at) FROM deliveries AS l WHERE HERE(l) AND l.webhook = w.webhook)), ''),
 				w.changed_at, w.changed_by, w.state <> 'active'
 			FROM webhooks AS w WHERE HERE(w) ORDER BY w.webhook`, c.HomeRegion, from), c.HomeRegion, from, company)
 		if err != nil {

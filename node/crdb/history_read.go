@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"strconv"
-	"strings"
 	"time"
 
 	"github.com/go-json-experiment/json"
@@ -39,18 +38,24 @@ const (
 
 // entriesSQL selects what scanEntry reads from some audit entries.
 func entriesSQL(entries string) string {
-	const name = `coalesce((SELECT e.name FROM employees AS e WHERE HERE(e) AND e.employee_id = `
-	return `SELECT t.done_at, t.audit_id, t.actor, t.role, t.writer, ` + name + `t.writer LIMIT 1), ''), t.person, ` + name + `t.person LIMIT 1), ''),
-		coalesce((SELECT coalesce(e.zone, '') || ' ' || coalesce(e.postings, '') FROM employees AS e WHERE HERE(e) AND e.employee_id = t.person LIMIT 1), ''),
-		` + auditKind + `, t.listing, t.kind <> '', t.subject, t.document
+	of := func(id, column string) string {
+		return `coalesce((SELECT e.` + column + ` FROM employees AS e WHERE HERE(e) AND e.employee_id = ` + id + `), '')`
+	}
+	return `SELECT t.done_at, t.audit_id, t.actor, t.role, t.writer, ` + of(`t.writer`, `name`) + `, t.person, ` + of(`t.person`, `name`) + `,
+		` + of(`t.person`, `zone`) + `, ` + of(`t.person`, `postings`) + `, ` + auditKind + `, t.listing, t.kind <> '', t.subject, t.document
 		FROM (SELECT t.*, ` + auditAuthor + ` AS writer, ` + auditPerson + ` AS person FROM (` + entries + `) AS t) AS t` + newestFirst
 }
 
-// scanEntry leaves the zone and the postings in Zone, separated by a space, for History to resolve.
-func scanEntry(row pgx.CollectableRow) (e history.AuditEntry, err error) {
+// locatedEntry is an audit entry with the facts that decide its Zone.
+type locatedEntry struct {
+	history.AuditEntry
+	whereabouts
+}
+
+func scanEntry(row pgx.CollectableRow) (e locatedEntry, err error) {
 	var isRecord bool
 	var subject, document string
-	err = row.Scan(&e.At, (*[16]byte)(&e.ID), &e.Actor, &e.Role, &e.Author, &e.AuthorName, &e.Employee, &e.Name, &e.Zone,
+	err = row.Scan(&e.At, (*[16]byte)(&e.ID), &e.Actor, &e.Role, &e.Author, &e.AuthorName, &e.Employee, &e.Name, &e.zone, &e.postings,
 		&e.Kind, &e.Listing, &isRecord, &subject, &document)
 	e.At = e.At.UTC()
 	if err != nil {
@@ -102,7 +107,7 @@ func (db *DB) historySQL(q *history.Query) (sql string, args []any) {
 
 // History implements store.Store.
 func (db app) History(ctx context.Context, home string, q *history.Query, look board.Look) (history.Page, time.Duration, error) {
-	var rows []history.AuditEntry
+	var rows []locatedEntry
 	var owners []string
 	age, err := db.readCompany(ctx, home, q.Company, look, func(ctx context.Context, v *companyView) (err error) {
 		if err := db.expectPage(ctx, v, q.Limit+1); err != nil {
@@ -120,18 +125,21 @@ func (db app) History(ctx context.Context, home string, q *history.Query, look b
 		return history.Page{}, 0, history.OwnersOnly()
 	}
 	l := db.locator(ctx, home, q.Company, look)
+	entries := make([]history.AuditEntry, len(rows))
 	for i := range rows {
-		own, postings, _ := strings.Cut(rows[i].Zone, " ")
-		rows[i].Zone = l.member("", whereabouts{own, postings}, rows[i].At).Zone
+		entries[i] = rows[i].AuditEntry
+		entries[i].Zone = l.member("", rows[i].whereabouts, rows[i].At).Zone
 	}
-	return history.NewPage(rows, q.Limit), age, cmp.Or(err, l.err)
+	return history.NewPage(entries, q.Limit), age, cmp.Or(err, l.err)
 }
 
 // queuePlanHistory reads the entries that history.Authors needs for one day. It finds the records of absences and shifts
 // by their subjects, which end with their first and last date.
 func (db *DB) queuePlanHistory(v *companyView, employee string, date attendance.Date, entries *[]history.AuditEntry) {
-	into(entries, scanEntry, v.queue(entriesSQL(db.personalSQL()+` AND (`+auditKind+` = 'assignments'
+	q := v.queue(entriesSQL(db.personalSQL()+` AND (`+auditKind+` = 'assignments'
 		OR t.action = 'shift' AND strpos(t.document, $5::text) > 0
 		OR t.kind IN ('absences', 'shifts') AND $5::text BETWEEN split_part(t.subject, ' ', 3) AND split_part(t.subject, ' ', 4))`+
-		newestFirst+`LIMIT $6`), employee, date.String(), history.MaxRows))
+		newestFirst+`LIMIT $6`), employee, date.String(), history.MaxRows)
+	*entries = nil
+	each(q, scanEntry, func(e *locatedEntry) { *entries = append(*entries, e.AuditEntry) })
 }

@@ -3,6 +3,7 @@ package crdb
 import (
 	"context"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/jackc/pgx/v5"
@@ -41,16 +42,32 @@ const (
 		FROM decisions AS d JOIN corrections AS c ON HERE(c) AND c.correction_id = d.correction_id
 		WHERE HERE(d) AND d.made_at > $4 AND c.decision = 'requested' AND d.decision IN ('accepted', 'refused')
 	UNION ALL SELECT l.employee_id, 'leave_' || l.state, l.request_id::text, l.from_date, l.to_date, false FROM leave_requests AS l
-		WHERE HERE(l) AND l.changed_at > $4 AND ` + leaveEvent + `
-	UNION ALL SELECT n.employee_id, 'new_device', split_part(n.notice, '/', 2), n.made_at::date, n.made_at::date, false FROM notices AS n
-		WHERE HERE(n) AND n.due_at IS NOT NULL AND n.notice LIKE 'new_device/%' AND n.made_at > $4
-	UNION ALL SELECT n.employee_id, split_part(n.notice, '/', 1), '', split_part(n.notice, '/', 2)::date, split_part(n.notice, '/', 2)::date, false
-		FROM notices AS n WHERE HERE(n) AND n.due_at IS NOT NULL AND n.notice LIKE 'rota%' AND n.made_at > $4
-	UNION ALL SELECT n.employee_id, 'invitation', split_part(n.notice, '/', 2), n.made_at::date, n.made_at::date, false FROM notices AS n
-		WHERE HERE(n) AND n.due_at IS NOT NULL AND n.notice LIKE 'invitation/%' AND n.made_at > $5`
+		WHERE HERE(l) AND l.changed_at > $4 AND ` + leaveEvent
 	dayEventsSQL = `SELECT d.employee_id, d.status, '', d.work_date, d.work_date, false FROM days AS d
 		WHERE HERE(d) AND d.work_date = ANY ($5::date[]) AND d.status IN ('absent', 'missing_out') AND d.folded_at > $4 ORDER BY d.work_date`
 )
+
+// queuedEventsSQL returns the events that exist only as their notices: those after $4, and invitations after $5.
+const queuedEventsSQL = `SELECT n.employee_id, n.notice, n.made_at FROM notices AS n WHERE HERE(n) AND n.due_at IS NOT NULL
+	AND ((n.notice LIKE 'new_device/%' OR n.notice LIKE 'rota%') AND n.made_at > $4 OR n.notice LIKE 'invitation/%' AND n.made_at > $5)`
+
+// scanQueuedEvent reads a row of queuedEventsSQL. The key of a notice is its kind and its reference, which for the rota is
+// a date.
+func scanQueuedEvent(row pgx.CollectableRow) (*notify.Notice, error) {
+	var n notify.Notice
+	var key string
+	var made time.Time
+	err := row.Scan(&n.Employee, &key, &made)
+	kind, ref, _ := strings.Cut(key, "/")
+	n.Kind = notify.Kind(kind)
+	n.Ref = ref
+	n.From = attendance.DateOf(made.UTC())
+	if err == nil && strings.HasPrefix(kind, "rota") {
+		n.From, err = attendance.ParseDate(ref)
+	}
+	n.To = n.From
+	return &n, err
+}
 
 func scanEvent(row pgx.CollectableRow) (*notify.Notice, error) {
 	var n notify.Notice
@@ -103,29 +120,26 @@ func datesOfNotices(now time.Time) (dates []time.Time) {
 // openEvents returns the events whose notices are neither finished nor held until later. It compares keys before it reads
 // documents, so that a day's document is not read again once its notice is finished.
 func (db *DB) openEvents(ctx context.Context, v *companyView, since, now time.Time) ([]*notify.Notice, error) {
-	days, err := collect(ctx, v, scanEvent, dayEventsSQL, since, datesOfNotices(now))
-	if err != nil {
+	var days, requests, queued []*notify.Notice
+	into(&days, scanEvent, v.queue(dayEventsSQL, since, datesOfNotices(now)))
+	into(&requests, scanEvent, v.queue(requestEventsSQL, since))
+	into(&queued, scanQueuedEvent, v.queue(queuedEventsSQL, since, now.Add(-notify.MaxAge)))
+	if err := v.tx.Flush(ctx); err != nil || len(days)+len(requests)+len(queued) == 0 {
 		return nil, err
 	}
-	requests, err := collect(ctx, v, scanEvent, requestEventsSQL, since, now.Add(-notify.MaxAge))
-	if err != nil || len(days)+len(requests) == 0 {
+	type noticeKey struct{ Employee, Notice string }
+	taken := make(map[noticeKey]bool)
+	each(v.queue(`SELECT n.employee_id, n.notice FROM notices AS n WHERE HERE(n) AND (n.due_at IS NULL OR n.due_at > $4)`, now),
+		pgx.RowToStructByPos[noticeKey], func(key *noticeKey) { taken[*key] = true })
+	if err := v.tx.Flush(ctx); err != nil {
 		return nil, err
 	}
-	taken, err := collect(ctx, v, pgx.RowTo[string],
-		`SELECT n.employee_id || ' ' || n.notice FROM notices AS n WHERE HERE(n) AND (n.due_at IS NULL OR n.due_at > $4)`, now)
-	if err != nil {
-		return nil, err
-	}
-	slices.Sort(taken)
 	open := func(list []*notify.Notice) []*notify.Notice {
-		list = slices.DeleteFunc(list, func(n *notify.Notice) bool {
-			_, found := slices.BinarySearch(taken, n.Employee+" "+n.Key())
-			return found
-		})
+		list = slices.DeleteFunc(list, func(n *notify.Notice) bool { return taken[noticeKey{n.Employee, n.Key()}] })
 		return list[:min(len(list), maxNotices)]
 	}
 	days = open(days)
-	return append(open(requests), days...), db.attachDays(ctx, v, days)
+	return append(open(append(requests, queued...)), days...), db.attachDays(ctx, v, days)
 }
 
 func (db *DB) attachDays(ctx context.Context, v *companyView, list []*notify.Notice) error {

@@ -41,7 +41,7 @@ func (db app) InviteByMailAs(ctx context.Context, by access.Actor, home string, 
 	var employees []signin.Employee
 	var recent []string
 	_, err = db.readCompany(ctx, home, in.Company, board.Look{Fresh: true}, func(_ context.Context, v *companyView) error {
-		into(&recent, pgx.RowTo[string], v.queue(`SELECT split_part(split_part(n.notice, '/', 2), '-', 1) FROM notices AS n
+		into(&recent, scanInvitedAddress, v.queue(`SELECT n.notice FROM notices AS n
 			WHERE HERE(n) AND n.employee_id = ANY ($4::text[]) AND n.notice LIKE 'invitation/%' AND n.made_at > $5`, in.Employees, now.Add(-reinviteAfter)))
 		v.queueSignInPeople(&employees, in.Employees...)
 		return nil
@@ -99,22 +99,31 @@ func contactOf(p signin.Employee) *notify.Contact {
 // invitation's notice, which is kept for as long as the code is valid. The code's own row cannot tell, because release
 // 0.4 does not mark a mailed code, and gives it all roles whether or not the address is confirmed.
 type mailedCode struct {
-	refs []string // the Ref of the notice, which begins with the digest of the address; empty for any other code
+	addresses []string // the digest of the address; empty for any other code
+}
+
+// scanInvitedAddress reads the key of an invitation's notice, and returns the digest of the address with which its
+// reference begins.
+func scanInvitedAddress(row pgx.CollectableRow) (string, error) {
+	var key string
+	err := row.Scan(&key)
+	digest, _, _ := strings.Cut(strings.TrimPrefix(key, "invitation/"), "-")
+	return digest, err
 }
 
 // queueMailedCode looks for the notice that holds the digest of a code.
 func queueMailedCode(v *companyView, employee, digest string) *mailedCode {
 	mailed := new(mailedCode)
-	into(&mailed.refs, pgx.RowTo[string], v.queue(`SELECT split_part(n.notice, '/', 2) FROM notices AS n
+	into(&mailed.addresses, scanInvitedAddress, v.queue(`SELECT n.notice FROM notices AS n
 		WHERE HERE(n) AND n.employee_id = $4 AND n.notice LIKE 'invitation/%' AND strpos(n.document, $5) > 0`, employee, digest))
 	return mailed
 }
 
 func (m *mailedCode) delivery(to signin.Employee) signin.Delivery {
 	switch {
-	case len(m.refs) == 0:
+	case len(m.addresses) == 0:
 		return signin.HandedOver
-	case strings.HasPrefix(m.refs[0], contactOf(to).Digest()):
+	case m.addresses[0] == contactOf(to).Digest():
 		return signin.Mailed
 	}
 	return signin.MailedToFormerAddress

@@ -2,6 +2,7 @@ package crdb
 
 import (
 	"context"
+	"strings"
 	"time"
 
 	"github.com/go-json-experiment/json"
@@ -22,7 +23,7 @@ func (db app) ReserveMail(ctx context.Context, company string, now time.Time, ch
 	return db.withCompanyLockInBackground(ctx, company, func(ctx context.Context, v *companyView, _ sheetLock) error {
 		v.queue(`DELETE FROM notices AS n WHERE HERE(n) AND n.notice LIKE 'slot/%' AND n.made_at < $4`, now.Add(-notify.SlotAge))
 		taken, err := collect(ctx, v, scanSlot,
-			`SELECT split_part(n.notice, '/', 2), n.made_at, n.document FROM notices AS n WHERE HERE(n) AND n.notice LIKE 'slot/%'`)
+			`SELECT n.notice, n.made_at, n.document FROM notices AS n WHERE HERE(n) AND n.notice LIKE 'slot/%'`)
 		if err != nil {
 			return err
 		}
@@ -42,10 +43,11 @@ func (db app) ReleaseMail(ctx context.Context, company string, slots []notify.Sl
 }
 
 func scanSlot(row pgx.CollectableRow) (s notify.Slot, err error) {
-	var document string
-	if err = row.Scan(&s.ID, &s.At, &document); err == nil {
+	var key, document string
+	if err = row.Scan(&key, &s.At, &document); err == nil {
 		err = json.Unmarshal([]byte(document), &s)
 	}
+	s.ID = strings.TrimPrefix(key, "slot/")
 	return s, err
 }
 

@@ -17,6 +17,7 @@ import (
 	"go.uber.org/goleak"
 
 	"github.com/punchclock/punchclock/node/internal/store"
+	"github.com/punchclock/punchclock/node/internal/store/dbconn"
 	"github.com/punchclock/punchclock/node/internal/testkit/testdb"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 	"github.com/punchclock/punchclock/node/lab/longtest"
@@ -213,7 +214,12 @@ func (s *testStore) count(query string, args ...any) (n int) {
 
 func (s *testStore) exec(sql string, args ...any) {
 	s.tb.Helper()
-	if _, err := s.admin.Exec(s.ctx, sql, args...); err != nil {
+	_, err := s.admin.Exec(s.ctx, sql, args...)
+	// Through the relay, PostgreSQL's serializable transactions also conflict with those of other tests.
+	for dbconn.Classify(err) == dbconn.CauseConflict {
+		_, err = s.admin.Exec(s.ctx, sql, args...)
+	}
+	if err != nil {
 		s.tb.Fatalf("%s: %v", sql, err)
 	}
 }

@@ -35,10 +35,14 @@ const backgroundTimeout = 10 * time.Second
 
 // openGateways opens four pools for each database server, so that one kind of work cannot use up the connections of
 // another: Writes for punches, Reads for the reads of requests, Control for lookups and changes, and Background for
-// folds, moves and other bulk work. Each pool keeps some connections idle, because connecting can take longer than a
-// caller waits. "Connections" in DESIGN.md has the details.
+// folds, moves and other bulk work. Each of them keeps some connections idle, because connecting can take longer than a
+// caller waits. CockroachDB gets a fifth pool for sign-ins. "Connections" in DESIGN.md has the details.
 func (db *DB) openGateways(ctx context.Context, base *pgxpool.Config, deps Deps) (*dbconn.Gateways, error) {
+	var signIn dbconn.PoolConfig
 	if db.Engine == CockroachDB {
+		signIn = dbconn.PoolConfig{Name: "sign-in", Attempt: db.cfg.AttemptTimeout, Size: db.signInRoom(), Opens: mostConnects / 2}
+		// The fence and sign-ins rely on this default, which an administrator can change for the whole cluster.
+		base.ConnConfig.RuntimeParams["default_transaction_isolation"] = "serializable"
 		// CockroachDB may switch to a generic plan at any time if its statistics favour one. Such a plan does not know
 		// the home, so it searches all regions, which makes a rebuild take three times as long.
 		base.ConnConfig.RuntimeParams["plan_cache_mode"] = "force_custom_plan"
@@ -73,6 +77,7 @@ func (db *DB) openGateways(ctx context.Context, base *pgxpool.Config, deps Deps)
 			Name: "background", Attempt: max(statement, backgroundTimeout), Size: db.cfg.MoveConnections, Idle: min(idle, db.cfg.MoveConnections),
 			Opens: mostConnects / 2, Params: db.backgroundParams(),
 		},
+		SignIn: signIn,
 	}, dbconn.Deps{Log: deps.Log, Meter: deps.Meter, Tracer: deps.Tracer, Prepares: db.metrics.prepares})
 }
 
@@ -86,8 +91,6 @@ func (db *DB) writeParams() map[string]string {
 		"disallow_full_table_scans":              "on",
 		"large_full_scan_rows":                   "0",
 		"default_transaction_quality_of_service": "critical",
-		// The fence relies on this default, which an administrator can change for the whole cluster.
-		"default_transaction_isolation": "serializable",
 	}
 }
 

@@ -56,6 +56,7 @@ func (v *companyView) queueUncheckedPINs(r *days.Explanation) {
 	into(&r.PINNotChecked, func(row pgx.CollectableRow) (id attendance.ID, err error) {
 		err = row.Scan((*[16]byte)(&id))
 		return id, err
-	}, v.queue(visitIDs+`SELECT DISTINCT p.punch_id FROM ids JOIN punches AS p ON HERE(p) AND p.day = ANY ($5::date[]) AND p.employee_id = ids.id
+	}, v.queue(`WITH ids (id) AS (SELECT $4::text UNION ALL (SELECT b.badge FROM badges AS b WHERE HERE(b) AND b.employee_id = $4 ORDER BY b.badge))
+		SELECT DISTINCT p.punch_id FROM ids JOIN punches AS p ON HERE(p) AND p.day = ANY ($5::date[]) AND p.employee_id = ids.id
 		WHERE p.punch_id = ANY ($6::uuid[]) AND p.note LIKE 'PIN not checked%' ORDER BY 1`, r.Day.Employee, days, ids))
 }

@@ -1,16 +1,44 @@
 package crdb
 
-import "context"
+import (
+	"context"
+
+	"github.com/punchclock/punchclock/node/internal/store/dbconn"
+)
+
+// A poll searches all companies of a home for work. On CockroachDB it is a follower read, because a read of current rows
+// waits for every uncommitted write that it meets, so that one company's import would hold up the work of all others. A
+// poll therefore misses the last few seconds, and may find work that has just been done. Its caller must let successive
+// polls overlap, and must check the work again before doing it.
 
 // acrossHome is the condition of a search through all companies of the home $1. Its second half is always true, and is
 // the predicate of the partial indexes by region and time. A statement about a single company lacks that predicate, so
 // the planner cannot choose one of those indexes for it, as it might when the statistics say that today has no rows.
 const acrossHome = `crdb_region = $1::text::crdb_internal_region AND length(company_id) > 0`
 
-// homeStrings reads one column in a slot of the home, so that a home that is down holds no connection of the others.
-func (db *DB) homeStrings(ctx context.Context, home, sql string, args ...any) (list []string, err error) {
-	err = db.readInHomeSlot(ctx, home, func(ctx context.Context, pool *pool) error {
-		list, err = queryStrings(ctx, pool, sql, args...)
+// poll runs a poll in a slot of the home, so that a home that is down holds no connection of the others.
+func (db *DB) poll(ctx context.Context, home string, do func(context.Context, querier) error) error {
+	return db.readInHomeSlot(ctx, home, db.onFollower(do))
+}
+
+// pollInBackground runs a poll at the priority of background work.
+func (db *DB) pollInBackground(ctx context.Context, do func(context.Context, querier) error) error {
+	return db.queryInBackground(ctx, db.onFollower(do))
+}
+
+func (db *DB) onFollower(do func(context.Context, querier) error) func(context.Context, *pool) error {
+	return func(ctx context.Context, pool *pool) error {
+		if db.Engine != CockroachDB {
+			return do(ctx, pool)
+		}
+		return db.snapshot(ctx, pool, false, func(tx *dbconn.Tx) error { return do(ctx, tx) })
+	}
+}
+
+// pollStrings is poll for a statement with one column.
+func (db *DB) pollStrings(ctx context.Context, home, sql string, args ...any) (list []string, err error) {
+	err = db.poll(ctx, home, func(ctx context.Context, q querier) error {
+		list, err = queryStrings(ctx, q, sql, args...)
 		return err
 	})
 	return list, err

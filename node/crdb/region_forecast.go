@@ -78,15 +78,7 @@ func (db *DB) Split(ctx context.Context, home, company string, day, like time.Ti
 	if db.Engine != CockroachDB {
 		return 0, fmt.Errorf("%s has no ranges: nothing is split", db.Engine)
 	}
-	var starts []string
-	err = db.queryInBackground(ctx, func(ctx context.Context, pool *pool) error {
-		rows, err := pool.Query(ctx, db.past(employeesSQL), home, company, like, parts)
-		if err != nil {
-			return err
-		}
-		starts, err = pgx.CollectRows(rows, pgx.RowTo[string])
-		return err
-	})
+	starts, err := db.partsOfCrowd(ctx, home, company, like, parts)
 	if err != nil {
 		return 0, err
 	}
@@ -109,6 +101,15 @@ func (db *DB) Split(ctx context.Context, home, company string, day, like time.Ti
 		}
 		return nil
 	})
+}
+
+// partsOfCrowd divides the employees who punched on a day into parts of equal size, and returns the first of each.
+func (db *DB) partsOfCrowd(ctx context.Context, home, company string, day time.Time, parts int) (starts []string, err error) {
+	err = db.queryInBackground(ctx, func(ctx context.Context, pool *pool) error {
+		starts, err = queryStrings(ctx, pool, db.past(employeesSQL), home, company, day, parts)
+		return err
+	})
+	return starts, err
 }
 
 // literals returns a parenthesized list of quoted strings, because SPLIT and SCATTER do not accept parameters in every

@@ -88,6 +88,26 @@ func TestArrivalsReadOneDay(t *testing.T) {
 	})
 }
 
+func TestACrowdIsFoundAndDivided(t *testing.T) {
+	onEveryEngine(t, func(t *testing.T, s *testStore) {
+		day := time.Date(2021, 8, 2, 6, 30, 0, 0, time.UTC)
+		company := s.crowd("eu-west", 40, day)
+		s.crowd("eu-west", 4, day)
+		var crowds []Crowd
+		await(t, "followers have the punches", func() bool {
+			crowds, _ = s.Crowds(s.ctx, "eu-west", day, 1000, 30)
+			return len(crowds) > 0
+		})
+		if len(crowds) != 1 || crowds[0] != (Crowd{company, 40}) {
+			t.Errorf("crowds %v, want %s alone with 40", crowds, company)
+		}
+		starts, err := s.partsOfCrowd(s.ctx, "eu-west", company, day, 4)
+		if strings.Join(starts, " ") != "e0001 e0011 e0021 e0031" {
+			t.Errorf("the parts begin with %v, %v; want every tenth employee", starts, err)
+		}
+	})
+}
+
 // TestSplitMakesRanges splits with the account of a node, which has the right to insert punches and no more. The
 // operator's account has no such right.
 func TestSplitMakesRanges(t *testing.T) {
@@ -103,15 +123,10 @@ func TestSplitMakesRanges(t *testing.T) {
 			}
 			return
 		}
-		var crowds []Crowd
 		await(t, "followers have the table and the punches", func() bool {
-			list, err := db.Crowds(s.ctx, "eu-west", like, 1000, 30)
-			crowds = list
-			return err == nil && len(list) > 0
+			crowds, _ := db.Crowds(s.ctx, "eu-west", like, 1000, 30)
+			return len(crowds) > 0
 		})
-		if len(crowds) != 1 || crowds[0] != (Crowd{company, 40}) {
-			t.Fatalf("crowds %v, want %s alone with 40", crowds, company)
-		}
 		expires := time.Now().Add(time.Hour)
 		for range 2 { // a second run is harmless
 			if borders, err := db.Split(s.ctx, "eu-west", company, day, like, 4, expires); err != nil || borders != 4 {

@@ -2,6 +2,7 @@ package crdb
 
 import (
 	"context"
+	"slices"
 
 	"github.com/jackc/pgx/v5"
 
@@ -21,12 +22,13 @@ var rosterNamesSQL = map[roster.Kind]string{
 	roster.Employees: `SELECT employee_id AS name FROM employees` + namesOfCompany,
 	roster.Schedules: `SELECT schedule AS name FROM schedules` + namesOfCompany,
 	roster.Holidays:  `SELECT calendar AS name FROM calendars` + namesOfCompany,
-	roster.Settings: `SELECT document::jsonb->>'calendar' AS name FROM settings` + namesOfCompany +
-		` UNION SELECT document::jsonb->>'calendar' FROM schedules` + namesOfCompany,
 }
 
 // RosterNames implements roster.NameStore.
 func (db *DB) RosterNames(ctx context.Context, company string, kind roster.Kind, among ...string) (names []string, err error) {
+	if kind == roster.Settings {
+		return db.calendarsInUse(ctx, company, among)
+	}
 	from, ok := rosterNamesSQL[kind]
 	if !ok {
 		return nil, punch.Errorf(punch.NotFound, "%s have no names to look up", kind)
@@ -56,6 +58,32 @@ func (db *DB) RosterNames(ctx context.Context, company string, kind roster.Kind,
 		return err
 	})
 	return names, err
+}
+
+// calendarsInUse returns the calendars that a company's settings and schedules name. Unless among is empty, it returns
+// only those that are listed there.
+func (db *DB) calendarsInUse(ctx context.Context, company string, among []string) (names []string, err error) {
+	var documents []string
+	err = db.readCurrent(ctx, company, func(_ context.Context, v *companyView) error {
+		into(&documents, pgx.RowTo[string], v.queue(`SELECT s.document FROM settings AS s WHERE HERE(s)
+			UNION ALL SELECT s.document FROM schedules AS s WHERE HERE(s)`))
+		return nil
+	})
+	if err != nil {
+		return nil, err
+	}
+	for _, document := range documents {
+		var rule struct {
+			Calendar string `json:"calendar"`
+		}
+		if err := decodeRule(document, "settings or schedules", company, &rule); err != nil {
+			return nil, err
+		}
+		if rule.Calendar != "" && (len(among) == 0 || slices.Contains(among, rule.Calendar)) {
+			names = append(names, rule.Calendar)
+		}
+	}
+	return distinct(names), nil
 }
 
 // Everyone implements names.Store.

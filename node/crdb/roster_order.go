@@ -4,7 +4,6 @@ import (
 	"context"
 	"time"
 
-	"github.com/go-json-experiment/json"
 	"github.com/jackc/pgx/v5"
 
 	"github.com/punchclock/punchclock/node/board"
@@ -74,21 +73,17 @@ func (db *DB) keyNames(ctx context.Context, company string) (done bool) {
 	for began := time.Now(); err == nil && !done && time.Since(began) < keyPatience; {
 		err = db.withCompanyLock(ctx, company, func(ctx context.Context, v *companyView, _ sheetLock) error {
 			db.planForArguments(v)
-			keys := make(map[string]string)
-			ids, err := collect(ctx, v, func(row pgx.CollectableRow) (id string, err error) {
-				var name string
-				err = row.Scan(&id, &name)
-				keys[name] = names.Fold(name)
-				return id, err
-			}, unkeyedSQL+`$4::int8`, keyBatch)
-			if err != nil {
-				return err
+			unkeyed, err := collect(ctx, v, pgx.RowToStructByPos[struct{ ID, Name string }], unkeyedSQL+`$4::int8`, keyBatch)
+			done = len(unkeyed) < keyBatch
+			var ids, keys []string
+			for _, person := range unkeyed {
+				ids = append(ids, person.ID)
+				keys = append(keys, names.Fold(person.Name))
 			}
-			done = len(ids) < keyBatch
-			// The keys are passed as a JSON object, because stale statistics would turn a join into a nested loop.
-			object, err := json.Marshal(keys)
-			v.queue(`UPDATE employees AS e SET name_key = $5::jsonb->>e.name, keyed_name = e.name
-				WHERE HERE(e) AND e.employee_id = ANY ($4::text[])`, ids, string(object))
+			// The list of ids keeps the plan to these people's rows, even if the statistics are stale.
+			v.queue(`UPDATE employees AS e SET name_key = u.name_key, keyed_name = e.name
+				FROM unnest($4::text[], $5::text[]) AS u (employee_id, name_key)
+				WHERE HERE(e) AND e.employee_id = u.employee_id AND e.employee_id = ANY ($4::text[])`, ids, keys)
 			return err
 		})
 	}

@@ -39,7 +39,8 @@ type Migrations struct {
 
 // Migrate brings the schema up to date and adds the named regions to the database. The first region becomes the primary
 // one. Without names the database must have regions already. Migrate can be repeated, and can run twice at the same
-// time. It changes nothing when a newer release has migrated the database.
+// time. It changes nothing when a newer release has migrated the database. It gives up if one migration takes more than
+// 30 minutes.
 // The first run needs an administrator, who creates the roles and gives the database to the migrator. Later the
 // migrator may run it.
 func Migrate(ctx context.Context, url string, regions []string, log *slog.Logger) (Migrations, error) {
@@ -89,7 +90,9 @@ func isConcurrentDDL(err error) bool {
 // migrateConnectTimeout lets Migrate go on to the next host when one is frozen or cut off.
 const migrateConnectTimeout = 15 * time.Second
 
-func migrateOnce(ctx context.Context, url string, regions []string, empty *bool, log *slog.Logger) (done Migrations, err error) {
+func migrateOnce(whole context.Context, url string, regions []string, empty *bool, log *slog.Logger) (done Migrations, err error) {
+	ctx, cancel := context.WithTimeout(whole, migrationTimeout)
+	defer cancel()
 	cc, err := pgx.ParseConfig(url)
 	if err != nil {
 		return done, fmt.Errorf("--database-url: %w", err)
@@ -129,35 +132,45 @@ func migrateOnce(ctx context.Context, url string, regions []string, empty *bool,
 		}
 	}
 	*empty = *empty || done.Version == 0
-	if err = applySchema(ctx, cc, &done, log); err == nil && *empty {
-		err = finalizeNew(ctx, conn)
-	}
-	if err != nil {
+	if err := applySchema(whole, cc, &done, log); err != nil {
 		return done, err
+	}
+	err = completeSchema(whole, conn, regions, *empty, &done)
+	return done, err
+}
+
+// completeSchema takes the steps that follow the migrations. empty says that the database had no tables before them.
+func completeSchema(ctx context.Context, conn *pgx.Conn, regions []string, empty bool, done *Migrations) (err error) {
+	ctx, cancel := context.WithTimeout(ctx, migrationTimeout)
+	defer cancel()
+	if empty {
+		if err := finalizeNew(ctx, conn); err != nil {
+			return err
+		}
 	}
 	if done.Engine == PostgreSQL {
 		have, err := labels(ctx, conn, done.Engine) // the migrations may have added tables, which need their partitions
 		if err != nil {
-			return done, err
+			return err
 		}
 		if err := postgresRegions(ctx, conn, append(have, regions...)); err != nil {
-			return done, err
+			return err
 		}
 	}
 	if err := pgx.BeginFunc(ctx, conn, func(tx pgx.Tx) error { return askToResend(ctx, tx) }); err != nil {
-		return done, fmt.Errorf("ask devices to resend after the restore: %w", err)
+		return fmt.Errorf("ask devices to resend after the restore: %w", err)
 	}
 	if err := applyGrants(ctx, conn, done.Engine); err != nil {
-		return done, err
+		return err
 	}
 	if done.Restored, err = restoredAt(ctx, conn); err != nil {
-		return done, err
+		return err
 	}
 	done.Regions, err = labels(ctx, conn, done.Engine)
 	if err == nil && len(done.Regions) == 0 {
 		err = errors.New("the database has no regions: name them with --regions, the primary one first")
 	}
-	return done, err
+	return err
 }
 
 // serverPatience bounds the wait for the servers of a region. Servers learn of each other by gossip, about a second after
@@ -210,17 +223,36 @@ func applySchema(ctx context.Context, cc *pgx.ConnConfig, done *Migrations, log 
 	if err != nil {
 		return fmt.Errorf("schema: %w", err)
 	}
-	results, err := provider.Up(ctx)
-	for _, r := range results {
-		if r.Error == nil {
-			done.Applied = append(done.Applied, r.Source.Path)
-		}
-	}
-	if err != nil {
+	if err := applyEach(ctx, provider, migrationTimeout, done); err != nil {
 		return fmt.Errorf("schema: %w", err)
 	}
 	done.Version, err = provider.GetDBVersion(ctx)
 	return err
+}
+
+// migrationTimeout limits one migration, and separately the steps before and after the migrations. Across three regions
+// each schema change can take CockroachDB a minute, and the longest migration has 19 of them. A limit on all migrations
+// together would have to grow with each release.
+const migrationTimeout = 30 * time.Minute
+
+// applyEach applies the pending migrations, each within its own time limit.
+func applyEach(ctx context.Context, provider *goose.Provider, limit time.Duration, done *Migrations) error {
+	for {
+		step, cancel := context.WithTimeout(ctx, limit)
+		result, err := provider.UpByOne(step)
+		late := step.Err() != nil && ctx.Err() == nil
+		cancel()
+		switch {
+		case err == nil:
+			done.Applied = append(done.Applied, result.Source.Path)
+		case errors.Is(err, goose.ErrNoNextVersion):
+			return nil
+		case late:
+			return fmt.Errorf("a migration has taken more than %s; run `punchclock migrate` again to continue with it: %w", limit, err)
+		default:
+			return err
+		}
+	}
 }
 
 // labelsSQL lists the database's regions in the order in which they were added. PostgreSQL cannot remove a label, so a

@@ -2,6 +2,7 @@ package crdb
 
 import (
 	"context"
+	"database/sql"
 	"errors"
 	"io/fs"
 	"log/slog"
@@ -9,6 +10,10 @@ import (
 	"strings"
 	"sync"
 	"testing"
+	"time"
+
+	"github.com/jackc/pgx/v5/stdlib"
+	"github.com/pressly/goose/v3"
 
 	"github.com/punchclock/punchclock/node/lab/cluster"
 	"github.com/punchclock/punchclock/node/lab/longtest"
@@ -145,6 +150,24 @@ func (f onRecord) Handle(_ context.Context, r slog.Record) error {
 func (f onRecord) WithAttrs([]slog.Attr) slog.Handler { return f }
 
 func (f onRecord) WithGroup(string) slog.Handler { return f }
+
+func TestAMigrationThatOutlastsItsLimitIsGivenUp(t *testing.T) {
+	onEveryEngine(t, func(t *testing.T, s *testStore) {
+		db := stdlib.OpenDB(*mustParse(t, s.emptyDatabase().AdminURL()))
+		defer db.Close() //nolint:errcheck // the test has ended
+		endless := &goose.GoFunc{RunDB: func(ctx context.Context, _ *sql.DB) error {
+			<-ctx.Done()
+			return ctx.Err()
+		}}
+		provider, err := goose.NewProvider(goose.DialectPostgres, db, nil, goose.WithGoMigrations(goose.NewGoMigration(1, endless, nil)))
+		if err == nil {
+			err = applyEach(s.ctx, provider, 200*time.Millisecond, new(Migrations))
+		}
+		if err == nil || !strings.Contains(err.Error(), "run `punchclock migrate` again") {
+			t.Errorf("got %v, want the advice to migrate again", err)
+		}
+	})
+}
 
 func TestOldSchemaIsRefused(t *testing.T) {
 	onEveryEngine(t, func(t *testing.T, s *testStore) {

@@ -29,14 +29,14 @@ func (v *companyView) queueSealing(period string) {
 }
 
 // SealsDue implements sealing.Store.
-func (db app) SealsDue(ctx context.Context, home string, limit int) (list []sealing.Due, err error) {
-	err = db.queryInBackground(ctx, func(ctx context.Context, pool *pool) error {
+func (db app) SealsDue(ctx context.Context, home string, since time.Time, limit int) (list []sealing.Due, err error) {
+	err = db.pollInBackground(ctx, func(ctx context.Context, q querier) error {
 		list = nil
 		var company string
 		var due, now time.Time
-		return eachRow(ctx, pool, `SELECT company_id, seal_due_at, statement_timestamp() FROM timesheets
-			WHERE crdb_region = $1::text::crdb_internal_region AND seal_due_at IS NOT NULL AND seal_due_at <= statement_timestamp()
-			ORDER BY seal_due_at LIMIT $2`, []any{home, limit}, []any{&company, &due, &now}, func() error {
+		return eachRow(ctx, q, `SELECT company_id, seal_due_at, statement_timestamp() FROM timesheets
+			WHERE crdb_region = $1::text::crdb_internal_region AND seal_due_at > $3 AND seal_due_at <= statement_timestamp()
+			ORDER BY seal_due_at LIMIT $2`, []any{home, limit, since}, []any{&company, &due, &now}, func() error {
 			list = append(list, sealing.Due{Company: company, Waited: now.Sub(due)})
 			return nil
 		})

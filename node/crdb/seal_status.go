@@ -49,7 +49,7 @@ func (db app) SealStatus(ctx context.Context, home, company, period string) (s s
 			return p, err
 		}, v.queue(`SELECT i.employee_id, coalesce(e.name, ''), i.total FROM (SELECT s.employee_id, count(*) OVER () AS total FROM `+latestStatements+` AS s
 			WHERE s.leaf::text <> coalesce((SELECT d.document::jsonb->>'entry' FROM employee_documents AS d
-				WHERE HERE(d) AND d.employee_id = s.employee_id AND d.name = $5 LIMIT 1), '') ORDER BY 1 LIMIT $6) AS i`+
+				WHERE HERE(d) AND d.employee_id = s.employee_id AND d.name = $5), '') ORDER BY 1 LIMIT $6) AS i`+
 			db.joinEmployeeUnhinted(`i.employee_id`)+` ORDER BY 1`, period, confirmedPrefix+period, sealing.MaxUnconfirmed))
 		return nil
 	})

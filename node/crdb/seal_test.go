@@ -115,7 +115,7 @@ func TestSealingGoesOnAfterACrashAReopeningAndAMove(t *testing.T) {
 		}
 		s.mustFinish(move)
 		due := func() (n int) {
-			list, err := app{s.DB}.SealsDue(s.ctx, "eu-west", 100_000)
+			list, err := app{s.DB}.SealsDue(s.ctx, "eu-west", time.Time{}, 100_000)
 			s.must(err)
 			return strings.Count(fmt.Sprint(list), "{"+company+" ")
 		}

@@ -8,7 +8,6 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"regexp"
-	"strconv"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -27,6 +26,7 @@ import (
 	"github.com/punchclock/punchclock/node/feed"
 	"github.com/punchclock/punchclock/node/httpapi"
 	"github.com/punchclock/punchclock/node/internal/access/signin"
+	"github.com/punchclock/punchclock/node/lab/routes"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
@@ -35,27 +35,27 @@ import (
 func TestEveryRouteKeepsToItsRoundTrips(t *testing.T) {
 	onEveryEngine(t, func(t *testing.T, s *testStore) {
 		api := newTripsAPI(s)
-		routes, missing := api.routes()
-		for _, r := range routeTrips {
-			request := api.request(r.caller, r.request, r.body)
-			_, route := routes.Handler(request)
+		mux, missing := api.routes()
+		for _, r := range routes.Life {
+			request := api.request(r.Caller, r.Request, r.Body)
+			_, route := mux.Handler(request)
 			delete(missing, route)
 			// On CockroachDB the routes need only work, because transactions begin and end in round trips of their own.
-			if _, trips := api.serve(request); trips > r.trips && s.Engine == PostgreSQL {
-				t.Errorf("%s took %d round trips, want at most %d", r.request, trips, r.trips)
+			if _, trips := api.serve(request); trips > r.Trips && s.Engine == PostgreSQL {
+				t.Errorf("%s took %d round trips, want at most %d", r.Request, trips, r.Trips)
 			}
 			budget := readBudget
 			if request.Method != http.MethodGet {
 				budget = writeBudget
 				api.settle()
 			}
-			if (r.trips > budget) != (overBudget[route] != "") {
-				t.Errorf("%s may take %d round trips; it belongs in overBudget if and only if that is more than %d", route, r.trips, budget)
+			if (r.Trips > budget) != (overBudget[route] != "") {
+				t.Errorf("%s may take %d round trips; it belongs in overBudget if and only if that is more than %d", route, r.Trips, budget)
 			}
 		}
 		for route := range missing {
 			if uncounted[route] == "" {
-				t.Errorf("%s is not in routeTrips", route)
+				t.Errorf("%s is not in routes.Life", route)
 			}
 		}
 	})
@@ -103,10 +103,11 @@ type tripsAPI struct {
 }
 
 var tripsCallers = map[string]auth.Identity{
-	"owner": auth.Identity{Subject: "mia", Role: auth.Manager}.WithRoles(auth.Owner, auth.Manager, auth.Payroll),
-	"lead":  {Subject: "lea", Role: auth.Manager, Team: "Floor"}, // costs more than a manager of everyone
-	"anna":  {Subject: "anna", Role: auth.Employee, Employee: "anna"},
-	"door":  {Subject: "door", Role: auth.Kiosk},
+	"owner":    auth.Identity{Subject: "mia", Role: auth.Manager}.WithRoles(auth.Owner, auth.Manager, auth.Payroll),
+	"lead":     {Subject: "lea", Role: auth.Manager, Team: "Floor"}, // costs more than a manager of everyone
+	"anna":     {Subject: "anna", Role: auth.Employee, Employee: "anna"},
+	"operator": {Subject: "ops", Role: auth.Operator},
+	"door":     {Subject: "door", Role: auth.Kiosk},
 }
 
 func (a *tripsAPI) Verify(_ context.Context, token string) (auth.Identity, error) {
@@ -179,7 +180,8 @@ func newTripsAPI(s *testStore) *tripsAPI {
 	changes, err := feed.New(feed.DefaultConfig(), feed.Deps{Store: db, AtHome: reads.AtHome, Log: deps.Log, Meter: deps.Meter})
 	a.check(err)
 	s.tb.Cleanup(changes.Close)
-	ways, err := signin.New(app{db}, signin.Party{Domain: "clock.example", Origins: []string{"https://clock.example"}}, new(signin.Mail), deps.Log)
+	ways, err := signin.New(signin.Party{Domain: "clock.example", Origins: []string{"https://clock.example"}},
+		signin.Deps{Database: app{db}, Mail: new(signin.Mail), Mixed: never, Log: deps.Log})
 	a.check(err)
 	api, err := httpapi.New(httpapi.Config{Node: "n", Region: "us-east", PunchTimeout: time.Minute, MaxBody: 1 << 20, Mail: true}, httpapi.Deps{
 		Reader: reads, Homes: reads, Attendance: db, Timesheet: db, Roster: db, Sessions: db, Exports: db, App: db, Feed: changes, SignIn: ways,
@@ -213,7 +215,7 @@ func (a *tripsAPI) routes() (*http.ServeMux, map[string]bool) {
 }
 
 func (a *tripsAPI) request(caller, line, body string) *http.Request {
-	fill := func(text string) string { return regexp.MustCompile(`\{-?\w+\}`).ReplaceAllStringFunc(text, a.value) }
+	fill := func(text string) string { return routes.Fill(text, a.today.Time(), a.value) }
 	method, target, _ := strings.Cut(fill(line), " ")
 	r := httptest.NewRequestWithContext(a.ctx, method, target, strings.NewReader(fill(body)))
 	r.Header.Set("Authorization", "Bearer "+fill(caller))
@@ -222,10 +224,6 @@ func (a *tripsAPI) request(caller, line, body string) *http.Request {
 }
 
 func (a *tripsAPI) value(name string) string {
-	name = strings.Trim(name, "{}")
-	if days, err := strconv.Atoi(name); err == nil {
-		return (a.today + attendance.Date(days)).String()
-	}
 	if name != "mail" {
 		return a.values[name]
 	}
@@ -245,12 +243,7 @@ func (a *tripsAPI) serve(r *http.Request) (body string, trips int) {
 		Refused []any `json:"refused"`
 	}
 	_ = json.Unmarshal(w.Body.Bytes(), &answer) // not every body is JSON
-	if code := regexp.MustCompile(`"codes?":\[?"(.*?)"`).FindStringSubmatch(w.Body.String()); code != nil {
-		a.values["code"] = code[1]
-	}
-	if link := regexp.MustCompile(`"id":"(\w+)".*/inspect#.*key=(\w+)`).FindStringSubmatch(w.Body.String()); link != nil {
-		a.values["inspection"], a.values["inspector"] = link[1], link[2]
-	}
+	routes.Remember(w.Body.String(), a.values)
 	if w.Code >= 300 || len(answer.Refused) > 0 {
 		a.tb.Errorf("%s %s: %d %s", r.Method, r.URL, w.Code, w.Body)
 	}

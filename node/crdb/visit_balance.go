@@ -1,16 +1,18 @@
 package crdb
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"slices"
+	"time"
+
+	"github.com/jackc/pgx/v5"
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/leave/ledger"
 	"github.com/punchclock/punchclock/node/internal/store"
-	"github.com/punchclock/punchclock/node/internal/store/compact"
+	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 // ownDays is a subquery for the days d of the employee $4, with %s as a condition on the date. The ORDER BY makes
@@ -18,23 +20,60 @@ import (
 const ownDays = `(SELECT * FROM days AS d WHERE HERE(d) AND d.employee_id >= $4 AND d.employee_id <= $4 AND d.work_date %s
 	ORDER BY d.employee_id, d.work_date LIMIT 100000) AS d`
 
-// balanceUnion reads the flexitime account of the employee $4 up to the date $6. The days up to $5 are covered by a
-// subtotal, so for them it reads only the sum of their sequence numbers, which grows whenever one of them changes.
-var balanceUnion = newUnion("",
-	branch{
-		part: "account", date: `e.flexitime_from`, n: `e.flexitime_seconds`, name: accountRemoved, text: accountCarried,
-		from: `employees AS e WHERE HERE(e) AND e.employee_id = $4`, fromOnPostgreSQL: theEmployee,
-	},
-	branch{part: "earlier", n: `sum(d.seq)`, from: fmt.Sprintf(ownDays, `<= $5`)},
-	branch{part: "days", date: `d.work_date`, text: `d.document`, n: `d.seq`, from: fmt.Sprintf(ownDays, `> $5 AND d.work_date <= $6`)},
-	branch{
-		part: "adjustments", date: `a.work_date`, text: `a.document`,
-		from: `adjustments AS a WHERE HERE(a) AND a.employee_id = $4 AND a.work_date <= $6 ORDER BY a.work_date`,
-	},
-	branch{part: "entries", text: ruleText("t"), from: `employee_documents AS t WHERE HERE(t) AND t.employee_id = $4 AND ` + isEntry},
-	branch{part: "policy", text: ruleText("t"), from: `company_documents AS t WHERE HERE(t) AND t.name = '` + change.AllowancesDocument + `'`},
-	branch{part: "closed", date: `p.from_date`, n: `p.to_date - p.from_date`, from: `periods AS p WHERE HERE(p) AND p.state = 'closed' AND p.to_date > $5`},
-)
+// balanceRows are what a flexitime account is added up from.
+type balanceRows struct {
+	account *ledger.FlexitimeBalance // nil if the person has none
+	policy  ledger.FlexitimePolicy
+	// earlierSeqs is the sum of the sequence numbers of the days that a subtotal covers. It grows whenever one of them
+	// changes, so their documents need not be read.
+	earlierSeqs int64
+	days        []balanceDay // after the subtotal, in the order of their dates
+	adjustments []datedDocument
+	entries     []ledger.Entry
+	periods     []timesheet.Period
+}
+
+type balanceDay struct {
+	datedDocument
+	seq int64
+}
+
+// readBalance reads the account of an employee up to today, for a subtotal that covers the days up to until.
+func (db *DB) readBalance(ctx context.Context, home string, q store.VisitQuery, until, today attendance.Date) (rows *balanceRows, err error) {
+	_, err = db.readCompany(ctx, home, q.Company, q.Look, func(_ context.Context, v *companyView) error {
+		rows = new(balanceRows)
+		if db.Engine != CockroachDB {
+			v.tx.Queue(planOnceSQL)
+		}
+		account := v.queue(flexitimeColumns+` FROM (SELECT * FROM employees AS e WHERE HERE(e) AND e.employee_id >= $4
+			ORDER BY e.employee_id LIMIT 1) AS e WHERE e.employee_id = $4 AND e.flexitime_from <= $5`, q.Employee, today.Time())
+		each(account, scanFlexitimeAccount, func(b *ledger.FlexitimeBalance) { rows.account = b })
+		v.queueDocument(change.AllowancesDocument, &rows.policy)
+		v.queuePeriods(&rows.periods)
+		v.queueBalanceEntries([]string{q.Employee}, func(e *ledger.Listed) { rows.entries = append(rows.entries, e.Entry) })
+
+		earlier := v.queue(`SELECT coalesce(sum(d.seq), 0)::int8 FROM `+fmt.Sprintf(ownDays, `<= $5`), q.Employee, until.Time())
+		each(earlier, pgx.RowTo[int64], func(sum *int64) { rows.earlierSeqs = *sum })
+		var date time.Time
+		var day balanceDay
+		days := v.queue(`SELECT d.work_date, d.document, d.seq FROM `+fmt.Sprintf(ownDays, `> $5 AND d.work_date <= $6`)+` ORDER BY 1`,
+			q.Employee, until.Time(), today.Time())
+		forEach(days, []any{&date, plain{&day.document}, &day.seq}, func() error {
+			day.date = dateOf(date)
+			rows.days = append(rows.days, day)
+			return nil
+		})
+		var document string
+		adjustments := v.queue(`SELECT a.work_date, a.document FROM adjustments AS a WHERE HERE(a) AND a.employee_id = $4 AND a.work_date <= $5
+			ORDER BY a.work_date`, q.Employee, today.Time())
+		forEach(adjustments, []any{&date, &document}, func() error {
+			rows.adjustments = append(rows.adjustments, datedDocument{dateOf(date), document})
+			return nil
+		})
+		return nil
+	})
+	return rows, err
+}
 
 // A subtotal is the sum of an account's days up to a date. The phone caches it as the version of its balance and sends it
 // back, so that a visit parses a week of days instead of years. If the digest shows that the inputs have changed, the
@@ -48,8 +87,8 @@ type subtotal struct {
 
 const subtotalFormat = "%d.%d.%s"
 
-func (s subtotal) digestOf(rows unionRows, seqs int64) string {
-	return shortDigest(fmt.Appendln(nil, s.until, s.seconds, seqs, rows.one("account").day(), rows.one("policy").text.String))
+func (s subtotal) digestOf(rows *balanceRows, seqs int64) string {
+	return shortDigest(fmt.Appendln(nil, s.until, s.seconds, seqs, rows.account.From, rows.policy.InLieu))
 }
 
 // VisitBalance implements store.Store.
@@ -59,64 +98,52 @@ func (db app) VisitBalance(ctx context.Context, home string, q store.VisitQuery,
 		s = subtotal{}
 	}
 	for ; ; s = (subtotal{}) {
-		rows, err := db.readUnion(ctx, home, q.Company, q.Look, balanceUnion, q.Employee, s.until.Time(), today.Time())
+		rows, err := db.readBalance(ctx, home, q, s.until, today)
 		if err != nil {
 			return nil, err
 		}
-		if account := rows.one("account"); !account.date.Valid || account.day() > today || account.name.String == "true" {
+		if rows.account == nil || rows.account.Seconds == nil {
 			return new(store.VisitBalance), nil
 		}
-		if s == (subtotal{}) || s.digest == s.digestOf(rows, rows.one("earlier").n.Int64) {
-			return s.balance(q.Company, rows, today)
+		if s == (subtotal{}) || s.digest == s.digestOf(rows, rows.earlierSeqs) {
+			return s.balance(rows, today)
 		}
 	}
 }
 
-func (s subtotal) balance(company string, rows unionRows, today attendance.Date) (*store.VisitBalance, error) {
-	account := rows.one("account")
-	a := &ledger.FlexitimeAccount{
-		FlexitimeBalance: ledger.FlexitimeBalance{From: account.day(), Seconds: new(s.seconds), Carried: account.text.String == "true"}, FlexitimePolicy: new(ledger.FlexitimePolicy),
-	}
-	if err := decodeRule(cmp.Or(rows.one("policy").text.String, "{}"), "company_documents", company, a.FlexitimePolicy); err != nil {
-		return nil, err
-	}
+func (s subtotal) balance(rows *balanceRows, today attendance.Date) (*store.VisitBalance, error) {
+	a := &ledger.FlexitimeAccount{FlexitimeBalance: *rows.account, FlexitimePolicy: &rows.policy}
+	a.Seconds = new(s.seconds)
 	b, err := s.addDays(a, rows, today)
 	if err != nil {
 		return nil, err
 	}
-	for _, row := range rows["adjustments"] {
-		if err := a.AddAdjustment(row.day(), []byte(row.text.String), today); err != nil {
+	for _, adjustment := range rows.adjustments {
+		if err := a.AddAdjustment(adjustment.date, []byte(adjustment.document), today); err != nil {
 			return nil, err
 		}
 	}
-	for _, row := range rows["entries"] {
-		var e ledger.Entry
-		if err := decodeRule(row.text.String, "employee_documents", company, &e); err != nil {
-			return nil, err
-		}
-		a.AddEntry(&e, today)
+	for i := range rows.entries {
+		a.AddEntry(&rows.entries[i], today)
 	}
-	b.Seconds = new(*a.Seconds + account.n.Int64)
+	b.Seconds = new(*a.Seconds + a.Opening)
 	return &b, nil
 }
 
 // addDays adds the days after the subtotal to the account, and returns a balance whose version is the new subtotal. The
 // subtotal advances only to a week ago, because more recent days often change. It also stops before a missing day, and
 // before a day that counts only while its period is closed, because the digest would not notice when either changes.
-func (s subtotal) addDays(a *ledger.FlexitimeAccount, rows unionRows, today attendance.Date) (b store.VisitBalance, err error) {
-	seqs := rows.one("earlier").n.Int64
-	days := rows.byDate("days")
+func (s subtotal) addDays(a *ledger.FlexitimeAccount, rows *balanceRows, today attendance.Date) (b store.VisitBalance, err error) {
+	seqs := rows.earlierSeqs
+	days := rows.days
 	s.digest = s.digestOf(rows, seqs)
 	for d := max(s.until+1, a.From-1); d <= today; d++ {
-		closed := slices.ContainsFunc(rows["closed"], func(p unionRow) bool { return p.day() <= d && int64(d-p.day()) <= p.n.Int64 })
+		closed := slices.ContainsFunc(rows.periods, func(p timesheet.Period) bool { return p.Closed && p.From <= d && d <= p.To })
 		missing := !closed && a.From <= d && d < today
-		for ; len(days) > 0 && days[0].day() <= d; days = days[1:] {
-			var document []byte
-			if document, err = compact.Unpack(days[0].text.String); err != nil {
-				return b, err
-			}
+		for ; len(days) > 0 && days[0].date <= d; days = days[1:] {
+			document := []byte(days[0].document)
 			uncounted := a.Uncounted
-			if err := a.AddDay(days[0].day(), document, false); err != nil {
+			if err := a.AddDay(days[0].date, document, false); err != nil {
 				return b, err
 			}
 			if closed && a.Uncounted > uncounted {
@@ -124,7 +151,7 @@ func (s subtotal) addDays(a *ledger.FlexitimeAccount, rows unionRows, today atte
 					return b, err
 				}
 			}
-			seqs += days[0].n.Int64
+			seqs += days[0].seq
 			missing = false
 		}
 		b.Unsettled = b.Unsettled || missing

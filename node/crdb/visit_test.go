@@ -5,6 +5,7 @@ import (
 	"reflect"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
@@ -15,7 +16,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/internal/store/storedrules"
 	"github.com/punchclock/punchclock/node/lab/longtest"
-	"github.com/punchclock/punchclock/node/lab/visit"
+	"github.com/punchclock/punchclock/node/lab/routes"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/timesheet"
 )
@@ -95,9 +96,9 @@ func TestAVisitAgreesWithTheOtherReadsAfterEveryChange(t *testing.T) {
 			phone.compare(a, request)
 			a.values["code"] = code
 		}
-		for _, r := range routeTrips {
-			if !strings.HasPrefix(r.request, "GET") {
-				change(r.caller, r.request, r.body)
+		for _, r := range routes.Life {
+			if !strings.HasPrefix(r.Request, "GET") {
+				change(r.Caller, r.Request, r.Body)
 			}
 		}
 		company := a.values["company"]
@@ -125,41 +126,81 @@ func TestAVisitAgreesWithTheOtherReadsAfterEveryChange(t *testing.T) {
 	})
 }
 
-func TestAVisitKeepsToItsStatements(t *testing.T) {
+func TestVisitsShareTheirStatementsAndGetOnlyTheirOwnRows(t *testing.T) {
 	onEveryEngine(t, func(t *testing.T, s *testStore) {
 		a, phone := newTripsAPI(s), new(visitResponse)
-		for _, r := range routeTrips[:3] {
-			a.serve(a.request(r.caller, r.request, r.body))
+		for _, r := range routes.Life[:5] {
+			a.serve(a.request(r.Caller, r.Request, r.Body))
 		}
 		if !phone.again(a).Flexitime.Unsettled {
 			t.Error("a balance without its days is not called unsettled")
 		}
 		a.settle()
 		phone.again(a)
-		count := func(who string, want int64, read func()) {
-			press := s.item(a.values["company"], "us-east", "anna")
-			a.statements.Store(0)
-			read()
-			a.check(a.counted.Writer("us-east").Write(s.ctx, []punch.Item{press})[0].Err)
-			if got := a.statements.Load(); got > want && s.Engine == PostgreSQL {
-				t.Errorf("a visit %s took %d statements with its press, want at most %d", who, got, want)
+		if got := phone.again(a); got.Plan != nil || len(got.Days) > 0 {
+			t.Errorf("nothing has changed, but the phone got %+v", got)
+		}
+
+		// The other company has the same ids, and rules that cannot be read.
+		other := s.company("us-east")
+		a.check(s.Writer("us-east").Write(s.ctx, []punch.Item{s.item(other, "us-east", "anna"), s.item(a.values["company"], "us-east", "100")})[0].Err)
+		s.exec(`INSERT INTO schedules (crdb_region, company_id, schedule, effective_from, document, changed_at, changed_by)
+			VALUES ('us-east', $1, 'bad', '2026-01-01', '{"unknown":1}', now(), '')`, other)
+		var queries []store.VisitQuery
+		for _, company := range []string{a.values["company"], other} {
+			for _, employee := range []string{"anna", "mia", "anna", "100", "nobody"} {
+				queries = append(queries, store.VisitQuery{Company: company, Employee: employee, Now: time.Now(), Look: board.Look{Fresh: true}})
 			}
 		}
-		count("with flexitime", 5, func() {
-			if got := phone.again(a); got.Plan != nil || len(got.Days) > 0 {
-				t.Errorf("nothing has changed, but the phone got %+v", got)
+		read := func(queries ...store.VisitQuery) (*visitRows, int64) {
+			a.counted.rules = storedrules.NewCache()
+			a.statements.Store(0)
+			rows, err := a.counted.readVisits(s.ctx, []string{"us-east"}, board.Look{Fresh: true}, queries)
+			a.check(err)
+			return rows, a.statements.Load()
+		}
+		shared, statements := read(queries...)
+		for _, q := range queries {
+			own, alone := read(q)
+			got, gotErr := a.counted.visitFrom(shared, q)
+			want, wantErr := a.counted.visitFrom(own, q)
+			if !reflect.DeepEqual(got, want) || (gotErr != nil) != (q.Company == other) || (wantErr != nil) != (q.Company == other) {
+				t.Errorf("in a batch %s of %s gets %+v (%v), and alone %+v (%v)", q.Employee, q.Company, got, gotErr, want, wantErr)
 			}
-		})
-		s.exec(`UPDATE employees SET flexitime_from = NULL WHERE company_id = $1`, a.values["company"])
-		read := func() { annaReads[visitResponse](a, visit.Read(0, time.Now())) }
-		count("with cached rules", 3, read)
-		a.counted.rules = storedrules.NewCache()
-		count("without cached rules", 3, read)
+			if statements > alone {
+				t.Errorf("%d visits took %d statements, and that of %s alone %d", len(queries), statements, q.Employee, alone)
+			}
+		}
 
+		phone.again(a)
 		sheet, err := s.WorkSheet(s.ctx, "us-east", timesheet.Work{Company: a.values["company"], Spans: []timesheet.Span{{Employee: "anna", From: a.today, To: a.today}}})
 		if got := a.counted.rules.Get(a.values["company"]).Version; err != nil || got != sheet.RulesVersion {
 			t.Errorf("a visit cached the rules as %q, but folds look for %q (%v)", got, sheet.RulesVersion, err)
 		}
+	})
+}
+
+func TestMadeUpSourcesCrowdNoCompanyOutOfABatch(t *testing.T) {
+	onEveryEngine(t, func(t *testing.T, s *testStore) {
+		faulty, quiet := s.company("us-east"), s.company("us-east")
+		for company, sources := range map[string]int{faulty: mostVisitRows + 5, quiet: 1} {
+			s.exec(`INSERT INTO sources (crdb_region, company_id, source, last_contact, complete_until, waiting)
+				SELECT 'us-east', $1::text, 's' || i::text, now(), now(), 0 FROM generate_series(1, $2::int) AS i`, company, sources)
+		}
+		defer s.exec(`DELETE FROM sources WHERE company_id = $1`, faulty)
+		var visits sync.WaitGroup
+		for i := range 40 { // enough that some of them share a batch
+			company, want := []string{faulty, quiet}[i%2], []int{mostVisitRows, 1}[i%2]
+			visits.Go(func() {
+				q := store.VisitQuery{Company: company, Employee: "anna", Now: time.Now(), Look: board.Look{Fresh: true}}
+				if v, err := (app{s.DB}).Visit(s.ctx, "us-east", q); err != nil {
+					t.Error(err)
+				} else if len(v.Sources) != want {
+					t.Errorf("a visit got %d sources, want %d", len(v.Sources), want)
+				}
+			})
+		}
+		visits.Wait()
 	})
 }
 

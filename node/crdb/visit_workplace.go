@@ -14,14 +14,14 @@ func (db app) Finalized() bool {
 }
 
 // atOwnSite returns the settings of the site to which the employee belongs on a date.
-func (r *visitRows) atOwnSite(v *store.Visit, d attendance.Date) attendance.Settings {
+func (r *ownVisit) atOwnSite(v *store.Visit, d attendance.Date) attendance.Settings {
 	settings := v.On(d)
 	return settings.At(attendance.PostingOn(r.postings, d).Site)
 }
 
 // workplace returns what the phone needs for the visit's plan, or nil if the company has neither sites nor jobs. Until the
 // upgrade is finalized it offers no choice of jobs and no areas, so that the phone sends nothing that 0.3 refuses.
-func (r *visitRows) workplace(v *store.Visit, finalized bool) *store.VisitWorkplace {
+func (r *ownVisit) workplace(v *store.Visit, finalized bool) *store.VisitWorkplace {
 	w := new(store.VisitWorkplace)
 	var named *attendance.Workplace // the workplace whose jobs were last added to w
 	for _, d := range v.Plan {

@@ -13,7 +13,7 @@ func TestAPhoneGetsJobsAndAreasOnlyOnceFinalized(t *testing.T) {
 	today := settings.EffectiveFrom + 1
 	v := &store.Visit{Today: today, Plan: []store.PlannedDay{{Date: today}}}
 	v.Settings = []attendance.Settings{settings}
-	r := &visitRows{postings: []attendance.Posting{{From: today, Site: "soho", Jobs: []string{"bar", "host"}}}}
+	r := &ownVisit{postings: []attendance.Posting{{From: today, Site: "soho", Jobs: []string{"bar", "host"}}}}
 	for _, finalized := range []bool{false, true} {
 		if w := r.workplace(v, finalized); (w.Sites[0].Area != nil) != finalized || (w.Postings[0].Jobs != nil) != finalized {
 			t.Errorf("finalized %v: the phone gets %+v", finalized, w)

@@ -25,7 +25,16 @@ type (
 		Request  string `json:"request"`
 		Language string `json:"language"`
 	}
+	wireRecoveryCode struct {
+		wireArrival
+		Code string `json:"code"`
+	}
+	wireAssertion struct {
+		wireArrival
+		wirePasskey
+	}
 	wireMailCode struct {
+		wireArrival
 		Request string `json:"request"`
 		Code    string `json:"code"`
 	}
@@ -76,6 +85,34 @@ func (c *call) self() signin.Caller {
 	return signin.Caller{Actor: c.by(), Token: token}
 }
 
+// wireArrival is the part of a proof by which a device asks for its session at once.
+type wireArrival struct {
+	Token string `json:"token"`
+}
+
+// arrive passes the device's token, if there is one, to the sign-in that uses the call's context.
+func (w wireArrival) arrive(c *call) error {
+	if w.Token == "" {
+		return nil
+	}
+	token, ok := enrol.TokenDigest(w.Token)
+	if !ok {
+		return errTokenForm()
+	}
+	c.ctx = signin.WithArrival(c.ctx, signin.Arrival{Token: token, Platform: access.Platform(c.r.UserAgent())})
+	return nil
+}
+
+// proofRoute makes a route at which a device proves who its person is, and gets tickets.
+func proofRoute[W interface{ arrive(*call) error }](a *API, pattern string, answer func(*call, W) (any, error)) route {
+	return signInRoute(a, pattern, "", func(c *call, w W) (any, error) {
+		if err := w.arrive(c); err != nil {
+			return nil, err
+		}
+		return answer(c, w)
+	})
+}
+
 func oneTicket(o signin.Ticket, err error) (any, error) { return wireTickets{[]signin.Ticket{o}}, err }
 
 func asJSON(text []byte, err error) (any, error) { return jsontext.Value(text), err }
@@ -88,13 +125,13 @@ func (a *API) signInRoutes() []route {
 		signInRoute(a, "POST /v1/sign-in/mail", "", func(c *call, w wireMailRequest) (any, error) {
 			return nil, s.AskByMail(c.ctx, w.Email, w.Request, w.Language)
 		}),
-		signInRoute(a, "POST /v1/sign-in/mail/code", "", func(c *call, w wireMailCode) (any, error) {
+		proofRoute(a, "POST /v1/sign-in/mail/code", func(c *call, w wireMailCode) (any, error) {
 			tickets, err := s.ByMail(c.ctx, w.Request, w.Code)
 			return wireTickets{tickets}, err
 		}),
-		signInRoute(a, "POST /v1/sign-in/recovery", "", func(c *call, w wireTyped) (any, error) { return oneTicket(s.ByRecoveryCode(c.ctx, w.Code)) }),
+		proofRoute(a, "POST /v1/sign-in/recovery", func(c *call, w wireRecoveryCode) (any, error) { return oneTicket(s.ByRecoveryCode(c.ctx, w.Code)) }),
 		signInRoute(a, "POST /v1/sign-in/passkey/options", "", func(c *call, _ struct{}) (any, error) { return asJSON(s.BeginPasskey(c.ctx)) }),
-		signInRoute(a, "POST /v1/sign-in/passkey", "", func(c *call, w wirePasskey) (any, error) { return oneTicket(s.ByPasskey(c.ctx, w.Credential)) }),
+		proofRoute(a, "POST /v1/sign-in/passkey", func(c *call, w wireAssertion) (any, error) { return oneTicket(s.ByPasskey(c.ctx, w.Credential)) }),
 	}
 }
 

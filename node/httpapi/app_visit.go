@@ -16,8 +16,13 @@ import (
 // need.
 const maxHave = 1000
 
+// visitsPerCompany is how many visits of one company may be under way. It is far more than for other reads, because a visit
+// mostly waits for its batch. It allows a company about 1,500 visits a second at one node.
+const visitsPerCompany = 64
+
 func (a *API) visitRoutes() []route {
 	visit := a.appRoute("GET /v1/me/visit", auth.ReadMe, a.visit)
+	visit.answer = a.limitReadsTo(visitsPerCompany, a.withAttendance(a.visit))
 	visit.deadline = readDeadline
 	visit.readsCaller = true
 	return []route{visit, a.appRoute("PUT /v1/me/punches/{id}/place", auth.ReadMe, a.addPlace)}

@@ -39,7 +39,12 @@ const (
 // changing wraps the handler of a route that changes attendance, or that reads what such a route has stored. It reads the
 // request's body, names the caller for the audit log, and turns errors without a code into responses that invite a retry.
 func (a *API) changing(answer func(*call) (reply, error)) func(*call) (reply, error) {
-	return a.limitReads(func(c *call) (reply, error) {
+	return a.limitReads(a.withAttendance(answer))
+}
+
+// withAttendance is changing without the limit on concurrent requests.
+func (a *API) withAttendance(answer func(*call) (reply, error)) func(*call) (reply, error) {
+	return func(c *call) (reply, error) {
 		if a.deps.Attendance == nil || a.deps.Homes == nil || a.deps.Timesheet == nil {
 			return reply{}, noAttendance()
 		}
@@ -61,7 +66,7 @@ func (a *API) changing(answer func(*call) (reply, error)) func(*call) (reply, er
 			return reply{}, readError(err)
 		}
 		return reply{}, changeError(err)
-	})
+	}
 }
 
 // actor returns the caller as the audit log names her.

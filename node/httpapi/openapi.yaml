@@ -3015,7 +3015,7 @@ paths:
         required: true
         content:
           application/json:
-            schema: {$ref: "#/components/schemas/TypedCode"}
+            schema: {$ref: "#/components/schemas/RecoveryCode"}
       responses:
         "200":
           description: The result.
@@ -3053,7 +3053,7 @@ paths:
         required: true
         content:
           application/json:
-            schema: {$ref: "#/components/schemas/PasskeyResponse"}
+            schema: {$ref: "#/components/schemas/PasskeyAssertion"}
       responses:
         "200":
           description: The result.
@@ -5268,6 +5268,24 @@ components:
       properties:
         mail: {type: boolean}
         passkey_domain: {type: string}
+        takes_token: {type: boolean, description: "Every node accepts the member `token` with a code or a passkey."}
+    DeviceToken:
+      type: string
+      description: >-
+        A new token, as for POST /v1/session. Unless the sign-in leads to several companies, the offer is redeemed for this
+        token at once, which is faster. Repeat the token with the offer's code at POST /v1/session.
+    RecoveryCode:
+      type: object
+      required: [code]
+      properties:
+        code: {type: string}
+        token: {$ref: "#/components/schemas/DeviceToken"}
+    PasskeyAssertion:
+      type: object
+      required: [credential]
+      properties:
+        credential: {type: object, description: "The result of PublicKeyCredential.toJSON()."}
+        token: {$ref: "#/components/schemas/DeviceToken"}
     TypedCode:
       type: object
       required: [code]
@@ -5302,6 +5320,7 @@ components:
       properties:
         request: {type: string}
         code: {type: string}
+        token: {$ref: "#/components/schemas/DeviceToken"}
     NoMembers:
       type: object
     PasskeyOptions:

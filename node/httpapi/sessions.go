@@ -105,7 +105,7 @@ func (a *API) beginSession(c *call) (reply, error) {
 	}
 	token, ok := enrol.TokenDigest(w.Token)
 	if !ok {
-		return reply{}, punch.InvalidField("token", "must be pcs_ and 32 random bytes in base64url without padding")
+		return reply{}, errTokenForm()
 	}
 	if !a.codes.Allow() {
 		return reply{}, c.noSlot(punch.RateLimited, time.Second, "too many codes are tried at this node; try again")
@@ -121,6 +121,10 @@ func (a *API) beginSession(c *call) (reply, error) {
 		body.Roles = id.Roles()
 	}
 	return c.answerChange(body, true)
+}
+
+func errTokenForm() error {
+	return punch.InvalidField("token", "must be pcs_ and 32 random bytes in base64url without padding")
 }
 
 func (a *API) redeem(c *call, code, token string) (enrol.Session, error) {

@@ -103,7 +103,12 @@ const readsPerProcessor = 2
 // for this route (see readsPerProcessor). Requests with a body are exempt from that limit, because a slow sender would
 // occupy a slot.
 func (a *API) limitReads(answer func(*call) (reply, error)) func(*call) (reply, error) {
-	running := fairshare.NewShares(readsPerProcessor * max(2, runtime.GOMAXPROCS(0)))
+	return a.limitReadsTo(readsPerProcessor*max(2, runtime.GOMAXPROCS(0)), answer)
+}
+
+// limitReadsTo is limitReads with another limit for each company.
+func (a *API) limitReadsTo(share int, answer func(*call) (reply, error)) func(*call) (reply, error) {
+	running := fairshare.NewShares(share)
 	return a.inRoom(func(c *call) (reply, error) {
 		if c.caller.Company != "" && (c.r.Method == http.MethodGet || c.r.Method == http.MethodHead) {
 			release, err := running.Take(c.ctx)

@@ -25,14 +25,26 @@ type dueScan struct {
 	after     Due
 }
 
-// pollDue starts a scan of all due days. If a scan is still under way, the new one covers only the days that have become
+// pollDue starts a scan of the due days. If a scan is still under way, the new one covers only the days that have become
 // due since the last poll, and it runs first, because the scans form a stack. That way a no-show does not have to wait
 // behind a million days that have just ended in another time zone.
 func (s *sweeper) pollDue(now time.Time) {
-	scan := dueScan{at: s.polled, until: now}
-	if len(s.due) == 0 || len(s.due) == maxDueScans {
-		scan.at = attendance.MinDate.Time()
+	if len(s.due) == maxDueScans {
 		s.due = nil
+		s.dueSince.Rewind()
+	}
+	for company := range s.dueLeft {
+		// The days that a company was held back from may have grown too old for an ordinary poll.
+		if s.mayFold(company, now) {
+			s.dueSince.Rewind()
+		}
+		if s.mayFold(company, now) || !s.owns(company) {
+			delete(s.dueLeft, company)
+		}
+	}
+	scan := dueScan{at: s.polled, until: now}
+	if len(s.due) == 0 {
+		scan.at = s.dueSince.Next(now)
 	}
 	s.due = append(s.due, scan)
 }
@@ -44,6 +56,9 @@ func (s *sweeper) dueStep(ctx context.Context, now time.Time) (worked bool, err 
 	}
 	scan := &s.due[len(s.due)-1]
 	list, last, err := s.w.f.store.DueAtHome(ctx, s.w.home, scan.at, scan.after, scan.until, maxDue)
+	if err != nil {
+		s.dueSince.Rewind()
+	}
 	if last.IsZero() {
 		s.due = s.due[:len(s.due)-1]
 	} else {
@@ -59,6 +74,11 @@ func (s *sweeper) dueStep(ctx context.Context, now time.Time) (worked bool, err 
 	slices.SortFunc(touches, compareTouches)
 	for part := range transactions(touches, now) {
 		s.foldDue(ctx, part, now)
+	}
+	for _, d := range list {
+		if s.owns(d.Company) && !s.mayFold(d.Company, now) {
+			s.dueLeft[d.Company] = true
+		}
 	}
 	// When a scan has ended, the one below it gets a step at once. Otherwise, if steps are slow, each poll would add a
 	// new scan before the older ones got a turn.

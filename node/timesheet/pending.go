@@ -8,6 +8,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/store/fairshare"
+	"github.com/punchclock/punchclock/node/internal/store/lookback"
 )
 
 const (
@@ -17,14 +18,17 @@ const (
 	sweepPage = 50
 )
 
-// pendingScan works through the home's table pending, a page at a time. Roster changes, corrections and imports add rows
-// to that table in their own transaction, so their refolds survive a crash. The rows become jobs, which take turns. A row
-// is deleted only after its days are written, and only if its Mark is unchanged, so work may be repeated but is never
-// lost.
+// pendingScan works through the home's table pending. Roster changes, corrections and imports add rows to that table in
+// their own transaction, so their refolds survive a crash. Each poll asks which companies have new rows. The rows of those
+// companies are then read a page at a time, and become jobs, which take turns. A row is deleted only after its days are
+// written, and only if its Mark is unchanged, so work may be repeated but is never lost.
 type pendingScan struct {
-	more  bool
-	after string // the company after which the next page begins
-	jobs  []*job
+	polled    bool // the search for companies is due
+	since     lookback.Cursor
+	companies []string // a company stays until a read finds none of its rows
+	unread    []string // those of them that the current pass over all companies has not reached yet
+	more      bool     // a page is due
+	jobs      []*job
 }
 
 // job is a company's work from the table pending: either one row that stands for all employees, or rows of single
@@ -37,16 +41,35 @@ type job struct {
 func (j *job) company() string { return j.rows[0].Company }
 func (j *job) forAll() bool    { return j.rows[0].Employee == "" }
 
-// findPending reads a page of the table and turns it into jobs. The next page begins with the next company, so that one
+// pollPending adds this node's companies that have new rows in the table to those whose rows are read.
+func (s *sweeper) pollPending(ctx context.Context, now time.Time) error {
+	scan := &s.pending
+	found, err := s.w.f.store.WithPending(ctx, s.w.home, scan.since.Next(now))
+	if err != nil {
+		scan.since.Rewind()
+	}
+	found = slices.DeleteFunc(append(found, scan.companies...), func(company string) bool { return !s.owns(company) })
+	slices.Sort(found)
+	scan.companies = slices.Compact(found)
+	scan.polled = false
+	scan.more = len(scan.companies) > 0
+	return err
+}
+
+// findPending reads a page of the table and turns it into jobs. The next page has other companies, so that one
 // company's large import does not hide the work of others.
 func (s *sweeper) findPending(ctx context.Context) error {
 	scan := &s.pending
-	rows, err := s.w.f.store.PendingAtHome(ctx, s.w.home, scan.after, maxPending)
-	scan.more = len(rows) == maxPending
-	scan.after = ""
-	if scan.more {
-		scan.after = rows[maxPending-1].Company
+	if len(scan.unread) == 0 {
+		scan.unread = slices.Clone(scan.companies)
 	}
+	asked := scan.unread[:min(len(scan.unread), maxPending)]
+	rows, err := s.w.f.deps.Store.Pending(ctx, s.w.home, asked, maxPending)
+	if err != nil {
+		scan.more = false // until the next poll
+		return err
+	}
+	scan.advance(asked, rows)
 	for part := range runs(rows, func(p *Pending) string { return p.Company }) {
 		if !s.owns(part[0].Company) {
 			continue
@@ -57,7 +80,24 @@ func (s *sweeper) findPending(ctx context.Context) error {
 		}
 		scan.add(&job{rows: part})
 	}
-	return err
+	return nil
+}
+
+// advance moves past the companies that a page has covered, and forgets those that have no rows. It compares no ids,
+// because the database may sort them differently.
+func (p *pendingScan) advance(asked []string, rows []Pending) {
+	withRows := make(map[string]bool)
+	for i := range rows {
+		withRows[rows[i].Company] = true
+	}
+	// A full page says nothing about the companies that it lacks.
+	if len(rows) == maxPending {
+		p.unread = slices.DeleteFunc(p.unread, func(company string) bool { return withRows[company] })
+	} else {
+		p.companies = slices.DeleteFunc(p.companies, func(company string) bool { return !withRows[company] && slices.Contains(asked, company) })
+		p.unread = p.unread[len(asked):]
+	}
+	p.more = len(p.unread) > 0
 }
 
 // add queues a job. If the company already has a job of the same scope, which is either all employees or single ones, the
@@ -75,8 +115,11 @@ func (p *pendingScan) add(j *job) {
 // pendingStep folds a page of the oldest jobs. Jobs take turns, so an import of a large roster does not delay the others.
 func (s *sweeper) pendingStep(ctx context.Context, now time.Time) (worked bool, err error) {
 	scan := &s.pending
+	if scan.polled {
+		err = s.pollPending(ctx, now)
+	}
 	if worked = scan.more && len(scan.jobs) < maxPending; worked {
-		err = s.findPending(ctx)
+		err = errors.Join(err, s.findPending(ctx))
 	}
 
 	var page []touch

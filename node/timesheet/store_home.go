@@ -51,12 +51,8 @@ func (s oneByOne) DueAtHome(ctx context.Context, home region.Name, _ time.Time, 
 	return list, last, err
 }
 
-func (s oneByOne) PendingAtHome(ctx context.Context, home region.Name, after string, limit int) ([]Pending, error) {
-	companies, err := companiesOf(ctx, s, home)
-	if err != nil {
-		return nil, err
-	}
-	return s.Pending(ctx, home, companies[slices.Index(companies, after)+1:], limit)
+func (s oneByOne) WithPending(ctx context.Context, home region.Name, _ time.Time) ([]string, error) {
+	return companiesOf(ctx, s, home)
 }
 
 func (s oneByOne) DoneWithAll(ctx context.Context, home region.Name, rows []Pending) error {

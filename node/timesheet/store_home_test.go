@@ -3,7 +3,6 @@ package timesheet
 import (
 	"cmp"
 	"context"
-	"maps"
 	"slices"
 	"testing"
 	"testing/synctest"
@@ -53,11 +52,18 @@ func (m *modelStore) DueAtHome(_ context.Context, _ region.Name, at time.Time, a
 	return list, last, nil
 }
 
-func (m *modelStore) PendingAtHome(ctx context.Context, home region.Name, after string, limit int) ([]Pending, error) {
+// WithPending reports each state of a company's rows only once, except to a full search, as if the row were old by the
+// next poll. The sweeper must therefore remember the companies whose work is unfinished.
+func (m *modelStore) WithPending(_ context.Context, _ region.Name, since time.Time) (found []string, _ error) {
 	m.mu.Lock()
-	companies := page(slices.Collect(maps.Keys(m.companies)), after, len(m.companies))
-	m.mu.Unlock()
-	return m.Pending(ctx, home, companies, limit)
+	defer m.mu.Unlock()
+	for name, c := range m.companies {
+		if slices.ContainsFunc(c.pending, func(row Pending) bool { return since.IsZero() || !slices.Contains(c.reported, row) }) {
+			found = append(found, name)
+		}
+		c.reported = slices.Clone(c.pending)
+	}
+	return found, nil
 }
 
 func (m *modelStore) DoneWithAll(_ context.Context, _ region.Name, rows []Pending) error {
@@ -137,7 +143,7 @@ func TestAStoreWithoutBatchedMethodsIsSweptToo(t *testing.T) {
 		if day, _ := m.day(acme, "anna", date); day.Status != attendance.MissingOuts {
 			t.Errorf("when it is due the day is %q, want missing_out", day.Status)
 		}
-		if left, _ := m.PendingAtHome(t.Context(), "", "", 1); len(left) > 0 {
+		if left, _ := m.Pending(t.Context(), "", []string{acme}, 1); len(left) > 0 {
 			t.Errorf("%v is still pending", left)
 		}
 	})

@@ -42,6 +42,7 @@ type modelCompany struct {
 	adjusted  map[DayKey][]string
 	changes   []Change
 	pending   []Pending
+	reported  []Pending // as they were at the latest WithPending
 	foldedAt  map[DayKey]time.Time
 	holdings  []Holding
 	sources   []attendance.Source

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/internal/store/fairshare"
+	"github.com/punchclock/punchclock/node/internal/store/lookback"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -28,6 +29,8 @@ type sweeper struct {
 	away           time.Time // since when the listing of companies has been failing
 
 	due                 []dueScan
+	dueSince            lookback.Cursor
+	dueLeft             map[string]bool // the companies whose due days were skipped or have failed
 	pending             pendingScan
 	missed              missedScan
 	late                lateScan
@@ -98,7 +101,7 @@ func (c *sweep) wakeBy(t time.Time) {
 const listPage = 100_000
 
 func newSweeper(w *worker) *sweeper {
-	s := &sweeper{w: w}
+	s := &sweeper{w: w, dueLeft: make(map[string]bool)}
 	now := w.f.deps.Clock()
 	s.recent.round = now.Add(w.f.cfg.RecentEvery)
 	s.old.round = now.Add(w.f.cfg.OldEvery)
@@ -159,7 +162,7 @@ func (s *sweeper) step(ctx context.Context) (worked bool, err error) {
 		s.takeLost(now)
 		s.schedule(now)
 		s.polled = now
-		s.pending.more = true
+		s.pending.polled = true
 	}
 	for _, piece := range []func(context.Context, time.Time) (bool, error){s.dueStep, s.missedStep, s.lateStep, s.pendingStep, s.compareStep} {
 		did, failure := piece(ctx, now)
@@ -219,8 +222,8 @@ func (s *sweeper) list(ctx context.Context, now time.Time) (changed bool, err er
 	return changed, nil
 }
 
-// divide works out which companies this node owns. A company that it has just gained gets an urgent pass, because its
-// previous owner may have died, or it may just have arrived from another home.
+// divide works out which companies this node owns. A company that it has just gained gets an urgent pass, and the next
+// polls look for its old work too, because its previous owner may have died, or it may just have arrived from another home.
 func (s *sweeper) divide(view *region.View, now time.Time) {
 	before := s.companies
 	s.companies = make(map[string]*sweep, len(s.all))
@@ -236,6 +239,8 @@ func (s *sweeper) divide(view *region.View, now time.Time) {
 			c.wake = now
 			c.fresh = true
 			s.late.add(name)
+			s.dueSince.Rewind()
+			s.pending.since.Rewind()
 		}
 		s.companies[name] = c
 		c.owned = owns

@@ -3,6 +3,7 @@ package timesheet
 import (
 	"errors"
 	"fmt"
+	"slices"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -172,7 +173,7 @@ func TestALargeRosterIsFoldedInPagesAndHidesNoOtherCompany(t *testing.T) {
 		n := startNode(t, m, nil)
 		defer n.close()
 		s := newSweeper(&worker{f: n.Folder})
-		s.companies, s.pending.more = map[string]*sweep{"large": {owned: true}, "small": {owned: true}}, true
+		s.companies, s.pending.polled = map[string]*sweep{"large": {owned: true}, "small": {owned: true}}, true
 		var err error
 		for range 3 {
 			_, failure := s.pendingStep(t.Context(), time.Now())
@@ -181,6 +182,42 @@ func TestALargeRosterIsFoldedInPagesAndHidesNoOtherCompany(t *testing.T) {
 		large, small := len(m.companies["large"].pending), len(m.companies["small"].pending)
 		if err != nil || large != maxPending-2*sweepPage || small != 0 || m.folds.Load() != 3 {
 			t.Errorf("%d transactions leave %d and %d rows, want 3, %d and 0: %v", m.folds.Load(), large, small, maxPending-2*sweepPage, err)
+		}
+	})
+}
+
+func TestAFullPageHidesNoCompanyWhateverTheCollation(t *testing.T) {
+	// A database that ignores hyphens sorts ab first, and Go sorts it last.
+	scan := pendingScan{companies: []string{"a-z", "ab"}, unread: []string{"a-z", "ab"}}
+	scan.advance(scan.unread, slices.Repeat([]Pending{{Company: "ab"}}, maxPending))
+	if !scan.more || !slices.Equal(scan.unread, []string{"a-z"}) || len(scan.companies) != 2 {
+		t.Errorf("after a full page of ab the scan is %+v, want it to read a-z next", scan)
+	}
+}
+
+func TestDueDaysAreFoldedAsSoonAsTheirCompanyRecovers(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		time.Sleep(9 * time.Hour)
+		m := newModel("acme")
+		n := startNode(t, m, nil)
+		defer n.close()
+		date := dateNow()
+		m.commit("acme", "anna", punch.In, time.Now())
+		s := newSweeper(&worker{f: n.Folder})
+		s.companies = map[string]*sweep{"acme": {owned: true}}
+		s.foldDue(t.Context(), []touch{{company: "acme", employee: "anna", from: date, to: date}}, time.Now())
+
+		time.Sleep(16 * time.Hour) // the longest session ends now
+		s.companies["acme"].retry = time.Now().Add(3 * time.Minute)
+		for range 19 {
+			time.Sleep(10 * time.Second)
+			s.pollDue(time.Now())
+			if _, err := s.dueStep(t.Context(), time.Now()); err != nil {
+				t.Fatal(err)
+			}
+		}
+		if d, _ := m.day("acme", "anna", date); d.Status != attendance.MissingOuts {
+			t.Errorf("the day is %s after its company has recovered, want missing_out", d.Status)
 		}
 	})
 }

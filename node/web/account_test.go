@@ -101,6 +101,9 @@ func TestOwnerGetsBackByRecoveryCode(t *testing.T) {
 		p.hit("Continue")
 	}
 	try()
+	p.sees("Sign in to Café")
+	p.hit("Back") // which must not spend the code
+	try()
 	p.backAsOwner()
 	try()
 	p.sees("This code is wrong, used or expired")
@@ -154,6 +157,11 @@ func (w namedWorld) byPasskey(t *testing.T) {
 	p.hit("Back")
 	p.hit("Use a passkey") // the replay
 	p.sees("This passkey wasn't accepted")
+	try()
+	p.sees("Sign in to Café")
+	js[bool](p, `{ const now = Date.now; Date.now = () => now() + 6 * 60_000; } true`) // the next person finds the offer
+	p.hit("Sign in to Café <img src=x> as OLGA")
+	p.sees("This code is wrong, used or expired")
 	try()
 	p.backAsOwner()
 

@@ -15,8 +15,7 @@ import (
 	"github.com/punchclock/punchclock/node/crdb"
 )
 
-// commandTimeout bounds a command on the database. A schema change in three regions takes up to a minute on a small
-// cluster, and an import of 100,000 companies some minutes.
+// commandTimeout bounds a command on the database. An import of 100,000 companies takes some minutes.
 const commandTimeout = 15 * time.Minute
 
 // connectTimeout bounds the wait for an unresponsive database. It is short because an operator is waiting for the
@@ -80,10 +79,8 @@ type migrateCommand struct {
 	Regions []string `help:"Regions that the database must have, the primary region first. The command removes no region."`
 }
 
-// Run implements the command.
+// Run implements the command. It has no time limit of its own, because each migration has one.
 func (c *migrateCommand) Run(ctx context.Context, out io.Writer) error {
-	ctx, cancel := context.WithTimeout(ctx, commandTimeout)
-	defer cancel()
 	url, err := c.url()
 	if err != nil {
 		return err

@@ -11,7 +11,7 @@ import (
 
 // Access is the part of Store about roles and sign-ins.
 type Access interface {
-	signin.Store
+	signin.Database
 	AccessLimits(ctx context.Context, home, company string) (access.Limits, error)
 	InviteAs(ctx context.Context, by access.Actor, in access.Invite) ([]access.Invitation, error)
 	InviteByMailAs(ctx context.Context, by access.Actor, home string, in access.Invite, now time.Time) (notify.Invited, error)

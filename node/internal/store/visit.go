@@ -11,7 +11,7 @@ import (
 )
 
 type visitStore interface {
-	// Visit reads what an employee's phone shows when it opens, usually in one round trip.
+	// Visit reads what an employee's phone shows when it opens.
 	Visit(ctx context.Context, home string, q VisitQuery) (*Visit, error)
 	// VisitBalance adds up the stored days of a flexitime account until today.
 	VisitBalance(ctx context.Context, home string, q VisitQuery, today attendance.Date) (*VisitBalance, error)

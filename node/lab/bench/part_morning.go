@@ -157,7 +157,7 @@ func (t *site) measureLags(ctx context.Context, run *partRun, rate float64) erro
 	run.add("morning.p99", v.P99.Seconds(), "from the press to the receipt")
 	run.figure("morning.p99").Void = v.Void
 	run.add("morning.busy", v.cpu()*rate, "node and database; more than 0.7 if the machine has slowed down")
-	run.add("morning.node", v.node, "at %.0f visits/s; %d mails so far", rate, t.mail.messages.Load())
+	run.add("morning.node", v.node, "at %.0f visits/s; %d mails so far", rate, t.mails.Load())
 	run.add("morning.database", v.database, "%.1f statements", v.statements)
 	var days, wrong int
 	var p99 float64

@@ -9,12 +9,14 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"sync/atomic"
 	"time"
 
 	dto "github.com/prometheus/client_model/go"
 	"golang.org/x/sync/errgroup"
 
 	"github.com/punchclock/punchclock/node/lab/cluster"
+	"github.com/punchclock/punchclock/node/lab/mailsink"
 )
 
 // site is a population with a PostgreSQL server and a node of its own, so that CPU time and statements are its alone.
@@ -23,8 +25,9 @@ type site struct {
 	population
 	phones bool // the node terminates TLS
 	built  time.Time
-	mail   *mailSink
-	visits int // made so far
+	mail   *mailsink.Sink
+	mails  atomic.Int64 // that the sink has received
+	visits int          // made so far
 }
 
 var (
@@ -72,7 +75,7 @@ func (s *session) closeSites(ctx context.Context, keepMillion bool) (err error) 
 			err = errors.Join(err, t.node().Kill(), t.env.Close(ctx))
 		}
 		if t.mail != nil {
-			t.mail.close()
+			t.mail.Close()
 		}
 	}
 	return err
@@ -180,10 +183,10 @@ func (t *site) copyData(ctx context.Context, from, to string) error {
 }
 
 func (t *site) startNode(ctx context.Context) (err error) {
-	if t.mail, err = newMailSink(); err != nil {
+	if t.mail, err = mailsink.Start(func([]byte) { t.mails.Add(1) }); err != nil {
 		return err
 	}
-	settings := map[string]string{"mail-server": t.mail.Addr().String(), "mail-tls": "none", "mail-from": "clock@example.com"}
+	settings := map[string]string{"mail-server": t.mail.Addr(), "mail-tls": "none", "mail-from": "clock@example.com"}
 	settings["mail-interval"] = "30s" // so that the no-shows' mail falls into the measured minute
 	if t.phones {
 		settings["public-cert-file"], settings["public-key-file"] = t.certificates().Node(regions[0])

@@ -171,13 +171,13 @@ async function preview(code) {
   return undefined;
 }
 
-async function redeem(code, fromLink) {
-  const offer = await preview(code);
+async function redeem(code, fromLink, known) {
+  const offer = known?.offer ?? await preview(code);
   const expected = offer ?? (atKiosk ? { role: "kiosk" } : {});
   if (atKiosk && expected.role !== "kiosk") throw failure({ code: "not_kiosk" });
   const asks = fromLink || (expected.role && affectedBy(expected).length);
   if (asks && !await agree(expected, fromLink && code)) return false;
-  let mine = read("enrolling");
+  let mine = known?.token ? { code, token: known.token } : read("enrolling");
   if (mine?.code !== code) mine = { code, token: `pcs_${base64url(crypto.getRandomValues(new Uint8Array(32)))}` };
   write("enrolling", mine);
   const { status, data } = await request(undefined, { method: "POST", path: "/v1/session", body: mine });
@@ -192,7 +192,7 @@ async function redeem(code, fromLink) {
 // enrol exchanges a one-time code for a session and puts it in use. It asks first if that affects someone else, and returns
 // undefined if the person declines. After an error whose code is not "not_found" or "invalid", the code still works: the
 // same code is sent with the same token again.
-export const enrol = async (text) => (await redeem(plain(text)) ? signIn() : undefined);
+export const enrol = async (text, known) => (await redeem(plain(text), false, known) ? signIn() : undefined);
 
 // openCodeLink leaves the code in the address until the person has decided, so that a mail app's "Open in browser" works.
 async function openCodeLink(code) {

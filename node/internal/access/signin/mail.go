@@ -37,7 +37,7 @@ func (s *Service) AskByMail(ctx context.Context, email, request, language string
 	email = strings.ToLower(strings.TrimSpace(email))
 	_, random := enrol.TokenDigest(request)
 	switch {
-	case s.mail == nil:
+	case s.deps.Mail == nil:
 		return punch.Retryable(punch.Unavailable, time.Minute, "this deployment sends no e-mail", nil)
 	case len(email) > maxAddress || !strings.Contains(email, "@"):
 		return punch.InvalidField("email", "must be an e-mail address of at most %d bytes", maxAddress)
@@ -80,7 +80,11 @@ func (s *Service) sendIfKnown(ctx context.Context, l letter) error {
 	ctx, cancel := context.WithTimeout(ctx, letterTimeout)
 	defer cancel()
 	address := AddressDigest(l.to)
-	_, err := s.eachCompany(ctx, address, func(ctx context.Context, h Holders) (Ticket, error) {
+	companies, err := s.HoldersOf(ctx, address)
+	if err != nil {
+		return err
+	}
+	_, err = eachCompany(ctx, companies, func(ctx context.Context, h Holders) (Ticket, error) {
 		if h.Suspended {
 			return Ticket{}, Refused()
 		}
@@ -88,7 +92,7 @@ func (s *Service) sendIfKnown(ctx context.Context, l letter) error {
 	})
 	switch {
 	case err == nil:
-		return s.mail.Send(ctx, l.to, l.language, l.code)
+		return s.deps.Mail.Send(ctx, l.to, l.language, l.code)
 	case final(err):
 		return nil
 	}
@@ -106,18 +110,21 @@ func (s *Service) ByMail(ctx context.Context, request, code string) ([]Ticket, e
 	if subtle.ConstantTimeCompare([]byte(c.Answer), []byte(answer)) != 1 {
 		return nil, Refused()
 	}
-	return s.eachCompany(ctx, c.Address, func(ctx context.Context, h Holders) (Ticket, error) {
-		return s.OfferToAddress(ctx, h, c.Address, ticketCode(request, code, h.Company))
-	})
-}
-
-// eachCompany calls do concurrently for each company in which someone has had the address, and collects the tickets. It
-// fails only if do succeeds for no company.
-func (s *Service) eachCompany(ctx context.Context, address string, do func(context.Context, Holders) (Ticket, error)) ([]Ticket, error) {
-	companies, err := s.HoldersOf(ctx, address)
+	companies, err := s.HoldersOf(ctx, c.Address)
 	if err != nil {
 		return nil, err
 	}
+	if len(companies) > 1 {
+		ctx = WithArrival(ctx, Arrival{}) // the person chooses first, and a token serves only one session
+	}
+	return eachCompany(ctx, companies, func(ctx context.Context, h Holders) (Ticket, error) {
+		ticket := ticketCode(request, code, h.Company)
+		return s.unlessBegun(ctx, ticket, func() (Ticket, error) { return s.OfferToAddress(ctx, h, c.Address, ticket) })
+	})
+}
+
+// eachCompany calls do concurrently for each company, and collects the tickets. It fails only if do succeeds for no company.
+func eachCompany(ctx context.Context, companies []Holders, do func(context.Context, Holders) (Ticket, error)) ([]Ticket, error) {
 	ctx, cancel := context.WithTimeout(ctx, homeTimeout)
 	defer cancel()
 	tickets := make([]Ticket, len(companies))

@@ -17,7 +17,7 @@ func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 
 // rosters has the companies of each address. The home of the company "away" never answers.
 type rosters struct {
-	Store
+	Database
 	holders map[string][]Holders
 }
 
@@ -41,10 +41,10 @@ func TestACodeNeedsOneWorkingCompany(t *testing.T) {
 			sent = append(sent, to)
 			return nil
 		}}
-		s, err := New(rosters{holders: map[string][]Holders{
+		s, err := New(Party{}, Deps{Mail: mail, Log: slog.New(slog.DiscardHandler), Database: rosters{holders: map[string][]Holders{
 			AddressDigest("books@a.example"):     {{Company: "away"}, {Company: "cafe"}},
 			AddressDigest("suspended@a.example"): {{Company: "shut", Suspended: true}},
-		}}, Party{}, mail, slog.New(slog.DiscardHandler))
+		}}})
 		if err != nil {
 			t.Fatal(err)
 		}

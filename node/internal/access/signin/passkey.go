@@ -2,12 +2,14 @@ package signin
 
 import (
 	"context"
+	"encoding/base64"
 	"encoding/json"
 	"fmt"
 	"net"
 	"net/url"
 	"strconv"
 	"strings"
+	"time"
 
 	"github.com/go-webauthn/webauthn/protocol"
 	"github.com/go-webauthn/webauthn/webauthn"
@@ -173,11 +175,44 @@ func (s *Service) BeginPasskey(ctx context.Context) ([]byte, error) {
 	if s.party == nil {
 		return nil, noPasskeys()
 	}
-	options, ceremony, err := s.party.BeginDiscoverableLogin()
+	if s.deps.Mixed() {
+		options, ceremony, err := s.party.BeginDiscoverableLogin()
+		if err != nil {
+			return nil, err
+		}
+		return s.keep(ctx, "assertion", options, ceremony)
+	}
+	key, err := s.deps.Database.ChallengeKey(ctx)
 	if err != nil {
 		return nil, err
 	}
-	return s.keep(ctx, "assertion", options, ceremony)
+	options, _, err := s.party.BeginDiscoverableLogin(webauthn.WithChallenge(newChallenge(key, time.Now())))
+	if err != nil {
+		return nil, err
+	}
+	return json.Marshal(options)
+}
+
+// resumeAssertion returns the ceremony that BeginPasskey began with a challenge. It spends a stored challenge. For a signed
+// one it returns the value for Credential.Spends.
+func (s *Service) resumeAssertion(ctx context.Context, text string) (ceremony webauthn.SessionData, spends string, err error) {
+	challenge, err := base64.RawURLEncoding.DecodeString(text)
+	if err != nil || len(challenge) != challengeBytes || s.party == nil {
+		ceremony, err = s.resume(ctx, "assertion", text)
+		return ceremony, "", err
+	}
+	key, err := s.deps.Database.ChallengeKey(ctx)
+	if err != nil {
+		return ceremony, "", err
+	}
+	if !isOpen(challenge, key, time.Now()) {
+		return ceremony, "", Refused()
+	}
+	_, begun, err := s.party.BeginDiscoverableLogin(webauthn.WithChallenge(challenge))
+	if err != nil {
+		return ceremony, "", err
+	}
+	return *begun, Digest("spent", string(challenge)), nil
 }
 
 // ByPasskey checks an assertion. It keeps no signature counter, because synced passkeys have none.
@@ -186,7 +221,7 @@ func (s *Service) ByPasskey(ctx context.Context, response []byte) (Ticket, error
 	if err != nil {
 		return Ticket{}, punch.InvalidField("credential", "must be the JSON of a PublicKeyCredential: %v", err)
 	}
-	ceremony, err := s.resume(ctx, "assertion", signed.Response.CollectedClientData.Challenge)
+	ceremony, spends, err := s.resumeAssertion(ctx, signed.Response.CollectedClientData.Challenge)
 	if err != nil {
 		return Ticket{}, err
 	}
@@ -202,6 +237,11 @@ func (s *Service) ByPasskey(ctx context.Context, response []byte) (Ticket, error
 	if _, err := s.party.ValidateDiscoverableLogin(func(_, _ []byte) (webauthn.User, error) { return h, nil }, ceremony, signed); err != nil {
 		return Ticket{}, Refused()
 	}
-	// The code can be random, because the challenge is spent and the request cannot be repeated.
-	return s.OfferToCredential(ctx, c, enrol.NewCode())
+	c.Spends = spends
+	// The challenge is spent, so only the device that has got the session can repeat the request, by naming its token.
+	code := enrol.NewCode()
+	if token := ArrivalOf(ctx).Token; token != "" {
+		code = ticketCode(signed.Response.CollectedClientData.Challenge, token)
+	}
+	return s.unlessBegun(ctx, code, func() (Ticket, error) { return s.OfferToCredential(ctx, c, code) })
 }

@@ -7,6 +7,8 @@ import (
 	"time"
 
 	"github.com/go-webauthn/webauthn/webauthn"
+
+	"github.com/punchclock/punchclock/node/punch"
 )
 
 // Mail is what the Service needs from its node to send codes by e-mail.
@@ -18,12 +20,21 @@ type Mail struct {
 	Paused   func(home string) bool
 }
 
+// Deps are what a Service works with.
+type Deps struct {
+	Database Database
+	Mail     *Mail // nil turns codes by e-mail off
+	// Mixed reports whether nodes of another release are running. Those of release 0.4 know neither signed challenges nor
+	// an Arrival, and any node may get the next request of a sign-in.
+	Mixed func() bool
+	Log   *slog.Logger
+}
+
 // Service implements the ways to sign in again.
 type Service struct {
 	Store
-	log     *slog.Logger
+	deps    Deps
 	party   *webauthn.WebAuthn // nil without a domain
-	mail    *Mail              // nil without an SMTP server
 	letters chan letter
 }
 
@@ -37,9 +48,9 @@ const (
 	indexAllEvery = 24 * time.Hour
 )
 
-// New returns a Service. Passkeys are off if the domain is empty, and codes by e-mail if mail is nil.
-func New(store Store, party Party, mail *Mail, log *slog.Logger) (*Service, error) {
-	s := &Service{Store: store, log: log, mail: mail, letters: make(chan letter, maxLetters)}
+// New returns a Service. Passkeys are off if the domain is empty.
+func New(party Party, deps Deps) (*Service, error) {
+	s := &Service{Store: deps.Database, deps: deps, letters: make(chan letter, maxLetters)}
 	var err error
 	if party.Domain != "" {
 		s.party, err = party.open()
@@ -51,22 +62,34 @@ func New(store Store, party Party, mail *Mail, log *slog.Logger) (*Service, erro
 type Ways struct {
 	Mail          bool   `json:"mail"`
 	PasskeyDomain string `json:"passkey_domain,omitempty"`
+	// TakesToken says that every node accepts an Arrival.
+	TakesToken bool `json:"takes_token,omitzero"`
 }
 
 // Ways returns the ways to sign in that this node offers.
 func (s *Service) Ways() Ways {
-	w := Ways{Mail: s.mail != nil}
+	w := Ways{Mail: s.deps.Mail != nil, TakesToken: !s.deps.Mixed()}
 	if s.party != nil {
 		w.PasskeyDomain = s.party.Config.RPID
 	}
 	return w
 }
 
+// unlessBegun returns the result of a sign-in whose ticket has a known code. After a refusal it looks whether the device has
+// already redeemed that code, because a device repeats its request if the response is lost.
+func (s *Service) unlessBegun(ctx context.Context, code string, signIn func() (Ticket, error)) (Ticket, error) {
+	o, err := signIn()
+	if punch.CodeOf(err) == punch.NotFound && ArrivalOf(ctx).Token != "" {
+		return s.PreviewCode(ctx, code)
+	}
+	return o, err
+}
+
 // Run does the background work until ctx ends.
 func (s *Service) Run(ctx context.Context) {
 	var work sync.WaitGroup
 	defer work.Wait()
-	if s.mail != nil {
+	if s.deps.Mail != nil {
 		work.Go(func() { s.index(ctx) })
 		for range senders {
 			work.Go(func() { s.sendLetters(ctx) })
@@ -83,19 +106,19 @@ func (s *Service) Run(ctx context.Context) {
 func (s *Service) index(ctx context.Context) {
 	var since map[string]time.Time
 	var all time.Time
-	for awake := true; awake; awake = sleep(ctx, s.mail.Interval) {
+	for awake := true; awake; awake = sleep(ctx, s.deps.Mail.Interval) {
 		if time.Since(all) > indexAllEvery {
 			since = make(map[string]time.Time)
 			all = time.Now()
 		}
-		for _, home := range s.mail.Homes() {
+		for _, home := range s.deps.Mail.Homes() {
 			began := time.Now()
-			if !s.mail.Paused(home) && s.attempt(ctx, "new addresses cannot sign in yet", func(ctx context.Context) error {
+			if !s.deps.Mail.Paused(home) && s.attempt(ctx, "new addresses cannot sign in yet", func(ctx context.Context) error {
 				return s.IndexAddresses(ctx, home, since[home], func(company string) bool {
-					for s.mail.Paused(home) && ctx.Err() == nil {
+					for s.deps.Mail.Paused(home) && ctx.Err() == nil {
 						sleep(ctx, time.Second)
 					}
-					return s.mail.Owns(home, company)
+					return s.deps.Mail.Owns(home, company)
 				})
 			}) {
 				since[home] = began.Add(-indexOverlap)
@@ -110,7 +133,7 @@ func (s *Service) attempt(ctx context.Context, failure string, do func(context.C
 	defer cancel()
 	err := do(limited)
 	if err != nil && ctx.Err() == nil {
-		s.log.WarnContext(ctx, "sign-in: background work failed", "effect", failure, "error", err)
+		s.deps.Log.WarnContext(ctx, "sign-in: background work failed", "effect", failure, "error", err)
 	}
 	return err == nil
 }

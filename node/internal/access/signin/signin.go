@@ -4,6 +4,10 @@
 // Every one of these ways ends in a Ticket, which is an ordinary one-time code. So all sessions begin, are cached and end
 // in the same way, on nodes of older releases too. A ticket's code is derived from the secret that the person presented,
 // which makes a repeated request harmless and lets each secret begin only one session.
+//
+// The tables of signing in are GLOBAL on CockroachDB, where each commit to them takes most of a second. So a passkey's
+// challenge is signed instead of stored, and a device can have its ticket redeemed in the commit that stores the ticket
+// (see Arrival). A sign-in then needs one such commit, and one more for a code by e-mail.
 package signin
 
 import (
@@ -95,7 +99,33 @@ type Key struct {
 
 // Credential is a passkey or a recovery code. Document holds the public key of a passkey, or the digest of the ticket that
 // a recovery code leads to.
-type Credential struct{ Digest, Company, Subject, Platform, Document string }
+type Credential struct {
+	Digest, Company, Subject, Platform, Document string
+	// Spends is the digest of the signed challenge with which a passkey was just presented, and otherwise empty.
+	// OfferToCredential stores it with the ticket, and refuses a challenge that is already stored.
+	Spends string
+}
+
+// Arrival describes a device that wants its session at once. If a sign-in leads to only one company, its ticket is then
+// redeemed for the device's token. POST /v1/session with that code and token only repeats the result.
+type Arrival struct {
+	Token    string // a digest
+	Platform string
+}
+
+type arrivalKey struct{}
+
+// WithArrival returns a context in which tickets are redeemed at once. The Arrival travels in the context because the
+// methods of Service and Store are released.
+func WithArrival(ctx context.Context, a Arrival) context.Context {
+	return context.WithValue(ctx, arrivalKey{}, a)
+}
+
+// ArrivalOf returns what WithArrival has set, or the zero value.
+func ArrivalOf(ctx context.Context) Arrival {
+	a, _ := ctx.Value(arrivalKey{}).(Arrival)
+	return a
+}
 
 // Challenge is a sign-in that has begun. Address is a digest, and empty for a passkey.
 type Challenge struct{ Digest, Address, Answer string }
@@ -107,8 +137,16 @@ type Holders struct {
 	Suspended bool
 }
 
-// Store is the database. Its methods return Refused for whatever they do not find.
+// Database is all that a Service needs of the database.
+type Database interface {
+	Store
+	// ChallengeKey returns the deployment's key for signing challenges, and creates it on first use.
+	ChallengeKey(ctx context.Context) (string, error)
+}
+
+// Store is the released part of Database. Its methods return Refused for whatever they do not find.
 type Store interface {
+	// PreviewCode returns the ticket of a code that is unused, or that the context's Arrival has redeemed.
 	PreviewCode(ctx context.Context, code string) (Ticket, error)
 	// AddChallenge stores a challenge, within the limits on e-mails. It returns false if an earlier request has already
 	// stored the challenge.

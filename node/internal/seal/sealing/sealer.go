@@ -15,6 +15,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/internal/seal"
 	"github.com/punchclock/punchclock/node/internal/store/fairshare"
+	"github.com/punchclock/punchclock/node/internal/store/lookback"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -57,6 +58,7 @@ type Sealer struct {
 	keyFile, keyFault string
 	keys              atomic.Pointer[seal.Keys]
 	woken             chan job
+	searched          map[string]lookback.Cursor // by home; only Run uses it
 	entries, failures metric.Int64Counter
 }
 
@@ -65,7 +67,7 @@ type job struct{ home, company string }
 // New returns a Sealer that signs with the keys in keyFile. A file that cannot be used is logged and read again at each
 // poll instead of causing an error, because it must not keep a node from taking punches.
 func New(keyFile string, deps Deps) (*Sealer, error) {
-	s := &Sealer{deps: deps, keyFile: keyFile, woken: make(chan job, duePage)}
+	s := &Sealer{deps: deps, keyFile: keyFile, woken: make(chan job, duePage), searched: make(map[string]lookback.Cursor)}
 	meter := deps.Meter.Meter("punchclock/sealing")
 	var err1, err2 error
 	s.entries, err1 = meter.Int64Counter("punchclock.seals.entries", metric.WithUnit("{entry}"),
@@ -157,8 +159,14 @@ func (s *Sealer) poll(ctx context.Context, add func(job)) {
 			continue
 		}
 		attempt, cancel := context.WithTimeout(ctx, pollEvery)
-		due, err := s.deps.Store.SealsDue(attempt, home, duePage)
+		cursor := s.searched[home]
+		due, err := s.deps.Store.SealsDue(attempt, home, cursor.Next(time.Now()), duePage)
 		cancel()
+		// Work that has waited this long may be left for longer, and must stay within reach of the next poll.
+		if err != nil || len(due) > 0 && due[0].Waited > takeOverAfter {
+			cursor.Rewind()
+		}
+		s.searched[home] = cursor
 		// Debug level is enough, because the health watcher reports a database that does not respond.
 		if err != nil {
 			s.deps.Log.DebugContext(ctx, "the work of sealing is unknown", "home", home, "error", err)

@@ -26,8 +26,8 @@ type Store interface {
 }
 
 type queue interface {
-	// SealsDue returns companies of a home with work, those that have waited longest first.
-	SealsDue(ctx context.Context, home string, limit int) ([]Due, error)
+	// SealsDue returns companies of a home whose work has become due after since, those that have waited longest first.
+	SealsDue(ctx context.Context, home string, since time.Time, limit int) ([]Due, error)
 	// SealNext appends a company's next entries in one transaction, and reports whether there may be more.
 	SealNext(ctx context.Context, home, company string, k *seal.Keys) (appended int, more bool, err error)
 	// PostponeSeals delays a company's work, so that its failure does not hold up other companies.

@@ -31,14 +31,14 @@ type Config struct {
 	// PostgreSQL says that one server at most accepts writes, and that a commit may have to wait for a standby.
 	PostgreSQL bool
 
-	Writes, Reads, Control, Background PoolConfig
+	Writes, Reads, Control, Background, SignIn PoolConfig
 }
 
 // PoolConfig describes the pool for one kind of work.
 type PoolConfig struct {
 	Name    string                                 // in metrics and in application_name
 	Attempt time.Duration                          // becomes Pool.Attempt
-	Size    int                                    // 0 leaves the pool out, which only Background allows
+	Size    int                                    // 0 leaves the pool out, which only Background and SignIn allow
 	Idle    int                                    // connections that are kept open and idle
 	Opens   int                                    // connections that may be opened at the same time
 	Orphans int                                    // statements that may outlive their callers; see Pool
@@ -66,7 +66,9 @@ func Open(ctx context.Context, cfg Config, deps Deps) (*Gateways, error) {
 		for _, c := range []struct {
 			target **Pool
 			PoolConfig
-		}{{&g.Writes, cfg.Writes}, {&g.Reads, cfg.Reads}, {&g.Control, cfg.Control}, {&g.Background, cfg.Background}} {
+		}{
+			{&g.Writes, cfg.Writes}, {&g.Reads, cfg.Reads}, {&g.Control, cfg.Control}, {&g.Background, cfg.Background}, {&g.SignIn, cfg.SignIn},
+		} {
 			if c.Size == 0 {
 				continue
 			}

@@ -62,6 +62,7 @@ type Gateway struct {
 	Reads       *Pool           // read punches
 	Control     *Pool           // all other statements
 	Background  *Pool           // folds, sweeps and moves, which give way to punches; may be nil
+	SignIn      *Pool           // sign-ins; may be nil
 	pingConfig  *pgx.ConnConfig // for pings when no connection is idle, since a busy pool does not mean a dead gateway
 	files       *tlsFiles       // gives each new connection the present certificates
 	health      atomic.Int32    // a Health
@@ -82,6 +83,14 @@ func (g *Gateway) BackgroundPool() *Pool {
 		return g.Control
 	}
 	return g.Background
+}
+
+// SignInPool returns the pool for sign-ins, or Control if the database was opened without such a pool.
+func (g *Gateway) SignInPool() *Pool {
+	if g.SignIn == nil {
+		return g.Control
+	}
+	return g.SignIn
 }
 
 // Health says how well a gateway answers. A smaller value is better.
@@ -164,7 +173,7 @@ func (gs *Gateways) Close() {
 		defer close(closed)
 		var pools sync.WaitGroup
 		for _, g := range gs.All {
-			for _, pool := range []*Pool{g.Writes, g.Reads, g.Control, g.Background} {
+			for _, pool := range []*Pool{g.Writes, g.Reads, g.Control, g.Background, g.SignIn} {
 				if pool != nil {
 					pools.Go(pool.Close)
 				}

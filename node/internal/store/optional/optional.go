@@ -29,8 +29,9 @@ type BatchedSweeps[Due, Pending, Work, RulesVersions, Sheet any] interface {
 	DueAtHome(
 		ctx context.Context, home region.Name, at time.Time, after Due, until time.Time, limit int,
 	) (list []Due, last time.Time, err error)
-	// PendingAtHome returns the queued refolds of the companies whose ids sort behind after.
-	PendingAtHome(ctx context.Context, home region.Name, after string, limit int) ([]Pending, error)
+	// WithPending returns at least the companies that have a refold which was queued after since. It may miss those of the
+	// last seconds.
+	WithPending(ctx context.Context, home region.Name, since time.Time) ([]string, error)
 	// DoneWithAll removes finished refolds from the queue. Unlike Store.Done it accepts rows of several companies.
 	DoneWithAll(ctx context.Context, home region.Name, rows []Pending) error
 	// SmallCompanies returns, by company, the employees who have a punch or a day in the first span of its work, and also

@@ -33,10 +33,7 @@ func Explain(ctx context.Context, conn *pgx.Conn, cockroach bool, regions []stri
 	if len(regions) == 0 {
 		return nil, errors.New("the database has no regions: run `punchclock migrate`")
 	}
-	for _, s := range parse(list) {
-		if cockroach && !s.Cockroach || !cockroach && !s.Postgres {
-			continue
-		}
+	for _, s := range For(cockroach) {
 		r := Result{Statement: s}
 		if r.Plan, err = explain(ctx, conn, s.SQL, regions); err != nil && (!errors.As(err, &r.Err) || conn.IsClosed()) {
 			return results, fmt.Errorf("explain %s: %w", s.SQL, err)

@@ -22,7 +22,6 @@ var recording = flag.String("recording", "", "write statements.txt from this fil
 
 var (
 	keyword     = regexp.MustCompile(`\b(SELECT|INSERT|UPDATE|DELETE|FROM|JOIN|WHERE|AND|ORDER|LIMIT)\b|\$\d|\w_\w+, `)
-	homeAsText  = regexp.MustCompile(`CAST\('[^']+' AS crdb_internal_region\)`) // other databases have other regions
 	explainable = regexp.MustCompile(`^\(?(SELECT|INSERT|UPDATE|DELETE|WITH) `)
 )
 
@@ -41,7 +40,7 @@ func TestTheListIsCurrent(t *testing.T) {
 	}
 	merged := make(map[string]Statement)
 	for _, s := range parse(mustRead(t, *recording)) {
-		s.SQL = homeAsText.ReplaceAllLiteralString(s.SQL, `$1::text::crdb_internal_region`)
+		s.SQL = Listed(s.SQL)
 		// Some tests send statements of their own through the product's pools.
 		if explainable.MatchString(s.SQL) && (slices.Contains(product, s.SQL) || !slices.Contains(tests, s.SQL)) {
 			m := merged[s.SQL]
@@ -54,6 +53,30 @@ func TestTheListIsCurrent(t *testing.T) {
 	}
 	if err := os.WriteFile("statements.txt", text, 0o600); err != nil {
 		t.Fatal(err)
+	}
+}
+
+var (
+	// administration is the SQL about roles, servers and the schema, which is sent on connections that are not recorded.
+	administration = regexp.MustCompile(`\bpg_|information_schema|\[SHOW|crdb_internal\.|has_column_privilege`)
+	// rewritten are the parts of a literal that the store replaces before it sends a statement.
+	rewritten = regexp.MustCompile(`%(\[\d\])?[sdv]|\$\d*|HERE\(\w+\)|(LEFT )?JOIN \w+|FOR SHARE OF h|/\*.*?\*/`)
+)
+
+// TestTheListIsComplete finds a statement that no recorded test sends, and that therefore escapes `doctor --statements`
+// and the vocabulary. It sees only literals that begin a statement, and not the conditions that are added to them.
+func TestTheListIsComplete(t *testing.T) {
+	longtest.Skip(t, "it needs a current recording")
+	product, _ := sqlInSource(t)
+	for _, literal := range product {
+		// This one only asks whether a server knows the label of a region that is being added.
+		probe := strings.HasPrefix(literal, `SELECT EXISTS (SELECT 1 FROM homes WHERE crdb_region`)
+		if !explainable.MatchString(literal) || administration.MatchString(literal) || probe {
+			continue
+		}
+		if slices.ContainsFunc(rewritten.Split(literal, -1), func(piece string) bool { return !strings.Contains(list, strings.TrimSpace(piece)) }) {
+			t.Errorf("no test of scripts/test-relay sends this statement: %s", literal)
+		}
 	}
 }
 

@@ -4,6 +4,8 @@ package statements
 
 import (
 	_ "embed" // for the list
+	"regexp"
+	"slices"
 	"strings"
 )
 
@@ -36,6 +38,19 @@ func OneLine(sql string) string {
 		words = append(words, strings.Fields(line)...)
 	}
 	return strings.Join(words, " ")
+}
+
+// regionAsConstant is how some statements name their region on PostgreSQL.
+var regionAsConstant = regexp.MustCompile(`CAST\('[^']+' AS crdb_internal_region\) AND \$1::text IS NOT NULL`)
+
+// Listed returns the form in which the list has a statement that a pool has sent. That form is the same in every region.
+func Listed(sql string) string {
+	return regionAsConstant.ReplaceAllLiteralString(OneLine(sql), `$1::text::crdb_internal_region`)
+}
+
+// For returns the statements that an engine gets.
+func For(cockroach bool) []Statement {
+	return slices.DeleteFunc(parse(list), func(s Statement) bool { return cockroach && !s.Cockroach || !cockroach && !s.Postgres })
 }
 
 func parse(text string) (all []Statement) {

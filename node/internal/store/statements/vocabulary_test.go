@@ -156,3 +156,50 @@ func TestTermsOutsideTheVocabularyAreFound(t *testing.T) {
 		}
 	}
 }
+
+// limitsCorrelatedSubquery reports whether a statement has a LIMIT in a subquery that refers to a table outside of it.
+func limitsCorrelatedSubquery(sql string) bool {
+	tokens := sqlToken.FindAllString(sql, -1)
+	var open []int
+	limited := make(map[int]bool) // by the position of the subquery's opening parenthesis
+	for i, token := range tokens {
+		switch {
+		case token == "(":
+			open = append(open, i)
+		case token == "LIMIT" && len(open) > 0:
+			limited[open[len(open)-1]] = true
+		case token == ")":
+			start := open[len(open)-1]
+			open = open[:len(open)-1]
+			if limited[start] && refersOutside(tokens[start:i]) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// refersOutside reports whether the tokens qualify a column with a name that does not stand alone among them.
+func refersOutside(tokens []string) bool {
+	return slices.ContainsFunc(tokens, func(token string) bool {
+		table, _, qualified := strings.Cut(token, ".")
+		return qualified && sqlName.MatchString(token) && !slices.Contains(tokens, table)
+	})
+}
+
+func TestNoCorrelatedSubqueryHasALimit(t *testing.T) {
+	for sql, want := range map[string]bool{
+		`SELECT 1 FROM homes AS h WHERE (SELECT e.email FROM employees AS e WHERE e.company_id = h.company_id LIMIT 1) > ''`:  true,
+		`SELECT 1 FROM unnest($1) AS u (id), LATERAL (SELECT t.day FROM punches AS t WHERE t.company_id = u.id LIMIT 5) AS t`: true,
+		`SELECT (SELECT p.day FROM punches AS p WHERE p.company_id = $1 LIMIT 1) FROM homes AS h LIMIT 1`:                     false,
+	} {
+		if got := limitsCorrelatedSubquery(sql); got != want {
+			t.Errorf("got %t for %s, want %t", got, sql, want)
+		}
+	}
+	for _, statement := range parse(list) {
+		if statement.Cockroach && limitsCorrelatedSubquery(statement.SQL) {
+			t.Errorf("CockroachDB may apply this limit only after reading all rows; send a statement for each key instead: %s", statement.SQL)
+		}
+	}
+}

@@ -2,21 +2,39 @@ package sqlrelay
 
 import (
 	"bytes"
+	"fmt"
+	"hash/crc32"
 	"math/rand/v2"
 	"strings"
 	"sync"
 )
 
-// To inject a conflict, the relay sends this statement in place of the client's. The error then comes from the server
-// itself, which aborts the transaction and skips the rest of a pipeline as it would after a real conflict.
+// To make a statement fail, the relay sends one of these in its place. The error then comes from the server itself, which
+// aborts the transaction and skips the rest of a pipeline as it would after a real failure.
 const (
-	conflictName = "relay conflict"
-	conflictSQL  = `DO $$ BEGIN RAISE 'restart transaction: injected by the relay' USING ERRCODE = '40001'; END $$`
+	conflictSQL      = `DO $$ BEGIN RAISE 'restart transaction: injected by the relay' USING ERRCODE = '40001'; END $$`
+	misplacedReadSQL = `DO $$ BEGIN RAISE 'inconsistent AS OF SYSTEM TIME timestamp: refused by the relay' USING ERRCODE = '0A000'; END $$`
 )
+
+// preparedName returns the name under which each connection has prepared one of those statements.
+func preparedName(sql string) string { return fmt.Sprintf("relay %x", crc32.ChecksumIEEE([]byte(sql))) }
+
+// substitute returns the failing statement that is to run in place of the client's, or "" if there is none.
+func (s *session) substitute(sql string, args [][]byte) string {
+	followerRead := strings.Contains(sql, "AS OF SYSTEM TIME") && !strings.HasPrefix(sql, "BEGIN")
+	switch {
+	case followerRead && s.tx.open && !s.tx.historical:
+		return misplacedReadSQL
+	case s.inject(sql, args):
+		return conflictSQL
+	}
+	return ""
+}
 
 // transaction is what a session knows of its transaction from the client's statements.
 type transaction struct {
 	open, readOnly bool
+	historical     bool   // it is a follower read
 	aborted        bool   // by an injected conflict, until a rollback
 	mayLose        bool   // it has a statement of Config.Losing
 	work           string // its first statement with arguments, which a retry repeats
@@ -43,7 +61,8 @@ func (s *session) inject(sql string, args [][]byte) (conflict bool) {
 	tx := &s.tx
 	switch {
 	case verb == "BEGIN":
-		*tx = transaction{open: true, readOnly: strings.Contains(sql, "READ ONLY") || strings.Contains(sql, "AS OF")}
+		historical := strings.Contains(sql, "AS OF")
+		*tx = transaction{open: true, historical: historical, readOnly: historical || strings.Contains(sql, "READ ONLY")}
 		return false
 	case verb == "ROLLBACK":
 		// A rollback to a savepoint leaves the transaction open. It may follow a pipeline whose COMMIT the server

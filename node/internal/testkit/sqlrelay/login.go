@@ -58,7 +58,7 @@ func (r *Relay) serve(ctx context.Context, plain net.Conn) {
 	}
 	r.running.Go(func() {
 		defer end()
-		s.passReplies(server.Conn, client)
+		s.passReplies(ctx, server.Conn, client)
 	})
 	s.passRequests(backend, pgproto3.NewFrontend(server.Conn, server.Conn))
 }
@@ -75,12 +75,17 @@ func (r *Relay) login(ctx context.Context, parameters map[string]string) (*pgcon
 		cfg.RuntimeParams[r.translate(name)] = value
 	}
 	if r.cfg.Cockroach {
+		cfg.RuntimeParams["default_transaction_isolation"] = "serializable"
 		cfg.RuntimeParams["relay.regions"] = strings.Join(r.server.Regions, ",")
 		cfg.RuntimeParams["client_connection_check_interval"] = "100ms" // CockroachDB ends a statement with its connection
 	}
 	cfg.AfterConnect = func(ctx context.Context, conn *pgconn.PgConn) error {
-		_, err := conn.Prepare(ctx, conflictName, conflictSQL, nil)
-		return errors.Join(err, conn.SyncConn(ctx))
+		for _, sql := range []string{conflictSQL, misplacedReadSQL} {
+			if _, err := conn.Prepare(ctx, preparedName(sql), sql, nil); err != nil {
+				return err
+			}
+		}
+		return conn.SyncConn(ctx)
 	}
 	conn, err := pgconn.ConnectConfig(ctx, cfg)
 	if err != nil {

@@ -3,8 +3,8 @@ package sqlrelay
 import (
 	"errors"
 	"fmt"
-	"io"
 	"os"
+	"strings"
 	"sync/atomic"
 
 	"github.com/jackc/pgx/v5/pgproto3"
@@ -35,12 +35,15 @@ func (s *session) passRequests(client *pgproto3.Backend, server *pgproto3.Fronte
 			s.prepared[m.Name] = s.record(m.Query)
 			m.Query = s.translate(m.Query)
 		case *pgproto3.Bind:
-			if s.inject(s.prepared[m.PreparedStatement], m.Parameters) {
-				message = &pgproto3.Bind{DestinationPortal: m.DestinationPortal, PreparedStatement: conflictName}
+			if failing := s.substitute(s.prepared[m.PreparedStatement], m.Parameters); failing != "" {
+				message = &pgproto3.Bind{DestinationPortal: m.DestinationPortal, PreparedStatement: preparedName(failing)}
 			}
 		case *pgproto3.Query:
-			if s.inject(s.record(m.String), nil) {
-				m.String = conflictSQL
+			if role, assumed := strings.CutPrefix(m.String, "SET ROLE "); assumed {
+				s.user = role
+			}
+			if failing := s.substitute(s.record(m.String), nil); failing != "" {
+				m.String = failing
 			}
 			m.String = s.translate(m.String)
 			flush = true
@@ -50,19 +53,6 @@ func (s *session) passRequests(client *pgproto3.Backend, server *pgproto3.Fronte
 		}
 		server.Send(message)
 		if flush && server.Flush() != nil {
-			return
-		}
-	}
-}
-
-func (s *session) passReplies(server io.Reader, client io.Writer) {
-	buffer := make([]byte, 16<<10) // a TLS record
-	for {
-		n, err := server.Read(buffer)
-		if s.losing.Load() {
-			return
-		}
-		if _, unsent := client.Write(buffer[:n]); err != nil || unsent != nil {
 			return
 		}
 	}

@@ -1,6 +1,8 @@
 // Package sqlrelay is a proxy between a test's programs and PostgreSQL. It can make transactions fail, record statements,
-// and pose as CockroachDB so that the product runs its code for that engine. It has none of CockroachDB's types, plans,
-// isolation, stale reads or latency, so a run through it is not a run on CockroachDB.
+// and pose as CockroachDB so that the product runs its code for that engine. It then imitates three things that
+// CockroachDB's documentation describes: serializable transactions, the wait after a commit to a GLOBAL table, and the
+// refusal of a follower read inside another transaction. It has none of that engine's types, plans, locks or stale reads,
+// so a run through it is not a run on CockroachDB.
 package sqlrelay
 
 import (
@@ -28,6 +30,12 @@ type Config struct {
 	Losing    string `json:"losing"`    // limits losses to transactions with a statement that begins with this text
 	Seed      uint64 `json:"seed"`      // of the faults
 	Record    string `json:"record"`    // a file to which each distinct statement is appended, as a statements.Statement
+	// CommitWait delays the end of each transaction that has written a GLOBAL table by GlobalCommitWait. It needs Cockroach.
+	CommitWait bool `json:"commit_wait"`
+	// OnGlobalCommit is called for each such transaction, and may be nil. It needs Cockroach.
+	OnGlobalCommit func() `json:"-"`
+	// Break is a piece of SQL. The server refuses each statement that contains it.
+	Break string `json:"break"`
 }
 
 type configKey struct{}

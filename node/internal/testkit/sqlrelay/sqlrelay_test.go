@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 	"strings"
+	"sync/atomic"
 	"testing"
 
 	"github.com/jackc/pgx/v5"
@@ -35,7 +36,7 @@ func TestFaultsReachAPipeline(t *testing.T) {
 	if version, err := dbconn.Version(ctx, admin.Config()); !strings.HasPrefix(version, "CockroachDB") {
 		t.Errorf("the version is %q, %v", version, err)
 	}
-	_, err = admin.Exec(ctx, `CREATE TABLE marks (mode TEXT) LOCALITY GLOBAL`)
+	_, err = admin.Exec(ctx, `CREATE TABLE marks (mode TEXT) LOCALITY REGIONAL BY ROW`)
 	must(err)
 	for _, mode := range []string{"cache_statement", "exec"} { // named and unnamed statements
 		want := []dbconn.Cause{dbconn.CauseConflict, dbconn.CauseConnection, dbconn.CauseConflict, dbconn.CauseNone}
@@ -55,6 +56,55 @@ func TestFaultsReachAPipeline(t *testing.T) {
 		must(admin.QueryRow(ctx, `SELECT count(*) FROM marks@marks_pkey WHERE mode = $1`, mode).Scan(&rows))
 		if !slices.Equal(got, want) || rows != 2 {
 			t.Errorf("%s: the attempts ended with %q and left %d rows; want %q and 2, one of them from the lost commit", mode, got, rows, want)
+		}
+	}
+}
+
+func TestTheRelayImitatesIsolationCommitWaitsAndFollowerReads(t *testing.T) {
+	longtest.Skip(t, "it starts a server")
+	must := func(err error) {
+		t.Helper()
+		if err != nil {
+			t.Fatal(err)
+		}
+	}
+	var commits atomic.Int64
+	ctx := sqlrelay.With(t.Context(), sqlrelay.Config{Cockroach: true, OnGlobalCommit: func() { commits.Add(1) }})
+	db, err := cluster.StartDatabase(ctx, cluster.Config{Engine: cluster.Postgres, NoFsync: true})
+	must(err)
+	defer func() { must(db.Stop(context.Background())) }()
+	conn, err := pgx.Connect(ctx, db.URL("")+"&application_name=punchclock%20test")
+	must(err)
+	defer func() { must(conn.Close(ctx)) }()
+	var isolation string
+	must(conn.QueryRow(ctx, `SHOW transaction_isolation`).Scan(&isolation))
+	if isolation != "serializable" {
+		t.Errorf("transactions are %s", isolation)
+	}
+
+	const followerRead = `SELECT 1 FROM near AS OF SYSTEM TIME follower_read_timestamp()`
+	for _, step := range []struct {
+		statements []string
+		commits    int64
+		refusal    string
+	}{
+		{statements: []string{`CREATE TABLE IF NOT EXISTS far (n INT8) LOCALITY GLOBAL;`, `CREATE TABLE near (n INT8) LOCALITY REGIONAL BY ROW`}},
+		{statements: []string{`INSERT INTO far VALUES (1), (2)`}, commits: 1},
+		{statements: []string{`BEGIN`, `UPDATE far SET n = 3`, `DELETE FROM far`, `COMMIT`}, commits: 1},
+		{statements: []string{`BEGIN`, `INSERT INTO far VALUES (1)`, `ROLLBACK`, `UPDATE far SET n = 4`, `INSERT INTO near VALUES (1)`}},
+		{statements: []string{followerRead}},
+		{statements: []string{`BEGIN`, `INSERT INTO near VALUES (1)`, followerRead, `ROLLBACK`}, refusal: "inconsistent AS OF SYSTEM TIME"},
+		{statements: []string{`BEGIN AS OF SYSTEM TIME follower_read_timestamp()`, `DELETE FROM near`, `ROLLBACK`}, refusal: "read-only"},
+	} {
+		commits.Store(0)
+		refusals := ""
+		for _, sql := range step.statements {
+			if _, err := conn.Exec(ctx, sql); err != nil {
+				refusals += err.Error()
+			}
+		}
+		if commits.Load() != step.commits || !strings.Contains(refusals, step.refusal) || step.refusal == "" && refusals != "" {
+			t.Errorf("%q: %d commits to GLOBAL tables and the error %q, want %d and %q", step.statements, commits.Load(), refusals, step.commits, step.refusal)
 		}
 	}
 }
