@@ -13,8 +13,9 @@ locals {
   restore = var.restore == null ? null : {
     from = "s3://${var.backups[local.primary]}/clock/${var.restore.from}?AUTH=implicit&AWS_REGION=${local.primary}", name = var.restore.name
   }
-  # A restore takes hours if there is much to read.
-  timeout = var.restore == null ? 1800 : 86400
+  # The migrations of a new database make about 90 schema changes, each of which can take a minute. A restore takes hours
+  # if there is much to read.
+  timeout = var.restore == null ? 7200 : 86400
   host    = "db1.${var.name}.${var.internal_zone.name}"
   # A restore makes another cluster, so it has a claim of its own, which can be had once.
   claim = "/${var.deployment}/cockroach/initialised-by${var.restore == null ? "" : "-after-${var.restore.from}"}"
@@ -52,7 +53,7 @@ resource "aws_ssm_association" "setup" {
   association_name    = "${local.prefix}-database-setup"
   document_version    = aws_ssm_document.setup.latest_version
   schedule_expression = var.name == local.primary ? "rate(1 day)" : null
-  # The first machine takes some minutes to start, and a migration has no bound of its own.
+  # The first machine takes some minutes to start, and the migrations have no limit on their total time.
   wait_for_success_timeout_seconds = local.timeout
 
   targets {

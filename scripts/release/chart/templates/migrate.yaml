@@ -10,7 +10,7 @@ metadata:
     helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded
 spec:
   backoffLimit: 3
-  activeDeadlineSeconds: 1200 # the command gives up after 15 minutes
+  # The job has no deadline, because the command gives each migration a time limit. Helm needs --timeout to wait for it.
   template:
     spec:
       restartPolicy: Never

@@ -105,11 +105,11 @@ run "a_newer_image_or_another_type_touches_no_server" {
 
 run "the_primary_region_sets_the_cluster_up" {
   assert {
-    condition     = aws_ssm_association.setup.schedule_expression == "rate(1 day)" && one(aws_ssm_association.setup.targets).key == "InstanceIds" && one(aws_ssm_association.setup.targets).values == tolist([aws_instance.server["db1"].id]) && aws_ssm_association.setup.document_version == aws_ssm_document.setup.latest_version && aws_ssm_association.setup.wait_for_success_timeout_seconds == 1800
+    condition     = aws_ssm_association.setup.schedule_expression == "rate(1 day)" && one(aws_ssm_association.setup.targets).key == "InstanceIds" && one(aws_ssm_association.setup.targets).values == tolist([aws_instance.server["db1"].id]) && aws_ssm_association.setup.document_version == aws_ssm_document.setup.latest_version && aws_ssm_association.setup.wait_for_success_timeout_seconds == 7200
     error_message = "the setup runs on one machine, at each change and daily, and the apply waits for it"
   }
   assert {
-    condition = alltrue([for s in jsondecode(aws_ssm_document.setup.content).mainSteps : s.inputs.timeoutSeconds == "1800" && s.inputs.runCommand == [
+    condition = alltrue([for s in jsondecode(aws_ssm_document.setup.content).mainSteps : s.inputs.timeoutSeconds == "7200" && s.inputs.runCommand == [
       "cat >/run/punchclock-setup.sh <<'END-OF-SETUP'\n${output.setup}\nEND-OF-SETUP", "bash /run/punchclock-setup.sh"
     ]])
     error_message = "what runs is not the setup: ${aws_ssm_document.setup.content}"
