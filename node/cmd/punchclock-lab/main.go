@@ -18,6 +18,7 @@ import (
 	"github.com/alecthomas/kong"
 
 	"github.com/punchclock/punchclock/node/lab/bench"
+	"github.com/punchclock/punchclock/node/lab/certify"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 	"github.com/punchclock/punchclock/node/lab/demo"
 	"github.com/punchclock/punchclock/node/lab/drill"
@@ -30,6 +31,7 @@ type commands struct {
 	Up       demo.Up          `cmd:"" help:"Start three regions on this machine and leave them running until Ctrl-C."`
 	Load     demo.Load        `cmd:"" help:"Send a morning rush of punches to a running cluster and measure it."`
 	Drill    drill.Command    `cmd:"" help:"Break something under load, heal it, and account for every punch. Exit status 0: all holds, 1: it does not, 77: the scenario cannot run here."`
+	Certify  certify.Command  `cmd:"" help:"Check that this release works on your database, in a scratch database that is dropped afterwards. Exit status 0: it does, 1: it does not."`
 	Describe drill.Describe   `cmd:"" help:"Write the state file by which drills and loads find a deployment, such as staging."`
 	Audit    audit.Command    `cmd:"" help:"Compare a ledger of receipts with the rows in the database."`
 	Payroll  payroll.Consumer `cmd:"" help:"Pay the employees of a company from the feed of changes, as docs/integrating/payroll-consumer.md explains it."`

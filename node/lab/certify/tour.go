@@ -1,0 +1,135 @@
+package certify
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"net/http"
+	"regexp"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/punchclock/punchclock/node/enrol"
+	"github.com/punchclock/punchclock/node/lab/passkey"
+	"github.com/punchclock/punchclock/node/lab/routes"
+	"github.com/punchclock/punchclock/node/punch"
+)
+
+// The nodes accept passkeys for this domain, which is never contacted.
+const (
+	passkeyDomain = "certify.example"
+	passkeyOrigin = "https://" + passkeyDomain
+)
+
+// useRoutes takes two companies through the routes that the workload does not use. Their homes are the first and the last
+// region, and each is served by the other's node. The first lives the life of package routes. The second has sites and
+// teams, whose lists have many statements, and moves to the other home in the end.
+func (r *run) useRoutes(ctx context.Context) error {
+	client := &http.Client{Transport: new(http.Transport), Timeout: patience}
+	defer client.CloseIdleConnections()
+	nodes := r.env.Nodes()
+	first := nodes[0]
+	last := nodes[len(nodes)-1]
+	cafe := &visitor{run: r, client: client, home: first.Region, node: last.PublicURL}
+	chain := &visitor{run: r, client: client, home: last.Region, node: first.PublicURL}
+
+	var tours sync.WaitGroup
+	tours.Go(func() {
+		cafe.found(ctx, "cafe")
+		cafe.liveTheLife(ctx)
+	})
+	tours.Go(func() {
+		chain.found(ctx, "chain")
+		chain.runChain(ctx)
+		chain.signInEveryWay(ctx)
+		chain.moveTo(ctx, first.Region)
+	})
+	tours.Wait()
+	r.tap.refuseUnfinished()
+	return errors.Join(append(cafe.failures, chain.failures...)...)
+}
+
+var oneTimeCode = regexp.MustCompile(`\b[0-9A-Z]{4}-[0-9A-Z]{4}-[0-9A-Z]{4}\b`)
+
+// found creates a company with the callers, the values and the punches that routes.Life expects.
+func (v *visitor) found(ctx context.Context, company string) {
+	v.today = time.Now().UTC()
+	v.values = map[string]string{
+		"company": company, "punch": punch.NewID().String(), "id": punch.NewID().String(), "other": punch.NewID().String(),
+		"owner": enrol.NewToken(), "token": enrol.NewToken(), "phone": enrol.NewToken(), "calendar": strings.Repeat("c", 64),
+		"old": punch.IDAt(v.today.Truncate(24*time.Hour).AddDate(0, 0, -15).Add(8 * time.Hour)).String(),
+	}
+	v.command(ctx, "company", "create", company, "--name="+company, "--home-region="+v.home, "--time-zone=UTC")
+	v.values["code"] = oneTimeCode.FindString(v.command(ctx, "enrol", "owner", company, "mia", "--owner-name=Mia"))
+	v.do(ctx, "", "POST /v1/session", `{"code":"{code}","token":"{owner}"}`)
+	v.sign(ctx, "lead", "--role=manager", "--subject=lea", "--team=Floor")
+	v.sign(ctx, "anna", "--role=employee", "--subject=anna")
+	v.sign(ctx, "door", "--role=kiosk", "--subject=door")
+	v.sign(ctx, "operator", "--role=operator", "--subject=certify")
+
+	v.do(ctx, "anna", "POST /v1/punches", `{"id":"{punch}","employee":"anna","kind":"in"}`)
+	v.do(ctx, "owner", "POST /v1/punches", `{"id":"{old}","employee":"anna","kind":"in"}`)
+	v.do(ctx, "door", "POST /v1/sources/door/contact", `{"waiting":0}`)
+}
+
+// sign gives a caller a development token.
+func (v *visitor) sign(ctx context.Context, caller string, claims ...string) {
+	args := []string{"token", "--key-file=" + v.env.Path("development-key.json"), "--company=" + v.values["company"]}
+	token, err := v.env.Run(ctx, append(args, claims...)...)
+	if err != nil {
+		v.failures = append(v.failures, err)
+	}
+	v.values[caller] = token
+}
+
+func (v *visitor) liveTheLife(ctx context.Context) {
+	for _, step := range routes.Life {
+		v.do(ctx, step.Caller, step.Request, step.Body)
+	}
+}
+
+var mailedCode = regexp.MustCompile(`\b(\d{4} ?\d{4})\b`)
+
+// signInEveryWay takes the ways in that need a mailbox or an authenticator. The owner must have an e-mail address.
+func (v *visitor) signInEveryWay(ctx context.Context) {
+	var options passkey.Options
+	v.read(ctx, "owner", "POST /v1/me/passkeys/options", `{}`, &options)
+	key, credential := passkey.New(passkeyDomain, passkeyOrigin, options)
+	v.do(ctx, "owner", "POST /v1/me/passkeys", asJSON(map[string]any{"credential": credential}))
+	v.read(ctx, "", "POST /v1/sign-in/passkey/options", `{}`, &options)
+	v.do(ctx, "", "POST /v1/sign-in/passkey", asJSON(map[string]any{"credential": key.Assert(options), "token": v.values["phone"]}))
+	v.do(ctx, "", "POST /v1/session", `{"code":"{code}","token":"{phone}"}`)
+
+	v.do(ctx, "", "POST /v1/sign-in/mail", `{"email":"mia@{company}.example","request":"{token}"}`)
+	v.insist(ctx, "a code by e-mail", func() error {
+		if v.values["mailed"] = v.mailed("mia", mailedCode); v.values["mailed"] == "" {
+			return errors.New("none has arrived")
+		}
+		return nil
+	})
+	_, _ = v.send(ctx, "", "POST /v1/sign-in/mail/code", `{"request":"{token}","code":"wrong"}`) // it is refused, and counted
+	v.do(ctx, "", "POST /v1/sign-in/mail/code", `{"request":"{token}","code":"{mailed}"}`)
+
+	var account struct{ Passkeys [1]struct{ ID string } }
+	v.read(ctx, "owner", "GET /v1/me/sign-in", "", &account)
+	v.do(ctx, "owner", "DELETE /v1/me/passkeys/"+account.Passkeys[0].ID, "")
+}
+
+// moveTo gives the company another home. A move needs more privileges than the operators' role has.
+func (v *visitor) moveTo(ctx context.Context, home string) {
+	if home == v.home {
+		return
+	}
+	_, err := v.env.Run(ctx, "company", "move", v.values["company"], "--to="+home, "--database-url="+v.tap.url(migratorRole))
+	if err != nil {
+		v.failures = append(v.failures, fmt.Errorf("moving a company: %w", err))
+	}
+	v.do(ctx, "anna", "GET /v1/me/visit", "")
+}
+
+func asJSON(value map[string]any) string {
+	text, _ := json.Marshal(value) // the values are strings and maps of strings
+	return string(text)
+}
