@@ -39,7 +39,9 @@ func (l bounded) Accept() (net.Conn, error) {
 			resetWaiting(l.Listener, l.connections.admits)
 			continue
 		}
-		if !socketOf(conn).left() && l.connections.takes() {
+		if l.connections.addresses.full(sourceOf(conn)) {
+			l.connections.countShed()
+		} else if !socketOf(conn).left() && l.connections.takes() {
 			return conn, nil
 		}
 		reset(conn)
@@ -60,7 +62,7 @@ var errShed = errors.New("the node is overloaded, or the client has left")
 func (c *connections) paceHandshakes(config *tls.Config, turn func() bool) *tls.Config {
 	paced := config.Clone()
 	paced.GetConfigForClient = func(hello *tls.ClientHelloInfo) (*tls.Config, error) {
-		if !turn() || socketOf(hello.Conn).left() {
+		if !c.addresses.await(sourceOf(hello.Conn), turn) || socketOf(hello.Conn).left() {
 			c.countShed()
 			reset(hello.Conn)
 			return nil, errShed

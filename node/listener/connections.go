@@ -22,6 +22,7 @@ type connections struct {
 	// crowd and crowdedIdle equal the constants of the same names, except in tests.
 	crowd       int
 	crowdedIdle time.Duration
+	addresses   addresses
 
 	mu   sync.Mutex // guards the fields below
 	open int
@@ -105,6 +106,7 @@ func isHTTP2(conn net.Conn) bool {
 // admits asks Door.Connect whether a new connection may enter, and counts a refusal.
 func (c *connections) admits() bool {
 	if c.admit != nil && !c.admit() {
+		c.addresses.overloaded()
 		c.countShed()
 		return false
 	}

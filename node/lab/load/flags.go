@@ -103,6 +103,7 @@ type Stress struct {
 	Reconnect  bool          `help:"A refused caller closes its connection, and presses again on a new one. Needs --impatience or --stampede."`
 	Flood      string        `help:"This company sends most of the punches. The result reports the others apart." placeholder:"COMPANY"`
 	FloodShare float64       `help:"Share of the punches that the company of --flood sends." default:"0.8"`
+	FloodFrom  int           `help:"Number of loopback addresses from which the phones of --flood connect; 0 gives each phone its own." default:"0"`
 	Overload   float64       `help:"Multiply the rate by this for the time of --for. Before and after it, the load is steady for --duration each; 0 is no overload." default:"0"`
 	For        time.Duration `help:"How long the overload lasts." default:"60s"`
 }
@@ -121,6 +122,10 @@ func (s *Stress) validate() error {
 		return fmt.Errorf("--presses: must be at least 1, is %d", s.Presses)
 	case s.Flood != "" && !(s.FloodShare >= 0 && s.FloodShare <= 1):
 		return fmt.Errorf("--flood-share: must be 0 to 1, is %g", s.FloodShare)
+	case s.FloodFrom < 0 || s.FloodFrom > 254:
+		return fmt.Errorf("--flood-from: must be 0 to 254, is %d", s.FloodFrom)
+	case s.FloodFrom > 0 && s.Client != Phone && s.Client != Preflight:
+		return fmt.Errorf("--flood-from: needs --client=%s or %s", Phone, Preflight)
 	case !(s.Overload >= 0) || math.IsInf(s.Overload, 0):
 		return fmt.Errorf("--overload: must be a positive number, or 0, is %g", s.Overload)
 	case s.Overload > 0 && s.For < time.Second:

@@ -7,6 +7,8 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"math/rand/v2"
+	"net"
 	"net/http"
 	"strconv"
 	"time"
@@ -32,6 +34,7 @@ type phones struct {
 	*target
 	url, origin string
 	transport   *http.Transport
+	flood       *http.Transport // for the company of --flood
 }
 
 func newPhones(t *target, endpoint, origin string) (*phones, error) {
@@ -42,7 +45,14 @@ func newPhones(t *target, endpoint, origin string) (*phones, error) {
 		TLSClientConfig: &tls.Config{RootCAs: t.tls.RootCAs}, DialContext: t.dialer().DialContext, Protocols: new(http.Protocols),
 	}
 	transport.Protocols.SetHTTP2(true)
-	return &phones{target: t, url: endpoint + "/v1/punches", origin: origin, transport: transport}, nil
+	flood := transport.Clone()
+	if addresses := t.fleet.cfg.Stress.FloodFrom; addresses > 0 {
+		flood.DialContext = func(ctx context.Context, network, addr string) (net.Conn, error) {
+			from := &net.TCPAddr{IP: net.IPv4(127, 1, 0, byte(1+rand.IntN(addresses)))}
+			return (&net.Dialer{KeepAlive: -1, LocalAddr: from}).DialContext(ctx, network, addr)
+		}
+	}
+	return &phones{target: t, url: endpoint + "/v1/punches", origin: origin, transport: transport, flood: flood}, nil
 }
 
 // press sends an attempt and settles it. A refused phone presses again on the connection that it has.
@@ -67,7 +77,7 @@ func (p *phones) punch(ctx context.Context, c *call) (o answer, err error) {
 		conn = nil
 	}
 	if conn == nil || conn.Available() == 0 {
-		if conn, err = p.open(ctx); err != nil {
+		if conn, err = p.open(ctx, c); err != nil {
 			return o, err
 		}
 	}
@@ -79,8 +89,12 @@ func (p *phones) punch(ctx context.Context, c *call) (o answer, err error) {
 }
 
 // open connects, and sends the CORS preflight if the client has one.
-func (p *phones) open(ctx context.Context) (*http.ClientConn, error) {
-	conn, err := p.transport.NewClientConn(ctx, "https", p.addr)
+func (p *phones) open(ctx context.Context, c *call) (*http.ClientConn, error) {
+	transport := p.transport
+	if p.fleet.cfg.Companies[c.arrival.company].ID == p.fleet.cfg.Stress.Flood {
+		transport = p.flood
+	}
+	conn, err := transport.NewClientConn(ctx, "https", p.addr)
 	if _, untrusted := errors.AsType[*tls.CertificateVerificationError](err); untrusted {
 		p.fleet.fail(fmt.Errorf("%s: %w; --ca-file names the CA", p.addr, err))
 	}
