@@ -50,11 +50,17 @@ func amongOrVisiting(args *[]any, team, date string) (sql string) {
 	case date == "":
 		sql += ` AND (` + at(s.Site) + `)`
 	default:
-		sql += ` AND (` + at(s.Site) + ` OR e.employee_id IN (SELECT s.employee_id FROM shifts AS s WHERE HERE(s) AND s.date = ` + date +
-			` AND strpos(s.document, ` + param(`"site":"`+s.Site+`"`, "text") + `) > 0))`
+		sql += ` AND (` + at(s.Site) + ` OR e.employee_id IN (` + shiftsWithSiteSQL + ` AND s.date = ` + date +
+			` AND strpos(s.document, ` + param(siteMember(s.Site), "text") + `) > 0))`
 	}
 	return sql
 }
+
+// shiftsWithSiteSQL selects the people of the shifts that name a site. Its condition is that of the index shifts_sites.
+const shiftsWithSiteSQL = `SELECT s.employee_id FROM shifts AS s WHERE HERE(s) AND s.document LIKE '%"site":"%'`
+
+// siteMember returns the text by which a shift's document names a site. An id has no characters that JSON escapes.
+func siteMember(site string) string { return `"site":"` + site + `"` }
 
 // inScope is like among for a statement on another table, in which the SQL expression id names the employee.
 func inScope(args *[]any, team, id string) string {

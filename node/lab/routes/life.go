@@ -44,7 +44,7 @@ var Life = []Step{
 	{5, "owner", "PUT /v1/shift-offers/{3}/a", `{"shift":{"start":"10:00","end":"18:00"},"team":"Floor"}`},
 	{5, "anna", "DELETE /v1/shift-offers/{3}/a/claim", ""},
 	{5, "anna", "PUT /v1/shift-offers/{3}/a/claim", `{}`},
-	{3, "anna", "GET /v1/me/rota", ""},
+	{4, "anna", "GET /v1/me/rota", ""}, // one of them finds her colleagues
 	{3, "lead", "GET /v1/shift-offers", ""},
 	{5, "lead", "POST /v1/shift-offers/{3}/a/decision", `{"employee":"anna","state":"declined"}`},
 	{5, "lead", "DELETE /v1/shift-offers/{3}/a", ""},

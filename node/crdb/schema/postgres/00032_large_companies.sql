@@ -1,0 +1,14 @@
+-- Lets a large company's requests read only what they show, and lets a node that starts skip the companies whose days have
+-- been checked since their midnight.
+
+-- +goose Up
+CREATE INDEX IF NOT EXISTS shifts_sites ON shifts (crdb_region, company_id, date, employee_id) WHERE document LIKE '%"site":"%';
+CREATE INDEX IF NOT EXISTS employees_sites ON employees (crdb_region, company_id, site, employee_id) WHERE site <> '';
+CREATE INDEX IF NOT EXISTS employees_former_sites ON employees (crdb_region, company_id, former_site, site_from) WHERE former_site <> '';
+ALTER TABLE timesheets ADD COLUMN IF NOT EXISTS swept TEXT;
+
+-- +goose Down
+ALTER TABLE timesheets DROP COLUMN IF EXISTS swept;
+DROP INDEX IF EXISTS employees_former_sites;
+DROP INDEX IF EXISTS employees_sites;
+DROP INDEX IF EXISTS shifts_sites;
