@@ -104,6 +104,8 @@ func busyOf(home region.Name, gate admission.State, members []region.Member, que
 		return 1
 	}
 	processors := max(min(lightlyBusy, gate.Busy/busyGate), min(1, (gate.Busy-ownGate)/(busyGate-ownGate)))
+	// A busy core has a queue most of the time, which does no harm while requests pass it quickly.
+	processors = min(processors, max(lightlyBusy, gate.Wait/longestQueueing.Seconds()))
 	busy := max(processors, slowDatabase*min(1, queueing.Seconds()/longestQueueing.Seconds()))
 	for i := range members {
 		if m := &members[i]; m.Load.Refuses {

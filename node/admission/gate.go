@@ -190,7 +190,12 @@ func (g *Gate) EnterForwarded(class Class, company string, n int) (retryAfter ti
 	if g.waiting >= maxWaiting || (g.stands(now) || g.overloaded(now)) && g.tooMany(now, g.before(class, line)/wait) {
 		return g.refuse(now, class, n), false
 	}
-	g.admit(class, n, 0)
+	// These punches wait for a processor instead of a turn, for about as long as the current round has taken.
+	waited := time.Duration(0)
+	if g.credit <= 0 {
+		waited = min(now.Sub(g.roundBegan), g.cfg.MaxWait)
+	}
+	g.admit(class, n, waited)
 	for ; n > 0; n -= forwardedPerTurn {
 		g.owe(now, class, line)
 	}

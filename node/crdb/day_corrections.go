@@ -126,7 +126,7 @@ func (v *companyView) writeCorrections(list []change.Delta[attendance.ID, timesh
 			corrected_at, source, span_from, span_until, by_seconds, decision, reason, author, job, made_at)
 		VALUES ($1::text::crdb_internal_region, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16, $17, $18)`,
 			v.home, v.company, c.Employee, c.WorkDate.Time(), [16]byte(c.ID), string(c.Op), target, string(c.Kind), optionalTime(c.At),
-			c.Source, optionalTime(c.From), optionalTime(c.Until), c.BySeconds, string(c.Decision), c.Reason, c.Author, optional(c.Job), c.MadeAt)
+			c.Source, optionalTime(c.From), optionalTime(c.Until), c.BySeconds, string(c.Decision), c.Reason, c.Author, nilIfEmpty(c.Job), c.MadeAt)
 	}
 }
 

@@ -116,9 +116,9 @@ func insertArgs(home string, rows []*row) []any {
 		kind[i] = string(p.Kind)
 		zone[i] = p.Zone
 		entry[i] = p.EntryRegion
-		source[i] = optional(p.Source)
-		note[i] = optional(p.Note)
-		traceID[i] = optional(p.TraceID)
+		source[i] = nilIfEmpty(p.Source)
+		note[i] = nilIfEmpty(p.Note)
+		traceID[i] = nilIfEmpty(p.TraceID)
 		day[i] = p.ID.Day()
 		punchedAt[i] = p.PunchedAt()
 		receivedAt[i] = p.ReceivedAt
@@ -132,11 +132,11 @@ func insertArgs(home string, rows []*row) []any {
 		review[i] = p.NeedsReview
 		digest := p.Fingerprint()
 		fingerprint[i] = digest[:]
-		senderRole[i] = optional(p.Sender.Role)
-		senderSubject[i] = optional(p.Sender.Subject)
+		senderRole[i] = nilIfEmpty(p.Sender.Role)
+		senderSubject[i] = nilIfEmpty(p.Sender.Subject)
 		if p.Job != "" || p.Place.Verdict != "" { // most punches have neither, and optional allocates
-			job[i] = optional(p.Job)
-			place[i] = optional(p.Place.String())
+			job[i] = nilIfEmpty(p.Job)
+			place[i] = nilIfEmpty(p.Place.String())
 		}
 	}
 	return []any{
@@ -162,7 +162,7 @@ func keyArgs(home string, rows []*row) []any {
 	return []any{home, company, day, employee, id}
 }
 
-func optional(s string) *string {
+func nilIfEmpty(s string) *string {
 	if s == "" {
 		return nil
 	}

@@ -1,6 +1,7 @@
 package timesheet
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"time"
@@ -108,6 +109,9 @@ func (s *sweeper) foldDue(ctx context.Context, touches []touch, now time.Time) {
 // could be due.
 func (s *sweeper) wakeAtMidnight(now time.Time) func(*Sheet, storedrules.Compiled) {
 	return func(sheet *Sheet, rules storedrules.Compiled) {
+		if c := s.companies[sheet.Company]; c != nil {
+			c.rules = cmp.Or(c.rules, sheet.RulesVersion)
+		}
 		zones := make(map[*time.Location]bool)
 		for i := range sheet.Rows {
 			if row := &sheet.Rows[i]; row.Rostered {

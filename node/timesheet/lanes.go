@@ -49,6 +49,7 @@ func (l *lane) length() int { return len(l.waiting) + len(l.active) }
 // pass compares some dates of a company's employees with their stored days.
 type pass struct {
 	*sweep
+	began    time.Time // of an urgent pass
 	from, to attendance.Date
 	ids      []string // listed, and not yet compared
 
@@ -66,7 +67,7 @@ func (s *sweeper) schedule(now time.Time) {
 	var woken []*pass
 	for _, name := range s.all {
 		if c := s.companies[name]; !c.wake.IsZero() && !c.wake.After(now) && !c.retry.After(now) && !c.queued {
-			p := &pass{sweep: c, from: today - recentBack, to: today + ahead}
+			p := &pass{sweep: c, began: now, from: today - recentBack, to: today + ahead}
 			if c.fresh {
 				p.from = today - startBack
 			}
@@ -74,6 +75,8 @@ func (s *sweeper) schedule(now time.Time) {
 			c.wake = time.Time{}
 			c.fresh = false
 			c.queued = true
+			c.rules = ""
+			c.incomplete = false
 		}
 	}
 	s.urgent.waiting = append(woken, s.urgent.waiting...)
@@ -116,6 +119,7 @@ func (s *sweeper) compareStep(ctx context.Context, now time.Time) (worked bool, 
 func (s *sweeper) advance(ctx context.Context, l *lane, now time.Time) (written int, err error) {
 	err = s.begin(ctx, l)
 	var page []touch
+	var ended []*pass
 	for turns := len(l.active); turns > 0 && len(page) < comparePage; turns-- {
 		p := l.active[0]
 		l.active = l.active[1:]
@@ -124,6 +128,7 @@ func (s *sweeper) advance(ctx context.Context, l *lane, now time.Time) (written 
 		} else {
 			p.ids = nil
 			p.seen = nil
+			p.incomplete = true
 		}
 		n := min(len(p.ids), comparePage-len(page))
 		for _, id := range p.ids[:n] {
@@ -133,6 +138,7 @@ func (s *sweeper) advance(ctx context.Context, l *lane, now time.Time) (written 
 			l.active = append(l.active, p)
 		} else {
 			err = errors.Join(err, s.end(ctx, l, p))
+			ended = append(ended, p)
 		}
 	}
 	apart(ctx, page, func(part []touch) error {
@@ -141,6 +147,7 @@ func (s *sweeper) advance(ctx context.Context, l *lane, now time.Time) (written 
 		return err
 	}, func(part []touch, failure error) {
 		c := s.companies[part[0].company]
+		c.incomplete = true
 		if fairshare.IsLocked(failure) {
 			// The queue folds this page later, so that a large company's pass need not start over. A blind step has not
 			// learned when the company's midnight is, which another pass makes up for.
@@ -160,6 +167,11 @@ func (s *sweeper) advance(ctx context.Context, l *lane, now time.Time) (written 
 			c.queued = false
 		}
 	})
+	for _, p := range ended {
+		if l == &s.urgent {
+			s.remember(p, now)
+		}
+	}
 	l.blind = 2*written > len(page) && l.length() > 0
 	return written, err
 }
@@ -253,7 +265,14 @@ func (s *sweeper) compare(ctx context.Context, page []touch, blind bool, now tim
 		}
 	}
 	for part := range transactions(page, now) {
+		underived := s.w.underived.Load()
 		n, err := s.w.foldAnd(ctx, part, s.wakeAtMidnight(now))
+		// A fold that panics is no error, because the other companies go on. But no note may vouch for its days.
+		for _, t := range part {
+			if c := s.companies[t.company]; c != nil && s.w.underived.Load() != underived {
+				c.incomplete = true
+			}
+		}
 		written += n
 		if err != nil {
 			return written, err

@@ -1,7 +1,9 @@
 package timesheet
 
 import (
+	"context"
 	"slices"
+	"strconv"
 	"sync"
 	"testing"
 	"testing/synctest"
@@ -120,4 +122,30 @@ func TestANewOwnerLooksBackOverARush(t *testing.T) {
 			}
 		}
 	})
+}
+
+func TestAWorkerWithABacklogPausesOnlyWhenRequestsSuffer(t *testing.T) {
+	// folded returns how many transactions of a large backlog a worker runs in ten seconds.
+	folded := func(busy float64) (transactions int64) {
+		synctest.Test(t, func(t *testing.T) {
+			time.Sleep(9 * time.Hour)
+			m := newModel("acme")
+			m.took = 100 * time.Millisecond
+			n := startNode(t, m, func(c *Config) { c.MaxChunk = 1 })
+			defer n.close()
+			n.deps.Busy = func(region.Name) float64 { return busy }
+			q, _ := testQueue(1000)
+			for i := range 200 {
+				q.put(time.Now().Add(-time.Minute), on("acme", strconv.Itoa(i), dateNow()))
+			}
+			ctx, cancel := context.WithTimeout(t.Context(), 10*time.Second)
+			defer cancel()
+			(&worker{f: n.Folder, home: "eu-west", queue: q}).work(ctx)
+			transactions = m.folds.Load()
+		})
+		return transactions
+	}
+	if light, heavy := folded(catchUpPressure), folded(2*catchUpPressure); light < 95 || heavy > 20 {
+		t.Errorf("%d transactions under light pressure and %d under more, want about 100 and at most 20", light, heavy)
+	}
 }

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/store/optional"
 	"github.com/punchclock/punchclock/node/internal/store/storedrules"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
@@ -147,4 +148,26 @@ func TestAStoreWithoutBatchedMethodsIsSweptToo(t *testing.T) {
 			t.Errorf("%v is still pending", left)
 		}
 	})
+}
+
+func (m *modelStore) NoteSweeps(_ context.Context, _ region.Name, sweeps map[string]optional.Sweep) error {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	for company, sweep := range sweeps {
+		m.companies[company].swept = sweep
+	}
+	return nil
+}
+
+// Sweeps returns nothing unless the test has set keepsNotes, because most tests change rows behind the sweep's back.
+func (m *modelStore) Sweeps(_ context.Context, _ region.Name, companies []string) (map[string]optional.Sweep, error) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	sweeps := make(map[string]optional.Sweep)
+	for _, company := range companies {
+		if m.keepsNotes {
+			sweeps[company] = m.companies[company].swept
+		}
+	}
+	return sweeps, nil
 }

@@ -16,19 +16,21 @@ import (
 	tracenoop "go.opentelemetry.io/otel/trace/noop"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/store/optional"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
 )
 
 // modelStore is the simplest Store that is right: one lock, and maps. The same tests run on the databases in node/crdb.
 type modelStore struct {
-	mu        sync.Mutex
-	now       func() time.Time
-	took      time.Duration // of each transaction
-	companies map[string]*modelCompany
-	fail      func(companies []string) error
-	folds     atomic.Int64
-	looks     atomic.Int64
+	mu         sync.Mutex
+	now        func() time.Time
+	took       time.Duration // of each transaction
+	companies  map[string]*modelCompany
+	fail       func(companies []string) error
+	folds      atomic.Int64
+	looks      atomic.Int64
+	keepsNotes bool
 }
 
 type modelCompany struct {
@@ -46,6 +48,7 @@ type modelCompany struct {
 	foldedAt  map[DayKey]time.Time
 	holdings  []Holding
 	sources   []attendance.Source
+	swept     optional.Sweep
 }
 
 type modelEmployee struct {

@@ -10,6 +10,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/internal/store/fairshare"
 	"github.com/punchclock/punchclock/node/internal/store/lookback"
+	"github.com/punchclock/punchclock/node/internal/store/optional"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -35,6 +36,9 @@ type sweeper struct {
 	missed              missedScan
 	late                lateScan
 	urgent, recent, old lane
+
+	gained []string                  // companies that are new to this node, and that inheritStep has not reached yet
+	passed map[string]optional.Sweep // passes that noteStep has not stored yet
 }
 
 // sweep is what the sweeper knows of a company.
@@ -45,6 +49,10 @@ type sweep struct {
 	fresh   bool      // its next urgent pass goes startBack days back
 	queued  bool      // in the urgent lane
 	wake    time.Time // when its next urgent pass is due; zero for none
+
+	// These describe its latest urgent pass.
+	rules      string // the version of the rules that the pass has seen first
+	incomplete bool   // it has left some days to a retry
 
 	retry   time.Time // after a failure, the company is skipped until this time
 	backoff time.Duration
@@ -101,7 +109,7 @@ func (c *sweep) wakeBy(t time.Time) {
 const listPage = 100_000
 
 func newSweeper(w *worker) *sweeper {
-	s := &sweeper{w: w, dueLeft: make(map[string]bool)}
+	s := &sweeper{w: w, dueLeft: make(map[string]bool), passed: make(map[string]optional.Sweep)}
 	now := w.f.deps.Clock()
 	s.recent.round = now.Add(w.f.cfg.RecentEvery)
 	s.old.round = now.Add(w.f.cfg.OldEvery)
@@ -164,12 +172,14 @@ func (s *sweeper) step(ctx context.Context) (worked bool, err error) {
 		s.polled = now
 		s.pending.polled = true
 	}
-	for _, piece := range []func(context.Context, time.Time) (bool, error){s.dueStep, s.missedStep, s.lateStep, s.pendingStep, s.compareStep} {
+	for _, piece := range []func(context.Context, time.Time) (bool, error){
+		s.inheritStep, s.dueStep, s.missedStep, s.lateStep, s.pendingStep, s.compareStep, s.noteStep,
+	} {
 		did, failure := piece(ctx, now)
 		worked = worked || did
 		err = errors.Join(err, failure)
 	}
-	s.w.unswept.Store(int64(s.urgent.length() + len(s.pending.jobs)))
+	s.w.unswept.Store(int64(len(s.gained) + s.urgent.length() + len(s.pending.jobs)))
 	return worked, err
 }
 
@@ -222,7 +232,7 @@ func (s *sweeper) list(ctx context.Context, now time.Time) (changed bool, err er
 	return changed, nil
 }
 
-// divide works out which companies this node owns. A company that it has just gained gets an urgent pass, and the next
+// divide works out which companies this node owns. A company that it has just gained goes to inheritStep, and the next
 // polls look for its old work too, because its previous owner may have died, or it may just have arrived from another home.
 func (s *sweeper) divide(view *region.View, now time.Time) {
 	before := s.companies
@@ -236,9 +246,7 @@ func (s *sweeper) divide(view *region.View, now time.Time) {
 		}
 		owns := owner(view, s.w.home, name) == s.w.f.cfg.Node
 		if owns && !c.owned {
-			c.wake = now
-			c.fresh = true
-			s.late.add(name)
+			s.gained = append(s.gained, name)
 			s.dueSince.Rewind()
 			s.pending.since.Rewind()
 		}
@@ -270,9 +278,7 @@ func (s *sweeper) takeLost(now time.Time) {
 	}
 	for _, name := range lost {
 		if c := s.companies[name]; c != nil {
-			c.wake = now
-			c.fresh = true
-			s.late.add(name)
+			s.startOver(c, now)
 			c.lost = true
 		}
 	}

@@ -19,13 +19,14 @@ import (
 
 // worker holds the folding state of one home, which its folding goroutines, its sweeper and its settlements share.
 type worker struct {
-	f        *Folder
-	home     region.Name
-	queue    *queue
-	pressure pressure
-	streak   streak
-	settling chan struct{} // a semaphore of one, held during each step of a settlement
-	unswept  atomic.Int64  // companies that the sweep must visit without delay
+	f         *Folder
+	home      region.Name
+	queue     *queue
+	pressure  pressure
+	streak    streak
+	settling  chan struct{} // a semaphore of one, held during each step of a settlement
+	unswept   atomic.Int64  // companies that the sweep must visit without delay
+	underived atomic.Int64  // transactions that have left a company without an outcome
 }
 
 const (
@@ -72,8 +73,13 @@ func (w *worker) work(ctx context.Context) {
 		began := time.Now()
 		w.foldOrRetry(ctx, touches)
 		took := time.Since(began)
-		if !drains {
-			chunk = min(nextChunk(len(touches), took, w.pressed()), w.f.cfg.MaxChunk)
+		if drains {
+			continue
+		}
+		pressure := w.pressed()
+		behind := len(touches) >= chunk
+		chunk = min(nextChunk(len(touches), took, pressure), w.f.cfg.MaxChunk)
+		if !behind || pressure > catchUpPressure {
 			w.rest(ctx, took)
 		}
 	}
@@ -158,6 +164,9 @@ func (w *worker) foldAnd(ctx context.Context, touches []touch, see func(*Sheet, 
 		return 0, err
 	}
 
+	if result.underived != nil {
+		w.underived.Add(1)
+	}
 	f.report(ctx, touches, skipped, &result)
 	for _, o := range result.outcomes {
 		written += len(o.Days) + len(o.Touched)

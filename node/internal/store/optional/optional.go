@@ -39,8 +39,21 @@ type BatchedSweeps[Due, Pending, Work, RulesVersions, Sheet any] interface {
 	SmallCompanies(ctx context.Context, home region.Name, work []Work, roster bool) (map[string][]string, error)
 	// LookAtAll is Store.Look for several companies.
 	LookAtAll(ctx context.Context, home region.Name, work []Work, known RulesVersions) ([]Sheet, error)
+	// NoteSweeps stores the latest complete sweep of each company. It skips a company that is moving.
+	NoteSweeps(ctx context.Context, home region.Name, sweeps map[string]Sweep) error
+	// Sweeps returns the stored sweeps of those companies whose rules and employees have not changed since.
+	Sweeps(ctx context.Context, home region.Name, companies []string) (map[string]Sweep, error)
 	// RuleCache returns the compiled rules that the store itself uses, so that a node keeps one copy of them.
 	RuleCache() *storedrules.Cache
+}
+
+// Sweep says that all current days of a company have been checked. It is stored as JSON, and a node that cannot read it
+// checks the days again.
+type Sweep struct {
+	Began time.Time `json:"began"`
+	Until time.Time `json:"until"` // the next midnight in any of the company's time zones
+	Rules string    `json:"rules"` // the version of the company's rules
+	Code  string    `json:"code"`  // the versions of the fold and of the time zone table
 }
 
 // FlexitimeAccounts extends timesheet.SettleStore, so that a settlement can include the earlier days of a balance.
