@@ -8,6 +8,7 @@ import (
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/internal/api/etag"
 	"github.com/punchclock/punchclock/node/internal/store"
+	"github.com/punchclock/punchclock/node/internal/store/fairshare"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
 )
@@ -20,9 +21,13 @@ const maxHave = 1000
 // mostly waits for its batch. It allows a company about 1,500 visits a second at one node.
 const visitsPerCompany = 64
 
+// maxVisits is how many visits may be under way at one node. They do not count towards maxReads, which a rush would fill
+// during any short pause of the database.
+const maxVisits = 1024
+
 func (a *API) visitRoutes() []route {
 	visit := a.appRoute("GET /v1/me/visit", auth.ReadMe, a.visit)
-	visit.answer = a.limitReadsTo(visitsPerCompany, a.withAttendance(a.visit))
+	visit.answer = a.limitReadsTo(fairshare.NewRoom(maxVisits), visitsPerCompany, a.withAttendance(a.visit))
 	visit.deadline = readDeadline
 	visit.readsCaller = true
 	return []route{visit, a.appRoute("PUT /v1/me/punches/{id}/place", auth.ReadMe, a.addPlace)}

@@ -80,7 +80,7 @@ func (a *API) changes(c *call) (reply, error) {
 		return reply{}, noAttendance()
 	}
 	var list []feed.Change
-	read := a.inRoom(func(c *call) (_ reply, err error) {
+	read := inRoom(a.reading, func(c *call) (_ reply, err error) {
 		list, err = a.deps.Feed.Changes(c.ctx, c.caller.Company, q.after, q.limit)
 		return reply{}, err
 	})

@@ -25,7 +25,7 @@ func (a *API) checkEmployed(c *call, action auth.Action) error {
 	if a.deps.Leavers == nil || action == auth.RecordPunches || action == auth.ReadRegions || action == auth.ReadSession || action == auth.EndSession {
 		return nil
 	}
-	_, err := a.inRoom(func(c *call) (reply, error) {
+	_, err := inRoom(a.reading, func(c *call) (reply, error) {
 		return reply{}, a.applyRoster(c, action)
 	})(c)
 	if err != nil {

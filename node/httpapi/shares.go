@@ -103,13 +103,13 @@ const readsPerProcessor = 2
 // for this route (see readsPerProcessor). Requests with a body are exempt from that limit, because a slow sender would
 // occupy a slot.
 func (a *API) limitReads(answer func(*call) (reply, error)) func(*call) (reply, error) {
-	return a.limitReadsTo(readsPerProcessor*max(2, runtime.GOMAXPROCS(0)), answer)
+	return a.limitReadsTo(a.reading, readsPerProcessor*max(2, runtime.GOMAXPROCS(0)), answer)
 }
 
-// limitReadsTo is limitReads with another limit for each company.
-func (a *API) limitReadsTo(share int, answer func(*call) (reply, error)) func(*call) (reply, error) {
+// limitReadsTo is limitReads with another room, and another limit for each company.
+func (a *API) limitReadsTo(room *fairshare.Room, share int, answer func(*call) (reply, error)) func(*call) (reply, error) {
 	running := fairshare.NewShares(share)
-	return a.inRoom(func(c *call) (reply, error) {
+	return inRoom(room, func(c *call) (reply, error) {
 		if c.caller.Company != "" && (c.r.Method == http.MethodGet || c.r.Method == http.MethodHead) {
 			release, err := running.Take(c.ctx)
 			if err != nil {
@@ -121,16 +121,16 @@ func (a *API) limitReadsTo(share int, answer func(*call) (reply, error)) func(*c
 	})
 }
 
-// inRoom wraps a handler in the node-wide limit maxReads. A request over the limit is refused at once, because it could
+// inRoom wraps a handler in a node-wide limit, such as maxReads. A request over the limit is refused at once, because it could
 // not be served in time. fairshare.Room refuses the busiest company first. All callers without a token count as one
 // company.
-func (a *API) inRoom(answer func(*call) (reply, error)) func(*call) (reply, error) {
+func inRoom(room *fairshare.Room, answer func(*call) (reply, error)) func(*call) (reply, error) {
 	return func(c *call) (reply, error) {
 		company := c.caller.Company
-		if !a.reading.Enter(company) {
+		if !room.Enter(company) {
 			return reply{}, c.noSlot(punch.Overloaded, time.Second, "too many reads at once")
 		}
-		defer a.reading.Leave(company)
+		defer room.Leave(company)
 		return answer(c)
 	}
 }

@@ -66,6 +66,7 @@ type Batcher[Q, R any] struct {
 type exile struct {
 	company string
 	until   time.Time
+	failed  bool // it is there for a read that has failed, and not for a slow one
 }
 
 type batch[Q, R any] struct {
@@ -93,7 +94,9 @@ func (b *Batcher[Q, R]) Read(ctx context.Context, q Q) (result R, err error) {
 	shared := b.join(ctx, q)
 	if shared == nil {
 		result, err = b.read(ctx, []Q{q})
-		b.blame(fairshare.Company(ctx), err) // its time proves nothing, because it waits behind the company's other reads
+		if err == nil {
+			b.pardon(fairshare.Company(ctx))
+		}
 		return result, err
 	}
 	timer := time.NewTimer(patience)
@@ -183,28 +186,32 @@ func (b *Batcher[Q, R]) readAndJudge(ctx context.Context, company string, querie
 		defer slow.Stop()
 	}
 	result, err := b.read(ctx, queries)
-	if err == nil {
+	switch {
+	case err == nil:
 		b.succeeded.Store(number)
+	// A caller who has left, or who has found no free connection, proves nothing about the company's rows.
+	case company != "" && !errors.Is(err, context.Canceled) && punch.CodeOf(err) != punch.Overloaded:
+		b.banish(company, true)
 	}
-	b.blame(company, err)
 	return result, err
 }
 
-// blame keeps a company apart if a read of its rows alone has failed. A caller who has left, or who has found no free
-// connection, proves nothing about the company's rows.
-func (b *Batcher[Q, R]) blame(company string, err error) {
-	if company != "" && err != nil && !errors.Is(err, context.Canceled) && punch.CodeOf(err) != punch.Overloaded {
-		b.KeepApart(company)
-	}
-}
-
 // KeepApart has a company read alone for a while.
-func (b *Batcher[Q, R]) KeepApart(company string) {
+func (b *Batcher[Q, R]) KeepApart(company string) { b.banish(company, false) }
+
+func (b *Batcher[Q, R]) banish(company string, failed bool) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	b.apart = slices.DeleteFunc(b.apart, func(e exile) bool { return e.company == company })
 	if len(b.apart) == mostApart {
 		b.apart = slices.Delete(b.apart, 0, 1)
 	}
-	b.apart = append(b.apart, exile{company, time.Now().Add(apartFor)})
+	b.apart = append(b.apart, exile{company, time.Now().Add(apartFor), failed})
+}
+
+// pardon lets a company whose read has failed join the batches again, because it may only have met a failover.
+func (b *Batcher[Q, R]) pardon(company string) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	b.apart = slices.DeleteFunc(b.apart, func(e exile) bool { return e.company == company && e.failed })
 }

@@ -150,8 +150,8 @@ func TestAnOutageDoesNotKeepEveryCompanyApart(t *testing.T) {
 		}
 		db.reads.Store(0)
 		db.rush(t, time.Second, "cafe")
-		if reads := db.reads.Load(); reads > 200 {
-			t.Errorf("1,000 visits took %d reads, want at most 200", reads)
+		if reads := db.reads.Load(); reads > 50 {
+			t.Errorf("1,000 visits took %d reads, want at most 50", reads)
 		}
 	})
 }
