@@ -3,6 +3,7 @@ package listener
 import (
 	"net"
 	"net/netip"
+	"slices"
 	"sync"
 	"time"
 )
@@ -11,9 +12,13 @@ const (
 	// mostWaiting handshakes of one address may wait for their turns while the node is overloaded. Turns come several times a
 	// second even then, so this still serves the rush of an office with thousands of people.
 	mostWaiting = 2
-	// strictFor is how long that limit applies after admission control has refused a connection. The limit's own refusals do
-	// not prolong it, because a balancer that hides its clients' addresses would keep it in force for ever.
-	strictFor = 10 * time.Second
+	// strictFor is how long that limit applies after admission control has refused a connection. For as long, the node counts
+	// as overloaded, and its background work gives way.
+	strictFor = 2 * time.Second
+	// The limit applies only if manyAddresses different addresses have connected within diverseFor. A node that sees fewer is
+	// behind a balancer that hides its clients, where the limit would hit all phones together.
+	manyAddresses = 32
+	diverseFor    = time.Minute
 )
 
 // addresses keeps a few busy addresses from filling the queue of handshakes, in which nobody's company is known yet. It
@@ -22,6 +27,9 @@ type addresses struct {
 	mu          sync.Mutex         // guards the fields below
 	waiting     map[netip.Addr]int // has no zeros, so it is never larger than the queue
 	strictUntil time.Time
+
+	seen                    []netip.Addr // at most manyAddresses
+	seenSince, diverseUntil time.Time
 }
 
 // sourceOf returns a client's address. All addresses of an IPv6 network count as one, because a device can use any of them.
@@ -38,7 +46,26 @@ func sourceOf(conn net.Conn) netip.Addr {
 func (a *addresses) overloaded() {
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	a.strictUntil = time.Now().Add(strictFor)
+	if now := time.Now(); now.Before(a.diverseUntil) {
+		a.strictUntil = now.Add(strictFor)
+	}
+}
+
+// see notes the address of a handshake.
+func (a *addresses) see(source netip.Addr) {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	now := time.Now()
+	if now.Sub(a.seenSince) > diverseFor || len(a.seen) == manyAddresses {
+		a.seen = a.seen[:0]
+		a.seenSince = now
+	}
+	if !slices.Contains(a.seen, source) {
+		a.seen = append(a.seen, source)
+	}
+	if len(a.seen) == manyAddresses {
+		a.diverseUntil = now.Add(diverseFor)
+	}
 }
 
 // full reports whether a further handshake of an address must be refused.
@@ -53,6 +80,7 @@ func (a *addresses) await(source netip.Addr, turn func() bool) bool {
 	if a.full(source) {
 		return false
 	}
+	a.see(source)
 	a.count(source, 1)
 	defer a.count(source, -1)
 	if !turn() {

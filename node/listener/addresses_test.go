@@ -3,6 +3,7 @@ package listener
 import (
 	"net"
 	"net/netip"
+	"strconv"
 	"sync"
 	"sync/atomic"
 	"testing"
@@ -31,7 +32,15 @@ func TestABusyAddressIsLimitedOnlyDuringAnOverload(t *testing.T) {
 		if n := served("192.0.2.1", 500); n != 500 {
 			t.Errorf("on a normal morning, %d of an office's 500 phones are served", n)
 		}
-		a.await(netip.MustParseAddr("192.0.2.9"), func() bool { return false })
+		refuseOne := func() { a.await(netip.MustParseAddr("192.0.2.9"), func() bool { return false }) }
+		refuseOne()
+		if n := served("192.0.2.1", 500); n != 500 {
+			t.Errorf("in an overload behind a balancer, the limit has left only %d of its 500 handshakes to the gate", n)
+		}
+		for i := range manyAddresses {
+			served("198.51.100."+strconv.Itoa(i), 1)
+		}
+		refuseOne()
 		if flood, other := served("192.0.2.1", 500), served("192.0.2.2", 1); flood != mostWaiting || other != 1 {
 			t.Errorf("in an overload, %d handshakes of the flood and %d of another address are served, want %d and 1", flood, other, mostWaiting)
 		}
