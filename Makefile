@@ -37,7 +37,7 @@ help: ## Print this list
 
 .PHONY: setup
 setup: ## Install the packages that the other targets need, so that none of them needs root (scripts/setup)
-	@scripts/setup postgres patroni pgbouncer compiler promtool dns browser linters generators redis firewall office smtp spin guides backups
+	@scripts/setup postgres patroni pgbouncer compiler promtool dns browser linters generators redis firewall office smtp spin guides backups cache
 
 .PHONY: demo
 demo: programs database ## Start three regions 80 to 190 ms apart, kill one in a morning rush, audit every punch, show one trace
@@ -58,7 +58,7 @@ test: SUITE = short
 test-long: SUITE = long
 test-cockroach: SUITE = cockroach
 test: ## Check format, and run the tests of rules, store and API, one failover and one journey for each page
-test-long: compiler patroni pgbouncer office spin guides backups ## Run all tests, and those of concurrent code with -race
+test-long: compiler patroni pgbouncer office spin guides backups cache ## Run all tests, and those of concurrent code with -race
 test test-long: postgres promtool dns browser smtp $(if $(findstring -race,$(TESTFLAGS)),compiler)
 	@scripts/check-format
 	TIMEOUT=$(TIMEOUT) scripts/test $(SUITE) $(PKG)
@@ -106,8 +106,8 @@ peers:
 	cd node/lab/bench/peers && CGO_ENABLED=0 go build -mod=mod -trimpath -o $(CURDIR)/bin/punchclock-peers .
 
 .PHONY: bench
-bench: build peers database redis ## Measure and write BENCHMARKS.md (BENCH=overload for one part, ARGS=--engine=postgres for one engine)
-	@PATH=$(TOOLS):$$PATH exec bin/punchclock-lab bench $(BENCH) $(ARGS)
+bench: build peers database redis releases ## Measure and write BENCHMARKS.md (BENCH=overload for one part, ARGS=--engine=postgres for one engine)
+	@PATH=$(TOOLS):$$PATH exec bin/punchclock-lab bench $(BENCH) --previous=.cache/releases/d86c603/bin/punchclock $(ARGS)
 
 .PHONY: simulate
 simulate: MEMBERS = 30,100,300
@@ -160,8 +160,8 @@ clean: ## Remove what was built, and cached tools
 	rm -rf bin dist .cache
 
 # Needs of the targets above, not for the list.
-.PHONY: database postgres patroni pgbouncer compiler promtool dns browser redis firewall machines office smtp spin guides backups
-database postgres patroni pgbouncer compiler promtool dns browser redis firewall machines office smtp spin guides backups:
+.PHONY: database postgres patroni pgbouncer compiler promtool dns browser redis firewall machines office smtp spin guides backups cache
+database postgres patroni pgbouncer compiler promtool dns browser redis firewall machines office smtp spin guides backups cache:
 	@scripts/setup $@
 
 # The builder writes a program and builds it, once, within some minutes.

@@ -17,13 +17,14 @@ import (
 
 // Command is `punchclock-lab bench`.
 type Command struct {
-	Parts []string `arg:"" optional:"" help:"Parts to measure: idle, visits, screens, morning, companies, phones, history, backlog, storage, overload, recovery, flood, cpu, group, queues, region, memory, folding, board, payrun, sealing, distance, routing. Default: all of these. 'versions' compares executables by their goodput, and 'costs' by the CPU time of a press and a visit. 'report' measures none and writes the report again."`
+	Parts []string `arg:"" optional:"" help:"Parts to measure: sustained, share, idle, visits, screens, morning, companies, phones, history, backlog, storage, overload, recovery, flood, cpu, group, queues, region, memory, folding, board, payrun, sealing, distance, routing. Default: all of these. 'versions' compares executables by their goodput, and 'costs' by the CPU time of a press and a visit. 'report' measures none and writes the report again."`
 
-	Engine string `help:"Measure on one database engine, cockroach or postgres. Default: every engine that is installed." enum:",cockroach,postgres" default:""`
-	Binary string `help:"The punchclock executable. Default: the one beside this executable, then the PATH." type:"path"`
-	Peers  string `help:"The executable of the designs to compare with, as 'make bench' builds it." default:"bin/punchclock-peers" type:"path"`
-	Out    string `help:"Folder for results, plots and profiles." default:"docs/benchmarks" type:"path"`
-	Report string `help:"The report to write." default:"BENCHMARKS.md" type:"path"`
+	Engine   string `help:"Measure on one database engine, cockroach or postgres. Default: every engine that is installed." enum:",cockroach,postgres" default:""`
+	Binary   string `help:"The punchclock executable. Default: the one beside this executable, then the PATH." type:"path"`
+	Previous string `help:"The punchclock executable of the last release, which the parts 'sustained' and 'share' measure too." type:"path"`
+	Peers    string `help:"The executable of the designs to compare with, as 'make bench' builds it." default:"bin/punchclock-peers" type:"path"`
+	Out      string `help:"Folder for results, plots and profiles." default:"docs/benchmarks" type:"path"`
+	Report   string `help:"The report to write." default:"BENCHMARKS.md" type:"path"`
 
 	Cache   string  `help:"Folder in which populations are kept for later runs." default:".cache/bench" type:"path"`
 	Scale   float64 `help:"Size of the populations, from 0.01 to 1. Below 1 their figures are void." default:"1"`
@@ -72,6 +73,7 @@ const (
 
 // parts in the order in which they run. "overload" finds the capacity that later ones use.
 var parts = []part{
+	{"sustained", measureSustained, onSites}, {"share", measureReadShare, onSites},
 	{"idle", measureIdleness, onMillion}, {"visits", measureVisits, onMillion}, {"screens", measureScreens, onMillion},
 	{"morning", measureMorning, onMillion}, {"companies", measureCompanies, onSites}, {"phones", measurePhones, onSites},
 	{"history", measureHistory, onSites}, {"backlog", measureBacklog, onSites}, {"storage", measureStorage, ordinary},
@@ -241,7 +243,7 @@ func (c *Command) measureEngine(ctx context.Context, engine string, chosen []par
 }
 
 // partLimit is a bound for a part that hangs: far more than a part takes beside the lengths that flags set.
-const partLimit = 30 * time.Minute
+const partLimit = 45 * time.Minute
 
 func (c *Command) partLimit() time.Duration {
 	round := c.Recovery + time.Duration(5+len(c.Against))*c.Overload

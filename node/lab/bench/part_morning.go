@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"github.com/jackc/pgx/v5"
-	"golang.org/x/sync/errgroup"
 
 	"github.com/punchclock/punchclock/node/lab/cluster"
 )
@@ -25,32 +24,25 @@ const (
 )
 
 // measureMorning finds how many whole visits of the million one core carries, and then offers 0.7 and 3 times as many.
-func measureMorning(ctx context.Context, s *session, run *partRun) (err error) {
+func measureMorning(ctx context.Context, s *session, run *partRun) error {
 	t, err := s.theMillion(ctx)
 	if err != nil {
 		return err
 	}
-	watching, leave := context.WithCancel(ctx)
-	var managers errgroup.Group
-	managers.Go(func() error { return t.watch(watching) })
-	defer func() {
-		leave()
-		err = errors.Join(err, managers.Wait())
-	}()
-	cluster.Pause(ctx, todayPause) // all boards are open
-	if err := t.warm(ctx); err != nil {
-		return err
-	}
+	return t.whileWatched(ctx, func() error { return t.measureRush(ctx, run) })
+}
+
+func (t *site) measureRush(ctx context.Context, run *partRun) error {
 	capacity, err := t.capacity(ctx)
 	if err != nil {
 		return err
 	}
-	run.Ran = fmt.Sprintf("%s; steps of %s, and an overload of %s", t, s.cmd.Step, 2*s.cmd.Overload)
+	run.Ran = fmt.Sprintf("%s; steps of %s, and an overload of %s", t, t.cmd.Step, 2*t.cmd.Overload)
 	run.add("morning.capacity", capacity, "node and database on one core")
-	if err := errors.Join(t.measureLags(ctx, run, steadyShare*capacity), t.addMemory(run, "morning.memory")); err != nil {
+	if err := t.measureLags(ctx, run, steadyShare*capacity); err != nil {
 		return err
 	}
-	j := t.arrivals(3*capacity, 2*s.cmd.Overload)
+	j := t.arrivals(3*capacity, 2*t.cmd.Overload)
 	j.overload = true
 	v, err := t.visit(ctx, "morning-overload", j)
 	if err != nil {
@@ -58,7 +50,9 @@ func measureMorning(ctx context.Context, s *session, run *partRun) (err error) {
 	}
 	run.add("morning.goodput", v.Goodput/capacity, "%.0f receipts/s; %d of %d visits were whole", v.Goodput, v.Whole, v.Visits)
 	run.figure("morning.goodput").Void = v.Void
-	return t.addMemory(run, "morning.memory.overload")
+	memory, err := t.peakMemory()
+	run.add("morning.memory.overload", memory, "after %d visits", t.visits)
+	return err
 }
 
 // watch keeps the managers' boards open until ctx ends.
@@ -72,12 +66,10 @@ func (t *site) watch(ctx context.Context) error {
 	return nil
 }
 
-func (t *site) addMemory(run *partRun, key string) error {
+// peakMemory returns the node's largest size since its start, in MiB.
+func (t *site) peakMemory() (float64, error) {
 	status, err := os.ReadFile(fmt.Sprintf("/proc/%d/status", t.node().PID()))
-	if err == nil {
-		run.add(key, mebi(kilobytes(string(status), "VmHWM:")), "the peak since the node's start, after %d visits", t.visits)
-	}
-	return err
+	return mebi(kilobytes(string(status), "VmHWM:")), err
 }
 
 // capacity raises the load until it fills the core or visits fail, and returns the best rate of whole visits. Folds that a

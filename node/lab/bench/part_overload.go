@@ -113,22 +113,33 @@ func measureFlood(ctx context.Context, s *session, run *partRun) error {
 	const total = 2.0
 	run.Ran = fmt.Sprintf("%s for each side, at %g times capacity", s.cmd.Overload, total)
 	return s.eachClient(ctx, run, func(r *rig, capacity float64) error {
-		alone := r.flood((1-floodShare)*total*capacity, 0)
-		beside := r.flood(total*capacity, floodShare)
 		run.again = r.profile(r.flood(total*capacity, floodShare))
-		without, err := r.offer(ctx, alone)
-		if err != nil {
-			return err
-		}
-		with, err := r.offer(ctx, beside)
+		without, err := r.offer(ctx, r.flood((1-floodShare)*total*capacity, 0))
 		if err != nil {
 			return err
 		}
 		if without.Others.Acknowledged == 0 {
 			return errors.New("no punch of the other companies was acknowledged")
 		}
-		served := func(g *load.GroupResult) float64 { return float64(g.Acknowledged) / float64(max(1, g.Sent)) }
-		run.sample("flood."+r.client, served(with.Others)/served(without.Others), &with.Result)
-		return nil
+		compare := func(key string, addresses int) error {
+			beside := r.flood(total*capacity, floodShare)
+			beside.Stress.FloodFrom = addresses
+			with, err := r.offer(ctx, beside)
+			if err == nil {
+				run.sample(key, servedShare(with.Others)/servedShare(without.Others), &with.Result)
+			}
+			return err
+		}
+		if r.client != load.Balancer { // which hides the addresses
+			err = compare("flood."+r.client+".few", fewAddresses)
+		}
+		return errors.Join(err, compare("flood."+r.client, 0))
 	})
+}
+
+// fewAddresses stands for some faulty kiosks or scripts.
+const fewAddresses = 3
+
+func servedShare(g *load.GroupResult) float64 {
+	return float64(g.Acknowledged) / float64(max(1, g.Sent))
 }

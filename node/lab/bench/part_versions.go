@@ -83,10 +83,7 @@ func measureCosts(ctx context.Context, s *session, run *partRun) error {
 		return err
 	}
 	for _, binary := range s.cmd.Against {
-		cmd := *s.cmd
-		cmd.Binary = binary
-		other := s.newSite(manyCompanies)
-		other.cmd = &cmd
+		other := s.siteWith(binary, manyCompanies)
 		if err := openSites(ctx, other); err != nil {
 			return err
 		}

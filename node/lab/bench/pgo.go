@@ -17,12 +17,13 @@ import (
 )
 
 // PGO is the command that takes the CPU profile by which Go optimises a node. Real nodes run under full load: first one
-// node with punches of its own home, then a node that forwards all punches, and the home node that writes them.
+// node with punches of its own home, then a node that forwards all punches, and the home node that writes them. On
+// PostgreSQL, a node with whole visits and their folds follows.
 type PGO struct {
 	Engine string        `help:"Database engine, cockroach or postgres. Default: CockroachDB if it is installed." enum:",cockroach,postgres" default:""`
 	Binary string        `help:"The punchclock executable. Default: the one beside this executable, then the PATH." type:"path"`
 	Out    string        `help:"Where to write the profile." default:"node/cmd/punchclock/default.pgo" type:"path"`
-	For    time.Duration `help:"Length of each of the two loads. A longer profile is a larger file and changes the binary little." default:"20s"`
+	For    time.Duration `help:"Length of each load of punches. A longer profile is a larger file and changes the binary little." default:"20s"`
 }
 
 // Run takes the profile.
@@ -35,7 +36,7 @@ func (p *PGO) Run(ctx context.Context, out io.Writer) (err error) {
 		return err
 	}
 	defer func() { err = errors.Join(err, os.RemoveAll(dir)) }()
-	s, err := (&Command{Binary: p.Binary, Out: dir, Round: p.For + 2*time.Second}).start(ctx, p.Engine, os.Stderr)
+	s, err := (&Command{Binary: p.Binary, Out: dir, Cache: dir, Scale: 1, Profile: true, Round: p.For + 2*time.Second}).start(ctx, p.Engine, os.Stderr)
 	if err != nil {
 		return err
 	}
@@ -60,7 +61,11 @@ func (p *PGO) Run(ctx context.Context, out io.Writer) (err error) {
 		}
 		profiles = append(profiles, files...)
 	}
-	if err := p.merge(profiles); err != nil {
+	visits, err := s.profileVisits(ctx)
+	if err != nil {
+		return err
+	}
+	if err := p.merge(append(profiles, visits...)); err != nil {
 		return err
 	}
 	info, err := os.Stat(p.Out)
@@ -112,4 +117,26 @@ func (s *session) profileNodes(ctx context.Context, j closedJob, nodes []*cluste
 		})
 	}
 	return files, work.Wait()
+}
+
+// profileVisits takes profiles of a morning. A node has about half of the core then, so there are several of them.
+func (s *session) profileVisits(ctx context.Context) (files []string, err error) {
+	if s.engine != cluster.Postgres {
+		return nil, nil
+	}
+	defer func() { err = errors.Join(err, s.closeSites(ctx, false)) }()
+	t := s.newSite(manyCompanies)
+	if err := errors.Join(s.setNodes(ctx, nil), openSites(ctx, t)); err != nil {
+		return nil, err
+	}
+	err = t.whileWatched(ctx, func() error {
+		for _, name := range []string{"first", "second", "third"} {
+			if _, err := t.visit(ctx, name, t.arrivals(shareRate, 20*time.Second)); err != nil {
+				return err
+			}
+			files = append(files, filepath.Join(s.cmd.Out, "profiles", name+".pprof"))
+		}
+		return nil
+	})
+	return files, err
 }

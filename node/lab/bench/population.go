@@ -22,6 +22,7 @@ type population struct {
 
 var (
 	million       = population{employees: 1_000_000, companies: 50_000, largest: 100_000}
+	oneCompany    = population{employees: 25_000, companies: 1}
 	fewCompanies  = population{employees: 25_000, companies: 10}
 	manyCompanies = population{employees: 25_000, companies: 5000}
 )

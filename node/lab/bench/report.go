@@ -25,6 +25,15 @@ var furtherIntroduction string
 // engineNames are the columns of the report.
 var engineNames = []struct{ id, name string }{{cluster.Postgres, "PostgreSQL"}, {cluster.Cockroach, "CockroachDB"}}
 
+// plots are the charts of the report, by the names of their files. draw returns "" if the figures are missing.
+var plots = map[string]struct {
+	caption string
+	draw    func(*results) string
+}{
+	"overload": {"Goodput over offered load", plotOverload},
+	"queues":   {"Punchclock and queues", plotQueues},
+}
+
 // writeReport writes the report and the plots from the results of all engines. It returns how many figures miss.
 func (c *Command) writeReport() (missed int, err error) {
 	var all []*results
@@ -41,7 +50,8 @@ func (c *Command) writeReport() (missed int, err error) {
 		return 0, fmt.Errorf("--out: %s holds no results", c.Out)
 	}
 	for _, r := range all {
-		for name, plot := range map[string]string{"overload": plotOverload(r), "queues": plotQueues(r)} {
+		for name, p := range plots {
+			plot := p.draw(r)
 			if plot == "" {
 				continue
 			}
@@ -61,7 +71,6 @@ func (c *Command) writeReport() (missed int, err error) {
 	if method := readNotes(string(old))["method"]; method != "" {
 		main.line("<!-- note method -->\n%s\n<!-- end of note -->", method)
 	}
-	main.plots()
 	more.WriteString(furtherIntroduction)
 	err = errors.Join(main.finish(c.Report, headlines), more.finish(filepath.Join(c.Out, "README.md"), further))
 	return main.missed + more.missed, err
@@ -82,7 +91,6 @@ type reportWriter struct {
 	strings.Builder
 	results []*results
 	notes   map[string]string
-	rows    []target
 	folder  string // of the plots, from the report
 	missed  int
 }
@@ -91,17 +99,25 @@ func (w *reportWriter) line(format string, args ...any) {
 	_, _ = fmt.Fprintf(&w.Builder, format+"\n", args...) // a Builder never fails
 }
 
-// finish adds the results of these rows and replaces the file, whose notes it keeps.
-func (w *reportWriter) finish(file string, rows []target) error {
+// finish adds the results of these sections and replaces the file, whose notes it keeps.
+func (w *reportWriter) finish(file string, sections []section) error {
 	old, err := os.ReadFile(file)
 	if err != nil && !errors.Is(err, os.ErrNotExist) {
 		return err
 	}
-	w.rows = rows
 	w.notes = readNotes(string(old))
-	w.table()
-	w.origins()
-	w.misses()
+	for _, s := range sections {
+		rows := slices.DeleteFunc(slices.Clone(s.rows), func(t target) bool {
+			return !slices.ContainsFunc(w.results, func(r *results) bool { return t.cell(r) != notMeasured })
+		})
+		if len(rows) > 0 {
+			w.line("\n## %s", s.question)
+			w.plot(s.plot)
+			w.table(rows)
+			w.origins(rows)
+		}
+	}
+	w.misses(rowsOf(sections))
 	return renameio.WriteFile(file, []byte(w.String()), 0o644)
 }
 
@@ -117,7 +133,7 @@ func nameOf(engine string) string {
 func (w *reportWriter) headline() {
 	w.line("# Benchmarks\n")
 	for _, r := range w.results {
-		rate, held := r.heldRate()
+		rate, held := r.value("sustained", "sustained.rate")
 		if !held {
 			continue
 		}
@@ -128,40 +144,15 @@ func (w *reportWriter) headline() {
 	}
 }
 
-// minWhole is the share of visits that must be whole for a load to count as held.
-const minWhole = 0.99
-
-// heldRate returns the whole visits a second of the steady morning, and whether the node held that load. The capacity is
-// higher, but a step of a few seconds does not show that a node can carry it through the busiest minute.
-func (r *results) heldRate() (rate float64, held bool) {
-	capacity, _ := r.value("morning", "morning.capacity")
-	whole, _ := r.value("morning", "morning.whole")
-	if whole < minWhole {
-		return 0, false
-	}
-
-	// The latency is the figure that records whether the generator kept up with the steady load.
-	latency := r.figure("morning", "morning.p99")
-	if latency != nil && latency.Void != "" {
-		return 0, false
-	}
-	return steadyShare * capacity * whole, true
-}
-
-func (w *reportWriter) plots() {
+func (w *reportWriter) plot(name string) {
 	for _, r := range w.results {
-		if plotOverload(r) != "" {
-			w.line("\n![Goodput over offered load on %s](%s/overload-%s.svg)", nameOf(r.Engine), w.folder, r.Engine)
-		}
-	}
-	for _, r := range w.results {
-		if plotQueues(r) != "" {
-			w.line("\n![Punchclock and queues on %s](%s/queues-%s.svg)", nameOf(r.Engine), w.folder, r.Engine)
+		if p, found := plots[name]; found && p.draw(r) != "" {
+			w.line("\n![%s on %s](%s/%s-%s.svg)", p.caption, nameOf(r.Engine), w.folder, name, r.Engine)
 		}
 	}
 }
 
-func (w *reportWriter) table() {
+func (w *reportWriter) table(rows []target) {
 	w.line("")
 	head := []string{"Measurement", "Target"}
 	for _, r := range w.results {
@@ -169,15 +160,13 @@ func (w *reportWriter) table() {
 	}
 	w.line("| %s |", strings.Join(head, " | "))
 	w.line("|%s", strings.Repeat("---|", len(head)))
-	for i := range w.rows {
-		t := &w.rows[i]
+	for i := range rows {
+		t := &rows[i]
 		cells := []string{t.title, t.want()}
 		for _, r := range w.results {
 			cells = append(cells, t.cell(r))
 		}
-		if slices.ContainsFunc(cells[2:], func(cell string) bool { return cell != notMeasured }) {
-			w.line("| %s |", strings.Join(cells, " | "))
-		}
+		w.line("| %s |", strings.Join(cells, " | "))
 	}
 }
 
@@ -199,14 +188,14 @@ func (t *target) cell(r *results) string {
 	}
 }
 
-// origins says when, on what and at which commit each part was measured. Parts are measured again one at a time, so most
-// are older than the code beside the report.
-func (w *reportWriter) origins() {
+// origins says when, on what and at which commit the parts of a table were measured. A part can be measured again alone, so
+// they may differ.
+func (w *reportWriter) origins(rows []target) {
 	var settings []string
 	partsIn := make(map[string][]string)
 	for _, r := range w.results {
-		for i := range w.rows {
-			name := w.rows[i].part
+		for i := range rows {
+			name := rows[i].part
 			run, measured := r.Parts[name]
 			if !measured {
 				continue
@@ -224,18 +213,17 @@ func (w *reportWriter) origins() {
 		}
 	}
 
-	w.line("\nEach part's figures describe the commit at which it last ran. \"With changes\" means that the tree had uncommitted edits.\n")
 	for _, setting := range settings {
-		w.line("- %s:\n  %s.", setting, strings.Join(partsIn[setting], ", "))
+		w.line("\n%s:\n%s.", setting, strings.Join(partsIn[setting], ", "))
 	}
 }
 
 // misses gives each missed target a line, whose cause a person fills in.
-func (w *reportWriter) misses() {
+func (w *reportWriter) misses(rows []target) {
 	w.line("\n## Missed targets\n")
 	for _, r := range w.results {
-		for i := range w.rows {
-			t := &w.rows[i]
+		for i := range rows {
+			t := &rows[i]
 			if value, measured := r.value(t.part, t.key); !measured || t.met(r.Engine, value) {
 				continue
 			}

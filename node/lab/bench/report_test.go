@@ -44,7 +44,7 @@ func fixed() []*results {
 	return []*results{
 		{Engine: "postgres", Version: "15.18", Parts: map[string]partRun{
 			"overload": overload, "cpu": cpu, "group": group, "queues": queues, "memory": memory,
-			"morning": morning,
+			"morning": morning, "sustained": {When: when, Commit: "abc1234", Machine: m, Figures: []figure{{Key: "sustained.rate", Value: 700}}},
 		}},
 		{Engine: "cockroach", Version: "v26.1.0", Parts: map[string]partRun{"group": group}}, // 6 is less than 8
 	}
@@ -96,31 +96,32 @@ func TestReportIsGolden(t *testing.T) {
 }
 
 func TestTheHeadlineClaimsOnlyTheLoadThatWasHeld(t *testing.T) {
-	capacity := figure{Key: "morning.capacity", Value: 415}
-	whole := figure{Key: "morning.whole", Value: 1}
-	for name, c := range map[string]struct {
-		figures []figure
-		want    string
-	}{
-		"held":                 {[]figure{capacity, whole}, "170,000"},
-		"only short steps":     {[]figure{capacity, {Key: "morning.employees", Value: 244_000}}, ""},
-		"visits failed":        {[]figure{capacity, {Key: "morning.whole", Value: 0.9}}, ""},
-		"the generator lagged": {[]figure{capacity, whole, {Key: "morning.p99", Void: "late"}}, ""},
-	} {
-		measured := &results{Engine: "postgres", Parts: map[string]partRun{"morning": {Figures: c.figures}}}
-		report := &reportWriter{results: []*results{measured}}
+	for part, want := range map[string]string{"sustained": "170,000", "morning": ""} {
+		figures := []figure{{Key: "morning.capacity", Value: 415}, {Key: part + ".rate", Value: 290}}
+		report := &reportWriter{results: []*results{{Engine: "postgres", Parts: map[string]partRun{part: {Figures: figures}}}}}
 		report.headline()
 		_, claim, _ := strings.Cut(report.String(), "the morning of ")
-		got, _, _ := strings.Cut(claim, " employees")
-		if got != c.want {
-			t.Errorf("%s: the headline claims %q employees, want %q", name, got, c.want)
+		if got, _, _ := strings.Cut(claim, " employees"); got != want {
+			t.Errorf("after the part %s the headline claims %q employees, want %q", part, got, want)
 		}
 	}
 }
 
+func TestTheSearchFindsTheHighestLoadFromEitherSide(t *testing.T) {
+	for _, start := range []float64{500, 990, 1010, 2000} {
+		held, err := highestHeld(start, func(rate float64) (bool, error) { return rate <= 1000, nil })
+		if err != nil || held > 1000 || held < 900 {
+			t.Errorf("from %g the search finds %g, %v; want 900 to 1000", start, held, err)
+		}
+	}
+	if _, err := highestHeld(500, func(float64) (bool, error) { return false, nil }); err == nil {
+		t.Error("a search that has held no load reports no error")
+	}
+}
+
 func TestTheReportNamesTheCommitOfEachPart(t *testing.T) {
-	report := &reportWriter{results: fixed(), rows: headlines}
-	report.origins()
+	report := &reportWriter{results: fixed()}
+	report.origins(targets)
 	for _, want := range []string{"`morning` at def5678 with changes", "`overload` at abc1234"} {
 		if !strings.Contains(report.String(), want) {
 			t.Errorf("the report does not say %q:%s", want, report.String())
@@ -160,7 +161,7 @@ func TestNotesStayInANewReport(t *testing.T) {
 		t.Fatalf("the report has no place for a note:\n%s", text)
 	}
 	with := strings.Replace(string(text), empty, mine, 1)
-	with = strings.Replace(with, "\n![", "<!-- note method -->\nOne core.\n<!-- end of note -->\n\n![", 1)
+	with = strings.Replace(with, "\n## ", "<!-- note method -->\nOne core.\n<!-- end of note -->\n\n## ", 1)
 	if err := os.WriteFile(c.Report, []byte(with), 0o644); err != nil {
 		t.Fatal(err)
 	}

@@ -23,11 +23,13 @@ import (
 type site struct {
 	*session
 	population
-	phones bool // the node terminates TLS
-	built  time.Time
-	mail   *mailsink.Sink
-	mails  atomic.Int64 // that the sink has received
-	visits int          // made so far
+	phones   bool // the node terminates TLS
+	built    time.Time
+	mail     *mailsink.Sink
+	mails    atomic.Int64 // that the sink has received
+	restored bool         // from the cache, and not built
+	start    usage        // of the node, until its first sweep had ended
+	visits   int          // made so far
 }
 
 var (
@@ -44,6 +46,15 @@ var (
 func (s *session) newSite(p population) *site {
 	t := &site{session: &session{cmd: s.cmd, engine: s.engine, say: s.say}, population: p.scaled(s.cmd.Scale), built: time.Now()}
 	s.sites = append(s.sites, t)
+	return t
+}
+
+// siteWith is newSite with another executable.
+func (s *session) siteWith(binary string, p population) *site {
+	cmd := *s.cmd
+	cmd.Binary = binary
+	t := s.newSite(p)
+	t.cmd = &cmd
 	return t
 }
 
@@ -135,6 +146,7 @@ func (t *site) restoreOrBuild(ctx context.Context) error {
 	data := filepath.Join(t.env.Dir(), "data", "postgres")
 	if info, err := os.Stat(stamp); err == nil && time.Since(info.ModTime()) < shelfLife {
 		t.built = info.ModTime()
+		t.restored = true
 		t.say("restoring %s", t)
 		if err := t.copyData(ctx, cache, data); err != nil {
 			return err
@@ -149,7 +161,7 @@ func (t *site) restoreOrBuild(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	if err := inOrder(ctx, t.startNode, t.bothCores, t.firstSweep, t.vacuum); err != nil {
+	if err := inOrder(ctx, t.startNode, t.bothCores, t.firstSweep, t.sweepNoted, t.vacuum); err != nil {
 		return err
 	}
 	if err := errors.Join(t.configure(ctx, builtSettings), t.exec(ctx, "CHECKPOINT"), t.copyData(ctx, data, cache)); err != nil {
@@ -207,7 +219,13 @@ func (t *site) firstSweep(ctx context.Context) error {
 		return nil
 	})
 	t.say("the first sweep of %s took %s; CPU: node %.1f s, database %.1f s", t, brief(time.Since(began)), u.node, u.database)
+	t.start = u
 	return err
+}
+
+// sweepNoted waits until the node has stored the notes of its sweep, unless its schema has no place for them.
+func (t *site) sweepNoted(ctx context.Context) error {
+	return t.awaitNone(ctx, `timesheets AS t WHERE to_jsonb(t) -> 'swept' = 'null' AND company_id LIKE 'c_____'`)
 }
 
 // settle waits until neither the sweep nor the queue has work. It asks rarely, because a scrape costs the node CPU.

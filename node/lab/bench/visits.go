@@ -4,6 +4,7 @@ import (
 	"bufio"
 	"context"
 	"crypto/tls"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
@@ -49,6 +50,7 @@ type visitResult struct {
 	Whole                      int           // visits whose read and press both succeeded
 	Goodput                    float64       // receipts a second, once the first visitors have stopped waiting for their read
 	P99                        time.Duration // from the press to the receipt
+	ReadP99                    time.Duration
 	Failure, Void              string
 }
 
@@ -61,6 +63,7 @@ type visitors struct {
 	mu        sync.Mutex // guards the fields below
 	result    visitResult
 	latencies []time.Duration
+	reads     []time.Duration
 	late      int
 }
 
@@ -92,14 +95,20 @@ func runVisits(ctx context.Context, j *visitJob) (visitResult, error) {
 		underWay.Go(func() { v.visit(ctx, j.First+i, time.Since(due) > visitSlack) })
 	}
 	underWay.Wait()
-	slices.Sort(v.latencies)
-	if len(v.latencies) > 0 {
-		v.result.P99 = v.latencies[len(v.latencies)*99/100]
-	}
+	v.result.P99 = p99Of(v.latencies)
+	v.result.ReadP99 = p99Of(v.reads)
 	if v.late > j.Count/20 {
 		v.result.Void = fmt.Sprintf("the generator began %d of %d visits late", v.late, j.Count)
 	}
 	return v.result, ctx.Err()
+}
+
+func p99Of(times []time.Duration) time.Duration {
+	if len(times) == 0 {
+		return 0
+	}
+	slices.Sort(times)
+	return times[len(times)*99/100]
 }
 
 func (v *visitors) visit(ctx context.Context, n int, late bool) {
@@ -110,6 +119,7 @@ func (v *visitors) visit(ctx context.Context, n int, late bool) {
 		via = via.Clone()
 		defer via.CloseIdleConnections()
 	}
+	opened := time.Now()
 	var readErr error
 	if v.Extent != pressOnly {
 		_, readErr = v.call(ctx, via, visit.Read(employee, v.Today), token, "")
@@ -124,6 +134,7 @@ func (v *visitors) visit(ctx context.Context, n int, late bool) {
 	}
 	v.mu.Lock()
 	defer v.mu.Unlock()
+	v.reads = append(v.reads, pressed.Sub(opened))
 	if late {
 		v.late++
 	}
@@ -167,10 +178,12 @@ func (v *visitors) call(ctx context.Context, via http.RoundTripper, path, token,
 		return "", err
 	}
 	defer res.Body.Close() //nolint:errcheck // only read
-	_, err = io.Copy(io.Discard, res.Body)
 	if res.StatusCode >= http.StatusBadRequest {
-		err = fmt.Errorf("%s: %s", r.URL.Path, res.Status)
+		var problem struct{ Detail string }
+		_ = json.NewDecoder(res.Body).Decode(&problem) // the status says enough without it
+		return "", fmt.Errorf("%s: %d %s", r.URL.Path, res.StatusCode, problem.Detail)
 	}
+	_, err = io.Copy(io.Discard, res.Body)
 	return res.Header.Get("ETag"), err
 }
 

@@ -2,6 +2,7 @@
 // its CPU can be told from the node's and from the load generator's:
 //
 //	bare   decodes the same JSON and answers the same bytes, and does nothing else
+//	limit  answers the requests of a visit with fixed texts, and inserts the punches in batches
 //	redis  HTTP handler, Redis list, workers that write batches
 //	nats   HTTP handler, NATS JetStream, workers that write batches
 //
@@ -66,9 +67,11 @@ func run(ctx context.Context, in io.Reader, out io.Writer) error {
 	switch cfg.Design {
 	case "bare":
 		return serveBare(ctx, &cfg, out)
+	case "limit":
+		return serveLimit(ctx, &cfg, out)
 	case "redis", "nats":
 		return serveQueue(ctx, &cfg, out)
 	default:
-		return fmt.Errorf("design: %q is none of bare, redis, nats", cfg.Design)
+		return fmt.Errorf("design: %q is none of bare, limit, redis, nats", cfg.Design)
 	}
 }
