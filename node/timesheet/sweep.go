@@ -227,14 +227,14 @@ func (s *sweeper) list(ctx context.Context, now time.Time) (changed bool, err er
 		}
 	}
 	if changed {
-		s.divide(view, now)
+		s.divide(view)
 	}
 	return changed, nil
 }
 
 // divide works out which companies this node owns. A company that it has just gained goes to inheritStep, and the next
 // polls look for its old work too, because its previous owner may have died, or it may just have arrived from another home.
-func (s *sweeper) divide(view *region.View, now time.Time) {
+func (s *sweeper) divide(view *region.View) {
 	before := s.companies
 	s.companies = make(map[string]*sweep, len(s.all))
 	var owned []string

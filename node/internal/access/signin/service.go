@@ -33,7 +33,7 @@ type Deps struct {
 // Service implements the ways to sign in again.
 type Service struct {
 	Store
-	deps    Deps
+	deps    *Deps              // a pointer, because programs of release 0.4 may compare a Service
 	party   *webauthn.WebAuthn // nil without a domain
 	letters chan letter
 }
@@ -50,7 +50,7 @@ const (
 
 // New returns a Service. Passkeys are off if the domain is empty.
 func New(party Party, deps Deps) (*Service, error) {
-	s := &Service{Store: deps.Database, deps: deps, letters: make(chan letter, maxLetters)}
+	s := &Service{Store: deps.Database, deps: &deps, letters: make(chan letter, maxLetters)}
 	var err error
 	if party.Domain != "" {
 		s.party, err = party.open()
