@@ -79,7 +79,7 @@ var mayImport = map[string][]string{
 		"node/internal/people/employment", "node/internal/people/names", "node/internal/rota", "node/internal/routing",
 		"node/internal/seal", "node/internal/seal/inspection", "node/internal/seal/sealing", "node/internal/store",
 		"node/internal/store/compact", "node/internal/store/dbconn", "node/internal/store/fairshare",
-		"node/internal/store/readbatch", "node/internal/store/storedrules", "node/punch", "node/roster", "node/timesheet",
+		"node/internal/store/optional", "node/internal/store/readbatch", "node/internal/store/storedrules", "node/punch", "node/roster", "node/timesheet",
 		"node/zone", "region",
 	},
 	"node/health":   {"region"},
