@@ -8,6 +8,7 @@ import (
 	"net/http/httptest"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -17,7 +18,6 @@ import (
 
 	"github.com/punchclock/punchclock/node/auth"
 	"github.com/punchclock/punchclock/node/internal/routing/forward"
-	"github.com/punchclock/punchclock/node/internal/store/fairshare"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -190,7 +190,9 @@ func TestTheEntryNodeRepeatsOnlyWhatIsSafe(t *testing.T) {
 		"a body that is not held": {dies, "POST /v1/session", signIn + strings.Repeat(" ", 64<<10), http.StatusServiceUnavailable},
 		"the peer shuts down":     {func(p *pair) { p.receiver.Close(context.Background()) }, makeCode, code, http.StatusCreated},
 		"the peer has no free slot": {func(p *pair) {
-			p.near.reading = fairshare.NewRoom(0)
+			for i := range maxReads {
+				p.near.reading.Enter(strconv.Itoa(i))
+			}
 		}, makeCode, code, http.StatusCreated},
 		"the peer lacks the key": {func(p *pair) {
 			p.serve(func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusUnauthorized) })
