@@ -28,7 +28,7 @@ func TestAnInspectorSeesTheChosenDatesAndSitesOnly(t *testing.T) {
 		return made.ID, values.Get("key")
 	}
 	id, key := link(grant(-9, "soho"))
-	of, secret := "?company="+s.Company, regexp.MustCompile(`oncologist|sick|BEN|"ben`)
+	of, secret := "?company="+s.Company, regexp.MustCompile(`oncologist|sick|\bBEN\b|"ben`) // a hash may contain BEN
 	if got := Call[struct{ Periods []object }](s, key, "GET /v1/inspection"+of, nil, 200); len(got.Periods) != 1 {
 		t.Errorf("the link offers %v, want the week", got.Periods)
 	}
