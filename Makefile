@@ -107,7 +107,9 @@ peers:
 
 .PHONY: bench
 bench: build peers database redis releases ## Measure and write BENCHMARKS.md (BENCH=overload for one part, ARGS=--engine=postgres for one engine)
-	@PATH=$(TOOLS):$$PATH exec bin/punchclock-lab bench $(BENCH) --previous=.cache/releases/d86c603/bin/punchclock $(ARGS)
+	@# `make releases` leaves out the compiler's profile, which would be unfair to the last release here.
+	CGO_ENABLED=0 go build -C .cache/releases/d86c603/src -pgo=auto -trimpath -buildvcs=false -o $(CURDIR)/bin/punchclock-previous ./node/cmd/punchclock
+	@PATH=$(TOOLS):$$PATH exec bin/punchclock-lab bench $(BENCH) --previous=bin/punchclock-previous $(ARGS)
 
 .PHONY: simulate
 simulate: MEMBERS = 30,100,300
