@@ -159,7 +159,9 @@ func TestPatroniCommitsAgainWhenASecondRegionReturns(t *testing.T) {
 	if err := execute(ctx, d.URL(roles.Primary), "CREATE TABLE kept AS SELECT 1 AS one"); err != nil {
 		t.Fatal(err)
 	}
-	if err := errors.Join(d.Kill(roles.Standby), d.Kill(roles.Primary), d.Restart(ctx, roles.Standby)); err != nil {
+	// The primary dies first. If it lived to see its standby go, it would strike that standby from etcd some seconds before
+	// it names another, and after a death in between Patroni promotes nobody.
+	if err := errors.Join(d.Kill(roles.Primary), d.Kill(roles.Standby), d.Restart(ctx, roles.Standby)); err != nil {
 		t.Fatal(err)
 	}
 	if _, err := d.AwaitCommit(ctx, roles.Primary); err != nil {
