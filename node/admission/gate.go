@@ -39,8 +39,8 @@ var weights = [lanes]float64{Interactive: 82, Stored: 10, Read: 5, Board: 2, Exp
 
 // Config bounds a gate.
 type Config struct {
-	// MaxWait is the estimated queueing delay above which a new request is refused at once. Because the estimate can be too
-	// low, a request that is already queued may wait several times as long before it is refused (see expiry).
+	// MaxWait is the estimated queueing delay above which a new request is refused at once, except in a short slowdown.
+	// A request that is already queued may wait several times as long before it is refused (see expiry).
 	MaxWait time.Duration
 	// Round is how many items enter before the gate waits for an idle processor.
 	Round int
@@ -146,7 +146,7 @@ func New(cfg Config, deps Deps) (*Gate, error) {
 func (g *Gate) Close() { g.runner.Wait() }
 
 // Enter waits for the turn of a company's request with n items. If that would take longer than MaxWait, Enter returns at
-// once and says after which time the caller should come again.
+// once and says after which time the caller should come again. A short slowdown is an exception; see patient.
 func (g *Gate) Enter(class Class, company string, n int) (retryAfter time.Duration, ok bool) {
 	turn, retryAfter := g.arrive(class, company, n)
 	if turn != nil {
@@ -165,7 +165,7 @@ func (g *Gate) arrive(class Class, company string, n int) (turn <-chan time.Dura
 		g.admit(class, n, 0)
 		g.spend(now, n)
 		return nil, 0
-	case g.waiting >= maxWaiting || g.stands(now) && g.tooMany(now, g.before(class, company)):
+	case g.waiting >= maxWaiting || g.stands(now) && !g.patient(now, class) && g.tooMany(now, g.before(class, company)):
 		return nil, g.refuse(now, class, n)
 	}
 	w := &waiter{n: n, since: now, turn: make(chan time.Duration, 1)}
@@ -317,7 +317,7 @@ func (g *Gate) nextRound(first bool) (full bool) {
 // expire refuses the next requests of each class while they have waited too long.
 func (g *Gate) expire(now time.Time) {
 	for class := range lanes {
-		for q := &g.queues[class]; q.Len() > 0 && q.Next() != owed && now.Sub(q.Next().since) > expiry*g.cfg.MaxWait; g.waiting-- {
+		for q := &g.queues[class]; q.Len() > 0 && q.Next() != owed && now.Sub(q.Next().since) > g.longestWait(now, class); g.waiting-- {
 			w := q.Pop()
 			w.turn <- g.refuse(now, class, w.n)
 		}
@@ -345,6 +345,9 @@ func (g *Gate) admit(class Class, n int, waited time.Duration) {
 	}
 	g.counts[class].Admitted += uint64(n)
 	g.recent.admitted += float64(n)
+	if class.reads() {
+		g.recent.reads += float64(n)
+	}
 	g.recent.waited += float64(n) * waited.Seconds()
 }
 

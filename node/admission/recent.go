@@ -21,6 +21,7 @@ type recent struct {
 	faded             time.Time
 	admitted, refused float64 // items
 	waited, busy      float64 // seconds
+	reads             float64 // admitted items that are reads
 	punches           float64 // live punches only
 
 	// The punches of each company are counted in a count-min sketch (Cormode, Muthukrishnan 2005), which takes 8 kB no
@@ -66,7 +67,7 @@ func (r *recent) fade(now time.Time) (seconds float64) {
 			*sum = 0
 		}
 	}
-	for _, sum := range []*float64{&r.admitted, &r.refused, &r.waited, &r.busy, &r.punches, &r.largestRate} {
+	for _, sum := range []*float64{&r.admitted, &r.refused, &r.waited, &r.busy, &r.reads, &r.punches, &r.largestRate} {
 		fade(sum)
 	}
 	for i := range rows {
