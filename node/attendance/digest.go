@@ -129,6 +129,7 @@ func (p *plan) digest(end int64) digest {
 func InputsOf(t Timeline, r *Rules) map[Date]Inputs {
 	// Punches ahead of now are inputs as well, so the time does not matter.
 	f := newFolding(t, r, MaxDate.Time())
+	defer f.release()
 	f.planDates()
 	f.collectEvents()
 	f.sumInputs()

@@ -2,6 +2,7 @@ package attendance
 
 import (
 	"slices"
+	"sync"
 	"time"
 
 	"github.com/punchclock/punchclock/node/punch"
@@ -14,6 +15,7 @@ func Fold(t Timeline, r *Rules, now time.Time) []Day {
 		return nil
 	}
 	f := newFolding(t, r, now)
+	defer f.release()
 	return f.run()
 }
 
@@ -40,8 +42,24 @@ type folding struct {
 	parts     []part
 }
 
+// foldings keeps released foldings for the memory of their plans, which would otherwise be the largest source of garbage in
+// a morning rush.
+var foldings = sync.Pool{New: func() any { return new(folding) }}
+
 func newFolding(t Timeline, r *Rules, now time.Time) *folding {
-	return &folding{in: t, rules: r, now: now, calcFrom: r.sumsFrom(t.From)}
+	f := foldings.Get().(*folding)
+	f.in = t
+	f.rules = r
+	f.now = now
+	f.calcFrom = r.sumsFrom(t.From)
+	return f
+}
+
+// release empties f for a later fold. No result may point into its plans.
+func (f *folding) release() {
+	clear(f.plans)
+	*f = folding{plans: f.plans[:0]}
+	foldings.Put(f)
 }
 
 // stagesOfTimeline turn punches into dated sessions. They work on the whole timeline, because sessions and double taps
@@ -95,13 +113,14 @@ func (f *folding) run() []Day {
 	days := make([]Day, 0, max(int(f.in.To-f.in.From)+1, 0))
 	week := weekSums{first: f.calcFrom}
 	next := weekSums{}
+	var w dayWork // It escapes to the heap, so it is allocated once for all dates.
 	for d := f.calcFrom; d <= f.in.To; d++ {
 		next.first = f.rules.firstDate(d)
 		if d == week.first+7 {
 			week = next
 			next = weekSums{first: next.first}
 		}
-		w := dayWork{f: f, own: &f.plans[f.index(d)], week: &week}
+		w = dayWork{f: f, own: &f.plans[f.index(d)], week: &week}
 		for _, step := range stepsOfDay {
 			step(&w)
 		}

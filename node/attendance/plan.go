@@ -72,7 +72,7 @@ func (f *folding) planDates() {
 	f.employed = f.in.employed()
 	first := f.calcFrom - reachBack
 	last := f.in.To + reachForward
-	f.plans = make([]plan, 0, int(last-first)+1)
+	f.plans = slices.Grow(f.plans, int(last-first)+1)
 	for d := first; d <= last; d++ {
 		f.plans = append(f.plans, f.planOn(d))
 	}

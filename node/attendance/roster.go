@@ -47,6 +47,7 @@ func RosterOf(t Timeline, r *Rules) []RosterDay {
 		return nil
 	}
 	f := newFolding(t, r, MaxDate.Time())
+	defer f.release()
 	f.planDates()
 	days := make([]RosterDay, t.To-t.From+1)
 	for i := range days {

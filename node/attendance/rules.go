@@ -5,6 +5,7 @@ import (
 	"crypto/sha256"
 	"fmt"
 	"slices"
+	"sort"
 	"time"
 
 	"github.com/go-json-experiment/json"
@@ -26,8 +27,8 @@ type RuleSet struct {
 
 // Rules are the compiled rules of one company. They do not change, so goroutines may share them.
 type Rules struct {
-	settings    []settings            // in the order of EffectiveFrom
-	schedules   map[string][]schedule // by name, in the order of EffectiveFrom
+	settings    []settings // in the order of EffectiveFrom
+	schedules   []schedule // in the order of Name and EffectiveFrom; a map would take more memory than a small company's schedules
 	holidays    map[holidayKey]*Holiday
 	weekChanges []Date // the first dates of weeks that begin on another day than the week before
 }
@@ -63,6 +64,11 @@ type schedule struct {
 	digest digest
 }
 
+// compare orders versions by the schedule's name, and then by their first date.
+func (s *schedule) compare(name string, from Date) int {
+	return cmp.Or(cmp.Compare(s.Name, name), cmp.Compare(s.EffectiveFrom, from))
+}
+
 type holidayKey struct {
 	calendar string
 	date     Date
@@ -71,7 +77,7 @@ type holidayKey struct {
 // NewRules checks and compiles rules. A company needs at least one Settings. Before the first version of Settings, the
 // first version applies. Before the first version of a schedule, the schedule has no shifts. Errors are Invalid.
 func NewRules(set RuleSet) (*Rules, error) {
-	r := &Rules{schedules: make(map[string][]schedule), holidays: make(map[holidayKey]*Holiday, len(set.Holidays))}
+	r := &Rules{schedules: make([]schedule, 0, len(set.Schedules)), holidays: make(map[holidayKey]*Holiday, len(set.Holidays))}
 	if len(set.Settings) == 0 {
 		return nil, punch.InvalidField("settings", "must have at least one version; a company needs a time zone")
 	}
@@ -89,7 +95,7 @@ func NewRules(set RuleSet) (*Rules, error) {
 		if err := s.Validate(); err != nil {
 			return nil, fmt.Errorf("schedule %s from %s: %w", s.Name, s.EffectiveFrom, err)
 		}
-		r.schedules[s.Name] = append(r.schedules[s.Name], schedule{Schedule: s, digest: digestJSON(s)})
+		r.schedules = append(r.schedules, schedule{Schedule: s, digest: digestJSON(s)})
 	}
 	for _, h := range set.Holidays {
 		if err := h.Validate(); err != nil {
@@ -116,12 +122,10 @@ func (r *Rules) sortVersions() error {
 			return punch.InvalidField("effective_from", "two versions of the settings apply from %s; leave one", r.settings[i].EffectiveFrom)
 		}
 	}
-	for name, versions := range r.schedules {
-		slices.SortStableFunc(versions, func(a, b schedule) int { return cmp.Compare(a.EffectiveFrom, b.EffectiveFrom) })
-		for i := 1; i < len(versions); i++ {
-			if versions[i].EffectiveFrom == versions[i-1].EffectiveFrom {
-				return punch.InvalidField("effective_from", "two versions of schedule %s apply from %s; leave one", name, versions[i].EffectiveFrom)
-			}
+	slices.SortFunc(r.schedules, func(a, b schedule) int { return a.compare(b.Name, b.EffectiveFrom) })
+	for i := 1; i < len(r.schedules); i++ {
+		if s := &r.schedules[i]; r.schedules[i-1].compare(s.Name, s.EffectiveFrom) == 0 {
+			return punch.InvalidField("effective_from", "two versions of schedule %s apply from %s; leave one", s.Name, s.EffectiveFrom)
 		}
 	}
 	return nil
@@ -136,12 +140,12 @@ func (r *Rules) settingsOn(d Date) *settings {
 }
 
 // scheduleOn returns the version that applies on d, nil without one.
-func (r *Rules) scheduleOn(name string, d Date) (current *schedule) {
-	versions := r.schedules[name]
-	for i := 0; i < len(versions) && versions[i].EffectiveFrom <= d; i++ {
-		current = &versions[i]
+func (r *Rules) scheduleOn(name string, d Date) *schedule {
+	later := sort.Search(len(r.schedules), func(i int) bool { return r.schedules[i].compare(name, d) > 0 })
+	if later == 0 || r.schedules[later-1].Name != name {
+		return nil
 	}
-	return current
+	return &r.schedules[later-1]
 }
 
 // These constants say how many days of punches a fold needs around its dates. A work date needs the exact sessions of the

@@ -187,12 +187,8 @@ func (v *Verifier) Close() {
 	}
 }
 
-// digestOf returns the SHA-256 digest of a token. It avoids a heap allocation for a token of usual length, because each
-// request needs the digest twice.
-func digestOf(token string) [sha256.Size]byte {
-	var usual [1 << 10]byte
-	return sha256.Sum256(append(usual[:0], token...))
-}
+// digestOf returns the SHA-256 digest of a token.
+func digestOf(token string) [sha256.Size]byte { return sha256.Sum256([]byte(token)) }
 
 // parseDigest decodes a digest from package enrol, which is the result of digestOf in base64.
 func parseDigest(text string) (digest [sha256.Size]byte) {

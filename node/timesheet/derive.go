@@ -28,9 +28,10 @@ func derive(s *Sheet, rules *attendance.Rules, now time.Time) Outcome {
 	s.rules = rules
 	for i := range s.Rows {
 		row := &s.Rows[i]
-		for _, day := range attendance.Fold(row.Timeline, rules, now) {
-			if s.exact || row.Cut || !s.leftToItsOwnFold(row, &day, now) {
-				s.place(&out, row, day, now)
+		days := attendance.Fold(row.Timeline, rules, now)
+		for j := range days {
+			if s.exact || row.Cut || !s.leftToItsOwnFold(row, &days[j], now) {
+				s.place(&out, row, &days[j], now)
 			}
 		}
 	}
@@ -54,22 +55,22 @@ func (s *Sheet) leftToItsOwnFold(row *Row, day *attendance.Day, now time.Time) b
 
 // place compares a folded day with the stored one and adds to out what has to be written: a new revision, an adjustment,
 // only the row's fold metadata, or nothing.
-func (s *Sheet) place(out *Outcome, row *Row, day attendance.Day, now time.Time) {
+func (s *Sheet) place(out *Outcome, row *Row, day *attendance.Day, now time.Time) {
 	key := DayKey{row.Employee, day.Date}
 	stored, exists := s.Days[key]
 	closed := s.closed(day.Date)
-	if !exists && !closed && !s.keeps(row, &day, now) {
+	if !exists && !closed && !s.keeps(row, day, now) {
 		return // most dates around a punch are empty and need no row
 	}
 	again := day.FoldAgainAt
-	document := encode(&day)
+	document := encode(day)
 	if known, folded := s.inputs(key); folded && newer(known, day.Inputs) && sameInputs(known, day.Inputs) &&
 		(stored.FoldAgain.IsZero() || now.Before(stored.FoldAgain)) {
 		// A newer release has folded the same inputs and the day is not due, so its result stays.
 		return
 	}
 	if closed {
-		s.adjust(out, row, day, now)
+		s.adjust(out, row, *day, now)
 	}
 	switch {
 	case !exists && closed:
@@ -81,7 +82,7 @@ func (s *Sheet) place(out *Outcome, row *Row, day attendance.Day, now time.Time)
 			out.touch(key, Touched{again, day.Inputs.FoldVersion, day.Inputs})
 		}
 	default:
-		out.Days = append(out.Days, NewDay{Day: day, Document: document, Revision: stored.Revision + 1, FoldAgain: again})
+		out.Days = append(out.Days, NewDay{Day: *day, Document: document, Revision: stored.Revision + 1, FoldAgain: again})
 	}
 }
 

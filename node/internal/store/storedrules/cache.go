@@ -14,7 +14,7 @@ type Compiled struct {
 	bytes    int // an estimate
 }
 
-// maxCacheBytes holds the rules of about 30,000 small companies. Exceeding it adds no round trip to a fold, because missing
+// maxCacheBytes holds the rules of about 50,000 companies with one schedule. Exceeding it adds no round trip to a fold, because missing
 // rules are read together with the punches.
 const maxCacheBytes = 96 << 20
 
@@ -45,7 +45,7 @@ func (c *Cache) Put(company, version string, set *attendance.RuleSet) (Compiled,
 	if err != nil {
 		return Compiled{}, err
 	}
-	e := Compiled{version, rules, set.Settings, 700*(1+len(set.Settings)) + 150*len(set.Holidays)}
+	e := Compiled{version, rules, set.Settings, 300 + 700*len(set.Settings) + 150*len(set.Holidays)}
 	for i := range set.Schedules {
 		e.bytes += 500 + 64*len(set.Schedules[i].Cycle)
 	}
