@@ -79,6 +79,9 @@ const (
 	ownGate = 0.22
 	// lightlyBusy is a result of busy that slows the sweep but still leaves folding a third of the time.
 	lightlyBusy = 0.11
+	// longestGateWait is the mean wait at the gate at which the processors count as fully busy. It is the default of
+	// --overload-wait. Punches wait less than the mean, because they overtake reads.
+	longestGateWait = 150 * time.Millisecond
 	// longestQueueing is the mean time that writes wait for each other in the database at which the database counts as
 	// fully slow. A punch may take 250 ms in a rush, and the slowest 1% of punches wait several times as long as the
 	// mean.
@@ -105,7 +108,7 @@ func busyOf(home region.Name, gate admission.State, members []region.Member, que
 	}
 	processors := max(min(lightlyBusy, gate.Busy/busyGate), min(1, (gate.Busy-ownGate)/(busyGate-ownGate)))
 	// A busy core has a queue most of the time, which does no harm while requests pass it quickly.
-	processors = min(processors, max(lightlyBusy, gate.Wait/longestQueueing.Seconds()))
+	processors = min(processors, max(lightlyBusy, gate.Wait/longestGateWait.Seconds()))
 	busy := max(processors, slowDatabase*min(1, queueing.Seconds()/longestQueueing.Seconds()))
 	for i := range members {
 		if m := &members[i]; m.Load.Refuses {

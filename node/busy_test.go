@@ -22,7 +22,7 @@ func TestFoldingGivesWayToRefusalsInEveryRegion(t *testing.T) {
 		{name: "requests wait for a fold now and then", gate: admission.State{Busy: 0.2}, want: lightlyBusy},
 		{name: "a slow database", queueing: time.Minute, want: slowDatabase},
 		{name: "another region refuses", members: []region.Member{other}, want: slowDatabase},
-		{name: "and this node is full", members: []region.Member{other}, gate: admission.State{Busy: 0.9, Wait: 0.1}, want: 1},
+		{name: "and this node is full", members: []region.Member{other}, gate: admission.State{Busy: 0.9, Wait: 0.15}, want: 1},
 		{name: "a queue that requests pass quickly", gate: admission.State{Busy: 0.9, Wait: 0.002}, want: lightlyBusy},
 		{name: "the home refuses too", members: []region.Member{other, home}, want: 1},
 		{name: "this node refuses", gate: admission.State{Limit: 100}, want: 1},

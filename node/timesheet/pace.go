@@ -20,10 +20,10 @@ const (
 	// highPressure is the highest pressure at which the sweep still runs and transactions still grow. A database that is
 	// merely slow stays below it.
 	highPressure = 0.7
-	// catchUpPressure is the highest pressure at which a worker with a backlog does not pause. Requests then wait about 10 ms
-	// on average. A duty cycle counts the time in which a fold waits for the processors too, so on a busy core it would let
-	// the boards fall behind while a fifth of that core is idle.
-	catchUpPressure = 0.2
+	// catchUpPressure is the highest pressure at which a worker with a backlog does not pause. Requests then wait 45 ms for
+	// a processor on average, or writes queue for 30 ms in the database. A duty cycle counts the time in which a fold waits
+	// for the processors too, so on a busy core it would let the boards fall behind while a fifth of that core is idle.
+	catchUpPressure = 0.3
 	// pressureOver is the time constant with which pressure decays. It is about the time within which refused clients
 	// retry, because the nodes must not start on their backlog of folds just as those retries arrive.
 	pressureOver = 15 * time.Second
