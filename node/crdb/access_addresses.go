@@ -3,8 +3,6 @@ package crdb
 import (
 	"cmp"
 	"context"
-	"slices"
-	"time"
 
 	"github.com/jackc/pgx/v5"
 
@@ -12,52 +10,6 @@ import (
 	"github.com/punchclock/punchclock/node/internal/access/signin"
 	"github.com/punchclock/punchclock/node/internal/change"
 )
-
-// These bound one read and one write of IndexAddresses.
-const (
-	companiesPerIndex = 200
-	addressesPerIndex = 2000
-)
-
-// IndexAddresses implements signin.Store. It copies the digests of recently changed e-mail addresses into the GLOBAL
-// table credentials, where a sign-in can find a person's companies by her address alone.
-//
-// It runs in the background and not as part of a roster change, because nodes of older releases change the roster too,
-// and because a write to a GLOBAL table would slow down every such change. The price is that a new address can be found
-// only after the next run.
-func (db app) IndexAddresses(ctx context.Context, home string, since time.Time, owns func(string) bool) error {
-	companies, err := db.pollStrings(ctx, home, `SELECT DISTINCT company_id FROM employees WHERE `+acrossHome+` AND changed_at > $2 AND email > ''`, home, since)
-	for page := range slices.Chunk(companies, companiesPerIndex) {
-		if page = slices.DeleteFunc(page, func(c string) bool { return !owns(c) }); err != nil || len(page) == 0 {
-			continue
-		}
-		var digest, company, subject []string
-		err = db.pollInBackground(ctx, func(ctx context.Context, q querier) error {
-			digest = nil
-			company = nil
-			subject = nil
-			rows, _ := q.Query(ctx, `SELECT email, company_id, employee_id FROM employees WHERE crdb_region = $1::text::crdb_internal_region
-				AND company_id = ANY ($2::text[]) AND changed_at > $3 AND email > '' ORDER BY company_id, employee_id`, home, page, since)
-			var e, c, s string
-			_, err := pgx.ForEachRow(rows, []any{&e, &c, &s}, func() error {
-				digest = append(digest, signin.AddressDigest(e))
-				company = append(company, c)
-				subject = append(subject, s)
-				return nil
-			})
-			return err
-		})
-		for from := 0; err == nil && from < len(digest); from += addressesPerIndex {
-			to := min(from+addressesPerIndex, len(digest))
-			err = db.transactionOn(ctx, (*gateway).BackgroundPool, func(ctx context.Context, tx pgx.Tx) error {
-				return execLater(ctx, tx, `INSERT INTO credentials (digest, company_id, subject, kind)
-					SELECT u.digest, u.company_id, u.subject, 'address' FROM unnest($1::text[], $2::text[], $3::text[]) AS u (digest, company_id, subject)
-					ON CONFLICT (digest, company_id, subject) DO NOTHING`, digest[from:to], company[from:to], subject[from:to])
-			})
-		}
-	}
-	return err
-}
 
 // HoldersOf implements signin.Store. If too many companies have the address, it returns those that have had it longest, so
 // that nobody can hide a person's employer by entering her address in other companies.
