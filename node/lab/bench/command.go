@@ -17,7 +17,7 @@ import (
 
 // Command is `punchclock-lab bench`.
 type Command struct {
-	Parts []string `arg:"" optional:"" help:"Parts to measure: sustained, share, idle, visits, screens, morning, companies, phones, history, backlog, storage, overload, recovery, flood, cpu, group, queues, region, memory, folding, board, payrun, sealing, distance, routing. Default: all of these. 'versions' compares executables by their goodput, and 'costs' by the CPU time of a press and a visit. 'report' measures none and writes the report again."`
+	Parts []string `arg:"" optional:"" help:"Parts to measure: sustained, share, idle, visits, screens, morning, companies, phones, history, storage, overload, recovery, flood, cpu, group, queues, region, memory, folding, board, payrun, sealing, distance, routing. Default: all of these. 'versions' compares executables by their goodput, and 'costs' by the CPU time of a press and a visit. 'report' measures none and writes the report again, as does the deprecated 'backlog'."`
 
 	Engine   string `help:"Measure on one database engine, cockroach or postgres. Default: every engine that is installed." enum:",cockroach,postgres" default:""`
 	Binary   string `help:"The punchclock executable. Default: the one beside this executable, then the PATH." type:"path"`
@@ -30,7 +30,7 @@ type Command struct {
 	Scale   float64 `help:"Size of the populations, from 0.01 to 1. Below 1 their figures are void." default:"1"`
 	Profile bool    `help:"Keep a CPU profile and the statements of each load on a population, in profiles/ under --out."`
 
-	Clients      []string `help:"Clients of the parts that load one node." enum:"phone,preflight,balancer" default:"phone,preflight,balancer"`
+	Clients      []string `help:"Clients of the parts that load one node." enum:"phone,preflight,balancer" default:"phone,balancer"`
 	Share        float64  `help:"Share of a core that this node gets under overload. Lower it if the generator cannot keep up." default:"0.2"`
 	Against      []string `help:"Executables that the parts 'versions' and 'costs' compare with --binary." type:"path"`
 	Factor       float64  `help:"Load of the part 'versions', relative to capacity." default:"2"`
@@ -40,14 +40,14 @@ type Command struct {
 	// The defaults keep a run of all parts within the budget for each engine.
 	Budget   time.Duration `help:"Time for one engine. A part that would begin later is left out, and a part that runs is ended." default:"120m"`
 	Round    time.Duration `help:"Length of one measurement in a comparison." default:"4s"`
-	Rounds   int           `help:"Measurements of each side of a comparison. Their median counts." default:"5"`
+	Rounds   int           `help:"Measurements of each side of a comparison. Their median counts." default:"3"`
 	Step     time.Duration `help:"Length of one step of the search for the capacity." default:"4s"`
 	Overload time.Duration `help:"Length of an overload." default:"6s"`
 	Recovery time.Duration `help:"Length of the overload after which the recovery is measured." default:"60s"`
 	Growth   time.Duration `help:"Length of the overload in which growing memory is looked for; 10m is the full length." default:"60s"`
 	Morning  time.Duration `help:"Deprecated, and has no effect."`
 	Rush     time.Duration `help:"Deprecated, and has no effect."`
-	Idle     time.Duration `help:"How long the statements of idle nodes are counted." default:"5m"`
+	Idle     time.Duration `help:"How long the statements of idle nodes are counted." default:"1m"`
 	Punches  int           `help:"Punches that are sent to each queue; a quarter of them on CockroachDB." default:"10000"`
 
 	inFlight int // punches under way at the same time
@@ -76,7 +76,7 @@ var parts = []part{
 	{"sustained", measureSustained, onSites}, {"share", measureReadShare, onSites},
 	{"idle", measureIdleness, onMillion}, {"visits", measureVisits, onMillion}, {"screens", measureScreens, onMillion},
 	{"morning", measureMorning, onMillion}, {"companies", measureCompanies, onSites}, {"phones", measurePhones, onSites},
-	{"history", measureHistory, onSites}, {"backlog", measureBacklog, onSites}, {"storage", measureStorage, ordinary},
+	{"history", measureHistory, onSites}, {"storage", measureStorage, ordinary},
 	{"overload", measureOverload, ordinary}, {"recovery", measureRecovery, ordinary}, {"flood", measureFlood, ordinary},
 	{"cpu", measureCPU, receiptOnly}, {"group", measureGroup, receiptOnly}, {"queues", measureQueues, receiptOnly},
 	{"region", measureWrong, receiptOnly}, {"memory", measureMemory, ordinary}, {"folding", measureFolding, ordinary},
@@ -123,7 +123,7 @@ func (c *Command) chosen() ([]part, error) {
 			list = append(list, part{name, measureVersions, ordinary})
 		case name == "costs":
 			list = append(list, part{name, measureCosts, onSites})
-		case name != onlyReport:
+		case name != onlyReport && name != "backlog":
 			return nil, fmt.Errorf("there is no part %q", name)
 		}
 	}

@@ -11,12 +11,11 @@ import (
 	"github.com/punchclock/punchclock/node/lab/load"
 )
 
-// eachClient measures with every client of --clients, for --rounds rounds on a new node each. A round gets the latest
-// capacity.
-func (s *session) eachClient(ctx context.Context, run *partRun, round func(r *rig, capacity float64) error) error {
+// eachClient measures with every client of --clients, on a new node for each round. A round gets the latest capacity.
+func (s *session) eachClient(ctx context.Context, run *partRun, rounds int, round func(r *rig, capacity float64) error) error {
 	for _, client := range s.cmd.Clients {
 		r := &rig{session: s, client: client}
-		for range s.cmd.Rounds {
+		for range rounds {
 			capacity, err := r.capacity(ctx)
 			if err == nil {
 				err = r.restart(ctx)
@@ -30,7 +29,7 @@ func (s *session) eachClient(ctx context.Context, run *partRun, round func(r *ri
 			}
 		}
 	}
-	run.Ran = fmt.Sprintf("%d rounds on one node with %g of a core; %s", s.cmd.Rounds, s.cmd.Share, run.Ran)
+	run.Ran = fmt.Sprintf("%d rounds on one node with %g of a core; %s", rounds, s.cmd.Share, run.Ran)
 	return nil
 }
 
@@ -38,7 +37,7 @@ func (s *session) eachClient(ctx context.Context, run *partRun, round func(r *ri
 // drifts, so every round finds its own capacity: its best goodput.
 func measureOverload(ctx context.Context, s *session, run *partRun) error {
 	run.Ran = fmt.Sprintf("%s for each step", s.cmd.Overload)
-	return s.eachClient(ctx, run, func(r *rig, capacity float64) (err error) {
+	return s.eachClient(ctx, run, s.cmd.Rounds, func(r *rig, capacity float64) (err error) {
 		factors := []float64{0.5, 1, 1.3, 2, 3}
 		trials := make([]trial, len(factors))
 		rates := make([]float64, len(factors))
@@ -79,10 +78,11 @@ func measureOverload(ctx context.Context, s *session, run *partRun) error {
 // lead is the time at half of capacity before and after an overload. It is twice the bound of the recovery.
 const lead = 10 * time.Second
 
-// measureRecovery measures how long latency stays high after three times the capacity.
+// measureRecovery measures how long latency stays high after three times the capacity. It ignores --rounds, because one
+// round takes more than a minute.
 func measureRecovery(ctx context.Context, s *session, run *partRun) error {
 	run.Ran = fmt.Sprintf("%s at 3 times capacity between %s at half; a node that does not recover counts as %[2]s", s.cmd.Recovery, lead)
-	return s.eachClient(ctx, run, func(r *rig, capacity float64) error {
+	return s.eachClient(ctx, run, 1, func(r *rig, capacity float64) error {
 		result, err := r.limited(ctx, r.job(capacity/2, lead, load.Stress{Overload: 6, For: s.cmd.Recovery}))
 		if err != nil {
 			return err
@@ -112,7 +112,7 @@ func (r *rig) flood(rate, share float64) *openJob {
 func measureFlood(ctx context.Context, s *session, run *partRun) error {
 	const total = 2.0
 	run.Ran = fmt.Sprintf("%s for each side, at %g times capacity", s.cmd.Overload, total)
-	return s.eachClient(ctx, run, func(r *rig, capacity float64) error {
+	return s.eachClient(ctx, run, s.cmd.Rounds, func(r *rig, capacity float64) error {
 		run.again = r.profile(r.flood(total*capacity, floodShare))
 		without, err := r.offer(ctx, r.flood((1-floodShare)*total*capacity, 0))
 		if err != nil {

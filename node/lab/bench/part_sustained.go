@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"math"
+	"path/filepath"
 	"time"
 
 	"golang.org/x/sync/errgroup"
@@ -21,12 +22,13 @@ const (
 	mostTrials = 8
 )
 
-// morningOfMillion is what one executable has achieved with the million.
-type morningOfMillion struct {
-	start   usage   // until its first sweep had ended
-	rate    float64 // the highest that was held
-	visited         // at that rate
-	memory  float64
+// contender is one executable with its own copy of the million.
+type contender struct {
+	*site
+	search
+	best   visited   // the highest load that it has held
+	memory float64   // its peak until the end of that load
+	tried  time.Time // when its latest load ended
 }
 
 // measureSustained searches for the highest load that one core holds, in the same way for --binary and for --previous.
@@ -34,106 +36,129 @@ func measureSustained(ctx context.Context, s *session, run *partRun) error {
 	if s.cmd.Previous == "" {
 		return errNoPrevious
 	}
-	current, t, err := s.sustainedBy(ctx, s.cmd.Binary)
+	current, err := s.contenderWith(ctx, s.cmd.Binary)
 	if err != nil {
 		return err
 	}
-	run.Ran = fmt.Sprintf("%s; each load for %s", t, holdFor)
-	limit, err := t.costOfLimit(ctx, current.rate)
-	if err := errors.Join(err, s.closeSites(ctx, false)); err != nil {
-		return err
-	}
-	previous, _, err := s.sustainedBy(ctx, s.cmd.Previous)
+	previous, err := s.contenderWith(ctx, s.cmd.Previous)
 	if err != nil {
 		return err
 	}
-	run.add("sustained.rate", current.rate, "%.1f statements for each visit", current.statements)
-	run.add("sustained.previous", previous.rate, "%s of the node and %s of the database", asShort(previous.node), asShort(previous.database))
-	run.add("sustained.gain", current.rate/previous.rate, "")
-	run.add("sustained.node", current.node, "")
-	run.add("sustained.database", current.database, "")
+	err = current.whileWatched(ctx, func() error {
+		return previous.whileWatched(ctx, func() error { return searchInTurns(ctx, current, previous) })
+	})
+	if err != nil {
+		return err
+	}
+	run.Ran = fmt.Sprintf("%s; each load for %s", current.site, holdFor)
+	run.add("sustained.rate", current.held, "%.1f statements for each visit", current.best.statements)
+	run.add("sustained.previous", previous.held, "%s of the node and %s of the database", asShort(previous.best.node), asShort(previous.best.database))
+	run.add("sustained.gain", current.held/previous.held, "")
+	run.add("sustained.node", current.best.node, "")
+	run.add("sustained.database", current.best.database, "")
 	run.add("sustained.memory", current.memory, "the previous release has %.0f MiB", previous.memory)
-	run.add("sustained.limit", 1/limit, "%s for each visit, at %.0f/s", asShort(limit), current.rate)
 	run.add("sustained.start", current.start.cpu()/previous.start.cpu(), "%.0f s against %.0f s", current.start.cpu(), previous.start.cpu())
-	return nil
+	limit, err := current.costOfLimit(ctx, current.held)
+	if err == nil {
+		run.add("sustained.limit", 1/limit, "%s for each visit, at %.0f/s", asShort(limit), current.held)
+	}
+	return err
 }
 
 var errNoPrevious = errors.New("--previous: name the executable of the last release, as `make bench` does")
 
-// sustainedBy starts an executable on a fresh copy of the million, and searches for its load. It leaves the site open.
-func (s *session) sustainedBy(ctx context.Context, binary string) (m morningOfMillion, t *site, err error) {
-	for t == nil || !t.restored { // the first start builds the population
-		if err := s.closeSites(ctx, false); err != nil {
-			return m, nil, err
+// contenderWith starts an executable on a fresh copy of the million. A node that has had to build the population is replaced,
+// because the build would count for its start and its memory.
+func (s *session) contenderWith(ctx context.Context, binary string) (*contender, error) {
+	for {
+		t := s.siteWith(binary, million)
+		if err := openSites(ctx, t); err != nil || t.restored {
+			return &contender{site: t}, err
 		}
-		t = s.siteWith(binary, million)
-		if err := openSites(ctx, t); err != nil {
-			return m, nil, err
+		if err := t.close(ctx); err != nil {
+			return nil, err
 		}
 	}
-	m.start = t.start
-	err = t.whileWatched(ctx, func() error {
-		capacity, err := t.capacity(ctx)
+}
+
+// searchInTurns lets the contenders try their loads alternately, so that a drift of the machine's speed affects them alike.
+func searchInTurns(ctx context.Context, contenders ...*contender) error {
+	for _, c := range contenders {
+		capacity, err := c.capacity(ctx)
 		if err != nil {
 			return err
 		}
-		m.rate, err = highestHeld(0.9*capacity, func(rate float64) (bool, error) {
-			v, held, err := t.holds(ctx, rate)
-			if held {
-				m.visited = v
-				m.memory, err = t.peakMemory()
-			}
-			return held, err
-		})
-		return err
-	})
-	return m, t, err
-}
-
-// highestHeld returns the highest rate for which holds has returned true. That is also the last such rate.
-func highestHeld(rate float64, holds func(rate float64) (bool, error)) (held float64, _ error) {
-	failed := math.Inf(1)
+		c.next = 0.9 * capacity
+		c.tried = time.Now()
+	}
 	for range mostTrials {
-		bracketed := held > 0 && !math.IsInf(failed, 1)
-		if bracketed {
-			rate = math.Sqrt(held * failed)
-		}
-		ok, err := holds(rate)
-		switch {
-		case err != nil:
-			return 0, err
-		case ok:
-			held = rate
-			rate *= searchStep
-		default:
-			failed = rate
-			rate /= searchStep
-		}
-		if bracketed {
-			break
+		for _, c := range contenders {
+			if c.done {
+				continue
+			}
+			if err := c.tryNext(ctx); err != nil {
+				return err
+			}
 		}
 	}
-	if held == 0 {
-		return 0, fmt.Errorf("no load was held, not even %.0f visits a second", failed)
+	for _, c := range contenders {
+		if c.held == 0 {
+			return fmt.Errorf("%s has held no load, not even %.0f visits a second", filepath.Base(c.cmd.Binary), c.failed)
+		}
 	}
-	return held, nil
+	return nil
 }
 
-// holds tries one load.
-func (t *site) holds(ctx context.Context, rate float64) (v visited, held bool, err error) {
-	// A node that has refused requests folds more slowly for a while, which would count against the next load.
-	const calmDown = 20 * time.Second
-	cluster.Pause(ctx, calmDown)
-	began := time.Now()
-	if v, err = t.visit(ctx, "sustained", t.arrivals(rate, holdFor)); err != nil {
-		return v, false, err
+// search looks for the highest rate that is held.
+type search struct {
+	next         float64 // the rate to try
+	held, failed float64 // the highest rate that was held and the lowest that was not, or 0
+	done         bool
+}
+
+// record takes the result of the rate next, and chooses another.
+func (s *search) record(held bool) {
+	s.done = s.held > 0 && s.failed > 0
+	if held {
+		s.held = s.next
+		s.next *= searchStep
+	} else {
+		s.failed = s.next
+		s.next /= searchStep
 	}
+	if s.held > 0 && s.failed > 0 {
+		s.next = math.Sqrt(s.held * s.failed)
+	}
+}
+
+// tryNext tries the next load of the search.
+func (c *contender) tryNext(ctx context.Context) error {
+	// A node that has refused requests folds more slowly for a while, which would count against the next load.
+	const calmDown = 30 * time.Second
+	cluster.Pause(ctx, calmDown-time.Since(c.tried))
+	began := time.Now()
+	j := c.arrivals(c.next, holdFor)
+	j.GiveUp = true
+	name := fmt.Sprintf("sustained-%s-%.0f", filepath.Base(c.cmd.Binary), c.next)
+	v, err := c.visit(ctx, name, j)
+	if err != nil {
+		return err
+	}
+	c.tried = time.Now()
+
 	var days, unfolded int
 	var lag float64
-	err = t.query(ctx, fmt.Sprintf(boardLagSQL, began.Unix()), &days, &unfolded, &lag)
-	held = err == nil && v.Whole == v.Visits && v.Void == "" && lag <= boardsWithin.Seconds()
-	t.say("%.0f visits/s: boards %s behind; held: %t", rate, asSeconds(lag), held)
-	return v, held, err
+	if err := c.query(ctx, fmt.Sprintf(boardLagSQL, began.Unix()), &days, &unfolded, &lag); err != nil {
+		return err
+	}
+	held := v.Whole == v.Visits && v.Void == "" && lag <= boardsWithin.Seconds()
+	c.say("%s: boards %s behind; held: %t", name, asSeconds(lag), held)
+	c.record(held)
+	if held {
+		c.best = v
+		c.memory, err = c.peakMemory()
+	}
+	return err
 }
 
 // whileWatched warms the site up and runs do, while managers have Today open.

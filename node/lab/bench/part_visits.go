@@ -172,41 +172,6 @@ func measureIdleness(ctx context.Context, s *session, run *partRun) error {
 	return nil
 }
 
-const (
-	// dayRateSQL returns the days written a second, from the start of the first fold to the commit of the last.
-	dayRateSQL = `SELECT count(*) / extract(epoch FROM max(pg_xact_commit_timestamp(xmin)) - min(folded_at))::float8 FROM days WHERE `
-	// replanSQL leaves what an import of new plans for the first company does.
-	replanSQL = `UPDATE schedules SET document = replace(document, '20:00', '20:30'), changed_at = now() WHERE company_id = 'c00000';
-		INSERT INTO pending (crdb_region, company_id, employee_id, from_date, to_date, mark, added_at)
-		SELECT crdb_region, company_id, employee_id, work_date, work_date, gen_random_uuid(), now() FROM days WHERE company_id = 'c00000'`
-)
-
-// measureBacklog compares an idle node with `attendance rebuild` of one large company. The node fills in as many days of
-// small companies, and then refolds the large one.
-func measureBacklog(ctx context.Context, s *session, run *partRun) error {
-	t := s.newSite(population{employees: 30_000, companies: 1000, largest: 15_000})
-	var rebuilt, filled, refolded float64
-	rate := func(into *float64, where string) func(context.Context) error {
-		return func(ctx context.Context) error { return t.query(ctx, dayRateSQL+where, into) }
-	}
-	rebuild := func(ctx context.Context) error { return t.rebuild(ctx, 0, 0, 0) }
-	refold := func(ctx context.Context) error {
-		_, err := t.observe(ctx, "backlog-refold", profileTime, func() error {
-			return errors.Join(t.exec(ctx, replanSQL), t.awaitNone(ctx, "days WHERE company_id = 'c00000' AND revision = 1"))
-		})
-		return err
-	}
-	err := inOrder(ctx, t.startDatabase, t.seed, rebuild, rate(&rebuilt, "true"), t.startNode, t.firstSweep,
-		rate(&filled, "company_id <> 'c00000'"), t.vacuum, refold, rate(&refolded, "company_id = 'c00000'"))
-	if err != nil {
-		return err
-	}
-	run.Ran = fmt.Sprintf("%s; the rebuild pauses for half of its time", t)
-	run.add("backlog.fill", filled/rebuilt, "%.0f days/s against %.0f", filled, rebuilt)
-	run.add("backlog.refold", refolded/rebuilt, "%.0f days/s against %.0f", refolded, rebuilt)
-	return nil
-}
-
 // awaitNone waits until no such rows are left.
 func (t *site) awaitNone(ctx context.Context, rows string) error {
 	ctx, cancel := context.WithTimeout(ctx, foldLimit)

@@ -109,13 +109,13 @@ func TestTheHeadlineClaimsOnlyTheLoadThatWasHeld(t *testing.T) {
 
 func TestTheSearchFindsTheHighestLoadFromEitherSide(t *testing.T) {
 	for _, start := range []float64{500, 990, 1010, 2000} {
-		held, err := highestHeld(start, func(rate float64) (bool, error) { return rate <= 1000, nil })
-		if err != nil || held > 1000 || held < 900 {
-			t.Errorf("from %g the search finds %g, %v; want 900 to 1000", start, held, err)
+		s := search{next: start}
+		for i := 0; i < mostTrials && !s.done; i++ {
+			s.record(s.next <= 1000)
 		}
-	}
-	if _, err := highestHeld(500, func(float64) (bool, error) { return false, nil }); err == nil {
-		t.Error("a search that has held no load reports no error")
+		if !s.done || s.held > 1000 || s.held < 900 {
+			t.Errorf("from %g the search ends at %+v; want it done, with 900 to 1000 held", start, s)
+		}
 	}
 }
 

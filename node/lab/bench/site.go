@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"math"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -28,7 +29,7 @@ type site struct {
 	mail     *mailsink.Sink
 	mails    atomic.Int64 // that the sink has received
 	restored bool         // from the cache, and not built
-	start    usage        // of the node, until its first sweep had ended
+	start    usage        // of the node, until it had done the work of its start
 	visits   int          // made so far
 }
 
@@ -82,12 +83,20 @@ func (s *session) closeSites(ctx context.Context, keepMillion bool) (err error) 
 			s.sites = append(s.sites, t)
 			continue
 		}
-		if t.env != nil {
-			err = errors.Join(err, t.node().Kill(), t.env.Close(ctx))
-		}
-		if t.mail != nil {
-			t.mail.Close()
-		}
+		err = errors.Join(err, t.close(ctx))
+	}
+	return err
+}
+
+// close stops what the site has started. It may be called again.
+func (t *site) close(ctx context.Context) (err error) {
+	if t.env != nil {
+		err = errors.Join(t.node().Kill(), t.env.Close(ctx))
+		t.env = nil
+	}
+	if t.mail != nil {
+		t.mail.Close()
+		t.mail = nil
 	}
 	return err
 }
@@ -216,11 +225,24 @@ func (t *site) firstSweep(ctx context.Context) error {
 				return err
 			}
 		}
-		return nil
+		return t.awaitQuiet(ctx)
 	})
 	t.say("the first sweep of %s took %s; CPU: node %.1f s, database %.1f s", t, brief(time.Since(began)), u.node, u.database)
 	t.start = u
 	return err
+}
+
+// awaitQuiet waits for the rest of a node's start, such as the loading of sessions, which no metric reports.
+func (t *site) awaitQuiet(ctx context.Context) error {
+	const quiet = 0.1 // of a core
+	for before := math.Inf(-1); ctx.Err() == nil; cluster.Pause(ctx, time.Second) {
+		used, err := cpuOf(append(t.databasePIDs(), t.node().PID())...)
+		if err != nil || used-before < quiet {
+			return err
+		}
+		before = used
+	}
+	return ctx.Err()
 }
 
 // sweepNoted waits until the node has stored the notes of its sweep, unless its schema has no place for them.

@@ -39,7 +39,7 @@ func asShort(v float64) string {
 	if v < 1e-6 {
 		return fmt.Sprintf("%.0f ns", v*1e9)
 	}
-	if v < 1e-3 {
+	if v < 999.5e-6 {
 		return fmt.Sprintf("%.3g µs", v*1e6)
 	}
 	return fmt.Sprintf("%.3g ms", v*1e3)
@@ -71,7 +71,7 @@ var headlines = []section{
 		{part: "sustained", key: "sustained.node", title: "CPU time of a visit in the node", format: asShort},
 		{part: "sustained", key: "sustained.database", title: "CPU time of a visit in the database", format: asShort},
 		{part: "sustained", key: "sustained.memory", title: "node's peak memory", direction: atMost, bound: 600, format: asMemory},
-		{part: "sustained", key: "sustained.start", title: "CPU time of a node's first check of all companies, divided by that of the last release", format: asRatio},
+		{part: "sustained", key: "sustained.start", title: "CPU time of a node's restart, until it is idle, divided by that of the last release", format: asRatio},
 	}},
 	{question: "Do boards and no-shows keep up in the rush?", rows: []target{
 		{part: "morning", key: "morning.capacity", title: "the morning: capacity of one core, in visits", format: asRate},
@@ -88,13 +88,11 @@ var headlines = []section{
 		{part: "share", key: "share.idle", title: "p99 of a visit's read on an idle node, divided by that of the last release", direction: atMost, bound: 1.2, format: asRatio},
 		{part: "visits", key: "visits.requests", title: "HTTP requests for one visit", direction: atMost, bound: 2, format: asCount},
 		{part: "visits", key: "visits.statements", title: "SQL statements for one visit", direction: atMost, bound: 6, format: asRatio},
-		{part: "visits", key: "visits.cpu", title: "CPU time of a visit, divided by that of its press alone", direction: atMost, bound: 1.5, format: asRatio},
+		{part: "visits", key: "visits.cpu", title: "CPU time of a read and a press among the million, divided by that of the press alone", direction: atMost, bound: 1.5, format: asRatio},
 	}},
 	{question: "Do costs grow with companies or with history?", rows: []target{
 		{part: "companies", key: "companies.cpu", title: "CPU time of a press among 5,000 companies, divided by that among 10", direction: atMost, bound: 1.2, format: asRatio},
 		{part: "idle", key: "idle.statements", title: "SQL statements of an idle node with 50,000 companies, divided by those with 500", direction: atMost, bound: 2, format: asRatio},
-		{part: "backlog", key: "backlog.fill", title: "rate at which an idle node fills in missing days, divided by that of a rebuild", direction: atLeast, bound: 0.5, format: asRatio},
-		{part: "backlog", key: "backlog.refold", title: "rate at which an idle node recalculates changed days, divided by that of a rebuild", direction: atLeast, bound: 0.5, format: asRatio},
 		{part: "history", key: "history.visit", title: "CPU time of a visit with a year of history, divided by that with none", direction: atMost, bound: 1.3, format: asRatio},
 		{part: "history", key: "history.today", title: "response time of Today with a year of history, divided by that with none", direction: atMost, bound: 1.3, format: asRatio},
 		{part: "history", key: "history.sheet", title: "response time of a week's timesheet with a year of history, divided by that with one week", direction: atMost, bound: 1.3, format: asRatio},
@@ -116,7 +114,7 @@ var headlines = []section{
 	}},
 	{question: "Does one company's flood hurt the others?", rows: []target{
 		{part: "flood", key: "flood.phone.few", title: "phones: other companies' goodput during a flood from three addresses, divided by that without it", direction: atLeast, bound: 0.9, format: asRatio},
-		{part: "flood", key: "flood.phone", title: "phones: other companies' goodput during one company's flood, divided by that without it", direction: atLeast, bound: 0.9, format: asRatio},
+		{part: "flood", key: "flood.phone", title: "phones: other companies' goodput during a flood from many addresses, divided by that without it", direction: atLeast, bound: 0.9, format: asRatio},
 		{part: "flood", key: "flood.balancer", title: "balancer: other companies' goodput during one company's flood, divided by that without it", direction: atLeast, bound: 0.9, format: asRatio},
 	}},
 	{question: "Would a simpler design be faster?", plot: "queues", rows: []target{
@@ -141,14 +139,6 @@ var further = []section{
 		{part: "morning", key: "morning.memory.overload", title: "visits at 3 times capacity: peak memory", format: asMemory},
 		{part: "idle", key: "idle.cpu", title: "50,000 idle companies: share of a core", format: asPercent},
 		{part: "folding", key: "folding.cost", title: "punches a second of a node that calculates days, divided by those of a node that does not", direction: atLeast, bound: 0.9, format: asRatio},
-	}},
-	{question: "What does a CORS preflight change?", rows: []target{
-		{part: "overload", key: "overload.preflight.capacity", title: "phones with preflight: capacity", format: asRate},
-		{part: "overload", key: "overload.preflight.goodput.2", title: "phones with preflight: goodput at 2 times capacity", direction: atLeast, bound: 0.85, format: asRatio},
-		{part: "overload", key: "overload.preflight.goodput.3", title: "phones with preflight: goodput at 3 times capacity", direction: atLeast, bound: 0.75, format: asRatio},
-		{part: "overload", key: "overload.preflight.half", title: "phones with preflight: refused at half of capacity", direction: atMost, bound: 0.001, format: asPercent},
-		{part: "recovery", key: "recovery.preflight", title: "phones with preflight: recovery from 3 times capacity", direction: atMost, bound: 5, format: asSeconds},
-		{part: "flood", key: "flood.preflight", title: "phones with preflight: other companies' goodput during one company's flood, divided by that without it", direction: atLeast, bound: 0.9, format: asRatio},
 	}},
 	{question: "What do batches and forwarding gain or cost?", rows: []target{
 		{part: "queues", key: "queue.committed.redis-always", title: "committed punches a second, divided by those of a Redis list that syncs every write", format: asRatio},

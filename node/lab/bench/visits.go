@@ -32,6 +32,7 @@ type visitJob struct {
 	First, Count int // see whoComes
 	Length       time.Duration
 	Extent       extent
+	GiveUp       bool // no further visit begins after one has failed
 
 	overload bool
 }
@@ -89,7 +90,7 @@ func runVisits(ctx context.Context, j *visitJob) (visitResult, error) {
 	v.began = time.Now()
 	v.result = visitResult{Visits: j.Count}
 	var underWay sync.WaitGroup
-	for i := 0; i < j.Count && ctx.Err() == nil; i++ {
+	for i := 0; i < j.Count && ctx.Err() == nil && !v.gaveUp(); i++ {
 		due := v.began.Add(times[i])
 		time.Sleep(time.Until(due))
 		underWay.Go(func() { v.visit(ctx, j.First+i, time.Since(due) > visitSlack) })
@@ -101,6 +102,12 @@ func runVisits(ctx context.Context, j *visitJob) (visitResult, error) {
 		v.result.Void = fmt.Sprintf("the generator began %d of %d visits late", v.late, j.Count)
 	}
 	return v.result, ctx.Err()
+}
+
+func (v *visitors) gaveUp() bool {
+	v.mu.Lock()
+	defer v.mu.Unlock()
+	return v.GiveUp && v.result.Failure != ""
 }
 
 func p99Of(times []time.Duration) time.Duration {
