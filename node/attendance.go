@@ -4,7 +4,6 @@ import (
 	"context"
 	"time"
 
-	"github.com/punchclock/punchclock/node/admission"
 	"github.com/punchclock/punchclock/node/batcher"
 	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/store"
@@ -67,56 +66,4 @@ func (n *Node) settle() func(context.Context, timesheet.Settlement, time.Duratio
 	return func(ctx context.Context, s timesheet.Settlement, patience time.Duration) timesheet.Settled {
 		return n.folder.Settle(ctx, crdb.Present{DB: n.db}, s, patience)
 	}
-}
-
-const (
-	// busyGate is the value of admission.State.Busy, the share of the time in which requests wait for a processor, at
-	// which the node counts as fully busy and folding is throttled most. A node with spare processors stays far below it.
-	busyGate = 0.5
-	// ownGate is the value of admission.State.Busy that folding alone can cause on a core that is 70% busy, although
-	// requests then wait only a millisecond on average. Up to this value the node counts as lightlyBusy at most.
-	// Otherwise folding would pause because of its own load, and boards would fall further and further behind.
-	ownGate = 0.22
-	// lightlyBusy is a result of busy that slows the sweep but still leaves folding a third of the time.
-	lightlyBusy = 0.11
-	// longestGateWait is the mean wait at the gate at which the processors count as fully busy. It is the default of
-	// --overload-wait. Punches wait less than the mean, because they overtake reads.
-	longestGateWait = 150 * time.Millisecond
-	// longestQueueing is the mean time that writes wait for each other in the database at which the database counts as
-	// fully slow. A punch may take 250 ms in a rush, and the slowest 1% of punches wait several times as long as the
-	// mean.
-	longestQueueing = 50 * time.Millisecond
-	// slowDatabase is the result of busy for a fully slow database. It leaves folding 7% of the time, because a database
-	// may be slow all day. A node in another region that refuses punches counts the same, because each fold also writes
-	// to replicas in that region.
-	slowDatabase = 0.5
-)
-
-// busy tells background work how far to back off for the punches of a home, from 0 (not at all) to 1.
-//
-// It returns 1 while this node, or any node of the region that writes the home's punches, refuses requests. Otherwise it
-// returns the highest of three signals: how much requests wait for this node's processors, how long writes queue in the
-// home's database, and whether a node in another region refuses requests. Other nodes count because they share the
-// database, so an idle node must back off as well. The cost is that days lag behind the punches during a rush.
-func (n *Node) busy(home region.Name) float64 {
-	return busyOf(n.placement.Writer(home), n.gate.State(), n.cluster.Snapshot().Members(), n.dispatch.Queueing(home))
-}
-
-func busyOf(home region.Name, gate admission.State, members []region.Member, queueing time.Duration) float64 {
-	if gate.Limit > 0 {
-		return 1
-	}
-	processors := max(min(lightlyBusy, gate.Busy/busyGate), min(1, (gate.Busy-ownGate)/(busyGate-ownGate)))
-	// A busy core has a queue most of the time, which does no harm while requests pass it quickly.
-	processors = min(processors, max(lightlyBusy, gate.Wait/longestGateWait.Seconds()))
-	busy := max(processors, slowDatabase*min(1, queueing.Seconds()/longestQueueing.Seconds()))
-	for i := range members {
-		if m := &members[i]; m.Load.Refuses {
-			if m.Region == home {
-				return 1
-			}
-			busy = max(busy, slowDatabase)
-		}
-	}
-	return busy
 }

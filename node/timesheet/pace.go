@@ -20,7 +20,7 @@ const (
 	// highPressure is the highest pressure at which the sweep still runs and transactions still grow. A database that is
 	// merely slow stays below it.
 	highPressure = 0.7
-	// catchUpPressure is the highest pressure at which a worker with a backlog does not pause. Requests then wait 45 ms for
+	// catchUpPressure is the highest pressure at which a worker with a backlog does not pause. Visits then wait 45 ms for
 	// a processor on average, or writes queue for 30 ms in the database. A duty cycle counts the time in which a fold waits
 	// for the processors too, so on a busy core it would let the boards fall behind while a fifth of that core is idle.
 	catchUpPressure = 0.3

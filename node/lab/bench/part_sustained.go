@@ -103,7 +103,7 @@ func searchInTurns(ctx context.Context, contenders ...*contender) error {
 	}
 	for _, c := range contenders {
 		if c.held == 0 {
-			return fmt.Errorf("%s has held no load, not even %.0f visits a second", filepath.Base(c.cmd.Binary), c.failed)
+			return fmt.Errorf("%s has held no load, not even %.0f visits a second", filepath.Base(c.env.Binary), c.failed)
 		}
 	}
 	return nil
@@ -139,7 +139,7 @@ func (c *contender) tryNext(ctx context.Context) error {
 	began := time.Now()
 	j := c.arrivals(c.next, holdFor)
 	j.GiveUp = true
-	name := fmt.Sprintf("sustained-%s-%.0f", filepath.Base(c.cmd.Binary), c.next)
+	name := fmt.Sprintf("sustained-%s-%.0f", filepath.Base(c.env.Binary), c.next)
 	v, err := c.visit(ctx, name, j)
 	if err != nil {
 		return err

@@ -66,7 +66,7 @@ var headlines = []section{
 	{question: "How many visits does one core sustain?", rows: []target{
 		{part: "sustained", key: "sustained.rate", title: "whole visits held for a minute", format: asRate},
 		{part: "sustained", key: "sustained.previous", title: "the same with the last release", format: asRate},
-		{part: "sustained", key: "sustained.gain", title: "the first divided by the second", direction: atLeast, bound: 3, format: asRatio},
+		{part: "sustained", key: "sustained.gain", title: "visits that are held, divided by those of the last release", direction: atLeast, bound: 3, format: asRatio},
 		{part: "sustained", key: "sustained.limit", title: "the limit: a bare handler that only inserts the punches, by its CPU time", format: asRate},
 		{part: "sustained", key: "sustained.node", title: "CPU time of a visit in the node", format: asShort},
 		{part: "sustained", key: "sustained.database", title: "CPU time of a visit in the database", format: asShort},
