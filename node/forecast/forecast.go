@@ -39,9 +39,9 @@ type Config struct {
 // DefaultConfig returns the settings of the command, without From.
 func DefaultConfig() Config {
 	return Config{
-		// Two cores at 2.55 ms for each punch: a whole visit from a phone, as in docs/operations/capacity.md.
-		NodeRate: 750,
-		// Four cores of PostgreSQL carry 3,410 visits a second at 1.17 ms each. CockroachDB sets a limit of 1,500: a third
+		// Two cores at 1.94 ms for each punch: a whole visit from a phone, as in docs/operations/capacity.md.
+		NodeRate: 1000,
+		// Four cores of PostgreSQL carry 6,800 visits a second at 0.59 ms each. CockroachDB sets a limit of 1,500: a third
 		// of the rows a second that three of its servers stored on two shared cores.
 		ServerRate: 1500,
 		// The spare half covers the busiest second of a minute, and the load of a zone or a region that is lost.
