@@ -94,6 +94,7 @@ var mayImport = map[string][]string{
 	},
 	"node/internal/days/correction": {"node/attendance", "node/punch", "node/timesheet"},
 	"node/internal/api/etag":        {"node/punch"},
+	"node/internal/text":            {"node/punch"},
 	"node/internal/store/fairshare": {},
 	"node/internal/store/readbatch": {"node/internal/store/fairshare", "node/punch"},
 	"node/internal/store/lookback":  {},
@@ -258,7 +259,7 @@ var mayImport = map[string][]string{
 	"scripts/release/image": {},
 }
 
-var allMay = []string{"tracing"}
+var allMay = []string{"node/internal/text", "tracing"}
 
 // testsMayImport lists what the tests of a package may import besides: real parts, where a fake would prove less.
 // Tests always may import their package, node/lab/longtest and the test kit.
