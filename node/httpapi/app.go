@@ -46,13 +46,16 @@ func (a *API) appRoutes() []route {
 const appDeadline = 10 * time.Second
 
 // appRoute makes a route from a pattern such as "GET /v1/company". Admission treats the route as a read whatever its
-// method, so under overload it is shed before punches are.
-func (a *API) appRoute(pattern string, action auth.Action, answer func(*call) (reply, error)) route {
+// method, so under overload it is shed before punches are. If action is empty, the route needs no token.
+func (a *API) appRoute(pattern string, action auth.Action, l limits, answer func(*call) (reply, error)) route {
 	method, path, _ := strings.Cut(pattern, " ")
 	if a.store == nil {
 		answer = func(*call) (reply, error) { return reply{}, noAttendance() }
 	}
-	return route{method: method, path: path, action: action, gated: true, class: admission.Read, deadline: appDeadline, answer: a.changing(answer)}
+	return route{
+		method: method, path: path, action: action, anonymous: action == "", limits: l,
+		gated: true, class: admission.Read, deadline: appDeadline, answer: a.changing(answer),
+	}
 }
 
 // apply makes a change to the caller's company, as the caller.

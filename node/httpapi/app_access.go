@@ -14,23 +14,20 @@ import (
 	"github.com/punchclock/punchclock/node/roster"
 )
 
-// maxInviteBody is large enough for a request with access.MaxInvited ids of the greatest length.
-const maxInviteBody = 128 << 10
-
 func (a *API) accessRoutes() []route {
-	session := a.appRoute("GET /v1/session", auth.ReadSession, nil)
+	session := a.appRoute("GET /v1/session", auth.ReadSession, ofRecord, nil)
 	session.answer = a.describeCaller
-	invite := a.appRoute("POST /v1/invitations", auth.MakeCode, nil)
+	invite := a.appRoute("POST /v1/invitations", auth.MakeCode, ofDocument, nil)
 	if a.store != nil {
-		invite.answer = a.signingUpTo(maxInviteBody, a.invite)
+		invite.answer = a.signing(a.invite)
 	}
 	return []route{
 		session, invite,
-		a.appRoute("GET /v1/employees/{employee}/roles", auth.ReadRoster, a.readRoles),
-		a.appRoute("PUT /v1/employees/{employee}/roles", auth.AssignRoles, a.setRoles),
-		a.appRoute("GET /v1/employees/{employee}/devices", auth.MakeCode, a.listDevices),
-		a.appRoute("DELETE /v1/employees/{employee}/devices", auth.MakeCode, a.signOutDevices),
-		a.appRoute("GET /v1/kiosks", auth.MakeCode, a.listKiosks),
+		a.appRoute("GET /v1/employees/{employee}/roles", auth.ReadRoster, ofRecord, a.readRoles),
+		a.appRoute("PUT /v1/employees/{employee}/roles", auth.AssignRoles, ofRecord, a.setRoles),
+		a.appRoute("GET /v1/employees/{employee}/devices", auth.MakeCode, ofRecord, a.listDevices),
+		a.appRoute("DELETE /v1/employees/{employee}/devices", auth.MakeCode, ofRecord, a.signOutDevices),
+		a.appRoute("GET /v1/kiosks", auth.MakeCode, ofRecord, a.listKiosks),
 	}
 }
 

@@ -15,19 +15,19 @@ import (
 )
 
 func (a *API) companyRoutes() []route {
-	holidays := a.appRoute("POST /v1/company/holidays", auth.WriteRoster, a.addCountryHolidays)
+	holidays := a.appRoute("POST /v1/company/holidays", auth.WriteRoster, ofRecord, a.addCountryHolidays)
 	holidays.deadline = rosterDeadline
 	return []route{
-		a.appRoute("GET /v1/company", auth.ReadRegions, a.getCompany),
-		a.appRoute("PUT /v1/company", auth.WriteRoster, a.putCompany),
+		a.appRoute("GET /v1/company", auth.ReadRegions, ofRecord, a.getCompany),
+		a.appRoute("PUT /v1/company", auth.WriteRoster, ofDocument, a.putCompany),
 		holidays,
-		a.appRoute("GET /v1/presets", auth.ReadRoster, listPresets),
-		a.appRoute("GET /v1/countries", auth.ReadRoster, listCountries),
-		a.appRoute("GET /v1/source-names", auth.ReadCompleteness, a.sourceNames),
-		a.appRoute("PUT /v1/source-names/{source}", auth.MakeCode, a.nameSource),
-		a.appRoute("DELETE /v1/source-names/{source}", auth.MakeCode, a.nameSource),
-		a.appRoute("DELETE /v1/sources/{source}", auth.RetireSource, a.retireSource),
-		a.appRoute("GET /v1/restore", auth.RetireSource, a.restore),
+		a.appRoute("GET /v1/presets", auth.ReadRoster, ofRecord, listPresets),
+		a.appRoute("GET /v1/countries", auth.ReadRoster, ofRecord, listCountries),
+		a.appRoute("GET /v1/source-names", auth.ReadCompleteness, ofPage, a.sourceNames),
+		a.appRoute("PUT /v1/source-names/{source}", auth.MakeCode, ofRecord, a.nameSource),
+		a.appRoute("DELETE /v1/source-names/{source}", auth.MakeCode, ofRecord, a.nameSource),
+		a.appRoute("DELETE /v1/sources/{source}", auth.RetireSource, ofRecord, a.retireSource),
+		a.appRoute("GET /v1/restore", auth.RetireSource, ofPage, a.restore),
 	}
 }
 

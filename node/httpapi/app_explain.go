@@ -16,8 +16,8 @@ const missingOutDays = 31
 
 func (a *API) explainRoutes() []route {
 	return []route{
-		a.appRoute("GET /v1/employees/{employee}/days/{date}/explanation", auth.ReadDays, a.explainDay),
-		a.appRoute("GET /v1/missing-clock-outs", auth.ReadDays, a.missingOuts),
+		a.appRoute("GET /v1/employees/{employee}/days/{date}/explanation", auth.ReadDays, ofPage, a.explainDay),
+		a.appRoute("GET /v1/missing-clock-outs", auth.ReadDays, ofPage, a.missingOuts),
 	}
 }
 

@@ -26,7 +26,7 @@ func (c *call) acting(ctx context.Context) context.Context {
 }
 
 func (a *API) historyRoutes() []route {
-	return []route{a.appRoute("GET /v1/history", auth.ReadRoster, a.readHistory)}
+	return []route{a.appRoute("GET /v1/history", auth.ReadRoster, ofPage, a.readHistory)}
 }
 
 func (a *API) readHistory(c *call) (reply, error) {

@@ -24,17 +24,16 @@ const (
 
 func (a *API) inspectionRoutes() []route {
 	linked := func(pattern string, class admission.Class, answer func(*call, *inspection.Link) (reply, error)) route {
-		r := a.appRoute(pattern, "", a.inspecting(answer))
-		r.anonymous = true
+		r := a.appRoute(pattern, "", ofLink, a.inspecting(answer))
 		r.class = class
 		return r
 	}
 	file := linked("GET /v1/inspection/statements/{period}", admission.Export, a.inspectFile)
 	file.deadline = exportDeadline
 	return []route{
-		a.appRoute("GET /v1/inspections", auth.InviteInspector, a.inspections),
-		a.appRoute("POST /v1/inspections", auth.InviteInspector, a.addInspection),
-		a.appRoute("DELETE /v1/inspections/{id}", auth.InviteInspector, a.endInspection),
+		a.appRoute("GET /v1/inspections", auth.InviteInspector, ofRecord, a.inspections),
+		a.appRoute("POST /v1/inspections", auth.InviteInspector, ofRecord, a.addInspection),
+		a.appRoute("DELETE /v1/inspections/{id}", auth.InviteInspector, ofRecord, a.endInspection),
 		linked("GET /v1/inspection", admission.Board, a.inspect),
 		linked("GET /v1/inspection/days", admission.Board, a.inspectDays),
 		file,

@@ -12,7 +12,7 @@ import (
 )
 
 func (a *API) kioskRoutes() []route {
-	return []route{a.appRoute("GET /v1/people/{employee}/punches/{id}", auth.KnowPeople, a.punchDirection)}
+	return []route{a.appRoute("GET /v1/people/{employee}/punches/{id}", auth.KnowPeople, ofRecord, a.punchDirection)}
 }
 
 // punchDirection tells a kiosk whether a punch clocked someone in or out. It folds the days around the punch instead of

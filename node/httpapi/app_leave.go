@@ -18,17 +18,17 @@ import (
 
 func (a *API) leaveRoutes() []route {
 	return []route{
-		a.appRoute("GET /v1/leave-requests", auth.ReadDays, a.listLeave),
-		a.appRoute("POST /v1/leave-requests", auth.RequestCorrection, a.requestLeave),
-		a.appRoute("POST /v1/employees/{employee}/leave-requests/{id}/decision", auth.RequestCorrection, a.decideLeave),
-		a.appRoute("GET /v1/employees/{employee}/leave-balances", auth.ReadDays, a.leaveBalances),
-		a.appRoute("GET /v1/employees/{employee}/leave-allowances", auth.ReadRoster, a.readPersonalAllowances),
-		a.appRoute("PUT /v1/employees/{employee}/leave-allowances", auth.WriteRoster, a.putAllowances),
-		a.appRoute("GET /v1/leave-allowances", auth.ReadRoster, a.readAllowances),
-		a.appRoute("PUT /v1/leave-allowances", auth.WriteRoster, a.putAllowances),
-		a.appRoute("POST /v1/employees/{employee}/balance-entries", auth.WriteRoster, a.addBalanceEntry),
-		a.appRoute("DELETE /v1/employees/{employee}/balance-entries/{id}", auth.WriteRoster, a.removeBalanceEntry),
-		a.appRoute("GET /v1/payouts", auth.ReadRoster, a.listPayouts),
+		a.appRoute("GET /v1/leave-requests", auth.ReadDays, ofPage, a.listLeave),
+		a.appRoute("POST /v1/leave-requests", auth.RequestCorrection, ofRecord, a.requestLeave),
+		a.appRoute("POST /v1/employees/{employee}/leave-requests/{id}/decision", auth.RequestCorrection, ofRecord, a.decideLeave),
+		a.appRoute("GET /v1/employees/{employee}/leave-balances", auth.ReadDays, ofPage, a.leaveBalances),
+		a.appRoute("GET /v1/employees/{employee}/leave-allowances", auth.ReadRoster, ofRecord, a.readPersonalAllowances),
+		a.appRoute("PUT /v1/employees/{employee}/leave-allowances", auth.WriteRoster, ofDocument, a.putAllowances),
+		a.appRoute("GET /v1/leave-allowances", auth.ReadRoster, ofRecord, a.readAllowances),
+		a.appRoute("PUT /v1/leave-allowances", auth.WriteRoster, ofDocument, a.putAllowances),
+		a.appRoute("POST /v1/employees/{employee}/balance-entries", auth.WriteRoster, ofRecord, a.addBalanceEntry),
+		a.appRoute("DELETE /v1/employees/{employee}/balance-entries/{id}", auth.WriteRoster, ofRecord, a.removeBalanceEntry),
+		a.appRoute("GET /v1/payouts", auth.ReadRoster, ofPage, a.listPayouts),
 	}
 }
 

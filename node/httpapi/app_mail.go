@@ -13,16 +13,15 @@ import (
 )
 
 func (a *API) mailRoutes() []route {
-	invite := a.appRoute("POST /v1/mail/invitations", auth.MakeCode, nil)
-	show := a.appRoute("GET "+notify.SubscriptionPath, "", nil)
-	show.anonymous = true
+	invite := a.appRoute("POST /v1/mail/invitations", auth.MakeCode, ofDocument, nil)
+	show := a.appRoute("GET "+notify.SubscriptionPath, "", ofLink, nil)
 	if a.store != nil {
-		invite.answer = a.signingUpTo(maxInviteBody, a.inviteByMail)
+		invite.answer = a.signing(a.inviteByMail)
 		show.answer = a.limitReads(a.subscription)
 	}
 	change := show
 	change.method = http.MethodPost
-	return []route{invite, show, change, a.appRoute("GET /v1/mail", auth.MakeCode, a.describeMail)}
+	return []route{invite, show, change, a.appRoute("GET /v1/mail", auth.MakeCode, ofRecord, a.describeMail)}
 }
 
 func (a *API) describeMail(c *call) (reply, error) {

@@ -26,11 +26,11 @@ const maxOfferedKinds = 200
 
 func (a *API) payExportRoutes() []route {
 	return []route{
-		{method: http.MethodGet, path: "/v1/payroll/export", action: auth.Export, gated: true, class: admission.Export, deadline: exportDeadline, answer: a.exportPayroll},
-		a.appRoute("GET /v1/payroll/amounts", auth.Export, a.listPayAmounts),
-		a.appRoute("GET /v1/payroll/layouts", auth.Export, a.listLayouts),
-		a.appRoute("PUT /v1/payroll/layouts/{layout}", auth.Export, a.changeLayout),
-		a.appRoute("DELETE /v1/payroll/layouts/{layout}", auth.Export, a.changeLayout),
+		{method: http.MethodGet, path: "/v1/payroll/export", action: auth.Export, limits: ofPage, gated: true, class: admission.Export, deadline: exportDeadline, answer: a.exportPayroll},
+		a.appRoute("GET /v1/payroll/amounts", auth.Export, ofRecord, a.listPayAmounts),
+		a.appRoute("GET /v1/payroll/layouts", auth.Export, ofRecord, a.listLayouts),
+		a.appRoute("PUT /v1/payroll/layouts/{layout}", auth.Export, ofDocument, a.changeLayout),
+		a.appRoute("DELETE /v1/payroll/layouts/{layout}", auth.Export, ofRecord, a.changeLayout),
 	}
 }
 

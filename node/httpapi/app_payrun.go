@@ -21,9 +21,9 @@ const maxPayRunPage = 100
 // ReadPeriods, because they name people of every team.
 func (a *API) payRunRoutes() []route {
 	return []route{
-		a.appRoute("GET /v1/pay-runs", auth.ReadPeriods, a.payRuns),
-		a.appRoute("GET /v1/pay-runs/checklist", auth.ClosePeriods, a.payRunChecklist),
-		a.appRoute("GET /v1/pay-runs/adjustments", auth.ClosePeriods, a.payRunAdjustments),
+		a.appRoute("GET /v1/pay-runs", auth.ReadPeriods, ofPage, a.payRuns),
+		a.appRoute("GET /v1/pay-runs/checklist", auth.ClosePeriods, ofPage, a.payRunChecklist),
+		a.appRoute("GET /v1/pay-runs/adjustments", auth.ClosePeriods, ofPage, a.payRunAdjustments),
 	}
 }
 

@@ -8,16 +8,13 @@ import (
 	"github.com/punchclock/punchclock/node/punch"
 )
 
-// maxGrant bounds a grant in bytes. Codes and refresh tokens can take a few kilobytes.
-const maxGrant = 16 << 10
-
 // providerRoutes returns the routes for signing in at identity providers. They have the admission class of stored
 // punches, because punches may be waiting for a renewed token. They do not count towards the limit on concurrent reads,
 // because a slow provider would exhaust it.
 func (a *API) providerRoutes() []route {
 	return []route{
-		{method: http.MethodGet, path: "/v1/providers/{provider}", anonymous: true, gated: true, class: admission.Stored, deadline: sessionDeadline, answer: a.atProvider(describeProvider)},
-		{method: http.MethodPost, path: "/v1/providers/{provider}/token", anonymous: true, gated: true, class: admission.Stored, deadline: sessionDeadline, answer: a.atProvider(a.exchangeGrant)},
+		{method: http.MethodGet, path: "/v1/providers/{provider}", anonymous: true, limits: ofStranger, gated: true, class: admission.Stored, deadline: sessionDeadline, answer: a.atProvider(describeProvider)},
+		{method: http.MethodPost, path: "/v1/providers/{provider}/token", anonymous: true, limits: ofStranger, gated: true, class: admission.Stored, deadline: sessionDeadline, answer: a.atProvider(a.exchangeGrant)},
 	}
 }
 
@@ -42,7 +39,7 @@ func describeProvider(c *call, p *provider.Provider) (any, error) {
 }
 
 func (a *API) exchangeGrant(c *call, p *provider.Provider) (any, error) {
-	if err := c.readBody(min(a.cfg.MaxBody, maxGrant)); err != nil {
+	if err := c.readBody(); err != nil {
 		return nil, err
 	}
 	var grant provider.Grant

@@ -26,7 +26,7 @@ import (
 const maxFilePunches = 20_000
 
 func (a *API) punchFileRoutes() []route {
-	read := a.appRoute("POST /v1/punch-files", auth.WriteRoster, a.readPunchFile)
+	read := a.appRoute("POST /v1/punch-files", auth.WriteRoster, ofFile, a.readPunchFile)
 	if a.store != nil {
 		// Unlike the other routes that appRoute makes, this one reads its body itself.
 		read.class = admission.Export
@@ -87,8 +87,8 @@ func (a *API) readPunchFile(c *call) (reply, error) {
 
 	people := &table.TimecardPeople{Load: func() ([]table.RosterName, string, error) { return a.everyone(c) }}
 	opts.People = people
-	opts.MaxBytes = min(a.cfg.MaxBody, maxRosterBody)
-	if err := c.readBody(opts.MaxBytes, fileMedia...); err != nil {
+	opts.MaxBytes = c.maxBody()
+	if err := c.readBody(fileMedia...); err != nil {
 		return reply{}, err
 	}
 	done, err := a.rosterTurn(c, true)

@@ -18,15 +18,15 @@ import (
 )
 
 func (a *API) sealRoutes() []route {
-	file := a.appRoute("GET /v1/periods/{period}/statements", auth.Export, a.periodFile)
+	file := a.appRoute("GET /v1/periods/{period}/statements", auth.Export, ofPage, a.periodFile)
 	file.class = admission.Export
 	file.deadline = exportDeadline
 	return []route{
 		file,
-		a.appRoute("GET /v1/periods/{period}/seal", auth.ClosePeriods, a.sealStatus),
-		a.appRoute("GET /v1/me/statements", auth.ReadMe, a.ownStatements),
-		a.appRoute("GET /v1/me/statements/{period}", auth.ReadMe, a.ownFile),
-		a.appRoute("PUT /v1/me/statements/{period}/confirmation", auth.ReadMe, a.confirmStatement),
+		a.appRoute("GET /v1/periods/{period}/seal", auth.ClosePeriods, ofPage, a.sealStatus),
+		a.appRoute("GET /v1/me/statements", auth.ReadMe, ofPage, a.ownStatements),
+		a.appRoute("GET /v1/me/statements/{period}", auth.ReadMe, ofPage, a.ownFile),
+		a.appRoute("PUT /v1/me/statements/{period}/confirmation", auth.ReadMe, ofRecord, a.confirmStatement),
 	}
 }
 

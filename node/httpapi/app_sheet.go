@@ -22,7 +22,7 @@ import (
 const maxGridPage = 50
 
 func (a *API) sheetRoutes() []route {
-	return []route{a.appRoute("GET /v1/timesheets", auth.ReadTotals, a.timesheets)}
+	return []route{a.appRoute("GET /v1/timesheets", auth.ReadTotals, ofPage, a.timesheets)}
 }
 
 type wireGrid struct {

@@ -17,16 +17,16 @@ import (
 // shiftRoutes returns the routes of the rota. Whoever may correct a person's hours may also plan that person's shifts.
 func (a *API) shiftRoutes() []route {
 	return slices.Concat(a.calendarRoutes(), a.offerRoutes(), []route{
-		a.appRoute("GET /v1/shifts", auth.ReadDays, a.shifts),
-		a.appRoute("POST /v1/shifts", auth.MakeCorrection, planning(a, editOf[*rota.DateChanges], "draft")),
-		a.appRoute("POST /v1/shifts/copy", auth.MakeCorrection, planning(a, editOf[*rota.Copy], "draft")),
-		a.appRoute("POST /v1/shifts/pattern", auth.MakeCorrection, planning(a, func(body *rota.Pattern, _ bool) change.Change {
+		a.appRoute("GET /v1/shifts", auth.ReadDays, ofPage, a.shifts),
+		a.appRoute("POST /v1/shifts", auth.MakeCorrection, ofDocument, planning(a, editOf[*rota.DateChanges], "draft")),
+		a.appRoute("POST /v1/shifts/copy", auth.MakeCorrection, ofDocument, planning(a, editOf[*rota.Copy], "draft")),
+		a.appRoute("POST /v1/shifts/pattern", auth.MakeCorrection, ofDocument, planning(a, func(body *rota.Pattern, _ bool) change.Change {
 			return change.Pattern{Pattern: body}
 		}, "")),
-		a.appRoute("POST /v1/shifts/publish", auth.MakeCorrection, planning(a, func(body *rota.Week, discard bool) change.Change {
+		a.appRoute("POST /v1/shifts/publish", auth.MakeCorrection, ofDocument, planning(a, func(body *rota.Week, discard bool) change.Change {
 			return change.Publication{Week: body, Discard: discard}
 		}, "discard")),
-		a.appRoute("PUT /v1/shifts/options", auth.WriteRoster, func(c *call) (reply, error) {
+		a.appRoute("PUT /v1/shifts/options", auth.WriteRoster, ofRecord, func(c *call) (reply, error) {
 			var options change.RotaOptions
 			if err := c.parameters().err; err != nil {
 				return reply{}, err
@@ -36,7 +36,7 @@ func (a *API) shiftRoutes() []route {
 			}
 			return a.answerApplied(c, roster.Change{}, options)
 		}),
-		a.appRoute("PUT /v1/employees/{employee}/work-limits", auth.MakeCorrection, func(c *call) (reply, error) {
+		a.appRoute("PUT /v1/employees/{employee}/work-limits", auth.MakeCorrection, ofRecord, func(c *call) (reply, error) {
 			limits := change.WorkLimits{Employee: c.r.PathValue("employee")}
 			if err := c.parameters().err; err != nil {
 				return reply{}, err
@@ -66,6 +66,17 @@ type wireRota struct {
 // shifts answers GET /v1/shifts.
 func (a *API) shifts(c *call) (reply, error) {
 	p := c.parameters("from", "to", "employee", "team", "cursor", "limit", "fresh", "drafts", "limits")
+	read := a.store.Rota
+	drafts := p.flag("drafts")
+	limits := p.flag("limits")
+	if drafts || limits {
+		read = a.store.RotaPlan
+		// A team's manager who is also payroll reads everybody's shifts, but plans only those of her team.
+		if c.reach = c.caller.Reach(auth.MakeCorrection); c.reach == auth.None {
+			return reply{}, punch.Errorf(punch.Forbidden, "only those who plan the rota see its drafts and limits")
+		}
+	}
+
 	s := board.Span{Scope: c.scope(p), After: p.cursor(), Limit: p.limit(maxTotalsPage)}
 	look := a.freshness(p)
 	if employee := p.text("employee"); employee != "" && p.err == nil {
@@ -74,15 +85,6 @@ func (a *API) shifts(c *call) (reply, error) {
 		}
 		s.Employee = employee
 		p.fail(a.authorizeFor(c, employee))
-	}
-	read := a.store.Rota
-	drafts := p.flag("drafts")
-	limits := p.flag("limits")
-	if drafts || limits {
-		read = a.store.RotaPlan
-		if c.caller.Reach(auth.MakeCorrection) < c.reach {
-			p.fail(punch.Errorf(punch.Forbidden, "only those who plan the rota see its drafts and limits"))
-		}
 	}
 	if p.err != nil {
 		return reply{}, p.err

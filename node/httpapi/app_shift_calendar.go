@@ -14,15 +14,14 @@ import (
 const calendarPath = "/v1/shifts.ics"
 
 func (a *API) calendarRoutes() []route {
-	feed := a.appRoute("GET "+calendarPath, "", a.calendar)
-	feed.anonymous = true
+	feed := a.appRoute("GET "+calendarPath, "", ofLink, a.calendar)
 	// No person is waiting when a calendar application polls, so the route is in a class that is shed early under load.
 	feed.class = admission.Board
 	return []route{
 		feed,
-		a.appRoute("GET /v1/me/calendar", auth.ReadMe, a.readCalendarLink),
-		a.appRoute("PUT /v1/me/calendar", auth.ReadMe, a.setCalendarLink),
-		a.appRoute("DELETE /v1/me/calendar", auth.ReadMe, a.endCalendarLink),
+		a.appRoute("GET /v1/me/calendar", auth.ReadMe, ofRecord, a.readCalendarLink),
+		a.appRoute("PUT /v1/me/calendar", auth.ReadMe, ofRecord, a.setCalendarLink),
+		a.appRoute("DELETE /v1/me/calendar", auth.ReadMe, ofRecord, a.endCalendarLink),
 	}
 }
 

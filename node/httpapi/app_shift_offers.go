@@ -18,15 +18,15 @@ func (a *API) offerRoutes() []route {
 		}
 	}
 	return []route{
-		a.appRoute("GET /v1/me/rota", auth.ReadMe, a.ownRota),
-		a.appRoute("GET /v1/shift-offers", auth.DecideRequest, a.offers),
-		a.appRoute("PUT "+offer, auth.RequestCorrection, a.offerRoute(newOffer)),
-		a.appRoute("DELETE "+offer, auth.RequestCorrection, a.offerRoute(func(_ *call, ref rota.OfferRef) (change.Change, error) {
+		a.appRoute("GET /v1/me/rota", auth.ReadMe, ofPage, a.ownRota),
+		a.appRoute("GET /v1/shift-offers", auth.DecideRequest, ofPage, a.offers),
+		a.appRoute("PUT "+offer, auth.RequestCorrection, ofRecord, a.offerRoute(newOffer)),
+		a.appRoute("DELETE "+offer, auth.RequestCorrection, ofRecord, a.offerRoute(func(_ *call, ref rota.OfferRef) (change.Change, error) {
 			return change.OfferWithdrawal{OfferRef: ref}, nil
 		})),
-		a.appRoute("PUT "+offer+"/claim", auth.ReadMe, a.offerRoute(claim(false))),
-		a.appRoute("DELETE "+offer+"/claim", auth.ReadMe, a.offerRoute(claim(true))),
-		a.appRoute("POST "+offer+"/decision", auth.DecideRequest, a.offerRoute(func(c *call, ref rota.OfferRef) (change.Change, error) {
+		a.appRoute("PUT "+offer+"/claim", auth.ReadMe, ofRecord, a.offerRoute(claim(false))),
+		a.appRoute("DELETE "+offer+"/claim", auth.ReadMe, ofRecord, a.offerRoute(claim(true))),
+		a.appRoute("POST "+offer+"/decision", auth.DecideRequest, ofRecord, a.offerRoute(func(c *call, ref rota.OfferRef) (change.Change, error) {
 			var decision change.ClaimDecision
 			err := decodeObject(c.buf.Bytes(), &decision)
 			decision.OfferRef = ref

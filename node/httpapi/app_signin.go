@@ -56,7 +56,11 @@ type (
 func signInRoute[W any](a *API, pattern string, action auth.Action, answer func(*call, W) (any, error)) route {
 	// Each route has its own rate limiter, so that a flood against one way of signing in leaves the others usable.
 	limit := newCodeLimit()
-	rt := a.appRoute(pattern, action, func(c *call) (reply, error) {
+	sizes := ofRecord
+	if action == "" {
+		sizes = ofStranger
+	}
+	return a.appRoute(pattern, action, sizes, func(c *call) (reply, error) {
 		var w W
 		if a.deps.SignIn == nil {
 			return reply{}, noAttendance()
@@ -76,8 +80,6 @@ func signInRoute[W any](a *API, pattern string, action auth.Action, answer func(
 		_, isNew := body.(created)
 		return c.answerChange(body, !isNew)
 	})
-	rt.anonymous = action == ""
-	return rt
 }
 
 func (c *call) self() signin.Caller {

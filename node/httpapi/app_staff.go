@@ -21,12 +21,12 @@ import (
 
 func (a *API) staffRoutes() []route {
 	return []route{
-		a.appRoute("GET /v1/teams", auth.ReadRoster, a.listTeams),
-		a.appRoute("GET /v1/employees", auth.ReadRoster, a.listEmployees),
-		a.appRoute("GET /v1/employees/{employee}", auth.ReadRoster, a.readEmployee),
-		a.appRoute("PUT /v1/employees/{employee}", auth.WriteRoster, a.editEmployee),
-		a.appRoute("PUT /v1/employees/{employee}/badges/{badge}", auth.WriteRoster, a.handOverBadge),
-		a.appRoute("DELETE /v1/employees/{employee}/badges/{badge}", auth.WriteRoster, a.handOverBadge),
+		a.appRoute("GET /v1/teams", auth.ReadRoster, ofPage, a.listTeams),
+		a.appRoute("GET /v1/employees", auth.ReadRoster, ofPage, a.listEmployees),
+		a.appRoute("GET /v1/employees/{employee}", auth.ReadRoster, ofPage, a.readEmployee),
+		a.appRoute("PUT /v1/employees/{employee}", auth.WriteRoster, ofRecord, a.editEmployee),
+		a.appRoute("PUT /v1/employees/{employee}/badges/{badge}", auth.WriteRoster, ofRecord, a.handOverBadge),
+		a.appRoute("DELETE /v1/employees/{employee}/badges/{badge}", auth.WriteRoster, ofRecord, a.handOverBadge),
 	}
 }
 

@@ -26,11 +26,11 @@ const visitsPerCompany = 64
 const maxVisits = 1024
 
 func (a *API) visitRoutes() []route {
-	visit := a.appRoute("GET /v1/me/visit", auth.ReadMe, a.visit)
+	visit := a.appRoute("GET /v1/me/visit", auth.ReadMe, ofPage, a.visit)
 	visit.answer = a.limitReadsTo(fairshare.NewRoom(maxVisits), visitsPerCompany, a.withAttendance(a.visit))
 	visit.deadline = readDeadline
 	visit.readsCaller = true
-	return []route{visit, a.appRoute("PUT /v1/me/punches/{id}/place", auth.ReadMe, a.addPlace)}
+	return []route{visit, a.appRoute("PUT /v1/me/punches/{id}/place", auth.ReadMe, ofRecord, a.addPlace)}
 }
 
 type wireVisit struct {

@@ -41,7 +41,7 @@ func (a *API) recordBatch(c *call) (reply, error) {
 		return reply{}, err
 	}
 	defer a.memory.release(held)
-	if err := c.readBody(a.cfg.MaxBody); err != nil {
+	if err := c.readBody(); err != nil {
 		return reply{}, err
 	}
 	if err := a.checkClock(); err != nil {

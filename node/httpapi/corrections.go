@@ -29,12 +29,8 @@ type Timesheet interface {
 	Unsettled(ctx context.Context, home region.Name, company string, from, to attendance.Date) (board.Unsettled, error)
 }
 
-const (
-	// maxChangeBody bounds the body of a change. It has room for two texts as long as a reason, and for some names.
-	maxChangeBody = 16 << 10
-	// maxCorrections is the most corrections in one response.
-	maxCorrections = 500
-)
+// maxCorrections is the most corrections in one response.
+const maxCorrections = 500
 
 // changing wraps the handler of a route that changes attendance, or that reads what such a route has stored. It reads the
 // request's body, names the caller for the audit log, and turns errors without a code into responses that invite a retry.
@@ -50,7 +46,7 @@ func (a *API) withAttendance(answer func(*call) (reply, error)) func(*call) (rep
 		}
 		reads := c.r.Method == http.MethodGet || c.r.Method == http.MethodHead
 		if !reads && c.r.Method != http.MethodDelete {
-			if err := c.readBody(min(a.cfg.MaxBody, maxChangeBody)); err != nil {
+			if err := c.readBody(); err != nil {
 				return reply{}, err
 			}
 			if err := a.checkClock(); err != nil {

@@ -20,9 +20,10 @@ import (
 // of callers could exhaust memory by announcing the largest body and sending nothing.
 const trustedLength = 16 << 10
 
-// readBody reads at most limit bytes of the request's body into the call's buffer. The Content-Type must be JSON or one
+// readBody reads the request's body into the call's buffer, up to the route's limit. The Content-Type must be JSON or one
 // of the types in others.
-func (c *call) readBody(limit int64, others ...string) error {
+func (c *call) readBody(others ...string) error {
+	limit := c.maxBody()
 	if err := checkMedia(c.r.Header, others...); err != nil {
 		return err
 	}

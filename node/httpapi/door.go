@@ -44,7 +44,7 @@ func (a *API) enter(rt *route, metrics *routeMetrics, w http.ResponseWriter, r *
 	if a.arrival(metrics, r).Admitted {
 		return true
 	}
-	wait, ok := a.ask(rt.class, r)
+	wait, ok := a.ask(rt, r)
 	if !ok {
 		if a.deps.Swamped != nil && a.deps.Swamped() {
 			w.Header()["Connection"] = closeConnection
@@ -71,10 +71,13 @@ func (a *API) arrival(metrics *routeMetrics, r *http.Request) (arrival admission
 }
 
 // ask waits for the turn of a request.
-func (a *API) ask(class admission.Class, r *http.Request) (retryAfter time.Duration, ok bool) {
+func (a *API) ask(rt *route, r *http.Request) (retryAfter time.Duration, ok bool) {
 	company := a.deps.Auth.CompanyHint(bearer(r))
-	if class != admission.Interactive {
-		return a.deps.Gate.Enter(class, company, a.weight(class, r))
+	if rt.limits.share == linkedCompany {
+		company = auth.Unverified + companyOfLink(r)
+	}
+	if rt.class != admission.Interactive {
+		return a.deps.Gate.Enter(rt.class, company, a.weight(rt.class, r))
 	}
 	return a.askHomeAndGate(company)
 }

@@ -183,6 +183,7 @@ type API struct {
 	degraded  atDoor           // precomputed refusals for classes that the degradation level excludes
 	buffers   sync.Pool        // of *bytes.Buffer
 	reading   *fairshare.Room  // limits the reads in progress
+	linking   *fairshare.Room  // limits the requests of links without a token
 	exporting chan struct{}    // holds one value per export under way
 	importing chan struct{}    // holds one value per large change of a roster under way
 	rostering *fairshare.Slots // limits concurrent small changes of rosters
@@ -211,6 +212,7 @@ func New(cfg Config, deps Deps) (*API, error) {
 		degraded:   newAtDoor(punch.Degraded, "only punches are accepted for now, because of load; retry after the time in Retry-After"),
 		buffers:    sync.Pool{New: func() any { return new(bytes.Buffer) }},
 		reading:    fairshare.NewRoom(maxReads),
+		linking:    fairshare.NewRoom(maxReads),
 		exporting:  make(chan struct{}, maxExports),
 		importing:  make(chan struct{}, maxRosterChanges),
 		rostering:  fairshare.NewSlots(maxSmallChanges, maxSmallChanges-1),
@@ -223,7 +225,9 @@ func New(cfg Config, deps Deps) (*API, error) {
 	if a.metrics, err = newInstruments(deps.Meter.Meter("punchclock/httpapi"), cfg.Secure, a.InFlight, a.memory.held.Load); err != nil {
 		return nil, fmt.Errorf("public API: %w", err)
 	}
-	a.handler = a.mux()
+	if a.handler, err = a.mux(a.routes()); err != nil {
+		return nil, fmt.Errorf("public API: %w", err)
+	}
 	return a, nil
 }
 

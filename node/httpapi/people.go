@@ -177,7 +177,7 @@ func (a *API) checkPIN(c *call) (reply, error) {
 	if a.deps.Roster == nil {
 		return reply{}, noAttendance()
 	}
-	if err := c.readBody(1 << 10); err != nil {
+	if err := c.readBody(); err != nil {
 		return reply{}, err
 	}
 	var body struct {

@@ -32,7 +32,7 @@ func (a *API) recordBody(c *call) (request punch.Request, receipt punch.Receipt,
 		return request, receipt, err
 	}
 	defer a.memory.release(heldByPunch)
-	if err := c.readBody(a.cfg.MaxBody); err != nil {
+	if err := c.readBody(); err != nil {
 		return request, receipt, err
 	}
 	if err := c.ctx.Err(); err != nil { // the caller has left while the request waited

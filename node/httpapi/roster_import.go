@@ -26,8 +26,6 @@ const (
 	// busy node.
 	maxRosterEntries = 10_000
 	maxRosterPINs    = 100
-	// maxRosterBody applies even if the node takes larger bodies, because a workbook may unpack to 32 times the limit.
-	maxRosterBody = 4 << 20
 	// maxRosterChanges bounds the large requests that parse files and hash PINs at the same time.
 	maxRosterChanges = 2
 	// smallRosterBody is the size of the largest body that is exempt from importQuota. It holds a few entries, as a form
@@ -99,7 +97,7 @@ func (a *API) changeRoster(c *call) (reply, error) {
 	if err != nil {
 		return reply{}, err
 	}
-	q.MaxBytes = min(a.cfg.MaxBody, maxRosterBody)
+	q.MaxBytes = c.maxBody()
 	q.MaxRows = maxRosterEntries
 
 	large := c.r.ContentLength < 0 || c.r.ContentLength > smallRosterBody
@@ -110,7 +108,7 @@ func (a *API) changeRoster(c *call) (reply, error) {
 		}
 		defer release()
 	}
-	if err := c.readBody(q.MaxBytes, fileMedia...); err != nil {
+	if err := c.readBody(fileMedia...); err != nil {
 		return reply{}, err
 	}
 	// The clock must be right, because it decides which dates are in the past.

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"context"
 	"errors"
+	"fmt"
 	"net/http"
 	"net/url"
 	"strings"
@@ -30,6 +31,7 @@ type route struct {
 	gated        bool        // passes admission control, in the given class
 	readsCaller  bool        // skips checkEmployed, because the handler calls applyRoster when needed
 	class        admission.Class
+	limits       limits
 	deadline     time.Duration
 	travel       travel // serve sets it
 	answer       func(*call) (reply, error)
@@ -37,48 +39,51 @@ type route struct {
 
 func (a *API) routes() []route {
 	return append([]route{
-		{method: http.MethodPost, path: "/v1/punches", action: auth.RecordPunches, gated: true, class: admission.Interactive, deadline: a.cfg.PunchTimeout, answer: a.record},
-		{method: http.MethodPost, path: "/v1/punches/batch", action: auth.RecordPunches, gated: true, class: admission.Stored, deadline: a.cfg.PunchTimeout, answer: a.recordBatch},
-		{method: http.MethodGet, path: "/v1/employees/{employee}/punches", action: auth.ReadPunches, gated: true, class: admission.Read, deadline: readDeadline, answer: a.limitReads(a.list)},
-		{method: http.MethodGet, path: "/v1/employees/{employee}/punches/{id}", action: auth.ReadPunches, gated: true, class: admission.Read, deadline: readDeadline, answer: a.limitReads(a.find)},
-		{method: http.MethodGet, path: "/v1/days", action: auth.ReadBoard, gated: true, class: admission.Board, deadline: readDeadline, answer: a.derived(a.board)},
-		{method: http.MethodGet, path: "/v1/days/events", action: auth.ReadBoard, gated: true, class: admission.Board, deadline: eventsFor + readDeadline, answer: a.dayEvents},
-		{method: http.MethodGet, path: "/v1/employees/{employee}/days", action: auth.ReadDays, gated: true, class: admission.Read, deadline: readDeadline, answer: a.derived(a.days)},
-		{method: http.MethodGet, path: "/v1/totals", action: auth.ReadTotals, gated: true, class: admission.Board, deadline: appDeadline, answer: a.derived(a.totals)},
-		{method: http.MethodGet, path: "/v1/flexitime", action: auth.ReadTotals, gated: true, class: admission.Board, deadline: flexitimeDeadline, answer: a.derived(a.flexitime)},
-		{method: http.MethodGet, path: "/v1/me", action: auth.ReadMe, gated: true, class: admission.Read, deadline: readDeadline, answer: a.derived(a.me)},
-		{method: http.MethodGet, path: "/v1/me/code-keys", action: auth.ReadMe, gated: true, class: admission.Read, deadline: readDeadline, answer: a.derived(a.codeKeysOfMe)},
-		{method: http.MethodPost, path: "/v1/corrections", action: auth.RequestCorrection, gated: true, class: admission.Read, deadline: appDeadline, answer: a.changing(a.correct)},
-		{method: http.MethodGet, path: "/v1/corrections", action: auth.ReadDays, gated: true, class: admission.Read, deadline: readDeadline, answer: a.changing(a.corrections)},
-		{method: http.MethodPost, path: "/v1/corrections/{id}/decision", action: auth.DecideRequest, gated: true, class: admission.Read, deadline: appDeadline, answer: a.changing(a.decide)},
-		{method: http.MethodGet, path: "/v1/employees/{employee}/days/{date}/history", action: auth.ReadDays, gated: true, class: admission.Read, deadline: readDeadline, answer: a.changing(a.dayHistory)},
-		{method: http.MethodGet, path: "/v1/periods", action: auth.ReadPeriods, gated: true, class: admission.Read, deadline: readDeadline, answer: a.changing(a.periods)},
-		{method: http.MethodPut, path: "/v1/periods/{period}", action: auth.ClosePeriods, gated: true, class: admission.Read, deadline: closingDeadline, answer: a.changing(a.setPeriod)},
-		{method: http.MethodGet, path: "/v1/roster/{kind}", action: auth.ReadRoster, gated: true, class: admission.Board, deadline: readDeadline, answer: a.derived(a.readRoster)},
-		{method: http.MethodPost, path: "/v1/roster/{kind}", action: auth.WriteRoster, gated: true, class: admission.Export, deadline: rosterDeadline, answer: a.limitReads(a.changeRoster)},
-		{method: http.MethodGet, path: "/v1/sources", action: auth.ReadCompleteness, gated: true, class: admission.Board, deadline: readDeadline, answer: a.derived(a.sources)},
-		{method: http.MethodPost, path: "/v1/sources/{source}/contact", action: auth.ReportContact, gated: true, class: admission.Stored, deadline: readDeadline, answer: a.contact},
-		{method: http.MethodGet, path: "/v1/people", action: auth.KnowPeople, gated: true, class: admission.Board, deadline: readDeadline, answer: a.derived(a.people)},
-		{method: http.MethodPost, path: "/v1/people/{employee}/pin", action: auth.KnowPeople, gated: true, class: admission.Read, deadline: readDeadline, answer: a.limitReads(a.checkPIN)},
-		{method: http.MethodGet, path: "/v1/changes", action: auth.ReadChanges, gated: true, class: admission.Board, deadline: maxChangesWait + 2*readDeadline, answer: a.changes},
-		{method: http.MethodGet, path: "/v1/export/{what}", action: auth.Export, gated: true, class: admission.Export, deadline: exportDeadline, answer: a.export},
-		{method: http.MethodPost, path: "/v1/session", anonymous: true, gated: true, class: admission.Read, deadline: sessionDeadline, answer: a.signing(a.beginSession)},
-		{method: http.MethodDelete, path: "/v1/session", action: auth.EndSession, gated: true, class: admission.Read, deadline: sessionDeadline, answer: a.signing(a.endSession)},
-		{method: http.MethodPost, path: "/v1/codes", action: auth.MakeCode, gated: true, class: admission.Read, deadline: sessionDeadline, answer: a.signing(a.makeCode)},
-		{method: http.MethodDelete, path: "/v1/sessions/{role}/{subject}", action: auth.MakeCode, gated: true, class: admission.Read, deadline: sessionDeadline, answer: a.signing(a.endSessions)},
-		{method: http.MethodGet, path: "/v1/regions", action: auth.ReadRegions, deadline: readDeadline, answer: a.regions},
-		{method: http.MethodGet, path: "/readyz", anonymous: true, noSpan: true, deadline: readDeadline, answer: a.ready},
-		{method: http.MethodGet, path: "/writez", anonymous: true, noSpan: true, deadline: readDeadline, answer: a.writable},
-		{method: http.MethodGet, path: "/openapi.yaml", anonymous: true, deadline: readDeadline, answer: serveOpenAPI},
+		{method: http.MethodPost, path: "/v1/punches", action: auth.RecordPunches, limits: ofPunches, gated: true, class: admission.Interactive, deadline: a.cfg.PunchTimeout, answer: a.record},
+		{method: http.MethodPost, path: "/v1/punches/batch", action: auth.RecordPunches, limits: ofPunches, gated: true, class: admission.Stored, deadline: a.cfg.PunchTimeout, answer: a.recordBatch},
+		{method: http.MethodGet, path: "/v1/employees/{employee}/punches", action: auth.ReadPunches, limits: ofPage, gated: true, class: admission.Read, deadline: readDeadline, answer: a.limitReads(a.list)},
+		{method: http.MethodGet, path: "/v1/employees/{employee}/punches/{id}", action: auth.ReadPunches, limits: ofRecord, gated: true, class: admission.Read, deadline: readDeadline, answer: a.limitReads(a.find)},
+		{method: http.MethodGet, path: "/v1/days", action: auth.ReadBoard, limits: ofPage, gated: true, class: admission.Board, deadline: readDeadline, answer: a.derived(a.board)},
+		{method: http.MethodGet, path: "/v1/days/events", action: auth.ReadBoard, limits: ofPage, gated: true, class: admission.Board, deadline: eventsFor + readDeadline, answer: a.dayEvents},
+		{method: http.MethodGet, path: "/v1/employees/{employee}/days", action: auth.ReadDays, limits: ofPage, gated: true, class: admission.Read, deadline: readDeadline, answer: a.derived(a.days)},
+		{method: http.MethodGet, path: "/v1/totals", action: auth.ReadTotals, limits: ofPage, gated: true, class: admission.Board, deadline: appDeadline, answer: a.derived(a.totals)},
+		{method: http.MethodGet, path: "/v1/flexitime", action: auth.ReadTotals, limits: ofPage, gated: true, class: admission.Board, deadline: flexitimeDeadline, answer: a.derived(a.flexitime)},
+		{method: http.MethodGet, path: "/v1/me", action: auth.ReadMe, limits: ofPage, gated: true, class: admission.Read, deadline: readDeadline, answer: a.derived(a.me)},
+		{method: http.MethodGet, path: "/v1/me/code-keys", action: auth.ReadMe, limits: ofRecord, gated: true, class: admission.Read, deadline: readDeadline, answer: a.derived(a.codeKeysOfMe)},
+		{method: http.MethodPost, path: "/v1/corrections", action: auth.RequestCorrection, limits: ofRecord, gated: true, class: admission.Read, deadline: appDeadline, answer: a.changing(a.correct)},
+		{method: http.MethodGet, path: "/v1/corrections", action: auth.ReadDays, limits: ofPage, gated: true, class: admission.Read, deadline: readDeadline, answer: a.changing(a.corrections)},
+		{method: http.MethodPost, path: "/v1/corrections/{id}/decision", action: auth.DecideRequest, limits: ofRecord, gated: true, class: admission.Read, deadline: appDeadline, answer: a.changing(a.decide)},
+		{method: http.MethodGet, path: "/v1/employees/{employee}/days/{date}/history", action: auth.ReadDays, limits: ofPage, gated: true, class: admission.Read, deadline: readDeadline, answer: a.changing(a.dayHistory)},
+		{method: http.MethodGet, path: "/v1/periods", action: auth.ReadPeriods, limits: ofPage, gated: true, class: admission.Read, deadline: readDeadline, answer: a.changing(a.periods)},
+		{method: http.MethodPut, path: "/v1/periods/{period}", action: auth.ClosePeriods, limits: ofRecord, gated: true, class: admission.Read, deadline: closingDeadline, answer: a.changing(a.setPeriod)},
+		{method: http.MethodGet, path: "/v1/roster/{kind}", action: auth.ReadRoster, limits: ofPage, gated: true, class: admission.Board, deadline: readDeadline, answer: a.derived(a.readRoster)},
+		{method: http.MethodPost, path: "/v1/roster/{kind}", action: auth.WriteRoster, limits: ofFile, gated: true, class: admission.Export, deadline: rosterDeadline, answer: a.limitReads(a.changeRoster)},
+		{method: http.MethodGet, path: "/v1/sources", action: auth.ReadCompleteness, limits: ofPage, gated: true, class: admission.Board, deadline: readDeadline, answer: a.derived(a.sources)},
+		{method: http.MethodPost, path: "/v1/sources/{source}/contact", action: auth.ReportContact, limits: ofRecord, gated: true, class: admission.Stored, deadline: readDeadline, answer: a.contact},
+		{method: http.MethodGet, path: "/v1/people", action: auth.KnowPeople, limits: ofPage, gated: true, class: admission.Board, deadline: readDeadline, answer: a.derived(a.people)},
+		{method: http.MethodPost, path: "/v1/people/{employee}/pin", action: auth.KnowPeople, limits: ofPIN, gated: true, class: admission.Read, deadline: readDeadline, answer: a.limitReads(a.checkPIN)},
+		{method: http.MethodGet, path: "/v1/changes", action: auth.ReadChanges, limits: ofPage, gated: true, class: admission.Board, deadline: maxChangesWait + 2*readDeadline, answer: a.changes},
+		{method: http.MethodGet, path: "/v1/export/{what}", action: auth.Export, limits: ofPage, gated: true, class: admission.Export, deadline: exportDeadline, answer: a.export},
+		{method: http.MethodPost, path: "/v1/session", anonymous: true, limits: ofStranger, gated: true, class: admission.Read, deadline: sessionDeadline, answer: a.signing(a.beginSession)},
+		{method: http.MethodDelete, path: "/v1/session", action: auth.EndSession, limits: ofRecord, gated: true, class: admission.Read, deadline: sessionDeadline, answer: a.signing(a.endSession)},
+		{method: http.MethodPost, path: "/v1/codes", action: auth.MakeCode, limits: ofRecord, gated: true, class: admission.Read, deadline: sessionDeadline, answer: a.signing(a.makeCode)},
+		{method: http.MethodDelete, path: "/v1/sessions/{role}/{subject}", action: auth.MakeCode, limits: ofRecord, gated: true, class: admission.Read, deadline: sessionDeadline, answer: a.signing(a.endSessions)},
+		{method: http.MethodGet, path: "/v1/regions", action: auth.ReadRegions, limits: ofRecord, deadline: readDeadline, answer: a.regions},
+		{method: http.MethodGet, path: "/readyz", anonymous: true, limits: ofStranger, noSpan: true, deadline: readDeadline, answer: a.ready},
+		{method: http.MethodGet, path: "/writez", anonymous: true, limits: ofStranger, noSpan: true, deadline: readDeadline, answer: a.writable},
+		{method: http.MethodGet, path: "/openapi.yaml", anonymous: true, limits: ofStranger, deadline: readDeadline, answer: serveOpenAPI},
 	}, a.appRoutes()...)
 }
 
 // mux returns the router for all routes. It has its own handlers for unknown methods and paths, because net/http would
 // refuse those in plain text instead of JSON.
-func (a *API) mux() *http.ServeMux {
+func (a *API) mux(routes []route) (*http.ServeMux, error) {
 	mux := http.NewServeMux()
 	allowed := make(map[string]string)
-	for _, rt := range a.routes() {
+	for _, rt := range routes {
+		if !rt.limits.fit(rt.anonymous) {
+			return nil, fmt.Errorf("the route %s %s has no limits that fit its callers", rt.method, rt.path)
+		}
 		mux.Handle(rt.method+" "+rt.path, a.serve(rt))
 		allow := rt.method
 		if rt.method == http.MethodGet {
@@ -94,12 +99,12 @@ func (a *API) mux() *http.ServeMux {
 	rest := http.NewServeMux()
 	mux.Handle("/", rest)
 	for path, allow := range allowed {
-		rest.Handle(path, a.serve(route{path: path, anonymous: true, deadline: readDeadline, answer: func(c *call) (reply, error) {
+		rest.Handle(path, a.serve(route{path: path, anonymous: true, limits: ofStranger, deadline: readDeadline, answer: func(c *call) (reply, error) {
 			c.w.Header().Set("Allow", allow)
 			return reply{}, punch.Errorf(punch.MethodNotAllowed, "this path answers %s only", allow)
 		}}))
 	}
-	rest.Handle("/", a.serve(route{path: "/", anonymous: true, deadline: readDeadline, answer: func(c *call) (reply, error) {
+	rest.Handle("/", a.serve(route{path: "/", anonymous: true, limits: ofStranger, deadline: readDeadline, answer: func(c *call) (reply, error) {
 		if a.deps.Pages != nil {
 			a.setCommonHeaders(c.w.Header())
 			if status := a.deps.Pages.Serve(c.w, c.r); status != 0 {
@@ -108,7 +113,7 @@ func (a *API) mux() *http.ServeMux {
 		}
 		return reply{}, punch.Errorf(punch.NotFound, "there is nothing at this path; see /openapi.yaml")
 	}}))
-	return mux
+	return mux, nil
 }
 
 // call is one request under way.
@@ -117,6 +122,7 @@ type call struct {
 	ctx    context.Context // with the route's deadline
 	w      http.ResponseWriter
 	r      *http.Request
+	limits *limits
 	caller auth.Identity
 	reach  auth.Reach // the caller's reach for the route's action; never None
 	at     time.Time  // when it arrived, by the node's clock
@@ -170,7 +176,7 @@ func (a *API) serve(rt route) http.Handler {
 		}
 		ctx, cancel := context.WithTimeout(traced, rt.deadline)
 		defer cancel()
-		c := &call{api: a, ctx: ctx, w: w, r: r, at: a.deps.Clock(), buf: a.buffer()}
+		c := &call{api: a, ctx: ctx, w: w, r: r, limits: &rt.limits, at: a.deps.Clock(), buf: a.buffer()}
 		defer a.release(c.buf)
 
 		// These initial values are recorded if the handler panics. net/http then closes the connection.
@@ -187,6 +193,9 @@ func (a *API) serve(rt route) http.Handler {
 			}
 		}()
 		answer, err := a.answer(traced, &rt, c)
+		if err == nil {
+			err = c.checkResponse()
+		}
 		if err != nil {
 			refusal := a.toProblem(ctx, err)
 			answer = c.refuse(refusal)
@@ -228,6 +237,9 @@ func (a *API) answer(ctx context.Context, rt *route, c *call) (reply, error) {
 		// The local attempt gets a new deadline, because an unresponsive peer may have used up the first one.
 		c.ctx, cancel = context.WithTimeout(ctx, rt.deadline)
 		defer cancel()
+	}
+	if rt.limits.share == linkedCompany {
+		c.ctx = fairshare.For(c.ctx, c.sharedBy())
 	}
 	if !rt.anonymous && rt.action != auth.RecordPunches {
 		c.ctx = fairshare.For(c.ctx, c.caller.Company)

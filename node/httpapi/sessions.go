@@ -63,16 +63,12 @@ type wireCode struct {
 // signing wraps the handler of a route that changes sessions. It reads the body of a POST, and attributes audit entries
 // to the caller.
 func (a *API) signing(answer func(*call) (reply, error)) func(*call) (reply, error) {
-	return a.signingUpTo(maxChangeBody, answer)
-}
-
-func (a *API) signingUpTo(limit int64, answer func(*call) (reply, error)) func(*call) (reply, error) {
 	return a.limitReads(func(c *call) (reply, error) {
 		if a.deps.Sessions == nil {
 			return reply{}, punch.Retryable(punch.Unavailable, time.Minute, "this node does not support signing in with codes", nil)
 		}
 		if c.r.Method == http.MethodPost {
-			if err := c.readBody(min(a.cfg.MaxBody, limit)); err != nil {
+			if err := c.readBody(); err != nil {
 				return reply{}, err
 			}
 			if err := a.checkClock(); err != nil {

@@ -110,7 +110,7 @@ func (a *API) limitReads(answer func(*call) (reply, error)) func(*call) (reply, 
 func (a *API) limitReadsTo(room *fairshare.Room, share int, answer func(*call) (reply, error)) func(*call) (reply, error) {
 	running := fairshare.NewShares(share)
 	return inRoom(room, func(c *call) (reply, error) {
-		if c.caller.Company != "" && (c.r.Method == http.MethodGet || c.r.Method == http.MethodHead) {
+		if c.limits.share != strangers && (c.r.Method == http.MethodGet || c.r.Method == http.MethodHead) {
 			release, err := running.Take(c.ctx)
 			if err != nil {
 				return reply{}, punch.Retryable(punch.Overloaded, time.Second, "too many such reads of this company are waiting; try again", nil)
@@ -122,11 +122,14 @@ func (a *API) limitReadsTo(room *fairshare.Room, share int, answer func(*call) (
 }
 
 // inRoom wraps a handler in a node-wide limit, such as maxReads. A request over the limit is refused at once, because it could
-// not be served in time. fairshare.Room refuses the busiest company first. All callers without a token count as one
-// company.
-func inRoom(room *fairshare.Room, answer func(*call) (reply, error)) func(*call) (reply, error) {
+// not be served in time. fairshare.Room refuses the busiest company first.
+func inRoom(usual *fairshare.Room, answer func(*call) (reply, error)) func(*call) (reply, error) {
 	return func(c *call) (reply, error) {
-		company := c.caller.Company
+		room := usual
+		if c.limits.share == linkedCompany {
+			room = c.api.linking
+		}
+		company := c.sharedBy()
 		if !room.Enter(company) {
 			return reply{}, c.noSlot(punch.Overloaded, time.Second, "too many reads at once")
 		}
