@@ -234,7 +234,12 @@ func (s *Service) ByPasskey(ctx context.Context, response []byte) (Ticket, error
 	if err := json.Unmarshal([]byte(c.Document), &h.keys[0]); err != nil {
 		return Ticket{}, err
 	}
+	// The library refuses a passkey whose eligibility for backup has changed since it was registered, which happens with
+	// some password managers. No rule here depends on that flag, and the signature covers it.
+	h.keys[0].Flags.BackupEligible = signed.Response.AuthenticatorData.Flags.HasBackupEligible()
 	if _, err := s.party.ValidateDiscoverableLogin(func(_, _ []byte) (webauthn.User, error) { return h, nil }, ceremony, signed); err != nil {
+		// The response gives no reason, so the log is the only way to tell a faulty authenticator from a wrong origin.
+		s.deps.Log.WarnContext(ctx, "sign-in: a passkey was refused", "company", c.Company, "platform", c.Platform, "error", err)
 		return Ticket{}, Refused()
 	}
 	c.Spends = spends
