@@ -6,6 +6,7 @@ import (
 	"sync"
 
 	"github.com/punchclock/punchclock/node/internal/access/signin"
+	"github.com/punchclock/punchclock/node/internal/notify"
 	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/region"
 )
@@ -21,8 +22,8 @@ func (n *Node) startSignIn(ctx context.Context) error {
 	if n.cfg.Mail.Server != "" {
 		mail = &signin.Mail{
 			Interval: n.cfg.Mail.Interval, Homes: n.deliveryHomes, Owns: n.owns,
-			Send: func(ctx context.Context, to, language, code string) error {
-				return n.mail.Load().SendCode(ctx, to, language, code)
+			Send: func(ctx context.Context, l signin.Letter) error {
+				return n.mail.Load().SendCode(ctx, notify.Letter(l))
 			},
 			Paused: func(home string) bool {
 				return n.levels.Level() >= region.NoBackground || n.busy(region.Name(home)) >= slowDatabase

@@ -40,7 +40,7 @@ const (
 	LeaveApproved       Kind = "leave_approved"
 	LeaveDeclined       Kind = "leave_declined"
 	LeaveCancelled      Kind = "leave_cancelled"
-	signInCode          Kind = "sign_in_code" // never stored
+	signInCode          Kind = "sign_in_code" // only the class of a Slot, never a notice
 )
 
 const (

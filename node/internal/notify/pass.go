@@ -200,7 +200,7 @@ func (p *pass) confirmed(ctx context.Context) (_ []*Notice, err error) {
 // forwards a sign-in code along with other news.
 type envelope struct {
 	*Contact
-	class      Kind // Invitation, NewDevice, or empty for a digest
+	class      Kind // Invitation, NewDevice, signInCode, or empty for a digest
 	invitation *Notice
 }
 

@@ -4,6 +4,8 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
+	"slices"
 	"time"
 
 	"go.opentelemetry.io/otel/attribute"
@@ -11,10 +13,47 @@ import (
 	"go.opentelemetry.io/otel/trace"
 )
 
-// SendCode mails a sign-in code ahead of the messages of passes, because someone is waiting for it. After a 4xx reply it
+// Letter is a sign-in code for an address.
+type Letter struct {
+	To, Language, Code string
+	// Holders has an employee for each company to which the address can sign in.
+	Holders map[string]string
+}
+
+var errLimited = errors.New("the hourly limit of sign-in codes for the mailbox or the company (--mail-company-limit) is reached")
+
+// SendCode mails a sign-in code, and counts it for the first of the holders' companies whose limits allow it. So a company
+// that has reached a limit cannot keep a person from signing in to another. A code that no company allows is dropped,
+// because it would expire while it waited.
+func (s *Sender) SendCode(ctx context.Context, l Letter) error {
+	refusal := errLimited
+	for _, company := range slices.Sorted(maps.Keys(l.Holders)) {
+		p := pass{Sender: s, company: company, began: s.deps.Clock()}
+		if err := p.reserveCode(ctx, &Contact{ID: l.Holders[company], Email: l.To}); err != nil {
+			refusal = fmt.Errorf("company %s: %w", company, err)
+			continue
+		}
+		if err := s.deliverCode(ctx, l.To, l.Language, l.Code); err != nil {
+			return errors.Join(err, p.release(ctx))
+		}
+		return nil
+	}
+	return refusal
+}
+
+func (p *pass) reserveCode(ctx context.Context, to *Contact) error {
+	ctx, cancel := context.WithTimeout(ctx, storeTimeout)
+	defer cancel()
+	err := p.reserve(ctx, []envelope{{Contact: to, class: signInCode}})
+	if err == nil && len(p.slots) == 0 {
+		return errLimited
+	}
+	return err
+}
+
+// deliverCode mails a sign-in code ahead of the messages of passes, because someone is waiting for it. After a 4xx reply it
 // retries with exponential backoff until ctx ends. The message names no company, since one address may belong to several.
-// The caller must limit how many codes are sent.
-func (s *Sender) SendCode(ctx context.Context, to, language, code string) error {
+func (s *Sender) deliverCode(ctx context.Context, to, language, code string) error {
 	l := languageOf(&Contact{Preference: Preference{Language: language}}, "")
 	m := Message{To: to, Subject: l.say(string(signInCode)), Body: fmt.Sprintf(l.say("code"), code)}
 	if err := s.rate.Wait(ctx); err != nil {

@@ -53,7 +53,7 @@ func TestAConnectionOutlastsRejectionsAndIsReplacedWhenLost(t *testing.T) {
 func TestACodeIsRetriedAndHasNoLink(t *testing.T) {
 	box := mailbox.New(t, "none")
 	s := mustSender(t, Config{}, SMTP{Addr: box.Addr, From: "clock@cafe.example"}.Send)
-	err := s.SendCode(t.Context(), "busy@cafe.example", "de", "01234567")
+	err := s.deliverCode(t.Context(), "busy@cafe.example", "de", "01234567")
 	if got := box.Take(); err != nil || len(got) != 1 || !strings.HasPrefix(got[0].Body, "01234567") ||
 		!strings.Contains(got[0].Body, "15 Minuten") || got[0].Get("List-Unsubscribe") != "" {
 		t.Errorf("got %v, %v; want the code in German", got, err)
@@ -77,7 +77,7 @@ func TestCodesGoFirstWithinTheRate(t *testing.T) {
 		}()
 		synctest.Wait()
 		for range 2 {
-			if err := s.SendCode(t.Context(), "ana@cafe.example", "", "01234567"); err != nil {
+			if err := s.deliverCode(t.Context(), "ana@cafe.example", "", "01234567"); err != nil {
 				t.Error(err)
 			}
 		}

@@ -24,12 +24,17 @@ const (
 	letterTimeout = 2 * time.Minute
 )
 
-// letter is a sign-in code that waits to be sent by e-mail.
-type letter struct{ to, language, code string }
+// Letter is a sign-in code that waits to be sent by e-mail.
+type Letter struct {
+	To, Language, Code string
+	// Holders has an employee for each company to which the address can sign in. It is filled in just before sending.
+	Holders map[string]string
+}
 
 // AskByMail stores a challenge and queues an e-mail with its code. It does the same work for every address, and only the
-// background sender checks whether the address is known, so that neither the response nor its timing reveals that. The
-// queue is in memory and bounded, and requests are refused while it is more than half full.
+// background sender checks whether the address is known, so that neither the response nor its timing reveals that. For
+// the same reason, only the sender applies the limits by mailbox and company. The queue is in memory and bounded, and
+// requests are refused while it is more than half full.
 //
 // The code is valid only together with request, a secret of the device that asks. So nobody else can use up the code's
 // tries, and someone who reads the database cannot find its eight digits by brute force.
@@ -58,7 +63,7 @@ func (s *Service) AskByMail(ctx context.Context, email, request, language string
 	}
 
 	select {
-	case s.letters <- letter{email, language, code}:
+	case s.letters <- Letter{To: email, Language: language, Code: code}:
 		return nil
 	case <-ctx.Done():
 		return ctx.Err()
@@ -76,23 +81,27 @@ func (s *Service) sendLetters(ctx context.Context) {
 	}
 }
 
-func (s *Service) sendIfKnown(ctx context.Context, l letter) error {
+func (s *Service) sendIfKnown(ctx context.Context, l Letter) error {
 	ctx, cancel := context.WithTimeout(ctx, letterTimeout)
 	defer cancel()
-	address := AddressDigest(l.to)
+	address := AddressDigest(l.To)
 	companies, err := s.HoldersOf(ctx, address)
 	if err != nil {
 		return err
 	}
-	_, err = eachCompany(ctx, companies, func(ctx context.Context, h Holders) (Ticket, error) {
+	known, err := eachCompany(ctx, companies, func(ctx context.Context, h Holders) (Ticket, error) {
 		if h.Suspended {
 			return Ticket{}, Refused()
 		}
-		return Ticket{Company: h.Company}, s.CheckAddress(ctx, h, address)
+		return Ticket{Company: h.Company, Subject: cmp.Or(h.Employees...)}, s.CheckAddress(ctx, h, address)
 	})
 	switch {
 	case err == nil:
-		return s.deps.Mail.Send(ctx, l.to, l.language, l.code)
+		l.Holders = make(map[string]string)
+		for i := range known {
+			l.Holders[known[i].Company] = known[i].Subject
+		}
+		return s.deps.Mail.Send(ctx, l)
 	case final(err):
 		return nil
 	}

@@ -37,8 +37,8 @@ func (rosters) CheckAddress(ctx context.Context, h Holders, _ string) error {
 func TestACodeNeedsOneWorkingCompany(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		var sent []string
-		mail := &Mail{Interval: time.Hour, Homes: func() []string { return nil }, Send: func(_ context.Context, to, _, _ string) error {
-			sent = append(sent, to)
+		mail := &Mail{Interval: time.Hour, Homes: func() []string { return nil }, Send: func(_ context.Context, l Letter) error {
+			sent = append(sent, l.To)
 			return nil
 		}}
 		s, err := New(Party{}, Deps{Mail: mail, Log: slog.New(slog.DiscardHandler), Database: rosters{holders: map[string][]Holders{

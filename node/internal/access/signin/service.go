@@ -13,7 +13,7 @@ import (
 
 // Mail is what the Service needs from its node to send codes by e-mail.
 type Mail struct {
-	Send     func(ctx context.Context, to, language, code string) error
+	Send     func(context.Context, Letter) error
 	Interval time.Duration // between two searches for new addresses
 	Homes    func() []string
 	Owns     func(home, company string) bool
@@ -35,7 +35,7 @@ type Service struct {
 	Store
 	deps    *Deps              // a pointer, because programs of release 0.4 may compare a Service
 	party   *webauthn.WebAuthn // nil without a domain
-	letters chan letter
+	letters chan Letter
 }
 
 const (
@@ -50,7 +50,7 @@ const (
 
 // New returns a Service. Passkeys are off if the domain is empty.
 func New(party Party, deps Deps) (*Service, error) {
-	s := &Service{Store: deps.Database, deps: &deps, letters: make(chan letter, maxLetters)}
+	s := &Service{Store: deps.Database, deps: &deps, letters: make(chan Letter, maxLetters)}
 	var err error
 	if party.Domain != "" {
 		s.party, err = party.open()
