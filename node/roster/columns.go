@@ -68,7 +68,11 @@ var schemas = map[Kind]table.Schema{
 			column("flexitime_from", table.Date, "gleitzeit ab, saldo desde", ""),
 		},
 		Check: func(has func(string) bool) error {
-			return need(has("name") || has("first_name") || has("last_name"), "the column name is missing, or first_name and last_name")
+			// A list of leavers needs no names. In any other file, their header has probably not been recognised.
+			if has("active_to") {
+				return nil
+			}
+			return needName(has)
 		},
 	},
 	Badges: orByName(table.Schema{Columns: []table.Column{

@@ -29,7 +29,7 @@ func describe(entry any, days int, loc *time.Location) string {
 		if own, err := zone.Load(e.Zone.Value); e.Zone.Value != "" && err == nil {
 			loc = own
 		}
-		return fmt.Sprintf("%s %q", e.ID, e.Name) + when(e.Team.Value != "", " in %q", e.Team.Value) + span(e.ActiveFrom.Value, e.ActiveTo.Value) +
+		return e.ID + when(e.Name != "", " %q", e.Name) + when(e.Team.Value != "", " in %q", e.Team.Value) + span(e.ActiveFrom.Value, e.ActiveTo.Value) +
 			when(e.Site.Value != "", ", at %q", e.Site.Value) + when(e.Jobs.Value != "", ", as %q", e.Jobs.Value) +
 			when(e.SiteFrom != 0, " from %s", e.SiteFrom) +
 			when(e.FlexitimeFrom.Value != 0, ", flexitime %s on %s", time.Duration(e.Flexitime.Value)*time.Second, e.FlexitimeFrom.Value)

@@ -46,7 +46,7 @@ func (in Import) employee(r row) (e Employee, err error) {
 	if e.ActiveTo.Value, err = instant("active_to", r.Field("active_to"), 1, loc); err != nil {
 		return e, err
 	}
-	return e, e.Validate()
+	return e, e.validate(hasName(r.Has))
 }
 
 // saveEmployees replaces the PINs by their hashes and stores the employees. A PIN that has not changed keeps its stored
@@ -111,6 +111,14 @@ func (in Import) employees(unit string) func(row) (Employee, error) {
 		seen[e.ID] = append(seen[e.ID], line{int32(r.number), digestOf(e.Name), period.From.UnixMicro(), period.To.UnixMicro()})
 		return e, nil
 	}
+}
+
+func hasName(has func(column string) bool) bool {
+	return has("name") || has("first_name") || has("last_name")
+}
+
+func needName(has func(column string) bool) error {
+	return need(hasName(has), "the column name is missing, or first_name and last_name")
 }
 
 // fullName builds a person's name from the name columns. The column name need not hold the full name: next to "Vorname",

@@ -9,7 +9,6 @@ import (
 	"slices"
 	"strings"
 	"time"
-	"unicode"
 
 	"github.com/go-json-experiment/json"
 	"github.com/go-json-experiment/json/jsontext"
@@ -17,6 +16,7 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/files/table"
 	"github.com/punchclock/punchclock/node/internal/people/names"
+	"github.com/punchclock/punchclock/node/internal/text"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/spreadsheet"
 	"github.com/punchclock/punchclock/node/zone"
@@ -45,7 +45,7 @@ var Kinds = []Kind{Employees, Badges, Assignments, Holidays, Absences, Schedules
 
 // Columns are the columns of the tables. An entry in JSON has them as members.
 var Columns = map[Kind]spreadsheet.Columns{
-	Employees: {Required: []string{"employee", "name"}, Optional: []string{"team", "zone", "active_from", "active_to", "pin",
+	Employees: {Required: []string{"employee"}, Optional: []string{"name", "team", "zone", "active_from", "active_to", "pin",
 		"email", "employment_gaps", "flexitime_balance", "flexitime_from", "site", "jobs", "site_from", "postings"}},
 	Badges:      {Required: []string{"badge", "employee"}, Optional: []string{"from", "to", "remove"}},
 	Assignments: {Required: []string{"employee", "schedule", "from"}, Optional: []string{"roster", "remove"}},
@@ -197,19 +197,19 @@ func (m members) Field(name string) string { return strings.TrimSpace(m[name]) }
 
 // readMembers decodes a JSON entry. It applies the same limits as to a row of a table, so it rejects oversized entries,
 // unknown members and control characters.
-func readMembers(text jsontext.Value, columns spreadsheet.Columns) (m members, err error) {
-	if len(text) > table.MaxRowBytes {
+func readMembers(entry jsontext.Value, columns spreadsheet.Columns) (m members, err error) {
+	if len(entry) > table.MaxRowBytes {
 		return nil, punch.Errorf(punch.Invalid, "an entry must have at most %d bytes", table.MaxRowBytes)
 	}
-	if err := json.Unmarshal(text, &m); err != nil || m == nil {
+	if err := json.Unmarshal(entry, &m); err != nil || m == nil {
 		return nil, punch.Errorf(punch.Invalid, "an entry must be a JSON object whose members are strings")
 	}
 	for _, name := range slices.Sorted(maps.Keys(m)) {
-		switch {
-		case !columns.Has(name):
+		if !columns.Has(name) {
 			return nil, punch.InvalidField(strings.ToValidUTF8(name[:min(len(name), punch.MaxName)], ""), "is not a member; the members are %s", columns)
-		case strings.ContainsFunc(m[name], unicode.IsControl):
-			return nil, punch.InvalidField(name, "must not contain control characters")
+		}
+		if err := text.CheckCharacters(name, m[name]); err != nil {
+			return nil, err
 		}
 	}
 	return m, nil

@@ -8,13 +8,12 @@ import (
 	"net/mail"
 	"strings"
 	"time"
-	"unicode"
-	"unicode/utf8"
 
 	"github.com/go-json-experiment/json/jsontext"
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/people/employment"
+	"github.com/punchclock/punchclock/node/internal/text"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/zone"
 )
@@ -108,7 +107,8 @@ type Cell[T any] struct {
 	Value T
 }
 
-// Employee is a person who may punch. A zero time is an open end.
+// Employee is a person who may punch. A zero time is an open end. If an import leaves out the name, Name is empty: a Store
+// then keeps the stored name, and refuses a new person.
 type Employee struct {
 	ID         string
 	Name       string
@@ -172,20 +172,22 @@ const maxJobsText = 4096
 const badgePrefix = "@@"
 
 // Validate returns an Invalid *punch.Error that names the first wrong field.
-func (e *Employee) Validate() error {
+func (e *Employee) Validate() error { return e.validate(true) }
+
+func (e *Employee) validate(needsName bool) error {
 	if err := validEmployee(e.ID); err != nil {
 		return err
 	}
-	if e.Name == "" {
+	if needsName && e.Name == "" {
 		return punch.InvalidField("name", "must not be empty")
 	}
-	if err := validText("name", e.Name); err != nil {
+	if err := text.CheckLabel("name", e.Name, maxText); err != nil {
 		return err
 	}
-	if err := validText("team", e.Team.Value); err != nil {
+	if err := text.CheckLabel("team", e.Team.Value, maxText); err != nil {
 		return err
 	}
-	if err := validText("site", e.Site.Value); err != nil {
+	if err := text.CheckLabel("site", e.Site.Value, maxText); err != nil {
 		return err
 	}
 	if len(e.Jobs.Value) > maxJobsText {
@@ -241,7 +243,7 @@ func (a *Absence) Validate() error {
 	if err := validEmployee(a.Employee); err != nil {
 		return err
 	}
-	if err := validText("id", a.ID); err != nil {
+	if err := text.CheckLabel("id", a.ID, maxText); err != nil {
 		return err
 	}
 	return a.Absence.Validate()
@@ -253,13 +255,6 @@ func validEmployee(id string) error {
 	}
 	if strings.HasPrefix(id, badgePrefix) {
 		return punch.InvalidField("employee", "must not begin with %s, which stands for the user of a terminal; import %s as a badge", badgePrefix, id)
-	}
-	return nil
-}
-
-func validText(field, s string) error {
-	if utf8.RuneCountInString(s) > maxText || !utf8.ValidString(s) || strings.ContainsFunc(s, unicode.IsControl) {
-		return punch.InvalidField(field, "must be at most %d characters of text without control characters", maxText)
 	}
 	return nil
 }

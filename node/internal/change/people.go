@@ -1,6 +1,7 @@
 package change
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 	"time"
@@ -11,6 +12,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/api/etag"
 	"github.com/punchclock/punchclock/node/internal/people"
 	"github.com/punchclock/punchclock/node/internal/people/employment"
+	"github.com/punchclock/punchclock/node/internal/text"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/roster"
 )
@@ -84,7 +86,8 @@ func (e Employee) needs() (Needs, error) {
 		n.Past = true
 	}
 	if e.Edit.Email != nil {
-		n.Emails = []string{strings.ToLower(strings.TrimSpace(*e.Edit.Email))}
+		// The address is validated only in decide, and a NUL would make the query fail before that.
+		n.Emails = []string{strings.ToLower(strings.TrimSpace(text.Line(*e.Edit.Email)))}
 	}
 	return n, nil
 }
@@ -151,6 +154,8 @@ func (d *decision) putPerson(e *roster.Employee) roster.Outcome {
 	holder := d.badgeHolder(p.ID)
 	sharer := d.emailHolder(&p)
 	switch {
+	case p.Email != old.Email && !text.IsLine(p.Email):
+		err = text.CheckCharacters("email", p.Email)
 	case sharer != "" && p.Email != old.Email:
 		err = people.Conflict("email", p.Email+" belongs to "+sharer)
 	case exists:
@@ -194,8 +199,11 @@ func (d *decision) putPerson(e *roster.Employee) roster.Outcome {
 
 // merge applies an entry to a person's record. An existing person keeps the values that the entry leaves out.
 func merge(p StoredPerson, exists bool, e *roster.Employee) (_ StoredPerson, err error) {
+	if !exists && e.Name == "" {
+		return p, punch.InvalidField("name", "is required, because there is no employee %s yet", e.ID)
+	}
 	p.ID = e.ID
-	p.Name = e.Name
+	p.Name = cmp.Or(e.Name, p.Name)
 	take(&p.Team, e.Team, exists)
 	take(&p.Zone, e.Zone, exists)
 	take(&p.PINHash, e.PINHash, exists)
