@@ -20,7 +20,10 @@ import (
 const (
 	entryPrefix = "entry:"
 	isEntry     = `t.name LIKE '` + entryPrefix + `%'`
-	entryDate   = `(t.document::jsonb->>'date')::date`
+	entryDate   = `(` + entryJSON + `->>'date')::date`
+	// entryJSON is for reading a document's date or type. Release 0.4 could store an escaped NUL in the team of an open
+	// shift, which PostgreSQL refuses in jsonb, so that escape becomes the one for a space.
+	entryJSON = `replace(t.document, 'u0000', 'u0020')::jsonb`
 
 	closingDocument = "leave_closing"
 )
@@ -67,7 +70,7 @@ func (v *companyView) queueKeptFrom(date *attendance.Date) {
 func (db app) Payouts(ctx context.Context, home string, q store.PayoutQuery) (list []ledger.Listed, err error) {
 	args := []any{q.From.Time(), q.To.Time(), q.AfterEmployee, entryPrefix + q.AfterID, q.Limit}
 	sql := `SELECT t.employee_id, coalesce(e.name, ''), ` + ruleText("t") + ` FROM employee_documents AS t` + db.joinEmployeeUnhinted("t.employee_id") + `
-		WHERE HERE(t) AND ` + isEntry + ` AND t.document::jsonb->>'type' = 'payout' AND ` + entryDate + ` BETWEEN $4 AND $5
+		WHERE HERE(t) AND ` + isEntry + ` AND ` + entryJSON + `->>'type' = 'payout' AND ` + entryDate + ` BETWEEN $4 AND $5
 			AND (t.employee_id, t.name) > ($6::text, $7::text)` + among(&args, q.Team) + `
 		ORDER BY t.employee_id, t.name LIMIT $8`
 	_, err = db.readCompany(ctx, home, q.Company, board.Look{Fresh: true}, func(ctx context.Context, v *companyView) error {
