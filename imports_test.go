@@ -300,6 +300,7 @@ var testsMayImport = map[string][]string{
 	"node/internal/store/storedrules": {"node/attendance", "node/internal/..."},
 	"node/internal/api/apitest": {
 		"node/attendance", "node/internal/...", "node/lab/cluster", "node/lab/mailbox", "node/lab/mailsink", "node/lab/passkey",
+		"node/roster",
 	},
 	"node/internal/payroll/paytest":  {"node/internal/api/apitest", "node/zone"},
 	"node/internal/testkit/testdb":   {"node/crdb"},

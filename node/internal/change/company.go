@@ -2,6 +2,7 @@ package change
 
 import (
 	"cmp"
+	"maps"
 
 	"github.com/go-json-experiment/json"
 	"github.com/go-json-experiment/json/jsontext"
@@ -10,6 +11,7 @@ import (
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/internal/api/etag"
 	"github.com/punchclock/punchclock/node/internal/company/settings"
+	"github.com/punchclock/punchclock/node/internal/text"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/roster"
 )
@@ -23,7 +25,12 @@ func (Holidays) needs() (Needs, error) { return Needs{Holidays: true}, nil }
 func (list Holidays) decide(d *decision) error {
 	for _, h := range list {
 		d.entry("", func() roster.Outcome {
-			return set(d.next.Holidays, DayKey{Name: h.Calendar, Date: h.Date}, h.Holiday, h.Remove, nil)
+			key := DayKey{Name: h.Calendar, Date: h.Date}
+			var refusal error
+			if !h.Remove && h.Name != d.stored.Holidays[key].Name {
+				refusal = text.CheckCharacters("name", h.Name)
+			}
+			return set(d.next.Holidays, key, h.Holiday, h.Remove, refusal)
 		})
 	}
 	return nil
@@ -40,6 +47,9 @@ func (list Schedules) decide(d *decision) error {
 		s := &list[i]
 		d.entry(d.stored.SoleUsers[s.Name], func() roster.Outcome {
 			refusal := d.checkCycle(s)
+			if refusal == nil {
+				refusal = checkNewLabels(scheduleLabels, *s, maps.Values(d.stored.Schedules))
+			}
 			if refusal == nil {
 				refusal = d.spareOldDays(s.EffectiveFrom)
 			}
@@ -67,6 +77,9 @@ func (list Settings) decide(d *decision) error {
 		d.entry("", func() roster.Outcome {
 			whole := settings.WithWorkplace(*s, inOrder(d.next.Settings, cmp.Compare))
 			refusal := d.checkWorkplace(&whole)
+			if refusal == nil {
+				refusal = checkNewLabels(settingsLabels, whole, maps.Values(d.stored.Settings))
+			}
 			if refusal == nil {
 				refusal = d.spareOldDays(s.EffectiveFrom)
 			}
@@ -171,11 +184,11 @@ func CompanyVersion(p settings.Profile, settings []attendance.Settings) string {
 func overlay(base, patch any) (jsontext.Value, error) {
 	var members map[string]jsontext.Value
 	for _, object := range []any{base, patch} {
-		text, err := json.Marshal(object)
+		encoded, err := json.Marshal(object)
 		if err != nil {
 			return nil, err
 		}
-		if err := json.Unmarshal(text, &members); err != nil {
+		if err := json.Unmarshal(encoded, &members); err != nil {
 			return nil, err
 		}
 	}

@@ -1,6 +1,10 @@
 package change
 
-import "github.com/punchclock/punchclock/node/internal/payroll"
+import (
+	"maps"
+
+	"github.com/punchclock/punchclock/node/internal/payroll"
+)
 
 // LayoutsDocument names the saved layouts of payroll exports among a company's documents.
 const LayoutsDocument = "export_layouts"
@@ -14,6 +18,9 @@ type Layout struct {
 func (Layout) needs() (Needs, error) { return Needs{Layouts: true, WithoutSettings: true}, nil }
 
 func (l Layout) decide(d *decision) error {
+	if err := checkNewLabels(layoutLabels, l.Layout, maps.Values(d.stored.Layouts)); err != nil {
+		return err
+	}
 	d.version = new(d.stored.Layouts.Version())
 	d.plan.Layouts = clone(d.stored.Layouts)
 	if err := d.plan.Layouts.Put(l.ID, l.Layout); err != nil {

@@ -51,6 +51,10 @@ func (a Allowances) decide(d *decision) error {
 	if err != nil {
 		return err
 	}
+	stored := []leave.Policy{account.Company, account.Personal}
+	if err := checkNewLabels(policyLabels, next, slices.Values(stored)); err != nil {
+		return err
+	}
 	if err := d.checkInLieu(old.InLieu, next.InLieu); err != nil {
 		return err
 	}

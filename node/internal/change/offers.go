@@ -10,6 +10,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/people"
 	"github.com/punchclock/punchclock/node/internal/rota"
+	"github.com/punchclock/punchclock/node/internal/text"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/zone"
 )
@@ -119,9 +120,10 @@ func (o OpenShift) needs() (Needs, error) {
 		return n, punch.InvalidField("shift.next", "an open shift is one shift; post the next one separately")
 	case o.Shift.Start == 0 && o.Shift.End == 0:
 		return n, punch.InvalidField("shift", "needs a start and an end; a whole day is 00:00 to 24:00")
-	case len(o.Team) > maxTeamName:
-		return n, punch.InvalidField("team", "must have at most %d bytes", maxTeamName)
 	case err != nil:
+		return n, err
+	}
+	if err := text.CheckLine("team", o.Team, maxTeamName); err != nil {
 		return n, err
 	}
 	return n, attendance.DatedShift{Shift: o.Shift}.Validate()

@@ -9,12 +9,11 @@ import (
 	"slices"
 	"strings"
 	"time"
-	"unicode"
-	"unicode/utf8"
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/internal/leave/ledger"
+	"github.com/punchclock/punchclock/node/internal/text"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -99,7 +98,7 @@ func (in *Input) Validate(today attendance.Date) error {
 	if err := first.Validate(); err != nil {
 		return err
 	}
-	return validText("note", in.Note)
+	return text.CheckLabel("note", in.Note, maxText)
 }
 
 func (in *Input) on(date attendance.Date) attendance.Absence {
@@ -137,13 +136,6 @@ func (r *Request) Recount(c Calendar, left []attendance.Absence, now time.Time) 
 	}
 }
 
-func validText(field, s string) error {
-	if utf8.RuneCountInString(s) > maxText || strings.ContainsFunc(s, unicode.IsControl) {
-		return punch.InvalidField(field, "must be at most %d characters without control characters", maxText)
-	}
-	return nil
-}
-
 func refuse(code punch.Code, field, format string, args ...any) error {
 	return &punch.Error{Code: code, Field: field, Message: fmt.Sprintf(format, args...)}
 }
@@ -176,7 +168,7 @@ func (d *Decision) Validate(by Caller) error {
 	case d.State == Declined && strings.TrimSpace(d.Reason) == "":
 		return punch.InvalidField("reason", "is required to decline a request")
 	}
-	return validText("reason", d.Reason)
+	return text.CheckLabel("reason", d.Reason, maxText)
 }
 
 // Decide applies a valid decision. Repeating one changes nothing.

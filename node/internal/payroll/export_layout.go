@@ -5,10 +5,9 @@ import (
 	"regexp"
 	"slices"
 	"strings"
-	"unicode"
-	"unicode/utf8"
 
 	"github.com/punchclock/punchclock/node/internal/api/etag"
+	"github.com/punchclock/punchclock/node/internal/text"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -112,7 +111,7 @@ func (l *Layout) Validate() error {
 		known := slices.Contains(slices.Concat(personFields, nameFields, periodFields, siteFields, jobFields), field)
 		return known || field == blank || strings.HasPrefix(field, fixedText) || (!coded || l.AmountsRow) && isAmount(field)
 	}
-	if err := checkLabel("name", l.Name); err != nil {
+	if err := text.CheckName("name", l.Name, maxLabel); err != nil {
 		return err
 	}
 	if err := checkFields("columns", l.Columns, isColumn); err != nil {
@@ -142,21 +141,14 @@ func checkFields(member string, list []Field, allowed func(string) bool) error {
 		if !allowed(f.Field) {
 			return punch.InvalidField(at+".field", "%.80q cannot be used here; GET /v1/payroll/amounts lists the amounts", f.Field)
 		}
-		if text, fixed := strings.CutPrefix(f.Field, fixedText); fixed {
-			if err := checkLabel(at+".field", text); err != nil {
+		if constant, fixed := strings.CutPrefix(f.Field, fixedText); fixed {
+			if err := text.CheckName(at+".field", constant, maxLabel); err != nil {
 				return err
 			}
 		}
-		if err := checkLabel(at+".label", f.Label); err != nil {
+		if err := text.CheckName(at+".label", f.Label, maxLabel); err != nil {
 			return err
 		}
-	}
-	return nil
-}
-
-func checkLabel(member, text string) error {
-	if strings.TrimSpace(text) == "" || utf8.RuneCountInString(text) > maxLabel || strings.ContainsFunc(text, unicode.IsControl) {
-		return punch.InvalidField(member, "must have 1 to %d characters and no control character", maxLabel)
 	}
 	return nil
 }

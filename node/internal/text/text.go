@@ -10,6 +10,7 @@
 package text
 
 import (
+	"fmt"
 	"strings"
 	"unicode"
 	"unicode/utf8"
@@ -75,4 +76,18 @@ func Line(s string) string {
 		}
 		return r
 	}, s)
+}
+
+// EscapeJSON returns a JSON document with the same meaning that is safe to print. Encoders escape only the control
+// characters below the space, but a terminal also obeys those from U+007F to U+009F.
+func EscapeJSON(document []byte) []byte {
+	escaped := make([]byte, 0, len(document))
+	for _, r := range string(document) {
+		if r > ' ' && unicode.IsControl(r) {
+			escaped = fmt.Appendf(escaped, `\u%04x`, r)
+		} else {
+			escaped = utf8.AppendRune(escaped, r)
+		}
+	}
+	return escaped
 }

@@ -3,11 +3,9 @@ package settings
 import (
 	"regexp"
 	"slices"
-	"strings"
-	"unicode"
-	"unicode/utf8"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/text"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -50,10 +48,7 @@ const maxName = 200
 
 // CheckCompanyName validates the name of a company or a kiosk.
 func CheckCompanyName(name string) error {
-	if strings.TrimSpace(name) == "" || utf8.RuneCountInString(name) > maxName || strings.ContainsFunc(name, unicode.IsControl) {
-		return punch.InvalidField("name", "must have 1 to %d characters and no control characters", maxName)
-	}
-	return nil
+	return text.CheckName("name", name, maxName)
 }
 
 // Validate names the first member that cannot be stored.

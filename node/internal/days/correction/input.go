@@ -3,9 +3,9 @@ package correction
 import (
 	"strings"
 	"time"
-	"unicode/utf8"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/text"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -111,8 +111,8 @@ func ParseDecision(decision, reason string) (attendance.Decision, string, error)
 // validReason checks the reason of a correction or decision. It must not be empty, because payroll may need it months
 // later.
 func validReason(s string) error {
-	if s == "" || len(s) > maxReason || !utf8.ValidString(s) || strings.ContainsRune(s, 0) {
-		return punch.InvalidField("reason", "must say why, in 1 to %d bytes of UTF-8 without NUL", maxReason)
+	if s == "" {
+		return punch.InvalidField("reason", "must say why, in 1 to %d bytes", maxReason)
 	}
-	return nil
+	return text.CheckParagraph("reason", s, maxReason)
 }

@@ -5,10 +5,9 @@ import (
 	"math"
 	"slices"
 	"strings"
-	"unicode"
-	"unicode/utf8"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/text"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -106,8 +105,9 @@ func (e *Entry) Validate(today attendance.Date) error {
 		return punch.InvalidField(e.Unit(), "is required, and must not be 0")
 	case e.Type == Manual && strings.TrimSpace(e.Reason) == "":
 		return punch.InvalidField("reason", "is required for a manual entry")
-	case utf8.RuneCountInString(e.Reason) > maxReason || strings.ContainsFunc(e.Reason, unicode.IsControl):
-		return punch.InvalidField("reason", "must be at most %d characters without control characters", maxReason)
+	}
+	if err := text.CheckLabel("reason", e.Reason, maxReason); err != nil {
+		return err
 	}
 	return e.Check(e.Type == Manual)
 }
