@@ -7,6 +7,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/people/employment"
+	"github.com/punchclock/punchclock/node/internal/people/names"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/zone"
 )
@@ -46,7 +47,9 @@ func (in Import) employee(r row) (e Employee, err error) {
 	if e.ActiveTo.Value, err = instant("active_to", r.Field("active_to"), 1, loc); err != nil {
 		return e, err
 	}
-	return e, e.validate(hasName(r.Has))
+	// Another program's Store may rely on getting a name, so only a store that knows people's names gets an entry without.
+	needsName := hasName(r.Has) || names.StoreOf(in.Store) == nil
+	return e, e.validate(needsName)
 }
 
 // saveEmployees replaces the PINs by their hashes and stores the employees. A PIN that has not changed keeps its stored

@@ -107,8 +107,8 @@ type Cell[T any] struct {
 	Value T
 }
 
-// Employee is a person who may punch. A zero time is an open end. If an import leaves out the name, Name is empty: a Store
-// then keeps the stored name, and refuses a new person.
+// Employee is a person who may punch. A zero time is an open end. If Name is empty, package crdb keeps the stored name,
+// and refuses a new person.
 type Employee struct {
 	ID         string
 	Name       string
