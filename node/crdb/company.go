@@ -5,14 +5,13 @@ import (
 	"errors"
 	"fmt"
 	"math"
-	"strings"
 	"time"
-	"unicode/utf8"
 
 	"github.com/jackc/pgx/v5"
 
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/internal/store/fairshare"
+	"github.com/punchclock/punchclock/node/internal/text"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/zone"
 	"github.com/punchclock/punchclock/region"
@@ -40,8 +39,8 @@ func (c *Company) Validate(regions []string) error {
 	if c.Name == "" || len(c.Name) > 200 { // no registered company name is longer
 		return punch.InvalidField("name", "must be 1 to 200 bytes, has %d", len(c.Name))
 	}
-	if !utf8.ValidString(c.Name) || strings.ContainsRune(c.Name, 0) { // a text column refuses both
-		return punch.InvalidField("name", "must be valid UTF-8 without NUL, is %q", c.Name)
+	if err := text.CheckCharacters("name", c.Name); err != nil {
+		return err
 	}
 	known := false
 	for _, r := range regions {

@@ -7,6 +7,7 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
+	"github.com/punchclock/punchclock/node/internal/text"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
 )
@@ -74,7 +75,10 @@ func (db *DB) Adopt(ctx context.Context, old *DB, id string, home region.Name) (
 	}
 	company.HomeRegion = string(home)
 	// Validate before the company is closed, so that invalid input does not interrupt its punches.
-	if err := company.Validate(regions); err != nil {
+	// The name is copied as it is, even with control characters that an earlier release accepted.
+	checked := company
+	checked.Name = text.Line(company.Name)
+	if err := checked.Validate(regions); err != nil {
 		return Adopted{}, err
 	}
 	if company, err = old.leaveFor(ctx, db, id); err != nil {

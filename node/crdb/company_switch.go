@@ -3,13 +3,12 @@ package crdb
 import (
 	"context"
 	"fmt"
-	"strings"
 	"time"
-	"unicode/utf8"
 
 	"github.com/jackc/pgx/v5"
 
 	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/internal/text"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -47,7 +46,7 @@ func (db *DB) Suspend(ctx context.Context, company string, s Suspension) (Compan
 	if !s.Until.IsZero() && !s.Until.After(time.Now()) {
 		return Company{}, punch.InvalidField("until", "must be in the future, is %s", s.Until.Format(time.RFC3339))
 	}
-	if err := validSwitchText("reason", s.Reason); err != nil {
+	if err := text.CheckLine("reason", s.Reason, maxSwitchText); err != nil {
 		return Company{}, err
 	}
 	var until *time.Time
@@ -101,13 +100,6 @@ func (db *DB) LimitRate(ctx context.Context, company string, perSecond int) (Com
 	return c, nil
 }
 
-func validSwitchText(field, s string) error {
-	if len(s) > maxSwitchText || !utf8.ValidString(s) || strings.ContainsAny(s, "\x00\n\r") {
-		return punch.InvalidField(field, "must be one line of at most %d bytes in UTF-8, is %q", maxSwitchText, s)
-	}
-	return nil
-}
-
 // switchCompany changes the switches of a company, and records the context's actor as the author.
 //
 // Every change raises the epoch, as a change of time zone does. The next punch through a node that does not know of the
@@ -116,7 +108,7 @@ func validSwitchText(field, s string) error {
 // within a minute.
 func (db *DB) switchCompany(ctx context.Context, company, action string, change func(*Switches) (changed bool)) (c Company, err error) {
 	by := board.ActorOf(ctx).Name
-	if err := validSwitchText("by", by); err != nil {
+	if err := text.CheckLine("by", by, maxSwitchText); err != nil {
 		return c, err
 	}
 	err = db.transaction(ctx, func(ctx context.Context, tx pgx.Tx) error {

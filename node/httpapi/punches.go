@@ -72,7 +72,7 @@ func (a *API) recordOne(c *call, request punch.Request, at time.Time) (punch.Rec
 		return punch.Receipt{}, err
 	}
 	p := punch.Stamped(request, at, string(a.cfg.Region), tracing.TraceID(c.ctx))
-	p.Sender = punch.Sender{Role: string(c.caller.Role), Subject: c.caller.Subject}
+	p.Sender = senderOf(&c.caller, request.Employee)
 	return a.deps.Recorder.Record(c.ctx, p)
 }
 

@@ -12,6 +12,7 @@ import (
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/store"
+	"github.com/punchclock/punchclock/node/internal/text"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -174,7 +175,7 @@ func printSwitches(out io.Writer, c *crdb.Company) {
 	}
 	fmt.Fprintf(out, "suspended    %s\n", state)
 	if c.Reason != "" {
-		fmt.Fprintf(out, "reason       %s\n", c.Reason)
+		fmt.Fprintf(out, "reason       %s\n", text.Line(c.Reason))
 	}
 	rate := limit(c)
 	if c.RateLimit > 0 {

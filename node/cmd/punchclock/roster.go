@@ -12,6 +12,7 @@ import (
 	"github.com/go-json-experiment/json"
 	"github.com/go-json-experiment/json/jsontext"
 
+	"github.com/punchclock/punchclock/node/internal/text"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/roster"
 )
@@ -208,5 +209,10 @@ func (c *settingsCommand) Run(ctx context.Context, out io.Writer) error {
 	if err != nil {
 		return err
 	}
-	return json.MarshalWrite(out, list, jsontext.Multiline(true))
+	document, err := json.Marshal(list, jsontext.Multiline(true))
+	if err != nil {
+		return err
+	}
+	_, err = out.Write(text.EscapeJSON(document))
+	return err
 }

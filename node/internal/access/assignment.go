@@ -2,11 +2,9 @@ package access
 
 import (
 	"slices"
-	"strings"
-	"unicode"
-	"unicode/utf8"
 
 	"github.com/punchclock/punchclock/node/auth"
+	"github.com/punchclock/punchclock/node/internal/text"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -65,5 +63,5 @@ func (a Assignment) Grant() (Grant, error) {
 
 // ValidTeam reports whether a text can be the name of a team.
 func ValidTeam(name string) bool {
-	return name != "" && len(name) <= maxTeam && utf8.ValidString(name) && !strings.ContainsFunc(name, unicode.IsControl)
+	return name != "" && len(name) <= maxTeam && text.IsLine(name)
 }

@@ -12,6 +12,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/text"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -91,10 +92,10 @@ func (p Page) Calendar(language string, now time.Time) (string, error) {
 var escapeText = strings.NewReplacer(`\`, `\\`, ";", `\;`, ",", `\,`, "\n", `\n`, "\r", "")
 
 // property escapes a user's text, and folds the line between characters so that no part exceeds 75 octets.
-func property(name, text string) string {
+func property(name, value string) string {
 	var line strings.Builder
 	octets := 0
-	for _, r := range name + ":" + escapeText.Replace(text) {
+	for _, r := range name + ":" + text.Line(escapeText.Replace(value)) {
 		if octets += utf8.RuneLen(r); octets > 75 {
 			line.WriteString("\r\n ")
 			octets = 1 + utf8.RuneLen(r)

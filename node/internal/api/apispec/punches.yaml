@@ -386,6 +386,7 @@ components:
           type: object
           description: >-
             Whose credential sent the punch. A replay shows the first sender. Absent if an older release stored the punch.
+            A punch that a manager or payroll sends for herself may have the role `employee`.
           required: [role, subject]
           properties:
             role: {type: string, example: kiosk}

@@ -7,7 +7,7 @@ paths:
         description: |
           | Kind | Members of an entry |
           |---|---|
-          | `employees` | `employee`, `name`, and if wanted the others of `EmployeeEntry` |
+          | `employees` | `employee`, `name` for a new person, and if wanted the others of `EmployeeEntry` |
           | `badges` | `badge`, `employee`, and if wanted `from`, `to`, `remove` |
           | `assignments` | `employee`, `schedule`, `from`, and if wanted `roster`, `remove` |
           | `holidays` | `calendar`, `date`, `name`, and if wanted `part`, `remove` |

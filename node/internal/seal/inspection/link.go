@@ -11,10 +11,9 @@ import (
 	"slices"
 	"strings"
 	"time"
-	"unicode"
-	"unicode/utf8"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/text"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -85,7 +84,7 @@ func NewLink(g Grant, days int, w *attendance.Workplace, now time.Time) (_ Link,
 	g.Sites = slices.Compact(slices.Sorted(slices.Values(g.Sites)))
 	unknown := slices.IndexFunc(g.Sites, func(id string) bool { return w.Site(id) == nil })
 	switch {
-	case g.Label == "" || utf8.RuneCountInString(g.Label) > maxLabel || strings.ContainsFunc(g.Label, unicode.IsControl):
+	case text.CheckName("label", g.Label, maxLabel) != nil:
 		err = punch.InvalidField("label", "must say whom the link is for, in one line of 1 to %d characters", maxLabel)
 	case g.From <= attendance.MinDate:
 		err = punch.InvalidField("from", "must be the first date that the link shows")
