@@ -1,0 +1,48 @@
+package webhooks
+
+import (
+	"context"
+	"net"
+	"net/netip"
+)
+
+// notPublic are ranges that net/netip does not call private, and that must not be reached from a node.
+var notPublic = []netip.Prefix{
+	netip.MustParsePrefix("0.0.0.0/8"), netip.MustParsePrefix("100.64.0.0/10"), netip.MustParsePrefix("192.0.0.0/24"),
+	netip.MustParsePrefix("192.0.2.0/24"), netip.MustParsePrefix("198.18.0.0/15"), netip.MustParsePrefix("198.51.100.0/24"),
+	netip.MustParsePrefix("203.0.113.0/24"), netip.MustParsePrefix("240.0.0.0/4"), netip.MustParsePrefix("64:ff9b::/96"),
+	netip.MustParsePrefix("64:ff9b:1::/48"), netip.MustParsePrefix("2001::/23"), netip.MustParsePrefix("2001:db8::/32"),
+	netip.MustParsePrefix("2002::/16"), netip.MustParsePrefix("fec0::/10"), netip.MustParsePrefix("::/96"),
+}
+
+// Public reports whether a webhook may be delivered to the address.
+func Public(a netip.Addr) bool {
+	a = a.Unmap().WithZone("")                 // no prefix contains an address that has a zone
+	if !a.IsGlobalUnicast() || a.IsPrivate() { // loopback, link-local and multicast addresses are not global unicast
+		return false
+	}
+	for _, p := range notPublic {
+		if p.Contains(a) {
+			return false
+		}
+	}
+	return true
+}
+
+// FakeDialer makes the TLS connections of a sender in a test. It gets the dialer that it replaces, whose Control function
+// holds the rule on private addresses.
+type FakeDialer func(ctx context.Context, replaced *net.Dialer, address string) (net.Conn, error)
+
+type fakeDialerKey struct{}
+
+// WithFakeDialer makes a node that runs under the returned context use dial. The dialer travels in the context so that no
+// setting and no released type can name it. Only tests and the test kit call this function.
+func WithFakeDialer(ctx context.Context, dial FakeDialer) context.Context {
+	return context.WithValue(ctx, fakeDialerKey{}, dial)
+}
+
+// FakeDialerOf returns the dialer given to WithFakeDialer, or nil.
+func FakeDialerOf(ctx context.Context) FakeDialer {
+	dial, _ := ctx.Value(fakeDialerKey{}).(FakeDialer)
+	return dial
+}
