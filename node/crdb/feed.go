@@ -150,8 +150,8 @@ func (db *DB) LastChanges(ctx context.Context, home string, companies []string) 
 
 // The statements of webhooks. While a company moves its rows are read-only, so no webhook of it is served.
 const (
-	// webhooksSQL reads the active webhooks of a home with their backlogs. If retention has deleted the first change of a
-	// backlog, the current time stands in for that change's time, so that the backlog is still reported.
+	// webhooksSQL reads the operator's active webhooks of a home with their backlogs. If retention has deleted the first
+	// change of a backlog, the current time stands in for that change's time, so that the backlog is still reported.
 	webhooksSQL = `SELECT w.company_id, w.webhook, w.url, w.secret, CASE WHEN w.old_until > now() THEN w.old_secret ELSE '' END, w.next_seq,
 			(SELECT count(*) FROM deliveries AS d WHERE d.crdb_region = $1::text::crdb_internal_region AND d.company_id = w.company_id
 				AND d.webhook = w.webhook AND d.state = 'waiting'),
@@ -164,7 +164,7 @@ JOIN homes AS h
     ON h.crdb_region = $1::text::crdb_internal_region AND h.company_id = w.company_id AND h.moving_from IS NULL
 LEFT JOIN changes AS c
     ON c.crdb_region = $1::text::crdb_internal_region AND c.company_id = w.company_id AND c.seq = w.next_seq
-WHERE w.crdb_region = $1::text::crdb_internal_region AND w.state = 'active'`
+WHERE w.crdb_region = $1::text::crdb_internal_region AND w.state = 'active' AND w.url <> ''`
 	waitingSQL = `SELECT seq, employee_id, state, attempts, coalesce(next_at, changed_at), last_error FROM deliveries
 		WHERE crdb_region = $1::text::crdb_internal_region AND company_id = $2 AND webhook = $3 AND state = 'waiting'
 		ORDER BY seq LIMIT $4`

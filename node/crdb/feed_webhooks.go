@@ -48,7 +48,8 @@ func (db *DB) changeWebhook(ctx context.Context, company, subject string, do fun
 }
 
 // AddWebhook stores a webhook, or replaces its address and secret, and returns the number of the next change that it will
-// get. A new webhook starts at w.NextSeq or, if that is 0, at the company's next change.
+// get. A new webhook starts at w.NextSeq or, if that is 0, at the company's next change. It does not replace an owner's
+// webhook.
 func (db *DB) AddWebhook(ctx context.Context, w feed.Webhook) (next int64, err error) {
 	err = db.changeWebhook(ctx, w.Company, w.Name+" added", func(ctx context.Context, tx pgx.Tx, home string) error {
 		next = w.NextSeq
@@ -60,11 +61,15 @@ func (db *DB) AddWebhook(ctx context.Context, w feed.Webhook) (next int64, err e
 				return err
 			}
 		}
-		return tx.QueryRow(ctx, `INSERT INTO webhooks (crdb_region, company_id, webhook, url, secret, state, next_seq, changed_at, changed_by)
+		err := tx.QueryRow(ctx, `INSERT INTO webhooks (crdb_region, company_id, webhook, url, secret, state, next_seq, changed_at, changed_by)
 			VALUES ($1::text::crdb_internal_region, $2, $3, $4, $5, 'active', $6, statement_timestamp(), $7)
 			ON CONFLICT (crdb_region, company_id, webhook) DO UPDATE SET url = excluded.url, secret = excluded.secret,
 				state = 'active', old_secret = '', old_until = NULL, changed_at = excluded.changed_at, changed_by = excluded.changed_by
-			RETURNING next_seq`, home, w.Company, w.Name, w.URL, w.Secret, next, board.ActorOf(ctx).Name).Scan(&next)
+			WHERE webhooks.url <> '' RETURNING next_seq`, home, w.Company, w.Name, w.URL, w.Secret, next, board.ActorOf(ctx).Name).Scan(&next)
+		if isNoRows(err) {
+			return punch.Errorf(punch.Conflict, "an owner of company %s has added the webhook %s: choose another name, or remove it first", w.Company, w.Name)
+		}
+		return err
 	})
 	return next, err
 }
@@ -89,7 +94,8 @@ func (db *DB) RotateWebhook(ctx context.Context, w feed.Webhook, overlap time.Du
 func (db *DB) DisableWebhook(ctx context.Context, w *feed.Webhook) error {
 	return db.changeWebhook(ctx, w.Company, w.Name+" answered 410", func(ctx context.Context, tx pgx.Tx, home string) error {
 		_, err := tx.Exec(ctx, `UPDATE webhooks SET state = 'gone'
-			WHERE crdb_region = $1::text::crdb_internal_region AND company_id = $2 AND webhook = $3 AND url = $4`, home, w.Company, w.Name, w.URL)
+			WHERE crdb_region = $1::text::crdb_internal_region AND company_id = $2 AND webhook = $3 AND (url = $4 OR owner_url = $4)`,
+			home, w.Company, w.Name, w.URL)
 		return err
 	})
 }
@@ -114,7 +120,7 @@ func (db *DB) RemoveWebhook(ctx context.Context, company, name string) error {
 // that number on is sent again. It also resumes a disabled webhook.
 func (db *DB) ReplayWebhook(ctx context.Context, company, name string, from int64) (dead int64, err error) {
 	err = db.changeWebhook(ctx, company, name+" replayed", func(ctx context.Context, tx pgx.Tx, home string) error {
-		tag, err := tx.Exec(ctx, `UPDATE webhooks SET state = 'active',
+		tag, err := tx.Exec(ctx, `UPDATE webhooks SET state = CASE WHEN url = '' THEN 'owned' ELSE 'active' END,
 				next_seq = CASE WHEN $4::int8 > 0 AND $4::int8 < next_seq THEN $4::int8 ELSE next_seq END
 			WHERE crdb_region = $1::text::crdb_internal_region AND company_id = $2 AND webhook = $3`, home, company, name, from)
 		if err == nil && tag.RowsAffected() == 0 {
@@ -151,13 +157,13 @@ func (db *DB) ListWebhooks(ctx context.Context, company string) (list []WebhookI
 		from = c.MovingFrom
 	}
 	err = db.query(ctx, func(ctx context.Context, pool *pool) error {
-		rows, err := pool.Query(ctx, expandHere(`SELECT w.webhook, w.url, w.next_seq,
+		rows, err := pool.Query(ctx, expandHere(`SELECT w.webhook, CASE WHEN w.url = '' THEN w.owner_url ELSE w.url END, w.next_seq,
 				coalesce((SELECT max(t.next_seq) - 1 FROM timesheets AS t WHERE HERE(t)), 0),
 				(SELECT count(*) FROM deliveries AS d WHERE HERE(d) AND d.webhook = w.webhook AND d.state = 'waiting'),
 				(SELECT count(*) FROM deliveries AS d WHERE HERE(d) AND d.webhook = w.webhook AND d.state = 'dead'),
 				coalesce((SELECT max(d.last_error) FROM deliveries AS d WHERE HERE(d) AND d.webhook = w.webhook
 					AND d.changed_at = (SELECT max(l.changed_at) FROM deliveries AS l WHERE HERE(l) AND l.webhook = w.webhook)), ''),
-				w.changed_at, w.changed_by, w.state <> 'active'
+				w.changed_at, w.changed_by, w.state NOT IN ('active', 'owned')
 			FROM webhooks AS w WHERE HERE(w) ORDER BY w.webhook`, c.HomeRegion, from), c.HomeRegion, from, company)
 		if err != nil {
 			return err

@@ -36,6 +36,8 @@ func rollbackSQL(regions int) string {
 			AND token IS NOT NULL AND ends_at > now() AND (root <> '' OR by_address)`,
 		`SELECT 'employees', company_id, employee_id, '', managed_team FROM employees
 			WHERE crdb_region IN (` + strings.Join(in, ", ") + `) AND company_id = ANY ($1::text[]) AND managed_team <> ''`,
+		`SELECT 'webhooks', company_id, webhook, '', '' FROM webhooks
+			WHERE crdb_region IN (` + strings.Join(in, ", ") + `) AND company_id = ANY ($1::text[]) AND url = ''`,
 	}
 	for _, t := range rollbackTables {
 		used := []string{isNewer("t")}
@@ -108,6 +110,8 @@ func checkRollbackOf(ctx context.Context, q querier, companies, regions []string
 			report.Add(storedrules.Credentials, company, place)
 		case table == "sessions":
 			report.Add(storedrules.DependentSessions, company, place)
+		case table == "webhooks":
+			report.Add(storedrules.OwnersWebhooks, company, place)
 		case table == "employees":
 			if access.Several(text) {
 				report.Add(storedrules.SiteManagers, company, place)

@@ -1,0 +1,195 @@
+package crdb
+
+import (
+	"context"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/go-json-experiment/json"
+	"github.com/jackc/pgx/v5"
+
+	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/internal/payroll/webhooks"
+)
+
+// An owner's webhook is a row of webhooks whose url is empty. Its address is in owner_url, and its state is 'owned' where
+// the operator's have 'active'. Release 0.4 would apply --webhook-private to it and ignore its kinds, and that release
+// runs on a finalized database too. The state makes its nodes skip the row. Its command `webhook replay` can overwrite the
+// state, but even then its nodes have no address to send to.
+const (
+	// ownersWebhooksFormat is the format to which a database must be finalized before owners can add webhooks.
+	ownersWebhooksFormat = compactFormat
+
+	ownersWebhooksSQL = `SELECT w.company_id, w.webhook, w.owner_url, w.kinds, w.secret,
+			CASE WHEN w.old_until > now() THEN w.old_secret ELSE '' END, w.next_seq, w.changed_at, CASE WHEN w.testing THEN w.test_at END,
+			w.next_seq < coalesce((SELECT t.next_seq FROM timesheets AS t
+				WHERE t.crdb_region = $1::text::crdb_internal_region AND t.company_id = w.company_id), 1)
+			OR (SELECT count(*) FROM deliveries AS d WHERE d.crdb_region = $1::text::crdb_internal_region AND d.company_id = w.company_id
+				AND d.webhook = w.webhook AND d.state = 'waiting' AND d.next_at <= now()) > 0
+		FROM webhooks AS w
+		JOIN homes AS h ON h.crdb_region = $1::text::crdb_internal_region AND h.company_id = w.company_id AND h.moving_from IS NULL
+		WHERE w.crdb_region = $1::text::crdb_internal_region AND w.url = '' AND w.state <> 'gone'`
+
+	companyWebhooksSQL = `SELECT w.webhook, w.url <> '', w.state = 'gone',
+			(SELECT count(*) FROM deliveries AS d WHERE HERE(d) AND d.webhook = w.webhook AND d.state = 'waiting'),
+			(SELECT count(*) FROM deliveries AS d WHERE HERE(d) AND d.webhook = w.webhook AND d.state = 'dead'),
+			w.owner_url, w.kinds, w.made_by, coalesce((SELECT max(e.name) FROM employees AS e WHERE HERE(e) AND e.employee_id = w.made_by), ''),
+			coalesce(w.made_at, w.changed_at), w.test_at, w.testing, w.results
+		FROM webhooks AS w WHERE HERE(w) ORDER BY w.webhook`
+
+	// addOwnersWebhookSQL starts the webhook at the company's next change. It leaves changed_by empty, so that made_by is
+	// the only column that names a person.
+	addOwnersWebhookSQL = `INSERT INTO webhooks (crdb_region, company_id, webhook, url, state, next_seq, changed_at, changed_by,
+			owner_url, kinds, made_by, made_at, secret)
+		VALUES ($1::text::crdb_internal_region, $2, $3, '', 'owned',
+			(SELECT coalesce(max(next_seq), 1) FROM timesheets WHERE crdb_region = $1::text::crdb_internal_region AND company_id = $2),
+			statement_timestamp(), '', $4, $5, $6, $7, $8)`
+
+	ofWebhook       = ` WHERE crdb_region = $1::text::crdb_internal_region AND company_id = $2 AND webhook = $3`
+	ofOwnersWebhook = ofWebhook + ` AND url = ''`
+)
+
+// CompanyWebhooks implements webhooks.Store.
+func (db app) CompanyWebhooks(ctx context.Context, home, company string) (list []webhooks.Webhook, err error) {
+	_, err = db.readCompany(ctx, home, company, board.Look{Fresh: true}, func(_ context.Context, v *companyView) error {
+		into(&list, scanWebhook, v.queue(companyWebhooksSQL))
+		return nil
+	})
+	return list, err
+}
+
+func scanWebhook(row pgx.CollectableRow) (w webhooks.Webhook, err error) {
+	var kinds, results string
+	var tested *time.Time
+	err = row.Scan(&w.Name, &w.Operator, &w.Disabled, &w.Waiting, &w.GivenUp,
+		&w.URL, &kinds, &w.MadeBy, &w.MadeByName, &w.MadeAt, &tested, &w.Testing, &results)
+	if err != nil {
+		return w, err
+	}
+	if w.Operator {
+		all := webhooks.Target{Kinds: slices.Clone(webhooks.Kinds)}
+		return webhooks.Webhook{Name: w.Name, Target: all, Operator: true, Disabled: w.Disabled, Waiting: w.Waiting, GivenUp: w.GivenUp}, nil
+	}
+	w.Kinds = strings.Fields(kinds)
+	w.MadeAt = w.MadeAt.UTC()
+	if tested != nil {
+		w.TestAt = *tested
+	}
+	err = json.Unmarshal([]byte(results), &w.Results)
+	return w, err
+}
+
+// EditWebhook implements webhooks.Store.
+func (db app) EditWebhook(ctx context.Context, company string, r *webhooks.Request) (w webhooks.Webhook, err error) {
+	finalized := false
+	if r.Op == webhooks.Add {
+		// The table controls is GLOBAL, so it is read before the company is locked.
+		upgrade, err := db.Upgrade(ctx)
+		if err != nil {
+			return w, err
+		}
+		finalized = upgrade.Format >= ownersWebhooksFormat
+	}
+	err = db.withCompanyLock(ctx, company, func(ctx context.Context, v *companyView, _ sheetLock) error {
+		all, err := collect(ctx, v, scanWebhook, companyWebhooksSQL)
+		if err != nil {
+			return err
+		}
+		w, err = r.Decide(all, finalized)
+		if err != nil {
+			return err
+		}
+		v.queueWebhook(r, &w)
+		document, err := json.Marshal(struct {
+			Host  string   `json:"host"`
+			Kinds []string `json:"kinds"`
+		}{w.Host(), w.Kinds})
+		if err != nil {
+			return err
+		}
+		return writeAudit(ctx, v.tx, v.home, company, audited{action: "webhook", subject: w.Name + " " + string(r.Op), document: string(document)})
+	})
+	return w, err
+}
+
+// queueWebhook queues the writes of a request, whose result is w.
+func (v *companyView) queueWebhook(r *webhooks.Request, w *webhooks.Webhook) {
+	queue := func(sql string, args ...any) { v.tx.Queue(sql, append([]any{v.home, v.company, w.Name}, args...)...) }
+	kinds := strings.Join(w.Kinds, " ")
+	switch r.Op {
+	case webhooks.Add:
+		queue(addOwnersWebhookSQL, w.URL, kinds, w.MadeBy, w.MadeAt, r.Secret)
+	case webhooks.Change:
+		queue(`UPDATE webhooks SET state = 'owned', changed_at = statement_timestamp(), owner_url = $4, kinds = $5, made_by = $6, made_at = $7`+
+			ofOwnersWebhook, w.URL, kinds, w.MadeBy, w.MadeAt)
+		queue(`UPDATE deliveries SET state = 'waiting', attempts = 0, next_at = statement_timestamp(), changed_at = statement_timestamp()` + ofWebhook)
+	case webhooks.Test:
+		queue(`UPDATE webhooks SET testing = true, test_at = $4`+ofOwnersWebhook, w.TestAt)
+	case webhooks.Remove:
+		queue(`DELETE FROM webhooks` + ofOwnersWebhook)
+		queue(`DELETE FROM deliveries` + ofWebhook)
+	}
+}
+
+// OwnersWebhooks implements webhooks.Queue.
+func (db app) OwnersWebhooks(ctx context.Context, home string) (list []webhooks.Active, err error) {
+	err = db.readInHomeSlot(ctx, home, func(ctx context.Context, pool *pool) error {
+		rows, err := pool.Query(ctx, ownersWebhooksSQL, home)
+		if err != nil {
+			return err
+		}
+		list, err = pgx.CollectRows(rows, func(row pgx.CollectableRow) (w webhooks.Active, err error) {
+			var kinds string
+			var test *time.Time
+			err = row.Scan(&w.Company, &w.Name, &w.URL, &kinds, &w.Secret, &w.OldSecret, &w.NextSeq, &w.ChangedAt, &test, &w.Behind)
+			w.Home = home
+			w.Kinds = strings.Fields(kinds)
+			if test != nil {
+				w.TestAt = *test
+			}
+			return w, err
+		})
+		return err
+	})
+	return list, err
+}
+
+// SaveResults implements webhooks.Queue. It saves nothing if the webhook has been removed or has another URL by now, so a
+// test that was under way is then sent again, to the new URL.
+func (db app) SaveResults(ctx context.Context, w *webhooks.Active, results []webhooks.Result) error {
+	return db.transaction(ctx, func(ctx context.Context, tx pgx.Tx) error {
+		if err := db.lockOpenFence(ctx, tx, w.Home, w.Company); err != nil {
+			return err
+		}
+		found, err := queryStrings(ctx, tx, `SELECT results FROM webhooks`+ofOwnersWebhook+` AND owner_url = $4 FOR UPDATE`,
+			w.Home, w.Company, w.Name, w.URL)
+		if err != nil || len(found) == 0 {
+			return err
+		}
+		var stored []webhooks.Result
+		if err := json.Unmarshal([]byte(found[0]), &stored); err != nil {
+			return err
+		}
+		text, err := json.Marshal(webhooks.Latest(stored, results))
+		if err != nil {
+			return err
+		}
+		return execLater(ctx, tx, `UPDATE webhooks SET results = $4, testing = (testing AND test_at <> $5)`+ofOwnersWebhook,
+			w.Home, w.Company, w.Name, string(text), w.TestAt)
+	})
+}
+
+// forgetWebhookMakers removes the employees' ids from the webhooks that they made. The webhooks belong to the company, and
+// go on.
+func forgetWebhookMakers(ctx context.Context, v *companyView, employees []string) error {
+	_, err := v.exec(ctx, `UPDATE webhooks AS t SET made_by = '' WHERE HERE(t) AND t.made_by = ANY ($4::text[])`, employees)
+	return err
+}
+
+// forgetErasedWebhookMakers is forgetWebhookMakers for the erasures of release 0.4, which does not know the column.
+func forgetErasedWebhookMakers(ctx context.Context, v *companyView) error {
+	_, err := v.exec(ctx, `UPDATE webhooks AS t SET made_by = '' WHERE HERE(t) AND t.made_by <> '' AND EXISTS (SELECT 1 FROM erasures AS e
+		WHERE HERE(e) AND e.employee_id = t.made_by AND t.made_at < e.until AND e.kept_from > '1970-01-01'::date)`)
+	return err
+}

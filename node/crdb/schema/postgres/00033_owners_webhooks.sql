@@ -1,0 +1,11 @@
+-- Webhooks that owners manage. feed_owners.go explains why their address is not in the column url.
+
+-- +goose Up
+ALTER TABLE webhooks ADD COLUMN IF NOT EXISTS owner_url TEXT NOT NULL DEFAULT '', ADD COLUMN IF NOT EXISTS kinds TEXT NOT NULL DEFAULT '',
+    ADD COLUMN IF NOT EXISTS made_by TEXT NOT NULL DEFAULT '', ADD COLUMN IF NOT EXISTS made_at TIMESTAMPTZ,
+    ADD COLUMN IF NOT EXISTS testing BOOL NOT NULL DEFAULT false, ADD COLUMN IF NOT EXISTS test_at TIMESTAMPTZ,
+    ADD COLUMN IF NOT EXISTS results TEXT NOT NULL DEFAULT '[]';
+
+-- +goose Down
+ALTER TABLE webhooks DROP COLUMN IF EXISTS owner_url, DROP COLUMN IF EXISTS kinds, DROP COLUMN IF EXISTS made_by,
+    DROP COLUMN IF EXISTS made_at, DROP COLUMN IF EXISTS testing, DROP COLUMN IF EXISTS test_at, DROP COLUMN IF EXISTS results;
