@@ -4,11 +4,21 @@ import (
 	"context"
 	"slices"
 
+	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/dispatch"
 	"github.com/punchclock/punchclock/node/feed"
+	"github.com/punchclock/punchclock/node/internal/payroll/webhooks"
+	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
 )
+
+// webhookStore is the database as the sender of webhooks receives it. It adds the owners' webhooks, which no method of
+// crdb.DB returns to a sender.
+type webhookStore struct {
+	*crdb.DB
+	webhooks.Queue
+}
 
 // startFeed starts the change feed for waiting callers, and the delivery of webhooks.
 func (n *Node) startFeed(ctx context.Context) (err error) {
@@ -26,8 +36,8 @@ func (n *Node) startFeed(ctx context.Context) (err error) {
 	}
 	cfg := feed.DefaultSenderConfig()
 	cfg.Private = n.cfg.WebhookPrivate
-	webhooks, err := feed.NewSender(cfg, feed.SenderDeps{
-		Store: n.db, Homes: n.deliveryHomes, Owns: n.owns,
+	sender, err := feed.NewSender(cfg, feed.SenderDeps{
+		Store: webhookStore{n.db, store.Of(n.db)}, Homes: n.deliveryHomes, Owns: n.owns,
 		Paused: func() bool { return n.levels.Level() >= region.NoBackground },
 		Log:    n.log, Meter: n.telemetry.MeterProvider, Clock: n.clock,
 	})
@@ -35,10 +45,10 @@ func (n *Node) startFeed(ctx context.Context) (err error) {
 		return err
 	}
 	n.closer.add("webhooks", reserveForDatabase, func(context.Context) error {
-		webhooks.Close()
+		sender.Close()
 		return nil
 	})
-	return webhooks.Start(ctx)
+	return sender.Start(ctx)
 }
 
 // owns reports whether this node sweeps a company, and so sends its webhooks and mail.

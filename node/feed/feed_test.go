@@ -20,6 +20,7 @@ import (
 	metricnoop "go.opentelemetry.io/otel/metric/noop"
 	"go.uber.org/goleak"
 
+	"github.com/punchclock/punchclock/node/internal/payroll/webhooks"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -211,7 +212,7 @@ func TestPrivateAddressesAreNotPublic(t *testing.T) {
 		"0.0.0.0": false, "224.0.0.1": false, "255.255.255.255": false, "::1": false, "fe80::1": false, "fd00::1": false,
 		"::ffff:10.0.0.1": false, "64:ff9b::a00:1": false, "2002:a00:1::": false,
 	} {
-		if got := public(netip.MustParseAddr(text)); got != want {
+		if got := webhooks.Public(netip.MustParseAddr(text)); got != want {
 			t.Errorf("%s is public: %t, want %t", text, got, want)
 		}
 	}
@@ -221,7 +222,7 @@ func TestWebhooksOnlyGoToPublicAddresses(t *testing.T) {
 	hits := 0
 	server := httptest.NewTLSServer(http.HandlerFunc(func(http.ResponseWriter, *http.Request) { hits++ }))
 	defer server.Close()
-	client := newHTTPClient(false, time.Second)
+	client := newHTTPClient(false, time.Second, nil)
 	defer client.CloseIdleConnections()
 	for _, address := range []string{server.URL, strings.Replace(server.URL, "127.0.0.1", "localhost", 1)} {
 		r, err := http.NewRequestWithContext(t.Context(), http.MethodPost, address, nil)

@@ -18,6 +18,7 @@ import (
 	"go.opentelemetry.io/otel/metric"
 	"golang.org/x/time/rate"
 
+	"github.com/punchclock/punchclock/node/internal/payroll/webhooks"
 	"github.com/punchclock/punchclock/node/internal/store/optional"
 )
 
@@ -26,7 +27,7 @@ type WebhookStore interface {
 	Changes(ctx context.Context, home, company string, after int64, limit int) ([]Change, error)
 	// ChangesAt returns the changes with these numbers.
 	ChangesAt(ctx context.Context, home, company string, seqs []int64) ([]Change, error)
-	// Webhooks returns the active webhooks of a home, each with its backlog.
+	// Webhooks returns the operator's active webhooks of a home, each with its backlog.
 	Webhooks(ctx context.Context, home string) ([]WebhookState, error)
 	// Deliveries returns waiting deliveries in the order of their numbers.
 	Deliveries(ctx context.Context, home, company, webhook string, limit int) ([]Delivery, error)
@@ -68,7 +69,7 @@ const (
 type SenderConfig struct {
 	Every   time.Duration // the interval between two polls for changes
 	Timeout time.Duration // of one delivery
-	// Private allows addresses that are not public, and plain HTTP.
+	// Private allows addresses that are not public, and plain HTTP, for the operator's webhooks.
 	Private bool
 	// Concurrency is how many webhooks are served at once.
 	Concurrency int
@@ -110,7 +111,7 @@ type SenderDeps struct {
 // that are due, sends the next changes after the webhook's cursor NextSeq, and then saves the cursor and the failures
 // together. Only changes that were not delivered are stored as a Delivery, so a healthy webhook costs one save for each
 // pass, and a crash repeats what the current pass has sent. A round waits for all its passes, so a slow receiver delays
-// the next round for the others. DESIGN.md has the guarantees.
+// the next round for the others. The webhooks that owners add have rounds of their own. DESIGN.md has the guarantees.
 type Sender struct {
 	cfg      SenderConfig
 	deps     SenderDeps
@@ -132,7 +133,7 @@ func NewSender(cfg SenderConfig, deps SenderDeps) (*Sender, error) {
 		return nil, err
 	}
 	s := &Sender{
-		cfg: cfg, deps: deps, http: newHTTPClient(cfg.Private, cfg.Timeout), failures: rate.Sometimes{Interval: time.Minute},
+		cfg: cfg, deps: deps, http: newHTTPClient(cfg.Private, cfg.Timeout, nil), failures: rate.Sometimes{Interval: time.Minute},
 		metrics: metrics, stop: func() {}, done: make(chan struct{}), pauses: make(map[string]*pause),
 	}
 	close(s.done)
@@ -142,18 +143,31 @@ func NewSender(cfg SenderConfig, deps SenderDeps) (*Sender, error) {
 // Start begins to deliver.
 func (s *Sender) Start(ctx context.Context) error {
 	ctx, s.stop = context.WithCancel(context.WithoutCancel(ctx))
+	if fake := webhooks.FakeDialerOf(ctx); fake != nil {
+		s.http = newHTTPClient(s.cfg.Private, s.cfg.Timeout, fake)
+	}
 	done := make(chan struct{})
 	s.done = done
 	go func() {
 		defer close(done)
-		for pause := s.cfg.Every; sleep(ctx, pause); {
-			pause = s.cfg.Every
-			if !s.deps.Paused() && !s.round(ctx) {
-				pause = withoutWebhooks * s.cfg.Every
-			}
+		var owners sync.WaitGroup
+		if queue, ok := s.deps.Store.(webhooks.Queue); ok {
+			owners.Go(func() { s.serveOwners(ctx, queue) })
 		}
+		s.poll(ctx, s.round)
+		owners.Wait()
 	}()
 	return nil
+}
+
+// poll runs rounds until ctx ends. round reports whether there is any webhook.
+func (s *Sender) poll(ctx context.Context, round func(context.Context) bool) {
+	for pause := s.cfg.Every; sleep(ctx, pause); {
+		pause = s.cfg.Every
+		if !s.deps.Paused() && !round(ctx) {
+			pause = withoutWebhooks * s.cfg.Every
+		}
+	}
 }
 
 // Close stops delivering. Changes that were delivered but not yet recorded as such will be delivered again by another
@@ -200,7 +214,7 @@ func (s *Sender) round(ctx context.Context) (some bool) {
 		slots <- struct{}{}
 		passes.Go(func() {
 			defer func() { <-slots }()
-			if err := s.pass(ctx, w, p); err != nil {
+			if err := s.pass(ctx, w, p, operatorsCourier{s}); err != nil {
 				s.complain(ctx, "a webhook was not served", err)
 			}
 		})
@@ -230,8 +244,8 @@ func (s *Sender) forget(own []WebhookState) {
 }
 
 // pass delivers the due retries and the new changes of one webhook, and saves the result. Every change that it picks up
-// is either delivered or stored as a Delivery.
-func (s *Sender) pass(ctx context.Context, w *Webhook, p *pause) error {
+// is either delivered or stored as a Delivery, unless the webhook has not asked for its kind.
+func (s *Sender) pass(ctx context.Context, w *Webhook, p *pause, via courier) error {
 	if p.resting(s.deps.Clock()) {
 		return nil
 	}
@@ -239,11 +253,11 @@ func (s *Sender) pass(ctx context.Context, w *Webhook, p *pause) error {
 	if err != nil {
 		return err
 	}
-	run := &passRun{sender: s, webhook: w, pause: p, blocked: make(map[string]bool), next: w.NextSeq}
+	run := &passRun{sender: s, webhook: w, pause: p, via: via, blocked: make(map[string]bool), next: w.NextSeq}
 	if err := run.retry(ctx, waiting); err != nil {
 		return err
 	}
-	if len(waiting) < maxWaiting && !p.resting(s.deps.Clock()) {
+	if len(waiting) < maxWaiting && !run.over() {
 		if err := run.takeOn(ctx); err != nil {
 			return err
 		}
@@ -270,6 +284,7 @@ type passRun struct {
 	sender  *Sender
 	webhook *Webhook
 	pause   *pause
+	via     courier
 	gone    atomic.Bool // the receiver has answered 410
 
 	mu       sync.Mutex      // guards the fields below while workers run
@@ -375,19 +390,18 @@ func (r *passRun) deliver(ctx context.Context, list []task) {
 
 func (r *passRun) one(ctx context.Context, t *task) {
 	clock := r.sender.deps.Clock
-	if r.isBlocked(t.so.Employee) || ctx.Err() != nil || r.gone.Load() || r.pause.resting(clock()) {
+	if !r.via.wants(&t.change) {
+		r.finish(t)
+		return
+	}
+	if r.isBlocked(t.so.Employee) || ctx.Err() != nil || r.gone.Load() || r.over() {
 		r.block(t)
 		return
 	}
-	err := r.sender.post(ctx, r.webhook, &t.change)
-	r.sender.metrics.attempt(ctx, err)
+	err := r.via.post(ctx, r.webhook, &t.change)
 	if err == nil {
 		r.pause.succeeded()
-		if t.stored {
-			r.mu.Lock()
-			r.accepted = append(r.accepted, t.so.Seq)
-			r.mu.Unlock()
-		}
+		r.finish(t)
 		return
 	}
 	// A request that was cancelled because the node is stopping does not count as a failed attempt.
@@ -408,6 +422,21 @@ func (r *passRun) one(ctx context.Context, t *task) {
 		t.stored = false // it must be stored again
 	}
 	r.block(t)
+}
+
+// over reports whether the pass may begin no further request.
+func (r *passRun) over() bool {
+	now := r.sender.deps.Clock()
+	return r.pause.resting(now) || r.via.late(now)
+}
+
+// finish notes that a change needs no further attempt.
+func (r *passRun) finish(t *task) {
+	if t.stored {
+		r.mu.Lock()
+		defer r.mu.Unlock()
+		r.accepted = append(r.accepted, t.so.Seq)
+	}
 }
 
 func (r *passRun) isBlocked(employee string) bool {

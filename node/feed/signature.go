@@ -24,8 +24,7 @@ func NewSecret() string { return standardPrefix + (rand.Text() + rand.Text())[:5
 // sign sets the signature headers, both Punchclock's own and those of Standard Webhooks. While a secret is being rotated,
 // the standard header carries a signature for each secret. Punchclock's header has room for only one, so it keeps using
 // the old secret until the overlap ends.
-func (w *Webhook) sign(h http.Header, seq int64, at time.Time, body []byte) {
-	id := deliveryID(w, seq)
+func (w *Webhook) sign(h http.Header, id string, at time.Time, body []byte) {
 	h.Set(DeliveryHeader, id)
 	h.Set(SignatureHeader, Sign(cmp.Or(w.OldSecret, w.Secret), at, body))
 

@@ -16,6 +16,7 @@ import (
 	"github.com/go-json-experiment/json"
 	"github.com/go-json-experiment/json/jsontext"
 
+	"github.com/punchclock/punchclock/node/internal/payroll/webhooks"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -77,9 +78,12 @@ func CheckWebhook(name, address string, private bool) error {
 }
 
 // deliveryID identifies a delivery. It is the same for all attempts and after a replay, so that receivers can drop
-// duplicates.
-func deliveryID(w *Webhook, seq int64) string {
-	return w.Company + "/" + w.Name + "/" + strconv.FormatInt(seq, 10)
+// duplicates. A test has no number, so the time at which it was asked for identifies it.
+func deliveryID(w *Webhook, c *Change) string {
+	if c.Kind == webhooks.TestKind {
+		return w.Company + "/" + w.Name + "/test-" + strconv.FormatInt(c.At.UnixMicro(), 10)
+	}
+	return w.Company + "/" + w.Name + "/" + strconv.FormatInt(c.Seq, 10)
 }
 
 // wireChange is a change as callers and webhooks get it.
@@ -103,81 +107,84 @@ func (c *Change) JSON(company string) ([]byte, error) {
 // errPrivate says that a webhook's name resolves to an address that is not public.
 var errPrivate = errors.New("the address is not public")
 
-// notPublic are ranges that net/netip does not call private, and that must not be reached from a node.
-var notPublic = []netip.Prefix{
-	netip.MustParsePrefix("0.0.0.0/8"), netip.MustParsePrefix("100.64.0.0/10"), netip.MustParsePrefix("192.0.0.0/24"),
-	netip.MustParsePrefix("192.0.2.0/24"), netip.MustParsePrefix("198.18.0.0/15"), netip.MustParsePrefix("198.51.100.0/24"),
-	netip.MustParsePrefix("203.0.113.0/24"), netip.MustParsePrefix("240.0.0.0/4"), netip.MustParsePrefix("64:ff9b::/96"),
-	netip.MustParsePrefix("64:ff9b:1::/48"), netip.MustParsePrefix("2001::/23"), netip.MustParsePrefix("2001:db8::/32"),
-	netip.MustParsePrefix("2002::/16"), netip.MustParsePrefix("fec0::/10"),
-}
-
-// public reports whether a webhook may be delivered to the address.
-func public(a netip.Addr) bool {
-	a = a.Unmap()
-	if !a.IsGlobalUnicast() || a.IsPrivate() { // loopback, link-local and multicast addresses are not global unicast
-		return false
-	}
-	for _, p := range notPublic {
-		if p.Contains(a) {
-			return false
-		}
-	}
-	return true
-}
-
 // newHTTPClient returns the client for deliveries. Unless private is set, it refuses to connect to addresses that are not
 // public, so that a webhook cannot reach into the node's network. It checks the address at the moment of dialling,
 // because a name may resolve differently than it did a moment before. It uses no proxy and follows no redirect, because
-// either would send the request on to another address.
-func newHTTPClient(private bool, timeout time.Duration) *http.Client {
+// either would send the request on to another address. fake is nil outside tests.
+func newHTTPClient(private bool, timeout time.Duration, fake webhooks.FakeDialer) *http.Client {
 	dialer := &net.Dialer{Timeout: timeout / 2}
 	if !private {
 		dialer.Control = func(_, address string, _ syscall.RawConn) error {
 			to, err := netip.ParseAddrPort(address)
-			if err == nil && !public(to.Addr()) {
+			if err == nil && !webhooks.Public(to.Addr()) {
 				err = fmt.Errorf("%w: %s", errPrivate, to.Addr())
 			}
 			return err
 		}
 	}
+	transport := &http.Transport{
+		DialContext: dialer.DialContext, TLSHandshakeTimeout: timeout / 2, ForceAttemptHTTP2: true,
+		MaxIdleConnsPerHost: workers, MaxConnsPerHost: 2 * workers, IdleConnTimeout: time.Minute, MaxResponseHeaderBytes: 64 << 10,
+	}
+	if fake != nil {
+		transport.DialTLSContext = func(ctx context.Context, _, address string) (net.Conn, error) { return fake(ctx, dialer, address) }
+	}
 	return &http.Client{
-		Timeout: timeout,
-		Transport: &http.Transport{
-			DialContext: dialer.DialContext, TLSHandshakeTimeout: timeout / 2, ForceAttemptHTTP2: true,
-			MaxIdleConnsPerHost: workers, MaxConnsPerHost: 2 * workers, IdleConnTimeout: time.Minute, MaxResponseHeaderBytes: 64 << 10,
-		},
+		Timeout: timeout, Transport: transport,
 		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
 	}
 }
 
-// post makes one attempt to deliver a change. Any response other than 2xx is an error.
-func (s *Sender) post(ctx context.Context, w *Webhook, c *Change) error {
+// courier is the part of a pass in which the operator's webhooks and the owners' differ.
+type courier interface {
+	// wants reports whether the webhook has asked for changes like c.
+	wants(c *Change) bool
+	// late reports whether the pass must leave its remaining changes to a later one.
+	late(now time.Time) bool
+	// post makes one attempt to deliver a change. Any response other than 2xx is an error.
+	post(ctx context.Context, w *Webhook, c *Change) error
+}
+
+// operatorsCourier delivers every change to a webhook of the operator.
+type operatorsCourier struct{ sender *Sender }
+
+func (operatorsCourier) wants(*Change) bool { return true }
+
+func (operatorsCourier) late(time.Time) bool { return false }
+
+func (o operatorsCourier) post(ctx context.Context, w *Webhook, c *Change) error {
 	// The URL is checked again, because the webhook may have been added while SenderConfig.Private had another value.
-	if err := CheckWebhook(w.Name, w.URL, s.cfg.Private); err != nil {
-		return err
+	err := CheckWebhook(w.Name, w.URL, o.sender.cfg.Private)
+	if err == nil {
+		_, err = o.sender.send(ctx, o.sender.http, w, c)
 	}
+	o.sender.metrics.attempt(ctx, err)
+	return err
+}
+
+// send signs and posts a change. The status is 0 if there was no response, and any status other than 2xx is also an error.
+func (s *Sender) send(ctx context.Context, client *http.Client, w *Webhook, c *Change) (status int, err error) {
 	body, err := c.JSON(w.Company)
 	if err != nil {
-		return err
+		return 0, err
 	}
 	r, err := http.NewRequestWithContext(ctx, http.MethodPost, w.URL, strings.NewReader(string(body)))
 	if err != nil {
-		return err
+		return 0, err
 	}
 	r.Header.Set("Content-Type", "application/json")
 	r.Header.Set("User-Agent", "Punchclock")
-	w.sign(r.Header, c.Seq, s.deps.Clock(), body)
-	answer, err := s.http.Do(r)
+	w.sign(r.Header, deliveryID(w, c), s.deps.Clock(), body)
+	answer, err := client.Do(r)
 	if err != nil {
-		return shortError(err)
+		return 0, shortError(err)
 	}
 	// Only the status matters. The body is not read, so that a receiver cannot keep the node busy with a large one.
 	_ = answer.Body.Close()
 	if answer.StatusCode < 200 || answer.StatusCode > 299 {
-		return &statusError{answer.StatusCode, retryAfter(answer.Header.Get("Retry-After"), s.deps.Clock())}
+		return answer.StatusCode, &statusError{answer.StatusCode, retryAfter(answer.Header.Get("Retry-After"), s.deps.Clock())}
 	}
-	return nil
+	return answer.StatusCode, nil
 }
 
 // statusError is a response other than 2xx.
