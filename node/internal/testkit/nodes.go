@@ -16,6 +16,7 @@ import (
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/config"
 	"github.com/punchclock/punchclock/node/crdb"
+	"github.com/punchclock/punchclock/node/internal/payroll/webhooks"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 )
 
@@ -91,7 +92,7 @@ func (d *Deployment) runNode(ctx context.Context, state *cluster.NodeState, sett
 	var failure error // may be read once ended is closed
 	go func() {
 		defer close(ended)
-		failure = n.Run(life)
+		failure = n.Run(webhooks.WithFakeDialer(life, d.receivers.dial))
 	}()
 	d.stops = append(d.stops, func(context.Context) error {
 		// The node would wait for a connection that the tests' client has opened and never used.

@@ -44,6 +44,7 @@ type Deployment struct {
 	dir         string // has the key that signs tokens, and the files of tests
 	sealKeyFile string
 	binary      func() (string, error)
+	receivers   *receivers // nil after Attach
 
 	keep  func()                        // makes Close leave data and logs behind
 	stops []func(context.Context) error // in the order of starting; Close runs them in reverse
@@ -52,7 +53,7 @@ type Deployment struct {
 // Start runs a deployment in this process, on the first of cluster.TestEngines. It returns when all nodes are ready. ctx
 // bounds the start only.
 func Start(ctx context.Context, cfg Config) (*Deployment, error) {
-	d := &Deployment{keep: func() {}}
+	d := &Deployment{keep: func() {}, receivers: new(receivers)}
 	if err := d.start(ctx, cfg); err != nil {
 		d.Keep()
 		return nil, errors.Join(err, d.Close(ctx))
