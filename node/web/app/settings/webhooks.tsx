@@ -1,0 +1,184 @@
+// The company's webhooks with their last results. Owners manage their own here, and only see the operator's.
+
+import type { VNode } from "preact";
+import { useEffect, useState } from "preact/hooks";
+import { call, Refusal, refresh, type Schemas, useGet } from "../lib/api";
+import { useApp } from "../lib/context";
+import { Copy } from "../lib/copy";
+import { Action, Field, Form, Message } from "../lib/form";
+import { dateTime } from "../lib/format";
+import { Card, Dialog, Loaded, toast } from "../lib/ui";
+import { problem, word } from "../lib/words";
+import { t } from "./webhooks-texts";
+
+type Webhook = Schemas["Webhook"];
+
+const allKinds = ["day", "correction", "decision", "adjustment", "period", "erasure", "retention"];
+const maxWebhooks = 5;
+
+/** A newer node may name a kind or an outcome that this page has no text for. */
+const label = (name: string): string => t.maybe(name) ?? name;
+
+/** The form disappears, and would take the focus with it. */
+const focusCopy = (element: HTMLElement | null): void => element?.querySelector("button")?.focus();
+
+function Editor({ old, all = [], onClose }: { old?: Webhook; all?: Webhook[]; onClose(): void }): VNode {
+  const [kinds, setKinds] = useState(old?.kinds ?? allKinds);
+  const [secret, setSecret] = useState<string>();
+  const save = async (value: (name: string) => string): Promise<void> => {
+    if (!kinds.length) throw new Message(t("no_kinds"));
+    const target = { url: value("url"), kinds };
+    if (old) {
+      await call("put", "/v1/webhooks/{webhook}", { webhook: old.webhook }, target).finally(refresh);
+      toast(word("saved"));
+      onClose();
+      return;
+    }
+    const webhook = value("webhook");
+    if (all.some((other) => other.webhook === webhook)) throw new Message(t("taken"));
+    if (all.filter((other) => !other.operator).length >= maxWebhooks) throw new Message(t("limit"));
+    const added = await call("post", "/v1/webhooks", {}, { webhook, ...target }).finally(refresh);
+    setSecret(added.secret);
+  };
+  const toggle = (kind: string): void =>
+    setKinds((chosen) => (chosen.includes(kind) ? chosen.filter((one) => one !== kind) : [...chosen, kind]));
+  return (
+    <Dialog title={old?.webhook ?? t("add")} onClose={onClose}>
+      {secret ? (
+        <div class="stack" ref={focusCopy}>
+          <p role="alert" class="notice wait">
+            {t("once")}
+          </p>
+          <Copy text={secret} />
+        </div>
+      ) : (
+        <Form
+          onSubmit={save}
+          onCancel={onClose}
+          explain={({ code, field }) => (code === "conflict" && !field ? t("upgrading") : undefined)}
+        >
+          {!old && (
+            <Field label={word("name")} hint={t("name_hint")}>
+              <input name="webhook" required maxLength={64} autocomplete="off" dir="ltr" />
+            </Field>
+          )}
+          <Field label={t("url")} hint={t("url_hint")}>
+            <input name="url" type="url" required maxLength={2000} autocomplete="off" dir="ltr" defaultValue={old?.url} />
+          </Field>
+          <fieldset class="choices">
+            <legend>{t("kinds")}</legend>
+            {allKinds.map((kind) => (
+              <label key={kind} class="check">
+                <input type="checkbox" checked={kinds.includes(kind)} onChange={() => toggle(kind)} />
+                {label(kind)}
+              </label>
+            ))}
+          </fieldset>
+        </Form>
+      )}
+    </Dialog>
+  );
+}
+
+function Buttons({ hook }: { hook: Webhook }): VNode {
+  const { webhook, url = "", kinds } = hook;
+  const [editing, setEditing] = useState(false);
+  const which = <span class="unseen"> {webhook}</span>;
+  const test = (): Promise<unknown> => call("post", "/v1/webhooks/{webhook}/test", { webhook }, {}).finally(refresh);
+  const resume = (): Promise<unknown> => call("put", "/v1/webhooks/{webhook}", { webhook }, { url, kinds }).finally(refresh);
+  const remove = (): Promise<unknown> => call("delete", "/v1/webhooks/{webhook}", { webhook }).finally(refresh);
+  return (
+    <div class="row">
+      {!hook.disabled && (
+        <Action run={test} explain={({ code }) => (code === "rate_limited" ? t("too_soon") : undefined)}>
+          {t("send_test")}
+          {which}
+        </Action>
+      )}
+      {(hook.disabled || hook.waiting + hook.given_up > 0) && (
+        <Action run={resume}>
+          {t("resume")}
+          {which}
+        </Action>
+      )}
+      <button type="button" onClick={() => setEditing(true)}>
+        {word("edit")}
+        {which}
+      </button>
+      <Action class="danger" run={() => confirm(t("sure", { name: webhook })) && remove()}>
+        {word("remove")}
+        {which}
+      </Action>
+      {editing && <Editor old={hook} onClose={() => setEditing(false)} />}
+    </div>
+  );
+}
+
+function Details({ hook }: { hook: Webhook }): VNode {
+  const { zone } = useApp().company;
+  const maker = hook.made_by_name ?? hook.made_by;
+  const facts = [
+    hook.operator && t("operator"),
+    maker && t("made", { name: maker }),
+    hook.made_at && dateTime(hook.made_at, zone),
+    hook.waiting && t("waiting", { number: hook.waiting }),
+    hook.given_up && t("given_up", { number: hook.given_up }),
+  ];
+  return (
+    <Card title={hook.webhook}>
+      <div class="stack">
+        {hook.url && <Copy text={hook.url} />}
+        <p>{hook.kinds.map(label).join(" · ")}</p>
+        <small>{facts.filter(Boolean).join(" · ")}</small>
+        {hook.disabled && <p class="notice bad">{t("disabled")}</p>}
+        {!hook.operator && <Buttons hook={hook} />}
+        {hook.testing && !hook.disabled && <p role="status">{t("testing")}</p>}
+        {hook.results.length > 0 && (
+          <ol class="list" aria-label={t("results")}>
+            {hook.results.map(({ at, seq, kind, outcome, status }) => (
+              <li key={at + seq}>
+                <span>{[label(kind), label(outcome), status && `HTTP ${status}`].filter(Boolean).join(" · ")}</span>
+                <small>{dateTime(at, zone)}</small>
+              </li>
+            ))}
+          </ol>
+        )}
+      </div>
+    </Card>
+  );
+}
+
+export function Webhooks(): VNode {
+  const load = useGet("/v1/webhooks");
+  const [adding, setAdding] = useState(false);
+  const testing = load.data?.webhooks.some((hook) => hook.testing && !hook.disabled);
+  // A test is no change in the feed, so no event announces its result.
+  useEffect(() => {
+    const timer = testing ? setInterval(refresh, 2000) : undefined;
+    return () => clearInterval(timer);
+  }, [testing]);
+  const status = load.error instanceof Refusal && load.error.problem.status;
+  if (status === 403) return <p class="card empty">{problem("forbidden")}</p>;
+  if (status === 404) return <p class="card empty">{t("upgrading")}</p>; // a node of an older release has answered
+  const add = (
+    <button type="button" class="primary" onClick={() => setAdding(true)}>
+      {t("add")}
+    </button>
+  );
+  return (
+    <Loaded from={load}>
+      {({ webhooks }) => (
+        <>
+          <Card title={t("title")} actions={add}>
+            <p class="soft">{t("hint")}</p>
+            {!webhooks.length && <p class="empty">{t("none")}</p>}
+            {adding && <Editor all={webhooks} onClose={() => setAdding(false)} />}
+          </Card>
+          {webhooks.map((hook) => (
+            <Details key={hook.webhook} hook={hook} />
+          ))}
+        </>
+      )}
+    </Loaded>
+  );
+}
