@@ -10,7 +10,7 @@ var mayImport = map[string][]string{
 		"node/internal/access/signin", "node/internal/leave/ledger", "node/internal/notify", "node/internal/routing",
 		"node/internal/routing/forward", "node/internal/seal/sealing", "node/internal/store", "node/internal/store/dbconn",
 		"node/internal/store/optional", "node/listener", "node/peer/...", "node/punch", "node/rehome", "node/sources",
-		"node/timesheet", "node/web", "node/zone", "region/...",
+		"node/timesheet", "node/web", "node/zone", "region/...", "node/internal/payroll/webhooks",
 	},
 	"node/cmd/punchclock": {
 		"node", "node/adminapi", "node/attendance", "node/auth", "node/backup", "node/board", "node/canary", "node/certs",
@@ -35,7 +35,7 @@ var mayImport = map[string][]string{
 	"node/terminal":   {"node/internal/files/table", "node/punch", "node/spreadsheet", "node/zone"},
 	"node/feed": {
 		"node/attendance", "node/internal/files/table", "node/internal/leave/ledger", "node/internal/payroll/feedgap",
-		"node/internal/store/optional", "node/punch",
+		"node/internal/store/optional", "node/punch", "node/internal/payroll/webhooks",
 	},
 	"node/timesheet": {
 		"node/attendance", "node/internal/leave/ledger", "node/internal/people/employment", "node/internal/store/fairshare",
@@ -58,7 +58,7 @@ var mayImport = map[string][]string{
 		"node/internal/payroll", "node/internal/people", "node/internal/people/employment", "node/internal/rota",
 		"node/internal/routing/forward", "node/internal/seal", "node/internal/seal/inspection", "node/internal/seal/sealing",
 		"node/internal/store", "node/internal/store/fairshare", "node/internal/store/optional", "node/punch", "node/roster",
-		"node/terminal", "node/timesheet", "node/zone", "region",
+		"node/terminal", "node/timesheet", "node/zone", "region", "node/internal/payroll/webhooks",
 	},
 	"node/adminapi": {"node/punch", "region"},
 	"node/console":  {"node/adminapi", "node/internal/routing", "node/peer/peerpb", "region"},
@@ -80,7 +80,7 @@ var mayImport = map[string][]string{
 		"node/internal/seal", "node/internal/seal/inspection", "node/internal/seal/sealing", "node/internal/store",
 		"node/internal/store/compact", "node/internal/store/dbconn", "node/internal/store/fairshare",
 		"node/internal/store/optional", "node/internal/store/readbatch", "node/internal/store/storedrules", "node/punch", "node/roster", "node/timesheet",
-		"node/zone", "region",
+		"node/zone", "region", "node/internal/payroll/webhooks",
 	},
 	"node/health":   {"region"},
 	"node/controls": {"node/health", "node/internal/routing", "node/punch", "region"},
@@ -113,7 +113,7 @@ var mayImport = map[string][]string{
 		"node/internal/notify", "node/internal/payroll", "node/internal/people", "node/internal/people/names",
 		"node/internal/rota", "node/internal/seal/inspection", "node/internal/seal/sealing", "node/internal/store/dbconn",
 		"node/internal/store/optional", "node/internal/store/storedrules", "node/punch", "node/roster", "node/timesheet",
-		"region",
+		"region", "node/internal/payroll/webhooks",
 	},
 	"node/internal/store/optional":    {"node/attendance", "node/enrol", "node/internal/leave/ledger", "node/internal/store/storedrules", "node/punch", "region"},
 	"node/internal/store/compact":     {},
@@ -151,7 +151,8 @@ var mayImport = map[string][]string{
 		"node/attendance", "node/board", "node/internal/api/etag", "node/internal/company/settings", "node/internal/days",
 		"node/internal/files/table", "node/internal/files/xlsx", "node/punch", "node/timesheet",
 	},
-	"node/internal/seal": {"node/attendance", "node/punch", "node/timesheet", "node/zone"},
+	"node/internal/payroll/webhooks": {"node/punch"},
+	"node/internal/seal":             {"node/attendance", "node/punch", "node/timesheet", "node/zone"},
 	"node/internal/seal/sealing": {
 		"node/attendance", "node/internal/seal", "node/internal/store/fairshare", "node/internal/store/lookback", "node/punch",
 	},
@@ -232,7 +233,7 @@ var mayImport = map[string][]string{
 	// The test kit. The tests of crdb import testdb, so testdb must not import crdb.
 	"node/internal/testkit": {
 		"node", "node/auth", "node/board", "node/config", "node/crdb", "node/enrol", "node/internal/firstrun",
-		"node/internal/seal/sealing", "node/internal/testkit/testdb", "node/lab/cluster",
+		"node/internal/seal/sealing", "node/internal/testkit/testdb", "node/lab/cluster", "node/internal/payroll/webhooks",
 	},
 	"node/internal/testkit/testdb":            {"node/internal/testkit/sqlrelay", "node/lab/cluster"},
 	"node/internal/testkit/testdb/withserver": {"node/lab/cluster"},
@@ -299,7 +300,7 @@ var testsMayImport = map[string][]string{
 
 	"node/internal/store/storedrules": {"node/attendance", "node/internal/..."},
 	"node/internal/api/apitest": {
-		"node/attendance", "node/internal/...", "node/lab/cluster", "node/lab/mailbox", "node/lab/mailsink", "node/lab/passkey",
+		"node/attendance", "node/feed", "node/internal/...", "node/lab/cluster", "node/lab/mailbox", "node/lab/mailsink", "node/lab/passkey",
 		"node/roster",
 	},
 	"node/internal/payroll/paytest":  {"node/internal/api/apitest", "node/zone"},

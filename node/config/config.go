@@ -62,7 +62,7 @@ type Node struct {
 
 	AssetBaseURL string `help:"Base URL of a content delivery network, such as https://cdn.example.com. The pages load their scripts and styles from its /assets/, which it fetches from a node. Without it they come from the node of the page."`
 
-	WebhookPrivate bool `help:"Deliver webhooks to private addresses and over plain HTTP too. An operator who adds a webhook can then reach the network of the nodes."`
+	WebhookPrivate bool `help:"Deliver the operator's webhooks to private addresses and over plain HTTP too. An operator who adds a webhook can then reach the network of the nodes. Webhooks that are added in Settings or by API never can."`
 
 	Development bool   `help:"Accept development tokens, and token keys over plain http. Never use it in production."`
 	Insecure    bool   `help:"Run peer RPC, gossip and the database connection without TLS or keys. Allowed on loopback addresses only, and not together with a certificate or key."`

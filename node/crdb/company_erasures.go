@@ -166,6 +166,9 @@ func removeRows(ctx context.Context, v *companyView, employees ...string) (done 
 	if done["seals"], err = v.removeStatements(ctx, seal.Erased, ofEmployee, employees); err != nil {
 		return nil, err
 	}
+	if err := forgetWebhookMakers(ctx, v, employees); err != nil {
+		return nil, err
+	}
 	done["sessions"], err = forgetSessions(ctx, v, employees)
 	return done, err
 }

@@ -72,6 +72,7 @@ var companyTables = []companyTable{
 	{"sources", "source", "", notPersonal, ""},
 	{"audit", "done_at, audit_id", `(` + bareActor + ` = ANY ($4::text[]) OR t.author = ANY ($4::text[]) OR ` + auditSubject + `)`,
 		treated, `t.done_at < $4::date`},
+	// A webhook is about no employee, but removeRows clears the id of its maker.
 	{"webhooks", "webhook", "", notPersonal, ""},
 	{"deliveries", "webhook, seq", ofEmployee, treated, `t.changed_at < $4::date`},
 	// A finished tombstone is deleted once its time span has expired and no day is left that it protects from folds.

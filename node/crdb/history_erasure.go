@@ -53,6 +53,9 @@ func forgetLeftovers(ctx context.Context, v *companyView, _ sheetLock) error {
 	if _, err := v.removeStatements(ctx, seal.Erased, ofErased); err != nil {
 		return err
 	}
+	if err := forgetErasedWebhookMakers(ctx, v); err != nil {
+		return err
+	}
 	const pseudonyms = `(SELECT e.employee_id FROM erasures AS e WHERE HERE(e) AND e.since = e.until AND e.employee_id <> '')`
 	if _, err := v.exec(ctx, `UPDATE audit AS t SET actor = '(erased)', author = '' WHERE HERE(t) AND t.author NOT IN ('', '`+ownEntry+`')
 		AND t.done_at IN (SELECT t.done_at FROM audit AS t WHERE HERE(t) AND t.author = '`+ownEntry+`' AND `+auditPerson+` IN `+pseudonyms+`)`); err != nil {

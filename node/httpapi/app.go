@@ -37,6 +37,7 @@ func (a *API) appRoutes() []route {
 		a.ownRoutes(),
 		a.staffRoutes(),
 		a.visitRoutes(),
+		a.webhookRoutes(),
 	)
 }
 

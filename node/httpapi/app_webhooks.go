@@ -11,11 +11,11 @@ import (
 
 func (a *API) webhookRoutes() []route {
 	return []route{
-		a.appRoute("GET /v1/webhooks", auth.AssignRoles, a.listWebhooks),
-		a.appRoute("POST /v1/webhooks", auth.AssignRoles, a.addWebhook),
-		a.appRoute("PUT /v1/webhooks/{webhook}", auth.AssignRoles, a.changeWebhook),
-		a.appRoute("DELETE /v1/webhooks/{webhook}", auth.AssignRoles, a.removeWebhook),
-		a.appRoute("POST /v1/webhooks/{webhook}/test", auth.AssignRoles, a.testWebhook),
+		a.appRoute("GET /v1/webhooks", auth.AssignRoles, ofRecord, a.listWebhooks),
+		a.appRoute("POST /v1/webhooks", auth.AssignRoles, ofRecord, a.addWebhook),
+		a.appRoute("PUT /v1/webhooks/{webhook}", auth.AssignRoles, ofRecord, a.changeWebhook),
+		a.appRoute("DELETE /v1/webhooks/{webhook}", auth.AssignRoles, ofRecord, a.removeWebhook),
+		a.appRoute("POST /v1/webhooks/{webhook}/test", auth.AssignRoles, ofRecord, a.testWebhook),
 	}
 }
 

@@ -6,6 +6,7 @@ import (
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/notify"
+	"github.com/punchclock/punchclock/node/internal/payroll/webhooks"
 	"github.com/punchclock/punchclock/node/internal/people/names"
 	"github.com/punchclock/punchclock/node/internal/seal/inspection"
 	"github.com/punchclock/punchclock/node/internal/seal/sealing"
@@ -25,6 +26,7 @@ type Store interface {
 	rotaStore
 	sealing.Store
 	inspection.Store
+	webhooks.Store
 	visitStore
 	upgradeStore
 	zoneStore

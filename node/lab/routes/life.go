@@ -104,6 +104,12 @@ var Life = []Step{
 	{8, "{inspector}", "GET /v1/inspection/statements/first?company={company}", ""},
 	{1, "owner", "GET /v1/inspections", ""},
 	{4, "owner", "DELETE /v1/inspections/{inspection}", ""},
+	// The host has an empty label, so a node neither asks a name server for it nor connects to anything.
+	{5, "owner", "POST /v1/webhooks", `{"webhook":"hr","url":"https://hr..invalid/in","kinds":["retention"]}`},
+	{4, "owner", "PUT /v1/webhooks/hr", `{"url":"https://hr..invalid/in","kinds":["erasure"]}`},
+	{1, "owner", "GET /v1/webhooks", ""},
+	{4, "owner", "POST /v1/webhooks/hr/test", `{}`},
+	{4, "owner", "DELETE /v1/webhooks/hr", ""},
 	{6, "lead", "POST /v1/corrections", `{"id":"{other}","employee":"anna","op":"add","kind":"out","at":"{-10}T17:00:00Z","reason":"forgot"}`},
 	{5, "owner", "GET /v1/pay-runs/adjustments?date={-9}", ""},
 	{5, "owner", "GET /v1/pay-runs/checklist?date={-10}", ""},

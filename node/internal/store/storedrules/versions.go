@@ -170,6 +170,12 @@ var (
 		Consequence: "They see nobody, and an identity provider cannot sign them in, not even to punch.",
 		Advice:      "Give each of them one team, or the whole company.",
 	}
+	OwnersWebhooks = &Feature{
+		Version: 3,
+		Effect:  Ignored, What: "webhooks that owners have added",
+		Consequence: "They get no deliveries, and owners cannot see or remove them. They catch up after the next upgrade.",
+		Advice:      "Have their receivers read the change feed until then, or replace them with `punchclock webhook remove` and `add`.",
+	}
 	// RestoredFeeds is only a note, because it stays for good and matters only until each consumer has read once.
 	RestoredFeeds = &Feature{
 		Version: 3,
@@ -220,5 +226,5 @@ func ReleaseNames() string {
 }
 
 func all() []*Feature {
-	return slices.Concat([]*Feature{Newer}, Features, []*Feature{Credentials, DependentSessions, SiteManagers, RestoredFeeds})
+	return slices.Concat([]*Feature{Newer}, Features, []*Feature{Credentials, DependentSessions, SiteManagers, OwnersWebhooks, RestoredFeeds})
 }

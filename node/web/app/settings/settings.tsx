@@ -13,6 +13,7 @@ import { PayRules } from "./rules";
 import { Sites } from "./sites";
 import { t } from "./texts";
 import { useAll } from "./versions";
+import { Webhooks } from "./webhooks";
 import "./settings.css";
 
 const tabs = [
@@ -25,6 +26,7 @@ const tabs = [
   ["leave", Allowances],
   ["devices", Devices],
   ["inspection", Inspection],
+  ["webhooks", Webhooks],
 ] as const;
 
 export function Settings(): VNode {
@@ -37,7 +39,7 @@ export function Settings(): VNode {
       <div class="stack settings">
         <nav class="tabs" aria-label={t("settings")}>
           {tabs
-            .filter(([name]) => owner || name !== "inspection")
+            .filter(([name]) => owner || (name !== "inspection" && name !== "webhooks"))
             .map(([name]) => (
               <Link key={name} to={`/board/settings/${name}`} current={name === current}>
                 {t(name)}

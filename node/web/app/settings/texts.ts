@@ -316,6 +316,7 @@ export const t = texts({
   ],
 
   leave: ["Leave", "Abwesenheiten", "Ausencias", "الإجازات"],
+  webhooks: ["Webhooks", "Webhooks", "Webhooks", "خطافات الويب"],
   inspection: ["Inspection", "Prüfung", "Inspección", "التفتيش"],
   devices: ["Kiosks and terminals", "Kioske und Terminals", "Quioscos y terminales", "الأكشاك وأجهزة الحضور"],
   devices_hint: [

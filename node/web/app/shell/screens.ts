@@ -68,6 +68,7 @@ const settingsHelp = new Map([
   ["leave", "leave"],
   ["devices", "kiosk"],
   ["inspection", "owner#inspections"],
+  ["webhooks", "settings#webhooks"],
 ]);
 
 /** Returns the help page for the path segments after /board. */
