@@ -2,7 +2,7 @@ paths:
   /v1/invitations:
     post:
       operationId: invitePeople
-      tags: [sign-in]
+      tags: [Access]
       summary: Make sign-in codes for people on the roster
       description: |
         Each code works once, within 7 days. A code made by an owner or an operator follows the person's roles. Another
@@ -24,7 +24,7 @@ paths:
       - {name: employee, in: path, required: true, description: The person., schema: {$ref: "#/components/schemas/EmployeeID"}}
     get:
       operationId: getRoles
-      tags: [sign-in]
+      tags: [Access]
       summary: Read a person's roles
       description: |
         For those who may read the roster.
@@ -38,7 +38,7 @@ paths:
         default: {$ref: "#/components/responses/Refused"}
     put:
       operationId: setRoles
-      tags: [sign-in]
+      tags: [Access]
       summary: Replace a person's roles
       parameters:
         - {name: If-Match, in: header, description: The ETag of the roles. A stale one gets 412., schema: {type: string}}
@@ -63,7 +63,7 @@ paths:
       - {name: employee, in: path, required: true, description: The person., schema: {$ref: "#/components/schemas/EmployeeID"}}
     get:
       operationId: listDevices
-      tags: [sign-in]
+      tags: [Access]
       summary: List a person's sessions and unused codes
       description: |
         For managers of the company and operators. Links and identity providers' tokens are not listed.
@@ -76,7 +76,7 @@ paths:
         default: {$ref: "#/components/responses/Refused"}
     delete:
       operationId: signOutDevices
-      tags: [sign-in]
+      tags: [Access]
       summary: Sign a person out everywhere
       description: |
         Ends links, codes and sessions, except the session of this request. Only owners and operators sign out payroll or an owner.
@@ -90,7 +90,7 @@ paths:
   /v1/kiosks:
     get:
       operationId: listKiosks
-      tags: [sign-in]
+      tags: [Access]
       summary: List the sessions and unused codes of kiosks
       description: |
         For managers of the company and operators.

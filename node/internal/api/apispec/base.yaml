@@ -94,14 +94,42 @@ servers:
 security:
   - token: []
 tags:
-  - name: punches
+  - name: Punches
     description: Recording punches and reading them back.
-  - name: attendance
-    description: Days, totals and completeness, derived from punches.
-  - name: sign-in
-    description: One-time codes and sessions, for people and kiosks without an identity provider.
-  - name: service
-    description: About the service itself.
+  - name: People
+    description: Employees, their badges and work patterns, and imports of the roster.
+  - name: Shifts
+    description: Planned shifts, offers of open shifts, and calendar feeds.
+  - name: Days
+    description: Who is in, and the days, timesheets and totals that are derived from punches.
+  - name: Corrections
+    description: Corrections of punches, and decisions about requested corrections.
+  - name: Leave
+    description: Leave requests, allowances, balances, flexitime and payouts.
+  - name: Payroll
+    description: Pay periods, pay runs, and files for payroll systems.
+  - name: Exports
+    description: Exports of attendance, and the feed of changes.
+  - name: Webhooks
+    description: Subscribing to changes, and the deliveries that a subscriber receives.
+  - name: Seals
+    description: Signed records of closed periods, and inspectors' links.
+  - name: Company
+    description: A company's profile, presets, holidays and history.
+  - name: Devices
+    description: Kiosks, terminals and other sources of punches.
+  - name: Self-service
+    description: What an employee's own page reads and sends.
+  - name: Credentials
+    description: API keys, and the list of everything that gives access to a company.
+  - name: Access
+    description: Roles, invitations, and signing other people out.
+  - name: Sign-in
+    description: Signing in by code, e-mail, passkey or identity provider.
+  - name: Mail
+    description: Invitations by e-mail, and subscriptions to notifications.
+  - name: Service
+    description: Regions, health checks and the OpenAPI document.
 paths:
 components:
   securitySchemes:

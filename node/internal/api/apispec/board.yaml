@@ -2,7 +2,7 @@ paths:
   /v1/days:
     get:
       operationId: readBoard
-      tags: [attendance]
+      tags: [Days]
       summary: The board of a date
       description: |
         Who is in, who is late, and how many employees have each status. Employees come in the order of their ids. The
@@ -64,7 +64,7 @@ paths:
   /v1/days/events:
     get:
       operationId: watchBoard
-      tags: [attendance]
+      tags: [Days]
       summary: Hear when the board changes
       description: |
         Server-sent events. Each one says that days, corrections or periods of the company have changed, and holds the
@@ -94,7 +94,7 @@ paths:
   /v1/sources:
     get:
       operationId: readSources
-      tags: [attendance]
+      tags: [Devices]
       summary: What is outstanding
       description: |
         Every source of punches, up to when its punches have arrived, and which sources hold the date back. At most 10,000

@@ -2,7 +2,7 @@ paths:
   /v1/company:
     get:
       operationId: readCompany
-      tags: [attendance]
+      tags: [Company]
       summary: The company's profile
       description: For every role.
       parameters:
@@ -18,7 +18,7 @@ paths:
         default: {$ref: "#/components/responses/Refused"}
     put:
       operationId: changeCompany
-      tags: [attendance]
+      tags: [Company]
       summary: Change the company's profile
       description: |
         Members that are left out stay as they are. `zone`, `week_start`, `preset`, `self_approval` and `workplace` change the settings from today on,
@@ -41,7 +41,7 @@ paths:
   /v1/company/holidays:
     post:
       operationId: addCountryHolidays
-      tags: [attendance]
+      tags: [Company]
       summary: Add a country's public holidays
       description: |
         Adds this year and the next two to the company's calendar, and keeps the dates that it already has. A company without a
@@ -67,7 +67,7 @@ paths:
   /v1/presets:
     get:
       operationId: listPresets
-      tags: [attendance]
+      tags: [Company]
       summary: Starting values for pay rules
       description: |
         For managers, `payroll` and operators.
@@ -81,7 +81,7 @@ paths:
   /v1/countries:
     get:
       operationId: listCountries
-      tags: [attendance]
+      tags: [Company]
       summary: Countries and subdivisions with known holidays
       description: |
         For managers, `payroll` and operators.
@@ -95,7 +95,7 @@ paths:
   /v1/restore:
     get:
       operationId: readRestore
-      tags: [attendance]
+      tags: [Company]
       summary: What a restore of the database has lost
       description: |
         After a restore, dates wait for the source `restored-backup` until it is retired. For owners and operators.
@@ -109,7 +109,7 @@ paths:
   /v1/source-names:
     get:
       operationId: listSourceNames
-      tags: [attendance]
+      tags: [Devices]
       summary: Display names of sources
       description: |
         `/v1/sources` has their last contact. For managers, `payroll` and operators.
@@ -131,7 +131,7 @@ paths:
         schema: {$ref: "#/components/schemas/Name"}
     put:
       operationId: nameSource
-      tags: [attendance]
+      tags: [Devices]
       summary: Name a source
       description: |
         A company's ids and names may take 64 KiB in all. For managers of the company and operators.
@@ -146,7 +146,7 @@ paths:
         default: {$ref: "#/components/responses/Refused"}
     delete:
       operationId: forgetSourceName
-      tags: [attendance]
+      tags: [Devices]
       summary: Forget a source's name
       description: |
         This does not end its sessions. For managers of the company and operators.
@@ -157,7 +157,7 @@ paths:
   /v1/sources/{source}:
     delete:
       operationId: retireSource
-      tags: [attendance]
+      tags: [Devices]
       summary: Stop waiting for a source
       description: |
         Its recorded punches, name and sessions stay, and its next report brings it back. A source that has reported

@@ -2,7 +2,7 @@ paths:
   /v1/corrections:
     post:
       operationId: correct
-      tags: [attendance]
+      tags: [Corrections]
       summary: Correct a day, or ask for it
       description: |
         A manager's correction counts at once. An employee's is a request that a manager decides. Corrections are never
@@ -57,7 +57,7 @@ paths:
         "503": {$ref: "#/components/responses/Unavailable"}
     get:
       operationId: listCorrections
-      tags: [attendance]
+      tags: [Corrections]
       summary: Corrections and requests, the oldest first
       parameters:
         - {$ref: "#/components/parameters/Team"}
@@ -113,7 +113,7 @@ paths:
         schema: {$ref: "#/components/schemas/PunchID"}
     post:
       operationId: decide
-      tags: [attendance]
+      tags: [Corrections]
       summary: Approve or refuse a request
       description: |
         A request is decided once. The same decision by the same caller with the same reason is a replay, and another one
@@ -158,7 +158,7 @@ paths:
         schema: {type: string, format: date}
     get:
       operationId: readHistory
-      tags: [attendance]
+      tags: [Corrections]
       summary: How a day came about
       description: >-
         Every version of the day, its corrections, decisions and adjustments, the oldest first. A correction is listed

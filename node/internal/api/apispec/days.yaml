@@ -4,7 +4,7 @@ paths:
       - {$ref: "#/components/parameters/Employee"}
     get:
       operationId: readDays
-      tags: [attendance]
+      tags: [Days]
       summary: The days of an employee
       parameters:
         - {$ref: "#/components/parameters/FromDate"}
@@ -31,7 +31,7 @@ paths:
   /v1/totals:
     get:
       operationId: readTotals
-      tags: [attendance]
+      tags: [Days]
       summary: The timesheet of a span of dates
       description: |
         The sums of each employee, exactly and rounded, in the order of the employees' ids. `adjustments` are the
@@ -69,7 +69,7 @@ paths:
   /v1/flexitime:
     get:
       operationId: readFlexitime
-      tags: [attendance]
+      tags: [Leave]
       summary: Running flexitime balances
       description: |
         Lists the employees whose account was opened by `date`, in the order of their ids. Employees read their own. Each

@@ -5,7 +5,7 @@ paths:
       - {name: date, in: path, required: true, description: The work date., schema: {type: string, format: date}}
     get:
       operationId: explainDay
-      tags: [attendance]
+      tags: [Days]
       summary: Why a day has its hours
       description: |
         Computes the day from its punches now, and lists who sent each, the corrections, and every rule that applied.
@@ -21,7 +21,7 @@ paths:
   /v1/missing-clock-outs:
     get:
       operationId: listMissingClockOuts
-      tags: [attendance]
+      tags: [Days]
       summary: Recent days without a clock-out
       description: Covers the 31 dates before today, the latest first, apart from closed pay periods.
       parameters:

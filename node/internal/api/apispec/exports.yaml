@@ -2,7 +2,7 @@ paths:
   /v1/changes:
     get:
       operationId: readChanges
-      tags: [attendance]
+      tags: [Exports]
       summary: What has changed, in order
       description: |
         The changes of the company after a number, in order and with none left out. Each one holds the whole day, correction,
@@ -53,7 +53,7 @@ paths:
         schema: {type: string, enum: [punches, days, totals]}
     get:
       operationId: export
-      tags: [attendance]
+      tags: [Exports]
       summary: Punches, days or totals as a file
       description: |
         The rows are streamed. The last line says how many rows there are and up to when they are complete. A file

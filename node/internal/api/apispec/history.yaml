@@ -2,7 +2,7 @@ paths:
   /v1/history:
     get:
       operationId: listHistory
-      tags: [attendance]
+      tags: [Company]
       summary: Who changed what
       description: |
         The audit log, the newest first. Owners and operators read all of it, and so do the managers of a company without

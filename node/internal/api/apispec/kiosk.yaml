@@ -2,7 +2,7 @@ paths:
   /v1/people:
     get:
       operationId: listPeople
-      tags: [service]
+      tags: [Devices]
       summary: Whom a kiosk greets
       description: |
         The employees of the present with the badges that they hold now, in the order of their ids. A kiosk keeps the
@@ -37,7 +37,7 @@ paths:
       - {$ref: "#/components/parameters/Employee"}
     post:
       operationId: checkPIN
-      tags: [service]
+      tags: [Devices]
       summary: Is this the PIN of the employee?
       description: |
         For a person who types a number at a kiosk. An employee without a PIN needs none, and every PIN matches. A node
@@ -85,7 +85,7 @@ paths:
         schema: {$ref: "#/components/schemas/PunchID"}
     get:
       operationId: readPunchDirection
-      tags: [service]
+      tags: [Devices]
       summary: Did this punch clock the employee in or out?
       description: |
         Applies the company's pairing rules to the corrections and the punches of all devices. A punch that an offline

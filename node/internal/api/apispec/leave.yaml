@@ -2,7 +2,7 @@ paths:
   /v1/leave-requests:
     get:
       operationId: listLeaveRequests
-      tags: [attendance]
+      tags: [Leave]
       summary: Leave requests, the newest first
       description: Employees read their own, and the manager of a team reads that team's.
       parameters:
@@ -23,7 +23,7 @@ paths:
         default: {$ref: "#/components/responses/Refused"}
     post:
       operationId: requestLeave
-      tags: [attendance]
+      tags: [Leave]
       summary: Request or enter leave
       description: |
         An employee's request is pending and must name an offered kind. A manager's entry is approved at once, except
@@ -54,7 +54,7 @@ paths:
       - {name: id, in: path, required: true, description: The id of the request., schema: {$ref: "#/components/schemas/PunchID"}}
     post:
       operationId: decideLeave
-      tags: [attendance]
+      tags: [Leave]
       summary: Approve, decline or cancel leave
       description: |
         Approving writes absences with the id `request:ID` in the same transaction, and cancelling removes them.
@@ -77,7 +77,7 @@ paths:
       - {$ref: "#/components/parameters/Employee"}
     get:
       operationId: readLeaveBalances
-      tags: [attendance]
+      tags: [Leave]
       summary: A person's leave balances
       description: Counts the working days of all absences in a calendar year, including future and imported ones.
       parameters:
@@ -96,7 +96,7 @@ paths:
       - {$ref: "#/components/parameters/Employee"}
     get:
       operationId: readPersonalAllowances
-      tags: [attendance]
+      tags: [Leave]
       summary: A person's own allowances
       parameters:
         - {$ref: "#/components/parameters/IfNoneMatch"}
@@ -110,7 +110,7 @@ paths:
         default: {$ref: "#/components/responses/Refused"}
     put:
       operationId: putPersonalAllowances
-      tags: [attendance]
+      tags: [Leave]
       summary: Replace a person's own allowances
       description: Kinds that are not listed follow the company's allowances.
       parameters:
@@ -126,7 +126,7 @@ paths:
   /v1/leave-allowances:
     get:
       operationId: readAllowances
-      tags: [attendance]
+      tags: [Leave]
       summary: The company's kinds of leave and their allowances
       parameters:
         - {$ref: "#/components/parameters/IfNoneMatch"}
@@ -140,7 +140,7 @@ paths:
         default: {$ref: "#/components/responses/Refused"}
     put:
       operationId: putAllowances
-      tags: [attendance]
+      tags: [Leave]
       summary: Replace the company's allowances
       parameters:
         - {$ref: "#/components/parameters/IfMatch"}

@@ -4,7 +4,7 @@ paths:
       - {$ref: "#/components/parameters/Employee"}
     post:
       operationId: addBalanceEntry
-      tags: [attendance]
+      tags: [Leave]
       summary: Pay out or correct leave or flexitime
       description: |
         A date in a closed period is a conflict, and so is an id that the person has with other content. An entry may take
@@ -23,7 +23,7 @@ paths:
       - {name: id, in: path, required: true, description: The id of the entry., schema: {$ref: "#/components/schemas/PunchID"}}
     delete:
       operationId: removeBalanceEntry
-      tags: [attendance]
+      tags: [Leave]
       summary: Take back a payout or a manual entry
       description: An entry in a closed period is a conflict.
       responses:
@@ -32,7 +32,7 @@ paths:
   /v1/payouts:
     get:
       operationId: listPayouts
-      tags: [attendance]
+      tags: [Leave]
       summary: Payouts of leave and flexitime, by employee
       parameters:
         - {name: from, in: query, required: true, description: The first date., schema: {type: string, format: date}}

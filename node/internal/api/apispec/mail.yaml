@@ -2,7 +2,7 @@ paths:
   /v1/mail:
     get:
       operationId: getMail
-      tags: [sign-in]
+      tags: [Mail]
       summary: Find out whether e-mail is set up
       description: For those who may invite people.
       responses:
@@ -19,7 +19,7 @@ paths:
   /v1/mail/invitations:
     post:
       operationId: inviteByMail
-      tags: [sign-in]
+      tags: [Mail]
       summary: Send sign-in links by e-mail
       description: |
         Like `POST /v1/invitations`, but each code goes to the person's address in the background. Inviting someone again
@@ -47,7 +47,7 @@ paths:
       - {name: key, in: query, required: true, description: The key from the link in a message., schema: {type: string}}
     get:
       operationId: getSubscription
-      tags: [sign-in]
+      tags: [Mail]
       summary: Show a person's e-mail preference
       description: The link in each message leads here. Opening it changes nothing.
       security: []
@@ -57,7 +57,7 @@ paths:
         default: {$ref: "#/components/responses/Refused"}
     post:
       operationId: changeSubscription
-      tags: [sign-in]
+      tags: [Mail]
       summary: Unsubscribe, subscribe again or choose a language
       description: Without `choice` this is the one-click unsubscription of RFC 8058. The body is ignored.
       security: []

@@ -2,7 +2,7 @@ paths:
   /v1/me:
     get:
       operationId: readMe
-      tags: [attendance]
+      tags: [Self-service]
       summary: One's own days and totals
       parameters:
         - {$ref: "#/components/parameters/FromDate"}
@@ -29,7 +29,7 @@ paths:
   /v1/me/visit:
     get:
       operationId: readVisit
-      tags: [attendance]
+      tags: [Self-service]
       summary: What a phone shows when it opens
       description: The response leaves out the days, the plan and the regions that the caller already has.
       parameters:
@@ -62,7 +62,7 @@ paths:
         schema: {$ref: "#/components/schemas/PunchID"}
     put:
       operationId: addPlace
-      tags: [attendance]
+      tags: [Self-service]
       summary: Say where a punch was made, after the punch
       description: For a position that comes late. The first place of a punch stands.
       requestBody:
@@ -86,7 +86,7 @@ paths:
   /v1/me/code-keys:
     get:
       operationId: readCodeKeys
-      tags: [service]
+      tags: [Devices]
       summary: The keys of the codes for kiosks
       description: |
         An employee who has no badge shows a code to the kiosk. It is `PC.EMPLOYEE.CODE`. CODE is the first 12 digits, in

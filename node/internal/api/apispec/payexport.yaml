@@ -2,7 +2,7 @@ paths:
   /v1/payroll/export:
     get:
       operationId: exportPayroll
-      tags: [attendance]
+      tags: [Payroll]
       summary: Hours to pay, as a workbook or plain CSV
       description: |
         Each person's hours are those of `/v1/totals` plus the adjustments booked on the dates, of which there may be 367.
@@ -32,7 +32,7 @@ paths:
   /v1/payroll/amounts:
     get:
       operationId: listPayAmounts
-      tags: [attendance]
+      tags: [Payroll]
       summary: The amounts that a layout can export
       responses:
         "200":
@@ -49,7 +49,7 @@ paths:
   /v1/payroll/layouts:
     get:
       operationId: listPayLayouts
-      tags: [attendance]
+      tags: [Payroll]
       summary: Saved CSV layouts
       responses:
         "200":
@@ -64,7 +64,7 @@ paths:
       - {name: layout, in: path, required: true, description: An id that the caller chooses., schema: {type: string, pattern: "^[A-Za-z0-9_-]{1,64}$"}}
     put:
       operationId: savePayLayout
-      tags: [attendance]
+      tags: [Payroll]
       summary: Save a CSV layout
       parameters:
         - {name: If-Match, in: header, description: The ETag of the list of layouts. A stale one gets 412., schema: {type: string}}
@@ -83,7 +83,7 @@ paths:
         default: {$ref: "#/components/responses/Refused"}
     delete:
       operationId: removePayLayout
-      tags: [attendance]
+      tags: [Payroll]
       summary: Remove a CSV layout
       parameters:
         - {name: If-Match, in: header, description: The ETag of the list of layouts. A stale one gets 412., schema: {type: string}}

@@ -2,7 +2,7 @@ paths:
   /v1/pay-runs:
     get:
       operationId: listPayRuns
-      tags: [attendance]
+      tags: [Payroll]
       summary: Pay runs
       description: |
         Every date belongs to one run. Stored periods keep their dates. All other runs follow the company's `pay_period`, cut
@@ -22,7 +22,7 @@ paths:
   /v1/pay-runs/checklist:
     get:
       operationId: readPayRunChecklist
-      tags: [attendance]
+      tags: [Payroll]
       summary: What to settle before closing a run
       description: |
         Missing punches and pending requests are advice: they do not prevent a closing. A closed run lists no days or
@@ -41,7 +41,7 @@ paths:
   /v1/pay-runs/adjustments:
     get:
       operationId: listPayRunAdjustments
-      tags: [attendance]
+      tags: [Payroll]
       summary: The adjustments that a run pays, with their causes
       description: |
         For managers of the company, `payroll` and operators.

@@ -2,7 +2,7 @@ paths:
   /v1/periods:
     get:
       operationId: listPeriods
-      tags: [attendance]
+      tags: [Payroll]
       summary: The pay periods, and up to when each is complete
       parameters:
         - {$ref: "#/components/parameters/IfNoneMatch"}
@@ -32,7 +32,7 @@ paths:
         schema: {$ref: "#/components/schemas/Name"}
     put:
       operationId: setPeriod
-      tags: [attendance]
+      tags: [Payroll]
       summary: Declare, close or open a period
       description: |
         What a closed period has paid does not change any more: a later difference is an adjustment in the open period. A

@@ -2,7 +2,7 @@ paths:
   /v1/providers/{provider}:
     get:
       operationId: getProvider
-      tags: [sign-in]
+      tags: [Sign-in]
       summary: Find the sign-in page of an identity provider
       description: Add `redirect_uri`, `state`, `nonce` and a PKCE challenge to `authorize_url`, and open it.
       security: []
@@ -23,7 +23,7 @@ paths:
   /v1/providers/{provider}/token:
     post:
       operationId: exchangeGrant
-      tags: [sign-in]
+      tags: [Sign-in]
       summary: Exchange a provider's code or refresh token
       description: |
         Send either `refresh_token` or the other four fields, in at most 16 KiB. The node adds the client secret and stores

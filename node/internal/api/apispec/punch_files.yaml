@@ -2,7 +2,7 @@ paths:
   /v1/punch-files:
     post:
       operationId: readPunchFile
-      tags: [punches]
+      tags: [Punches]
       summary: Read a file of punches or timecards
       description: |
         Stores nothing: send each `punch` to `POST /v1/punches/batch`. Files and ids are those of `punchclock punches import`.

@@ -2,7 +2,7 @@ paths:
   /v1/punches:
     post:
       operationId: recordPunch
-      tags: [punches]
+      tags: [Punches]
       summary: Record a punch
       description: |
         The answer comes after the punch is committed in the company's home region. To send the same punch again is safe
@@ -63,7 +63,7 @@ paths:
   /v1/punches/batch:
     post:
       operationId: recordBatch
-      tags: [punches]
+      tags: [Punches]
       summary: Record up to 1,000 punches of a device that was offline
       description: |
         Each punch is recorded by itself, and each result is the answer that `POST /v1/punches` would have given. A punch
@@ -105,7 +105,7 @@ paths:
       - {$ref: "#/components/parameters/Employee"}
     get:
       operationId: listPunches
-      tags: [punches]
+      tags: [Punches]
       summary: Read an employee's punches
       description: |
         The punches with `from` <= `punched_at` < `to`, oldest first, up to 500 in an answer. They include every punch
@@ -156,7 +156,7 @@ paths:
         schema: {$ref: "#/components/schemas/PunchID"}
     get:
       operationId: findPunch
-      tags: [punches]
+      tags: [Punches]
       summary: Was it recorded?
       description: |
         The receipt of a punch, or 404 `not_found`. A punch whose request is still under way may be recorded after a 404.
@@ -185,7 +185,7 @@ paths:
         schema: {$ref: "#/components/schemas/Name"}
     post:
       operationId: reportContact
-      tags: [attendance]
+      tags: [Devices]
       summary: This device works
       description: |
         For a device that has had no punch for some minutes. Without it the device counts as silent, and an employee
@@ -208,7 +208,7 @@ paths:
   /v1/regions:
     get:
       operationId: listRegions
-      tags: [service]
+      tags: [Service]
       summary: Regions, their endpoints and states
       description: |
         The cluster as this node sees it, for clients that choose an endpoint. Any endpoint takes any punch; the nearest
@@ -225,7 +225,7 @@ paths:
   /readyz:
     get:
       operationId: getReadiness
-      tags: [service]
+      tags: [Service]
       summary: May this node be sent punches?
       description: |
         For balancers and health checks. A node is not ready while it starts or stops, while its region is out of service,
@@ -247,7 +247,7 @@ paths:
   /writez:
     get:
       operationId: getWritability
-      tags: [service]
+      tags: [Service]
       summary: Can punches be written?
       description: |
         For uptime monitors, not for balancers. It fails while the database commits nothing within four seconds, while
@@ -270,7 +270,7 @@ paths:
   /openapi.yaml:
     get:
       operationId: getDocument
-      tags: [service]
+      tags: [Service]
       summary: This document
       security: []
       responses:

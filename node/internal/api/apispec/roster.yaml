@@ -17,7 +17,7 @@ paths:
         schema: {type: string, enum: [employees, badges, assignments, holidays, absences, schedules, settings]}
     get:
       operationId: readRoster
-      tags: [attendance]
+      tags: [People]
       summary: Who works when
       description: |
         Entries come in the order of their keys, and in the form in which they are sent. PINs are left out: only a hash
@@ -59,7 +59,7 @@ paths:
         "503": {$ref: "#/components/responses/Unavailable"}
     post:
       operationId: changeRoster
-      tags: [attendance]
+      tags: [People]
       summary: Change who works when
       description: |
         Takes an entry, a list of entries, or a file: CSV, an .xlsx workbook, or iCalendar for holidays. The content

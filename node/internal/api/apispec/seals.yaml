@@ -2,7 +2,7 @@ paths:
   /v1/periods/{period}/seal:
     get:
       operationId: readSeal
-      tags: [attendance]
+      tags: [Seals]
       summary: Whether a period is sealed, and who has not confirmed it
       description: For those who may close periods.
       parameters:
@@ -18,7 +18,7 @@ paths:
   /v1/periods/{period}/statements:
     get:
       operationId: exportStatements
-      tags: [attendance]
+      tags: [Seals]
       summary: The sealed file of a period, or of one person in it
       description: |
         For those who may export. It is streamed and audited like an export. While the period is being sealed the response
@@ -37,7 +37,7 @@ paths:
   /v1/me/statements:
     get:
       operationId: listOwnStatements
-      tags: [attendance]
+      tags: [Seals]
       summary: The closed periods, and the caller's statement in each
       responses:
         "200":
@@ -50,7 +50,7 @@ paths:
   /v1/me/statements/{period}:
     get:
       operationId: readOwnStatement
-      tags: [attendance]
+      tags: [Seals]
       summary: The caller's sealed file of a period
       description: |
         It has the caller's statements and the period's reopenings, of which the latest 50, and may have none. The response
@@ -70,7 +70,7 @@ paths:
   /v1/me/statements/{period}/confirmation:
     put:
       operationId: confirmStatement
-      tags: [attendance]
+      tags: [Seals]
       summary: Agree with a statement
       description: The response is 409 unless the entry is the caller's latest of a sealed period. An amendment needs a new confirmation.
       parameters:
@@ -90,7 +90,7 @@ paths:
   /v1/inspections:
     get:
       operationId: listInspections
-      tags: [attendance]
+      tags: [Seals]
       summary: Inspectors' links and their log
       description: For owners and operators.
       responses:
@@ -108,7 +108,7 @@ paths:
         default: {$ref: "#/components/responses/Refused"}
     post:
       operationId: addInspection
-      tags: [attendance]
+      tags: [Seals]
       summary: Make a read-only link for an inspector
       description: For owners and operators. A company has at most 20 links, each for at most 3,660 dates.
       requestBody:
@@ -138,7 +138,7 @@ paths:
   /v1/inspections/{id}:
     delete:
       operationId: endInspection
-      tags: [attendance]
+      tags: [Seals]
       summary: End an inspector's link
       parameters:
         - {name: id, in: path, required: true, schema: {type: string}}
@@ -148,7 +148,7 @@ paths:
   /v1/inspection:
     get:
       operationId: inspect
-      tags: [attendance]
+      tags: [Seals]
       summary: What an inspector's link grants
       description: |
         The routes below this path take the link's key as their bearer token, and log each use. A wrong, expired or ended
@@ -167,7 +167,7 @@ paths:
   /v1/inspection/days:
     get:
       operationId: inspectDays
-      tags: [attendance]
+      tags: [Seals]
       summary: Daily times and corrections for an inspector
       description: Up to 31 dates and 50 people, without notes, reasons or kinds of absence. A page with `next` may be empty.
       security: []
@@ -187,7 +187,7 @@ paths:
   /v1/inspection/statements/{period}:
     get:
       operationId: inspectStatements
-      tags: [attendance]
+      tags: [Seals]
       summary: The sealed file of a period for an inspector
       description: Reasons, badges and kinds of absence are withheld, and so are the statements of people without a day at the link's sites.
       security: []

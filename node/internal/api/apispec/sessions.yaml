@@ -2,7 +2,7 @@ paths:
   /v1/session:
     get:
       operationId: getSession
-      tags: [sign-in]
+      tags: [Sign-in]
       summary: Say who the caller is
       description: |
         Works with every kind of token.
@@ -15,7 +15,7 @@ paths:
         default: {$ref: "#/components/responses/Refused"}
     post:
       operationId: signIn
-      tags: [sign-in]
+      tags: [Sign-in]
       summary: Exchange a one-time code for a session
       description: |
         The device makes the token: `pcs_` and 32 random bytes in base64url without padding. It sends the token with the
@@ -47,7 +47,7 @@ paths:
         "503": {$ref: "#/components/responses/Unavailable"}
     delete:
       operationId: signOut
-      tags: [sign-in]
+      tags: [Sign-in]
       summary: End the session of the token
       description: |
         Every node refuses the token within 5 seconds. Only its issuer can end a token that is a JWT. Such a token gets
@@ -63,7 +63,7 @@ paths:
   /v1/codes:
     post:
       operationId: makeCode
-      tags: [sign-in]
+      tags: [Access]
       summary: Make a one-time code
       description: |
         For managers of the company, and for operators. No one can read a code a second time. Only owners and operators make codes for
@@ -107,7 +107,7 @@ paths:
         schema: {$ref: "#/components/schemas/EmployeeID"}
     delete:
       operationId: endSessions
-      tags: [sign-in]
+      tags: [Access]
       summary: End all links, sessions and codes of a person or kiosk
       description: |
         For a device that is lost, and a person who has left. Every node refuses the tokens within 5 seconds. For managers

@@ -2,7 +2,7 @@ paths:
   /v1/shifts:
     get:
       operationId: readShifts
-      tags: [attendance]
+      tags: [Shifts]
       summary: Planned shifts
       description: |
         Lists the shifts that people are expected to work after holidays, absences and employment dates, in the order of
@@ -30,7 +30,7 @@ paths:
         default: {$ref: "#/components/responses/Refused"}
     post:
       operationId: changeShifts
-      tags: [attendance]
+      tags: [Shifts]
       summary: Add, change, remove or swap shifts
       description: |
         Applies all changes or none, within a span of 62 dates. Each change states its result, so a retry is harmless.
@@ -53,7 +53,7 @@ paths:
   /v1/shifts/copy:
     post:
       operationId: copyShifts
-      tags: [attendance]
+      tags: [Shifts]
       summary: Copy last week
       description: |
         Gives each of seven dates the planned shift or day off of a week earlier. It skips dates outside the employment,
@@ -77,7 +77,7 @@ paths:
   /v1/shifts/pattern:
     post:
       operationId: assignPattern
-      tags: [attendance]
+      tags: [Shifts]
       summary: Assign a work pattern to several people
       description: |
         Changed shifts and assignments from later dates stay as they are.
@@ -100,7 +100,7 @@ paths:
   /v1/shifts/publish:
     post:
       operationId: publishShifts
-      tags: [attendance]
+      tags: [Shifts]
       summary: Publish or discard a week's drafts
       description: |
         Publishing makes the drafts count, all or none, and tells each person what changed for them.
@@ -123,7 +123,7 @@ paths:
   /v1/shifts/options:
     put:
       operationId: setRotaOptions
-      tags: [attendance]
+      tags: [Shifts]
       summary: Choose the parts of the rota that the company uses
       description: |
         Replaces `rota` of the company. Turning a part off hides what it has stored.
@@ -138,7 +138,7 @@ paths:
   /v1/employees/{employee}/work-limits:
     put:
       operationId: setWorkLimits
-      tags: [attendance]
+      tags: [Shifts]
       summary: Replace a person's limits on planned hours
       description: |
         An empty object removes them. `GET /v1/shifts?limits=1` returns them.
@@ -155,7 +155,7 @@ paths:
   /v1/shift-offers:
     get:
       operationId: listShiftOffers
-      tags: [attendance]
+      tags: [Shifts]
       summary: Open shifts, offers and their pending claims
       description: |
         Lists the first 100 that the caller plans, claimed ones first and then by date. It leaves out those that have lapsed.
@@ -176,7 +176,7 @@ paths:
       - {name: id, in: path, required: true, description: Chosen by the offer's author., schema: {type: string, pattern: "^[0-9a-z-]{1,40}$"}}
     put:
       operationId: offerShift
-      tags: [attendance]
+      tags: [Shifts]
       summary: Offer a shift, or post an open one
       description: |
         An employee names her own shift by `start`, and keeps it until a claim is approved. A manager sends `shift`. It must
@@ -196,7 +196,7 @@ paths:
         default: {$ref: "#/components/responses/Refused"}
     delete:
       operationId: withdrawShiftOffer
-      tags: [attendance]
+      tags: [Shifts]
       summary: Withdraw an offer
       responses:
         "204": {description: "Done, now or by an earlier attempt."}
@@ -207,7 +207,7 @@ paths:
       - {name: id, in: path, required: true, description: Chosen by the offer's author., schema: {type: string, pattern: "^[0-9a-z-]{1,40}$"}}
     put:
       operationId: claimShift
-      tags: [attendance]
+      tags: [Shifts]
       summary: Claim an offered shift
       description: |
         An offer has one pending claim at a time. The `field` of a 409 says why not: `claim` if a colleague was first, `offer`
@@ -222,7 +222,7 @@ paths:
         default: {$ref: "#/components/responses/Refused"}
     delete:
       operationId: withdrawShiftClaim
-      tags: [attendance]
+      tags: [Shifts]
       summary: Take back a pending claim
       responses:
         "204": {description: "Done, now or by an earlier attempt."}
@@ -233,7 +233,7 @@ paths:
       - {name: id, in: path, required: true, description: Chosen by the offer's author., schema: {type: string, pattern: "^[0-9a-z-]{1,40}$"}}
     post:
       operationId: decideShiftClaim
-      tags: [attendance]
+      tags: [Shifts]
       summary: Approve or decline a claim
       description: |
         Approval moves the shift. It gets 409 if the offer has lapsed, the claimant no longer fits, or either person has a
@@ -254,7 +254,7 @@ paths:
   /v1/me/rota:
     get:
       operationId: readOwnRota
-      tags: [attendance]
+      tags: [Shifts]
       summary: The caller's shifts, their changes, colleagues and offers
       description: |
         Has four weeks of shifts. Colleagues and offers need the option `sharing`.
@@ -271,7 +271,7 @@ paths:
   /v1/shifts.ics:
     get:
       operationId: readCalendar
-      tags: [attendance]
+      tags: [Shifts]
       summary: Shifts as an iCalendar feed
       description: |
         Has the times, sites and jobs of one person's shifts from 14 days ago to 90 days ahead. A wrong or ended link gets 404.
@@ -291,7 +291,7 @@ paths:
   /v1/me/calendar:
     get:
       operationId: readCalendarLink
-      tags: [attendance]
+      tags: [Shifts]
       summary: Whether the caller has a calendar link
       responses:
         "200":
@@ -302,7 +302,7 @@ paths:
         default: {$ref: "#/components/responses/Refused"}
     put:
       operationId: setCalendarLink
-      tags: [attendance]
+      tags: [Shifts]
       summary: Make a calendar link
       description: |
         Replaces the earlier link. Only a hash of the key is stored. The link ends when the person leaves or is signed out
@@ -325,7 +325,7 @@ paths:
         default: {$ref: "#/components/responses/Refused"}
     delete:
       operationId: endCalendarLink
-      tags: [attendance]
+      tags: [Shifts]
       summary: End the calendar link
       responses:
         "204": {description: The caller has no link.}

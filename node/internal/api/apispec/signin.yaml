@@ -2,7 +2,7 @@ paths:
   /v1/sign-in:
     get:
       operationId: getSignInWays
-      tags: [sign-in]
+      tags: [Sign-in]
       summary: List the ways back in
       description: Recovery codes and codes from another device are always available.
       security: []
@@ -16,7 +16,7 @@ paths:
   /v1/sign-in/preview:
     post:
       operationId: previewCode
-      tags: [sign-in]
+      tags: [Sign-in]
       summary: See whom a one-time code signs in
       description: The code stays valid.
       security: []
@@ -35,7 +35,7 @@ paths:
   /v1/sign-in/mail:
     post:
       operationId: askForMailCode
-      tags: [sign-in]
+      tags: [Sign-in]
       summary: Ask for a code by e-mail
       description: The response is the same for an unknown address. An address gets 3 codes in 15 minutes and 10 a day.
       security: []
@@ -51,7 +51,7 @@ paths:
   /v1/sign-in/mail/code:
     post:
       operationId: signInByMail
-      tags: [sign-in]
+      tags: [Sign-in]
       summary: Enter a code from an e-mail
       description: A code has 15 minutes and 5 tries. Up to 20 companies with the address make an offer.
       security: []
@@ -70,7 +70,7 @@ paths:
   /v1/sign-in/recovery:
     post:
       operationId: signInByRecoveryCode
-      tags: [sign-in]
+      tags: [Sign-in]
       summary: Enter a recovery code
       description: The code is spent when its offer is redeemed.
       security: []
@@ -89,7 +89,7 @@ paths:
   /v1/sign-in/passkey/options:
     post:
       operationId: beginPasskeySignIn
-      tags: [sign-in]
+      tags: [Sign-in]
       summary: Get a challenge for a passkey
       description: The challenge works once, at any node, within 15 minutes.
       security: []
@@ -108,7 +108,7 @@ paths:
   /v1/sign-in/passkey:
     post:
       operationId: signInByPasskey
-      tags: [sign-in]
+      tags: [Sign-in]
       summary: Present a passkey
       description: The authenticator must have verified its user.
       security: []
@@ -127,7 +127,7 @@ paths:
   /v1/me/sign-in:
     get:
       operationId: getOwnSignIn
-      tags: [sign-in]
+      tags: [Sign-in]
       summary: List one's own devices and ways back in
       description: A session that lacks some of the person's roles sees only what descends from the same code.
       responses:
@@ -142,7 +142,7 @@ paths:
       - {name: id, in: path, required: true, description: From the list., schema: {type: string}}
     delete:
       operationId: endOwnDevice
-      tags: [sign-in]
+      tags: [Sign-in]
       summary: Sign out one's own device
       description: An unknown id changes nothing.
       responses:
@@ -154,7 +154,7 @@ paths:
       - {name: id, in: path, required: true, description: From the list., schema: {type: string}}
     delete:
       operationId: removePasskey
-      tags: [sign-in]
+      tags: [Sign-in]
       summary: Remove one's own passkey
       description: An unknown id changes nothing.
       responses:
@@ -164,7 +164,7 @@ paths:
   /v1/me/device-codes:
     post:
       operationId: makeDeviceCode
-      tags: [sign-in]
+      tags: [Sign-in]
       summary: Make a code for one's next device
       description: It is valid for 5 minutes. A person with 50 devices and unused codes gets a conflict.
       requestBody:
@@ -182,7 +182,7 @@ paths:
   /v1/me/passkeys/options:
     post:
       operationId: beginPasskey
-      tags: [sign-in]
+      tags: [Sign-in]
       summary: Begin to add a passkey
       description: Only the same session can finish.
       requestBody:
@@ -200,7 +200,7 @@ paths:
   /v1/me/passkeys:
     post:
       operationId: addPasskey
-      tags: [sign-in]
+      tags: [Sign-in]
       summary: Add a passkey
       description: A person can have 10.
       requestBody:
@@ -215,7 +215,7 @@ paths:
   /v1/me/recovery-codes:
     post:
       operationId: makeRecoveryCodes
-      tags: [sign-in]
+      tags: [Sign-in]
       summary: Replace an owner's recovery codes
       description: The codes are shown only here.
       requestBody:
@@ -233,7 +233,7 @@ paths:
   /v1/me/confirmed-email:
     put:
       operationId: confirmEmail
-      tags: [sign-in]
+      tags: [Sign-in]
       summary: Confirm one's address on the roster
       description: Codes sent there then give all of the person's roles.
       requestBody:
@@ -248,7 +248,7 @@ paths:
   /v1/company/sign-in:
     put:
       operationId: setSignInPolicy
-      tags: [sign-in]
+      tags: [Access]
       summary: Require the identity provider
       description: For owners. Turning it on needs a provider's token, and ends every person's sessions, passkeys and recovery codes.
       requestBody:

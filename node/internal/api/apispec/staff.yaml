@@ -2,7 +2,7 @@ paths:
   /v1/teams:
     get:
       operationId: listTeams
-      tags: [attendance]
+      tags: [People]
       summary: List teams
       description: The first 5,000 teams by name. For managers, `payroll` and operators. A team's manager sees only that team.
       parameters:
@@ -21,7 +21,7 @@ paths:
   /v1/employees:
     get:
       operationId: listEmployees
-      tags: [attendance]
+      tags: [People]
       summary: List and search people
       description: Sorted by name. For managers, `payroll` and operators. A team's manager sees only that team.
       parameters:
@@ -52,7 +52,7 @@ paths:
       - {name: employee, in: path, required: true, schema: {$ref: "#/components/schemas/EmployeeID"}}
     get:
       operationId: readEmployee
-      tags: [attendance]
+      tags: [People]
       summary: Read a person
       description: For managers, `payroll` and operators. A team's manager gets `not_found` outside that team.
       parameters:
@@ -66,7 +66,7 @@ paths:
         default: {$ref: "#/components/responses/Refused"}
     put:
       operationId: editEmployee
-      tags: [attendance]
+      tags: [People]
       summary: Add or change a person
       description: |
         A missing member keeps its value, and an empty text clears it. Repeating a request changes nothing.
@@ -96,7 +96,7 @@ paths:
       - {name: badge, in: path, required: true, schema: {$ref: "#/components/schemas/EmployeeID"}}
     put:
       operationId: giveBadge
-      tags: [attendance]
+      tags: [People]
       summary: Give a person a badge from now on
       description: |
         Earlier holders keep their punches. The `field` of a `conflict` is `transfer` if someone else holds the badge,
@@ -116,7 +116,7 @@ paths:
         default: {$ref: "#/components/responses/Refused"}
     delete:
       operationId: returnBadge
-      tags: [attendance]
+      tags: [People]
       summary: Take a badge back
       description: The person keeps the punches made so far. For managers of the company and operators.
       responses:

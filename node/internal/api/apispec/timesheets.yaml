@@ -2,7 +2,7 @@ paths:
   /v1/timesheets:
     get:
       operationId: readTimesheets
-      tags: [attendance]
+      tags: [Days]
       summary: People by days, exceptions first
       description: |
         Hours per person and day, for at most 62 dates. People with a missing clock-out come first, then those who were
