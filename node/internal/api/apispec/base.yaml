@@ -192,7 +192,9 @@ components:
       required: true
       schema: {type: string, pattern: "^Bearer "}
   parameters:
+    # A Go client has one namespace for all components, and a schema is called Employee too.
     Employee:
+      x-go-name: EmployeeParameter
       name: employee
       in: path
       required: true
@@ -234,7 +236,7 @@ components:
       in: query
       description: Only employees of this team. The token of a team's manager names the team already.
       schema: {type: string, maxLength: 200}
-    Site:
+    SiteFilter:
       name: site
       in: query
       description: Only employees who belong to this site today, or are about to move there.
@@ -488,7 +490,7 @@ components:
         absence_totals: {type: array, items: {$ref: "#/components/schemas/AbsenceTotal"}}
         overtime_rates: {type: array, items: {$ref: "#/components/schemas/OvertimeRate"}}
         shares: {type: array, items: {$ref: "#/components/schemas/Share"}}
-        day: {type: object, description: "The `Day` as it would be without the closing, with no `revision`."}
+        day: {type: object, additionalProperties: true, description: "The `Day` as it would be without the closing, with no `revision`."}
     Days:
       type: object
       required: [employee, from, to, zone, complete, outstanding, days, not_folded]
@@ -603,6 +605,12 @@ components:
           type: object
           description: The decision about a request.
           required: [correction, decision, reason, author, made_at]
+          properties:
+            correction: {$ref: "#/components/schemas/PunchID"}
+            decision: {type: string, description: "`accepted` or `refused`."}
+            reason: {type: string}
+            author: {type: string}
+            made_at: {type: string, format: date-time}
     EmployeeEntry:
       type: object
       required: [employee]

@@ -32,7 +32,7 @@ paths:
           description: Only employees with a day who are not in the roster.
           schema: {type: string, enum: ["1"]}
         - {$ref: "#/components/parameters/Team"}
-        - {$ref: "#/components/parameters/Site"}
+        - {$ref: "#/components/parameters/SiteFilter"}
         - name: search
           in: query
           description: Only employees whose name or id contains this text, in any case.

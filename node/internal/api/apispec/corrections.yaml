@@ -61,7 +61,7 @@ paths:
       summary: Corrections and requests, the oldest first
       parameters:
         - {$ref: "#/components/parameters/Team"}
-        - {$ref: "#/components/parameters/Site"}
+        - {$ref: "#/components/parameters/SiteFilter"}
         - name: employee
           in: query
           description: Only of this employee.
@@ -241,5 +241,5 @@ components:
               seq: {type: integer, minimum: 1, description: The number of the change in the company.}
               kind: {type: string, enum: [day, adjustment, correction, decision, period]}
               made_at: {type: string, format: date-time}
-              change: {type: object}
+              change: {type: object, allOf: [{$ref: "#/components/schemas/ChangeDocument"}]}
         next: {type: string, description: The `cursor` of the next page. Missing on the last one.}

@@ -41,7 +41,7 @@ paths:
         - {$ref: "#/components/parameters/FromDate"}
         - {$ref: "#/components/parameters/ToDate"}
         - {$ref: "#/components/parameters/Team"}
-        - {$ref: "#/components/parameters/Site"}
+        - {$ref: "#/components/parameters/SiteFilter"}
         - {$ref: "#/components/parameters/Cursor"}
         - name: limit
           in: query
@@ -87,7 +87,7 @@ paths:
           description: Only this employee.
           schema: {type: string, maxLength: 200}
         - {$ref: "#/components/parameters/Team"}
-        - {$ref: "#/components/parameters/Site"}
+        - {$ref: "#/components/parameters/SiteFilter"}
         - {$ref: "#/components/parameters/Cursor"}
         - name: limit
           in: query

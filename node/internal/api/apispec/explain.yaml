@@ -26,7 +26,7 @@ paths:
       description: Covers the 31 dates before today, the latest first, apart from closed pay periods.
       parameters:
         - {$ref: "#/components/parameters/Team"}
-        - {$ref: "#/components/parameters/Site"}
+        - {$ref: "#/components/parameters/SiteFilter"}
         - {name: limit, in: query, description: The most days., schema: {type: integer, minimum: 1, maximum: 200, default: 100}}
         - {$ref: "#/components/parameters/Fresh"}
       responses:

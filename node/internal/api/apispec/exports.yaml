@@ -147,10 +147,40 @@ components:
         employee: {$ref: "#/components/schemas/EmployeeID"}
         date: {type: string, format: date}
         at: {$ref: "#/components/schemas/Instant"}
-        document:
-          description: >-
-            The whole day, correction, adjustment or period; with a decision its correction. After an erasure only totals
-            are left, and nothing of a correction. A `retention` has `before`, the date before which changes have expired.
-            It may have `restored_at`, a time, and `lost`, a list of objects with the numbers `after` and `before`. A
-            restore has lost any change whose number is strictly between those two.
-          type: object
+        document: {type: object, allOf: [{$ref: "#/components/schemas/ChangeDocument"}]}
+    # Responses refer to this schema through allOf, which states that it only narrows the object of earlier releases.
+    ChangeDocument:
+      type: object
+      description: >-
+        The `kind` of the change selects the schema: the whole day, correction, adjustment or period, and with a decision
+        its correction. After an erasure only totals are left, and nothing of a correction.
+      anyOf:
+        - {$ref: "#/components/schemas/Day"}
+        - {$ref: "#/components/schemas/Correction"}
+        - {$ref: "#/components/schemas/Adjustment"}
+        - {$ref: "#/components/schemas/PeriodChange"}
+        - {$ref: "#/components/schemas/RetentionChange"}
+    PeriodChange:
+      type: object
+      required: [period, from, to, closed]
+      properties:
+        period: {$ref: "#/components/schemas/Name"}
+        from: {type: string, format: date}
+        to: {type: string, format: date}
+        closed: {type: boolean}
+        changed_by: {type: string}
+        changed_at: {type: string, format: date-time}
+    RetentionChange:
+      type: object
+      properties:
+        before: {type: string, format: date, description: The date before which changes have expired.}
+        restored_at: {type: string, format: date-time, description: When the database was restored.}
+        lost:
+          type: array
+          description: A restore has lost any change whose number is strictly between `after` and `before`.
+          items:
+            type: object
+            required: [after, before]
+            properties:
+              after: {type: integer, format: int64}
+              before: {type: integer, format: int64}

@@ -8,7 +8,7 @@ paths:
       parameters:
         - {name: employee, in: query, description: Only this employee's., schema: {$ref: "#/components/schemas/EmployeeID"}}
         - {$ref: "#/components/parameters/Team"}
-        - {$ref: "#/components/parameters/Site"}
+        - {$ref: "#/components/parameters/SiteFilter"}
         - {name: state, in: query, description: Only in this state., schema: {$ref: "#/components/schemas/LeaveState"}}
         - {name: limit, in: query, description: Requests per page., schema: {type: integer, minimum: 1, maximum: 500, default: 500}}
         - {$ref: "#/components/parameters/Cursor"}

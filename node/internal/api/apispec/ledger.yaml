@@ -39,7 +39,7 @@ paths:
         - {name: to, in: query, required: true, description: The last date., schema: {type: string, format: date}}
         - {name: limit, in: query, description: Payouts per page., schema: {type: integer, minimum: 1, maximum: 200, default: 100}}
         - {$ref: "#/components/parameters/Team"}
-        - {$ref: "#/components/parameters/Site"}
+        - {$ref: "#/components/parameters/SiteFilter"}
         - {$ref: "#/components/parameters/Cursor"}
         - {$ref: "#/components/parameters/IfNoneMatch"}
       responses:

@@ -106,7 +106,8 @@ components:
       required: [name, separator, decimal_mark, columns]
       properties:
         name: {type: string, minLength: 1, maxLength: 60}
-        separator: {type: string, enum: [",", ";", "\t", "|"]}
+        # This is a pattern because oapi-codegen refuses an enum that contains a tab.
+        separator: {type: string, pattern: '^[,;\t|]$', description: "A comma, a semicolon, a tab or `|`."}
         decimal_mark: {type: string, enum: [".", ","]}
         omit_header: {type: boolean}
         columns:

@@ -85,8 +85,8 @@ components:
       properties:
         from: {type: string, format: date}
         to: {type: string, format: date}
-        closed: {type: boolean, default: false}
-        accept_incomplete: {type: boolean, default: false, description: Close it although punches may be outstanding.}
+        closed: {type: boolean, description: False by default.}
+        accept_incomplete: {type: boolean, description: Close it although punches may be outstanding. False by default.}
     Period:
       type: object
       required: [period, from, to, closed, changed_by, changed_at, complete, outstanding]

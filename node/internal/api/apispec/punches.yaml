@@ -280,7 +280,7 @@ paths:
             Punchclock-Node: {$ref: "#/components/headers/Node"}
           content:
             application/yaml:
-              schema: {type: object}
+              schema: {type: object, additionalProperties: true}
 components:
   schemas:
     Bound:

@@ -29,7 +29,7 @@ paths:
           description: Only entries of this employee. Holidays, schedules and settings have no such parameter.
           schema: {type: string, maxLength: 200}
         - {$ref: "#/components/parameters/Team"}
-        - {$ref: "#/components/parameters/Site"}
+        - {$ref: "#/components/parameters/SiteFilter"}
         - name: cursor
           in: query
           description: The `next` of the previous page. Opaque.
@@ -175,9 +175,18 @@ components:
         of the employee, or instants. The `kind` in the path selects the schema: `EmployeeEntry`, `BadgeEntry`,
         `AssignmentEntry`, `HolidayEntry`, `AbsenceEntry`, `Schedule` or `Settings`. An entry that does not fit is refused by
         itself, so the request accepts any object.
+      anyOf:
+        - {$ref: "#/components/schemas/EmployeeEntry"}
+        - {$ref: "#/components/schemas/BadgeEntry"}
+        - {$ref: "#/components/schemas/AssignmentEntry"}
+        - {$ref: "#/components/schemas/HolidayEntry"}
+        - {$ref: "#/components/schemas/AbsenceEntry"}
+        - {$ref: "#/components/schemas/Schedule"}
+        - {$ref: "#/components/schemas/Settings"}
+        - {type: object, description: Any other entry is listed in `refused`.}
     Roster:
       type: object
       required: [entries]
       properties:
-        entries: {type: array, maxItems: 500, items: {$ref: "#/components/schemas/RosterEntry"}}
+        entries: {type: array, maxItems: 500, items: {type: object, allOf: [{$ref: "#/components/schemas/RosterEntry"}]}}
         next: {type: string, description: The `cursor` of the next page. Missing on the last one.}

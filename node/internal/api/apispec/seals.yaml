@@ -351,8 +351,8 @@ components:
               decided_by: {type: string}
               decision_reason: {type: string}
               inherited: {type: boolean, description: The void was filed under a badge of the person.}
-        plan: {type: object, description: "The person's `zone`, `rostered`, `employments`, `assignments`, `postings`, `shifts` and `absences` near the period."}
-        rules: {type: object, description: "The `settings`, own `schedules` and `holidays` near the period, and when the latest was saved (`changed_at`)."}
+        plan: {type: object, additionalProperties: true, description: "The person's `zone`, `rostered`, `employments`, `assignments`, `postings`, `shifts` and `absences` near the period."}
+        rules: {type: object, additionalProperties: true, description: "The `settings`, own `schedules` and `holidays` near the period, and when the latest was saved (`changed_at`)."}
         days:
           type: array
           description: The dates with a punch, a target or an absence.
@@ -387,10 +387,10 @@ components:
         overtime: {type: integer, description: "Daily and weekly, from the rounded time."}
         holiday: {type: integer}
         holiday_worked: {type: integer}
-        overtime_rates: {type: array, items: {type: object}}
+        overtime_rates: {type: array, items: {$ref: "#/components/schemas/OvertimeRate"}}
         premiums: {type: array, items: {type: object, required: [premium, seconds], properties: {premium: {type: string}, seconds: {type: integer}}}}
         absences: {type: array, items: {type: object, required: [kind, seconds], properties: {kind: {type: string}, seconds: {type: integer}, days: {type: number}}}}
-        shares: {type: array, items: {type: object}}
+        shares: {type: array, items: {$ref: "#/components/schemas/Share"}}
     InspectionLink:
       type: object
       required: [id, label, from, to, expires_at]

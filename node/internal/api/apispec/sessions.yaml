@@ -189,14 +189,12 @@ components:
           type: integer
           minimum: 1
           maximum: 10080
-          default: 60
-          description: Time until the code ends.
+          description: Time until the code ends; 60 by default.
         session_days:
           type: integer
           minimum: 1
           maximum: 1825
-          default: 365
-          description: Time until the session ends, from now on.
+          description: Time until the session ends, from now on; 365 by default.
     Code:
       type: object
       required: [code, role, subject, code_ends_at, session_ends_at]

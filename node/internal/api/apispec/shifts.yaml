@@ -13,7 +13,7 @@ paths:
         - {name: to, in: query, description: The last work date; 13 days after the first by default., schema: {type: string, format: date}}
         - {name: employee, in: query, description: Only this employee., schema: {$ref: "#/components/schemas/EmployeeID"}}
         - {$ref: "#/components/parameters/Team"}
-        - {$ref: "#/components/parameters/Site"}
+        - {$ref: "#/components/parameters/SiteFilter"}
         - {$ref: "#/components/parameters/Cursor"}
         - {name: limit, in: query, description: People per page., schema: {type: integer, minimum: 1, maximum: 200, default: 100}}
         - {name: drafts, in: query, description: Shows the rota with its drafts. Only for those who plan it., schema: {type: string, enum: ["1"]}}

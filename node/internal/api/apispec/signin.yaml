@@ -284,7 +284,7 @@ components:
       type: object
       required: [credential]
       properties:
-        credential: {type: object, description: "The result of PublicKeyCredential.toJSON()."}
+        credential: {type: object, additionalProperties: true, description: "The result of PublicKeyCredential.toJSON()."}
         token: {$ref: "#/components/schemas/DeviceToken"}
     TypedCode:
       type: object
@@ -327,12 +327,12 @@ components:
       type: object
       required: [publicKey]
       properties:
-        publicKey: {type: object, description: "WebAuthn's JSON form of the options."}
+        publicKey: {type: object, additionalProperties: true, description: "WebAuthn's JSON form of the options."}
     PasskeyResponse:
       type: object
       required: [credential]
       properties:
-        credential: {type: object, description: "The result of PublicKeyCredential.toJSON()."}
+        credential: {type: object, additionalProperties: true, description: "The result of PublicKeyCredential.toJSON()."}
     OwnSignIn:
       type: object
       required: [name, company_name, email_confirmed, can_add, limited, fewer_roles, require_provider, recovery_codes, devices, passkeys]

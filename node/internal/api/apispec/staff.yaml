@@ -31,7 +31,7 @@ paths:
           description: "`active` includes people who start or return later."
           schema: {type: string, enum: [active, left, all], default: active}
         - {$ref: "#/components/parameters/Team"}
-        - {$ref: "#/components/parameters/Site"}
+        - {$ref: "#/components/parameters/SiteFilter"}
         - {name: cursor, in: query, description: The `next` of the previous page., schema: {type: string}}
         - {name: limit, in: query, description: The size of a page., schema: {type: integer, minimum: 1, maximum: 500, default: 100}}
         - {$ref: "#/components/parameters/Fresh"}

@@ -13,7 +13,7 @@ paths:
         - {$ref: "#/components/parameters/FromDate"}
         - {$ref: "#/components/parameters/ToDate"}
         - {$ref: "#/components/parameters/Team"}
-        - {$ref: "#/components/parameters/Site"}
+        - {$ref: "#/components/parameters/SiteFilter"}
         - {name: employee, in: query, description: Only this employee., schema: {$ref: "#/components/schemas/EmployeeID"}}
         - {name: search, in: query, description: Part of a name or id., schema: {type: string, maxLength: 200}}
         - name: filter

@@ -65,7 +65,7 @@ function words(layout?: Layout): object {
     Object.fromEntries(list.map(({ field, label }, i) => [t(kind, { i: i + 1 }), `${fieldName(field)} (${label})`]));
   return {
     name: layout.name,
-    [t("separator")]: t(separators[layout.separator]),
+    [t("separator")]: t(separators[layout.separator as keyof typeof separators]),
     [t("decimal")]: t(layout.decimal_mark === "." ? "point" : "comma"),
     [t("withHeader")]: !layout.omit_header,
     ...listed("column", layout.columns),
