@@ -137,7 +137,7 @@ func New(cfg Config) (*Pages, error) {
 }
 
 // moveHelp takes the extension off the paths of the help pages, and returns the new paths. The pages are built from the
-// manuals in docs/using, and the same for every deployment.
+// manuals in docs/using and from the OpenAPI document, and are the same for every deployment.
 func moveHelp(content map[string][]byte) (paths []string) {
 	for file, text := range content {
 		path, isPage := strings.CutSuffix(file, ".html")

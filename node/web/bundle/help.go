@@ -50,7 +50,7 @@ func buildHelp(root string, files map[string][]byte) error {
 	delete(files, "help.html")
 	markdown := goldmark.New(goldmark.WithExtensions(
 		extension.NewTable(extension.WithTableCellAlignMethod(extension.TableCellAlignAttribute)), // the policy forbids inline styles
-	), goldmark.WithParserOptions(parser.WithAutoHeadingID()))
+	), goldmark.WithParserOptions(parser.WithAutoHeadingID(), parser.WithHeadingAttribute()))
 	builder := &helpBuilder{root: root, layout: layout, markdown: markdown, files: files}
 
 	entries, err := os.ReadDir(filepath.Join(root, manualsFolder))
@@ -66,14 +66,16 @@ func buildHelp(root string, files map[string][]byte) error {
 			return fmt.Errorf("%s: %w", manual, err)
 		}
 	}
-	return nil
+	return builder.addReference()
 }
 
-// addressOf returns the path at which a node serves a Markdown file, or "" if it does not serve that file.
+// addressOf returns the path at which a node serves a file of the documentation, or "" if it does not serve that file.
 func addressOf(file string) string {
 	switch {
 	case file == contentsPage:
 		return "/help"
+	case file == contractFile:
+		return referenceAddress
 	case file == limitsPage || path.Dir(file) == manualsFolder:
 		return "/help/" + strings.TrimSuffix(path.Base(file), ".md")
 	}
@@ -85,12 +87,17 @@ func (b *helpBuilder) addPage(manual string) error {
 	if err != nil {
 		return err
 	}
+	return b.render(addressOf(manual), source, path.Dir(manual))
+}
+
+// render adds a page at an address. Relative links in its Markdown start from the given folder.
+func (b *helpBuilder) render(address string, source []byte, folder string) error {
 	document := b.markdown.Parser().Parse(text.NewReader(source))
 	heading, ok := document.FirstChild().(*ast.Heading)
 	if !ok {
 		return fmt.Errorf("the page begins with a %s instead of its title", document.FirstChild().Kind())
 	}
-	if err := b.adapt(document, path.Dir(manual)); err != nil {
+	if err := b.adapt(document, folder); err != nil {
 		return err
 	}
 	var body, page bytes.Buffer
@@ -104,7 +111,7 @@ func (b *helpBuilder) addPage(manual string) error {
 	if err := b.layout.Execute(&page, content); err != nil {
 		return err
 	}
-	b.files[strings.TrimPrefix(addressOf(manual), "/")+".html"] = page.Bytes()
+	b.files[strings.TrimPrefix(address, "/")+".html"] = page.Bytes()
 	return nil
 }
 
@@ -148,7 +155,7 @@ func (b *helpBuilder) addPicture(picture *ast.Image, folder string) error {
 // text that names the file, which the reader can pass on to whoever runs Punchclock.
 func redirect(link *ast.Link, folder string) {
 	target, anchor, hasAnchor := strings.Cut(string(link.Destination), "#")
-	if target == "" || strings.Contains(target, "://") {
+	if target == "" || path.IsAbs(target) || strings.Contains(target, "://") {
 		return
 	}
 	file := path.Join(folder, target)

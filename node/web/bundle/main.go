@@ -1,5 +1,6 @@
 // Command bundle builds the pages: it bundles the sources in node/web/src and app, names files by their content and compresses
-// them. It also renders the users' manuals as help pages. `go generate` runs it, and the result is committed. It serves nothing.
+// them. It also renders the users' manuals and the API's reference as help pages. `go generate` runs it, and the result is
+// committed. It serves nothing.
 package main
 
 import (
