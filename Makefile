@@ -87,6 +87,12 @@ releases: $(APIDIFF) $(OASDIFF)
 compat: postgres browser releases ## Compare the tree with each release, and open what each release has stored
 	@PATH=$(dir $(APIDIFF)):$(dir $(OASDIFF)):$$PATH scripts/compat/run
 
+.PHONY: clients
+clients: postgres $(GOLANGCI_LINT) ## Generate a Go client and TypeScript types from the OpenAPI document, and call a node through each
+	@scripts/setup linters
+	scripts/clients/run
+	$(DEV) cd scripts/clients && $(GOLANGCI_LINT) run
+
 .PHONY: collector
 collector: $(OTELCOL) ## Build OpenTelemetry's collector once, in .cache, and send traces through our configuration
 	go test -count=1 -v -run Collector ./tracing/monitoring
