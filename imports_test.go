@@ -18,6 +18,7 @@ var mayImport = map[string][]string{
 		"node/gateway", "node/internal/access", "node/internal/access/bearer", "node/internal/change",
 		"node/internal/change/history", "node/internal/company/holidays", "node/internal/company/settings",
 		"node/internal/compat/renamed", "node/internal/files/table", "node/internal/files/undo", "node/internal/firstrun",
+		"node/internal/firstrun/signup",
 		"node/internal/notify", "node/internal/people", "node/internal/people/employment", "node/internal/people/names",
 		"node/internal/routing", "node/internal/seal", "node/internal/seal/sealing", "node/internal/store",
 		"node/internal/store/dbconn", "node/internal/store/statements", "node/internal/store/storedrules", "node/keyrotation",
@@ -133,6 +134,9 @@ var mayImport = map[string][]string{
 	"node/internal/access":         {"node/auth", "node/board", "node/internal/api/etag", "node/punch"},
 	"node/internal/api/apispec":    {},
 	"node/internal/days/direction": {"node/attendance", "node/punch"},
+	"node/internal/firstrun/signup": {
+		"node/board", "node/crdb", "node/internal/firstrun", "node/punch", "node/roster",
+	},
 	"node/internal/firstrun": {
 		"node/auth", "node/board", "node/config", "node/crdb", "node/enrol", "node/internal/access",
 		"node/internal/company/settings", "node/internal/seal", "node/internal/seal/sealing", "node/punch", "node/roster",
@@ -255,6 +259,7 @@ var mayImport = map[string][]string{
 	"terraform": {},
 
 	// A module of its own.
+	"scripts/clients":       {}, // a module of its own
 	"scripts/release":       {},
 	"scripts/release/chart": {},
 	"scripts/release/image": {},

@@ -11,12 +11,14 @@ import (
 
 	"github.com/punchclock/punchclock/node/companies"
 	"github.com/punchclock/punchclock/node/crdb"
+	"github.com/punchclock/punchclock/node/internal/firstrun"
 	"github.com/punchclock/punchclock/node/internal/text"
 )
 
 // companyCommand is `punchclock company`.
 type companyCommand struct {
 	Create     createCommand           `cmd:"" help:"Create a company. Every node knows it at once."`
+	Serve      signUpCommand           `cmd:"" help:"Serve an API on 127.0.0.1 with which the server of a sign-up page creates companies and gets their owners' links. It runs until Ctrl-C."`
 	List       listCommand             `cmd:"" help:"List companies."`
 	Show       showCommand             `cmd:"" help:"Show one company."`
 	Move       moveCommand             `cmd:"" help:"Move a company and its punches to another home region. It can punch meanwhile, though punches may be delayed briefly. After an interruption, run the same command again."`
@@ -46,19 +48,8 @@ func (c *createCommand) Run(ctx context.Context, out io.Writer) error {
 	}
 	defer done()
 	company := crdb.Company{ID: c.ID, Name: c.Name, HomeRegion: c.HomeRegion, TimeZone: c.TimeZone}
-	regions, err := db.Regions(ctx)
-	if err != nil {
+	if err := firstrun.CreateCompany(ctx, db, company); err != nil {
 		return err
-	}
-	if err := company.Validate(regions); err != nil {
-		return err
-	}
-	outcomes, err := db.CreateCompanies(ctx, []crdb.Company{company})
-	if err != nil {
-		return err
-	}
-	if outcomes[0] != nil {
-		return outcomes[0]
 	}
 	fmt.Fprintf(out, "company %s has its home in %s\n", c.ID, c.HomeRegion)
 	return nil

@@ -78,15 +78,21 @@ func (c *consoleCommand) Run(ctx context.Context, out io.Writer) error {
 	}
 	fmt.Fprintf(out, "http://%s/console#token=%s\n", listener.Addr(), secret)
 
-	server := &http.Server{
-		Handler: handler, BaseContext: func(net.Listener) context.Context { return ctx },
+	err = serveUntilDone(ctx, listener, &http.Server{
+		Handler:           handler,
 		ReadHeaderTimeout: 10 * time.Second, // allows for a tunnel over a bad network
-	}
-	defer context.AfterFunc(ctx, func() { _ = server.Close() })() // it can fail only to close the listener
-	if err = server.Serve(listener); errors.Is(err, http.ErrServerClosed) {
-		err = nil
-	}
+	})
 	return errors.Join(err, m.running.Wait())
+}
+
+// serveUntilDone runs a server until ctx ends. Its requests inherit ctx, which names the operator for the audit log.
+func serveUntilDone(ctx context.Context, listener net.Listener, server *http.Server) error {
+	server.BaseContext = func(net.Listener) context.Context { return ctx }
+	defer context.AfterFunc(ctx, func() { _ = server.Close() })() // it can fail only to close the listener
+	if err := server.Serve(listener); !errors.Is(err, http.ErrServerClosed) {
+		return err
+	}
+	return nil
 }
 
 // moves runs the company moves that a console has started. They outlive their HTTP requests, because a large company

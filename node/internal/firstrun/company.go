@@ -40,6 +40,23 @@ func EnsureCompany(ctx context.Context, db *crdb.DB, want crdb.Company) (crdb.Co
 	return want, errors.Join(append(outcomes, err)...)
 }
 
+// CreateCompany validates and stores a company. It also succeeds if the company exists with the same values, so success
+// does not show that the company belongs to the caller.
+func CreateCompany(ctx context.Context, db *crdb.DB, company crdb.Company) error {
+	regions, err := db.Regions(ctx)
+	if err != nil {
+		return err
+	}
+	if err := company.Validate(regions); err != nil {
+		return err
+	}
+	outcomes, err := db.CreateCompanies(ctx, []crdb.Company{company})
+	if err != nil {
+		return err
+	}
+	return outcomes[0]
+}
+
 // Owner says whom to make an owner.
 type Owner struct {
 	ID   string // empty for the first owner
