@@ -5,12 +5,12 @@ package punchclock_test
 var mayImport = map[string][]string{
 	"node": {
 		"node/adminapi", "node/admission", "node/attendance", "node/auth", "node/batcher", "node/board", "node/certs",
-		"node/config", "node/console", "node/controls", "node/crdb", "node/dispatch", "node/feed", "node/health",
-		"node/httpapi", "node/internal/access", "node/internal/access/leavers", "node/internal/access/provider",
-		"node/internal/access/signin", "node/internal/leave/ledger", "node/internal/notify", "node/internal/routing",
+		"node/config", "node/console", "node/controls", "node/crdb", "node/dispatch", "node/feed", "node/health", "node/httpapi",
+		"node/internal/access", "node/internal/access/leavers", "node/internal/access/provider", "node/internal/access/signin",
+		"node/internal/leave/ledger", "node/internal/notify", "node/internal/payroll/webhooks", "node/internal/routing",
 		"node/internal/routing/forward", "node/internal/seal/sealing", "node/internal/store", "node/internal/store/dbconn",
 		"node/internal/store/optional", "node/listener", "node/peer/...", "node/punch", "node/rehome", "node/sources",
-		"node/timesheet", "node/web", "node/zone", "region/...", "node/internal/payroll/webhooks",
+		"node/timesheet", "node/web", "node/zone", "region/...",
 	},
 	"node/cmd/punchclock": {
 		"node", "node/adminapi", "node/attendance", "node/auth", "node/backup", "node/board", "node/canary", "node/certs",
@@ -18,11 +18,11 @@ var mayImport = map[string][]string{
 		"node/gateway", "node/internal/access", "node/internal/access/bearer", "node/internal/change",
 		"node/internal/change/history", "node/internal/company/holidays", "node/internal/company/settings",
 		"node/internal/compat/renamed", "node/internal/files/table", "node/internal/files/undo", "node/internal/firstrun",
-		"node/internal/firstrun/signup",
-		"node/internal/notify", "node/internal/people", "node/internal/people/employment", "node/internal/people/names",
-		"node/internal/routing", "node/internal/seal", "node/internal/seal/sealing", "node/internal/store",
-		"node/internal/store/dbconn", "node/internal/store/statements", "node/internal/store/storedrules", "node/keyrotation",
-		"node/punch", "node/rehome", "node/roster", "node/terminal", "node/timesheet", "node/web", "node/zone", "region/...",
+		"node/internal/firstrun/signup", "node/internal/notify", "node/internal/people", "node/internal/people/employment",
+		"node/internal/people/names", "node/internal/routing", "node/internal/seal", "node/internal/seal/sealing",
+		"node/internal/store", "node/internal/store/dbconn", "node/internal/store/statements", "node/internal/store/storedrules",
+		"node/keyrotation", "node/punch", "node/rehome", "node/roster", "node/terminal", "node/timesheet", "node/web",
+		"node/zone", "region/...",
 	},
 
 	// The domain is a leaf, and the settings nearly so.
@@ -36,7 +36,7 @@ var mayImport = map[string][]string{
 	"node/terminal":   {"node/internal/files/table", "node/punch", "node/spreadsheet", "node/zone"},
 	"node/feed": {
 		"node/attendance", "node/internal/files/table", "node/internal/leave/ledger", "node/internal/payroll/feedgap",
-		"node/internal/store/optional", "node/punch", "node/internal/payroll/webhooks",
+		"node/internal/payroll/webhooks", "node/internal/store/optional", "node/punch",
 	},
 	"node/timesheet": {
 		"node/attendance", "node/internal/leave/ledger", "node/internal/people/employment", "node/internal/store/fairshare",
@@ -52,19 +52,21 @@ var mayImport = map[string][]string{
 	"node/listener": {"node/admission"},
 	"node/httpapi": {
 		"node/admission", "node/attendance", "node/auth", "node/board", "node/enrol", "node/feed", "node/internal/access",
-		"node/internal/access/provider", "node/internal/access/signin", "node/internal/api/etag", "node/internal/change",
-		"node/internal/change/history", "node/internal/company/holidays", "node/internal/company/settings",
-		"node/internal/days", "node/internal/days/correction", "node/internal/days/direction", "node/internal/files/table",
-		"node/internal/files/xlsx", "node/internal/leave", "node/internal/leave/ledger", "node/internal/notify",
-		"node/internal/payroll", "node/internal/people", "node/internal/people/employment", "node/internal/rota",
-		"node/internal/routing/forward", "node/internal/seal", "node/internal/seal/inspection", "node/internal/seal/sealing",
-		"node/internal/store", "node/internal/store/fairshare", "node/internal/store/optional", "node/punch", "node/roster",
-		"node/terminal", "node/timesheet", "node/zone", "region", "node/internal/payroll/webhooks",
+		"node/internal/access/apikey", "node/internal/access/credential", "node/internal/access/provider",
+		"node/internal/access/signin", "node/internal/api/etag", "node/internal/change", "node/internal/change/history",
+		"node/internal/company/holidays", "node/internal/company/settings", "node/internal/days", "node/internal/days/correction",
+		"node/internal/days/direction", "node/internal/files/table", "node/internal/files/xlsx", "node/internal/leave",
+		"node/internal/leave/ledger", "node/internal/notify", "node/internal/payroll", "node/internal/payroll/webhooks",
+		"node/internal/people", "node/internal/people/employment", "node/internal/rota", "node/internal/routing/forward",
+		"node/internal/seal", "node/internal/seal/inspection", "node/internal/seal/sealing", "node/internal/store",
+		"node/internal/store/fairshare", "node/internal/store/optional", "node/punch", "node/roster", "node/terminal",
+		"node/timesheet", "node/zone", "region",
 	},
 	"node/adminapi": {"node/punch", "region"},
 	"node/console":  {"node/adminapi", "node/internal/routing", "node/peer/peerpb", "region"},
 	"node/auth": {
-		"node/enrol", "node/internal/access/provider", "node/internal/store/optional", "node/punch",
+		"node/enrol", "node/internal/access/apikey", "node/internal/access/provider", "node/internal/store/optional",
+		"node/punch",
 	},
 	"node/dispatch":    {"node/punch", "region"},
 	"node/fair":        {},
@@ -74,14 +76,15 @@ var mayImport = map[string][]string{
 	"node/peer/peerpb": {},
 	"node/crdb": {
 		"node/attendance", "node/auth", "node/board", "node/enrol", "node/feed", "node/internal/access",
-		"node/internal/access/signin", "node/internal/change", "node/internal/change/history", "node/internal/company/settings",
-		"node/internal/days", "node/internal/days/correction", "node/internal/leave", "node/internal/leave/ledger",
-		"node/internal/notify", "node/internal/payroll", "node/internal/payroll/feedgap", "node/internal/people",
+		"node/internal/access/apikey", "node/internal/access/credential", "node/internal/access/signin", "node/internal/change",
+		"node/internal/change/history", "node/internal/company/settings", "node/internal/days", "node/internal/days/correction",
+		"node/internal/leave", "node/internal/leave/ledger", "node/internal/notify", "node/internal/payroll",
+		"node/internal/payroll/feedgap", "node/internal/payroll/webhooks", "node/internal/people",
 		"node/internal/people/employment", "node/internal/people/names", "node/internal/rota", "node/internal/routing",
 		"node/internal/seal", "node/internal/seal/inspection", "node/internal/seal/sealing", "node/internal/store",
 		"node/internal/store/compact", "node/internal/store/dbconn", "node/internal/store/fairshare",
-		"node/internal/store/optional", "node/internal/store/readbatch", "node/internal/store/storedrules", "node/punch", "node/roster", "node/timesheet",
-		"node/zone", "region", "node/internal/payroll/webhooks",
+		"node/internal/store/optional", "node/internal/store/readbatch", "node/internal/store/storedrules", "node/punch",
+		"node/roster", "node/timesheet", "node/zone", "region",
 	},
 	"node/health":   {"region"},
 	"node/controls": {"node/health", "node/internal/routing", "node/punch", "region"},
@@ -95,33 +98,35 @@ var mayImport = map[string][]string{
 	},
 	"node/internal/days/correction": {"node/attendance", "node/punch", "node/timesheet"},
 	"node/internal/api/etag":        {"node/punch"},
-	"node/internal/text":            {"node/punch"},
+	"node/internal/usertext":        {"node/punch"},
 	"node/internal/store/fairshare": {},
 	"node/internal/store/readbatch": {"node/internal/store/fairshare", "node/punch"},
 	"node/internal/store/lookback":  {},
 	"node/internal/payroll/feedgap": {},
 	"node/internal/change": {
-		"node/attendance", "node/auth", "node/board", "node/internal/access", "node/internal/api/etag",
-		"node/internal/change/history", "node/internal/company/settings", "node/internal/days", "node/internal/days/correction",
-		"node/internal/leave", "node/internal/leave/ledger", "node/internal/payroll", "node/internal/people",
-		"node/internal/people/employment", "node/internal/people/names", "node/internal/rota", "node/punch", "node/roster",
-		"node/timesheet", "node/zone", "region",
+		"node/attendance", "node/auth", "node/board", "node/internal/access", "node/internal/access/credential",
+		"node/internal/api/etag", "node/internal/change/history", "node/internal/company/settings", "node/internal/days",
+		"node/internal/days/correction", "node/internal/leave", "node/internal/leave/ledger", "node/internal/payroll",
+		"node/internal/people", "node/internal/people/employment", "node/internal/people/names", "node/internal/rota",
+		"node/punch", "node/roster", "node/timesheet", "node/zone", "region",
 	},
 	"node/internal/store": {
-		"node/attendance", "node/board", "node/enrol", "node/internal/access", "node/internal/access/leavers",
-		"node/internal/access/signin", "node/internal/api/etag", "node/internal/change", "node/internal/change/history",
-		"node/internal/company/settings", "node/internal/days", "node/internal/leave", "node/internal/leave/ledger",
-		"node/internal/notify", "node/internal/payroll", "node/internal/people", "node/internal/people/names",
-		"node/internal/rota", "node/internal/seal/inspection", "node/internal/seal/sealing", "node/internal/store/dbconn",
-		"node/internal/store/optional", "node/internal/store/storedrules", "node/punch", "node/roster", "node/timesheet",
-		"region", "node/internal/payroll/webhooks",
+		"node/attendance", "node/board", "node/enrol", "node/internal/access", "node/internal/access/credential",
+		"node/internal/access/leavers", "node/internal/access/signin", "node/internal/api/etag", "node/internal/change",
+		"node/internal/change/history", "node/internal/company/settings", "node/internal/days", "node/internal/leave",
+		"node/internal/leave/ledger", "node/internal/notify", "node/internal/payroll", "node/internal/payroll/webhooks",
+		"node/internal/people", "node/internal/people/names", "node/internal/rota", "node/internal/seal/inspection",
+		"node/internal/seal/sealing", "node/internal/store/dbconn", "node/internal/store/optional",
+		"node/internal/store/storedrules", "node/punch", "node/roster", "node/timesheet", "region",
 	},
-	"node/internal/store/optional":    {"node/attendance", "node/enrol", "node/internal/leave/ledger", "node/internal/store/storedrules", "node/punch", "region"},
-	"node/internal/store/compact":     {},
-	"node/internal/store/dbconn":      {},
-	"node/internal/routing/forward":   {"node/punch", "region"},
-	"node/internal/routing":           {"region"},
-	"node/internal/access/leavers":    {"node/auth", "node/internal/access", "node/punch", "region"},
+	"node/internal/store/optional":  {"node/attendance", "node/enrol", "node/internal/leave/ledger", "node/internal/store/storedrules", "node/punch", "region"},
+	"node/internal/store/compact":   {},
+	"node/internal/store/dbconn":    {},
+	"node/internal/routing/forward": {"node/punch", "region"},
+	"node/internal/routing":         {"region"},
+	"node/internal/access/leavers": {
+		"node/auth", "node/internal/access", "node/internal/access/apikey", "node/punch", "region",
+	},
 	"node/internal/people/names":      {},
 	"node/internal/store/storedrules": {"node/attendance", "node/internal/people/names"},
 	"node/internal/people/employment": {"node/attendance"},
@@ -129,9 +134,18 @@ var mayImport = map[string][]string{
 	"node/internal/company/settings": {
 		"node/attendance", "node/internal/company/holidays", "node/punch", "node/roster", "node/timesheet", "region",
 	},
-	"node/internal/files/table":    {"node/internal/people/names", "node/punch"},
-	"node/internal/access/signin":  {"node/auth", "node/enrol", "node/internal/access", "node/punch"},
-	"node/internal/access":         {"node/auth", "node/board", "node/internal/api/etag", "node/punch"},
+	"node/internal/files/table": {"node/internal/people/names", "node/punch"},
+	"node/internal/access/signin": {
+		"node/auth", "node/enrol", "node/internal/access", "node/internal/access/credential", "node/internal/people/employment",
+		"node/punch",
+	},
+	"node/internal/access": {
+		"node/auth", "node/board", "node/internal/access/apikey", "node/internal/api/etag", "node/punch",
+	},
+	"node/internal/access/apikey": {},
+	"node/internal/access/credential": {
+		"node/auth", "node/internal/access", "node/internal/access/apikey", "node/internal/people/employment", "node/punch",
+	},
 	"node/internal/api/apispec":    {},
 	"node/internal/days/direction": {"node/attendance", "node/punch"},
 	"node/internal/firstrun/signup": {
@@ -237,7 +251,7 @@ var mayImport = map[string][]string{
 	// The test kit. The tests of crdb import testdb, so testdb must not import crdb.
 	"node/internal/testkit": {
 		"node", "node/auth", "node/board", "node/config", "node/crdb", "node/enrol", "node/internal/firstrun",
-		"node/internal/seal/sealing", "node/internal/testkit/testdb", "node/lab/cluster", "node/internal/payroll/webhooks",
+		"node/internal/payroll/webhooks", "node/internal/seal/sealing", "node/internal/testkit/testdb", "node/lab/cluster",
 	},
 	"node/internal/testkit/testdb":            {"node/internal/testkit/sqlrelay", "node/lab/cluster"},
 	"node/internal/testkit/testdb/withserver": {"node/lab/cluster"},
@@ -259,13 +273,14 @@ var mayImport = map[string][]string{
 	"terraform": {},
 
 	// A module of its own.
-	"scripts/clients":       {}, // a module of its own
-	"scripts/release":       {},
-	"scripts/release/chart": {},
-	"scripts/release/image": {},
+	"scripts/clients":          {}, // a module of its own
+	"scripts/release":          {},
+	"scripts/release/chart":    {},
+	"scripts/release/image":    {},
+	"docs/integrating/example": {},
 }
 
-var allMay = []string{"node/internal/text", "tracing"}
+var allMay = []string{"node/internal/usertext", "tracing"}
 
 // testsMayImport lists what the tests of a package may import besides: real parts, where a fake would prove less.
 // Tests always may import their package, node/lab/longtest and the test kit.
@@ -305,8 +320,8 @@ var testsMayImport = map[string][]string{
 
 	"node/internal/store/storedrules": {"node/attendance", "node/internal/..."},
 	"node/internal/api/apitest": {
-		"node/attendance", "node/feed", "node/internal/...", "node/lab/cluster", "node/lab/mailbox", "node/lab/mailsink", "node/lab/passkey",
-		"node/roster",
+		"node/attendance", "node/feed", "node/internal/...", "node/lab/cluster", "node/lab/mailbox", "node/lab/mailsink",
+		"node/lab/passkey", "node/punch", "node/roster",
 	},
 	"node/internal/payroll/paytest":  {"node/internal/api/apitest", "node/zone"},
 	"node/internal/testkit/testdb":   {"node/crdb"},

@@ -12,11 +12,12 @@ import (
 	"github.com/punchclock/punchclock/node/timesheet"
 )
 
-// sessionStore is the database as the token verifier receives it. It adds the listing of all sessions, which is not a
-// method of crdb.DB.
+// sessionStore is the database as the token verifier receives it. It adds the listing of all sessions and the uses of
+// API keys, which are not methods of crdb.DB.
 type sessionStore struct {
 	*crdb.DB
 	optional.SessionPages
+	optional.KeyUses
 }
 
 // The parts of a node discover these optional methods of their dependencies with type assertions. If a signature changed

@@ -192,7 +192,7 @@ func (n *Node) startDirectory(ctx context.Context) (err error) {
 }
 
 func (n *Node) startTokens(ctx context.Context) (err error) {
-	sessions := sessionStore{n.db, store.Of(n.db)}
+	sessions := sessionStore{n.db, store.Of(n.db), store.Of(n.db)}
 	n.verifier, err = auth.New(auth.Config{
 		JWKS: n.cfg.Tokens.JWKS, Issuer: n.cfg.Tokens.Issuer, Audience: n.cfg.Tokens.Audience,
 		EmployeeClaim: n.cfg.Tokens.EmployeeClaim, CacheFile: n.cfg.Tokens.CacheFile, Development: n.cfg.Development,

@@ -1,5 +1,9 @@
 package auth
 
+import (
+	"github.com/punchclock/punchclock/node/internal/access/apikey"
+)
+
 // Action is something that a caller may want to do. Each route of the public API names its action.
 type Action string
 
@@ -95,6 +99,9 @@ var permissions = map[Action]permission{
 
 // Reach returns for whom the caller may do the action: the widest reach of any of its roles.
 func (i Identity) Reach(a Action) Reach {
+	if i.Role == apikey.Role {
+		return i.reachOfKey(a)
+	}
 	p := permissions[a]
 	if i.Team != "" {
 		p.manager = p.teamManager

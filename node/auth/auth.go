@@ -28,7 +28,8 @@ func validRole(r Role) bool {
 	}
 }
 
-// Identity is a caller whose token has been verified. Company is a valid company id and Role is one of the roles.
+// Identity is a caller whose token has been verified. Company is a valid company id and Role is one of the roles, or
+// "key" for an API key, whose further roles are its scopes.
 type Identity struct {
 	Company string
 	// Subject names the caller at the identity provider, such as auth0|5f7c. It is opaque: nothing may be derived from
@@ -45,7 +46,7 @@ type Identity struct {
 	// OwnID is the id of a manager or of payroll in the roster, if it differs from Subject.
 	OwnID string
 	// Sponsor is the manager who enrolled this manager. Nothing proves that the sponsor passed the code on instead of
-	// using it, so Subject names both people.
+	// using it, so Subject names both people. For an API key, Sponsor is the owner who made the key.
 	Sponsor string
 }
 

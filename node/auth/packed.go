@@ -17,7 +17,7 @@ const (
 	recordKey   = 2
 	recordEnds  = recordKey + 16
 	recordRoles = recordEnds + 8
-	recordRank  = recordRoles + 1
+	recordRank  = recordRoles + 2
 	recordSelf  = recordRank + 1
 	recordTexts = recordSelf + 1
 )
@@ -56,7 +56,7 @@ func (p *packedSessions) get(digest [sha256.Size]byte) (v verified, found bool) 
 	id := &v.identity
 	v.session = true
 	v.expires = time.UnixMicro(int64(binary.BigEndian.Uint64(record[recordEnds:])))
-	id.also = roleSet(record[recordRoles])
+	id.also = roleSet(binary.BigEndian.Uint16(record[recordRoles:]))
 	id.Role = ranked[record[recordRank]]
 	texts := string(record[recordTexts:])
 	for _, text := range [...]*string{&id.Company, &id.Subject, &id.OwnID, &id.Sponsor, &id.Team} {
@@ -80,11 +80,12 @@ func (p *packedSessions) put(digest [sha256.Size]byte, v *verified) {
 	}
 	record := append(binary.BigEndian.AppendUint16(make([]byte, 0, size), uint16(size)), digest[recordKey:recordEnds]...)
 	record = binary.BigEndian.AppendUint64(record, uint64(v.expires.UnixMicro()))
+	record = binary.BigEndian.AppendUint16(record, uint16(id.also))
 	var self byte
 	if id.Employee != "" { // a session has no other employee than its subject
 		self = 1
 	}
-	p.replace(digest, append(append(record, byte(id.also), byte(rank), self), texts...))
+	p.replace(digest, append(append(record, byte(rank), self), texts...))
 }
 
 // replace stores record under digest, dropping the bucket's oldest records if there is no room. A nil record removes the

@@ -1,16 +1,23 @@
 package auth
 
-import "slices"
+import (
+	"slices"
+
+	"github.com/punchclock/punchclock/node/internal/access/apikey"
+)
 
 // Owner is a manager who also has payroll access and assigns roles. Only the roster grants it, never a token's claim, and
 // an owner's Identity.Role is Manager.
 const Owner Role = "owner"
 
-// ranked lists the roles by their precedence for Identity.Role.
-var ranked = [...]Role{Operator, Manager, Payroll, Employee, Kiosk, Owner}
+// ranked lists the roles by their precedence for Identity.Role. The scopes of an API key count as further roles of that key.
+var ranked = [...]Role{
+	Operator, Manager, Payroll, Employee, Kiosk, Owner,
+	apikey.Role, apikey.ReadHours, apikey.ManagePeople, apikey.ManageShifts, apikey.RecordPunches, apikey.ClosePayRuns,
+}
 
 // roleSet has a bit for each role of ranked. A slice would make Identity incomparable.
-type roleSet uint8
+type roleSet uint16
 
 func setOf(roles ...Role) (s roleSet) {
 	for _, r := range roles {

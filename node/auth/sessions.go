@@ -5,9 +5,11 @@ import (
 	"fmt"
 	"log/slog"
 	"strings"
+	"sync"
 	"time"
 
 	"github.com/punchclock/punchclock/node/enrol"
+	"github.com/punchclock/punchclock/node/internal/access/apikey"
 	"github.com/punchclock/punchclock/node/internal/store/optional"
 	"github.com/punchclock/punchclock/node/punch"
 )
@@ -49,6 +51,7 @@ type sessionCache struct {
 	known *packedSessions
 
 	revoked *revocations // nil if the store has none
+	uses    *keyUses     // nil if the store records none
 
 	asked  chan question
 	readAt time.Time // of the last successful poll, by the monotonic clock; only the goroutine uses it
@@ -97,6 +100,10 @@ func (s *sessionCache) close() {
 
 func (s *sessionCache) run(ctx context.Context) {
 	defer close(s.stopped)
+	var recording sync.WaitGroup
+	defer recording.Wait()
+	recording.Go(func() { s.uses.run(ctx) })
+
 	ticker := time.NewTicker(sessionPeriod)
 	defer ticker.Stop()
 	pager, _ := s.store.(optional.SessionPages)
@@ -201,6 +208,9 @@ func (s *sessionCache) take(session *enrol.Session) (v verified, live bool) {
 		id.Sponsor = session.Sponsor
 		name := session.Subject + " (via " + session.Sponsor
 		id.Subject = strings.ToValidUTF8(name[:min(len(name), maxSubject-1)], "") + ")"
+	}
+	if v.identity.Role == apikey.Role {
+		v.identity.Sponsor = session.Maker
 	}
 	for role := range strings.FieldsSeq(session.Roles) {
 		v.identity = v.identity.WithRoles(Role(role))

@@ -14,6 +14,7 @@ import (
 	"github.com/go-jose/go-jose/v4/jwt"
 
 	"github.com/punchclock/punchclock/node/enrol"
+	"github.com/punchclock/punchclock/node/internal/access/apikey"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -63,6 +64,13 @@ func checkLength(token string) error {
 func (v *Verifier) check(ctx context.Context, token string) (verified, error) {
 	if digest, ok := enrol.TokenDigest(token); ok && v.sessions != nil {
 		return v.sessions.find(ctx, digest)
+	}
+	if digest, ok := apikey.Digest(token); ok && v.sessions != nil {
+		got, err := v.sessions.find(ctx, digest)
+		if punch.CodeOf(err) == punch.Unauthenticated {
+			err = refuse("the API key has ended or is not known; ask an owner for a new one")
+		}
+		return got, err
 	}
 	if p := v.providers.of(token); p != nil {
 		return p.check(ctx, token, v.clock)

@@ -89,6 +89,7 @@ type Verifier struct {
 	// sessions is nil without a store.
 	sessions *sessionCache
 	revoked  *revocations
+	uses     *keyUses
 	// tokens is keyed by the digest of each token, so a dump of the memory is no list of tokens.
 	tokens *otter.Cache[[sha256.Size]byte, verified]
 
@@ -111,6 +112,10 @@ func New(cfg Config, deps Deps) (*Verifier, error) {
 		if store, ok := deps.Sessions.(optional.Revocations); ok {
 			v.revoked = &revocations{store: store}
 			v.sessions.revoked = v.revoked
+		}
+		if store, ok := deps.Sessions.(optional.KeyUses); ok {
+			v.uses = &keyUses{store: store, log: deps.Log}
+			v.sessions.uses = v.uses
 		}
 	}
 	if v.providers, err = newProviderSet(cfg, deps, func(outcome string) { v.keys.count(outcome) }); err != nil {
@@ -217,6 +222,7 @@ func (v *Verifier) Verify(ctx context.Context, token string) (Identity, error) {
 	if got, ok := v.cached(digest); ok &&
 		(got.session || got.generation == got.keys.current.Load().generation) && v.clock().Before(got.expires) && !v.revoked.covers(&got) {
 		v.fromCache.Add(1)
+		v.uses.note(&got.identity, digest)
 		return got.identity, nil
 	}
 	got, err := v.check(ctx, token)
@@ -232,5 +238,6 @@ func (v *Verifier) Verify(ctx context.Context, token string) (Identity, error) {
 		v.tokens.Set(digest, got)
 	}
 	v.accepted.Add(1)
+	v.uses.note(&got.identity, digest)
 	return got.identity, nil
 }

@@ -58,25 +58,17 @@ func (db app) OfferToAddress(ctx context.Context, h signin.Holders, address, cod
 
 const confirmAddressesSQL = `UPDATE employees AS e SET confirmed_email = e.email WHERE HERE(e) AND e.employee_id = ANY ($4::text[])`
 
-// followAddresses updates access for the e-mail addresses that a plan changes. An address that an owner or an operator
-// has entered counts as confirmed. When an address is replaced, the sessions that signed in through it while it was
-// unconfirmed end, and so do all unused invitations that were mailed to it.
-func (v *companyView) followAddresses(by access.Actor, p *change.Plan) {
-	var entered, replaced []string
+// confirmAddresses marks the e-mail addresses that a plan changes as confirmed, if an owner or an operator has entered them.
+func (v *companyView) confirmAddresses(by access.Actor, p *change.Plan) {
+	var entered []string
 	for _, c := range p.People {
 		old := cmp.Or(c.Old, new(change.StoredPerson)).Email
 		next := cmp.Or(c.New, new(change.StoredPerson)).Email
 		if next != old && by.Governs() {
 			entered = append(entered, c.Key)
 		}
-		if next != old && old != "" {
-			replaced = append(replaced, c.Key)
-		}
 	}
 	if entered != nil {
 		v.queue(confirmAddressesSQL, entered)
-	}
-	if replaced != nil {
-		v.tx.Queue(endSessionsSQL+`company_id = $1 AND role = 'employee' AND subject = ANY ($2::text[]) AND by_address`, v.company, replaced)
 	}
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/punchclock/punchclock/node/auth"
 	"github.com/punchclock/punchclock/node/enrol"
 	"github.com/punchclock/punchclock/node/internal/access"
+	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -63,7 +64,7 @@ func TestDemotionLeavesPlainEmployees(t *testing.T) {
 			check(err)
 		}
 		check(s.withCompanyLock(s.ctx, company, func(ctx context.Context, v *companyView, _ sheetLock) error {
-			return s.demote(ctx, v, access.Caller(auth.Identity{Subject: "mia", Role: auth.Manager}), []string{"max", "pia", "anna", "max"})
+			return v.followRoster(ctx, access.Caller(auth.Identity{Subject: "mia", Role: auth.Manager}), &change.Plan{Demoted: []string{"max", "pia", "anna", "max"}})
 		}))
 
 		if g, err := s.RolesOf(s.ctx, "us-east", company, "max"); err != nil || g.Privileged() || g.Team != "" {

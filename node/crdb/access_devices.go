@@ -7,6 +7,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/enrol"
 	"github.com/punchclock/punchclock/node/internal/access"
+	"github.com/punchclock/punchclock/node/internal/access/credential"
 )
 
 // maxDevices bounds a list of devices.
@@ -70,10 +71,10 @@ func (db app) invite(ctx context.Context, by access.Actor, in access.Invite, via
 		if err := execLater(ctx, v.tx, pruneSessionsSQL, in.Company); err != nil {
 			return err
 		}
-		added, err := v.tx.Exec(ctx, `INSERT INTO sessions (code, subject, roles, team, role, company_id, code_ends_at, ends_at, maker, sponsor, by_address)
-			SELECT u.code, u.subject, u.roles, u.team, 'employee', $5::text, $6::timestamptz, $7::timestamptz, $8::text, $9::text, $10::bool
+		added, err := v.tx.Exec(ctx, `INSERT INTO sessions (code, subject, roles, team, role, company_id, code_ends_at, ends_at, maker, sponsor, by_address, proof)
+			SELECT u.code, u.subject, u.roles, u.team, 'employee', $5::text, $6::timestamptz, $7::timestamptz, $8::text, $9::text, $10::bool, $11::text
 			FROM unnest($1::text[], $2::text[], $3::text[], $4::text[]) AS u (code, subject, roles, team) ON CONFLICT (code) DO NOTHING`,
-			digests, in.Employees, roles, teams, in.Company, in.CodeEnds, in.Ends, in.Maker, in.Sponsor, via.byMail)
+			digests, in.Employees, roles, teams, in.Company, in.CodeEnds, in.Ends, in.Maker, in.Sponsor, via.byMail, string(credential.PresentedIn(ctx).Proof))
 		if err != nil || added.RowsAffected() == 0 {
 			return err
 		}

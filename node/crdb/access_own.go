@@ -2,18 +2,19 @@ package crdb
 
 import (
 	"context"
+	"time"
 
 	"github.com/jackc/pgx/v5"
 
 	"github.com/punchclock/punchclock/node/enrol"
+	"github.com/punchclock/punchclock/node/internal/access/credential"
 	"github.com/punchclock/punchclock/node/internal/access/signin"
 )
 
 // deleteCredentialsSQL removes passkeys and recovery codes. The same table holds the index of e-mail addresses, which stays.
 const deleteCredentialsSQL = `DELETE FROM credentials WHERE company_id = $1 AND kind <> 'address' AND `
 
-// readWaysIn loads a person's live sessions, unused codes and credentials. It leaves out credentials that are older than
-// a revocation of the person, because a node of release 0.3 revokes a person without deleting her credentials.
+// readWaysIn loads a person's live sessions, unused codes and credentials.
 func readWaysIn(ctx context.Context, v *companyView, subject string) (w signin.WaysIn, err error) {
 	into(&w.Sessions, func(row pgx.CollectableRow) (s signin.Session, err error) {
 		err = row.Scan(append(sessionFields(&s.Session), &s.Code, &s.Root, &s.Platform, &s.Began, &s.ByAddress)...)
@@ -24,10 +25,11 @@ func readWaysIn(ctx context.Context, v *companyView, subject string) (w signin.W
 	into(&w.Credentials, func(row pgx.CollectableRow) (c signin.StoredCredential, err error) {
 		err = row.Scan(&c.Digest, &c.Kind, &c.Platform, &c.Document, &c.MadeAt, &c.Root, &c.Maker, &c.Sponsor)
 		return c, err
-	}, v.tx.Queue(`SELECT digest, kind, device, document, made_at, root, maker, sponsor FROM credentials AS c
-		WHERE company_id = $1 AND subject = $2 AND kind <> 'address' AND NOT EXISTS (SELECT 1 FROM revocations AS r
-			WHERE r.company_id = $1 AND r.subject = $3 AND r.role = 'employee' AND r.revoked_at >= c.made_at) ORDER BY made_at`,
-		v.company, subject, enrol.SubjectDigest(v.company, subject)))
+	}, v.tx.Queue(`SELECT digest, kind, device, document, made_at, root, maker, sponsor FROM credentials
+		WHERE company_id = $1 AND subject = $2 AND kind <> 'address' ORDER BY made_at`, v.company, subject))
+	w.Subject = subject
+	w.Revoked = make(map[credential.Revocation]time.Time)
+	v.queueRevocations(w.Revoked, subject)
 	w.Facts, err = readSignInFacts(ctx, v, subject)
 	return w, err
 }
@@ -66,14 +68,8 @@ func (db *DB) changeOwn(ctx context.Context, by signin.Caller, do func(context.C
 	})
 }
 
-func (v *companyView) endCodes(digests []string) {
-	for _, digest := range digests {
-		v.tx.Queue(endSessionsSQL+`code = $1`, digest)
-	}
-}
-
-func auditOwn(ctx context.Context, v *companyView, by signin.Caller, action, kind string) error {
-	return writeAudit(ctx, v.tx, v.home, v.company, audited{action: action, subject: by.Person(), document: `{"credential":"` + kind + `"}`})
+func auditCredential(ctx context.Context, v *companyView, subject, action, kind string) error {
+	return writeAudit(ctx, v.tx, v.home, v.company, audited{action: action, subject: subject, document: `{"credential":"` + kind + `"}`})
 }
 
 // AddDeviceCode implements signin.Store.
@@ -103,7 +99,7 @@ func (db app) AddCredentials(ctx context.Context, by signin.Caller, kind string,
 				VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9) ON CONFLICT (digest, company_id, subject) DO NOTHING`,
 				c.Digest, v.company, by.Person(), kind, c.Platform, c.Document, w.Root, w.Maker, w.Sponsor)
 		}
-		return auditOwn(ctx, v, by, madeCode, kind)
+		return auditCredential(ctx, v, by.Person(), madeCode, kind)
 	})
 }
 
@@ -120,7 +116,7 @@ func (db app) RemoveOwn(ctx context.Context, by signin.Caller, id string) error 
 		}
 		v.endCodes(w.UnusedTickets())
 		v.tx.Queue(deleteCredentialsSQL+`digest = $2`, v.company, id)
-		return auditOwn(ctx, v, by, endedSession, signin.Passkey)
+		return auditCredential(ctx, v, by.Person(), endedSession, signin.Passkey)
 	})
 }
 
@@ -131,7 +127,7 @@ func (db app) ConfirmAddress(ctx context.Context, by signin.Caller, email string
 			return err
 		}
 		v.queue(confirmAddressesSQL, []string{by.Person()})
-		return auditOwn(ctx, v, by, madeCode, "address")
+		return auditCredential(ctx, v, by.Person(), madeCode, "address")
 	})
 }
 

@@ -1,6 +1,7 @@
 package crdb
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"time"
@@ -12,18 +13,12 @@ import (
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/enrol"
 	"github.com/punchclock/punchclock/node/internal/access"
+	"github.com/punchclock/punchclock/node/internal/access/credential"
 	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/internal/store/dbconn"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
 )
-
-// heldBy is the SQL condition for the sessions of company $1 that the subjects $2 hold in the roles $3. For a manager it
-// also matches the unused codes and the managers' sessions that she made, because she could be holding those herself. It
-// does not match the employees and kiosks that she enrolled, so that her departure does not stop the company from
-// punching.
-const heldBy = `company_id = $1 AND (subject = ANY ($2::text[]) AND (role = ANY ($3::text[]) OR string_to_array(roles, ' ') && $3::text[])
-	OR 'manager' = ANY ($3::text[]) AND (maker = ANY ($2::text[]) OR sponsor = ANY ($2::text[])) AND (role = 'manager' OR token IS NULL))`
 
 // Revoke ends the links, codes and sessions of a subject in some roles. The number that it returns counts only codes and
 // sessions, because the database does not know which links exist.
@@ -47,22 +42,21 @@ func (db app) RevokeAs(ctx context.Context, by access.Actor, company string, s a
 		if err != nil {
 			return err
 		}
-		if err := checkSignOut(ctx, homeView(tx, region.Name(home), company), by, s); err != nil {
+		v := homeView(tx, region.Name(home), company)
+		if err := checkSignOut(ctx, v, by, s); err != nil {
 			return err
 		}
-		if ended, err = db.endSessionsIn(ctx, tx, heldBy+` AND coalesce(token <> $4, true)`, company, []string{subject}, roles, s.Keep); err != nil {
+		if ended, err = v.judgeAndAudit(ctx, sameEvent(credential.Event{SignedOut: roles, Keep: *cmp.Or(s.Keep, new(""))}, subject)); err != nil {
 			return err
 		}
 		if err := revokeTokens(ctx, tx, company, []string{subject}, roles); err != nil {
 			return err
 		}
-		if !slices.Equal(roles, []string{"kiosk"}) {
-			pipelineOf(tx).Queue(deleteCredentialsSQL+`subject = $2`, company, subject)
-		}
-		// A lost phone holds the keys for two weeks of kiosk codes, so the secret from which they derive is replaced.
 		if slices.Contains(roles, "employee") {
-			if err := execLater(ctx, tx, `UPDATE employees SET code_secret = gen_random_uuid()
-				WHERE crdb_region = $1::text::crdb_internal_region AND company_id = $2 AND employee_id = $3`, home, company, subject); err != nil {
+			v.renewCodeSecrets(subject)
+		}
+		if slices.Contains(roles, "manager") {
+			if err := db.dropEndedLinks(ctx, v); err != nil {
 				return err
 			}
 		}
@@ -186,7 +180,7 @@ func forgetSessions(ctx context.Context, v *companyView, employees []string) (in
 	if err := revokeTokens(ctx, v.tx, v.company, employees, roles); err != nil {
 		return 0, err
 	}
-	if _, err := v.tx.Exec(ctx, endSessionsSQL+heldBy, v.company, employees, roles); err != nil {
+	if _, err := v.judgeAgain(ctx, sameEvent(credential.Event{SignedOut: roles}, employees...)); err != nil {
 		return 0, err
 	}
 	v.tx.Queue(`DELETE FROM credentials WHERE company_id = $1 AND subject = ANY ($2::text[])`, v.company, employees)

@@ -5,9 +5,11 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
+	"github.com/punchclock/punchclock/node/auth"
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/enrol"
 	"github.com/punchclock/punchclock/node/internal/access"
+	"github.com/punchclock/punchclock/node/internal/access/credential"
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/punch"
@@ -115,20 +117,15 @@ func (l *factLoader) queueRoles(n *change.Needs) {
 func (db *DB) writeRoles(ctx context.Context, v *companyView, c change.Delta[string, access.Grant]) error {
 	employee := c.Key
 	v.queue(`UPDATE employees AS e SET roles = $5, managed_team = $6 WHERE HERE(e) AND e.employee_id = $4`, employee, c.New.Stored(), c.New.Team)
-	v.tx.Queue(`UPDATE sessions SET roles = $3, team = $4, changed_at = statement_timestamp()
-		WHERE company_id = $1 AND role = 'employee' AND subject = $2 AND roles <> '' AND ends_at > statement_timestamp()`,
-		v.company, employee, c.New.Stored(), c.New.Team)
 	reduced := c.Old.Reduced(*c.New)
-	if len(reduced) == 0 {
-		return nil
-	}
-	// The company's lock includes the lock on the fence, so this tells auditHome that it need not take that again.
-	store.Memoize(ctx, fenceKey(v.company), v.home)
-	if _, err := db.endSessionsIn(ctx, v.tx, heldBy+` AND NOT (subject = ANY ($2::text[]) AND roles <> '')`,
-		v.company, []string{employee}, reduced); err != nil {
+	_, err := v.judgeAndAudit(ctx, sameEvent(credential.Event{NewRoles: true, Reduced: reduced}, employee))
+	if err != nil || len(reduced) == 0 {
 		return err
 	}
-	return revokeTokens(ctx, v.tx, v.company, []string{employee}, reduced)
+	if err := revokeTokens(ctx, v.tx, v.company, []string{employee}, reduced); err != nil || !c.Old.Has(auth.Owner) {
+		return err
+	}
+	return db.dropEndedLinks(ctx, v)
 }
 
 // queueOtherOwner finds out whether the company has an owner besides the employee.

@@ -2,6 +2,7 @@ package crdb
 
 import (
 	"context"
+	"strings"
 	"time"
 
 	"github.com/go-json-experiment/json"
@@ -9,6 +10,8 @@ import (
 
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/enrol"
+	"github.com/punchclock/punchclock/node/internal/access/apikey"
+	"github.com/punchclock/punchclock/node/internal/access/credential"
 	"github.com/punchclock/punchclock/node/internal/access/signin"
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/store"
@@ -56,9 +59,9 @@ func (db *DB) AddCode(ctx context.Context, digest string, s enrol.Session) error
 			return err
 		}
 		// The row exists already if this is the retry of a transaction whose commit was not confirmed.
-		if err := execLater(ctx, tx, `INSERT INTO sessions (code, company_id, role, subject, team, code_ends_at, ends_at, maker, sponsor)
-			VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9) ON CONFLICT (code) DO NOTHING`,
-			digest, s.Company, s.Role, s.Subject, s.Team, s.CodeEnds, s.Ends, s.Maker, s.Sponsor); err != nil {
+		if err := execLater(ctx, tx, `INSERT INTO sessions (code, company_id, role, subject, team, code_ends_at, ends_at, maker, sponsor, proof)
+			VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10) ON CONFLICT (code) DO NOTHING`,
+			digest, s.Company, s.Role, s.Subject, s.Team, s.CodeEnds, s.Ends, s.Maker, s.Sponsor, string(credential.PresentedIn(ctx).Proof)); err != nil {
 			return err
 		}
 		return db.auditSession(ctx, tx, madeCode, &s)
@@ -101,7 +104,7 @@ func (db *DB) beginSession(ctx context.Context, tx pgx.Tx, code string, device s
 	if err != nil {
 		return s, err
 	}
-	if err := redeemCode(ctx, homeView(tx, region.Name(home), s.Company), &s, code, device.Platform); err != nil {
+	if err := db.redeemCode(ctx, homeView(tx, region.Name(home), s.Company), &s, code, device.Platform); err != nil {
 		return s, err
 	}
 	return s, db.auditSession(board.WithActor(ctx, board.Actor{Name: s.Subject, Role: s.Role}), tx, signedIn, &s)
@@ -163,14 +166,20 @@ func (db *DB) endSessionsIn(ctx context.Context, tx pgx.Tx, where string, args .
 	list, err := pgx.CollectRows(rows, scanSession)
 	var subjects []string
 	for i := 0; err == nil && i < len(list); i++ {
-		subjects = append(subjects, list[i].Subject)
+		if list[i].Roles == "" && list[i].Role != "kiosk" { // no other session can be a root
+			subjects = append(subjects, list[i].Subject)
+		}
 		err = db.auditSession(ctx, tx, endedSession, &list[i])
 	}
-	// Devices that were added through an ended session end with it (see signin.Lineage).
-	if err == nil && subjects != nil {
-		err = execLater(ctx, tx, endSessionsSQL+`company_id = $1 AND role = ANY ($2::text[]) AND subject = ANY ($3::text[]) AND root <> ''
-			AND EXISTS (SELECT 1 FROM sessions AS r WHERE r.code = sessions.root AND r.ends_at <= statement_timestamp())`, list[0].Company, personRoles, subjects)
+	if err != nil || len(list) == 0 {
+		return 0, err
 	}
+	home, err := db.auditHome(ctx, tx, list[0].Company)
+	if err != nil {
+		return 0, err
+	}
+	// What was added through an ended session may end with it.
+	_, err = homeView(tx, region.Name(home), list[0].Company).judgeAgain(ctx, sameEvent(credential.Event{}, subjects...))
 	return len(list), err
 }
 
@@ -195,6 +204,13 @@ func (db *DB) auditSession(ctx context.Context, tx pgx.Tx, action string, s *enr
 	home, err := db.auditHome(ctx, tx, s.Company)
 	if err != nil {
 		return err
+	}
+	return auditSessionAt(ctx, tx, home, action, s)
+}
+
+func auditSessionAt(ctx context.Context, tx pgx.Tx, home, action string, s *enrol.Session) error {
+	if name, isKey := strings.CutPrefix(s.Subject, apikey.SubjectPrefix); isKey {
+		return homeView(tx, region.Name(home), s.Company).auditKey(ctx, &credential.Credential{Label: name, Roles: s.Roles}, "ended")
 	}
 	document, err := json.Marshal(struct {
 		Role string    `json:"role"`

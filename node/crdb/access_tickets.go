@@ -9,6 +9,7 @@ import (
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/enrol"
 	"github.com/punchclock/punchclock/node/internal/access"
+	"github.com/punchclock/punchclock/node/internal/access/credential"
 	"github.com/punchclock/punchclock/node/internal/access/signin"
 	"github.com/punchclock/punchclock/node/internal/company/settings"
 	"github.com/punchclock/punchclock/node/internal/people/employment"
@@ -28,19 +29,25 @@ func readSignInFacts(ctx context.Context, v *companyView, employees ...string) (
 }
 
 func (v *companyView) queueSignInPeople(list *[]signin.Employee, employees ...string) {
-	into(list, func(row pgx.CollectableRow) (p signin.Employee, err error) {
-		var roles, team, gaps string
-		var last *time.Time
-		if err := row.Scan(&p.Email, &p.ID, &roles, &team, &p.Name, &p.Confirmed, &last, &gaps); err != nil {
-			return p, err
-		}
-		periods, err := employment.Parse(time.Time{}, valueOf(last), gaps)
-		end := periods.EndAt(time.Now())
-		p.Left = !end.IsZero() && !end.After(time.Now())
-		p.Grant = access.Parse(roles, team)
+	into(list, scanSignInPerson, v.queue(signInPeopleSQL, employees))
+}
+
+const signInPeopleSQL = accountColumns + `, e.name, coalesce(e.confirmed_email = e.email, false), e.active_to, coalesce(e.employment_gaps, '')
+	FROM employees AS e WHERE HERE(e) AND ` + namedPeople
+
+func scanSignInPerson(row pgx.CollectableRow) (p signin.Employee, err error) {
+	var roles, team, gaps string
+	var last *time.Time
+	if err := row.Scan(&p.Email, &p.ID, &roles, &team, &p.Name, &p.Confirmed, &last, &gaps); err != nil {
 		return p, err
-	}, v.queue(accountColumns+`, e.name, coalesce(e.confirmed_email = e.email, false), e.active_to, coalesce(e.employment_gaps, '')
-		FROM employees AS e WHERE HERE(e) AND `+namedPeople, employees))
+	}
+	if p.Periods, err = employment.Parse(time.Time{}, valueOf(last), gaps); err != nil {
+		return p, err
+	}
+	end := p.Periods.EndAt(time.Now())
+	p.Left = !end.IsZero() && !end.After(time.Now())
+	p.Grant = access.Parse(roles, team)
+	return p, nil
 }
 
 // issueTicket stores a one-time sign-in code for a session, or renews the code if it is stored and unused. The caller is offer,
@@ -51,11 +58,11 @@ func (db *DB) issueTicket(ctx context.Context, v *companyView, f *signin.Facts, 
 		return o, err
 	}
 	digest, _ := enrol.CodeDigest(code)
-	if err := v.tx.QueryRow(ctx, `INSERT INTO sessions (code, company_id, role, subject, team, roles, code_ends_at, ends_at, maker, sponsor, root, by_address)
-		VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12) ON CONFLICT (code) DO UPDATE
+	if err := v.tx.QueryRow(ctx, `INSERT INTO sessions (code, company_id, role, subject, team, roles, code_ends_at, ends_at, maker, sponsor, root, by_address, proof)
+		VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13) ON CONFLICT (code) DO UPDATE
 		SET by_address = excluded.by_address, team = excluded.team, roles = excluded.roles, code_ends_at = excluded.code_ends_at, ends_at = excluded.ends_at
 		WHERE sessions.token IS NULL AND sessions.company_id = excluded.company_id AND sessions.subject = excluded.subject RETURNING code`,
-		digest, s.Company, s.Role, s.Subject, s.Team, s.Roles, time.Now().Add(signin.TicketValid), s.Ends, s.Maker, s.Sponsor, s.Root, s.ByAddress,
+		digest, s.Company, s.Role, s.Subject, s.Team, s.Roles, time.Now().Add(signin.TicketValid), s.Ends, s.Maker, s.Sponsor, s.Root, s.ByAddress, string(s.Proof),
 	).Scan(&digest); err != nil {
 		return o, orRefused(err)
 	}
@@ -126,22 +133,24 @@ func (db app) OfferToCredential(ctx context.Context, c signin.Credential, code s
 
 // redeemCode finishes the transaction in which a code becomes a session. It applies the rules of signin.Facts.Redeem. If
 // the code was issued in exchange for a recovery code, it deletes that recovery code. If the person has signed in before,
-// it queues an e-mail about the new device. A code whose root session has ended is refused (see signin.Lineage).
-func redeemCode(ctx context.Context, v *companyView, s *enrol.Session, code, device string) error {
-	var orphan, known bool
+// it queues an e-mail about the new device. The new session is judged like any other, and may push out the person's oldest.
+func (db *DB) redeemCode(ctx context.Context, v *companyView, s *enrol.Session, code, device string) error {
+	var known bool
 	var facts signin.Facts
 	v.queueDocument(signInDocument, &facts.Policy)
 	v.queueSignInPeople(&facts.People, s.Subject)
 	mailed := queueMailedCode(v, s.Subject, code)
 	v.tx.Queue(deleteCredentialsSQL+`subject = $2 AND kind = '`+signin.Recovery+`' AND document = $3`, s.Company, s.Subject, code)
-	err := v.tx.QueryRow(ctx, `SELECT EXISTS (SELECT 1 FROM sessions WHERE code = (SELECT root FROM sessions WHERE code = $1) AND ends_at <= now()),
-		EXISTS (SELECT 1 FROM sessions WHERE company_id = $2 AND role = ANY ($3::text[]) AND subject = $4 AND token IS NOT NULL AND code <> $1)`,
-		code, s.Company, personRoles, s.Subject).Scan(&orphan, &known)
+	l := newCredentialLoader(v)
+	l.queueSessions(ofSubjects+` AND token IS NOT NULL`, []string{s.Role}, []string{s.Subject})
+	if s.Role == "manager" {
+		l.queuePeople(s.Sponsor)
+	}
+	err := v.tx.QueryRow(ctx, `SELECT EXISTS (SELECT 1 FROM sessions
+		WHERE company_id = $2 AND role = ANY ($3::text[]) AND subject = $4 AND token IS NOT NULL AND code <> $1)`,
+		code, s.Company, personRoles, s.Subject).Scan(&known)
 	if err != nil {
 		return err
-	}
-	if orphan {
-		return signin.Refused()
 	}
 
 	person := facts.Person()
@@ -153,8 +162,39 @@ func redeemCode(ctx context.Context, v *companyView, s *enrol.Session, code, dev
 		v.tx.Queue(`UPDATE sessions SET roles = $2, team = $3, by_address = $4 WHERE code = $1`, code, s.Roles, s.Team, !person.Confirmed)
 	}
 
-	if known && s.Role != "kiosk" {
+	if s.Role == "kiosk" {
+		return nil
+	}
+	if known {
 		v.noticeNewDevice(s.Subject, device)
 	}
-	return nil
+	for _, p := range facts.People {
+		l.People[p.ID] = p.Holder()
+	}
+	return db.admitDevice(board.WithActor(ctx, board.Actor{Name: s.Subject, Role: s.Role}), l, s, code)
+}
+
+// admitDevice applies the verdict on a session that has just begun with a code, and the limit on a person's devices.
+func (db *DB) admitDevice(ctx context.Context, l *credentialLoader, s *enrol.Session, code string) error {
+	device, live := l.Sessions[code]
+	if !live {
+		return signin.Refused()
+	}
+	device.Roles = s.Roles // a mailed code may just have lost its roles
+	verdict := credential.Judge(device, &l.Facts)
+	if verdict.Ended {
+		return signin.Refused()
+	}
+	l.v.shortenSession(device, verdict.Until)
+	s.Ends = verdict.Until
+
+	var oldest []string
+	for _, c := range credential.Surplus(l.all, device) {
+		oldest = append(oldest, c.Digest)
+	}
+	if oldest == nil {
+		return nil
+	}
+	_, err := db.endSessionsIn(ctx, l.v.tx, `code = ANY ($1::text[])`, oldest)
+	return err
 }

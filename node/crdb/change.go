@@ -71,7 +71,7 @@ func (db *DB) writePlan(ctx context.Context, v *companyView, by access.Actor, pl
 			return err
 		}
 	}
-	if err := db.demote(ctx, v, by, plan.Demoted); err != nil {
+	if err := v.followRoster(ctx, by, plan); err != nil {
 		return err
 	}
 	if err := v.summarize(by, plan.Log); err != nil {

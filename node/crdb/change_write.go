@@ -38,7 +38,7 @@ func (v *companyView) write(by access.Actor, p *change.Plan) (err error) {
 	named := func(k change.DayKey) []any { return []any{k.Name, k.Date.Time()} }
 
 	save(v, employeesTable, p.People, func(id string) []any { return []any{id} }, personRow)
-	v.followAddresses(by, p)
+	v.confirmAddresses(by, p)
 	save(v, badgesTable, p.Badges, func(k change.BadgeKey) []any { return []any{k.Badge, k.From} },
 		func(h *change.Holding) cells { return cells{"employee_id": h.Employee, "valid_to": orNull(h.To)} })
 	save(v, assignmentsTable, p.Assignments, personal, func(schedule *string) cells { return cells{"schedule": *schedule} })

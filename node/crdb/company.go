@@ -11,7 +11,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/internal/store/fairshare"
-	"github.com/punchclock/punchclock/node/internal/text"
+	"github.com/punchclock/punchclock/node/internal/usertext"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/zone"
 	"github.com/punchclock/punchclock/region"
@@ -39,7 +39,7 @@ func (c *Company) Validate(regions []string) error {
 	if c.Name == "" || len(c.Name) > 200 { // no registered company name is longer
 		return punch.InvalidField("name", "must be 1 to 200 bytes, has %d", len(c.Name))
 	}
-	if err := text.CheckCharacters("name", c.Name); err != nil {
+	if err := usertext.CheckCharacters("name", c.Name); err != nil {
 		return err
 	}
 	known := false

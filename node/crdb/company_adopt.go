@@ -7,7 +7,7 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
-	"github.com/punchclock/punchclock/node/internal/text"
+	"github.com/punchclock/punchclock/node/internal/usertext"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
 )
@@ -77,7 +77,7 @@ func (db *DB) Adopt(ctx context.Context, old *DB, id string, home region.Name) (
 	// Validate before the company is closed, so that invalid input does not interrupt its punches.
 	// The name is copied as it is, even with control characters that an earlier release accepted.
 	checked := company
-	checked.Name = text.Line(company.Name)
+	checked.Name = usertext.Line(company.Name)
 	if err := checked.Validate(regions); err != nil {
 		return Adopted{}, err
 	}

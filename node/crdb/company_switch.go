@@ -8,7 +8,7 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"github.com/punchclock/punchclock/node/board"
-	"github.com/punchclock/punchclock/node/internal/text"
+	"github.com/punchclock/punchclock/node/internal/usertext"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -46,7 +46,7 @@ func (db *DB) Suspend(ctx context.Context, company string, s Suspension) (Compan
 	if !s.Until.IsZero() && !s.Until.After(time.Now()) {
 		return Company{}, punch.InvalidField("until", "must be in the future, is %s", s.Until.Format(time.RFC3339))
 	}
-	if err := text.CheckLine("reason", s.Reason, maxSwitchText); err != nil {
+	if err := usertext.CheckLine("reason", s.Reason, maxSwitchText); err != nil {
 		return Company{}, err
 	}
 	var until *time.Time
@@ -108,7 +108,7 @@ func (db *DB) LimitRate(ctx context.Context, company string, perSecond int) (Com
 // within a minute.
 func (db *DB) switchCompany(ctx context.Context, company, action string, change func(*Switches) (changed bool)) (c Company, err error) {
 	by := board.ActorOf(ctx).Name
-	if err := text.CheckLine("by", by, maxSwitchText); err != nil {
+	if err := usertext.CheckLine("by", by, maxSwitchText); err != nil {
 		return c, err
 	}
 	err = db.transaction(ctx, func(ctx context.Context, tx pgx.Tx) error {

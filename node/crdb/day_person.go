@@ -171,7 +171,7 @@ func (t companyTable) rowsOf(ctx context.Context, v *companyView, employee strin
 }
 
 // secretMembers are the credentials in the documents of a table: those of unsubscribe links, calendars and invitations.
-var secretMembers = map[string][]string{"employee_documents": {"secret", "hash"}, "notices": {"code"}}
+var secretMembers = map[string][]string{"employee_documents": {"secret", "hash", "root"}, "notices": {"code"}}
 
 // withDocument returns a row with its document column as nested JSON instead of a string, and without the document's
 // secret members.

@@ -35,7 +35,8 @@ const (
 			(SELECT count(*) FROM deliveries AS d WHERE HERE(d) AND d.webhook = w.webhook AND d.state = 'waiting'),
 			(SELECT count(*) FROM deliveries AS d WHERE HERE(d) AND d.webhook = w.webhook AND d.state = 'dead'),
 			w.owner_url, w.kinds, w.made_by, coalesce((SELECT max(e.name) FROM employees AS e WHERE HERE(e) AND e.employee_id = w.made_by), ''),
-			coalesce(w.made_at, w.changed_at), w.test_at, w.testing, w.results
+			coalesce(w.made_at, w.changed_at), w.test_at, w.testing, w.results,
+			w.made_by = '' OR (SELECT count(*) FROM employees AS e WHERE HERE(e) AND e.employee_id = w.made_by AND e.roles NOT LIKE '%owner%') > 0
 		FROM webhooks AS w WHERE HERE(w) ORDER BY w.webhook`
 
 	// addOwnersWebhookSQL starts the webhook at the company's next change. It leaves changed_by empty, so that made_by is
@@ -63,7 +64,7 @@ func scanWebhook(row pgx.CollectableRow) (w webhooks.Webhook, err error) {
 	var kinds, results string
 	var tested *time.Time
 	err = row.Scan(&w.Name, &w.Operator, &w.Disabled, &w.Waiting, &w.GivenUp,
-		&w.URL, &kinds, &w.MadeBy, &w.MadeByName, &w.MadeAt, &tested, &w.Testing, &results)
+		&w.URL, &kinds, &w.MadeBy, &w.MadeByName, &w.MadeAt, &tested, &w.Testing, &results, &w.Orphaned)
 	if err != nil {
 		return w, err
 	}
@@ -92,8 +93,9 @@ func (db app) EditWebhook(ctx context.Context, company string, r *webhooks.Reque
 		finalized = upgrade.Format >= ownersWebhooksFormat
 	}
 	err = db.withCompanyLock(ctx, company, func(ctx context.Context, v *companyView, _ sheetLock) error {
-		all, err := collect(ctx, v, scanWebhook, companyWebhooksSQL)
-		if err != nil {
+		var all []webhooks.Webhook
+		into(&all, scanWebhook, v.queue(companyWebhooksSQL))
+		if _, err := v.presentedSession(ctx); err != nil {
 			return err
 		}
 		w, err = r.Decide(all, finalized)

@@ -22,7 +22,7 @@ const (
 	auditPerson     = `(CASE WHEN t.action NOT IN (` + personalActions + `) OR t.subject LIKE 'kiosk:%' THEN ''
 		WHEN ` + withRole + ` THEN split_part(t.subject, ':', 2) ELSE split_part(t.subject, ' ', 1) END)`
 	bareActor = `split_part(t.actor, ' (via ', 1)`
-	byPerson  = `t.role NOT IN ('operator', 'node', 'kiosk')`
+	byPerson  = `t.role NOT IN ('operator', 'node', 'kiosk', 'key')`
 	// auditAuthor is the actor's id in the roster. If the entry has no stored author, it is inferred from two facts:
 	// employees act only for themselves, and only a person's own requests wait for approval.
 	auditAuthor = `(CASE WHEN NOT (` + byPerson + `) THEN '' WHEN t.author NOT IN ('', '` + ownEntry + `') THEN t.author

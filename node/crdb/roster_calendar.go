@@ -1,6 +1,7 @@
 package crdb
 
 import (
+	"cmp"
 	"context"
 	"time"
 
@@ -8,47 +9,56 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/board"
-	"github.com/punchclock/punchclock/node/enrol"
+	"github.com/punchclock/punchclock/node/internal/access/credential"
 	"github.com/punchclock/punchclock/node/internal/rota"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
 const calendarDocument = "calendar"
 
-// signedOutAt returns when an employee was last signed out everywhere, or the zero time, and the database's time.
-func (v *companyView) signedOutAt(ctx context.Context, employee string) (at, now time.Time, err error) {
-	var revoked *time.Time
-	err = v.tx.QueryRow(ctx, `SELECT max(revoked_at), statement_timestamp() FROM revocations
-		WHERE company_id = $1 AND subject = $2 AND role = 'employee'`, v.company, enrol.SubjectDigest(v.company, employee)).Scan(&revoked, &now)
-	return valueOf(revoked), now, err
+// calendarLink is the stored document of a calendar link. Release 0.4 ignores its origin.
+type calendarLink struct {
+	rota.Link
+	Proof credential.Proof `json:"proof,omitempty"`
+	Root  string           `json:"root,omitempty"`
+}
+
+func (l calendarLink) credential(employee string) *credential.Credential {
+	origin := credential.Origin{Proof: l.Proof, MadeAt: l.MadeAt, Root: l.Root}
+	return &credential.Credential{Kind: credential.Calendar, Digest: l.Hash, Subject: employee, Origin: origin}
 }
 
 // SetCalendarLink replaces an employee's calendar link. An empty hash ends it.
 func (db *DB) SetCalendarLink(ctx context.Context, company, employee, hash string) error {
 	return db.withCompanyLock(ctx, company, func(ctx context.Context, v *companyView, _ sheetLock) error {
-		var old rota.Link
+		var old calendarLink
 		if err := v.employeeDocument(ctx, employee, calendarDocument, &old); err != nil || old.Hash == hash {
 			return err
 		}
 		if hash == "" {
-			return v.putEmployeeDocument(ctx, employee, calendarDocument, rota.Link{})
+			return v.putEmployeeDocument(ctx, employee, calendarDocument, calendarLink{})
 		}
-		found, err := collect(ctx, v, pgx.RowTo[string], `SELECT e.employee_id FROM employees AS e WHERE HERE(e) AND e.employee_id = $4`, employee)
+		link := calendarLink{Link: rota.Link{Hash: hash}, Proof: credential.PresentedIn(ctx).Proof}
+		v.tx.Queue(`SELECT statement_timestamp()`).QueryRow(func(row pgx.Row) error { return row.Scan(&link.MadeAt) })
+		l := newCredentialLoader(v)
+		l.queuePeople(employee)
+		session, err := v.presentedSession(ctx)
 		if err != nil {
 			return err
 		}
-		if len(found) == 0 {
-			return punch.Errorf(punch.NotFound, "the roster has no employee %s", employee)
+		if _, rostered := l.People[employee]; !rostered {
+			return notOnRoster(employee)
 		}
-		signedOut, now, err := v.signedOutAt(ctx, employee)
-		if err != nil {
-			return err
-		}
-		// Nodes accept a revoked token until their next poll, and a link made with it would outlive the revocation.
-		if now.Sub(signedOut) < 3*time.Minute {
+		// Nodes accept a revoked token until their next poll, and a link made with it would outlive the revocation. A session
+		// has just been checked against the database.
+		signedOut := l.Revoked[credential.Revocation{Subject: employee, Role: "employee"}]
+		if session == nil && link.MadeAt.Sub(signedOut) < 3*time.Minute {
 			return punch.Retryable(punch.Unavailable, time.Minute, "a calendar link cannot be made for three minutes after being signed out everywhere", nil)
 		}
-		return v.putEmployeeDocument(ctx, employee, calendarDocument, rota.Link{Hash: hash, MadeAt: now})
+		if session != nil && session.Roles == "" {
+			link.Root = cmp.Or(session.Root, session.Digest)
+		}
+		return v.putEmployeeDocument(ctx, employee, calendarDocument, link)
 	})
 }
 
@@ -61,19 +71,18 @@ func (db *DB) Calendar(ctx context.Context, home string, s board.Scope, accept f
 		if moving = v.from != v.home; moving {
 			return nil
 		}
-		var link rota.Link
-		if err := v.employeeDocument(ctx, s.Employee, calendarDocument, &link); err != nil || link.Hash == "" || !accept(link) {
+		var link calendarLink
+		if err := v.employeeDocument(ctx, s.Employee, calendarDocument, &link); err != nil || link.Hash == "" || !accept(link.Link) {
 			return err
 		}
-		signedOut, now, err := v.signedOutAt(ctx, s.Employee)
-		if err != nil || !link.MadeAt.After(signedOut) {
+		l := newCredentialLoader(v)
+		l.queuePeople(s.Employee)
+		l.queueSessions(`code = $2`, link.Root)
+		if err := v.tx.Flush(ctx); err != nil || credential.Judge(link.credential(s.Employee), &l.Facts).Ended {
 			return err
 		}
-		today := attendance.DateOf(now.UTC())
-		found, err := db.rotaOf(ctx, v.last(), []board.Person{{Employee: s.Employee}}, today-rota.CalendarBack, today+rota.CalendarAhead)
-		if err == nil && found.Members[0].Holds(link, now) {
-			page = found
-		}
+		today := attendance.DateOf(l.Now.UTC())
+		page, err = db.rotaOf(ctx, v.last(), []board.Person{{Employee: s.Employee}}, today-rota.CalendarBack, today+rota.CalendarAhead)
 		return err
 	})
 	if err == nil && moving {

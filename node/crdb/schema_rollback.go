@@ -36,6 +36,9 @@ func rollbackSQL(regions int) string {
 			AND token IS NOT NULL AND ends_at > now() AND (root <> '' OR by_address)`,
 		`SELECT 'employees', company_id, employee_id, '', managed_team FROM employees
 			WHERE crdb_region IN (` + strings.Join(in, ", ") + `) AND company_id = ANY ($1::text[]) AND managed_team <> ''`,
+		`SELECT 'keys', company_id, subject, '', '' FROM sessions WHERE company_id = ANY ($1::text[]) AND role = 'key' AND ends_at > now()`,
+		`SELECT 'calendars', company_id, employee_id, '', '' FROM employee_documents WHERE crdb_region IN (` + strings.Join(in, ", ") + `)
+			AND company_id = ANY ($1::text[]) AND name = '` + calendarDocument + `' AND strpos(document, '"root":') > 0`,
 		`SELECT 'webhooks', company_id, webhook, '', '' FROM webhooks
 			WHERE crdb_region IN (` + strings.Join(in, ", ") + `) AND company_id = ANY ($1::text[]) AND url = ''`,
 	}
@@ -110,6 +113,10 @@ func checkRollbackOf(ctx context.Context, q querier, companies, regions []string
 			report.Add(storedrules.Credentials, company, place)
 		case table == "sessions":
 			report.Add(storedrules.DependentSessions, company, place)
+		case table == "keys":
+			report.Add(storedrules.APIKeys, company, place)
+		case table == "calendars":
+			report.Add(storedrules.BoundCalendars, company, place)
 		case table == "webhooks":
 			report.Add(storedrules.OwnersWebhooks, company, place)
 		case table == "employees":

@@ -152,8 +152,8 @@ func TestTheRollbackCheckNamesWhatThePreviousReleaseLacks(t *testing.T) {
 		s.exec(`INSERT INTO credentials (digest, company_id, subject, kind) VALUES ('a', $1, 'anna', 'passkey'), ('b', $1, 'ben', 'address')`, c.Company)
 		s.exec(`INSERT INTO employee_documents VALUES ('us-east', $1, 'anna', 'future', '{}', 99)`, c.Company)
 		s.exec(`INSERT INTO sessions (code, token, company_id, role, subject, team, code_ends_at, ends_at, root) VALUES
-			('a' || $1::text, 'a' || $1, $1, 'employee', 'anna', '', now(), now() + interval '1 hour', 'b'),
-			('b' || $1, 'b' || $1, $1, 'employee', 'ben', '', now(), now() + interval '1 hour', '')`, c.Company)
+			('a' || $1::text, 'a' || $1, $1, 'employee', 'anna', '', now(), now() + interval '1 hour', 'b' || $1),
+			('b' || $1, 'b' || $1, $1, 'employee', 'anna', '', now(), now() + interval '1 hour', '')`, c.Company)
 		s.must(s.SetRoles(s.ctx, c.Company, "anna", access.Grant{Roles: []auth.Role{auth.Manager}, Team: access.Selection{Sites: []string{"soho"}}.String()}, ""))
 		// Release 0.3 has overwritten the settings and left their version behind.
 		s.exec(`UPDATE settings SET rules_version = 2 WHERE company_id = $1`, c.Company)

@@ -37,6 +37,20 @@ func (db *DB) CheckSchema(ctx context.Context) error {
 	return db.checkFormat(ctx)
 }
 
+// SchemaIsNewer implements store.Store.
+func (db app) SchemaIsNewer(ctx context.Context) (bool, error) {
+	known, err := SchemaVersion(db.Engine)
+	if err != nil {
+		return false, err
+	}
+	var have int64
+	err = db.query(ctx, func(ctx context.Context, pool *pool) (err error) {
+		have, err = versionOf(ctx, pool)
+		return err
+	})
+	return have > known, err
+}
+
 // SchemaVersion returns the version of this program's newest migration.
 func SchemaVersion(engine Engine) (newest int64, err error) {
 	files, err := fs.Glob(schemas, "schema/"+string(engine)+"/*.sql")

@@ -13,7 +13,7 @@ import (
 	"time"
 	"unicode"
 
-	"github.com/punchclock/punchclock/node/internal/text"
+	"github.com/punchclock/punchclock/node/internal/usertext"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -70,7 +70,7 @@ func (s *Session) Validate(now time.Time) error {
 		return punch.InvalidField("subject", "becomes the source of the kiosk's punches, so it "+punch.NameRule)
 	case !punch.ValidEmployee(s.Subject):
 		return punch.InvalidField("subject", punch.EmployeeRule)
-	case s.Team != "" && (s.Role != "manager" || len(s.Team) > 200 || !text.IsLine(s.Team)):
+	case s.Team != "" && (s.Role != "manager" || len(s.Team) > 200 || !usertext.IsLine(s.Team)):
 		return punch.InvalidField("team", "applies only to the role manager, and must be 1 to 200 bytes of UTF-8 without control characters")
 	case !s.CodeEnds.After(now) || s.CodeEnds.After(now.Add(MaxValid)):
 		return punch.InvalidField("valid_minutes", "must be 1 to %d", int(MaxValid.Minutes()))

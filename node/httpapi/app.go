@@ -20,6 +20,7 @@ func (a *API) appRoutes() []route {
 	return slices.Concat(
 		a.accessRoutes(),
 		a.companyRoutes(),
+		a.credentialRoutes(),
 		a.kioskRoutes(),
 		a.providerRoutes(),
 		a.explainRoutes(),

@@ -2,6 +2,7 @@ package httpapi
 
 import (
 	"context"
+	"net/http"
 	"slices"
 	"strings"
 	"time"
@@ -12,6 +13,7 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/auth"
 	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/internal/access/credential"
 	"github.com/punchclock/punchclock/node/internal/change/history"
 	"github.com/punchclock/punchclock/node/internal/people/employment"
 	"github.com/punchclock/punchclock/node/punch"
@@ -20,8 +22,11 @@ import (
 // maxHistoryPage keeps a page of full records under a megabyte or two.
 const maxHistoryPage = 100
 
-// acting returns a context that attributes audit entries to the caller.
+// acting returns a context that attributes audit entries and new credentials to the caller.
 func (c *call) acting(ctx context.Context) context.Context {
+	if c.r.Method != http.MethodGet {
+		ctx = credential.WithPresented(ctx, c.presented())
+	}
 	return history.WithAuthor(board.WithActor(ctx, c.actor()), c.caller.Person())
 }
 

@@ -128,7 +128,7 @@ func (a *API) inspecting(answer func(*call, *inspection.Link) (reply, error)) fu
 // logInspection records a use of an inspection link. It must be called before the response is sent, so that an inspector
 // reads nothing without a log entry.
 func (a *API) logInspection(c *call, use inspection.Use) error {
-	return a.store.EditInspections(c.ctx, c.caller.Company, func(*inspection.Links) (inspection.Use, error) { return use, nil })
+	return a.store.LogInspection(c.ctx, c.caller.Company, use)
 }
 
 func (a *API) inspect(c *call, link *inspection.Link) (reply, error) {

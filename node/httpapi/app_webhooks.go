@@ -42,9 +42,6 @@ func (a *API) editWebhook(c *call, r *webhooks.Request) (webhooks.Webhook, error
 		return webhooks.Webhook{}, err
 	}
 	r.By = c.by().Person()
-	if r.By == "" { // an operator's token stands for nobody in the roster
-		r.By = c.caller.Subject
-	}
 	r.At = c.at.UTC().Truncate(time.Microsecond)
 	return a.store.EditWebhook(c.ctx, c.caller.Company, r)
 }

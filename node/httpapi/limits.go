@@ -26,7 +26,7 @@ const (
 	// callersCompany is the company of the request's token.
 	callersCompany sharer = iota + 1
 	// linkedCompany is the company that a link without a token names in its parameter "company". Anybody can claim any
-	// name there, so links wait in a room of their own, from which they cannot crowd out sign-ins or callers with a token.
+	// name there, so links wait in a room of their own, and only a few at a time use that company's share of the database.
 	linkedCompany
 	// strangers are all callers whose company is not known yet, who count as one company.
 	strangers

@@ -87,7 +87,8 @@ info:
     `01a22159-c120-7ec3-8dc4-ed2aa1be2803`. Counter 1 gives `01a22159-c120-7798-a28b-c5a390a46081`.
 
     **Strictness.** Unknown fields are refused by 503 `unknown_field`, and so are names that differ in case. This is not
-    final, because a newer release may know the field. A name that appears twice is `invalid`. Read answers leniently:
+    final, because a newer release may know the field. With an API key the status is 400, unless the request records
+    punches or an upgrade is under way. A name that appears twice is `invalid`. Read answers leniently:
     fields may be added to them.
 servers:
   - url: /
@@ -95,19 +96,47 @@ servers:
 security:
   - token: []
 tags:
-  - name: punches
+  - name: Punches
     description: Recording punches and reading them back.
-  - name: attendance
-    description: Days, totals and completeness, derived from punches.
-  - name: sign-in
-    description: One-time codes and sessions, for people and kiosks without an identity provider.
-  - name: service
-    description: About the service itself.
+  - name: People
+    description: Employees, their badges and work patterns, and imports of the roster.
+  - name: Shifts
+    description: Planned shifts, offers of open shifts, and calendar feeds.
+  - name: Days
+    description: Who is in, and the days, timesheets and totals that are derived from punches.
+  - name: Corrections
+    description: Corrections of punches, and decisions about requested corrections.
+  - name: Leave
+    description: Leave requests, allowances, balances, flexitime and payouts.
+  - name: Payroll
+    description: Pay periods, pay runs, and files for payroll systems.
+  - name: Exports
+    description: Exports of attendance, and the feed of changes.
+  - name: Webhooks
+    description: Subscribing to changes, and the deliveries that a subscriber receives.
+  - name: Seals
+    description: Signed records of closed periods, and inspectors' links.
+  - name: Company
+    description: A company's profile, presets, holidays and history.
+  - name: Devices
+    description: Kiosks, terminals and other sources of punches.
+  - name: Self-service
+    description: What an employee's own page reads and sends.
+  - name: Credentials
+    description: API keys, and the list of everything that gives access to a company.
+  - name: Access
+    description: Roles, invitations, and signing other people out.
+  - name: Sign-in
+    description: Signing in by code, e-mail, passkey or identity provider.
+  - name: Mail
+    description: Invitations by e-mail, and subscriptions to notifications.
+  - name: Service
+    description: Regions, health checks and the OpenAPI document.
 paths:
   /v1/invitations:
     post:
       operationId: invitePeople
-      tags: [sign-in]
+      tags: [Access]
       summary: Make sign-in codes for people on the roster
       description: |
         Each code works once, within 7 days. A code made by an owner or an operator follows the person's roles. Another
@@ -129,7 +158,7 @@ paths:
       - {name: employee, in: path, required: true, description: The person., schema: {$ref: "#/components/schemas/EmployeeID"}}
     get:
       operationId: getRoles
-      tags: [sign-in]
+      tags: [Access]
       summary: Read a person's roles
       description: |
         For those who may read the roster.
@@ -143,7 +172,7 @@ paths:
         default: {$ref: "#/components/responses/Refused"}
     put:
       operationId: setRoles
-      tags: [sign-in]
+      tags: [Access]
       summary: Replace a person's roles
       parameters:
         - {name: If-Match, in: header, description: The ETag of the roles. A stale one gets 412., schema: {type: string}}
@@ -168,7 +197,7 @@ paths:
       - {name: employee, in: path, required: true, description: The person., schema: {$ref: "#/components/schemas/EmployeeID"}}
     get:
       operationId: listDevices
-      tags: [sign-in]
+      tags: [Access]
       summary: List a person's sessions and unused codes
       description: |
         For managers of the company and operators. Links and identity providers' tokens are not listed.
@@ -181,7 +210,7 @@ paths:
         default: {$ref: "#/components/responses/Refused"}
     delete:
       operationId: signOutDevices
-      tags: [sign-in]
+      tags: [Access]
       summary: Sign a person out everywhere
       description: |
         Ends links, codes and sessions, except the session of this request. Only owners and operators sign out payroll or an owner.
@@ -195,7 +224,7 @@ paths:
   /v1/kiosks:
     get:
       operationId: listKiosks
-      tags: [sign-in]
+      tags: [Access]
       summary: List the sessions and unused codes of kiosks
       description: |
         For managers of the company and operators.
@@ -209,7 +238,7 @@ paths:
   /v1/days:
     get:
       operationId: readBoard
-      tags: [attendance]
+      tags: [Days]
       summary: The board of a date
       description: |
         Who is in, who is late, and how many employees have each status. Employees come in the order of their ids. The
@@ -239,7 +268,7 @@ paths:
           description: Only employees with a day who are not in the roster.
           schema: {type: string, enum: ["1"]}
         - {$ref: "#/components/parameters/Team"}
-        - {$ref: "#/components/parameters/Site"}
+        - {$ref: "#/components/parameters/SiteFilter"}
         - name: search
           in: query
           description: Only employees whose name or id contains this text, in any case.
@@ -271,7 +300,7 @@ paths:
   /v1/days/events:
     get:
       operationId: watchBoard
-      tags: [attendance]
+      tags: [Days]
       summary: Hear when the board changes
       description: |
         Server-sent events. Each one says that days, corrections or periods of the company have changed, and holds the
@@ -301,7 +330,7 @@ paths:
   /v1/sources:
     get:
       operationId: readSources
-      tags: [attendance]
+      tags: [Devices]
       summary: What is outstanding
       description: |
         Every source of punches, up to when its punches have arrived, and which sources hold the date back. At most 10,000
@@ -333,7 +362,7 @@ paths:
   /v1/company:
     get:
       operationId: readCompany
-      tags: [attendance]
+      tags: [Company]
       summary: The company's profile
       description: For every role.
       parameters:
@@ -349,7 +378,7 @@ paths:
         default: {$ref: "#/components/responses/Refused"}
     put:
       operationId: changeCompany
-      tags: [attendance]
+      tags: [Company]
       summary: Change the company's profile
       description: |
         Members that are left out stay as they are. `zone`, `week_start`, `preset`, `self_approval` and `workplace` change the settings from today on,
@@ -372,7 +401,7 @@ paths:
   /v1/company/holidays:
     post:
       operationId: addCountryHolidays
-      tags: [attendance]
+      tags: [Company]
       summary: Add a country's public holidays
       description: |
         Adds this year and the next two to the company's calendar, and keeps the dates that it already has. A company without a
@@ -398,7 +427,7 @@ paths:
   /v1/presets:
     get:
       operationId: listPresets
-      tags: [attendance]
+      tags: [Company]
       summary: Starting values for pay rules
       description: |
         For managers, `payroll` and operators.
@@ -412,7 +441,7 @@ paths:
   /v1/countries:
     get:
       operationId: listCountries
-      tags: [attendance]
+      tags: [Company]
       summary: Countries and subdivisions with known holidays
       description: |
         For managers, `payroll` and operators.
@@ -426,7 +455,7 @@ paths:
   /v1/restore:
     get:
       operationId: readRestore
-      tags: [attendance]
+      tags: [Company]
       summary: What a restore of the database has lost
       description: |
         After a restore, dates wait for the source `restored-backup` until it is retired. For owners and operators.
@@ -440,7 +469,7 @@ paths:
   /v1/source-names:
     get:
       operationId: listSourceNames
-      tags: [attendance]
+      tags: [Devices]
       summary: Display names of sources
       description: |
         `/v1/sources` has their last contact. For managers, `payroll` and operators.
@@ -462,7 +491,7 @@ paths:
         schema: {$ref: "#/components/schemas/Name"}
     put:
       operationId: nameSource
-      tags: [attendance]
+      tags: [Devices]
       summary: Name a source
       description: |
         A company's ids and names may take 64 KiB in all. For managers of the company and operators.
@@ -477,7 +506,7 @@ paths:
         default: {$ref: "#/components/responses/Refused"}
     delete:
       operationId: forgetSourceName
-      tags: [attendance]
+      tags: [Devices]
       summary: Forget a source's name
       description: |
         This does not end its sessions. For managers of the company and operators.
@@ -488,7 +517,7 @@ paths:
   /v1/sources/{source}:
     delete:
       operationId: retireSource
-      tags: [attendance]
+      tags: [Devices]
       summary: Stop waiting for a source
       description: |
         Its recorded punches, name and sessions stay, and its next report brings it back. A source that has reported
@@ -510,7 +539,7 @@ paths:
   /v1/corrections:
     post:
       operationId: correct
-      tags: [attendance]
+      tags: [Corrections]
       summary: Correct a day, or ask for it
       description: |
         A manager's correction counts at once. An employee's is a request that a manager decides. Corrections are never
@@ -565,11 +594,11 @@ paths:
         "503": {$ref: "#/components/responses/Unavailable"}
     get:
       operationId: listCorrections
-      tags: [attendance]
+      tags: [Corrections]
       summary: Corrections and requests, the oldest first
       parameters:
         - {$ref: "#/components/parameters/Team"}
-        - {$ref: "#/components/parameters/Site"}
+        - {$ref: "#/components/parameters/SiteFilter"}
         - name: employee
           in: query
           description: Only of this employee.
@@ -621,7 +650,7 @@ paths:
         schema: {$ref: "#/components/schemas/PunchID"}
     post:
       operationId: decide
-      tags: [attendance]
+      tags: [Corrections]
       summary: Approve or refuse a request
       description: |
         A request is decided once. The same decision by the same caller with the same reason is a replay, and another one
@@ -666,7 +695,7 @@ paths:
         schema: {type: string, format: date}
     get:
       operationId: readHistory
-      tags: [attendance]
+      tags: [Corrections]
       summary: How a day came about
       description: >-
         Every version of the day, its corrections, decisions and adjustments, the oldest first. A correction is listed
@@ -692,12 +721,94 @@ paths:
         "403": {$ref: "#/components/responses/Forbidden"}
         "404": {$ref: "#/components/responses/UnknownCompany"}
         "503": {$ref: "#/components/responses/Unavailable"}
+  /v1/credentials:
+    get:
+      operationId: listCredentials
+      tags: [Credentials]
+      summary: List everything that gives access to the company
+      description: |
+        For owners and operators. The first page begins with the API keys and the inspectors' links. Then come the devices,
+        unused codes, passkeys, recovery codes and calendar links of 50 people or kiosks on each page. Sign-in links and the
+        tokens of identity providers are not stored, and so are not listed.
+      parameters:
+        - {name: subject, in: query, description: Lists only those of this person or kiosk., schema: {$ref: "#/components/schemas/EmployeeID"}}
+        - {name: cursor, in: query, description: The `next` of the previous page., schema: {type: string}}
+      responses:
+        "200":
+          description: A page of credentials.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/CredentialList"}
+        default: {$ref: "#/components/responses/Refused"}
+  /v1/credentials/{id}:
+    delete:
+      operationId: endCredential
+      tags: [Credentials]
+      summary: End a credential
+      description: |
+        For owners and operators. A device or an API key is refused within 5 seconds, and any other credential at once.
+        Whatever was added through a single-role session ends with that session.
+      parameters:
+        - {name: id, in: path, required: true, description: The `id` of the credential., schema: {type: string}}
+      responses:
+        "204": {description: "The credential has ended, or did not exist."}
+        default: {$ref: "#/components/responses/Refused"}
+  /v1/api-keys:
+    get:
+      operationId: listAPIKeys
+      tags: [Credentials]
+      summary: List the company's API keys
+      description: |
+        For owners and operators.
+      responses:
+        "200":
+          description: All keys, without their secrets.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/CredentialList"}
+        default: {$ref: "#/components/responses/Refused"}
+    post:
+      operationId: createAPIKey
+      tags: [Credentials]
+      summary: Make an API key
+      description: |
+        For owners and operators. Only this response shows the key. A repeated request makes another key, and a company can
+        have 50.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/APIKeyRequest"}
+      responses:
+        "201":
+          description: The key.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/NewAPIKey"}
+        default: {$ref: "#/components/responses/Refused"}
+  /v1/api-keys/{id}/keeper:
+    put:
+      operationId: keepAPIKey
+      tags: [Credentials]
+      summary: Keep a key whose maker is no longer an owner
+      description: |
+        For owners and operators. The caller becomes accountable for the key, which is then no longer `orphaned`.
+      parameters:
+        - {name: id, in: path, required: true, description: The `id` of the key's credential., schema: {type: string}}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {type: object, additionalProperties: false}
+      responses:
+        "204": {description: The key is kept.}
+        default: {$ref: "#/components/responses/Refused"}
   /v1/employees/{employee}/days:
     parameters:
       - {$ref: "#/components/parameters/Employee"}
     get:
       operationId: readDays
-      tags: [attendance]
+      tags: [Days]
       summary: The days of an employee
       parameters:
         - {$ref: "#/components/parameters/FromDate"}
@@ -724,7 +835,7 @@ paths:
   /v1/totals:
     get:
       operationId: readTotals
-      tags: [attendance]
+      tags: [Days]
       summary: The timesheet of a span of dates
       description: |
         The sums of each employee, exactly and rounded, in the order of the employees' ids. `adjustments` are the
@@ -734,7 +845,7 @@ paths:
         - {$ref: "#/components/parameters/FromDate"}
         - {$ref: "#/components/parameters/ToDate"}
         - {$ref: "#/components/parameters/Team"}
-        - {$ref: "#/components/parameters/Site"}
+        - {$ref: "#/components/parameters/SiteFilter"}
         - {$ref: "#/components/parameters/Cursor"}
         - name: limit
           in: query
@@ -762,7 +873,7 @@ paths:
   /v1/flexitime:
     get:
       operationId: readFlexitime
-      tags: [attendance]
+      tags: [Leave]
       summary: Running flexitime balances
       description: |
         Lists the employees whose account was opened by `date`, in the order of their ids. Employees read their own. Each
@@ -780,7 +891,7 @@ paths:
           description: Only this employee.
           schema: {type: string, maxLength: 200}
         - {$ref: "#/components/parameters/Team"}
-        - {$ref: "#/components/parameters/Site"}
+        - {$ref: "#/components/parameters/SiteFilter"}
         - {$ref: "#/components/parameters/Cursor"}
         - name: limit
           in: query
@@ -811,7 +922,7 @@ paths:
       - {name: date, in: path, required: true, description: The work date., schema: {type: string, format: date}}
     get:
       operationId: explainDay
-      tags: [attendance]
+      tags: [Days]
       summary: Why a day has its hours
       description: |
         Computes the day from its punches now, and lists who sent each, the corrections, and every rule that applied.
@@ -827,12 +938,12 @@ paths:
   /v1/missing-clock-outs:
     get:
       operationId: listMissingClockOuts
-      tags: [attendance]
+      tags: [Days]
       summary: Recent days without a clock-out
       description: Covers the 31 dates before today, the latest first, apart from closed pay periods.
       parameters:
         - {$ref: "#/components/parameters/Team"}
-        - {$ref: "#/components/parameters/Site"}
+        - {$ref: "#/components/parameters/SiteFilter"}
         - {name: limit, in: query, description: The most days., schema: {type: integer, minimum: 1, maximum: 200, default: 100}}
         - {$ref: "#/components/parameters/Fresh"}
       responses:
@@ -845,7 +956,7 @@ paths:
   /v1/changes:
     get:
       operationId: readChanges
-      tags: [attendance]
+      tags: [Exports]
       summary: What has changed, in order
       description: |
         The changes of the company after a number, in order and with none left out. Each one holds the whole day, correction,
@@ -896,7 +1007,7 @@ paths:
         schema: {type: string, enum: [punches, days, totals]}
     get:
       operationId: export
-      tags: [attendance]
+      tags: [Exports]
       summary: Punches, days or totals as a file
       description: |
         The rows are streamed. The last line says how many rows there are and up to when they are complete. A file
@@ -965,7 +1076,7 @@ paths:
   /v1/history:
     get:
       operationId: listHistory
-      tags: [attendance]
+      tags: [Company]
       summary: Who changed what
       description: |
         The audit log, the newest first. Owners and operators read all of it, and so do the managers of a company without
@@ -998,7 +1109,7 @@ paths:
   /v1/people:
     get:
       operationId: listPeople
-      tags: [service]
+      tags: [Devices]
       summary: Whom a kiosk greets
       description: |
         The employees of the present with the badges that they hold now, in the order of their ids. A kiosk keeps the
@@ -1033,7 +1144,7 @@ paths:
       - {$ref: "#/components/parameters/Employee"}
     post:
       operationId: checkPIN
-      tags: [service]
+      tags: [Devices]
       summary: Is this the PIN of the employee?
       description: |
         For a person who types a number at a kiosk. An employee without a PIN needs none, and every PIN matches. A node
@@ -1081,7 +1192,7 @@ paths:
         schema: {$ref: "#/components/schemas/PunchID"}
     get:
       operationId: readPunchDirection
-      tags: [service]
+      tags: [Devices]
       summary: Did this punch clock the employee in or out?
       description: |
         Applies the company's pairing rules to the corrections and the punches of all devices. A punch that an offline
@@ -1102,13 +1213,13 @@ paths:
   /v1/leave-requests:
     get:
       operationId: listLeaveRequests
-      tags: [attendance]
+      tags: [Leave]
       summary: Leave requests, the newest first
       description: Employees read their own, and the manager of a team reads that team's.
       parameters:
         - {name: employee, in: query, description: Only this employee's., schema: {$ref: "#/components/schemas/EmployeeID"}}
         - {$ref: "#/components/parameters/Team"}
-        - {$ref: "#/components/parameters/Site"}
+        - {$ref: "#/components/parameters/SiteFilter"}
         - {name: state, in: query, description: Only in this state., schema: {$ref: "#/components/schemas/LeaveState"}}
         - {name: limit, in: query, description: Requests per page., schema: {type: integer, minimum: 1, maximum: 500, default: 500}}
         - {$ref: "#/components/parameters/Cursor"}
@@ -1123,7 +1234,7 @@ paths:
         default: {$ref: "#/components/responses/Refused"}
     post:
       operationId: requestLeave
-      tags: [attendance]
+      tags: [Leave]
       summary: Request or enter leave
       description: |
         An employee's request is pending and must name an offered kind. A manager's entry is approved at once, except
@@ -1154,7 +1265,7 @@ paths:
       - {name: id, in: path, required: true, description: The id of the request., schema: {$ref: "#/components/schemas/PunchID"}}
     post:
       operationId: decideLeave
-      tags: [attendance]
+      tags: [Leave]
       summary: Approve, decline or cancel leave
       description: |
         Approving writes absences with the id `request:ID` in the same transaction, and cancelling removes them.
@@ -1177,7 +1288,7 @@ paths:
       - {$ref: "#/components/parameters/Employee"}
     get:
       operationId: readLeaveBalances
-      tags: [attendance]
+      tags: [Leave]
       summary: A person's leave balances
       description: Counts the working days of all absences in a calendar year, including future and imported ones.
       parameters:
@@ -1196,7 +1307,7 @@ paths:
       - {$ref: "#/components/parameters/Employee"}
     get:
       operationId: readPersonalAllowances
-      tags: [attendance]
+      tags: [Leave]
       summary: A person's own allowances
       parameters:
         - {$ref: "#/components/parameters/IfNoneMatch"}
@@ -1210,7 +1321,7 @@ paths:
         default: {$ref: "#/components/responses/Refused"}
     put:
       operationId: putPersonalAllowances
-      tags: [attendance]
+      tags: [Leave]
       summary: Replace a person's own allowances
       description: Kinds that are not listed follow the company's allowances.
       parameters:
@@ -1226,7 +1337,7 @@ paths:
   /v1/leave-allowances:
     get:
       operationId: readAllowances
-      tags: [attendance]
+      tags: [Leave]
       summary: The company's kinds of leave and their allowances
       parameters:
         - {$ref: "#/components/parameters/IfNoneMatch"}
@@ -1240,7 +1351,7 @@ paths:
         default: {$ref: "#/components/responses/Refused"}
     put:
       operationId: putAllowances
-      tags: [attendance]
+      tags: [Leave]
       summary: Replace the company's allowances
       parameters:
         - {$ref: "#/components/parameters/IfMatch"}
@@ -1257,7 +1368,7 @@ paths:
       - {$ref: "#/components/parameters/Employee"}
     post:
       operationId: addBalanceEntry
-      tags: [attendance]
+      tags: [Leave]
       summary: Pay out or correct leave or flexitime
       description: |
         A date in a closed period is a conflict, and so is an id that the person has with other content. An entry may take
@@ -1276,7 +1387,7 @@ paths:
       - {name: id, in: path, required: true, description: The id of the entry., schema: {$ref: "#/components/schemas/PunchID"}}
     delete:
       operationId: removeBalanceEntry
-      tags: [attendance]
+      tags: [Leave]
       summary: Take back a payout or a manual entry
       description: An entry in a closed period is a conflict.
       responses:
@@ -1285,14 +1396,14 @@ paths:
   /v1/payouts:
     get:
       operationId: listPayouts
-      tags: [attendance]
+      tags: [Leave]
       summary: Payouts of leave and flexitime, by employee
       parameters:
         - {name: from, in: query, required: true, description: The first date., schema: {type: string, format: date}}
         - {name: to, in: query, required: true, description: The last date., schema: {type: string, format: date}}
         - {name: limit, in: query, description: Payouts per page., schema: {type: integer, minimum: 1, maximum: 200, default: 100}}
         - {$ref: "#/components/parameters/Team"}
-        - {$ref: "#/components/parameters/Site"}
+        - {$ref: "#/components/parameters/SiteFilter"}
         - {$ref: "#/components/parameters/Cursor"}
         - {$ref: "#/components/parameters/IfNoneMatch"}
       responses:
@@ -1306,7 +1417,7 @@ paths:
   /v1/mail:
     get:
       operationId: getMail
-      tags: [sign-in]
+      tags: [Mail]
       summary: Find out whether e-mail is set up
       description: For those who may invite people.
       responses:
@@ -1323,7 +1434,7 @@ paths:
   /v1/mail/invitations:
     post:
       operationId: inviteByMail
-      tags: [sign-in]
+      tags: [Mail]
       summary: Send sign-in links by e-mail
       description: |
         Like `POST /v1/invitations`, but each code goes to the person's address in the background. Inviting someone again
@@ -1351,7 +1462,7 @@ paths:
       - {name: key, in: query, required: true, description: The key from the link in a message., schema: {type: string}}
     get:
       operationId: getSubscription
-      tags: [sign-in]
+      tags: [Mail]
       summary: Show a person's e-mail preference
       description: The link in each message leads here. Opening it changes nothing.
       security: []
@@ -1361,7 +1472,7 @@ paths:
         default: {$ref: "#/components/responses/Refused"}
     post:
       operationId: changeSubscription
-      tags: [sign-in]
+      tags: [Mail]
       summary: Unsubscribe, subscribe again or choose a language
       description: Without `choice` this is the one-click unsubscription of RFC 8058. The body is ignored.
       security: []
@@ -1377,7 +1488,7 @@ paths:
   /v1/me:
     get:
       operationId: readMe
-      tags: [attendance]
+      tags: [Self-service]
       summary: One's own days and totals
       parameters:
         - {$ref: "#/components/parameters/FromDate"}
@@ -1404,7 +1515,7 @@ paths:
   /v1/me/visit:
     get:
       operationId: readVisit
-      tags: [attendance]
+      tags: [Self-service]
       summary: What a phone shows when it opens
       description: The response leaves out the days, the plan and the regions that the caller already has.
       parameters:
@@ -1437,7 +1548,7 @@ paths:
         schema: {$ref: "#/components/schemas/PunchID"}
     put:
       operationId: addPlace
-      tags: [attendance]
+      tags: [Self-service]
       summary: Say where a punch was made, after the punch
       description: For a position that comes late. The first place of a punch stands.
       requestBody:
@@ -1461,7 +1572,7 @@ paths:
   /v1/me/code-keys:
     get:
       operationId: readCodeKeys
-      tags: [service]
+      tags: [Devices]
       summary: The keys of the codes for kiosks
       description: |
         An employee who has no badge shows a code to the kiosk. It is `PC.EMPLOYEE.CODE`. CODE is the first 12 digits, in
@@ -1489,7 +1600,7 @@ paths:
   /v1/payroll/export:
     get:
       operationId: exportPayroll
-      tags: [attendance]
+      tags: [Payroll]
       summary: Hours to pay, as a workbook or plain CSV
       description: |
         Each person's hours are those of `/v1/totals` plus the adjustments booked on the dates, of which there may be 367.
@@ -1519,7 +1630,7 @@ paths:
   /v1/payroll/amounts:
     get:
       operationId: listPayAmounts
-      tags: [attendance]
+      tags: [Payroll]
       summary: The amounts that a layout can export
       responses:
         "200":
@@ -1536,7 +1647,7 @@ paths:
   /v1/payroll/layouts:
     get:
       operationId: listPayLayouts
-      tags: [attendance]
+      tags: [Payroll]
       summary: Saved CSV layouts
       responses:
         "200":
@@ -1551,7 +1662,7 @@ paths:
       - {name: layout, in: path, required: true, description: An id that the caller chooses., schema: {type: string, pattern: "^[A-Za-z0-9_-]{1,64}$"}}
     put:
       operationId: savePayLayout
-      tags: [attendance]
+      tags: [Payroll]
       summary: Save a CSV layout
       parameters:
         - {name: If-Match, in: header, description: The ETag of the list of layouts. A stale one gets 412., schema: {type: string}}
@@ -1570,7 +1681,7 @@ paths:
         default: {$ref: "#/components/responses/Refused"}
     delete:
       operationId: removePayLayout
-      tags: [attendance]
+      tags: [Payroll]
       summary: Remove a CSV layout
       parameters:
         - {name: If-Match, in: header, description: The ETag of the list of layouts. A stale one gets 412., schema: {type: string}}
@@ -1584,7 +1695,7 @@ paths:
   /v1/pay-runs:
     get:
       operationId: listPayRuns
-      tags: [attendance]
+      tags: [Payroll]
       summary: Pay runs
       description: |
         Every date belongs to one run. Stored periods keep their dates. All other runs follow the company's `pay_period`, cut
@@ -1604,7 +1715,7 @@ paths:
   /v1/pay-runs/checklist:
     get:
       operationId: readPayRunChecklist
-      tags: [attendance]
+      tags: [Payroll]
       summary: What to settle before closing a run
       description: |
         Missing punches and pending requests are advice: they do not prevent a closing. A closed run lists no days or
@@ -1623,7 +1734,7 @@ paths:
   /v1/pay-runs/adjustments:
     get:
       operationId: listPayRunAdjustments
-      tags: [attendance]
+      tags: [Payroll]
       summary: The adjustments that a run pays, with their causes
       description: |
         For managers of the company, `payroll` and operators.
@@ -1643,7 +1754,7 @@ paths:
   /v1/periods:
     get:
       operationId: listPeriods
-      tags: [attendance]
+      tags: [Payroll]
       summary: The pay periods, and up to when each is complete
       parameters:
         - {$ref: "#/components/parameters/IfNoneMatch"}
@@ -1673,7 +1784,7 @@ paths:
         schema: {$ref: "#/components/schemas/Name"}
     put:
       operationId: setPeriod
-      tags: [attendance]
+      tags: [Payroll]
       summary: Declare, close or open a period
       description: |
         What a closed period has paid does not change any more: a later difference is an adjustment in the open period. A
@@ -1720,7 +1831,7 @@ paths:
   /v1/providers/{provider}:
     get:
       operationId: getProvider
-      tags: [sign-in]
+      tags: [Sign-in]
       summary: Find the sign-in page of an identity provider
       description: Add `redirect_uri`, `state`, `nonce` and a PKCE challenge to `authorize_url`, and open it.
       security: []
@@ -1741,7 +1852,7 @@ paths:
   /v1/providers/{provider}/token:
     post:
       operationId: exchangeGrant
-      tags: [sign-in]
+      tags: [Sign-in]
       summary: Exchange a provider's code or refresh token
       description: |
         Send either `refresh_token` or the other four fields, in at most 16 KiB. The node adds the client secret and stores
@@ -1771,7 +1882,7 @@ paths:
   /v1/punch-files:
     post:
       operationId: readPunchFile
-      tags: [punches]
+      tags: [Punches]
       summary: Read a file of punches or timecards
       description: |
         Stores nothing: send each `punch` to `POST /v1/punches/batch`. Files and ids are those of `punchclock punches import`.
@@ -1815,7 +1926,7 @@ paths:
   /v1/punches:
     post:
       operationId: recordPunch
-      tags: [punches]
+      tags: [Punches]
       summary: Record a punch
       description: |
         The answer comes after the punch is committed in the company's home region. To send the same punch again is safe
@@ -1876,7 +1987,7 @@ paths:
   /v1/punches/batch:
     post:
       operationId: recordBatch
-      tags: [punches]
+      tags: [Punches]
       summary: Record up to 1,000 punches of a device that was offline
       description: |
         Each punch is recorded by itself, and each result is the answer that `POST /v1/punches` would have given. A punch
@@ -1918,7 +2029,7 @@ paths:
       - {$ref: "#/components/parameters/Employee"}
     get:
       operationId: listPunches
-      tags: [punches]
+      tags: [Punches]
       summary: Read an employee's punches
       description: |
         The punches with `from` <= `punched_at` < `to`, oldest first, up to 500 in an answer. They include every punch
@@ -1969,7 +2080,7 @@ paths:
         schema: {$ref: "#/components/schemas/PunchID"}
     get:
       operationId: findPunch
-      tags: [punches]
+      tags: [Punches]
       summary: Was it recorded?
       description: |
         The receipt of a punch, or 404 `not_found`. A punch whose request is still under way may be recorded after a 404.
@@ -1998,7 +2109,7 @@ paths:
         schema: {$ref: "#/components/schemas/Name"}
     post:
       operationId: reportContact
-      tags: [attendance]
+      tags: [Devices]
       summary: This device works
       description: |
         For a device that has had no punch for some minutes. Without it the device counts as silent, and an employee
@@ -2021,7 +2132,7 @@ paths:
   /v1/regions:
     get:
       operationId: listRegions
-      tags: [service]
+      tags: [Service]
       summary: Regions, their endpoints and states
       description: |
         The cluster as this node sees it, for clients that choose an endpoint. Any endpoint takes any punch; the nearest
@@ -2038,7 +2149,7 @@ paths:
   /readyz:
     get:
       operationId: getReadiness
-      tags: [service]
+      tags: [Service]
       summary: May this node be sent punches?
       description: |
         For balancers and health checks. A node is not ready while it starts or stops, while its region is out of service,
@@ -2060,7 +2171,7 @@ paths:
   /writez:
     get:
       operationId: getWritability
-      tags: [service]
+      tags: [Service]
       summary: Can punches be written?
       description: |
         For uptime monitors, not for balancers. It fails while the database commits nothing within four seconds, while
@@ -2083,7 +2194,7 @@ paths:
   /openapi.yaml:
     get:
       operationId: getDocument
-      tags: [service]
+      tags: [Service]
       summary: This document
       security: []
       responses:
@@ -2093,7 +2204,7 @@ paths:
             Punchclock-Node: {$ref: "#/components/headers/Node"}
           content:
             application/yaml:
-              schema: {type: object}
+              schema: {type: object, additionalProperties: true}
   /v1/roster/{kind}:
     parameters:
       - name: kind
@@ -2102,7 +2213,7 @@ paths:
         description: |
           | Kind | Members of an entry |
           |---|---|
-          | `employees` | `employee`, `name`, and if wanted the others of `EmployeeEntry` |
+          | `employees` | `employee`, `name` for a new person, and if wanted the others of `EmployeeEntry` |
           | `badges` | `badge`, `employee`, and if wanted `from`, `to`, `remove` |
           | `assignments` | `employee`, `schedule`, `from`, and if wanted `roster`, `remove` |
           | `holidays` | `calendar`, `date`, `name`, and if wanted `part`, `remove` |
@@ -2112,7 +2223,7 @@ paths:
         schema: {type: string, enum: [employees, badges, assignments, holidays, absences, schedules, settings]}
     get:
       operationId: readRoster
-      tags: [attendance]
+      tags: [People]
       summary: Who works when
       description: |
         Entries come in the order of their keys, and in the form in which they are sent. PINs are left out: only a hash
@@ -2124,7 +2235,7 @@ paths:
           description: Only entries of this employee. Holidays, schedules and settings have no such parameter.
           schema: {type: string, maxLength: 200}
         - {$ref: "#/components/parameters/Team"}
-        - {$ref: "#/components/parameters/Site"}
+        - {$ref: "#/components/parameters/SiteFilter"}
         - name: cursor
           in: query
           description: The `next` of the previous page. Opaque.
@@ -2154,7 +2265,7 @@ paths:
         "503": {$ref: "#/components/responses/Unavailable"}
     post:
       operationId: changeRoster
-      tags: [attendance]
+      tags: [People]
       summary: Change who works when
       description: |
         Takes an entry, a list of entries, or a file: CSV, an .xlsx workbook, or iCalendar for holidays. The content
@@ -2264,7 +2375,7 @@ paths:
   /v1/periods/{period}/seal:
     get:
       operationId: readSeal
-      tags: [attendance]
+      tags: [Seals]
       summary: Whether a period is sealed, and who has not confirmed it
       description: For those who may close periods.
       parameters:
@@ -2280,7 +2391,7 @@ paths:
   /v1/periods/{period}/statements:
     get:
       operationId: exportStatements
-      tags: [attendance]
+      tags: [Seals]
       summary: The sealed file of a period, or of one person in it
       description: |
         For those who may export. It is streamed and audited like an export. While the period is being sealed the response
@@ -2299,7 +2410,7 @@ paths:
   /v1/me/statements:
     get:
       operationId: listOwnStatements
-      tags: [attendance]
+      tags: [Seals]
       summary: The closed periods, and the caller's statement in each
       responses:
         "200":
@@ -2312,7 +2423,7 @@ paths:
   /v1/me/statements/{period}:
     get:
       operationId: readOwnStatement
-      tags: [attendance]
+      tags: [Seals]
       summary: The caller's sealed file of a period
       description: |
         It has the caller's statements and the period's reopenings, of which the latest 50, and may have none. The response
@@ -2332,7 +2443,7 @@ paths:
   /v1/me/statements/{period}/confirmation:
     put:
       operationId: confirmStatement
-      tags: [attendance]
+      tags: [Seals]
       summary: Agree with a statement
       description: The response is 409 unless the entry is the caller's latest of a sealed period. An amendment needs a new confirmation.
       parameters:
@@ -2352,7 +2463,7 @@ paths:
   /v1/inspections:
     get:
       operationId: listInspections
-      tags: [attendance]
+      tags: [Seals]
       summary: Inspectors' links and their log
       description: For owners and operators.
       responses:
@@ -2370,7 +2481,7 @@ paths:
         default: {$ref: "#/components/responses/Refused"}
     post:
       operationId: addInspection
-      tags: [attendance]
+      tags: [Seals]
       summary: Make a read-only link for an inspector
       description: For owners and operators. A company has at most 20 links, each for at most 3,660 dates.
       requestBody:
@@ -2400,7 +2511,7 @@ paths:
   /v1/inspections/{id}:
     delete:
       operationId: endInspection
-      tags: [attendance]
+      tags: [Seals]
       summary: End an inspector's link
       parameters:
         - {name: id, in: path, required: true, schema: {type: string}}
@@ -2410,7 +2521,7 @@ paths:
   /v1/inspection:
     get:
       operationId: inspect
-      tags: [attendance]
+      tags: [Seals]
       summary: What an inspector's link grants
       description: |
         The routes below this path take the link's key as their bearer token, and log each use. A wrong, expired or ended
@@ -2429,7 +2540,7 @@ paths:
   /v1/inspection/days:
     get:
       operationId: inspectDays
-      tags: [attendance]
+      tags: [Seals]
       summary: Daily times and corrections for an inspector
       description: Up to 31 dates and 50 people, without notes, reasons or kinds of absence. A page with `next` may be empty.
       security: []
@@ -2449,7 +2560,7 @@ paths:
   /v1/inspection/statements/{period}:
     get:
       operationId: inspectStatements
-      tags: [attendance]
+      tags: [Seals]
       summary: The sealed file of a period for an inspector
       description: Reasons, badges and kinds of absence are withheld, and so are the statements of people without a day at the link's sites.
       security: []
@@ -2467,7 +2578,7 @@ paths:
   /v1/session:
     get:
       operationId: getSession
-      tags: [sign-in]
+      tags: [Sign-in]
       summary: Say who the caller is
       description: |
         Works with every kind of token.
@@ -2480,7 +2591,7 @@ paths:
         default: {$ref: "#/components/responses/Refused"}
     post:
       operationId: signIn
-      tags: [sign-in]
+      tags: [Sign-in]
       summary: Exchange a one-time code for a session
       description: |
         The device makes the token: `pcs_` and 32 random bytes in base64url without padding. It sends the token with the
@@ -2512,7 +2623,7 @@ paths:
         "503": {$ref: "#/components/responses/Unavailable"}
     delete:
       operationId: signOut
-      tags: [sign-in]
+      tags: [Sign-in]
       summary: End the session of the token
       description: |
         Every node refuses the token within 5 seconds. Only its issuer can end a token that is a JWT. Such a token gets
@@ -2528,7 +2639,7 @@ paths:
   /v1/codes:
     post:
       operationId: makeCode
-      tags: [sign-in]
+      tags: [Access]
       summary: Make a one-time code
       description: |
         For managers of the company, and for operators. No one can read a code a second time. Only owners and operators make codes for
@@ -2572,7 +2683,7 @@ paths:
         schema: {$ref: "#/components/schemas/EmployeeID"}
     delete:
       operationId: endSessions
-      tags: [sign-in]
+      tags: [Access]
       summary: End all links, sessions and codes of a person or kiosk
       description: |
         For a device that is lost, and a person who has left. Every node refuses the tokens within 5 seconds. For managers
@@ -2608,7 +2719,7 @@ paths:
   /v1/shifts:
     get:
       operationId: readShifts
-      tags: [attendance]
+      tags: [Shifts]
       summary: Planned shifts
       description: |
         Lists the shifts that people are expected to work after holidays, absences and employment dates, in the order of
@@ -2619,7 +2730,7 @@ paths:
         - {name: to, in: query, description: The last work date; 13 days after the first by default., schema: {type: string, format: date}}
         - {name: employee, in: query, description: Only this employee., schema: {$ref: "#/components/schemas/EmployeeID"}}
         - {$ref: "#/components/parameters/Team"}
-        - {$ref: "#/components/parameters/Site"}
+        - {$ref: "#/components/parameters/SiteFilter"}
         - {$ref: "#/components/parameters/Cursor"}
         - {name: limit, in: query, description: People per page., schema: {type: integer, minimum: 1, maximum: 200, default: 100}}
         - {name: drafts, in: query, description: Shows the rota with its drafts. Only for those who plan it., schema: {type: string, enum: ["1"]}}
@@ -2636,7 +2747,7 @@ paths:
         default: {$ref: "#/components/responses/Refused"}
     post:
       operationId: changeShifts
-      tags: [attendance]
+      tags: [Shifts]
       summary: Add, change, remove or swap shifts
       description: |
         Applies all changes or none, within a span of 62 dates. Each change states its result, so a retry is harmless.
@@ -2659,7 +2770,7 @@ paths:
   /v1/shifts/copy:
     post:
       operationId: copyShifts
-      tags: [attendance]
+      tags: [Shifts]
       summary: Copy last week
       description: |
         Gives each of seven dates the planned shift or day off of a week earlier. It skips dates outside the employment,
@@ -2683,7 +2794,7 @@ paths:
   /v1/shifts/pattern:
     post:
       operationId: assignPattern
-      tags: [attendance]
+      tags: [Shifts]
       summary: Assign a work pattern to several people
       description: |
         Changed shifts and assignments from later dates stay as they are.
@@ -2706,7 +2817,7 @@ paths:
   /v1/shifts/publish:
     post:
       operationId: publishShifts
-      tags: [attendance]
+      tags: [Shifts]
       summary: Publish or discard a week's drafts
       description: |
         Publishing makes the drafts count, all or none, and tells each person what changed for them.
@@ -2729,7 +2840,7 @@ paths:
   /v1/shifts/options:
     put:
       operationId: setRotaOptions
-      tags: [attendance]
+      tags: [Shifts]
       summary: Choose the parts of the rota that the company uses
       description: |
         Replaces `rota` of the company. Turning a part off hides what it has stored.
@@ -2744,7 +2855,7 @@ paths:
   /v1/employees/{employee}/work-limits:
     put:
       operationId: setWorkLimits
-      tags: [attendance]
+      tags: [Shifts]
       summary: Replace a person's limits on planned hours
       description: |
         An empty object removes them. `GET /v1/shifts?limits=1` returns them.
@@ -2761,7 +2872,7 @@ paths:
   /v1/shift-offers:
     get:
       operationId: listShiftOffers
-      tags: [attendance]
+      tags: [Shifts]
       summary: Open shifts, offers and their pending claims
       description: |
         Lists the first 100 that the caller plans, claimed ones first and then by date. It leaves out those that have lapsed.
@@ -2782,7 +2893,7 @@ paths:
       - {name: id, in: path, required: true, description: Chosen by the offer's author., schema: {type: string, pattern: "^[0-9a-z-]{1,40}$"}}
     put:
       operationId: offerShift
-      tags: [attendance]
+      tags: [Shifts]
       summary: Offer a shift, or post an open one
       description: |
         An employee names her own shift by `start`, and keeps it until a claim is approved. A manager sends `shift`. It must
@@ -2802,7 +2913,7 @@ paths:
         default: {$ref: "#/components/responses/Refused"}
     delete:
       operationId: withdrawShiftOffer
-      tags: [attendance]
+      tags: [Shifts]
       summary: Withdraw an offer
       responses:
         "204": {description: "Done, now or by an earlier attempt."}
@@ -2813,7 +2924,7 @@ paths:
       - {name: id, in: path, required: true, description: Chosen by the offer's author., schema: {type: string, pattern: "^[0-9a-z-]{1,40}$"}}
     put:
       operationId: claimShift
-      tags: [attendance]
+      tags: [Shifts]
       summary: Claim an offered shift
       description: |
         An offer has one pending claim at a time. The `field` of a 409 says why not: `claim` if a colleague was first, `offer`
@@ -2828,7 +2939,7 @@ paths:
         default: {$ref: "#/components/responses/Refused"}
     delete:
       operationId: withdrawShiftClaim
-      tags: [attendance]
+      tags: [Shifts]
       summary: Take back a pending claim
       responses:
         "204": {description: "Done, now or by an earlier attempt."}
@@ -2839,7 +2950,7 @@ paths:
       - {name: id, in: path, required: true, description: Chosen by the offer's author., schema: {type: string, pattern: "^[0-9a-z-]{1,40}$"}}
     post:
       operationId: decideShiftClaim
-      tags: [attendance]
+      tags: [Shifts]
       summary: Approve or decline a claim
       description: |
         Approval moves the shift. It gets 409 if the offer has lapsed, the claimant no longer fits, or either person has a
@@ -2860,7 +2971,7 @@ paths:
   /v1/me/rota:
     get:
       operationId: readOwnRota
-      tags: [attendance]
+      tags: [Shifts]
       summary: The caller's shifts, their changes, colleagues and offers
       description: |
         Has four weeks of shifts. Colleagues and offers need the option `sharing`.
@@ -2877,7 +2988,7 @@ paths:
   /v1/shifts.ics:
     get:
       operationId: readCalendar
-      tags: [attendance]
+      tags: [Shifts]
       summary: Shifts as an iCalendar feed
       description: |
         Has the times, sites and jobs of one person's shifts from 14 days ago to 90 days ahead. A wrong or ended link gets 404.
@@ -2897,7 +3008,7 @@ paths:
   /v1/me/calendar:
     get:
       operationId: readCalendarLink
-      tags: [attendance]
+      tags: [Shifts]
       summary: Whether the caller has a calendar link
       responses:
         "200":
@@ -2908,7 +3019,7 @@ paths:
         default: {$ref: "#/components/responses/Refused"}
     put:
       operationId: setCalendarLink
-      tags: [attendance]
+      tags: [Shifts]
       summary: Make a calendar link
       description: |
         Replaces the earlier link. Only a hash of the key is stored. The link ends when the person leaves or is signed out
@@ -2931,7 +3042,7 @@ paths:
         default: {$ref: "#/components/responses/Refused"}
     delete:
       operationId: endCalendarLink
-      tags: [attendance]
+      tags: [Shifts]
       summary: End the calendar link
       responses:
         "204": {description: The caller has no link.}
@@ -2939,7 +3050,7 @@ paths:
   /v1/sign-in:
     get:
       operationId: getSignInWays
-      tags: [sign-in]
+      tags: [Sign-in]
       summary: List the ways back in
       description: Recovery codes and codes from another device are always available.
       security: []
@@ -2953,7 +3064,7 @@ paths:
   /v1/sign-in/preview:
     post:
       operationId: previewCode
-      tags: [sign-in]
+      tags: [Sign-in]
       summary: See whom a one-time code signs in
       description: The code stays valid.
       security: []
@@ -2972,7 +3083,7 @@ paths:
   /v1/sign-in/mail:
     post:
       operationId: askForMailCode
-      tags: [sign-in]
+      tags: [Sign-in]
       summary: Ask for a code by e-mail
       description: The response is the same for an unknown address. An address gets 3 codes in 15 minutes and 10 a day.
       security: []
@@ -2988,7 +3099,7 @@ paths:
   /v1/sign-in/mail/code:
     post:
       operationId: signInByMail
-      tags: [sign-in]
+      tags: [Sign-in]
       summary: Enter a code from an e-mail
       description: A code has 15 minutes and 5 tries. Up to 20 companies with the address make an offer.
       security: []
@@ -3007,7 +3118,7 @@ paths:
   /v1/sign-in/recovery:
     post:
       operationId: signInByRecoveryCode
-      tags: [sign-in]
+      tags: [Sign-in]
       summary: Enter a recovery code
       description: The code is spent when its offer is redeemed.
       security: []
@@ -3026,7 +3137,7 @@ paths:
   /v1/sign-in/passkey/options:
     post:
       operationId: beginPasskeySignIn
-      tags: [sign-in]
+      tags: [Sign-in]
       summary: Get a challenge for a passkey
       description: The challenge works once, at any node, within 15 minutes.
       security: []
@@ -3045,7 +3156,7 @@ paths:
   /v1/sign-in/passkey:
     post:
       operationId: signInByPasskey
-      tags: [sign-in]
+      tags: [Sign-in]
       summary: Present a passkey
       description: The authenticator must have verified its user.
       security: []
@@ -3064,7 +3175,7 @@ paths:
   /v1/me/sign-in:
     get:
       operationId: getOwnSignIn
-      tags: [sign-in]
+      tags: [Sign-in]
       summary: List one's own devices and ways back in
       description: A session that lacks some of the person's roles sees only what descends from the same code.
       responses:
@@ -3079,7 +3190,7 @@ paths:
       - {name: id, in: path, required: true, description: From the list., schema: {type: string}}
     delete:
       operationId: endOwnDevice
-      tags: [sign-in]
+      tags: [Sign-in]
       summary: Sign out one's own device
       description: An unknown id changes nothing.
       responses:
@@ -3091,7 +3202,7 @@ paths:
       - {name: id, in: path, required: true, description: From the list., schema: {type: string}}
     delete:
       operationId: removePasskey
-      tags: [sign-in]
+      tags: [Sign-in]
       summary: Remove one's own passkey
       description: An unknown id changes nothing.
       responses:
@@ -3101,7 +3212,7 @@ paths:
   /v1/me/device-codes:
     post:
       operationId: makeDeviceCode
-      tags: [sign-in]
+      tags: [Sign-in]
       summary: Make a code for one's next device
       description: It is valid for 5 minutes. A person with 50 devices and unused codes gets a conflict.
       requestBody:
@@ -3119,7 +3230,7 @@ paths:
   /v1/me/passkeys/options:
     post:
       operationId: beginPasskey
-      tags: [sign-in]
+      tags: [Sign-in]
       summary: Begin to add a passkey
       description: Only the same session can finish.
       requestBody:
@@ -3137,7 +3248,7 @@ paths:
   /v1/me/passkeys:
     post:
       operationId: addPasskey
-      tags: [sign-in]
+      tags: [Sign-in]
       summary: Add a passkey
       description: A person can have 10.
       requestBody:
@@ -3152,7 +3263,7 @@ paths:
   /v1/me/recovery-codes:
     post:
       operationId: makeRecoveryCodes
-      tags: [sign-in]
+      tags: [Sign-in]
       summary: Replace an owner's recovery codes
       description: The codes are shown only here.
       requestBody:
@@ -3170,7 +3281,7 @@ paths:
   /v1/me/confirmed-email:
     put:
       operationId: confirmEmail
-      tags: [sign-in]
+      tags: [Sign-in]
       summary: Confirm one's address on the roster
       description: Codes sent there then give all of the person's roles.
       requestBody:
@@ -3185,7 +3296,7 @@ paths:
   /v1/company/sign-in:
     put:
       operationId: setSignInPolicy
-      tags: [sign-in]
+      tags: [Access]
       summary: Require the identity provider
       description: For owners. Turning it on needs a provider's token, and ends every person's sessions, passkeys and recovery codes.
       requestBody:
@@ -3200,7 +3311,7 @@ paths:
   /v1/teams:
     get:
       operationId: listTeams
-      tags: [attendance]
+      tags: [People]
       summary: List teams
       description: The first 5,000 teams by name. For managers, `payroll` and operators. A team's manager sees only that team.
       parameters:
@@ -3219,7 +3330,7 @@ paths:
   /v1/employees:
     get:
       operationId: listEmployees
-      tags: [attendance]
+      tags: [People]
       summary: List and search people
       description: Sorted by name. For managers, `payroll` and operators. A team's manager sees only that team.
       parameters:
@@ -3229,7 +3340,7 @@ paths:
           description: "`active` includes people who start or return later."
           schema: {type: string, enum: [active, left, all], default: active}
         - {$ref: "#/components/parameters/Team"}
-        - {$ref: "#/components/parameters/Site"}
+        - {$ref: "#/components/parameters/SiteFilter"}
         - {name: cursor, in: query, description: The `next` of the previous page., schema: {type: string}}
         - {name: limit, in: query, description: The size of a page., schema: {type: integer, minimum: 1, maximum: 500, default: 100}}
         - {$ref: "#/components/parameters/Fresh"}
@@ -3250,7 +3361,7 @@ paths:
       - {name: employee, in: path, required: true, schema: {$ref: "#/components/schemas/EmployeeID"}}
     get:
       operationId: readEmployee
-      tags: [attendance]
+      tags: [People]
       summary: Read a person
       description: For managers, `payroll` and operators. A team's manager gets `not_found` outside that team.
       parameters:
@@ -3264,7 +3375,7 @@ paths:
         default: {$ref: "#/components/responses/Refused"}
     put:
       operationId: editEmployee
-      tags: [attendance]
+      tags: [People]
       summary: Add or change a person
       description: |
         A missing member keeps its value, and an empty text clears it. Repeating a request changes nothing.
@@ -3294,7 +3405,7 @@ paths:
       - {name: badge, in: path, required: true, schema: {$ref: "#/components/schemas/EmployeeID"}}
     put:
       operationId: giveBadge
-      tags: [attendance]
+      tags: [People]
       summary: Give a person a badge from now on
       description: |
         Earlier holders keep their punches. The `field` of a `conflict` is `transfer` if someone else holds the badge,
@@ -3314,7 +3425,7 @@ paths:
         default: {$ref: "#/components/responses/Refused"}
     delete:
       operationId: returnBadge
-      tags: [attendance]
+      tags: [People]
       summary: Take a badge back
       description: The person keeps the punches made so far. For managers of the company and operators.
       responses:
@@ -3323,7 +3434,7 @@ paths:
   /v1/timesheets:
     get:
       operationId: readTimesheets
-      tags: [attendance]
+      tags: [Days]
       summary: People by days, exceptions first
       description: |
         Hours per person and day, for at most 62 dates. People with a missing clock-out come first, then those who were
@@ -3334,7 +3445,7 @@ paths:
         - {$ref: "#/components/parameters/FromDate"}
         - {$ref: "#/components/parameters/ToDate"}
         - {$ref: "#/components/parameters/Team"}
-        - {$ref: "#/components/parameters/Site"}
+        - {$ref: "#/components/parameters/SiteFilter"}
         - {name: employee, in: query, description: Only this employee., schema: {$ref: "#/components/schemas/EmployeeID"}}
         - {name: search, in: query, description: Part of a name or id., schema: {type: string, maxLength: 200}}
         - name: filter
@@ -3353,6 +3464,136 @@ paths:
               schema: {$ref: "#/components/schemas/Grid"}
         "304": {$ref: "#/components/responses/NotModified"}
         default: {$ref: "#/components/responses/Refused"}
+  /v1/webhooks:
+    get:
+      operationId: listWebhooks
+      tags: [Webhooks]
+      summary: The company's webhooks and their last results
+      description: For owners and operators.
+      responses:
+        "200":
+          description: The webhooks in the order of their names, without their secrets.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [webhooks]
+                properties:
+                  webhooks: {type: array, items: {$ref: "#/components/schemas/Webhook"}}
+        "304": {$ref: "#/components/responses/NotModified"}
+        default: {$ref: "#/components/responses/Refused"}
+    post:
+      operationId: addWebhook
+      tags: [Webhooks]
+      summary: Add a webhook
+      description: |
+        For owners and operators. The webhook gets the changes that happen from now on, each as a `WebhookDelivery`. The
+        response is 409 if the name is taken, if the company has 5 webhooks besides the operator's, or if the operator has
+        not finalized the upgrade.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [webhook, url, kinds]
+              properties:
+                webhook: {$ref: "#/components/schemas/Name"}
+                url: {$ref: "#/components/schemas/WebhookURL"}
+                kinds: {$ref: "#/components/schemas/WebhookKinds"}
+      responses:
+        "201":
+          description: The webhook. Its `secret` signs the deliveries, and cannot be read again.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/AddedWebhook"}
+        default: {$ref: "#/components/responses/Refused"}
+      callbacks:
+        delivery:
+          "{$request.body#/url}":
+            post:
+              operationId: receiveWebhookDelivery
+              summary: A change, as Punchclock sends it to your server
+              description: |
+                Each change arrives at least once. Verify it with a Standard Webhooks library, and respond within 15
+                seconds. Punchclock follows no redirect, and does not read the body of the response.
+              security: []
+              parameters:
+                - {name: Webhook-Id, in: header, required: true, description: The same for every attempt to deliver a change., schema: {type: string}}
+                - {name: Webhook-Timestamp, in: header, required: true, description: The time of the attempt in seconds since 1970., schema: {type: string}}
+                - name: Webhook-Signature
+                  in: header
+                  required: true
+                  description: "`v1,` and the base64 of an HMAC-SHA256. While a secret is rotated there are two, separated by a space."
+                  schema: {type: string}
+                - {name: Punchclock-Delivery, in: header, required: true, description: "`COMPANY/WEBHOOK/SEQ`, or a unique text for a test.", schema: {type: string}}
+                - name: Punchclock-Signature
+                  in: header
+                  required: true
+                  description: "`t=SECONDS,v1=HEX`, with the HMAC-SHA256 of `SECONDS.BODY` under the whole text of the secret."
+                  schema: {type: string}
+              requestBody:
+                required: true
+                content:
+                  application/json:
+                    schema: {$ref: "#/components/schemas/WebhookDelivery"}
+              responses:
+                "2XX": {description: The change counts as delivered.}
+                "410": {description: The webhook is disabled.}
+                default: {description: The change is retried for about eight hours. `Retry-After` pauses the webhook for up to two hours.}
+  /v1/webhooks/{webhook}:
+    put:
+      operationId: changeWebhook
+      tags: [Webhooks]
+      summary: Change or resume a webhook
+      description: |
+        The secret stays. Even with unchanged values, this resumes a disabled webhook, and sends the changes again that are
+        waiting or were given up. A webhook of the operator gets 403.
+      parameters:
+        - {name: webhook, in: path, required: true, schema: {$ref: "#/components/schemas/Name"}}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [url, kinds]
+              properties:
+                url: {$ref: "#/components/schemas/WebhookURL"}
+                kinds: {$ref: "#/components/schemas/WebhookKinds"}
+      responses:
+        "204": {description: The webhook is stored.}
+        default: {$ref: "#/components/responses/Refused"}
+    delete:
+      operationId: removeWebhook
+      tags: [Webhooks]
+      summary: Remove a webhook and its waiting deliveries
+      description: A webhook of the operator gets 403.
+      parameters:
+        - {name: webhook, in: path, required: true, schema: {$ref: "#/components/schemas/Name"}}
+      responses:
+        "204": {description: The webhook is removed.}
+        default: {$ref: "#/components/responses/Refused"}
+  /v1/webhooks/{webhook}/test:
+    post:
+      operationId: testWebhook
+      tags: [Webhooks]
+      summary: Ask for a test delivery
+      description: |
+        A signed delivery of the kind `test` is sent within about ten seconds, and is not retried. A second request within
+        10 seconds gets 429, a disabled webhook 409, and a webhook of the operator 403.
+      parameters:
+        - {name: webhook, in: path, required: true, schema: {$ref: "#/components/schemas/Name"}}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {type: object, additionalProperties: false}
+      responses:
+        "204": {description: The webhook's `testing` is true until its `results` have the test.}
+        default: {$ref: "#/components/responses/Refused"}
 components:
   securitySchemes:
     token:
@@ -3362,6 +3603,7 @@ components:
       description: |
         A JWT signed with EdDSA, ES256, RS256 or PS256, with `kid`, `iss`, `aud`, `exp`, and the claims `company`, `sub`
         and `role`. Or the token of a session, which a device gets for a one-time code: see `POST /v1/session`.
+        Or an API key, which an owner makes in Settings and which may do what its scopes allow: see `POST /v1/api-keys`.
 
         - `employee` punches for itself, reads its own punches, days and totals, and asks for corrections.
         - `kiosk` punches for anyone in its company, reports contacts, and knows names and badges.
@@ -3414,7 +3656,9 @@ components:
       required: true
       schema: {type: string, pattern: "^Bearer "}
   parameters:
+    # A Go client has one namespace for all components, and a schema is called Employee too.
     Employee:
+      x-go-name: EmployeeParameter
       name: employee
       in: path
       required: true
@@ -3456,7 +3700,7 @@ components:
       in: query
       description: Only employees of this team. The token of a team's manager names the team already.
       schema: {type: string, maxLength: 200}
-    Site:
+    SiteFilter:
       name: site
       in: query
       description: Only employees who belong to this site today, or are about to move there.
@@ -3831,8 +4075,60 @@ components:
               seq: {type: integer, minimum: 1, description: The number of the change in the company.}
               kind: {type: string, enum: [day, adjustment, correction, decision, period]}
               made_at: {type: string, format: date-time}
-              change: {type: object}
+              change: {type: object, allOf: [{$ref: "#/components/schemas/ChangeDocument"}]}
         next: {type: string, description: The `cursor` of the next page. Missing on the last one.}
+    APIKeyScope:
+      type: string
+      enum: [read_hours, manage_people, manage_shifts, record_punches, close_pay_runs]
+    APIKeyRequest:
+      type: object
+      required: [name, scopes]
+      properties:
+        name: {type: string, minLength: 1, maxLength: 60, description: "The history shows the key's changes under this name.", example: HR system}
+        scopes: {type: array, minItems: 1, items: {$ref: "#/components/schemas/APIKeyScope"}}
+        days: {type: integer, minimum: 1, maximum: 3650, description: "How long the key lasts. Without it, the key does not expire."}
+    NewAPIKey:
+      type: object
+      required: [key, credential]
+      properties:
+        key: {type: string, description: "The bearer token, which begins with `pck_`."}
+        credential: {$ref: "#/components/schemas/ListedCredential"}
+    CredentialList:
+      type: object
+      required: [credentials]
+      properties:
+        credentials: {type: array, items: {$ref: "#/components/schemas/ListedCredential"}}
+        next: {type: string, description: "The cursor of the next page, if there is one."}
+    NamedSubject:
+      type: object
+      required: [subject]
+      properties:
+        subject: {type: string}
+        name: {type: string, description: The name on the roster.}
+    ListedCredential:
+      type: object
+      description: |
+        `for` is the person or kiosk that the credential signs in. `made_by` is absent if an operator made it. `invited_by` made
+        the invitation from which a person's own credential descends, and `kept_by` has kept another owner's key.
+      required: [id, kind]
+      properties:
+        id: {type: string}
+        kind: {type: string, enum: [device, invitation, passkey, recovery, calendar, inspection, key]}
+        label: {type: string, description: "The name of a key or of an inspector's link, or the kind of a device."}
+        for: {$ref: "#/components/schemas/NamedSubject"}
+        roles: {type: array, items: {$ref: "#/components/schemas/HeldRole"}}
+        scopes: {type: array, items: {$ref: "#/components/schemas/APIKeyScope"}}
+        made_by: {$ref: "#/components/schemas/NamedSubject"}
+        invited_by: {$ref: "#/components/schemas/NamedSubject"}
+        kept_by: {$ref: "#/components/schemas/NamedSubject"}
+        proof:
+          type: string
+          description: How the maker proved who she was. `token` is a link or a work account. Release 0.4 did not record this.
+          enum: [command, session, token, own_device, mail, passkey, recovery]
+        made_at: {type: string, format: date-time}
+        ends_at: {type: string, format: date-time, description: Absent if the credential does not expire.}
+        used_at: {type: string, format: date-time, description: "When a key was last used, to within an hour."}
+        orphaned: {type: boolean, description: "The key's maker or keeper is no longer an owner, so an owner should keep or end it."}
     Timesheet:
       type: object
       required: [from, to, zone, complete, outstanding, employees]
@@ -4024,13 +4320,43 @@ components:
         employee: {$ref: "#/components/schemas/EmployeeID"}
         date: {type: string, format: date}
         at: {$ref: "#/components/schemas/Instant"}
-        document:
-          description: >-
-            The whole day, correction, adjustment or period; with a decision its correction. After an erasure only totals
-            are left, and nothing of a correction. A `retention` has `before`, the date before which changes have expired.
-            It may have `restored_at`, a time, and `lost`, a list of objects with the numbers `after` and `before`. A
-            restore has lost any change whose number is strictly between those two.
-          type: object
+        document: {type: object, allOf: [{$ref: "#/components/schemas/ChangeDocument"}]}
+    # Responses refer to this schema through allOf, which states that it only narrows the object of earlier releases.
+    ChangeDocument:
+      type: object
+      description: >-
+        The `kind` of the change selects the schema: the whole day, correction, adjustment or period, and with a decision
+        its correction. After an erasure only totals are left, and nothing of a correction.
+      anyOf:
+        - {$ref: "#/components/schemas/Day"}
+        - {$ref: "#/components/schemas/Correction"}
+        - {$ref: "#/components/schemas/Adjustment"}
+        - {$ref: "#/components/schemas/PeriodChange"}
+        - {$ref: "#/components/schemas/RetentionChange"}
+    PeriodChange:
+      type: object
+      required: [period, from, to, closed]
+      properties:
+        period: {$ref: "#/components/schemas/Name"}
+        from: {type: string, format: date}
+        to: {type: string, format: date}
+        closed: {type: boolean}
+        changed_by: {type: string}
+        changed_at: {type: string, format: date-time}
+    RetentionChange:
+      type: object
+      properties:
+        before: {type: string, format: date, description: The date before which changes have expired.}
+        restored_at: {type: string, format: date-time, description: When the database was restored.}
+        lost:
+          type: array
+          description: A restore has lost any change whose number is strictly between `after` and `before`.
+          items:
+            type: object
+            required: [after, before]
+            properties:
+              after: {type: integer, format: int64}
+              before: {type: integer, format: int64}
     HistoryOrigin:
       type: object
       required: [at, actor, role]
@@ -4391,7 +4717,8 @@ components:
       required: [name, separator, decimal_mark, columns]
       properties:
         name: {type: string, minLength: 1, maxLength: 60}
-        separator: {type: string, enum: [",", ";", "\t", "|"]}
+        # This is a pattern because oapi-codegen refuses an enum that contains a tab.
+        separator: {type: string, pattern: '^[,;\t|]$', description: "A comma, a semicolon, a tab or `|`."}
         decimal_mark: {type: string, enum: [".", ","]}
         omit_header: {type: boolean}
         columns:
@@ -4512,8 +4839,8 @@ components:
       properties:
         from: {type: string, format: date}
         to: {type: string, format: date}
-        closed: {type: boolean, default: false}
-        accept_incomplete: {type: boolean, default: false, description: Close it although punches may be outstanding.}
+        closed: {type: boolean, description: False by default.}
+        accept_incomplete: {type: boolean, description: Close it although punches may be outstanding. False by default.}
     Period:
       type: object
       required: [period, from, to, closed, changed_by, changed_at, complete, outstanding]
@@ -4689,6 +5016,7 @@ components:
           type: object
           description: >-
             Whose credential sent the punch. A replay shows the first sender. Absent if an older release stored the punch.
+            A punch that a manager or payroll sends for herself may have the role `employee`.
           required: [role, subject]
           properties:
             role: {type: string, example: kiosk}
@@ -4772,11 +5100,20 @@ components:
         of the employee, or instants. The `kind` in the path selects the schema: `EmployeeEntry`, `BadgeEntry`,
         `AssignmentEntry`, `HolidayEntry`, `AbsenceEntry`, `Schedule` or `Settings`. An entry that does not fit is refused by
         itself, so the request accepts any object.
+      anyOf:
+        - {$ref: "#/components/schemas/EmployeeEntry"}
+        - {$ref: "#/components/schemas/BadgeEntry"}
+        - {$ref: "#/components/schemas/AssignmentEntry"}
+        - {$ref: "#/components/schemas/HolidayEntry"}
+        - {$ref: "#/components/schemas/AbsenceEntry"}
+        - {$ref: "#/components/schemas/Schedule"}
+        - {$ref: "#/components/schemas/Settings"}
+        - {type: object, description: Any other entry is listed in `refused`.}
     Roster:
       type: object
       required: [entries]
       properties:
-        entries: {type: array, maxItems: 500, items: {$ref: "#/components/schemas/RosterEntry"}}
+        entries: {type: array, maxItems: 500, items: {type: object, allOf: [{$ref: "#/components/schemas/RosterEntry"}]}}
         next: {type: string, description: The `cursor` of the next page. Missing on the last one.}
     SealState:
       type: string
@@ -4925,8 +5262,8 @@ components:
               decided_by: {type: string}
               decision_reason: {type: string}
               inherited: {type: boolean, description: The void was filed under a badge of the person.}
-        plan: {type: object, description: "The person's `zone`, `rostered`, `employments`, `assignments`, `postings`, `shifts` and `absences` near the period."}
-        rules: {type: object, description: "The `settings`, own `schedules` and `holidays` near the period, and when the latest was saved (`changed_at`)."}
+        plan: {type: object, additionalProperties: true, description: "The person's `zone`, `rostered`, `employments`, `assignments`, `postings`, `shifts` and `absences` near the period."}
+        rules: {type: object, additionalProperties: true, description: "The `settings`, own `schedules` and `holidays` near the period, and when the latest was saved (`changed_at`)."}
         days:
           type: array
           description: The dates with a punch, a target or an absence.
@@ -4961,10 +5298,10 @@ components:
         overtime: {type: integer, description: "Daily and weekly, from the rounded time."}
         holiday: {type: integer}
         holiday_worked: {type: integer}
-        overtime_rates: {type: array, items: {type: object}}
+        overtime_rates: {type: array, items: {$ref: "#/components/schemas/OvertimeRate"}}
         premiums: {type: array, items: {type: object, required: [premium, seconds], properties: {premium: {type: string}, seconds: {type: integer}}}}
         absences: {type: array, items: {type: object, required: [kind, seconds], properties: {kind: {type: string}, seconds: {type: integer}, days: {type: number}}}}
-        shares: {type: array, items: {type: object}}
+        shares: {type: array, items: {$ref: "#/components/schemas/Share"}}
     InspectionLink:
       type: object
       required: [id, label, from, to, expires_at]
@@ -5098,14 +5435,12 @@ components:
           type: integer
           minimum: 1
           maximum: 10080
-          default: 60
-          description: Time until the code ends.
+          description: Time until the code ends; 60 by default.
         session_days:
           type: integer
           minimum: 1
           maximum: 1825
-          default: 365
-          description: Time until the session ends, from now on.
+          description: Time until the session ends, from now on; 365 by default.
     Code:
       type: object
       required: [code, role, subject, code_ends_at, session_ends_at]
@@ -5284,7 +5619,7 @@ components:
       type: object
       required: [credential]
       properties:
-        credential: {type: object, description: "The result of PublicKeyCredential.toJSON()."}
+        credential: {type: object, additionalProperties: true, description: "The result of PublicKeyCredential.toJSON()."}
         token: {$ref: "#/components/schemas/DeviceToken"}
     TypedCode:
       type: object
@@ -5327,12 +5662,12 @@ components:
       type: object
       required: [publicKey]
       properties:
-        publicKey: {type: object, description: "WebAuthn's JSON form of the options."}
+        publicKey: {type: object, additionalProperties: true, description: "WebAuthn's JSON form of the options."}
     PasskeyResponse:
       type: object
       required: [credential]
       properties:
-        credential: {type: object, description: "The result of PublicKeyCredential.toJSON()."}
+        credential: {type: object, additionalProperties: true, description: "The result of PublicKeyCredential.toJSON()."}
     OwnSignIn:
       type: object
       required: [name, company_name, email_confirmed, can_add, limited, fewer_roles, require_provider, recovery_codes, devices, passkeys]
@@ -5508,6 +5843,69 @@ components:
                 properties:
                   in: {type: string, format: date-time}
                   out: {type: string, format: date-time, description: Missing if nobody clocked out.}
+    WebhookURL:
+      description: An https URL in ASCII, without a user or a password. Its host must resolve to a public address.
+      type: string
+      maxLength: 2000
+      example: https://payroll.example.com/punchclock
+    WebhookKinds:
+      description: >-
+        The kinds of change to deliver, among `day`, `correction`, `decision`, `adjustment`, `period`, `erasure` and
+        `retention`. Later releases may offer more.
+      type: array
+      minItems: 1
+      uniqueItems: true
+      items: {type: string}
+      example: [period]
+    Webhook:
+      type: object
+      required: [webhook, kinds, operator, disabled, waiting, given_up, testing, results]
+      properties:
+        webhook: {$ref: "#/components/schemas/Name"}
+        url: {$ref: "#/components/schemas/WebhookURL"}
+        kinds: {$ref: "#/components/schemas/WebhookKinds"}
+        operator: {type: boolean, description: "The operator added it by command. It is read-only, and shows no URL, maker or results."}
+        disabled: {type: boolean, description: Its receiver answered 410.}
+        made_by: {type: string, description: "Who chose the URL, at `made_at`. It is missing once that person has been erased."}
+        made_by_name: {type: string, description: "That person's name in the roster, in lists only."}
+        made_at: {type: string, format: date-time}
+        orphaned: {type: boolean, description: "Its maker is no longer an owner, so an owner should save it again or remove it."}
+        waiting: {type: integer, description: How many changes wait for another attempt.}
+        given_up: {type: integer, description: How many changes are no longer retried.}
+        testing: {type: boolean, description: A test delivery has been asked for and has no result yet.}
+        results:
+          description: The last 20 attempts, the newest first. The latest test is always among them.
+          type: array
+          items: {$ref: "#/components/schemas/WebhookResult"}
+    AddedWebhook:
+      allOf:
+        - {$ref: "#/components/schemas/Webhook"}
+        - {type: object, required: [secret], properties: {secret: {type: string}}}
+    WebhookResult:
+      type: object
+      required: [at, seq, kind, outcome]
+      properties:
+        at: {type: string, format: date-time}
+        seq: {type: integer, format: int64, description: "The number of the change, or 0 for a test."}
+        kind: {type: string, description: "The kind of the change, or `test`."}
+        outcome:
+          description: >-
+            `delivered`, `refused` (a status other than 2xx), `no_public_address` (the host is unknown or private),
+            `bad_certificate` or `no_response`.
+          type: string
+        status: {type: integer, description: "The HTTP status, if the receiver responded."}
+    WebhookDelivery:
+      description: A `Change` with its company. A test has the kind `test`, the number 0 and an empty document.
+      type: object
+      required: [company, seq, kind, at, document]
+      properties:
+        company: {type: string}
+        seq: {type: integer, format: int64, minimum: 0}
+        kind: {type: string}
+        employee: {$ref: "#/components/schemas/EmployeeID"}
+        date: {type: string, format: date}
+        at: {$ref: "#/components/schemas/Instant"}
+        document: {type: object, additionalProperties: true, description: The same as the `document` of a `Change`.}
     Name:
       type: string
       description: 1 to 64 of letters, digits, '.', '_' and '-'.
@@ -5741,7 +6139,7 @@ components:
         absence_totals: {type: array, items: {$ref: "#/components/schemas/AbsenceTotal"}}
         overtime_rates: {type: array, items: {$ref: "#/components/schemas/OvertimeRate"}}
         shares: {type: array, items: {$ref: "#/components/schemas/Share"}}
-        day: {type: object, description: "The `Day` as it would be without the closing, with no `revision`."}
+        day: {type: object, additionalProperties: true, description: "The `Day` as it would be without the closing, with no `revision`."}
     Days:
       type: object
       required: [employee, from, to, zone, complete, outstanding, days, not_folded]
@@ -5856,6 +6254,12 @@ components:
           type: object
           description: The decision about a request.
           required: [correction, decision, reason, author, made_at]
+          properties:
+            correction: {$ref: "#/components/schemas/PunchID"}
+            decision: {type: string, description: "`accepted` or `refused`."}
+            reason: {type: string}
+            author: {type: string}
+            made_at: {type: string, format: date-time}
     EmployeeEntry:
       type: object
       required: [employee]

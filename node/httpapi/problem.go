@@ -67,11 +67,17 @@ func newProblem(e *punch.Error, traceID string) wireProblem {
 	if errors.Is(e.Err, etag.ErrStale) {
 		status = http.StatusPreconditionFailed
 	}
-	return wireProblem{
+	problem := wireProblem{
 		Type: problemType + string(e.Code), Title: refusals[e.Code].title, Status: status,
 		Detail: detail, Code: e.Code, Final: e.Code.Final(), Field: e.Field,
 		RetryAfter: retryAfter(e), TraceID: traceID, Fault: fileFault(e.Err),
 	}
+	if errors.Is(e.Err, errMisspelt) {
+		problem.Status = http.StatusBadRequest
+		problem.Final = true
+		problem.RetryAfter = 0
+	}
+	return problem
 }
 
 // retryAfter returns the value of Retry-After in whole seconds, rounded up, for an error after which a retry with the

@@ -2,6 +2,7 @@ package httpapi
 
 import (
 	"github.com/punchclock/punchclock/node/auth"
+	"github.com/punchclock/punchclock/node/internal/access/apikey"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -12,11 +13,16 @@ import (
 // provider's own id, and the role payroll outranks the role employee. In those cases a person's own punch is stored with
 // the role employee. The subject still names the credential, and the fold needs no new input, so older nodes and sealed
 // statements give the same result.
+//
+// An API key sends punches as a kiosk does, whose late deliveries are not suspect. But its maker's punches count as her own.
 func senderOf(caller *auth.Identity, employee string) punch.Sender {
 	role := caller.Role
 	unrecognised := role == auth.Payroll || role == auth.Manager && caller.Subject != employee
-	if unrecognised && caller.Person() == employee {
+	switch {
+	case unrecognised && caller.Person() == employee, role == apikey.Role && caller.Is(employee):
 		role = auth.Employee
+	case role == apikey.Role:
+		role = auth.Kiosk
 	}
 	return punch.Sender{Role: string(role), Subject: caller.Subject}
 }

@@ -197,7 +197,7 @@ func (a *API) serve(rt route) http.Handler {
 			err = c.checkResponse()
 		}
 		if err != nil {
-			refusal := a.toProblem(ctx, err)
+			refusal := a.proveMisspelt(ctx, &rt, c, a.toProblem(ctx, err))
 			answer = c.refuse(refusal)
 			outcome = outcomeOf(ctx, refusal.Code)
 			a.spreadUploads(w.Header(), refusal.Code == punch.Overloaded)
@@ -223,6 +223,9 @@ func (a *API) answer(ctx context.Context, rt *route, c *call) (reply, error) {
 	if !rt.anonymous {
 		var err error
 		if c.caller, err = a.authenticate(c); err != nil {
+			return reply{}, err
+		}
+		if err := c.checkScope(rt); err != nil {
 			return reply{}, err
 		}
 		if c.reach = c.caller.Reach(rt.action); c.reach == auth.None {

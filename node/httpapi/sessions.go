@@ -12,6 +12,7 @@ import (
 	"github.com/punchclock/punchclock/node/auth"
 	"github.com/punchclock/punchclock/node/enrol"
 	"github.com/punchclock/punchclock/node/internal/access"
+	"github.com/punchclock/punchclock/node/internal/access/apikey"
 	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/internal/store/optional"
 	"github.com/punchclock/punchclock/node/punch"
@@ -254,6 +255,7 @@ func (a *API) revoke(c *call, subject string, roles []string) (w wireEnded, err 
 		return w, err
 	}
 	list, err := sessions.EnrolledBy(c.ctx, c.caller.Company, subject)
+	list = slices.DeleteFunc(list, func(s enrol.Session) bool { return s.Role == apikey.Role })
 	for _, s := range list[:min(len(list), maxEnrolled)] {
 		w.Enrolled = append(w.Enrolled, wireEnrolled{s.Role, s.Subject})
 	}

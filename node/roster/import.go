@@ -16,7 +16,7 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/files/table"
 	"github.com/punchclock/punchclock/node/internal/people/names"
-	"github.com/punchclock/punchclock/node/internal/text"
+	"github.com/punchclock/punchclock/node/internal/usertext"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/spreadsheet"
 	"github.com/punchclock/punchclock/node/zone"
@@ -208,7 +208,7 @@ func readMembers(entry jsontext.Value, columns spreadsheet.Columns) (m members, 
 		if !columns.Has(name) {
 			return nil, punch.InvalidField(strings.ToValidUTF8(name[:min(len(name), punch.MaxName)], ""), "is not a member; the members are %s", columns)
 		}
-		if err := text.CheckCharacters(name, m[name]); err != nil {
+		if err := usertext.CheckCharacters(name, m[name]); err != nil {
 			return nil, err
 		}
 	}

@@ -13,7 +13,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/people/employment"
-	"github.com/punchclock/punchclock/node/internal/text"
+	"github.com/punchclock/punchclock/node/internal/usertext"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/zone"
 )
@@ -181,13 +181,13 @@ func (e *Employee) validate(needsName bool) error {
 	if needsName && e.Name == "" {
 		return punch.InvalidField("name", "must not be empty")
 	}
-	if err := text.CheckLabel("name", e.Name, maxText); err != nil {
+	if err := usertext.CheckLabel("name", e.Name, maxText); err != nil {
 		return err
 	}
-	if err := text.CheckLabel("team", e.Team.Value, maxText); err != nil {
+	if err := usertext.CheckLabel("team", e.Team.Value, maxText); err != nil {
 		return err
 	}
-	if err := text.CheckLabel("site", e.Site.Value, maxText); err != nil {
+	if err := usertext.CheckLabel("site", e.Site.Value, maxText); err != nil {
 		return err
 	}
 	if len(e.Jobs.Value) > maxJobsText {
@@ -243,7 +243,7 @@ func (a *Absence) Validate() error {
 	if err := validEmployee(a.Employee); err != nil {
 		return err
 	}
-	if err := text.CheckLabel("id", a.ID, maxText); err != nil {
+	if err := usertext.CheckLabel("id", a.ID, maxText); err != nil {
 		return err
 	}
 	return a.Absence.Validate()

@@ -13,7 +13,7 @@ import (
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/internal/change/history"
 	"github.com/punchclock/punchclock/node/internal/people/names"
-	"github.com/punchclock/punchclock/node/internal/text"
+	"github.com/punchclock/punchclock/node/internal/usertext"
 )
 
 // auditLogCommand is `punchclock audit-log`.
@@ -87,7 +87,7 @@ func printAudited(out io.Writer, e board.Audited) error {
 		Change  jsontext.Value `json:"change"`
 	}{e.At, e.ID, e.Actor.Name, e.Actor.Role, e.Action, e.Subject, jsontext.Value(e.Document)})
 	if err == nil {
-		_, err = fmt.Fprintf(out, "%s\n", text.EscapeJSON(line))
+		_, err = fmt.Fprintf(out, "%s\n", usertext.EscapeJSON(line))
 	}
 	return err
 }

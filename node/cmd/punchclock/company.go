@@ -12,7 +12,7 @@ import (
 	"github.com/punchclock/punchclock/node/companies"
 	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/firstrun"
-	"github.com/punchclock/punchclock/node/internal/text"
+	"github.com/punchclock/punchclock/node/internal/usertext"
 )
 
 // companyCommand is `punchclock company`.
@@ -73,7 +73,7 @@ func (c *listCommand) Run(ctx context.Context, out io.Writer) error {
 			return err
 		}
 		for _, c := range list {
-			fmt.Fprintf(w, "%s\t%s\t%d\t%s\t%s\t%s\t%s\n", c.ID, c.HomeRegion, c.Epoch, c.TimeZone, suspension(&c), limit(&c), text.Line(c.Name))
+			fmt.Fprintf(w, "%s\t%s\t%d\t%s\t%s\t%s\t%s\n", c.ID, c.HomeRegion, c.Epoch, c.TimeZone, suspension(&c), limit(&c), usertext.Line(c.Name))
 			after = c.ID
 		}
 		if len(list) < page {
@@ -103,7 +103,7 @@ func (c *showCommand) Run(ctx context.Context, out io.Writer) error {
 		home += ", the move from " + company.MovingFrom + " has not ended"
 	}
 	fmt.Fprintf(out, "company      %s\nname         %s\nhome region  %s\nepoch        %d\nversion      %d\ntime zone    %s\ncreated      %s\n",
-		company.ID, text.Line(company.Name), home, company.Epoch, company.Version, company.TimeZone, company.CreatedAt.UTC().Format(time.RFC3339))
+		company.ID, usertext.Line(company.Name), home, company.Epoch, company.Version, company.TimeZone, company.CreatedAt.UTC().Format(time.RFC3339))
 	printSwitches(out, &company)
 	return nil
 }

@@ -12,7 +12,7 @@ import (
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/store"
-	"github.com/punchclock/punchclock/node/internal/text"
+	"github.com/punchclock/punchclock/node/internal/usertext"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -175,7 +175,7 @@ func printSwitches(out io.Writer, c *crdb.Company) {
 	}
 	fmt.Fprintf(out, "suspended    %s\n", state)
 	if c.Reason != "" {
-		fmt.Fprintf(out, "reason       %s\n", text.Line(c.Reason))
+		fmt.Fprintf(out, "reason       %s\n", usertext.Line(c.Reason))
 	}
 	rate := limit(c)
 	if c.RateLimit > 0 {

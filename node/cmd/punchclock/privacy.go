@@ -16,7 +16,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/crdb"
-	"github.com/punchclock/punchclock/node/internal/text"
+	"github.com/punchclock/punchclock/node/internal/usertext"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -60,7 +60,7 @@ func (c *employeeExport) Run(ctx context.Context, out io.Writer) error {
 		rows := crdb.Rows{}
 		if err := db.ExportEmployee(ctx, c.Company, c.Employee, func(table string, row jsontext.Value) error {
 			rows[table]++
-			_, err := fmt.Fprintf(out, "{\"table\":%q,\"row\":%s}\n", table, text.EscapeJSON(row))
+			_, err := fmt.Fprintf(out, "{\"table\":%q,\"row\":%s}\n", table, usertext.EscapeJSON(row))
 			return err
 		}); err != nil {
 			return err

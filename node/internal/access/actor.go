@@ -3,6 +3,7 @@ package access
 import (
 	"github.com/punchclock/punchclock/node/auth"
 	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/internal/access/apikey"
 )
 
 // Actor is who makes a change. It is passed as an argument, and its zero value has no rights.
@@ -27,3 +28,6 @@ func Operator(logged board.Actor) Actor { return Actor{auth.Identity{Role: auth.
 
 // Governs reports whether the actor is an owner or an operator.
 func (a Actor) Governs() bool { return a.Has(auth.Owner) || a.Has(auth.Operator) }
+
+// IsKey reports whether the actor is a program with an API key.
+func (a Actor) IsKey() bool { return a.Role == apikey.Role }

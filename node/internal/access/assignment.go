@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"github.com/punchclock/punchclock/node/auth"
-	"github.com/punchclock/punchclock/node/internal/text"
+	"github.com/punchclock/punchclock/node/internal/usertext"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -63,5 +63,5 @@ func (a Assignment) Grant() (Grant, error) {
 
 // ValidTeam reports whether a text can be the name of a team.
 func ValidTeam(name string) bool {
-	return name != "" && len(name) <= maxTeam && text.IsLine(name)
+	return name != "" && len(name) <= maxTeam && usertext.IsLine(name)
 }

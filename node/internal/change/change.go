@@ -197,6 +197,9 @@ func (d *decision) checkActor() error {
 	if d.By.Reach(d.action) == auth.None {
 		return punch.Errorf(punch.Forbidden, "this caller may not %s", d.action)
 	}
+	if d.By.IsKey() { // it belongs to the company, and outlasts its maker
+		return nil
+	}
 	now := d.stored.Now
 	for _, id := range d.selves() {
 		if p, rostered := d.stored.People[id]; rostered && p.awayUntil(now).After(now.Add(24*time.Hour)) {

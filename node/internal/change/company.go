@@ -11,7 +11,7 @@ import (
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/internal/api/etag"
 	"github.com/punchclock/punchclock/node/internal/company/settings"
-	"github.com/punchclock/punchclock/node/internal/text"
+	"github.com/punchclock/punchclock/node/internal/usertext"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/roster"
 )
@@ -28,7 +28,7 @@ func (list Holidays) decide(d *decision) error {
 			key := DayKey{Name: h.Calendar, Date: h.Date}
 			var refusal error
 			if !h.Remove && h.Name != d.stored.Holidays[key].Name {
-				refusal = text.CheckCharacters("name", h.Name)
+				refusal = usertext.CheckCharacters("name", h.Name)
 			}
 			return set(d.next.Holidays, key, h.Holiday, h.Remove, refusal)
 		})

@@ -7,7 +7,7 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/leave"
 	"github.com/punchclock/punchclock/node/internal/payroll"
-	"github.com/punchclock/punchclock/node/internal/text"
+	"github.com/punchclock/punchclock/node/internal/usertext"
 )
 
 // label is a text in a document of rules, with the path of its field.
@@ -19,7 +19,7 @@ type label struct{ field, value string }
 func checkNewLabels[D any](labelsOf func(D) []label, document D, stored iter.Seq[D]) error {
 	var known map[string]bool // built on first use, because it is rarely needed
 	for _, l := range labelsOf(document) {
-		err := text.CheckCharacters(l.field, l.value)
+		err := usertext.CheckCharacters(l.field, l.value)
 		if err == nil {
 			continue
 		}

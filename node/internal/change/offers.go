@@ -10,7 +10,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/people"
 	"github.com/punchclock/punchclock/node/internal/rota"
-	"github.com/punchclock/punchclock/node/internal/text"
+	"github.com/punchclock/punchclock/node/internal/usertext"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/zone"
 )
@@ -123,7 +123,7 @@ func (o OpenShift) needs() (Needs, error) {
 	case err != nil:
 		return n, err
 	}
-	if err := text.CheckLine("team", o.Team, maxTeamName); err != nil {
+	if err := usertext.CheckLine("team", o.Team, maxTeamName); err != nil {
 		return n, err
 	}
 	return n, attendance.DatedShift{Shift: o.Shift}.Validate()

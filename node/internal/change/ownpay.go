@@ -12,6 +12,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/company/settings"
 	"github.com/punchclock/punchclock/node/internal/leave/ledger"
 	"github.com/punchclock/punchclock/node/internal/people"
+	"github.com/punchclock/punchclock/node/internal/people/employment"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/node/zone"
@@ -82,7 +83,7 @@ func (h *Hours) wouldInherit(badge string) bool {
 func (d *decision) ownPay() (subjects []string, err error) {
 	plansShifts := d.action == auth.MakeCorrection
 	editsRoster := d.action == auth.WriteRoster && d.hasOwner()
-	if !plansShifts && !editsRoster {
+	if !plansShifts && !editsRoster || d.By.IsKey() && d.selfApproval() {
 		return nil, nil
 	}
 	for _, id := range d.selves() {
@@ -107,11 +108,23 @@ func (d *decision) altersEntitlements(id string) bool {
 	old, rostered := d.stored.People[id]
 	next := d.next.People[id]
 	allowances := DocumentKey{id, AllowancesDocument}
-	return rostered && !slices.Equal(old.Periods, next.Periods) ||
+	return rostered && d.altersEmployment(old.Periods, next.Periods) ||
 		old.FlexitimeFrom != next.FlexitimeFrom || old.FlexitimeSeconds != next.FlexitimeSeconds ||
 		!slices.Equal(d.stored.Documents[allowances], d.next.Documents[allowances]) ||
 		slices.ContainsFunc(d.plan.Entries, func(c Delta[EntryKey, ledger.Entry]) bool { return c.Key.Employee == id }) ||
 		slices.ContainsFunc(d.plan.Absences, func(c Delta[DayKey, attendance.Absence]) bool { return c.Key.Employee == id })
+}
+
+// altersEmployment reports whether the actor's periods of employment differ. An API key may bring its maker's last day
+// forward, because the maker would otherwise keep her access after the HR system has reported her departure.
+func (d *decision) altersEmployment(old, next employment.Periods) bool {
+	oldFrom, oldTo, oldGaps := old.Stored()
+	from, to, gaps := next.Stored()
+	leavesEarlier := from.Equal(oldFrom) && gaps == oldGaps && !to.IsZero() && (oldTo.IsZero() || to.Before(oldTo))
+	if d.By.IsKey() && leavesEarlier {
+		return false
+	}
+	return !slices.Equal(old, next)
 }
 
 // touches returns the dates and badges through which the plan may affect a person's hours, or nil if it cannot affect

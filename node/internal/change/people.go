@@ -9,10 +9,11 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/auth"
 	"github.com/punchclock/punchclock/node/internal/access"
+	"github.com/punchclock/punchclock/node/internal/access/credential"
 	"github.com/punchclock/punchclock/node/internal/api/etag"
 	"github.com/punchclock/punchclock/node/internal/people"
 	"github.com/punchclock/punchclock/node/internal/people/employment"
-	"github.com/punchclock/punchclock/node/internal/text"
+	"github.com/punchclock/punchclock/node/internal/usertext"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/roster"
 )
@@ -87,7 +88,7 @@ func (e Employee) needs() (Needs, error) {
 	}
 	if e.Edit.Email != nil {
 		// The address is validated only in decide, and a NUL would make the query fail before that.
-		n.Emails = []string{strings.ToLower(strings.TrimSpace(text.Line(*e.Edit.Email)))}
+		n.Emails = []string{strings.ToLower(strings.TrimSpace(usertext.Line(*e.Edit.Email)))}
 	}
 	return n, nil
 }
@@ -154,8 +155,8 @@ func (d *decision) putPerson(e *roster.Employee) roster.Outcome {
 	holder := d.badgeHolder(p.ID)
 	sharer := d.emailHolder(&p)
 	switch {
-	case p.Email != old.Email && !text.IsLine(p.Email):
-		err = text.CheckCharacters("email", p.Email)
+	case p.Email != old.Email && !usertext.IsLine(p.Email):
+		err = usertext.CheckCharacters("email", p.Email)
 	case sharer != "" && p.Email != old.Email:
 		err = people.Conflict("email", p.Email+" belongs to "+sharer)
 	case exists:
@@ -180,21 +181,32 @@ func (d *decision) putPerson(e *roster.Employee) roster.Outcome {
 		d.addressed[p.Email] = append(d.addressed[p.Email], p.ID)
 	}
 
+	if o.Err == nil && exists {
+		o.WarningField, o.Warning = d.warnOfEmployment(&old, &p, e.Gaps.Set)
+	}
 	switch {
-	case o.Err != nil:
-	case old.Grant.Privileged() && d.demotes(&old, &p):
-		o.WarningField = "roles"
-		o.Warning = "rehires " + p.ID + " as an employee; an owner can give back the other roles"
+	case o.Err != nil, o.WarningField != "":
 	case holder != "":
 		o.WarningField = "badge"
 		o.Warning = "has an id that is also a badge of " + holder + ", who gets its punches while holding it"
 	case sharer != "":
 		o.WarningField = "email"
 		o.Warning = "shares its address with " + sharer + ", so a work account cannot tell them apart"
-	case exists && !e.Gaps.Set && len(p.Periods) > len(old.Periods):
-		o.Warning = "adds a period of employment; to replace the others instead, add an empty column employment_gaps"
 	}
 	return o
+}
+
+// warnOfEmployment describes an effect of a change of employment that the sender may not expect, if there is one.
+func (d *decision) warnOfEmployment(old, p *StoredPerson, gapsGiven bool) (field, warning string) {
+	switch {
+	case old.Grant.Privileged() && d.demotes(old, p):
+		return "roles", "rehires " + p.ID + " as an employee; an owner can give back the other roles"
+	case !gapsGiven && len(p.Periods) > len(old.Periods):
+		return "", "adds a period of employment; to replace the others instead, add an empty column employment_gaps"
+	case credential.Rehires(old.Periods, p.Periods, d.stored.Now):
+		return "", "takes " + p.ID + " back after the last day, so this person must sign in again on every device"
+	}
+	return "", ""
 }
 
 // merge applies an entry to a person's record. An existing person keeps the values that the entry leaves out.
@@ -289,10 +301,12 @@ func (d *decision) checkProtected(old, p *StoredPerson) error {
 	from, to, gaps := p.Periods.Stored()
 	leaves := !to.Equal(oldTo) || gaps != oldGaps
 	postponed := from.After(oldFrom) && from.After(d.stored.Now)
+	// An HR system must be able to report that a payroll clerk has left, because only that ends the clerk's access.
+	employs := d.By.Governs() || d.By.IsKey() && !old.Grant.Has(auth.Owner)
 	switch g := old.Grant; {
 	case !d.By.Governs() && g.Privileged() && p.Email != old.Email:
 		return refuse(punch.Forbidden, "email", "only an owner may change the address of a manager or of payroll")
-	case !d.By.Governs() && g.Has(auth.Payroll) && (leaves || postponed):
+	case !employs && g.Has(auth.Payroll) && (leaves || postponed):
 		return refuse(punch.Forbidden, "active_to", "only an owner may change the employment of payroll or an owner")
 	case g.Has(auth.Owner) && leaves:
 		return refuse(punch.Conflict, "active_to", "an owner cannot leave; remove the role first")

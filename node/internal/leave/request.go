@@ -13,7 +13,7 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/internal/leave/ledger"
-	"github.com/punchclock/punchclock/node/internal/text"
+	"github.com/punchclock/punchclock/node/internal/usertext"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -98,7 +98,7 @@ func (in *Input) Validate(today attendance.Date) error {
 	if err := first.Validate(); err != nil {
 		return err
 	}
-	return text.CheckLabel("note", in.Note, maxText)
+	return usertext.CheckLabel("note", in.Note, maxText)
 }
 
 func (in *Input) on(date attendance.Date) attendance.Absence {
@@ -168,7 +168,7 @@ func (d *Decision) Validate(by Caller) error {
 	case d.State == Declined && strings.TrimSpace(d.Reason) == "":
 		return punch.InvalidField("reason", "is required to decline a request")
 	}
-	return text.CheckLabel("reason", d.Reason, maxText)
+	return usertext.CheckLabel("reason", d.Reason, maxText)
 }
 
 // Decide applies a valid decision. Repeating one changes nothing.

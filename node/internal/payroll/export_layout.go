@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"github.com/punchclock/punchclock/node/internal/api/etag"
-	"github.com/punchclock/punchclock/node/internal/text"
+	"github.com/punchclock/punchclock/node/internal/usertext"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -111,7 +111,7 @@ func (l *Layout) Validate() error {
 		known := slices.Contains(slices.Concat(personFields, nameFields, periodFields, siteFields, jobFields), field)
 		return known || field == blank || strings.HasPrefix(field, fixedText) || (!coded || l.AmountsRow) && isAmount(field)
 	}
-	if err := text.CheckName("name", l.Name, maxLabel); err != nil {
+	if err := usertext.CheckName("name", l.Name, maxLabel); err != nil {
 		return err
 	}
 	if err := checkFields("columns", l.Columns, isColumn); err != nil {
@@ -142,11 +142,11 @@ func checkFields(member string, list []Field, allowed func(string) bool) error {
 			return punch.InvalidField(at+".field", "%.80q cannot be used here; GET /v1/payroll/amounts lists the amounts", f.Field)
 		}
 		if constant, fixed := strings.CutPrefix(f.Field, fixedText); fixed {
-			if err := text.CheckName(at+".field", constant, maxLabel); err != nil {
+			if err := usertext.CheckName(at+".field", constant, maxLabel); err != nil {
 				return err
 			}
 		}
-		if err := text.CheckName(at+".label", f.Label, maxLabel); err != nil {
+		if err := usertext.CheckName(at+".label", f.Label, maxLabel); err != nil {
 			return err
 		}
 	}

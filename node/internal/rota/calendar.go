@@ -12,7 +12,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/punchclock/punchclock/node/attendance"
-	"github.com/punchclock/punchclock/node/internal/text"
+	"github.com/punchclock/punchclock/node/internal/usertext"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -45,6 +45,8 @@ func (l Link) Has(hash string) bool {
 
 // Holds reports whether a calendar link is still valid for the member. A link ends with the period of employment in or
 // before which it was made, so rehiring someone does not revive their old link.
+//
+// Deprecated: DB.Calendar returns a member only if the link is valid.
 func (m *Member) Holds(l Link, now time.Time) bool {
 	periods := m.Employments
 	if len(periods) == 0 {
@@ -95,7 +97,7 @@ var escapeText = strings.NewReplacer(`\`, `\\`, ";", `\;`, ",", `\,`, "\n", `\n`
 func property(name, value string) string {
 	var line strings.Builder
 	octets := 0
-	for _, r := range name + ":" + text.Line(escapeText.Replace(value)) {
+	for _, r := range name + ":" + usertext.Line(escapeText.Replace(value)) {
 		if octets += utf8.RuneLen(r); octets > 75 {
 			line.WriteString("\r\n ")
 			octets = 1 + utf8.RuneLen(r)

@@ -5,13 +5,17 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/internal/access"
+	"github.com/punchclock/punchclock/node/internal/access/credential"
 	"github.com/punchclock/punchclock/node/internal/access/signin"
 	"github.com/punchclock/punchclock/node/internal/notify"
+	"github.com/punchclock/punchclock/node/internal/store/optional"
 )
 
 // Access is the part of Store about roles and sign-ins.
 type Access interface {
 	signin.Database
+	credential.Store
+	optional.KeyUses
 	AccessLimits(ctx context.Context, home, company string) (access.Limits, error)
 	InviteAs(ctx context.Context, by access.Actor, in access.Invite) ([]access.Invitation, error)
 	InviteByMailAs(ctx context.Context, by access.Actor, home string, in access.Invite, now time.Time) (notify.Invited, error)

@@ -17,6 +17,8 @@ type Upgrade struct {
 
 type upgradeStore interface {
 	Upgrade(ctx context.Context) (Upgrade, error)
+	// SchemaIsNewer reports whether a later release has migrated the database.
+	SchemaIsNewer(ctx context.Context) (bool, error)
 	// OlderConnections counts the connections of releases that cannot read the compact form. Only PostgreSQL shows them.
 	OlderConnections(ctx context.Context) (n int, known bool, err error)
 	// CheckRollback searches all companies for stored data that the previous release does not understand. It only reads.

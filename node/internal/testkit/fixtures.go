@@ -59,3 +59,8 @@ func (d *Deployment) Sign(claims auth.Claims) (string, error) {
 	err := auth.WriteToken(&token, auth.TokenOptions{Claims: claims, KeyFile: d.Path(tokenKeyFile)}, time.Now())
 	return strings.TrimSpace(token.String()), err
 }
+
+// OpenAsNode opens the store with the rights of a node, which differ from an operator's. The caller must close it.
+func (d *Deployment) OpenAsNode(ctx context.Context, region string) (*crdb.DB, error) {
+	return open(ctx, d.Database.URLAs(crdb.NodeRole, d.Database.Name, region))
+}

@@ -139,13 +139,17 @@ func Attach(ctx context.Context, env *cluster.Environment) (*Deployment, error) 
 	return d, d.openStore(ctx, env.Regions()[0])
 }
 
-func (d *Deployment) openStore(ctx context.Context, region string) (err error) {
+func open(ctx context.Context, url string) (*crdb.DB, error) {
 	cfg := crdb.Config{
-		URL: d.OperatorURL(region), ConnectionsPerHome: 1, ReadConnections: 4,
+		URL: url, ConnectionsPerHome: 1, ReadConnections: 4,
 		ConnectTimeout: time.Minute, AttemptTimeout: time.Minute, // the machine may be busy with other tests
 	}
 	deps := crdb.Deps{Log: slog.New(slog.DiscardHandler), Meter: metricnoop.NewMeterProvider(), Tracer: tracenoop.NewTracerProvider()}
-	if d.Store, err = crdb.Open(ctx, cfg, deps); err != nil {
+	return crdb.Open(ctx, cfg, deps)
+}
+
+func (d *Deployment) openStore(ctx context.Context, region string) (err error) {
+	if d.Store, err = open(ctx, d.OperatorURL(region)); err != nil {
 		return fmt.Errorf("open the store: %w", err)
 	}
 	d.stops = append(d.stops, func(context.Context) error {

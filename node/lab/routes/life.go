@@ -102,8 +102,8 @@ var Life = []Step{
 	{9, "{inspector}", "GET /v1/inspection?company={company}", ""},
 	{12, "{inspector}", "GET /v1/inspection/days?company={company}&from={-16}&to={-10}", ""},
 	{8, "{inspector}", "GET /v1/inspection/statements/first?company={company}", ""},
-	{1, "owner", "GET /v1/inspections", ""},
-	{4, "owner", "DELETE /v1/inspections/{inspection}", ""},
+	{3, "owner", "GET /v1/inspections", ""},
+	{6, "owner", "DELETE /v1/inspections/{inspection}", ""},
 	// The host has an empty label, so a node neither asks a name server for it nor connects to anything.
 	{5, "owner", "POST /v1/webhooks", `{"webhook":"hr","url":"https://hr..invalid/in","kinds":["retention"]}`},
 	{4, "owner", "PUT /v1/webhooks/hr", `{"url":"https://hr..invalid/in","kinds":["erasure"]}`},
@@ -149,7 +149,7 @@ var Life = []Step{
 	{2, "", "GET /v1/mail/subscription?company={company}&employee=anna&key={mail}", ""},
 	{7, "", "POST /v1/mail/subscription?company={company}&employee=anna&key={mail}", ""},
 	{1, "owner", "GET /v1/employees/anna/devices", ""},
-	{7, "owner", "DELETE /v1/employees/anna/devices", ""},
+	{9, "owner", "DELETE /v1/employees/anna/devices", ""},
 	{7, "owner", "DELETE /v1/sessions/employee/ben", ""},
 
 	{9, "owner", "POST /v1/roster/employees", `[{"employee":"mia","name":"Mia","email":"mia@{company}.example"}]`},
@@ -166,6 +166,11 @@ var Life = []Step{
 	{3, "", "POST /v1/sign-in/mail", `{"email":"mia@{company}.example","request":"{token}"}`},
 	{3, "", "POST /v1/sign-in/passkey/options", `{}`}, // one, once the key for challenges exists
 	{5, "{phone}", "POST /v1/me/passkeys/options", `{}`},
+	{6, "{phone}", "POST /v1/api-keys", `{"name":"HR","scopes":["read_hours"]}`},
+	{3, "{phone}", "GET /v1/api-keys", ""},
+	{5, "operator", "PUT /v1/api-keys/{key}/keeper", `{}`},
+	{4, "{phone}", "GET /v1/credentials", ""},
+	{5, "{phone}", "DELETE /v1/credentials/{key}", ""},
 	{5, "{phone}", "DELETE /v1/me/passkeys/gone", ""},
 	{5, "{phone}", "DELETE /v1/me/devices/gone", ""},
 	{6, "operator", "PUT /v1/company/sign-in", `{"require_provider":true}`},

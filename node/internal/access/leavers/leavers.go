@@ -20,6 +20,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/auth"
 	"github.com/punchclock/punchclock/node/internal/access"
+	"github.com/punchclock/punchclock/node/internal/access/apikey"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
 )
@@ -182,9 +183,9 @@ func (g *Guard) CheckPunch(caller auth.Identity, r punch.Request, now time.Time)
 }
 
 // employed reports whether the roster's limits apply to a caller. Operators and kiosks are exempt, because managers edit
-// the roster and must not be able to lock them out.
+// the roster and must not be able to lock them out. An API key belongs to the company, and outlasts its maker.
 func employed(caller auth.Identity) bool {
-	return !caller.Has(auth.Operator) && caller.Role != auth.Kiosk
+	return !caller.Has(auth.Operator) && caller.Role != auth.Kiosk && caller.Role != apikey.Role
 }
 
 func hasLeft(code punch.Code, who string) error {

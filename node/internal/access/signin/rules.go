@@ -8,6 +8,8 @@ import (
 	"github.com/punchclock/punchclock/node/auth"
 	"github.com/punchclock/punchclock/node/enrol"
 	"github.com/punchclock/punchclock/node/internal/access"
+	"github.com/punchclock/punchclock/node/internal/access/credential"
+	"github.com/punchclock/punchclock/node/internal/people/employment"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -45,6 +47,12 @@ type Employee struct {
 	Confirmed bool
 	Left      bool
 	Grant     access.Grant
+	Periods   employment.Periods
+}
+
+// Holder returns the employee as the holder or the maker of a credential.
+func (e Employee) Holder() credential.Person {
+	return credential.Person{Name: e.Name, Grant: e.Grant, Periods: e.Periods}
 }
 
 // Facts is what a company's home knows about a sign-in.
@@ -122,6 +130,7 @@ func (f Facts) ForAddress(address string) (Facts, error) {
 // other ends when the address is replaced.
 func (f *Facts) SessionByAddress() Session {
 	s := f.fullSession()
+	s.Proof = credential.ByMail
 	if !f.Person().Confirmed {
 		s.Roles = ""
 		s.Team = ""

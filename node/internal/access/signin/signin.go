@@ -21,6 +21,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/auth"
 	"github.com/punchclock/punchclock/node/internal/access"
+	"github.com/punchclock/punchclock/node/internal/access/credential"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -32,7 +33,7 @@ const (
 	MailsPerDay    = 10
 	MaxCompanies   = 20 // of one address
 	maxPasskeys    = 10
-	MaxDevices     = 50
+	MaxDevices     = credential.MaxSessions
 	mailGuesses    = 5
 	recoveryCodes  = 8
 )

@@ -8,6 +8,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/auth"
 	"github.com/punchclock/punchclock/node/enrol"
+	"github.com/punchclock/punchclock/node/internal/access/credential"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -31,6 +32,8 @@ type Session struct {
 	Began    time.Time
 	// ByAddress says that the session ends when the person's e-mail address is replaced.
 	ByAddress bool
+	// Proof is how the person has shown who she is. It is set for a session that is about to be stored.
+	Proof credential.Proof
 }
 
 func (s *Session) lineage() Lineage {
@@ -56,6 +59,8 @@ type WaysIn struct {
 	Facts
 	Sessions    []Session
 	Credentials []StoredCredential
+	Subject     string
+	Revoked     map[credential.Revocation]time.Time // as in credential.Facts
 }
 
 // sessionFrom returns the session that a device or credential of a lineage may begin now. Its subject is empty if there is
@@ -72,19 +77,28 @@ func (w *WaysIn) sessionFrom(l Lineage) (s Session) {
 	return s
 }
 
-// works reports whether a stored credential still signs the person in. Recovery codes are only for owners.
+// works reports whether a stored credential still signs the person in.
 func (w *WaysIn) works(c StoredCredential) bool {
-	if c.Kind == Recovery && !w.Person().Grant.Has(auth.Owner) {
-		return false
+	facts := credential.Facts{Now: w.Now, Revoked: w.Revoked}
+	if len(w.People) > 0 {
+		facts.People = map[string]credential.Person{w.Subject: w.Person().Holder()}
 	}
-	return w.sessionFrom(c.Lineage).Subject != ""
+	for _, s := range w.Sessions {
+		if s.Code == c.Root {
+			facts.Sessions = map[string]*credential.Credential{s.Code: {Kind: credential.Device, Ends: s.Ends}}
+		}
+	}
+	stored := credential.Credential{Kind: credential.Kind(c.Kind), Subject: w.Subject, Origin: credential.Origin{MadeAt: c.MadeAt, Root: c.Root}}
+	return !credential.Judge(&stored, &facts).Ended
 }
 
 // SessionByCredential returns the session of someone who has proved that she holds a passkey or a recovery code.
 func (w *WaysIn) SessionByCredential(digest string) (Session, error) {
 	for _, c := range w.Credentials {
 		if c.Digest == digest && w.works(c) {
-			return w.sessionFrom(c.Lineage), nil
+			s := w.sessionFrom(c.Lineage)
+			s.Proof = credential.Proof(c.Kind) // these proofs are named after their kinds
+			return s, nil
 		}
 	}
 	return Session{}, Refused()
@@ -170,7 +184,9 @@ func (w *OwnWays) NewDevice() (Session, error) {
 	if len(w.Sessions) >= MaxDevices {
 		return Session{}, punch.Errorf(punch.Conflict, "you have %d devices and unused codes, which is the limit; sign one out first", len(w.Sessions))
 	}
-	return w.sessionFrom(w.Lineage), nil
+	s := w.sessionFrom(w.Lineage)
+	s.Proof = credential.ByOwnDevice
+	return s, nil
 }
 
 // CheckNewCredentials returns an error unless the caller may add a passkey, or replace her recovery codes.

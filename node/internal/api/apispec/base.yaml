@@ -86,7 +86,8 @@ info:
     `01a22159-c120-7ec3-8dc4-ed2aa1be2803`. Counter 1 gives `01a22159-c120-7798-a28b-c5a390a46081`.
 
     **Strictness.** Unknown fields are refused by 503 `unknown_field`, and so are names that differ in case. This is not
-    final, because a newer release may know the field. A name that appears twice is `invalid`. Read answers leniently:
+    final, because a newer release may know the field. With an API key the status is 400, unless the request records
+    punches or an upgrade is under way. A name that appears twice is `invalid`. Read answers leniently:
     fields may be added to them.
 servers:
   - url: /
@@ -140,6 +141,7 @@ components:
       description: |
         A JWT signed with EdDSA, ES256, RS256 or PS256, with `kid`, `iss`, `aud`, `exp`, and the claims `company`, `sub`
         and `role`. Or the token of a session, which a device gets for a one-time code: see `POST /v1/session`.
+        Or an API key, which an owner makes in Settings and which may do what its scopes allow: see `POST /v1/api-keys`.
 
         - `employee` punches for itself, reads its own punches, days and totals, and asks for corrections.
         - `kiosk` punches for anyone in its company, reports contacts, and knows names and badges.

@@ -1,9 +1,6 @@
 package apitest
 
-import (
-	"testing"
-	"time"
-)
+import "testing"
 
 func TestOnlyAnOwnerMovesPayrollsFirstDay(t *testing.T) {
 	t.Parallel()
@@ -45,15 +42,7 @@ func TestOnlyAnOwnerRehiresAManagerAsOne(t *testing.T) {
 				s.wantVerdict(s.try(token, e, c), "ok")
 				s.wantView(shown("/v1/employees/"+id+"?fresh=1", "state", "employment.1.first_day"), "active <0>")
 				s.wantView(shown("/v1/employees/"+id+"/roles", "roles"), roles)
-				for deadline := time.Now().Add(time.Minute); !s.T.Failed(); time.Sleep(200 * time.Millisecond) { // nodes cache rights
-					got := s.send(phone, "GET /v1/employees", nil, nil).status
-					if by == "owner" && got == 200 || by == "manager" && (got == 401 || got == 403) {
-						break
-					}
-					if time.Now().After(deadline) {
-						s.T.Errorf("his old phone gets %d for the list of people, although his roles are %s", got, roles)
-					}
-				}
+				s.wantSignedIn("his old phone", phone, false)
 			})
 		})
 	}

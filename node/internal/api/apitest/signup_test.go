@@ -44,7 +44,7 @@ func TestASignUpLeadsToTheOwnersSession(t *testing.T) {
 		req.Header.Set("Idempotency-Key", key)
 		resp, err := http.DefaultClient.Do(req)
 		s.must(err)
-		defer resp.Body.Close()
+		defer func() { s.must(resp.Body.Close()) }()
 		s.must(json.NewDecoder(resp.Body).Decode(&got))
 		if resp.StatusCode != want {
 			t.Fatalf("the sign-up got %d %v, want %d", resp.StatusCode, got, want)

@@ -17,7 +17,7 @@ import (
 type textRule int
 
 const (
-	refusesControls textRule = iota
+	_ textRule = iota // the operation refuses them
 	// storesEvidence is for punches, which are accepted unless the database cannot store them.
 	storesEvidence
 	// storesNoText is for operations that only compare their text with a secret or an address. Their samples hold no real
@@ -77,6 +77,9 @@ var textSamples = []struct {
 	{line: "PUT /v1/payroll/layouts/mine", body: `{"name":"Mine","separator":";","decimal_mark":",",
 		"columns":[{"field":"pay_code","label":"Code"},{"field":"quantity","label":"Hours"}],"pay_codes":[{"field":"absence_hours:compassionate leave","label":"100"}]}`},
 	{line: "POST /v1/inspections", body: `{"label":"Case 12","from":"<-9>","to":"<-1>","days":7,"sites":["soho"]}`},
+	{line: "POST /v1/api-keys", body: `{"name":"HR system","scopes":["read_hours"]}`},
+	{line: "POST /v1/webhooks", body: `{"webhook":"hr","url":"https://hr.example.com/in/a/long/path/for/the/text","kinds":["erasure"]}`},
+	{line: "PUT /v1/webhooks/hr", body: `{"url":"https://hr.example.com/in","kinds":["erasure"]}`},
 
 	{line: "POST /v1/punches", body: `{"id":"$new","employee":"ana","kind":"in","note":"Late bus"}`, rule: storesEvidence},
 	{line: "POST /v1/punches/batch", body: `{"punches":[{"id":"$new","employee":"ana","kind":"in","note":"Late bus"}]}`, rule: storesEvidence},

@@ -26,7 +26,7 @@ var (
 	Kinds = append(slices.Clone(ProfileKinds),
 		"holidays", "schedules", "settings", "profile", "zone", "period", "rebuild", "export", "export_layouts", "employee export",
 		"sign-in code", "sign-in", "sign-out", "revocation", "calendar", "mail", "source_names", "source assigned", "source retired",
-		"webhook", "company", "move", "limit", "suspension", "erasure", "retention", "shift_drafts", "inspection")
+		"webhook", "company", "move", "limit", "suspension", "erasure", "retention", "shift_drafts", "inspection", "api_key")
 )
 
 // Origin says who made an entry, and when.
@@ -65,6 +65,7 @@ var shown = map[string][]string{
 	"zone":             {"zone"},
 	"erasure":          {"reason"},
 	"retention":        {"months", "before"},
+	"api_key":          {"key_state", "scopes"},
 	"inspection":       {"label", "what", "from", "to"},
 }
 

@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"github.com/punchclock/punchclock/node/attendance"
-	"github.com/punchclock/punchclock/node/internal/text"
+	"github.com/punchclock/punchclock/node/internal/usertext"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -48,7 +48,7 @@ const maxName = 200
 
 // CheckCompanyName validates the name of a company or a kiosk.
 func CheckCompanyName(name string) error {
-	return text.CheckName("name", name, maxName)
+	return usertext.CheckName("name", name, maxName)
 }
 
 // Validate names the first member that cannot be stored.

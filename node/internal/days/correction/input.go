@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
-	"github.com/punchclock/punchclock/node/internal/text"
+	"github.com/punchclock/punchclock/node/internal/usertext"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -114,5 +114,5 @@ func validReason(s string) error {
 	if s == "" {
 		return punch.InvalidField("reason", "must say why, in 1 to %d bytes", maxReason)
 	}
-	return text.CheckParagraph("reason", s, maxReason)
+	return usertext.CheckParagraph("reason", s, maxReason)
 }

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"github.com/punchclock/punchclock/node/attendance"
-	"github.com/punchclock/punchclock/node/internal/text"
+	"github.com/punchclock/punchclock/node/internal/usertext"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -106,7 +106,7 @@ func (e *Entry) Validate(today attendance.Date) error {
 	case e.Type == Manual && strings.TrimSpace(e.Reason) == "":
 		return punch.InvalidField("reason", "is required for a manual entry")
 	}
-	if err := text.CheckLabel("reason", e.Reason, maxReason); err != nil {
+	if err := usertext.CheckLabel("reason", e.Reason, maxReason); err != nil {
 		return err
 	}
 	return e.Check(e.Type == Manual)

@@ -44,6 +44,7 @@ type Webhook struct {
 	MadeBy     string    `json:"made_by,omitempty"`
 	MadeByName string    `json:"made_by_name,omitempty"`
 	MadeAt     time.Time `json:"made_at,omitzero"`
+	Orphaned   bool      `json:"orphaned,omitzero"` // its maker is no longer an owner
 	Waiting    int       `json:"waiting"`
 	GivenUp    int       `json:"given_up"`
 	TestAt     time.Time `json:"-"` // when a test delivery was last asked for
@@ -142,8 +143,9 @@ func (r *Request) change(w Webhook) (Webhook, error) {
 		return Webhook{}, punch.InvalidField("kinds", "must list one or more of %s, each only once", strings.Join(Kinds, ", "))
 	}
 	// Whoever changes the URL becomes the maker. Otherwise an owner could have the data sent to a server of her own under
-	// a colleague's name.
-	if w.URL != r.Target.URL {
+	// a colleague's name. Saving a former owner's webhook is the way to keep it.
+	if w.URL != r.Target.URL || w.Orphaned {
+		w.Orphaned = false
 		w.MadeBy = r.By
 		w.MadeByName = ""
 		w.MadeAt = r.At

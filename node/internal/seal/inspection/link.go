@@ -13,7 +13,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
-	"github.com/punchclock/punchclock/node/internal/text"
+	"github.com/punchclock/punchclock/node/internal/usertext"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -30,11 +30,13 @@ const (
 
 // Store is the database as inspections need it.
 type Store interface {
-	// Inspections returns the links of a company. If log is true it also returns their latest uses, the newest first.
+	// Inspections returns the links of a company that work. If log is true it also returns the latest uses, the newest first.
 	Inspections(ctx context.Context, home, company string, log bool) (Links, []Use, error)
 	// EditInspections calls edit on the company's links, stores them if edit has changed them, and adds the Use that edit
 	// returns to the log.
 	EditInspections(ctx context.Context, company string, edit func(*Links) (Use, error)) error
+	// LogInspection adds a use to the log.
+	LogInspection(ctx context.Context, company string, use Use) error
 }
 
 // Grant is what an owner allows an inspector to see.
@@ -84,7 +86,7 @@ func NewLink(g Grant, days int, w *attendance.Workplace, now time.Time) (_ Link,
 	g.Sites = slices.Compact(slices.Sorted(slices.Values(g.Sites)))
 	unknown := slices.IndexFunc(g.Sites, func(id string) bool { return w.Site(id) == nil })
 	switch {
-	case text.CheckName("label", g.Label, maxLabel) != nil:
+	case usertext.CheckName("label", g.Label, maxLabel) != nil:
 		err = punch.InvalidField("label", "must say whom the link is for, in one line of 1 to %d characters", maxLabel)
 	case g.From <= attendance.MinDate:
 		err = punch.InvalidField("from", "must be the first date that the link shows")

@@ -124,3 +124,9 @@ type WebhookPages interface {
 type WebhookDisabler[Webhook any] interface {
 	DisableWebhook(ctx context.Context, w *Webhook) error
 }
+
+// KeyUses extends auth.SessionStore with the time at which API keys were last used.
+type KeyUses interface {
+	// KeysUsed records that the keys with these digests have just been used.
+	KeysUsed(ctx context.Context, digests []string) error
+}

@@ -170,6 +170,17 @@ var (
 		Consequence: "They see nobody, and an identity provider cannot sign them in, not even to punch.",
 		Advice:      "Give each of them one team, or the whole company.",
 	}
+	APIKeys = &Feature{
+		Version: 3,
+		Effect:  Note, What: "API keys", Consequence: "Their programs are refused, and owners cannot see or end the keys until the next upgrade.",
+		Advice: "Give each program a link from `punchclock link create` until then.",
+	}
+	// BoundCalendars has no Marker, because that would raise the version of the document, and stop the link on older nodes.
+	BoundCalendars = &Feature{
+		Version: 3,
+		Effect:  Note, What: "calendar links that end with a device", Consequence: "They work even after that device is signed out.",
+		Advice: "End all of the person's access instead.",
+	}
 	OwnersWebhooks = &Feature{
 		Version: 3,
 		Effect:  Ignored, What: "webhooks that owners have added",
@@ -226,5 +237,5 @@ func ReleaseNames() string {
 }
 
 func all() []*Feature {
-	return slices.Concat([]*Feature{Newer}, Features, []*Feature{Credentials, DependentSessions, SiteManagers, OwnersWebhooks, RestoredFeeds})
+	return slices.Concat([]*Feature{Newer}, Features, []*Feature{Credentials, DependentSessions, SiteManagers, APIKeys, BoundCalendars, OwnersWebhooks, RestoredFeeds})
 }

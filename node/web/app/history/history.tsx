@@ -18,6 +18,8 @@ const groups = [
   ["period", "rebuild"],
   ["export", "export_layouts", "employee export"],
   ["inspection"],
+  ["api_key"],
+  ["webhook"],
   ["roles"],
   ["sign-in", "sign-in code", "sign-out", "revocation"],
 ] as const;

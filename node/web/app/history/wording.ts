@@ -12,6 +12,7 @@ import { t as people } from "../people/texts";
 import { isDispute, kindName, term } from "../requests/kinds";
 import { t as requests } from "../requests/texts";
 import { t as rota } from "../rota/texts";
+import { keyWord } from "../settings/key-words";
 import { t as settings } from "../settings/texts";
 import { describeUse } from "./inspection";
 import { kind as kindWord, member, t } from "./texts";
@@ -131,6 +132,7 @@ const phrases: Record<string, (v: Values, zone: string) => string> = {
   decision: (v) => join(label(String(v.decision)), v.reason),
   dispute: (v) => join(v.reason),
   dispute_decision: (v) => join(requests(v.decision === "accepted" ? "accepted" : "rejected"), v.reason),
+  api_key: (v) => join(...[v.key_state, v.scopes].flat().map((name) => keyWord.maybe(String(name)) ?? name)),
   inspection: (v) => join(v.label, describeUse(v)),
   correction: (v, zone) =>
     join(
@@ -181,6 +183,7 @@ export const nameOf = (id: string, name?: string): string => name ?? (/^(erased-
 
 export function authorOf({ actor, role, author_name }: Entry): string {
   if (role === "node") return "Punchclock";
+  if (role === "key") return t("key", { name: actor.replace("key:", "") });
   if (role === "inspector") return t("inspector");
   if (role === "operator") return t("operator", { name: actor });
   return actor.includes(" (via ") ? actor : nameOf(actor, author_name); // either of the two may have held the token

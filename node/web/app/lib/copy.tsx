@@ -31,3 +31,18 @@ export function Copy({ text }: { text: string }): VNode {
     </div>
   );
 }
+
+/** The form that made the secret disappears, and would take the focus with it. */
+const focusCopy = (element: HTMLElement | null): void => element?.querySelector("button")?.focus();
+
+/** A new secret, with the warning that it is shown only once. */
+export function ShownOnce({ warning, text }: { warning: string; text: string }): VNode {
+  return (
+    <div class="stack" ref={focusCopy}>
+      <p role="alert" class="notice wait">
+        {warning}
+      </p>
+      <Copy text={text} />
+    </div>
+  );
+}

@@ -5,7 +5,7 @@ import { useState } from "preact/hooks";
 import { describeUse } from "../history/inspection";
 import { call, Refusal, refresh, type Schemas, useGet } from "../lib/api";
 import { useApp } from "../lib/context";
-import { Copy } from "../lib/copy";
+import { ShownOnce } from "../lib/copy";
 import { Action, Field, Form } from "../lib/form";
 import { dateRange, dateTime } from "../lib/format";
 import { placeWord } from "../lib/places";
@@ -13,9 +13,6 @@ import { Card, Dialog, Loaded, toast } from "../lib/ui";
 import { problem, word } from "../lib/words";
 import { siteName } from "../lib/workplace";
 import { t } from "./inspection-texts";
-
-/** The form disappears, and would take the focus with it. */
-const focusCopy = (element: HTMLElement | null): void => element?.querySelector("button")?.focus();
 
 function NewLink({ onClose }: { onClose(): void }): VNode {
   const { today, workplace } = useApp().company;
@@ -28,12 +25,7 @@ function NewLink({ onClose }: { onClose(): void }): VNode {
   return (
     <Dialog title={t("add")} onClose={onClose}>
       {path ? (
-        <div class="stack" ref={focusCopy}>
-          <p role="alert" class="notice wait">
-            {t("once")}
-          </p>
-          <Copy text={location.origin + path} />
-        </div>
+        <ShownOnce warning={t("once")} text={location.origin + path} />
       ) : (
         <Form submit={t("make")} onSubmit={make} onCancel={onClose} explain={({ code }) => (code === "conflict" ? t("limit") : undefined)}>
           <Field label={t("label")} hint={t("label_hint")}>

@@ -4,10 +4,12 @@ import { Link, useRoute } from "../lib/router";
 import { Loaded, Page } from "../lib/ui";
 import { Allowances } from "../requests/allowances";
 import { Company } from "./company";
+import { Credentials } from "./credentials";
 import { Devices } from "./devices";
 import { Holidays } from "./holidays";
 import { Inspection } from "./inspection";
 import { Jobs } from "./jobs";
+import { Keys } from "./keys";
 import { Patterns } from "./patterns";
 import { PayRules } from "./rules";
 import { Sites } from "./sites";
@@ -26,8 +28,12 @@ const tabs = [
   ["leave", Allowances],
   ["devices", Devices],
   ["inspection", Inspection],
+  ["access", Credentials],
+  ["keys", Keys],
   ["webhooks", Webhooks],
 ] as const;
+
+const forOwners = ["inspection", "access", "keys", "webhooks"];
 
 export function Settings(): VNode {
   const { path } = useRoute();
@@ -39,7 +45,7 @@ export function Settings(): VNode {
       <div class="stack settings">
         <nav class="tabs" aria-label={t("settings")}>
           {tabs
-            .filter(([name]) => owner || (name !== "inspection" && name !== "webhooks"))
+            .filter(([name]) => owner || !forOwners.includes(name))
             .map(([name]) => (
               <Link key={name} to={`/board/settings/${name}`} current={name === current}>
                 {t(name)}

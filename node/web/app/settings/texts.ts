@@ -316,6 +316,8 @@ export const t = texts({
   ],
 
   leave: ["Leave", "Abwesenheiten", "Ausencias", "الإجازات"],
+  access: ["Access", "Zugang", "Acceso", "الدخول"],
+  keys: ["API keys", "API-Schlüssel", "Claves de API", "مفاتيح API"],
   webhooks: ["Webhooks", "Webhooks", "Webhooks", "خطافات الويب"],
   inspection: ["Inspection", "Prüfung", "Inspección", "التفتيش"],
   devices: ["Kiosks and terminals", "Kioske und Terminals", "Quioscos y terminales", "الأكشاك وأجهزة الحضور"],

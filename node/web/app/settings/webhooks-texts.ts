@@ -77,6 +77,13 @@ export const t = texts({
     "El otro programa ha detenido este webhook.",
     "أوقف البرنامج الآخر خطاف الويب هذا.",
   ],
+  orphaned: [
+    "Whoever set this up is no longer an owner. Keep it only if you know the address.",
+    "Wer diesen Webhook eingerichtet hat, ist nicht mehr Inhaber. Behalten Sie ihn nur, wenn Sie die Adresse kennen.",
+    "Quien lo configuró ya no es propietario. Consérvalo solo si conoces la dirección.",
+    "من أعدّه لم يعد مالكًا. أبقِه فقط إن كنت تعرف العنوان.",
+  ],
+  keep: ["Keep", "Behalten", "Conservar", "إبقاء"],
   resume: ["Send again", "Erneut senden", "Enviar de nuevo", "إعادة الإرسال"],
   send_test: ["Send test", "Test senden", "Enviar prueba", "إرسال اختبار"],
   testing: ["Sending the test…", "Der Test wird gesendet…", "Enviando la prueba…", "جارٍ إرسال الاختبار…"],

@@ -4,7 +4,7 @@ import type { VNode } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { call, Refusal, refresh, type Schemas, useGet } from "../lib/api";
 import { useApp } from "../lib/context";
-import { Copy } from "../lib/copy";
+import { Copy, ShownOnce } from "../lib/copy";
 import { Action, Field, Form, Message } from "../lib/form";
 import { dateTime } from "../lib/format";
 import { Card, Dialog, Loaded, toast } from "../lib/ui";
@@ -18,9 +18,6 @@ const maxWebhooks = 5;
 
 /** A newer node may name a kind or an outcome that this page has no text for. */
 const label = (name: string): string => t.maybe(name) ?? name;
-
-/** The form disappears, and would take the focus with it. */
-const focusCopy = (element: HTMLElement | null): void => element?.querySelector("button")?.focus();
 
 function Editor({ old, all = [], onClose }: { old?: Webhook; all?: Webhook[]; onClose(): void }): VNode {
   const [kinds, setKinds] = useState(old?.kinds ?? allKinds);
@@ -45,12 +42,7 @@ function Editor({ old, all = [], onClose }: { old?: Webhook; all?: Webhook[]; on
   return (
     <Dialog title={old?.webhook ?? t("add")} onClose={onClose}>
       {secret ? (
-        <div class="stack" ref={focusCopy}>
-          <p role="alert" class="notice wait">
-            {t("once")}
-          </p>
-          <Copy text={secret} />
-        </div>
+        <ShownOnce warning={t("once")} text={secret} />
       ) : (
         <Form
           onSubmit={save}
@@ -95,9 +87,9 @@ function Buttons({ hook }: { hook: Webhook }): VNode {
           {which}
         </Action>
       )}
-      {(hook.disabled || hook.waiting + hook.given_up > 0) && (
+      {(hook.orphaned || hook.disabled || hook.waiting + hook.given_up > 0) && (
         <Action run={resume}>
-          {t("resume")}
+          {t(hook.orphaned ? "keep" : "resume")}
           {which}
         </Action>
       )}
@@ -131,6 +123,7 @@ function Details({ hook }: { hook: Webhook }): VNode {
         <p>{hook.kinds.map(label).join(" · ")}</p>
         <small>{facts.filter(Boolean).join(" · ")}</small>
         {hook.disabled && <p class="notice bad">{t("disabled")}</p>}
+        {hook.orphaned && <p class="notice wait">{t("orphaned")}</p>}
         {!hook.operator && <Buttons hook={hook} />}
         {hook.testing && !hook.disabled && <p role="status">{t("testing")}</p>}
         {hook.results.length > 0 && (

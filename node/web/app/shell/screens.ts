@@ -68,6 +68,8 @@ const settingsHelp = new Map([
   ["leave", "leave"],
   ["devices", "kiosk"],
   ["inspection", "owner#inspections"],
+  ["access", "owner#who-has-access"],
+  ["keys", "owner#api-keys"],
   ["webhooks", "settings#webhooks"],
 ]);
 

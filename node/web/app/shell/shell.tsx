@@ -78,7 +78,7 @@ function SignedIn({ session, failed }: { session: Session; failed?: string }): V
       </Plain>
     );
   const correct = holds(session, "manager", "operator");
-  const may = { correct, administer: correct && !session.team, pay: !session.team };
+  const may = { correct, administer: correct && !session.team, pay: !session.team, govern: holds(session, "owner", "operator") };
   const app: App = { company, me: session.employee ?? session.subject, team: session.team, may };
   return (
     <AppContext.Provider value={app}>

@@ -15,6 +15,7 @@ import { word } from "../lib/words";
 import { List } from "./list";
 import { useBoard } from "./live";
 import { Missed } from "./missed";
+import { Orphans } from "./orphans";
 import { Restored } from "./restored";
 import { awaitsFold, type Board, type Filter, filters, readRows, size, type View } from "./rows";
 import { useSourceNames } from "./sources";
@@ -35,7 +36,7 @@ function useView(): View {
 }
 
 export function Today(): VNode {
-  const { company, team } = useApp();
+  const { company, team, may } = useApp();
   const view = useView();
   const nameOf = useSourceNames();
   const { cursor, pager } = usePages(JSON.stringify(view));
@@ -75,6 +76,7 @@ export function Today(): VNode {
               <>
                 <div class="today-notices">
                   <Restored nameOf={nameOf} board={board} />
+                  {may.govern && <Orphans />}
                   <Outstanding nameOf={nameOf} board={board} />
                   {!view.date && <Missed key={`${view.team}/${view.site}`} team={view.team} site={view.site} asOf={board.asOf} />}
                 </div>

@@ -1,0 +1,97 @@
+package auth
+
+import (
+	"context"
+	"crypto/sha256"
+	"encoding/base64"
+	"log/slog"
+	"slices"
+	"sync"
+	"time"
+
+	"github.com/punchclock/punchclock/node/internal/access/apikey"
+	"github.com/punchclock/punchclock/node/internal/store/optional"
+)
+
+// scopeActions lists the actions that the routes of each scope of an API key need. The public API limits a key further, to
+// those routes.
+var scopeActions = map[Role][]Action{
+	apikey.ReadHours:     {ReadRegions, ReadRoster, ReadPeriods, ReadCompleteness, ReadPunches, ReadDays, ReadBoard, ReadTotals, ReadChanges, Export},
+	apikey.ManagePeople:  {ReadRegions, ReadRoster, WriteRoster},
+	apikey.ManageShifts:  {ReadRegions, ReadRoster, WriteRoster, ReadDays, MakeCorrection},
+	apikey.RecordPunches: {ReadRegions, RecordPunches, ReportContact},
+	apikey.ClosePayRuns:  {ReadRegions, ReadPeriods, ReadCompleteness, ClosePeriods},
+}
+
+func (i Identity) reachOfKey(a Action) Reach {
+	for scope, actions := range scopeActions {
+		if i.Has(scope) && slices.Contains(actions, a) {
+			return Company
+		}
+	}
+	return None
+}
+
+// usePrecision is how far the stored time of a key's last use may lag. It is coarse because the write goes to a GLOBAL table.
+const usePrecision = time.Hour
+
+// keyUses records when API keys were last used, without a write for each request. It notes the first use of each key within
+// usePrecision, and stores those notes together in the background. A nil *keyUses records nothing.
+type keyUses struct {
+	store optional.KeyUses
+	log   *slog.Logger
+
+	mu      sync.Mutex // guards the fields below
+	noted   map[[sha256.Size]byte]bool
+	since   time.Time // when noted was emptied
+	pending []string
+}
+
+func (k *keyUses) note(id *Identity, digest [sha256.Size]byte) {
+	if k == nil || id.Role != apikey.Role {
+		return
+	}
+	k.mu.Lock()
+	defer k.mu.Unlock()
+	if time.Since(k.since) > usePrecision {
+		k.noted = make(map[[sha256.Size]byte]bool)
+		k.since = time.Now()
+	}
+	if !k.noted[digest] {
+		k.noted[digest] = true
+		k.pending = append(k.pending, base64.RawURLEncoding.EncodeToString(digest[:]))
+	}
+}
+
+func (k *keyUses) run(ctx context.Context) {
+	for tick := time.Tick(sessionPeriod); k != nil; {
+		select {
+		case <-ctx.Done():
+			return
+		case <-tick:
+			k.flush(ctx)
+		}
+	}
+}
+
+// flush stores the pending notes. After a failure they stay pending.
+func (k *keyUses) flush(ctx context.Context) {
+	k.mu.Lock()
+	slices.Sort(k.pending)
+	k.pending = slices.Compact(k.pending)
+	digests := slices.Clone(k.pending[:min(len(k.pending), maxAsked)])
+	k.mu.Unlock()
+	if len(digests) == 0 {
+		return
+	}
+
+	ctx, cancel := context.WithTimeout(ctx, sessionTimeout)
+	defer cancel()
+	if err := k.store.KeysUsed(ctx, digests); err != nil {
+		k.log.WarnContext(ctx, "the last use of API keys cannot be stored yet", "error", err)
+		return
+	}
+	k.mu.Lock()
+	defer k.mu.Unlock()
+	k.pending = k.pending[len(digests):]
+}

@@ -1,0 +1,43 @@
+// Package apikey defines the keys that a company gives to its programs: their form, their scopes, and the routes that each
+// scope opens. It neither stores nor verifies keys.
+//
+// A key is stored as a session with the role "key", and with its scopes as further roles. So it is cached, moved and ended
+// like any session, and checking it reads no database. Earlier releases refuse a key, because they look up only tokens
+// with the prefix of a session, and give no rights to a role that they do not know.
+package apikey
+
+import (
+	"crypto/rand"
+	"crypto/sha256"
+	"encoding/base64"
+	"strings"
+)
+
+// Role is the role of every key.
+const Role = "key"
+
+// SubjectPrefix and the name of a key make the subject under which the key acts. No employee id has a colon, so a key cannot
+// pass for a person.
+const SubjectPrefix = "key:"
+
+const (
+	// prefix lets secret scanners recognise a leaked key.
+	prefix      = "pck_"
+	randomBytes = 32
+)
+
+// New returns a new key.
+func New() string {
+	var random [randomBytes]byte
+	_, _ = rand.Read(random[:]) // never fails
+	return prefix + base64.RawURLEncoding.EncodeToString(random[:])
+}
+
+// Digest returns what is stored of a key. ok is false for any other kind of token.
+func Digest(token string) (digest string, ok bool) {
+	if !strings.HasPrefix(token, prefix) {
+		return "", false
+	}
+	sum := sha256.Sum256([]byte(token))
+	return base64.RawURLEncoding.EncodeToString(sum[:]), true
+}

@@ -1,0 +1,41 @@
+package compat
+
+import (
+	"net/http"
+	"path/filepath"
+	"testing"
+
+	"github.com/punchclock/punchclock/node/lab/cluster"
+)
+
+// TestReleasesRefuseAnAPIKey rolls back to each release that has sessions. Such a release loads the row of a key with the
+// sessions, and knows no scopes.
+func TestReleasesRefuseAnAPIKey(t *testing.T) {
+	t.Parallel()
+	folders := releases(t)
+	today, err := cluster.Build(t.Context(), t.TempDir())
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, folder := range folders {
+		if !releaseHas(filepath.Base(folder), "sessions") {
+			continue
+		}
+		t.Run(filepath.Base(folder), func(t *testing.T) {
+			t.Parallel()
+			s := newSite(t, folder)
+			release := s.binary
+			s.upgrade(today)
+			operator := s.link("operator", "oskar")
+			s.awaitLink(operator)
+			made := s.call(operator, "POST", "/v1/api-keys", `{"name":"HR","scopes":["read_hours"]}`)
+			key := s.member(made, "key")
+			s.call(key, "GET", punchesOf("anna"), "")
+
+			s.replaceNode(release)
+			if status, response := s.request(key, "GET", punchesOf("anna"), ""); status != http.StatusUnauthorized && status != http.StatusForbidden {
+				t.Errorf("the release answers a key with %d, want a refusal: %s", status, response)
+			}
+		})
+	}
+}

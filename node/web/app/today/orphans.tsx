@@ -1,0 +1,28 @@
+import type { VNode } from "preact";
+import { useGet } from "../lib/api";
+import { Link } from "../lib/router";
+import { texts } from "../lib/text";
+
+const t = texts({
+  orphaned: [
+    "A program that a former owner connected still has access. Decide whether to keep it.",
+    "Ein Programm, das ein früherer Inhaber verbunden hat, hat noch Zugriff. Entscheiden Sie, ob das so bleiben soll.",
+    "Un programa que conectó un antiguo propietario sigue teniendo acceso. Decide si quieres conservarlo.",
+    "لا يزال لبرنامج ربطه مالك سابق صلاحية الوصول. قرّر إن كنت تريد إبقاءه.",
+  ],
+  keys: ["Review API keys", "API-Schlüssel prüfen", "Revisar claves de API", "مراجعة مفاتيح API"],
+  webhooks: ["Review webhooks", "Webhooks prüfen", "Revisar webhooks", "مراجعة خطافات الويب"],
+});
+
+/** Asks an owner to decide about the API keys and webhooks whose makers are no longer owners. */
+export function Orphans(): VNode | null {
+  const keys = useGet("/v1/api-keys").data?.credentials.some((key) => key.orphaned);
+  const webhooks = useGet("/v1/webhooks").data?.webhooks.some((hook) => hook.orphaned);
+  if (!keys && !webhooks) return null;
+  return (
+    <p class="notice wait no-print">
+      {t("orphaned")} {keys && <Link to="/board/settings/keys">{t("keys")}</Link>}{" "}
+      {webhooks && <Link to="/board/settings/webhooks">{t("webhooks")}</Link>}
+    </p>
+  );
+}
