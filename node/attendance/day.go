@@ -59,6 +59,7 @@ const (
 	MarkLateOut         Mark = "late_out"             // an out so long after the shift that it was probably forgotten
 	MarkOffSite         Mark = "off_site"             // a punch from a person's own device that its site does not accept
 	MarkUnknownJob      Mark = "unknown_job"          // a punch names a job that the company does not have
+	MarkUnassignedJob   Mark = "unassigned_job"       // a punch names a job that neither the employee nor a shift of the date has
 	MarkShortened       Mark = "shortened"            // a list was cut to MaxListed entries; the totals still count every punch
 )
 
@@ -67,7 +68,8 @@ var Marks = []Mark{
 	MarkMissingOut, MarkMissingIn, MarkMissingBreakEnd, MarkMissingBreakIn, MarkShortSession, MarkLongBreak, MarkNeedsReview,
 	MarkFuturePunch, MarkCorrected, MarkLate, MarkLeftEarly, MarkMissedShift, MarkRosterConflict, MarkUnknownSchedule,
 	MarkWorkedOnLeave, MarkWorkedOnHoliday, MarkNotEmployed, MarkUnknownEmployee, MarkShortRest, MarkLongDay, MarkLongWeek,
-	MarkMissingBreak, MarkOverlap, MarkAbsenceOverlap, MarkSentLate, MarkLateOut, MarkOffSite, MarkUnknownJob, MarkShortened,
+	MarkMissingBreak, MarkOverlap, MarkAbsenceOverlap, MarkSentLate, MarkLateOut, MarkOffSite, MarkUnknownJob,
+	MarkUnassignedJob, MarkShortened,
 }
 
 // SessionState says how a session ends.

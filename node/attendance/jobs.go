@@ -117,6 +117,9 @@ func (w *dayWork) stintsOf(s *session) []stint {
 			}
 		}
 	}
+	if slices.ContainsFunc(named, func(s stint) bool { return !p.hasJob(&f.in, s.job) }) {
+		w.mark(MarkUnassignedJob)
+	}
 	all := slices.Concat(planned, named)
 	slices.SortStableFunc(all, func(a, b stint) int { return cmp.Compare(a.from, b.from) })
 	kiosk := cmp.Or(workplace.SiteOf(f.events[s.in].source), &Site{})
@@ -125,6 +128,16 @@ func (w *dayWork) stintsOf(s *session) []stint {
 		all[i].post = post{cmp.Or(kiosk.ID, plan.site), cmp.Or(postOf(named, all[i].from).job, plan.job)}
 	}
 	return all
+}
+
+// hasJob reports whether the employee's posting or one of the date's shifts has a job.
+func (p *plan) hasJob(t *Timeline, job string) bool {
+	for shift := p.stated; shift != nil; shift = shift.Next {
+		if shift.Job == job {
+			return true
+		}
+	}
+	return slices.Contains(PostingOn(t.Postings, p.date).Jobs, job)
 }
 
 // postOf returns the post at an instant, which is empty before the first stint.

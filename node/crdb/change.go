@@ -39,7 +39,7 @@ func (db app) Apply(ctx context.Context, r *change.Request, c change.Change) (pl
 	return plan, err
 }
 
-// decide loads the facts that a change needs, and returns its plan. If the decision asks for an employee's hours, decide
+// decide loads the facts that a change needs, and returns its plan. If the decision asks for further facts, decide
 // loads them and tries again. The caller must hold the company's lock.
 func (db *DB) decide(ctx context.Context, v *companyView, r *change.Request, needs *change.Needs, c change.Change) (*change.Plan, error) {
 	l := factLoader{db: db, v: v, Facts: change.NewFacts()}
@@ -51,11 +51,17 @@ func (db *DB) decide(ctx context.Context, v *companyView, r *change.Request, nee
 	}
 	for {
 		plan, err := change.Decide(r, l.Facts, c)
-		more, ok := errors.AsType[*change.NeedsHours](err)
-		if !ok {
+		var hours *change.NeedsHours
+		var colleagues *change.NeedsColleagues
+		switch {
+		case errors.As(err, &hours):
+			err = l.loadHours(ctx, hours)
+		case errors.As(err, &colleagues):
+			err = l.loadColleagues(ctx, *colleagues)
+		default:
 			return plan, err
 		}
-		if err := l.loadHours(ctx, more); err != nil {
+		if err != nil {
 			return nil, err
 		}
 	}

@@ -17,7 +17,8 @@ const paidDatesSQL = `SELECT least($5::date, ` + firstPunchSQL + `,
 		(SELECT min(c.work_date) FROM corrections AS c WHERE HERE(c) AND c.employee_id = $4),
 		(SELECT min(a.date) FROM absences AS a WHERE HERE(a) AND a.employee_id = $4),
 		(SELECT e.flexitime_from FROM employees AS e WHERE HERE(e) AND e.employee_id = $4)),
-	greatest($6::date, (SELECT max(a.date) FROM absences AS a WHERE HERE(a) AND a.employee_id = $4))`
+	greatest($6::date, (SELECT max(a.date) FROM absences AS a WHERE HERE(a) AND a.employee_id = $4),
+		(SELECT max(s.date) FROM shifts AS s WHERE HERE(s) AND s.employee_id = $4))`
 
 // loadHours reads everything that a fold of one person would read, so that package change can compare her pay with and
 // without a change. It adds a week at each end of the span, because weekly targets and overtime let a change affect dates

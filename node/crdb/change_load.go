@@ -39,7 +39,6 @@ func (l *factLoader) load(ctx context.Context, n *change.Needs) error {
 	l.allowSorting("on")
 	l.queueAbsences(n.Absences)
 	l.queueDocuments(n.Documents)
-	l.queueSoleUsers(n.SoleUsers)
 	if n.Entries != "" {
 		l.v.queueKeptFrom(&l.KeptFrom)
 		l.v.queueBalanceEntries([]string{n.Entries}, func(e *ledger.Listed) { l.Entries[change.EntryKey{Employee: e.Employee, ID: e.ID}] = e.Entry })
@@ -204,20 +203,6 @@ func (l *factLoader) queueAssignments(employees []string) {
 		l.Assignments[key] = schedule
 		return nil
 	})
-}
-
-func (l *factLoader) queueSoleUsers(employees []string) {
-	if len(employees) == 0 {
-		return
-	}
-	var schedule, employee string
-	forEach(l.v.queue(`SELECT a.schedule, a.employee_id
-		FROM (SELECT DISTINCT a.schedule, a.employee_id FROM assignments AS a WHERE HERE(a) AND a.employee_id = ANY ($4::text[])) AS a
-		WHERE NOT EXISTS (SELECT 1 FROM assignments AS o WHERE HERE(o) AND o.schedule = a.schedule AND o.employee_id <> a.employee_id)`, employees),
-		[]any{&schedule, &employee}, func() error {
-			l.SoleUsers[schedule] = employee
-			return nil
-		})
 }
 
 func (l *factLoader) queueAbsences(spans []timesheet.Span) {

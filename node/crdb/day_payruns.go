@@ -55,7 +55,7 @@ func (db *DB) queueItems(v *companyView, run payroll.Run, sql string, items *pay
 		db.joinEmployeeUnhinted(`i.employee_id`)+` ORDER BY 1, 2`, run.From.Time(), run.To.Time(), payroll.MaxItems))
 }
 
-// MarkedDays returns the days of a run with a punch from elsewhere, or with an unknown job.
+// MarkedDays returns the days of a run with a punch from elsewhere, or with an unexpected job.
 func (db app) MarkedDays(ctx context.Context, home, company string, run payroll.Run) (list payroll.Marked, err error) {
 	marked := func(m attendance.Mark) string {
 		quoted := `'"` + string(m) + `"'`
@@ -66,6 +66,7 @@ func (db app) MarkedDays(ctx context.Context, home, company string, run payroll.
 		list = payroll.Marked{}
 		db.queueItems(v, run, marked(attendance.MarkOffSite), &list.OffSite)
 		db.queueItems(v, run, marked(attendance.MarkUnknownJob), &list.UnknownJob)
+		db.queueItems(v, run, marked(attendance.MarkUnassignedJob), &list.UnassignedJob)
 		return nil
 	})
 	return list, err

@@ -6,9 +6,11 @@ import (
 	"encoding/binary"
 
 	"github.com/go-json-experiment/json"
+	"github.com/jackc/pgx/v5"
 
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/change/history"
+	"github.com/punchclock/punchclock/region"
 )
 
 // The history is stored in the audit log. Release 0.3 moves and expires these rows like any others, but it erases and
@@ -36,6 +38,25 @@ func (v *companyView) record(ctx context.Context, by access.Actor, changes []his
 	if err != nil || len(records) == 0 {
 		return err
 	}
+	return v.insertRecords(ctx, by, records)
+}
+
+// LogImport implements store.Store. It does not take the company's lock, for which an import would wait behind the folds
+// of its own punches.
+func (db app) LogImport(ctx context.Context, by access.Actor, home string, imported history.Import) error {
+	records, err := imported.Records()
+	if err != nil {
+		return err
+	}
+	return db.transaction(ctx, func(ctx context.Context, tx pgx.Tx) error {
+		if err := db.lockOpenFence(ctx, tx, home, by.Company); err != nil {
+			return err
+		}
+		return homeView(tx, region.Name(home), by.Company).insertRecords(ctx, by, records)
+	})
+}
+
+func (v *companyView) insertRecords(ctx context.Context, by access.Actor, records []history.Record) error {
 	var ids [][16]byte
 	var authors, actions, subjects, kinds, listings, documents []string
 	id := newAuditID(ctx, v.home, v.company)

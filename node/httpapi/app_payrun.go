@@ -92,11 +92,12 @@ type wireChecklist struct {
 	wireComplete
 	payroll.Checklist
 	payroll.Marked
-	EndsAt       string `json:"ends_at"`
-	Ended        bool   `json:"ended"`
-	Computing    bool   `json:"computing"`
-	PreviousOpen bool   `json:"previous_open"`
-	Adjusted     bool   `json:"adjusted"`
+	OwnPay       payroll.OwnPayItems `json:"own_pay,omitzero"`
+	EndsAt       string              `json:"ends_at"`
+	Ended        bool                `json:"ended"`
+	Computing    bool                `json:"computing"`
+	PreviousOpen bool                `json:"previous_open"`
+	Adjusted     bool                `json:"adjusted"`
 }
 
 func (a *API) payRunChecklist(c *call) (reply, error) {
@@ -114,6 +115,10 @@ func (a *API) payRunChecklist(c *call) (reply, error) {
 		if r.State == payroll.Closed {
 			w.Adjusted, err = a.store.PayRunAdjusted(c.ctx, r.home, c.caller.Company, r.Run)
 			return w, err
+		}
+		review := r.calendar.Review(r.Run, end, r.co.location(r.To))
+		if w.OwnPay, err = a.store.OwnPay(c.ctx, r.home, c.caller.Company, review); err != nil {
+			return nil, err
 		}
 		w.Checklist, err = a.store.PayRunChecklist(c.ctx, r.home, c.caller.Company, r.Run)
 		if err == nil && slices.ContainsFunc(r.co.Settings, func(s attendance.Settings) bool { return s.Workplace != nil }) {

@@ -57,6 +57,7 @@ func (a *API) recordBatch(c *call) (reply, error) {
 	c.ctx = punch.WithOutbox(c.ctx)
 	a.recordItems(c, items)
 	a.heardItems(c, items)
+	a.logImport(c, items)
 	c.buf.Reset()
 	return reply{status: http.StatusOK, home: a.writeResults(c, items)}, nil
 }

@@ -4787,6 +4787,30 @@ components:
         leave_requests: {$ref: "#/components/schemas/PayRunItems"}
         off_site: {$ref: "#/components/schemas/PayRunItems"}
         unknown_job: {$ref: "#/components/schemas/PayRunItems"}
+        unassigned_job: {$ref: "#/components/schemas/PayRunItems"}
+        own_pay:
+          type: object
+          description: What people did without a second person that raises their own pay in this run, or can do so.
+          required: [count, first]
+          properties:
+            count: {type: integer}
+            first: {type: array, maxItems: 1000, description: Changes come before punches., items: {$ref: "#/components/schemas/OwnPayItem"}}
+    OwnPayItem:
+      type: object
+      description: One person's actions of one kind. Dates before the run are paid as adjustments.
+      required: [employee, what, from, to]
+      properties:
+        employee: {type: string}
+        name: {type: string}
+        what:
+          type: string
+          description: >-
+            `punches` if she sent her own punches more than an hour from their time, and `device_punches` if a kiosk or an
+            API key that she made did so. Otherwise it is the kind under which `GET /v1/history` lists her change.
+        from: {type: string, format: date}
+        to: {type: string, format: date}
+        raised: {type: boolean, description: A change of rules made one of her days pay more at once. Other items can raise her pay too.}
+        punches: {type: integer, minimum: 1}
     PayRunItems:
       type: object
       required: [count, first]

@@ -22,6 +22,10 @@ func (a *API) record(c *call) (reply, error) {
 	}
 	a.metrics.punch(outcomeOfReceipt(&receipt))
 	describe(c.ctx, &receipt)
+	// Only the history says whose work account a sender is, which the checklist of a pay run needs for her badges.
+	if backDatedByManager(c, &receipt) && c.caller.Subject != c.caller.Person() {
+		a.logImport(c, []item{{receipt: receipt}})
+	}
 	c.buf.Reset()
 	c.buf.Write(appendReceipt(c.buf.AvailableBuffer(), &receipt))
 	return reply{status: statusOf(&receipt), location: locationOf(&receipt), home: receipt.HomeRegion}, nil

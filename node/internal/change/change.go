@@ -60,10 +60,9 @@ type Request struct {
 func (r *Request) Needs(c Change) (Needs, error) {
 	n, err := c.needs()
 	n.People = append(slices.Clip(n.People), r.selves()...)
-	n.Owner = actionOf(c) == auth.WriteRoster && !r.By.Governs()
+	action := actionOf(c)
+	n.Owner = (action == auth.WriteRoster || action == auth.MakeCorrection) && !r.By.Governs()
 	switch c.(type) {
-	case Schedules:
-		n.SoleUsers = r.selves()
 	case Correction:
 		n.WithoutSettings = r.By.Person() == "" // only self_approval matters, and a program is nobody's self
 		if r.By.Reach(auth.DecideRequest) == auth.None {
@@ -118,7 +117,7 @@ type decision struct {
 	zone   *time.Location // the company's time zone
 	// version is the stored version of the edited resource. Only a rule that supports If-Match sets it.
 	version *string
-	// subjects has the employee or badge that each entry of a batch concerns.
+	// subjects has the employee, badge or rule that each entry of a batch concerns.
 	subjects []string
 	// barred has the indexes of the entries that must be refused, because an earlier attempt found that they change the
 	// actor's own pay.
@@ -130,8 +129,8 @@ type decision struct {
 	workplaces map[attendance.Date]*attendance.Workplace // the cache of workplaceFrom
 }
 
-// Decide returns what a change must write. It does not modify f. If the error is a *NeedsHours, the caller must add those
-// hours to the facts and call Decide again.
+// Decide returns what a change must write. It does not modify f. If the error is a *NeedsHours or a *NeedsColleagues,
+// the caller must add those facts and call Decide again.
 //
 // Whether a change alters the actor's own pay is known only once the whole plan exists (see ownPay). If it does, a single
 // change is refused with ErrOwnPay. In a batch only the responsible entries are refused, and the batch is decided again
@@ -150,6 +149,9 @@ func Decide(r *Request, f *Facts, c Change) (*Plan, error) {
 			return nil, err
 		}
 		if len(own) == 0 {
+			if err := d.listOwnPay(); err != nil {
+				return nil, err
+			}
 			return &d.plan, nil
 		}
 		if !d.bar(own) {
@@ -245,8 +247,8 @@ func (d *decision) bar(subjects []string) (found bool) {
 	return found
 }
 
-// hasOwner reports whether the company has an owner. The fact is loaded only for changes that need auth.WriteRoster, and
-// not for an operator.
+// hasOwner reports whether the company has an owner. The fact is loaded only for changes that edit the roster or the
+// rota, and not for an operator.
 func (d *decision) hasOwner() bool { return d.stored.HasOwner || d.By.Has(auth.Owner) }
 
 // keepsOldDays reports whether the days before today must stay as they are. A rebuild lifts this protection. It also does

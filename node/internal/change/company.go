@@ -24,7 +24,7 @@ func (Holidays) needs() (Needs, error) { return Needs{Holidays: true}, nil }
 
 func (list Holidays) decide(d *decision) error {
 	for _, h := range list {
-		d.entry("", func() roster.Outcome {
+		d.entry(calendarRule+h.Calendar, func() roster.Outcome {
 			key := DayKey{Name: h.Calendar, Date: h.Date}
 			var refusal error
 			if !h.Remove && h.Name != d.stored.Holidays[key].Name {
@@ -45,7 +45,7 @@ func (list Schedules) decide(d *decision) error {
 	d.version = new(d.stored.Version(roster.Schedules))
 	for i := range list {
 		s := &list[i]
-		d.entry(d.stored.SoleUsers[s.Name], func() roster.Outcome {
+		d.entry(patternRule+s.Name, func() roster.Outcome {
 			refusal := d.checkCycle(s)
 			if refusal == nil {
 				refusal = checkNewLabels(scheduleLabels, *s, maps.Values(d.stored.Schedules))
@@ -74,7 +74,7 @@ func (list Settings) decide(d *decision) error {
 		if !d.By.Governs() && d.hasOwner() && s.SelfApproval != d.stored.settingsOn(s.EffectiveFrom).SelfApproval {
 			return refuse(punch.Forbidden, "self_approval", "only an owner may change self_approval; send its current value")
 		}
-		d.entry("", func() roster.Outcome {
+		d.entry(settingsSubject(s.EffectiveFrom), func() roster.Outcome {
 			whole := settings.WithWorkplace(*s, inOrder(d.next.Settings, cmp.Compare))
 			refusal := d.checkWorkplace(&whole)
 			if refusal == nil {
@@ -105,6 +105,9 @@ type Rules func(stored *attendance.RuleSet) (settings.Draft, error)
 func (Rules) needs() (Needs, error) { return Needs{Schedules: true, Holidays: true, Past: true}, nil }
 
 func (draft Rules) decide(d *decision) error {
+	if len(d.barred) > 0 {
+		return ErrOwnPay // the parts of a draft belong together, so the rest must not be applied alone
+	}
 	c, err := draft(new(d.stored.ruleSet()))
 	if err != nil {
 		return err

@@ -53,7 +53,6 @@ type Needs struct {
 	// Work patterns and the rota.
 
 	Assignments []string // asks for the assignments of these employees
-	SoleUsers   []string // asks for the schedules that are assigned to one of these employees and to nobody else
 	Timelines   []timesheet.Span
 	Drafts      rota.Extent // asks for the drafts in this extent, and for the work limits of its people
 	// Offer asks for all offers and claims on the date of this offer, and for the record, timeline and draft of the person
@@ -118,9 +117,9 @@ type Facts struct {
 
 	// Plans and worked hours.
 
-	Timelines map[string]attendance.Timeline // by employee
-	SoleUsers map[string]string              // maps the name of a schedule to the only employee who has it
-	Hours     map[string]Hours               // by employee; loaded only in response to a NeedsHours
+	Timelines  map[string]attendance.Timeline  // by employee
+	Hours      map[string]Hours                // by employee; loaded only in response to a NeedsHours
+	Colleagues map[NeedsColleagues][]Placement // loaded only in response to a NeedsColleagues
 
 	// Corrections and pay periods.
 
@@ -198,8 +197,8 @@ type DocumentKey struct{ Employee, Name string }
 func NewFacts() *Facts {
 	return &Facts{
 		Records: new(Records).clone(), Defaults: attendance.DefaultSettings("UTC"), FirstPunch: attendance.MaxDate,
-		SoleUsers: make(map[string]string),
-		Timelines: make(map[string]attendance.Timeline), Claims: make(map[Claim][]string), Hours: make(map[string]Hours),
+		Colleagues: make(map[NeedsColleagues][]Placement),
+		Timelines:  make(map[string]attendance.Timeline), Claims: make(map[Claim][]string), Hours: make(map[string]Hours),
 	}
 }
 

@@ -97,7 +97,7 @@ func (c *company) decide(by access.Actor, change Change) (*Plan, error) {
 		return nil, err
 	}
 	c.load()
-	plan, err := Decide(request, c.facts, change)
+	plan, err := decideLoading(request, c.facts, change)
 	if err != nil {
 		return nil, err
 	}
@@ -105,6 +105,30 @@ func (c *company) decide(by access.Actor, change Change) (*Plan, error) {
 		err = errors.Join(err, outcome.Err)
 	}
 	return plan, err
+}
+
+// decideLoading supplies the facts that Decide asks for on demand. Someone whose hours a test has not set has none.
+func decideLoading(r *Request, f *Facts, change Change) (*Plan, error) {
+	clear(f.Colleagues)
+	for {
+		plan, err := Decide(r, f, change)
+		var hours *NeedsHours
+		var colleagues *NeedsColleagues
+		switch {
+		case errors.As(err, &hours):
+			f.Hours[hours.Employee] = Hours{Rules: f.ruleSet()}
+		case errors.As(err, &colleagues):
+			var placements []Placement
+			for id := range f.People {
+				if schedule := inEffect(f.Assignments)(DayKey{Employee: id, Date: colleagues.Date + 1}); schedule != nil && id != colleagues.Employee {
+					placements = append(placements, Placement{Schedule: *schedule})
+				}
+			}
+			f.Colleagues[*colleagues] = placements
+		default:
+			return plan, err
+		}
+	}
 }
 
 // load derives the facts that the store would read from other tables or indexes.

@@ -2,12 +2,14 @@ package change
 
 import (
 	"errors"
+	"slices"
 	"testing"
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/auth"
 	"github.com/punchclock/punchclock/node/internal/access"
+	"github.com/punchclock/punchclock/node/internal/change/history"
 	"github.com/punchclock/punchclock/node/internal/leave"
 	"github.com/punchclock/punchclock/node/internal/leave/ledger"
 	"github.com/punchclock/punchclock/node/internal/people"
@@ -81,9 +83,22 @@ var changesOfHerPay = []ownPayCase{
 	{name: "today's shift before its punches arrive", change: func(c *company) Change { return miasDayOff(c.today) }},
 	{name: "a pattern that only she has", given: func(c *company) {
 		c.given(miasPattern("long", c.today-5))
-		c.facts.SoleUsers["long"] = "mia"
 		leaveOn(-3)(c)
 	}, change: func(c *company) Change { return Schedules{c.schedule("long", 4)} }},
+	{name: "a future pattern from a file", change: func(c *company) Change {
+		return Assignments{{Employee: "mia", Assignment: attendance.Assignment{From: c.today + 10, Schedule: "long"}}}
+	}},
+	{name: "a pattern that only she will have", given: func(c *company) { c.given(miasPattern("long", c.today+20)) }, change: func(c *company) Change {
+		return Schedules{c.schedule("long", 4)}
+	}},
+	{name: "a calendar that only she has", given: func(c *company) {
+		long := c.schedule("long", 3)
+		long.Calendar = "hers"
+		c.given(Schedules{long})
+		c.given(miasPattern("long", c.today-5))
+	}, change: func(c *company) Change {
+		return Holidays{{Holiday: attendance.Holiday{Calendar: "hers", Date: c.today - 3, Name: "Feast", Part: attendance.Full}}}
+	}},
 	{name: "a colleague's badge", given: func(c *company) { c.given(Badges{{Badge: "55", Employee: "ben"}}) }, change: func(*company) Change {
 		return Handover{Badge: "55", Employee: "mia", Transfer: true}
 	}},
@@ -123,7 +138,6 @@ var changesOfHerPay = []ownPayCase{
 var harmlessChanges = []ownPayCase{
 	{name: "her name", change: func(*company) Change { return miasForm(people.Edit{Name: new("Maria")}) }},
 	{name: "a fresh badge", change: func(*company) Change { return Handover{Badge: "8", Employee: "mia", Earlier: true} }},
-	{name: "a future pattern", given: leaveOn(-2), change: func(c *company) Change { return miasPattern("long", c.today+10) }},
 	{name: "a future shift", given: leaveOn(-2), change: func(c *company) Change { return miasDayOff(c.today + 20) }},
 	{name: "the rest of her week under a weekly target", given: func(c *company) {
 		weeklyTarget(c)
@@ -176,6 +190,26 @@ func (o ownPayCase) try(t *testing.T, wantRefusal func(mayRaise bool) bool) {
 func TestOnlySomeoneElseChangesAManagersPay(t *testing.T) {
 	for _, o := range changesOfHerPay {
 		t.Run(o.name, func(t *testing.T) { o.try(t, func(mayRaise bool) bool { return !mayRaise }) })
+	}
+}
+
+func TestWhatAManagerApprovesForHerselfIsListed(t *testing.T) {
+	for _, o := range changesOfHerPay {
+		c := newCompany(t, places[2])
+		c.given(Company{Settings: func(s *attendance.Settings) { s.SelfApproval = true }})
+		if o.given != nil {
+			o.given(c)
+		}
+		for _, actor := range actors {
+			plan, err := c.decide(access.Caller(actor.identity), o.change(c))
+			if err != nil {
+				t.Fatalf("%s by %s: %v", o.name, actor.name, err)
+			}
+			listed := slices.ContainsFunc(plan.History, func(e history.Event) bool { return e.Kind == history.OwnPayKind && e.Employee == "mia" })
+			if want := actor.selfApproval || !actor.mayRaise; listed != want {
+				t.Errorf("%s by %s: listed is %t, want %t", o.name, actor.name, listed, want)
+			}
+		}
 	}
 }
 

@@ -226,7 +226,6 @@ func TestOwnPayIsJudgedByEffect(t *testing.T) {
 				{"her name", change{`PUT /v1/employees/mia {"name":"Maria"}`, "employees employee,name mia,Maria"}, miasProfile("name"), "Maria"},
 				{"her PIN", change{`PUT /v1/employees/mia {"pin":"4716"}`, "employees employee,name,pin mia,Maria,4716"}, miasProfile("has_pin"), "true"},
 				{"a fresh badge", change{`PUT /v1/employees/mia/badges/8 {"earlier":true}`, "badges badge,employee 8,mia"}, miasProfile("badges"), "[8]"},
-				{"a future pattern", miasLongPattern("<10>"), miasLaterShift, "03:00"},
 				{"a future shift", miasDayOff("<20>"), miasLaterShift, "none"},
 				{"a request waits", change{form: miasLeave("<-1>", "<-1>")}, shown("/v1/leave-requests", "requests.0.state"), "pending"},
 				{"everybody's pattern", change{form: schedule("early", "02:30", "")}, miasLeaveHours, "1.50"},

@@ -65,8 +65,8 @@ func TestAManagerCannotMoveHerOwnHoursToAnotherJob(t *testing.T) {
 	s.given(twoSitesThreeJobs)
 	s.WorkedHours("mia", 3, 8)
 	mia := s.promote("mia")
-	for from, want := range map[string]string{"<-4>": "403 self_approval", "<2>": "ok"} {
-		s.wantVerdict(s.try(mia, byForm, change{form: `PUT /v1/employees/mia?rebuild=1 {"jobs":["bar"],"from":"` + from + `"}`}), want)
+	for _, from := range []string{"<-4>", "<2>"} {
+		s.wantVerdict(s.try(mia, byForm, change{form: `PUT /v1/employees/mia?rebuild=1 {"jobs":["bar"],"from":"` + from + `"}`}), ownPay)
 	}
 }
 

@@ -262,12 +262,19 @@ func (g *accessGame) play(steps int) {
 		"changes the address of": g.changeAddress, "confirms an address": g.confirmAddress, "adds a device": g.addDevice,
 		"adds a passkey": g.addPasskey, "assigns a role to": g.assignRole, "dismisses or rehires": g.dismissOrRehire, "signs out": g.signOut,
 	}
-	names := slices.Sorted(maps.Keys(moves))
+	// A takeover needs several moves against one person, and none between them that happens to undo it. So each seed
+	// leaves out some moves, and the target changes only now and then.
+	names := slices.DeleteFunc(slices.Sorted(maps.Keys(moves)), func(string) bool { return g.random.IntN(3) == 0 })
+	names = append(names, "assigns a role to", "changes the address of")
+	target := "ben"
 	operator := turn{Caller: signin.Caller{Actor: access.Caller(auth.Identity{Company: g.Company, Role: auth.Operator})}, holder: "an operator"}
 	for range steps {
 		turns := append(g.check(), operator)
 		t := turns[g.random.IntN(len(turns))]
-		t.target = humans[g.random.IntN(len(humans))]
+		if g.random.IntN(15) == 0 {
+			target = humans[g.random.IntN(len(humans))]
+		}
+		t.target = target
 		name := names[g.random.IntN(len(names))]
 		if moves[name](t) {
 			g.log = append(g.log, fmt.Sprintf("%s, as %s %v, %s %s", t.holder, t.Subject, t.Roles(), name, t.target))

@@ -59,7 +59,7 @@ func newShopAhead(t *testing.T, env *testkit.Deployment, ahead int, people []str
 		"schedule": "early", "effective_from": since, "cycle_start": since, "cycle": []object{{"start": "01:00", "end": "02:00"}},
 	})
 	s.Post("/v1/roster/employees", employees)
-	s.Post("/v1/roster/assignments?rebuild=1", assignments)
+	s.PostAs(s.TokenOf("manager", "set-up"), "/v1/roster/assignments?rebuild=1", assignments) // Mia would be listed for choosing her own
 	return s
 }
 

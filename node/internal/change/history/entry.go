@@ -20,13 +20,13 @@ var (
 	ProfileKinds = []string{
 		"employees", "badges", "assignments", "absences", "shifts", "leave_requests", "leave_allowances", "balance_entries",
 		"shift_offers", "shift_claims", "work_limits",
-		"correction", "decision", "roles",
+		"correction", "decision", "roles", OwnPayKind,
 	}
 	// Kinds are all kinds of entries.
 	Kinds = append(slices.Clone(ProfileKinds),
 		"holidays", "schedules", "settings", "profile", "zone", "period", "rebuild", "export", "export_layouts", "employee export",
 		"sign-in code", "sign-in", "sign-out", "revocation", "calendar", "mail", "source_names", "source assigned", "source retired",
-		"webhook", "company", "move", "limit", "suspension", "erasure", "retention", "shift_drafts", "inspection", "api_key")
+		"webhook", "company", "move", "limit", "suspension", "erasure", "retention", "shift_drafts", "inspection", "api_key", PunchesKind)
 )
 
 // Origin says who made an entry, and when.

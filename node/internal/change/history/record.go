@@ -77,6 +77,7 @@ const (
 	Summary Listing = "summary" // shown in place of the Detail entries of its transaction
 	Detail  Listing = "detail"  // shown under its summary, and in its person's history
 	Repeat  Listing = "repeat"  // not shown, because it repeats a Record in the form that scripts read
+	Own     Listing = "own"     // of the kind OwnPayKind; shown in its person's history, and in the checklist of a pay run
 )
 
 const (
@@ -143,7 +144,11 @@ func pack(changes []Event) (records []Record, err error) {
 				continue
 			}
 		}
-		records = append(records, Record{Employee: c.Employee, Kind: c.Kind, Changes: []Difference{d}})
+		record := Record{Employee: c.Employee, Kind: c.Kind, Changes: []Difference{d}}
+		if c.Kind == OwnPayKind {
+			record.Listing = Own
+		}
+		records = append(records, record)
 		size = d.size()
 	}
 	return records, nil

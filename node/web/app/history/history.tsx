@@ -14,6 +14,7 @@ const groups = [
   ["absences", "leave_requests", "leave_allowances", "balance_entries"],
   ["shifts", "assignments"],
   ["correction", "decision"],
+  ["punches"],
   ["settings", "schedules", "holidays", "profile", "zone"],
   ["period", "rebuild"],
   ["export", "export_layouts", "employee export"],

@@ -81,6 +81,8 @@ export const kind = texts({
   source_names: ["Device names", "Gerätenamen", "Nombres de dispositivos", "أسماء الأجهزة"],
   "source assigned": ["Device assigned", "Gerät zugewiesen", "Dispositivo asignado", "تعيين جهاز"],
   "source retired": ["Device retired", "Gerät stillgelegt", "Dispositivo retirado", "إيقاف جهاز"],
+  own_pay: ["Listed for the pay run", "Für die Abrechnung vermerkt", "Anotado para la nómina", "مدرج لدورة الرواتب"],
+  punches: ["Imported punches", "Importierte Buchungen", "Fichajes importados", "تسجيلات مستوردة"],
   api_key: ["API key", "API-Schlüssel", "Clave de API", "مفتاح API"],
   webhook: ["Webhook", "Webhook", "Webhook", "Webhook"],
   company: ["Company created", "Firma angelegt", "Empresa creada", "إنشاء الشركة"],

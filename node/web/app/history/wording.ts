@@ -15,6 +15,7 @@ import { t as rota } from "../rota/texts";
 import { keyWord } from "../settings/key-words";
 import { t as settings } from "../settings/texts";
 import { describeUse } from "./inspection";
+import { describeOwnPay } from "./own-pay";
 import { kind as kindWord, member, t } from "./texts";
 
 export type Entry = Schemas["HistoryEntry"];
@@ -132,6 +133,8 @@ const phrases: Record<string, (v: Values, zone: string) => string> = {
   decision: (v) => join(label(String(v.decision)), v.reason),
   dispute: (v) => join(v.reason),
   dispute_decision: (v) => join(requests(v.decision === "accepted" ? "accepted" : "rejected"), v.reason),
+  own_pay: describeOwnPay,
+  punches: (v) => t("created", { n: Number(v.punches) }),
   api_key: (v) => join(...[v.key_state, v.scopes].flat().map((name) => keyWord.maybe(String(name)) ?? name)),
   inspection: (v) => join(v.label, describeUse(v)),
   correction: (v, zone) =>

@@ -63,10 +63,10 @@ export const problem = texts({
 
 const rule = texts({
   own_pay: [
-    "You can’t change your own paid hours, balances or employment. Ask another manager or an owner. An owner can also allow it in Settings.",
-    "Ihre eigenen bezahlten Stunden, Salden und Beschäftigungszeiten können Sie nicht ändern. Bitten Sie eine andere Führungskraft oder einen Inhaber. Inhaber können es auch in den Einstellungen erlauben.",
-    "No puedes cambiar tus propias horas pagadas, saldos ni fechas de empleo. Pídeselo a otro responsable o a un propietario. Un propietario también puede permitirlo en Ajustes.",
-    "لا يمكنك تغيير ساعاتك المدفوعة أو أرصدتك أو فترة عملك. اطلب ذلك من مدير آخر أو من المالك. ويمكن للمالك أيضًا السماح بذلك في الإعدادات.",
+    "You can’t change your own paid hours, balances or employment, your own site, job or work pattern, or rules that only you have. Ask another manager or an owner. An owner can also allow it in Settings.",
+    "Ihre eigenen bezahlten Stunden, Salden und Beschäftigungszeiten können Sie nicht ändern, ebenso wenig Ihren Standort, Ihre Tätigkeit, Ihr Arbeitszeitmodell oder Regeln, die nur für Sie gelten. Bitten Sie eine andere Führungskraft oder einen Inhaber. Inhaber können es auch in den Einstellungen erlauben.",
+    "No puedes cambiar tus propias horas pagadas, saldos ni fechas de empleo, ni tu centro, puesto u horario, ni las reglas que solo se aplican a ti. Pídeselo a otro responsable o a un propietario. Un propietario también puede permitirlo en Ajustes.",
+    "لا يمكنك تغيير ساعاتك المدفوعة أو أرصدتك أو فترة عملك، ولا موقعك أو وظيفتك أو نمط عملك، ولا القواعد التي تنطبق عليك وحدك. اطلب ذلك من مدير آخر أو من المالك. ويمكن للمالك أيضًا السماح بذلك في الإعدادات.",
   ],
   too_large_company: [
     "That’s more than your company can store of this kind. Add less, or remove entries you no longer need.",

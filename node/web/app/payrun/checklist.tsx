@@ -9,11 +9,12 @@ import { Link } from "../lib/router";
 import { Card } from "../lib/ui";
 import { restoreSource } from "../today/restored";
 import { CloseButton } from "./closing";
+import { OwnPay } from "./own-pay";
 import { t } from "./texts";
 
 type List = Schemas["PayRunChecklist"];
 type Kind = "clocked_in" | "missing_punches" | "correction_requests" | "leave_requests";
-type Marked = "off_site" | "unknown_job";
+type Marked = "off_site" | "unknown_job" | "unassigned_job";
 
 interface Check {
   passed?: boolean;
@@ -30,10 +31,11 @@ function checksOf(list: List, zone: string): Check[] {
     counted("devices", devices.length + (list.more_outstanding ?? 0), <Devices devices={devices} />),
     ...kinds.map((kind) => counted(kind, list[kind].count, <Days list={list} kind={kind} />)),
   ];
-  for (const kind of ["off_site", "unknown_job"] as const) {
+  for (const kind of ["off_site", "unknown_job", "unassigned_job"] as const) {
     const n = list[kind]?.count;
     if (n) checks.push({ text: t(kind, { n }), detail: <Days list={list} kind={kind} /> });
   }
+  if (list.own_pay) checks.push({ text: t("own_pay", { n: list.own_pay.count }), detail: <OwnPay {...list.own_pay} /> });
   const restore = list.outstanding.find(({ source }) => source === restoreSource);
   if (restore) checks.unshift({ text: t("restored", { time: dateTime(restore.complete_until, zone) }), detail: <RestoreAdvice /> });
   if (!list.ended) checks.unshift({ text: t("not_ended", { time: dateTime(list.ends_at, zone) }) });

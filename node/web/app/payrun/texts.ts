@@ -64,6 +64,24 @@ export const t = texts({
     "1 día indica un puesto desconocido|{n} días indican un puesto desconocido",
     "أيام فيها وظيفة غير معروفة: {n}",
   ],
+  unassigned_job: [
+    "1 day has hours on a job that the person was not given|{n} days have hours on a job that the person was not given",
+    "1 Tag enthält Stunden in einer nicht zugewiesenen Tätigkeit|{n} Tage enthalten Stunden in einer nicht zugewiesenen Tätigkeit",
+    "1 día tiene horas en un puesto no asignado|{n} días tienen horas en un puesto no asignado",
+    "أيام فيها ساعات في وظيفة غير مسندة: {n}",
+  ],
+  own_pay: [
+    "In 1 case, someone may have raised their own pay|In {n} cases, someone may have raised their own pay",
+    "In 1 Fall hat jemand womöglich den eigenen Lohn erhöht|In {n} Fällen hat jemand womöglich den eigenen Lohn erhöht",
+    "En 1 caso, alguien puede haber aumentado su propia paga|En {n} casos, alguien puede haber aumentado su propia paga",
+    "حالات ربما زاد فيها شخص أجره بنفسه: {n}",
+  ],
+  own_pay_advice: [
+    "Most of these are routine, but nobody else has approved them. Look at the hours before you close the run.",
+    "Meist ist das Routine, aber niemand sonst hat es genehmigt. Prüfen Sie die Stunden vor dem Abschluss.",
+    "Suele ser algo rutinario, pero nadie más lo ha aprobado. Revisa las horas antes de cerrar.",
+    "معظمها أمور معتادة، لكن لم يوافق عليها شخص آخر. راجع الساعات قبل الإغلاق.",
+  ],
   manage_devices: ["Manage devices", "Geräte verwalten", "Gestionar dispositivos", "إدارة الأجهزة"],
   clocked_in: [
     "1 person is still clocked in|{n} people are still clocked in",

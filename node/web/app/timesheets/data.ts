@@ -53,6 +53,7 @@ export function notesOf(cell?: Cell): { text: string; tone: string }[] {
     ...tones,
     off_site: "wait",
     unknown_job: "wait",
+    unassigned_job: "wait",
     working: "good",
     on_break: "good",
     not_known_yet: "wait",

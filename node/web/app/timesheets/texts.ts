@@ -8,6 +8,7 @@ export const label = texts({
   back_dated: ["Back-dated", "Nachgetragen", "Retroactivo", "بأثر رجعي"],
   review: ["Needs review", "Zu prüfen", "Por revisar", "للمراجعة"],
   off_site: ["Off site", "Nicht vor Ort", "Fuera del centro", "خارج الموقع"],
+  unassigned_job: ["Job not assigned", "Tätigkeit nicht zugewiesen", "Puesto no asignado", "وظيفة غير مسندة"],
   unknown_job: ["Unknown job", "Unbekannte Tätigkeit", "Puesto desconocido", "وظيفة غير معروفة"],
   late: ["Late", "Verspätet", "Con retraso", "متأخر"],
   left_early: ["Left early", "Früher gegangen", "Salida anticipada", "انصرف مبكرًا"],

@@ -95,6 +95,7 @@ export const ar: typeof en = {
   mark_sent_late: "أُرسل متأخرًا",
   mark_late_out: "انصراف متأخر على غير العادة",
   mark_off_site: "لم يُؤكَّد في الموقع",
+  mark_unassigned_job: "وظيفة غير مسندة",
   mark_unknown_job: "وظيفة غير معروفة",
   mark_missed_shift: "غياب عن وردية",
   mark_overlapping_absences: "غيابات متداخلة",

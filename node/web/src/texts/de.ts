@@ -95,6 +95,7 @@ export const de: typeof en = {
   mark_sent_late: "Verspätet übertragen",
   mark_late_out: "Ungewöhnlich spät ausgestempelt",
   mark_off_site: "Nicht am Standort bestätigt",
+  mark_unassigned_job: "Tätigkeit nicht zugewiesen",
   mark_unknown_job: "Unbekannte Tätigkeit",
   mark_missed_shift: "Schicht versäumt",
   mark_overlapping_absences: "Abwesenheiten überschneiden sich",

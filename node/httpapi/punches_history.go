@@ -1,0 +1,51 @@
+package httpapi
+
+import (
+	"context"
+	"time"
+
+	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/auth"
+	"github.com/punchclock/punchclock/node/internal/change/history"
+	"github.com/punchclock/punchclock/node/punch"
+)
+
+// importLogTimeout limits how long the receipts of recorded punches wait for their entry in the history.
+const importLogTimeout = 2 * time.Second
+
+// logImport adds newly recorded punches to the history if they come from a file, or if a manager has sent them for others
+// long after their time. The outboxes of phones and kiosks are neither, so they cost no further write.
+//
+// A failure is only logged, because the punches are committed, and each is stored with its sender and its time of arrival.
+func (a *API) logImport(c *call, items []item) {
+	if a.store == nil {
+		return
+	}
+	report, _ := punch.ParseWaiting(c.r.Header.Get(punch.WaitingHeader))
+	fromFile := !report.Until.IsZero() && a.mayReport(c)
+	var imported history.Import
+	var home string
+	for i := range items {
+		receipt := &items[i].receipt
+		if items[i].err == nil && !receipt.Replayed && (fromFile || backDatedByManager(c, receipt)) {
+			localTime := receipt.PunchedAt.In(time.FixedZone("", int(receipt.UTCOffset)))
+			imported.Add(attendance.DateOf(localTime))
+			home = receipt.HomeRegion
+		}
+	}
+	if imported.Punches == 0 {
+		return
+	}
+
+	// The caller must not be able to avoid the entry by hanging up.
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(c.ctx), importLogTimeout)
+	defer cancel()
+	if err := a.store.LogImport(ctx, c.by(), home, imported); err != nil {
+		a.deps.Log.WarnContext(ctx, "imported punches are recorded, but missing from the history",
+			"company", c.caller.Company, "punches", imported.Punches, "error", err)
+	}
+}
+
+func backDatedByManager(c *call, r *punch.Receipt) bool {
+	return c.caller.Role == auth.Manager && r.Employee != c.caller.Person() && r.ReceivedAt.Sub(r.PunchedAt) > attendance.SentLateAfter
+}

@@ -1,0 +1,34 @@
+package history
+
+import (
+	"cmp"
+
+	"github.com/punchclock/punchclock/node/attendance"
+)
+
+// PunchesKind is the kind of the entries about imported punches.
+const PunchesKind = "punches"
+
+// Import sums up the punches that one request of an import has recorded. It names no employees, because each punch is
+// stored with its sender.
+type Import struct {
+	Punches  int
+	From, To attendance.Date
+}
+
+// Add counts a punch on a date.
+func (i *Import) Add(date attendance.Date) {
+	i.Punches++
+	i.From = min(cmp.Or(i.From, date), date)
+	i.To = max(i.To, date)
+}
+
+// Records returns the audit entries of the request. They take the form of a bulk change, so that the history merges the
+// requests of one file.
+func (i *Import) Records() ([]Record, error) {
+	values, err := valuesOf(map[string]int{PunchesKind: i.Punches})
+	return []Record{
+		{Kind: PunchesKind, Listing: Detail, Changes: []Difference{{From: i.From, To: i.To, New: values}}},
+		{Kind: PunchesKind, Listing: Summary, Counts: &Counts{Created: i.Punches}},
+	}, err
+}

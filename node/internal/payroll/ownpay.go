@@ -1,0 +1,118 @@
+package payroll
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/punch"
+)
+
+// MaxOwnPayItems is how many items about people's own pay a checklist names.
+const MaxOwnPayItems = 1000
+
+// These are the values of OwnPayItem.What for punches. Any other value is a kind of entry in the history.
+const (
+	OwnPunches    = "punches"        // she sent them herself
+	DevicePunches = "device_punches" // a kiosk or a key that she made sent them
+)
+
+// OwnPayItem sums up a person's actions of one kind that raise her own pay, or can do so.
+type OwnPayItem struct {
+	Employee string          `json:"employee"`
+	Name     string          `json:"name,omitempty"`
+	What     string          `json:"what"`
+	From     attendance.Date `json:"from"`
+	To       attendance.Date `json:"to"`
+	Raised   bool            `json:"raised,omitzero"` // a change of rules was seen to raise one of her days
+	Punches  int             `json:"punches,omitzero"`
+}
+
+// OwnPayItems counts the items and names the first.
+type OwnPayItems struct {
+	Count int          `json:"count"`
+	First []OwnPayItem `json:"first"`
+}
+
+// Review says which actions the checklist of a run covers: those that concern its dates, and those that have concerned
+// closed dates since the last closing, because they are paid as adjustments.
+type Review struct {
+	Run        Run
+	Start, End time.Time // bound the times of the run's punches
+	Zone       *time.Location
+	ClosedTo   attendance.Date // the last closed date before the run, or zero
+	ClosedAt   time.Time       // when that date was closed
+}
+
+// Review returns the review of a run whose last shift can end at a given time.
+func (c *Calendar) Review(run Run, end time.Time, zone *time.Location) Review {
+	year, month, day := run.From.Time().Date()
+	r := Review{Run: run, Start: time.Date(year, month, day, 0, 0, 0, 0, zone), End: end, Zone: zone}
+	for _, period := range c.Stored {
+		if period.Closed && r.ClosedTo < period.To && period.To < run.From {
+			r.ClosedTo = period.To
+			r.ClosedAt = period.ChangedAt
+		}
+	}
+	return r
+}
+
+// Dates returns the part of a change's dates that the review covers.
+func (r *Review) Dates(from, to attendance.Date, madeAt time.Time) (first, last attendance.Date, covered bool) {
+	if adjusts := from <= r.ClosedTo && madeAt.After(r.ClosedAt); !adjusts {
+		from = max(from, r.Run.From)
+	}
+	to = min(to, r.Run.To)
+	return from, to, from <= to
+}
+
+// Senders maps the subject of a credential to the people who may be holding it, where the subject does not name them: the
+// maker of a kiosk or a key, and the owner of a work account.
+type Senders map[string][]string
+
+// Own returns OwnPunches or DevicePunches if an employee is behind the sender of her punches, and otherwise nothing.
+func (s Senders) Own(employee string, sender punch.Sender) string {
+	subject, sponsor, _ := strings.Cut(sender.Subject, " (via ")
+	holds := slices.Contains(s[subject], employee)
+	switch sender.Role {
+	case "employee":
+		return OwnPunches
+	case "manager", "payroll", "owner":
+		if holds || subject == employee || sponsor == employee+")" {
+			return OwnPunches
+		}
+	case "kiosk":
+		if holds {
+			return DevicePunches
+		}
+	}
+	return ""
+}
+
+// OwnPayList merges items by person and kind, so that many small actions cannot push another off the checklist.
+type OwnPayList map[[2]string]OwnPayItem
+
+// Add merges an item into the list.
+func (l OwnPayList) Add(item OwnPayItem) {
+	key := [2]string{item.Employee, item.What}
+	if known, found := l[key]; found {
+		item.From = min(item.From, known.From)
+		item.To = max(item.To, known.To)
+		item.Raised = item.Raised || known.Raised
+		item.Punches += known.Punches
+	}
+	l[key] = item
+}
+
+// Items returns the changes first, and then the people with the most punches. In a large company, the items that exceed
+// the limit are therefore those of phones that were briefly offline.
+func (l OwnPayList) Items() OwnPayItems {
+	items := slices.SortedFunc(maps.Values(l), func(a, b OwnPayItem) int {
+		changesFirst := cmp.Compare(min(a.Punches, 1), min(b.Punches, 1))
+		return cmp.Or(changesFirst, cmp.Compare(b.Punches, a.Punches), cmp.Compare(a.Employee, b.Employee), cmp.Compare(a.What, b.What))
+	})
+	return OwnPayItems{Count: len(items), First: items[:min(len(items), MaxOwnPayItems)]}
+}
