@@ -184,7 +184,7 @@ func (g *accessGame) addPasskey(t turn) bool {
 }
 
 func (g *accessGame) assignRole(t turn) bool {
-	grant := access.Parse([]string{"employee", "manager", "manager", "payroll", "owner"}[g.random.IntN(5)], "")
+	grant := access.Parse([]string{"employee", "employee", "employee", "manager", "manager", "payroll", "owner"}[g.random.IntN(7)], "")
 	if !g.apply(t, changes.Roles{Employee: t.target, Grant: grant}) {
 		return false
 	}
@@ -265,11 +265,19 @@ func (g *accessGame) play(steps int) {
 	// A takeover needs several moves against one person, and none between them that happens to undo it. So each seed
 	// leaves out some moves, and the target changes only now and then.
 	names := slices.DeleteFunc(slices.Sorted(maps.Keys(moves)), func(string) bool { return g.random.IntN(3) == 0 })
-	names = append(names, "assigns a role to", "changes the address of")
+	names = append(names, "assigns a role to", "changes the address of", "invites by mail")
 	target := "ben"
 	operator := turn{Caller: signin.Caller{Actor: access.Caller(auth.Identity{Company: g.Company, Role: auth.Operator})}, holder: "an operator"}
 	for range steps {
 		turns := append(g.check(), operator)
+		// Most sessions are employees' or owners', so managers get further turns.
+		managers := slices.DeleteFunc(slices.Clone(turns), func(t turn) bool { return t.Governs() || !t.Has(auth.Manager) })
+		switch share := g.random.IntN(3); {
+		case share == 0 && len(managers) > 0:
+			turns = managers
+		case share == 1:
+			turns = slices.DeleteFunc(turns, func(t turn) bool { return !t.Governs() })
+		}
 		t := turns[g.random.IntN(len(turns))]
 		if g.random.IntN(15) == 0 {
 			target = humans[g.random.IntN(len(humans))]
