@@ -13,12 +13,13 @@ import (
 
 // paidDatesSQL reads the first and the last date on which employee $4 may have something to be paid. The range always
 // includes the dates $5 to $6, which the caller sets to the recent past. Both engines skip NULL in least and greatest.
+// Shifts count for two years ahead, so that one in a distant year does not make each change fold decades.
 const paidDatesSQL = `SELECT least($5::date, ` + firstPunchSQL + `,
 		(SELECT min(c.work_date) FROM corrections AS c WHERE HERE(c) AND c.employee_id = $4),
 		(SELECT min(a.date) FROM absences AS a WHERE HERE(a) AND a.employee_id = $4),
 		(SELECT e.flexitime_from FROM employees AS e WHERE HERE(e) AND e.employee_id = $4)),
 	greatest($6::date, (SELECT max(a.date) FROM absences AS a WHERE HERE(a) AND a.employee_id = $4),
-		(SELECT max(s.date) FROM shifts AS s WHERE HERE(s) AND s.employee_id = $4))`
+		(SELECT max(s.date) FROM shifts AS s WHERE HERE(s) AND s.employee_id = $4 AND s.date <= $6::date + 731))`
 
 // loadHours reads everything that a fold of one person would read, so that package change can compare her pay with and
 // without a change. It adds a week at each end of the span, because weekly targets and overtime let a change affect dates

@@ -8,79 +8,101 @@ import (
 	"time"
 
 	"github.com/go-json-experiment/json"
-	"github.com/jackc/pgx/v5"
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/change/history"
 	"github.com/punchclock/punchclock/node/internal/payroll"
 	"github.com/punchclock/punchclock/node/punch"
+	"github.com/punchclock/punchclock/node/roster"
+	"github.com/punchclock/punchclock/node/timesheet"
 )
 
-const (
-	// ownChangesSQL reads the entries of the kind history.OwnPayKind that reach into the run from $4 to $5, or that are
-	// newer than $7. $6 is the run's first date as text, with which the end of the subject is compared. The last column
-	// says whether the person has anything to be paid in the run.
-	ownChangesSQL = `SELECT t.done_at, t.document, coalesce((SELECT e.name FROM employees AS e WHERE HERE(e) AND e.employee_id = t.person), ''),
-		EXISTS (SELECT 1 FROM days AS d WHERE HERE(d) AND d.employee_id = t.person AND d.work_date BETWEEN $4 AND $5
-			AND d.status NOT IN ('off', 'holiday', 'not_employed'))
-		OR EXISTS (SELECT 1 FROM adjustments AS a WHERE HERE(a) AND a.employee_id = t.person AND ` + booked + `)
-		FROM (SELECT t.done_at, t.document, split_part(t.subject, ' ', 1) AS person FROM audit AS t
-			WHERE HERE(t) AND t.listing = '` + string(history.Own) + `' AND (split_part(t.subject, ' ', 4) >= $6::text OR t.done_at > $7)) AS t`
+// ownChangesSQL reads the entries of the kind history.OwnPayKind whose last date, with which their subject ends, is not
+// before $6. The last column says whether the person has a planned or worked day in the run from $4 to $5.
+const ownChangesSQL = `SELECT t.done_at, t.document, coalesce((SELECT e.name FROM employees AS e WHERE HERE(e) AND e.employee_id = t.person), ''),
+	EXISTS (SELECT 1 FROM days AS d WHERE HERE(d) AND d.employee_id = t.person AND d.work_date BETWEEN $4 AND $5
+		AND d.status NOT IN ('off', 'holiday', 'not_employed'))
+	FROM (SELECT t.done_at, t.document, split_part(t.subject, ' ', 1) AS person FROM audit AS t
+		WHERE HERE(t) AND t.listing = '` + string(history.Own) + `' AND split_part(t.subject, ' ', 4) >= $6::text) AS t`
 
-	// untimelyPunchesSQL counts, by person and sender, the punches on the days $4 that were not sent within
-	// attendance.SentLateAfter of their time. It takes those from $5 to $6, and the earlier ones that arrived after $7.
-	// It reads punches and not the marks of days, because a kiosk's late punches leave no mark.
-	untimelyPunchesSQL = `SELECT f.person, coalesce((SELECT e.name FROM employees AS e WHERE HERE(e) AND e.employee_id = f.person), ''),
+// untimelyPunchesSQL counts, by person and sender, the punches p on the days $4 that meet a condition and were not sent
+// within attendance.SentLateAfter of their time. It reads punches and not the marks of days, because a kiosk's late punches
+// leave no mark.
+func untimelyPunchesSQL(condition string) string {
+	return `SELECT f.person, coalesce((SELECT e.name FROM employees AS e WHERE HERE(e) AND e.employee_id = f.person), ''),
 			f.sender_role, f.sender_subject, min(f.punched_at), max(f.punched_at), count(*)
 		FROM (SELECT p.sender_role, coalesce(p.sender_subject, '') AS sender_subject, p.punched_at,
 				coalesce((SELECT b.employee_id FROM badges AS b WHERE HERE(b) AND b.badge = p.employee_id AND b.valid_from <= p.punched_at
 					AND (b.valid_to IS NULL OR b.valid_to > p.punched_at) ORDER BY b.valid_from DESC LIMIT 1), p.employee_id) AS person
 			FROM punches AS p WHERE HERE(p) AND p.day = ANY ($4::date[]) AND p.sender_role <> 'operator'
-				AND p.punched_at NOT BETWEEN p.received_at - interval '1 hour' AND p.received_at + interval '1 hour'
-				AND p.punched_at <= $6 AND (p.punched_at >= $5 OR p.received_at > $7)) AS f
+				AND p.punched_at NOT BETWEEN p.received_at - interval '1 hour' AND p.received_at + interval '1 hour' AND ` + condition + `) AS f
 		GROUP BY f.person, f.sender_role, f.sender_subject`
-)
-
-// OwnPay implements store.Store.
-func (db app) OwnPay(ctx context.Context, home, company string, review payroll.Review) (payroll.OwnPayItems, error) {
-	var list payroll.OwnPayList
-	_, err := db.readCompany(ctx, home, company, board.Look{Fresh: true}, func(ctx context.Context, v *companyView) error {
-		list = payroll.OwnPayList{}
-		senders := payroll.Senders{}
-		v.queueOwnChanges(&review, list)
-		db.queueSenders(v, senders)
-		dates, err := collect(ctx, v, pgx.RowTo[time.Time], `SELECT DISTINCT a.work_date FROM adjustments AS a WHERE HERE(a) AND `+booked,
-			review.Run.From.Time(), review.Run.To.Time())
-		if err != nil {
-			return err
-		}
-		for date := review.Run.From; date <= review.Run.To; date++ {
-			dates = append(dates, date.Time())
-		}
-		v.queueOwnPunches(&review, dates, senders, list)
-		return nil
-	})
-	return list.Items(), err
 }
 
-func (v *companyView) queueOwnChanges(review *payroll.Review, list payroll.OwnPayList) {
+// ownPaySearch is one attempt to read what people did that raises their own pay in a run.
+type ownPaySearch struct {
+	payroll.Review
+	v       *companyView
+	senders payroll.Senders
+	found   payroll.OwnPayList
+	// firstDate is the first date that the run pays or adjusts.
+	firstDate attendance.Date
+}
+
+// OwnPay implements store.Store. The changes are read before the punches, which take far longer in a large company.
+func (db app) OwnPay(ctx context.Context, home, company string, review payroll.Review) (payroll.OwnPayItems, error) {
+	var s ownPaySearch
+	_, err := db.readCompany(ctx, home, company, board.Look{Fresh: true}, func(ctx context.Context, v *companyView) error {
+		s = ownPaySearch{review, v, payroll.Senders{}, payroll.OwnPayList{}, review.Run.From}
+		s.queueAdjusted()
+		db.queueSenders(v, s.senders)
+		if err := v.tx.Flush(ctx); err != nil {
+			return err
+		}
+		s.queueChanges()
+		if err := v.tx.Flush(ctx); err != nil {
+			return err
+		}
+		s.queuePunches()
+		return nil
+	})
+	return s.found.Items(), err
+}
+
+func (s *ownPaySearch) queueAdjusted() {
+	s.Adjusted = make(map[string]timesheet.Span)
+	var employee string
+	var from, to time.Time
+	q := s.v.queue(`SELECT a.employee_id, min(a.work_date), max(a.work_date) FROM adjustments AS a WHERE HERE(a) AND `+booked+`
+		GROUP BY a.employee_id`, s.Run.From.Time(), s.Run.To.Time())
+	forEach(q, []any{&employee, &from, &to}, func() error {
+		s.Adjusted[employee] = timesheet.Span{From: dateOf(from), To: dateOf(to)}
+		s.firstDate = min(s.firstDate, dateOf(from))
+		return nil
+	})
+}
+
+func (s *ownPaySearch) queueChanges() {
 	var madeAt time.Time
 	var document, name string
 	var hasHours bool
-	run := review.Run
-	q := v.queue(ownChangesSQL, run.From.Time(), run.To.Time(), run.From.String(), review.ClosedAt)
+	q := s.v.queue(ownChangesSQL, s.Run.From.Time(), s.Run.To.Time(), (s.firstDate - change.ShiftReach).String())
 	forEach(q, []any{&madeAt, &document, &name, &hasHours}, func() error {
 		var record history.Record
 		if err := json.Unmarshal([]byte(document), &record); err != nil {
-			return unknownDocument("audit", v.company, err)
+			return unknownDocument("audit", s.v.company, err)
 		}
 		for _, c := range record.Changes {
 			own := c.OwnPay()
-			from, to, covered := review.Dates(c.From, c.To, madeAt)
-			// An owner who never clocks in gains nothing from the company's rules.
-			if covered && (hasHours || own.Raised || !own.Shared) {
-				list.Add(payroll.OwnPayItem{Employee: record.Employee, Name: name, What: own.What, From: from, To: to, Raised: own.Raised})
+			from, to, covered := s.Dates(record.Employee, c.From, c.To, madeAt)
+			// An owner who never clocks in would otherwise be listed for every holiday of the year.
+			gainsNothing := own.What == string(roster.Holidays) && !own.Raised && !hasHours
+			if covered && !gainsNothing {
+				s.found.Add(payroll.OwnPayItem{
+					Employee: record.Employee, Name: name, What: own.What, From: from, To: to, Raised: own.Raised, Punches: own.Punches,
+				})
 			}
 		}
 		return nil
@@ -104,25 +126,37 @@ func (db *DB) queueSenders(v *companyView, senders payroll.Senders) {
 	})
 }
 
-func (v *companyView) queueOwnPunches(review *payroll.Review, workDates []time.Time, senders payroll.Senders, list payroll.OwnPayList) {
+func (s *ownPaySearch) queuePunches() {
 	// A punch is stored under the date of its id in UTC, which may be a day from its time. Its work date may be another
 	// day away because of the time zone, and one more after a night shift.
-	days := make(map[time.Time]bool)
-	for _, date := range workDates {
-		for day := dateOf(date) - 2; day <= dateOf(date)+3; day++ {
-			days[day.Time()] = true
-		}
+	const daysBefore = 2
+	const daysAfter = 3
+	run := s.Run
+	// A site further east begins the run earlier. Such punches are left out only if the previous run's checklist had them.
+	s.queueUntimely(run.From-daysBefore, run.To+daysAfter, `p.punched_at <= $5 AND (p.punched_at >= $6 OR p.received_at > $7)`,
+		s.End, s.Start(), s.ClosedAt(run.From-1, run.From-1))
+	if len(s.Adjusted) > 0 {
+		s.queueUntimely(s.firstDate-daysBefore, run.From-daysBefore-1, `p.employee_id = ANY (ARRAY(SELECT u.id FROM unnest($5::text[]) AS u (id)
+			UNION SELECT b.badge FROM badges AS b WHERE HERE(b) AND b.employee_id = ANY ($5::text[]))) AND p.received_at > $6`,
+			slices.Collect(maps.Keys(s.Adjusted)), s.ClosedAt(s.firstDate, run.From-1))
+	}
+}
+
+func (s *ownPaySearch) queueUntimely(from, to attendance.Date, condition string, args ...any) {
+	var days []time.Time
+	for day := from; day <= to; day++ {
+		days = append(days, day.Time())
 	}
 	var item payroll.OwnPayItem
 	var sender punch.Sender
 	var first, last time.Time
-	q := v.queue(untimelyPunchesSQL, slices.Collect(maps.Keys(days)), review.Start, review.End, review.ClosedAt)
+	q := s.v.queue(untimelyPunchesSQL(condition), append([]any{days}, args...)...)
 	forEach(q, []any{&item.Employee, &item.Name, &sender.Role, &sender.Subject, &first, &last, &item.Punches}, func() error {
-		item.What = senders.Own(item.Employee, sender)
-		item.From = attendance.DateOf(first.In(review.Zone))
-		item.To = attendance.DateOf(last.In(review.Zone))
+		item.What = s.senders.Own(item.Employee, sender)
+		item.From = attendance.DateOf(first.In(s.Zone))
+		item.To = attendance.DateOf(last.In(s.Zone))
 		if item.What != "" {
-			list.Add(item)
+			s.found.Add(item)
 		}
 		return nil
 	})

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"encoding/binary"
+	"slices"
 
 	"github.com/go-json-experiment/json"
 	"github.com/jackc/pgx/v5"
@@ -52,7 +53,24 @@ func (db app) LogImport(ctx context.Context, by access.Actor, home string, impor
 		if err := db.lockOpenFence(ctx, tx, home, by.Company); err != nil {
 			return err
 		}
-		return homeView(tx, region.Name(home), by.Company).insertRecords(ctx, by, records)
+		v := homeView(tx, region.Name(home), by.Company)
+		var events []history.Event
+		for _, self := range distinct([]string{by.Person(), by.Sponsor}) {
+			if self == "" || len(imported.Recent) == 0 {
+				continue
+			}
+			badges, err := collect(ctx, v, pgx.RowTo[string], `SELECT b.badge FROM badges AS b
+				WHERE HERE(b) AND b.employee_id = $4 AND (b.valid_to IS NULL OR b.valid_to > now() - interval '1 hour')`, self)
+			if err != nil {
+				return err
+			}
+			events = append(events, imported.OwnEvents(self, append(badges, self))...)
+		}
+		own, err := history.Records(events, by.Is)
+		if err != nil {
+			return err
+		}
+		return v.insertRecords(ctx, by, slices.Concat(records, own))
 	})
 }
 

@@ -2,6 +2,7 @@ package httpapi
 
 import (
 	"cmp"
+	"context"
 	"slices"
 	"strconv"
 	"time"
@@ -112,13 +113,10 @@ func (a *API) payRunChecklist(c *call) (reply, error) {
 			Run: r.Run, wireComplete: closing.Reports(), EndsAt: days.LocalTime(end, r.co.location(r.To)), Ended: !end.After(c.at.Truncate(time.Minute)),
 			Computing: u.FoldsPending, PreviousOpen: r.calendar.Skipped(r.Run),
 		}
+		w.OwnPay = a.ownPay(c, r, end)
 		if r.State == payroll.Closed {
 			w.Adjusted, err = a.store.PayRunAdjusted(c.ctx, r.home, c.caller.Company, r.Run)
 			return w, err
-		}
-		review := r.calendar.Review(r.Run, end, r.co.location(r.To))
-		if w.OwnPay, err = a.store.OwnPay(c.ctx, r.home, c.caller.Company, review); err != nil {
-			return nil, err
 		}
 		w.Checklist, err = a.store.PayRunChecklist(c.ctx, r.home, c.caller.Company, r.Run)
 		if err == nil && slices.ContainsFunc(r.co.Settings, func(s attendance.Settings) bool { return s.Workplace != nil }) {
@@ -126,6 +124,21 @@ func (a *API) payRunChecklist(c *call) (reply, error) {
 		}
 		return w, err
 	})
+}
+
+// ownPay returns what people did that raises their own pay in a run. It does so for a closed run too, because someone may
+// have acted just before the closing. The search reads all of the run's punches. If it fails or takes too long, the list
+// says so, because the rest of the checklist is needed to close and export the run.
+func (a *API) ownPay(c *call, r *chosenRun, end time.Time) payroll.OwnPayItems {
+	ctx, cancel := context.WithTimeout(c.ctx, appDeadline/2)
+	defer cancel()
+	review := payroll.Review{Run: r.Run, End: end, Zone: r.co.location(r.To), Periods: r.calendar.Stored}
+	items, err := a.store.OwnPay(ctx, r.home, c.caller.Company, review)
+	if err != nil {
+		items.Incomplete = true
+		a.deps.Log.WarnContext(ctx, "the search for changes to people's own pay did not finish", "company", c.caller.Company, "error", err)
+	}
+	return items
 }
 
 type wireRunAdjustment struct {

@@ -4377,7 +4377,7 @@ components:
               type: string
               description: |
                 A kind of roster, `shifts`, `leave_requests`, `leave_allowances`, `balance_entries`,
-                `profile`, or an action of the audit log
+                `profile`, `punches` for an import, `own_pay` for what the checklist of a pay run lists, or an action of the audit log
                 such as `correction`, `decision`, `roles`, `period` or `sign-in`. Kinds may be added.
             employee: {type: string}
             name: {type: string}
@@ -4790,10 +4790,11 @@ components:
         unassigned_job: {$ref: "#/components/schemas/PayRunItems"}
         own_pay:
           type: object
-          description: What people did without a second person that raises their own pay in this run, or can do so.
+          description: What people did without a second person that raises their own pay in this run, or can do so. A closed run has it too.
           required: [count, first]
           properties:
             count: {type: integer}
+            incomplete: {type: boolean, description: "The search failed or took too long, so items may be missing."}
             first: {type: array, maxItems: 1000, description: Changes come before punches., items: {$ref: "#/components/schemas/OwnPayItem"}}
     OwnPayItem:
       type: object
@@ -4805,8 +4806,8 @@ components:
         what:
           type: string
           description: >-
-            `punches` if she sent her own punches more than an hour from their time, and `device_punches` if a kiosk or an
-            API key that she made did so. Otherwise it is the kind under which `GET /v1/history` lists her change.
+            `punches` if she imported her own punches or sent them more than an hour late, and `device_punches` if a kiosk or an
+            API key that she made sent them late. Otherwise it is the kind under which `GET /v1/history` lists her change.
         from: {type: string, format: date}
         to: {type: string, format: date}
         raised: {type: boolean, description: A change of rules made one of her days pay more at once. Other items can raise her pay too.}

@@ -31,6 +31,9 @@ func (a *API) logImport(c *call, items []item) {
 			localTime := receipt.PunchedAt.In(time.FixedZone("", int(receipt.UTCOffset)))
 			imported.Add(attendance.DateOf(localTime))
 			home = receipt.HomeRegion
+			if receipt.ReceivedAt.Sub(receipt.PunchedAt).Abs() <= attendance.SentLateAfter {
+				imported.Recent = append(imported.Recent, receipt.Employee)
+			}
 		}
 	}
 	if imported.Punches == 0 {

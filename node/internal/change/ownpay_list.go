@@ -54,6 +54,10 @@ func (d *decision) listOwnRecords(id string) {
 		switch event.Kind {
 		case string(roster.Assignments), string(roster.Absences), "shifts", "balance_entries":
 			d.list(id, what, event.From, event.To)
+		case "shift_drafts": // someone else may publish the week without looking at her shift
+			if event.New != nil {
+				d.list(id, history.OwnPay{What: "shifts"}, event.From, event.To)
+			}
 		case AllowancesDocument:
 			d.list(id, what, d.today, d.today)
 		case string(roster.Employees):

@@ -183,6 +183,10 @@ func (d *decision) editsSoleRules(id string) (subjects []string, err error) {
 	if use == nil {
 		return nil, err
 	}
+	_, rostered := d.stored.People[id]
+	if !rostered && !slices.ContainsFunc(use.hours.Timelines, func(t attendance.Timeline) bool { return len(t.Assignments) > 0 }) {
+		return nil, nil // no rule applies to a program, although it seems to have the company's calendar
+	}
 	shared := make(map[string]bool)
 	for _, edit := range d.ruleEdits() {
 		if _, applies := use.firstDate(edit); !applies {

@@ -9,6 +9,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/punch"
+	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 // MaxOwnPayItems is how many items about people's own pay a checklist names.
@@ -33,36 +34,45 @@ type OwnPayItem struct {
 
 // OwnPayItems counts the items and names the first.
 type OwnPayItems struct {
-	Count int          `json:"count"`
-	First []OwnPayItem `json:"first"`
+	Count      int          `json:"count"`
+	First      []OwnPayItem `json:"first"`
+	Incomplete bool         `json:"incomplete,omitzero"` // the search did not finish
 }
 
-// Review says which actions the checklist of a run covers: those that concern its dates, and those that have concerned
-// closed dates since the last closing, because they are paid as adjustments.
+// Review says which actions the checklist of a run covers: those that concern its dates, and those that may have caused
+// its adjustments.
 type Review struct {
-	Run        Run
-	Start, End time.Time // bound the times of the run's punches
-	Zone       *time.Location
-	ClosedTo   attendance.Date // the last closed date before the run, or zero
-	ClosedAt   time.Time       // when that date was closed
+	Run     Run
+	End     time.Time // when the run's last shift can end
+	Zone    *time.Location
+	Periods []timesheet.Period
+	// Adjusted has, by employee, the first and the last closed date that the run adjusts. The store fills it in.
+	Adjusted map[string]timesheet.Span
 }
 
-// Review returns the review of a run whose last shift can end at a given time.
-func (c *Calendar) Review(run Run, end time.Time, zone *time.Location) Review {
-	year, month, day := run.From.Time().Date()
-	r := Review{Run: run, Start: time.Date(year, month, day, 0, 0, 0, 0, zone), End: end, Zone: zone}
-	for _, period := range c.Stored {
-		if period.Closed && r.ClosedTo < period.To && period.To < run.From {
-			r.ClosedTo = period.To
-			r.ClosedAt = period.ChangedAt
+// Start returns the beginning of the run's first date in the company's zone.
+func (r *Review) Start() time.Time {
+	year, month, day := r.Run.From.Time().Date()
+	return time.Date(year, month, day, 0, 0, 0, 0, r.Zone)
+}
+
+// ClosedAt returns when the first of some dates was closed, or the zero time if all are open. An action from before that
+// time was on the checklist of an earlier run.
+func (r *Review) ClosedAt(from, to attendance.Date) (first time.Time) {
+	for _, period := range r.Periods {
+		if period.Closed && period.From <= to && from <= period.To && (first.IsZero() || period.ChangedAt.Before(first)) {
+			first = period.ChangedAt
 		}
 	}
-	return r
+	return first
 }
 
-// Dates returns the part of a change's dates that the review covers.
-func (r *Review) Dates(from, to attendance.Date, madeAt time.Time) (first, last attendance.Date, covered bool) {
-	if adjusts := from <= r.ClosedTo && madeAt.After(r.ClosedAt); !adjusts {
+// Dates returns the part of the dates of a person's change that the review covers.
+func (r *Review) Dates(employee string, from, to attendance.Date, madeAt time.Time) (first, last attendance.Date, covered bool) {
+	const week = 7 // weekly targets and overtime let a change adjust the other days of its week
+	span, adjusted := r.Adjusted[employee]
+	adjusted = adjusted && from-week < span.To && span.From < to+week && madeAt.After(r.ClosedAt(span.From, span.To))
+	if !adjusted {
 		from = max(from, r.Run.From)
 	}
 	to = min(to, r.Run.To)

@@ -10,7 +10,7 @@ import (
 type payRunStore interface {
 	// MarkedDays returns the days of a pay run that have a punch made away from its site, or an unexpected job.
 	MarkedDays(ctx context.Context, home, company string, run payroll.Run) (payroll.Marked, error)
-	// OwnPay returns what people did that raises their own pay in a run.
+	// OwnPay returns what people did that raises their own pay in a run. After an error it returns what it has found so far.
 	OwnPay(ctx context.Context, home, company string, review payroll.Review) (payroll.OwnPayItems, error)
 	// FirstWorkDate returns the first date on which somebody worked or was on leave, or zero.
 	FirstWorkDate(ctx context.Context, home, company string) (attendance.Date, error)

@@ -148,24 +148,57 @@ func TestTheChecklistListsSharedRulesThatAManagerChanged(t *testing.T) {
 	s.wantView(shown("/v1/history?fresh=1&employee=mia&kind=own_pay", "entries.2.changes.0.new.what"), "settings")
 }
 
-func TestTheChecklistLeavesOutAnOwnerWithoutHours(t *testing.T) {
+func TestTheChecklistLeavesOutTheHolidaysOfAnOwnerWithoutHours(t *testing.T) {
 	t.Parallel()
 	s, mia := newShopWithSites(t, "hall")
-	s.Token = mia
-	s.given("assignments employee,schedule,from,remove olga,early,<-70>,yes")
+	s.wantVerdict(s.try(mia, byCSV, change{table: "assignments employee,schedule,from,remove olga,early,<-70>,yes"}), "ok")
+	s.given("holidays calendar,date,name all,<-3>,Feast")
 	s.wantView(paid("olga", "target_hours"), "0.00")
-	s.wantView(listedOn("<0>", "olga"), "")
-
-	s.WorkedHours("olga", 1, 8)
-	s.wantView(paid("olga", "worked_hours"), "8.00")
 	s.wantView(listedOn("<0>", "olga"), "settings <-7> <0>")
+
+	s.Punch(mia, "olga", "in", s.At(8-72, 0))
+	s.Punch(mia, "olga", "out", s.At(16-72, 0))
+	s.wantView(paid("olga", "worked_hours"), "8.00")
+	s.wantView(listedOn("<0>", "olga"), "holidays <-3> <-3>, settings <-7> <0>")
+}
+
+func TestTheChecklistListsADraftThatSomeoneElsePublished(t *testing.T) {
+	t.Parallel()
+	s, mia := newShopWithSites(t, "hall")
+	s.given(`PUT /v1/shifts/options {"drafts":true}`, miasLeave("<-3>", "<-3>"))
+	s.wantVerdict(s.try(mia, byForm, change{form: miasShift("?draft=1&rebuild=1", "<-3>", "")}), "ok")
+	s.given(`POST /v1/shifts/publish?rebuild=1 {"employees":["mia"],"week":"<-3>"}`)
+	s.wantView(miasLeaveHours, "2.50")
+	s.wantView(listedOn("<0>", "mia"), "shifts <-3> <-3>")
+}
+
+func TestTheChecklistListsAnImportOfHerLastHour(t *testing.T) {
+	t.Parallel()
+	s, mia := newShopWithSites(t, "hall")
+	s.given("badges badge,employee 55,mia")
+	s.importWork(mia, "ben", s.Now.Add(-30*time.Minute), s.Now)
+	s.wantView(listedOn("<0>", "mia"), "")
+	s.importWork(mia, "55", s.Now.Add(-30*time.Minute), s.Now)
+	s.wantView(listedOn("<0>", "mia"), "punches <0> <0>")
+}
+
+func TestAProgramEditsACalendarThatNobodyHas(t *testing.T) {
+	t.Parallel()
+	s, _ := newShopWithSites(t, "hall")
+	s.Token = s.TokenOf("manager", "hr-system")
+	s.given(schedule("early", "02:00", `,"calendar":"other"`), "holidays calendar,date,name all,<-3>,Feast")
+	s.wantView(listedOn("<0>", "hr-system"), "")
 }
 
 // importDay sends eight hours of work as the browser sends a file.
 func (s *Shop) importDay(token, employee string, daysAgo int) {
 	s.T.Helper()
 	in := s.At(8, 0).AddDate(0, 0, -daysAgo)
-	out := in.Add(8 * time.Hour)
+	s.importWork(token, employee, in, in.Add(8*time.Hour))
+}
+
+func (s *Shop) importWork(token, employee string, in, out time.Time) {
+	s.T.Helper()
 	body := object{"punches": []object{{"id": IDAt(in), "employee": employee, "kind": "in"}, {"id": IDAt(out), "employee": employee, "kind": "out"}}}
 	header := http.Header{"Punchclock-Waiting": {"0; until=" + out.UTC().Format(time.RFC3339)}}
 	for range 2 { // a repeated request must not count twice
@@ -213,14 +246,19 @@ func TestWhatRaisesAClosedRunIsListedInTheNext(t *testing.T) {
 	t.Parallel()
 	s, mia := newShopWithSites(t, "hall")
 	s.Token = mia
+	between := func(closed bool) string {
+		return fmt.Sprintf(`PUT /v1/periods/between {"from":"<-14>","to":"<-8>","closed":%t,"accept_incomplete":true}`, closed)
+	}
 	s.importDay(mia, "mia", 20)
 	s.given("holidays calendar,date,name all,<-21>,Feast",
-		`PUT /v1/periods/before {"from":"<-30>","to":"<-8>","closed":true,"accept_incomplete":true}`)
+		`PUT /v1/periods/before {"from":"<-30>","to":"<-15>","closed":true,"accept_incomplete":true}`, between(true))
+	s.wantView(listedOn("<-20>", "mia"), "holidays <-21> <-21> raised, punches <-20> <-20>")
 	s.wantView(listedOn("<0>", "mia"), "")
 
 	s.importDay(mia, "mia", 19)
 	s.given("holidays calendar,date,name all,<-22>,Feast")
 	s.wantView(paid("mia", "worked_hours"), "16.00")
+	s.given(between(false), between(true))
 	s.wantView(listedOn("<0>", "mia"), "holidays <-22> <-22> raised, punches <-19> <-19>")
 }
 

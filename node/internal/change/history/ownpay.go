@@ -6,12 +6,16 @@ const OwnPayKind = "own_pay"
 
 // OwnPay is the new value of such an event.
 type OwnPay struct {
-	What   string `json:"what"`            // the kind of the change's own events
-	Shared bool   `json:"shared,omitzero"` // the change is to the company's records, and not to her own
-	Raised bool   `json:"raised,omitzero"` // her days were compared, and one of them pays more
+	What    string `json:"what"`            // the kind of the change's own events
+	Shared  bool   `json:"shared,omitzero"` // the change is to the company's records, and not to her own
+	Raised  bool   `json:"raised,omitzero"` // her days were compared, and one of them pays more
+	Punches int    `json:"punches,omitzero"`
 }
 
 // OwnPay returns the value of a stored event of the kind OwnPayKind.
 func (d *Difference) OwnPay() OwnPay {
-	return OwnPay{What: member[string](d.New["what"]), Shared: member[bool](d.New["shared"]), Raised: member[bool](d.New["raised"])}
+	return OwnPay{
+		What: member[string](d.New["what"]), Shared: member[bool](d.New["shared"]), Raised: member[bool](d.New["raised"]),
+		Punches: member[int](d.New["punches"]),
+	}
 }

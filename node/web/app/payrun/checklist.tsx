@@ -9,7 +9,7 @@ import { Link } from "../lib/router";
 import { Card } from "../lib/ui";
 import { restoreSource } from "../today/restored";
 import { CloseButton } from "./closing";
-import { OwnPay } from "./own-pay";
+import { OwnPay, ownPayHeading } from "./own-pay";
 import { t } from "./texts";
 
 type List = Schemas["PayRunChecklist"];
@@ -35,7 +35,7 @@ function checksOf(list: List, zone: string): Check[] {
     const n = list[kind]?.count;
     if (n) checks.push({ text: t(kind, { n }), detail: <Days list={list} kind={kind} /> });
   }
-  if (list.own_pay) checks.push({ text: t("own_pay", { n: list.own_pay.count }), detail: <OwnPay {...list.own_pay} /> });
+  if (list.own_pay) checks.push({ text: ownPayHeading(list.own_pay), detail: <OwnPay {...list.own_pay} /> });
   const restore = list.outstanding.find(({ source }) => source === restoreSource);
   if (restore) checks.unshift({ text: t("restored", { time: dateTime(restore.complete_until, zone) }), detail: <RestoreAdvice /> });
   if (!list.ended) checks.unshift({ text: t("not_ended", { time: dateTime(list.ends_at, zone) }) });

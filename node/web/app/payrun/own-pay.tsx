@@ -9,6 +9,7 @@ import { Link } from "../lib/router";
 import { t } from "./texts";
 
 type Item = Schemas["OwnPayItem"];
+type Items = NonNullable<Schemas["PayRunChecklist"]["own_pay"]>;
 
 const shownAtFirst = 10;
 
@@ -18,7 +19,9 @@ function timesheetOf({ employee, from, to }: Item): string {
   return address("/board/timesheets", { employee, from: from < monthBefore ? monthBefore : from, to });
 }
 
-export function OwnPay({ count, first }: { count: number; first: Item[] }): VNode {
+export const ownPayHeading = ({ count, incomplete }: Items): string => (incomplete ? t("own_pay_incomplete") : t("own_pay", { n: count }));
+
+export function OwnPay({ count, first }: Items): VNode {
   const [expanded, setExpanded] = useState(false);
   const shown = expanded ? first : first.slice(0, shownAtFirst);
   const more = count > shown.length && t("more", { n: count - shown.length });

@@ -7,10 +7,11 @@ import { address, type Schemas, useGet } from "../lib/api";
 import { useApp } from "../lib/context";
 import { addDays, dateRange } from "../lib/format";
 import { Link, useRoute } from "../lib/router";
-import { Loaded, Page, usePages } from "../lib/ui";
+import { Card, Loaded, Page, usePages } from "../lib/ui";
 import { Adjustments } from "./adjustments";
 import { Checklist } from "./checklist";
 import { Closed } from "./closing";
+import { OwnPay, ownPayHeading } from "./own-pay";
 import { Seal } from "./seal";
 import { t } from "./texts";
 import "./payrun.css";
@@ -75,6 +76,11 @@ function Run({ date }: { date: string }): VNode {
         {(list) => (
           <>
             {list.run.state === "closed" ? <Closed list={list} /> : <Checklist list={list} />}
+            {list.run.state === "closed" && list.own_pay && (
+              <Card title={ownPayHeading(list.own_pay)}>
+                <OwnPay {...list.own_pay} />
+              </Card>
+            )}
             {list.run.state === "closed" && <Seal period={list.run.period} />}
             <Adjustments date={date} />
             <Payouts from={list.run.from} to={list.run.to} />

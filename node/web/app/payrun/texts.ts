@@ -76,11 +76,17 @@ export const t = texts({
     "En 1 caso, alguien puede haber aumentado su propia paga|En {n} casos, alguien puede haber aumentado su propia paga",
     "حالات ربما زاد فيها شخص أجره بنفسه: {n}",
   ],
+  own_pay_incomplete: [
+    "The search for changes to people’s own pay did not finish",
+    "Die Suche nach Änderungen am eigenen Lohn wurde nicht abgeschlossen",
+    "La búsqueda de cambios en la propia paga no terminó",
+    "لم يكتمل البحث عن تغييرات الأشخاص في أجورهم",
+  ],
   own_pay_advice: [
-    "Most of these are routine, but nobody else has approved them. Look at the hours before you close the run.",
-    "Meist ist das Routine, aber niemand sonst hat es genehmigt. Prüfen Sie die Stunden vor dem Abschluss.",
-    "Suele ser algo rutinario, pero nadie más lo ha aprobado. Revisa las horas antes de cerrar.",
-    "معظمها أمور معتادة، لكن لم يوافق عليها شخص آخر. راجع الساعات قبل الإغلاق.",
+    "Most of these are routine, but nobody else has approved them. Look at the hours before you pay them.",
+    "Meist ist das Routine, aber niemand sonst hat es genehmigt. Prüfen Sie die Stunden vor der Auszahlung.",
+    "Suele ser algo rutinario, pero nadie más lo ha aprobado. Revisa las horas antes de pagarlas.",
+    "معظمها أمور معتادة، لكن لم يوافق عليها شخص آخر. راجع الساعات قبل صرف أجرها.",
   ],
   manage_devices: ["Manage devices", "Geräte verwalten", "Gestionar dispositivos", "إدارة الأجهزة"],
   clocked_in: [
