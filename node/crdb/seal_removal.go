@@ -2,6 +2,7 @@ package crdb
 
 import (
 	"context"
+	"time"
 
 	"github.com/go-json-experiment/json"
 	"github.com/go-json-experiment/json/jsontext"
@@ -24,6 +25,25 @@ const (
 
 func (v *companyView) removeStatements(ctx context.Context, why seal.Absent, where string, args ...any) (int, error) {
 	return v.exec(ctx, `UPDATE seals AS t SET employee_id = NULL, body = NULL, disclosures = '', removed = '`+string(why)+`' WHERE HERE(t) AND `+where, args...)
+}
+
+// queueRemovals reads how far retention and the employee's erasures reach. The emptied rows cannot tell, because they no
+// longer name their person.
+func (v *companyView) queueRemovals(employee string) *seal.Removals {
+	r := &seal.Removals{}
+	var id string
+	var keptFrom, until time.Time
+	forEach(v.queue(`SELECT e.employee_id, e.kept_from, e.until, statement_timestamp() FROM erasures AS e
+		WHERE HERE(e) AND e.employee_id IN ('', $4) AND e.kept_from > '1970-01-01'::date`, employee),
+		[]any{&id, &keptFrom, &until, &r.Now}, func() error {
+			if id == "" {
+				r.KeptFrom = dateOf(keptFrom)
+			} else if until.After(r.ErasedAt) {
+				r.ErasedAt = until
+			}
+			return nil
+		})
+	return r
 }
 
 func (db *DB) expireStatements(ctx context.Context, company string, keptFrom attendance.Date) (total int, err error) {

@@ -64,6 +64,7 @@ func (db app) SealStatus(ctx context.Context, home, company, period string) (s s
 func (v *companyView) queueOwn(employee string) func() []sealing.Own {
 	var periods []seal.Period
 	v.queueSealPeriods(&periods)
+	removals := v.queueRemovals(employee)
 	entries := make(map[string]int64)
 	confirmed := make(map[string]confirmation)
 	var name, document string
@@ -88,8 +89,10 @@ func (v *companyView) queueOwn(employee string) func() []sealing.Own {
 				if c := confirmed[confirmedPrefix+p.Name]; c.Entry == entry {
 					own.ConfirmedAt = c.At
 				}
+			} else {
+				own.Removed = removals.Of(&p)
 			}
-			if p.Closed || own.Entry != nil {
+			if p.Closed || own.Entry != nil || own.Removed != "" {
 				list = append(list, own)
 			}
 		}

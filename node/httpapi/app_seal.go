@@ -107,15 +107,16 @@ func (a *API) ownStatements(c *call) (reply, error) {
 	}
 	type wireOwn struct {
 		wireSeal
-		Entry       *int64    `json:"entry,omitzero"`
-		ConfirmedAt time.Time `json:"confirmed_at,omitzero"`
+		Entry       *int64      `json:"entry,omitzero"`
+		ConfirmedAt time.Time   `json:"confirmed_at,omitzero"`
+		Removed     seal.Absent `json:"removed,omitempty"`
 	}
 	body := struct {
 		Periods      []wireOwn `json:"periods"`
 		RestoredFrom string    `json:"restored_from,omitempty"`
 	}{RestoredFrom: a.restoredFrom()}
 	for i := range list {
-		body.Periods = append(body.Periods, wireOwn{a.wireSeal(&list[i].Period), list[i].Entry, list[i].ConfirmedAt})
+		body.Periods = append(body.Periods, wireOwn{a.wireSeal(&list[i].Period), list[i].Entry, list[i].ConfirmedAt, list[i].Removed})
 	}
 	return c.answerDerived(body, 0)
 }

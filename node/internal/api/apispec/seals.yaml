@@ -41,7 +41,7 @@ paths:
       summary: The closed periods, and the caller's statement in each
       responses:
         "200":
-          description: The periods that are closed or have a statement of the caller, the latest first.
+          description: The periods that are closed, or have a statement of the caller, or may have lost one, the latest first.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/OwnSeals"}
@@ -239,6 +239,15 @@ components:
           properties:
             entry: {type: integer, description: The index of the caller's latest statement.}
             confirmed_at: {type: string, format: date-time}
+            removed:
+              type: string
+              description: |
+                Why a statement that the caller may have had in this period is gone: `expired` if retention has reached the
+                period, or `erased` if the caller's data was erased. It is absent if there is an `entry`.
+
+                This member is not signed. Retention keeps at least 13 months, so believe `expired` only if the `to` of the
+                statement that you hold is that old by your own clock. An erasure can happen at any time, so tell the user
+                about `erased`, and keep your copy.
     OwnSeals:
       type: object
       required: [periods]

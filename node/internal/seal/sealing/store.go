@@ -76,6 +76,8 @@ type Own struct {
 	seal.Period
 	Entry       *int64    // the index of the employee's latest statement
 	ConfirmedAt time.Time // when the employee confirmed that statement
+	// Removed is set if there is no Entry, and an erasure or retention would have removed one.
+	Removed seal.Absent
 }
 
 // These are the most entries in a Page, for a whole period and for one person.

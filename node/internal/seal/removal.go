@@ -1,0 +1,39 @@
+package seal
+
+import (
+	"time"
+
+	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/timesheet"
+)
+
+// minRetention is the shortest retention that a company can have, in months.
+const minRetention = 13
+
+// CredibleKeptFrom limits the first date that retention claims to have kept to what the shortest retention allows. The
+// claim is an ordinary row, so an administrator could otherwise pass off the deletion of recent records as retention.
+func CredibleKeptFrom(claimed attendance.Date, now time.Time) attendance.Date {
+	// The extra day covers the time zones that are ahead of UTC.
+	return min(claimed, timesheet.KeptFrom(attendance.DateOf(now)+1, minRetention, nil))
+}
+
+// Removals say how far retention and one person's erasures reach.
+type Removals struct {
+	Now      time.Time
+	KeptFrom attendance.Date
+	ErasedAt time.Time
+}
+
+// Of returns why the person's statement of a period is gone, or "" if nothing explains that.
+func (r *Removals) Of(p *Period) Absent {
+	switch {
+	case p.Progress == nil:
+		return ""
+	case p.To < CredibleKeptFrom(r.KeptFrom, r.Now):
+		return Expired
+	case p.From.Time().Before(r.ErasedAt):
+		return Erased
+	default:
+		return ""
+	}
+}
