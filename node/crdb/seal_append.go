@@ -3,6 +3,7 @@ package crdb
 import (
 	"context"
 	"fmt"
+	"slices"
 	"time"
 
 	"github.com/go-json-experiment/json"
@@ -65,6 +66,9 @@ type sealStep struct {
 	lock sheetLock
 	now  time.Time
 	rows []seal.Row
+	// dueAt is set if amendments wait, so that each poll returns to the company. It is never in the future, because that
+	// would hold up the company's other seals.
+	dueAt time.Time
 }
 
 // SealNext implements sealing.Store.
@@ -94,7 +98,7 @@ func (db app) SealNext(ctx context.Context, home, company string, k *seal.Keys) 
 		case err != nil:
 			return err
 		case p == nil:
-			v.queueSealsDue(time.Time{})
+			v.queueSealsDue(s.dueAt)
 			return nil
 		}
 		if refusal = seal.Append(k, company, head, edge, s.rows); refusal != nil {
@@ -144,6 +148,7 @@ func (s *sealStep) close(ctx context.Context, p *seal.Period) error {
 	if err == nil {
 		err = s.statements(ctx, p, seal.KindStatement, ids)
 	}
+	at.After = cursorAfter(ids)
 	at.People += len(s.rows)
 	if err != nil || at.After != "" {
 		return err
@@ -159,43 +164,68 @@ func (s *sealStep) amend(ctx context.Context, periods []seal.Period) (*seal.Peri
 		Seq  int64
 	}
 	dates, err := collect(ctx, s.v, pgx.RowToStructByPos[adjusted], `SELECT a.work_date, max(a.seq) FROM adjustments AS a WHERE HERE(a) GROUP BY 1`)
+	if err != nil {
+		return nil, err
+	}
 	for i := range periods {
 		p := &periods[i]
-		due := false
-		if err != nil || p.State(nil) != seal.Sealed {
+		if p.State(nil) != seal.Sealed {
 			continue
 		}
-		at := p.Progress
-		for _, a := range dates {
-			due = due || p.From <= dateOf(a.Date) && dateOf(a.Date) <= p.To && a.Seq >= at.Through
-		}
-		if !due {
+		through := p.Progress.Amending().Through
+		due := slices.ContainsFunc(dates, func(a adjusted) bool { return p.From <= dateOf(a.Date) && dateOf(a.Date) <= p.To && a.Seq >= through })
+		if !due && p.Progress.Backlog == nil {
 			continue
 		}
+		ready, err := s.nextAmended(ctx, p, due)
+		if err != nil {
+			return nil, err
+		}
+		if due || len(ready) > 0 {
+			return p, s.statements(ctx, p, seal.KindAmendment, ready)
+		}
+		s.dueAt = s.now
+	}
+	return nil, nil //nolint:nilnil // no period has work
+}
+
+// nextAmended moves a period's progress past the next page of adjusted people, if there are any, and returns whose
+// statements must be amended now.
+func (s *sealStep) nextAmended(ctx context.Context, p *seal.Period, adjusted bool) (ids []string, err error) {
+	at := p.Progress.Amending()
+	if adjusted {
 		if at.Pass == 0 {
 			at.Pass = s.lock.nextSeq
 		}
-		ids, err := collect(ctx, s.v, pgx.RowTo[string], `SELECT DISTINCT a.employee_id FROM adjustments AS a WHERE HERE(a) AND a.employee_id > $4
+		ids, err = collect(ctx, s.v, pgx.RowTo[string], `SELECT DISTINCT a.employee_id FROM adjustments AS a WHERE HERE(a) AND a.employee_id > $4
 			AND a.work_date BETWEEN $5 AND $6 AND a.seq >= $7 AND a.seq < $8 ORDER BY 1 LIMIT $9`,
 			at.After, p.From.Time(), p.To.Time(), at.Through, at.Pass, sealBatch)
-		if err == nil {
-			err = s.statements(ctx, p, seal.KindAmendment, ids)
+		if err != nil {
+			return nil, err
 		}
-		if at.After == "" {
-			at.Through = at.Pass
-			at.Pass = 0
+		if at.After = cursorAfter(ids); at.After == "" {
+			at.Cursor = seal.Cursor{Through: at.Pass}
 		}
-		return p, err
 	}
-	return nil, err
+	recent, err := collect(ctx, s.v, pgx.RowToStructByPos[seal.Recent], `SELECT t.employee_id, count(*),
+		sum(coalesce(octet_length(t.body), 0) + octet_length(t.disclosures))::int8, max(t.sealed_at) FROM seals AS t
+		WHERE HERE(t) AND t.employee_id = ANY ($4::text[]) AND t.period = $5 AND t.kind = 'amendment' AND t.sealed_at BETWEEN $6 AND $7 GROUP BY 1`,
+		slices.Concat(ids, at.Waiting), p.Name, s.now.Add(-seal.RecentFor), s.now)
+	ids = at.Take(ids, recent, s.now, sealBatch)
+	p.Progress.SetAmending(at)
+	return ids, err
 }
 
-// statements adds the statements of a page of people, and moves the cursor, which is empty after the last page.
-func (s *sealStep) statements(ctx context.Context, p *seal.Period, kind seal.Kind, ids []string) error {
-	p.Progress.After = ""
-	if len(ids) == sealBatch {
-		p.Progress.After = ids[len(ids)-1]
+// cursorAfter returns the cursor that follows a page of people, which is empty after the last page.
+func cursorAfter(ids []string) string {
+	if len(ids) < sealBatch {
+		return ""
 	}
+	return ids[len(ids)-1]
+}
+
+// statements adds the statements of some people.
+func (s *sealStep) statements(ctx context.Context, p *seal.Period, kind seal.Kind, ids []string) error {
 	if len(ids) == 0 {
 		return nil
 	}

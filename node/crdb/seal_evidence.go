@@ -5,12 +5,15 @@ import (
 	"slices"
 	"time"
 
+	"github.com/go-json-experiment/json"
 	"github.com/jackc/pgx/v5"
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/internal/change/history"
 	"github.com/punchclock/punchclock/node/internal/seal"
 	"github.com/punchclock/punchclock/node/punch"
+	"github.com/punchclock/punchclock/node/roster"
 	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
 )
@@ -119,15 +122,43 @@ func (db app) SealedPeople(ctx context.Context, home, company, after string, lim
 func (db app) Fates(ctx context.Context, home, company string, punches []*seal.Moved, sealedAt time.Time) ([]seal.Fate, error) {
 	fates := make([]seal.Fate, len(punches))
 	_, err := db.readCompany(ctx, home, company, board.Look{Fresh: true}, func(_ context.Context, v *companyView) error {
+		changed := v.queueBadgeHistory(sealedAt)
+		var rostered bool
 		for i, p := range punches {
 			forEach(v.queue(`SELECT
 				EXISTS (SELECT 1 FROM punches AS p WHERE HERE(p) AND p.employee_id = $4 AND p.day = $5 AND p.punch_id = $6 AND p.kind = $7 AND p.punched_at = $8),
 				EXISTS (SELECT 1 FROM erasures AS e WHERE HERE(e) AND e.employee_id = $4 AND e.since <= $8 AND e.until > $8 AND e.kept_from = '1970-01-01'::date),
-				EXISTS (SELECT 1 FROM badges AS b WHERE HERE(b) AND b.badge = $4 AND b.changed_at > $9)`,
+				EXISTS (SELECT 1 FROM badges AS b WHERE HERE(b) AND b.badge = $4 AND b.changed_at > $9),
+				EXISTS (SELECT 1 FROM employees AS e WHERE HERE(e) AND e.employee_id = $4)`,
 				p.StoredAs, punch.ID(p.ID).Day(), [16]byte(p.ID), string(p.Kind), p.At, sealedAt),
-				[]any{&fates[i].Stored, &fates[i].Erased, &fates[i].Rebadged}, func() error { return nil })
+				[]any{&fates[i].Stored, &fates[i].Erased, &fates[i].Rebadged, &rostered}, func() error {
+					fates[i].Rebadged = fates[i].Rebadged || changed[p.StoredAs] || changed[""] && !rostered
+					return nil
+				})
 		}
 		return nil
 	})
 	return fates, err
+}
+
+// queueBadgeHistory reads which badges have changed since a time, because a holding that was removed leaves no other
+// trace. The key "" stands for a change whose badge is no longer known, since its holder has been erased.
+func (v *companyView) queueBadgeHistory(since time.Time) map[string]bool {
+	changed := make(map[string]bool)
+	var document string
+	forEach(v.queue(`SELECT t.document FROM audit AS t WHERE HERE(t) AND t.done_at > $4 AND t.kind = $5`, since, string(roster.Badges)),
+		[]any{&document}, func() error {
+			var r history.Record
+			if err := json.Unmarshal([]byte(document), &r); err != nil {
+				return unknownDocument("audit", v.company, err)
+			}
+			if r.Kind == "" {
+				changed[""] = true
+			}
+			for i := range r.Changes {
+				changed[r.Changes[i].Key] = true
+			}
+			return nil
+		})
+	return changed
 }

@@ -1,9 +1,10 @@
 package crdb
 
 import (
+	"cmp"
 	"context"
 	"errors"
-	"slices"
+	"strconv"
 	"time"
 
 	"github.com/go-json-experiment/json"
@@ -20,6 +21,25 @@ const (
 	sealColumns = `SELECT t.leaf, t.hashes, t.checkpoint, t.kind, t.period, coalesce(t.employee_id, ''), t.removed, t.disclosures, `
 	sealRows    = sealColumns + `t.body FROM seals AS t WHERE HERE(t) AND `
 )
+
+// sealPageSQL selects rows in the order of their leaves from the leaf $4 on, until they reach sealing.PageBytes. body is
+// the expression for a row's body, and candidates is a condition with its own order and limit.
+func sealPageSQL(body, candidates string) string {
+	return sealColumns + body + ` FROM seals AS t WHERE HERE(t) AND t.leaf = ANY (ARRAY(SELECT s.leaf FROM (
+		SELECT c.leaf, c.stored_size, sum(c.stored_size) OVER (ORDER BY c.leaf) AS total FROM (
+			SELECT t.leaf, coalesce(octet_length(` + body + `), 0) + octet_length(t.disclosures) AS stored_size
+			FROM seals AS t WHERE HERE(t) AND ` + candidates + `) AS c WHERE c.leaf >= $4) AS s
+		WHERE s.total::int8 - s.stored_size < ` + strconv.Itoa(sealing.PageBytes) + `)) ORDER BY t.leaf`
+}
+
+// fillsPage reports whether sealPageSQL may have left out rows because of their size.
+func fillsPage(rows []seal.Row) bool {
+	size := 0
+	for i := range rows {
+		size += len(rows[i].Body) + len(rows[i].Disclosures)
+	}
+	return size >= sealing.PageBytes
+}
 
 func splitHashes(joined []byte) (list []tlog.Hash) {
 	for ; len(joined) >= tlog.HashSize; joined = joined[tlog.HashSize:] {
@@ -92,13 +112,17 @@ func (db app) readSeals(ctx context.Context, home, company, sql string, args ...
 
 // SealRows implements sealing.Store.
 func (db app) SealRows(ctx context.Context, home, company string, from int64, periods []string, limit int) ([]seal.Row, error) {
-	return db.readSeals(ctx, home, company, sealColumns+`CASE WHEN t.kind IN ('closing', 'reopening') OR t.period = ANY ($5::text[]) THEN t.body END
-		FROM seals AS t WHERE HERE(t) AND t.leaf >= $4 ORDER BY t.leaf LIMIT $6`, from, periods, limit)
+	sql := sealPageSQL(`CASE WHEN t.kind IN ('closing', 'reopening') OR t.period = ANY ($5::text[]) THEN t.body END`,
+		`t.leaf >= $4 ORDER BY t.leaf LIMIT $6`)
+	return db.readSeals(ctx, home, company, sql, from, periods, limit)
 }
 
 // Statements implements sealing.Store.
-func (db app) Statements(ctx context.Context, home, company, period string, employees []string) ([]seal.Row, error) {
-	return db.readSeals(ctx, home, company, sealRows+`t.period = $4 AND t.employee_id = ANY ($5::text[]) ORDER BY t.employee_id, t.leaf`, period, employees)
+func (db app) Statements(ctx context.Context, home, company, period string, employees []string, from int64) ([]seal.Row, bool, error) {
+	const limit = 2 * sealBatch
+	sql := sealPageSQL(`t.body`, `t.period = $5 AND t.employee_id = ANY ($6::text[]) AND t.leaf + 0 >= $4 ORDER BY t.leaf + 0 LIMIT $7`)
+	rows, err := db.readSeals(ctx, home, company, sql, from, period, employees, limit)
+	return rows, len(rows) == limit || fillsPage(rows), err
 }
 
 // SealedItems implements sealing.Store.
@@ -118,7 +142,7 @@ func (db app) SealedItems(ctx context.Context, home string, q sealing.Query) (pa
 		rows, err := v.sealedRows(ctx, &q)
 		var people []string
 		for i := 0; i < len(rows) && rows[i].Index < page.Head.Size; i++ {
-			item := rows[i].Item()
+			item := rows[i].PackedItem()
 			page.Items = append(page.Items, item)
 			for _, d := range item.Disclosures {
 				if d != nil && d.Of == seal.Person {
@@ -126,6 +150,7 @@ func (db app) SealedItems(ctx context.Context, home string, q sealing.Query) (pa
 				}
 			}
 		}
+		page.More = len(page.Items) == len(rows) && (len(rows) == sealing.PeriodPage || fillsPage(rows))
 		hashes = v.queueHashes(seal.Needed(prove))
 		if q.Employee != "" {
 			page.People = v.queueNames(people)
@@ -140,11 +165,10 @@ func (db app) SealedItems(ctx context.Context, home string, q sealing.Query) (pa
 
 func (v *companyView) sealedRows(ctx context.Context, q *sealing.Query) ([]seal.Row, error) {
 	if q.Employee == "" {
-		return collect(ctx, v, scanSeal, sealRows+`t.period = $4 AND t.leaf >= $5 ORDER BY t.leaf LIMIT $6`, q.Period, q.From, sealing.PeriodPage)
+		return collect(ctx, v, scanSeal, sealPageSQL(`t.body`, `t.period = $5 AND t.leaf >= $4 ORDER BY t.leaf LIMIT $6`), q.From, q.Period, sealing.PeriodPage)
 	}
 	// The "+ 0" keeps the planner from using an index for the order, which would read everybody's rows of the period.
-	rows, err := collect(ctx, v, scanSeal, sealRows+`t.period = $4 AND t.employee_id IN ('', $5) AND t.kind <> 'closing' ORDER BY t.leaf + 0 DESC LIMIT $6`,
-		q.Period, q.Employee, sealing.PersonPage)
-	slices.Reverse(rows)
-	return rows, err
+	sql := sealPageSQL(`t.body`, `t.period = $5 AND t.employee_id IN ('', $6) AND t.kind <> 'closing' AND t.leaf + 0 < $7
+		ORDER BY t.leaf + 0 DESC LIMIT $8`)
+	return collect(ctx, v, scanSeal, sql, q.From, q.Period, q.Employee, cmp.Or(q.Head.Size, seal.MaxSize), sealing.PersonPage)
 }

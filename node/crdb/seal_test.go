@@ -165,3 +165,53 @@ func TestASealThatARestoreLostIsReportedAsSuch(t *testing.T) {
 		}
 	})
 }
+
+func TestQuickAmendmentsAreCombinedAndNeverSkipped(t *testing.T) {
+	onEveryEngine(t, func(t *testing.T, s *testStore) {
+		s.longOnCockroach("it runs many transactions, and each takes CockroachDB far longer")
+		company := s.company(string(foldHome))
+		s.rosterOf(company).imports("employees", "employee,name\nana,A\nben,B\n", 2, 0, 0, 0)
+		date, at := workday()
+		s.must(errorOf(s.SetPeriod(s.ctx, foldHome, company, timesheet.Period{Name: "p", From: date, To: date, Closed: true}, "")))
+		s.sealAll("us-east", company)
+		work := func(employee string, hour int) {
+			s.record(company, employee, punch.In, at(fmt.Sprintf("%02d:00", hour)))
+			s.record(company, employee, punch.Out, at(fmt.Sprintf("%02d:30", hour)))
+			s.rebuild(company, date, date)
+		}
+		want := func(amendments int, due bool) {
+			t.Helper()
+			s.sealAll("us-east", company)
+			s.wantSeals("us-east", company, "p", fmt.Sprintf("2 statement, 1 closing, %d amendment", amendments))
+			list, err := app{s.DB}.SealsDue(s.ctx, "us-east", time.Time{}, 100_000)
+			if err != nil || strings.Contains(fmt.Sprint(list), "{"+company+" ") != due {
+				t.Errorf("after %d amendments the due companies are %v, %v; want %s among them: %t", amendments, list, err, company, due)
+			}
+		}
+		for n := 1; n <= 8; n++ {
+			work("ana", 6+n)
+			want(min(n, 5), n > 5)
+		}
+		work("ben", 8)
+		want(6, true)
+		const later = `UPDATE seals SET sealed_at = sealed_at - interval '1 hour' WHERE company_id = $1`
+		s.exec(later, company)
+		want(7, false)
+
+		work("ana", 16)
+		want(7, true)
+		s.exec(`UPDATE periods SET seal = (seal::jsonb - 'backlog')::text WHERE company_id = $1`, company) // as release 0.4 reads it
+		s.exec(later, company)
+		want(8, false)
+
+		// Padding makes each row fill a page.
+		s.exec(`UPDATE seals SET disclosures = disclosures || $2 WHERE company_id = $1`, company, strings.Repeat(" ", sealing.PageBytes))
+		want(8, false)
+		for _, employee := range []string{"", "ana"} {
+			page, err := app{s.DB}.SealedItems(s.ctx, "us-east", sealing.Query{Company: company, Period: "p", Employee: employee, From: 4})
+			if err != nil || len(page.Items) != 1 || page.Items[0].Index != 4 || !page.More {
+				t.Errorf("the page of %q has %d entries, more: %t, %v; want only entry 4, and more", employee, len(page.Items), page.More, err)
+			}
+		}
+	})
+}

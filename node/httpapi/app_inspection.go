@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"net/http"
 	"net/url"
+	"slices"
 	"time"
 
 	"github.com/punchclock/punchclock/node/admission"
@@ -20,6 +21,9 @@ const (
 	// maxInspected people.
 	inspectedStep = 50
 	maxInspected  = 1000
+	// maxComparedBytes bounds the stored statements of one person that a page is compared with, so that a flood of punches
+	// cannot make the page time out. It is enough for hundreds of ordinary amendments.
+	maxComparedBytes = 4 << 20
 )
 
 func (a *API) inspectionRoutes() []route {
@@ -209,6 +213,9 @@ func (a *API) inspectDays(c *call, link *inspection.Link) (reply, error) {
 				return err
 			}
 			body.People = link.People(evidence)
+			if err := a.compareWithSeals(c, home, &use, body.People, evidence.Names); err != nil {
+				return err
+			}
 			after = ids[len(ids)-1]
 			if len(ids) < inspectedStep {
 				return nil
@@ -221,6 +228,32 @@ func (a *API) inspectDays(c *call, link *inspection.Link) (reply, error) {
 		return reply{}, err
 	}
 	return c.answerDerived(body, 0)
+}
+
+// compareWithSeals marks the corrections that differ from their sealed statements. The view comes from the live rows, and
+// an inspector would otherwise take a rewritten author in a sealed period for the sealed one.
+func (a *API) compareWithSeals(c *call, home string, use *inspection.Use, views []inspection.EmployeeView, names map[string]string) error {
+	ids := inspection.Corrected(views)
+	if len(ids) == 0 {
+		return nil
+	}
+	periods, err := a.store.SealPeriods(c.ctx, home, c.caller.Company)
+	read := make(map[string]int)
+	for i := range periods {
+		p := &periods[i]
+		var from int64
+		for more := p.From <= use.To && use.From <= p.To; more && err == nil; {
+			var rows []seal.Row
+			rows, more, err = a.store.Statements(c.ctx, home, c.caller.Company, p.Name, ids, from)
+			for j := range rows {
+				inspection.CompareWithSeal(views, p, &rows[j], names)
+				from = rows[j].Index + 1
+				read[rows[j].Employee] += len(rows[j].Body)
+			}
+			ids = slices.DeleteFunc(ids, func(id string) bool { return read[id] > maxComparedBytes })
+		}
+	}
+	return err
 }
 
 func (a *API) inspectFile(c *call, link *inspection.Link) (reply, error) {

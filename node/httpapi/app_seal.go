@@ -2,6 +2,7 @@ package httpapi
 
 import (
 	"cmp"
+	"context"
 	"io"
 	"net/http"
 	"slices"
@@ -21,11 +22,14 @@ func (a *API) sealRoutes() []route {
 	file := a.appRoute("GET /v1/periods/{period}/statements", auth.Export, ofPage, a.periodFile)
 	file.class = admission.Export
 	file.deadline = exportDeadline
+	own := a.appRoute("GET /v1/me/statements/{period}", auth.ReadMe, ofPage, a.ownFile)
+	// A large file is streamed. An export's deadline would be too long, because it is also the wait for a peer that hangs.
+	own.deadline = time.Minute
 	return []route{
 		file,
 		a.appRoute("GET /v1/periods/{period}/seal", auth.ClosePeriods, ofPage, a.sealStatus),
 		a.appRoute("GET /v1/me/statements", auth.ReadMe, ofPage, a.ownStatements),
-		a.appRoute("GET /v1/me/statements/{period}", auth.ReadMe, ofPage, a.ownFile),
+		own,
 		a.appRoute("PUT /v1/me/statements/{period}/confirmation", auth.ReadMe, ofRecord, a.confirmStatement),
 	}
 }
@@ -156,11 +160,27 @@ func (a *API) ownFile(c *call) (reply, error) {
 	if err == nil && page.Head.Size == 0 {
 		err = punch.Errorf(punch.NotFound, "the company has no sealed period")
 	}
-	if err == nil {
-		err = a.writeFile(c, c.buf, q, page, func(*seal.Item) {})
+	if err != nil {
+		return reply{}, err
 	}
-	return reply{status: http.StatusOK}, err
+	if page.Small() {
+		return reply{status: http.StatusOK}, a.writeFile(c, c.buf, q, page, func(*seal.Item) {})
+	}
+	leave, err := a.shares.take(largeStatementQuota, c.caller)
+	if err != nil {
+		return reply{}, err
+	}
+	defer leave()
+	release, err := a.takeExportSlot(c)
+	if err != nil {
+		return reply{}, err
+	}
+	defer release()
+	return a.sendFile(c, q, page, func(*seal.Item) {}), nil
 }
+
+// largeStatementQuota lets all employees of a company hold only one of its export slots, so that they cannot lock out payroll.
+var largeStatementQuota = quota{what: "downloads of large statements", perCompany: 1, perCaller: 1}
 
 func (a *API) periodFile(c *call) (reply, error) {
 	p := c.parameters("since", "employee")
@@ -177,8 +197,7 @@ func (a *API) periodFile(c *call) (reply, error) {
 	})
 }
 
-// streamFile sends a period's file of sealed statements if admit accepts the period. If an error occurs after the
-// response has begun, it aborts the connection, as every export does.
+// streamFile sends a period's file of sealed statements if admit accepts the period.
 func (a *API) streamFile(c *call, q sealing.Query, edit func(*seal.Item), admit func(*seal.Period) error) (reply, error) {
 	release, err := a.takeExportSlot(c)
 	if err != nil {
@@ -206,14 +225,19 @@ func (a *API) streamFile(c *call, q sealing.Query, edit func(*seal.Item), admit 
 	if err != nil {
 		return reply{}, err
 	}
+	c.w.Header().Set("Content-Disposition", `attachment; filename="sealed-`+periods[i].From.String()+"-"+periods[i].To.String()+`.json"`)
+	return a.sendFile(c, q, page, edit), nil
+}
+
+// sendFile streams a file. If an error occurs after the response has begun, it aborts the connection, as every export does.
+func (a *API) sendFile(c *call, q sealing.Query, page sealing.Page, edit func(*seal.Item)) reply {
 	a.setCommonHeaders(c.w.Header())
 	c.w.Header()["Content-Type"] = jsonContent
-	c.w.Header().Set("Content-Disposition", `attachment; filename="sealed-`+periods[i].From.String()+"-"+periods[i].To.String()+`.json"`)
 	c.w.WriteHeader(http.StatusOK)
 	if c.r.Method != http.MethodHead {
-		a.abortExportOn(c, a.writeFile(c, c.w, q, page, edit))
+		a.abortExportOn(c, a.writeFile(c, stallWriter{c.w}, q, page, edit))
 	}
-	return reply{status: http.StatusOK, streamed: true}, nil
+	return reply{status: http.StatusOK, streamed: true}
 }
 
 func (a *API) sealPeriods(c *call) (list []seal.Period, err error) {
@@ -226,20 +250,20 @@ func (a *API) sealPeriods(c *call) (list []seal.Period, err error) {
 }
 
 func (a *API) sealedItems(c *call, q sealing.Query) (page sealing.Page, err error) {
-	err = a.deps.Homes.AtHome(c.ctx, q.Company, func(home string) (err error) {
-		page, err = a.store.SealedItems(c.ctx, home, q)
+	ctx, cancel := context.WithTimeout(c.ctx, appDeadline)
+	defer cancel()
+	err = a.deps.Homes.AtHome(ctx, q.Company, func(home string) (err error) {
+		page, err = a.store.SealedItems(ctx, home, q)
 		return err
 	})
 	return page, err
 }
 
 func (a *API) writeFile(c *call, w io.Writer, q sealing.Query, first sealing.Page, edit func(*seal.Item)) error {
-	h := seal.Header{Keys: a.deps.Sealer.Keys().Public(), RestoredFrom: a.restoredFrom()}
-	return sealing.WriteFile(w, h, q, first, func(q sealing.Query) (sealing.Page, error) {
-		// The error is ignored because not every ResponseWriter supports deadlines.
-		_ = http.NewResponseController(c.w).SetWriteDeadline(time.Now().Add(exportStall))
-		return a.sealedItems(c, q)
-	}, edit)
+	keys := a.deps.Sealer.Keys()
+	first.Head.Checkpoint = keys.Countersign(q.Company, first.Head)
+	h := seal.Header{Keys: keys.Public(), RestoredFrom: a.restoredFrom()}
+	return sealing.WriteFile(w, h, q, first, func(q sealing.Query) (sealing.Page, error) { return a.sealedItems(c, q) }, edit)
 }
 
 func (a *API) confirmStatement(c *call) (reply, error) {

@@ -8,6 +8,7 @@ import (
 	"os"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/people/names"
@@ -76,6 +77,7 @@ func (c *sealChecks) readWitness(name string) (seal.Checkpoint, error) {
 func (c *sealChecks) checkSeals(ctx context.Context, db *crdb.DB, check sealing.Check) error {
 	check.Store = store.Of(db)
 	check.Keys = c.keys
+	check.Now = time.Now()
 	check.Witnesses = slices.DeleteFunc(slices.Clone(c.witnesses), func(w seal.Checkpoint) bool { return w.Company != check.Company })
 	if len(check.Witnesses) > 0 {
 		if _, err := db.Switches(ctx); err != nil { // Switches also loads the value that ResendSince returns

@@ -18,6 +18,7 @@ var sealFixtures = flag.String("seal-fixtures", "", "write the release's sealed 
 type seals struct {
 	keyFile   string // empty while the release cannot seal
 	publicKey string
+	verifier  string // the release's executable
 	witness   string // the path of the file that the release has served
 	lateHours int    // how many hours Erik has added since the closing
 }
@@ -83,7 +84,13 @@ func (s *site) amendSeal() {
 		return status.State == "sealed" && status.Amendments > before
 	})
 
-	said := s.verify(s.file("amended.json", s.call(s.manager, "GET", sealedFile, "")))
+	file := s.file("amended.json", s.call(s.manager, "GET", sealedFile, ""))
+	s.verify(file)
+
+	// Inspectors keep the verifier that they have, so the release must also recompute what today's code seals.
+	release := *s
+	release.binary = s.seals.verifier
+	said := release.verify(file)
 	if want := fmt.Sprintf("Erik Ström: worked %d:00", 5+s.seals.lateHours); !strings.Contains(said, want) {
 		s.Errorf("the amended file lacks %q:\n%s", want, said)
 	}
@@ -98,6 +105,7 @@ func (s *site) checkSeals() string {
 
 // storeSeals stores a tree with every kind of entry, a confirmation, and an inspector's link. It needs storeSites.
 func storeSeals(s *site) func() {
+	s.seals.verifier = s.binary
 	day := date(sealedDay)
 	in := s.work(sealedDay, 8, 10, "bar")
 	s.work(sealedDay, 11, 13, "cook")

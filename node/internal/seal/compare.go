@@ -77,21 +77,28 @@ func (c *comparison) inPeriod(at time.Time) bool {
 
 func (c *comparison) backdated(at time.Time) bool { return at.Before(c.SealedAt.Add(-inFlight)) }
 
-// Compare returns the differences between a sealed statement and the person's current rows.
+// Compare returns the differences between a sealed statement and the person's current rows. The entry must have all
+// its disclosures, as Row.Open ensures.
 func (v *Evidence) Compare(e *LogEntry, t *attendance.Timeline) []Finding {
 	c := comparison{LogEntry: e, live: v}
 	c.punches(t.Punches)
 	c.corrections(t.Corrections)
-	now := v.inputs(t, e.From, e.To)
+	plan := planOf(t, e.From, e.To)
 	sealed := e.Statement.Plan
 	sealed.Absences = slices.Clone(sealed.Absences)
 	for i := range sealed.Absences {
 		sealed.Absences[i].Kind, _ = e.Reveal(sealed.Absences[i].Kind)
 	}
-	c.parts(sealed.named(e.From), now.Plan.named(e.From), func(string) bool { return false })
+	c.parts(sealed.named(e.From), plan.named(e.From), func(string) bool { return false })
+	// Both sides are narrowed to the sites of the sealed statement, because the person may have gained a site since, and
+	// because a statement of release 0.4 has all sites.
+	own := e.Statement.ownSites()
+	sealedRules := e.Statement.Rules.withSites(own)
+	rules := v.rulesOf(plan.Assignments, e.From, e.To)
+	rules = rules.withSites(own)
 	// Saving a rule updates its timestamp. A rule that differs without having a newer timestamp was therefore changed
 	// directly in the database.
-	c.parts(e.Statement.Rules.named(), now.Rules.named(), func(name string) bool {
+	c.parts(sealedRules.named(), rules.named(), func(name string) bool {
 		return !v.RulesChanged[name].IsZero() && !v.RulesChanged[name].After(e.Statement.Rules.ChangedAt)
 	})
 	return c.findings
@@ -119,15 +126,6 @@ func (c *comparison) gained(p *attendance.Punch) *Moved {
 	return &Moved{*p, cmp.Or(c.live.punch(c.Statement.Employee, *p).Badge, c.Statement.Employee), true}
 }
 
-// shown returns the sealed value behind a reference. If that value is withheld it returns present, so that the comparison
-// finds no difference.
-func (c *comparison) shown(reference, present string) string {
-	if value, known := c.Reveal(reference); known {
-		return value
-	}
-	return present
-}
-
 func describe(p *attendance.Punch) string {
 	return fmt.Sprintf("punch %s (%s at %s)", p.ID, p.Kind, p.At.UTC().Format(time.RFC3339))
 }
@@ -141,12 +139,12 @@ func (c *comparison) punches(list []attendance.Punch) {
 	for _, was := range s.Punches {
 		is, there := live[was.ID]
 		delete(live, was.ID)
-		was.SenderSubject = c.shown(was.SenderSubject, is.SenderSubject)
-		was.Badge = c.shown(was.Badge, is.Badge)
+		was.SenderSubject, _ = c.Reveal(was.SenderSubject)
+		was.Badge, _ = c.Reveal(was.Badge)
 		switch {
 		case !there && attendance.DateOf(was.At) >= c.live.KeptFrom:
 			c.add(true, &Moved{was.Punch, cmp.Or(was.Badge, s.Employee), false}, "%s was removed", describe(&was.Punch))
-		case there && !same(was, is):
+		case there && was != is && !same(was, is):
 			c.add(true, nil, "%s was altered: %s", describe(&was.Punch), changes(was, is))
 		}
 	}
@@ -162,6 +160,35 @@ func (c *comparison) punches(list []attendance.Punch) {
 	}
 }
 
+// revealed returns a sealed correction with its hidden values, which are empty where they are withheld.
+func (e *LogEntry) revealed(sealed *Correction) Correction {
+	c := *sealed
+	c.Author, _ = e.Reveal(c.Author)
+	c.Reason, _ = e.Reveal(c.Reason)
+	c.DecidedBy, _ = e.Reveal(c.DecidedBy)
+	c.DecisionReason, _ = e.Reveal(c.DecisionReason)
+	return c
+}
+
+// adoptDecision copies the decision about a request that was still open, and reports whether there is one.
+func (c *Correction) adoptDecision(later *Correction) bool {
+	if c.Decision != attendance.Requested || later.DecidedBy == "" {
+		return false
+	}
+	c.Decision = later.Decision
+	c.MadeAt = later.MadeAt
+	c.DecidedBy = later.DecidedBy
+	c.DecisionReason = later.DecisionReason
+	return true
+}
+
+// BearsOut reveals one of the entry's corrections, and reports whether the stored one equals it, apart from a later decision.
+func (e *LogEntry) BearsOut(sealed, stored *Correction) (Correction, bool) {
+	was := e.revealed(sealed)
+	was.adoptDecision(stored)
+	return was, same(&was, stored)
+}
+
 func (c *comparison) corrections(list []attendance.Correction) {
 	live := make(map[attendance.ID]Correction, len(list))
 	for i := range list {
@@ -171,16 +198,9 @@ func (c *comparison) corrections(list []attendance.Correction) {
 	for _, was := range c.Statement.Corrections {
 		is, there := live[was.ID]
 		delete(live, was.ID)
-		was.Author = c.shown(was.Author, is.Author)
-		was.Reason = c.shown(was.Reason, is.Reason)
-		was.DecidedBy = c.shown(was.DecidedBy, is.DecidedBy)
-		was.DecisionReason = c.shown(was.DecisionReason, is.DecisionReason)
-		if there && was.Decision == attendance.Requested && is.DecidedBy != "" && !c.backdated(is.MadeAt) {
+		was = c.revealed(&was)
+		if there && !c.backdated(is.MadeAt) && was.adoptDecision(&is) {
 			c.add(false, nil, "%s was %s after the seal", name(&was), is.Decision)
-			was.Decision = is.Decision
-			was.MadeAt = is.MadeAt
-			was.DecidedBy = is.DecidedBy
-			was.DecisionReason = is.DecisionReason
 		}
 		switch {
 		case !there && was.WorkDate >= c.live.KeptFrom:

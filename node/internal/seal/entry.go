@@ -122,53 +122,17 @@ var compressors = sync.Pool{New: func() any {
 // Row salts, encodes and compresses the entry. The row has no index until Append assigns one.
 func (e *LogEntry) Row() (Row, error) {
 	e.Salt = rand.Text()
-	text, err := json.Marshal(e)
 	disclosures, hidden := json.Marshal(e.disclosures)
-	body := bytes.NewBuffer(make([]byte, 0, len(text)/4))
+	var body bytes.Buffer
 	w := compressors.Get().(*flate.Writer)
 	defer compressors.Put(w)
-	w.Reset(body)
-	_, written := w.Write(text)
-	err = errors.Join(err, hidden, written, w.Close())
-	r := Row{Hashes: []tlog.Hash{tlog.RecordHash(text)}, Kind: e.Kind, Period: e.Period, Body: body.Bytes(), Disclosures: string(disclosures)}
+	w.Reset(&body)
+	leaf := newLeafHash()
+	err := json.MarshalWrite(io.MultiWriter(w, leaf), e)
+	err = errors.Join(err, hidden, w.Close())
+	r := Row{Hashes: []tlog.Hash{tlog.Hash(leaf.Sum(nil))}, Kind: e.Kind, Period: e.Period, Body: body.Bytes(), Disclosures: string(disclosures)}
 	if e.Statement != nil {
 		r.Employee = e.Statement.Employee
 	}
 	return r, err
-}
-
-// Item converts the row to the form that it has in a file, without a proof. A row that cannot be read is marked as Missing
-// instead of causing an error, so that one damaged statement does not keep the others from being verified.
-func (r *Row) Item() Item {
-	item := Item{Index: r.Index, Absent: r.Removed}
-	text, err := io.ReadAll(io.LimitReader(flate.NewReader(bytes.NewReader(r.Body)), MaxEntry+1))
-	if err == nil && json.Unmarshal([]byte(r.Disclosures), &item.Disclosures) == nil {
-		item.Text = strings.ToValidUTF8(string(text), "\ufffd")
-		item.Absent = ""
-		return item
-	}
-	if item.Absent == "" {
-		item.Absent = Missing
-	}
-	item.Disclosures = nil
-	if len(r.Hashes) > 0 {
-		item.Hash = r.Hashes[0]
-	}
-	return item
-}
-
-// Open verifies a stored row against its own hash, and decodes it.
-func (r *Row) Open() (*LogEntry, error) {
-	item := r.Item()
-	switch {
-	case item.Absent != "":
-		return nil, errors.New("its content is missing, although no erasure or retention has removed it")
-	case len(r.Hashes) == 0 || tlog.RecordHash([]byte(item.Text)) != r.Hashes[0]:
-		return nil, errors.New("it was altered after it was sealed")
-	}
-	e, err := item.Open()
-	if err == nil && (e.Kind != r.Kind || e.Period != r.Period || e.Statement != nil && e.Statement.Employee != r.Employee) {
-		err = errors.New("it is filed under another kind, period or person than it was sealed for")
-	}
-	return e, err
 }

@@ -122,6 +122,7 @@ func (v *Evidence) inputs(t *attendance.Timeline, from, to attendance.Date) *Sta
 	}
 	slices.SortFunc(s.Punches, func(a, b Punch) int { return cmp.Or(a.At.Compare(b.At), bytes.Compare(a.ID[:], b.ID[:])) })
 	slices.SortFunc(s.Corrections, func(a, b Correction) int { return cmp.Or(a.MadeAt.Compare(b.MadeAt), bytes.Compare(a.ID[:], b.ID[:])) })
+	s.Rules = s.Rules.withSites(s.ownSites())
 	return s
 }
 

@@ -47,6 +47,8 @@ type Item struct {
 	Disclosures []*Disclosure    `json:"disclosures,omitempty"` // in the order of LogEntry.Hidden; null where withheld
 	Absent      Absent           `json:"absent,omitempty"`
 	Hash        tlog.Hash        `json:"hash,omitzero"` // of an absent entry
+
+	packed *Row // stands in for a long Text; see Row.PackedItem
 }
 
 // Prove gives items their proofs in a tree of some size.
@@ -70,19 +72,23 @@ func (it *Item) Withhold(sorts ...Secret) {
 
 // WithholdAll leaves only the entry's hash.
 func (it *Item) WithholdAll() {
-	*it = Item{Index: it.Index, Proof: it.Proof, Absent: Withheld, Hash: tlog.RecordHash([]byte(it.Text))}
+	hash := tlog.RecordHash([]byte(it.Text))
+	if it.packed != nil {
+		hash = it.packed.Hashes[0]
+	}
+	*it = Item{Index: it.Index, Proof: it.Proof, Absent: Withheld, Hash: hash}
 }
 
 // Open decodes the entry and checks its disclosures. If the entry has members that only a newer release knows, Open returns
 // the part that it understands, together with ErrNotRecomputed.
 func (it *Item) Open() (*LogEntry, error) {
 	e := &LogEntry{}
-	err := json.Unmarshal([]byte(it.Text), e, json.RejectUnknownMembers(true))
+	err := json.UnmarshalRead(it.text(), e, json.RejectUnknownMembers(true))
 	var newer error
 	if errors.Is(err, json.ErrUnknownName) {
 		e = &LogEntry{}
 		newer = fmt.Errorf("%w: the entry has members that this release does not know; verify with a newer one", ErrNotRecomputed)
-		err = json.Unmarshal([]byte(it.Text), e)
+		err = json.UnmarshalRead(it.text(), e)
 	}
 	switch {
 	case err != nil:
@@ -91,18 +97,47 @@ func (it *Item) Open() (*LogEntry, error) {
 		return nil, fmt.Errorf("its period must have 1 to %d dates", maxDates)
 	case (e.Statement != nil) != (e.Kind == KindStatement || e.Kind == KindAmendment) && newer == nil:
 		return nil, errors.New("its content does not fit its kind")
-	case len(it.Disclosures) > len(e.Hidden):
-		return nil, errors.New("it has more disclosures than hidden values")
+	}
+	if err := it.disclose(e); err != nil {
+		return nil, err
+	}
+	return e, newer
+}
+
+// Outline decodes only the corrections and days of a statement, so that its punches cost no memory. The result has no
+// Statement if the entry is of another kind.
+func (it *Item) Outline() (*LogEntry, error) {
+	var part struct {
+		Hidden    []tlog.Hash `json:"hidden"`
+		Statement *struct {
+			Corrections []Correction `json:"corrections"`
+			Days        []Day        `json:"days"`
+		} `json:"statement"`
+	}
+	if err := json.UnmarshalRead(it.text(), &part); err != nil {
+		return nil, err
+	}
+	e := &LogEntry{Hidden: part.Hidden}
+	if s := part.Statement; s != nil {
+		e.Statement = &Statement{Corrections: s.Corrections, Days: s.Days}
+	}
+	return e, it.disclose(e)
+}
+
+// disclose checks the item's disclosures, and hands them to its entry.
+func (it *Item) disclose(e *LogEntry) error {
+	if len(it.Disclosures) > len(e.Hidden) {
+		return errors.New("it has more disclosures than hidden values")
 	}
 	for i, d := range it.Disclosures {
 		// The hash covers Of, Salt and Value joined by line breaks. A line break inside Of or Salt would let a different
 		// split of the same text match the hash.
 		if d != nil && (d.hash() != e.Hidden[i] || !oneLine(string(d.Of)+d.Salt)) {
-			return nil, fmt.Errorf("its hidden value #%03d, such as a name or a reason, was altered", i)
+			return fmt.Errorf("its hidden value #%03d, such as a name or a reason, was altered", i)
 		}
 	}
 	e.disclosures = it.Disclosures
-	return e, newer
+	return nil
 }
 
 func oneLine(s string) bool { return !slices.Contains([]byte(s), '\n') }

@@ -114,3 +114,24 @@ func (k *Keys) sign(c Checkpoint) (string, error) {
 	signed, err := note.Sign(&note.Note{Text: fmt.Sprintf("%s%s\n%d\n%s\n", originPrefix, c.Company, c.Size, c.Root)}, k.signers...)
 	return string(signed), err
 }
+
+// Countersign returns a company's stored checkpoint with the signatures of all private keys added, so that a file verifies
+// with a key that is newer than the company's latest entry. The earlier signatures stay, for readers who know only those
+// keys. A checkpoint that none of the keys has signed is returned as it is, because anyone may have stored it.
+func (k *Keys) Countersign(company string, head Head) string {
+	if !k.Signs() {
+		return head.Checkpoint
+	}
+	n, err := note.Open([]byte(head.Checkpoint), note.VerifierList(k.verifiers...))
+	if err != nil {
+		return head.Checkpoint
+	}
+	if c, err := ParseCheckpoint(n.Text); err != nil || c.Company != company || c.Size != head.Size {
+		return head.Checkpoint
+	}
+	signed, err := note.Sign(n, k.signers...)
+	if err != nil {
+		return head.Checkpoint
+	}
+	return string(signed)
+}

@@ -1,7 +1,7 @@
 // Package seal makes and verifies the sealed records of pay periods. A company has one append-only Merkle tree (RFC 6962)
 // whose leaves are its people's statements, and whose head is a signed checkpoint (c2sp.org/tlog-checkpoint). The package
 // does no I/O besides reading a file that it is handed, and its cryptography is that of golang.org/x/mod/sumdb. The format
-// is described in docs/reference/seals.md.
+// is described in docs/reference/seal-format.md.
 package seal
 
 import (

@@ -16,6 +16,14 @@ type Progress struct {
 	// SealedAt is zero until all statements of that closing have been appended.
 	SealedAt time.Time `json:"sealed_at,omitzero"`
 	People   int       `json:"people,omitzero"`
+	Cursor
+	// Backlog is set while amendments wait. It then has the real cursor, and the one above stays before the first adjustment
+	// that waits. A node of release 0.4 ignores and drops the backlog, and so repeats amendments rather than skipping one.
+	Backlog *Backlog `json:"backlog,omitzero"`
+}
+
+// Cursor says which statements of a period have been appended.
+type Cursor struct {
 	// Statements are appended in passes over the people in the order of their ids, and After is the last id that the
 	// current pass has handled. Through and Pass are sequence numbers of adjustments, as in the change feed. Adjustments
 	// below Through are already in statements, and the current pass covers those below Pass.

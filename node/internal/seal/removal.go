@@ -13,8 +13,8 @@ const minRetention = 13
 // CredibleKeptFrom limits the first date that retention claims to have kept to what the shortest retention allows. The
 // claim is an ordinary row, so an administrator could otherwise pass off the deletion of recent records as retention.
 func CredibleKeptFrom(claimed attendance.Date, now time.Time) attendance.Date {
-	// The extra day covers the time zones that are ahead of UTC.
-	return min(claimed, timesheet.KeptFrom(attendance.DateOf(now)+1, minRetention, nil))
+	// The margin covers a retention that ran at the end of a long month, from where counting back can overflow February.
+	return min(claimed, timesheet.KeptFrom(attendance.DateOf(now), minRetention, nil)+3)
 }
 
 // Removals say how far retention and one person's erasures reach.

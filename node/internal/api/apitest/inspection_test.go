@@ -28,7 +28,7 @@ func TestAnInspectorSeesTheChosenDatesAndSitesOnly(t *testing.T) {
 		return made.ID, values.Get("key")
 	}
 	id, key := link(grant(-9, "soho"))
-	of, secret := "?company="+s.Company, regexp.MustCompile(`oncologist|sick|\bBEN\b|"ben`) // a hash may contain BEN
+	of, secret := "?company="+s.Company, regexp.MustCompile(`oncologist|sick|latitude|Venice|\bBEN\b|"ben`) // a hash may contain BEN
 	if got := Call[struct{ Periods []object }](s, key, "GET /v1/inspection"+of, nil, 200); len(got.Periods) != 1 {
 		t.Errorf("the link offers %v, want the week", got.Periods)
 	}
@@ -43,6 +43,8 @@ func TestAnInspectorSeesTheChosenDatesAndSitesOnly(t *testing.T) {
 	if s.wantCommand(0, s.verify(file), "for ana ANA: worked 11:30, absence 1:00", "withheld: 2 of"); secret.Match(text) {
 		t.Errorf("the file has %s", secret.Find(text))
 	}
+
+	s.wantCommand(0, s.check())
 
 	Call[object](s, key, s.expand("GET /v1/inspection/days"+of+"&from=<-10>&to=<-1>", ""), nil, 400)
 	Call[object](s, key, "GET /v1/days", nil, 401)
@@ -65,4 +67,28 @@ func TestAnInspectorSeesTheChosenDatesAndSitesOnly(t *testing.T) {
 	if got, want := strings.Join(log, " "), "opened ended made file days opened made"; got != want || len(listed.Links) != 0 {
 		t.Errorf("the log is %q, want %q; the links are %v", got, want, listed.Links)
 	}
+}
+
+func TestAnInspectorIsNotShownARewrittenAuthor(t *testing.T) {
+	t.Parallel()
+	s := workedWeek(t)
+	s.sealWeek()
+	grant := object{"label": "Case 12", "from": s.DateIn(-9), "to": s.DateIn(-1), "days": 7}
+	made := Call[struct{ Path string }](s, s.SessionOf(s.OwnerCode("mia")), "POST /v1/inspections", grant, 201)
+	values, err := url.ParseQuery(strings.TrimPrefix(made.Path, "/inspect#"))
+	s.must(err)
+	want := func(author string, differs bool) {
+		t.Helper()
+		page := fmt.Sprint(Call[object](s, values.Get("key"), s.expand("GET /v1/inspection/days?company="+s.Company+"&from=<-9>&to=<-1>", ""), nil, 200))
+		if !strings.Contains(page, "author:"+author+" ") || strings.Contains(page, "differs_from_seal:true") != differs {
+			t.Errorf("want the author %q, and differs_from_seal %t: %s", author, differs, page)
+		}
+	}
+	want("MIA", false)
+	s.sql(`UPDATE corrections SET author = 'ana' WHERE company_id = $1`)
+	want("MIA", true)
+	s.sql(`UPDATE seals SET disclosures = '[]' WHERE company_id = $1`)
+	want("", true)
+	s.sql(`UPDATE seals SET body = NULL WHERE company_id = $1`)
+	want("", true)
 }

@@ -188,6 +188,8 @@ func TestTheCheckNamesWhatAnAdministratorDid(t *testing.T) {
 			SELECT crdb_region, company_id, day, 'mia', punch_id, kind, punched_at, received_at, recorded_at, entry_region, fingerprint, late, review, zone, utc_offset, source, note FROM punches` + bens + ` AND kind = 'in'`,
 		}, ""},
 		{"rewords a reason", `ana: correction \S+ \(retime on <-5>\) was altered: reason was`, []string{`UPDATE corrections SET reason = 'overslept'` + own}, ""},
+		{"drops the disclosures", `ana: the statement in entry 0 cannot be trusted: a hidden value`, []string{`UPDATE seals SET disclosures = '[]'` + own, `UPDATE corrections SET author = 'ana'` + own}, ""},
+		{"feigns a short retention", `no retention is that short`, []string{feignedRetention, `DELETE FROM punches` + own}, ""},
 		{"changes a rule", `ben: a rule was altered, the schedule early from <-70>: cycle was .*02:00.* and is .*03:00`, []string{`UPDATE schedules SET document = replace(document, '02:00', '03:00')` + own}, ""},
 		{"drops a person's rows", `ben: punch \S+ \(in at \S+\) was removed`, []string{`DELETE FROM punches` + bens, `DELETE FROM days` + bens, `DELETE FROM employees` + bens}, ""},
 		{"empties a statement", `ben: the statement in entry 1 cannot be trusted: its content is missing`, []string{`UPDATE seals SET body = NULL` + bens}, "missing without an erasure"},
@@ -298,4 +300,60 @@ func TestLookingAtASealResumesWhatAnOlderReleaseLeft(t *testing.T) {
 		return bytes.Contains(text, []byte(`"index":9`))
 	})
 	s.wantCommand(0, s.verify(file), "The period was reopened")
+}
+
+const feignedRetention = `INSERT INTO erasures (crdb_region, company_id, employee_id, since, until, kept_from, months)
+	VALUES ('eu-west', $1, '', '0001-01-01', '0001-01-01', current_date, 13)`
+
+func TestOnlyAnOldStatementIsSaidToHaveExpired(t *testing.T) {
+	t.Parallel()
+	s := workedWeek(t)
+	s.sealWeek()
+	wantRemoved := func(employee, want string) {
+		t.Helper()
+		got := Call[struct{ Periods []struct{ Removed string } }](s, s.TokenOf("employee", employee), "GET /v1/me/statements", nil, 200)
+		if got.Periods[0].Removed != want {
+			t.Errorf("%s is told %+v, want %q", employee, got, want)
+		}
+	}
+	s.sql(feignedRetention, `UPDATE seals SET body = NULL, employee_id = NULL, removed = 'expired' WHERE company_id = $1 AND kind = 'statement'`,
+		`INSERT INTO erasures (crdb_region, company_id, employee_id, since, until, kept_from) VALUES ('eu-west', $1, 'ben', '2000-01-01', now(), current_date)`)
+	wantRemoved("ana", "")
+	wantRemoved("ben", "erased")
+	s.sql(`UPDATE periods SET from_date = from_date - 400, to_date = to_date - 400 WHERE company_id = $1`)
+	wantRemoved("ana", "expired")
+}
+
+func TestRemovingABadgeLineIsANote(t *testing.T) {
+	t.Parallel()
+	s := newShop(t, "ana", "ben", "cem")
+	s.given("badges badge,employee,from 88,ana,<-30> 88,ben,<-20> 99,cem,<-30>")
+	s.WorkedHours("88", 7, 8)
+	s.WorkedHours("99", 7, 8)
+	s.sql(`UPDATE punches SET received_at = received_at - interval '1 hour' WHERE company_id = $1`)
+	s.sealWeek()
+	s.given("badges badge,employee,from,remove 88,ben,<-20>,yes 99,cem,<-30>,yes")
+	s.Run("attendance", "rebuild", s.Company, "--from="+s.DateIn(-9), s.database())
+	s.wantCommand(0, s.check(), "note .* ana: punch .* came with a badge")
+
+	s.given("employees employee,name,active_to ben,BEN,<-2>")
+	s.Run("employee", "erase", s.Company, "ben", "--reason=request", "--database-url="+s.Env.DatabaseURL(home))
+	s.wantCommand(0, s.check(), "note .* ana: punch .* came with a badge")
+}
+
+func TestALargeStatementIsStreamed(t *testing.T) {
+	t.Parallel()
+	s := workedWeek(t)
+	ana := s.TokenOf("employee", "ana")
+	var punches []object
+	for i := range 1000 {
+		punches = append(punches, object{"id": IDAt(s.At(9, 0).AddDate(0, 0, -6).Add(time.Duration(i) * time.Second)), "employee": "ana", "kind": "in"})
+	}
+	Call[object](s, ana, "POST /v1/punches/batch", object{"punches": punches}, 200)
+	s.sealWeek()
+	file, text := s.download(ana, "/v1/me/statements/week")
+	if len(text) < 150_000 {
+		t.Errorf("the file has only %d bytes", len(text))
+	}
+	s.wantCommand(0, s.verify(file))
 }

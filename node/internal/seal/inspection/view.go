@@ -57,6 +57,11 @@ type Correction struct {
 	Author    string              `json:"author"`
 	DecidedBy string              `json:"decided_by,omitempty"`
 	MadeAt    time.Time           `json:"made_at"`
+	// DiffersFromSeal says that a sealed statement does not bear out the stored correction. Author and DecidedBy are then
+	// the sealed ones, or empty if the seal no longer shows them.
+	DiffersFromSeal bool `json:"differs_from_seal,omitzero"`
+
+	stored seal.Correction
 }
 
 // People returns what the grant shows of each person. It folds the days again from the evidence instead of using stored
@@ -117,7 +122,7 @@ func correctionsOf(v *seal.Evidence, t *attendance.Timeline, d *attendance.Day) 
 		}
 		x := Correction{
 			Op: c.Op, Is: local(c.Kind, c.At), BySeconds: c.BySeconds, Decision: c.Decision, MadeAt: c.MadeAt.In(loc),
-			Author: cmp.Or(v.Names[c.Author], c.Author), DecidedBy: cmp.Or(v.Names[c.DecidedBy], c.DecidedBy),
+			Author: cmp.Or(v.Names[c.Author], c.Author), DecidedBy: cmp.Or(v.Names[c.DecidedBy], c.DecidedBy), stored: c,
 		}
 		if j := slices.IndexFunc(t.Punches, func(p attendance.Punch) bool { return p.ID == c.Target }); j >= 0 {
 			x.Was = local(t.Punches[j].Kind, t.Punches[j].At)
@@ -149,9 +154,8 @@ func (g *Grant) Redact(it *seal.Item) {
 	if it.Absent != "" || len(g.Sites) == 0 {
 		return
 	}
-	// The error is ignored because an entry from a newer release is still decoded well enough to find its sites.
-	e, _ := it.Open()
-	if e == nil || e.Statement != nil && !slices.ContainsFunc(e.Statement.Days, func(d seal.Day) bool { return g.shows(d.Sites) }) {
+	e, err := it.Outline()
+	if err != nil || e.Statement != nil && !slices.ContainsFunc(e.Statement.Days, func(d seal.Day) bool { return g.shows(d.Sites) }) {
 		it.WithholdAll()
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"golang.org/x/mod/sumdb/tlog"
@@ -29,11 +30,15 @@ type Check struct {
 	// RestoredFrom is the time after which rows were lost when the database was restored from a backup. It is empty if
 	// there was no restore.
 	RestoredFrom string
+	// Now is the time by the auditor's own clock. If it is set, a retention that claims to have removed recent dates is a
+	// fault.
+	Now time.Time
 
 	Findings   []seal.Finding
 	Statements int // how many statements were compared
 	Removed    int // how many statements erasure or retention has removed
 
+	size    int64                     // of the tree that was walked
 	latest  map[string]*seal.LogEntry // each period's latest closing or reopening
 	expired map[string]bool           // the periods that have a statement marked as expired
 }
@@ -84,7 +89,7 @@ func (c *Check) walk(ctx context.Context, periods []string) error {
 			c.grow(&t, &rows[i])
 			c.open(&rows[i], slices.Contains(periods, rows[i].Period))
 		}
-		if len(rows) < checkPage {
+		if len(rows) == 0 {
 			break
 		}
 		kept := seal.Hashes{}
@@ -93,6 +98,7 @@ func (c *Check) walk(ctx context.Context, periods []string) error {
 		}
 		t.edge = kept
 	}
+	c.size = t.Size
 	c.checkHead(&t)
 	return nil
 }
@@ -171,9 +177,13 @@ func (c *Check) open(r *seal.Row, chosen bool) {
 		return
 	}
 	e, err := r.Open()
-	if err != nil && !errors.Is(err, seal.ErrNotRecomputed) {
+	switch {
+	case errors.Is(err, seal.ErrOversized):
+		what := fmt.Sprintf("the %s in entry %d was not compared: %s", r.Kind, r.Index, err)
+		c.Findings = append(c.Findings, seal.Finding{Company: c.Company, Period: r.Period, Employee: r.Employee, What: what})
+	case err != nil && !errors.Is(err, seal.ErrNotRecomputed):
 		c.fault(r.Period, r.Employee, "the %s in entry %d cannot be trusted: %s", r.Kind, r.Index, err)
-	} else if !personal {
+	case !personal:
 		c.latest[r.Period] = e
 	}
 }
@@ -207,74 +217,101 @@ func (c *Check) comparePeople(ctx context.Context, last *seal.LogEntry) error {
 		if err != nil || len(ids) == 0 {
 			return err
 		}
+		first := after == ""
 		after = ids[len(ids)-1]
-		rows, err := c.Store.Statements(ctx, c.Home, c.Company, last.Period, ids)
-		if err != nil {
-			return err
-		}
 		live, err := c.Store.Evidence(ctx, c.Home, c.Company, ids, last.From, last.To)
 		if err != nil {
 			return err
 		}
-		c.compareRemovals(last, live, rows)
-		for i := range live.People {
-			if err := c.comparePerson(ctx, last, live, &live.People[i], rows); err != nil {
-				return err
-			}
+		if first {
+			c.compareRetention(last, live.KeptFrom)
 		}
-	}
-}
-
-// compareRemovals checks that erasure and retention have removed statements and live rows together. It reports statements
-// that are marked as expired before retention has reached their period, and erased people who still have a statement.
-func (c *Check) compareRemovals(last *seal.LogEntry, live *seal.Evidence, rows []seal.Row) {
-	if last.To < live.KeptFrom {
-		return
-	}
-	if c.expired[last.Period] {
-		c.expired[last.Period] = false
-		c.fault(last.Period, "", "statements are marked as expired, but no retention has reached the period")
-	}
-	for i := range rows {
-		id := rows[i].Employee
-		if (i == 0 || rows[i-1].Employee != id) && !slices.ContainsFunc(live.People, func(t attendance.Timeline) bool { return t.Employee == id }) {
-			c.fault(last.Period, id, "is marked as erased, but still has a statement; after an erasure by release 0.3, run `punchclock retention apply`")
-		}
-	}
-}
-
-func (c *Check) comparePerson(ctx context.Context, last *seal.LogEntry, live *seal.Evidence, t *attendance.Timeline, rows []seal.Row) error {
-	first := len(c.Findings)
-	known := false
-	add := func(sealedAt time.Time, found []seal.Finding, changes bool) error {
-		err := c.excuse(ctx, sealedAt, found)
-		for _, f := range found {
-			if (f.Fault || changes) && !slices.Contains(c.Findings[first:], f) {
-				c.Findings = append(c.Findings, f)
-			}
-		}
-		return err
-	}
-	for i := range rows {
-		if rows[i].Employee != t.Employee {
-			continue
-		}
-		e, err := rows[i].Open()
-		if err != nil || e.Statement == nil { // walk has already reported this entry
-			known = true
-			continue
-		}
-		c.Statements++
-		current := last.Kind == seal.KindClosing && e.Kind == seal.KindStatement && e.ClosedAt.Equal(last.ClosedAt)
-		if err := add(e.SealedAt, live.Compare(e, t), current); err != nil {
+		g := group{check: c, last: last, live: live, known: make(map[string]bool), reported: make(map[seal.Finding]bool)}
+		if err := g.compare(ctx, ids); err != nil {
 			return err
 		}
-		known = known || current
 	}
-	if known || last.Kind != seal.KindClosing {
+}
+
+// compareRetention reports statements that are marked as expired before retention can have reached their period.
+func (c *Check) compareRetention(last *seal.LogEntry, keptFrom attendance.Date) {
+	switch {
+	case !c.Now.IsZero() && seal.CredibleKeptFrom(keptFrom, c.Now) < keptFrom:
+		c.fault(last.Period, "", "the dates before %s are marked as expired, but no retention is that short", keptFrom)
+	case last.To >= keptFrom && c.expired[last.Period]:
+		c.fault(last.Period, "", "statements are marked as expired, but no retention has reached the period")
+	}
+}
+
+// group compares some people's statements of one period, and has only one statement open at a time.
+type group struct {
+	check    *Check
+	last     *seal.LogEntry
+	live     *seal.Evidence
+	known    map[string]bool // who has a statement of the latest closing
+	reported map[seal.Finding]bool
+}
+
+func (g *group) compare(ctx context.Context, ids []string) error {
+	c := g.check
+	first := len(c.Findings)
+	var from int64
+	for {
+		rows, more, err := c.Store.Statements(ctx, c.Home, c.Company, g.last.Period, ids, from)
+		// An entry that was appended since the walk may be newer than the live rows.
+		for i := 0; err == nil && i < len(rows) && rows[i].Index < c.size; i++ {
+			err = g.compareRow(ctx, &rows[i])
+		}
+		if err != nil {
+			return err
+		}
+		if !more {
+			break
+		}
+		from = rows[len(rows)-1].Index + 1
+	}
+	for i := range g.live.People {
+		t := &g.live.People[i]
+		if g.known[t.Employee] || g.last.Kind != seal.KindClosing {
+			continue
+		}
+		if err := g.add(ctx, g.last.ClosedAt, g.live.Unsealed(g.last, t), true); err != nil {
+			return err
+		}
+	}
+	slices.SortStableFunc(c.Findings[first:], func(a, b seal.Finding) int { return strings.Compare(a.Employee, b.Employee) })
+	return nil
+}
+
+func (g *group) compareRow(ctx context.Context, r *seal.Row) error {
+	i := slices.IndexFunc(g.live.People, func(t attendance.Timeline) bool { return t.Employee == r.Employee })
+	if i < 0 {
+		if g.last.To >= g.live.KeptFrom && !g.known[r.Employee] {
+			g.check.fault(r.Period, r.Employee, "is marked as erased, but still has a statement; after an erasure by release 0.3, run `punchclock retention apply`")
+		}
+		g.known[r.Employee] = true
 		return nil
 	}
-	return add(last.ClosedAt, live.Unsealed(last, t), true)
+	e, err := r.Open()
+	if err != nil || e.Statement == nil {
+		g.known[r.Employee] = true
+		return nil //nolint:nilerr // walk has already reported this entry
+	}
+	g.check.Statements++
+	current := g.last.Kind == seal.KindClosing && e.Kind == seal.KindStatement && e.ClosedAt.Equal(g.last.ClosedAt)
+	g.known[r.Employee] = g.known[r.Employee] || current
+	return g.add(ctx, e.SealedAt, g.live.Compare(e, &g.live.People[i]), current)
+}
+
+func (g *group) add(ctx context.Context, sealedAt time.Time, found []seal.Finding, withNotes bool) error {
+	err := g.check.excuse(ctx, sealedAt, found)
+	for _, f := range found {
+		if (f.Fault || withNotes) && !g.reported[f] {
+			g.reported[f] = true
+			g.check.Findings = append(g.check.Findings, f)
+		}
+	}
+	return err
 }
 
 // excuse looks up the punches that a person has gained or lost, and turns a fault into a note where a badge that changed

@@ -1,6 +1,7 @@
 package sealing
 
 import (
+	"bufio"
 	"bytes"
 	"io"
 
@@ -19,28 +20,26 @@ func WriteFile(w io.Writer, h seal.Header, q Query, page Page, next func(Query) 
 	h.Checkpoint = page.Head.Checkpoint
 	h.Consistency = page.Consistency
 	h.People = page.People
-	var b bytes.Buffer
-	if err := json.MarshalWrite(&b, h, json.Deterministic(true)); err != nil {
+	header, err := json.Marshal(h, json.Deterministic(true))
+	if err != nil {
 		return err
 	}
-	b.Truncate(b.Len() - len("}"))
-	b.WriteString(`,"entries":[`)
+	// A bufio.Writer keeps its first error, and Flush returns it.
+	b := bufio.NewWriterSize(w, 32<<10)
+	_, _ = b.Write(bytes.TrimSuffix(header, []byte("}")))
+	_, _ = b.WriteString(`,"entries":[`)
 	for separator := "\n"; ; {
 		for i := range page.Items {
 			edit(&page.Items[i])
-			b.WriteString(separator)
-			if err := json.MarshalWrite(&b, &page.Items[i]); err != nil {
+			_, _ = b.WriteString(separator)
+			if err := page.Items[i].Encode(b); err != nil {
 				return err
 			}
 			separator = ",\n"
 		}
-		last := q.Employee != "" || len(page.Items) < PeriodPage
-		if last {
-			b.WriteString("\n]}\n")
-		}
-		_, err := b.WriteTo(w)
-		if err != nil || last {
-			return err
+		if !page.More {
+			_, _ = b.WriteString("\n]}\n")
+			return b.Flush()
 		}
 		q.Head = page.Head
 		q.From = page.Items[len(page.Items)-1].Index + 1

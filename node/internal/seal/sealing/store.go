@@ -2,6 +2,7 @@ package sealing
 
 import (
 	"context"
+	"slices"
 	"time"
 
 	"golang.org/x/mod/sumdb/tlog"
@@ -28,7 +29,8 @@ type Store interface {
 type queue interface {
 	// SealsDue returns companies of a home whose work has become due after since, those that have waited longest first.
 	SealsDue(ctx context.Context, home string, since time.Time, limit int) ([]Due, error)
-	// SealNext appends a company's next entries in one transaction, and reports whether there may be more.
+	// SealNext appends a company's next entries in one transaction, and reports whether there may be more. An
+	// amendment that has to wait (see seal.Recent) does not count as more, but keeps the company due.
 	SealNext(ctx context.Context, home, company string, k *seal.Keys) (appended int, more bool, err error)
 	// PostponeSeals delays a company's work, so that its failure does not hold up other companies.
 	PostponeSeals(ctx context.Context, home, company string, by time.Duration) error
@@ -36,10 +38,11 @@ type queue interface {
 
 type checkStore interface {
 	SealPeriods(ctx context.Context, home, company string) ([]seal.Period, error)
-	// SealRows returns rows from an index on. Only closings, reopenings and entries of these periods have their bodies.
+	// SealRows returns rows from an index on, up to limit or PageBytes. Only closings, reopenings and entries of these
+	// periods have their bodies.
 	SealRows(ctx context.Context, home, company string, from int64, periods []string, limit int) ([]seal.Row, error)
-	// Statements returns the rows of some employees in a period, ordered by employee and then by index.
-	Statements(ctx context.Context, home, company, period string, employees []string) ([]seal.Row, error)
+	// Statements returns a page of the rows of some employees in a period from an index on, and whether more may follow.
+	Statements(ctx context.Context, home, company, period string, employees []string, from int64) (rows []seal.Row, more bool, err error)
 	// SealedPeople returns, in order, the ids that are in the roster or have a day or a statement.
 	SealedPeople(ctx context.Context, home, company, after string, limit int) ([]string, error)
 	Evidence(ctx context.Context, home, company string, employees []string, from, to attendance.Date) (*seal.Evidence, error)
@@ -83,15 +86,19 @@ type Own struct {
 // These are the most entries in a Page, for a whole period and for one person.
 const (
 	PeriodPage = 64
-	// A person's page keeps only the latest entries. There can be many, because every punch after an early closing causes
+	// A person's file keeps only the latest entries. There can be many, because every punch after an early closing causes
 	// an amendment.
 	PersonPage = 50
 )
 
+// PageBytes ends a page of rows early: the row with which their stored size reaches it is the last. A full page of
+// ordinary statements is smaller.
+const PageBytes = 512 << 10
+
 // Query selects entries of a period.
 type Query struct {
 	Company, Period string
-	// Employee selects one person's statements and the reopenings, in one page.
+	// Employee selects one person's statements and the reopenings.
 	Employee string
 	// From and Head are set for every page after the first. From is the index at which the page starts. Head is the first
 	// page's Head, so that all proofs refer to the same tree.
@@ -107,4 +114,10 @@ type Page struct {
 	Items       []seal.Item
 	Consistency tlog.TreeProof
 	People      map[string]string // only for one person
+	More        bool              // another page may follow
+}
+
+// Small reports whether the page is a whole file, and short enough to be buffered.
+func (p *Page) Small() bool {
+	return !p.More && !slices.ContainsFunc(p.Items, func(it seal.Item) bool { return it.Packed() })
 }
