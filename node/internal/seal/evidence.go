@@ -55,12 +55,19 @@ const (
 
 // Statement fills in an entry whose period is set. It reports whether the person was employed or punched in the period.
 func (v *Evidence) Statement(e *LogEntry, t *attendance.Timeline) (active bool, err error) {
-	s := v.inputs(t, e.From, e.To)
+	s, punches := v.inputs(t, e.From, e.To)
 	e.Statement = s
 	e.SealedAt = v.At
 	h := e.hider()
 	h.hideKinds(s.Plan.Absences)
 	s.Name = h.hide(Name, v.Names[t.Employee])
+	// The fold comes before the punches are copied into the statement, so that a flood does not need memory for both at once.
+	days, err := e.fold(v.Rules, punches)
+	s.Punches = make([]Punch, len(punches))
+	for i := range punches {
+		s.Punches[i] = v.punch(t.Employee, punches[i])
+	}
+	slices.SortFunc(s.Punches, func(a, b Punch) int { return cmp.Or(a.At.Compare(b.At), bytes.Compare(a.ID[:], b.ID[:])) })
 	for i := range s.Punches {
 		p := &s.Punches[i]
 		p.SenderSubject = h.hide(Person, p.SenderSubject)
@@ -73,7 +80,7 @@ func (v *Evidence) Statement(e *LogEntry, t *attendance.Timeline) (active bool, 
 		c.Reason = h.hide(Reason, c.Reason)
 		c.DecisionReason = h.hide(Reason, c.DecisionReason)
 	}
-	days, err := e.fold(v.Rules)
+	s.Rules = s.Rules.withSites(s.ownSites())
 	s.Days = DaysOf(days)
 	s.Totals = hoursOf(days)
 	employed := t.Rostered && slices.ContainsFunc(days, func(d attendance.Day) bool { return d.Status != attendance.NotEmployed })
@@ -103,27 +110,24 @@ func (h hider) hideKinds(list []Absence) {
 	}
 }
 
-// inputs returns what the fold of some dates reads, in a fixed order and with nothing hidden yet.
-func (v *Evidence) inputs(t *attendance.Timeline, from, to attendance.Date) *Statement {
+// inputs returns what the fold of some dates reads: a statement without punches and with nothing hidden yet, and its punches.
+func (v *Evidence) inputs(t *attendance.Timeline, from, to attendance.Date) (*Statement, []attendance.Punch) {
 	s := &Statement{Employee: t.Employee, FoldVersion: attendance.FoldVersion, ZoneVersion: zone.Version(), Plan: planOf(t, from, to)}
 	s.Since, s.Until = v.Rules.Window(from, to)
 	s.Rules = v.rulesOf(s.Plan.Assignments, from, to)
 	wanted := relevant(t, s.Since, s.Until)
-	s.Punches = make([]Punch, 0, len(t.Punches))
-	for _, p := range t.Punches {
-		if wanted[p.ID] {
-			s.Punches = append(s.Punches, v.punch(t.Employee, p))
-		}
+	unwanted := func(p attendance.Punch) bool { return !wanted[p.ID] }
+	punches := t.Punches
+	if slices.ContainsFunc(punches, unwanted) {
+		punches = slices.DeleteFunc(slices.Clone(punches), unwanted)
 	}
 	for i := range t.Corrections {
 		if c := &t.Corrections[i]; wanted[c.ID] {
 			s.Corrections = append(s.Corrections, v.Correction(t.Employee, c))
 		}
 	}
-	slices.SortFunc(s.Punches, func(a, b Punch) int { return cmp.Or(a.At.Compare(b.At), bytes.Compare(a.ID[:], b.ID[:])) })
 	slices.SortFunc(s.Corrections, func(a, b Correction) int { return cmp.Or(a.MadeAt.Compare(b.MadeAt), bytes.Compare(a.ID[:], b.ID[:])) })
-	s.Rules = s.Rules.withSites(s.ownSites())
-	return s
+	return s, punches
 }
 
 // punch converts a punch for a statement. It drops the phone's location, which affects no hours and which an inspector must

@@ -146,18 +146,15 @@ func DaysOf(days []attendance.Day) (list []Day) {
 	return list
 }
 
-// fold derives the days from the statement alone, as they were at its sealing.
-func (e *LogEntry) fold(rules *attendance.Rules) (_ []attendance.Day, err error) {
+// fold derives the days from the statement and its punches alone, as they were at its sealing.
+func (e *LogEntry) fold(rules *attendance.Rules, punches []attendance.Punch) (_ []attendance.Day, err error) {
 	s := e.Statement
 	t := attendance.Timeline{
-		Company: e.Company, Employee: s.Employee, From: e.From, To: e.To, Punches: make([]attendance.Punch, len(s.Punches)), Rostered: s.Plan.Rostered,
+		Company: e.Company, Employee: s.Employee, From: e.From, To: e.To, Punches: punches, Rostered: s.Plan.Rostered,
 		Employments: s.Plan.Employments, Assignments: s.Plan.Assignments, Postings: s.Plan.Postings,
 	}
 	if s.Plan.Zone != "" {
 		t.Location, err = zone.Load(s.Plan.Zone)
-	}
-	for i := range s.Punches {
-		t.Punches[i] = s.Punches[i].Punch
 	}
 	for i := range s.Corrections {
 		t.Corrections = append(t.Corrections, s.Corrections[i].Correction)
@@ -203,7 +200,11 @@ func (e *LogEntry) recompute() error {
 	rules, err := attendance.NewRules(attendance.RuleSet{Settings: s.Rules.Settings, Schedules: s.Rules.Schedules, Holidays: s.Rules.Holidays})
 	var days []attendance.Day
 	if err == nil {
-		days, err = e.fold(rules)
+		punches := make([]attendance.Punch, len(s.Punches))
+		for i := range s.Punches {
+			punches[i] = s.Punches[i].Punch
+		}
+		days, err = e.fold(rules, punches)
 	}
 	if err != nil {
 		return fmt.Errorf("%w: this release cannot use their rules: %w", ErrNotRecomputed, err)
