@@ -1,8 +1,6 @@
 // Reads a person's sealed file, and compares its latest statement with what the phone has seen.
 
-import { isoDate } from "../../src/time.js";
 import type { Schemas } from "../lib/api";
-import { addDays } from "../lib/format";
 import { type Head, hashText, includes } from "./proof";
 
 export type File = Schemas["SealedFile"];
@@ -10,6 +8,18 @@ export type Period = Schemas["OwnSeal"];
 export type Receipt = Schemas["Receipt"];
 export type Punch = { id: string; kind: string; at: string };
 export type Entry = Schemas["SealedEntry"] & { index: number; item: Schemas["SealedItem"] };
+
+const dateFormats = new Map<string, Intl.DateTimeFormat>();
+
+/** Returns the date in a zone, as 2026-11-28. The page's own formats are of no use here, because they need a browser. */
+export function isoDate(at: number, timeZone: string): string {
+  const format =
+    dateFormats.get(timeZone) ?? new Intl.DateTimeFormat("en-CA", { timeZone, year: "numeric", month: "2-digit", day: "2-digit" });
+  dateFormats.set(timeZone, format);
+  return format.format(at);
+}
+
+const day = 86_400_000;
 
 export const entriesOf = (file?: File): Entry[] =>
   (file?.entries ?? []).flatMap((item) => (item.text ? [{ ...JSON.parse(item.text), index: item.index, item }] : []));
@@ -81,7 +91,7 @@ export function compare(period: Period, file: File, seen: { receipts: Receipt[];
     const at = Date.parse(punch.at);
     const date = isoDate(at, zone);
     const inside = period.from <= date && date <= period.to;
-    if (!inside && !(date >= addDays(period.from, -1) && Date.parse(since) <= at && at < Date.parse(until))) continue;
+    if (!inside && !(date >= isoDate(Date.parse(period.from) - day, "UTC") && Date.parse(since) <= at && at < Date.parse(until))) continue;
     const match = sealed.get(punch.id);
     if (match?.kind === punch.kind && Date.parse(match.at) === at) {
       if (inside && (punch.recorded || seen.own.includes(punch.id))) result.found.push(punch.id);

@@ -6,9 +6,10 @@ import { useEffect, useState } from "preact/hooks";
 import { speak } from "../../src/messages.js";
 import { latestOf } from "./file";
 import { StatementDialog } from "./statement";
+import { type Page, reviewStored, update } from "./storage";
 import { t } from "./texts";
 import { Evidence, periodName, Verdict } from "./verdict";
-import { acceptKeys, isAlarming, type Page, type Report, review, startOver } from "./witness";
+import { acceptKeys, isAlarming, type Report, type Review, startOver } from "./witness";
 import "./record.css";
 
 const shownAtFirst = 3;
@@ -51,11 +52,11 @@ function Row({ report, on }: { report: Report; on: Actions }): VNode {
 }
 
 function Records({ page, body, outside }: { page: Page; body: HTMLElement; outside: HTMLElement }): VNode | null {
-  const [result, setResult] = useState<Awaited<ReturnType<typeof review>>>();
+  const [result, setResult] = useState<Pick<Review, "available" | "reports">>();
   const [shown, setShown] = useState<string>();
   const [all, setAll] = useState(false);
   const load = async (wanted?: string): Promise<void> => {
-    const next = await review(page, wanted).catch(() => ({ available: false, reports: [] }));
+    const next = await reviewStored(page, wanted).catch(() => ({ available: false, reports: [] }));
     if (!outside.isConnected) return;
     // Nobody would see an alarm below two weeks of days.
     if (next.reports.some(isAlarming) && body.previousElementSibling?.id === "sheet") body.previousElementSibling.before(body);
@@ -75,8 +76,8 @@ function Records({ page, body, outside }: { page: Page; body: HTMLElement; outsi
   const listed = reports.filter((report, i) => all || i < shownAtFirst || isAlarming(report) || report.evidence.length);
   const actions = (report: Report): Actions => ({
     show: () => (report.status === "verified" ? setShown(report.period.period) : load(report.period.period)),
-    startOver: () => startOver(page, report).then(() => load()),
-    acceptKeys: () => acceptKeys(page, report.newKeys ?? []).then(() => load()),
+    startOver: () => update(page, (stored) => startOver(stored, report, page.now())).then(() => load()),
+    acceptKeys: () => update(page, (stored) => acceptKeys(stored, report.newKeys ?? [])).then(() => load()),
   });
   return (
     <section class="record" aria-labelledby="records-title">

@@ -8,9 +8,10 @@ import type { Schemas } from "../lib/api";
 import { clock, date, duration } from "../lib/format";
 import { kindName } from "../requests/kinds";
 import { download, type Entry, entriesOf, type File, latestOf, reveal } from "./file";
+import type { Page } from "./storage";
 import { t } from "./texts";
 import { Keys, periodName, punchText, Verdict, when } from "./verdict";
-import type { Page, Report } from "./witness";
+import type { Report } from "./witness";
 
 type Statement = Schemas["SealedStatement"];
 type Sealed = { entry: Entry; statement: Statement; file: File };

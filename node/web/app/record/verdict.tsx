@@ -4,8 +4,9 @@ import type { VNode } from "preact";
 import { t as shared } from "../../src/messages.js";
 import { addDays, date, dateRange, dateTime } from "../lib/format";
 import { download, type Finding, latestOf, type Period, type Punch } from "./file";
+import { zoneOf } from "./storage";
 import { t } from "./texts";
-import { isAlarming, type Report, zoneOf } from "./witness";
+import { isAlarming, type Report } from "./witness";
 
 export const when = (at: string | number): string => dateTime(at, zoneOf());
 

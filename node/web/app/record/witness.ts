@@ -1,20 +1,41 @@
 // The phone as a witness. It remembers each company's keys and latest checkpoint, and each person's latest verified file of
 // a period. It replaces them only by what extends them, or when the person agrees to start over.
+//
+// The entry point is review. This module needs WebCrypto, but no DOM and no storage, so that tests can run it in Node.js.
+// storage.ts connects it to the page.
 
-import * as store from "../../src/store.js";
-import { isoDate } from "../../src/time.js";
 import type { Schemas } from "../lib/api";
-import { type Comparison, compare, continues, entriesOf, type File, isProven, latestOf, type Period, type Receipt } from "./file";
+import { type Comparison, compare, continues, entriesOf, type File, isoDate, isProven, latestOf, type Period, type Receipt } from "./file";
 import { canVerify, extendsTree, type Head, openCheckpoint } from "./proof";
 
-/** This folder is bundled apart from the page, which hands over whatever depends on its state. */
-export interface Page {
+export interface Phone {
   company: string;
   employee: string;
-  /** By the service's clock, so that it compares with the time of a restore. */
+  /** The person's time zone, such as Europe/Berlin. */
+  zone: string;
+  /** Milliseconds by the service's clock, so that they compare with the time of a restore. */
   now(): number;
-  newID(now: number): string;
-  send(call: { method?: string; path: string; body?: object; wait?: number }): Promise<{ status: number; data: unknown }>;
+  /** Reads a path of the API as the person. data is the parsed body, also of a refusal. It rejects if there is no response. */
+  get(path: string): Promise<{ status: number; data: unknown }>;
+}
+
+/** What a phone has stored, as plain JSON. A new phone has only the receipts of its punches. */
+export interface Stored {
+  receipts: Receipt[];
+  trust?: Trust;
+  kept?: Kept[];
+}
+
+export interface Review {
+  /** Whether the service listed the periods. */
+  available: boolean;
+  /** A report for each period, the latest first. */
+  reports: Report[];
+  /** The reasons of all alarms, for programmers. It is empty if the phone raises none. */
+  alarms: { period: string; why: string }[];
+  stored: Stored;
+  /** The ids of receipts that a verified statement covers. The phone may drop them once it has saved `stored`. */
+  covered: string[];
 }
 
 interface Trust {
@@ -27,7 +48,7 @@ export interface Copy {
   checked: number;
 }
 
-interface Kept {
+export interface Kept {
   period: Period;
   last?: Copy;
   /** Earlier files that the service has contradicted. */
@@ -51,40 +72,20 @@ export interface Report extends Kept, Partial<Comparison> {
 }
 
 interface State {
-  page: Page;
+  phone: Phone;
   trust: Trust;
   kept: Map<string, Kept>;
   receipts: Receipt[];
+  covered: string[];
   restoredFrom?: string;
 }
 
-const trustName = ({ company }: Page): string => `seals ${company}`;
-const keptName = ({ company, employee }: Page): string => `records ${company} ${employee}`; // src/session.js removes it
-
-export const zoneOf = (): string => store.read("zone") ?? Intl.DateTimeFormat().resolvedOptions().timeZone;
-
-export const isAlarming = (r: Report): boolean => Boolean(r.alarm || r.newKeys || r.findings?.some(({ what }) => what !== "late"));
-
-/** Works on the stored state, in one tab at a time. */
-function withState<T>(page: Page, work: (state: State) => Promise<T>): Promise<T> {
-  const run = async (): Promise<T> => {
-    const recent = await store.punches("person", [page.company, page.employee]);
-    const punches: { receipt?: Receipt }[] = [...recent, ...(await store.punches("state", ["archived", page.company]))];
-    return work({
-      page,
-      trust: (await store.readList(trustName(page))) ?? { keys: [] },
-      kept: (await store.readList(keptName(page))) ?? new Map(),
-      receipts: punches.flatMap(({ receipt }) => (receipt?.employee === page.employee ? [receipt] : [])),
-    });
-  };
-  return navigator.locks ? navigator.locks.request("punchclock-records", run) : run();
+function reasons({ alarm, newKeys, findings = [] }: Report): string[] {
+  const punches = findings.filter(({ what }) => what !== "late").map(({ what, punch }) => `${what}: ${punch.id} ${punch.kind} ${punch.at}`);
+  return [alarm, newKeys && `newKey: ${newKeys}`, ...punches].filter((why) => why !== undefined);
 }
 
-/** A response that arrives after a sign-out must not bring the person's statements back. */
-async function save({ page, trust, kept }: State): Promise<boolean> {
-  if (store.read("person") !== `${page.company} ${page.employee}`) return false;
-  return (await store.writeList(keptName(page), kept)) && store.writeList(trustName(page), trust);
-}
+export const isAlarming = (report: Report): boolean => reasons(report).length > 0;
 
 function lose({ restoredFrom }: State, checked: number, alarm: Report["alarm"]): Partial<Report> {
   return { alarm, lost: { checked, backup: restoredFrom && checked > Date.parse(restoredFrom) ? restoredFrom : undefined } };
@@ -102,11 +103,11 @@ function refused(state: State, period: Period, { code, detail }: Schemas["Proble
 
 /** Checks a file's proofs, and the file against what the phone remembers. It throws if the file is malformed. */
 async function verify(state: State, { period, last }: Kept, file: File): Promise<Partial<Report>> {
-  const { page, trust } = state;
-  const { signers, ...head } = await openCheckpoint(file.checkpoint, page.company, [...trust.keys, ...file.keys]);
+  const { phone, trust } = state;
+  const { signers, ...head } = await openCheckpoint(file.checkpoint, phone.company, [...trust.keys, ...file.keys]);
   if (file.entries.some(({ absent }) => absent)) return { alarm: "damaged" };
   const isLatest = (latestOf(file)?.index ?? -1) >= (period.entry ?? -1);
-  if (!signers.length || !isLatest || !(await isProven(file, head, page, period))) return { alarm: "invalid" };
+  if (!signers.length || !isLatest || !(await isProven(file, head, phone, period))) return { alarm: "invalid" };
   const trusted = !trust.keys.length || signers.some((key) => trust.keys.includes(key));
   const result: Partial<Report> = { file, head, keys: signers, newKeys: trusted ? undefined : signers };
   if (trust.head && !(await extendsTree(head, trust.head, file.consistency ?? [])))
@@ -118,20 +119,20 @@ async function verify(state: State, { period, last }: Kept, file: File): Promise
 
 function compareWith(state: State, { period, last, evidence, own }: Kept, file: File): Comparison | undefined {
   const files = [...evidence, ...(last ? [last] : [])].map((copy) => copy.file);
-  if (latestOf(file)) return compare(period, file, { receipts: state.receipts, own, files }, zoneOf());
+  if (latestOf(file)) return compare(period, file, { receipts: state.receipts, own, files }, state.phone.zone);
   if (period.state !== "sealed") return undefined;
   // Someone's last night shift may end in a period in which they have no day.
   const others = [...state.kept.values()].flatMap((kept) => latestOf(kept.last?.file)?.statement?.punches ?? []);
   const receipts = state.receipts.filter(({ id }) => !others.some((punch) => punch.id === id));
-  return compare(period, file, { receipts, own, files: [] }, zoneOf());
+  return compare(period, file, { receipts, own, files: [] }, state.phone.zone);
 }
 
-/** Stores a verified file, and only then lets go of the receipts that it covers. */
-async function remember(state: State, report: Report, file: File, head: Head): Promise<void> {
-  const { page, trust } = state;
+/** Keeps a verified file, and notes the receipts that it covers. */
+function remember(state: State, report: Report, file: File, head: Head): void {
+  const { phone, trust } = state;
   const { period, last, found = [], findings = [] } = report;
   trust.keys = [...new Set([...trust.keys, ...(report.keys ?? [])])];
-  if (trust.head?.size !== head.size) trust.head = { ...head, firstSeen: page.now() };
+  if (trust.head?.size !== head.size) trust.head = { ...head, firstSeen: phone.now() };
   const before = latestOf(last?.file);
   const isContradicted = findings.some(({ punch }) =>
     before?.statement?.punches.some(
@@ -139,12 +140,10 @@ async function remember(state: State, report: Report, file: File, head: Head): P
     ),
   );
   if (last && isContradicted) report.evidence = [...report.evidence, last];
-  report.last = { file, checked: page.now() };
+  report.last = { file, checked: phone.now() };
   report.own = [...new Set([...report.own, ...found])];
   state.kept.set(period.period, { period, last: report.last, evidence: report.evidence, own: report.own });
-  if (!(await save(state)) || period.state !== "sealed") return;
-  await store.change(found, (punch: object) => ({ ...punch, verified: true }));
-  await store.forget("archived", page.company, Infinity, ((punch: { verified?: boolean }) => punch.verified) as () => boolean);
+  if (period.state === "sealed") state.covered.push(...found);
 }
 
 /** What the phone knows of a period without asking. */
@@ -159,7 +158,7 @@ async function check(state: State, period: Period): Promise<Report> {
   const { last, evidence, own } = known;
   const kept: Kept = { period, last, evidence, own };
   const path = `/v1/me/statements/${encodeURIComponent(period.period)}?since=${state.trust.head?.size ?? 0}`;
-  const response = await state.page.send({ path }).catch(() => undefined);
+  const response = await state.phone.get(path).catch(() => undefined);
   if (response?.status !== 200) {
     const result: Partial<Report> = response ? refused(state, period, response.data as Schemas["Problem"]) : { status: "unavailable" };
     return { ...(result.status ? known : kept), ...result };
@@ -174,7 +173,7 @@ async function check(state: State, period: Period): Promise<Report> {
   } catch {
     return { ...kept, alarm: "invalid" };
   }
-  if (report.status === "verified" && report.head) await remember(state, report, file, report.head);
+  if (report.status === "verified" && report.head) remember(state, report, file, report.head);
   return report;
 }
 
@@ -182,7 +181,7 @@ async function check(state: State, period: Period): Promise<Report> {
 function isDue(state: State, { period, last, own, evidence }: Report): boolean {
   if (!last && evidence.length) return true;
   if (last && (latestOf(last.file)?.index !== period.entry || state.kept.get(period.period)?.period.state !== period.state)) return true;
-  const zone = zoneOf();
+  const zone = state.phone.zone;
   const isInside = (date: string): boolean => period.from <= date && date <= period.to;
   return state.receipts.some(({ id, punched_at: at }) => !own.includes(id) && isInside(isoDate(Date.parse(at), zone)));
 }
@@ -191,49 +190,55 @@ function isDue(state: State, { period, last, own, evidence }: Report): boolean {
  * Lists the periods, the latest first. It fetches the latest sealed one, which proves the tree, and those that are due or
  * wanted, so that years of periods do not cost a request each.
  */
-export function review(page: Page, wanted?: string): Promise<{ available: boolean; reports: Report[] }> {
-  return withState(page, async (state) => {
-    const response = await page.send({ path: "/v1/me/statements" }).catch(() => undefined);
-    const list = response?.status === 200 ? (response.data as Schemas["OwnSeals"]) : undefined;
-    state.restoredFrom = list?.restored_from;
-    const periods = [...(list?.periods ?? [])];
-    for (const { period } of state.kept.values()) {
-      const { from, to } = period;
-      if (!periods.some((p) => p.period === period.period))
-        periods.push(list ? { period: period.period, from, to, state: "open" } : period);
-    }
-    const reports = periods.sort((a, b) => a.from.localeCompare(b.from)).map((period) => recall(state, period));
-    const hasFile = ({ period, last }: Report): boolean =>
-      period.state !== "sealing" && (period.state === "sealed" || period.entry !== undefined || Boolean(last));
-    const latest = reports.findLast(hasFile);
-    for (const [i, report] of reports.entries()) {
-      if (!list || !hasFile(report) || !(report === latest || report.period.period === wanted || isDue(state, report))) continue;
-      reports[i] = await check(state, report.period);
-      if (reports[i].status === "unavailable") break; // a busy service is there for punches
-    }
-    // Earlier checks say nothing about a tree that was replaced.
-    const isReplaced = reports.some(({ alarm }) => alarm === "tree");
-    for (const [i, report] of reports.entries()) if (isReplaced && report.status === "kept") reports[i] = await check(state, report.period);
-    return { available: Boolean(list), reports: reports.reverse() };
-  });
+export async function review(phone: Phone, before: Stored, wanted?: string): Promise<Review> {
+  const state: State = {
+    phone,
+    trust: { keys: [], ...before.trust },
+    kept: new Map(before.kept?.map((kept) => [kept.period.period, kept])),
+    receipts: before.receipts,
+    covered: [],
+  };
+  const response = await phone.get("/v1/me/statements").catch(() => undefined);
+  const list = response?.status === 200 ? (response.data as Schemas["OwnSeals"]) : undefined;
+  state.restoredFrom = list?.restored_from;
+  const periods = [...(list?.periods ?? [])];
+  for (const { period } of state.kept.values()) {
+    const { from, to } = period;
+    if (!periods.some((p) => p.period === period.period)) periods.push(list ? { period: period.period, from, to, state: "open" } : period);
+  }
+  const reports = periods.sort((a, b) => a.from.localeCompare(b.from)).map((period) => recall(state, period));
+  const hasFile = ({ period, last }: Report): boolean =>
+    period.state !== "sealing" && (period.state === "sealed" || period.entry !== undefined || Boolean(last));
+  const latest = reports.findLast(hasFile);
+  for (const [i, report] of reports.entries()) {
+    if (!list || !hasFile(report) || !(report === latest || report.period.period === wanted || isDue(state, report))) continue;
+    reports[i] = await check(state, report.period);
+    if (reports[i].status === "unavailable") break; // a busy service is there for punches
+  }
+  // Earlier checks say nothing about a tree that was replaced.
+  const isReplaced = reports.some(({ alarm }) => alarm === "tree");
+  for (const [i, report] of reports.entries()) if (isReplaced && report.status === "kept") reports[i] = await check(state, report.period);
+  return {
+    available: Boolean(list),
+    reports: reports.reverse(),
+    alarms: reports.flatMap((report) => reasons(report).map((why) => ({ period: report.period.period, why }))),
+    stored: { receipts: state.receipts, trust: state.trust, kept: [...state.kept.values()] },
+    covered: state.covered,
+  };
 }
 
-export function acceptKeys(page: Page, keys: string[]): Promise<boolean> {
-  return withState(page, (state) => {
-    state.trust.keys = [...new Set([...state.trust.keys, ...keys])];
-    return save(state);
-  });
+/** Trusts the keys that the person was asked about. */
+export function acceptKeys(stored: Stored, keys: string[]): Stored {
+  return { ...stored, trust: { ...stored.trust, keys: [...new Set([...(stored.trust?.keys ?? []), ...keys])] } };
 }
 
 /** Continues from the tree that the person was warned about. The files of the old one become evidence. */
-export function startOver(page: Page, { alarm, head, period }: Report): Promise<boolean> {
-  return withState(page, (state) => {
-    if (alarm === "tree") state.trust.head = head && { ...head, firstSeen: page.now() };
-    for (const kept of state.kept.values()) {
-      if (!kept.last || (alarm !== "tree" && kept.period.period !== period.period)) continue;
-      if (latestOf(kept.last.file)) kept.evidence.push(kept.last);
-      kept.last = undefined;
-    }
-    return save(state);
+export function startOver(stored: Stored, { alarm, head, period }: Report, now: number): Stored {
+  const trust: Trust = { keys: [], ...stored.trust };
+  if (alarm === "tree") trust.head = head && { ...head, firstSeen: now };
+  const kept = stored.kept?.map((old): Kept => {
+    if (!old.last || (alarm !== "tree" && old.period.period !== period.period)) return old;
+    return { ...old, last: undefined, evidence: latestOf(old.last.file) ? [...old.evidence, old.last] : old.evidence };
   });
+  return { ...stored, trust, kept };
 }
