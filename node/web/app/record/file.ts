@@ -19,7 +19,12 @@ export function isoDate(at: number, timeZone: string): string {
   return format.format(at);
 }
 
-const day = 86_400_000;
+export const day = 86_400_000;
+
+export const dateAfter = (date: string, days: number): string => isoDate(Date.parse(date) + days * day, "UTC");
+
+/** The shortest retention is 13 months, which have at least 393 days. One day less allows for time zones. */
+export const mayHaveExpired = (date: string, now: number): boolean => now - Date.parse(date) >= 392 * day;
 
 export const entriesOf = (file?: File): Entry[] =>
   (file?.entries ?? []).flatMap((item) => (item.text ? [{ ...JSON.parse(item.text), index: item.index, item }] : []));
@@ -30,19 +35,30 @@ export const latestOf = (file?: File): Entry | undefined => entriesOf(file).find
 export const reveal = ({ item }: Entry, reference?: string): string | undefined =>
   reference ? item.disclosures?.[Number(reference.slice(1))]?.value : undefined;
 
+/** Reports whether each value that comes with an entry is the one that was sealed. */
+export async function areDisclosuresTrue({ item, hidden = [] }: Entry): Promise<boolean> {
+  for (const [n, d] of (item.disclosures ?? []).entries()) {
+    // A line break in the first two parts would let the same text be cut differently.
+    if (d && ((d.of + d.salt).includes("\n") || (await hashText(`${d.of}\n${d.salt}\n${d.value}`)) !== hidden[n])) return false;
+  }
+  return true;
+}
+
+/** A person's own file withholds nothing, and erasure and retention remove only whole statements. */
+export const disclosesAll = (file: File): boolean =>
+  entriesOf(file).every(({ item, hidden = [] }) => hidden.every((_, n) => item.disclosures?.[n]));
+
 /** Reports whether every entry is in the tree, and is of this person and period. */
 export async function isProven(file: File, head: Head, who: { company: string; employee: string }, period: Period): Promise<boolean> {
   const entries = entriesOf(file);
   if (entries.length < file.entries.length || file.period !== period.period || file.employee !== who.employee) return false;
-  for (const [i, { item, index, hidden = [], statement, ...entry }] of entries.entries()) {
+  for (const [i, entry] of entries.entries()) {
+    const { item, index, statement } = entry;
     const expected =
       entry.company === who.company && entry.period === period.period && entry.from === period.from && entry.to === period.to;
     if (!expected || (statement && statement.employee !== who.employee) || index <= (entries[i - 1]?.index ?? -1)) return false;
     if (!(await includes(head, index, item.text ?? "", item.proof ?? []))) return false;
-    for (const [n, d] of (item.disclosures ?? []).entries()) {
-      // A line break in the first two parts would let the same text be cut differently.
-      if (d && ((d.of + d.salt).includes("\n") || (await hashText(`${d.of}\n${d.salt}\n${d.value}`)) !== hidden[n])) return false;
-    }
+    if (!(await areDisclosuresTrue(entry))) return false;
   }
   return true;
 }
@@ -50,15 +66,21 @@ export async function isProven(file: File, head: Head, who: { company: string; e
 /** A file has only this many of the person's latest entries. */
 const mostEntries = 50;
 
-/** Reports whether a file still has the statement of an older one. */
-export function continues(file: File, old?: File): boolean {
-  const before = latestOf(old)?.item;
-  if (!before || (file.entries.length >= mostEntries && (file.entries[0]?.index ?? 0) > before.index)) return true;
-  return file.entries.some(({ index, text }) => index === before.index && text === before.text);
+/** Returns the entries of an older file that none of some files has. */
+export const lacking = (files: File[], old: File): File["entries"] =>
+  old.entries.filter((was) => !files.some(({ entries }) => entries.some(({ index, text }) => index === was.index && text === was.text)));
+
+/** Reports whether a file still has every entry of an older one, as far as it reaches back. */
+export function continues(file: File, old: File): boolean {
+  const first = file.entries.length >= mostEntries ? (file.entries[0]?.index ?? 0) : 0;
+  return lacking([file], old).every(({ index }) => index < first);
 }
 
+/** The other findings have an ordinary explanation. */
+export const isFault = ({ what }: Finding): boolean => what === "missing" || what === "vanished" || what === "differs";
+
 export interface Finding {
-  what: "missing" | "vanished" | "differs" | "late";
+  what: "missing" | "vanished" | "differs" | "late" | "reassigned" | "adjacent";
   punch: Punch;
   sealed?: Punch;
 }
@@ -76,14 +98,19 @@ const commitMargin = 60_000;
  * Every punch belongs to the period of its calendar date, so none falls between two. Punches of the day before and of later
  * days are compared too, because a night shift needs them, but their own period counts them.
  */
-export function compare(period: Period, file: File, seen: { receipts: Receipt[]; own: string[]; files: File[] }, zone: string): Comparison {
+export function compare(
+  period: Period,
+  file: File,
+  seen: { receipts: Receipt[]; own: string[]; files: File[]; now: number },
+  zone: string,
+): Comparison {
   const entry = latestOf(file);
   const { punches = [], since = "", until = "" } = entry?.statement ?? {};
   const sealed = new Map(punches.map((punch) => [punch.id, punch]));
   const sealedAt = Date.parse(entry?.sealed_at ?? period.sealed_at ?? "");
   const earlier = [...seen.files, file].flatMap(entriesOf).flatMap(({ statement }) => statement?.punches ?? []);
   // The oldest word on a punch counts, or an alteration would pass once it has been sealed twice.
-  const witnessed = new Map<string, Punch & { recorded?: string }>(earlier.reverse().map((punch) => [punch.id, punch]));
+  const witnessed = new Map<string, Punch & { recorded?: string; badge?: string }>(earlier.reverse().map((punch) => [punch.id, punch]));
   const wasSealed = new Set(witnessed.keys());
   for (const { id, kind, punched_at: at, recorded_at: recorded } of seen.receipts) witnessed.set(id, { id, kind, at, recorded });
   const result: Comparison = { found: [], findings: [] };
@@ -91,11 +118,16 @@ export function compare(period: Period, file: File, seen: { receipts: Receipt[];
     const at = Date.parse(punch.at);
     const date = isoDate(at, zone);
     const inside = period.from <= date && date <= period.to;
-    if (!inside && !(date >= isoDate(Date.parse(period.from) - day, "UTC") && Date.parse(since) <= at && at < Date.parse(until))) continue;
+    if (!inside && !(date >= dateAfter(period.from, -1) && Date.parse(since) <= at && at < Date.parse(until))) continue;
     const match = sealed.get(punch.id);
+    const isOwn = Boolean(punch.recorded) || seen.own.includes(punch.id);
+    // Retention may have removed the period before this one.
+    if (!match && date < period.from && mayHaveExpired(date, seen.now)) continue;
     if (match?.kind === punch.kind && Date.parse(match.at) === at) {
-      if (inside && (punch.recorded || seen.own.includes(punch.id))) result.found.push(punch.id);
+      if (inside && isOwn) result.found.push(punch.id);
     } else if (match) result.findings.push({ what: "differs", punch, sealed: match });
+    // A badge's punches count for whoever held it, and a handover can be recorded long afterwards.
+    else if (punch.badge && !isOwn) result.findings.push({ what: "reassigned", punch });
     else if (wasSealed.has(punch.id)) result.findings.push({ what: "vanished", punch });
     else if (!(Date.parse(punch.recorded ?? "") >= sealedAt - commitMargin)) result.findings.push({ what: "missing", punch });
     else if (inside) result.findings.push({ what: "late", punch });

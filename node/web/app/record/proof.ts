@@ -10,8 +10,14 @@ const utf8 = (text: string): Uint8Array => new TextEncoder().encode(text);
 const decode = (text: string): Uint8Array<ArrayBuffer> => Uint8Array.from(atob(text), (c) => c.charCodeAt(0));
 const hex = (bytes: Uint8Array): string => Array.from(bytes, (byte) => byte.toString(16).padStart(2, "0")).join("");
 
-async function digest(...parts: Iterable<number>[]): Promise<string> {
-  const sum = await crypto.subtle.digest("SHA-256", Uint8Array.from(parts.flatMap((part) => [...part])));
+async function digest(...parts: ArrayLike<number>[]): Promise<string> {
+  const joined = new Uint8Array(parts.reduce((sum, { length }) => sum + length, 0));
+  let offset = 0;
+  for (const part of parts) {
+    joined.set(part, offset);
+    offset += part.length;
+  }
+  const sum = await crypto.subtle.digest("SHA-256", joined);
   return btoa(String.fromCharCode(...new Uint8Array(sum)));
 }
 
@@ -33,6 +39,14 @@ export async function canVerify(): Promise<boolean> {
   }
 }
 
+/** Reads a public key. Its id is a hash of the rest, so a mistyped key returns nothing. */
+export async function parseKey(key: string): Promise<{ name?: string; id?: string; bytes: Uint8Array<ArrayBuffer> } | undefined> {
+  const [, name, id, encoded = ""] = /^([^+\s]+)\+([0-9a-f]{8})\+([A-Za-z0-9+/]{44})$/.exec(key) ?? [];
+  const raw = decode(encoded);
+  if (raw[0] !== 1 || hex(decode(await digest(utf8(`${name}\n`), raw)).slice(0, 4)) !== id) return undefined;
+  return { name, id, bytes: raw.slice(1) };
+}
+
 /** Returns the head of a company's checkpoint, and those of the keys that have signed it. */
 export async function openCheckpoint(note: string, company: string, keys: string[]): Promise<Head & { signers: string[] }> {
   const end = note.lastIndexOf("\n\n") + 1;
@@ -49,11 +63,10 @@ export async function openCheckpoint(note: string, company: string, keys: string
     });
   const signers: string[] = [];
   for (const key of new Set(keys)) {
-    const [, name, id, encoded = ""] = /^([^+\s]+)\+([0-9a-f]{8})\+(\S+)$/.exec(key) ?? [];
-    const signature = signatures.find((s) => s.name === name && hex(s.bytes.slice(0, 4)) === id);
-    const raw = decode(encoded);
-    if (!signature || raw[0] !== 1 || hex(decode(await digest(utf8(`${name}\n`), raw)).slice(0, 4)) !== id) continue;
-    const imported = await crypto.subtle.importKey("raw", raw.slice(1), "Ed25519", false, ["verify"]);
+    const parsed = await parseKey(key);
+    const signature = signatures.find((s) => s.name === parsed?.name && hex(s.bytes.slice(0, 4)) === parsed?.id);
+    if (!parsed || !signature) continue;
+    const imported = await crypto.subtle.importKey("raw", parsed.bytes, "Ed25519", false, ["verify"]);
     if (!(await crypto.subtle.verify("Ed25519", imported, signature.bytes.slice(4), utf8(text).slice()))) throw new Error("bad signature");
     signers.push(key);
   }
@@ -79,9 +92,12 @@ async function climb(node: number, last: number, hash: string, path: string[]): 
   return last === 0 ? { root, prefix } : undefined;
 }
 
-export async function includes(head: Head, index: number, text: string, proof: string[]): Promise<boolean> {
+export const includes = async (head: Head, index: number, text: string, proof: string[]): Promise<boolean> =>
+  includesHash(head, index, await digest([0], utf8(text)), proof);
+
+export async function includesHash(head: Head, index: number, hash: string, proof: string[]): Promise<boolean> {
   if (!Number.isInteger(index) || index < 0 || index >= head.size) return false;
-  return (await climb(index, head.size - 1, await digest([0], utf8(text)), proof))?.root === head.root;
+  return (await climb(index, head.size - 1, hash, proof))?.root === head.root;
 }
 
 export async function extendsTree(head: Head, old: Head, proof: string[]): Promise<boolean> {

@@ -14,6 +14,9 @@ import "./record.css";
 
 const shownAtFirst = 3;
 
+/** An amendment stays in view until the person confirms it. */
+const needsAttention = (report: Report): boolean => isAlarming(report) || Boolean(report.amended);
+
 interface Actions {
   show(): void;
   startOver(): void;
@@ -59,7 +62,7 @@ function Records({ page, body, outside }: { page: Page; body: HTMLElement; outsi
     const next = await reviewStored(page, wanted).catch(() => ({ available: false, reports: [] }));
     if (!outside.isConnected) return;
     // Nobody would see an alarm below two weeks of days.
-    if (next.reports.some(isAlarming) && body.previousElementSibling?.id === "sheet") body.previousElementSibling.before(body);
+    if (next.reports.some(needsAttention) && body.previousElementSibling?.id === "sheet") body.previousElementSibling.before(body);
     setResult(next);
     setShown(wanted);
   };
@@ -73,7 +76,7 @@ function Records({ page, body, outside }: { page: Page; body: HTMLElement; outsi
   if (!result) return <div aria-busy="true" />;
   const { available, reports } = result;
   if (available && !reports.length) return null;
-  const listed = reports.filter((report, i) => all || i < shownAtFirst || isAlarming(report) || report.evidence.length);
+  const listed = reports.filter((report, i) => all || i < shownAtFirst || needsAttention(report) || report.evidence.length);
   const actions = (report: Report): Actions => ({
     show: () => (report.status === "verified" ? setShown(report.period.period) : load(report.period.period)),
     startOver: () => update(page, (stored) => startOver(stored, report, page.now())).then(() => load()),

@@ -6,34 +6,20 @@ import { t as shared } from "../../src/messages.js";
 import { read } from "../../src/store.js";
 import type { Schemas } from "../lib/api";
 import { clock, date, duration } from "../lib/format";
-import { kindName } from "../requests/kinds";
 import { download, type Entry, entriesOf, type File, latestOf, reveal } from "./file";
 import type { Page } from "./storage";
 import { t } from "./texts";
 import { Keys, periodName, punchText, Verdict, when } from "./verdict";
 import type { Report } from "./witness";
+import { absences, figures } from "./wording";
 
 type Statement = Schemas["SealedStatement"];
 type Sealed = { entry: Entry; statement: Statement; file: File };
-
-const absences = (entry: Entry, hours: Schemas["SealedHours"]): [string, number][] =>
-  (hours.absences ?? []).map(({ kind, seconds }) => [kindName(reveal(entry, kind) ?? t("withheld")), seconds]);
 
 /** A session's times carry the offset of its date, so they need no zone. */
 const wallClock = (at: string): string => clock(at.slice(11, 16)).replaceAll(" ", "\u00a0");
 
 function Days({ entry, statement: { days, totals } }: Sealed): VNode {
-  const sums: [string, number | undefined][] = [
-    [t("rounded"), totals.worked_rounded === totals.worked ? 0 : totals.worked_rounded],
-    [t("target"), totals.target],
-    [t("breaks"), totals.break],
-    [t("deducted"), totals.automatic_break],
-    [t("overtime"), totals.overtime],
-    [t("holiday"), totals.holiday],
-    [t("holidayWorked"), totals.holiday_worked],
-    ...(totals.premiums ?? []).map(({ premium, seconds }): [string, number] => [premium, seconds]),
-    ...absences(entry, totals),
-  ];
   return (
     <table>
       <thead>
@@ -67,7 +53,7 @@ function Days({ entry, statement: { days, totals } }: Sealed): VNode {
         ))}
       </tbody>
       <tfoot>
-        {[[shared("total"), totals.worked] as const, ...sums.filter(([, seconds]) => seconds)].map(([name, seconds]) => (
+        {[[shared("total"), totals.worked] as const, ...figures(entry)].map(([name, seconds]) => (
           <tr key={name}>
             <th scope="row" colSpan={2}>
               <bdi>{name}</bdi>

@@ -47,7 +47,7 @@ export const update = (page: Page, edit: (stored: Stored) => Stored): Promise<bo
 /** Stores the verified files, and only then lets go of the receipts that they cover. */
 export function reviewStored(page: Page, wanted?: string): Promise<Review> {
   return withStored(page, async (stored) => {
-    const result = await review({ ...page, zone: zoneOf(), get: (path) => page.send({ path }) }, stored, wanted);
+    const result = await review({ ...page, zone: zoneOf(), deviceNow: Date.now, get: (path) => page.send({ path }) }, stored, wanted);
     if (result.reports.some(({ status }) => status === "verified") && (await save(page, result.stored))) {
       await store.change(result.covered, (punch: object) => ({ ...punch, verified: true }));
       await store.forget("archived", page.company, Infinity, ((punch: { verified?: boolean }) => punch.verified) as () => boolean);

@@ -2,11 +2,12 @@
 
 import type { VNode } from "preact";
 import { t as shared } from "../../src/messages.js";
-import { addDays, date, dateRange, dateTime } from "../lib/format";
-import { download, type Finding, latestOf, type Period, type Punch } from "./file";
+import { addDays, date, dateRange, dateTime, duration } from "../lib/format";
+import { download, type Finding, isFault, latestOf, type Period, type Punch } from "./file";
 import { zoneOf } from "./storage";
 import { t } from "./texts";
 import { isAlarming, type Report } from "./witness";
+import { amendmentLines, people, workedOf } from "./wording";
 
 export const when = (at: string | number): string => dateTime(at, zoneOf());
 
@@ -20,26 +21,29 @@ export function periodName({ from, to }: Period): string {
 const findingText = ({ what, punch, sealed }: Finding): string =>
   t(what, { punch: punchText(punch), sealed: sealed ? punchText(sealed) : "" });
 
-function warnings({ alarm, lost, newKeys, file, findings = [] }: Report): string[] {
-  const wrong = findings.filter(({ what }) => what !== "late");
+function warnings({ alarm, lost, newKeys, isRetired, file, findings = [] }: Report): string[] {
+  const wrong = findings.filter(isFault);
   const values = { date: lost ? when(lost.checked) : "", time: lost?.backup ? when(lost.backup) : "" };
   return [
     alarm && t(lost?.backup ? "restored" : alarm, values),
-    newKeys && t("newKey"),
+    newKeys && t(isRetired ? "retiredKey" : "newKey"),
     wrong.length > 0 && !latestOf(file) && t("noStatement"),
     ...wrong.map(findingText),
   ].filter((text) => typeof text === "string");
 }
 
 function success(report: Report): string | undefined {
-  const { status, file, found = [], findings = [], period } = report;
-  if (isAlarming(report) || !latestOf(file) || (status !== "verified" && status !== "kept")) return undefined;
+  const { status, file, found = [], findings = [], period, removed, edits = [] } = report;
+  if (removed || isAlarming(report) || !latestOf(file) || (status !== "verified" && status !== "kept")) return undefined;
+  // A cancelled punch is still in the record, but saying so would suggest that it counts.
+  if (edits.some(({ what }) => what === "cancelled")) return t("sound");
   if (!found.length) return t(findings.length ? "sound" : "noPunches");
   return t(findings.length ? "allBefore" : "all", { n: found.length, period: periodName(period) });
 }
 
 function remarks(report: Report): string[] {
   const { status, period, file, last, alarm, findings = [] } = report;
+  if (report.removed) return [t(report.removed), ...(latestOf(file) ? [t("startOverHint")] : [])];
   const isSealed = period.state === "sealed";
   return [
     status === "unverified" && t("unverified"),
@@ -47,12 +51,28 @@ function remarks(report: Report): string[] {
     (status === "kept" || status === "unavailable") && last && t("checked", { date: when(last.checked) }),
     !alarm && period.state !== "sealed" && t(period.state === "open" && period.entry === undefined ? "none" : period.state),
     isSealed && !isAlarming(report) && !latestOf(file) && t(period.entry === undefined ? "none" : "unchecked"),
-    ...findings.filter(({ what }) => what === "late").map(findingText),
+    ...findings.filter((finding) => !isFault(finding)).map(findingText),
   ].filter((text) => typeof text === "string");
 }
 
+/** Returns a headline and its details, or nothing if nobody has changed the record. */
+function changes({ file, amended, confirmed, edits = [] }: Report): string[] {
+  const counts = (["cancelled", "moved", "retyped", "added"] as const).flatMap((what) => {
+    const list = edits.filter((edit) => edit.what === what);
+    const seconds = list.reduce((sum, { was, is }) => sum + Math.abs(Date.parse(is.at) - Date.parse(was.at)) / 1000, 0);
+    const who = people([...new Set(list.flatMap(({ by }) => by))], file?.people);
+    return list.length ? t(what, { n: list.length, who, length: duration(seconds) }) : [];
+  });
+  if (amended)
+    return [t(amended.before.index === confirmed ? "sinceConfirmed" : "sinceSealed"), ...amendmentLines(amended, file?.people), ...counts];
+  const latest = latestOf(file);
+  return latest && counts.length ? [t("corrected", { worked: duration(workedOf(latest)) }), ...counts] : [];
+}
+
 export function Verdict({ report }: { report: Report }): VNode {
-  const [bad, good] = [warnings(report), success(report)];
+  const bad = warnings(report);
+  const good = success(report);
+  const [headline, ...details] = changes(report);
   return (
     <>
       {bad.length > 0 && (
@@ -63,7 +83,15 @@ export function Verdict({ report }: { report: Report }): VNode {
           {report.newKeys && <Keys keys={report.newKeys} />}
         </div>
       )}
-      {good && <p class="record-good">{good}</p>}
+      {headline && (
+        <div class="record-changes">
+          <strong>{headline}</strong>
+          {details.map((text) => (
+            <p key={text}>{text}</p>
+          ))}
+        </div>
+      )}
+      {good && <p class={headline ? "record-soft" : "record-good"}>{good}</p>}
       {remarks(report).map((text) => (
         <p key={text} class="record-soft">
           {text}

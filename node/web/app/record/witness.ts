@@ -5,7 +5,26 @@
 // storage.ts connects it to the page.
 
 import type { Schemas } from "../lib/api";
-import { type Comparison, compare, continues, entriesOf, type File, isoDate, isProven, latestOf, type Period, type Receipt } from "./file";
+import { type Amendment, amendment, type Edit, editsOf } from "./changes";
+import {
+  type Comparison,
+  compare,
+  continues,
+  dateAfter,
+  day,
+  disclosesAll,
+  entriesOf,
+  type File,
+  isFault,
+  isoDate,
+  isProven,
+  lacking,
+  latestOf,
+  mayHaveExpired,
+  type Period,
+  type Receipt,
+} from "./file";
+import { doubted, type Keyring, learn } from "./keys";
 import { canVerify, extendsTree, type Head, openCheckpoint } from "./proof";
 
 export interface Phone {
@@ -15,6 +34,8 @@ export interface Phone {
   zone: string;
   /** Milliseconds by the service's clock, so that they compare with the time of a restore. */
   now(): number;
+  /** The device's own clock, which decides what is old enough to expire, because the service cannot set it. The default is now. */
+  deviceNow?(): number;
   /** Reads a path of the API as the person. data is the parsed body, also of a refusal. It rejects if there is no response. */
   get(path: string): Promise<{ status: number; data: unknown }>;
 }
@@ -38,23 +59,26 @@ export interface Review {
   covered: string[];
 }
 
-interface Trust {
-  keys: string[];
+interface Trust extends Keyring {
   head?: Head & { firstSeen: number };
 }
 
 export interface Copy {
   file: File;
   checked: number;
+  /** The signers that the phone knew. Pages of 0.4 did not store them. */
+  keys?: string[];
 }
 
 export interface Kept {
   period: Period;
   last?: Copy;
-  /** Earlier files that the service has contradicted. */
+  /** Earlier files that the service has contradicted, or whose versions it no longer sends. */
   evidence: Copy[];
   /** The ids of this phone's punches, whose receipts may be gone. */
   own: string[];
+  /** The index of the version that the person confirmed last, which the service stops reporting after an amendment. */
+  confirmed?: number;
 }
 
 export interface Report extends Kept, Partial<Comparison> {
@@ -63,11 +87,18 @@ export interface Report extends Kept, Partial<Comparison> {
   file?: File;
   keys?: string[];
   /** "tree" is about the company's whole history, and "statement" about this period. */
-  alarm?: "tree" | "statement" | "damaged" | "invalid";
+  alarm?: "tree" | "statement" | "damaged" | "invalid" | "undisclosed";
+  /** Why the service no longer has the statement, if the phone believes it. */
+  removed?: "expired" | "erased";
+  /** How the hours differ from the version that the person confirmed, or else from the first that the phone has. */
+  amended?: Amendment;
+  edits?: Edit[];
   /** When the phone checked what is now lost, and the time of the backup if a restore explains that. */
   lost?: { checked: number; backup?: string };
   /** The signers, if none of them is trusted. */
   newKeys?: string[];
+  /** Whether newKeys are keys that the phone has stopped trusting. */
+  isRetired?: boolean;
   head?: Head;
 }
 
@@ -77,15 +108,20 @@ interface State {
   kept: Map<string, Kept>;
   receipts: Receipt[];
   covered: string[];
+  periods: Period[];
   restoredFrom?: string;
 }
 
 function reasons({ alarm, newKeys, findings = [] }: Report): string[] {
-  const punches = findings.filter(({ what }) => what !== "late").map(({ what, punch }) => `${what}: ${punch.id} ${punch.kind} ${punch.at}`);
+  const punches = findings.filter(isFault).map(({ what, punch }) => `${what}: ${punch.id} ${punch.kind} ${punch.at}`);
   return [alarm, newKeys && `newKey: ${newKeys}`, ...punches].filter((why) => why !== undefined);
 }
 
 export const isAlarming = (report: Report): boolean => reasons(report).length > 0;
+
+const deviceTime = ({ phone }: State): number => phone.deviceNow?.() ?? phone.now();
+
+const knownKeys = ({ keys, retired = [] }: Trust): string[] => [...retired, ...keys];
 
 function lose({ restoredFrom }: State, checked: number, alarm: Report["alarm"]): Partial<Report> {
   return { alarm, lost: { checked, backup: restoredFrom && checked > Date.parse(restoredFrom) ? restoredFrom : undefined } };
@@ -104,59 +140,104 @@ function refused(state: State, period: Period, { code, detail }: Schemas["Proble
 /** Checks a file's proofs, and the file against what the phone remembers. It throws if the file is malformed. */
 async function verify(state: State, { period, last }: Kept, file: File): Promise<Partial<Report>> {
   const { phone, trust } = state;
-  const { signers, ...head } = await openCheckpoint(file.checkpoint, phone.company, [...trust.keys, ...file.keys]);
+  const { signers, ...head } = await openCheckpoint(file.checkpoint, phone.company, [...file.keys, ...knownKeys(trust)]);
   if (file.entries.some(({ absent }) => absent)) return { alarm: "damaged" };
   const isLatest = (latestOf(file)?.index ?? -1) >= (period.entry ?? -1);
   if (!signers.length || !isLatest || !(await isProven(file, head, phone, period))) return { alarm: "invalid" };
-  const trusted = !trust.keys.length || signers.some((key) => trust.keys.includes(key));
-  const result: Partial<Report> = { file, head, keys: signers, newKeys: trusted ? undefined : signers };
+  const newKeys = doubted(trust, signers, head.root === trust.head?.root);
+  const result: Partial<Report> = { file, head, keys: signers, newKeys, isRetired: newKeys?.every((key) => trust.retired?.includes(key)) };
   if (trust.head && !(await extendsTree(head, trust.head, file.consistency ?? [])))
     return { ...result, ...lose(state, trust.head.firstSeen, "tree") };
   // A colleague on this phone may have started over, so the tree alone does not vouch for this person's statement.
   if (last && !continues(file, last.file)) return { ...result, ...lose(state, last.checked, "statement") };
-  return { ...result, status: trusted ? "verified" : undefined };
+  if (!disclosesAll(file)) return { ...result, alarm: "undisclosed" };
+  if (period.removed === "expired" && !mayHaveExpired(period.to, deviceTime(state))) return { ...result, alarm: "damaged" };
+  return { ...result, status: newKeys ? undefined : "verified" };
+}
+
+/** Reports whether the phone knows what was sealed for the person on a date. */
+function knowsDate({ periods, kept }: State, date: string): boolean {
+  const period = periods.find(({ from, to }) => from <= date && date <= to);
+  return period?.state === "sealed" && !period.removed && period.entry === latestOf(kept.get(period.period)?.last?.file)?.index;
+}
+
+/** Reports whether a punch is within half a day of a period whose statement the phone has yet to see. */
+function awaitsNeighbour(state: State, { from, to }: Period, at: string): boolean {
+  const dates = [-day / 2, day / 2].map((offset) => isoDate(Date.parse(at) + offset, state.phone.zone));
+  return dates.some((date) => (date < from || date > to) && !knowsDate(state, date));
 }
 
 function compareWith(state: State, { period, last, evidence, own }: Kept, file: File): Comparison | undefined {
   const files = [...evidence, ...(last ? [last] : [])].map((copy) => copy.file);
-  if (latestOf(file)) return compare(period, file, { receipts: state.receipts, own, files }, state.phone.zone);
+  const now = deviceTime(state);
+  if (latestOf(file)) return compare(period, file, { receipts: state.receipts, own, files, now }, state.phone.zone);
   if (period.state !== "sealed") return undefined;
-  // Someone's last night shift may end in a period in which they have no day.
+  // Someone's first shift may begin, and their last shift may end, in a period in which they have no day.
   const others = [...state.kept.values()].flatMap((kept) => latestOf(kept.last?.file)?.statement?.punches ?? []);
   const receipts = state.receipts.filter(({ id }) => !others.some((punch) => punch.id === id));
-  return compare(period, file, { receipts, own, files: [] }, state.phone.zone);
+  const result = compare(period, file, { receipts, own, files: [], now }, state.phone.zone);
+  for (const finding of result.findings)
+    if (isFault(finding) && awaitsNeighbour(state, period, finding.punch.at)) finding.what = "adjacent";
+  return result;
+}
+
+function changesIn({ phone }: State, { evidence, confirmed }: Kept, file: File): Pick<Report, "amended" | "edits"> {
+  const latest = latestOf(file);
+  if (!latest) return {};
+  const versions = [...evidence.map((copy) => copy.file), file].flatMap(entriesOf).filter(({ statement }) => statement);
+  const before = versions.findLast(({ index }) => index === confirmed) ?? versions[0] ?? latest;
+  return { amended: amendment(before, latest), edits: editsOf(latest, phone.zone) };
+}
+
+/** The service's reason for a removal is not signed, so the phone tests it against what is. */
+function removalOf(state: State, { period, last }: Kept): Report["removed"] {
+  if (period.entry !== undefined) return undefined;
+  const held = latestOf(last?.file);
+  if (period.removed === "expired" && mayHaveExpired((held ?? period).to, deviceTime(state))) return "expired";
+  // An erasure also removes every other statement that the person had when the phone last saw this one.
+  const size = held ? Number(last?.file.checkpoint.split("\n")[1]) : 0;
+  return period.removed === "erased" && state.periods.every(({ entry = size }) => entry >= size) ? "erased" : undefined;
 }
 
 /** Keeps a verified file, and notes the receipts that it covers. */
 function remember(state: State, report: Report, file: File, head: Head): void {
   const { phone, trust } = state;
   const { period, last, found = [], findings = [] } = report;
-  trust.keys = [...new Set([...trust.keys, ...(report.keys ?? [])])];
+  Object.assign(trust, learn(trust, report.keys ?? []));
+  report.keys = report.keys?.filter((key) => knownKeys(trust).includes(key));
   if (trust.head?.size !== head.size) trust.head = { ...head, firstSeen: phone.now() };
   const before = latestOf(last?.file);
-  const isContradicted = findings.some(({ punch }) =>
-    before?.statement?.punches.some(
-      ({ id, kind, at }) => id === punch.id && kind === punch.kind && Date.parse(at) === Date.parse(punch.at),
-    ),
-  );
-  if (last && isContradicted) report.evidence = [...report.evidence, last];
-  report.last = { file, checked: phone.now() };
+  const isContradicted = findings
+    .filter(isFault)
+    .some(({ punch }) =>
+      before?.statement?.punches.some(
+        ({ id, kind, at }) => id === punch.id && kind === punch.kind && Date.parse(at) === Date.parse(punch.at),
+      ),
+    );
+  const files = [file, ...report.evidence.map((copy) => copy.file)];
+  if (last && (isContradicted || lacking(files, last.file).length)) report.evidence = [...report.evidence, last];
+  report.last = { file, checked: phone.now(), keys: report.keys };
   report.own = [...new Set([...report.own, ...found])];
-  state.kept.set(period.period, { period, last: report.last, evidence: report.evidence, own: report.own });
+  state.kept.set(period.period, { period, last: report.last, evidence: report.evidence, own: report.own, confirmed: report.confirmed });
   if (period.state === "sealed") state.covered.push(...found);
 }
 
 /** What the phone knows of a period without asking. */
 function recall(state: State, period: Period): Report {
-  const kept: Kept = { evidence: [], own: [], ...state.kept.get(period.period), period };
-  const file = kept.last?.file;
-  return file ? { ...kept, file, status: "kept", keys: state.trust.keys, ...compareWith(state, kept, file) } : kept;
+  const stored = state.kept.get(period.period);
+  const confirmed = [period, stored?.period].find((p) => p?.confirmed_at)?.entry ?? stored?.confirmed;
+  const kept: Kept = { evidence: [], own: [], ...stored, period, confirmed };
+  const removed = removalOf(state, kept);
+  if (!kept.last) return { ...kept, removed };
+  const { file, keys = knownKeys(state.trust) } = kept.last;
+  const report: Report = { ...kept, removed, file, keys, status: "kept" };
+  return removed ? report : { ...report, ...compareWith(state, kept, file), ...changesIn(state, kept, file) };
 }
 
 async function check(state: State, period: Period): Promise<Report> {
   const known = recall(state, period);
-  const { last, evidence, own } = known;
-  const kept: Kept = { period, last, evidence, own };
+  const { last, evidence, own, confirmed } = known;
+  const kept: Kept = { period, last, evidence, own, confirmed };
   const path = `/v1/me/statements/${encodeURIComponent(period.period)}?since=${state.trust.head?.size ?? 0}`;
   const response = await state.phone.get(path).catch(() => undefined);
   if (response?.status !== 200) {
@@ -169,7 +250,7 @@ async function check(state: State, period: Period): Promise<Report> {
   try {
     entriesOf(file);
     report = { ...kept, ...((await canVerify()) ? await verify(state, kept, file) : { file, status: "unverified" }) };
-    if (report.file) Object.assign(report, compareWith(state, kept, file));
+    if (report.file) Object.assign(report, compareWith(state, kept, file), changesIn(state, kept, file));
   } catch {
     return { ...kept, alarm: "invalid" };
   }
@@ -179,10 +260,14 @@ async function check(state: State, period: Period): Promise<Report> {
 
 /** Reports whether a period may have news that the consistency of the tree does not rule out. */
 function isDue(state: State, { period, last, own, evidence }: Report): boolean {
-  if (!last && evidence.length) return true;
+  if (period.removed || (last ? !disclosesAll(last.file) : evidence.length)) return true;
   if (last && (latestOf(last.file)?.index !== period.entry || state.kept.get(period.period)?.period.state !== period.state)) return true;
   const zone = state.phone.zone;
-  const isInside = (date: string): boolean => period.from <= date && date <= period.to;
+  // A statement that the phone has never seen may account for a punch of the day before or after its period.
+  const margin = last ? 0 : 1;
+  const from = dateAfter(period.from, -margin);
+  const to = dateAfter(period.to, margin);
+  const isInside = (date: string): boolean => from <= date && date <= to;
   return state.receipts.some(({ id, punched_at: at }) => !own.includes(id) && isInside(isoDate(Date.parse(at), zone)));
 }
 
@@ -197,6 +282,7 @@ export async function review(phone: Phone, before: Stored, wanted?: string): Pro
     kept: new Map(before.kept?.map((kept) => [kept.period.period, kept])),
     receipts: before.receipts,
     covered: [],
+    periods: [],
   };
   const response = await phone.get("/v1/me/statements").catch(() => undefined);
   const list = response?.status === 200 ? (response.data as Schemas["OwnSeals"]) : undefined;
@@ -206,9 +292,10 @@ export async function review(phone: Phone, before: Stored, wanted?: string): Pro
     const { from, to } = period;
     if (!periods.some((p) => p.period === period.period)) periods.push(list ? { period: period.period, from, to, state: "open" } : period);
   }
+  state.periods = periods;
   const reports = periods.sort((a, b) => a.from.localeCompare(b.from)).map((period) => recall(state, period));
-  const hasFile = ({ period, last }: Report): boolean =>
-    period.state !== "sealing" && (period.state === "sealed" || period.entry !== undefined || Boolean(last));
+  const hasFile = ({ period, last, removed }: Report): boolean =>
+    !removed && period.state !== "sealing" && (period.state === "sealed" || period.entry !== undefined || Boolean(last));
   const latest = reports.findLast(hasFile);
   for (const [i, report] of reports.entries()) {
     if (!list || !hasFile(report) || !(report === latest || report.period.period === wanted || isDue(state, report))) continue;
@@ -218,6 +305,10 @@ export async function review(phone: Phone, before: Stored, wanted?: string): Pro
   // Earlier checks say nothing about a tree that was replaced.
   const isReplaced = reports.some(({ alarm }) => alarm === "tree");
   for (const [i, report] of reports.entries()) if (isReplaced && report.status === "kept") reports[i] = await check(state, report.period);
+  // A period without a statement depends on the next one, which was fetched after it.
+  for (const report of reports) {
+    if (report.file && report.findings?.length && !latestOf(report.file)) Object.assign(report, compareWith(state, report, report.file));
+  }
   return {
     available: Boolean(list),
     reports: reports.reverse(),
@@ -229,16 +320,25 @@ export async function review(phone: Phone, before: Stored, wanted?: string): Pro
 
 /** Trusts the keys that the person was asked about. */
 export function acceptKeys(stored: Stored, keys: string[]): Stored {
-  return { ...stored, trust: { ...stored.trust, keys: [...new Set([...(stored.trust?.keys ?? []), ...keys])] } };
+  const retired = stored.trust?.retired?.filter((key) => !keys.includes(key));
+  return { ...stored, trust: { ...stored.trust, retired, keys: [...new Set([...(stored.trust?.keys ?? []), ...keys])] } };
 }
 
 /** Continues from the tree that the person was warned about. The files of the old one become evidence. */
-export function startOver(stored: Stored, { alarm, head, period }: Report, now: number): Stored {
+export function startOver(stored: Stored, { alarm, head, period, newKeys }: Report, now: number): Stored {
   const trust: Trust = { keys: [], ...stored.trust };
-  if (alarm === "tree") trust.head = head && { ...head, firstSeen: now };
+  // A tree that no trusted key has signed must not become the known tree, for which retired keys still vouch.
+  if (alarm === "tree") trust.head = head && !newKeys ? { ...head, firstSeen: now } : undefined;
   const kept = stored.kept?.map((old): Kept => {
     if (!old.last || (alarm !== "tree" && old.period.period !== period.period)) return old;
-    return { ...old, last: undefined, evidence: latestOf(old.last.file) ? [...old.evidence, old.last] : old.evidence };
+    // An index of the old tree means nothing in the new one.
+    return {
+      ...old,
+      period: { ...old.period, confirmed_at: undefined },
+      confirmed: undefined,
+      last: undefined,
+      evidence: latestOf(old.last.file) ? [...old.evidence, old.last] : old.evidence,
+    };
   });
   return { ...stored, trust, kept };
 }
