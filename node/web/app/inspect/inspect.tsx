@@ -12,6 +12,8 @@ import { HelpLink } from "../lib/help";
 import { Language } from "../lib/language";
 import { explainFile, fileName, PublicKeys, sealWord } from "../lib/sealed";
 import { Card, Loaded, Page } from "../lib/ui";
+import { Check } from "./check";
+import { t as checkWord } from "./check-texts";
 import { Months } from "./months";
 import { t } from "./texts";
 import { siteNames, withOffset } from "./wording";
@@ -32,7 +34,6 @@ function recheck(error: unknown): never {
 }
 
 function Inspect(): VNode {
-  const load = useLoad("link", () => call("get", "/v1/inspection", { company }));
   const actions = (
     <>
       <HelpLink page="seals" />
@@ -41,22 +42,28 @@ function Inspect(): VNode {
   );
   return (
     <Page title={t("title")} actions={actions}>
-      {isGone(load.error) ? (
-        <p role="alert" class="notice bad">
-          {t("gone")}
-        </p>
-      ) : (
-        <Loaded from={load}>
-          {(link) => (
-            <>
-              <Grant link={link} />
-              <Months link={link} read={(query) => call("get", "/v1/inspection/days", { company, ...query }).catch(recheck)} />
-              <Files link={link} />
-            </>
-          )}
-        </Loaded>
-      )}
+      {location.hash ? <Records /> : <p class="soft">{checkWord("no_link")}</p>}
+      <Check />
     </Page>
+  );
+}
+
+function Records(): VNode {
+  const load = useLoad("link", () => call("get", "/v1/inspection", { company }));
+  return isGone(load.error) ? (
+    <p role="alert" class="notice bad">
+      {t("gone")}
+    </p>
+  ) : (
+    <Loaded from={load}>
+      {(link) => (
+        <>
+          <Grant link={link} />
+          <Months link={link} read={(query) => call("get", "/v1/inspection/days", { company, ...query }).catch(recheck)} />
+          <Files link={link} />
+        </>
+      )}
+    </Loaded>
   );
 }
 

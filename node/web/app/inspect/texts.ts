@@ -95,9 +95,9 @@ export const t = texts({
   ],
   sealed: ["Sealed on {time}", "Versiegelt am {time}", "Sellado el {time}", "خُتمت في {time}"],
   verify: [
-    "Confirm this key by another route, such as an employee’s phone, and then check a file offline:",
-    "Bestätigen Sie diesen Schlüssel auf anderem Weg, etwa am Handy eines Beschäftigten, und prüfen Sie dann eine Datei offline:",
-    "Confirme esta clave por otra vía, como el móvil de un empleado, y después compruebe un archivo sin conexión:",
-    "تأكد من هذا المفتاح بطريق آخر، كهاتف أحد الموظفين، ثم تحقق من الملف دون اتصال:",
+    "Confirm this key by another route, such as an employee’s phone, and then check a file below, or with this command:",
+    "Bestätigen Sie diesen Schlüssel auf anderem Weg, etwa am Handy eines Beschäftigten, und prüfen Sie dann eine Datei unten oder mit diesem Befehl:",
+    "Confirme esta clave por otra vía, como el móvil de un empleado, y después compruebe un archivo abajo o con este comando:",
+    "تأكد من هذا المفتاح بطريق آخر، كهاتف أحد الموظفين، ثم تحقق من الملف أدناه أو بهذا الأمر:",
   ],
 });
