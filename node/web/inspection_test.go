@@ -74,6 +74,10 @@ func TestAnInspectorReadsOneSiteUntilTheLinkEnds(t *testing.T) {
 	p.picture("inspection")
 	file := p.download("Download sealed file")
 	shown := js[string](p, "document.body.innerText") + string(file) + s.verify(p, file)
+	p.checkFile(string(file), js[string](p, `document.body.innerText.match(/punchclock\+\S+/)[0]`))
+	for _, text := range []string{"The seal is valid", "records are withheld", "Anna Berg (anna)", "that the file withholds"} {
+		p.sees(text)
+	}
 	for _, private := range []string{"migraine", "sick", "Sick", "Okafor"} {
 		if i := strings.Index(shown, private); i >= 0 {
 			t.Errorf("the inspector is shown %q: %.300s", private, shown[max(0, i-150):])
@@ -93,7 +97,7 @@ func TestAnInspectorReadsOneSiteUntilTheLinkEnds(t *testing.T) {
 	p.hit("Download sealed file")
 	p.sees("This link is wrong, has expired or was ended")
 	p.do(chromedp.Navigate(s.URL() + "/inspect"))
-	p.sees("This link is wrong")
+	p.sees("open the whole link")
 	p.sound()
 	owner.open(s.URL() + "/board/history?kind=inspection")
 	owner.sees("Link opened By the inspector")
