@@ -42,6 +42,12 @@ func TestPhoneSaysWhoCutItsHours(t *testing.T) {
 	if evidence := string(w.download("Download evidence")); !strings.Contains(evidence, `"value":"mia"`) {
 		t.Errorf("the phone's copy no longer names the author: %s", evidence)
 	}
+
+	s := w.s
+	s.Post("/v1/roster/employees", []object{{"employee": "olga", "name": "Olga Novak"}})
+	grant := object{"label": "Audit", "from": s.DateIn(-19), "to": s.DateIn(-19), "days": 1}
+	link := api[struct{ Path string }](s, s.SessionOf(s.OwnerCode("olga")), "POST /v1/inspections", grant, 201)
+	s.inspect(s.URL()+link.Path, s.DateIn(-19)).sees("This correction does not match the sealed record")
 }
 
 func (p *tab) checkFile(content, key string) {

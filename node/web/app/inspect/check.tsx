@@ -120,8 +120,8 @@ const who = (entry: Entry, reference: string, names: Names): string => people([r
 
 /** Returns the person's own zone, or else the company's. A time names its zone unless that is the reader's. */
 function zoneOf({ statement, to }: Entry): string {
-  const settings = (statement?.rules.settings ?? []) as { effective_from: string; zone: string }[];
-  const timeZone = (statement?.plan.zone as string) ?? (settings.findLast((s) => s.effective_from <= to) ?? settings[0])?.zone;
+  const settings = statement?.rules.settings ?? [];
+  const timeZone = statement?.plan.zone ?? (settings.findLast((s) => (s.effective_from ?? "") <= to) ?? settings[0])?.zone;
   try {
     return new Intl.DateTimeFormat("en", { timeZone }).resolvedOptions().timeZone;
   } catch {

@@ -184,6 +184,7 @@ function DayRows({ link, day }: { link: Link; day: Day }): VNode {
             {correction.decision !== "accepted" && <span class="badge wait">{t.maybe(correction.decision) ?? correction.decision}</span>}{" "}
             {change(day, correction)}
             <small>{authorship(correction)}</small>
+            {correction.differs_from_seal && <p class="notice bad">{t("differs")}</p>}
           </td>
         </tr>
       ))}

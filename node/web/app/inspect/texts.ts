@@ -86,6 +86,13 @@ export const t = texts({
     "Solicitada por {author}, rechazada por {decider}",
     "طلبه {author} ورفضه {decider}",
   ],
+  unknown: ["an unknown person", "einer unbekannten Person", "una persona desconocida", "شخص غير معروف"],
+  differs: [
+    "This correction does not match the sealed record. Check the sealed file.",
+    "Diese Korrektur stimmt nicht mit dem versiegelten Nachweis überein. Prüfen Sie die versiegelte Datei.",
+    "Esta corrección no coincide con el registro sellado. Compruebe el archivo sellado.",
+    "هذا التصحيح لا يطابق السجل المختوم. تحقق من الملف المختوم.",
+  ],
   files: ["Sealed pay periods", "Versiegelte Abrechnungszeiträume", "Periodos sellados", "فترات الرواتب المختومة"],
   no_files: [
     "No closed pay period lies wholly within these dates.",

@@ -38,7 +38,8 @@ export function change(day: Day, { op, was, is, by_seconds = 0 }: Correction): s
 }
 
 /** The time of a request that was decided is that of the decision. */
-export function authorship({ author, decided_by: decider, decision, made_at }: Correction): string {
+export function authorship({ author: name, decided_by: decider, decision, made_at }: Correction): string {
+  const author = name || t("unknown");
   const who = decider ? t(decision === "refused" ? "declined_by" : "approved_by", { author, decider }) : t("by", { author });
   return `${who} · ${dateTimeOf(made_at)}`;
 }

@@ -71,8 +71,9 @@ function personName(entry: Entry, { people = {} }: File, reference?: string): st
   return (id && Object.hasOwn(people, id) ? people[id] : id) ?? t("withheld");
 }
 
-function Corrections({ entry, statement, file }: Sealed): VNode | null {
-  const list = statement.corrections.filter(({ work_date: day }) => entry.from <= day && day <= entry.to);
+function Corrections({ entry, statement, file, edits = [] }: Sealed & Pick<Report, "edits">): VNode | null {
+  const counted = new Set(edits.flatMap(({ corrections }) => corrections.map(({ id }) => id)));
+  const list = statement.corrections.filter(({ id, work_date: day }) => counted.has(id) || (entry.from <= day && day <= entry.to));
   if (!list.length) return null;
   const said = (who?: string, reason?: string): VNode => (
     <p class="record-soft">
@@ -234,7 +235,7 @@ export function StatementDialog(props: Props): VNode | null {
       </p>
       <Verdict report={report} />
       <Days {...sealed} />
-      <Corrections {...sealed} />
+      <Corrections {...sealed} edits={report.edits} />
       <History file={file} />
       <Actions {...props} {...sealed} />
       {keys && !report.newKeys && (

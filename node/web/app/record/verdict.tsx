@@ -55,24 +55,25 @@ function remarks(report: Report): string[] {
   ].filter((text) => typeof text === "string");
 }
 
-/** Returns a headline and its details, or nothing if nobody has changed the record. */
-function changes({ file, amended, confirmed, edits = [] }: Report): string[] {
+/** Returns a headline with its details for the amendment, and another for all corrections, which may be older. */
+function changes({ file, amended, confirmed, edits = [] }: Report): string[][] {
   const counts = (["cancelled", "moved", "retyped", "added"] as const).flatMap((what) => {
     const list = edits.filter((edit) => edit.what === what);
     const seconds = list.reduce((sum, { was, is }) => sum + Math.abs(Date.parse(is.at) - Date.parse(was.at)) / 1000, 0);
     const who = people([...new Set(list.flatMap(({ by }) => by))], file?.people);
     return list.length ? t(what, { n: list.length, who, length: duration(seconds) }) : [];
   });
-  if (amended)
-    return [t(amended.before.index === confirmed ? "sinceConfirmed" : "sinceSealed"), ...amendmentLines(amended, file?.people), ...counts];
   const latest = latestOf(file);
-  return latest && counts.length ? [t("corrected", { worked: duration(workedOf(latest)) }), ...counts] : [];
+  return [
+    amended && [t(amended.before.index === confirmed ? "sinceConfirmed" : "sinceSealed"), ...amendmentLines(amended, file?.people)],
+    latest && counts.length > 0 && [t("corrected", { worked: duration(workedOf(latest)) }), ...counts],
+  ].filter((lines) => Array.isArray(lines));
 }
 
 export function Verdict({ report }: { report: Report }): VNode {
   const bad = warnings(report);
   const good = success(report);
-  const [headline, ...details] = changes(report);
+  const changed = changes(report);
   return (
     <>
       {bad.length > 0 && (
@@ -83,15 +84,15 @@ export function Verdict({ report }: { report: Report }): VNode {
           {report.newKeys && <Keys keys={report.newKeys} />}
         </div>
       )}
-      {headline && (
-        <div class="record-changes">
+      {changed.map(([headline, ...details]) => (
+        <div key={headline} class="record-changes">
           <strong>{headline}</strong>
           {details.map((text) => (
             <p key={text}>{text}</p>
           ))}
         </div>
-      )}
-      {good && <p class={headline ? "record-soft" : "record-good"}>{good}</p>}
+      ))}
+      {good && <p class={changed.length ? "record-soft" : "record-good"}>{good}</p>}
       {remarks(report).map((text) => (
         <p key={text} class="record-soft">
           {text}
