@@ -166,8 +166,10 @@ func (l *sheetLoader) queuePunchesOf(
 		if l.load.evidence != nil && owner != k {
 			l.load.evidence.Badges[seal.Owned{Employee: owner.employee, ID: p.ID}] = k.employee
 		}
+		// An employee's spans share one list, because a copy for each would multiply the memory of a flood.
+		punches := append(l.rows[owner][0].Punches, p) //nolint:gocritic // assigned to every span below
 		l.each(owner, func(r *timesheet.Row) {
-			r.Punches = append(r.Punches, p)
+			r.Punches = punches
 			for _, t := range [...]time.Time{recordedAt, since} {
 				if t.After(r.NewestPunch) {
 					r.NewestPunch = t

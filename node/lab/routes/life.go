@@ -100,7 +100,7 @@ var Life = []Step{
 	{5, "anna", "PUT /v1/me/statements/first/confirmation", `{"entry":0}`},
 	{6, "owner", "POST /v1/inspections", `{"label":"Case 12","from":"{-16}","to":"{-1}","days":7}`},
 	{9, "{inspector}", "GET /v1/inspection?company={company}", ""},
-	{12, "{inspector}", "GET /v1/inspection/days?company={company}&from={-16}&to={-10}", ""},
+	{14, "{inspector}", "GET /v1/inspection/days?company={company}&from={-16}&to={-10}", ""},
 	{8, "{inspector}", "GET /v1/inspection/statements/first?company={company}", ""},
 	{3, "owner", "GET /v1/inspections", ""},
 	{6, "owner", "DELETE /v1/inspections/{inspection}", ""},
