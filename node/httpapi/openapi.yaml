@@ -2414,7 +2414,7 @@ paths:
       summary: The closed periods, and the caller's statement in each
       responses:
         "200":
-          description: The periods that are closed or have a statement of the caller, the latest first.
+          description: The periods that are closed, or have a statement of the caller, or may have lost one, the latest first.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/OwnSeals"}
@@ -2427,7 +2427,8 @@ paths:
       summary: The caller's sealed file of a period
       description: |
         It has the caller's statements and the period's reopenings, of which the latest 50, and may have none. The response
-        is 404 if the company has no tree, and 409 if the stored tree is damaged.
+        is 404 if the company has no tree, and 409 if the stored tree is damaged. An unusually large file is streamed, to
+        one employee of a company at a time, and the others get 503 meanwhile.
 
         To dispute a day, request a correction with the op `note` and the source `dispute`.
       parameters:
@@ -5175,6 +5176,15 @@ components:
           properties:
             entry: {type: integer, description: The index of the caller's latest statement.}
             confirmed_at: {type: string, format: date-time}
+            removed:
+              type: string
+              description: |
+                Why a statement that the caller may have had in this period is gone: `expired` if retention has reached the
+                period, or `erased` if the caller's data was erased. It is absent if there is an `entry`.
+
+                This member is not signed. Retention keeps at least 13 months, so believe `expired` only if the `to` of the
+                statement that you hold is that old by your own clock. An erasure can happen at any time, so tell the user
+                about `erased`, and keep your copy.
     OwnSeals:
       type: object
       required: [periods]
@@ -5213,7 +5223,7 @@ components:
               of: {type: string, description: "name, person, badge, reason or absence"}
               salt: {type: string}
               value: {type: string}
-        absent: {type: string, description: "Why there is no text: erased, expired, withheld or missing."}
+        absent: {type: string, description: "Why there is no text: erased, expired, withheld or missing. An entry of more than 32 MiB is always withheld."}
         hash: {type: string, format: byte, description: The leaf hash of an absent entry.}
     SealedEntry:
       type: object
@@ -5287,8 +5297,8 @@ components:
               decided_by: {type: string}
               decision_reason: {type: string}
               inherited: {type: boolean, description: The void was filed under a badge of the person.}
-        plan: {type: object, additionalProperties: true, description: "The person's `zone`, `rostered`, `employments`, `assignments`, `postings`, `shifts` and `absences` near the period."}
-        rules: {type: object, additionalProperties: true, description: "The `settings`, own `schedules` and `holidays` near the period, and when the latest was saved (`changed_at`)."}
+        plan: {$ref: "#/components/schemas/SealedPlan"}
+        rules: {$ref: "#/components/schemas/SealedRules"}
         days:
           type: array
           description: The dates with a punch, a target or an absence.
@@ -5309,6 +5319,54 @@ components:
                     state: {type: string}
               hours: {$ref: "#/components/schemas/SealedHours"}
         totals: {$ref: "#/components/schemas/SealedHours"}
+    SealedPlan:
+      type: object
+      description: What the person was to work in and near the period.
+      required: [rostered, employments]
+      properties:
+        zone: {type: string, description: "The person's own time zone, if any."}
+        rostered: {type: boolean, description: False for an id that has punched without being in the roster.}
+        employments:
+          type: array
+          description: Each lasts from `from` to before `to`. An open end is absent.
+          items: {type: object, properties: {from: {type: string, format: date-time}, to: {type: string, format: date-time}}}
+        assignments:
+          type: array
+          description: Each names the schedule that applies until the next assignment. An empty name means none.
+          items: {type: object, required: [from, schedule], properties: {from: {type: string, format: date}, schedule: {type: string}}}
+        postings: {type: array, items: {$ref: "#/components/schemas/Posting"}}
+        shifts:
+          type: array
+          description: Each replaces the schedule's shift on its date. A null shift is a day off.
+          items:
+            type: object
+            required: [date, shift]
+            properties:
+              date: {type: string, format: date}
+              shift: {$ref: "#/components/schemas/Shift"}
+        absences:
+          type: array
+          items:
+            type: object
+            required: [date, kind, part]
+            properties:
+              date: {type: string, format: date}
+              kind: {type: string, description: A hidden value.}
+              part: {type: string, description: As in an `AbsenceEntry`.}
+              minutes: {type: integer, description: The length of an absence by the hour.}
+              standard: {type: integer, description: "Whether the absence pays a standard day where nothing is planned: yes if positive, and no if negative. Otherwise the neighbouring dates decide."}
+    SealedRules:
+      type: object
+      description: |
+        The versions that are in effect from 35 days before the period to 21 days after it. Only the person's own schedules
+        and sites are listed. A site has no `area`, and no `clock_in` if that is `near`. Statements that release 0.4 sealed
+        have all sites in full.
+      required: [settings]
+      properties:
+        settings: {type: array, items: {$ref: "#/components/schemas/Settings"}}
+        schedules: {type: array, items: {$ref: "#/components/schemas/Schedule"}}
+        holidays: {type: array, items: {$ref: "#/components/schemas/HolidayEntry"}}
+        changed_at: {type: string, format: date-time, description: When the latest of these rules was saved.}
     SealedHours:
       type: object
       description: Seconds. Those that are zero are left out. The lists are as in a `Day`.
@@ -5402,6 +5460,11 @@ components:
               author: {type: string}
               decided_by: {type: string}
               made_at: {type: string, format: date-time}
+              differs_from_seal:
+                type: boolean
+                description: |
+                  A sealed statement does not bear out the stored correction. `author` and `decided_by` are then the sealed
+                  ones, or empty if the seal no longer shows them. The absence of this member proves nothing; the file does.
     InspectedSpan:
       type: object
       description: An end that was not punched is absent.

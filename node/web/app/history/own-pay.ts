@@ -3,7 +3,12 @@
 import { texts } from "../lib/text";
 
 const t = texts({
-  settings: ["Changed the settings or a site", "Einstellungen oder Standort geändert", "Cambió los ajustes o un centro", "تغيير الإعدادات أو أحد المواقع"],
+  settings: [
+    "Changed the settings or a site",
+    "Einstellungen oder Standort geändert",
+    "Cambió los ajustes o un centro",
+    "تغيير الإعدادات أو أحد المواقع",
+  ],
   schedules: ["Edited their work pattern", "Eigenes Arbeitszeitmodell bearbeitet", "Editó su horario", "تعديل نمط العمل الخاص"],
   holidays: ["Changed holidays", "Feiertage geändert", "Cambió los festivos", "تغيير العطلات"],
   assignments: ["Chose their own work pattern", "Eigenes Arbeitszeitmodell gewählt", "Eligió su propio horario", "اختيار نمط العمل الخاص"],
@@ -26,7 +31,12 @@ const t = texts({
     "Un quiosco o una clave que configuró envió tarde 1 fichaje suyo|Un quiosco o una clave que configuró envió tarde {n} fichajes suyos",
     "تسجيلات أرسلها متأخرة جهاز أو مفتاح أعدّه الشخص نفسه: {n}",
   ],
-  raised: ["This raised their hours or rate", "Das hat Stunden oder Zuschläge erhöht", "Esto aumentó sus horas o su tarifa", "أدى ذلك إلى زيادة الساعات أو المعدل"],
+  raised: [
+    "This raised their hours or rate",
+    "Das hat Stunden oder Zuschläge erhöht",
+    "Esto aumentó sus horas o su tarifa",
+    "أدى ذلك إلى زيادة الساعات أو المعدل",
+  ],
 });
 
 export function describeOwnPay({ what, raised, punches }: Record<string, unknown>): string {
