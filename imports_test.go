@@ -22,7 +22,7 @@ var mayImport = map[string][]string{
 		"node/internal/people/names", "node/internal/routing", "node/internal/seal", "node/internal/seal/sealing",
 		"node/internal/store", "node/internal/store/dbconn", "node/internal/store/statements", "node/internal/store/storedrules",
 		"node/keyrotation", "node/punch", "node/rehome", "node/roster", "node/terminal", "node/timesheet", "node/web",
-		"node/zone", "region/...",
+		"node/internal/seal/report", "node/zone", "region/...",
 	},
 
 	// The domain is a leaf, and the settings nearly so.
@@ -171,6 +171,7 @@ var mayImport = map[string][]string{
 	},
 	"node/internal/payroll/webhooks": {"node/punch"},
 	"node/internal/seal":             {"node/attendance", "node/punch", "node/timesheet", "node/zone"},
+	"node/internal/seal/report":      {"node/attendance", "node/internal/people/names", "node/internal/seal", "node/punch", "node/zone"},
 	"node/internal/seal/sealing": {
 		"node/attendance", "node/internal/seal", "node/internal/store/fairshare", "node/internal/store/lookback", "node/punch",
 	},
@@ -323,7 +324,10 @@ var testsMayImport = map[string][]string{
 		"node/attendance", "node/feed", "node/internal/...", "node/lab/cluster", "node/lab/mailbox", "node/lab/mailsink",
 		"node/lab/passkey", "node/punch", "node/roster",
 	},
-	"node/internal/payroll/paytest":  {"node/internal/api/apitest", "node/zone"},
+	"node/internal/payroll/paytest": {
+		"node/admission", "node/attendance", "node/auth", "node/board", "node/crdb", "node/dispatch", "node/httpapi",
+		"node/internal/api/apitest", "node/internal/seal/...", "node/internal/store", "node/rehome", "node/timesheet", "node/zone", "region",
+	},
 	"node/internal/testkit/testdb":   {"node/crdb"},
 	"node/internal/testkit/sqlrelay": {"node/internal/store/dbconn", "node/lab/cluster"},
 	"node/internal/compat":           {"node/lab/cluster"},

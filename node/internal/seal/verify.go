@@ -78,7 +78,7 @@ func (v *verifier) check(it *Item) Result {
 	}
 	switch {
 	case it.Index >= v.head.Size || tlog.CheckRecord(it.Proof, v.head.Size, v.head.Root, it.Index, hash) != nil:
-		r.Err = errors.New("it is not in the signed tree, so it or its proof was altered")
+		r.Err = errors.New("it is not what was signed, so it or its proof was altered")
 	case it.Absent == "":
 		if r.Entry, r.Err = it.Open(); r.Entry != nil {
 			if err := v.follow(it.Index, r.Entry); err != nil {

@@ -37,7 +37,7 @@ func TestAnAlteredFileIsRefused(t *testing.T) {
 	k := newKeys(t)
 	l := logOf(k, closing(cafe(3)))
 	for want, alter := range map[string]func(*file){
-		"not in the signed tree":        func(f *file) { f.Entries[1].Text = strings.Replace(f.Entries[1].Text, "T16:00", "T15:00", 1) },
+		"not what was signed":           func(f *file) { f.Entries[1].Text = strings.Replace(f.Entries[1].Text, "T16:00", "T15:00", 1) },
 		"such as a name or a reason":    func(f *file) { f.Entries[1].Disclosures[0].Value = "leave of absence" },
 		"lacks entry 1":                 func(f *file) { f.Entries = slices.Delete(f.Entries, 1, 2) },
 		"lacks entry 0":                 func(f *file) { f.Entries = f.Entries[1:] },
