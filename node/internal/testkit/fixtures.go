@@ -64,3 +64,11 @@ func (d *Deployment) Sign(claims auth.Claims) (string, error) {
 func (d *Deployment) OpenAsNode(ctx context.Context, region string) (*crdb.DB, error) {
 	return open(ctx, d.Database.URLAs(crdb.NodeRole, d.Database.Name, region))
 }
+
+// OpenAsSuperuser opens the store with all rights, for erasures and retention. The caller must close it.
+func (d *Deployment) OpenAsSuperuser(ctx context.Context, region string) (*crdb.DB, error) {
+	return open(ctx, d.DatabaseURL(region))
+}
+
+// JWKSFile returns the file of the public key that verifies the tokens of Sign.
+func (d *Deployment) JWKSFile() string { return d.Path(publicKeysFile) }

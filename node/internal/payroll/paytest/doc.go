@@ -3,4 +3,6 @@
 //
 // The package has only tests. Each seed is a random company, entered through the public API. Marks, premiums, flexitime,
 // wrong keys and the sites of kiosks are not compared.
+//
+// The same companies also test the seals: ordinary life after a closing must raise no alarm, and an alteration must.
 package paytest

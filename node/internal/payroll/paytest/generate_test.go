@@ -146,7 +146,12 @@ func (r *run) setUp() {
 		r.store("settings", later)
 	}
 	var employees, patterns, assignments []any
-	for _, id := range []string{"regular", "rotating", "weekly", "part-time", "hourly"} {
+	ids := []string{"regular", "rotating", "weekly", "part-time", "hourly"}
+	if r.staff > 0 {
+		r.dice.Shuffle(len(ids), reflect.Swapper(ids))
+		ids = ids[:r.staff]
+	}
+	for _, id := range ids {
 		p := &person{
 			company: &r.company, id: id, zone: r.zone(r.Zone), joins: r.first - 70, quits: r.today + 999,
 			rota: map[date]*shift{}, absences: map[date]absence{},
@@ -283,9 +288,8 @@ func (e punch) body(employee string) object {
 	return body
 }
 
-// work punches most shifts and some days off, and forgets some clock-outs.
-func (r *run) work() {
-	var batch []object
+// work returns the punches of most shifts and some days off, and forgets some clock-outs.
+func (r *run) work() (batch []object) {
 	for _, p := range r.people {
 		busyUntil, extra := instant(0), pick(r, 1, 4, 8)
 		for d := r.first; d <= r.last; d++ {
@@ -310,13 +314,21 @@ func (r *run) work() {
 			}
 		}
 	}
-	var got struct{ Results []struct{ Problem object } }
-	r.call(r.manager, "POST /v1/punches/batch", object{"punches": batch}, &got)
+	return batch
+}
+
+func (r *run) send(token string, batch []object) (receipts []object) {
+	var got struct {
+		Results []struct{ Problem, Receipt object }
+	}
+	r.call(token, "POST /v1/punches/batch", object{"punches": batch}, &got)
 	for i, result := range got.Results {
 		if result.Problem != nil {
 			r.t.Fatalf("the punch %v is refused: %v", batch[i], result.Problem)
 		}
+		receipts = append(receipts, result.Receipt)
 	}
+	return receipts
 }
 
 // correct adds, removes or moves one of everybody's punches, and keeps their order.

@@ -36,8 +36,10 @@ type run struct {
 	dice    *rand.Rand
 	shop    *apitest.Shop
 	manager string // a token
+	api     string // if set, this URL serves all but punches
 	presets map[string]payRules
 	people  []*person
+	staff   int // if set, only so many people are hired
 
 	today               date
 	first, closed, last date // the dates with punches, and the end of the first pay run
@@ -45,13 +47,16 @@ type run struct {
 }
 
 func TestPayFollowsTheManual(t *testing.T) {
+	eachSeed(t, startNodes(t, testkit.Config{Regions: []string{"eu-west"}}), (*run).play)
+}
+
+func eachSeed(t *testing.T, env *testkit.Deployment, play func(*run)) {
 	var from, to uint64
 	if _, err := fmt.Sscanf(*seeds, "%d-%d", &from, &to); err != nil || from > to {
 		t.Fatalf("-seeds is %q, want a range such as 7-7 or 1-2000", *seeds)
 	}
 	now, err := time.Parse(time.DateOnly, *today)
 	must(t, err)
-	env := startNode(t)
 	for seed := from; seed <= to; seed++ {
 		t.Run(fmt.Sprint("seed", seed), func(t *testing.T) {
 			if seed-from >= shortSeeds {
@@ -61,7 +66,7 @@ func TestPayFollowsTheManual(t *testing.T) {
 			shop := &apitest.Shop{T: t, Env: env, Company: fmt.Sprint("seed", seed)}
 			shop.Create("Shop", "UTC")
 			r := run{t: t, seed: seed, dice: rand.New(rand.NewPCG(seed, 0)), shop: shop, manager: shop.TokenOf("manager", "mia"), today: dateOf(now)}
-			r.play()
+			play(&r)
 		})
 	}
 }
@@ -73,7 +78,7 @@ func (r *run) play() {
 	r.changeRota(r.first, 9)
 	r.addTimeOff(r.first, 3)
 	r.changeRota(r.first, 30)
-	r.work()
+	r.send(r.manager, r.work())
 	r.correct()
 	if r.hasSites() {
 		r.correctJobs()
@@ -117,8 +122,8 @@ func must(t *testing.T, err error) {
 	}
 }
 
-func startNode(t *testing.T) *testkit.Deployment {
-	env, err := testkit.Start(t.Context(), testkit.Config{Regions: []string{"eu-west"}})
+func startNodes(t *testing.T, cfg testkit.Config) *testkit.Deployment {
+	env, err := testkit.Start(t.Context(), cfg)
 	must(t, err)
 	t.Cleanup(func() {
 		if t.Failed() {
@@ -134,12 +139,16 @@ func startNode(t *testing.T) *testkit.Deployment {
 func (r *run) call(token, line string, body, result any) []byte {
 	r.t.Helper()
 	method, path, _ := strings.Cut(line, " ")
+	base := r.api
+	if base == "" || strings.HasPrefix(path, "/v1/punches") {
+		base = r.shop.URL()
+	}
 	var sent []byte
 	if body != nil {
 		sent = r.encode(body)
 	}
 	for deadline := time.Now().Add(2 * time.Minute); ; time.Sleep(50 * time.Millisecond) {
-		request, err := http.NewRequestWithContext(r.t.Context(), method, r.shop.URL()+path, bytes.NewReader(sent))
+		request, err := http.NewRequestWithContext(r.t.Context(), method, base+path, bytes.NewReader(sent))
 		must(r.t, err)
 		request.Header = http.Header{"Authorization": {"Bearer " + token}, "Content-Type": {"application/json"}}
 		response, err := http.DefaultClient.Do(request)

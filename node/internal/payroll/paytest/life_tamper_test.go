@@ -1,0 +1,124 @@
+package paytest
+
+import (
+	"encoding/json"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/punchclock/punchclock/node/crdb"
+	"github.com/punchclock/punchclock/node/internal/seal"
+)
+
+// alteration is what an administrator runs, and what a fault must then name.
+type alteration struct {
+	named, sql string
+	args       []any
+}
+
+// tamper alters one value of a random entry, in the seal or in the row that it was made from.
+func (l *life) tamper() {
+	var items []seal.Item
+	for _, period := range slices.Sorted(maps.Keys(l.files)) {
+		var file struct{ Entries []seal.Item }
+		must(l.t, json.Unmarshal(l.files[period], &file))
+		items = append(items, slices.DeleteFunc(file.Entries, func(it seal.Item) bool { return it.Absent != "" })...)
+	}
+	var a *alteration
+	for a == nil || !l.exec(a.sql, a.args...) { // the row may have been erased since
+		item := pick(l.run, items...)
+		e, err := item.Open()
+		must(l.t, err)
+		if l.oneIn(4) {
+			a = l.alterSeal(&item)
+		} else if e.Statement != nil {
+			a = pick(l.run, l.alterPunch, l.alterPunch, l.alterCorrection, l.alterCorrection, l.alterRule)(e)
+		}
+	}
+	if !strings.Contains(a.sql, " seals ") && l.oneIn(3) {
+		l.tell("an amendment may follow the alteration")
+		l.rebuild(crdb.Present{DB: l.asNode})
+		l.seal()
+	}
+	if faults := l.faults(); !strings.Contains(strings.Join(faults, " ")+" ", a.named) {
+		l.t.Errorf("the check does not name %q after %s with %.80v; its faults are %q", a.named, strings.Replace(a.sql, ofCompany, " …", 1), a.args, faults)
+	}
+}
+
+// oneOf returns a statement that deletes a row, or makes one of some assignments in it.
+func (l *life) oneOf(table string, assignments ...string) string {
+	if l.oneIn(len(assignments) + 1) {
+		return `DELETE FROM ` + table + ofCompany
+	}
+	return `UPDATE ` + table + ` SET ` + pick(l.run, assignments...) + ofCompany
+}
+
+func (l *life) alterPunch(e *seal.LogEntry) *alteration {
+	if len(e.Statement.Punches) == 0 {
+		return nil
+	}
+	id := pick(l.run, e.Statement.Punches...).ID.String()
+	sql := l.oneOf("punches", `punched_at = punched_at + interval '1 second'`, `punched_at = punched_at - interval '2 hours'`,
+		`kind = CASE kind WHEN 'in' THEN 'out' ELSE 'in' END`, `received_at = received_at + interval '1 hour'`, `review = NOT review`,
+		`sender_subject = 'eve'`, `sender_role = 'kiosk'`, `source = 'door'`, `job = 'cellar'`, `employee_id = 'eve'`)
+	return &alteration{id, sql + ` AND punch_id = $2`, []any{id}}
+}
+
+func (l *life) alterCorrection(e *seal.LogEntry) *alteration {
+	if len(e.Statement.Corrections) == 0 {
+		return nil
+	}
+	c := pick(l.run, e.Statement.Corrections...)
+	changes := []string{`author = 'eve'`, `reason = 'I left early'`, `work_date = work_date + 1`, `employee_id = 'eve'`}
+	if !c.At.IsZero() {
+		changes = append(changes, `corrected_at = corrected_at - interval '1 hour'`)
+	}
+	if c.DecidedBy == "" && c.Decision == "accepted" { // a request takes these from its decision
+		changes = append(changes, `made_at = made_at - interval '1 hour'`, `decision = 'requested'`)
+	}
+	sql := l.oneOf("corrections", changes...)
+	if c.DecidedBy != "" && l.oneIn(2) {
+		sql = l.oneOf("decisions", `author = 'eve'`, `reason = 'no'`, `made_at = made_at + interval '1 hour'`,
+			`decision = CASE decision WHEN 'accepted' THEN 'refused' ELSE 'accepted' END`)
+	}
+	return &alteration{c.ID.String(), sql + ` AND correction_id = $2`, []any{c.ID.String()}}
+}
+
+// alterRule leaves a rule alone that has been saved since the entry, because its row no longer holds a sealed value.
+func (l *life) alterRule(e *seal.LogEntry) *alteration {
+	rules := &e.Statement.Rules
+	const edit = ` SET document = (document::jsonb || $4::text::jsonb)::text` + ofCompany + ` AND changed_at < $2 AND effective_from = $3`
+	from := pick(l.run, rules.Settings...).EffectiveFrom
+	list := []*alteration{
+		{seal.RuleName("settings", "", from), `UPDATE settings` + edit, []any{e.SealedAt, from.Time(), `{"standard_day_minutes":123}`}},
+		{"was sealed with the dates", `UPDATE periods SET to_date = to_date - 1` + ofCompany + ` AND period = $2`, []any{e.Period}},
+	}
+	for _, s := range rules.Schedules {
+		name := seal.RuleName("schedules", s.Name, s.EffectiveFrom)
+		args := []any{e.SealedAt, s.EffectiveFrom.Time(), `{"rounding":{"minutes":20,"mode":"down"}}`, s.Name}
+		list = append(list, &alteration{name, `UPDATE schedules` + edit + ` AND schedule = $5`, args})
+	}
+	if len(rules.Holidays) > 0 {
+		h := pick(l.run, rules.Holidays...)
+		sql := `UPDATE calendars SET part = CASE part WHEN 'full' THEN 'first_half' ELSE 'full' END` + ofCompany + ` AND calendar = $2 AND date = $3`
+		list = append(list, &alteration{seal.RuleName("calendars", h.Calendar, h.Date), sql, []any{h.Calendar, h.Date.Time()}})
+	}
+	return pick(l.run, list...)
+}
+
+func (l *life) alterSeal(item *seal.Item) *alteration {
+	set := func(column string, value any) *alteration {
+		return &alteration{fmt.Sprintf("entry %d ", item.Index), `UPDATE seals SET ` + column + ` = $3` + ofCompany + ` AND leaf = $2`, []any{item.Index, value}}
+	}
+	if len(item.Disclosures) == 0 || l.oneIn(2) {
+		return pick(l.run, set("body", nil), set("body", []byte("other")), set("hashes", make([]byte, 32)),
+			set("period", "other"), set("employee_id", "eve"), set("kind", "other"))
+	}
+	i := l.dice.IntN(len(item.Disclosures))
+	forged := *item.Disclosures[i]
+	forged.Value = "eve"
+	edited := slices.Clone(item.Disclosures)
+	edited[i] = pick(l.run, nil, &forged)
+	return set("disclosures", string(l.encode(pick(l.run, edited, edited, edited[:i], edited[:0]))))
+}
