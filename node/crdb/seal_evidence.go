@@ -126,11 +126,14 @@ func (db app) Fates(ctx context.Context, home, company string, punches []*seal.M
 		var rostered bool
 		for i, p := range punches {
 			forEach(v.queue(`SELECT
-				EXISTS (SELECT 1 FROM punches AS p WHERE HERE(p) AND p.employee_id = $4 AND p.day = $5 AND p.punch_id = $6 AND p.kind = $7 AND p.punched_at = $8),
+				EXISTS (SELECT 1 FROM punches AS p WHERE HERE(p) AND p.employee_id = $4 AND p.day = $5 AND p.punch_id = $6 AND p.kind = $7 AND p.punched_at = $8
+					AND p.received_at = $10 AND p.review = $11 AND coalesce(p.source, '') = $12 AND coalesce(p.job, '') = $13
+					AND coalesce(p.sender_role, '') = $14 AND coalesce(p.sender_subject, '') = $15),
 				EXISTS (SELECT 1 FROM erasures AS e WHERE HERE(e) AND e.employee_id = $4 AND e.since <= $8 AND e.until > $8 AND e.kept_from = '1970-01-01'::date),
 				EXISTS (SELECT 1 FROM badges AS b WHERE HERE(b) AND b.badge = $4 AND b.changed_at > $9),
 				EXISTS (SELECT 1 FROM employees AS e WHERE HERE(e) AND e.employee_id = $4)`,
-				p.StoredAs, punch.ID(p.ID).Day(), [16]byte(p.ID), string(p.Kind), p.At, sealedAt),
+				p.StoredAs, punch.ID(p.ID).Day(), [16]byte(p.ID), string(p.Kind), p.At, sealedAt,
+				p.ReceivedAt, p.Review, p.Source, p.Job, p.SenderRole, p.SenderSubject),
 				[]any{&fates[i].Stored, &fates[i].Erased, &fates[i].Rebadged, &rostered}, func() error {
 					fates[i].Rebadged = fates[i].Rebadged || changed[p.StoredAs] || changed[""] && !rostered
 					return nil

@@ -139,7 +139,7 @@ func (k *keptStatement) wantVerified(t *testing.T, download []byte) {
 	if err := os.WriteFile(file, download, 0o600); err != nil {
 		t.Fatal(err)
 	}
-	const want = "Cléo Marsh: worked 8:00"
+	const want = "Cléo Marsh (cleo): worked 8:00"
 	said, err := k.cleo.Run(t.Context(), "verify", file, "--key="+k.key)
 	if err != nil || !strings.Contains(said, want) {
 		t.Errorf("punchclock verify says %q (%v), want %q of\n%s", said, err, want, download)

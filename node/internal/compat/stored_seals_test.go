@@ -33,7 +33,15 @@ const (
 	sealedFile   = sealedPeriod + "/statements"
 )
 
-var statementCount = regexp.MustCompile(`\b[1-9]\d* (sealed statements|statement\(s\))`)
+var statementCount = regexp.MustCompile(`\b[1-9]\d* sealed statements`)
+
+// eriksHours returns the final hours in what verify has printed. Release 0.4 prints each version, the latest last.
+func eriksHours(said string) (hours string) {
+	for _, match := range regexp.MustCompile(`Erik Ström(?: \(erik\))?: (worked \d+:\d+)`).FindAllStringSubmatch(said, -1) {
+		hours = match[1]
+	}
+	return hours
+}
 
 // addSealKey lets the release write a key file, if it can seal. Nodes that start from now on get it.
 func (s *site) addSealKey() {
@@ -91,7 +99,7 @@ func (s *site) amendSeal() {
 	release := *s
 	release.binary = s.seals.verifier
 	said := release.verify(file)
-	if want := fmt.Sprintf("Erik Ström: worked %d:00", 5+s.seals.lateHours); !strings.Contains(said, want) {
+	if want := fmt.Sprintf("worked %d:00", 5+s.seals.lateHours); eriksHours(said) != want {
 		s.Errorf("the amended file lacks %q:\n%s", want, said)
 	}
 }
@@ -136,8 +144,8 @@ func storeSeals(s *site) func() {
 	s.watchGet(anna, "/v1/me/statements/sealed", `"sick"`)
 	s.watchInspection(day)
 
-	// Both commands fail if they find a fault. Their wording may change, so only their counts of statements are compared.
-	s.watch("verify", "statement", func() string { return statementCount.FindString(s.verify(s.seals.witness)) })
+	// Both commands fail if they find a fault. Their wording may change, so only one figure of each is compared.
+	s.watch("verify", "worked", func() string { return eriksHours(s.verify(s.seals.witness)) })
 	s.watch("attendance check", "statement", func() string { return statementCount.FindString(s.checkSeals()) })
 	return func() {
 		s.amendSeal()

@@ -11,6 +11,7 @@ import (
 	"github.com/go-json-experiment/json/jsontext"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/punch"
 )
 
 // Finding is a difference between a seal and the database.
@@ -35,7 +36,7 @@ type Moved struct {
 
 // Fate is what the database says about a Moved punch.
 type Fate struct {
-	Stored   bool // the punch still exists, with the same kind and time
+	Stored   bool // the punch still exists as it was sealed
 	Erased   bool // the punch was stored under the badge of an erased person, and erased with them
 	Rebadged bool // the punch's badge has changed hands since the seal
 }
@@ -59,6 +60,10 @@ func (f *Finding) Excuse(fate Fate) {
 // inFlight is an upper bound on the time between a punch's arrival and its commit. A punch that arrived less than this
 // before a seal may legitimately be missing from it.
 const inFlight = time.Minute
+
+// inputsKept is for how many days before its first kept date retention leaves punches and corrections, because the weekly
+// rules of that date still read them.
+const inputsKept = 15
 
 type comparison struct {
 	*LogEntry
@@ -112,14 +117,41 @@ func (v *Evidence) Unsealed(closing *LogEntry, t *attendance.Timeline) []Finding
 		return nil
 	}
 	c.SealedAt = closing.ClosedAt
+	from, until := c.core(t.Punches)
 	for i := range t.Punches {
-		if p := &t.Punches[i]; c.inPeriod(p.At) && c.backdated(p.ReceivedAt) && c.Statement.Totals.Worked > 0 {
+		if p := &t.Punches[i]; p.At.After(from) && p.At.Before(until) && c.backdated(p.ReceivedAt) && c.Statement.Totals.Worked > 0 {
 			c.add(true, c.gained(p), "has no statement, although punches had arrived before the closing")
 			return c.findings
 		}
 	}
 	c.add(false, nil, "has no statement")
 	return c.findings
+}
+
+// core returns the time in which a punch counts for the period whatever the rules and the plan say. Work across the
+// period's first or last midnight may have counted for its neighbour at the closing, and have changed sides with a later
+// rule, shift or correction. So the core keeps some hours from those midnights, and a day from any punch beyond them.
+func (c *comparison) core(punches []attendance.Punch) (from, until time.Time) {
+	const early, longShift = 4 * time.Hour, 24 * time.Hour
+	offset := 0
+	for i := range c.Statement.Days {
+		for _, s := range c.Statement.Days[i].Sessions {
+			_, offset = s.Start.Zone()
+		}
+	}
+	first := c.From.Time().Add(-time.Duration(offset) * time.Second)
+	end := first.AddDate(0, 0, int(c.To-c.From)+1)
+	from = first.Add(early)
+	until = end.Add(-early)
+	for i := range punches {
+		switch at := punches[i].At; {
+		case at.Before(first) && at.Add(longShift).After(from):
+			from = at.Add(longShift)
+		case !at.Before(end) && at.Add(-longShift).Before(until):
+			until = at.Add(-longShift)
+		}
+	}
+	return from, until
 }
 
 func (c *comparison) gained(p *attendance.Punch) *Moved {
@@ -142,7 +174,7 @@ func (c *comparison) punches(list []attendance.Punch) {
 		was.SenderSubject, _ = c.Reveal(was.SenderSubject)
 		was.Badge, _ = c.Reveal(was.Badge)
 		switch {
-		case !there && attendance.DateOf(was.At) >= c.live.KeptFrom:
+		case !there && attendance.DateOf(punch.ID(was.ID).Day()) >= c.live.KeptFrom-inputsKept:
 			c.add(true, &Moved{was.Punch, cmp.Or(was.Badge, s.Employee), false}, "%s was removed", describe(&was.Punch))
 		case there && was != is && !same(was, is):
 			c.add(true, nil, "%s was altered: %s", describe(&was.Punch), changes(was, is))
@@ -203,7 +235,7 @@ func (c *comparison) corrections(list []attendance.Correction) {
 			c.add(false, nil, "%s was %s after the seal", name(&was), is.Decision)
 		}
 		switch {
-		case !there && was.WorkDate >= c.live.KeptFrom:
+		case !there && was.WorkDate >= c.live.KeptFrom-inputsKept:
 			c.add(!was.Inherited, nil, "%s was removed", name(&was))
 		case there && !same(was, is):
 			c.add(true, nil, "%s was altered: %s", name(&was), changes(was, is))

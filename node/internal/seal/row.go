@@ -2,6 +2,7 @@ package seal
 
 import (
 	"bytes"
+	"cmp"
 	"compress/flate"
 	"crypto/sha256"
 	"errors"
@@ -115,7 +116,7 @@ func (r *Row) Open() (*LogEntry, error) {
 	case e == nil:
 	case len(e.disclosures) < len(e.Hidden) || slices.Contains(e.disclosures, nil):
 		err = errUndisclosed
-	case e.Kind != r.Kind || e.Period != r.Period || e.Statement != nil && e.Statement.Employee != r.Employee:
+	case e.Kind != r.Kind || e.Period != r.Period || cmp.Or(e.Statement, &Statement{}).Employee != r.Employee:
 		err = errors.New("it is filed under another kind, period or person than it was sealed for")
 	}
 	return e, err

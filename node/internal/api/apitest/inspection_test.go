@@ -40,7 +40,7 @@ func TestAnInspectorSeesTheChosenDatesAndSitesOnly(t *testing.T) {
 		}
 	}
 	file, text := s.download(key, "/v1/inspection/statements/week"+of)
-	if s.wantCommand(0, s.verify(file), "for ana ANA: worked 11:30, absence 1:00", "withheld: 2 of"); secret.Match(text) {
+	if s.wantCommand(0, s.verify(file), `ANA \(ana\): worked 11:30, absence 1:00`, "2 records, marked as withheld", "Verified, apart from"); secret.Match(text) {
 		t.Errorf("the file has %s", secret.Find(text))
 	}
 

@@ -126,7 +126,7 @@ func TestASealedPeriodIsConfirmedAmendedAndErased(t *testing.T) {
 	Call[object](s, ana, "GET /v1/me/statements/week", nil, 404)
 	status := s.sealWeek()
 	own, text := s.download(ana, "/v1/me/statements/week")
-	s.wantCommand(0, []string{"verify", own, "--key", status.Keys[0], "--days"}, "for ana ANA: worked 11:30, sick 1:00", "<-5> 08:30:00-12:00:00, worked 3:30", "1 statement")
+	s.wantCommand(0, []string{"verify", own, "--key", status.Keys[0], "--days"}, `ANA \(ana\): worked 11:30, sick 1:00`, "<-5>: worked 3:30, counted from 08:30 to 12:00", "1 person")
 	s.wantCommand(2, []string{"verify", own}, "--key is required", regexp.QuoteMeta(status.Keys[0]))
 	s.wantCommand(1, []string{"verify", own, "--key", s.Run("seal-key", "add", own+".key")}, "signed by another key")
 	if bytes.Contains(text, []byte(`"ben`)) || !bytes.Contains(text, []byte("oncologist")) || status.People != 3 || status.Unconfirmed != 3 {
@@ -154,7 +154,7 @@ func TestASealedPeriodIsConfirmedAmendedAndErased(t *testing.T) {
 		return bytes.Contains(text, []byte(`"value":"leave"`)) && bytes.Contains(text, []byte(`\"totals\":{\"worked\":48600`))
 	})
 	whole, _ := s.download(s.Token, "/v1/periods/week/statements")
-	s.wantCommand(0, s.verify(whole), "entry 0: statement .* worked 11:30", "entry 3: closing .* by mia", "entry 4: reopening", "entry 8: closing", "amendment .* ANA: worked 13:30")
+	s.wantCommand(0, s.verify(whole), `ANA \(ana\): worked 13:30`, "before: worked 11:30", `Closed .* by .*mia.*\s+Reopened .*\s+Closed`)
 	s.wantCommand(0, s.check("--witness", own), "note .* ana: punch .* arrived after the seal", "note .* ben: an absence on <-4> changed", ", 0 faults")
 
 	s.given("employees employee,name,active_to ana,ANA,<-2>")
@@ -163,10 +163,10 @@ func TestASealedPeriodIsConfirmedAmendedAndErased(t *testing.T) {
 	}
 	s.Run("employee", "erase", s.Company, "ana", "--reason=request", "--database-url="+s.Env.DatabaseURL(home))
 	whole, text = s.download(s.Token, "/v1/periods/week/statements")
-	if out := s.wantCommand(0, s.verify(whole), "they are erased: [34] of", "for ben BEN"); strings.Contains(out, "ANA") || bytes.Contains(text, []byte("oncologist")) {
+	if out := s.wantCommand(0, s.verify(whole), "[34] records, marked as erased", "BEN"); strings.Contains(out, "ANA") || bytes.Contains(text, []byte("oncologist")) {
 		t.Errorf("the erasure has left %s", text)
 	}
-	s.wantCommand(0, s.verify(own), "for ana ANA")
+	s.wantCommand(0, s.verify(own), "ANA")
 	s.wantCommand(0, s.check("--witness", own), ", 0 faults; [34] were removed")
 }
 
@@ -199,7 +199,11 @@ func TestTheCheckNamesWhatAnAdministratorDid(t *testing.T) {
 			`INSERT INTO erasures (crdb_region, company_id, employee_id, since, until, kept_from) VALUES ('eu-west', $1, 'ben', '2000-01-01', now(), current_date)`}, ""},
 		{"files a punch under another id", `ben: punch \S+ \(in at \S+\) was removed`, []string{`UPDATE punches SET employee_id = 'nobody'` + bens}, ""},
 		{"deletes a statement", `1 sealed entries were deleted from the tree, beginning with entry 1(.|\n)*ben: has no statement`, []string{`DELETE FROM seals` + bens}, "409"},
-		{"swaps a statement", `ben: the statement in entry 1 cannot be trusted: it was altered`, []string{`UPDATE seals SET body = (SELECT body FROM seals` + own + ` AND leaf = 2)` + bens}, "not in the signed tree"},
+		{"swaps a statement", `ben: the statement in entry 1 cannot be trusted: it was altered`, []string{`UPDATE seals SET body = (SELECT body FROM seals` + own + ` AND leaf = 2)` + bens}, "not what was signed"},
+		{"files a statement under no period", `entry 2 is filed under a period that does not exist`, []string{`UPDATE seals SET period = 'other'` + own + ` AND leaf = 2`}, ""},
+		{"files a closing under a person", `the closing in entry 3 cannot be trusted`, []string{`UPDATE seals SET employee_id = 'ben'` + own + ` AND leaf = 3`}, ""},
+		{"alters a punch that went with a badge", `ben: punch \S+ \(in at`, []string{`UPDATE punches SET sender_subject = 'eve'` + bens,
+			`INSERT INTO badges (crdb_region, company_id, badge, valid_from, employee_id, changed_at) VALUES ('eu-west', $1, 'ben', '2000-01-01', 'mia', now())`}, ""},
 		{"deletes all seals", `marked as sealed, but the tree lacks its closing`, []string{`DELETE FROM seals` + own}, "404"},
 		{"moves the period", `was sealed with the dates <-9> to <-3>, and has <-9> to <-4>`, []string{`UPDATE periods SET to_date = to_date - 1` + own}, ""},
 	} {
@@ -215,7 +219,7 @@ func TestTheCheckNamesWhatAnAdministratorDid(t *testing.T) {
 				Call[object](s, s.Token, "GET /v1/periods/week/statements", nil, map[string]int{"404": 404, "409": 409}[c.file])
 			default:
 				file, _ := s.download(s.Token, "/v1/periods/week/statements")
-				s.wantCommand(1, s.verify(file), "entry 1: FAILED: .*"+c.file)
+				s.wantCommand(1, s.verify(file), "Record 1.*: FAILED: .*"+c.file)
 			}
 		})
 	}
@@ -292,7 +296,7 @@ func TestLookingAtASealResumesWhatAnOlderReleaseLeft(t *testing.T) {
 	s.sql(`UPDATE periods SET changed_at = now() WHERE company_id = $1`) // 0.3 has reopened and closed it, and marks no work
 	s.awaitSeal(func(got sealStatus) bool { return got.State == "sealed" })
 	file, _ := s.download(s.Token, "/v1/periods/week/statements")
-	s.wantCommand(0, s.verify(file), "entry 4: reopening", "entry 8: closing")
+	s.wantCommand(0, s.verify(file), `Reopened .*\s+Closed`)
 	s.setWeek(false)
 	s.awaitSeal(func(sealStatus) bool {
 		var text []byte

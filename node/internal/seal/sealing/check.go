@@ -40,6 +40,7 @@ type Check struct {
 
 	size    int64                     // of the tree that was walked
 	latest  map[string]*seal.LogEntry // each period's latest closing or reopening
+	skipped map[string]int64          // an entry of each period whose statements were not opened
 	expired map[string]bool           // the periods that have a statement marked as expired
 }
 
@@ -79,6 +80,7 @@ func (c *Check) Run(ctx context.Context) error {
 func (c *Check) walk(ctx context.Context, periods []string) error {
 	c.latest = make(map[string]*seal.LogEntry)
 	c.expired = make(map[string]bool)
+	c.skipped = make(map[string]int64)
 	t := tree{edge: seal.Hashes{}}
 	for {
 		rows, err := c.Store.SealRows(ctx, c.Home, c.Company, t.Size, periods, checkPage)
@@ -170,6 +172,7 @@ func (c *Check) open(r *seal.Row, chosen bool) {
 	personal := r.Kind != seal.KindClosing && r.Kind != seal.KindReopening
 	switch {
 	case personal && !chosen:
+		c.skipped[r.Period] = r.Index
 		return
 	case personal && r.Body == nil && (r.Removed == seal.Erased || r.Removed == seal.Expired):
 		c.Removed++
@@ -199,6 +202,11 @@ func (c *Check) comparePeriods(periods []seal.Period) {
 			c.Findings = append(c.Findings, seal.Finding{Company: c.Company, Period: p.Name, What: "the period is closed and not sealed"})
 		case e != nil && e.Kind == seal.KindClosing && !p.Closed:
 			c.Findings = append(c.Findings, seal.Finding{Company: c.Company, Period: p.Name, What: "the period is open, and the tree has no reopening yet"})
+		}
+	}
+	for name, index := range c.skipped {
+		if c.latest[name] == nil && !slices.ContainsFunc(periods, func(p seal.Period) bool { return p.Name == name }) {
+			c.fault(name, "", "entry %d is filed under a period that does not exist", index)
 		}
 	}
 	for name := range c.latest {
