@@ -37,7 +37,7 @@ func (d *decision) list(id string, what history.OwnPay, from, to attendance.Date
 	if what.Shared && !what.Raised && !rostered {
 		return // the actor is a program, or a manager who keeps no hours
 	}
-	from = max(from, attendance.MinDate)
+	from = max(from, attendance.MinDate+1) // MinDate is zero, which the history takes for no date
 	if to == 0 || to == attendance.MaxDate {
 		to = max(from, d.today)
 	}

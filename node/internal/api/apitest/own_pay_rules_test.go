@@ -182,6 +182,13 @@ func TestTheChecklistListsAnImportOfHerLastHour(t *testing.T) {
 	s.wantView(listedOn("<0>", "mia"), "punches <0> <0>")
 }
 
+func TestTheChecklistListsAChangeWithoutAFirstDate(t *testing.T) {
+	t.Parallel()
+	s, mia := newShopWithSites(t, "hall")
+	s.wantVerdict(s.try(mia, byForm, change{form: `PUT /v1/employees/mia/badges/77 {"earlier":true}`}), "ok")
+	s.wantView(listedOn("<0>", "mia"), "badges <-7> <0>")
+}
+
 func TestAProgramEditsACalendarThatNobodyHas(t *testing.T) {
 	t.Parallel()
 	s, _ := newShopWithSites(t, "hall")
