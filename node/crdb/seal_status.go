@@ -127,6 +127,8 @@ func (db app) Confirm(ctx context.Context, company, employee, period string, ent
 			return punch.Errorf(punch.NotFound, "you have no statement in the period %.64q", period)
 		case *list[i].Entry != entry || list[i].State(nil) != seal.Sealed:
 			return punch.Errorf(punch.Conflict, "the statement has been amended or its period reopened; read it again before you confirm it")
+		case slices.Contains(list[i].Progress.Amending().Waiting, employee):
+			return punch.Errorf(punch.Conflict, "your hours have changed again; confirm them once the amendment is sealed, which can take some hours")
 		case !list[i].ConfirmedAt.IsZero():
 			at = list[i].ConfirmedAt
 			return nil

@@ -192,6 +192,9 @@ func TestQuickAmendmentsAreCombinedAndNeverSkipped(t *testing.T) {
 			work("ana", 6+n)
 			want(min(n, 5), n > 5)
 		}
+		if _, err := (app{s.DB}).Confirm(s.ctx, company, "ana", "p", 7); !strings.Contains(fmt.Sprint(err), "changed again") {
+			t.Errorf("confirming a statement whose amendment waits: got %v", err)
+		}
 		work("ben", 8)
 		want(6, true)
 		const later = `UPDATE seals SET sealed_at = sealed_at - interval '1 hour' WHERE company_id = $1`

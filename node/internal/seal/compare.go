@@ -89,11 +89,7 @@ func (v *Evidence) Compare(e *LogEntry, t *attendance.Timeline) []Finding {
 	c.punches(t.Punches)
 	c.corrections(t.Corrections)
 	plan := planOf(t, e.From, e.To)
-	sealed := e.Statement.Plan
-	sealed.Absences = slices.Clone(sealed.Absences)
-	for i := range sealed.Absences {
-		sealed.Absences[i].Kind, _ = e.Reveal(sealed.Absences[i].Kind)
-	}
+	sealed := e.revealedPlan()
 	c.parts(sealed.named(e.From), plan.named(e.From), func(string) bool { return false })
 	// Both sides are narrowed to the sites of the sealed statement, because the person may have gained a site since, and
 	// because a statement of release 0.4 has all sites.
@@ -190,6 +186,23 @@ func (c *comparison) punches(list []attendance.Punch) {
 			c.add(false, nil, "%s arrived after the seal", describe(p))
 		}
 	}
+}
+
+// revealedPlan returns the statement's plan with its kinds of absence, which are empty where they are withheld.
+func (e *LogEntry) revealedPlan() Plan {
+	plan := e.Statement.Plan
+	plan.Absences = slices.Clone(plan.Absences)
+	for i := range plan.Absences {
+		plan.Absences[i].Kind, _ = e.Reveal(plan.Absences[i].Kind)
+	}
+	return plan
+}
+
+// ShouldHave reports whether a stored correction to the period claims to be older than the entry. A correction of a whole
+// source or of a badge may concern the person only since a later change.
+func (e *LogEntry) ShouldHave(stored *Correction) bool {
+	own := stored.Op != attendance.OpShift && !stored.Inherited
+	return own && e.From <= stored.WorkDate && stored.WorkDate <= e.To && stored.MadeAt.Before(e.SealedAt.Add(-inFlight))
 }
 
 // revealed returns a sealed correction with its hidden values, which are empty where they are withheld.

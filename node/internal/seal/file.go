@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"time"
 
 	"github.com/go-json-experiment/json"
 	"golang.org/x/mod/sumdb/tlog"
@@ -104,11 +105,14 @@ func (it *Item) Open() (*LogEntry, error) {
 	return e, newer
 }
 
-// Outline decodes only the corrections and days of a statement, so that its punches cost no memory. The result has no
-// Statement if the entry is of another kind.
+// Outline decodes only the dates, corrections and days of a statement, so that its punches cost no memory. The result has
+// no Statement if the entry is of another kind.
 func (it *Item) Outline() (*LogEntry, error) {
 	var part struct {
-		Hidden    []tlog.Hash `json:"hidden"`
+		From      attendance.Date `json:"from"`
+		To        attendance.Date `json:"to"`
+		SealedAt  time.Time       `json:"sealed_at"`
+		Hidden    []tlog.Hash     `json:"hidden"`
 		Statement *struct {
 			Corrections []Correction `json:"corrections"`
 			Days        []Day        `json:"days"`
@@ -117,7 +121,7 @@ func (it *Item) Outline() (*LogEntry, error) {
 	if err := json.UnmarshalRead(it.text(), &part); err != nil {
 		return nil, err
 	}
-	e := &LogEntry{Hidden: part.Hidden}
+	e := &LogEntry{From: part.From, To: part.To, SealedAt: part.SealedAt, Hidden: part.Hidden}
 	if s := part.Statement; s != nil {
 		e.Statement = &Statement{Corrections: s.Corrections, Days: s.Days}
 	}

@@ -63,3 +63,32 @@ func (r *Rules) withSites(keep func(*attendance.Site) bool) Rules {
 	}
 	return narrow
 }
+
+// Terms returns, by name, the parts of a statement's plan and rules that take effect by the period's last date. The sites
+// come apart from their settings and without coordinates, because two versions of a statement may list different ones.
+func (e *LogEntry) Terms() (plan, rules, sites map[string]any) {
+	inPeriod := func(list []named) map[string]any {
+		parts := make(map[string]any)
+		for _, part := range list {
+			if part.date <= e.To {
+				parts[part.name] = part.value
+			}
+		}
+		return parts
+	}
+	var siteList []named
+	narrow := e.Statement.Rules.withSites(func(*attendance.Site) bool { return true })
+	for i := range narrow.Settings {
+		s := &narrow.Settings[i]
+		if s.Workplace == nil {
+			continue
+		}
+		for j := range s.Workplace.Sites {
+			site := &s.Workplace.Sites[j]
+			siteList = append(siteList, named{site.ID + " " + s.EffectiveFrom.String(), s.EffectiveFrom, site})
+		}
+		s.Workplace.Sites = nil
+	}
+	revealed := e.revealedPlan()
+	return inPeriod(revealed.named(e.From)), inPeriod(narrow.named()), inPeriod(siteList)
+}

@@ -87,6 +87,10 @@ func TestAnInspectorIsNotShownARewrittenAuthor(t *testing.T) {
 	want("MIA", false)
 	s.sql(`UPDATE corrections SET author = 'ana' WHERE company_id = $1`)
 	want("MIA", true)
+	s.sql(`INSERT INTO corrections SELECT (jsonb_populate_record(c, jsonb_build_object('correction_id', gen_random_uuid(),
+		'made_at', c.made_at - interval '1 hour'))).* FROM corrections AS c WHERE company_id = $1`)
+	want("", true)
+	s.sql(`DELETE FROM corrections WHERE company_id = $1 AND made_at < now() - interval '1 hour'`)
 	s.sql(`UPDATE seals SET disclosures = '[]' WHERE company_id = $1`)
 	want("", true)
 	s.sql(`UPDATE seals SET body = NULL WHERE company_id = $1`)

@@ -46,6 +46,8 @@ func CompareWithSeal(views []EmployeeView, p *seal.Period, r *seal.Row, names ma
 				if was, same := e.BearsOut(sealed[c.stored.ID], &c.stored); !same {
 					c.differs(cmp.Or(names[was.Author], was.Author), cmp.Or(names[was.DecidedBy], was.DecidedBy))
 				}
+			case !damaged && e.ShouldHave(&c.stored):
+				c.differs("", "")
 			}
 		}
 	}

@@ -12,6 +12,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/people/names"
 	"github.com/punchclock/punchclock/node/internal/seal"
 )
@@ -24,7 +25,8 @@ var ErrPartly = errors.New("only partly verified")
 func Write(out io.Writer, file io.Reader, keys *seal.Keys, days bool) error {
 	r := report{out: bufio.NewWriter(out), days: days, people: make(map[string]*person), absent: make(map[seal.Absent]int)}
 	defer r.spool.close()
-	_, _, err := seal.Verify(file, keys, r.take)
+	header, _, err := seal.Verify(file, keys, r.take)
+	r.forInsiders = r.forInsiders || header.Employee != ""
 	switch {
 	case err != nil:
 		err = fmt.Errorf("NOT VERIFIED: %s", names.Printable(err.Error()))
@@ -45,6 +47,7 @@ type report struct {
 	spool spool
 
 	title    string
+	lastDate attendance.Date
 	people   map[string]*person
 	closings []place   // each holds a []change about the period as a whole
 	closedAt time.Time // of the latest closing
@@ -52,8 +55,9 @@ type report struct {
 
 	failed, skipped int
 	absent          map[seal.Absent]int
-	anonymous       int // records that lack a name, a sender or an author
-	private         int // records that lack what an inspector's file withholds
+	anonymous       int  // records that lack a name, a sender or an author
+	private         int  // records that lack what an inspector's file withholds
+	forInsiders     bool // the file is one person's, or discloses such a value, so it is not an inspector's
 }
 
 type person struct {
@@ -89,6 +93,7 @@ func (r *report) take(result seal.Result) {
 		return
 	}
 	r.title = fmt.Sprintf("Company %s, pay period %s, from %s to %s", e.Company, e.Period, e.From, e.To)
+	r.lastDate = e.To
 	r.reopened = e.Kind == seal.KindReopening
 	r.closedAt = e.ClosedAt
 	r.countWithheld(e)
@@ -130,6 +135,9 @@ func (r *report) countWithheld(e *seal.LogEntry) {
 	}
 	if slices.ContainsFunc(private, missing) {
 		r.private++
+	}
+	if slices.ContainsFunc(private, func(reference string) bool { return reference != "" && !missing(reference) }) {
+		r.forInsiders = true
 	}
 }
 
@@ -249,6 +257,11 @@ func (r *report) conclude() error {
 	case r.anonymous > 0:
 		return fmt.Errorf("NOT VERIFIED: a name, or who made a punch or a change, is withheld from %s. Punchclock never withholds these, "+
 			"so they were removed from the file or from the database", count(r.anonymous, "record", "records"))
+	case r.private > 0 && r.forInsiders:
+		return fmt.Errorf("NOT VERIFIED: a reason, a badge number or a kind of absence was removed from %s. Only an inspector's file "+
+			"withholds these, and it withholds them all", count(r.private, "record", "records"))
+	case r.absent[seal.Expired] > 0 && r.lastDate >= seal.CredibleKeptFrom(attendance.MaxDate, time.Now()):
+		return errors.New("NOT VERIFIED: records are marked as deleted for their age, but by this computer's clock the period is too recent for that")
 	case r.skipped > 0:
 		return fmt.Errorf("%w: the file is as it was sealed, but the hours of %s were not recomputed", ErrPartly, count(r.skipped, "record", "records"))
 	case len(r.people) == 0:

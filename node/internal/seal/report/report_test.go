@@ -1,6 +1,7 @@
 package report
 
 import (
+	"bufio"
 	"bytes"
 	"errors"
 	"os"
@@ -159,6 +160,42 @@ func TestWithheldValuesAreNeverPlainlyVerified(t *testing.T) {
 		got, err := amendedWeek("Anna Berg", "over budget").report(false, func(it *seal.Item) { it.Withhold(sort) })
 		if (err == nil) != honest || errors.Is(err, ErrPartly) || strings.Contains(got, "Verified:") || !strings.Contains(got, "withheld") {
 			t.Errorf("without each %s: got %v and\n%s", sort, err, got)
+		}
+	}
+}
+
+func TestAFileThatWithholdsOnlySomeReasonsFails(t *testing.T) {
+	w := amendedWeek("Anna Berg", "over budget")
+	w.add(seal.KindAmendment, &w.anna, 0)
+	_, err := w.report(false, func(it *seal.Item) {
+		if it.Index == 3 {
+			it.Withhold(seal.Reason)
+		}
+	})
+	if err == nil || !strings.Contains(err.Error(), "was removed from 1 record") {
+		t.Errorf("got %v", err)
+	}
+}
+
+func TestOnlyAnOldPeriodMayHaveExpiredRecords(t *testing.T) {
+	for age, credible := range map[attendance.Date]bool{30: false, 400: true} {
+		r := report{
+			out: bufio.NewWriter(t.Output()), people: map[string]*person{"anna": nil},
+			absent: map[seal.Absent]int{seal.Expired: 1}, lastDate: attendance.DateOf(time.Now()) - age,
+		}
+		if err := r.conclude(); (err == nil) != credible {
+			t.Errorf("after %d days: got %v", age, err)
+		}
+	}
+}
+
+func TestOnlyARuleOfThePeriodIsSaidToHaveChanged(t *testing.T) {
+	for date, want := range map[attendance.Date]bool{monday + 2: true, monday + 9: false} {
+		w := amendedWeek("Anna Berg", "over budget")
+		w.RuleSet.Holidays = []attendance.Holiday{{Calendar: "all", Date: date, Name: "Feast", Part: attendance.Full}}
+		w.add(seal.KindAmendment, &w.anna, 0)
+		if got, err := w.report(false, nil); err != nil || strings.Contains(got, "holidays changed") != want {
+			t.Errorf("with a new holiday on %s: got %v and\n%s", date, err, got)
 		}
 	}
 }

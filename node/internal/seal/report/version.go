@@ -28,8 +28,9 @@ type version struct {
 	Days        map[string]string // the hours by date
 	Punches     []fact
 	Corrections []fact
-	Requests    []fact // the corrections without their decisions, which may follow in a later version
-	Plan, Rules string // digests
+	Requests    []fact            // the corrections without their decisions, which may follow in a later version
+	Plan, Rules string            // digests
+	Sites       map[string]string // the digest of each version of a site
 	Details     []change
 }
 
@@ -51,6 +52,16 @@ func notIn(facts, others []fact, prefix string) (list []change) {
 	return list
 }
 
+// hasOtherRules compares only the sites that both versions list.
+func (v *version) hasOtherRules(before *version) bool {
+	for name, was := range before.Sites {
+		if is, listed := v.Sites[name]; listed && is != was {
+			return true
+		}
+	}
+	return v.Rules != before.Rules
+}
+
 // since lists what has changed since the version before. It returns nothing for a statement that a second closing repeats.
 func (v *version) since(before *version, sealedAt time.Time) []change {
 	var list []change
@@ -68,7 +79,7 @@ func (v *version) since(before *version, sealedAt time.Time) []change {
 	if v.Plan != before.Plan {
 		list = append(list, change{What: "  The planned work, time off or employment changed; the file does not say by whom"})
 	}
-	if v.Rules != before.Rules {
+	if v.hasOtherRules(before) {
 		list = append(list, change{What: "  The pay rules, work patterns or holidays changed; the file does not say by whom"})
 	}
 	if len(list) == 0 {

@@ -132,7 +132,11 @@ func (w *wording) dateOf(t time.Time) (attendance.Date, bool) {
 func describe(e *seal.LogEntry, withDays bool) *version {
 	s := e.Statement
 	w := newWording(e)
-	v := &version{Hours: w.hours(&s.Totals), Days: make(map[string]string), Plan: w.plan(), Rules: digest(s.Rules.Settings, s.Rules.Schedules, s.Rules.Holidays)}
+	plan, rules, sites := e.Terms()
+	v := &version{Hours: w.hours(&s.Totals), Days: make(map[string]string), Plan: digest(plan), Rules: digest(rules), Sites: make(map[string]string)}
+	for name, site := range sites {
+		v.Sites[name] = digest(site)
+	}
 	for i := range s.Days {
 		v.Days[s.Days[i].Date.String()] = w.hours(&s.Days[i].Hours)
 	}
@@ -171,15 +175,6 @@ func (w *wording) concerns(c *seal.Correction) bool {
 	return movedFrom || movedTo || c.Op == attendance.OpShift || w.From-1 <= c.WorkDate && c.WorkDate <= w.To+1
 }
 
-func (w *wording) plan() string {
-	p := w.Statement.Plan
-	p.Absences = slices.Clone(p.Absences)
-	for i := range p.Absences {
-		p.Absences[i].Kind = shown(w.LogEntry, p.Absences[i].Kind)
-	}
-	return digest(p)
-}
-
 func (w *wording) days(facts map[attendance.Date][]fact) (list []change) {
 	heads := make(map[attendance.Date]string)
 	for date := range facts {
@@ -204,9 +199,21 @@ func (w *wording) days(facts map[attendance.Date][]fact) (list []change) {
 }
 
 func (w *wording) hours(h *seal.Hours) string {
-	text := "worked " + duration(h.Rounded)
+	text := "worked " + duration(h.Worked)
+	if duration(h.Rounded) != duration(h.Worked) {
+		text += ", rounded to " + duration(h.Rounded)
+	}
 	if h.Overtime != 0 {
 		text += ", of which overtime " + duration(h.Overtime)
+	}
+	if h.HolidayWorked != 0 {
+		text += ", worked on holidays " + duration(h.HolidayWorked)
+	}
+	for _, p := range h.Premiums {
+		text += ", premium " + p.Premium + " " + duration(p.Seconds)
+	}
+	if h.Holiday != 0 {
+		text += ", paid holidays " + duration(h.Holiday)
 	}
 	var absences []string
 	for _, a := range h.Absences {
