@@ -5,7 +5,7 @@ package routes
 // punch as punch, two new punch ids as id and other, two new session tokens as token and phone, 64 letters as calendar, and
 // the key of anna's link for unsubscribing as mail.
 var Life = []Step{
-	{6, "owner", "POST /v1/roster/schedules?rebuild=1", `[{"schedule":"day","effective_from":"{-30}","cycle_start":"{-30}","cycle":[{"start":"09:00","end":"17:00"}]}]`},
+	{9, "owner", "POST /v1/roster/schedules?rebuild=1", `[{"schedule":"day","effective_from":"{-30}","cycle_start":"{-30}","cycle":[{"start":"09:00","end":"17:00"}]}]`},
 	{9, "owner", "POST /v1/roster/employees", `[{"employee":"mia","name":"Mia"},
 		{"employee":"anna","name":"Anna","team":"Floor","email":"anna@{company}.example","pin":"1234","flexitime_from":"{-20}","flexitime_balance":"1:00"}]`},
 	{7, "owner", "POST /v1/roster/assignments?rebuild=1", `[{"employee":"anna","schedule":"day","from":"{-30}"}]`},
@@ -15,8 +15,8 @@ var Life = []Step{
 	{1, "owner", "GET /v1/roster/employees", ""},
 	{3, "owner", "GET /v1/roster/settings", ""},
 	{2, "owner", "GET /v1/company", ""},
-	{6, "owner", "PUT /v1/company", `{"name":"Cafe","self_approval":true}`},
-	{4, "owner", "POST /v1/company/holidays", `{"country":"DE"}`},
+	{9, "owner", "PUT /v1/company", `{"name":"Cafe","self_approval":true}`},
+	{7, "owner", "POST /v1/company/holidays", `{"country":"DE"}`},
 	{0, "owner", "GET /v1/presets", ""},
 	{0, "owner", "GET /v1/countries", ""},
 	{0, "owner", "GET /v1/regions", ""},
@@ -91,7 +91,7 @@ var Life = []Step{
 	{12, "anna", "GET /v1/flexitime?date={-10}", ""},
 
 	{4, "owner", "GET /v1/pay-runs", ""},
-	{5, "owner", "GET /v1/pay-runs/checklist?date={-10}", ""},
+	{8, "owner", "GET /v1/pay-runs/checklist?date={-10}", ""},
 	{15, "owner", "PUT /v1/periods/first", `{"from":"{-16}","to":"{-10}","closed":true,"accept_incomplete":true}`},
 	{1, "owner", "GET /v1/periods/first/seal", ""},
 	{6, "owner", "GET /v1/periods/first/statements", ""},
@@ -112,7 +112,7 @@ var Life = []Step{
 	{4, "owner", "DELETE /v1/webhooks/hr", ""},
 	{6, "lead", "POST /v1/corrections", `{"id":"{other}","employee":"anna","op":"add","kind":"out","at":"{-10}T17:00:00Z","reason":"forgot"}`},
 	{5, "owner", "GET /v1/pay-runs/adjustments?date={-9}", ""},
-	{5, "owner", "GET /v1/pay-runs/checklist?date={-10}", ""},
+	{8, "owner", "GET /v1/pay-runs/checklist?date={-10}", ""},
 	{2, "owner", "GET /v1/periods", ""},
 	{2, "owner", "GET /v1/history?from={-1}", ""},
 	{2, "lead", "GET /v1/history?employee=anna", ""},
