@@ -41,9 +41,10 @@ func TestOwnerReadsWhoChangedWhat(t *testing.T) {
 	p.sees("→ 200:00")
 	p.hit("Close")
 	p.enter("Person", "anna")
-	p.enter("Changed by", "mia")
 	p.enter("What", "shifts,assignments")
 	p.await(`document.querySelectorAll(".history li").length === 2`) // her pattern and the shift, once each
+	p.enter("Changed by", "mia")
+	p.await(`document.querySelectorAll(".history li").length === 1`)
 	p.sees("→ 10:00 AM – 6:00 PM By Mia Novak")
 
 	p.open(s.URL() + "/board/people?person=anna")

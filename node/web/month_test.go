@@ -107,7 +107,9 @@ func runMonth(t *testing.T, open func(*testing.T, ...string) *shop, fault func(*
 	t.Log(s.Run("attendance", "check", s.company, "--from="+date(first), "--to="+date(last), "--database-url="+s.OperatorURL("eu-west")))
 
 	p.openPayRun(date(first))
-	p.closePayRun("Close pay run") // it would be "Close anyway" with anything left on the checklist
+	p.sees("Imported 1 of their own punches, or sent it late")
+	p.await(`document.querySelectorAll(".pay-checks .wait").length === 1`) // nothing else is left on the checklist
+	p.closePayRun("Close anyway")
 	sheets := openWorkbook(t, p.download("Download workbook"))
 	if len(sheets["Summary"]) != len(cafe.People) {
 		t.Errorf("the summary has %q, want %d people", sheets["Summary"], len(cafe.People))
