@@ -82,8 +82,10 @@ func TestAPipelineSendsTheSameValuesEachTime(t *testing.T) {
 	})
 }
 
+// Not parallel, because through the relay its slow transaction would lose every conflict with a busy test's transactions.
 func TestAnAttemptThatGetsRepliesIsNotAbandoned(t *testing.T) {
-	onEveryEngine(t, func(t *testing.T, s *testStore) {
+	for _, server := range databases {
+		s := mustOpen(t, server, server.URL("us-east"))
 		cfg := s.cfg
 		cfg.AttemptTimeout = time.Second
 		db, company := s.mustOpenWith(cfg, testDeps()), s.company("us-east")
@@ -94,14 +96,14 @@ func TestAnAttemptThatGetsRepliesIsNotAbandoned(t *testing.T) {
 			return err
 		}
 		ctx, cancel := context.WithTimeout(s.ctx, 20*time.Second)
-		defer cancel()
+		t.Cleanup(cancel)
 		if _, err := db.readCompany(ctx, "us-east", company, board.Look{Fresh: true}, slow); err != nil {
-			t.Errorf("a read: %v", err)
+			t.Errorf("a read on %s: %v", server.Engine, err)
 		}
 		if err := db.withCompanyLock(ctx, company, func(ctx context.Context, v *companyView, _ sheetLock) error { return slow(ctx, v) }); err != nil {
-			t.Errorf("a write: %v", err)
+			t.Errorf("a write on %s: %v", server.Engine, err)
 		}
-	})
+	}
 }
 
 func TestARequestReadsItsOwnWritesAndFollowsAMove(t *testing.T) {
