@@ -15,8 +15,9 @@ const (
 	isColleague = `HERE(e) AND e.employee_id <> $4 AND (e.active_from IS NULL OR e.active_from <= $5) AND (e.active_to IS NULL OR e.active_to > $5)`
 	// placementsSQL reads the colleagues' postings and their patterns on the date $6. Most people share these, so it
 	// returns few rows.
-	placementsSQL = `SELECT DISTINCT coalesce(e.employment_gaps, ''), coalesce(e.postings, ''), coalesce((SELECT a.schedule FROM assignments AS a
-			WHERE HERE(a) AND a.employee_id = e.employee_id AND a.from_date <= $6 ORDER BY a.from_date DESC LIMIT 1), '')
+	placementsSQL = `SELECT DISTINCT coalesce(e.employment_gaps, ''), coalesce(e.postings, ''), coalesce((SELECT max(a.schedule) FROM assignments AS a
+			WHERE HERE(a) AND a.employee_id = e.employee_id AND a.from_date <= $6 AND NOT EXISTS (SELECT 1 FROM assignments AS o
+				WHERE HERE(o) AND o.employee_id = a.employee_id AND o.from_date > a.from_date AND o.from_date <= $6)), '')
 		FROM employees AS e WHERE ` + isColleague
 	// shiftsAtSitesSQL reads the colleagues' shifts from $6 to $7 that name a site.
 	shiftsAtSitesSQL = `SELECT DISTINCT coalesce(e.employment_gaps, ''), s.document FROM employees AS e

@@ -34,8 +34,9 @@ func untimelyPunchesSQL(condition string) string {
 	return `SELECT f.person, coalesce((SELECT e.name FROM employees AS e WHERE HERE(e) AND e.employee_id = f.person), ''),
 			f.sender_role, f.sender_subject, min(f.punched_at), max(f.punched_at), count(*)
 		FROM (SELECT p.sender_role, coalesce(p.sender_subject, '') AS sender_subject, p.punched_at,
-				coalesce((SELECT b.employee_id FROM badges AS b WHERE HERE(b) AND b.badge = p.employee_id AND b.valid_from <= p.punched_at
-					AND (b.valid_to IS NULL OR b.valid_to > p.punched_at) ORDER BY b.valid_from DESC LIMIT 1), p.employee_id) AS person
+				coalesce((SELECT o.employee_id FROM badges AS o WHERE HERE(o) AND o.badge = p.employee_id AND o.valid_from =
+					(SELECT max(b.valid_from) FROM badges AS b WHERE HERE(b) AND b.badge = p.employee_id AND b.valid_from <= p.punched_at
+						AND (b.valid_to IS NULL OR b.valid_to > p.punched_at))), p.employee_id) AS person
 			FROM punches AS p WHERE HERE(p) AND p.day = ANY ($4::date[]) AND p.sender_role <> 'operator'
 				AND p.punched_at NOT BETWEEN p.received_at - interval '1 hour' AND p.received_at + interval '1 hour' AND ` + condition + `) AS f
 		GROUP BY f.person, f.sender_role, f.sender_subject`

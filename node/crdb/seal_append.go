@@ -208,7 +208,7 @@ func (s *sealStep) nextAmended(ctx context.Context, p *seal.Period, adjusted boo
 		}
 	}
 	recent, err := collect(ctx, s.v, pgx.RowToStructByPos[seal.Recent], `SELECT t.employee_id, count(*),
-		sum(coalesce(octet_length(t.body), 0) + octet_length(t.disclosures))::int8, max(t.sealed_at) FROM seals AS t
+		sum(coalesce(octet_length(t.body), 0) + octet_length(t.disclosures)), max(t.sealed_at) FROM seals AS t
 		WHERE HERE(t) AND t.employee_id = ANY ($4::text[]) AND t.period = $5 AND t.kind = 'amendment' AND t.sealed_at BETWEEN $6 AND $7 GROUP BY 1`,
 		slices.Concat(ids, at.Waiting), p.Name, s.now.Add(-seal.RecentFor), s.now)
 	ids = at.Take(ids, recent, s.now, sealBatch)
