@@ -199,29 +199,29 @@ func (w *wording) days(facts map[attendance.Date][]fact) (list []change) {
 }
 
 func (w *wording) hours(h *seal.Hours) string {
-	text := "worked " + duration(h.Worked)
+	parts := []string{"worked " + duration(h.Worked)}
 	if duration(h.Rounded) != duration(h.Worked) {
-		text += ", rounded to " + duration(h.Rounded)
+		parts = append(parts, "rounded to "+duration(h.Rounded))
 	}
 	if h.Overtime != 0 {
-		text += ", of which overtime " + duration(h.Overtime)
+		parts = append(parts, "of which overtime "+duration(h.Overtime))
 	}
 	if h.HolidayWorked != 0 {
-		text += ", worked on holidays " + duration(h.HolidayWorked)
+		parts = append(parts, "worked on holidays "+duration(h.HolidayWorked))
 	}
 	for _, p := range h.Premiums {
-		text += ", premium " + p.Premium + " " + duration(p.Seconds)
+		parts = append(parts, "premium "+p.Premium+" "+duration(p.Seconds))
 	}
 	if h.Holiday != 0 {
-		text += ", paid holidays " + duration(h.Holiday)
+		parts = append(parts, "paid holidays "+duration(h.Holiday))
 	}
 	var absences []string
 	for _, a := range h.Absences {
 		kind, _ := w.Reveal(a.Kind)
-		absences = append(absences, ", "+cmp.Or(kind, "absence")+" "+duration(a.Seconds))
+		absences = append(absences, cmp.Or(kind, "absence")+" "+duration(a.Seconds))
 	}
 	slices.Sort(absences) // their sealed order follows the references, which differ between versions
-	return text + strings.Join(absences, "")
+	return strings.Join(append(parts, absences...), ", ")
 }
 
 func (w *wording) punch(p *seal.Punch) fact {
