@@ -9,6 +9,7 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"github.com/punchclock/punchclock/node/internal/notify"
+	"github.com/punchclock/punchclock/region"
 )
 
 // MailSuspended implements notify.Store.
@@ -20,7 +21,7 @@ func (db app) MailSuspended(ctx context.Context, company string, now time.Time) 
 // ReserveMail implements notify.Store. A slot is stored as a finished notice of its recipient, so that moves and erasure
 // cover it and nodes of 0.3 ignore it.
 func (db app) ReserveMail(ctx context.Context, company string, now time.Time, choose func([]notify.Slot) []notify.Slot) error {
-	return db.withCompanyLockInBackground(ctx, company, func(ctx context.Context, v *companyView, _ sheetLock) error {
+	return db.withMailSlots(ctx, company, func(ctx context.Context, v *companyView) error {
 		v.queue(`DELETE FROM notices AS n WHERE HERE(n) AND n.notice LIKE 'slot/%' AND n.made_at < $4`, now.Add(-notify.SlotAge))
 		taken, err := collect(ctx, v, scanSlot,
 			`SELECT n.notice, n.made_at, n.document FROM notices AS n WHERE HERE(n) AND n.notice LIKE 'slot/%'`)
@@ -36,9 +37,24 @@ func (db app) ReserveMail(ctx context.Context, company string, now time.Time, ch
 // ReleaseMail implements notify.Store.
 func (db app) ReleaseMail(ctx context.Context, company string, slots []notify.Slot) error {
 	_, keys, _ := slotColumns(slots)
-	return db.withCompanyLockInBackground(ctx, company, func(_ context.Context, v *companyView, _ sheetLock) error {
+	return db.withMailSlots(ctx, company, func(_ context.Context, v *companyView) error {
 		v.queue(`DELETE FROM notices AS n WHERE HERE(n) AND n.notice IN (SELECT u.notice FROM unnest($4::text[]) AS u (notice))`, keys)
 		return nil
+	})
+}
+
+// withMailSlots runs the changes of a company's slots one after the other. CockroachDB's serializable transactions ensure
+// that without the company's lock, for which a sign-in code must not wait there.
+func (db *DB) withMailSlots(ctx context.Context, company string, do func(context.Context, *companyView) error) error {
+	if db.Engine != CockroachDB {
+		return db.withCompanyLockInBackground(ctx, company, func(ctx context.Context, v *companyView, _ sheetLock) error { return do(ctx, v) })
+	}
+	return db.transactionOn(ctx, (*gateway).BackgroundPool, func(ctx context.Context, tx pgx.Tx) error {
+		home, err := db.auditHome(ctx, tx, company)
+		if err != nil {
+			return err
+		}
+		return do(ctx, homeView(tx, region.Name(home), company))
 	})
 }
 

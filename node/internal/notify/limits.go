@@ -13,8 +13,8 @@ import (
 )
 
 // A company's mail is rate-limited with sliding windows. Each message takes a slot, which is a row in the database, so the
-// limits hold across nodes and restarts. Before it sends, a pass reserves a slot for each of its messages under the
-// company's lock, and afterwards it releases the slots that it did not use. Invitations, sign-in codes, warnings about new
+// limits hold across nodes and restarts. Before it sends, a pass reserves a slot for each of its messages in one
+// transaction, and afterwards it releases the slots that it did not use. Invitations, sign-in codes, warnings about new
 // devices and digests are counted separately, so that one class of message cannot use up the limit of another. That
 // matters most for sign-in codes, which anyone can ask for.
 const (

@@ -42,7 +42,7 @@ type Store interface {
 	RenewInvitations(ctx context.Context, company string, list []*Notice) ([]Code, error)
 	// MailSuspended reports whether an operator has suspended the company.
 	MailSuspended(ctx context.Context, company string, now time.Time) (bool, error)
-	// ReserveMail takes the company's lock, calls choose with the slots taken during the last SlotAge, and stores the slots
+	// ReserveMail excludes other reservations, calls choose with the slots taken during the last SlotAge, and stores the slots
 	// that choose returns.
 	ReserveMail(ctx context.Context, company string, now time.Time, choose func(taken []Slot) []Slot) error
 	// ReleaseMail removes slots.
