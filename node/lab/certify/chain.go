@@ -51,6 +51,9 @@ var chainLife = []routes.Step{
 	{Caller: "owner", Request: "PUT /v1/employees/old", Body: `{"employment":[{"first_day":"{-30}","last_day":"{-20}"},{"first_day":"{1}"}]}`},
 	{Caller: "owner", Request: "PUT /v1/employees/tom", Body: `{"email":"tom@{company}.example"}`},
 	{Caller: "owner", Request: "PUT /v1/employees/tom", Body: `{"email":"thomas@{company}.example"}`},
+	// The calendar now applies to the owner herself, so the node looks for a colleague who shares it.
+	{Caller: "owner", Request: "POST /v1/roster/holidays", Body: `[{"calendar":"local","date":"{5}","name":"Parade"}]`},
+	{Caller: "owner", Request: "GET /v1/pay-runs/checklist"},
 }
 
 // lists take the filters team and site. Their statements differ with the filters, and with the limits of the manager.
