@@ -7,16 +7,22 @@ import (
 	"strconv"
 	"strings"
 	"testing"
+
+	"github.com/punchclock/punchclock/node/internal/testkit"
 )
 
-// documentedLimit returns the first number in the row of the page of limits that begins with these words.
+// documentedLimit returns the first number in the row of the page of limits that begins with these words. If a row has
+// several numbers, a suffix such as " #2" selects a later one.
 func documentedLimit(t *testing.T, row string) int {
 	t.Helper()
 	page, err := os.ReadFile("../../../../docs/reference/limits.md")
 	if err != nil {
 		t.Fatal(err)
 	}
-	found := regexp.MustCompile(`(?m)^\| ` + regexp.QuoteMeta(row) + `[^|]*\| (\d[\d,]*)`).FindSubmatch(page)
+	words, suffix, _ := strings.Cut(row, " #")
+	position, _ := strconv.Atoi(suffix)
+	pattern := fmt.Sprintf(`(?m)^\| %s[^|]*\| (?:[^|\d]*(\d[\d,]*)\b){%d}`, regexp.QuoteMeta(words), max(position, 1))
+	found := regexp.MustCompile(pattern).FindSubmatch(page)
 	if found == nil {
 		t.Fatalf("the page of limits has no row %q", row)
 	}
@@ -71,6 +77,16 @@ func fullLayout(columns int) object {
 	})}
 }
 
+func fullLeaveRules(n int) object {
+	kinds := listOf(10, numbered("leave"))
+	return object{
+		"allowances": listOf(len(kinds), func(i int) object { return object{"kind": kinds[i]} }),
+		"rules": listOf(n, func(i int) object {
+			return object{"kind": kinds[i%10], "from_year": 2020 + i/10, "days": 25, "accrual": "monthly", "carry_over": object{"days": 5, "expires": "03-31"}}
+		}),
+	}
+}
+
 // A filler makes a shop hold n of something, through the route that the pages use. It returns the last response.
 type filler func(s *Shop, n int) response
 
@@ -104,16 +120,8 @@ func fillersOfSettings() map[string]filler {
 		"Leave types of a company": atOnce("PUT /v1/leave-allowances", func(_ *Shop, n int) any {
 			return object{"allowances": listOf(n, func(i int) object { return object{"kind": numbered("leave")(i), "days": 5} })}
 		}),
-		"Leave rules of a company": atOnce("PUT /v1/leave-allowances", func(_ *Shop, n int) any {
-			kinds := listOf(10, numbered("leave"))
-			return object{
-				"allowances": listOf(len(kinds), func(i int) object { return object{"kind": kinds[i]} }),
-				"rules": listOf(n, func(i int) object {
-					return object{"kind": kinds[i%10], "from_year": 2020 + i/10, "days": 25, "accrual": "monthly", "carry_over": object{"days": 5, "expires": "03-31"}}
-				}),
-			}
-		}),
-		"Columns, and pay codes": atOnce("PUT /v1/payroll/layouts/full", func(_ *Shop, n int) any { return fullLayout(n) }),
+		"Leave rules of a company": atOnce("PUT /v1/leave-allowances", func(_ *Shop, n int) any { return fullLeaveRules(n) }),
+		"Columns, and pay codes":   atOnce("PUT /v1/payroll/layouts/full", func(_ *Shop, n int) any { return fullLayout(n) }),
 		"Saved layouts": oneByOne(func(s *Shop, i int) response {
 			return s.send(s.Token, "PUT /v1/payroll/layouts/"+numbered("layout")(i), fullLayout(5), nil)
 		}),
@@ -175,21 +183,32 @@ func fillersOfPeople() map[string]filler {
 	}
 }
 
+// fillAndExceed gives each filler a new shop. The refusal must name the limit, so that a request that fails for another
+// reason does not pass for one.
+func fillAndExceed(t *testing.T, deployment *testkit.Deployment, fillers map[string]filler) {
+	t.Helper()
+	for row, fill := range fillers {
+		t.Run(row, func(t *testing.T) {
+			limit := documentedLimit(t, row)
+			s := NewShop(t, deployment, "ana", "ben")
+			s.Token = s.TokenOf("operator", "root")
+			if got := fill(s, limit); !wasAccepted(got) {
+				t.Fatalf("with %d: got %d %.300s, want success", limit, got.status, got.body)
+			}
+
+			got := fill(s, limit+1)
+			// A range of n dates ends n-1 days after its start.
+			namesLimit := regexp.MustCompile(fmt.Sprintf(` %d\b| %d days later`, limit, limit-1)).Match(got.body)
+			if wasAccepted(got) || got.status >= 500 || !namesLimit {
+				t.Errorf("with %d: got %d %.300s, want a refusal that names the limit", limit+1, got.status, got.body)
+			}
+		})
+	}
+}
+
 func TestADocumentedLimitCanBeFilledAndNotExceeded(t *testing.T) {
 	t.Parallel()
-	for _, fillers := range []map[string]filler{fillersOfSettings(), fillersOfPeople()} {
-		for row, fill := range fillers {
-			t.Run(row, func(t *testing.T) {
-				limit := documentedLimit(t, row)
-				s := newShop(t, "ana", "ben")
-				s.Token = s.TokenOf("operator", "root")
-				if got := fill(s, limit); !wasAccepted(got) {
-					t.Fatalf("with %d: got %d %.300s, want success", limit, got.status, got.body)
-				}
-				if got := fill(s, limit+1); wasAccepted(got) || got.status >= 500 {
-					t.Errorf("with %d: got %d %.300s, want a refusal", limit+1, got.status, got.body)
-				}
-			})
-		}
+	for _, fillers := range []map[string]filler{fillersOfSettings(), fillersOfPeople(), fillersOfRules(), fillersOfRecords()} {
+		fillAndExceed(t, mustEnv(t), fillers)
 	}
 }
