@@ -125,7 +125,7 @@ var mayImport = map[string][]string{
 	"node/internal/routing/forward": {"node/punch", "region"},
 	"node/internal/routing":         {"region"},
 	"node/internal/access/leavers": {
-		"node/auth", "node/internal/access", "node/internal/access/apikey", "node/punch", "region",
+		"node/auth", "node/internal/access", "node/internal/access/apikey", "node/internal/access/bearer", "node/punch", "region",
 	},
 	"node/internal/people/names":      {},
 	"node/internal/store/storedrules": {"node/attendance", "node/internal/people/names"},

@@ -35,5 +35,6 @@ var (
 	_ optional.WebhookPages                        = (*crdb.DB)(nil)
 	_ optional.WebhookDisabler[feed.Webhook]       = (*crdb.DB)(nil)
 	_ optional.BoundContacts[board.Actor]          = (*sources.Tracker)(nil)
+	_ optional.FormerTokens[auth.Identity]         = (*leavers.Guard)(nil)
 	_ optional.ManagerTeams[auth.Identity]         = (*leavers.Guard)(nil)
 )

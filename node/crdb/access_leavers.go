@@ -9,6 +9,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/internal/access"
+	"github.com/punchclock/punchclock/node/internal/access/credential"
 	"github.com/punchclock/punchclock/node/internal/people/employment"
 	"github.com/punchclock/punchclock/region"
 )
@@ -64,6 +65,12 @@ func (r *limitRow) addTo(l *access.Limits) error {
 	periods, err := employment.Parse(time.Time{}, valueOf(r.last), r.gaps)
 	if err != nil {
 		return err
+	}
+	if left := credential.LeftBeforeReturn(periods, time.Now()); !left.IsZero() {
+		if l.Left == nil {
+			l.Left = map[string]time.Time{}
+		}
+		l.Left[r.employee] = left
 	}
 	if end := periods.EndAt(time.Now().Add(24 * time.Hour)); !end.IsZero() {
 		l.Ends[r.employee] = end

@@ -156,7 +156,10 @@ func queueJustRevoked(tx *dbconn.Tx, company, maker, sponsor string, revoked *bo
 	).QueryRow(func(row pgx.Row) error { return row.Scan(revoked) })
 }
 
-// Revocations returns the revocations that are younger than within, or all of them if within is 0.
+// backdated takes the place of the role in a row that says when a subject last got a revocation with an earlier time.
+const backdated = "(backdated)"
+
+// Revocations returns the revocations that were stored within a time before now, or all of them if within is 0.
 func (db *DB) Revocations(ctx context.Context, within time.Duration) (list []enrol.Revocation, err error) {
 	read := db.query
 	// A node cannot start without the full list, so that read is retried even through a failover of the database.
@@ -166,7 +169,10 @@ func (db *DB) Revocations(ctx context.Context, within time.Duration) (list []enr
 	}
 	err = read(ctx, func(ctx context.Context, pool *pool) error {
 		rows, _ := pool.Query(ctx, `SELECT company_id, role, subject, revoked_at FROM revocations
-			WHERE revoked_at > now() - $1::float8 * interval '1 second'`, within.Seconds())
+			WHERE revoked_at > now() - $1::float8 * interval '1 second' AND role <> $2
+			UNION ALL SELECT r.company_id, r.role, r.subject, r.revoked_at FROM revocations AS b
+			JOIN revocations AS r ON r.company_id = b.company_id AND r.subject = b.subject
+			WHERE b.revoked_at > now() - $1::float8 * interval '1 second' AND b.role = $2 AND r.role <> $2`, within.Seconds(), backdated)
 		list, err = pgx.CollectRows(rows, pgx.RowToStructByPos[enrol.Revocation])
 		return err
 	})

@@ -85,11 +85,19 @@ func (v *companyView) revokeBeforeErasedAbsences(p *change.Plan) {
 		if c.Old == nil || c.New == nil {
 			continue
 		}
-		if left := credential.ErasedAbsence(c.Old.Periods, c.New.Periods, time.Now()); !left.IsZero() {
-			v.tx.Queue(`INSERT INTO revocations (company_id, subject, role, revoked_at) VALUES ($1, $2, 'employee', $3)
-				ON CONFLICT (company_id, subject, role) DO UPDATE SET revoked_at = greatest(revocations.revoked_at, excluded.revoked_at)`,
-				v.company, enrol.SubjectDigest(v.company, c.Key), left)
+		left := credential.ErasedAbsence(c.Old.Periods, c.New.Periods, time.Now())
+		if left.IsZero() {
+			continue
 		}
+		for _, role := range personRoles {
+			v.tx.Queue(`INSERT INTO revocations (company_id, subject, role, revoked_at) VALUES ($1, $2, $3, $4)
+				ON CONFLICT (company_id, subject, role) DO UPDATE SET revoked_at = greatest(revocations.revoked_at, excluded.revoked_at)`,
+				v.company, enrol.SubjectDigest(v.company, c.Key), role, left)
+		}
+		// Nodes poll only for recent revocations. This one covers no token, but makes them read the backdated ones too.
+		v.tx.Queue(`INSERT INTO revocations (company_id, subject, role, revoked_at) VALUES ($1, $2, $3, statement_timestamp())
+			ON CONFLICT (company_id, subject, role) DO UPDATE SET revoked_at = excluded.revoked_at`,
+			v.company, enrol.SubjectDigest(v.company, c.Key), backdated)
 	}
 }
 

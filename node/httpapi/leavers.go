@@ -43,6 +43,9 @@ func (a *API) applyRoster(c *call, action auth.Action) error {
 		if err := a.deps.Leavers.Check(ctx, c.caller, a.deps.Clock()); err != nil {
 			return err
 		}
+		if err := a.checkFormerToken(c); err != nil {
+			return err
+		}
 		if err := a.limitToTeam(ctx, c); err != nil {
 			return err
 		}
@@ -83,7 +86,17 @@ func (a *API) authorizePunch(c *call, r punch.Request) error {
 	if err := mayPunch(c.caller, r.Employee); err != nil || a.deps.Leavers == nil {
 		return err
 	}
-	return a.deps.Leavers.CheckPunch(c.caller, r, c.at)
+	if err := a.deps.Leavers.CheckPunch(c.caller, r, c.at); err != nil {
+		return err
+	}
+	return a.checkFormerToken(c)
+}
+
+func (a *API) checkFormerToken(c *call) error {
+	if tokens, ok := a.deps.Leavers.(optional.FormerTokens[auth.Identity]); ok {
+		return tokens.CheckToken(c.caller, bearer(c.r))
+	}
+	return nil
 }
 
 // mayReport reports whether a request counts as a contact of its sources. Only callers that may punch for other people

@@ -101,6 +101,13 @@ func (c *call) refuse(e *punch.Error) reply {
 	if problem.RetryAfter > 0 || e.RetryAfter == elsewhere {
 		c.w.Header().Set("Retry-After", strconv.FormatInt(problem.RetryAfter, 10))
 	}
+	if problem.Status == http.StatusUnauthorized {
+		challenge := `Bearer realm="punchclock"`
+		if bearer(c.r) != "" {
+			challenge += `, error="invalid_token"` // RFC 6750, section 3.1
+		}
+		c.w.Header().Set("WWW-Authenticate", challenge)
+	}
 	c.buf.Reset()
 	c.buf.Write(appendProblem(c.buf.AvailableBuffer(), problem))
 	return reply{status: problem.Status, contentType: "application/problem+json"}

@@ -283,11 +283,6 @@ func (a *API) authenticate(c *call) (auth.Identity, error) {
 		if wrong := a.checkClock(); wrong != nil && token != "" {
 			return caller, wrong
 		}
-		challenge := `Bearer realm="punchclock"`
-		if token != "" {
-			challenge += `, error="invalid_token"` // RFC 6750, section 3.1
-		}
-		c.w.Header().Set("WWW-Authenticate", challenge)
 	}
 	if err == nil && tracing.Sampled(c.ctx) {
 		trace.SpanFromContext(c.ctx).SetAttributes(tracing.Company.String(caller.Company))

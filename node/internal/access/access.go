@@ -106,6 +106,7 @@ func WithOwnAddress(list []Account) []Account {
 type Limits struct {
 	Ends  map[string]time.Time // when each employment ends
 	Teams map[string]string    // the Grant.Team of each manager who is limited to teams or sites
+	Left  map[string]time.Time // when each person who has returned had last left
 }
 
 // Device is a session or, if Pending is set, a sign-in code that has not been used yet.

@@ -51,12 +51,15 @@ func (d *Deployment) Token(_ context.Context, company, role, subject string) (st
 }
 
 // Sign does what `punchclock token` does, and fills in the same issuer, audience and lifetime.
-func (d *Deployment) Sign(claims auth.Claims) (string, error) {
+func (d *Deployment) Sign(claims auth.Claims) (string, error) { return d.SignOld(claims, 0) }
+
+// SignOld is like Sign, for a token that was issued some time ago.
+func (d *Deployment) SignOld(claims auth.Claims, age time.Duration) (string, error) {
 	claims.Issuer = "punchclock"
 	claims.Audience = "punchclock"
-	claims.TTL = 12 * time.Hour
+	claims.TTL = age + 12*time.Hour
 	var token strings.Builder
-	err := auth.WriteToken(&token, auth.TokenOptions{Claims: claims, KeyFile: d.Path(tokenKeyFile)}, time.Now())
+	err := auth.WriteToken(&token, auth.TokenOptions{Claims: claims, KeyFile: d.Path(tokenKeyFile)}, time.Now().Add(-age))
 	return strings.TrimSpace(token.String()), err
 }
 

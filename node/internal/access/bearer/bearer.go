@@ -1,9 +1,10 @@
-// Package bearer lets a device read its own token. It does not verify the token; package auth does that.
+// Package bearer reads claims of a token. It does not verify the token; package auth does that.
 package bearer
 
 import (
 	"encoding/base64"
 	"strings"
+	"time"
 
 	"github.com/go-json-experiment/json"
 
@@ -13,16 +14,31 @@ import (
 // Company returns the company in a token, or "". It keeps a device from sending the punches of one company under the
 // token of another by mistake.
 func Company(token string) string {
-	parts := strings.Split(token, ".")
-	if len(parts) != 3 {
-		return ""
-	}
-	payload, err := base64.RawURLEncoding.DecodeString(parts[1])
 	var claims struct {
 		Company string `json:"company"`
 	}
-	if err != nil || json.Unmarshal(payload, &claims) != nil || !punch.ValidCompany(claims.Company) {
+	if !readClaims(token, &claims) || !punch.ValidCompany(claims.Company) {
 		return ""
 	}
 	return claims.Company
+}
+
+// IssuedAt returns the second in which a token was signed, or the zero time if the token does not say.
+func IssuedAt(token string) time.Time {
+	var claims struct {
+		Seconds float64 `json:"iat"`
+	}
+	if !readClaims(token, &claims) || claims.Seconds == 0 {
+		return time.Time{}
+	}
+	return time.Unix(int64(claims.Seconds), 0)
+}
+
+func readClaims(token string, claims any) bool {
+	parts := strings.Split(token, ".")
+	if len(parts) != 3 {
+		return false
+	}
+	payload, err := base64.RawURLEncoding.DecodeString(parts[1])
+	return err == nil && json.Unmarshal(payload, claims) == nil
 }

@@ -36,6 +36,16 @@ func sessionEnd(periods employment.Periods, began time.Time) time.Time {
 	return leaves
 }
 
+// LeftBeforeReturn returns the start of the latest absence after which the nodes let a person in again, or the zero time.
+func LeftBeforeReturn(periods employment.Periods, now time.Time) (left time.Time) {
+	for i := 1; i < len(periods) && !periods[i].From.After(now.Add(earlyReturn)); i++ {
+		if leaves := periods[i-1].To; periods[i].From.After(leaves) && !leaves.After(now) {
+			left = leaves
+		}
+	}
+	return left
+}
+
 // Rehires reports whether a change of employment takes back someone who has left, so that she must be signed out everywhere.
 // Judge cannot see this afterwards, because the change may remove the leaving date altogether. Moving a return that was
 // already planned is no rehire, so the invitation that she has got for it stays valid.

@@ -21,6 +21,7 @@ import (
 	"github.com/punchclock/punchclock/node/auth"
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/access/apikey"
+	"github.com/punchclock/punchclock/node/internal/access/bearer"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
 )
@@ -71,14 +72,16 @@ type list struct {
 type limit struct {
 	person, team string
 	end          time.Time // zero for none
+	left         time.Time // see access.Limits.Left
 }
 
 func newList(l access.Limits, readAt time.Time, changes int64) *list {
 	people := slices.AppendSeq(slices.Collect(maps.Keys(l.Ends)), maps.Keys(l.Teams))
+	people = slices.AppendSeq(people, maps.Keys(l.Left))
 	slices.Sort(people)
 	limits := make([]limit, len(people))
 	for i, person := range people {
-		limits[i] = limit{person, l.Teams[person], l.Ends[person]}
+		limits[i] = limit{person, l.Teams[person], l.Ends[person], l.Left[person]}
 	}
 	return &list{limits, readAt, changes}
 }
@@ -131,6 +134,23 @@ func (g *Guard) Check(ctx context.Context, caller auth.Identity, now time.Time) 
 	}
 	if who, _ := c.list.Load().leaver(caller, now); who != "" {
 		return hasLeft(punch.Forbidden, who)
+	}
+	return nil
+}
+
+// CheckToken refuses a signed token from an earlier employment of the caller. The database does not know which such tokens
+// exist, so it cannot give them an end as it does for sessions. The token must have been verified. CheckToken never blocks,
+// so call it after Check or CheckPunch.
+func (g *Guard) CheckToken(caller auth.Identity, token string) error {
+	if !employed(caller) {
+		return nil
+	}
+	left := g.company(caller.Company).list.Load().of(caller.Person()).left
+	if left.IsZero() {
+		return nil
+	}
+	if issued := bearer.IssuedAt(token); !issued.IsZero() && issued.Before(left) {
+		return punch.Errorf(punch.Unauthenticated, "the token is from an earlier employment; sign in again")
 	}
 	return nil
 }

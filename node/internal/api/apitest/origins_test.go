@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/punchclock/punchclock/node/auth"
 	"github.com/punchclock/punchclock/node/enrol"
 )
 
@@ -116,6 +117,30 @@ func TestARehireRevivesNoCredential(t *testing.T) {
 			s.wantSignedIn("a new phone", s.SessionOf(s.Invitation(root, "ana")), true)
 		})
 	}
+}
+
+func TestALinkDoesNotLastIntoTheNextSeason(t *testing.T) {
+	t.Parallel()
+	s := newShop(t, "ana")
+	links := map[string]string{}
+	for _, role := range []auth.Role{auth.Employee, auth.Manager, auth.Payroll} {
+		link, err := s.Env.SignOld(auth.Claims{Company: s.Company, Subject: "ana", Role: role}, 60*24*time.Hour)
+		s.must(err)
+		links[string(role)] = link
+	}
+	const read = "GET /v1/employees/ana/leave-balances"
+	Call[object](s, links["employee"], read, nil, 200)
+
+	// Both dates arrive together, so there is never a leaver whom a change rehires.
+	seasons := []object{{"last_day": s.DateIn(-30)}, {"first_day": s.DateIn(-2)}}
+	Call[object](s, s.Token, "PUT /v1/employees/ana", object{"employment": seasons}, 204)
+	s.awaitStatus(links, read, 401)
+	Call[object](s, links["employee"], "POST /v1/punches", object{"id": IDAt(s.Now), "employee": "ana", "kind": "in"}, 401)
+
+	// This route ignores the roster, so only a revocation can refuse it.
+	Call[object](s, s.Token, "PUT /v1/employees/ana", object{"employment": []object{{}}}, 204)
+	s.awaitStatus(links, "GET /v1/regions", 401)
+	Call[object](s, s.TokenOf("employee", "ana"), read, nil, 200)
 }
 
 func TestASessionDoesNotLastIntoTheNextSeason(t *testing.T) {

@@ -103,6 +103,11 @@ type ManagerTeams[Identity any] interface {
 	Changed(company string)
 }
 
+// FormerTokens extends httpapi.Leavers with the refusal of signed tokens from an earlier employment.
+type FormerTokens[Identity any] interface {
+	CheckToken(caller Identity, token string) error
+}
+
 // SourceReporters extends sources.Store with the credential that each source is bound to.
 type SourceReporters[Actor any] interface {
 	SourceReporters(ctx context.Context, home, company string) (map[string]Actor, error)
