@@ -57,6 +57,23 @@ func (db app) PostponeSeals(ctx context.Context, home, company string, by time.D
 	}))
 }
 
+// Countersign implements sealing.Store.
+func (db app) Countersign(ctx context.Context, company string, k *seal.Keys) error {
+	return db.withCompanyLockInBackground(ctx, company, func(ctx context.Context, v *companyView, _ sheetLock) error {
+		var head seal.Head
+		v.queueHead(&head)
+		if err := v.tx.Flush(ctx); err != nil || head.Size == 0 {
+			return err
+		}
+		signed, err := k.Endorse(company, head)
+		if err != nil {
+			return err
+		}
+		_, err = v.exec(ctx, `UPDATE seals AS t SET checkpoint = $5 WHERE HERE(t) AND t.leaf = $4`, head.Size-1, signed)
+		return err
+	})
+}
+
 // sealStep is one transaction of sealing. A period is sealed in steps of up to sealBatch people, because each step holds
 // the company's lock, which folds and the closing of periods need too. A step appends its rows to the company's log and
 // stores the period's seal.Progress in the same transaction, so that any node can continue after a crash.

@@ -9,6 +9,7 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/internal/seal"
 )
 
@@ -27,14 +28,27 @@ func (v *companyView) removeStatements(ctx context.Context, why seal.Absent, whe
 	return v.exec(ctx, `UPDATE seals AS t SET employee_id = NULL, body = NULL, disclosures = '', removed = '`+string(why)+`' WHERE HERE(t) AND `+where, args...)
 }
 
+// Removals implements sealing.Store.
+func (db app) Removals(ctx context.Context, home, company string) (r *seal.Removals, err error) {
+	_, err = db.readCompany(ctx, home, company, board.Look{Fresh: true}, func(_ context.Context, v *companyView) error {
+		r = v.queueRemovalsWhere(`true`)
+		return nil
+	})
+	return r, err
+}
+
 // queueRemovals reads how far retention and the employee's erasures reach. The emptied rows cannot tell, because they no
 // longer name their person.
 func (v *companyView) queueRemovals(employee string) *seal.Removals {
+	return v.queueRemovalsWhere(`e.employee_id IN ('', $4)`, employee)
+}
+
+func (v *companyView) queueRemovalsWhere(whose string, args ...any) *seal.Removals {
 	r := &seal.Removals{}
 	var id string
 	var keptFrom, until time.Time
 	forEach(v.queue(`SELECT e.employee_id, e.kept_from, e.until, statement_timestamp() FROM erasures AS e
-		WHERE HERE(e) AND e.employee_id IN ('', $4) AND e.kept_from > '1970-01-01'::date`, employee),
+		WHERE HERE(e) AND `+whose+` AND e.kept_from > '1970-01-01'::date`, args...),
 		[]any{&id, &keptFrom, &until, &r.Now}, func() error {
 			if id == "" {
 				r.KeptFrom = dateOf(keptFrom)

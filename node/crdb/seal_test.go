@@ -216,5 +216,48 @@ func TestQuickAmendmentsAreCombinedAndNeverSkipped(t *testing.T) {
 				t.Errorf("the page of %q has %d entries, more: %t, %v; want only entry 4, and more", employee, len(page.Items), page.More, err)
 			}
 		}
+
+		s.exec(`UPDATE seals SET employee_id = NULL, body = NULL, disclosures = '', removed = 'erased' WHERE company_id = $1 AND leaf = 4`, company)
+		check := sealing.Check{Store: app{s.DB}, Home: "us-east", Company: company, To: attendance.MaxDate}
+		s.must(check.Run(s.ctx))
+		if !strings.Contains(fmt.Sprint(check.Findings), "entry 4 is marked as erased, but nobody") {
+			t.Errorf("after a feigned erasure of an amendment, the check has found %+v", check.Findings)
+		}
+	})
+}
+
+func TestSealsExpectWhatRetentionKeeps(t *testing.T) {
+	if want := fmt.Sprintf("($4::date - %d)", seal.InputsKept); older != want || MinRetention != seal.MinRetention {
+		t.Errorf("retention has %s and %d months, but seals expect %s and %d", older, MinRetention, want, seal.MinRetention)
+	}
+}
+
+func TestARevokedKeyVouchesOnlyForWhatItHadSigned(t *testing.T) {
+	onEveryEngine(t, func(t *testing.T, s *testStore) {
+		l := s.leaver()
+		s.sealAll("us-east", l.company)
+		private := seal.NewKey()
+		retired, _ := seal.ParseKeys(sealKeys.Public()[0] + "\n" + private)
+		revoked, _ := seal.ParseKeys(private)
+		vouches := func(k *seal.Keys) bool {
+			page, err := app{s.DB}.SealedItems(s.ctx, "us-east", sealing.Query{Company: l.company, Period: "p1"})
+			s.must(err)
+			_, err = revoked.Open(k.Countersign(l.company, page.Head))
+			return err == nil
+		}
+		s.must(app{s.DB}.Countersign(s.ctx, l.company, retired))
+		if !vouches(revoked) {
+			t.Error("the new key does not vouch for the seals from before the revocation")
+		}
+
+		next := timesheet.Period{Name: "p2", From: l.date + 7, To: l.date + 30, Closed: true}
+		s.must(errorOf(s.SetPeriod(s.ctx, foldHome, l.company, next, "")))
+		s.sealAll("us-east", l.company) // this is the thief
+		if !vouches(retired) || vouches(revoked) {
+			t.Error("the thief's entries must be countersigned only while the key is not revoked")
+		}
+		if err := (app{s.DB}).Countersign(s.ctx, l.company, revoked); !errors.Is(err, seal.ErrDamaged) {
+			t.Errorf("countersigning the thief's entries: got %v, want %v", err, seal.ErrDamaged)
+		}
 	})
 }

@@ -1,12 +1,16 @@
 package main
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"io"
 	"strings"
 
+	"github.com/punchclock/punchclock/node/crdb"
+	"github.com/punchclock/punchclock/node/internal/seal"
 	"github.com/punchclock/punchclock/node/internal/seal/sealing"
+	"github.com/punchclock/punchclock/node/internal/store"
 )
 
 // sealKeyCommand is `punchclock seal-key`.
@@ -14,6 +18,7 @@ type sealKeyCommand struct {
 	Add    sealKeyAdd    `cmd:"" help:"Add a new key to a file, or make the file, and print its public key. Nodes sign with every private key of their file."`
 	Show   sealKeyShow   `cmd:"" help:"Print the public keys of a file, for those who verify."`
 	Retire sealKeyRetire `cmd:"" help:"Replace the oldest private key by its public key, which still verifies earlier seals. First give every node a newer key."`
+	Revoke sealKeyRevoke `cmd:"" help:"Stop trusting the retired keys of a file, after signing every company's newest seal with its private keys. It needs the migrator's account."`
 }
 
 type sealKeyFile struct {
@@ -54,4 +59,59 @@ func (c *sealKeyRetire) Run(out io.Writer) error {
 		_, err = fmt.Fprintln(out, "retired", public)
 	}
 	return err
+}
+
+type sealKeyRevoke struct {
+	database
+	sealKeyFile
+}
+
+// Run implements the command.
+func (c *sealKeyRevoke) Run(ctx context.Context, out io.Writer) error {
+	k, err := sealing.ReadKeys(c.File)
+	if err != nil {
+		return err
+	}
+	if !k.Signs() {
+		return errors.New("the file has no private key: run `punchclock seal-key add` first, and copy the file to every node")
+	}
+	ctx, cancel := context.WithTimeout(ctx, eraseTimeout)
+	defer cancel()
+	db, err := c.open(ctx, 1)
+	if err != nil {
+		return err
+	}
+	defer db.Close()
+	if err := countersignAll(ctx, db, k, out); err != nil {
+		return fmt.Errorf("%w; no key was revoked, so run the command again", err)
+	}
+	revoked, err := sealing.RevokeKeys(c.File)
+	if err != nil {
+		return err
+	}
+	if len(revoked) == 0 {
+		return errors.New("the file has no retired key: run `punchclock seal-key retire` first")
+	}
+	_, err = fmt.Fprintf(out, "revoked %s\nCopy the file to every node.\n", strings.Join(revoked, ", "))
+	return err
+}
+
+// countersignAll passes over a company whose checkpoint is damaged. Nodes cannot extend its seals with any of the keys, and
+// it must not keep a stolen key valid for all other companies.
+func countersignAll(ctx context.Context, db *crdb.DB, k *seal.Keys, out io.Writer) error {
+	for after := ""; ; {
+		page, err := db.ListCompanies(ctx, after, 1000)
+		if err != nil || len(page) == 0 {
+			return err
+		}
+		for _, company := range page {
+			err := store.Of(db).Countersign(ctx, company.ID, k)
+			if errors.Is(err, seal.ErrDamaged) {
+				fmt.Fprintf(out, "company %s was not signed: %s\n", company.ID, err)
+			} else if err != nil {
+				return fmt.Errorf("company %s: %w", company.ID, err)
+			}
+			after = company.ID
+		}
+	}
 }

@@ -79,8 +79,8 @@ func (m Machine) ensureSealKey(path string) error {
 }
 
 // mergeSealKeys appends the keys from a backup that the machine's own file lacks, which happens if init ran before the
-// restore. The restored seals cannot be extended without those keys. A key that was retired since the backup stays
-// retired.
+// restore. The restored seals cannot be extended without those keys. A key that was retired or revoked since the backup
+// stays so.
 func mergeSealKeys(path string, own, saved []byte) (merged bool, err error) {
 	have, errOwn := seal.ParseKeys(string(own))
 	if _, errSaved := seal.ParseKeys(string(saved)); errOwn != nil || errSaved != nil {
@@ -88,7 +88,13 @@ func mergeSealKeys(path string, own, saved []byte) (merged bool, err error) {
 	}
 	var missing []byte
 	for line := range strings.Lines(string(saved)) {
-		if k, err := seal.ParseKeys(line); err == nil && !slices.Contains(have.Public(), k.Public()[0]) {
+		k, err := seal.ParseKeys(line)
+		if err != nil {
+			continue
+		}
+		public := k.Public()[0]
+		mentioned := strings.Contains(string(own), public) // a revoked key is in a comment
+		if !mentioned && !slices.Contains(have.Public(), public) {
 			missing = fmt.Appendln(missing, strings.Trim(line, "\ufeff \t\r\n"))
 		}
 	}

@@ -68,9 +68,11 @@ func TestTheSealKeyIsAddedOnceAndNeverReplaced(t *testing.T) {
 func TestARestoreMergesSealKeys(t *testing.T) {
 	own, retired, saved := seal.NewKey(), seal.NewKey(), seal.NewKey()
 	keys, _ := seal.ParseKeys(retired)
-	had := keys.Public()[0] + "\n" + own
+	stolen := seal.NewKey()
+	revoked, _ := seal.ParseKeys(stolen)
+	had := "# revoked: " + revoked.Public()[0] + "\n" + keys.Public()[0] + "\n" + own
 	m, read := machineWith(t, map[string]string{"node.yaml": "alone: true\n", "seal.key": had})
-	backup := []SavedFile{{&tar.Header{Typeflag: tar.TypeReg, Mode: 0o640}, "seal.key", []byte("# ours\r\n" + retired + "\r\n" + saved)}}
+	backup := []SavedFile{{&tar.Header{Typeflag: tar.TypeReg, Mode: 0o640}, "seal.key", []byte("# ours\r\n" + stolen + "\n" + retired + "\r\n" + saved)}}
 	for range 2 {
 		notes, err := m.RestoreSettings(backup)
 		if want := had + "\n# From a backup.\n" + saved + "\n"; err != nil || len(notes) != 1 || read("seal.key") != want {

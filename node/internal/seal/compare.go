@@ -61,10 +61,6 @@ func (f *Finding) Excuse(fate Fate) {
 // before a seal may legitimately be missing from it.
 const inFlight = time.Minute
 
-// inputsKept is for how many days before its first kept date retention leaves punches and corrections, because the weekly
-// rules of that date still read them.
-const inputsKept = 15
-
 type comparison struct {
 	*LogEntry
 	live     *Evidence
@@ -170,7 +166,7 @@ func (c *comparison) punches(list []attendance.Punch) {
 		was.SenderSubject, _ = c.Reveal(was.SenderSubject)
 		was.Badge, _ = c.Reveal(was.Badge)
 		switch {
-		case !there && attendance.DateOf(punch.ID(was.ID).Day()) >= c.live.KeptFrom-inputsKept:
+		case !there && attendance.DateOf(punch.ID(was.ID).Day()) >= c.live.KeptFrom-InputsKept:
 			c.add(true, &Moved{was.Punch, cmp.Or(was.Badge, s.Employee), false}, "%s was removed", describe(&was.Punch))
 		case there && was != is && !same(was, is):
 			c.add(true, nil, "%s was altered: %s", describe(&was.Punch), changes(was, is))
@@ -248,7 +244,7 @@ func (c *comparison) corrections(list []attendance.Correction) {
 			c.add(false, nil, "%s was %s after the seal", name(&was), is.Decision)
 		}
 		switch {
-		case !there && was.WorkDate >= c.live.KeptFrom-inputsKept:
+		case !there && was.WorkDate >= c.live.KeptFrom-InputsKept:
 			c.add(!was.Inherited, nil, "%s was removed", name(&was))
 		case there && !same(was, is):
 			c.add(true, nil, "%s was altered: %s", name(&was), changes(was, is))

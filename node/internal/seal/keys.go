@@ -122,16 +122,22 @@ func (k *Keys) Countersign(company string, head Head) string {
 	if !k.Signs() {
 		return head.Checkpoint
 	}
+	signed, err := k.Endorse(company, head)
+	if err != nil {
+		return head.Checkpoint
+	}
+	return signed
+}
+
+// Endorse is like Countersign, but returns ErrDamaged for a checkpoint that it will not sign.
+func (k *Keys) Endorse(company string, head Head) (string, error) {
 	n, err := note.Open([]byte(head.Checkpoint), note.VerifierList(k.verifiers...))
 	if err != nil {
-		return head.Checkpoint
+		return "", ErrDamaged
 	}
 	if c, err := ParseCheckpoint(n.Text); err != nil || c.Company != company || c.Size != head.Size {
-		return head.Checkpoint
+		return "", ErrDamaged
 	}
 	signed, err := note.Sign(n, k.signers...)
-	if err != nil {
-		return head.Checkpoint
-	}
-	return string(signed)
+	return string(signed), err
 }

@@ -7,14 +7,19 @@ import (
 	"github.com/punchclock/punchclock/node/timesheet"
 )
 
-// minRetention is the shortest retention that a company can have, in months.
-const minRetention = 13
+const (
+	// MinRetention is the shortest retention that a company can have, in months.
+	MinRetention = 13
+	// InputsKept is for how many days before its first kept date retention leaves punches and corrections, because the
+	// weekly rules of that date still read them.
+	InputsKept = 15
+)
 
 // CredibleKeptFrom limits the first date that retention claims to have kept to what the shortest retention allows. The
 // claim is an ordinary row, so an administrator could otherwise pass off the deletion of recent records as retention.
 func CredibleKeptFrom(claimed attendance.Date, now time.Time) attendance.Date {
 	// The margin covers a retention that ran at the end of a long month, from where counting back can overflow February.
-	return min(claimed, timesheet.KeptFrom(attendance.DateOf(now), minRetention, nil)+3)
+	return min(claimed, timesheet.KeptFrom(attendance.DateOf(now), MinRetention, nil)+3)
 }
 
 // Removals say how far retention and one person's erasures reach.

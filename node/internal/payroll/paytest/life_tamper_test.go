@@ -111,6 +111,9 @@ func (l *life) alterSeal(item *seal.Item) *alteration {
 	set := func(column string, value any) *alteration {
 		return &alteration{fmt.Sprintf("entry %d ", item.Index), `UPDATE seals SET ` + column + ` = $3` + ofCompany + ` AND leaf = $2`, []any{item.Index, value}}
 	}
+	if l.oneIn(8) {
+		return set("body = NULL, removed", "erased")
+	}
 	if len(item.Disclosures) == 0 || l.oneIn(2) {
 		return pick(l.run, set("body", nil), set("body", []byte("other")), set("hashes", make([]byte, 32)),
 			set("period", "other"), set("employee_id", "eve"), set("kind", "other"))

@@ -42,6 +42,7 @@ type Check struct {
 	latest  map[string]*seal.LogEntry // each period's latest closing or reopening
 	skipped map[string]int64          // an entry of each period whose statements were not opened
 	expired map[string]bool           // the periods that have a statement marked as expired
+	erased  []erasedEntry
 }
 
 func (c *Check) fault(period, employee, format string, args ...any) {
@@ -72,7 +73,7 @@ func (c *Check) Run(ctx context.Context) error {
 			}
 		}
 	}
-	return nil
+	return c.compareErasures(ctx)
 }
 
 // walk recomputes the tree from its leaves, one page of rows at a time. Between pages it keeps only the hashes of the
@@ -175,8 +176,7 @@ func (c *Check) open(r *seal.Row, chosen bool) {
 		c.skipped[r.Period] = r.Index
 		return
 	case personal && r.Body == nil && (r.Removed == seal.Erased || r.Removed == seal.Expired):
-		c.Removed++
-		c.expired[r.Period] = c.expired[r.Period] || r.Removed == seal.Expired
+		c.countRemoved(r)
 		return
 	}
 	e, err := r.Open()
@@ -238,16 +238,6 @@ func (c *Check) comparePeople(ctx context.Context, last *seal.LogEntry) error {
 		if err := g.compare(ctx, ids); err != nil {
 			return err
 		}
-	}
-}
-
-// compareRetention reports statements that are marked as expired before retention can have reached their period.
-func (c *Check) compareRetention(last *seal.LogEntry, keptFrom attendance.Date) {
-	switch {
-	case !c.Now.IsZero() && seal.CredibleKeptFrom(keptFrom, c.Now) < keptFrom:
-		c.fault(last.Period, "", "the dates before %s are marked as expired, but no retention is that short", keptFrom)
-	case last.To >= keptFrom && c.expired[last.Period]:
-		c.fault(last.Period, "", "statements are marked as expired, but no retention has reached the period")
 	}
 }
 

@@ -88,3 +88,30 @@ func RetireKey(name string) (public string, err error) {
 	}
 	return "", ErrLastKey
 }
+
+// RevokeKeys turns the public keys of a file into comments, and returns them. They stay in the file because older witnesses
+// and backups need them, and so that a restore does not bring their private keys back.
+func RevokeKeys(name string) (revoked []string, err error) {
+	file, err := os.OpenFile(name, os.O_RDWR, 0)
+	if err != nil {
+		return nil, err
+	}
+	defer func() { err = errors.Join(err, file.Close()) }()
+	text, _, err := parseFile(file)
+	if err != nil {
+		return nil, err
+	}
+	var edited []byte
+	for line := range strings.Lines(text) {
+		if k, err := seal.ParseKeys(line); err == nil && !k.Signs() {
+			revoked = append(revoked, k.Public()[0])
+			edited = append(edited, "# revoked: "...)
+		}
+		edited = append(edited, line...)
+	}
+	if _, err := seal.ParseKeys(string(edited)); err != nil {
+		return nil, err
+	}
+	_, err = file.WriteAt(edited, 0)
+	return revoked, errors.Join(err, file.Sync())
+}

@@ -21,6 +21,9 @@ type Store interface {
 	OwnPeriods(ctx context.Context, home, company, employee string) ([]Own, error)
 	// SealedItems returns a part of a file.
 	SealedItems(ctx context.Context, home string, q Query) (Page, error)
+	// Countersign stores the signatures of k's private keys with a company's newest checkpoint, if it has one. It needs the
+	// rights of the migrator.
+	Countersign(ctx context.Context, company string, k *seal.Keys) error
 	// Confirm records that an employee agrees with an entry. It returns Conflict unless the entry is the employee's latest
 	// statement of the period.
 	Confirm(ctx context.Context, company, employee, period string, entry int64) (time.Time, error)
@@ -46,6 +49,8 @@ type checkStore interface {
 	// SealedPeople returns, in order, the ids that are in the roster or have a day or a statement.
 	SealedPeople(ctx context.Context, home, company, after string, limit int) ([]string, error)
 	Evidence(ctx context.Context, home, company string, employees []string, from, to attendance.Date) (*seal.Evidence, error)
+	// Removals returns how far retention reaches, and the time of the latest erasure of any person.
+	Removals(ctx context.Context, home, company string) (*seal.Removals, error)
 	// Fates looks up some punches of a statement that was sealed at a time.
 	Fates(ctx context.Context, home, company string, punches []*seal.Moved, sealedAt time.Time) ([]seal.Fate, error)
 }
