@@ -154,14 +154,19 @@ func (w *dayWork) standardDay(kind string) (worth [2]int64) {
 	if p.patterned() || !p.employed || len(w.f.plansOf(p.date)) > 0 || !w.f.takesStandardDay(p, kind) {
 		return worth
 	}
-	minutes := cmp.Or(cmp.Or(p.schedule, &noSchedule).StandardDayMinutes, p.settings.StandardDayMinutes, 8*60)
 	for i, half := range halves {
 		if p.holiday == nil || p.settings.OpenOnHolidays || !p.holiday.Part.Overlaps(half) {
-			worth[i] = int64(minutes) * 30
+			worth[i] = p.standardSeconds() / 2
 		}
 	}
 	return worth
 }
+
+func (p *plan) standardSeconds() int64 {
+	return 60 * int64(cmp.Or(cmp.Or(p.schedule, &noSchedule).StandardDayMinutes, p.settings.StandardDayMinutes, 8*60))
+}
+
+func isWeekend(d Date) bool { return d.Weekday() == time.Saturday || d.Weekday() == time.Sunday }
 
 // takesStandardDay reports whether an absence pays a standard day on the unplanned date of p. Absence.Standard decides if
 // it is set. Otherwise the answer depends on the run of consecutive dates with the same kind of absence. If the run
@@ -172,13 +177,12 @@ func (f *folding) takesStandardDay(p *plan, kind string) bool {
 	if i < 0 || p.absences[i].Standard != 0 {
 		return i >= 0 && p.absences[i].Standard > 0
 	}
-	weekend := func(d Date) bool { return d.Weekday() == time.Saturday || d.Weekday() == time.Sunday }
 	for _, step := range []Date{-1, 1} {
 		for d := p.date + step; d != p.date+7*step; d += step {
 			if !slices.ContainsFunc(f.in.Absences, func(a Absence) bool { return a.Date == d && a.Kind == kind && a.Standard == 0 }) {
 				break
 			}
-			if weekend(p.date) && !weekend(d) || f.rules.firstDate(d) == f.rules.firstDate(p.date) && len(f.plansOf(d)) > 0 {
+			if isWeekend(p.date) && !isWeekend(d) || f.rules.firstDate(d) == f.rules.firstDate(p.date) && len(f.plansOf(d)) > 0 {
 				return false
 			}
 		}

@@ -31,6 +31,7 @@ func (c *planCase) fold(t *testing.T) []attendance.Day {
 		}
 	}
 	w.settings.Calendar, w.settings.Limits = "public", attendance.Limits{}
+	w.line.Rostered = true
 	decode("{"+c.settings+"}", &w.settings)
 	if c.shift != "" {
 		w.roster(`{"schedule":"s","cycle_start":"2026-01-05","cycle":[` + strings.Repeat(c.shift+",", 5) + `null,null]` + c.pattern + `}`)
@@ -92,6 +93,9 @@ const (
 	lunchShift = `{"start":"08:00","end":"17:00","lunch":{"start":"12:00","end":"13:00"}}`
 	splitShift = `{"start":"11:00","end":"14:00","next":{"start":"17:00","end":"22:00"}}`
 	full       = attendance.Full
+
+	unpaidLeave     = `"time_off":{"unpaid":["leave"]}`
+	standardHoliday = `"standard_day_minutes":300,"time_off":{"holiday_pays_standard_day":true}`
 )
 
 var planCases = []planCase{
@@ -104,6 +108,14 @@ var planCases = []planCase{
 	{name: "leave by work date", settings: `"work_date":"end"`, shift: nightShift, part: full, leave: []int{7}, from: 7, want: "leave=8/1"},
 	{name: "half is half", shift: `{"start":"08:00","end":"17:00"}`, pattern: `,"breaks":[{"after_minutes":360,"minutes":60,"deduct":true}]`,
 		part: attendance.SecondHalf, leave: []int{2}, work: "2 08:00-12:00", from: 2, want: "worked=4 target=4 leave=4/0.5"},
+	{name: "the shorter half off", shift: splitShift, part: attendance.FirstHalf, leave: []int{2}, work: "2 17:00-22:00", from: 2, want: "worked=5 target=5 leave=3/0.5"},
+	{name: "the longer half off", shift: splitShift, part: attendance.SecondHalf, leave: []int{2}, work: "2 11:00-14:00", from: 2, want: "worked=3 target=3 leave=5/0.5"},
+	{name: "unpaid leave over a holiday", settings: unpaidLeave, shift: dayShift, holiday: 3, part: full, leave: []int{2, 3}, from: 2, to: 3, want: "leave=0/1"},
+	{name: "half of a holiday in unpaid leave", settings: unpaidLeave, shift: dayShift, holiday: 2, part: attendance.FirstHalf, leave: []int{2}, from: 2, want: "holiday=4"},
+	{name: "a standard day for a holiday", settings: standardHoliday, holiday: 2, from: 2, want: "holiday=5"},
+	{name: "leave on that holiday", settings: standardHoliday, holiday: 2, part: full, leave: []int{2}, from: 2, want: "holiday=5"},
+	{name: "a shift on that holiday", settings: standardHoliday, rota: map[int]string{2: `{"start":"08:00","end":"11:00"}`}, holiday: 2, from: 2, want: "target=3 holiday=2"},
+	{name: "that holiday on a Saturday", settings: standardHoliday, holiday: 7, from: 7, want: ""},
 	{name: "a week without shifts", part: full, leave: []int{2, 3, 4, 5, 6, 7, 8}, from: 2, to: 8, want: "leave=40/5"},
 	{name: "a week with shifts", rota: map[int]string{8: dayShift}, part: full, leave: []int{2, 3, 4, 5, 6, 7, 8, 9}, from: 2, to: 9, want: "leave=16/2"},
 	{name: "a weekend alone", settings: `"standard_day_minutes":360`, part: full, leave: []int{7, 8}, from: 7, to: 8, want: "leave=12/2"},

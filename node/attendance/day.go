@@ -60,6 +60,7 @@ const (
 	MarkOffSite         Mark = "off_site"             // a punch from a person's own device that its site does not accept
 	MarkUnknownJob      Mark = "unknown_job"          // a punch names a job that the company does not have
 	MarkUnassignedJob   Mark = "unassigned_job"       // a punch names a job that neither the employee nor a shift of the date has
+	MarkOtherSiteRules  Mark = "other_site_rules"     // work at a site whose pay rules or holiday the day does not follow
 	MarkShortened       Mark = "shortened"            // a list was cut to MaxListed entries; the totals still count every punch
 )
 
@@ -69,7 +70,7 @@ var Marks = []Mark{
 	MarkFuturePunch, MarkCorrected, MarkLate, MarkLeftEarly, MarkMissedShift, MarkRosterConflict, MarkUnknownSchedule,
 	MarkWorkedOnLeave, MarkWorkedOnHoliday, MarkNotEmployed, MarkUnknownEmployee, MarkShortRest, MarkLongDay, MarkLongWeek,
 	MarkMissingBreak, MarkOverlap, MarkAbsenceOverlap, MarkSentLate, MarkLateOut, MarkOffSite, MarkUnknownJob,
-	MarkUnassignedJob, MarkShortened,
+	MarkUnassignedJob, MarkOtherSiteRules, MarkShortened,
 }
 
 // SessionState says how a session ends.
@@ -131,6 +132,8 @@ type AbsenceTotal struct {
 	Kind    string  `json:"kind"`
 	Seconds int64   `json:"seconds"` // taken off the target; where nothing is planned, off the standard day
 	Days    float64 `json:"days"`    // whole and half days only, so sums are exact
+	// UnpaidSeconds takes the place of Seconds for a kind that TimeOffPay lists as unpaid.
+	UnpaidSeconds int64 `json:"unpaid_seconds,omitzero"`
 }
 
 // Omitted counts the entries that were left out of the lists of a day with the mark "shortened".

@@ -77,10 +77,10 @@ func (p *plan) digest(end int64) digest {
 	// same digest, and do not overwrite a day that this version has corrected.
 	cut := p.roster
 	if p.holiday != nil {
-		cut = without(cut, p.middle, p.holiday.Part)
+		cut = without(cut, p.digestedMiddle, p.holiday.Part)
 	}
 	for _, a := range p.absences {
-		cut = without(cut, p.middle, a.Part)
+		cut = without(cut, p.digestedMiddle, a.Part)
 	}
 	cut = clip(cut, p.employment)
 	b = append(b, flag(p.conflict), flag(p.unknown), flag(p.employed), flag(p.hasRoster), flag(p.hasRoster && cut.length() > 0))
@@ -116,8 +116,8 @@ func (p *plan) digest(end int64) digest {
 	}
 	// On a date that is not replanned, the schedule's digest already covers these values.
 	if p.replanned {
-		b = append(b, 4, flag(p.flexible), flag(p.hasLunch))
-		for _, n := range []int64{p.statedTarget, p.middle.start, p.middle.end} {
+		b = append(b, 4, flag(p.flexible), flag(p.digestedLunch))
+		for _, n := range []int64{p.statedTarget, p.digestedMiddle.start, p.digestedMiddle.end} {
 			b = binary.AppendVarint(b, n)
 		}
 	}

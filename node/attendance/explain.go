@@ -58,6 +58,7 @@ const (
 	ruleLongDay        Rule = "long_day"
 	ruleLongWeek       Rule = "long_week"
 	ruleShortRest      Rule = "short_rest"
+	ruleUnpaidAbsence  Rule = "unpaid_absence"
 	ruleHoliday        Rule = "holiday"
 	ruleHolidayWorked  Rule = "holiday_worked"
 	ruleStandardDay    Rule = "standard_day"
@@ -113,7 +114,8 @@ var meaning = map[Rule]string{
 	ruleLongDay:        "more work on a date than the limit",
 	ruleLongWeek:       "more work in the week than the limit",
 	ruleShortRest:      "less rest since the last session than the limit",
-	ruleHoliday:        "the schedule's work that the holiday replaces",
+	ruleUnpaidAbsence:  "this absence is unpaid, and so is a holiday during it",
+	ruleHoliday:        "the usual work that the holiday replaces",
 	ruleHolidayWorked:  "worked on a holiday",
 	ruleStandardDay:    "what a day of absence pays where nothing is planned",
 	ruleMissingLunch:   "a planned pause that was not punched counts as work",

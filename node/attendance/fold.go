@@ -86,6 +86,7 @@ var stepsOfDay = []func(*dayWork){
 	(*dayWork).describe,
 	(*dayWork).presence,
 	(*dayWork).findStints,
+	(*dayWork).otherSites,
 	(*dayWork).pressedBreaks,
 	(*dayWork).findDuties,
 	(*dayWork).paidBreaks,
@@ -95,6 +96,7 @@ var stepsOfDay = []func(*dayWork){
 	(*dayWork).worked,
 	(*dayWork).absences,
 	(*dayWork).partialAbsences,
+	(*dayWork).unpaidAbsences,
 	(*dayWork).lateAndEarly,
 	(*dayWork).lateOuts,
 	(*dayWork).overtime,
@@ -200,7 +202,7 @@ func (w *dayWork) describe() {
 			w.addShift(other)
 		}
 	}
-	if seconds := f.holidayHours(p.date); seconds > 0 {
+	if seconds := f.holidayPay(p); seconds > 0 {
 		w.day.Totals.Holiday = seconds
 		f.trace.addOn(ruleHoliday, p.date, entry{seconds: seconds})
 	}

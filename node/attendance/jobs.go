@@ -70,7 +70,10 @@ func (p *pairing) switchesJob(t *tap) bool {
 		return false
 	}
 	s := &f.sessions[p.open[len(p.open)-1]]
-	if s.followed || s.plan != t.plan || e.sec > s.limit {
+	if s.followed || e.sec > s.limit || p.returnsAfterGap(s, t) {
+		return false
+	}
+	if s.plan != t.plan && !p.continuesNight(s, t) {
 		return false
 	}
 	for i := t.last - 1; i >= s.in; i-- {
@@ -83,6 +86,48 @@ func (p *pairing) switchesJob(t *tap) bool {
 		}
 	}
 	return false
+}
+
+// returnsAfterGap reports whether a tap is the arrival for a later shift of the date. That is the case if it is the
+// session's first punch after the middle of a gap between two shifts, and the session began in time for the earlier shift.
+func (p *pairing) returnsAfterGap(s *session, t *tap) bool {
+	f := p.f
+	blocks := f.plans[s.plan].blocks
+	for i := 1; i < len(blocks); i++ {
+		gap := interval{blocks[i-1].end, blocks[i].start}
+		middle := gap.start + gap.length()/2
+		if gap.length() == 0 || s.start >= gap.start || f.events[t.first].sec < middle {
+			continue
+		}
+		previous := t.first - 1
+		for previous > s.in && f.events[previous].skip != counts {
+			previous--
+		}
+		if e := &f.events[previous]; e.sec < middle && !e.is(punch.BreakStart) {
+			return true
+		}
+	}
+	return false
+}
+
+// continuesNight reports whether a tap after the day boundary can belong to an unplanned session of the date before. It is
+// rather a new arrival after a forgotten clock-out if a shift explains either of them, if it comes very late, or if the
+// clock-out that follows could not close the session.
+func (p *pairing) continuesNight(s *session, t *tap) bool {
+	f := p.f
+	at := f.events[t.last].sec
+	evening := &f.plans[s.plan]
+	morning := &f.plans[t.plan]
+	switch {
+	case at > s.start+longSession,
+		evening.hasRoster && s.start < evening.roster.end,
+		morning.hasRoster && at >= morning.roster.start-shiftMargin:
+		return false
+	case p.firstOut == nil:
+		return true
+	default:
+		return p.firstOut.kind == punch.Out && f.events[p.firstOut.last].sec <= s.limit
+	}
 }
 
 // stintsOf lists the stints of a session in order. A job that a punch names applies until another punch names one, or

@@ -151,7 +151,7 @@ func (w *dayWork) weeklyLimit(tier *OvertimeTier) int64 {
 	case tier.Basis == BeyondTarget && w.own.weeklyTarget > 0:
 		target := w.own.weeklyTarget
 		for d := w.week.first; d < w.week.first+7; d++ {
-			target -= w.f.holidayHours(d)
+			target -= w.f.holidayHours(d, bothHalves)
 		}
 		return max(target, 0) + after
 	default:

@@ -28,11 +28,13 @@ type session struct {
 const maxOpen = 16
 
 // pairing holds the sessions that are open while the taps are paired one after another. All open sessions began on the
-// same date, so a punch of an earlier date never changes how a later date is paired. DESIGN.md has the rules of each
-// mode.
+// same date, so an earlier date affects a later one only until that date's first session begins. DESIGN.md has the rules
+// of each mode.
 type pairing struct {
 	f    *folding
 	open []int // sessions that may get an out, in the order of their ins
+	// firstOut is the current date's first tap that is not a clock-in, or nil.
+	firstOut *tap
 }
 
 // pair turns the taps into sessions. The taps of each date are paired by the mode that is in force on that date.
@@ -45,6 +47,10 @@ func (f *folding) pair() {
 			end++
 		}
 		taps := f.taps[start:end]
+		p.firstOut = nil
+		if i := slices.IndexFunc(taps, func(t tap) bool { return t.kind != punch.In }); i >= 0 {
+			p.firstOut = &taps[i]
+		}
 		switch f.plans[taps[0].plan].settings.Pairing {
 		case Alternating:
 			p.startDay()
@@ -107,6 +113,9 @@ func (p *pairing) firstLast(taps []tap) {
 // pressed. A clock-out before that span can thus end the previous night's session, and a clock-in after it shows that the
 // employee is back.
 func (p *pairing) firstInLastOut(taps []tap) {
+	for len(taps) > 0 && p.switchesJob(&taps[0]) { // these still belong to the night before
+		taps = taps[1:]
+	}
 	first := slices.IndexFunc(taps, func(t tap) bool { return t.kind != punch.Out })
 	last := len(taps) - 1
 	for last >= 0 && taps[last].kind == punch.In {

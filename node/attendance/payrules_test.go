@@ -187,7 +187,7 @@ func TestAbsencesForPartOfADay(t *testing.T) {
 	}{
 		{hour, lunch, "first_half", 0, "+13:00 -17:00", "present 4:00/4:00 sick=4:00", "lunch"},
 		{hour, lunch, "second_half", 0, "+08:00 -12:00", "present 4:00/4:00 sick=4:00", "lunch"},
-		{"", night, "first_half", 0, "/ +02:00 -07:00", "present 5:00/4:00 sick=4:00", "lunch"},
+		{"", night, "first_half", 0, "/ +02:00 -07:00", "present 5:00/5:00 sick=3:00", "lunch"},
 		{"", eightHours, "rest", 0, "+08:00 -11:30", "present 3:30/3:30 sick=4:30", "partial_absence"},
 		{"", eightHours, "rest", 0, "+08:00 -17:00", "present 9:00/8:00", ""},
 		{"", eightHours, "rest", 0, "", "leave 0:00/0:00 sick=8:00", ""},

@@ -36,9 +36,9 @@ type plan struct {
 	blocks              []block // the shifts that make up the roster
 	employment          interval
 	worth               [2]int64 // the target of each half after holidays and employment, but before leave
-	cancelled           int64
-	closed              Part // the part of the work date on which a holiday closes the business
-	dated               bool // a DatedShift has set the shift
+	cancelled           [2]int64 // what a holiday has taken off each half
+	closed              Part     // the part of the work date on which a holiday closes the business
+	dated               bool     // a DatedShift has set the shift
 	// away holds the absences of the shift's work date, whereas holiday and absences belong to date.
 	away         []Absence
 	statedTarget int64    // the target of the whole shift; 0 if it follows from the length
@@ -59,6 +59,10 @@ type plan struct {
 	replanned    bool           // a DatedShift has set the shift, or affects its share of a weekly target
 	site         string         // the site whose zone and rules apply
 	usual        post           // the site and job of the employee's Posting
+
+	// These are middle and hasLunch as fold version 3 has them, which ends a lunch by the clock. See plan.digest.
+	digestedMiddle interval
+	digestedLunch  bool
 }
 
 // planDates works out what the employee was expected to work on each date, and the instant at which each date begins. It

@@ -22,19 +22,26 @@ func (p *plan) layOut(first *Shift) {
 	if first == nil {
 		return
 	}
-	var pauses []interval
+	var pauses, clockPauses []interval
 	for s := first; s != nil; s = s.Next {
 		at := func(c Clock) int64 { return p.date.at(s.Start+s.until(c), p.loc) }
 		b := block{interval: interval{p.date.at(s.Start, p.loc), at(s.End)}, post: post{cmp.Or(s.Site, p.usual.site), cmp.Or(s.Job, p.usual.job)}}
 		if n := len(p.blocks); n > 0 {
 			b.start = max(b.start, p.blocks[n-1].end)
-			pauses = append(pauses, interval{p.blocks[n-1].end, b.start})
+			gap := interval{p.blocks[n-1].end, b.start}
+			pauses = append(pauses, gap)
+			clockPauses = append(clockPauses, gap)
 		}
-		// A daylight saving change can push the lunch out of the shift, in which case it is dropped.
+		// A lunch keeps its length across a daylight saving change. If the change pushes it out of the shift, it is dropped.
 		if s.Lunch != nil {
-			if l := (interval{at(s.Lunch.Start), at(s.Lunch.End)}); b.start < l.start && l.start <= l.end && l.end < b.end {
-				b.lunch = l
-				pauses = append(pauses, l)
+			start := at(s.Lunch.Start)
+			lunch := interval{start, start + 60*int64(s.until(s.Lunch.End)-s.until(s.Lunch.Start))}
+			if b.encloses(lunch) {
+				b.lunch = lunch
+				pauses = append(pauses, lunch)
+			}
+			if byClock := (interval{start, at(s.Lunch.End)}); b.encloses(byClock) {
+				clockPauses = append(clockPauses, byClock)
 			}
 		}
 		p.blocks = append(p.blocks, b)
@@ -48,12 +55,22 @@ func (p *plan) layOut(first *Shift) {
 		p.workDate = dateOfSpan(p.settings.WorkDate, p.roster, p.date, p.loc)
 	}
 
-	half := p.roster.start + p.roster.length()/2
-	p.middle = interval{half, half}
-	if p.hasLunch = len(pauses) > 0; p.hasLunch {
-		distance := func(i interval) int64 { return max(i.start+i.end-2*half, 2*half-i.start-i.end) }
-		p.middle = slices.MinFunc(pauses, func(a, b interval) int { return int(distance(a) - distance(b)) })
+	p.middle, p.hasLunch = middleOf(p.roster, pauses)
+	p.digestedMiddle, p.digestedLunch = middleOf(p.roster, clockPauses)
+}
+
+func (b *block) encloses(i interval) bool {
+	return b.start < i.start && i.start <= i.end && i.end < b.end
+}
+
+// middleOf returns the pause that is nearest to the middle of a span, or else the middle itself.
+func middleOf(span interval, pauses []interval) (middle interval, isPause bool) {
+	half := span.start + span.length()/2
+	if len(pauses) == 0 {
+		return interval{half, half}, false
 	}
+	distance := func(i interval) int64 { return max(i.start+i.end-2*half, 2*half-i.start-i.end) }
+	return slices.MinFunc(pauses, func(a, b interval) int { return int(distance(a) - distance(b)) }), true
 }
 
 // expected yields the part of each shift that remains after holidays, leave and the limits of the employment.
@@ -102,9 +119,13 @@ func (f *folding) value(p *plan) interval {
 		}
 	}
 	target := p.targetOf(owed)
-	first := target / 2
-	if owed != p.roster {
-		first = target * p.net(without(owed, p.middle, SecondHalf)) / max(p.net(owed), 1)
+	first := target * p.net(without(owed, p.middle, SecondHalf)) / max(p.net(owed), 1)
+	switch {
+	case owed != p.roster:
+	case p.hasLunch && !p.flexible: // someone who works the remaining half as planned must meet its target
+		first -= first % 60
+	default:
+		first = target / 2
 	}
 	p.worth = [2]int64{first, target - first}
 	return owed
@@ -131,7 +152,7 @@ func (f *folding) expect(p *plan) {
 	for i, half := range halves {
 		cancelled := !p.dated && p.closed.Overlaps(half)
 		if cancelled {
-			p.cancelled += p.worth[i]
+			p.cancelled[i] = p.worth[i]
 			p.worth[i] = 0
 		}
 		if kind, _ := absenceIn(p.away, half); cancelled || kind != "" {
@@ -142,40 +163,6 @@ func (f *folding) expect(p *plan) {
 		}
 	}
 	p.hasShift = left && p.net(p.shift) > 0
-}
-
-// holidayHours returns the seconds that a holiday pays on a date: the difference between the schedule's usual target and
-// the work that is still planned, up to the part of that target which the holiday covers. Under a weekly target the rota
-// only spreads the same hours differently, so the holiday pays the shares that it cancels.
-func (f *folding) holidayHours(date Date) int64 {
-	var cancelled, usual, covered, planned int64
-	for d := date - 1; d <= date; d++ {
-		p := f.planAt(d)
-		h := f.holidayOn(p, date)
-		if h == nil || !p.patterned() {
-			continue
-		}
-		if p.workDate == date {
-			cancelled += p.cancelled
-			planned += p.worth[0] + p.worth[1]
-		}
-		pattern := plan{date: d, loc: p.loc, home: p.home, settings: p.settings, pay: p.pay}
-		pattern.layOut(p.schedule.shiftOn(d))
-		if pattern.workDate != date {
-			continue
-		}
-		f.value(&pattern)
-		for i, half := range halves {
-			usual += pattern.worth[i]
-			if h.Part.Overlaps(half) {
-				covered += pattern.worth[i]
-			}
-		}
-	}
-	if f.planAt(date).weeklyTarget > 0 {
-		return cancelled
-	}
-	return max(min(covered, usual-planned), 0)
 }
 
 // without returns what is left of a span of the shift when a part of the shift is taken off.

@@ -2,6 +2,7 @@ package attendance
 
 import (
 	"cmp"
+	"reflect"
 	"slices"
 
 	"github.com/punchclock/punchclock/node/punch"
@@ -60,6 +61,26 @@ func (p *plan) postAt(arrival int64) post {
 		}
 	}
 	return p.usual
+}
+
+// otherSites marks a day with work at a site that would pay it differently. A punch cannot choose the rules of its own day,
+// so a manager has to plan a shift at that site if its rules are to apply.
+func (w *dayWork) otherSites() {
+	f := w.f
+	p := w.own
+	holidayAt := func(s *settings) Part {
+		return cmp.Or(f.holidayOn(&plan{settings: s, schedule: p.schedule}, p.date), &Holiday{}).Part
+	}
+	for _, s := range w.stints {
+		if s.site == p.site {
+			continue
+		}
+		there := f.rules.settingsOn(p.date).sites[s.site]
+		if there != nil && (!reflect.DeepEqual(there.Pay, p.settings.Pay) || holidayAt(there) != holidayAt(p.settings)) {
+			w.mark(MarkOtherSiteRules)
+			return
+		}
+	}
 }
 
 // checkPlaces checks each clock-in and clock-out from a person's own device against the ClockIn rule of the site where

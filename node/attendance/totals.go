@@ -115,15 +115,16 @@ func AddAbsences(a, b []AbsenceTotal) (sum []AbsenceTotal) {
 		}
 		sum[i].Seconds += t.Seconds
 		sum[i].Days += t.Days
+		sum[i].UnpaidSeconds += t.UnpaidSeconds
 	}
-	return slices.DeleteFunc(sum, func(t AbsenceTotal) bool { return t.Seconds == 0 && t.Days == 0 })
+	return slices.DeleteFunc(sum, func(t AbsenceTotal) bool { return t == AbsenceTotal{Kind: t.Kind} })
 }
 
 // SubtractAbsences returns a minus b, in the form of AddAbsences.
 func SubtractAbsences(a, b []AbsenceTotal) []AbsenceTotal {
 	negated := make([]AbsenceTotal, len(b))
 	for i, t := range b {
-		negated[i] = AbsenceTotal{t.Kind, -t.Seconds, -t.Days}
+		negated[i] = AbsenceTotal{t.Kind, -t.Seconds, -t.Days, -t.UnpaidSeconds}
 	}
 	return AddAbsences(a, negated)
 }

@@ -39,6 +39,9 @@ func (s *Settings) Validate() error {
 	if err := s.Limits.validate("limits."); err != nil {
 		return err
 	}
+	if err := s.TimeOff.validate(); err != nil {
+		return err
+	}
 	if err := s.Workplace.validate(); err != nil {
 		return err
 	}

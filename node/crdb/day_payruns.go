@@ -67,6 +67,7 @@ func (db app) MarkedDays(ctx context.Context, home, company string, run payroll.
 		db.queueItems(v, run, marked(attendance.MarkOffSite), &list.OffSite)
 		db.queueItems(v, run, marked(attendance.MarkUnknownJob), &list.UnknownJob)
 		db.queueItems(v, run, marked(attendance.MarkUnassignedJob), &list.UnassignedJob)
+		db.queueItems(v, run, marked(attendance.MarkOtherSiteRules), &list.OtherSiteRules)
 		return nil
 	})
 	return list, err

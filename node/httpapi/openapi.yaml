@@ -4789,6 +4789,7 @@ components:
         off_site: {$ref: "#/components/schemas/PayRunItems"}
         unknown_job: {$ref: "#/components/schemas/PayRunItems"}
         unassigned_job: {$ref: "#/components/schemas/PayRunItems"}
+        other_site_rules: {$ref: "#/components/schemas/PayRunItems"}
         own_pay:
           type: object
           description: What people did without a second person that raises their own pay in this run, or can do so. A closed run has it too.
@@ -6175,6 +6176,7 @@ components:
         kind: {type: string}
         seconds: {type: integer}
         days: {type: number, description: Whole and half days.}
+        unpaid_seconds: {type: integer, description: Takes the place of seconds for an unpaid kind of absence.}
     OvertimeRate:
       type: object
       description: The overtime at one multiplier, as time worked. Only overtime tiers produce it.
@@ -6427,6 +6429,18 @@ components:
         calendar: {type: string}
         open_on_holidays: {type: boolean, description: Holidays do not cancel the shifts of work patterns.}
         deduct_lunch: {type: boolean, description: Deducts a planned lunch that was not punched.}
+        time_off:
+          type: object
+          additionalProperties: false
+          properties:
+            unpaid:
+              type: array
+              maxItems: 50
+              items: {type: string}
+              description: The kinds of absence that pay nothing. A holiday during such an absence pays nothing either.
+            holiday_pays_standard_day:
+              type: boolean
+              description: A holiday from Monday to Friday on which the business is closed pays a standard day to people without a pattern.
         standard_day_minutes: {type: integer, description: What a day of time off pays without a pattern or shift. 0 or absent means 480.}
         silent_after_minutes: {type: integer}
         limits: {$ref: "#/components/schemas/Limits"}

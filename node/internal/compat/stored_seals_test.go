@@ -95,10 +95,11 @@ func (s *site) amendSeal() {
 	file := s.file("amended.json", s.call(s.manager, "GET", sealedFile, ""))
 	s.verify(file)
 
-	// Inspectors keep the verifier that they have, so the release must also recompute what today's code seals.
+	// Inspectors keep the verifier that they have, so the release must also accept the seal of what today's code writes.
+	// Status 3 says that it cannot recompute the hours of a later fold version.
 	release := *s
 	release.binary = s.seals.verifier
-	said := release.verify(file)
+	said := release.exits(3, "verify", file, "--days", "--key="+s.seals.publicKey)
 	if want := fmt.Sprintf("worked %d:00", 5+s.seals.lateHours); eriksHours(said) != want {
 		s.Errorf("the amended file lacks %q:\n%s", want, said)
 	}

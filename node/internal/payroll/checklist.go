@@ -28,7 +28,8 @@ type Checklist struct {
 
 // Marked lists the days with marks that occur only in companies that use sites or jobs.
 type Marked struct {
-	OffSite       Items `json:"off_site,omitzero"`
-	UnknownJob    Items `json:"unknown_job,omitzero"`
-	UnassignedJob Items `json:"unassigned_job,omitzero"`
+	OffSite        Items `json:"off_site,omitzero"`
+	UnknownJob     Items `json:"unknown_job,omitzero"`
+	UnassignedJob  Items `json:"unassigned_job,omitzero"`
+	OtherSiteRules Items `json:"other_site_rules,omitzero"`
 }

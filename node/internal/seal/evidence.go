@@ -61,8 +61,14 @@ func (v *Evidence) Statement(e *LogEntry, t *attendance.Timeline) (active bool, 
 	h := e.hider()
 	h.hideKinds(s.Plan.Absences)
 	s.Name = h.hide(Name, v.Names[t.Employee])
+	rules := v.Rules
+	if s.Rules.hideUnpaid(e.kindReferences()) {
+		if rules, err = s.Rules.compile(); err != nil {
+			return false, err
+		}
+	}
 	// The fold comes before the punches are copied into the statement, so that a flood does not need memory for both at once.
-	days, err := e.fold(v.Rules, punches)
+	days, err := e.fold(rules, punches)
 	s.Punches = make([]Punch, len(punches))
 	for i := range punches {
 		s.Punches[i] = v.punch(t.Employee, punches[i])

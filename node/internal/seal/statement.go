@@ -1,6 +1,7 @@
 package seal
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -79,6 +80,10 @@ type Rules struct {
 	Schedules []attendance.Schedule `json:"schedules,omitempty"`
 	Holidays  []attendance.Holiday  `json:"holidays,omitempty"`
 	ChangedAt time.Time             `json:"changed_at,omitzero"` // when the latest of them was saved
+}
+
+func (r *Rules) compile() (*attendance.Rules, error) {
+	return attendance.NewRules(attendance.RuleSet{Settings: r.Settings, Schedules: r.Schedules, Holidays: r.Holidays})
 }
 
 // Day is a date with work, a target or an absence.
@@ -190,14 +195,14 @@ func (e *LogEntry) recompute() error {
 	s := e.Statement
 	p := &e.Statement.Plan
 	switch {
-	case s.FoldVersion != attendance.FoldVersion:
+	case s.FoldVersion > attendance.FoldVersion:
 		return fmt.Errorf("%w: they were derived by fold version %d and this release has version %d; verify with the release that sealed them",
 			ErrNotRecomputed, s.FoldVersion, attendance.FoldVersion)
 	case len(s.Punches) > maxPunches ||
 		max(len(s.Corrections), len(p.Employments), len(p.Assignments), len(p.Postings), len(p.Shifts), len(p.Absences)) > maxListed:
 		return fmt.Errorf("%w: the limits are %d punches, and %d corrections or parts of the plan", ErrNotRecomputed, maxPunches, maxListed)
 	}
-	rules, err := attendance.NewRules(attendance.RuleSet{Settings: s.Rules.Settings, Schedules: s.Rules.Schedules, Holidays: s.Rules.Holidays})
+	rules, err := s.Rules.compile()
 	var days []attendance.Day
 	if err == nil {
 		punches := make([]attendance.Punch, len(s.Punches))
@@ -212,6 +217,9 @@ func (e *LogEntry) recompute() error {
 	err = otherHours(s, DaysOf(days), hoursOf(days))
 	if err != nil && s.ZoneVersion != zone.Version() {
 		return fmt.Errorf("%w: they need the time zone table %.20q, and with this release's table %s %w", ErrNotRecomputed, s.ZoneVersion, zone.Version(), err)
+	}
+	if s.FoldVersion < attendance.FoldVersion {
+		return cmp.Or(correctedDays(s, DaysOf(days)), err)
 	}
 	return err
 }

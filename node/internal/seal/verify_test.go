@@ -103,7 +103,12 @@ func TestSignedHoursAreRecomputed(t *testing.T) {
 		{"the hours of 2026-03-24 do not follow", false, func(s *Statement) { s.Days[1].Hours.Worked -= 60 }},
 		{"the hours of 2026-03-26 do not follow", false, func(s *Statement) { s.Rules.Schedules[0].Overtime.WeeklyAfterMinutes = 40 * 60 }},
 		{"the totals are not the sum", false, func(s *Statement) { s.Totals.Overtime = 0 }},
-		{"fold version 4", true, func(s *Statement) { s.FoldVersion = 4 }},
+		{"fold version 99", true, func(s *Statement) { s.FoldVersion = 99 }},
+		{"corrected calculation differs on 2026-03-24 (+60 minutes worked). The other", true, func(s *Statement) {
+			s.FoldVersion = 3
+			s.Days[1].Hours.Worked -= 3600
+		}},
+		{"the totals are not the sum", false, func(s *Statement) { s.FoldVersion, s.Totals.Overtime = 3, 0 }},
 		{`time zone table "2031a"`, true, func(s *Statement) { s.ZoneVersion, s.Days = "2031a", s.Days[1:] }},
 		{"cannot use their rules", true, func(s *Statement) { s.Rules.Settings[0].Pairing = "by-moonlight" }},
 	} {

@@ -440,6 +440,7 @@ components:
         kind: {type: string}
         seconds: {type: integer}
         days: {type: number, description: Whole and half days.}
+        unpaid_seconds: {type: integer, description: Takes the place of seconds for an unpaid kind of absence.}
     OvertimeRate:
       type: object
       description: The overtime at one multiplier, as time worked. Only overtime tiers produce it.
@@ -692,6 +693,18 @@ components:
         calendar: {type: string}
         open_on_holidays: {type: boolean, description: Holidays do not cancel the shifts of work patterns.}
         deduct_lunch: {type: boolean, description: Deducts a planned lunch that was not punched.}
+        time_off:
+          type: object
+          additionalProperties: false
+          properties:
+            unpaid:
+              type: array
+              maxItems: 50
+              items: {type: string}
+              description: The kinds of absence that pay nothing. A holiday during such an absence pays nothing either.
+            holiday_pays_standard_day:
+              type: boolean
+              description: A holiday from Monday to Friday on which the business is closed pays a standard day to people without a pattern.
         standard_day_minutes: {type: integer, description: What a day of time off pays without a pattern or shift. 0 or absent means 480.}
         silent_after_minutes: {type: integer}
         limits: {$ref: "#/components/schemas/Limits"}

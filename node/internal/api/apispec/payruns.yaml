@@ -100,6 +100,7 @@ components:
         off_site: {$ref: "#/components/schemas/PayRunItems"}
         unknown_job: {$ref: "#/components/schemas/PayRunItems"}
         unassigned_job: {$ref: "#/components/schemas/PayRunItems"}
+        other_site_rules: {$ref: "#/components/schemas/PayRunItems"}
         own_pay:
           type: object
           description: What people did without a second person that raises their own pay in this run, or can do so. A closed run has it too.

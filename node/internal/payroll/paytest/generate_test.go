@@ -28,18 +28,41 @@ func (r *run) zone(name string) *time.Location {
 	return loaded
 }
 
-// chooseDates puts four weeks of work around a clock change or New Year, recent enough for punches to need no review,
-// and four weeks of plans around today. Both keep their weekdays, so that a seed changes little with the date.
+// chooseDates puts four weeks of work around a clock change, New Year or the middle of the year, recent enough for punches
+// to need no review, and four weeks of plans around today. Both keep their weekdays, so that a seed changes little with the
+// date.
 func (r *run) chooseDates() {
-	p, anchors := person{zone: r.zone(r.Zone)}, []date{}
+	p := person{zone: r.zone(r.Zone)}
+	var changes, ends []date
 	for d := r.today - 330; d < r.today-50; d++ {
-		if p.at(d+1, 0)-p.at(d, 0) != 24*hour || d.time().YearDay()%182 == 1 && r.Zone == "Asia/Kathmandu" {
-			anchors = append(anchors, (d + 1).latest(time.Sunday))
+		if p.at(d+1, 0)-p.at(d, 0) != 24*hour {
+			changes = append(changes, d)
+		}
+		if d.time().YearDay()%182 == 1 {
+			ends = append(ends, d)
 		}
 	}
-	r.first = anchors[r.dice.IntN(6)%len(anchors)] - between[date](r, 3, 22)
+	r.turn = pick(r, slices.Concat(changes, changes, ends)...)
+	r.first = (r.turn + 1).latest(time.Sunday) - between[date](r, 3, 21)
 	r.closed, r.last = r.first+between[date](r, 9, 18), r.first+27
 	r.current = r.today.latest(time.Monday) - 7
+}
+
+// awkwardDate returns a date of a range. Half of the time it is beside a clock change, the end of a year or of the pay run,
+// or one of the further dates.
+func (r *run) awkwardDate(from, to date, further ...date) date {
+	newYear := to + 1 - date(to.time().YearDay())
+	near := slices.DeleteFunc(append(further, r.turn, r.closed, newYear), func(d date) bool { return d < from || d > to })
+	if len(near) == 0 || r.oneIn(2) {
+		return between(r, from, to)
+	}
+	return min(max(pick(r, near...)+between[date](r, -1, 1), from), to)
+}
+
+// nightWithLunch returns a shift whose lunch is at an hour at which clocks change.
+func (r *run) nightWithLunch() *shift {
+	lunch := 30 * between[clock](r, 46, 54)
+	return &shift{Start: 21 * hour, End: 30 * hour, Lunch: &shift{Start: lunch, End: lunch + pick[clock](r, 30, 60)}}
 }
 
 func (r *run) randomRules() (rules payRules) {
@@ -133,6 +156,7 @@ func (r *run) setUp() {
 		Zone: pick(r, zones...), Calendar: "public", WeekStart: strings.ToLower(r.oldWeek.String()), Pay: r.randomRules(),
 		WorkDate: []string{"start", "end", "longer-part", "split", "start"}[r.seed%5],
 		Open:     r.oneIn(3), DeductLunch: r.oneIn(2), StandardDay: pick(r, 0., 450),
+		TimeOff: timeOffPay{pick(r, nil, nil, []string{"leave"}, []string{"parental", "sick"}), r.oneIn(2)},
 	}
 	if r.hasSites() {
 		r.addSites()
@@ -166,8 +190,8 @@ func (r *run) setUp() {
 		if r.hasSites() {
 			r.post(p, entry)
 		}
-		if r.oneIn(10) {
-			p.joins, p.quits = between(r, r.first, r.first+6), between(r, r.last-6, r.last)
+		if r.oneIn(4) {
+			p.joins, p.quits = r.awkwardDate(r.first, r.first+6), r.awkwardDate(r.last-6, r.last)
 		}
 		entry["active_from"], entry["active_to"] = p.joins, p.quits
 		if id != "hourly" {
@@ -184,7 +208,7 @@ func (r *run) setUp() {
 func (r *run) addHolidays(from date, count int) {
 	var entries []any
 	for range count {
-		if d := between(r, from, from+27); r.holidays[d] == "" {
+		if d := r.awkwardDate(from, from+27); r.holidays[d] == "" {
 			r.holidays[d] = pick(r, full, full, full, firstHalf, secondHalf)
 			entries = append(entries, object{"calendar": r.Calendar, "date": d, "name": "Holiday", "part": r.holidays[d]})
 		}
@@ -201,7 +225,10 @@ func (r *run) changeRota(from date, oneIn int) {
 	for _, p := range r.people {
 		for d := max(from, p.joins); d <= min(from+27, p.quits); d++ {
 			s, change := r.randomShift(), object{"employee": p.id, "date": d}
-			often := !p.hasUsualShifts() || r.holidays[d] != ""
+			often := !p.hasUsualShifts() || r.holidays[d] != "" || d == p.joins || d == p.quits
+			if d == r.turn-1 || d == r.turn {
+				s, often = r.nightWithLunch(), true
+			}
 			if chosen := r.oneIn(oneIn) || often && r.oneIn(oneIn/3); !chosen {
 				continue
 			}
@@ -229,7 +256,7 @@ func (r *run) changeRota(from date, oneIn int) {
 func (r *run) addTimeOff(start date, count int) {
 	for _, p := range slices.Repeat(r.people, count) {
 		a := absence{kind: pick(r, "leave", "sick"), part: full, requested: r.oneIn(2)}
-		from := between(r, start, start+24)
+		from := r.awkwardDate(start, start+24, p.joins, p.quits)
 		to := min(from+pick[date](r, 0, 1, 2, 4, 8), start+27)
 		if r.oneIn(2) {
 			a.part, to = pick(r, firstHalf, firstHalf, secondHalf, secondHalf, "minutes", "rest"), from

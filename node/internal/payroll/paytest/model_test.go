@@ -97,6 +97,12 @@ type settings struct {
 	StandardDay float64    `json:"standard_day_minutes,omitzero"`
 	Pay         payRules   `json:"pay,omitzero"`
 	Workplace   *workplace `json:"workplace,omitzero"`
+	TimeOff     timeOffPay `json:"time_off,omitzero"`
+}
+
+type timeOffPay struct {
+	Unpaid          []string `json:"unpaid,omitzero"`
+	StandardHoliday bool     `json:"holiday_pays_standard_day,omitzero"`
 }
 
 type company struct {

@@ -67,6 +67,9 @@ func (p *person) calculate(first, last date) days {
 			"unrounded_hours": y.exact / hour, "worked_hours": worked / hour, "planned_hours": y.target / hour, "holiday_hours": y.holiday / hour,
 			"absence_hours": y.timeOff / hour, "absence_hours:" + a.kind: y.timeOff / hour, "absence_days:" + a.kind: y.daysOff,
 		}
+		if p.unpaid(d) {
+			y.amounts["absence_hours"], y.amounts["absence_hours:"+a.kind] = 0, 0
+		}
 		if p.holidayOn(d) == full {
 			y.amounts["holiday_worked_hours"] = worked / hour
 		}
@@ -298,7 +301,7 @@ func (p *person) tiers(d date, worked float64, all days) (daily []tier, weekly m
 		seventh, holidays := d == week+6, 0.0
 		for other := week; other < week+7; other++ {
 			seventh = seventh && all[other].exact > 0
-			holidays += all[other].holiday
+			holidays += all[other].cancelled
 		}
 		for _, t := range p.rules(d).Tiers {
 			switch {

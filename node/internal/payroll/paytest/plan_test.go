@@ -93,8 +93,11 @@ func (p *person) dutyFrom(d date, rota map[date]*shift) duty {
 	for s := first; s != nil; s = s.Next {
 		own := p.postingOn(d)
 		next := slot{span: span{p.at(d, s.Start), p.at(d, s.End)}, post: post{cmp.Or(s.Site, own.site), cmp.Or(s.Job, own.job)}}
-		if s.Lunch != nil && p.at(d, s.Lunch.Start) <= p.at(d, s.Lunch.End) { // a skipped hour can swallow it
-			next.lunch = span{p.at(d, s.Lunch.Start), p.at(d, s.Lunch.End)}
+		if s.Lunch != nil {
+			start := p.at(d, s.Lunch.Start)
+			if end := start + instant(s.Lunch.End-s.Lunch.Start); end < next.to { // a skipped hour can push it out
+				next.lunch = span{start, end}
+			}
 		}
 		u.slots = append(u.slots, next)
 		u.target += next.length() - next.lunch.length()
@@ -162,6 +165,47 @@ var halvesOf = map[string]halves{firstHalf: 1, secondHalf: 2, full: 3}
 
 func (h halves) share() float64 { return float64(h&1+h>>1) / 2 }
 
+// worth returns the part of a duty's target that falls on some of its halves.
+func (p *person) worth(u duty, target float64, h halves) float64 {
+	if pausesOf(u.slots) == nil || p.pattern.WeeklyTarget > 0 {
+		return target * h.share()
+	}
+	planned := func(slots []slot) (sum float64) {
+		for _, s := range slots {
+			sum += s.length() - float64(s.shared(s.lunch))
+		}
+		return sum
+	}
+	first := math.Floor(target * planned(u.during(halvesOf[firstHalf])) / planned(u.slots))
+	return []float64{0, first, target - first, target}[h]
+}
+
+func (p *person) unpaid(d date) bool { return slices.Contains(p.TimeOff.Unpaid, p.absences[d].kind) }
+
+// holidayPay returns what a holiday pays on a date on which so many minutes of shifts are still planned.
+func (p *person) holidayPay(d date, planned float64) float64 {
+	paid := halvesOf[p.holidayOn(d)]
+	if p.unpaid(d) {
+		paid &^= halvesOf[p.absences[d].part]
+	}
+	var usual, covered float64
+	if p.pattern.WeeklyTarget > 0 {
+		for _, u := range p.duties(d, p.rota) {
+			covered += p.target(u, p.rota) * (paid &^ p.open(d, u.fromRota)).share()
+		}
+		return covered
+	}
+	for _, u := range p.duties(d, nil) {
+		usual += p.target(u, nil)
+		covered += p.worth(u, p.target(u, nil), paid)
+	}
+	if p.TimeOff.StandardHoliday && !p.hasUsualShifts() && !p.Open && p.employed(d) && !d.weekend() {
+		usual = cmp.Or(p.pattern.StandardDay, p.StandardDay, 8*hour)
+		covered = usual * paid.share()
+	}
+	return max(0, min(usual-planned, covered))
+}
+
 // open returns the halves of a date that no holiday cancels.
 func (p *person) open(d date, fromRota bool) halves {
 	if p.Open || fromRota {
@@ -199,6 +243,7 @@ type plan struct {
 	duties                 []duty
 	slots                  []slot // after holidays and time off
 	target, holiday        float64
+	cancelled              float64 // by a holiday, whether or not that is paid
 	timeOff, daysOff, cost float64 // daysOff has only whole and half days; cost is what the balance loses
 }
 
@@ -206,26 +251,21 @@ func (p *person) plan(d date) (n plan) {
 	a, absent := p.absences[d]
 	away := halvesOf[a.part]
 	n.duties = p.duties(d, p.rota)
-	var usual, whole, due, dueDays float64
+	var whole, due, dueDays float64
 	for _, u := range n.duties {
 		if !u.employed {
 			continue
 		}
 		target, open := p.target(u, p.rota), p.open(d, u.fromRota)
 		whole += target
-		due, dueDays = due+target*open.share(), max(dueDays, open.share())
-		n.timeOff += target * (open & away).share()
+		due, dueDays = due+p.worth(u, target, open), max(dueDays, open.share())
+		n.timeOff += p.worth(u, target, open&away)
 		n.daysOff = max(n.daysOff, (open & away).share())
 		n.slots = append(n.slots, p.expected(u)...)
 	}
 	n.target = due - n.timeOff
-	for _, u := range p.duties(d, nil) {
-		usual += p.target(u, nil)
-	}
-	n.holiday = max(0, min(usual-due, usual*halvesOf[p.holidayOn(d)].share()))
-	if p.pattern.WeeklyTarget > 0 {
-		n.holiday = whole - due
-	}
+	n.cancelled = whole - due
+	n.holiday = p.holidayPay(d, due)
 	if absent && p.employed(d) && n.duties == nil && !p.hasUsualShifts() && !p.free(d) {
 		whole = cmp.Or(p.pattern.StandardDay, p.StandardDay, 8*hour)
 		dueDays = p.open(d, false).share()

@@ -43,6 +43,7 @@ type run struct {
 
 	today               date
 	first, closed, last date // the dates with punches, and the end of the first pay run
+	turn                date // the clock change or the turn of the year among them
 	current             date // the first of the planned dates around today
 }
 

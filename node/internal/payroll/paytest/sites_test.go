@@ -77,11 +77,45 @@ func (p *person) payOn(d date) payRules {
 
 // switchesJob reports whether a clock-in only changes the job of the open session.
 func (p *person) switchesJob(s *session, e punch) bool {
-	if e.job == "" || s.out != never || e.at > p.lastOut(s.in) || p.dayOf(e.at) != p.dayOf(s.in) {
+	if e.job == "" || s.out != never || e.at > p.lastOut(s.in) || p.comesBack(s, e) {
+		return false
+	}
+	if p.dayOf(e.at) != p.dayOf(s.in) && !p.sameNight(s, e) {
 		return false
 	}
 	last := s.named[len(s.named)-1]
 	return last.job != e.job || last.pressed != e.pressed
+}
+
+// comesBack reports whether a clock-in is the first punch after the middle of a gap between the session's shifts.
+func (p *person) comesBack(s *session, e punch) bool {
+	var before punch
+	for _, other := range p.punches {
+		if before.at < other.at && other.at < e.at {
+			before = other
+		}
+	}
+	slots := p.dutyFrom(p.dayOf(s.in), p.rota).slots
+	if len(slots) < 2 || s.in >= slots[0].to || before.kind == "break_start" {
+		return false
+	}
+	middle := (slots[0].to + slots[1].from) / 2
+	return before.at < middle && middle <= e.at
+}
+
+// sameNight reports whether a clock-in after the day boundary still belongs to an unplanned night.
+func (p *person) sameNight(s *session, e punch) bool {
+	evening, morning := p.dutyFrom(p.dayOf(s.in), p.rota).slots, p.dutyFrom(p.dayOf(e.at), p.rota).slots
+	if e.at > s.in+13*hour || evening != nil && s.in < extent(evening).to || morning != nil && e.at >= morning[0].from-3*hour {
+		return false
+	}
+	out := never
+	for _, other := range p.punches {
+		if other.kind == "out" && other.at > e.at {
+			out = min(out, other.at)
+		}
+	}
+	return out <= p.lastOut(s.in) || out >= p.begins(p.dayOf(e.at)+1)
 }
 
 // postAt returns the post of a minute of a session on a date. A shift decides it even if time off has cancelled the shift.

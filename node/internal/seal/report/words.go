@@ -218,7 +218,13 @@ func (w *wording) hours(h *seal.Hours) string {
 	var absences []string
 	for _, a := range h.Absences {
 		kind, _ := w.Reveal(a.Kind)
-		absences = append(absences, cmp.Or(kind, "absence")+" "+duration(a.Seconds))
+		kind = cmp.Or(kind, "absence")
+		if a.UnpaidSeconds != 0 {
+			absences = append(absences, kind+" "+duration(a.UnpaidSeconds)+" unpaid")
+		}
+		if a.Seconds != 0 {
+			absences = append(absences, kind+" "+duration(a.Seconds))
+		}
 	}
 	slices.Sort(absences) // their sealed order follows the references, which differ between versions
 	return strings.Join(append(parts, absences...), ", ")

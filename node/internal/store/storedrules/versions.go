@@ -14,7 +14,7 @@ const (
 	FirstVersion = 1
 	// CurrentVersion is the highest version that this release understands. Raise it for the first new Feature after a
 	// release.
-	CurrentVersion = 2
+	CurrentVersion = 3
 
 	// PreviousRelease is the release before this one.
 	PreviousRelease = "0.4"
@@ -90,6 +90,7 @@ var Features = []*Feature{
 	{Settings, "", `"open_on_holidays":`, 2, Unreadable, "settings with open_on_holidays", breaksCompany, editSettings},
 	{Settings, "", `"deduct_lunch":`, 2, Unreadable, "settings with deduct_lunch", breaksCompany, editSettings},
 	{Settings, "", `"standard_day_minutes":`, 2, Unreadable, "settings with standard_day_minutes", breaksCompany, editSettings},
+	{Settings, "", `"time_off":`, 3, Unreadable, "settings with time_off", breaksCompany, editSettings},
 	{Schedules, "", `"standard_day_minutes":`, 2, Unreadable, "schedules with standard_day_minutes", stopsFolds, editSchedules},
 	{Schedules, "", `"next":{`, 2, Unreadable, "schedules with several shifts on a day (next)", stopsFolds, editSchedules},
 	{

@@ -242,6 +242,12 @@ export const rule = texts({
     "{kind}: cubre {length} de la jornada.",
     "{kind}: تغطي {length} من الدوام.",
   ],
+  unpaid_absence: [
+    "{kind} is unpaid, and so is a holiday during it.",
+    "{kind} ist unbezahlt, ebenso ein Feiertag in dieser Zeit.",
+    "{kind}: no se paga, ni tampoco un festivo durante ese tiempo.",
+    "{kind}: غير مدفوعة، وكذلك أي عطلة خلالها.",
+  ],
   standard_day: [
     "No shift is planned, so time off follows the standard day of {length}.",
     "Ohne geplante Schicht gilt für die Abwesenheit der Regeltag von {length}.",

@@ -39,8 +39,9 @@ type Amount = [label: string, text: string];
 function amounts({ totals, ...d }: Schemas["Adjustment"], workplace?: Workplace): Amount[] {
   const hours = (label: string, seconds = 0): Amount[] => (seconds ? [[label, (seconds > 0 ? "+" : "") + duration(seconds)]] : []);
   const overtime = (kind: "daily" | "weekly"): number => totals?.[`overtime_${kind}_rounded_seconds`] ?? 0;
-  const absence = ({ kind, seconds, days }: Schemas["AbsenceTotal"]): Amount[] => {
+  const absence = ({ kind, seconds, days, unpaid_seconds }: Schemas["AbsenceTotal"]): Amount[] => {
     const label = kindName(kind);
+    if (unpaid_seconds) return [...hours(label, seconds), ...hours(t("unpaid", { kind: label }), unpaid_seconds)];
     return seconds ? hours(label, seconds) : [[label, (days > 0 ? "+" : "−") + t("days", { n: Math.abs(days) })]];
   };
   const share = ({ site, job, overtime, multiplier, rounded_seconds }: Schemas["Share"]): Amount[] => {

@@ -14,7 +14,7 @@ import { t } from "./texts";
 
 type List = Schemas["PayRunChecklist"];
 type Kind = "clocked_in" | "missing_punches" | "correction_requests" | "leave_requests";
-type Marked = "off_site" | "unknown_job" | "unassigned_job";
+type Marked = "off_site" | "unknown_job" | "unassigned_job" | "other_site_rules";
 
 interface Check {
   passed?: boolean;
@@ -31,7 +31,7 @@ function checksOf(list: List, zone: string): Check[] {
     counted("devices", devices.length + (list.more_outstanding ?? 0), <Devices devices={devices} />),
     ...kinds.map((kind) => counted(kind, list[kind].count, <Days list={list} kind={kind} />)),
   ];
-  for (const kind of ["off_site", "unknown_job", "unassigned_job"] as const) {
+  for (const kind of ["off_site", "unknown_job", "unassigned_job", "other_site_rules"] as const) {
     const n = list[kind]?.count;
     if (n) checks.push({ text: t(kind, { n }), detail: <Days list={list} kind={kind} /> });
   }

@@ -70,6 +70,13 @@ export const t = texts({
     "1 día tiene horas en un puesto no asignado|{n} días tienen horas en un puesto no asignado",
     "أيام فيها ساعات في وظيفة غير مسندة: {n}",
   ],
+  other_site_rules: [
+    "1 day has hours at a site whose rules were not applied|{n} days have hours at a site whose rules were not applied",
+    "1 Tag enthält Stunden an einem Standort, dessen Regeln nicht galten|{n} Tage enthalten Stunden an einem Standort, dessen Regeln nicht galten",
+    "1 día tiene horas en un centro cuyas reglas no se aplicaron|{n} días tienen horas en un centro cuyas reglas no se aplicaron",
+    "أيام فيها ساعات في موقع لم تُطبَّق قواعده: {n}",
+  ],
+  unpaid: ["{kind} (unpaid)", "{kind} (unbezahlt)", "{kind} (sin sueldo)", "{kind} (غير مدفوعة)"],
   own_pay: [
     "In 1 case, someone may have raised their own pay|In {n} cases, someone may have raised their own pay",
     "In 1 Fall hat jemand womöglich den eigenen Lohn erhöht|In {n} Fällen hat jemand womöglich den eigenen Lohn erhöht",

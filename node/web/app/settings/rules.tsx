@@ -5,6 +5,7 @@ import { Field } from "../lib/form";
 import { Card } from "../lib/ui";
 import { AppliesFrom, Check, Choice, Minutes, Rows, SettingsForm } from "./controls";
 import { t } from "./texts";
+import { TimeOffPay } from "./time-off";
 import { type Part, type Rules, useDraft } from "./versions";
 
 type Pay = Part<Schemas["PayRules"]>;
@@ -238,6 +239,7 @@ export function PayRules({ versions }: { versions: Rules[] }): VNode {
           />
         </div>
         <small>{t("standard_hint")}</small>
+        <TimeOffPay {...draft} />
       </Card>
       <Roundings {...pay} />
       <Card title={t("limits")}>

@@ -118,6 +118,13 @@ export const t = texts({
     "خصم الغداء المقرر إن لم يُسجَّل",
   ],
   days_off: ["Holidays and time off", "Feiertage und Abwesenheit", "Festivos y ausencias", "العطلات والإجازات"],
+  holiday_pays_standard_day: [
+    "Holidays pay a standard day to people without a pattern",
+    "Ohne Arbeitszeitmodell wird an Feiertagen ein Standardtag bezahlt",
+    "Los festivos pagan una jornada estándar a quien no tiene horario",
+    "يُدفع يوم قياسي عن العطلات لمن ليس له نمط عمل",
+  ],
+  unpaid_kind: ["{kind} is unpaid", "{kind} ist unbezahlt", "{kind}: sin sueldo", "{kind}: غير مدفوعة"],
   open_on_holidays: ["Open on public holidays", "An Feiertagen geöffnet", "Abierto en festivos", "مفتوح في العطلات الرسمية"],
   open_hint: [
     "If you close, a holiday turns the shifts of work patterns into paid holiday hours. Shifts entered in the rota always stand.",

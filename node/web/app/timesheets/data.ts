@@ -54,6 +54,7 @@ export function notesOf(cell?: Cell): { text: string; tone: string }[] {
     off_site: "wait",
     unknown_job: "wait",
     unassigned_job: "wait",
+    other_site_rules: "wait",
     working: "good",
     on_break: "good",
     not_known_yet: "wait",

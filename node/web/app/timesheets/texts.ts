@@ -9,6 +9,7 @@ export const label = texts({
   review: ["Needs review", "Zu prüfen", "Por revisar", "للمراجعة"],
   off_site: ["Off site", "Nicht vor Ort", "Fuera del centro", "خارج الموقع"],
   unassigned_job: ["Job not assigned", "Tätigkeit nicht zugewiesen", "Puesto no asignado", "وظيفة غير مسندة"],
+  other_site_rules: ["Site has other rules", "Standort mit anderen Regeln", "Centro con otras reglas", "موقع بقواعد أخرى"],
   unknown_job: ["Unknown job", "Unbekannte Tätigkeit", "Puesto desconocido", "وظيفة غير معروفة"],
   late: ["Late", "Verspätet", "Con retraso", "متأخر"],
   left_early: ["Left early", "Früher gegangen", "Salida anticipada", "انصرف مبكرًا"],

@@ -48,7 +48,7 @@ function rank({ status, exceptions, late_seconds, folded }: Row): number {
 /** What the status does not say. A mark is more specific than its kind of exception. */
 function notes({ status, late_seconds: late, marks = [], exceptions = [] }: Row): string[] {
   const own = (mark: string): string | undefined =>
-    ["off_site", "unknown_job", "unassigned_job"].includes(mark) ? exception.maybe(mark) : undefined;
+    ["off_site", "unknown_job", "unassigned_job", "other_site_rules"].includes(mark) ? exception.maybe(mark) : undefined;
   const marked = marks.flatMap((mark): string[] => [own(mark) ?? marksOf({ marks: [mark] } as object)].flat());
   const said = ["absent", "late", "back_dated", status === "missing_out" ? "missing_punch" : status, marked.length > 0 && "review"];
   return [

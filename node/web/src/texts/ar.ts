@@ -96,6 +96,7 @@ export const ar: typeof en = {
   mark_late_out: "انصراف متأخر على غير العادة",
   mark_off_site: "لم يُؤكَّد في الموقع",
   mark_unassigned_job: "وظيفة غير مسندة",
+  mark_other_site_rules: "موقع بقواعد أخرى",
   mark_unknown_job: "وظيفة غير معروفة",
   mark_missed_shift: "غياب عن وردية",
   mark_overlapping_absences: "غيابات متداخلة",

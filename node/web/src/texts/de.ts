@@ -96,6 +96,7 @@ export const de: typeof en = {
   mark_late_out: "Ungewöhnlich spät ausgestempelt",
   mark_off_site: "Nicht am Standort bestätigt",
   mark_unassigned_job: "Tätigkeit nicht zugewiesen",
+  mark_other_site_rules: "Standort mit anderen Regeln",
   mark_unknown_job: "Unbekannte Tätigkeit",
   mark_missed_shift: "Schicht versäumt",
   mark_overlapping_absences: "Abwesenheiten überschneiden sich",

@@ -96,6 +96,7 @@ export const en = {
   mark_late_out: "Unusually late clock-out",
   mark_off_site: "Not confirmed at the site",
   mark_unassigned_job: "Job not assigned",
+  mark_other_site_rules: "Site has other rules",
   mark_unknown_job: "Unknown job",
   mark_missed_shift: "Missed a shift",
   mark_overlapping_absences: "Absences overlap",

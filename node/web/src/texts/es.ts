@@ -96,6 +96,7 @@ export const es: typeof en = {
   mark_late_out: "Salida inusualmente tardía",
   mark_off_site: "Sin confirmar en el centro",
   mark_unassigned_job: "Puesto no asignado",
+  mark_other_site_rules: "Centro con otras reglas",
   mark_unknown_job: "Puesto desconocido",
   mark_missed_shift: "Faltó a un turno",
   mark_overlapping_absences: "Ausencias solapadas",

@@ -1,0 +1,40 @@
+package seal
+
+import (
+	"slices"
+
+	"github.com/punchclock/punchclock/node/attendance"
+)
+
+// kindReferences returns the references that stand for the kinds of the statement's absences, by kind.
+func (e *LogEntry) kindReferences() map[string]string {
+	references := make(map[string]string)
+	for _, a := range e.Statement.Plan.Absences {
+		if kind, known := e.Reveal(a.Kind); known {
+			references[kind] = a.Kind
+		}
+	}
+	return references
+}
+
+// hideUnpaid replaces the unpaid kinds of absence in the settings with their references, and drops those that have none.
+// The names would tell an inspector what the person's unpaid absence was. It reports whether the settings had any.
+func (r *Rules) hideUnpaid(references map[string]string) (listed bool) {
+	r.Settings = slices.Clone(r.Settings)
+	for i := range r.Settings {
+		all := r.Settings[i].TimeOff
+		if all == nil {
+			continue
+		}
+		own := &attendance.TimeOffPay{HolidayPaysStandardDay: all.HolidayPaysStandardDay}
+		for _, kind := range all.Unpaid {
+			if reference := references[kind]; reference != "" {
+				own.Unpaid = append(own.Unpaid, reference)
+			}
+		}
+		slices.Sort(own.Unpaid)
+		r.Settings[i].TimeOff = own
+		listed = listed || len(all.Unpaid) > 0
+	}
+	return listed
+}
