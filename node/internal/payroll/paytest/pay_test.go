@@ -33,9 +33,10 @@ func (p *person) calculate(first, last date) days {
 	var counted instant // rounding can make sessions overlap
 	for _, s := range p.sessions() {
 		d, work := p.place(s)
+		slots := p.dutyFrom(d, p.rota).slots
 		for t := max(work.from, counted); t < work.to; t++ {
 			all[d].present = append(all[d].present, t)
-			all[d].posts = append(all[d].posts, p.postAt(s, d, t))
+			all[d].posts = append(all[d].posts, p.postAt(s, d, slots, t))
 			if !slices.ContainsFunc(s.breaks, func(b span) bool { return b.has(t) }) {
 				all[d].minutes = append(all[d].minutes, t)
 			}

@@ -99,8 +99,9 @@ func (r *run) play() {
 		r.correctJobs()
 		r.changeUsualJob()
 	}
-	r.compareRuns(paid, r.calculate())
-	r.compareSeals(r.calculate())
+	due := r.calculate()
+	r.compareRuns(paid, due)
+	r.compareSeals(due)
 
 	r.addHolidays(r.current, 4)
 	r.addTimeOff(r.current, 1)

@@ -119,8 +119,8 @@ func (p *person) sameNight(s *session, e punch) bool {
 }
 
 // postAt returns the post of a minute of a session on a date. A shift decides it even if time off has cancelled the shift.
-func (p *person) postAt(s *session, d date, t instant) post {
-	at, slots := p.postingOn(d), p.dutyFrom(d, p.rota).slots
+func (p *person) postAt(s *session, d date, slots []slot, t instant) post {
+	at := p.postingOn(d)
 	for i, shift := range slots {
 		arrivedFor := i == 0 || s.rounded.from >= slots[i-1].to
 		if arrivedFor || t >= shift.from {
