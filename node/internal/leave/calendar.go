@@ -28,6 +28,9 @@ func (c Calendar) credit(absences []attendance.Absence) map[attendance.Date][]at
 		t.To = min(max(t.To, a.Date), c.line.To)
 	}
 	for _, day := range attendance.Fold(t, c.rules, t.From.Time()) {
+		for i := range day.AbsenceTotals { // unpaid leave uses up its balance like any other
+			day.AbsenceTotals[i].Seconds += day.AbsenceTotals[i].UnpaidSeconds
+		}
 		paid[day.Date] = day.AbsenceTotals
 	}
 	return paid

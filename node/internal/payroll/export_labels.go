@@ -108,6 +108,7 @@ var labels = map[string][4]string{
 	"not_employed":     {"Not employed on this date", "An diesem Tag nicht beschäftigt", "Sin contrato en esta fecha", "خارج فترة التوظيف"},
 	"off_site":         {"Off site", "Nicht vor Ort", "Fuera del centro", "خارج الموقع"},
 	"unassigned_job":   {"Job not assigned", "Tätigkeit nicht zugewiesen", "Puesto no asignado", "وظيفة غير مسندة"},
+	"other_site_rules": {"Site has other rules", "Standort mit anderen Regeln", "Centro con otras reglas", "موقع بقواعد أخرى"},
 	"unknown_job":      {"Unknown job", "Unbekannte Tätigkeit", "Puesto desconocido", "وظيفة غير معروفة"},
 	"unknown_employee": {"Unknown employee", "Unbekannte Person", "Empleado desconocido", "موظف غير معروف"},
 }
