@@ -51,6 +51,8 @@ type Error struct {
 	Message    string   `json:"message"`
 	Candidates []string `json:"candidates,omitempty"` // the headers, sheets or date orders to choose from
 
+	Questions []Question `json:"questions,omitempty"` // see Sort
+
 	inRow bool // imports add the line number to a row's error themselves
 }
 

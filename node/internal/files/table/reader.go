@@ -25,6 +25,8 @@ type Reader struct {
 	report  Report
 	size    int64
 	cursor  scanner
+	sorting *sorting
+	learned []Answer
 }
 
 // Open reads and examines a whole file. An *Error is a fault of the file or the options; other errors are from reading.
@@ -218,19 +220,21 @@ func (r *Reader) values(rec record) ([]string, *Error) {
 // Next returns the next row with content. Its only error is io.EOF.
 func (r *Reader) Next() (Row, error) {
 	for r.cursor.rest != "" {
-		rec := r.cursor.next()
-		if rec.empty() {
-			continue
+		if rec := r.cursor.next(); !rec.empty() {
+			return r.row(rec), nil
 		}
-		values, refusal := r.values(rec)
-		row := Row{Number: rec.line, values: values, index: r.index}
-		if refusal != nil {
-			refusal.inRow = true
-			row.Err = refusal.at(rec.line)
-		}
-		return row, nil
 	}
 	return Row{}, io.EOF
+}
+
+func (r *Reader) row(rec record) Row {
+	values, refusal := r.values(rec)
+	row := Row{Number: rec.line, values: values, index: r.index, fields: rec.fields, sorting: r.sorting}
+	if refusal != nil {
+		refusal.inRow = true
+		row.Err = refusal.at(rec.line)
+	}
+	return row
 }
 
 // Rewind makes Next start again at the first row.
@@ -256,6 +260,9 @@ type Row struct {
 	Err    error // an *Error if the row must be refused; its fields are empty then
 	values []string
 	index  map[string]int
+
+	fields  []string
+	sorting *sorting
 }
 
 // Has reports whether the file has a column.

@@ -19,7 +19,8 @@ type Report struct {
 	Skipped    []Skipped `json:"skipped,omitempty"`
 	Rows       int       `json:"rows"` // the number of rows that Next returns
 
-	Preview [][]string `json:"preview,omitempty"` // in the order of Columns; see AddPreview
+	Preview   [][]string `json:"preview,omitempty"`   // in the order of Columns; see AddPreview
+	Questions []Question `json:"questions,omitempty"` // see Sort
 }
 
 // Match ties a column of the schema to a column of the file.
@@ -62,6 +63,9 @@ func (r *Report) Notes() (notes []string) {
 	}
 	if len(r.Ignored) > 0 {
 		notes = append(notes, "ignored columns: "+quoted(r.Ignored))
+	}
+	for _, q := range r.Questions {
+		notes = append(notes, q.text())
 	}
 	for _, s := range r.Skipped {
 		notes = append(notes, fmt.Sprintf("line %d skipped: %s", s.Line, s.Reason))

@@ -83,6 +83,9 @@ type Options struct {
 	MaxBytes  int64  // 0 means MaxBytes
 	MaxRows   int    // 0 means MaxRows
 	People    People // for a file of punches
+
+	Means      []string // answers for Sort, each as HEADER:VALUE=MEANING
+	Remembered []Answer // the answers that the company gave earlier
 }
 
 // People resolves the names in a file to employee ids, and gives the zone of each person's times.

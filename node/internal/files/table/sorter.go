@@ -1,0 +1,246 @@
+package table
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"strings"
+)
+
+// Sorter describes one way in which a file may sort its rows into kinds, such as by type, status, job or site.
+type Sorter struct {
+	Topic    string // names the question for Row.Means, for pages and in stored answers, so it must never change
+	What     string // completes "may say", as in "who is still employed"
+	Meanings []Meaning
+	Usual    string // the meaning of a row about which no column says anything; it may be empty
+	Opposite string // the meaning of "no" under a header that means Usual, such as "Active"
+
+	Column  string   // the column of the schema that holds the kinds, if there is one
+	Headers []string // words in a header that identify such a column whatever its values; see HasWord
+	Except  []string // words in a header that rule a column out
+	Single  bool     // only the column with the best evidence counts, as a row has only one site
+
+	// Know, if set, returns the meaning of a value that is none of the Meanings' words, or "".
+	Know func(value string) string
+	// Suggest, if set, returns a likely meaning, or "". It helps to recognise the column, but the user has to confirm it.
+	Suggest func(value string) string
+	// Settled, if set, reports that a row's other columns already show it to be unusual, as a last day does for a leaver.
+	// No answer is needed for such rows, and a column whose values single them out is recognised in any language.
+	Settled func(*Row) bool
+	// Harmless says that no answer can change pay, so that open values only cause a warning.
+	Harmless bool
+	// ByShape makes this the sorter that warns of columns that have nothing but the shape of kinds.
+	ByShape bool
+
+	words map[string]string // by valueKey
+}
+
+// sortedColumn is a column that Row.Means reads.
+type sortedColumn struct {
+	topic    string
+	index    int
+	meanings map[string]string // by the cell's text; only those that are not usual
+}
+
+// sorting is the outcome of Sort.
+type sorting struct {
+	usual   map[string]string // by topic
+	columns []sortedColumn
+}
+
+// Means returns what the row's columns say on a topic that was passed to Sort. If several columns do, the first meaning
+// other than Sorter.Usual counts.
+func (r *Row) Means(topic string) string {
+	meaning, _ := r.MeansBy(topic)
+	return meaning
+}
+
+// MeansBy is Means, and also returns the value that made the row unusual, to be quoted in a message.
+func (r *Row) MeansBy(topic string) (meaning, value string) {
+	if r.sorting == nil {
+		return "", ""
+	}
+	for _, c := range r.sorting.columns {
+		text := fieldAt(r.fields, c.index)
+		if c.topic == topic && c.meanings[text] != "" {
+			return c.meanings[text], printable(text)
+		}
+	}
+	return r.sorting.usual[topic], ""
+}
+
+// Sort finds the columns that sort the rows into kinds, and settles what their values mean. Call it once, before Next.
+//
+// Each column goes to the sorter with the best evidence for it, or to the first among equals. A value's meaning comes
+// from Options.Means, from Options.Remembered, or from the sorter's words. Words are trusted to make a row unusual only if
+// the header is recognised too; otherwise they are suggestions. A value that stays open stops the import with an *Error
+// that has Questions, provided that the column has several values and that the answer could change pay. In all other
+// cases its rows are usual, and the report has the question as a warning.
+func (r *Reader) Sort(ctx context.Context, sorters ...Sorter) error {
+	given, err := r.givenAnswers()
+	if err != nil {
+		return err
+	}
+	r.sorting = &sorting{usual: make(map[string]string)}
+	var active []*Sorter
+	for _, s := range sorters {
+		r.sorting.usual[s.Topic] = s.Usual
+		if header, mapped := r.opts.Map[s.Column]; !mapped || header != "" {
+			s.indexWords()
+			active = append(active, &s)
+		}
+	}
+	columns, err := r.candidates(active, given)
+	if err != nil {
+		return err
+	}
+	if err := r.tally(ctx, columns, active); err != nil {
+		return err
+	}
+	for _, c := range columns {
+		if err := c.choose(active); err != nil {
+			return err
+		}
+	}
+
+	slices.SortStableFunc(columns, func(a, b *candidate) int { return cmp.Compare(b.evidence, a.evidence) })
+	served := make(map[*Sorter]bool)
+	for _, c := range columns {
+		if c.sorter == nil || c.sorter.Single && served[c.sorter] && c.given == nil {
+			continue
+		}
+		if len(r.report.Questions) >= maxQuestions {
+			if c.evidence > byShape {
+				return errorf(TooLarge, "more than %d columns sort the rows into kinds; leave some out with --ignore", maxQuestions)
+			}
+			break
+		}
+		served[c.sorter] = r.ask(c) || served[c.sorter]
+	}
+	return r.unanswered()
+}
+
+func (s *Sorter) indexWords() {
+	s.words = make(map[string]string)
+	for _, m := range s.Meanings {
+		for _, word := range slices.Concat(m.Words, []string{m.Label, m.Name}) {
+			key := valueKey(strings.TrimSpace(word))
+			if other, taken := s.words[key]; taken && other != m.Name {
+				s.words[key] = "" // two sites of one name must be asked about
+			} else if key != "" {
+				s.words[key] = m.Name
+			}
+		}
+	}
+}
+
+// know returns the meaning of a value that needs no explanation, or "".
+func (s *Sorter) know(value string) string {
+	meaning := s.words[valueKey(value)]
+	if meaning == "" && s.Know != nil {
+		return s.Know(value)
+	}
+	return meaning
+}
+
+func (s *Sorter) suggest(value string) string {
+	meaning := s.know(value)
+	if meaning == "" && s.Suggest != nil {
+		return s.Suggest(value)
+	}
+	return meaning
+}
+
+// meaning returns the name of the meaning that an answer gives, or "" if there is none, as after a site was deleted.
+func (s *Sorter) meaning(answer string) string {
+	if answer == "" || answer == Ignore || slices.ContainsFunc(s.Meanings, func(m Meaning) bool { return m.Name == answer }) {
+		return answer
+	}
+	for _, m := range s.Meanings {
+		if strings.EqualFold(m.Name, answer) || strings.EqualFold(m.Label, answer) {
+			return m.Name
+		}
+	}
+	return ""
+}
+
+// ask adds the question about a column to the report, and lets Row.Means read the values that have a meaning. It reports
+// whether the column has anything to say, which it has not if the user has answered Ignore throughout.
+func (r *Reader) ask(c *candidate) (speaks bool) {
+	s := c.sorter
+	q := Question{Topic: s.Topic, Header: r.header.name(c.index), Meanings: append(slices.Clip(s.Meanings), Meaning{Name: Ignore}), what: s.What}
+	read := sortedColumn{topic: s.Topic, index: c.index, meanings: make(map[string]string)}
+	decisive := c.evidence > byShape && len(c.kinds) > 1 && !s.Harmless
+	used := false
+	for _, k := range c.kinds {
+		v := c.explain(k)
+		q.Values = append(q.Values, v)
+		// An answer about a position is not remembered, because the next file may have another column there.
+		if v.By == byOption && q.Header != position(c.index) && c.remembered[s.Topic][k.key] != v.Meaning {
+			r.learned = append(r.learned, Answer{Topic: s.Topic, Header: printable(q.Header), Value: v.Value, Meaning: v.Meaning})
+		}
+		if v.Meaning == Ignore {
+			continue
+		}
+		speaks = true
+		used = used || v.Meaning != ""
+		q.Required = q.Required || decisive && v.Meaning == "" && k.settled[s] < k.rows
+		if v.Meaning != s.Usual {
+			for _, text := range k.spellings {
+				read.meanings[text] = v.Meaning
+			}
+		}
+	}
+	r.report.Questions = append(r.report.Questions, q)
+	r.sorting.columns = append(r.sorting.columns, read)
+	if i := slices.Index(r.report.Ignored, cmp.Or(c.header, position(c.index))); used && i >= 0 && c.bound == nil {
+		r.report.Ignored = slices.Delete(r.report.Ignored, i, i+1)
+	}
+	return speaks
+}
+
+// explain finds the meaning of one of the column's values.
+func (c *candidate) explain(k *kind) Value {
+	s := c.sorter
+	v := Value{Value: k.value, Rows: k.rows}
+	word := c.wordFor(k.value)
+	for _, source := range [][2]string{
+		{byOption, c.given[k.key]}, {byMemory, c.remembered[s.Topic][k.key]}, {byWord, word}, {byOption, c.given[otherValues]},
+	} {
+		if v.Meaning = s.meaning(source[1]); v.Meaning != "" {
+			v.By = source[0]
+			return v
+		}
+	}
+	v.Suggestion = s.suggest(k.value)
+	return v
+}
+
+// wordFor returns the meaning that a value has without any answer, or "".
+func (c *candidate) wordFor(value string) string {
+	s := c.sorter
+	if flag := c.flag(s); flag != "" {
+		switch {
+		case isYes(value):
+			return flag
+		case flag != s.Usual:
+			return cmp.Or(s.Usual, Ignore)
+		case value != "":
+			return s.Opposite
+		case !slices.ContainsFunc(c.kinds, func(k *kind) bool { return isNo(k.value) }):
+			return "" // among nothing but ticks, an empty cell may well mean no
+		}
+	}
+	if value == "" {
+		return Ignore
+	}
+	meaning := s.know(value)
+	if meaning != s.Usual && !c.named(s) {
+		return ""
+	}
+	return meaning
+}
+
+// Learned returns the answers in Options.Means that the company does not remember yet. An import stores them unless it is
+// a dry run.
+func (r *Reader) Learned() []Answer { return r.learned }
