@@ -29,6 +29,7 @@ func (a *API) appRoutes() []route {
 		a.mailRoutes(),
 		a.payExportRoutes(),
 		a.payRunRoutes(),
+		a.importAnswerRoutes(),
 		a.punchFileRoutes(),
 		a.sealRoutes(),
 		a.inspectionRoutes(),

@@ -47,7 +47,7 @@ var fileMedia = []string{
 // asParameters rewords advice that names the flags of the import commands.
 var asParameters = strings.NewReplacer(
 	"--date-order", "the parameter date_order", "--map", "the parameter map", "--sheet", "the parameter sheet", "--calendar", "the parameter calendar",
-	"--ignore", "the parameter ignore", "--source", "the parameter source", "--zone", "the parameter zone",
+	"--ignore", "the parameter ignore", "--source", "the parameter source", "--zone", "the parameter zone", "--means", "the parameter means",
 )
 
 // importQuery is what a request says about its body.
@@ -57,7 +57,7 @@ type importQuery struct {
 }
 
 func (c *call) importQuery(kind roster.Kind) (q importQuery, err error) {
-	p := c.parameters("rebuild", "dry_run", "impact", "map", "ignore", "sheet", "date_order", "calendar", "ids_from_names")
+	p := c.parameters("rebuild", "dry_run", "impact", "map", "ignore", "means", "sheet", "date_order", "calendar", "ids_from_names")
 	media, _, _ := mime.ParseMediaType(c.r.Header.Get("Content-Type"))
 	q.isJSON = media == "application/json"
 	q.rebuild = p.flag("rebuild")
@@ -75,7 +75,8 @@ func (c *call) importQuery(kind roster.Kind) (q importQuery, err error) {
 	q.Calendar = p.values.Get("calendar")
 	q.IDsFromNames = p.flag("ids_from_names")
 	q.Ignore = p.values["ignore"]
-	for _, name := range []string{"map", "ignore", "sheet", "date_order", "calendar", "ids_from_names"} {
+	q.Means = p.values["means"]
+	for _, name := range []string{"map", "ignore", "means", "sheet", "date_order", "calendar", "ids_from_names"} {
 		if q.isJSON && p.values.Has(name) {
 			p.fail(punch.InvalidField(name, "applies only to files, not to JSON"))
 		}

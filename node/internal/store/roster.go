@@ -7,6 +7,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/api/etag"
 	"github.com/punchclock/punchclock/node/internal/change"
+	"github.com/punchclock/punchclock/node/internal/files/table"
 	"github.com/punchclock/punchclock/node/internal/people/names"
 	"github.com/punchclock/punchclock/node/roster"
 )
@@ -19,7 +20,18 @@ func Roster(db roster.Store, by access.Actor, ifMatch etag.Condition) roster.Sto
 	if Of(db) == nil {
 		return db
 	}
-	return &importer{db, nameStore, names.NewHandle(Of(db)), change.Request{By: by, IfMatch: ifMatch}}
+	return &importer{db, nameStore, names.NewHandle(actorsMemory{Of(db), by}), change.Request{By: by, IfMatch: ifMatch}}
+}
+
+// actorsMemory stores the answers of an import as its actor, and not as an operator.
+type actorsMemory struct {
+	Store
+	by access.Actor
+}
+
+func (m actorsMemory) RememberAnswers(ctx context.Context, company string, learned []table.Answer) error {
+	_, err := m.Apply(ctx, &change.Request{Change: roster.Change{Company: company}, By: m.by}, change.ImportAnswers{Answers: learned})
+	return err
 }
 
 type importer struct {

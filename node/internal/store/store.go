@@ -5,6 +5,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/internal/change"
+	"github.com/punchclock/punchclock/node/internal/files/table"
 	"github.com/punchclock/punchclock/node/internal/notify"
 	"github.com/punchclock/punchclock/node/internal/payroll/webhooks"
 	"github.com/punchclock/punchclock/node/internal/people/names"
@@ -34,6 +35,7 @@ type Store interface {
 	Access
 	notify.Store
 	names.Store
+	table.Memory
 	Proximity() *dbconn.Proximity
 	// Apply decides and stores a change, in one transaction under the company's lock.
 	Apply(ctx context.Context, r *change.Request, c change.Change) (*change.Plan, error)

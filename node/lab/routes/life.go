@@ -123,6 +123,9 @@ var Life = []Step{
 	{3, "owner", "GET /v1/payroll/amounts", ""},
 	{5, "owner", "PUT /v1/payroll/layouts/mine", `{"name":"Mine","separator":";","decimal_mark":",","columns":[{"field":"name","label":"Who"}]}`},
 	{1, "owner", "GET /v1/payroll/layouts", ""},
+	{5, "owner", "POST /v1/import-answers", `{"answers":[{"topic":"employment","header":"Status","value":"Gone","meaning":"left"}]}`},
+	{2, "owner", "GET /v1/import-answers", ""},
+	{5, "owner", "PUT /v1/import-answers", `{"answers":[]}`},
 	{5, "owner", "DELETE /v1/payroll/layouts/mine", ""},
 
 	{4, "door", "GET /v1/people", ""},

@@ -75,6 +75,7 @@ var Routes = map[string][]string{
 		"POST /v1/roster/assignments",
 	}),
 	RecordPunches: slices.Concat(basics, []string{
+		"GET /v1/import-answers",
 		"POST /v1/punches",
 		"POST /v1/punches/batch",
 		"POST /v1/sources/{source}/contact",

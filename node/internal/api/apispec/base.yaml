@@ -929,6 +929,11 @@ components:
           type: array
           description: In a dry run, the first five readable rows, with values in the order of `columns` and PINs masked.
           items: {type: array, items: {type: string}}
+        questions: {type: array, items: {$ref: "#/components/schemas/FileQuestion"}}
+        learned:
+          type: array
+          description: The answers in the parameter `means` that the company did not remember before this request.
+          items: {$ref: "#/components/schemas/ImportAnswer"}
     FileColumn:
       type: object
       required: [column, header, position, by]
@@ -962,6 +967,7 @@ components:
         value: {type: string}
         message: {type: string}
         candidates: {type: array, items: {type: string}, description: "The headers, sheets or date orders to choose from."}
+        questions: {type: array, items: {$ref: "#/components/schemas/FileQuestion"}}
     TraceID:
       type: string
       description: The trace of the request. Quote it when you ask for help. In a receipt it is the trace of the request that recorded the punch.

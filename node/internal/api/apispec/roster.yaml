@@ -105,6 +105,12 @@ paths:
           in: query
           description: A header or position to leave out, once for each. This or `map` answers the fault `unused_column`.
           schema: {type: array, items: {type: string}}
+        - name: means
+          in: query
+          description: |
+            `HEADER:VALUE=MEANING`, once for each value, answers the `questions` of a fault or a report. The value `*` stands for
+            all that have no meaning yet. The company remembers the answers, except in a dry run.
+          schema: {type: array, items: {type: string}}
         - name: sheet
           in: query
           description: The sheet of a workbook.
@@ -166,8 +172,91 @@ paths:
         "413": {$ref: "#/components/responses/RefusedImport"}
         "415": {$ref: "#/components/responses/UnsupportedMedia"}
         "503": {$ref: "#/components/responses/Unavailable"}
+  /v1/import-answers:
+    get:
+      operationId: listImportAnswers
+      tags: [People]
+      summary: What the values in imported files mean
+      description: The answers that the company remembers, the oldest first. For managers, kiosks and operators.
+      responses:
+        "200":
+          description: All answers.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/ImportAnswers"}
+        "304": {$ref: "#/components/responses/NotModified"}
+        default: {$ref: "#/components/responses/Refused"}
+    put:
+      operationId: replaceImportAnswers
+      tags: [People]
+      summary: Replace the answers for imports
+      description: An empty list forgets them all. For managers of the company and operators.
+      parameters:
+        - {$ref: "#/components/parameters/IfMatch"}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/ImportAnswers"}
+      responses:
+        "204": {description: The answers are stored. Rows that were imported earlier stay as they are.}
+        default: {$ref: "#/components/responses/Refused"}
+    post:
+      operationId: addImportAnswers
+      tags: [People]
+      summary: Add answers for imports
+      description: Each replaces the one with its topic, header and value. Beyond 500 answers or 64 KiB, the oldest are forgotten. For managers of the company and operators.
+      parameters:
+        - {$ref: "#/components/parameters/IfMatch"}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/ImportAnswers"}
+      responses:
+        "204": {description: The answers are stored. Rows that were imported earlier stay as they are.}
+        default: {$ref: "#/components/responses/Refused"}
 components:
   schemas:
+    ImportAnswers:
+      type: object
+      required: [answers]
+      properties:
+        answers: {type: array, maxItems: 500, items: {$ref: "#/components/schemas/ImportAnswer"}}
+    ImportAnswer:
+      type: object
+      description: The answer to a `FileQuestion` for one value. Imports disregard a meaning that the question does not offer.
+      required: [topic, header, value, meaning]
+      properties:
+        topic: {type: string, minLength: 1, maxLength: 200}
+        header: {type: string, minLength: 1, maxLength: 200}
+        value: {type: string, maxLength: 200}
+        meaning: {type: string, minLength: 1, maxLength: 200}
+    FileQuestion:
+      type: object
+      description: A column that sorts the rows into kinds, such as a status. The parameter `means` says what its values mean.
+      required: [topic, header, values, meanings]
+      properties:
+        topic: {type: string, description: "What the column decides, such as `employment`."}
+        header: {type: string, description: "The header, or a position such as `#3`."}
+        required: {type: boolean, description: The file is refused until the values without a `meaning` have one.}
+        values: {type: array, items: {$ref: "#/components/schemas/FileValue"}}
+        meanings: {type: array, items: {$ref: "#/components/schemas/FileMeaning"}}
+    FileValue:
+      type: object
+      required: [value, rows]
+      properties:
+        value: {type: string}
+        rows: {type: integer}
+        meaning: {type: string}
+        by: {type: string, description: "The source of the meaning: `option`, `memory` or `word`."}
+        suggestion: {type: string, description: A likely meaning that needs to be confirmed.}
+    FileMeaning:
+      type: object
+      required: [name]
+      properties:
+        name: {type: string, description: With `ignore` the rows are imported as if the file did not have the column.}
+        label: {type: string, description: The name of a site or a job.}
     RosterEntry:
       type: object
       description: |

@@ -77,6 +77,8 @@ var textSamples = []struct {
 	{line: "PUT /v1/payroll/layouts/mine", body: `{"name":"Mine","separator":";","decimal_mark":",",
 		"columns":[{"field":"pay_code","label":"Code"},{"field":"quantity","label":"Hours"}],"pay_codes":[{"field":"absence_hours:compassionate leave","label":"100"}]}`},
 	{line: "POST /v1/inspections", body: `{"label":"Case 12","from":"<-9>","to":"<-1>","days":7,"sites":["soho"]}`},
+	{line: "PUT /v1/import-answers", body: `{"answers":[{"topic":"employment","header":"Status","value":"Gone","meaning":"left"}]}`},
+	{line: "POST /v1/import-answers", body: `{"answers":[{"topic":"employment","header":"Status","value":"Gone","meaning":"left"}]}`},
 	{line: "POST /v1/api-keys", body: `{"name":"HR system","scopes":["read_hours"]}`},
 	{line: "POST /v1/webhooks", body: `{"webhook":"hr","url":"https://hr.example.com/in/a/long/path/for/the/text","kinds":["erasure"]}`},
 	{line: "PUT /v1/webhooks/hr", body: `{"url":"https://hr.example.com/in","kinds":["erasure"]}`},

@@ -2,6 +2,7 @@ package table
 
 import (
 	"cmp"
+	"context"
 	"fmt"
 	"slices"
 	"strconv"
@@ -58,8 +59,14 @@ type Answer struct {
 	Meaning string `json:"meaning"`
 }
 
+// Memory keeps a company's answers. node/crdb implements it.
+type Memory interface {
+	ImportAnswers(ctx context.Context, company string) ([]Answer, error)
+	RememberAnswers(ctx context.Context, company string, learned []Answer) error
+}
+
 // MaxAnswers bounds the answers of one import, and those that a company remembers, which are read for each import.
-const MaxAnswers = 1000
+const MaxAnswers = 500
 
 // Remember returns the old answers followed by the learned ones, which replace those to the same question. Beyond
 // MaxAnswers the oldest are forgotten, so that they are asked again.

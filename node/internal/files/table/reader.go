@@ -26,7 +26,6 @@ type Reader struct {
 	size    int64
 	cursor  scanner
 	sorting *sorting
-	learned []Answer
 }
 
 // Open reads and examines a whole file. An *Error is a fault of the file or the options; other errors are from reading.

@@ -21,6 +21,7 @@ type Report struct {
 
 	Preview   [][]string `json:"preview,omitempty"`   // in the order of Columns; see AddPreview
 	Questions []Question `json:"questions,omitempty"` // see Sort
+	Learned   []Answer   `json:"learned,omitempty"`   // see Reader.Learned
 }
 
 // Match ties a column of the schema to a column of the file.

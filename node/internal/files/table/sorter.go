@@ -117,6 +117,7 @@ func (r *Reader) Sort(ctx context.Context, sorters ...Sorter) error {
 		}
 		served[c.sorter] = r.ask(c) || served[c.sorter]
 	}
+	r.report.Learned = Remember(nil, r.report.Learned)
 	return r.unanswered()
 }
 
@@ -177,7 +178,7 @@ func (r *Reader) ask(c *candidate) (speaks bool) {
 		q.Values = append(q.Values, v)
 		// An answer about a position is not remembered, because the next file may have another column there.
 		if v.By == byOption && q.Header != position(c.index) && c.remembered[s.Topic][k.key] != v.Meaning {
-			r.learned = append(r.learned, Answer{Topic: s.Topic, Header: printable(q.Header), Value: v.Value, Meaning: v.Meaning})
+			r.report.Learned = append(r.report.Learned, Answer{Topic: s.Topic, Header: printable(q.Header), Value: v.Value, Meaning: v.Meaning})
 		}
 		if v.Meaning == Ignore {
 			continue
@@ -243,4 +244,4 @@ func (c *candidate) wordFor(value string) string {
 
 // Learned returns the answers in Options.Means that the company does not remember yet. An import stores them unless it is
 // a dry run.
-func (r *Reader) Learned() []Answer { return r.learned }
+func (r *Reader) Learned() []Answer { return r.report.Learned }

@@ -15,7 +15,7 @@ const groups = [
   ["shifts", "assignments"],
   ["correction", "decision"],
   ["punches"],
-  ["settings", "schedules", "holidays", "profile", "zone"],
+  ["settings", "schedules", "holidays", "profile", "zone", "import_answers"],
   ["period", "rebuild"],
   ["export", "export_layouts", "employee export"],
   ["inspection"],

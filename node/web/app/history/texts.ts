@@ -70,6 +70,7 @@ export const kind = texts({
   period: ["Pay period", "Abrechnungszeitraum", "Periodo de pago", "فترة الرواتب"],
   rebuild: ["Hours recalculated", "Zeiten neu berechnet", "Horas recalculadas", "إعادة حساب الساعات"],
   export: ["Export", "Export", "Exportación", "تصدير"],
+  import_answers: ["Answers for imports", "Antworten für Importe", "Respuestas para importaciones", "إجابات الاستيراد"],
   export_layouts: ["Export layouts", "Exportvorlagen", "Formatos de exportación", "قوالب التصدير"],
   "employee export": ["Personal data exported", "Personaldaten exportiert", "Datos personales exportados", "تصدير البيانات الشخصية"],
   "sign-in code": ["Invitation", "Einladung", "Invitación", "دعوة"],

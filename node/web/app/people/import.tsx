@@ -59,9 +59,11 @@ export function asReading(error: unknown): Reading {
 
 export function Question({ kind, cause }: { kind: Kind; cause: NonNullable<Reading["fault"]> }): VNode {
   const field = label(cause.column ?? (kind === "employees" ? "name" : "date"));
+  const header = heading(cause.candidates?.[0] ?? "");
+  const text = cause.questions ? t("explain", { header }) : fault.maybe(cause.code, { field, value: cause.value ?? "", header });
   return (
     <p role="alert" class={cause.candidates ? "notice info" : "notice bad"}>
-      {fault.maybe(cause.code, { field, value: cause.value ?? "", header: heading(cause.candidates?.[0] ?? "") }) ?? fault("unreadable")}
+      {text ?? fault("unreadable")}
     </p>
   );
 }

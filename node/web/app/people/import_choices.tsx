@@ -4,6 +4,7 @@ import type { VNode } from "preact";
 import type { Schemas } from "../lib/api";
 import { useApp } from "../lib/context";
 import { Field } from "../lib/form";
+import { Questions } from "./import_questions";
 import { heading, label, type Result } from "./import_result";
 import { t } from "./import_texts";
 
@@ -22,6 +23,7 @@ export type Kind = keyof typeof fields;
 export interface Choices {
   map: Record<string, string>;
   ignore?: string[];
+  means?: string[];
   sheet?: string;
   date_order?: string;
   ids_from_names?: boolean;
@@ -79,7 +81,7 @@ function Columns({ kind, choices, choose, result, fault }: Props): VNode | null 
   const file = result?.file;
   const asked = /column|header/.test(fault?.code ?? "") ? fault?.candidates : undefined;
   const headers = file ? [...file.columns.map((match) => match.header), ...(file.ignored ?? [])] : asked;
-  if (!headers) return null;
+  if (!headers || fault?.questions) return null;
   const names = fault?.column
     ? [fault.column]
     : [...new Set([...fields[kind], ...posted, ...(file?.columns.map((match) => match.column) ?? [])])];
@@ -88,8 +90,9 @@ function Columns({ kind, choices, choose, result, fault }: Props): VNode | null 
   const pick = (name: string, header: string): void => {
     const others = Object.entries(choices.map).filter(([, taken]) => !taken || taken !== header); // a header serves one field
     const ignore = choices.ignore?.filter((other) => other !== header) ?? [];
+    const means = choices.means?.filter((answer) => !answer.startsWith(`${header}:`));
     if (!header && fault?.code === "unused_column") choose({ ignore: [...ignore, ...headers] });
-    else choose({ ignore, map: { ...Object.fromEntries(others), [name]: header } });
+    else choose({ ignore, means, map: { ...Object.fromEntries(others), [name]: header } });
   };
   return (
     <details class="import-more" open={Boolean(asked)}>
@@ -128,7 +131,7 @@ export function Controls(props: Props): VNode {
           value={choices.sheet ?? result?.file?.sheet}
           options={sheets}
           name={String}
-          pick={(sheet) => choose({ sheet, map: {}, ignore: [] })}
+          pick={(sheet) => choose({ sheet, map: {}, ignore: [], means: [] })}
         />
       )}
       {orders && (
@@ -140,6 +143,7 @@ export function Controls(props: Props): VNode {
           pick={(order) => choose({ date_order: order })}
         />
       )}
+      <Questions questions={fault?.questions ?? result?.file?.questions} means={choices.means} answer={(means) => choose({ means })} />
       <Columns {...props} />
       {kind === "employees" && (lacksIds || choices.ids_from_names) && (
         <Check text={t("noIds")} on={choices.ids_from_names} set={(on) => choose({ ids_from_names: on, map })} />

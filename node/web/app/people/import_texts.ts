@@ -22,6 +22,28 @@ export const t = texts({
   choose: ["Choose…", "Auswählen …", "Elegir…", "اختر…"],
   unused: ["Don’t import", "Nicht importieren", "No importar", "بدون استيراد"],
   ignored: ["Columns left out: {columns}", "Ausgelassene Spalten: {columns}", "Columnas omitidas: {columns}", "أعمدة مستبعدة: {columns}"],
+  meanings: ["What “{header}” means", "Was „{header}“ bedeutet", "Qué significa «{header}»", "معنى «{header}»"],
+  explain: [
+    "The column “{header}” may change what people are paid. Choose what its values mean.",
+    "Die Spalte „{header}“ kann sich auf den Lohn auswirken. Wählen Sie, was ihre Werte bedeuten.",
+    "La columna «{header}» puede afectar a la nómina. Elige qué significan sus valores.",
+    "قد يؤثر العمود «{header}» في الأجور. اختر معنى قيمه.",
+  ],
+  valueRows: [
+    "{value} (1 row)|{value} ({n} rows)",
+    "{value} (1 Zeile)|{value} ({n} Zeilen)",
+    "{value} (1 fila)|{value} ({n} filas)",
+    "{value} (الصفوف: {n})",
+  ],
+  blank: ["Empty", "Leer", "Vacío", "فارغ"],
+  optional: ["Not used", "Nicht verwendet", "Sin usar", "غير مستخدم"],
+  ignoreRest: ["The rest make no difference", "Die übrigen spielen keine Rolle", "Los demás no influyen", "البقية لا تؤثر"],
+  remembered: [
+    "Your answers are remembered for the next file.",
+    "Ihre Antworten werden für die nächste Datei gespeichert.",
+    "Tus respuestas se guardan para el próximo archivo.",
+    "تُحفظ إجاباتك للملف التالي.",
+  ],
   sheet: ["Sheet", "Tabellenblatt", "Hoja", "الورقة"],
   order: ["Date format", "Datumsformat", "Formato de fecha", "تنسيق التاريخ"],
   dmy: ["Day, month, year", "Tag, Monat, Jahr", "Día, mes, año", "يوم، شهر، سنة"],
@@ -127,6 +149,12 @@ export const column = texts({
 
 /** What is wrong with a file or a row, by the API's fault code or by the field. */
 export const fault = texts({
+  needs_last_day: [
+    "This row is marked “{value}”, but has no last day. Add the date to your file.",
+    "Diese Zeile ist als „{value}“ markiert, hat aber keinen letzten Tag. Ergänzen Sie das Datum in der Datei.",
+    "Esta fila figura como «{value}», pero no tiene último día. Añade la fecha al archivo.",
+    "هذا الصف مصنف «{value}» وليس له يوم أخير. أضف التاريخ إلى ملفك.",
+  ],
   site: [
     "This site is unknown or retired. Write it as under Settings.",
     "Dieser Standort ist unbekannt oder stillgelegt. Schreiben Sie ihn wie in den Einstellungen.",
@@ -294,4 +322,18 @@ export const fault = texts({
     "«{field}» غير صالح أو لا يغيّره لهذا الشخص إلا المالك.",
   ],
   row: ["We can’t read this entry.", "Dieser Eintrag ist nicht lesbar.", "No se puede leer esta entrada.", "تعذرت قراءة هذا الإدخال."],
+});
+
+/** What a value in a file can mean. */
+export const meaning = texts({
+  ignore: ["Makes no difference", "Spielt keine Rolle", "No influye", "لا يؤثر"],
+  import: ["Import these rows", "Diese Zeilen importieren", "Importar estas filas", "استيراد هذه الصفوف"],
+  skip: ["Skip these rows", "Diese Zeilen überspringen", "Omitir estas filas", "تجاوز هذه الصفوف"],
+  employed: ["Employed", "Beschäftigt", "En plantilla", "على رأس العمل"],
+  left: ["Has left", "Ausgeschieden", "Ya no trabaja aquí", "ترك العمل"],
+  work: ["Work", "Arbeit", "Trabajo", "عمل"],
+  break: ["Break", "Pause", "Descanso", "استراحة"],
+  time_off: ["Time off", "Abwesenheit", "Ausencia", "إجازة"],
+  first_half: ["Morning only", "Nur vormittags", "Solo por la mañana", "صباحًا فقط"],
+  second_half: ["Afternoon only", "Nur nachmittags", "Solo por la tarde", "بعد الظهر فقط"],
 });
