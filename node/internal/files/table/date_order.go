@@ -11,6 +11,7 @@ import (
 type dateEvidence struct {
 	given    DateOrder
 	ruledOut map[byte][len(orders)]bool
+	serials  serialDates
 }
 
 // possible returns the readings of a date that the options allow.

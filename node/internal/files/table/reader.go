@@ -127,6 +127,7 @@ func (r *Reader) survey(ctx context.Context, maxRows int) error {
 	for _, i := range slices.Sorted(maps.Keys(unnamed)) {
 		r.report.Ignored = append(r.report.Ignored, position(i))
 	}
+	r.report.serials = r.dates.serials.note()
 	if r.report.DateOrder = r.dates.order(); err != nil || !doubtful || r.report.DateOrder != "" {
 		return err
 	}
@@ -152,6 +153,7 @@ func (r *Reader) observeDates(rec record) (doubtful bool) {
 			continue
 		}
 		text, _ := c.cell(rec)
+		r.dates.serials.observe(text, c.Type)
 		if len(text) < 5 || number(text[:4]) >= 1000 { // a date that starts with its year proves nothing
 			continue
 		}

@@ -22,6 +22,8 @@ type Report struct {
 	Preview   [][]string `json:"preview,omitempty"`   // in the order of Columns; see AddPreview
 	Questions []Question `json:"questions,omitempty"` // see Sort
 	Learned   []Answer   `json:"learned,omitempty"`   // see Reader.Learned
+
+	serials string // see serialDates.note
 }
 
 // Match ties a column of the schema to a column of the file.
@@ -61,6 +63,9 @@ func (r *Report) Notes() (notes []string) {
 	}
 	if len(r.Sheets) > 1 {
 		notes = append(notes, fmt.Sprintf("read only the sheet %q of %s", r.Sheet, quoted(r.Sheets)))
+	}
+	if r.serials != "" {
+		notes = append(notes, r.serials)
 	}
 	if len(r.Ignored) > 0 {
 		notes = append(notes, "ignored columns: "+quoted(r.Ignored))

@@ -14,16 +14,22 @@ type Sorter struct {
 	Meanings []Meaning
 	Usual    string // the meaning of a row about which no column says anything; it may be empty
 	Opposite string // the meaning of "no" under a header that means Usual, such as "Active"
+	Open     string // if set, the meaning of open values in Column, for an import that must not take them as usual
 
 	Column  string   // the column of the schema that holds the kinds, if there is one
 	Headers []string // words in a header that identify such a column whatever its values; see HasWord
+	Titles  []string // the same for whole headers: "Status" is about the row, but "Visa status" is not
 	Except  []string // words in a header that rule a column out
 	Single  bool     // only the column with the best evidence counts, as a row has only one site
 
 	// Know, if set, returns the meaning of a value that is none of the Meanings' words, or "".
 	Know func(value string) string
-	// Suggest, if set, returns a likely meaning, or "". It helps to recognise the column, but the user has to confirm it.
+	// Suggest, if set, returns a likely meaning, Unsure or "". It helps to recognise the column, but the user decides.
 	Suggest func(value string) string
+	// Neutral, if set, recognises values that are usual but do not help to recognise the column, such as "Part-time".
+	Neutral func(value string) bool
+	// Follows may name a column of the schema. A column whose values follow from that one's adds nothing, and only warns.
+	Follows string
 	// Settled, if set, reports that a row's other columns already show it to be unusual, as a last day does for a leaver.
 	// No answer is needed for such rows, and a column whose values single them out is recognised in any language.
 	Settled func(*Row) bool
@@ -32,13 +38,18 @@ type Sorter struct {
 	// ByShape makes this the sorter that warns of columns that have nothing but the shape of kinds.
 	ByShape bool
 
-	words map[string]string // by valueKey
+	words     map[string]string   // by valueKey
+	firstWith map[string][]string // the first row with each value of the column Follows
 }
+
+// Unsure is what Sorter.Suggest returns for a value that belongs to the topic but could have any meaning.
+const Unsure = "?"
 
 // sortedColumn is a column that Row.Means reads.
 type sortedColumn struct {
 	topic    string
 	index    int
+	label    string            // precedes a yes or no in a message
 	meanings map[string]string // by the cell's text; only those that are not usual
 }
 
@@ -63,7 +74,7 @@ func (r *Row) MeansBy(topic string) (meaning, value string) {
 	for _, c := range r.sorting.columns {
 		text := fieldAt(r.fields, c.index)
 		if c.topic == topic && c.meanings[text] != "" {
-			return c.meanings[text], printable(text)
+			return c.meanings[text], c.label + printable(text)
 		}
 	}
 	return r.sorting.usual[topic], ""
@@ -87,6 +98,7 @@ func (r *Reader) Sort(ctx context.Context, sorters ...Sorter) error {
 		r.sorting.usual[s.Topic] = s.Usual
 		if header, mapped := r.opts.Map[s.Column]; !mapped || header != "" {
 			s.indexWords()
+			s.firstWith = make(map[string][]string)
 			active = append(active, &s)
 		}
 	}
@@ -171,7 +183,10 @@ func (r *Reader) ask(c *candidate) (speaks bool) {
 	s := c.sorter
 	q := Question{Topic: s.Topic, Header: r.header.name(c.index), Meanings: append(slices.Clip(s.Meanings), Meaning{Name: Ignore}), what: s.What}
 	read := sortedColumn{topic: s.Topic, index: c.index, meanings: make(map[string]string)}
-	decisive := c.evidence > byShape && len(c.kinds) > 1 && !s.Harmless
+	decisive := c.decisive()
+	if c.flag(s) != "" {
+		read.label = printable(c.header) + ": "
+	}
 	used := false
 	for _, k := range c.kinds {
 		v := c.explain(k)
@@ -186,6 +201,9 @@ func (r *Reader) ask(c *candidate) (speaks bool) {
 		speaks = true
 		used = used || v.Meaning != ""
 		q.Required = q.Required || decisive && v.Meaning == "" && k.settled[s] < k.rows
+		if v.Meaning == "" && c.bound != nil {
+			v.Meaning = s.Open
+		}
 		if v.Meaning != s.Usual {
 			for _, text := range k.spellings {
 				read.meanings[text] = v.Meaning
@@ -198,6 +216,19 @@ func (r *Reader) ask(c *candidate) (speaks bool) {
 		r.report.Ignored = slices.Delete(r.report.Ignored, i, i+1)
 	}
 	return speaks
+}
+
+// decisive reports whether the column divides the rows in a way that could change pay. Values that occur only in settled
+// rows divide nothing: if every T has a last day, nobody needs to say what A means.
+func (c *candidate) decisive() bool {
+	s := c.sorter
+	unsettled := 0
+	for _, k := range c.kinds {
+		if k.settled[s] < k.rows {
+			unsettled++
+		}
+	}
+	return c.evidence > byShape && unsettled > 1 && !s.Harmless && (s.Follows == "" || c.divides[s])
 }
 
 // explain finds the meaning of one of the column's values.
@@ -213,7 +244,7 @@ func (c *candidate) explain(k *kind) Value {
 			return v
 		}
 	}
-	v.Suggestion = s.suggest(k.value)
+	v.Suggestion = s.meaning(s.suggest(k.value))
 	return v
 }
 
@@ -222,18 +253,21 @@ func (c *candidate) wordFor(value string) string {
 	s := c.sorter
 	if flag := c.flag(s); flag != "" {
 		switch {
-		case isYes(value):
+		case value != "" && isYes(value):
 			return flag
 		case flag != s.Usual:
 			return cmp.Or(s.Usual, Ignore)
 		case value != "":
 			return s.Opposite
-		case !slices.ContainsFunc(c.kinds, func(k *kind) bool { return isNo(k.value) }):
+		case !slices.ContainsFunc(c.kinds, func(k *kind) bool { return k.value != "" && isNo(k.value) }):
 			return "" // among nothing but ticks, an empty cell may well mean no
 		}
 	}
 	if value == "" {
 		return Ignore
+	}
+	if s.Neutral != nil && s.Neutral(value) {
+		return cmp.Or(s.Usual, Ignore)
 	}
 	meaning := s.know(value)
 	if meaning != s.Usual && !c.named(s) {

@@ -86,6 +86,7 @@ type candidate struct {
 	bySpelling map[string]*kind // nil once there are more than limit
 	kinds      []*kind
 	rows       int
+	divides    map[*Sorter]bool // rows that agree in Sorter.Follows differ here
 
 	sorter   *Sorter
 	evidence evidence
@@ -132,10 +133,11 @@ func (r *Reader) newCandidate(index int, sorters []*Sorter, answers []Answer) *c
 		if i, ok := r.index[s.Column]; ok && r.columns[i].index == index {
 			c.bound = s
 		}
-		if HasWord(s.Headers...)(c.header) && !HasWord(s.Except...)(c.header) {
+		if HasWord(s.Headers...)(c.header) && !HasWord(s.Except...)(c.header) || c.header != "" && OneOf(s.Titles...)(c.header) {
 			c.headed = append(c.headed, s)
 		}
 	}
+	c.divides = make(map[*Sorter]bool)
 	c.remembered = make(map[string]map[string]string)
 	for _, a := range answers {
 		if c.remembered[a.Topic] == nil {
@@ -164,12 +166,34 @@ func (r *Reader) tally(ctx context.Context, columns []*candidate, sorters []*Sor
 		for _, c := range columns {
 			c.count(fieldAt(rec.fields, c.index), settled)
 		}
+		for _, s := range sorters {
+			r.findDividing(s, rec, columns)
+		}
 		return nil
 	})
 	for _, c := range columns {
 		slices.SortStableFunc(c.kinds, func(a, b *kind) int { return cmp.Compare(b.rows, a.rows) })
 	}
 	return err
+}
+
+// findDividing notes the columns in which a record differs from the first one with the same value in s.Follows.
+func (r *Reader) findDividing(s *Sorter, rec record, columns []*candidate) {
+	i, ok := r.index[s.Follows]
+	if !ok {
+		return
+	}
+	value := fieldAt(rec.fields, r.columns[i].index)
+	first, seen := s.firstWith[value]
+	if !seen && len(s.firstWith) < maxKinds {
+		s.firstWith[value] = rec.fields
+		return
+	}
+	for _, c := range columns {
+		if c.bySpelling[fieldAt(first, c.index)] != c.bySpelling[fieldAt(rec.fields, c.index)] {
+			c.divides[s] = true
+		}
+	}
 }
 
 func (c *candidate) count(text string, settled []*Sorter) {
@@ -237,8 +261,21 @@ func (c *candidate) choose(sorters []*Sorter) error {
 	if c.sorter == nil {
 		return errorf(BadOption, "--means: the meanings for the column %q must be among %s", c.header, abridged(append(meanings, Ignore)))
 	}
-	c.evidence = max(c.evidence, byAnswer)
+	if confirms(c.given) {
+		c.evidence = max(c.evidence, byAnswer)
+	}
 	return nil
+}
+
+// confirms reports whether answers say that their column sorts the rows. To dismiss a warning with Ignore must not make
+// the column's next new value stop an import.
+func confirms(answers map[string]string) bool {
+	for _, meaning := range answers {
+		if meaning != Ignore {
+			return true
+		}
+	}
+	return false
 }
 
 func (c *candidate) answersFit(s *Sorter) bool {
@@ -256,7 +293,7 @@ func (c *candidate) weigh(s *Sorter) evidence {
 	switch {
 	case c.bound == s:
 		return bySchema
-	case c.remembered[s.Topic] != nil:
+	case confirms(c.remembered[s.Topic]):
 		return byAnswer
 	case HasWord(s.Except...)(c.header) || c.share(isMeasure) > 0.5:
 		return noEvidence
@@ -273,9 +310,9 @@ func (c *candidate) weigh(s *Sorter) evidence {
 		return byHeader
 	case describes(c.header):
 		return noEvidence
-	case familiar >= 0.5 || shaped && (familiar > 0 && len(c.kinds) <= fewKinds || c.singlesOut(s)):
+	case familiar >= 0.5, familiar > 0 && len(c.kinds) <= fewKinds && c.share(isLabel) == 1, shaped && c.singlesOut(s):
 		return byValues
-	case shaped && s.ByShape && c.share(isLabel) == 1:
+	case familiar > 0 && len(c.kinds) <= maxKinds, shaped && s.ByShape && c.share(isLabel) == 1:
 		return byShape
 	}
 	return noEvidence
@@ -328,7 +365,8 @@ func (c *candidate) flag(s *Sorter) string {
 
 // singlesOut reports whether the settled rows gather under some of the column's values too neatly for chance. If rows
 // had their values at random, each settled row after the first of its value would fall among those values with a
-// probability that equals their share of all rows.
+// probability that equals their share of all rows. That share must be the smaller part, because a large company always
+// has some small group that nobody has left.
 func (c *candidate) singlesOut(s *Sorter) bool {
 	const chance = 0.001
 	var repeats, rows int
@@ -338,5 +376,6 @@ func (c *candidate) singlesOut(s *Sorter) bool {
 			rows += k.rows
 		}
 	}
-	return len(c.kinds) <= fewKinds && math.Pow(float64(rows)/float64(c.rows), float64(repeats)) < chance
+	share := float64(rows) / float64(c.rows)
+	return len(c.kinds) <= fewKinds && share <= 0.5 && math.Pow(share, float64(repeats)) < chance
 }

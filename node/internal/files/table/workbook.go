@@ -63,6 +63,7 @@ func (r *Reader) openWorkbook(ctx context.Context, data string, schema Schema, o
 	if err != nil {
 		return err
 	}
+	r.dates.serials.date1904 = w.date1904
 	r.header = findHeader(ctx, text, ",", schema, opts)
 	if r.header.err != nil {
 		r.header.err.Message += " (sheet " + strconv.Quote(chosen.name) + ")"

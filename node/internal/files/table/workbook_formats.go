@@ -134,6 +134,9 @@ func (w *workbook) cellText(value, kind string, style int) (string, error) {
 	case kind == "b" && (value == "0" || value == "1"):
 		return strings.ToUpper(strconv.FormatBool(value == "1")), nil
 	case kind == "d":
+		if length, ok := isoLength(value); ok {
+			return w.dateText(length.Seconds()/daySeconds, true), nil
+		}
 		for _, layout := range []string{"2006-01-02T15:04:05", time.DateOnly, time.DateTime, "20060102T150405"} {
 			if t, err := time.Parse(layout, strings.TrimSuffix(value, "Z")); err == nil {
 				return w.dateText(float64(t.Round(time.Second).Unix()-w.epoch())/daySeconds, format == timeFormat), nil
@@ -145,6 +148,22 @@ func (w *workbook) cellText(value, kind string, style int) (string, error) {
 		}
 	}
 	return value, nil
+}
+
+var isoDuration = regexp.MustCompile(`^P(?:(\d{1,4})D)?(?:T((?:[\d.]+[HMS])+))?$`)
+
+// isoLength reads a time of day or a duration as a Strict workbook stores it. Excel writes 11:00 there as
+// 10:59:59.9999999999984025, so the result must be rounded.
+func isoLength(value string) (time.Duration, bool) {
+	if t, err := time.Parse(time.TimeOnly, strings.Trim(value, "TZ")); err == nil {
+		return t.Sub(time.Date(0, 1, 1, 0, 0, 0, 0, time.UTC)), true
+	}
+	p := isoDuration.FindStringSubmatch(value)
+	if p == nil || value == "P" {
+		return 0, false
+	}
+	length, err := time.ParseDuration(fmt.Sprintf("%dh%s", 24*number(p[1]), strings.ToLower(p[2])))
+	return length, err == nil
 }
 
 // numberText returns the text of a numeric cell. A number so long that the spreadsheet has lost digits is put into
