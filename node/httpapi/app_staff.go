@@ -152,7 +152,7 @@ func (a *API) readEmployee(c *call) (reply, error) {
 	}
 	today := attendance.DateOf(c.at.In(loc))
 	body := newWireEmployee(&list[0], c.at, today)
-	body.Employment = list[0].Employment(list[0].Zones(loc, co.On(today).Workplace))
+	body.Employment = list[0].Employment(people.DatedZones(&list[0], co.Settings, loc, co.On(today).Workplace))
 	body.Postings = list[0].Postings
 	return c.answerEditable(body, age, change.PersonVersion(list[0]))
 }

@@ -115,6 +115,8 @@ type decision struct {
 	action auth.Action
 	today  attendance.Date
 	zone   *time.Location // the company's time zone
+	// versions caches the stored settings in order, for zonesOf.
+	versions []attendance.Settings
 	// version is the stored version of the edited resource. Only a rule that supports If-Match sets it.
 	version *string
 	// subjects has the employee, badge or rule that each entry of a batch concerns.

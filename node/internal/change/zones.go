@@ -14,7 +14,10 @@ import (
 // When that zone changes, directly or with her site, the instants must move so that they still stand for the same dates.
 
 func (d *decision) zonesOf(p StoredPerson) people.Zones {
-	return p.Zones(d.zone, d.workplaceFrom(d.today))
+	if d.versions == nil {
+		d.versions = d.stored.versions()
+	}
+	return people.DatedZones(&p.Person, d.versions, d.zone, d.workplaceFrom(d.today))
 }
 
 // placed returns a person with an entry's zone and postings applied.

@@ -2,6 +2,7 @@ package people
 
 import (
 	"cmp"
+	"slices"
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
@@ -33,6 +34,43 @@ func (p *Person) Zones(company *time.Location, w *attendance.Workplace) Zones {
 		}
 		if loc = cmp.Or(loc, company); loc != z[len(z)-1].loc {
 			z = append(z, zoneFrom{posting.From, loc})
+		}
+	}
+	return z
+}
+
+// DatedZones is Person.Zones for a company whose own zone, or that of a site, differs between the versions of its
+// settings. A site that a version does not have yet has the zone that it has in today's workplace.
+func DatedZones(p *Person, versions []attendance.Settings, company *time.Location, today *attendance.Workplace) Zones {
+	if own, _ := p.Location(nil); own != nil || len(versions) < 2 {
+		return p.Zones(company, today)
+	}
+	dates := []attendance.Date{attendance.MinDate}
+	for i := range versions {
+		dates = append(dates, versions[i].EffectiveFrom)
+	}
+	for _, posting := range p.Postings {
+		dates = append(dates, posting.From)
+	}
+	slices.Sort(dates)
+
+	var z Zones
+	for _, date := range dates {
+		for len(versions) > 1 && versions[1].EffectiveFrom <= date {
+			versions = versions[1:]
+		}
+		name := versions[0].Zone
+		id := attendance.PostingOn(p.Postings, date).Site
+		site := versions[0].Workplace.Site(id)
+		if site == nil {
+			site = today.Site(id)
+		}
+		if site != nil {
+			name = cmp.Or(site.Zone, name)
+		}
+		loc, _ := zone.Load(name)
+		if loc = cmp.Or(loc, company); z == nil || loc != z[len(z)-1].loc {
+			z = append(z, zoneFrom{date, loc})
 		}
 	}
 	return z
