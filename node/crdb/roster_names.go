@@ -60,7 +60,7 @@ func (db *DB) RosterNames(ctx context.Context, company string, kind roster.Kind,
 	return names, err
 }
 
-// calendarsInUse returns the calendars that a company's settings and schedules name. Unless among is empty, it returns
+// calendarsInUse returns the calendars that a company's settings, sites and schedules name. Unless among is empty, it returns
 // only those that are listed there.
 func (db *DB) calendarsInUse(ctx context.Context, company string, among []string) (names []string, err error) {
 	var documents []string
@@ -74,15 +74,22 @@ func (db *DB) calendarsInUse(ctx context.Context, company string, among []string
 	}
 	for _, document := range documents {
 		var rule struct {
-			Calendar string `json:"calendar"`
+			Calendar  string `json:"calendar"`
+			Workplace struct {
+				Sites []struct {
+					Calendar string `json:"calendar"`
+				} `json:"sites"`
+			} `json:"workplace"`
 		}
 		if err := decodeRule(document, "settings or schedules", company, &rule); err != nil {
 			return nil, err
 		}
-		if rule.Calendar != "" && (len(among) == 0 || slices.Contains(among, rule.Calendar)) {
-			names = append(names, rule.Calendar)
+		names = append(names, rule.Calendar)
+		for _, site := range rule.Workplace.Sites {
+			names = append(names, site.Calendar)
 		}
 	}
+	names = slices.DeleteFunc(names, func(name string) bool { return name == "" || len(among) > 0 && !slices.Contains(among, name) })
 	return distinct(names), nil
 }
 
@@ -121,4 +128,13 @@ func (db app) UsedKinds(ctx context.Context, company string) (kinds []string, er
 		return nil
 	})
 	return kinds, err
+}
+
+// WithLastDay implements store.Store.
+func (db app) WithLastDay(ctx context.Context, company string) (ids []string, err error) {
+	err = db.readCurrent(ctx, company, func(_ context.Context, v *companyView) error {
+		into(&ids, pgx.RowTo[string], v.queue(`SELECT e.employee_id FROM employees AS e WHERE HERE(e) AND e.active_to IS NOT NULL`))
+		return nil
+	})
+	return ids, err
 }

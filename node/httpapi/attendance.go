@@ -87,7 +87,7 @@ func (c *call) parameters(names ...string) *parameters {
 		switch {
 		case !slices.Contains(names, name) && (name != "site" || !slices.Contains(names, "team")):
 			p.fail(punch.InvalidField(name[:min(len(name), punch.MaxName)], "is not a parameter of this path"))
-		case len(given) > 1 && name != "map" && name != "ignore": // imports repeat these two for each column
+		case len(given) > 1 && name != "map" && name != "ignore" && name != "means": // imports repeat these for each column
 			p.fail(punch.InvalidField(name, "must appear only once"))
 		}
 	}

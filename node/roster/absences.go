@@ -23,9 +23,6 @@ func (in Import) absences(r row) (list []Absence, err error) {
 	if a.Date, last, err = absenceDates(r); err != nil {
 		return nil, err
 	}
-	if err = checkStatus(r); err != nil && !a.Remove {
-		return nil, err
-	}
 	dates := int(last-a.Date) + 1
 	firstPart, lastPart, err := in.readParts(r, &a, dates)
 	if err != nil {

@@ -66,7 +66,16 @@ func (in Import) File(ctx context.Context, kind Kind, file io.Reader, opts FileO
 			return in.iCalendar(ctx, file)
 		}
 	}
+	if store := in.sortingStore(); store != nil {
+		if opts.Remembered, err = store.ImportAnswers(ctx, in.Change.Company); err != nil {
+			return Result{}, err
+		}
+	}
+	return in.table(ctx, kind, file, schema, &opts)
+}
 
+// table imports a CSV file or a workbook.
+func (in Import) table(ctx context.Context, kind Kind, file io.Reader, schema table.Schema, opts *FileOptions) (Result, error) {
 	r, err := table.Open(ctx, file, schema, opts.Options)
 	if err == nil {
 		err = oneEmployeeColumn(r.Report(), opts.Ignore)
@@ -74,12 +83,13 @@ func (in Import) File(ctx context.Context, kind Kind, file io.Reader, opts FileO
 	if err == nil {
 		err = checkUnused(ctx, kind, r)
 	}
-	if err == nil && r.Has("region") && !r.Has("calendar") {
-		err = oneRegion(ctx, r)
-	}
 	if err == nil && kind == Holidays && !r.Has("calendar") && in.calendar == "" {
 		err = noCalendar()
 	}
+	if err != nil {
+		return Result{}, fileError(err)
+	}
+	sorted, err := in.sort(ctx, kind, r)
 	if err != nil {
 		return Result{}, fileError(err)
 	}
@@ -88,12 +98,15 @@ func (in Import) File(ctx context.Context, kind Kind, file io.Reader, opts FileO
 	if in.Change.DryRun {
 		r.AddPreview(previewRows)
 	}
-	result, err = in.rows(ctx, kind, source{unit: "line", bytes: r.Bytes, all: func(yield func(row) bool) {
+	result, err := in.rows(ctx, kind, source{unit: "line", bytes: r.Bytes, all: func(yield func(row) bool) {
 		for r.Rewind(); ; {
 			l, err := r.Next()
 			next := row{number: l.Number, err: l.Err, cells: &l}
 			if opts.IDsFromNames {
 				next.cells = namedCells{&l}
+			}
+			if err == nil && next.err == nil {
+				next.err = sorted.apply(&next, &l)
 			}
 			if err != nil || !yield(next) {
 				return
@@ -101,7 +114,10 @@ func (in Import) File(ctx context.Context, kind Kind, file io.Reader, opts FileO
 		}
 	}})
 	result.Report = r.Report()
-	return result, err
+	if err != nil {
+		return result, err
+	}
+	return result, in.remember(ctx, r.Learned())
 }
 
 // oneEmployeeColumn rejects a file that has both the header "Employee" and one such as "Employee ID". The first would be

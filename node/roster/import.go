@@ -65,9 +65,9 @@ type Import struct {
 	// before anything is stored. 0 means no limit.
 	MaxEntries, MaxPINs int
 
-	calendar          string // the calendar for holidays that name none
-	literalHalves     bool   // see edges
-	hasSites, hasJobs bool
+	calendar      string                // the calendar for holidays that name none
+	literalHalves bool                  // see edges
+	workplace     *attendance.Workplace // nil without sites and jobs
 }
 
 // Begin prepares an import. It reads the company's time zone, and sets Change.Today to the date of now in that zone.
@@ -87,12 +87,7 @@ func Begin(ctx context.Context, store Store, c Change, now time.Time) (Import, e
 		return Import{}, err
 	}
 	c.Today = attendance.DateOf(now.In(loc))
-	in := Import{Store: store, Change: c, Zone: loc, calendar: current.Calendar}
-	if w := list[len(list)-1].Workplace; w != nil {
-		in.hasSites = len(w.Sites) > 0
-		in.hasJobs = len(w.Jobs) > 0
-	}
-	return in, nil
+	return Import{Store: store, Change: c, Zone: loc, calendar: current.Calendar, workplace: list[len(list)-1].Workplace}, nil
 }
 
 // Refusal is an entry that was not imported, with the reason.

@@ -11,16 +11,18 @@ import (
 // "Location" stays ignored. "Job title" is not recognised, because personnel files have far more titles than a rota has
 // jobs.
 func (in Import) withPostings(schema table.Schema) table.Schema {
+	hasSites := in.workplace != nil && len(in.workplace.Sites) > 0
+	hasJobs := in.workplace != nil && len(in.workplace.Jobs) > 0
 	add := func(wanted bool, c table.Column) {
 		if wanted {
 			schema.Columns = append(slices.Clip(schema.Columns), c)
 		}
 	}
-	add(in.hasSites, column("site", table.Text, "site id, site name, home site, standort, sede, centro, centro de trabajo",
+	add(hasSites, column("site", table.Text, "site id, site name, home site, standort, sede, centro, centro de trabajo",
 		"location, work location, home location, primary location, branch, store, filiale, betriebsstätte, arbeitsort, sucursal, ubicación"))
-	add(in.hasJobs, column("jobs", table.Text, "job, job id, tätigkeit, tätigkeiten, puesto, puestos", "role, roles, position, positions"))
-	add(in.hasSites || in.hasJobs, column("site_from", table.Date, "jobs from, job from, transfer date, standort ab, sede desde", ""))
-	add(in.hasSites || in.hasJobs, column("postings", table.Text, "", ""))
+	add(hasJobs, column("jobs", table.Text, "job, job id, tätigkeit, tätigkeiten, puesto, puestos", "role, roles, position, positions"))
+	add(hasSites || hasJobs, column("site_from", table.Date, "jobs from, job from, transfer date, standort ab, sede desde", ""))
+	add(hasSites || hasJobs, column("postings", table.Text, "", ""))
 	return schema
 }
 

@@ -12,7 +12,6 @@ func TestColumnsThatChangeALinesMeaning(t *testing.T) {
 		kind                      roster.Kind
 		header, good, bad, reason string
 	}{
-		{roster.Absences, "employee,kind,date,Status", "a,leave,2026-07-06,Genehmigt", "b,leave,2026-07-06,Stage 2", "status"},
 		{roster.Absences, "employee,kind,date,Days", "a,leave,2026-07-06,1.00", "b,leave,2026-07-06,3", "days"},
 		{roster.Absences, "employee;kind;date;Tage;part", "a;leave;2026-07-06;0,5;am", "b;leave;2026-07-06;0,5;", "days"},
 		{roster.Absences, "employee,kind,from,to,Duration", "a,leave,2026-07-06,2026-07-17,10 days", "b,leave,2026-07-06,2026-07-06,Half day", "days"},

@@ -21,7 +21,7 @@ const maxSuggestions = 100
 // schedule or calendar.
 type NameStore interface {
 	// RosterNames returns the ids of Employees, the names of Schedules, the calendars that have Holidays, or, for
-	// Settings, the calendars that settings and schedules use. If among is not empty, only those names are looked for.
+	// Settings, the calendars that settings, sites and schedules use. If among is not empty, only those names are looked for.
 	RosterNames(ctx context.Context, company string, kind Kind, among ...string) ([]string, error)
 }
 

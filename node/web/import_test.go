@@ -17,3 +17,26 @@ func TestAnImportAsksAboutAColumnThatMayDecide(t *testing.T) {
 	p.sees("1 new")
 	p.sound()
 }
+
+func TestAnImportAsksWhatAStatusMeansOnce(t *testing.T) {
+	t.Parallel()
+	s := newShop(t)
+	s.Post("/v1/roster/employees", map[string]string{"employee": "7", "name": "Anna Berg"})
+	p := s.open("/board/people", s.token)
+	p.sees("Anna Berg")
+	file := "Employee,Type,Date,Stage\n7,sick," + s.NextMarch(3) + ",Approved\n7,sick," + s.NextMarch(4) + ",With HR\n"
+	p.hit("Import time off")
+	p.dropFile(file)
+	p.sees("The column “Stage” may change")
+	p.sound()
+	p.enter("With HR (1 row)", "skip")
+	p.sees("1 skipped")
+	p.hit("Import 1 row")
+	p.sees("1 row imported")
+
+	p.hit("Import time off")
+	p.dropFile(file)
+	p.sees("1 skipped")
+	p.enter("With HR (1 row)", "import")
+	p.sees("1 new")
+}

@@ -143,6 +143,9 @@ type importCommand struct {
 // Run implements the command.
 func (c *importCommand) Run(ctx context.Context, out io.Writer) error {
 	defer c.File.Close() //nolint:errcheck // it was only read
+	if len(c.Means) > 0 {
+		return fmt.Errorf("--means %q does not apply to a list of companies", c.Means[0])
+	}
 	options, err := c.options()
 	if err != nil {
 		return err

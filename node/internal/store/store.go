@@ -36,6 +36,8 @@ type Store interface {
 	notify.Store
 	names.Store
 	table.Memory
+	// WithLastDay returns the employees whose latest employment has an end.
+	WithLastDay(ctx context.Context, company string) ([]string, error)
 	Proximity() *dbconn.Proximity
 	// Apply decides and stores a change, in one transaction under the company's lock.
 	Apply(ctx context.Context, r *change.Request, c change.Change) (*change.Plan, error)

@@ -99,7 +99,7 @@ function Review({ kind, calendar, file, onClose }: Props & { file: File }): VNod
   };
   const confirm = async (expected: Result): Promise<void> => {
     const result = await send(false);
-    toast(t("done", stored(result)));
+    toast(stored(expected).n ? t("done", stored(result)) : t("remembered"));
     if (result.refused.length === expected.refused.length) return close();
     setDone(result);
     refresh();
@@ -128,8 +128,12 @@ function Review({ kind, calendar, file, onClose }: Props & { file: File }): VNod
           {loaded.data &&
             result &&
             !cause &&
-            (stored(result).n ? (
-              <Form submit={t("confirm", stored(result))} onSubmit={() => confirm(result)} onCancel={onClose}>
+            (stored(result).n || result.file?.learned ? (
+              <Form
+                submit={stored(result).n ? t("confirm", stored(result)) : word("save")}
+                onSubmit={() => confirm(result)}
+                onCancel={onClose}
+              >
                 {null}
               </Form>
             ) : (

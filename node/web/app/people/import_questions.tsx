@@ -2,7 +2,7 @@
 
 import "./import.css";
 import type { VNode } from "preact";
-import { useState } from "preact/hooks";
+import { useRef } from "preact/hooks";
 import type { Schemas } from "../lib/api";
 import { Field } from "../lib/form";
 import { heading } from "./import_result";
@@ -18,14 +18,17 @@ interface Props {
   answer(means: string[]): void;
 }
 
+const deservesLook = (value: Question["values"][number]): boolean => Boolean(value.suggestion) || (value.meaning ?? "ignore") !== "ignore";
+
 function Column({ question, means = [], name, answer }: Props & { question: Question }): VNode {
   // A column stays open once it is answered, so that its controls keep the focus.
-  const [open] = useState(question.values.some((value) => value.by !== "word"));
+  const open = useRef(false);
+  open.current ||= question.required || question.values.some(deservesLook) || question.values.length === 1;
   const prefix = (value: string): string => `${question.header}:${value}=`;
   const given = (value: string): string | undefined => means.find((text) => text.replace(/[^=]*$/, "") === prefix(value));
   const pick = (value: string, choice: string): void => answer([...means.filter((text) => text !== given(value)), prefix(value) + choice]);
   return (
-    <details class="import-more" open={open || question.required}>
+    <details class="import-more" open={open.current}>
       <summary class="button">{t("meanings", { header: heading(question.header) })}</summary>
       <div class="stack">
         <div class="columns">
@@ -42,7 +45,7 @@ function Column({ question, means = [], name, answer }: Props & { question: Ques
                 )}
                 {question.meanings.map((choice) => (
                   <option key={choice.name} value={choice.name}>
-                    {choice.label ?? name?.(choice.name) ?? meaning.maybe(choice.name) ?? choice.name}
+                    {choice.label ?? name?.(choice.name) ?? meaning.maybe(choice.name) ?? choice.name.replace(/^as:/, "")}
                   </option>
                 ))}
               </select>
