@@ -41,6 +41,7 @@ func TestAColumnThatSortsRowsIsReadOrAskedAbout(t *testing.T) {
 		{absences, "kind,Status", "leave,Stage 2", "Status:*=import", "1 0 0"},
 		{absences, "kind,Approved", "leave,yes|leave,no|leave,", "", "2 1 0"},
 		{absences, "kind,Status,Cancelled", "leave,Approved,0|leave,Approved,1", "", "1 1 0"},
+		{absences, "kind,Cancelled", "leave,no|leave,yes|leave,partly", "", "Cancelled"},
 		{absences, "kind,Workflow", "leave,Done|leave,Rejected by HR", "", "Workflow"},
 		{absences, "kind,Paid", "leave,Yes|leave,No", "", "Paid"},
 		{absences, "kind,Paid", "leave,Yes|parental,No", "", "2 0 0"},

@@ -8,6 +8,8 @@ import (
 	"strconv"
 	"strings"
 	"unicode"
+
+	"golang.org/x/text/unicode/norm"
 )
 
 // Question shows a column that sorts the rows into kinds, and what each of its values is taken to mean.
@@ -138,7 +140,7 @@ func printable(text string) string {
 
 // kindKey is equal for the spellings of one value. Codes such as "A+" and "A-" or "OT1.5" and "OT15" stay apart.
 func kindKey(value string) string {
-	return strings.ToLower(strings.Join(strings.Fields(printable(value)), " "))
+	return strings.ToLower(strings.Join(strings.Fields(norm.NFC.String(printable(value))), " "))
 }
 
 // shellOption writes an option so that a POSIX shell passes its value on unchanged.

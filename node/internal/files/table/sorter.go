@@ -212,7 +212,8 @@ func (r *Reader) ask(c *candidate) (speaks bool) {
 	}
 	r.report.Questions = append(r.report.Questions, q)
 	r.sorting.columns = append(r.sorting.columns, read)
-	if i := slices.Index(r.report.Ignored, cmp.Or(c.header, position(c.index))); used && i >= 0 && c.bound == nil {
+	unnamed := position(c.index)
+	if i := slices.Index(r.report.Ignored, cmp.Or(c.header, unnamed)); used && i >= 0 && c.bound == nil {
 		r.report.Ignored = slices.Delete(r.report.Ignored, i, i+1)
 	}
 	return speaks
@@ -251,7 +252,7 @@ func (c *candidate) explain(k *kind) Value {
 // wordFor returns the meaning that a value has without any answer, or "".
 func (c *candidate) wordFor(value string) string {
 	s := c.sorter
-	if flag := c.flag(s); flag != "" {
+	if flag := c.flag(s); flag != "" && isTick(value) {
 		switch {
 		case value != "" && isYes(value):
 			return flag

@@ -301,7 +301,7 @@ func (c *candidate) weigh(s *Sorter) evidence {
 		return byBoth
 	}
 	// Numbers, letters and ticks mean something else under each header, so they are no evidence.
-	familiar := c.share(func(v string) bool { return isLabel(v) && len(v) > 1 && !isYes(v) && !isNo(v) && s.suggest(v) != "" })
+	familiar := c.share(func(v string) bool { return isLabel(v) && len(v) > 1 && !isTick(v) && s.suggest(v) != "" })
 	shaped := c.shaped()
 	switch {
 	case c.named(s) && familiar > 0:
@@ -346,17 +346,20 @@ func isLabel(value string) bool {
 	return strings.ContainsFunc(value, unicode.IsLetter) && len(strings.Fields(value)) <= 4 && fillers[Fold(value)] == 0
 }
 
+func isTick(value string) bool { return value == "" || isYes(value) || isNo(value) }
+
 // shaped reports whether the column has several values that repeat.
 func (c *candidate) shaped() bool { return len(c.kinds) > 1 && 3*len(c.kinds) <= 2*c.rows }
 
-// flag returns the meaning of "yes" in a column of yes and no whose header is itself a value, such as "Terminated" or
-// "Is active". For other columns it returns "".
+// flag returns the meaning of "yes" in a column of mostly yes and no whose header is itself a value, such as
+// "Terminated" or "Is active". For other columns it returns "".
 func (c *candidate) flag(s *Sorter) string {
-	if slices.ContainsFunc(c.kinds, func(k *kind) bool { return k.value != "" && !isYes(k.value) && !isNo(k.value) }) {
+	if len(c.kinds) > maxKinds || c.share(isTick) < 0.5 {
 		return ""
 	}
 	word := strings.TrimSuffix(strings.TrimSuffix(Fold(c.header), "flag"), "yn")
-	meaning := cmp.Or(s.words[word], s.words[strings.TrimPrefix(word, "is")])
+	bare := strings.TrimPrefix(word, "is")
+	meaning := cmp.Or(s.words[word], s.words[bare])
 	if meaning == s.Usual && s.Opposite == "" {
 		return ""
 	}
