@@ -19,7 +19,11 @@ type Report struct {
 	Skipped    []Skipped `json:"skipped,omitempty"`
 	Rows       int       `json:"rows"` // the number of rows that Next returns
 
-	Preview [][]string `json:"preview,omitempty"` // in the order of Columns; see AddPreview
+	Preview   [][]string `json:"preview,omitempty"`   // in the order of Columns; see AddPreview
+	Questions []Question `json:"questions,omitempty"` // see Sort
+	Learned   []Answer   `json:"learned,omitempty"`   // see Reader.Learned
+
+	serials string // see serialDates.note
 }
 
 // Match ties a column of the schema to a column of the file.
@@ -60,8 +64,14 @@ func (r *Report) Notes() (notes []string) {
 	if len(r.Sheets) > 1 {
 		notes = append(notes, fmt.Sprintf("read only the sheet %q of %s", r.Sheet, quoted(r.Sheets)))
 	}
+	if r.serials != "" {
+		notes = append(notes, r.serials)
+	}
 	if len(r.Ignored) > 0 {
 		notes = append(notes, "ignored columns: "+quoted(r.Ignored))
+	}
+	for _, q := range r.Questions {
+		notes = append(notes, q.text())
 	}
 	for _, s := range r.Skipped {
 		notes = append(notes, fmt.Sprintf("line %d skipped: %s", s.Line, s.Reason))
