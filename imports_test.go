@@ -33,7 +33,7 @@ var mayImport = map[string][]string{
 	"node/certs":  {},
 	// Attendance is derived from punches, never before a receipt.
 	"node/attendance": {"node/internal/people/names", "node/punch", "node/zone"},
-	"node/terminal":   {"node/internal/files/table", "node/punch", "node/spreadsheet", "node/zone"},
+	"node/terminal":   {"node/attendance", "node/internal/files/table", "node/punch", "node/spreadsheet", "node/zone"},
 	"node/feed": {
 		"node/attendance", "node/internal/files/table", "node/internal/leave/ledger", "node/internal/payroll/feedgap",
 		"node/internal/payroll/webhooks", "node/internal/store/optional", "node/punch",
@@ -134,7 +134,7 @@ var mayImport = map[string][]string{
 	"node/internal/company/settings": {
 		"node/attendance", "node/internal/company/holidays", "node/punch", "node/roster", "node/timesheet", "region",
 	},
-	"node/internal/files/table": {"node/internal/people/names", "node/punch"},
+	"node/internal/files/table": {"node/attendance", "node/internal/people/names", "node/punch"},
 	"node/internal/access/signin": {
 		"node/auth", "node/enrol", "node/internal/access", "node/internal/access/credential", "node/internal/people/employment",
 		"node/punch",

@@ -54,11 +54,12 @@ type wireFilePunch struct {
 		At       time.Time  `json:"at"`
 		Source   string     `json:"source"`
 		Note     string     `json:"note,omitempty"`
+		Job      string     `json:"job,omitempty"`
 	} `json:"punch"`
 }
 
 func (c *call) punchFileQuery() (cfg terminal.Config, opts table.Options, err error) {
-	p := c.parameters("map", "ignore", "sheet", "date_order", "source", "zone", "repeated_hour")
+	p := c.parameters("map", "ignore", "means", "sheet", "date_order", "source", "zone", "repeated_hour")
 	cfg = terminal.Config{Company: c.caller.Company, Source: p.text("source"), Repeated: terminal.Repeated(cmp.Or(p.text("repeated_hour"), "refuse"))}
 	if name := p.text("zone"); name != "" {
 		if cfg.Zone, err = zone.Load(name); err != nil {
@@ -66,6 +67,7 @@ func (c *call) punchFileQuery() (cfg terminal.Config, opts table.Options, err er
 		}
 	}
 	opts = table.Options{Ignore: p.values["ignore"], Sheet: p.text("sheet"), DateOrder: table.DateOrder(p.text("date_order")), MaxRows: maxFilePunches}
+	opts.Means = p.values["means"]
 	if opts.Map, err = table.ParseMap(p.values["map"]); err != nil {
 		p.fail(importError(err))
 	}
@@ -85,7 +87,10 @@ func (a *API) readPunchFile(c *call) (reply, error) {
 	}
 	defer release()
 
-	people := &table.TimecardPeople{Load: func() ([]table.RosterName, string, error) { return a.everyone(c) }}
+	people := &table.TimecardPeople{
+		Load:        func() ([]table.RosterName, error) { return a.everyone(c) },
+		LoadCompany: func() (table.TimecardCompany, error) { return a.timecardCompany(c) },
+	}
 	opts.People = people
 	opts.MaxBytes = c.maxBody()
 	if err := c.readBody(fileMedia...); err != nil {
@@ -98,8 +103,8 @@ func (a *API) readPunchFile(c *call) (reply, error) {
 	defer done()
 
 	body, err := c.filePunches(cfg, opts, people)
-	if people.Err != nil {
-		return reply{}, readError(people.Err)
+	if err := cmp.Or(people.Err, people.CompanyErr); err != nil {
+		return reply{}, readError(err)
 	}
 	if err := c.ctx.Err(); err != nil {
 		return reply{}, readError(err)
@@ -148,31 +153,33 @@ func (c *call) filePunches(cfg terminal.Config, opts table.Options, people *tabl
 			w.Punch.At = p.At.UTC()
 			w.Punch.Source = p.Source
 			w.Punch.Note = p.Note
+			w.Punch.Job = p.Job
 			body.Punches = append(body.Punches, w)
 		}
 	}
 	return body, &table.Error{Code: table.TooLarge, Message: "the file has more than 20,000 punches; split it, or use punchclock punches import"}
 }
 
-// everyone returns the caller's roster, including leavers, and the company's zone.
-func (a *API) everyone(c *call) (everyone []table.RosterName, companyZone string, err error) {
-	var co company
+// everyone returns the caller's roster, including leavers.
+func (a *API) everyone(c *call) (everyone []table.RosterName, err error) {
 	var list []people.Person
 	q := people.Query{Scope: board.Scope{Company: c.caller.Company}, Limit: table.MaxTimecardPeople + 1}
 	err = a.deps.Homes.AtHome(c.ctx, q.Company, func(home string) (err error) {
-		if co, err = a.company(c, home, board.Look{Fresh: true}); err == nil {
-			list, _, err = a.store.Staff(c.ctx, home, &q, board.Look{Fresh: true})
-		}
+		list, _, err = a.store.Staff(c.ctx, home, &q, board.Look{Fresh: true})
 		return err
 	})
-	if err != nil {
-		return nil, "", err
-	}
-	today := people.CompanyDate(&co.Company, c.at)
-	settings := co.On(today)
 	for i := range list {
 		p := &list[i]
-		everyone = append(everyone, table.RosterName{ID: p.ID, Name: p.Name, Zone: people.ZoneOn(p.Zone, p.Postings, settings.Workplace, today)})
+		everyone = append(everyone, table.RosterName{ID: p.ID, Name: p.Name, Zone: p.Zone, Postings: p.Postings})
 	}
-	return everyone, settings.Zone, nil
+	return everyone, err
+}
+
+func (a *API) timecardCompany(c *call) (found table.TimecardCompany, err error) {
+	err = a.deps.Homes.AtHome(c.ctx, c.caller.Company, func(home string) error {
+		co, err := a.company(c, home, board.Look{Fresh: true})
+		found.Settings = co.Settings
+		return err
+	})
+	return found, err
 }

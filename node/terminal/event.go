@@ -167,6 +167,7 @@ type Punch struct {
 	At       time.Time
 	Source   string
 	Note     string
+	Job      string
 }
 
 // Refusal is a line that cannot be sent, with the reason.

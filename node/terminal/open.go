@@ -4,8 +4,10 @@ import (
 	"bytes"
 	"cmp"
 	"context"
+	"crypto/sha256"
 	"errors"
 	"fmt"
+	"io"
 	"slices"
 	"strings"
 	"time"
@@ -15,8 +17,7 @@ import (
 	"github.com/punchclock/punchclock/node/spreadsheet"
 )
 
-// These limits bound a file, which is held in memory because its layout must be known before the first line is sent. Each
-// is at least twenty times what a large terminal can store.
+// These limits bound a file. Each is at least twenty times what a large terminal can store.
 const (
 	MaxFileBytes = 128 << 20
 	MaxFileLines = 2_000_000
@@ -28,42 +29,48 @@ const noKeyState = "255"
 // accepts ATTLOG files with a header, with words for states or without states. The options apply to tables. With
 // opts.People, a table of employees needs neither cfg.Source nor cfg.Zone.
 func Open(ctx context.Context, content []byte, cfg Config, opts table.Options) (*Reader, error) {
-	forTable := len(opts.Map) > 0 || len(opts.Ignore) > 0 || opts.Sheet != ""
+	return OpenFile(ctx, io.NewSectionReader(bytes.NewReader(content), 0, int64(len(content))), cfg, opts)
+}
+
+// OpenFile is like Open for a file that is not in memory. It passes over the file several times, because the layout must be
+// known before the first punch. A Reader keeps the text of a table, but only the current line of an ATTLOG file.
+func OpenFile(ctx context.Context, file *io.SectionReader, cfg Config, opts table.Options) (*Reader, error) {
+	forTable := len(opts.Map) > 0 || len(opts.Ignore) > 0 || len(opts.Means) > 0 || opts.Sheet != ""
 	switch {
 	case cfg.Format == CSV:
-		return newTableReader(ctx, content, cfg, opts)
+		return newTableReader(ctx, file, cfg, opts)
 	case cfg.Format != "" || len(cfg.Columns) > 0:
 		if forTable {
-			return nil, errors.New("--map, --ignore and --sheet go by the file's header; leave out --columns and --format")
+			return nil, errors.New("--map, --ignore, --means and --sheet go by the file's header; leave out --columns and --format")
 		}
-		return openAttlog(content, cfg)
-	case forTable || table.IsWorkbook(content):
-		return newTableReader(ctx, content, cfg, opts)
+		return openAttlog(file, cfg)
+	case forTable || table.IsWorkbook(headOf(file)):
+		return newTableReader(ctx, file, cfg, opts)
 	}
-	shape := shapeOf(content)
+	shape := shapeOf(file)
 	if shape.first {
-		return openAttlog(content, cfg)
+		return openAttlog(file, cfg)
 	}
-	r, err := newTableReader(ctx, content, cfg, opts)
+	r, err := newTableReader(ctx, file, cfg, opts)
 	fault, _ := errors.AsType[*table.Error](err)
 	switch {
 	case fault != nil && fault.Code == table.UnusedColumn && !shape.coded:
 		return nil, err
 	case err != nil && (shape.coded || shape.found && !shape.header):
-		return openAttlog(content, cfg)
+		return openAttlog(file, cfg)
 	case err != nil || !shape.coded:
 		return r, err
 	}
 	// The file can be read both by its header and as ATTLOG. Earlier releases read such a file as ATTLOG and refused only
 	// its header line, so a reading that gave other ids would duplicate the punches that they imported.
-	if plain, err := openAttlog(content, cfg); err == nil && slices.Equal(plain.keys(), r.keys()) {
-		return openAttlog(content, cfg)
+	if plain, err := openAttlog(file, cfg); err == nil && bytes.Equal(plain.digest(), r.digest()) {
+		return openAttlog(file, cfg)
 	}
 	return nil, errors.New("the file reads differently by its header than as ATTLOG; " +
 		"give --format=csv to go by the header, or --format=attlog if it was imported that way before")
 }
 
-func newTableReader(ctx context.Context, content []byte, cfg Config, opts table.Options) (*Reader, error) {
+func newTableReader(ctx context.Context, file *io.SectionReader, cfg Config, opts table.Options) (*Reader, error) {
 	cfg.Format = CSV
 	unnamed := needsTerminal(cfg)
 	checked := cfg
@@ -75,14 +82,14 @@ func newTableReader(ctx context.Context, content []byte, cfg Config, opts table.
 	if err := checked.Validate(); err != nil {
 		return nil, err
 	}
-	t, err := openTable(ctx, content, cfg.Zone == nil, opts)
+	t, err := openTable(ctx, file, cfg.Zone == nil, opts)
 	if err == nil && t.Has("user") && !t.userIsName {
 		err = unnamed
 	}
 	if err != nil {
 		return nil, err
 	}
-	return &Reader{cfg: cfg, table: t, seen: make(map[string]int)}, nil
+	return &Reader{cfg: cfg, table: t, seen: make(map[punch.ID]int32)}, nil
 }
 
 // needsTerminal returns an error if cfg lacks the source or the zone, both of which a file with a terminal's user numbers
@@ -95,7 +102,7 @@ func needsTerminal(cfg Config) error {
 		"give its serial number with --source, and the zone of its clock with --zone"}
 }
 
-func openAttlog(content []byte, cfg Config) (r *Reader, err error) {
+func openAttlog(file *io.SectionReader, cfg Config) (r *Reader, err error) {
 	if err := needsTerminal(cfg); err != nil {
 		return nil, err
 	}
@@ -103,16 +110,16 @@ func openAttlog(content []byte, cfg Config) (r *Reader, err error) {
 		cfg.Format = ATTLOG
 	}
 	if len(cfg.Columns) == 0 {
-		if shape := shapeOf(content); shape.found && !shape.more {
+		if shape := shapeOf(file); shape.found && !shape.more {
 			cfg.Columns = []string{"user", "time"}
-		} else if cfg.Columns, err = DetectColumns(bytes.NewReader(content)); err != nil {
+		} else if cfg.Columns, err = DetectColumns(fromStart(file)); err != nil {
 			return nil, err
 		}
 	}
 	if !slices.Contains(cfg.Columns, "state") {
 		cfg.NoState = noKeyState
 	}
-	if r, err = NewReader(bytes.NewReader(content), cfg); err == nil {
+	if r, err = NewReader(fromStart(file), cfg); err == nil {
 		r.exported = true
 	}
 	return r, err
@@ -127,8 +134,8 @@ type attlogShape struct {
 	header bool // a header comes before the first such line
 }
 
-func shapeOf(content []byte) (s attlogShape) {
-	for lines := spreadsheet.NewLines(bytes.NewReader(content)); !s.coded && lines.Number() <= MaxFileLines; {
+func shapeOf(file *io.SectionReader) (s attlogShape) {
+	for lines := spreadsheet.NewLines(fromStart(file)); !s.coded && lines.Number() <= MaxFileLines; {
 		text, err := lines.Next()
 		if err != nil && !errors.Is(err, spreadsheet.ErrLongLine) {
 			break
@@ -153,17 +160,18 @@ func shapeOf(content []byte) (s attlogShape) {
 	return s
 }
 
-// keys reads the rest of the file and returns the identities of its punches.
-func (r *Reader) keys() (keys []string) {
+// digest reads the rest of the file and returns a hash of the identities of its punches.
+func (r *Reader) digest() []byte {
+	hash := sha256.New()
 	for r.count <= MaxFileLines {
 		p, err := r.Next()
 		if err == nil {
-			keys = append(keys, fmt.Sprint(p.Employee, p.ID))
+			fmt.Fprintln(hash, p.Employee, p.ID)
 		} else if _, refused := errors.AsType[*Refusal](err); !refused {
 			break
 		}
 	}
-	return keys
+	return hash.Sum(nil)
 }
 
 // Config returns the configuration with the format and columns that were detected.

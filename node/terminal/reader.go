@@ -78,12 +78,12 @@ func (c *Config) Validate() error {
 }
 
 // Reader reads the punches of a file. To give identical lines different ids, it counts how often it has seen each event,
-// which takes about 100 bytes of memory for each line.
+// which takes about 40 bytes of memory for each line.
 type Reader struct {
 	cfg   Config
 	lines *spreadsheet.Lines // of an ATTLOG file
 	table *punchTable        // of a table
-	seen  map[string]int     // how many lines had each Event.text, taken with a Counter of 0
+	seen  map[punch.ID]int32 // how many lines had each event, by its id with a Counter of 0
 	count int
 	text  string
 	row   []Punch // the punches of the current timecard row that Next has not returned yet
@@ -106,9 +106,9 @@ func NewReader(file io.Reader, cfg Config) (*Reader, error) {
 		if err != nil {
 			return nil, fmt.Errorf("read the file: %w", err)
 		}
-		return newTableReader(context.Background(), content, cfg, table.Options{})
+		return Open(context.Background(), content, cfg, table.Options{})
 	}
-	return &Reader{cfg: cfg, lines: spreadsheet.NewLines(file), seen: make(map[string]int)}, nil
+	return &Reader{cfg: cfg, lines: spreadsheet.NewLines(file), seen: make(map[punch.ID]int32)}, nil
 }
 
 // Lines returns how many lines were read: all but empty ones and the header.
@@ -177,16 +177,17 @@ func (r *Reader) nextTable() (Punch, error) {
 		records, refused := r.table.records(&l)
 		report := r.table.Report()
 		if refused == nil && len(records) == 0 {
+			reason := "no punches"
+			if table.LeftOut(&l) {
+				reason = "its type or status means skip"
+			}
 			report.Rows--
-			report.Skipped = append(report.Skipped, table.Skipped{Line: l.Number, Reason: "no punches"})
+			report.Skipped = append(report.Skipped, table.Skipped{Line: l.Number, Reason: reason})
 			continue
 		}
 		r.count++
-		for i := 0; i < len(records) && refused == nil; i++ {
-			var p Punch
-			p, refused = r.punchOf(&records[i])
-			p.Line = l.Number
-			r.row = append(r.row, p)
+		if refused == nil {
+			r.row, refused = r.punchesOf(records, l.Number)
 		}
 		// The whole row is refused, because a shift without its break would look complete.
 		if refused != nil {
@@ -209,6 +210,10 @@ type record struct {
 	employee string // employee id, or ""
 	clock    clock
 	zone     *time.Location // nil for Config.Zone
+	label    string         // the abbreviation of a zone behind the time, or ""
+	placed   bool           // the time is made up, for a break of which only the length is known
+	job      string
+	site     string
 	state    string
 	kind     punch.Kind
 	note     string
@@ -231,16 +236,22 @@ func (r *Reader) punchOf(in *record) (Punch, error) {
 	// The counter advances before the time is resolved, even though that may fail in the repeated hour. Otherwise the id
 	// of an identical later line would depend on whether this one was refused.
 	if p.ID == (punch.ID{}) {
-		key := e.text()
-		e.Counter = r.seen[key]
-		r.seen[key]++
 		p.ID = e.ID()
+		e.Counter = int(r.seen[p.ID])
+		r.seen[p.ID]++
+		if e.Counter > 0 {
+			p.ID = e.ID()
+		}
 	}
-	p.At = in.clock.shown
-	if !in.clock.exact {
-		var err error
-		if p.At, err = instant(in.clock.shown, cmp.Or(in.zone, r.cfg.Zone), r.cfg.Repeated); err != nil {
-			return Punch{}, err
+	var err error
+	if p.At, err = r.instantOf(in); err != nil {
+		return Punch{}, err
+	}
+	// The job and the site are no part of the id, so a file that was imported without them is not recorded twice.
+	if p.Kind == punch.In || p.Kind == punch.Auto {
+		p.Job = in.job
+		if in.site != "" {
+			p.Source = table.SourceAt(p.Source, in.site)
 		}
 	}
 	if in.zone != nil {
@@ -248,4 +259,17 @@ func (r *Reader) punchOf(in *record) (Punch, error) {
 	}
 	whole := punch.Request{Company: r.cfg.Company, Employee: p.Employee, ID: p.ID, Kind: p.Kind, At: p.At, Source: p.Source, Note: p.Note}
 	return p, whole.Validate()
+}
+
+func (r *Reader) instantOf(in *record) (time.Time, error) {
+	zone := cmp.Or(in.zone, r.cfg.Zone)
+	switch {
+	case in.clock.exact:
+		return in.clock.shown, nil
+	case in.placed && r.cfg.Repeated == RepeatedRefuse:
+		return instant(in.clock.shown, zone, RepeatedFirst)
+	case in.label != "" && !in.placed:
+		return table.LabelledInstant(in.clock.shown, in.label, zone)
+	}
+	return instant(in.clock.shown, zone, r.cfg.Repeated)
 }

@@ -47,6 +47,9 @@ func (t *punchTable) checkID(in *record) error {
 
 // record reads a row with one punch.
 func (t *punchTable) record(row *table.Row) (in record, err error) {
+	if err := table.CheckWork(row); err != nil {
+		return in, err
+	}
 	if in, err = t.person(row); err != nil {
 		return in, err
 	}
@@ -59,15 +62,17 @@ func (t *punchTable) record(row *table.Row) (in record, err error) {
 			return in, fmt.Errorf("%w; add --map id= to leave the column out", err)
 		}
 	}
+	text, label := table.CutZoneLabel(row.Field("time"), t.card.DateOrder)
+	in.label = label
 	// A time with its own date wins, because the date beside it may be the work date of a night shift.
-	if in.clock, err = parseClock(row.Field("time")); err == nil {
-		return in, nil
+	if in.clock, err = parseClock(text); err == nil {
+		return t.locate(row, in)
 	}
-	joined := strings.TrimSpace(row.Field("date") + " " + row.Field("time"))
+	joined := strings.TrimSpace(row.Field("date") + " " + text)
 	if in.clock, err = parseClock(joined); err != nil {
 		return in, cellError(table.BadDate, "time", joined, "must be a date and a time of day, such as 2026-11-28 08:51")
 	}
-	return in, nil
+	return t.locate(row, in)
 }
 
 // readState sets the state and the kind of a row. A terminal's numeric or missing state gets the same id and note as in

@@ -6,6 +6,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"maps"
 	"regexp"
 	"slices"
@@ -58,7 +59,7 @@ type punchTable struct {
 	above  record // the person of the last row of a timecard
 }
 
-func openTable(ctx context.Context, content []byte, ownZones bool, opts table.Options) (*punchTable, error) {
+func openTable(ctx context.Context, file *io.SectionReader, ownZones bool, opts table.Options) (*punchTable, error) {
 	mapped := make(map[string]string)
 	// If the user has mapped one column that identifies people, the other id columns are not detected.
 	if opts.Map["employee"] != "" || opts.Map["user"] != "" || opts.Map["name"] != "" {
@@ -73,8 +74,32 @@ func openTable(ctx context.Context, content []byte, ownZones bool, opts table.Op
 	opts.MaxBytes = cmp.Or(opts.MaxBytes, MaxFileBytes)
 	opts.MaxRows = cmp.Or(opts.MaxRows, MaxFileLines)
 
-	content, encoding := alignHeader(content)
-	rows, err := table.Open(ctx, bytes.NewReader(content), punchSchema, opts)
+	file, encoding := alignHeader(file)
+	rows, err := openRows(ctx, file, opts)
+	if err != nil {
+		return nil, err
+	}
+	t := &punchTable{Reader: rows, people: opts.People, ownZones: ownZones}
+	if named := t.byNames(file, opts.Map); named != nil {
+		opts.Map = named
+		t.Reader = nil // its text can be collected during the second reading
+		if t.Reader, err = openRows(ctx, file, opts); err != nil {
+			return nil, err
+		}
+	}
+	if encoding != "" {
+		t.Report().Encoding = encoding
+	}
+	return t, t.examine(ctx, opts.DateOrder)
+}
+
+// openRows opens a table, and settles the doubts about it that need no question.
+func openRows(ctx context.Context, file *io.SectionReader, opts table.Options) (*table.Reader, error) {
+	rows, err := table.Open(ctx, fromStart(file), punchSchema, opts)
+	if settlesMonthFirst(file, err) {
+		opts.DateOrder = table.MDY
+		return table.Open(ctx, fromStart(file), punchSchema, opts)
+	}
 	if e, ok := errors.AsType[*table.Error](err); ok && e.Code == table.AmbiguousSheet {
 		// If several sheets fit, a sheet of single punches with ids wins over the daily summaries beside it. Releases
 		// that do not read timecards choose that sheet too.
@@ -85,36 +110,80 @@ func openTable(ctx context.Context, content []byte, ownZones bool, opts table.Op
 			}
 			return e
 		}
-		if only, failed := table.Open(ctx, bytes.NewReader(content), plain, opts); failed == nil {
-			rows = only
-			err = nil
+		if only, failed := table.Open(ctx, fromStart(file), plain, opts); failed == nil {
+			return only, nil
 		}
 	}
-	if err != nil {
-		return nil, err
-	}
-	if encoding != "" {
-		rows.Report().Encoding = encoding
-	}
+	return rows, err
+}
 
-	t := &punchTable{Reader: rows, people: opts.People, ownZones: ownZones}
+// examine decides what the columns hold, and refuses a table that could be misread.
+func (t *punchTable) examine(ctx context.Context, order table.DateOrder) error {
 	t.userIsName = !t.Has("time") && t.match("user").By == "name"
 	t.card = table.TimecardReader{LengthHeader: t.match("break_length").Header, Parse: func(text string) (time.Time, bool, error) {
 		c, err := parseClock(text)
 		return c.shown, c.exact, err
 	}}
+	t.card.DateOrder = cmp.Or(order, t.Report().DateOrder)
 	t.survey(ctx)
 
 	if err := ctx.Err(); err != nil {
-		return t, err
+		return err
 	}
 	if err := t.checkPerson(); err != nil {
-		return t, err
+		return err
 	}
 	if err := t.checkTime(); err != nil {
-		return t, err
+		return err
 	}
-	return t, t.CheckUnused(ctx, t.lacks()...)
+	if err := t.CheckUnused(ctx, t.lacks()...); err != nil {
+		return err
+	}
+	return t.sort(ctx)
+}
+
+// sort reads or asks about the columns that give a row's type, job or site.
+func (t *punchTable) sort(ctx context.Context) error {
+	company := new(table.TimecardCompany)
+	people, known := t.people.(*table.TimecardPeople)
+	if known && (len(t.Report().Ignored) > 0 || slices.ContainsFunc([]string{"entry_type", "job", "site"}, t.Has)) {
+		company = people.Company()
+	}
+	sorters := company.Sorters()
+	if !t.Has("out") {
+		// A list of punches may repeat the direction in a second column, which says nothing against a row.
+		rowType := &sorters[0]
+		know := rowType.Know
+		rowType.Know = func(value string) string {
+			if kindOfWord(value) != "" {
+				return rowType.Usual
+			}
+			return know(value)
+		}
+	}
+	t.Recall(company.Answers)
+	if err := t.Sort(ctx, sorters...); err != nil {
+		return err
+	}
+	for _, column := range []string{"job", "site"} {
+		if !slices.ContainsFunc(sorters, func(s table.Sorter) bool { return s.Column == column }) {
+			t.reportUnused(column)
+		}
+	}
+	if known {
+		people.Learned = t.Learned()
+	}
+	return nil
+}
+
+// reportUnused lists a column as ignored although its header was recognised.
+func (t *punchTable) reportUnused(column string) {
+	if !t.Has(column) {
+		return
+	}
+	report := t.Report()
+	report.Ignored = append(report.Ignored, t.match(column).Header)
+	report.Columns = slices.DeleteFunc(slices.Clone(report.Columns), func(m table.Match) bool { return m.Column == column })
 }
 
 // checkTime rejects a header that has the column time as well as in and out. Either could hold the punches, because time
@@ -137,17 +206,18 @@ var (
 // alignHeader removes the extra tabs that some terminals' GLG log files put into their header to align it on a screen.
 // The rows lack those tabs, so the columns would not match. If it changes the content, it also returns the original
 // encoding.
-func alignHeader(content []byte) (aligned []byte, encoding string) {
-	if head := content[:min(len(content), 256)]; !bytes.Contains(bytes.ReplaceAll(head, []byte{0}, nil), []byte("\t\t")) {
-		return content, ""
+func alignHeader(file *io.SectionReader) (aligned *io.SectionReader, encoding string) {
+	if head := headOf(file); !bytes.Contains(bytes.ReplaceAll(head[:min(len(head), 256)], []byte{0}, nil), []byte("\t\t")) {
+		return file, ""
 	}
-	text, encoding, _ := table.ReadText(bytes.NewReader(content), MaxFileBytes) // table.Open reports the same error
+	text, encoding, _ := table.ReadText(fromStart(file), MaxFileBytes) // table.Open reports the same error
 	tabs := func(line string) int { return strings.Count(strings.TrimSpace(line), "\t") }
 	m := paddedHeader.FindStringSubmatch(text)
 	if m == nil || tabs(m[1]) <= tabs(m[2]) {
-		return content, ""
+		return file, ""
 	}
-	return []byte(tabRun.ReplaceAllString(strings.TrimSpace(m[1]), "\t") + text[len(m[1]):]), encoding
+	text = tabRun.ReplaceAllString(strings.TrimSpace(m[1]), "\t") + text[len(m[1]):]
+	return io.NewSectionReader(strings.NewReader(text), 0, int64(len(text))), encoding
 }
 
 func (t *punchTable) match(column string) table.Match {
@@ -201,9 +271,7 @@ func (t *punchTable) survey(ctx context.Context) {
 		}
 	}
 	t.Rewind()
-	report := t.Report()
-	if t.Has("id") && !t.ids {
-		report.Columns = slices.DeleteFunc(slices.Clone(report.Columns), func(m table.Match) bool { return m == id })
-		report.Ignored = append(report.Ignored, id.Header)
+	if !t.ids {
+		t.reportUnused("id")
 	}
 }

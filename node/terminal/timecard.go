@@ -5,7 +5,9 @@ import (
 	"errors"
 	"slices"
 	"strings"
+	"time"
 
+	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/files/table"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/zone"
@@ -19,10 +21,19 @@ func (t *punchTable) records(row *table.Row) (list []record, err error) {
 		}
 		return nil, e
 	}
+	if table.LeftOut(row) {
+		t.card.Forget()
+		return nil, nil
+	}
 	if !t.Has("out") {
 		in, err := t.record(row)
 		return []record{in}, err
 	}
+	return t.shiftRecords(row)
+}
+
+// shiftRecords reads a row of a timecard. The whole shift is in the zone of the date on which it begins.
+func (t *punchTable) shiftRecords(row *table.Row) (list []record, err error) {
 	stamps, continued, err := t.card.Read(row)
 	if err != nil || len(stamps) == 0 {
 		return nil, err
@@ -31,22 +42,68 @@ func (t *punchTable) records(row *table.Row) (list []record, err error) {
 	if !continued || nameIn(row)+row.Field("payroll_id") != "" {
 		if in, err = t.person(row); err != nil {
 			return nil, err
-		} else if continued && in != t.above {
+		} else if continued && !in.samePerson(&t.above) {
 			return nil, cellError(table.BadShift, "break_start", row.Field("break_start"), "belongs to no shift")
 		}
 	}
-	if err := t.card.CheckDate(row); err != nil && !continued && in == t.above {
+	if err := t.card.CheckDate(row); err != nil && !continued && in.samePerson(&t.above) {
 		return nil, err
 	}
-	t.above = in
+	if !continued {
+		in.clock = clock{stamps[0].Shown, stamps[0].Exact}
+		if t.above, err = t.locate(row, in); err != nil {
+			return nil, err
+		}
+	}
+	in = t.above
 	rowNote := row.Field("note")
 	for _, s := range stamps {
 		in.clock = clock{s.Shown, s.Exact}
+		in.label = s.Label
+		in.placed = s.Placed()
 		in.note = cmp.Or(s.Note, rowNote)
 		in.setKind(s.Kind)
 		list = append(list, in)
 	}
 	return list, nil
+}
+
+func (in *record) samePerson(other *record) bool {
+	return in.employee == other.employee && in.user == other.user
+}
+
+// punchesOf returns the punches of a row.
+func (r *Reader) punchesOf(records []record, line int) ([]Punch, error) {
+	punches := make([]Punch, len(records))
+	for i := range records {
+		var err error
+		if punches[i], err = r.punchOf(&records[i]); err != nil {
+			return nil, err
+		}
+		punches[i].Line = line
+	}
+	i := slices.IndexFunc(records, func(in record) bool { return in.placed })
+	if i < 1 || i+2 >= len(records) {
+		return punches, nil
+	}
+
+	// A break was placed by the wall clock, from which the ids derive. If a clock change or another zone has altered its
+	// length or moved it out of the shift, it is placed again by elapsed time.
+	length := records[i+1].clock.shown.Sub(records[i].clock.shown)
+	in := punches[i-1].At
+	start := &punches[i].At
+	end := &punches[i+1].At
+	out := punches[i+2].At
+	if end.Sub(*start) == length && !start.Before(in) && !end.After(out) && records[i].label == "" {
+		return punches, nil
+	}
+	rest := out.Sub(in) - length
+	if rest <= 0 {
+		return nil, cellError(table.BadShift, "break_length", length.String(), "must be shorter than the shift")
+	}
+	*start = in.Add((rest / 2).Truncate(time.Minute))
+	*end = start.Add(length)
+	return punches, nil
 }
 
 func nameIn(row *table.Row) string {
@@ -56,7 +113,7 @@ func nameIn(row *table.Row) string {
 	return cmp.Or(employee, user, name)
 }
 
-// person reads who punched, and in which zone.
+// person reads who punched.
 func (t *punchTable) person(row *table.Row) (in record, err error) {
 	in.employee = row.Field("employee")
 	in.user = row.Field("user")
@@ -75,11 +132,19 @@ func (t *punchTable) person(row *table.Row) (in record, err error) {
 	default:
 		in.employee, err = t.find(name, "")
 	}
-	if err != nil {
-		return in, err
-	}
+	return in, err
+}
+
+// locate adds the job, the site and the zone to a record that has its person and its time.
+func (t *punchTable) locate(row *table.Row, in record) (_ record, err error) {
+	in.job = row.Means(table.TimecardJob)
+	in.site = row.Means(table.TimecardSite)
 	name := row.Field("zone")
-	if name == "" && t.ownZones {
+	switch dated, ok := t.people.(*table.TimecardPeople); {
+	case name != "" || !t.ownZones:
+	case ok:
+		name = dated.ZoneOn(in.employee, in.site, attendance.DateOf(in.clock.shown))
+	default:
 		name = t.people.Zone(in.employee)
 	}
 	if name != "" {

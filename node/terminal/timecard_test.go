@@ -6,18 +6,39 @@ import (
 	"io"
 	"strings"
 	"testing"
+	"time"
 
+	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/files/table"
 )
 
 // readCard outlines a file's punches in UTC, and its faults as code(column).
 func readCard(t *testing.T, text string) string {
 	t.Helper()
-	people := &table.TimecardPeople{Load: func() ([]table.RosterName, string, error) {
-		return []table.RosterName{{ID: "a", Name: "Ana Peña"}, {ID: "m", Name: "Max", Zone: "Asia/Tokyo"}, {ID: "7", Name: "Kim"}, {ID: "k2", Name: "Kim"}}, "UTC", nil
-	}}
+	moved := attendance.DateOf(time.Date(2026, 12, 8, 0, 0, 0, 0, time.UTC))
+	people := &table.TimecardPeople{
+		Load: func() ([]table.RosterName, error) {
+			return []table.RosterName{
+				{ID: "a", Name: "Ana Peña"}, {ID: "m", Name: "Max", Zone: "Asia/Tokyo"}, {ID: "7", Name: "Kim"}, {ID: "k2", Name: "Kim"},
+				{ID: "c", Name: "Cy Lee", Postings: []attendance.Posting{{Site: "loop"}, {From: moved, Site: "pier"}}},
+			}, nil
+		},
+		LoadCompany: func() (table.TimecardCompany, error) {
+			workplace := &attendance.Workplace{
+				Sites: []attendance.Site{{ID: "loop", Name: "The Loop", Zone: "America/Chicago"}, {ID: "pier", Name: "Old Pier", PayCode: "20"}},
+				Jobs:  []attendance.Job{{ID: "cook", Name: "Line Cook", PayCode: "K1"}, {ID: "host", Name: "Host"}},
+			}
+			return table.TimecardCompany{
+				Settings: []attendance.Settings{{Zone: "UTC", Workplace: workplace}, {EffectiveFrom: moved + 20, Zone: "Europe/Berlin", Workplace: workplace}},
+				Answers:  []table.Answer{{Topic: table.TimecardType, Header: "Code", Value: "X9", Meaning: "skip"}},
+			}, nil
+		},
+	}
 	code := func(err error) string {
 		if e, ok := errors.AsType[*table.Error](err); ok {
+			if len(e.Questions) > 0 {
+				return "asks " + e.Questions[0].Topic
+			}
 			return fmt.Sprintf("%s(%s)", e.Code, e.Column)
 		}
 		return err.Error()
@@ -31,7 +52,8 @@ func readCard(t *testing.T, text string) string {
 		if err != nil {
 			parts = append(parts, code(err))
 		} else {
-			parts = append(parts, fmt.Sprint(p.Employee, " ", p.Kind, p.At.UTC().Format(" 2/15:04")))
+			post := p.Job + strings.TrimPrefix(p.Source, table.TimecardSource)
+			parts = append(parts, strings.TrimSpace(fmt.Sprint(p.Employee, " ", p.Kind, p.At.UTC().Format(" 2/15:04 "), post)))
 		}
 	}
 	return strings.Join(parts, ", ")
@@ -69,7 +91,24 @@ var timecards = []struct{ name, file, want string }{
 	{"unpaid hours", card + ",Unpaid,Total" + cardDay + "8:00,17:00,1,8", "unused_column(break_length)"},
 	{"rows that are no work", card + ",Type" + cardDay + "8:00,16:00,Work" + cardDay + "12:00,13:00,Unpaid break" + cardDay + "17:00,19:00,Vacation",
 		dayShift + ", bad_shift(entry_type), bad_shift(entry_type)"},
-	{"unknown type", card + ",What" + cardDay + "8:00,16:00,Bar" + cardDay + "17:00,19:00,PTO", "unused_column(entry_type)"},
+	{"unknown type", card + ",What" + cardDay + "8:00,16:00,Bar" + cardDay + "17:00,19:00,PTO", "asks timecard_type"},
+	{"time off in other words", card + ",Earning" + cardDay + "8:00,16:00,Regular" + cardDay + "17:00,19:00,Sick Pay", dayShift + ", bad_shift(entry_type)"},
+	{"a code that could be either", card + ",Pay Code" + cardDay + "8:00,16:00,Regular" + cardDay + "17:00,19:00,Holiday", "asks timecard_type"},
+	{"a remembered code", card + ",Code" + cardDay + "8:00,16:00,Regular" + cardDay + "17:00,19:00,X9", dayShift},
+	{"a deleted row", card + ",Deleted" + cardDay + "8:00,16:00,no" + cardDay + "17:00,19:00,yes", dayShift},
+	{"a list with validity and jobs", "employee,time,kind,Valid,Role\na,2026-12-07 08:00,in,yes,Host\na,2026-12-07 09:00,out,no,Host", "a in 7/08:00 host"},
+	{"jobs and sites", card + ",Job Title,Location" + cardDay + "8:00,9:00,line cook,20\nm,2026-12-07,8:00,9:00,K1,The Loop",
+		"a in 7/08:00 cook.at.pier, a out 7/09:00, m in 7/14:00 cook.at.loop, m out 7/15:00"},
+	{"an unknown site", card + ",Store" + cardDay + "8:00,9:00,pier" + cardDay + "10:00,11:00,Uptown", "asks site"},
+	{"zones by date", card + "\nc,2026-12-07,8:00,\nc,2026-12-08,8:00,\nc,2026-12-28,8:00,", "c in 7/14:00, c in 8/08:00, c in 28/07:00"},
+	{"a break when clocks go back", card + ",Break\nc,2026-10-31,22:00,6:00,30", "c in 1/03:00, c break_start 1/07:15, c break_end 1/07:45, c out 1/12:00"},
+	{"a break when clocks go forward", card + ",Break\nc,2026-03-07,23:00,7:00,30", "c in 8/05:00, c break_start 8/08:15, c break_end 8/08:45, c out 8/12:00"},
+	{"no length", card + ",Break\na,,2026-12-07 08:00,2026-12-07 08:00," + cardDay + "8:00,16:00,n/a", dayShift},
+	{"Toast", "Employee Id,Employee,Job Code,Job Title,In Date,Out Date,Auto Clock-out,Total Hours,Unpaid Break Time,Paid Break Time\n" +
+		"9001,\"Peña, Ana\",17,Host,12/7/26 8:00 AM,12/7/26 4:00 PM,No,8.00,2.50,0.25", "a in 7/08:00 host, a break_start 7/10:45, a break_end 7/13:15, a out 7/16:00"},
+	{"Square", "Employee number,First name,Last name,Clockin date,Clockin time,Clockout date,Clockout time\n" +
+		",Cy,Lee,11/1/26,1:30:00 AM CDT,11/1/26,1:15:00 AM CST\n,Cy,Lee,11/2/26,8:00:00 AM EST,,\n,Cy,Lee,7/2/26,8:00:00 AM CST,,",
+		"c in 1/06:30, c out 1/07:15, c in 2/13:00, bad_shift(zone)"},
 	{"a night under one date", card + cardDay + "22:00,1:00" + cardDay + "1:30,6:00", "a in 7/22:00, a out 8/01:00, bad_shift(in)"},
 	{"newest first", card + cardDay + "17:00,18:00" + cardDay + "8:00,16:00", "a in 7/17:00, a out 7/18:00, " + dayShift},
 	{"time and pair", card + ",Time" + cardDay + "8:00,16:00,8:00", "ambiguous_column(time)"},

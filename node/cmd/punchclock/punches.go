@@ -60,7 +60,10 @@ func (c *importPunchesCommand) Run(ctx context.Context, out io.Writer) error {
 	}
 	defer sender.Close()
 
-	people := &table.TimecardPeople{Load: func() ([]table.RosterName, string, error) { return readPeople(ctx, sender) }}
+	people := &table.TimecardPeople{
+		Load:        func() ([]table.RosterName, error) { return readPeople(ctx, sender) },
+		LoadCompany: func() (table.TimecardCompany, error) { return readTimecardCompany(ctx, sender) },
+	}
 	file, err := c.read(ctx, people)
 	// A file with employee ids can be imported without the roster if --zone is given. In that case a failure to read the
 	// roster refuses only the lines that hold names.
@@ -193,7 +196,7 @@ func (in *punchImport) reporting(ctx context.Context, batch []terminal.Punch, la
 func (in *punchImport) send(ctx context.Context, batch []terminal.Punch) *terminal.Refusal {
 	requests := make([]client.Request, len(batch))
 	for i, p := range batch {
-		requests[i] = client.Request{ID: p.ID, Employee: p.Employee, Kind: p.Kind, At: p.At, Source: p.Source, Note: p.Note}
+		requests[i] = client.Request{ID: p.ID, Employee: p.Employee, Kind: p.Kind, At: p.At, Source: p.Source, Note: p.Note, Job: p.Job}
 	}
 	for len(requests) > 0 {
 		outcomes, err := in.sender.PunchBatch(ctx, requests)

@@ -2,6 +2,7 @@ package main
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"net/http"
 	"net/url"
@@ -11,51 +12,86 @@ import (
 	"github.com/punchclock/punchclock/node/client"
 	"github.com/punchclock/punchclock/node/internal/files/table"
 	"github.com/punchclock/punchclock/node/internal/files/undo"
-	"github.com/punchclock/punchclock/node/internal/people"
 	"github.com/punchclock/punchclock/node/internal/people/employment"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/terminal"
 )
 
-// readPeople returns the whole roster and the company's zone. It refuses a token that sees only one team, because a name
-// that is unique in the team may not be unique in the company.
-func readPeople(ctx context.Context, api *client.Client) (everyone []table.RosterName, companyZone string, err error) {
-	if err := undo.CheckReach(ctx, api); err != nil {
-		return nil, "", err
-	}
-	var company struct {
-		Zone      string                `json:"zone"`
-		Today     attendance.Date       `json:"today"`
-		Workplace *attendance.Workplace `json:"workplace"`
-	}
-	if err := api.Call(ctx, http.MethodGet, "/v1/company?fresh=1", nil, &company); err != nil {
-		return nil, "", err
-	}
-	for query := (url.Values{"fresh": {"1"}, "limit": {"500"}}); len(everyone) <= table.MaxTimecardPeople; {
+// readEntries returns the roster's entries of one kind. It stops once it has more than a file can be read with.
+func readEntries[T any](ctx context.Context, api *client.Client, kind string) (entries []T, err error) {
+	for query := (url.Values{"fresh": {"1"}, "limit": {"500"}}); len(entries) <= table.MaxTimecardPeople; {
 		var page struct {
-			Entries []struct {
-				table.RosterName
-				Postings string `json:"postings"`
-			} `json:"entries"`
-			Next string `json:"next"`
+			Entries []T    `json:"entries"`
+			Next    string `json:"next"`
 		}
-		if err := api.Call(ctx, http.MethodGet, "/v1/roster/employees?"+query.Encode(), nil, &page); err != nil {
-			return nil, "", err
+		if err := api.Call(ctx, http.MethodGet, "/v1/roster/"+kind+"?"+query.Encode(), nil, &page); err != nil {
+			return nil, err
 		}
-		for _, e := range page.Entries {
-			postings, err := employment.ParsePostings(e.Postings)
-			if err != nil {
-				return nil, "", err
-			}
-			e.Zone = people.ZoneOn(e.Zone, postings, company.Workplace, company.Today)
-			everyone = append(everyone, e.RosterName)
-		}
+		entries = append(entries, page.Entries...)
 		if page.Next == "" || len(page.Entries) == 0 {
 			break
 		}
 		query.Set("cursor", page.Next)
 	}
-	return everyone, company.Zone, nil
+	return entries, nil
+}
+
+// readPeople returns the whole roster. It refuses a token that sees only one team, because a name that is unique in the
+// team may not be unique in the company.
+func readPeople(ctx context.Context, api *client.Client) (everyone []table.RosterName, err error) {
+	if err := undo.CheckReach(ctx, api); err != nil {
+		return nil, err
+	}
+	type entry struct {
+		table.RosterName
+		PostingsText string `json:"postings"`
+	}
+	entries, err := readEntries[entry](ctx, api, "employees")
+	if err != nil {
+		return nil, err
+	}
+	for _, e := range entries {
+		if e.Postings, err = employment.ParsePostings(e.PostingsText); err != nil {
+			return nil, err
+		}
+		everyone = append(everyone, e.RosterName)
+	}
+	return everyone, nil
+}
+
+// readTimecardCompany returns the company's zones, sites and jobs by date, and its answers about earlier files.
+func readTimecardCompany(ctx context.Context, api *client.Client) (company table.TimecardCompany, err error) {
+	if err := undo.CheckReach(ctx, api); err != nil {
+		return company, err
+	}
+	type version struct {
+		From      attendance.Date       `json:"effective_from"`
+		Zone      string                `json:"zone"`
+		Workplace *attendance.Workplace `json:"workplace"`
+	}
+	versions, err := readEntries[version](ctx, api, "settings")
+	if err == nil && len(versions) == 0 {
+		// A company that has never changed its settings has only the zone with which it was created.
+		versions = make([]version, 1)
+		err = api.Call(ctx, http.MethodGet, "/v1/company?fresh=1", nil, &versions[0])
+	}
+	if err != nil {
+		return company, err
+	}
+	for _, v := range versions {
+		company.Settings = append(company.Settings, attendance.Settings{EffectiveFrom: v.From, Zone: v.Zone, Workplace: v.Workplace})
+	}
+	var remembered importAnswers
+	err = api.Call(ctx, http.MethodGet, "/v1/import-answers", nil, &remembered)
+	if e, ok := errors.AsType[*client.Error](err); ok && e.Code == punch.NotFound {
+		return company, nil // nodes of release 0.4 remember no answers
+	}
+	company.Answers = remembered.Answers
+	return company, err
+}
+
+type importAnswers struct {
+	Answers []table.Answer `json:"answers"`
 }
 
 func (f *punchFile) has(column string) bool {

@@ -7,10 +7,11 @@ paths:
       description: |
         Stores nothing: send each `punch` to `POST /v1/punches/batch`. Files and ids are those of `punchclock punches import`.
         For operators and managers of the whole company. A file may be as large as one of the roster, with 20,000 punches.
-        `map`, `ignore`, `sheet` and `date_order` are as in `POST /v1/roster/{kind}`.
+        `map`, `ignore`, `means`, `sheet` and `date_order` are as in `POST /v1/roster/{kind}`.
       parameters:
         - {name: map, in: query, schema: {type: array, items: {type: string}}}
         - {name: ignore, in: query, schema: {type: array, items: {type: string}}}
+        - {name: means, in: query, schema: {type: array, items: {type: string}}}
         - {name: sheet, in: query, schema: {type: string}}
         - {name: date_order, in: query, schema: {type: string, enum: [dmy, mdy, ymd]}}
         - name: source
@@ -19,7 +20,7 @@ paths:
           schema: {type: string}
         - name: zone
           in: query
-          description: Of times without an offset. The default is the file's column of zones, or else each employee's zone.
+          description: Of times without an offset. The default is the file's column of zones, or else the zone of the row's site or employee on its date.
           schema: {type: string}
         - name: repeated_hour
           in: query

@@ -53,6 +53,7 @@ func series(name string, when func(has func(string) bool) bool, usual, vague str
 }
 
 func undirected(has func(string) bool) bool { return !has("kind") }
+func timed(has func(string) bool) bool      { return has("time") || has("in") }
 func paired(has func(string) bool) bool     { return has("out") }
 func needsIn(has func(string) bool) bool    { return has("out") || !has("time") }
 func anonymous(has func(string) bool) bool  { return !has("employee") && !has("user") }
@@ -62,16 +63,16 @@ func nameless(has func(string) bool) bool   { return anonymous(has) && !has("nam
 // those columns are not enough to read the file.
 var TimecardColumns = slices.Concat(
 	series("out", undirected, "Out, Time Out, Out Time, Clock Out, Clock Out Time, Clocked Out, Clock Off, Check Out, Check Out Time, Punch Out, Out Punch, "+
-		"Salida, Hora de salida, Hora salida, Gehen, Geht, Arbeitsende", "End, End Time, Stop, Stop Time, Finish, To, Fin, Hora de fin, Ende, Endzeit, Bis"),
+		"Salida, Hora de salida, Hora salida, Gehen, Geht, Arbeitsende", "End, End Time, Stop, Stop Time, Finish, To, Fin, Hora de fin, Ende, Endzeit, Bis, Out Date"),
 	series("in", needsIn, "In, Time In, In Time, Clock In, Clock In Time, Clocked In, Clock On, Check In, Check In Time, Punch In, In Punch, "+
-		"Entrada, Hora de entrada, Hora entrada, Kommen, Kommt, Arbeitsbeginn", "Start, Start Time, From, Inicio, Hora de inicio, Beginn, Startzeit, Von"),
+		"Entrada, Hora de entrada, Hora entrada, Kommen, Kommt, Arbeitsbeginn", "Start, Start Time, From, Inicio, Hora de inicio, Beginn, Startzeit, Von, In Date"),
 	series("break_start", paired, "Break Start, Break Start Time, Lunch Start, Meal Start, Inicio de descanso, Pausenbeginn", "Lunch Out, Break Out, Pause von"),
 	series("break_end", paired, "Break End, Break End Time, Lunch End, Meal End, Fin de descanso, Pausenende", "Lunch In, Break In, Pause bis"),
 	[]Column{
-		{Name: "in_date", When: paired, Type: Date, Words: list("Clock In Date, Date In, Start Date, Fecha de entrada, Fecha de inicio, Startdatum"),
+		{Name: "in_date", When: paired, Type: Date, Words: list("Clock In Date, In Date, Date In, Start Date, Fecha de entrada, Fecha de inicio, Startdatum"),
 			Fallback: list("Work Date, Shift Date")},
-		{Name: "out_date", When: paired, Type: Date, Words: list("Clock Out Date, Date Out, End Date, Stop Date, Fecha de salida, Fecha de fin, Enddatum")},
-		{Name: "break_length", When: paired, Words: list("Meal Break, Total Meal Break, Unpaid Break, Unpaid Breaks"),
+		{Name: "out_date", When: paired, Type: Date, Words: list("Clock Out Date, Out Date, Date Out, End Date, Stop Date, Fecha de salida, Fecha de fin, Enddatum")},
+		{Name: "break_length", When: paired, Words: list("Meal Break, Total Meal Break, Unpaid Break, Unpaid Breaks, Unpaid Break Time"),
 			Fallback: list("Break, Breaks, Break Duration, Break Minutes, Break (min), Break Hours, Lunch, Descanso, Pausa, Pause, Pause (min)")},
 		{Name: "break_type", When: paired},
 		{Name: "entry_type", When: paired, FreeText: true, Words: list("Pay Code"), Fallback: list("Type, Art, Tipo")},
@@ -81,6 +82,8 @@ var TimecardColumns = slices.Concat(
 		{Name: "last_name", When: nameless, Words: list("Employee Last Name, Surname, Apellidos, Nachname")},
 		{Name: "payroll_id", When: anonymous, Type: ID, Words: list("Employee Export Code, Position ID"), Fallback: list("File Number")},
 		{Name: "zone", Words: list("Time Zone, Zona horaria, Zeitzone")},
+		{Name: "job", When: timed, FreeText: true, Repeats: true},
+		{Name: "site", When: timed, FreeText: true, Repeats: true},
 	},
 )
 
@@ -94,10 +97,6 @@ var (
 	inWords    = list("in, start, back, return, arriv, komm, von, entrada")
 	outWords   = list("out, end, stop, finish, left, leav, exit, depart, geh, bis, salida, fin")
 )
-
-// notWork recognises rows that have an in and an out, but are time off or a break.
-var notWork = OneOf(list("break, unpaid break, meal break, lunch break, unpaid, vacation, leave, annual leave, unpaid leave, sick, " +
-	"sick leave, pto, time off, pause, urlaub, krank, descanso, vacaciones, baja")...)
 
 // TimecardLacks describes, for CheckUnused, the columns that a file without a column for the kind of punch may have under
 // unknown headers.
@@ -124,8 +123,7 @@ func TimecardLacks(has func(string) bool) []Lack {
 	for _, name := range []string{"break_start", "break_end"} {
 		lacks = append(lacks, times(name, breakWords, amounts, list("length, paid")))
 	}
-	return append(lacks, Lack{Column: "entry_type", What: "types of entries", Except: breakWords,
-		Fits: func(s string) bool { return s != "" && s[0] > '9' }, Usual: func(s string) bool { return !notWork(s) }})
+	return lacks
 }
 
 // TimecardMissing returns the missing half of a pair of columns, such as out if the header has only in, or "".

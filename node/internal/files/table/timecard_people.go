@@ -3,6 +3,7 @@ package table
 import (
 	"cmp"
 
+	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/people/names"
 	"github.com/punchclock/punchclock/node/punch"
 )
@@ -14,18 +15,41 @@ const MaxTimecardPeople = 250_000
 type RosterName struct {
 	ID   string `json:"employee"`
 	Name string `json:"name"`
-	Zone string `json:"zone"`
+	Zone string `json:"zone"` // the person's own, if any
+
+	Postings []attendance.Posting `json:"-"`
+}
+
+// TimecardCompany is what a file of punches may need to know about its company.
+type TimecardCompany struct {
+	Settings []attendance.Settings // in the order of their dates
+	Answers  []Answer
+}
+
+// On returns the settings in force on a date, which are empty if the company is unknown.
+func (c *TimecardCompany) On(date attendance.Date) *attendance.Settings {
+	for i := len(c.Settings) - 1; i >= 0; i-- {
+		if i == 0 || c.Settings[i].EffectiveFrom <= date {
+			return &c.Settings[i]
+		}
+	}
+	return new(attendance.Settings)
 }
 
 // TimecardPeople implements People. It reads the roster on first use, because importing a terminal's file with a given
 // zone needs neither the roster nor the right to read it.
 type TimecardPeople struct {
-	Load func() (list []RosterName, companyZone string, err error)
-	Err  error // the error of Load; if it is set, nothing that was read from the file may be used
+	Load        func() ([]RosterName, error)
+	LoadCompany func() (TimecardCompany, error)
+	Err         error // the error of Load; if it is set, nothing that was read from the file may be used
+	CompanyErr  error // the error of LoadCompany
 
-	zone  string
-	byID  map[string]RosterName
-	index names.Index
+	// Learned is set when a file is opened, to the answers that the company does not remember yet.
+	Learned []Answer
+
+	company *TimecardCompany
+	byID    map[string]RosterName
+	index   names.Index
 }
 
 func (p *TimecardPeople) load() {
@@ -33,7 +57,7 @@ func (p *TimecardPeople) load() {
 		return
 	}
 	var list []RosterName
-	if list, p.zone, p.Err = p.Load(); len(list) > MaxTimecardPeople {
+	if list, p.Err = p.Load(); len(list) > MaxTimecardPeople {
 		list = nil
 		p.Err = punch.Errorf(punch.TooLarge, "the roster has more than %d people; use ids, and name a zone", MaxTimecardPeople)
 	}
@@ -57,10 +81,30 @@ func (p *TimecardPeople) Find(idOrName string) (string, error) {
 	return id, nil
 }
 
-// Zone returns a person's zone, which is the company's unless the roster gives another.
-func (p *TimecardPeople) Zone(id string) string {
+// Company returns the company, which is empty if CompanyErr is set.
+func (p *TimecardPeople) Company() *TimecardCompany {
+	if p.company == nil {
+		p.company = new(TimecardCompany)
+		*p.company, p.CompanyErr = p.LoadCompany()
+	}
+	return p.company
+}
+
+// Zone implements People with the zone that a person has after all known changes.
+func (p *TimecardPeople) Zone(id string) string { return p.ZoneOn(id, "", attendance.MaxDate) }
+
+// ZoneOn returns the zone in which a person works on a date. An empty site is the one to which she is posted then. As in
+// the fold, a zone of her own applies unless she visits another site.
+func (p *TimecardPeople) ZoneOn(id, site string, date attendance.Date) string {
 	p.load()
-	return cmp.Or(p.byID[id].Zone, p.zone, "UTC") // the zone is unknown only if Err is set
+	person := p.byID[id]
+	usual := attendance.PostingOn(person.Postings, date).Site
+	site = cmp.Or(site, usual)
+	if person.Zone != "" && site == usual {
+		return person.Zone
+	}
+	local := p.Company().On(date).At(site)
+	return cmp.Or(local.Zone, "UTC") // the zone is unknown only if CompanyErr is set
 }
 
 // Name returns a person's name, or "" if the roster was not needed or lacks the id.

@@ -25,7 +25,20 @@ type TimecardStamp struct {
 	Kind  punch.Kind
 	Shown time.Time // the wall-clock time in the file, held as UTC whatever the real zone is
 	Exact bool      // the cell has an offset, and Shown is the instant
+	Label string    // the abbreviation of a zone behind the time, if any
 	Note  string
+}
+
+// Placed reports whether the stamp belongs to a break of which the file gives only the length.
+func (s TimecardStamp) Placed() bool { return s.Note == placedNote }
+
+// since returns the time from an earlier stamp to s, as far as the cells show it.
+func (s TimecardStamp) since(earlier TimecardStamp) time.Duration {
+	shown := s.Shown.Sub(earlier.Shown)
+	if s.Label == "" || earlier.Label == "" {
+		return shown
+	}
+	return shown - labelOffset(s.Label) + labelOffset(earlier.Label)
 }
 
 // TimecardReader reads the rows of one file in their order.
@@ -33,17 +46,21 @@ type TimecardReader struct {
 	Parse func(text string) (shown time.Time, exact bool, err error) // reads a date with a time
 	// LengthHeader is the header of the column break_length, which may name the unit.
 	LengthHeader string
+	DateOrder    DateOrder // of the file, if it is known
 
 	shift  []TimecardStamp // the ins and outs of the last row that had any; further breaks may follow in later rows
 	before []TimecardStamp // the previous value of shift
 }
 
-// field returns a column's value, or "" if it has only the dashes with which reports fill empty cells.
+var isPlaceholder = OneOf(list("n/a, none, null, nil, no, no break, k. A., keine, n/d, ninguno")...)
+
+// field returns a column's value, or "" if it has only the dashes or words with which reports fill empty cells.
 func field(row *Row, column string) string {
-	if text := row.Field(column); strings.Trim(text, "-–: ") != "" {
-		return text
+	text := row.Field(column)
+	if strings.Trim(text, "-–—: ") == "" || text[0] > '9' && isPlaceholder(text) {
+		return ""
 	}
-	return ""
+	return text
 }
 
 func fault(code Code, column, value, reason string) error {
@@ -62,8 +79,12 @@ func (r *TimecardReader) Read(row *Row) (stamps []TimecardStamp, continued bool,
 		return nil, false, err
 	}
 	if continued = len(shift) == 0; !continued {
-		if kind := row.Field("entry_type"); kind != "" && notWork(kind) {
-			return nil, false, fault(BadShift, "entry_type", kind, "is not work; enter it as an absence, or as a break in the row of its shift")
+		if err := CheckWork(row); err != nil {
+			return nil, false, err
+		}
+		if shift = withoutEmptyPairs(shift); len(shift) == 0 {
+			r.Forget()
+			return nil, false, nil
 		}
 		r.before = r.shift
 		r.shift = shift
@@ -77,8 +98,22 @@ func (r *TimecardReader) Read(row *Row) (stamps []TimecardStamp, continued bool,
 		breaks, err = r.placeBreak(field(row, "break_length"))
 	}
 	stamps = slices.Concat(shift, breaks)
-	slices.SortStableFunc(stamps, func(a, b TimecardStamp) int { return a.Shown.Compare(b.Shown) })
+	slices.SortStableFunc(stamps, func(a, b TimecardStamp) int { return cmp.Compare(a.since(b), 0) })
 	return stamps, continued, err
+}
+
+// withoutEmptyPairs drops each in that is followed by an out at the same time, as when someone has picked the wrong job
+// and starts again. Punches of one instant have no order, so that out could end the next shift instead.
+func withoutEmptyPairs(stamps []TimecardStamp) (kept []TimecardStamp) {
+	for _, s := range stamps {
+		last := len(kept) - 1
+		if last >= 0 && kept[last].Kind == punch.In && s.Kind == punch.Out && s.since(kept[last]) == 0 {
+			kept = kept[:last]
+		} else {
+			kept = append(kept, s)
+		}
+	}
+	return kept
 }
 
 // CheckDate checks a row that is for the same person as the row before it. It refuses an in that would continue the
@@ -134,7 +169,8 @@ func (r *TimecardReader) pairs(row *Row) (stamps []TimecardStamp, err error) {
 // stamp reads the time in a column, which comes after the times in before. If no date is given, it is the next moment
 // after them at which a clock shows that time.
 func (r *TimecardReader) stamp(row *Row, column, date string, before []TimecardStamp) (s TimecardStamp, err error) {
-	text := row.Field(column)
+	text, label := CutZoneLabel(row.Field(column), r.DateOrder)
+	s.Label = label
 	inferred := false
 	var last TimecardStamp
 	if len(before) > 0 {
@@ -156,9 +192,9 @@ func (r *TimecardReader) stamp(row *Row, column, date string, before []TimecardS
 		return s, fault(BadDate, column, strings.TrimSpace(date+" "+text), "must be a date and a time of day, such as 2026-11-28 08:51")
 	case len(before) > 0 && s.Exact != last.Exact:
 		return s, fault(BadShift, column, text, "must have an offset if, and only if, the other times of the row have one")
-	case inferred && strings.HasPrefix(column, "out") && s.Shown.Equal(last.Shown):
+	case inferred && strings.HasPrefix(column, "out") && s.since(last) == 0:
 		return s, fault(BadShift, column, text, "could end a shift of 0 or of 24 hours; add its date")
-	case !s.Shown.Before(last.Shown):
+	case s.since(last) >= 0:
 		return s, nil
 	}
 	if s.Shown = s.Shown.AddDate(0, 0, 1); !inferred || s.Shown.Sub(last.Shown) > longestNight {
@@ -187,7 +223,7 @@ func (r *TimecardReader) breaks(row *Row) (stamps []TimecardStamp, err error) {
 			s, err := r.stamp(row, column, "", before)
 			if err != nil {
 				return nil, err
-			} else if last.Kind == punch.Out && s.Shown.After(last.Shown) {
+			} else if last.Kind == punch.Out && s.since(last) > 0 {
 				return nil, fault(BadShift, column, row.Field(column), "lies outside the shift")
 			}
 			s.Kind = kind
@@ -210,11 +246,11 @@ func (r *TimecardReader) placeBreak(text string) ([]TimecardStamp, error) {
 		if (s.Kind == punch.In) != (i%2 == 0) || len(r.shift)%2 == 1 {
 			return nil, nil // the day needs a correction anyway
 		} else if i > 0 && s.Kind == punch.In {
-			gaps += s.Shown.Sub(r.shift[i-1].Shown)
+			gaps += s.since(r.shift[i-1])
 		}
 	}
 	in := r.shift[0]
-	rest := r.shift[1].Shown.Sub(r.shift[0].Shown) - length
+	rest := r.shift[1].since(in) - length
 	switch {
 	case length == 0 || (length-gaps).Abs() < time.Minute:
 		return nil, nil
@@ -224,7 +260,10 @@ func (r *TimecardReader) placeBreak(text string) ([]TimecardStamp, error) {
 		return nil, fault(BadShift, "break_length", text, "must be shorter than the shift")
 	}
 	start := in.Shown.Add((rest / 2).Truncate(time.Minute))
-	return []TimecardStamp{{punch.BreakStart, start, in.Exact, placedNote}, {punch.BreakEnd, start.Add(length), in.Exact, placedNote}}, nil
+	return []TimecardStamp{
+		{Kind: punch.BreakStart, Shown: start, Exact: in.Exact, Label: in.Label, Note: placedNote},
+		{Kind: punch.BreakEnd, Shown: start.Add(length), Exact: in.Exact, Label: in.Label, Note: placedNote},
+	}, nil
 }
 
 var (
@@ -234,7 +273,7 @@ var (
 )
 
 // parseLength reads the length of a break. A number without a unit in the cell or header is hours up to 2, and
-// minutes from 5.
+// minutes from 5. In between, it is hours only if it has decimals.
 func parseLength(text, header string) (time.Duration, bool) {
 	if p := clockLength.FindStringSubmatch(text); p != nil {
 		length, err := time.ParseDuration(p[1] + "h" + p[2] + "m0" + p[3] + "s")
@@ -247,7 +286,7 @@ func parseLength(text, header string) (time.Duration, bool) {
 	n, err := strconv.ParseFloat(p[1], 64)
 	switch {
 	case p[2] != "" || p[3] == "" && strings.Contains(Fold(header), "min"):
-	case p[3] != "" || hoursHeader.MatchString(header) || n <= 2:
+	case p[3] != "" || hoursHeader.MatchString(header) || n <= 2 || n < 5 && strings.Contains(p[1], "."):
 		n *= 60
 	case n < 5:
 		return 0, false

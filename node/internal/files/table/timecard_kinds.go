@@ -1,0 +1,127 @@
+package table
+
+import (
+	"slices"
+	"strings"
+)
+
+// The topics on which the columns of a file of punches are read or asked about. Stored answers name them.
+const (
+	TimecardType = "timecard_type"
+	TimecardJob  = "job"
+	TimecardSite = "site"
+)
+
+// The meanings of TimecardType.
+const (
+	meansWork    = "work"
+	meansTimeOff = "time_off"
+	meansBreak   = "break"
+	meansSkip    = "skip"
+)
+
+// These words only save questions. A value that has none of them is asked about.
+var (
+	isTimeOff = HasWord(list("sick, sickness, vacation, pto, time off, bereavement, jury, maternity, paternity, urlaub, krank, krankheit, vacaciones")...)
+	// Hours on a holiday may be either worked or taken off.
+	mayBeTimeOff = HasWord(list("holiday, leave, absence, absent, unpaid, lieu, feiertag, abwesend, festivo, permiso, ausencia")...)
+	mayBeBreak   = HasWord(list("break, meal, pause, mittagspause, descanso")...)
+	mayBeWork    = HasWord(list("work, worked, cover, regular, overtime, vertretung")...)
+)
+
+func typeSorter() Sorter {
+	return Sorter{
+		Topic: TimecardType, What: "which rows are work", Column: "entry_type", Usual: meansWork, Opposite: meansSkip, ByShape: true,
+		Headers: list("type, status, pay code, earning, category, valid, validity, approval, result, art, typ, lohnart, zeitart, tipo, estado, concepto, " +
+			"类型, 状态, 结果"),
+		Except: list("break, meal, verify, verification, device, terminal, card, employee, employment, user, person, job, mask, temperature, sync, export, " +
+			"billable, invoice, tip, tips"),
+		Meanings: []Meaning{
+			{Name: meansWork, Words: list("worked, working, regular, regular hours, regular pay, reg, normal, ordinary, standard, shift, hourly, salary, " +
+				"salaried, overtime, ot, double time, present, on time, late, early, approved, pending, submitted, open, closed, complete, completed, " +
+				"valid, ok, success, Arbeit, Arbeitszeit, Überstunden, genehmigt, gültig, trabajo, horas extra, aprobado, válido, 正常, 迟到, 早退")},
+			{Name: meansTimeOff, Words: list("leave, annual leave, unpaid leave, baja")},
+			{Name: meansBreak, Words: list("unpaid break, meal break, lunch break, pause, descanso")},
+			{Name: meansSkip, Words: list("deleted, void, voided, rejected, declined, denied, discarded, cancelled, canceled, invalid, " +
+				"gelöscht, storniert, abgelehnt, ungültig, eliminado, anulado, rechazado, 无效")},
+		},
+		Know: func(value string) string {
+			if isTimeOff(value) && !mayBeWork(value) {
+				return meansTimeOff
+			}
+			return ""
+		},
+		Suggest: func(value string) string {
+			switch {
+			case mayBeBreak(value):
+				return meansBreak
+			case mayBeTimeOff(value) && !mayBeWork(value):
+				return meansTimeOff
+			}
+			return ""
+		},
+	}
+}
+
+// Sorters returns the sorters for a file of punches, that for the type of a row first. Jobs and sites are known by every
+// id, name and pay code that they have ever had, because a file may be older than a renaming.
+func (c *TimecardCompany) Sorters() []Sorter {
+	jobs := Sorter{Topic: TimecardJob, What: "in which job people worked", Column: "job", Single: true, Except: list("guid, site, position id"),
+		Headers: list("job, role, position, tätigkeit, funktion, puesto, cargo")}
+	sites := Sorter{Topic: TimecardSite, What: "at which site people worked", Column: "site", Single: true, Except: list("guid, gps, home"),
+		Headers: list("site, jobsite, location, store, branch, venue, restaurant, standort, filiale, einsatzort, sede, sucursal, ubicación")}
+	for i := len(c.Settings) - 1; i >= 0; i-- {
+		workplace := c.Settings[i].Workplace
+		if workplace == nil {
+			continue
+		}
+		for _, job := range workplace.Jobs {
+			jobs.addPost(job.ID, job.Name, job.PayCode)
+		}
+		for _, site := range workplace.Sites {
+			sites.addPost(site.ID, site.Name, site.PayCode)
+		}
+	}
+	return slices.DeleteFunc([]Sorter{typeSorter(), jobs, sites}, func(s Sorter) bool { return len(s.Meanings) == 0 })
+}
+
+// addPost adds a job or a site to the meanings. While there is only one, no answer can move hours to another.
+func (s *Sorter) addPost(id, name, payCode string) {
+	i := slices.IndexFunc(s.Meanings, func(m Meaning) bool { return m.Name == id })
+	if i < 0 {
+		i = len(s.Meanings)
+		s.Meanings = append(s.Meanings, Meaning{Name: id, Label: name})
+	}
+	s.Meanings[i].Words = append(s.Meanings[i].Words, name, payCode)
+	s.Harmless = len(s.Meanings) == 1
+}
+
+// Recall sets Options.Remembered before Sort, for callers that load the answers only if the file may need them.
+func (r *Reader) Recall(answers []Answer) {
+	r.opts.Remembered = slices.Concat(r.opts.Remembered, answers)
+}
+
+// LeftOut reports whether a row of a file of punches is to be skipped, for example because it was deleted.
+func LeftOut(row *Row) bool { return row.Means(TimecardType) == meansSkip }
+
+// CheckWork refuses a row of time off or of a break. Such a row is not merely skipped, because pay is wrong until
+// someone enters it in the right way.
+func CheckWork(row *Row) error {
+	meaning, value := row.MeansBy(TimecardType)
+	if meaning == meansTimeOff || meaning == meansBreak {
+		return fault(BadShift, "entry_type", value, "is not work; enter it as an absence, or as a break in the row of its shift")
+	}
+	return nil
+}
+
+// siteMark joins a source and a site; see attendance.Workplace.SiteOf.
+const siteMark = ".at."
+
+// SourceAt returns the source of a punch that was made at a site. A punch has no field for its site, because a site is
+// known by its devices, so the name of the source carries it.
+func SourceAt(source, site string) string { return source + siteMark + site }
+
+// FromSource reports whether a punch's source is the given one, with or without a site.
+func FromSource(stored, source string) bool {
+	return stored == source || strings.HasPrefix(stored, source+siteMark)
+}
