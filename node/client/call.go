@@ -11,7 +11,7 @@ import (
 
 // Call sends a JSON request to a route that has no method of its own, with the client's retries and failover, so the
 // request must be safe to repeat. path includes the query, and body may be nil. The response, of at most 4 MiB, is decoded
-// into result. Errors are *Error.
+// into result unless that is nil. Errors are *Error.
 func (c *Client) Call(ctx context.Context, method, path string, body, result any) error {
 	var encoded []byte
 	if body != nil {
@@ -22,7 +22,7 @@ func (c *Client) Call(ctx context.Context, method, path string, body, result any
 	}
 	_, failure := c.do(ctx, c.cfg.AttemptTimeout, func(ctx context.Context, endpoint string) *Error {
 		answer, err := c.send(ctx, endpoint, method, path, encoded, maxBatchBytes)
-		if err != nil {
+		if err != nil || result == nil {
 			return err
 		}
 		if err := json.Unmarshal(answer.body, result); err != nil {
