@@ -55,7 +55,7 @@ var mayImport = map[string][]string{
 		"node/internal/access/apikey", "node/internal/access/credential", "node/internal/access/provider",
 		"node/internal/access/signin", "node/internal/api/etag", "node/internal/change", "node/internal/change/history",
 		"node/internal/company/holidays", "node/internal/company/settings", "node/internal/days", "node/internal/days/correction",
-		"node/internal/days/direction", "node/internal/files/table", "node/internal/files/xlsx", "node/internal/leave",
+		"node/internal/days/direction", "node/internal/files/table", "node/internal/files/undo", "node/internal/files/xlsx", "node/internal/leave",
 		"node/internal/leave/ledger", "node/internal/notify", "node/internal/payroll", "node/internal/payroll/webhooks",
 		"node/internal/people", "node/internal/people/employment", "node/internal/rota", "node/internal/routing/forward",
 		"node/internal/seal", "node/internal/seal/inspection", "node/internal/seal/sealing", "node/internal/store",
@@ -181,7 +181,7 @@ var mayImport = map[string][]string{
 	"node/internal/testkit/sqlrelay": {"node/certs", "node/internal/store/statements"},
 	"node/internal/store/statements": {},
 	"node/internal/files/xlsx":       {},
-	"node/internal/files/undo":       {"node/attendance", "node/client", "node/punch", "node/terminal", "node/timesheet"},
+	"node/internal/files/undo":       {"node/attendance", "node/internal/files/table", "node/punch", "node/terminal", "node/timesheet"},
 
 	// Tools of the operator.
 	"node/rehome":      {"node/punch", "region"},

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"io"
 	"net/http"
+	"slices"
 	"time"
 
 	"github.com/go-json-experiment/json"
@@ -14,6 +15,7 @@ import (
 	"github.com/punchclock/punchclock/node/auth"
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/internal/files/table"
+	"github.com/punchclock/punchclock/node/internal/files/undo"
 	"github.com/punchclock/punchclock/node/internal/people"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/roster"
@@ -33,7 +35,7 @@ func (a *API) punchFileRoutes() []route {
 		read.deadline = rosterDeadline
 		read.answer = a.limitReads(a.readPunchFile)
 	}
-	return []route{read}
+	return []route{read, a.appRoute("GET /v1/employees/{employee}/punch-details", auth.ReadPunches, ofPage, a.punchDetails)}
 }
 
 type wirePunchFile struct {
@@ -41,6 +43,7 @@ type wirePunchFile struct {
 	Refused []wireRosterRefusal `json:"refused"`
 	Waiting string              `json:"waiting"`
 	File    *table.Report       `json:"file,omitzero"`
+	wireEarlier
 }
 
 type wireFilePunch struct {
@@ -58,8 +61,8 @@ type wireFilePunch struct {
 	} `json:"punch"`
 }
 
-func (c *call) punchFileQuery() (cfg terminal.Config, opts table.Options, err error) {
-	p := c.parameters("map", "ignore", "means", "sheet", "date_order", "source", "zone", "repeated_hour")
+func (c *call) punchFileQuery() (cfg terminal.Config, opts table.Options, mode undo.Mode, err error) {
+	p := c.parameters("map", "ignore", "means", "sheet", "date_order", "source", "zone", "repeated_hour", "mode")
 	cfg = terminal.Config{Company: c.caller.Company, Source: p.text("source"), Repeated: terminal.Repeated(cmp.Or(p.text("repeated_hour"), "refuse"))}
 	if name := p.text("zone"); name != "" {
 		if cfg.Zone, err = zone.Load(name); err != nil {
@@ -71,13 +74,18 @@ func (c *call) punchFileQuery() (cfg terminal.Config, opts table.Options, err er
 	if opts.Map, err = table.ParseMap(p.values["map"]); err != nil {
 		p.fail(importError(err))
 	}
-	return cfg, opts, p.err
+	mode, known := map[string]undo.Mode{"": undo.Add, "add": undo.Add, "replace": undo.Replace, "undo": undo.Undo}[p.text("mode")]
+	if !known {
+		p.fail(punch.InvalidField("mode", "must be add, replace or undo"))
+	}
+	return cfg, opts, mode, p.err
 }
 
 // readPunchFile parses an uploaded file and returns its punches without storing them. The caller then sends them in
-// batches, so that they take the same path as every other punch.
+// batches, so that they take the same path as every other punch. The same holds for the corrections that replace,
+// take back or restore an earlier import.
 func (a *API) readPunchFile(c *call) (reply, error) {
-	cfg, opts, err := c.punchFileQuery()
+	cfg, opts, mode, err := c.punchFileQuery()
 	if err != nil {
 		return reply{}, err
 	}
@@ -102,7 +110,7 @@ func (a *API) readPunchFile(c *call) (reply, error) {
 	}
 	defer done()
 
-	body, err := c.filePunches(cfg, opts, people)
+	file, err := c.filePunches(cfg, opts)
 	if err := cmp.Or(people.Err, people.CompanyErr); err != nil {
 		return reply{}, readError(err)
 	}
@@ -115,49 +123,89 @@ func (a *API) readPunchFile(c *call) (reply, error) {
 		}
 		return reply{}, importError(err)
 	}
+	earlier, err := a.compareFile(c, file, mode)
+	if err != nil {
+		return reply{}, readError(err)
+	}
+	body := file.wire(earlier, mode, people)
+	body.Waiting = table.Unreported(c.at).String()
 	c.buf.Reset()
 	return reply{status: http.StatusOK}, json.MarshalWrite(c.buf, body, jsontext.AllowInvalidUTF8(true))
 }
 
-func (c *call) filePunches(cfg terminal.Config, opts table.Options, people *table.TimecardPeople) (body wirePunchFile, err error) {
+// punchFile is an uploaded file that has been read.
+type punchFile struct {
+	cfg     terminal.Config
+	report  *table.Report // nil for ATTLOG
+	punches []terminal.Punch
+	refused []roster.Refusal
+}
+
+func (f *punchFile) isTimecard() bool {
+	return f.report != nil && slices.ContainsFunc(f.report.Columns, func(m table.Match) bool { return m.Column == "out" })
+}
+
+func (f *punchFile) refuse(line int, code table.Code, message string) {
+	f.refused = append(f.refused, roster.Refusal{Number: line, Err: &table.Error{Code: code, Message: message}})
+}
+
+func (c *call) filePunches(cfg terminal.Config, opts table.Options) (*punchFile, error) {
 	lines, err := terminal.Open(c.ctx, c.buf.Bytes(), cfg, opts)
 	if err != nil {
-		return body, err
+		return nil, err
 	}
-	var refused roster.Result
+	f := &punchFile{cfg: lines.Config(), report: lines.Report()}
 	for range maxFilePunches + 1 {
 		p, err := lines.Next()
 		refusal, bad := errors.AsType[*terminal.Refusal](err)
 		switch {
+		case bad && errors.Is(err, terminal.ErrRepeated):
+			f.refuse(refusal.Line, "repeated_hour", refusal.Err.Error())
 		case bad:
-			if errors.Is(err, terminal.ErrRepeated) {
-				refusal.Err = &table.Error{Code: "repeated_hour", Message: refusal.Err.Error()}
-			}
-			refused.Refused = append(refused.Refused, roster.Refusal{Number: refusal.Line, Err: refusal.Err})
+			f.refused = append(f.refused, roster.Refusal{Number: refusal.Line, Err: refusal.Err})
 		case errors.Is(err, io.EOF):
-			body.Refused = newWireRosterResult(&refused, true).Refused
-			body.File = lines.Report()
-			body.Waiting = table.Unreported(c.at).String()
-			return body, nil
+			return f, nil
 		case err != nil:
-			return body, err
+			return nil, err
 		case p.At.After(c.at):
-			refused.Refused = append(refused.Refused, roster.Refusal{Number: p.Line,
-				Err: &table.Error{Code: "future", Message: p.At.Format(time.RFC3339) + " is in the future"}})
+			f.refuse(p.Line, "future", p.At.Format(time.RFC3339)+" is in the future")
 		default:
-			punchZone := p.At.Location()
-			w := wireFilePunch{Line: p.Line, Name: people.Name(p.Employee), Zone: cmp.Or(cfg.Zone, punchZone).String()}
-			w.Punch.ID = p.ID.String()
-			w.Punch.Employee = p.Employee
-			w.Punch.Kind = p.Kind
-			w.Punch.At = p.At.UTC()
-			w.Punch.Source = p.Source
-			w.Punch.Note = p.Note
-			w.Punch.Job = p.Job
-			body.Punches = append(body.Punches, w)
+			f.punches = append(f.punches, p)
 		}
 	}
-	return body, &table.Error{Code: table.TooLarge, Message: "the file has more than 20,000 punches; split it, or use punchclock punches import"}
+	return nil, &table.Error{Code: table.TooLarge, Message: "the file has more than 20,000 punches; split it, or use punchclock punches import"}
+}
+
+// wire returns the response. While overlaps are unresolved it has nothing to send, so that a program that knows nothing
+// of overlaps stops too.
+func (f *punchFile) wire(earlier wireEarlier, mode undo.Mode, people *table.TimecardPeople) wirePunchFile {
+	body := wirePunchFile{File: f.report, wireEarlier: earlier}
+	stops := mode == undo.Add && len(body.Overlaps) > 0
+	for i := range body.Overlaps {
+		o := &body.Overlaps[i]
+		o.Name = people.Name(o.Employee)
+		if stops {
+			body.Corrections = nil
+			f.refuse(o.Line, "overlap", "the row overlaps a different one that was imported earlier; mode=replace replaces that one")
+		}
+	}
+	body.Refused = newWireRosterResult(&roster.Result{Refused: f.refused}, true).Refused
+	if stops || mode == undo.Undo {
+		return body
+	}
+	for _, p := range f.punches {
+		punchZone := p.At.Location()
+		w := wireFilePunch{Line: p.Line, Name: people.Name(p.Employee), Zone: cmp.Or(f.cfg.Zone, punchZone).String()}
+		w.Punch.ID = p.ID.String()
+		w.Punch.Employee = p.Employee
+		w.Punch.Kind = p.Kind
+		w.Punch.At = p.At.UTC()
+		w.Punch.Source = p.Source
+		w.Punch.Note = p.Note
+		w.Punch.Job = p.Job
+		body.Punches = append(body.Punches, w)
+	}
+	return body
 }
 
 // everyone returns the caller's roster, including leavers.
@@ -181,5 +229,8 @@ func (a *API) timecardCompany(c *call) (found table.TimecardCompany, err error) 
 		found.Settings = co.Settings
 		return err
 	})
+	if err == nil {
+		found.Answers, err = a.store.ImportAnswers(c.ctx, c.caller.Company)
+	}
 	return found, err
 }

@@ -170,9 +170,6 @@ func (t *punchTable) sort(ctx context.Context) error {
 			t.reportUnused(column)
 		}
 	}
-	if known {
-		people.Learned = t.Learned()
-	}
 	return nil
 }
 

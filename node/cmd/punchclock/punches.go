@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"io"
 	"os"
-	"slices"
+	"runtime/debug"
 	"strings"
 	"time"
 
@@ -16,6 +16,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/access/bearer"
 	"github.com/punchclock/punchclock/node/internal/compat/renamed"
 	"github.com/punchclock/punchclock/node/internal/files/table"
+	"github.com/punchclock/punchclock/node/internal/files/undo"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/terminal"
 	"github.com/punchclock/punchclock/node/zone"
@@ -32,12 +33,13 @@ type importPunchesCommand struct {
 	TokenFile string   `help:"File with the bearer token of a kiosk, a manager or an operator of the company." type:"path" required:""`
 	Company   string   `help:"Company of the punches. The token must be of this company." required:""`
 	Source    string   `help:"Serial number of the terminal. It is part of each punch's id, so always use the same one. Totals then count as incomplete until that terminal's next file, so leave it out for timecards."`
-	Zone      string   `help:"Time zone of the terminal's clock, such as Europe/Berlin. By default, times are in the zone of each employee."`
+	Zone      string   `help:"Time zone of the terminal's clock, such as Europe/Berlin. By default, times are in the zone of the row's site or employee on its date."`
 	Format    string   `help:"auto, attlog, or csv for any text file or .xlsx workbook with a header. Its columns are one of employee, user and name, time or in and out, and optionally date, kind, note and id." enum:"auto,attlog,csv" default:"auto"`
 	Columns   []string `help:"Columns of an ATTLOG file in their order: user, time, state, verify, work, skip. By default the USB and the push layout are recognised from the file." placeholder:"NAME"`
 	Repeated  string   `name:"repeated-hour" help:"How to read a local time that occurs twice because the clocks go back: first, second, or refuse (its line)." enum:"refuse,first,second" default:"refuse"`
 	Each      bool     `help:"Print a line for each line of the file."`
-	Undo      bool     `help:"Take back the punches that this file recorded with these options, as audited corrections. Needs the token of a manager or an operator. Importing the file again restores them."`
+	Replace   bool     `help:"Let the rows of a timecard replace different rows that were imported earlier for the same time, as audited corrections. Punches from devices are never replaced. With --dry-run it shows both versions." xor:"mode"`
+	Undo      bool     `help:"Take back the punches that this file recorded with these options, as audited corrections. Needs the token of a manager or an operator. Importing the file again restores them." xor:"mode"`
 	File      *os.File `arg:"" help:"File, - for standard input."`
 }
 
@@ -64,46 +66,79 @@ func (c *importPunchesCommand) Run(ctx context.Context, out io.Writer) error {
 		Load:        func() ([]table.RosterName, error) { return readPeople(ctx, sender) },
 		LoadCompany: func() (table.TimecardCompany, error) { return readTimecardCompany(ctx, sender) },
 	}
-	file, err := c.read(ctx, people)
+	// A large file's text and indexes hold few pointers, so collecting garbage early costs little and lowers the peak.
+	defer debug.SetGCPercent(debug.SetGCPercent(importGCPercent))
+	file := new(punchFile)
+	defer file.close()
+	err = c.read(ctx, file, people)
 	// A file with employee ids can be imported without the roster if --zone is given. In that case a failure to read the
 	// roster refuses only the lines that hold names.
-	if people.Err != nil && (file == nil || c.Zone == "" || !file.has("time") || !file.has("employee")) {
+	if people.Err != nil && (err != nil || c.Zone == "" || !file.has("time") || !file.has("employee")) {
 		return unfinished("nothing was changed, because names and zones could not be read from the roster", people.Err)
 	} else if err != nil {
 		return err
 	}
 
-	in := &punchImport{sender: sender, unnamed: c.Source == "", company: c.Company, out: out, each: c.Each}
-	file.describe(out)
-	for _, r := range file.refusals {
-		in.refuse(r.Line, r.Err)
+	// A terminal's file with a given zone must not wait for a service that serves no reads.
+	if people.CompanyErr != nil && (c.Zone == "" || file.has("out") && !c.DryRun && !refusedWith(people.CompanyErr, punch.Forbidden)) {
+		return unfinished("nothing was changed, because the company's zones, sites and jobs could not be read", people.CompanyErr)
+	} else if people.CompanyErr != nil {
+		fmt.Fprintf(os.Stderr, "warning: the file is read without the company's sites, jobs and earlier answers: %v\n", people.CompanyErr)
 	}
-	switch {
-	case c.Undo && len(file.punches) > 0:
-		return in.undo(ctx, file, c.DryRun)
-	case c.DryRun:
-		return in.preview(file)
-	default:
-		return in.run(ctx, file)
-	}
+
+	in := &punchImport{sender: sender, source: c.Source, company: c.Company, out: out, each: c.Each}
+	defer in.replayed.close()
+	return c.carryOut(ctx, in, file)
 }
 
-func (c *importPunchesCommand) read(ctx context.Context, people table.People) (*punchFile, error) {
+const importGCPercent = 25
+
+// carryOut does what the flags ask for with a file that has been read.
+func (c *importPunchesCommand) carryOut(ctx context.Context, in *punchImport, file *punchFile) error {
+	file.describe(in.out)
+	for _, r := range file.refusals.all() {
+		in.refuse(r.Line, errors.New(r.Note))
+	}
+	mode := undo.Add
+	if c.Replace {
+		mode = undo.Replace
+	}
+	switch {
+	case file.refusals.err != nil:
+		return file.refusals.err
+	case file.punches.count() == 0:
+	case c.Undo:
+		return in.undo(ctx, file, c.DryRun)
+	case file.has("out"):
+		if err := in.replace(ctx, file, mode, c.DryRun); err != nil {
+			return err
+		}
+	case c.Replace:
+		return errors.New("--replace is for timecards, with an in and an out in each row; take a list of punches back with --undo")
+	}
+	if c.DryRun {
+		return in.preview(file)
+	}
+	in.remember(ctx, file)
+	return in.run(ctx, file)
+}
+
+func (c *importPunchesCommand) read(ctx context.Context, file *punchFile, people table.People) error {
 	opts, err := c.options()
 	if err != nil {
-		return nil, err
+		return err
 	}
 	cfg := terminal.Config{Company: c.Company, Source: c.Source, Repeated: terminal.Repeated(c.Repeated), Columns: c.Columns}
 	opts.People = people
 	if c.Zone != "" {
 		if cfg.Zone, err = zone.Load(c.Zone); err != nil {
-			return nil, err
+			return err
 		}
 	}
 	if c.Format != "auto" {
 		cfg.Format = terminal.Format(c.Format)
 	}
-	return readPunchFile(ctx, c.File, cfg, opts)
+	return file.read(ctx, c.File, cfg, opts)
 }
 
 // punchImport sends the punches of a file and accounts for its lines.
@@ -112,11 +147,12 @@ type punchImport struct {
 	company  string
 	out      io.Writer
 	each     bool
-	unnamed  bool                     // the user named no source
+	source   string                   // empty if the user named none
 	progress *progressbar.ProgressBar // nil until punches are sent
 
 	recorded, refused int
-	replayed          []terminal.Punch
+	undecided         int // replaced punches whose corrections are only requests
+	replayed          spool
 	newest            time.Time // the latest time among the punches sent so far
 }
 
@@ -135,11 +171,10 @@ func (in *punchImport) clearBar() {
 }
 
 func (in *punchImport) preview(f *punchFile) error {
-	for i := range f.punches {
-		in.line(&f.punches[i], "readable")
+	for _, p := range f.punches.all() {
+		in.line(&p, "readable")
 	}
-	if len(f.punches) > 0 {
-		byTime := func(a, b terminal.Punch) int { return a.At.Compare(b.At) }
+	if f.punches.count() > 0 {
 		show := func(label string, p terminal.Punch) {
 			at := p.At
 			if f.cfg.Zone != nil {
@@ -147,31 +182,42 @@ func (in *punchImport) preview(f *punchFile) error {
 			}
 			fmt.Fprintf(in.out, "%s: %s %s on %s\n", label, p.Employee, p.Kind, at.Format("2 January 2006 at 15:04"))
 		}
-		show("earliest", slices.MinFunc(f.punches, byTime))
-		show("latest", slices.MaxFunc(f.punches, byTime))
+		show("earliest", f.earliest)
+		show("latest", f.latest)
 	}
-	fmt.Fprintf(in.out, "%s: %d readable, %d refused; dry run, nothing was recorded\n", f.summary(), len(f.punches), in.refused)
+	fmt.Fprintf(in.out, "%s: %d readable, %d refused; dry run, nothing was recorded\n", f.summary(), f.punches.count(), in.refused)
 	if in.refused > 0 {
 		return errors.New("some lines cannot be imported")
 	}
-	return nil
+	return f.punches.err
 }
 
 func (in *punchImport) run(ctx context.Context, f *punchFile) error {
-	left := len(f.punches)
-	in.progress = in.newBar(left)
+	in.progress = in.newBar(f.punches.count())
 	defer in.clearBar()
-	for batch := range slices.Chunk(f.punches, client.MaxBatch) {
-		left -= len(batch)
-		if open := in.send(in.reporting(ctx, batch, left == 0), batch); open != nil {
+	var batch []terminal.Punch
+	for i, p := range f.punches.all() {
+		batch = append(batch, p)
+		last := i == f.punches.count()-1
+		if len(batch) < client.MaxBatch && !last {
+			continue
+		}
+		if open := in.send(in.reporting(ctx, batch, last), batch); open != nil {
 			return &client.ExitError{Status: client.ExitKept, Err: fmt.Errorf(
 				"line %d and perhaps later ones are not settled; run the same command again, which replays the settled lines: %w", open.Line, open.Err)}
 		}
 		_ = in.progress.Add(len(batch))
+		batch = batch[:0]
+	}
+	if f.punches.err != nil {
+		return f.punches.err
 	}
 	var err error
-	if len(f.punches) > 0 {
+	if f.punches.count() > 0 {
 		err = in.reconcile(ctx, f)
+	}
+	if in.undecided > 0 {
+		err = errors.Join(err, undecided(in.undecided))
 	}
 	return errors.Join(err, in.report(f))
 }
@@ -184,8 +230,8 @@ func (in *punchImport) reporting(ctx context.Context, batch []terminal.Punch, la
 			in.newest = batch[i].At
 		}
 	}
-	w := punch.Waiting{Until: in.newest}
-	if !last || in.unnamed {
+	w := punch.Waiting{Source: in.source, Until: in.newest}
+	if !last || in.source == "" {
 		w = table.Unreported(in.newest)
 	}
 	return client.WithWaiting(ctx, w)
@@ -234,7 +280,7 @@ func (in *punchImport) settle(p *terminal.Punch, o client.Outcome) bool {
 	case o.Err == nil && o.Receipt.Company != in.company:
 		in.refuse(p.Line, fmt.Errorf("the punch was recorded for company %s: the token is of that company", o.Receipt.Company))
 	case o.Err == nil && o.Receipt.Replayed:
-		in.replayed = append(in.replayed, *p)
+		in.replayed.add(p)
 		in.line(p, "replayed")
 	case o.Err == nil:
 		in.recorded++
@@ -273,8 +319,8 @@ func (in *punchImport) refuse(line int, err error) {
 }
 
 func (in *punchImport) report(f *punchFile) error {
-	fmt.Fprintf(in.out, "%s: %d recorded, %d replayed, %d refused\n", f.summary(), in.recorded, len(in.replayed), in.refused)
-	if sum := in.recorded + len(in.replayed) + in.refused; sum != f.lines() {
+	fmt.Fprintf(in.out, "%s: %d recorded, %d replayed, %d refused\n", f.summary(), in.recorded, in.replayed.count(), in.refused)
+	if sum := in.recorded + in.replayed.count() + in.refused; sum != f.lines() {
 		return fmt.Errorf("%d lines are settled, %d were read: report this", sum, f.lines())
 	}
 	if in.refused > 0 {

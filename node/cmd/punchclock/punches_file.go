@@ -1,6 +1,7 @@
 package main
 
 import (
+	"bufio"
 	"bytes"
 	"context"
 	"errors"
@@ -12,7 +13,6 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/internal/files/table"
-	"github.com/punchclock/punchclock/node/internal/files/undo"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/terminal"
 )
@@ -23,45 +23,74 @@ const farAhead = 15 * time.Minute
 
 // punchFile is a terminal's file, parsed with one layout of columns.
 type punchFile struct {
-	content  []byte
+	content  *io.SectionReader
 	cfg      terminal.Config
 	detected bool          // the columns come from the file, not from --columns
 	report   *table.Report // nil for ATTLOG
 	header   int           // the number of the header line in an ATTLOG file, or 0
-	punches  []terminal.Punch
-	refusals []*terminal.Refusal
+	punches  spool
+	refusals spool // each has a line, and its reason as the note
+
+	kinds            map[punch.Kind]int
+	earliest, latest terminal.Punch
 }
 
-func readPunchFile(ctx context.Context, from io.Reader, cfg terminal.Config, opts table.Options) (*punchFile, error) {
-	content, err := io.ReadAll(io.LimitReader(from, terminal.MaxFileBytes+1))
+// contentOf returns a file in a form that can be read several times. Only a pipe has to be read into memory for that.
+func contentOf(file *os.File) (*io.SectionReader, error) {
+	if info, err := file.Stat(); err == nil && info.Mode().IsRegular() {
+		start, err := file.Seek(0, io.SeekCurrent)
+		return io.NewSectionReader(file, start, info.Size()-start), err
+	}
+	content, err := io.ReadAll(io.LimitReader(file, terminal.MaxFileBytes+1))
+	return io.NewSectionReader(bytes.NewReader(content), 0, int64(len(content))), err
+}
+
+// isBlank reports whether a file has nothing but white space.
+func isBlank(content io.Reader) bool {
+	words := bufio.NewScanner(content)
+	words.Split(bufio.ScanWords)
+	return !words.Scan() && words.Err() == nil
+}
+
+func (f *punchFile) reread() io.Reader { return io.NewSectionReader(f.content, 0, f.content.Size()) }
+
+func (f *punchFile) close() {
+	f.punches.close()
+	f.refusals.close()
+}
+
+func (f *punchFile) read(ctx context.Context, from *os.File, cfg terminal.Config, opts table.Options) (err error) {
+	f.content, err = contentOf(from)
 	switch {
 	case err != nil:
-		return nil, err
-	case len(content) > terminal.MaxFileBytes:
-		return nil, fmt.Errorf("the file has more than %d MiB; split it", terminal.MaxFileBytes>>20)
-	case len(bytes.TrimSpace(content)) == 0:
-		return nil, errNoPunches
+		return err
+	case f.content.Size() > terminal.MaxFileBytes:
+		return fmt.Errorf("the file has more than %d MiB; split it", terminal.MaxFileBytes>>20)
+	case isBlank(f.reread()):
+		return errNoPunches
 	}
 
-	lines, err := terminal.Open(ctx, content, cfg, opts)
+	lines, err := terminal.OpenFile(ctx, f.content, cfg, opts)
 	if err != nil {
-		return nil, withLayoutAdvice(err)
+		return withLayoutAdvice(err)
 	}
-	f := &punchFile{content: content, cfg: lines.Config(), detected: len(cfg.Columns) == 0, report: lines.Report()}
+	f.cfg = lines.Config()
+	f.detected = len(cfg.Columns) == 0
+	f.report = lines.Report()
 	if !f.detected && sameState(cfg.Columns, terminal.DefaultColumns) {
-		if columns, _ := terminal.DetectColumns(bytes.NewReader(content)); slices.Equal(columns, terminal.USBColumns) {
+		if columns, _ := terminal.DetectColumns(f.reread()); slices.Equal(columns, terminal.USBColumns) {
 			fmt.Fprintf(os.Stderr, "warning: this looks like a file from a USB stick, which has %s\n", columnsFlag(columns))
 		}
 	}
 
 	if err := f.parse(ctx, lines); err != nil {
-		return nil, err
+		return err
 	}
 	f.header = lines.SkippedHeader()
 	if f.lines() == 0 {
-		return nil, errNoPunches
+		return errNoPunches
 	}
-	return f, nil
+	return nil
 }
 
 var errNoPunches = errors.New("the file has no punches; export it from the terminal again")
@@ -83,80 +112,106 @@ func withLayoutAdvice(err error) error {
 }
 
 func (f *punchFile) parse(ctx context.Context, lines *terminal.Reader) error {
+	f.kinds = make(map[punch.Kind]int)
 	for f.lines() <= terminal.MaxFileLines {
-		if err := ctx.Err(); err != nil {
+		if err := errors.Join(ctx.Err(), f.punches.err, f.refusals.err); err != nil {
 			return err
 		}
 		p, err := lines.Next()
 		refusal, bad := errors.AsType[*terminal.Refusal](err)
 		switch {
 		case bad:
-			f.refusals = append(f.refusals, refusal)
+			f.refusals.add(&terminal.Punch{Line: refusal.Line, Note: refusal.Err.Error()})
 		case errors.Is(err, io.EOF):
 			return nil
 		case err != nil:
 			return err
 		case time.Until(p.At) > farAhead:
-			f.refusals = append(f.refusals, &terminal.Refusal{Line: p.Line, Err: fmt.Errorf(
+			f.refusals.add(&terminal.Punch{Line: p.Line, Note: fmt.Sprintf(
 				"%s lies ahead of this machine's clock; correct the clock of the terminal or of this machine", p.At.Format(time.RFC3339))})
 		default:
-			f.punches = append(f.punches, p)
+			f.add(&p)
 		}
 	}
 	return fmt.Errorf("the file has more than %d lines or punches; split it", terminal.MaxFileLines)
 }
 
-func (f *punchFile) lines() int { return len(f.punches) + len(f.refusals) }
+func (f *punchFile) add(p *terminal.Punch) {
+	if f.punches.count() == 0 || p.At.Before(f.earliest.At) {
+		f.earliest = *p
+	}
+	if p.At.After(f.latest.At) {
+		f.latest = *p
+	}
+	f.kinds[p.Kind]++
+	f.punches.add(p)
+}
+
+func (f *punchFile) lines() int { return f.punches.count() + f.refusals.count() }
 
 // otherReading is what an ATTLOG file yields when it is read with the layout that was not chosen. It lets the command
 // find the punches of an earlier import that had the wrong columns. The state is part of a punch's id, so a line gives
-// the same punch under both layouts only if both candidate columns hold the same number. For a timecard, own holds the
-// result of undirected.
+// the same punch under both layouts only if both candidate columns hold the same number.
 type otherReading struct {
-	columns []string
-	shared  map[undo.Key]bool
-	own     []terminal.Punch // the punches that are not shared
+	punchFile
+	chosen *punchFile
 }
 
-func (f *punchFile) otherReading(ctx context.Context) (otherReading, error) {
-	o := otherReading{columns: terminal.DefaultColumns, shared: make(map[undo.Key]bool, len(f.punches))}
-	if f.has("out") && f.cfg.Source != table.TimecardSource {
-		o.own = f.undirected()
-	}
+// otherReading reads the file again if it is ATTLOG. The caller closes the result even after an error.
+func (f *punchFile) otherReading(ctx context.Context) (*otherReading, error) {
+	o := &otherReading{punchFile: punchFile{cfg: f.cfg}, chosen: f}
+	o.cfg.Columns = terminal.DefaultColumns
+	o.cfg.NoState = ""
 	if f.cfg.Format != terminal.ATTLOG {
 		return o, nil
 	}
-	if sameState(f.cfg.Columns, o.columns) {
-		o.columns = terminal.USBColumns
+	if sameState(f.cfg.Columns, o.cfg.Columns) {
+		o.cfg.Columns = terminal.USBColumns
 	}
-	other := punchFile{cfg: f.cfg}
-	other.cfg.Columns = o.columns
-	other.cfg.NoState = ""
-	lines, err := terminal.NewReader(bytes.NewReader(f.content), other.cfg)
+	lines, err := terminal.NewReader(f.reread(), o.cfg)
 	if err != nil {
 		return o, err
 	}
-	if err := other.parse(ctx, lines); err != nil {
-		return o, err
+	return o, o.parse(ctx, lines)
+}
+
+// split takes an employee's punches under the chosen layout. It returns her punches that only the other layout gives,
+// and the ids of those that both give. For a timecard, own is the result of undirected.
+func (o *otherReading) split(punches []terminal.Punch) (own []terminal.Punch, shared map[punch.ID]bool, err error) {
+	if o.chosen.has("out") && o.cfg.Source != table.TimecardSource {
+		return o.chosen.undirected(punches), nil, nil
 	}
-	for i := range f.punches {
-		o.shared[undo.KeyOf(&f.punches[i])] = false
+	shared = make(map[punch.ID]bool)
+	for i := range punches {
+		shared[punches[i].ID] = false
 	}
-	for _, p := range other.punches {
-		if _, both := o.shared[undo.KeyOf(&p)]; both {
-			o.shared[undo.KeyOf(&p)] = true
+	others, err := o.punches.of(punches[0].Employee)
+	for _, p := range others {
+		if _, both := shared[p.ID]; both {
+			shared[p.ID] = true
 		} else {
-			o.own = append(o.own, p)
+			own = append(own, p)
 		}
 	}
-	return o, nil
+	return own, shared, err
+}
+
+// eachOwn visits, employee by employee, the punches that only the other layout gives.
+func (o *otherReading) eachOwn(visit func(own []terminal.Punch) error) error {
+	return o.chosen.punches.eachEmployee(func(punches []terminal.Punch) error {
+		own, _, err := o.split(punches)
+		if err != nil || len(own) == 0 {
+			return err
+		}
+		return visit(own)
+	})
 }
 
 // lookalikes returns the first two punches whose employee ids differ only in case, leading zeros or a final "." or ".0".
 func (f *punchFile) lookalikes() (a, b *terminal.Punch) {
 	first := make(map[string]*terminal.Punch)
-	for i := range f.punches {
-		p := &f.punches[i]
+	for _, employee := range f.punches.employees {
+		p := new(f.punches.at(int(f.punches.places[employee][0])))
 		id := p.Employee
 		if _, user, ok := terminal.UserOf(id); ok {
 			id = user
@@ -185,20 +240,16 @@ func (f *punchFile) describe(out io.Writer) {
 			fmt.Fprintln(out, "no column says in or out, so every punch is auto; if there is one, name it with --map 'kind=HEADER'")
 		}
 	}
-	counts := make(map[punch.Kind]int)
-	for i := range f.punches {
-		counts[f.punches[i].Kind]++
-	}
 	parts := make([]string, len(punch.Kinds))
 	for i, kind := range punch.Kinds {
-		parts[i] = fmt.Sprintf("%d %s", counts[kind], kind)
+		parts[i] = fmt.Sprintf("%d %s", f.kinds[kind], kind)
 	}
 	fmt.Fprintf(out, "kinds: %s\n", strings.Join(parts, ", "))
 	if a, b := f.lookalikes(); a != nil {
 		fmt.Fprintf(os.Stderr, "warning: %q on line %d and %q on line %d count as two people\n", a.Employee, a.Line, b.Employee, b.Line)
 	}
-	if len(counts) == 1 && len(f.punches) > 1 && counts[punch.Auto] == 0 {
+	if len(f.kinds) == 1 && f.punches.count() > 1 && f.kinds[punch.Auto] == 0 {
 		fmt.Fprintf(os.Stderr, "warning: every punch is %q; check the columns, or use the pairing alternating or first-last if nobody presses the keys\n",
-			f.punches[0].Kind)
+			f.earliest.Kind)
 	}
 }

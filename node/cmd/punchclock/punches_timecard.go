@@ -2,16 +2,15 @@ package main
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"net/http"
 	"net/url"
+	"os"
 	"slices"
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/client"
 	"github.com/punchclock/punchclock/node/internal/files/table"
-	"github.com/punchclock/punchclock/node/internal/files/undo"
 	"github.com/punchclock/punchclock/node/internal/people/employment"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/terminal"
@@ -39,7 +38,7 @@ func readEntries[T any](ctx context.Context, api *client.Client, kind string) (e
 // readPeople returns the whole roster. It refuses a token that sees only one team, because a name that is unique in the
 // team may not be unique in the company.
 func readPeople(ctx context.Context, api *client.Client) (everyone []table.RosterName, err error) {
-	if err := undo.CheckReach(ctx, api); err != nil {
+	if err := checkReach(ctx, api); err != nil {
 		return nil, err
 	}
 	type entry struct {
@@ -61,17 +60,17 @@ func readPeople(ctx context.Context, api *client.Client) (everyone []table.Roste
 
 // readTimecardCompany returns the company's zones, sites and jobs by date, and its answers about earlier files.
 func readTimecardCompany(ctx context.Context, api *client.Client) (company table.TimecardCompany, err error) {
-	if err := undo.CheckReach(ctx, api); err != nil {
-		return company, err
-	}
+	ctx, cancel := context.WithTimeout(ctx, probeTimeout)
+	defer cancel()
 	type version struct {
 		From      attendance.Date       `json:"effective_from"`
 		Zone      string                `json:"zone"`
 		Workplace *attendance.Workplace `json:"workplace"`
 	}
 	versions, err := readEntries[version](ctx, api, "settings")
-	if err == nil && len(versions) == 0 {
-		// A company that has never changed its settings has only the zone with which it was created.
+	if err == nil && len(versions) == 0 || refusedWith(err, punch.Forbidden) {
+		// A company that has never changed its settings has only the zone with which it was created. A kiosk may
+		// read no more than today's sites and jobs, without their pay codes.
 		versions = make([]version, 1)
 		err = api.Call(ctx, http.MethodGet, "/v1/company?fresh=1", nil, &versions[0])
 	}
@@ -83,11 +82,21 @@ func readTimecardCompany(ctx context.Context, api *client.Client) (company table
 	}
 	var remembered importAnswers
 	err = api.Call(ctx, http.MethodGet, "/v1/import-answers", nil, &remembered)
-	if e, ok := errors.AsType[*client.Error](err); ok && e.Code == punch.NotFound {
+	if refusedWith(err, punch.NotFound) {
 		return company, nil // nodes of release 0.4 remember no answers
 	}
 	company.Answers = remembered.Answers
 	return company, err
+}
+
+// remember stores the answers of --means for the company's next file. The import does not depend on that.
+func (in *punchImport) remember(ctx context.Context, f *punchFile) {
+	if f.report == nil || len(f.report.Learned) == 0 {
+		return
+	}
+	if err := in.sender.Call(ctx, http.MethodPost, "/v1/import-answers", importAnswers{f.report.Learned}, nil); err != nil {
+		fmt.Fprintf(os.Stderr, "warning: the answers of --means are not remembered: %v\n", err)
+	}
 }
 
 type importAnswers struct {
@@ -101,20 +110,20 @@ func (f *punchFile) has(column string) bool {
 // summary returns the start of the last line that an import prints.
 func (f *punchFile) summary() string {
 	if f.has("out") {
-		return fmt.Sprintf("%d lines read, with %d punches", f.report.Rows, len(f.punches))
+		return fmt.Sprintf("%d lines read, with %d punches", f.report.Rows, f.punches.count())
 	}
 	return fmt.Sprintf("%d lines read", f.lines())
 }
 
 // undirected returns the punches that release 0.3 would have recorded for this timecard. That release read only the ins,
 // and recorded them as punches without a direction.
-func (f *punchFile) undirected() (list []terminal.Punch) {
+func (f *punchFile) undirected(punches []terminal.Punch) (list []terminal.Punch) {
 	seen := make(map[terminal.Event]int)
-	for _, p := range f.punches {
+	for _, p := range punches {
 		if p.Kind != punch.In {
 			continue
 		}
-		e := terminal.Event{Company: f.cfg.Company, Source: p.Source, User: p.Employee, Time: p.ID.Time().UTC(), State: string(p.Kind)}
+		e := terminal.Event{Company: f.cfg.Company, Source: f.cfg.Source, User: p.Employee, Time: p.ID.Time().UTC(), State: string(p.Kind)}
 		state := "auto"
 		if _, user, ok := terminal.UserOf(p.Employee); ok {
 			e.User = user
@@ -133,25 +142,26 @@ func (f *punchFile) undirected() (list []terminal.Punch) {
 
 // replaceUndirected takes back the punches that undirected returned, if they were recorded. Unless the rule for double
 // taps applies, each of them would end the session that the matching in begins.
-func (in *punchImport) replaceUndirected(ctx context.Context, voids *undo.Voids, punches []terminal.Punch) error {
+func (in *punchImport) replaceUndirected(ctx context.Context, before *earlier, other *otherReading) error {
 	const step = "the punches are recorded, but those of an earlier import without directions still count"
-	stored, err := voids.Recorded(ctx, punches)
+	counts := make(map[correctionOutcome]int)
+	err := other.eachOwn(func(own []terminal.Punch) error {
+		rivals, err := before.counting(ctx, own)
+		for i := 0; i < len(rivals) && err == nil; i++ {
+			var outcome correctionOutcome
+			outcome, err = before.apply(ctx, before.TakeBack(&rivals[i]))
+			counts[outcome]++
+		}
+		return err
+	})
 	if err != nil {
 		return unfinished(step, err)
 	}
-	counts := make(map[undo.Outcome]int)
-	for _, p := range counting(voids, stored, punches) {
-		outcome, err := voids.TakeBack(ctx, &p, false)
-		if err != nil {
-			return unfinished(step, err)
-		}
-		counts[outcome]++
+	if counts[corrected] > 0 {
+		fmt.Fprintf(in.out, "took back %d punches that an earlier import of this file recorded without a direction\n", counts[corrected])
 	}
-	if counts[undo.Changed] > 0 {
-		fmt.Fprintf(in.out, "took back %d punches that an earlier import of this file recorded without a direction\n", counts[undo.Changed])
-	}
-	if counts[undo.Waiting] > 0 {
-		return undecided(counts[undo.Waiting])
+	if counts[correctionWaits] > 0 {
+		return undecided(counts[correctionWaits])
 	}
 	return nil
 }

@@ -23,6 +23,7 @@ type Store interface {
 	backgroundStore
 	ledgerStore
 	payRunStore
+	punchStore
 	restoreStore
 	rotaStore
 	sealing.Store

@@ -11,7 +11,7 @@ var Life = []Step{
 	{7, "owner", "POST /v1/roster/assignments?rebuild=1", `[{"employee":"anna","schedule":"day","from":"{-30}"}]`},
 	{6, "owner", "POST /v1/roster/absences", `[{"employee":"anna","date":"{-13}","kind":"sick"}]`},
 	{7, "owner", "PUT /v1/employees/mia/badges/100", `{"earlier":true}`}, // her own hours are compared
-	{3, "owner", "POST /v1/punch-files", "name,date,in,out\nMia,{-2},8:00,16:00"},
+	{5, "owner", "POST /v1/punch-files", "name,date,in,out\nMia,{-2},8:00,16:00"},
 	{1, "owner", "GET /v1/roster/employees", ""},
 	{3, "owner", "GET /v1/roster/settings", ""},
 	{2, "owner", "GET /v1/company", ""},
@@ -83,6 +83,7 @@ var Life = []Step{
 	{3, "lead", "GET /v1/employees/anna/days/{-10}/history", ""},
 	{6, "lead", "GET /v1/employees/anna/days/{-10}/explanation", ""},
 	{2, "lead", "GET /v1/employees/anna/punches", ""},
+	{2, "lead", "GET /v1/employees/anna/punch-details?from={-16}&to={-10}", ""},
 	{2, "lead", "GET /v1/employees/anna/punches/{punch}", ""},
 	{6, "anna", "PUT /v1/me/punches/{punch}/place", `{"verdict":"near"}`},
 	{6, "owner", "GET /v1/timesheets?from={-16}&to={-10}", ""},

@@ -26,6 +26,7 @@ var (
 // table of /v1/roster counts as a route. A new route is closed to keys until it is listed here.
 var Routes = map[string][]string{
 	ReadHours: slices.Concat(basics, staff, payRuns, []string{
+		"GET /v1/employees/{employee}/punch-details",
 		"GET /v1/employees/{employee}/punches",
 		"GET /v1/employees/{employee}/punches/{id}",
 		"GET /v1/employees/{employee}/days",

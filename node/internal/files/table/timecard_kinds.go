@@ -121,6 +121,12 @@ const siteMark = ".at."
 // known by its devices, so the name of the source carries it.
 func SourceAt(source, site string) string { return source + siteMark + site }
 
+// SiteIn returns the site that SourceAt has added to a source, or "".
+func SiteIn(source string) string {
+	_, site, _ := strings.Cut(source, siteMark)
+	return site
+}
+
 // FromSource reports whether a punch's source is the given one, with or without a site.
 func FromSource(stored, source string) bool {
 	return stored == source || strings.HasPrefix(stored, source+siteMark)

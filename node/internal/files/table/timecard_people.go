@@ -44,9 +44,6 @@ type TimecardPeople struct {
 	Err         error // the error of Load; if it is set, nothing that was read from the file may be used
 	CompanyErr  error // the error of LoadCompany
 
-	// Learned is set when a file is opened, to the answers that the company does not remember yet.
-	Learned []Answer
-
 	company *TimecardCompany
 	byID    map[string]RosterName
 	index   names.Index

@@ -1,16 +1,16 @@
-// Package undo takes imported punches back, and restores them, through the public API. It deletes nothing: taking a punch
-// back is a void correction, and restoring it voids that correction. Every run reads the stored corrections first, so an
-// interrupted or repeated run adds only what is missing. It reads no files and records no punches.
+// Package undo decides what a file of punches means for earlier imports: which punches to take back, to replace or to
+// restore. Nothing is deleted: taking a punch back is a void correction, and restoring it voids that correction. Every
+// decision starts from the stored corrections, so an interrupted or repeated run adds only what is missing.
+//
+// The package does no I/O. The command and the route behind the browser's import each load what is stored, and the
+// corrections are then sent like any others.
 package undo
 
 import (
-	"context"
-	"net/http"
 	"slices"
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
-	"github.com/punchclock/punchclock/node/client"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/terminal"
 	"github.com/punchclock/punchclock/node/timesheet"
@@ -21,24 +21,73 @@ import (
 const (
 	reasonUndo    = "import taken back with punches import --undo"
 	reasonRestore = "imported again after punches import --undo"
+	reasonReplace = "replaced by a row of a later import"
 )
 
-// Outcome is what became of a punch.
-type Outcome int
+func byPerson(void timesheet.Entry) bool {
+	return !slices.Contains([]string{reasonUndo, reasonRestore, reasonReplace}, void.Reason)
+}
 
-// The outcomes.
-const (
-	Unchanged Outcome = iota // it needed no correction
-	Changed
-	Waiting // its correction is only a request, which another manager must decide
-)
+// Correction is a body for POST /v1/corrections.
+type Correction struct {
+	ID       attendance.ID   `json:"id"`
+	Op       attendance.Op   `json:"op"`
+	Target   attendance.ID   `json:"target"`
+	Employee string          `json:"employee"`
+	WorkDate attendance.Date `json:"work_date"`
+	Reason   string          `json:"reason"`
+}
+
+// Step is what has to be done about one punch, which may be nothing.
+type Step struct {
+	Corrections []Correction
+	Waits       bool // another manager must first decide the request of an earlier run
+}
+
+// Badge is an entry of the roster's badges.
+type Badge struct {
+	Badge    string `json:"badge"`
+	Employee string `json:"employee"`
+	From     bound  `json:"from"`
+	To       bound  `json:"to"`
+}
+
+// bound is a time in the roster, which writes an open end as an empty string.
+type bound struct{ at time.Time }
+
+func (b *bound) UnmarshalText(text []byte) error {
+	if len(text) == 0 {
+		return nil
+	}
+	return b.at.UnmarshalText(text)
+}
 
 // Voids holds a company's voids and badges for the dates of one file.
 type Voids struct {
-	api     *client.Client
-	zone    *time.Location
+	cfg     terminal.Config
 	voids   map[attendance.ID][]timesheet.Entry // by target
 	holders map[string][]timesheet.Holding      // by badge
+}
+
+// New returns empty Voids for a file that was read with cfg.
+func New(cfg terminal.Config) *Voids {
+	return &Voids{cfg: cfg, voids: make(map[attendance.ID][]timesheet.Entry), holders: make(map[string][]timesheet.Holding)}
+}
+
+// AddCorrections adds the voids among some stored corrections.
+func (v *Voids) AddCorrections(list []timesheet.Entry) {
+	for _, c := range list {
+		if c.Op == attendance.OpVoid {
+			v.voids[c.Target] = append(v.voids[c.Target], c)
+		}
+	}
+}
+
+// AddBadges adds entries of the roster.
+func (v *Voids) AddBadges(list ...Badge) {
+	for _, b := range list {
+		v.holders[b.Badge] = append(v.holders[b.Badge], timesheet.Holding{Employee: b.Employee, From: b.From.at, To: b.To.at})
+	}
 }
 
 // owner returns the employee in whose days a punch counts. Corrections are filed under that employee, so that they appear in
@@ -68,7 +117,7 @@ func (v *Voids) voidsOf(p *terminal.Punch) []timesheet.Entry {
 	return v.against(p, attendance.ID(p.ID), time.Time{}, attendance.Accepted)
 }
 
-// Voided reports whether a correction had voided the punch when Open read the voids.
+// Voided reports whether a correction had voided the punch when the voids were read.
 func (v *Voids) Voided(p *terminal.Punch) bool { return len(v.voidsOf(p)) > 0 }
 
 // waits reports whether an earlier run left an undecided request about the punch. If that request were accepted later, it
@@ -78,58 +127,46 @@ func (v *Voids) waits(p *terminal.Punch) bool {
 	for _, void := range v.voidsOf(p) {
 		open = append(open, v.against(p, void.ID, void.MadeAt, attendance.Requested)...)
 	}
-	return slices.ContainsFunc(open, func(void timesheet.Entry) bool { return void.Reason == reasonUndo || void.Reason == reasonRestore })
+	return slices.ContainsFunc(open, func(void timesheet.Entry) bool { return !byPerson(void) })
 }
 
-// TakeBack voids a recorded punch. With dryRun it stores nothing.
-func (v *Voids) TakeBack(ctx context.Context, p *terminal.Punch, dryRun bool) (Outcome, error) {
-	switch {
-	case v.waits(p):
-		return Waiting, nil
-	case v.Voided(p):
-		return Unchanged, nil
-	case dryRun:
-		return Changed, nil
+// TakeBack voids a recorded punch.
+func (v *Voids) TakeBack(p *terminal.Punch) Step { return v.remove(p, reasonUndo) }
+
+// Supersede voids a punch of Comparison.Stale.
+func (v *Voids) Supersede(p *terminal.Punch) Step { return v.remove(p, reasonReplace) }
+
+func (v *Voids) remove(p *terminal.Punch, reason string) Step {
+	step := Step{Waits: v.waits(p)}
+	if !step.Waits && !v.Voided(p) {
+		step.Corrections = []Correction{v.void(p, attendance.ID(p.ID), reason)}
 	}
-	return v.void(ctx, p, attendance.ID(p.ID), reasonUndo)
+	return step
 }
 
-// Restore cancels what TakeBack did to a punch. A punch that a person has voided stays void.
-func (v *Voids) Restore(ctx context.Context, p *terminal.Punch) (outcome Outcome, err error) {
-	if v.waits(p) {
-		return Waiting, nil
-	}
+// Restore cancels what TakeBack or Supersede did to a punch. A punch that a person has voided stays void.
+func (v *Voids) Restore(p *terminal.Punch) Step {
+	step := Step{Waits: v.waits(p)}
 	voids := v.voidsOf(p)
-	if slices.ContainsFunc(voids, func(void timesheet.Entry) bool { return void.Reason != reasonUndo }) {
-		return Unchanged, nil
+	if step.Waits || slices.ContainsFunc(voids, byPerson) {
+		return step
 	}
 	for _, void := range voids {
-		if outcome, err = v.void(ctx, p, void.ID, reasonRestore); err != nil {
-			break
-		}
+		step.Corrections = append(step.Corrections, v.void(p, void.ID, reasonRestore))
 	}
-	return outcome, err
+	return step
 }
 
-func (v *Voids) void(ctx context.Context, p *terminal.Punch, target attendance.ID, reason string) (Outcome, error) {
-	at := p.At
-	if v.zone != nil {
-		at = at.In(v.zone)
+func (v *Voids) local(p *terminal.Punch) time.Time {
+	if v.cfg.Zone == nil {
+		return p.At
 	}
+	return p.At.In(v.cfg.Zone)
+}
 
-	var stored timesheet.Entry
-	err := v.api.Call(ctx, http.MethodPost, "/v1/corrections", map[string]string{
-		// The correction's id carries the punch's time instead of the current time, because cancelling a correction folds
-		// every date up to the date in its id.
-		"id": punch.IDAt(p.ID.Time()).String(), "op": string(attendance.OpVoid), "target": target.String(),
-		"employee": v.owner(p), "work_date": at.Format(time.DateOnly), "reason": reason,
-	}, &stored)
-	switch {
-	case err != nil:
-		return Unchanged, err
-	case stored.Decision == attendance.Accepted:
-		return Changed, nil
-	default:
-		return Waiting, nil
-	}
+func (v *Voids) void(p *terminal.Punch, target attendance.ID, reason string) Correction {
+	// The correction's id carries the punch's time instead of the current time, because cancelling a correction folds
+	// every date up to the date in its id.
+	id := attendance.ID(punch.IDAt(p.ID.Time()))
+	return Correction{ID: id, Op: attendance.OpVoid, Target: target, Employee: v.owner(p), WorkDate: attendance.DateOf(v.local(p)), Reason: reason}
 }

@@ -1,0 +1,255 @@
+package undo
+
+import (
+	"cmp"
+	"fmt"
+	"hash/crc32"
+	"maps"
+	"slices"
+	"time"
+
+	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/files/table"
+	"github.com/punchclock/punchclock/node/punch"
+	"github.com/punchclock/punchclock/node/terminal"
+)
+
+// Stored is a recorded punch.
+type Stored struct {
+	ID     attendance.ID `json:"id"`
+	Kind   punch.Kind    `json:"kind"`
+	At     time.Time     `json:"at"`
+	Source string        `json:"source,omitempty"`
+	Job    string        `json:"job,omitempty"`
+}
+
+// Same reports whether sending p would replay s, given that they have the same id.
+func (s Stored) Same(p *terminal.Punch) bool { return s.Kind == p.Kind && s.At.Equal(p.At) }
+
+// ByID indexes the punches of one employee.
+func ByID(list []Stored) map[punch.ID]Stored {
+	index := make(map[punch.ID]Stored, len(list))
+	for _, s := range list {
+		index[punch.ID(s.ID)] = s
+	}
+	return index
+}
+
+// Mode says what is to be done with a file.
+type Mode int
+
+// The modes.
+const (
+	Add Mode = iota
+	Replace
+	Undo
+)
+
+// Overlap is a shift of the file that differs from what was imported for its time.
+type Overlap struct {
+	Line     int      `json:"line"`
+	Employee string   `json:"employee"`
+	Name     string   `json:"name,omitempty"` // for the caller to fill in
+	Zone     string   `json:"zone"`
+	Before   []Stored `json:"before"`
+	After    []Stored `json:"after"`
+}
+
+// Comparison says how the shifts of one employee in a timecard relate to her recorded punches.
+type Comparison struct {
+	Overlaps []Overlap
+	// Stale lists the punches of the overlapped shifts that the file lacks, each with the line that replaces it.
+	Stale []terminal.Punch
+	// Unlabelled counts the shifts that were imported without the job or site that the file gives them. They are no
+	// Overlaps unless the mode is Replace, because release 0.4 read neither, and its imports must stay repeatable.
+	Unlabelled int
+	// BesideLive lists the lines that overlap punches that no timecard has recorded. Those are never replaced.
+	BesideLive []int
+}
+
+// comparison is a Comparison under way.
+type comparison struct {
+	Comparison
+	*Voids
+	mode     Mode
+	stored   map[punch.ID]bool
+	imported map[int64][]terminal.Punch // by instant, including void ones
+	counts   map[punch.ID]bool          // the imported punches that are not void
+	claimed  map[punch.ID]bool          // the stored punches that the file has too, or that are already stale
+}
+
+// Compare compares all of one employee's punches in a timecard, in the file's order, with those that are stored around
+// their times. It gives each punch the id under which it is to be sent.
+//
+// A punch that is already stored gets that punch's id, so it is replayed. A stored punch cannot be altered, so a punch
+// whose id is taken by one with another instant, job or site gets a substitute id. The result depends only on the file
+// and on what is stored, so an interrupted import can be repeated.
+func (v *Voids) Compare(punches []terminal.Punch, stored []Stored, mode Mode) Comparison {
+	c := &comparison{Voids: v, mode: mode, stored: make(map[punch.ID]bool), imported: make(map[int64][]terminal.Punch),
+		counts: make(map[punch.ID]bool), claimed: make(map[punch.ID]bool)}
+	earlier, live := c.index(&punches[0], stored)
+	derived := slices.Clone(punches)
+	for i := range punches {
+		punches[i].ID = c.idFor(&punches[i])
+		c.claimed[punches[i].ID] = true
+	}
+	if mode == Undo {
+		return Comparison{}
+	}
+
+	inFile := maps.Clone(c.claimed)
+	for _, row := range shiftsOf(punches, startsRow) {
+		var before shift
+		for _, old := range earlier.near(row) {
+			// A shift that was read in the wrong zone has the row's ids, but may lie hours away.
+			if old.overlaps(row) || slices.ContainsFunc(derived[:len(row)], old.has) {
+				before = append(before, old...)
+			}
+		}
+		derived = derived[len(row):]
+		c.judge(row, before, inFile)
+		if slices.ContainsFunc(live.near(row), row.overlaps) {
+			c.BesideLive = append(c.BesideLive, row[0].Line)
+		}
+	}
+	return c.Comparison
+}
+
+// index sorts the stored punches that count into imported shifts and others. sample is any punch of the employee.
+func (c *comparison) index(sample *terminal.Punch, stored []Stored) (earlier, live shifts) {
+	var imported, others []terminal.Punch
+	for _, s := range stored {
+		id := punch.ID(s.ID)
+		if c.stored[id] {
+			continue
+		}
+		c.stored[id] = true
+		p := terminal.Punch{Employee: sample.Employee, ID: id, Kind: s.Kind, At: s.At, Source: s.Source, Job: s.Job}
+		fromFile := c.derivedFrom(&p, c.cfg.Source) || c.derivedFrom(&p, table.TimecardSource)
+		if fromFile {
+			c.imported[p.At.UnixMicro()] = append(c.imported[p.At.UnixMicro()], p)
+		}
+		switch {
+		case c.Voided(&p), fromFile && p.Kind == punch.Auto:
+		case fromFile:
+			c.counts[p.ID] = true
+			imported = append(imported, p)
+		default:
+			others = append(others, p)
+		}
+	}
+	return storedShifts(imported), storedShifts(others)
+}
+
+// event returns the event from which a source would have derived the id of a timecard's punch.
+func (c *comparison) event(p *terminal.Punch, source string) terminal.Event {
+	// An id holds the time that the file showed, but only to the millisecond.
+	shown := p.ID.Time().UTC().Add(time.Duration(p.At.Nanosecond()) % time.Millisecond)
+	_, user, _ := terminal.UserOf(p.Employee)
+	return terminal.Event{Company: c.cfg.Company, Source: source, User: cmp.Or(user, p.Employee), Time: shown, State: string(p.Kind)}
+}
+
+// substitute derives an id from all that a punch says. Like every derived id, its rule must never change.
+func (c *comparison) substitute(p *terminal.Punch, source string) punch.ID {
+	e := c.event(p, source)
+	content := fmt.Appendln(nil, p.At.UnixMicro(), p.Source, p.Job)
+	e.Counter = 1<<30 | int(crc32.ChecksumIEEE(content)>>2) // no file has that many equal lines
+	return e.ID()
+}
+
+// derivedFrom reports whether a file of a source has recorded a stored punch. The id proves it: phones and kiosks make
+// random ids, and the gateway derives its ids from numeric states.
+func (c *comparison) derivedFrom(p *terminal.Punch, source string) bool {
+	const mostRepeats = 8
+	if !table.FromSource(p.Source, source) {
+		return false
+	}
+	e := c.event(p, source)
+	for e.Counter = range mostRepeats {
+		for _, e.UTC = range []bool{false, true} {
+			if e.ID() == p.ID {
+				return true
+			}
+		}
+	}
+	return c.substitute(p, source) == p.ID
+}
+
+// The ways in which a stored punch can stand for a punch of the file, from the worst to the best.
+const (
+	noFit = iota
+	restorable
+	voidedByPerson // an import must not bring it back under another id
+	compatible
+	identical
+)
+
+func (c *comparison) fit(p, old *terminal.Punch) int {
+	agree := func(a, b string) bool { return a == b || a == "" || b == "" }
+	same := p.Job == old.Job && table.SiteIn(p.Source) == table.SiteIn(old.Source)
+	switch {
+	case p.Kind != old.Kind:
+		return noFit
+	case c.counts[old.ID] && same:
+		return identical
+	case c.counts[old.ID] && c.mode != Replace && agree(p.Job, old.Job) && agree(table.SiteIn(p.Source), table.SiteIn(old.Source)):
+		return compatible
+	case slices.ContainsFunc(c.voidsOf(old), byPerson):
+		return voidedByPerson
+	case same:
+		return restorable
+	}
+	return noFit
+}
+
+func (c *comparison) idFor(p *terminal.Punch) punch.ID {
+	best := noFit
+	var match terminal.Punch
+	for _, old := range c.imported[p.At.UnixMicro()] {
+		if fit := c.fit(p, &old); fit > best || fit == best && c.claimed[match.ID] {
+			best = fit
+			match = old
+		}
+	}
+	if best == compatible && (p.Job != "" && match.Job == "" || table.SiteIn(p.Source) != "" && table.SiteIn(match.Source) == "") {
+		c.Unlabelled++
+	}
+	switch {
+	case best != noFit:
+		return match.ID
+	case c.stored[p.ID] && c.mode != Undo:
+		return c.substitute(p, c.cfg.Source)
+	}
+	return p.ID
+}
+
+// judge notes an Overlap if a row contradicts the imported punches that it overlaps, or adds a break to a finished shift.
+// A row that only completes a shift, such as one that was still open in the last export, needs no replacement.
+func (c *comparison) judge(row, before shift, inFile map[punch.ID]bool) {
+	zone := c.local(&row[0]).Location()
+	differs := false
+	for _, old := range before {
+		differs = differs || !inFile[old.ID]
+		if !c.claimed[old.ID] {
+			c.claimed[old.ID] = true
+			old.Line = row[0].Line
+			old.At = old.At.In(zone)
+			c.Stale = append(c.Stale, old)
+		}
+	}
+	ends := 0
+	adds := false
+	for i := range row {
+		switch p := &row[i]; {
+		case !c.counts[p.ID]:
+			adds = adds || !slices.ContainsFunc(c.voidsOf(p), byPerson)
+		case p.Kind == punch.In || p.Kind == punch.Out:
+			ends++
+		}
+	}
+	if differs || adds && ends == 2 {
+		c.Overlaps = append(c.Overlaps, Overlap{
+			Line: row[0].Line, Employee: row[0].Employee, Zone: zone.String(), Before: before.in(zone), After: row.in(zone),
+		})
+	}
+}

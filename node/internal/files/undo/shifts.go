@@ -1,0 +1,113 @@
+package undo
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/punch"
+	"github.com/punchclock/punchclock/node/terminal"
+)
+
+const (
+	// slackDays is how far a work date, the other end of a shift, or the same local time in another zone can lie from a
+	// punch.
+	slackDays = 2
+	// openEnd is how far a shift without an in or an out is taken to reach beyond its punches, so that a corrected row
+	// replaces it even if the one known time has moved a little.
+	openEnd = 2 * time.Hour
+	// longestGap separates the punches of two shifts of which the first has no out and the second no in.
+	longestGap = 24 * time.Hour
+)
+
+// Around returns the dates whose punches and corrections concern a file's punches from first to last.
+func Around(first, last time.Time) (from, to attendance.Date) {
+	return max(attendance.DateOf(first.UTC())-slackDays, attendance.MinDate), min(attendance.DateOf(last.UTC())+slackDays, attendance.MaxDate)
+}
+
+// shift holds the punches from an in to its out. Either may be missing.
+type shift []terminal.Punch
+
+type shifts []shift
+
+// shiftsOf cuts a list before each punch that starts a shift.
+func shiftsOf(punches []terminal.Punch, starts func(previous, p *terminal.Punch) bool) (list shifts) {
+	first := 0
+	for i := 1; i <= len(punches); i++ {
+		if i == len(punches) || punches[i].Kind == punch.In || starts(&punches[i-1], &punches[i]) {
+			list = append(list, punches[first:i])
+			first = i
+		}
+	}
+	return list
+}
+
+// startsRow recognises a row without an in. A row with nothing but a break belongs to the shift above it.
+func startsRow(previous, p *terminal.Punch) bool {
+	return p.Kind == punch.Out && p.Line != previous.Line
+}
+
+// storedShifts reconstructs shifts from their punches, because rows are not stored. At one instant, whatever ends comes
+// before whatever begins, as in the fold.
+func storedShifts(punches []terminal.Punch) shifts {
+	order := []punch.Kind{punch.BreakEnd, punch.Out, punch.Auto, punch.In, punch.BreakStart}
+	slices.SortFunc(punches, func(a, b terminal.Punch) int {
+		if !a.At.Equal(b.At) {
+			return a.At.Compare(b.At)
+		}
+		return cmp.Compare(slices.Index(order, a.Kind), slices.Index(order, b.Kind))
+	})
+	return shiftsOf(punches, func(previous, p *terminal.Punch) bool {
+		return previous.Kind == punch.Out || previous.Kind == punch.Auto || p.At.Sub(previous.At) > longestGap
+	})
+}
+
+// near returns those of the sorted shifts that could overlap s.
+func (list shifts) near(s shift) shifts {
+	index := func(at time.Time) int {
+		i, _ := slices.BinarySearchFunc(list, at, func(s shift, at time.Time) int { return s[0].At.Compare(at) })
+		return i
+	}
+	from, to := s.span()
+	return list[index(from.AddDate(0, 0, -slackDays)):index(to.AddDate(0, 0, slackDays))]
+}
+
+func (s shift) span() (from, to time.Time) {
+	byTime := func(a, b terminal.Punch) int { return a.At.Compare(b.At) }
+	return slices.MinFunc(s, byTime).At, slices.MaxFunc(s, byTime).At
+}
+
+// reach returns the span, extended at each open end.
+func (s shift) reach() (from, to time.Time) {
+	from, to = s.span()
+	if s[0].Kind != punch.In {
+		from = from.Add(-openEnd)
+		// An out without an in would end a shift that begins at the same instant. Release 0.4 recorded such outs for rows
+		// without length.
+		to = to.Add(time.Nanosecond)
+	}
+	if !slices.ContainsFunc(s, func(p terminal.Punch) bool { return p.Kind == punch.Out }) {
+		to = to.Add(openEnd)
+	}
+	return from, to
+}
+
+func (s shift) overlaps(other shift) bool {
+	from, to := s.reach()
+	otherFrom, otherTo := other.reach()
+	return from.Before(otherTo) && otherFrom.Before(to)
+}
+
+func (s shift) has(p terminal.Punch) bool {
+	return slices.ContainsFunc(s, func(own terminal.Punch) bool { return own.ID == p.ID })
+}
+
+// in returns the punches as a preview shows them.
+func (s shift) in(zone *time.Location) []Stored {
+	list := make([]Stored, len(s))
+	for i, p := range s {
+		list[i] = Stored{ID: attendance.ID(p.ID), Kind: p.Kind, At: p.At.In(zone), Source: p.Source, Job: p.Job}
+	}
+	return list
+}
