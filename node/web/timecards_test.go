@@ -35,3 +35,35 @@ func TestTimecardsAreImportedInSeveralBatches(t *testing.T) {
 		t.Errorf("totals wait for %v, want no source", got.Sources)
 	}
 }
+
+func TestATimecardIsReplacedAndUndone(t *testing.T) {
+	t.Parallel()
+	s := newShop(t, "anna")
+	date := s.DateIn(-3)
+	card := func(out string) string {
+		return fmt.Sprintf("Employee ID,Date,In,Out,Pay Code\nanna,%[1]s,8:00,%[2]s,Regular\nanna,%[1]s,20:00,21:00,Standby\n", date, out)
+	}
+	p := s.open("/board/timesheets", s.token)
+	confirm := func(button, result string, hours int) {
+		t.Helper()
+		p.hit(button)
+		p.sees(result)
+		wait(t, fmt.Sprint(hours, " hours"), func() bool { return int(s.settledHours("from=" + date + "&to=" + date)["anna"].Total) == hours*3600 })
+		p.hit("Close")
+		p.hit("Import punches")
+	}
+	p.hit("Import punches")
+	p.dropFile(card("16:00"))
+	p.enter("Standby (1 row)", "work")
+	confirm("Import 4 punches", "4 new", 9)
+
+	p.dropFile(card("17:00"))
+	p.sees("1 shift differs")
+	p.sound()
+	p.hit("Replace the earlier shifts")
+	confirm("Import 4 punches", "1 new", 10)
+
+	p.dropFile(card("17:00"))
+	p.hit("Undo this import")
+	confirm("Take back 4 punches", "The import is undone", 0)
+}

@@ -1,4 +1,5 @@
-// Imports a file of punches. The node only reads it, and the page sends what it previewed as ordinary batches.
+// Imports a file of punches. The node only reads it, and the page sends what it previewed as ordinary corrections
+// and batches.
 
 import type { VNode } from "preact";
 import { useRef, useState } from "preact/hooks";
@@ -11,10 +12,13 @@ import { asReading, ImportDialog, maxBytes, Question } from "../people/import";
 import { type Choices, Controls, type Reading, Select } from "../people/import_choices";
 import { Outcome, Preview, type Result } from "../people/import_result";
 import { column, fault, t as shared } from "../people/import_texts";
+import { Earlier, type KindOf, type Mode, useKindOf } from "./import_earlier";
 import { t } from "./import_texts";
 
 type PunchFile = Schemas["PunchFile"];
 type Clock = { source?: string; zone?: string; repeated_hour?: string };
+type Options = Clock & { mode?: Mode };
+type Done = Result & { undecided: boolean };
 
 const batchSize = 500; // fits a request even with long notes
 const maxStalls = 5; // batches in a row that settle nothing
@@ -38,10 +42,29 @@ export function ImportPunches(): VNode {
   );
 }
 
-const unsent = ({ file, refused }: PunchFile): Result => ({ file, refused: [...refused], read: 0, created: 0, changed: 0, unchanged: 0 });
+/** Overlapping rows have a preview of their own, so they are not listed as refused. */
+function unsent({ file, refused }: PunchFile): Result {
+  return { file, refused: refused.filter((line) => line.fault?.code !== "overlap"), read: 0, created: 0, changed: 0, unchanged: 0 };
+}
 
-async function record(read: PunchFile, progress: (settled: number) => void): Promise<Result> {
-  const result = unsent(read);
+const steps = ({ punches, corrections = [] }: PunchFile): number => punches.length + corrections.length;
+
+/** Sends the corrections before the punches, so that an interruption never leaves old and new shifts mixed. */
+async function carryOut(read: PunchFile, progress: (settled: number) => void): Promise<Done> {
+  const done = { ...unsent(read), undecided: Boolean(read.undecided) };
+  progress(0);
+  if (read.file?.learned && read.punches.length) await call("post", "/v1/import-answers", {}, { answers: read.file.learned });
+  for (const [i, correction] of (read.corrections ?? []).entries()) {
+    const { decision } = await call("post", "/v1/corrections", {}, correction);
+    if (decision === "accepted") done.changed++;
+    else done.undecided = true;
+    progress(i + 1);
+  }
+  await record(read, done, progress);
+  return done;
+}
+
+async function record(read: PunchFile, result: Result, progress: (settled: number) => void): Promise<void> {
   const queue = [...read.punches];
   for (let stalls = 0; queue.length; ) {
     const batch = queue.splice(0, batchSize);
@@ -58,16 +81,15 @@ async function record(read: PunchFile, progress: (settled: number) => void): Pro
       } else again.push(item);
     }
     queue.push(...again);
-    progress(read.punches.length - queue.length);
+    progress(steps(read) - queue.length);
     stalls = again.length === batch.length ? stalls + 1 : 0;
     if (stalls === maxStalls) throw new Message(t("stopped"));
     if (again.length) await new Promise((done) => setTimeout(done, 1_000 << stalls));
   }
-  return result;
 }
 
 /** Shows punches instead of cells, so that a wrong person, date or zone is noticed. */
-function preview({ file, punches }: PunchFile): Schemas["FileReport"] {
+function preview({ file, punches }: PunchFile, kindOf: KindOf): Schemas["FileReport"] {
   const columns = (["name", "kind", "time", "zone"] as const).map((name) => ({
     column: name,
     header: column(name),
@@ -76,7 +98,7 @@ function preview({ file, punches }: PunchFile): Schemas["FileReport"] {
   }));
   const rows = punches
     .slice(0, 6)
-    .map(({ name, zone, punch }) => [name ?? punch.employee, column.maybe(punch.kind) ?? t("auto"), dateTime(punch.at ?? 0, zone), zone]);
+    .map(({ name, zone, punch }) => [name ?? punch.employee, kindOf(punch), dateTime(punch.at ?? 0, zone), zone]);
   return { format: "", header_line: 0, rows: 0, ignored: file?.ignored, columns, preview: rows };
 }
 
@@ -113,10 +135,12 @@ function ClockControls({ clock, set, result, fault: cause }: Reading & { clock: 
 }
 
 function Review({ file, onClose }: { file: File; onClose(): void }): VNode {
-  const [choices, setChoices] = useState<Choices & Clock>({ map: {} });
+  const [choices, setChoices] = useState<Choices & Options>({ map: {} });
   const [settled, setSettled] = useState<number>();
-  const [done, setDone] = useState<Result>();
-  const choose = (changes: Partial<Choices> & Clock): void => setChoices({ ...choices, ...changes });
+  const [done, setDone] = useState<Done>();
+  const kindOf = useKindOf();
+  const { mode = "add" } = choices;
+  const choose = (changes: Partial<Choices> & Options): void => setChoices({ ...choices, ...changes });
   const queue = useRef<Promise<unknown>>(Promise.resolve()); // a node takes one file at a time from a company
   const loaded = useLoad(JSON.stringify(choices), async (): Promise<Reading & { read?: PunchFile }> => {
     if (file.size > maxBytes) throw new Message(fault("too_many_punches"));
@@ -128,10 +152,21 @@ function Review({ file, onClose }: { file: File; onClose(): void }): VNode {
   });
   const last = useRef(loaded.data); // stays on the screen during the next reading, so that controls keep the focus
   last.current = loaded.data ?? last.current;
+  const undo = (): void => {
+    setDone(undefined);
+    setSettled(undefined);
+    choose({ mode: "undo" });
+  };
   if (done)
     return (
       <Form submit={word("close")} onSubmit={onClose}>
         <Outcome result={done} />
+        {done.undecided ? <p class="notice wait">{t("undecided")}</p> : mode === "undo" && <p>{t("undone")}</p>}
+        {mode === "add" && done.created > 0 && !done.unchanged && (
+          <button type="button" onClick={undo}>
+            {t("undo")}
+          </button>
+        )}
       </Form>
     );
   return (
@@ -139,22 +174,26 @@ function Review({ file, onClose }: { file: File; onClose(): void }): VNode {
       {({ read, result, fault: cause }) => (
         <div class="stack" aria-busy={!loaded.data && !loaded.error}>
           {cause && <Question kind="punches" cause={{ ...cause, code: (!cause.column && reworded[cause.code]) || cause.code }} />}
-          {read && <Preview file={preview(read)} />}
+          {read && read.punches.length > 0 && <Preview file={preview(read, kindOf)} />}
           {settled === undefined && (
             <>
               <Controls kind="punches" result={result} fault={cause} choices={choices} choose={choose} />
               <ClockControls result={result} fault={cause} clock={choices} set={choose} />
+              {read && <Earlier read={read} mode={mode} set={(next) => choose({ mode: next })} />}
             </>
           )}
           {result && <Outcome result={result} />}
           {loaded.data &&
             read &&
-            (read.punches.length ? (
-              <Form submit={t("confirm", { n: read.punches.length })} onSubmit={() => record(read, setSettled).then(setDone)}>
-                {settled !== undefined && <progress aria-label={t("open")} value={settled} max={read.punches.length} />}
+            (steps(read) ? (
+              <Form
+                submit={mode === "undo" ? t("takeBack", { n: steps(read) }) : t("confirm", { n: read.punches.length })}
+                onSubmit={() => carryOut(read, setSettled).then(setDone)}
+              >
+                {settled !== undefined && <progress aria-label={t("open")} value={settled} max={steps(read)} />}
               </Form>
             ) : (
-              <p>{shared("nothing")}</p>
+              !read.overlaps && <p>{shared("nothing")}</p>
             ))}
         </div>
       )}

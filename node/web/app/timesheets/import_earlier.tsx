@@ -1,0 +1,91 @@
+// What a file of punches means for earlier imports.
+
+import type { VNode } from "preact";
+import { useState } from "preact/hooks";
+import type { Schemas } from "../lib/api";
+import { useApp } from "../lib/context";
+import { dateTime, time } from "../lib/format";
+import { column, t as shared } from "../people/import_texts";
+import { t } from "./import_texts";
+
+type PunchFile = Schemas["PunchFile"];
+export type Mode = "add" | "replace" | "undo";
+export type KindOf = (punch: { kind?: string; job?: string | null; source?: string | null }) => string;
+
+/** Returns a function that names a punch's kind, with its job and its site. */
+export function useKindOf(): KindOf {
+  const { workplace } = useApp().company;
+  return ({ kind = "", job, source }) =>
+    [
+      column.maybe(kind) ?? t("auto"),
+      workplace?.jobs?.find((other) => other.job === job)?.name,
+      workplace?.sites?.find(({ site }) => source?.endsWith(`.at.${site}`))?.name,
+    ]
+      .filter(Boolean)
+      .join(" · ");
+}
+
+function Overlaps({ list }: { list: NonNullable<PunchFile["overlaps"]> }): VNode {
+  const kindOf = useKindOf();
+  const [shown, setShown] = useState(8);
+  return (
+    <>
+      <p class="notice wait">{t("overlaps", { n: list.length })}</p>
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll it */}
+      <section class="card flush import-preview" aria-label={t("before")} tabIndex={0}>
+        <table>
+          <thead>
+            <tr>
+              <th>{column("name")}</th>
+              <th>{t("before")}</th>
+              <th>{t("after")}</th>
+            </tr>
+          </thead>
+          <tbody>
+            {list.slice(0, shown).map(({ name, employee, zone, before, after }, row) => (
+              <tr key={row}>
+                <td>
+                  <bdi>{name ?? employee}</bdi>
+                </td>
+                {[before, after].map((punches, side) => (
+                  <td key={side}>
+                    {punches.map((punch, i) => (
+                      <div key={i}>
+                        {(i ? time : dateTime)(punch.at, zone)} <span class="soft">{kindOf(punch)}</span>
+                      </div>
+                    ))}
+                  </td>
+                ))}
+              </tr>
+            ))}
+          </tbody>
+        </table>
+      </section>
+      {list.length > shown && (
+        <button type="button" onClick={() => setShown(list.length)}>
+          {shared("more", { n: list.length - shown })}
+        </button>
+      )}
+    </>
+  );
+}
+
+export function Earlier({ read, mode, set }: { read: PunchFile; mode: Mode; set(mode: Mode): void }): VNode {
+  const offer = (which: "replace" | "undo", applies: unknown): VNode | null =>
+    applies || mode === which ? (
+      <label class="check">
+        <input type="checkbox" checked={mode === which} onChange={(event) => set(event.currentTarget.checked ? which : "add")} />
+        {t(which)}
+      </label>
+    ) : null;
+  return (
+    <>
+      {read.overlaps && <Overlaps list={read.overlaps} />}
+      {read.unlabelled && <p class="notice wait">{t("unlabelled")}</p>}
+      {read.beside_live && <p class="notice wait">{t("besideLive", { rows: read.beside_live.slice(0, 50).join(", ") })}</p>}
+      {read.undecided && <p class="notice wait">{t("undecided")}</p>}
+      {offer("replace", read.overlaps ?? read.unlabelled)}
+      {offer("undo", read.counting && !read.overlaps)}
+    </>
+  );
+}
