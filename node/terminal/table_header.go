@@ -124,7 +124,8 @@ func (t *punchTable) examine(ctx context.Context, order table.DateOrder) error {
 		c, err := parseClock(text)
 		return c.shown, c.exact, err
 	}}
-	t.card.DateOrder = cmp.Or(order, t.Report().DateOrder)
+	detected := t.Report().DateOrder
+	t.card.DateOrder = cmp.Or(order, detected)
 	t.survey(ctx)
 
 	if err := ctx.Err(); err != nil {
