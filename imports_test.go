@@ -33,7 +33,7 @@ var mayImport = map[string][]string{
 	"node/certs":  {},
 	// Attendance is derived from punches, never before a receipt.
 	"node/attendance": {"node/internal/people/names", "node/punch", "node/zone"},
-	"node/terminal":   {"node/internal/files/table", "node/punch", "node/spreadsheet", "node/zone"},
+	"node/terminal":   {"node/attendance", "node/internal/files/table", "node/punch", "node/spreadsheet", "node/zone"},
 	"node/feed": {
 		"node/attendance", "node/internal/files/table", "node/internal/leave/ledger", "node/internal/payroll/feedgap",
 		"node/internal/payroll/webhooks", "node/internal/store/optional", "node/punch",
@@ -55,7 +55,7 @@ var mayImport = map[string][]string{
 		"node/internal/access/apikey", "node/internal/access/credential", "node/internal/access/provider",
 		"node/internal/access/signin", "node/internal/api/etag", "node/internal/change", "node/internal/change/history",
 		"node/internal/company/holidays", "node/internal/company/settings", "node/internal/days", "node/internal/days/correction",
-		"node/internal/days/direction", "node/internal/files/table", "node/internal/files/xlsx", "node/internal/leave",
+		"node/internal/days/direction", "node/internal/files/table", "node/internal/files/undo", "node/internal/files/xlsx", "node/internal/leave",
 		"node/internal/leave/ledger", "node/internal/notify", "node/internal/payroll", "node/internal/payroll/webhooks",
 		"node/internal/people", "node/internal/people/employment", "node/internal/rota", "node/internal/routing/forward",
 		"node/internal/seal", "node/internal/seal/inspection", "node/internal/seal/sealing", "node/internal/store",
@@ -134,7 +134,7 @@ var mayImport = map[string][]string{
 	"node/internal/company/settings": {
 		"node/attendance", "node/internal/company/holidays", "node/punch", "node/roster", "node/timesheet", "region",
 	},
-	"node/internal/files/table": {"node/internal/people/names", "node/punch"},
+	"node/internal/files/table": {"node/attendance", "node/internal/people/names", "node/punch"},
 	"node/internal/access/signin": {
 		"node/auth", "node/enrol", "node/internal/access", "node/internal/access/credential", "node/internal/people/employment",
 		"node/punch",
@@ -181,7 +181,7 @@ var mayImport = map[string][]string{
 	"node/internal/testkit/sqlrelay": {"node/certs", "node/internal/store/statements"},
 	"node/internal/store/statements": {},
 	"node/internal/files/xlsx":       {},
-	"node/internal/files/undo":       {"node/attendance", "node/client", "node/punch", "node/terminal", "node/timesheet"},
+	"node/internal/files/undo":       {"node/attendance", "node/internal/files/table", "node/punch", "node/terminal", "node/timesheet"},
 
 	// Tools of the operator.
 	"node/rehome":      {"node/punch", "region"},
