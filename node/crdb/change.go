@@ -53,11 +53,14 @@ func (db *DB) decide(ctx context.Context, v *companyView, r *change.Request, nee
 		plan, err := change.Decide(r, l.Facts, c)
 		var hours *change.NeedsHours
 		var colleagues *change.NeedsColleagues
+		var balance *change.NeedsBalance
 		switch {
 		case errors.As(err, &hours):
 			err = l.loadHours(ctx, hours)
 		case errors.As(err, &colleagues):
 			err = l.loadColleagues(ctx, *colleagues)
+		case errors.As(err, &balance):
+			err = l.loadBalance(ctx, balance)
 		default:
 			return plan, err
 		}

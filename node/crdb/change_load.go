@@ -39,9 +39,9 @@ func (l *factLoader) load(ctx context.Context, n *change.Needs) error {
 	l.allowSorting("on")
 	l.queueAbsences(n.Absences)
 	l.queueDocuments(n.Documents)
-	if n.Entries != "" {
+	if len(n.Entries) > 0 {
 		l.v.queueKeptFrom(&l.KeptFrom)
-		l.v.queueBalanceEntries([]string{n.Entries}, func(e *ledger.Listed) { l.Entries[change.EntryKey{Employee: e.Employee, ID: e.ID}] = e.Entry })
+		l.v.queueBalanceEntries(distinct(n.Entries), func(e *ledger.Listed) { l.Entries[change.EntryKey{Employee: e.Employee, ID: e.ID}] = e.Entry })
 	}
 	l.queuePeriods(n)
 	l.queueRoles(n)

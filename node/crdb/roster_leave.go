@@ -56,21 +56,31 @@ func (db *DB) LeaveAccount(ctx context.Context, home string, s board.Span) (a *l
 }
 
 func (db *DB) readLeave(ctx context.Context, home string, s board.Span, worked bool) (a *leave.Account, err error) {
+	err = db.readUnlessMoving(ctx, home, s.Company, func(ctx context.Context, v *companyView) (err error) {
+		a, err = db.leaveAccount(ctx, v.last(), s, worked)
+		return err
+	})
+	return a, err
+}
+
+// readUnlessMoving refuses to read during a move, because the loader of timelines reads one region and could miss absences.
+func (db *DB) readUnlessMoving(ctx context.Context, home, company string, read func(context.Context, *companyView) error) error {
 	var moving bool
-	_, err = db.readCompany(ctx, home, s.Company, board.Look{Fresh: true}, func(ctx context.Context, v *companyView) (err error) {
-		if moving = v.from != v.home; !moving { // the loader reads one region, so it could miss absences
-			a, err = db.leaveAccount(ctx, v.last(), s, worked)
+	_, err := db.readCompany(ctx, home, company, board.Look{Fresh: true}, func(ctx context.Context, v *companyView) (err error) {
+		moving = v.from != v.home
+		if !moving {
+			err = read(ctx, v)
 		}
 		return err
 	})
 	if err == nil && moving {
 		err = punch.Retryable(punch.Unavailable, time.Minute, "the company is moving to another region; try again when it has arrived", nil)
 	}
-	return a, err
+	return err
 }
 
 func (db *DB) leaveAccount(ctx context.Context, v *companyView, s board.Span, worked bool) (*leave.Account, error) {
-	a := &leave.Account{Company: leave.DefaultPolicy(), Year: s.To.Time().Year()}
+	a := &leave.Account{Company: leave.DefaultPolicy()}
 	set := v.queueRules()
 	into(&a.Pending, v.scanLeave, v.queue(leaveSQL+`r.employee_id = $4 AND r.state = 'pending'`, s.Employee))
 	v.queueDocument(change.AllowancesDocument, &a.Company)
@@ -90,6 +100,7 @@ func (db *DB) leaveAccount(ctx context.Context, v *companyView, s board.Span, wo
 		return nil, err
 	}
 	t := members[0].Timeline
+	a.Year = a.Company.YearStarts.YearOf(s.To)
 	a.Rostered = t.Rostered
 	a.Calendar = leave.NewCalendar(t, rules)
 	a.Absences = t.Absences

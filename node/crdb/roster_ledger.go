@@ -16,7 +16,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/store/storedrules"
 )
 
-// Each payout and manual entry is one of a person's documents, named by its id.
+// Each payout, manual entry and opening balance is one of a person's documents, named by its id.
 const (
 	entryPrefix = "entry:"
 	isEntry     = `t.name LIKE '` + entryPrefix + `%'`
@@ -81,20 +81,71 @@ func (db app) Payouts(ctx context.Context, home string, q store.PayoutQuery) (li
 }
 
 // LeaveLedger implements store.Store. How much must be read depends on the rules, so it reads a second time if they have
-// carry-over or accrual by hours worked.
+// carry-over, accrual by hours worked, or a year that does not start in January.
 func (db app) LeaveLedger(ctx context.Context, home string, s board.Span, today attendance.Date) (*leave.Account, error) {
+	date := s.To
+	s.From = leave.NewYear(date.Time().Year())
+	s.To = leave.NewYear(date.Time().Year()+1) - 1
 	a, err := db.readLeave(ctx, home, s, false)
 	if err != nil {
 		return nil, err
 	}
 	a.Today = today
-	if from, worked := a.Reach(); from < s.From || worked {
+	a.Year = a.Company.YearStarts.YearOf(date)
+	last := min(a.Company.YearStarts.Last(a.Year), attendance.MaxDate)
+	if from, worked := a.Reach(); from < s.From || last > s.To || worked {
 		s.From = from
+		s.To = last
 		if a, err = db.readLeave(ctx, home, s, worked); err == nil {
 			a.Today = today
 		}
 	}
 	return a, err
+}
+
+// InLieu implements store.Store.
+func (db app) InLieu(ctx context.Context, home string, s board.Scope, today attendance.Date) (hours *leave.InLieu, err error) {
+	err = db.readUnlessMoving(ctx, home, s.Company, func(ctx context.Context, v *companyView) (err error) {
+		hours, err = db.inLieu(ctx, v, s, today)
+		return err
+	})
+	return hours, err
+}
+
+func (db *DB) inLieu(ctx context.Context, v *companyView, s board.Scope, today attendance.Date) (*leave.InLieu, error) {
+	from, to := leave.InLieuReach(today)
+	opened, err := v.accounts(ctx, ledger.FlexitimeQuery{Date: to, Only: []string{s.Employee}, Limit: 1})
+	if err != nil {
+		return nil, err
+	}
+	var sums map[string]*ledger.FlexitimeAccount
+	if len(opened) > 0 {
+		if sums, err = v.addFlexitime(ctx, opened, to, to); err != nil {
+			return nil, err
+		}
+	}
+	account, err := db.leaveAccount(ctx, v, board.Span{Scope: s, From: from, To: to}, false)
+	if err != nil {
+		return nil, err
+	}
+	return account.InLieu(sums[s.Employee]), nil
+}
+
+// loadBalance reads the balance from which a payout is taken.
+func (l *factLoader) loadBalance(ctx context.Context, n *change.NeedsBalance) error {
+	scope := board.Scope{Company: l.v.company, Employee: n.Employee}
+	if n.Flexitime {
+		hours, err := l.db.inLieu(ctx, l.v, scope, n.Today)
+		l.Balance = &change.Balance{Flexitime: hours}
+		return err
+	}
+	account, err := l.db.leaveAccount(ctx, l.v, board.Span{Scope: scope, From: n.From, To: n.To}, n.Worked)
+	if err != nil {
+		return err
+	}
+	account.Today = n.Today
+	l.Balance = &change.Balance{Leave: account}
+	return nil
 }
 
 // queueWorked reads the seconds worked by date. An adjustment counts on the date that it corrects.
@@ -121,10 +172,15 @@ func (v *companyView) queueWorked(s board.Span) map[attendance.Date]int64 {
 // closeLeave stores the remaining leave of everyone with a limited allowance, for the year from which retention is about
 // to delete dates for the first time. The remainder could not be computed once those dates are gone.
 func (db *DB) closeLeave(ctx context.Context, home, company string, keptFrom attendance.Date) error {
-	year := (keptFrom - 1).Time().Year()
-	s := board.Span{Scope: board.Scope{Company: company}, From: leave.NewYear(year), To: leave.NewYear(year+1) - 1}
+	policy, err := db.LeavePolicy(ctx, home, company)
+	if err != nil {
+		return err
+	}
+	years := policy.YearStarts
+	year := years.YearOf(keptFrom - 1)
+	s := board.Span{Scope: board.Scope{Company: company}, From: years.First(year), To: years.Last(year)}
 	var people []string
-	err := db.readCurrent(ctx, company, func(ctx context.Context, v *companyView) (err error) {
+	err = db.readCurrent(ctx, company, func(ctx context.Context, v *companyView) (err error) {
 		people, err = collect(ctx, v, pgx.RowTo[string], `SELECT e.employee_id FROM employees AS e WHERE HERE(e)
 			AND NOT EXISTS (SELECT 1 FROM erasures AS x WHERE HERE(x) AND x.employee_id = '' AND x.kept_from > $4)
 			AND (EXISTS (SELECT 1 FROM company_documents AS c WHERE HERE(c) AND c.name = $5)

@@ -1,8 +1,6 @@
 package httpapi
 
 import (
-	"cmp"
-	"strconv"
 	"strings"
 
 	"github.com/punchclock/punchclock/node/attendance"
@@ -135,9 +133,20 @@ func (a *API) decideLeave(c *call) (reply, error) {
 }
 
 func (a *API) leaveBalances(c *call) (reply, error) {
-	p := c.parameters("year")
+	p := c.parameters("year", "date")
 	s := board.Span{Scope: board.Scope{Company: c.caller.Company, Employee: c.r.PathValue("employee")}}
-	year := p.text("year")
+	date, chosen := p.date("date")
+	if year := p.text("year"); year != "" {
+		// Whatever its first month, a leave year contains 31 December of the year after which it is named.
+		last, err := attendance.ParseDate(year + "-12-31")
+		if err != nil {
+			p.fail(punch.InvalidField("year", "must be %d to %d", attendance.MinDate.Time().Year(), attendance.MaxDate.Time().Year()))
+		} else if chosen {
+			p.fail(punch.InvalidField("date", "cannot be given together with year"))
+		}
+		date = last
+		chosen = true
+	}
 	if p.err != nil {
 		return reply{}, p.err
 	}
@@ -146,26 +155,45 @@ func (a *API) leaveBalances(c *call) (reply, error) {
 	}
 
 	var account *leave.Account
+	var inLieu *leave.InLieu
 	err := a.deps.Homes.AtHome(c.ctx, s.Company, func(home string) error {
 		co, err := a.company(c, home, board.Look{Fresh: true})
 		if err != nil {
 			return err
 		}
-		thisYear := strconv.Itoa(co.today().Time().Year())
-		if s.From, err = attendance.ParseDate(cmp.Or(year, thisYear) + "-01-01"); err != nil {
-			return punch.InvalidField("year", "must be %d to %d", attendance.MinDate.Time().Year(), attendance.MaxDate.Time().Year())
+		s.To = co.today()
+		if chosen {
+			s.To = date
 		}
-		s.To = attendance.DateOf(s.From.Time().AddDate(1, 0, -1))
 		account, err = a.store.LeaveLedger(c.ctx, home, s, co.today())
+		if err != nil || len(account.Company.InLieu) == 0 {
+			return err
+		}
+		if err := a.settleFlexitime(c, home, s.Employee); err != nil {
+			return err
+		}
+		inLieu, err = a.store.InLieu(c.ctx, home, s.Scope, co.today())
 		return err
 	})
 	if err != nil {
 		return reply{}, err
 	}
-	return c.answerDerived(struct {
-		Year     int             `json:"year"`
-		Balances []leave.Balance `json:"balances"`
-	}{s.From.Time().Year(), account.Balances()}, 0)
+
+	years := account.Company.YearStarts
+	body := wireLeaveBalances{account.Year, max(years.First(account.Year), attendance.MinDate), min(years.Last(account.Year), attendance.MaxDate), account.Balances()}
+	for i, balance := range body.Balances {
+		if from, uses := account.Company.InLieu[balance.Kind]; uses && from <= body.To {
+			body.Balances[i].InLieu = inLieu
+		}
+	}
+	return c.answerDerived(body, 0)
+}
+
+type wireLeaveBalances struct {
+	Year     int             `json:"year"`
+	From     attendance.Date `json:"from"`
+	To       attendance.Date `json:"to"`
+	Balances []leave.Balance `json:"balances"`
 }
 
 func (a *API) readAllowances(c *call) (reply, error) {

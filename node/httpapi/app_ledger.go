@@ -1,18 +1,24 @@
 package httpapi
 
 import (
+	"time"
+
+	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/days/correction"
 	"github.com/punchclock/punchclock/node/internal/leave/ledger"
 	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/roster"
+	"github.com/punchclock/punchclock/node/timesheet"
+	"github.com/punchclock/punchclock/region"
 )
 
 func (a *API) addBalanceEntry(c *call) (reply, error) {
-	e := change.BalanceEntry{Employee: c.r.PathValue("employee")}
-	if err := c.parameters().err; err != nil {
-		return reply{}, err
+	p := c.parameters("overdraw")
+	e := change.BalanceEntry{Employee: c.r.PathValue("employee"), Overdraw: p.flag("overdraw")}
+	if p.err != nil {
+		return reply{}, p.err
 	}
 	if err := a.authorizeLeave(c, e.Employee); err != nil {
 		return reply{}, err
@@ -20,7 +26,22 @@ func (a *API) addBalanceEntry(c *call) (reply, error) {
 	if err := decodeObject(c.buf.Bytes(), &e.Entry); err != nil {
 		return reply{}, err
 	}
+	if e.Entry.Type == ledger.Payout && e.Entry.Kind == "" && !e.Overdraw {
+		err := a.deps.Homes.AtHome(c.ctx, c.caller.Company, func(home string) error { return a.settleFlexitime(c, home, e.Employee) })
+		if err != nil {
+			return reply{}, err
+		}
+	}
 	return a.answerApplied(c, roster.Change{}, e)
+}
+
+// settleFlexitime folds the days that an employee's flexitime balance still lacks, such as those without punches.
+func (a *API) settleFlexitime(c *call, home, employee string) error {
+	const patience = 2 * time.Second
+	today := attendance.DateOf(c.at)
+	days := timesheet.Settlement{Home: region.Name(home), Company: c.caller.Company, From: today, To: today, Only: []string{employee}, Balances: true}
+	_, err := a.settle(c.ctx, days, patience)
+	return err
 }
 
 func (a *API) removeBalanceEntry(c *call) (reply, error) {

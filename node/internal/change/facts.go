@@ -66,7 +66,7 @@ type Needs struct {
 	Absences []timesheet.Span
 	// Leave asks for the request with this id, even if another employee made it, and for this employee's pending requests.
 	Leave   LeaveKey
-	Entries string // asks for this employee's ledger entries, and for Facts.KeptFrom
+	Entries []string // asks for these employees' ledger entries, and for Facts.KeptFrom
 
 	// Corrections.
 
@@ -120,6 +120,9 @@ type Facts struct {
 	Timelines  map[string]attendance.Timeline  // by employee
 	Hours      map[string]Hours                // by employee; loaded only in response to a NeedsHours
 	Colleagues map[NeedsColleagues][]Placement // loaded only in response to a NeedsColleagues
+
+	Balance     *Balance // loaded only in response to a NeedsBalance
+	LeaveLoaded bool     // set in response to a NeedsLeave
 
 	// Corrections and pay periods.
 

@@ -2,6 +2,7 @@ package change
 
 import (
 	"cmp"
+	"errors"
 	"maps"
 	"slices"
 
@@ -10,19 +11,38 @@ import (
 	"github.com/punchclock/punchclock/node/internal/leave"
 	"github.com/punchclock/punchclock/node/internal/leave/ledger"
 	"github.com/punchclock/punchclock/node/punch"
+	"github.com/punchclock/punchclock/node/timesheet"
 )
 
-// BalanceEntry adds a payout or a manual entry to the ledger of an employee's balances. If Remove is set, it deletes the
-// stored entry with the id of Entry instead.
+// BalanceEntry adds a payout, a manual entry or an opening balance to the ledger of an employee's balances. If Remove is
+// set, it deletes the stored entry with the id of Entry instead.
 type BalanceEntry struct {
 	Employee string
 	Entry    ledger.Entry
 	Remove   bool
+	Overdraw bool // allows a payout that exceeds the balance
+}
+
+// NeedsBalance is the error with which Decide asks for Facts.Balance, to check a payout. The balance is not part of Needs,
+// because the stored rules determine how many years must be read.
+type NeedsBalance struct {
+	timesheet.Span
+	Today     attendance.Date
+	Worked    bool // asks for leave.Account.Worked
+	Flexitime bool // asks for Balance.Flexitime instead of Balance.Leave, and then the span has no dates
+}
+
+func (n *NeedsBalance) Error() string { return "the balance of " + n.Employee + " is not loaded" }
+
+// Balance is what the store loads in response to a NeedsBalance.
+type Balance struct {
+	Leave     *leave.Account
+	Flexitime *leave.InLieu
 }
 
 func (c BalanceEntry) needs() (Needs, error) {
 	n := leaveNeeds(LeaveKey{Employee: c.Employee})
-	n.Entries = c.Employee
+	n.Entries = []string{c.Employee}
 	n.Periods = true
 	return n, nil
 }
@@ -31,48 +51,122 @@ func (c BalanceEntry) decide(d *decision) error {
 	if err := d.checkReach(c.Employee); err != nil {
 		return err
 	}
-	key := EntryKey{c.Employee, c.Entry.ID}
+	account, err := d.stored.account(c.Employee)
+	if err != nil {
+		return err
+	}
+	years := account.Company.YearStarts
+	entry := c.Entry
+	key := EntryKey{c.Employee, entry.ID}
 	switch old, exists := d.stored.Entries[key]; {
 	case c.Remove && exists:
 		delete(d.next.Entries, key)
-		return d.checkEntryDate(&old)
-	case c.Remove, exists && same(old, c.Entry):
+		return d.checkEntryDate(years, &old)
+	case c.Remove, exists && repeats(entry, old, years):
 		return nil
 	case exists:
 		return refuse(punch.Conflict, "id", "belongs to a different entry")
 	}
 
-	d.next.Entries[key] = c.Entry
-	if err := c.Entry.Validate(d.today); err != nil {
+	if err := d.checkEntry(c.Employee, &account, &entry); err != nil {
 		return err
 	}
-	if err := d.checkAccount(c.Employee, &c.Entry); err != nil {
-		return err
-	}
-	return d.checkEntryDate(&c.Entry)
-}
-
-// checkAccount refuses an entry for a balance that the employee does not have on the entry's date. An entry without a
-// kind of leave is for flexitime.
-func (d *decision) checkAccount(employee string, e *ledger.Entry) error {
-	if e.Kind == "" {
-		if from, err := attendance.ParseDate(d.stored.People[employee].FlexitimeFrom); err != nil || e.Date < from {
-			return punch.InvalidField("date", "%s has no flexitime account on %s", employee, e.Date)
-		}
+	if entry.Type == ledger.Opening {
+		d.putOpening(c.Employee, entry, years, d.stored.openings())
 		return nil
 	}
-	account, err := d.stored.account(employee)
-	if rule, _ := account.Rule(e.Kind, e.Date.Time().Year()); err == nil && !rule.IsSet() {
-		return punch.InvalidField("kind", "%s has no allowance of %.64q on %s", employee, e.Kind, e.Date)
+	if entry.Type == ledger.Payout && entry.Kind == "" {
+		err = c.checkFlexitimePayout(d)
+	} else if entry.Type == ledger.Payout {
+		entry.Year, err = c.checkLeavePayout(d, &account)
 	}
+	if entry.Year == years.YearOf(entry.Date) {
+		entry.Year = 0
+	}
+	d.next.Entries[key] = entry
 	return err
 }
 
-func (d *decision) checkEntryDate(e *ledger.Entry) error {
-	if year := e.Date.Time().Year(); e.Kind != "" && leave.NewYear(year) < d.stored.KeptFrom {
+// repeats reports whether sent is a retry of a stored entry, whose year may have been chosen for it or left out.
+func repeats(sent, stored ledger.Entry, years leave.YearStart) bool {
+	stored.Year = cmp.Or(stored.Year, years.YearOf(stored.Date))
+	sent.Year = cmp.Or(sent.Year, stored.Year)
+	return same(sent, stored)
+}
+
+const overdrawAdvice = "pay out less, or send overdraw=1 to allow a negative balance"
+
+func (c BalanceEntry) checkFlexitimePayout(d *decision) error {
+	if c.Overdraw {
+		return nil
+	}
+	if d.stored.Balance == nil {
+		return &NeedsBalance{Span: timesheet.Span{Employee: c.Employee}, Today: d.today, Flexitime: true}
+	}
+	available := d.stored.Balance.Flexitime.Available
+	if available == nil {
+		return refuse(punch.Conflict, "overdraw", "the balance is unknown, because some of its days were deleted; send overdraw=1 to pay out anyway")
+	}
+	if hours := ledger.Round(float64(*available) / 3600); ledger.Round(c.Entry.Value()) > hours {
+		return refuse(punch.Conflict, "overdraw", "the payout exceeds the %v hours of flexitime that are available; %s", hours, overdrawAdvice)
+	}
+	return nil
+}
+
+// checkLeavePayout returns the leave year from which the payout is taken. policies is an account that has only its rules.
+func (c BalanceEntry) checkLeavePayout(d *decision, policies *leave.Account) (year int, err error) {
+	payout := c.Entry
+	if d.stored.Balance == nil {
+		policies.Today = d.today
+		policies.KeptFrom = d.stored.KeptFrom
+		from, to, worked := policies.PayoutReach(payout.Date)
+		return 0, &NeedsBalance{Span: timesheet.Span{Employee: c.Employee, From: from, To: to}, Today: d.today, Worked: worked}
+	}
+	account := d.stored.Balance.Leave
+	if payout.Year == 0 {
+		payout.Year = account.PayoutYear(&payout, func(date attendance.Date) bool { return d.checkOpen("date", date, date) != nil })
+	}
+	if short, year := account.Overdraft(&payout); short.IsSet() && !c.Overdraw {
+		return 0, refuse(punch.Conflict, "overdraw", "the payout exceeds the balance of %d by %v %s; name another year, %s",
+			year, short.Value(), short.Unit(), overdrawAdvice)
+	}
+	return payout.Year, nil
+}
+
+// checkEntry refuses a new entry that is invalid, that is for a balance which the employee does not have, or whose date can
+// no longer change. An entry without a kind of leave is for flexitime.
+func (d *decision) checkEntry(employee string, account *leave.Account, e *ledger.Entry) error {
+	if err := e.Validate(d.today); err != nil {
+		return err
+	}
+	if e.Kind != "" {
+		if err := account.CheckEntry(employee, e); err != nil {
+			return err
+		}
+	} else if !d.hasFlexitime(employee, e.Date) {
+		return punch.InvalidField("date", "%s has no flexitime account on %s", employee, e.Date)
+	}
+	return d.checkEntryDate(account.Company.YearStarts, e)
+}
+
+func (d *decision) hasFlexitime(employee string, date attendance.Date) bool {
+	from, err := attendance.ParseDate(d.stored.People[employee].FlexitimeFrom)
+	return err == nil && from <= date
+}
+
+func (d *decision) checkEntryDate(years leave.YearStart, e *ledger.Entry) error {
+	if year := years.YearOf(years.CountsOn(e)); e.Kind != "" && years.First(year) < d.stored.KeptFrom {
 		return punch.InvalidField("date", "the leave balance of %d is frozen, because some of that year's records have been deleted for their age", year)
 	}
-	return d.checkOpen("date", e.Date, e.Date)
+	if e.Type == ledger.Opening {
+		return nil // it pays nothing, so it belongs to no pay run
+	}
+	err := d.checkOpen("date", e.Date, e.Date)
+	var closed *punch.Error
+	if e.Kind != "" && errors.As(err, &closed) {
+		closed.Message += "; an entry with a later date can name the leave year that it belongs to"
+	}
+	return err
 }
 
 // checkOpen refuses dates that overlap a closed period, so that the period's balances and payouts stay as payroll saw

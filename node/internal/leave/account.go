@@ -35,6 +35,7 @@ type Balance struct {
 	Pending   float64    `json:"pending"`
 	Remaining *float64   `json:"remaining,omitzero"`
 	Statement *Statement `json:"statement,omitzero"`
+	InLieu    *InLieu    `json:"in_lieu,omitzero"`
 }
 
 // policy returns the company's allowances with the person's overrides.
@@ -57,10 +58,22 @@ func (a *Account) pendingAbsences() (list []attendance.Absence) {
 	return list
 }
 
+// pendingUses returns the leave that the pending requests would use.
+func (a *Account) pendingUses() (list []use) {
+	for i := range a.Pending {
+		request := &a.Pending[i].Input
+		for _, u := range a.Calendar.uses(a.Calendar.Absences(request)) {
+			u.request = request.ID
+			list = append(list, u)
+		}
+	}
+	return list
+}
+
 // Balances lists the offered kinds, and then any other kind that the person has used.
 func (a *Account) Balances() (list []Balance) {
 	used := a.Calendar.uses(a.Absences)
-	pending := a.Calendar.uses(a.pendingAbsences())
+	pending := a.pendingUses()
 	policy := a.policy()
 	var kinds []string
 	for _, each := range policy.Allowances {
@@ -68,7 +81,7 @@ func (a *Account) Balances() (list []Balance) {
 	}
 	offered := len(kinds)
 	for _, u := range used {
-		if u.date.Time().Year() == a.Year && !slices.Contains(kinds, u.kind) {
+		if a.years().YearOf(u.date) == a.Year && !slices.Contains(kinds, u.kind) {
 			kinds = append(kinds, u.kind)
 		}
 	}

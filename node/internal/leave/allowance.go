@@ -11,7 +11,7 @@ import (
 
 const maxKinds = 20
 
-// Allowance offers a kind of leave. Days is per calendar year, and nil means no limit.
+// Allowance offers a kind of leave. Days is per leave year, and nil means no limit.
 type Allowance struct {
 	Kind string   `json:"kind"`
 	Days *float64 `json:"days,omitzero"`
@@ -24,6 +24,8 @@ type Policy struct {
 	// InLieu lists the kinds of absence that are deducted from flexitime, each with the date from which that applies. It
 	// may include kinds that are no longer among the Allowances.
 	InLieu map[string]attendance.Date `json:"in_lieu,omitempty"`
+	// YearStarts applies to all kinds and all years. Only a company's policy has it.
+	YearStarts YearStart `json:"year_starts,omitzero"`
 }
 
 // DefaultPolicy applies until a company saves its own.
@@ -50,6 +52,9 @@ func (p Policy) Validate() error {
 			return punch.InvalidField("kind", "%q must be listed once", a.Kind)
 		}
 	}
+	if p.YearStarts < 0 || p.YearStarts > 12 {
+		return punch.InvalidField("year_starts", "must be a month from 1 to 12, is %d", p.YearStarts)
+	}
 	if len(p.Rules) > maxRules {
 		return punch.InvalidField("rules", "must be at most %d", maxRules)
 	}
@@ -57,7 +62,9 @@ func (p Policy) Validate() error {
 		if err := r.validate(); err != nil {
 			return err
 		}
-		if slices.ContainsFunc(p.Rules[:i], func(o Rule) bool { return o.Kind == r.Kind && o.FromYear == r.FromYear }) {
+		if slices.ContainsFunc(p.Rules[:i], func(o Rule) bool {
+			return o.Kind == r.Kind && o.From == r.From && (r.From != 0 || o.FromYear == r.FromYear)
+		}) {
 			return punch.InvalidField("from_year", "%q has two rules from %d", r.Kind, r.FromYear)
 		}
 	}
@@ -77,12 +84,15 @@ func validKind(kind string) error {
 	return absence.Validate()
 }
 
-// Replacing returns the policy to store when p replaces old. Rules and InLieu keep their old values if p leaves them out,
+// Replacing returns the policy to store when p replaces old. The other fields keep their old values if p leaves them out,
 // because programs written for release 0.3 send only allowances. If p is one person's policy, company is the company's
 // policy; otherwise company is nil.
 func (p Policy) Replacing(old Policy, company *Policy) (Policy, error) {
 	if company != nil && len(p.InLieu) > 0 {
 		return p, punch.InvalidField("in_lieu", "can be set only for the whole company")
+	}
+	if company != nil && p.YearStarts != 0 {
+		return p, punch.InvalidField("year_starts", "can be set only for the whole company")
 	}
 	for _, r := range p.Rules {
 		known := slices.ContainsFunc(old.Rules, func(o Rule) bool { return o.Kind == r.Kind })
@@ -98,6 +108,12 @@ func (p Policy) Replacing(old Policy, company *Policy) (Policy, error) {
 	}
 	if p.InLieu == nil {
 		p.InLieu = old.InLieu
+	}
+	switch p.YearStarts {
+	case 0:
+		p.YearStarts = old.YearStarts
+	case 1:
+		p.YearStarts = 0 // January is not stored, so that release 0.4 can read the policy
 	}
 	return p, nil
 }

@@ -57,6 +57,7 @@ type use struct {
 	kind    string
 	days    float64
 	seconds int64
+	request attendance.ID // set only while the request is pending
 }
 
 // uses returns the leave that absences use, in date order. An absence for the rest of a day counts as half a day, so that a
@@ -73,7 +74,7 @@ func (c Calendar) uses(absences []attendance.Absence) (list []use) {
 			has := func(part attendance.Part) bool {
 				return slices.ContainsFunc(absences, func(a attendance.Absence) bool { return a.Date == date && a.Kind == t.Kind && a.Part == part })
 			}
-			u := use{date, t.Kind, t.Days, t.Seconds}
+			u := use{date: date, kind: t.Kind, days: t.Days, seconds: t.Seconds}
 			day := worth[date]
 			rest := has(attendance.RestOfDay)
 			if len(day) > 0 && (rest || has(attendance.SomeMinutes)) {

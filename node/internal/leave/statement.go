@@ -1,8 +1,8 @@
 package leave
 
 import (
+	"cmp"
 	"slices"
-	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/leave/ledger"
@@ -19,6 +19,7 @@ type Statement struct {
 	ExpiresOn  attendance.Date `json:"expires_on,omitzero"`
 	Incomplete bool            `json:"incomplete,omitzero"` // retention has removed dates of the year
 	Entries    []ledger.Line   `json:"entries"`
+	Requests   []RequestCheck  `json:"requests,omitempty"`
 }
 
 // Closing records the balance of each kind of leave at the end of a year. Retention stores it before it removes the year's
@@ -43,14 +44,14 @@ func (a *Account) Close() Closing {
 // carryFrom returns the rule for carrying a year's remaining leave into the next year, or nil if nothing is carried over.
 // Nothing is carried over from a year that has not begun.
 func (a *Account) carryFrom(kind string, year int) *CarryOver {
-	if r, _ := a.Rule(kind, year); r.IsSet() && NewYear(year) <= a.Today {
+	if r, _ := a.Rule(kind, year); r.IsSet() && a.years().First(year) <= a.Today {
 		return r.CarryOver
 	}
 	return nil
 }
 
 func (a *Account) countable(year int) bool {
-	return year > a.Closing.Year && NewYear(year) >= a.KeptFrom
+	return year > a.Closing.Year && a.years().First(year) >= a.KeptFrom
 }
 
 // Reach returns the first date that the balances depend on, and whether they depend on Worked.
@@ -63,10 +64,10 @@ func (a *Account) Reach() (from attendance.Date, worked bool) {
 			worked = worked || r.Accrual == ByWork
 		}
 	}
-	return NewYear(first), worked
+	return max(a.years().First(first), attendance.MinDate), worked
 }
 
-// leaveYear is one kind of leave in one calendar year.
+// leaveYear is one kind of leave in one leave year.
 type leaveYear struct {
 	account  *Account
 	number   int
@@ -74,12 +75,24 @@ type leaveYear struct {
 	rule     Rule
 	uses     []use // every use of leave, including other kinds and other years
 	dayHours float64
+	previous *leaveYear    // set on first use
+	earnings []ledger.Line // set on first use
 }
 
 func (a *Account) yearOf(kind string, year int, uses []use) *leaveYear {
 	rule, _ := a.Rule(kind, year)
 	rule.Kind = kind
-	return &leaveYear{account: a, number: year, from: NewYear(year), to: NewYear(year+1) - 1, rule: rule, uses: uses}
+	return &leaveYear{account: a, number: year, from: a.years().First(year), to: a.years().Last(year), rule: rule, uses: uses}
+}
+
+// with returns the same year with further uses. The copy keeps what does not depend on uses and is costly to compute.
+func (y *leaveYear) with(more []use) *leaveYear {
+	other := *y
+	other.uses = slices.Concat(y.uses, more)
+	if y.previous != nil {
+		other.previous = y.previous.with(more)
+	}
+	return &other
 }
 
 func (y *leaveYear) has(kind string, date attendance.Date) bool {
@@ -123,7 +136,7 @@ func (y *leaveYear) hoursPerDay() float64 {
 // amount converts a quantity to the year's unit.
 func (y *leaveYear) amount(q ledger.Quantity) float64 {
 	switch {
-	case q.Unit() == y.rule.Unit():
+	case q.Unit() == y.rule.Unit() || !q.IsSet():
 		return q.Value()
 	case q.Hours != nil:
 		return q.Value() / y.hoursPerDay()
@@ -131,76 +144,79 @@ func (y *leaveYear) amount(q ledger.Quantity) float64 {
 	return q.Value() * y.hoursPerDay()
 }
 
-// employed returns the fraction of the dates in a range on which the person is employed, and the last such date.
-func (a *Account) employed(from, to attendance.Date) (share float64, last attendance.Date) {
-	for date := from; date <= to; date++ {
-		if a.Employed[date] {
-			share++
-			last = date
-		}
-	}
-	return share / float64(to-from+1), last
-}
-
-func (y *leaveYear) earned() (lines []ledger.Line) {
-	a := y.account
-	whole := y.rule.Value()
-	if y.rule.Accrual != Monthly && y.rule.Accrual != ByWork {
-		lines = []ledger.Line{{Date: y.from, Type: ledger.Allowance, Amount: whole}}
-		// Whatever the rule's accrual, a year that lies wholly outside the employment earns nothing. Otherwise a new
-		// employee would carry over leave from the year before joining.
-		if share, _ := a.employed(y.from, y.to); y.rule.Accrual == Prorated || share == 0 && y.rule.FromYear != 0 {
-			lines = append(lines, ledger.Line{Date: y.from, Type: ledger.Share, Amount: whole * (share - 1)})
-		}
-		return lines
-	}
-	for month, room := time.January, whole; month <= time.December; month++ {
-		from := monthStart(y.number, month)
-		to := monthStart(y.number, month+1) - 1
-		share, last := a.employed(from, to)
-		amount := whole / 12 * share
-		if y.rule.Accrual == ByWork {
-			var seconds int64
-			for date := from; date <= to; date++ {
-				if a.Worked[date] != 0 {
-					seconds += a.Worked[date]
-					last = date
-				}
-			}
-			earned := y.amount(ledger.Quantity{Hours: new(float64(seconds) / 3600 * y.rule.Percent / 100)})
-			amount = max(room, 0) - max(room-earned, 0)
-			room -= earned
-		}
-		lines = append(lines, ledger.Line{Date: last, Type: ledger.Accrual, Amount: amount})
-	}
-	return lines
-}
-
 // lines returns the year's statement lines. It returns the line on which carried-over leave expires separately, because
 // that date may still be ahead. Carried-over leave is spent before the year's own allowance. A negative balance is carried
 // over in full and never expires.
 func (y *leaveYear) lines() (lines []ledger.Line, expiry ledger.Line) {
-	a := y.account
-	kind := y.rule.Kind
 	lines, _ = y.cost(y.uses)
-	for _, e := range a.Entries {
-		if y.has(e.Kind, e.Date) {
-			lines = append(lines, e.Line(y.amount(e.Quantity)))
-		}
-	}
-	if carry := a.carryFrom(kind, y.number-1); carry != nil {
+	entries, opening := y.entries()
+	lines = slices.Concat(lines, entries, y.earned())
+	if opening != nil {
+		first := opening.Line(y.amount(opening.Quantity))
+		lines = slices.DeleteFunc(lines, func(l ledger.Line) bool { return ledger.Compare(l, first) < 0 })
+		lines = append(lines, first)
+		lines = append(lines, y.leavingAfter(opening.Date)...)
+		carried := y.amount(ledger.In(opening.Unit(), opening.Carried))
+		expiry = y.expiry(carried, y.expiryDateOf(opening), lines)
+	} else if carry := y.account.carryFrom(y.rule.Kind, y.number-1); carry != nil {
 		rest := y.amount(y.broughtForward())
 		kept := rest
-		if carry.IsSet() {
+		if carry.IsSet() && y.employedFrom(y.from) {
 			kept = min(rest, y.amount(carry.Quantity))
 		}
-		if last, err := carry.lastDate(y.number); err == nil {
-			spent := slices.DeleteFunc(slices.Clone(lines), func(l ledger.Line) bool { return l.Date > last || l.Amount > 0 })
-			expiry = ledger.Line{Date: last, Type: ledger.Expiry, Amount: -max(0, kept+sum(spent))}
-		}
+		expiry = y.expiry(kept, carry.lastDate(y.account.years(), y.number), lines)
 		lines = append(lines, ledger.Line{Date: y.from, Type: ledger.CarryOver, Amount: rest}, ledger.Line{Date: y.from, Type: ledger.Cap, Amount: kept - rest})
 	}
-	return append(lines, y.earned()...), expiry
+	return append(lines, y.aboveMaxBalance(lines, expiry)...), expiry
+}
+
+// entries returns the lines of the year's payouts and manual entries, and its opening balance if it has one. Moving the
+// start of the leave year can bring two opening balances into one year, and then the later one counts.
+func (y *leaveYear) entries() (lines []ledger.Line, opening *ledger.Entry) {
+	for i := range y.account.Entries {
+		e := &y.account.Entries[i]
+		date := y.account.years().CountsOn(e)
+		switch {
+		case !y.has(e.Kind, date):
+		case e.Type != ledger.Opening:
+			line := e.Line(y.amount(e.Quantity))
+			if date != e.Date {
+				line.Date = date
+				line.BookedOn = e.Date
+			}
+			lines = append(lines, line)
+		case opening == nil || opening.Date < e.Date:
+			opening = e
+		}
+	}
+	return lines, opening
+}
+
+// expiryDateOf returns the date on which the carried part of an opening balance expires, or zero if it does not within this
+// year. The year's own rule is the last resort, because a company that moves in often has no rule for the year before.
+func (y *leaveYear) expiryDateOf(opening *ledger.Entry) attendance.Date {
+	years := y.account.years()
+	before, _ := y.account.Rule(y.rule.Kind, y.number-1)
+	last := cmp.Or(opening.Expires, before.CarryOver.lastDate(years, y.number), y.rule.CarryOver.lastDate(years, y.number))
+	if last < opening.Date || last > y.to {
+		return 0
+	}
+	return last
+}
+
+// expiry returns the line that removes the carried leave which lines have not spent by the date last. Someone who has left
+// by then loses nothing, because their leave has become a claim to money.
+func (y *leaveYear) expiry(carried float64, last attendance.Date, lines []ledger.Line) ledger.Line {
+	if last == 0 || !y.employedFrom(min(last+1, y.to)) {
+		return ledger.Line{}
+	}
+	for _, l := range lines {
+		spends := l.Type == ledger.Use || l.Type == ledger.Payout || l.Type == ledger.Manual && l.Amount < 0
+		if spends && l.Date <= last {
+			carried += l.Amount
+		}
+	}
+	return ledger.Line{Date: last, Type: ledger.Expiry, Amount: -max(0, carried)}
 }
 
 func (y *leaveYear) broughtForward() ledger.Quantity {
@@ -208,7 +224,10 @@ func (y *leaveYear) broughtForward() ledger.Quantity {
 	before := y.number - 1
 	switch {
 	case a.countable(before):
-		return a.yearOf(y.rule.Kind, before, y.uses).left()
+		if y.previous == nil {
+			y.previous = a.yearOf(y.rule.Kind, before, y.uses)
+		}
+		return y.previous.left()
 	case a.Closing.Year == before:
 		return a.Closing.Left[y.rule.Kind]
 	}
@@ -219,10 +238,7 @@ func (y *leaveYear) broughtForward() ledger.Quantity {
 func (y *leaveYear) left() ledger.Quantity {
 	lines, expiry := y.lines()
 	_, rest := ledger.Total(append(lines, expiry))
-	if y.rule.Hours != nil {
-		return ledger.Quantity{Hours: &rest}
-	}
-	return ledger.Quantity{Days: &rest}
+	return ledger.In(y.rule.Unit(), rest)
 }
 
 func sum(lines []ledger.Line) (total float64) {
@@ -241,7 +257,8 @@ func (y *leaveYear) balance(pending []use) Balance {
 	}
 	s := &Statement{Unit: y.rule.Unit(), Used: ledger.Round(-sum(used)), Pending: ledger.Round(-sum(asked)), Incomplete: !y.account.countable(y.number)}
 	lines, expiry := y.lines()
-	if expiry.Date < y.account.Today {
+	s.Requests = y.checkRequests(pending)
+	if expiry.Date < y.account.Today || y.with(pending).expiresIntoDebt() {
 		lines = append(lines, expiry)
 	} else if expiry.Amount < 0 {
 		s.Expiring = ledger.Round(-expiry.Amount)

@@ -79,9 +79,10 @@ paths:
       operationId: readLeaveBalances
       tags: [Leave]
       summary: A person's leave balances
-      description: Counts the working days of all absences in a calendar year, including future and imported ones.
+      description: Counts the working days of all absences in a leave year, including future and imported ones.
       parameters:
-        - {name: year, in: query, description: This year by default., schema: {type: integer, minimum: 1970, maximum: 2199}}
+        - {name: year, in: query, description: The year in which the leave year begins. The current one by default., schema: {type: integer, minimum: 1970, maximum: 2199}}
+        - {name: date, in: query, description: "Selects the leave year that contains this date, in place of `year`.", schema: {type: string, format: date}}
         - {$ref: "#/components/parameters/IfNoneMatch"}
       responses:
         "200":
@@ -184,7 +185,8 @@ components:
         name: {type: string, description: The employee's name. Only in lists.}
         state: {$ref: "#/components/schemas/LeaveState"}
         reason: {type: string, description: The reason for the latest decision.}
-        days: {type: number, description: "Working days, counted when requested and again when approved."}
+        days: {type: number, description: "Working days, counted when requested, when approved and when the rota changes."}
+        warning: {type: string, description: "Only in the response to a change. `no_flexitime_account` for time off in lieu that is deducted from nothing."}
         made_at: {type: string, format: date-time}
         changed_at: {type: string, format: date-time}
     LeaveRequests:
@@ -216,6 +218,7 @@ components:
               kind: {type: string}
               days: {type: number, minimum: 0, maximum: 366, description: For each year without a rule. Left out for no limit.}
         rules: {type: array, maxItems: 200, description: Unchanged if left out., items: {$ref: "#/components/schemas/LeaveRule"}}
+        year_starts: {type: integer, minimum: 1, maximum: 12, description: "The first month of the company's leave years. Unchanged if left out, and missing for January."}
         in_lieu:
           type: object
           maxProperties: 20
@@ -228,6 +231,8 @@ components:
       required: [year, balances]
       properties:
         year: {type: integer}
+        from: {type: string, format: date, description: The first date of the leave year.}
+        to: {type: string, format: date, description: Its last date.}
         balances: {type: array, items: {$ref: "#/components/schemas/LeaveBalance"}}
     LeaveBalance:
       type: object
@@ -241,3 +246,4 @@ components:
         pending: {type: number, description: Days in undecided requests.}
         remaining: {type: number, description: The allowance minus `used`. It may be negative.}
         statement: {$ref: "#/components/schemas/LeaveStatement"}
+        in_lieu: {$ref: "#/components/schemas/InLieu"}

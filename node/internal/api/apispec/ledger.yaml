@@ -5,10 +5,14 @@ paths:
     post:
       operationId: addBalanceEntry
       tags: [Leave]
-      summary: Pay out or correct leave or flexitime
+      summary: Pay out, correct or open a balance
       description: |
-        A date in a closed period is a conflict, and so is an id that the person has with other content. An entry may take
-        the balance below zero. A person can have 2,000 entries.
+        A date in a closed period is a conflict, and so is an id that the person has with other content. So is a payout
+        that exceeds the balance, with the field `overdraw`. A person can have 2,000 entries.
+
+        An opening balance replaces the one for the same kind and leave year, and may be dated in a closed period.
+      parameters:
+        - {name: overdraw, in: query, description: Allows a payout that exceeds the balance., schema: {type: boolean}}
       requestBody:
         required: true
         content:
@@ -24,7 +28,7 @@ paths:
     delete:
       operationId: removeBalanceEntry
       tags: [Leave]
-      summary: Take back a payout or a manual entry
+      summary: Take back a payout, a manual entry or an opening balance
       description: An entry in a closed period is a conflict.
       responses:
         "204": {description: The person has no such entry any more.}
@@ -55,16 +59,26 @@ components:
     BalanceEntry:
       type: object
       additionalProperties: false
-      description: Has `days` or `hours`. A payout is positive and lowers the balance. A manual entry is added with its sign.
+      description: |
+        Has `days` or `hours`. A payout is positive and lowers the balance. A manual entry is added with its sign. An
+        opening balance sets a balance of leave, with all that is earned by its date and before that date's time off.
       required: [id, type, date]
       properties:
         id: {$ref: "#/components/schemas/PunchID"}
         kind: {type: string, description: "A kind of leave with an allowance. Left out for flexitime, which takes `hours`."}
-        type: {type: string, enum: [payout, manual]}
+        type: {type: string, enum: [payout, manual, opening]}
         date: {type: string, format: date, description: Within two years of today.}
         days: {type: number, minimum: -366, maximum: 366}
         hours: {type: number, minimum: -8784, maximum: 8784}
         reason: {type: string, maxLength: 500, description: Required for a manual entry. The employee can read it.}
+        year:
+          type: integer
+          description: |
+            The leave year whose balance changes: that of `date`, which is the default, or one of the two before. A leaver's
+            payout defaults to the last year of the employment. A payout in a year's first month defaults to the year before
+            if that year's last day is closed, and its rest covers the payout and is not carried over in full.
+        carried: {type: number, minimum: 0, maximum: 8784, description: The part of an opening balance that expires.}
+        expires: {type: string, format: date, description: The last date on which `carried` can be used. The rule's by default.}
     Payouts:
       type: object
       required: [payouts]
@@ -81,6 +95,7 @@ components:
               kind: {type: string, description: Missing for flexitime.}
               type: {type: string, enum: [payout]}
               date: {type: string, format: date}
+              year: {type: integer, description: "The leave year that is paid, unless it is that of `date`."}
               days: {type: number}
               hours: {type: number}
               reason: {type: string}
@@ -93,13 +108,14 @@ components:
         type:
           type: string
           description: |
-            `payout` or `manual`. Leave also has `carry_over`, `cap`, `allowance`, `share`, `accrual`, `use` and `expiry`,
-            and flexitime `opening`, `day`, `adjustment` and `in_lieu`.
+            `opening`, `payout` or `manual`. Leave also has `carry_over`, `cap`, `allowance`, `share`, `change`, `accrual`,
+            `max_balance`, `use` and `expiry`, and flexitime `day`, `adjustment` and `in_lieu`.
         amount: {type: number}
         balance: {type: number, description: After this line.}
         id: {$ref: "#/components/schemas/PunchID"}
         reason: {type: string}
         work_date: {type: string, format: date, description: The date that an adjustment corrects.}
+        booked_on: {type: string, format: date, description: The date of an entry that was made after its leave year.}
     LeaveStatement:
       type: object
       description: Explains a limited balance, in `unit`. It includes the use and monthly accrual of dates to come.
@@ -113,6 +129,27 @@ components:
         expires_on: {type: string, format: date}
         incomplete: {type: boolean, description: Retention has removed dates of this year.}
         entries: {type: array, items: {$ref: "#/components/schemas/StatementLine"}}
+        requests: {type: array, items: {$ref: "#/components/schemas/LeaveRequestCheck"}}
+    LeaveRequestCheck:
+      type: object
+      description: Compares a pending request with the balance on its dates, as if the other pending requests were approved.
+      required: [id, amount, short]
+      properties:
+        id: {$ref: "#/components/schemas/PunchID"}
+        amount: {type: number, description: What the request takes from this balance.}
+        short: {type: number, description: The part of `amount` that the balance does not cover.}
+        unearned: {type: number, description: The part of `amount` that is earned only after the request's dates.}
+    InLieu:
+      type: object
+      description: The flexitime from which a kind of leave is taken. It is the present state, whichever year is read.
+      required: [account, booked_seconds, pending_seconds]
+      properties:
+        account: {type: boolean, description: "Without a flexitime account, such time off is paid and deducted from nothing."}
+        balance_seconds: {type: integer, description: "Includes entries with later dates. Missing if there is no account, or days of it were deleted."}
+        booked_seconds: {type: integer, description: Approved time off that is not deducted yet.}
+        available_seconds: {type: integer, description: The balance less what is booked.}
+        pending_seconds: {type: integer}
+        requests: {type: array, description: In seconds., items: {$ref: "#/components/schemas/LeaveRequestCheck"}}
     LeaveRule:
       type: object
       additionalProperties: false
@@ -123,6 +160,14 @@ components:
       properties:
         kind: {type: string}
         from_year: {type: integer, minimum: 2000, maximum: 2199}
+        from: {type: string, format: date, description: The date in `from_year` on which the rule begins. The start of that leave year by default.}
+        max_balance:
+          type: object
+          additionalProperties: false
+          description: Earning stops while the balance is at this figure.
+          properties:
+            days: {type: number, minimum: 0, maximum: 366}
+            hours: {type: number, minimum: 0, maximum: 8784}
         days: {type: number, minimum: 0, maximum: 366}
         hours: {type: number, minimum: 0, maximum: 8784}
         accrual: {type: string, enum: [yearly, prorated, monthly, worked], description: "`yearly` by default."}

@@ -3,6 +3,7 @@ package ledger
 import (
 	"context"
 	"math"
+	"slices"
 
 	"github.com/go-json-experiment/json"
 
@@ -127,6 +128,11 @@ func (a *FlexitimeAccount) add(l Line) {
 		a.Seconds = new(*a.Seconds + int64(l.Amount))
 		a.lines = append(a.lines, l)
 	}
+}
+
+// HasDeducted reports whether the balance already reflects the time off in lieu of a date.
+func (a *FlexitimeAccount) HasDeducted(date attendance.Date) bool {
+	return slices.ContainsFunc(a.lines, func(l Line) bool { return l.Type == InLieu && l.Date == date || l.WorkDate == date })
 }
 
 // Statement returns the balance at the start of a date, and the lines from then on.

@@ -14,7 +14,7 @@ import (
 // Type says why a balance changed.
 type Type string
 
-// The types of lines. Only Payout and Manual are also types of entries.
+// The types of lines. Only Opening, Payout and Manual are also types of entries.
 const (
 	Opening    Type = "opening"
 	CarryOver  Type = "carry_over"
@@ -22,6 +22,8 @@ const (
 	Allowance  Type = "allowance"
 	Share      Type = "share"
 	Accrual    Type = "accrual"
+	Change     Type = "change"
+	MaxBalance Type = "max_balance"
 	Day        Type = "day"
 	Adjustment Type = "adjustment"
 	Manual     Type = "manual"
@@ -32,7 +34,7 @@ const (
 )
 
 // order is the order in which a statement lists lines that have the same date.
-var order = []Type{Opening, CarryOver, Cap, Allowance, Share, Accrual, Day, Adjustment, Manual, Use, InLieu, Payout, Expiry}
+var order = []Type{CarryOver, Cap, Allowance, Share, Change, Accrual, MaxBalance, Opening, Day, Adjustment, Manual, Use, InLieu, Payout, Expiry}
 
 const (
 	maxDays = 366
@@ -45,6 +47,14 @@ const (
 type Quantity struct {
 	Days  *float64 `json:"days,omitzero"`
 	Hours *float64 `json:"hours,omitzero"`
+}
+
+// In returns a quantity in a unit, which is "days" or "hours".
+func In(unit string, value float64) Quantity {
+	if unit == "hours" {
+		return Quantity{Hours: &value}
+	}
+	return Quantity{Days: &value}
 }
 
 // IsSet reports whether q states a number, which may be 0.
@@ -74,13 +84,13 @@ func (q Quantity) Check(signed bool) error {
 	switch {
 	case q.Days != nil && q.Hours != nil:
 		return punch.InvalidField("hours", "cannot be given together with days")
-	case q.Value() < least || q.Value() > most:
+	case math.IsNaN(q.Value()) || q.Value() < least || q.Value() > most:
 		return punch.InvalidField(q.Unit(), "must be %v to %v, is %v", least, most, q.Value())
 	}
 	return nil
 }
 
-// Entry is a payout or a manual entry. Its author is recorded in the history.
+// Entry is a payout, a manual entry or an opening balance of leave. Its author is recorded in the history.
 type Entry struct {
 	ID   attendance.ID   `json:"id"`
 	Kind string          `json:"kind,omitempty"` // the kind of leave, or empty for flexitime
@@ -88,6 +98,12 @@ type Entry struct {
 	Date attendance.Date `json:"date"`
 	Quantity
 	Reason string `json:"reason,omitempty"`
+	// Year is the leave year whose balance changes, while Date selects the pay run. It is stored only if it is not the year
+	// of Date, so that release 0.4 can read all other entries.
+	Year int `json:"year,omitzero"`
+	// Carried is the part of an opening balance that is lost unless it is used by Expires, or else by the rule's date.
+	Carried float64         `json:"carried,omitzero"`
+	Expires attendance.Date `json:"expires,omitzero"`
 }
 
 // Validate names the first wrong field.
@@ -95,13 +111,17 @@ func (e *Entry) Validate(today attendance.Date) error {
 	switch {
 	case e.ID == attendance.ID{}:
 		return punch.InvalidField("id", "%s", punch.ErrNotUUIDv7)
-	case e.Type != Payout && e.Type != Manual:
-		return punch.InvalidField("type", "must be payout or manual")
+	case e.Type != Payout && e.Type != Manual && e.Type != Opening:
+		return punch.InvalidField("type", "must be payout, manual or opening")
 	case e.Date < today-maxOffset || e.Date > today+maxOffset:
 		return punch.InvalidField("date", "must be a date within two years of today")
 	case e.Kind == "" && e.Hours == nil:
 		return punch.InvalidField("hours", "is required for flexitime; for leave, name its kind")
-	case Round(e.Value()) == 0:
+	case e.Year != 0 && (e.Kind == "" || e.Type == Opening):
+		return punch.InvalidField("year", "applies only to payouts and manual entries of leave")
+	case e.Type != Opening && (e.Carried != 0 || e.Expires != 0):
+		return punch.InvalidField("carried", "and expires apply only to an opening balance")
+	case e.Type != Opening && Round(e.Value()) == 0:
 		return punch.InvalidField(e.Unit(), "is required, and must not be 0")
 	case e.Type == Manual && strings.TrimSpace(e.Reason) == "":
 		return punch.InvalidField("reason", "is required for a manual entry")
@@ -109,7 +129,24 @@ func (e *Entry) Validate(today attendance.Date) error {
 	if err := usertext.CheckLabel("reason", e.Reason, maxReason); err != nil {
 		return err
 	}
+	if e.Type == Opening {
+		return e.validateOpening()
+	}
 	return e.Check(e.Type == Manual)
+}
+
+func (e *Entry) validateOpening() error {
+	switch {
+	case e.Kind == "":
+		return punch.InvalidField("kind", "is required; the opening balance of flexitime is part of the employee's record")
+	case !e.IsSet():
+		return punch.InvalidField("days", "or hours is required")
+	case math.IsNaN(e.Carried) || e.Carried < 0 || e.Carried > max(e.Value(), 0):
+		return punch.InvalidField("carried", "is a part of the balance, so it must be 0 to %v, is %v", max(e.Value(), 0), e.Carried)
+	case e.Carried > 0 && e.Expires != 0 && e.Expires < e.Date:
+		return punch.InvalidField("expires", "must not be before %s; leave out of the balance what has expired", e.Date)
+	}
+	return e.Check(true)
 }
 
 // Line returns the entry's line, given its quantity in the unit of the account.
@@ -136,20 +173,24 @@ type Line struct {
 	ID       attendance.ID   `json:"id,omitzero"`
 	Reason   string          `json:"reason,omitempty"`
 	WorkDate attendance.Date `json:"work_date,omitzero"` // the date that an adjustment corrects
+	BookedOn attendance.Date `json:"booked_on,omitzero"` // the date of an entry that was made after its leave year
 }
 
 // Round rounds to hundredths, and never returns a negative zero.
 func Round(amount float64) float64 { return float64(int64(math.Round(amount*100))) / 100 }
 
+// Compare orders lines as a statement lists them.
+func Compare(a, b Line) int {
+	byType := slices.Index(order, a.Type) - slices.Index(order, b.Type)
+	return cmp.Or(cmp.Compare(a.Date, b.Date), byType,
+		slices.Compare(a.ID[:], b.ID[:]), cmp.Compare(a.WorkDate, b.WorkDate), cmp.Compare(a.Amount, b.Amount))
+}
+
 // Total sorts lines, sets the running balance of each, and drops derived lines whose amount is zero. It rounds the running
 // balances and computes each amount as the difference between two of them. The amounts of a statement therefore add up to
 // its balance, and twelve monthly twelfths add up to the whole allowance.
 func Total(lines []Line) (statement []Line, balance float64) {
-	slices.SortFunc(lines, func(a, b Line) int {
-		byType := slices.Index(order, a.Type) - slices.Index(order, b.Type)
-		return cmp.Or(cmp.Compare(a.Date, b.Date), byType,
-			slices.Compare(a.ID[:], b.ID[:]), cmp.Compare(a.WorkDate, b.WorkDate), cmp.Compare(a.Amount, b.Amount))
-	})
+	slices.SortFunc(lines, Compare)
 	// Subtracting tie rounds a balance down when it is exactly halfway between two hundredths. The amount used is rounded
 	// up in that case, and the two must still add up to the allowance.
 	const tie = 1e-9

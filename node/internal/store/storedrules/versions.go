@@ -14,7 +14,7 @@ const (
 	FirstVersion = 1
 	// CurrentVersion is the highest version that this release understands. Raise it for the first new Feature after a
 	// release.
-	CurrentVersion = 2
+	CurrentVersion = 3
 
 	// PreviousRelease is the release before this one.
 	PreviousRelease = "0.4"
@@ -82,6 +82,9 @@ const (
 		"`punchclock company settings COMPANY FILE --rebuild`. This can change past hours."
 	editShifts    = "In the rota, take the site and the job off each of these shifts."
 	wrongBalances = "Balances are wrong, and saving the allowances deletes this for good."
+	stopsBalances = "Requests that read them fail: leave, balances, flexitime, payouts, retention and payroll exports."
+	editLeave     = "Take this out of the leave rules, and correct the balances with manual entries."
+	editEntries   = "Remove these entries from the statements, and correct the balances with manual entries."
 	keepLeave     = "Have the company leave its allowances alone, and decide no leave by its balances, until the next upgrade."
 )
 
@@ -113,6 +116,15 @@ var Features = []*Feature{
 	{CompanyDocuments, allowances, `"rules":[`, 2, Ignored, "leave rules (accrual, carry-over, hours)", wrongBalances, keepLeave},
 	{CompanyDocuments, allowances, `"in_lieu":{`, 2, Ignored, "time off in lieu", wrongBalances, keepLeave},
 	{EmployeeDocuments, allowances, `"rules":[`, 2, Ignored, "personal leave rules", wrongBalances, keepLeave},
+	{CompanyDocuments, allowances, `"year_starts":`, 3, Unreadable, "leave years that do not start in January", stopsBalances, editLeave},
+	{CompanyDocuments, allowances, `"from":`, 3, Unreadable, "leave rules from a date", stopsBalances, editLeave},
+	{CompanyDocuments, allowances, `"max_balance":{`, 3, Unreadable, "leave rules with a highest balance", stopsBalances, editLeave},
+	{EmployeeDocuments, allowances, `"from":`, 3, Unreadable, "personal leave rules from a date", stopsBalances, editLeave},
+	{EmployeeDocuments, allowances, `"max_balance":{`, 3, Unreadable, "personal leave rules with a highest balance", stopsBalances, editLeave},
+	{EmployeeDocuments, "entry:", `"year":`, 3, Unreadable, "entries for an earlier leave year", stopsBalances, editEntries},
+	{EmployeeDocuments, "entry:", `"type":"opening"`, 3, Unreadable, "opening balances of leave", stopsBalances, editEntries},
+	{EmployeeDocuments, "entry:", `"carried":`, 3, Unreadable, "opening balances with carried leave", stopsBalances, editEntries},
+	{EmployeeDocuments, "entry:", `"expires":`, 3, Unreadable, "opening balances with a date of expiry", stopsBalances, editEntries},
 	{
 		EmployeeDocuments, "entry:", "{", 2, Ignored, "payouts and manual entries of balances",
 		"Balances and exports leave them out, so the same hours could be paid twice. They return with the next upgrade.",

@@ -1,0 +1,136 @@
+package change
+
+import (
+	"cmp"
+	"crypto/sha256"
+	"fmt"
+
+	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/leave"
+	"github.com/punchclock/punchclock/node/internal/leave/ledger"
+	"github.com/punchclock/punchclock/node/punch"
+	"github.com/punchclock/punchclock/node/roster"
+)
+
+// OpeningBalance sets a person's balance of one kind of leave on a date, whatever was recorded before that date.
+type OpeningBalance struct {
+	Employee, Kind string
+	Date           attendance.Date
+	Unit           string // "days", "hours", or empty for the unit in which the kind is kept
+	Balance        float64
+	Carried        float64         // the part of Balance that expires
+	Expires        attendance.Date // zero for the date that the rule gives
+	// Allowance, if it is set and differs from the one on Date, becomes the person's own from the leave year of Date.
+	Allowance *float64
+}
+
+// OpeningBalances imports opening balances. Each replaces the one that its person has for the same kind and leave year.
+type OpeningBalances []OpeningBalance
+
+func (list OpeningBalances) needs() (Needs, error) {
+	n := Needs{Documents: []DocumentKey{{"", AllowancesDocument}}}
+	for _, o := range list {
+		n.People = append(n.People, o.Employee)
+		n.Entries = append(n.Entries, o.Employee)
+		n.Documents = append(n.Documents, DocumentKey{o.Employee, AllowancesDocument})
+	}
+	return n, nil
+}
+
+func (list OpeningBalances) decide(d *decision) error {
+	company, err := d.stored.policy("")
+	if err != nil {
+		return err
+	}
+	index := d.stored.openings()
+	for _, o := range list {
+		d.entry(o.Employee, func() roster.Outcome {
+			state, err := d.importOpening(&o, company, index)
+			return roster.Outcome{State: state, Err: err}
+		})
+	}
+	return nil
+}
+
+func (d *decision) importOpening(o *OpeningBalance, company leave.Policy, index openings) (roster.State, error) {
+	if err := d.checkReach(o.Employee); err != nil {
+		return roster.Unchanged, err
+	}
+	personal, err := d.next.policy(o.Employee)
+	if err != nil {
+		return roster.Unchanged, err
+	}
+	account := &leave.Account{Company: company, Personal: personal}
+	rule, _ := account.Rule(o.Kind, company.YearStarts.YearOf(o.Date))
+	unit := cmp.Or(o.Unit, rule.Unit())
+	if unit != "days" && unit != "hours" {
+		return roster.Unchanged, punch.InvalidField("unit", "must be days or hours, is %.64q", unit)
+	}
+	if o.Allowance != nil {
+		if err := account.SetAllowance(o.Kind, o.Date, ledger.In(unit, *o.Allowance)); err != nil {
+			return roster.Unchanged, err
+		}
+	}
+	document, err := EncodeDocument(AllowancesDocument, account.Personal)
+	if err != nil {
+		return roster.Unchanged, err
+	}
+
+	entry := ledger.Entry{
+		ID: o.id(), Kind: o.Kind, Type: ledger.Opening, Date: o.Date, Quantity: ledger.In(unit, o.Balance),
+		Carried: o.Carried, Expires: o.Expires,
+	}
+	if err := d.checkEntry(o.Employee, account, &entry); err != nil {
+		return roster.Unchanged, err
+	}
+	state := d.putOpening(o.Employee, entry, company.YearStarts, index)
+	if !same(personal, account.Personal) {
+		d.next.Documents[DocumentKey{o.Employee, AllowancesDocument}] = []byte(document)
+		state = cmp.Or(state, roster.Changed)
+	}
+	return state, nil
+}
+
+// id derives the entry's id from its content, because a file has no ids and a decision has no source of randomness. The id
+// has the version and variant of a UUIDv7, which the route that removes an entry requires.
+func (o *OpeningBalance) id() attendance.ID {
+	sum := sha256.Sum256(fmt.Appendln(nil, o.Date, o.Kind))
+	id := attendance.ID(sum[:16])
+	id[6] = id[6]&0x0f | 0x70
+	id[8] = id[8]&0x3f | 0x80
+	return id
+}
+
+// openings lists the keys of opening balances by employee, so that a batch does not search all entries for each row.
+type openings map[string][]EntryKey
+
+func (r *Records) openings() openings {
+	index := make(openings)
+	for key := range r.Entries {
+		if r.Entries[key].Type == ledger.Opening {
+			index[key.Employee] = append(index[key.Employee], key)
+		}
+	}
+	return index
+}
+
+// putOpening stores an opening balance in place of the one for the same kind and leave year, unless only their ids differ.
+func (d *decision) putOpening(employee string, e ledger.Entry, years leave.YearStart, index openings) roster.State {
+	state := roster.Created
+	for _, key := range index[employee] {
+		old := d.next.Entries[key]
+		if old.Kind != e.Kind || years.YearOf(old.Date) != years.YearOf(e.Date) {
+			continue
+		}
+		old.ID = e.ID
+		if same(old, e) {
+			return roster.Unchanged
+		}
+		delete(d.next.Entries, key)
+		state = roster.Changed
+	}
+	key := EntryKey{employee, e.ID}
+	d.next.Entries[key] = e
+	index[employee] = append(index[employee], key)
+	return state
+}
