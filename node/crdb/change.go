@@ -54,6 +54,7 @@ func (db *DB) decide(ctx context.Context, v *companyView, r *change.Request, nee
 		var hours *change.NeedsHours
 		var colleagues *change.NeedsColleagues
 		var balance *change.NeedsBalance
+		var leave *change.NeedsLeave
 		switch {
 		case errors.As(err, &hours):
 			err = l.loadHours(ctx, hours)
@@ -61,6 +62,8 @@ func (db *DB) decide(ctx context.Context, v *companyView, r *change.Request, nee
 			err = l.loadColleagues(ctx, *colleagues)
 		case errors.As(err, &balance):
 			err = l.loadBalance(ctx, balance)
+		case errors.As(err, &leave):
+			err = l.loadLeaveNear(ctx, leave)
 		default:
 			return plan, err
 		}

@@ -23,6 +23,8 @@ type factLoader struct {
 	*change.Facts
 	db *DB
 	v  *companyView
+
+	spans []timesheet.Span // of the timelines that have been loaded
 }
 
 func (l *factLoader) load(ctx context.Context, n *change.Needs) error {
@@ -39,8 +41,10 @@ func (l *factLoader) load(ctx context.Context, n *change.Needs) error {
 	l.allowSorting("on")
 	l.queueAbsences(n.Absences)
 	l.queueDocuments(n.Documents)
-	if len(n.Entries) > 0 {
+	if n.KeptFrom || len(n.Entries) > 0 {
 		l.v.queueKeptFrom(&l.KeptFrom)
+	}
+	if len(n.Entries) > 0 {
 		l.v.queueBalanceEntries(distinct(n.Entries), func(e *ledger.Listed) { l.Entries[change.EntryKey{Employee: e.Employee, ID: e.ID}] = e.Entry })
 	}
 	l.queuePeriods(n)
@@ -285,6 +289,17 @@ func (l *factLoader) loadLeave(ctx context.Context, named change.LeaveKey) (span
 	return spans, err
 }
 
+// loadLeaveNear reads the approved leave that a change of shifts may affect.
+func (l *factLoader) loadLeaveNear(ctx context.Context, n *change.NeedsLeave) error {
+	l.LeaveLoaded = true
+	l.queueAbsences(n.Spans)
+	spans, err := l.loadLeave(ctx, change.LeaveKey{})
+	if err != nil {
+		return err
+	}
+	return l.loadTimelines(ctx, spans)
+}
+
 // loadTimelines reads the timelines and stored shifts of the spans, with the schedules and holidays. It is the last step
 // of load, so it sends the queued statements even if there are no spans.
 func (l *factLoader) loadTimelines(ctx context.Context, spans []timesheet.Span) error {
@@ -292,7 +307,8 @@ func (l *factLoader) loadTimelines(ctx context.Context, spans []timesheet.Span) 
 		return l.v.tx.Flush(ctx)
 	}
 	l.queueCalendar(true, true)
-	rows, err := l.db.timelines(ctx, l.v, spans)
+	l.spans = append(l.spans, spans...) // a second read replaces the timelines, and must not narrow them
+	rows, err := l.db.timelines(ctx, l.v, l.spans)
 	for i := range rows {
 		t := &rows[i].Timeline
 		l.Timelines[t.Employee] = *t

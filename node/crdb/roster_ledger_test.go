@@ -59,3 +59,24 @@ func TestLedgersSurviveRetention(t *testing.T) {
 		}
 	})
 }
+
+func TestRetentionClosesALeaveYearFromApril(t *testing.T) {
+	onEveryEngine(t, func(t *testing.T, s *testStore) {
+		company := s.office().change.Company
+		s.exec(`INSERT INTO company_documents VALUES ('us-east', $1, 'leave_allowances', $2)`, company,
+			`{"allowances":[{"kind":"leave"}],"year_starts":4,"rules":[{"kind":"leave","from_year":2020,"days":20,"carry_over":{}}]}`)
+		s.exec(`INSERT INTO employee_documents VALUES ('us-east', $1, 'anna', 'entry:1', $2)`, company,
+			`{"type":"opening","date":"2021-03-31","kind":"leave","days":7}`)
+		if err := s.closeLeave(s.ctx, string(foldHome), company, leave.NewYear(2021)+31); err != nil {
+			t.Fatal(err)
+		}
+		span := board.Span{Scope: board.Scope{Company: company, Employee: "anna"}, To: leave.NewYear(2022)}
+		a, err := app{s.DB}.LeaveLedger(s.ctx, string(foldHome), span, span.To)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if days := *a.Balances()[0].Remaining; a.Closing.Year != 2020 || days != 27 {
+			t.Errorf("closed %d, and the next year has %v days, want 2020 and 27", a.Closing.Year, days)
+		}
+	})
+}

@@ -129,8 +129,8 @@ type decision struct {
 	workplaces map[attendance.Date]*attendance.Workplace // the cache of workplaceFrom
 }
 
-// Decide returns what a change must write. It does not modify f. If the error is a *NeedsHours or a *NeedsColleagues,
-// the caller must add those facts and call Decide again.
+// Decide returns what a change must write. It does not modify f. If the error is a *NeedsHours, a *NeedsColleagues,
+// a *NeedsBalance or a *NeedsLeave, the caller must add those facts and call Decide again.
 //
 // Whether a change alters the actor's own pay is known only once the whole plan exists (see ownPay). If it does, a single
 // change is refused with ErrOwnPay. In a batch only the responsible entries are refused, and the batch is decided again
@@ -175,6 +175,9 @@ func (d *decision) run(c Change) (err error) {
 		return err
 	}
 	if err := c.decide(d); err != nil {
+		return err
+	}
+	if err := d.followRota(); err != nil {
 		return err
 	}
 	d.derive()

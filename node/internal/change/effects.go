@@ -134,6 +134,9 @@ func (d *decision) absenceChanged(key DayKey, old, next *attendance.Absence) {
 	// Earlier dates are folded too, because this absence can extend a run of absences to a date with a shift, which
 	// changes how the whole run is paid.
 	d.refold(key.Employee, key.Date-ShiftReach, key.Date)
+	if old != nil && next != nil && old.Kind == next.Kind && old.Part == next.Part && old.Minutes == next.Minutes {
+		return // only Standard has changed, which the history shows as the days of the request
+	}
 	c := history.Event{Employee: key.Employee, Kind: string(roster.Absences), Key: strings.TrimSpace(key.Name), From: key.Date, To: key.Date}
 	note(d, c, old, next, func(a *attendance.Absence) any {
 		if a.Minutes == 0 {

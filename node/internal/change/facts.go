@@ -65,8 +65,9 @@ type Needs struct {
 	// its employee's timeline.
 	Absences []timesheet.Span
 	// Leave asks for the request with this id, even if another employee made it, and for this employee's pending requests.
-	Leave   LeaveKey
-	Entries []string // asks for these employees' ledger entries, and for Facts.KeptFrom
+	Leave    LeaveKey
+	Entries  []string // asks for these employees' ledger entries, and for Facts.KeptFrom
+	KeptFrom bool
 
 	// Corrections.
 

@@ -25,6 +25,7 @@ type Allowances struct {
 func (a Allowances) needs() (Needs, error) {
 	n := leaveNeeds(LeaveKey{Employee: a.Employee})
 	n.Periods = a.Policy.InLieu != nil
+	n.KeptFrom = a.Policy.YearStarts != 0
 	return n, nil
 }
 
@@ -58,11 +59,27 @@ func (a Allowances) decide(d *decision) error {
 	if err := d.checkInLieu(old.InLieu, next.InLieu); err != nil {
 		return err
 	}
+	if err := d.checkYearStart(old, next); err != nil {
+		return err
+	}
 	d.version = new(etag.Version(old))
 	if !same(old, next) {
 		d.next.Documents[DocumentKey{a.Employee, AllowancesDocument}], err = json.Marshal(next, json.Deterministic(true))
 	}
 	return err
+}
+
+// checkYearStart refuses to move the leave year once retention has frozen a balance that is carried over. That balance
+// belongs to the old year's end, so the months between the two ends would count twice or not at all.
+func (d *decision) checkYearStart(old, next leave.Policy) error {
+	frozen := func(r leave.Rule) bool {
+		return r.CarryOver != nil && min(old.YearStarts, next.YearStarts).First(r.FromYear) < d.stored.KeptFrom
+	}
+	if old.YearStarts != next.YearStarts && slices.ContainsFunc(old.Rules, frozen) {
+		return refuse(punch.Conflict, "year_starts", "cannot change, because leave is carried over from years whose records have been "+
+			"deleted; let the rules begin after %s, and enter opening balances", d.stored.KeptFrom)
+	}
+	return nil
 }
 
 // policy returns a person's overrides, or the company's allowances if employee is empty.
@@ -193,6 +210,10 @@ func (d *decision) admitLeave(r *leave.Request) error {
 		}
 	}
 	d.next.Leave[LeaveKey{r.Employee, r.ID}] = *r
+
+	if from, inLieu := account.Company.InLieu[r.Kind]; inLieu && from <= r.To && !d.hasFlexitime(r.Employee, max(from, r.From)) {
+		r.Warning = leave.NoFlexitimeAccount
+	}
 	return nil
 }
 

@@ -134,6 +134,7 @@ func decideLoading(r *Request, f *Facts, change Change) (*Plan, error) {
 // load derives the facts that the store would read from other tables or indexes.
 func (c *company) load() {
 	f := c.facts
+	f.LeaveLoaded = true
 	punched := map[string][]time.Time{}
 	for id, list := range c.punches {
 		for i := range list {

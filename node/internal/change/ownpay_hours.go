@@ -123,7 +123,12 @@ func (d *decision) edited(t attendance.Timeline) attendance.Timeline {
 			}
 		}
 	}
-	for _, c := range d.plan.Shifts {
+	return withShifts(t, d.plan.Shifts)
+}
+
+// withShifts returns a timeline with those of the changed shifts that belong to its employee.
+func withShifts(t attendance.Timeline, changed []Delta[DayKey, *attendance.Shift]) attendance.Timeline {
+	for _, c := range changed {
 		if c.Key.Employee != t.Employee {
 			continue
 		}

@@ -117,6 +117,6 @@ func (a *Account) Admit(r *Request) error {
 			return refuse(punch.Conflict, "from", "overlaps an absence or a pending request on %s", other.Date)
 		}
 	}
-	r.Days = ledger.Round(a.Calendar.count(a.Calendar.Absences(&r.Input))[r.Kind])
+	r.Days = a.Calendar.Days(r.Kind, a.Calendar.Absences(&r.Input))
 	return nil
 }

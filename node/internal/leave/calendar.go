@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/leave/ledger"
 )
 
 // Calendar computes how much leave a person's absences use within a range of dates. It runs attendance.Fold on them instead
@@ -38,7 +39,7 @@ func (c Calendar) credit(absences []attendance.Absence) map[attendance.Date][]at
 //
 // Each absence records in Standard whether its date is paid at this moment, and so whether it takes a standard day when
 // nothing is planned. Without that record, removing a shift or falling sick on one date could charge other dates of the
-// request.
+// request. Replan.Follow revises the record when shifts are planned later.
 func (c Calendar) Absences(in *Input) []attendance.Absence {
 	list := in.Absences()
 	paid := c.credit(list)
@@ -92,11 +93,12 @@ func (c Calendar) uses(absences []attendance.Absence) (list []use) {
 	return list
 }
 
-// count returns working days by kind.
-func (c Calendar) count(absences []attendance.Absence) map[string]float64 {
-	days := make(map[string]float64)
+// Days returns the working days that the absences of one kind cost.
+func (c Calendar) Days(kind string, absences []attendance.Absence) (days float64) {
 	for _, u := range c.uses(absences) {
-		days[u.kind] += u.days
+		if u.kind == kind {
+			days += u.days
+		}
 	}
-	return days
+	return ledger.Round(days)
 }

@@ -12,7 +12,6 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/board"
-	"github.com/punchclock/punchclock/node/internal/leave/ledger"
 	"github.com/punchclock/punchclock/node/internal/usertext"
 	"github.com/punchclock/punchclock/node/punch"
 )
@@ -63,10 +62,14 @@ type Request struct {
 	Name      string    `json:"name,omitempty"` // joined from the roster in lists, never stored
 	State     State     `json:"state"`
 	Reason    string    `json:"reason,omitempty"`
-	Days      float64   `json:"days"` // working days, counted when requested, approved or shortened
+	Days      float64   `json:"days"` // working days, counted when requested, approved, shortened or replanned
 	MadeAt    time.Time `json:"made_at"`
 	ChangedAt time.Time `json:"changed_at"`
+	Warning   string    `json:"warning,omitempty"` // for whoever makes or approves the request, never stored
 }
+
+// NoFlexitimeAccount is the Warning about time off in lieu that is paid, but deducted from nothing.
+const NoFlexitimeAccount = "no_flexitime_account"
 
 // Query selects requests in descending order of their ids.
 type Query struct {
@@ -129,7 +132,7 @@ func RequestOf(absence string) (id attendance.ID, ok bool) {
 // Recount updates an approved request after some of its absences were removed. left holds those that remain, and the
 // request is cancelled if there are none.
 func (r *Request) Recount(c Calendar, left []attendance.Absence, now time.Time) {
-	r.Days = ledger.Round(c.count(left)[r.Kind])
+	r.Days = c.Days(r.Kind, left)
 	r.ChangedAt = now
 	if len(left) == 0 {
 		r.State = Cancelled

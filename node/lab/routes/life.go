@@ -65,7 +65,7 @@ var Life = []Step{
 	{3, "lead", "GET /v1/employees/anna/leave-balances", ""},
 	{4, "owner", "PUT /v1/employees/anna/leave-allowances", `{"allowances":[],"rules":[{"kind":"vacation","from_year":2020,"accrual":"worked","percent":10,"carry_over":{}}]}`},
 	{4, "lead", "GET /v1/employees/anna/leave-balances", ""},
-	{4, "owner", "POST /v1/employees/anna/balance-entries", `{"id":"{id}","type":"payout","date":"{-1}","hours":1}`},
+	{4, "owner", "POST /v1/employees/anna/balance-entries?overdraw=1", `{"id":"{id}","type":"payout","date":"{-1}","hours":1}`},
 	{1, "lead", "GET /v1/payouts?from={-7}&to={-1}", ""},
 	{4, "owner", "DELETE /v1/employees/anna/balance-entries/{id}", ""},
 

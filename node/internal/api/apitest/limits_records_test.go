@@ -113,7 +113,7 @@ func fullPayout(s *Shop, id string) object {
 func prefillPayouts(s *Shop, n int) {
 	id := IDAt(s.Now)
 	s.Post("/v1/roster/employees?rebuild=1", []object{{"employee": "ana", "name": "ANA", "flexitime_balance": "900", "flexitime_from": s.DateIn(-1)}})
-	s.Post("/v1/employees/ana/balance-entries", fullPayout(s, id))
+	s.Post("/v1/employees/ana/balance-entries?overdraw=1", fullPayout(s, id))
 	insertRows(s, `INSERT INTO employee_documents (crdb_region, company_id, employee_id, name, document)
 		SELECT crdb_region, company_id, employee_id, replace(name, $2, lpad(i::text, 12, '0')), replace(document, $2, lpad(i::text, 12, '0'))
 		FROM employee_documents, generate_series(2, $3::int) AS i WHERE company_id = $1 AND strpos(name, $2) > 0`, id[len(id)-12:], n)
@@ -136,7 +136,7 @@ func fillersOfRecords() map[string]filler {
 				return object{"employee": "ana", "date": s.DateIn(3), "kind": "leave", "id": IDAt(s.Now)}
 			})
 		}),
-		"Payouts and manual entries": afterPrefill(prefillPayouts, atOnce("POST /v1/employees/ana/balance-entries", func(s *Shop, _ int) any {
+		"Payouts and manual entries": afterPrefill(prefillPayouts, atOnce("POST /v1/employees/ana/balance-entries?overdraw=1", func(s *Shop, _ int) any {
 			return fullPayout(s, IDAt(s.Now))
 		})),
 		"Passkeys of one person": oneByOne(func(s *Shop, i int) response {

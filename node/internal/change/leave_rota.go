@@ -1,0 +1,78 @@
+package change
+
+import (
+	"slices"
+	"time"
+
+	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/leave"
+	"github.com/punchclock/punchclock/node/timesheet"
+)
+
+// NeedsLeave is the error with which Decide asks for what Needs.Absences would load for the spans, because shifts change
+// near approved leave. Most changes of the rota touch no leave, and are spared these reads.
+type NeedsLeave struct{ Spans []timesheet.Span }
+
+func (n *NeedsLeave) Error() string { return "the leave near the changed shifts is not loaded" }
+
+// followRota updates the approved leave on whose dates shifts have changed. It looks at the edited records and not at the
+// kind of change, so that it covers edits, copies, publications, imports and trades alike.
+func (d *decision) followRota() error {
+	changed := make(map[string][]Delta[DayKey, *attendance.Shift])
+	var spans []timesheet.Span
+	for _, c := range diff(d.stored.Shifts, d.next.Shifts, func(DayKey, **attendance.Shift, **attendance.Shift) {}) {
+		id := c.Key.Employee
+		changed[id] = append(changed[id], c)
+		// The shift's own date is not enough, because sickness may have replaced the leave on it.
+		near := timesheet.Span{Employee: id, From: c.Key.Date - ShiftReach, To: c.Key.Date + ShiftReach}
+		absences := d.stored.Timelines[id].Absences
+		away := slices.ContainsFunc(absences, func(a attendance.Absence) bool { return a.Date == c.Key.Date })
+		requested := slices.ContainsFunc(absences, func(a attendance.Absence) bool { return a.Standard != 0 && near.From <= a.Date && a.Date <= near.To })
+		if away && requested {
+			spans = append(spans, near)
+		}
+	}
+	if len(spans) == 0 {
+		return nil
+	}
+	if !d.stored.LeaveLoaded {
+		return &NeedsLeave{spans}
+	}
+
+	rules, err := d.rules()
+	if err != nil {
+		return err
+	}
+	for key := range d.next.Leave {
+		r := d.next.Leave[key]
+		within := func(c Delta[DayKey, *attendance.Shift]) bool { return r.From <= c.Key.Date && c.Key.Date <= r.To }
+		if r.State == leave.Approved && slices.ContainsFunc(changed[r.Employee], within) {
+			d.replanLeave(&r, changed[r.Employee], rules)
+			d.next.Leave[key] = r
+		}
+	}
+	return nil
+}
+
+func (d *decision) replanLeave(r *leave.Request, shifts []Delta[DayKey, *attendance.Shift], rules *attendance.Rules) {
+	timeline := d.stored.timeline(r.Employee, r.From, r.To)
+	weekStart := time.Weekday(d.stored.settingsOn(r.From).WeekStart)
+	replan := leave.Replan{
+		Before: leave.NewCalendar(timeline, rules),
+		After:  leave.NewCalendar(withShifts(timeline, shifts), rules),
+		WeekOf: func(date attendance.Date) attendance.Date {
+			return date - attendance.Date((date.Weekday()-weekStart+7)%7)
+		},
+	}
+	if !d.Rebuild {
+		replan.From = d.Today
+	}
+	absences := replan.Follow(&r.Input, d.next.absencesOf(r))
+	for _, a := range absences {
+		d.next.Absences[DayKey{r.Employee, a.Date, r.AbsenceID()}] = a
+	}
+	if days := replan.After.Days(r.Kind, absences); days != r.Days {
+		r.Days = days
+		r.ChangedAt = d.stored.Now
+	}
+}
