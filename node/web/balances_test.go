@@ -2,6 +2,8 @@ package web_test
 
 import (
 	"testing"
+
+	"github.com/punchclock/punchclock/node/internal/api/apitest"
 )
 
 func TestStatementsExplainBalances(t *testing.T) {
@@ -42,4 +44,47 @@ func TestStatementsExplainBalances(t *testing.T) {
 	p.hit("Close")
 	p.hit("Statement: Flexitime")
 	p.sees("Payout")
+}
+
+func TestOpeningBalanceAndPayoutInALeaveYearFromApril(t *testing.T) {
+	t.Parallel()
+	s := newShop(t, "anna")
+	s.Post("/v1/roster/employees", []object{{"employee": "anna", "name": "Anna"}})
+	policy := object{"allowances": []object{{"kind": "leave", "days": 20}, {"kind": "lieu"}}, "in_lieu": object{"lieu": s.DateIn(0)}}
+	api[any](s, s.token, "PUT /v1/leave-allowances", policy, 204)
+	m := s.open("/board/settings/leave", s.token)
+	m.hit("Change start")
+	m.enter("Starts on", "4")
+	m.saves("Save")
+	m.sees("Starts on April 1")
+	m.hit("Add rule")
+	m.enter("Or from a date", "2020-07-01")
+	m.enter("Highest balance", "40")
+	m.saves("Save")
+	m.sees("Annual leave from Jul 1, 2020")
+	m.sees("Highest balance 40 working days")
+
+	m = s.open("/board/people", s.token)
+	m.hit("Anna")
+	m.hit("Statement: Annual leave")
+	m.hit("Opening balance")
+	m.enter("Days", "3")
+	m.sound()
+	m.hit("Save")
+	m.sees("+3 3")
+	m.hit("Payout")
+	m.enter("Days", "5")
+	m.hit("Save")
+	m.sees("This payout exceeds the available balance.")
+	m.hit("Allow a negative balance")
+	m.hit("Save")
+	m.sees("-5 -2")
+
+	for days, kind := range []string{"leave", "lieu"} {
+		request := object{"id": apitest.IDAt(s.Now), "employee": "anna", "kind": kind, "from": s.DateIn(days), "to": s.DateIn(days)}
+		s.PostAs(s.TokenOf("employee", "anna"), "/v1/leave-requests", request)
+	}
+	m = s.open("/board/requests", s.token)
+	m.sees("Exceeds the allowance")
+	m.sees("No flexitime account · 8:00 pending Exceeds the flexitime balance")
 }

@@ -3,7 +3,7 @@
 import { showFlexitime, showStatement } from "../app/balances/phone";
 import type { Schemas } from "../app/lib/api";
 import { texts } from "../app/lib/text";
-import { type Balance, balanceText, kindName, type Leave, period, term, yearOf } from "../app/requests/kinds";
+import { type Balance, balanceText, kindName, type Leave, leaveYearOf, period, term, yearName, yearOf } from "../app/requests/kinds";
 import { request } from "./api.js";
 import { element, get, show } from "./dom.js";
 import { t } from "./messages.js";
@@ -68,12 +68,14 @@ async function read<T = object>(path: string): Promise<T | undefined> {
 export const explainFlexitime = (): void =>
   showFlexitime(today(), (date) => read(`/v1/flexitime?employee=${own()}&date=${date}&statement=1`));
 
+const chosenYear = (): number => leaveYearOf(field("from").value, shown?.from);
+
 async function load(): Promise<void> {
   if (!section.open || document.hidden) return;
   const mine = ++reads;
-  const chosen = yearOf(field("from").value);
-  const year = Math.abs(chosen - yearOf(today())) <= 2 ? chosen : yearOf(today());
-  const balances = await read(`/v1/employees/${own()}/leave-balances?year=${year}`);
+  const chosen = chosenYear();
+  const query = Math.abs(chosen - yearOf(today())) <= 3 ? `?year=${chosen}` : "";
+  const balances = await read(`/v1/employees/${own()}/leave-balances${query}`);
   const requests = balances && (await read(`/v1/leave-requests?employee=${own()}&limit=${listed}`));
   if (mine !== reads) return;
   part("leave-offline").hidden = Boolean(requests);
@@ -139,7 +141,7 @@ function requestItem(leave: Leave): HTMLElement {
 
 function balanceItem(balance: Balance): HTMLElement {
   const { kind, statement } = balance;
-  const title = `${kindName(kind)} ${shown?.year}`;
+  const title = `${kindName(kind)} ${shown && yearName(shown)}`;
   const text = element("strong", {}, balanceText(balance));
   // The button outlives a read that leaves its text unchanged.
   const latest = (): Balance["statement"] => shown?.balances.find((one) => one.kind === kind)?.statement;
@@ -155,7 +157,7 @@ export function renderLeave(): void {
     show(node, say.maybe(key) ?? term.maybe(key));
   }
   const { balances = [], requests = [] } = shown ?? {};
-  const counted = balances.filter((b) => b.allowance !== undefined || b.used || b.pending);
+  const counted = balances.filter((b) => b.allowance !== undefined || b.used || b.pending || b.in_lieu?.account);
   show(part("leave-balances"), ...counted.map(balanceItem));
   const current = requests.filter((r, i) => i < pastShown || r.state === "pending" || (r.state !== "cancelled" && r.to >= today()));
   show(part("leave-requests"), ...current.map(requestItem));
@@ -183,7 +185,7 @@ export function startLeave(getSession: () => Session, getToday: () => string): v
   form.onchange = adjustForm;
   field("from").onchange = (): void => {
     if (field("to").value < field("from").value) field("to").value = field("from").value;
-    if (yearOf(field("from").value) !== shown?.year) load();
+    if (chosenYear() !== shown?.year) load();
   };
   for (const name of ["online", "renewed"]) addEventListener(name, load);
   document.addEventListener("visibilitychange", load);

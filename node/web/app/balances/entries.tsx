@@ -1,22 +1,26 @@
-// A person's statements with the forms for payouts and manual entries, and the payouts of a pay run.
+// A person's statements with the forms for their entries, and the payouts of a pay run.
 
 import type { ComponentChildren, VNode } from "preact";
 import { useState } from "preact/hooks";
 import { newID } from "../../src/outbox.js";
-import { call, useGet } from "../lib/api";
+import { call, Refusal, type Schemas, useGet } from "../lib/api";
 import { useApp } from "../lib/context";
 import { Action, Field } from "../lib/form";
 import { date } from "../lib/format";
 import { Card, Dialog, Loaded, usePages } from "../lib/ui";
 import { word } from "../lib/words";
 import { FormDialog, Opens, saved } from "../people/parts";
+import { yearName } from "../requests/kinds";
 import { t as leave } from "../requests/texts";
 import { accountOf, flexitimeLines, type Lines, line, Month, monthEnd, quantity, Statement } from "./statement";
 import { explainClosed, t } from "./texts";
 
+type EntryType = Schemas["BalanceEntry"]["type"];
+
 interface Account {
   employee: string;
   kind?: string;
+  leaveYear?: Schemas["LeaveBalances"];
   lines: Lines;
   /** The date that a new entry starts with. */
   day: string;
@@ -39,7 +43,8 @@ export function StatementButton({ title, children }: { title: string; children: 
 }
 
 export function Ledger(account: Account): VNode {
-  const { employee, lines } = account;
+  const { employee, kind, lines } = account;
+  const types: EntryType[] = kind ? ["payout", "manual", "opening"] : ["payout", "manual"];
   const remove = (id: string): VNode => (
     <Action
       class="quiet danger"
@@ -52,7 +57,7 @@ export function Ledger(account: Account): VNode {
   return (
     <>
       <div class="row">
-        {(["payout", "manual"] as const).map((type) => (
+        {types.map((type) => (
           <Opens key={type} label={line(type)} class="">
             {(close) => <EntryDialog {...account} type={type} onClose={close} />}
           </Opens>
@@ -77,25 +82,53 @@ export function FlexitimeLedger({ employee }: { employee: string }): VNode {
   );
 }
 
-function EntryDialog({ employee, kind, lines, day, type, onClose }: Account & { type: "payout" | "manual"; onClose(): void }): VNode {
+function EntryDialog({ employee, kind, leaveYear, lines, day, type, onClose }: Account & { type: EntryType; onClose(): void }): VNode {
   const [id] = useState(() => newID(Date.now())); // stays the same while the dialog is open, so that a retry is a replay
   const unit = lines.unit === "days" ? "days" : "hours";
   const manual = type === "manual";
-  const save = (value: (name: string) => string): Promise<unknown> => {
-    const body = { id, kind, type, date: value("date"), [unit]: Number(value(unit)), reason: value("reason") };
-    return call("post", "/v1/employees/{employee}/balance-entries", { employee }, body);
+  const opening = type === "opening";
+  const [exceeds, setExceeds] = useState(false);
+  const save = async (value: (name: string) => string): Promise<void> => {
+    const entry = { id, kind, type, date: value("date"), [unit]: Number(value(unit)), reason: value("reason") };
+    // Nodes of 0.4 refuse a year. Their balances have no dates.
+    const year = leaveYear?.from ? leaveYear.year : undefined;
+    const details = opening ? { carried: Number(value("carried")), expires: value("expires") || undefined } : { year };
+    const overdraw = Boolean(value("overdraw")) || undefined;
+    try {
+      await call("post", "/v1/employees/{employee}/balance-entries", { employee, overdraw }, { ...entry, ...details });
+    } catch (error) {
+      if (error instanceof Refusal && error.problem.field === "overdraw") setExceeds(true);
+      throw error;
+    }
   };
+  const hints = { payout: undefined, manual: t("signHint"), opening: t("openingHint") };
+  const last = opening ? leaveYear?.to : undefined;
   return (
     <FormDialog title={line(type)} onClose={onClose} onSubmit={save} explain={explainClosed}>
-      <Field label={line(unit)} hint={manual ? t("signHint") : undefined}>
-        <input name={unit} type="number" required step="any" min={manual ? undefined : 0} />
+      <Field label={line(unit)} hint={hints[type]}>
+        <input name={unit} type="number" required step="any" min={type === "payout" ? 0 : undefined} />
       </Field>
-      <Field label={t("date")}>
-        <input name="date" type="date" required defaultValue={day} />
+      <Field label={t("date")} hint={leaveYear && !opening ? t("runHint", { year: yearName(leaveYear) }) : undefined}>
+        <input name="date" type="date" required defaultValue={day} min={leaveYear?.from} max={last} />
       </Field>
+      {opening && (
+        <div class="columns">
+          <Field label={t("carried")}>
+            <input name="carried" type="number" step="any" min={0} />
+          </Field>
+          <Field label={t("expires")}>
+            <input name="expires" type="date" max={last} />
+          </Field>
+        </div>
+      )}
       <Field label={leave("reason")} hint={leave("reasonHint")}>
         <input name="reason" required={manual} maxLength={500} dir="auto" />
       </Field>
+      {exceeds && (
+        <label class="check">
+          <input name="overdraw" type="checkbox" /> {t("overdraw")}
+        </label>
+      )}
     </FormDialog>
   );
 }
@@ -115,7 +148,7 @@ export function Payouts({ from, to }: { from: string; to: string }): VNode | nul
                 <li key={one.id}>
                   <bdi>{one.name || one.employee}</bdi>
                   <span>
-                    {date(one.date)} · <bdi>{accountOf(one.kind)}</bdi> · {quantity(one)}
+                    {date(one.date)} · <bdi>{accountOf(one.kind)}</bdi> {one.year} · {quantity(one)}
                   </span>
                 </li>
               ))}

@@ -14,7 +14,10 @@ import { line, monthEnd } from "./statement";
 import { monthDay, type Rule, ruleName, ruleText, t } from "./texts";
 
 type Policy = Schemas["LeaveAllowances"];
-type Values = Record<"kind" | "from_year" | "unit" | "amount" | "accrual" | "percent" | "carries" | "cap" | "expires", string>;
+type Values = Record<
+  "kind" | "from_year" | "from" | "highest" | "unit" | "amount" | "accrual" | "percent" | "carries" | "cap" | "expires",
+  string
+>;
 
 interface Ruled {
   policy: Policy;
@@ -24,11 +27,14 @@ interface Ruled {
 
 const monthEnds = Array.from({ length: 12 }, (_, i) => monthEnd("2001-01-01", i).slice(5));
 
-const is = (a: Rule, b?: Rule): boolean => a.kind === b?.kind && a.from_year === b.from_year;
+const is = (a: Rule, b?: Rule): boolean => a.kind === b?.kind && a.from_year === b.from_year && a.from === b.from;
 
 function replace(employee: string | undefined, stored: Policy, old?: Rule, made?: Rule): Promise<unknown> {
   const others = (stored.rules ?? []).filter((one) => !is(one, old) && !same(one, made));
-  const body = { allowances: stored.allowances, rules: others.concat(made ?? []).sort((a, b) => a.from_year - b.from_year) };
+  const body = {
+    allowances: stored.allowances,
+    rules: others.concat(made ?? []).sort((a, b) => a.from_year - b.from_year || (a.from ?? "").localeCompare(b.from ?? "")),
+  };
   return employee
     ? call("put", "/v1/employees/{employee}/leave-allowances", { employee }, body, stored)
     : call("put", "/v1/leave-allowances", {}, body, stored);
@@ -60,7 +66,9 @@ export function Rules(props: Ruled): VNode {
 const valuesOf = ({ carry_over: carry, ...rule }: Rule): Values => ({
   kind: rule.kind,
   from_year: String(rule.from_year),
-  unit: (rule.hours ?? carry?.hours) !== undefined && rule.days === undefined ? "hours" : "days",
+  from: rule.from ?? "",
+  highest: String(rule.max_balance?.days ?? rule.max_balance?.hours ?? ""),
+  unit: (rule.hours ?? rule.max_balance?.hours ?? carry?.hours) !== undefined && rule.days === undefined ? "hours" : "days",
   amount: String(rule.days ?? rule.hours ?? ""),
   accrual: rule.accrual ?? "",
   percent: String(rule.percent ?? ""),
@@ -73,7 +81,9 @@ function ruleOf(v: Values): Rule {
   const inUnit = (text: string): object => (text ? { [v.unit]: Number(text) } : {});
   return {
     kind: v.kind,
-    from_year: Number(v.from_year),
+    from_year: v.from ? yearOf(v.from) : Number(v.from_year),
+    from: v.from || undefined,
+    max_balance: v.highest ? inUnit(v.highest) : undefined,
     ...inUnit(v.amount),
     accrual: (v.accrual || undefined) as Rule["accrual"],
     percent: v.accrual === "worked" ? Number(v.percent) : undefined,
@@ -86,7 +96,7 @@ function RuleDialog({ policy, kinds, employee, rule, onClose }: Ruled & { rule?:
   // A new rule starts as a copy of the kind's latest, so that a new allowance does not end carry-over by accident.
   const successor = (kind = ""): Rule => {
     const latest: Partial<Rule> = [...policy.allowances, ...(policy.rules ?? [])].filter((one) => one.kind === kind).at(-1) ?? {};
-    return { ...latest, kind, from_year: Math.max(year, (latest.from_year ?? 0) + 1) };
+    return { ...latest, kind, from: undefined, from_year: Math.max(year, (latest.from_year ?? 0) + 1) };
   };
   const view = (all: Policy): Values => valuesOf(all.rules?.find((one) => is(one, rule)) ?? rule ?? successor(kinds[0]));
   const { value, set, bind, save } = useEdit(policy, view, { compare: (a, b) => differences({ rules: a.rules }, { rules: b.rules }) });
@@ -111,16 +121,21 @@ function RuleDialog({ policy, kinds, employee, rule, onClose }: Ruled & { rule?:
         <div class="columns">
           {choice("kind", term("type"), kinds, kindName)}
           <Field label={t("fromYear")}>
-            <input {...bind("from_year")} type="number" required min={2000} max={2199} />
+            <input {...bind("from_year")} type="number" required min={2000} max={2199} disabled={Boolean(value.from)} />
           </Field>
         </div>
+      )}
+      {(!rule || rule.from) && (
+        <Field label={t(rule ? "yearStarts" : "fromDate")} hint={t("fromDateHint")}>
+          <input {...bind("from")} type="date" />
+        </Field>
       )}
       <div class="columns">
         <Field label={line("allowance")}>
           <input
             {...bind("amount")}
             {...amount}
-            required={!employee && Boolean(value.accrual || value.carries)}
+            required={!employee && Boolean(value.accrual || value.carries || value.highest)}
             placeholder={unset(leave("noLimit"))}
           />
         </Field>
@@ -132,6 +147,9 @@ function RuleDialog({ policy, kinds, employee, rule, onClose }: Ruled & { rule?:
           <input {...bind("percent")} {...amount} required max={100} />
         </Field>
       )}
+      <Field label={t("highest")} hint={t("highestHint")}>
+        <input {...bind("highest")} {...amount} placeholder={unset(leave("noLimit"))} />
+      </Field>
       {choice("carries", t("rest"), ["", "yes"], (one) => (one ? t("carries") : unset(t("lapses"))))}
       {value.carries && (
         <div class="columns">

@@ -20,6 +20,8 @@ export const line = texts({
   allowance: ["Allowance", "Jahresanspruch", "Asignación anual", "الاستحقاق السنوي"],
   share: ["Time outside the employment", "Zeit ohne Beschäftigung", "Tiempo sin contrato", "مدة خارج فترة التوظيف"],
   accrual: ["Earned", "Erworben", "Devengado", "مكتسب"],
+  change: ["Allowance changed", "Anspruch geändert", "Cambio de asignación", "تغيير الاستحقاق"],
+  max_balance: ["Above the highest balance", "Über dem Höchstsaldo", "Exceso sobre el saldo máximo", "فوق الحد الأقصى للرصيد"],
   day: ["Over or under the target", "Abweichung vom Soll", "Diferencia con lo previsto", "الفرق عن المطلوب"],
   adjustment: ["Adjustment for {date}", "Nachberechnung für {date}", "Ajuste del {date}", "تسوية عن {date}"],
   manual: ["Manual entry", "Manuelle Buchung", "Movimiento manual", "قيد يدوي"],
@@ -60,7 +62,7 @@ export function Statement({ unit, entries, incomplete, action }: Lines & { actio
       <td>
         {one.work_date ? line("adjustment", { date: date(one.work_date) }) : (line.maybe(one.type) ?? one.type)}
         <small>
-          {date(one.date)} {one.reason && <q dir="auto">{one.reason}</q>}
+          {date(one.booked_on ?? one.date)} {one.reason && <q dir="auto">{one.reason}</q>}
         </small>
         {one.id && action?.(one.id)}
       </td>

@@ -48,12 +48,63 @@ export const t = texts({
     "Un número negativo reduce el saldo.",
     "الرقم السالب يخفض الرصيد.",
   ],
+  leaveYear: ["Leave year", "Urlaubsjahr", "Año de vacaciones", "سنة الإجازات"],
+  moveYear: ["Change start", "Beginn ändern", "Cambiar inicio", "تغيير البداية"],
+  yearStarts: ["Starts on", "Beginnt am", "Empieza el", "تبدأ في"],
+  yearHint: [
+    "The balances of all years are recalculated.",
+    "Die Salden aller Jahre werden neu berechnet.",
+    "Se recalculan los saldos de todos los años.",
+    "يُعاد حساب أرصدة جميع السنوات.",
+  ],
+  yearFixed: [
+    "Leave is carried over from years whose records were deleted, so the start cannot change.",
+    "Der Beginn ist nicht änderbar, weil Urlaub aus bereits gelöschten Jahren übertragen wird.",
+    "El inicio no puede cambiar porque se traslada saldo de años ya eliminados.",
+    "لا يمكن تغيير البداية لوجود رصيد مرحّل من سنوات حُذفت سجلاتها.",
+  ],
+  fromDate: ["Or from a date", "Oder ab einem Datum", "O desde una fecha", "أو ابتداءً من تاريخ"],
+  fromDateHint: [
+    "For a change during the year, such as to part-time.",
+    "Für eine Änderung im Jahr, etwa auf Teilzeit.",
+    "Para un cambio durante el año, por ejemplo a jornada parcial.",
+    "لتغيير خلال السنة، كالانتقال إلى دوام جزئي.",
+  ],
+  highest: ["Highest balance", "Höchstsaldo", "Saldo máximo", "الحد الأقصى للرصيد"],
+  highestHint: ["Nothing is earned above it.", "Darüber wird nichts erworben.", "Por encima no se devenga nada.", "لا يُكتسب شيء فوقه."],
+  runHint: [
+    "Selects the pay run. The entry belongs to the leave year {year}.",
+    "Bestimmt die Abrechnung. Die Buchung gehört zum Urlaubsjahr {year}.",
+    "Determina la nómina. El movimiento pertenece al año de vacaciones {year}.",
+    "يحدد دورة الرواتب. يتبع القيد سنة الإجازات {year}.",
+  ],
+  openingHint: [
+    "All that is left on that date, including what the year has earned. It replaces everything earlier.",
+    "Der gesamte Rest an diesem Tag, mit dem im Jahr erworbenen Anspruch. Er ersetzt alles Frühere.",
+    "Todo lo que queda en esa fecha, incluido lo devengado en el año. Sustituye todo lo anterior.",
+    "كل المتبقي في ذلك التاريخ، بما فيه المكتسب خلال السنة. يحل محل كل ما سبقه.",
+  ],
+  carried: ["Of which carried over", "Davon Übertrag", "Parte trasladada", "منه رصيد مرحّل"],
+  exceeds: [
+    "This payout exceeds the available balance.",
+    "Diese Auszahlung übersteigt den verfügbaren Saldo.",
+    "Este pago supera el saldo disponible.",
+    "هذا الصرف يتجاوز الرصيد المتاح.",
+  ],
+  overdraw: ["Allow a negative balance", "Negativen Saldo zulassen", "Permitir saldo negativo", "السماح برصيد سالب"],
+  short: ["Exceeds the flexitime balance", "Übersteigt den Gleitzeitsaldo", "Supera la bolsa de horas", "يتجاوز رصيد الساعات"],
+  unearned: [
+    "Not yet earned by then: {amount}",
+    "Bis dahin noch nicht erworben: {amount}",
+    "Aún sin devengar para entonces: {amount}",
+    "غير مكتسب حتى ذلك الحين: {amount}",
+  ],
   payouts: ["Payouts", "Auszahlungen", "Pagos de saldos", "الأرصدة المصروفة"],
   payoutsHint: [
-    "Pay these in addition to the exported hours.",
-    "Zusätzlich zu den exportierten Stunden auszahlen.",
-    "Se pagan además de las horas exportadas.",
-    "تُدفع إضافةً إلى الساعات المصدّرة.",
+    "Pay these separately unless your export layout includes payouts.",
+    "Gesondert auszahlen, falls das Exportlayout keine Auszahlungen enthält.",
+    "Se pagan aparte si el formato de exportación no incluye los pagos de saldos.",
+    "تُدفع منفصلة ما لم يتضمن تنسيق التصدير الأرصدة المصروفة.",
   ],
   closed: [
     "This would change a closed pay run. Use a later date, or reopen it.",
@@ -63,19 +114,29 @@ export const t = texts({
   ],
 });
 
-export const explainClosed: Explain = ({ code, field }) => (code === "conflict" && field !== "id" ? t("closed") : undefined);
+export const explainClosed: Explain = ({ code, field }) => {
+  if (field === "overdraw") return t("exceeds");
+  return code === "conflict" && field !== "id" ? t("closed") : undefined;
+};
 
 export type Rule = Schemas["LeaveRule"];
 
 export const monthDay = (text: string): string => date(`2001-${text}`, { day: "numeric", month: "long" });
 
-export const ruleName = (rule: Rule): string => t("since", { kind: kindName(rule.kind), year: String(rule.from_year) });
+export const yearStart = (month = 1): string => monthDay(`${String(month).padStart(2, "0")}-01`);
+
+export const ruleName = (rule: Rule): string =>
+  t("since", {
+    kind: kindName(rule.kind),
+    year: rule.from ? date(rule.from, { day: "numeric", month: "short", year: "numeric" }) : String(rule.from_year),
+  });
 
 export const ruleText = ({ accrual, percent, carry_over: carry, ...rule }: Rule): string =>
   [
     (rule.days ?? rule.hours) !== undefined && quantity(rule),
     accrual && t(accrual),
     percent && `${percent.toLocaleString(locale())}%`,
+    rule.max_balance && `${t("highest")} ${quantity(rule.max_balance)}`,
     carry && t("carries"),
     carry && (carry.days ?? carry.hours) !== undefined && `${t("cap")} ${quantity(carry)}`,
     carry?.expires && `${t("expires")} ${monthDay(carry.expires)}`,

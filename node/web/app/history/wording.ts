@@ -1,7 +1,7 @@
 // Puts entries of the history into plain words. What this page has no word for is shown as the API wrote it, never left out.
 
 import { accountOf, line, quantity } from "../balances/statement";
-import { t as ledger, ruleName, ruleText } from "../balances/texts";
+import { t as ledger, ruleName, ruleText, yearStart } from "../balances/texts";
 import { kindName as punchName } from "../day/wording";
 import type { Schemas } from "../lib/api";
 import { addDays, clock, date, dateRange, dateTime, duration, weekdays } from "../lib/format";
@@ -104,6 +104,7 @@ function flatten(name: string, value: unknown, path: string): [string, string][]
     if (typeof value[0] === "string") return [[path, join(...value.map((one) => scalar(name, one)))]];
     return value.flatMap((one, i) => flatten(name, one, `${path} ${i + 1}`));
   }
+  if (name === "year_starts") return [[ledger("leaveYear"), yearStart(Number(value))]];
   if (name === "in_lieu") return Object.entries(value ?? {}).map(([kind, from]) => [join(kindName(kind), ledger("inLieu")), day(from)]);
   if (name === "cycle") return [[path, shift(value as Values | null)]];
   if (typeof value !== "object") return [[path, scalar(name, value)]];
@@ -129,7 +130,7 @@ const phrases: Record<string, (v: Values, zone: string) => string> = {
   assignments: (v) => join(v.schedule) || people("noPattern"),
   badges: (v, zone) => span(start(v.from), v.to, (at) => dateTime(String(at), zone)) || people("ongoing"),
   leave_requests: (v) => join(v.kind && kindName(String(v.kind)), v.days && term("days", { n: Number(v.days) }), label(String(v.state))),
-  balance_entries: (v) => join(line.maybe(String(v.type)), accountOf(v.kind as string | undefined), quantity(v), v.reason),
+  balance_entries: (v) => join(line.maybe(String(v.type)), accountOf(v.kind as string | undefined), v.year, quantity(v), v.reason),
   decision: (v) => join(label(String(v.decision)), v.reason),
   dispute: (v) => join(v.reason),
   dispute_decision: (v) => join(requests(v.decision === "accepted" ? "accepted" : "rejected"), v.reason),

@@ -5,6 +5,7 @@ import { useState } from "preact/hooks";
 import { Ledger, StatementButton } from "../balances/entries";
 import { Rules } from "../balances/rules";
 import { explainClosed, t as ledger } from "../balances/texts";
+import { LeaveYear } from "../balances/years";
 import { call, Refusal, type Schemas, useGet, useLoad } from "../lib/api";
 import { useApp } from "../lib/context";
 import { type Binding, differences, useEdit } from "../lib/edit";
@@ -13,7 +14,7 @@ import { changed, same } from "../lib/merge";
 import { Card, Dialog, Loaded } from "../lib/ui";
 import { word } from "../lib/words";
 import { FormDialog, fullDate, Opens, Remove, saved } from "../people/parts";
-import { balanceText, kindName, term, yearOf } from "./kinds";
+import { balanceText, kindName, leaveYearOf, term, yearName } from "./kinds";
 import { t } from "./texts";
 
 type Policy = Schemas["LeaveAllowances"];
@@ -43,6 +44,7 @@ export function Allowances(): VNode {
           <Card title={ledger("rules")}>
             <Rules policy={policy} kinds={policy.allowances.map(({ kind }) => kind)} />
           </Card>
+          <LeaveYear policy={policy} />
         </>
       )}
     </Loaded>
@@ -112,16 +114,20 @@ function KindDialog({ policy, kind, onClose }: { policy: Policy; kind?: string; 
 
 export function BalancesCard({ employee }: { employee: string }): VNode {
   const { today } = useApp().company;
-  const current = yearOf(today);
-  const [year, setYear] = useState(current);
-  const load = useGet("/v1/employees/{employee}/leave-balances", { employee, year });
+  // The choice keeps the start of the leave year, so that the list of years stays while the next one loads.
+  const [chosen, choose] = useState<{ year: number; from?: string }>();
+  const load = useGet("/v1/employees/{employee}/leave-balances", { employee, year: chosen?.year });
+  const from = load.data?.from ?? chosen?.from;
+  const current = leaveYearOf(today, from);
+  const year = chosen?.year ?? current;
+  const nearestDay = year < current ? (load.data?.to ?? `${year}-12-31`) : (from ?? `${year}-01-01`);
   const offered = load.data?.balances.filter((balance) => balance.offered).map(({ kind }) => kind);
   const actions = (
     <>
-      <select aria-label={t("year")} value={year} onChange={(event) => setYear(Number(event.currentTarget.value))}>
+      <select aria-label={t("year")} value={year} onChange={(event) => choose({ year: Number(event.currentTarget.value), from })}>
         {[current - 1, current, current + 1].map((each) => (
           <option key={each} value={each}>
-            {each}
+            {yearName({ year: each, from })}
           </option>
         ))}
       </select>
@@ -138,12 +144,13 @@ export function BalancesCard({ employee }: { employee: string }): VNode {
                 <bdi>{kindName(balance.kind)}</bdi>
                 <span class="soft">{balanceText(balance)}</span>
                 {balance.statement && (
-                  <StatementButton title={`${kindName(balance.kind)} ${year}`}>
+                  <StatementButton title={`${kindName(balance.kind)} ${yearName({ year, from })}`}>
                     <Ledger
                       employee={employee}
                       kind={balance.kind}
                       lines={balance.statement}
-                      day={year === current ? today : `${year}-${year < current ? "12-31" : "01-01"}`}
+                      day={year === current ? today : nearestDay}
+                      leaveYear={load.data}
                     />
                   </StatementButton>
                 )}

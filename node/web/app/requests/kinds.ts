@@ -38,6 +38,9 @@ export const term = texts({
   hoursLeft: ["{left} of {n} hours left", "{left} von {n} Stunden übrig", "Saldo: {left} de {n} horas", "الساعات المتبقية: {left} من {n}"],
   expiring: ["use {n} by {date}", "{n} bis {date} nehmen", "usar {n} hasta el {date}", "استخدم {n} حتى {date}"],
   asked: ["{n} pending", "{n} beantragt", "{n} por aprobar", "قيد الانتظار: {n}"],
+  available: ["{time} available", "{time} verfügbar", "Disponible: {time}", "المتاح: {time}"],
+  booked: ["{time} booked", "{time} verplant", "Reservado: {time}", "المحجوز: {time}"],
+  noAccount: ["No flexitime account", "Kein Gleitzeitkonto", "Sin bolsa de horas", "لا يوجد رصيد ساعات"],
   overlap: [
     "These dates overlap other time off.",
     "In diesem Zeitraum gibt es bereits eine Abwesenheit.",
@@ -57,9 +60,13 @@ export function period({ from, to, part, minutes, days }: Leave): string {
 export function balanceText(balance: Balance): string {
   const { remaining: left, used, pending } = balance.statement ?? balance;
   const { unit, expiring, expires_on: last } = balance.statement ?? {};
+  const { account, available_seconds: available, booked_seconds: booked, pending_seconds: asked } = balance.in_lieu ?? {};
   return [
     left === undefined ? term("used", { n: used }) : term(unit === "hours" ? "hoursLeft" : "left", { left, n: left + used }),
-    pending && term("asked", { n: pending }),
+    account === false && term("noAccount"),
+    available !== undefined && term("available", { time: duration(available) }),
+    booked && term("booked", { time: duration(booked) }),
+    pending && term("asked", { n: asked ? duration(asked) : pending }),
     expiring && last && term("expiring", { n: expiring, date: date(last) }),
   ]
     .filter(Boolean)
@@ -67,6 +74,13 @@ export function balanceText(balance: Balance): string {
 }
 
 export const yearOf = (date: string): number => Number(date.slice(0, 4));
+
+/** A leave year that does not start in January is written like 2026/27. */
+export const yearName = ({ year, from }: { year: number; from?: string }): string =>
+  !from || from.endsWith("01-01") ? String(year) : `${year}/${String(year + 1).slice(2)}`;
+
+/** Returns the leave year of a date, given the first date of any leave year. */
+export const leaveYearOf = (day: string, first = ""): number => yearOf(day) - Number(day.slice(5) < first.slice(5));
 
 /** An employee disputes a sealed day by requesting a note, which changes no hours even if it is accepted. */
 export const isDispute = ({ op, source }: { op?: unknown; source?: unknown }): boolean => op === "note" && source === "dispute";

@@ -1,6 +1,8 @@
 import type { ComponentChildren, VNode } from "preact";
 import { useState } from "preact/hooks";
 import { t as phoneText } from "../../src/messages.js";
+import { quantity } from "../balances/statement";
+import { t as ledger } from "../balances/texts";
 import { address, call, refresh, type Schemas, useLoad } from "../lib/api";
 import { useApp } from "../lib/context";
 import { Action, Field, Form } from "../lib/form";
@@ -8,7 +10,7 @@ import { date, dateTime } from "../lib/format";
 import { Link } from "../lib/router";
 import { Dialog, toast } from "../lib/ui";
 import { pageOf } from "../people/data";
-import { balanceText, isDispute, kindName, type Leave, period, term, yearOf } from "./kinds";
+import { balanceText, isDispute, kindName, type Leave, leaveYearOf, period, term, yearName, yearOf } from "./kinds";
 import { explain, t } from "./texts";
 
 type Outcome = Schemas["LeaveDecision"]["state"];
@@ -83,21 +85,49 @@ function Row({ employee, name, state, dispute, decide, children }: RowProps): VN
   );
 }
 
-function YearBalance({ request: { employee, kind }, year }: { request: Leave; year: number }): VNode | null {
-  const loaded = useDetail(`${employee} ${year}`, () => call("get", "/v1/employees/{employee}/leave-balances", { employee, year }));
-  const balance = loaded?.balances.find((each) => each.kind === kind);
+/** Reads the leave years that a request touches. The first response tells in which month they start. */
+async function readYears({ employee, from, to }: Leave): Promise<Schemas["LeaveBalances"][]> {
+  const read = (year: number): Promise<Schemas["LeaveBalances"]> =>
+    call("get", "/v1/employees/{employee}/leave-balances", { employee, year });
+  const guess = await read(yearOf(from));
+  const years = [];
+  for (let year = leaveYearOf(from, guess.from); year <= leaveYearOf(to, guess.from); year++) {
+    years.push(year === guess.year ? guess : await read(year));
+  }
+  return years;
+}
+
+function Balances({ request }: { request: Leave }): VNode {
+  const years = useDetail(request.id, () => readYears(request));
+  return (
+    <>
+      {years?.map((year) => (
+        <YearBalance key={year.year} request={request} year={year} />
+      ))}
+    </>
+  );
+}
+
+function YearBalance({ request: { id, kind }, year }: { request: Leave; year: Schemas["LeaveBalances"] }): VNode | null {
+  const balance = year.balances.find((each) => each.kind === kind);
   if (!balance) return null;
-  const { pending, remaining = Infinity } = balance.statement ?? balance;
+  const { statement, in_lieu: inLieu } = balance;
+  const { pending, remaining = Infinity } = statement ?? balance;
+  const check = statement?.requests?.find((each) => each.id === id);
+  const warnings = [
+    (check ? check.short > 0 : pending > remaining) && t("over"), // nodes of 0.4 send no checks
+    statement && check?.unearned && ledger("unearned", { amount: quantity({ [statement.unit]: check.unearned }) }),
+    inLieu?.requests?.some((each) => each.id === id && each.short > 0) && ledger("short"),
+  ].filter(Boolean);
   return (
     <small>
-      {year}: {balanceText(balance)} {pending > remaining && <span class="badge wait">{t("over")}</span>}
+      {yearName(year)}: {balanceText(balance)} {warnings.length > 0 && <span class="badge wait">{warnings.join(" · ")}</span>}
     </small>
   );
 }
 
 export function LeaveRow({ request }: { request: Leave }): VNode {
   const { id, employee, name, state } = request;
-  const years = state === "pending" ? [...new Set([request.from, request.to].map(yearOf))] : [];
   const decide: RowProps["decide"] = (outcome, reason) =>
     call("post", "/v1/employees/{employee}/leave-requests/{id}/decision", { employee, id }, { state: outcome, reason });
   return (
@@ -112,9 +142,7 @@ export function LeaveRow({ request }: { request: Leave }): VNode {
           {t("reason")}: <bdi>{request.reason}</bdi>
         </small>
       )}
-      {years.map((year) => (
-        <YearBalance key={year} request={request} year={year} />
-      ))}
+      {state === "pending" && <Balances request={request} />}
     </Row>
   );
 }
