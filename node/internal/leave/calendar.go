@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/leave/ledger"
 )
 
 // Calendar computes how much leave a person's absences use within a range of dates. It runs attendance.Fold on them instead
@@ -41,7 +42,7 @@ func (c Calendar) credit(absences []attendance.Absence) map[attendance.Date][]at
 //
 // Each absence records in Standard whether its date is paid at this moment, and so whether it takes a standard day when
 // nothing is planned. Without that record, removing a shift or falling sick on one date could charge other dates of the
-// request.
+// request. Replan.Follow revises the record when shifts are planned later.
 func (c Calendar) Absences(in *Input) []attendance.Absence {
 	list := in.Absences()
 	paid := c.credit(list)
@@ -60,6 +61,7 @@ type use struct {
 	kind    string
 	days    float64
 	seconds int64
+	request attendance.ID // set only while the request is pending
 }
 
 // uses returns the leave that absences use, in date order. An absence for the rest of a day counts as half a day, so that a
@@ -76,7 +78,7 @@ func (c Calendar) uses(absences []attendance.Absence) (list []use) {
 			has := func(part attendance.Part) bool {
 				return slices.ContainsFunc(absences, func(a attendance.Absence) bool { return a.Date == date && a.Kind == t.Kind && a.Part == part })
 			}
-			u := use{date, t.Kind, t.Days, t.Seconds}
+			u := use{date: date, kind: t.Kind, days: t.Days, seconds: t.Seconds}
 			day := worth[date]
 			rest := has(attendance.RestOfDay)
 			if len(day) > 0 && (rest || has(attendance.SomeMinutes)) {
@@ -94,11 +96,12 @@ func (c Calendar) uses(absences []attendance.Absence) (list []use) {
 	return list
 }
 
-// count returns working days by kind.
-func (c Calendar) count(absences []attendance.Absence) map[string]float64 {
-	days := make(map[string]float64)
+// Days returns the working days that the absences of one kind cost.
+func (c Calendar) Days(kind string, absences []attendance.Absence) (days float64) {
 	for _, u := range c.uses(absences) {
-		days[u.kind] += u.days
+		if u.kind == kind {
+			days += u.days
+		}
 	}
-	return days
+	return ledger.Round(days)
 }
