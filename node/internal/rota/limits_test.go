@@ -13,7 +13,10 @@ func warningsFrom(t *testing.T, limits *Limits, shifts ...*attendance.Shift) (li
 	t.Helper()
 	now := time.Date(2026, 6, 1, 0, 0, 0, 0, time.UTC)
 	monday, settings := attendance.DateOf(now), attendance.DefaultSettings("America/New_York")
-	settings.Workplace = &attendance.Workplace{Sites: []attendance.Site{{ID: "venice", Name: "Venice", Zone: "America/Los_Angeles"}}}
+	settings.Workplace = &attendance.Workplace{Sites: []attendance.Site{{ID: "venice", Name: "Venice", Zone: "America/Los_Angeles"}, {
+		ID: "yard", Name: "Yard", Limits: &attendance.Limits{DayMinutes: 480},
+		Pay: &attendance.PayRules{Breaks: []attendance.Break{{AfterMinutes: 360, Minutes: 60}}},
+	}}}
 	m := Member{Timeline: attendance.Timeline{Employee: "anna", Rostered: true, From: monday, To: monday + attendance.Date(len(shifts)) - 1}, Limits: limits}
 	for i, s := range shifts {
 		m.Shifts = append(m.Shifts, attendance.DatedShift{Date: monday + attendance.Date(i), Shift: s})
@@ -47,9 +50,15 @@ func TestWarnings(t *testing.T) {
 			&Limits{WeekMinutes: 600}, []*attendance.Shift{lunch, nil, nil, nil, nil, nil, lunch, lunch}, "[[] [] [] [] [] [] [{week_hours 7200}] []]",
 		},
 		"times are the site's": {
-			&Limits{Earliest: 7 * 60, Latest: 22 * 60}, []*attendance.Shift{at(6, 22, "venice"), nil, at(12, 2, "")}, "[[{early_start 3600}] [] [{late_end 14400}]]",
+			&Limits{Earliest: 7 * 60, Latest: 22 * 60}, []*attendance.Shift{at(6, 22, "venice"), nil, at(12, 2, "")}, "[[{day_hours 21600} {early_start 3600}] [] [{day_hours 14400} {late_end 14400}]]",
 		},
-		"an end after midnight": {&Limits{Latest: 60, Earliest: 7 * 60}, []*attendance.Shift{at(12, 23, ""), at(12, 2, "")}, "[[] [{late_end 3600}]]"},
+		"an end after midnight": {&Limits{Latest: 60, Earliest: 7 * 60}, []*attendance.Shift{at(16, 23, ""), at(16, 2, "")}, "[[] [{late_end 3600}]]"},
+		"the company's day and week": {
+			nil, []*attendance.Shift{at(8, 18, ""), at(8, 18, ""), at(8, 18, ""), at(8, 18, ""), at(8, 20, "")}, "[[] [] [] [] [{day_hours 7200} {week_hours 14400}]]",
+		},
+		"the site's day, after its breaks": {nil, []*attendance.Shift{at(8, 17, "yard"), at(8, 18, "yard")}, "[[] [{day_hours 3600}]]"},
+		"a laxer personal limit":           {&Limits{DayMinutes: 720}, []*attendance.Shift{at(8, 19, "")}, "[[{day_hours 3600}]]"},
+		"a stated target":                  {nil, []*attendance.Shift{{Start: 8 * 60, End: 19 * 60, TargetMinutes: 600}}, "[[]]"},
 	} {
 		if got := fmt.Sprint(warningsFrom(t, c.limits, c.shifts...)); got != c.want {
 			t.Errorf("%s: got %s, want %s", name, got, c.want)

@@ -141,8 +141,6 @@ func (o *Offers) judge(open OpenOffer, rules *attendance.Rules) *ShownClaim {
 	}
 	days := claimant.planning(date, shift, false).between(date-week, date+week, rules)
 	claim.Warnings = warnings(&days[week-1], &days[week], &days[week+1], false)
-	if l := claimant.Limits; l != nil {
-		claim.Warnings = append(claim.Warnings, l.exceeded(&days[week], weekUntil(days, date, date+week, settingsOn(o.Rules.Settings, date)))...)
-	}
+	claim.Warnings = append(claim.Warnings, o.exceeded(claimant.Limits, &days[week], o.weekUntil(days, date, date+week))...)
 	return claim
 }

@@ -55,7 +55,7 @@ type Day struct {
 	WorkDate  attendance.Date   `json:"work_date,omitzero"` // set only if the shift's work date differs from Date
 	Version   string            `json:"version"`
 	Warnings  []Warning         `json:"warnings,omitempty"`
-	// Exceeds lists the personal limits that the date exceeds. They are not among Warnings, because the API of release 0.3
+	// Exceeds lists the limits that the date exceeds. They are not among Warnings, because the API of release 0.3
 	// has published which kinds can occur there.
 	Exceeds   []Warning         `json:"exceeds,omitempty"`
 	Draft     bool              `json:"draft,omitzero"`
@@ -85,15 +85,11 @@ func (p Page) Rows(now time.Time) ([]Row, error) {
 
 func (p Page) days(published *Member, rules *attendance.Rules, now time.Time) (days []Day) {
 	m := published.Drafted()
-	margin := 1
-	if m.Limits != nil {
-		margin = week
-	}
-	plans := m.between(m.From-attendance.Date(margin), m.To+1, rules)
+	plans := m.between(m.From-week, m.To+1, rules)
 	for i, d := range attendance.Fold(m.Timeline, rules, now) {
-		before := &plans[i+margin-1]
-		plan := &plans[i+margin]
-		after := &plans[i+margin+1]
+		before := &plans[i+week-1]
+		plan := &plans[i+week]
+		after := &plans[i+week+1]
 		day := Day{
 			Date: d.Date, Zone: d.Zone, Employed: d.Status != attendance.NotEmployed,
 			Shifts: d.Shifts, Target: d.Totals.Target, Holiday: d.Holiday, Absences: d.Absences,
@@ -109,9 +105,7 @@ func (p Page) days(published *Member, rules *attendance.Rules, now time.Time) (d
 		if day.Draft {
 			day.Published = published.on(d.Date, rules).Shift
 		}
-		if m.Limits != nil {
-			day.Exceeds = m.Limits.exceeded(plan, weekUntil(plans, d.Date, d.Date, settingsOn(p.Rules.Settings, d.Date)))
-		}
+		day.Exceeds = p.exceeded(m.Limits, plan, p.weekUntil(plans, d.Date, d.Date))
 		days = append(days, day)
 	}
 	return days

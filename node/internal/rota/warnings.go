@@ -4,7 +4,7 @@ import "github.com/punchclock/punchclock/node/attendance"
 
 // Warning is a possible problem with a shift. It never blocks a change.
 type Warning struct {
-	Kind    string `json:"kind"`             // short_rest, overlap, leave, or a kind that Limits.exceeded returns
+	Kind    string `json:"kind"`             // short_rest, overlap, leave, or a kind that Page.exceeded returns
 	Seconds int64  `json:"seconds,omitzero"` // the length of the rest, the overlap or the excess
 }
 
