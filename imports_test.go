@@ -17,7 +17,7 @@ var mayImport = map[string][]string{
 		"node/client", "node/companies", "node/config", "node/console", "node/crdb", "node/enrol", "node/feed", "node/forecast",
 		"node/gateway", "node/internal/access", "node/internal/access/bearer", "node/internal/change",
 		"node/internal/change/history", "node/internal/company/holidays", "node/internal/company/settings",
-		"node/internal/compat/renamed", "node/internal/files/table", "node/internal/files/undo", "node/internal/firstrun",
+		"node/internal/compat/renamed", "node/internal/files/movein", "node/internal/files/table", "node/internal/files/undo", "node/internal/firstrun",
 		"node/internal/firstrun/signup", "node/internal/notify", "node/internal/people", "node/internal/people/employment",
 		"node/internal/people/names", "node/internal/routing", "node/internal/seal", "node/internal/seal/sealing",
 		"node/internal/store", "node/internal/store/dbconn", "node/internal/store/statements", "node/internal/store/storedrules",
@@ -55,7 +55,7 @@ var mayImport = map[string][]string{
 		"node/internal/access/apikey", "node/internal/access/credential", "node/internal/access/provider",
 		"node/internal/access/signin", "node/internal/api/etag", "node/internal/change", "node/internal/change/history",
 		"node/internal/company/holidays", "node/internal/company/settings", "node/internal/days", "node/internal/days/correction",
-		"node/internal/days/direction", "node/internal/files/table", "node/internal/files/xlsx", "node/internal/leave",
+		"node/internal/days/direction", "node/internal/files/movein", "node/internal/files/table", "node/internal/files/xlsx", "node/internal/leave",
 		"node/internal/leave/ledger", "node/internal/notify", "node/internal/payroll", "node/internal/payroll/webhooks",
 		"node/internal/people", "node/internal/people/employment", "node/internal/rota", "node/internal/routing/forward",
 		"node/internal/seal", "node/internal/seal/inspection", "node/internal/seal/sealing", "node/internal/store",
@@ -192,6 +192,10 @@ var mayImport = map[string][]string{
 		"node/crdb", "node/internal/files/table", "node/internal/people/names", "node/punch", "node/spreadsheet", "region",
 	},
 	"node/spreadsheet": {"node/internal/files/table"},
+	"node/internal/files/movein": {
+		"node/attendance", "node/internal/access", "node/internal/change", "node/internal/files/table", "node/internal/people/names",
+		"node/internal/rota", "node/punch", "node/roster",
+	},
 	"node/roster": {
 		"node/attendance", "node/internal/company/holidays", "node/internal/files/table", "node/internal/people/employment",
 		"node/internal/people/names", "node/punch", "node/spreadsheet", "node/zone",

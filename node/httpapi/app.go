@@ -27,6 +27,7 @@ func (a *API) appRoutes() []route {
 		a.historyRoutes(),
 		a.leaveRoutes(),
 		a.mailRoutes(),
+		a.moveInRoutes(),
 		a.payExportRoutes(),
 		a.payRunRoutes(),
 		a.importAnswerRoutes(),

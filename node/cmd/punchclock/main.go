@@ -31,6 +31,8 @@ type commands struct {
 	Preset     presetCommand     `cmd:"" group:"people" help:"Fill in the pay rules of a labour law."`
 	Holiday    holidayCommand    `cmd:"" group:"people" help:"Import holidays."`
 	Absence    absenceCommand    `cmd:"" group:"people" help:"Import absences."`
+	Balance    balanceCommand    `cmd:"" group:"people" help:"Import opening balances of leave."`
+	Rota       rotaCommand       `cmd:"" group:"people" help:"Import planned shifts."`
 	Enrol      enrolCommand      `cmd:"" group:"people" help:"Sign people and kiosks in by one-time codes: create and list codes, end sessions."`
 	Link       linkCommand       `cmd:"" group:"people" help:"Sign people in without an identity provider: create, list and revoke links."`
 	Punches    punchesCommand    `cmd:"" group:"people" help:"Import the punches of terminals."`

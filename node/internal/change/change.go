@@ -87,7 +87,7 @@ func (r *Request) selves() []string {
 // actionOf returns the permission that a change requires.
 func actionOf(c Change) auth.Action {
 	switch c.(type) {
-	case Shifts, Pattern, Drafts, Publication, WorkLimits, OpenShift, ClaimDecision:
+	case Shifts, ImportedShifts, Pattern, Drafts, Publication, WorkLimits, OpenShift, ClaimDecision:
 		return auth.MakeCorrection
 	case LeaveRequest, LeaveDecision, ShiftOffer, OfferWithdrawal, ShiftClaim, Correction:
 		return auth.RequestCorrection

@@ -67,15 +67,19 @@ func (e Drafts) decide(d *decision) error {
 	}
 	return d.eachMember(x, func(m *rota.Member, rules *attendance.Rules) error {
 		writes, err := d.resolve(m.Drafted(), e.Edit, rules, d.planner())
-		for _, w := range writes {
-			draft := rota.Document{Kind: rota.DraftKind, Date: w.Date, Reset: w.Reset}
-			if !w.Reset {
-				draft.Shift = w.Shift
-			}
-			set(d.next.Rota, draft.Key(m.Employee), draft, m.Published(w), nil)
-		}
+		d.storeDrafts(m, writes)
 		return err
 	})
+}
+
+func (d *decision) storeDrafts(m *rota.Member, writes []rota.DateChange) {
+	for _, w := range writes {
+		draft := rota.Document{Kind: rota.DraftKind, Date: w.Date, Reset: w.Reset}
+		if !w.Reset {
+			draft.Shift = w.Shift
+		}
+		set(d.next.Rota, draft.Key(m.Employee), draft, m.Published(w), nil)
+	}
 }
 
 // Publication publishes or discards the drafts of a week.

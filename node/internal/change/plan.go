@@ -65,6 +65,7 @@ type Plan struct {
 	// Results for the caller.
 
 	Outcomes   []roster.Outcome // one for each entry of a batch
+	Drafted    bool             // set by ImportedShifts if it stores drafts
 	Request    leave.Request    // set by a LeaveRequest or a LeaveDecision
 	Correction timesheet.Entry  // set by a Correction or a CorrectionDecision
 	Period     PeriodResult     // set by a Period

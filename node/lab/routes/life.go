@@ -33,6 +33,7 @@ var Life = []Step{
 
 	{4, "lead", "POST /v1/shifts", `{"changes":[{"employee":"anna","date":"{3}","shift":{"start":"10:00","end":"18:00"}}]}`},
 	{4, "lead", "POST /v1/shifts/copy", `{"employees":["anna","ben"],"week":"{9}"}`},
+	{7, "owner", "POST /v1/shifts/import", "name,{16},{17}\nBen,9-17,OFF"},
 	{4, "lead", "POST /v1/shifts/pattern", `{"employees":["ben"],"schedule":"day","from":"{3}"}`},
 	{3, "lead", "GET /v1/shifts", ""},
 	{2, "anna", "GET /v1/shifts", ""},
@@ -55,6 +56,7 @@ var Life = []Step{
 
 	{4, "owner", "PUT /v1/leave-allowances", `{"allowances":[{"kind":"vacation","days":25}]}`},
 	{4, "owner", "PUT /v1/employees/anna/leave-allowances", `{"allowances":[{"kind":"vacation","days":28}]}`},
+	{8, "owner", "POST /v1/leave-balances/import?date={-1}", "name,allowance,balance\nBen,26,3"},
 	{1, "owner", "GET /v1/leave-allowances", ""},
 	{1, "owner", "GET /v1/employees/anna/leave-allowances", ""},
 	{6, "anna", "POST /v1/leave-requests", `{"id":"{id}","employee":"anna","kind":"vacation","from":"{20}","to":"{24}"}`},

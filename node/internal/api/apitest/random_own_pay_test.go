@@ -48,6 +48,9 @@ var payMoves = []payMove{
 	{"shifts", `POST /v1/shifts?rebuild=1 {"changes":[{"employee":"<who>","date":"<date>",«"off":true|"reset":true»}]}`},
 	{"shifts", `POST /v1/shifts?rebuild=1&draft=1 {"changes":[{"employee":"<who>","date":"<date>","shift":` + anyShift + `}]}` +
 		` then POST /v1/shifts/publish?rebuild=1 {"employees":["<who>"],"week":"<date>"}`},
+	{"shifts", "POST /v1/shifts/import?rebuild=1 employee,<date>\n<who>,«00:30-04:00|01:00-04:00 chef|OFF»" +
+		` then POST /v1/shifts/publish?rebuild=1 {"employees":["<who>"],"week":"<date>"}`},
+	{"balance_entries leave_allowances", "POST /v1/leave-balances/import?date=<past> employee,balance,allowance\n<who>,50,«|99»"},
 	{"shifts", `POST /v1/shifts/copy?rebuild=1 {"employees":["<who>"],"week":"<date>"}`},
 	{"shifts", `PUT ` + anOffer + ` {"shift":{"start":"10:00","end":"18:00"«|,"job":"chef"»}} then PUT ` + anOffer + `/claim {}` +
 		` then POST ` + anOffer + `/decision {"employee":"mia","state":"approved"}`},

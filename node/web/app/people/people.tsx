@@ -6,6 +6,7 @@ import { Link, navigate, setQuery, useRoute } from "../lib/router";
 import { Loaded, Page, Search, usePages } from "../lib/ui";
 import { word } from "../lib/words";
 import { siteName } from "../lib/workplace";
+import { t as moveIn } from "../movein/texts";
 import { t as settings } from "../settings/texts";
 import { type Person, pageOf } from "./data";
 import { PersonDialog } from "./edit";
@@ -38,6 +39,8 @@ function List({ team, site, search, state }: Record<"team" | "site" | "search" |
       <Opens label={t("importTimeOff")} class="button">
         {(close) => <ImportDialog kind="absences" onClose={close} />}
       </Opens>
+<Opens label={moveIn("balances")} class="button">{(close) => <ImportDialog kind="balances" onClose={close} />}</Opens>
+<Opens label={moveIn("badges")} class="button">{(close) => <ImportDialog kind="badges" onClose={close} />}</Opens>
       <Link to="/board/people/invite" class="button">
         {t("inviteAll")}
       </Link>

@@ -8,7 +8,9 @@ import { setQuery, useRoute } from "../lib/router";
 import { locale } from "../lib/text";
 import { Loaded, Page, usePages } from "../lib/ui";
 import { word } from "../lib/words";
-import { TeamFilter } from "../people/parts";
+import { t as moveIn } from "../movein/texts";
+import { ImportDialog } from "../people/import";
+import { Opens, TeamFilter } from "../people/parts";
 import { AssignDialog, CopyDialog, PublishDialog } from "./bulk";
 import { Grid, type Opened } from "./grid";
 import { PostDialog, WithdrawDialog } from "./open";
@@ -80,6 +82,7 @@ export function Rota(): VNode {
         {word("print")}
       </button>
       {may.administer && opens("options")}
+      {may.administer && <Opens label={moveIn("shifts")} class="button">{(close) => <ImportDialog kind="shifts" onClose={close} />}</Opens>}
       {may.correct && opens("copy", !rows.length || to < company.today)}
       {may.correct && opens("assign", !rows.length, drafts ? undefined : "primary")}
     </>

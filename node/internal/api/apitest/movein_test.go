@@ -1,0 +1,62 @@
+package apitest
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+)
+
+// wantImport compares the numbers of created, changed and unchanged entries, and the fields of refusals and warnings.
+func (s *Shop) wantImport(token, route string, file []byte, want string) {
+	s.T.Helper()
+	got := Call[struct {
+		Created, Changed, Unchanged int
+		Refused, Warnings           []struct{ Field string }
+		SavedAs                     string `json:"saved_as"`
+	}](s, token, "POST /v1/"+route, file, 200)
+	if fmt.Sprint(got) != want {
+		s.T.Errorf("%s with %.200q: got %v, want %s", route, file, got, want)
+	}
+}
+
+func TestARotaIsImported(t *testing.T) {
+	t.Parallel()
+	s := newShop(t, "anna", "ben")
+	lines := []string{"Name," + s.DateIn(1) + "," + s.DateIn(2), "anna,E,OFF", "ben,,03:00-04:00"}
+	file := []byte(strings.Join(lines, "\n"))
+	Call[object](s, s.Token, "POST /v1/shifts/import", file, 400)
+	Call[object](s, s.TeamManager("ben", "bar"), "POST /v1/shifts/import", file, 403)
+	for _, flags := range []string{"&dry_run=1", ""} {
+		s.wantShift("anna", 1, "01:00")
+		s.wantImport(s.Token, "shifts/import?means=Shift:E%3D06:00-14:00"+flags, file, "{0 3 0 [] [{shift}] published}")
+	}
+	s.wantShift("anna", 1, "06:00*")
+	s.wantShift("anna", 2, "off*")
+	s.wantImport(s.Token, "shifts/import", s.workbook(lines), "{0 0 3 [] [{shift}] published}")
+
+	s.WorkedHours("ben", 2, 1)
+	past := []byte("Name," + s.DateIn(-2) + "\nanna,03:00-04:00\nben,03:00-04:00")
+	s.wantImport(s.Token, "shifts/import", past, "{0 0 0 [{date} {date}] [] published}")
+	s.wantImport(s.TokenOf("manager", "ben"), "shifts/import?rebuild=1", past, "{0 1 0 [{self_approval}] [] published}")
+
+	s.given(`PUT /v1/shifts/options {"drafts":true}`)
+	file = []byte("Name,Date,Start,End\nanna," + s.DateIn(2) + ",9:00,12:00")
+	s.wantImport(s.Token, "shifts/import", file, "{1 0 0 [] [] drafts}")
+	s.wantImport(s.Token, "shifts/import", file, "{0 0 1 [] [] drafts}")
+	s.wantShift("anna", 2, "off*")
+	s.given(`POST /v1/shifts/publish {"employees":["anna"],"week":"<2>"}`)
+	s.wantShift("anna", 2, "09:00*")
+	Call[object](s, s.Token, "POST /v1/shifts/import", []byte(lines[0]+strings.Repeat("\nanna,off,off", 5001)), 413)
+}
+
+func TestLeaveBalancesAreImported(t *testing.T) {
+	t.Parallel()
+	s := newOwnedShop(t)
+	mia := s.promote("mia")
+	lines := []string{"Employee,Allowance,Days left", "mia,28,9", "ben,28,3.5"}
+	route := "leave-balances/import?date=" + s.DateIn(0)
+	s.wantImport(s.Token, route+"&dry_run=1", s.workbook(lines), "{2 0 0 [] [] }")
+	s.wantImport(mia, route, s.workbook(lines), "{1 0 0 [{self_approval}] [] }")
+	s.wantImport(s.Token, route, []byte(strings.Join(lines, "\n")), "{1 0 1 [] [] }")
+	s.wantView(shown("/v1/employees/ben/leave-balances", "balances.0.statement.remaining"), "3.5")
+}

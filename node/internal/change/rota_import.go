@@ -1,0 +1,91 @@
+package change
+
+import (
+	"maps"
+	"slices"
+
+	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/rota"
+	"github.com/punchclock/punchclock/node/punch"
+	"github.com/punchclock/punchclock/node/roster"
+)
+
+// ImportedShifts imports the shifts of dates, as drafts if the company plans in drafts. A person's date may occur only
+// once. An entry that is neither a shift nor a day off stands for an empty cell: it changes nothing, and warns if the date
+// has a shift.
+type ImportedShifts []rota.DateChange
+
+func (list ImportedShifts) needs() (Needs, error) {
+	x := rota.Extent{From: attendance.MaxDate}
+	for _, c := range list {
+		x.Employees = append(x.Employees, c.Employee)
+		x.From = min(x.From, c.Date)
+		x.To = max(x.To, c.Date)
+	}
+	x.Employees = slices.Compact(slices.Sorted(slices.Values(x.Employees)))
+	n := needsOf(x)
+	n.Drafts = x
+	n.Profile = true
+	n.Past = true
+	return n, nil
+}
+
+func (list ImportedShifts) decide(d *decision) error {
+	rules, err := d.rules()
+	if err != nil {
+		return err
+	}
+	d.plan.Drafted = d.stored.Profile.Rota.Drafts
+	published := make(map[string][]rota.DateChange)
+	for _, c := range list {
+		d.entry(c.Employee, func() roster.Outcome {
+			m := d.stored.member(c.Employee, c.Date, c.Date)
+			writes, outcome := d.resolveImported(m, c, rules)
+			if d.plan.Drafted {
+				d.storeDrafts(m, writes)
+			} else {
+				published[c.Employee] = append(published[c.Employee], writes...)
+			}
+			return outcome
+		})
+	}
+	for _, id := range slices.Sorted(maps.Keys(published)) {
+		d.storeShifts(id, published[id])
+	}
+	return nil
+}
+
+// resolveImported returns what must be stored for an entry, which is nothing if it is refused.
+func (d *decision) resolveImported(m *rota.Member, c rota.DateChange, rules *attendance.Rules) (writes []rota.DateChange, o roster.Outcome) {
+	if err := d.checkReach(c.Employee); err != nil {
+		return nil, roster.Outcome{Err: err}
+	}
+	if d.plan.Drafted {
+		m = m.Drafted()
+	}
+	day := attendance.RosterOf(m.Timeline, rules)[0]
+	if c.Shift == nil && !c.Off {
+		if !day.Expected.From.IsZero() {
+			o.WarningField = "shift"
+			o.Warning = "is empty, so the planned shift stays; write OFF to remove it"
+		}
+		return nil, o
+	}
+
+	writes, err := d.resolve(m, &rota.DateChanges{List: []rota.DateChange{c}}, rules, &rota.Planner{Rebuild: true})
+	if err != nil || len(writes) == 0 {
+		return nil, roster.Outcome{Err: err}
+	}
+	if d.spareOldDays(c.Date) != nil {
+		return nil, roster.Outcome{Err: refuse(punch.Conflict, "date", "%s is in the past; use --rebuild (rebuild=1 in the API) to change it and recalculate its hours", c.Date)}
+	}
+	o.State = roster.Changed
+	if day.Shift == nil {
+		o.State = roster.Created
+	}
+	if slices.ContainsFunc(m.Absences, func(a attendance.Absence) bool { return a.Date == day.WorkDate }) {
+		o.WarningField = "time_off"
+		o.Warning = "has time off, whose paid hours follow the planned shift"
+	}
+	return writes, o
+}

@@ -1,0 +1,229 @@
+package movein
+
+import (
+	"cmp"
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/punchclock/punchclock/node/internal/files/table"
+)
+
+// measures are the columns of one type of leave, each with the words that mark it in a header. The first match counts, so
+// "Remaining allowance" is a balance, and "Balance carried over" is not.
+var measures = []struct {
+	column string
+	form   *regexp.Regexp
+}{
+	{"", regexp.MustCompile(`taken|\bused|booked|pending|accru|genommen|disfrutad|flexi|gleit|\bas (of|at)\b|^balance date|date left`)},
+	{"expires", regexp.MustCompile(`(carr\w+( over)? )?(expir\w*( date| on)?|verfall\w*|caduc\w*)`)},
+	{"carried", regexp.MustCompile(`(balance )?(carr(y|ied) ?(over|forward)?|brought forward)|(rest\w* )?vorjahr|s?übertrag|arrastre`)},
+	{"balance", regexp.MustCompile(`(allowance |entitlement )?(balance|remaining|\bleft\b|available|unused)( allowance| entitlement)?|saldo|restantes?|pendientes|^rest`)},
+	{"allowance", regexp.MustCompile(`allowance|entitle\w*|allocat\w*|s?anspruch|derecho`)},
+}
+
+var (
+	kindColumn   = column("kind", table.Text, "leave type, type of leave, time off type, absence type, policy, policy name, urlaubsart, tipo de ausencia", "type, category, art, typ, tipo")
+	isKindHeader = table.OneOf(headers(kindColumn)...)
+
+	letters = regexp.MustCompile(`[\pL\d]+`)
+	camel   = regexp.MustCompile(`(\p{Ll})(\p{Lu})`)
+	isHours = table.OneOf(words("hours, hour, hrs, h, stunden, std, horas")...)
+	isDays  = table.OneOf(words("days, day, d, tage, tag, días")...)
+	// isVague recognises the words that do not tell one type of leave from another.
+	isVague  = table.OneOf(words("leave, leaves, annual, yearly, per, year, current, total, in, of, de, jahre")...)
+	isAnnual = table.OneOf(words("leave, annual, annual leave, vacation, holiday, holidays, pto, paid time off, urlaub, jahresurlaub, vacaciones, إجازة سنوية")...)
+	isSick   = table.OneOf(words("sick, sick leave, sickness, krank, baja médica, إجازة مرضية")...)
+)
+
+func unitOf(text string) string {
+	switch {
+	case isHours(text):
+		return "hours"
+	case isDays(text):
+		return "days"
+	}
+	return ""
+}
+
+// leaveKinds are the company's types of leave.
+type leaveKinds []string
+
+// find returns the type that a text names, or "". The usual names for annual leave count if the company has one such type.
+func (kinds leaveKinds) find(text string) string {
+	for _, is := range []func(string) bool{table.OneOf(text), table.OneOf(text, text+" leave"), isAnnual, isSick} {
+		found := slices.DeleteFunc(slices.Clone(kinds), func(kind string) bool { return !is(kind) })
+		if is(text) && len(found) == 1 {
+			return found[0]
+		}
+	}
+	return ""
+}
+
+// measured is a header such as "Sick leave balance (hours)", taken apart.
+type measured struct {
+	index              int
+	column, kind, unit string
+}
+
+// measure takes a header that is only a type of leave for that type's balance.
+func (kinds leaveKinds) measure(header string) (m measured) {
+	text := strings.ToLower(strings.Join(letters.FindAllString(camel.ReplaceAllString(header, "$1 $2"), -1), " "))
+	for _, each := range measures {
+		if each.form.MatchString(text) {
+			if each.column == "" {
+				return m
+			}
+			m.column = each.column
+			text = each.form.ReplaceAllString(text, " ")
+			break
+		}
+	}
+	var all []string
+	for word := range strings.FieldsSeq(text) {
+		if unit := unitOf(word); unit != "" {
+			m.unit = unit
+		} else {
+			all = append(all, word)
+		}
+	}
+	if m.column == "" && kinds.find(strings.Join(all, " ")) != "" {
+		m.column = "balance"
+	}
+	kind := cmp.Or(strings.Join(slices.DeleteFunc(all, isVague), " "), "leave")
+	m.kind = cmp.Or(kinds.find(kind), kind)
+	return m
+}
+
+// balanceColumns are what reshape makes of each type's columns.
+var balanceColumns = []string{"balance", "allowance", "carried", "expires"}
+
+func (b *balanceImport) schema() table.Schema {
+	return table.Schema{Reshape: b.reshape, Check: needPerson, Columns: append(slices.Clip(personColumns),
+		kindColumn, table.Column{Name: "balance", Required: true}, table.Column{Name: "allowance"}, table.Column{Name: "carried"},
+		column("expires", table.EndDate, "", ""), column("unit", table.Text, "units, einheit, unidad", ""),
+		column("date", table.Date, "as of, as at, as of date, balance date, stichtag, stand", "datum, fecha"),
+	)}
+}
+
+// reshape implements table.Reshaper. It makes a row for each person and type of leave.
+func (b *balanceImport) reshape(lines []table.Line, emit func(table.Line) bool) *table.Error {
+	for i, l := range lines[:min(len(lines), searchedLines)] {
+		isPerson := func(cell string) bool { return isPersonHeader(cell) || b.mappedTo(cell) != "" }
+		if !slices.ContainsFunc(l.Cells, isPerson) {
+			continue
+		}
+		layout, err := b.layOut(l)
+		if err != nil {
+			return err
+		}
+		if len(layout.kinds) > 0 {
+			layout.emit(lines[i:], emit)
+			break
+		}
+	}
+	return nil
+}
+
+// mappedTo returns the column for which the options name a header, or "".
+func (b *balanceImport) mappedTo(header string) string {
+	for column, mapped := range b.Options.Map {
+		if mapped != "" && table.Fold(mapped) == table.Fold(header) {
+			return column
+		}
+	}
+	return ""
+}
+
+// balanceLayout says where a line has the columns of each type of leave.
+type balanceLayout struct {
+	typed   bool // a column names the type, so that there is only one group of columns
+	kinds   []string
+	columns map[[2]string]measured // by type and column
+	names   map[string]string      // the header to emit for each column that a type has
+	kept    []int
+}
+
+func (b *balanceImport) layOut(header table.Line) (*balanceLayout, *table.Error) {
+	l := &balanceLayout{columns: make(map[[2]string]measured), names: make(map[string]string)}
+	l.typed = slices.ContainsFunc(header.Cells, func(cell string) bool { return isKindHeader(cell) || b.mappedTo(cell) == "kind" })
+	ignored := table.OneOf(b.Options.Ignore...)
+	all := make([]measured, len(header.Cells))
+	for i, cell := range header.Cells {
+		m := b.kinds.measure(cell)
+		if _, mapped := b.Options.Map[m.column]; mapped || ignored(cell) || b.mappedTo(cell) != "" {
+			m.column = b.mappedTo(cell)
+		}
+		if l.typed {
+			m.kind = ""
+		}
+		if m.column == "balance" {
+			l.kinds = append(l.kinds, m.kind)
+		}
+		m.index = i
+		all[i] = m
+	}
+	for _, m := range all {
+		if !slices.Contains(balanceColumns, m.column) || !slices.Contains(l.kinds, m.kind) {
+			l.kept = append(l.kept, m.index)
+			continue
+		}
+		key := [2]string{m.kind, m.column}
+		if other, twice := l.columns[key]; twice {
+			both := cellsAt(header, []int{other.index, m.index})
+			return nil, &table.Error{Code: table.AmbiguousColumn, Line: header.Number, Column: m.column, Candidates: both,
+				Message: fmt.Sprintf("the columns %.64q and %.64q could each be %s; leave one out with --ignore", both[0], both[1], m.column)}
+		}
+		l.columns[key] = m
+		l.names[m.column] = cmp.Or(b.Options.Map[m.column], m.column)
+	}
+	return l, nil
+}
+
+func (l *balanceLayout) emit(lines []table.Line, emit func(table.Line) bool) {
+	header := lines[0]
+	emit(table.Line{Number: header.Number, Cells: l.cells(header, "Type", func(column string) string { return l.names[column] })})
+	for _, line := range lines[1:] {
+		for _, kind := range l.kinds {
+			cells := l.cells(line, kind, func(column string) string { return l.value(line, kind, column) })
+			cells = append(cells, line.Cells[min(len(header.Cells), len(line.Cells)):]...)
+			if !emit(table.Line{Number: line.Number, Cells: cells, Err: line.Err}) {
+				return
+			}
+		}
+	}
+}
+
+func (l *balanceLayout) cells(line table.Line, kind string, value func(column string) string) []string {
+	cells := cellsAt(line, l.kept)
+	if !l.typed {
+		cells = append(cells, kind)
+	}
+	for _, column := range balanceColumns {
+		if l.names[column] != "" {
+			cells = append(cells, value(column))
+		}
+	}
+	return cells
+}
+
+// value returns a cell, with the unit of its header unless it has its own.
+func (l *balanceLayout) value(line table.Line, kind, column string) string {
+	m, found := l.columns[[2]string{kind, column}]
+	if !found {
+		return ""
+	}
+	text := line.Cell(m.index)
+	if parts := amountForm.FindStringSubmatch(text); parts != nil && parts[4] == "" {
+		return text + " " + m.unit
+	}
+	return text
+}
+
+// HasBalances reports whether another import has left out a column that Import.Balances would read. The report may be nil.
+func HasBalances(report *table.Report) bool {
+	return report != nil && slices.ContainsFunc(report.Ignored, func(header string) bool {
+		return leaveKinds{"leave"}.measure(header).column == "balance"
+	})
+}

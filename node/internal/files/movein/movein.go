@@ -1,0 +1,239 @@
+// Package movein imports the rota and the leave balances of a company that comes from spreadsheets or another program. It
+// translates their files into batches for package change, and reports like the imports of package roster. It decides
+// nothing about rights, and stores nothing itself.
+package movein
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/access"
+	"github.com/punchclock/punchclock/node/internal/change"
+	"github.com/punchclock/punchclock/node/internal/files/table"
+	"github.com/punchclock/punchclock/node/internal/people/names"
+	"github.com/punchclock/punchclock/node/punch"
+	"github.com/punchclock/punchclock/node/roster"
+)
+
+const (
+	// maxBytes and maxRows are lower than for other tables, because rows that belong together may lie anywhere in a file,
+	// and so all are held in memory. In a wide table, each cell of a date or a type of leave counts as a row.
+	maxBytes = 8 << 20
+	maxRows  = 100_000
+	// batchSize is the most entries in a transaction, which blocks the company's folds.
+	batchSize = 500
+	// searchedLines is how far a wide table's heading is looked for.
+	searchedLines = 100
+	// A dry run shows this many rows, and describes this many changes.
+	previewRows = 5
+	maxPlanned  = 100
+)
+
+// The faults of these files, besides those of any table.
+const (
+	needsDate table.Code = "needs_date"
+	badTimes  table.Code = "bad_times"
+	badValue  table.Code = "bad_value"
+	sameDate  table.Code = "same_date"
+)
+
+// Store is the part of store.Store that an import needs.
+type Store interface {
+	names.Store
+	ImportAnswers(ctx context.Context, company string) ([]table.Answer, error)
+	Apply(ctx context.Context, r *change.Request, c change.Change) (*change.Plan, error)
+}
+
+// Import is the import of one file. A refused row does not stop the others. After an error the earlier batches stay
+// stored, and importing the file again leaves them unchanged.
+type Import struct {
+	Roster  roster.Import // from roster.Begin
+	Store   Store
+	By      access.Actor
+	Options table.Options
+	// Date is the first date of a rota, or the date of balances, where the file does not say.
+	Date attendance.Date
+
+	people *names.Index
+	result Result
+}
+
+// Method is Import.Shifts or Import.Balances.
+type Method func(*Import, context.Context, io.Reader) (Result, error)
+
+// Result accounts for the rows of a file.
+type Result struct {
+	roster.Result
+	// SavedAs is Drafts or Published for a rota with readable rows.
+	SavedAs string
+}
+
+// The ways in which a rota is stored.
+const (
+	Drafts    = "drafts"
+	Published = "published"
+)
+
+func words(list string) []string {
+	return strings.FieldsFunc(strings.ReplaceAll(list, ", ", ","), func(r rune) bool { return r == ',' })
+}
+
+func column(name string, kind table.Type, usual, fallback string) table.Column {
+	return table.Column{Name: name, Type: kind, Words: words(usual), Fallback: words(fallback)}
+}
+
+func headers(columns ...table.Column) (all []string) {
+	for _, c := range columns {
+		all = slices.Concat(all, c.Words, c.Fallback, []string{c.Name})
+	}
+	return all
+}
+
+// personColumns come first in both schemas. A bare "ID" counts only without the others, because it often numbers the rows.
+var personColumns = []table.Column{
+	column("employee", table.ID, table.EmployeeIDWords, "user id, person id"),
+	column("name", table.Text, table.NameWords, "staff, staff member, team member, person, worker, names, mitarbeiter, empleado, nombre"),
+	column("first_name", table.Text, table.FirstNameWords, ""),
+	column("last_name", table.Text, table.LastNameWords, ""),
+	{Name: "id", Type: table.ID, When: func(has func(string) bool) bool { return needPerson(has) != nil }},
+}
+
+var isPersonHeader = table.OneOf(headers(personColumns...)...)
+
+func needPerson(has func(string) bool) error {
+	if has("employee") || has("name") || has("first_name") || has("id") {
+		return nil
+	}
+	return &table.Error{Column: "employee", Message: "the file needs a column employee or a column name"}
+}
+
+// prepare reads what both imports need before they open their file.
+func (in *Import) prepare(ctx context.Context) (err error) {
+	company := in.Roster.Change.Company
+	in.Options.MaxBytes = cmp.Or(in.Options.MaxBytes, maxBytes)
+	in.Options.MaxRows = cmp.Or(in.Options.MaxRows, maxRows)
+	if in.people, err = in.Store.Everyone(ctx, company); err != nil {
+		return err
+	}
+	in.Options.Remembered, err = in.Store.ImportAnswers(ctx, company)
+	return err
+}
+
+// rows visits all rows of a table.
+func rows(r *table.Reader) func(func(*table.Row) bool) {
+	return func(yield func(*table.Row) bool) {
+		for r.Rewind(); ; {
+			row, err := r.Next()
+			if err != nil || !yield(&row) {
+				return
+			}
+		}
+	}
+}
+
+func fault(code table.Code, column, value string, reason any) error {
+	value = fmt.Sprintf("%.100s", value)
+	return &table.Error{Code: code, Column: column, Value: value, Message: fmt.Sprintf("%s: %q %v", column, value, reason)}
+}
+
+// person returns the id of a row's person, who must be in the roster.
+func (in *Import) person(row *table.Row) (string, error) {
+	if row.Err != nil {
+		return "", row.Err
+	}
+	name := row.Field("name")
+	first := row.Field("first_name")
+	last := row.Field("last_name")
+	if name == "" || (first == "") != (last == "") { // "Name" beside "Surname" is the first name, and beside "Vorname" the last
+		name = strings.TrimSpace(cmp.Or(first, name) + " " + cmp.Or(last, name))
+	}
+	text := cmp.Or(row.Field("employee"), row.Field("id"), name)
+	id, err := in.people.Find(text)
+	if err != nil {
+		return "", fault(table.UnknownPerson, "employee", text, err)
+	}
+	return id, nil
+}
+
+func parseDate(column, text string) (attendance.Date, error) {
+	date, err := attendance.ParseDate(text[:min(len(text), len(time.DateOnly))])
+	if err != nil || date <= attendance.MinDate {
+		return 0, fault(table.BadDate, column, text, "is not a date with a year, such as 2027-01-31")
+	}
+	return date, nil
+}
+
+func (in *Import) refuse(line int, err error) {
+	in.result.Read++
+	in.result.Refused = append(in.result.Refused, roster.Refusal{Number: line, Err: err})
+}
+
+func (in *Import) skip(line int, why string) {
+	in.result.Read++
+	in.result.Skipped = append(in.result.Skipped, roster.Refusal{Number: line, Err: fmt.Errorf("skipped: %s", why)})
+}
+
+func (in *Import) warn(line int, field, detail string) {
+	if len(in.result.Warnings) == roster.MaxWarnings {
+		in.result.MoreWarnings++
+		return
+	}
+	in.result.Warnings = append(in.result.Warnings, roster.Warning{Number: line, Field: field, Detail: detail})
+}
+
+// count adds the outcome of a row to the result. what shows the row as it was understood.
+func (in *Import) count(line int, what string, o roster.Outcome) {
+	r := &in.result
+	switch {
+	case o.Err != nil:
+		in.refuse(line, o.Err)
+		return
+	case o.State == roster.Created:
+		r.Created++
+	case o.State == roster.Changed:
+		r.Changed++
+	default:
+		r.Unchanged++
+	}
+	r.Read++
+	if o.Warning != "" {
+		in.warn(line, cmp.Or(o.WarningField, "date"), what+" "+o.Warning)
+	}
+	if in.Roster.Change.DryRun && o.State != roster.Unchanged && len(r.Planned) < maxPlanned {
+		r.Planned = append(r.Planned, fmt.Sprintf("line %d would be %s: %s", line, o.State, what))
+	}
+}
+
+func (in *Import) apply(ctx context.Context, c change.Change) (*change.Plan, error) {
+	plan, err := in.Store.Apply(ctx, &change.Request{Change: in.Roster.Change, By: in.By}, c)
+	if err != nil {
+		return nil, fmt.Errorf("only a part of the file may be imported; import it again: %w", err)
+	}
+	return plan, nil
+}
+
+// finish calls save unless the whole file seems wrong, remembers the user's answers, and completes the result.
+func (in *Import) finish(ctx context.Context, r *table.Reader, save func() error) (_ Result, err error) {
+	result := &in.result
+	result.Report = r.Report()
+	if len(result.Refused) >= table.MaxRefused {
+		result.Refused = result.Refused[:table.MaxRefused]
+		err = punch.Errorf(punch.TooLarge, "nothing was imported after %d refusals; correct them and import the file again", table.MaxRefused)
+	} else {
+		err = save()
+	}
+	if in.Roster.Change.DryRun {
+		r.AddPreview(previewRows)
+	} else if err == nil && len(r.Learned()) > 0 {
+		_, err = in.apply(ctx, change.ImportAnswers{Answers: r.Learned()})
+	}
+	slices.SortStableFunc(result.Refused, func(a, b roster.Refusal) int { return a.Number - b.Number })
+	slices.SortStableFunc(result.Warnings, func(a, b roster.Warning) int { return a.Number - b.Number })
+	return *result, err
+}

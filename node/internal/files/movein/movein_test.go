@@ -1,0 +1,162 @@
+package movein
+
+import (
+	"context"
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/change"
+	"github.com/punchclock/punchclock/node/internal/files/table"
+	"github.com/punchclock/punchclock/node/internal/people/names"
+	"github.com/punchclock/punchclock/node/roster"
+)
+
+// cafe is a company that accepts every entry.
+type cafe struct{ roster.Store }
+
+func (cafe) Everyone(context.Context, string) (*names.Index, error) {
+	people := new(names.Index)
+	people.Add("anna", "Anna Berg")
+	people.Add("7", "Ben Ott")
+	return people, nil
+}
+
+func (cafe) LeaveKinds(context.Context, string) ([]string, error) {
+	return []string{"leave", "sick", "study"}, nil
+}
+func (cafe) UsedKinds(context.Context, string) ([]string, error)           { return nil, nil }
+func (cafe) ImportAnswers(context.Context, string) ([]table.Answer, error) { return nil, nil }
+
+func (cafe) Settings(context.Context, string) ([]attendance.Settings, error) {
+	return []attendance.Settings{{Workplace: &attendance.Workplace{
+		Sites: []attendance.Site{{ID: "s1", Name: "Quay"}}, Jobs: []attendance.Job{{ID: "j1", Name: "Bar"}},
+	}}}, nil
+}
+
+func (cafe) Apply(context.Context, *change.Request, change.Change) (*change.Plan, error) {
+	plan := new(change.Plan)
+	for range batchSize {
+		plan.Outcomes = append(plan.Outcomes, roster.Outcome{State: roster.Created})
+	}
+	return plan, nil
+}
+
+// understood returns what a dry run plans and refuses, or its error. An option is a date or an answer.
+func understood(ctx context.Context, read Method, file, options string) string {
+	today, _ := attendance.ParseDate("2026-12-31")
+	in := &Import{Store: cafe{}, Roster: roster.Import{Store: cafe{}, Change: roster.Change{DryRun: true, Today: today}}}
+	for option := range strings.FieldsSeq(options) {
+		if date, err := attendance.ParseDate(option); err == nil {
+			in.Date = date
+		} else {
+			in.Options.Means = append(in.Options.Means, option)
+		}
+	}
+	result, err := read(in, ctx, strings.NewReader(file))
+	if err != nil {
+		return err.Error()
+	}
+	var lines []string
+	for _, planned := range result.Planned {
+		_, what, _ := strings.Cut(planned, ": ")
+		lines = append(lines, strings.ReplaceAll(what, "2027-01-", ""))
+	}
+	for _, refused := range result.Refused {
+		lines = append(lines, fmt.Sprint("refused ", refused.Number))
+	}
+	return strings.Join(lines, "; ")
+}
+
+// A want that begins with "!" is a part of an error.
+type examples map[string]struct{ file, options, want string }
+
+func (all examples) check(t *testing.T, read Method) {
+	t.Helper()
+	for name, c := range all {
+		got := understood(t.Context(), read, c.file, c.options)
+		if part, fails := strings.CutPrefix(c.want, "!"); got != c.want && (!fails || !strings.Contains(got, part)) {
+			t.Errorf("%s: %q\n got %s\nwant %s", name, c.file, got, c.want)
+		}
+	}
+}
+
+const (
+	twoDates = "Name,2027-01-04,2027-01-05\n"
+	twoDays  = "anna 04 09:00–17:00; anna 05 off"
+)
+
+var rotas = examples{
+	"one cell":               {twoDates + "Kitchen,,\nAnna Berg,9-17,OFF\nBen Ott,,-", "", twoDays},
+	"two columns":            {"ID,Shop,2027-01-04,Monday,2027-01-05,Tuesday\nanna,A,09:00,17:00,off,off", "", twoDays},
+	"merged headings":        {",2027-01-04,,2027-01-05,,\nName,Start,End,Start,End,Total\nanna,9,17,OFF,,8", "", twoDays},
+	"weekdays above":         {"Week 1;Mo;Di\n;04.01.2027;05.01.2027\nBerg, Anna;9.00 - 17.00;frei", "", "!--date-order"},
+	"a title":                {"From,2027-01-04,to,2027-01-06\n,Mon 4 Jan,Tue 5 Jan,Wed 6 Jan\nanna,9-17,off,", "", twoDays},
+	"weekdays alone":         {"Name,Mon,Tue\nanna,9-17,off", "", "!--date="},
+	"weekdays with a date":   {"Name,Mon start,Mon end,Tue start,Tue end\nanna,9am,5pm,off,", "2027-01-04", twoDays},
+	"weekdays twice":         {"Name,Mon,Tue\nanna,9-12,\nName,Mon,Tue\nanna,13-17,", "2027-01-04", "!come again"},
+	"no year":                {"Name,4/1,5/1\nanna,9-17,off\nBar,4/1,5/1\n7,off,", "2027-01-04", "7 04 off; " + twoDays},
+	"a second week":          {twoDates + "anna,9-17,off\n\n,2027-01-11,2027-01-12\nanna,off,", "", twoDays + "; anna 11 off"},
+	"times made dates":       {twoDates + "anna,2026-09-17,2026-09-18\n7,off,", "", "7 04 off; refused 2; refused 2"},
+	"shifted cells":          {twoDates + "anna,9-12,14-17,9-17", "", "refused 2; refused 2"},
+	"a stranger":             {twoDates + "Zoe,9-17,\n\"anna,9-17,", "", "refused 2; refused 3"},
+	"codes":                  {twoDates + "anna,E,X", "", "!--means 'Shift:E=MEANING'"},
+	"explained codes":        {twoDates + "anna,E,X\n7,AL,", "Shift:E=09:00-17:00 Shift:X=off Shift:AL=skip", twoDays},
+	"a single code":          {"Name,2027-01-04\nanna,AL", "", "refused 2"},
+	"twelve hours":           {twoDates + "anna,9-5,5-11", "Shift:9-5=starts_am", "!'Shift:5-11=MEANING'"},
+	"explained hours":        {twoDates + "anna,9-5,5-11", "Shift:9-5=starts_am Shift:5-11=starts_pm", "anna 04 09:00–17:00; anna 05 17:00–23:00"},
+	"a date's break and job": {"Name,2027-01-04,,,\n,In,Out,Break,Role\nanna,9:00,17:00,30,Bar", "", "anna 04 09:00–17:00 · Bar, break 30 min"},
+	"a list":                 {"Date,Day,Name,Shift,Start,End\n2027-01-04,Mon,anna,Early,9:00 AM,5:00 PM\n2027-01-05,Tue,anna,,OFF,", "", twoDays},
+	"a list with a day off":  {"Date,Name,Shift,Start,End\n2027-01-04,anna,Early,9,17\n2027-01-05,anna,OFF,,", "", twoDays},
+	"a list without times":   {"Date,Name,Start,End\n2027-01-04,anna,,", "", "refused 2"},
+	"dates with times":       {"Name,Start,End,Store\nanna,2027-01-04T22:00,2027-01-05T06:00,Quay\n7,2027-01-04 09:00,2027-01-06 17:00,", "", "anna 04 22:00–06:00 · Quay; refused 3"},
+	"rows of a split shift":  {"Name,Date,Shift\nanna,2027-01-04,17-22\nanna,2027-01-04,9-12", "", "anna 04 09:00–12:00, 17:00–22:00; anna 04 09:00–12:00, 17:00–22:00"},
+	"half a split shift":     {"Name,Date,Shift\nanna,2027-01-04,17-72\nanna,2027-01-04,9-12", "", "refused 2; refused 3"},
+	"overlapping rows":       {"Name,Date,Shift\nanna,2027-01-04,9-17\nanna,2027-01-04,16-20", "", "refused 2; refused 3"},
+	"a lunch, and a status":  {"Name,Date,Shift,Break,Status\nanna,2027-01-04,9-17,12-12:30,Published\n7,2027-01-04,9-17,,Cancelled", "", "anna 04 09:00–17:00, lunch 12:00–12:30"},
+	"an unknown site":        {"Name,Store,2027-01-04\nanna,Quay,9-17\n7,Mill,9-17", "", "!'Store:Mill=MEANING'"},
+}
+
+func TestRotas(t *testing.T) { rotas.check(t, (*Import).Shifts) }
+
+func TestTimes(t *testing.T) {
+	for cell, want := range map[string]string{
+		"9am-5pm": "09:00–17:00", "9a - 5:30p": "09:00–17:30", "9-5pm": "09:00–17:00", "5-11 p.m.": "17:00–23:00", "10pm to 6": "22:00–06:00",
+		"22:00–06:00": "22:00–06:00", "0900-1730": "09:00–17:30", "930-1700": "09:30–17:00", "16-24 Uhr": "16:00–24:00", "9 a 17": "09:00–17:00",
+		"noon-midnight": "12:00–00:00", "11:00-02:00": "11:00–02:00", "08:00-08:00": "08:00–08:00", "9-12 / 17-22 (Bar)": "09:00–12:00, 17:00–22:00 · Bar",
+		"9-5": "", "09:00-05:00": "", "9-12, 2-6": "", "9-17?": "", "9-close": "", "9-25": "", "8": "", "0-0": "", "9.5-17": "", "9-17 sick": "",
+	} {
+		got := understood(t.Context(), (*Import).Shifts, "Name;2027-01-04;\nanna;"+cell+";", "")
+		if got != "anna 04 "+want && (want != "" || got != "refused 2") {
+			t.Errorf("%q: got %s, want %q", cell, got, want)
+		}
+	}
+}
+
+var balances = examples{
+	"one type":          {"Name,Annual allowance,Days taken,Holiday remaining\nanna,30,27,3", "2027-01-01", `anna "leave" 3 on 01, allowance 30`},
+	"no date":           {"Name,Balance\nanna,3", "", "!--date"},
+	"types across":      {"ID,VacationBalance,Sick leave (hours)\nanna,-1.5,7:30\n7,,8", "2027-01-01", `anna "leave" -1.5 on 01; anna "sick" 7.5 hours on 01; 7 "sick" 8 hours on 01`},
+	"types down":        {"Name,Leave type,Balance,Unit,As of\nanna,PTO,12.125,Hours,2027-01-02\nanna,Study leave,2,,2027-01-02", "", `anna "leave" 12.125 hours on 02; anna "study" 2 on 02`},
+	"German":            {"Name;Vorname;Urlaubsanspruch;Resturlaub;Übertrag;Verfall\nBerg;Anna;30;32,5;2,5;31.03.2027", "2027-01-01", `anna "leave" 32.5 on 01, of which 2.5 carried over until 2027-03-31, allowance 30`},
+	"an unknown type":   {"Name,Leave balance,Casual balance\nanna,1,2", "2027-01-01", "!'Type:casual=MEANING'"},
+	"an explained type": {"Name,Type,Balance\nanna,CL,2\nanna,ML,9", "2027-01-01 Type:CL=study Type:ML=skip", `anna "study" 2 on 01`},
+	"two balances":      {"Name,Balance,Available\nanna,1,2", "2027-01-01", "!could each be balance"},
+	"two years":         {"Name,Year,Balance\nanna,2026,1\nanna,2027,2", "2027-01-01", "refused 2; refused 3"},
+	"bad amounts":       {"Name,Balance (days),Allowance\nanna,2 weeks,\nanna,1.250,\nanna,,30\n7,3,200 h", "2027-01-01", "refused 2; refused 3; refused 4; refused 5"},
+}
+
+func TestBalances(t *testing.T) { balances.check(t, (*Import).Balances) }
+
+func FuzzFiles(f *testing.F) {
+	for _, all := range []examples{rotas, balances} {
+		for _, c := range all {
+			f.Add(c.file, c.options)
+		}
+	}
+	f.Fuzz(func(t *testing.T, file, options string) {
+		understood(t.Context(), (*Import).Shifts, file, options)
+		understood(t.Context(), (*Import).Balances, file, options)
+	})
+}

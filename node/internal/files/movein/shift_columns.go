@@ -1,0 +1,139 @@
+package movein
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"strings"
+
+	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/files/table"
+)
+
+var (
+	dateColumn  = column("date", table.Date, "shift date, work date, start date, shift start date, datum, fecha", "day, tag, día")
+	startColumn = column("start_time", table.Time, "start, shift start, shift start time, scheduled start, time in, beginn, startzeit, inicio, hora de inicio", "in, from, von, entrada, desde")
+	endColumn   = column("end_time", table.Time, "end, finish, finish time, shift end, shift end time, scheduled end, time out, ende, endzeit, fin, hora de fin", "out, to, until, bis, salida, hasta")
+	shiftColumn = column("shift", table.Text, "times, time, shift time, shift times, arbeitszeit, horario", "shift code, schicht, dienst, turno")
+	breakColumn = column("break_length", table.Text, "unpaid break, meal break, unpaid break (min), unpaid break minutes",
+		"break, breaks, break duration, break minutes, break (min), break (mins), break hours, lunch, pause, pause (min), descanso")
+	jobColumn  = column("job", table.Text, "role, position, tätigkeit, funktion, puesto", "")
+	siteColumn = column("site", table.Text, "location, store, branch, venue, standort, filiale, centro, tienda", "")
+)
+
+// The topics and meanings of a rota's questions. They are stored with the company's answers.
+const (
+	cellTopic   = "rota_cell"
+	statusTopic = "rota_status"
+
+	asWritten = "times"
+	dayOff    = "off"
+	skipRow   = "skip"
+	startsAM  = "starts_am"
+	startsPM  = "starts_pm"
+)
+
+var (
+	offWords = words("off, day off, rest, rest day, rdo, free, frei, ruhetag, libre, descanso")
+	isOff    = table.OneOf(offWords...)
+)
+
+func shiftSchema(reshape table.Reshaper) table.Schema {
+	shift := shiftColumn
+	shift.When = func(has func(string) bool) bool { return !has("start_time") || !has("end_time") }
+	name := column("shift_name", table.Text, "", "shift, schicht, dienst, turno") // read only for its days off
+	name.When = func(has func(string) bool) bool { return !has("shift") }
+	return table.Schema{
+		Reshape: reshape,
+		Columns: append(slices.Clip(personColumns), dateColumn, startColumn, endColumn, shift, name, breakColumn,
+			column("end_date", table.Date, "shift end date, enddatum, fecha de fin", ""),
+			column("break_start", table.Time, "lunch start, meal start, pausenbeginn, pause von, inicio de descanso", ""),
+			column("break_end", table.Time, "lunch end, meal end, pausenende, pause bis, fin de descanso", "")),
+		Check: func(has func(string) bool) error {
+			if has("start_time") && has("end_time") || has("shift") && has("date") {
+				return needPerson(has)
+			}
+			return errors.New("a rota needs a column for each date, or the columns date, start_time and end_time, or date and shift")
+		},
+	}
+}
+
+func sitesOf(w *attendance.Workplace) (list []table.Meaning) {
+	for i := 0; w != nil && i < len(w.Sites); i++ {
+		list = append(list, table.Meaning{Name: w.Sites[i].ID, Label: w.Sites[i].Name})
+	}
+	return list
+}
+
+func jobsOf(w *attendance.Workplace) (list []table.Meaning) {
+	for i := 0; w != nil && i < len(w.Jobs); i++ {
+		list = append(list, table.Meaning{Name: w.Jobs[i].ID, Label: w.Jobs[i].Name})
+	}
+	return list
+}
+
+// cellSorter asks about the words that stand in place of times. Times are an answer too, as for E in a rota of codes.
+func (s *shiftImport) cellSorter() table.Sorter {
+	meanings := []table.Meaning{{Name: asWritten}, {Name: dayOff, Words: offWords}, {Name: skipRow}, {Name: startsAM}, {Name: startsPM}}
+	var answers []string
+	for _, option := range s.Options.Means {
+		answers = append(answers, strings.TrimSpace(option[strings.LastIndexByte(option, '=')+1:]))
+	}
+	for _, a := range s.Options.Remembered {
+		answers = append(answers, a.Meaning)
+	}
+	for _, answer := range slices.Compact(slices.Sorted(slices.Values(answers))) {
+		if _, err := s.times.read(answer, ""); err == nil {
+			meanings = append(meanings, table.Meaning{Name: answer, Label: answer})
+		}
+	}
+	return table.Sorter{
+		Topic: cellTopic, Column: "shift", Usual: asWritten, Meanings: meanings, Single: true,
+		What: "when people work, and a code can also mean times such as 06:00-14:00",
+		Know: func(value string) string {
+			// A mistyped time is refused in its line, so that it does not stop the whole file.
+			_, err := s.times.read(value, "")
+			if err == nil || beginsWithDigit(value) && len(value) > 2 && !errors.Is(err, errHalfDay) {
+				return asWritten
+			}
+			return ""
+		},
+	}
+}
+
+// ask settles the columns that could change a shift and that the schema does not read.
+func (s *shiftImport) ask(ctx context.Context, r *table.Reader) error {
+	sorters := []table.Sorter{{
+		Topic: statusTopic, What: "which rows are shifts", Usual: "import", Opposite: skipRow, ByShape: true, Headers: words("status, state, type, art, typ, estado, tipo"),
+		Meanings: []table.Meaning{
+			{Name: "import", Words: words("shift, work, regular, scheduled, planned, published, confirmed, approved, active, geplant, confirmado")},
+			{Name: skipRow, Words: words("cancelled, canceled, deleted, declined, leave, time off, vacation, sick, unavailable, storniert, urlaub, cancelado")},
+		},
+	}}
+	if r.Has("shift") {
+		sorters = append(sorters, s.cellSorter())
+	}
+	if sites := sitesOf(s.times.workplace); sites != nil {
+		sorters = append(sorters, table.Sorter{Topic: "site", What: "the site of a shift", Single: true, Meanings: sites, Headers: headers(siteColumn)})
+	}
+	if jobs := jobsOf(s.times.workplace); jobs != nil {
+		sorters = append(sorters, table.Sorter{Topic: "job", What: "the job of a shift", Single: true, Meanings: jobs, Headers: headers(jobColumn)})
+	}
+	err := r.CheckUnused(ctx, table.Lack{Column: "break_length", What: "breaks", Fits: beginsWithDigit, Headers: words("break, lunch, meal, pause, descanso")})
+	if err == nil {
+		err = r.Sort(ctx, sorters...)
+	}
+
+	// The many cells that simply hold times would hide the few that need a look.
+	report := r.Report()
+	for i, q := range report.Questions {
+		report.Questions[i].Values = slices.DeleteFunc(q.Values, func(v table.Value) bool {
+			return q.Topic == cellTopic && v.By == "word" && v.Meaning != dayOff
+		})
+	}
+	report.Questions = slices.DeleteFunc(report.Questions, func(q table.Question) bool { return len(q.Values) == 0 })
+	if stop, ok := errors.AsType[*table.Error](err); ok {
+		stop.Questions = report.Questions
+	}
+	return err
+}

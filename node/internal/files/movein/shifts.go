@@ -1,0 +1,292 @@
+package movein
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/change"
+	"github.com/punchclock/punchclock/node/internal/files/table"
+	"github.com/punchclock/punchclock/node/internal/rota"
+	"github.com/punchclock/punchclock/node/punch"
+)
+
+// batchDates is the most dates that a batch spans, because the store loads all of them for each of its people.
+const batchDates = 62
+
+type shiftImport struct {
+	*Import
+	times       timesReader
+	breakHeader string
+	dates       map[change.DayKey]*plannedDate
+}
+
+// plannedDate collects the rows about one person's date. They are stored or refused together, because they replace all of
+// the date's shifts.
+type plannedDate struct {
+	rota.DateChange
+	shifts    []attendance.Shift
+	lines     []int
+	emptyLine int
+	badLine   int
+}
+
+// Shifts imports a rota that has a row for each shift, or people down and dates across.
+func (in *Import) Shifts(ctx context.Context, file io.Reader) (Result, error) {
+	if err := in.prepare(ctx); err != nil {
+		return Result{}, err
+	}
+	versions, err := in.Roster.Store.Settings(ctx, in.Roster.Change.Company)
+	if err != nil {
+		return Result{}, err
+	}
+	g := grid{people: in.people, from: in.Date, today: in.Roster.Change.Today}
+	r, err := table.Open(ctx, file, shiftSchema(g.reshape), in.Options)
+	if err != nil {
+		return Result{}, err
+	}
+
+	s := &shiftImport{Import: in, breakHeader: headerOf(r, "break_length"), dates: make(map[change.DayKey]*plannedDate)}
+	s.times.workplace = versions[len(versions)-1].Workplace
+	for row := range rows(r) {
+		if _, err := s.times.read(timesOf(row), ""); errors.Is(err, errHalfDay) {
+			s.times.twelveHours = true
+			break
+		}
+	}
+	if err := s.ask(ctx, r); err != nil {
+		return Result{}, err
+	}
+	for row := range rows(r) {
+		if err := s.take(row); err != nil {
+			in.refuse(row.Number, err)
+		}
+	}
+	return in.finish(ctx, r, func() error { return s.save(ctx) })
+}
+
+func headerOf(r *table.Reader, column string) string {
+	for _, m := range r.Report().Columns {
+		if m.Column == column {
+			return m.Header
+		}
+	}
+	return ""
+}
+
+// cutDate splits a value of the type table.Time into its date, if it has one, and the rest.
+func cutDate(text string) (date, clock string) {
+	const n = len(time.DateOnly)
+	if _, err := attendance.ParseDate(text[:min(n, len(text))]); err != nil || len(text) <= n {
+		return "", text
+	}
+	return text[:n], text[n+1:]
+}
+
+func between(row *table.Row, startColumn, endColumn string) string {
+	_, start := cutDate(row.Field(startColumn))
+	_, end := cutDate(row.Field(endColumn))
+	return joinTimes(start, end)
+}
+
+func timesOf(row *table.Row) string {
+	if row.Has("shift") {
+		return joinTimes(row.Field("shift"))
+	}
+	if isOff(row.Field("shift_name")) {
+		return dayOff
+	}
+	return between(row, "start_time", "end_time")
+}
+
+// take adds a row to its date. An empty cell of a grid is not counted, and its line may be the title of a team.
+func (s *shiftImport) take(row *table.Row) error {
+	for _, topic := range []string{statusTopic, cellTopic} {
+		if meaning, value := row.MeansBy(topic); meaning == skipRow && row.Err == nil {
+			s.skip(row.Number, strconv.Quote(value))
+			return nil
+		}
+	}
+	text := timesOf(row)
+	meaning := row.Means(cellTopic)
+	day, err := s.dateOf(row)
+	switch {
+	case text == "" && meaning != dayOff && row.Err == nil:
+		if !row.Has("shift") {
+			return fault(badTimes, "shift", row.Field("shift_name"), errNoTimes)
+		}
+		if day != nil {
+			day.emptyLine = row.Number
+		}
+		return nil
+	case err != nil:
+		return err
+	case meaning == dayOff || !row.Has("shift") && isOff(text):
+		day.Off = true
+	default:
+		shifts, err := s.shiftsOf(row, day.Date, text, meaning)
+		if err != nil {
+			day.badLine = row.Number
+			return err
+		}
+		day.shifts = append(day.shifts, shifts...)
+	}
+	day.lines = append(day.lines, row.Number)
+	return nil
+}
+
+func (s *shiftImport) dateOf(row *table.Row) (_ *plannedDate, err error) {
+	var key change.DayKey
+	if key.Employee, err = s.person(row); err != nil {
+		return nil, err
+	}
+	started, _ := cutDate(row.Field("start_time"))
+	if key.Date, err = parseDate("date", cmp.Or(started, row.Field("date"))); err != nil {
+		return nil, err
+	}
+	if s.dates[key] == nil {
+		s.dates[key] = &plannedDate{DateChange: rota.DateChange{Employee: key.Employee, Date: key.Date}}
+	}
+	return s.dates[key], nil
+}
+
+func (s *shiftImport) shiftsOf(row *table.Row, date attendance.Date, text, meaning string) ([]attendance.Shift, error) {
+	if rangeForm.MatchString(meaning) {
+		text = meaning
+	}
+	shifts, err := s.times.read(text, meaning)
+	if err != nil {
+		return nil, fault(badTimes, "shift", text, fmt.Sprintf("on %s %v", date, err))
+	}
+	for i := range shifts {
+		shifts[i].Site = cmp.Or(shifts[i].Site, row.Means("site"))
+		shifts[i].Job = cmp.Or(shifts[i].Job, row.Means("job"))
+	}
+	if last := shifts[len(shifts)-1]; last.End <= last.Start {
+		date++
+	}
+	ended, _ := cutDate(row.Field("end_time"))
+	ended = cmp.Or(ended, row.Field("end_date"))
+	if ended != "" && !strings.HasPrefix(ended, date.String()) {
+		return nil, fault(badValue, "end_time", ended, "must be within 24 hours after the start")
+	}
+	return shifts, s.readBreak(row, &shifts[0])
+}
+
+// readBreak makes a break with times the shift's lunch. A mere length lowers the target instead, because a lunch at an
+// invented time could be deducted from hours that were worked.
+func (s *shiftImport) readBreak(row *table.Row, shift *attendance.Shift) error {
+	text := cmp.Or(between(row, "break_start", "break_end"), row.Field("break_length"))
+	if isBlank(text) {
+		return nil
+	}
+	if lunch, err := s.times.read(text, ""); err == nil && len(lunch) == 1 {
+		shift.Lunch = &attendance.Lunch{Start: lunch[0].Start, End: lunch[0].End}
+		return nil
+	}
+	length, ok := table.BreakLength(text, s.breakHeader)
+	target := int(until(shift.Start, shift.End, fullDay)) - int(length.Minutes())
+	if !ok || target <= 0 {
+		return fault(badValue, "break_length", text, "must be shorter than the shift, and written like 30 min, 0:30 or 12:00-12:30")
+	}
+	if length > 0 {
+		shift.TargetMinutes = target
+	}
+	return nil
+}
+
+// join chains the shifts of a date in the order of their starts.
+func (s *shiftImport) join(day *plannedDate) error {
+	if day.badLine > 0 {
+		return fault(sameDate, "date", day.Date.String(), fmt.Sprintf("also has a shift in line %d, which is refused", day.badLine))
+	}
+	slices.SortStableFunc(day.shifts, func(a, b attendance.Shift) int { return int(a.Start - b.Start) })
+	for _, shift := range slices.Backward(day.shifts) {
+		if len(day.shifts) > 1 && shift.TargetMinutes > 0 {
+			shift.TargetMinutes = 0
+			s.warn(day.lines[0], "break_length", "a break without times is left out, because "+day.Date.String()+" has several shifts")
+		}
+		shift.Next = day.Shift
+		day.Shift = &shift
+	}
+	if day.Off && day.Shift != nil {
+		return fault(sameDate, "date", day.Date.String(), "is both a day off and has a shift")
+	}
+	if err := (attendance.DatedShift{Shift: day.Shift}).Validate(); err != nil {
+		return fault(sameDate, "date", day.Date.String(), "has shifts or breaks that do not fit together: "+punch.AsError(err).Message)
+	}
+	return nil
+}
+
+func (s *shiftImport) save(ctx context.Context) error {
+	days := slices.SortedFunc(maps.Values(s.dates), func(a, b *plannedDate) int {
+		return cmp.Or(cmp.Compare(a.Date/batchDates, b.Date/batchDates), cmp.Compare(a.Employee, b.Employee), cmp.Compare(a.Date, b.Date))
+	})
+	var batch []*plannedDate
+	for _, day := range days {
+		if err := s.join(day); err != nil {
+			for _, line := range day.lines {
+				s.refuse(line, err)
+			}
+			continue
+		}
+		if len(batch) == batchSize || len(batch) > 0 && batch[0].Date/batchDates != day.Date/batchDates {
+			if err := s.saveBatch(ctx, batch); err != nil {
+				return err
+			}
+			batch = nil
+		}
+		batch = append(batch, day)
+	}
+	return s.saveBatch(ctx, batch)
+}
+
+func (s *shiftImport) saveBatch(ctx context.Context, batch []*plannedDate) error {
+	if len(batch) == 0 {
+		return nil
+	}
+	var list change.ImportedShifts
+	for _, day := range batch {
+		list = append(list, day.DateChange)
+	}
+	plan, err := s.apply(ctx, list)
+	if err != nil {
+		return err
+	}
+	s.result.SavedAs = Published
+	if plan.Drafted {
+		s.result.SavedAs = Drafts
+	}
+	for i, day := range batch {
+		o := plan.Outcomes[i]
+		whose := day.Employee + " " + day.Date.String()
+		if day.lines == nil && o.Warning != "" {
+			s.warn(day.emptyLine, o.WarningField, whose+" "+o.Warning)
+		}
+		for _, line := range day.lines {
+			s.count(line, whose+" "+s.describe(day.Shift), o)
+		}
+	}
+	return nil
+}
+
+func (s *shiftImport) describe(first *attendance.Shift) string {
+	text := cmp.Or(rota.Describe(first, s.times.workplace), dayOff)
+	for shift := first; shift != nil; shift = shift.Next {
+		if shift.Lunch != nil {
+			text += fmt.Sprintf(", lunch %s–%s", shift.Lunch.Start, shift.Lunch.End)
+		}
+		if shift.TargetMinutes > 0 {
+			text += fmt.Sprintf(", break %d min", int(until(shift.Start, shift.End, fullDay))-shift.TargetMinutes)
+		}
+	}
+	return text
+}

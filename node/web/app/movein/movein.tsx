@@ -1,0 +1,55 @@
+// What the import dialog needs in addition for a rota and for leave balances.
+
+import type { VNode } from "preact";
+import { Field } from "../lib/form";
+import type { Choices, Kind, Reading } from "../people/import_choices";
+import { t } from "./texts";
+
+interface Props extends Reading {
+  kind: Kind;
+  choices: Choices;
+  choose(changes: Partial<Choices>): void;
+}
+
+/** Lets a code such as E stand for times. The node then offers those times among the code's meanings. */
+function Codes({ fault, result, choices, choose }: Props): VNode | null {
+  const question = (fault?.questions ?? result?.file?.questions)?.find(({ topic }) => topic === "rota_cell");
+  const open = question?.values.filter((value) => !value.meaning);
+  if (!question || !open?.length) return null;
+  const answer = (value: string, input: HTMLInputElement): void => {
+    if (input.value && input.reportValidity()) choose({ means: [...(choices.means ?? []), `${question.header}:${value}=${input.value}`] });
+  };
+  return (
+    <div class="columns">
+      {open.map(({ value }) => (
+        <Field key={value} label={t("code", { value })}>
+          <input
+            dir="ltr"
+            placeholder="06:00-14:00"
+            pattern="([01]\d|2[0-3]):[0-5]\d-([01]\d|2[0-3]):[0-5]\d"
+            onChange={(event) => answer(value, event.currentTarget)}
+          />
+        </Field>
+      ))}
+    </div>
+  );
+}
+
+export function MoveInControls(props: Props): VNode {
+  const { kind, fault, result, choices, choose } = props;
+  const pick = (input: HTMLInputElement): void => {
+    if (input.value && input.validity.valid) choose({ date: input.value });
+  };
+  return (
+    <>
+      <Codes {...props} />
+      {(choices.date || fault?.code === "needs_date") && (
+        <Field label={t(kind === "shifts" ? "firstDate" : "balanceDate")}>
+          <input type="date" min="2000-01-01" max="2199-12-31" onChange={(event) => pick(event.currentTarget)} />
+        </Field>
+      )}
+      {kind === "balances" && <p class="soft">{t("balanceHint")}</p>}
+      {result?.saved_as && <p class="notice info">{t(result.saved_as)}</p>}
+    </>
+  );
+}
