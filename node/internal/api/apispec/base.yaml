@@ -896,7 +896,7 @@ components:
         skipped: {type: array, items: {$ref: "#/components/schemas/SkippedLine"}}
         more_warnings: {type: integer, description: Warnings beyond the list.}
         dry_run: {type: boolean, description: Nothing was stored.}
-        saved_as: {type: string, enum: [drafts, published], description: What the shifts of a rota become.}
+        saved_as: {$ref: "#/components/schemas/ShiftsSavedAs"}
         impact: {$ref: "#/components/schemas/Impact"}
         file: {$ref: "#/components/schemas/FileReport"}
         warnings:

@@ -81,3 +81,6 @@ paths:
         "413": {$ref: "#/components/responses/RefusedImport"}
         "415": {$ref: "#/components/responses/UnsupportedMedia"}
         "503": {$ref: "#/components/responses/Unavailable"}
+components:
+  schemas:
+    ShiftsSavedAs: {type: string, enum: [drafts, published], description: What the shifts of an imported rota become.}

@@ -68,6 +68,9 @@ func (s *Shop) try(token string, e entry, c change, flags ...string) outcome {
 	s.T.Helper()
 	if e == byForm {
 		line, body := s.request(c.form)
+		if strings.Contains(line, "/import?") {
+			return s.outcomeOf(token, line, []byte(body), 1)
+		}
 		return s.outcomeOf(token, line, body, 0)
 	}
 	words := strings.Fields(s.expand(c.table, e))

@@ -2,6 +2,7 @@ package apitest
 
 import (
 	"fmt"
+	"os"
 	"strings"
 	"testing"
 )
@@ -59,4 +60,23 @@ func TestLeaveBalancesAreImported(t *testing.T) {
 	s.wantImport(mia, route, s.workbook(lines), "{1 0 0 [{self_approval}] [] }")
 	s.wantImport(s.Token, route, []byte(strings.Join(lines, "\n")), "{1 0 1 [] [] }")
 	s.wantView(shown("/v1/employees/ben/leave-balances", "balances.0.statement.remaining"), "3.5")
+}
+
+func TestAnOperatorMovesACompanyIn(t *testing.T) {
+	t.Parallel()
+	s := newShop(t, "anna")
+	s.given(`PUT /v1/shifts/options {"drafts":true}`)
+	const balances = "Employee ID,Leave allowance,Leave balance\nanna,30,3"
+	for _, c := range []struct{ command, option, file, want string }{
+		{"employee", "--dry-run", balances, "punchclock balance import"},
+		{"balance", "--date=" + s.DateIn(0), balances, "1 created"},
+		{"rota", "--means=Shift:E=06:00-14:00", "Name," + s.DateIn(1) + "\nanna,E", "are drafts"},
+	} {
+		path := s.Env.Path(s.Company + "-move.csv")
+		s.must(os.WriteFile(path, []byte(c.file), 0o600))
+		out, err := s.Command(c.command, "import", path, c.option, "--company="+s.Company, s.database()).CombinedOutput()
+		if err != nil || !strings.Contains(string(out), c.want) {
+			t.Errorf("%s import of %q: got %v and %s, want %q", c.command, c.file, err, out, c.want)
+		}
+	}
 }

@@ -25,16 +25,16 @@ var measures = []struct {
 
 var (
 	kindColumn   = column("kind", table.Text, "leave type, type of leave, time off type, absence type, policy, policy name, urlaubsart, tipo de ausencia", "type, category, art, typ, tipo")
-	isKindHeader = table.OneOf(headers(kindColumn)...)
+	isKindHeader = oneOf(headers(kindColumn)...)
 
 	letters = regexp.MustCompile(`[\pL\d]+`)
 	camel   = regexp.MustCompile(`(\p{Ll})(\p{Lu})`)
-	isHours = table.OneOf(words("hours, hour, hrs, h, stunden, std, horas")...)
-	isDays  = table.OneOf(words("days, day, d, tage, tag, días")...)
+	isHours = oneOf(words("hours, hour, hrs, h, stunden, std, horas")...)
+	isDays  = oneOf(words("days, day, d, tage, tag, días")...)
 	// isVague recognises the words that do not tell one type of leave from another.
-	isVague  = table.OneOf(words("leave, leaves, annual, yearly, per, year, current, total, in, of, de, jahre")...)
-	isAnnual = table.OneOf(words("leave, annual, annual leave, vacation, holiday, holidays, pto, paid time off, urlaub, jahresurlaub, vacaciones, إجازة سنوية")...)
-	isSick   = table.OneOf(words("sick, sick leave, sickness, krank, baja médica, إجازة مرضية")...)
+	isVague  = oneOf(words("leave, leaves, annual, yearly, per, year, current, total, in, of, de, jahre")...)
+	isAnnual = oneOf(words("leave, annual, annual leave, vacation, holiday, holidays, pto, paid time off, urlaub, jahresurlaub, vacaciones, إجازة سنوية")...)
+	isSick   = oneOf(words("sick, sick leave, sickness, krank, baja médica, إجازة مرضية")...)
 )
 
 func unitOf(text string) string {
@@ -52,7 +52,8 @@ type leaveKinds []string
 
 // find returns the type that a text names, or "". The usual names for annual leave count if the company has one such type.
 func (kinds leaveKinds) find(text string) string {
-	for _, is := range []func(string) bool{table.OneOf(text), table.OneOf(text, text+" leave"), isAnnual, isSick} {
+	short := strings.TrimSuffix(table.Fold(text), "leave")
+	for _, is := range []func(string) bool{oneOf(text), oneOf(short, short+" leave"), isAnnual, isSick} {
 		found := slices.DeleteFunc(slices.Clone(kinds), func(kind string) bool { return !is(kind) })
 		if is(text) && len(found) == 1 {
 			return found[0]
@@ -148,7 +149,7 @@ type balanceLayout struct {
 func (b *balanceImport) layOut(header table.Line) (*balanceLayout, *table.Error) {
 	l := &balanceLayout{columns: make(map[[2]string]measured), names: make(map[string]string)}
 	l.typed = slices.ContainsFunc(header.Cells, func(cell string) bool { return isKindHeader(cell) || b.mappedTo(cell) == "kind" })
-	ignored := table.OneOf(b.Options.Ignore...)
+	ignored := oneOf(b.Options.Ignore...)
 	all := make([]measured, len(header.Cells))
 	for i, cell := range header.Cells {
 		m := b.kinds.measure(cell)

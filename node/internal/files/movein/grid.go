@@ -2,6 +2,7 @@ package movein
 
 import (
 	"fmt"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -37,11 +38,11 @@ const timesPart = "Shift"
 
 // dayParts are the words that head one of a date's columns.
 var dayParts = map[string]func(string) bool{
-	timesPart: table.OneOf(slices.Concat(headers(startColumn), headers(endColumn), headers(shiftColumn), words("am, pm"))...),
-	"Break":   table.OneOf(headers(breakColumn)...),
-	"Job":     table.OneOf(headers(jobColumn)...),
-	"Site":    table.OneOf(headers(siteColumn)...),
-	"Hours":   table.OneOf(words("hours, hrs, h, stunden, std, horas")...),
+	timesPart: oneOf(headers(startColumn, endColumn, shiftColumn)...),
+	"Break":   oneOf(headers(breakColumn)...),
+	"Job":     oneOf(headers(jobColumn)...),
+	"Site":    oneOf(headers(siteColumn)...),
+	"Hours":   oneOf(words("hours, hrs, h, stunden, std, horas")...),
 }
 
 // splitHeading splits a cell such as "Mon start" into its day and its part, either of which may be empty.
@@ -66,13 +67,16 @@ const (
 	wholeDate
 )
 
+// serialForm matches the numbers that a spreadsheet shows for the dates from 2023 to 2036 once they have lost their format.
+var serialForm = regexp.MustCompile(`^4[5-9]\d{3}$`)
+
 func precisionOf(text string) precision {
 	switch p, ok := table.ParsePartialDate(text); {
 	case ok && len(p.Numbers) > 0:
 		return withoutYear
 	case ok:
 		return weekdayOnly
-	case table.IsDate(text) && !table.IsTime(text):
+	case table.IsDate(text) && !table.IsTime(text), serialForm.MatchString(text):
 		return wholeDate
 	}
 	return noDay
@@ -107,7 +111,7 @@ func (g *grid) readHeadingLine(l table.Line) headingLine {
 			continue
 		}
 		p := precisionOf(day)
-		if p == noDay && part == "" && (g.isPerson(day) || rangeForm.MatchString(day) && len(g.days) > 0 && !slices.Contains(g.kept, i)) {
+		if (p == noDay || serialForm.MatchString(day)) && part == "" && (g.isPerson(day) || rangeForm.MatchString(day) && len(g.days) > 0 && !slices.Contains(g.kept, i)) {
 			return headingLine{Line: l}
 		}
 		h.hasParts = h.hasParts || part == timesPart
@@ -174,7 +178,7 @@ func (g grid) reshape(lines []table.Line, emit func(table.Line) bool) *table.Err
 	return nil
 }
 
-var isDateHeader = table.OneOf(headers(dateColumn)...)
+var isDateHeader = oneOf(headers(dateColumn)...)
 
 func isListHeader(l table.Line) bool {
 	for i := range l.Cells {

@@ -84,6 +84,12 @@ func words(list string) []string {
 	return strings.FieldsFunc(strings.ReplaceAll(list, ", ", ","), func(r rune) bool { return r == ',' })
 }
 
+// oneOf is like table.OneOf, but does not match an empty cell.
+func oneOf(words ...string) func(string) bool {
+	is := table.OneOf(words...)
+	return func(text string) bool { return text != "" && is(text) }
+}
+
 func column(name string, kind table.Type, usual, fallback string) table.Column {
 	return table.Column{Name: name, Type: kind, Words: words(usual), Fallback: words(fallback)}
 }
@@ -104,7 +110,7 @@ var personColumns = []table.Column{
 	{Name: "id", Type: table.ID, When: func(has func(string) bool) bool { return needPerson(has) != nil }},
 }
 
-var isPersonHeader = table.OneOf(headers(personColumns...)...)
+var isPersonHeader = oneOf(headers(personColumns...)...)
 
 func needPerson(has func(string) bool) error {
 	if has("employee") || has("name") || has("first_name") || has("id") {

@@ -92,6 +92,7 @@ var rotas = examples{
 	"two columns":            {"ID,Shop,2027-01-04,Monday,2027-01-05,Tuesday\nanna,A,09:00,17:00,off,off", "", twoDays},
 	"merged headings":        {",2027-01-04,,2027-01-05,,\nName,Start,End,Start,End,Total\nanna,9,17,OFF,,8", "", twoDays},
 	"weekdays above":         {"Week 1;Mo;Di\n;04.01.2027;05.01.2027\nBerg, Anna;9.00 - 17.00;frei", "", "!--date-order"},
+	"serial numbers":         {"Name,46391,46392\nanna,9-17,off", "", twoDays},
 	"a title":                {"From,2027-01-04,to,2027-01-06\n,Mon 4 Jan,Tue 5 Jan,Wed 6 Jan\nanna,9-17,off,", "", twoDays},
 	"weekdays alone":         {"Name,Mon,Tue\nanna,9-17,off", "", "!--date="},
 	"weekdays with a date":   {"Name,Mon start,Mon end,Tue start,Tue end\nanna,9am,5pm,off,", "2027-01-04", twoDays},

@@ -35,7 +35,7 @@ const (
 
 var (
 	offWords = words("off, day off, rest, rest day, rdo, free, frei, ruhetag, libre, descanso")
-	isOff    = table.OneOf(offWords...)
+	isOff    = oneOf(offWords...)
 )
 
 func shiftSchema(reshape table.Reshaper) table.Schema {
@@ -119,7 +119,10 @@ func (s *shiftImport) ask(ctx context.Context, r *table.Reader) error {
 	if jobs := jobsOf(s.times.workplace); jobs != nil {
 		sorters = append(sorters, table.Sorter{Topic: "job", What: "the job of a shift", Single: true, Meanings: jobs, Headers: headers(jobColumn)})
 	}
-	err := r.CheckUnused(ctx, table.Lack{Column: "break_length", What: "breaks", Fits: beginsWithDigit, Headers: words("break, lunch, meal, pause, descanso")})
+	isClock := func(value string) bool { return table.IsTime(value) && !table.IsDate(value) }
+	err := r.CheckUnused(ctx,
+		table.Lack{Column: "break_start", What: "times of a break or of a second shift, which needs its own row", Fits: isClock, Headers: words("start, begin, inicio, 2")},
+		table.Lack{Column: "break_length", What: "breaks", Fits: beginsWithDigit, Headers: words("break, lunch, meal, pause, descanso")})
 	if err == nil {
 		err = r.Sort(ctx, sorters...)
 	}

@@ -7,7 +7,22 @@ export const t = texts({
   code: ["Or the times for “{value}”", "Oder die Zeiten für „{value}“", "O el horario de «{value}»", "أو أوقات «{value}»"],
   firstDate: ["First date of the rota", "Erster Tag des Dienstplans", "Primer día del cuadrante", "أول تاريخ في الجدول"],
   balanceDate: ["Balances as of", "Stand der Salden", "Fecha de los saldos", "تاريخ الأرصدة"],
-  balanceHint: ["A balance includes what its year has granted so far. For what is left of last year, use that year’s last day.", "Ein Saldo enthält den bisherigen Anspruch seines Jahres. Für den Rest des Vorjahres gilt dessen letzter Tag.", "Un saldo incluye lo concedido hasta entonces en su año. Para lo que queda del año pasado, usa su último día.", "يشمل الرصيد ما استُحق في سنته حتى تاريخه. للمتبقي من السنة الماضية استخدم آخر يوم فيها."],
-  drafts: ["The shifts become drafts. Staff see them once you publish their week.", "Die Schichten werden Entwürfe. Das Team sieht sie, sobald Sie die Woche veröffentlichen.", "Los turnos serán borradores. El personal los verá cuando publiques la semana.", "تُحفظ الورديات كمسودات، ويراها الموظفون بعد نشر أسبوعها."],
-  published: ["Staff see the shifts at once. To check them first, turn on drafts under Options.", "Das Team sieht die Schichten sofort. Um sie erst zu prüfen, schalten Sie unter Optionen Entwürfe ein.", "El personal verá los turnos de inmediato. Para revisarlos antes, activa los borradores en Opciones.", "يرى الموظفون الورديات فورًا. لمراجعتها أولًا فعّل المسودات من الخيارات."],
+  balanceHint: [
+    "A balance includes what its year has granted so far. For what is left of last year, use that year’s last day.",
+    "Ein Saldo enthält den bisherigen Anspruch seines Jahres. Für den Rest des Vorjahres gilt dessen letzter Tag.",
+    "Un saldo incluye lo concedido hasta entonces en su año. Para lo que queda del año pasado, usa su último día.",
+    "يشمل الرصيد ما استُحق في سنته حتى تاريخه. للمتبقي من السنة الماضية استخدم آخر يوم فيها.",
+  ],
+  drafts: [
+    "The shifts become drafts. Staff see them once you publish their week.",
+    "Die Schichten werden Entwürfe. Das Team sieht sie, sobald Sie die Woche veröffentlichen.",
+    "Los turnos serán borradores. El personal los verá cuando publiques la semana.",
+    "تُحفظ الورديات كمسودات، ويراها الموظفون بعد نشر أسبوعها.",
+  ],
+  published: [
+    "Staff see the shifts at once. To check them first, turn on drafts under Options.",
+    "Das Team sieht die Schichten sofort. Um sie erst zu prüfen, schalten Sie unter Optionen Entwürfe ein.",
+    "El personal verá los turnos de inmediato. Para revisarlos antes, activa los borradores en Opciones.",
+    "يرى الموظفون الورديات فورًا. لمراجعتها أولًا فعّل المسودات من الخيارات.",
+  ],
 });

@@ -39,8 +39,12 @@ function List({ team, site, search, state }: Record<"team" | "site" | "search" |
       <Opens label={t("importTimeOff")} class="button">
         {(close) => <ImportDialog kind="absences" onClose={close} />}
       </Opens>
-<Opens label={moveIn("balances")} class="button">{(close) => <ImportDialog kind="balances" onClose={close} />}</Opens>
-<Opens label={moveIn("badges")} class="button">{(close) => <ImportDialog kind="badges" onClose={close} />}</Opens>
+      <Opens label={moveIn("balances")} class="button">
+        {(close) => <ImportDialog kind="balances" onClose={close} />}
+      </Opens>
+      <Opens label={moveIn("badges")} class="button">
+        {(close) => <ImportDialog kind="badges" onClose={close} />}
+      </Opens>
       <Link to="/board/people/invite" class="button">
         {t("inviteAll")}
       </Link>

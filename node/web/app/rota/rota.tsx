@@ -82,7 +82,11 @@ export function Rota(): VNode {
         {word("print")}
       </button>
       {may.administer && opens("options")}
-      {may.administer && <Opens label={moveIn("shifts")} class="button">{(close) => <ImportDialog kind="shifts" onClose={close} />}</Opens>}
+      {may.administer && (
+        <Opens label={moveIn("shifts")} class="button">
+          {(close) => <ImportDialog kind="shifts" onClose={close} />}
+        </Opens>
+      )}
       {may.correct && opens("copy", !rows.length || to < company.today)}
       {may.correct && opens("assign", !rows.length, drafts ? undefined : "primary")}
     </>
