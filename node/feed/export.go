@@ -134,10 +134,10 @@ func Begin(ctx context.Context, store ExportStore, atHome AtHome, q ExportQuery,
 	return e, err
 }
 
-// ETag identifies the content of the export. It is strong: the same rows make the same bytes. Raise the leading 6 when
+// ETag identifies the content of the export. It is strong: the same rows make the same bytes. Raise the leading 7 when
 // the columns or their format change.
 func (e *Export) ETag() string {
-	sum := sha256.Sum256(fmt.Appendf(nil, "6 %d %d %s %s %s %s %s %s %s %q %t %q", e.Start.Unix(), e.End.Unix(),
+	sum := sha256.Sum256(fmt.Appendf(nil, "7 %d %d %s %s %s %s %s %s %s %q %t %q", e.Start.Unix(), e.End.Unix(),
 		e.Company, e.What, e.Format, e.From, e.To, e.mark,
 		e.Complete.Until, e.Complete.Outstanding, e.Complete.FoldsPending, e.Complete.Unchecked))
 	return `"` + hex.EncodeToString(sum[:16]) + `"`
@@ -254,6 +254,10 @@ func (e *Export) days(ctx context.Context, w *rowWriter, flush func() error) err
 
 // totals adds up the days and adjustments of one employee after the other.
 func (e *Export) totals(ctx context.Context, w *rowWriter, flush func() error) error {
+	payouts, err := e.payouts()
+	if err != nil {
+		return err
+	}
 	var total wireTotal
 	var days []attendance.Day // at most as many as the dates
 	done := func() error {
@@ -268,9 +272,11 @@ func (e *Export) totals(ctx context.Context, w *rowWriter, flush func() error) e
 		total.OvertimeRates = attendance.AddOvertime(total.OvertimeRates, adjusted.OvertimeRates)
 		total.Shares = attendance.AddShares(total.Shares, adjusted.Shares)
 		total.CompleteUntil = e.Complete.Dates[e.To]
+		total.Payouts = payouts[total.Employee]
+		delete(payouts, total.Employee)
 		return w.total(&total)
 	}
-	err := e.eachDay(ctx, true, func(row *DayRow, d *document) (err error) {
+	err = e.eachDay(ctx, true, func(row *DayRow, d *document) (err error) {
 		if row.Employee != total.Employee {
 			err = done()
 			total = wireTotal{Employee: row.Employee}
@@ -298,6 +304,9 @@ func (e *Export) totals(ctx context.Context, w *rowWriter, flush func() error) e
 	}, func() error { return w.flush(flush) })
 	if err == nil {
 		err = done()
+	}
+	if err == nil {
+		err = e.onlyPayouts(w, payouts)
 	}
 	return err
 }

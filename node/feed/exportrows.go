@@ -7,6 +7,7 @@ import (
 	"github.com/go-json-experiment/json/jsontext"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/leave/ledger"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -85,6 +86,8 @@ type wireTotal struct {
 	// Both are nil for an employee without a flexitime account.
 	Flexitime          *int64 `json:"flexitime_balance_seconds,omitzero"`
 	FlexitimeUncounted *int   `json:"flexitime_uncounted_days,omitzero"`
+
+	Payouts []ledger.Entry `json:"payouts,omitempty"`
 }
 
 func (w *rowWriter) total(p *wireTotal) error {

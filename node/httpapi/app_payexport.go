@@ -3,6 +3,7 @@ package httpapi
 import (
 	"cmp"
 	"io"
+	"mime"
 	"net/http"
 	"slices"
 	"strconv"
@@ -15,6 +16,7 @@ import (
 	"github.com/punchclock/punchclock/node/feed"
 	"github.com/punchclock/punchclock/node/internal/days"
 	"github.com/punchclock/punchclock/node/internal/files/xlsx"
+	"github.com/punchclock/punchclock/node/internal/leave/ledger"
 	"github.com/punchclock/punchclock/node/internal/payroll"
 	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/punch"
@@ -23,6 +25,9 @@ import (
 
 // maxOfferedKinds bounds the kinds of absence that the layout editor lists.
 const maxOfferedKinds = 200
+
+// payoutsPage is how many payouts an export reads at once. With the longest reasons, a page has a few megabytes.
+const payoutsPage = 2000
 
 func (a *API) payExportRoutes() []route {
 	return []route{
@@ -59,6 +64,14 @@ func parsePayExportQuery(c *call) (q payExportQuery, err error) {
 	}
 	p.fail(q.parseDates(p.values))
 	return q, p.err
+}
+
+// disposition returns the Content-Disposition for a file's name, or for the standard name if that is empty.
+func (q *payExportQuery) disposition(name string) string {
+	if name != "" {
+		return mime.FormatMediaType("attachment", map[string]string{"filename": name})
+	}
+	return `attachment; filename="payroll-` + q.From.String() + "-" + q.To.String() + "." + q.Format + `"`
 }
 
 func (a *API) exportPayroll(c *call) (reply, error) {
@@ -116,7 +129,7 @@ func (a *API) sendPayroll(c *call, q *payExportQuery) error {
 	h := c.w.Header()
 	a.setCommonHeaders(h)
 	h.Set("Cache-Control", "no-store")
-	h.Set("Content-Disposition", `attachment; filename="payroll-`+q.From.String()+"-"+q.To.String()+"."+q.Format+`"`)
+	h.Set("Content-Disposition", q.disposition(run.FileName(layout)))
 	h.Set("Punchclock-Outstanding", strconv.Itoa(len(run.Sources.Outstanding)))
 	if until := run.CompleteUntil(); until != "" {
 		h.Set("Punchclock-Complete-Until", until)
@@ -141,13 +154,22 @@ func (a *API) sendPayroll(c *call, q *payExportQuery) error {
 // describePayExport reads completeness before any day, so that the file is at least as complete as it says.
 func (a *API) describePayExport(c *call, q *payExportQuery) (*payroll.Export, error) {
 	run := &payroll.Export{From: q.From, To: q.To, MadeAt: c.at}
-	run.People = func(after string, limit int) (people []board.Person, more bool, err error) {
-		span := board.Span{Scope: board.Scope{Company: q.Company}, From: q.From, To: q.To, After: after, Limit: limit}
+	read := func(span board.Span) (people []board.Person, more bool, err error) {
+		span.Company = q.Company
+		span.From = q.From
+		span.To = q.To
 		err = a.deps.Homes.AtHome(c.ctx, q.Company, func(home string) (err error) {
 			people, more, _, err = a.deps.Attendance.People(c.ctx, home, span, board.Look{Fresh: true, Nearby: !q.Primary})
 			return err
 		})
 		return people, more, err
+	}
+	run.People = func(after string, limit int) ([]board.Person, bool, error) {
+		return read(board.Span{After: after, Limit: limit})
+	}
+	run.Person = func(employee string) ([]board.Person, error) {
+		people, _, err := read(board.Span{Scope: board.Scope{Employee: employee}, Limit: 1})
+		return people, err
 	}
 	err := a.deps.Homes.AtHome(c.ctx, q.Company, func(home string) error {
 		co, err := a.company(c, home, board.Look{Fresh: true})
@@ -165,7 +187,61 @@ func (a *API) describePayExport(c *call, q *payExportQuery) (*payroll.Export, er
 		run.SourceNames, err = a.store.SourceNames(c.ctx, home, q.Company, board.Look{Fresh: true})
 		return err
 	})
-	return run, err
+	if err != nil {
+		return nil, err
+	}
+	run.Payouts = payroll.Payouts{}
+	return run, a.eachPayout(c, &q.ExportQuery, run.Payouts.Add)
+}
+
+// eachPayout visits the payouts whose dates lie in an export.
+func (a *API) eachPayout(c *call, export *feed.ExportQuery, visit func(*ledger.Listed)) error {
+	span := board.Span{Scope: board.Scope{Company: export.Company}, From: export.From, To: export.To}
+	q := store.PayoutQuery{Span: span, Limit: payoutsPage}
+	for {
+		var page []ledger.Listed
+		err := a.deps.Homes.AtHome(c.ctx, q.Company, func(home string) (err error) {
+			page, err = a.store.Payouts(c.ctx, home, q)
+			return err
+		})
+		if err != nil {
+			return err
+		}
+		for i := range page {
+			visit(&page[i])
+		}
+		if len(page) < q.Limit {
+			return nil
+		}
+		last := &page[len(page)-1]
+		q.AfterEmployee = last.Employee
+		q.AfterID = last.ID.String()
+	}
+}
+
+// payoutExports adds payouts to the store of a raw export, because that released interface cannot gain a method.
+type payoutExports struct {
+	feed.ExportStore
+	ledger.FlexitimeStore
+	api  *API
+	call *call
+}
+
+func (a *API) withPayouts(c *call, exports feed.ExportStore) feed.ExportStore {
+	balances, ok := exports.(ledger.FlexitimeStore)
+	if !ok || a.store == nil {
+		return exports
+	}
+	return payoutExports{exports, balances, a, c}
+}
+
+// ExportPayouts leaves out the reasons, which would take most of the memory.
+func (p payoutExports) ExportPayouts(q *feed.ExportQuery) (map[string][]ledger.Entry, error) {
+	all := map[string][]ledger.Entry{}
+	return all, p.api.eachPayout(p.call, q, func(e *ledger.Listed) {
+		e.Reason = ""
+		all[e.Employee] = append(all[e.Employee], e.Entry)
+	})
 }
 
 // stallWriter extends the write deadline by exportStall before each write. A long download therefore succeeds as long as

@@ -4,6 +4,7 @@ import (
 	"net/http"
 
 	"github.com/punchclock/punchclock/node/internal/change"
+	"github.com/punchclock/punchclock/node/internal/leave"
 	"github.com/punchclock/punchclock/node/internal/payroll"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/roster"
@@ -80,12 +81,21 @@ func (a *API) listPayAmounts(c *call) (reply, error) {
 		return reply{}, err
 	}
 	var kinds []string
+	var policy leave.Policy
 	err = a.deps.Homes.AtHome(c.ctx, c.caller.Company, func(home string) (err error) {
 		kinds, err = a.store.UsedAbsenceKinds(c.ctx, home, c.caller.Company, maxOfferedKinds)
+		if err != nil {
+			return err
+		}
+		policy, err = a.store.LeavePolicy(c.ctx, home, c.caller.Company)
 		return err
 	})
 	if err != nil {
 		return reply{}, err
 	}
-	return c.answerDerived(map[string][]string{"amounts": payroll.Amounts(rules, kinds)}, 0)
+	var offered []string
+	for _, allowance := range policy.Allowances {
+		offered = append(offered, allowance.Kind)
+	}
+	return c.answerDerived(map[string][]string{"amounts": payroll.Amounts(rules, kinds), "payouts": payroll.PayoutAmounts(offered)}, 0)
 }

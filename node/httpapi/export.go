@@ -138,7 +138,7 @@ func (a *API) beginExport(c *call, q exportQuery) (*feed.Export, error) {
 	if err != nil {
 		return nil, err
 	}
-	return feed.Begin(c.ctx, store, a.deps.Homes.AtHome, q.ExportQuery, complete)
+	return feed.Begin(c.ctx, a.withPayouts(c, store), a.deps.Homes.AtHome, q.ExportQuery, complete)
 }
 
 // stream writes the rows of an export. After an error it aborts the connection, because the status has already been sent

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/api/apitest"
 )
 
 // planJob gives Anna a shift at the site, from 01:00 to 09:00.
@@ -69,6 +70,10 @@ func TestAChangedJobReachesTotalsAndTheNextRun(t *testing.T) {
 func TestClerkExportsJobsForHerProgram(t *testing.T) {
 	t.Parallel()
 	s := newBar(t, newShop)
+	s.Post("/v1/roster/employees", object{"employee": "sam", "name": "Sam Roth"})
+	api[object](s, s.token, "PUT /v1/leave-allowances", object{"allowances": []object{{"kind": "leave", "days": 20}}}, 200)
+	payout := object{"id": apitest.IDAt(s.Now), "type": "payout", "kind": "leave", "date": s.DateIn(-1), "days": 2}
+	api[object](s, s.token, "POST /v1/employees/sam/balance-entries", payout, 204)
 	p := s.open("/board/payrun", s.TokenOf("payroll", "pat"))
 	p.await(`document.querySelectorAll(".pay-runs li").length === 2`)
 	p.openPayRun(s.DateIn(-4))
@@ -94,11 +99,14 @@ func TestClerkExportsJobsForHerProgram(t *testing.T) {
 	p.enter("Text for Co Code", "XYZ")
 	p.enter("Text for Batch ID", "HOURS")
 	codes(4)
+	js[bool](p, `HTMLAnchorElement.prototype.click = function () { window.savedAs = this.download }, true`)
 	save("ADP Workforce Now", "Co Code,Batch ID,File #,Temp Dept,Temp Cost Number,Reg Hours,O/T Hours,Hours 3 Code,Hours 3 Amount|"+
 		"XYZ,HOURS,anna,10,S1,0.00,1.00,,|XYZ,HOURS,anna,20,S1,8.00,0.00,,|")
+	p.await(`window.savedAs === "PRXYZEPI.csv"`)
+	p.sees("This layout lacks payouts of this run")
 	p.hit("Gusto")
 	p.hit("Remove: Column 6")
-	save("Gusto", "last_name,first_name,title,regular_hours,overtime_hours|Berg,Anna,Bar,0.00,1.00|Berg,Anna,Serving,8.00,0.00|")
+	save("Gusto", "last_name,first_name,title,regular_hours,overtime_hours,holiday_hours|Berg,Anna,Bar,0.00,1.00,0.00|Berg,Anna,Serving,8.00,0.00,0.00|")
 	p.hit("Sage Payroll (Ireland)")
 	codes(6)
 	save("Sage Payroll (Ireland)", "2,anna,2,10,S1,1.00,|2,anna,1,20,S1,8.00,|")
@@ -106,7 +114,9 @@ func TestClerkExportsJobsForHerProgram(t *testing.T) {
 	p.enter("Name", "Own")
 	p.hit("Split by site and job")
 	p.enter("Rows", "code")
-	codes(6)
-	save("Own", "Employee ID,Site,Site code,Job,Job code,Pay code,Quantity|anna,Soho,S1,Bar,10,2,1.00|anna,Soho,S1,Serving,20,1,8.00|")
+	codes(7)
+	p.enter("File name", "hours-{from}.txt")
+	save("Own", "Employee ID,Site,Site code,Job,Job code,Pay code,Quantity|anna,Soho,S1,Bar,10,2,1.00|anna,Soho,S1,Serving,20,1,8.00|sam,,,,,7,2.00|")
+	p.await(`window.savedAs === "hours-` + s.DateIn(-4) + `.txt"`)
 	p.sound()
 }

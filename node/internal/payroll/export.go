@@ -37,6 +37,10 @@ type Export struct {
 	Periods []timesheet.Period
 	// People reads the page of people after an employee id, and reports whether more follow.
 	People func(after string, limit int) ([]board.Person, bool, error)
+	// Payouts are those whose dates lie in the period.
+	Payouts Payouts
+	// Person reads a page that has only this employee, even if they were not employed in the period.
+	Person func(employee string) ([]board.Person, error)
 }
 
 // Closed reports whether all these dates lie in closed periods, whose hours no fold changes.
@@ -85,7 +89,7 @@ type finding struct {
 // run pays.
 func (r *Export) read(visit func(*board.Person, []timesheet.Adjustment) error) (*spool, error) {
 	s := newSpool()
-	for page, err := range r.pages {
+	for page, err := range r.payees {
 		if err != nil {
 			return nil, err
 		}
@@ -124,6 +128,7 @@ func (r *Export) pages(yield func([]board.Person, error) bool) {
 
 func (r *Export) addUp(stored *board.Person) (p person, paid []timesheet.Adjustment, err error) {
 	p = person{Employee: stored.Employee, Name: stored.Name, Team: stored.Team}
+	p.Hours.Payouts = r.Payouts[stored.Employee]
 	for i := range stored.Days {
 		d := &stored.Days[i].Day
 		p.Hours.add(hoursOfDay(d))

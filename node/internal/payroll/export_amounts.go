@@ -45,7 +45,8 @@ const unit = 3600
 // hours is a day, an adjustment, or a sum of them.
 type hours struct {
 	attendance.Period
-	Adjusted int64 // the part of WorkedRounded that comes from adjustments
+	Adjusted int64            // the part of WorkedRounded that comes from adjustments
+	Payouts  map[string]int64 // by amount; only the total of a person has them
 }
 
 func hoursOfDay(d *attendance.Day) hours { return hours{Period: attendance.Sum([]attendance.Day{*d})} }
@@ -86,6 +87,7 @@ func (h *hours) amounts() map[string]int64 {
 	for _, p := range h.Premiums {
 		all[premiumHours+":"+p.Premium] = p.Seconds
 	}
+	maps.Copy(all, h.Payouts)
 	return all
 }
 
@@ -96,6 +98,8 @@ func tierField(multiplier float64) string {
 func isAmount(field string) bool {
 	group, part, divided := strings.Cut(field, ":")
 	switch {
+	case isPayout(field):
+		return true
 	case !divided:
 		return slices.Contains(laterAmounts, group) || slices.Contains(amountOrder, group) && group != absenceDays && group != premiumHours
 	case group == overtimeHours:

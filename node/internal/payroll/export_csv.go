@@ -36,7 +36,7 @@ func (r *Export) CSV(l *Layout) (*CSV, error) {
 	}
 	if l == nil {
 		l = &Layout{Separator: ",", DecimalMark: "."}
-		for _, field := range slices.Concat(personFields, s.amounts.columns(), periodFields, laterAmounts) {
+		for _, field := range slices.Concat(personFields, s.amounts.columns(), periodFields, s.amounts.lastColumns()) {
 			l.Columns = append(l.Columns, Field{field, field})
 		}
 	}
@@ -117,8 +117,8 @@ func (r *rows) person(h *hours) error {
 	for _, p := range withoutEmptyRest(parts, slices.Concat(r.amounts, codes)) {
 		r.directory.describe(&p, r.texts)
 		r.texts[payCode] = ""
-		if len(codes) == 0 || p.hasAny(r.amounts) {
-			if err := r.write(r.amounts, p.amounts); err != nil {
+		if len(codes) == 0 && !l.OmitEmpty || p.hasAny(r.amounts) {
+			if err := r.write(r.filled(&p), p.amounts); err != nil {
 				return err
 			}
 		}
@@ -132,6 +132,15 @@ func (r *rows) person(h *hours) error {
 		}
 	}
 	return nil
+}
+
+// filled returns the amount columns that get a number in the row of a part. Under OmitEmpty, a row without work has blanks
+// for its zeros. Otherwise a salaried person's holiday would bring back the zeros that erase their regular hours.
+func (r *rows) filled(p *part) []string {
+	if !r.layout.OmitEmpty || p.amounts[workedHours] != 0 {
+		return r.amounts
+	}
+	return slices.DeleteFunc(slices.Clone(r.amounts), func(field string) bool { return p.amounts[field] == 0 })
 }
 
 // write writes one row. Of the numeric columns, it fills those that are named in fields and leaves the others blank.

@@ -56,6 +56,10 @@ var labels = map[string][4]string{
 	"leave":                {"Leave", "Urlaub", "Vacaciones", "إجازة"},
 	"sick":                 {"Sick", "Krank", "Baja médica", "إجازة مرضية"},
 
+	"payout_days":            {"Days paid out", "Ausgezahlte Tage", "Días liquidados", "الأيام المصروفة"},
+	"payout_hours":           {"Hours paid out", "Ausgezahlte Stunden", "Horas liquidadas", "الساعات المصروفة"},
+	"flexitime_payout_hours": {"Flexitime paid out", "Ausgezahlte Gleitzeit", "Bolsa de horas liquidada", "الساعات المرنة المصروفة"},
+
 	"summary":      {"Summary", "Übersicht", "Resumen", "الملخص"},
 	"parts":        {"Sites and jobs", "Standorte und Tätigkeiten", "Centros y puestos", "المواقع والوظائف"},
 	"site_name":    {"Site", "Standort", "Centro", "الموقع"},

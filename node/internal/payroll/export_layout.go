@@ -5,6 +5,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"unicode/utf8"
 
 	"github.com/punchclock/punchclock/node/internal/api/etag"
 	"github.com/punchclock/punchclock/node/internal/usertext"
@@ -35,6 +36,8 @@ var (
 	personFields = []string{"employee", "name", "team"}
 	periodFields = []string{"from", "to", "complete", "complete_until", "outstanding"}
 	layoutID     = regexp.MustCompile(`^[A-Za-z0-9_-]{1,64}$`)
+	// fileName allows no path, and only the extensions of text files, so that a layout cannot make a clerk download a script.
+	fileName = regexp.MustCompile(`^([\pL\pN_]|\{from\}|\{to\})([\pL\pM\pN_ .-]|\{from\}|\{to\})*\.(?i:csv|tsv|txt|dat)$`)
 )
 
 // Field gives a field its column header or its pay code.
@@ -55,6 +58,19 @@ type Layout struct {
 	// AmountsRow lets a layout with pay codes also have amount columns. The amounts get a row of their own, before the rows
 	// of the pay codes.
 	AmountsRow bool `json:"amounts_row,omitzero"`
+	// OmitEmpty leaves out the rows whose amounts are all zero, for programs in which a zero replaces hours that are
+	// already there.
+	OmitEmpty bool `json:"omit_empty,omitzero"`
+	// FileName is the name of the download, in which {from} and {to} stand for the dates.
+	FileName string `json:"file_name,omitzero"`
+}
+
+// FileName returns the name that a layout gives the export's file, or "" if it gives none.
+func (r *Export) FileName(l *Layout) string {
+	if l == nil {
+		return ""
+	}
+	return strings.NewReplacer("{from}", r.From.String(), "{to}", r.To.String()).Replace(l.FileName)
 }
 
 func (l *Layout) hasAny(fields []string) bool {
@@ -103,6 +119,11 @@ func (l *Layout) Validate() error {
 		return punch.InvalidField("columns", "must not be empty")
 	case coded && (!has(l.Columns, payCode) || !has(l.Columns, quantity)):
 		return punch.InvalidField("columns", "must include pay_code and quantity, because the layout has pay codes")
+	case l.OmitEmpty && !coded && len(l.amountColumns()) == 0:
+		return punch.InvalidField("omit_empty", "would leave out everyone, because the layout has no amount; add one")
+	case l.FileName != "" && (utf8.RuneCountInString(l.FileName) > maxLabel || !fileName.MatchString(l.FileName)):
+		return punch.InvalidField("file_name", "must be a name such as hours-{from}-{to}.csv, of at most %d letters, digits, spaces, "+
+			"points, hyphens and underscores, that ends in .csv, .tsv, .txt or .dat", maxLabel)
 	}
 	isColumn := func(field string) bool {
 		if field == payCode || field == quantity {

@@ -9,7 +9,7 @@ import (
 )
 
 const (
-	// maxSpool bounds the compressed bytes in a spool, which is the only memory that grows with the size of an export.
+	// maxSpool bounds the compressed bytes in a spool. Only the spool and the sums of payouts grow with the size of an export.
 	maxSpool = 32 << 20
 	// maxAmounts bounds the columns, because kinds of absence are free text.
 	maxAmounts = 1000
@@ -38,7 +38,7 @@ func (s *spool) add(p *person) error {
 	s.amounts.include(&p.Hours)
 	switch {
 	case len(s.amounts) > maxAmounts:
-		return punch.Errorf(punch.TooLarge, "absences, overtime and premiums need more than %d columns; export fewer dates", maxAmounts)
+		return punch.Errorf(punch.TooLarge, "absences, overtime, premiums and payouts need more than %d columns; export fewer dates", maxAmounts)
 	case s.data.Len() > maxSpool:
 		return punch.Errorf(punch.TooLarge, "the totals and exceptions need more than %d MiB; export fewer dates", maxSpool>>20)
 	}

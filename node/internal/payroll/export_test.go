@@ -105,6 +105,34 @@ func TestCSV(t *testing.T) {
 	}
 }
 
+func TestALayoutLeavesOutPeopleWithoutHours(t *testing.T) {
+	r := runOf(5, func(p *board.Person) {
+		totals := map[string]attendance.Totals{"1": {Worked: unit}, "2": {Target: unit}, "3": {Holiday: unit}, "4": {Worked: 10}}
+		p.Days = []board.StoredDay{{Day: attendance.Day{Date: march, Totals: totals[p.Employee]}}}
+		if p.Employee == "5" {
+			p.Adjustments = []board.Adjustment{{Document: []byte(`{"booked_on":"2026-03-01","worked_rounded_seconds":-1800}`)}}
+		}
+	})
+	l := &Layout{Separator: ",", DecimalMark: ".", OmitEmpty: true, Columns: []Field{{"employee", "E"}, {regularHours, "R"}, {holidayHours, "H"}}}
+	const want = "E,R,H\r\n1,1.00,0.00\r\n3,,1.00\r\n5,-0.50,0.00\r\n"
+	if got, _ := csvOf(t, r, l); got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
+func TestFileNames(t *testing.T) {
+	for name, valid := range map[string]bool{
+		"PRAB_EPI.CSV": true, "Löhne {from}-{to}.txt": true, "{to}.dat": true,
+		".csv": false, "hours": false, "a.csv.bat": false, "{date}.csv": false, `a".csv`: false, "a.csv\n": false, strings.Repeat("a", 57) + ".csv": false,
+	} {
+		l := coded()
+		l.FileName = name
+		if err := l.Validate(); (err == nil) != valid {
+			t.Errorf("%q: got %v, want valid: %t", name, err, valid)
+		}
+	}
+}
+
 func TestMissingDataIsVisible(t *testing.T) {
 	silent, busy := runOf(1, mixed), runOf(1, mixed)
 	silent.Sources = board.Completeness{Outstanding: []board.Source{{Name: "k1", Waiting: 12}}}
@@ -151,6 +179,8 @@ func TestLayoutRefusals(t *testing.T) {
 	}
 	for field, spoil := range map[string]func(*Layout){
 		"name":               func(l *Layout) { l.Name = " " },
+		"file_name":          func(l *Layout) { l.FileName = "../hours.csv" },
+		"omit_empty":         func(l *Layout) { l.OmitEmpty, l.PayCodes, l.Columns = true, nil, l.Columns[:1] },
 		"separator":          func(l *Layout) { l.Separator = `"` },
 		"decimal_mark":       func(l *Layout) { l.DecimalMark = "" },
 		"columns":            func(l *Layout) { l.Columns = l.Columns[:2] },

@@ -141,7 +141,8 @@ func (w *workbook) appendNotes(notes []string, d *attendance.Day) []string {
 
 func (w *workbook) summary(s *spool) error {
 	fields := s.amounts.columns()
-	w.begin("summary", personFields, slices.Concat(fields, []string{"exceptions", "complete"}, laterAmounts))
+	last := s.amounts.lastColumns()
+	w.begin("summary", personFields, slices.Concat(fields, []string{"exceptions", "complete"}, last))
 	return s.each(func(p *person) error {
 		cells := []xlsx.Cell{xlsx.Text(p.Employee), xlsx.Text(p.Name), xlsx.Text(p.Team)}
 		amounts := p.Hours.amounts()
@@ -149,7 +150,7 @@ func (w *workbook) summary(s *spool) error {
 			cells = append(cells, amountCell(amounts[field]))
 		}
 		cells = append(cells, xlsx.Count(len(p.Exceptions)), w.yesNo(w.run.complete(p.OpenDays)))
-		for _, field := range laterAmounts {
+		for _, field := range last {
 			cells = append(cells, amountCell(amounts[field]))
 		}
 		w.Row(cells...)
@@ -164,7 +165,7 @@ func (w *workbook) parts(s *spool) error {
 		return nil
 	}
 	described := []string{"site_name", "site_code", "job_name", "job_code"}
-	fields := slices.DeleteFunc(append(s.amounts.columns(), laterAmounts...), func(field string) bool {
+	fields := slices.DeleteFunc(append(s.amounts.columns(), s.amounts.lastColumns()...), func(field string) bool {
 		return slices.Contains([]string{adjustedHours, unroundedHours, breakHours, plannedHours}, field) // nobody pays these
 	})
 	w.begin("parts", personFields, slices.Concat(described, fields))

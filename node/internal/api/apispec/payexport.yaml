@@ -9,6 +9,9 @@ paths:
         The workbook has the sheets Summary, Days, Exceptions and Completeness, and Sites and jobs if there are any. The CSV has no footer; it has a
         Content-Length, so a download that is cut off fails. A saved layout need not have columns for completeness, so
         incomplete hours are refused with `conflict` unless `accept_incomplete` is set.
+
+        Payouts on the dates add the amounts `payout_days:KIND`, `payout_hours:KIND` and `flexitime_payout_hours`, in the unit
+        in which they were entered. Someone who left before the dates and has a payout gets a row at the end.
       parameters:
         - {name: from, in: query, required: true, description: The first work date., schema: {type: string, format: date}}
         - {name: to, in: query, required: true, description: The last work date., schema: {type: string, format: date}}
@@ -44,6 +47,7 @@ paths:
                 required: [amounts]
                 properties:
                   amounts: {type: array, items: {type: string}}
+                  payouts: {type: array, items: {type: string}, description: The amounts for payouts of flexitime and of the offered kinds of leave.}
         "304": {$ref: "#/components/responses/NotModified"}
         default: {$ref: "#/components/responses/Refused"}
   /v1/payroll/layouts:
@@ -110,6 +114,16 @@ components:
         separator: {type: string, pattern: '^[,;\t|]$', description: "A comma, a semicolon, a tab or `|`."}
         decimal_mark: {type: string, enum: [".", ","]}
         omit_header: {type: boolean}
+        omit_empty:
+          type: boolean
+          description: Leaves out rows whose amounts are all zero. A remaining row without worked hours has blanks for its zeros.
+        file_name:
+          type: string
+          maxLength: 60
+          example: "hours-{to}.csv"
+          description: |
+            The name in Content-Disposition, in which `{from}` and `{to}` stand for the dates. It has letters, digits, spaces,
+            points, hyphens and underscores, and ends in `.csv`, `.tsv`, `.txt` or `.dat`. By default it is `payroll-{from}-{to}.csv`.
         columns:
           description: |
             Each field is `employee`, `name`, `first_name`, `last_name`, `team`, `from`, `to`, `complete`, `complete_until`,

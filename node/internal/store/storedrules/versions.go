@@ -14,7 +14,7 @@ const (
 	FirstVersion = 1
 	// CurrentVersion is the highest version that this release understands. Raise it for the first new Feature after a
 	// release.
-	CurrentVersion = 2
+	CurrentVersion = 3
 
 	// PreviousRelease is the release before this one.
 	PreviousRelease = "0.4"
@@ -131,6 +131,10 @@ var Features = []*Feature{
 	{CompanyDocuments, "export_layouts", `"field":"first_name"`, 2, Ignored, "export layouts with first_name", wrongColumns, otherLayout},
 	{CompanyDocuments, "export_layouts", `"field":"last_name"`, 2, Ignored, "export layouts with last_name", wrongColumns, otherLayout},
 	{CompanyDocuments, "export_layouts", `"amounts_row":`, 2, Ignored, "export layouts with amounts beside pay codes", wrongColumns, otherLayout},
+	{CompanyDocuments, "export_layouts", `"omit_empty":`, 3, Unreadable, "export layouts that leave out people without hours", noLayouts, plainLayouts},
+	{CompanyDocuments, "export_layouts", `"file_name":`, 3, Unreadable, "export layouts with a file name", noLayouts, plainLayouts},
+	{CompanyDocuments, "export_layouts", `"field":"payout_`, 3, Unreadable, "export layouts with payouts of leave", noLayouts, plainLayouts},
+	{CompanyDocuments, "export_layouts", `"field":"flexitime_payout_hours"`, 3, Unreadable, "export layouts with payouts of flexitime", noLayouts, plainLayouts},
 	{
 		CompanyDocuments, "sign-in", `"require_provider":true`, 2, Ignored, "a required identity provider",
 		"Managers' codes and invitations sign people in again without a work account.",
@@ -144,6 +148,9 @@ const (
 
 	wrongColumns = "Payroll files have zero in these columns."
 	otherLayout  = "Export open pay runs first, and use another layout until the next upgrade."
+
+	noLayouts    = "None of the company's layouts can be listed, saved or downloaded. The workbook and the standard CSV file still work."
+	plainLayouts = "Export open pay runs first. Then take this out of each layout, under Export on the page of a pay run."
 )
 
 // The features that the rollback check finds by other means than a Marker.

@@ -27,7 +27,7 @@ const entry = (field: string): Entry => ({ field, label: [...fieldName(field)].s
 /** The amounts that a new layout starts with. They count each hour once, apart from premiums. */
 function payable(amounts: string[]): string[] {
   const overtime = amounts.filter((field) => field.startsWith("overtime_hours:"));
-  const others = amounts.filter((field) => field === "holiday_hours" || /^(absence|premium)_hours:/.test(field));
+  const others = amounts.filter((field) => field === "holiday_hours" || /^(absence|premium)_hours:|^(flexitime_)?payout_/.test(field));
   return ["regular_hours", ...(overtime.length ? overtime : ["overtime_hours"]), ...others].slice(0, maxEntries - 2);
 }
 
@@ -51,10 +51,12 @@ function withPlaces(columns: Entry[], places: Entry[]): Entry[] {
   return [...others.slice(0, at), ...places, ...others.slice(at)];
 }
 
-/** Adds the member by which a node of 0.3 is known to misread the layout. */
+/** Adds the member by which a node of 0.3 is known to misread the layout, and drops unused ones that 0.4 refuses. */
 const toStore = (layout: Layout): Layout => ({
   ...layout,
   amounts_row: (!!layout.pay_codes?.length && layout.columns.some(isAmount)) || undefined,
+  omit_empty: layout.omit_empty || undefined,
+  file_name: layout.file_name?.trim() || undefined,
 });
 
 const explain: Explain = ({ code, field }) => (code === "too_large" ? t("tooMany") : t.maybe(`bad_${field}`));
@@ -68,6 +70,8 @@ function words(layout?: Layout): object {
     [t("separator")]: t(separators[layout.separator as keyof typeof separators]),
     [t("decimal")]: t(layout.decimal_mark === "." ? "point" : "comma"),
     [t("withHeader")]: !layout.omit_header,
+    [t("omitEmpty")]: !!layout.omit_empty,
+    [t("fileName")]: layout.file_name ?? "",
     ...listed("column", layout.columns),
     ...listed("code", layout.pay_codes),
   };
@@ -78,6 +82,8 @@ interface Props {
   id: string;
   layout?: Layout;
   program?: Program;
+  /** The amounts of the payouts in the run that is shown. */
+  paidOut: string[];
   onClose(): void;
 }
 
@@ -85,21 +91,24 @@ export function LayoutDialog(props: Props): VNode {
   const known = useGet("/v1/payroll/amounts");
   return (
     <Dialog wide title={props.layout?.name ?? props.program?.name ?? t("newLayout")} onClose={props.onClose}>
-      <Loaded from={known}>{({ amounts }) => <Editor {...props} amounts={amounts} />}</Loaded>
+      <Loaded from={known}>{({ amounts, payouts = [] }) => <Editor {...props} hours={amounts} payouts={payouts} />}</Loaded>
     </Dialog>
   );
 }
 
-function Editor({ all, id, layout, program, amounts, onClose }: Props & { amounts: string[] }): VNode {
+function Editor({ all, id, layout, program, hours, payouts, paidOut, onClose }: Props & { hours: string[]; payouts: string[] }): VNode {
   const { workplace } = useApp().company;
   const places = placeFields(workplace);
-  const perPerson = { columns: ["employee", "name", ...payable(amounts)].map(entry), pay_codes: [] };
-  const perCode = { columns: ["employee", "pay_code", "quantity"].map(entry), pay_codes: payable(amounts).map(entry) };
+  const amounts = [...hours, ...payouts, ...paidOut];
+  // The programs' columns hold hours, so they would misread a payout in days.
+  const usual = payable([...hours, ...paidOut.filter((field) => !program || !field.startsWith("payout_days"))]);
+  const perPerson = { columns: ["employee", "name", ...usual].map(entry), pay_codes: [] };
+  const perCode = { columns: ["employee", "pay_code", "quantity"].map(entry), pay_codes: usual.map(entry) };
   const opened: Layout = layout ?? {
     name: program?.name ?? "",
     separator: ",",
     decimal_mark: ".",
-    ...(program?.shape(payable(amounts), workplace) ?? perPerson),
+    ...(program?.shape(usual, workplace) ?? perPerson),
   };
   const edit = useEdit(all, ({ layouts }) => layouts[id] ?? opened, {
     compare: (a, b) => differences(words(a.layouts[id]), words(b.layouts[id])),
@@ -107,6 +116,7 @@ function Editor({ all, id, layout, program, amounts, onClose }: Props & { amount
   const { value: draft, set, save } = edit;
   const { columns, pay_codes = [] } = draft;
   const coded = pay_codes.length > 0;
+  const file_name = draft.file_name ?? program?.fileName?.(columns);
   // Switching the kind of rows back and forth keeps what was entered for each.
   const [other, setOther] = useState<Pick<Layout, "columns" | "pay_codes">>(coded ? perPerson : perCode);
   const switchRows = (): void => {
@@ -122,7 +132,7 @@ function Editor({ all, id, layout, program, amounts, onClose }: Props & { amount
     <Form
       explain={explain}
       onCancel={onClose}
-      onSubmit={() => save((stored) => call("put", path, { layout: id }, toStore(draft), stored)).then(done)}
+      onSubmit={() => save((stored) => call("put", path, { layout: id }, toStore({ ...draft, file_name }), stored)).then(done)}
     >
       {program && (
         <p class="soft">
@@ -150,10 +160,7 @@ function Editor({ all, id, layout, program, amounts, onClose }: Props & { amount
           onChange={(decimal_mark) => set({ decimal_mark })}
         />
       </div>
-      <label class="check">
-        <input type="checkbox" checked={!draft.omit_header} onChange={(e) => set({ omit_header: !e.currentTarget.checked })} />
-        {t("withHeader")}
-      </label>
+      <FileOptions layout={{ ...draft, file_name }} set={set} />
       <Entries
         kind="column"
         list={columns}
@@ -169,6 +176,32 @@ function Editor({ all, id, layout, program, amounts, onClose }: Props & { amount
         </div>
       )}
     </Form>
+  );
+}
+
+function FileOptions({ layout, set }: { layout: Layout; set(change: Partial<Layout>): void }): VNode {
+  return (
+    <>
+      <Field label={t("fileName")} hint={t("fileNameHint", { first: "{from}", last: "{to}" })}>
+        <input
+          name="file_name"
+          dir="ltr"
+          maxLength={maxLabel}
+          value={layout.file_name ?? ""}
+          onInput={(e) => set({ file_name: e.currentTarget.value })}
+        />
+      </Field>
+      <label class="check">
+        <input type="checkbox" checked={!layout.omit_header} onChange={(e) => set({ omit_header: !e.currentTarget.checked })} />
+        {t("withHeader")}
+      </label>
+      {!layout.pay_codes?.length && (
+        <label class="check">
+          <input type="checkbox" checked={!!layout.omit_empty} onChange={(e) => set({ omit_empty: e.currentTarget.checked })} />
+          {t("omitEmpty")}
+        </label>
+      )}
+    </>
   );
 }
 

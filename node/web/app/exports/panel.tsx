@@ -3,13 +3,13 @@
 import type { ComponentChildren, VNode } from "preact";
 import { useState } from "preact/hooks";
 import { language } from "../../src/messages.js";
-import { download, Refusal, useGet } from "../lib/api";
+import { call, download, Refusal, type Schemas, useGet, useLoad } from "../lib/api";
 import { Action, Field, Form } from "../lib/form";
 import { Card, Dialog, Loaded } from "../lib/ui";
 import { word } from "../lib/words";
 import { isDivided, type Layout, LayoutDialog } from "./layout";
 import { type Program, programs } from "./programs";
-import { t } from "./texts";
+import { fieldName, t } from "./texts";
 import "./exports.css";
 
 interface Span {
@@ -17,8 +17,27 @@ interface Span {
   to: string;
 }
 
+/** Names the amounts that hold a run's payouts. */
+async function payoutFields(span: Span): Promise<string[]> {
+  const fields = new Set<string>();
+  let cursor: string | undefined;
+  do {
+    const page: Schemas["Payouts"] = await call("get", "/v1/payouts", { ...span, cursor, limit: 200 });
+    for (const { kind, days } of page.payouts) fields.add(kind ? `payout_${days ? "days" : "hours"}:${kind}` : "flexitime_payout_hours");
+    cursor = page.next;
+  } while (cursor);
+  return [...fields];
+}
+
+/** Warns of the payouts that a layout would leave unpaid. */
+function unpaid({ columns, pay_codes = [] }: Layout, paidOut: string[]): string | undefined {
+  const missing = paidOut.filter((field) => ![...columns, ...pay_codes].some((one) => one.field === field));
+  return missing.length ? t("lacksPayouts", { amounts: missing.map(fieldName).join(" · ") }) : undefined;
+}
+
 export function ExportPanel({ from, to }: Span): VNode {
   const saved = useGet("/v1/payroll/layouts");
+  const paidOut = useLoad(from + to, () => payoutFields({ from, to })).data ?? [];
   const [editing, setEditing] = useState<{ id: string; layout?: Layout; program?: Program }>();
   const create = (program?: Program): void => setEditing({ id: Date.now().toString(36), program });
   const save = (format: string): Promise<void> =>
@@ -42,11 +61,11 @@ export function ExportPanel({ from, to }: Span): VNode {
         {Object.entries(saved.data?.layouts ?? {})
           .sort(([, a], [, b]) => a.name.localeCompare(b.name))
           .map(([id, layout]) => (
-            <Offer key={id} name={layout.name} hint={rowsOf(layout)}>
+            <Offer key={id} name={layout.name} hint={rowsOf(layout)} warning={unpaid(layout, paidOut)}>
               <button type="button" aria-label={`${word("edit")} ${layout.name}`} onClick={() => setEditing({ id, layout })}>
                 {word("edit")}
               </button>
-              <LayoutDownload id={id} name={layout.name} from={from} to={to} />
+              <LayoutDownload id={id} layout={layout} from={from} to={to} />
             </Offer>
           ))}
         <Offer name={t("programs")} hint={t("programsHint")}>
@@ -59,7 +78,7 @@ export function ExportPanel({ from, to }: Span): VNode {
       </ul>
       <Loaded from={saved}>{() => null}</Loaded>
       <RawExports key={from + to} from={from} to={to} />
-      {editing && saved.data && <LayoutDialog {...editing} all={saved.data} onClose={() => setEditing(undefined)} />}
+      {editing && saved.data && <LayoutDialog {...editing} all={saved.data} paidOut={paidOut} onClose={() => setEditing(undefined)} />}
     </Card>
   );
 }
@@ -67,7 +86,7 @@ export function ExportPanel({ from, to }: Span): VNode {
 const rowsOf = (layout: Layout): string =>
   t(layout.pay_codes?.length ? "perCode" : "perPerson") + (isDivided(layout) ? ` · ${t("divided")}` : "");
 
-function Offer({ name, hint, children }: { name: string; hint: string; children: ComponentChildren }): VNode {
+function Offer({ name, hint, warning, children }: { name: string; hint: string; warning?: string; children: ComponentChildren }): VNode {
   return (
     <li>
       <div>
@@ -75,21 +94,26 @@ function Offer({ name, hint, children }: { name: string; hint: string; children:
           <bdi>{name}</bdi>
         </strong>
         <p class="soft">{hint}</p>
+        {warning && <p class="notice wait">{warning}</p>}
       </div>
       <div class="row">{children}</div>
     </li>
   );
 }
 
-/** A layout may have no column that says hours are missing, so the clerk is asked first and the file name says it. */
-function LayoutDownload({ id, name, from, to }: Span & { id: string; name: string }): VNode {
+/**
+ * A layout may have no column that says hours are missing, so the clerk is asked first. The file's name says it too, unless
+ * the layout sets the name, because the payroll program may accept no other.
+ */
+function LayoutDownload({ id, layout, from, to }: Span & { id: string; layout: Layout }): VNode {
+  const { name, file_name } = layout;
   const [asking, setAsking] = useState(false);
   const close = (): void => setAsking(false);
   const save = (anyway: boolean): Promise<void> =>
     download(
       "/v1/payroll/export",
       { from, to, layout: id, accept_incomplete: anyway },
-      `${name}-${from}-${to}${anyway ? "-incomplete" : ""}.csv`,
+      file_name?.replace(/\{from\}/g, from).replace(/\{to\}/g, to) ?? `${name}-${from}-${to}${anyway ? "-incomplete" : ""}.csv`,
     );
   const ask = (error: unknown): void => {
     if (!(error instanceof Refusal && error.problem.field === "accept_incomplete")) throw error;

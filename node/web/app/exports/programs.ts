@@ -6,7 +6,7 @@ import type { Schemas } from "../lib/api";
 import type { Workplace } from "../lib/workplace";
 
 type Entry = Schemas["PayField"];
-type Shape = Pick<Schemas["PayLayout"], "columns" | "pay_codes" | "omit_header">;
+type Shape = Pick<Schemas["PayLayout"], "columns" | "pay_codes" | "omit_header" | "omit_empty">;
 
 /** The field of a fixed text, which follows the colon. */
 export const fixed = "text:";
@@ -16,6 +16,8 @@ export interface Program {
   name: string;
   /** payable are the amounts that count each of the company's hours once. */
   shape(payable: string[], workplace?: Workplace): Shape;
+  /** The name that the program expects for a file with these columns. */
+  fileName?(columns: Entry[]): string;
 }
 
 const column = (label: string, field: string): Entry => ({ field, label });
@@ -44,10 +46,18 @@ function adp(payable: string[], workplace?: Workplace): Shape {
   };
 }
 
+/** ADP expects the company code in the name, padded to three characters. */
+function adpFileName([first]: Entry[]): string {
+  const code = first?.field.startsWith(fixed) ? first.field.slice(fixed.length).trim() : "";
+  return code && `PR${code.padEnd(3, "_")}EPI.csv`;
+}
+
 function gusto(payable: string[], workplace?: Workplace): Shape {
   const overtime = usualOvertime(payable);
   const further = payable.filter((field) => isOvertime(field) && field !== overtime);
   return {
+    // In Gusto, a zero replaces the hours that are already there, such as those of salaried staff.
+    omit_empty: true,
     columns: [
       column("last_name", "last_name"),
       column("first_name", "first_name"),
@@ -55,6 +65,7 @@ function gusto(payable: string[], workplace?: Workplace): Shape {
       column("regular_hours", "regular_hours"),
       column("overtime_hours", overtime),
       ...further.map((field) => column(field === "overtime_hours:2" ? "double_overtime_hours" : "", field)),
+      column("holiday_hours", "holiday_hours"),
     ],
     pay_codes: [],
   };
@@ -77,7 +88,7 @@ function sage(payable: string[], workplace?: Workplace): Shape {
 }
 
 export const programs: Program[] = [
-  { id: "adp", name: "ADP Workforce Now", shape: adp },
+  { id: "adp", name: "ADP Workforce Now", shape: adp, fileName: adpFileName },
   { id: "gusto", name: "Gusto", shape: gusto },
   { id: "sage", name: "Sage Payroll (Ireland)", shape: sage },
 ];
