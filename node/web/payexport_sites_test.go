@@ -71,7 +71,7 @@ func TestClerkExportsJobsForHerProgram(t *testing.T) {
 	t.Parallel()
 	s := newBar(t, newShop)
 	s.Post("/v1/roster/employees", object{"employee": "sam", "name": "Sam Roth"})
-	api[object](s, s.token, "PUT /v1/leave-allowances", object{"allowances": []object{{"kind": "leave", "days": 20}}}, 200)
+	api[object](s, s.token, "PUT /v1/leave-allowances", object{"allowances": []object{{"kind": "leave", "days": 20}}}, 204)
 	payout := object{"id": apitest.IDAt(s.Now), "type": "payout", "kind": "leave", "date": s.DateIn(-1), "days": 2}
 	api[object](s, s.token, "POST /v1/employees/sam/balance-entries", payout, 204)
 	p := s.open("/board/payrun", s.TokenOf("payroll", "pat"))
