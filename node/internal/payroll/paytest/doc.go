@@ -5,4 +5,8 @@
 // wrong keys and the sites of kiosks are not compared.
 //
 // The same companies also test the seals: ordinary life after a closing must raise no alarm, and an alteration must.
+//
+// Two more searches take the same seeds. One compares leave balances with a calculator that follows
+// docs/reference/leave-balances.md. The other writes a week of work as timecards in many layouts, and expects their import
+// to pay what the original punches pay. Both run mostly in memory, and there reduce a failure to the inputs that cause it.
 package paytest
