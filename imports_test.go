@@ -167,7 +167,7 @@ var mayImport = map[string][]string{
 	},
 	"node/internal/payroll": {
 		"node/attendance", "node/board", "node/internal/api/etag", "node/internal/company/settings", "node/internal/days",
-		"node/internal/files/table", "node/internal/files/xlsx", "node/punch", "node/timesheet",
+		"node/internal/files/table", "node/internal/files/xlsx", "node/internal/leave/ledger", "node/punch", "node/timesheet",
 	},
 	"node/internal/payroll/webhooks": {"node/punch"},
 	"node/internal/seal":             {"node/attendance", "node/punch", "node/timesheet", "node/zone"},
@@ -331,6 +331,7 @@ var testsMayImport = map[string][]string{
 	"node/internal/payroll/paytest": {
 		"node/admission", "node/attendance", "node/auth", "node/board", "node/crdb", "node/dispatch", "node/httpapi",
 		"node/internal/api/apitest", "node/internal/seal/...", "node/internal/store", "node/rehome", "node/timesheet", "node/zone", "region",
+		"node/internal/files/table", "node/internal/leave/...", "node/internal/payroll", "node/terminal",
 	},
 	"node/internal/testkit/testdb":   {"node/crdb"},
 	"node/internal/testkit/sqlrelay": {"node/internal/store/dbconn", "node/lab/cluster"},
