@@ -41,7 +41,9 @@ var grants = []grant{
 	{OperatorRole, "SELECT, INSERT, UPDATE", "timesheets, days, revocations"}, // a rebuild writes days
 	{OperatorRole, "SELECT, UPDATE, DELETE", "sources, credentials"},
 	{OperatorRole, "SELECT", "punches, punch_places, controls, goose_db_version, corrections, decisions, periods, erasures"},
-	{OperatorRole, "SELECT", "employee_documents, notices, seals"},
+	{OperatorRole, "SELECT", "notices, seals"},
+	// Imports write drafts of the rota, opening balances and personal allowances.
+	{OperatorRole, "SELECT, INSERT, UPDATE, DELETE", "employee_documents"},
 	{OperatorRole, "SELECT, INSERT, UPDATE", "leave_requests"}, // imported sickness shortens leave
 	{OperatorRole, "SELECT, INSERT, UPDATE, DELETE", "pending, webhooks, deliveries, sessions, company_documents, " + rosterTableNames},
 }

@@ -48,6 +48,7 @@ var fileMedia = []string{
 var asParameters = strings.NewReplacer(
 	"--date-order", "the parameter date_order", "--map", "the parameter map", "--sheet", "the parameter sheet", "--calendar", "the parameter calendar",
 	"--ignore", "the parameter ignore", "--source", "the parameter source", "--zone", "the parameter zone", "--means", "the parameter means",
+	"--date", "the parameter date",
 )
 
 // importQuery is what a request says about its body.
@@ -100,7 +101,21 @@ func (a *API) changeRoster(c *call) (reply, error) {
 	}
 	q.MaxBytes = c.maxBody()
 	q.MaxRows = maxRosterEntries
+	return a.withImportBody(c, func() (reply, error) {
+		result, err := c.importBody(store.Roster(a.deps.Roster, c.by(), c.ifMatch()), kind, &q)
+		if err == nil && onlyOwnPay(&result) {
+			return reply{}, change.ErrOwnPay
+		}
+		body := newWireRosterResult(&result, q.dryRun)
+		if err == nil && q.impact {
+			body.Impact, err = a.importImpact(c, kind, &q)
+		}
+		return c.answerImport(&body, err)
+	})
+}
 
+// withImportBody reads the body of an import, and calls answer once it is the import's turn.
+func (a *API) withImportBody(c *call, answer func() (reply, error)) (reply, error) {
 	large := c.r.ContentLength < 0 || c.r.ContentLength > smallRosterBody
 	if large {
 		release, err := a.shares.take(importQuota, c.caller)
@@ -122,30 +137,27 @@ func (a *API) changeRoster(c *call) (reply, error) {
 	}
 	defer release()
 
-	result, err := c.importBody(store.Roster(a.deps.Roster, c.by(), c.ifMatch()), kind, &q)
-	if err == nil && onlyOwnPay(&result) {
-		return reply{}, change.ErrOwnPay
-	}
+	return answer()
+}
+
+// answerImport responds with the result of an import, or with the error that ended it.
+func (c *call) answerImport(result *wireRosterResult, err error) (reply, error) {
 	if punch.CodeOf(err) == punch.TooLarge && (len(result.Refused) >= table.MaxRefused || result.Created+result.Changed > 0) {
 		// Earlier lines are stored by now, and the caller needs the refusals to correct the file.
 		problem := newProblem(punch.AsError(err), tracing.TraceID(c.ctx))
-		problem.Result = new(newWireRosterResult(&result, q.dryRun))
+		problem.Result = result
 		c.buf.Reset()
 		c.buf.Write(appendProblem(nil, problem))
 		return reply{status: problem.Status, contentType: problemContent[0]}, nil
 	}
 
-	body := newWireRosterResult(&result, q.dryRun)
-	if err == nil && q.impact {
-		body.Impact, err = a.importImpact(c, kind, &q)
-	}
 	if err != nil {
 		return reply{}, importError(err)
 	}
 	c.buf.Reset()
 	// A refusal may quote invalid UTF-8 from the file. That must not fail the response, because the other entries are
 	// already stored.
-	return reply{status: http.StatusOK}, json.MarshalWrite(c.buf, body, jsontext.AllowInvalidUTF8(true))
+	return reply{status: http.StatusOK}, json.MarshalWrite(c.buf, result, jsontext.AllowInvalidUTF8(true))
 }
 
 func (c *call) importBody(store roster.Store, kind roster.Kind, q *importQuery) (roster.Result, error) {
@@ -204,6 +216,7 @@ type wireRosterResult struct {
 	Warnings     []wireRosterWarning `json:"warnings,omitempty"`
 	MoreWarnings int                 `json:"more_warnings,omitzero"`
 	DryRun       bool                `json:"dry_run,omitzero"`
+	SavedAs      string              `json:"saved_as,omitempty"`
 	File         *table.Report       `json:"file,omitzero"`
 	Impact       *settings.Impact    `json:"impact,omitzero"`
 }

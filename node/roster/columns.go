@@ -28,14 +28,11 @@ const (
 )
 
 var (
-	employeeColumn = column("employee", table.ID,
-		"employee id, employee number, employee no, employee code, emp id, emp no, emp code, staff id, staff number, staff no, "+
-			"personnel number, personalnummer, personalnr, persnr, mitarbeiternummer, mitarbeiternr, mitarbeiter id, "+
-			"id de empleado, id empleado, número de empleado, no de empleado, código de empleado, legajo",
+	employeeColumn = column("employee", table.ID, table.EmployeeIDWords,
 		"id, user id, person id, mitarbeiter, empleado, código")
-	nameColumn      = column("name", table.Text, "full name, employee name, staff name, mitarbeitername, vollständiger name, nombre completo, nombre y apellidos", "display name, nombre")
-	firstNameColumn = column("first_name", table.Text, "given name, forename, vorname, nombres, nombre de pila", "first")
-	lastNameColumn  = column("last_name", table.Text, "surname, family name, nachname, familienname, apellido, apellidos, primer apellido", "last")
+	nameColumn      = column("name", table.Text, table.NameWords, "display name, nombre")
+	firstNameColumn = column("first_name", table.Text, table.FirstNameWords, "first")
+	lastNameColumn  = column("last_name", table.Text, table.LastNameWords, "last")
 	fromColumn      = column("from", table.Date, fromWords+", effective from, effective date", "start, beginn, inicio")
 	toColumn        = column("to", table.EndDate, toWords, "end, ende, fin")
 	dateColumn      = column("date", table.Date, "datum, fecha", "")

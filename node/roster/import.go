@@ -2,6 +2,7 @@ package roster
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"fmt"
 	"iter"
@@ -98,7 +99,7 @@ type Refusal struct {
 }
 
 func (r Refusal) Error() string {
-	return names.Printable(fmt.Sprintf("%s %d: %v", r.unit, r.Number, r.Err))
+	return names.Printable(fmt.Sprintf("%s %d: %v", cmp.Or(r.unit, "line"), r.Number, r.Err))
 }
 
 // Unwrap returns the reason.

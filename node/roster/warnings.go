@@ -36,7 +36,7 @@ type Warning struct {
 }
 
 func (w Warning) String() string {
-	return fmt.Sprintf("%s %d: warning: %s", w.unit, w.Number, w.Detail)
+	return fmt.Sprintf("%s %d: warning: %s", cmp.Or(w.unit, "line"), w.Number, w.Detail)
 }
 
 // reference is a name in an entry that refers to a record of another kind, such as the schedule of an assignment.

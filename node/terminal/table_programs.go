@@ -17,6 +17,9 @@ var (
 	squareExport = regexp.MustCompile(`(?s)Clockin date"?,"?Clockin time.*\d [AP]M ([ECMPH]|AK)[SD]T`)
 )
 
+// squareAnywhere also recognises the exports of other countries, whose employee numbers are Square's too.
+var squareAnywhere = regexp.MustCompile(`(?s)Clockin date"?,"?Clockin time.*:\d\d( [AP]M)? [A-Z]{3,4}\b`)
+
 // headBytes is enough for a header and a row, and for recognising a format.
 const headBytes = 4 << 10
 
@@ -55,7 +58,7 @@ func (t *punchTable) byNames(file *io.SectionReader, given map[string]string) ma
 	case employee.By == "name" && id >= 0:
 		mapped["name"] = employee.Header
 		mapped["payroll_id"] = ignored[id]
-	case employee.By == "word" && squareExport.Match(headOf(file)):
+	case employee.By == "word" && squareAnywhere.Match(headOf(file)):
 		mapped["payroll_id"] = employee.Header
 	default:
 		return nil

@@ -12,6 +12,7 @@ import (
 	"github.com/go-json-experiment/json"
 	"github.com/go-json-experiment/json/jsontext"
 
+	"github.com/punchclock/punchclock/node/internal/files/movein"
 	"github.com/punchclock/punchclock/node/internal/usertext"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/roster"
@@ -126,7 +127,11 @@ func (c *rosterImport) read(ctx context.Context, out io.Writer, kind roster.Kind
 		bar := importBar(c.File, string(kind))
 		defer bar.Finish() //nolint:errcheck // a bar that cannot be drawn is no error of the import
 		in.Progress = func(n int64) { _ = bar.Set64(n) }
-		return in.File(ctx, kind, c.File, roster.FileOptions{Options: options, Calendar: c.calendar})
+		result, err := in.File(ctx, kind, c.File, roster.FileOptions{Options: options, Calendar: c.calendar})
+		if kind == roster.Employees && movein.HasBalances(result.Report) {
+			fmt.Fprintln(os.Stderr, "the file seems to have balances of leave; import those with: punchclock balance import")
+		}
+		return result, err
 	})
 }
 

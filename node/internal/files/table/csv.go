@@ -1,6 +1,7 @@
 package table
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 	"unicode"
@@ -20,6 +21,8 @@ type scanner struct {
 	line      int // the last line consumed
 	separator byte
 	width     int // the header's number of fields, once known
+
+	origins []record // for reshaped text, the number and error that each line had in the file
 }
 
 type record struct {
@@ -62,6 +65,11 @@ func (s *scanner) next() record {
 	}
 	if r.err != nil && r.err.Message == unclosedQuote {
 		s.continued(&r, text)
+	}
+	if s.origins != nil {
+		origin := s.origins[r.line-1]
+		r.line = origin.line
+		r.err = cmp.Or(origin.err, r.err)
 	}
 	return r
 }

@@ -21,10 +21,11 @@ type header struct {
 	skipped    []Skipped
 	body       scanner // at the line after the header
 	err        *Error  // why the line cannot serve as the header
+	reshaped   bool    // err comes from a Reshaper that has recognised the table
 }
 
 // found reports whether the line has all required columns, even if some of them twice.
-func (h *header) found() bool { return h.err == nil || h.err.Code == AmbiguousColumn }
+func (h *header) found() bool { return h.err == nil || h.reshaped || h.err.Code == AmbiguousColumn }
 
 func (h *header) has(column string) bool {
 	return slices.ContainsFunc(h.matches, func(m Match) bool { return m.Column == column })
@@ -54,9 +55,9 @@ func (h *header) better(other *header) bool {
 // findHeader returns the first line that has the required columns under one of the separators. Failing that, it returns
 // the closest line, whose error says what is missing.
 func findHeader(ctx context.Context, text, separators string, schema Schema, opts Options) *header {
-	ignored := make(map[string]bool)
-	for _, name := range opts.Ignore {
-		ignored[ignoreKey(name)] = true
+	ignored := opts.ignoredKeys()
+	if h := reshapedHeader(ctx, text, separators, schema, opts); h != nil {
+		return h
 	}
 	var best *header
 	var skipped []Skipped

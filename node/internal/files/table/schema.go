@@ -54,6 +54,8 @@ type Schema struct {
 	Columns []Column
 	// Check, if set, rejects a header for a reason that Required cannot express, such as "one of these two".
 	Check func(has func(column string) bool) error
+	// Reshape, if set, may rewrite the table before its header is matched.
+	Reshape Reshaper
 }
 
 func (s Schema) names() []string {

@@ -7,6 +7,7 @@ import { call, Refusal, refresh, useLoad } from "../lib/api";
 import { Form, Message } from "../lib/form";
 import { Dialog, Loaded, toast } from "../lib/ui";
 import { brokenRule, word } from "../lib/words";
+import { MoveInControls } from "../movein/movein";
 import { ImpactNote } from "../settings/impact";
 import { type Choices, Controls, fields, type Kind, type Reading } from "./import_choices";
 import { heading, label, Outcome, Preview, type Result } from "./import_result";
@@ -62,7 +63,7 @@ export function Question({ kind, cause }: { kind: Kind; cause: NonNullable<Readi
   const header = heading(cause.candidates?.[0] ?? "");
   const text = cause.questions ? t("explain", { header }) : fault.maybe(cause.code, { field, value: cause.value ?? "", header });
   return (
-    <p role="alert" class={cause.candidates ? "notice info" : "notice bad"}>
+    <p role="alert" class={cause.candidates || cause.code === "needs_date" ? "notice info" : "notice bad"}>
       {text ?? fault("unreadable")}
     </p>
   );
@@ -78,6 +79,8 @@ function Review({ kind, calendar, file, onClose }: Props & { file: File }): VNod
     if (file.size > maxBytes) throw new Message(fault("too_large"));
     copy.current ??= new Blob([await file.arrayBuffer().catch(() => Promise.reject(new Message(fault("unreadable"))))]);
     const map = Object.entries(choices.map).map((pair) => pair.join("="));
+    if (kind === "shifts") return call("post", "/v1/shifts/import", { ...choices, map, dry_run: dry }, copy.current);
+    if (kind === "balances") return call("post", "/v1/leave-balances/import", { ...choices, map, dry_run: dry }, copy.current);
     return call(
       "post",
       "/v1/roster/{kind}",
@@ -93,6 +96,7 @@ function Review({ kind, calendar, file, onClose }: Props & { file: File }): VNod
   });
   const last = useRef<Reading | undefined>(undefined); // stays on the screen during the next dry run, so that controls keep the focus
   last.current = loaded.data ?? last.current;
+  const choose = (changes: Partial<Choices>): void => setChoices({ ...choices, ...changes });
   const close = (): void => {
     onClose();
     setTimeout(refresh); // once this dialog no longer listens
@@ -116,13 +120,8 @@ function Review({ kind, calendar, file, onClose }: Props & { file: File }): VNod
         <div class="stack" aria-busy={!loaded.data && !loaded.error}>
           {cause && <Question kind={kind} cause={cause} />}
           {result?.file && <Preview file={result.file} />}
-          <Controls
-            kind={kind}
-            result={result}
-            fault={cause}
-            choices={choices}
-            choose={(changes) => setChoices({ ...choices, ...changes })}
-          />
+          <Controls kind={kind} result={result} fault={cause} choices={choices} choose={choose} />
+          <MoveInControls kind={kind} result={result} fault={cause} choices={choices} choose={choose} />
           {result && <Outcome result={result} />}
           <ImpactNote impact={result?.impact} />
           {loaded.data &&

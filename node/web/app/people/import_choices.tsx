@@ -13,6 +13,8 @@ export const fields = {
   punches: ["name", "date", "in", "out", "break_length", "break_start", "break_end", "employee", "user", "time", "kind"],
   employees: ["name", "team", "email", "pin", "employee", "first_name", "last_name", "active_from", "active_to"],
   badges: ["badge", "employee", "from", "to"],
+  shifts: ["name", "date", "start_time", "end_time", "shift", "break_length", "employee"],
+  balances: ["name", "kind", "balance", "allowance", "carried", "expires", "date", "employee"],
   assignments: ["employee", "schedule", "from"],
   holidays: ["date", "name", "part"],
   absences: ["employee", "kind", "from", "to", "date", "name", "part", "hours", "from_part", "to_part"],
@@ -25,6 +27,7 @@ export interface Choices {
   ignore?: string[];
   means?: string[];
   sheet?: string;
+  date?: string;
   date_order?: string;
   ids_from_names?: boolean;
   rebuild?: boolean;

@@ -5,6 +5,7 @@ import type { VNode } from "preact";
 import { useRef } from "preact/hooks";
 import type { Schemas } from "../lib/api";
 import { Field } from "../lib/form";
+import { kindName } from "../requests/kinds";
 import { heading } from "./import_result";
 import { meaning, t } from "./import_texts";
 
@@ -45,7 +46,7 @@ function Column({ question, means = [], name, answer }: Props & { question: Ques
                 )}
                 {question.meanings.map((choice) => (
                   <option key={choice.name} value={choice.name}>
-                    {choice.label ?? name?.(choice.name) ?? meaning.maybe(choice.name) ?? choice.name.replace(/^as:/, "")}
+                    {choice.label ?? name?.(choice.name) ?? meaning.maybe(choice.name) ?? kindName(choice.name.replace(/^as:/, ""))}
                   </option>
                 ))}
               </select>

@@ -92,6 +92,24 @@ export const t = texts({
     "El ID de una persona es también el número de tarjeta de otra. Quien tiene la tarjeta recibe esos fichajes.",
     "معرّف شخص هو أيضًا رقم بطاقة شخص آخر. تُحتسب تلك التسجيلات لحامل البطاقة.",
   ],
+  warn_shift: [
+    "An empty cell keeps the planned shift. Write OFF to remove it.",
+    "Bei einer leeren Zelle bleibt die geplante Schicht. „Frei“ entfernt sie.",
+    "Una celda vacía mantiene el turno previsto. Escribe «Libre» para quitarlo.",
+    "الخلية الفارغة تُبقي الوردية المخططة. اكتب OFF لإزالتها.",
+  ],
+  warn_time_off: [
+    "This changes a day with time off, and may change its pay.",
+    "Das ändert einen Tag mit Abwesenheit und womöglich dessen Bezahlung.",
+    "Cambia un día con ausencia, y quizá su paga.",
+    "هذا يغيّر يومًا فيه إجازة، وقد يغيّر أجره.",
+  ],
+  warn_break_length: [
+    "A break without times is left out on a day with several shifts.",
+    "Eine Pause ohne Uhrzeit entfällt an Tagen mit mehreren Schichten.",
+    "Un descanso sin horario se omite en un día con varios turnos.",
+    "تُهمل الاستراحة بلا أوقات في يوم فيه عدة ورديات.",
+  ],
   warn_email: [
     "Someone else has the same email address, so signing in with a work account can’t tell them apart.",
     "Eine andere Person hat dieselbe E-Mail-Adresse. Die Anmeldung per Firmenkonto kann beide nicht unterscheiden.",
@@ -126,11 +144,17 @@ export const column = texts({
   pin: ["PIN", "PIN", "PIN", "الرمز السري"],
   zone: ["Time zone", "Zeitzone", "Zona horaria", "المنطقة الزمنية"],
   site: ["Site", "Standort", "Centro", "الموقع"],
+  job: ["Job", "Tätigkeit", "Puesto", "الوظيفة"],
   jobs: ["Jobs", "Tätigkeiten", "Puestos", "الوظائف"],
   site_from: ["Site and jobs from", "Standort und Tätigkeiten ab", "Centro y puestos desde", "الموقع والوظائف من"],
   active_from: ["Start date", "Eintritt", "Fecha de alta", "تاريخ البدء"],
   active_to: ["Last day", "Austritt", "Fecha de baja", "آخر يوم"],
   badge: ["Badge", "Ausweis", "Tarjeta", "البطاقة"],
+  shift: ["Shift", "Schicht", "Turno", "الوردية"],
+  balance: ["Balance", "Saldo", "Saldo", "الرصيد"],
+  allowance: ["Allowance", "Anspruch", "Asignación anual", "الاستحقاق"],
+  carried: ["Carried over", "Übertrag", "Arrastre", "المرحَّل"],
+  expires: ["Expires", "Verfällt", "Caduca", "ينتهي في"],
   schedule: ["Work pattern", "Arbeitszeitmodell", "Horario", "نمط العمل"],
   calendar: ["Calendar", "Kalender", "Calendario", "التقويم"],
   date: ["Date", "Datum", "Fecha", "التاريخ"],
@@ -258,6 +282,24 @@ export const fault = texts({
     "¿Cómo se lee la fecha {value}?",
     "كيف نقرأ التاريخ {value}؟",
   ],
+  needs_date: [
+    "The file doesn’t give the whole date. Enter a date that fits it.",
+    "Die Datei nennt kein vollständiges Datum. Geben Sie ein passendes ein.",
+    "El archivo no indica la fecha completa. Introduce una que encaje.",
+    "لا يذكر الملف التاريخ كاملًا. أدخل تاريخًا يوافقه.",
+  ],
+  bad_times: [
+    "“{value}” is not a clear shift. Write times such as 09:00-17:00, or OFF.",
+    "„{value}“ ist keine eindeutige Schicht. Schreiben Sie etwa 09:00-17:00 oder „Frei“.",
+    "«{value}» no es un turno claro. Escribe, por ejemplo, 09:00-17:00 o «Libre».",
+    "«{value}» ليست وردية واضحة. اكتب أوقاتًا مثل 09:00-17:00 أو OFF.",
+  ],
+  same_date: [
+    "This person’s shifts and breaks on {value} clash, or one of them has a mistake.",
+    "Die Schichten und Pausen dieser Person am {value} passen nicht zusammen, oder eine ist fehlerhaft.",
+    "Los turnos y descansos de esta persona el {value} no encajan, o alguno tiene un error.",
+    "ورديات هذا الشخص واستراحاته في {value} متعارضة، أو في إحداها خطأ.",
+  ],
   bad_quote: [
     "A quotation mark is out of place.",
     "Ein Anführungszeichen steht falsch.",
@@ -326,6 +368,10 @@ export const fault = texts({
 
 /** What a value in a file can mean. */
 export const meaning = texts({
+  times: ["Times as written", "Zeiten wie angegeben", "Horario tal cual", "الأوقات كما كُتبت"],
+  off: ["Day off", "Frei", "Día libre", "يوم راحة"],
+  starts_am: ["Starts before noon", "Beginnt vormittags", "Empieza antes del mediodía", "تبدأ قبل الظهر"],
+  starts_pm: ["Starts at noon or later", "Beginnt ab Mittag", "Empieza a mediodía o después", "تبدأ ظهرًا أو بعده"],
   ignore: ["Makes no difference", "Spielt keine Rolle", "No influye", "لا يؤثر"],
   import: ["Import these rows", "Diese Zeilen importieren", "Importar estas filas", "استيراد هذه الصفوف"],
   skip: ["Skip these rows", "Diese Zeilen überspringen", "Omitir estas filas", "تجاوز هذه الصفوف"],
