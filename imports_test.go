@@ -17,12 +17,13 @@ var mayImport = map[string][]string{
 		"node/client", "node/companies", "node/config", "node/console", "node/crdb", "node/enrol", "node/feed", "node/forecast",
 		"node/gateway", "node/internal/access", "node/internal/access/bearer", "node/internal/change",
 		"node/internal/change/history", "node/internal/company/holidays", "node/internal/company/settings",
-		"node/internal/compat/renamed", "node/internal/files/movein", "node/internal/files/table", "node/internal/files/undo", "node/internal/firstrun",
-		"node/internal/firstrun/signup", "node/internal/notify", "node/internal/people", "node/internal/people/employment",
-		"node/internal/people/names", "node/internal/routing", "node/internal/seal", "node/internal/seal/sealing",
+		"node/internal/compat/renamed", "node/internal/days/sitesource", "node/internal/files/movein",
+		"node/internal/files/table", "node/internal/files/undo", "node/internal/firstrun", "node/internal/firstrun/signup",
+		"node/internal/notify", "node/internal/people", "node/internal/people/employment", "node/internal/people/names",
+		"node/internal/routing", "node/internal/seal", "node/internal/seal/report", "node/internal/seal/sealing",
 		"node/internal/store", "node/internal/store/dbconn", "node/internal/store/statements", "node/internal/store/storedrules",
 		"node/keyrotation", "node/punch", "node/rehome", "node/roster", "node/terminal", "node/timesheet", "node/web",
-		"node/internal/seal/report", "node/zone", "region/...",
+		"node/zone", "region/...",
 	},
 
 	// The domain is a leaf, and the settings nearly so.
@@ -32,8 +33,13 @@ var mayImport = map[string][]string{
 	"node/zone":   {},
 	"node/certs":  {},
 	// Attendance is derived from punches, never before a receipt.
-	"node/attendance": {"node/internal/people/names", "node/punch", "node/zone"},
-	"node/terminal":   {"node/attendance", "node/internal/files/table", "node/punch", "node/spreadsheet", "node/zone"},
+	"node/attendance": {
+		"node/internal/days/sitesource", "node/internal/people/names", "node/punch", "node/zone",
+	},
+	"node/terminal": {
+		"node/attendance", "node/internal/days/sitesource", "node/internal/files/table", "node/punch", "node/spreadsheet",
+		"node/zone",
+	},
 	"node/feed": {
 		"node/attendance", "node/internal/files/table", "node/internal/leave/ledger", "node/internal/payroll/feedgap",
 		"node/internal/payroll/webhooks", "node/internal/store/optional", "node/punch",
@@ -146,8 +152,9 @@ var mayImport = map[string][]string{
 	"node/internal/access/credential": {
 		"node/auth", "node/internal/access", "node/internal/access/apikey", "node/internal/people/employment", "node/punch",
 	},
-	"node/internal/api/apispec":    {},
-	"node/internal/days/direction": {"node/attendance", "node/punch"},
+	"node/internal/days/sitesource": {},
+	"node/internal/api/apispec":     {},
+	"node/internal/days/direction":  {"node/attendance", "node/punch"},
 	"node/internal/firstrun/signup": {
 		"node/board", "node/crdb", "node/internal/firstrun", "node/punch", "node/roster",
 	},
@@ -170,8 +177,10 @@ var mayImport = map[string][]string{
 		"node/internal/files/table", "node/internal/files/xlsx", "node/internal/leave/ledger", "node/punch", "node/timesheet",
 	},
 	"node/internal/payroll/webhooks": {"node/punch"},
-	"node/internal/seal":             {"node/attendance", "node/punch", "node/timesheet", "node/zone"},
-	"node/internal/seal/report":      {"node/attendance", "node/internal/people/names", "node/internal/seal", "node/punch", "node/zone"},
+	"node/internal/seal": {
+		"node/attendance", "node/internal/days/sitesource", "node/punch", "node/timesheet", "node/zone",
+	},
+	"node/internal/seal/report": {"node/attendance", "node/internal/people/names", "node/internal/seal", "node/punch", "node/zone"},
 	"node/internal/seal/sealing": {
 		"node/attendance", "node/internal/seal", "node/internal/store/fairshare", "node/internal/store/lookback", "node/punch",
 	},
@@ -181,7 +190,10 @@ var mayImport = map[string][]string{
 	"node/internal/testkit/sqlrelay": {"node/certs", "node/internal/store/statements"},
 	"node/internal/store/statements": {},
 	"node/internal/files/xlsx":       {},
-	"node/internal/files/undo":       {"node/attendance", "node/internal/files/table", "node/punch", "node/terminal", "node/timesheet"},
+	"node/internal/files/undo": {
+		"node/attendance", "node/internal/days/sitesource", "node/internal/files/table", "node/punch", "node/terminal",
+		"node/timesheet",
+	},
 
 	// Tools of the operator.
 	"node/rehome":      {"node/punch", "region"},

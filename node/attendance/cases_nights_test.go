@@ -80,3 +80,12 @@ func TestWorkAtASiteWithOtherRulesIsMarked(t *testing.T) {
 		}
 	}
 }
+
+func TestTheSitesOfOneFileAreOneSource(t *testing.T) {
+	w := restaurants(t)
+	w.punchAll("02 08:00 in, 02 17:00 in, 02 20:00 out")
+	for i, source := range []string{"import", "import.at.la", "import"} {
+		w.line.Punches[i].Source = source
+	}
+	wantShares(t, w.day("2026-11-02"), share("la", "serving", 0, 180))
+}

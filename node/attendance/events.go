@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/punchclock/punchclock/node/internal/days/sitesource"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -183,7 +184,7 @@ func (f *folding) shiftSource(c *Correction) {
 	until := c.Until.UnixMicro()
 	for i := range f.events {
 		e := &f.events[i]
-		if e.source == c.Source && e.recorded >= from && e.recorded < until && !e.added {
+		if sitesource.From(e.source, c.Source) && e.recorded >= from && e.recorded < until && !e.added {
 			e.micro += c.BySeconds * 1e6
 			e.touch()
 		}
@@ -213,4 +214,9 @@ func activeCorrections(all []Correction) []*Correction {
 		}
 	}
 	return slices.DeleteFunc(list, func(c *Correction) bool { return cancelled[c.ID] })
+}
+
+// sameDevice reports whether two punches have the same source, apart from the site that a file names in its clock-ins.
+func (e *event) sameDevice(other *event) bool {
+	return sitesource.Device(e.source) == sitesource.Device(other.source)
 }

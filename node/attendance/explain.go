@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/punchclock/punchclock/node/internal/days/sitesource"
 	"github.com/punchclock/punchclock/node/internal/people/names"
 	"github.com/punchclock/punchclock/node/punch"
 )
@@ -213,7 +214,7 @@ func (e *Explanation) findUndone(all []Correction) {
 func (e *Explanation) addCorrections(all []Correction, known map[ID]bool, date Date) {
 	for _, c := range all {
 		shifts := c.Op == OpShift && slices.ContainsFunc(e.Punches, func(p Evidence) bool {
-			return p.Source == c.Source && !p.RecordedAt.Before(c.From) && p.RecordedAt.Before(c.Until)
+			return sitesource.From(p.Source, c.Source) && !p.RecordedAt.Before(c.From) && p.RecordedAt.Before(c.Until)
 		})
 		if c.WorkDate == date || shifts || known[c.Target] || known[c.ID] {
 			e.Corrections = append(e.Corrections, c)

@@ -32,7 +32,7 @@ func (f *folding) dropWrongKeys() {
 
 func (f *folding) inOneBurst(a, b *event) bool {
 	s := f.plans[b.plan].settings
-	return s.WrongKeySeconds > 0 && s.Pairing.trustsKeys() && a.plan == b.plan && a.source == b.source &&
+	return s.WrongKeySeconds > 0 && s.Pairing.trustsKeys() && a.plan == b.plan && a.sameDevice(b) &&
 		b.micro-a.micro <= int64(s.WrongKeySeconds)*1e6 && a.keyed() && b.keyed()
 }
 

@@ -172,7 +172,7 @@ func (p *pairing) endOthers(t *tap) {
 			old.followed = true
 			old.next = in.micro
 		}
-		return old.plan != t.plan || f.events[old.in].source == in.source || s == oldest
+		return old.plan != t.plan || f.events[old.in].sameDevice(in) || s == oldest
 	})
 }
 
@@ -198,7 +198,7 @@ func (p *pairing) candidate(t *tap) int {
 		if out.sec > old.limit || auto && (old.plan != t.plan || old.followed) {
 			continue
 		}
-		if p.f.events[old.in].source == out.source {
+		if p.f.events[old.in].sameDevice(out) {
 			return i
 		}
 		if found < 0 {

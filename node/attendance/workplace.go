@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/punchclock/punchclock/node/internal/days/sitesource"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/zone"
 )
@@ -88,9 +89,13 @@ func (w *Workplace) Site(id string) *Site {
 	return w.findSite(func(s *Site) bool { return s.ID == id })
 }
 
-// SiteOf returns the site that lists a source among its kiosks, or nil.
+// SiteOf returns the site that lists a source among its kiosks, or else the site in a source of the form NAME.at.SITE, or
+// nil.
 func (w *Workplace) SiteOf(source string) *Site {
-	return w.findSite(func(s *Site) bool { return slices.Contains(s.Kiosks, source) })
+	if site := w.findSite(func(s *Site) bool { return slices.Contains(s.Kiosks, source) }); site != nil {
+		return site
+	}
+	return w.Site(sitesource.Site(source))
 }
 
 func (w *Workplace) findSite(match func(*Site) bool) *Site {

@@ -1020,6 +1020,7 @@ paths:
         `totals` is what to pay: the days, plus the adjustments whose `booked_on` lies in the dates. `adjustments`
         counts them, and `adjusted_worked_seconds` is their part of `worked_seconds`. `days` has closed days as they
         were closed. `flexitime_balance_seconds` in `totals` is the balance of `/v1/flexitime` at the end of `to`.
+        In JSON, a total lists any `payouts` on the dates, and people with payouts but no days follow the others.
 
         `folds_pending` in the last line of `days` and `totals` is true while corrections or changes of the roster wait
         for their fold. The rows may lack these changes, so export again later. It is also true if the days could not all
@@ -1290,9 +1291,10 @@ paths:
       operationId: readLeaveBalances
       tags: [Leave]
       summary: A person's leave balances
-      description: Counts the working days of all absences in a calendar year, including future and imported ones.
+      description: Counts the working days of all absences in a leave year, including future and imported ones.
       parameters:
-        - {name: year, in: query, description: This year by default., schema: {type: integer, minimum: 1970, maximum: 2199}}
+        - {name: year, in: query, description: The year in which the leave year begins. The current one by default., schema: {type: integer, minimum: 1970, maximum: 2199}}
+        - {name: date, in: query, description: "Selects the leave year that contains this date, in place of `year`.", schema: {type: string, format: date}}
         - {$ref: "#/components/parameters/IfNoneMatch"}
       responses:
         "200":
@@ -1369,10 +1371,14 @@ paths:
     post:
       operationId: addBalanceEntry
       tags: [Leave]
-      summary: Pay out or correct leave or flexitime
+      summary: Pay out, correct or open a balance
       description: |
-        A date in a closed period is a conflict, and so is an id that the person has with other content. An entry may take
-        the balance below zero. A person can have 2,000 entries.
+        A date in a closed period is a conflict, and so is an id that the person has with other content. So is a payout
+        that exceeds the balance, with the field `overdraw`. A person can have 2,000 entries.
+
+        An opening balance replaces the one for the same kind and leave year, and may be dated in a closed period.
+      parameters:
+        - {name: overdraw, in: query, description: Allows a payout that exceeds the balance., schema: {type: boolean}}
       requestBody:
         required: true
         content:
@@ -1388,7 +1394,7 @@ paths:
     delete:
       operationId: removeBalanceEntry
       tags: [Leave]
-      summary: Take back a payout or a manual entry
+      summary: Take back a payout, a manual entry or an opening balance
       description: An entry in a closed period is a conflict.
       responses:
         "204": {description: The person has no such entry any more.}
@@ -1597,6 +1603,88 @@ paths:
         "403": {$ref: "#/components/responses/Forbidden"}
         "404": {$ref: "#/components/responses/NotFound"}
         "503": {$ref: "#/components/responses/Unavailable"}
+  /v1/shifts/import:
+    post:
+      operationId: importShifts
+      tags: [Shifts]
+      summary: Import a rota
+      description: |
+        Takes a CSV file or workbook with a row for each shift, or with people down and dates across, where each person's
+        date counts as an entry. It replaces the shifts of the dates that it fills, as drafts if the company plans in drafts,
+        and `saved_as` says which. A line may also have the faults `bad_times`, `bad_value` and `same_date`.
+
+        The other parameters, the limits and the result are as in `POST /v1/roster/{kind}`. Sending a file again changes
+        nothing. For managers of the company and operators.
+      parameters:
+        - {name: date, in: query, description: "The first date, for headings without a year. It answers the fault `needs_date`.", schema: {type: string, format: date}}
+        - {name: rebuild, in: query, description: 1 accepts dates before today., schema: {type: integer, enum: [1]}}
+        - {name: dry_run, in: query, description: 1 reports what would change and stores nothing., schema: {type: integer, enum: [1]}}
+        - {name: map, in: query, schema: {type: array, items: {type: string}}}
+        - {name: ignore, in: query, schema: {type: array, items: {type: string}}}
+        - {name: means, in: query, schema: {type: array, items: {type: string}}}
+        - {name: sheet, in: query, schema: {type: string}}
+        - {name: date_order, in: query, schema: {type: string, enum: [dmy, mdy, ymd]}}
+      requestBody:
+        required: true
+        content:
+          text/csv:
+            schema: {type: string}
+            example: "Name,2027-01-04,2027-01-05\nAnna Berg,9-17,OFF\n"
+          application/octet-stream:
+            schema: {type: string, format: binary}
+      responses:
+        "200":
+          description: What happened to each entry.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/RosterResult"}
+        "400": {$ref: "#/components/responses/RefusedImport"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "413": {$ref: "#/components/responses/RefusedImport"}
+        "415": {$ref: "#/components/responses/UnsupportedMedia"}
+        "503": {$ref: "#/components/responses/Unavailable"}
+  /v1/leave-balances/import:
+    post:
+      operationId: importLeaveBalances
+      tags: [Leave]
+      summary: Import opening balances of leave
+      description: |
+        Takes a CSV file or workbook with a row for each person, or for each person and kind of leave. Each balance replaces
+        the opening balance of its leave year. An allowance that differs from the person's becomes a personal rule.
+
+        The other parameters, the limits and the result are as in `POST /v1/roster/{kind}`. Sending a file again changes
+        nothing. For managers of the company and operators.
+      parameters:
+        - {name: date, in: query, description: "The date of balances whose rows have none. It answers the fault `needs_date`.", schema: {type: string, format: date}}
+        - {name: dry_run, in: query, description: 1 reports what would change and stores nothing., schema: {type: integer, enum: [1]}}
+        - {name: map, in: query, schema: {type: array, items: {type: string}}}
+        - {name: ignore, in: query, schema: {type: array, items: {type: string}}}
+        - {name: means, in: query, schema: {type: array, items: {type: string}}}
+        - {name: sheet, in: query, schema: {type: string}}
+        - {name: date_order, in: query, schema: {type: string, enum: [dmy, mdy, ymd]}}
+      requestBody:
+        required: true
+        content:
+          text/csv:
+            schema: {type: string}
+            example: "Name,Annual allowance,Leave balance\nAnna Berg,30,3\n"
+          application/octet-stream:
+            schema: {type: string, format: binary}
+      responses:
+        "200":
+          description: What happened to each entry.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/RosterResult"}
+        "400": {$ref: "#/components/responses/RefusedImport"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "413": {$ref: "#/components/responses/RefusedImport"}
+        "415": {$ref: "#/components/responses/UnsupportedMedia"}
+        "503": {$ref: "#/components/responses/Unavailable"}
   /v1/payroll/export:
     get:
       operationId: exportPayroll
@@ -1607,6 +1695,9 @@ paths:
         The workbook has the sheets Summary, Days, Exceptions and Completeness, and Sites and jobs if there are any. The CSV has no footer; it has a
         Content-Length, so a download that is cut off fails. A saved layout need not have columns for completeness, so
         incomplete hours are refused with `conflict` unless `accept_incomplete` is set.
+
+        Payouts on the dates add the amounts `payout_days:KIND`, `payout_hours:KIND` and `flexitime_payout_hours`, in the unit
+        in which they were entered. Someone who left before the dates and has a payout gets a row at the end.
       parameters:
         - {name: from, in: query, required: true, description: The first work date., schema: {type: string, format: date}}
         - {name: to, in: query, required: true, description: The last work date., schema: {type: string, format: date}}
@@ -1642,6 +1733,7 @@ paths:
                 required: [amounts]
                 properties:
                   amounts: {type: array, items: {type: string}}
+                  payouts: {type: array, items: {type: string}, description: The amounts for payouts of flexitime and of the offered kinds of leave.}
         "304": {$ref: "#/components/responses/NotModified"}
         default: {$ref: "#/components/responses/Refused"}
   /v1/payroll/layouts:
@@ -1885,12 +1977,14 @@ paths:
       tags: [Punches]
       summary: Read a file of punches or timecards
       description: |
-        Stores nothing: send each `punch` to `POST /v1/punches/batch`. Files and ids are those of `punchclock punches import`.
+        Stores nothing: send each of `corrections` to `POST /v1/corrections`, then each `punch` to `POST /v1/punches/batch`,
+        and `file.learned` to `POST /v1/import-answers`. Files and ids are those of `punchclock punches import`.
         For operators and managers of the whole company. A file may be as large as one of the roster, with 20,000 punches.
-        `map`, `ignore`, `sheet` and `date_order` are as in `POST /v1/roster/{kind}`.
+        `map`, `ignore`, `means`, `sheet` and `date_order` are as in `POST /v1/roster/{kind}`.
       parameters:
         - {name: map, in: query, schema: {type: array, items: {type: string}}}
         - {name: ignore, in: query, schema: {type: array, items: {type: string}}}
+        - {name: means, in: query, schema: {type: array, items: {type: string}}}
         - {name: sheet, in: query, schema: {type: string}}
         - {name: date_order, in: query, schema: {type: string, enum: [dmy, mdy, ymd]}}
         - name: source
@@ -1899,12 +1993,19 @@ paths:
           schema: {type: string}
         - name: zone
           in: query
-          description: Of times without an offset. The default is the file's column of zones, or else each employee's zone.
+          description: Of times without an offset. The default is the file's column of zones, or else the zone of the row's site or employee on its date.
           schema: {type: string}
         - name: repeated_hour
           in: query
           description: The meaning of a local time that the zone has twice.
           schema: {type: string, enum: [refuse, first, second], default: refuse}
+        - name: mode
+          in: query
+          description: |
+            With `add`, a timecard that has `overlaps` yields neither punches nor corrections, and those rows are refused.
+            With `replace`, the corrections void the overlapped punches. With `undo`, they void the file's own punches, and
+            there are no punches to send.
+          schema: {type: string, enum: [add, replace, undo], default: add}
       requestBody:
         required: true
         content:
@@ -1922,6 +2023,35 @@ paths:
         "404": {$ref: "#/components/responses/NotFound"}
         "413": {$ref: "#/components/responses/RefusedImport"}
         "415": {$ref: "#/components/responses/UnsupportedMedia"}
+        "503": {$ref: "#/components/responses/Unavailable"}
+  /v1/employees/{employee}/punch-details:
+    parameters:
+      - {$ref: "#/components/parameters/Employee"}
+    get:
+      operationId: listPunchDetails
+      tags: [Punches]
+      summary: Read the sources and jobs of an employee's punches
+      description: |
+        The punches whose ids have a UTC date from `from` to `to`, in the order of their ids, for at most 62 dates and 10,000
+        punches. Corrections are not applied, and badges are not resolved. `punchclock punches import` compares files with them.
+      parameters:
+        - {name: from, in: query, required: true, schema: {type: string, format: date}}
+        - {name: to, in: query, required: true, schema: {type: string, format: date}}
+      responses:
+        "200":
+          description: The punches.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [punches]
+                properties:
+                  punches: {type: array, items: {$ref: "#/components/schemas/PunchDetail"}}
+        "400": {$ref: "#/components/responses/Invalid"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "413": {$ref: "#/components/responses/TooLarge"}
         "503": {$ref: "#/components/responses/Unavailable"}
   /v1/punches:
     post:
@@ -2311,6 +2441,12 @@ paths:
           in: query
           description: A header or position to leave out, once for each. This or `map` answers the fault `unused_column`.
           schema: {type: array, items: {type: string}}
+        - name: means
+          in: query
+          description: |
+            `HEADER:VALUE=MEANING`, once for each value, answers the `questions` of a fault or a report. The value `*` stands for
+            all that have no meaning yet. The company remembers the answers, except in a dry run.
+          schema: {type: array, items: {type: string}}
         - name: sheet
           in: query
           description: The sheet of a workbook.
@@ -2372,6 +2508,50 @@ paths:
         "413": {$ref: "#/components/responses/RefusedImport"}
         "415": {$ref: "#/components/responses/UnsupportedMedia"}
         "503": {$ref: "#/components/responses/Unavailable"}
+  /v1/import-answers:
+    get:
+      operationId: listImportAnswers
+      tags: [People]
+      summary: What the values in imported files mean
+      description: The answers that the company remembers, the oldest first. For managers, kiosks and operators.
+      responses:
+        "200":
+          description: All answers.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/ImportAnswers"}
+        "304": {$ref: "#/components/responses/NotModified"}
+        default: {$ref: "#/components/responses/Refused"}
+    put:
+      operationId: replaceImportAnswers
+      tags: [People]
+      summary: Replace the answers for imports
+      description: An empty list forgets them all. For managers of the company and operators.
+      parameters:
+        - {$ref: "#/components/parameters/IfMatch"}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/ImportAnswers"}
+      responses:
+        "204": {description: The answers are stored. Rows that were imported earlier stay as they are.}
+        default: {$ref: "#/components/responses/Refused"}
+    post:
+      operationId: addImportAnswers
+      tags: [People]
+      summary: Add answers for imports
+      description: Each replaces the one with its topic, header and value. Beyond 500 answers or 64 KiB, the oldest are forgotten. For managers of the company and operators.
+      parameters:
+        - {$ref: "#/components/parameters/IfMatch"}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/ImportAnswers"}
+      responses:
+        "204": {description: The answers are stored. Rows that were imported earlier stay as they are.}
+        default: {$ref: "#/components/responses/Refused"}
   /v1/periods/{period}/seal:
     get:
       operationId: readSeal
@@ -4456,7 +4636,8 @@ components:
         name: {type: string, description: The employee's name. Only in lists.}
         state: {$ref: "#/components/schemas/LeaveState"}
         reason: {type: string, description: The reason for the latest decision.}
-        days: {type: number, description: "Working days, counted when requested and again when approved."}
+        days: {type: number, description: "Working days, counted when requested, when approved and when the rota changes."}
+        warning: {type: string, description: "Only in the response to a change. `no_flexitime_account` for time off in lieu that is deducted from nothing."}
         made_at: {type: string, format: date-time}
         changed_at: {type: string, format: date-time}
     LeaveRequests:
@@ -4488,6 +4669,7 @@ components:
               kind: {type: string}
               days: {type: number, minimum: 0, maximum: 366, description: For each year without a rule. Left out for no limit.}
         rules: {type: array, maxItems: 200, description: Unchanged if left out., items: {$ref: "#/components/schemas/LeaveRule"}}
+        year_starts: {type: integer, minimum: 1, maximum: 12, description: "The first month of the company's leave years. Unchanged if left out, and missing for January."}
         in_lieu:
           type: object
           maxProperties: 20
@@ -4500,6 +4682,8 @@ components:
       required: [year, balances]
       properties:
         year: {type: integer}
+        from: {type: string, format: date, description: The first date of the leave year.}
+        to: {type: string, format: date, description: Its last date.}
         balances: {type: array, items: {$ref: "#/components/schemas/LeaveBalance"}}
     LeaveBalance:
       type: object
@@ -4513,19 +4697,30 @@ components:
         pending: {type: number, description: Days in undecided requests.}
         remaining: {type: number, description: The allowance minus `used`. It may be negative.}
         statement: {$ref: "#/components/schemas/LeaveStatement"}
+        in_lieu: {$ref: "#/components/schemas/InLieu"}
     BalanceEntry:
       type: object
       additionalProperties: false
-      description: Has `days` or `hours`. A payout is positive and lowers the balance. A manual entry is added with its sign.
+      description: |
+        Has `days` or `hours`. A payout is positive and lowers the balance. A manual entry is added with its sign. An
+        opening balance sets a balance of leave, with all that is earned by its date and before that date's time off.
       required: [id, type, date]
       properties:
         id: {$ref: "#/components/schemas/PunchID"}
         kind: {type: string, description: "A kind of leave with an allowance. Left out for flexitime, which takes `hours`."}
-        type: {type: string, enum: [payout, manual]}
+        type: {type: string, enum: [payout, manual, opening]}
         date: {type: string, format: date, description: Within two years of today.}
         days: {type: number, minimum: -366, maximum: 366}
         hours: {type: number, minimum: -8784, maximum: 8784}
         reason: {type: string, maxLength: 500, description: Required for a manual entry. The employee can read it.}
+        year:
+          type: integer
+          description: |
+            The leave year whose balance changes: that of `date`, which is the default, or one of the two before. A leaver's
+            payout defaults to the last year of the employment. A payout in a year's first month defaults to the year before
+            if that year's last day is closed, and its rest covers the payout and is not carried over in full.
+        carried: {type: number, minimum: 0, maximum: 8784, description: The part of an opening balance that expires.}
+        expires: {type: string, format: date, description: The last date on which `carried` can be used. The rule's by default.}
     Payouts:
       type: object
       required: [payouts]
@@ -4542,6 +4737,7 @@ components:
               kind: {type: string, description: Missing for flexitime.}
               type: {type: string, enum: [payout]}
               date: {type: string, format: date}
+              year: {type: integer, description: "The leave year that is paid, unless it is that of `date`."}
               days: {type: number}
               hours: {type: number}
               reason: {type: string}
@@ -4554,13 +4750,14 @@ components:
         type:
           type: string
           description: |
-            `payout` or `manual`. Leave also has `carry_over`, `cap`, `allowance`, `share`, `accrual`, `use` and `expiry`,
-            and flexitime `opening`, `day`, `adjustment` and `in_lieu`.
+            `opening`, `payout` or `manual`. Leave also has `carry_over`, `cap`, `allowance`, `share`, `change`, `accrual`,
+            `max_balance`, `use` and `expiry`, and flexitime `day`, `adjustment` and `in_lieu`.
         amount: {type: number}
         balance: {type: number, description: After this line.}
         id: {$ref: "#/components/schemas/PunchID"}
         reason: {type: string}
         work_date: {type: string, format: date, description: The date that an adjustment corrects.}
+        booked_on: {type: string, format: date, description: The date of an entry that was made after its leave year.}
     LeaveStatement:
       type: object
       description: Explains a limited balance, in `unit`. It includes the use and monthly accrual of dates to come.
@@ -4574,6 +4771,27 @@ components:
         expires_on: {type: string, format: date}
         incomplete: {type: boolean, description: Retention has removed dates of this year.}
         entries: {type: array, items: {$ref: "#/components/schemas/StatementLine"}}
+        requests: {type: array, items: {$ref: "#/components/schemas/LeaveRequestCheck"}}
+    LeaveRequestCheck:
+      type: object
+      description: Compares a pending request with the balance on its dates, as if the other pending requests were approved.
+      required: [id, amount, short]
+      properties:
+        id: {$ref: "#/components/schemas/PunchID"}
+        amount: {type: number, description: What the request takes from this balance.}
+        short: {type: number, description: The part of `amount` that the balance does not cover.}
+        unearned: {type: number, description: The part of `amount` that is earned only after the request's dates.}
+    InLieu:
+      type: object
+      description: The flexitime from which a kind of leave is taken. It is the present state, whichever year is read.
+      required: [account, booked_seconds, pending_seconds]
+      properties:
+        account: {type: boolean, description: "Without a flexitime account, such time off is paid and deducted from nothing."}
+        balance_seconds: {type: integer, description: "Includes entries with later dates. Missing if there is no account, or days of it were deleted."}
+        booked_seconds: {type: integer, description: Approved time off that is not deducted yet.}
+        available_seconds: {type: integer, description: The balance less what is booked.}
+        pending_seconds: {type: integer}
+        requests: {type: array, description: In seconds., items: {$ref: "#/components/schemas/LeaveRequestCheck"}}
     LeaveRule:
       type: object
       additionalProperties: false
@@ -4584,6 +4802,14 @@ components:
       properties:
         kind: {type: string}
         from_year: {type: integer, minimum: 2000, maximum: 2199}
+        from: {type: string, format: date, description: The date in `from_year` on which the rule begins. The start of that leave year by default.}
+        max_balance:
+          type: object
+          additionalProperties: false
+          description: Earning stops while the balance is at this figure.
+          properties:
+            days: {type: number, minimum: 0, maximum: 366}
+            hours: {type: number, minimum: 0, maximum: 8784}
         days: {type: number, minimum: 0, maximum: 366}
         hours: {type: number, minimum: 0, maximum: 8784}
         accrual: {type: string, enum: [yearly, prorated, monthly, worked], description: "`yearly` by default."}
@@ -4708,6 +4934,7 @@ components:
               type: array
               description: The corrections of the employee in the span, with the requests and their decisions.
               items: {$ref: "#/components/schemas/Correction"}
+    ShiftsSavedAs: {type: string, enum: [drafts, published], description: What the shifts of an imported rota become.}
     PayLayouts:
       type: object
       required: [layouts]
@@ -4722,6 +4949,16 @@ components:
         separator: {type: string, pattern: '^[,;\t|]$', description: "A comma, a semicolon, a tab or `|`."}
         decimal_mark: {type: string, enum: [".", ","]}
         omit_header: {type: boolean}
+        omit_empty:
+          type: boolean
+          description: Leaves out rows whose amounts are all zero. A remaining row without worked hours has blanks for its zeros.
+        file_name:
+          type: string
+          maxLength: 60
+          example: "hours-{to}.csv"
+          description: |
+            The name in Content-Disposition, in which `{from}` and `{to}` stand for the dates. It has letters, digits, spaces,
+            points, hyphens and underscores, and ends in `.csv`, `.tsv`, `.txt` or `.dat`. By default it is `payroll-{from}-{to}.csv`.
         columns:
           description: |
             Each field is `employee`, `name`, `first_name`, `last_name`, `team`, `from`, `to`, `complete`, `complete_until`,
@@ -4913,6 +5150,15 @@ components:
         redirect_uri: {type: string}
         nonce: {type: string}
         refresh_token: {type: string}
+    PunchDetail:
+      type: object
+      required: [id, kind, at]
+      properties:
+        id: {$ref: "#/components/schemas/PunchID"}
+        kind: {$ref: "#/components/schemas/Kind"}
+        at: {type: string, format: date-time}
+        source: {type: string, description: "It ends in `.at.SITE` if a file named the site."}
+        job: {type: string}
     PunchFile:
       type: object
       required: [punches, refused, waiting]
@@ -4940,6 +5186,30 @@ components:
               fault: {$ref: "#/components/schemas/FileFault"}
         waiting: {type: string, description: "Send it as `Punchclock-Waiting` with each batch, or totals will wait for the source."}
         file: {$ref: "#/components/schemas/FileReport"}
+        overlaps:
+          type: array
+          description: The shifts of a timecard that differ from what was imported for their time.
+          items:
+            type: object
+            required: [line, employee, zone, before, after]
+            properties:
+              line: {type: integer}
+              employee: {type: string}
+              name: {type: string}
+              zone: {type: string}
+              before: {type: array, items: {$ref: "#/components/schemas/PunchDetail"}}
+              after: {type: array, items: {$ref: "#/components/schemas/PunchDetail"}}
+        corrections:
+          type: array
+          description: They void punches as `mode` says, and restore those of the file that an undo or a replacement has voided.
+          items: {$ref: "#/components/schemas/NewCorrection"}
+        counting: {type: integer, description: How many of the file's punches are already recorded and not void.}
+        undecided: {type: integer, description: How many punches are left alone until a manager decides an earlier request about them.}
+        unlabelled: {type: integer, description: "How many shifts were imported without the file's job or site, which `replace` corrects."}
+        beside_live:
+          type: array
+          description: The lines that overlap punches from devices or other sources, which are never replaced.
+          items: {type: integer}
     Bound:
       type: string
       description: An RFC 3339 instant, or a date for the start of that day in UTC.
@@ -5120,6 +5390,45 @@ components:
                 properties:
                   ready: {type: integer, minimum: 0}
                   total: {type: integer, minimum: 1}
+    ImportAnswers:
+      type: object
+      required: [answers]
+      properties:
+        answers: {type: array, maxItems: 500, items: {$ref: "#/components/schemas/ImportAnswer"}}
+    ImportAnswer:
+      type: object
+      description: The answer to a `FileQuestion` for one value. Imports disregard a meaning that the question does not offer.
+      required: [topic, header, value, meaning]
+      properties:
+        topic: {type: string, minLength: 1, maxLength: 200}
+        header: {type: string, minLength: 1, maxLength: 200}
+        value: {type: string, maxLength: 200}
+        meaning: {type: string, minLength: 1, maxLength: 200}
+    FileQuestion:
+      type: object
+      description: A column that sorts the rows into kinds, such as a status. The parameter `means` says what its values mean.
+      required: [topic, header, values, meanings]
+      properties:
+        topic: {type: string, description: "What the column decides, such as `employment`."}
+        header: {type: string, description: "The header, or a position such as `#3`."}
+        required: {type: boolean, description: The file is refused until the values without a `meaning` have one.}
+        values: {type: array, items: {$ref: "#/components/schemas/FileValue"}}
+        meanings: {type: array, items: {$ref: "#/components/schemas/FileMeaning"}}
+    FileValue:
+      type: object
+      required: [value, rows]
+      properties:
+        value: {type: string}
+        rows: {type: integer}
+        meaning: {type: string}
+        by: {type: string, description: "The source of the meaning: `option`, `memory` or `word`."}
+        suggestion: {type: string, description: A likely meaning that needs to be confirmed.}
+    FileMeaning:
+      type: object
+      required: [name]
+      properties:
+        name: {type: string, description: With `ignore` the rows are imported as if the file did not have the column.}
+        label: {type: string, description: The name of a site or a job.}
     RosterEntry:
       type: object
       description: |
@@ -6645,6 +6954,7 @@ components:
         skipped: {type: array, items: {$ref: "#/components/schemas/SkippedLine"}}
         more_warnings: {type: integer, description: Warnings beyond the list.}
         dry_run: {type: boolean, description: Nothing was stored.}
+        saved_as: {$ref: "#/components/schemas/ShiftsSavedAs"}
         impact: {$ref: "#/components/schemas/Impact"}
         file: {$ref: "#/components/schemas/FileReport"}
         warnings:
@@ -6678,6 +6988,11 @@ components:
           type: array
           description: In a dry run, the first five readable rows, with values in the order of `columns` and PINs masked.
           items: {type: array, items: {type: string}}
+        questions: {type: array, items: {$ref: "#/components/schemas/FileQuestion"}}
+        learned:
+          type: array
+          description: The answers in the parameter `means` that the company did not remember before this request.
+          items: {$ref: "#/components/schemas/ImportAnswer"}
     FileColumn:
       type: object
       required: [column, header, position, by]
@@ -6711,6 +7026,7 @@ components:
         value: {type: string}
         message: {type: string}
         candidates: {type: array, items: {type: string}, description: "The headers, sheets or date orders to choose from."}
+        questions: {type: array, items: {$ref: "#/components/schemas/FileQuestion"}}
     TraceID:
       type: string
       description: The trace of the request. Quote it when you ask for help. In a receipt it is the trace of the request that recorded the punch.

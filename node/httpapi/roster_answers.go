@@ -13,7 +13,7 @@ import (
 
 func (a *API) importAnswerRoutes() []route {
 	return []route{
-		a.appRoute("GET /v1/import-answers", auth.RecordPunches, ofRecord, a.listImportAnswers),
+		a.appRoute("GET /v1/import-answers", auth.ReportContact, ofRecord, a.listImportAnswers),
 		a.appRoute("PUT /v1/import-answers", auth.WriteRoster, ofDocument, a.changeImportAnswers),
 		a.appRoute("POST /v1/import-answers", auth.WriteRoster, ofDocument, a.changeImportAnswers),
 	}

@@ -11,6 +11,7 @@ import (
 	"time"
 	"unicode/utf8"
 
+	"github.com/punchclock/punchclock/node/internal/days/sitesource"
 	"github.com/punchclock/punchclock/node/internal/files/table"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/spreadsheet"
@@ -251,7 +252,7 @@ func (r *Reader) punchOf(in *record) (Punch, error) {
 	if p.Kind == punch.In || p.Kind == punch.Auto {
 		p.Job = in.job
 		if in.site != "" {
-			p.Source = table.SourceAt(p.Source, in.site)
+			p.Source = sitesource.At(p.Source, in.site)
 		}
 	}
 	if in.zone != nil {

@@ -7,6 +7,7 @@ import (
 	"os"
 	"strings"
 
+	"github.com/punchclock/punchclock/node/internal/days/sitesource"
 	"github.com/punchclock/punchclock/node/internal/files/table"
 	"github.com/punchclock/punchclock/node/internal/files/undo"
 	"github.com/punchclock/punchclock/node/terminal"
@@ -93,7 +94,7 @@ func outlineShift(punches []undo.Stored) string {
 		if p.Job != "" {
 			parts[i] += " as " + p.Job
 		}
-		if site := table.SiteIn(p.Source); site != "" {
+		if site := sitesource.Site(p.Source); site != "" {
 			parts[i] += " at " + site
 		}
 	}

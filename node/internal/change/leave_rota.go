@@ -2,7 +2,6 @@ package change
 
 import (
 	"slices"
-	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/leave"
@@ -16,7 +15,8 @@ type NeedsLeave struct{ Spans []timesheet.Span }
 func (n *NeedsLeave) Error() string { return "the leave near the changed shifts is not loaded" }
 
 // followRota updates the approved leave on whose dates shifts have changed. It looks at the edited records and not at the
-// kind of change, so that it covers edits, copies, publications, imports and trades alike.
+// kind of change, so that it covers edits, copies, publications, imports and trades alike. A night shift may count on the
+// next date, so the eve of the leave matters too.
 func (d *decision) followRota() error {
 	changed := make(map[string][]Delta[DayKey, *attendance.Shift])
 	var spans []timesheet.Span
@@ -26,7 +26,7 @@ func (d *decision) followRota() error {
 		// The shift's own date is not enough, because sickness may have replaced the leave on it.
 		near := timesheet.Span{Employee: id, From: c.Key.Date - ShiftReach, To: c.Key.Date + ShiftReach}
 		absences := d.stored.Timelines[id].Absences
-		away := slices.ContainsFunc(absences, func(a attendance.Absence) bool { return a.Date == c.Key.Date })
+		away := slices.ContainsFunc(absences, func(a attendance.Absence) bool { return a.Date == c.Key.Date || a.Date == c.Key.Date+1 })
 		requested := slices.ContainsFunc(absences, func(a attendance.Absence) bool { return a.Standard != 0 && near.From <= a.Date && a.Date <= near.To })
 		if away && requested {
 			spans = append(spans, near)
@@ -45,7 +45,7 @@ func (d *decision) followRota() error {
 	}
 	for key := range d.next.Leave {
 		r := d.next.Leave[key]
-		within := func(c Delta[DayKey, *attendance.Shift]) bool { return r.From <= c.Key.Date && c.Key.Date <= r.To }
+		within := func(c Delta[DayKey, *attendance.Shift]) bool { return r.From-1 <= c.Key.Date && c.Key.Date <= r.To }
 		if r.State == leave.Approved && slices.ContainsFunc(changed[r.Employee], within) {
 			d.replanLeave(&r, changed[r.Employee], rules)
 			d.next.Leave[key] = r
@@ -56,13 +56,9 @@ func (d *decision) followRota() error {
 
 func (d *decision) replanLeave(r *leave.Request, shifts []Delta[DayKey, *attendance.Shift], rules *attendance.Rules) {
 	timeline := d.stored.timeline(r.Employee, r.From, r.To)
-	weekStart := time.Weekday(d.stored.settingsOn(r.From).WeekStart)
 	replan := leave.Replan{
 		Before: leave.NewCalendar(timeline, rules),
 		After:  leave.NewCalendar(withShifts(timeline, shifts), rules),
-		WeekOf: func(date attendance.Date) attendance.Date {
-			return date - attendance.Date((date.Weekday()-weekStart+7)%7)
-		},
 	}
 	if !d.Rebuild {
 		replan.From = d.Today

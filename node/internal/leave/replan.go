@@ -11,8 +11,6 @@ type Replan struct {
 	Before, After Calendar // both cover exactly the dates of the request
 	// From is the first date whose absence may change.
 	From attendance.Date
-	// WeekOf returns the first date of a date's week.
-	WeekOf func(attendance.Date) attendance.Date
 }
 
 // replannedWeek is what has happened to the dates of a request within one week.
@@ -36,18 +34,18 @@ func (p Replan) Follow(in *Input, absences []attendance.Absence) []attendance.Ab
 	}
 	weeks := make(map[attendance.Date]replannedWeek)
 	for date := in.From; date <= in.To; date++ {
-		week := weeks[p.WeekOf(date)]
+		week := weeks[p.After.weekOf(date)]
 		week.gained = week.gained || has[date] && !had[date]
 		week.lost = week.lost || had[date] && !has[date] && standard[date] < 0
 		week.counts = week.counts || has[date] || standard[date] > 0 && date >= p.From
-		weeks[p.WeekOf(date)] = week
+		weeks[p.After.weekOf(date)] = week
 	}
 
 	approvedNow := p.After.Absences(in)
 	patternless := p.After.patternless(in)
 	absences = slices.Clone(absences)
 	for i, a := range absences {
-		switch week := weeks[p.WeekOf(a.Date)]; {
+		switch week := weeks[p.After.weekOf(a.Date)]; {
 		case a.Date < p.From || !patternless[a.Date]:
 		case week.gained && has[a.Date]:
 			absences[i].Standard = -1
@@ -58,10 +56,19 @@ func (p Replan) Follow(in *Input, absences []attendance.Absence) []attendance.Ab
 	return absences
 }
 
+// weekOf returns a key that the dates of one week share. A fold reads back from the start of its week, so the key follows
+// the fold's own weeks. Two weeks that overlap, because their first day has changed, count as one.
+func (c Calendar) weekOf(date attendance.Date) attendance.Date {
+	start, _ := c.rules.Window(date, date)
+	return attendance.DateOf(start)
+}
+
+// shiftDates returns the work dates that have a shift.
 func (c Calendar) shiftDates() map[attendance.Date]bool {
 	dates := make(map[attendance.Date]bool)
+	c.line.From-- // a night shift can count on the date on which it ends
 	for _, day := range attendance.RosterOf(c.line, c.rules) {
-		dates[day.Date] = day.Shift != nil
+		dates[day.WorkDate] = dates[day.WorkDate] || day.Shift != nil
 	}
 	return dates
 }

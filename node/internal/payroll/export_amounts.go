@@ -19,6 +19,7 @@ const (
 	workedHours    = "worked_hours"
 	absenceHours   = "absence_hours"
 	absenceDays    = "absence_days"
+	unpaidHours    = "unpaid_hours"
 	premiumHours   = "premium_hours"
 	adjustedHours  = "adjusted_hours"
 	unroundedHours = "unrounded_hours"
@@ -33,8 +34,12 @@ const (
 
 // amountOrder is the order of columns. The parts of an amount follow it.
 var amountOrder = []string{
-	regularHours, overtimeHours, workedHours, absenceHours, absenceDays, premiumHours, adjustedHours, unroundedHours, breakHours, plannedHours,
+	regularHours, overtimeHours, workedHours, absenceHours, absenceDays, unpaidHours, premiumHours,
+	adjustedHours, unroundedHours, breakHours, plannedHours,
 }
+
+// onlyInParts are the amounts that have no total.
+var onlyInParts = []string{absenceDays, unpaidHours, premiumHours}
 
 // laterAmounts come last in a row, so that the columns of earlier releases keep their places.
 var laterAmounts = []string{holidayHours, holidayWorked}
@@ -83,6 +88,7 @@ func (h *hours) amounts() map[string]int64 {
 		all[absenceHours] += a.Seconds
 		all[absenceHours+":"+a.Kind] = a.Seconds
 		all[absenceDays+":"+a.Kind] = int64(a.Days * unit)
+		all[unpaidHours+":"+a.Kind] = a.UnpaidSeconds
 	}
 	for _, p := range h.Premiums {
 		all[premiumHours+":"+p.Premium] = p.Seconds
@@ -101,13 +107,13 @@ func isAmount(field string) bool {
 	case isPayout(field):
 		return true
 	case !divided:
-		return slices.Contains(laterAmounts, group) || slices.Contains(amountOrder, group) && group != absenceDays && group != premiumHours
+		return slices.Contains(laterAmounts, group) || slices.Contains(amountOrder, group) && !slices.Contains(onlyInParts, group)
 	case group == overtimeHours:
 		multiplier, _ := strconv.ParseFloat(part, 64)
 		// The multiplier must be written as tierField writes it, because a field with "1.50" would never match an amount.
 		return field == otherOvertime || multiplier > 0 && field == tierField(multiplier)
 	default:
-		return part != "" && (group == absenceHours || group == absenceDays || group == premiumHours)
+		return part != "" && (group == absenceHours || slices.Contains(onlyInParts, group))
 	}
 }
 
@@ -148,6 +154,9 @@ func Amounts(rules *attendance.RuleSet, absenceKinds []string) []string {
 		}
 	}
 	for _, settings := range rules.Settings {
+		for _, kind := range cmp.Or(settings.TimeOff, &attendance.TimeOffPay{}).Unpaid {
+			s[unpaidHours+":"+kind] = true
+		}
 		all := []*attendance.PayRules{settings.Pay}
 		for _, site := range cmp.Or(settings.Workplace, &attendance.Workplace{}).Sites {
 			all = append(all, site.Pay)

@@ -44,6 +44,7 @@ var labels = map[string][4]string{
 	"overtime_hours":       {"Overtime", "Überstunden", "Horas extra", "الساعات الإضافية"},
 	"worked_hours":         {"Worked hours", "Arbeitsstunden", "Horas trabajadas", "ساعات العمل"},
 	"absence_hours":        {"Absence hours", "Fehlstunden", "Horas de ausencia", "ساعات الغياب"},
+	"unpaid_hours":         {"Unpaid hours", "Unbezahlte Stunden", "Horas sin sueldo", "الساعات غير المدفوعة"},
 	"absence_days":         {"Absence days", "Fehltage", "Días de ausencia", "أيام الغياب"},
 	"premium_hours":        {"Premium", "Zuschlag", "Plus", "بدل"},
 	"adjusted_hours":       {"Included adjustments", "Enthaltene Nachträge", "Ajustes incluidos", "التسويات المضمّنة"},

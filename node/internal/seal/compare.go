@@ -11,6 +11,7 @@ import (
 	"github.com/go-json-experiment/json/jsontext"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/days/sitesource"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -254,7 +255,7 @@ func (c *comparison) corrections(list []attendance.Correction) {
 	for i := range list {
 		switch x, added := live[list[i].ID]; {
 		case !added || x.WorkDate < c.From || x.WorkDate > c.To:
-		case x.Op == attendance.OpShift && !slices.ContainsFunc(c.Statement.Punches, func(p Punch) bool { return p.Source == x.Source }):
+		case x.Op == attendance.OpShift && !slices.ContainsFunc(c.Statement.Punches, func(p Punch) bool { return sitesource.From(p.Source, x.Source) }):
 		case c.backdated(x.MadeAt):
 			c.add(!x.Inherited, nil, "%s was added with a time before the seal", name(&x))
 		default:

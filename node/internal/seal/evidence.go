@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/days/sitesource"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/node/zone"
@@ -164,7 +165,7 @@ func relevant(t *attendance.Timeline, since, until time.Time) map[attendance.ID]
 	}
 	for i := range t.Corrections {
 		e := timesheet.Entry{Correction: t.Corrections[i]}
-		if e.Op == attendance.OpShift && !slices.ContainsFunc(t.Punches, func(p attendance.Punch) bool { return p.Source == e.Source }) {
+		if e.Op == attendance.OpShift && !slices.ContainsFunc(t.Punches, func(p attendance.Punch) bool { return sitesource.From(p.Source, e.Source) }) {
 			continue // it shifts the punches of a source that this person did not use
 		}
 		if first, last := e.Dates(); first <= attendance.DateOf(until) && last >= attendance.DateOf(since) {

@@ -4,10 +4,11 @@ import (
 	"slices"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/days/sitesource"
 )
 
 // ownSites returns a test for the sites that a fold of the statement can read: those that the person's plan and schedules
-// name, and those at whose kiosks the person has punched.
+// name, and those at which the person has punched.
 func (s *Statement) ownSites() func(*attendance.Site) bool {
 	sites := make(map[string]bool)
 	planned := func(shift *attendance.Shift) {
@@ -32,6 +33,9 @@ func (s *Statement) ownSites() func(*attendance.Site) bool {
 	}
 	for i := range s.Corrections {
 		sources[s.Corrections[i].Source] = true
+	}
+	for source := range sources {
+		sites[sitesource.Site(source)] = true
 	}
 	return func(site *attendance.Site) bool {
 		return sites[site.ID] || slices.ContainsFunc(site.Kiosks, func(kiosk string) bool { return sources[kiosk] })

@@ -22,4 +22,6 @@ func Device(source string) string {
 }
 
 // From reports whether a punch's source is the given one, with or without a site.
-func From(source, device string) bool { return source == device || strings.HasPrefix(source, device+mark) }
+func From(source, device string) bool {
+	return source == device || strings.HasPrefix(source, device+mark)
+}

@@ -2,7 +2,6 @@ package table
 
 import (
 	"slices"
-	"strings"
 )
 
 // The topics on which the columns of a file of punches are read or asked about. Stored answers name them.
@@ -112,22 +111,4 @@ func CheckWork(row *Row) error {
 		return fault(BadShift, "entry_type", value, "is not work; enter it as an absence, or as a break in the row of its shift")
 	}
 	return nil
-}
-
-// siteMark joins a source and a site; see attendance.Workplace.SiteOf.
-const siteMark = ".at."
-
-// SourceAt returns the source of a punch that was made at a site. A punch has no field for its site, because a site is
-// known by its devices, so the name of the source carries it.
-func SourceAt(source, site string) string { return source + siteMark + site }
-
-// SiteIn returns the site that SourceAt has added to a source, or "".
-func SiteIn(source string) string {
-	_, site, _ := strings.Cut(source, siteMark)
-	return site
-}
-
-// FromSource reports whether a punch's source is the given one, with or without a site.
-func FromSource(stored, source string) bool {
-	return stored == source || strings.HasPrefix(stored, source+siteMark)
 }

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/days/sitesource"
 	"github.com/punchclock/punchclock/node/internal/files/table"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/terminal"
@@ -161,7 +162,7 @@ func (c *comparison) substitute(p *terminal.Punch, source string) punch.ID {
 // random ids, and the gateway derives its ids from numeric states.
 func (c *comparison) derivedFrom(p *terminal.Punch, source string) bool {
 	const mostRepeats = 8
-	if !table.FromSource(p.Source, source) {
+	if !sitesource.From(p.Source, source) {
 		return false
 	}
 	e := c.event(p, source)
@@ -186,13 +187,13 @@ const (
 
 func (c *comparison) fit(p, old *terminal.Punch) int {
 	agree := func(a, b string) bool { return a == b || a == "" || b == "" }
-	same := p.Job == old.Job && table.SiteIn(p.Source) == table.SiteIn(old.Source)
+	same := p.Job == old.Job && sitesource.Site(p.Source) == sitesource.Site(old.Source)
 	switch {
 	case p.Kind != old.Kind:
 		return noFit
 	case c.counts[old.ID] && same:
 		return identical
-	case c.counts[old.ID] && c.mode != Replace && agree(p.Job, old.Job) && agree(table.SiteIn(p.Source), table.SiteIn(old.Source)):
+	case c.counts[old.ID] && c.mode != Replace && agree(p.Job, old.Job) && agree(sitesource.Site(p.Source), sitesource.Site(old.Source)):
 		return compatible
 	case slices.ContainsFunc(c.voidsOf(old), byPerson):
 		return voidedByPerson
@@ -211,7 +212,7 @@ func (c *comparison) idFor(p *terminal.Punch) punch.ID {
 			match = old
 		}
 	}
-	if best == compatible && (p.Job != "" && match.Job == "" || table.SiteIn(p.Source) != "" && table.SiteIn(match.Source) == "") {
+	if best == compatible && (p.Job != "" && match.Job == "" || sitesource.Site(p.Source) != "" && sitesource.Site(match.Source) == "") {
 		c.Unlabelled++
 	}
 	switch {

@@ -223,6 +223,7 @@ func (r *run) addHolidays(from date, count int) {
 func (r *run) changeRota(from date, oneIn int) {
 	var changes []object
 	for _, p := range r.people {
+		before := maps.Clone(p.rota)
 		for d := max(from, p.joins); d <= min(from+27, p.quits); d++ {
 			s, change := r.randomShift(), object{"employee": p.id, "date": d}
 			often := !p.hasUsualShifts() || r.holidays[d] != "" || d == p.joins || d == p.quits
@@ -246,6 +247,7 @@ func (r *run) changeRota(from date, oneIn int) {
 			}
 			changes = append(changes, change)
 		}
+		p.followRota(before)
 	}
 	if changes != nil {
 		r.call(r.manager, "POST /v1/shifts?rebuild=1", object{"changes": changes}, nil)
@@ -271,7 +273,8 @@ func (r *run) addTimeOff(start date, count int) {
 		for d := from; d <= to; d++ {
 			old, taken := p.absences[d]
 			overlaps = overlaps || taken && (a.requested || a.kind != "sick" || a.part != full || old.kind != "leave" || old.part != full)
-			a.free = a.requested && p.freeWithin(d, from, to)
+			a.period = dateRange{from, to}
+			a.free = a.requested && p.freeWhenApproved(d, a)
 			next.absences[d] = a
 			cost += next.plan(d).cost
 		}

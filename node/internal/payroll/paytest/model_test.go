@@ -122,7 +122,8 @@ type absence struct {
 	kind, part string
 	minutes    float64
 	requested  bool
-	free       bool // as settled when the request was approved
+	free       bool      // as settled when the request was approved, or when the rota changed
+	period     dateRange // of the request
 }
 
 type punch struct {

@@ -70,6 +70,7 @@ func (p *person) calculate(first, last date) days {
 		}
 		if p.unpaid(d) {
 			y.amounts["absence_hours"], y.amounts["absence_hours:"+a.kind] = 0, 0
+			y.amounts["unpaid_hours:"+a.kind] = y.timeOff / hour
 		}
 		if p.holidayOn(d) == full {
 			y.amounts["holiday_worked_hours"] = worked / hour

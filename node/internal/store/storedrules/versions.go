@@ -145,6 +145,7 @@ var Features = []*Feature{
 	{CompanyDocuments, "export_layouts", `"field":"last_name"`, 2, Ignored, "export layouts with last_name", wrongColumns, otherLayout},
 	{CompanyDocuments, "export_layouts", `"amounts_row":`, 2, Ignored, "export layouts with amounts beside pay codes", wrongColumns, otherLayout},
 	{CompanyDocuments, "export_layouts", `"omit_empty":`, 3, Unreadable, "export layouts that leave out people without hours", noLayouts, plainLayouts},
+	{CompanyDocuments, "export_layouts", `"field":"unpaid_hours:`, 3, Unreadable, "export layouts with unpaid hours", noLayouts, plainLayouts},
 	{CompanyDocuments, "export_layouts", `"file_name":`, 3, Unreadable, "export layouts with a file name", noLayouts, plainLayouts},
 	{CompanyDocuments, "export_layouts", `"field":"payout_`, 3, Unreadable, "export layouts with payouts of leave", noLayouts, plainLayouts},
 	{CompanyDocuments, "export_layouts", `"field":"flexitime_payout_hours"`, 3, Unreadable, "export layouts with payouts of flexitime", noLayouts, plainLayouts},

@@ -160,6 +160,7 @@ const fields = texts({
   overtime_hours: ["Overtime", "Überstunden", "Horas extra", "الساعات الإضافية"],
   worked_hours: ["Worked hours", "Arbeitsstunden", "Horas trabajadas", "ساعات العمل"],
   absence_hours: ["Absence hours", "Fehlstunden", "Horas de ausencia", "ساعات الغياب"],
+  unpaid_hours: ["Unpaid hours", "Unbezahlte Stunden", "Horas sin sueldo", "الساعات غير المدفوعة"],
   absence_days: ["Absence days", "Fehltage", "Días de ausencia", "أيام الغياب"],
   holiday_hours: ["Holiday hours", "Feiertagsstunden", "Horas festivas", "ساعات العطلات"],
   holiday_worked_hours: ["Worked on holidays", "Feiertagsarbeit", "Trabajo en festivos", "العمل في العطلات"],
