@@ -86,5 +86,5 @@ func TestOpeningBalanceAndPayoutInALeaveYearFromApril(t *testing.T) {
 	}
 	m = s.open("/board/requests", s.token)
 	m.sees("Exceeds the allowance")
-	m.sees("No flexitime account · 8:00 pending Exceeds the flexitime balance")
+	m.sees("No flexitime account · 1:00 pending Exceeds the flexitime balance")
 }

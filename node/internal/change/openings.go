@@ -62,7 +62,10 @@ func (d *decision) importOpening(o *OpeningBalance, company leave.Policy, index 
 	}
 	account := &leave.Account{Company: company, Personal: personal}
 	rule, _ := account.Rule(o.Kind, company.YearStarts.YearOf(o.Date))
-	unit := cmp.Or(o.Unit, rule.Unit())
+	unit := o.Unit
+	if unit == "" {
+		unit = rule.Unit()
+	}
 	if unit != "days" && unit != "hours" {
 		return roster.Unchanged, punch.InvalidField("unit", "must be days or hours, is %.64q", unit)
 	}

@@ -89,7 +89,7 @@ func (c BalanceEntry) decide(d *decision) error {
 
 // repeats reports whether sent is a retry of a stored entry, whose year may have been chosen for it or left out.
 func repeats(sent, stored ledger.Entry, years leave.YearStart) bool {
-	stored.Year = cmp.Or(stored.Year, years.YearOf(stored.Date))
+	stored.Year = years.YearOf(years.CountsOn(&stored))
 	sent.Year = cmp.Or(sent.Year, stored.Year)
 	return same(sent, stored)
 }

@@ -63,7 +63,12 @@ func (c *CarryOver) lastDate(years YearStart, year int) attendance.Date {
 	return 0
 }
 
-func (r *Rule) start(years YearStart) attendance.Date { return cmp.Or(r.From, years.First(r.FromYear)) }
+func (r *Rule) start(years YearStart) attendance.Date {
+	if r.From != 0 {
+		return r.From
+	}
+	return years.First(r.FromYear)
+}
 
 func (r *Rule) validate() error {
 	switch last := attendance.MaxDate.Time().Year(); {

@@ -197,7 +197,9 @@ func (y *leaveYear) entries() (lines []ledger.Line, opening *ledger.Entry) {
 func (y *leaveYear) expiryDateOf(opening *ledger.Entry) attendance.Date {
 	years := y.account.years()
 	before, _ := y.account.Rule(y.rule.Kind, y.number-1)
-	last := cmp.Or(opening.Expires, before.CarryOver.lastDate(years, y.number), y.rule.CarryOver.lastDate(years, y.number))
+	byLastYear := before.CarryOver.lastDate(years, y.number)
+	byThisYear := y.rule.CarryOver.lastDate(years, y.number)
+	last := cmp.Or(opening.Expires, byLastYear, byThisYear)
 	if last < opening.Date || last > y.to {
 		return 0
 	}
