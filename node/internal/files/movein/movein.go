@@ -159,7 +159,8 @@ func (in *Import) person(row *table.Row) (string, error) {
 	if name == "" || (first == "") != (last == "") { // "Name" beside "Surname" is the first name, and beside "Vorname" the last
 		name = strings.TrimSpace(cmp.Or(first, name) + " " + cmp.Or(last, name))
 	}
-	text := cmp.Or(row.Field("employee"), row.Field("id"), name)
+	number := row.Field("id")
+	text := cmp.Or(row.Field("employee"), number, name)
 	id, err := in.people.Find(text)
 	if err != nil {
 		return "", fault(table.UnknownPerson, "employee", text, err)

@@ -149,7 +149,10 @@ func (s *shiftImport) dateOf(row *table.Row) (_ *plannedDate, err error) {
 		return nil, err
 	}
 	started, _ := cutDate(row.Field("start_time"))
-	if key.Date, err = parseDate("date", cmp.Or(started, row.Field("date"))); err != nil {
+	if started == "" {
+		started = row.Field("date")
+	}
+	if key.Date, err = parseDate("date", started); err != nil {
 		return nil, err
 	}
 	if s.dates[key] == nil {
@@ -166,15 +169,19 @@ func (s *shiftImport) shiftsOf(row *table.Row, date attendance.Date, text, meani
 	if err != nil {
 		return nil, fault(badTimes, "shift", text, fmt.Sprintf("on %s %v", date, err))
 	}
+	site := row.Means("site")
+	job := row.Means("job")
 	for i := range shifts {
-		shifts[i].Site = cmp.Or(shifts[i].Site, row.Means("site"))
-		shifts[i].Job = cmp.Or(shifts[i].Job, row.Means("job"))
+		shifts[i].Site = cmp.Or(shifts[i].Site, site)
+		shifts[i].Job = cmp.Or(shifts[i].Job, job)
 	}
 	if last := shifts[len(shifts)-1]; last.End <= last.Start {
 		date++
 	}
 	ended, _ := cutDate(row.Field("end_time"))
-	ended = cmp.Or(ended, row.Field("end_date"))
+	if ended == "" {
+		ended = row.Field("end_date")
+	}
 	if ended != "" && !strings.HasPrefix(ended, date.String()) {
 		return nil, fault(badValue, "end_time", ended, "must be within 24 hours after the start")
 	}
@@ -184,7 +191,10 @@ func (s *shiftImport) shiftsOf(row *table.Row, date attendance.Date, text, meani
 // readBreak makes a break with times the shift's lunch. A mere length lowers the target instead, because a lunch at an
 // invented time could be deducted from hours that were worked.
 func (s *shiftImport) readBreak(row *table.Row, shift *attendance.Shift) error {
-	text := cmp.Or(between(row, "break_start", "break_end"), row.Field("break_length"))
+	text := between(row, "break_start", "break_end")
+	if text == "" {
+		text = row.Field("break_length")
+	}
 	if isBlank(text) {
 		return nil
 	}
