@@ -75,7 +75,8 @@ func TestAnOperatorMovesACompanyIn(t *testing.T) {
 		path := s.Env.Path(s.Company + "-move.csv")
 		s.must(os.WriteFile(path, []byte(c.file), 0o600))
 		out, err := s.Command(c.command, "import", path, c.option, "--company="+s.Company, s.database()).CombinedOutput()
-		if err != nil || !strings.Contains(string(out), c.want) {
+		refused := c.command == "employee" // the file has no names
+		if (err != nil) != refused || !strings.Contains(string(out), c.want) {
 			t.Errorf("%s import of %q: got %v and %s, want %q", c.command, c.file, err, out, c.want)
 		}
 	}
