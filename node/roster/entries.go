@@ -11,6 +11,7 @@ import (
 	"golang.org/x/text/unicode/norm"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/files/table"
 	"github.com/punchclock/punchclock/node/internal/people/employment"
 	"github.com/punchclock/punchclock/node/punch"
 )
@@ -110,13 +111,10 @@ func (h *Holiday) join(other *Holiday) {
 
 var hoursForm = regexp.MustCompile(`^([-+−]?)(\d{1,4})(?:[.,](\d{1,2}|\d{4,})|:([0-5]\d)(?::([0-5]\d))?)?$`)
 
-// minusAfter matches a negative number as SAP and DATEV write it, or in an accountant's brackets.
-var minusAfter = regexp.MustCompile(`^([\d.,:]+) ?[-−]$|^\(([\d.,:]+)\)$`)
-
 // seconds converts hours such as 2:30, 2.5 or -2,5 to seconds. It rejects exactly three decimals, because the separator
 // could then be a thousands separator.
 func seconds(field, s string) (int64, error) {
-	m := hoursForm.FindStringSubmatch(minusAfter.ReplaceAllString(s, "-$1$2"))
+	m := hoursForm.FindStringSubmatch(table.SignFirst(s))
 	if m == nil {
 		return 0, punch.InvalidField(field, "must be hours such as 2:30 or 2.5, is %.64q", s)
 	}

@@ -1,6 +1,8 @@
 package web_test
 
 import (
+	"fmt"
+	"strings"
 	"testing"
 
 	"github.com/punchclock/punchclock/node/internal/api/apitest"
@@ -87,4 +89,18 @@ func TestOpeningBalanceAndPayoutInALeaveYearFromApril(t *testing.T) {
 	m = s.open("/board/requests", s.token)
 	m.sees("Exceeds the allowance")
 	m.sees("No flexitime account · 1:00 pending Exceeds the flexitime balance")
+}
+
+func TestATypeOfLeaveBecomesUnpaid(t *testing.T) {
+	t.Parallel()
+	s := newShop(t, "anna")
+	s.Post("/v1/roster/absences", []object{{"employee": "anna", "date": s.DateIn(0), "kind": "parental"}})
+	p := s.open("/board/settings/rules", s.token)
+	p.hit("parental is unpaid")
+	p.sound()
+	p.hit("Save changes")
+	wait(t, "an unpaid hour", func() bool {
+		day := api[object](s, s.token, "GET /v1/employees/anna/days/"+s.DateIn(0)+"/explanation", nil, 200)
+		return strings.Contains(fmt.Sprint(day), "unpaid_seconds:3600")
+	})
 }

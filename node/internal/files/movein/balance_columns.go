@@ -216,7 +216,7 @@ func (l *balanceLayout) value(line table.Line, kind, column string) string {
 	if !found {
 		return ""
 	}
-	text := line.Cell(m.index)
+	text := table.SignFirst(line.Cell(m.index))
 	if parts := amountForm.FindStringSubmatch(text); parts != nil && parts[4] == "" {
 		return text + " " + m.unit
 	}

@@ -122,3 +122,8 @@ func (c *boundColumn) readDate(text string, dates *dateEvidence) (string, *Error
 	}
 	return strings.TrimSpace(date + " " + m.clock), nil
 }
+
+var minusAfter = regexp.MustCompile(`^([\d.,:]+) ?[-−]$|^\(([\d.,:]+)\)$`)
+
+// SignFirst rewrites a negative number as SAP and DATEV write it, or in an accountant's brackets, with a leading minus.
+func SignFirst(text string) string { return minusAfter.ReplaceAllString(text, "-$1$2") }

@@ -8,8 +8,11 @@ import type { Part, Rules } from "./versions";
 /** Chooses the unpaid types of leave, and whether holidays pay people without a pattern. */
 export function TimeOffPay({ value, set }: Part<Rules>): VNode {
   const types = useGet("/v1/leave-allowances").data?.allowances ?? [];
+  // Imported absences can have kinds that are not offered as types of leave.
+  const amounts = useGet("/v1/payroll/amounts").data?.amounts ?? [];
+  const recorded = amounts.flatMap((field) => /^absence_days:(.+)/.exec(field)?.[1] ?? []);
   const { unpaid = [], holiday_pays_standard_day: paysHolidays = false } = value.time_off ?? {};
-  const kinds = [...new Set([...types.map(({ kind }) => kind), "sick", ...unpaid])];
+  const kinds = [...new Set([...types.map(({ kind }) => kind), ...recorded, ...unpaid])];
   const choose = (list: string[], holidays: boolean): void => {
     // The member is left out while it is unused, because nodes of 0.4 refuse it.
     const used = list.length > 0 || holidays;
