@@ -17,6 +17,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/files/table"
 	"github.com/punchclock/punchclock/node/internal/files/undo"
 	"github.com/punchclock/punchclock/node/internal/people"
+	"github.com/punchclock/punchclock/node/internal/rota"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/roster"
 	"github.com/punchclock/punchclock/node/terminal"
@@ -95,9 +96,14 @@ func (a *API) readPunchFile(c *call) (reply, error) {
 	}
 	defer release()
 
+	var dropped []terminal.Punch
 	people := &table.TimecardPeople{
 		Load:        func() ([]table.RosterName, error) { return a.everyone(c) },
 		LoadCompany: func() (table.TimecardCompany, error) { return a.timecardCompany(c) },
+		LoadPlan:    func(q table.PlanQuery) (table.PlanPage, error) { return a.plannedZones(c, q) },
+		Dropped: func(line int, employee string, kind punch.Kind, at time.Time) {
+			dropped = append(dropped, terminal.Punch{Line: line, Employee: employee, Kind: kind, At: at})
+		},
 	}
 	opts.People = people
 	opts.MaxBytes = c.maxBody()
@@ -123,7 +129,7 @@ func (a *API) readPunchFile(c *call) (reply, error) {
 		}
 		return reply{}, importError(err)
 	}
-	earlier, err := a.compareFile(c, file, mode)
+	earlier, err := a.compareFile(c, file, dropped, mode)
 	if err != nil {
 		return reply{}, readError(err)
 	}
@@ -233,4 +239,29 @@ func (a *API) timecardCompany(c *call) (found table.TimecardCompany, err error) 
 		found.Answers, err = a.store.ImportAnswers(c.ctx, c.caller.Company)
 	}
 	return found, err
+}
+
+func (a *API) plannedZones(c *call, q table.PlanQuery) (plan table.PlanPage, err error) {
+	var page rota.Page
+	span := board.Span{Scope: board.Scope{Company: c.caller.Company, Employee: q.Employee}, From: q.From, To: q.To, After: q.Cursor, Limit: q.Limit}
+	err = a.deps.Homes.AtHome(c.ctx, span.Company, func(home string) (err error) {
+		page, _, err = a.store.Rota(c.ctx, home, span, board.Look{Fresh: true})
+		return err
+	})
+	if err != nil {
+		return plan, err
+	}
+	if page.More {
+		plan.Next = page.Members[len(page.Members)-1].Employee
+	}
+	rows, err := page.Rows(c.at)
+	for _, row := range rows {
+		days := make([]table.PlanDay, len(row.Days))
+		for i := range row.Days {
+			day := &row.Days[i]
+			days[i] = table.PlanDay{Date: day.Date, Zone: day.Zone, Planned: day.Planned}
+		}
+		plan.Employees = append(plan.Employees, table.PlanRow{Employee: row.Employee, Days: days})
+	}
+	return plan, err
 }

@@ -87,12 +87,10 @@ func (a *API) storedPunches(c *call, days map[string][]attendance.Date, limit in
 }
 
 // compareFile compares a file with earlier imports, and gives its punches the ids under which they are to be sent.
-func (a *API) compareFile(c *call, f *punchFile, mode undo.Mode) (w wireEarlier, err error) {
+func (a *API) compareFile(c *call, f *punchFile, dropped []terminal.Punch, mode undo.Mode) (w wireEarlier, err error) {
 	days := make(map[string][]attendance.Date)
-	byEmployee := make(map[string][]terminal.Punch)
 	dates := timesheet.CorrectionQuery{From: attendance.MaxDate, To: attendance.MinDate, Limit: comparedPage}
-	for _, p := range f.punches {
-		byEmployee[p.Employee] = append(byEmployee[p.Employee], p)
+	for _, p := range slices.Concat(f.punches, dropped) {
 		from, to := undo.Around(p.At, p.At)
 		dates.From = min(dates.From, from)
 		dates.To = max(dates.To, to)
@@ -116,9 +114,12 @@ func (a *API) compareFile(c *call, f *punchFile, mode undo.Mode) (w wireEarlier,
 		return w, err
 	}
 
-	for employee, punches := range byEmployee {
+	byEmployee := groupPunches(f.punches)
+	droppedOf := groupPunches(dropped)
+	for employee := range days {
+		punches := byEmployee[employee]
 		if f.isTimecard() {
-			w.compare(voids, punches, stored[employee], mode)
+			w.addComparison(voids, voids.Compare(punches, droppedOf[employee], stored[employee], mode))
 		}
 		w.revisit(voids, punches, stored[employee], mode)
 	}
@@ -131,8 +132,15 @@ func (a *API) compareFile(c *call, f *punchFile, mode undo.Mode) (w wireEarlier,
 	return w, nil
 }
 
-func (w *wireEarlier) compare(voids *undo.Voids, punches []terminal.Punch, stored []undo.Stored, mode undo.Mode) {
-	found := voids.Compare(punches, stored, mode)
+func groupPunches(punches []terminal.Punch) map[string][]terminal.Punch {
+	byEmployee := make(map[string][]terminal.Punch)
+	for _, p := range punches {
+		byEmployee[p.Employee] = append(byEmployee[p.Employee], p)
+	}
+	return byEmployee
+}
+
+func (w *wireEarlier) addComparison(voids *undo.Voids, found undo.Comparison) {
 	w.Overlaps = append(w.Overlaps, found.Overlaps...)
 	w.BesideLive = append(w.BesideLive, found.BesideLive...)
 	w.Unlabelled += found.Unlabelled

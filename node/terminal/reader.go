@@ -176,6 +176,9 @@ func (r *Reader) nextTable() (Punch, error) {
 			return Punch{}, err
 		}
 		records, refused := r.table.records(&l)
+		if len(records) == 0 {
+			r.reportDropped(&l)
+		}
 		report := r.table.Report()
 		if refused == nil && len(records) == 0 {
 			reason := "no punches"

@@ -7,7 +7,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/files/table"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/zone"
@@ -55,8 +54,11 @@ func (t *punchTable) shiftRecords(row *table.Row) (list []record, err error) {
 			return nil, err
 		}
 	}
-	in = t.above
-	rowNote := row.Field("note")
+	return stamped(t.above, stamps, row.Field("note")), nil
+}
+
+// stamped returns a copy of a located record for each stamp.
+func stamped(in record, stamps []table.TimecardStamp, rowNote string) (list []record) {
 	for _, s := range stamps {
 		in.clock = clock{s.Shown, s.Exact}
 		in.label = s.Label
@@ -65,7 +67,44 @@ func (t *punchTable) shiftRecords(row *table.Row) (list []record, err error) {
 		in.setKind(s.Kind)
 		list = append(list, in)
 	}
-	return list, nil
+	return list
+}
+
+// reportDropped calls table.TimecardPeople.Dropped for a row that has made no punches. A row whose person or times cannot
+// be read is passed over, because it is not imported anyway.
+func (r *Reader) reportDropped(row *table.Row) {
+	people, ok := r.table.people.(*table.TimecardPeople)
+	if !ok || people.Dropped == nil || !r.table.Has("out") {
+		return
+	}
+	// A reader of its own keeps this row from advancing the counters in the ids of later rows.
+	aside := Reader{cfg: r.cfg, seen: make(map[punch.ID]int32)}
+	if aside.cfg.Repeated == RepeatedRefuse {
+		aside.cfg.Repeated = RepeatedFirst
+	}
+	punches, err := aside.punchesOf(r.table.droppedRecords(row), row.Number)
+	if err != nil {
+		return
+	}
+	for _, p := range punches {
+		people.Dropped(p.Line, p.Employee, p.Kind, p.At)
+	}
+}
+
+func (t *punchTable) droppedRecords(row *table.Row) []record {
+	stamps := t.card.Dropped(row)
+	if len(stamps) == 0 {
+		return nil
+	}
+	in, err := t.person(row)
+	if err != nil {
+		return nil
+	}
+	in.clock = clock{stamps[0].Shown, stamps[0].Exact}
+	if in, err = t.locate(row, in); err != nil {
+		return nil
+	}
+	return stamped(in, stamps, "")
 }
 
 func (in *record) samePerson(other *record) bool {
@@ -143,7 +182,7 @@ func (t *punchTable) locate(row *table.Row, in record) (_ record, err error) {
 	switch dated, ok := t.people.(*table.TimecardPeople); {
 	case name != "" || !t.ownZones:
 	case ok:
-		name = dated.ZoneOn(in.employee, in.site, attendance.DateOf(in.clock.shown))
+		name = dated.ZoneAt(in.employee, in.site, in.clock.shown)
 	default:
 		name = t.people.Zone(in.employee)
 	}

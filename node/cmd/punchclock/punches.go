@@ -62,14 +62,16 @@ func (c *importPunchesCommand) Run(ctx context.Context, out io.Writer) error {
 	}
 	defer sender.Close()
 
+	file := new(punchFile)
+	defer file.close()
 	people := &table.TimecardPeople{
 		Load:        func() ([]table.RosterName, error) { return readPeople(ctx, sender) },
 		LoadCompany: func() (table.TimecardCompany, error) { return readTimecardCompany(ctx, sender) },
+		LoadPlan:    func(q table.PlanQuery) (table.PlanPage, error) { return readPlannedZones(ctx, sender, q) },
+		Dropped:     file.drop,
 	}
 	// A large file's text and indexes hold few pointers, so collecting garbage early costs little and lowers the peak.
 	defer debug.SetGCPercent(debug.SetGCPercent(importGCPercent))
-	file := new(punchFile)
-	defer file.close()
 	err = c.read(ctx, file, people)
 	// A file with employee ids can be imported without the roster if --zone is given. In that case a failure to read the
 	// roster refuses only the lines that hold names.
@@ -106,7 +108,7 @@ func (c *importPunchesCommand) carryOut(ctx context.Context, in *punchImport, fi
 	switch {
 	case file.refusals.err != nil:
 		return file.refusals.err
-	case file.punches.count() == 0:
+	case file.punches.count() == 0 && file.dropped.count() == 0:
 	case c.Undo:
 		return in.undo(ctx, file, c.DryRun)
 	case file.has("out"):

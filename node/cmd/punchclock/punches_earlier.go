@@ -57,13 +57,13 @@ type earlier struct {
 	vague    bool // a node of release 0.4 has answered, which lists neither the sources nor the jobs of punches
 }
 
-// openEarlier loads the corrections and badges that concern a file with at least one punch.
+// openEarlier loads the corrections and badges that concern a file with at least one punch or dropped row.
 func openEarlier(ctx context.Context, api *client.Client, f *punchFile) (*earlier, error) {
 	if err := checkReach(ctx, api); err != nil {
 		return nil, err
 	}
 	e := &earlier{Voids: undo.New(f.cfg), api: api, source: f.cfg.Source, detailed: f.has("out")}
-	from, to := undo.Around(f.earliest.At, f.latest.At)
+	from, to := undo.Around(f.from, f.to)
 	if err := e.read(ctx, "/v1/corrections", url.Values{"from": {from.String()}, "to": {to.String()}}); err != nil {
 		return nil, err
 	}

@@ -30,9 +30,11 @@ type punchFile struct {
 	header   int           // the number of the header line in an ATTLOG file, or 0
 	punches  spool
 	refusals spool // each has a line, and its reason as the note
+	dropped  spool // the ins and outs of rows that are time off or left out
 
 	kinds            map[punch.Kind]int
 	earliest, latest terminal.Punch
+	from, to         time.Time // span both punches and dropped
 }
 
 // contentOf returns a file in a form that can be read several times. Only a pipe has to be read into memory for that.
@@ -57,6 +59,7 @@ func (f *punchFile) reread() io.Reader { return io.NewSectionReader(f.content, 0
 func (f *punchFile) close() {
 	f.punches.close()
 	f.refusals.close()
+	f.dropped.close()
 }
 
 func (f *punchFile) read(ctx context.Context, from *os.File, cfg terminal.Config, opts table.Options) (err error) {
@@ -87,7 +90,7 @@ func (f *punchFile) read(ctx context.Context, from *os.File, cfg terminal.Config
 		return err
 	}
 	f.header = lines.SkippedHeader()
-	if f.lines() == 0 {
+	if f.lines() == 0 && f.dropped.count() == 0 {
 		return errNoPunches
 	}
 	return nil
@@ -145,6 +148,41 @@ func (f *punchFile) add(p *terminal.Punch) {
 	}
 	f.kinds[p.Kind]++
 	f.punches.add(p)
+	f.cover(p.At)
+}
+
+func (f *punchFile) drop(line int, employee string, kind punch.Kind, at time.Time) {
+	f.dropped.add(&terminal.Punch{Line: line, Employee: employee, Kind: kind, At: at})
+	f.cover(at)
+}
+
+func (f *punchFile) cover(at time.Time) {
+	if f.from.IsZero() || at.Before(f.from) {
+		f.from = at
+	}
+	if at.After(f.to) {
+		f.to = at
+	}
+}
+
+// eachCard visits each employee who has punches, dropped rows or both.
+func (f *punchFile) eachCard(visit func(punches, dropped []terminal.Punch) error) error {
+	err := f.punches.eachEmployee(func(punches []terminal.Punch) error {
+		dropped, err := f.dropped.of(punches[0].Employee)
+		if err != nil {
+			return err
+		}
+		return visit(punches, dropped)
+	})
+	if err != nil {
+		return err
+	}
+	return f.dropped.eachEmployee(func(dropped []terminal.Punch) error {
+		if len(f.punches.places[dropped[0].Employee]) > 0 {
+			return nil
+		}
+		return visit(nil, dropped)
+	})
 }
 
 func (f *punchFile) lines() int { return f.punches.count() + f.refusals.count() }

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"slices"
 	"strings"
 
 	"github.com/punchclock/punchclock/node/internal/days/sitesource"
@@ -34,15 +35,18 @@ func (in *punchImport) replace(ctx context.Context, f *punchFile, mode undo.Mode
 
 	var r replacement
 	defer r.stale.close()
-	err = f.punches.eachEmployee(func(punches []terminal.Punch) error {
-		stored, err := before.recorded(ctx, punches)
+	err = f.eachCard(func(punches, dropped []terminal.Punch) error {
+		stored, err := before.recorded(ctx, slices.Concat(punches, dropped))
 		if err != nil || len(stored) == 0 {
 			return err
 		}
 		if before.vague && mode == undo.Replace {
 			return errors.New("--replace needs nodes that are newer than release 0.4; use --undo with the earlier file instead")
 		}
-		in.show(&r, before.Compare(punches, stored, mode))
+		in.show(&r, before.Compare(punches, dropped, stored, mode))
+		if len(punches) == 0 {
+			return nil
+		}
 		return f.punches.setIDs(punches)
 	})
 	if err := errors.Join(err, r.stale.err); err != nil {
@@ -86,6 +90,9 @@ func (in *punchImport) show(r *replacement, found undo.Comparison) {
 }
 
 func outlineShift(punches []undo.Stored) string {
+	if len(punches) == 0 {
+		return "not work"
+	}
 	parts := make([]string, len(punches))
 	layout := "2006-01-02 15:04"
 	for i, p := range punches {

@@ -7,6 +7,7 @@ import (
 	"net/url"
 	"os"
 	"slices"
+	"strconv"
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/client"
@@ -87,6 +88,20 @@ func readTimecardCompany(ctx context.Context, api *client.Client) (company table
 	}
 	company.Answers = remembered.Answers
 	return company, err
+}
+
+func readPlannedZones(ctx context.Context, api *client.Client, q table.PlanQuery) (page table.PlanPage, err error) {
+	query := url.Values{"fresh": {"1"}, "from": {q.From.String()}, "to": {q.To.String()}, "limit": {strconv.Itoa(q.Limit)}}
+	if q.Employee != "" {
+		query.Set("employee", q.Employee)
+	}
+	if q.Cursor != "" {
+		query.Set("cursor", q.Cursor)
+	}
+	if err := api.Call(ctx, http.MethodGet, "/v1/shifts?"+query.Encode(), nil, &page); err != nil {
+		return page, fmt.Errorf("read the rota: %w", err)
+	}
+	return page, nil
 }
 
 // remember stores the answers of --means for the company's next file. The import does not depend on that.

@@ -109,7 +109,7 @@ func (u *undoing) takeBack(ctx context.Context, punches []terminal.Punch) (err e
 		return err
 	}
 	if u.before.detailed {
-		u.before.Compare(punches, list, undo.Undo)
+		u.before.Compare(punches, nil, list, undo.Undo)
 	}
 	stored := undo.ByID(list)
 	for _, p := range slices.Concat(punches, rivals) {

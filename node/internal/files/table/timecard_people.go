@@ -2,6 +2,7 @@ package table
 
 import (
 	"cmp"
+	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/people/names"
@@ -41,12 +42,19 @@ func (c *TimecardCompany) On(date attendance.Date) *attendance.Settings {
 type TimecardPeople struct {
 	Load        func() ([]RosterName, error)
 	LoadCompany func() (TimecardCompany, error)
-	Err         error // the error of Load; if it is set, nothing that was read from the file may be used
-	CompanyErr  error // the error of LoadCompany
+	LoadPlan    func(PlanQuery) (PlanPage, error) // may be nil
+	// Dropped, if set, receives the ins and outs of a timecard's rows that are time off or left out, because an earlier
+	// import may have recorded them as work.
+	Dropped func(line int, employee string, kind punch.Kind, at time.Time)
+
+	Err        error // the error of Load or LoadPlan; if it is set, nothing that was read from the file may be used
+	CompanyErr error // the error of LoadCompany
 
 	company *TimecardCompany
 	byID    map[string]RosterName
 	index   names.Index
+	windows map[attendance.Date]*planWindow // by first date
+	plans   int                             // in all windows
 }
 
 func (p *TimecardPeople) load() {
@@ -58,6 +66,7 @@ func (p *TimecardPeople) load() {
 		list = nil
 		p.Err = punch.Errorf(punch.TooLarge, "the roster has more than %d people; use ids, and name a zone", MaxTimecardPeople)
 	}
+	p.windows = make(map[attendance.Date]*planWindow)
 	p.byID = make(map[string]RosterName)
 	for _, person := range list {
 		p.byID[person.ID] = person
@@ -88,11 +97,11 @@ func (p *TimecardPeople) Company() *TimecardCompany {
 }
 
 // Zone implements People with the zone that a person has after all known changes.
-func (p *TimecardPeople) Zone(id string) string { return p.ZoneOn(id, "", attendance.MaxDate) }
+func (p *TimecardPeople) Zone(id string) string { return p.zoneOn(id, "", attendance.MaxDate) }
 
-// ZoneOn returns the zone in which a person works on a date. An empty site is the one to which she is posted then. As in
+// zoneOn returns the zone in which a person works on a date. An empty site is the one to which she is posted then. As in
 // the fold, a zone of her own applies unless she visits another site.
-func (p *TimecardPeople) ZoneOn(id, site string, date attendance.Date) string {
+func (p *TimecardPeople) zoneOn(id, site string, date attendance.Date) string {
 	p.load()
 	person := p.byID[id]
 	usual := attendance.PostingOn(person.Postings, date).Site

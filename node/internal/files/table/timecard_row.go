@@ -102,6 +102,19 @@ func (r *TimecardReader) Read(row *Row) (stamps []TimecardStamp, continued bool,
 	return stamps, continued, err
 }
 
+// Dropped returns the ins and outs of a row that is time off or left out, if they can be read. A row of a break has none,
+// because it does not deny the shift around it.
+func (r *TimecardReader) Dropped(row *Row) []TimecardStamp {
+	if row.Err != nil || !LeftOut(row) && row.Means(TimecardType) != meansTimeOff {
+		return nil
+	}
+	stamps, err := r.pairs(row)
+	if err != nil {
+		return nil
+	}
+	return withoutEmptyPairs(stamps)
+}
+
 // withoutEmptyPairs drops each in that is followed by an out at the same time, as when someone has picked the wrong job
 // and starts again. Punches of one instant have no order, so that out could end the next shift instead.
 func withoutEmptyPairs(stamps []TimecardStamp) (kept []TimecardStamp) {

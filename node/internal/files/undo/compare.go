@@ -53,7 +53,7 @@ type Overlap struct {
 	Name     string   `json:"name,omitempty"` // for the caller to fill in
 	Zone     string   `json:"zone"`
 	Before   []Stored `json:"before"`
-	After    []Stored `json:"after"`
+	After    []Stored `json:"after"` // empty if the row is not work
 }
 
 // Comparison says how the shifts of one employee in a timecard relate to her recorded punches.
@@ -80,15 +80,16 @@ type comparison struct {
 }
 
 // Compare compares all of one employee's punches in a timecard, in the file's order, with those that are stored around
-// their times. It gives each punch the id under which it is to be sent.
+// their times. It gives each punch the id under which it is to be sent. dropped holds the ins and outs of her rows
+// that are time off or left out. One of the two lists may be empty.
 //
 // A punch that is already stored gets that punch's id, so it is replayed. A stored punch cannot be altered, so a punch
 // whose id is taken by one with another instant, job or site gets a substitute id. The result depends only on the file
 // and on what is stored, so an interrupted import can be repeated.
-func (v *Voids) Compare(punches []terminal.Punch, stored []Stored, mode Mode) Comparison {
+func (v *Voids) Compare(punches, dropped []terminal.Punch, stored []Stored, mode Mode) Comparison {
 	c := &comparison{Voids: v, mode: mode, stored: make(map[punch.ID]bool), imported: make(map[int64][]terminal.Punch),
 		counts: make(map[punch.ID]bool), claimed: make(map[punch.ID]bool)}
-	earlier, live := c.index(&punches[0], stored)
+	earlier, live := c.index(&slices.Concat(punches, dropped)[0], stored)
 	derived := slices.Clone(punches)
 	for i := range punches {
 		punches[i].ID = c.idFor(&punches[i])
@@ -112,6 +113,9 @@ func (v *Voids) Compare(punches []terminal.Punch, stored []Stored, mode Mode) Co
 		if slices.ContainsFunc(live.near(row), row.overlaps) {
 			c.BesideLive = append(c.BesideLive, row[0].Line)
 		}
+	}
+	for _, row := range shiftsOf(dropped, startsRow) {
+		c.judgeDropped(row, earlier.near(row))
 	}
 	return c.Comparison
 }
@@ -232,10 +236,7 @@ func (c *comparison) judge(row, before shift, inFile map[punch.ID]bool) {
 	for _, old := range before {
 		differs = differs || !inFile[old.ID]
 		if !c.claimed[old.ID] {
-			c.claimed[old.ID] = true
-			old.Line = row[0].Line
-			old.At = old.At.In(zone)
-			c.Stale = append(c.Stale, old)
+			c.markStale(old, row[0].Line, zone)
 		}
 	}
 	ends := 0
@@ -253,4 +254,30 @@ func (c *comparison) judge(row, before shift, inFile map[punch.ID]bool) {
 			Line: row[0].Line, Employee: row[0].Employee, Zone: zone.String(), Before: before.in(zone), After: row.in(zone),
 		})
 	}
+}
+
+// judgeDropped notes an Overlap if a row that is not work overlaps imported shifts. It spares those that another row has
+// accounted for, because programs export a deleted entry beside the one that took its place.
+func (c *comparison) judgeDropped(row shift, near shifts) {
+	var before shift
+	for _, old := range near {
+		if old.overlaps(row) && !slices.ContainsFunc(old, func(p terminal.Punch) bool { return c.claimed[p.ID] }) {
+			before = append(before, old...)
+		}
+	}
+	if len(before) == 0 {
+		return
+	}
+	zone := c.local(&row[0]).Location()
+	for _, old := range before {
+		c.markStale(old, row[0].Line, zone)
+	}
+	c.Overlaps = append(c.Overlaps, Overlap{Line: row[0].Line, Employee: row[0].Employee, Zone: zone.String(), Before: before.in(zone)})
+}
+
+func (c *comparison) markStale(old terminal.Punch, line int, zone *time.Location) {
+	c.claimed[old.ID] = true
+	old.Line = line
+	old.At = old.At.In(zone)
+	c.Stale = append(c.Stale, old)
 }
