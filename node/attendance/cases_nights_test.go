@@ -39,6 +39,7 @@ func (w *world) punchAll(punches string) {
 func TestAnotherJobDoesNotHideAForgottenClockOut(t *testing.T) {
 	for punches, want := range map[string]string{
 		"02 10:00 bar, 02 17:00 serving, 02 22:00 out":                                           "worked=9 target=9 missing_out",
+		"02 10:00 bar, 02 20:00 serving, 02 22:00 out":                                           "worked=12 target=9 missing_break",
 		"02 10:00 bar, 02 14:00 serving, 02 22:00 out":                                           "worked=12 target=9 missing_break",
 		"02 10:00 bar, 02 14:00 break_start, 02 17:00 break_end, 02 17:02 serving, 02 22:00 out": "worked=9 target=9",
 	} {

@@ -88,15 +88,17 @@ func (p *pairing) switchesJob(t *tap) bool {
 	return false
 }
 
-// returnsAfterGap reports whether a tap is the arrival for a later shift of the date. That is the case if it is the
-// session's first punch after the middle of a gap between two shifts, and the session began in time for the earlier shift.
+// returnsAfterGap reports whether a tap is the arrival for a later shift of the date. That is the case if it is no
+// further from that shift's start than half the gap before it, is the session's first punch in that time, and the session
+// began before the gap.
 func (p *pairing) returnsAfterGap(s *session, t *tap) bool {
 	f := p.f
 	blocks := f.plans[s.plan].blocks
 	for i := 1; i < len(blocks); i++ {
 		gap := interval{blocks[i-1].end, blocks[i].start}
 		middle := gap.start + gap.length()/2
-		if gap.length() == 0 || s.start >= gap.start || f.events[t.first].sec < middle {
+		at := f.events[t.first].sec
+		if s.start >= gap.start || at < middle || at >= middle+gap.length() {
 			continue
 		}
 		previous := t.first - 1

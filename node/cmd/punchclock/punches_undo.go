@@ -259,7 +259,7 @@ func (in *punchImport) restore(ctx context.Context, before *earlier) error {
 		}
 	}
 	if restored+void > 0 {
-		fmt.Fprintf(in.out, "of the replayed punches: %d restored after --undo or --replace, %d left void by a manager's correction\n", restored, void)
+		fmt.Fprintf(in.out, "of the replayed punches: %d restored after --undo, %d left void by a manager's correction\n", restored, void)
 	}
 	if waiting > 0 {
 		return undecided(waiting)

@@ -108,7 +108,7 @@ func (d *decision) listRules(id string) error {
 }
 
 // altersEveryonesPay reports whether two versions of the settings can pay differently, wherever a person is posted. That
-// includes all pay codes and kiosks, because anybody can name a job in a punch, or use another site's kiosk.
+// includes all pay codes and kiosks, because anybody can name a job or a site in a punch, or use another site's kiosk.
 func altersEveryonesPay(old, next attendance.Settings) bool {
 	workplace := cmp.Or(next.Workplace, &attendance.Workplace{})
 	for _, job := range workplace.Jobs {
@@ -119,7 +119,7 @@ func altersEveryonesPay(old, next attendance.Settings) bool {
 	for i := range workplace.Sites {
 		site := &workplace.Sites[i]
 		was := cmp.Or(old.Workplace.Site(site.ID), &attendance.Site{})
-		if !slices.Equal(was.Kiosks, site.Kiosks) || len(site.Kiosks) > 0 && was.PayCode != site.PayCode {
+		if !slices.Equal(was.Kiosks, site.Kiosks) || was.ID != "" && was.PayCode != site.PayCode {
 			return true
 		}
 	}

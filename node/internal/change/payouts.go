@@ -126,6 +126,10 @@ func (c BalanceEntry) checkLeavePayout(d *decision, policies *leave.Account) (ye
 	if payout.Year == 0 {
 		payout.Year = account.PayoutYear(&payout, func(date attendance.Date) bool { return d.checkOpen("date", date, date) != nil })
 	}
+	if account.OpenedAfter(payout.Kind, account.Company.YearStarts.CountsOn(&payout)) && !c.Overdraw {
+		return 0, refuse(punch.Conflict, "overdraw", "the payout lies before an opening balance, so it would not lower that balance; "+
+			"use a later date and year, or send overdraw=1 if the opening balance already allows for it")
+	}
 	if short, year := account.Overdraft(&payout); short.IsSet() && !c.Overdraw {
 		return 0, refuse(punch.Conflict, "overdraw", "the payout exceeds the balance of %d by %v %s; name another year, %s",
 			year, short.Value(), short.Unit(), overdrawAdvice)

@@ -104,11 +104,27 @@ func (y *leaveYear) earnedMonthly() (lines []ledger.Line) {
 	return lines
 }
 
+// workSpans returns the first and last dates of the year's months. An opening balance divides its month, because it already
+// includes what the earlier work has earned.
+func (y *leaveYear) workSpans() (spans [][2]attendance.Date) {
+	_, opening := y.entries()
+	for n := range 12 {
+		from, to := y.month(n)
+		if opening != nil && from <= opening.Date && opening.Date < to {
+			spans = append(spans, [2]attendance.Date{from, opening.Date})
+			from = opening.Date + 1
+		}
+		spans = append(spans, [2]attendance.Date{from, to})
+	}
+	return spans
+}
+
 func (y *leaveYear) earnedByWork() (lines []ledger.Line) {
 	first, changes := y.allowances()
 	room := first + sum(changes)
-	for n := range 12 {
-		from, to := y.month(n)
+	for _, span := range y.workSpans() {
+		from := span[0]
+		to := span[1]
 		line := ledger.Line{Type: ledger.Accrual}
 		var seconds int64
 		for date := from; date <= to; date++ {
@@ -148,7 +164,7 @@ func (y *leaveYear) aboveMaxBalance(lines []ledger.Line, expiry ledger.Line) (cu
 	highest := y.amount(y.rule.MaxBalance)
 	lines = append(slices.Clone(lines), expiry)
 	slices.SortFunc(lines, ledger.Compare)
-	var balance, earned float64
+	var balance, earned, lost float64
 	for i, l := range lines {
 		balance += l.Amount
 		if !earns(l) {
@@ -158,7 +174,9 @@ func (y *leaveYear) aboveMaxBalance(lines []ledger.Line, expiry ledger.Line) (cu
 		if i+1 < len(lines) && lines[i+1].Date == l.Date && earns(lines[i+1]) {
 			continue
 		}
-		if cut := min(earned, balance-highest); cut > 0 {
+		// A lower allowance first takes what was cut anyway, so that the same days are not lost twice.
+		if cut := max(min(earned, max(balance-highest, 0)), -lost); cut != 0 {
+			lost += cut
 			cuts = append(cuts, ledger.Line{Date: l.Date, Type: ledger.MaxBalance, Amount: -cut})
 			balance -= cut
 		}

@@ -52,7 +52,9 @@ func (a *Account) PayoutReach(date attendance.Date) (from, to attendance.Date, w
 func (a *Account) PayoutYear(payout *ledger.Entry, closed func(attendance.Date) bool) int {
 	uses := a.Calendar.uses(a.Absences)
 	dated := a.yearOf(payout.Kind, a.years().YearOf(payout.Date), uses)
-	payable := func(y *leaveYear) bool { return y.rule.IsSet() && a.countable(y.number) && y.employedFrom(y.from) }
+	payable := func(y *leaveYear) bool {
+		return y.rule.IsSet() && a.countable(y.number) && y.employedFrom(y.from) && !a.OpenedAfter(payout.Kind, y.to)
+	}
 	if !dated.employedFrom(dated.from) {
 		for year := dated.number - 1; year >= dated.number-maxYearsBack; year-- {
 			if payable(a.yearOf(payout.Kind, year, uses)) {
@@ -72,6 +74,11 @@ func (a *Account) PayoutYear(payout *ledger.Entry, closed func(attendance.Date) 
 		return before.number
 	}
 	return dated.number
+}
+
+// OpenedAfter reports whether a later opening balance replaces whatever is booked on a date.
+func (a *Account) OpenedAfter(kind string, date attendance.Date) bool {
+	return slices.ContainsFunc(a.Entries, func(e ledger.Entry) bool { return e.Type == ledger.Opening && e.Kind == kind && e.Date > date })
 }
 
 // Overdraft returns the debt that a payout adds, and the first year up to the account's own at whose end it does. The

@@ -70,6 +70,8 @@ func TestStatements(t *testing.T) {
 		{name: "part-time from joining", rule: `"days":30,"accrual":"prorated"`, account: partTime, joins: "2027-10-20", want: "allowance 24 share -19.2 = 4.8 of 4.8"},
 		{name: "a highest balance", rule: `"days":24,"accrual":"monthly","max_balance":{"days":3}`, joins: "2027-10-01", taken: "2027-12-01",
 			want: "accrual 2 accrual 2 max_balance -1 use -1 accrual 2 max_balance -1 = 3 of 4"},
+		{name: "part-time under a highest balance", rule: `"days":30,"max_balance":{"days":25}`, account: partTime,
+			want: "allowance 30 max_balance -5 change -3 max_balance 3 = 25 of 25"},
 		{name: "a joiner below the highest balance", rule: `"days":10,"accrual":"prorated","max_balance":{"days":3}`, joins: "2027-10-20", want: "allowance 10 share -8 = 2 of 2"},
 		{name: "opened last year", rule: expires, account: opens + `"2026-12-31","days":3}]`, taken: "2026-05-05", want: "carry_over 3 allowance 10 expiry -3 = 10 of 10"},
 		{name: "opened with carried days", rule: expires, account: opens + `"2027-02-01","days":12,"carried":3}]`, taken: "2027-01-31 2027-02-01",

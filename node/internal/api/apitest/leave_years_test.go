@@ -54,10 +54,11 @@ func TestAnOpeningBalanceInALeaveYearFromApril(t *testing.T) {
 	s.wantView(leaveLeft("ben", year+1), "33")
 	s.wantView(shown("/v1/history?fresh=1&employee=ben&kind=balance_entries", "entries.2"), "none")
 	for form, want := range map[string]string{
-		opening(`"days":3,"carried":4`):                   "400 carried",
-		opening(`"days":3,"carried":1,"expires":"<-1>"`):  "400 expires",
-		opening(`"days":3,"carried":1,"expires":"<400>"`): "400 expires",
-		leavePolicy(`,"year_starts":13`):                  "400 year_starts",
+		balanceEntry("ben", `"type":"payout","kind":"leave","date":"<-1>","days":2`): "409 overdraw",
+		opening(`"days":3,"carried":4`):                                              "400 carried",
+		opening(`"days":3,"carried":1,"expires":"<-1>"`):                             "400 expires",
+		opening(`"days":3,"carried":1,"expires":"<400>"`):                            "400 expires",
+		leavePolicy(`,"year_starts":13`):                                             "400 year_starts",
 	} {
 		s.wantVerdict(s.try(s.Token, byForm, change{form: form}), want)
 	}

@@ -94,7 +94,7 @@ func (p *TimecardPeople) ZoneAt(id, site string, shown time.Time) string {
 	return cmp.Or(ofNearest, ofDate, unplanned)
 }
 
-// mayVisit reports whether some site has another zone than a person's usual site, so that the rota is worth reading.
+// mayVisit reports whether another site than a person's own is in another zone than she is, so that the rota is worth reading.
 func (p *TimecardPeople) mayVisit(id string, date attendance.Date) bool {
 	person, known := p.byID[id]
 	if !known || p.LoadPlan == nil || date < attendance.MinDate || date > attendance.MaxDate {
@@ -104,8 +104,11 @@ func (p *TimecardPeople) mayVisit(id string, date attendance.Date) bool {
 	if settings.Workplace == nil {
 		return false
 	}
-	usual := settings.At(attendance.PostingOn(person.Postings, date).Site).Zone
-	return slices.ContainsFunc(settings.Workplace.Sites, func(site attendance.Site) bool { return cmp.Or(site.Zone, settings.Zone) != usual })
+	home := attendance.PostingOn(person.Postings, date).Site
+	usual := p.zoneOn(id, "", date)
+	return slices.ContainsFunc(settings.Workplace.Sites, func(site attendance.Site) bool {
+		return site.ID != home && cmp.Or(site.Zone, settings.Zone) != usual
+	})
 }
 
 // planAround returns a person's shifts around a date, or nothing if all of them are in her usual zone.

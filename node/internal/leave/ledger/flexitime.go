@@ -115,7 +115,7 @@ func (a *FlexitimeAccount) AddEntry(e *Entry, to attendance.Date) {
 func (a *FlexitimeAccount) inLieu(date attendance.Date, d *document) (seconds int64) {
 	for _, absence := range d.AbsenceTotals {
 		if from, uses := a.InLieu[absence.Kind]; uses && from <= date {
-			seconds += absence.Seconds
+			seconds += absence.Seconds + absence.UnpaidSeconds
 		}
 	}
 	return seconds

@@ -179,6 +179,7 @@ type leaveYear struct {
 	day  float64 // the hours of a day of leave
 
 	carried, balance    float64
+	lost                float64 // at the highest balance
 	perishable, expired float64
 	expires, opened     date
 	running             []float64 // at the end of each date
@@ -236,6 +237,10 @@ func (y *leaveYear) earnings() map[date]float64 {
 			} else if y.rule.Accrual == "worked" && y.Worked[d] > 0 {
 				last, sum = d, min(room, sum+y.in(leaveAmount{Hours: new(y.Worked[d] * y.rule.Percent / 100)}))
 			}
+			if y.rule.Accrual == "worked" && slices.ContainsFunc(y.Entries, func(e leaveEntry) bool { return e.Type == "opening" && e.Date == d }) {
+				room -= sum // the opening balance includes it
+				sum = 0
+			}
 		}
 		earned[last] = sum
 		room -= sum
@@ -266,6 +271,7 @@ func (y *leaveYear) open(e leaveEntry) {
 	if e.Hours != nil {
 		carried = leaveAmount{Hours: &e.Carried}
 	}
+	y.lost = 0
 	y.opened, y.balance, y.perishable, y.expired = e.Date, y.in(e.leaveAmount), y.in(carried), 0
 	y.expires = cmp.Or(e.Expires, y.expiryIn(y.name, y.ruleOf(y.name-1).Carry), y.expiryIn(y.name, y.rule.Carry))
 }
@@ -277,13 +283,17 @@ func (y *leaveYear) spend(amount float64) {
 
 // book goes through one date in the manual's order.
 func (y *leaveYear) book(d date, earned float64, entries []leaveEntry, off []leaveRequest) {
-	if y.rule.Max.given() {
-		earned = min(earned, max(0, y.in(y.rule.Max)-y.balance))
-	}
-	y.balance += earned
 	if _, ends := y.employedIn(y.dateRange); y.opened != 0 && d == ends.To && y.rule.Accrual == "prorated" {
-		y.balance -= y.allowance(y.opened) * float64(y.To-d) / y.count()
+		earned -= y.allowance(y.opened) * float64(y.To-d) / y.count()
 	}
+	kept := earned
+	if earned < 0 {
+		kept = min(0, earned+y.lost)
+	} else if y.rule.Max.given() {
+		kept = min(earned, max(0, y.in(y.rule.Max)-y.balance))
+	}
+	y.balance += kept
+	y.lost += earned - kept
 	for _, e := range entries {
 		if e.Type == "opening" {
 			y.open(e)
@@ -370,11 +380,15 @@ func (y *leaveYear) check(r leaveRequest, without *leaveYear, figures amounts) {
 	figures["unearned from "+r.From.String()] = min(amount, -lowest)
 }
 
+func (b *leaveBook) openedAfter(d date) bool {
+	return slices.ContainsFunc(b.Entries, func(e leaveEntry) bool { return e.Type == "opening" && e.Date > d })
+}
+
 // payoutYear returns the year from which a payout is taken if it names none.
 func (b *leaveBook) payoutYear(e leaveEntry) int {
 	n := b.yearOf(e.Date)
 	for _, earlier := range []int{n - 1, n - 2} {
-		if b.share(b.year(n)) == 0 && b.share(b.year(earlier)) > 0 {
+		if b.share(b.year(n)) == 0 && b.share(b.year(earlier)) > 0 && !b.openedAfter(b.year(earlier).To) {
 			return earlier
 		}
 	}
@@ -383,7 +397,7 @@ func (b *leaveBook) payoutYear(e leaveEntry) int {
 	if old == nil || !monthOf(old.To+1).has(e.Date) || !b.Closed.has(old.To) || cents(old.balance) < cents(old.in(e.leaveAmount)) {
 		return n
 	}
-	if b.share(old.dateRange) == 0 || next != nil && next.carried == next.in(old.final()) {
+	if b.share(old.dateRange) == 0 || b.openedAfter(old.To) || next != nil && next.carried == next.in(old.final()) {
 		return n
 	}
 	return n - 1

@@ -87,7 +87,7 @@ func (p *person) switchesJob(s *session, e punch) bool {
 	return last.job != e.job || last.pressed != e.pressed
 }
 
-// comesBack reports whether a clock-in is the first punch after the middle of a gap between the session's shifts.
+// comesBack reports whether a clock-in is the first punch around the start of the session's second shift.
 func (p *person) comesBack(s *session, e punch) bool {
 	var before punch
 	for _, other := range p.punches {
@@ -100,7 +100,7 @@ func (p *person) comesBack(s *session, e punch) bool {
 		return false
 	}
 	middle := (slots[0].to + slots[1].from) / 2
-	return before.at < middle && middle <= e.at
+	return before.at < middle && middle <= e.at && e.at < 2*slots[1].from-middle
 }
 
 // sameNight reports whether a clock-in after the day boundary still belongs to an unplanned night.

@@ -99,7 +99,7 @@ func dayOf(d *attendance.Day) Day {
 		day.Unpaired = append(day.Unpaired, Punch{d.Unpaired[i].Kind, d.Unpaired[i].At})
 	}
 	for _, a := range d.AbsenceTotals {
-		day.Absent += a.Seconds
+		day.Absent += a.Seconds + a.UnpaidSeconds
 	}
 	return day
 }

@@ -18,9 +18,10 @@ type erasedEntry struct {
 func (c *Check) countRemoved(r *seal.Row) {
 	c.Removed++
 	last := c.latest[r.Period]
-	switch {
-	case r.Employee != "" || r.Disclosures != "":
+	if r.Employee != "" || r.Disclosures != "" {
 		c.fault(r.Period, r.Employee, "entry %d is marked as %s, but still has personal data", r.Index, r.Removed)
+	}
+	switch {
 	case r.Removed == seal.Expired:
 		c.expired[r.Period] = true
 	case last != nil && last.Kind == seal.KindClosing:

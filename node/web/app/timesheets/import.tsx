@@ -187,7 +187,7 @@ function Review({ file, onClose }: { file: File; onClose(): void }): VNode {
             read &&
             (steps(read) ? (
               <Form
-                submit={mode === "undo" ? t("takeBack", { n: steps(read) }) : t("confirm", { n: read.punches.length })}
+                submit={read.punches.length ? t("confirm", { n: read.punches.length }) : t("takeBack", { n: steps(read) })}
                 onSubmit={() => carryOut(read, setSettled).then(setDone)}
               >
                 {settled !== undefined && <progress aria-label={t("open")} value={settled} max={steps(read)} />}

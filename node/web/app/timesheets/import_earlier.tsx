@@ -49,6 +49,7 @@ function Overlaps({ list }: { list: NonNullable<PunchFile["overlaps"]> }): VNode
                 </td>
                 {[before, after].map((punches, side) => (
                   <td key={side}>
+                    {punches.length === 0 && t("notWork")}
                     {punches.map((punch, i) => (
                       <div key={i}>
                         {(i ? time : dateTime)(punch.at, zone)} <span class="soft">{kindOf(punch)}</span>

@@ -27,6 +27,7 @@ export const t = texts({
   ],
   before: ["Imported earlier", "Früher importiert", "Importado antes", "المستورد سابقًا"],
   after: ["In this file", "In dieser Datei", "En este archivo", "في هذا الملف"],
+  notWork: ["Not work", "Keine Arbeitszeit", "No es trabajo", "ليس عملًا"],
   replace: ["Replace the earlier shifts", "Frühere Schichten ersetzen", "Sustituir los turnos anteriores", "استبدال الورديات السابقة"],
   undo: ["Undo this import", "Diesen Import zurücknehmen", "Deshacer esta importación", "التراجع عن هذا الاستيراد"],
   takeBack: [
