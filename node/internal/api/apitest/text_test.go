@@ -41,7 +41,7 @@ var textSamples = []struct {
 }{
 	{line: "PUT /v1/company", body: `{"name":"Cafe","country":"DE","zone":"UTC","preset":"california","workplace":` + sampleWorkplace + `}`},
 	{line: "POST /v1/company/holidays", body: `{"country":"DE","site":"soho"}`},
-	{line: "POST /v1/roster/settings", body: `{"effective_from":"<1>","zone":"UTC","calendar":"local","pay":` + samplePay + `,"workplace":` + sampleWorkplace + `}`},
+	{line: "POST /v1/roster/settings", body: `{"effective_from":"<1>","zone":"UTC","calendar":"local","time_off":{"unpaid":["parental leave"]},"pay":` + samplePay + `,"workplace":` + sampleWorkplace + `}`},
 	{line: "POST /v1/roster/schedules", body: `{"schedule":"day","effective_from":"<1>","cycle_start":"<1>","calendar":"local",
 		"cycle":[` + sampleShift + `],"premiums":[{"premium":"Holiday","holidays":true}]}`},
 	{line: "POST /v1/roster/employees", body: `{"employee":"ben","name":"Ben","team":"Floor","zone":"UTC","active_from":"<-9>","active_to":"<90>",
@@ -74,7 +74,7 @@ var textSamples = []struct {
 	{line: "POST /v1/corrections/$1/decision", body: `{"decision":"refused","reason":"Was off"}`},
 	{line: "POST /v1/corrections", body: `{"id":"$2","op":"shift","source":"door","from":"<-3>T08:00:00Z","until":"<-3>T09:00:00Z",
 		"by_seconds":60,"reason":"Slow clock,\nsee the ticket"}`},
-	{line: "PUT /v1/payroll/layouts/mine", body: `{"name":"Mine","separator":";","decimal_mark":",",
+	{line: "PUT /v1/payroll/layouts/mine", body: `{"name":"Mine","file_name":"hours of the month.csv","separator":";","decimal_mark":",",
 		"columns":[{"field":"pay_code","label":"Code"},{"field":"quantity","label":"Hours"}],"pay_codes":[{"field":"absence_hours:compassionate leave","label":"100"}]}`},
 	{line: "POST /v1/inspections", body: `{"label":"Case 12","from":"<-9>","to":"<-1>","days":7,"sites":["soho"]}`},
 	{line: "PUT /v1/import-answers", body: `{"answers":[{"topic":"employment","header":"Status","value":"Gone","meaning":"left"}]}`},

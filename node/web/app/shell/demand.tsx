@@ -1,6 +1,6 @@
-// Loads the rare screens apart from the first one.
+// Loads the rare screens and dialogs apart from the first screen.
 
-import type { ComponentType, VNode } from "preact";
+import type { ComponentProps, ComponentType, VNode } from "preact";
 import { useLayoutEffect, useState } from "preact/hooks";
 import { texts } from "../lib/text";
 import { Loaded, Page } from "../lib/ui";
@@ -19,8 +19,8 @@ export async function loadRare(): Promise<void> {
   rare = await import("./rare");
 }
 
-export function onDemand(name: keyof Rare): ComponentType {
-  return (): VNode => {
+export function onDemand<Name extends keyof Rare>(name: Name): ComponentType<ComponentProps<Rare[Name]>> {
+  return (props: object): VNode => {
     const [state, setState] = useState<"loaded" | "failed">();
     useLayoutEffect(() => {
       if (rare) return;
@@ -29,7 +29,8 @@ export function onDemand(name: keyof Rare): ComponentType {
         () => setState("failed"),
       );
     }, []);
-    if (state !== "failed") return <Loaded from={{ data: rare }}>{({ [name]: View }) => <View />}</Loaded>;
+    const loaded = rare?.[name] as ComponentType | undefined;
+    if (state !== "failed") return <Loaded from={{ data: loaded }}>{(View) => <View {...props} />}</Loaded>;
     // Only a reload helps: browsers remember a failed import, and after an upgrade the file has another name.
     return (
       <Page title={t("failed")}>
@@ -42,3 +43,5 @@ export function onDemand(name: keyof Rare): ComponentType {
     );
   };
 }
+
+export const ImportDialog = onDemand("ImportDialog");

@@ -3,7 +3,7 @@
 
 import type { VNode } from "preact";
 import { useRef, useState } from "preact/hooks";
-import { call, refresh, type Schemas, sendPunches, useLoad } from "../lib/api";
+import { call, type Schemas, sendPunches, useLoad } from "../lib/api";
 import { Field, Form, Message } from "../lib/form";
 import { dateTime } from "../lib/format";
 import { Loaded } from "../lib/ui";
@@ -26,20 +26,8 @@ const maxStalls = 5; // batches in a row that settle nothing
 /** Faults whose usual words are about rosters. */
 const reworded: Record<string, string> = { missing_column: "no_header", too_large: "too_many_punches" };
 
-export function ImportPunches(): VNode {
-  const [open, setOpen] = useState(false);
-  const close = (): void => {
-    setOpen(false);
-    setTimeout(refresh); // once the dialog no longer listens
-  };
-  return (
-    <>
-      <button type="button" onClick={() => setOpen(true)}>
-        {t("open")}
-      </button>
-      {open && <ImportDialog kind="punches" onClose={close} review={Review} />}
-    </>
-  );
+export function PunchesDialog({ onClose }: { onClose(): void }): VNode {
+  return <ImportDialog kind="punches" onClose={onClose} review={Review} />;
 }
 
 /** Overlapping rows have a preview of their own, so they are not listed as refused. */

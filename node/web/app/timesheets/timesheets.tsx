@@ -17,7 +17,7 @@ import { silentDevices, useSourceNames } from "../today/sources";
 import { t as shared } from "../today/texts";
 import { type Sheet, sheetOf, tones } from "./data";
 import { Grid } from "./grid";
-import { ImportPunches } from "./import";
+import { ImportPunches } from "./import_button";
 import { inWholeMinutes } from "./minutes";
 import { PersonSheet } from "./person";
 import { isDate, Range, useRange } from "./range";
