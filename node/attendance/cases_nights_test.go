@@ -90,3 +90,25 @@ func TestTheSitesOfOneFileAreOneSource(t *testing.T) {
 	}
 	wantShares(t, w.day("2026-11-02"), share("la", "serving", 0, 180))
 }
+
+// An export folds the days whose digests have changed. Leave or a holiday on the date on which a night ends cancels a
+// shift of the date before, so it must show in that date's digest.
+func TestTheDigestOfANightCoversTheDateOnWhichItEnds(t *testing.T) {
+	changes := map[string]func(*world){
+		"leave": func(w *world) { w.away("2026-11-03", "leave", attendance.Full) },
+		"a holiday": func(w *world) {
+			w.set.Holidays = []attendance.Holiday{{Calendar: "public", Date: mustDate(t, "2026-11-03"), Name: "Feast", Part: attendance.Full}}
+		},
+	}
+	for name, change := range changes {
+		w := newWorld(t, "Europe/Berlin")
+		w.settings.WorkDate = attendance.ByEnd
+		w.settings.Calendar = "public"
+		w.weekdays(`{"start":"22:00","end":"06:00"}`)
+		before := w.day("2026-11-02").Inputs.Rules
+		change(w)
+		if w.day("2026-11-02").Inputs.Rules == before {
+			t.Errorf("%s on Tuesday leaves the digest of Monday as it was", name)
+		}
+	}
+}

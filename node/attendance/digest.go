@@ -64,6 +64,16 @@ func appendText(b []byte, s string) []byte {
 	return append(b, s...)
 }
 
+func appendAbsences(b []byte, absences []Absence) []byte {
+	for _, a := range absences {
+		b = appendText(appendText(append(b, 2), a.Kind), string(a.Part))
+		if a.Part == SomeMinutes {
+			b = binary.AppendVarint(b, int64(a.Minutes))
+		}
+	}
+	return b
+}
+
 // digest identifies all inputs of the date's day except its punches. end is the day boundary at which the next date
 // begins.
 func (p *plan) digest(end int64) digest {
@@ -90,11 +100,11 @@ func (p *plan) digest(end int64) digest {
 	if p.holiday != nil {
 		b = appendText(appendText(append(b, 1), p.holiday.Name), string(p.holiday.Part))
 	}
-	for _, a := range p.absences {
-		b = appendText(appendText(append(b, 2), a.Kind), string(a.Part))
-		if a.Part == SomeMinutes {
-			b = binary.AppendVarint(b, int64(a.Minutes))
-		}
+	b = appendAbsences(b, p.absences)
+	// A night that belongs to the next date is cancelled by that date's leave or holiday.
+	if p.workDate != p.date && (len(p.away) > 0 || p.closed != "") {
+		b = appendText(append(b, 7), string(p.closed))
+		b = appendAbsences(b, p.away)
 	}
 	// This is appended only when the rule applies, so that the digests of other days do not change.
 	if p.review {
