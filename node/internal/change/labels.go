@@ -40,6 +40,11 @@ func checkNewLabels[D any](labelsOf func(D) []label, document D, stored iter.Seq
 
 func settingsLabels(s attendance.Settings) []label {
 	labels := payLabels("pay.", s.Pay)
+	if s.TimeOff != nil {
+		for i, kind := range s.TimeOff.Unpaid {
+			labels = append(labels, label{fmt.Sprintf("time_off.unpaid[%d]", i), kind})
+		}
+	}
 	if s.Workplace == nil {
 		return labels
 	}
