@@ -97,9 +97,13 @@ func (s *site) amendSeal() {
 
 	// Inspectors keep the verifier that they have, so the release must also accept the seal of what today's code writes.
 	// Status 3 says that it cannot recompute the hours of a later fold version.
+	status := 3
+	if s.binary == s.seals.verifier {
+		status = 0
+	}
 	release := *s
 	release.binary = s.seals.verifier
-	said := release.exits(3, "verify", file, "--days", "--key="+s.seals.publicKey)
+	said := release.exits(status, "verify", file, "--days", "--key="+s.seals.publicKey)
 	if want := fmt.Sprintf("worked %d:00", 5+s.seals.lateHours); eriksHours(said) != want {
 		s.Errorf("the amended file lacks %q:\n%s", want, said)
 	}
