@@ -214,7 +214,7 @@ func (g *grid) layOut(block []headingLine) *table.Error {
 	var days []gridDay
 	var kept []int
 	var start, end int // the columns of the current date
-	for i := 0; i < max(width, end); i++ {
+	for i := 0; i < width || i < end; i++ {
 		if text := dated.days[i]; text != "" {
 			days = append(days, gridDay{heading: text, date: text, columns: make(map[string][]int)})
 			end = width

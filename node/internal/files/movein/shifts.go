@@ -289,14 +289,14 @@ func (s *shiftImport) saveBatch(ctx context.Context, batch []*plannedDate) error
 }
 
 func (s *shiftImport) describe(first *attendance.Shift) string {
-	text := cmp.Or(rota.Describe(first, s.times.workplace), dayOff)
+	parts := []string{cmp.Or(rota.Describe(first, s.times.workplace), dayOff)}
 	for shift := first; shift != nil; shift = shift.Next {
 		if shift.Lunch != nil {
-			text += fmt.Sprintf(", lunch %s–%s", shift.Lunch.Start, shift.Lunch.End)
+			parts = append(parts, fmt.Sprintf("lunch %s–%s", shift.Lunch.Start, shift.Lunch.End))
 		}
 		if shift.TargetMinutes > 0 {
-			text += fmt.Sprintf(", break %d min", int(until(shift.Start, shift.End, fullDay))-shift.TargetMinutes)
+			parts = append(parts, fmt.Sprintf("break %d min", int(until(shift.Start, shift.End, fullDay))-shift.TargetMinutes))
 		}
 	}
-	return text
+	return strings.Join(parts, ", ")
 }

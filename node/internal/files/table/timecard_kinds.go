@@ -69,7 +69,7 @@ func (c *TimecardCompany) Sorters() []Sorter {
 		Headers: list("job, role, position, tätigkeit, funktion, puesto, cargo")}
 	sites := Sorter{Topic: TimecardSite, What: "at which site people worked", Column: "site", Single: true, Except: list("guid, gps, home"),
 		Headers: list("site, jobsite, location, store, branch, venue, restaurant, standort, filiale, einsatzort, sede, sucursal, ubicación")}
-	for i := len(c.Settings) - 1; i >= 0; i-- {
+	for i := range slices.Backward(c.Settings) {
 		workplace := c.Settings[i].Workplace
 		if workplace == nil {
 			continue

@@ -94,7 +94,7 @@ func (l *leaveRun) shrink(difference func() string) {
 }
 
 func thinOut[T any](list *[]T, difference func() string) {
-	for i := len(*list) - 1; i >= 0; i-- {
+	for i := range slices.Backward(*list) {
 		whole := *list
 		if *list = slices.Concat(whole[:i], whole[i+1:]); difference() == "" {
 			*list = whole

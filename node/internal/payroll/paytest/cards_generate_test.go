@@ -110,7 +110,7 @@ func (c *cardRun) inventWork(h *cardHolder) {
 				break
 			}
 			c.stints, busy = append(c.stints, s), s.out
-			in = s.out.Add(pick[time.Duration](c.run, 0, 0, 1, 30, 180) * time.Minute)
+			in = s.out.Add(pick(c.run, 0, 0, time.Minute, 30*time.Minute, 3*time.Hour))
 		}
 	}
 }

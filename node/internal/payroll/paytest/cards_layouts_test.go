@@ -67,8 +67,8 @@ type stint struct {
 
 // repeated reports whether the clock shows a time twice.
 func repeated(t time.Time) bool {
-	return slices.ContainsFunc([]time.Duration{-60, -30, 30, 60}, func(minutes time.Duration) bool {
-		return t.Add(minutes*time.Minute).Format(time.TimeOnly) == t.Format(time.TimeOnly)
+	return slices.ContainsFunc([]time.Duration{-time.Hour, -time.Hour / 2, time.Hour / 2, time.Hour}, func(shift time.Duration) bool {
+		return t.Add(shift).Format(time.TimeOnly) == t.Format(time.TimeOnly)
 	})
 }
 
