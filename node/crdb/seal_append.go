@@ -59,19 +59,25 @@ func (db app) PostponeSeals(ctx context.Context, home, company string, by time.D
 
 // Countersign implements sealing.Store.
 func (db app) Countersign(ctx context.Context, company string, k *seal.Keys) error {
-	return db.withCompanyLockInBackground(ctx, company, func(ctx context.Context, v *companyView, _ sheetLock) error {
+	// A refusal is kept apart from the database's errors, because the transaction would retry it.
+	var refusal error
+	err := db.withCompanyLockInBackground(ctx, company, func(ctx context.Context, v *companyView, _ sheetLock) error {
 		var head seal.Head
 		v.queueHead(&head)
 		if err := v.tx.Flush(ctx); err != nil || head.Size == 0 {
 			return err
 		}
-		signed, err := k.Endorse(company, head)
-		if err != nil {
-			return err
+		var signed string
+		if signed, refusal = k.Endorse(company, head); refusal != nil {
+			return nil //nolint:nilerr // nothing has been written
 		}
-		_, err = v.exec(ctx, `UPDATE seals AS t SET checkpoint = $5 WHERE HERE(t) AND t.leaf = $4`, head.Size-1, signed)
+		_, err := v.exec(ctx, `UPDATE seals AS t SET checkpoint = $5 WHERE HERE(t) AND t.leaf = $4`, head.Size-1, signed)
 		return err
 	})
+	if err != nil {
+		return err
+	}
+	return refusal
 }
 
 // sealStep is one transaction of sealing. A period is sealed in steps of up to sealBatch people, because each step holds
