@@ -111,6 +111,7 @@ var planCases = []planCase{
 	{name: "the shorter half off", shift: splitShift, part: attendance.FirstHalf, leave: []int{2}, work: "2 17:00-22:00", from: 2, want: "worked=5 target=5 leave=3/0.5"},
 	{name: "the longer half off", shift: splitShift, part: attendance.SecondHalf, leave: []int{2}, work: "2 11:00-14:00", from: 2, want: "worked=3 target=3 leave=5/0.5"},
 	{name: "unpaid leave over a holiday", settings: unpaidLeave, shift: dayShift, holiday: 3, part: full, leave: []int{2, 3}, from: 2, to: 3, want: "leave=0/1"},
+	{name: "unpaid leave in another spelling", settings: `"time_off":{"unpaid":["Leave\u00a0"]}`, shift: dayShift, part: full, leave: []int{2}, from: 2, want: "leave=0/1"},
 	{name: "half of a holiday in unpaid leave", settings: unpaidLeave, shift: dayShift, holiday: 2, part: attendance.FirstHalf, leave: []int{2}, from: 2, want: "holiday=4"},
 	{name: "a standard day for a holiday", settings: standardHoliday, holiday: 2, from: 2, want: "holiday=5"},
 	{name: "leave on that holiday", settings: standardHoliday, holiday: 2, part: full, leave: []int{2}, from: 2, want: "holiday=5"},

@@ -19,7 +19,7 @@ func (f *folding) holidayPay(p *plan) int64 {
 	var paid halfSet
 	for i, half := range halves {
 		kind, _ := absenceIn(p.absences, half)
-		paid[i] = !p.settings.TimeOff.isUnpaid(kind)
+		paid[i] = !p.settings.TimeOff.IsUnpaid(kind)
 	}
 	// Both can apply on the first date after a pattern of night shifts ends.
 	return max(f.holidayHours(p.date, paid), f.standardHoliday(p, paid))

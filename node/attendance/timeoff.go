@@ -3,6 +3,7 @@ package attendance
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/punchclock/punchclock/node/punch"
 )
@@ -30,19 +31,29 @@ func (t *TimeOffPay) validate() error {
 	return firstError(faults...)
 }
 
-func (t *TimeOffPay) isUnpaid(kind string) bool { return t != nil && slices.Contains(t.Unpaid, kind) }
+// IsUnpaid reports whether a kind of absence pays nothing. It ignores case and the kind of space between words, because
+// files from other programs spell the kinds in their own way. A nil TimeOffPay has no unpaid kinds.
+func (t *TimeOffPay) IsUnpaid(kind string) bool {
+	if t == nil || kind == "" {
+		return false
+	}
+	words := strings.Fields(kind)
+	return slices.ContainsFunc(t.Unpaid, func(unpaid string) bool {
+		return slices.EqualFunc(strings.Fields(unpaid), words, strings.EqualFold)
+	})
+}
 
 // unpaidAbsences moves the time of unpaid absences out of AbsenceTotal.Seconds, which payroll programs pay.
 func (w *dayWork) unpaidAbsences() {
 	for i := range w.day.AbsenceTotals {
 		a := &w.day.AbsenceTotals[i]
-		if w.own.settings.TimeOff.isUnpaid(a.Kind) {
+		if w.own.settings.TimeOff.IsUnpaid(a.Kind) {
 			a.UnpaidSeconds = a.Seconds
 			a.Seconds = 0
 		}
 	}
 	for _, a := range w.own.absences {
-		if w.own.settings.TimeOff.isUnpaid(a.Kind) {
+		if w.own.settings.TimeOff.IsUnpaid(a.Kind) {
 			w.f.trace.addOn(ruleUnpaidAbsence, w.own.date, entry{detail: a.Kind})
 		}
 	}

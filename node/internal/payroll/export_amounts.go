@@ -154,8 +154,11 @@ func Amounts(rules *attendance.RuleSet, absenceKinds []string) []string {
 		}
 	}
 	for _, settings := range rules.Settings {
-		for _, kind := range cmp.Or(settings.TimeOff, &attendance.TimeOffPay{}).Unpaid {
-			s[unpaidHours+":"+kind] = true
+		timeOff := cmp.Or(settings.TimeOff, &attendance.TimeOffPay{})
+		for _, kind := range slices.Concat(timeOff.Unpaid, standardKinds, absenceKinds) {
+			if timeOff.IsUnpaid(kind) {
+				s[unpaidHours+":"+kind] = true
+			}
 		}
 		all := []*attendance.PayRules{settings.Pay}
 		for _, site := range cmp.Or(settings.Workplace, &attendance.Workplace{}).Sites {

@@ -27,8 +27,8 @@ func (r *Rules) hideUnpaid(references map[string]string) (listed bool) {
 			continue
 		}
 		own := &attendance.TimeOffPay{HolidayPaysStandardDay: all.HolidayPaysStandardDay}
-		for _, kind := range all.Unpaid {
-			if reference := references[kind]; reference != "" {
+		for kind, reference := range references {
+			if all.IsUnpaid(kind) {
 				own.Unpaid = append(own.Unpaid, reference)
 			}
 		}

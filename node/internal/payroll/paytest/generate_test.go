@@ -156,7 +156,7 @@ func (r *run) setUp() {
 		Zone: pick(r, zones...), Calendar: "public", WeekStart: strings.ToLower(r.oldWeek.String()), Pay: r.randomRules(),
 		WorkDate: []string{"start", "end", "longer-part", "split", "start"}[r.seed%5],
 		Open:     r.oneIn(3), DeductLunch: r.oneIn(2), StandardDay: pick(r, 0., 450),
-		TimeOff: timeOffPay{pick(r, nil, nil, []string{"leave"}, []string{"parental", "sick"}), r.oneIn(2)},
+		TimeOff: timeOffPay{pick(r, nil, nil, []string{"leave"}, []string{"parental", "Sick"}), r.oneIn(2)},
 	}
 	if r.hasSites() {
 		r.addSites()

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"math"
 	"slices"
+	"strings"
 )
 
 // This file follows the manual's sections on the plan of a day, holidays and time off. Amounts are in minutes.
@@ -180,7 +181,9 @@ func (p *person) worth(u duty, target float64, h halves) float64 {
 	return []float64{0, first, target - first, target}[h]
 }
 
-func (p *person) unpaid(d date) bool { return slices.Contains(p.TimeOff.Unpaid, p.absences[d].kind) }
+func (p *person) unpaid(d date) bool {
+	return slices.ContainsFunc(p.TimeOff.Unpaid, func(kind string) bool { return strings.EqualFold(kind, p.absences[d].kind) })
+}
 
 // holidayPay returns what a holiday pays on a date on which so many minutes of shifts are still planned.
 func (p *person) holidayPay(d date, planned float64) float64 {
