@@ -36,7 +36,7 @@ func (l *factLoader) load(ctx context.Context, n *change.Needs) error {
 	l.queuePeople(n.People)
 	l.queueClaims(n.NewPeople, n.Emails)
 	l.queueBadges(n.Badges, "$4")
-	l.queueBadges(n.BadgesOf, `ARRAY(SELECT e.badge`+l.db.matching("badges", "employee_id", "$4")+`)`)
+	l.queueBadges(n.BadgesOf, `ARRAY(SELECT DISTINCT e.badge`+l.db.matching("badges", "employee_id", "$4")+`)`)
 	l.queueAssignments(n.Assignments)
 	l.allowSorting("on")
 	l.queueAbsences(n.Absences)

@@ -135,9 +135,10 @@ type sheetLoader struct {
 	punched map[string]daySpan // by company, the part of the window in which it has punches
 	sources map[string][]attendance.Source
 
-	holdings map[timesheet.Badge][]timesheet.Holding
-	held     map[employeeKey][]timesheet.Holding
-	erased   erased
+	holdings      map[timesheet.Badge][]timesheet.Holding
+	knownHoldings map[holdingKey]bool
+	held          map[employeeKey][]timesheet.Holding
+	erased        erased
 }
 
 // loadSheets reads the sheets of work, in its order.
@@ -167,6 +168,7 @@ func (l *sheetLoader) prepare() {
 	l.sources = make(map[string][]attendance.Source)
 	l.punched = make(map[string]daySpan)
 	l.holdings = make(map[timesheet.Badge][]timesheet.Holding)
+	l.knownHoldings = make(map[holdingKey]bool)
 	l.held = make(map[employeeKey][]timesheet.Holding)
 
 	for i := range l.work {

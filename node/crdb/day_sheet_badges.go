@@ -2,6 +2,7 @@ package crdb
 
 import (
 	"context"
+	"slices"
 	"time"
 
 	"github.com/jackc/pgx/v5"
@@ -19,11 +20,13 @@ const (
 JOIN badges AS b
     ON b.crdb_region = $1::text::crdb_internal_region AND b.company_id = u.company_id AND b.badge = u.employee_id`
 	// heldBadgesSQL reads the employees' badges with all their holders, because a later holder ends the time of an
-	// earlier one.
+	// earlier one. Without DISTINCT, a badge's entries would be read again for each time that the employee has held it.
 	heldBadgesSQL = `SELECT h.employee_id, ` + holdingColumns + `
+FROM (SELECT DISTINCT h.company_id, h.employee_id, h.badge
 ` + spansSQL + `
 JOIN badges@badges_holders AS h
     ON h.crdb_region = $1::text::crdb_internal_region AND h.company_id = u.company_id AND h.employee_id = u.employee_id
+) AS h
 JOIN badges AS b
     ON b.crdb_region = $1::text::crdb_internal_region AND b.company_id = h.company_id AND b.badge = h.badge`
 )
@@ -63,14 +66,19 @@ func (l *sheetLoader) queueBadges(b *pgx.Batch, company, employee []string) {
 	})
 }
 
-// addHolding adds a holding unless it is known already. A holding is read twice if a badge has returned to an earlier
-// holder, or if the badge's own id is among the spans.
+type holdingKey struct {
+	timesheet.Badge
+	from int64 // in microseconds
+}
+
+// addHolding adds a holding unless it is known already. A holding is read twice if several of the employees have held
+// its badge, or if the badge's own id is among the spans.
 func (l *sheetLoader) addHolding(h timesheet.Holding) {
-	for i := range l.holdings[h.Badge] {
-		if l.holdings[h.Badge][i].From.Equal(h.From) {
-			return
-		}
+	key := holdingKey{h.Badge, h.From.UnixMicro()}
+	if l.knownHoldings[key] {
+		return
 	}
+	l.knownHoldings[key] = true
 	l.holdings[h.Badge] = append(l.holdings[h.Badge], h)
 }
 
@@ -79,7 +87,8 @@ func (l *sheetLoader) addHolding(h timesheet.Holding) {
 func (l *sheetLoader) idsOn(k employeeKey, first, last attendance.Date) []string {
 	ids := []string{k.employee}
 	for i := range l.held[k] {
-		if h := &l.held[k][i]; h.Reaches(first-1, last+1) { // a punch's time lies within a day of the date in its id
+		// A punch's time lies within a day of the date in its id.
+		if h := &l.held[k][i]; h.Reaches(first-1, last+1) && !slices.Contains(ids, h.ID) {
 			ids = append(ids, h.ID)
 		}
 	}

@@ -4,6 +4,7 @@ import (
 	"maps"
 	"slices"
 	"testing"
+	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/punch"
@@ -34,6 +35,35 @@ func TestAFoldLooksUpDaysWithPunchesAlone(t *testing.T) {
 			if got := slices.Sorted(maps.Keys(l.daysOf(l.rows[employeeKey{c, "bert"}]))); !slices.Equal(got, want) {
 				t.Errorf("the days %v are looked up, want %v", got, want)
 			}
+		}
+	})
+}
+
+// A spare card can return to the same person hundreds of times. If its entries were read again for each return, one fold
+// would take minutes, and hold the locks of all companies in its transaction for that long.
+func TestAFoldReadsEachEntryOfAReturningBadgeOnce(t *testing.T) {
+	onEveryEngine(t, func(t *testing.T, s *testStore) {
+		const entries = 5
+		company := s.company("eu-west")
+		today := attendance.DateOf(time.Now().UTC())
+		for d := today - entries; d < today; d++ {
+			s.must(errorOf(s.admin.Exec(s.ctx, `INSERT INTO badges (crdb_region, company_id, badge, valid_from, employee_id, changed_at)
+				VALUES ('eu-west', $1, 'spare', $2, 'anna', now())`, company, d.Time())))
+		}
+		l := &sheetLoader{db: s.DB, home: "eu-west", load: loadAll(func(string) string { return "" })}
+		l.work = []timesheet.Work{{Company: company, Spans: []timesheet.Span{{Employee: "anna", From: today, To: today}}}}
+		l.prepare()
+		tx, err := s.admin.Begin(s.ctx)
+		s.must(err)
+		defer tx.Rollback(s.ctx) //nolint:errcheck // nothing was written
+		s.must(l.readRoster(s.ctx, tx))
+
+		anna := employeeKey{company, "anna"}
+		if got := len(l.held[anna]); got != entries {
+			t.Errorf("%d entries were read, want %d", got, entries)
+		}
+		if got, want := l.idsOn(anna, today-entries, today), []string{"anna", "spare"}; !slices.Equal(got, want) {
+			t.Errorf("punches are looked up for %v, want %v", got, want)
 		}
 	})
 }
