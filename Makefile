@@ -37,7 +37,7 @@ help: ## Print this list
 
 .PHONY: setup
 setup: ## Install the packages that the other targets need, so that none of them needs root (scripts/setup)
-	@scripts/setup postgres patroni pgbouncer compiler promtool dns browser linters generators redis firewall office smtp spin guides backups cache
+	@scripts/setup postgres patroni pgbouncer compiler promtool dns browser linters generators redis firewall office smtp spin guides backups cache clock
 
 .PHONY: demo
 demo: programs database ## Start three regions 80 to 190 ms apart, kill one in a morning rush, audit every punch, show one trace
@@ -59,7 +59,7 @@ test-long: SUITE = long
 test-cockroach: SUITE = cockroach
 test: ## Check format, and run the tests of rules, store and API, one failover and one journey for each page
 test-long: compiler patroni pgbouncer office spin guides backups cache ## Run all tests, and those of concurrent code with -race
-test test-long: postgres promtool dns browser smtp $(if $(findstring -race,$(TESTFLAGS)),compiler)
+test test-long: postgres clock promtool dns browser smtp $(if $(findstring -race,$(TESTFLAGS)),compiler)
 	@scripts/check-format
 	TIMEOUT=$(TIMEOUT) scripts/test $(SUITE) $(PKG)
 	$(if $(filter long:./...,$(SUITE):$(PKG)),scripts/test-relay)
@@ -168,8 +168,8 @@ clean: ## Remove what was built, and cached tools
 	rm -rf bin dist .cache
 
 # Needs of the targets above, not for the list.
-.PHONY: database postgres patroni pgbouncer compiler promtool dns browser redis firewall machines office smtp spin guides backups cache
-database postgres patroni pgbouncer compiler promtool dns browser redis firewall machines office smtp spin guides backups cache:
+.PHONY: database postgres patroni pgbouncer compiler promtool dns browser redis firewall machines office smtp spin guides backups cache clock
+database postgres patroni pgbouncer compiler promtool dns browser redis firewall machines office smtp spin guides backups cache clock:
 	@scripts/setup $@
 
 # The builder writes a program and builds it, once, within some minutes.

@@ -9,6 +9,7 @@ import (
 	"os/user"
 	"path/filepath"
 	"strconv"
+	"strings"
 	"syscall"
 )
 
@@ -40,8 +41,8 @@ func (d *Database) postgresHosts(ctx context.Context) ([]*host, error) {
 			"--no-instructions",
 			"--wal-segsize=2", // MB. A new database has no segment to reuse, and all commits wait while one is filled with zeros.
 		},
-		env:        []string{"PATH=" + os.Getenv("PATH"), "LC_ALL=C", "TZ=UTC"}, // without PGDATA, PGPORT and PGOPTIONS of this process
-		dir:        data,                                                        // the account may be unable to enter this process's
+		env:        postgresEnvironment(),
+		dir:        data, // the account may be unable to enter this process's
 		log:        d.ws.logFile("initdb"),
 		credential: credential,
 		lastSignal: syscall.SIGKILL,
@@ -65,6 +66,18 @@ func (d *Database) postgresHosts(ctx context.Context) ([]*host, error) {
 		c.args = append(c.args, noFsyncArgs...)
 	}
 	return []*host{{addr: addrs[0], command: c}}, err
+}
+
+// postgresEnvironment leaves out PGDATA, PGPORT and PGOPTIONS of this process. It passes on the variables of
+// scripts/test-date, so that the server has the same date as the tests.
+func postgresEnvironment() []string {
+	env := []string{"PATH=" + os.Getenv("PATH"), "LC_ALL=C", "TZ=UTC"}
+	for _, setting := range os.Environ() {
+		if strings.HasPrefix(setting, "FAKETIME") || strings.HasPrefix(setting, "LD_PRELOAD=") {
+			env = append(env, setting)
+		}
+	}
+	return env
 }
 
 // postgresNetwork returns the number of the network in which a single PostgreSQL runs. Number 0 is that of this process.
