@@ -9,7 +9,6 @@ import (
 	"os/user"
 	"path/filepath"
 	"strconv"
-	"strings"
 	"syscall"
 )
 
@@ -68,16 +67,9 @@ func (d *Database) postgresHosts(ctx context.Context) ([]*host, error) {
 	return []*host{{addr: addrs[0], command: c}}, err
 }
 
-// postgresEnvironment leaves out PGDATA, PGPORT and PGOPTIONS of this process. It passes on the variables of
-// scripts/test-date, so that the server has the same date as the tests.
+// postgresEnvironment leaves out PGDATA, PGPORT and PGOPTIONS of this process.
 func postgresEnvironment() []string {
-	env := []string{"PATH=" + os.Getenv("PATH"), "LC_ALL=C", "TZ=UTC"}
-	for _, setting := range os.Environ() {
-		if strings.HasPrefix(setting, "FAKETIME") || strings.HasPrefix(setting, "LD_PRELOAD=") {
-			env = append(env, setting)
-		}
-	}
-	return env
+	return append(DateEnvironment(), "PATH="+os.Getenv("PATH"), "LC_ALL=C", "TZ=UTC")
 }
 
 // postgresNetwork returns the number of the network in which a single PostgreSQL runs. Number 0 is that of this process.
