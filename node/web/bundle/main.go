@@ -9,6 +9,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"maps"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -24,6 +25,9 @@ var pages = []string{"index.html", "board.html", "kiosk.html", "console.html", "
 
 func main() {
 	files, err := build("src")
+	if err == nil {
+		err = compressAssets(files)
+	}
 	if err == nil {
 		err = write("dist", files)
 	}
@@ -50,7 +54,7 @@ func write(dir string, files map[string][]byte) error {
 	return nil
 }
 
-// build returns the files of the folder dist.
+// build returns the files of the folder dist, except the compressed copies.
 func build(src string) (map[string][]byte, error) {
 	src, err := filepath.Abs(src)
 	if err != nil {
@@ -72,9 +76,6 @@ func build(src string) (map[string][]byte, error) {
 			files[page] = bytes.ReplaceAll(files[page], []byte(`"`+source+`"`), []byte(`"/`+name+`"`))
 		}
 		files[name] = f.Contents
-		if err := compress(files, name); err != nil {
-			return nil, err
-		}
 	}
 	if err := buildHelp(filepath.Join(src, "../../.."), files); err != nil {
 		return nil, err
@@ -162,6 +163,22 @@ func finishWorker(files map[string][]byte) error {
 	files["sw.js"] = result.Code
 	return failure(result.Errors)
 }
+
+// compressAssets adds the compressed copies of all assets. It is not part of build, because it takes most of the time,
+// and the tests can check the committed copies by decompressing them.
+func compressAssets(files map[string][]byte) error {
+	for _, name := range slices.Collect(maps.Keys(files)) {
+		if !isAsset(name) {
+			continue
+		}
+		if err := compress(files, name); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func isAsset(name string) bool { return strings.HasPrefix(name, "assets/") }
 
 // compress adds the file in the two encodings that browsers take.
 func compress(files map[string][]byte, name string) error {

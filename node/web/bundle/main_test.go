@@ -2,11 +2,17 @@ package main
 
 import (
 	"bytes"
+	"compress/gzip"
+	"io"
+	"io/fs"
+	"maps"
 	"os"
 	"path/filepath"
 	"regexp"
 	"strings"
 	"testing"
+
+	"github.com/andybalholm/brotli"
 )
 
 const (
@@ -19,36 +25,66 @@ const (
 	maxFirst = 14_000
 )
 
-func TestCommittedPagesAreBuiltFromTheSources(t *testing.T) {
-	files, err := build("../src")
-	if err != nil {
-		t.Fatal(err)
-	}
-	err = filepath.WalkDir("../dist", func(path string, entry os.DirEntry, err error) error {
+// committed returns the files of the folder dist.
+func committed(t *testing.T) map[string][]byte {
+	t.Helper()
+	dist := os.DirFS("../dist")
+	files := make(map[string][]byte)
+	err := fs.WalkDir(dist, ".", func(name string, entry fs.DirEntry, err error) error {
 		if err != nil || entry.IsDir() {
 			return err
 		}
-		name, _ := filepath.Rel("../dist", path) // both are relative to this folder
-		committed, err := os.ReadFile(path)
-		if built := files[filepath.ToSlash(name)]; !bytes.Equal(built, committed) {
-			t.Errorf("%s has %d bytes, and the sources give %d others: run make generate and commit node/web/dist", path, len(committed), len(built))
-		}
-		delete(files, filepath.ToSlash(name))
+		files[name], err = fs.ReadFile(dist, name)
 		return err
 	})
 	if err != nil {
 		t.Fatal(err)
 	}
-	for name := range files {
+	return files
+}
+
+// decompressed returns the content of a file in the encoding that its name gives.
+func decompressed(name string, content []byte) ([]byte, error) {
+	switch filepath.Ext(name) {
+	case ".br":
+		return io.ReadAll(brotli.NewReader(bytes.NewReader(content)))
+	case ".gz":
+		reader, err := gzip.NewReader(bytes.NewReader(content))
+		if err != nil {
+			return nil, err
+		}
+		return io.ReadAll(reader)
+	default:
+		return content, nil
+	}
+}
+
+func TestCommittedPagesAreBuiltFromTheSources(t *testing.T) {
+	built, err := build("../src")
+	if err != nil {
+		t.Fatal(err)
+	}
+	want := maps.Clone(built)
+	for name, content := range built {
+		if isAsset(name) {
+			want[name+".br"] = content
+			want[name+".gz"] = content
+		}
+	}
+	for name, content := range committed(t) {
+		got, err := decompressed(name, content)
+		if wanted, ok := want[name]; err != nil || !ok || !bytes.Equal(got, wanted) {
+			t.Errorf("%s holds %d bytes (%v), and the sources give %d others: run make generate and commit node/web/dist", name, len(got), err, len(wanted))
+		}
+		delete(want, name)
+	}
+	for name := range want {
 		t.Errorf("%s is missing in node/web/dist: run make generate and commit it", name)
 	}
 }
 
 func TestPagesAreSmall(t *testing.T) {
-	files, err := build("../src")
-	if err != nil {
-		t.Fatal(err)
-	}
+	files := committed(t)
 	for page, limit := range map[string]int{"index.html": maxScript, "kiosk.html": maxScript, "inspect.html": maxScript, "board.html": maxApplication} {
 		t.Run(page, func(t *testing.T) { checkSize(t, files, page, limit) })
 	}
