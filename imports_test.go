@@ -105,6 +105,7 @@ var mayImport = map[string][]string{
 	"node/internal/days/correction": {"node/attendance", "node/punch", "node/timesheet"},
 	"node/internal/api/etag":        {"node/punch"},
 	"node/internal/usertext":        {"node/punch"},
+	"node/internal/tempo":           {},
 	"node/internal/store/fairshare": {},
 	"node/internal/store/readbatch": {"node/internal/store/fairshare", "node/punch"},
 	"node/internal/store/lookback":  {},
@@ -269,7 +270,8 @@ var mayImport = map[string][]string{
 	// The test kit. The tests of crdb import testdb, so testdb must not import crdb.
 	"node/internal/testkit": {
 		"node", "node/auth", "node/board", "node/config", "node/crdb", "node/enrol", "node/internal/firstrun",
-		"node/internal/payroll/webhooks", "node/internal/seal/sealing", "node/internal/testkit/testdb", "node/lab/cluster",
+		"node/internal/payroll/webhooks", "node/internal/seal/sealing", "node/internal/testkit/sqlrelay",
+		"node/internal/testkit/testdb", "node/lab/cluster", "node/lab/longtest",
 	},
 	"node/internal/testkit/testdb":            {"node/internal/testkit/sqlrelay", "node/lab/cluster"},
 	"node/internal/testkit/testdb/withserver": {"node/lab/cluster"},
@@ -298,7 +300,7 @@ var mayImport = map[string][]string{
 	"docs/integrating/example": {},
 }
 
-var allMay = []string{"node/internal/usertext", "tracing"}
+var allMay = []string{"node/internal/tempo", "node/internal/usertext", "tracing"}
 
 // testsMayImport lists what the tests of a package may import besides: real parts, where a fake would prove less.
 // Tests always may import their package, node/lab/longtest and the test kit.

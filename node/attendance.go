@@ -7,6 +7,7 @@ import (
 	"github.com/punchclock/punchclock/node/batcher"
 	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/store"
+	"github.com/punchclock/punchclock/node/internal/tempo"
 	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
 )
@@ -18,11 +19,14 @@ const foldConnections = 6
 // openTimesheet creates the folder. It runs before the batchers are created, because they report to the folder, and the
 // folder is therefore closed after them. The folder's last chunk may use part of the time that is reserved for closing
 // the database.
-func (n *Node) openTimesheet(context.Context) (err error) {
+func (n *Node) openTimesheet(ctx context.Context) (err error) {
 	if !n.cfg.Fold {
 		return nil
 	}
-	n.folder, err = timesheet.New(timesheet.DefaultConfig(n.self.Node, n.self.Region), timesheet.Deps{
+	cfg := timesheet.DefaultConfig(n.self.Node, n.self.Region)
+	cfg.Linger = tempo.Poll(ctx, cfg.Linger)
+	cfg.PollEvery = tempo.Poll(ctx, cfg.PollEvery)
+	n.folder, err = timesheet.New(cfg, timesheet.Deps{
 		Store: store.Of(n.db), View: n.placement.Workers, Homes: n.workHomes, Level: n.levels.Level, Busy: n.busy,
 		Log: n.log, Meter: n.telemetry.MeterProvider, Tracer: n.telemetry.TracerProvider, Clock: n.clock,
 	})

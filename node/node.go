@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
+	"net"
 	"net/http"
 	"runtime"
 	"sync/atomic"
@@ -30,6 +31,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/routing/forward"
 	"github.com/punchclock/punchclock/node/internal/seal/sealing"
 	"github.com/punchclock/punchclock/node/internal/store/dbconn"
+	"github.com/punchclock/punchclock/node/internal/tempo"
 	"github.com/punchclock/punchclock/node/listener"
 	"github.com/punchclock/punchclock/node/peer"
 	"github.com/punchclock/punchclock/node/peer/peerpb"
@@ -215,6 +217,7 @@ func (n *Node) start(ctx context.Context) error {
 
 // serve listens and serves until the node is closed.
 func (n *Node) serve(ctx context.Context, name string, cfg listener.Config, door *listener.Door, server *http.Server) (*listener.Listener, error) {
+	server.BaseContext = func(net.Listener) context.Context { return tempo.Background(ctx) }
 	l, err := listener.New(cfg, listener.Deps{
 		Server: server, Door: door, Log: n.log, Failed: func(err error) { n.failed <- fmt.Errorf("%s listener: %w", name, err) },
 	})

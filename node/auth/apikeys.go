@@ -11,6 +11,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/internal/access/apikey"
 	"github.com/punchclock/punchclock/node/internal/store/optional"
+	"github.com/punchclock/punchclock/node/internal/tempo"
 )
 
 // scopeActions lists the actions that the routes of each scope of an API key need. The public API limits a key further, to
@@ -64,7 +65,7 @@ func (k *keyUses) note(id *Identity, digest [sha256.Size]byte) {
 }
 
 func (k *keyUses) run(ctx context.Context) {
-	for tick := time.Tick(sessionPeriod); k != nil; {
+	for tick := time.Tick(tempo.Poll(ctx, sessionPeriod)); k != nil; {
 		select {
 		case <-ctx.Done():
 			return
@@ -85,7 +86,7 @@ func (k *keyUses) flush(ctx context.Context) {
 		return
 	}
 
-	ctx, cancel := context.WithTimeout(ctx, sessionTimeout)
+	ctx, cancel := tempo.WithTimeout(ctx, sessionTimeout)
 	defer cancel()
 	if err := k.store.KeysUsed(ctx, digests); err != nil {
 		k.log.WarnContext(ctx, "the last use of API keys cannot be stored yet", "error", err)

@@ -11,6 +11,7 @@ import (
 	"github.com/punchclock/punchclock/node/enrol"
 	"github.com/punchclock/punchclock/node/internal/access/apikey"
 	"github.com/punchclock/punchclock/node/internal/store/optional"
+	"github.com/punchclock/punchclock/node/internal/tempo"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -104,7 +105,7 @@ func (s *sessionCache) run(ctx context.Context) {
 	defer recording.Wait()
 	recording.Go(func() { s.uses.run(ctx) })
 
-	ticker := time.NewTicker(sessionPeriod)
+	ticker := time.NewTicker(tempo.Poll(ctx, sessionPeriod))
 	defer ticker.Stop()
 	pager, _ := s.store.(optional.SessionPages)
 	var nextPage <-chan time.Time
@@ -132,7 +133,7 @@ func (s *sessionCache) run(ctx context.Context) {
 
 // readPage continues the pass over all sessions. Its pause leaves at least half of the time to other work.
 func (s *sessionCache) readPage(ctx context.Context, pager optional.SessionPages) (pause time.Duration) {
-	ctx, cancel := context.WithTimeout(ctx, sessionTimeout)
+	ctx, cancel := tempo.WithTimeout(ctx, sessionTimeout)
 	defer cancel()
 	began := time.Now()
 	list, err := pager.SessionsAfter(ctx, s.after, sessionsPerPage)
@@ -171,7 +172,7 @@ func (s *sessionCache) follow(ctx context.Context) {
 	if !s.readAt.IsZero() {
 		within = now.Sub(s.readAt) + sessionOverlap
 	}
-	ctx, cancel := context.WithTimeout(ctx, sessionTimeout)
+	ctx, cancel := tempo.WithTimeout(ctx, sessionTimeout)
 	defer cancel()
 	list, err := s.store.ChangedSessions(ctx, within, maxSessions)
 	if err != nil {
@@ -225,7 +226,7 @@ func (s *sessionCache) look(ctx context.Context, list []question) {
 	for i, q := range list {
 		digests[i] = q.digest
 	}
-	ctx, cancel := context.WithTimeout(ctx, sessionTimeout)
+	ctx, cancel := tempo.WithTimeout(ctx, sessionTimeout)
 	defer cancel()
 	sessions, err := s.store.FindSessions(ctx, digests)
 	live := make(map[string]verified, len(sessions))

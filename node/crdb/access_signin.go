@@ -12,6 +12,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/access/signin"
 	"github.com/punchclock/punchclock/node/internal/store/dbconn"
 	"github.com/punchclock/punchclock/node/internal/store/fairshare"
+	"github.com/punchclock/punchclock/node/internal/tempo"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
 )
@@ -45,7 +46,7 @@ const signInWait = 5 * time.Second
 // signInTransaction is transaction for a step of a sign-in.
 func (db *DB) signInTransaction(ctx context.Context, step signInStep, do func(context.Context, pgx.Tx) error) error {
 	return db.retryTransaction(ctx, (*gateway).SignInPool, do, func(attempts func() error) error {
-		waiting, cancel := context.WithTimeout(fairshare.For(ctx, string(step)), signInWait)
+		waiting, cancel := tempo.WithTimeout(fairshare.For(ctx, string(step)), signInWait)
 		defer cancel()
 		return inSlot(waiting, db.signIns, attempts)
 	})

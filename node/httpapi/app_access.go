@@ -1,7 +1,6 @@
 package httpapi
 
 import (
-	"context"
 	"slices"
 	"time"
 
@@ -10,6 +9,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/store/optional"
+	"github.com/punchclock/punchclock/node/internal/tempo"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/roster"
 )
@@ -34,7 +34,7 @@ func (a *API) accessRoutes() []route {
 // describeCaller answers GET /v1/session. The response grants nothing and must not fail when the database does, so it shows
 // the last known team of a manager if the current one cannot be read within a second.
 func (a *API) describeCaller(c *call) (reply, error) {
-	ctx, cancel := context.WithTimeout(c.ctx, time.Second)
+	ctx, cancel := tempo.WithTimeout(c.ctx, time.Second)
 	defer cancel()
 	_ = a.limitToTeam(ctx, c)
 	id := c.caller

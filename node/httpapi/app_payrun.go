@@ -2,7 +2,6 @@ package httpapi
 
 import (
 	"cmp"
-	"context"
 	"slices"
 	"strconv"
 	"time"
@@ -12,6 +11,7 @@ import (
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/internal/days"
 	"github.com/punchclock/punchclock/node/internal/payroll"
+	"github.com/punchclock/punchclock/node/internal/tempo"
 	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
 )
@@ -140,7 +140,7 @@ func (a *API) payRunChecklist(c *call) (reply, error) {
 // have acted just before the closing. The search reads all of the run's punches. If it fails or takes too long, the list
 // says so, because the rest of the checklist is needed to close and export the run.
 func (a *API) ownPay(c *call, r *chosenRun, end time.Time) payroll.OwnPayItems {
-	ctx, cancel := context.WithTimeout(c.ctx, appDeadline/2)
+	ctx, cancel := tempo.WithTimeout(c.ctx, appDeadline/2)
 	defer cancel()
 	review := payroll.Review{Run: r.Run, End: end, Zone: r.co.location(r.To), Periods: r.calendar.Stored}
 	items, err := a.store.OwnPay(ctx, r.home, c.caller.Company, review)

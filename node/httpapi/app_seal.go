@@ -2,7 +2,6 @@ package httpapi
 
 import (
 	"cmp"
-	"context"
 	"io"
 	"net/http"
 	"slices"
@@ -15,6 +14,7 @@ import (
 	"github.com/punchclock/punchclock/node/feed"
 	"github.com/punchclock/punchclock/node/internal/seal"
 	"github.com/punchclock/punchclock/node/internal/seal/sealing"
+	"github.com/punchclock/punchclock/node/internal/tempo"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -250,7 +250,7 @@ func (a *API) sealPeriods(c *call) (list []seal.Period, err error) {
 }
 
 func (a *API) sealedItems(c *call, q sealing.Query) (page sealing.Page, err error) {
-	ctx, cancel := context.WithTimeout(c.ctx, appDeadline)
+	ctx, cancel := tempo.WithTimeout(c.ctx, appDeadline)
 	defer cancel()
 	err = a.deps.Homes.AtHome(ctx, q.Company, func(home string) (err error) {
 		page, err = a.store.SealedItems(ctx, home, q)

@@ -13,6 +13,7 @@ import (
 	"github.com/punchclock/punchclock/node/auth"
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/internal/days"
+	"github.com/punchclock/punchclock/node/internal/tempo"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
@@ -134,7 +135,7 @@ func (a *API) settleListed(ctx context.Context, home string, q *days.GridQuery, 
 		s.Only = append(s.Only, e.Employee)
 	}
 	slices.Sort(s.Only)
-	ctx, cancel := context.WithTimeout(ctx, pagePatience+pagePatience/4)
+	ctx, cancel := tempo.WithTimeout(ctx, pagePatience+pagePatience/4)
 	defer cancel()
 	settled, err := a.settle(ctx, s, pagePatience)
 	return err == nil && settled.Done

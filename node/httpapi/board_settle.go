@@ -1,13 +1,13 @@
 package httpapi
 
 import (
-	"context"
 	"time"
 
 	"github.com/maypok86/otter/v2"
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/internal/tempo"
 	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
 )
@@ -58,10 +58,10 @@ func (a *API) settleBoard(c *call, home string, q board.Query, page *board.Page,
 		return
 	}
 	a.settled.Set(key, c.at)
-	ctx, cancel := context.WithTimeout(c.ctx, boardPatience)
+	ctx, cancel := tempo.WithTimeout(c.ctx, boardPatience)
 	defer cancel()
 	// ctx expires before the patience does, so a slow settlement is cancelled instead of continuing in the background.
-	if !a.deps.Settle(ctx, s, readDeadline).Done {
+	if !a.deps.Settle(ctx, s, tempo.Limit(ctx, readDeadline)).Done {
 		return
 	}
 	fresh := board.Look{Fresh: true}

@@ -8,6 +8,7 @@ import (
 	"github.com/punchclock/punchclock/node/auth"
 	"github.com/punchclock/punchclock/node/enrol"
 	"github.com/punchclock/punchclock/node/internal/store/optional"
+	"github.com/punchclock/punchclock/node/internal/tempo"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -38,7 +39,7 @@ func (a *API) checkEmployed(c *call, action auth.Action) error {
 // limit a manager to a team that the token does not name.
 func (a *API) applyRoster(c *call, action auth.Action) error {
 	if a.deps.Leavers != nil {
-		ctx, cancel := context.WithTimeout(c.ctx, readDeadline)
+		ctx, cancel := tempo.WithTimeout(c.ctx, readDeadline)
 		defer cancel()
 		if err := a.deps.Leavers.Check(ctx, c.caller, a.deps.Clock()); err != nil {
 			return err

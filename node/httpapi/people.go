@@ -2,7 +2,6 @@ package httpapi
 
 import (
 	"cmp"
-	"context"
 	"crypto/hmac"
 	"crypto/sha256"
 	"encoding/base64"
@@ -14,6 +13,7 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/internal/store"
+	"github.com/punchclock/punchclock/node/internal/tempo"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/roster"
 )
@@ -214,7 +214,7 @@ func (a *API) matchPIN(c *call, who [2]string, hash, pin string) (bool, error) {
 	if wait > 0 {
 		return false, punch.Retryable(punch.RateLimited, wait, "too many wrong PINs of this employee within a minute", nil)
 	}
-	ctx, cancel := context.WithTimeout(c.ctx, pinPatience)
+	ctx, cancel := tempo.WithTimeout(c.ctx, pinPatience)
 	defer cancel()
 	release, err := a.hashing.Take(ctx)
 	if err != nil {

@@ -18,6 +18,7 @@ import (
 	"github.com/punchclock/punchclock/node/auth"
 	"github.com/punchclock/punchclock/node/internal/routing/forward"
 	"github.com/punchclock/punchclock/node/internal/store/fairshare"
+	"github.com/punchclock/punchclock/node/internal/tempo"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/tracing"
 )
@@ -174,7 +175,7 @@ func (a *API) serve(rt route) http.Handler {
 		} else if !rt.noSpan {
 			traced, span = a.startSpan(r, pattern, rt.path)
 		}
-		ctx, cancel := context.WithTimeout(traced, rt.deadline)
+		ctx, cancel := tempo.WithTimeout(traced, rt.deadline)
 		defer cancel()
 		c := &call{api: a, ctx: ctx, w: w, r: r, limits: &rt.limits, at: a.deps.Clock(), buf: a.buffer()}
 		defer a.release(c.buf)
@@ -238,7 +239,7 @@ func (a *API) answer(ctx context.Context, rt *route, c *call) (reply, error) {
 		}
 		var cancel context.CancelFunc
 		// The local attempt gets a new deadline, because an unresponsive peer may have used up the first one.
-		c.ctx, cancel = context.WithTimeout(ctx, rt.deadline)
+		c.ctx, cancel = tempo.WithTimeout(ctx, rt.deadline)
 		defer cancel()
 	}
 	if rt.limits.share == linkedCompany {

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/internal/tempo"
 	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
 )
@@ -28,7 +29,7 @@ func (a *API) settle(ctx context.Context, s timesheet.Settlement, patience time.
 		return timesheet.Settled{}, err
 	}
 	s.From = timesheet.PaidFrom(s.From, periods)
-	return a.deps.Settle(ctx, s, patience), nil
+	return a.deps.Settle(ctx, s, tempo.Limit(ctx, patience)), nil
 }
 
 // settlePage brings the days behind a page of totals up to date. If the page is limited to a team or an employee, it
@@ -50,7 +51,7 @@ func (a *API) settlePage(c *call, span *board.Span, people []board.Person, more 
 		s.Until = people[len(people)-1].Employee
 	}
 	// Stored rows can be read from a replica while the home is unavailable, so a failure here must not fail the page.
-	ctx, cancel := context.WithTimeout(c.ctx, pagePatience+pagePatience/4)
+	ctx, cancel := tempo.WithTimeout(c.ctx, pagePatience+pagePatience/4)
 	defer cancel()
 	settled := timesheet.Settled{After: span.After}
 	_ = a.deps.Homes.AtHome(ctx, span.Company, func(home string) (err error) {

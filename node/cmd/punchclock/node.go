@@ -13,6 +13,7 @@ import (
 	"github.com/punchclock/punchclock/node"
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/config"
+	"github.com/punchclock/punchclock/node/internal/tempo"
 	"github.com/punchclock/punchclock/tracing"
 )
 
@@ -38,5 +39,8 @@ func (c *nodeCommand) Run(ctx context.Context) error {
 	// operating system does not back them with memory.
 	reserve := make([]byte, c.HeapReserve)
 	defer runtime.KeepAlive(reserve)
+	if c.Development && os.Getenv(tempo.Variable) != "" {
+		ctx = tempo.ForTests(ctx)
+	}
 	return n.Run(board.WithActor(ctx, board.Node))
 }

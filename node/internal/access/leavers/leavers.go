@@ -22,6 +22,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/access/apikey"
 	"github.com/punchclock/punchclock/node/internal/access/bearer"
+	"github.com/punchclock/punchclock/node/internal/tempo"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
 )
@@ -111,7 +112,7 @@ func (g *Guard) Run(ctx context.Context) {
 		case <-ctx.Done():
 			return
 		case c := <-g.queue:
-			bounded, cancel := context.WithTimeout(ctx, refreshTimeout)
+			bounded, cancel := tempo.WithTimeout(ctx, refreshTimeout)
 			_ = g.refresh(bounded, c) // after a failure, the next punch requests another refresh
 			cancel()
 			c.queued.Store(false)

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/internal/access"
+	"github.com/punchclock/punchclock/node/internal/tempo"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -54,7 +55,7 @@ type watch struct {
 func (g *Guard) Watch(ctx context.Context, store Store, homes func() []region.Name) {
 	var polls sync.WaitGroup
 	defer polls.Wait()
-	for tick := time.Tick(pollEvery); ; {
+	for tick := time.Tick(tempo.Poll(ctx, pollEvery)); ; {
 		for _, home := range homes() {
 			first := &watch{guard: g, store: store, home: home}
 			first.polled.Store(&g.made) // no list was read before the Guard was made

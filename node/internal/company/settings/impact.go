@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/tempo"
 	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
 )
@@ -49,7 +50,7 @@ const (
 // yesterday until it reaches the company's first day or one of the limits above. It does not compare with the stored days,
 // because those may be out of date and waiting to be folded again.
 func (d *Draft) Impact(ctx context.Context, store ImpactStore, co ImpactScope) (Impact, error) {
-	limited, cancel := context.WithTimeout(ctx, maxTime)
+	limited, cancel := tempo.WithTimeout(ctx, maxTime)
 	defer cancel()
 	c := comparison{draft: d, store: store, company: co, people: make(map[string]bool)}
 	err := c.run(limited)

@@ -16,6 +16,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/seal"
 	"github.com/punchclock/punchclock/node/internal/store/fairshare"
 	"github.com/punchclock/punchclock/node/internal/store/lookback"
+	"github.com/punchclock/punchclock/node/internal/tempo"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -128,7 +129,7 @@ func (s *Sealer) Run(ctx context.Context) {
 			waiting = append(waiting, j)
 		}
 	}
-	poll := time.Tick(pollEvery)
+	poll := time.Tick(tempo.Poll(ctx, pollEvery))
 	ready := make(chan struct{})
 	close(ready)
 	for ctx.Err() == nil {
@@ -158,7 +159,7 @@ func (s *Sealer) poll(ctx context.Context, add func(job)) {
 		if !s.able(home) {
 			continue
 		}
-		attempt, cancel := context.WithTimeout(ctx, pollEvery)
+		attempt, cancel := tempo.WithTimeout(ctx, pollEvery)
 		cursor := s.searched[home]
 		due, err := s.deps.Store.SealsDue(attempt, home, cursor.Next(time.Now()), duePage)
 		cancel()

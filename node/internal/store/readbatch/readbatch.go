@@ -13,6 +13,7 @@ import (
 	"golang.org/x/time/rate"
 
 	"github.com/punchclock/punchclock/node/internal/store/fairshare"
+	"github.com/punchclock/punchclock/node/internal/tempo"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -154,7 +155,7 @@ func (b *Batcher[Q, R]) run(ctx context.Context, next *batch[Q, R]) {
 	next.started = true
 	b.mu.Unlock()
 
-	ctx, cancel := context.WithTimeout(ctx, timeout)
+	ctx, cancel := tempo.WithTimeout(ctx, timeout)
 	defer cancel()
 	next.result, next.err = b.readAndJudge(ctx, next.company, next.queries)
 }
