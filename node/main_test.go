@@ -154,7 +154,7 @@ var buildOnce = sync.OnceValue(func() (err error) {
 
 func mustBinary(t *testing.T) string {
 	t.Helper()
-	longtest.System(t)
+	longtest.SkipUnlessKept(t)
 	if err := buildOnce(); err != nil {
 		t.Fatal(err)
 	}
@@ -163,7 +163,7 @@ func mustBinary(t *testing.T) string {
 
 func mustWorld(t *testing.T, e cluster.Engine) *world {
 	t.Helper()
-	longtest.System(t)
+	longtest.SkipUnlessKept(t)
 	shared.mu.Lock()
 	defer shared.mu.Unlock()
 	if w := shared.clusters[e.Name]; w != nil {

@@ -18,7 +18,7 @@ import (
 // mustAnswer returns a workspace without terraform: only aws, which gives recorded answers.
 func mustAnswer(t *testing.T) workspace {
 	t.Helper()
-	longtest.System(t)
+	longtest.SkipUnlessKept(t)
 	if _, err := exec.LookPath("jq"); err != nil {
 		t.Skip("jq is not installed")
 	}

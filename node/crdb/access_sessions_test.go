@@ -7,6 +7,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/enrol"
+	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -32,6 +33,7 @@ func newToken() string {
 
 // TestSessions runs in the role of a node, from the code to the end.
 func TestSessions(t *testing.T) {
+	longtest.Keep(t, "it is the main path of sessions")
 	onEveryEngine(t, func(t *testing.T, s *testStore) {
 		company := s.company("us-east")
 		s.DB = s.mustOpenWith(testConfig(s.server.URLAs(NodeRole, s.server.Name, "us-east")), testDeps())

@@ -12,6 +12,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/feed"
+	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/timesheet"
 )
@@ -117,6 +118,7 @@ func (l *leaver) exported(by *DB) map[string]int {
 // TestErasureLeavesTotalsAlone erases an employee who has left, and interrupts the erasure. Only totals are left, and they
 // do not change, whatever is folded or sent again.
 func TestErasureLeavesTotalsAlone(t *testing.T) {
+	longtest.Keep(t, "it is the main path of erasure")
 	onEveryEngine(t, func(t *testing.T, s *testStore) {
 		s.longOnCockroach("it runs many transactions, and each takes CockroachDB far longer")
 		l := s.leaver()

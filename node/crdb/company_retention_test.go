@@ -6,12 +6,14 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 // TestRetentionRemovesWhatItCounts lets a year pass. What a dry run counts goes, and the colleague's latest days stay.
 func TestRetentionRemovesWhatItCounts(t *testing.T) {
+	longtest.Keep(t, "it is the main path of retention")
 	onEveryEngine(t, func(t *testing.T, s *testStore) {
 		s.longOnCockroach("it runs many transactions, and each takes CockroachDB far longer")
 		l := s.leaver()

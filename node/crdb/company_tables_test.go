@@ -6,11 +6,14 @@ import (
 	"testing"
 
 	"github.com/jackc/pgx/v5"
+
+	"github.com/punchclock/punchclock/node/lab/longtest"
 )
 
 // TestTheListHasEveryTableOfACompany compares the list with the database's catalogue. A table that is missing in the list
 // would be forgotten by a move, an export and an erasure.
 func TestTheListHasEveryTableOfACompany(t *testing.T) {
+	longtest.Keep(t, "it tells the author of a migration what else to change")
 	onEveryEngine(t, func(t *testing.T, s *testStore) {
 		rows, err := s.admin.Query(s.ctx, `
 			SELECT c.relname::text, (

@@ -7,11 +7,13 @@ import (
 	"testing"
 	"time"
 
+	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
 )
 
 func TestCompanies(t *testing.T) {
+	longtest.Keep(t, "it is the main path of companies")
 	onEveryEngine(t, func(t *testing.T, s *testStore) {
 		s.company("us-east") // without any company, none is unknown
 		id := "c-" + punch.NewID().String()

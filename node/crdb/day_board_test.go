@@ -11,6 +11,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -39,6 +40,7 @@ func (s *testStore) day(company, home, employee string, date attendance.Date, st
 // TestBoardOfADate reads a date of seven employees: five in the roster, of whom one has no day and one has left, and one
 // who has punched and is not in the roster.
 func TestBoardOfADate(t *testing.T) {
+	longtest.Keep(t, "it is the main path of the board")
 	onEveryEngine(t, func(t *testing.T, s *testStore) {
 		company := s.company("eu-west")
 		other := s.company("eu-west")
@@ -188,6 +190,7 @@ func TestPeopleWithTheirDays(t *testing.T) {
 
 // TestContactsOfSources holds that the later report counts, that a contact never goes back, and that the fence is obeyed.
 func TestContactsOfSources(t *testing.T) {
+	longtest.Keep(t, "it is the main path of sources")
 	onEveryEngine(t, func(t *testing.T, s *testStore) {
 		company, elsewhere, moving := s.company("eu-west"), s.company("us-east"), s.company("eu-west")
 		s.exec(`UPDATE homes SET moving_from = 'us-east' WHERE company_id = $1`, moving)

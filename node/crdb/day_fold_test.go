@@ -15,6 +15,7 @@ import (
 	tracenoop "go.opentelemetry.io/otel/trace/noop"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
@@ -92,6 +93,7 @@ func workday() (date attendance.Date, at func(string) time.Time) {
 }
 
 func TestPunchesBecomeDays(t *testing.T) {
+	longtest.Keep(t, "it is the main path of folding")
 	onEveryEngine(t, func(t *testing.T, s *testStore) {
 		company := s.company(string(foldHome))
 		date, at := workday()
@@ -124,6 +126,7 @@ func TestPunchesBecomeDays(t *testing.T) {
 }
 
 func TestCorrectionsFoldTheirDates(t *testing.T) {
+	longtest.Keep(t, "it is the main path of corrections")
 	onEveryEngine(t, func(t *testing.T, s *testStore) {
 		company := s.company(string(foldHome))
 		date, at := workday()
@@ -185,6 +188,7 @@ func TestCorrectionsFoldTheirDates(t *testing.T) {
 }
 
 func TestALatePunchAfterTheClosingIsAnAdjustment(t *testing.T) {
+	longtest.Keep(t, "it is the main path of closing a period")
 	onEveryEngine(t, func(t *testing.T, s *testStore) {
 		company := s.company(string(foldHome))
 		date, at := workday()

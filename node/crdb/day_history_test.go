@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/timesheet"
 )
@@ -47,6 +48,7 @@ func TestCancellingACorrectionLeavesAllItsDatesPending(t *testing.T) {
 // TestAHistoryEndsLikeARebuild is one history of the model test in node/timesheet, on the real statements. Each run
 // draws another history.
 func TestAHistoryEndsLikeARebuild(t *testing.T) {
+	longtest.Keep(t, "it holds the invariant that days can be derived again")
 	seed := rand.Uint64()
 	if text := os.Getenv("PUNCHCLOCK_TEST_SEED"); text != "" {
 		var err error

@@ -57,20 +57,13 @@ func TestSmallCompaniesShareFoldsAndABadOneFailsAlone(t *testing.T) {
 }
 
 // No sweep runs here. The filter leaves the page empty, so only the counts show that days are missing.
-//
-// A request that runs out of time after the fold returns what it read first, which can happen on a busy machine. A second
-// request would find the day stored and prove nothing, so each further attempt has a new company.
 func TestAnOpenedBoardIsFoldedFirst(t *testing.T) {
 	onEveryEngine(t, func(t *testing.T, s *testStore) {
-		var body string
-		for range 3 {
-			a := newTripsAPI(s)
-			s.rosterOf(a.values["company"]).imports("employees", "employee,name\nben,Ben\n", 1, 0, 0, 0)
-			body, _ = a.serve(a.request("owner", "GET /v1/days?status=off&fresh=1", ""))
-			if strings.Contains(body, `"not_folded":0`) && strings.Contains(body, `"employee":"ben"`) {
-				return
-			}
+		a := newTripsAPI(s)
+		s.rosterOf(a.values["company"]).imports("employees", "employee,name\nben,Ben\n", 1, 0, 0, 0)
+		body, _ := a.serve(a.request("owner", "GET /v1/days?status=off&fresh=1", ""))
+		if !strings.Contains(body, `"not_folded":0`) || !strings.Contains(body, `"employee":"ben"`) {
+			t.Errorf("the board lacks Ben's day off: %s", body)
 		}
-		t.Errorf("the board lacks Ben's day off: %s", body)
 	})
 }

@@ -17,6 +17,7 @@ import (
 	metricnoop "go.opentelemetry.io/otel/metric/noop"
 
 	"github.com/punchclock/punchclock/node/feed"
+	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -43,6 +44,7 @@ func seqs(list []feed.Change) (numbers []int64) {
 }
 
 func TestChangesAreReadInOrderAndWithoutGaps(t *testing.T) {
+	longtest.Keep(t, "it is the main path of the change feed")
 	onEveryEngine(t, func(t *testing.T, s *testStore) {
 		company := s.company("us-east")
 		s.change("us-east", company, 1, 5, "")

@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/internal/store/dbconn"
+	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -123,6 +124,7 @@ func firstAddress(tb testing.TB, dsn string) string {
 }
 
 func TestALostAnswerIsFoundByRepeating(t *testing.T) {
+	longtest.Keep(t, "it holds the invariant that acknowledged means committed")
 	onEveryEngine(t, func(t *testing.T, s *testStore) {
 		dsn := s.server.URL("us-east")
 		g := mustProxy(t, firstAddress(t, dsn))

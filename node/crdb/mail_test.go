@@ -18,6 +18,7 @@ import (
 	"github.com/punchclock/punchclock/node/enrol"
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/notify"
+	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/node/lab/mailbox"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/timesheet"
@@ -139,6 +140,7 @@ func TestADisputeIsMailedAsOne(t *testing.T) {
 }
 
 func TestMailIsGroupedAndSentOnce(t *testing.T) {
+	longtest.Keep(t, "it is the main path of notifications")
 	inMailroom(t, func(t *testing.T, m *mailroom) {
 		m.request("ana")
 		m.expect() // no backlog

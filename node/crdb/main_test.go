@@ -18,6 +18,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/internal/store/dbconn"
+	"github.com/punchclock/punchclock/node/internal/tempo"
 	"github.com/punchclock/punchclock/node/internal/testkit/testdb"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 	"github.com/punchclock/punchclock/node/lab/longtest"
@@ -63,6 +64,7 @@ var regions = []string{"us-east", "eu-west", "ap-south"}
 
 // onEveryEngine runs a test on each engine in parallel.
 func onEveryEngine(t *testing.T, test func(t *testing.T, s *testStore)) {
+	longtest.SkipUnlessKept(t)
 	t.Parallel()
 	for _, db := range databases {
 		t.Run(db.Engine, func(t *testing.T) {
@@ -84,7 +86,8 @@ type testStore struct {
 
 func mustOpen(tb testing.TB, server *cluster.Database, url string) *testStore {
 	tb.Helper()
-	ctx := longtest.Context(tb)
+	longtest.SkipUnlessKept(tb)
+	ctx := tempo.ForTests(longtest.Context(tb))
 	db, err := Open(ctx, testConfig(url), testDeps())
 	if err != nil {
 		tb.Fatal(err)

@@ -8,10 +8,12 @@ import (
 	"testing"
 	"time"
 
+	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
 func TestWriteAndReplay(t *testing.T) {
+	longtest.Keep(t, "it is the main path of a punch")
 	onEveryEngine(t, func(t *testing.T, s *testStore) {
 		company := s.company("eu-west")
 		item := s.item(company, "eu-west", "anna")
@@ -56,6 +58,7 @@ func TestOwnInsertIsNoReplay(t *testing.T) {
 }
 
 func TestConflict(t *testing.T) {
+	longtest.Keep(t, "it holds the invariant of one row for each identity")
 	onEveryEngine(t, func(t *testing.T, s *testStore) {
 		company := s.company("us-east")
 		item := s.item(company, "us-east", "anna")
@@ -137,6 +140,7 @@ func TestOneKeyTwiceInABatch(t *testing.T) {
 }
 
 func TestConcurrentWritersOneRow(t *testing.T) {
+	longtest.Keep(t, "it holds the invariant of one row for each identity")
 	onEveryEngine(t, func(t *testing.T, s *testStore) {
 		company := s.company("ap-south")
 		base := make([]punch.Item, 20)
@@ -188,6 +192,7 @@ func TestConcurrentWritersOneRow(t *testing.T) {
 }
 
 func TestFence(t *testing.T) {
+	longtest.Keep(t, "it holds the invariant that the database is the authority")
 	onEveryEngine(t, func(t *testing.T, s *testStore) {
 		company := s.company("us-east")
 		old := s.item(company, "us-east", "anna")
@@ -237,6 +242,7 @@ func TestFenceHoldsAStalledWriter(t *testing.T) {
 }
 
 func TestPoisonFailsAlone(t *testing.T) {
+	longtest.Keep(t, "it is the main path of a batch with a bad punch")
 	onEveryEngine(t, func(t *testing.T, s *testStore) {
 		company := s.company("us-east")
 		const total, every = 4_000, 797

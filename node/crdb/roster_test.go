@@ -8,6 +8,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/roster"
 	"github.com/punchclock/punchclock/node/zone"
@@ -67,6 +68,7 @@ func (r *rosterOf) wantPending(want ...string) {
 }
 
 func TestRosterImports(t *testing.T) {
+	longtest.Keep(t, "it is the main path of the roster's files")
 	onEveryEngine(t, func(t *testing.T, s *testStore) {
 		r := s.rosterOf(s.company("us-east"))
 		const people = "employee;name;team;active_from;pin\nanna;Anna;kitchen;2026-03-01;1234\nben;Ben;;;\n"

@@ -59,7 +59,7 @@ func TestOneAfterTheOther(t *testing.T) {
 // mustOwnServer opens the empty database of a new PostgreSQL server.
 func mustOwnServer(t *testing.T) *testStore {
 	t.Helper()
-	longtest.System(t)
+	longtest.SkipUnlessKept(t)
 	server, err := cluster.StartDatabase(t.Context(), cluster.Config{Engine: cluster.Postgres, NoFsync: true})
 	if err != nil {
 		t.Fatal(err)

@@ -32,7 +32,7 @@ const (
 )
 
 func startManaged(t *testing.T) managed {
-	longtest.System(t)
+	longtest.SkipUnlessKept(t)
 	t.Parallel()
 	if _, err := cluster.FindEngine(cluster.Postgres); err != nil {
 		t.Skip(err)

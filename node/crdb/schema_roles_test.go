@@ -18,6 +18,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/certs"
+	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/roster"
 	"github.com/punchclock/punchclock/region"
@@ -48,6 +49,7 @@ func (s *testStore) mustRefuse(role string, statements ...string) {
 
 // TestTheNodeRole does all that a node does. It cannot change punches or tables.
 func TestTheNodeRole(t *testing.T) {
+	longtest.Keep(t, "it is the main path of the database's roles")
 	onEveryEngine(t, func(t *testing.T, s *testStore) {
 		company := s.company("us-east")
 		db := s.mustOpenWith(testConfig(s.server.URLAs(NodeRole, s.server.Name, "us-east")), testDeps())

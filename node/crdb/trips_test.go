@@ -26,6 +26,7 @@ import (
 	"github.com/punchclock/punchclock/node/feed"
 	"github.com/punchclock/punchclock/node/httpapi"
 	"github.com/punchclock/punchclock/node/internal/access/signin"
+	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/node/lab/routes"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/timesheet"
@@ -33,6 +34,7 @@ import (
 )
 
 func TestEveryRouteKeepsToItsRoundTrips(t *testing.T) {
+	longtest.Keep(t, "it sends one request to every route")
 	onEveryEngine(t, func(t *testing.T, s *testStore) {
 		api := newTripsAPI(s)
 		mux, missing := api.routes()

@@ -127,6 +127,7 @@ func TestAVisitAgreesWithTheOtherReadsAfterEveryChange(t *testing.T) {
 }
 
 func TestVisitsShareTheirStatementsAndGetOnlyTheirOwnRows(t *testing.T) {
+	longtest.Keep(t, "it is the main path of a visit")
 	onEveryEngine(t, func(t *testing.T, s *testStore) {
 		a, phone := newTripsAPI(s), new(visitResponse)
 		for _, r := range routes.Life[:5] {

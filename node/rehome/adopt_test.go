@@ -7,12 +7,14 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/lab/cluster"
+	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
 // mustOldDeployment makes a database as a small company has it: PostgreSQL if this machine has it, with one region.
 func mustOldDeployment(t *testing.T) (s *store, home string) {
 	t.Helper()
+	longtest.SkipUnlessKept(t)
 	server := servers[cluster.Postgres]
 	home = fourth
 	if server == nil {

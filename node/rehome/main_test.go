@@ -75,6 +75,7 @@ var discard = slog.New(slog.DiscardHandler)
 
 // onEveryEngine runs a test on each engine in parallel.
 func onEveryEngine(t *testing.T, test func(t *testing.T, s *store)) {
+	longtest.SkipUnlessKept(t)
 	t.Parallel()
 	for _, db := range databases {
 		t.Run(db.Engine, func(t *testing.T) {
@@ -96,6 +97,7 @@ type store struct {
 
 func mustOpen(t *testing.T, server *cluster.Database, url string) *store {
 	t.Helper()
+	longtest.SkipUnlessKept(t)
 	s := &store{t: t, ctx: longtest.Context(t), server: server, url: url}
 	s.DB = s.open()
 	s.admin = s.connect()

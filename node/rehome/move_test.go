@@ -16,6 +16,7 @@ import (
 	sdkmetric "go.opentelemetry.io/otel/sdk/metric"
 	"go.opentelemetry.io/otel/sdk/metric/metricdata"
 
+	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/rehome"
 	"github.com/punchclock/punchclock/region"
@@ -45,6 +46,7 @@ func (s *store) dump(company string) []string {
 // TestThereAndBack moves a company with a week of punches away, then to a third region, and home again. Only the region
 // of a row may change.
 func TestThereAndBack(t *testing.T) {
+	longtest.Keep(t, "it is the main path of a move")
 	onEveryEngine(t, func(t *testing.T, s *store) {
 		company := s.company("us-east")
 		items, receipts := s.fill(company, 1000)
@@ -73,6 +75,7 @@ func TestThereAndBack(t *testing.T) {
 
 // TestEveryColumnIsCarried fails when a new column is missing in carry.sql.
 func TestEveryColumnIsCarried(t *testing.T) {
+	longtest.Keep(t, "it tells the author of a migration what else to change")
 	onEveryEngine(t, func(t *testing.T, s *store) {
 		rows, err := s.admin.Query(s.ctx, `SELECT column_name::text FROM information_schema.columns WHERE table_name = 'punches'
 			AND table_schema = 'public'`)

@@ -18,6 +18,7 @@ import (
 	"github.com/chromedp/chromedp"
 	"github.com/jackc/pgx/v5/pgxpool"
 
+	"github.com/punchclock/punchclock/node/internal/tempo"
 	"github.com/punchclock/punchclock/node/internal/testkit"
 	"github.com/punchclock/punchclock/node/internal/testkit/testdb"
 	"github.com/punchclock/punchclock/node/lab/cluster"
@@ -66,16 +67,12 @@ func TestMain(m *testing.M) {
 			}
 		}
 	}
-	if err := stopAPINode(code != 0); err != nil {
-		fmt.Fprintln(os.Stderr, err)
-		code = 1
-	}
-	os.Exit(code)
+	os.Exit(apiNode.Close(code))
 }
 
 func mustWorld(t *testing.T) *world {
 	t.Helper()
-	longtest.System(t)
+	longtest.SkipUnlessKept(t)
 	if _, err := exec.LookPath(chromium()); err != nil {
 		t.Skip("chromium is not on the PATH, so the pages are not tested in a browser: run scripts/setup browser")
 	}
@@ -114,7 +111,8 @@ func (w *world) start(flags ...string) error {
 		c.Regions = regions
 		c.Database = database
 		c.Seals = true
-		c.ExtraFlags = append(flags, "--overload-wait=1h") // a busy machine would tell the pages to upload minutes later
+		c.ExtraFlags = append(tempo.Flags(), flags...)
+		c.ExtraEnv = func(*cluster.Node) []string { return []string{tempo.Variable + "=1"} }
 	}); err != nil {
 		return err
 	}

@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"testing"
 	"time"
+
+	"github.com/punchclock/punchclock/node/lab/longtest"
 )
 
 // plant has an early shift on each day of a weekly run that has ended.
@@ -37,6 +39,7 @@ func (s plant) openDay(day int) *tab {
 }
 
 func TestOnlyAnotherPersonsApprovalPaysTimeOutsideTheShift(t *testing.T) {
+	longtest.Keep(t, "it is the main path of approving time")
 	t.Parallel()
 	s := newPlant(t, newAPIShop)
 	zone := api[struct{ Zone string }](s.shop, s.token, "GET /v1/company", nil, 200).Zone

@@ -54,6 +54,7 @@ func wantRecord(t *testing.T, rows []record, want record) {
 }
 
 func TestPayrollFilesEqualTheTotalsAcrossAClosing(t *testing.T) {
+	longtest.Keep(t, "it is the main path of payroll exports")
 	t.Parallel()
 	s := newAPIShop(t, "anna", "007")
 	s.Post("/v1/roster/employees", object{"employee": "007", "name": formulaName, "team": "Bar"})

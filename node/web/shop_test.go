@@ -1,10 +1,7 @@
 package web_test
 
 import (
-	"context"
 	"fmt"
-	"os"
-	"sync"
 	"testing"
 	"time"
 
@@ -38,32 +35,12 @@ func newShopIn(t *testing.T, w *world, people ...string) *shop {
 }
 
 // apiNode serves the tests of the pages' routes, which share fixtures with the journeys but need no browser.
-var apiNode *testkit.Deployment
-
-var startAPINode = sync.OnceValue(func() (err error) {
-	ctx, cancel := context.WithTimeout(context.Background(), 3*time.Minute)
-	defer cancel()
-	apiNode, err = testkit.Start(ctx, testkit.Config{Regions: []string{"eu-west"}})
-	return err
-})
-
-func stopAPINode(failed bool) error {
-	if apiNode == nil {
-		return nil
-	}
-	if failed {
-		fmt.Fprintln(os.Stderr, "the log of the node in this process is kept in", apiNode.Keep())
-	}
-	return apiNode.Close(context.Background())
-}
+var apiNode = testkit.Shared{Config: func() testkit.Config { return testkit.Config{Regions: []string{"eu-west"}} }}
 
 // newAPIShop returns a shop on a node in this process. It has no world, so it cannot open a page.
 func newAPIShop(t *testing.T, people ...string) *shop {
 	t.Helper()
-	if err := startAPINode(); err != nil {
-		t.Fatal(err)
-	}
-	s := apitest.NewShop(t, apiNode, people...)
+	s := apitest.NewShop(t, apiNode.For(t), people...)
 	return &shop{nil, s, t, s.Company, s.Token, s.Now}
 }
 

@@ -10,6 +10,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/days"
+	"github.com/punchclock/punchclock/node/lab/longtest"
 )
 
 // fixClockOut accepts the first suggested clock-out in the open day dialog.
@@ -87,6 +88,7 @@ func (s *shop) missingOuts(token string) int {
 }
 
 func TestExplanationRoute(t *testing.T) {
+	longtest.Keep(t, "it is the main path of the explanation of a number")
 	t.Parallel()
 	s, date := forgetfulShop(t, newAPIShop)
 	route, anna := "GET /v1/employees/anna/days/"+date+"/explanation", s.TokenOf("employee", "anna")

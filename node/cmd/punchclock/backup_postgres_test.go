@@ -278,8 +278,8 @@ func TestTheBackupFindsThePrimary(t *testing.T) {
 	shell := func(command string) {
 		t.Helper()
 		cmd := exec.CommandContext(t.Context(), "sh", "-ec", command)
-		cmd.Env = []string{"PATH=" + engine.Path + ":" + os.Getenv("PATH"), "BACKUP_FOLDER=" + folder,
-			"PGUSER=shop", "PGHOST=" + strings.Join(hosts, ","), "PGPORT=" + strings.Join(ports, ",")}
+		cmd.Env = append(cluster.DateEnvironment(), "PATH="+engine.Path+":"+os.Getenv("PATH"), "BACKUP_FOLDER="+folder,
+			"PGUSER=shop", "PGHOST="+strings.Join(hosts, ","), "PGPORT="+strings.Join(ports, ","))
 		if text, err := cmd.CombinedOutput(); err != nil {
 			t.Fatalf("%s: %v: %s", command, err, text)
 		}

@@ -17,7 +17,7 @@ import (
 
 // TestInitAsAService has a real database, and stand-ins for systemctl and the node. node/web tests init with a real node.
 func TestInitAsAService(t *testing.T) {
-	longtest.System(t)
+	longtest.SkipUnlessKept(t)
 	db, err := cluster.StartDatabase(t.Context(), cluster.Config{Engine: cluster.Postgres})
 	if err != nil {
 		t.Skipf("no PostgreSQL: %v", err)

@@ -30,7 +30,7 @@ type visitor struct {
 
 func mustVisitor(t *testing.T) *visitor {
 	t.Helper()
-	longtest.System(t)
+	longtest.SkipUnlessKept(t)
 	if _, err := cluster.FindEngine(cluster.Postgres); err != nil {
 		t.Skip(err)
 	}

@@ -8,6 +8,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"sync"
 	"testing"
@@ -16,9 +17,14 @@ import (
 	"github.com/rogpeppe/go-internal/testscript"
 
 	"github.com/punchclock/punchclock/node/crdb"
+	"github.com/punchclock/punchclock/node/internal/tempo"
 	"github.com/punchclock/punchclock/node/internal/testkit/testdb"
 	"github.com/punchclock/punchclock/node/lab/cluster"
+	"github.com/punchclock/punchclock/node/lab/longtest"
 )
+
+// shortScripts are those of `make test`: the main paths of the commands for companies, rosters, punches and days.
+var shortScripts = []string{"attendance.txt", "companies.txt", "roster.txt", "settings.txt", "tools.txt"}
 
 // TestScripts runs testdata/script on each engine on this machine. DB is a migrated database of all scripts, so that each
 // names companies of its own. NEW_DB is an empty database of a script that mentions it. CockroachDB needs 6 to 12 s of
@@ -29,7 +35,10 @@ func TestScripts(t *testing.T) {
 	if len(engines) == 0 {
 		t.Fatal("no database engine was found: run scripts/setup")
 	}
-	// With the race detector each of the 200 commands would need half a second of processor time to start.
+	scripts, err := filepath.Abs("testdata/script") // runInProcess changes the working folder
+	if err != nil {
+		t.Fatal(err)
+	}
 	bin := t.TempDir()
 	if _, err := cluster.Build(t.Context(), bin); err != nil {
 		t.Fatal(err)
@@ -55,8 +64,20 @@ func TestScripts(t *testing.T) {
 				return startDurable(t, regions)
 			})
 			testscript.Run(t, testscript.Params{
-				Dir: "testdata/script",
+				Dir: scripts,
 				Setup: func(env *testscript.Env) error {
+					name := strings.TrimPrefix(filepath.Base(env.WorkDir), "script-") + ".txt"
+					content, err := os.ReadFile(filepath.Join(scripts, name))
+					if err != nil {
+						return err
+					}
+					script := string(content)
+					if !slices.Contains(shortScripts, name) {
+						longtest.SkipUnlessKept(env.T().(testing.TB))
+					}
+					env.Values[scriptText{}] = script
+					env.Vars = append(env.Vars, cluster.DateEnvironment()...)
+					env.Setenv(tempo.Variable, "1")
 					env.Setenv("DB", db.URL(regions[0]))
 					for variable, role := range map[string]string{
 						"DB_NODE": crdb.NodeRole, "DB_OPERATOR": crdb.OperatorRole, "DB_MIGRATOR": crdb.MigratorRole,
@@ -72,14 +93,15 @@ func TestScripts(t *testing.T) {
 					env.Setenv("ADDR", addrs[0]) // for a node
 					env.Setenv("GATEWAY_ADDR", addrs[1])
 					env.Setenv("DATE", time.Now().UTC().AddDate(0, 0, -2).Format(time.DateOnly))
-					if mentions(t, env, "$DURABLE_DB_NODE") {
+					if strings.Contains(script, "$DURABLE_DB_NODE") {
 						own, err := durable()
 						if err != nil {
 							return err
 						}
 						env.Setenv("DURABLE_DB_NODE", own.URLAs(crdb.NodeRole, own.Name, regions[0]))
 					}
-					if !mentions(t, env, "$NEW_DB") {
+					// CockroachDB needs a second of processor time to make a database, and few scripts need one.
+					if !strings.Contains(script, "$NEW_DB") {
 						return nil
 					}
 					ctx, cancel := context.WithTimeout(context.Background(), time.Minute)
@@ -90,8 +112,9 @@ func TestScripts(t *testing.T) {
 					return err
 				},
 				Cmds: map[string]func(ts *testscript.TestScript, neg bool, args []string){
-					"uuidv7": isUUIDv7,
-					"api":    askNode,
+					"punchclock": runInProcess,
+					"uuidv7":     isUUIDv7,
+					"api":        askNode,
 				},
 			})
 		})
@@ -107,17 +130,6 @@ func startDurable(t *testing.T, regions []string) (*cluster.Database, error) {
 	t.Cleanup(func() { _ = db.Stop(context.Background()) }) // the scripts have passed or failed
 	_, err = crdb.Migrate(t.Context(), db.URL(regions[0]), regions, slog.New(slog.DiscardHandler))
 	return db, err
-}
-
-// mentions reports whether a script contains a text. CockroachDB needs a second of processor time to make a database,
-// and few scripts need one.
-func mentions(t *testing.T, env *testscript.Env, text string) bool {
-	name := strings.TrimPrefix(filepath.Base(env.WorkDir), "script-") + ".txt"
-	script, err := os.ReadFile(filepath.Join("testdata", "script", name))
-	if err != nil {
-		t.Error(err)
-	}
-	return strings.Contains(string(script), text)
 }
 
 // isUUIDv7 checks that the standard output is one id.

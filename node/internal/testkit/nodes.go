@@ -7,6 +7,7 @@ import (
 	"log/slog"
 	"net/http"
 	"os"
+	"slices"
 	"strings"
 	"time"
 
@@ -17,6 +18,7 @@ import (
 	"github.com/punchclock/punchclock/node/config"
 	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/payroll/webhooks"
+	"github.com/punchclock/punchclock/node/internal/tempo"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 )
 
@@ -34,7 +36,7 @@ func (d *Deployment) startNodes(ctx context.Context, cfg Config) error {
 	}
 	for i := range d.nodes {
 		n := &d.nodes[i]
-		settings, err := parseSettings(append(d.flags(n), cfg.Flags...))
+		settings, err := parseSettings(slices.Concat(d.flags(n), tempo.Flags(), cfg.Flags))
 		if err == nil {
 			err = d.runNode(ctx, n, &settings)
 		}
@@ -45,7 +47,7 @@ func (d *Deployment) startNodes(ctx context.Context, cfg Config) error {
 	return nil
 }
 
-// flags returns the kit's flags for a node. All other settings keep the product's defaults.
+// flags returns the flags that make a node part of the deployment.
 func (d *Deployment) flags(n *cluster.NodeState) []string {
 	var origins []string
 	for i := range d.nodes {
@@ -59,9 +61,8 @@ func (d *Deployment) flags(n *cluster.NodeState) []string {
 		"--peer-addr=" + n.PeerAddr, "--gossip-addr=" + n.GossipAddr, "--gossip-seeds=" + d.nodes[0].GossipAddr,
 		"--database-url=" + d.Database.URLAs(crdb.NodeRole, d.Database.Name, n.Region),
 		"--token-jwks=" + d.Path(publicKeysFile), "--development", "--seal-key-file=" + d.sealKeyFile,
-		"--insecure",         // between the nodes; the system tests cover their certificates
-		"--drain-delay=0s",   // no load balancer has to notice the stop
-		"--overload-wait=1h", // a machine that is busy with other tests would otherwise make the node refuse requests
+		"--insecure",       // between the nodes; the system tests cover their certificates
+		"--drain-delay=0s", // no load balancer has to notice the stop
 	}
 }
 

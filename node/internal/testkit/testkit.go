@@ -21,20 +21,23 @@ import (
 	"github.com/punchclock/punchclock/node/auth"
 	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/seal/sealing"
+	"github.com/punchclock/punchclock/node/internal/tempo"
+	"github.com/punchclock/punchclock/node/internal/testkit/sqlrelay"
 	"github.com/punchclock/punchclock/node/internal/testkit/testdb"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 )
 
-// Config describes the deployment that Start runs.
+// Config describes a deployment. Its nodes run at the tempo of tests, as package tempo explains.
 type Config struct {
 	// Regions get one node each. The first is the primary one.
 	Regions []string
 	// Flags are given to every node as on its command line, and override those of the kit.
 	Flags []string
+	// Relay, if set, puts the relay between the nodes and the database.
+	Relay *sqlrelay.Config
 }
 
-// Deployment is a database and the nodes that serve it. Tests share one, and each has companies of its own. The caller
-// must Close it.
+// Deployment is a database and the nodes that serve it. Tests can share one, if each has companies of its own.
 type Deployment struct {
 	Database *cluster.Database
 	// Store is the database as an operator's commands open it.
@@ -50,9 +53,17 @@ type Deployment struct {
 	stops []func(context.Context) error // in the order of starting; Close runs them in reverse
 }
 
-// Start runs a deployment in this process, on the first of cluster.TestEngines. It returns when all nodes are ready. ctx
-// bounds the start only.
-func Start(ctx context.Context, cfg Config) (*Deployment, error) {
+// launchTimeout is enough for the first migration on a busy machine.
+const launchTimeout = 5 * time.Minute
+
+// launch runs a deployment in this process, on the first of cluster.TestEngines. It returns when all nodes are ready. The
+// caller must Close the deployment.
+func launch(cfg Config) (*Deployment, error) {
+	ctx, cancel := context.WithTimeout(tempo.ForTests(context.Background()), launchTimeout)
+	defer cancel()
+	if cfg.Relay != nil {
+		ctx = sqlrelay.With(ctx, *cfg.Relay)
+	}
 	d := &Deployment{keep: func() {}, receivers: new(receivers)}
 	if err := d.start(ctx, cfg); err != nil {
 		d.Keep()

@@ -1,4 +1,4 @@
-package testkit_test
+package testkit
 
 import (
 	"net/http"
@@ -8,12 +8,13 @@ import (
 
 	"go.uber.org/goleak"
 
-	"github.com/punchclock/punchclock/node/internal/testkit"
 	"github.com/punchclock/punchclock/node/lab/cluster"
+	"github.com/punchclock/punchclock/node/lab/longtest"
 )
 
 // A deployment whose second node cannot start must name that node, and leave nothing of the first one running.
 func TestAFailedStartLeavesNothingRunning(t *testing.T) {
+	longtest.SkipUnlessKept(t)
 	defer goleak.VerifyNone(t)
 	defer http.DefaultClient.CloseIdleConnections()
 	folder, err := os.MkdirTemp("", "kept-") // unlike with t.TempDir, PostgreSQL's account can be let in
@@ -30,7 +31,7 @@ func TestAFailedStartLeavesNothingRunning(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	_, err = testkit.Start(t.Context(), testkit.Config{Regions: []string{"eu-west", "us-east"}, Flags: []string{"--peer-addr=" + addrs[0]}})
+	_, err = launch(Config{Regions: []string{"eu-west", "us-east"}, Flags: []string{"--peer-addr=" + addrs[0]}})
 	if err == nil || !strings.Contains(err.Error(), "us-east-n1") || !strings.Contains(err.Error(), "address already in use") {
 		t.Errorf("two nodes on one address: got %v, want an error that names the second node and the cause", err)
 	}

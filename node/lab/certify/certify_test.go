@@ -23,7 +23,7 @@ type site struct {
 }
 
 func newSite(t *testing.T, relay *sqlrelay.Config) *site {
-	longtest.System(t)
+	longtest.SkipUnlessKept(t)
 	ctx := t.Context()
 	engine := cluster.TestEngines()[0].Name
 	if relay != nil {

@@ -15,7 +15,7 @@ func eachEngine(t *testing.T, test func(t *testing.T, engine string)) {
 	engines := Engines()
 	for _, e := range engines {
 		t.Run(e.Name, func(t *testing.T) {
-			longtest.System(t)
+			longtest.SkipUnlessKept(t)
 			t.Logf("engine %s %s", e.Name, e.Version)
 			test(t, e.Name)
 		})
@@ -24,7 +24,7 @@ func eachEngine(t *testing.T, test func(t *testing.T, engine string)) {
 
 func mustStartDatabase(tb testing.TB, cfg Config) *Database {
 	tb.Helper()
-	longtest.System(tb)
+	longtest.SkipUnlessKept(tb)
 	cfg.Log = testLog(tb)
 	d, err := StartDatabase(testContext(tb), cfg)
 	if err != nil {

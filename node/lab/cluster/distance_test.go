@@ -39,7 +39,7 @@ func mustBeCalledBy(t *testing.T, n *Node) net.Conn {
 }
 
 func TestDistance(t *testing.T) {
-	longtest.System(t)
+	longtest.SkipUnlessKept(t)
 	t.Parallel()
 	cfg := nodesOnly(t)
 	cfg.Distance = true

@@ -63,7 +63,7 @@ func testMain(m *testing.M) int {
 
 func mustBinary(t *testing.T) string {
 	t.Helper()
-	longtest.System(t)
+	longtest.SkipUnlessKept(t)
 	shared.mu.Lock()
 	defer shared.mu.Unlock()
 	if shared.binary == "" {

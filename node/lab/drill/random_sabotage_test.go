@@ -12,7 +12,7 @@ import (
 )
 
 func TestCatchesPlantedFaultsWithARandomSchedule(t *testing.T) {
-	longtest.System(t)
+	longtest.SkipUnlessKept(t)
 	withClock := func(ctx context.Context, dir string, flags ...string) (string, error) {
 		return cluster.Build(ctx, dir, append(flags, "-tags=lab_clock")...)
 	}

@@ -31,18 +31,19 @@ func Skip(tb testing.TB, reason string) {
 // kept has the names of the running tests that have called Keep.
 var kept sync.Map
 
-// System skips a system test under -short, unless the test has called Keep. The fixtures that start real nodes, browsers
-// or database servers of their own call it, so a new test that uses them is a long test without having to say so.
-func System(tb testing.TB) {
+// SkipUnlessKept skips a test under -short, unless the test has called Keep. Every fixture that hands out a database, a
+// node or a browser calls it. A new test that uses such a fixture therefore runs in CI, and does not make `make test`
+// slower unless its author asks for that.
+func SkipUnlessKept(tb testing.TB) {
 	tb.Helper()
 	test, _, _ := strings.Cut(tb.Name(), "/")
 	if _, ok := kept.Load(test); !ok {
-		Skip(tb, "it is a system test")
+		Skip(tb, "it needs a database or real processes")
 	}
 }
 
-// Keep lets a system test and its subtests run under -short. The reason says what `make test` would otherwise not try at
-// all, such as a page in a browser.
+// Keep lets a test and its subtests run under -short. It must be called before any fixture. The reason says what
+// `make test` would otherwise not try at all, such as the main path of a subject, or a page in a browser.
 func Keep(tb testing.TB, reason string) {
 	tb.Helper()
 	kept.Store(tb.Name(), reason)

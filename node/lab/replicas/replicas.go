@@ -40,7 +40,7 @@ type Server struct {
 // Start returns a primary, followed by its standbys. With standbys, each commit waits for one of them.
 func Start(tb testing.TB, standbys int) []*Server {
 	tb.Helper()
-	longtest.System(tb)
+	longtest.SkipUnlessKept(tb)
 	engine, err := cluster.FindEngine(cluster.Postgres)
 	if err != nil {
 		tb.Skip(err)
@@ -194,7 +194,7 @@ func command(tb testing.TB, dir, program string, args ...string) *exec.Cmd {
 	tb.Helper()
 	cmd := exec.CommandContext(context.Background(), program, args...)
 	cmd.Dir = dir
-	cmd.Env = []string{"PATH=" + os.Getenv("PATH"), "LC_ALL=C", "TZ=UTC"}
+	cmd.Env = append(cluster.DateEnvironment(), "PATH="+os.Getenv("PATH"), "LC_ALL=C", "TZ=UTC")
 	cmd.SysProcAttr = &syscall.SysProcAttr{Credential: account(tb)}
 	return cmd
 }

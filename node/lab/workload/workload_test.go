@@ -14,7 +14,7 @@ import (
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 
 func TestAHealthyDeploymentPassesItsAudit(t *testing.T) {
-	longtest.System(t)
+	longtest.SkipUnlessKept(t)
 	ctx, cancel := context.WithTimeout(t.Context(), 10*time.Minute)
 	defer cancel()
 	must := func(err error) {

@@ -84,7 +84,7 @@ func TestStoredCollisionsWarnAndCanBeRemoved(t *testing.T) {
 		},
 	} {
 		t.Run(r.name, func(t *testing.T) {
-			db, err := pgx.Connect(t.Context(), mustEnv(t).DatabaseURL(home))
+			db, err := pgx.Connect(t.Context(), shared.For(t).DatabaseURL(home))
 			if err != nil {
 				t.Fatal(err)
 			}

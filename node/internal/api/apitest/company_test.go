@@ -8,9 +8,11 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/company/settings"
+	"github.com/punchclock/punchclock/node/lab/longtest"
 )
 
 func TestCompanyIsSetUpByAPI(t *testing.T) {
+	longtest.Keep(t, "it is the main path of a company's settings")
 	t.Parallel()
 	s := newShop(t)
 	want := func(text string) {

@@ -63,7 +63,7 @@ func (s *Shop) awaitStatus(tokens map[string]string, line string, want int) {
 
 func TestAccessFollowsTheRosterByEverySignIn(t *testing.T) {
 	t.Parallel()
-	s := &Shop{T: t, Env: mustEnv(t), Company: "eu-west-co01", Now: time.Now()}
+	s := &Shop{T: t, Env: shared.For(t), Company: "eu-west-co01", Now: time.Now()}
 	s.Create("Shop", "Europe/Berlin")
 	s.Token = s.TokenOf("operator", "root")
 	for _, id := range []string{"lea", "tina", "ben"} {

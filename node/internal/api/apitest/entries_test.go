@@ -259,7 +259,7 @@ func shown(address string, paths ...string) view {
 // not that of UTC.
 func newFarShop(t *testing.T) *Shop {
 	t.Helper()
-	env, ahead := mustEnv(t), 14
+	env, ahead := shared.For(t), 14
 	if hour := time.Now().UTC().Hour(); hour < 10 {
 		ahead = -12
 	} else if hour < 15 {

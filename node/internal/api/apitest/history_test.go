@@ -6,9 +6,11 @@ import (
 	"testing"
 
 	"github.com/punchclock/punchclock/node/internal/change/history"
+	"github.com/punchclock/punchclock/node/lab/longtest"
 )
 
 func TestWhoReadsTheHistory(t *testing.T) {
+	longtest.Keep(t, "it is the main path of the history")
 	t.Parallel()
 	s := newShop(t, "anna", "ben", "mia", "olga")
 	s.Post("/v1/roster/employees", object{"employee": "anna", "name": "Anna", "team": "red"})
@@ -42,7 +44,7 @@ func TestWhoReadsTheHistory(t *testing.T) {
 func TestHistoryUsesTheCompanysDates(t *testing.T) {
 	t.Parallel()
 	for _, ahead := range []int{-12, 14} { // at any time, one of them has another date than UTC
-		s := newShopAhead(t, mustEnv(t), ahead, []string{"anna"})
+		s := newShopAhead(t, shared.For(t), ahead, []string{"anna"})
 		find := func(query string) []history.AuditEntry {
 			return Call[history.Page](s, s.Token, "GET /v1/history?fresh=1&kind=company&"+query, nil, 200).Entries
 		}

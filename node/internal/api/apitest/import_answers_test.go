@@ -6,6 +6,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"github.com/punchclock/punchclock/node/lab/longtest"
 )
 
 // importSays sends a file, and checks that the printed response contains a text.
@@ -17,6 +19,7 @@ func importSays(t *testing.T, s *Shop, path, file string, status int, want strin
 }
 
 func TestACompanyRemembersItsAnswers(t *testing.T) {
+	longtest.Keep(t, "it is the main path of importing staff")
 	t.Parallel()
 	s := newShop(t, "anna")
 	const file = "employee,name,Last day,Status\nben,Ben,,Active\ncleo,Cleo,,T\n"

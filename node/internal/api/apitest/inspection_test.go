@@ -7,9 +7,12 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/punchclock/punchclock/node/lab/longtest"
 )
 
 func TestAnInspectorSeesTheChosenDatesAndSitesOnly(t *testing.T) {
+	longtest.Keep(t, "it is the main path of inspectors' links")
 	t.Parallel()
 	s := workedWeek(t)
 	s.OpenSites("ana/soho/bar", "ben/venice/bar")

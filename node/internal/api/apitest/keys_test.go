@@ -13,6 +13,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/access/apikey"
 	"github.com/punchclock/punchclock/node/internal/access/credential"
 	"github.com/punchclock/punchclock/node/internal/testkit"
+	"github.com/punchclock/punchclock/node/lab/longtest"
 )
 
 type credentialPage struct {
@@ -31,6 +32,7 @@ func (s *Shop) onlyKey(by string) credential.Listed {
 }
 
 func TestAKeyDoesOnlyWhatItsScopesAllow(t *testing.T) {
+	longtest.Keep(t, "it is the main path of API keys")
 	t.Parallel()
 	s := newShop(t, "olga", "ana", "pat")
 	olga := s.SessionOf(s.OwnerCode("olga"))
@@ -127,11 +129,7 @@ func TestAKeyCountsAsItsMakerForHerOwnPay(t *testing.T) {
 func TestAMisspeltFieldIsFinalOnlyForAKey(t *testing.T) {
 	t.Parallel()
 	// The test changes the version of the schema, so it needs a database of its own. Its requests enter far from the home.
-	own, err := testkit.Start(t.Context(), testkit.Config{Regions: []string{home, "us-east"}})
-	if err != nil {
-		t.Fatal(err)
-	}
-	t.Cleanup(func() { _ = own.Close(t.Context()) })
+	own := testkit.Start(t, testkit.Config{Regions: []string{home, "us-east"}})
 	s := NewShop(t, own, "ana")
 	s.Entry = "us-east"
 	key := s.newKey(s.TokenOf("operator", "root"), apikey.Scopes...)
@@ -156,6 +154,7 @@ func TestAMisspeltFieldIsFinalOnlyForAKey(t *testing.T) {
 }
 
 func TestAnOwnerSeesEveryCredentialAndEndsAny(t *testing.T) {
+	longtest.Keep(t, "it is the main path of credentials")
 	t.Parallel()
 	s := newShop(t, "olga", "ana")
 	olga := s.SessionOf(s.OwnerCode("olga"))

@@ -12,6 +12,7 @@ import (
 	"github.com/getkin/kin-openapi/openapi3"
 
 	"github.com/punchclock/punchclock/node/internal/leave"
+	"github.com/punchclock/punchclock/node/lab/longtest"
 )
 
 const postLeave = "POST /v1/leave-requests"
@@ -30,6 +31,7 @@ func allowanceOf(days float64) object {
 }
 
 func TestLeaveMovesTheBalance(t *testing.T) {
+	longtest.Keep(t, "it is the main path of leave")
 	t.Parallel()
 	s := newShop(t, "anna")
 	anna := s.TokenOf("employee", "anna")

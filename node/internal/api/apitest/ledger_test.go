@@ -3,6 +3,8 @@ package apitest
 import (
 	"fmt"
 	"testing"
+
+	"github.com/punchclock/punchclock/node/lab/longtest"
 )
 
 func balanceEntry(employee, members string) string {
@@ -34,6 +36,7 @@ func TestAnAdjustmentReachesALaterOpeningBalance(t *testing.T) {
 }
 
 func TestPayoutsAndTimeOffInLieuUseFlexitime(t *testing.T) {
+	longtest.Keep(t, "it is the main path of flexitime")
 	t.Parallel()
 	s := newFarShop(t)
 	exportTag := func() string {

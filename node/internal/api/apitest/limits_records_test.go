@@ -233,18 +233,13 @@ func importPunches(s *Shop, n int) response {
 	return got
 }
 
-func slowFillersOfPINs() map[string]filler {
-	return map[string]filler{
-		"Rows with a PIN": atOnce("POST /v1/roster/employees", func(_ *Shop, n int) any {
-			return fileOfRows("employee,name,pin", n, func(i int) string { return fmt.Sprintf("p%d,Person %[1]d,739%03[1]d", i) })
-		}),
-	}
-}
-
 func slowFillersOfImports() map[string]filler {
 	return map[string]filler{
 		"Rows of a file other than punches": atOnce("POST /v1/roster/employees", func(_ *Shop, n int) any {
 			return fileOfRows("employee,name,team", n, func(i int) string { return fmt.Sprintf("p%d,Person %[1]d,Warehouse", i) })
+		}),
+		"Rows with a PIN": atOnce("POST /v1/roster/employees", func(_ *Shop, n int) any {
+			return fileOfRows("employee,name,pin", n, func(i int) string { return fmt.Sprintf("p%d,Person %[1]d,739%03[1]d", i) })
 		}),
 		"A file of punches": importPunches,
 		"Punches in one batch": func(s *Shop, n int) response {
@@ -259,9 +254,7 @@ func TestALargeDocumentedLimitCanBeFilledAndNotExceeded(t *testing.T) {
 	t.Parallel()
 	longtest.Skip(t, "stores hundreds of thousands of rows")
 	// The background work for these companies would delay the other tests on the shared node.
-	own := hookDeployment(t, testkit.Config{Regions: []string{home}})
-	// The PINs come first, because that background work would also compete with their hashing for the request's deadline.
-	fillAndExceed(t, own, slowFillersOfPINs())
+	own := testkit.Start(t, testkit.Config{Regions: []string{home}})
 	fillAndExceed(t, own, slowFillersOfImports())
 	fillAndExceed(t, own, slowFillersOfRecords())
 }

@@ -192,7 +192,6 @@ func fillAndExceed(t *testing.T, deployment *testkit.Deployment, fillers map[str
 			limit := documentedLimit(t, row)
 			s := NewShop(t, deployment, "ana", "ben")
 			s.Token = s.TokenOf("operator", "root")
-			s.resends = 5
 			if got := fill(s, limit); !wasAccepted(got) {
 				t.Fatalf("with %d: got %d %.300s, want success", limit, got.status, got.body)
 			}
@@ -210,6 +209,6 @@ func fillAndExceed(t *testing.T, deployment *testkit.Deployment, fillers map[str
 func TestADocumentedLimitCanBeFilledAndNotExceeded(t *testing.T) {
 	t.Parallel()
 	for _, fillers := range []map[string]filler{fillersOfSettings(), fillersOfPeople(), fillersOfRules(), fillersOfRecords()} {
-		fillAndExceed(t, mustEnv(t), fillers)
+		fillAndExceed(t, shared.For(t), fillers)
 	}
 }

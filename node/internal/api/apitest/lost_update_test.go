@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/lab/longtest"
 )
 
 func TestSimultaneousSettingsBothApply(t *testing.T) {
@@ -31,6 +32,7 @@ func TestSimultaneousSettingsBothApply(t *testing.T) {
 }
 
 func TestAStaleSaveIsRefused(t *testing.T) {
+	longtest.Keep(t, "it is the main path of If-Match")
 	t.Parallel()
 	const allowance = ` {"allowances":[{"kind":"leave","days":%d}]}`
 	s := newFarShop(t)

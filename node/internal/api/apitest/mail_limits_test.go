@@ -1,7 +1,6 @@
 package apitest
 
 import (
-	"context"
 	"fmt"
 	"strings"
 	"testing"
@@ -19,11 +18,7 @@ func startWithMailbox(t *testing.T, flags ...string) (*testkit.Deployment, *mail
 	t.Helper()
 	box := mailbox.New(t, "none")
 	flags = append(flags, "--mail-server="+box.Addr, "--mail-tls=none", "--mail-interval=1s", "--mail-from=clock@cafe.example")
-	own, err := testkit.Start(t.Context(), testkit.Config{Regions: []string{home}, Flags: flags})
-	if err != nil {
-		t.Fatal(err)
-	}
-	t.Cleanup(func() { _ = own.Close(context.Background()) })
+	own := testkit.Start(t, testkit.Config{Regions: []string{home}, Flags: flags})
 	return own, box
 }
 

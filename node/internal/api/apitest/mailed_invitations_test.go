@@ -1,7 +1,6 @@
 package apitest
 
 import (
-	"context"
 	"regexp"
 	"testing"
 	"time"
@@ -43,14 +42,10 @@ func (s invitingShop) invite(by, employee, email string) string {
 func TestAMailedInvitationIsWorthNoMoreThanItsAddress(t *testing.T) {
 	t.Parallel()
 	box := mailbox.New(t, "none")
-	own, err := testkit.Start(t.Context(), testkit.Config{Regions: []string{home}, Flags: []string{
+	own := testkit.Start(t, testkit.Config{Regions: []string{home}, Flags: []string{
 		"--public-origins=" + passkeyOrigin,
 		"--mail-server=" + box.Addr, "--mail-tls=none", "--mail-interval=1s", "--mail-from=clock@cafe.example",
 	}})
-	if err != nil {
-		t.Fatal(err)
-	}
-	t.Cleanup(func() { _ = own.Close(context.Background()) })
 
 	for name, test := range map[string]func(invitingShop){
 		"a promotion does not reach a manager's mailbox":   promoteAfterAPlantedAddress,

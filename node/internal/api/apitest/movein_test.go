@@ -5,6 +5,8 @@ import (
 	"os"
 	"strings"
 	"testing"
+
+	"github.com/punchclock/punchclock/node/lab/longtest"
 )
 
 // wantImport compares the numbers of created, changed and unchanged entries, and the fields of refusals and warnings.
@@ -21,6 +23,7 @@ func (s *Shop) wantImport(token, route string, file []byte, want string) {
 }
 
 func TestARotaIsImported(t *testing.T) {
+	longtest.Keep(t, "it is the main path of importing a rota")
 	t.Parallel()
 	s := newShop(t, "anna", "ben")
 	lines := []string{"Name," + s.DateIn(1) + "," + s.DateIn(2), "anna,E,OFF", "ben,,03:00-04:00"}
@@ -51,6 +54,7 @@ func TestARotaIsImported(t *testing.T) {
 }
 
 func TestLeaveBalancesAreImported(t *testing.T) {
+	longtest.Keep(t, "it is the main path of importing balances")
 	t.Parallel()
 	s := newOwnedShop(t)
 	mia := s.promote("mia")

@@ -4,6 +4,7 @@ import (
 	"crypto/ed25519"
 	"testing"
 
+	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/node/lab/passkey"
 )
 
@@ -29,6 +30,7 @@ func (p authenticator) try(s *Shop, want int) string {
 }
 
 func TestAPasskeyNeedsItsKeyOriginAndAFreshChallenge(t *testing.T) {
+	longtest.Keep(t, "it is the main path of passkeys")
 	t.Parallel()
 	s := newShop(t, "olga")
 	olga := s.SessionOf(s.OwnerCode("olga"))

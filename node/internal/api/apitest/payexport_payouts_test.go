@@ -7,9 +7,12 @@ import (
 	"testing"
 
 	"github.com/xuri/excelize/v2"
+
+	"github.com/punchclock/punchclock/node/lab/longtest"
 )
 
 func TestPayoutsAreExportedInTheRunOfTheirDate(t *testing.T) {
+	longtest.Keep(t, "it is the main path of payouts")
 	t.Parallel()
 	s := newFarShop(t)
 	s.given(bensOpening+"10,<-6>", leavePolicy(""), "employees employee,name,team,active_to lea,LEA,bar,<-9>",

@@ -4,9 +4,12 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+
+	"github.com/punchclock/punchclock/node/lab/longtest"
 )
 
 func TestPeopleAreListedByNameWithinTheCallersReach(t *testing.T) {
+	longtest.Keep(t, "it is the main path of the list of people")
 	t.Parallel()
 	s := newShop(t, "z")
 	s.Post("/v1/roster/employees", []object{

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/lab/longtest"
 )
 
 const twoSitesThreeJobs = `PUT /v1/company {"workplace":{
@@ -24,6 +25,7 @@ func postingsOf(employee string) view {
 }
 
 func TestAFormPostsAPerson(t *testing.T) {
+	longtest.Keep(t, "it is the main path of sites")
 	t.Parallel()
 	s := newFarShop(t)
 	s.given(twoSitesThreeJobs, `PUT /v1/employees/ben {"site":"soho","jobs":["bar"]}`)
@@ -72,7 +74,7 @@ func TestAManagerCannotMoveHerOwnHoursToAnotherJob(t *testing.T) {
 
 func TestFilesPostPeople(t *testing.T) {
 	t.Parallel()
-	s := newShopAhead(t, mustEnv(t), 1, []string{"ben"})
+	s := newShopAhead(t, shared.For(t), 1, []string{"ben"})
 	s.wantVerdict(s.try(s.Token, byCSV, change{table: "employees employee,name,Location,Site,Job ben,BEN,Leeds,North,Pilot"}), "ok")
 	s.wantView(postingsOf("ben"), "")
 	s.given(twoSitesThreeJobs)

@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+
+	"github.com/punchclock/punchclock/node/lab/longtest"
 )
 
 // punchWith records a punch of ana at an hour of yesterday, and returns its id.
@@ -51,6 +53,7 @@ func TestAPlaceFollowsItsPunchOnce(t *testing.T) {
 }
 
 func TestJobsAreStoredSwitchedAndCorrected(t *testing.T) {
+	longtest.Keep(t, "it is the main path of jobs")
 	t.Parallel()
 	s := newShop(t, "ana")
 	s.OpenSites("ana/soho/serving,bar")

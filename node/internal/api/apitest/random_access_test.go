@@ -312,12 +312,12 @@ func (g *accessGame) play(steps int) {
 
 func TestNobodyEverHoldsARoleThatWasNotGivenToThem(t *testing.T) {
 	t.Parallel()
-	conn, err := pgx.Connect(t.Context(), mustEnv(t).DatabaseURL(home))
+	conn, err := pgx.Connect(t.Context(), shared.For(t).DatabaseURL(home))
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer conn.Close(t.Context()) //nolint:errcheck // every statement was answered
-	db, err := env.OpenAsNode(t.Context(), home)
+	db, err := shared.For(t).OpenAsNode(t.Context(), home)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -8,6 +8,8 @@ import (
 	"testing"
 
 	"github.com/xuri/excelize/v2"
+
+	"github.com/punchclock/punchclock/node/lab/longtest"
 )
 
 // wantInSheet looks for a text among the rows of a downloaded workbook's sheet.
@@ -23,6 +25,7 @@ func (s *Shop) wantInSheet(query, sheet, want string) {
 }
 
 func TestTheAttendanceReportAndItsSheets(t *testing.T) {
+	longtest.Keep(t, "it is the main path of the attendance report")
 	t.Parallel()
 	s := newShop(t, "ana", "ben", "cyd") // their shift is from 01:00 to 02:00
 	s.given(`PUT /v1/employees/ana {"team":"bar"}`, `PUT /v1/employees/ben {"team":"bar"}`, `PUT /v1/employees/cyd {"team":"office"}`)

@@ -10,7 +10,6 @@ import (
 	"os"
 	"strings"
 	"sync"
-	"time"
 
 	"github.com/getkin/kin-openapi/openapi3"
 	"github.com/getkin/kin-openapi/openapi3filter"
@@ -50,21 +49,6 @@ type response struct {
 
 // send sends a request such as "GET /v1/company". A []byte body is sent as a file, and any other body as JSON.
 func (s *Shop) send(token, line string, body any, header http.Header) response {
-	s.T.Helper()
-	got := s.sendOnce(token, line, body, header)
-	for range s.resends {
-		// A batch has the status 200, and a status for each of its punches in the body.
-		if !bytes.Contains(got.body, []byte(`"status":503`)) {
-			break
-		}
-		s.T.Logf("%s is sent again after %.300s", line, got.body)
-		time.Sleep(time.Second) // the usual retry_after of a 503
-		got = s.sendOnce(token, line, body, header)
-	}
-	return got
-}
-
-func (s *Shop) sendOnce(token, line string, body any, header http.Header) response {
 	s.T.Helper()
 	var sent bytes.Buffer
 	media := "application/json"

@@ -12,6 +12,7 @@ import (
 )
 
 func TestRolesCannotBeTakenOrLost(t *testing.T) {
+	longtest.Keep(t, "it is the main path of roles")
 	t.Parallel()
 	s := newShop(t, "olga", "mia", "pat")
 	olga := s.SessionOf(s.OwnerCode("olga"))
@@ -90,6 +91,7 @@ func TestRolesReachSignedInDevices(t *testing.T) {
 }
 
 func TestSelfApprovalIsTheOwnersChoice(t *testing.T) {
+	longtest.Keep(t, "it is the main path of the rule on own pay")
 	t.Parallel()
 	s := newShop(t, "olga", "mia")
 	const save = "POST /v1/roster/settings?rebuild=1"

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/punchclock/punchclock/node/internal/rota"
+	"github.com/punchclock/punchclock/node/lab/longtest"
 )
 
 // newRestaurant has every option of the rota on. Its people work at the bar in soho, except for the cook kim and for vic,
@@ -53,6 +54,7 @@ func (s *Shop) wantConflict(token, line string, body any, field string) {
 }
 
 func TestDraftsCountOncePublished(t *testing.T) {
+	longtest.Keep(t, "it is the main path of drafts of shifts")
 	t.Parallel()
 	s := newRestaurant(t, "anna")
 	draft := func(changes ...object) {
@@ -140,6 +142,7 @@ func TestOfThoseWhoClaimAtOnceOneGetsTheShift(t *testing.T) {
 }
 
 func TestAnOfferedShiftMovesOrLapses(t *testing.T) {
+	longtest.Keep(t, "it is the main path of open shifts")
 	t.Parallel()
 	s := newRestaurant(t, "anna", "ben", "carl", "dora")
 	as := func(id string) string { return s.TokenOf("employee", id) }

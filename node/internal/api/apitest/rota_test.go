@@ -44,6 +44,7 @@ func (s *Shop) changeShifts(token string, want int, changes ...object) {
 }
 
 func TestRotaChanges(t *testing.T) {
+	longtest.Keep(t, "it is the main path of the rota")
 	t.Parallel()
 	s := newShop(t, "anna", "ben")
 	s.changeShifts(s.Token, 204, s.shiftChange("anna", 1, "12:00", "20:00"))

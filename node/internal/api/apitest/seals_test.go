@@ -13,6 +13,8 @@ import (
 
 	"github.com/getkin/kin-openapi/openapi3"
 	"github.com/jackc/pgx/v5"
+
+	"github.com/punchclock/punchclock/node/lab/longtest"
 )
 
 type sealStatus struct {
@@ -120,6 +122,7 @@ func (s *Shop) check(more ...string) []string {
 }
 
 func TestASealedPeriodIsConfirmedAmendedAndErased(t *testing.T) {
+	longtest.Keep(t, "it is the main path of seals")
 	t.Parallel()
 	s := workedWeek(t)
 	ana := s.TokenOf("employee", "ana")
@@ -348,13 +351,17 @@ func TestRemovingABadgeLineIsANote(t *testing.T) {
 func TestALargeStatementIsStreamed(t *testing.T) {
 	t.Parallel()
 	s := workedWeek(t)
-	s.resends = 5
 	ana := s.TokenOf("employee", "ana")
 	var punches []object
 	for i := range 1000 {
 		punches = append(punches, object{"id": IDAt(s.At(9, 0).AddDate(0, 0, -6).Add(time.Duration(i) * time.Second)), "employee": "ana", "kind": "in"})
 	}
-	Call[object](s, ana, "POST /v1/punches/batch", object{"punches": punches}, 200)
+	batch := Call[struct{ Results []struct{ Status int } }](s, ana, "POST /v1/punches/batch", object{"punches": punches}, 200)
+	for i, result := range batch.Results {
+		if result.Status != 201 {
+			t.Fatalf("punch %d of the batch got the status %d, want 201", i, result.Status)
+		}
+	}
 	s.sealWeek()
 	file, text := s.download(ana, "/v1/me/statements/week")
 	if len(text) < 150_000 {

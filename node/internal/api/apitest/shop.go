@@ -29,10 +29,6 @@ type Shop struct {
 	Token   string    // mia's
 	Now     time.Time // in the shop's zone
 	Entry   string    // the region that takes requests, if not the home
-
-	// resends is how many times at most send repeats a request after a 503. Only tests whose requests can reach their
-	// deadline on a busy machine set it, because a repetition would hide a fault in the others.
-	resends int
 }
 
 var shops atomic.Int64

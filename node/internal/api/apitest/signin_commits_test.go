@@ -66,7 +66,7 @@ type globalShop struct {
 }
 
 func newGlobalShop(t *testing.T, people ...string) *globalShop {
-	longtest.System(t)
+	longtest.SkipUnlessKept(t)
 	if cluster.TestEngines()[0].Name != cluster.Postgres {
 		t.Skip("the relay needs PostgreSQL")
 	}
@@ -87,13 +87,9 @@ func newGlobalShop(t *testing.T, people ...string) *globalShop {
 			time.Sleep(sqlrelay.GlobalCommitWait)
 		}
 	}}
-	own, err := testkit.Start(sqlrelay.With(t.Context(), relay), testkit.Config{Regions: []string{home}, Flags: []string{
+	own := testkit.Start(t, testkit.Config{Relay: &relay, Regions: []string{home}, Flags: []string{
 		"--public-origins=" + passkeyOrigin, "--mail-server=" + sink.Addr(), "--mail-tls=none", "--mail-interval=1s", "--mail-from=clock@cafe.example",
 	}})
-	if err != nil {
-		t.Fatal(err)
-	}
-	t.Cleanup(func() { _ = own.Close(context.Background()) })
 	g.Shop = NewShop(t, own, people...)
 	return g
 }

@@ -1,7 +1,6 @@
 package apitest
 
 import (
-	"context"
 	"regexp"
 	"strings"
 	"testing"
@@ -19,14 +18,10 @@ func TestCodesByMailAreNoWayIn(t *testing.T) {
 	t.Parallel()
 	box := mailbox.New(t, "none")
 	regions := []string{home, "us-east"}
-	own, err := testkit.Start(t.Context(), testkit.Config{
+	own := testkit.Start(t, testkit.Config{
 		Regions: regions,
 		Flags:   []string{"--mail-server=" + box.Addr, "--mail-tls=none", "--mail-interval=1s", "--mail-from=clock@cafe.example"},
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
-	t.Cleanup(func() { _ = own.Close(context.Background()) })
 	s, other := NewShop(t, own, "olga", "anna"), NewShop(t, own, "books")
 	await := func(what string, done func() bool) {
 		t.Helper()

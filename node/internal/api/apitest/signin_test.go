@@ -6,6 +6,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/enrol"
 	"github.com/punchclock/punchclock/node/internal/access/signin"
+	"github.com/punchclock/punchclock/node/lab/longtest"
 )
 
 var ownerRoles = []string{"manager", "payroll", "employee", "owner"}
@@ -38,6 +39,7 @@ func refusesCode(s *Shop, code string, want int) {
 }
 
 func TestARecoveryCodeBeginsOneSession(t *testing.T) {
+	longtest.Keep(t, "it is the main path of recovery codes")
 	t.Parallel()
 	s := newShop(t, "olga", "otto")
 	olga := s.SessionOf(s.OwnerCode("olga"))
@@ -122,6 +124,7 @@ func TestEndingAccessEndsPasskeys(t *testing.T) {
 }
 
 func TestACompanyRequiresItsProvider(t *testing.T) {
+	longtest.Keep(t, "it is the main path of identity providers")
 	t.Parallel()
 	s := newShop(t, "olga", "anna")
 	olga := s.SessionOf(s.OwnerCode("olga"))

@@ -73,6 +73,7 @@ func (s *Shop) wantFormVerdict(token, form, want string) {
 }
 
 func TestManagersSignOffOnlyTheirOwnPeople(t *testing.T) {
+	longtest.Keep(t, "it is the main path of sign-offs")
 	t.Parallel()
 	s := newShop(t, spreadPeople...)
 	s.spread("Pacific/Honolulu")
@@ -168,7 +169,7 @@ func TestSignOffsAreExportedErasedAndExpired(t *testing.T) {
 	s := newShop(t, "ana", "ben")
 	s.given(weeklySignOff, "employees employee,name,active_to ana,ANA,<-3>")
 	s.given(s.signOffPage(s.Token, signOffs).signing(signOffs))
-	migrator := "--database-url=" + env.DatabaseURL(home)
+	migrator := "--database-url=" + s.Env.DatabaseURL(home)
 	if got := s.Run("employee", "export", s.Company, "ana", migrator); !strings.Contains(got, "sign-off:"+s.DateIn(-10)) {
 		t.Errorf("Ana's export lacks her sign-off: %.2000s", got)
 	}

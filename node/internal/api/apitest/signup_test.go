@@ -9,6 +9,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"github.com/punchclock/punchclock/node/lab/longtest"
 )
 
 // serveSignUps runs `punchclock company serve`, and returns the address that it prints.
@@ -32,7 +34,8 @@ func serveSignUps(s *Shop, secret string) string {
 }
 
 func TestASignUpLeadsToTheOwnersSession(t *testing.T) {
-	s := &Shop{T: t, Env: mustEnv(t)}
+	longtest.Keep(t, "it is the main path of signing up")
+	s := &Shop{T: t, Env: shared.For(t)}
 	secret := rand.Text() + rand.Text()
 	address := serveSignUps(s, secret)
 	signUp := func(key string, want int) (got map[string]string) {

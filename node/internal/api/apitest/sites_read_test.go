@@ -162,7 +162,7 @@ func TestASleepingKioskHoldsBackOnlyItsSite(t *testing.T) {
 func TestReadsAreInTheZoneOfTheSite(t *testing.T) {
 	t.Parallel()
 	const far = "Pacific/Honolulu"
-	s, there := newShopAhead(t, mustEnv(t), 1, spreadPeople), time.FixedZone("", farZones[far]*3600)
+	s, there := newShopAhead(t, shared.For(t), 1, spreadPeople), time.FixedZone("", farZones[far]*3600)
 	end := func() time.Time {
 		at, err := time.Parse(time.RFC3339, shown("/v1/pay-runs/checklist?date=<0>", "ends_at")(s))
 		s.must(err)

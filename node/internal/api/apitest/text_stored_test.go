@@ -5,6 +5,8 @@ import (
 	"testing"
 
 	"github.com/jackc/pgx/v5"
+
+	"github.com/punchclock/punchclock/node/lab/longtest"
 )
 
 // rewriteStored replaces a text in the shop's documents, to store what only an earlier release accepted.
@@ -31,7 +33,7 @@ func TestAStoredNULDoesNotStopRetention(t *testing.T) {
 
 	Call[any](s, s.Token, s.expand("GET /v1/payouts?from=<0>&to=<9>", ""), nil, 200)
 	rewriteStored(s, "employee_documents", s.DateIn(3), s.DateIn(-900))
-	migrator := "--database-url=" + env.DatabaseURL(home)
+	migrator := "--database-url=" + s.Env.DatabaseURL(home)
 	s.Run("retention", "set", s.Company, "13", migrator)
 	if got := s.Run("retention", "apply", s.Company, migrator); !strings.Contains(got, "employee_documents") {
 		t.Errorf("retention printed %q, want the open shift removed", got)
@@ -39,6 +41,7 @@ func TestAStoredNULDoesNotStopRetention(t *testing.T) {
 }
 
 func TestAStoredControlCharacterIsKeptButNotPrinted(t *testing.T) {
+	longtest.Keep(t, "it is the main path of users' text")
 	t.Parallel()
 	s := newShop(t, "ana")
 	s.OpenSites("ana/soho/bar")

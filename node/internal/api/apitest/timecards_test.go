@@ -6,9 +6,12 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"github.com/punchclock/punchclock/node/lab/longtest"
 )
 
 func TestATimecardReplacesItsHalfImportAndCanBeUndone(t *testing.T) {
+	longtest.Keep(t, "it is the main path of importing timecards")
 	t.Parallel()
 	s := newShop(t, "anna")
 	card := fmt.Sprintf("Employee ID,Time,Time Out\nanna,%[1]s 08:00,12:00\nanna,%[1]s 12:30,16:30\n", s.DateIn(-2))

@@ -35,21 +35,6 @@ func newHookShop(t *testing.T, env *testkit.Deployment) hookShop {
 	return hookShop{s, s.SessionOf(s.OwnerCode("olga"))}
 }
 
-// hookDeployment starts a deployment that the test need not share.
-func hookDeployment(t *testing.T, cfg testkit.Config) *testkit.Deployment {
-	t.Helper()
-	d, err := testkit.Start(t.Context(), cfg)
-	if err != nil {
-		t.Fatal(err)
-	}
-	t.Cleanup(func() {
-		if err := d.Close(t.Context()); err != nil {
-			t.Error(err)
-		}
-	})
-	return d
-}
-
 // addHook adds a webhook for pay periods, and returns its secret.
 func (s hookShop) addHook(name, url string, want int) string {
 	s.T.Helper()
@@ -103,8 +88,9 @@ func (s hookShop) addPeriod(daysAgo int) {
 }
 
 func TestAnOwnersWebhookGetsTheChosenKindsSigned(t *testing.T) {
+	longtest.Keep(t, "it is the main path of owners' webhooks")
 	t.Parallel()
-	s := newHookShop(t, mustEnv(t))
+	s := newHookShop(t, shared.For(t))
 	var status atomic.Int64
 	status.Store(200)
 	received := make(chan response, 100)
@@ -160,7 +146,7 @@ func TestAnOwnersWebhookGetsTheChosenKindsSigned(t *testing.T) {
 
 func TestOwnersWebhooksNeverReachAPrivateAddress(t *testing.T) {
 	t.Parallel()
-	s := newHookShop(t, hookDeployment(t, testkit.Config{Regions: []string{home}, Flags: []string{"--webhook-private"}}))
+	s := newHookShop(t, testkit.Start(t, testkit.Config{Regions: []string{home}, Flags: []string{"--webhook-private"}}))
 	var reached atomic.Bool
 	private := s.Env.ReceiveWebhooksAt(t, "10.0.0.1", http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) {
 		if r.URL.Path != "/operator" {
@@ -186,8 +172,8 @@ func TestOwnersWebhooksNeverReachAPrivateAddress(t *testing.T) {
 
 func TestASlowReceiverDelaysNoOtherCompany(t *testing.T) {
 	t.Parallel()
-	slow := newHookShop(t, mustEnv(t))
-	other := newHookShop(t, mustEnv(t))
+	slow := newHookShop(t, shared.For(t))
+	other := newHookShop(t, shared.For(t))
 	var requests atomic.Int64
 	slow.addHook("hr", slow.Env.ReceiveWebhooks(t, http.HandlerFunc(func(http.ResponseWriter, *http.Request) {
 		requests.Add(1)
@@ -205,8 +191,8 @@ func TestASlowReceiverDelaysNoOtherCompany(t *testing.T) {
 
 func TestOnlyOwnersManageWebhooksAndOnlyTheirOwn(t *testing.T) {
 	t.Parallel()
-	s := newHookShop(t, mustEnv(t))
-	stranger := newHookShop(t, mustEnv(t))
+	s := newHookShop(t, shared.For(t))
+	stranger := newHookShop(t, shared.For(t))
 	url := s.Env.ReceiveWebhooks(t, http.HandlerFunc(func(http.ResponseWriter, *http.Request) {})) + "/"
 	s.must(s.addOperatorsHook("ops", url))
 	s.addHook("ops", url, 409)
@@ -237,7 +223,7 @@ func TestOnlyOwnersManageWebhooksAndOnlyTheirOwn(t *testing.T) {
 
 func TestAnErasureRemovesTheMakerOfAWebhook(t *testing.T) {
 	t.Parallel()
-	s := newHookShop(t, mustEnv(t))
+	s := newHookShop(t, shared.For(t))
 	hookShop{s.Shop, s.SessionOf(s.OwnerCode("ana"))}.addHook("hr", s.Env.ReceiveWebhooks(t, http.NotFoundHandler()), 201)
 	s.Grant(s.owner, "ana", "manager", "", 200)
 	s.PostAs(s.owner, "/v1/roster/employees?rebuild=1", object{"employee": "ana", "name": "ANA", "active_to": s.DateIn(-2)})
@@ -249,7 +235,7 @@ func TestAnErasureRemovesTheMakerOfAWebhook(t *testing.T) {
 
 func TestOwnersWebhooksKeepClearOfOlderReleases(t *testing.T) {
 	t.Parallel()
-	s := newHookShop(t, hookDeployment(t, testkit.Config{Regions: []string{home}}))
+	s := newHookShop(t, testkit.Start(t, testkit.Config{Regions: []string{home}}))
 	url := s.Env.ReceiveWebhooks(t, http.NotFoundHandler())
 	s.addHook("hr", url, 201)
 	s.must(s.addOperatorsHook("ops", url))
@@ -279,7 +265,7 @@ func TestOwnersWebhooksKeepClearOfOlderReleases(t *testing.T) {
 func TestAnOwnersWebhookMovesWithItsCompany(t *testing.T) {
 	longtest.Skip(t, "it starts two nodes and moves a company")
 	t.Parallel()
-	s := newHookShop(t, hookDeployment(t, testkit.Config{Regions: []string{home, "ap-south"}}))
+	s := newHookShop(t, testkit.Start(t, testkit.Config{Regions: []string{home, "ap-south"}}))
 	s.Entry = "ap-south"
 	s.addHook("hr", s.Env.ReceiveWebhooks(t, http.HandlerFunc(func(http.ResponseWriter, *http.Request) {})), 201)
 	s.Run("company", "move", s.Company, "--to=ap-south", "--database-url="+s.Env.DatabaseURL(home))

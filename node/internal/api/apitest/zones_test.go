@@ -5,6 +5,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/punchclock/punchclock/node/lab/longtest"
 )
 
 // Honolulu and Kiritimati show the same time of day, a date apart, so one of them never has the company's date.
@@ -14,9 +16,10 @@ var farZones = map[string]int{"Pacific/Honolulu": -10, "Pacific/Kiritimati": 14}
 const dayBoundary = 4 * time.Hour
 
 func TestReadsAreInThePersonsZone(t *testing.T) {
+	longtest.Keep(t, "it is the main path of people's time zones")
 	t.Parallel()
 	for name, ahead := range farZones {
-		s, loc := newShopAhead(t, mustEnv(t), 1, []string{"ben"}), time.FixedZone("", ahead*3600)
+		s, loc := newShopAhead(t, shared.For(t), 1, []string{"ben"}), time.FixedZone("", ahead*3600)
 		s.given("employees employee,name,zone ana,Ana,"+name, "badges badge,employee 77,ana")
 		today := func() string { return name + " " + time.Now().In(loc).Add(-dayBoundary).Format(time.DateOnly) }
 		if before, got := today(), shown("/v1/employees/ana/days?fresh=1", "zone", "to")(s); got != before && got != today() {
@@ -41,7 +44,7 @@ func TestReadsAreInThePersonsZone(t *testing.T) {
 
 func TestAPayRunEndsInTheLastZone(t *testing.T) {
 	t.Parallel()
-	s := newShopAhead(t, mustEnv(t), -5, []string{"ben"})
+	s := newShopAhead(t, shared.For(t), -5, []string{"ben"})
 	end := func() time.Time {
 		at, err := time.Parse(time.RFC3339, shown("/v1/pay-runs/checklist?date=<0>", "ends_at")(s))
 		s.must(err)
@@ -57,7 +60,7 @@ func TestAPayRunEndsInTheLastZone(t *testing.T) {
 func TestDatesSurviveAChangeOfZone(t *testing.T) {
 	t.Parallel()
 	for _, e := range allEntries {
-		s := newShopAhead(t, mustEnv(t), 1, []string{"ben"})
+		s := newShopAhead(t, shared.For(t), 1, []string{"ben"})
 		s.given("employees employee,name,active_from,active_to ben,BEN,2020-03-01,2020-03-31 ben,BEN,2021-03-01,",
 			"badges badge,employee,from,to 77,ben,2020-03-01,2020-03-31 78,ben,,2020-03-05T12:00:00Z")
 		for _, step := range [][2]string{
@@ -87,7 +90,7 @@ func TestAFormSetsAZone(t *testing.T) {
 func TestImportedDatesAreInTheStoredZone(t *testing.T) {
 	t.Parallel()
 	for _, e := range allEntries[1:] {
-		s := newShopAhead(t, mustEnv(t), 1, []string{"ben"})
+		s := newShopAhead(t, shared.For(t), 1, []string{"ben"})
 		s.given("employees employee,name,zone ben,BEN,Pacific/Honolulu", "badges badge,employee,from 78,ben,2020-02-29T23:00:00Z")
 		for _, table := range []string{
 			"employees employee,name,active_from,active_to ben,BEN,2020-03-01,2020-03-31T23:00:00Z",

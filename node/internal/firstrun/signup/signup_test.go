@@ -57,9 +57,7 @@ func must(t *testing.T, err error) {
 }
 
 func TestSignUp(t *testing.T) {
-	env, err := testkit.Start(t.Context(), testkit.Config{Regions: []string{"eu-west"}})
-	must(t, err)
-	defer func() { must(t, env.Close(t.Context())) }()
+	env := testkit.Start(t, testkit.Config{Regions: []string{"eu-west"}})
 	for name, run := range map[string]func(*caller){
 		"a refused request creates nothing":    refusals,
 		"a retry finishes an interrupted one":  interrupted,
@@ -70,8 +68,9 @@ func TestSignUp(t *testing.T) {
 			c := &caller{T: t, db: env.Store, secret: secret, key: rand.Text() + rand.Text()}
 			clock := func() time.Time { return time.Now().Add(c.ahead) }
 			log := slog.New(slog.NewTextHandler(t.Output(), nil))
-			c.api, err = New(Config{Secret: secret, Origin: "https://clock.example"}, Deps{DB: env.Store, Log: log, Clock: clock})
+			api, err := New(Config{Secret: secret, Origin: "https://clock.example"}, Deps{DB: env.Store, Log: log, Clock: clock})
 			must(t, err)
+			c.api = api
 			run(c)
 		})
 	}

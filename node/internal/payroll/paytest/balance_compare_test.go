@@ -13,9 +13,11 @@ import (
 	"github.com/punchclock/punchclock/node/internal/api/apitest"
 	"github.com/punchclock/punchclock/node/internal/leave"
 	"github.com/punchclock/punchclock/node/internal/leave/ledger"
+	"github.com/punchclock/punchclock/node/lab/longtest"
 )
 
 func TestBalancesFollowTheManual(t *testing.T) {
+	longtest.Keep(t, "it tests rules against a second calculator")
 	eachCheapSeed(t, "leave", func(r *run) {
 		l := &leaveRun{run: r}
 		l.invent()

@@ -16,11 +16,13 @@ import (
 	"github.com/punchclock/punchclock/node/internal/api/apitest"
 	"github.com/punchclock/punchclock/node/internal/files/table"
 	"github.com/punchclock/punchclock/node/internal/payroll"
+	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/node/terminal"
 )
 
 // Every seed tries every layout in memory. A seed with a node also takes one layout through two real companies.
 func TestTimecardsKeepThePay(t *testing.T) {
+	longtest.Keep(t, "it tests rules against a second calculator")
 	eachCheapSeed(t, "live", func(r *run) {
 		c := &cardRun{run: r}
 		c.invent()

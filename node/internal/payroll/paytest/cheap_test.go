@@ -24,7 +24,7 @@ func eachCheapSeed(t *testing.T, name string, play func(*run)) {
 	}
 	now, err := time.Parse(time.DateOnly, *today)
 	must(t, err)
-	env := startNodes(t, testkit.Config{Regions: []string{"eu-west"}})
+	env := testkit.Start(t, testkit.Config{Regions: []string{"eu-west"}})
 	for seed := from; seed <= to; seed++ {
 		t.Run(fmt.Sprint("seed", seed), func(t *testing.T) {
 			t.Parallel()

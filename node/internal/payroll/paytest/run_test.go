@@ -50,7 +50,8 @@ type run struct {
 }
 
 func TestPayFollowsTheManual(t *testing.T) {
-	eachSeed(t, startNodes(t, testkit.Config{Regions: []string{"eu-west"}}), (*run).play)
+	longtest.Keep(t, "it tests rules against a second calculator")
+	eachSeed(t, testkit.Start(t, testkit.Config{Regions: []string{"eu-west"}}), (*run).play)
 }
 
 func eachSeed(t *testing.T, env *testkit.Deployment, play func(*run)) {
@@ -125,18 +126,6 @@ func must(t *testing.T, err error) {
 	if err != nil {
 		t.Fatal(err)
 	}
-}
-
-func startNodes(t *testing.T, cfg testkit.Config) *testkit.Deployment {
-	env, err := testkit.Start(t.Context(), cfg)
-	must(t, err)
-	t.Cleanup(func() {
-		if t.Failed() {
-			t.Log("the node's log is kept in", env.Keep())
-		}
-		must(t, env.Close(t.Context()))
-	})
-	return env
 }
 
 // call sends a request such as "GET /v1/me" until the node has room for it. It returns the response's body, and decodes

@@ -12,6 +12,7 @@ import (
 	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/testkit/testdb"
 	"github.com/punchclock/punchclock/node/lab/cluster"
+	"github.com/punchclock/punchclock/node/lab/longtest"
 )
 
 func must(t *testing.T, err error) {
@@ -33,6 +34,7 @@ func ask(t *testing.T, db *cluster.Database, query string) (answer string) {
 
 // Three packages of one run ask for a database at the same moment.
 func TestPackagesShareOneServerAndOneMigration(t *testing.T) {
+	longtest.SkipUnlessKept(t)
 	run, err := cluster.StartDatabase(t.Context(), cluster.Config{Engine: cluster.Postgres, NoFsync: true})
 	must(t, err)
 	t.Cleanup(func() { must(t, run.Stop(context.Background())) })
