@@ -2,20 +2,15 @@ package crdb
 
 import (
 	"context"
-	"crypto/tls"
-	"io"
-	"net"
 	"net/http"
 	"net/http/httptest"
 	"regexp"
 	"strings"
-	"sync"
 	"sync/atomic"
 	"testing"
 	"time"
 
 	"github.com/go-json-experiment/json"
-	"github.com/jackc/pgx/v5/pgproto3"
 
 	"github.com/punchclock/punchclock/node/admission"
 	"github.com/punchclock/punchclock/node/attendance"
@@ -26,6 +21,7 @@ import (
 	"github.com/punchclock/punchclock/node/feed"
 	"github.com/punchclock/punchclock/node/httpapi"
 	"github.com/punchclock/punchclock/node/internal/access/signin"
+	"github.com/punchclock/punchclock/node/internal/testkit/sqlrelay"
 	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/node/lab/routes"
 	"github.com/punchclock/punchclock/node/punch"
@@ -63,45 +59,16 @@ func TestEveryRouteKeepsToItsRoundTrips(t *testing.T) {
 	})
 }
 
-// countTrips passes a client's bytes on and counts its statements and waits. It leaves out what depends on which
-// connection a pool hands out: the start of a session, pings, and pgx's preparing of a statement outside a transaction.
-func countTrips(server io.Writer, client net.Conn, trips, statements *atomic.Int64) {
-	messages := pgproto3.NewBackend(client, io.Discard)
-	message, err := messages.ReceiveStartupMessage()
-	for skip := true; err == nil; message, err = messages.Receive() {
-		switch m := message.(type) {
-		case *pgproto3.Parse:
-			skip = skip || strings.HasPrefix(m.Name, "stmtcache_")
-		case *pgproto3.Query:
-			if m.String != "-- ping" {
-				trips.Add(1)
-				statements.Add(1)
-			}
-		case *pgproto3.Execute:
-			statements.Add(1)
-		case *pgproto3.Sync:
-			if !skip {
-				trips.Add(1)
-			}
-			skip = false
-		}
-		encoded, _ := message.Encode(nil) // it was just decoded
-		if _, err := server.Write(encoded); err != nil {
-			return
-		}
-	}
-}
-
 // tripsAPI is the public API on a real database, without a node's background work and its caches of callers.
 type tripsAPI struct {
 	*testStore
 	handler http.Handler
-	trips   atomic.Int64
+	trips   *atomic.Int64
 	today   attendance.Date
 	values  map[string]string
 
 	counted    *DB
-	statements atomic.Int64
+	statements *atomic.Int64
 }
 
 var tripsCallers = map[string]auth.Identity{
@@ -126,29 +93,14 @@ func (a *tripsAPI) Verify(_ context.Context, token string) (auth.Identity, error
 
 func (*tripsAPI) CompanyHint(string) string { return "" }
 
-// countingURL leads to the database through countTrips, which needs plain text and so makes the TLS connection itself.
+// countingURL leads to the database through a proxy that counts into a.trips and a.statements.
 func (a *tripsAPI) countingURL() string {
-	listener, err := net.Listen("tcp", "127.0.0.1:0")
+	counter, err := sqlrelay.StartCounter(a.ctx, a.cfg.URL)
 	a.check(err)
-	var running sync.WaitGroup
-	a.tb.Cleanup(func() { _ = listener.Close(); running.Wait() })
-	cfg, target := mustParse(a.tb, a.cfg.URL), firstAddress(a.tb, a.cfg.URL)
-	request, _ := new(pgproto3.SSLRequest).Encode(nil)
-	running.Go(func() {
-		for client, err := listener.Accept(); err == nil; client, err = listener.Accept() {
-			raw, err := net.Dial("tcp", target)
-			if err != nil {
-				_ = client.Close()
-				continue
-			}
-			_, _ = raw.Write(request) // after a failure of either, the handshake fails too
-			_, _ = raw.Read(make([]byte, 1))
-			server := tls.Client(raw, cfg.TLSConfig)
-			running.Go(func() { countTrips(server, client, &a.trips, &a.statements); _ = server.Close() })
-			running.Go(func() { _, _ = io.Copy(client, server); _ = client.Close() })
-		}
-	})
-	return "postgres://" + cfg.User + "@" + listener.Addr().String() + "/" + cfg.Database + "?sslmode=disable"
+	a.tb.Cleanup(counter.Close)
+	a.trips = &counter.Trips
+	a.statements = &counter.Statements
+	return counter.URL
 }
 
 func (a *tripsAPI) check(err error) {

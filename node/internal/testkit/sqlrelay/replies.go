@@ -4,7 +4,6 @@ import (
 	"bufio"
 	"bytes"
 	"context"
-	"encoding/binary"
 	"io"
 	"time"
 )
@@ -27,10 +26,11 @@ func (s *session) passReplies(ctx context.Context, server io.Reader, client io.W
 	to := bufio.NewWriterSize(client, 16<<10)
 	wroteGlobal := false
 	for {
-		kind, message, err := readMessage(from)
+		message, err := readMessage(from, nil, typed)
 		if err != nil || s.losing.Load() {
 			return
 		}
+		kind := message[0]
 		body := message[headerBytes:]
 		switch {
 		case kind == noticeResponse && bytes.Contains(body, []byte(globalWrite)):
@@ -60,18 +60,4 @@ func (s *session) awaitGlobalCommit(ctx context.Context) {
 	case <-time.After(GlobalCommitWait):
 	case <-ctx.Done():
 	}
-}
-
-// headerBytes are a message's type and its length, which includes itself but not the type.
-const headerBytes = 5
-
-// readMessage returns a whole message without decoding it.
-func readMessage(from *bufio.Reader) (kind byte, message []byte, err error) {
-	header, err := from.Peek(headerBytes)
-	if err != nil {
-		return 0, nil, err
-	}
-	message = make([]byte, 1+binary.BigEndian.Uint32(header[1:]))
-	_, err = io.ReadFull(from, message)
-	return message[0], message, err
 }

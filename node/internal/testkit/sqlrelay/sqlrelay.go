@@ -3,6 +3,8 @@
 // CockroachDB's documentation describes: serializable transactions, the wait after a commit to a GLOBAL table, and the
 // refusal of a follower read inside another transaction. It has none of that engine's types, plans, locks or stale reads,
 // so a run through it is not a run on CockroachDB.
+//
+// A Counter is a simpler proxy, which only counts statements and round trips.
 package sqlrelay
 
 import (
