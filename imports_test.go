@@ -273,6 +273,7 @@ var mayImport = map[string][]string{
 		"node/internal/payroll/webhooks", "node/internal/seal/sealing", "node/internal/testkit/sqlrelay",
 		"node/internal/testkit/testdb", "node/lab/cluster", "node/lab/longtest",
 	},
+	"node/internal/testkit/costs":             {},
 	"node/internal/testkit/testdb":            {"node/internal/testkit/sqlrelay", "node/lab/cluster"},
 	"node/internal/testkit/testdb/withserver": {"node/lab/cluster"},
 
@@ -347,6 +348,11 @@ var testsMayImport = map[string][]string{
 		"node/admission", "node/attendance", "node/auth", "node/board", "node/crdb", "node/dispatch", "node/httpapi",
 		"node/internal/api/apitest", "node/internal/seal/...", "node/internal/store", "node/rehome", "node/timesheet", "node/zone", "region",
 		"node/internal/files/table", "node/internal/leave/...", "node/internal/payroll", "node/terminal",
+	},
+	"node/internal/testkit/costs": {
+		"node/admission", "node/attendance", "node/auth", "node/batcher", "node/config", "node/crdb", "node/dispatch", "node/httpapi",
+		"node/internal/access", "node/internal/access/leavers", "node/internal/store", "node/internal/store/statements",
+		"node/lab/cluster", "node/lab/visit", "node/punch", "node/timesheet", "region",
 	},
 	"node/internal/testkit/testdb":   {"node/crdb"},
 	"node/internal/testkit/sqlrelay": {"node/internal/store/dbconn", "node/lab/cluster"},
