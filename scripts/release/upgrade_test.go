@@ -1,14 +1,30 @@
 package release_test
 
 import (
+	"os"
 	"path/filepath"
+	"regexp"
 	"runtime"
 	"strings"
 	"testing"
 )
 
-// The previous release is 0.4. Its version here sorts before that of every later commit, with a tag or without.
-const previousCommit, previousVersion = "d86c603", "v0.0.0-0.4"
+// previousVersion stands for the previous release. It sorts before the version of every later commit, with a tag or without.
+const previousVersion = "v0.0.0-0.previous"
+
+// previousCommit returns the last release in scripts/compat/releases.
+func previousCommit(t *testing.T) string {
+	t.Helper()
+	list, err := os.ReadFile("../compat/releases")
+	if err != nil {
+		t.Fatal(err)
+	}
+	commits := regexp.MustCompile(`(?m)^[0-9a-f]+`).FindAllString(string(list), -1)
+	if len(commits) == 0 {
+		t.Fatal("scripts/compat/releases lists no release")
+	}
+	return commits[len(commits)-1]
+}
 
 // previousPackage builds the previous release's package from its own files, without the slow profile-guided optimization.
 func previousPackage(t *testing.T) string {
@@ -17,7 +33,7 @@ func previousPackage(t *testing.T) string {
 	run(t, "env", "BUILT="+built, "ARCH="+runtime.GOARCH, "VERSION="+previousVersion, "CGO_ENABLED=0", "bash", "-e", "-o", "pipefail", "-c", `
 		cd ../..
 		nfpm=$PWD/.cache/bin/nfpm binary=$BUILT/punchclock-linux-$ARCH
-		git archive `+previousCommit+` | tar --extract --directory "$BUILT"
+		git archive `+previousCommit(t)+` | tar --extract --directory "$BUILT"
 		cd "$BUILT"
 		go build -pgo=off -trimpath -buildvcs=false -ldflags "-s -w -X github.com/punchclock/punchclock/node.Version=$VERSION" \
 			-o "$binary" ./node/cmd/punchclock

@@ -32,7 +32,7 @@ func (c *upgradeStatusCommand) Run(ctx context.Context, out io.Writer) error {
 
 type upgradeCheckCommand struct {
 	database
-	To           string `required:"" placeholder:"VERSION" help:"Release to roll back to. The two previous ones are supported."`
+	To           string `required:"" placeholder:"VERSION" help:"Release to roll back to: 0.3 or a later one."`
 	AllowIgnored bool   `help:"Accept features that the older release would ignore, and fail only for data that it cannot read."`
 }
 

@@ -20,7 +20,7 @@ const (
 	noteVersion = 2
 
 	// PreviousRelease is the release before this one.
-	PreviousRelease = "0.4"
+	PreviousRelease = "0.5"
 )
 
 // Release is an earlier release to which this one can be rolled back.
@@ -32,10 +32,11 @@ type Release struct {
 	Format int
 }
 
-// Releases are the targets of a rollback, the newest first. Release 0.3 stays among them, because scripts that were written
-// for 0.4 ask about it, and because an installation may have upgraded from it directly.
+// Releases are the targets of a rollback, the newest first. A release stays among them for good, because scripts that were
+// written for its successor ask about it, and because an installation may have upgraded from it directly.
 var Releases = []Release{
-	{Name: PreviousRelease, Rules: 2, Format: 1},
+	{Name: PreviousRelease, Rules: 3, Format: 1},
+	{Name: "0.4", Rules: 2, Format: 1},
 	{Name: "0.3", Rules: FirstVersion, Format: 0},
 }
 
@@ -278,7 +279,8 @@ func ReleaseNames() string {
 	for _, release := range Releases {
 		names = append(names, release.Name)
 	}
-	return strings.Join(names, " or ")
+	last := len(names) - 1
+	return strings.Join(names[:last], ", ") + " or " + names[last]
 }
 
 func all() []*Feature {

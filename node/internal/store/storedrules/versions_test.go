@@ -8,14 +8,14 @@ import (
 
 func TestOnlyTheTargetsOfARollbackAreFound(t *testing.T) {
 	for version, want := range map[string]string{
-		"0.4": "0.4", "v0.4.1": "0.4", "0.3": "0.3", "v0.3": "0.3", "0.3.12": "0.3",
-		"": "", "0.2": "", "0.30": "", "0.3.": "", "0.3.x": "", "0.5": "",
+		"0.5": "0.5", "v0.5.0": "0.5", "0.4": "0.4", "v0.4.1": "0.4", "0.3": "0.3", "v0.3": "0.3", "0.3.12": "0.3",
+		"": "", "0.2": "", "0.30": "", "0.3.": "", "0.3.x": "", "0.6": "",
 	} {
 		if got, found := FindRelease(version); got.Name != want || found != (want != "") {
 			t.Errorf("Find(%q) = %q, %t, want %q", version, got.Name, found, want)
 		}
 	}
-	if got, want := ReleaseNames(), "0.4 or 0.3"; got != want {
+	if got, want := ReleaseNames(), "0.5, 0.4 or 0.3"; got != want {
 		t.Errorf("a refusal names the targets %q, want %q", got, want)
 	}
 }
@@ -30,10 +30,16 @@ func TestAReportKeepsWhatAReleaseDoesNotKnow(t *testing.T) {
 		t.Errorf("%d features are unknown to 0.3, want all %d", len(got), len(r))
 	}
 
-	previous, _ := FindRelease("0.4")
-	got := r.UnknownTo(previous)
-	if got[Newer] == nil || got[Credentials] != nil || got[Features[0]] != nil {
-		t.Errorf("%d features are unknown to 0.4, want the rules of a newer release among them, and none that 0.4 has added", len(got))
+	older, _ := FindRelease("0.4")
+	got := r.UnknownTo(older)
+	if got[Newer] == nil || got[APIKeys] == nil || got[Credentials] != nil || got[Features[0]] != nil {
+		t.Errorf("%d features are unknown to 0.4, want API keys and the rules of a newer release among them, and none that 0.4 has added", len(got))
+	}
+
+	previous, _ := FindRelease("0.5")
+	got = r.UnknownTo(previous)
+	if got[Newer] == nil || got[APIKeys] != nil || got[MakeUpDays] != nil {
+		t.Errorf("%d features are unknown to 0.5, want the rules of a newer release among them, and none that 0.5 has added", len(got))
 	}
 }
 
