@@ -23,7 +23,8 @@ jobs:
           fetch-depth: 0  # make compat builds the releases
       - uses: actions/setup-go@v6
         with:
-          go-version-file: go.mod
+          go-version: "1.26"
+          check-latest: true
       - uses: hashicorp/setup-terraform@v3
         with:
           terraform_version: "1.11.4"
@@ -38,5 +39,6 @@ jobs:
       - uses: actions/checkout@v6
       - uses: actions/setup-go@v6
         with:
-          go-version-file: go.mod
+          go-version: "1.26"
+          check-latest: true
       - run: go run golang.org/x/vuln/cmd/govulncheck@v1.10.0 ./...

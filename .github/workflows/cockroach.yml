@@ -31,7 +31,8 @@ jobs:
           fetch-depth: 0  # some tests build the last release
       - uses: actions/setup-go@v6
         with:
-          go-version-file: go.mod
+          go-version: "1.26"
+          check-latest: true
 
       - name: Install the vendor's binary
         working-directory: ${{ runner.temp }}

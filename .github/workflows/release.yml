@@ -20,10 +20,28 @@ jobs:
       GH_TOKEN: ${{ github.token }}
     steps:
       - uses: actions/checkout@v6
+        with:
+          fetch-depth: 0  # make release-test builds the previous release
+      # The binaries contain the standard library, so they need the newest patch release of Go. With go-version-file the
+      # action would install exactly the patch release of the go line, which is only a minimum.
       - uses: actions/setup-go@v6
         with:
-          go-version-file: scripts/release/go.mod
+          go-version: "1.26"
+          check-latest: true
       - run: make release
+      # The published binaries are stripped, and for such a binary govulncheck reports every advisory of each module, even
+      # one without a fix in a package that is not linked, such as x/crypto/openpgp. So this step links the same compiled
+      # packages again, with their symbols.
+      - name: Check the binaries for known vulnerabilities
+        run: |
+          go install golang.org/x/vuln/cmd/govulncheck@v1.10.0
+          for arch in amd64 arm64; do
+            for program in punchclock punchclock-lab; do
+              binary=$RUNNER_TEMP/$program-linux-$arch
+              CGO_ENABLED=0 GOARCH=$arch go build -pgo=auto -trimpath -ldflags=-w -o "$binary" "./node/cmd/$program"
+              govulncheck -mode=binary "$binary"
+            done
+          done
       - run: make release-test
       - uses: actions/attest-build-provenance@v3
         with:
