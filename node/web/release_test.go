@@ -147,6 +147,8 @@ func releaseWorld(t *testing.T, binary string) *world {
 		c.Regions = []string{"eu-west"}
 		c.Seals = cluster.CanSeal(t.Context(), binary)
 		c.ExtraFlags = []string{"--overload-wait=1h"} // a busy machine would tell the pages to upload minutes later
+		// No load balancer has to notice that a node is stopping.
+		c.ExtraFlags = append(c.ExtraFlags, "--drain-delay=0s")
 	})
 	if err != nil {
 		t.Fatal(err)

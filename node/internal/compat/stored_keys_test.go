@@ -8,9 +8,9 @@ import (
 	"github.com/punchclock/punchclock/node/lab/cluster"
 )
 
-// TestReleasesRefuseAnAPIKey rolls back to each release that has sessions. Such a release loads the row of a key with the
-// sessions, and knows no scopes.
-func TestReleasesRefuseAnAPIKey(t *testing.T) {
+// TestReleasesKeepAnAPIKeyWithinItsScopes rolls back to each release that has sessions. A release without API keys loads
+// the row of a key with the sessions and knows no scopes, so it must refuse the key altogether.
+func TestReleasesKeepAnAPIKeyWithinItsScopes(t *testing.T) {
 	t.Parallel()
 	folders := releases(t)
 	today, err := cluster.Build(t.Context(), t.TempDir())
@@ -33,6 +33,11 @@ func TestReleasesRefuseAnAPIKey(t *testing.T) {
 			s.call(key, "GET", punchesOf("anna"), "")
 
 			s.replaceNode(release)
+			if s.has("API keys") {
+				s.call(key, "GET", punchesOf("anna"), "")
+				s.refuses(http.StatusForbidden, key, "POST", "/v1/roster/employees", "employee,name\nanna,Anna\n")
+				return
+			}
 			if status, response := s.request(key, "GET", punchesOf("anna"), ""); status != http.StatusUnauthorized && status != http.StatusForbidden {
 				t.Errorf("the release answers a key with %d, want a refusal: %s", status, response)
 			}

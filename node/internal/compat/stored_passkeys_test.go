@@ -130,6 +130,7 @@ func (s *site) signInBy(way, body string) string {
 func storePasskeys(s *site) func() {
 	s.importRoster("employees", `{"employee":"frida","name":"Frida Holm"}`)
 	owner := s.redeem(strings.Fields(s.run("enrol", "owner", company, "frida", s.database()))[1])
+	s.owner = owner
 	key := s.addPasskey(owner)
 
 	var recovery struct{ Codes []string }

@@ -7,12 +7,13 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"strconv"
 	"strings"
 
 	"github.com/punchclock/punchclock/node/lab/cluster"
 )
 
-var sealFixtures = flag.String("seal-fixtures", "", "write the release's sealed file and public key into this folder, for node/internal/seal")
+var sealFixtures = flag.String("seal-fixtures", "", "write the release's sealed files and their public keys into this folder, for node/internal/seal")
 
 // seals is what a site knows about its sealed period.
 type seals struct {
@@ -21,6 +22,8 @@ type seals struct {
 	verifier  string // the release's executable
 	witness   string // the path of the file that the release has served
 	lateHours int    // how many hours Erik has added since the closing
+	// foldVersion is the release's, as the files that it has sealed state it.
+	foldVersion int
 }
 
 type sealStatus struct {
@@ -33,7 +36,10 @@ const (
 	sealedFile   = sealedPeriod + "/statements"
 )
 
-var statementCount = regexp.MustCompile(`\b[1-9]\d* sealed statements`)
+var (
+	statementCount = regexp.MustCompile(`\b[1-9]\d* sealed statements`)
+	foldVersion    = regexp.MustCompile(`fold_version\\":(\d+)`) // A statement is JSON inside a JSON string.
+)
 
 // eriksHours returns the final hours in what verify has printed. Release 0.4 prints each version, the latest last.
 func eriksHours(said string) (hours string) {
@@ -47,6 +53,7 @@ func eriksHours(said string) (hours string) {
 func (s *site) addSealKey() {
 	s.Helper()
 	if s.has("seals") {
+		s.seals.verifier = s.binary
 		s.seals.keyFile = filepath.Join(s.TempDir(), "seal.key")
 		s.seals.publicKey = s.run("seal-key", "add", s.seals.keyFile)
 	}
@@ -79,6 +86,42 @@ func (s *site) verify(file string) string {
 	return s.run("verify", file, "--days", "--key="+s.seals.publicKey)
 }
 
+// verifyWithBoth gives a sealed file to the running executable and to the release's, and returns what the release says.
+// Inspectors keep the verifier that they have, so the release must also accept the seal of what today's code writes.
+func (s *site) verifyWithBoth(content string) string {
+	s.Helper()
+	file := s.file("latest.json", content)
+	s.verify(file)
+
+	status := 0
+	version := s.foldVersionOf(content)
+	if s.binary == s.seals.verifier {
+		s.seals.foldVersion = version
+	}
+	if version > s.seals.foldVersion {
+		status = 3 // The seal is sound, but the release cannot recompute the hours of a later fold version.
+	}
+	release := *s
+	release.binary = s.seals.verifier
+	return release.exits(status, "verify", file, "--days", "--key="+s.seals.publicKey)
+}
+
+// foldVersionOf returns the highest fold version among the statements of a sealed file.
+func (s *site) foldVersionOf(content string) (highest int) {
+	s.Helper()
+	for _, match := range foldVersion.FindAllStringSubmatch(content, -1) {
+		version, err := strconv.Atoi(match[1])
+		if err != nil {
+			s.Fatal(err)
+		}
+		highest = max(highest, version)
+	}
+	if highest == 0 {
+		s.Fatalf("the sealed file names no fold version:\n%s", content)
+	}
+	return highest
+}
+
 // amendSeal adds an hour of work to the sealed period, and waits until the tree has its amendment.
 func (s *site) amendSeal() {
 	s.Helper()
@@ -92,18 +135,7 @@ func (s *site) amendSeal() {
 		return status.State == "sealed" && status.Amendments > before
 	})
 
-	file := s.file("amended.json", s.call(s.manager, "GET", sealedFile, ""))
-	s.verify(file)
-
-	// Inspectors keep the verifier that they have, so the release must also accept the seal of what today's code writes.
-	// Status 3 says that it cannot recompute the hours of a later fold version.
-	status := 3
-	if s.binary == s.seals.verifier {
-		status = 0
-	}
-	release := *s
-	release.binary = s.seals.verifier
-	said := release.exits(status, "verify", file, "--days", "--key="+s.seals.publicKey)
+	said := s.verifyWithBoth(s.call(s.manager, "GET", sealedFile, ""))
 	if want := fmt.Sprintf("worked %d:00", 5+s.seals.lateHours); eriksHours(said) != want {
 		s.Errorf("the amended file lacks %q:\n%s", want, said)
 	}
@@ -118,7 +150,6 @@ func (s *site) checkSeals() string {
 
 // storeSeals stores a tree with every kind of entry, a confirmation, and an inspector's link. It needs storeSites.
 func storeSeals(s *site) func() {
-	s.seals.verifier = s.binary
 	day := date(sealedDay)
 	in := s.work(sealedDay, 8, 10, "bar")
 	s.work(sealedDay, 11, 13, "cook")
@@ -140,7 +171,7 @@ func storeSeals(s *site) func() {
 
 	file := s.call(s.manager, "GET", sealedFile, "")
 	s.seals.witness = s.file("sealed.json", file)
-	s.writeFixtures(file)
+	s.writeFixtures("period", file)
 
 	s.watchGet(s.manager, sealedPeriod+"/seal", `"sealed"`)
 	s.watchGet(s.manager, sealedFile, "amendment")
@@ -172,12 +203,12 @@ func (s *site) watchInspection(day string) {
 }
 
 // writeFixtures keeps what the release has served, if the flag asks for it.
-func (s *site) writeFixtures(file string) {
+func (s *site) writeFixtures(fixture, file string) {
 	s.Helper()
 	if *sealFixtures == "" {
 		return
 	}
-	for name, content := range map[string]string{"period.json": file, "period.pub": s.seals.publicKey + "\n"} {
+	for name, content := range map[string]string{fixture + ".json": file, fixture + ".pub": s.seals.publicKey + "\n"} {
 		if err := os.WriteFile(filepath.Join(*sealFixtures, name), []byte(content), 0o644); err != nil {
 			s.Fatal(err)
 		}

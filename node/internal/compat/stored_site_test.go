@@ -31,12 +31,18 @@ const (
 // lacks names the subjects that a release cannot store. A release without an entry is tested with all of them, so that
 // none is left out unnoticed.
 var lacks = map[string][]string{
-	"ce74aa8": append([]string{"links", "sessions", "attendance", "rota", "leave", "roles", "layouts"}, newIn04...),
-	"81c5b43": append([]string{"rota", "leave", "roles", "layouts"}, newIn04...),
-	"6b7eb94": newIn04,
+	"ce74aa8": slices.Concat(newIn02, newIn03, newIn04, newIn05),
+	"81c5b43": slices.Concat(newIn03, newIn04, newIn05),
+	"6b7eb94": slices.Concat(newIn04, newIn05),
+	"d86c603": newIn05,
 }
 
-var newIn04 = []string{"sites", "drafts", "ledger", "passkeys", "seals", compactRows}
+var (
+	newIn02 = []string{"links", "sessions", "attendance"}
+	newIn03 = []string{"rota", "leave", "roles", "layouts"}
+	newIn04 = []string{"sites", "drafts", "ledger", "passkeys", "seals", compactRows}
+	newIn05 = []string{"API keys", "webhooks", "answers", "sign-offs", "approvals", "standby", "unpaid leave", "payouts", "sealed rules"}
+)
 
 func releaseHas(release, subject string) bool { return !slices.Contains(lacks[release], subject) }
 
@@ -91,6 +97,7 @@ type site struct {
 	links   string            // the links file, if the release has links
 	tokens  map[string]string // of links, by role
 	manager string            // a token
+	owner   string            // the token of Frida's session, once storePasskeys has run
 	// finalized is whether the database must be finalized by now.
 	finalized bool
 	seals     seals
@@ -130,6 +137,8 @@ func newSite(t *testing.T, release string) *site {
 		c.Regions, c.JWKS = []string{home}, cmp.Or(s.links, c.JWKS)
 		// The sites share the machine with other tests, and a node that found it busy would refuse requests.
 		c.ExtraFlags = []string{"--overload-wait=1h", "--public-origins=" + passkeyOrigin}
+		// No load balancer has to notice that a node is stopping.
+		c.ExtraFlags = append(c.ExtraFlags, "--drain-delay=0s")
 		c.ExtraEnv = s.sealSettings
 	})
 	if err != nil {
@@ -192,9 +201,19 @@ func (s *site) upgrade(binary string) {
 
 func (s *site) replaceNode(binary string) {
 	s.Helper()
+	s.stopNode()
+	s.startNode(binary)
+}
+
+func (s *site) stopNode() {
+	s.Helper()
 	if err := s.env.RemoveNodes(s.Context(), home, s.env.Say); err != nil {
 		s.Fatal(err)
 	}
+}
+
+func (s *site) startNode(binary string) {
+	s.Helper()
 	if err := s.env.SetNodes(s.Context(), home, cluster.NodeGroup{Count: 1, Binary: binary}, s.env.Say); err != nil {
 		s.Fatal(err)
 	}

@@ -24,6 +24,7 @@ var subjects = []struct {
 	{"outbox", storeOutbox},
 	{"links", storeLinks},
 	{"sessions", storeSessions},
+	{"webhooks", storeWebhooks},
 	{"attendance", storeAttendance},
 	{"rota", storeRota},
 	{"leave", storeLeave},
@@ -33,6 +34,14 @@ var subjects = []struct {
 	{"drafts", storeDrafts},
 	{"ledger", storeLedger},
 	{"passkeys", storePasskeys},
+	{"API keys", storeAPIKeys},
+	{"answers", storeAnswers},
+	{"sign-offs", storeSignOffs},
+	{"approvals", storeApprovals},
+	{"standby", storeStandby},
+	{"unpaid leave", storeUnpaidLeave},
+	{"payouts", storePayouts},
+	{"sealed rules", storeSealedRules},
 	{"seals", storeSeals},
 }
 
