@@ -13,20 +13,33 @@ import (
 // releasedFiles must verify in every later release, with their hours recomputed. Never edit one or make it again: if a new
 // fold, format or zone table fails here, the verifier must keep the old one as well.
 //
-// The executable of release 0.4 (commit d86c603) has sealed those in testdata/0.4, during the tests of `make compat`:
+// Each release's own executable has sealed those in its folder of testdata, during the tests of `make compat`. For release
+// 0.5, whose commit is 8b0c2b5, the commands were:
 //
 //	export PUNCHCLOCK_LAB_RELEASES=$PWD/.cache/releases
-//	go test ./node/internal/compat/stored -run 'TestReleases/^d86c603$' -seal-fixtures=$PWD/node/internal/seal/testdata/0.4
-//	go test ./node/web -run 'TestReleases/^d86c603$' -seal-fixtures=$PWD/node/internal/seal/testdata/0.4
+//	go test ./node/internal/compat -run 'TestReleasesData/^8b0c2b5$' -seal-fixtures=$PWD/node/internal/seal/testdata/0.5
+//	go test ./node/web -run 'TestReleases/^8b0c2b5$' -seal-fixtures=$PWD/node/internal/seal/testdata/0.5
 //
-// The first test writes period.json as the release's node has served it. The second writes phone.json, the copy that the
-// release's page has kept in a browser, as that page offers it for download. Each has its public key beside it.
+// The first test writes period.json as the release's node has served it, and since 0.5 also rules.json, a period with
+// approved time, standby and unpaid leave. The second writes phone.json, the copy that the release's page has kept in a
+// browser, as that page offers it for download. Each has its public key beside it.
 var releasedFiles = []struct {
 	name    string
 	entries []string
 }{
 	{"0.4/period", slices.Concat(closingOf04, []string{"reopening by mia"}, closingOf04, []string{"amendment of Erik Ström: 6h0m0s"})},
 	{"0.4/phone", []string{"statement of Cléo Marsh: 8h0m0s"}},
+	{"0.5/period", slices.Concat(closingOf05, []string{"reopening by mia"}, closingOf05, []string{"amendment of Erik Ström: 6h0m0s"})},
+	{"0.5/phone", []string{"statement of Cléo Marsh: 8h0m0s"}},
+	{"0.5/rules", []string{
+		"statement of Anna Berg: 0s",
+		"statement of Ben O’Connor: 0s",
+		"statement of كارلا: 0s",
+		"statement of Erik Ström: 0s",
+		"statement of Frida Holm: 0s",
+		"statement of Greta Nyström: 7h0m0s, unapproved 3h0m0s, declined 2h0m0s, standby 10h0m0s, unpaid 6h0m0s",
+		"closing by mia",
+	}},
 }
 
 var closingOf04 = []string{
@@ -35,6 +48,16 @@ var closingOf04 = []string{
 	"statement of كارلا: 0s",
 	"statement of Erik Ström: 5h0m0s",
 	"statement of Frida Holm: 0s",
+	"closing by mia",
+}
+
+var closingOf05 = []string{
+	"statement of Anna Berg: 0s",
+	"statement of Ben O’Connor: 0s",
+	"statement of كارلا: 0s",
+	"statement of Erik Ström: 5h0m0s",
+	"statement of Frida Holm: 0s",
+	"statement of Greta Nyström: 0s",
 	"closing by mia",
 }
 
@@ -62,7 +85,20 @@ func summary(e *LogEntry) string {
 		return fmt.Sprintf("%s by %s", e.Kind, by)
 	}
 	name, _ := e.Reveal(e.Statement.Name)
-	return fmt.Sprintf("%s of %s: %v", e.Kind, name, time.Duration(e.Statement.Totals.Worked)*time.Second)
+	totals := e.Statement.Totals
+	text := fmt.Sprintf("%s of %s: %v", e.Kind, name, time.Duration(totals.Worked)*time.Second)
+	add := func(figure string, seconds int64) {
+		if seconds != 0 {
+			text += fmt.Sprintf(", %s %v", figure, time.Duration(seconds)*time.Second)
+		}
+	}
+	add("unapproved", totals.Unapproved)
+	add("declined", totals.Declined)
+	add("standby", totals.Standby)
+	for _, absence := range totals.Absences {
+		add("unpaid", absence.UnpaidSeconds)
+	}
+	return text
 }
 
 func TestTheFilesOfEachReleaseVerify(t *testing.T) {
