@@ -2,6 +2,7 @@ package compat
 
 import (
 	"go/types"
+	"maps"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -83,10 +84,16 @@ func TestReleasesKeepWorking(t *testing.T) {
 
 // comparisonsCanFail goes backwards: the oldest release lacks something of each kind that the tree has.
 func comparisonsCanFail(t *testing.T, today, oldest tree) {
+	// Each command and flag that seems to be gone costs a process, and there are hundreds. Two commands have all the
+	// findings that are wanted here.
+	today.help = maps.Clone(today.help)
+	maps.DeleteFunc(today.help, func(command, _ string) bool {
+		return command != "punchclock node" && command != "punchclock upgrade status"
+	})
 	for name, want := range map[string]string{
 		"Go API":    "client.Config.FirstAttemptTimeout: removed",
 		"OpenAPI":   "GET /v1/days API path removed",
-		"commands":  "command `punchclock doctor` is gone",
+		"commands":  "command `punchclock upgrade status` is gone",
 		"flags":     "`punchclock node` lost --punch-timeout",
 		"settings":  "key punch-timeout",
 		"variables": "PUNCHCLOCK_PUNCH_TIMEOUT",
