@@ -23,8 +23,6 @@ type faultKind struct {
 	play func(r *randomRun, ctx context.Context, f *fault, hold func()) error
 }
 
-const oldRelease = "old-release"
-
 // outlast is longer than blockedAtMost, so that it is not the heal that frees a dead node's locks. It is also longer than
 // Patroni needs for a failover.
 const outlast = blockedAtMost + 5*time.Second
@@ -45,7 +43,7 @@ func faultKinds() []*faultKind {
 		{name: "wrong-clock", scope: oneNode, play: (*randomRun).skewClock},
 		{name: "move-company", scope: oneCompany, play: (*randomRun).moveCompany},
 		{name: "evacuate", scope: traffic, play: (*randomRun).evacuate},
-		{name: oldRelease, scope: oneNode, play: (*randomRun).runOldRelease},
+		{name: "old-release", scope: oneNode, play: (*randomRun).runOldRelease},
 	}
 }
 

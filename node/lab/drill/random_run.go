@@ -215,14 +215,8 @@ func (r *randomRun) observe(ctx context.Context, probe *databaseProbe) (o observ
 		}
 	}
 	o.counts = true
-	if len(o.abandoned) == 0 {
-		return o, situation
-	}
-	situation += fmt.Sprint(", and a silent node holds the locks of ", slices.Sorted(maps.Keys(o.abandoned)))
-	// A node of release 0.4 keeps its locks when it is cut off, and holds other companies' locks while it waits for one.
-	if r.anyActive(func(f *fault) bool { return f.kind.name == oldRelease }) {
-		o.counts = false
-		situation += ", which is not judged beside the last release"
+	if len(o.abandoned) > 0 {
+		situation += fmt.Sprint(", and a silent node holds the locks of ", slices.Sorted(maps.Keys(o.abandoned)))
 	}
 	return o, situation
 }
