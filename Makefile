@@ -23,6 +23,8 @@ OASDIFF       := $(TOOLS)/v1.39.0/oasdiff
 OTELCOL_VERSION := v0.158.0
 OTELCOL         := $(TOOLS)/otelcol-$(OTELCOL_VERSION)
 
+LAST_RELEASE = $(shell grep -oE '^[0-9a-f]+' scripts/compat/releases | tail -n 1)
+
 # Packages to test, and flags of go test, such as PKG=./node/batcher/... TESTFLAGS='-run Poison -v'.
 PKG       ?= ./...
 TESTFLAGS ?=
@@ -118,7 +120,7 @@ peers:
 .PHONY: bench
 bench: build peers database redis releases ## Measure and write BENCHMARKS.md (BENCH=overload for one part, ARGS=--engine=postgres for one engine)
 	@# `make releases` leaves out the compiler's profile, which would be unfair to the last release here.
-	CGO_ENABLED=0 go build -C .cache/releases/d86c603/src -pgo=auto -trimpath -buildvcs=false -o $(CURDIR)/bin/punchclock-previous ./node/cmd/punchclock
+	CGO_ENABLED=0 go build -C .cache/releases/$(LAST_RELEASE)/src -pgo=auto -trimpath -buildvcs=false -o $(CURDIR)/bin/punchclock-previous ./node/cmd/punchclock
 	@PATH=$(TOOLS):$$PATH exec bin/punchclock-lab bench $(BENCH) --previous=bin/punchclock-previous $(ARGS)
 
 .PHONY: simulate

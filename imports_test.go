@@ -356,5 +356,5 @@ var testsMayImport = map[string][]string{
 	},
 	"node/internal/testkit/testdb":   {"node/crdb"},
 	"node/internal/testkit/sqlrelay": {"node/internal/store/dbconn", "node/lab/cluster"},
-	"node/internal/compat":           {"node/lab/cluster"},
+	"node/internal/compat":           {"node/feed", "node/internal/payroll/webhooks", "node/internal/store", "node/lab/cluster"},
 }

@@ -31,6 +31,7 @@ import (
 // restored by `backup restore`.
 func TestBackupsOfOneMachine(t *testing.T) {
 	longtest.Skip(t, "it backs up and restores a database")
+	ageFilesByTheRealClock(t)
 	program, err := filepath.Abs("../../../scripts/release/files/backup-postgres")
 	if err != nil {
 		t.Fatal(err)
@@ -261,6 +262,7 @@ func restoreOneMachine(t *testing.T, db *cluster.Database, backup, key string) {
 // database, who also restores the backup.
 func TestTheBackupFindsThePrimary(t *testing.T) {
 	longtest.Skip(t, "it backs up and restores a replicated database")
+	ageFilesByTheRealClock(t)
 	servers := replicas.Start(t, 2)
 	primary, standby, lost := servers[0], servers[1], servers[2]
 	lost.Crash()
@@ -346,4 +348,22 @@ func libpq(t *testing.T, from string) []string {
 		"PGHOST=" + u.Hostname(), "PGPORT=" + u.Port(), "PGUSER=" + u.User.Username(), "PGSSLMODE=" + q.Get("sslmode"),
 		"PGSSLROOTCERT=" + q.Get("sslrootcert"), "PGSSLCERT=" + q.Get("sslcert"), "PGSSLKEY=" + q.Get("sslkey"),
 	}
+}
+
+// ageFilesByTheRealClock lets find and touch ignore the date of the tests. The kernel stamps files with the real time, so
+// by any other clock a new backup could look expired.
+func ageFilesByTheRealClock(t *testing.T) {
+	t.Helper()
+	folder := t.TempDir()
+	for _, name := range []string{"find", "touch"} {
+		program, err := exec.LookPath(name)
+		if err != nil {
+			t.Fatal(err)
+		}
+		script := "#!/bin/sh\nunset LD_PRELOAD\nexec " + program + " \"$@\"\n"
+		if err := os.WriteFile(filepath.Join(folder, name), []byte(script), 0o755); err != nil {
+			t.Fatal(err)
+		}
+	}
+	t.Setenv("PATH", folder+":"+os.Getenv("PATH"))
 }
