@@ -221,6 +221,7 @@ var mayImport = map[string][]string{
 	"node/internal/access/bearer":  {"node/punch"},
 	"node/internal/compat/renamed": {},
 	"node/internal/compat":         {},
+	"node/internal/compat/replay":  {},
 
 	// Pages call the API from a browser, so nothing of the node is in them.
 	"node/web":        {"node/internal/access/provider"},
@@ -354,6 +355,7 @@ var testsMayImport = map[string][]string{
 		"node/internal/access", "node/internal/access/leavers", "node/internal/store", "node/internal/store/statements",
 		"node/lab/cluster", "node/lab/visit", "node/punch", "node/timesheet", "region",
 	},
+	"node/internal/compat/replay":    {"node/lab/cluster", "node/lab/mailsink", "node/lab/passkey"},
 	"node/internal/testkit/testdb":   {"node/crdb"},
 	"node/internal/testkit/sqlrelay": {"node/internal/store/dbconn", "node/lab/cluster"},
 	"node/internal/compat":           {"node/feed", "node/internal/payroll/webhooks", "node/internal/store", "node/lab/cluster"},
