@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+	"time"
 )
 
 // hostile is text that a careless page would run.
@@ -100,7 +101,15 @@ func TestPersonAsksForACorrectionAndSeesTheDecision(t *testing.T) {
 	}
 	grace.manager(t, "POST", "/v1/corrections/"+requests[0].ID+"/decision", map[string]string{"decision": "accepted"}, new(any))
 
-	p.ask("2026-12-01T17:05", hostile)
+	// The page lists only the requests of the last 90 days, which need not include a night like that.
+	recently := time.Now().AddDate(0, 0, -2).Format(time.DateOnly)
+	p.ask(recently+"T08:05", "forgot my phone")
+	p.hit("Send request")
+	p.shows("requests", "forgot my phone")
+	requests = grace.waiting(t)
+	grace.manager(t, "POST", "/v1/corrections/"+requests[0].ID+"/decision", map[string]string{"decision": "accepted"}, new(any))
+
+	p.ask(recently+"T17:05", hostile)
 	p.hit("Send request")
 	p.shows("requests", hostile)
 	requests = grace.waiting(t)
