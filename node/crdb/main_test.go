@@ -17,7 +17,6 @@ import (
 	"go.uber.org/goleak"
 
 	"github.com/punchclock/punchclock/node/internal/store"
-	"github.com/punchclock/punchclock/node/internal/store/dbconn"
 	"github.com/punchclock/punchclock/node/internal/tempo"
 	"github.com/punchclock/punchclock/node/internal/testkit/testdb"
 	"github.com/punchclock/punchclock/node/lab/cluster"
@@ -217,12 +216,7 @@ func (s *testStore) count(query string, args ...any) (n int) {
 
 func (s *testStore) exec(sql string, args ...any) {
 	s.tb.Helper()
-	_, err := s.admin.Exec(s.ctx, sql, args...)
-	// Through the relay, PostgreSQL's serializable transactions also conflict with those of other tests.
-	for dbconn.Classify(err) == dbconn.CauseConflict {
-		_, err = s.admin.Exec(s.ctx, sql, args...)
-	}
-	if err != nil {
+	if _, err := s.admin.Exec(s.ctx, sql, args...); err != nil {
 		s.tb.Fatalf("%s: %v", sql, err)
 	}
 }

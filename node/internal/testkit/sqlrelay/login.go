@@ -54,13 +54,18 @@ func (r *Relay) serve(ctx context.Context, plain net.Conn) {
 
 	s := &session{
 		Relay: r, user: startup.Parameters["user"], prepared: make(map[string]string),
-		product: strings.HasPrefix(startup.Parameters["application_name"], "punchclock "),
+		product: isProduct(startup.Parameters),
 	}
 	r.running.Go(func() {
 		defer end()
 		s.passReplies(ctx, server.Conn, client)
 	})
 	s.passRequests(backend, pgproto3.NewFrontend(server.Conn, server.Conn))
+}
+
+// isProduct tells the product's pools from a test's own connections, by the parameters with which they start.
+func isProduct(parameters map[string]string) bool {
+	return strings.HasPrefix(parameters["application_name"], "punchclock ")
 }
 
 // login connects to the server as the client has asked to.
@@ -75,9 +80,13 @@ func (r *Relay) login(ctx context.Context, parameters map[string]string) (*pgcon
 		cfg.RuntimeParams[r.translate(name)] = value
 	}
 	if r.cfg.Cockroach {
-		cfg.RuntimeParams["default_transaction_isolation"] = "serializable"
 		cfg.RuntimeParams["relay.regions"] = strings.Join(r.server.Regions, ",")
 		cfg.RuntimeParams["client_connection_check_interval"] = "100ms" // CockroachDB ends a statement with its connection
+	}
+	// A test's own statements keep PostgreSQL's default. CockroachDB repeats a single statement that meets a conflict, whereas
+	// PostgreSQL's SERIALIZABLE would fail it, even for a conflict with the rows of another test.
+	if r.cfg.Cockroach && isProduct(parameters) {
+		cfg.RuntimeParams["default_transaction_isolation"] = "serializable"
 	}
 	cfg.AfterConnect = func(ctx context.Context, conn *pgconn.PgConn) error {
 		for _, sql := range []string{conflictSQL, misplacedReadSQL} {
