@@ -36,7 +36,11 @@ func (d *Deployment) startNodes(ctx context.Context, cfg Config) error {
 	}
 	for i := range d.nodes {
 		n := &d.nodes[i]
-		settings, err := parseSettings(slices.Concat(d.flags(n), tempo.Flags(), cfg.Flags))
+		flags := slices.Concat(d.flags(n), tempo.Flags())
+		if !cfg.WithoutSealing {
+			flags = append(flags, "--seal-key-file="+d.sealKeyFile)
+		}
+		settings, err := parseSettings(append(flags, cfg.Flags...))
 		if err == nil {
 			err = d.runNode(ctx, n, &settings)
 		}
@@ -60,7 +64,7 @@ func (d *Deployment) flags(n *cluster.NodeState) []string {
 		"--ops-addr=" + strings.TrimPrefix(n.OpsURL, "http://"),
 		"--peer-addr=" + n.PeerAddr, "--gossip-addr=" + n.GossipAddr, "--gossip-seeds=" + d.nodes[0].GossipAddr,
 		"--database-url=" + d.Database.URLAs(crdb.NodeRole, d.Database.Name, n.Region),
-		"--token-jwks=" + d.Path(publicKeysFile), "--development", "--seal-key-file=" + d.sealKeyFile,
+		"--token-jwks=" + d.Path(publicKeysFile), "--development",
 		"--insecure",       // between the nodes; the system tests cover their certificates
 		"--drain-delay=0s", // no load balancer has to notice the stop
 	}

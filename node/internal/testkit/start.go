@@ -7,13 +7,23 @@ import (
 	"sync"
 	"testing"
 
+	"github.com/punchclock/punchclock/node/internal/testkit/sqlrelay"
 	"github.com/punchclock/punchclock/node/lab/longtest"
 )
+
+// skipUnlessKept leaves a test out of `make test`. Behind the relay it skips nothing, because scripts/test-relay passes
+// -short to leave out only the tests that are slow or need a browser.
+func skipUnlessKept(tb testing.TB) {
+	tb.Helper()
+	if os.Getenv(sqlrelay.Variable) == "" {
+		longtest.SkipUnlessKept(tb)
+	}
+}
 
 // Start runs a deployment that the test has to itself, until the test ends. If the test fails, the nodes' logs are kept.
 func Start(tb testing.TB, cfg Config) *Deployment {
 	tb.Helper()
-	longtest.SkipUnlessKept(tb)
+	skipUnlessKept(tb)
 	d, err := launch(cfg)
 	if err != nil {
 		tb.Fatal(err)
@@ -42,7 +52,7 @@ type Shared struct {
 // For returns the deployment.
 func (s *Shared) For(tb testing.TB) *Deployment {
 	tb.Helper()
-	longtest.SkipUnlessKept(tb)
+	skipUnlessKept(tb)
 	s.once.Do(func() { s.deployment, s.err = launch(s.Config()) })
 	if s.err != nil {
 		tb.Fatal(s.err)

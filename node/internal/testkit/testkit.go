@@ -33,6 +33,8 @@ type Config struct {
 	Regions []string
 	// Flags are given to every node as on its command line, and override those of the kit.
 	Flags []string
+	// WithoutSealing gives the nodes no key to seal with. An empty --seal-key-file in Flags would not override the kit's.
+	WithoutSealing bool
 	// Relay, if set, puts the relay between the nodes and the database.
 	Relay *sqlrelay.Config
 }

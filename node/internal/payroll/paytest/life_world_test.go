@@ -53,7 +53,7 @@ type world struct {
 func newWorld(t *testing.T) *world {
 	w := &world{}
 	w.startPhone(t)
-	w.env = testkit.Start(t, testkit.Config{Regions: homes, Flags: []string{"--fold=false", "--seal-key-file="}})
+	w.env = testkit.Start(t, testkit.Config{Regions: homes, Flags: []string{"--fold=false"}, WithoutSealing: true})
 	var err error
 	w.asNode, err = w.env.OpenAsNode(t.Context(), homes[0])
 	must(t, err)
