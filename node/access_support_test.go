@@ -101,7 +101,7 @@ func (f *firm) enrol(maker, role, subject string) (token string) {
 func (f *firm) run(args ...string) string {
 	f.t.Helper()
 	url := f.w.cluster.Database.URLAs(crdb.OperatorRole, cluster.DatabaseName, "us-east")
-	out, err := exec.CommandContext(longtest.Context(f.t), shared.command, append(args, "--database-url="+url)...).CombinedOutput()
+	out, err := exec.CommandContext(longtest.Context(f.t), shared.binary, append(args, "--database-url="+url)...).CombinedOutput()
 	if err != nil {
 		f.t.Fatalf("punchclock %v: %v\n%s", args, err, out)
 	}

@@ -24,7 +24,7 @@ import (
 func operate(t *testing.T, n *cluster.Node, role auth.Role, args ...string) (string, error) {
 	t.Helper()
 	args = append(args, "--ops-url="+n.OpsURL, "--token="+tokenFor(t, "ops", role))
-	out, err := exec.CommandContext(longtest.Context(t), shared.command, args...).CombinedOutput()
+	out, err := exec.CommandContext(longtest.Context(t), shared.binary, args...).CombinedOutput()
 	return string(out), err
 }
 

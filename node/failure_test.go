@@ -23,7 +23,7 @@ import (
 
 func (w *world) createWithBinary(t *testing.T, id, home string) {
 	t.Helper()
-	out, err := exec.CommandContext(longtest.Context(t), shared.command, "company", "create", id, "--name=x", "--home-region="+home,
+	out, err := exec.CommandContext(longtest.Context(t), shared.binary, "company", "create", id, "--name=x", "--home-region="+home,
 		"--time-zone=Asia/Kolkata", "--database-url="+w.cluster.DatabaseURL("us-east")).CombinedOutput()
 	if err != nil {
 		t.Fatalf("company create: %v\n%s", err, out)

@@ -31,7 +31,7 @@ var shared struct {
 	mu       sync.Mutex
 	dir      string
 	binary   string // built for the first cluster
-	command  string // the same without the race detector, which slows the start of each command
+	raced    string // the same, with the race detector if the tests have it
 	key      auth.DevelopmentKey
 	jwks     string
 	sink     *traceview.Server
@@ -134,21 +134,21 @@ var testEngines = sync.OnceValue(cluster.TestEngines)
 var buildOnce = sync.OnceValue(func() (err error) {
 	ctx, cancel := context.WithTimeout(context.Background(), 8*time.Minute) // two builds, perhaps with a cold cache
 	defer cancel()
-	if shared.command, err = cluster.Build(ctx, shared.dir); err != nil {
+	if shared.binary, err = cluster.Build(ctx, shared.dir); err != nil {
 		return err
 	}
-	// Nodes have the race detector if the tests have it. It needs a C compiler, which `make acme` does not install.
+	// The race detector needs a C compiler, which `make acme` does not install.
 	info, ok := debug.ReadBuildInfo()
 	race := ok && slices.Contains(info.Settings, debug.BuildSetting{Key: "-race", Value: "true"})
 	if !race {
-		shared.binary = shared.command
+		shared.raced = shared.binary
 		return nil
 	}
 	dir := filepath.Join(shared.dir, "race")
 	if err := os.Mkdir(dir, 0o755); err != nil {
 		return err
 	}
-	shared.binary, err = cluster.Build(ctx, dir, "-race")
+	shared.raced, err = cluster.Build(ctx, dir, "-race")
 	return err
 })
 
@@ -174,6 +174,9 @@ func mustWorld(t *testing.T, e cluster.Engine) *world {
 	defer cancel()
 	c, err := cluster.Start(ctx, cluster.Config{
 		Binary: binary, Engine: e.Name, Regions: regions, NodesPerRegion: 2, JWKS: shared.jwks, DNSZone: "test",
+		// The race detector makes a node several times as costly, even an idle one. All nodes run the same code, so one in
+		// the tests' usual entry region and one in their usual home have it.
+		OtherBinaries: map[string]string{"us-east-n1": shared.raced, "eu-west-n2": shared.raced},
 		ExtraEnv: func(*cluster.Node) []string {
 			return []string{
 				"OTEL_TRACES_EXPORTER=otlp", "OTEL_EXPORTER_OTLP_PROTOCOL=http/protobuf",

@@ -142,7 +142,7 @@ func mustWalk(t *testing.T) *walk {
 		"sudo punchclock init", `punchclock init --no-start --folder shop --database-url "$OLD" --public-addr ` + freeAddr(t) + " --ops-addr " + freeAddr(t),
 		"./punchclock-linux-amd64", "punchclock", "postgres://punchclock_operator@…", role("operator"),
 	}}
-	w.env = append(os.Environ(), "PATH="+filepath.Dir(shared.command)+":"+os.Getenv("PATH"),
+	w.env = append(os.Environ(), "PATH="+filepath.Dir(shared.binary)+":"+os.Getenv("PATH"),
 		"GORACE=atexit_sleep_ms=0", "PUNCHCLOCK_OUTBOX=outbox", "KEYS="+c.GossipKeyFile(),
 		"OPERATOR="+role("operator"), "MIGRATOR="+role("migrator"), "ADMIN="+c.DatabaseURL(n.Region),
 		"OLD="+shop, "NEW="+role("migrator"), "PUNCHCLOCK_DATABASE_URL="+role("operator"),

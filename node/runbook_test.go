@@ -34,7 +34,7 @@ func TestRunbookCommandsRun(t *testing.T) {
 		names := strings.NewReplacer("COMPANY", company, "acme", company, "EMPLOYEE", "anna", "DATE", time.Now().UTC().Format(time.DateOnly),
 			"WEBHOOK", "payroll", "PUNCH'", punch.NewID().String()+"'", "NAME", company)
 		url := w.cluster.OperatorURL("us-east")
-		env := append(os.Environ(), "PATH="+filepath.Dir(shared.command)+":"+os.Getenv("PATH"), "OPERATOR="+url, "MIGRATOR="+w.cluster.DatabaseURL("us-east"),
+		env := append(os.Environ(), "PATH="+filepath.Dir(shared.binary)+":"+os.Getenv("PATH"), "OPERATOR="+url, "MIGRATOR="+w.cluster.DatabaseURL("us-east"),
 			"PUNCHCLOCK_DATABASE_URL="+url, "PUNCHCLOCK_OPS_URL="+n.OpsURL, "PUNCHCLOCK_TOKEN_FILE="+tokenFile)
 		files := []string{"../RUNBOOK.md"}
 		for _, pattern := range []string{"../docs/*/*.md", "../docs/*.md", "../terraform/*.md"} {

@@ -45,7 +45,7 @@ func awaitStatus(t *testing.T, n *cluster.Node, text string, code int) {
 
 func mustRun(t *testing.T, databaseURL string, args ...string) {
 	t.Helper()
-	cmd := exec.CommandContext(longtest.Context(t), shared.command, append(args, "--database-url="+databaseURL)...)
+	cmd := exec.CommandContext(longtest.Context(t), shared.binary, append(args, "--database-url="+databaseURL)...)
 	if out, err := cmd.CombinedOutput(); err != nil {
 		t.Fatalf("%v: %v\n%s", args, err, out)
 	}

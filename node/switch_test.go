@@ -22,7 +22,7 @@ import (
 func (w *world) mustSwitch(t *testing.T, args ...string) {
 	t.Helper()
 	args = append(append([]string{"company"}, args...), "--by=alice", "--database-url="+w.cluster.DatabaseURL("us-east"))
-	if out, err := exec.CommandContext(longtest.Context(t), shared.command, args...).CombinedOutput(); err != nil {
+	if out, err := exec.CommandContext(longtest.Context(t), shared.binary, args...).CombinedOutput(); err != nil {
 		t.Fatalf("%v: %v\n%s", args, err, out)
 	}
 }
@@ -230,7 +230,7 @@ func TestASnapshotThatCameBackLosesNoCompany(t *testing.T) {
 		w.company(t, "us-east") // without any company, none is unknown
 		say := func(word string) {
 			t.Helper()
-			out, err := exec.CommandContext(longtest.Context(t), shared.command, "company", word, "--database-url="+w.cluster.DatabaseURL("us-east")).CombinedOutput()
+			out, err := exec.CommandContext(longtest.Context(t), shared.binary, "company", word, "--database-url="+w.cluster.DatabaseURL("us-east")).CombinedOutput()
 			if err != nil {
 				t.Fatalf("company %s: %v\n%s", word, err, out)
 			}

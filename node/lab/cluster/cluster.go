@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -208,13 +209,19 @@ func (c *Cluster) assign(n *Node) error {
 func (c *Cluster) startNodes(ctx context.Context) error {
 	began := time.Now()
 	nodes := slices.DeleteFunc(c.Nodes(), func(n *Node) bool { return slices.Contains(c.cfg.WithoutNodes, n.Region) })
-	l, err := newLaunch(c.cfg.Binary, nil)
+	usual, err := newLaunch(c.cfg.Binary, nil)
 	if err != nil {
 		return fmt.Errorf("cluster: Binary: %w", err)
 	}
+	others := make(map[string]*launch)
+	for name, binary := range c.cfg.OtherBinaries {
+		if others[name], err = newLaunch(binary, nil); err != nil {
+			return fmt.Errorf("cluster: OtherBinaries: %w", err)
+		}
+	}
 	g, ctx := errgroup.WithContext(ctx)
 	for _, n := range nodes {
-		g.Go(func() error { return c.startNode(ctx, n, l) })
+		g.Go(func() error { return c.startNode(ctx, n, cmp.Or(others[n.Name], usual)) })
 	}
 	if err := g.Wait(); err != nil {
 		return err

@@ -15,6 +15,8 @@ import (
 type Config struct {
 	// Binary is the punchclock executable; see FindBinary and Build.
 	Binary string
+	// OtherBinaries gives the nodes with these names, such as us-east-n1, another executable than Binary.
+	OtherBinaries map[string]string
 	// Dir is an existing folder, in which the cluster makes its own for data and logs. Default: the system's temporary
 	// folder.
 	Dir string
