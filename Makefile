@@ -75,7 +75,7 @@ test-cockroach: compiler promtool dns browser ## Run the tests that start a data
 
 .PHONY: costs
 costs: postgres clock ## Count the statements, round trips, buffers and allocations of the main operations (ARGS=-record writes gains)
-	scripts/test-date go test -vet=off -count=1 -v ./node/internal/testkit/costs -run TestCosts -costs $(ARGS)
+	TEST_DATE=default scripts/test-date go test -vet=off -count=1 -v ./node/internal/testkit/costs -run TestCosts -costs $(ARGS)
 
 .PHONY: lint lint-quick lint-go
 lint: lint-quick lint-go ## Run all linters (golangci-lint is built once and cached in .cache)

@@ -44,19 +44,23 @@ func enterFolder(ts *testscript.TestScript) (leave func()) {
 	return func() { ts.Check(os.Chdir(before)) }
 }
 
-// adoptEnvironment gives this process the settings that the script has set so far. Afterwards it also removes those that
-// the command has set, because the command renames deprecated variables.
+// adoptEnvironment gives this process the settings that the script has set so far, and no others. Those of the developer's
+// shell could lead a command to a real database.
 func adoptEnvironment(ts *testscript.TestScript) (restore func()) {
+	removeAll := func() {
+		for name := range settingsOfProcess() {
+			ts.Check(os.Unsetenv(name))
+		}
+	}
 	before := settingsOfProcess()
+	removeAll()
 	for _, match := range settingName.FindAllStringSubmatch(ts.Value(scriptText{}).(string), -1) {
 		if value := ts.Getenv(match[1]); value != "" {
 			ts.Check(os.Setenv(match[1], value))
 		}
 	}
 	return func() {
-		for name := range settingsOfProcess() {
-			ts.Check(os.Unsetenv(name))
-		}
+		removeAll()
 		for name, value := range before {
 			ts.Check(os.Setenv(name, value))
 		}

@@ -179,7 +179,8 @@ func (d *Deployment) Keep() string {
 	return d.dir
 }
 
-// Close stops what Start or Attach has started. It works after ctx has ended, as a test's context has in its cleanup.
+// Close stops the deployment, or ends what Attach has opened. Start and Shared call it themselves.
+// It works after ctx has ended, as a test's context has in its cleanup.
 func (d *Deployment) Close(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), time.Minute)
 	defer cancel()
