@@ -33,7 +33,7 @@ type run struct {
 
 	scratch *scratch
 	tap     *tap
-	inbox   inbox
+	inbox   mailsink.Inbox
 	sink    *mailsink.Sink
 	env     *cluster.Environment
 }
@@ -141,7 +141,7 @@ func (r *run) createDatabase(ctx context.Context) (err error) {
 }
 
 func (r *run) startNodes(ctx context.Context) (err error) {
-	if r.sink, err = mailsink.Start(r.inbox.receive); err != nil {
+	if r.sink, err = mailsink.Start(r.inbox.Receive); err != nil {
 		return err
 	}
 	setup := cluster.Setup{NodesPerRegion: 1, CompaniesPerRegion: 1, Binary: r.Binary}

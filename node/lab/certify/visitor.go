@@ -47,7 +47,7 @@ var unsubscribeKey = regexp.MustCompile(`[?&#]key=([\w-]+)`)
 
 // mailed returns the first group of a pattern in a person's latest message that has it, or "".
 func (v *visitor) mailed(person string, pattern *regexp.Regexp) string {
-	return v.inbox.find(person+"@"+v.values["company"]+".example", pattern)
+	return v.inbox.Find(person+"@"+v.values["company"]+".example", pattern)
 }
 
 // do repeats a request until it succeeds, and returns the response. The caller is a name in values, with or without

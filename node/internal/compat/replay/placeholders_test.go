@@ -55,9 +55,9 @@ func (s *side) valueOf(name, detail string) (string, error) {
 	case "passkey":
 		return s.answerChallenge(detail)
 	case "mailed-code":
-		return s.inbox.await(detail, mailedCode)
+		return s.awaitMail(detail, mailedCode)
 	case "unsubscribe-key":
-		return s.inbox.await(detail, unsubscribeKey)
+		return s.awaitMail(detail, unsubscribeKey)
 	}
 	return s.kept(name)
 }
@@ -68,6 +68,15 @@ func (s *side) kept(name string) (string, error) {
 		return "", fmt.Errorf("no earlier step has kept a value named %s", name)
 	}
 	return value, nil
+}
+
+// awaitMail waits for a message to an address that matches a pattern, and returns the pattern's first group.
+func (s *side) awaitMail(address string, pattern *regexp.Regexp) (value string, err error) {
+	err = await(fmt.Sprintf("a message to %s that matches %s", address, pattern), func() (bool, error) {
+		value = s.inbox.Find(address, pattern)
+		return value != "", nil
+	})
+	return value, err
 }
 
 // monday returns the start of the current week in UTC. The script counts its dates from there, so that each of them is

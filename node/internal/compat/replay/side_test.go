@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/lab/cluster"
+	"github.com/punchclock/punchclock/node/lab/mailsink"
 	"github.com/punchclock/punchclock/node/lab/passkey"
 )
 
@@ -36,7 +37,7 @@ type side struct {
 	cluster *cluster.Cluster
 	folder  string // for the files that commands read
 	values  map[string]string
-	inbox   inbox
+	inbox   mailsink.Inbox
 	passkey passkey.Passkey
 }
 

@@ -113,7 +113,7 @@ func (w *world) newSide(name, binary string) *side {
 func (w *world) start(name, binary string, database *cluster.Database) *side {
 	w.t.Helper()
 	s := &side{world: w, name: name, binary: binary, folder: w.t.TempDir(), values: map[string]string{}}
-	sink, err := mailsink.Start(s.inbox.receive)
+	sink, err := mailsink.Start(s.inbox.Receive)
 	if err != nil {
 		w.t.Fatal(err)
 	}

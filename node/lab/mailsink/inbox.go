@@ -1,4 +1,4 @@
-package certify
+package mailsink
 
 import (
 	"bytes"
@@ -11,16 +11,16 @@ import (
 	"sync"
 )
 
-// inbox keeps the messages that the nodes have mailed.
-type inbox struct {
+// Inbox keeps the messages that nodes have mailed. Its zero value is ready for use.
+type Inbox struct {
 	mu       sync.Mutex // guards messages
 	messages []message
 }
 
 type message struct{ to, text string }
 
-// receive ignores a message that it cannot parse, which the tour then misses.
-func (in *inbox) receive(raw []byte) {
+// Receive is the argument for Start. It ignores a message that it cannot parse, which Find then misses.
+func (in *Inbox) Receive(raw []byte) {
 	m, err := mail.ReadMessage(bytes.NewReader(raw))
 	if err != nil {
 		return
@@ -31,8 +31,8 @@ func (in *inbox) receive(raw []byte) {
 	in.messages = append(in.messages, message{to: m.Header.Get("To"), text: string(text)})
 }
 
-// find returns the first group of a pattern in the latest message to an address that has it, or "".
-func (in *inbox) find(address string, pattern *regexp.Regexp) string {
+// Find returns the first group of a pattern in the latest message to an address that has it, or "".
+func (in *Inbox) Find(address string, pattern *regexp.Regexp) string {
 	in.mu.Lock()
 	defer in.mu.Unlock()
 	for _, m := range slices.Backward(in.messages) {
