@@ -9,7 +9,7 @@ var mayImport = map[string][]string{
 		"node/internal/access", "node/internal/access/leavers", "node/internal/access/provider", "node/internal/access/signin",
 		"node/internal/leave/ledger", "node/internal/notify", "node/internal/payroll/webhooks", "node/internal/routing",
 		"node/internal/routing/forward", "node/internal/seal/sealing", "node/internal/store", "node/internal/store/dbconn",
-		"node/internal/store/optional", "node/listener", "node/peer/...", "node/punch", "node/rehome", "node/sources",
+		"node/internal/overload", "node/internal/store/optional", "node/listener", "node/peer/...", "node/punch", "node/rehome", "node/sources",
 		"node/timesheet", "node/web", "node/zone", "region/...",
 	},
 	"node/cmd/punchclock": {
@@ -45,9 +45,9 @@ var mayImport = map[string][]string{
 		"node/internal/payroll/webhooks", "node/internal/store/optional", "node/punch",
 	},
 	"node/timesheet": {
-		"node/attendance", "node/internal/leave/ledger", "node/internal/people/employment", "node/internal/store/fairshare",
-		"node/internal/store/lookback", "node/internal/store/optional", "node/internal/store/storedrules", "node/punch",
-		"node/zone", "region",
+		"node/attendance", "node/internal/leave/ledger", "node/internal/overload", "node/internal/people/employment",
+		"node/internal/store/fairshare", "node/internal/store/lookback", "node/internal/store/optional",
+		"node/internal/store/storedrules", "node/punch", "node/zone", "region",
 	},
 	"node/board": {
 		"node/attendance", "node/internal/days/correction", "node/internal/days/direction", "node/punch",
@@ -74,12 +74,13 @@ var mayImport = map[string][]string{
 		"node/enrol", "node/internal/access/apikey", "node/internal/access/provider", "node/internal/store/optional",
 		"node/punch",
 	},
-	"node/dispatch":    {"node/punch", "region"},
-	"node/fair":        {},
-	"node/batcher":     {"node/fair", "node/punch"},
-	"node/admission":   {"node/fair", "node/punch", "region"},
-	"node/peer":        {"node/admission", "node/peer/peerpb", "node/punch"},
-	"node/peer/peerpb": {},
+	"node/dispatch":          {"node/punch", "region"},
+	"node/fair":              {},
+	"node/batcher":           {"node/fair", "node/punch"},
+	"node/admission":         {"node/punch", "region"},
+	"node/internal/overload": {"region"},
+	"node/peer":              {"node/admission", "node/peer/peerpb", "node/punch"},
+	"node/peer/peerpb":       {},
 	"node/crdb": {
 		"node/attendance", "node/auth", "node/board", "node/enrol", "node/feed", "node/internal/access",
 		"node/internal/access/apikey", "node/internal/access/credential", "node/internal/access/signin", "node/internal/change",
@@ -171,7 +172,7 @@ var mayImport = map[string][]string{
 	"node/internal/leave":           {"node/attendance", "node/board", "node/internal/leave/ledger", "node/punch"},
 	"node/internal/notify": {
 		"node/attendance", "node/auth", "node/board", "node/config", "node/internal/access", "node/internal/company/settings",
-		"node/internal/days/direction", "node/internal/people", "node/zone",
+		"node/internal/days/direction", "node/internal/people", "node/zone", "region",
 	},
 	"node/internal/payroll": {
 		"node/attendance", "node/board", "node/internal/api/etag", "node/internal/company/settings", "node/internal/days",
@@ -185,6 +186,7 @@ var mayImport = map[string][]string{
 	"node/internal/seal/report": {"node/attendance", "node/internal/people/names", "node/internal/seal", "node/punch", "node/zone"},
 	"node/internal/seal/sealing": {
 		"node/attendance", "node/internal/seal", "node/internal/store/fairshare", "node/internal/store/lookback", "node/punch",
+		"region",
 	},
 	"node/internal/seal/inspection": {
 		"node/attendance", "node/internal/people", "node/internal/seal", "node/punch", "node/timesheet", "node/zone",
@@ -334,6 +336,7 @@ var testsMayImport = map[string][]string{
 	"node/canary":                    {"node/client/clienttest"},
 	"node/internal/company/settings": {"node/zone"},
 	"node/internal/notify":           {"node/lab/mailbox"},
+	"node/internal/overload":         {"node/admission", "node/attendance", "node/batcher", "node/punch", "node/timesheet"},
 	"node/web": {
 		"node/adminapi", "node/attendance", "node/auth", "node/crdb", "node/internal/access", "node/internal/api/apitest",
 		"node/internal/days", "node/internal/rota", "node/lab/cluster", "node/lab/mailbox", "node/lab/sample", "node/lab/tour",

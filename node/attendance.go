@@ -27,13 +27,24 @@ func (n *Node) openTimesheet(ctx context.Context) (err error) {
 	cfg.Linger = tempo.Poll(ctx, cfg.Linger)
 	cfg.PollEvery = tempo.Poll(ctx, cfg.PollEvery)
 	n.folder, err = timesheet.New(cfg, timesheet.Deps{
-		Store: store.Of(n.db), View: n.placement.Workers, Homes: n.workHomes, Level: n.levels.Level, Busy: n.busy,
-		Log: n.log, Meter: n.telemetry.MeterProvider, Tracer: n.telemetry.TracerProvider, Clock: n.clock,
+		Store: store.Of(n.db), View: n.placement.Workers, Homes: n.workHomes, Yield: n.gate.Yield, Busy: n.databaseBusy,
+		// The node's own level does not count here, because it outlasts an overload by minutes and would keep the boards
+		// behind for as long. Folding gives way to punches by itself.
+		Level: n.levels.Manual,
+		Log:   n.log, Meter: n.telemetry.MeterProvider, Tracer: n.telemetry.TracerProvider, Clock: n.clock,
 	})
 	if err == nil {
 		n.closer.add("folding", reserveForDatabase/2, n.folder.Close)
 	}
 	return err
+}
+
+// databaseBusy implements timesheet.Deps.Busy.
+func (n *Node) databaseBusy(home region.Name) float64 {
+	if n.slow(home) {
+		return 1
+	}
+	return 0
 }
 
 // startFolding starts the sweep. It is a later step than openTimesheet because the node must see its peers before it can

@@ -38,7 +38,7 @@ func (n *Node) startFeed(ctx context.Context) (err error) {
 	cfg.Private = n.cfg.WebhookPrivate
 	sender, err := feed.NewSender(cfg, feed.SenderDeps{
 		Store: webhookStore{n.db, store.Of(n.db)}, Homes: n.deliveryHomes, Owns: n.owns,
-		Paused: func() bool { return n.levels.Level() >= region.NoBackground },
+		Paused: n.backgroundPaused,
 		Log:    n.log, Meter: n.telemetry.MeterProvider, Clock: n.clock,
 	})
 	if err != nil {

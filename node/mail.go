@@ -29,10 +29,7 @@ func (n *Node) startMail(ctx context.Context) error {
 	sender, err := notify.New(notify.Config{Interval: cfg.Interval, BaseURL: base, Rate: cfg.Rate, CompanyLimit: cfg.CompanyLimit}, notify.Deps{
 		Store: store.Of(n.db), Send: client.Send, HangUp: client.HangUp, Log: n.log, Meter: n.telemetry.MeterProvider, Clock: n.clock,
 		Homes: n.deliveryHomes, Owns: n.owns,
-		Paused: func(home string) bool {
-			return n.levels.Level() >= region.NoBackground || n.busy(region.Name(home)) >= 1
-		},
-		Crowded: func(home string) bool { return n.busy(region.Name(home)) >= lightlyBusy },
+		Paused: n.backgroundPaused, Rest: n.pacer().Rest,
 		Settle: func(ctx context.Context, home, company string, date attendance.Date, employees []string) bool {
 			days := timesheet.Settlement{Home: region.Name(home), Company: company, From: date, To: date, Only: employees}
 			// ctx expires before the patience of an hour does, so a slow settlement is cancelled instead of continuing in

@@ -67,7 +67,6 @@ type Node struct {
 	cluster  *region.Cluster
 	switches region.Switches
 	gate     *admission.Gate // lets requests in
-	traffic  traffic
 	idle     *admission.Idle // paces the gate
 	levels   *admission.Levels
 	receiver forward.Receiver

@@ -5,7 +5,6 @@ import (
 
 	"github.com/punchclock/punchclock/node/internal/seal/sealing"
 	"github.com/punchclock/punchclock/node/internal/store"
-	"github.com/punchclock/punchclock/region"
 )
 
 // startSealing seals closed periods in the background, if the node has a key file.
@@ -15,12 +14,7 @@ func (n *Node) startSealing(ctx context.Context) (err error) {
 	}
 	n.sealer, err = sealing.New(n.cfg.SealKeyFile, sealing.Deps{
 		Store: store.Of(n.db), Homes: n.deliveryHomes, Owns: n.owns, Log: n.log, Meter: n.telemetry.MeterProvider,
-		Busy: func(home string) float64 {
-			if n.levels.Level() >= region.NoBackground {
-				return 1
-			}
-			return n.busy(region.Name(home))
-		},
+		Paused: n.backgroundPaused, Rest: n.pacer().Rest,
 	})
 	if err == nil {
 		n.closer.goUntilClosed(ctx, "sealing", n.sealer.Run)

@@ -8,7 +8,6 @@ import (
 	"github.com/punchclock/punchclock/node/internal/access/signin"
 	"github.com/punchclock/punchclock/node/internal/notify"
 	"github.com/punchclock/punchclock/node/internal/store"
-	"github.com/punchclock/punchclock/region"
 )
 
 // startSignIn starts the sign-in service. It must run after startMail, because it uses the mail sender.
@@ -25,9 +24,7 @@ func (n *Node) startSignIn(ctx context.Context) error {
 			Send: func(ctx context.Context, l signin.Letter) error {
 				return n.mail.Load().SendCode(ctx, notify.Letter(l))
 			},
-			Paused: func(home string) bool {
-				return n.levels.Level() >= region.NoBackground || n.busy(region.Name(home)) >= slowDatabase
-			},
+			Paused: n.backgroundPaused,
 		}
 	}
 	deps := signin.Deps{Database: store.Of(n.db), Mail: mail, Mixed: n.besideAnotherRelease, Log: n.log}

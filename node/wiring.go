@@ -28,6 +28,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/access/leavers"
 	"github.com/punchclock/punchclock/node/internal/store"
+	"github.com/punchclock/punchclock/node/internal/tempo"
 	"github.com/punchclock/punchclock/node/listener"
 	"github.com/punchclock/punchclock/node/peer"
 	"github.com/punchclock/punchclock/node/peer/peerpb"
@@ -225,7 +226,7 @@ func (n *Node) startTokens(ctx context.Context) (err error) {
 }
 
 // startDispatch wires the path of a punch through this node: directory, router, batchers, writer and peers.
-func (n *Node) startDispatch(context.Context) (err error) {
+func (n *Node) startDispatch(ctx context.Context) (err error) {
 	n.peers = peer.NewClient(peer.ClientDeps{TLS: n.certs.peerClient(n.cfg.Deployment)})
 	n.closer.add("peer client", 0, func(context.Context) error {
 		n.peers.Close()
@@ -240,6 +241,14 @@ func (n *Node) startDispatch(context.Context) (err error) {
 	if err != nil {
 		return err
 	}
+	local := batcher.Config{
+		Kind: "database", MaxWrites: n.cfg.DB.ConnectionsPerHome, MaxSpacing: tempo.Poll(ctx, databaseSpacing),
+		Spans: tracing.BatchSpec{Name: "batch.write", Kind: trace.SpanKindInternal, Item: "punch.commit", ItemKind: trace.SpanKindInternal},
+	}
+	remote := batcher.Config{
+		Kind: "peer", MaxWrites: n.cfg.Peer.MaxCalls, MaxSpacing: tempo.Poll(ctx, peerSpacing),
+		Spans: tracing.BatchSpec{Name: "batch.forward", Kind: trace.SpanKindInternal, Item: "peer.call", ItemKind: trace.SpanKindClient},
+	}
 	n.dispatch, err = dispatch.New(dispatch.Config{
 		MaxFutureSkew: n.cfg.MaxFutureSkew, CallTimeout: n.cfg.PunchTimeout / 3,
 		Capacity: uint32(n.cfg.Queue.MaxItems),
@@ -250,12 +259,10 @@ func (n *Node) startDispatch(context.Context) (err error) {
 			if err := n.regions.check(ctx, home); err != nil {
 				return nil, err
 			}
-			return n.openBatcher(home, n.db.Writer(string(home)), n.observer(), "database", n.cfg.DB.ConnectionsPerHome,
-				tracing.BatchSpec{Name: "batch.write", Kind: trace.SpanKindInternal, Item: "punch.commit", ItemKind: trace.SpanKindInternal})
+			return n.openBatcher(local, home, n.db.Writer(string(home)), n.observer())
 		},
 		OpenRemote: func(home region.Name, w dispatch.Writer) (dispatch.Batcher, error) {
-			return n.openBatcher(home, w, nil, "peer", n.cfg.Peer.MaxCalls,
-				tracing.BatchSpec{Name: "batch.forward", Kind: trace.SpanKindInternal, Item: "peer.call", ItemKind: trace.SpanKindClient})
+			return n.openBatcher(remote, home, w, nil)
 		},
 		Tracer: n.telemetry.TracerProvider, Meter: n.telemetry.MeterProvider, Log: n.log,
 	})
@@ -279,20 +286,23 @@ func (n *Node) present(node string) bool {
 	return slices.ContainsFunc(n.members(), func(m region.Member) bool { return m.Node == node })
 }
 
-// maxSpacing is the longest time that each kind of batcher lets a batch grow. A busy database gains a lot from fewer
+// These are the longest times that each kind of batcher lets a batch grow. A busy database gains a lot from fewer
 // statements. Calls to a peer gain little from larger batches, and their punches wait a second time at the home. The two
 // limits together must leave most of the two seconds that a caller waits, because a database that has moved farther away
 // also looks busy, and a batch that contains a replay takes two round trips to it.
-var maxSpacing = map[string]time.Duration{"database": 250 * time.Millisecond, "peer": 100 * time.Millisecond}
+const (
+	databaseSpacing = 250 * time.Millisecond
+	peerSpacing     = 100 * time.Millisecond
+)
 
-func (n *Node) openBatcher(
-	home region.Name, w dispatch.Writer, o batcher.Observer, kind string, maxWrites int, spans tracing.BatchSpec,
-) (dispatch.Batcher, error) {
-	return batcher.New(batcher.Config{
-		Home: string(home), Kind: kind, MaxItems: n.cfg.Queue.MaxItems, MaxBytes: n.cfg.Queue.MaxBytes,
-		MaxBatchItems: n.cfg.Batch.MaxItems, MaxWrites: maxWrites, MaxWait: n.cfg.Queue.MaxWait,
-		MaxSpacing: maxSpacing[kind], Spans: spans,
-	}, batcher.Deps{Writer: w, Observer: o, Log: n.log, Tracer: n.telemetry.TracerProvider, Meter: n.telemetry.MeterProvider})
+// openBatcher completes the configuration of one kind of batcher with the settings that all kinds share.
+func (n *Node) openBatcher(cfg batcher.Config, home region.Name, w dispatch.Writer, o batcher.Observer) (dispatch.Batcher, error) {
+	cfg.Home = string(home)
+	cfg.MaxItems = n.cfg.Queue.MaxItems
+	cfg.MaxBytes = n.cfg.Queue.MaxBytes
+	cfg.MaxBatchItems = n.cfg.Batch.MaxItems
+	cfg.MaxWait = n.cfg.Queue.MaxWait
+	return batcher.New(cfg, batcher.Deps{Writer: w, Observer: o, Log: n.log, Tracer: n.telemetry.TracerProvider, Meter: n.telemetry.MeterProvider})
 }
 
 func (n *Node) startPeers(ctx context.Context) error {
@@ -374,7 +384,7 @@ func (n *Node) startWatcher(ctx context.Context) error {
 func (n *Node) startSources(ctx context.Context) (err error) {
 	n.sources, err = sources.New(sources.DefaultConfig(n.self.Region), sources.Deps{
 		Store: n.db, Directory: n.directory, Log: n.log, Meter: n.telemetry.MeterProvider, Clock: n.clock,
-		Busy: func(home region.Name) bool { return max(n.busy(home), n.busy(n.self.Region)) >= slowDatabase },
+		Busy: func(home region.Name) bool { return n.slow(home) || n.slow(n.self.Region) },
 	})
 	if err != nil {
 		return err
@@ -438,7 +448,7 @@ func (n *Node) startPublic(ctx context.Context) error {
 		IdleTimeout:       2 * time.Minute,                     // devices come back within the rush, balancers close after a minute or so
 		MaxHeaderBytes:    16 << 10,                            // a token is about 1 kB
 	}
-	door := &listener.Door{Connect: n.gate.EnterConnection, Handshake: n.gate.EnterHandshake}
+	door := &listener.Door{ConnectFrom: n.gate.EnterConnectionFrom, HandshakeFrom: n.gate.EnterHandshakeFrom}
 	l, err := n.serve(ctx, "public", listener.Config{Addr: n.cfg.Public.Addr, MaxConnections: n.cfg.Public.MaxConnections}, door, server)
 	if err != nil {
 		return err

@@ -13,33 +13,52 @@ const (
 	floodRefused = 0.9
 )
 
-// EnterConnection reports whether a new connection would get its first turn in time. It never waits. If it returns false,
-// the caller should reset the connection, which costs a fraction of a handshake or of a 503.
-func (g *Gate) EnterConnection() bool {
+// EnterConnection is EnterConnectionFrom for a connection whose source is not known.
+func (g *Gate) EnterConnection() bool { return g.EnterConnectionFrom("") }
+
+// EnterConnectionFrom reports whether the node can take a new connection. It never waits. If it returns false, the caller
+// should reset the connection, which costs a fraction of a handshake or of a 503.
+//
+// Connections are refused only while handshakes are being shed anyway, or while a node without TLS is swamped. Each then
+// enters on credit. Without that debt, a whole backlog of connections would be accepted before the first had reached
+// its lane.
+func (g *Gate) EnterConnectionFrom(source string) bool {
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	now := g.tick()
-	ahead := 0.0
+
+	var class Class
+	var cost int
 	switch {
-	case g.cfg.Handshakes && g.stands(now):
-		ahead = g.before(handshakes, "")
-	case g.swamped: // doubled as a margin, because the connection is wasted if its request is refused
-		ahead = 2 * float64(g.queues[Interactive].Size())
+	case g.cfg.Handshakes && g.lanes[handshakes].sheds(now):
+		class = handshakes
+		cost = handshakeCost
+	case g.swamped:
+		class = Interactive
+		cost = 1
+		source = "" // it is a balancer
+	default:
+		return true
 	}
-	if g.tooMany(now, ahead) {
+
+	if g.owesTooMuch(class, source, cost) {
+		g.lanes[class].refusedAt = now
 		g.refuse(now, handshakes, 1)
 		return false
 	}
-	if g.swamped { // otherwise a whole backlog of connections would see the same short queue
-		g.owe(now, Interactive, "")
-	}
+	g.owe(now, class, source, cost)
 	return true
 }
 
-// EnterHandshake waits for the turn of a TLS handshake, and reports whether it may begin. The handshake is most of what a
-// phone costs. Pacing it keeps the queues of requests short, so a phone is rarely refused after that work is done.
-func (g *Gate) EnterHandshake() bool {
-	_, ok := g.Enter(handshakes, "", handshakeCost)
+// EnterHandshake is EnterHandshakeFrom for a connection whose source is not known.
+func (g *Gate) EnterHandshake() bool { return g.EnterHandshakeFrom("") }
+
+// EnterHandshakeFrom waits for the turn of a TLS handshake, and reports whether it may begin. The handshake is most of what
+// a phone costs, so the excess is shed before it, and a phone is rarely refused after that work is done. A handshake does
+// not name its company, so its source takes that place in the fair queue: a faulty kiosk gets only the turns that others
+// leave.
+func (g *Gate) EnterHandshakeFrom(source string) bool {
+	_, ok := g.Enter(handshakes, source, handshakeCost)
 	return ok
 }
 
@@ -53,12 +72,15 @@ func (g *Gate) Swamped() bool {
 }
 
 func (g *Gate) isSwamped(now time.Time) bool {
+	// The lane is not overloaded on a node that only waits for its database, which has the CPU time to answer.
+	if g.cfg.Handshakes || !g.lanes[Interactive].overloaded(now) {
+		return false
+	}
 	share := mostRefused
 	if floods(g.recent.largestShare()) {
 		share = floodRefused
 	} else if g.swamped {
 		share = fewRefused
 	}
-	// A node that only waits for its database has the CPU time to answer.
-	return !g.cfg.Handshakes && g.overloaded(now) && g.recent.refusedShare() > share && (g.swamped || g.stands(now))
+	return g.recent.refusedShare() > share
 }

@@ -71,51 +71,6 @@ func TestAFloodOnKeptConnectionsLeavesRoomForPhones(t *testing.T) {
 	})
 }
 
-// TestABalancerMeetsResetsOnlyAsALastResort makes a 503 cost a third of a punch. At three times capacity, answering
-// every request would leave nothing for punches.
-func TestABalancerMeetsResetsOnlyAsALastResort(t *testing.T) {
-	for name, c := range map[string]struct {
-		times, goodput float64
-		flood, resets  bool
-	}{
-		"a mild overload":    {times: 1.2, goodput: 0.85},
-		"three times":        {times: 3, goodput: 0.65, resets: true},
-		"one company floods": {times: 1.8, goodput: 0.5, flood: true},
-	} {
-		withStation(t, func(t *testing.T, s *station) {
-			var p presses
-			pool := make(chan struct{}, maxWaiting)
-			s.every(c.times*capacity, func(i int) {
-				select {
-				case <-pool:
-				default:
-					if s.work(0.1); !s.EnterConnection() {
-						p.reset.Add(1)
-						return
-					}
-				}
-				company := string(rune('a' + i%25))
-				if c.flood && i%5 > 0 {
-					company = "flood"
-				}
-				if _, ok := s.Enter(Interactive, company, 1); ok {
-					p.admitted.Add(1)
-					time.Sleep(s.work(1))
-				} else if s.work(1.0 / 3); s.Swamped() {
-					return
-				}
-				pool <- struct{}{}
-			})
-			if goodput := float64(p.admitted.Load()) / capacity / pressFor; goodput < c.goodput || (p.reset.Load() > 0) != c.resets {
-				t.Errorf("%s: goodput %.2f with %d resets, want %+v", name, goodput, p.reset.Load(), c)
-			}
-			if time.Sleep(2 * overloadedFor); !s.EnterConnection() || s.Swamped() {
-				t.Errorf("%s: the gate is still swamped after the load", name)
-			}
-		})
-	}
-}
-
 func TestAFullDatabaseResetsNoConnection(t *testing.T) {
 	withStation(t, func(t *testing.T, s *station) {
 		var p presses

@@ -17,6 +17,8 @@ const (
 	capacity = 1000 // punches a second
 	refusal  = 0.05 // its cost in punches
 	maxWait  = 250 * time.Millisecond
+	// onset is the time in which the gate has recognised an overload, and has shed what piled up until then.
+	onset = overloadedFor + time.Second
 )
 
 // station is a processor of fixed speed behind a gate, on the clock of synctest.
@@ -96,11 +98,8 @@ func TestGoodputUnderOverload(t *testing.T) {
 				c := s.send(Interactive, "shop", companies, times*capacity, 3*time.Second)
 				s.callers.Wait()
 				goodput, possible := float64(len(c.waits))/time.Since(began).Seconds()/capacity, (1-refusal*times)/(1-refusal)
-				slices.Sort(c.waits)
-				longest, median := slices.Max(c.waits), c.waits[len(c.waits)/2]
-				if goodput < 0.97*possible || longest > time.Second || median > maxWait*5/4 || slices.Max(c.refusals) > 0 {
-					t.Errorf("%g times, %d companies: goodput %.2f of %.2f; the longest wait %s, the median %s, of a refusal %s",
-						times, companies, goodput, possible, longest, median, slices.Max(c.refusals))
+				if longest := slices.Max(c.waits); goodput < 0.97*possible || longest > burstWaits*maxWait {
+					t.Errorf("%g times, %d companies: goodput %.2f of %.2f, and the longest wait %s", times, companies, goodput, possible, longest)
 				}
 			})
 		}
@@ -120,15 +119,18 @@ func TestABurstIsNoOverload(t *testing.T) {
 	})
 }
 
-// TestASlowNodeAdmitsAQuietCompany gives each round all of MaxWait. One request of each flooding company takes two rounds.
-func TestASlowNodeAdmitsAQuietCompany(t *testing.T) {
+// TestManyFloodsLeaveTurnsToQuietCompanies has so many floods that one turn for each takes longer than MaxWait.
+func TestManyFloodsLeaveTurnsToQuietCompanies(t *testing.T) {
 	withStation(t, func(t *testing.T, s *station) {
-		s.deps.Idle = func() { time.Sleep(maxWait) }
-		flood := s.send(Interactive, "flood", 30, 500, 10*time.Second)
-		quiet := s.send(Interactive, "shop", 1, 0.5, 10*time.Second)
+		rnd := rand.New(rand.NewPCG(1, 2))
+		s.deps.Idle = func() { time.Sleep(time.Duration(rnd.Int64N(int64(maxWait / 2)))) }
+		s.send(Interactive, "flood", 100, 3000, onset+5*time.Second)
+		time.Sleep(onset)
+		quiet := s.send(Interactive, "shop", 10_000, 20, 5*time.Second)
 		s.callers.Wait()
-		if len(flood.refusals) == 0 || len(quiet.waits) == 0 || len(quiet.refusals) > 0 {
-			t.Errorf("the flood had %d refusals; the quiet company had %d, and entered %d times", len(flood.refusals), len(quiet.refusals), len(quiet.waits))
+		if 2*len(quiet.waits) < len(quiet.refusals) {
+			t.Errorf("quiet companies entered %d times and were refused %d times; want them to enter as often as a flood's turn comes in time",
+				len(quiet.waits), len(quiet.refusals))
 		}
 	})
 }
@@ -136,6 +138,8 @@ func TestASlowNodeAdmitsAQuietCompany(t *testing.T) {
 // TestOneCompanyFloods lets one company send four fifths of three times the capacity.
 func TestOneCompanyFloods(t *testing.T) {
 	withStation(t, func(t *testing.T, s *station) {
+		s.send(Interactive, "flood", 1, 2.4*capacity, onset)
+		time.Sleep(onset)
 		flood := s.send(Interactive, "flood", 1, 2.4*capacity, 5*time.Second)
 		others := s.send(Interactive, "shop", 120, 0.6*capacity, 5*time.Second)
 		s.callers.Wait()
@@ -198,7 +202,7 @@ func TestManySmallCompaniesThroughOtherNodes(t *testing.T) {
 				}
 				time.Sleep(time.Second / (3 * capacity))
 			}
-			if ahead := s.work(0); ahead > expiry*maxWait || s.State().Counts[class].Admitted < 0.6*forwardedPerTurn*capacity*seconds {
+			if ahead := s.work(0); ahead > burstWaits*maxWait || s.State().Counts[class].Admitted < 0.6*forwardedPerTurn*capacity*seconds {
 				t.Errorf("%s: work for %s has entered in advance; %+v", class, ahead, s.State().Counts[class])
 			}
 			if s.callers.Wait(); people != nil && len(people.refusals) > len(people.waits)/10 {
@@ -211,7 +215,8 @@ func TestManySmallCompaniesThroughOtherNodes(t *testing.T) {
 // TestForwardedPunchesEnterUnderOverload holds that an overload wastes no work of entry nodes.
 func TestForwardedPunchesEnterUnderOverload(t *testing.T) {
 	withStation(t, func(t *testing.T, s *station) {
-		direct := s.send(Interactive, "acme", 1, 3*capacity, 5*time.Second)
+		direct := s.send(Interactive, "acme", 1, 3*capacity, onset+5*time.Second)
+		time.Sleep(onset)
 		forwarded := s.forward("acme0", capacity, 5*time.Second)
 		if s.callers.Wait(); forwarded < 0.999 || len(direct.refusals) == 0 {
 			t.Errorf("%.2f of the forwarded punches entered, and %d others were refused", forwarded, len(direct.refusals))
@@ -231,7 +236,7 @@ func TestClasses(t *testing.T) {
 		s.callers.Wait()
 		for class := range classes {
 			got, want := float64(counts[class].Admitted)/float64(counts[Interactive].Admitted), weights[class]/weights[Interactive]
-			if longest := slices.Max(crowds[class].waits); got < 0.8*want || got > 1.5*want || longest > expiry*maxWait {
+			if longest := slices.Max(crowds[class].waits); got < 0.8*want || got > 1.5*want || longest > burstWaits*maxWait {
 				t.Errorf("%s got %.3f of what people got, want %.3f; one waited %s", class, got, want, longest)
 			}
 		}
@@ -261,7 +266,7 @@ func TestAStallEnds(t *testing.T) {
 		s.callers.Wait()
 		after := s.send(Interactive, "acme", 1, 0.75*capacity, 3*time.Second)
 		s.callers.Wait()
-		if longest := slices.Max(during.waits); longest > expiry*maxWait || len(after.refusals) > 0 || s.State().Limit != 0 {
+		if longest := slices.Max(during.waits); longest > burstWaits*maxWait || len(after.refusals) > 0 || s.State().Limit != 0 {
 			t.Errorf("a punch entered after %s; %d were refused a second after the stall; %+v", longest, len(after.refusals), s.State())
 		}
 	})

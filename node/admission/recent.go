@@ -19,9 +19,8 @@ const (
 // therefore approximates a rate per second.
 type recent struct {
 	faded             time.Time
-	admitted, refused float64 // items
+	arrived, admitted float64 // items
 	waited, busy      float64 // seconds
-	reads             float64 // admitted items that are reads
 	punches           float64 // live punches only
 
 	// The punches of each company are counted in a count-min sketch (Cormode, Muthukrishnan 2005), which takes 8 kB no
@@ -35,6 +34,9 @@ type recent struct {
 func newRecent() recent { return recent{faded: time.Now(), seed: maphash.MakeSeed()} }
 
 func (r *recent) arrive(class Class, company string, n int) {
+	if class != handshakes { // its request is counted when it comes
+		r.arrived += float64(n)
+	}
 	if class != Interactive {
 		return
 	}
@@ -67,7 +69,7 @@ func (r *recent) fade(now time.Time) (seconds float64) {
 			*sum = 0
 		}
 	}
-	for _, sum := range []*float64{&r.admitted, &r.refused, &r.waited, &r.busy, &r.reads, &r.punches, &r.largestRate} {
+	for _, sum := range []*float64{&r.arrived, &r.admitted, &r.waited, &r.busy, &r.punches, &r.largestRate} {
 		fade(sum)
 	}
 	for i := range rows {
@@ -78,7 +80,9 @@ func (r *recent) fade(now time.Time) (seconds float64) {
 	return took.Seconds()
 }
 
-func (r *recent) refusedShare() float64 { return r.refused / max(1, r.admitted+r.refused) }
+// refusedShare returns the share of the arrivals for which the node has no room. It does not count the refusals themselves,
+// because they come late, and all at once when a lane turns out to be overloaded.
+func (r *recent) refusedShare() float64 { return max(0, r.arrived-r.admitted) / max(1, r.arrived) }
 
 func (r *recent) largestShare() float64 {
 	if r.punches < 1 {

@@ -21,7 +21,7 @@ func (g *Gate) State() State {
 	now := g.tick()
 	r := &g.recent
 	s := State{Wait: r.waited / max(1, r.admitted), Busy: min(1, r.busy), Counts: g.counts}
-	if g.overloaded(now) {
+	if g.refuses(now) {
 		s.Limit = max(1, r.admitted)
 		s.RefusedShare = r.refusedShare()
 	}

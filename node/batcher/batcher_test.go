@@ -45,7 +45,7 @@ func mustBatcher(tb testing.TB, cfg Config, w Writer) *Batcher {
 	cfg.Home, cfg.Kind = cmp.Or(cfg.Home, "eu-west"), cmp.Or(cfg.Kind, "database")
 	cfg.MaxItems, cfg.MaxBytes = cmp.Or(cfg.MaxItems, 1000), cmp.Or(cfg.MaxBytes, 1<<20)
 	cfg.MaxBatchItems, cfg.MaxWrites = cmp.Or(cfg.MaxBatchItems, 16), cmp.Or(cfg.MaxWrites, 2)
-	cfg.MaxSpacing = 500 * time.Millisecond
+	cfg.MaxSpacing = 250 * time.Millisecond
 	b, err := New(cfg, Deps{
 		Writer: w, Log: slog.New(slog.NewTextHandler(tb.Output(), nil)),
 		Tracer: tracenoop.NewTracerProvider(), Meter: metricnoop.NewMeterProvider(),

@@ -34,8 +34,8 @@ func (m *minimum) get() time.Duration { return min(m.present, m.earlier) }
 const (
 	// smallBatch is about the number of rows that cost CockroachDB as much as their statement.
 	smallBatch = 64
-	// shortestSpacing is the least time between the start of a write and that of a small one. Without it, every punch of a
-	// moderate load has a statement of its own. It is less than a tenth of the 250 ms that a punch may take in a rush.
+	// shortestSpacing is the least time between the start of a write and that of a small one, whatever MaxSpacing is.
+	// Without it, every punch of a moderate load has a statement of its own.
 	shortestSpacing = 20 * time.Millisecond
 	// quickestFor is the minimum time for which the quickest write is remembered. It is longer than a rush, so that the
 	// latency during a rush does not become the baseline.
@@ -71,12 +71,12 @@ func (p *pace) queueing() time.Duration { return max(0, p.write-2*p.quickest.get
 
 // spacing returns the minimum time between the start of a write and the start of the next one, which has the given number
 // of items. It follows the queueing delay, so a busy database gets fewer and larger writes, which cost it less, while a
-// database that is merely far away gets as many as are allowed. Small writes are spaced twice as far, up to a fifth of
-// longest, because they would otherwise take all of the database's time at any load.
+// database that is merely far away gets as many as are allowed. Small writes are spaced by at least a fifth of longest,
+// because their statements would otherwise cost more than their rows at any load.
 func (p *pace) spacing(items int, longest time.Duration) time.Duration {
 	spacing := min(p.queueing(), longest)
 	if items < smallBatch {
-		return max(spacing, min(2*spacing, longest/5), shortestSpacing)
+		return max(spacing, longest/5, shortestSpacing)
 	}
 	return spacing
 }

@@ -316,7 +316,7 @@ func TestTheWindowOpensAfterSlowWrites(t *testing.T) {
 		}
 		return 20 * time.Millisecond
 	}, func(t *testing.T, b *Batcher) {
-		b.cfg.MaxWait, b.cfg.MaxSpacing = 300*time.Millisecond, 500*time.Millisecond // a node's defaults
+		b.cfg.MaxWait, b.cfg.MaxSpacing = 300*time.Millisecond, 250*time.Millisecond // a node's defaults
 		before, during, after := crowd{asks: true}, crowd{asks: true}, crowd{asks: true}
 		before.arrive(t, b, "acme", 500, time.Second, false)
 		before.callers.Wait()

@@ -134,6 +134,9 @@ func TestConfigNamesTheField(t *testing.T) {
 	}
 }
 
+// smallSpacing is the time between small writes to a database with a node's settings.
+const smallSpacing = 50 * time.Millisecond
+
 // TestFewItemsMeetInOneWrite sends punches one after the other while a write is in flight. They must not take a writer
 // each, and must not wait for the end of that write either. A whole batch starts another writer at once.
 func TestFewItemsMeetInOneWrite(t *testing.T) {
@@ -162,11 +165,11 @@ func TestFewItemsMeetInOneWrite(t *testing.T) {
 		for range 4 {
 			send(1)
 		}
-		time.Sleep(shortestSpacing) // the timer of the three has started a writer, and a new one may not start yet
+		time.Sleep(smallSpacing) // the timer of the three has started a writer, and a new one may not start yet
 		send(512)
 		callers.Wait()
 		mustClose(t, b)
-		if want := fmt.Sprintf("[1 at 0s 3 at %s 512 at %s]", shortestSpacing, shortestSpacing+4*time.Millisecond); fmt.Sprint(writes) != want {
+		if want := fmt.Sprintf("[1 at 0s 3 at %s 512 at %s]", smallSpacing, smallSpacing+4*time.Millisecond); fmt.Sprint(writes) != want {
 			t.Errorf("writes: %v, want %s", writes, want)
 		}
 	})
@@ -196,11 +199,11 @@ func TestAQuickDatabaseGetsPauses(t *testing.T) {
 		writes.Store(0)
 		var callers sync.WaitGroup
 		for range punches {
-			callers.Go(func() { within(shortestSpacing + took) })
+			callers.Go(func() { within(smallSpacing + took) })
 			time.Sleep(time.Second / punches)
 		}
-		if callers.Wait(); writes.Load() > 80 {
-			t.Errorf("%d writes for %d punches in a second, want about 50", writes.Load(), punches)
+		if callers.Wait(); writes.Load() > 25 {
+			t.Errorf("%d writes for %d punches in a second, want about 20", writes.Load(), punches)
 		}
 	})
 }
@@ -216,7 +219,7 @@ func TestABusyDatabaseGetsFewerWrites(t *testing.T) {
 		afterQuick bool
 	}{
 		"busy": {took: func(n int) time.Duration { return time.Duration(n) * 40 * time.Millisecond }, inFlight: 2, afterQuick: true},
-		"far":  {took: func(int) time.Duration { return 80 * time.Millisecond }, inFlight: 4, atLeast: true},
+		"far":  {took: func(int) time.Duration { return 190 * time.Millisecond }, inFlight: 4, atLeast: true},
 	} {
 		t.Run(name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {

@@ -19,7 +19,7 @@ const maxHave = 1000
 
 // visitsPerCompany is how many visits of one company may be under way. It is far more than for other reads, because a visit
 // mostly waits for its batch. It allows a company about 1,500 visits a second at one node.
-const visitsPerCompany = 64
+const visitsPerCompany = 192
 
 // maxVisits is how many visits may be under way at one node. They do not count towards maxReads, which a rush would fill
 // during any short pause of the database.

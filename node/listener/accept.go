@@ -34,14 +34,13 @@ func (l bounded) Accept() (net.Conn, error) {
 		if err != nil {
 			return nil, err
 		}
-		if !l.connections.admits() {
+		if !l.connections.admits(sourceOf(conn)) {
 			reset(conn)
-			resetWaiting(l.Listener, l.connections.admits)
+			// The sources in the backlog are not known, so they are refused only as long as every source would be.
+			resetWaiting(l.Listener, func() bool { return l.connections.admits("") })
 			continue
 		}
-		if l.connections.addresses.full(sourceOf(conn)) {
-			l.connections.countShed()
-		} else if !socketOf(conn).left() && l.connections.takes() {
+		if !socketOf(conn).left() && l.connections.takes() {
 			return conn, nil
 		}
 		reset(conn)
@@ -59,10 +58,10 @@ var errShed = errors.New("the node is overloaded, or the client has left")
 
 // paceHandshakes makes each handshake wait for its turn after the ClientHello, before any cryptography. A refused
 // handshake gets a TCP reset instead of a TLS alert, because a browser would show an alert as a security error.
-func (c *connections) paceHandshakes(config *tls.Config, turn func() bool) *tls.Config {
+func (c *connections) paceHandshakes(config *tls.Config, turn func(source string) bool) *tls.Config {
 	paced := config.Clone()
 	paced.GetConfigForClient = func(hello *tls.ClientHelloInfo) (*tls.Config, error) {
-		if !c.addresses.await(sourceOf(hello.Conn), turn) || socketOf(hello.Conn).left() {
+		if !turn(sourceOf(hello.Conn)) || socketOf(hello.Conn).left() {
 			c.countShed()
 			reset(hello.Conn)
 			return nil, errShed

@@ -14,15 +14,14 @@ import (
 // that has been idle longest, and is refused if none is idle. A connection with a request in flight is never evicted. See
 // "Idle connections" in node/admission/DESIGN.md.
 type connections struct {
-	limit int         // most connections; 0 for no limit
-	admit func() bool // whether a new connection may enter now; nil for always
+	limit int                      // most connections; 0 for no limit
+	admit func(source string) bool // whether a new connection may enter now; nil for always
 	// last is the grace period of an idle connection at shutdown and on eviction. It equals lastCall, except in tests,
 	// which need more on a busy machine.
 	last time.Duration
 	// crowd and crowdedIdle equal the constants of the same names, except in tests.
 	crowd       int
 	crowdedIdle time.Duration
-	addresses   addresses
 
 	mu   sync.Mutex // guards the fields below
 	open int
@@ -37,7 +36,7 @@ type connections struct {
 	shed    uint64 // connections that were refused or ended to make room
 }
 
-func newConnections(limit int, admit func() bool) *connections {
+func newConnections(limit int, admit func(source string) bool) *connections {
 	order := list.New()
 	return &connections{
 		limit: limit, admit: admit, last: lastCall, order: order, divider: order.PushBack(nil), places: make(map[net.Conn]*list.Element),
@@ -103,10 +102,9 @@ func isHTTP2(conn net.Conn) bool {
 	return ok && secured.ConnectionState().NegotiatedProtocol == "h2"
 }
 
-// admits asks Door.Connect whether a new connection may enter, and counts a refusal.
-func (c *connections) admits() bool {
-	if c.admit != nil && !c.admit() {
-		c.addresses.overloaded()
+// admits asks the Door whether a new connection may enter, and counts a refusal.
+func (c *connections) admits(source string) bool {
+	if c.admit != nil && !c.admit(source) {
 		c.countShed()
 		return false
 	}

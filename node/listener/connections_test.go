@@ -91,7 +91,7 @@ func awaitIdle(t *testing.T, c *connections, conn net.Conn) {
 // TestAnOverloadedNodeRefusesConnections holds that a refused connection ends at once, before its TLS handshake.
 func TestAnOverloadedNodeRefusesConnections(t *testing.T) {
 	var overloaded atomic.Bool
-	c := newConnections(0, func() bool { return !overloaded.Load() })
+	c := newConnections(0, func(string) bool { return !overloaded.Load() })
 	addr := mustListen(t, c)
 	old := mustDial(t, addr)
 	if !ask(old) {

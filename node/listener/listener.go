@@ -51,6 +51,17 @@ type Door struct {
 	Timeout time.Duration
 	// Handshake waits for the turn of a TLS handshake. If it returns false, the connection is reset.
 	Handshake func() bool
+	// ConnectFrom and HandshakeFrom replace Connect and Handshake if they are set. They also get the connection's source,
+	// an opaque name that is the same for all connections of one client, and empty if the client is not known.
+	ConnectFrom, HandshakeFrom func(source string) bool
+}
+
+// withSource returns from if it is set, and otherwise a function that calls plain. It returns nil if both are nil.
+func withSource(from func(source string) bool, plain func() bool) func(source string) bool {
+	if from != nil || plain == nil {
+		return from
+	}
+	return func(string) bool { return plain() }
 }
 
 // Deps is what a listener serves. Door may be nil.
@@ -78,10 +89,11 @@ func New(cfg Config, deps Deps) (*Listener, error) {
 	}
 	c := newConnections(min(cfg.MaxConnections, openFiles()/10*9), nil)
 	if deps.Door != nil {
-		c.admit = deps.Door.Connect
+		c.admit = withSource(deps.Door.ConnectFrom, deps.Door.Connect)
 		deps.Server.ConnContext = withArrival
-		if deps.Door.Handshake != nil && deps.Server.TLSConfig != nil {
-			deps.Server.TLSConfig = c.paceHandshakes(deps.Server.TLSConfig, deps.Door.Handshake)
+		handshake := withSource(deps.Door.HandshakeFrom, deps.Door.Handshake)
+		if handshake != nil && deps.Server.TLSConfig != nil {
+			deps.Server.TLSConfig = c.paceHandshakes(deps.Server.TLSConfig, handshake)
 		}
 	}
 	deps.Server.ConnState = c.follow

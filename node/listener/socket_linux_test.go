@@ -109,7 +109,7 @@ func TestTheBacklogIsDroppedUntilThereIsRoom(t *testing.T) {
 		dialed = append(dialed, mustDial(t, l.Addr().String()))
 	}
 	asked := 0
-	c := newConnections(0, func() bool { asked++; return asked > refusals })
+	c := newConnections(0, func(string) bool { asked++; return asked > refusals })
 	conn, err := bounded{Listener: l, connections: c}.Accept()
 	if err != nil {
 		t.Fatal(err)
@@ -132,7 +132,7 @@ func TestAConnectionThatArrivesAfterTheOverloadIsNotDroppedWithTheBacklog(t *tes
 	_ = l.SetDeadline(time.Now().Add(30 * time.Second)) // a test that hangs must end
 	mustDial(t, l.Addr().String())
 	var late net.Conn
-	c := newConnections(0, func() bool {
+	c := newConnections(0, func(string) bool {
 		if late != nil {
 			return true
 		}

@@ -1,6 +1,7 @@
 package timesheet
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"log/slog"
@@ -9,6 +10,7 @@ import (
 	"go.opentelemetry.io/otel/metric"
 	"go.opentelemetry.io/otel/trace"
 
+	"github.com/punchclock/punchclock/node/internal/overload"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -18,13 +20,13 @@ type Config struct {
 	Region region.Name // this node's region
 	// MaxEntries bounds the queue of each home. An entry stands for one employee and one week.
 	MaxEntries int
-	// MaxChunk bounds the entries of one transaction.
+	// MaxChunk bounds the entries of one transaction. A worker uses that many only to catch up with a distant database.
 	MaxChunk int
 	// Workers is how many transactions of one home may run at the same time.
 	Workers int
-	// Linger is how long a company's punches wait in the queue, so that more of them can be folded together.
+	// Linger is how long the first punch waits in an empty queue, so that more of them can be folded together.
 	Linger time.Duration
-	// Share is the fraction of the time that each of the sweep's checks may use while punches are waiting.
+	// Share is the fraction of the time that a worker, the sweep and a settlement may each use while punches are waiting.
 	Share float64
 	// RecentEvery is how often the sweep checks the current dates of each company, and OldEvery how often it checks all
 	// dates. With many employees a round takes longer than that.
@@ -49,8 +51,7 @@ func DefaultConfig(node string, home region.Name) Config {
 		// One second is enough to batch double taps and the employees at one gate, and stays well within the five seconds
 		// in which a day is promised.
 		Linger: time.Second,
-		// The sweep gets a twentieth of the time, so that it cannot be what slows down a rush.
-		Share: 0.05,
+		Share:  overload.Share,
 		// This round is the last resort for what every other check has missed. The days of a node that died with its
 		// queue are found sooner, by missedScan.
 		RecentEvery: 5 * time.Minute,
@@ -92,10 +93,14 @@ type Deps struct {
 	View func() *region.View
 	// Homes lists the regions of the database.
 	Homes func() []region.Name
-	// Level returns this node's degradation level. Busy returns how much the punches of a home need the resources that
-	// folding would take, from 0 when no punch is waiting to 1 when a node is refusing punches.
-	Level  func() uint8
-	Busy   func(home region.Name) float64
+	// Level returns this node's degradation level.
+	Level func() uint8
+	// Busy returns how much the punches of a home need its database, from 0 to 1. From 0.5 on, folding keeps to
+	// Config.Share.
+	Busy func(home region.Name) float64
+	// Yield waits until the processors have room to spare or its context ends, as admission.Gate.Yield does. With nil, only
+	// Busy slows folding down.
+	Yield  func(context.Context) (waited bool)
 	Log    *slog.Logger
 	Meter  metric.MeterProvider
 	Tracer trace.TracerProvider

@@ -73,7 +73,7 @@ func (s *sweeper) dueStep(ctx context.Context, now time.Time) (worked bool, err 
 		}
 	}
 	slices.SortFunc(touches, compareTouches)
-	for part := range transactions(touches, now) {
+	for part := range s.paced(ctx, touches, now) {
 		s.foldDue(ctx, part, now)
 	}
 	for _, d := range list {

@@ -78,14 +78,14 @@ func (w *worker) judge(touches []touch, result *folded, err error) {
 func (w *worker) retryFailed(ctx context.Context) {
 	due := w.f.deps.Clock().Add(-w.f.cfg.PollEvery)
 	work := w.streak.before(due)
-	if work == nil || w.pressed() > highPressure {
+	if work == nil || w.f.deps.Level() >= region.NoBackground {
 		return
 	}
 	began := time.Now()
 	if err := w.fold(ctx, work); err == nil && w.streak.before(due) != nil { // nothing has failed since
 		w.streak.end()
 	}
-	wait(ctx, pauseAfter(time.Since(began), w.f.cfg.Share))
+	w.rest(ctx, time.Since(began))
 }
 
 // Failures returns the homes whose folds keep failing on this node.

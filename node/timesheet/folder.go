@@ -9,6 +9,7 @@ import (
 	"go.opentelemetry.io/otel/trace"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/overload"
 	"github.com/punchclock/punchclock/node/internal/store/storedrules"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
@@ -23,11 +24,12 @@ type Folder struct {
 	tracer  trace.Tracer
 	metrics *instruments
 	store   homeStore
+	pacer   overload.Pacer
 
-	stop     context.CancelFunc
-	running  context.Context //nolint:containedctx // the lifetime of the workers
-	draining chan struct{}   // closed by Close: sweeps end, and workers end when nothing waits
-	wg       sync.WaitGroup
+	stop, drain context.CancelFunc
+	running     context.Context //nolint:containedctx // the lifetime of the workers
+	open        context.Context //nolint:containedctx // Close ends it: sweeps end, and workers end when nothing waits
+	wg          sync.WaitGroup
 
 	mu      sync.Mutex // guards the fields below
 	workers map[region.Name]*worker
@@ -42,9 +44,11 @@ func New(cfg Config, deps Deps) (*Folder, error) {
 	}
 	f := &Folder{
 		cfg: cfg, deps: deps, log: deps.Log, tracer: deps.Tracer.Tracer("punchclock/timesheet"), workers: make(map[region.Name]*worker),
-		draining: make(chan struct{}), store: homeStoreOf(deps.Store),
+		store: homeStoreOf(deps.Store),
 	}
 	f.running, f.stop = context.WithCancel(context.Background())
+	f.open, f.drain = context.WithCancel(f.running)
+	f.pacer = f.newPacer()
 	var err error
 	if f.metrics, err = newInstruments(deps.Meter, f); err != nil {
 		f.stop()
@@ -57,34 +61,11 @@ func New(cfg Config, deps Deps) (*Folder, error) {
 // process had left in its queue.
 func (f *Folder) Start() {
 	f.workerOf(f.cfg.Region)
-	f.wg.Go(func() { f.untilDrained(f.watchOrphans) })
-}
-
-// untilDrained runs a loop until Close.
-func (f *Folder) untilDrained(loop func(context.Context)) {
-	ctx, cancel := context.WithCancel(f.running)
-	defer cancel()
-	ended := make(chan struct{})
-	defer close(ended)
-	f.wg.Go(func() {
-		select {
-		case <-f.draining:
-			cancel()
-		case <-ended:
-		}
-	})
-	loop(ctx)
+	f.wg.Go(func() { f.watchOrphans(f.open) })
 }
 
 // drains reports whether Close was called.
-func (f *Folder) drains() bool {
-	select {
-	case <-f.draining:
-		return true
-	default:
-		return false
-	}
-}
+func (f *Folder) drains() bool { return f.open.Err() != nil }
 
 // Close folds what is still queued, until ctx ends. Work that is left over is not an error, because the sweep of another
 // node will find it. Close may be called more than once.
@@ -96,7 +77,7 @@ func (f *Folder) Close(ctx context.Context) error {
 	}
 	f.closed = true
 	f.mu.Unlock()
-	close(f.draining)
+	f.drain()
 	stop := context.AfterFunc(ctx, f.stop)
 	defer stop()
 	f.wg.Wait()
@@ -119,7 +100,7 @@ func (f *Folder) workerOf(home region.Name) *worker {
 				f.wg.Go(func() { w.work(f.running) })
 			}
 			s := newSweeper(w)
-			f.wg.Go(func() { f.untilDrained(s.run) })
+			f.wg.Go(func() { s.run(f.open) })
 		}
 	}
 	return w

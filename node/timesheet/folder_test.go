@@ -123,8 +123,8 @@ func TestPunchesComeFirst(t *testing.T) {
 			n.Written([]punch.Item{item}, []punch.Outcome{outcome})
 		}
 		time.Sleep(50 * time.Second)
-		if m.folds.Load() < 4 || m.folds.Load() > 10 { // each pause takes 5 to 15 s
-			t.Errorf("%d transactions of 0.1 s in 50 s while the node refuses punches, want a hundredth of the time", m.folds.Load())
+		if m.folds.Load() < 25 || m.folds.Load() > 30 { // the sweep has a few of its own
+			t.Errorf("%d transactions of 0.1 s in 50 s while the database is slow, want a twentieth of the time", m.folds.Load())
 		}
 		before := m.folds.Load()
 		n.set(func() { n.level = region.PunchesOnly })
@@ -133,7 +133,7 @@ func TestPunchesComeFirst(t *testing.T) {
 			t.Errorf("%d transactions at level 3, want none", m.folds.Load()-before)
 		}
 		n.set(func() { n.level, n.busy = 0, 0 })
-		time.Sleep(pressureOver + 45*time.Second) // 90 transactions of 0.1 s, with their pauses
+		time.Sleep(10 * time.Second) // 75 transactions of 0.1 s
 		if _, found := m.day("acme", "99", dateNow()); !found {
 			t.Error("the last day is not folded after the rush")
 		}

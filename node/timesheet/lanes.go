@@ -33,7 +33,7 @@ const (
 //
 // Passes find outdated days by comparing the stored digests with those of the current punches and rules, and fold only
 // what differs. The sweeper has three lanes. The urgent lane takes companies that are new to this node, that the queue
-// has dropped, or that have reached midnight, and pauses only under pressure. The recent and old lanes go round all
+// has dropped, or that have reached midnight, and makes no pauses of its own. The recent and old lanes go round all
 // companies of this node, for the current and the older dates. They wait routinePause after a step without differences,
 // which caps their cost but makes a round slow on a node with many employees.
 type lane struct {
@@ -102,13 +102,10 @@ func (s *sweeper) compareStep(ctx context.Context, now time.Time) (worked bool, 
 		if l.length() == 0 || now.Before(l.next) {
 			continue
 		}
-		began := time.Now()
 		written, failure := s.advance(ctx, l, now)
-		pause := s.pauseUnderPressure(began)
 		if written == 0 && l != &s.urgent {
-			pause = max(pause, min(routinePause, s.w.f.cfg.RecentEvery))
+			l.next = s.w.f.deps.Clock().Add(min(routinePause, s.w.f.cfg.RecentEvery))
 		}
-		l.next = s.w.f.deps.Clock().Add(pause)
 		worked = true
 		err = errors.Join(err, failure)
 	}
@@ -264,7 +261,7 @@ func (s *sweeper) compare(ctx context.Context, page []touch, blind bool, now tim
 			return 0, err
 		}
 	}
-	for part := range transactions(page, now) {
+	for part := range s.paced(ctx, page, now) {
 		underived := s.w.underived.Load()
 		n, err := s.w.foldAnd(ctx, part, s.wakeAtMidnight(now))
 		// A fold that panics is no error, because the other companies go on. But no note may vouch for its days.

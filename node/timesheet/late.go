@@ -79,7 +79,6 @@ func (s *sweeper) lateStep(ctx context.Context, now time.Time) (worked bool, err
 		punches.After = l.since.Add(-24 * time.Hour)
 	}
 	found, err := s.queueUnfolded(ctx, l.companies, punches, now)
-	l.pause = now.Add(s.pauseUnderPressure(began))
 	if !l.since.IsZero() && (err != nil || found == maxMissed) {
 		// The scan cannot vouch for these companies, so they get the pass that their notes would have saved.
 		for _, name := range l.companies {

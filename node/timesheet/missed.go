@@ -119,12 +119,10 @@ func (s *sweeper) missedStep(ctx context.Context, now time.Time) (worked bool, e
 // reports whether it has seen all of them.
 func (s *sweeper) queueMissed(ctx context.Context, g *group, after, until, now time.Time) (all bool, err error) {
 	today := attendance.DateOf(now.UTC())
-	began := time.Now()
 	found, err := s.queueUnfolded(ctx, g.companies, Recorded{today - missedDatesBack, today + ahead, after, until}, now)
-	s.missed.pause = now.Add(s.pauseUnderPressure(began))
 	if all = err == nil && found < maxMissed; !all {
 		g.span = missedSpan
-		s.missed.pause = s.missed.pause.Add(s.w.f.cfg.PollEvery)
+		s.missed.pause = now.Add(s.w.f.cfg.PollEvery)
 	}
 	return all, err
 }

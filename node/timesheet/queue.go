@@ -20,8 +20,9 @@ type queue struct {
 
 	mu        sync.Mutex // guards the fields below
 	companies map[string]*line
-	turns     []string // companies with entries, the next one first
-	resting   []rest   // companies with entries that are not in turns because they were locked, the earliest first
+	turns     []string  // companies with entries, the next one first
+	filled    time.Time // when turns last ceased to be empty
+	resting   []rest    // companies with entries that are not in turns because they were locked, the earliest first
 	entries   int
 	lost      map[string]struct{} // companies to sweep
 	lostAll   bool                // so many companies were lost that every one is swept
@@ -97,10 +98,18 @@ func (q *queue) put(now time.Time, t touch) {
 	if l == nil {
 		l = &line{byWeek: make(map[weekKey]*entry), since: now}
 		q.companies[t.company] = l
-		q.turns = append(q.turns, t.company)
+		q.queueUp(t.company, now)
 	}
 	l.byWeek[key] = &entry{from: t.from, to: t.to, oldest: t.at, link: t.link, tries: t.tries, sweep: t.sweep}
 	q.entries++
+}
+
+// queueUp gives a company a turn after the others. The caller must hold q.mu.
+func (q *queue) queueUp(company string, now time.Time) {
+	if len(q.turns) == 0 {
+		q.filled = now
+	}
+	q.turns = append(q.turns, company)
 }
 
 // lockedPause is how long a company that was locked stays out of the worker's transactions. Each further attempt makes
@@ -177,23 +186,20 @@ func (q *queue) lose(company string) {
 	q.lost[company] = struct{}{}
 }
 
-// take removes and returns up to limit entries, provided that the first company was queued no later than due. Companies
-// that were queued later go along with it, because each transaction has an overhead of a dozen statements. A company
-// whose entries do not all fit goes to the back, so that a large company does not keep the others waiting. next is when
-// the company that is now first was queued or ends its rest, or zero if the queue is empty.
+// take removes and returns up to limit entries, provided that the queue has not been empty since due. Once it is due, it
+// is emptied altogether, and the next entry lingers again. That way transactions are full, which matters because each has
+// an overhead of a dozen statements. A company whose entries do not all fit goes to the back, so that a large company does
+// not keep the others waiting. next is since when the remaining entries count as waiting, or zero if there are none.
 func (q *queue) take(due time.Time, limit int) (touches []touch, next time.Time) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
 	for len(q.resting) > 0 && !q.resting[0].until.After(due) {
-		q.turns = append(q.turns, q.resting[0].company)
+		q.queueUp(q.resting[0].company, q.resting[0].until)
 		q.resting = q.resting[1:]
 	}
-	for len(q.turns) > 0 && len(touches) < limit {
+	for len(q.turns) > 0 && len(touches) < limit && !q.filled.After(due) {
 		company := q.turns[0]
 		l := q.companies[company]
-		if len(touches) == 0 && l.since.After(due) {
-			break
-		}
 		q.turns = q.turns[1:]
 		for key, e := range l.byWeek {
 			if len(touches) == limit {
@@ -212,11 +218,18 @@ func (q *queue) take(due time.Time, limit int) (touches []touch, next time.Time)
 		}
 	}
 	if len(q.turns) > 0 {
-		next = q.companies[q.turns[0]].since
+		next = q.filled
 	} else if len(q.resting) > 0 {
 		next = q.resting[0].until
 	}
 	return touches, next
+}
+
+// filledBefore reports whether companies have been waiting for their turns without a break since before a time.
+func (q *queue) filledBefore(t time.Time) bool {
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	return len(q.turns) > 0 && q.filled.Before(t)
 }
 
 // takeLost returns the companies that were lost since the last call, and whether all must be swept.

@@ -22,9 +22,6 @@ const (
 	// bounds those of one company, and allows for an export and a closing.
 	maxParked        = 32
 	parkedPerCompany = 2
-	// idlePressure is the pressure up to which a node counts as idle. Up to it a settlement works without pauses, because
-	// somebody is waiting for the result.
-	idlePressure = 0.1
 	// parkedFor is how long the result of a finished settlement is kept for a retry of its request.
 	parkedFor = 15 * time.Minute
 	// longestSettlement is the timeout of a settlement, which an overloaded node might otherwise never finish.
@@ -100,14 +97,12 @@ func (f *Folder) startSettling(store SettleStore, s *Settlement) *settleRun {
 	return run
 }
 
-// paced returns the step function of one settlement. A home's settlements take turns on one connection, and under
-// pressure each rests between its steps as the worker does, so that punches go first.
+// paced returns the step function of one settlement. A home's settlements take turns on one connection, and each
+// rests between its steps as the worker does, so that punches go first.
 func (w *worker) paced() func(context.Context, func() error) error {
 	var took time.Duration
 	return func(ctx context.Context, do func() error) error {
-		if w.pressed() > idlePressure {
-			w.rest(ctx, took)
-		}
+		w.rest(ctx, took)
 		if w.f.drains() {
 			return context.Canceled
 		}

@@ -28,6 +28,7 @@ type sweeper struct {
 	companies      map[string]*sweep
 	listed, polled time.Time
 	away           time.Time // since when the listing of companies has been failing
+	resumed        time.Time // when the work began for which the sweeper has not rested yet
 
 	due                 []dueScan
 	dueSince            lookback.Cursor
@@ -117,8 +118,7 @@ func newSweeper(w *worker) *sweeper {
 	return s
 }
 
-// run sweeps until ctx ends. It pauses while the pressure is above highPressure, which includes degradation level 2 and
-// higher.
+// run sweeps until ctx ends. It pauses from degradation level 2 on.
 func (s *sweeper) run(ctx context.Context) {
 	f := s.w.f
 	for ctx.Err() == nil {
@@ -130,7 +130,7 @@ func (s *sweeper) run(ctx context.Context) {
 			*s = *newSweeper(s.w)
 			s.w.unswept.Store(0)
 		}
-		if s.w.pressed() > highPressure || !owns {
+		if f.deps.Level() >= region.NoBackground || !owns {
 			wait(ctx, pauseInterval)
 			continue
 		}
@@ -143,9 +143,7 @@ func (s *sweeper) run(ctx context.Context) {
 				f.log.WarnContext(ctx, "a step of the sweep has failed; it is tried again", "home", string(s.w.home), "error", err)
 			}
 			wait(ctx, max(pauseInterval, time.Since(began))) // a step that has timed out may have kept the database busy
-		case worked:
-			s.w.rest(ctx, time.Since(began))
-		default:
+		case !worked:
 			wait(ctx, min(pauseInterval, f.cfg.PollEvery))
 		}
 	}
@@ -158,7 +156,8 @@ func (s *sweeper) mayOwn() bool {
 	return s.w.home == s.w.f.cfg.Region || !found
 }
 
-// step does one piece of each kind of work, so that no kind waits for the end of another.
+// step does one piece of each kind of work, so that no kind waits for the end of another. Requests go first after each
+// piece.
 func (s *sweeper) step(ctx context.Context) (worked bool, err error) {
 	now := s.w.f.deps.Clock()
 	changed, err := s.list(ctx, now)
@@ -175,21 +174,16 @@ func (s *sweeper) step(ctx context.Context) (worked bool, err error) {
 	for _, piece := range []func(context.Context, time.Time) (bool, error){
 		s.inheritStep, s.dueStep, s.missedStep, s.lateStep, s.pendingStep, s.compareStep, s.noteStep,
 	} {
-		did, failure := piece(ctx, now)
+		s.resumed = time.Now()
+		did, failure := piece(ctx, s.w.f.deps.Clock())
+		if did {
+			s.rest(ctx)
+		}
 		worked = worked || did
 		err = errors.Join(err, failure)
 	}
 	s.w.unswept.Store(int64(len(s.gained) + s.urgent.length() + len(s.pending.jobs)))
 	return worked, err
-}
-
-// pauseUnderPressure returns the pause that keeps a check, which started at began, to Config.Share of the time. On an
-// idle machine there is no pause.
-func (s *sweeper) pauseUnderPressure(began time.Time) time.Duration {
-	if s.w.pressed() <= idlePressure {
-		return 0
-	}
-	return pauseAfter(time.Since(began), s.w.f.cfg.Share)
 }
 
 // list refreshes the list of the home's companies and of the cluster's nodes, and reports whether either has changed.

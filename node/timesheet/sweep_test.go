@@ -119,21 +119,17 @@ func TestTheSweepHasItsShareAndPauses(t *testing.T) {
 			m.commit(acme, fmt.Sprintf("%04d", i), punch.In, time.Now().AddDate(0, 0, -4)) // late punches, which only a comparison finds
 		}
 		n := startNode(t, m, nil)
-		n.busy = 0.3
+		n.level = region.NoBackground
 		n.Start()
 		defer n.close()
-		time.Sleep(40 * time.Second)
-		if m.folds.Load() < 10 || m.folds.Load() > 26 {
-			t.Errorf("%d transactions of 0.1 s in 40 s, want about 20: a twentieth of the time", m.folds.Load())
+		time.Sleep(time.Minute)
+		if m.folds.Load() > 0 {
+			t.Errorf("%d transactions at level 2, want none", m.folds.Load())
 		}
-		for _, change := range []func(){func() { n.level = region.NoBackground }, func() { n.level, n.busy = 0, 1 }} {
-			n.set(change)
-			time.Sleep(5 * time.Second)
-			before := m.folds.Load()
-			time.Sleep(time.Minute)
-			if m.folds.Load() != before {
-				t.Errorf("%d transactions in a rush, want none", m.folds.Load()-before)
-			}
+		n.set(func() { n.level, n.busy = 0, 1 })
+		time.Sleep(40 * time.Second)
+		if m.folds.Load() < 20 || m.folds.Load() > 42 {
+			t.Errorf("%d transactions of 0.1 s in 40 s, want a twentieth of the time for the sweep, and at most as much for the worker", m.folds.Load())
 		}
 	})
 }

@@ -22,7 +22,6 @@ type worker struct {
 	f         *Folder
 	home      region.Name
 	queue     *queue
-	pressure  pressure
 	streak    streak
 	settling  chan struct{} // a semaphore of one, held during each step of a settlement
 	unswept   atomic.Int64  // companies that the sweep must visit without delay
@@ -39,12 +38,11 @@ const (
 	pauseInterval = time.Second
 )
 
-// work is the loop of a folding goroutine. It waits until the first company in the queue has lingered for Config.Linger,
-// folds a batch in one transaction, and then rests as long as the pressure demands. nextChunk adapts the size of the
-// batch. After Close it folds the remaining entries without waiting or resting, and returns when the queue is empty or
-// ctx ends.
+// work is the loop of a folding goroutine. It waits until the queue has lingered for Config.Linger,
+// folds a batch in one transaction, and then lets requests go first. After Close it folds the remaining entries without
+// waiting or resting, and returns when the queue is empty or ctx ends.
 func (w *worker) work(ctx context.Context) {
-	for chunk := min(leastChunk, w.f.cfg.MaxChunk); ctx.Err() == nil; {
+	for chunk := w.nextChunk(true); ctx.Err() == nil; {
 		drains := w.f.drains()
 		if w.f.deps.Level() >= region.PunchesOnly {
 			if drains {
@@ -72,16 +70,8 @@ func (w *worker) work(ctx context.Context) {
 		}
 		began := time.Now()
 		w.foldOrRetry(ctx, touches)
-		took := time.Since(began)
-		if drains {
-			continue
-		}
-		pressure := w.pressed()
-		behind := len(touches) >= chunk
-		chunk = min(nextChunk(len(touches), took, pressure), w.f.cfg.MaxChunk)
-		if !behind || pressure > catchUpPressure {
-			w.rest(ctx, took)
-		}
+		rested := w.rest(ctx, time.Since(began))
+		chunk = w.nextChunk(rested)
 	}
 }
 
@@ -95,7 +85,7 @@ func (w *worker) await(ctx context.Context, until time.Time) {
 	}
 	select {
 	case <-ctx.Done():
-	case <-w.f.draining:
+	case <-w.f.open.Done():
 	case <-w.queue.wake:
 	case <-due:
 	}

@@ -114,7 +114,7 @@ func (p *pass) deliverAll(ctx context.Context, groups map[envelope][]*Notice) (r
 		case to.invitation != nil && p.codes[to.invitation].Text == "":
 			// The invitation has been used or revoked, so its notice is finished without a message.
 			continue
-		case err != nil || p.deps.Paused(p.home):
+		case err != nil || p.deps.Paused():
 			// After an error, or while punches need the home, the message is left for the next pass.
 		case !p.pace(ctx, turn-p.deps.Clock().Sub(p.began)):
 			p.hurry.Store(true)

@@ -9,6 +9,8 @@ import (
 	"time"
 
 	"golang.org/x/sync/errgroup"
+
+	"github.com/punchclock/punchclock/region"
 )
 
 const (
@@ -21,10 +23,6 @@ const (
 	// parallelPasses is how many companies are served at once. It shortens the round just after nine o'clock, when many
 	// companies have a no-show. It is small because mail servers limit the connections of one sender.
 	parallelPasses = 3
-	// crowdedPause is the pause before each pass while Deps.Crowded is true. The round after nine o'clock coincides with
-	// the morning peak of punches, and without pauses it takes a third of a core from folds and requests. The pause has a
-	// fixed length instead of lasting until the node is quiet, because a database may be slow all day.
-	crowdedPause = time.Second
 )
 
 // Event is something that has happened in a company and whose notice is not finished.
@@ -48,7 +46,7 @@ type search struct {
 // ends early if the mail server is unavailable, because every company would wait for the same timeout. It is not safe for
 // concurrent use.
 func (s *Sender) Round(ctx context.Context, home string) error {
-	if !s.yield(ctx, home) {
+	if !s.resumed(ctx) {
 		return ctx.Err()
 	}
 	companies, err := s.due(ctx, home)
@@ -60,27 +58,27 @@ func (s *Sender) Round(ctx context.Context, home string) error {
 	passes.SetLimit(parallelPasses)
 	for _, company := range companies {
 		passes.Go(func() error {
-			if away.Load() || !s.deps.Owns(home, company) || !s.yield(ctx, home) {
+			if away.Load() || !s.deps.Owns(home, company) || !s.resumed(ctx) {
 				return nil
 			}
+			began := time.Now()
 			err := s.Pass(ctx, home, company)
 			if errors.Is(err, ErrServer) {
 				away.Store(true)
 				return err
 			}
 			s.warn(ctx, err, "company", company)
+			// The round after nine o'clock coincides with the morning peak of punches.
+			s.deps.Rest(ctx, region.Name(home), time.Since(began))
 			return nil
 		})
 	}
 	return passes.Wait()
 }
 
-// yield waits while punches need the home, and reports whether ctx is still alive.
-func (s *Sender) yield(ctx context.Context, home string) bool {
-	if s.deps.Crowded(home) {
-		sleep(ctx, crowdedPause)
-	}
-	for ctx.Err() == nil && s.deps.Paused(home) {
+// resumed waits while mail is paused, and reports whether ctx is still alive.
+func (s *Sender) resumed(ctx context.Context) bool {
+	for ctx.Err() == nil && s.deps.Paused() {
 		sleep(ctx, time.Second)
 	}
 	return ctx.Err() == nil

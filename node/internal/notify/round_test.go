@@ -5,11 +5,12 @@ import (
 	"fmt"
 	"sync/atomic"
 	"testing"
-	"testing/synctest"
 	"time"
 
 	metricnoop "go.opentelemetry.io/otel/metric/noop"
 	tracenoop "go.opentelemetry.io/otel/trace/noop"
+
+	"github.com/punchclock/punchclock/region"
 )
 
 // suspendedCompanies has 30 companies with an event, whose passes end at once.
@@ -34,22 +35,18 @@ func (s *suspendedCompanies) MailSuspended(context.Context, string, time.Time) (
 	return true, nil
 }
 
-func TestARoundSlowsDownOnACrowdedNodeButEnds(t *testing.T) {
-	for crowded, want := range map[bool]time.Duration{false: 0, true: 11 * time.Second} {
-		synctest.Test(t, func(t *testing.T) {
-			store := new(suspendedCompanies)
-			s, err := New(Config{}, Deps{
-				Store: store, Owns: func(_, _ string) bool { return true }, Paused: func(string) bool { return false },
-				Crowded: func(string) bool { return crowded },
-				Meter:   metricnoop.NewMeterProvider(), Tracer: tracenoop.NewTracerProvider(), Clock: time.Now,
-			})
-			if err != nil {
-				t.Fatal(err)
-			}
-			began := time.Now()
-			if err := s.Round(t.Context(), "eu-west"); err != nil || store.passes.Load() != 30 || time.Since(began) != want {
-				t.Errorf("crowded %t: %d passes in %s (%v), want 30 in %s", crowded, store.passes.Load(), time.Since(began), err, want)
-			}
-		})
+func TestARoundRestsAfterEachPass(t *testing.T) {
+	store := new(suspendedCompanies)
+	var rests atomic.Int64
+	s, err := New(Config{}, Deps{
+		Store: store, Owns: func(_, _ string) bool { return true }, Paused: func() bool { return false },
+		Rest:  func(context.Context, region.Name, time.Duration) bool { return rests.Add(1) > 0 },
+		Meter: metricnoop.NewMeterProvider(), Tracer: tracenoop.NewTracerProvider(), Clock: time.Now,
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := s.Round(t.Context(), "eu-west"); err != nil || store.passes.Load() != 30 || rests.Load() != 30 {
+		t.Errorf("%d passes and %d rests (%v), want 30 of each", store.passes.Load(), rests.Load(), err)
 	}
 }

@@ -15,6 +15,7 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/internal/company/settings"
+	"github.com/punchclock/punchclock/region"
 )
 
 // Store is the database as a Sender needs it.
@@ -66,10 +67,10 @@ type Deps struct {
 	// Homes and Owns choose this node's companies. They are hints: the lease keeps two nodes from sending one notice.
 	Homes func() []string
 	Owns  func(home, company string) bool
-	// Paused reports whether mail must wait because punches need the capacity of the node or the database.
-	Paused func(home string) bool
-	// Crowded reports whether requests have begun to wait, so that passes must slow down.
-	Crowded func(home string) bool
+	// Paused reports whether mail must wait because the node is degraded.
+	Paused func() bool
+	// Rest lets requests go first after a pass, as overload.Pacer.Rest does.
+	Rest func(ctx context.Context, home region.Name, took time.Duration) bool
 	// Settle folds the committed punches of some employees into a date, and reports whether it has finished.
 	Settle func(ctx context.Context, home, company string, date attendance.Date, employees []string) bool
 	Log    *slog.Logger

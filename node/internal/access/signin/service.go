@@ -17,7 +17,7 @@ type Mail struct {
 	Interval time.Duration // between two searches for new addresses
 	Homes    func() []string
 	Owns     func(home, company string) bool
-	Paused   func(home string) bool
+	Paused   func() bool
 }
 
 // Deps are what a Service works with.
@@ -113,9 +113,9 @@ func (s *Service) index(ctx context.Context) {
 		}
 		for _, home := range s.deps.Mail.Homes() {
 			began := time.Now()
-			if !s.deps.Mail.Paused(home) && s.attempt(ctx, "new addresses cannot sign in yet", func(ctx context.Context) error {
+			if !s.deps.Mail.Paused() && s.attempt(ctx, "new addresses cannot sign in yet", func(ctx context.Context) error {
 				return s.IndexAddresses(ctx, home, since[home], func(company string) bool {
-					for s.deps.Mail.Paused(home) && ctx.Err() == nil {
+					for s.deps.Mail.Paused() && ctx.Err() == nil {
 						sleep(ctx, time.Second)
 					}
 					return s.deps.Mail.Owns(home, company)

@@ -18,6 +18,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/store/lookback"
 	"github.com/punchclock/punchclock/node/internal/tempo"
 	"github.com/punchclock/punchclock/node/punch"
+	"github.com/punchclock/punchclock/region"
 )
 
 const (
@@ -32,10 +33,6 @@ const (
 	retryAfter = time.Minute
 	// turn is how long one company is worked on while others may be waiting.
 	turn = 2 * time.Second
-	// These are thresholds for Deps.Busy. Above lightlyBusy, sealing pauses after each step so that it works only a tenth
-	// of the time. From tooBusy on it stops.
-	lightlyBusy = 0.11
-	tooBusy     = 0.5
 )
 
 // Deps are what a Sealer works with.
@@ -43,7 +40,10 @@ type Deps struct {
 	Store queue
 	Homes func() []string
 	Owns  func(home, company string) bool
-	Busy  func(home string) float64 // the home's load from 0 to 1, as in timesheet.Deps.Busy
+	// Paused reports whether sealing must wait because the node is degraded.
+	Paused func() bool
+	// Rest lets requests go first after a step, as overload.Pacer.Rest does.
+	Rest  func(ctx context.Context, home region.Name, took time.Duration) bool
 	Log   *slog.Logger
 	Meter metric.MeterProvider
 }
@@ -156,7 +156,7 @@ func (s *Sealer) Run(ctx context.Context) {
 
 func (s *Sealer) poll(ctx context.Context, add func(job)) {
 	for _, home := range s.deps.Homes() {
-		if !s.able(home) {
+		if !s.able() {
 			continue
 		}
 		attempt, cancel := tempo.WithTimeout(ctx, pollEvery)
@@ -180,13 +180,13 @@ func (s *Sealer) poll(ctx context.Context, add func(job)) {
 	}
 }
 
-func (s *Sealer) able(home string) bool { return s.Keys().Signs() && s.deps.Busy(home) < tooBusy }
+func (s *Sealer) able() bool { return s.Keys().Signs() && !s.deps.Paused() }
 
 // work seals for one company for one turn, and reports whether the company needs another turn. If it gives up because of
 // load or an error, a later poll finds the work again.
 func (s *Sealer) work(ctx context.Context, j job) bool {
 	for end := time.Now().Add(turn); time.Now().Before(end); {
-		if !s.able(j.home) {
+		if !s.able() {
 			return false
 		}
 		began := time.Now()
@@ -196,12 +196,7 @@ func (s *Sealer) work(ctx context.Context, j job) bool {
 			return false
 		}
 		s.entries.Add(ctx, int64(appended))
-		if s.deps.Busy(j.home) > lightlyBusy {
-			select {
-			case <-ctx.Done():
-			case <-time.After(9 * min(time.Since(began), time.Second)):
-			}
-		}
+		s.deps.Rest(ctx, region.Name(j.home), time.Since(began))
 		if !more {
 			return false
 		}

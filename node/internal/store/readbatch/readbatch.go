@@ -19,9 +19,9 @@ import (
 
 const (
 	// Batches start at once as long as there are few of them, up to burst in a row. Beyond that they are spaced, so that
-	// the callers of one interval share a batch. A person does not notice the wait, and a batch has a fixed cost of about
-	// five reads.
-	spacing = 40 * time.Millisecond
+	// the callers of one interval share a batch. A person does not notice the wait, because her page shows what it has
+	// cached meanwhile, and a batch has a fixed cost of about five reads.
+	spacing = 100 * time.Millisecond
 	burst   = 5
 	// atOnce batches may be running. Later callers join the next batch meanwhile, so a slow database gets larger batches
 	// instead of more.
@@ -147,7 +147,7 @@ func (b *Batcher[Q, R]) join(ctx context.Context, q Q) *batch[Q, R] {
 
 func (b *Batcher[Q, R]) run(ctx context.Context, next *batch[Q, R]) {
 	defer close(next.done)
-	time.Sleep(b.pace.Reserve().Delay())
+	time.Sleep(tempo.Poll(ctx, b.pace.Reserve().Delay()))
 	b.turns <- struct{}{}
 	defer func() { <-b.turns }()
 	b.mu.Lock()
