@@ -162,7 +162,7 @@ func (s *SignIn) check(wrong *problems, issuer string, development bool) {
 
 // Overload says when a node refuses work because it lacks processor time.
 type Overload struct {
-	Wait time.Duration `help:"Longest time that a request may wait for a processor in a lasting overload. A request that would wait longer is refused at once. A punch should take at most 250ms in a rush, and the default leaves 100ms of that for the commit." default:"150ms"`
+	Wait time.Duration `help:"Longest time that a request may wait for a processor in a lasting overload. In a burst it may wait seven times as long. A punch should take at most 250ms in a rush, and the default leaves 100ms of that for the commit." default:"150ms"`
 }
 
 // Queue bounds the punches that wait for the database or for another region.
