@@ -28,10 +28,20 @@ const (
 	visitRequests = 500
 )
 
-// recentPunches returns the span of a visit's latest punches. It ends a day from now, because a device's clock may be
-// ahead.
+// recentPunches returns the span of the latest punches of GET /v1/me. It ends a day from now, because a device's clock may
+// be ahead.
 func recentPunches(now time.Time) punch.Query {
 	return punch.Query{From: now.Add(-visitDays * 24 * time.Hour), To: now.Add(24 * time.Hour)}
+}
+
+// punchesOfVisit returns the span of a visit's latest punches. Each date of it costs a lookup, and punches are most of what
+// a visit reads. A page that takes the older punches from its days needs only those that may not have been folded yet.
+func punchesOfVisit(now time.Time, hasOlder bool) punch.Query {
+	span := recentPunches(now)
+	if hasOlder {
+		span.From = now.Add(-store.NewestPunches)
+	}
+	return span
 }
 
 // ownVisit is one visit with the rows that were read for it.
@@ -172,7 +182,7 @@ func (r *ownVisit) requests(today attendance.Date) (list []store.VisitRequest) {
 
 // latest computes the result of LatestPunches from the visit's rows.
 func (r *ownVisit) latest() (list []attendance.Stamp) {
-	recent := recentPunches(r.Now)
+	recent := punchesOfVisit(r.Now, r.HasOlderPunches())
 	for _, id := range distinct(append([]string{r.Employee}, r.person.badges...)) {
 		key := employeeKey{r.Company, id}
 		for _, s := range r.rows.punches[key] {

@@ -59,10 +59,14 @@ func (l *visitLoader) prepare(visits []store.VisitQuery) {
 			l.companies[q.Company] = new(visitCompany)
 			l.companyIDs = append(l.companyIDs, q.Company)
 		}
-		if key := (employeeKey{q.Company, q.Employee}); l.people[key] == nil {
+		key := employeeKey{q.Company, q.Employee}
+		if l.people[key] == nil {
 			l.people[key] = new(visitPerson)
 			l.company = append(l.company, q.Company)
 			l.employee = append(l.employee, q.Employee)
+		}
+		if !q.HasOlderPunches() {
+			l.people[key].needsOlder = true
 		}
 		if q.Now.Before(l.earliest) {
 			l.earliest = q.Now
@@ -90,9 +94,11 @@ func (l *visitLoader) load(ctx context.Context) error {
 	}
 
 	stale := l.useCachedRules()
+	ids := l.punchedIDs()
 	for _, region := range l.regions {
 		sql := l.db.visitStatementsIn(region)
-		l.queuePunches(region, sql)
+		l.queueHolders(region, sql, ids)
+		l.queuePunches(region, sql, ids)
 		l.queueDecisions(region, sql)
 		if len(stale) > 0 {
 			queueRuleRows(l.tx, region, stale)
@@ -229,34 +235,57 @@ func (l *visitLoader) useCachedRules() (stale map[string]*ruleRows) {
 	return stale
 }
 
-// queuePunches reads the punches of the people's own ids and of their badges, and who has held each of these ids.
-func (l *visitLoader) queuePunches(region string, sql *visitStatements) {
-	companies := slices.Clone(l.company)
-	ids := slices.Clone(l.employee)
-	listed := make(map[employeeKey]bool)
+// punchedIDs returns the people's own ids and their badges, and for each whether its older punches are needed.
+func (l *visitLoader) punchedIDs() map[employeeKey]bool {
+	needsOlder := make(map[employeeKey]bool, len(l.people))
 	for key, p := range l.people {
+		needsOlder[key] = needsOlder[key] || p.needsOlder
 		for _, badge := range p.badges {
-			if id := (employeeKey{key.company, badge}); l.people[id] == nil && !listed[id] {
-				listed[id] = true
-				companies = append(companies, key.company)
-				ids = append(ids, badge)
-			}
+			id := employeeKey{key.company, badge}
+			needsOlder[id] = needsOlder[id] || p.needsOlder
 		}
 	}
+	return needsOlder
+}
 
+// queueHolders reads who has held each of the ids.
+func (l *visitLoader) queueHolders(region string, sql *visitStatements, ids map[employeeKey]bool) {
+	companies := make([]string, 0, len(ids))
+	names := make([]string, 0, len(ids))
+	for id := range ids {
+		companies = append(companies, id.company)
+		names = append(names, id.employee)
+	}
 	var h scannedHolding
-	l.each(sql.holders, []any{region, companies, ids}, h.targets(), func() {
+	l.each(sql.holders, []any{region, companies, names}, h.targets(), func() {
 		id := employeeKey{h.Company, h.ID}
 		l.holdings[id] = append(l.holdings[id], h.holding())
 	})
-	days := daysOf(punch.Query{From: recentPunches(l.earliest).From, To: recentPunches(l.latest).To})
-	var id employeeKey
-	var s attendance.Stamp
-	targets := []any{&id.company, &id.employee, (*[16]byte)(&s.ID), (*string)(&s.Kind), &s.At, &s.Job}
-	l.each(sql.punches, []any{region, companies, ids, days}, targets, func() {
-		s.At = s.At.UTC()
-		l.punches[id] = append(l.punches[id], s)
-	})
+}
+
+// queuePunches reads the punches of the ids, in one statement for each length of their spans.
+func (l *visitLoader) queuePunches(region string, sql *visitStatements, ids map[employeeKey]bool) {
+	for _, older := range []bool{false, true} {
+		var companies, names []string
+		for id, needsOlder := range ids {
+			if needsOlder == older {
+				companies = append(companies, id.company)
+				names = append(names, id.employee)
+			}
+		}
+		if names == nil {
+			continue
+		}
+
+		days := daysOf(punch.Query{From: punchesOfVisit(l.earliest, !older).From, To: punchesOfVisit(l.latest, !older).To})
+		var id employeeKey
+		var s attendance.Stamp
+		targets := []any{&id.company, &id.employee, (*[16]byte)(&s.ID), (*string)(&s.Kind), &s.At, &s.Job}
+		l.each(sql.punches, []any{region, companies, names, days}, targets, func() {
+			s.At = s.At.UTC()
+			l.punches[id] = append(l.punches[id], s)
+		})
+	}
 }
 
 func (l *visitLoader) queueDecisions(region string, sql *visitStatements) {

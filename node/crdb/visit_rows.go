@@ -60,6 +60,8 @@ type visitPerson struct {
 	days        []visitDay
 	corrections []visitCorrection
 	badges      []string // which the person has held at any time
+	// needsOlder says that one of the person's visits needs the punches of the whole week.
+	needsOlder bool
 }
 
 // visitEmployee is a person's row in the roster.

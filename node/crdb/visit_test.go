@@ -232,3 +232,35 @@ func TestAPhonesPlanNeverRunsOut(t *testing.T) {
 		}
 	})
 }
+
+// Two phones of one person share a batch, and only one of them has the older punches.
+func TestAVisitReadsOlderPunchesOnlyForACallerWhoLacksThem(t *testing.T) {
+	onEveryEngine(t, func(t *testing.T, s *testStore) {
+		a := newTripsAPI(s)
+		company := s.company("us-east")
+		now := time.Now()
+		for _, employee := range []string{"anna", "ben"} {
+			for _, ago := range []time.Duration{5 * 24 * time.Hour, 23 * time.Hour, time.Minute} {
+				item := s.item(company, "us-east", employee)
+				item.ID, item.ReceivedAt = punch.IDAt(now.Add(-ago)), now.Add(-ago)
+				a.check(s.Writer("us-east").Write(s.ctx, []punch.Item{item})[0].Err)
+			}
+		}
+		visit := func(employee string, have store.Versions) store.VisitQuery {
+			return store.VisitQuery{Company: company, Employee: employee, Now: now, Look: board.Look{Fresh: true}, Have: have}
+		}
+		older := store.Versions{"older_punches": ""}
+		queries := []store.VisitQuery{visit("anna", older), visit("anna", nil), visit("ben", older)}
+		rows, err := a.counted.readVisits(s.ctx, []string{"us-east"}, board.Look{Fresh: true}, queries)
+		a.check(err)
+		for i, want := range []int{2, 3, 2} {
+			v, err := a.counted.visitFrom(rows, queries[i])
+			if a.check(err); len(v.Latest) != want {
+				t.Errorf("%s with %v has the punches %+v, want %d", queries[i].Employee, queries[i].Have, v.Latest, want)
+			}
+		}
+		if read := rows.punches[employeeKey{company, "ben"}]; len(read) != 2 {
+			t.Errorf("the batch has read %+v of ben, want only the two newest", read)
+		}
+	})
+}

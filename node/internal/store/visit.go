@@ -48,6 +48,16 @@ type VisitQuery struct {
 	Have              Versions
 }
 
+// NewestPunches is how far back the latest punches reach for a caller who has the older ones. It spans last night's shift.
+const NewestPunches = 24 * time.Hour
+
+// HasOlderPunches reports whether the caller takes the punches before NewestPunches from its days. It says so by a name in
+// Have, because nodes of earlier releases refuse an unknown parameter, but ignore an unknown name.
+func (q *VisitQuery) HasOlderPunches() bool {
+	_, has := q.Have["older_punches"]
+	return has
+}
+
 // Versions maps the names of a visit's parts to their versions. The name of a day is its date.
 type Versions map[string]string
 
