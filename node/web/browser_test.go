@@ -15,6 +15,7 @@ import (
 
 	"github.com/chromedp/cdproto/cdp"
 	"github.com/chromedp/cdproto/emulation"
+	"github.com/chromedp/cdproto/network"
 	"github.com/chromedp/chromedp"
 	"github.com/jackc/pgx/v5/pgxpool"
 
@@ -208,7 +209,24 @@ func (p person) rows(t *testing.T) string {
 // tab is a page in a browser without any history.
 type tab struct {
 	*testing.T
-	ctx context.Context
+	ctx       context.Context
+	incidents *incidents
+}
+
+// newTab returns the tab of a context of chromedp. If the test fails, it logs what went wrong in the tab.
+func newTab(ctx context.Context, t *testing.T) *tab {
+	t.Helper()
+	p := &tab{t, ctx, &incidents{pending: make(map[network.RequestID]string)}}
+	p.do() // Opening the tab here puts a time limit on it.
+	if err := chromedp.Listen(ctx, p.incidents.note); err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() {
+		if t.Failed() {
+			t.Log(p.incidents)
+		}
+	})
+	return p
 }
 
 func (w *world) tab(t *testing.T, more ...chromedp.ContextOption) *tab {
@@ -218,7 +236,7 @@ func (w *world) tab(t *testing.T, more ...chromedp.ContextOption) *tab {
 	}
 	ctx, cancel := chromedp.NewContext(w.browser, more...)
 	t.Cleanup(cancel)
-	p := &tab{t, ctx}
+	p := newTab(ctx, t)
 	p.do(chromedp.EmulateViewport(390, 760))
 	return p
 }

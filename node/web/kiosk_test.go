@@ -193,7 +193,7 @@ func TestAThousandPunchesSurviveTheEndOfTheBrowser(t *testing.T) {
 			t.Fatal(err)
 		}
 		t.Cleanup(stop)
-		return &tab{t, browser}, stop
+		return newTab(browser, t), stop
 	}
 	page, _ := start()
 	k := w.kiosk(t, "gate-3", page)

@@ -205,7 +205,7 @@ func (w *world) device(t *testing.T, profile, url string) *tab {
 	if err != nil {
 		t.Fatal(err)
 	}
-	p := &tab{t, browser}
+	p := newTab(browser, t)
 	call(p, page.AddScriptToEvaluateOnNewDocument, page.AddScriptToEvaluateOnNewDocumentParams{Source: unreachableAPI})
 	p.open(url)
 	return p
