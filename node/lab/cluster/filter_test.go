@@ -62,7 +62,9 @@ func sendByte(n *network, from int, protocol, addr string, patience time.Duratio
 	return err
 }
 
-func TestFiltersDropOnlyWhatTheyName(t *testing.T) {
+func TestFiltersDropOnlyWhatTheyName(t *testing.T) { inOwnNetwork(t, filtersDropOnlyWhatTheyName) }
+
+func filtersDropOnlyWhatTheyName(t *testing.T) {
 	if err := errors.Join(CheckNetworks(), CheckFilters()); err != nil {
 		t.Skip("no firewall for a region here:", err)
 	}

@@ -63,7 +63,9 @@ func greet(n *network, from int, addr string, patience time.Duration) (time.Dura
 	return time.Since(began), err
 }
 
-func TestNetworksDelayAndPart(t *testing.T) {
+func TestNetworksDelayAndPart(t *testing.T) { inOwnNetwork(t, networksDelayAndPart) }
+
+func networksDelayAndPart(t *testing.T) {
 	if err := CheckNetworks(); err != nil {
 		t.Skip("no networks of their own for the regions here:", err)
 	}
