@@ -12,7 +12,8 @@ func NewConsole() (http.Handler, error) {
 	if err != nil {
 		return nil, err
 	}
-	p := &Pages{files: make(map[string]*file), policy: "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; " +
+	scripts := "script-src 'self' " + inlineScript(content["/console.html"])
+	p := &Pages{files: make(map[string]*file), policy: "default-src 'none'; " + scripts + "; style-src 'self'; img-src 'self'; " +
 		"connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'"}
 	content["/console"] = content["/console.html"]
 	delete(content, "/console.html")

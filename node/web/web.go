@@ -108,15 +108,15 @@ func New(cfg Config) (*Pages, error) {
 		return nil, fmt.Errorf("pages: %w", err)
 	}
 	settings := strings.NewReplacer("EMPLOYEE_CLAIM", html.EscapeString(cfg.EmployeeClaim), "OPENID_ISSUER", html.EscapeString(issuer))
-	p := &Pages{files: make(map[string]*file), signIn: issuer != "", policy: strings.Join([]string{
-		"default-src 'none'", "script-src " + assets, "style-src " + assets, "img-src 'self'", "manifest-src 'self'", "worker-src 'self'",
-		"connect-src " + strings.Join(connect, " "),
-		"base-uri 'none'", "form-action 'none'", "frame-ancestors 'none'",
-	}, "; ")}
 	content, err := read(func(name string) bool { return !ofConsole(name) })
 	if err != nil {
 		return nil, err
 	}
+	p := &Pages{files: make(map[string]*file), signIn: issuer != "", policy: strings.Join([]string{
+		"default-src 'none'", "script-src " + assets + " " + inlineScript(content["/index.html"]), "style-src " + assets,
+		"img-src 'self'", "manifest-src 'self'", "worker-src 'self'", "connect-src " + strings.Join(connect, " "),
+		"base-uri 'none'", "form-action 'none'", "frame-ancestors 'none'",
+	}, "; ")}
 	for file, path := range documents {
 		content[path] = []byte(settings.Replace(string(content[file])))
 		delete(content, file)
@@ -136,6 +136,15 @@ func New(cfg Config) (*Pages, error) {
 		p.files[path].etag = `"` + version(path) + `"`
 	}
 	return p, nil
+}
+
+// inlineScript returns the source expression by which a Content-Security-Policy allows a page's inline script and no
+// other. All pages have the same one, src/reload.ts.
+func inlineScript(page []byte) string {
+	_, rest, _ := bytes.Cut(page, []byte("<script>"))
+	script, _, _ := bytes.Cut(rest, []byte("</script>"))
+	sum := sha256.Sum256(script)
+	return "'sha256-" + base64.StdEncoding.EncodeToString(sum[:]) + "'"
 }
 
 // moveHelp takes the extension off the paths of the help pages, and returns the new paths. The pages are built from the

@@ -2,6 +2,8 @@ package web_test
 
 import (
 	"compress/gzip"
+	"crypto/sha256"
+	"encoding/base64"
 	"io"
 	"net/http"
 	"net/http/httptest"
@@ -43,6 +45,12 @@ func text(t *testing.T, resp *http.Response) string {
 
 var asset = regexp.MustCompile(`"(/assets/[^"]+)"`)
 
+// inlineHash returns the hash of a page's inline script, as a Content-Security-Policy names it.
+func inlineHash(page string) string {
+	sum := sha256.Sum256([]byte(regexp.MustCompile(`<script>(.*)</script>`).FindStringSubmatch(page)[1]))
+	return "'sha256-" + base64.StdEncoding.EncodeToString(sum[:]) + "'"
+}
+
 func TestPageAndItsFilesAreServedForCachesAndStrictly(t *testing.T) {
 	pages := newPages(t, web.Config{EmployeeClaim: `x"y`, Origins: []string{"https://eu.example"}})
 	resp := get(t, pages, "/", http.Header{})
@@ -50,12 +58,12 @@ func TestPageAndItsFilesAreServedForCachesAndStrictly(t *testing.T) {
 	if !strings.Contains(page, `data-employee-claim="x&#34;y"`) {
 		t.Errorf("the page does not name the claim x\"y of the employee:\n%s", page)
 	}
-	if regexp.MustCompile(`<style|<script>| style=| on[a-z]+=`).MatchString(page) {
+	if strings.Count(page, "<script>") != 1 || regexp.MustCompile(`<style| style=| on[a-z]+=`).MatchString(page) {
 		t.Errorf("the page has inline code, which the policy forbids:\n%s", page)
 	}
 	for name, want := range map[string]string{
 		"Cache-Control": "no-cache", "X-Content-Type-Options": "nosniff", "Referrer-Policy": "no-referrer",
-		"Content-Security-Policy": "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; manifest-src 'self'; " +
+		"Content-Security-Policy": "default-src 'none'; script-src 'self' " + inlineHash(page) + "; style-src 'self'; img-src 'self'; manifest-src 'self'; " +
 			"worker-src 'self'; connect-src 'self' https://eu.example; base-uri 'none'; form-action 'none'; frame-ancestors 'none'",
 	} {
 		if got := resp.Header.Get(name); got != want {
@@ -92,9 +100,10 @@ func TestPageAndItsFilesAreServedForCachesAndStrictly(t *testing.T) {
 
 func TestPagesNameTheOriginOfTheirFiles(t *testing.T) {
 	pages := newPages(t, web.Config{EmployeeClaim: "sub", AssetBaseURL: "https://cdn.example/clock"})
+	inline := inlineHash(text(t, get(t, pages, "/", http.Header{})))
 	for _, path := range []string{"/", "/board", "/kiosk", "/inspect", "/sw.js"} {
 		resp := get(t, pages, path, http.Header{})
-		if policy := resp.Header.Get("Content-Security-Policy"); !strings.Contains(policy, "; script-src https://cdn.example/clock/assets/; style-src https://cdn.example/clock/assets/; ") {
+		if policy := resp.Header.Get("Content-Security-Policy"); !strings.Contains(policy, "; script-src https://cdn.example/clock/assets/ "+inline+"; style-src https://cdn.example/clock/assets/; ") {
 			t.Errorf("GET %s: the policy is %q", path, policy)
 		}
 		if page := text(t, resp); strings.Contains(page, `"/assets/`) || !strings.Contains(page, `"https://cdn.example/clock/assets/`) {

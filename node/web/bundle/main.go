@@ -68,6 +68,9 @@ func build(src string) (map[string][]byte, error) {
 	if err := copyFiles(files, src, append(pages, "sw.js", "manifest.webmanifest", "icon.svg", "icon.png")...); err != nil {
 		return nil, err
 	}
+	if err := inlineReload(files, src); err != nil {
+		return nil, err
+	}
 	for _, f := range assets {
 		name := "assets/" + filepath.Base(f.Path)
 		source, _, _ := strings.Cut(filepath.Base(f.Path), "-")
@@ -139,6 +142,22 @@ func copyFiles(files map[string][]byte, src string, names ...string) error {
 		files[name] = content
 	}
 	return nil
+}
+
+// inlineReload puts reload.ts into the pages. A function wraps it, so that its names do not become global.
+func inlineReload(files map[string][]byte, src string) error {
+	source, err := os.ReadFile(filepath.Join(src, "reload.ts"))
+	if err != nil {
+		return err
+	}
+	result := api.Transform(string(source), api.TransformOptions{
+		Loader: api.LoaderTS, Format: api.FormatIIFE, Target: api.ES2022,
+		MinifyWhitespace: true, MinifyIdentifiers: true, MinifySyntax: true,
+	})
+	for _, page := range pages {
+		files[page] = bytes.Replace(files[page], []byte("RELOAD"), bytes.TrimSpace(result.Code), 1)
+	}
+	return failure(result.Errors)
 }
 
 // named matches the files that a page refers to.
