@@ -10,6 +10,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/store/optional"
 	"github.com/punchclock/punchclock/node/sources"
 	"github.com/punchclock/punchclock/node/timesheet"
+	"github.com/punchclock/punchclock/node/web"
 )
 
 // sessionStore is the database as the token verifier receives it. It adds the listing of all sessions and the uses of
@@ -37,4 +38,5 @@ var (
 	_ optional.BoundContacts[board.Actor]          = (*sources.Tracker)(nil)
 	_ optional.FormerTokens[auth.Identity]         = (*leavers.Guard)(nil)
 	_ optional.ManagerTeams[auth.Identity]         = (*leavers.Guard)(nil)
+	_ optional.VersionedPages                      = (*web.Pages)(nil)
 )

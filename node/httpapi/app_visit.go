@@ -9,6 +9,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/api/etag"
 	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/internal/store/fairshare"
+	"github.com/punchclock/punchclock/node/internal/store/optional"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
 )
@@ -30,6 +31,9 @@ func (a *API) visitRoutes() []route {
 	visit.answer = a.limitReadsTo(fairshare.NewRoom(maxVisits), visitsPerCompany, a.withAttendance(a.visit))
 	visit.deadline = readDeadline
 	visit.readsCaller = true
+	if pages, ok := a.deps.Pages.(optional.VersionedPages); ok {
+		visit.pagesVersion = []string{pages.Version()}
+	}
 	return []route{visit, a.appRoute("PUT /v1/me/punches/{id}/place", auth.ReadMe, ofRecord, a.addPlace)}
 }
 

@@ -1540,6 +1540,11 @@ paths:
         "200":
           description: The last 7 days, and what lies ahead.
           headers:
+            Punchclock-Pages:
+              description: |
+                An opaque version of the web pages of the node that was called. The clock-in page fetches a new version of
+                itself if this differs from its own. Pages of other origins cannot read it.
+              schema: {type: string, minLength: 1}
             Punchclock-Node: {$ref: "#/components/headers/Node"}
             Punchclock-Served-By: {$ref: "#/components/headers/ServedBy"}
           content:

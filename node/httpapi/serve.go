@@ -31,6 +31,7 @@ type route struct {
 	noSpan       bool        // not traced, because health checkers call it constantly
 	gated        bool        // passes admission control, in the given class
 	readsCaller  bool        // skips checkEmployed, because the handler calls applyRoster when needed
+	pagesVersion []string    // the value of the header Punchclock-Pages, if the route's responses have it
 	class        admission.Class
 	limits       limits
 	deadline     time.Duration
@@ -166,6 +167,9 @@ func (a *API) serve(rt route) http.Handler {
 		}
 		if rt.gated && (!a.served(&rt, metrics, w, r) || !a.enter(&rt, metrics, w, r)) {
 			return
+		}
+		if rt.pagesVersion != nil && !received { // The browser gets its pages from the entry node.
+			w.Header()["Punchclock-Pages"] = rt.pagesVersion
 		}
 		start := time.Now() // monotonic, whatever the node's clock does
 		traced := r.Context()

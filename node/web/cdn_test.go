@@ -12,7 +12,6 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"regexp"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -126,9 +125,7 @@ func (s *pageServer) serve(w http.ResponseWriter, r *http.Request, asset bool) (
 		w.Header().Del("ETag")
 		w.Header().Del("Content-Length")
 		text := bytes.ReplaceAll(today.Body.Bytes(), []byte("/assets/"), []byte("/assets/old-"))
-		if r.URL.Path == "/sw.js" {
-			text = regexp.MustCompile(`[\w-]{32}`).ReplaceAll(text, []byte("old")) // the version
-		}
+		text = bytes.ReplaceAll(text, []byte(s.pages.Load().Version()), []byte("old"))
 		_, _ = w.Write(text) // the browser may have left
 	}
 	return status

@@ -230,10 +230,13 @@ func (p *tab) shutDown(punches int) []map[string]any {
 	return list
 }
 
-// fetchPage replaces the page that the service worker has kept by the node's.
+// fetchPage replaces the page that the service worker has kept by the node's. It bypasses the HTTP cache, as a page does
+// once a visit has named another version.
 func (p *tab) fetchPage() {
 	p.Helper()
-	js[bool](p, `navigator.serviceWorker.getRegistration().then((found) => found.update()).then((found) => Boolean(window.worker = found))`)
+	js[bool](p, `navigator.serviceWorker.getRegistration()
+		.then(({ scope }) => navigator.serviceWorker.register("/sw.js", { scope, updateViaCache: "none" }))
+		.then((found) => found.update()).then((found) => Boolean(window.worker = found))`)
 	p.await(`!worker.installing && !worker.waiting && worker.active.state === "activated"`)
 	p.do(chromedp.Reload())
 }

@@ -62,9 +62,10 @@ type Issuer struct {
 
 // Pages serves the pages.
 type Pages struct {
-	files  map[string]*file // by path
-	policy string
-	signIn bool // whether there is an identity provider
+	files   map[string]*file // by path
+	policy  string
+	version string
+	signIn  bool // whether there is an identity provider
 }
 
 // file is a file in each encoding.
@@ -85,6 +86,10 @@ var documents = map[string]string{"/index.html": "/", "/board.html": "/board", "
 
 // assetsPath is the URL prefix of the files whose names contain a hash of their content.
 const assetsPath = "/assets/"
+
+// workerCache lets a browser keep the service worker's script for a day, after which it would bypass its cache anyway.
+// Shared caches must not keep the script, because a page that knows of a new version has to get it.
+const workerCache = "private, max-age=86400"
 
 // encodings are the compressed forms, the smallest first.
 var encodings = []struct{ name, ext string }{{"br", ".br"}, {"gzip", ".gz"}}
@@ -127,16 +132,22 @@ func New(cfg Config) (*Pages, error) {
 	}
 	// A browser caches the Content-Security-Policy together with the page, so the page's version must change when the
 	// policy does.
-	version := func(path string) string { return hash(content[path], []byte(p.policy)) }
-	content["/sw.js"] = bytes.ReplaceAll(content["/sw.js"], []byte("VERSION"), []byte(version("/")+version("/kiosk")))
+	p.version = hash(content["/"], content["/kiosk"], content["/sw.js"], []byte(p.policy))
+	for _, path := range []string{"/", "/kiosk", "/sw.js"} {
+		content[path] = bytes.ReplaceAll(content[path], []byte("VERSION"), []byte(p.version))
+	}
 	for name, text := range content {
 		p.add(name, text, content)
 	}
+	p.files["/sw.js"].cache = workerCache
 	for _, path := range documents {
-		p.files[path].etag = `"` + version(path) + `"`
+		p.files[path].etag = `"` + hash(content[path], []byte(p.policy)) + `"`
 	}
 	return p, nil
 }
+
+// Version identifies the service worker with the pages that it keeps. The clock-in page compares it with its own version.
+func (p *Pages) Version() string { return p.version }
 
 // inlineScript returns the source expression by which a Content-Security-Policy allows a page's inline script and no
 // other. All pages have the same one, src/reload.ts.
@@ -217,8 +228,8 @@ func compress(text []byte) []byte {
 // Serve responds to a request for a page or one of its files, and returns the status. It returns 0 and writes nothing if
 // there is no such file, or if the method is neither GET nor HEAD.
 //
-// Assets have a hash in their names and may be cached for a year. All other files are revalidated with an ETag on every
-// use.
+// Assets have a hash in their names and may be cached for a year, and the service worker for a day. All other files are
+// revalidated with an ETag on every use.
 func (p *Pages) Serve(w http.ResponseWriter, r *http.Request) (status int) {
 	if p.returnFromProvider(w, r) {
 		return http.StatusSeeOther

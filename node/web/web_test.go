@@ -151,3 +151,10 @@ func TestOtherPathsAndMethodsAreLeftToTheAPI(t *testing.T) {
 		}
 	}
 }
+
+func TestOnlyBrowsersMayKeepTheWorker(t *testing.T) {
+	resp := get(t, newPages(t, web.Config{EmployeeClaim: "sub"}), "/sw.js", http.Header{})
+	if got, want := resp.Header.Get("Cache-Control"), "private, max-age=86400"; got != want {
+		t.Errorf("GET /sw.js: Cache-Control is %q, want %q", got, want)
+	}
+}

@@ -82,7 +82,8 @@ async function ask(endpoint, token, wait, { method = "GET", path, body, etag, if
     dispatchEvent(new Event("restored"));
   }
   const number = (name) => Number(response.headers.get(name) ?? NaN);
-  return { status: response.status, data, etag: response.headers.get("ETag"), age: number("Age") || 0, retryAfter: number("Retry-After") };
+  const pages = endpoint === location.origin ? response.headers.get("Punchclock-Pages") ?? "" : undefined;
+  return { status: response.status, data, pages, etag: response.headers.get("ETag"), age: number("Age") || 0, retryAfter: number("Retry-After") };
 }
 
 // These answers are about the caller or the whole region. Another endpoint would say the same.

@@ -22,6 +22,7 @@ import { deadline, forgottenDay, keep, readSummary, renderSummary } from "./summ
 import { renderTabs, showTab } from "./tabs";
 import { clockDate, hour, hourParts, isoDate, minutes, nearDay, shortDate } from "./time.js";
 import { readVisit } from "./visit";
+import { registerWorker } from "./worker";
 
 const wrongClock = 60_000; // a warning for less would come with every slow answer
 const refusals = { clock_ahead: "refusal_clock", forbidden: "refusal_access", unknown_company: "refusal_access" };
@@ -326,7 +327,7 @@ addEventListener("offline", render);
 for (const name of ["online", "renewed", "requested"]) addEventListener(name, refresh);
 document.addEventListener("visibilitychange", refresh);
 addEventListener("focus", () => performance.now() - refreshed > pause && refresh()); // on a desk the page stays visible all day
-navigator.serviceWorker?.register("/sw.js").catch(() => {}); // without it the page needs a network
+registerWorker();
 navigator.storage?.persist?.().catch(() => {});
 translate();
 tick();

@@ -8,8 +8,15 @@ const files = FILES[page];
 
 self.addEventListener("install", (event) => {
   const fetched = caches.open(version).then((cache) => cache.addAll(files.map((file) => new Request(file, { cache: "reload" }))));
-  event.waitUntil(fetched.then(() => self.skipWaiting()));
+  event.waitUntil(fetched.then(checkPage).then(() => self.skipWaiting()));
 });
+
+// During an upgrade the page may come from a node of another version. Failing makes the next check install again.
+async function checkPage() {
+  const kept = await caches.match(page, { cacheName: version });
+  const text = await kept.text();
+  if (!text.includes("VERSION")) throw new Error("the page is of another version than the worker");
+}
 
 self.addEventListener("activate", (event) => {
   const isOld = (name) => name !== version && name.startsWith(`${page} `);

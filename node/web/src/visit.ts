@@ -5,13 +5,15 @@ import { keepEndpoints, request } from "./api.js";
 import { follow } from "./session.js";
 import { read } from "./store.js";
 import { keep, kept } from "./summary";
+import { followVersion } from "./worker";
 
 /** Returns the visit with all its days, or undefined if the node does not offer it. Throws at a temporary failure. */
 export async function readVisit(token: string): Promise<Schemas["Visit"] | undefined> {
   const person = read("person");
   const before = kept(); // another tab may store other versions meanwhile
   const have = Object.entries(before.me?.versions ?? {}).map(([name, version]) => `${name}:${version}`);
-  const { status, data } = await request(token, { path: `/v1/me/visit?have=${have.join()}` });
+  const { status, data, pages } = await request(token, { path: `/v1/me/visit?have=${have.join()}` });
+  if (pages !== undefined) followVersion(pages); // Another origin cannot say which pages this one serves.
   if (status !== 200) return undefined;
   if (read("person") !== person) throw new Error("the person has signed out");
   const visit: Schemas["Visit"] = data;

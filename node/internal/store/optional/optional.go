@@ -21,6 +21,11 @@ import (
 	"github.com/punchclock/punchclock/region"
 )
 
+// VersionedPages extends httpapi.Pages with the version that the response to a visit names.
+type VersionedPages interface {
+	Version() string
+}
+
 // BatchedSweeps extends timesheet.Store with statements that serve many companies at once.
 type BatchedSweeps[Due, Pending, Work, RulesVersions, Sheet any] interface {
 	// DueAtHome returns a page of the days that must be folded again by the time until, in the order of their due times.
