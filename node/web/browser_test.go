@@ -16,6 +16,7 @@ import (
 	"github.com/chromedp/cdproto/cdp"
 	"github.com/chromedp/cdproto/emulation"
 	"github.com/chromedp/cdproto/network"
+	"github.com/chromedp/cdproto/page"
 	"github.com/chromedp/chromedp"
 	"github.com/jackc/pgx/v5/pgxpool"
 
@@ -147,8 +148,8 @@ func chromium() string {
 }
 
 // newBrowser starts a browser with a profile, which may exist.
-func newBrowser(profile string) (browser context.Context, stop func(), err error) {
-	allocator, end := chromedp.NewExecAllocator(context.Background(), append(chromedp.DefaultExecAllocatorOptions[:],
+func newBrowser(profile string, more ...chromedp.ExecAllocatorOption) (browser context.Context, stop func(), err error) {
+	allocator, end := chromedp.NewExecAllocator(context.Background(), append(slices.Concat(chromedp.DefaultExecAllocatorOptions[:], more),
 		chromedp.ExecPath(chromium()), chromedp.NoSandbox, chromedp.Flag("disable-background-networking", true),
 		chromedp.Flag("lang", "en-US"), chromedp.UserDataDir(profile))...)
 	browser, quit := chromedp.NewContext(allocator)
@@ -258,6 +259,12 @@ func (p *tab) do(steps ...chromedp.Action[chromedp.Void]) {
 func (p *tab) open(url string) {
 	p.Helper()
 	p.do(chromedp.Navigate(url))
+}
+
+// beforeEachPage makes a script run before those of every page that the tab opens from now on.
+func (p *tab) beforeEachPage(script string) {
+	p.Helper()
+	call(p, page.AddScriptToEvaluateOnNewDocument, page.AddScriptToEvaluateOnNewDocumentParams{Source: script})
 }
 
 // js returns the value of an expression in the page.

@@ -18,6 +18,7 @@ const (
 	Press = "/v1/punches"
 	// WorkerCheck is not the page's request: the browser checks the service worker some seconds after a page has opened.
 	// It is a GET without a token and with If-None-Match, which gets 304 from memory. All phones have the same ETag.
+	// CurrentWorkerCheckShare and PreviousWorkerCheckShare say how many visits include it.
 	WorkerCheck = "/sw.js"
 )
 
