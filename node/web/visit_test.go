@@ -1,14 +1,19 @@
 package web_test
 
 import (
+	"fmt"
 	"maps"
 	"net/http"
 	"net/http/httptest"
 	"net/http/httputil"
 	"net/url"
 	"slices"
+	"strings"
 	"sync"
 	"testing"
+	"time"
+
+	"github.com/chromedp/cdproto/page"
 
 	"github.com/punchclock/punchclock/node/lab/visit"
 )
@@ -82,6 +87,7 @@ func TestAReturningVisitIsWhatTheLabSends(t *testing.T) {
 	settle := func() {
 		wait(t, "the days", func() bool { return api[object](s, s.token, "GET /v1/totals?fresh=1", nil, 200)["unchecked"] == nil })
 	}
+	s.WorkedHours("felix", 4, 8) // the page takes these punches from their day
 	settle()
 	p := s.watchedPhone()
 	for _, hour := range []int{1 - 24, 1} { // overnight, yesterday and today change
@@ -100,11 +106,43 @@ func TestAReturningVisitIsWhatTheLabSends(t *testing.T) {
 		for _, day := range got["days"].([]any) {
 			got[day.(object)["date"].(string)] = day
 		}
+		for _, punch := range got["latest_punches"].([]any) {
+			got[punch.(object)["id"].(string)] = punch
+		}
 		return slices.Sorted(maps.Keys(got))
 	}
 	if page, lab := parts(p.sentAVisit()), parts(visit.Read(0, s.now)); !slices.Equal(page, lab) {
 		t.Errorf("the page's read gets %q, and the lab's %q", page, lab)
 	}
+}
+
+// The phone still has its receipt of the removed punch, and a visit no longer lists a punch of that age.
+func TestAPhoneForgetsAnOlderPunchThatWasRemoved(t *testing.T) {
+	t.Parallel()
+	s := newShop(t, "felix")
+	p := s.watchedPhone()
+	p.press("Clock in")
+	p.shows("status", "Clocked in at")
+	visited := api[struct {
+		Latest []struct{ ID string } `json:"latest_punches"`
+	}](s, s.TokenOf("employee", "felix"), "GET "+visitPath, nil, 200)
+	s.Post("/v1/corrections", object{
+		"id": idAt(time.Now()), "employee": "felix", "work_date": s.DateIn(0), "op": "void", "target": visited.Latest[0].ID, "reason": "a test",
+	})
+	wait(t, "the day without the punch", func() bool {
+		days := api[struct{ Days []object }](s, s.TokenOf("employee", "felix"), "GET "+visitPath, nil, 200).Days
+		return !strings.Contains(fmt.Sprint(days[len(days)-1]["sessions"]), visited.Latest[0].ID)
+	})
+	call(p.tab, page.AddScriptToEvaluateOnNewDocument, page.AddScriptToEvaluateOnNewDocumentParams{Source: `{
+		const json = Response.prototype.json;
+		Response.prototype.json = async function () {
+			const body = await json.call(this);
+			return body.latest_punches ? { ...body, latest_punches: [] } : body;
+		};
+	}`})
+	p.reopen(0, "")
+	p.shows("punch", "Clock in")
+	p.await(`localStorage.getItem("punchclock.known")?.includes("voided")`)
 }
 
 func TestPhoneClocksOutWhileItsReadIsRefused(t *testing.T) {

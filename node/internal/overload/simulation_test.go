@@ -147,7 +147,7 @@ func TestRefusalsDoNotTakeTheWholeProcessor(t *testing.T) {
 // TestRetriesDoNotPileUp lets every refused caller come again, so that the backlog grows for as long as the overload lasts.
 func TestRetriesDoNotPileUp(t *testing.T) {
 	simulate(t, balancer, func(n *node) {
-		rush := n.send(crowd{rate: 1.6 * presses, length: 25 * time.Second, retries: true})
+		rush := n.send(crowd{rate: 1.6 * presses, length: 50 * time.Second, retries: true})
 		n.callers.Wait()
 		n.want(rush.goodput() >= 0.8*presses, "the goodput is %.2f of the capacity; %s", rush.goodput()/presses, rush)
 	})

@@ -27,12 +27,13 @@ const renewEvery = 10
 
 // Read returns the path and query for the nth employee of a population, who last came the day before. now is in the
 // employee's zone. Yesterday and today have changed since, and every tenth employee, from n = 9, is due a new plan.
+// Release 0.5 ignores the name older_punches, which its page does not send.
 func Read(n int, now time.Time) string {
 	var have []string
 	for back := 7; back > 1; back-- {
 		have = append(have, now.AddDate(0, 0, -back).Format(time.DateOnly))
 	}
-	have = append(have, "regions")
+	have = append(have, "regions", "older_punches")
 	if n%renewEvery != renewEvery-1 {
 		have = append(have, "plan")
 	}

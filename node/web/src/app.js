@@ -206,6 +206,7 @@ function counted({ latest_punches: latest, days, requests }) {
   for (const { id, op, target, decision } of requests.toReversed()) {
     if (decision !== "accepted" || cancelled.has(id)) continue;
     if (op === "void") cancelled.add(target);
+    if (op === "void" && !list.has(target)) list.set(target, { id: target });
     if (list.has(target)) Object.assign(list.get(target), { corrected: true, voided: cancelled.has(target) });
   }
   return [...list.values()];

@@ -12,6 +12,7 @@ export async function readVisit(token: string): Promise<Schemas["Visit"] | undef
   const person = read("person");
   const before = kept(); // another tab may store other versions meanwhile
   const have = Object.entries(before.me?.versions ?? {}).map(([name, version]) => `${name}:${version}`);
+  have.push("older_punches"); // The days have them, so the node need not look them up.
   const { status, data, pages } = await request(token, { path: `/v1/me/visit?have=${have.join()}` });
   if (pages !== undefined) followVersion(pages); // Another origin cannot say which pages this one serves.
   if (status !== 200) return undefined;
