@@ -79,11 +79,11 @@ type Gate struct {
 	virtual    float64       // the virtual start time of the latest turn; see lane.start
 	spare      chan struct{} // closed when a round has room to spare; nil while no background work waits for that
 
-	refused, refusedPunch time.Time // the latest refusal of anything, and of a live punch
-	swamped               bool
-	recent                recent
-	pause                 pause
-	counts                [classes]Count
+	refused time.Time // the latest refusal
+	swamped bool
+	recent  recent
+	pause   pause
+	counts  [classes]Count
 }
 
 const (
@@ -272,9 +272,6 @@ func (g *Gate) refuse(now time.Time, class Class, n int) (retryAfter time.Durati
 	}
 	g.counts[class].Refused += uint64(n)
 	g.refused = now
-	if class == Interactive {
-		g.refusedPunch = now
-	}
 	return g.pause.next(class)
 }
 

@@ -50,17 +50,12 @@ const (
 
 // wrote adds a write's latency to the estimate with a weight of 1/8, as TCP smooths round trips (RFC 6298). A slow write
 // counts for at most four times the estimate, so that a few writes that outlasted a failover do not inflate it, while
-// lasting slowness does. A far quicker write about halves a high estimate, which would otherwise need seconds to fall,
-// because writes are spaced by it.
+// lasting slowness does.
 func (p *pace) wrote(now time.Time, took time.Duration) {
 	if p.last.IsZero() {
 		p.write = took
 	}
-	if p.write > ordinaryWrite && took < p.write/4 {
-		p.write = (p.write + took) / 2
-	} else {
-		p.write += (min(took, max(4*p.write, ordinaryWrite)) - p.write) / 8
-	}
+	p.write += (min(took, max(4*p.write, ordinaryWrite)) - p.write) / 8
 	p.last = now
 	p.quickest.add(now, took, quickestFor)
 }

@@ -116,8 +116,8 @@ func TestOverload(t *testing.T) {
 		recovered := n.send(crowd{rate: 0.5 * capacity, length: 3 * time.Second})
 		n.wantAllServed(recovered)
 
-		n.want(rush.goodput() >= 0.75*capacity, "the goodput is %.2f of the capacity; %s", rush.goodput()/capacity, rush)
-		n.want(rush.wasted == 0 && p99(rush.refusals) <= 2*overloadWait && p99(rush.receipts) <= 4*overloadWait, "want quick responses: %s", rush)
+		n.want(rush.goodput() >= 0.95*capacity, "the goodput is %.2f of the capacity; %s", rush.goodput()/capacity, rush)
+		n.want(rush.wasted == 0 && p99(rush.refusals) <= 2*overloadWait && p99(rush.receipts) <= 3*overloadWait, "want quick responses: %s", rush)
 		if n.tls {
 			n.want(len(rush.refusals) == 0, "%d phones were refused after their handshake", len(rush.refusals))
 		}
@@ -144,12 +144,16 @@ func TestRefusalsDoNotTakeTheWholeProcessor(t *testing.T) {
 	})
 }
 
-// TestRetriesDoNotPileUp lets every refused caller come again, so that the backlog grows for as long as the overload lasts.
+// TestRetriesDoNotPileUp lets every refused caller come again, so that the backlog grows for as long as the database is too
+// slow. Refusing the retries must not take the processor, which the punches of other homes need.
 func TestRetriesDoNotPileUp(t *testing.T) {
 	simulate(t, balancer, func(n *node) {
-		rush := n.send(crowd{rate: 1.6 * presses, length: 50 * time.Second, retries: true})
-		n.callers.Wait()
-		n.want(rush.goodput() >= 0.8*presses, "the goodput is %.2f of the capacity; %s", rush.goodput()/presses, rush)
+		const length = 40 * time.Second
+		n.databases[here].slower = 64
+		rush := n.send(crowd{rate: 200, length: length, retries: true})
+		others := n.send(crowd{rate: 20, length: length, home: there})
+		n.wantAllServed(others)
+		n.want(rush.resets == 0 && rush.longestRetryAfter > 5*time.Second, "Retry-After has reached %s; %s", rush.longestRetryAfter, rush)
 	})
 }
 
@@ -193,9 +197,13 @@ func (n *node) besideAFlood(flood crowd, others float64) (flooder, early, late *
 // The flood is four fifths of twice the capacity.
 func TestAFloodHurtsOnlyItself(t *testing.T) {
 	eachClient(t, func(n *node, capacity float64) {
+		n.send(crowd{rate: 2, length: 3 * onset, reports: databaseRead})
 		flood, early, late := n.besideAFlood(crowd{rate: 1.6 * capacity, name: "flood", companies: 1, addresses: 3}, 0.4*capacity)
 		n.want(early.served() >= 0.7, "at the onset: %s", early)
 		n.want(late.served() >= 0.99, "afterwards: %s", late)
+		if !n.tls { // handshakes do not say that one company has caused them
+			n.want(n.levels.Level() == 0, "the node is at level %d, which would stop the others' reads", n.levels.Level())
+		}
 		n.want(flood.goodput() >= 0.3*capacity, "the flood gets %.2f of the capacity, want what the others leave", flood.goodput()/capacity)
 	})
 }
@@ -228,9 +236,7 @@ func TestASlowDatabaseServesPunchesFirst(t *testing.T) {
 		before, _ := n.days.progress()
 		n.databases[here].slower = 24
 		n.days.fallDue(100_000)
-		rush := n.send(crowd{rate: 150, length: 30 * time.Second})
-		n.callers.Wait()
-		n.want(rush.served() >= 0.995, "%s; want nearly all served", rush)
+		n.wantAllServed(n.send(crowd{rate: 150, length: 30 * time.Second}))
 		folded, swept := n.days.progress()
 		n.want(folded > before && swept > 0, "%d punches and %d due days were folded, want a minimum of both", folded-before, swept)
 	})
