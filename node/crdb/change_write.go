@@ -14,6 +14,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/change/history"
+	"github.com/punchclock/punchclock/node/internal/days/tally"
 	"github.com/punchclock/punchclock/node/internal/people/employment"
 	"github.com/punchclock/punchclock/node/internal/store/storedrules"
 	"github.com/punchclock/punchclock/node/timesheet"
@@ -166,6 +167,8 @@ func (v *companyView) putLeave(rows []cells) {
 // queueFeed gives changes the company's next sequence numbers, and adds them to the feed.
 func (v *companyView) queueFeed(lock sheetLock, list []change.FeedChange) error {
 	all := changed{locks: map[string]sheetLock{v.company: lock}}
+	// Only folds write days, so these changes continue the tally without adding to it.
+	all.tallies = map[string]*tally.Tally{v.company: lock.resumeTally()}
 	for _, c := range list {
 		document, err := json.Marshal(c.Document, json.Deterministic(true))
 		if err != nil {

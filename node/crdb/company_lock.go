@@ -17,7 +17,7 @@ const (
 	// lockSheetsSQL locks each company's row in timesheets, which serializes the company's changes. It skips companies
 	// that have no fence in this region or that are moving. Rows are locked in the order of their ids, so that two folds
 	// cannot deadlock.
-	lockSheetsSQL = `SELECT t.company_id, t.next_seq, h.epoch
+	lockSheetsSQL = `SELECT t.company_id, t.next_seq, h.epoch, coalesce(t.tally, '')
 FROM unnest($2::text[]) AS u (company_id)
 JOIN homes AS h
     ON h.crdb_region = $1::text::crdb_internal_region AND h.company_id = u.company_id AND h.moving_from IS NULL
@@ -28,7 +28,7 @@ FOR UPDATE OF t
 FOR SHARE OF h`
 	// lockListedSQL is lockSheetsSQL for PostgreSQL, which would merge-join the rows of unnest with all companies of the
 	// home.
-	lockListedSQL = `SELECT t.company_id, t.next_seq, h.epoch FROM homes AS h
+	lockListedSQL = `SELECT t.company_id, t.next_seq, h.epoch, coalesce(t.tally, '') FROM homes AS h
 JOIN timesheets AS t ON t.crdb_region = $1::text::crdb_internal_region AND t.company_id = h.company_id
 WHERE h.crdb_region = $1::text::crdb_internal_region AND h.company_id = ANY ($2::text[]) AND h.moving_from IS NULL
 ORDER BY t.company_id FOR UPDATE OF t FOR SHARE OF h`
@@ -42,11 +42,12 @@ FOR SHARE OF h
 ON CONFLICT (crdb_region, company_id) DO NOTHING`
 )
 
-// sheetLock is what was read when a company's row in timesheets was locked: the number of the company's next change, and
-// its epoch.
+// sheetLock is what was read when a company's row in timesheets was locked: the number of the company's next change, its
+// epoch, and the tally of its board, which is empty for most companies.
 type sheetLock struct {
 	nextSeq int64
 	epoch   int64
+	tally   string
 }
 
 // lockSheets locks the rows in timesheets of the companies that are at this home and not moving, and creates the rows
@@ -121,7 +122,7 @@ func scanLocks(rows pgx.Rows) (map[string]sheetLock, error) {
 	locks := make(map[string]sheetLock)
 	var company string
 	var lock sheetLock
-	_, err := pgx.ForEachRow(rows, []any{&company, &lock.nextSeq, &lock.epoch}, func() error {
+	_, err := pgx.ForEachRow(rows, []any{&company, &lock.nextSeq, &lock.epoch, &lock.tally}, func() error {
 		locks[company] = lock
 		return nil
 	})

@@ -131,6 +131,7 @@ type DB struct {
 	transactions  *fairshare.Slots // limits the concurrent transactions of each company's requests
 	queries       *fairshare.Slots // limits each company's concurrent queries on the control and background pools
 	signIns       *fairshare.Slots // limits the concurrent transactions of each signInStep, and of all together
+	largeBoards   sync.Map         // companies that this node has found large enough for stored counts
 	unknownZones  sync.Map         // time zones that this build does not know and that were logged
 	refusalLog    rate.Sometimes   // limits how often punches that the schema refuses are logged
 	tablesKnown   atomic.Bool      // the database has no regional table that a move would leave behind

@@ -152,8 +152,8 @@ func decodeDay(d *attendance.Day, document string) error {
 	return nil
 }
 
-// Counts returns how many employees have each status on the date, in a scope.
-func (db *DB) Counts(ctx context.Context, home string, q board.Query, look board.Look) (c board.Counts, age time.Duration, err error) {
+// countRows counts the employees of a board by status. It must be the last statement of its transaction.
+func (db *DB) countRows(ctx context.Context, v *companyView, q board.Query) (board.Counts, error) {
 	// Each row has a status, the number of employees with that status, and a number of employees who came late. Employees
 	// without a day have an empty status.
 	const onDate = ` FROM days AS d WHERE HERE(d) AND d.work_date = $4`
@@ -166,21 +166,18 @@ func (db *DB) Counts(ctx context.Context, home string, q board.Query, look board
 		sql = `SELECT coalesce(d.status, ''), count(*), count(*) FILTER (WHERE ` + cameLate + `) FROM employees AS e` + db.joinDay(`e.employee_id`) + `
 			WHERE HERE(e)` + amongOrVisiting(&args, q.Team, `$4`) + ` AND (d.status IS NOT NULL OR ` + employed + `) GROUP BY 1`
 	}
-	age, err = db.readCompany(ctx, home, q.Company, look, func(ctx context.Context, v *companyView) error {
-		c = board.Counts{ByStatus: make(map[attendance.Status]int)}
-		rows, _ := v.last().query(ctx, sql, args...) // ForEachRow returns the error
-		var status string
-		var n, late int
-		_, err := pgx.ForEachRow(rows, []any{&status, &n, &late}, func() error {
-			c.Late += late
-			if status == "" {
-				c.NotFolded += n
-			} else {
-				c.ByStatus[attendance.Status(status)] = n
-			}
-			return nil
-		})
-		return err
+	c := board.Counts{ByStatus: make(map[attendance.Status]int)}
+	rows, _ := v.last().query(ctx, sql, args...) // ForEachRow returns the error
+	var status string
+	var n, late int
+	_, err := pgx.ForEachRow(rows, []any{&status, &n, &late}, func() error {
+		c.Late += late
+		if status == "" {
+			c.NotFolded += n
+		} else {
+			c.ByStatus[attendance.Status(status)] = n
+		}
+		return nil
 	})
-	return c, age, err
+	return c, err
 }

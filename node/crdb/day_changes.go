@@ -20,9 +20,10 @@ const saveChangesSQL = `INSERT INTO changes (crdb_region, company_id, seq, kind,
 	FROM unnest($2::text[], $3::int8[], $4::text[], $5::text[], $6::date[], $7::text[])
 		AS u (company_id, seq, kind, employee_id, work_date, document)`
 
-// advanceSQL sets the number of each company's next change. The redundant condition on $2 keeps the plan to these
-// companies, because a plan that read the whole region would wait for the locks of all other folds.
-const advanceSQL = `UPDATE timesheets SET next_seq = u.next_seq FROM unnest($2::text[], $3::int8[]) AS u (company_id, next_seq)
+// advanceSQL sets the number of each company's next change, and its tally unless that is empty. The redundant condition on
+// $2 keeps the plan to these companies, because a plan that read the whole region would wait for the locks of all other folds.
+const advanceSQL = `UPDATE timesheets SET next_seq = u.next_seq, tally = coalesce(nullif(u.tally, ''), timesheets.tally)
+	FROM unnest($2::text[], $3::int8[], $4::text[]) AS u (company_id, next_seq, tally)
 	WHERE timesheets.crdb_region = $1::text::crdb_internal_region AND timesheets.company_id = u.company_id
 		AND timesheets.company_id = ANY ($2)`
 
@@ -54,10 +55,12 @@ func (c *changed) queue(tx *dbconn.Tx, home region.Name) {
 	tx.Queue(saveChangesSQL, string(home), company, seq, kind, employee, date, document)
 	companies := slices.Sorted(maps.Keys(touched))
 	next := make([]int64, len(companies))
+	tallies := make([]string, len(companies))
 	for i, name := range companies {
 		next[i] = touched[name]
+		tallies[i] = c.tallies[name].Document(next[i])
 	}
-	tx.Queue(advanceSQL, string(home), companies, next)
+	tx.Queue(advanceSQL, string(home), companies, next, tallies)
 }
 
 // DayHistory returns what has happened to a day, the oldest first: its versions, corrections, decisions and adjustments.

@@ -8,6 +8,7 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/days/tally"
 	"github.com/punchclock/punchclock/node/internal/store/dbconn"
 	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
@@ -81,7 +82,7 @@ func (db *DB) Fold(
 		if err != nil {
 			return err
 		}
-		db.queueOutcomes(pipelineOf(tx), home, locks, do(sheets))
+		db.queueOutcomes(pipelineOf(tx), home, locks, sheets, do(sheets))
 		return nil
 	})
 	return skipped, db.narrowLocked(ctx, home, err)
@@ -92,6 +93,8 @@ func (db *DB) Fold(
 type changed struct {
 	locks map[string]sheetLock
 	rows  []changeRow
+	// tallies holds the tallies that include these changes. The stored counts of any other company become stale.
+	tallies map[string]*tally.Tally
 }
 
 type changeRow struct {
@@ -110,8 +113,8 @@ func (c *changed) add(company string, ch timesheet.Change) (seq int64) {
 
 // queueOutcomes queues the statements that store the results of folds: the days that have changed, adjustments, and a
 // change in the feed for each. For a day whose document is unchanged it updates only the columns that describe the fold.
-func (db *DB) queueOutcomes(tx *dbconn.Tx, home region.Name, locks map[string]sheetLock, outcomes []timesheet.Outcome) {
-	all := changed{locks: locks}
+func (db *DB) queueOutcomes(tx *dbconn.Tx, home region.Name, locks map[string]sheetLock, sheets []timesheet.Sheet, outcomes []timesheet.Outcome) {
+	all := changed{locks: locks, tallies: tallyOutcomes(locks, sheets, outcomes)}
 	var days dayArrays
 	var touched touchArrays
 	var adjusted adjustmentArrays
