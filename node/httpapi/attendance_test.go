@@ -377,55 +377,6 @@ func TestBoardsShareTheirCounts(t *testing.T) {
 	}
 }
 
-// slowCounts answers the first counts at once. Each later aggregate says that it has begun, and waits for its result.
-type slowCounts struct {
-	*sheets
-	first  sync.Once
-	begun  chan struct{}
-	result chan board.Counts
-}
-
-func (s *slowCounts) AtHome(_ context.Context, _ string, read func(string) error) error {
-	return read("eu-west")
-}
-
-func (s *slowCounts) Counts(ctx context.Context, _ string, _ board.Query, _ board.Look) (c board.Counts, _ time.Duration, _ error) {
-	first := false
-	if s.first.Do(func() { first = true }); first {
-		return board.Counts{NotFolded: 1}, 0, nil
-	}
-	select {
-	case s.begun <- struct{}{}:
-	case <-ctx.Done():
-		return c, 0, ctx.Err()
-	}
-	select {
-	case c = <-s.result:
-		return c, 0, nil
-	case <-ctx.Done():
-		return c, 0, ctx.Err()
-	}
-}
-
-// TestABoardDoesNotWaitForItsNextCounts holds that an aggregate over a large company delays no page but the first.
-func TestABoardDoesNotWaitForItsNextCounts(t *testing.T) {
-	s := &slowCounts{sheets: newSheets(t), begun: make(chan struct{}), result: make(chan board.Counts)}
-	h := newHarness(t, func(_ *Config, d *Deps) { d.Attendance, d.Homes = s, s })
-	h.cacheCounts(days.CountCacheConfig{Stale: time.Hour}) // old at once, slow, and good for the whole test
-	notFolded := func() int {
-		return mustDecode[wireBoard](t, h.get(t, "/v1/days", auth.Manager, "boss").body).NotFolded
-	}
-	notFolded()
-	notFolded() // finds old counts
-	<-s.begun
-	if n := notFolded(); n != 1 {
-		t.Errorf("while the aggregate runs, a board has %d employees without a day, want 1 as before", n)
-	}
-	s.result <- board.Counts{NotFolded: 2}
-	for notFolded() != 2 { // the test's time-out ends it
-	}
-}
-
 func TestSources(t *testing.T) {
 	h := newHarness(t, withSheets(newSheets(t)))
 	got := h.get(t, "/v1/sources", auth.Manager, "boss")

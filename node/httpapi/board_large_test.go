@@ -19,7 +19,11 @@ func (h *harness) cacheCounts(cfg days.CountCacheConfig) {
 }
 
 // longCounts needs more time for its aggregate than a request has.
-type longCounts struct{ slowCounts }
+type longCounts struct{ *sheets }
+
+func (*longCounts) AtHome(_ context.Context, _ string, read func(string) error) error {
+	return read("eu-west")
+}
 
 func (*longCounts) Counts(ctx context.Context, _ string, _ board.Query, _ board.Look) (board.Counts, time.Duration, error) {
 	if deadline, _ := ctx.Deadline(); time.Until(deadline) <= readDeadline {
@@ -29,7 +33,7 @@ func (*longCounts) Counts(ctx context.Context, _ string, _ board.Query, _ board.
 }
 
 func TestCountsThatOutlastARequestServeTheNextOne(t *testing.T) {
-	s := &longCounts{slowCounts{sheets: newSheets(t)}}
+	s := &longCounts{newSheets(t)}
 	h := newHarness(t, func(_ *Config, d *Deps) { d.Attendance, d.Homes = s, s })
 	cfg := days.DefaultCountCacheConfig()
 	cfg.Keep = time.Hour

@@ -10,10 +10,10 @@ import (
 	"github.com/punchclock/punchclock/node/board"
 )
 
-// The counts of a board are cached for some seconds, so that all pages and screens of a company share one aggregate query.
-// The board's rows are not cached. Concurrent requests for a board wait for one query. Counts whose query is slow are
-// served stale while a background query refreshes them (stale-while-revalidate), so only the first request waits. The price
-// is that counts can be out of date, so each result comes with its age.
+// The counts of a board are cached for some seconds, so that all pages and screens of a company share one query. A large
+// company's own counts are stored and cheap to read (package tally), but its rows must still be counted for a team, a site
+// or an older date, and whenever a node of an earlier release has folded. Concurrent requests for a board wait for one
+// query. The price is that counts can be out of date, so each result comes with its age. The board's rows are not cached.
 
 const (
 	// keepDegraded is how long counts are cached, at least, while the node is degraded.
@@ -21,6 +21,8 @@ const (
 	// Counts are cached for this multiple of their query time, so a board that everybody watches costs at most a tenth of a
 	// processor. Counting 100,000 employees takes about 0.3 s on PostgreSQL in the morning.
 	keepFactor = 10
+	// retryTimeout limits the background query that follows a failed one.
+	retryTimeout = 10 * time.Second
 	// maxBoards bounds the cache. It covers the companies whose managers look at the same moment.
 	maxBoards = 4096
 )
@@ -29,26 +31,17 @@ const (
 type CountCacheConfig struct {
 	// Keep is the shortest time for which counts are cached.
 	Keep time.Duration
-	// Quick separates fast queries from slow ones. When counts expire, the next request repeats a query that took less than
-	// Quick and waits for it. A slower query is repeated in the background.
-	Quick time.Duration
-	// Stale is how long expired counts are still served during a background refresh. It is also the timeout of that
-	// refresh.
-	Stale time.Duration
 }
 
-// DefaultCountCacheConfig returns the defaults. Quick is a delay that a person does not notice. Stale is longer than the 5
-// s at which screens poll, so a screen that stays open does not wait for a slow query.
-func DefaultCountCacheConfig() CountCacheConfig {
-	return CountCacheConfig{Keep: 2 * time.Second, Quick: 50 * time.Millisecond, Stale: 10 * time.Second}
-}
+// DefaultCountCacheConfig returns the defaults.
+func DefaultCountCacheConfig() CountCacheConfig { return CountCacheConfig{Keep: 2 * time.Second} }
 
 // Counter runs the aggregate query at a home. The result age says how old the data that it counted is.
 type Counter interface {
 	Counts(ctx context.Context, home string, q board.Query, look board.Look) (c board.Counts, age time.Duration, err error)
 }
 
-// Homes runs a read at the home of a company. A background refresh needs to look the home up, because it outlives the
+// Homes runs a read at the home of a company. A background query needs to look the home up, because it outlives the
 // request that knew the home.
 type Homes interface {
 	AtHome(ctx context.Context, company string, read func(home string) error) error
@@ -69,9 +62,9 @@ type CountCache struct {
 	mu   sync.Mutex // guards kept
 	kept map[countKey]*countEntry
 
-	running  context.Context //nolint:containedctx // the lifetime of recounts
-	stop     context.CancelFunc
-	recounts sync.WaitGroup
+	running context.Context //nolint:containedctx // the lifetime of retries
+	stop    context.CancelFunc
+	retries sync.WaitGroup
 }
 
 // NewCountCache returns an empty cache.
@@ -83,7 +76,7 @@ func NewCountCache(cfg CountCacheConfig, deps CountCacheDeps) *CountCache {
 // Close ends the background queries and waits for them. No call of Counts may be running.
 func (c *CountCache) Close() {
 	c.stop()
-	c.recounts.Wait()
+	c.retries.Wait()
 }
 
 type countKey struct {
@@ -106,9 +99,9 @@ type counted struct {
 	took time.Duration
 }
 
-// overdue returns how long ago the counts expired. It is negative while they are still fresh.
-func (n *counted) overdue(keep time.Duration) time.Duration {
-	return time.Since(n.at) - max(keep, keepFactor*n.took)
+// usable reports whether there are counts, and they have not expired.
+func (n *counted) usable(keep time.Duration) bool {
+	return n != nil && time.Since(n.at) < max(keep, keepFactor*n.took)
 }
 
 func (n *counted) result() (board.Counts, time.Duration, error) {
@@ -137,19 +130,8 @@ func (c *CountCache) Counts(ctx context.Context, home string, q board.Query, loo
 		keep = max(keep, keepDegraded)
 	}
 	e := c.entry(countKey{q.Company, q.Team, q.Date})
-	if n := e.latest.Load(); n != nil && !look.Fresh {
-		overdue := n.overdue(keep)
-		if overdue < 0 {
-			return n.result()
-		}
-		if n.took >= c.cfg.Quick && overdue < c.cfg.Stale {
-			select {
-			case e.reading <- struct{}{}:
-				c.recount(e, q, look)
-			default: // a refresh is already running
-			}
-			return n.result()
-		}
+	if n := e.latest.Load(); !look.Fresh && n.usable(keep) {
+		return n.result()
 	}
 	select {
 	case e.reading <- struct{}{}:
@@ -159,14 +141,14 @@ func (c *CountCache) Counts(ctx context.Context, home string, q board.Query, loo
 	failed := false
 	defer func() {
 		// The query may have run out of time, because an attempt gets only half of a request's time. So the lock is handed
-		// to a background refresh, which has twice as long.
+		// to a background query, which has twice as long.
 		if failed {
-			c.recount(e, q, look)
+			c.retry(e, q, look)
 		} else {
 			<-e.reading
 		}
 	}()
-	if n := e.latest.Load(); n != nil && !look.Fresh && n.overdue(keep) < 0 {
+	if n := e.latest.Load(); !look.Fresh && n.usable(keep) {
 		return n.result()
 	}
 	counts, age, err := c.count(ctx, e, home, q, look)
@@ -184,17 +166,17 @@ func (c *CountCache) count(ctx context.Context, e *countEntry, home string, q bo
 	return counts, age, err
 }
 
-// recount refreshes the counts of a board in the background. The caller must hold e.reading, which recount releases when it
-// is done. An error is dropped: the old counts soon become too stale to serve, and the next request then runs the query
-// itself and gets the error.
-func (c *CountCache) recount(e *countEntry, q board.Query, look board.Look) {
+// retry repeats a failed query in the background, so that a board whose count outlasts a request can still be opened. The
+// caller must hold e.reading, which retry releases when it is done. An error is dropped, because the next request runs the
+// query itself and gets the error.
+func (c *CountCache) retry(e *countEntry, q board.Query, look board.Look) {
 	if c.running.Err() != nil {
 		<-e.reading
 		return
 	}
-	c.recounts.Go(func() {
+	c.retries.Go(func() {
 		defer func() { <-e.reading }()
-		ctx, cancel := context.WithTimeout(c.running, c.cfg.Stale)
+		ctx, cancel := context.WithTimeout(c.running, retryTimeout)
 		defer cancel()
 		_ = c.deps.Homes.AtHome(ctx, q.Company, func(home string) error {
 			_, _, err := c.count(ctx, e, home, q, look)

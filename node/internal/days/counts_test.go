@@ -30,7 +30,7 @@ func (*slowDatabase) AtHome(_ context.Context, _ string, read func(string) error
 	return read("eu-west")
 }
 
-func TestSlowCountsAreRefreshedInTheBackground(t *testing.T) {
+func TestSlowCountsAreKeptLongerButNotOnceExpired(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		db := new(slowDatabase)
 		c := NewCountCache(DefaultCountCacheConfig(), CountCacheDeps{Counter: db, Homes: db, Degraded: func() bool { return false }})
@@ -42,10 +42,7 @@ func TestSlowCountsAreRefreshedInTheBackground(t *testing.T) {
 		}{
 			{"the first request", 0, 0, 1},
 			{"within ten times the query time", 9 * time.Second, 9 * time.Second, 1},
-			{"just expired", 2 * time.Second, 11 * time.Second, 1},
-			{"after the refresh", 2 * time.Second, time.Second, 2},
-			{"too stale to serve", time.Minute, 0, 3},
-			{"with a refresh that Close must end", 11 * time.Second, 11 * time.Second, 3},
+			{"just expired", 2 * time.Second, 0, 2},
 		} {
 			time.Sleep(step.after)
 			counts, age, err := c.Counts(t.Context(), "eu-west", board.Query{}, board.Look{})
