@@ -21,6 +21,7 @@ type releases struct {
 	dir        string // of an executable that the drill has built, else empty
 	older, own string
 	phones     []phone
+	boards     []*countedBoard
 }
 
 // findReleases returns this release and the one before. Without a named executable it builds the release before from
@@ -103,6 +104,9 @@ func upgrade(ctx context.Context, s *target) error {
 		return err
 	}
 	s.checkReads(ctx, "after the upgrade")
+	if err := s.storeCounts(ctx); err != nil {
+		return err
+	}
 	text, err := s.operate(ctx, "upgrade", "check", "--to="+storedrules.PreviousRelease)
 	if err != nil {
 		err = fmt.Errorf("%w\n%s", err, text)
@@ -118,6 +122,9 @@ func rollBack(ctx context.Context, s *target) error {
 		return err
 	}
 	s.checkReads(ctx, "after the rollback")
+	if err := s.checkCounts(ctx); err != nil {
+		return err
+	}
 	before, err := s.rights(ctx)
 	if err != nil {
 		return err
@@ -148,12 +155,16 @@ func (s *target) migrate(ctx context.Context, binary string) error {
 // replaceNodes replaces all nodes, one after the other.
 func (s *target) replaceNodes(ctx context.Context, binary string) error {
 	for _, region := range s.state.Regions {
-		group := cluster.NodeGroup{Count: len(s.environment.Region(region)), Binary: binary}
-		if err := s.environment.SetNodes(ctx, region, group, s.say); err != nil {
+		if err := s.replaceRegion(ctx, region, binary); err != nil {
 			return err
 		}
 	}
 	return nil
+}
+
+func (s *target) replaceRegion(ctx context.Context, region, binary string) error {
+	group := cluster.NodeGroup{Count: len(s.environment.Region(region)), Binary: binary}
+	return s.environment.SetNodes(ctx, region, group, s.say)
 }
 
 // rights are the rights on tables of every role but the owner, each as "role table privilege".
