@@ -88,6 +88,7 @@ func count(t *testing.T) *meter {
 		n := startNode(t, counter.URL)
 		countRush(t, m, n)
 		countScreens(t, m, n)
+		countOpenBoard(t, m, n)
 	})
 	return m
 }

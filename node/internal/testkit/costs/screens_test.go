@@ -45,6 +45,24 @@ func countScreens(t *testing.T, m *meter, n *node) {
 	}
 }
 
+// countOpenBoard counts a request for the large company's board once its counts are stored. The page has one row, so that
+// counting the company's rows again would dominate the cost.
+func countOpenBoard(t *testing.T, m *meter, n *node) {
+	poll := func() exchange { return newExchange(t, managerOf(0), http.MethodGet, "/v1/days?fresh=1&limit=1", "") }
+	for range warmUps {
+		e := poll()
+		e.sendTo(n)
+		e.body(t, http.StatusOK)
+	}
+	e := poll()
+	m.measure(t, "counts", func() { e.sendTo(n) })
+	var got struct {
+		Counts map[attendance.Status]int `json:"counts"`
+	}
+	e.decode(t, &got)
+	expect(t, e, "the people at work", got.Counts[attendance.Working], shiftsWith(t, m.admin, 1, today)-shiftsWith(t, m.admin, 1, today-1))
+}
+
 // shiftsWith returns how many of the large company's shifts up to a date have at least so many punches.
 func shiftsWith(t *testing.T, admin *pgx.Conn, punches int, until attendance.Date) int {
 	return queryValue[int](t, admin, `SELECT count(*) FROM (SELECT FROM punches WHERE company_id = $1 AND day <= $2
