@@ -1534,7 +1534,8 @@ paths:
           in: query
           description: |
             The `versions` of the last response, as `name:version` separated by commas. A day, `plan` or `regions` without
-            a version is left out in any case. Unknown names are ignored.
+            a version is left out in any case. With the name `older_punches`, `latest_punches` covers only the last
+            24 hours, which is enough for a caller that takes the earlier punches from `days`. Unknown names are ignored.
           schema: {type: string, maxLength: 1000}
       responses:
         "200":
