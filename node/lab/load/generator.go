@@ -42,6 +42,9 @@ type Config struct {
 	Entries   []cluster.Entry
 	Companies []cluster.Company
 	Journal   Journal
+	// Employee returns the id of the employee who has a turn, counted from 0, in the company with this index. The default is
+	// the turn with six digits, as in e000012.
+	Employee func(company, turn int) string
 	// Observe is called once for each punch that was sent, from many goroutines.
 	Observe func(Outcome)
 	// Stop ends the arrivals early when it is closed. Run still waits for the punches under way.
@@ -150,6 +153,15 @@ func (g *generator) measureUsage() (stop func() []usage) {
 		sampler.Wait()
 		return used
 	}
+}
+
+// claim returns the punch of an arrival that was due at intended.
+func (g *generator) claim(a *arrival, intended time.Time) punch.Request {
+	r := a.request(g.cfg.Companies[a.company].ID, intended)
+	if g.cfg.Employee != nil {
+		r.Employee = g.cfg.Employee(int(a.company), int(a.employee))
+	}
+	return r
 }
 
 // observe calls Config.Observe for a punch without its planned repeats.

@@ -260,7 +260,7 @@ func (f *fleet) begin(a *arrival) {
 		return
 	}
 	due := f.tally.begin.Add(a.at)
-	c := &call{arrival: a, due: due, claim: a.request(f.cfg.Companies[a.company].ID, due)}
+	c := &call{arrival: a, due: due, claim: f.claim(a, due)}
 	body, err := requestOf(&c.claim).JSON()
 	if err != nil {
 		f.fail(err) // a plan that JSON cannot carry is a fault of this package

@@ -3,6 +3,7 @@ package load
 import (
 	"math"
 	"reflect"
+	"strconv"
 	"testing"
 	"time"
 
@@ -110,5 +111,17 @@ func TestLoadIsChecked(t *testing.T) {
 	l := defaultLoad()
 	if err := l.validate(new(Stress)); err != nil {
 		t.Error(err)
+	}
+}
+
+func TestTheCallerCanNameTheEmployees(t *testing.T) {
+	g := generator{cfg: &Config{Companies: []cluster.Company{{ID: "first"}, {ID: "second"}}}}
+	a := &arrival{company: 1, employee: 12}
+	if got := g.claim(a, time.Now()).Employee; got != "e000012" {
+		t.Errorf("by default, turn 12 is that of %q; want e000012", got)
+	}
+	g.cfg.Employee = func(company, turn int) string { return []string{"a", "b"}[company] + strconv.Itoa(turn) }
+	if got := g.claim(a, time.Now()); got.Company != "second" || got.Employee != "b12" {
+		t.Errorf("turn 12 of the second company is that of %s in %s; want b12 in second", got.Employee, got.Company)
 	}
 }

@@ -110,7 +110,7 @@ func (r *reference) sleepUntil(ctx context.Context, t time.Time) bool {
 
 // punch sends one arrival, and sends it again if planned.
 func (r *reference) punch(ctx context.Context, a *arrival, intended time.Time) {
-	claim := a.request(r.cfg.Companies[a.company].ID, intended)
+	claim := r.claim(a, intended)
 	began := time.Now()
 	receipt, err := r.request(ctx, int(a.entry), int(a.company), intended, claim)
 	r.settled(a, intended, began, receipt, err)
