@@ -266,8 +266,7 @@ var mayImport = map[string][]string{
 	"node/lab/longtest":  {},
 	"node/lab/replicas":  {"node/lab/cluster", "node/lab/longtest"},
 	"node/lab/bench": {
-		"node/certs", "node/client", "node/lab/cluster", "node/lab/drill", "node/lab/load", "node/lab/mailsink", "node/lab/sample",
-		"node/lab/visit",
+		"node/certs", "node/client", "node/lab/cluster", "node/lab/load", "node/lab/mailsink", "node/lab/sample", "node/lab/visit",
 		"node/punch", "node/zone",
 	},
 	"node/lab/bench/peers": {"node/auth", "node/punch", "node/zone"}, // a module of its own

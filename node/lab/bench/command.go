@@ -1,6 +1,7 @@
 package bench
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -17,34 +18,37 @@ import (
 
 // Command is `punchclock-lab bench`.
 type Command struct {
-	Parts []string `arg:"" optional:"" help:"Parts to measure: sustained, share, idle, visits, screens, morning, companies, phones, history, storage, overload, recovery, flood, cpu, group, queues, region, memory, folding, board, payrun, sealing, distance, routing. Default: all of these. 'versions' compares executables by their goodput, and 'costs' by the CPU time of a press and a visit. 'report' measures none and writes the report again, as does the deprecated 'backlog'."`
+	Parts []string `arg:"" optional:"" help:"Parts to measure. Default: populations, sustained, counts, tls, history, overload, queues. 'all' adds idle, screens, companies, storage, group, region, memory, folding, board, payrun, sealing, distance, routing. 'profile' offers --rate to one executable, and 'presses' loads one around --capacity. 'versions' compares executables by their goodput, and 'costs' by the CPU time of a press and a visit. 'report' only writes the report again. The names of earlier releases run the parts that have replaced them."`
 
-	Engine   string `help:"Measure on one database engine, cockroach or postgres. Default: every engine that is installed." enum:",cockroach,postgres" default:""`
+	Engine   string `help:"Measure on one database engine, cockroach or postgres. Default: postgres, or every engine that is installed if parts are named." enum:",cockroach,postgres" default:""`
 	Binary   string `help:"The punchclock executable. Default: the one beside this executable, then the PATH." type:"path"`
-	Previous string `help:"The punchclock executable of the last release, which the parts 'sustained' and 'share' measure too." type:"path"`
+	Previous string `help:"The punchclock executable of the last release, which is measured beside --binary and builds the populations." type:"path"`
 	Peers    string `help:"The executable of the designs to compare with, as 'make bench' builds it." default:"bin/punchclock-peers" type:"path"`
-	Out      string `help:"Folder for results, plots and profiles." default:"docs/benchmarks" type:"path"`
+	Out      string `help:"Folder for results and profiles." default:"docs/benchmarks" type:"path"`
 	Report   string `help:"The report to write." default:"BENCHMARKS.md" type:"path"`
 
 	Cache   string  `help:"Folder in which populations are kept for later runs." default:".cache/bench" type:"path"`
 	Scale   float64 `help:"Size of the populations, from 0.01 to 1. Below 1 their figures are void." default:"1"`
 	Profile bool    `help:"Keep a CPU profile and the statements of each load on a population, in profiles/ under --out."`
 
-	Clients      []string `help:"Clients of the parts that load one node." enum:"phone,preflight,balancer" default:"phone,balancer"`
-	Share        float64  `help:"Share of a core that this node gets under overload. Lower it if the generator cannot keep up." default:"0.2"`
-	Against      []string `help:"Executables that the parts 'versions' and 'costs' compare with --binary." type:"path"`
-	Factor       float64  `help:"Load of the part 'versions', relative to capacity." default:"2"`
-	Flood        bool     `help:"In the part 'versions', let one company send 80% of the load, and compare the goodput of the others."`
-	SlowDatabase bool     `help:"In the part 'versions', limit the database to a quarter of --share, and not the node."`
+	Clients      []string  `help:"Clients of the parts that load one node." enum:"phone,preflight,balancer" default:"phone,balancer"`
+	Share        float64   `help:"Share of a core that this node gets under overload. Lower it if the generator cannot keep up." default:"0.2"`
+	Capacity     float64   `help:"Presses a second that the parts 'presses', 'versions' and 'memory' take as the capacity. Default: they search for it."`
+	Rate         []float64 `help:"Visits a second that the part 'profile' offers, one rate after the other."`
+	Against      []string  `help:"Executables that the parts 'versions' and 'costs' compare with --binary." type:"path"`
+	Factor       float64   `help:"Load of the part 'versions', relative to capacity." default:"2"`
+	Flood        bool      `help:"In the part 'versions', let one company send 80% of the load, and compare the goodput of the others."`
+	SlowDatabase bool      `help:"In the part 'versions', limit the database to a quarter of --share, and not the node."`
 
 	// The defaults keep a run of all parts within the budget for each engine.
 	Budget   time.Duration `help:"Time for one engine. A part that would begin later is left out, and a part that runs is ended." default:"120m"`
+	Hold     time.Duration `help:"How long a load must be held. Probes, pauses and the time for a search are in proportion to it. Below 1m the figures are void." default:"1m"`
 	Round    time.Duration `help:"Length of one measurement in a comparison." default:"4s"`
-	Rounds   int           `help:"Measurements of each side of a comparison. Their median counts." default:"3"`
-	Step     time.Duration `help:"Length of one step of the search for the capacity." default:"4s"`
-	Overload time.Duration `help:"Length of an overload." default:"6s"`
-	Recovery time.Duration `help:"Length of the overload after which the recovery is measured." default:"60s"`
+	Rounds   int           `help:"Measurements of each side of a comparison, and twice as many for CPU times. Their median counts." default:"3"`
+	Overload time.Duration `help:"Length of an overload in the part 'versions'." default:"6s"`
 	Growth   time.Duration `help:"Length of the overload in which growing memory is looked for; 10m is the full length." default:"60s"`
+	Step     time.Duration `help:"Deprecated, and has no effect."`
+	Recovery time.Duration `help:"Deprecated, and has no effect."`
 	Morning  time.Duration `help:"Deprecated, and has no effect."`
 	Rush     time.Duration `help:"Deprecated, and has no effect."`
 	Idle     time.Duration `help:"How long the statements of idle nodes are counted." default:"1m"`
@@ -53,92 +57,33 @@ type Command struct {
 	inFlight int // punches under way at the same time
 }
 
-// part is one part of the benchmark.
-type part struct {
-	name    string
-	measure func(context.Context, *session, *partRun) error
-	kind    partKind
-}
+// holds returns a multiple of --hold.
+func (c *Command) holds(n float64) time.Duration { return time.Duration(n * float64(c.Hold)) }
 
-type partKind int
+// probe returns the length of a short load, such as a warm-up.
+func (c *Command) probe() time.Duration { return c.Hold / probesPerTrial }
 
-const (
-	ordinary partKind = iota
-	// receiptOnly parts compare the way of a punch to its receipt with other designs, or with other ways. Their nodes do not
-	// fold: no other design derives days, and days of one round would take time from the next.
-	receiptOnly
-	onSites   // loads populations, which need PostgreSQL
-	onMillion // the same, and takes over the million's site from the part before
-)
-
-// parts in the order in which they run. "overload" finds the capacity that later ones use.
-var parts = []part{
-	{"sustained", measureSustained, onSites}, {"share", measureReadShare, onSites},
-	{"idle", measureIdleness, onMillion}, {"visits", measureVisits, onMillion}, {"screens", measureScreens, onMillion},
-	{"morning", measureMorning, onMillion}, {"companies", measureCompanies, onSites}, {"phones", measurePhones, onSites},
-	{"history", measureHistory, onSites}, {"storage", measureStorage, ordinary},
-	{"overload", measureOverload, ordinary}, {"recovery", measureRecovery, ordinary}, {"flood", measureFlood, ordinary},
-	{"cpu", measureCPU, receiptOnly}, {"group", measureGroup, receiptOnly}, {"queues", measureQueues, receiptOnly},
-	{"region", measureWrong, receiptOnly}, {"memory", measureMemory, ordinary}, {"folding", measureFolding, ordinary},
-	{"board", measureBoard, ordinary}, {"payrun", measurePayRun, onSites}, {"sealing", measureSealing, onSites},
-	{"distance", measureDistance, ordinary}, {"routing", measureRouting, ordinary},
-}
-
-// run measures the part once the servers of earlier parts are out of its way.
-func (p part) run(ctx context.Context, s *session, run *partRun) error {
-	if err := s.closeSites(ctx, p.kind == onMillion); err != nil {
-		return err
+// releases returns the executables that the default parts measure.
+func (c *Command) releases() []string {
+	if c.Previous == "" {
+		return []string{c.Binary}
 	}
-	s.receiptOnly = p.kind == receiptOnly
-	if p.kind < onSites {
-		return p.measure(ctx, s, run)
-	}
-	if s.engine != cluster.Postgres {
-		run.Ran = "nothing: populations need PostgreSQL"
-		return nil
-	}
-	err := errors.Join(s.setNodes(ctx, nil), p.measure(ctx, s, run))
-	if s.cmd.Scale < 1 {
-		for i := range run.Figures {
-			run.Figures[i].Void = fmt.Sprint("--scale=", s.cmd.Scale)
-		}
-	}
-	return err
-}
-
-// onlyReport is the part that measures none.
-const onlyReport = "report"
-
-func (c *Command) chosen() ([]part, error) {
-	if len(c.Parts) == 0 || slices.Equal(c.Parts, []string{"all"}) {
-		return parts, nil
-	}
-	var list []part
-	for _, name := range c.Parts {
-		i := slices.IndexFunc(parts, func(p part) bool { return p.name == name })
-		switch {
-		case i >= 0:
-			list = append(list, parts[i])
-		case name == "versions":
-			list = append(list, part{name, measureVersions, ordinary})
-		case name == "costs":
-			list = append(list, part{name, measureCosts, onSites})
-		case name != onlyReport && name != "backlog":
-			return nil, fmt.Errorf("there is no part %q", name)
-		}
-	}
-	return list, nil
+	return []string{c.Binary, c.Previous}
 }
 
 func (c *Command) validate() error {
 	for name, d := range map[string]time.Duration{
-		"round": c.Round, "step": c.Step, "overload": c.Overload, "recovery": c.Recovery, "growth": c.Growth, "idle": c.Idle,
+		"round": c.Round, "overload": c.Overload, "growth": c.Growth, "idle": c.Idle,
 	} {
 		if d < time.Second {
 			return fmt.Errorf("--%s: must be at least 1s, is %s", name, d)
 		}
 	}
 	switch {
+	case c.probe() < time.Second:
+		return fmt.Errorf("--hold: must be at least %ds, is %s", probesPerTrial, c.Hold)
+	case !(c.Capacity >= 0):
+		return fmt.Errorf("--capacity: must not be negative, is %g", c.Capacity)
 	case c.Rounds < 1:
 		return fmt.Errorf("--rounds: must be at least 1, is %d", c.Rounds)
 	case !(c.Scale >= 0.01 && c.Scale <= 1):
@@ -169,7 +114,8 @@ func (c *Command) Run(ctx context.Context, out io.Writer) error {
 	if len(chosen) > 0 {
 		err = c.measure(ctx, chosen)
 	}
-	if ctx.Err() != nil {
+	onlyQuick := len(chosen) > 0 && !slices.ContainsFunc(chosen, func(p part) bool { return !p.quick })
+	if ctx.Err() != nil || onlyQuick {
 		return err
 	}
 	missed, reported := c.writeReport()
@@ -191,8 +137,12 @@ func (c *Command) measure(ctx context.Context, chosen []part) error {
 	if err := pinSelf(serverCore); err != nil {
 		return err
 	}
-	engines := []string{c.Engine}
-	if c.Engine == "" {
+	// The nodes must not inherit the setting with which scripts/go-env speeds up the compiler.
+	if err := os.Unsetenv("GOGC"); err != nil {
+		return err
+	}
+	engines := []string{cmp.Or(c.Engine, cluster.Postgres)}
+	if c.Engine == "" && len(c.Parts) > 0 {
 		engines = nil
 		for _, e := range cluster.Engines() {
 			engines = append(engines, e.Name)
@@ -214,14 +164,19 @@ func (c *Command) measure(ctx context.Context, chosen []part) error {
 }
 
 func (c *Command) measureEngine(ctx context.Context, engine string, chosen []part) (err error) {
-	s, err := c.start(ctx, engine, os.Stderr)
+	s, err := c.newSession(engine, os.Stderr)
 	if err != nil {
 		return err
 	}
-	defer func() { err = errors.Join(err, s.closeSites(ctx, false), s.env.Close(ctx)) }()
+	defer func() { err = errors.Join(err, s.closeSites(ctx, false), s.closeCluster(ctx)) }()
 	deadline := time.Now().Add(c.Budget)
 	var failed []string
-	for _, p := range chosen {
+	for i := range chosen {
+		p := &chosen[i]
+		if p.usesSites() && engine != cluster.Postgres {
+			s.say("%s is left out: populations need PostgreSQL", p.name)
+			continue
+		}
 		if !time.Now().Before(deadline) {
 			s.say("%s is left out: the time of %s is used up", p.name, c.Budget)
 			failed = append(failed, p.name)
@@ -242,45 +197,56 @@ func (c *Command) measureEngine(ctx context.Context, engine string, chosen []par
 	return nil
 }
 
-// partLimit is a bound for a part that hangs: far more than a part takes beside the lengths that flags set.
-const partLimit = 45 * time.Minute
-
+// partLimit ends a part that hangs. It is about twice the time of the longest part.
 func (c *Command) partLimit() time.Duration {
-	round := c.Recovery + time.Duration(5+len(c.Against))*c.Overload
-	return partLimit + time.Duration(c.Rounds*len(c.Clients))*round + c.Growth + c.Idle
+	versions := time.Duration(c.Rounds*len(c.Clients)*len(c.Against)) * (c.Overload + c.Hold)
+	return 15*time.Minute + c.holds(float64(12*len(c.Clients)+len(c.Rate))) + versions + c.Growth + c.Idle
 }
 
-func (s *session) runPart(ctx context.Context, p part, deadline time.Time) error {
-	limited, cancel := context.WithDeadline(ctx, earlier(deadline, time.Now().Add(s.cmd.partLimit())))
-	defer cancel()
-	run := partRun{When: time.Now().UTC().Truncate(time.Second), Commit: commit(limited), Machine: describeMachine(limited)}
-	began := time.Now()
-	stolen := load.Stolen(serverCore)
-	err := p.run(limited, s, &run)
-	run.Machine.Stolen = (load.Stolen(serverCore) - stolen).Seconds() / time.Since(began).Seconds()
+func (s *session) runPart(ctx context.Context, p *part, deadline time.Time) error {
+	run := partRun{When: time.Now().UTC().Truncate(time.Second), Commit: commit(ctx), Machine: describeMachine(ctx)}
+	err := p.prepare(ctx, s)
+	if err == nil {
+		err = s.runLimited(ctx, p, &run, deadline)
+	}
 	if err != nil && ctx.Err() != nil {
 		return err // the user's end of the run says nothing about the part
-	}
-	if err != nil && limited.Err() != nil {
-		err = fmt.Errorf("the part was ended after %s: %w", time.Since(run.When).Round(time.Second), err)
-	}
-	if _, ended := cpuOf(s.databasePIDs()...); ended != nil { // the other servers go on, and would give other figures
-		err = errors.Join(err, fmt.Errorf("a server of the database has ended: %w", ended))
-	}
-	if err == nil {
-		s.explain(limited, p.name, &run)
 	}
 	run.Took = time.Since(run.When).Round(time.Second)
 	if err != nil {
 		run.Failure = err.Error()
 	}
-	s.results.Parts[p.name] = run
 	for i := range run.Figures {
 		f := &run.Figures[i]
 		s.say("%s: %s %s %s", f.Key, f.spread(func(v float64) string { return fmt.Sprintf("%.4g", v) }), f.Text, f.Void)
 	}
 	s.say("%s took %s", p.name, run.Took)
+	if p.quick {
+		return err
+	}
+	// JSON cannot hold such a value, and one of them would keep the results of all later parts from being written.
+	run.Figures = slices.DeleteFunc(run.Figures, func(f figure) bool { return !f.finite() })
+	s.results.Parts[p.name] = run
 	return errors.Join(err, s.results.write(s.cmd.Out))
+}
+
+func (s *session) runLimited(ctx context.Context, p *part, run *partRun, deadline time.Time) error {
+	began := time.Now()
+	limited, cancel := context.WithDeadline(ctx, earlier(deadline, began.Add(s.cmd.partLimit())))
+	defer cancel()
+	stolen := load.Stolen(serverCore)
+	err := p.run(limited, s, run)
+	run.Machine.Stolen = (load.Stolen(serverCore) - stolen).Seconds() / time.Since(began).Seconds()
+	if err != nil && limited.Err() != nil {
+		err = fmt.Errorf("the part was ended after %s: %w", time.Since(began).Round(time.Second), err)
+	}
+	if p.usesSites() {
+		return err
+	}
+	if _, ended := cpuOf(s.databasePIDs()...); ended != nil { // the other servers go on, and would give other figures
+		err = errors.Join(err, fmt.Errorf("a server of the database has ended: %w", ended))
+	}
+	return err
 }
 
 func earlier(a, b time.Time) time.Time {

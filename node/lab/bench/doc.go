@@ -1,4 +1,4 @@
-// Package bench measures Punchclock and writes BENCHMARKS.md. Each figure is a ratio of two measurements in one run on
-// one machine, because absolute figures of two machines cannot be compared. DESIGN.md gives the rules of measuring. The
-// package contains no load generator for mornings: package node/lab/load has it.
+// Package bench measures Punchclock and writes BENCHMARKS.md. It measures the last release in the same run, because
+// absolute figures of two machines, or of two hours on one shared machine, cannot be compared. DESIGN.md gives the rules
+// of measuring. The generator of presses is not here, but in package node/lab/load.
 package bench

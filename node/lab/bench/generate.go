@@ -10,6 +10,7 @@ import (
 	"net/http"
 	"os"
 	"runtime/debug"
+	"sync/atomic"
 	"time"
 
 	"github.com/punchclock/punchclock/node/lab/cluster"
@@ -47,6 +48,11 @@ type openJob struct {
 	Companies []cluster.Company `json:"companies"`
 	Authority string            `json:"authority,omitempty"` // the file of the CA of https endpoints
 	Processes load.Processes    `json:"processes"`
+	// With Bounds, the companies are those of a population, and the employees of each take turns from its First on.
+	Bounds []int `json:"bounds,omitempty"`
+	First  int   `json:"first,omitempty"`
+	// GiveUpAfter ends the load once so many punches have failed, unless it is 0.
+	GiveUpAfter int `json:"give_up_after,omitempty"`
 }
 
 // idleJob opens connections, sends one request on each, and keeps them open for a time.
@@ -99,6 +105,22 @@ func runOpen(ctx context.Context, j *openJob) (result load.Result, err error) {
 	cfg := load.Config{Load: j.Load, Stress: j.Stress, Entries: j.Entries, Companies: j.Companies, Processes: j.Processes}
 	if cfg.Roots, err = readRoots(j.Authority); err != nil {
 		return result, err
+	}
+	if j.Bounds != nil {
+		cfg.Employee = func(company, turn int) string {
+			first := j.Bounds[company]
+			return employeeID(first + (j.First+turn)%(j.Bounds[company+1]-first))
+		}
+	}
+	if j.GiveUpAfter > 0 {
+		stop := make(chan struct{})
+		var failed atomic.Int64
+		cfg.Stop = stop
+		cfg.Observe = func(o load.Outcome) {
+			if o.Err != nil && failed.Add(1) == int64(j.GiveUpAfter) {
+				close(stop)
+			}
+		}
 	}
 	return load.Run(ctx, cfg)
 }

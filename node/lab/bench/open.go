@@ -10,7 +10,8 @@ import (
 )
 
 const (
-	impatience = 2 * time.Second // how long a caller at a gate looks at the screen
+	impatience  = 2 * time.Second // how long a caller at a gate looks at the screen
+	mostPresses = 4               // of a caller who gets no receipt
 	// maxInFlight holds the callers of five times the capacity of a fast machine, for as long as they wait. A process may
 	// have fewer files, and then fewer callers.
 	maxInFlight = 60_000
@@ -20,7 +21,7 @@ const (
 func (s *session) open(rate float64, duration time.Duration, stress load.Stress) *openJob {
 	stress.Client = load.Balancer
 	stress.Impatience = impatience
-	stress.Presses = 4
+	stress.Presses = mostPresses
 	return &openJob{
 		Load: load.Load{
 			Rate: rate, Duration: duration, Steady: true, CrossRegion: 0.25, Seed: 1, MaxInFlight: s.cmd.inFlight, TotalTimeout: 45 * time.Second,
@@ -41,17 +42,6 @@ func large(companies []cluster.Company) []cluster.Company {
 func (s *session) send(ctx context.Context, j *openJob) (load.Result, error) {
 	result, err := s.generate(ctx, &job{Open: j})
 	return result.Open, err
-}
-
-func (s *session) sayStep(r *load.Result, factor float64) {
-	for i := range r.Phases {
-		p := &r.Phases[i]
-		s.say("%.1f × capacity, %-8s: %6.0f/s sent, %6.0f/s acknowledged (p99 %s), %6.0f/s refused (p99 %s), %6.0f/s given up", factor, p.Name,
-			p.Sent, p.Acknowledged, p.P99.Round(time.Millisecond), p.Refused, p.RefusalP99.Round(time.Millisecond), p.GaveUp)
-	}
-	if err := r.Void(); err != nil {
-		s.say("void: %v", err)
-	}
 }
 
 func brief(d time.Duration) string {

@@ -158,11 +158,6 @@ func (s *session) measurePages(ctx context.Context, run *partRun, company cluste
 	read.Readers = boardReaders
 	read.Every = boardEvery
 	read.Duration = boardFor
-	run.again = func(ctx context.Context) error {
-		read.Duration = profileTime + 2*time.Second
-		_, err := s.generate(ctx, &job{Read: &read})
-		return err
-	}
 	r, err := s.readDuring(ctx, &read, company)
 	if err != nil {
 		return err

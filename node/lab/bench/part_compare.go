@@ -25,7 +25,6 @@ func measureGroup(ctx context.Context, s *session, run *partRun) error {
 	if err := s.compare(ctx, s.cmd.Rounds, grouped, each); err != nil {
 		return err
 	}
-	run.again = s.profileRound(grouped)
 	run.Ran = fmt.Sprintf("%d rounds of %s with %d connections", s.cmd.Rounds, s.cmd.Round, patient)
 	run.addRatio("group.insert", grouped.rates, each.rates, fmt.Sprintf("%.0f punches/s against %.0f with 64 connections to the database",
 		median(grouped.rates), median(each.rates)))
@@ -45,7 +44,6 @@ func measureWrong(ctx context.Context, s *session, run *partRun) error {
 	if err := s.compare(ctx, s.cmd.Rounds, right, wrong); err != nil {
 		return err
 	}
-	run.again = s.profileRound(wrong)
 	run.Ran = fmt.Sprintf("%d rounds of %s with %d connections; both nodes share one core", s.cmd.Rounds, s.cmd.Round, patient)
 	run.addRatio("region.wrong", wrong.rates, right.rates, fmt.Sprintf("%.0f punches/s against %.0f; %.0f µs of CPU of both nodes per punch against %.0f",
 		median(wrong.rates), median(right.rates), 1e6*median(wrong.cpu), 1e6*median(right.cpu)))

@@ -49,7 +49,6 @@ func measureFolding(ctx context.Context, s *session, run *partRun) error {
 	}
 	run.addRatio("folding.cost", with.rates, without.rates, fmt.Sprintf("%.0f punches/s of one node that folds them on the same core, %.0f of one that does not",
 		median(with.rates), median(without.rates)))
-	run.again = s.profileRound(with)
 	run.Ran = fmt.Sprintf("%d rounds of %s with %d connections", s.cmd.Rounds, s.cmd.Round, patient)
 	return nil
 }
@@ -92,17 +91,20 @@ func (s *session) folded(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, foldLimit)
 	defer cancel()
 	for {
-		waiting := 0.0
-		if err := s.scrape(ctx, queueName, func(m *dto.Metric) { waiting += m.GetGauge().GetValue() }); err != nil {
+		waiting, err := s.foldsWaiting(ctx)
+		if err != nil || waiting == 0 {
 			return err
-		}
-		if waiting == 0 {
-			return nil
 		}
 		if !cluster.Pause(ctx, 500*time.Millisecond) {
 			return fmt.Errorf("after %s %.0f employees still wait for their days", foldLimit, waiting)
 		}
 	}
+}
+
+// foldsWaiting returns the number of employees whose punches wait for a fold.
+func (s *session) foldsWaiting(ctx context.Context) (waiting float64, err error) {
+	err = s.scrape(ctx, queueName, func(m *dto.Metric) { waiting += m.GetGauge().GetValue() })
+	return waiting, err
 }
 
 // scrape calls do for each series of a metric of each node that runs.

@@ -168,9 +168,19 @@ func short(text string) string { return text[:min(len(text), 120)] }
 // measureGrowth compares the memory in the last third of a long overload with the third before. The first third is
 // left out, because caches and pools fill.
 func (s *session) measureGrowth(ctx context.Context, run *partRun) error {
-	r := &rig{session: s, client: load.Balancer}
+	if s.engine != cluster.Postgres {
+		return nil // populations need PostgreSQL
+	}
+	if err := s.setNodes(ctx, nil); err != nil {
+		return err
+	}
+	rigs, err := s.openRigs(ctx, load.Balancer, s.cmd.Binary)
+	if err != nil {
+		return err
+	}
+	r := rigs[0]
 	capacity, err := r.capacity(ctx)
-	if err := errors.Join(err, r.restart(ctx)); err != nil {
+	if err != nil {
 		return err
 	}
 	pids := []int{r.node().PID()}
@@ -178,7 +188,7 @@ func (s *session) measureGrowth(ctx context.Context, run *partRun) error {
 	var result load.Result
 	go func() {
 		var err error
-		result, err = r.limited(ctx, r.job(3*capacity, s.cmd.Growth, load.Stress{}))
+		result, err = r.overload(ctx, r.job(3*capacity, s.cmd.Growth))
 		done <- err
 	}()
 	var samples []float64

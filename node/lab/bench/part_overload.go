@@ -1,144 +1,143 @@
 package bench
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"time"
 
-	"github.com/punchclock/punchclock/node/lab/drill"
 	"github.com/punchclock/punchclock/node/lab/load"
 )
 
-// eachClient measures with every client of --clients, on a new node for each round. A round gets the latest capacity.
-func (s *session) eachClient(ctx context.Context, run *partRun, rounds int, round func(r *rig, capacity float64) error) error {
+// eachClient measures with every client of --clients, on new nodes. A client that fails or hangs does not stop the next one.
+func (s *session) eachClient(ctx context.Context, run *partRun, measure func(ctx context.Context, client string) error) error {
+	run.Ran = fmt.Sprintf("one node with %g of a core; %s; each load for %s", s.cmd.Share, tenCompanies.scaled(s.cmd.Scale), s.cmd.Hold)
+	var errs []error
 	for _, client := range s.cmd.Clients {
-		r := &rig{session: s, client: client}
-		for range rounds {
-			capacity, err := r.capacity(ctx)
-			if err == nil {
-				err = r.restart(ctx)
-			}
-			if err == nil {
-				run.again = r.profile(r.job(3*capacity, 0, load.Stress{}))
-				err = round(r, capacity)
-			}
-			if err != nil {
-				return fmt.Errorf("%s: %w", client, err)
-			}
+		limited, cancel := context.WithTimeout(ctx, s.cmd.partLimit()/time.Duration(len(s.cmd.Clients)))
+		if err := errors.Join(measure(limited, client), s.closeSites(ctx, false)); err != nil {
+			errs = append(errs, fmt.Errorf("%s: %w", client, err))
 		}
+		cancel()
 	}
-	run.Ran = fmt.Sprintf("%d rounds on one node with %g of a core; %s", rounds, s.cmd.Share, run.Ran)
+	return errors.Join(errs...)
+}
+
+// measureOverload searches for the capacity in presses of --binary and of --previous, and then loads --binary below and
+// above its own.
+func measureOverload(ctx context.Context, s *session, run *partRun) error {
+	return s.eachClient(ctx, run, func(ctx context.Context, client string) error {
+		rigs, err := s.openRigs(ctx, client, s.cmd.releases()...)
+		if err != nil {
+			return err
+		}
+		contenders := s.searchCapacities(ctx, rigs...)
+		key := "overload." + client
+		current := contenders[0]
+		run.addHeld(key+".capacity", current)
+		if len(rigs) > 1 {
+			previous := contenders[1]
+			run.addHeld(key+".previous", previous)
+			run.addGain(key+".gain", current, previous)
+			err = errors.Join(previous.outcome(), rigs[1].close(ctx))
+		}
+		return errors.Join(err, run.atHeldRate(current, func(rate float64) error { return rigs[0].measureAround(ctx, run, rate) }))
+	})
+}
+
+// measurePresses is the part "overload" for --binary alone. With --capacity it needs no search.
+func measurePresses(ctx context.Context, s *session, run *partRun) error {
+	return s.eachClient(ctx, run, func(ctx context.Context, client string) error {
+		rigs, err := s.openRigs(ctx, client, s.cmd.Binary)
+		if err != nil {
+			return err
+		}
+		capacity, err := rigs[0].capacity(ctx)
+		if err != nil {
+			return err
+		}
+		run.add("overload."+client+".capacity", capacity, "")
+		return rigs[0].measureAround(ctx, run, capacity)
+	})
+}
+
+// measureAround measures below and above the capacity. The overload comes last, because it leaves the longest backlog.
+func (r *rig) measureAround(ctx context.Context, run *partRun, capacity float64) error {
+	return errors.Join(r.measureRefusals(ctx, run, capacity), r.measureFlood(ctx, run, capacity), r.measureGoodput(ctx, run, capacity))
+}
+
+func (r *rig) measureRefusals(ctx context.Context, run *partRun, capacity float64) error {
+	result, err := r.press(ctx, "steady", r.job(steadyShare*capacity, r.cmd.Hold))
+	if err != nil {
+		return err
+	}
+	key := "overload." + r.client + ".refused"
+	p := &result.Presses
+	lost := p.Sent - p.Acknowledged
+	run.add(key, float64(lost)/float64(max(1, p.Sent)), "%d of %d presses got no receipt; p99 %s", lost, p.Sent, brief(p.AcknowledgedIn.P99))
+	run.void(key, &result)
 	return nil
 }
 
-// measureOverload offers a new node half of its capacity, and then up to three times as much. The speed of a machine
-// drifts, so every round finds its own capacity: its best goodput.
-func measureOverload(ctx context.Context, s *session, run *partRun) error {
-	run.Ran = fmt.Sprintf("%s for each step", s.cmd.Overload)
-	return s.eachClient(ctx, run, s.cmd.Rounds, func(r *rig, capacity float64) (err error) {
-		factors := []float64{0.5, 1, 1.3, 2, 3}
-		trials := make([]trial, len(factors))
-		rates := make([]float64, len(factors))
-		best := 0.0
-		for i := 0; i < len(factors); i++ {
-			factor := factors[i]
-			if factor >= 2 {
-				capacity = best
-			}
-			rates[i] = factor * capacity
-			if trials[i], err = r.offer(ctx, r.job(rates[i], s.cmd.Overload, load.Stress{})); err != nil {
-				return err
-			}
-			best = max(best, trials[i].goodput)
-			if factor >= 2 && best > 1.1*capacity { // the load was less than its name says
-				i--
-			}
-		}
-		key := "overload." + r.client
-		half := &trials[0].Presses
-		run.sample(key+".capacity", best)
-		run.sample(key+".half", 1-float64(half.Acknowledged)/float64(half.Sent), &trials[0].Result)
-		run.figure(key + ".half").useMean()
-		for i, factor := range factors {
-			t := &trials[i]
-			run.Points = append(run.Points, point{Series: r.client, Offered: rates[i] / best, Acknowledged: t.goodput / best, P99: t.Presses.AcknowledgedIn.P99})
-			if factor >= 2 {
-				run.sample(fmt.Sprintf("%s.goodput.%g", key, factor), t.goodput/best, &t.Result)
-				run.sample(fmt.Sprintf("%s.generator.%g", key, factor), t.CPU.Shares.Generator)
-				run.sample(fmt.Sprintf("%s.database.%g", key, factor), t.CPU.Shares.Database)
-			}
-		}
-		s.capacities[r.key()] = median(run.figure(key + ".capacity").Samples)
-		return nil
-	})
+// measureGoodput also reports the node's CPU time. A node at three times its capacity uses all that it gets, so that time
+// shows what the limit has really delivered.
+func (r *rig) measureGoodput(ctx context.Context, run *partRun, capacity float64) error {
+	j := r.job(3*capacity, r.cmd.Hold)
+	j.Stress.Presses = mostPresses
+	result, err := r.overload(ctx, j)
+	if err != nil {
+		return err
+	}
+	key := "overload." + r.client
+	p := &result.Presses
+	goodput := float64(p.Acknowledged) / r.cmd.Hold.Seconds()
+	run.add(key+".goodput", goodput/capacity, "%.0f receipts/s, p99 %s; of %d presses, %d were refused, %d reset and %d given up",
+		goodput, brief(p.AcknowledgedIn.P99), p.Sent, sum(p.Refused), p.NoAnswer, p.GaveUp)
+	run.void(key+".goodput", &result)
+	cpu := &result.CPU.Shares
+	run.add(key+".share", cpu.Nodes, "of %g; the database used %.2f of a core, and the generator %.2f", r.cmd.Share, cpu.Database, cpu.Generator)
+	return nil
 }
 
-// lead is the time at half of capacity before and after an overload. It is twice the bound of the recovery.
-const lead = 10 * time.Second
+const (
+	// In a flood, the load is floodFactor times the capacity, and one company sends floodShare of it.
+	floodFactor = 2
+	floodShare  = 0.8
+	// fewAddresses stands for some faulty kiosks or scripts.
+	fewAddresses = 3
+)
 
-// measureRecovery measures how long latency stays high after three times the capacity. It ignores --rounds, because one
-// round takes more than a minute.
-func measureRecovery(ctx context.Context, s *session, run *partRun) error {
-	run.Ran = fmt.Sprintf("%s at 3 times capacity between %s at half; a node that does not recover counts as %[2]s", s.cmd.Recovery, lead)
-	return s.eachClient(ctx, run, 1, func(r *rig, capacity float64) error {
-		result, err := r.limited(ctx, r.job(capacity/2, lead, load.Stress{Overload: 6, For: s.cmd.Recovery}))
-		if err != nil {
-			return err
-		}
-		s.sayStep(&result, 3)
-		second := func(d time.Duration) int { return min(int(d/time.Second), len(result.Series)) }
-		usual, after := drill.BackToUsual(result.Series[:second(lead)], result.Series[second(lead+s.cmd.Recovery):])
-		run.sample("recovery."+r.client, cmp.Or(after, new(lead)).Seconds(), &result)
-		run.sample("recovery."+r.client+".usual", usual.Seconds())
-		run.sample("recovery."+r.client+".goodput", result.Phases[1].Acknowledged/capacity, &result)
-		return nil
-	})
-}
-
-const floodShare = 0.8
-
-// flood returns a load of which one company sends the given share.
-func (r *rig) flood(rate, share float64) *openJob {
-	j := r.job(rate, r.cmd.Overload, load.Stress{Flood: r.companies(regions[0])[0].ID, FloodShare: share})
-	// A second press takes the place of a new caller. The flood's would leave the others fewer presses than they have alone.
-	j.Stress.Presses = 1
+// flood returns a load of which one company sends the given share. Nobody presses again, because a second press takes the
+// place of a new caller, and those of the flood would leave the others fewer presses than they have alone.
+func (r *rig) flood(rate, share float64, length time.Duration) *openJob {
+	j := r.job(rate, length)
+	j.Stress.Flood = r.staff[0].ID
+	j.Stress.FloodShare = share
+	if r.client != load.Balancer { // which hides the addresses
+		j.Stress.FloodFrom = fewAddresses
+	}
 	return j
 }
 
-// measureFlood compares the other companies beside a flood with the same companies alone. The total is twice the
-// capacity, and one company sends 80 % of it, so the others send 40 % of the capacity.
-func measureFlood(ctx context.Context, s *session, run *partRun) error {
-	const total = 2.0
-	run.Ran = fmt.Sprintf("%s for each side, at %g times capacity", s.cmd.Overload, total)
-	return s.eachClient(ctx, run, s.cmd.Rounds, func(r *rig, capacity float64) error {
-		run.again = r.profile(r.flood(total*capacity, floodShare))
-		without, err := r.offer(ctx, r.flood((1-floodShare)*total*capacity, 0))
-		if err != nil {
-			return err
-		}
-		if without.Others.Acknowledged == 0 {
-			return errors.New("no punch of the other companies was acknowledged")
-		}
-		compare := func(key string, addresses int) error {
-			beside := r.flood(total*capacity, floodShare)
-			beside.Stress.FloodFrom = addresses
-			with, err := r.offer(ctx, beside)
-			if err == nil {
-				run.sample(key, servedShare(with.Others)/servedShare(without.Others), &with.Result)
-			}
-			return err
-		}
-		if r.client != load.Balancer { // which hides the addresses
-			err = compare("flood."+r.client+".few", fewAddresses)
-		}
-		return errors.Join(err, compare("flood."+r.client, 0))
-	})
+// measureFlood compares the other companies beside a flood with the same companies alone.
+func (r *rig) measureFlood(ctx context.Context, run *partRun, capacity float64) error {
+	alone, err := r.press(ctx, "others", r.flood((1-floodShare)*floodFactor*capacity, 0, r.cmd.probe()))
+	if err != nil {
+		return err
+	}
+	if alone.Others.Acknowledged == 0 {
+		return errors.New("no punch of the other companies was acknowledged")
+	}
+	beside, err := r.press(ctx, "flood", r.flood(floodFactor*capacity, floodShare, 2*r.cmd.probe()))
+	if err != nil {
+		return err
+	}
+	key := "overload." + r.client + ".flood"
+	run.add(key, servedShare(beside.Others)/servedShare(alone.Others), "%d of their %d presses got a receipt, and %d of the flood's %d",
+		beside.Others.Acknowledged, beside.Others.Sent, beside.Flood.Acknowledged, beside.Flood.Sent)
+	run.void(key, &beside)
+	return nil
 }
-
-// fewAddresses stands for some faulty kiosks or scripts.
-const fewAddresses = 3
 
 func servedShare(g *load.GroupResult) float64 {
 	return float64(g.Acknowledged) / float64(max(1, g.Sent))

@@ -13,7 +13,7 @@ const sheetReaders = 2
 // people, to show whether the node's memory grows with the rows. Servers have both cores.
 func measurePayRun(ctx context.Context, s *session, run *partRun) error {
 	t := s.newSite(population{employees: 11_000, companies: 2, largest: 10_000, history: monthDays})
-	if err := openSites(ctx, t); err != nil {
+	if err := s.openSites(ctx, t); err != nil {
 		return err
 	}
 	run.Ran = t.String()
@@ -54,7 +54,7 @@ func (t *site) measureReport(ctx context.Context, run *partRun, company, dates s
 
 // timeDownload times one request. With --profile, it also keeps the request's profile under the key of its figure.
 func (t *site) timeDownload(ctx context.Context, key string, read *readJob) (took time.Duration, err error) {
-	_, err = t.observe(ctx, slug(key), profileTime, func() error {
+	_, err = t.observe(ctx, slug(key), 5*time.Second, func() error {
 		r, err := t.generate(ctx, &job{Read: read})
 		took = r.Read.Took
 		return err

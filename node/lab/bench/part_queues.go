@@ -43,7 +43,6 @@ func measureQueues(ctx context.Context, s *session, run *partRun) error {
 	punches := s.punches()
 	run.Ran = fmt.Sprintf("%d rounds of %d punches on %d connections to each server", s.cmd.Rounds, punches, patient)
 	east, _ := s.running("us-east")
-	run.again = s.profileRound(&subject{job: s.closed(east, s.companies("us-east"))})
 	for i := range designs {
 		d := &designs[i]
 		err := s.measureDesign(ctx, run, d, east[0])

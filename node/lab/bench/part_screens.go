@@ -20,7 +20,10 @@ func measureScreens(ctx context.Context, s *session, run *partRun) (err error) {
 		return err
 	}
 	defer func() { err = errors.Join(err, t.pinServers(serverCore)) }()
-	if err := inOrder(ctx, t.bothCores, t.warm); err != nil {
+	if err := t.bothCores(ctx); err != nil {
+		return err
+	}
+	if _, err := t.warm(ctx); err != nil {
 		return err
 	}
 	search := "?search=" + employeeID(t.largest-1)

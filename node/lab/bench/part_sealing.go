@@ -16,7 +16,7 @@ import (
 // that only seals, first for a tenth of the people, because a closing would leave a larger heap behind.
 func measureSealing(ctx context.Context, s *session, run *partRun) error {
 	t := s.newSite(population{employees: 11_000, companies: 2, largest: 10_000, history: monthDays})
-	if err := openSites(ctx, t); err != nil {
+	if err := s.openSites(ctx, t); err != nil {
 		return err
 	}
 	run.Ran = t.String()

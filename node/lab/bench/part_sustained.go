@@ -4,231 +4,151 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"math"
 	"path/filepath"
-	"time"
-
-	"golang.org/x/sync/errgroup"
-
-	"github.com/punchclock/punchclock/node/lab/cluster"
+	"slices"
 )
 
 const (
-	// A load is held if it lasts holdFor with every visit answered, and the p99 of the days' delay is at most boardsWithin.
-	holdFor      = time.Minute
-	boardsWithin = 5 * time.Second
-	// The search changes the load by searchStep until one load was held and one was not, and then tries their middle.
-	searchStep = 1.2
-	mostTrials = 8
+	// peakShare of all employees come in each second of the busiest minute: three times the mean of half an hour.
+	peakShare = 0.0017
+	// steadyShare of the held load is the load at which latencies and refusals are measured.
+	steadyShare = 0.8
 )
 
-// contender is one executable with its own copy of the million.
-type contender struct {
-	*site
-	search
-	best   visited   // the highest load that it has held
-	memory float64   // its peak until the end of that load
-	tried  time.Time // when its latest load ended
-}
-
-// measureSustained searches for the highest load that one core holds, in the same way for --binary and for --previous.
+// measureSustained searches for the highest rate of visits that one core holds, with --binary and with --previous. It then
+// measures the latencies below that rate, and the bare handler at it.
 func measureSustained(ctx context.Context, s *session, run *partRun) error {
-	if s.cmd.Previous == "" {
-		return errNoPrevious
-	}
-	current, err := s.contenderWith(ctx, s.cmd.Binary)
+	sites, err := s.millions(ctx, s.cmd.releases()...)
 	if err != nil {
 		return err
 	}
-	previous, err := s.contenderWith(ctx, s.cmd.Previous)
-	if err != nil {
-		return err
+	run.Ran = fmt.Sprintf("%s; each load for %s", sites[0], s.cmd.Hold)
+	var contenders []*contender
+	var leave []func() error
+	for _, t := range sites {
+		leave = append(leave, t.openBoards(ctx))
+		contenders = append(contenders, t.visitContender(ctx, "visits"))
 	}
-	err = current.whileWatched(ctx, func() error {
-		return previous.whileWatched(ctx, func() error { return searchInTurns(ctx, current, previous) })
+	s.search(ctx, 4.5, contenders...)
+
+	current := contenders[0]
+	var errs []error
+	run.addHeld("sustained.rate", current)
+	if len(sites) > 1 {
+		previous := contenders[1]
+		run.addHeld("sustained.previous", previous)
+		run.addGain("sustained.gain", current, previous)
+		errs = append(errs, previous.outcome(), leave[1]())
+	}
+	if held := &current.best; held.rate > 0 {
+		run.add("sustained.employees", held.rate/peakShare, "if all clock in within half an hour")
+		run.add("sustained.node", held.node, "")
+		run.add("sustained.database", held.database, "%.2f statements", held.statements)
+		run.add("sustained.busy", held.busy, "")
+		run.add("sustained.memory", held.memory, "")
+	}
+	err = run.atHeldRate(current, func(rate float64) error {
+		return errors.Join(sites[0].measureSteady(ctx, run, rate), s.measureLimit(ctx, run, rate))
 	})
+	return errors.Join(append(errs, err, leave[0]())...)
+}
+
+func (t *site) measureSteady(ctx context.Context, run *partRun, held float64) error {
+	v, err := t.visit(ctx, "steady", t.arrivals(steadyShare*held, t.cmd.Hold))
 	if err != nil {
 		return err
 	}
-	run.Ran = fmt.Sprintf("%s; each load for %s", current.site, holdFor)
-	run.add("sustained.rate", current.held, "%.1f statements for each visit", current.best.statements)
-	run.add("sustained.previous", previous.held, "%s of the node and %s of the database", asShort(previous.best.node), asShort(previous.best.database))
-	run.add("sustained.gain", current.held/previous.held, "")
-	run.add("sustained.node", current.best.node, "")
-	run.add("sustained.database", current.best.database, "")
-	run.add("sustained.memory", current.memory, "the previous release has %.0f MiB", previous.memory)
-	run.add("sustained.start", current.start.cpu()/previous.start.cpu(), "%.0f s against %.0f s", current.start.cpu(), previous.start.cpu())
-	limit, err := current.costOfLimit(ctx, current.held)
-	if err == nil {
-		run.add("sustained.limit", 1/limit, "%s for each visit, at %.0f/s", asShort(limit), current.held)
-	}
-	return err
-}
-
-var errNoPrevious = errors.New("--previous: name the executable of the last release, as `make bench` does")
-
-// contenderWith starts an executable on a fresh copy of the million. A node that has had to build the population is replaced,
-// because the build would count for its start and its memory.
-func (s *session) contenderWith(ctx context.Context, binary string) (*contender, error) {
-	for {
-		t := s.siteWith(binary, million)
-		if err := openSites(ctx, t); err != nil || t.restored {
-			return &contender{site: t}, err
-		}
-		if err := t.close(ctx); err != nil {
-			return nil, err
-		}
-	}
-}
-
-// searchInTurns lets the contenders try their loads alternately, so that a drift of the machine's speed affects them alike.
-func searchInTurns(ctx context.Context, contenders ...*contender) error {
-	for _, c := range contenders {
-		capacity, err := c.capacity(ctx)
-		if err != nil {
-			return err
-		}
-		c.next = 0.9 * capacity
-		c.tried = time.Now()
-	}
-	for range mostTrials {
-		for _, c := range contenders {
-			if c.done {
-				continue
-			}
-			if err := c.tryNext(ctx); err != nil {
-				return err
-			}
-		}
-	}
-	for _, c := range contenders {
-		if c.held == 0 {
-			return fmt.Errorf("%s has held no load, not even %.0f visits a second", filepath.Base(c.env.Binary), c.failed)
-		}
-	}
+	run.add("sustained.receipt", v.p99.Seconds(), "%d of %d presses got a receipt; %s", v.receipts, v.sent, &v)
+	run.figure("sustained.receipt").Void = v.void
+	run.add("sustained.day", v.lag, "")
 	return nil
 }
 
-// search looks for the highest rate that is held.
-type search struct {
-	next         float64 // the rate to try
-	held, failed float64 // the highest rate that was held and the lowest that was not, or 0
-	done         bool
-}
-
-// record takes the result of the rate next, and chooses another.
-func (s *search) record(held bool) {
-	s.done = s.held > 0 && s.failed > 0
-	if held {
-		s.held = s.next
-		s.next *= searchStep
-	} else {
-		s.failed = s.next
-		s.next /= searchStep
+// measureLimit calculates the rate of the design "limit" from the CPU time that it and its database need for a visit. It
+// gets a database of its own, so that no node finds its punches.
+func (s *session) measureLimit(ctx context.Context, run *partRun, rate float64) error {
+	t := s.newSite(million)
+	if err := t.startDatabase(ctx); err != nil {
+		return errors.Join(err, t.close(ctx))
 	}
-	if s.held > 0 && s.failed > 0 {
-		s.next = math.Sqrt(s.held * s.failed)
-	}
-}
-
-// tryNext tries the next load of the search.
-func (c *contender) tryNext(ctx context.Context) error {
-	// A node that has refused requests folds more slowly for a while, which would count against the next load.
-	const calmDown = 30 * time.Second
-	cluster.Pause(ctx, calmDown-time.Since(c.tried))
-	began := time.Now()
-	j := c.arrivals(c.next, holdFor)
-	j.GiveUp = true
-	name := fmt.Sprintf("sustained-%s-%.0f", filepath.Base(c.env.Binary), c.next)
-	v, err := c.visit(ctx, name, j)
-	if err != nil {
-		return err
-	}
-	c.tried = time.Now()
-
-	var days, unfolded int
-	var lag float64
-	if err := c.query(ctx, fmt.Sprintf(boardLagSQL, began.Unix()), &days, &unfolded, &lag); err != nil {
-		return err
-	}
-	held := v.Whole == v.Visits && v.Void == "" && lag <= boardsWithin.Seconds()
-	c.say("%s: boards %s behind; held: %t", name, asSeconds(lag), held)
-	c.record(held)
-	if held {
-		c.best = v
-		c.memory, err = c.peakMemory()
-	}
-	return err
-}
-
-// whileWatched warms the site up and runs do, while managers have Today open.
-func (t *site) whileWatched(ctx context.Context, do func() error) error {
-	watching, leave := context.WithCancel(ctx)
-	var managers errgroup.Group
-	managers.Go(func() error { return t.watch(watching) })
-	cluster.Pause(ctx, todayPause) // all boards are open
-	err := t.warm(ctx)
+	cost, err := t.costOfLimit(ctx, rate)
 	if err == nil {
-		err = do()
+		run.add("sustained.limit", 1/cost, "%s for each visit, at %.0f/s", asShort(cost), rate)
+		run.add("sustained.share", rate*cost, "")
 	}
-	leave()
-	return errors.Join(err, managers.Wait())
+	return errors.Join(err, t.close(ctx))
 }
 
-// costOfLimit returns the seconds of CPU that a visit costs the design "limit" and the site's database.
-func (t *site) costOfLimit(ctx context.Context, rate float64) (float64, error) {
+func (t *site) costOfLimit(ctx context.Context, rate float64) (cost float64, err error) {
 	limit, err := t.startServer(ctx, &peerConfig{Design: "limit"})
 	if err != nil {
 		return 0, err
 	}
-	j := t.arrivals(rate, 3*t.cmd.Round)
+	defer func() { err = errors.Join(err, limit.stop()) }()
+	pids := append(t.databasePIDs(), limit.pid())
+	warm := t.arrivals(rate, t.cmd.probe()/3)
+	warm.URL = limit.url
+	if _, err := t.generate(ctx, &job{Visit: warm}); err != nil {
+		return 0, err
+	}
+
+	j := t.arrivals(rate, t.cmd.probe())
 	j.URL = limit.url
-	before, beforeErr := cpuOf(append(t.databasePIDs(), limit.pid())...)
+	before, beforeErr := cpuOf(pids...)
 	r, err := t.generate(ctx, &job{Visit: j})
-	after, afterErr := cpuOf(append(t.databasePIDs(), limit.pid())...)
-	if err == nil && r.Visit.Whole < r.Visit.Visits {
+	after, afterErr := cpuOf(pids...)
+	if err == nil && r.Visit.Failure != "" {
 		err = fmt.Errorf("the bare handler has failed a visit: %s", r.Visit.Failure)
 	}
-	return (after - before) / float64(j.Count), errors.Join(beforeErr, err, afterErr, limit.stop())
+	return (after - before) / float64(j.Count), errors.Join(beforeErr, err, afterErr)
 }
 
-const (
-	// shareRate is the load at which a visit is compared with its press.
-	shareRate = 500
-	// idleRate leaves a node nothing to batch.
-	idleRate = 10
-)
-
-// measureReadShare compares a visit with its press in one large company, and both with those of --previous.
-func measureReadShare(ctx context.Context, s *session, run *partRun) error {
-	if s.cmd.Previous == "" {
-		return errNoPrevious
+// measureTLS repeats the search for --binary, with a TLS handshake at the node for each visit.
+func measureTLS(ctx context.Context, s *session, run *partRun) error {
+	t, err := s.theMillion(ctx)
+	if err != nil {
+		return err
 	}
-	sides := [2]*site{s.newSite(oneCompany), s.siteWith(s.cmd.Previous, oneCompany)}
-	for _, t := range sides { // one after the other, because the second restores what the first has built
-		if err := errors.Join(openSites(ctx, t), t.warm(ctx)); err != nil {
+	s.kept = nil // later parts expect a node without TLS
+	t.phones = true
+	if err := errors.Join(t.node().Kill(), inOrder(ctx, t.startNode, t.bothCores, t.firstSweep, t.oneCore)); err != nil {
+		return err
+	}
+	run.Ran = fmt.Sprintf("%s; each load for %s", t, s.cmd.Hold)
+	leave := t.openBoards(ctx)
+	c := t.visitContender(ctx, "tls")
+	s.search(ctx, 2.5, c)
+	run.addHeld("tls.rate", c)
+	if c.best.rate > 0 {
+		run.add("tls.node", c.best.node, "")
+		run.add("tls.database", c.best.database, "")
+	}
+	return errors.Join(c.outcome(), leave())
+}
+
+// measureProfile offers each rate of --rate to --binary as the part "sustained" does, and keeps the profiles.
+func measureProfile(ctx context.Context, s *session, run *partRun) (err error) {
+	if len(s.cmd.Rate) == 0 || slices.Min(s.cmd.Rate) < 1 {
+		return errors.New("--rate: name the visits a second, such as --rate=300")
+	}
+	t, err := s.theMillion(ctx)
+	if err != nil {
+		return err
+	}
+	leave := t.openBoards(ctx)
+	defer func() { err = errors.Join(err, leave()) }()
+	if _, err := t.warm(ctx); err != nil {
+		return err
+	}
+	t.cmd.Profile = true
+	defer func() { t.cmd.Profile = s.cmd.Profile }()
+	for _, rate := range s.cmd.Rate {
+		v, err := t.visit(ctx, "profile", t.arrivals(rate, s.cmd.Hold))
+		if err != nil {
 			return err
 		}
+		run.add(fmt.Sprintf("profile.%.0f", rate), v.cpu(), "seconds of CPU for a visit; %s", &v)
 	}
-	run.Ran = fmt.Sprintf("%d rounds of %s at %d/s; %s", s.cmd.Rounds, s.cmd.Round, shareRate, sides[0])
-	for range s.cmd.Rounds {
-		var press, whole, idle [2]visited
-		for i, t := range sides {
-			presses := t.arrivals(shareRate*s.cmd.Scale, s.cmd.Round)
-			presses.Extent = pressOnly
-			var errs [3]error
-			press[i], errs[0] = t.visit(ctx, fmt.Sprint("share-press-", i), presses)
-			whole[i], errs[1] = t.visit(ctx, fmt.Sprint("share-whole-", i), t.arrivals(shareRate*s.cmd.Scale, s.cmd.Round))
-			idle[i], errs[2] = t.visit(ctx, fmt.Sprint("share-idle-", i), t.arrivals(idleRate, 3*s.cmd.Round))
-			if err := errors.Join(errs[:]...); err != nil {
-				return err
-			}
-		}
-		run.sampleCost("share.visit", whole[0].cpu()/press[0].cpu(), whole[0], press[0])
-		run.sampleCost("share.previous", whole[1].cpu()/press[1].cpu(), whole[1], press[1])
-		run.sampleCost("share.press", press[0].cpu()/press[1].cpu(), press[:]...)
-		run.sampleCost("share.idle", idle[0].ReadP99.Seconds()/idle[1].ReadP99.Seconds(), idle[:]...)
-		run.figure("share.idle").Text = fmt.Sprintf("%s against %s in the last round", brief(idle[0].ReadP99), brief(idle[1].ReadP99))
-	}
+	s.say("the profiles and statements are in %s", filepath.Join(s.cmd.Out, "profiles"))
 	return nil
 }

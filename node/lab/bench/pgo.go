@@ -36,11 +36,15 @@ func (p *PGO) Run(ctx context.Context, out io.Writer) (err error) {
 		return err
 	}
 	defer func() { err = errors.Join(err, os.RemoveAll(dir)) }()
-	s, err := (&Command{Binary: p.Binary, Out: dir, Cache: dir, Scale: 1, Profile: true, Round: p.For + 2*time.Second}).start(ctx, p.Engine, os.Stderr)
+	cmd := &Command{Binary: p.Binary, Out: dir, Cache: dir, Scale: 1, Profile: true, Hold: time.Minute, Round: p.For + 2*time.Second}
+	s, err := cmd.newSession(p.Engine, os.Stderr)
 	if err != nil {
 		return err
 	}
-	defer func() { err = errors.Join(err, s.env.Close(ctx)) }()
+	if err := s.startCluster(ctx); err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, s.closeCluster(ctx)) }()
 	if err := s.pair(ctx); err != nil {
 		return err
 	}
@@ -126,17 +130,20 @@ func (s *session) profileVisits(ctx context.Context) (files []string, err error)
 	}
 	defer func() { err = errors.Join(err, s.closeSites(ctx, false)) }()
 	t := s.newSite(manyCompanies)
-	if err := errors.Join(s.setNodes(ctx, nil), openSites(ctx, t)); err != nil {
+	if err := errors.Join(s.setNodes(ctx, nil), s.openSites(ctx, t)); err != nil {
 		return nil, err
 	}
-	err = t.whileWatched(ctx, func() error {
-		for _, name := range []string{"first", "second", "third"} {
-			if _, err := t.visit(ctx, name, t.arrivals(shareRate, 20*time.Second)); err != nil {
-				return err
-			}
-			files = append(files, filepath.Join(s.cmd.Out, "profiles", name+".pprof"))
+	leave := t.openBoards(ctx)
+	defer func() { err = errors.Join(err, leave()) }()
+	if _, err := t.warm(ctx); err != nil {
+		return nil, err
+	}
+	const rate = 500
+	for _, kind := range []string{"first", "second", "third"} {
+		if _, err := t.visit(ctx, kind, t.arrivals(rate, 20*time.Second)); err != nil {
+			return nil, err
 		}
-		return nil
-	})
-	return files, err
+		files = append(files, filepath.Join(s.cmd.Out, "profiles", t.profileName(kind, rate)+".pprof"))
+	}
+	return files, nil
 }

@@ -16,13 +16,19 @@ import (
 // population is a seeded set of companies. Employees are numbered across all of them, and the first of each is its manager.
 type population struct {
 	employees, companies int
-	largest              int // employees of the first company; 0 leaves its size to chance
-	history              int // days of work before today
+	largest              int  // employees of the first company; 0 leaves its size to chance
+	history              int  // days of work before today
+	equal                bool // all companies have the same size
 }
 
 var (
-	million       = population{employees: 1_000_000, companies: 50_000, largest: 100_000}
-	oneCompany    = population{employees: 25_000, companies: 1}
+	million = population{employees: 1_000_000, companies: 50_000, largest: 100_000}
+	// These have enough employees that nobody comes twice while the costs are compared.
+	withHistory    = population{employees: 10_000, companies: 200, history: monthDays}
+	withoutHistory = population{employees: 10_000, companies: 200}
+	// The generator of presses gives each company the same load.
+	tenCompanies = population{employees: 200_000, companies: 10, equal: true}
+
 	fewCompanies  = population{employees: 25_000, companies: 10}
 	manyCompanies = population{employees: 25_000, companies: 5000}
 )
@@ -31,8 +37,8 @@ const (
 	// One employee in noShowEvery never comes.
 	noShowEvery = 200
 	// A population lives in the three time zones in which the hour is 6, 7 and 8 when it is built, and its shifts begin
-	// at noon. Nobody is late for three hours, so a run of an hour may begin within shelfLife.
-	firstHour, shelfLife = 6, 2 * time.Hour
+	// at noon.
+	firstHour = 6
 )
 
 //go:embed population.sql
@@ -44,7 +50,7 @@ func (p population) String() string {
 
 func (p population) scaled(by float64) population {
 	scale := func(n int) int { return max(min(n, 10), int(float64(n)*by)) }
-	return population{max(20, scale(p.employees)), scale(p.companies), scale(p.largest), p.history}
+	return population{max(20, scale(p.employees)), scale(p.companies), scale(p.largest), p.history, p.equal}
 }
 
 // bounds returns the number of each company's first employee, and then the number of employees. Sizes are log-normal.
@@ -57,7 +63,11 @@ func (p population) bounds() []int {
 	total := 0.0
 	weights := make([]float64, p.companies+1-len(bounds))
 	for i := range weights {
-		total += math.Exp(random.NormFloat64())
+		weight := math.Exp(random.NormFloat64())
+		if p.equal {
+			weight = 1
+		}
+		total += weight
 		weights[i] = total
 	}
 	spare := float64(p.employees - p.largest - len(weights)) // beyond the one employee that each company has
@@ -118,7 +128,11 @@ func (t *site) vacuum(ctx context.Context) error {
 
 // foldHistory rebuilds two halves of each company's dates at once, because a rebuild pauses for half of its time.
 func (t *site) foldHistory(ctx context.Context) error {
+	if t.history == 0 {
+		return nil
+	}
 	work, ctx := errgroup.WithContext(ctx)
+	work.SetLimit(4)
 	for i := range t.population.companies {
 		work.Go(func() error { return t.rebuild(ctx, i, -t.history, -t.history/2-1) })
 		work.Go(func() error { return t.rebuild(ctx, i, -t.history/2, 0) })

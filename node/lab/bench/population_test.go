@@ -39,20 +39,35 @@ func TestASeededPopulationCanVisit(t *testing.T) {
 		t.Skip("populations need PostgreSQL")
 	}
 	s.cmd.Scale, s.cmd.Cache = 1, t.TempDir()
-	for _, from := range []string{"built", "restored"} {
-		t.Run(from, func(t *testing.T) {
-			site := s.newSite(population{employees: 20, companies: 10, history: 2})
-			defer func() {
-				if err := s.closeSites(t.Context(), false); err != nil {
-					t.Error(err)
-				}
-			}()
-			if err := openSites(t.Context(), site); err != nil {
-				t.Fatal(err)
+	site := s.newSite(population{employees: 20, companies: 10, history: 2})
+	defer func() {
+		if err := s.closeSites(t.Context(), false); err != nil {
+			t.Error(err)
+		}
+	}()
+	if err := s.openSites(t.Context(), site); err != nil {
+		t.Fatal(err)
+	}
+	v, err := site.visit(t.Context(), "test", site.arrivals(4, 4*time.Second))
+	if err != nil || v.receipts == 0 || v.statements == 0 || v.lag == 0 {
+		t.Errorf("got %s, %v; want receipts with their statements and days", &v, err)
+	}
+	if built, err := s.ensureCached(t.Context(), site.population); err != nil || built.Sub(site.built).Abs() > time.Second {
+		t.Errorf("the population of %s was built again at %s, %v; want it from the cache", site.built, built, err)
+	}
+}
+
+func TestTheShareOfWorkerChecksIsKept(t *testing.T) {
+	for share, want := range map[float64]int{0: 0, 0.25: 250, 1: 1000} {
+		j := visitJob{WorkerChecks: share}
+		got := 0
+		for n := range 1000 {
+			if j.checksWorker(n) {
+				got++
 			}
-			if v, err := site.visit(t.Context(), from, site.arrivals(5, 4*time.Second)); err != nil || v.Whole == 0 || v.statements == 0 {
-				t.Errorf("got %+v, %v; want whole visits and their statements", v, err)
-			}
-		})
+		}
+		if got != want {
+			t.Errorf("with a share of %g, %d of 1000 visits check the worker; want %d", share, got, want)
+		}
 	}
 }

@@ -30,13 +30,16 @@ func mustSession(t *testing.T) *session {
 	ctx, cancel := context.WithTimeout(t.Context(), 5*time.Minute)
 	defer cancel()
 	dir := t.TempDir()
-	c := Command{Peers: filepath.Join(dir, "peers"), Out: filepath.Join(dir, "out"), Report: filepath.Join(dir, "B.md"), Punches: 600, Round: time.Second, Rounds: 1}
+	c := Command{Peers: filepath.Join(dir, "peers"), Out: filepath.Join(dir, "out"), Report: filepath.Join(dir, "B.md"), Punches: 600, Round: time.Second, Rounds: 1, Hold: time.Minute}
 	var err error
 	if c.Binary, err = cluster.Build(ctx, dir); err != nil {
 		t.Fatal(err)
 	}
-	s, err := c.start(ctx, engines[0].Name, os.Stderr)
+	s, err := c.newSession(engines[0].Name, os.Stderr)
 	if err != nil {
+		t.Fatal(err)
+	}
+	if err := s.startCluster(ctx); err != nil {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() {

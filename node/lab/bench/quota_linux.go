@@ -9,11 +9,18 @@ import (
 	"github.com/punchclock/punchclock/node/lab/cluster"
 )
 
-// quantum is the CPU time that limited processes may use in one go.
-const quantum = 5 * time.Millisecond
+const (
+	// burst is the CPU time that limited processes may save up. A real core runs a garbage collection, a large fold or a
+	// cluster of arrivals at full speed, and the limit must not stretch them to several times their length. Over a minute,
+	// a full bucket adds less than 1% to a fifth of a core.
+	burst = 100 * time.Millisecond
+	// slice is the CPU time that they get in one go while the bucket is empty. It keeps their pauses short.
+	slice = 2500 * time.Microsecond
+)
 
-// limitCPU holds processes to a share of a core until ctx ends. It works like a container's CPU quota but needs no
-// privilege: a token bucket of CPU time, with SIGSTOP while the bucket is empty.
+// limitCPU holds processes to a share of a core until ctx ends. It works like a container's CPU quota with a burst, but
+// needs no privilege: a token bucket of CPU time, with SIGSTOP while the bucket is empty. Credit that accrues while this
+// function wakes late stays in the bucket, so a busy machine does not lower the share.
 func limitCPU(ctx context.Context, share float64, pids []int) {
 	signal := func(sig unix.Signal) {
 		for _, pid := range pids {
@@ -32,13 +39,16 @@ func limitCPU(ctx context.Context, share float64, pids []int) {
 		return sum
 	}
 	spent()
-	for credit, last := quantum, time.Now(); cluster.Pause(ctx, quantum/2); {
+	credit := burst
+	last := time.Now()
+	// The processes have one core, so they cannot spend their credit in less time than it is worth.
+	for cluster.Pause(ctx, max(slice, credit/2)) {
 		now := time.Now()
-		credit = min(quantum, credit+time.Duration(share*float64(now.Sub(last)))-spent())
+		credit = min(burst, credit+time.Duration(share*float64(now.Sub(last)))-spent())
 		last = now
 		if credit < 0 {
 			signal(unix.SIGSTOP)
-			cluster.Pause(ctx, time.Duration(float64(quantum/2-credit)/share))
+			cluster.Pause(ctx, time.Duration(float64(slice-credit)/share))
 			signal(unix.SIGCONT)
 		}
 	}

@@ -28,6 +28,7 @@ type readResult struct {
 	Answers int           `json:"answers"`
 	Lines   int           `json:"lines"` // of all answers
 	Took    time.Duration `json:"took"`
+	Mean    time.Duration `json:"mean"`
 	P50     time.Duration `json:"p50"` // from the time of a request until its whole answer
 	P95     time.Duration `json:"p95"`
 	P99     time.Duration `json:"p99"`
@@ -67,6 +68,7 @@ func runReads(ctx context.Context, j *readJob) (result readResult, err error) {
 	}
 	readers.Wait()
 	result.Took = time.Since(began)
+	result.Mean = time.Duration(latency.Mean()) * time.Microsecond
 	result.P50 = time.Duration(latency.ValueAtQuantile(50)) * time.Microsecond
 	result.P95 = time.Duration(latency.ValueAtQuantile(95)) * time.Microsecond
 	result.P99 = time.Duration(latency.ValueAtQuantile(99)) * time.Microsecond

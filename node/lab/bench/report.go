@@ -13,8 +13,6 @@ import (
 	"time"
 
 	"github.com/google/renameio/v2"
-	"golang.org/x/text/language"
-	"golang.org/x/text/message"
 
 	"github.com/punchclock/punchclock/node/lab/cluster"
 )
@@ -25,16 +23,7 @@ var furtherIntroduction string
 // engineNames are the columns of the report.
 var engineNames = []struct{ id, name string }{{cluster.Postgres, "PostgreSQL"}, {cluster.Cockroach, "CockroachDB"}}
 
-// plots are the charts of the report, by the names of their files. draw returns "" if the figures are missing.
-var plots = map[string]struct {
-	caption string
-	draw    func(*results) string
-}{
-	"overload": {"Goodput over offered load", plotOverload},
-	"queues":   {"Punchclock and queues", plotQueues},
-}
-
-// writeReport writes the report and the plots from the results of all engines. It returns how many figures miss.
+// writeReport writes the report and the further figures from the results of all engines. It returns how many figures miss.
 func (c *Command) writeReport() (missed int, err error) {
 	var all []*results
 	for _, e := range engineNames {
@@ -49,28 +38,9 @@ func (c *Command) writeReport() (missed int, err error) {
 	if len(all) == 0 {
 		return 0, fmt.Errorf("--out: %s holds no results", c.Out)
 	}
-	for _, r := range all {
-		for name, p := range plots {
-			plot := p.draw(r)
-			if plot == "" {
-				continue
-			}
-			if err := renameio.WriteFile(filepath.Join(c.Out, name+"-"+r.Engine+".svg"), []byte(plot), 0o644); err != nil {
-				return 0, err
-			}
-		}
-	}
-	folder, err := filepath.Rel(filepath.Dir(c.Report), c.Out)
-	if err != nil {
-		return 0, err
-	}
-	main := &reportWriter{results: all, folder: filepath.ToSlash(folder)}
-	more := &reportWriter{results: all}
+	main := &reportWriter{results: all}
 	main.headline()
-	old, _ := os.ReadFile(c.Report) // finish reports an error
-	if method := readNotes(string(old))["method"]; method != "" {
-		main.line("<!-- note method -->\n%s\n<!-- end of note -->", method)
-	}
+	more := &reportWriter{results: all}
 	more.WriteString(furtherIntroduction)
 	err = errors.Join(main.finish(c.Report, headlines), more.finish(filepath.Join(c.Out, "README.md"), further))
 	return main.missed + more.missed, err
@@ -91,7 +61,6 @@ type reportWriter struct {
 	strings.Builder
 	results []*results
 	notes   map[string]string
-	folder  string // of the plots, from the report
 	missed  int
 }
 
@@ -107,17 +76,14 @@ func (w *reportWriter) finish(file string, sections []section) error {
 	}
 	w.notes = readNotes(string(old))
 	for _, s := range sections {
-		rows := slices.DeleteFunc(slices.Clone(s.rows), func(t target) bool {
-			return !slices.ContainsFunc(w.results, func(r *results) bool { return t.cell(r) != notMeasured })
-		})
-		if len(rows) > 0 {
-			w.line("\n## %s", s.question)
-			w.plot(s.plot)
-			w.table(rows)
-			w.origins(rows)
-		}
+		w.line("\n## %s", s.heading)
+		w.table(s.rows)
 	}
+	w.origins(rowsOf(sections))
 	w.misses(rowsOf(sections))
+	if method := w.notes["method"]; method != "" {
+		w.line("\n<!-- note method -->\n%s\n<!-- end of note -->", method)
+	}
 	return renameio.WriteFile(file, []byte(w.String()), 0o644)
 }
 
@@ -131,39 +97,42 @@ func nameOf(engine string) string {
 }
 
 func (w *reportWriter) headline() {
-	w.line("# Benchmarks\n")
+	w.line("# Benchmarks")
 	for _, r := range w.results {
 		rate, held := r.value("sustained", "sustained.rate")
 		if !held {
 			continue
 		}
-		employees := int(rate/peakShare/1e4) * 1e4
-		w.line("**One core carries the morning of %s employees**, with the node and %s sharing it:\n"+
-			"%.0f whole visits a second, held for a minute. That is their peak if all clock in within half an hour.\n",
-			message.NewPrinter(language.English).Sprint(employees), nameOf(r.Engine), rate)
+		w.line("\n**One core carries the morning of %s employees**, with the node and %s sharing it:\n"+
+			"%.0f whole visits a second, held for a minute. That is their peak if all clock in within half an hour.",
+			asPeople(rate/peakShare), nameOf(r.Engine), rate)
 	}
 }
 
-func (w *reportWriter) plot(name string) {
-	for _, r := range w.results {
-		if p, found := plots[name]; found && p.draw(r) != "" {
-			w.line("\n![%s on %s](%s/%s-%s.svg)", p.caption, nameOf(r.Engine), w.folder, name, r.Engine)
-		}
-	}
-}
-
+// table leaves out the column of targets if its first row has none, and the column of an engine without any of its parts.
 func (w *reportWriter) table(rows []target) {
 	w.line("")
-	head := []string{"Measurement", "Target"}
-	for _, r := range w.results {
+	bounded := rows[0].direction != stated
+	head := []string{"Measurement"}
+	if bounded {
+		head = append(head, "Target")
+	}
+	engines := slices.DeleteFunc(slices.Clone(w.results), func(r *results) bool {
+		measured := slices.ContainsFunc(rows, func(t target) bool { return t.cell(r) != notMeasured })
+		return r != w.results[0] && !measured
+	})
+	for _, r := range engines {
 		head = append(head, nameOf(r.Engine))
 	}
 	w.line("| %s |", strings.Join(head, " | "))
 	w.line("|%s", strings.Repeat("---|", len(head)))
 	for i := range rows {
 		t := &rows[i]
-		cells := []string{t.title, t.want()}
-		for _, r := range w.results {
+		cells := []string{t.title}
+		if bounded {
+			cells = append(cells, t.want())
+		}
+		for _, r := range engines {
 			cells = append(cells, t.cell(r))
 		}
 		w.line("| %s |", strings.Join(cells, " | "))
@@ -181,14 +150,14 @@ func (t *target) cell(r *results) string {
 		return "the part failed"
 	case !measured:
 		return notMeasured
-	case t.met(r.Engine, value):
+	case t.met(value):
 		return f.spread(t.format)
 	default:
 		return f.spread(t.format) + ", **missed**"
 	}
 }
 
-// origins says when, on what and at which commit the parts of a table were measured. A part can be measured again alone, so
+// origins says when, on what and at which commit the parts of a page were measured. A part can be measured again alone, so
 // they may differ.
 func (w *reportWriter) origins(rows []target) {
 	var settings []string
@@ -220,12 +189,14 @@ func (w *reportWriter) origins(rows []target) {
 
 // misses gives each missed target a line, whose cause a person fills in.
 func (w *reportWriter) misses(rows []target) {
-	w.line("\n## Missed targets\n")
 	for _, r := range w.results {
 		for i := range rows {
 			t := &rows[i]
-			if value, measured := r.value(t.part, t.key); !measured || t.met(r.Engine, value) {
+			if value, measured := r.value(t.part, t.key); !measured || t.met(value) {
 				continue
+			}
+			if w.missed == 0 {
+				w.line("\n## Missed targets\n")
 			}
 			w.missed++
 			id := r.Engine + ":" + t.key
@@ -235,9 +206,6 @@ func (w *reportWriter) misses(rows []target) {
 			}
 			w.line("- **%s.** <!-- note %s -->\n  %s <!-- end of note -->", title, id, cmp.Or(w.notes[id], noCause))
 		}
-	}
-	if w.missed == 0 {
-		w.line("None.")
 	}
 }
 

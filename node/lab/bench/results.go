@@ -1,10 +1,10 @@
 package bench
 
 import (
-	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
+	"math"
 	"os"
 	"path/filepath"
 	"slices"
@@ -31,32 +31,23 @@ type partRun struct {
 	Machine machine       `json:"machine"`
 	Ran     string        `json:"ran"` // what was run, such as the duration of each step
 	Figures []figure      `json:"figures"`
-	Points  []point       `json:"points,omitempty"` // goodput over offered load
 	Failure string        `json:"failure,omitempty"`
-
-	again func(context.Context) error // sends the load whose profile explains a missed target
 }
 
 // figure is one measured value.
 type figure struct {
 	Key   string  `json:"key"` // as in the table of targets
 	Value float64 `json:"value"`
-	// Samples are the values of the rounds, of which Value is the median, or the mean for refusals.
+	// Samples are the values of the rounds, of which Value is the median.
 	Samples []float64 `json:"samples,omitempty"`
 	// Text has the absolute figures behind a ratio, and what else a reader must know.
 	Text string `json:"text,omitempty"`
 	// Void says why the figure is not that of the load: the generator could not keep up.
 	Void string `json:"void,omitempty"`
-	// Profile is the file with the profile of the node, relative to the report.
-	Profile string `json:"profile,omitempty"`
 }
 
-// point is one step of a load.
-type point struct {
-	Series       string        `json:"series"`       // of overloadSeries
-	Offered      float64       `json:"offered"`      // relative to capacity
-	Acknowledged float64       `json:"acknowledged"` // relative to capacity
-	P99          time.Duration `json:"p99"`          // of acknowledged punches
+func (f *figure) finite() bool {
+	return !slices.ContainsFunc(append([]float64{f.Value}, f.Samples...), func(v float64) bool { return math.IsNaN(v) || math.IsInf(v, 0) })
 }
 
 func (r *partRun) add(key string, value float64, format string, args ...any) {
@@ -89,14 +80,6 @@ func (r *partRun) figure(key string) *figure {
 		return &r.Figures[i]
 	}
 	return nil
-}
-
-// useMean is for rare events, which a median would hide.
-func (f *figure) useMean() {
-	f.Value = 0
-	for _, value := range f.Samples {
-		f.Value += value / float64(len(f.Samples))
-	}
 }
 
 // spread formats the value, with the range of the rounds.

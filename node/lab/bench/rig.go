@@ -1,186 +1,193 @@
 package bench
 
 import (
-	"cmp"
 	"context"
-	"errors"
 	"fmt"
-	"path/filepath"
-	"strconv"
-	"strings"
 	"sync"
 	"time"
 
-	"github.com/punchclock/punchclock/node/certs"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 	"github.com/punchclock/punchclock/node/lab/load"
 )
 
-// rig is one node under the load of one kind of client. The node has so small a share of a core that neither the
-// generator nor the database is the bottleneck.
+// rig is one node under the presses of one kind of client. The node has so small a share of a core that neither the
+// generator nor the database is the bottleneck. The presses are those of a population, so that each has a day to fold.
 type rig struct {
-	*session
+	*site
 	client       string
-	binary       string // empty for --binary
-	noFold       bool
 	slowDatabase bool // the database is limited instead of the node
+	staff        []cluster.Company
+	pressed      int // how many employees of each company have had their turn
 }
 
-// slowShare is the share of a core of a slow database, relative to --share.
-const slowShare = 0.25
+const (
+	// slowShare is the share of a core of a slow database, relative to --share.
+	slowShare = 0.25
+	// lostWhileHeld is the share of presses that may go without a receipt in a load that counts as held. It is ten times the
+	// target for refusals below capacity, so a node can hold a load and still miss that target.
+	lostWhileHeld = 0.01
+)
 
-func (r *rig) key() string { return fmt.Sprint(r.client, r.slowDatabase) }
-
-func (r *rig) node() *cluster.Node { return r.env.Region(regions[0])[0] }
-
-func (s *session) certificates() certs.Dir { return certs.Dir(filepath.Join(s.env.Dir(), "certs")) }
-
-// restart starts a new node on empty tables. An idle node in another region saves it from waiting for a peer.
-func (r *rig) restart(ctx context.Context) error {
-	idle := cluster.NodeGroup{Count: 1, Settings: map[string]string{"fold": "false"}}
-	if err := r.setNodes(ctx, map[string]cluster.NodeGroup{regions[1]: idle}); err != nil {
-		return err
+// openRigs starts a rig for each executable.
+func (s *session) openRigs(ctx context.Context, client string, binaries ...string) ([]*rig, error) {
+	var rigs []*rig
+	var sites []*site
+	for _, binary := range binaries {
+		t := s.siteWith(binary, tenCompanies)
+		t.phones = client != load.Balancer
+		sites = append(sites, t)
+		rigs = append(rigs, &rig{site: t, client: client})
 	}
-	if err := r.exec(ctx, "TRUNCATE punches, days, changes"); err != nil {
-		return err
+	if err := s.openSites(ctx, sites...); err != nil {
+		return nil, err
 	}
-	settings := map[string]string{"fold": strconv.FormatBool(!r.noFold)}
-	if r.client != load.Balancer {
-		settings["public-cert-file"], settings["public-key-file"] = r.certificates().Node(regions[0])
+	for _, r := range rigs {
+		bounds := r.bounds()
+		for i := range r.population.companies {
+			token, err := r.env.ManagerToken(ctx, companyID(i))
+			if err != nil {
+				return nil, err
+			}
+			r.staff = append(r.staff, cluster.Company{ID: companyID(i), Home: regions[0], Token: token, Employees: bounds[i+1] - bounds[i]})
+		}
 	}
-	return r.env.SetNodes(ctx, regions[0], cluster.NodeGroup{Count: 1, Binary: cmp.Or(r.binary, r.env.Binary), Settings: settings}, quietly)
+	return rigs, nil
 }
 
-// warm sends a load without the CPU limit. A new process is slower until it has touched its whole heap.
-func (r *rig) warm(ctx context.Context, capacity float64) error {
-	_, err := r.send(ctx, r.job(capacity/r.cmd.Share/2, 3*time.Second, load.Stress{}))
-	return err
-}
-
-// job returns a load of the node's own companies.
-func (r *rig) job(rate float64, length time.Duration, stress load.Stress) *openJob {
-	j := r.open(rate, length, stress)
-	url := r.node().PublicURL
+// job returns a load in which each caller presses once.
+func (r *rig) job(rate float64, length time.Duration) *openJob {
+	j := r.open(rate, length, load.Stress{})
+	j.Load.Seed += uint64(r.pressed)
 	j.Stress.Client = r.client
-	j.Stress.Origin = url
-	j.Authority = r.certificates().CAFile()
-	if r.client != load.Balancer {
-		url = strings.Replace(url, "http:", "https:", 1)
-	}
+	j.Stress.Origin = r.node().PublicURL
+	j.Stress.Presses = 1
+	url, authority := r.url()
+	j.Authority = authority
 	j.Entries = []cluster.Entry{{Region: regions[0], Endpoints: []string{url}}}
-	j.Companies = large(r.companies(regions[0]))
+	j.Companies = r.staff
+	j.Bounds = r.bounds()
+	j.First = r.pressed
+	j.Processes = load.Processes{Nodes: []int{r.node().PID()}, Database: r.databasePIDs()}
 	return j
 }
 
-// limited sends a load while the CPU limit holds.
-func (r *rig) limited(ctx context.Context, j *openJob) (load.Result, error) {
+// limit holds the node, or the slow database, to its share of a core until lift is called.
+func (r *rig) limit(ctx context.Context) (lift func()) {
 	share := r.cmd.Share
 	pids := []int{r.node().PID()}
 	if r.slowDatabase {
-		children, err := childrenOf()
-		if err != nil {
-			return load.Result{}, err
-		}
-		share = share * slowShare
+		children, _ := childrenOf() // the measurement of CPU time reports the same error
+		share *= slowShare
 		pids = r.databasePIDs()
 		for _, pid := range r.databasePIDs() {
 			pids = append(pids, children[pid]...)
 		}
 	}
-	limit, lift := context.WithCancel(ctx)
+	limited, cancel := context.WithCancel(ctx)
 	var limiter sync.WaitGroup
-	limiter.Go(func() { limitCPU(limit, share, pids) })
-	defer limiter.Wait()
+	limiter.Go(func() { limitCPU(limited, share, pids) })
+	return func() {
+		cancel()
+		limiter.Wait()
+	}
+}
+
+// offerOf returns the offer of a job under the CPU limit. Sending it stores the generator's result.
+func (r *rig) offerOf(kind string, j *openJob, result *load.Result) *offer {
+	send := func(ctx context.Context) (a answers, err error) {
+		if *result, err = r.send(ctx, j); err != nil {
+			return a, err
+		}
+		// Companies are drawn at random, so some have had more turns than the average.
+		r.pressed += 10 + result.Sent*11/10/len(r.staff)
+		p := &result.Presses
+		a = answers{sent: p.Sent, receipts: p.Acknowledged, p99: p.AcknowledgedIn.P99}
+		lost := p.Sent - p.Acknowledged
+		gaveUp := j.GiveUpAfter > 0 && lost >= j.GiveUpAfter
+		if gaveUp || float64(lost) > lostWhileHeld*float64(p.Sent) {
+			a.failure = fmt.Sprintf("of %d presses, %d were refused, %d reset and %d given up", p.Sent, sum(p.Refused), p.NoAnswer, p.GaveUp)
+		}
+		if err := result.Void(); err != nil {
+			a.void = err.Error()
+		}
+		return a, nil
+	}
+	return &offer{
+		kind: r.client + "-" + kind, rate: j.Load.Rate, length: j.Load.Duration, giveUp: j.GiveUpAfter > 0, send: send,
+		share: r.cmd.Share, limit: r.limit,
+	}
+}
+
+// press sends a load under the CPU limit, and waits for its folds.
+func (r *rig) press(ctx context.Context, kind string, j *openJob) (result load.Result, err error) {
+	_, err = r.try(ctx, r.offerOf(kind, j, &result))
+	return result, err
+}
+
+// overload sends a load under the CPU limit, and leaves its folds undone.
+func (r *rig) overload(ctx context.Context, j *openJob) (load.Result, error) {
+	cluster.Pause(ctx, time.Until(r.calmAt))
+	lift := r.limit(ctx)
 	defer lift()
-	j.Processes = load.Processes{Nodes: []int{r.node().PID()}, Database: r.databasePIDs()}
 	return r.send(ctx, j)
 }
 
-// trial is the result of a steady load.
-type trial struct {
-	load.Result
-	goodput float64 // without the first second, in which queues fill, and the last, which has no load behind it
-}
-
-// offer sends a steady load, and sends it again if the generator fell behind.
-func (r *rig) offer(ctx context.Context, j *openJob) (t trial, err error) {
-	for range 2 {
-		if t.Result, err = r.limited(ctx, j); err != nil {
-			return t, err
-		}
-		t.goodput = steadyGoodput(t.Series, j.Load.Duration)
-		p := &t.Presses
-		cpu := &t.CPU.Shares
-		r.say("%s: %.0f/s of %.0f/s, p99 %s; %d refused (p99 %s), %d reset, %d given up; cores: node %.2f, database %.2f, generator %.2f",
-			r.client, t.goodput, j.Load.Rate, brief(p.AcknowledgedIn.P99), sum(p.Refused), brief(p.RefusedIn.P99), p.NoAnswer, p.GaveUp,
-			cpu.Nodes, cpu.Database, cpu.Generator)
-		if t.Void() == nil {
-			break
-		}
-		r.say("void: %v", t.Void())
-	}
-	return t, nil
-}
-
-func steadyGoodput(series []load.Second, length time.Duration) (rate float64) {
-	first := 1
-	end := int(length/time.Second) - 1
-	if end <= first {
-		first = 0
-		end++
-	}
-	for i := first; i < min(end, len(series)); i++ {
-		rate += float64(series[i].Acknowledged) / float64(end-first)
-	}
-	return rate
-}
-
-const (
-	stepUp        = 1.25
-	carried       = 0.85 // of the offered rate; random arrivals differ from it by less
-	capacitySteps = 24
-)
-
-// capacity raises the rate until the node no longer carries it, and returns the best goodput. Later parts reuse it.
-func (r *rig) capacity(ctx context.Context) (best float64, err error) {
-	if best = r.capacities[r.key()]; best > 0 {
-		return best, nil
-	}
-	if err := r.restart(ctx); err != nil {
+// warm sends about twice the capacity without the CPU limit, because a new process is slower until it has touched its whole
+// heap. It returns an estimate of the capacity.
+func (r *rig) warm(ctx context.Context) (float64, error) {
+	// These presses may fail, because the database has just restarted.
+	if _, err := r.send(ctx, r.job(20, time.Second)); err != nil {
 		return 0, err
 	}
-	rate := 400 * r.cmd.Share
-	failed := 0
+	rate := 800 * r.cmd.Share
 	if r.client == load.Balancer {
-		rate *= 6
+		rate *= 5
 	}
-	for range capacitySteps {
-		t, err := r.offer(ctx, r.job(rate, r.cmd.Step, load.Stress{}))
-		if err != nil {
-			return 0, err
-		}
-		if best = max(best, t.goodput); best == 0 {
-			return 0, fmt.Errorf("capacity: no punch was acknowledged: %v", t.Codes)
-		}
-		if t.goodput >= carried*rate {
-			failed = 0
-		} else {
-			failed++
-		}
-		if failed == 2 { // one step may have met a stall
-			r.capacities[r.key()] = best
-			return best, nil
-		}
-		rate *= stepUp
+	o := r.offerOf("warm", r.job(rate, r.cmd.probe()), new(load.Result))
+	o.share = 0
+	o.limit = nil
+	t, err := r.try(ctx, o)
+	if err != nil {
+		return 0, err
 	}
-	return 0, errors.New("capacity: the node carried every load; lower --share")
+	if t.receipts == 0 {
+		return 0, fmt.Errorf("%s: no press got a receipt: %s", r.name(), t.failure)
+	}
+	estimate := r.cmd.Share / t.node
+	if r.slowDatabase {
+		estimate = slowShare * r.cmd.Share / t.database
+	}
+	return 0.8 * estimate, r.exec(ctx, "ANALYZE punches")
 }
 
-// profile sets the length of a job whose profile explains a missed target, and returns the function that sends it.
-func (r *rig) profile(j *openJob) func(context.Context) error {
-	j.Load.Duration = profileTime + 2*time.Second
-	return func(ctx context.Context) error {
-		_, err := r.limited(ctx, j)
-		return err
+// contender warms the rig up, and returns its search for the capacity.
+func (r *rig) contender(ctx context.Context) *contender {
+	c := &contender{name: r.name()}
+	c.try = func(ctx context.Context, rate float64, length time.Duration) (trial, error) {
+		j := r.job(rate, length)
+		j.GiveUpAfter = int(lostWhileHeld*rate*length.Seconds()) + 1
+		return r.try(ctx, r.offerOf("presses", j, new(load.Result)))
 	}
+	c.begin(r.warm(ctx))
+	return c
+}
+
+// searchCapacities returns the searches of the rigs, once they have ended.
+func (s *session) searchCapacities(ctx context.Context, rigs ...*rig) []*contender {
+	var contenders []*contender
+	for _, r := range rigs {
+		contenders = append(contenders, r.contender(ctx))
+	}
+	s.search(ctx, 3, contenders...)
+	return contenders
+}
+
+// capacity warms the rig up and returns --capacity. Without that flag, it searches.
+func (r *rig) capacity(ctx context.Context) (float64, error) {
+	if r.cmd.Capacity > 0 {
+		_, err := r.warm(ctx)
+		return r.cmd.Capacity, err
+	}
+	c := r.searchCapacities(ctx, r)[0]
+	return c.best.rate, c.outcome()
 }

@@ -26,41 +26,57 @@ const (
 	files, spareFiles = 131_072, 1000
 )
 
-// session is a run on one engine: a database and companies, and the nodes that each part asks for.
+// session is a run on one engine. It has the sites of the part that runs, or a cluster with companies and the nodes that
+// the part asks for.
 type session struct {
 	cmd     *Command
-	env     *cluster.Environment
+	env     *cluster.Environment // nil unless the cluster runs
 	engine  string
 	results *results
+	began   time.Time
 	say     cluster.Say
 
-	capacities map[string]float64 // punches per second, by the key of a rig
-	turn       int                // of nextCompany
+	overrun     time.Duration // by which the searches so far have exceeded their time
+	turn        int           // of nextCompany
+	receiptOnly bool          // of the part that runs
 
-	receiptOnly bool // of the part that runs
-
-	sites   []*site
-	million *site // one of sites, or nil
+	sites []*site
+	kept  []*site // those of the million, which the next part may take over
 }
 
-func (c *Command) start(ctx context.Context, engine string, progress io.Writer) (*session, error) {
-	s := &session{cmd: c, engine: engine, capacities: make(map[string]float64)}
-	var err error
-	if s.results, err = readResults(c.Out, engine); err != nil {
+func (c *Command) newSession(engine string, progress io.Writer) (s *session, err error) {
+	engines := cluster.Engines()
+	i := slices.IndexFunc(engines, func(e cluster.Engine) bool { return engine == "" || e.Name == engine })
+	if i < 0 {
+		return nil, errors.New("the database engine was not found: run scripts/setup database")
+	}
+	s = &session{cmd: c, engine: engines[i].Name, began: time.Now()}
+	s.say = func(format string, args ...any) {
+		_, _ = fmt.Fprintf(progress, "%6.1fs  %s\n", time.Since(s.began).Seconds(), fmt.Sprintf(format, args...)) // only for the eye
+	}
+	if s.results, err = readResults(c.Out, s.engine); err != nil {
 		return nil, err
 	}
-	setup := cluster.Setup{Engine: engine, NodesPerRegion: 2, CompaniesPerRegion: 10, Binary: c.Binary}
-	s.env, err = setup.Start(ctx, progress, func(cfg *cluster.Config) {
+	s.results.Version = engines[i].Version
+	return s, nil
+}
+
+// startCluster starts the database of three regions, unless it runs.
+func (s *session) startCluster(ctx context.Context) (err error) {
+	if s.env != nil {
+		return nil
+	}
+	setup := cluster.Setup{Engine: s.engine, NodesPerRegion: 2, CompaniesPerRegion: 10, Binary: s.cmd.Binary}
+	s.env, err = setup.Start(ctx, io.Discard, func(cfg *cluster.Config) {
 		// each part starts the nodes that it needs
 		cfg.Regions = regions
 		cfg.WithoutNodes = regions
 	})
 	if err != nil {
-		return nil, err
+		s.env = nil
+		return err
 	}
-	s.say = s.env.Say
-	s.results.Version = s.env.Database.Version
-	if engine == cluster.Cockroach {
+	if s.engine == cluster.Cockroach {
 		// It would count the rows all the time, because tables that began empty double in seconds. Its own metrics over time
 		// cost little on three machines, and much on a share of one core. A server that the part "memory" freezes during a
 		// write would take that for a stalled disk, and exit.
@@ -71,9 +87,18 @@ func (c *Command) start(ctx context.Context, engine string, progress io.Writer) 
 		}
 	}
 	if err := errors.Join(err, s.env.Database.WaitReplicated(ctx)); err != nil {
-		return nil, errors.Join(err, s.env.Close(ctx))
+		return errors.Join(err, s.closeCluster(ctx))
 	}
-	return s, nil
+	return nil
+}
+
+func (s *session) closeCluster(ctx context.Context) error {
+	if s.env == nil {
+		return nil
+	}
+	env := s.env
+	s.env = nil
+	return env.Close(ctx)
 }
 
 // nodes starts and stops nodes until each region has the given number.
@@ -260,8 +285,6 @@ type peerConfig struct {
 	Region      string `json:"region"`
 	Connections int    `json:"connections"`
 	Batch       int    `json:"batch"`
-	CertFile    string `json:"cert_file,omitempty"`
-	KeyFile     string `json:"key_file,omitempty"`
 	Redis       string `json:"redis,omitempty"`
 	Dir         string `json:"dir,omitempty"`
 	SyncAlways  bool   `json:"sync_always,omitempty"`

@@ -2,20 +2,18 @@ package bench
 
 import (
 	"context"
-	"crypto/sha256"
 	"errors"
 	"fmt"
 	"io"
 	"math"
-	"os"
-	"os/exec"
 	"path/filepath"
-	"sync/atomic"
+	"slices"
 	"time"
 
 	dto "github.com/prometheus/client_model/go"
 	"golang.org/x/sync/errgroup"
 
+	"github.com/punchclock/punchclock/node/certs"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 	"github.com/punchclock/punchclock/node/lab/mailsink"
 )
@@ -24,67 +22,73 @@ import (
 type site struct {
 	*session
 	population
-	phones   bool // the node terminates TLS
-	built    time.Time
-	mail     *mailsink.Sink
-	mails    atomic.Int64 // that the sink has received
-	restored bool         // from the cache, and not built
-	start    usage        // of the node, until it had done the work of its start
-	visits   int          // made so far
+	phones bool // the node terminates TLS
+	built  time.Time
+	mail   *mailsink.Sink
+	visits int       // made so far
+	calmAt time.Time // when the node will have recovered from its latest overload
 }
 
-var (
-	siteSettings = []string{
-		"SET shared_preload_libraries = pg_stat_statements", "SET track_commit_timestamp = on", "SET shared_buffers = '2GB'",
-		"SET max_wal_size = '8GB'", "SET checkpoint_timeout = '30min'",
-		"SET wal_recycle = off", // spare segments would double the size of the cache
-	}
-	buildSettings = []string{"SET synchronous_commit = off", "SET wal_init_zero = off", "SET autovacuum = off"}
-	builtSettings = []string{"RESET synchronous_commit", "RESET wal_init_zero", "RESET autovacuum"}
-)
+var siteSettings = []string{
+	"SET shared_preload_libraries = pg_stat_statements", "SET track_commit_timestamp = on", "SET shared_buffers = '2GB'",
+	"SET max_wal_size = '8GB'", "SET checkpoint_timeout = '30min'",
+	"SET wal_recycle = off", // spare segments would double the size of the cache
+}
 
-// newSite returns a site that has not started. It stops when the part ends.
-func (s *session) newSite(p population) *site {
-	t := &site{session: &session{cmd: s.cmd, engine: s.engine, say: s.say}, population: p.scaled(s.cmd.Scale), built: time.Now()}
+// newSite returns a site of --binary that has not started. It stops when the part ends.
+func (s *session) newSite(p population) *site { return s.siteWith(s.cmd.Binary, p) }
+
+// siteWith is newSite with another executable.
+func (s *session) siteWith(binary string, p population) *site {
+	t := s.siteOf(binary, p.scaled(s.cmd.Scale))
 	s.sites = append(s.sites, t)
 	return t
 }
 
-// siteWith is newSite with another executable.
-func (s *session) siteWith(binary string, p population) *site {
+// siteOf returns a site with exactly this population. The caller must close it.
+func (s *session) siteOf(binary string, p population) *site {
 	cmd := *s.cmd
 	cmd.Binary = binary
-	t := s.newSite(p)
-	t.cmd = &cmd
-	return t
+	return &site{session: &session{cmd: &cmd, engine: s.engine, say: s.say}, population: p, built: time.Now()}
 }
 
-// theMillion returns the site of the whole population, which consecutive parts share.
-func (s *session) theMillion(ctx context.Context) (*site, error) {
-	if s.million == nil {
-		t := s.newSite(million)
-		if err := openSites(ctx, t); err != nil {
+// millions returns a site of the million for each executable, which consecutive parts share. The list must begin with
+// --binary. Sites that an earlier part has left beyond it are stopped, because they would take CPU time.
+func (s *session) millions(ctx context.Context, binaries ...string) ([]*site, error) {
+	sites := make([]*site, len(binaries))
+	reused := copy(sites, s.kept)
+	for _, t := range s.kept[reused:] {
+		if err := t.close(ctx); err != nil {
 			return nil, err
 		}
-		s.million = t
 	}
-	return s.million, s.million.settle(ctx)
+	for i := reused; i < len(sites); i++ {
+		sites[i] = s.siteWith(binaries[i], million)
+	}
+	s.kept = sites
+	return sites, s.openSites(ctx, sites[reused:]...)
 }
 
-// closeSites stops all sites, except the million's if it is to be kept.
+// theMillion returns the million's site of --binary.
+func (s *session) theMillion(ctx context.Context) (*site, error) {
+	sites, err := s.millions(ctx, s.cmd.Binary)
+	if err != nil {
+		return nil, err
+	}
+	return sites[0], sites[0].settle(ctx)
+}
+
+// closeSites stops all sites, except the million's if they are to be kept.
 func (s *session) closeSites(ctx context.Context, keepMillion bool) (err error) {
 	if !keepMillion {
-		s.million = nil
+		s.kept = nil
 	}
-	sites := s.sites
-	s.sites = nil
-	for _, t := range sites {
-		if t == s.million {
-			s.sites = append(s.sites, t)
-			continue
+	for _, t := range s.sites {
+		if !slices.Contains(s.kept, t) {
+			err = errors.Join(err, t.close(ctx))
 		}
-		err = errors.Join(err, t.close(ctx))
 	}
+	s.sites = slices.Clone(s.kept)
 	return err
 }
 
@@ -103,12 +107,19 @@ func (t *site) close(ctx context.Context) (err error) {
 
 func (t *site) node() *cluster.Node { return t.env.Nodes()[0] }
 
-// openSites returns when every employee has a day, each node has ended its first sweep, and all run on the servers' core.
-func openSites(ctx context.Context, sites ...*site) error {
+func (s *session) certificates() certs.Dir { return certs.Dir(filepath.Join(s.env.Dir(), "certs")) }
+
+// openSites returns when each site has a copy of its population and an idle node, and all run on the servers' core.
+func (s *session) openSites(ctx context.Context, sites ...*site) (err error) {
+	for _, t := range sites {
+		if t.built, err = s.ensureCached(ctx, t.population); err != nil {
+			return err
+		}
+	}
 	work, ctx := errgroup.WithContext(ctx)
 	for _, t := range sites {
 		work.Go(func() error {
-			return inOrder(ctx, t.startDatabase, t.restoreOrBuild, func(context.Context) error { return t.pinServers(serverCore) })
+			return inOrder(ctx, t.startDatabase, t.restore, t.startNode, t.bothCores, t.firstSweep, t.oneCore)
 		})
 	}
 	return work.Wait()
@@ -146,69 +157,19 @@ func (t *site) configure(ctx context.Context, settings []string) (err error) {
 
 func (t *site) bothCores(context.Context) error { return t.pinServers(serverCore, generatorCore) }
 
-// restoreOrBuild keeps a copy of the database from before the first visit. The modification time of a file beside it says
-// when its morning began.
-func (t *site) restoreOrBuild(ctx context.Context) error {
-	seed := sha256.Sum256([]byte(populationSQL + t.env.Database.Version))
-	cache := filepath.Join(t.cmd.Cache, slug(t.String()))
-	stamp := filepath.Join(cache, fmt.Sprintf("built-%x", seed[:4]))
-	data := filepath.Join(t.env.Dir(), "data", "postgres")
-	if info, err := os.Stat(stamp); err == nil && time.Since(info.ModTime()) < shelfLife {
-		t.built = info.ModTime()
-		t.restored = true
-		t.say("restoring %s", t)
-		if err := t.copyData(ctx, cache, data); err != nil {
-			return err
-		}
-		return inOrder(ctx, t.env.Migrate, t.startNode, t.bothCores, t.firstSweep)
-	}
-	t.say("building %s", t)
-	err := errors.Join(os.RemoveAll(cache), os.MkdirAll(cache, 0o755), t.configure(ctx, buildSettings), inOrder(ctx, t.bothCores, t.seed))
-	if err == nil && t.history > 0 {
-		err = t.foldHistory(ctx)
-	}
-	if err != nil {
-		return err
-	}
-	if err := inOrder(ctx, t.startNode, t.bothCores, t.firstSweep, t.sweepNoted, t.vacuum); err != nil {
-		return err
-	}
-	if err := errors.Join(t.configure(ctx, builtSettings), t.exec(ctx, "CHECKPOINT"), t.copyData(ctx, data, cache)); err != nil {
-		return err
-	}
-	return errors.Join(os.WriteFile(stamp, nil, 0o600), os.Chtimes(stamp, t.built, t.built))
-}
-
-// copyData copies the folders of a data directory while its server is down. The files beside them are the settings and
-// certificates of one server.
-func (t *site) copyData(ctx context.Context, from, to string) error {
-	entries, err := os.ReadDir(from)
-	err = errors.Join(err, t.env.Database.Kill(cluster.AllRegions))
-	args := []string{"-a", "-t", to}
-	for _, entry := range entries {
-		if err == nil && entry.IsDir() {
-			args = append(args, filepath.Join(from, entry.Name()))
-			err = os.RemoveAll(filepath.Join(to, entry.Name()))
-		}
-	}
-	if err != nil {
-		return err
-	}
-	// Without the sync, the copy would be written to the disk during a measurement.
-	for _, cmd := range []*exec.Cmd{exec.CommandContext(ctx, "cp", args...), exec.CommandContext(ctx, "sync", "-f", to)} {
-		if text, err := cmd.CombinedOutput(); err != nil {
-			return fmt.Errorf("copy %s: %w: %s", from, err, text)
-		}
-	}
-	return t.env.Database.Restart(ctx, cluster.AllRegions)
-}
+func (t *site) oneCore(context.Context) error { return t.pinServers(serverCore) }
 
 func (t *site) startNode(ctx context.Context) (err error) {
-	if t.mail, err = mailsink.Start(func([]byte) { t.mails.Add(1) }); err != nil {
-		return err
+	if t.mail == nil {
+		if t.mail, err = mailsink.Start(func([]byte) {}); err != nil {
+			return err
+		}
 	}
 	settings := map[string]string{"mail-server": t.mail.Addr(), "mail-tls": "none", "mail-from": "clock@example.com"}
-	settings["mail-interval"] = "30s" // so that the no-shows' mail falls into the measured minute
+	settings["mail-interval"] = "30s" // so that every trial includes searches for due mail
+	if t.cmd.Scale < 1 {
+		settings["employee-burst"] = "0" // in a small population, the same employees come again and again
+	}
 	if t.phones {
 		settings["public-cert-file"], settings["public-key-file"] = t.certificates().Node(regions[0])
 	}
@@ -228,14 +189,15 @@ func (t *site) firstSweep(ctx context.Context) error {
 		return t.awaitQuiet(ctx)
 	})
 	t.say("the first sweep of %s took %s; CPU: node %.1f s, database %.1f s", t, brief(time.Since(began)), u.node, u.database)
-	t.start = u
 	return err
 }
 
-// awaitQuiet waits for the rest of a node's start, such as the loading of sessions, which no metric reports.
+// awaitQuiet waits for the rest of a node's start, such as the loading of sessions, which no metric reports. It does
+// not wait for ever, because a node that is never quiet must still be measured.
 func (t *site) awaitQuiet(ctx context.Context) error {
 	const quiet = 0.1 // of a core
-	for before := math.Inf(-1); ctx.Err() == nil; cluster.Pause(ctx, time.Second) {
+	deadline := time.Now().Add(foldLimit)
+	for before := math.Inf(-1); ctx.Err() == nil && time.Now().Before(deadline); cluster.Pause(ctx, time.Second) {
 		used, err := cpuOf(append(t.databasePIDs(), t.node().PID())...)
 		if err != nil || used-before < quiet {
 			return err
@@ -248,6 +210,19 @@ func (t *site) awaitQuiet(ctx context.Context) error {
 // sweepNoted waits until the node has stored the notes of its sweep, unless its schema has no place for them.
 func (t *site) sweepNoted(ctx context.Context) error {
 	return t.awaitNone(ctx, `timesheets AS t WHERE to_jsonb(t) -> 'swept' = 'null' AND company_id LIKE 'c_____'`)
+}
+
+// awaitNone waits until no such rows are left.
+func (t *site) awaitNone(ctx context.Context, rows string) error {
+	ctx, cancel := context.WithTimeout(ctx, foldLimit)
+	defer cancel()
+	for left := true; left; {
+		cluster.Pause(ctx, time.Second)
+		if err := t.query(ctx, "SELECT EXISTS (SELECT FROM "+rows+")", &left); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // settle waits until neither the sweep nor the queue has work. It asks rarely, because a scrape costs the node CPU.

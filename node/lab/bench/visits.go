@@ -2,13 +2,14 @@ package bench
 
 import (
 	"bufio"
+	"cmp"
 	"context"
 	"crypto/tls"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"io"
 	"math/rand/v2"
+	"net"
 	"net/http"
 	"slices"
 	"strings"
@@ -31,40 +32,31 @@ type visitJob struct {
 	Employees    int
 	First, Count int // see whoComes
 	Length       time.Duration
-	Extent       extent
-	GiveUp       bool // no further visit begins after one has failed
-
-	overload bool
+	WorkerChecks float64 // the share of visits, from 0 to 1, in which the browser checks its service worker
+	PressOnly    bool    // a visit has neither its read nor that check
+	GiveUp       bool    // no further visit begins after one has failed
 }
 
-// extent says which requests of a visit are sent.
-type extent int
-
-const (
-	everything extent = iota // with the browser's check of its service worker
-	pageOnly
-	pressOnly
-)
+// checksWorker spreads the checks evenly over the visits.
+func (j *visitJob) checksWorker(n int) bool {
+	return !j.PressOnly && int(float64(n+1)*j.WorkerChecks) > int(float64(n)*j.WorkerChecks)
+}
 
 type visitResult struct {
-	Visits, Requests, Receipts int
-	Whole                      int           // visits whose read and press both succeeded
-	Goodput                    float64       // receipts a second, once the first visitors have stopped waiting for their read
-	P99                        time.Duration // from the press to the receipt
-	ReadP99                    time.Duration
-	Failure, Void              string
+	Visits, Receipts int
+	P99              time.Duration // from the press to the receipt; a press without one counts as its caller's whole patience
+	Failure          string        // of the first visit whose read or press failed
+	Void             string
 }
 
 type visitors struct {
 	*visitJob
 	transport *http.Transport
 	workerTag string
-	began     time.Time
 
 	mu        sync.Mutex // guards the fields below
 	result    visitResult
 	latencies []time.Duration
-	reads     []time.Duration
 	late      int
 }
 
@@ -87,19 +79,17 @@ func runVisits(ctx context.Context, j *visitJob) (visitResult, error) {
 		times[i] = time.Duration(random.Int64N(int64(j.Length)))
 	}
 	slices.Sort(times)
-	v.began = time.Now()
-	v.result = visitResult{Visits: j.Count}
+	began := time.Now()
 	var underWay sync.WaitGroup
 	for i := 0; i < j.Count && ctx.Err() == nil && !v.gaveUp(); i++ {
-		due := v.began.Add(times[i])
+		due := began.Add(times[i])
 		time.Sleep(time.Until(due))
 		underWay.Go(func() { v.visit(ctx, j.First+i, time.Since(due) > visitSlack) })
 	}
 	underWay.Wait()
 	v.result.P99 = p99Of(v.latencies)
-	v.result.ReadP99 = p99Of(v.reads)
-	if v.late > j.Count/20 {
-		v.result.Void = fmt.Sprintf("the generator began %d of %d visits late", v.late, j.Count)
+	if v.late > v.result.Visits/20 {
+		v.result.Void = fmt.Sprintf("the generator began %d of %d visits late", v.late, v.result.Visits)
 	}
 	return v.result, ctx.Err()
 }
@@ -124,39 +114,40 @@ func (v *visitors) visit(ctx context.Context, n int, late bool) {
 	via := v.transport
 	if v.Authority != "" {
 		via = via.Clone()
+		via.DialContext = phoneDialer(employee).DialContext
 		defer via.CloseIdleConnections()
 	}
-	opened := time.Now()
 	var readErr error
-	if v.Extent != pressOnly {
+	if !v.PressOnly {
 		_, readErr = v.call(ctx, via, visit.Read(employee, v.Today), token, "")
 	}
 	pressed := time.Now()
 	body := fmt.Sprintf(`{"id":%q,"employee":%q,"kind":%q}`, punch.NewID(), employeeID(employee), []punch.Kind{punch.In, punch.Out}[earlier%2])
 	_, pressErr := v.call(ctx, via, visit.Press, token, body)
 	took := time.Since(pressed)
-	at := time.Since(v.began)
-	if v.Extent == everything {
+	if v.checksWorker(n) {
 		_, _ = v.call(ctx, via, visit.WorkerCheck, "", "") // nobody notices its failure
 	}
 	v.mu.Lock()
 	defer v.mu.Unlock()
-	v.reads = append(v.reads, pressed.Sub(opened))
+	v.result.Visits++
 	if late {
 		v.late++
 	}
-	if err := errors.Join(pressErr, readErr); err != nil {
+	if err := cmp.Or(pressErr, readErr); err != nil && v.result.Failure == "" {
 		v.result.Failure = err.Error()
-	} else {
-		v.result.Whole++
 	}
 	if pressErr == nil {
 		v.result.Receipts++
-		v.latencies = append(v.latencies, took)
-		if at > impatience && at < v.Length {
-			v.result.Goodput += 1 / (v.Length - impatience).Seconds()
-		}
+	} else {
+		took = impatience
 	}
+	v.latencies = append(v.latencies, took)
+}
+
+// phoneDialer gives each employee a loopback address, because a node limits the handshakes of one address.
+func phoneDialer(employee int) *net.Dialer {
+	return &net.Dialer{LocalAddr: &net.TCPAddr{IP: net.IPv4(127, byte(2+employee>>16), byte(employee>>8), byte(employee))}}
 }
 
 // call returns the ETag of the response. With a body it posts.
@@ -177,9 +168,6 @@ func (v *visitors) call(ctx context.Context, via http.RoundTripper, path, token,
 		r.Method = http.MethodPost
 		r.Header.Set("Content-Type", "application/json")
 	}
-	v.mu.Lock()
-	v.result.Requests++
-	v.mu.Unlock()
 	res, err := via.RoundTrip(r)
 	if err != nil {
 		return "", err
@@ -196,8 +184,9 @@ func (v *visitors) call(ctx context.Context, via http.RoundTripper, path, token,
 
 // watchJob is managers who have Today open. Like the page, each follows the company's events and reads again after one.
 type watchJob struct {
-	URL      string
-	Managers []int
+	URL       string
+	Authority string // the CA's file, if the node terminates TLS
+	Managers  []int
 }
 
 const (
@@ -207,7 +196,11 @@ const (
 
 // runWatch runs until ctx ends, or until a manager is denied access.
 func runWatch(ctx context.Context, j *watchJob) error {
-	client := &http.Client{Transport: &http.Transport{MaxIdleConnsPerHost: len(j.Managers)}}
+	roots, err := readRoots(j.Authority)
+	if err != nil {
+		return err
+	}
+	client := &http.Client{Transport: &http.Transport{MaxIdleConnsPerHost: len(j.Managers), TLSClientConfig: &tls.Config{RootCAs: roots}}}
 	defer client.CloseIdleConnections()
 	managers, ctx := errgroup.WithContext(ctx)
 	for _, manager := range j.Managers {

@@ -1,7 +1,6 @@
 // Command peers runs the designs with which the benchmark compares a node. Each design is a process of its own, so that
 // its CPU can be told from the node's and from the load generator's:
 //
-//	bare   decodes the same JSON and answers the same bytes, and does nothing else
 //	limit  answers the requests of a visit with fixed texts, and inserts the punches in batches
 //	redis  HTTP handler, Redis list, workers that write batches
 //	nats   HTTP handler, NATS JetStream, workers that write batches
@@ -30,10 +29,6 @@ type config struct {
 	// Connections to the database for writes, and workers. A node has as many for each home.
 	Connections int `json:"connections"`
 	Batch       int `json:"batch"` // most punches in one statement, as in a node
-
-	// CertFile and KeyFile make a design serve TLS and HTTP/2.
-	CertFile string `json:"cert_file"`
-	KeyFile  string `json:"key_file"`
 
 	Redis string `json:"redis"` // host:port
 	Dir   string `json:"dir"`   // where JetStream keeps its files
@@ -65,13 +60,11 @@ func run(ctx context.Context, in io.Reader, out io.Writer) error {
 		cancel()
 	}()
 	switch cfg.Design {
-	case "bare":
-		return serveBare(ctx, &cfg, out)
 	case "limit":
 		return serveLimit(ctx, &cfg, out)
 	case "redis", "nats":
 		return serveQueue(ctx, &cfg, out)
 	default:
-		return fmt.Errorf("design: %q is none of bare, limit, redis, nats", cfg.Design)
+		return fmt.Errorf("design: %q is none of limit, redis, nats", cfg.Design)
 	}
 }

@@ -1,0 +1,234 @@
+package bench
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"math"
+	"slices"
+	"time"
+)
+
+// A search finds the highest rate that a node holds for a whole trial, which is a minute by default. Whole trials are
+// expensive, so short probes first bracket the rate. A probe can miss a stall or a slowly growing backlog, so the probes
+// only choose where the whole trials begin, and those then make a bracket of their own.
+const (
+	// probesPerTrial is how many probes take as long as one whole trial.
+	probesPerTrial  = 6
+	probeStep       = 1.25
+	longestStep     = 2
+	probeResolution = 1.13
+	mostProbes      = 6
+	// A probe also fails if it needs more than this multiple of the CPU time that it had, because queues hide such a lack for
+	// its length. The margin is for the idle seconds after the load, whose CPU time counts too.
+	probeBusy = 1.1
+
+	// A whole trial that fails at its end lowers the rate by nearStep, and one that fails at once by farStep.
+	nearStep   = 0.06
+	farStep    = 0.2
+	resolution = 1.07
+	mostTrials = 8
+
+	// overtime is the number of whole trials' time after the deadline in which a node that has held nothing may try again.
+	overtime = 2
+	// mostErrors ends the search of a node that cannot be measured. After an earlier error, the same rate is tried again.
+	mostErrors = 2
+)
+
+// search chooses the rates to try. Its zero value, with a first rate in next, begins with probes.
+type search struct {
+	next       float64 // the rate to try
+	confirming bool    // the probes are over
+
+	// These describe the probes, and from then on the whole trials.
+	held, failed float64 // the highest rate that was held and the lowest that was not, or 0
+	tried        int
+}
+
+// record takes the result of the rate next, which was to run for length, and chooses another.
+func (s *search) record(t *trial, length time.Duration) {
+	held := t.held() && (s.confirming || t.busy <= probeBusy)
+	s.tried++
+	if held {
+		s.held = s.next
+	} else {
+		s.failed = s.next
+	}
+	switch {
+	case s.held > 0 && s.failed > 0:
+		s.next = math.Sqrt(s.held * s.failed)
+	case held:
+		s.next *= s.stepUp(t.busy)
+	default:
+		s.next /= s.stepDown(t.lasted.Seconds() / length.Seconds())
+	}
+	if s.confirming || (!s.within(probeResolution) && s.tried < mostProbes) {
+		return
+	}
+	if s.held > 0 {
+		s.next = s.held
+	}
+	*s = search{next: s.next, confirming: true}
+}
+
+// stepUp lets a probe that left much of the CPU idle go further, because batches make each request cheaper at a higher rate.
+// It grows with each whole trial that is held, because a stall during a probe may have set the start far too low.
+func (s *search) stepUp(busy float64) float64 {
+	if !s.confirming {
+		return max(probeStep, min(longestStep, 0.9/busy))
+	}
+	return math.Pow(1+nearStep, float64(s.tried))
+}
+
+// stepDown grows from the third failure on, so that the search soon reaches a rate that is held. lasted is the fraction of
+// its length that the load ran.
+func (s *search) stepDown(lasted float64) float64 {
+	if !s.confirming {
+		return probeStep
+	}
+	step := farStep - (farStep-nearStep)*min(1, lasted)
+	return 1 + step*float64(max(1, s.tried-1))
+}
+
+// retreat gives up resolution for a rate that is likely to be held, when the time is over and none has been.
+func (s *search) retreat() {
+	if s.failed > 0 {
+		s.next = min(s.next, s.failed/probeStep)
+	}
+}
+
+func (s *search) within(ratio float64) bool {
+	return s.held > 0 && s.failed > 0 && s.failed/s.held <= ratio
+}
+
+func (s *search) done() bool { return s.confirming && (s.within(resolution) || s.tried == mostTrials) }
+
+// contender is one executable in a search.
+type contender struct {
+	search
+	name string
+	try  func(ctx context.Context, rate float64, length time.Duration) (trial, error)
+
+	best    trial // the highest whole trial that was held; its rate is 0 without one
+	ceiling trial // the lowest whole trial that was not
+	errors  int
+	err     error // the latest of them
+}
+
+// begin sets the first rate. If the warm-up that estimates it has failed, the contender takes no turn.
+func (c *contender) begin(rate float64, err error) {
+	c.next = rate
+	if err != nil {
+		c.errors = mostErrors
+		c.err = err
+	}
+}
+
+// searchInTurns lets the contenders try their rates alternately, so that a drift of the machine's speed affects them alike,
+// and each recovers from a failure while another runs. Together they have the given time. It ends early if all searches
+// reach their resolution.
+func searchInTurns(ctx context.Context, hold, allowed time.Duration, contenders ...*contender) {
+	deadline := time.Now().Add(allowed)
+	for ctx.Err() == nil {
+		// Time is granted for a whole round, because otherwise the first contender would get more turns than the last.
+		round := slices.DeleteFunc(slices.Clone(contenders), func(c *contender) bool { return c.done() || c.errors == mostErrors })
+		left := time.Until(deadline)
+		if left < time.Duration(len(round))*hold-hold/2 {
+			round = slices.DeleteFunc(round, func(c *contender) bool { return c.best.rate > 0 })
+			for _, c := range round {
+				c.retreat()
+			}
+		}
+		if len(round) == 0 || left < -overtime*hold {
+			return
+		}
+		for _, c := range round {
+			c.takeTurn(ctx, hold)
+		}
+	}
+}
+
+// search gives the contenders so many times --hold each. If earlier searches have taken more than their time, it makes up for
+// that with up to a quarter of its own, so that a run keeps its length.
+func (s *session) search(ctx context.Context, holds float64, contenders ...*contender) {
+	planned := s.cmd.holds(holds * float64(len(contenders)))
+	began := time.Now()
+	searchInTurns(ctx, s.cmd.Hold, planned-min(max(0, s.overrun), planned/4), contenders...)
+	s.overrun += time.Since(began) - planned
+}
+
+func (c *contender) takeTurn(ctx context.Context, hold time.Duration) {
+	length := hold
+	if !c.confirming {
+		length /= probesPerTrial
+	}
+	t, err := c.try(ctx, c.next, length)
+	if err != nil {
+		c.errors++
+		c.err = err
+		return
+	}
+	if c.confirming && t.held() {
+		c.best = t
+	}
+	if c.confirming && !t.held() {
+		c.ceiling = t
+	}
+	c.record(&t, length)
+}
+
+// outcome returns an error if the contender has held no whole trial.
+func (c *contender) outcome() error {
+	switch {
+	case c.best.rate > 0:
+		return nil
+	case c.err != nil:
+		return fmt.Errorf("%s has held no load: %w", c.name, c.err)
+	case c.ceiling.rate > 0:
+		return fmt.Errorf("%s has held no load, not even %.0f/s: %s", c.name, c.ceiling.rate, c.ceiling.failure)
+	default:
+		return fmt.Errorf("%s has held no load, because the time ended during its probes", c.name)
+	}
+}
+
+// atHeldRate runs a measurement that depends on the held rate. If none was held, it uses the rate that the search would have
+// tried next and marks the new figures as void, because doubtful figures still say more than none.
+func (r *partRun) atHeldRate(c *contender, measure func(rate float64) error) error {
+	if c.best.rate > 0 {
+		return measure(c.best.rate)
+	}
+	if c.errors == mostErrors {
+		return c.outcome()
+	}
+	first := len(r.Figures)
+	err := measure(c.next)
+	for i := first; i < len(r.Figures); i++ {
+		r.Figures[i].Void = fmt.Sprintf("no load was held, so %.0f/s stands for it", c.next)
+	}
+	return errors.Join(c.outcome(), err)
+}
+
+// addHeld adds the rate that a contender has held. Its text gives the other end of the bracket, which shows the resolution.
+func (r *partRun) addHeld(key string, c *contender) {
+	if c.best.rate == 0 {
+		return
+	}
+	above := "no higher rate has failed a whole trial"
+	if c.ceiling.rate > 0 {
+		above = c.ceiling.String()
+	}
+	if c.errors == mostErrors {
+		above += "; an error ended the search: " + c.err.Error()
+	}
+	r.add(key, c.best.rate, "%s; %s", &c.best, above)
+	r.figure(key).Void = c.best.void
+}
+
+// addGain adds the ratio of two held rates, if there are two.
+func (r *partRun) addGain(key string, current, previous *contender) {
+	if current.best.rate == 0 || previous.best.rate == 0 {
+		return
+	}
+	r.add(key, current.best.rate/previous.best.rate, "%.0f/s against %.0f/s", current.best.rate, previous.best.rate)
+	r.figure(key).Void = current.best.void + previous.best.void
+}
