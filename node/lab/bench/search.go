@@ -135,14 +135,14 @@ func searchInTurns(ctx context.Context, hold, allowed time.Duration, contenders 
 		left := time.Until(deadline)
 		if left < time.Duration(len(round))*hold-hold/2 {
 			round = slices.DeleteFunc(round, func(c *contender) bool { return c.best.rate > 0 })
-			for _, c := range round {
-				c.retreat()
-			}
 		}
 		if len(round) == 0 || left < -overtime*hold {
 			return
 		}
 		for _, c := range round {
+			if left < 0 {
+				c.retreat()
+			}
 			c.takeTurn(ctx, hold)
 		}
 	}
