@@ -22,6 +22,7 @@ import (
 	"github.com/punchclock/punchclock/node/lab/mailbox"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/timesheet"
+	"github.com/punchclock/punchclock/region"
 )
 
 // mailroom is a company with an SMTP server. Mia manages everyone, and Tom the bar, where Ana works and Ben does not.
@@ -37,8 +38,8 @@ func inMailroom(t *testing.T, test func(*testing.T, *mailroom)) {
 	onEveryEngine(t, func(t *testing.T, s *testStore) {
 		m := &mailroom{testStore: s, id: s.company(string(foldHome)), box: mailbox.New(t, "none")}
 		m.deps = notify.Deps{
-			Store: app{s.DB}, Send: notify.SMTP{Addr: m.box.Addr, From: "clock@cafe.example"}.Send, Paused: func(string) bool { return false },
-			Crowded: func(string) bool { return false },
+			Store: app{s.DB}, Send: notify.SMTP{Addr: m.box.Addr, From: "clock@cafe.example"}.Send, Paused: func() bool { return false },
+			Rest: func(context.Context, region.Name, time.Duration) bool { return false },
 			Settle: func(_ context.Context, _, _ string, d attendance.Date, _ []string) bool {
 				s.rebuild(m.id, d, d)
 				return true

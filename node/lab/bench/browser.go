@@ -1,13 +1,13 @@
 package bench
 
-// workerChecks are the shares of visits, from 0 to 1, in which a browser checks the page's service worker. They depend on how
-// a release serves and registers the worker, and package visit describes the request.
-var workerChecks = struct{ current, previous float64 }{current: 1, previous: 1}
+import "github.com/punchclock/punchclock/node/lab/visit"
 
-// workerChecks returns that share for the site's executable.
+// workerChecks returns the share of a week's morning visits in which a browser checks the service worker of the site's
+// executable. It applies to the cost of a visit. Loads that a node must hold are sent with a check in every visit, as on a
+// Monday, because capacity is needed for the busiest morning.
 func (t *site) workerChecks() float64 {
 	if t.cmd.Previous != "" && t.cmd.Binary == t.cmd.Previous {
-		return workerChecks.previous
+		return visit.PreviousWorkerCheckShare
 	}
-	return workerChecks.current
+	return visit.CurrentWorkerCheckShare
 }

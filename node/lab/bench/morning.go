@@ -27,10 +27,10 @@ func (t *site) url() (url, authority string) {
 	return strings.Replace(t.node().PublicURL, "http:", "https:", 1), t.certificates().CAFile()
 }
 
-// arrivals returns the next visits of the population.
+// arrivals returns the next visits of the population, on a morning on which every browser checks its service worker.
 func (t *site) arrivals(rate float64, length time.Duration) *visitJob {
 	j := &visitJob{
-		Employees: t.employees, First: t.visits, Count: max(1, int(rate*length.Seconds())), Length: length, WorkerChecks: t.workerChecks(),
+		Employees: t.employees, First: t.visits, Count: max(1, int(rate*length.Seconds())), Length: length, WorkerChecks: 1,
 	}
 	j.URL, j.Authority = t.url()
 	_, j.Today = morningOf(t.built)

@@ -94,6 +94,7 @@ func (s *session) costsInTurns(ctx context.Context, run *partRun, sides []*site,
 			}
 			j := sides[i].arrivals(rate, s.cmd.Round)
 			j.PressOnly = pressOnly
+			j.WorkerChecks = sides[i].workerChecks()
 			v, err := sides[i].visit(ctx, fmt.Sprint("cost-", i), j)
 			if err != nil {
 				return rounds, err
