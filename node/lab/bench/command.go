@@ -42,7 +42,7 @@ type Command struct {
 
 	// The defaults keep a run of all parts within the budget for each engine.
 	Budget   time.Duration `help:"Time for one engine. A part that would begin later is left out, and a part that runs is ended." default:"120m"`
-	Hold     time.Duration `help:"How long a load must be held. Probes, pauses and the time for a search are in proportion to it. Below 1m the figures are void." default:"1m"`
+	Hold     time.Duration `help:"How long a load must be held. Probes and the time for a search are in proportion to it. Below 1m the figures are void." default:"1m"`
 	Round    time.Duration `help:"Length of one measurement in a comparison." default:"4s"`
 	Rounds   int           `help:"Measurements of each side of a comparison, and twice as many for CPU times. Their median counts." default:"3"`
 	Overload time.Duration `help:"Length of an overload in the part 'versions'." default:"6s"`

@@ -1,6 +1,7 @@
 package bench
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -29,7 +30,7 @@ const (
 	resolution = 1.07
 	mostTrials = 8
 
-	// overtime is the number of whole trials' time after the deadline in which a node that has held nothing may try again.
+	// overtime is the number of whole trials that a node which has held nothing may begin after the deadline.
 	overtime = 2
 	// mostErrors ends the search of a node that cannot be measured. After an earlier error, the same rate is tried again.
 	mostErrors = 2
@@ -39,6 +40,7 @@ const (
 type search struct {
 	next       float64 // the rate to try
 	confirming bool    // the probes are over
+	retreats   int     // whole trials after the deadline
 
 	// These describe the probes, and from then on the whole trials.
 	held, failed float64 // the highest rate that was held and the lowest that was not, or 0
@@ -62,14 +64,12 @@ func (s *search) record(t *trial, length time.Duration) {
 	default:
 		s.next /= s.stepDown(t.lasted.Seconds() / length.Seconds())
 	}
-	if s.confirming || (!s.within(probeResolution) && s.tried < mostProbes) {
-		return
+	if !s.confirming && (s.within(probeResolution) || s.tried == mostProbes) {
+		s.endProbes()
 	}
-	if s.held > 0 {
-		s.next = s.held
-	}
-	*s = search{next: s.next, confirming: true}
 }
+
+func (s *search) endProbes() { *s = search{next: cmp.Or(s.held, s.next), confirming: true} }
 
 // stepUp lets a probe that left much of the CPU idle go further, because batches make each request cheaper at a higher rate.
 // It grows with each whole trial that is held, because a stall during a probe may have set the start far too low.
@@ -90,11 +90,14 @@ func (s *search) stepDown(lasted float64) float64 {
 	return 1 + step*float64(max(1, s.tried-1))
 }
 
-// retreat gives up resolution for a rate that is likely to be held, when the time is over and none has been.
+// retreat gives up resolution for a rate that is likely to be held, when the time is over and none has been. It ends the
+// probes, and each retreat goes further than the one before.
 func (s *search) retreat() {
-	if s.failed > 0 {
-		s.next = min(s.next, s.failed/probeStep)
+	if !s.confirming {
+		s.endProbes()
 	}
+	s.retreats++
+	s.next = min(s.next, cmp.Or(s.failed, s.next)/math.Pow(probeStep, float64(s.retreats)))
 }
 
 func (s *search) within(ratio float64) bool {
@@ -134,9 +137,9 @@ func searchInTurns(ctx context.Context, hold, allowed time.Duration, contenders 
 		round := slices.DeleteFunc(slices.Clone(contenders), func(c *contender) bool { return c.done() || c.errors == mostErrors })
 		left := time.Until(deadline)
 		if left < time.Duration(len(round))*hold-hold/2 {
-			round = slices.DeleteFunc(round, func(c *contender) bool { return c.best.rate > 0 })
+			round = slices.DeleteFunc(round, func(c *contender) bool { return c.best.rate > 0 || c.retreats == overtime })
 		}
-		if len(round) == 0 || left < -overtime*hold {
+		if len(round) == 0 {
 			return
 		}
 		for _, c := range round {

@@ -120,3 +120,13 @@ func TestAProbeThatNeedsMoreCPUThanItHasFails(t *testing.T) {
 		t.Errorf("after a probe at 1000/s that used 120%% of its CPU, the next is at %g/s; want less", c.next)
 	}
 }
+
+func TestASearchWithoutTimeStillEndsWithAResult(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		c := simulated(1800, 2000, 1000)
+		searchInTurns(t.Context(), time.Minute, time.Second, c)
+		if c.best.rate == 0 {
+			t.Errorf("after a probe at 1800/s, nothing was held with a limit of 1000/s: %v", c.outcome())
+		}
+	})
+}

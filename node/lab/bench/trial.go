@@ -15,6 +15,10 @@ import (
 // daysWithin is the time from a receipt in which 99% of the days must be stored, if a load is to count as held.
 const daysWithin = 5 * time.Second
 
+// calmDown is a node's rest after a load that it has not held. Release 0.5 folds slowly and refuses reads early for about as
+// long, which would count against the next load.
+const calmDown = 20 * time.Second
+
 // offer is a steady load of visits or presses on a site.
 type offer struct {
 	kind   string // names the load in the progress and in the files of its profile
@@ -92,9 +96,7 @@ func (t *site) try(ctx context.Context, o *offer) (result trial, err error) {
 		result.failure = "the days fell behind"
 	}
 	if !result.held() {
-		// Release 0.5 folds slowly and refuses reads early for about 20 s after an overload, which would count against the
-		// next load.
-		t.calmAt = began.Add(result.lasted + t.cmd.Hold/3)
+		t.calmAt = began.Add(result.lasted + calmDown)
 	}
 	t.say("%s, %s: %s", o.kind, t.name(), &result)
 	return result, nil
