@@ -61,13 +61,13 @@ func (d *days) lag() time.Duration {
 func (d *days) Fold(
 	_ context.Context, home region.Name, work []timesheet.Work, _ timesheet.RulesVersions, _ func([]timesheet.Sheet) []timesheet.Outcome,
 ) ([]string, error) {
-	var employees time.Duration
+	employees := 0
 	for _, w := range work {
-		employees += time.Duration(len(w.Spans))
+		employees += len(w.Spans)
 	}
 	for range tripsOfFold {
-		d.node.databases[home].run((statementsOfFold*databaseStatement + employees*databaseFold) / tripsOfFold)
-		d.node.cpu.work((statementsOfFold*costOfStatement + employees*costOfFold) / tripsOfFold)
+		d.node.databases[home].run((statementsOfFold*databaseStatement + time.Duration(employees)*databaseFold) / tripsOfFold)
+		d.node.cpu.work((statementsOfFold*costOfStatement + time.Duration(employees)*costOfFold) / tripsOfFold)
 	}
 
 	d.mu.Lock()

@@ -77,7 +77,7 @@ func (p *processor) idle() {
 type database struct {
 	processor
 	// slower multiplies the cost of all work, and distance is the time of a round trip.
-	slower   time.Duration
+	slower   int
 	distance time.Duration
 	// readers bounds the reads in progress, as the node's pool of read connections does.
 	readers chan struct{}
@@ -88,5 +88,5 @@ func newDatabase() *database { return &database{slower: 1, readers: make(chan st
 // run makes one round trip with the given work.
 func (d *database) run(cost time.Duration) {
 	time.Sleep(d.distance)
-	d.work(d.slower * cost)
+	d.work(time.Duration(d.slower) * cost)
 }
