@@ -6,7 +6,6 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/auth"
 	"github.com/punchclock/punchclock/node/board"
-	"github.com/punchclock/punchclock/node/internal/api/etag"
 	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/internal/store/fairshare"
 	"github.com/punchclock/punchclock/node/internal/store/optional"
@@ -108,13 +107,8 @@ func (a *API) visit(c *call) (reply, error) {
 		body.Versions["flexitime"] = balance.Version
 	}
 
-	view := a.deps.Cluster.Snapshot()
-	regions := [][]string{}
-	for _, name := range view.Regions() {
-		regions = append(regions, describeRegion(name, view.In(name)).Endpoints)
-	}
-	if body.Versions.Update(q.Have, "regions", etag.Version(regions)) {
-		body.Regions = regions
+	if known := a.knownEndpoints(); body.Versions.Update(q.Have, "regions", known.version) {
+		body.Regions = known.byRegion
 	}
 	return c.answerChange(&body, true)
 }

@@ -35,6 +35,10 @@ func (a *API) weight(class admission.Class, r *http.Request) int {
 	return 1 + int(itemCost*float64(min(r.ContentLength, a.cfg.MaxBody))/itemBytes)
 }
 
+// noticeableWait is the wait at the gate after which a caller may have left. Asking costs a system call, and nearly every
+// request of a busy node waits for a few milliseconds.
+const noticeableWait = 100 * time.Millisecond
+
 // enter asks the gate to admit a request, and reports whether it did. A refused request gets its response here, before
 // its token is verified or its body is decoded, because a refusal must cost far less than a punch or the refusals
 // themselves would overload the node. A request whose caller has disconnected is dropped without a response, because
@@ -50,7 +54,7 @@ func (a *API) enter(rt *route, metrics *routeMetrics, w http.ResponseWriter, r *
 			w.Header()["Connection"] = closeConnection
 		}
 		a.refuseAtDoor(&a.full, wait, metrics, w, r, start)
-	} else if time.Since(start) > time.Millisecond {
+	} else if time.Since(start) > noticeableWait {
 		// The request has waited in the gate's queue, so check again whether its caller is still connected.
 		a.arrival(metrics, r)
 	}

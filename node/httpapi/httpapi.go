@@ -190,6 +190,7 @@ type API struct {
 	hashing   *fairshare.Slots // limits concurrent PIN checks
 	shares    shares           // enforces the quotas, such as those of exports and long polls
 	wrongPINs guesses
+	endpoints atomic.Pointer[endpoints]
 	// inFlight counts the punches that are accepted and not yet answered.
 	inFlight   atomic.Int64
 	memory     memory // the memory that is reserved for punches and batches

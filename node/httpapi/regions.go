@@ -7,6 +7,7 @@ import (
 
 	"github.com/go-json-experiment/json"
 
+	"github.com/punchclock/punchclock/node/internal/api/etag"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
 )
@@ -74,4 +75,27 @@ func describeRegion(name region.Name, members []region.Member) wireRegion {
 	slices.Sort(r.Endpoints)
 	r.Endpoints = slices.Compact(r.Endpoints) // nodes behind one balancer share its URL
 	return r
+}
+
+// endpoints are the public URLs of each region in one view of the cluster. Nobody changes them once they are made.
+type endpoints struct {
+	view     *region.View
+	byRegion [][]string
+	version  string
+}
+
+// knownEndpoints returns the endpoints of the current view. Every visit needs their version, which takes as long to compute
+// as the cluster is large, so they are kept until the view changes.
+func (a *API) knownEndpoints() *endpoints {
+	view := a.deps.Cluster.Snapshot()
+	if kept := a.endpoints.Load(); kept != nil && kept.view == view {
+		return kept
+	}
+	known := &endpoints{view: view, byRegion: [][]string{}}
+	for _, name := range view.Regions() {
+		known.byRegion = append(known.byRegion, describeRegion(name, view.In(name)).Endpoints)
+	}
+	known.version = etag.Version(known.byRegion)
+	a.endpoints.Store(known)
+	return known
 }

@@ -13,6 +13,7 @@ import (
 	"github.com/punchclock/punchclock/node"
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/config"
+	"github.com/punchclock/punchclock/node/internal/overload/reserve"
 	"github.com/punchclock/punchclock/node/internal/tempo"
 	"github.com/punchclock/punchclock/tracing"
 )
@@ -35,10 +36,7 @@ func (c *nodeCommand) Run(ctx context.Context) error {
 		return err
 	}
 	otel.SetErrorHandler(tracing.NewErrorHandler(log))
-	// The reserve is a heap ballast that makes the garbage collector run less often. Its pages are never touched, so the
-	// operating system does not back them with memory.
-	reserve := make([]byte, c.HeapReserve)
-	defer runtime.KeepAlive(reserve)
+	defer runtime.KeepAlive(reserve.New(c.HeapReserve))
 	if c.Development && os.Getenv(tempo.Variable) != "" {
 		ctx = tempo.ForTests(ctx)
 	}

@@ -29,8 +29,8 @@ const statementsSQL = `SELECT coalesce(sum(calls), 0)::float8, coalesce(string_a
 	round(total_exec_time), rows, shared_blks_hit + shared_blks_read, regexp_replace(query, '\s+', ' ', 'g')), E'\n' ORDER BY total_exec_time DESC), '')
 	FROM pg_stat_statements WHERE userid = '` + nodeRole + `'::regrole`
 
-// observe returns what the site spends during do. With --profile it keeps the statements, and a CPU profile of the given
-// length, under the name.
+// observe returns what the site spends during do. With --profile it keeps the statements, a CPU profile of the given
+// length and a heap profile, under the name.
 func (t *site) observe(ctx context.Context, name string, length time.Duration, do func() error) (u usage, err error) {
 	err = t.exec(ctx, "SELECT pg_stat_statements_reset()")
 	count := func(sign float64) {
@@ -54,7 +54,8 @@ func (t *site) observe(ctx context.Context, name string, length time.Duration, d
 	var top string
 	err = errors.Join(err, t.query(ctx, statementsSQL, &u.statements, &top))
 	if t.cmd.Profile {
-		if err := errors.Join(profiling.Wait(), os.WriteFile(file+".txt", []byte(top+"\n"), 0o644)); err != nil {
+		heapErr := t.fetch(ctx, t.node().OpsURL+"/debug/pprof/heap", file+".heap")
+		if err := errors.Join(profiling.Wait(), heapErr, os.WriteFile(file+".txt", []byte(top+"\n"), 0o644)); err != nil {
 			t.say("no profile of %s: %v", name, err)
 		}
 	}

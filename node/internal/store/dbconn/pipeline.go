@@ -127,7 +127,7 @@ func (e *execution) encode(ctx context.Context, conn *pgx.Conn, args []any) (err
 			return err
 		}
 	}
-	if err := e.args.Build(conn.TypeMap(), description, args); err != nil {
+	if err := e.build(conn.TypeMap(), description, args); err != nil {
 		return fmt.Errorf("%w: %w", errBadArgument, err)
 	}
 	return nil

@@ -1,0 +1,29 @@
+package reserve
+
+import (
+	"bytes"
+	"runtime"
+	"testing"
+	"unsafe"
+
+	"golang.org/x/sys/unix"
+)
+
+var garbage []byte
+
+func TestABallastTakesNoMemoryEvenOnPagesThatWereUsed(t *testing.T) {
+	const size = 16 << 20
+	garbage = bytes.Repeat([]byte{1}, 2*size)
+	garbage = nil
+	runtime.GC()
+
+	ballast := New(size)
+	resident := make([]byte, size/unix.Getpagesize())
+	_, _, errno := unix.Syscall(unix.SYS_MINCORE, uintptr(unsafe.Pointer(&ballast[0])), size, uintptr(unsafe.Pointer(&resident[0])))
+	if errno == unix.EINVAL {
+		t.Skip("the kernel's pages are larger than those of Go's heap, so the ballast is not aligned")
+	}
+	if n := bytes.Count(resident, []byte{1}); errno != 0 || n > 0 {
+		t.Errorf("%d of the ballast's %d pages are resident (%v), want none", n, len(resident), errno)
+	}
+}
