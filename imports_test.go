@@ -149,7 +149,7 @@ var mayImport = map[string][]string{
 	"node/internal/files/table": {"node/attendance", "node/internal/people/names", "node/punch"},
 	"node/internal/access/signin": {
 		"node/auth", "node/enrol", "node/internal/access", "node/internal/access/credential", "node/internal/people/employment",
-		"node/punch",
+		"node/punch", "region",
 	},
 	"node/internal/access": {
 		"node/auth", "node/board", "node/internal/access/apikey", "node/internal/api/etag", "node/punch",

@@ -24,7 +24,7 @@ func (n *Node) startSignIn(ctx context.Context) error {
 			Send: func(ctx context.Context, l signin.Letter) error {
 				return n.mail.Load().SendCode(ctx, notify.Letter(l))
 			},
-			Paused: n.backgroundPaused,
+			Paused: n.backgroundPaused, Rest: n.pacer().Rest,
 		}
 	}
 	deps := signin.Deps{Database: store.Of(n.db), Mail: mail, Mixed: n.besideAnotherRelease, Log: n.log}

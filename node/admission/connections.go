@@ -41,8 +41,12 @@ func (g *Gate) EnterConnectionFrom(source string) bool {
 		return true
 	}
 
-	if g.owesTooMuch(class, source, cost) {
-		g.lanes[class].refusedAt = now
+	if g.owesTooMuch(now, class, source, cost) {
+		// Resets keep the lane of a swamped node short, which must not look like the end of its overload. That node stops
+		// its resets by the refused share. With TLS they stop unless handshakes go on waiting too long.
+		if g.swamped {
+			g.lanes[class].refusedAt = now
+		}
 		g.refuse(now, handshakes, 1)
 		return false
 	}
@@ -73,7 +77,7 @@ func (g *Gate) Swamped() bool {
 
 func (g *Gate) isSwamped(now time.Time) bool {
 	// The lane is not overloaded on a node that only waits for its database, which has the CPU time to answer.
-	if g.cfg.Handshakes || !g.lanes[Interactive].overloaded(now) {
+	if g.cfg.Handshakes || !g.overloaded(now, Interactive) {
 		return false
 	}
 	share := mostRefused

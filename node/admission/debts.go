@@ -7,7 +7,7 @@ import "time"
 // been done, so a busy node bounds the debts instead.
 
 const (
-	// mostOwed is how many rounds of debts may be ahead of further work. The work behind those debts delays every waiting
+	// mostOwed is how many rounds of debts may be ahead of further work in an overload. The work behind those debts delays every waiting
 	// request by as many rounds.
 	mostOwed = 3
 	// forwardedPerTurn is how many forwarded punches of one company in one call are charged as one request. They cost less
@@ -16,19 +16,16 @@ const (
 )
 
 // EnterForwarded admits or refuses n punches of a company that another node has forwarded. It never waits, because the
-// same call holds punches of other companies. The punches are refused if their company owes too many turns, and the lane
-// is overloaded or those ahead in it have waited for MaxWait.
+// same call holds punches of other companies. The punches are refused if the company owes too many turns, and those ahead
+// of it have really waited. One call can incur any number of debts in an instant, which says nothing about the load.
 func (g *Gate) EnterForwarded(class Class, company string, n int) (retryAfter time.Duration, ok bool) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	now := g.tick()
 	g.recent.arrive(class, company, n)
 
-	l := &g.lanes[class]
-	waited := l.waitAhead(now, company)
-	busy := l.overloaded(now) || waited > g.cfg.MaxWait
-	if busy && g.owesTooMuch(class, company, 1) {
-		l.refusedAt = now
+	waited := g.lanes[class].waitAhead(now, company)
+	if waited > g.cfg.MaxWait/2 && g.owesTooMuch(now, class, company, 1) {
 		return g.refuse(now, class, n), false
 	}
 
@@ -39,9 +36,14 @@ func (g *Gate) EnterForwarded(class Class, company string, n int) (retryAfter ti
 	return 0, true
 }
 
-// owesTooMuch reports whether too many debts of the given cost would be paid before a further one.
-func (g *Gate) owesTooMuch(class Class, name string, cost int) bool {
-	return g.lanes[class].debtsAhead(name)*cost >= mostOwed*g.cfg.Round
+// owesTooMuch reports whether too many debts of the given cost would be paid before a further one. As with the
+// wait of a request, a lane that is not overloaded allows several times as much.
+func (g *Gate) owesTooMuch(now time.Time, class Class, name string, cost int) bool {
+	allowed := mostOwed * g.cfg.Round
+	if !g.overloaded(now, class) {
+		allowed *= burstWaits
+	}
+	return g.lanes[class].debtsAhead(name)*cost >= allowed
 }
 
 func (g *Gate) owe(now time.Time, class Class, name string, cost int) {

@@ -154,10 +154,19 @@ func (g *Gate) Refuse(class Class, company string, n int) (retryAfter time.Durat
 // variant of CoDel (RFC 8289) that Ben Maurer describes in "Fail at Scale" (ACM Queue, 2015). A burst may queue for long,
 // because the node will work it off. A standing queue is kept short, because it only adds latency.
 func (g *Gate) longestWait(now time.Time, class Class) time.Duration {
-	if g.lanes[class].overloaded(now) {
+	if g.overloaded(now, class) {
 		return g.cfg.MaxWait
 	}
 	return burstWaits * g.cfg.MaxWait
+}
+
+// overloaded reports whether a lane has a standing queue, as opposed to a burst that it is working off. Refusals count too,
+// because they can empty a lane although the overload goes on. A queue that is younger than MaxWait never stands, so a very
+// long MaxWait switches all refusals off.
+func (g *Gate) overloaded(now time.Time, class Class) bool {
+	l := &g.lanes[class]
+	stands := l.length > 0 && now.Sub(l.filledAt) > max(overloadedFor, g.cfg.MaxWait)
+	return stands || l.sheds(now)
 }
 
 // shed refuses the oldest requests of a lane while they have waited too long, or while the lane is too long. Either way

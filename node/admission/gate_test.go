@@ -243,6 +243,19 @@ func TestClasses(t *testing.T) {
 	})
 }
 
+// Tests and certify rely on this when they give a node an hour.
+func TestAVeryLongMaxWaitRefusesNothing(t *testing.T) {
+	withStation(t, func(t *testing.T, s *station) {
+		s.cfg.MaxWait = time.Hour
+		direct := s.send(Interactive, "shop", 100, 2*capacity, onset)
+		forwarded := s.forward("acme", 2*capacity, onset)
+		swamped := s.Swamped()
+		if s.callers.Wait(); len(direct.refusals) > 0 || forwarded < 0.999 || swamped {
+			t.Errorf("%d requests were refused, and %.2f of the forwarded punches entered; swamped: %t", len(direct.refusals), forwarded, swamped)
+		}
+	})
+}
+
 // TestAClaimedSizeStopsNoOther holds against a Content-Length that a caller without a token can send.
 func TestAClaimedSizeStopsNoOther(t *testing.T) {
 	withStation(t, func(t *testing.T, s *station) {

@@ -153,11 +153,5 @@ func (l *lane) waitAhead(now time.Time, name string) time.Duration {
 	return waited
 }
 
-// overloaded reports whether the lane has a standing queue, as opposed to a burst that it is working off. Refusals count
-// too, because they can empty a lane although the overload goes on.
-func (l *lane) overloaded(now time.Time) bool {
-	return l.sheds(now) || (l.length > 0 && now.Sub(l.filledAt) > overloadedFor)
-}
-
-// sheds reports whether the lane has refused anything lately.
+// sheds reports whether the lane has refused a request lately.
 func (l *lane) sheds(now time.Time) bool { return now.Sub(l.refusedAt) < overloadedFor }

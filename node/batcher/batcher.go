@@ -36,7 +36,7 @@ type Config struct {
 	// refused at once. 0 is no bound.
 	MaxWait time.Duration
 	// MaxSpacing bounds the time between the starts of two writes while the database is congested. Small writes are spaced
-	// by a fifth of it even on an idle database, and by at least 20 ms.
+	// by a fifth of it even on an idle database, kept between 20 and 50 ms.
 	MaxSpacing time.Duration
 	// MaxHold was how long a late write kept the next one back.
 	//

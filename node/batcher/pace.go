@@ -34,8 +34,10 @@ func (m *minimum) get() time.Duration { return min(m.present, m.earlier) }
 const (
 	// smallBatch is about the number of rows that cost CockroachDB as much as their statement.
 	smallBatch = 64
-	// shortestSpacing is the least time between the start of a write and that of a small one, whatever MaxSpacing is.
-	// Without it, every punch of a moderate load has a statement of its own.
+	// The time between the start of a write and that of a small one is at least a fifth of MaxSpacing, kept between these
+	// two. Without it, every punch of a moderate load has a statement of its own. The longer one is a fifth of the 250 ms
+	// that a punch may take in a rush.
+	smallSpacing    = 50 * time.Millisecond
 	shortestSpacing = 20 * time.Millisecond
 	// quickestFor is the minimum time for which the quickest write is remembered. It is longer than a rush, so that the
 	// latency during a rush does not become the baseline.
@@ -66,12 +68,12 @@ func (p *pace) queueing() time.Duration { return max(0, p.write-2*p.quickest.get
 
 // spacing returns the minimum time between the start of a write and the start of the next one, which has the given number
 // of items. It follows the queueing delay, so a busy database gets fewer and larger writes, which cost it less, while a
-// database that is merely far away gets as many as are allowed. Small writes are spaced by at least a fifth of longest,
+// database that is merely far away gets as many as are allowed. Small writes are spaced even on an idle database,
 // because their statements would otherwise cost more than their rows at any load.
 func (p *pace) spacing(items int, longest time.Duration) time.Duration {
 	spacing := min(p.queueing(), longest)
 	if items < smallBatch {
-		return max(spacing, longest/5, shortestSpacing)
+		return max(spacing, min(longest/5, smallSpacing), shortestSpacing)
 	}
 	return spacing
 }

@@ -134,9 +134,6 @@ func TestConfigNamesTheField(t *testing.T) {
 	}
 }
 
-// smallSpacing is the time between small writes to a database with a node's settings.
-const smallSpacing = 50 * time.Millisecond
-
 // TestFewItemsMeetInOneWrite sends punches one after the other while a write is in flight. They must not take a writer
 // each, and must not wait for the end of that write either. A whole batch starts another writer at once.
 func TestFewItemsMeetInOneWrite(t *testing.T) {

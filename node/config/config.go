@@ -56,7 +56,7 @@ type Node struct {
 	// A node's live heap is a few tens of megabytes, and a punch allocates a few kilobytes. Go collects garbage whenever
 	// the heap has doubled, so a node under load would collect many times a second. A higher GOGC would help, but would
 	// also multiply the memory of a node with thousands of connections, which a fixed reserve does not.
-	HeapReserve int `help:"Bytes that the garbage collector counts as in use beside the live heap, so that it collects less often. A busy node takes up to this much more memory. GOGC and GOMEMLIMIT apply as to every Go program." default:"67108864"`
+	HeapReserve int `help:"Bytes of garbage that may pile up beyond half of the live heap, so that the garbage collector runs less often. A busy node takes up to this much more memory. If GOGC or GOMEMLIMIT is set, they apply as to every Go program, and the collector counts these bytes as live." default:"67108864"`
 
 	Alone bool `help:"This node has no other nodes, as on the one machine of a small company. It then needs no certificates and keys for them, and refuses their settings."`
 

@@ -22,8 +22,8 @@ const maxHave = 1000
 const visitsPerCompany = 192
 
 // maxVisits is how many visits may be under way at one node. They do not count towards maxReads, which a rush would fill
-// during any short pause of the database.
-const maxVisits = 1024
+// during any short pause of the database. This many arrive on a busy core in the two to three seconds that callers wait.
+const maxVisits = 4096
 
 func (a *API) visitRoutes() []route {
 	visit := a.appRoute("GET /v1/me/visit", auth.ReadMe, ofPage, a.visit)

@@ -97,7 +97,7 @@ func (c Config) Validate() error {
 type Deps struct {
 	Store     Store
 	Directory Directory
-	// Busy reports whether the punches of a home wait for this node or for the database.
+	// Busy reports whether the punches of a home need its database.
 	Busy  func(home region.Name) bool
 	Log   *slog.Logger
 	Meter metric.MeterProvider

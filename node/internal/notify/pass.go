@@ -115,7 +115,7 @@ func (p *pass) deliverAll(ctx context.Context, groups map[envelope][]*Notice) (r
 			// The invitation has been used or revoked, so its notice is finished without a message.
 			continue
 		case err != nil || p.deps.Paused():
-			// After an error, or while punches need the home, the message is left for the next pass.
+			// After an error, or while mail is paused, the message is left for the next pass.
 		case !p.pace(ctx, turn-p.deps.Clock().Sub(p.began)):
 			p.hurry.Store(true)
 			p.postpone(ctx, list, "rate")

@@ -168,8 +168,8 @@ const (
 	callEvery   = 20 * time.Millisecond
 )
 
-// forward lets another node send the punches of a company in batches, as package peer does.
-func (n *node) forward(company string, rate float64, length time.Duration) *tally {
+// forward lets another node send the punches of so many companies in batches, as package peer does.
+func (n *node) forward(name string, companies int, rate float64, length time.Duration) *tally {
 	t := &tally{length: length}
 	inFlight := make(chan struct{}, callsOfPeer)
 	n.callers.Go(func() {
@@ -181,28 +181,32 @@ func (n *node) forward(company string, rate float64, length time.Duration) *tall
 			sent += count
 			n.callers.Go(func() {
 				defer func() { <-inFlight }()
-				n.receive(t, company, first, count)
+				n.receive(t, name, companies, first, count)
 			})
 		}
 	})
 	return t
 }
 
-func (n *node) receive(t *tally, company string, first, count int) {
+func (n *node) receive(t *tally, name string, companies, first, count int) {
 	began := time.Now()
 	ctx, cancel := context.WithTimeout(context.Background(), impatience)
 	defer cancel()
 	t.add(func() { t.presses += count })
 	n.cpu.work(costOfRequest)
-	if _, ok := n.gate.EnterForwarded(admission.Interactive, company, count); !ok {
-		return
+	var items []punch.Item
+	for i := range min(companies, count) {
+		company := name + strconv.Itoa((first+i)%companies)
+		var own []punch.Item
+		for j := i; j < count; j += companies {
+			own = append(own, punch.Item{Ctx: ctx, Punch: punchOf(here, company, name+strconv.Itoa(first+j))})
+		}
+		if _, ok := n.gate.EnterForwarded(admission.Interactive, company, len(own)); ok {
+			items = append(items, own...)
+		}
 	}
 
-	n.cpu.work(time.Duration(count) * costOfForwarded)
-	items := make([]punch.Item, count)
-	for i := range items {
-		items[i] = punch.Item{Ctx: ctx, Punch: punchOf(here, company, company+strconv.Itoa(first+i))}
-	}
+	n.cpu.work(time.Duration(len(items)) * costOfForwarded)
 	for _, outcome := range n.batchers[here].RecordBatch(items) {
 		if outcome.Err == nil {
 			t.add(func() { t.receipts = append(t.receipts, time.Since(began)) })

@@ -111,9 +111,9 @@ func TestOverload(t *testing.T) {
 		rush := n.send(crowd{rate: 3 * capacity, length: 8 * time.Second})
 		time.Sleep(rush.length)
 		folded, _ := n.days.progress()
-		after := n.send(crowd{rate: 0.5 * capacity, length: time.Second})
+		after := n.send(crowd{rate: 0.8 * capacity, length: time.Second})
 		time.Sleep(after.length)
-		recovered := n.send(crowd{rate: 0.5 * capacity, length: 3 * time.Second})
+		recovered := n.send(crowd{rate: 0.8 * capacity, length: 3 * time.Second})
 		n.wantAllServed(recovered)
 
 		n.want(rush.goodput() >= 0.95*capacity, "the goodput is %.2f of the capacity; %s", rush.goodput()/capacity, rush)
@@ -219,13 +219,31 @@ func TestAHeavyFloodGetsNoResets(t *testing.T) {
 func TestAFloodThroughAnotherNodeHurtsOnlyItself(t *testing.T) {
 	simulate(t, balancer, func(n *node) {
 		n.databases[here].slower = 0
-		flood := n.forward("flood", 2/costOfForwarded.Seconds(), 10*time.Second)
+		flood := n.forward("flood", 1, 2/costOfForwarded.Seconds(), 10*time.Second)
 		time.Sleep(3 * time.Second) // its first calls enter as a burst
-		quiet := n.forward("quiet", 50, 7*time.Second)
+		quiet := n.forward("quiet", 1, 50, 7*time.Second)
 		others := n.send(crowd{rate: 0.5 * presses, length: 7 * time.Second})
 		n.callers.Wait()
 		n.want(others.served() >= 0.95 && quiet.served() >= 0.95, "the others: %s; forwarded: %s", others, quiet)
 		n.want(flood.served() > 0.1 && flood.served() < 0.5, "the flood: %s", flood)
+	})
+}
+
+// TestLargeCallsAreNoOverload has calls with more companies than may owe turns in an overload. Refusing some of them must
+// not keep the node in the overload that has ended.
+func TestLargeCallsAreNoOverload(t *testing.T) {
+	simulate(t, balancer, func(n *node) {
+		n.send(crowd{rate: 2 * presses, length: onset})
+		time.Sleep(onset)
+		calls := &tally{}
+		for i := range 12 {
+			if i == 6 {
+				calls = &tally{}
+			}
+			time.Sleep(time.Second / 2)
+			n.receive(calls, "shop", 50_000, 100*i, 100)
+		}
+		n.wantAllServed(calls)
 	})
 }
 

@@ -75,7 +75,7 @@ func newLayout(view *region.View) *layout {
 			workers = append(workers, view.In(name)...)
 		}
 	}
-	// Degraded nodes pause their background work. If no near node is able to work, all nodes remain workers, because the
+	// Degraded nodes pause some or all of their background work. If no near node is able to work, all nodes remain workers, because the
 	// degradation of one region must not pause the background work of all homes.
 	working := func(m region.Member) bool { return m.State == region.Ready && m.Load.Level < region.NoBackground }
 	if len(l.near) < len(distances) && slices.ContainsFunc(workers, working) {

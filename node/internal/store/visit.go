@@ -48,8 +48,9 @@ type VisitQuery struct {
 	Have              Versions
 }
 
-// NewestPunches is how far back the latest punches reach for a caller who has the older ones. It spans last night's shift.
-const NewestPunches = 24 * time.Hour
+// NewestPunches is how far back the latest punches reach for a caller who has the older ones. It spans the longest shift
+// and the three hours after it, in which the page still offers to clock out even if no day shows the session.
+const NewestPunches = 28 * time.Hour
 
 // HasOlderPunches reports whether the caller takes the punches before NewestPunches from its days. It says so by a name in
 // Have, because nodes of earlier releases refuse an unknown parameter, but ignore an unknown name.

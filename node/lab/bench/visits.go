@@ -145,7 +145,7 @@ func (v *visitors) visit(ctx context.Context, n int, late bool) {
 	v.latencies = append(v.latencies, took)
 }
 
-// phoneDialer gives each employee a loopback address, because a node limits the handshakes of one address.
+// phoneDialer gives each employee a loopback address, because the handshakes of one address share its turns.
 func phoneDialer(employee int) *net.Dialer {
 	return &net.Dialer{LocalAddr: &net.TCPAddr{IP: net.IPv4(127, byte(2+employee>>16), byte(employee>>8), byte(employee))}}
 }

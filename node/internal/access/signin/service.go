@@ -9,6 +9,7 @@ import (
 	"github.com/go-webauthn/webauthn/webauthn"
 
 	"github.com/punchclock/punchclock/node/punch"
+	"github.com/punchclock/punchclock/region"
 )
 
 // Mail is what the Service needs from its node to send codes by e-mail.
@@ -18,6 +19,8 @@ type Mail struct {
 	Homes    func() []string
 	Owns     func(home, company string) bool
 	Paused   func() bool
+	// Rest lets requests go first after a company's addresses have been indexed, as overload.Pacer.Rest does.
+	Rest func(ctx context.Context, home region.Name, took time.Duration) bool
 }
 
 // Deps are what a Service works with.
@@ -114,10 +117,13 @@ func (s *Service) index(ctx context.Context) {
 		for _, home := range s.deps.Mail.Homes() {
 			began := time.Now()
 			if !s.deps.Mail.Paused() && s.attempt(ctx, "new addresses cannot sign in yet", func(ctx context.Context) error {
+				resumed := time.Now()
 				return s.IndexAddresses(ctx, home, since[home], func(company string) bool {
+					s.deps.Mail.Rest(ctx, region.Name(home), time.Since(resumed))
 					for s.deps.Mail.Paused() && ctx.Err() == nil {
 						sleep(ctx, time.Second)
 					}
+					resumed = time.Now()
 					return s.deps.Mail.Owns(home, company)
 				})
 			}) {

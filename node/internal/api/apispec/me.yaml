@@ -38,7 +38,7 @@ paths:
           description: |
             The `versions` of the last response, as `name:version` separated by commas. A day, `plan` or `regions` without
             a version is left out in any case. With the name `older_punches`, `latest_punches` covers only the last
-            24 hours, which is enough for a caller that takes the earlier punches from `days`. Unknown names are ignored.
+            28 hours, which is enough for a caller that takes the earlier punches from `days`. Unknown names are ignored.
           schema: {type: string, maxLength: 1000}
       responses:
         "200":
@@ -47,7 +47,7 @@ paths:
             Punchclock-Pages:
               description: |
                 An opaque version of the web pages of the node that was called. The clock-in page fetches a new version of
-                itself if this differs from its own. Pages of other origins cannot read it.
+                itself if this differs from its own.
               schema: {type: string, minLength: 1}
             Punchclock-Node: {$ref: "#/components/headers/Node"}
             Punchclock-Served-By: {$ref: "#/components/headers/ServedBy"}

@@ -1,0 +1,24 @@
+package node
+
+import (
+	"testing"
+
+	"github.com/punchclock/punchclock/node/dispatch"
+	"github.com/punchclock/punchclock/node/internal/routing"
+	"github.com/punchclock/punchclock/region"
+)
+
+func TestOnlyANodeThatForwardsPunchesGoesByTheRefusalsOfOthers(t *testing.T) {
+	self := region.Member{Node: "a", Region: "eu-west", State: region.Ready}
+	for _, refuses := range []bool{false, true} {
+		n := &Node{self: self, cluster: new(region.Cluster), dispatch: new(dispatch.Dispatch)}
+		n.placement = routing.NewPlacement(self, n.cluster, &n.switches, true)
+		load := region.Load{Refuses: refuses}
+		n.cluster.Set(region.NewView("a", []region.Member{
+			self, {Node: "b", Region: "eu-west", State: region.Ready, Load: load}, {Node: "c", Region: "us-east", State: region.Ready, Load: load},
+		}))
+		if own, other := n.slow("eu-west"), n.slow("us-east"); own || other != refuses {
+			t.Errorf("while the others refuse (%t), the own home is slow: %t, and the other home: %t", refuses, own, other)
+		}
+	}
+}
