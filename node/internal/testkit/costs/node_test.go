@@ -149,7 +149,8 @@ func (n *node) startDispatch(t *testing.T) *dispatch.Dispatch {
 		Present: func(string) bool { return true },
 		OpenLocal: func(context.Context, region.Name) (dispatch.Batcher, error) {
 			return batcher.New(batcher.Config{
-				Home: home, Kind: "database", MaxItems: queue.MaxItems, MaxBytes: queue.MaxBytes, MaxWait: queue.MaxWait,
+				MaxSpacing: 250 * time.Millisecond, // a node's
+				Home:       home, Kind: "database", MaxItems: queue.MaxItems, MaxBytes: queue.MaxBytes, MaxWait: queue.MaxWait,
 				MaxBatchItems: n.settings.Batch.MaxItems, MaxWrites: 1, Spans: tracing.BatchSpec{Name: "batch.write", Item: "punch.commit"},
 			}, batcher.Deps{
 				Writer: delayedWriter{n.db.Writer(home)}, Observer: n.folder,

@@ -94,14 +94,17 @@ func pressesOf(t *testing.T, persons []int) (list []exchange) {
 
 func checkVisit(t *testing.T, e exchange, person int) {
 	var got struct {
-		Name   string     `json:"name"`
-		Days   []struct{} `json:"days"`
+		Name string `json:"name"`
+		Days []struct {
+			Sessions []struct{} `json:"sessions"`
+		} `json:"days"`
 		Latest []struct{} `json:"latest_punches"`
 	}
 	e.decode(t, &got)
 	expect(t, e, "the name", got.Name, "Employee "+employeeID(person))
 	expect(t, e, "the days that the phone lacks", len(got.Days), 2)
-	expect(t, e, "whether it has punches", len(got.Latest) > 0, true)
+	workedYesterday := len(got.Days) > 0 && len(got.Days[0].Sessions) > 0
+	expect(t, e, "whether it has punches", len(got.Latest) > 0, workedYesterday)
 }
 
 func expectWorking(t *testing.T, m *meter, when string, want int) {
