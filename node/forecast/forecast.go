@@ -39,7 +39,7 @@ type Config struct {
 // DefaultConfig returns the settings of the command, without From.
 func DefaultConfig() Config {
 	return Config{
-		// This assumes two cores and 2 ms for a phone's whole visit. docs/operations/capacity.md has the measured cost.
+		// This is two cores, each with the rate of visits that one core held with TLS in the benchmark.
 		NodeRate: 1000,
 		// Four cores of PostgreSQL carry 6,800 visits a second at 0.59 ms each. CockroachDB sets a limit of 1,500: a third
 		// of the rows a second that three of its servers stored on two shared cores.
