@@ -10,7 +10,6 @@ import (
 	"os"
 	"os/exec"
 	"runtime"
-	"sync"
 	"sync/atomic"
 	"syscall"
 	"time"
@@ -40,16 +39,17 @@ type command struct {
 // and its children would be killed.
 type spawner struct {
 	calls chan func()
-	quit  chan struct{}
+	open  context.Context //nolint:containedctx // ends with close
+	quit  context.CancelFunc
 	ended chan struct{}
-	once  sync.Once
 	log   *slog.Logger
 
 	network *network // nil when all regions share the machine's
 }
 
 func newSpawner(log *slog.Logger, network *network) *spawner {
-	s := &spawner{calls: make(chan func()), quit: make(chan struct{}), ended: make(chan struct{}), log: log, network: network}
+	s := &spawner{calls: make(chan func()), ended: make(chan struct{}), log: log, network: network}
+	s.open, s.quit = context.WithCancel(context.Background())
 	go func() {
 		defer close(s.ended)
 		runtime.LockOSThread() // never unlocked, so the thread ends with the goroutine
@@ -57,7 +57,7 @@ func newSpawner(log *slog.Logger, network *network) *spawner {
 			select {
 			case call := <-s.calls:
 				call()
-			case <-s.quit:
+			case <-s.open.Done():
 				return
 			}
 		}
@@ -65,9 +65,9 @@ func newSpawner(log *slog.Logger, network *network) *spawner {
 	return s
 }
 
-// close ends the thread. The kernel then ends every child that still runs.
+// close ends the thread, and every child that still runs.
 func (s *spawner) close() {
-	s.once.Do(func() { close(s.quit) })
+	s.quit()
 	<-s.ended
 }
 
@@ -120,8 +120,11 @@ func (s *spawner) start(c command) (*process, error) {
 	}
 	gone, reaped := context.WithCancel(context.Background())
 	p := &process{command: c, cmd: cmd, logFrom: from, gone: gone}
+	// The kernel's signal is not enough for close, because the spawner may be on the main thread, which Go never ends.
+	forget := context.AfterFunc(s.open, func() { _ = p.signal(c.lastSignal) }) // it fails when the child has just ended
 	go func() {
 		p.err = cmd.Wait()
+		forget()
 		reaped()
 		if p.asked.Load() {
 			return

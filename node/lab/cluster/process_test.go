@@ -135,7 +135,29 @@ func TestChildOutlivesThreads(t *testing.T) {
 	}
 	s.close()
 	for _, p := range children {
-		<-p.gone.Done() // the spawner's thread has ended, so they do
+		mustVanish(t, p.pid())
+		<-p.gone.Done()
+	}
+}
+
+// TestCloseEndsChildrenOnAnyThread has more spawners than the process has idle threads, so that one of them gets the main
+// thread unless an earlier test has taken it.
+func TestCloseEndsChildrenOnAnyThread(t *testing.T) {
+	children := make(map[*spawner]*process)
+	for range 32 {
+		s := newTestSpawner(t)
+		p, err := s.start(sleeper(t))
+		if err != nil {
+			t.Fatal(err)
+		}
+		p.asked.Store(true)
+		children[s] = p
+	}
+	for s := range children {
+		s.close()
+	}
+	for _, p := range children {
+		mustVanish(t, p.pid())
 	}
 }
 
