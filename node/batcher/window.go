@@ -22,6 +22,7 @@ type window struct {
 	abandoned  time.Time     // when the share of such callers last exceeded fewLeave
 	last       time.Time     // when the latest successful write ended
 	took       time.Duration // how long that write took
+	stall      time.Duration // the longest recent time in which no write succeeded; each write fades it
 }
 
 const (
@@ -73,6 +74,8 @@ func (w *window) answered(now time.Time, took time.Duration, items int) {
 	since := now.Sub(w.last)
 	w.rate = w.rate*fade(since, rateOver) + float64(items)/rateOver.Seconds()
 	w.best = max(w.rate, w.best*fade(since, bestOver))
+	w.stall = time.Duration(float64(w.stall) * fade(since, rateOver))
+	w.stall = max(w.stall, min(since, took))
 	w.last = now
 	w.took = took
 }
@@ -101,7 +104,9 @@ func (w *window) room(now time.Time, wait time.Duration) int {
 	// While no write succeeds, as during a lease transfer, punches keep entering at the best rate and wait for writes to
 	// resume.
 	silent := min(now.Sub(w.last), now.Sub(w.crowded)+wait)
-	wide := leastWindow + max(w.best*max(wait, silent).Seconds(), w.rate*slow.Seconds())
+	// After a stall the database still has to work off those punches, so their allowance fades instead of ending at once.
+	backlog := min(w.stall, 3*wait)
+	wide := leastWindow + max(w.best*max(wait, silent, backlog).Seconds(), w.rate*slow.Seconds())
 	switch calm := now.Sub(w.abandoned); {
 	case calm < strictFor: // a window that stayed narrow would keep statements small, and so keep the database busy
 		narrow := strictWindow + w.rate*wait.Seconds()

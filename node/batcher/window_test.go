@@ -124,6 +124,22 @@ func TestAFewCallersWhoLeaveDoNotNarrowTheWindow(t *testing.T) {
 	}
 }
 
+// TestAFailoverLeavesNoWideWindow matters because the new primary may be slower than the old one.
+func TestAFailoverLeavesNoWideWindow(t *testing.T) {
+	const wait, failover = 300 * time.Millisecond, 8 * time.Second
+	w, now := window{total: 8000}, time.Now()
+	for range 100 {
+		now = now.Add(100 * time.Millisecond)
+		w.answered(now, 100*time.Millisecond, 100)
+	}
+	before := w.room(now, wait)
+	now = now.Add(failover)
+	w.answered(now, failover, 100)
+	if after := w.room(now, wait); after > 3*before {
+		t.Errorf("the window went from %d to %d punches, want at most three times as many", before, after)
+	}
+}
+
 // TestTheWindowStaysNarrowForADatabaseThatHasBecomeSlow lets it fall from 3,000 to 100 rows a second. Its best rate then
 // allows far more than it writes in a caller's time.
 func TestTheWindowStaysNarrowForADatabaseThatHasBecomeSlow(t *testing.T) {
