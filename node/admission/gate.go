@@ -36,8 +36,8 @@ var weights = [lanes]float64{Interactive: 82, Stored: 10, Read: 5, Board: 2, Exp
 
 // Config bounds a gate.
 type Config struct {
-	// MaxWait is how long a request may wait for its turn in a lasting overload. In a burst or after a stall it may wait
-	// seven times as long.
+	// MaxWait is how long a request may wait for its turn in a lasting overload. In a burst, after a stall or beside
+	// another company's flood it may wait seven times as long.
 	MaxWait time.Duration
 	// Round is how many items enter before the gate waits for an idle processor.
 	Round int
@@ -79,11 +79,12 @@ type Gate struct {
 	virtual    float64       // the virtual start time of the latest turn; see lane.start
 	spare      chan struct{} // closed when a round has room to spare; nil while no background work waits for that
 
-	refused time.Time // the latest refusal
-	swamped bool
-	recent  recent
-	pause   pause
-	counts  [classes]Count
+	refused          time.Time // the latest refusal
+	bystanderRefused time.Time // the latest refusal of another company than the one that floods
+	swamped          bool
+	recent           recent
+	pause            pause
+	counts           [classes]Count
 }
 
 const (
@@ -150,14 +151,24 @@ func (g *Gate) Refuse(class Class, company string, n int) (retryAfter time.Durat
 	return g.refuse(now, class, n)
 }
 
-// longestWait is the gate's one rule for overload: it returns how long a request may wait in a lane. The rule is the
-// variant of CoDel (RFC 8289) that Ben Maurer describes in "Fail at Scale" (ACM Queue, 2015). A burst may queue for long,
+// longestWait is the gate's one rule for overload: it returns how long a company's request may wait in a lane. The rule is
+// the variant of CoDel (RFC 8289) that Ben Maurer describes in "Fail at Scale" (ACM Queue, 2015). A burst may queue for long,
 // because the node will work it off. A standing queue is kept short, because it only adds latency.
-func (g *Gate) longestWait(now time.Time, class Class) time.Duration {
-	if g.overloaded(now, class) {
+//
+// In a flood the standing queue is one company's. The bystanders therefore keep the long wait, which carries them over the
+// waves of refusals and garbage collections that a flood causes. If even that wait is too short for one of them, they have a
+// standing queue of their own.
+func (g *Gate) longestWait(now time.Time, class Class, company string) time.Duration {
+	spared := g.isBystander(class, company) && now.Sub(g.bystanderRefused) >= overloadedFor
+	if g.overloaded(now, class) && !spared {
 		return g.cfg.MaxWait
 	}
 	return burstWaits * g.cfg.MaxWait
+}
+
+// isBystander reports whether a request is a live punch of one company while another floods the node.
+func (g *Gate) isBystander(class Class, company string) bool {
+	return class == Interactive && company != g.recent.largest && floods(g.recent.largestShare())
 }
 
 // overloaded reports whether a lane has a standing queue, as opposed to a burst that it is working off. Refusals count too,
@@ -169,19 +180,34 @@ func (g *Gate) overloaded(now time.Time, class Class) bool {
 	return stands || l.sheds(now)
 }
 
-// shed refuses the oldest requests of a lane while they have waited too long, or while the lane is too long. Either way
+// shed refuses the requests of a lane that have waited too long, and the oldest ones while the lane is too long. Either way
 // it hits the company that floods, because the requests of the others get their turns before they grow old.
 func (g *Gate) shed(now time.Time, class Class) {
 	l := &g.lanes[class]
-	for w := l.oldest(); w != nil; w = l.oldest() {
-		if l.length <= mostWaiting && now.Sub(w.since) <= g.longestWait(now, class) {
-			break
-		}
+	for w := g.overdue(now, class); w != nil; w = g.overdue(now, class) {
 		l.refusedAt = now
+		if g.isBystander(class, w.line.key.name) {
+			g.bystanderRefused = now
+		}
 		l.remove(w)
 		w.turn <- g.refuse(now, class, w.n)
 	}
-	l.expirePlaces(now, g.longestWait(now, class))
+	l.expirePlaces(now, func(company string) time.Duration { return g.longestWait(now, class, company) })
+}
+
+// overdue returns a request of a lane that must be refused, or nil. Only the largest company can have a shorter limit than
+// the others, so it is enough to check the lane's oldest request and that company's oldest.
+func (g *Gate) overdue(now time.Time, class Class) *waiter {
+	l := &g.lanes[class]
+	if l.length > mostWaiting {
+		return l.oldest()
+	}
+	for _, w := range [...]*waiter{l.oldest(), l.oldestOf(g.recent.largest)} {
+		if w != nil && now.Sub(w.since) > g.longestWait(now, class, w.line.key.name) {
+			return w
+		}
+	}
+	return nil
 }
 
 // spend charges n items to the current round, which must have credit left. It starts run when the round is used up.

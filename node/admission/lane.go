@@ -91,13 +91,13 @@ func (l *lane) sendBack(which *line, now time.Time) {
 	l.turns.MoveToBack(which.place)
 }
 
-// expirePlaces sends back the lines of requests that have waited longer than the limit for their turns. A company with
+// expirePlaces sends back the lines of requests that have waited longer than their limits for their turns. A company with
 // a single request loses its place when that request is refused. If busy companies kept theirs, enough of them would get
 // all the turns.
-func (l *lane) expirePlaces(now time.Time, limit time.Duration) {
+func (l *lane) expirePlaces(now time.Time, limit func(name string) time.Duration) {
 	for l.length > 0 {
 		first := l.first()
-		if now.Sub(first.since) <= limit || first.key.debts {
+		if now.Sub(first.since) <= limit(first.key.name) || first.key.debts {
 			return
 		}
 		l.sendBack(first, now)
@@ -111,6 +111,15 @@ func (l *lane) oldest() *waiter {
 		return nil
 	}
 	return l.arrivals.Front().Value.(*waiter)
+}
+
+// oldestOf returns the request of a name that has waited longest, or nil.
+func (l *lane) oldestOf(name string) *waiter {
+	own := l.lines[lineKey{name: name}]
+	if own == nil {
+		return nil
+	}
+	return own.waiters[0]
 }
 
 // remove takes out a waiter that is the first of its line. The line keeps its place.

@@ -222,12 +222,13 @@ func (n *node) read(ctx context.Context, home region.Name, cost time.Duration) e
 	return nil
 }
 
-// stall stops the processor for so long at regular intervals, as a garbage collection or a neighbour on the host does.
-func (n *node) stall(length, every, until time.Duration) {
+// stall stops a processor for so long at regular intervals, as a garbage collection, a slow sync of the disk or a neighbour
+// on the host does.
+func (n *node) stall(p *processor, length, every, until time.Duration) {
 	n.callers.Go(func() {
 		for end := time.Now().Add(until); time.Now().Add(every).Before(end); {
 			time.Sleep(every - length)
-			n.cpu.occupy(length)
+			p.occupy(length)
 		}
 	})
 }

@@ -81,10 +81,23 @@ func TestAMorningUsesTheWholeProcessor(t *testing.T) {
 
 func TestAStallRefusesNobody(t *testing.T) {
 	eachClient(t, func(n *node, capacity float64) {
-		n.stall(600*time.Millisecond, 7*time.Second, 20*time.Second)
+		n.stall(&n.cpu, 600*time.Millisecond, 7*time.Second, 20*time.Second)
 		n.wantAllServed(n.send(crowd{rate: 0.8 * capacity, length: 20 * time.Second}))
 		n.wantCurrentDays()
 	})
+}
+
+// TestAStallOfTheDatabaseRefusesNobody also holds up the reads of visits, whose presses then arrive together.
+func TestAStallOfTheDatabaseRefusesNobody(t *testing.T) {
+	for _, c := range []crowd{{rate: 0.8 * presses}, {rate: 0.8 * visits, visits: true}} {
+		simulate(t, balancer, func(n *node) {
+			c.length = 20 * time.Second
+			n.databases[here].slower = 3
+			n.stall(&n.databases[here].processor, 600*time.Millisecond, 7*time.Second, c.length)
+			n.wantAllServed(n.send(c))
+			n.wantCurrentDays()
+		})
+	}
 }
 
 func TestAShiftThatArrivesAtOnceIsServed(t *testing.T) {
@@ -199,12 +212,29 @@ func TestAFloodHurtsOnlyItself(t *testing.T) {
 	eachClient(t, func(n *node, capacity float64) {
 		n.send(crowd{rate: 2, length: 3 * onset, reports: databaseRead})
 		flood, early, late := n.besideAFlood(crowd{rate: 1.6 * capacity, name: "flood", companies: 1, addresses: 3}, 0.4*capacity)
-		n.want(early.served() >= 0.7, "at the onset: %s", early)
+		n.want(early.served() >= 0.99, "at the onset: %s", early)
 		n.want(late.served() >= 0.99, "afterwards: %s", late)
 		if !n.tls { // handshakes do not say that one company has caused them
 			n.want(n.levels.Level() == 0, "the node is at level %d, which would stop the others' reads", n.levels.Level())
 		}
 		n.want(flood.goodput() >= 0.3*capacity, "the flood gets %.2f of the capacity, want what the others leave", flood.goodput()/capacity)
+	})
+}
+
+// TestAStallInAFloodHurtsOnlyTheFlood matters because a flood causes stalls: its connections make the heap grow.
+func TestAStallInAFloodHurtsOnlyTheFlood(t *testing.T) {
+	simulate(t, balancer, func(n *node) {
+		n.stall(&n.cpu, 200*time.Millisecond, 3*time.Second, 3*onset)
+		_, _, late := n.besideAFlood(crowd{rate: 1.6 * presses, name: "flood", companies: 1}, 0.4*presses)
+		n.want(late.served() >= 0.99, "%s; want nearly all served", late)
+	})
+}
+
+// TestALargeCompanyHidesNoOverloadOfTheOthers has others who would overload the node by themselves.
+func TestALargeCompanyHidesNoOverloadOfTheOthers(t *testing.T) {
+	simulate(t, balancer, func(n *node) {
+		_, _, late := n.besideAFlood(crowd{rate: 1.2 * presses, name: "large", companies: 1}, presses)
+		n.want(p99(late.receipts) <= 3*overloadWait, "%s; want quick responses", late)
 	})
 }
 
