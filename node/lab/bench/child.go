@@ -28,7 +28,10 @@ type child struct {
 func startChild(ctx context.Context, core int, input any, program string, args ...string) (*child, error) {
 	c := &child{cmd: exec.CommandContext(ctx, program, args...)}
 	c.cmd.Stderr = &c.errs
-	c.cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true} // Ctrl-C reaches this process alone, which ends its children
+	// Each child leads a process group, so that Ctrl-C reaches this process alone, which ends its children. A generator also
+	// leads a session, as goFirst explains.
+	generates := core == generatorCore
+	c.cmd.SysProcAttr = &syscall.SysProcAttr{Setsid: generates, Setpgid: !generates}
 	c.cmd.Cancel = func() error { return c.cmd.Process.Signal(syscall.SIGTERM) }
 	c.cmd.WaitDelay = childGrace
 	stdout, err := c.cmd.StdoutPipe()
@@ -42,9 +45,8 @@ func startChild(ctx context.Context, core int, input any, program string, args .
 	if err := startOn(core, c.cmd); err != nil {
 		return nil, err
 	}
-	if core == generatorCore {
-		// In some parts the servers use this core as well. Without the right to go first the generator may be late, and says so.
-		_ = syscall.Setpriority(syscall.PRIO_PGRP, c.pid(), -19)
+	if generates {
+		c.goFirst()
 	}
 	line, err := json.Marshal(input)
 	if err == nil {
@@ -54,6 +56,19 @@ func startChild(ctx context.Context, core int, input any, program string, args .
 		return nil, errors.Join(err, c.stop())
 	}
 	return c, nil
+}
+
+// goFirst raises a generator's priority, because in some parts the servers use its core as well. Without the right to do so,
+// the generator may be late, and says so.
+//
+// The generator must have a session of its own. Linux can schedule each session as a group (see "The autogroup feature" in
+// sched(7)), and divides a group's weight among the cores by the priorities of its members. A node in the generator's session
+// would keep almost none of that weight, whereas each process of PostgreSQL is a whole group. The node would then stand still
+// whenever a table is analysed. Priorities count only within a group, so the generator's group is raised too.
+func (c *child) goFirst() {
+	const nice = -19
+	_ = syscall.Setpriority(syscall.PRIO_PGRP, c.pid(), nice)
+	_ = os.WriteFile(fmt.Sprintf("/proc/%d/autogroup", c.pid()), fmt.Append(nil, nice), 0)
 }
 
 // childGrace is how long a child may take to end before it is killed.

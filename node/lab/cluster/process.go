@@ -26,7 +26,7 @@ type command struct {
 
 	credential *syscall.Credential // the account it runs under; this process's when nil
 	region     int                 // its network, if regions have networks of their own; this process's when 0
-	// lastSignal is sent by the kernel when this process is gone.
+	// lastSignal is sent when the spawner closes, or by the kernel when this process is gone.
 	lastSignal syscall.Signal
 	// crashSignal makes the process end as in a crash, if lastSignal does not.
 	crashSignal syscall.Signal
@@ -65,7 +65,7 @@ func newSpawner(log *slog.Logger, network *network) *spawner {
 	return s
 }
 
-// close ends the thread, and every child that still runs.
+// close ends the thread. Every child that still runs then gets its lastSignal, for which close does not wait.
 func (s *spawner) close() {
 	s.quit()
 	<-s.ended
