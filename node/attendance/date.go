@@ -46,10 +46,20 @@ func (d Date) Time() time.Time { return time.Unix(int64(d)*secondsPerDay, 0).UTC
 func (d Date) Weekday() time.Weekday { return time.Weekday(floorMod(int64(d)+4, 7)) } // 1970-01-01 was a Thursday
 
 // String returns the date as 2026-11-28.
-func (d Date) String() string { return d.Time().Format(time.DateOnly) }
+func (d Date) String() string {
+	var scratch [len(time.RFC3339)]byte
+	return string(d.appendTo(scratch[:0]))
+}
+
+// appendTo writes the date's midnight and cuts off the time, because package time has a fast path only for RFC 3339. A visit
+// writes dozens of dates.
+func (d Date) appendTo(text []byte) []byte {
+	text = d.Time().AppendFormat(text, time.RFC3339)
+	return text[:len(text)-len("T00:00:00Z")]
+}
 
 // MarshalText implements encoding.TextMarshaler.
-func (d Date) MarshalText() ([]byte, error) { return []byte(d.String()), nil }
+func (d Date) MarshalText() ([]byte, error) { return d.appendTo(make([]byte, 0, len(time.RFC3339))), nil }
 
 // UnmarshalText implements encoding.TextUnmarshaler.
 func (d *Date) UnmarshalText(text []byte) (err error) {
@@ -71,6 +81,9 @@ func (d Date) at(c Clock, loc *time.Location) int64 {
 	local := int64(d)*secondsPerDay + int64(c)*60
 	before := offsetAt(local-secondsPerDay, loc)
 	after := offsetAt(local+secondsPerDay, loc)
+	if before == after {
+		return local - before
+	}
 	first := local - before
 	second := local - after
 	if second < first { // clocks go forward

@@ -150,13 +150,20 @@ func sortedBy[T any](list []T, compare func(a, b T) int) []T {
 }
 
 func (r *ownVisit) addDays(v *store.Visit) error {
-	for _, day := range sortedBy(r.person.days, func(a, b visitDay) int { return cmp.Compare(a.date, b.date) }) {
+	changed := make([]visitDay, 0, visitDays)
+	for _, day := range r.person.days {
 		if inWeekUntil(v.Today, day.date) && v.Versions.Update(r.Have, day.date.String(), shortDigest([]byte(day.document))) {
-			d := store.VisitDay{Revision: day.revision}
-			if err := decodeDay(&d.Day, day.document); err != nil {
-				return err
-			}
-			v.Days = append(v.Days, d)
+			changed = append(changed, day)
+		}
+	}
+	slices.SortFunc(changed, func(a, b visitDay) int { return cmp.Compare(a.date, b.date) })
+
+	// A day is large, so each is decoded in its final place.
+	v.Days = make([]store.VisitDay, len(changed))
+	for i, day := range changed {
+		v.Days[i].Revision = day.revision
+		if err := decodeDay(&v.Days[i].Day, day.document); err != nil {
+			return err
 		}
 	}
 	return nil

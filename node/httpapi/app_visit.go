@@ -116,11 +116,11 @@ func (a *API) visit(c *call) (reply, error) {
 // versions parses a parameter that is a comma-separated list of name:version pairs.
 func (p *parameters) versions(name string) store.Versions {
 	list := p.values.Get(name)
-	have := store.Versions{}
 	if len(list) > maxHave {
 		p.fail(punch.InvalidField(name, "must have at most %d bytes", maxHave))
 		return nil
 	}
+	have := make(store.Versions, 1+strings.Count(list, ","))
 	for item := range strings.SplitSeq(list, ",") {
 		part, version, _ := strings.Cut(item, ":")
 		have[part] = version

@@ -13,6 +13,12 @@ const (
 		"Punchclock-Pages, Punchclock-Resend-Since, Punchclock-Served-By, Punchclock-Upload-After"
 )
 
+// All responses to pages of other origins share these header values, so they must not be modified.
+var (
+	variesByOrigin = []string{"Origin"}
+	exposedHeaders = []string{answerHeaders}
+)
+
 // preflight implements CORS for the configured origins, and reports whether it has answered the request. It responds to a
 // preflight request itself. For any other request it only sets the headers, before the gate runs, so that a page can read
 // refusals too. Other origins get no CORS headers, so browsers block their pages. The API uses no cookies, so a foreign
@@ -24,9 +30,9 @@ func (a *API) preflight(w http.ResponseWriter, r *http.Request) bool {
 	}
 	h := w.Header()
 	h.Set("Access-Control-Allow-Origin", origin)
-	h.Set("Vary", "Origin")
+	h["Vary"] = variesByOrigin
 	if r.Method != http.MethodOptions || r.Header.Get("Access-Control-Request-Method") == "" {
-		h.Set("Access-Control-Expose-Headers", answerHeaders)
+		h["Access-Control-Expose-Headers"] = exposedHeaders
 		return false
 	}
 	h.Set("Access-Control-Allow-Methods", "GET, POST, PUT, DELETE")

@@ -268,7 +268,9 @@ func checkURL(u *url.URL) error {
 	if !isText(u.Path) {
 		return punch.Errorf(punch.Invalid, "the path must be UTF-8 without NUL")
 	}
-	if u.RawQuery == "" {
+	// The query is split only to name the parameter that is at fault.
+	query, err := url.QueryUnescape(u.RawQuery)
+	if err == nil && isText(query) {
 		return nil
 	}
 	for name, values := range u.Query() {
