@@ -40,7 +40,7 @@ type Config struct {
 func DefaultConfig() Config {
 	return Config{
 		// This is two cores, each with the rate of visits that one core held with TLS in the benchmark.
-		NodeRate: 1000,
+		NodeRate: 360,
 		// Four cores of PostgreSQL carry 6,800 visits a second at 0.59 ms each. CockroachDB sets a limit of 1,500: a third
 		// of the rows a second that three of its servers stored on two shared cores.
 		ServerRate: 1500,
