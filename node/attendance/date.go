@@ -59,7 +59,9 @@ func (d Date) appendTo(text []byte) []byte {
 }
 
 // MarshalText implements encoding.TextMarshaler.
-func (d Date) MarshalText() ([]byte, error) { return d.appendTo(make([]byte, 0, len(time.RFC3339))), nil }
+func (d Date) MarshalText() ([]byte, error) {
+	return d.appendTo(make([]byte, 0, len(time.RFC3339))), nil
+}
 
 // UnmarshalText implements encoding.TextUnmarshaler.
 func (d *Date) UnmarshalText(text []byte) (err error) {
