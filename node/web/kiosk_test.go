@@ -75,7 +75,28 @@ func (k *kiosk) keys(text string, gap time.Duration) {
 	}))
 }
 
-func (k *kiosk) badge(number string) { k.Helper(); k.keys(number+"\r", 4*time.Millisecond) }
+// holdKeyTimers keeps the timers that characters start from firing until releaseKeyTimers is called. They become intervals,
+// which clearTimeout cancels too.
+const holdKeyTimers = `{
+	const original = setTimeout;
+	let held = true;
+	window.releaseKeyTimers = () => { held = false; window.setTimeout = original; return true };
+	window.setTimeout = (act, delay, ...more) => {
+		if (window.event?.key?.length !== 1) return original(act, delay, ...more);
+		const id = setInterval(() => { if (!held) { clearInterval(id); act(...more) } }, delay);
+		return id;
+	};
+} true`
+
+// badge types a number as a reader does. Each key is a call to the browser, so a busy machine can pause between two keys
+// as no reader would. The page would take half a second of silence for the end of the badge.
+func (k *kiosk) badge(number string) {
+	k.Helper()
+	js[bool](k.tab, holdKeyTimers)
+	k.keys(number+"\r", 4*time.Millisecond)
+	js[bool](k.tab, "releaseKeyTimers()")
+}
+
 func (k *kiosk) types(number string) { k.Helper(); k.keys(number+"\r", 180*time.Millisecond) }
 
 // reads lets a reader type badges within one task of the page, so that it draws nothing between them. All keys have one
