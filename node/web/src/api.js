@@ -94,12 +94,19 @@ export async function request(token, call) {
   const list = endpoints();
   const doubts = { unauthenticated: 0, clock_ahead: 0 }; // the clock of a single node may be wrong
   let trouble;
+  const slow = [];
   for (const [i, endpoint] of list.entries()) {
+    const last = i === list.length - 1;
     let answer;
     try {
-      answer = await ask(endpoint, token, call.wait ?? (i < list.length - 1 ? firstWait : lastWait), call);
-    } catch {
+      answer = await ask(endpoint, token, call.wait ?? (last ? lastWait : firstWait), call);
+    } catch (error) {
       rest(endpoint);
+      // Some browsers report a timeout as an AbortError.
+      const timedOut = ["TimeoutError", "AbortError"].includes(error.name);
+      if (timedOut && !call.wait) slow.push(endpoint);
+      // An endpoint that is down leaves the long wait unused, so one that was only slow gets it.
+      if (last && !timedOut && slow.length) list.push(slow.shift());
       continue;
     }
     resting.delete(endpoint);
