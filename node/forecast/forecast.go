@@ -41,8 +41,8 @@ func DefaultConfig() Config {
 	return Config{
 		// This is two cores, each with the rate of visits that one core held with TLS in the benchmark.
 		NodeRate: 360,
-		// Four cores of PostgreSQL carry 6,800 visits a second at 0.59 ms each. CockroachDB sets a limit of 1,500: a third
-		// of the rows a second that three of its servers stored on two shared cores.
+		// This is a third of the rows a second that three servers of CockroachDB stored on two shared cores. Four cores of
+		// PostgreSQL carry more, at the cost of a visit that the benchmark has measured.
 		ServerRate: 1500,
 		// The spare half covers the busiest second of a minute, and the load of a zone or a region that is lost.
 		Headroom: 2,
