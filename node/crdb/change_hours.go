@@ -66,7 +66,7 @@ func (l *factLoader) queueUse(badges []string, from, to attendance.Date, hours *
 	companies := slices.Repeat([]string{l.v.company}, len(badges))
 	var badge string
 	var at time.Time
-	q := l.v.tx.Queue(l.db.punchesOfSQL(), l.v.home, companies, badges, days)
+	q := l.v.tx.Queue(l.db.byKey(punchesByKey), l.v.home, companies, badges, days)
 	forEach(q, []any{nil, &badge, nil, nil, &at, nil, nil, nil, nil, nil, nil, nil, nil}, func() error {
 		hours.Punched[badge] = append(hours.Punched[badge], at)
 		return nil

@@ -1,6 +1,7 @@
 package crdb
 
 import (
+	"cmp"
 	"encoding/binary"
 	"maps"
 	"slices"
@@ -25,27 +26,24 @@ const (
 			AND p.day BETWEEN $3 AND $4 ORDER BY p.day DESC LIMIT 1)`
 	// punchesByKey reads the punches of some ids on the same days, each by its key. With a list of days in the condition,
 	// PostgreSQL would read all punches of the company for each id while it has no statistics.
-	punchesByKey = selectPunches + ` coalesce(p.place, l.place, '')
+	punchesByKey = selectPunches + ` coalesce(p.place, '')
 ` + spansSQL + ` CROSS JOIN unnest($4::date[]) AS d (day)
 JOIN punches AS p
     ON p.crdb_region = $1::text::crdb_internal_region AND p.company_id = u.company_id AND p.day = d.day
     AND p.employee_id = u.employee_id`
-	latePlaces = `LEFT JOIN punch_places AS l
-    ON l.crdb_region = $1::text::crdb_internal_region AND l.company_id = p.company_id AND l.employee_id = p.employee_id
-    AND l.day = p.day AND l.punch_id = p.punch_id AND p.place IS NULL`
+	// latePlacesSQL reads the places that were sent after their punches. Few punches have one, so one range for each id is
+	// cheaper than a lookup for each punch.
+	latePlacesSQL = `SELECT l.company_id, l.employee_id, l.punch_id, l.place
+` + spansSQL + `
+JOIN punch_places AS l
+    ON l.crdb_region = $1::text::crdb_internal_region AND l.company_id = u.company_id AND l.employee_id = u.employee_id
+    AND l.day BETWEEN $4 AND $5`
 	selectPunches = `SELECT p.company_id, p.employee_id, p.punch_id, p.kind, p.punched_at, p.source, p.review, p.recorded_at,
     p.received_at, coalesce(p.sender_role, ''), coalesce(p.sender_subject, ''), coalesce(p.job, ''),`
 	// inRange finds the punches of the ids from $3 to $4. For a page of consecutive people this reads one key range for
 	// each day, instead of making a lookup for each id and day.
 	inRange = `p.crdb_region = $1::text::crdb_internal_region AND p.company_id = $2 AND p.employee_id BETWEEN $3 AND $4`
 )
-
-// punchesOfSQL returns punchesByKey for the engine, with a join of punch_places. That join has no hint on CockroachDB,
-// where the lists of companies and employees keep any plan to these people's rows.
-func (db *DB) punchesOfSQL() string {
-	const listed = ` AND l.company_id = ANY ($2::text[]) AND l.employee_id = ANY ($3::text[])`
-	return db.byKey(punchesByKey) + db.dialect("\n"+latePlaces+listed, withLookups("\n"+latePlaces))
-}
 
 // queuePunchedDays reads the first and the last day of the window on which each company has punches, so that daysOf can
 // leave out the days around them. This saves many lookups, because a fold looks up each employee on each day and most
@@ -141,6 +139,7 @@ func (l *sheetLoader) queuePunchesOf(
 		&k.company, &k.employee, &punchID, &kind, &p.At, &source, &p.Review, &recordedAt,
 		&p.ReceivedAt, &p.SenderRole, &p.SenderSubject, &p.Job, &place,
 	}
+	latePlaces := make(map[punchKey]string)
 	take := func() error {
 		if l.erased.has(k, p.At) {
 			return nil
@@ -159,7 +158,7 @@ func (l *sheetLoader) queuePunchesOf(
 		p.ID = attendance.ID(punchID)
 		p.Kind = punch.Kind(kind)
 		p.Source = ""
-		p.Place = punch.ParsePlace(place)
+		p.Place = punch.ParsePlace(cmp.Or(place, latePlaces[punchKey{k, punchID}]))
 		if source != nil {
 			p.Source = *source
 		}
@@ -182,8 +181,20 @@ func (l *sheetLoader) queuePunchesOf(
 		g = l.queueRange(b, g, targets, &k.employee, take)
 	}
 	if len(g.id) > 0 {
-		l.queueAs(b, l.db.punchesOfSQL(), []any{g.company, g.id, g.days}, targets, take)
+		l.queueLatePlaces(b, g, latePlaces)
+		l.queue(b, punchesByKey, []any{g.company, g.id, g.days}, targets, take)
 	}
+}
+
+// queueLatePlaces reads the late places of a group's punches into places.
+func (l *sheetLoader) queueLatePlaces(b *pgx.Batch, g *idsOfDays, places map[punchKey]string) {
+	var key punchKey
+	var place string
+	args := []any{g.company, g.id, g.days[0], g.days[len(g.days)-1]}
+	l.queue(b, latePlacesSQL, args, []any{&key.company, &key.employee, &key.id, &place}, func() error {
+		places[key] = place
+		return nil
+	})
 }
 
 // queueRange reads the punches of the group's employees as a key range, and returns the ids that remain to be looked up,
