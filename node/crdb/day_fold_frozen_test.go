@@ -36,7 +36,9 @@ func TestAFrozenNodeLosesItsLocks(t *testing.T) {
 		}
 
 		locked, thawed, ended := make(chan struct{}), make(chan struct{}), make(chan error, 1)
-		frozen := s.mustOpenWith(s.cfg, testDeps())
+		cfg := s.cfg
+		cfg.AttemptTimeout = 5 * time.Second // as in production, because the database waits for as long as an attempt
+		frozen := s.mustOpenWith(cfg, testDeps())
 		go func() {
 			ended <- fold(frozen, sync.OnceFunc(func() {
 				close(locked)

@@ -130,7 +130,9 @@ func (s *testStore) longOnCockroach(reason string) {
 }
 
 func testConfig(url string) Config {
-	return Config{URL: url, ConnectionsPerHome: 4, ReadConnections: 4, ConnectTimeout: 2 * time.Second, AttemptTimeout: 5 * time.Second}
+	// The store has the tempo of tests, as a test's node has. A test of a timeout sets its own.
+	attempt := tempo.Limit(tempo.ForTests(context.Background()), 5*time.Second)
+	return Config{URL: url, ConnectionsPerHome: 4, ReadConnections: 4, ConnectTimeout: 2 * time.Second, AttemptTimeout: attempt}
 }
 
 func testDeps() Deps {
@@ -175,8 +177,8 @@ func (l *logs) deps() Deps {
 // await polls until done, for at most 90 s. On a busy machine a sweep of CockroachDB has needed more than 20 s.
 func await(tb testing.TB, what string, done func() bool) {
 	tb.Helper()
-	for deadline := time.Now().Add(90 * time.Second); !done(); time.Sleep(10 * time.Millisecond) {
-		if time.Now().After(deadline) {
+	for ctx := longtest.Context(tb); !done(); time.Sleep(10 * time.Millisecond) {
+		if ctx.Err() != nil {
 			tb.Fatalf("timeout while waiting until %s", what)
 		}
 	}
