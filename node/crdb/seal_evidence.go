@@ -91,11 +91,21 @@ func (db *DB) readEvidence(ctx context.Context, v *companyView, ids []string, fr
 }
 
 // Evidence implements sealing.Store.
-func (db app) Evidence(ctx context.Context, home, company string, ids []string, from, to attendance.Date) (e *seal.Evidence, err error) {
+func (db app) Evidence(ctx context.Context, home, company string, ids []string, from, to attendance.Date) (*seal.Evidence, error) {
+	return db.evidenceAnd(ctx, home, company, ids, from, to, func(*companyView, *seal.Evidence) {})
+}
+
+// evidenceAnd is like Evidence, and then lets more queue further reads in the same snapshot.
+func (db app) evidenceAnd(
+	ctx context.Context, home, company string, ids []string, from, to attendance.Date, more func(*companyView, *seal.Evidence),
+) (e *seal.Evidence, err error) {
 	moving := false
 	_, err = db.readCompany(ctx, home, company, board.Look{Fresh: true}, func(ctx context.Context, v *companyView) (err error) {
-		if moving = v.from != v.home; !moving {
-			e, err = db.readEvidence(ctx, v, ids, from, to, "")
+		if moving = v.from != v.home; moving {
+			return nil
+		}
+		if e, err = db.readEvidence(ctx, v, ids, from, to, ""); err == nil {
+			more(v, e)
 		}
 		return err
 	})

@@ -27,6 +27,9 @@ type Evidence struct {
 	// under the person's own id.
 	Badges   map[Owned]string
 	KeptFrom attendance.Date // retention may have removed the records of earlier dates
+	// Only a check of the seals reads Paid, which is by employee, and Periods.
+	Paid    map[string]Paid
+	Periods []timesheet.Period
 }
 
 // Owned identifies a person's punch or correction.

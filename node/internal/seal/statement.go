@@ -123,7 +123,10 @@ type Hours struct {
 }
 
 func hoursOf(days []attendance.Day) Hours {
-	p := attendance.Sum(days)
+	return hoursOfPeriod(new(attendance.Sum(days)))
+}
+
+func hoursOfPeriod(p *attendance.Period) Hours {
 	return Hours{
 		Worked: p.Worked, Rounded: p.WorkedRounded, Target: p.Target, Break: p.Break, AutomaticBreak: p.AutomaticBreak, Late: p.Late, Early: p.Early,
 		Overtime: p.OvertimeDailyRounded + p.OvertimeWeeklyRounded, Holiday: p.Holiday, HolidayWorked: p.HolidayWorked,

@@ -2,13 +2,20 @@ package paytest
 
 import (
 	"encoding/json"
+	"errors"
 	"fmt"
 	"maps"
+	"regexp"
 	"slices"
 	"strings"
 
+	"github.com/jackc/pgx/v5"
+
+	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/seal"
+	"github.com/punchclock/punchclock/node/internal/store/compact"
+	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 // alteration is what an administrator runs, and what a fault must then name.
@@ -17,7 +24,7 @@ type alteration struct {
 	args       []any
 }
 
-// tamper alters one value of a random entry, in the seal or in the row that it was made from.
+// tamper alters one value of a random entry, in the seal in a row that it was made from, or in one that exports pay.
 func (l *life) tamper() {
 	var items []seal.Item
 	for _, period := range slices.Sorted(maps.Keys(l.files)) {
@@ -33,10 +40,10 @@ func (l *life) tamper() {
 		if l.oneIn(4) {
 			a = l.alterSeal(&item)
 		} else if e.Statement != nil {
-			a = pick(l.run, l.alterPunch, l.alterPunch, l.alterCorrection, l.alterCorrection, l.alterRule)(e)
+			a = pick(l.run, l.alterPunch, l.alterPunch, l.alterCorrection, l.alterCorrection, l.alterRule, l.alterDay, l.alterAdjustment, l.alterAdjustment)(e)
 		}
 	}
-	if !strings.Contains(a.sql, " seals ") && l.oneIn(3) {
+	if !regexp.MustCompile(" (seals|days|adjustments) ").MatchString(a.sql) && l.oneIn(3) {
 		l.tell("an amendment may follow the alteration")
 		l.rebuild(crdb.Present{DB: l.asNode})
 		l.seal()
@@ -83,6 +90,56 @@ func (l *life) alterCorrection(e *seal.LogEntry) *alteration {
 			`decision = CASE decision WHEN 'accepted' THEN 'refused' ELSE 'accepted' END`)
 	}
 	return &alteration{c.ID.String(), sql + ` AND correction_id = $2`, []any{c.ID.String()}}
+}
+
+// paidRow picks a row of days or adjustments that an export pays for the person of an entry, once all folds are done.
+func (l *life) paidRow(e *seal.LogEntry, table string) (date string, seq int64, document string) {
+	l.rebuild(crdb.Present{DB: l.asNode})
+	l.exec(`DELETE FROM pending` + ofCompany)
+	err := l.sql.QueryRow(l.t.Context(), `SELECT work_date::text, seq, document FROM `+table+ofCompany+` AND employee_id = $2
+		AND work_date BETWEEN $3 AND $4 AND EXISTS (SELECT 1 FROM periods`+ofCompany+` AND period = $5 AND state = 'closed')
+		ORDER BY work_date, seq LIMIT 1 OFFSET $6`, l.shop.Company, e.Statement.Employee, e.From.Time(), e.To.Time(), e.Period, l.dice.IntN(4),
+	).Scan(&date, &seq, &document)
+	if !errors.Is(err, pgx.ErrNoRows) {
+		must(l.t, errors.Join(err, compact.Expand(&document)))
+	}
+	return date, seq, document
+}
+
+func (l *life) alterDay(e *seal.LogEntry) *alteration {
+	date, seq, document := l.paidRow(e, "days")
+	var day attendance.Day
+	if json.Unmarshal([]byte(document), &day) != nil {
+		return nil
+	}
+	if day.Totals.Worked > 0 && l.oneIn(3) {
+		return &alteration{date, `DELETE FROM days` + ofCompany + ` AND seq = $2`, []any{seq}}
+	}
+	*pick(l.run, &day.Totals.Worked, &day.Totals.OvertimeDailyRounded, &day.Totals.Holiday) += 3600
+	return &alteration{date, `UPDATE days SET document = $3` + ofCompany + ` AND seq = $2`, []any{seq, string(l.encode(day))}}
+}
+
+func (l *life) alterAdjustment(e *seal.LogEntry) *alteration {
+	date, seq, document := l.paidRow(e, "adjustments")
+	var a timesheet.Adjustment
+	if json.Unmarshal([]byte(document), &a) != nil {
+		return nil
+	}
+	switch l.dice.IntN(4) {
+	case 0:
+		if a.Totals.Worked == 0 {
+			return nil
+		}
+		return &alteration{date, `DELETE FROM adjustments` + ofCompany + ` AND seq = $2`, []any{seq}}
+	case 1:
+		a.WorkedRounded -= 3600
+	case 2:
+		a.BookedOn = pick(l.run, a.WorkDate, a.BookedOn+1000)
+	default: // the adjustment agrees with the day that it records
+		a.Totals.OvertimeDailyRounded += 3600
+		a.Day.Totals.OvertimeDailyRounded += 3600
+	}
+	return &alteration{date, `UPDATE adjustments SET document = $3` + ofCompany + ` AND seq = $2`, []any{seq, a.Document()}}
 }
 
 // alterRule leaves a rule alone that has been saved since the entry, because its row no longer holds a sealed value.

@@ -18,7 +18,7 @@ const checkPage = 128
 
 // Check audits a company's seals and writes nothing. It recomputes the tree to check that it is consistent, and compares
 // the tree with the stored periods. For the periods that overlap the dates From to To, it also compares each statement with
-// the live rows.
+// the live rows, and with the days and adjustments that exports pay.
 type Check struct {
 	Store         checkStore
 	Home, Company string
@@ -68,7 +68,7 @@ func (c *Check) Run(ctx context.Context) error {
 	c.comparePeriods(periods)
 	for _, name := range names {
 		if e := c.latest[name]; e != nil {
-			if err := c.comparePeople(ctx, e); err != nil {
+			if err := c.comparePeople(ctx, e, stillClosed(periods, e)); err != nil {
 				return err
 			}
 		}
@@ -219,7 +219,7 @@ func (c *Check) comparePeriods(periods []seal.Period) {
 // comparePeople compares the statements of a period with the live rows. It looks for faults in every statement and not only
 // in each person's latest, because deleting a punch leads to an amendment that lacks the punch too. Ordinary changes are
 // reported only against the statement of the latest closing.
-func (c *Check) comparePeople(ctx context.Context, last *seal.LogEntry) error {
+func (c *Check) comparePeople(ctx context.Context, last *seal.LogEntry, closed bool) error {
 	for after := ""; ; {
 		ids, err := c.Store.SealedPeople(ctx, c.Home, c.Company, after, checkPage)
 		if err != nil || len(ids) == 0 {
@@ -227,14 +227,14 @@ func (c *Check) comparePeople(ctx context.Context, last *seal.LogEntry) error {
 		}
 		first := after == ""
 		after = ids[len(ids)-1]
-		live, err := c.Store.Evidence(ctx, c.Home, c.Company, ids, last.From, last.To)
+		live, err := c.Store.EvidenceOfPay(ctx, c.Home, c.Company, ids, last.From, last.To)
 		if err != nil {
 			return err
 		}
 		if first {
 			c.compareRetention(last, live.KeptFrom)
 		}
-		g := group{check: c, last: last, live: live, known: make(map[string]bool), reported: make(map[seal.Finding]bool)}
+		g := group{check: c, last: last, closed: closed, live: live, known: make(map[string]bool), reported: make(map[seal.Finding]bool)}
 		if err := g.compare(ctx, ids); err != nil {
 			return err
 		}
@@ -245,6 +245,7 @@ func (c *Check) comparePeople(ctx context.Context, last *seal.LogEntry) error {
 type group struct {
 	check    *Check
 	last     *seal.LogEntry
+	closed   bool // last is the closing by which the period is closed now
 	live     *seal.Evidence
 	known    map[string]bool // who has a statement of the latest closing
 	reported map[seal.Finding]bool
@@ -273,7 +274,8 @@ func (g *group) compare(ctx context.Context, ids []string) error {
 		if g.known[t.Employee] || g.last.Kind != seal.KindClosing {
 			continue
 		}
-		if err := g.add(ctx, g.last.ClosedAt, g.live.Unsealed(g.last, t), true); err != nil {
+		found := append(g.live.Unsealed(g.last, t), g.comparePay(g.last, t)...)
+		if err := g.add(ctx, g.last.ClosedAt, found, true); err != nil {
 			return err
 		}
 	}
@@ -298,7 +300,25 @@ func (g *group) compareRow(ctx context.Context, r *seal.Row) error {
 	g.check.Statements++
 	current := g.last.Kind == seal.KindClosing && e.Kind == seal.KindStatement && e.ClosedAt.Equal(g.last.ClosedAt)
 	g.known[r.Employee] = g.known[r.Employee] || current
-	return g.add(ctx, e.SealedAt, g.live.Compare(e, &g.live.People[i]), current)
+	found := g.live.Compare(e, &g.live.People[i])
+	if current {
+		found = append(found, g.comparePay(e, &g.live.People[i])...)
+	}
+	return g.add(ctx, e.SealedAt, found, current)
+}
+
+func (g *group) comparePay(e *seal.LogEntry, t *attendance.Timeline) []seal.Finding {
+	if !g.closed {
+		return nil
+	}
+	return g.live.ComparePay(e, t)
+}
+
+// stillClosed reports whether a period's latest entry is a closing that has not been followed by a reopening.
+func stillClosed(periods []seal.Period, last *seal.LogEntry) bool {
+	return last.Kind == seal.KindClosing && slices.ContainsFunc(periods, func(p seal.Period) bool {
+		return p.Name == last.Period && p.Closed && !last.ClosedAt.Before(p.ChangedAt)
+	})
 }
 
 func (g *group) add(ctx context.Context, sealedAt time.Time, found []seal.Finding, withNotes bool) error {

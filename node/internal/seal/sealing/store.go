@@ -49,6 +49,8 @@ type checkStore interface {
 	// SealedPeople returns, in order, the ids that are in the roster or have a day or a statement.
 	SealedPeople(ctx context.Context, home, company, after string, limit int) ([]string, error)
 	Evidence(ctx context.Context, home, company string, employees []string, from, to attendance.Date) (*seal.Evidence, error)
+	// EvidenceOfPay is like Evidence, and also fills in Paid from the same snapshot.
+	EvidenceOfPay(ctx context.Context, home, company string, employees []string, from, to attendance.Date) (*seal.Evidence, error)
 	// Removals returns how far retention reaches, and the time of the latest erasure of any person.
 	Removals(ctx context.Context, home, company string) (*seal.Removals, error)
 	// Fates looks up some punches of a statement that was sealed at a time.

@@ -1,0 +1,62 @@
+package crdb
+
+import (
+	"context"
+	"time"
+
+	"github.com/go-json-experiment/json"
+
+	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/seal"
+	"github.com/punchclock/punchclock/node/timesheet"
+)
+
+// EvidenceOfPay implements sealing.Store.
+func (db app) EvidenceOfPay(ctx context.Context, home, company string, ids []string, from, to attendance.Date) (*seal.Evidence, error) {
+	return db.evidenceAnd(ctx, home, company, ids, from, to, func(v *companyView, e *seal.Evidence) {
+		e.Paid = make(map[string]seal.Paid, len(ids))
+		for _, id := range ids {
+			e.Paid[id] = seal.Paid{Days: map[attendance.Date]seal.PaidDay{}, Adjustments: map[attendance.Date][]timesheet.Adjustment{}}
+		}
+		db.planForArguments(v)
+		v.queuePeriods(&e.Periods)
+		v.queuePaid(e, ids, from-seal.PaidBack, to+seal.PaidAhead)
+	})
+}
+
+func (v *companyView) queuePaid(e *seal.Evidence, ids []string, from, to attendance.Date) {
+	var employee, document string
+	var date, madeAt time.Time
+	var again *time.Time
+	var in attendance.Inputs
+	q := v.queue(`SELECT d.employee_id, d.work_date, d.document, d.fold_again_at, d.fold_version, d.punches, d.digest, d.rules
+		FROM days AS d WHERE HERE(d) AND d.employee_id = ANY ($4::text[]) AND d.work_date BETWEEN $5 AND $6`, ids, from.Time(), to.Time())
+	forEach(q, []any{&employee, &date, &document, &again, &in.FoldVersion, &in.Punches, &in.Digest, &in.Rules}, func() error {
+		row := seal.PaidDay{Folded: in, Due: again != nil && !again.After(e.At)}
+		err := decodeDay(&row.Day, document)
+		e.Paid[employee].Days[dateOf(date)] = row
+		return err
+	})
+
+	q = v.queue(`SELECT a.employee_id, a.work_date, a.document, a.made_at FROM adjustments AS a
+		WHERE HERE(a) AND a.employee_id = ANY ($4::text[]) AND a.work_date BETWEEN $5 AND $6 ORDER BY a.seq`, ids, from.Time(), to.Time())
+	forEach(q, []any{&employee, &date, &document, &madeAt}, func() error {
+		a := timesheet.Adjustment{MadeAt: madeAt}
+		if err := json.Unmarshal([]byte(document), &a); err != nil {
+			return unknownDocument("adjustments", v.company, err)
+		}
+		all := e.Paid[employee].Adjustments
+		all[dateOf(date)] = append(all[dateOf(date)], a)
+		return nil
+	})
+
+	q = v.queue(`SELECT p.employee_id FROM pending AS p WHERE HERE(p) AND p.employee_id = ANY ($4::text[]) AND p.from_date <= $5`,
+		append([]string{""}, ids...), (to + changesBack).Time())
+	forEach(q, []any{&employee}, func() error {
+		for id, paid := range e.Paid {
+			paid.Pending = paid.Pending || employee == "" || employee == id
+			e.Paid[id] = paid
+		}
+		return nil
+	})
+}
