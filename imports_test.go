@@ -46,6 +46,7 @@ var mayImport = map[string][]string{
 		"node/internal/payroll/webhooks", "node/internal/store/optional", "node/punch",
 	},
 	"node/timesheet": {
+		"node/internal/days/checked",
 		"node/attendance", "node/internal/leave/ledger", "node/internal/overload", "node/internal/people/employment",
 		"node/internal/store/fairshare", "node/internal/store/lookback", "node/internal/store/optional",
 		"node/internal/store/storedrules", "node/punch", "node/zone", "region",
@@ -93,6 +94,7 @@ var mayImport = map[string][]string{
 		"node/internal/store/compact", "node/internal/store/dbconn", "node/internal/store/fairshare",
 		"node/internal/store/optional", "node/internal/store/readbatch", "node/internal/store/storedrules", "node/punch",
 		"node/roster", "node/timesheet", "node/zone", "region", "node/internal/files/table", "node/internal/days/tally",
+		"node/internal/days/checked",
 		"node/internal/tempo",
 	},
 	"node/health":   {"region"},
@@ -106,6 +108,7 @@ var mayImport = map[string][]string{
 		"node/attendance", "node/board", "node/internal/change/history", "node/punch", "node/timesheet", "node/zone",
 	},
 	"node/internal/days/correction":  {"node/attendance", "node/punch", "node/timesheet"},
+	"node/internal/days/checked":     {"node/attendance", "node/zone"},
 	"node/internal/days/tally":       {"node/attendance", "node/board", "node/timesheet"},
 	"node/internal/api/etag":         {"node/punch"},
 	"node/internal/usertext":         {"node/punch"},
@@ -130,6 +133,7 @@ var mayImport = map[string][]string{
 		"node/internal/people", "node/internal/people/names", "node/internal/rota", "node/internal/seal/inspection",
 		"node/internal/seal/sealing", "node/internal/store/dbconn", "node/internal/store/optional",
 		"node/internal/store/storedrules", "node/punch", "node/roster", "node/timesheet", "region", "node/internal/files/table",
+		"node/internal/days/checked",
 	},
 	"node/internal/store/optional":  {"node/attendance", "node/enrol", "node/internal/leave/ledger", "node/internal/store/storedrules", "node/punch", "region"},
 	"node/internal/store/compact":   {},
@@ -354,6 +358,7 @@ var testsMayImport = map[string][]string{
 	"node/internal/payroll/paytest": {
 		"node/admission", "node/attendance", "node/auth", "node/board", "node/crdb", "node/dispatch", "node/httpapi",
 		"node/internal/api/apitest", "node/internal/seal/...", "node/internal/store", "node/rehome", "node/timesheet", "node/zone", "region",
+		"node/internal/store/compact",
 		"node/internal/files/table", "node/internal/leave/...", "node/internal/payroll", "node/terminal",
 	},
 	"node/internal/testkit/costs": {

@@ -303,7 +303,7 @@ func (db *DB) rename(ctx context.Context, company, table string, t *tombstone) (
 	switch table {
 	case "days":
 		kind = `'day'`
-		more = `, digest = '', rules = '', fold_again_at = NULL`
+		more = `, digest = '', rules = '', fold_again_at = NULL, figures_revision = NULL, figures_flags = NULL`
 	case "adjustments":
 		kind = `'adjustment'`
 	}

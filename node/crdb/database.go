@@ -21,6 +21,7 @@ import (
 	"go.opentelemetry.io/otel/trace"
 	"golang.org/x/time/rate"
 
+	"github.com/punchclock/punchclock/node/internal/days/checked"
 	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/internal/store/dbconn"
 	"github.com/punchclock/punchclock/node/internal/store/fairshare"
@@ -152,7 +153,7 @@ func Open(ctx context.Context, cfg Config, deps Deps) (*DB, error) {
 	}
 
 	db := &DB{cfg: cfg, log: deps.Log, refusalLog: rate.Sometimes{Interval: time.Minute}}
-	db.appHandle = store.NewHandle(db, app{db})
+	db.appHandle = store.NewHandle(db, app{db}, checked.NewHandle(settlements{Present{db}}))
 	db.rules = storedrules.NewCache()
 	db.transactions = fairshare.NewShares(connectionsPerCompany)
 	db.queries = fairshare.NewShares(connectionsPerCompany)

@@ -23,17 +23,22 @@ const (
 	// saveDaysSQL stores the start of the transaction as folded_at, because the fold has seen every punch that was
 	// committed before that time.
 	saveDaysSQL = `INSERT INTO days (crdb_region, company_id, work_date, employee_id, revision, seq, status, fold_version,
-			zone_version, punches, digest, rules, folded_at, fold_again_at, document)
+			zone_version, punches, digest, rules, folded_at, fold_again_at, document,
+			figures_revision, figures_flags, late_seconds, overtime_seconds)
 		SELECT $1::text::crdb_internal_region, u.company_id, u.work_date, u.employee_id, u.revision, u.seq, u.status, u.fold_version,
-			u.zone_version, u.punches, u.digest, u.rules, now(), u.fold_again_at, u.document
+			u.zone_version, u.punches, u.digest, u.rules, now(), u.fold_again_at, u.document,
+			u.figures_revision, u.figures_flags, u.late_seconds, u.overtime_seconds
 		FROM unnest($2::text[], $3::date[], $4::text[], $5::int8[], $6::int8[], $7::text[], $8::int8[],
-			$9::text[], $10::int8[], $11::text[], $12::text[], $13::timestamptz[], $14::text[])
+			$9::text[], $10::int8[], $11::text[], $12::text[], $13::timestamptz[], $14::text[],
+			$15::int8[], $16::int4[], $17::int4[], $18::int4[])
 			AS u (company_id, work_date, employee_id, revision, seq, status, fold_version,
-			zone_version, punches, digest, rules, fold_again_at, document)
+			zone_version, punches, digest, rules, fold_again_at, document,
+			figures_revision, figures_flags, late_seconds, overtime_seconds)
 		ON CONFLICT (crdb_region, company_id, work_date, employee_id) DO UPDATE SET revision = excluded.revision,
 			seq = excluded.seq, status = excluded.status, fold_version = excluded.fold_version, zone_version = excluded.zone_version,
 			punches = excluded.punches, digest = excluded.digest, rules = excluded.rules, folded_at = excluded.folded_at,
-			fold_again_at = excluded.fold_again_at, document = excluded.document`
+			fold_again_at = excluded.fold_again_at, document = excluded.document, figures_revision = excluded.figures_revision,
+			figures_flags = excluded.figures_flags, late_seconds = excluded.late_seconds, overtime_seconds = excluded.overtime_seconds`
 	touchDaysSQL = `UPDATE days SET fold_again_at = u.fold_again_at, fold_version = u.fold_version,
 			zone_version = u.zone_version, punches = u.punches, digest = u.digest, rules = u.rules
 		FROM unnest($2::text[], $3::date[], $4::text[], $5::timestamptz[], $6::int8[], $7::text[], $8::int8[], $9::text[], $10::text[])
@@ -157,6 +162,7 @@ type dayArrays struct {
 	date                                                     []time.Time
 	revision, seq, version, punches                          []int64
 	again                                                    []*time.Time
+	figures                                                  figureArrays
 }
 
 func (a *dayArrays) add(company string, d *timesheet.NewDay, seq int64, document string) {
@@ -173,12 +179,13 @@ func (a *dayArrays) add(company string, d *timesheet.NewDay, seq int64, document
 	a.rules = append(a.rules, d.Inputs.Rules)
 	a.document = append(a.document, document)
 	a.again = append(a.again, optionalTime(d.FoldAgain))
+	a.figures.add(d)
 }
 
 func (a *dayArrays) args(home region.Name) []any {
 	return []any{
 		string(home), a.company, a.date, a.employee, a.revision, a.seq, a.status, a.version, a.zone, a.punches, a.digest, a.rules,
-		a.again, a.document,
+		a.again, a.document, a.figures.revision, a.figures.flags, a.figures.late, a.figures.overtime,
 	}
 }
 

@@ -11,7 +11,9 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/internal/company/settings"
 	"github.com/punchclock/punchclock/node/internal/payroll"
+	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/timesheet"
 )
 
@@ -48,16 +50,20 @@ func hasMark(marks ...attendance.Mark) string {
 // PayRunChecklist returns the days and requests of a run that need attention.
 func (db *DB) PayRunChecklist(ctx context.Context, home, company string, run payroll.Run) (list payroll.Checklist, err error) {
 	_, err = db.readCompany(ctx, home, company, board.Look{Fresh: true}, func(_ context.Context, v *companyView) error {
-		list = payroll.Checklist{}
-		for sql, items := range map[string]*payroll.Items{
-			clockedInOfRun: &list.ClockedIn, missingOfRun: &list.MissingPunches, requestsOfRun: &list.Corrections, leaveOfRun: &list.Leave,
-			implausibleOfRun: &list.Implausible, noShowsOfRun: &list.NoShows, unapprovedOfRun: &list.UnapprovedTime,
-		} {
-			db.queueItems(v, run, sql, items)
-		}
+		db.queueChecklist(v, run, &list)
 		return nil
 	})
 	return list, err
+}
+
+func (db *DB) queueChecklist(v *companyView, run payroll.Run, list *payroll.Checklist) {
+	*list = payroll.Checklist{}
+	for sql, items := range map[string]*payroll.Items{
+		clockedInOfRun: &list.ClockedIn, missingOfRun: &list.MissingPunches, requestsOfRun: &list.Corrections, leaveOfRun: &list.Leave,
+		implausibleOfRun: &list.Implausible, noShowsOfRun: &list.NoShows, unapprovedOfRun: &list.UnapprovedTime,
+	} {
+		db.queueItems(v, run, sql, items)
+	}
 }
 
 func (db *DB) queueItems(v *companyView, run payroll.Run, sql string, items *payroll.Items) {
@@ -71,18 +77,49 @@ func (db *DB) queueItems(v *companyView, run payroll.Run, sql string, items *pay
 		db.joinEmployeeUnhinted(`i.employee_id`)+` ORDER BY 1, 2`, run.From.Time(), run.To.Time(), payroll.MaxItems))
 }
 
-// MarkedDays returns the days of a run with a punch from elsewhere, or with an unexpected job.
-func (db app) MarkedDays(ctx context.Context, home, company string, run payroll.Run) (list payroll.Marked, err error) {
+// queueMarked reads the days of a run with a punch from elsewhere, or with an unexpected job.
+func (db *DB) queueMarked(v *companyView, run payroll.Run, list *payroll.Marked) {
 	marked := func(m attendance.Mark) string { return exceptionsOfRun + ` AND ` + hasMark(m) }
+	db.queueItems(v, run, marked(attendance.MarkOffSite), &list.OffSite)
+	db.queueItems(v, run, marked(attendance.MarkUnknownJob), &list.UnknownJob)
+	db.queueItems(v, run, marked(attendance.MarkUnassignedJob), &list.UnassignedJob)
+	db.queueItems(v, run, marked(attendance.MarkOtherSiteRules), &list.OtherSiteRules)
+}
+
+// OpenPoints implements store.Store.
+func (db app) OpenPoints(ctx context.Context, home, company string, run payroll.Run, hasSites bool) (open payroll.OpenPoints, err error) {
 	_, err = db.readCompany(ctx, home, company, board.Look{Fresh: true}, func(_ context.Context, v *companyView) error {
-		list = payroll.Marked{}
-		db.queueItems(v, run, marked(attendance.MarkOffSite), &list.OffSite)
-		db.queueItems(v, run, marked(attendance.MarkUnknownJob), &list.UnknownJob)
-		db.queueItems(v, run, marked(attendance.MarkUnassignedJob), &list.UnassignedJob)
-		db.queueItems(v, run, marked(attendance.MarkOtherSiteRules), &list.OtherSiteRules)
+		open = payroll.OpenPoints{}
+		v.queueUnsettled(run.From, run.To, &open.Unsettled)
+		if run.State == payroll.Closed {
+			v.queueRunAdjusted(run, &open.Adjusted)
+			return nil
+		}
+		db.queueChecklist(v, run, &open.Checklist)
+		if hasSites {
+			db.queueMarked(v, run, &open.Marked)
+		}
 		return nil
 	})
-	return list, err
+	return open, err
+}
+
+// PayProfile implements store.Store.
+func (db app) PayProfile(ctx context.Context, home, company string) (profile settings.Profile, err error) {
+	fresh := board.Look{Fresh: true}
+	var rules agedRules
+	var periods []timesheet.Period
+	_, err = db.readCompany(ctx, home, company, fresh, func(_ context.Context, v *companyView) error {
+		v.queueProfile(&profile)
+		v.queueCompanyRules(&rules.Company)
+		v.queuePeriods(&periods)
+		return nil
+	})
+	if err == nil {
+		store.Memoize(ctx, rulesKey{company, fresh}, rules)
+		store.Memoize(ctx, periodsKey(company), periods)
+	}
+	return profile, err
 }
 
 // FirstWorkDate returns the first date on which somebody worked or was on leave, or zero. Other days do not count,
@@ -108,13 +145,19 @@ func (db app) FirstWorkDate(ctx context.Context, home, company string) (first at
 
 // PayRunAdjusted reports whether days of a run have adjustments, which keeps it from being reopened.
 func (db *DB) PayRunAdjusted(ctx context.Context, home, company string, run payroll.Run) (adjusted bool, err error) {
-	_, err = db.readCompany(ctx, home, company, board.Look{Fresh: true}, func(ctx context.Context, v *companyView) error {
-		found, err := collect(ctx, v.last(), pgx.RowTo[int64],
-			`SELECT a.seq FROM adjustments AS a WHERE HERE(a) AND a.work_date BETWEEN $4 AND $5 LIMIT 1`, run.From.Time(), run.To.Time())
-		adjusted = len(found) > 0
-		return err
+	_, err = db.readCompany(ctx, home, company, board.Look{Fresh: true}, func(_ context.Context, v *companyView) error {
+		v.queueRunAdjusted(run, &adjusted)
+		return nil
 	})
 	return adjusted, err
+}
+
+func (v *companyView) queueRunAdjusted(run payroll.Run, adjusted *bool) {
+	q := v.queue(`SELECT a.seq FROM adjustments AS a WHERE HERE(a) AND a.work_date BETWEEN $4 AND $5 LIMIT 1`, run.From.Time(), run.To.Time())
+	q.Query(func(rows pgx.Rows) error {
+		*adjusted = rows.Next()
+		return nil
+	})
 }
 
 // PayRunChanges returns the adjustments that are paid within a span, in the order in which they were made, starting after

@@ -9,6 +9,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/internal/days/checked"
 	"github.com/punchclock/punchclock/node/internal/people/employment"
 	"github.com/punchclock/punchclock/node/internal/seal"
 	"github.com/punchclock/punchclock/node/internal/store/dbconn"
@@ -33,6 +34,8 @@ type loading struct {
 	// neighbours says that the spans are consecutive people of one company, in the database's order, so that their
 	// punches can be read as a range.
 	neighbours bool
+	// pending is set by a settlement, and receives the refolds that are queued for the people of its one company.
+	pending *[]checked.Doubt
 }
 
 // loadAll reads everything that a fold needs. Its dates cover attendance.Rules.Window whichever day the week begins on:
@@ -241,6 +244,9 @@ func (l *sheetLoader) readRoster(ctx context.Context, tx pgx.Tx) error {
 	for _, c := range companies {
 		company = append(company, c)
 		employee = append(employee, "")
+	}
+	if l.load.pending != nil {
+		appendDoubts(l.load.pending, b.Queue(l.db.byKey(pendingOfSQL), string(l.home), company, employee))
 	}
 	var k employeeKey
 	var c scannedCorrection

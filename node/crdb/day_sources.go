@@ -132,20 +132,26 @@ const maxSourcesRead = 10_000
 
 // CompanyRules returns a company's settings and sources, which every response about its attendance needs.
 func (db *DB) CompanyRules(ctx context.Context, home, company string, look board.Look) (rules board.Company, age time.Duration, err error) {
-	type aged struct {
-		board.Company
-		age time.Duration
-	}
-	found, err := store.Memoized(ctx, rulesKey{company, look}, func() (c aged, err error) {
+	found, err := store.Memoized(ctx, rulesKey{company, look}, func() (c agedRules, err error) {
 		c.age, err = db.readCompany(ctx, home, company, look, func(_ context.Context, v *companyView) error {
-			v.queueSettings(&c.Settings)
-			into(&c.Sources, scanSource, v.queue(`SELECT s.source, s.last_contact, s.reported_at, s.waiting, s.oldest, s.clock_offset_ms
-			FROM sources AS s WHERE HERE(s) ORDER BY s.source LIMIT $4`, maxSourcesRead))
+			v.queueCompanyRules(&c.Company)
 			return nil
 		})
 		return c, err
 	})
 	return found.Company, found.age, err
+}
+
+// agedRules is what a request's memo holds under a rulesKey.
+type agedRules struct {
+	board.Company
+	age time.Duration
+}
+
+func (v *companyView) queueCompanyRules(c *board.Company) {
+	v.queueSettings(&c.Settings)
+	into(&c.Sources, scanSource, v.queue(`SELECT s.source, s.last_contact, s.reported_at, s.waiting, s.oldest, s.clock_offset_ms
+			FROM sources AS s WHERE HERE(s) ORDER BY s.source LIMIT $4`, maxSourcesRead))
 }
 
 // scannedSource reads the columns of a source.

@@ -11,9 +11,6 @@ var overBudget = map[string]string{
 	"GET /v1/payroll/export":   "it settles everyone, writes an audit entry and streams pages",
 	"PUT /v1/periods/{period}": "a closing folds every day again before its own transaction",
 
-	"GET /v1/pay-runs/checklist": "it also finds the run's adjustments, and then people's own changes and their own punches",
-	"GET /v1/pay-runs/sign-offs": "it finds the run and a page of people, settles their days and reads them",
-
 	"GET /v1/inspection":                     "it finds the link and writes to its log",
 	"GET /v1/inspection/days":                "the same, and it reads what a fold reads",
 	"GET /v1/inspection/statements/{period}": "the same, and it streams pages",

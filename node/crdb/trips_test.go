@@ -204,9 +204,10 @@ func (a *tripsAPI) serve(r *http.Request) (body string, trips int) {
 	return w.Body.String(), int(a.trips.Load())
 }
 
-// settle does the work of a node's queue, on connections that are not counted.
+// settle does the work of a node's queue and sweep, on connections that are not counted.
 func (a *tripsAPI) settle() {
 	days := timesheet.Settlement{Home: "us-east", Company: a.values["company"], From: a.today - 30, To: a.today}
 	a.check(days.Run(a.ctx, Present{a.DB}))
+	a.exec(`DELETE FROM pending WHERE company_id = $1`, days.Company)
 	a.sealAll("us-east", days.Company)
 }

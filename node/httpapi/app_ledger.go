@@ -11,7 +11,6 @@ import (
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/roster"
 	"github.com/punchclock/punchclock/node/timesheet"
-	"github.com/punchclock/punchclock/region"
 )
 
 func (a *API) addBalanceEntry(c *call) (reply, error) {
@@ -39,9 +38,8 @@ func (a *API) addBalanceEntry(c *call) (reply, error) {
 func (a *API) settleFlexitime(c *call, home, employee string) error {
 	const patience = 2 * time.Second
 	today := attendance.DateOf(c.at)
-	days := timesheet.Settlement{Home: region.Name(home), Company: c.caller.Company, From: today, To: today, Only: []string{employee}, Balances: true}
-	_, err := a.settle(c.ctx, days, patience)
-	return err
+	days := timesheet.Settlement{From: today, To: today, Only: []string{employee}, Balances: true}
+	return a.settle(c, home, reliance{Settlement: days, patience: patience}).err
 }
 
 func (a *API) removeBalanceEntry(c *call) (reply, error) {

@@ -110,7 +110,7 @@ func (a *API) sendPayroll(c *call, q *payExportQuery) error {
 	if err != nil {
 		return err
 	}
-	run.Calculating = e.Complete.FoldsPending && !run.Closed(q.From, q.To)
+	run.Calculating = e.Complete.Unchecked != "" && !run.Closed(q.From, q.To)
 	var file *payroll.CSV
 	if q.Format == "csv" {
 		if file, err = run.CSV(layout); err != nil {

@@ -43,11 +43,11 @@ func (a *API) withPayRun(c *call, p *parameters, do func(*chosenRun) error) erro
 		return p.err
 	}
 	return a.deps.Homes.AtHome(c.ctx, c.caller.Company, func(home string) error {
-		co, err := a.company(c, home, board.Look{Fresh: true})
+		profile, err := a.store.PayProfile(c.ctx, home, c.caller.Company)
 		if err != nil {
 			return err
 		}
-		profile, _, err := a.store.Profile(c.ctx, home, c.caller.Company, board.Look{Fresh: true})
+		co, err := a.company(c, home, board.Look{Fresh: true})
 		if err != nil {
 			return err
 		}
@@ -110,29 +110,29 @@ type wireChecklist struct {
 
 func (a *API) payRunChecklist(c *call) (reply, error) {
 	return a.answerPayRun(c, c.parameters("date"), func(r *chosenRun) (any, error) {
-		u, err := a.deps.Timesheet.Unsettled(c.ctx, region.Name(r.home), c.caller.Company, r.From, r.To)
+		// A run that is still under way cannot be complete, and the days of a closed one no longer change.
+		settled := timesheet.Settled{Done: true}
+		if r.State != payroll.Closed && r.To < r.calendar.Today {
+			settled = a.settle(c, r.home, reliance{Settlement: timesheet.Settlement{From: r.From, To: r.To}, patience: pagePatience}).Settled
+		}
+		hasSites := slices.ContainsFunc(r.co.Settings, func(s attendance.Settings) bool { return s.Workplace != nil })
+		open, err := a.store.OpenPoints(c.ctx, r.home, c.caller.Company, r.Run, hasSites)
 		if err != nil {
 			return nil, err
 		}
-		closing := payroll.Closing{Company: &r.co.Company, Last: r.To, Unsettled: &u, Now: c.at}
+		closing := payroll.Closing{Company: &r.co.Company, Last: r.To, Unsettled: &open.Unsettled, Now: c.at}
 		end := closing.End()
 		w := wireChecklist{
-			Run: r.Run, wireComplete: closing.Reports(), EndsAt: days.LocalTime(end, r.co.location(r.To)), Ended: !end.After(c.at.Truncate(time.Minute)),
-			Computing: u.FoldsPending, PreviousOpen: r.calendar.Skipped(r.Run),
+			Run: r.Run, wireComplete: covering(closing.Reports(), settled).wireComplete,
+			EndsAt: days.LocalTime(end, r.co.location(r.To)), Ended: !end.After(c.at.Truncate(time.Minute)),
+			Computing: closing.Computing(settled), PreviousOpen: r.calendar.Skipped(r.Run),
+			Checklist: open.Checklist, Marked: open.Marked, Adjusted: open.Adjusted,
 		}
 		for date := r.From - 1; date <= r.To; date++ { // a night shift follows the rules of the date on which it starts
 			w.OutsideShift = w.OutsideShift || r.co.On(date).OutsideShift != nil
 		}
 		w.OwnPay = a.ownPay(c, r, end)
-		if r.State == payroll.Closed {
-			w.Adjusted, err = a.store.PayRunAdjusted(c.ctx, r.home, c.caller.Company, r.Run)
-			return w, err
-		}
-		w.Checklist, err = a.store.PayRunChecklist(c.ctx, r.home, c.caller.Company, r.Run)
-		if err == nil && slices.ContainsFunc(r.co.Settings, func(s attendance.Settings) bool { return s.Workplace != nil }) {
-			w.Marked, err = a.store.MarkedDays(c.ctx, r.home, c.caller.Company, r.Run)
-		}
-		return w, err
+		return w, nil
 	})
 }
 

@@ -13,6 +13,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/days"
 	"github.com/punchclock/punchclock/node/internal/payroll"
 	"github.com/punchclock/punchclock/node/punch"
+	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -51,10 +52,13 @@ type reportReader struct {
 	query *days.GridQuery
 	look  board.Look
 	run   payroll.Export
+	// sums says that the stored figures may stand in for the days that have them.
+	sums bool
 
 	company  company
 	people   []days.GridPosition
-	coverage wireCoverage
+	covered  coverage
+	openDays int
 }
 
 func (a *API) attendanceReport(c *call) (reply, error) {
@@ -64,8 +68,9 @@ func (a *API) attendanceReport(c *call) (reply, error) {
 		return reply{}, err
 	}
 	var report days.Report
-	err = r.each(c, func(person *board.Person) error {
-		report.Add(person, r.query.Employee != "")
+	r.sums = r.query.Employee == "" // one person's report lists the days
+	err = r.each(c, func(person *days.SummedPerson) error {
+		report.Add(person, !r.sums)
 		return nil
 	})
 	if err != nil {
@@ -75,7 +80,7 @@ func (a *API) attendanceReport(c *call) (reply, error) {
 	return c.answerDerived(struct {
 		wireCoverage
 		days.Report
-	}{r.coverage, report}, r.company.age)
+	}{r.coverage(), report}, r.company.age)
 }
 
 func (a *API) payTotals(c *call) (reply, error) {
@@ -85,14 +90,14 @@ func (a *API) payTotals(c *call) (reply, error) {
 		return reply{}, err
 	}
 	var totals payroll.Totals
-	err = r.each(c, func(person *board.Person) error { return totals.Add(&r.run, person) })
+	err = r.each(c, func(person *days.SummedPerson) error { return totals.Add(&r.run, &person.Person) })
 	if err != nil {
 		return reply{}, err
 	}
 	return c.answerDerived(struct {
 		wireCoverage
 		payroll.Totals
-	}{r.coverage, totals}, r.company.age)
+	}{r.coverage(), totals}, r.company.age)
 }
 
 // beginReport lists the people of a report and brings their days up to date. It reads completeness before any day, so that
@@ -126,30 +131,52 @@ func (r *reportReader) prepare(c *call, home string) (err error) {
 	if err := a.checkGroup(c, home, &r.run); err != nil {
 		return err
 	}
+	if r.run.Periods, err = a.deps.Timesheet.Periods(c.ctx, region.Name(home), q.Company); err != nil {
+		return err
+	}
+	// A team comes from the roster. The whole company is settled before it is listed, because somebody whose punches have
+	// never been folded would be missing from the list.
+	if q.Team == "" && q.Employee == "" {
+		r.settle(c, home, timesheet.Settlement{From: q.From, To: q.To})
+		return r.list(c, home)
+	}
+	if err := r.list(c, home); err != nil {
+		return err
+	}
+	r.settle(c, home, daysOfListed(q, r.people))
+	return nil
+}
+
+func (r *reportReader) list(c *call, home string) (err error) {
 	most := min(maxReportPeople, maxReportDays/r.dates())
-	q.Limit = most + 1
-	if r.people, err = a.store.GridEntries(c.ctx, home, q, r.look); err != nil {
+	r.query.Limit = most + 1
+	if r.people, err = c.api.store.GridEntries(c.ctx, home, r.query, r.look); err != nil {
 		return err
 	}
 	if len(r.people) > most {
 		return punch.Errorf(punch.TooLarge, "a report of %d dates covers at most %d people; the workbook of /v1/payroll/export has everyone", r.dates(), most)
 	}
 	slices.SortFunc(r.people, func(x, y days.GridPosition) int { return strings.Compare(x.Employee, y.Employee) })
-	if r.run.Periods, err = a.deps.Timesheet.Periods(c.ctx, region.Name(home), q.Company); err != nil {
-		return err
-	}
-
-	r.coverage = wireCoverage{From: q.From, To: q.To, Zone: r.company.On(q.To).Zone}
-	r.coverage.wireComplete = days.NewCompleteness(r.company.completenessOfRun(&r.run))
-	r.coverage.Settled = len(r.people) == 0 || a.settleListed(c.ctx, home, q, r.people)
-	if r.coverage.Settled {
-		r.look = board.Look{Fresh: true, Nearby: !r.look.Fresh}
-	}
 	return nil
 }
 
-// each visits the people with their days, and completes the coverage.
-func (r *reportReader) each(c *call, visit func(*board.Person) error) error {
+func (r *reportReader) settle(c *call, home string, s timesheet.Settlement) {
+	sources := days.NewCompleteness(r.company.completenessOfRun(&r.run))
+	r.covered = c.api.settle(c, home, reliance{Settlement: s, sources: sources, patience: pagePatience})
+	if r.covered.Done {
+		r.look = board.Look{Fresh: true, Nearby: !r.look.Fresh}
+	}
+}
+
+// coverage says how complete the report is, once all people have been visited.
+func (r *reportReader) coverage() wireCoverage {
+	q := r.query
+	r.covered.lacks(r.openDays > 0)
+	return wireCoverage{q.From, q.To, r.company.On(q.To).Zone, r.covered.wireComplete, r.covered.Done, r.openDays}
+}
+
+// each visits the people with their days, and counts the open days.
+func (r *reportReader) each(c *call, visit func(*days.SummedPerson) error) error {
 	pages := slices.Collect(slices.Chunk(r.people, reportPageDays/r.dates()))
 	for batch := range slices.Chunk(pages, reportPagesAtOnce) {
 		people, err := r.readPages(c, batch)
@@ -157,22 +184,21 @@ func (r *reportReader) each(c *call, visit func(*board.Person) error) error {
 			return err
 		}
 		for i := range people {
-			if !r.run.Group.Has(&people[i]) {
+			if !r.run.Group.Has(&people[i].Person) {
 				continue
 			}
-			r.coverage.OpenDays += r.run.OpenDays(&people[i])
+			r.openDays += r.run.OpenDays(&people[i].Person)
 			if err := visit(&people[i]); err != nil {
 				return err
 			}
 		}
 	}
-	r.coverage.Complete = r.coverage.Complete && r.coverage.Settled && r.coverage.OpenDays == 0
 	return nil
 }
 
 // readPages reads pages concurrently, and returns their people in the order of the pages.
-func (r *reportReader) readPages(c *call, pages [][]days.GridPosition) ([]board.Person, error) {
-	people := make([][]board.Person, len(pages))
+func (r *reportReader) readPages(c *call, pages [][]days.GridPosition) ([]days.SummedPerson, error) {
+	people := make([][]days.SummedPerson, len(pages))
 	reads, ctx := errgroup.WithContext(c.ctx)
 	for i, listed := range pages {
 		reads.Go(func() (err error) {
@@ -186,10 +212,18 @@ func (r *reportReader) readPages(c *call, pages [][]days.GridPosition) ([]board.
 	return slices.Concat(people...), nil
 }
 
-func (r *reportReader) readPage(ctx context.Context, a *API, listed []days.GridPosition) (people []board.Person, err error) {
+func (r *reportReader) readPage(ctx context.Context, a *API, listed []days.GridPosition) (people []days.SummedPerson, err error) {
 	err = a.containPanic(ctx, "panic while reading a report", func() error {
 		return a.deps.Homes.AtHome(ctx, r.query.Company, func(home string) (err error) {
-			people, err = a.store.GridPeople(ctx, home, r.query, listed, r.look)
+			if r.sums {
+				people, err = a.store.SummedPeople(ctx, home, r.query, listed, r.look)
+				return err
+			}
+			whole, err := a.store.GridPeople(ctx, home, r.query, listed, r.look)
+			people = make([]days.SummedPerson, len(whole))
+			for i := range whole {
+				people[i].Person = whole[i]
+			}
 			return err
 		})
 	})

@@ -2,7 +2,6 @@ package httpapi
 
 import (
 	"cmp"
-	"context"
 	"encoding/base64"
 	"slices"
 	"strings"
@@ -13,10 +12,8 @@ import (
 	"github.com/punchclock/punchclock/node/auth"
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/internal/days"
-	"github.com/punchclock/punchclock/node/internal/tempo"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/timesheet"
-	"github.com/punchclock/punchclock/region"
 )
 
 // maxGridPage is the most people on a page of timesheets.
@@ -77,16 +74,7 @@ func (a *API) timesheets(c *call) (reply, error) {
 		if p.err != nil {
 			return p.err
 		}
-		var pending bool
-		// Only the people on the page get settled. With a filter the page may still lack someone, because a pending fold
-		// can give that person an exception.
-		if q.Filter != "" {
-			if pending, err = a.store.FoldsPending(c.ctx, home, q.Company, q.To); err != nil {
-				return err
-			}
-		}
-		body, err = a.gridPage(c.ctx, home, q, look)
-		body.Settled = body.Settled && !pending
+		body, err = a.gridPage(c, home, q, look, co.complete(q.To))
 		return err
 	})
 	if err != nil {
@@ -94,18 +82,18 @@ func (a *API) timesheets(c *call) (reply, error) {
 	}
 	body.From = q.From
 	body.Zone = co.On(q.To).Zone
-	body.wireComplete = co.complete(q.To)
 	body.To = q.To
-	body.Complete = body.Complete && body.Settled
 	return c.answerDerived(body, co.age)
 }
 
 // gridPage lists one page of people, settles their days and then reads the days. It does not list the people again after
 // settling, because someone who gained an exception would move to a page that the reader has already passed.
-func (a *API) gridPage(ctx context.Context, home string, q *days.GridQuery, look board.Look) (page wireGrid, err error) {
-	list, err := a.store.GridEntries(ctx, home, q, look)
-	if err != nil || len(list) == 0 {
-		return wireGrid{Settled: true}, err
+func (a *API) gridPage(c *call, home string, q *days.GridQuery, look board.Look, sources wireComplete) (page wireGrid, err error) {
+	// This must come before the list, because the sweep may fold someone's exception in between.
+	othersPending := q.Filter != "" && a.mayBePending(c, home, q.To)
+	list, err := a.store.GridEntries(c.ctx, home, q, look)
+	if err != nil {
+		return page, err
 	}
 	if len(list) == q.Limit {
 		list = list[:len(list)-1]
@@ -115,11 +103,16 @@ func (a *API) gridPage(ctx context.Context, home string, q *days.GridQuery, look
 		}
 		page.Next = base64.RawURLEncoding.EncodeToString(last)
 	}
-	if a.settleListed(ctx, home, q, list) {
-		page.Settled = true
+	covered := a.settle(c, home, reliance{Settlement: daysOfListed(q, list), sources: sources, patience: pagePatience, othersPending: othersPending})
+	page.wireComplete = covered.wireComplete
+	page.Settled = covered.Done
+	if len(list) == 0 {
+		return page, nil
+	}
+	if page.Settled {
 		look = board.Look{Fresh: true, Nearby: !look.Fresh}
 	}
-	people, err := a.store.GridPeople(ctx, home, q, list, look)
+	people, err := a.store.GridPeople(c.ctx, home, q, list, look)
 	if err != nil {
 		return page, err
 	}
@@ -127,16 +120,10 @@ func (a *API) gridPage(ctx context.Context, home string, q *days.GridQuery, look
 	return page, err
 }
 
-// settleListed brings the days of some people up to date, and reports whether it has finished. A failure is not an error,
-// because stored days can be read from a replica while the home is away.
-func (a *API) settleListed(ctx context.Context, home string, q *days.GridQuery, list []days.GridPosition) bool {
-	s := timesheet.Settlement{Home: region.Name(home), Company: q.Company, From: q.From, To: q.To}
-	for _, e := range list {
-		s.Only = append(s.Only, e.Employee)
+func daysOfListed(q *days.GridQuery, list []days.GridPosition) timesheet.Settlement {
+	s := timesheet.Settlement{From: q.From, To: q.To, Only: make([]string, len(list))}
+	for i := range list {
+		s.Only[i] = list[i].Employee
 	}
-	slices.Sort(s.Only)
-	ctx, cancel := tempo.WithTimeout(ctx, pagePatience+pagePatience/4)
-	defer cancel()
-	settled, err := a.settle(ctx, s, pagePatience)
-	return err == nil && settled.Done
+	return s
 }

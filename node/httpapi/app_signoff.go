@@ -13,7 +13,6 @@ import (
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/roster"
 	"github.com/punchclock/punchclock/node/timesheet"
-	"github.com/punchclock/punchclock/region"
 )
 
 const (
@@ -104,11 +103,8 @@ func (a *API) signOffs(c *call) (reply, error) {
 func (a *API) runSheets(c *call, home string, of change.RunPeople) (sheets []payroll.RunSheet, settled bool, err error) {
 	result := timesheet.Settled{Done: true}
 	if of.Run.State != payroll.Closed {
-		s := timesheet.Settlement{Home: region.Name(home), Company: c.caller.Company, From: of.Run.From, To: of.Run.To}
-		s.Only = slices.Sorted(slices.Values(of.Employees))
-		if result, err = a.settle(c.ctx, s, signOffPatience); err != nil {
-			return nil, false, err
-		}
+		days := timesheet.Settlement{From: of.Run.From, To: of.Run.To, Only: of.Employees}
+		result = a.settle(c, home, reliance{Settlement: days, patience: signOffPatience}).Settled
 	}
 	for ids := range slices.Chunk(of.Employees, signOffReadDays/int(of.Run.To-of.Run.From+1)) {
 		part, err := a.store.RunSheets(c.ctx, home, c.caller.Company, change.RunPeople{Run: of.Run, Employees: ids})

@@ -149,17 +149,17 @@ func (a *API) totals(c *call) (reply, error) {
 	if err != nil {
 		return reply{}, err
 	}
-	settled := a.settlePage(c, &s, people, more)
-	// Read again even if the settlement folded nothing, because the folder's queue may have folded days since the first
-	// read.
-	if settled.Done && a.deps.Settle != nil {
-		err = a.deps.Homes.AtHome(c.ctx, scope.Company, func(home string) (err error) {
+	var covered coverage
+	page := reliance{Settlement: behindPage(&s, people, more), sources: co.complete(s.To), patience: pagePatience}
+	err = a.deps.Homes.AtHome(c.ctx, scope.Company, func(home string) (err error) {
+		// Read again even if the settlement folded nothing, because the queue may have folded days since the first read.
+		if covered = a.settle(c, home, page); covered.Done && a.deps.Settle != nil {
 			people, more, _, err = a.deps.Attendance.People(c.ctx, home, s, board.Look{Fresh: true, Nearby: !a.freshness(p).Fresh})
-			return err
-		})
-		if err != nil {
-			return reply{}, err
 		}
+		return err
+	})
+	if err != nil {
+		return reply{}, err
 	}
 	body := struct {
 		From attendance.Date `json:"from"`
@@ -169,9 +169,8 @@ func (a *API) totals(c *call) (reply, error) {
 		Unchecked string       `json:"unchecked,omitempty"`
 		Employees []wireTotals `json:"employees"`
 		Next      string       `json:"next,omitempty"`
-	}{From: s.From, To: s.To, Zone: co.On(s.To).Zone, wireComplete: co.complete(s.To), Employees: make([]wireTotals, len(people))}
-	body.Complete = body.Complete && settled.Done
-	body.Unchecked = payroll.Unchecked(settled)
+	}{From: s.From, To: s.To, Zone: co.On(s.To).Zone, wireComplete: covered.wireComplete, Employees: make([]wireTotals, len(people))}
+	body.Unchecked = payroll.Unchecked(covered.Settled)
 	for i := range people {
 		body.Employees[i] = newWireTotals(&co, &people[i], &s)
 	}
@@ -179,6 +178,23 @@ func (a *API) totals(c *call) (reply, error) {
 		body.Next = nextAfter(people[len(people)-1].Employee)
 	}
 	return c.answerDerived(body, co.age)
+}
+
+// behindPage returns the days behind a page of totals. If the page is limited to a team or an employee, those are the days of
+// its people. Otherwise they cover its whole range of ids, because somebody whose punches have never been folded is not on
+// the page yet.
+func behindPage(span *board.Span, people []board.Person, more bool) timesheet.Settlement {
+	s := timesheet.Settlement{From: span.From, To: span.To, After: span.After}
+	switch {
+	case span.Team != "" || span.Employee != "":
+		s.Only = make([]string, len(people))
+		for i := range people {
+			s.Only[i] = people[i].Employee
+		}
+	case more:
+		s.Until = people[len(people)-1].Employee
+	}
+	return s
 }
 
 // me answers GET /v1/me with an employee's own days, totals and corrections, including requested corrections.

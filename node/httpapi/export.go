@@ -16,7 +16,6 @@ import (
 	"github.com/punchclock/punchclock/node/internal/payroll"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/timesheet"
-	"github.com/punchclock/punchclock/region"
 )
 
 const (
@@ -130,10 +129,9 @@ func (a *API) beginExport(c *call, q exportQuery) (*feed.Export, error) {
 		if q.What == "punches" {
 			return nil
 		}
-		days := timesheet.Settlement{Home: region.Name(home), Company: q.Company, From: q.From, To: q.To, Balances: q.What == "totals"}
-		settled, err := a.settle(c.ctx, days, settlePatience)
-		complete.Unchecked = payroll.Unchecked(settled)
-		return err
+		days := timesheet.Settlement{From: q.From, To: q.To, Balances: q.What == "totals"}
+		complete.Unchecked = payroll.Unchecked(a.settle(c, home, reliance{Settlement: days, patience: settlePatience}).Settled)
+		return nil
 	})
 	if err != nil {
 		return nil, err

@@ -9,7 +9,6 @@ import (
 	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/timesheet"
-	"github.com/punchclock/punchclock/region"
 )
 
 // A balance can span years, so it gets more time than other reads, and a quota.
@@ -96,18 +95,9 @@ func (a *API) readBalances(c *call, home string, q ledger.FlexitimeQuery, statem
 		q.Only[i] = accounts[i].Employee
 	}
 
-	days := timesheet.Settlement{Home: region.Name(home), Company: q.Company, From: q.Date, To: q.Date, Only: q.Only, Balances: true}
-	settled, err := a.settle(c.ctx, days, flexitimePatience)
-	if err != nil {
-		return err
-	}
-	pending, err := a.deps.Exports.FoldsPending(c.ctx, home, q.Company, q.Date)
-	if err != nil {
-		return err
-	}
-	// A node that cannot settle always reports pending folds, because no sweep creates the missing days of old dates.
-	body.FoldsPending = pending || !settled.Done || a.deps.Settle == nil
-	body.Complete = body.Complete && !body.FoldsPending
+	days := timesheet.Settlement{From: q.Date, To: q.Date, Only: q.Only, Balances: true}
+	covered := a.settle(c, home, reliance{Settlement: days, sources: body.wireComplete, patience: flexitimePatience})
+	body.FoldsPending = !covered.Done
 
 	if ledgers := store.Of(reader); statement && ledgers != nil {
 		account, err := ledgers.FlexitimeLedger(c.ctx, home, q, accounts[0])
@@ -121,7 +111,8 @@ func (a *API) readBalances(c *call, home string, q ledger.FlexitimeQuery, statem
 		body.Employees, err = reader.FlexitimeBalances(c.ctx, home, q)
 	}
 	for i := range body.Employees {
-		body.Complete = body.Complete && body.Employees[i].Seconds != nil && body.Employees[i].Uncounted == 0
+		covered.lacks(body.Employees[i].Seconds == nil || body.Employees[i].Uncounted > 0)
 	}
+	body.wireComplete = covered.wireComplete
 	return err
 }

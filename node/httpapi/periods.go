@@ -139,6 +139,7 @@ func (a *API) foldReopened(c *call, home string, p *change.PeriodResult) (err er
 
 // refold folds every day of a period from its punches.
 func (a *API) refold(c *call, home string, p *timesheet.Period) (timesheet.Settled, error) {
-	days := timesheet.Settlement{Home: region.Name(home), Company: c.caller.Company, From: p.From, To: p.To, Refold: true}
-	return a.settle(c.ctx, days, settlePatience)
+	days := timesheet.Settlement{From: p.From, To: p.To, Refold: true}
+	covered := a.settle(c, home, reliance{Settlement: days, patience: settlePatience})
+	return covered.Settled, covered.err
 }

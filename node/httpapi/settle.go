@@ -1,10 +1,10 @@
 package httpapi
 
 import (
-	"context"
+	"slices"
 	"time"
 
-	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/tempo"
 	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
@@ -18,47 +18,80 @@ const (
 	pagePatience = readDeadline / 2
 )
 
-// settle brings the days of a range up to date, and waits for that no longer than patience. If a closed period ends just
-// before the range, its days are included, because late changes to them are paid in the range as adjustments.
-func (a *API) settle(ctx context.Context, s timesheet.Settlement, patience time.Duration) (timesheet.Settled, error) {
-	if a.deps.Settle == nil || a.deps.Timesheet == nil {
-		return timesheet.Settled{Done: true}, nil // this node cannot fold, so it relies on the sweeps of other nodes
+// reliance names the days that a response is about to rely on. Its Settlement needs neither Home nor Company.
+type reliance struct {
+	timesheet.Settlement
+	// sources says how far the company's devices have reported. It must have been read already, so that the settlement sees
+	// every punch that it vouches for.
+	sources  wireComplete
+	patience time.Duration
+	// othersPending says that the people were chosen by their days, and that a pending fold of someone else may add to them.
+	othersPending bool
+}
+
+// coverage is how complete a response is (invariant 11).
+type coverage struct {
+	wireComplete
+	timesheet.Settled
+	// err says that the settlement could not begin. A change must return it. A read is only incomplete, because stored days
+	// can be read from a replica while the home is away.
+	err error
+}
+
+// settle brings days up to date, and is the one place that decides whether they are complete. They are if all sources have
+// reported, and the stored days equal a rebuild. The caller must read the days afterwards, and not from an old snapshot.
+func (a *API) settle(c *call, home string, r reliance) coverage {
+	r.Home = region.Name(home)
+	r.Company = c.caller.Company
+	r.Only = slices.Clone(r.Only)
+	slices.Sort(r.Only)
+	settled, err := a.settleDays(c, &r)
+	if err != nil || r.othersPending {
+		settled = timesheet.Settled{After: r.After}
 	}
-	periods, err := a.deps.Timesheet.Periods(ctx, s.Home, s.Company)
+	covered := covering(r.sources, settled)
+	covered.err = err
+	return covered
+}
+
+func covering(sources wireComplete, settled timesheet.Settled) coverage {
+	sources.Complete = sources.Complete && settled.Done
+	return coverage{wireComplete: sources, Settled: settled}
+}
+
+func (a *API) settleDays(c *call, r *reliance) (timesheet.Settled, error) {
+	if r.Only != nil && len(r.Only) == 0 {
+		return timesheet.Settled{Done: true}, nil
+	}
+	if a.deps.Settle == nil || a.deps.Timesheet == nil {
+		// This node cannot fold, so it relies on the other nodes. Their sweeps do not create the old days of a balance.
+		ofBalances := r.Balances && r.Only != nil
+		return timesheet.Settled{Done: !ofBalances && !a.mayBePending(c, string(r.Home), r.To), After: r.After}, nil
+	}
+	ctx, cancel := tempo.WithTimeout(c.ctx, r.patience)
+	defer cancel()
+	began := time.Now()
+	periods, err := a.deps.Timesheet.Periods(ctx, r.Home, r.Company)
 	if err != nil {
 		return timesheet.Settled{}, err
 	}
-	s.From = timesheet.PaidFrom(s.From, periods)
-	return a.deps.Settle(ctx, s, tempo.Limit(ctx, patience)), nil
+	// Late changes to a closed period that ends just before the range are paid in the range, as adjustments.
+	r.From = timesheet.PaidFrom(r.From, periods)
+	return a.deps.Settle(c.ctx, r.Settlement, tempo.Limit(ctx, r.patience)-time.Since(began)), nil
 }
 
-// settlePage brings the days behind a page of totals up to date. If the page is limited to a team or an employee, it
-// settles the people on the page. Otherwise it settles the page's whole range of ids, because somebody whose punches have
-// never been folded is not on the page yet.
-func (a *API) settlePage(c *call, span *board.Span, people []board.Person, more bool) timesheet.Settled {
-	s := timesheet.Settlement{From: span.From, To: span.To, After: span.After}
-	switch {
-	case a.deps.Settle == nil:
-		return timesheet.Settled{Done: true}
-	case span.Team != "" || span.Employee != "":
-		if len(people) == 0 {
-			return timesheet.Settled{Done: true}
-		}
-		for i := range people {
-			s.Only = append(s.Only, people[i].Employee)
-		}
-	case more:
-		s.Until = people[len(people)-1].Employee
+// mayBePending reports whether anyone's days up to a date may be waiting for a refold.
+func (a *API) mayBePending(c *call, home string, to attendance.Date) bool {
+	if a.store == nil {
+		return false
 	}
-	// Stored rows can be read from a replica while the home is unavailable, so a failure here must not fail the page.
-	ctx, cancel := tempo.WithTimeout(c.ctx, pagePatience+pagePatience/4)
+	ctx, cancel := tempo.WithTimeout(c.ctx, pagePatience)
 	defer cancel()
-	settled := timesheet.Settled{After: span.After}
-	_ = a.deps.Homes.AtHome(ctx, span.Company, func(home string) (err error) {
-		s.Home = region.Name(home)
-		s.Company = span.Company
-		settled, err = a.settle(ctx, s, pagePatience)
-		return err
-	})
-	return settled
+	pending, err := a.store.FoldsPending(ctx, home, c.caller.Company, to)
+	return pending || err != nil
+}
+
+// lacks marks the response as incomplete, because the days that it has read can still change or could not be counted.
+func (c *coverage) lacks(something bool) {
+	c.Complete = c.Complete && !something
 }

@@ -61,7 +61,7 @@ func (c *Comparison) Fold(
 func (s *Sheet) differences(o *Outcome) (list []Difference) {
 	for i := range o.Days {
 		d := &o.Days[i]
-		what := "the day is missing"
+		what := "the day is missing" + hoursOf(new(difference(&attendance.Day{}, &d.Day)))
 		if stored, exists := s.Days[DayKey{d.Employee, d.Date}]; exists {
 			what = "stored with another " + strings.Join(otherMembers(stored.Document, d.Document), ", ")
 			if before, err := decodeDay(stored.Document); err == nil {
@@ -95,6 +95,12 @@ func hoursOf(a *Adjustment) (text string) {
 		if t.Days != 0 {
 			text += fmt.Sprintf("; absence %q %+g days", t.Kind, t.Days)
 		}
+	}
+	for _, p := range a.Premiums {
+		add(fmt.Sprintf("premium %q", p.Premium), p.Seconds)
+	}
+	if text == "" && len(a.OvertimeRates)+len(a.Shares)+len(a.AbsenceTotals) > 0 {
+		return "; the hours change by rate, site, job or kind of absence"
 	}
 	return text
 }

@@ -88,14 +88,16 @@ func (w *worker) retryFailed(ctx context.Context) {
 	w.rest(ctx, time.Since(began))
 }
 
-// Failures returns the homes whose folds keep failing on this node.
+// Failures returns the homes whose folds keep failing on this node, for all companies or for one.
 func (f *Folder) Failures() (list []Failure) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	for home, w := range f.workers {
 		s := &w.streak
 		s.mu.Lock()
-		if s.work != nil && s.last.Sub(s.first) >= failingAfter {
+		if failure, found := w.stuck(); found {
+			list = append(list, failure)
+		} else if s.work != nil && s.last.Sub(s.first) >= failingAfter {
 			list = append(list, Failure{Home: home, Since: s.first, Cause: s.cause})
 		}
 		s.mu.Unlock()

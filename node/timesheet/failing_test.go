@@ -40,7 +40,7 @@ func TestFailingFoldsAreReportedUntilTheyWork(t *testing.T) {
 		m.mu.Unlock()
 		time.Sleep(time.Hour)
 		got := n.Failures()
-		if len(got) != 1 || got[0].Home != "eu-west" || got[0].Cause != "read-only transaction" || time.Since(got[0].Since) < time.Hour {
+		if len(got) != 1 || got[0].Home != "eu-west" || got[0].Cause != "company "+company+": read-only transaction" || time.Since(got[0].Since) < time.Hour {
 			t.Errorf("after an hour the failures are %v, want that of eu-west with its cause and its start", got)
 		}
 		m.failWith(nil)
@@ -51,7 +51,7 @@ func TestFailingFoldsAreReportedUntilTheyWork(t *testing.T) {
 	})
 }
 
-func TestWrongRulesAreAFailureOnlyWhileNothingElseIsFolded(t *testing.T) {
+func TestWrongRulesAreAFailureEvenWhileOthersAreFolded(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		time.Sleep(9 * time.Hour)
 		m := newModel("acme", "bolt")
@@ -65,8 +65,27 @@ func TestWrongRulesAreAFailureOnlyWhileNothingElseIsFolded(t *testing.T) {
 		}
 		n.clockIn(m, "acme")
 		time.Sleep(5 * time.Second)
-		if got := n.Failures(); len(got) > 0 {
+		if got := n.Failures(); len(got) != 1 || !strings.Contains(got[0].Cause, "company bolt") {
 			t.Errorf("another company was folded, and the failures are %v", got)
+		}
+	})
+}
+
+func TestPendingWorkStaysUntilItsFoldHasAResult(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		time.Sleep(9 * time.Hour)
+		company := ownedBy("a")
+		m := newModel(company)
+		m.employee(company, "anna").known = true
+		c := m.companies[company]
+		c.rules.Settings[0].Zone = "Mars/Olympus"
+		c.pending = []Pending{{Company: company, Employee: "anna", From: dateNow(), To: dateNow()}}
+		n := startNode(t, m, nil)
+		n.Start()
+		time.Sleep(3 * time.Minute)
+		n.close()
+		if len(c.pending) != 1 {
+			t.Error("the refold was removed, although no day was folded")
 		}
 	})
 }

@@ -175,7 +175,8 @@ func (f *Folder) Corrected(home region.Name, company string, e *Entry) {
 	w.queue.signal()
 }
 
-// waiting returns the number of entries in all queues, and the longest time for which a company has been queued.
+// waiting returns the number of entries in all queues, and the longest time for which a company has been queued or
+// retried.
 func (f *Folder) waiting() (entries int, age time.Duration) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
@@ -183,7 +184,8 @@ func (f *Folder) waiting() (entries int, age time.Duration) {
 	for _, w := range f.workers {
 		n, oldest := w.queue.length(now)
 		entries += n
-		age = max(age, oldest)
+		stuck, _ := w.retried.oldest(now)
+		age = max(age, oldest, stuck.age())
 	}
 	return entries, age
 }

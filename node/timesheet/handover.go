@@ -41,7 +41,7 @@ func (s *sweeper) inheritStep(ctx context.Context, now time.Time) (worked bool, 
 		}
 		if note := notes[name]; err == nil && note.Until.After(now) && note.Code == codeVersion() {
 			s.companies[name].wakeBy(note.Until)
-			s.late.addSince(name, note.Began)
+			s.missed.suspect(name, note.Began)
 		} else {
 			s.startOver(s.companies[name], now)
 		}
@@ -52,9 +52,14 @@ func (s *sweeper) inheritStep(ctx context.Context, now time.Time) (worked bool, 
 
 // startOver gives a company the pass and the search that assume nothing about its days.
 func (s *sweeper) startOver(c *sweep, now time.Time) {
+	c.passAgain(now)
+	s.missed.suspect(c.company, now)
+}
+
+// passAgain asks for an urgent pass that goes startBack days back.
+func (c *sweep) passAgain(now time.Time) {
 	c.wake = now
 	c.fresh = true
-	s.late.add(c.company)
 }
 
 // remember keeps an urgent pass that has ended for noteStep, if the pass has seen every day and nothing calls for another.
@@ -64,10 +69,11 @@ func (s *sweeper) remember(p *pass, now time.Time) {
 	}
 }
 
-// noteStep stores some of the remembered passes. It waits until the late search has ended, because a note says that the
-// punches before it need no search. A note that is lost only costs the next owner a pass, so a failure drops the notes.
+// noteStep stores some of the remembered passes. It waits until the search for missed punches has ended, because a note
+// says that the punches before it need no search. A note that is lost only costs the next owner a pass, so a failure drops
+// the notes.
 func (s *sweeper) noteStep(ctx context.Context, _ time.Time) (worked bool, err error) {
-	if len(s.passed) == 0 || len(s.passed) < notesAtOnce && s.urgent.length() > 0 || s.late.busy() {
+	if len(s.passed) == 0 || len(s.passed) < notesAtOnce && s.urgent.length() > 0 || s.missed.busy() {
 		return false, nil
 	}
 	notes := make(map[string]optional.Sweep)

@@ -32,13 +32,13 @@ const (
 // lane is a queue of passes that advances at its own pace.
 //
 // Passes find outdated days by comparing the stored digests with those of the current punches and rules, and fold only
-// what differs. The sweeper has three lanes. The urgent lane takes companies that are new to this node, that the queue
-// has dropped, or that have reached midnight, and makes no pauses of its own. The recent and old lanes go round all
-// companies of this node, for the current and the older dates. They wait routinePause after a step without differences,
-// which caps their cost but makes a round slow on a node with many employees.
+// what differs. The sweeper has two lanes. The urgent lane takes companies that are new to this node, that the queue
+// has dropped, or that have reached midnight, and makes no pauses of its own. The audit goes round all companies of this
+// node. It waits routinePause after a step without differences, which caps its cost but makes a round slow on a node with
+// many employees.
 type lane struct {
 	waiting, active []*pass
-	next, round     time.Time // when the next step and the next round over all companies may begin
+	next            time.Time // when the next step may begin
 	// blind is set when most days of the last step needed a fold, as happens at midnight. The next step then folds
 	// without comparing first.
 	blind bool
@@ -49,9 +49,12 @@ func (l *lane) length() int { return len(l.waiting) + len(l.active) }
 // pass compares some dates of a company's employees with their stored days.
 type pass struct {
 	*sweep
-	began    time.Time // of an urgent pass
-	from, to attendance.Date
-	ids      []string // listed, and not yet compared
+	began     time.Time // of an urgent pass
+	from, to  attendance.Date
+	ids       []string // listed, and not yet compared
+	backwards bool     // another pass follows, over the preceding dates
+	midnight  bool     // it is the pass for a new date
+	large     bool     // the company has too many rows to be listed with others
 
 	// The employees of a large company are listed while the pass runs: first those in the roster, and then those of each
 	// date, newest first. The fields below hold the position.
@@ -67,7 +70,7 @@ func (s *sweeper) schedule(now time.Time) {
 	var woken []*pass
 	for _, name := range s.all {
 		if c := s.companies[name]; !c.wake.IsZero() && !c.wake.After(now) && !c.retry.After(now) && !c.queued {
-			p := &pass{sweep: c, began: now, from: today - recentBack, to: today + ahead}
+			p := &pass{sweep: c, began: now, from: today - recentBack, to: today + ahead, midnight: !c.fresh}
 			if c.fresh {
 				p.from = today - startBack
 			}
@@ -80,25 +83,29 @@ func (s *sweeper) schedule(now time.Time) {
 		}
 	}
 	s.urgent.waiting = append(woken, s.urgent.waiting...)
-	round := func(l *lane, every time.Duration, from, to attendance.Date) {
-		if l.length() > 0 || now.Before(l.round) {
-			return
-		}
-		l.round = now.Add(every)
-		// Map order is random, so even on a node that restarts often no company is always last.
-		for _, c := range s.companies {
-			if c.owned {
-				l.waiting = append(l.waiting, &pass{sweep: c, from: from, to: to})
-			}
+	s.beginRound(&s.recentRound, s.w.f.cfg.RecentEvery, pass{from: today - recentBack, to: today + ahead}, now)
+	s.beginRound(&s.oldRound, s.w.f.cfg.OldEvery, pass{from: today - recentBack - rebuildDates, to: today - recentBack - 1, backwards: true}, now)
+}
+
+// beginRound gives each company a copy of a pass in the audit, if that is due and the previous round of its kind has ended.
+func (s *sweeper) beginRound(due *time.Time, every time.Duration, kind pass, now time.Time) {
+	alike := func(p *pass) bool { return p.backwards == kind.backwards }
+	if now.Before(*due) || slices.ContainsFunc(s.audit.waiting, alike) || slices.ContainsFunc(s.audit.active, alike) {
+		return
+	}
+	*due = now.Add(every)
+	// Map order is random, so even on a node that restarts often no company is always last.
+	for _, c := range s.companies {
+		if c.owned {
+			kind.sweep = c
+			s.audit.waiting = append(s.audit.waiting, new(kind))
 		}
 	}
-	round(&s.recent, s.w.f.cfg.RecentEvery, today-recentBack, today+ahead)
-	round(&s.old, s.w.f.cfg.OldEvery, today-recentBack-rebuildDates, today-recentBack-1)
 }
 
 // compareStep advances each lane whose pause is over.
 func (s *sweeper) compareStep(ctx context.Context, now time.Time) (worked bool, err error) {
-	for _, l := range []*lane{&s.urgent, &s.recent, &s.old} {
+	for _, l := range []*lane{&s.urgent, &s.audit} {
 		if l.length() == 0 || now.Before(l.next) {
 			continue
 		}
@@ -158,8 +165,7 @@ func (s *sweeper) advance(ctx context.Context, l *lane, now time.Time) (written 
 		s.fail(ctx, c.company, failure, now)
 		l.active = slices.DeleteFunc(l.active, func(p *pass) bool { return p.sweep == c })
 		if l == &s.urgent {
-			c.wake = now
-			c.fresh = true
+			c.passAgain(now)
 			c.lost = !c.owned
 			c.queued = false
 		}
@@ -167,6 +173,9 @@ func (s *sweeper) advance(ctx context.Context, l *lane, now time.Time) (written 
 	for _, p := range ended {
 		if l == &s.urgent {
 			s.remember(p, now)
+		}
+		if p.midnight && p.large && !slices.Contains(s.nightly.waiting, p.company) {
+			s.nightly.waiting = append(s.nightly.waiting, p.company)
 		}
 	}
 	l.blind = 2*written > len(page) && l.length() > 0
@@ -180,18 +189,23 @@ func (s *sweeper) begin(ctx context.Context, l *lane) error {
 	if len(next) == 0 || len(l.active) >= passesAtOnce/2 {
 		return nil
 	}
+	// Old dates need no row for everyone on the roster. One statement lists only passes that agree in this.
+	roster := !next[0].backwards
+	if i := slices.IndexFunc(next, func(p *pass) bool { return p.backwards == roster }); i >= 0 {
+		next = next[:i]
+	}
 	var work []Work
 	for _, p := range next {
 		if p.owned || p.lost {
 			work = append(work, Work{Company: p.company, Spans: []Span{{From: p.from, To: p.to}}})
 		}
 	}
-	roster := l != &s.old
 	// If this fails, listMore lists each company separately, as it does for large ones.
 	small, err := s.w.f.store.SmallCompanies(ctx, s.w.home, work, roster)
 	for _, p := range next {
 		var listed bool
 		if p.ids, listed = small[p.company]; !listed {
+			p.large = true
 			p.seen = make(map[string]bool)
 			p.day = p.to
 			if roster {
@@ -236,19 +250,18 @@ func (s *sweeper) listMore(ctx context.Context, p *pass) (err error) {
 	return nil
 }
 
-// end finishes a pass. In the old lane it queues another pass over the preceding dates, until the company's first day is
-// reached.
+// end finishes a pass. A pass that goes backwards is followed by another, until the company's first day is reached.
 func (s *sweeper) end(ctx context.Context, l *lane, p *pass) error {
 	if l == &s.urgent {
 		p.queued = false
 		p.lost = p.lost && p.fresh
 	}
-	if l != &s.old || !p.owned {
+	if !p.backwards || !p.owned {
 		return nil
 	}
 	first, found, err := s.w.f.deps.Store.FirstDay(ctx, s.w.home, p.company)
 	if err != nil || found && first < p.from {
-		l.waiting = append(l.waiting, &pass{sweep: p.sweep, from: p.from - rebuildDates, to: p.from - 1})
+		l.waiting = append(l.waiting, &pass{sweep: p.sweep, from: p.from - rebuildDates, to: p.from - 1, backwards: true})
 	}
 	return err
 }

@@ -3,7 +3,9 @@ package timesheet
 import (
 	"context"
 	"fmt"
+	"log/slog"
 	"slices"
+	"strings"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -104,14 +106,46 @@ func TestALockDoesNotCostAnOldDateItsRound(t *testing.T) {
 		company := ownedBy("a")
 		m := newModel(company)
 		m.commit(company, "anna", punch.In, time.Now().AddDate(0, 0, -20))
-		time.Sleep(missedBack)
+		time.Sleep(25 * time.Hour) // so that the search for missed punches does not find it
 		n := startNode(t, m, func(c *Config) { c.OldEvery = time.Hour })
 		n.deps.Store = lockedStore{m, []string{company}, time.Now().Add(62 * time.Minute)}
 		n.Start()
 		defer n.close()
 		time.Sleep(65 * time.Minute)
-		if _, found := m.day(company, "anna", dateNow()-20); !found {
+		if _, found := m.day(company, "anna", dateNow()-21); !found {
 			t.Error("the old date has no day, although its company is no longer locked")
+		}
+	})
+}
+
+func TestAStuckCompanyIsSeenWhileOthersAreFolded(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		time.Sleep(9 * time.Hour)
+		m := newModel("stuck", "free")
+		n := startNode(t, m, nil)
+		var log strings.Builder
+		n.log = slog.New(slog.NewTextHandler(&log, nil))
+		n.deps.Store = lockedStore{m, []string{"stuck"}, time.Now().Add(5 * time.Minute)}
+		n.Start()
+		n.clockIn(m, "stuck")
+		for second := range 290 {
+			if second%5 == 0 {
+				n.clockIn(m, "free")
+			}
+			time.Sleep(time.Second)
+			_, age := n.waiting()
+			if failures := fmt.Sprint(n.Failures()); second > 70 && (age <= time.Minute || !strings.Contains(failures, "company stuck")) {
+				t.Errorf("after %d s the oldest work is %s old, and the status has %s", second, age, failures)
+				break
+			}
+		}
+		time.Sleep(30 * time.Second)
+		if _, age := n.waiting(); age > 0 || len(n.Failures()) > 0 {
+			t.Errorf("after the lock has ended, the oldest work is %s old, and the status has %v", age, n.Failures())
+		}
+		n.close()
+		if lines := strings.Count(log.String(), `are stuck" company=stuck`); lines != 4 {
+			t.Errorf("the log names the company %d times in less than five minutes: %s", lines, &log)
 		}
 	})
 }

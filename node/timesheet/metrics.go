@@ -54,7 +54,7 @@ func (m *instruments) observe(meter metric.Meter, f *Folder) error {
 	length, err1 := meter.Int64ObservableGauge("punchclock.fold.queue.length", metric.WithUnit("{employee}"),
 		metric.WithDescription("Employees whose days wait to be folded."))
 	age, err2 := meter.Float64ObservableGauge("punchclock.fold.queue.age", metric.WithUnit("s"),
-		metric.WithDescription("Age of the oldest queued fold."))
+		metric.WithDescription("Age of the oldest fold that is queued or being retried."))
 	failing, err3 := meter.Int64ObservableGauge("punchclock.fold.failing", metric.WithUnit("{home}"),
 		metric.WithDescription("Homes whose folds keep failing on this node. Its status has the cause."))
 	unswept, err4 := meter.Int64ObservableGauge("punchclock.sweep.waiting", metric.WithUnit("{company}"),

@@ -2,7 +2,8 @@ package timesheet
 
 import (
 	"context"
-	"math/bits"
+	"maps"
+	"slices"
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
@@ -15,124 +16,189 @@ type Recorded struct {
 	After, Until time.Time
 }
 
-// missedAge is how old a punch must be before the sweep checks whether it has been folded. A younger punch may still be
-// waiting in the queue of its node.
-const missedAge = 15 * time.Second
-
 const (
-	// missedSpan bounds the span of recording time that one query covers, because a query for the punches of a whole
-	// morning would always time out. The span is longer by the number of groups, unless a query has failed or was full.
-	missedSpan = 2 * time.Minute
-	// missedBack is how far back the scan goes. It covers a whole rush, during which an overloaded node may have folded
-	// nothing. Older punches are left to the passes over the current dates.
+	// missedAge is how old a punch must be before a round checks whether it has been folded. A younger punch may still be
+	// waiting in the queue of its node.
+	missedAge = 15 * time.Second
+	// missedRound is the longest that a round over all companies takes.
+	missedRound = 4 * time.Minute
+	// missedBack is how long a lost queue may have held a punch. It covers a whole rush, during which an overloaded node may
+	// have folded nothing.
 	missedBack = 40 * time.Minute
-	// missedDatesBack is how many dates before today the scan covers. Older dates are left to the lateScan.
+	// missedDatesBack is how many dates before today are current. Older ones get few punches, from imports and from devices
+	// that were offline, but a search has to read all of their punches to find those.
 	missedDatesBack = 1
 )
 
-// maxMissed is the most rows that one query returns. It is a fifth of the queue, and more than a worker can fold before
-// the next query.
-const maxMissed = 10_000
-
+// These bound one query.
 const (
-	// missedGroup is roughly the most companies that one query covers.
-	missedGroup = 512
-	// missedRound is roughly the longest time between two queries for the same company.
-	missedRound = 4 * time.Minute
+	missedCompanies = 512
+	missedDates     = 7
+	missedSpan      = 2 * time.Minute // of a whole home's rush; a query for a whole morning would time out
+	maxMissed       = 10_000          // rows, which are a fifth of the queue
 )
 
-// missedScan finds the employees whose latest punches no node has folded, which happens when the node that committed them
-// died with its queue. No index orders punches by time, so the scan has to query by company. It hashes the companies into
-// groups, and normally queries one group after another with pauses in between. After the cluster's membership has
-// changed, it queries all groups without those pauses, because a node may just have died.
+// missedScan finds punches that no node has folded, because the queue that held them is lost. It works through a list of
+// searches. A slow round keeps adding searches for new punches of the current dates. When there is a reason to suspect a
+// loss, such as a node's death, searches for all dates that the sweep maintains are added at once.
 type missedScan struct {
-	groups      []group
-	turn        int
-	alarm, next time.Time // when the membership last changed, and when the next routine query is due
-	pause       time.Time // no query of any kind runs before this time
+	searches []search
+	pause    time.Time // no query runs before this time
+
+	// suspects are the companies that have no searches yet, and sought those whose searches are in the list. Each has the
+	// time since which its punches may be unfolded.
+	suspects, sought map[string]time.Time
+
+	round      []search
+	every      time.Duration // between two searches of the round
+	next, seen time.Time     // when the round's next search is due, and up to when the round covers punches
 }
 
-type group struct {
-	companies      []string
-	seenFrom, seen time.Time     // the punches that were recorded between these times have been checked
-	span           time.Duration // how much recording time one query covers
+// search is one query.
+type search struct {
+	companies []string
+	Recorded
 }
 
-// divide assigns the companies to groups by a hash of their ids, so that a company stays in its group while others come
-// and go.
-func (m *missedScan) divide(companies []string) {
-	n := 1 << bits.Len(uint(len(companies)/missedGroup))
-	if len(m.groups) < n {
-		m.groups = make([]group, n)
-	}
-	for i := range m.groups {
-		m.groups[i].span = min(missedBack, missedSpan*time.Duration(len(m.groups)))
-		m.groups[i].companies = nil
-	}
-	for _, c := range companies {
-		g := &m.groups[weight("", c)%uint64(len(m.groups))]
-		g.companies = append(g.companies, c)
-	}
+func newMissedScan(now time.Time) missedScan {
+	return missedScan{suspects: map[string]time.Time{}, sought: map[string]time.Time{}, seen: now.Add(-missedAge), next: now.Add(missedAge)}
 }
 
-// missedStep runs at most one query of the scan. Over time it checks each punch of this node's companies once: new
-// punches take priority, and otherwise it works backwards as far as missedBack.
-func (s *sweeper) missedStep(ctx context.Context, now time.Time) (worked bool, err error) {
-	// During a rush the queues of all nodes are long. A punch then counts as missed only when it is twice as old as the
-	// oldest entry in this node's queue.
-	n, waits := s.w.queue.backlog(now)
-	// While this node is behind, the scan rests, because its query is expensive and would only add to the backlog.
-	if n > s.w.f.cfg.MaxChunk && waits > missedAge {
-		return false, nil
-	}
-	m := &s.missed
-	until := now.Add(-max(missedAge, 2*waits))
-	for i := 0; i < len(m.groups) && !now.Before(m.pause); i++ {
-		m.turn = (m.turn + 1) % len(m.groups)
-		g := &m.groups[m.turn]
-		switch {
-		case len(g.companies) == 0:
-		case until.Sub(g.seen) >= missedAge && (g.seen.Before(m.alarm) || !now.Before(m.next)):
-			if until.Sub(g.seen) > g.span {
-				g.seenFrom = until.Add(-g.span)
-				g.seen = until.Add(-g.span)
-			}
-			all, err := s.queueMissed(ctx, g, g.seen, until, now)
-			if all {
-				g.seen = until
-				m.next = now.Add(min(missedAge, missedRound/time.Duration(len(m.groups))))
-			}
-			return true, err
-		case now.Sub(g.seenFrom) < missedBack:
-			from := g.seenFrom.Add(-g.span)
-			all, err := s.queueMissed(ctx, g, from, g.seenFrom, now)
-			if all {
-				g.seenFrom = from
-			}
-			return true, err
+// suspect notes that a queue with a company's punches may have been lost at a time, or since.
+func (m *missedScan) suspect(company string, at time.Time) {
+	since := at.Add(-missedBack)
+	for _, earlier := range []time.Time{m.suspects[company], m.sought[company]} {
+		if !earlier.IsZero() && earlier.Before(since) {
+			since = earlier
 		}
 	}
-	return false, nil
+	m.suspects[company] = since
 }
 
-// queueMissed queues the employees of a group who have unfolded punches that were recorded between after and until. It
-// reports whether it has seen all of them.
-func (s *sweeper) queueMissed(ctx context.Context, g *group, after, until, now time.Time) (all bool, err error) {
-	today := attendance.DateOf(now.UTC())
-	found, err := s.queueUnfolded(ctx, g.companies, Recorded{today - missedDatesBack, today + ahead, after, until}, now)
-	if all = err == nil && found < maxMissed; !all {
-		g.span = missedSpan
-		s.missed.pause = now.Add(s.w.f.cfg.PollEvery)
+func (m *missedScan) busy() bool { return len(m.suspects)+len(m.sought) > 0 }
+
+// seekSuspects puts the searches for the suspects first, in place of any that they still have.
+func (m *missedScan) seekSuspects(now time.Time) {
+	if len(m.suspects) == 0 {
+		return
 	}
-	return all, err
+	companies := slices.Sorted(maps.Keys(m.suspects))
+	since := slices.MinFunc(slices.Collect(maps.Values(m.suspects)), time.Time.Compare)
+	list := currentSearches(companies, since, now)
+	today := attendance.DateOf(now.UTC())
+	for to := today - missedDatesBack - 1; to >= today-fillBack; to -= missedDates {
+		// No round and no pass at midnight has looked at these dates, so the search goes back for another day.
+		list = appendSearches(list, companies, Recorded{to - missedDates + 1, to, since.Add(-24 * time.Hour), now})
+	}
+	for _, old := range m.searches {
+		old.companies = slices.DeleteFunc(slices.Clone(old.companies), func(c string) bool { return !m.suspects[c].IsZero() })
+		list = appendSearches(list, old.companies, old.Recorded)
+	}
+	m.searches = list
+	maps.Copy(m.sought, m.suspects)
+	clear(m.suspects)
 }
 
-// queueUnfolded queues the days of those selected punches that no fold has seen, and returns their number.
-func (s *sweeper) queueUnfolded(ctx context.Context, companies []string, punches Recorded, now time.Time) (int, error) {
-	missed, err := s.w.f.deps.Store.Missed(ctx, s.w.home, companies, punches, maxMissed)
+// currentSearches covers the current dates. The newest punches come first, and each further span of time is twice as long.
+func currentSearches(companies []string, after, until time.Time) (list []search) {
+	today := attendance.DateOf(until.UTC())
+	for span := missedSpan * time.Duration(1+len(companies)/missedCompanies); until.After(after); span *= 2 {
+		from := until.Add(-min(span, until.Sub(after)))
+		list = appendSearches(list, companies, Recorded{today - missedDatesBack, today + ahead, from, until})
+		until = from
+	}
+	return list
+}
+
+func appendSearches(list []search, companies []string, punches Recorded) []search {
+	for part := range slices.Chunk(companies, missedCompanies) {
+		list = append(list, search{part, punches})
+	}
+	return list
+}
+
+// advanceRound adds the round's next search when it is due. A new round covers the punches that were recorded up to until.
+func (s *sweeper) advanceRound(now, until time.Time) {
+	m := &s.missed
+	if now.Before(m.next) {
+		return
+	}
+	if len(m.round) == 0 && until.After(m.seen) {
+		owned := slices.DeleteFunc(slices.Clone(s.all), func(company string) bool { return !s.owns(company) })
+		m.round = currentSearches(owned, m.seen, until)
+		m.every = min(missedAge, missedRound/time.Duration(max(1, len(m.round))))
+		m.seen = until
+	}
+	if len(m.round) > 0 {
+		m.searches = append(m.searches, m.round[0])
+		m.round = m.round[1:]
+	}
+	m.next = now.Add(m.every)
+}
+
+// missedStep runs searches for about a second. Most of them take milliseconds, and should not each wait for a page of the
+// sweep's other work.
+func (s *sweeper) missedStep(ctx context.Context, began time.Time) (worked bool, _ error) {
+	for now := began; now.Sub(began) < time.Second; now = s.w.f.deps.Clock() {
+		if searched, err := s.searchOnce(ctx, now); !searched || err != nil {
+			return worked || searched, err
+		}
+		worked = true
+		s.rest(ctx)
+	}
+	return worked, nil
+}
+
+// searchOnce runs at most one search, and queues the days that it finds.
+func (s *sweeper) searchOnce(ctx context.Context, now time.Time) (worked bool, err error) {
+	m := &s.missed
+	entries, waits := s.w.queue.backlog(now)
+	// While this node is behind, the scan rests, because its query is expensive and would only add to the backlog.
+	if now.Before(m.pause) || entries > maxMissed || (entries > s.w.f.cfg.MaxChunk && waits > missedAge) {
+		return false, nil
+	}
+	// During a rush the queues of all nodes are long, so a punch may be in one for as long as in this node's.
+	s.advanceRound(now, now.Add(-max(missedAge, 2*waits)))
+	m.seekSuspects(now)
+	if len(m.searches) == 0 {
+		clear(m.sought)
+		return false, nil
+	}
+	next := m.searches[0]
+	m.searches = m.searches[1:]
+	missed, err := s.w.f.deps.Store.Missed(ctx, s.w.home, next.companies, next.Recorded, maxMissed)
 	for _, d := range missed {
 		s.w.queue.put(now, touch{company: d.Company, employee: d.Employee, from: d.Date, to: d.Date, sweep: true})
 	}
 	s.w.queue.signal()
-	return len(missed), err
+	if err != nil || len(missed) == maxMissed {
+		s.searchAgain(next, now)
+	}
+	return true, err
+}
+
+// searchAgain follows a search that has failed or was full, perhaps because it is too large, with its two halves. If that goes
+// on for too long, the companies' recent days are compared instead, and their older ones are left to the audit.
+func (s *sweeper) searchAgain(failed search, began time.Time) {
+	m := &s.missed
+	now := s.w.f.deps.Clock()
+	m.pause = now.Add(max(s.w.f.cfg.PollEvery, now.Sub(began))) // so that timeouts leave the sweep time for its other work
+	older := failed
+	newer := failed
+	switch span := failed.Until.Sub(failed.After); {
+	case failed.From < failed.To:
+		older.To = failed.From + (failed.To-failed.From)/2
+		newer.From = older.To + 1
+	case span > missedAge && now.Sub(failed.Until) < missedBack:
+		older.Until = failed.After.Add(span / 2)
+		newer.After = older.Until
+	default:
+		for _, company := range failed.companies {
+			if s.owns(company) {
+				s.companies[company].passAgain(now)
+			}
+		}
+		return
+	}
+	m.searches = append(m.searches, newer, older)
 }

@@ -21,7 +21,7 @@ func TestANewOwnerLooksBackOverARush(t *testing.T) {
 		n := startNode(t, m, func(c *Config) { c.MaxChunk = 1 })
 		defer n.close()
 		s := newSweeper(&worker{f: n.Folder, home: "eu-west", queue: q})
-		s.missed.divide([]string{"acme"})
+		s.missed.suspect("acme", time.Now())
 		q.put(time.Now().Add(-time.Minute), on("acme", "emil", dateNow()))
 		q.put(time.Now().Add(-time.Minute), on("acme", "dora", dateNow()))
 		for _, want := range []int{2, 3} { // its own backlog first

@@ -136,13 +136,6 @@ func (q *queue) putOff(now time.Time, touches []touch) {
 	}
 	q.turns = slices.Delete(q.turns, i, i+1)
 	q.resting = append(q.resting, rest{company, now.Add(lockedPause)})
-	// The age of the queue must go on growing, so that a lock which is never released raises an alert.
-	l := q.companies[company]
-	for _, t := range touches {
-		if !t.at.IsZero() && t.at.Before(l.since) {
-			l.since = t.at
-		}
-	}
 }
 
 // weekOf numbers the seven-day blocks of dates. It rounds down, so that the blocks before 1970 have seven dates too.

@@ -64,16 +64,14 @@ func TestQueueWaitsUntilACompanyIsDue(t *testing.T) {
 
 func TestALockedCompanyIsNoBacklog(t *testing.T) {
 	q, _ := testQueue(10)
-	locked := on("acme", "anna", 1)
-	locked.at = epoch
 	now := epoch.Add(time.Hour)
-	q.putOff(now, []touch{locked})
+	q.putOff(epoch, []touch{on("acme", "anna", 1)})
 	q.put(now.Add(-time.Second), on("bolt", "ben", 1))
 	if n, age := q.backlog(now); n != 1 || age != time.Second {
 		t.Errorf("the backlog has %d entries of age %s, want only the one of the company that is not locked", n, age)
 	}
 	if n, age := q.length(now); n != 2 || age != time.Hour {
-		t.Errorf("the metrics show %d entries of age %s, want both, so that the lock raises an alert", n, age)
+		t.Errorf("the metrics show %d entries of age %s, want both", n, age)
 	}
 }
 

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/days/checked"
 	"github.com/punchclock/punchclock/node/internal/store/fairshare"
 	"github.com/punchclock/punchclock/region"
 )
@@ -48,12 +49,17 @@ type settling struct {
 	step func(ctx context.Context, do func() error) error
 	// reached is called with the last employee whose days are all settled.
 	reached func(employee string)
+	// compared, if it is set, replaces inputDates, because notes vouch for the other dates.
+	compared *checked.Dates
 }
 
 // inputDates returns the dates whose punches and rules can change the days of the settlement. The range begins earlier,
 // because weekly overtime depends on the earlier dates of the week. It ends later, because a clock-out on a later date
 // can end a session, and a later holiday lowers the target of its week.
 func (s *settling) inputDates() (from, to attendance.Date) {
+	if s.compared != nil {
+		return s.compared.From, s.compared.To
+	}
 	for from = max(s.From-affectedForward, attendance.MinDate); s.rules != nil; from++ {
 		if _, reach := s.rules.Affected(from.Time()); reach >= s.From {
 			break
@@ -67,8 +73,27 @@ func (s *settling) run(ctx context.Context) error {
 		return nil
 	}
 	s.From = min(s.From, s.To) // a balance at a future date still needs the past
+	everyone := (s.Only == nil && s.After == "" && s.Until == "") || len(s.Only) > mostListed
+	if store := checked.StoreOf[Work, Sheet](s.store); store != nil && everyone && !s.Refold {
+		if err := s.settleCompany(ctx, store); err != nil {
+			return err
+		}
+		return s.settleBalances(ctx, s.Only)
+	}
+	return s.settleEach(ctx)
+}
+
+// pageSize returns how many employees one step compares.
+func (s *settling) pageSize() int {
+	// A fold reads about this many dates of an employee, however few are compared.
+	const leastDates = 8
 	from, to := s.inputDates()
-	limit := max(1, settleDays/int(to-from+1))
+	return max(1, settleDays/max(leastDates, int(to-from+1)))
+}
+
+// settleEach settles the employees of the settlement, one page after the other.
+func (s *settling) settleEach(ctx context.Context) error {
+	limit := s.pageSize()
 	if s.Only != nil {
 		for employees := range slices.Chunk(s.Only, limit) {
 			if err := s.settle(ctx, employees); err != nil {
@@ -77,21 +102,32 @@ func (s *settling) run(ctx context.Context) error {
 		}
 		return nil
 	}
+	listed := s.Settlement
+	if s.compared != nil {
+		listed.From = s.compared.From
+		listed.To = s.compared.To
+	}
 	for {
-		ids, err := s.store.Everyone(ctx, s.Settlement, limit)
+		ids, err := s.store.Everyone(ctx, listed, limit)
 		if err != nil || len(ids) == 0 {
 			return err
 		}
-		holders, err := holdersOf(ctx, s.store, s.Home, s.Company, ids, s.From, s.To)
-		if err != nil {
+		if err := s.settleWithHolders(ctx, ids); err != nil || len(ids) < limit {
 			return err
 		}
-		if err := s.settle(ctx, slices.Concat(ids, holders)); err != nil || len(ids) < limit {
-			return err
-		}
-		s.After = ids[len(ids)-1]
-		s.reached(s.After)
+		listed.After = ids[len(ids)-1]
+		s.reached(listed.After)
 	}
+}
+
+// settleWithHolders also settles the holders of those ids that are badges.
+func (s *settling) settleWithHolders(ctx context.Context, ids []string) error {
+	from, to := s.inputDates()
+	holders, err := holdersOf(ctx, s.store, s.Home, s.Company, ids, from, to)
+	if err != nil {
+		return err
+	}
+	return s.settle(ctx, slices.Concat(ids, holders))
 }
 
 // settle folds those days of the employees that need it. As for a punch, each day is folded together with all dates that
@@ -140,11 +176,11 @@ func (s *settling) work(employees []string, from, to attendance.Date) Work {
 	return work
 }
 
-// outdated returns the days that are missing, whose inputs have changed, or whose FoldAgain time has passed. It also
+// outdated returns the days that are missing, pending or due, or whose inputs have changed. It also
 // returns the settlement's past days that are still waiting for a later time, because a source may have reported since.
 func (s *settling) outdated(ctx context.Context, employees []string) ([]Span, error) {
 	from, to := s.inputDates()
-	sheet, err := s.store.Look(ctx, s.Home, s.work(employees, from, to), func(string) string { return "" })
+	sheet, pending, err := s.look(ctx, s.work(employees, from, to))
 	if err != nil {
 		return nil, err
 	}
@@ -167,14 +203,47 @@ func (s *settling) outdated(ctx context.Context, employees []string) ([]Span, er
 	}
 	sheet.purpose = s.purpose()
 	now := s.clock()
-	spans := stale(&sheet, rules, now)
+	spans := append(stale(&sheet, rules, now), s.pendingSpans(&sheet, employees, pending)...)
+	settings := sheet.RuleSet.Settings
+	current := today(&attendance.Day{Zone: settings[len(settings)-1].Zone}, now)
 	for key, stored := range sheet.Days {
-		over := s.From <= key.Date && key.Date <= s.To && key.Date < attendance.DateOf(now.UTC())-slack
+		over := s.From <= key.Date && key.Date <= s.To && key.Date < current
 		if !stored.FoldAgain.IsZero() && (over || !stored.FoldAgain.After(now)) {
 			spans = append(spans, Span{Employee: key.Employee, From: key.Date, To: key.Date})
 		}
 	}
 	return spans, nil
+}
+
+func (s *settling) look(ctx context.Context, work Work) (Sheet, []checked.Doubt, error) {
+	if store := checked.StoreOf[Work, Sheet](s.store); store != nil {
+		return store.LookWithPending(ctx, string(s.Home), work)
+	}
+	sheet, err := s.store.Look(ctx, s.Home, work, func(string) string { return "" })
+	return sheet, nil, err
+}
+
+// pendingSpans returns the part of the queued refolds that can change what the settlement's dates pay. Digests would not show
+// all of it, because a changed date need not have a row. The refolds stay queued, for the sweep to do the rest.
+func (s *settling) pendingSpans(sheet *Sheet, employees []string, pending []checked.Doubt) (spans []Span) {
+	today := attendance.DateOf(s.clock().UTC())
+	first := s.From
+	// An adjustment is paid on the first open date, however many closed periods lie in between.
+	for first > today-emptyBack && sheet.closed(first-1) {
+		first--
+	}
+	for _, p := range pending {
+		from := max(p.From, first-affectedForward)
+		to := min(p.To, s.To+affectedBack, today+ahead)
+		concerned := []string{p.Employee}
+		if p.Employee == "" {
+			concerned = employees
+		}
+		for _, employee := range concerned {
+			spans = append(spans, Span{Employee: employee, From: from, To: to})
+		}
+	}
+	return spans
 }
 
 // PaidFrom returns the earliest date whose hours are likely to be paid in a range that begins on first. If a closed

@@ -1,6 +1,7 @@
 package timesheet
 
 import (
+	"cmp"
 	"context"
 	"time"
 
@@ -18,14 +19,14 @@ func (s Settlement) Run(ctx context.Context, store SettleStore) error {
 
 // settleBalances settles the dates before From that the employees' flexitime balances include. It skips closed periods,
 // because closing a period folds all of its days. The exception is the latest closed period, which late punches are still
-// likely to adjust.
+// likely to adjust. With nil for employees, it settles everyone's balance.
 func (s *settling) settleBalances(ctx context.Context, employees []string) error {
 	store, ok := s.store.(optional.FlexitimeAccounts[Period])
 	if !s.Balances || !ok {
 		return nil
 	}
-	q := ledger.FlexitimeQuery{Company: s.Company, Date: s.From - 1, Only: employees, Limit: len(employees), Primary: true}
-	accounts, err := store.FlexitimeAccounts(ctx, string(s.Home), q)
+	q := ledger.FlexitimeQuery{Company: s.Company, Date: s.From - 1, Only: employees, Limit: cmp.Or(len(employees), settleDays), Primary: true}
+	accounts, err := s.accounts(ctx, store, q)
 	if err != nil || len(accounts) == 0 {
 		return err
 	}
@@ -46,6 +47,7 @@ func (s *settling) settleBalances(ctx context.Context, employees []string) error
 		earlier.From = span.From
 		earlier.To = span.To
 		earlier.Balances = false
+		earlier.reached = func(string) {}
 		earlier.Only = []string{}
 		for i := range accounts {
 			if accounts[i].From <= span.To {
@@ -57,6 +59,18 @@ func (s *settling) settleBalances(ctx context.Context, employees []string) error
 		}
 	}
 	return nil
+}
+
+// accounts reads all pages of a query.
+func (s *settling) accounts(ctx context.Context, store optional.FlexitimeAccounts[Period], q ledger.FlexitimeQuery) (all []ledger.FlexitimeBalance, _ error) {
+	for {
+		page, err := store.FlexitimeAccounts(ctx, string(s.Home), q)
+		all = append(all, page...)
+		if err != nil || q.Only != nil || len(page) < q.Limit {
+			return all, err
+		}
+		q.After = page[len(page)-1].Employee
+	}
 }
 
 // openSpans returns the dates outside closed periods, in spans of at most a year.

@@ -80,3 +80,24 @@ func TestASettlementChecksTheWeekOfThePresentRules(t *testing.T) {
 		}
 	}
 }
+
+func TestAParkedSettlementVouchesForNoLaterPunch(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		company, date := ownedBy("b"), dateNow()-60
+		m := newModel(company)
+		m.took = time.Second
+		m.employee(company, "anna").known = true
+		n := startNode(t, m, nil)
+		defer n.close()
+		s := Settlement{Home: "eu-west", Company: company, From: date, To: date}
+		if n.Settle(t.Context(), m, s, time.Millisecond).Done {
+			t.Fatal("a transaction of a second is done after a millisecond")
+		}
+		time.Sleep(time.Minute)
+		m.commit(company, "anna", punch.In, date.Time().Add(9*time.Hour))
+		done := n.Settle(t.Context(), m, s, time.Minute).Done
+		if day, _ := m.day(company, "anna", date); !done || day.Inputs.Punches != 1 {
+			t.Errorf("done is %t, and the day has %d punches", done, day.Inputs.Punches)
+		}
+	})
+}

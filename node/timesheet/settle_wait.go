@@ -22,7 +22,7 @@ const (
 	// bounds those of one company, and allows for an export and a closing.
 	maxParked        = 32
 	parkedPerCompany = 2
-	// parkedFor is how long the result of a finished settlement is kept for a retry of its request.
+	// parkedFor is how long the result of a finished Refold is kept for a retry of its request.
 	parkedFor = 15 * time.Minute
 	// longestSettlement is the timeout of a settlement, which an overloaded node might otherwise never finish.
 	longestSettlement = 6 * time.Hour
@@ -42,32 +42,48 @@ type settleRun struct {
 // Settle brings the days of a settlement up to date, and waits for at most patience.
 //
 // A large company can take longer than a request may last. Its settlement is then parked: it continues in the background,
-// and the next request for the same days on this node takes it over instead of starting again. A result is used only
-// once, and for at most parkedFor, because it does not cover the changes that were made after the days were checked.
-// Those are left to the queue.
+// and the next request for the same days on this node waits for it. That request then settles the days again, which finds
+// little to do, because a parked settlement does not cover the changes that were made after it checked a day. Only a Refold
+// takes the parked result, once, since it would never get faster, and a closing pays later changes as adjustments.
 func (f *Folder) Settle(ctx context.Context, store SettleStore, s Settlement, patience time.Duration) Settled {
-	run := f.unpark(&s)
-	earlier := run != nil
-	if !earlier {
-		if run = f.startSettling(store, &s); run == nil { //nolint:contextcheck // it may outlive the request
-			return Settled{After: s.After}
+	waiting, stop := context.WithTimeout(ctx, patience)
+	defer stop()
+	if earlier := f.unpark(&s); earlier != nil {
+		ended := earlier.await(waiting)
+		if !ended {
+			f.park(earlier)
+		}
+		if !ended || s.Refold {
+			return earlier.result(ended)
 		}
 	}
-	timer := time.NewTimer(patience)
-	defer timer.Stop()
-	select {
-	case <-run.ended:
-		return Settled{Done: run.err == nil, After: *run.after.Load()}
-	case <-timer.C:
+	run := f.startSettling(store, &s) //nolint:contextcheck // it may outlive the request
+	if run == nil {
+		return Settled{After: s.After}
+	}
+	ended := run.await(waiting)
+	switch {
+	case ended:
+	case ctx.Err() != nil:
+		run.cancel()
+	default:
 		f.park(run)
-	case <-ctx.Done():
-		if earlier {
-			f.park(run)
-		} else {
-			run.cancel()
-		}
 	}
-	return Settled{After: *run.after.Load()}
+	return run.result(ended)
+}
+
+// await reports whether the run ends before ctx does.
+func (r *settleRun) await(ctx context.Context) bool {
+	select {
+	case <-r.ended:
+		return true
+	case <-ctx.Done():
+		return false
+	}
+}
+
+func (r *settleRun) result(ended bool) Settled {
+	return Settled{Done: ended && r.err == nil, After: *r.after.Load()}
 }
 
 // startSettling starts a settlement in its own goroutine. It returns nil if the node is stopping, or if its degradation
@@ -143,7 +159,9 @@ func (f *Folder) park(run *settleRun) {
 func (f *Folder) unpark(s *Settlement) *settleRun {
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	f.parked = slices.DeleteFunc(f.parked, func(r *settleRun) bool { return r.over() && (r.err != nil || time.Since(r.endedAt) > parkedFor) })
+	f.parked = slices.DeleteFunc(f.parked, func(r *settleRun) bool {
+		return r.over() && (r.err != nil || !r.Refold || time.Since(r.endedAt) > parkedFor)
+	})
 	for i, r := range f.parked {
 		if r.Home == s.Home && r.Company == s.Company && r.From == s.From && r.To == s.To && r.Refold == s.Refold &&
 			r.Balances == s.Balances && r.After == s.After && r.Until == s.Until && slices.Equal(r.Only, s.Only) {

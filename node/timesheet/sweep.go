@@ -16,7 +16,7 @@ import (
 
 // sweeper does all folding of a home that no punch on this node has asked for. One goroutine runs it in small steps, and
 // each step advances four kinds of work: days that have become due (dueScan), punches that no node has folded
-// (missedScan and lateScan), refolds that are queued in the database (pendingScan), and comparisons of digests (lane).
+// (missedScan), refolds that are queued in the database (pendingScan), and comparisons of digests (lane).
 //
 // Work that is known to exist, such as due days, is found by one query and done as fast as the load from punches allows.
 // The search for unknown differences has a fixed budget, so more companies make its rounds longer rather than more
@@ -30,13 +30,15 @@ type sweeper struct {
 	away           time.Time // since when the listing of companies has been failing
 	resumed        time.Time // when the work began for which the sweeper has not rested yet
 
-	due                 []dueScan
-	dueSince            lookback.Cursor
-	dueLeft             map[string]bool // the companies whose due days were skipped or have failed
-	pending             pendingScan
-	missed              missedScan
-	late                lateScan
-	urgent, recent, old lane
+	due           []dueScan
+	dueSince      lookback.Cursor
+	dueLeft       map[string]bool // the companies whose due days were skipped or have failed
+	pending       pendingScan
+	missed        missedScan
+	urgent, audit lane
+	// recentRound and oldRound are when the audit may begin its next round over the current dates, and over all earlier ones.
+	recentRound, oldRound time.Time
+	nightly               nightly
 
 	gained []string                  // companies that are new to this node, and that inheritStep has not reached yet
 	passed map[string]optional.Sweep // passes that noteStep has not stored yet
@@ -112,8 +114,9 @@ const listPage = 100_000
 func newSweeper(w *worker) *sweeper {
 	s := &sweeper{w: w, dueLeft: make(map[string]bool), passed: make(map[string]optional.Sweep)}
 	now := w.f.deps.Clock()
-	s.recent.round = now.Add(w.f.cfg.RecentEvery)
-	s.old.round = now.Add(w.f.cfg.OldEvery)
+	s.missed = newMissedScan(now)
+	s.recentRound = now.Add(w.f.cfg.RecentEvery)
+	s.oldRound = now.Add(w.f.cfg.OldEvery)
 	w.unswept.Store(1) // until the companies are listed
 	return s
 }
@@ -172,7 +175,7 @@ func (s *sweeper) step(ctx context.Context) (worked bool, err error) {
 		s.pending.polled = true
 	}
 	for _, piece := range []func(context.Context, time.Time) (bool, error){
-		s.inheritStep, s.dueStep, s.missedStep, s.lateStep, s.pendingStep, s.compareStep, s.noteStep,
+		s.inheritStep, s.dueStep, s.missedStep, s.pendingStep, s.compareStep, s.noteStep, s.nightlyStep,
 	} {
 		s.resumed = time.Now()
 		did, failure := piece(ctx, s.w.f.deps.Clock())
@@ -182,7 +185,7 @@ func (s *sweeper) step(ctx context.Context) (worked bool, err error) {
 		worked = worked || did
 		err = errors.Join(err, failure)
 	}
-	s.w.unswept.Store(int64(len(s.gained) + s.urgent.length() + len(s.pending.jobs)))
+	s.w.unswept.Store(int64(len(s.gained) + s.urgent.length() + len(s.pending.jobs) + s.nightly.length()))
 	return worked, err
 }
 
@@ -213,10 +216,9 @@ func (s *sweeper) list(ctx context.Context, now time.Time) (changed bool, err er
 	if !slices.Equal(members, s.members) {
 		changed = true
 		s.members = members
-		s.missed = missedScan{alarm: now, turn: s.missed.turn}
 		for name, c := range s.companies {
 			if c.owned {
-				s.late.add(name)
+				s.missed.suspect(name, now)
 			}
 		}
 	}
@@ -231,7 +233,6 @@ func (s *sweeper) list(ctx context.Context, now time.Time) (changed bool, err er
 func (s *sweeper) divide(view *region.View) {
 	before := s.companies
 	s.companies = make(map[string]*sweep, len(s.all))
-	var owned []string
 	for _, name := range s.all {
 		c := before[name]
 		delete(before, name)
@@ -246,15 +247,11 @@ func (s *sweeper) divide(view *region.View) {
 		}
 		s.companies[name] = c
 		c.owned = owns
-		if owns {
-			owned = append(owned, name)
-		}
 	}
 	for _, c := range before {
 		c.owned = false
 		c.lost = false
 	}
-	s.missed.divide(owned)
 	s.pending.jobs = slices.DeleteFunc(s.pending.jobs, func(j *job) bool { return !s.owns(j.company()) })
 }
 

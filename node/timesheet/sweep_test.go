@@ -307,7 +307,7 @@ func TestOldDatesAreSweptSlowly(t *testing.T) {
 		m := newModel(acme)
 		old := time.Now().AddDate(0, 0, -20)
 		m.commit(acme, "anna", punch.In, old)
-		time.Sleep(missedBack) // so that the search for late punches does not find it
+		time.Sleep(25 * time.Hour) // so that the search for missed punches does not find it
 		n := startNode(t, m, func(c *Config) { c.OldEvery = time.Hour })
 		n.Start()
 		defer n.close()

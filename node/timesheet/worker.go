@@ -23,6 +23,7 @@ type worker struct {
 	home      region.Name
 	queue     *queue
 	streak    streak
+	retried   retried
 	settling  chan struct{} // a semaphore of one, held during each step of a settlement
 	unswept   atomic.Int64  // companies that the sweep must visit without delay
 	underived atomic.Int64  // transactions that have left a company without an outcome
@@ -130,7 +131,10 @@ func (w *worker) foldAnd(ctx context.Context, touches []touch, see func(*Sheet, 
 	ctx, cancel := context.WithTimeout(fairshare.Impatient(ctx), chunkTimeout)
 	defer cancel()
 	var result folded
-	defer func(asked []touch) { w.judge(asked, &result, err) }(touches)
+	defer func(asked []touch) {
+		w.judge(asked, &result, err)
+		w.notFolded(ctx, asked, err)
+	}(touches)
 	if touches, err = w.withHolders(ctx, touches); err != nil {
 		return 0, err
 	}
@@ -146,7 +150,7 @@ func (w *worker) foldAnd(ctx context.Context, touches []touch, see func(*Sheet, 
 	now := f.deps.Clock()
 	began := time.Now()
 	skipped, err := f.deps.Store.Fold(ctx, w.home, workOf(touches, attendance.DateOf(now.UTC())), held.version, func(sheets []Sheet) []Outcome {
-		result = folded{rules: held, see: see, missed: make(map[missedDay]time.Time)}
+		result = folded{rules: held, see: see, missed: make(map[missedDay]time.Time), causes: make(map[string]error)}
 		return f.deriveAll(ctx, sheets, now, &result)
 	})
 	f.metrics.chunk.Record(ctx, time.Since(began).Seconds())
@@ -158,7 +162,14 @@ func (w *worker) foldAnd(ctx context.Context, touches []touch, see func(*Sheet, 
 		w.underived.Add(1)
 	}
 	f.report(ctx, touches, skipped, &result)
+	for company, cause := range result.causes {
+		w.notFolded(ctx, []touch{{company: company}}, cause)
+	}
+	for _, company := range skipped {
+		w.retried.end(company)
+	}
 	for _, o := range result.outcomes {
+		w.retried.end(o.Company)
 		written += len(o.Days) + len(o.Touched)
 	}
 	return written, nil
@@ -177,7 +188,8 @@ type folded struct {
 	missed    map[missedDay]time.Time
 	rules     heldRules
 	see       func(*Sheet, storedrules.Compiled)
-	underived error // why a company has no outcome
+	underived error            // why a company has no outcome
+	causes    map[string]error // the same for each such company
 }
 
 // affectedBack and affectedForward are how many days before and after its UTC date a punch can change a day. They are the
@@ -232,6 +244,7 @@ func (f *Folder) deriveAll(ctx context.Context, sheets []Sheet, now time.Time, r
 		}
 		if err != nil {
 			result.underived = fmt.Errorf("company %s: %w", s.Company, err)
+			result.causes[s.Company] = err
 			f.metrics.failed.Add(1)
 			f.log.ErrorContext(ctx, "a company is not folded: its rules are wrong; repair its settings or schedules", "company", s.Company, "error", err)
 		}

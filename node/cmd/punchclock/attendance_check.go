@@ -5,6 +5,8 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"slices"
+	"strings"
 	"time"
 
 	"github.com/go-json-experiment/json"
@@ -12,6 +14,7 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/seal/sealing"
+	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/timesheet"
 )
 
@@ -21,8 +24,10 @@ type checkCommand struct {
 	Company []string `arg:"" help:"Ids of the companies."`
 	From    string   `help:"First work date." required:""`
 	To      string   `help:"Last work date. The default is today in UTC."`
-	JSON    bool     `help:"Print JSON."`
+	JSON    bool     `help:"Print JSON, which also lists the days that differ without a change of hours."`
 	sealChecks
+
+	wrongFigures []timesheet.Difference
 }
 
 var errOtherDays = errors.New("some days are stored in another way than a rebuild gives them; days of the last minute may still be folded")
@@ -54,6 +59,9 @@ func (c *checkCommand) Run(ctx context.Context, out io.Writer) error {
 		}
 		rebuild := timesheet.Rebuild{Home: home.Region, Company: company, From: from, To: to, Chunk: checkChunk, Clock: time.Now}
 		if _, err = rebuild.Run(ctx, &all); err == nil {
+			err = c.checkFigures(ctx, db, &rebuild)
+		}
+		if err == nil {
 			err = c.checkSeals(ctx, db, sealing.Check{Home: string(home.Region), Company: company, From: from, To: to})
 		}
 		if err != nil {
@@ -67,25 +75,55 @@ func (c *checkCommand) Run(ctx context.Context, out io.Writer) error {
 	if c.found.faults() > 0 {
 		return errOtherSeals
 	}
-	if len(all.Differences) > 0 {
+	if len(all.Differences)+len(c.wrongFigures) > 0 {
 		return errOtherDays
 	}
 	return nil
 }
 
+// checkFigures compares the numbers that the attendance report adds up with the days that they were taken from.
+func (c *checkCommand) checkFigures(ctx context.Context, db *crdb.DB, r *timesheet.Rebuild) error {
+	wrong, err := store.Of(db).WrongFigures(ctx, string(r.Home), r.Company, r.From, r.To)
+	for _, day := range wrong {
+		c.wrongFigures = append(c.wrongFigures, timesheet.Difference{
+			Company: r.Company, Employee: day.Employee, Date: day.Date,
+			What: "the figures for the attendance report differ from the day; set the row's figures_revision to NULL",
+		})
+	}
+	return err
+}
+
+// byHours separates the differences that change hours. Their descriptions list each change after a semicolon.
+func byHours(all []timesheet.Difference) (changed, others []timesheet.Difference) {
+	for _, d := range all {
+		if strings.Contains(d.What, "; ") {
+			changed = append(changed, d)
+		} else {
+			others = append(others, d)
+		}
+	}
+	return changed, others
+}
+
+// print begins with the days whose hours change, because those are what payroll has to see.
 func (c *checkCommand) print(out io.Writer, all *timesheet.Comparison) error {
+	changed, others := byHours(all.Differences)
+	listed := slices.Concat(changed, c.wrongFigures)
 	if c.JSON {
 		return json.MarshalWrite(out, struct {
 			Days        int                    `json:"days"`
 			Differences []timesheet.Difference `json:"differences"`
 			Seals       sealFindings           `json:"seals,omitzero"`
-		}{all.Days, all.Differences, c.found})
+		}{all.Days, slices.Concat(listed, others), c.found})
 	}
-	for _, d := range all.Differences {
+	for _, d := range listed {
 		fmt.Fprintf(out, "%s %s %s: %s\n", d.Company, d.Employee, d.Date, d.What)
 	}
+	if len(others) > 0 {
+		fmt.Fprintf(out, "%d days differ without a change of hours; --json lists them\n", len(others))
+	}
 	c.printSeals(out)
-	_, err := fmt.Fprintf(out, "%d days from %s compared with a rebuild, %d differ\n", all.Days, c.From, len(all.Differences))
+	_, err := fmt.Fprintf(out, "%d days from %s compared with a rebuild, %d differ\n", all.Days, c.From, len(listed)+len(others))
 	return err
 }
 

@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
-	"github.com/punchclock/punchclock/node/board"
 )
 
 // Figures are the columns of the attendance report, for one day or for a sum of days. Each count is a number of days, so
@@ -88,16 +87,21 @@ const (
 type Arrivals [2*arrivalReach/arrivalStep + 2]int
 
 func (a *Arrivals) add(d *attendance.Day) {
+	if bin, found := arrivalBin(d); found {
+		a[bin]++
+	}
+}
+
+func arrivalBin(d *attendance.Day) (bin int, found bool) {
 	offset, found := arrivalOffset(d)
 	// Someone who comes much later without being late has flexible hours or is excused, so the start did not apply.
-	if !found || offset > arrivalReach && d.Totals.Late == 0 {
-		return
+	if !found || (offset > arrivalReach && d.Totals.Late == 0) {
+		return 0, false
 	}
-	bin := 0
 	for bound := -arrivalReach; bound < offset && bound <= arrivalReach; bound += arrivalStep {
 		bin++
 	}
-	a[bin]++
+	return bin, true
 }
 
 // arrivalOffset returns how long after the start of the day's first shift the person clocked in for it.
@@ -167,8 +171,11 @@ type Report struct {
 }
 
 // Add appends a person's row.
-func (r *Report) Add(p *board.Person, withDays bool) {
-	row := ReportPerson{Employee: p.Employee, Name: p.Name, Team: p.Team}
+func (r *Report) Add(p *SummedPerson, withDays bool) {
+	row := ReportPerson{Employee: p.Employee, Name: p.Name, Team: p.Team, Figures: p.figures}
+	for bin, days := range p.arrivals {
+		r.Arrivals[bin] += days
+	}
 	for i := range p.Days {
 		d := &p.Days[i].Day
 		figures := FiguresOf(d)

@@ -45,6 +45,21 @@ func (c Closing) Reports() days.Completeness {
 	return days.NewCompleteness(board.Complete(c.Company.Sources, c.End(), c.Now, silentAfter), days.Location(c.Company, "", c.Last))
 }
 
+// Computing reports whether a closing would have to wait for folds.
+func (c Closing) Computing(settled timesheet.Settled) bool {
+	return c.Unsettled.FoldsPending || !settled.Done
+}
+
+// OpenPoints is what the checklist of a run shows of its days and requests.
+type OpenPoints struct {
+	Unsettled board.Unsettled
+	// Checklist and Marked are empty for a closed run.
+	Checklist Checklist
+	Marked    Marked
+	// Adjusted says that days of a closed run have adjustments, which keeps it from being reopened.
+	Adjusted bool
+}
+
 // computingRetry is how soon a closing should be tried again whose days are still being computed.
 const computingRetry = 10 * time.Second
 

@@ -70,7 +70,7 @@ func (r *Export) ClosedAt() (latest time.Time) {
 func (r *Export) OpenDays(p *board.Person) (n int) {
 	for i := range p.Days {
 		d := &p.Days[i]
-		if (d.Provisional || d.Status == attendance.NotKnownYet) && !r.Closed(d.Date, d.Date) {
+		if days.IsOpen(&d.Day) && !r.Closed(d.Date, d.Date) {
 			n++
 		}
 	}

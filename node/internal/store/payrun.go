@@ -6,12 +6,22 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/internal/change"
+	"github.com/punchclock/punchclock/node/internal/company/settings"
+	"github.com/punchclock/punchclock/node/internal/days"
 	"github.com/punchclock/punchclock/node/internal/payroll"
+	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 type payRunStore interface {
-	// MarkedDays returns the days of a pay run that have a punch made away from its site, or an unexpected job.
-	MarkedDays(ctx context.Context, home, company string, run payroll.Run) (payroll.Marked, error)
+	// PayProfile returns the company's profile. In the same round trip it reads the rules and the periods into the request's memo.
+	PayProfile(ctx context.Context, home, company string) (settings.Profile, error)
+	// OpenPoints reads in one round trip what needs attention in a run. Only a company with sites can have marked days.
+	OpenPoints(ctx context.Context, home, company string, run payroll.Run, hasSites bool) (payroll.OpenPoints, error)
+	// SummedPeople returns the listed people in the same order. It adds up the stored figures of their days, and returns only
+	// the other days.
+	SummedPeople(ctx context.Context, home string, q *days.GridQuery, list []days.GridPosition, look board.Look) ([]days.SummedPerson, error)
+	// WrongFigures returns the days from one date to another whose stored figures differ from those of their documents.
+	WrongFigures(ctx context.Context, home, company string, from, to attendance.Date) ([]timesheet.DayKey, error)
 	// OwnPay returns what people did that raises their own pay in a run. After an error it returns what it has found so far.
 	OwnPay(ctx context.Context, home, company string, review payroll.Review) (payroll.OwnPayItems, error)
 	// PeopleOfRun returns a page of the people of a span, ordered by id and without their days.

@@ -5,6 +5,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/internal/change"
+	"github.com/punchclock/punchclock/node/internal/days/checked"
 	"github.com/punchclock/punchclock/node/internal/files/table"
 	"github.com/punchclock/punchclock/node/internal/notify"
 	"github.com/punchclock/punchclock/node/internal/payroll/webhooks"
@@ -51,14 +52,20 @@ type Store interface {
 // httpapi gets every route and check.
 type Handle struct {
 	lookupHandle
+	checkedHandle
 	store Store
 	db    Released
 }
 
-type lookupHandle = names.Handle
+type (
+	lookupHandle  = names.Handle
+	checkedHandle = checked.Handle
+)
 
 // NewHandle returns the handle that db embeds for its store.
-func NewHandle(db Released, s Store) Handle { return Handle{names.NewHandle(s), s, db} }
+func NewHandle(db Released, s Store, settlements checked.Handle) Handle {
+	return Handle{names.NewHandle(s), settlements, s, db}
+}
 
 func (h Handle) open() Handle { return h }
 

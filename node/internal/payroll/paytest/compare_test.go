@@ -47,10 +47,6 @@ func differences(got, want amounts) string {
 
 // fail reports a difference with the person's inputs for some dates.
 func (r *run) fail(p *person, dates []date, difference string) {
-	if r.onDifference != nil {
-		r.onDifference()
-		return
-	}
 	own := p.pattern
 	own.Cycle, own.payRules = nil, p.rules(dates[0])
 	general := r.settings
@@ -97,36 +93,8 @@ func (r *run) export(from, to date) map[string]amounts {
 	return people
 }
 
-// foldsPending reports whether an export warns that some changes have not been applied yet.
-func (r *run) foldsPending() bool {
-	file := r.call(r.manager, fmt.Sprintf("GET /v1/export/totals?format=csv&fresh=1&from=%s&to=%[1]s", r.last), nil, nil)
-	return !bytes.Contains(file, []byte("folds_pending=false"))
-}
-
-// compareRuns compares the pay runs as the manual tells an integrator to read them: a difference counts once no change
-// waits for its fold. Until then, a day that depends on a change to another date can be out of date. That is rare, and the
-// queue takes seconds, so the test waits only if a first comparison finds a difference.
+// compareRuns expects the closed run to keep what was paid, and the next one to have all else that is now due.
 func (r *run) compareRuns(paid, due map[*person]days) {
-	trial := *r
-	differs := false
-	trial.onDifference = func() { differs = true }
-	trial.compareRunsNow(paid, due)
-	if !differs {
-		return
-	}
-	r.t.Log("the first comparison found a difference, so it is repeated when no fold is pending")
-	deadline := time.Now().Add(5 * time.Minute)
-	for r.foldsPending() {
-		if time.Now().After(deadline) {
-			r.t.Fatal("changes still wait for their fold")
-		}
-		time.Sleep(time.Second)
-	}
-	r.compareRunsNow(paid, due)
-}
-
-// compareRunsNow expects the closed run to keep what was paid, and the next one to have all else that is now due.
-func (r *run) compareRunsNow(paid, due map[*person]days) {
 	next, closed := r.export(r.closed+1, r.last), r.export(r.first, r.closed)
 	var nextParts, closedParts map[string]amounts
 	if r.hasSites() {

@@ -45,8 +45,6 @@ type run struct {
 	first, closed, last date // the dates with punches, and the end of the first pay run
 	turn                date // the clock change or the turn of the year among them
 	current             date // the first of the planned dates around today
-
-	onDifference func() // if set, fail calls it instead of failing the test
 }
 
 func TestPayFollowsTheManual(t *testing.T) {

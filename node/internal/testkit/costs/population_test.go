@@ -70,6 +70,9 @@ func seed(t *testing.T, admin *pgx.Conn, operatorURL string) {
 		days := timesheet.Settlement{Home: home, Company: companyID(company), From: monthStart, To: today, Refold: true}
 		check(t, days.Run(t.Context(), crdb.Present{DB: db}))
 	}
+	// This leaves the notes that a node renews each night for a large company.
+	nightly := timesheet.Settlement{Home: home, Company: companyID(0), From: monthStart, To: today}
+	check(t, nightly.Run(t.Context(), crdb.Present{DB: db}))
 	if got, want := queryValue[int](t, admin, `SELECT count(*) FROM days`), people*(history+1); got != want {
 		t.Fatalf("the seed has %d days, want %d", got, want)
 	}

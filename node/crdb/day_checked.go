@@ -1,0 +1,194 @@
+package crdb
+
+import (
+	"context"
+	"fmt"
+	"time"
+
+	"github.com/go-json-experiment/json"
+	"github.com/jackc/pgx/v5"
+	"github.com/jackc/pgx/v5/pgtype"
+
+	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/internal/change"
+	"github.com/punchclock/punchclock/node/internal/days/checked"
+	"github.com/punchclock/punchclock/node/internal/store/fairshare"
+	"github.com/punchclock/punchclock/node/internal/store/storedrules"
+	"github.com/punchclock/punchclock/node/internal/tempo"
+	"github.com/punchclock/punchclock/node/punch"
+	"github.com/punchclock/punchclock/node/timesheet"
+	"github.com/punchclock/punchclock/region"
+)
+
+const (
+	// notesDocument is the name of checked.Notes among a company's documents. Release 0.5 moves it, and never reads it.
+	notesDocument = "checked_dates"
+	// notesPatience is how long a settlement waits to store its notes, and with it the request that has caused it.
+	notesPatience = 500 * time.Millisecond
+)
+
+// settlements is the checked.Store, and also a timesheet.SettleStore.
+type settlements struct{ Present }
+
+// Facts implements checked.Store.
+func (db settlements) Facts(ctx context.Context, q checked.Query) (f checked.Facts, err error) {
+	var periods []timesheet.Period
+	_, err = db.readCompany(ctx, q.Home, q.Company, board.Look{Fresh: true}, func(_ context.Context, v *companyView) error {
+		f = checked.Facts{Stamp: v.from, Punches: make(map[attendance.Date]checked.Punches)}
+		db.planForArguments(v)
+		v.queuePeriods(&periods)
+		v.queueStamps(&f)
+		if q.Inputs.From < q.MaintainedClosed {
+			v.queuePlansStamp(q.Inputs, &f)
+		}
+		v.queuePunchCounts(q.Inputs, &f)
+		v.queueDoubts(q, &f)
+		v.queueDisplaced(q.Inputs, &f)
+		var document string
+		forEach(v.queue(companyDocumentSQL, notesDocument), []any{&document}, func() error {
+			if json.Unmarshal([]byte(document), &f.Notes) != nil {
+				f.Notes = nil // notes that cannot be read prove nothing
+			}
+			return nil
+		})
+		return nil
+	})
+	for _, p := range periods {
+		if p.Closed {
+			f.Closed = append(f.Closed, checked.Dates{From: p.From, To: p.To})
+		}
+	}
+	return f, err
+}
+
+// queueStamps reads the versions of some tables, each in the manner of rulesVersion. A move raises the epoch, an erasure adds
+// or extends a tombstone, and retention raises kept_from. A restore needs no stamp, because it brings back the notes together
+// with the rows that they describe.
+func (v *companyView) queueStamps(f *checked.Facts) {
+	edits := func(table string) string { return editsSQL(table, ``) }
+	var rules rulesVersion
+	var employees, badges pgtype.Text
+	var tombstones int64
+	var until, keptFrom *time.Time
+	q := v.queue(`SELECT ` + edits("settings") + `, ` + edits("schedules") + `, ` + edits("calendars") + `,
+		(SELECT max(t.epoch) FROM homes AS t WHERE HERE(t)), ` + edits("employees") + `, ` + edits("badges") + `,
+		(SELECT max(t.kept_from) FROM erasures AS t WHERE HERE(t) AND t.employee_id = ''), count(*), max(e.until)
+		FROM erasures AS e WHERE HERE(e)`)
+	forEach(q, append(rules.targets(), &rules.epoch, &employees, &badges, &keptFrom, &tombstones, &until), func() error {
+		f.Stamp = fmt.Sprintln(f.Stamp, rules.String(), valueOf(keptFrom), tombstones, valueOf(until))
+		f.Roster = fmt.Sprintln(employees.String, badges.String)
+		return nil
+	})
+}
+
+// editsSQL returns a subquery whose value changes with each edit of a table's rows that meet a further condition.
+func editsSQL(table, condition string) string {
+	return `(SELECT sum((extract(epoch FROM t.changed_at) * 1000000)::int8) FROM ` + table + ` AS t WHERE HERE(t)` + condition + `)`
+}
+
+func (v *companyView) queuePlansStamp(dates checked.Dates, f *checked.Facts) {
+	const onDates = ` AND t.date BETWEEN $4 AND $5`
+	var assignments, absences, shifts pgtype.Text
+	q := v.queue(`SELECT `+editsSQL("assignments", ``)+`, `+editsSQL("absences", onDates)+`, `+editsSQL("shifts", onDates),
+		dates.From.Time(), (dates.To + change.ShiftReach).Time())
+	forEach(q, []any{&assignments, &absences, &shifts}, func() error {
+		f.Plans = fmt.Sprintln(assignments.String, absences.String, shifts.String)
+		return nil
+	})
+}
+
+func (v *companyView) queuePunchCounts(dates checked.Dates, f *checked.Facts) {
+	var day, latest time.Time
+	var count int64
+	q := v.queue(`SELECT p.day, count(*), max(p.recorded_at) FROM punches AS p WHERE HERE(p) AND p.day BETWEEN $4 AND $5 GROUP BY p.day`,
+		(dates.From - checked.Reach).Time(), (dates.To + checked.Reach).Time())
+	forEach(q, []any{&day, &count, &latest}, func() error {
+		f.Punches[dateOf(day)] = checked.Punches{Count: count, Latest: latest.UnixMicro()}
+		return nil
+	})
+}
+
+// doubtsSQL finds three kinds of days among the dates $4 to $5 that a count of punches says nothing about:
+//
+//   - those that wait in the table pending, from any date up to $6;
+//   - those that are due at $7, that may be waiting for a source, as any unfinished day before $8 is, or whose fold is older
+//     than $9, apart from the days of erased people, which have no digest of their rules and are never folded again;
+//   - those with an added punch and no row, because the sweep folds an old date only if it has a row.
+const doubtsSQL = `SELECT p.employee_id, p.from_date, p.to_date FROM pending AS p WHERE HERE(p) AND p.from_date <= $6
+	UNION ALL SELECT d.employee_id, min(d.work_date), max(d.work_date) FROM days AS d WHERE HERE(d) AND d.work_date BETWEEN $4 AND $5
+		AND (d.fold_again_at <= $7 OR (d.fold_again_at IS NOT NULL AND (d.work_date < $8 OR d.status = 'not_known_yet'))
+			OR (d.fold_version < $9 AND d.rules <> ''))
+		GROUP BY d.employee_id
+	UNION ALL SELECT c.employee_id, c.work_date, c.work_date FROM corrections AS c WHERE HERE(c) AND c.work_date BETWEEN $4 AND $5
+		AND c.op = 'add' AND (SELECT d.revision FROM days AS d WHERE HERE(d) AND d.work_date BETWEEN $4 AND $5
+			AND d.work_date = c.work_date AND d.employee_id = c.employee_id) IS NULL`
+
+func (v *companyView) queueDoubts(q checked.Query, f *checked.Facts) {
+	yesterday := dateOf(q.Now) - 1
+	appendDoubts(&f.Doubts, v.queue(doubtsSQL, q.Inputs.From.Time(), q.Inputs.To.Time(), (q.Shown.To+changesBack).Time(),
+		q.Now, yesterday.Time(), attendance.FoldVersion))
+}
+
+func appendDoubts(doubts *[]checked.Doubt, q *pgx.QueuedQuery) {
+	var employee string
+	var from, to time.Time
+	forEach(q, []any{&employee, &from, &to}, func() error {
+		*doubts = append(*doubts, checked.Doubt{Employee: employee, Dates: checked.Dates{From: dateOf(from), To: dateOf(to)}})
+		return nil
+	})
+}
+
+// queueDisplaced finds the dates to which corrections move punches of other dates. Such a punch may arrive after its
+// correction, and is then counted under the date in its id.
+func (v *companyView) queueDisplaced(inputs checked.Dates, f *checked.Facts) {
+	var employee string
+	var target punch.ID
+	var from, until time.Time
+	var seconds int64
+	q := v.queue(`SELECT c.employee_id, coalesce(c.target, c.correction_id), coalesce(c.span_from, c.corrected_at),
+			coalesce(c.span_until, c.corrected_at), coalesce(c.by_seconds, 0)
+		FROM corrections AS c WHERE HERE(c) AND (c.op = 'shift' OR (c.op = 'retime' AND c.corrected_at BETWEEN $4 AND $5))`,
+		(inputs.From - checked.Reach).Time(), (inputs.To + checked.Reach).Time())
+	forEach(q, []any{&employee, (*[16]byte)(&target), &from, &until, &seconds}, func() error {
+		by := time.Duration(seconds) * time.Second
+		if by == 0 && from.Sub(target.Time()).Abs() <= punch.MaxSkewToID {
+			return nil // checked.Reach allows for this much
+		}
+		lands := checked.Dates{From: dateOf(from.Add(by)) - checked.Reach, To: dateOf(until.Add(by)) + checked.Reach}
+		if lands.From <= inputs.To && inputs.From <= lands.To {
+			f.Doubts = append(f.Doubts, checked.Doubt{Employee: employee, Dates: lands})
+		}
+		return nil
+	})
+}
+
+// SaveNotes implements checked.Store. It takes the company's lock only so that no row is added while the company moves.
+func (db settlements) SaveNotes(ctx context.Context, home, company string, notes checked.Notes) error {
+	document, err := json.Marshal(notes, json.Deterministic(true))
+	if err != nil {
+		return err
+	}
+	version := storedrules.VersionOf(storedrules.CompanyDocuments, notesDocument, string(document))
+	save := func(_ context.Context, v *companyView, _ sheetLock) error {
+		v.tx.Queue(putCompanyDocumentSQL, home, company, notesDocument, string(document), version)
+		return nil
+	}
+	ctx, cancel := tempo.WithTimeout(fairshare.Impatient(ctx), notesPatience)
+	defer cancel()
+	return db.transactionOn(ctx, (*gateway).BackgroundPool, db.underLock(region.Name(home), company, save))
+}
+
+const pendingOfSQL = `SELECT p.employee_id, p.from_date, p.to_date
+` + spansSQL + `
+JOIN pending AS p
+    ON p.crdb_region = $1::text::crdb_internal_region AND p.company_id = u.company_id AND p.employee_id = u.employee_id`
+
+// LookWithPending implements checked.Store.
+func (db settlements) LookWithPending(ctx context.Context, home string, work timesheet.Work) (timesheet.Sheet, []checked.Doubt, error) {
+	var pending []checked.Doubt
+	load := loadInputs(func(string) string { return "" })
+	load.pending = &pending
+	sheet, err := db.readSheet(ctx, region.Name(home), work, load, true)
+	return sheet, pending, err
+}

@@ -1,0 +1,115 @@
+package crdb
+
+import (
+	"context"
+	"time"
+
+	"github.com/jackc/pgx/v5"
+
+	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/internal/days"
+	"github.com/punchclock/punchclock/node/timesheet"
+)
+
+// hasFigures holds if the figures in the row d describe its document. Release 0.5 leaves them as they are, both when it writes
+// another revision and when an erasure strips the document, which empties the digest of the rules.
+const hasFigures = `(d.figures_revision = d.revision AND d.rules <> '')`
+
+// figureArrays are the columns of days.StoredFigures for the days of a fold. A day without figures gets the revision 0.
+type figureArrays struct {
+	revision, late, overtime []int64
+	flags                    []int32
+}
+
+func (a *figureArrays) add(d *timesheet.NewDay) {
+	var revision int64
+	stored, suffice := days.StoredFiguresOf(&d.Day)
+	if suffice {
+		revision = d.Revision
+	}
+	a.revision = append(a.revision, revision)
+	a.flags = append(a.flags, stored.Flags)
+	a.late = append(a.late, stored.Late)
+	a.overtime = append(a.overtime, stored.Overtime)
+}
+
+// summedDaysSQL adds up each person's days that have the same flags. A day without figures is a row of its own, with its document.
+const summedDaysSQL = `SELECT d.employee_id, CASE WHEN ` + hasFigures + ` THEN '' ELSE d.document END, coalesce(d.figures_flags, 0),
+		count(*), coalesce(sum(d.late_seconds), 0)::int8, coalesce(sum(d.overtime_seconds), 0)::int8
+	FROM days AS d WHERE HERE(d) AND d.employee_id = ANY ($4::text[]) AND d.work_date BETWEEN $5 AND $6 GROUP BY 1, 2, 3`
+
+// SummedPeople implements store.Store.
+func (db app) SummedPeople(
+	ctx context.Context, home string, q *days.GridQuery, list []days.GridPosition, look board.Look,
+) (people []days.SummedPerson, err error) {
+	_, err = db.readCompany(ctx, home, q.Company, look, func(_ context.Context, v *companyView) error {
+		people = make([]days.SummedPerson, len(list))
+		byID := make(map[string]*days.SummedPerson, len(list))
+		ids := make([]string, len(list))
+		for i, e := range list {
+			people[i].Person = board.Person{Employee: e.Employee, Name: e.Name, Team: e.Team, Site: e.Site}
+			byID[e.Employee] = &people[i]
+			ids[i] = e.Employee
+		}
+		var employee, document string
+		var sum days.StoredFigures
+		var count int
+		db.planForArguments(v)
+		rows := v.queue(summedDaysSQL, ids, q.From.Time(), q.To.Time())
+		forEach(rows, []any{&employee, &document, &sum.Flags, &count, &sum.Late, &sum.Overtime}, func() error {
+			p := byID[employee]
+			if document == "" {
+				p.AddStored(sum, count)
+				return nil
+			}
+			p.Days = append(p.Days, board.StoredDay{})
+			return decodeDay(&p.Days[len(p.Days)-1].Day, document)
+		})
+		return nil
+	})
+	return people, err
+}
+
+// figuresPage is how many days WrongFigures reads with one statement.
+const figuresPage = 2000
+
+// WrongFigures implements store.Store.
+func (db app) WrongFigures(ctx context.Context, home, company string, from, to attendance.Date) (wrong []timesheet.DayKey, _ error) {
+	for after := (timesheet.DayKey{Date: from}); ; {
+		var page []figuresRow
+		_, err := db.readCompany(ctx, home, company, board.Look{Fresh: true}, func(ctx context.Context, v *companyView) (err error) {
+			page, err = collect(ctx, v.last(), pgx.RowToStructByPos[figuresRow], `SELECT d.employee_id, d.work_date,
+					CASE WHEN `+hasFigures+` THEN d.document ELSE '' END,
+					coalesce(d.figures_flags, 0), coalesce(d.late_seconds, 0), coalesce(d.overtime_seconds, 0)
+				FROM days AS d WHERE HERE(d) AND d.work_date BETWEEN $4 AND $5 AND (d.work_date, d.employee_id) > ($4, $6)
+				ORDER BY d.work_date, d.employee_id LIMIT $7`, after.Date.Time(), to.Time(), after.Employee, figuresPage)
+			return err
+		})
+		for _, row := range page {
+			after = timesheet.DayKey{Employee: row.Employee, Date: dateOf(row.Date)}
+			if row.Document != "" && !row.agrees() {
+				wrong = append(wrong, after)
+			}
+		}
+		if err != nil || len(page) < figuresPage {
+			return wrong, err
+		}
+	}
+}
+
+type figuresRow struct {
+	Employee string
+	Date     time.Time
+	Document string // empty if the day has no figures
+	days.StoredFigures
+}
+
+func (r *figuresRow) agrees() bool {
+	var day attendance.Day
+	if decodeDay(&day, r.Document) != nil {
+		return false
+	}
+	figures, suffice := days.StoredFiguresOf(&day)
+	return suffice && figures == r.StoredFigures
+}
