@@ -4,83 +4,128 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"net/http"
 	"time"
+
+	"golang.org/x/sync/errgroup"
+
+	"github.com/punchclock/punchclock/node/lab/cluster"
+	"github.com/punchclock/punchclock/node/punch"
 )
 
-const sheetReaders = 2
+// payRounds is how often each request is measured. A workbook of the last release takes half a minute.
+const payRounds = 3
 
-// measurePayRun measures a month's timesheet, workbook and attendance report. The workbook is first made for a tenth of the
-// people, to show whether the node's memory grows with the rows. Servers have both cores.
-func measurePayRun(ctx context.Context, s *session, run *partRun) error {
-	t := s.newSite(population{employees: 11_000, companies: 2, largest: 10_000, history: monthDays})
-	if err := s.openSites(ctx, t); err != nil {
-		return err
-	}
-	run.Ran = t.String()
-	dates := "from=" + t.date(-monthDays) + "&to=" + t.date(-1)
-	if err := errors.Join(t.bothCores(ctx), t.measureWorkbook(ctx, run, "payrun.workbook_small", companyID(1), dates),
-		t.measureWorkbook(ctx, run, "payrun.workbook", companyID(0), dates)); err != nil {
-		return err
-	}
-	for _, page := range []struct{ key, query string }{
-		{"payrun.sheet", ""}, {"payrun.sheet_filter", "&filter=missing_punch"}, {"payrun.sheet_search", "&search=" + employeeID(t.largest-1)},
-	} {
-		path := "/v1/timesheets?fresh=1&" + dates + page.query
-		r, err := s.generate(ctx, &job{Read: &readJob{
-			URLs: []string{t.node().PublicURL + path}, Token: sessionToken(0), Readers: sheetReaders, Every: boardEvery, Duration: s.cmd.Round,
-		}})
-		if err != nil {
-			return err
-		}
-		run.add(page.key, r.Read.P95.Seconds(), "`GET %s` by %d managers every %s; median %s of %d responses",
-			path, sheetReaders, boardEvery, brief(r.Read.P50), r.Read.Answers)
-	}
-	return t.measureReport(ctx, run, companyID(1), dates)
+// payRequest is a read at the end of a month.
+type payRequest struct {
+	key     string
+	company int
+	path    string
+	times   int // a cheap request is repeated, because CPU time is counted in ticks
 }
 
-func (t *site) measureReport(ctx context.Context, run *partRun, company, dates string) error {
-	token, err := t.env.Token(ctx, company, "payroll", "clerk")
-	if err != nil {
+var payRequests = []payRequest{
+	{"payrun.report", 1, "/v1/attendance-report?fresh=1", 1},
+	{"payrun.workbook", 0, "/v1/payroll/export?format=xlsx", 1},
+	{"payrun.sheet", 0, "/v1/timesheets?fresh=1", 10},
+}
+
+// measurePayRun measures a month's attendance report, its workbook and a page of its timesheet, on the morning after the month
+// has ended. People clock in before each round, so that no request can rely on what an earlier one has checked about the
+// month's last days. Servers have both cores.
+func measurePayRun(ctx context.Context, s *session, run *partRun) error {
+	month := population{employees: 11_000, companies: 2, largest: 10_000, history: monthDays}
+	sides := []*site{s.newSite(month)}
+	if s.cmd.Previous != "" {
+		sides = append(sides, s.siteWith(s.cmd.Previous, month))
+	}
+	if err := s.openSites(ctx, sides...); err != nil {
 		return err
 	}
-	path := "/v1/attendance-report?fresh=1&" + dates
-	took, err := t.timeDownload(ctx, "payrun.report", &readJob{URLs: []string{t.node().PublicURL + path}, Token: token, Readers: 1})
-	if err != nil {
+	run.Ran = sides[0].String()
+	preparing, during := errgroup.WithContext(ctx)
+	for _, t := range sides {
+		preparing.Go(func() error { return inOrder(during, t.bothCores, t.rewriteDays, t.passMidnight) })
+	}
+	if err := preparing.Wait(); err != nil {
 		return err
 	}
-	run.add("payrun.report", took.Seconds(), "`GET %s`, from the request to the last byte", path)
+	for range payRounds {
+		for _, t := range sides {
+			if err := t.clockInSomeone(ctx); err != nil {
+				return err
+			}
+		}
+		for _, request := range payRequests {
+			if err := request.measure(ctx, run, sides); err != nil {
+				return err
+			}
+		}
+	}
 	return nil
 }
 
-// timeDownload times one request. With --profile, it also keeps the request's profile under the key of its figure.
-func (t *site) timeDownload(ctx context.Context, key string, read *readJob) (took time.Duration, err error) {
-	_, err = t.observe(ctx, slug(key), 5*time.Second, func() error {
-		r, err := t.generate(ctx, &job{Read: read})
-		took = r.Read.Took
-		return err
-	})
-	return took, err
+// rewriteDays lets the site's own release write the days of the report, as it would have during the month. The cached
+// population is the work of the last release.
+func (t *site) rewriteDays(ctx context.Context) error {
+	return errors.Join(t.exec(ctx, "DELETE FROM days WHERE company_id = $1", companyID(1)), t.rebuild(ctx, 1, -t.history, 0), t.vacuum(ctx))
 }
 
-func (t *site) measureWorkbook(ctx context.Context, run *partRun, key, company, dates string) error {
-	token, tokenErr := t.env.Token(ctx, company, "payroll", "clerk")
-	before, err := residentOf(t.node().PID())
-	if err := errors.Join(tokenErr, err); err != nil {
+// passMidnight restarts the node with notes of its last sweep that end in a few seconds, which it takes for the companies' midnight.
+func (t *site) passMidnight(ctx context.Context) error {
+	midnight := time.Now().Add(15 * time.Second)
+	err := errors.Join(t.node().Kill(),
+		t.exec(ctx, "UPDATE timesheets SET swept = (swept::jsonb || jsonb_build_object('until', $1::text))::text", midnight.Format(time.RFC3339)))
+	if err := errors.Join(err, t.node().Restart(ctx), t.bothCores(ctx)); err != nil {
 		return err
 	}
-	read := readJob{URLs: []string{fmt.Sprint(t.node().PublicURL, "/v1/payroll/export?format=xlsx&", dates)}, Token: token, Readers: 1}
-	var took time.Duration
-	done := make(chan error, 1)
-	go func() {
-		var err error
-		took, err = t.timeDownload(ctx, key, &read)
-		done <- err
-	}()
-	highest, err := watchMemory(ctx, []int{t.node().PID()}, done)
-	if err != nil {
-		return err
+	const poll = 7 * time.Second // longer than the sweep's
+	cluster.Pause(ctx, time.Until(midnight)+poll)
+	return inOrder(ctx, t.settle, t.awaitQuiet)
+}
+
+// clockInSomeone records a punch in each company. One punch outdates a company's notes as much as a whole morning does.
+func (t *site) clockInSomeone(ctx context.Context) error {
+	state := t.env.State()
+	for _, first := range t.bounds()[:t.population.companies] {
+		body := fmt.Sprintf(`{"id":"%s","employee":%q,"kind":"in"}`, punch.NewID(), employeeID(first))
+		if err := state.Call(ctx, sessionToken(first), http.MethodPost, "/v1/punches", body, new(any)); err != nil {
+			return err
+		}
 	}
-	run.add(key, took.Seconds(), "from the request to the last byte")
-	run.add(key+"_memory", mebi(highest), "the node's peak resident memory; it had %.0f MiB before", mebi(before))
+	return inOrder(ctx, t.folded, t.awaitQuiet)
+}
+
+func (r payRequest) measure(ctx context.Context, run *partRun, sides []*site) error {
+	var cpu []float64
+	for i, t := range sides {
+		token, err := t.env.Token(ctx, companyID(r.company), "payroll", "clerk")
+		if err != nil {
+			return err
+		}
+		url := t.node().PublicURL + r.path + "&from=" + t.date(-monthDays) + "&to=" + t.date(-1)
+		var took time.Duration
+		used, err := t.observe(ctx, slug(r.key+" "+t.name()), 5*time.Second, func() error {
+			for range r.times {
+				result, err := t.generate(ctx, &job{Read: &readJob{URLs: []string{url}, Token: token, Readers: 1}})
+				if err != nil {
+					return err
+				}
+				took += result.Read.Took / time.Duration(r.times)
+			}
+			return nil
+		})
+		if err != nil {
+			return err
+		}
+		t.say("%s, %s: %s; CPU: node %.2f s, database %.2f s", r.key, t.name(), brief(took), used.node, used.database)
+		cpu = append(cpu, used.cpu())
+		if i == 0 {
+			run.sample(r.key, took.Seconds())
+		}
+	}
+	if len(cpu) > 1 {
+		run.sample(r.key+"_ratio", cpu[0]/cpu[1])
+	}
 	return nil
 }

@@ -110,6 +110,9 @@ var further = []section{
 	{"Targets", []target{
 		{"payrun", "payrun.report", "a month's attendance report, 1,000 employees", atMost, 2, asSeconds},
 		{"payrun", "payrun.workbook", "a month's workbook, 10,000 employees", atMost, 20, asSeconds},
+		{"payrun", "payrun.report_ratio", "CPU time of that report, divided by the last release's", atMost, 0.3, asRatio},
+		{"payrun", "payrun.workbook_ratio", "CPU time of that workbook, divided by the last release's", atMost, 0.5, asRatio},
+		{"payrun", "payrun.sheet_ratio", "CPU time of a page of that company's timesheet, divided by the last release's", atMost, 1, asRatio},
 		{"distance", "distance.hop", "round trips that forwarding adds to a request", atMost, 1.5, asRatio},
 		{"distance", "distance.read", "database round trips of a screen's read", atMost, 6, asCount},
 		{"distance", "distance.write", "database round trips of a form's write", atMost, 10, asCount},
