@@ -109,7 +109,7 @@ func (a *API) gridPage(c *call, home string, q *days.GridQuery, look board.Look,
 	if len(list) == 0 {
 		return page, nil
 	}
-	if page.Settled {
+	if page.Settled || othersPending { // the listed people's days may just have been folded
 		look = board.Look{Fresh: true, Nearby: !look.Fresh}
 	}
 	people, err := a.store.GridPeople(c.ctx, home, q, list, look)

@@ -63,6 +63,7 @@ func TestWrongRulesAreAFailureEvenWhileOthersAreFolded(t *testing.T) {
 		if got := n.Failures(); len(got) != 1 || !strings.Contains(got[0].Cause, "company bolt") {
 			t.Errorf("the failures are %v, want one that names the company", got)
 		}
+		time.Sleep(stuckAfter) // the first attempt came a second after the punch, so a minute of them has not passed yet
 		n.clockIn(m, "acme")
 		time.Sleep(5 * time.Second)
 		if got := n.Failures(); len(got) != 1 || !strings.Contains(got[0].Cause, "company bolt") {

@@ -33,8 +33,7 @@ func (s *settling) settleCompany(ctx context.Context, store checked.Store[Work, 
 	plan := facts.Plan(query)
 
 	part := *s
-	part.Only = nil
-	part.Balances = false
+	part.Settlement = Settlement{Home: s.Home, Company: s.Company, From: s.From, To: s.To} // notes vouch for everyone
 	if s.Balances || len(plan.Dates) > 1 {
 		part.reached = func(string) {} // nobody is settled before the last part has ended
 	}
