@@ -78,6 +78,17 @@ func (f *employer) exec(sql string, args ...any) {
 	}
 }
 
+// forgetNotes must follow any SQL that removes days or pending work, because the notes of settlements rely on both.
+func (f *employer) forgetNotes() {
+	f.exec(`DELETE FROM company_documents WHERE company_id = $1 AND name = 'checked_dates'`)
+}
+
+// losePending leaves it to the digests to show what has changed.
+func (f *employer) losePending() {
+	f.exec(`DELETE FROM pending WHERE company_id = $1`)
+	f.forgetNotes()
+}
+
 func (f *employer) hire(e *attendance.Timeline) {
 	if !e.Rostered {
 		e.Rostered = true
@@ -122,6 +133,7 @@ func (f *employer) upgrade(open attendance.Date) {
 	f.call(http.MethodGet, fmt.Sprintf("/v1/totals?from=%s&to=%s", open, open+14), nil)
 	if f.dice.IntN(2) == 0 {
 		f.exec(`DELETE FROM days WHERE company_id = $1 AND work_date >= $2`, open.Time())
+		f.forgetNotes() // a release without these rows had no notes either
 		return
 	}
 	var seqs []int64
@@ -147,7 +159,7 @@ type paid struct {
 // exported returns the export of totals by employee. No sweep has got to the pending work before it.
 func (f *employer) exported(from, to attendance.Date) map[string]paid {
 	f.t.Helper()
-	f.exec(`DELETE FROM pending WHERE company_id = $1`)
+	f.losePending()
 	for deadline := time.Now().Add(2 * time.Minute); time.Now().Before(deadline); time.Sleep(100 * time.Millisecond) { // poll
 		if rows, whole := f.tryExport(from, to); whole {
 			return rows
@@ -245,7 +257,7 @@ func (f *employer) payAQuarter() {
 		if f.dice.IntN(2) == 0 { // a preview
 			f.wantPaid(append(slices.Clone(exports), f.exported(from, to)), to)
 		}
-		f.exec(`DELETE FROM pending WHERE company_id = $1`)
+		f.losePending()
 		f.call(http.MethodPut, "/v1/periods/"+from.String(), body{"from": from, "to": to, "closed": true})
 		rows := f.exported(from, to)
 		for _, e := range f.employees {
