@@ -10,6 +10,8 @@ import (
 	"time"
 
 	"github.com/go-json-experiment/json"
+
+	"github.com/punchclock/punchclock/node/internal/tempo"
 )
 
 // callTimeout is a node's own limit for a read and for a change of attendance, and some more.
@@ -30,7 +32,7 @@ func (s *State) Call(ctx context.Context, token, method, path, body string, answ
 }
 
 func call(ctx context.Context, token, method, url, body string, answer any) error {
-	ctx, cancel := context.WithTimeout(ctx, callTimeout)
+	ctx, cancel := tempo.WithTimeout(ctx, callTimeout)
 	defer cancel()
 	r, err := http.NewRequestWithContext(ctx, method, url, strings.NewReader(body))
 	if err != nil {
