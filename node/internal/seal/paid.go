@@ -1,6 +1,7 @@
 package seal
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -120,10 +121,10 @@ func (c *payComparison) closedDay(date attendance.Date) bool {
 		overtaken = list[0].MadeAt.Before(deadline)
 	}
 	if overtaken {
-		c.add(false, nil, "the closed day %s lacks a change that its statement has, and an adjustment pays for it: %s", date, changes(paid, sealed))
+		c.add(false, nil, "the closed day %s lacks a change that its statement has, and an adjustment pays for it: %s", date, changedPay(paid, sealed))
 		return true
 	}
-	c.add(true, nil, "the closed day %s differs from its statement: %s", date, changes(sealed, paid))
+	c.add(true, nil, "the closed day %s differs from its statement: %s", date, changedPay(sealed, paid))
 	return false
 }
 
@@ -143,7 +144,7 @@ func (c *payComparison) adjustments(now *attendance.Day) {
 		a := &list[i]
 		want := hoursOf([]attendance.Day{a.Day})
 		if got := adjusted(before, a); !samePay(before, got, want) {
-			c.add(true, nil, "an adjustment of %s does not add up to the day that it records: %s", now.Date, changes(want, got))
+			c.add(true, nil, "an adjustment of %s does not add up to the day that it records: %s", now.Date, changedPay(want, got))
 			return
 		}
 		if !slices.ContainsFunc(c.live.Periods, func(p timesheet.Period) bool { return p.To >= c.To && p.To+1 == a.BookedOn }) {
@@ -158,7 +159,7 @@ func (c *payComparison) adjustments(now *attendance.Day) {
 	}
 	want := hoursOf([]attendance.Day{*now})
 	if got := hoursOf([]attendance.Day{*before}); !samePay(before, got, want) {
-		c.add(true, nil, "the adjustments of %s do not add up to the change since the closing: %s", now.Date, changes(want, got))
+		c.add(true, nil, "the adjustments of %s do not add up to the change since the closing: %s", now.Date, changedPay(want, got))
 	}
 }
 
@@ -193,4 +194,15 @@ func samePay(stored *attendance.Day, got, want Hours) bool {
 		h.Premiums = slices.DeleteFunc(slices.Clone(h.Premiums), func(a attendance.Amount) bool { return a.Seconds == 0 })
 	}
 	return same(got, want)
+}
+
+// changedPay describes the difference between two amounts of hours. Like every finding, it leaves out the kinds of absence.
+func changedPay(was, is Hours) string {
+	for _, h := range []*Hours{&was, &is} {
+		h.Absences = slices.Clone(h.Absences)
+		for i := range h.Absences {
+			h.Absences[i].Kind = ""
+		}
+	}
+	return cmp.Or(changes(was, is), "an absence has another kind")
 }
