@@ -105,7 +105,7 @@ var mayImport = map[string][]string{
 		"node/attendance", "node/board", "node/internal/people/employment", "node/punch", "node/roster", "node/zone",
 	},
 	"node/internal/days": {
-		"node/attendance", "node/board", "node/internal/change/history", "node/punch", "node/timesheet", "node/zone",
+		"node/attendance", "node/board", "node/internal/people/names", "node/internal/change/history", "node/punch", "node/timesheet", "node/zone",
 	},
 	"node/internal/days/correction":  {"node/attendance", "node/punch", "node/timesheet"},
 	"node/internal/days/checked":     {"node/attendance", "node/zone"},

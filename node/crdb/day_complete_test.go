@@ -73,6 +73,15 @@ func TestAHolidayAfterTheRangeMakesOvertimeInIt(t *testing.T) {
 	})
 }
 
+func TestAPageOfTimesheetsIsOrderedByItsSettledDays(t *testing.T) {
+	onEveryEngine(t, func(_ *testing.T, s *testStore) {
+		w := newWeek(newTripsAPI(s), 0)
+		w.hire("ben")
+		w.punch("ben", punch.In, w.at(w.monday+1, 9)) // the missing clock-out puts him before Anna once it is folded
+		w.compare(completeReads[1])
+	})
+}
+
 // The sweep folds a change only into the old dates that have a row, and then deletes it from the table pending.
 func TestANoteEndsWithAChangeThatTheSweepLeavesOut(t *testing.T) {
 	onEveryEngine(t, func(_ *testing.T, s *testStore) {

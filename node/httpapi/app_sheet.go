@@ -116,6 +116,7 @@ func (a *API) gridPage(c *call, home string, q *days.GridQuery, look board.Look,
 	if err != nil {
 		return page, err
 	}
+	q.Reorder(people, list)
 	page.Employees, err = q.Rows(people)
 	return page, err
 }

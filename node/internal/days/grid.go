@@ -169,8 +169,13 @@ func (q *GridQuery) Rows(people []board.Person) (rows []GridRow, err error) {
 	return rows, nil
 }
 
-func (q *GridQuery) matches(c GridCell) bool {
-	return q.Filter == AnyException && len(c.Exceptions) > 0 || slices.Contains(c.Exceptions, q.Filter)
+func (q *GridQuery) matches(c GridCell) bool { return passes(q.Filter, c.Exceptions) }
+
+func passes(filter Exception, found []Exception) bool {
+	if filter == AnyException {
+		return len(found) > 0
+	}
+	return slices.Contains(found, filter)
 }
 
 func (q *GridQuery) row(p *board.Person) (GridRow, error) {
