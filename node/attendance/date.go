@@ -29,8 +29,11 @@ func DateOf(t time.Time) Date {
 
 // ParseDate reads a date such as 2026-11-28.
 func ParseDate(s string) (Date, error) {
-	t, err := time.Parse(time.DateOnly, s)
-	if err != nil {
+	// Package time has a fast path only for RFC 3339, and an export reads the dates of every day.
+	var scratch [len(time.RFC3339)]byte
+	midnight := append(append(scratch[:0], s...), "T00:00:00Z"...)
+	var t time.Time
+	if t.UnmarshalText(midnight) != nil {
 		return 0, errDate
 	}
 	if d := DateOf(t); d >= MinDate && d <= MaxDate {

@@ -8,12 +8,10 @@ import (
 	"strings"
 	"time"
 
-	"github.com/go-json-experiment/json"
 	"github.com/jackc/pgx/v5"
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/board"
-	"github.com/punchclock/punchclock/node/internal/store/compact"
 )
 
 // Board returns a page of the board of a date.
@@ -138,18 +136,6 @@ func scanBoardRow(row pgx.CollectableRow) (r board.Row, err error) {
 	}
 	r.Day = new(attendance.Day)
 	return r, decodeDay(r.Day, *document)
-}
-
-// decodeDay reads a stored day in either form. A node of a newer release may have added members.
-func decodeDay(d *attendance.Day, document string) error {
-	text, err := compact.Unpack(document)
-	if err == nil {
-		err = json.Unmarshal(text, d)
-	}
-	if err != nil {
-		return fmt.Errorf("a stored day cannot be read: %w", err)
-	}
-	return nil
 }
 
 // countRows counts the employees of a board by status. It must be the last statement of its transaction.

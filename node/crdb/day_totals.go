@@ -98,12 +98,13 @@ func (v *companyView) queueDays(s board.Span, people []board.Person) {
 	var employee, document string
 	var revision int64
 	forEach(q, []any{&employee, &revision, &document}, func() error {
-		day := board.StoredDay{Revision: revision}
-		if err := decodeDay(&day.Day, document); err != nil {
-			return err
+		p := places[employee]
+		if p.Days == nil {
+			// A day is large, so it is decoded in its place, and the list is not copied as it grows.
+			p.Days = make([]board.StoredDay, 0, min(s.To-s.From+1, rangeDates))
 		}
-		places[employee].Days = append(places[employee].Days, day)
-		return nil
+		p.Days = append(p.Days, board.StoredDay{Revision: revision})
+		return decodeDay(&p.Days[len(p.Days)-1].Day, document)
 	})
 }
 

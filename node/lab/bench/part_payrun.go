@@ -22,12 +22,13 @@ type payRequest struct {
 	company int
 	path    string
 	times   int // a cheap request is repeated, because CPU time is counted in ticks
+	profile time.Duration
 }
 
 var payRequests = []payRequest{
-	{"payrun.report", 1, "/v1/attendance-report?fresh=1", 1},
-	{"payrun.workbook", 0, "/v1/payroll/export?format=xlsx", 1},
-	{"payrun.sheet", 0, "/v1/timesheets?fresh=1", 10},
+	{"payrun.report", 1, "/v1/attendance-report?fresh=1", 1, 2 * time.Second},
+	{"payrun.workbook", 0, "/v1/payroll/export?format=xlsx", 1, 15 * time.Second},
+	{"payrun.sheet", 0, "/v1/timesheets?fresh=1", 10, 4 * time.Second},
 }
 
 // measurePayRun measures a month's attendance report, its workbook and a page of its timesheet, on the morning after the month
@@ -105,7 +106,7 @@ func (r payRequest) measure(ctx context.Context, run *partRun, sides []*site) er
 		}
 		url := t.node().PublicURL + r.path + "&from=" + t.date(-monthDays) + "&to=" + t.date(-1)
 		var took time.Duration
-		used, err := t.observe(ctx, slug(r.key+" "+t.name()), 5*time.Second, func() error {
+		used, err := t.observe(ctx, slug(r.key+" "+t.name()), r.profile, func() error {
 			for range r.times {
 				result, err := t.generate(ctx, &job{Read: &readJob{URLs: []string{url}, Token: token, Readers: 1}})
 				if err != nil {
