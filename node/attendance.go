@@ -20,9 +20,6 @@ const foldConnections = 6
 // folder is therefore closed after them. The folder's last chunk may use part of the time that is reserved for closing
 // the database.
 func (n *Node) openTimesheet(ctx context.Context) (err error) {
-	if !n.cfg.Fold {
-		return nil
-	}
 	cfg := timesheet.DefaultConfig(n.self.Node, n.self.Region)
 	cfg.Linger = tempo.Poll(ctx, cfg.Linger)
 	cfg.PollEvery = tempo.Poll(ctx, cfg.PollEvery)
@@ -50,7 +47,7 @@ func (n *Node) databaseBusy(home region.Name) float64 {
 // startFolding starts the sweep. It is a later step than openTimesheet because the node must see its peers before it can
 // tell which companies are its own.
 func (n *Node) startFolding(context.Context) error {
-	if n.folder != nil {
+	if n.cfg.Fold {
 		n.folder.Start()
 	}
 	return nil
@@ -58,8 +55,7 @@ func (n *Node) startFolding(context.Context) error {
 
 // observer returns the Observer for the batchers that write to the database, or nil if the node does not fold.
 func (n *Node) observer() batcher.Observer {
-	if n.folder == nil {
-		// Returning n.folder here would wrap a nil pointer in a non-nil interface.
+	if !n.cfg.Fold {
 		return nil
 	}
 	return n.folder
@@ -67,18 +63,14 @@ func (n *Node) observer() batcher.Observer {
 
 // corrected returns the function to which the API reports stored corrections, or nil if the node does not fold.
 func (n *Node) corrected() func(region.Name, string, *timesheet.Entry) {
-	if n.folder == nil {
+	if !n.cfg.Fold {
 		return nil
 	}
 	return n.folder.Corrected
 }
 
-// settle returns the function that the API calls to bring days up to date, or nil if the node does not fold.
-func (n *Node) settle() func(context.Context, timesheet.Settlement, time.Duration) timesheet.Settled {
-	if n.folder == nil {
-		return nil
-	}
-	return func(ctx context.Context, s timesheet.Settlement, patience time.Duration) timesheet.Settled {
-		return n.folder.Settle(ctx, crdb.Present{DB: n.db}, s, patience)
-	}
+// settle brings days up to date for a request. A node that does not fold in the background does so too, because its
+// responses could not be complete otherwise.
+func (n *Node) settle(ctx context.Context, s timesheet.Settlement, patience time.Duration) timesheet.Settled {
+	return n.folder.Settle(ctx, crdb.Present{DB: n.db}, s, patience)
 }

@@ -24,7 +24,6 @@ func (n *Node) startMail(ctx context.Context) error {
 		return err
 	}
 	base := strings.TrimRight(cmp.Or(cfg.BaseURL, n.cfg.Public.URL), "/")
-	settle := n.settle()
 	client := notify.NewClient(server)
 	sender, err := notify.New(notify.Config{Interval: cfg.Interval, BaseURL: base, Rate: cfg.Rate, CompanyLimit: cfg.CompanyLimit}, notify.Deps{
 		Store: store.Of(n.db), Send: client.Send, HangUp: client.HangUp, Log: n.log, Meter: n.telemetry.MeterProvider, Clock: n.clock,
@@ -34,7 +33,7 @@ func (n *Node) startMail(ctx context.Context) error {
 			days := timesheet.Settlement{Home: region.Name(home), Company: company, From: date, To: date, Only: employees}
 			// ctx expires before the patience of an hour does, so a slow settlement is cancelled instead of continuing in
 			// the background.
-			return settle != nil && settle(ctx, days, time.Hour).Done
+			return n.settle(ctx, days, time.Hour).Done
 		},
 		Tracer: n.telemetry.TracerProvider,
 	})

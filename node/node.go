@@ -87,7 +87,7 @@ type Node struct {
 	verifier  *auth.Verifier
 	operators operators
 	peers     *peer.Client
-	folder    *timesheet.Folder // nil when the node does not fold
+	folder    *timesheet.Folder
 	dispatch  *dispatch.Dispatch
 	gossip    *gossip.Gossip
 	controls  *controls.Controls

@@ -27,7 +27,7 @@ type reporter struct {
 	dispatch    *dispatch.Dispatch
 	gossip      *gossip.Gossip
 	db          *crdb.DB
-	folder      *timesheet.Folder // nil when the node does not fold
+	folder      *timesheet.Folder
 	staffed     *staffedRegions
 	replication func() *adminapi.Replication
 	upkeep      atomic.Pointer[adminapi.Upkeep] // nil on CockroachDB
@@ -84,10 +84,8 @@ func (r *reporter) view() adminapi.Status {
 	for _, b := range r.dispatch.Batchers() {
 		s.Homes = append(s.Homes, adminapi.Home{Region: string(b.Home), Way: b.Kind, Waiting: b.Waiting, CircuitOpen: b.Open})
 	}
-	if r.folder != nil {
-		for _, f := range r.folder.Failures() {
-			s.FoldFailures = append(s.FoldFailures, adminapi.FoldFailure{Home: string(f.Home), Since: f.Since.UTC(), Cause: f.Cause})
-		}
+	for _, f := range r.folder.Failures() {
+		s.FoldFailures = append(s.FoldFailures, adminapi.FoldFailure{Home: string(f.Home), Since: f.Since.UTC(), Cause: f.Cause})
 	}
 	view := r.cluster.Snapshot()
 	names := view.Regions()

@@ -109,7 +109,7 @@ func (a *tripsAPI) check(err error) {
 	}
 }
 
-func newTripsAPI(s *testStore) *tripsAPI {
+func newTripsAPI(s *testStore, adjust ...func(*httpapi.Deps)) *tripsAPI {
 	company, now := s.company("us-east"), time.Now()
 	recent, old := s.item(company, "us-east", "anna"), s.item(company, "us-east", "anna")
 	recent.Sender.Subject = "anna"
@@ -137,7 +137,7 @@ func newTripsAPI(s *testStore) *tripsAPI {
 	ways, err := signin.New(signin.Party{Domain: "clock.example", Origins: []string{"https://clock.example"}},
 		signin.Deps{Database: app{db}, Mail: new(signin.Mail), Mixed: never, Log: deps.Log})
 	a.check(err)
-	api, err := httpapi.New(httpapi.Config{Node: "n", Region: "us-east", PunchTimeout: time.Minute, MaxBody: 1 << 20, Mail: true}, httpapi.Deps{
+	parts := httpapi.Deps{
 		Reader: reads, Homes: reads, Attendance: db, Timesheet: db, Roster: db, Sessions: db, Exports: db, App: db, Feed: changes, SignIn: ways,
 		Settle: func(_ context.Context, days timesheet.Settlement, _ time.Duration) timesheet.Settled {
 			a.check(days.Run(s.ctx, Present{db})) // as in a node, without the request's memo
@@ -145,7 +145,11 @@ func newTripsAPI(s *testStore) *tripsAPI {
 		},
 		Auth: a, Gate: admission.Open{}, Levels: admission.Open{}, Cluster: new(region.Cluster), Ready: func() bool { return true }, Draining: never, ClockWrong: never,
 		Clock: time.Now, Log: deps.Log, Meter: deps.Meter, Tracer: deps.Tracer,
-	})
+	}
+	for _, change := range adjust {
+		change(&parts)
+	}
+	api, err := httpapi.New(httpapi.Config{Node: "n", Region: "us-east", PunchTimeout: time.Minute, MaxBody: 1 << 20, Mail: true}, parts)
 	a.check(err)
 	s.tb.Cleanup(api.Close)
 	a.handler, a.counted = api, db

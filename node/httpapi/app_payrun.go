@@ -11,6 +11,7 @@ import (
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/internal/days"
 	"github.com/punchclock/punchclock/node/internal/payroll"
+	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/internal/tempo"
 	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
@@ -115,8 +116,7 @@ func (a *API) payRunChecklist(c *call) (reply, error) {
 		if r.State != payroll.Closed && r.To < r.calendar.Today {
 			settled = a.settle(c, r.home, reliance{Settlement: timesheet.Settlement{From: r.From, To: r.To}, patience: pagePatience}).Settled
 		}
-		hasSites := slices.ContainsFunc(r.co.Settings, func(s attendance.Settings) bool { return s.Workplace != nil })
-		open, err := a.store.OpenPoints(c.ctx, r.home, c.caller.Company, r.Run, hasSites)
+		open, err := a.openPoints(c, r)
 		if err != nil {
 			return nil, err
 		}
@@ -134,6 +134,15 @@ func (a *API) payRunChecklist(c *call) (reply, error) {
 		w.OwnPay = a.ownPay(c, r, end)
 		return w, nil
 	})
+}
+
+func (a *API) openPoints(c *call, r *chosenRun) (payroll.OpenPoints, error) {
+	hasSites := slices.ContainsFunc(r.co.Settings, func(s attendance.Settings) bool { return s.Workplace != nil })
+	open, err := a.store.OpenPoints(c.ctx, r.home, c.caller.Company, r.Run, hasSites)
+	if err == nil && store.OfUnwrapped(a.deps.Timesheet) == nil {
+		open.Unsettled, err = a.deps.Timesheet.Unsettled(c.ctx, region.Name(r.home), c.caller.Company, r.From, r.To)
+	}
+	return open, err
 }
 
 // ownPay returns what people did that raises their own pay in a run. It does so for a closed run too, because someone may

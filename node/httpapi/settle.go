@@ -64,7 +64,7 @@ func (a *API) settleDays(c *call, r *reliance) (timesheet.Settled, error) {
 		return timesheet.Settled{Done: true}, nil
 	}
 	if a.deps.Settle == nil || a.deps.Timesheet == nil {
-		// This node cannot fold, so it relies on the other nodes. Their sweeps do not create the old days of a balance.
+		// A program without Deps.Settle relies on the nodes, whose sweeps do not create the old days of a balance.
 		ofBalances := r.Balances && r.Only != nil
 		return timesheet.Settled{Done: !ofBalances && !a.mayBePending(c, string(r.Home), r.To), After: r.After}, nil
 	}

@@ -86,23 +86,31 @@ func (f *Folder) Close(ctx context.Context) error {
 	return nil
 }
 
-// workerOf returns the worker of a home, and starts its goroutines on first use. Each home has its own, so that a home
-// whose database is unavailable does not delay the others.
-func (f *Folder) workerOf(home region.Name) *worker {
-	f.mu.Lock()
-	defer f.mu.Unlock()
+// stateOf returns the worker of a home without starting its goroutines, which a settlement does not need. Each home has its
+// own worker, so that a home whose database is unavailable does not delay the others. The caller must hold f.mu.
+func (f *Folder) stateOf(home region.Name) *worker {
 	w := f.workers[home]
 	if w == nil {
 		w = &worker{f: f, settling: make(chan struct{}, 1), home: home, queue: newQueue(f.cfg.MaxEntries, func() { f.metrics.overflowed.Add(1) })}
 		f.workers[home] = w
-		if !f.closed {
-			for range f.cfg.Workers {
-				f.wg.Go(func() { w.work(f.running) })
-			}
-			s := newSweeper(w)
-			f.wg.Go(func() { s.run(f.open) })
-		}
 	}
+	return w
+}
+
+// workerOf returns the worker of a home, and starts its goroutines on first use.
+func (f *Folder) workerOf(home region.Name) *worker {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	w := f.stateOf(home)
+	if w.started || f.closed {
+		return w
+	}
+	w.started = true
+	for range f.cfg.Workers {
+		f.wg.Go(func() { w.work(f.running) })
+	}
+	s := newSweeper(w)
+	f.wg.Go(func() { s.run(f.open) })
 	return w
 }
 

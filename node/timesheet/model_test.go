@@ -63,7 +63,7 @@ func (w *world) start() {
 	if err != nil {
 		w.t.Fatal(err)
 	}
-	w.f, w.worker = f, &worker{f: f, home: "eu-west", queue: newQueue(3, func() {})} // a queue that is soon full
+	w.f, w.worker = f, &worker{f: f, started: true, home: "eu-west", queue: newQueue(3, func() {})} // a queue that is soon full
 	f.workers["eu-west"] = w.worker
 	w.s = newSweeper(w.worker)
 }

@@ -3,6 +3,7 @@ package timesheet
 import (
 	"context"
 	"fmt"
+	"math"
 	"slices"
 	"time"
 
@@ -219,8 +220,19 @@ func (s *settling) look(ctx context.Context, work Work) (Sheet, []checked.Doubt,
 	if store := checked.StoreOf[Work, Sheet](s.store); store != nil {
 		return store.LookWithPending(ctx, string(s.Home), work)
 	}
+	// Another store lists only a whole company's refolds. They are read first, because the sweep may finish one in between.
+	rows, err := s.store.Pending(ctx, s.Home, []string{s.Company}, math.MaxInt32)
+	if err != nil {
+		return Sheet{}, nil, err
+	}
+	var pending []checked.Doubt
+	for _, p := range rows {
+		if p.Employee == "" || slices.ContainsFunc(work.Spans, func(span Span) bool { return span.Employee == p.Employee }) {
+			pending = append(pending, checked.Doubt{Employee: p.Employee, Dates: checked.Dates{From: p.From, To: p.To}})
+		}
+	}
 	sheet, err := s.store.Look(ctx, s.Home, work, func(string) string { return "" })
-	return sheet, nil, err
+	return sheet, pending, err
 }
 
 // pendingSpans returns the part of the queued refolds that can change what the settlement's dates pay. Digests would not show

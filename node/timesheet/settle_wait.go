@@ -89,13 +89,13 @@ func (r *settleRun) result(ended bool) Settled {
 // startSettling starts a settlement in its own goroutine. It returns nil if the node is stopping, or if its degradation
 // level forbids background work.
 func (f *Folder) startSettling(store SettleStore, s *Settlement) *settleRun {
-	w := f.workerOf(s.Home)
 	level := f.deps.Level()
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	if f.closed || level >= region.NoBackground {
 		return nil
 	}
+	w := f.stateOf(s.Home)
 	ctx, cancel := context.WithTimeout(f.running, longestSettlement)
 	run := &settleRun{Settlement: *s, cancel: cancel, ended: make(chan struct{})}
 	run.after.Store(&s.After)

@@ -21,6 +21,7 @@ import (
 type worker struct {
 	f         *Folder
 	home      region.Name
+	started   bool // its goroutines run; guarded by f.mu
 	queue     *queue
 	streak    streak
 	retried   retried

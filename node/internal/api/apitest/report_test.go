@@ -9,6 +9,7 @@ import (
 
 	"github.com/xuri/excelize/v2"
 
+	"github.com/punchclock/punchclock/node/internal/testkit"
 	"github.com/punchclock/punchclock/node/lab/longtest"
 )
 
@@ -52,6 +53,13 @@ func TestTheAttendanceReportAndItsSheets(t *testing.T) {
 	Call[object](s, ben, s.expand("GET "+report+"&employee=ana", ""), nil, 403)
 	Call[object](s, ben, s.expand("GET /v1/payroll/totals?"+dates, ""), nil, 403)
 	Call[object](s, s.Token, s.expand("GET /v1/attendance-report?from=<0>&to=<-1>", ""), nil, 400)
+}
+
+func TestANodeThatDoesNotFoldStillSettlesWhatItReports(t *testing.T) {
+	longtest.Skip(t, "it starts a node of its own")
+	s := NewShop(t, testkit.Start(t, testkit.Config{Regions: []string{home}, Flags: []string{"--fold=false"}}), "ana")
+	s.WorkedHours("ana", 4, 1)
+	s.wantView(shown("/v1/attendance-report?fresh=1&from=<-6>&to=<-3>", "complete", "total.attended_days"), "true 1")
 }
 
 func TestAnAttendanceReportOfTooManyDaysIsRefused(t *testing.T) {

@@ -1,6 +1,9 @@
 package checked
 
-import "context"
+import (
+	"context"
+	"slices"
+)
 
 // Store extends timesheet.SettleStore, which is released and cannot gain methods. The type parameters stand for the types of
 // those names in package timesheet, which imports this one.
@@ -13,19 +16,30 @@ type Store[Work, Sheet any] interface {
 }
 
 // Handle lets a type carry a Store without gaining exported methods, as store.Handle does.
-type Handle struct{ store any }
+type Handle struct {
+	store    any
+	carriers *[]any // a pointer, so that the types that embed a Handle stay comparable
+}
 
-// NewHandle returns the handle of a store.
-func NewHandle[Work, Sheet any](s Store[Work, Sheet]) Handle { return Handle{s} }
+// NewHandle returns the handle of a store. The carriers are our own values that embed the handle, apart from s itself.
+func NewHandle[Work, Sheet any](s Store[Work, Sheet], carriers ...any) Handle {
+	carriers = append(carriers, s)
+	return Handle{s, &carriers}
+}
 
-func (h Handle) checkedStore() any { return h.store }
+func (h Handle) openChecked() Handle { return h }
 
-// StoreOf returns the Store of a value that embeds a Handle, and otherwise nil.
+// StoreOf returns the Store of one of its carriers, and otherwise nil. A program's wrapper around a carrier gets none, because
+// the Store would bypass the methods that the wrapper overrides. Its settlements compare every day instead.
 func StoreOf[Work, Sheet any](db any) Store[Work, Sheet] {
-	h, ok := db.(interface{ checkedStore() any })
+	embeds, ok := db.(interface{ openChecked() Handle })
 	if !ok {
 		return nil
 	}
-	s, _ := h.checkedStore().(Store[Work, Sheet])
+	h := embeds.openChecked()
+	if h.carriers == nil || !slices.Contains(*h.carriers, db) {
+		return nil
+	}
+	s, _ := h.store.(Store[Work, Sheet])
 	return s
 }
