@@ -89,10 +89,24 @@ func serial(s style, t time.Time) Cell {
 // appendTo appends the rest of the cell's c element. b must end with the cell's reference, before the closing quote.
 func (c Cell) appendTo(b []byte) []byte {
 	b = append(append(b, `" s="`...), '0'+byte(c.style))
-	if c.text != "" {
-		return append(appendEscaped(append(b, `" t="inlineStr"><is><t xml:space="preserve">`...), c.text), `</t></is></c>`...)
+	if c.text == "" {
+		b = appendNumber(append(b, `"><v>`...), c.number)
+		return append(b, `</v></c>`...)
 	}
-	return append(strconv.AppendFloat(append(b, `"><v>`...), c.number, 'f', -1, 64), `</v></c>`...)
+	b = append(b, `" t="inlineStr"><is><t`...)
+	if strings.ContainsAny(c.text, " \t\n") {
+		b = append(b, ` xml:space="preserve"`...)
+	}
+	b = appendEscaped(append(b, '>'), c.text)
+	return append(b, `</t></is></c>`...)
+}
+
+// appendNumber writes dates and whole hours as integers, which is faster than searching for their shortest decimal form.
+func appendNumber(b []byte, n float64) []byte {
+	if whole := int32(n); float64(whole) == n {
+		return strconv.AppendInt(b, int64(whole), 10)
+	}
+	return strconv.AppendFloat(b, n, 'f', -1, 64)
 }
 
 // appendEscaped escapes text for XML. The format spells the characters that XML forbids as _xHHHH_, so text that

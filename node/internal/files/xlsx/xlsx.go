@@ -80,7 +80,7 @@ func (w *Writer) Row(cells ...Cell) {
 	}
 	b = append(b, `">`...)
 	for i, c := range cells {
-		if c != (Cell{}) {
+		if c.style != 0 {
 			b = c.appendTo(appendAll(b, `<c r="`, w.letters[i], number))
 		}
 	}
