@@ -28,6 +28,7 @@ type pair struct {
 	listener    *httptest.Server
 	hops        atomic.Int64
 	replica     atomic.Bool
+	refreshed   atomic.Bool
 }
 
 func (p *pair) Peers(region.Name) []region.Member { return p.AllPeers() }
@@ -38,6 +39,11 @@ func (p *pair) AllPeers() []region.Member {
 
 func (*pair) Home(context.Context, string) (region.Home, error) { return region.Home{}, nil }
 func (*pair) Known(string) (region.Home, bool)                  { return region.Home{}, false }
+
+func (p *pair) Refresh(context.Context, string) (region.Home, error) {
+	p.refreshed.Store(true)
+	return region.Home{}, nil
+}
 
 // serve replaces what the near node does with a forwarded request.
 func (p *pair) serve(handler http.HandlerFunc) {
@@ -122,6 +128,16 @@ func TestEveryRouteMakesOneHopAtMost(t *testing.T) {
 			t.Errorf("travels lists %s, which is no route", pattern)
 		}
 	}
+}
+
+func TestAPeersTimeoutMakesTheEntryNodeLookForANewHome(t *testing.T) {
+	p := newPair(t)
+	if p.refreshed.Load() {
+		t.Error("a successful request has refreshed the directory")
+	}
+	p.serve(func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusServiceUnavailable) })
+	p.ask(t, listOfAnna, "")
+	eventually(t, "the refresh of the directory", p.refreshed.Load)
 }
 
 func TestReadsThatAReplicaCanAnswerStay(t *testing.T) {

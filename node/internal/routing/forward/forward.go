@@ -22,6 +22,7 @@ import (
 	"go.opentelemetry.io/otel/metric"
 	"go.opentelemetry.io/otel/propagation"
 	"go.opentelemetry.io/otel/trace"
+	"golang.org/x/time/rate"
 
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
@@ -38,6 +39,7 @@ type Placement interface {
 type Directory interface {
 	Home(ctx context.Context, company string) (region.Home, error)
 	Known(company string) (region.Home, bool)
+	Refresh(ctx context.Context, company string) (region.Home, error)
 }
 
 // Deps are the parts that a Forwarder asks and reports to.
@@ -63,6 +65,8 @@ type Forwarder struct {
 	deps     Deps
 	tracer   trace.Tracer
 	requests metric.Int64Counter
+	// doubts limits the calls of doubtHome, because a database that is down fails the requests of every company.
+	doubts *rate.Limiter
 
 	mu    sync.RWMutex     // guards links
 	links map[string]*link // by the peer's name
@@ -75,7 +79,9 @@ func New(deps Deps) (*Forwarder, error) {
 	if err != nil {
 		return nil, fmt.Errorf("forwarding metrics: %w", err)
 	}
-	return &Forwarder{deps: deps, tracer: deps.Tracer.Tracer("punchclock/forward"), requests: requests}, nil
+	const doubtsPerSecond = 2
+	doubts := rate.NewLimiter(doubtsPerSecond, doubtsPerSecond)
+	return &Forwarder{deps: deps, tracer: deps.Tracer.Tracer("punchclock/forward"), requests: requests, doubts: doubts}, nil
 }
 
 // Request is an HTTP request with what the API knows about it.
@@ -120,6 +126,9 @@ func (f *Forwarder) Serve(ctx context.Context, w http.ResponseWriter, r *Request
 	if h.body = holdBody(r.Request); !h.body.broken.Load() {
 		f.send(ctx, w, &h)
 	}
+	if h.status == http.StatusServiceUnavailable {
+		f.doubtHome(ctx, r)
+	}
 	if h.status != 0 {
 		return h.status, nil
 	}
@@ -154,6 +163,17 @@ func (f *Forwarder) home(ctx context.Context, r *Request) region.Name {
 		home = fresh
 	}
 	return home.Region
+}
+
+// doubtHome reads a company's home again after a peer could not serve it. If the company has moved, the peer is now far from its
+// rows, and this node would go on sending it requests that time out until the directory's next refresh.
+func (f *Forwarder) doubtHome(ctx context.Context, r *Request) {
+	if r.Caller == "" || !f.doubts.Allow() {
+		return
+	}
+	ctx, cancel := context.WithTimeout(ctx, 100*time.Millisecond) // the read continues, and the client need not wait for it
+	defer cancel()
+	_, _ = f.deps.Directory.Refresh(ctx, r.Company) // after a failure the known home stays
 }
 
 // hop is one request on its way to a peer.
