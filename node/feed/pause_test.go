@@ -36,3 +36,16 @@ func TestRetryAfterPausesTheWholeWebhook(t *testing.T) {
 		}
 	}
 }
+
+func TestAChangeIsRetriedForThreeDays(t *testing.T) {
+	const changes = 1000 // enough to average out the jitter
+	var total time.Duration
+	for range changes {
+		for attempts := 1; attempts < maxAttempts; attempts++ {
+			total += backoff(firstBackoff, lastBackoff, attempts)
+		}
+	}
+	if hours := (total / changes).Hours(); hours < 70 || hours > 75 {
+		t.Errorf("a change is retried for %.0f hours, want about 72", hours)
+	}
+}

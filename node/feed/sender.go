@@ -54,9 +54,9 @@ const (
 	// maxWaiting bounds the deliveries of one webhook that are waiting for a retry. At this limit no new changes are
 	// picked up.
 	maxWaiting = 2000
-	// maxAttempts is how often a change is sent before it becomes a dead letter. With the backoff below that takes up to
-	// about eight hours, which is meant to cover a night in which the receiver is down.
-	maxAttempts  = 16
+	// maxAttempts is how often a change is sent before it becomes a dead letter. With the backoff below that takes
+	// about three days, which is meant to cover a weekend in which the receiver is down.
+	maxAttempts  = 60
 	firstBackoff = 2 * time.Second
 	lastBackoff  = 2 * time.Hour
 	// maxFailures is how many consecutive failures pause the whole webhook, for at most lastPause. The receiver is then

@@ -3875,7 +3875,7 @@ paths:
               responses:
                 "2XX": {description: The change counts as delivered.}
                 "410": {description: The webhook is disabled.}
-                default: {description: The change is retried for about eight hours. `Retry-After` pauses the webhook for up to two hours.}
+                default: {description: The change is retried for about three days. `Retry-After` pauses the webhook for up to two hours.}
   /v1/webhooks/{webhook}:
     put:
       operationId: changeWebhook

@@ -107,7 +107,9 @@ func TestClerkExportsJobsForHerProgram(t *testing.T) {
 	p.sees("This layout lacks payouts of this run")
 	p.hit("Gusto")
 	p.hit("Remove: Column 6")
-	save("Gusto", "last_name,first_name,title,regular_hours,overtime_hours,holiday_hours|Berg,Anna,Bar,0.00,1.00,0.00|Berg,Anna,Serving,8.00,0.00,0.00|")
+	p.hit("Our employee IDs are those from Gusto")
+	save("Gusto", "last_name,first_name,title,regular_hours,overtime_hours,holiday_hours,gusto_employee_id|"+
+		"Berg,Anna,Bar,0.00,1.00,0.00,anna|Berg,Anna,Serving,8.00,0.00,0.00,anna|")
 	p.hit("Sage Payroll (Ireland)")
 	codes(6)
 	save("Sage Payroll (Ireland)", "2,anna,2,10,S1,1.00,|2,anna,1,20,S1,8.00,|")

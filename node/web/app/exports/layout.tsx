@@ -9,7 +9,7 @@ import { Action, type Explain, Field, Form } from "../lib/form";
 import { Dialog, Loaded, toast } from "../lib/ui";
 import { word } from "../lib/words";
 import type { Workplace } from "../lib/workplace";
-import { fixed, type Program } from "./programs";
+import { fixed, gustoID, type Program } from "./programs";
 import { fieldName, t } from "./texts";
 
 export type Layout = Schemas["PayLayout"];
@@ -150,6 +150,7 @@ function Editor({ all, id, layout, program, hours, payouts, paidOut, onClose }: 
           onChange={switchRows}
         />
       </div>
+      {program?.id === "gusto" && <GustoIDs columns={columns} onChange={(columns) => set({ columns })} />}
       {places.length > 0 && <Divide columns={columns} fields={places} onChange={(columns) => set({ columns })} />}
       <div class="columns">
         <Choice label={t("separator")} value={draft.separator} options={separators} onChange={(separator) => set({ separator })} />
@@ -215,6 +216,20 @@ function Divide({ columns, fields, onChange }: { columns: Entry[]; fields: strin
         onChange={(e) => onChange(withPlaces(columns, e.currentTarget.checked ? added : []))}
       />
       {t("divided")}
+    </label>
+  );
+}
+
+function GustoIDs({ columns, onChange }: { columns: Entry[]; onChange(columns: Entry[]): void }): VNode {
+  const others = columns.filter(({ label }) => label !== gustoID.label);
+  return (
+    <label class="check">
+      <input
+        type="checkbox"
+        checked={others.length < columns.length}
+        onChange={(e) => onChange(e.currentTarget.checked ? [...others, gustoID] : others)}
+      />
+      {t("gustoIDs")}
     </label>
   );
 }

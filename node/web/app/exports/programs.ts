@@ -52,6 +52,9 @@ function adpFileName([first]: Entry[]): string {
   return code && `PR${code.padEnd(3, "_")}EPI.csv`;
 }
 
+/** Tells namesakes apart. It is not in the template, because few companies use the IDs that Gusto has assigned. */
+export const gustoID: Entry = column("gusto_employee_id", "employee");
+
 function gusto(payable: string[], workplace?: Workplace): Shape {
   const overtime = usualOvertime(payable);
   const further = payable.filter((field) => isOvertime(field) && field !== overtime);

@@ -85,6 +85,13 @@ export const t = texts({
   tab: ["Tab", "Tabulator", "Tabulador", "علامة جدولة", "制表符"],
   bar: ["Vertical bar", "Senkrechter Strich", "Barra vertical", "خط عمودي", "竖线"],
   withHeader: ["Include a header row", "Mit Kopfzeile", "Incluir fila de encabezados", "تضمين صف العناوين", "包含表头"],
+  gustoIDs: [
+    "Our employee IDs are those from Gusto",
+    "Unsere Personalnummern stammen aus Gusto",
+    "Nuestros números de empleado son los de Gusto",
+    "أرقام موظفينا هي أرقامهم في Gusto",
+    "我们的工号与 Gusto 的员工 ID 一致",
+  ],
   omitEmpty: [
     "Leave out people without hours",
     "Personen ohne Stunden weglassen",
