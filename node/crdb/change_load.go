@@ -38,8 +38,7 @@ func (l *factLoader) load(ctx context.Context, n *change.Needs) error {
 	l.allowSorting("off")
 	l.queuePeople(n.People)
 	l.queueClaims(n.NewPeople, n.Emails)
-	l.queueBadges(n.Badges, "$4")
-	l.queueBadges(n.BadgesOf, `ARRAY(SELECT DISTINCT e.badge`+l.db.matching("badges", "employee_id", "$4")+`)`)
+	l.queueBadges(n.Badges, n.BadgesOf)
 	l.queueAssignments(n.Assignments)
 	l.allowSorting("on")
 	l.queueAbsences(n.Absences)
@@ -184,15 +183,24 @@ func (l *factLoader) queueClaims(ids, emails []string) {
 		})
 }
 
-// queueBadges reads all holdings of some badges. badges is an SQL expression for the array of those badges, and may refer
-// to ids as $4.
-func (l *factLoader) queueBadges(ids []string, badges string) {
-	if len(ids) == 0 {
-		return
+// queueBadges reads all holdings of some badges, and of those that some employees have ever had.
+func (l *factLoader) queueBadges(badges, employees []string) {
+	const columns = `SELECT e.badge, e.employee_id, e.valid_from, e.valid_to`
+	if len(badges) > 0 {
+		l.takeHoldings(l.v.queue(columns+l.db.matching("badges", "badge", "$4"), distinct(badges)))
 	}
+	if len(employees) > 0 {
+		keyedRead[string]{
+			keys: `SELECT DISTINCT e.badge` + l.db.matching("badges", "employee_id", "$4"),
+			args: []any{distinct(employees)},
+			rows: columns + l.db.matching("badges", "badge", "%s"),
+		}.queue(l.v, l.takeHoldings)
+	}
+}
+
+func (l *factLoader) takeHoldings(q *pgx.QueuedQuery) {
 	var h scannedHolding
-	sql := `SELECT e.badge, e.employee_id, e.valid_from, e.valid_to` + l.db.matching("badges", "badge", badges)
-	forEach(l.v.queue(sql, distinct(ids)), []any{&h.ID, &h.Employee, &h.From, &h.to}, func() error {
+	forEach(q, []any{&h.ID, &h.Employee, &h.From, &h.to}, func() error {
 		l.Badges[change.BadgeKey{Badge: h.ID, From: h.From.UTC()}] = change.Holding{Employee: h.Employee, To: valueOf(h.to).UTC()}
 		return nil
 	})

@@ -105,10 +105,12 @@ func (db *DB) boardSQL(q board.Query, by nameOrder) (sql string, args []any) {
 	// unknown selects the days of ids that are not in the roster. EXCEPT compares only the ids in two indexes, so that
 	// documents are read only for the days that remain.
 	unknown := func() string {
+		// A subquery narrows no scan on CockroachDB, which therefore reads as far in the roster as it does in the days.
+		bounds := db.dialect(` AND e.employee_id > $5`,
+			` AND e.employee_id BETWEEN (SELECT min(employee_id) FROM m) AND (SELECT max(employee_id) FROM m)`)
 		return `SELECT u.employee_id, '', '', false, d.revision, d.document FROM (WITH m AS (SELECT d.employee_id FROM days AS d` + onDate + ofDay +
 			and(`strpos(lower(d.employee_id), $%d) > 0`, search) + `) SELECT employee_id FROM m
-			EXCEPT SELECT e.employee_id FROM employees AS e WHERE HERE(e)
-			AND e.employee_id BETWEEN (SELECT min(employee_id) FROM m) AND (SELECT max(employee_id) FROM m)` + page + `) AS u` + db.joinDay(`u.employee_id`)
+			EXCEPT SELECT e.employee_id FROM employees AS e WHERE HERE(e)` + bounds + page + `) AS u` + db.joinDay(`u.employee_id`)
 	}
 	switch {
 	case q.Team != "" || q.Employee != "": // the caller may be limited to these, so unknown employees are never listed

@@ -163,20 +163,26 @@ func (v *companyView) queueDisplaced(inputs checked.Dates, f *checked.Facts) {
 	})
 }
 
-// SaveNotes implements checked.Store. It takes the company's lock only so that no row is added while the company moves.
+// saveNotesSQL reads the fence, so that no row is added while the company moves.
+const saveNotesSQL = `INSERT INTO company_documents (crdb_region, company_id, name, document, rules_version)
+	SELECT $1::text::crdb_internal_region, h.company_id, $3::text, $4::text, $5::int8 FROM homes AS h
+	WHERE h.crdb_region = $1::text::crdb_internal_region AND h.company_id = $2 AND h.moving_from IS NULL
+FOR SHARE OF h
+	ON CONFLICT (crdb_region, company_id, name) DO UPDATE SET document = excluded.document, rules_version = excluded.rules_version`
+
+// SaveNotes implements checked.Store.
 func (db settlements) SaveNotes(ctx context.Context, home, company string, notes checked.Notes) error {
 	document, err := json.Marshal(notes, json.Deterministic(true))
 	if err != nil {
 		return err
 	}
 	version := storedrules.VersionOf(storedrules.CompanyDocuments, notesDocument, string(document))
-	save := func(_ context.Context, v *companyView, _ sheetLock) error {
-		v.tx.Queue(putCompanyDocumentSQL, home, company, notesDocument, string(document), version)
-		return nil
-	}
+	sql := db.dialect(withLookupJoins(saveNotesSQL), saveNotesSQL)
 	ctx, cancel := tempo.WithTimeout(fairshare.Impatient(ctx), notesPatience)
 	defer cancel()
-	return db.transactionOn(ctx, (*gateway).BackgroundPool, db.underLock(region.Name(home), company, save))
+	return db.transactionOn(ctx, (*gateway).BackgroundPool, func(ctx context.Context, tx pgx.Tx) error {
+		return execLater(ctx, tx, sql, home, company, notesDocument, string(document), version)
+	})
 }
 
 const pendingOfSQL = `SELECT p.employee_id, p.from_date, p.to_date

@@ -239,3 +239,16 @@ func (s withoutFill) Fold(
 	work[0].Fill = false
 	return s.Present.Fold(ctx, home, work, known, do)
 }
+
+// routes.Life holds the round trips of a checklist whose notes are valid.
+func TestTheRoundTripsOfAChecklistThatMustCompareItsDays(t *testing.T) {
+	onEveryEngine(t, func(t *testing.T, s *testStore) {
+		w := newWeek(newTripsAPI(s), 1)
+		const checklist = "/v1/pay-runs/checklist?date={first}"
+		w.compare(checklist)
+		w.exec(`DELETE FROM company_documents WHERE company_id = $1 AND name = 'checked_dates'`, w.id)
+		if _, trips := w.serve(w.request("owner", "GET "+checklist, "")); s.Engine == PostgreSQL && trips > 10 {
+			t.Errorf("the checklist makes %d round trips, want at most 10", trips)
+		}
+	})
+}

@@ -180,21 +180,35 @@ func (db *DB) Corrections(ctx context.Context, home region.Name, company string,
 	// The team is filtered before the limit applies, so that other teams' corrections cannot fill the page.
 	sql += inScope(&args, q.Team, `c.employee_id`)
 	if q.After != (attendance.ID{}) {
-		args = append(args, [16]byte(q.After))
-		// The number of the parameter is offset by three, because the view puts its own parameters before args.
-		sql += fmt.Sprintf(` AND (c.made_at, c.correction_id) >
-			((SELECT a.made_at FROM corrections AS a WHERE HERE(a) AND a.correction_id = $%[1]d::uuid), $%[1]d::uuid)`, 3+len(args))
+		madeAt, err := db.timeOfCursor(ctx, home, company, q.After)
+		if err != nil {
+			return nil, err
+		}
+		args = append(args, madeAt, [16]byte(q.After))
+		// The numbers of the parameters are offset by three, because the view puts its own parameters before args.
+		sql += fmt.Sprintf(` AND (c.made_at, c.correction_id) > ($%d::timestamptz, $%d::uuid)`, 2+len(args), 3+len(args))
 	}
 	sql += ` ORDER BY c.made_at, c.correction_id LIMIT $8`
 	_, err = db.readCompany(ctx, string(home), company, board.Look{Fresh: true}, func(ctx context.Context, v *companyView) error {
 		list, err = collect(ctx, v.last(), scanCorrection, sql, args...)
 		return err
 	})
-	// If the cursor's correction has been erased, the query finds nothing, which must not look like the end of the list.
-	if err == nil && len(list) == 0 && q.After != (attendance.ID{}) {
-		if _, err = db.Correction(ctx, home, company, q.After); punch.CodeOf(err) == punch.NotFound {
-			err = punch.InvalidField("cursor", "points to a correction that does not exist; start again from the first page")
-		}
-	}
 	return slices.Clip(list), err
+}
+
+// timeOfCursor returns when the last correction of the previous page was made.
+func (db *DB) timeOfCursor(ctx context.Context, home region.Name, company string, id attendance.ID) (time.Time, error) {
+	var found []time.Time
+	_, err := db.readCompany(ctx, string(home), company, board.Look{Fresh: true}, func(_ context.Context, v *companyView) error {
+		into(&found, pgx.RowTo[time.Time], v.queue(`SELECT c.made_at FROM corrections AS c WHERE HERE(c) AND c.correction_id = $4::uuid`, [16]byte(id)))
+		return nil
+	})
+	if err != nil {
+		return time.Time{}, err
+	}
+	// An erasure may have removed the correction, which must not look like the end of the list.
+	if len(found) == 0 {
+		return time.Time{}, punch.InvalidField("cursor", "points to a correction that does not exist; start again from the first page")
+	}
+	return found[0], nil
 }

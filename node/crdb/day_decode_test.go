@@ -23,8 +23,8 @@ func fillAtRandom(v reflect.Value, dice *rand.Rand) {
 	case v.Type() == reflect.TypeFor[attendance.ID]():
 		v.Set(reflect.ValueOf(attendance.ID(punch.IDAt(at))))
 	case v.Kind() == reflect.Struct:
-		for i := range v.NumField() {
-			fillAtRandom(v.Field(i), dice)
+		for _, member := range v.Fields() {
+			fillAtRandom(member, dice)
 		}
 	case dice.IntN(4) == 0: // the member stays empty
 	case v.Kind() == reflect.Pointer:

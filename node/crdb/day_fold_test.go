@@ -325,6 +325,7 @@ func TestACrashBetweenCommitAndFold(t *testing.T) {
 // folder starts a folder of some companies that sweeps often.
 func (s *testStore) folder(companies ...string) *timesheet.Folder {
 	s.tb.Helper()
+	s.awaitPolls() // the sweep is told of these companies at once, whereas a node lists them as old as their other rows
 	member := region.Member{Node: "n", Region: foldHome, State: region.Ready}
 	cfg := timesheet.DefaultConfig("n", foldHome)
 	cfg.RecentEvery, cfg.OldEvery, cfg.PollEvery, cfg.Share = 200*time.Millisecond, time.Second, 100*time.Millisecond, 1

@@ -50,21 +50,28 @@ type ownPaySearch struct {
 	found   payroll.OwnPayList
 	// firstDate is the first date that the run pays or adjusts.
 	firstDate attendance.Date
+	// adjustedIDs are the people in Adjusted, and their badges.
+	adjustedIDs []string
 }
 
 // OwnPay implements store.Store. The changes are read before the punches, which take far longer in a large company.
 func (db app) OwnPay(ctx context.Context, home, company string, review payroll.Review) (payroll.OwnPayItems, error) {
 	var s ownPaySearch
 	_, err := db.readCompany(ctx, home, company, board.Look{Fresh: true}, func(ctx context.Context, v *companyView) error {
-		s = ownPaySearch{review, v, payroll.Senders{}, payroll.OwnPayList{}, review.Run.From}
+		s = ownPaySearch{review, v, payroll.Senders{}, payroll.OwnPayList{}, review.Run.From, nil}
 		s.queueAdjusted()
 		db.queueSenders(v, s.senders)
-		if err := v.tx.Flush(ctx); err != nil {
-			return err
-		}
 		s.queueChanges()
 		if err := v.tx.Flush(ctx); err != nil {
 			return err
+		}
+		if len(s.Adjusted) > 0 { // the run also pays for earlier dates
+			s.found = payroll.OwnPayList{}
+			s.queueChanges()
+			s.queueAdjustedIDs()
+			if err := v.tx.Flush(ctx); err != nil {
+				return err
+			}
 		}
 		s.queuePunches()
 		return nil
@@ -81,6 +88,16 @@ func (s *ownPaySearch) queueAdjusted() {
 	forEach(q, []any{&employee, &from, &to}, func() error {
 		s.Adjusted[employee] = timesheet.Span{From: dateOf(from), To: dateOf(to)}
 		s.firstDate = min(s.firstDate, dateOf(from))
+		return nil
+	})
+}
+
+func (s *ownPaySearch) queueAdjustedIDs() {
+	s.adjustedIDs = slices.Collect(maps.Keys(s.Adjusted))
+	var badge string
+	q := s.v.queue(`SELECT DISTINCT b.badge FROM badges AS b WHERE HERE(b) AND b.employee_id = ANY ($4::text[])`, s.adjustedIDs)
+	forEach(q, []any{&badge}, func() error {
+		s.adjustedIDs = append(s.adjustedIDs, badge)
 		return nil
 	})
 }
@@ -137,9 +154,8 @@ func (s *ownPaySearch) queuePunches() {
 	s.queueUntimely(run.From-daysBefore, run.To+daysAfter, `p.punched_at <= $5 AND (p.punched_at >= $6 OR p.received_at > $7)`,
 		s.End, s.Start(), s.ClosedAt(run.From-1, run.From-1))
 	if len(s.Adjusted) > 0 {
-		s.queueUntimely(s.firstDate-daysBefore, run.From-daysBefore-1, `p.employee_id = ANY (ARRAY(SELECT u.id FROM unnest($5::text[]) AS u (id)
-			UNION SELECT b.badge FROM badges AS b WHERE HERE(b) AND b.employee_id = ANY ($5::text[]))) AND p.received_at > $6`,
-			slices.Collect(maps.Keys(s.Adjusted)), s.ClosedAt(s.firstDate, run.From-1))
+		s.queueUntimely(s.firstDate-daysBefore, run.From-daysBefore-1, `p.employee_id = ANY ($5::text[]) AND p.received_at > $6`,
+			s.adjustedIDs, s.ClosedAt(s.firstDate, run.From-1))
 	}
 }
 

@@ -25,20 +25,23 @@ type punchedAs struct {
 func idsOf(ctx context.Context, v *companyView, employee string, end time.Time) ([]punchedAs, error) {
 	holdings := map[string][]timesheet.Holding{employee: nil}
 	var s scannedHolding
-	rows, err := v.query(ctx, `SELECT `+holdingColumns+` FROM badges AS b WHERE HERE(b) AND (b.badge = $4
-		OR b.badge IN (SELECT h.badge FROM badges AS h WHERE HERE(h) AND h.employee_id = $4)) ORDER BY b.badge, b.valid_from`, employee)
-	if err != nil {
-		return nil, err
-	}
 	ids := []string{employee}
-	_, err = pgx.ForEachRow(rows, s.targets(), func() error {
-		h := s.holding()
-		if !slices.Contains(ids, h.ID) {
-			ids = append(ids, h.ID)
-		}
-		holdings[h.ID] = append(holdings[h.ID], h)
-		return nil
-	})
+	take := func(q *pgx.QueuedQuery) {
+		forEach(q, s.targets(), func() error {
+			h := s.holding()
+			if !slices.Contains(ids, h.ID) {
+				ids = append(ids, h.ID)
+			}
+			holdings[h.ID] = append(holdings[h.ID], h)
+			return nil
+		})
+	}
+	keyedRead[string]{
+		keys: `SELECT h.badge FROM badges AS h WHERE HERE(h) AND h.employee_id = $4::text UNION SELECT $4::text`,
+		args: []any{employee},
+		rows: `SELECT ` + holdingColumns + ` FROM badges AS b WHERE HERE(b) AND b.badge = ANY (%s::text[]) ORDER BY b.badge, b.valid_from`,
+	}.queue(v, take)
+	err := v.tx.Flush(ctx)
 	var list []punchedAs
 	for _, id := range ids {
 		for _, t := range timesheet.CountsFor(holdings[id], id, employee, end) {

@@ -3,6 +3,8 @@ package crdb
 import (
 	"context"
 
+	"github.com/jackc/pgx/v5"
+
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/internal/change"
@@ -39,13 +41,17 @@ func (v *companyView) queueSignOffs(of change.RunPeople, take func(employee stri
 // queueSigners reads the names of those who have signed off the people, by id. It is not a join, which without current
 // statistics takes seconds for a thousand people.
 func (v *companyView) queueSigners(of change.RunPeople) map[string]string {
-	q := v.queue(`SELECT e.employee_id, e.name FROM employees AS e WHERE HERE(e)
-		AND e.employee_id = ANY (ARRAY(SELECT DISTINCT t.document::jsonb->>'by'`+fromSignOffs+`))`, of.Employees, signOffName(of.Run.From, of.Run.To))
 	names := make(map[string]string)
 	var id, name string
-	forEach(q, []any{&id, &name}, func() error {
-		names[id] = name
-		return nil
+	keyedRead[string]{
+		keys: `SELECT DISTINCT coalesce(t.document::jsonb->>'by', '')` + fromSignOffs,
+		args: []any{of.Employees, signOffName(of.Run.From, of.Run.To)},
+		rows: `SELECT e.employee_id, e.name FROM employees AS e WHERE HERE(e) AND e.employee_id = ANY (%s::text[])`,
+	}.queue(v, func(q *pgx.QueuedQuery) {
+		forEach(q, []any{&id, &name}, func() error {
+			names[id] = name
+			return nil
+		})
 	})
 	return names
 }
@@ -98,6 +104,7 @@ func (db *DB) queueDaysOfRun(v *companyView, of change.RunPeople, sheetOf map[st
 func (db app) RunSheets(ctx context.Context, home, company string, of change.RunPeople) (sheets []payroll.RunSheet, err error) {
 	span := board.Span{From: of.Run.From, To: of.Run.To}
 	sheets = make([]payroll.RunSheet, len(of.Employees))
+	var names map[string]string
 	adjusted := make([]board.Person, len(of.Employees))
 	_, err = db.readCompany(ctx, home, company, board.Look{Fresh: true}, func(_ context.Context, v *companyView) error {
 		sheetOf := make(map[string]*payroll.RunSheet, len(sheets))
@@ -109,17 +116,17 @@ func (db app) RunSheets(ctx context.Context, home, company string, of change.Run
 		db.planForArguments(v)
 		db.queueDaysOfRun(v, of, sheetOf)
 		v.queueAdjustments(span, adjusted)
-		names := v.queueSigners(of)
-		v.queueSignOffs(of, func(employee string, s payroll.SignOff) {
-			sheetOf[employee].SignOff = &s
-			sheetOf[employee].SignerName = names[s.By]
-		})
+		names = v.queueSigners(of)
+		v.queueSignOffs(of, func(employee string, s payroll.SignOff) { sheetOf[employee].SignOff = &s })
 		return nil
 	})
 	if err != nil {
 		return nil, err
 	}
 	for i := range sheets {
+		if s := sheets[i].SignOff; s != nil {
+			sheets[i].SignerName = names[s.By]
+		}
 		if err := sheets[i].AddAdjustments(of.Run, adjusted[i].Adjustments); err != nil {
 			return nil, err
 		}

@@ -2,7 +2,6 @@ package crdb
 
 import (
 	"context"
-	"slices"
 	"time"
 
 	"github.com/jackc/pgx/v5"
@@ -16,9 +15,10 @@ import (
 // This file holds the reads of node/timesheet's sweep. On CockroachDB the large ones are follower reads, which come from
 // the nearest replica and are a few seconds old.
 
-// follower returns the clause of a read from the nearest replica.
-func (db *DB) follower() string {
-	return db.dialect(" AS OF SYSTEM TIME follower_read_timestamp() ", " ")
+// sweepOldStrings is sweepStrings as a follower read.
+func (db *DB) sweepOldStrings(ctx context.Context, sql string, args ...any) (list []string, err error) {
+	err = db.pollInBackground(ctx, rowsInto(&list, pgx.RowTo[string], sql, args...))
+	return list, err
 }
 
 func (db *DB) sweepStrings(ctx context.Context, sql string, args ...any) (list []string, err error) {
@@ -31,45 +31,37 @@ func (db *DB) sweepStrings(ctx context.Context, sql string, args ...any) (list [
 
 // Companies implements timesheet.Store.
 func (db *DB) Companies(ctx context.Context, home region.Name, after string, limit int) ([]string, error) {
-	return db.sweepStrings(ctx, `SELECT company_id FROM homes`+db.follower()+`
+	return db.sweepOldStrings(ctx, `SELECT company_id FROM homes
 		WHERE crdb_region = $1::text::crdb_internal_region AND company_id > $2 AND moving_from IS NULL ORDER BY company_id LIMIT $3`,
 		string(home), after, limit)
 }
 
 // Employees implements timesheet.Store.
 func (db *DB) Employees(ctx context.Context, home region.Name, company, after string, limit int) ([]string, error) {
-	return db.sweepStrings(ctx, `SELECT employee_id FROM employees`+db.follower()+`
+	return db.sweepOldStrings(ctx, `SELECT employee_id FROM employees
 		WHERE crdb_region = $1::text::crdb_internal_region AND company_id = $2 AND employee_id > $3 ORDER BY employee_id LIMIT $4`,
 		string(home), company, after, limit)
 }
 
 // Punched implements timesheet.Store.
 func (db *DB) Punched(ctx context.Context, home region.Name, company string, day attendance.Date, after string, limit int) ([]string, error) {
-	return db.punched(ctx, db.follower(), home, company, day, after, limit)
+	return db.sweepOldStrings(ctx, punchedSQL, string(home), company, day.Time(), after, limit)
 }
 
-func (db *DB) punched(
-	ctx context.Context, at string, home region.Name, company string, day attendance.Date, after string, limit int,
-) ([]string, error) {
-	return db.sweepStrings(ctx, punchedSQL(at), string(home), company, day.Time(), after, limit)
-}
-
-func punchedSQL(at string) string {
-	return `SELECT DISTINCT employee_id FROM punches` + at + `
-		WHERE crdb_region = $1::text::crdb_internal_region AND company_id = $2 AND day = $3 AND employee_id > $4
-		ORDER BY employee_id LIMIT $5`
-}
+const punchedSQL = `SELECT DISTINCT employee_id FROM punches
+	WHERE crdb_region = $1::text::crdb_internal_region AND company_id = $2 AND day = $3 AND employee_id > $4
+	ORDER BY employee_id LIMIT $5`
 
 // OnDate implements timesheet.Store.
 func (db *DB) OnDate(ctx context.Context, home region.Name, company string, date attendance.Date, after string, limit int) ([]string, error) {
-	return db.sweepStrings(ctx, `SELECT employee_id FROM (
+	return db.sweepOldStrings(ctx, `SELECT employee_id FROM (
 		(SELECT DISTINCT employee_id FROM punches
 			WHERE crdb_region = $1::text::crdb_internal_region AND company_id = $2 AND day = $3 AND employee_id > $4
 			ORDER BY employee_id LIMIT $5)
 		UNION
 		(SELECT employee_id FROM days
 			WHERE crdb_region = $1::text::crdb_internal_region AND company_id = $2 AND work_date = $3 AND employee_id > $4
-			ORDER BY employee_id LIMIT $5)) AS e`+db.follower()+`ORDER BY employee_id LIMIT $5`,
+			ORDER BY employee_id LIMIT $5)) AS e ORDER BY employee_id LIMIT $5`,
 		string(home), company, date.Time(), after, limit)
 }
 
@@ -79,7 +71,7 @@ type Present struct{ *DB }
 
 // Punched implements timesheet.Store.
 func (p Present) Punched(ctx context.Context, home region.Name, company string, day attendance.Date, after string, limit int) ([]string, error) {
-	return p.punched(ctx, " ", home, company, day, after, limit)
+	return p.sweepStrings(ctx, punchedSQL, string(home), company, day.Time(), after, limit)
 }
 
 // Look implements timesheet.Store.
@@ -92,28 +84,28 @@ func (p Present) Look(ctx context.Context, home region.Name, work timesheet.Work
 func (p Present) Everyone(ctx context.Context, s timesheet.Settlement, limit int) (ids []string, err error) {
 	err = p.queryInBackground(ctx, func(ctx context.Context, pool *pool) error {
 		return p.snapshot(ctx, pool, true, func(tx *dbconn.Tx) error {
-			var found []string
+			ids = nil
 			var id string
 			take := func() error {
-				found = append(found, id)
+				ids = append(ids, id)
 				return nil
 			}
 			forEach(tx.Queue(foldedSQL, string(s.Home), s.Company, s.After, limit), []any{&id}, take)
 			for day := s.From - changesBack; day <= s.To+changesBack; day++ {
-				forEach(tx.Queue(punchedSQL(" "), string(s.Home), s.Company, day.Time(), s.After, limit), []any{&id}, take)
+				forEach(tx.Queue(punchedSQL, string(s.Home), s.Company, day.Time(), s.After, limit), []any{&id}, take)
 			}
-			if err := tx.Flush(ctx); err != nil {
-				return err
-			}
-			slices.Sort(found)
-			// Let the database sort the ids, because its collation may differ from byte order, and the next page would
-			// then skip some.
-			into(&ids, pgx.RowTo[string], tx.Queue(`SELECT u.id FROM unnest($1::text[]) AS u (id) WHERE $2 = '' OR u.id <= $2 ORDER BY u.id LIMIT $3`,
-				slices.Compact(found), s.Until, limit))
 			return nil
 		})
 	})
-	return ids, err
+	if err != nil {
+		return nil, err
+	}
+	ids = distinct(ids)
+	if len(ids) < limit && s.Until == "" {
+		return ids, nil
+	}
+	// Let the database end the page, because its collation may differ from byte order, and the next page would then skip some.
+	return p.sweepStrings(ctx, `SELECT u.id FROM unnest($1::text[]) AS u (id) WHERE $2 = '' OR u.id <= $2 ORDER BY u.id LIMIT $3`, ids, s.Until, limit)
 }
 
 // Folded implements timesheet.Store.
@@ -147,14 +139,14 @@ func (db *DB) Dates(
 
 // FirstDay implements timesheet.Store.
 func (db *DB) FirstDay(ctx context.Context, home region.Name, company string) (day attendance.Date, found bool, err error) {
-	err = db.queryInBackground(ctx, func(ctx context.Context, pool *pool) error {
+	err = db.pollInBackground(ctx, func(ctx context.Context, q querier) error {
 		found = false
 		var first time.Time
-		return eachRow(ctx, pool, `SELECT day FROM (
+		return eachRow(ctx, q, `SELECT day FROM (
 			(SELECT day FROM punches WHERE crdb_region = $1::text::crdb_internal_region AND company_id = $2 ORDER BY day LIMIT 1)
 			UNION ALL
 			(SELECT work_date FROM days WHERE crdb_region = $1::text::crdb_internal_region AND company_id = $2 ORDER BY work_date LIMIT 1)
-			) AS d`+db.follower()+`ORDER BY day LIMIT 1`,
+			) AS d ORDER BY day LIMIT 1`,
 			[]any{string(home), company}, []any{&first}, func() error {
 				day = dateOf(first)
 				found = true
@@ -229,8 +221,8 @@ func scanDue(row pgx.CollectableRow) (d timesheet.Due, err error) {
 
 // Pending implements timesheet.Store.
 func (db *DB) Pending(ctx context.Context, home region.Name, companies []string, limit int) (list []timesheet.Pending, err error) {
-	err = db.queryInBackground(ctx, func(ctx context.Context, pool *pool) error {
-		rows, err := pool.Query(ctx, `SELECT company_id, employee_id, from_date, to_date, mark FROM pending
+	err = db.queryInBackground(ctx, db.withoutWaiting(func(ctx context.Context, q querier) error {
+		rows, err := q.Query(ctx, `SELECT company_id, employee_id, from_date, to_date, mark FROM pending
 			WHERE crdb_region = $1::text::crdb_internal_region AND company_id = ANY ($2) ORDER BY company_id, employee_id LIMIT $3`,
 			string(home), companies, limit)
 		if err != nil {
@@ -238,7 +230,7 @@ func (db *DB) Pending(ctx context.Context, home region.Name, companies []string,
 		}
 		list, err = pgx.CollectRows(rows, scanPending)
 		return err
-	})
+	}))
 	return list, err
 }
 

@@ -71,12 +71,13 @@ func (db app) DoneWithAll(ctx context.Context, home region.Name, rows []timeshee
 	}
 	return db.transactionOn(ctx, (*gateway).BackgroundPool, func(ctx context.Context, tx pgx.Tx) error {
 		locks, err := db.lockSheets(ctx, tx, home, slices.Sorted(maps.Keys(marks)))
-		// The BETWEEN looks redundant, but without it a plan that was made while the table was empty reads all pending
+		// The BETWEEN looks redundant, but without it a plan that PostgreSQL has made while the table was empty reads all pending
 		// rows of a large import each time.
+		bounds := db.dialect(``,
+			` AND employee_id BETWEEN (SELECT min(id) FROM unnest($3::text[]) AS u (id)) AND (SELECT max(id) FROM unnest($3::text[]) AS u (id))`)
 		for company := range locks {
 			pipelineOf(tx).Queue(`DELETE FROM pending WHERE crdb_region = $1::text::crdb_internal_region AND company_id = $2
-			AND employee_id = ANY ($3) AND mark = ANY ($4::uuid[])
-			AND employee_id BETWEEN (SELECT min(id) FROM unnest($3::text[]) AS u (id)) AND (SELECT max(id) FROM unnest($3::text[]) AS u (id))`,
+			AND employee_id = ANY ($3) AND mark = ANY ($4::uuid[])`+bounds,
 				string(home), company, employees[company], marks[company])
 		}
 		return err

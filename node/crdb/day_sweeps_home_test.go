@@ -43,6 +43,7 @@ func TestSmallCompaniesShareFoldsAndABadOneFailsAlone(t *testing.T) {
 		}
 
 		s.exec(`UPDATE days SET fold_again_at = '2026-01-01'`)
+		s.awaitPolls()
 		seen := []timesheet.Due{{}}
 		for at := attendance.MinDate.Time(); !at.IsZero(); {
 			page, last, err := app{s.DB}.DueAtHome(s.ctx, foldHome, at, seen[len(seen)-1], time.Now(), 100)

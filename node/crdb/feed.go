@@ -9,6 +9,7 @@ import (
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/feed"
 	"github.com/punchclock/punchclock/node/internal/payroll/feedgap"
+	"github.com/punchclock/punchclock/node/internal/payroll/webhooks"
 	"github.com/punchclock/punchclock/node/internal/store/dbconn"
 	"github.com/punchclock/punchclock/node/punch"
 )
@@ -129,10 +130,10 @@ func readChanges(ctx context.Context, pool *pool, sql string, args ...any) ([]fe
 	})
 }
 
-// LastChanges implements feed.Store.
+// LastChanges implements feed.Store. It is a poll, so on CockroachDB it misses the last few seconds.
 func (db *DB) LastChanges(ctx context.Context, home string, companies []string) (last map[string]int64, err error) {
-	err = db.readInHomeSlot(ctx, home, func(ctx context.Context, pool *pool) error {
-		rows, err := pool.Query(ctx, lastChangesSQL, home, companies)
+	err = db.poll(ctx, home, func(ctx context.Context, q querier) error {
+		rows, err := q.Query(ctx, lastChangesSQL, home, companies)
 		if err != nil {
 			return err
 		}
@@ -189,22 +190,25 @@ JOIN changes AS c
 
 // Webhooks implements feed.WebhookStore.
 func (db *DB) Webhooks(ctx context.Context, home string) (list []feed.WebhookState, err error) {
-	err = db.readInHomeSlot(ctx, home, func(ctx context.Context, pool *pool) error {
-		rows, err := pool.Query(ctx, db.byKey(webhooksSQL), home)
-		if err != nil {
-			return err
-		}
-		list, err = pgx.CollectRows(rows, func(row pgx.CollectableRow) (w feed.WebhookState, err error) {
+	return webhookPoll[feed.WebhookState]{
+		sql:        db.byKey(webhooksSQL),
+		ofOperator: true,
+		scan: func(row pgx.CollectableRow) (w feed.WebhookState, err error) {
 			var oldest *time.Time
 			err = row.Scan(&w.Company, &w.Name, &w.URL, &w.Secret, &w.OldSecret, &w.NextSeq, &w.Waiting, &w.Dead, &oldest)
-			if oldest != nil {
-				w.Oldest = *oldest
-			}
+			w.Oldest = valueOf(oldest)
 			return w, err
-		})
-		return err
-	})
-	return list, err
+		},
+		work: func(w *feed.WebhookState) (webhookKey, bool) {
+			return webhookKey{w.Company, w.Name}, w.Waiting > 0 || !w.Oldest.IsZero()
+		},
+		update: func(w *feed.WebhookState, now *webhooks.Active) {
+			w.URL = now.URL
+			w.Secret = now.Secret
+			w.OldSecret = now.OldSecret
+			w.NextSeq = now.NextSeq
+		},
+	}.run(ctx, db, home)
 }
 
 // Deliveries implements feed.WebhookStore.

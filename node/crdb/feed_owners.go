@@ -136,25 +136,17 @@ func (v *companyView) queueWebhook(r *webhooks.Request, w *webhooks.Webhook) {
 
 // OwnersWebhooks implements webhooks.Queue.
 func (db app) OwnersWebhooks(ctx context.Context, home string) (list []webhooks.Active, err error) {
-	err = db.readInHomeSlot(ctx, home, func(ctx context.Context, pool *pool) error {
-		rows, err := pool.Query(ctx, ownersWebhooksSQL, home)
-		if err != nil {
-			return err
-		}
-		list, err = pgx.CollectRows(rows, func(row pgx.CollectableRow) (w webhooks.Active, err error) {
-			var kinds string
-			var test *time.Time
-			err = row.Scan(&w.Company, &w.Name, &w.URL, &kinds, &w.Secret, &w.OldSecret, &w.NextSeq, &w.ChangedAt, &test, &w.Behind)
-			w.Home = home
-			w.Kinds = strings.Fields(kinds)
-			if test != nil {
-				w.TestAt = *test
-			}
-			return w, err
-		})
-		return err
-	})
-	return list, err
+	return webhookPoll[webhooks.Active]{
+		sql:  ownersWebhooksSQL,
+		scan: scanActive(home),
+		work: func(w *webhooks.Active) (webhookKey, bool) {
+			return webhookKey{w.Company, w.Name}, w.Behind || !w.TestAt.IsZero()
+		},
+		update: func(w, now *webhooks.Active) {
+			now.Behind = w.Behind
+			*w = *now
+		},
+	}.run(ctx, db.DB, home)
 }
 
 // SaveResults implements webhooks.Queue. It saves nothing if the webhook has been removed or has another URL by now, so a

@@ -102,6 +102,7 @@ func theSameBackupIsRestoredTwice(t *testing.T, s *testStore, company string) {
 	s.reportRestore(MigratorRole)
 	first := s.mustConsume(company, 4)
 	s.wantLost(company, 4, first-1)
+	s.awaitPolls()
 	if last, err := s.LastChanges(s.ctx, "us-east", []string{company}); err != nil || last[company] != first {
 		t.Errorf("waiting callers hear of %v, %v; want %d", last, err, first)
 	}

@@ -52,6 +52,7 @@ func TestChangesAreReadInOrderAndWithoutGaps(t *testing.T) {
 		if err != nil || !slices.Equal(seqs(list), []int64{3, 4}) || list[0].Date != "2026-11-02" || list[0].Document != `{"n":3}` || list[0].Employee != "e-3" {
 			t.Errorf("%+v, %v; want changes 3 and 4", list, err)
 		}
+		s.awaitPolls()
 		if last, err := s.LastChanges(s.ctx, "us-east", []string{company, "unknown"}); err != nil || !maps.Equal(last, map[string]int64{company: 5}) {
 			t.Errorf("%v, %v; want 5", last, err)
 		}
@@ -239,6 +240,7 @@ func TestWebhooksRestDuringAMove(t *testing.T) {
 		if _, err := s.Flip(s.ctx, company, "eu-west"); err != nil {
 			t.Fatal(err)
 		}
+		s.awaitPolls()
 		for _, home := range []string{"us-east", "eu-west"} {
 			list, err := s.Webhooks(s.ctx, home)
 			if err != nil || slices.ContainsFunc(list, func(w feed.WebhookState) bool { return w.Company == company }) {

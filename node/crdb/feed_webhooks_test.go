@@ -71,6 +71,7 @@ func TestGoneDisablesAWebhookAndLosesNothing(t *testing.T) {
 			t.Fatal(err)
 		}
 		s.change("us-east", company, 1, 2, "anna")
+		s.awaitPolls()
 		s.sender("us-east", company)
 		await(t, "the webhook is no longer served", func() bool {
 			list, err := s.Webhooks(s.ctx, "us-east")
@@ -85,5 +86,26 @@ func TestGoneDisablesAWebhookAndLosesNothing(t *testing.T) {
 			t.Fatal(err)
 		}
 		await(t, "all changes have arrived", func() bool { return r.distinct() == 4 })
+	})
+}
+
+// The poll's own rows are old on CockroachDB. Serving them would repeat deliveries, even to a receiver that has been removed.
+func TestAWebhookWithWorkIsListedAsItIsNow(t *testing.T) {
+	onEveryEngine(t, func(t *testing.T, s *testStore) {
+		company := s.company("us-east")
+		s.change("us-east", company, 1, 3, "anna")
+		w := feed.Webhook{Company: company, URL: "https://pay.example", Secret: webhookSecret, NextSeq: 1}
+		for _, w.Name = range []string{"removed", "served"} {
+			s.must(errorOf(s.AddWebhook(as(s.ctx, "me"), w)))
+		}
+		s.awaitPolls()
+		s.must(s.SaveDeliveries(s.ctx, "us-east", &w, 3, nil, nil))
+		s.must(s.RemoveWebhook(s.ctx, company, "removed"))
+
+		list, err := s.Webhooks(s.ctx, "us-east")
+		list = slices.DeleteFunc(list, func(w feed.WebhookState) bool { return w.Company != company })
+		if err != nil || len(list) != 1 || list[0].NextSeq != 3 {
+			t.Errorf("listed %+v, %v; want one webhook with change 3 next", list, err)
+		}
 	})
 }

@@ -85,14 +85,15 @@ func (m *mailroom) pass() error {
 	return errors.Join(err, sender.Pass(m.ctx, string(foldHome), m.id))
 }
 
-// oneSwitch leaves the companies of other tests switched off.
+// oneSwitch leaves the companies of other tests switched off. It lets the poll that follows it see every write.
 type oneSwitch struct {
 	notify.Store
-	company string
+	room *mailroom
 }
 
 func (s oneSwitch) SwitchMailOn(ctx context.Context, home string, _, now time.Time) error {
-	_, err := s.OpenNotices(ctx, home, s.company, now)
+	_, err := s.OpenNotices(ctx, home, s.room.id, now)
+	s.room.awaitPolls()
 	return err
 }
 
@@ -100,7 +101,7 @@ func (s oneSwitch) SwitchMailOn(ctx context.Context, home string, _, now time.Ti
 func (m *mailroom) expect(people ...string) map[string]string {
 	m.tb.Helper()
 	deps := m.deps
-	deps.Store = oneSwitch{deps.Store, m.id}
+	deps.Store = oneSwitch{deps.Store, m}
 	sender, err := notify.New(notify.Config{BaseURL: "https://clock.example"}, deps)
 	m.must(errors.Join(err, sender.Round(m.ctx, string(foldHome))))
 	var got []string
@@ -283,6 +284,7 @@ func TestMailedInvitationsKeepNoCodeAndCanBeRevoked(t *testing.T) {
 
 func (m *mailroom) wantDue(when string, now time.Time, want int) {
 	m.tb.Helper()
+	m.awaitPolls()
 	got := 0
 	m.must(app{m.DB}.OpenEvents(m.ctx, string(foldHome), time.Time{}, now, func(e notify.Event) {
 		if e.Company == m.id && e.Due {
@@ -298,7 +300,7 @@ func TestANewOwnerFindsTheEventsThatItHasSkipped(t *testing.T) {
 	inMailroom(t, func(t *testing.T, m *mailroom) {
 		m.expect()
 		m.exec(`INSERT INTO leave_requests VALUES ('us-east', $1, 'ben', gen_random_uuid(), '2030-01-01', '2030-01-01', 'pending', '{}', now(), now())`, m.id)
-		m.deps.Store = oneSwitch{m.deps.Store, m.id}
+		m.deps.Store = oneSwitch{m.deps.Store, m}
 		m.deps.Owns = func(_, company string) bool { return company == m.id && m.ahead == 50*time.Minute }
 		sender, err := notify.New(notify.Config{}, m.deps)
 		for m.must(err); m.ahead < time.Hour; m.ahead += 25 * time.Minute {

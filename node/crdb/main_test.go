@@ -174,7 +174,7 @@ func (l *logs) deps() Deps {
 	return deps
 }
 
-// await polls until done, for at most 90 s. On a busy machine a sweep of CockroachDB has needed more than 20 s.
+// await polls until done, for as long as the test may run.
 func await(tb testing.TB, what string, done func() bool) {
 	tb.Helper()
 	for ctx := longtest.Context(tb); !done(); time.Sleep(10 * time.Millisecond) {
@@ -182,6 +182,12 @@ func await(tb testing.TB, what string, done func() bool) {
 			tb.Fatalf("timeout while waiting until %s", what)
 		}
 	}
+}
+
+// awaitPolls returns when polls and other follower reads see everything that has been committed so far.
+func (s *testStore) awaitPolls() {
+	s.tb.Helper()
+	s.must(testdb.AwaitFollowers(s.ctx, s.admin))
 }
 
 // company creates a company for the test and returns its id.
@@ -239,7 +245,8 @@ func TestLeaks(t *testing.T) {
 	}
 	db.Writer("us-east").Write(context.Background(), nil)
 	db.Close()
-	goleak.VerifyNone(t, before)
+	ofTheRelay := goleak.IgnoreAnyFunction("github.com/punchclock/punchclock/node/internal/testkit/sqlrelay.(*history).record")
+	goleak.VerifyNone(t, before, ofTheRelay)
 }
 
 func mustParse(tb testing.TB, dsn string) *pgx.ConnConfig {

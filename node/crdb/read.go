@@ -93,6 +93,10 @@ func (db *DB) readNearby(
 
 var errBehind = errors.New("the standby is behind the primary")
 
+// beginFollowerRead has a high priority, because even a read of old rows would otherwise wait for a transaction that has been
+// writing since before their time.
+const beginFollowerRead = `BEGIN PRIORITY HIGH AS OF SYSTEM TIME follower_read_timestamp()`
+
 // snapshot runs do in a read-only transaction. Unless fresh is set, CockroachDB reads from the nearest follower.
 func (db *DB) snapshot(ctx context.Context, pool *pool, fresh bool, do func(*dbconn.Tx) error) error {
 	if db.Engine != CockroachDB {
@@ -100,7 +104,7 @@ func (db *DB) snapshot(ctx context.Context, pool *pool, fresh bool, do func(*dbc
 	}
 	options := pgx.TxOptions{AccessMode: pgx.ReadOnly}
 	if !fresh {
-		options = pgx.TxOptions{BeginQuery: `BEGIN AS OF SYSTEM TIME follower_read_timestamp()`}
+		options = pgx.TxOptions{BeginQuery: beginFollowerRead}
 	}
 	return pgx.BeginTxFunc(ctx, pool, options, func(tx pgx.Tx) error { return dbconn.Within(ctx, tx, do) })
 }

@@ -3,6 +3,8 @@ package crdb
 import (
 	"context"
 
+	"github.com/jackc/pgx/v5"
+
 	"github.com/punchclock/punchclock/node/internal/store/dbconn"
 )
 
@@ -35,11 +37,32 @@ func (db *DB) onFollower(do func(context.Context, querier) error) func(context.C
 	}
 }
 
+// withoutWaiting reads the current rows of several companies. On CockroachDB its high priority makes an open transaction of one
+// of them commit at a later timestamp, which can cost that transaction a retry, instead of holding up the read for all.
+// So it must not be used often on rows that long transactions write, or they might never commit.
+func (db *DB) withoutWaiting(do func(context.Context, querier) error) func(context.Context, *pool) error {
+	return func(ctx context.Context, pool *pool) error {
+		if db.Engine != CockroachDB {
+			return do(ctx, pool)
+		}
+		return pgx.BeginTxFunc(ctx, pool, pgx.TxOptions{BeginQuery: `BEGIN PRIORITY HIGH`}, func(tx pgx.Tx) error { return do(ctx, tx) })
+	}
+}
+
 // pollStrings is poll for a statement with one column.
 func (db *DB) pollStrings(ctx context.Context, home, sql string, args ...any) (list []string, err error) {
-	err = db.poll(ctx, home, func(ctx context.Context, q querier) error {
-		list, err = queryStrings(ctx, q, sql, args...)
-		return err
-	})
+	err = db.poll(ctx, home, rowsInto(&list, pgx.RowTo[string], sql, args...))
 	return list, err
+}
+
+// rowsInto returns the work of collecting a statement's rows.
+func rowsInto[T any](list *[]T, scan pgx.RowToFunc[T], sql string, args ...any) func(context.Context, querier) error {
+	return func(ctx context.Context, q querier) error {
+		rows, err := q.Query(ctx, sql, args...)
+		if err != nil {
+			return err
+		}
+		*list, err = pgx.CollectRows(rows, scan)
+		return err
+	}
 }

@@ -14,6 +14,7 @@ func TestChangedLimitsAreFoundAcrossAHome(t *testing.T) {
 	inMailroom(t, func(t *testing.T, m *mailroom) {
 		db, l, empty := app{m.DB}, m.leaver(), m.company(string(foldHome))
 		changed := func(when, company string, want bool) {
+			m.awaitPolls()
 			list, err := db.ChangedLimits(m.ctx, foldHome, time.Hour)
 			if got := slices.Contains(list, company); err != nil || got != want {
 				t.Errorf("%s: changed is %t, %v; want %t", when, got, err, want)
@@ -52,11 +53,21 @@ func TestMailIsSwitchedOnOnceAndOnlyWithAnAddress(t *testing.T) {
 		future := time.Date(2190, 1, 1, 0, 0, 0, 0, time.UTC) // leaves out the companies of other tests
 		for i, want := range []time.Time{{}, future.Add(time.Hour), future.Add(time.Hour)} {
 			m.exec(`UPDATE employees SET changed_at = '2191-01-01', email = CASE WHEN $2 THEN 'a@cafe.example' END WHERE company_id = $1`, m.id, i > 0)
+			m.awaitPolls()
 			m.must(app{m.DB}.SwitchMailOn(m.ctx, string(foldHome), future, future.Add(time.Duration(i)*time.Hour)))
 			var on mailSwitch
 			if _, err := m.Document(m.ctx, string(foldHome), m.id, mailDocument, board.Look{Fresh: true}, &on); err != nil || !on.Since.Equal(want) {
 				t.Errorf("round %d: mail is on since %s, %v; want %s", i, on.Since, err, want)
 			}
+		}
+	})
+}
+
+func TestANodeCanPollAsSoonAsMigrateReturns(t *testing.T) {
+	onEveryEngine(t, func(t *testing.T, s *testStore) {
+		s = mustOwnDatabase(t, s)
+		if _, err := s.mustOpenForBackground(NodeRole).Companies(s.ctx, foldHome, "", 1); err != nil {
+			t.Error(err)
 		}
 	})
 }

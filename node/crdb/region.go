@@ -198,8 +198,11 @@ func (db *DB) awaitRegion(ctx context.Context, conn *pgx.Conn, name string, say 
 	}
 	for reported := ""; ; {
 		missing, err := db.missingPart(ctx, conn, tables, name)
-		if err != nil || missing == "" {
+		if err != nil {
 			return err
+		}
+		if missing == "" {
+			return awaitFollowers(ctx, conn, db.Engine)
 		}
 		if missing != reported {
 			say("waiting for " + missing)

@@ -15,14 +15,8 @@ var (
 	employeesSQL = statement("employees")
 )
 
-// past returns the statement for the engine. On CockroachDB it becomes a follower read, which returns rows that are a few
-// seconds old from the nearest replica and puts no load on the servers that write punches.
-func (db *DB) past(sql string) string {
-	if db.Engine == CockroachDB {
-		return replace(withLookupJoins(sql), "/* follower reads */", "AS OF SYSTEM TIME follower_read_timestamp()")
-	}
-	return sql
-}
+// hinted returns a statement with CockroachDB's join hints, and unchanged for PostgreSQL.
+func (db *DB) hinted(sql string) string { return db.dialect(withLookupJoins(sql), sql) }
 
 // Arrival is how many punches arrived in one minute.
 type Arrival struct {
@@ -35,8 +29,8 @@ type Arrival struct {
 // Arrivals counts the punches of a home whose ids are dated on day, by entry region, zone and minute of arrival. It reads
 // at most limit rows, and complete is false if the day has more.
 func (db *DB) Arrivals(ctx context.Context, home string, day time.Time, limit int64) (list []Arrival, complete bool, err error) {
-	err = db.queryInBackground(ctx, func(ctx context.Context, pool *pool) error {
-		rows, err := pool.Query(ctx, db.past(arrivalsSQL), home, day, limit+1)
+	err = db.pollInBackground(ctx, func(ctx context.Context, q querier) error {
+		rows, err := q.Query(ctx, db.hinted(arrivalsSQL), home, day, limit+1)
 		if err != nil {
 			return err
 		}
@@ -59,8 +53,8 @@ type Crowd struct {
 // Crowds returns the companies of a home that had at least busiest punches in one minute, among the punches whose ids are
 // dated on day. It reads at most limit rows.
 func (db *DB) Crowds(ctx context.Context, home string, day time.Time, limit, busiest int64) (list []Crowd, err error) {
-	err = db.queryInBackground(ctx, func(ctx context.Context, pool *pool) error {
-		rows, err := pool.Query(ctx, db.past(crowdsSQL), home, day, limit, busiest)
+	err = db.pollInBackground(ctx, func(ctx context.Context, q querier) error {
+		rows, err := q.Query(ctx, db.hinted(crowdsSQL), home, day, limit, busiest)
 		if err != nil {
 			return err
 		}
@@ -105,8 +99,8 @@ func (db *DB) Split(ctx context.Context, home, company string, day, like time.Ti
 
 // partsOfCrowd divides the employees who punched on a day into parts of equal size, and returns the first of each.
 func (db *DB) partsOfCrowd(ctx context.Context, home, company string, day time.Time, parts int) (starts []string, err error) {
-	err = db.queryInBackground(ctx, func(ctx context.Context, pool *pool) error {
-		starts, err = queryStrings(ctx, pool, db.past(employeesSQL), home, company, day, parts)
+	err = db.pollInBackground(ctx, func(ctx context.Context, q querier) error {
+		starts, err = queryStrings(ctx, q, db.hinted(employeesSQL), home, company, day, parts)
 		return err
 	})
 	return starts, err

@@ -75,7 +75,7 @@ func TestArrivalsReadOneDay(t *testing.T) {
 			if name == "crowds" {
 				args = append(args, 10)
 			}
-			rows, err := s.admin.Query(s.ctx, `EXPLAIN `+s.past(sql), append([]any{pgx.QueryExecModeExec}, args...)...)
+			rows, err := s.admin.Query(s.ctx, `EXPLAIN `+s.hinted(sql), append([]any{pgx.QueryExecModeExec}, args...)...)
 			if err != nil {
 				t.Fatal(err)
 			}

@@ -40,7 +40,7 @@ type Migrations struct {
 // Migrate brings the schema up to date and adds the named regions to the database. The first region becomes the primary
 // one. Without names the database must have regions already. Migrate can be repeated, and can run twice at the same
 // time. It changes nothing when a newer release has migrated the database. It gives up if one migration takes more than
-// 30 minutes.
+// 30 minutes. On CockroachDB it returns only when follower reads see the result.
 // The first run needs an administrator, who creates the roles and gives the database to the migrator. Later the
 // migrator may run it.
 func Migrate(ctx context.Context, url string, regions []string, log *slog.Logger) (Migrations, error) {
@@ -166,11 +166,13 @@ func completeSchema(ctx context.Context, conn *pgx.Conn, regions []string, empty
 	if done.Restored, err = restoredAt(ctx, conn); err != nil {
 		return err
 	}
-	done.Regions, err = labels(ctx, conn, done.Engine)
-	if err == nil && len(done.Regions) == 0 {
-		err = errors.New("the database has no regions: name them with --regions, the primary one first")
+	if done.Regions, err = labels(ctx, conn, done.Engine); err != nil {
+		return err
 	}
-	return err
+	if len(done.Regions) == 0 {
+		return errors.New("the database has no regions: name them with --regions, the primary one first")
+	}
+	return awaitFollowers(ctx, conn, done.Engine)
 }
 
 // serverPatience bounds the wait for the servers of a region. Servers learn of each other by gossip, about a second after

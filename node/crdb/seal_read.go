@@ -22,17 +22,21 @@ const (
 	sealRows    = sealColumns + `t.body FROM seals AS t WHERE HERE(t) AND `
 )
 
-// sealPageSQL selects rows in the order of their leaves from the leaf $4 on, until they reach sealing.PageBytes. body is
-// the expression for a row's body, and candidates is a condition with its own order and limit.
-func sealPageSQL(body, candidates string) string {
-	return sealColumns + body + ` FROM seals AS t WHERE HERE(t) AND t.leaf = ANY (ARRAY(SELECT s.leaf FROM (
-		SELECT c.leaf, c.stored_size, sum(c.stored_size) OVER (ORDER BY c.leaf) AS total FROM (
-			SELECT t.leaf, coalesce(octet_length(` + body + `), 0) + octet_length(t.disclosures) AS stored_size
-			FROM seals AS t WHERE HERE(t) AND ` + candidates + `) AS c WHERE c.leaf >= $4) AS s
-		WHERE s.total::int8 - s.stored_size < ` + strconv.Itoa(sealing.PageBytes) + `)) ORDER BY t.leaf`
+// sealPage reads rows in the order of their leaves from the leaf $4 on, until they reach sealing.PageBytes. body is the
+// expression for a row's body, and candidates is a condition with its own order and limit.
+func sealPage(body, candidates string, args ...any) keyedRead[int64] {
+	return keyedRead[int64]{
+		keys: `SELECT s.leaf FROM (
+			SELECT c.leaf, c.stored_size, sum(c.stored_size) OVER (ORDER BY c.leaf) AS total FROM (
+				SELECT t.leaf, coalesce(octet_length(` + body + `), 0) + octet_length(t.disclosures) AS stored_size
+				FROM seals AS t WHERE HERE(t) AND ` + candidates + `) AS c WHERE c.leaf >= $4) AS s
+			WHERE s.total::int8 - s.stored_size < ` + strconv.Itoa(sealing.PageBytes),
+		args: args,
+		rows: sealColumns + body + ` FROM seals AS t WHERE HERE(t) AND t.leaf = ANY (%s::int8[]) ORDER BY t.leaf`,
+	}
 }
 
-// fillsPage reports whether sealPageSQL may have left out rows because of their size.
+// fillsPage reports whether sealPage may have left out rows because of their size.
 func fillsPage(rows []seal.Row) bool {
 	size := 0
 	for i := range rows {
@@ -102,9 +106,9 @@ func (db app) SealPeriods(ctx context.Context, home, company string) (list []sea
 	return list, err
 }
 
-func (db app) readSeals(ctx context.Context, home, company, sql string, args ...any) (rows []seal.Row, err error) {
+func (db app) readSeals(ctx context.Context, home, company string, page keyedRead[int64]) (rows []seal.Row, err error) {
 	_, err = db.readCompany(ctx, home, company, board.Look{Fresh: true}, func(_ context.Context, v *companyView) error {
-		into(&rows, scanSeal, v.queue(sql, args...))
+		page.queue(v, func(q *pgx.QueuedQuery) { into(&rows, scanSeal, q) })
 		return nil
 	})
 	return rows, err
@@ -112,16 +116,18 @@ func (db app) readSeals(ctx context.Context, home, company, sql string, args ...
 
 // SealRows implements sealing.Store.
 func (db app) SealRows(ctx context.Context, home, company string, from int64, periods []string, limit int) ([]seal.Row, error) {
-	sql := sealPageSQL(`CASE WHEN t.kind IN ('closing', 'reopening') OR t.period = ANY ($5::text[]) THEN t.body END`,
-		`t.leaf >= $4 ORDER BY t.leaf LIMIT $6`)
-	return db.readSeals(ctx, home, company, sql, from, periods, limit)
+	page := sealPage(`CASE WHEN t.kind IN ('closing', 'reopening') OR t.period = ANY ($5::text[]) THEN t.body END`,
+		`t.leaf >= $4 ORDER BY t.leaf LIMIT $6`, from, periods, limit)
+	page.shared = 1
+	return db.readSeals(ctx, home, company, page)
 }
 
 // Statements implements sealing.Store.
 func (db app) Statements(ctx context.Context, home, company, period string, employees []string, from int64) ([]seal.Row, bool, error) {
 	const limit = 2 * sealBatch
-	sql := sealPageSQL(`t.body`, `t.period = $5 AND t.employee_id = ANY ($6::text[]) AND t.leaf + 0 >= $4 ORDER BY t.leaf + 0 LIMIT $7`)
-	rows, err := db.readSeals(ctx, home, company, sql, from, period, employees, limit)
+	page := sealPage(`t.body`, `t.period = $5 AND t.employee_id = ANY ($6::text[]) AND t.leaf + 0 >= $4 ORDER BY t.leaf + 0 LIMIT $7`,
+		from, period, employees, limit)
+	rows, err := db.readSeals(ctx, home, company, page)
 	return rows, len(rows) == limit || fillsPage(rows), err
 }
 
@@ -139,7 +145,9 @@ func (db app) SealedItems(ctx context.Context, home string, q sealing.Query) (pa
 		if q.Head.Size == 0 {
 			v.queueHead(&page.Head)
 		}
-		rows, err := v.sealedRows(ctx, &q)
+		var rows []seal.Row
+		sealPageOf(&q).queue(v, func(q *pgx.QueuedQuery) { into(&rows, scanSeal, q) })
+		err := v.tx.Flush(ctx)
 		var people []string
 		for i := 0; i < len(rows) && rows[i].Index < page.Head.Size; i++ {
 			item := rows[i].PackedItem()
@@ -163,12 +171,11 @@ func (db app) SealedItems(ctx context.Context, home string, q sealing.Query) (pa
 	return page, err
 }
 
-func (v *companyView) sealedRows(ctx context.Context, q *sealing.Query) ([]seal.Row, error) {
+func sealPageOf(q *sealing.Query) keyedRead[int64] {
 	if q.Employee == "" {
-		return collect(ctx, v, scanSeal, sealPageSQL(`t.body`, `t.period = $5 AND t.leaf >= $4 ORDER BY t.leaf LIMIT $6`), q.From, q.Period, sealing.PeriodPage)
+		return sealPage(`t.body`, `t.period = $5 AND t.leaf >= $4 ORDER BY t.leaf LIMIT $6`, q.From, q.Period, sealing.PeriodPage)
 	}
 	// The "+ 0" keeps the planner from using an index for the order, which would read everybody's rows of the period.
-	sql := sealPageSQL(`t.body`, `t.period = $5 AND t.employee_id IN ('', $6) AND t.kind <> 'closing' AND t.leaf + 0 < $7
-		ORDER BY t.leaf + 0 DESC LIMIT $8`)
-	return collect(ctx, v, scanSeal, sql, q.From, q.Period, q.Employee, cmp.Or(q.Head.Size, seal.MaxSize), sealing.PersonPage)
+	return sealPage(`t.body`, `t.period = $5 AND t.employee_id IN ('', $6) AND t.kind <> 'closing' AND t.leaf + 0 < $7
+		ORDER BY t.leaf + 0 DESC LIMIT $8`, q.From, q.Period, q.Employee, cmp.Or(q.Head.Size, seal.MaxSize), sealing.PersonPage)
 }

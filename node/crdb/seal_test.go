@@ -115,6 +115,7 @@ func TestSealingGoesOnAfterACrashAReopeningAndAMove(t *testing.T) {
 		}
 		s.mustFinish(move)
 		due := func() (n int) {
+			s.awaitPolls()
 			list, err := app{s.DB}.SealsDue(s.ctx, "eu-west", time.Time{}, 100_000)
 			s.must(err)
 			return strings.Count(fmt.Sprint(list), "{"+company+" ")
@@ -183,6 +184,7 @@ func TestQuickAmendmentsAreCombinedAndNeverSkipped(t *testing.T) {
 			t.Helper()
 			s.sealAll("us-east", company)
 			s.wantSeals("us-east", company, "p", fmt.Sprintf("2 statement, 1 closing, %d amendment", amendments))
+			s.awaitPolls()
 			list, err := app{s.DB}.SealsDue(s.ctx, "us-east", time.Time{}, 100_000)
 			if err != nil || strings.Contains(fmt.Sprint(list), "{"+company+" ") != due {
 				t.Errorf("after %d amendments the due companies are %v, %v; want %s among them: %t", amendments, list, err, company, due)

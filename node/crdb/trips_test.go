@@ -34,10 +34,15 @@ func TestEveryRouteKeepsToItsRoundTrips(t *testing.T) {
 	onEveryEngine(t, func(t *testing.T, s *testStore) {
 		api := newTripsAPI(s)
 		mux, missing := api.routes()
+		written := true
 		for _, r := range routes.Life {
 			request := api.request(r.Caller, r.Request, r.Body)
 			_, route := mux.Handler(request)
 			delete(missing, route)
+			if written && request.Method == http.MethodGet {
+				s.awaitPolls()
+			}
+			written = request.Method != http.MethodGet
 			// On CockroachDB the routes need only work, because transactions begin and end in round trips of their own.
 			if _, trips := api.serve(request); trips > r.Trips && s.Engine == PostgreSQL {
 				t.Errorf("%s took %d round trips, want at most %d", r.Request, trips, r.Trips)

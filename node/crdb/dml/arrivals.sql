@@ -9,5 +9,5 @@ JOIN punches AS p
     ON p.crdb_region = $1::text::crdb_internal_region AND p.company_id = h.company_id AND p.day = $2
     WHERE h.crdb_region = $1::text::crdb_internal_region
     LIMIT $3
-) AS p /* follower reads */
+) AS p
 GROUP BY p.entry_region, p.zone, minute

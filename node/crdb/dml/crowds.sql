@@ -11,7 +11,7 @@ JOIN punches AS p
         LIMIT $3
     ) AS p
     GROUP BY p.company_id, date_trunc('minute', p.received_at)
-) AS m /* follower reads */
+) AS m
 GROUP BY m.company_id
 HAVING max(m.punches) >= $4
 ORDER BY m.company_id

@@ -6,6 +6,6 @@ FROM (
         SELECT DISTINCT employee_id FROM punches
         WHERE crdb_region = $1::text::crdb_internal_region AND company_id = $2 AND day = $3
     ) AS d
-) AS e /* follower reads */
+) AS e
 GROUP BY e.part
 ORDER BY 1

@@ -2,6 +2,8 @@ package cluster
 
 import (
 	"context"
+	"slices"
+	"time"
 
 	"github.com/punchclock/punchclock/node/internal/testkit/sqlrelay"
 )
@@ -13,7 +15,11 @@ func (d *Database) startRelay(ctx context.Context) error {
 		return err
 	}
 	h := d.hosts[0]
-	if d.relay, err = sqlrelay.Start(ctx, *cfg, sqlrelay.Server{Addr: h.addr, Certs: d.ws.certs, Regions: d.cfg.Regions}); err == nil {
+	server := sqlrelay.Server{Addr: h.addr, Certs: d.ws.certs, Regions: d.cfg.Regions}
+	server.RoundTrip = func(from, to string) time.Duration {
+		return Config{Distance: true}.between(slices.Index(server.Regions, from)+1, slices.Index(server.Regions, to)+1)
+	}
+	if d.relay, err = sqlrelay.Start(ctx, *cfg, server); err == nil {
 		h.addr = d.relay.Addr
 	}
 	return err

@@ -87,6 +87,7 @@ func TestCompanyCountsChangedDays(t *testing.T) {
 	s.WorkedHours("bob", 2, 7)
 	stored := Stored[object](s, "settings")[0]
 	stored["pay"] = object{"overtime": object{"daily_after_minutes": 480}}
+	s.AwaitFollowers()
 	for from, days := range map[int]int{-30: 2, -2: 1, 0: 0} {
 		stored["effective_from"] = s.DateIn(from)
 		got := Call[struct{ Impact settings.Impact }](s, s.Token, "POST /v1/roster/settings?impact=1", stored, 200).Impact

@@ -90,6 +90,12 @@ func (s *Shop) Run(args ...string) string {
 	return strings.TrimSpace(string(out))
 }
 
+// AwaitFollowers returns when reads without fresh=1 see everything that has been stored so far.
+func (s *Shop) AwaitFollowers() {
+	s.T.Helper()
+	s.must(s.Env.AwaitFollowers(s.T.Context()))
+}
+
 func (s *Shop) database() string { return "--database-url=" + s.Env.OperatorURL(home) }
 
 // At returns a time of today.

@@ -67,6 +67,7 @@ func TestAManagerOfSeveralTeamsAndSites(t *testing.T) {
 	s.wantView(shown("/v1/employees/lea/roles", "team", "teams", "sites"), "none [kitchen] [soho]")
 	s.wantView(shown("/v1/history?employee=lea&kind=roles&fresh=1", "entries.0.changes.0.new.sites"), "[soho]")
 	own := url.QueryEscape(Call[struct{ Team string }](s, lea, "GET /v1/session", nil, 200).Team)
+	s.AwaitFollowers()
 
 	for _, list := range []string{
 		"days?fresh=1", "employees?fresh=1", "timesheets?from=<0>", "shifts?fresh=1", "totals?from=<0>", "flexitime?fresh=1",

@@ -136,7 +136,7 @@ func TestAnOwnersWebhookGetsTheChosenKindsSigned(t *testing.T) {
 
 	Call[object](s.Shop, s.owner, "DELETE /v1/webhooks/hr", nil, 204)
 	Call[object](s.Shop, s.owner, "DELETE /v1/webhooks/hr", nil, 404)
-	history := fmt.Sprint(Call[object](s.Shop, s.owner, "GET /v1/history?kind=webhook", nil, 200))
+	history := fmt.Sprint(Call[object](s.Shop, s.owner, "GET /v1/history?kind=webhook&fresh=1", nil, 200))
 	for _, want := range []string{"hr added", "hr tested", "hr changed", "hr removed", "OLGA"} {
 		if !strings.Contains(history, want) || strings.Contains(history, "hush") {
 			t.Errorf("the history should have %q and not the URL's query: %s", want, history)

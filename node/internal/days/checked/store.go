@@ -9,7 +9,7 @@ import (
 // those names in package timesheet, which imports this one.
 type Store[Work, Sheet any] interface {
 	Facts(ctx context.Context, q Query) (Facts, error)
-	// SaveNotes gives up soon if the company is locked.
+	// SaveNotes gives up soon if it has to wait.
 	SaveNotes(ctx context.Context, home, company string, notes Notes) error
 	// LookWithPending is like Look, and also returns the refolds that are queued for these employees or for everyone.
 	LookWithPending(ctx context.Context, home string, work Work) (Sheet, []Doubt, error)

@@ -28,7 +28,7 @@ type Result struct {
 // regions. The returned error is about the connection; the error of a statement is in its Result.
 //
 // A plain EXPLAIN executes nothing. It runs outside any transaction, because CockroachDB refuses to plan a write in a
-// read-only transaction, and refuses AS OF SYSTEM TIME in any other transaction.
+// read-only transaction.
 func Explain(ctx context.Context, conn *pgx.Conn, cockroach bool, regions []string) (results []Result, err error) {
 	if len(regions) == 0 {
 		return nil, errors.New("the database has no regions: run `punchclock migrate`")

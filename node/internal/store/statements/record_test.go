@@ -58,9 +58,9 @@ func TestTheListIsCurrent(t *testing.T) {
 
 var (
 	// administration is the SQL about roles, servers and the schema, which is sent on connections that are not recorded.
-	administration = regexp.MustCompile(`\bpg_|information_schema|\[SHOW|crdb_internal\.|has_column_privilege`)
+	administration = regexp.MustCompile(`\bpg_|information_schema|\[SHOW|crdb_internal\.|has_column_privilege|^SELECT now\(\), follower`)
 	// rewritten are the parts of a literal that the store replaces before it sends a statement.
-	rewritten = regexp.MustCompile(`%(\[\d\])?[sdv]|\$\d*|HERE\(\w+\)|(LEFT )?JOIN \w+|FOR SHARE OF h|/\*.*?\*/`)
+	rewritten = regexp.MustCompile(`%(\[\d\])?[sdv]|\$\d*|HERE\(\w+\)|(LEFT )?JOIN \w+|FOR SHARE OF h`)
 )
 
 // TestTheListIsComplete finds a statement that no recorded test sends, and that therefore escapes `doctor --statements`

@@ -188,18 +188,10 @@ func refersOutside(tokens []string) bool {
 }
 
 func TestNoCorrelatedSubqueryHasALimit(t *testing.T) {
-	for sql, want := range map[string]bool{
+	const advice = "CockroachDB may apply this limit only after reading all rows; send a statement for each key instead"
+	forbid(t, limitsCorrelatedSubquery, advice, map[string]bool{
 		`SELECT 1 FROM homes AS h WHERE (SELECT e.email FROM employees AS e WHERE e.company_id = h.company_id LIMIT 1) > ''`:  true,
 		`SELECT 1 FROM unnest($1) AS u (id), LATERAL (SELECT t.day FROM punches AS t WHERE t.company_id = u.id LIMIT 5) AS t`: true,
 		`SELECT (SELECT p.day FROM punches AS p WHERE p.company_id = $1 LIMIT 1) FROM homes AS h LIMIT 1`:                     false,
-	} {
-		if got := limitsCorrelatedSubquery(sql); got != want {
-			t.Errorf("got %t for %s, want %t", got, sql, want)
-		}
-	}
-	for _, statement := range parse(list) {
-		if statement.Cockroach && limitsCorrelatedSubquery(statement.SQL) {
-			t.Errorf("CockroachDB may apply this limit only after reading all rows; send a statement for each key instead: %s", statement.SQL)
-		}
-	}
+	})
 }

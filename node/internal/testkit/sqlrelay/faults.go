@@ -12,8 +12,8 @@ import (
 // To make a statement fail, the relay sends one of these in its place. The error then comes from the server itself, which
 // aborts the transaction and skips the rest of a pipeline as it would after a real failure.
 const (
-	conflictSQL      = `DO $$ BEGIN RAISE 'restart transaction: injected by the relay' USING ERRCODE = '40001'; END $$`
-	misplacedReadSQL = `DO $$ BEGIN RAISE 'inconsistent AS OF SYSTEM TIME timestamp: refused by the relay' USING ERRCODE = '0A000'; END $$`
+	conflictSQL = `DO $$ BEGIN RAISE 'restart transaction: injected by the relay' USING ERRCODE = '40001'; END $$`
+	deniedSQL   = `DO $$ BEGIN RAISE 'no SELECT privilege at the time of the follower read: refused by the relay' USING ERRCODE = '42501'; END $$`
 )
 
 // preparedName returns the name under which each connection has prepared one of those statements.
@@ -21,10 +21,9 @@ func preparedName(sql string) string { return fmt.Sprintf("relay %x", crc32.Chec
 
 // substitute returns the failing statement that is to run in place of the client's, or "" if there is none.
 func (s *session) substitute(sql string, args [][]byte) string {
-	followerRead := strings.Contains(sql, "AS OF SYSTEM TIME") && !strings.HasPrefix(sql, "BEGIN")
 	switch {
-	case followerRead && s.tx.open && !s.tx.historical:
-		return misplacedReadSQL
+	case s.reading != nil && s.past.denies(s.reading, s.user, sql):
+		return deniedSQL
 	case s.inject(sql, args):
 		return conflictSQL
 	}
@@ -34,7 +33,6 @@ func (s *session) substitute(sql string, args [][]byte) string {
 // transaction is what a session knows of its transaction from the client's statements.
 type transaction struct {
 	open, readOnly bool
-	historical     bool   // it is a follower read
 	aborted        bool   // by an injected conflict, until a rollback
 	mayLose        bool   // it has a statement of Config.Losing
 	work           string // its first statement with arguments, which a retry repeats
@@ -61,8 +59,7 @@ func (s *session) inject(sql string, args [][]byte) (conflict bool) {
 	tx := &s.tx
 	switch {
 	case verb == "BEGIN":
-		historical := strings.Contains(sql, "AS OF")
-		*tx = transaction{open: true, historical: historical, readOnly: historical || strings.Contains(sql, "READ ONLY")}
+		*tx = transaction{open: true, readOnly: strings.Contains(sql, "PRIORITY HIGH") || strings.Contains(sql, "READ ONLY")}
 		return false
 	case verb == "ROLLBACK":
 		// A rollback to a savepoint leaves the transaction open. It may follow a pipeline whose COMMIT the server

@@ -1,11 +1,12 @@
 package sqlrelay
 
 import (
+	"cmp"
 	"context"
 	"crypto/tls"
 	"errors"
+	"fmt"
 	"net"
-	"net/url"
 	"strings"
 
 	"github.com/jackc/pgx/v5/pgconn"
@@ -14,8 +15,8 @@ import (
 
 // serve relays one connection. It reports no errors, because the client sees any failure, either as the server's error or
 // as a closed connection.
-func (r *Relay) serve(ctx context.Context, plain net.Conn) {
-	ctx, end := context.WithCancel(ctx)
+func (r *Relay) serve(relaying context.Context, plain net.Conn) {
+	ctx, end := context.WithCancel(relaying)
 	defer end()
 	context.AfterFunc(ctx, func() { _ = plain.Close() })
 	client := tls.Server(plain, r.tls)
@@ -34,6 +35,7 @@ func (r *Relay) serve(ctx context.Context, plain net.Conn) {
 		return
 	}
 
+	startup.Parameters[Gateway] = cmp.Or(startup.Parameters[Gateway], r.server.Regions[0])
 	server, err := r.login(ctx, startup.Parameters)
 	if pg, ok := errors.AsType[*pgconn.PgError](err); ok {
 		backend.Send(&pgproto3.ErrorResponse{Severity: "FATAL", Code: pg.Code, Message: pg.Message})
@@ -54,8 +56,11 @@ func (r *Relay) serve(ctx context.Context, plain net.Conn) {
 
 	s := &session{
 		Relay: r, user: startup.Parameters["user"], prepared: make(map[string]string),
-		product: isProduct(startup.Parameters),
+		product: isProduct(startup.Parameters), gateway: startup.Parameters[Gateway],
+		past: r.joinHistory(relaying, startup.Parameters["database"]),
 	}
+	defer s.past.leave()
+	defer s.endFollowerRead()
 	r.running.Go(func() {
 		defer end()
 		s.passReplies(ctx, server.Conn, client)
@@ -70,9 +75,7 @@ func isProduct(parameters map[string]string) bool {
 
 // login connects to the server as the client has asked to.
 func (r *Relay) login(ctx context.Context, parameters map[string]string) (*pgconn.HijackedConn, error) {
-	u := url.URL{Scheme: "postgres", Host: r.server.Addr, Path: "/" + parameters["database"]}
-	r.server.Certs.Secure(&u, parameters["user"])
-	cfg, err := pgconn.ParseConfig(u.String())
+	cfg, err := pgconn.ParseConfig(r.server.url(parameters["database"], parameters["user"]))
 	if err != nil {
 		return nil, err
 	}
@@ -81,6 +84,7 @@ func (r *Relay) login(ctx context.Context, parameters map[string]string) (*pgcon
 	}
 	if r.cfg.Cockroach {
 		cfg.RuntimeParams["relay.regions"] = strings.Join(r.server.Regions, ",")
+		cfg.RuntimeParams["relay.lag"] = fmt.Sprint(r.cfg.OldReads.Seconds())
 		cfg.RuntimeParams["client_connection_check_interval"] = "100ms" // CockroachDB ends a statement with its connection
 	}
 	// A test's own statements keep PostgreSQL's default. CockroachDB repeats a single statement that meets a conflict, whereas
@@ -89,7 +93,7 @@ func (r *Relay) login(ctx context.Context, parameters map[string]string) (*pgcon
 		cfg.RuntimeParams["default_transaction_isolation"] = "serializable"
 	}
 	cfg.AfterConnect = func(ctx context.Context, conn *pgconn.PgConn) error {
-		for _, sql := range []string{conflictSQL, misplacedReadSQL} {
+		for _, sql := range []string{conflictSQL, deniedSQL} {
 			if _, err := conn.Prepare(ctx, preparedName(sql), sql, nil); err != nil {
 				return err
 			}

@@ -1,8 +1,8 @@
 // Package sqlrelay is a proxy between a test's programs and PostgreSQL. It can make transactions fail, record statements,
-// and pose as CockroachDB so that the product runs its code for that engine. It then imitates three things that
-// CockroachDB's documentation describes: serializable transactions, the wait after a commit to a GLOBAL table, and the
-// refusal of a follower read inside another transaction. It has none of that engine's types, plans, locks or stale reads,
-// so a run through it is not a run on CockroachDB.
+// and pose as CockroachDB so that the product runs its code for that engine. It then imitates what CockroachDB's
+// documentation says about serializable transactions, the wait after a commit to a GLOBAL table, the age of follower reads,
+// and the distance between regions. It has none of that engine's types, plans or locks, so a run through it is not a run on
+// CockroachDB.
 //
 // A Counter is a simpler proxy, which only counts statements and round trips.
 package sqlrelay
@@ -13,8 +13,11 @@ import (
 	"crypto/x509"
 	"fmt"
 	"net"
+	"net/url"
 	"os"
+	"strings"
 	"sync"
+	"time"
 
 	"github.com/go-json-experiment/json"
 
@@ -36,6 +39,14 @@ type Config struct {
 	CommitWait bool `json:"commit_wait"`
 	// OnGlobalCommit is called for each such transaction, and may be nil. It needs Cockroach.
 	OnGlobalCommit func() `json:"-"`
+	// OldReads is the age of the rows and privileges that a follower read sees, such as FollowerLag. It needs Cockroach.
+	OldReads time.Duration `json:"old_reads"`
+	// Distance makes a statement about a home pay Server.RoundTrip if it arrives through another region's gateway, unless it
+	// is part of a follower read. It needs Cockroach.
+	Distance bool `json:"distance"`
+	// ClientsIn is the region of all clients, which then pay for each round trip to their gateway too. If it is empty, each
+	// client is beside its gateway.
+	ClientsIn string `json:"clients_in"`
 	// Break is a piece of SQL. The server refuses each statement that contains it.
 	Break string `json:"break"`
 }
@@ -49,11 +60,17 @@ func With(ctx context.Context, cfg Config) context.Context {
 	return context.WithValue(ctx, configKey{}, &cfg)
 }
 
+// durationsAsText reads a duration such as "4.2s".
+var durationsAsText = json.WithUnmarshalers(json.UnmarshalFunc(func(quoted []byte, d *time.Duration) (err error) {
+	*d, err = time.ParseDuration(strings.Trim(string(quoted), `"`))
+	return err
+}))
+
 // Wanted returns the Config of With or of Variable, or nil.
 func Wanted(ctx context.Context) (*Config, error) {
 	cfg, _ := ctx.Value(configKey{}).(*Config)
 	if text := os.Getenv(Variable); cfg == nil && text != "" {
-		if err := json.Unmarshal([]byte(text), &cfg, json.RejectUnknownMembers(true)); err != nil {
+		if err := json.Unmarshal([]byte(text), &cfg, json.RejectUnknownMembers(true), durationsAsText); err != nil {
 			return nil, fmt.Errorf("%s: %w", Variable, err)
 		}
 	}
@@ -65,7 +82,19 @@ type Server struct {
 	Addr    string
 	Certs   certs.Dir // has the keys of the server and of its users, because the relay terminates TLS
 	Regions []string  // the regions in which the relay claims to have servers
+	// RoundTrip returns the distance between two of those regions, and 0 for any other name.
+	RoundTrip func(from, to string) time.Duration
 }
+
+func (s *Server) url(database, user string) string {
+	u := url.URL{Scheme: "postgres", Host: s.Addr, Path: "/" + database}
+	s.Certs.Secure(&u, user)
+	return u.String()
+}
+
+// Gateway is the parameter of a connection URL that names the region of the server to which the client believes to connect.
+// The default is the first region.
+const Gateway = "relay.gateway"
 
 // Relay accepts connections until Close.
 type Relay struct {
@@ -77,6 +106,7 @@ type Relay struct {
 	dice       *dice
 	translated sync.Map // statement to its translation
 	recorded   sync.Map // the set of statements.Statement in Config.Record
+	histories  sync.Map // database to its *history
 	stop       context.CancelFunc
 	running    sync.WaitGroup
 }

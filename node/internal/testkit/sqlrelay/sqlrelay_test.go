@@ -6,6 +6,7 @@ import (
 	"strings"
 	"sync/atomic"
 	"testing"
+	"time"
 
 	"github.com/jackc/pgx/v5"
 	"go.uber.org/goleak"
@@ -82,7 +83,6 @@ func TestTheRelayImitatesIsolationCommitWaitsAndFollowerReads(t *testing.T) {
 		t.Errorf("transactions are %s", isolation)
 	}
 
-	const followerRead = `SELECT 1 FROM near AS OF SYSTEM TIME follower_read_timestamp()`
 	for _, step := range []struct {
 		statements []string
 		commits    int64
@@ -92,9 +92,8 @@ func TestTheRelayImitatesIsolationCommitWaitsAndFollowerReads(t *testing.T) {
 		{statements: []string{`INSERT INTO far VALUES (1), (2)`}, commits: 1},
 		{statements: []string{`BEGIN`, `UPDATE far SET n = 3`, `DELETE FROM far`, `COMMIT`}, commits: 1},
 		{statements: []string{`BEGIN`, `INSERT INTO far VALUES (1)`, `ROLLBACK`, `UPDATE far SET n = 4`, `INSERT INTO near VALUES (1)`}},
-		{statements: []string{followerRead}},
-		{statements: []string{`BEGIN`, `INSERT INTO near VALUES (1)`, followerRead, `ROLLBACK`}, refusal: "inconsistent AS OF SYSTEM TIME"},
-		{statements: []string{`BEGIN AS OF SYSTEM TIME follower_read_timestamp()`, `DELETE FROM near`, `ROLLBACK`}, refusal: "read-only"},
+		{statements: []string{`BEGIN AS OF SYSTEM TIME follower_read_timestamp()`, `ROLLBACK`}, refusal: "syntax error"},
+		{statements: []string{beginFollowerRead, `DELETE FROM near`, `ROLLBACK`}, refusal: "read-only"},
 	} {
 		commits.Store(0)
 		refusals := ""
@@ -106,5 +105,53 @@ func TestTheRelayImitatesIsolationCommitWaitsAndFollowerReads(t *testing.T) {
 		if commits.Load() != step.commits || !strings.Contains(refusals, step.refusal) || step.refusal == "" && refusals != "" {
 			t.Errorf("%q: %d commits to GLOBAL tables and the error %q, want %d and %q", step.statements, commits.Load(), refusals, step.commits, step.refusal)
 		}
+	}
+}
+
+const beginFollowerRead = `BEGIN PRIORITY HIGH AS OF SYSTEM TIME follower_read_timestamp()`
+
+// With a lag of an hour, every follower read sees the database as its first session found it.
+func TestAFollowerReadSeesOldRowsAndOldPrivileges(t *testing.T) {
+	longtest.Skip(t, "it starts a server")
+	must := func(err error) {
+		t.Helper()
+		if err != nil {
+			t.Fatal(err)
+		}
+	}
+	ctx := sqlrelay.With(longtest.Context(t), sqlrelay.Config{Cockroach: true, OldReads: time.Hour})
+	db, err := cluster.StartDatabase(ctx, cluster.Config{Engine: cluster.Postgres, NoFsync: true})
+	must(err)
+	defer func() { must(db.Stop(context.Background())) }()
+	conn, err := pgx.Connect(ctx, db.URL(""))
+	must(err)
+	defer func() { must(conn.Close(ctx)) }()
+	exec := func(sql string) {
+		_, err := conn.Exec(ctx, sql)
+		must(err)
+	}
+	holds := func(begin, question string) (yes bool, err error) {
+		exec(begin)
+		defer exec(`ROLLBACK`)
+		err = conn.QueryRow(ctx, question).Scan(&yes)
+		return yes, err
+	}
+	for old := false; !old; { // until the first snapshot exists
+		old, err = holds(beginFollowerRead, `SELECT now() < transaction_timestamp()`)
+		must(err)
+	}
+
+	const hasRows = `SELECT count(*) > 0 FROM marks`
+	exec(`CREATE ROLE reader; CREATE TABLE marks (n INT8); INSERT INTO marks VALUES (1)`)
+	if seen, err := holds(beginFollowerRead, hasRows); seen || err != nil {
+		t.Errorf("a follower read sees the new row: %t, %v", seen, err)
+	}
+	exec(`GRANT SELECT ON TABLE marks TO reader`)
+	exec(`SET ROLE reader`)
+	if _, err := holds(beginFollowerRead, hasRows); err == nil || !strings.Contains(err.Error(), "42501") {
+		t.Errorf("a follower read with a new privilege gives %v, want SQLSTATE 42501", err)
+	}
+	if seen, err := holds(`BEGIN PRIORITY HIGH`, hasRows); !seen || err != nil {
+		t.Errorf("a current read sees the new row: %t, %v", seen, err)
 	}
 }

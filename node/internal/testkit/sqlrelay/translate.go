@@ -16,6 +16,11 @@ const reportWritesSQL = ` CREATE OR REPLACE FUNCTION relay_global() RETURNS trig
 	'BEGIN RAISE NOTICE ''` + globalWrite + `''; RETURN NULL; END';
 	CREATE OR REPLACE TRIGGER relay_global AFTER INSERT OR UPDATE OR DELETE ON $2 FOR EACH ROW EXECUTE FUNCTION relay_global();`
 
+const asOfFollower = `AS OF SYSTEM TIME follower_read_timestamp()`
+
+// transactionTimeSQL is CockroachDB's now(), which in a follower read is the time of its rows.
+const transactionTimeSQL = `coalesce(nullif(current_setting('relay.as_of', true), '')::timestamptz, now())`
+
 type rule struct {
 	from *regexp.Regexp
 	to   string
@@ -33,10 +38,12 @@ var rules = []rule{
 	// A restart gets a new snapshot on CockroachDB, which on PostgreSQL only a new transaction does.
 	replace(`^ROLLBACK TO SAVEPOINT cockroach_restart$`, `ROLLBACK; BEGIN; SAVEPOINT cockroach_restart`),
 
-	// Queries. A follower read becomes a read of current data. Read-only transactions get a plain snapshot, because
-	// PostgreSQL's SERIALIZABLE would fail some of them where CockroachDB only waits.
-	replace(`(?i)^BEGIN (READ ONLY|AS OF SYSTEM TIME follower_read_timestamp\(\))`, `BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY`),
-	replace(`AS OF SYSTEM TIME follower_read_timestamp\(\)`, ``),
+	// Queries. Read-only transactions, which are the only ones with a priority, get a plain snapshot, because PostgreSQL's
+	// SERIALIZABLE would fail some of them where CockroachDB only waits. A follower read at normal priority has no rule, so that
+	// a test fails if the product sends one.
+	replace(`(?i)^BEGIN (READ ONLY|PRIORITY HIGH( `+regexp.QuoteMeta(asOfFollower)+`)?)`, `BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY`),
+	replace(`follower_read_timestamp\(\)`, `(now() - current_setting('relay.lag')::interval)`),
+	replace(`gateway_region\(\)`, `current_setting('`+Gateway+`')`),
 	replace(`cluster_logical_timestamp\(\)`, `(extract(epoch FROM now()) * 1e9)`),
 	replace(`\b(INNER|LEFT) LOOKUP JOIN`, `$1 JOIN`),
 	replace(`\b((?:FROM|JOIN) \w+)@\w+`, `$1`),
@@ -77,6 +84,9 @@ func (r *Relay) translate(original string) string {
 	sql := original
 	for _, rule := range rules {
 		sql = rule.from.ReplaceAllString(sql, rule.to)
+	}
+	if strings.HasPrefix(sql, "SELECT") {
+		sql = strings.ReplaceAll(sql, "now()", transactionTimeSQL)
 	}
 	for lastIndex.from.MatchString(sql) {
 		sql = lastIndex.from.ReplaceAllString(sql, lastIndex.to)
