@@ -61,7 +61,9 @@ jobs:
           cockroach init --insecure --host=127.0.0.1:26257
           # Naming the regions makes the migration wait until their servers have joined.
           bin/punchclock-lab certify --regions=us-east,eu-west,ap-south \
-            --database-url='postgres://root@127.0.0.1:26257/defaultdb?sslmode=disable'
+            --database-url='postgres://root@127.0.0.1:26257/defaultdb?sslmode=disable' \
+            --database-url='postgres://root@127.0.0.1:26258/defaultdb?sslmode=disable' \
+            --database-url='postgres://root@127.0.0.1:26259/defaultdb?sslmode=disable'
 
       - if: matrix.check == 'drills'
         name: Break one region in each way

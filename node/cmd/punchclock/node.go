@@ -37,8 +37,8 @@ func (c *nodeCommand) Run(ctx context.Context) error {
 	}
 	otel.SetErrorHandler(tracing.NewErrorHandler(log))
 	defer runtime.KeepAlive(reserve.New(c.HeapReserve))
-	if c.Development && os.Getenv(tempo.Variable) != "" {
-		ctx = tempo.ForTests(ctx)
+	if c.Development {
+		ctx = tempo.Named(ctx, os.Getenv(tempo.Variable))
 	}
 	return n.Run(board.WithActor(ctx, board.Node))
 }

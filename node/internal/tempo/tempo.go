@@ -35,28 +35,42 @@ func Flags() []string {
 	}
 }
 
+// LimitsOnly is the value of Variable for longer time limits without more frequent polls, which suits a distant database.
+const LimitsOnly = "limits"
+
 type key struct{}
+
+type setting struct{ quickPolls, longLimits bool }
 
 // ForTests returns a context with the tempo of tests.
 func ForTests(ctx context.Context) context.Context {
-	return context.WithValue(ctx, key{}, true)
+	return context.WithValue(ctx, key{}, setting{quickPolls: true, longLimits: true})
 }
 
-func ofTests(ctx context.Context) bool {
-	return ctx.Value(key{}) != nil
+// Named returns a context with the tempo that a value of Variable asks for.
+func Named(ctx context.Context, value string) context.Context {
+	if value == "" {
+		return ctx
+	}
+	return context.WithValue(ctx, key{}, setting{quickPolls: value != LimitsOnly, longLimits: true})
+}
+
+func of(ctx context.Context) setting {
+	s, _ := ctx.Value(key{}).(setting)
+	return s
 }
 
 // Background returns a new root context with the tempo of ctx, and with none of its other values.
 func Background(ctx context.Context) context.Context {
-	if ofTests(ctx) {
-		return ForTests(context.Background())
+	if s := of(ctx); s != (setting{}) {
+		return context.WithValue(context.Background(), key{}, s)
 	}
 	return context.Background()
 }
 
 // Poll returns the interval of a poll whose interval in production is every.
 func Poll(ctx context.Context, every time.Duration) time.Duration {
-	if ofTests(ctx) {
+	if of(ctx).quickPolls {
 		return every / pollDivisor
 	}
 	return every
@@ -64,7 +78,7 @@ func Poll(ctx context.Context, every time.Duration) time.Duration {
 
 // Limit returns the time limit of work whose limit in production is limit.
 func Limit(ctx context.Context, limit time.Duration) time.Duration {
-	if ofTests(ctx) {
+	if of(ctx).longLimits {
 		return limit * deadlineFactor
 	}
 	return limit

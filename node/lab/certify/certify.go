@@ -9,18 +9,20 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"os/exec"
 	"os/signal"
 	"strings"
 	"syscall"
 	"time"
 
+	"github.com/punchclock/punchclock/node/internal/tempo"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 	"github.com/punchclock/punchclock/node/lab/mailsink"
 )
 
 // Command is `punchclock-lab certify`.
 type Command struct {
-	DatabaseURL string   `help:"URL of any database of the cluster, for an account that may create databases and roles." required:""`
+	DatabaseURL []string `help:"URL of any database of the cluster. On CockroachDB, repeat the flag with a server of each region, the one nearest to this machine first, and use an account with the role admin. On PostgreSQL, use an account that may create databases and roles." required:"" sep:"none" placeholder:"URL"`
 	Regions     []string `help:"Regions to use, the primary one first. Default: all regions of a CockroachDB cluster, or three made-up ones on PostgreSQL."`
 	Binary      string   `help:"The punchclock executable to check. Default: the one beside this executable, then the PATH." type:"path"`
 	Unexecuted  bool     `help:"List the statements of nodes that the check did not execute."`
@@ -30,12 +32,15 @@ type Command struct {
 type run struct {
 	*Command
 	report *report
+	binary string
 
-	scratch *scratch
-	tap     *tap
-	inbox   mailsink.Inbox
-	sink    *mailsink.Sink
-	env     *cluster.Environment
+	scratch  *scratch
+	tap      *tap
+	regions  []string // those that are near enough to be certified
+	slowdown int
+	inbox    mailsink.Inbox
+	sink     *mailsink.Sink
+	env      *cluster.Environment
 }
 
 // ErrFailed is returned if the report has a failed step.
@@ -70,10 +75,13 @@ func (c *Command) certify(ctx context.Context, progress io.Writer) (*report, err
 		return nil, err
 	}
 	forgetSettings()
-	r := &run{Command: c, report: &report{progress: progress, release: releaseOf(ctx, binary)}}
+	r := &run{Command: c, binary: binary, report: &report{progress: progress, release: releaseOf(ctx, binary)}}
 
 	// These steps depend on each other, while the checks after them all run even if one fails.
-	ready := r.step(ctx, "create a scratch database", r.createDatabase) && r.step(ctx, "migrate it, and start a node for each region", r.startNodes)
+	ready := r.step(ctx, "create a scratch database", r.createDatabase) &&
+		r.step(ctx, "migrate it", r.migrate) &&
+		r.step(ctx, "measure the round trip to each home", r.measureHomes) &&
+		r.step(ctx, "start a node for each region", r.startNodes)
 	if ready {
 		r.step(ctx, "plan every recorded statement", r.planStatements)
 		r.step(ctx, "run the workload, and audit every write", r.runWorkload)
@@ -140,21 +148,39 @@ func (r *run) createDatabase(ctx context.Context) (err error) {
 	return err
 }
 
+func (r *run) migrate(ctx context.Context) error {
+	url := r.tap.url(r.scratch.migrator, "")
+	output, err := exec.CommandContext(ctx, r.binary, "migrate", "--database-url="+url, "--regions="+strings.Join(r.scratch.regions, ",")).CombinedOutput()
+	if err != nil {
+		// The log of the migrations that have succeeded comes first.
+		lines := strings.Split(strings.TrimSpace(string(output)), "\n")
+		return fmt.Errorf("punchclock migrate: %w\n%s", err, strings.Join(lines[max(0, len(lines)-mostLines/2):], "\n"))
+	}
+	return nil
+}
+
 func (r *run) startNodes(ctx context.Context) (err error) {
 	if r.sink, err = mailsink.Start(r.inbox.Receive); err != nil {
 		return err
 	}
 	setup := cluster.Setup{NodesPerRegion: 1, CompaniesPerRegion: 1, Binary: r.Binary}
 	env, err := setup.Start(ctx, io.Discard, func(cfg *cluster.Config) {
-		cfg.Regions = r.scratch.regions
-		cfg.DatabaseURL = r.tap.url(r.scratch.migrator)
-		cfg.NodeDatabaseURL = r.tap.url(nodeRole)
+		cfg.Regions = r.regions
+		cfg.DatabaseURL = r.tap.url(r.scratch.migrator, "")
+		cfg.NodeDatabaseURLs = make(map[string]string)
+		for _, region := range r.regions {
+			cfg.NodeDatabaseURLs[region] = r.tap.url(nodeRole, region)
+		}
 		cfg.Seals = true
 		cfg.ExtraFlags = []string{
 			"--webhook-private", "--public-origins=" + passkeyOrigin,
 			"--mail-server=" + r.sink.Addr(), "--mail-tls=none", "--mail-interval=1s", "--mail-from=clock@" + passkeyDomain,
 			// All nodes share this machine, and it may be far from the database. Neither is a fault of the release.
 			"--overload-wait=1h",
+		}
+		if r.slowdown > 1 {
+			cfg.ExtraFlags = append(cfg.ExtraFlags, tempo.Flags()...)
+			cfg.ExtraEnv = func(*cluster.Node) []string { return []string{tempo.Variable + "=" + tempo.LimitsOnly} }
 		}
 	})
 	if err == nil {
@@ -163,12 +189,9 @@ func (r *run) startNodes(ctx context.Context) (err error) {
 	return err
 }
 
-// operate runs a command of punchclock under the operators' role.
-func (r *run) operate(ctx context.Context, args ...string) ([]byte, error) {
-	if args[0] != "verify" {
-		args = append(args, "--database-url="+r.tap.url(operatorRole))
-	}
-	output, err := r.env.Run(ctx, args...)
+// operate runs a command of punchclock under the operators' role, through a region's server.
+func (r *run) operate(ctx context.Context, region string, args ...string) ([]byte, error) {
+	output, err := r.env.Run(ctx, append(args, "--database-url="+r.tap.url(operatorRole, region))...)
 	return []byte(output), err
 }
 

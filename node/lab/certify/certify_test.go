@@ -41,13 +41,18 @@ func newSite(t *testing.T, relay *sqlrelay.Config) *site {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { _ = db.Stop(context.Background()) })
-	return &site{Command{DatabaseURL: db.AdminURL(), Binary: binary}, t}
+	return &site{Command{DatabaseURL: []string{db.AdminURL()}, Binary: binary}, t}
+}
+
+// addURL adds the URL of one of the relay's regions.
+func (s *site) addURL(region string) {
+	s.DatabaseURL = append(s.DatabaseURL, s.DatabaseURL[0]+"&"+sqlrelay.Gateway+"="+region)
 }
 
 // ask runs a statement as the administrator, and returns its first column.
 func (s *site) ask(sql string) (list []string) {
 	s.t.Helper()
-	cfg, err := pgx.ParseConfig(s.DatabaseURL)
+	cfg, err := pgx.ParseConfig(s.DatabaseURL[0])
 	if err == nil {
 		err = withConnection(s.t.Context(), cfg, func(conn *pgx.Conn) (err error) {
 			list, err = column(s.t.Context(), conn, sql)
@@ -84,18 +89,43 @@ func (s *site) run(ctx context.Context, progress io.Writer) (*report, string) {
 	return r, text.String()
 }
 
-// scripts/test-relay runs this test a second time, in CockroachDB's dialect.
+// scripts/test-relay runs this test a second time, in CockroachDB's dialect, with old reads and distant regions.
 func TestANewClusterPasses(t *testing.T) {
 	t.Parallel()
-	r, _ := newSite(t, nil).run(t.Context(), io.Discard)
-	if r.failed() {
-		t.Fatal("the certification has failed")
+	s := newSite(t, nil)
+	if relay, _ := sqlrelay.Wanted(t.Context()); relay != nil && relay.Distance {
+		s.addURL("eu-west")
+		s.addURL("ap-south")
+	}
+	r, _ := s.run(t.Context(), io.Discard)
+	if r.failed() || len(r.leftOut) > 0 {
+		t.Fatal("the certification has failed, or has left out a region")
 	}
 	t.Run("coverage", func(t *testing.T) {
 		if r.executedPercent() < 85 {
 			t.Errorf("%d%% of the nodes' statements were executed, want at least 85%%: extend routes.Life or the chain's tour", r.executedPercent())
 		}
 	})
+}
+
+func TestOneURLCertifiesItsRegionAndNamesTheFarOnes(t *testing.T) {
+	t.Parallel()
+	s := newSite(t, &sqlrelay.Config{Cockroach: true, OldReads: sqlrelay.FollowerLag, Distance: true})
+	_, text := s.run(t.Context(), io.Discard)
+	for _, want := range []string{"PASSED, but WITHOUT ap-south and eu-west", "Add a --database-url of a server in ap-south."} {
+		if !strings.Contains(text, want) {
+			t.Errorf("the report lacks %q", want)
+		}
+	}
+}
+
+func TestTwoURLsOfOneRegionAreRefused(t *testing.T) {
+	t.Parallel()
+	s := newSite(t, &sqlrelay.Config{Cockroach: true})
+	s.addURL("us-east")
+	if r, text := s.run(t.Context(), io.Discard); !r.failed() || !strings.Contains(text, "URL number 2: it leads to us-east") {
+		t.Error("the report does not name the second URL")
+	}
 }
 
 // onProgress is called with each line of the progress.
@@ -120,7 +150,7 @@ func TestAnInterruptedRunLeavesTheRolesOfAStagingClusterAlone(t *testing.T) {
 			interrupt()
 		}
 	}))
-	if !r.failed() || !strings.Contains(text, "INTERRUPTED") || len(r.steps) != 5 {
+	if !r.failed() || !strings.Contains(text, "INTERRUPTED") || len(r.steps) != 7 {
 		t.Errorf("the report does not end with the interrupted workload and the clean-up")
 	}
 }
@@ -158,7 +188,7 @@ func TestABrokenStatementIsReportedWithTheServersError(t *testing.T) {
 func TestAWrongURLIsReportedWithoutItsPassword(t *testing.T) {
 	for _, url := range []string{"postgres://admin:hunter2@/clock?host=" + t.TempDir(), "postgres://admin:hunter2@host:port/clock", "password=hunter2 ="} {
 		var text strings.Builder
-		c := Command{DatabaseURL: url, Binary: "punchclock"}
+		c := Command{DatabaseURL: []string{url}, Binary: "punchclock"}
 		r, err := c.certify(t.Context(), &text)
 		if err != nil {
 			t.Fatal(err)

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -37,7 +38,8 @@ const (
 // runWorkload runs the users of the random drill, without its faults.
 func (r *run) runWorkload(ctx context.Context) error {
 	cfg := workload.Config{
-		Regions: r.scratch.regions, Operate: r.operate, ReceiverHost: "127.0.0.1", SealKeyFile: r.env.SealKeyFile(), Dir: r.env.Path(""),
+		Regions: r.regions, Operate: r.operateForWorkload, ReceiverHost: "127.0.0.1", SealKeyFile: r.env.SealKeyFile(), Dir: r.env.Path(""),
+		Slowdown: r.slowdown,
 	}
 	for _, n := range r.env.Nodes() {
 		cfg.Nodes = append(cfg.Nodes, n.PublicURL)
@@ -47,19 +49,32 @@ func (r *run) runWorkload(ctx context.Context) error {
 		return err
 	}
 	defer users.Close()
-	working, stop := context.WithTimeout(ctx, workFor)
+	working, stop := context.WithTimeout(ctx, r.slowed(workFor))
 	defer stop()
 	users.Run(working)
 
-	deadline := time.Now().Add(settleWithin)
+	deadline := time.Now().Add(r.slowed(settleWithin))
 	trying, stop := context.WithDeadline(ctx, deadline)
 	defer stop()
 	users.TryEverything(trying)
 	var errs []error
-	for _, v := range users.Audit(ctx, deadline.Add(settleWithin)) {
+	for _, v := range users.Audit(ctx, deadline.Add(r.slowed(settleWithin))) {
 		errs = append(errs, fmt.Errorf("%s: %s: %s", v.Company, v.Rule, v.Detail))
 	}
 	return errors.Join(errs...)
+}
+
+// operateForWorkload runs a command in the home of the company that it names.
+func (r *run) operateForWorkload(ctx context.Context, args ...string) ([]byte, error) {
+	for _, region := range r.regions {
+		for number := range workload.CompaniesPerRegion {
+			if slices.Contains(args, workload.CompanyID(region, number)) {
+				return r.operate(ctx, region, args...)
+			}
+		}
+	}
+	output, err := r.env.Run(ctx, args...) // a command about no company needs no database
+	return []byte(output), err
 }
 
 // checkPlacement looks in every regional table for rows outside their company's home.
@@ -96,8 +111,13 @@ const leasesWithin = 10 * time.Minute
 // checkLeaseholders waits until the ranges with each company's fence and punches are served from the company's home.
 func (r *run) checkLeaseholders(ctx context.Context) error {
 	return withConnection(ctx, r.scratch.config(), func(conn *pgx.Conn) error {
+		rows, _ := conn.Query(ctx, `SELECT company_id, home_region::text FROM companies ORDER BY 1`) // CollectRows returns the error
+		companies, err := pgx.CollectRows(rows, pgx.RowToStructByPos[homeOf])
+		if err != nil {
+			return err
+		}
 		for deadline := time.Now().Add(leasesWithin); ; {
-			misplaced, err := misplacedLeases(ctx, conn)
+			misplaced, err := misplacedLeases(ctx, conn, companies)
 			if err != nil || len(misplaced) == 0 {
 				return err
 			}
@@ -108,12 +128,10 @@ func (r *run) checkLeaseholders(ctx context.Context) error {
 	})
 }
 
-func misplacedLeases(ctx context.Context, conn *pgx.Conn) (misplaced []error, _ error) {
-	rows, _ := conn.Query(ctx, `SELECT company_id, home_region::text FROM companies ORDER BY 1`) // CollectRows returns the error
-	companies, err := pgx.CollectRows(rows, pgx.RowToStructByPos[struct{ ID, Home string }])
-	if err != nil {
-		return nil, err
-	}
+// homeOf is a company with its home.
+type homeOf struct{ ID, Home string }
+
+func misplacedLeases(ctx context.Context, conn *pgx.Conn, companies []homeOf) (misplaced []error, _ error) {
 	// The row need not exist, because the range of a key does.
 	punchKey := fmt.Sprintf(`, '%s', 'a', '01900000-0000-7000-8000-000000000000'`, time.Now().UTC().Format(time.DateOnly))
 	for _, c := range companies {

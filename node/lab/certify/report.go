@@ -19,6 +19,7 @@ type report struct {
 
 	release, server string
 	regions         []string
+	leftOut         []string // the regions that were too far away
 	steps           []stepResult
 	interrupted     bool
 	notes           []string
@@ -84,6 +85,8 @@ func (r *report) write(out io.Writer, withUnexecuted bool) {
 		verdict = "INTERRUPTED"
 	case r.failed():
 		verdict = "FAILED"
+	case len(r.leftOut) > 0:
+		verdict += ", but WITHOUT " + strings.Join(r.leftOut, " and ")
 	}
 	fmt.Fprintf(out, "Certification %s\n\nRelease:   %s\n", verdict, r.release)
 	if r.server != "" {

@@ -1,6 +1,7 @@
 package certify
 
 import (
+	"cmp"
 	"context"
 	"crypto/rand"
 	"errors"
@@ -28,7 +29,8 @@ const connectTimeout = 15 * time.Second
 
 // scratch is the database that a certification creates, together with the roles that it lacks.
 type scratch struct {
-	admin     *pgx.ConnConfig // leads to the database of the URL
+	admin     *pgx.ConnConfig            // leads to the database of the first URL
+	gateways  map[string]*pgx.ConnConfig // the URLs, by the regions of their servers
 	version   string
 	cockroach bool
 	regions   []string
@@ -41,8 +43,7 @@ type scratch struct {
 	begun    bool // create has sent a statement, so there may be something to drop
 }
 
-// inspect learns what the cluster is and has. It changes nothing.
-func inspect(ctx context.Context, url string, regions []string) (*scratch, error) {
+func parseURL(url string) (*pgx.ConnConfig, error) {
 	admin, err := pgx.ParseConfig(url)
 	if err != nil {
 		// The error would quote the URL, in which the parser may not have recognised the password.
@@ -50,6 +51,18 @@ func inspect(ctx context.Context, url string, regions []string) (*scratch, error
 	}
 	if admin.ConnectTimeout == 0 {
 		admin.ConnectTimeout = connectTimeout
+	}
+	return admin, nil
+}
+
+// inspect learns what the cluster is and has. It changes nothing.
+func inspect(ctx context.Context, urls, regions []string) (*scratch, error) {
+	if len(urls) == 0 {
+		return nil, errors.New("--database-url is empty")
+	}
+	admin, err := parseURL(urls[0])
+	if err != nil {
+		return nil, err
 	}
 	s := &scratch{admin: admin, regions: regions, name: "punchclock_certify_" + strings.ToLower(rand.Text()[:10])}
 	err = s.withAdmin(ctx, func(conn *pgx.Conn) error {
@@ -70,7 +83,40 @@ func inspect(ctx context.Context, url string, regions []string) (*scratch, error
 	if err != nil {
 		return nil, err
 	}
+	if !s.cockroach && len(urls) > 1 {
+		return nil, errors.New("PostgreSQL has one primary for all regions: give --database-url once")
+	}
+	if !s.cockroach {
+		return s, nil
+	}
+	s.gateways = make(map[string]*pgx.ConnConfig)
+	for i, url := range urls {
+		if err := s.addGateway(ctx, url); err != nil {
+			return nil, fmt.Errorf("URL number %d: %w", i+1, err)
+		}
+	}
 	return s, nil
+}
+
+// addGateway asks the server of a URL for its region.
+func (s *scratch) addGateway(ctx context.Context, url string) error {
+	cfg, err := parseURL(url)
+	if err != nil {
+		return err
+	}
+	if cfg.User != s.admin.User {
+		return fmt.Errorf("its account is %q: use %q in every URL", cfg.User, s.admin.User)
+	}
+	return withConnection(ctx, cfg, func(conn *pgx.Conn) error {
+		regions, err := column(ctx, conn, `SELECT gateway_region()`)
+		for _, region := range regions {
+			if s.gateways[region] != nil {
+				return fmt.Errorf("it leads to %s, as an earlier one does: give one for each region, and no global load balancer", region)
+			}
+			s.gateways[region] = cfg
+		}
+		return err
+	})
 }
 
 // checkMigrator refuses a cluster whose migrator would act as an administrator; see create.
@@ -152,8 +198,11 @@ func (s *scratch) execute(ctx context.Context, statements []string) error {
 }
 
 // config returns the settings for a connection to the scratch database.
-func (s *scratch) config() *pgx.ConnConfig {
-	cfg := s.admin.Copy()
+func (s *scratch) config() *pgx.ConnConfig { return s.configIn("") }
+
+// configIn is config through a region's server. A region without a URL uses the first one.
+func (s *scratch) configIn(region string) *pgx.ConnConfig {
+	cfg := cmp.Or(s.gateways[region], s.admin).Copy()
 	cfg.Database = s.name
 	return cfg
 }

@@ -62,9 +62,12 @@ func startTap(s *scratch) (*tap, error) {
 	return t, nil
 }
 
-// url returns the connection URL for a role, or for ownAccount.
-func (t *tap) url(role string) string {
-	return "postgres://" + role + "@/" + t.scratch.name + "?port=5432&host=" + url.QueryEscape(t.dir)
+// regionParameter is how a client tells the tap whose server to use.
+const regionParameter = "certify.region"
+
+// url returns the connection URL for a role, or for ownAccount. It leads to the server that scratch.configIn chooses.
+func (t *tap) url(role, region string) string {
+	return "postgres://" + role + "@/" + t.scratch.name + "?port=5432&host=" + url.QueryEscape(t.dir) + "&" + regionParameter + "=" + region
 }
 
 func (t *tap) close() error {
@@ -113,9 +116,9 @@ func (t *tap) serve(ctx context.Context, conn net.Conn) {
 }
 
 func (t *tap) logIn(ctx context.Context, parameters map[string]string) (*pgconn.HijackedConn, error) {
-	cfg := t.scratch.config().Config
+	cfg := t.scratch.configIn(parameters[regionParameter]).Config
 	for name, value := range parameters {
-		if name != "user" && name != "database" {
+		if name != "user" && name != "database" && name != regionParameter {
 			cfg.RuntimeParams[name] = value
 		}
 	}

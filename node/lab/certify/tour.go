@@ -27,7 +27,7 @@ const (
 // region, and each is served by the other's node. The first lives the life of package routes. The second has sites and
 // teams, whose lists have many statements, and moves to the other home in the end.
 func (r *run) useRoutes(ctx context.Context) error {
-	client := &http.Client{Transport: new(http.Transport), Timeout: patience}
+	client := &http.Client{Transport: new(http.Transport), Timeout: r.slowed(patience)}
 	defer client.CloseIdleConnections()
 	nodes := r.env.Nodes()
 	first := nodes[0]
@@ -122,7 +122,7 @@ func (v *visitor) moveTo(ctx context.Context, home string) {
 	if home == v.home {
 		return
 	}
-	_, err := v.env.Run(ctx, "company", "move", v.values["company"], "--to="+home, "--database-url="+v.tap.url(migratorRole))
+	_, err := v.env.Run(ctx, "company", "move", v.values["company"], "--to="+home, "--database-url="+v.tap.url(migratorRole, v.home))
 	if err != nil {
 		v.failures = append(v.failures, fmt.Errorf("moving a company: %w", err))
 	}

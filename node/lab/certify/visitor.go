@@ -75,7 +75,7 @@ func (v *visitor) insist(ctx context.Context, what string, try func() error) {
 	if len(v.failures) >= mostFailures {
 		return
 	}
-	for deadline := time.Now().Add(patience); ; {
+	for deadline := time.Now().Add(v.slowed(patience)); ; {
 		err := try()
 		if err == nil {
 			return
@@ -89,7 +89,7 @@ func (v *visitor) insist(ctx context.Context, what string, try func() error) {
 
 // command runs an operator's command, and returns its output.
 func (v *visitor) command(ctx context.Context, args ...string) string {
-	output, err := v.operate(ctx, args...)
+	output, err := v.operate(ctx, v.home, args...)
 	if err != nil {
 		v.failures = append(v.failures, err)
 	}

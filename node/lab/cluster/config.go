@@ -30,8 +30,8 @@ type Config struct {
 	WithoutNodes []string
 	// DatabaseURL is an existing database to use instead of starting one.
 	DatabaseURL string
-	// NodeDatabaseURL is the URL that the nodes get in place of DatabaseURL, if they are to have an account of their own.
-	NodeDatabaseURL string
+	// NodeDatabaseURLs has the URL that each region's nodes get in place of DatabaseURL, for an account and a server of their own.
+	NodeDatabaseURLs map[string]string
 	// Database is a Sibling on a running server of the lab, to use instead of starting one. Unlike with DatabaseURL, nodes
 	// and operators keep their own roles.
 	Database *Database

@@ -175,7 +175,7 @@ func (c *Cluster) Proxy(region string) *Proxy { return c.proxies[region] }
 // has the region's own proxy alone, because all proxies lead to the same server.
 func (c *Cluster) nodeDatabaseURL(region string) (string, error) {
 	if c.Database == nil {
-		return cmp.Or(c.cfg.NodeDatabaseURL, c.cfg.DatabaseURL), nil
+		return cmp.Or(c.cfg.NodeDatabaseURLs[region], c.cfg.DatabaseURL), nil
 	}
 	var addrs []string
 	for _, h := range c.Database.near(region) {

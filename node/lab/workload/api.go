@@ -71,8 +71,8 @@ type api struct {
 	silentAt sync.Map
 }
 
-func newAPI(nodes []string) *api {
-	a := &api{nodes: nodes, client: &http.Client{Transport: &http.Transport{MaxIdleConnsPerHost: mostAtOnce}, Timeout: attemptTimeout}}
+func newAPI(nodes []string, timeout time.Duration) *api {
+	a := &api{nodes: nodes, client: &http.Client{Transport: &http.Transport{MaxIdleConnsPerHost: mostAtOnce}, Timeout: timeout}}
 	a.working.Store(&nodes[0])
 	return a
 }
@@ -144,6 +144,7 @@ func (a *api) roundTrip(ctx context.Context, node string, r request) (got respon
 func (a *api) fetch(ctx context.Context, r request) ([]byte, error) {
 	for node := a.anyNode(); ; node = a.nodeAfter(node) {
 		got := a.send(ctx, node, r)
+		noteResponse(ctx, r, got)
 		if got.ok() {
 			return got.body, nil
 		}

@@ -47,8 +47,8 @@ func (w *Workload) Audit(ctx context.Context, deadline time.Time) []Violation {
 func (c *company) insist(ctx context.Context, do check, deadline time.Time) []Violation {
 	began := time.Now()
 	for {
-		last := time.Now().After(deadline) && time.Since(began) > leastWait
-		checking, cancel := context.WithTimeout(ctx, checkTimeout)
+		last := time.Now().After(deadline) && time.Since(began) > c.cfg.slowed(leastWait)
+		checking, cancel := context.WithTimeout(ctx, c.cfg.slowed(checkTimeout))
 		found, err := do(checking)
 		cancel()
 		if err != nil {

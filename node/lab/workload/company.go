@@ -58,7 +58,7 @@ var signInCode = regexp.MustCompile(`\b[0-9A-Z]{4}-[0-9A-Z]{4}-[0-9A-Z]{4}\b`)
 
 // create takes the steps that only an operator can take, and then lets the owner set the company up.
 func (c *company) create(ctx context.Context, region, zoneName string) error {
-	ctx, cancel := context.WithTimeout(ctx, setupTimeout)
+	ctx, cancel := context.WithTimeout(ctx, c.cfg.slowed(setupTimeout))
 	defer cancel()
 	location, err := zone.Load(zoneName)
 	if err != nil {

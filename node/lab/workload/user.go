@@ -46,7 +46,7 @@ func (u user) write(ctx context.Context, in intent) bool {
 		return false
 	}
 	w := Write{Company: u.id, Kind: in.kind, Key: in.key, Outcome: Unknown}
-	giveUpAt := time.Now().Add(patience)
+	giveUpAt := time.Now().Add(u.cfg.slowed(patience))
 	if rand.IntN(5) == 0 {
 		giveUpAt = time.Now()
 	}
@@ -81,6 +81,7 @@ func (u user) attempt(ctx context.Context, node string, in intent, w *Write) {
 	if got.final() {
 		w.Outcome = Refused
 	}
+	noteResponse(ctx, in.request, got)
 	if !got.ok() {
 		return
 	}

@@ -28,7 +28,11 @@ type Config struct {
 	SealKeyFile  string // the key with which the nodes seal pay periods
 	Dir          string // an existing folder for the sealed files
 	Seed         uint64 // chooses the order of each company's journeys
+	// Slowdown multiplies the users' pauses and time limits, for nodes that are far from their database. 0 stands for 1.
+	Slowdown int
 }
+
+func (c *Config) slowed(d time.Duration) time.Duration { return d * time.Duration(max(1, c.Slowdown)) }
 
 // Workload is a set of companies with their users. The caller must Close it.
 type Workload struct {
@@ -61,7 +65,7 @@ func Prepare(ctx context.Context, cfg Config) (*Workload, error) {
 		return nil, err
 	}
 	consuming, stop := context.WithCancel(ctx)
-	w := &Workload{cfg: cfg, api: newAPI(cfg.Nodes), ledger: new(ledger), receiver: receiver, stopConsumers: stop}
+	w := &Workload{cfg: cfg, api: newAPI(cfg.Nodes, cfg.slowed(attemptTimeout)), ledger: new(ledger), receiver: receiver, stopConsumers: stop}
 
 	var founders errgroup.Group
 	for _, region := range cfg.Regions {
@@ -107,13 +111,13 @@ func (w *Workload) Run(ctx context.Context) {
 		order := rand.New(rand.NewPCG(w.cfg.Seed, uint64(i))).Perm(len(journeys))
 		anyNode := user{company: c}
 		users.Go(func() {
-			repeat(ctx, punchEvery, func(int) { anyNode.punch(ctx) })
+			repeat(ctx, w.cfg.slowed(punchEvery), func(int) { anyNode.punch(ctx) })
 		})
 		users.Go(func() {
-			repeat(ctx, journeyEvery, func(turn int) { journeys[order[turn%len(order)]].run(anyNode, ctx) })
+			repeat(ctx, w.cfg.slowed(journeyEvery), func(turn int) { journeys[order[turn%len(order)]].run(anyNode, ctx) })
 		})
 		users.Go(func() {
-			repeat(ctx, punchEvery, func(int) { c.askWorkingNode(ctx) })
+			repeat(ctx, w.cfg.slowed(punchEvery), func(int) { c.askWorkingNode(ctx) })
 		})
 	}
 	users.Wait()
@@ -125,13 +129,13 @@ const quietFor = 5 * time.Second
 // askWorkingNode sends a punch or a change to a node that works, if the company has been quiet. While most nodes are
 // broken, all ordinary users may be waiting for those nodes, which would look as if the company were blocked.
 func (c *company) askWorkingNode(ctx context.Context) {
-	ctx, cancel := context.WithTimeout(ctx, attemptTimeout)
+	ctx, cancel := context.WithTimeout(ctx, c.cfg.slowed(attemptTimeout))
 	defer cancel()
 	node := *c.api.working.Load()
-	if time.Since(c.last(Punching)) > quietFor {
+	if time.Since(c.last(Punching)) > c.cfg.slowed(quietFor) {
 		user{company: c, onlyNode: node}.punch(ctx)
 	}
-	if time.Since(c.last(Saving)) > quietFor && c.api.send(ctx, node, c.invitation(signer)).ok() {
+	if time.Since(c.last(Saving)) > c.cfg.slowed(quietFor) && c.api.send(ctx, node, c.invitation(signer)).ok() {
 		c.advance(Saving)
 	}
 }
@@ -157,8 +161,10 @@ func (w *Workload) TryEverything(ctx context.Context) {
 		u := user{company: w.companies[i%len(w.companies)], onlyNode: w.cfg.Nodes[i%len(w.cfg.Nodes)]}
 		for _, j := range append([]journey{{"punch", user.punch}}, journeys...) {
 			users.Go(func() {
+				ctx, last := watchFailures(ctx)
 				if !j.run(u, ctx) {
-					w.ledger.report(Violation{Rule: EverythingWorks, Company: u.id, Detail: j.name + " failed through " + u.onlyNode})
+					detail := fmt.Sprintf("%s failed through %s: %s", j.name, u.onlyNode, last)
+					w.ledger.report(Violation{Rule: EverythingWorks, Company: u.id, Detail: detail})
 				}
 			})
 		}
