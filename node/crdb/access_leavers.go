@@ -89,9 +89,9 @@ func (db app) LimitsOf(ctx context.Context, home region.Name, companies []string
 	// employee id, so it sorts first, and the company's other rows are accepted only after it.
 	sql := strings.NewReplacer(`HERE(e) AND e.company_id`, inHome+` AND e.company_id`, `HERE(e)`, asked, `HERE(t)`, asked).Replace(leaversOfSQL) +
 		` UNION ALL SELECT company_id, '', NULL, '', '' FROM homes WHERE ` + asked + ` AND moving_from IS NULL ORDER BY 2`
-	err = db.readInHomeSlot(ctx, string(home), func(ctx context.Context, pool *pool) error {
+	err = db.readInHomeSlot(ctx, string(home), db.withoutWaiting(func(ctx context.Context, q querier) error {
 		found = make(map[string]access.Limits, len(companies))
-		rows, _ := pool.Query(ctx, sql, string(home), companies)
+		rows, _ := q.Query(ctx, sql, string(home), companies)
 		var r limitRow
 		_, err := pgx.ForEachRow(rows, r.fields(), func() error {
 			if l, fenced := found[r.company]; r.employee == "" || fenced && r.addTo(&l) == nil {
@@ -102,7 +102,7 @@ func (db app) LimitsOf(ctx context.Context, home region.Name, companies []string
 			return nil
 		})
 		return err
-	})
+	}))
 	return found, err
 }
 
