@@ -136,6 +136,10 @@ func TestLeaversAndErasedPeopleLoseAccess(t *testing.T) {
 		f.want(200, f.link(auth.Operator, "root"), "POST /v1/roster/employees?rebuild=1",
 			body{"employee": name, "name": name, "active_to": now.AddDate(0, 0, days).Format(time.DateOnly)})
 	}
+	eventually(t, "a follower has both last days", func() bool {
+		ends, err := f.w.store.Leavers(longtest.Context(t), "us-east", f.id)
+		return err == nil && len(ends) == 2
+	})
 	phone, desk := f.link(auth.Employee, "lea"), f.enrol(f.link(auth.Operator, "root"), "manager", "lea")
 	f.want(403, phone, "GET /v1/me", nil)
 	f.want(403, desk, "GET /v1/days", nil)

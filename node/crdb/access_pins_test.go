@@ -21,6 +21,7 @@ func TestAccessIsCheckedDuringAMove(t *testing.T) {
 		}
 		begun := store.WithMemo(s.ctx) // a request that remembers the old home
 		read := func() map[string]string {
+			s.awaitPolls()
 			people, _, err := s.RosterPeople(s.ctx, home, roster.PeopleQuery{Company: company, Limit: 9}, board.Look{Fresh: true})
 			return map[string]string{
 				"kiosk":      fmt.Sprint(people, err),

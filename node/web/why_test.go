@@ -110,6 +110,7 @@ func TestExplanationRoute(t *testing.T) {
 	id := idAt(time.Now())
 	s.PostAs(anna, "/v1/corrections", object{"id": id, "employee": "anna", "op": "add", "kind": "out", "at": s.At(19-72, 0), "reason": "forgot"})
 	s.Post("/v1/corrections/"+id+"/decision", object{"decision": "accepted"})
+	s.AwaitFollowers() // for the names of devices
 	r := api[days.Explanation](s, anna, route, nil, 200)
 	if r.Day.Totals.Worked != 558*60 || r.WorkedRounded != 555*60 || r.ClosedRounded == nil || *r.ClosedRounded != 495*60 {
 		t.Errorf("want 9:18 rounded to 9:15, and 8:15 as closed, got %+v", r)

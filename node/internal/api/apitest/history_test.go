@@ -17,6 +17,7 @@ func TestWhoReadsTheHistory(t *testing.T) {
 	Call[object](s, s.Token, "GET /v1/history", nil, 200) // there is no owner yet
 	owner := s.SessionOf(s.OwnerCode("olga"))
 	anna := s.SessionOf(s.Invitation(owner, "anna"))
+	s.AwaitFollowers()
 	queries := []string{"", "kind=absences", "employee=anna&kind=sign-in", "employee=ben", "employee=anna"}
 	for token, refused := range map[string]int{
 		owner: 0, s.TokenOf("operator", "ops"): 0, s.Token: 3, s.TokenOf("payroll", "pat"): 3, s.TeamManager("tina", "red"): 4,

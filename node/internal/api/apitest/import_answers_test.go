@@ -77,7 +77,7 @@ func TestImportsKnowTheSitesAndZonesOfEachDate(t *testing.T) {
 	const file = "employee,name,Start date,Outlet\nann,Ann,2025-03-01,Munich\nben,Ben,2025-08-01,B2\n"
 	importSays(t, s, "employees", file, 400, "suggestion:muc")
 	importSays(t, s, "employees?means=Outlet:Munich=muc&means=Outlet:B2=Berlin", file, 200, "created:2")
-	got := fmt.Sprint(Call[object](s, s.Token, "GET /v1/roster/employees?fresh=1", nil, 200), Call[object](s, s.Token, "GET /v1/employees/ann", nil, 200))
+	got := fmt.Sprint(Call[object](s, s.Token, "GET /v1/roster/employees?fresh=1", nil, 200), Call[object](s, s.Token, "GET /v1/employees/ann?fresh=1", nil, 200))
 	for _, want := range []string{"2025-02-28T15:00:00", "2025-07-31T22:00:00", "2025-03-01", "muc"} {
 		if !strings.Contains(got, want) {
 			t.Errorf("the people are %s, want %s", got, want)

@@ -118,6 +118,7 @@ func TestSitesAreKeptOnceTheyMayHaveHours(t *testing.T) {
 	s.wantView(paid("ben", "overtime_hours"), "2.00")
 	first := Stored[attendance.Settings](s, "settings")[0]
 	first.Workplace.Sites[0].Pay = nil
+	s.AwaitFollowers()
 	if got := Call[struct{ Impact struct{ Days int } }](s, s.Token, "POST /v1/roster/settings?rebuild=1&impact=1", first, 200); got.Impact.Days == 0 {
 		t.Error("taking away the site's overtime alters no day")
 	}

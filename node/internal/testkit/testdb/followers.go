@@ -11,7 +11,8 @@ import (
 )
 
 // AwaitFollowers returns when polls, and reads without fresh=1, see everything that has been committed so far. Only
-// CockroachDB, or the relay that poses as it, makes it wait.
+// CockroachDB, or the relay that poses as it, makes it wait. A company that the followers do not have yet is read from current
+// rows, so a quick test can pass without this wait and fail on a slower machine.
 func AwaitFollowers(ctx context.Context, conn *pgx.Conn) error {
 	var version string
 	var now time.Time
