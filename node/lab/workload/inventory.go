@@ -251,7 +251,8 @@ func (c *company) countInHistory(ctx context.Context, logged inventory) error {
 type totals map[string]float64
 
 func (c *company) readTotals(ctx context.Context, p period) (totals, error) {
-	rows, err := readList[object](ctx, c, "/v1/totals?from="+p.From+"&to="+p.To, "employees")
+	// Without fresh=1, a response whose settlement has not finished may have rows from before the closing.
+	rows, err := readList[object](ctx, c, "/v1/totals?fresh=1&from="+p.From+"&to="+p.To, "employees")
 	figures := make(totals)
 	for _, row := range rows {
 		for name, value := range row {
