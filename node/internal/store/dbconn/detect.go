@@ -35,7 +35,7 @@ func Version(ctx context.Context, cc *pgx.ConnConfig) (string, error) {
 }
 
 func versionOf(ctx context.Context, cc *pgx.ConnConfig, pooler bool) (version string, err error) {
-	conn, err := pgx.ConnectConfig(ctx, cc)
+	conn, err := connectProbe(ctx, cc)
 	if err != nil {
 		return "", err
 	}
@@ -44,9 +44,18 @@ func versionOf(ctx context.Context, cc *pgx.ConnConfig, pooler bool) (version st
 		return "", err
 	}
 	if pooler && !strings.HasPrefix(version, "CockroachDB") {
-		err = checkPooler(ctx, conn)
+		err = checkPooler(ctx, conn, cc)
 	}
 	return version, err
+}
+
+// connectProbe opens a connection for asking a server about itself. Such a query is too short to be worth a cancel request,
+// and one is often under way when a node stops. The node would then hang up on its own cancel request, which crashes
+// PgBouncer 1.18 (its issue 801).
+func connectProbe(ctx context.Context, cc *pgx.ConnConfig) (*pgx.Conn, error) {
+	probe := cc.Copy()
+	withoutCancelRequests(&probe.Config)
+	return pgx.ConnectConfig(ctx, probe)
 }
 
 // ask runs a query with the simple protocol, which every pooler supports. It allows as much time as for connecting,
@@ -65,11 +74,11 @@ func ask(ctx context.Context, conn *pgx.Conn, sql string, answer any) error {
 func connectChecked(ctx context.Context, cc *pgx.ConnConfig) (*pgx.Conn, error) {
 	// A standby may be far away and busy, and the connection is kept, so the handshake gets more time than a ping.
 	cc.ConnectTimeout = 2 * PingTimeout
-	conn, err := pgx.ConnectConfig(ctx, cc)
+	conn, err := connectProbe(ctx, cc)
 	if err != nil {
 		return nil, err
 	}
-	if err := checkPooler(ctx, conn); err != nil {
+	if err := checkPooler(ctx, conn, cc); err != nil {
 		_ = conn.Close(ctx) // the first error is the one to report
 		return nil, err
 	}
@@ -78,7 +87,7 @@ func connectChecked(ctx context.Context, cc *pgx.ConnConfig) (*pgx.Conn, error) 
 
 // checkPooler returns ErrPoolMode if a second client gets the backend process of conn, or if conn is moved to another
 // backend. On a busy pooler it may take a few rounds for that to show.
-func checkPooler(ctx context.Context, conn *pgx.Conn) error {
+func checkPooler(ctx context.Context, conn *pgx.Conn, cc *pgx.ConnConfig) error {
 	const backend = `SELECT pg_backend_pid()`
 	const rounds = 5
 	var first, ours, theirs uint32
@@ -87,7 +96,7 @@ func checkPooler(ctx context.Context, conn *pgx.Conn) error {
 		// an id of its own.
 		return err
 	}
-	other, err := pgx.ConnectConfig(ctx, conn.Config())
+	other, err := connectProbe(ctx, cc)
 	if err != nil {
 		return err
 	}
