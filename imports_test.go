@@ -74,7 +74,7 @@ var mayImport = map[string][]string{
 	"node/console":  {"node/adminapi", "node/internal/routing", "node/peer/peerpb", "region"},
 	"node/auth": {
 		"node/enrol", "node/internal/access/apikey", "node/internal/access/provider", "node/internal/store/optional",
-		"node/punch",
+		"node/internal/store/lookback", "node/internal/store/readbatch", "node/punch",
 	},
 	"node/dispatch":          {"node/punch", "region"},
 	"node/fair":              {},
@@ -113,6 +113,7 @@ var mayImport = map[string][]string{
 	"node/internal/api/etag":         {"node/punch"},
 	"node/internal/usertext":         {"node/punch"},
 	"node/internal/overload/reserve": {},
+	"node/internal/routine":          {},
 	"node/internal/tempo":            {},
 	"node/internal/store/fairshare":  {},
 	"node/internal/store/readbatch":  {"node/internal/store/fairshare", "node/punch"},
@@ -141,7 +142,8 @@ var mayImport = map[string][]string{
 	"node/internal/routing/forward": {"node/punch", "region"},
 	"node/internal/routing":         {"region"},
 	"node/internal/access/leavers": {
-		"node/auth", "node/internal/access", "node/internal/access/apikey", "node/internal/access/bearer", "node/punch", "region",
+		"node/auth", "node/internal/access", "node/internal/access/apikey", "node/internal/access/bearer",
+		"node/internal/store/lookback", "node/punch", "region",
 	},
 	"node/internal/people/names":      {},
 	"node/internal/store/storedrules": {"node/attendance", "node/internal/people/names"},
@@ -153,7 +155,7 @@ var mayImport = map[string][]string{
 	"node/internal/files/table": {"node/attendance", "node/internal/people/names", "node/punch"},
 	"node/internal/access/signin": {
 		"node/auth", "node/enrol", "node/internal/access", "node/internal/access/credential", "node/internal/people/employment",
-		"node/punch", "region",
+		"node/internal/store/lookback", "node/punch", "region",
 	},
 	"node/internal/access": {
 		"node/auth", "node/board", "node/internal/access/apikey", "node/internal/api/etag", "node/punch",
@@ -180,7 +182,7 @@ var mayImport = map[string][]string{
 	"node/internal/leave":           {"node/attendance", "node/board", "node/internal/leave/ledger", "node/punch"},
 	"node/internal/notify": {
 		"node/attendance", "node/auth", "node/board", "node/config", "node/internal/access", "node/internal/company/settings",
-		"node/internal/days/direction", "node/internal/people", "node/zone", "region",
+		"node/internal/days/direction", "node/internal/people", "node/internal/store/lookback", "node/zone", "region",
 	},
 	"node/internal/payroll": {
 		"node/attendance", "node/board", "node/internal/api/etag", "node/internal/company/settings", "node/internal/days",
@@ -311,7 +313,7 @@ var mayImport = map[string][]string{
 	"docs/integrating/example": {},
 }
 
-var allMay = []string{"node/internal/tempo", "node/internal/usertext", "tracing"}
+var allMay = []string{"node/internal/routine", "node/internal/tempo", "node/internal/usertext", "tracing"}
 
 // testsMayImport lists what the tests of a package may import besides: real parts, where a fake would prove less.
 // Tests always may import their package, node/lab/longtest and the test kit.

@@ -13,6 +13,7 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"github.com/punchclock/punchclock/node/client"
+	"github.com/punchclock/punchclock/node/internal/routine"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/node/punch"
@@ -89,7 +90,7 @@ func (s *shopDevices) start(t *testing.T) (stop func()) {
 	var devices sync.WaitGroup
 	for _, box := range s.boxes {
 		devices.Go(func() {
-			for cluster.Pause(ctx, time.Millisecond) { // so that punches are under way when the company closes
+			for routine.Sleep(ctx, time.Millisecond) { // so that punches are under way when the company closes
 				// Each press has another employee. Otherwise the limit of an employee would end the load early.
 				press := client.Request{Employee: fmt.Sprint("e", s.pressed.Add(1)), Kind: punch.In}
 				if receipt, err := box.Punch(t.Context(), s.service.Load(), press); err == nil {

@@ -12,6 +12,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/adminapi"
 	"github.com/punchclock/punchclock/node/crdb"
+	"github.com/punchclock/punchclock/node/internal/routine"
 )
 
 // replicationEvery is the pause between two checks of replication, and the timeout of each check. Prometheus scrapes less
@@ -62,10 +63,8 @@ func (n *Node) watchReplication(ctx context.Context) {
 				n.log.WarnContext(ctx, "the database's replication needs attention", "warning", now.Warning)
 			}
 		}
-		select {
-		case <-ctx.Done():
+		if !routine.Sleep(ctx, replicationEvery) {
 			return
-		case <-time.After(replicationEvery):
 		}
 	}
 }

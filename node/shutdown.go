@@ -6,6 +6,8 @@ import (
 	"fmt"
 	"slices"
 	"time"
+
+	"github.com/punchclock/punchclock/node/internal/routine"
 )
 
 // closer closes the parts in the opposite order of their start.
@@ -80,10 +82,7 @@ func (n *Node) shutdown(ctx context.Context) error {
 	n.monitor.Drain()
 	if n.api != nil { // a node without an API never served a client, so it need not drain
 		n.log.InfoContext(ctx, "draining", "delay", n.cfg.DrainDelay.String())
-		select {
-		case <-time.After(n.cfg.DrainDelay):
-		case <-ctx.Done():
-		}
+		routine.Sleep(ctx, n.cfg.DrainDelay)
 	}
 	err := n.closer.close(ctx)
 	if err != nil {

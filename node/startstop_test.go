@@ -16,6 +16,7 @@ import (
 
 	"github.com/punchclock/punchclock/node"
 	"github.com/punchclock/punchclock/node/config"
+	"github.com/punchclock/punchclock/node/internal/routine"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 	"github.com/punchclock/punchclock/node/lab/longtest"
 )
@@ -92,7 +93,7 @@ func TestANewNodeStartsWhileTheIssuerIsAway(t *testing.T) {
 		first, second := w.settings(t), w.settings(t)
 		first.Tokens.JWKS, second.Tokens.JWKS, second.Public.Addr = issuer.URL, issuer.URL, freeAddr(t)
 		runWhileReady(t, first, func() {
-			for ctx := longtest.Context(t); cluster.Pause(ctx, 10*time.Millisecond); {
+			for ctx := longtest.Context(t); routine.Sleep(ctx, 10*time.Millisecond); {
 				if _, err := w.store.TokenKeys(ctx, issuer.URL); err == nil {
 					return
 				}

@@ -15,6 +15,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/adminapi"
 	"github.com/punchclock/punchclock/node/crdb"
+	"github.com/punchclock/punchclock/node/internal/routine"
 	"github.com/punchclock/punchclock/node/internal/store"
 )
 
@@ -54,10 +55,8 @@ func (n *Node) watchUpkeep(ctx context.Context) {
 		}
 		cancel()
 		n.reporter.upkeep.Store(describeUpkeep(last, n.clock()))
-		select {
-		case <-ctx.Done():
+		if !routine.Sleep(ctx, upkeepEvery) {
 			return
-		case <-time.After(upkeepEvery):
 		}
 	}
 }

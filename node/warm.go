@@ -8,6 +8,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/punchclock/punchclock/node/internal/routine"
 	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/peer"
 	"github.com/punchclock/punchclock/region"
@@ -123,10 +124,8 @@ func (w *warmth) call(ctx context.Context, m *region.Member) {
 // that started together do not read at the same time.
 func keepDirectory(ctx context.Context, log *slog.Logger, read func() error) {
 	for {
-		select {
-		case <-ctx.Done():
+		if !routine.Sleep(ctx, directoryEvery/2+rand.N(directoryEvery)) {
 			return
-		case <-time.After(directoryEvery/2 + rand.N(directoryEvery)):
 		}
 		if err := read(); err != nil && ctx.Err() == nil {
 			log.InfoContext(ctx, "the homes of the companies cannot be read again; known ones stay in use", "error", err)

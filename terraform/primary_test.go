@@ -159,7 +159,8 @@ func decommission(ctx context.Context, t *testing.T, db *crdb.DB, server *cluste
 		if err == nil {
 			break
 		}
-		if !cluster.Pause(ctx, 5*time.Second) {
+		time.Sleep(5 * time.Second)
+		if ctx.Err() != nil {
 			t.Fatalf("cockroach %v: %v\n%s", args, err, out)
 		}
 	}

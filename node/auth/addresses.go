@@ -6,6 +6,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/punchclock/punchclock/node/internal/routine"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -46,10 +47,8 @@ func (b *addressBook) run(ctx context.Context) {
 		if err := b.refresh(ctx); err != nil && ctx.Err() == nil {
 			b.deps.Log.WarnContext(ctx, "the roster's e-mail addresses cannot be read", "company", b.company, "error", err)
 		}
-		select {
-		case <-ctx.Done():
+		if !routine.Sleep(ctx, addressPeriod) {
 			return
-		case <-time.After(addressPeriod):
 		}
 	}
 }

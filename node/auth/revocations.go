@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/enrol"
+	"github.com/punchclock/punchclock/node/internal/store/lookback"
 	"github.com/punchclock/punchclock/node/internal/store/optional"
 )
 
@@ -24,7 +25,7 @@ type revocations struct {
 	store optional.Revocations
 	known atomic.Pointer[map[revoked]time.Time] // replaced, never changed
 
-	readAt, readAllAt time.Time // only follow uses them
+	changes lookback.Cursor // only follow uses it
 }
 
 // revoked is a digest of company and subject, in one role.
@@ -50,32 +51,23 @@ func (r *revocations) covers(v *verified) bool {
 }
 
 // follow reads the revocations since its last success.
-func (r *revocations) follow(ctx context.Context) error {
+func (r *revocations) follow(ctx context.Context, patience time.Duration) error {
 	if r == nil {
 		return nil
 	}
-	now := time.Now()
-	within := now.Sub(r.readAt) + sessionOverlap
-	readAll := r.readAt.IsZero() || now.Sub(r.readAllAt) > rereadRevocations
-	if readAll {
-		within = 0
-	}
-	patience := sessionTimeout
-	if r.readAt.IsZero() {
-		patience = firstRevocationsTimeout
-	}
 	ctx, cancel := context.WithTimeout(ctx, patience)
 	defer cancel()
-	list, err := r.store.Revocations(ctx, within)
-	if err != nil {
+	var list []enrol.Revocation
+	err := r.changes.Poll(time.Now(), func(since time.Time) (err error) {
+		var within time.Duration
+		if !since.IsZero() {
+			within = time.Since(since)
+		}
+		list, err = r.store.Revocations(ctx, within)
 		return err
-	}
-	r.readAt = now
-	if readAll {
-		r.readAllAt = now
-	}
-	if len(list) == 0 {
-		return nil
+	})
+	if err != nil || len(list) == 0 {
+		return err
 	}
 	known := make(map[revoked]time.Time)
 	if before := r.known.Load(); before != nil {

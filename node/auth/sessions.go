@@ -2,7 +2,7 @@ package auth
 
 import (
 	"context"
-	"fmt"
+	"errors"
 	"log/slog"
 	"strings"
 	"sync"
@@ -10,7 +10,9 @@ import (
 
 	"github.com/punchclock/punchclock/node/enrol"
 	"github.com/punchclock/punchclock/node/internal/access/apikey"
+	"github.com/punchclock/punchclock/node/internal/store/lookback"
 	"github.com/punchclock/punchclock/node/internal/store/optional"
+	"github.com/punchclock/punchclock/node/internal/store/readbatch"
 	"github.com/punchclock/punchclock/node/internal/tempo"
 	"github.com/punchclock/punchclock/node/punch"
 )
@@ -27,9 +29,6 @@ const (
 	// sessionPeriod is the time between two polls for changes. An ended session is refused within this time, as is a
 	// removed link.
 	sessionPeriod = 5 * time.Second
-	// sessionOverlap is how far each poll reaches back before the previous one. A change is timestamped when its statement
-	// begins, but may be committed a minute later.
-	sessionOverlap = 2 * time.Minute
 	// everySession is the range of the first poll, which reaches back further than the longest session lasts.
 	everySession = 2 * enrol.MaxSession
 	// maxSessions bounds the result of one poll. If there are more changes, all sessions are read in pages.
@@ -54,8 +53,12 @@ type sessionCache struct {
 	revoked *revocations // nil if the store has none
 	uses    *keyUses     // nil if the store records none
 
-	asked  chan question
-	readAt time.Time // of the last successful poll, by the monotonic clock; only the goroutine uses it
+	// Unknown tokens take a place in room, and then join the next batch of lookups. asked holds a value while that batch waits
+	// for the goroutine.
+	lookups     readbatch.Queue[string, map[string]verified]
+	room, asked chan struct{}
+
+	changes lookback.Cursor // only the goroutine uses it
 	// unread counts the passes over all sessions that are still needed, and after is the cursor of the current pass. Only
 	// the goroutine uses them.
 	unread int
@@ -65,22 +68,11 @@ type sessionCache struct {
 	stopped chan struct{}
 }
 
-// question is a caller with a token that the cache does not have.
-type question struct {
-	digest string
-	answer chan<- answer // has room for one
-}
-
-type answer struct {
-	verified verified
-	found    bool
-	err      error
-}
-
 func newSessionCache(store SessionStore, deps Deps) *sessionCache {
 	return &sessionCache{
-		store: store, log: deps.Log, clock: deps.Clock, asked: make(chan question), stopped: make(chan struct{}),
-		known: new(packedSessions),
+		store: store, log: deps.Log, clock: deps.Clock, stopped: make(chan struct{}),
+		room: make(chan struct{}, maxAsked), asked: make(chan struct{}, 1),
+		known: new(packedSessions), changes: lookback.Cursor{FullEvery: lookback.Never},
 	}
 }
 
@@ -122,11 +114,11 @@ func (s *sessionCache) run(ctx context.Context) {
 			pause = s.readPage(ctx, pager)
 		case <-ticker.C:
 			s.follow(ctx)
-			if err := s.revoked.follow(ctx); err != nil && ctx.Err() == nil {
+			if err := s.revoked.follow(ctx, sessionTimeout); err != nil && ctx.Err() == nil {
 				s.log.WarnContext(ctx, "new revocations cannot be read; their links stay valid", "error", err)
 			}
-		case first := <-s.asked:
-			s.look(ctx, s.waiting(first))
+		case <-s.asked:
+			s.lookups.Run(ctx, s.look)
 		}
 	}
 }
@@ -151,37 +143,21 @@ func (s *sessionCache) readPage(ctx context.Context, pager optional.SessionPages
 	return time.Since(began)
 }
 
-// waiting returns the questions that wait at this moment.
-func (s *sessionCache) waiting(first question) []question {
-	list := []question{first}
-	for len(list) < maxAsked {
-		select {
-		case q := <-s.asked:
-			list = append(list, q)
-		default:
-			return list
-		}
-	}
-	return list
-}
-
 // follow polls for the changes since its last success. While the database is down, known sessions stay valid.
 func (s *sessionCache) follow(ctx context.Context) {
-	within := everySession
-	now := time.Now()
-	if !s.readAt.IsZero() {
-		within = now.Sub(s.readAt) + sessionOverlap
-	}
 	ctx, cancel := tempo.WithTimeout(ctx, sessionTimeout)
 	defer cancel()
-	list, err := s.store.ChangedSessions(ctx, within, maxSessions)
+	var list []enrol.Session
+	err := s.changes.Poll(time.Now(), func(since time.Time) (err error) {
+		list, err = s.store.ChangedSessions(ctx, min(time.Since(since), everySession), maxSessions)
+		return err
+	})
 	if err != nil {
 		if context.Cause(ctx) != context.Canceled { //nolint:errorlint // the cause of this context alone
 			s.log.WarnContext(ctx, "ended sessions cannot be read; all known sessions stay valid", "error", err)
 		}
 		return
 	}
-	s.readAt = now
 	if len(list) >= maxSessions {
 		// The poll was truncated. Up to two passes are needed, because one that is under way may already be past the
 		// changes that were cut off.
@@ -220,11 +196,10 @@ func (s *sessionCache) take(session *enrol.Session) (v verified, live bool) {
 	return v, true
 }
 
-// look looks up the tokens of all questions in one statement, and sends each its answer.
-func (s *sessionCache) look(ctx context.Context, list []question) {
-	digests := make([]string, len(list))
-	for i, q := range list {
-		digests[i] = q.digest
+// look looks up a batch of tokens in one statement, and returns the live sessions among them.
+func (s *sessionCache) look(ctx context.Context, digests []string) (map[string]verified, error) {
+	for range digests {
+		<-s.room
 	}
 	ctx, cancel := tempo.WithTimeout(ctx, sessionTimeout)
 	defer cancel()
@@ -235,38 +210,44 @@ func (s *sessionCache) look(ctx context.Context, list []question) {
 			live[sessions[i].Token] = v
 		}
 	}
-	for _, q := range list {
-		v, found := live[q.digest]
-		q.answer <- answer{v, found, err}
-	}
+	return live, err
 }
 
 // find returns the session of a token that the cache does not have. Without an answer of the database the error is
 // Unavailable: the device keeps its session and its punches.
 func (s *sessionCache) find(ctx context.Context, digest string) (verified, error) {
-	answers := make(chan answer, 1)
+	live, err := s.ask(ctx, digest)
+	if err != nil {
+		return verified{}, punch.Retryable(punch.Unavailable, time.Second, "the session cannot be looked up at the moment; try again", err)
+	}
+	v, found := live[digest]
+	if !found {
+		return verified{}, refuse("the session has ended or is not known; sign in again")
+	}
+	return v, nil
+}
+
+// ask returns the result of a batch of lookups that includes a token.
+func (s *sessionCache) ask(ctx context.Context, digest string) (map[string]verified, error) {
 	select {
-	case s.asked <- question{digest, answers}:
+	case s.room <- struct{}{}:
 	case <-ctx.Done():
-		return verified{}, unknownYet(ctx.Err())
+		return nil, ctx.Err()
 	case <-s.stopped:
-		return verified{}, unknownYet(fmt.Errorf("this node is stopping"))
+		return nil, errStopping
+	}
+	batch, first := s.lookups.Join(ctx, digest)
+	if first {
+		s.asked <- struct{}{}
 	}
 	select {
-	case a := <-answers:
-		switch {
-		case a.err != nil:
-			return verified{}, unknownYet(a.err)
-		case !a.found:
-			return verified{}, refuse("the session has ended or is not known; sign in again")
-		default:
-			return a.verified, nil
-		}
+	case <-batch.Done():
+		return batch.Result()
 	case <-ctx.Done():
-		return verified{}, unknownYet(ctx.Err())
+		return nil, ctx.Err()
+	case <-s.stopped:
+		return nil, errStopping
 	}
 }
 
-func unknownYet(cause error) error {
-	return punch.Retryable(punch.Unavailable, time.Second, "the session cannot be looked up at the moment; try again", cause)
-}
+var errStopping = errors.New("this node is stopping")

@@ -15,6 +15,7 @@ import (
 	"go.opentelemetry.io/otel/metric"
 
 	"github.com/punchclock/punchclock/node/internal/access/provider"
+	"github.com/punchclock/punchclock/node/internal/store/lookback"
 	"github.com/punchclock/punchclock/node/internal/store/optional"
 	"github.com/punchclock/punchclock/tracing"
 )
@@ -110,7 +111,7 @@ func New(cfg Config, deps Deps) (*Verifier, error) {
 	if deps.Sessions != nil {
 		v.sessions = newSessionCache(deps.Sessions, deps)
 		if store, ok := deps.Sessions.(optional.Revocations); ok {
-			v.revoked = &revocations{store: store}
+			v.revoked = &revocations{store: store, changes: lookback.Cursor{FullEvery: rereadRevocations}}
 			v.sessions.revoked = v.revoked
 		}
 		if store, ok := deps.Sessions.(optional.KeyUses); ok {
@@ -130,7 +131,7 @@ func New(cfg Config, deps Deps) (*Verifier, error) {
 // Start reads the keys and keeps them fresh until Close. It fails without any key, and for a development key that the
 // configuration does not allow.
 func (v *Verifier) Start(ctx context.Context) error {
-	if err := v.revoked.follow(ctx); err != nil { // a restart must not bring revoked links back
+	if err := v.revoked.follow(ctx, firstRevocationsTimeout); err != nil { // a restart must not bring revoked links back
 		return fmt.Errorf("tokens: read the revocations: %w", err)
 	}
 	if v.cfg.JWKS != "" {

@@ -2,10 +2,11 @@ package batcher
 
 import (
 	"context"
+	"errors"
 	"fmt"
-	"runtime/debug"
 	"time"
 
+	"github.com/punchclock/punchclock/node/internal/routine"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/tracing"
 )
@@ -177,15 +178,16 @@ func (b *Batcher) write(batch []*entry) {
 // callWriter turns a panic of the writer into Unavailable for its batch. Otherwise the panic would end the process, with
 // the punches of every other home in it. Devices would then send the punch that caused it to the next node, and the next.
 func (b *Batcher) callWriter(ctx context.Context, items []punch.Item) (outcomes []punch.Outcome) {
-	defer func() {
-		if cause := recover(); cause != nil {
-			b.log.ErrorContext(ctx, "panic while a batch was written; its punches are answered with 503", "home", b.cfg.Home, "kind", b.cfg.Kind,
-				"punches", len(items), "panic", cause, "stack", string(debug.Stack()))
-			outcomes = allUnconfirmed(items, fmt.Errorf("panic: %v", cause))
+	err := routine.Safely(func() error {
+		if outcomes = b.writer.Write(ctx, items); len(outcomes) != len(items) {
+			panic(fmt.Sprintf("%d outcomes for %d items", len(outcomes), len(items)))
 		}
-	}()
-	if outcomes = b.writer.Write(ctx, items); len(outcomes) != len(items) {
-		panic(fmt.Sprintf("%d outcomes for %d items", len(outcomes), len(items)))
+		return nil
+	})
+	if p, panicked := errors.AsType[*routine.PanicError](err); panicked {
+		b.log.ErrorContext(ctx, "panic while a batch was written; its punches are answered with 503", "home", b.cfg.Home, "kind", b.cfg.Kind,
+			"punches", len(items), "panic", p.Cause, "stack", p.Stack)
+		return allUnconfirmed(items, fmt.Errorf("panic: %v", p.Cause))
 	}
 	return outcomes
 }

@@ -10,6 +10,8 @@ import (
 
 	"golang.org/x/crypto/acme"
 	"golang.org/x/crypto/acme/autocert"
+
+	"github.com/punchclock/punchclock/node/internal/routine"
 )
 
 // ACME says which certificate a node obtains by itself.
@@ -60,7 +62,7 @@ func (s *Source) Obtain() {
 		return
 	}
 	s.set.loops.Go(func() {
-		for wait := s.renew(s.set.stopped); sleep(s.set.stopped, wait); {
+		for wait := s.renew(s.set.stopped); routine.Sleep(s.set.stopped, wait); {
 			wait = s.renew(s.set.stopped)
 		}
 	})
@@ -114,14 +116,4 @@ func (t untilStopped) RoundTrip(r *http.Request) (*http.Response, error) {
 	// Cancel only when the set is closed, because the response body is read after this function returns.
 	context.AfterFunc(t.stopped, cancel)
 	return http.DefaultTransport.RoundTrip(r.WithContext(ctx))
-}
-
-// sleep reports whether the time has passed before ctx ended.
-func sleep(ctx context.Context, d time.Duration) bool {
-	select {
-	case <-ctx.Done():
-		return false
-	case <-time.After(d):
-		return true
-	}
 }

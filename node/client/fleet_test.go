@@ -15,6 +15,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/admission"
 	"github.com/punchclock/punchclock/node/client/clienttest"
+	"github.com/punchclock/punchclock/node/internal/routine"
 	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/node/punch"
 )
@@ -53,7 +54,7 @@ func newStation(t *testing.T, each time.Duration) *station {
 	ctx, stop := context.WithCancel(t.Context())
 	var gossip sync.WaitGroup
 	gossip.Go(func() {
-		for sleep(ctx, time.Second) == nil {
+		for routine.Sleep(ctx, time.Second) {
 			levels.Level()
 		}
 	})
@@ -145,7 +146,7 @@ func TestAFleetEmptiesItsOutboxesAfterAnOutage(t *testing.T) {
 		}
 		fleet.Go(func() { // a person at a gate that stores punches as well
 			box, c := mustOutbox(t, OutboxConfig{}), mustDefault(t, []string{"http://node"}, s.answer)
-			for i := 0; sleep(ctx, time.Second) == nil; i++ {
+			for i := 0; routine.Sleep(ctx, time.Second); i++ {
 				pressed := time.Now()
 				r := Request{ID: punch.NewID(), Employee: fmt.Sprint("person", i), Kind: punch.In}
 				if _, err := box.Punch(ctx, c, r); ctx.Err() == nil && (err != nil || time.Since(pressed) > 3*time.Second) {

@@ -8,6 +8,7 @@ import (
 	"net/http"
 	"time"
 
+	"github.com/punchclock/punchclock/node/internal/routine"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -72,8 +73,8 @@ func (c *Client) do(
 			err.RetryAfter = wait
 			return attempts, err
 		}
-		if cause := sleep(ctx, wait); cause != nil {
-			err.Err = errors.Join(err.Err, cause)
+		if !routine.Sleep(ctx, wait) {
+			err.Err = errors.Join(err.Err, context.Cause(ctx))
 			return attempts, err
 		}
 	}
@@ -157,16 +158,4 @@ func (c *Client) wait(attempts int, err *Error) time.Duration {
 		limit = max(limit, after/2, leastSpread)
 	}
 	return after + rand.N(limit+1)
-}
-
-// sleep waits for d and returns nil, or returns the cause of the end of ctx.
-func sleep(ctx context.Context, d time.Duration) error {
-	timer := time.NewTimer(d)
-	defer timer.Stop()
-	select {
-	case <-timer.C:
-		return nil
-	case <-ctx.Done():
-		return context.Cause(ctx)
-	}
 }

@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/health"
+	"github.com/punchclock/punchclock/node/internal/routine"
 	"github.com/punchclock/punchclock/node/internal/routing"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
@@ -119,10 +120,8 @@ func (c *Controls) Start(ctx context.Context) error {
 			break
 		}
 		c.deps.Log.WarnContext(ctx, "the switches cannot be read from the database yet", "error", err)
-		select {
-		case <-ctx.Done():
+		if !routine.Sleep(ctx, startRetry) {
 			return err
-		case <-time.After(startRetry):
 		}
 	}
 	follow, stop := context.WithCancel(context.WithoutCancel(ctx))

@@ -14,7 +14,7 @@ import (
 // HoldersOf implements signin.Store. If too many companies have the address, it returns those that have had it longest, so
 // that nobody can hide a person's employer by entering her address in other companies.
 func (db app) HoldersOf(ctx context.Context, address string) (list []signin.Holders, err error) {
-	err = db.query(ctx, func(ctx context.Context, pool *pool) error {
+	err = db.query(ctx, controlLane, func(ctx context.Context, pool *pool) error {
 		rows, _ := pool.Query(ctx, `SELECT a.company_id, a.subjects, c.suspended AND coalesce(c.suspended_until > now(), true)
 			FROM (SELECT company_id, array_agg(subject) AS subjects FROM credentials WHERE digest = $1 GROUP BY company_id ORDER BY min(made_at) LIMIT $2) AS a
 			JOIN companies AS c ON c.company_id = a.company_id ORDER BY 1`, address, signin.MaxCompanies)
@@ -39,7 +39,7 @@ func (db app) CheckAddress(ctx context.Context, h signin.Holders, address string
 	if len(facts.People) > 0 {
 		return refusal
 	}
-	err = db.signInTransaction(ctx, askingForMail, func(ctx context.Context, tx pgx.Tx) error {
+	err = db.transaction(ctx, signInLane(askingForMail), func(ctx context.Context, tx pgx.Tx) error {
 		return execLater(ctx, tx, `UPDATE credentials SET made_at = now() WHERE digest = $1 AND company_id = $2`, address, h.Company)
 	})
 	return cmp.Or(err, refusal)

@@ -49,7 +49,7 @@ func (db app) IndexAddresses(ctx context.Context, home string, since time.Time, 
 
 // pollTimes runs a poll whose rows are a company and a time.
 func (db app) pollTimes(ctx context.Context, home, sql string, args ...any) (times map[string]time.Time, err error) {
-	err = db.poll(ctx, home, func(ctx context.Context, q querier) error {
+	err = db.poll(ctx, readLane(home), func(ctx context.Context, q querier) error {
 		times = make(map[string]time.Time)
 		var company string
 		var at time.Time
@@ -87,7 +87,7 @@ func (db app) indexAllAddresses(ctx context.Context, home string, companies []st
 
 	companies = slices.Sorted(maps.Keys(settled))
 	until := settled[companies[0]].Add(-lateCommit)
-	err = db.transactionOn(fairshare.Impatient(ctx), (*gateway).BackgroundPool, func(ctx context.Context, tx pgx.Tx) error {
+	err = db.transaction(fairshare.Impatient(ctx), backgroundLane, func(ctx context.Context, tx pgx.Tx) error {
 		locks, err := db.lockSheets(ctx, tx, region.Name(home), companies)
 		if err != nil {
 			return err
@@ -104,7 +104,7 @@ func (db app) indexAllAddresses(ctx context.Context, home string, companies []st
 // copyAddresses indexes the addresses of the companies' people who have changed since a time.
 func (db app) copyAddresses(ctx context.Context, home string, companies []string, since time.Time) error {
 	var digest, company, subject []string
-	err := db.pollInBackground(ctx, func(ctx context.Context, q querier) error {
+	err := db.poll(ctx, backgroundLane, func(ctx context.Context, q querier) error {
 		digest = nil
 		company = nil
 		subject = nil
@@ -121,7 +121,7 @@ func (db app) copyAddresses(ctx context.Context, home string, companies []string
 	})
 	for from := 0; err == nil && from < len(digest); from += addressesPerIndex {
 		to := min(from+addressesPerIndex, len(digest))
-		err = db.transactionOn(ctx, (*gateway).BackgroundPool, func(ctx context.Context, tx pgx.Tx) error {
+		err = db.transaction(ctx, backgroundLane, func(ctx context.Context, tx pgx.Tx) error {
 			return execLater(ctx, tx, `INSERT INTO credentials (digest, company_id, subject, kind)
 				SELECT u.digest, u.company_id, u.subject, 'address' FROM unnest($1::text[], $2::text[], $3::text[]) AS u (digest, company_id, subject)
 				ON CONFLICT (digest, company_id, subject) DO NOTHING`, digest[from:to], company[from:to], subject[from:to])

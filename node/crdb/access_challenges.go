@@ -19,14 +19,14 @@ const challengeKeyControl = "challenge key"
 // ChallengeKey implements signin.Database. It reads the key each time, so that all nodes agree even after a restore.
 func (db app) ChallengeKey(ctx context.Context) (key string, err error) {
 	const read = `SELECT value FROM controls WHERE name = $1`
-	err = db.query(ctx, func(ctx context.Context, pool *pool) error {
+	err = db.query(ctx, controlLane, func(ctx context.Context, pool *pool) error {
 		return pool.QueryRow(ctx, read, challengeKeyControl).Scan(&key)
 	})
 	if !isNoRows(err) {
 		return key, err
 	}
 	proposed := rand.Text()
-	err = db.signInTransaction(ctx, makingChallenge, func(ctx context.Context, tx pgx.Tx) error {
+	err = db.transaction(ctx, signInLane(makingChallenge), func(ctx context.Context, tx pgx.Tx) error {
 		pipelineOf(tx).Queue(`INSERT INTO controls (name, value, version) VALUES ($1, $2, 1) ON CONFLICT (name) DO NOTHING`, challengeKeyControl, proposed)
 		return tx.QueryRow(ctx, read, challengeKeyControl).Scan(&key)
 	})
@@ -53,7 +53,7 @@ func (db app) AddChallenge(ctx context.Context, c signin.Challenge) (added bool,
 	if c.Address == "" {
 		step = makingChallenge
 	}
-	err = db.signInTransaction(ctx, step, func(ctx context.Context, tx pgx.Tx) error {
+	err = db.transaction(ctx, signInLane(step), func(ctx context.Context, tx pgx.Tx) error {
 		slot := c.Digest
 		keep := now
 		var today, recent int
@@ -90,7 +90,7 @@ func (db app) TryChallenge(ctx context.Context, digest, answer string, tries int
 	if answer == "" { // a passkey's stored challenge has no right answer, so that its only try spends it
 		step = showingCredential
 	}
-	err = db.signInTransaction(ctx, step, func(ctx context.Context, tx pgx.Tx) error {
+	err = db.transaction(ctx, signInLane(step), func(ctx context.Context, tx pgx.Tx) error {
 		err := tx.QueryRow(ctx, `SELECT digest, address, answer FROM challenges WHERE digest = $1 AND tries < $2 AND made_at > $3 FOR UPDATE`,
 			digest, tries, time.Now().Add(-signin.ChallengeValid)).Scan(&c.Digest, &c.Address, &c.Answer)
 		if err != nil || c.Answer == answer {
@@ -103,7 +103,7 @@ func (db app) TryChallenge(ctx context.Context, digest, answer string, tries int
 
 // PruneChallenges implements signin.Store.
 func (db app) PruneChallenges(ctx context.Context) error {
-	return db.transactionOn(ctx, (*gateway).BackgroundPool, func(ctx context.Context, tx pgx.Tx) error {
+	return db.transaction(ctx, backgroundLane, func(ctx context.Context, tx pgx.Tx) error {
 		return execLater(ctx, tx, `DELETE FROM challenges WHERE kept_until < now()`)
 	})
 }

@@ -63,7 +63,7 @@ func TestDemotionLeavesPlainEmployees(t *testing.T) {
 			_, err = s.BeginSession(s.ctx, company+made.Subject, company+made.Subject)
 			check(err)
 		}
-		check(s.withCompanyLock(s.ctx, company, func(ctx context.Context, v *companyView, _ sheetLock) error {
+		check(s.withCompanyLock(s.ctx, controlLane, company, func(ctx context.Context, v *companyView, _ sheetLock) error {
 			return v.followRoster(ctx, access.Caller(auth.Identity{Subject: "mia", Role: auth.Manager}), &change.Plan{Demoted: []string{"max", "pia", "anna", "max"}})
 		}))
 

@@ -100,7 +100,7 @@ func (db *DB) Kiosks(ctx context.Context, company string) ([]access.Device, erro
 }
 
 func (db *DB) devices(ctx context.Context, where string, args ...any) (list []access.Device, err error) {
-	err = db.query(ctx, func(ctx context.Context, pool *pool) error {
+	err = db.query(ctx, controlLane, func(ctx context.Context, pool *pool) error {
 		rows, _ := pool.Query(ctx, `SELECT subject, role, roles <> '', token IS NULL, coalesce(token = $2, false), device,
 				CASE WHEN token IS NOT NULL THEN coalesce(began_at, changed_at) END, CASE WHEN token IS NULL THEN code_ends_at ELSE ends_at END
 			FROM sessions WHERE company_id = $1 AND ends_at > now() AND (token IS NOT NULL OR code_ends_at > now()) AND `+where+`

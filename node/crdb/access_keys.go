@@ -84,7 +84,7 @@ func (v *companyView) auditKey(ctx context.Context, key *credential.Credential, 
 
 // KeysUsed implements optional.KeyUses. It leaves changed_at alone, because no node needs to learn of a use.
 func (db app) KeysUsed(ctx context.Context, digests []string) error {
-	return db.transaction(ctx, func(ctx context.Context, tx pgx.Tx) error {
+	return db.transaction(ctx, controlLane, func(ctx context.Context, tx pgx.Tx) error {
 		return execLater(ctx, tx, `UPDATE sessions SET used_at = statement_timestamp() WHERE token = ANY ($1::text[])`, digests)
 	})
 }

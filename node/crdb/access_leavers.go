@@ -89,7 +89,7 @@ func (db app) LimitsOf(ctx context.Context, home region.Name, companies []string
 	// employee id, so it sorts first, and the company's other rows are accepted only after it.
 	sql := strings.NewReplacer(`HERE(e) AND e.company_id`, inHome+` AND e.company_id`, `HERE(e)`, asked, `HERE(t)`, asked).Replace(leaversOfSQL) +
 		` UNION ALL SELECT company_id, '', NULL, '', '' FROM homes WHERE ` + asked + ` AND moving_from IS NULL ORDER BY 2`
-	err = db.readInHomeSlot(ctx, string(home), db.withoutWaiting(func(ctx context.Context, q querier) error {
+	err = db.query(ctx, readLane(string(home)), db.withoutWaiting(func(ctx context.Context, q querier) error {
 		found = make(map[string]access.Limits, len(companies))
 		rows, _ := q.Query(ctx, sql, string(home), companies)
 		var r limitRow

@@ -37,7 +37,7 @@ func (db app) RevokeAs(ctx context.Context, by access.Actor, company string, s a
 	if err != nil {
 		return 0, err
 	}
-	err = db.transaction(board.WithActor(ctx, by.Logged), func(ctx context.Context, tx pgx.Tx) error {
+	err = db.transaction(board.WithActor(ctx, by.Logged), controlLane, func(ctx context.Context, tx pgx.Tx) error {
 		home, err := db.lockAccess(ctx, tx, company)
 		if err != nil {
 			return err
@@ -164,13 +164,13 @@ const backdated = "(backdated)"
 
 // Revocations returns the revocations that were stored within a time before now, or all of them if within is 0.
 func (db *DB) Revocations(ctx context.Context, within time.Duration) (list []enrol.Revocation, err error) {
-	read := db.query
+	through := controlLane
 	// A node cannot start without the full list, so that read is retried even through a failover of the database.
 	if within == 0 {
 		within = time.Since(time.Unix(0, 0))
-		read = db.retryUntilAnswer
+		through = startLane
 	}
-	err = read(ctx, func(ctx context.Context, pool *pool) error {
+	err = db.query(ctx, through, func(ctx context.Context, pool *pool) error {
 		rows, _ := pool.Query(ctx, `SELECT company_id, role, subject, revoked_at FROM revocations
 			WHERE revoked_at > now() - $1::float8 * interval '1 second' AND role <> $2
 			UNION ALL SELECT r.company_id, r.role, r.subject, r.revoked_at FROM revocations AS b

@@ -79,7 +79,7 @@ func (db *DB) RolesOf(ctx context.Context, home, company, employee string) (g ac
 // access.ErrJustRevoked instead if by.Maker or by.Sponsor has just been revoked or demoted.
 func (db *DB) changeAccess(ctx context.Context, by enrol.Session, do func(context.Context, *companyView) error) error {
 	var home string
-	err := db.transaction(ctx, func(ctx context.Context, tx pgx.Tx) (err error) {
+	err := db.transaction(ctx, controlLane, func(ctx context.Context, tx pgx.Tx) (err error) {
 		if home, err = db.lockAccess(ctx, tx, by.Company); err != nil {
 			return err
 		}

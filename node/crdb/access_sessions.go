@@ -51,7 +51,7 @@ func scanSession(row pgx.CollectableRow) (s enrol.Session, err error) {
 
 // AddCode stores the digest of a code for a session. It removes sessions of the company that ended long ago.
 func (db *DB) AddCode(ctx context.Context, digest string, s enrol.Session) error {
-	return db.transaction(ctx, func(ctx context.Context, tx pgx.Tx) error {
+	return db.transaction(ctx, controlLane, func(ctx context.Context, tx pgx.Tx) error {
 		if err := db.checkMaker(ctx, tx, &s); err != nil {
 			return err
 		}
@@ -76,7 +76,7 @@ func (db *DB) BeginSession(ctx context.Context, code, token string) (s enrol.Ses
 
 // BeginSessionOn is BeginSession that also records the kind of device.
 func (db *DB) BeginSessionOn(ctx context.Context, code, token, device string) (s enrol.Session, err error) {
-	err = db.signInTransaction(ctx, redeemingCode, func(ctx context.Context, tx pgx.Tx) error {
+	err = db.transaction(ctx, signInLane(redeemingCode), func(ctx context.Context, tx pgx.Tx) error {
 		s, err = db.beginSession(ctx, tx, code, signin.Arrival{Token: token, Platform: device})
 		return err
 	})
@@ -112,7 +112,7 @@ func (db *DB) beginSession(ctx context.Context, tx pgx.Tx, code string, device s
 
 // EndSession ends the session of a token, if there is one.
 func (db *DB) EndSession(ctx context.Context, token string) error {
-	return db.transaction(ctx, func(ctx context.Context, tx pgx.Tx) error {
+	return db.transaction(ctx, controlLane, func(ctx context.Context, tx pgx.Tx) error {
 		_, err := db.endSessionsIn(ctx, tx, `token = $1`, token)
 		return err
 	})
@@ -148,7 +148,7 @@ const enrolledBy = `company_id = $1 AND maker <> '' AND (maker = $2 OR sponsor =
 // endSessions ends the sessions that match one SQL condition, and deletes the passkeys and recovery codes that match another.
 // Both conditions get the company as $1 and the last argument as $2.
 func (db *DB) endSessions(ctx context.Context, sessions, credentials, company string, of any) (ended int, err error) {
-	err = db.transaction(ctx, func(ctx context.Context, tx pgx.Tx) error {
+	err = db.transaction(ctx, controlLane, func(ctx context.Context, tx pgx.Tx) error {
 		if _, err := db.lockAccess(ctx, tx, company); err != nil && punch.CodeOf(err) != punch.UnknownCompany {
 			return err
 		}
@@ -251,7 +251,7 @@ func (db *DB) FindSessions(ctx context.Context, tokens []string) ([]enrol.Sessio
 }
 
 func (db *DB) sessions(ctx context.Context, where string, args ...any) (list []enrol.Session, err error) {
-	err = db.query(ctx, func(ctx context.Context, pool *pool) error {
+	err = db.query(ctx, controlLane, func(ctx context.Context, pool *pool) error {
 		rows, _ := pool.Query(ctx, `SELECT `+sessionColumns+` FROM sessions WHERE `+where, args...)
 		list, err = pgx.CollectRows(rows, scanSession)
 		return err

@@ -11,8 +11,6 @@ import (
 	"github.com/punchclock/punchclock/node/enrol"
 	"github.com/punchclock/punchclock/node/internal/access/signin"
 	"github.com/punchclock/punchclock/node/internal/store/dbconn"
-	"github.com/punchclock/punchclock/node/internal/store/fairshare"
-	"github.com/punchclock/punchclock/node/internal/tempo"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
 )
@@ -43,15 +41,6 @@ func (db *DB) signInRoom() int {
 // request that got its slot later would commit and still fail.
 const signInWait = 5 * time.Second
 
-// signInTransaction is transaction for a step of a sign-in.
-func (db *DB) signInTransaction(ctx context.Context, step signInStep, do func(context.Context, pgx.Tx) error) error {
-	return db.retryTransaction(ctx, (*gateway).SignInPool, do, func(attempts func() error) error {
-		waiting, cancel := tempo.WithTimeout(fairshare.For(ctx, string(step)), signInWait)
-		defer cancel()
-		return inSlot(waiting, db.signIns, attempts)
-	})
-}
-
 // decideSession loads the facts about a sign-in, and returns them with the session that they allow.
 type decideSession func(context.Context, *companyView) (*signin.Facts, signin.Session, error)
 
@@ -66,7 +55,7 @@ func (db *DB) offer(ctx context.Context, step signInStep, company, code string, 
 		findHome = db.auditHome
 	}
 	arrival := signin.ArrivalOf(ctx)
-	err = db.signInTransaction(ctx, step, func(ctx context.Context, tx pgx.Tx) error {
+	err = db.transaction(ctx, signInLane(step), func(ctx context.Context, tx pgx.Tx) error {
 		home, err := findHome(ctx, tx, company)
 		if err != nil {
 			return err

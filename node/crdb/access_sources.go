@@ -34,7 +34,7 @@ func (db *DB) SourceReporters(ctx context.Context, home, company string) (bound 
 
 // AssignSource binds a source to another credential. What the source has reported stays until that credential reports.
 func (db *DB) AssignSource(ctx context.Context, company, source string, to board.Actor) error {
-	return db.withCompanyLock(ctx, company, func(ctx context.Context, v *companyView, _ sheetLock) error {
+	return db.withCompanyLock(ctx, controlLane, company, func(ctx context.Context, v *companyView, _ sheetLock) error {
 		n, err := v.exec(ctx, `UPDATE sources AS s SET reporter_role = $5, reporter = $6 WHERE HERE(s) AND s.source = $4`, source, to.Role, to.Name)
 		if err != nil {
 			return err
@@ -53,7 +53,7 @@ const maxRetiredDates = 92
 // RetireSource deletes a source, so that it no longer keeps any date incomplete. Its stored punches stay. If the source
 // has reported punches that it has yet to send, the error is a Conflict unless discardWaiting is set.
 func (db *DB) RetireSource(ctx context.Context, company, source string, discardWaiting bool) error {
-	return db.withCompanyLock(ctx, company, func(ctx context.Context, v *companyView, _ sheetLock) error {
+	return db.withCompanyLock(ctx, controlLane, company, func(ctx context.Context, v *companyView, _ sheetLock) error {
 		list, err := collect(ctx, v, scanSource, `DELETE FROM sources AS s WHERE HERE(s) AND s.source = $4
 			RETURNING s.source, s.last_contact, s.reported_at, s.waiting, s.oldest, s.clock_offset_ms`, source)
 		switch {

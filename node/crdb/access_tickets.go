@@ -105,7 +105,7 @@ func (db app) PreviewCode(ctx context.Context, code string) (o signin.Ticket, er
 // FindCredential implements signin.Store.
 func (db app) FindCredential(ctx context.Context, digest string) (signin.Credential, error) {
 	var list []signin.Credential
-	err := db.query(ctx, func(ctx context.Context, pool *pool) (err error) {
+	err := db.query(ctx, controlLane, func(ctx context.Context, pool *pool) (err error) {
 		rows, _ := pool.Query(ctx, `SELECT digest, company_id, subject, device, document FROM credentials WHERE digest = $1`, digest)
 		list, err = pgx.CollectRows(rows, func(row pgx.CollectableRow) (c signin.Credential, err error) {
 			err = row.Scan(&c.Digest, &c.Company, &c.Subject, &c.Platform, &c.Document)

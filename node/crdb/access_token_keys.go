@@ -13,7 +13,7 @@ const keysControl = "token keys "
 // TokenKeys returns the key set that a node has most recently fetched from the source, or pgx.ErrNoRows if none is
 // stored.
 func (db *DB) TokenKeys(ctx context.Context, source string) (keys []byte, err error) {
-	err = db.query(ctx, func(ctx context.Context, pool *pool) error {
+	err = db.query(ctx, controlLane, func(ctx context.Context, pool *pool) error {
 		return pool.QueryRow(ctx, `SELECT value FROM controls WHERE name = $1`, keysControl+source).Scan(&keys)
 	})
 	return keys, err
@@ -25,7 +25,7 @@ func (db *DB) SetTokenKeys(ctx context.Context, source string, keys []byte) erro
 	if stored, err := db.TokenKeys(ctx, source); err == nil && bytes.Equal(stored, keys) {
 		return nil
 	}
-	return db.transaction(ctx, func(ctx context.Context, tx pgx.Tx) error {
+	return db.transaction(ctx, controlLane, func(ctx context.Context, tx pgx.Tx) error {
 		return setControl(ctx, tx, keysControl+source, string(keys))
 	})
 }

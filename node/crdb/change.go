@@ -31,11 +31,7 @@ func (db app) Apply(ctx context.Context, r *change.Request, c change.Change) (pl
 		}
 		return db.writePlan(ctx, v, r.By, plan)
 	}
-	if r.Home == "" {
-		err = db.withCompanyLock(ctx, r.Company, apply)
-	} else {
-		err = db.withCompanyLockAt(ctx, r.Home, r.Company, apply)
-	}
+	err = db.withCompanyLock(ctx, controlLane.at(string(r.Home)), r.Company, apply)
 	return plan, err
 }
 

@@ -66,7 +66,7 @@ func (db *DB) Home(ctx context.Context, company string) (region.Home, error) {
 
 // readHomes returns the homes of the companies that have a row.
 func (db *DB) readHomes(ctx context.Context, companies []string) (homes map[string]region.Home, err error) {
-	err = db.query(ctx, func(ctx context.Context, pool *pool) error {
+	err = db.query(ctx, controlLane, func(ctx context.Context, pool *pool) error {
 		found := make(map[string]region.Home, len(companies))
 		var company string
 		var row homeRow
@@ -88,7 +88,7 @@ func (db *DB) readHomes(ctx context.Context, companies []string) (homes map[stri
 // created or restored a moment ago is never called unknown.
 func (db *DB) whyMissing(ctx context.Context, company string) error {
 	var complete bool
-	err := db.query(ctx, func(ctx context.Context, pool *pool) error {
+	err := db.query(ctx, controlLane, func(ctx context.Context, pool *pool) error {
 		return pool.QueryRow(ctx, `SELECT EXISTS (SELECT 1 FROM companies) AND NOT EXISTS (SELECT 1 FROM companies WHERE company_id = $2)
 			AND NOT EXISTS (SELECT 1 FROM controls WHERE name = $1)`, restoredControl, company).Scan(&complete)
 	})
@@ -160,7 +160,7 @@ func (db *DB) Homes(ctx context.Context, limit int, put func(company string, hom
 // ChangedHomes implements store.Store. A company's version only ever increases, so the sum of all versions changes
 // whenever any company does.
 func (db app) ChangedHomes(ctx context.Context, known int64, put func(string, region.Home)) (changes int64, err error) {
-	err = db.query(ctx, func(ctx context.Context, pool *pool) error {
+	err = db.query(ctx, controlLane, func(ctx context.Context, pool *pool) error {
 		return pool.QueryRow(ctx, `SELECT coalesce(sum(version - 1), 0)::int8 FROM companies WHERE version > 1`).Scan(&changes)
 	})
 	if err != nil || changes == known {
@@ -175,7 +175,7 @@ func (db *DB) homes(ctx context.Context, filter string, limit, page int, put fun
 		size := min(limit, page)
 		read := 0
 		last := after
-		err := db.retryUntilAnswer(ctx, func(ctx context.Context, pool *pool) error {
+		err := db.query(ctx, startLane, func(ctx context.Context, pool *pool) error {
 			read = 0
 			last = after
 			rows, err := pool.Query(ctx, `SELECT company_id, `+homeColumns+` FROM companies
@@ -206,7 +206,7 @@ func (db *DB) homes(ctx context.Context, filter string, limit, page int, put fun
 // ListCompanies returns up to limit companies with ids greater than after, in
 // the order of their ids.
 func (db *DB) ListCompanies(ctx context.Context, after string, limit int) (list []Company, err error) {
-	err = db.query(ctx, func(ctx context.Context, pool *pool) error {
+	err = db.query(ctx, controlLane, func(ctx context.Context, pool *pool) error {
 		list, err = companies(ctx, pool, `WHERE company_id > $1 ORDER BY company_id LIMIT $2`, after, limit)
 		return err
 	})
@@ -215,7 +215,7 @@ func (db *DB) ListCompanies(ctx context.Context, after string, limit int) (list 
 
 // Company returns one company, or an UnknownCompany *punch.Error.
 func (db *DB) Company(ctx context.Context, id string) (c Company, err error) {
-	err = db.query(ctx, func(ctx context.Context, pool *pool) error {
+	err = db.query(ctx, controlLane, func(ctx context.Context, pool *pool) error {
 		list, err := companies(ctx, pool, `WHERE company_id = $1`, id)
 		if err == nil && len(list) == 0 {
 			return pgx.ErrNoRows
@@ -252,7 +252,7 @@ func companies(ctx context.Context, q querier, where string, args ...any) ([]Com
 // company with other values has the id. The caller must validate the companies and pass each id once.
 func (db *DB) CreateCompanies(ctx context.Context, list []Company) ([]error, error) {
 	outcomes := make([]error, len(list))
-	err := db.transaction(ctx, func(ctx context.Context, tx pgx.Tx) error { return createCompanies(ctx, tx, list, outcomes) })
+	err := db.transaction(ctx, controlLane, func(ctx context.Context, tx pgx.Tx) error { return createCompanies(ctx, tx, list, outcomes) })
 	if err != nil {
 		return nil, fmt.Errorf("create companies: %w", err)
 	}

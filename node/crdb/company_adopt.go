@@ -124,7 +124,7 @@ func (db *DB) Return(ctx context.Context, old *DB, id string) error {
 		return err
 	}
 	db.stepDone(ctx, id, "reopen", "")
-	if err := db.transaction(ctx, func(ctx context.Context, tx pgx.Tx) error { return dropCopy(ctx, tx, left, arriving, adopting) }); err != nil {
+	if err := db.transaction(ctx, controlLane, func(ctx context.Context, tx pgx.Tx) error { return dropCopy(ctx, tx, left, arriving, adopting) }); err != nil {
 		return err
 	}
 	db.stepDone(ctx, id, "drop_copy", "")
@@ -161,7 +161,7 @@ const hasFenceSQL = `SELECT EXISTS (SELECT 1 FROM homes WHERE company_id = $1)`
 
 // open reports whether a company has its fence.
 func (db *DB) open(ctx context.Context, id string) (open bool, err error) {
-	err = db.query(ctx, func(ctx context.Context, pool *pool) error {
+	err = db.query(ctx, controlLane, func(ctx context.Context, pool *pool) error {
 		return pool.QueryRow(ctx, hasFenceSQL, id).Scan(&open)
 	})
 	return open, err
@@ -196,7 +196,7 @@ func (db *DB) leaveFor(ctx context.Context, target *DB, id string) (Company, err
 // leave deletes the company's fence, suspends the company and returns it. It waits for the punches that have already
 // passed the fence.
 func (db *DB) leave(ctx context.Context, id string) (c Company, err error) {
-	err = db.transaction(ctx, func(ctx context.Context, tx pgx.Tx) error {
+	err = db.transaction(ctx, controlLane, func(ctx context.Context, tx pgx.Tx) error {
 		m, err := lockCompany(ctx, tx, id)
 		if err != nil {
 			return err
@@ -235,7 +235,7 @@ func (db *DB) leave(ctx context.Context, id string) (c Company, err error) {
 
 // handOver closes a company for good, unless Return or another run has raised its epoch since leave.
 func (db *DB) handOver(ctx context.Context, left Company) error {
-	return db.transaction(ctx, func(ctx context.Context, tx pgx.Tx) error {
+	return db.transaction(ctx, controlLane, func(ctx context.Context, tx pgx.Tx) error {
 		tag, err := tx.Exec(ctx, `UPDATE companies SET suspension_reason = $3 WHERE company_id = $1 AND epoch = $2`, left.ID, left.Epoch, handedOver)
 		if err == nil && tag.RowsAffected() == 0 {
 			return errOvertaken(left.ID)
@@ -265,7 +265,7 @@ func (db *DB) openCopy(ctx context.Context, left Company) error {
 // openFence creates a company's fence and ends its suspension, provided that check accepts the company's locked row and
 // that it is suspended for the given reason. It returns the row as it was before the change.
 func (db *DB) openFence(ctx context.Context, id, reason string, check func(Company) error) (c Company, err error) {
-	err = db.transaction(ctx, func(ctx context.Context, tx pgx.Tx) error {
+	err = db.transaction(ctx, controlLane, func(ctx context.Context, tx pgx.Tx) error {
 		if _, err := lockCompany(ctx, tx, id); err != nil {
 			return err
 		}
@@ -293,7 +293,7 @@ func (db *DB) openFence(ctx context.Context, id, reason string, check func(Compa
 // receive creates the company in the new database, suspended and without a fence. It replaces the copy of an earlier run,
 // which may have another home, and the row that the company left behind if it is moving back.
 func (db *DB) receive(ctx context.Context, c Company) error {
-	return db.transaction(ctx, func(ctx context.Context, tx pgx.Tx) error {
+	return db.transaction(ctx, controlLane, func(ctx context.Context, tx pgx.Tx) error {
 		if err := dropCopy(ctx, tx, c, arriving, adopting, handedOver); err != nil {
 			return err
 		}

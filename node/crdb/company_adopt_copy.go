@@ -11,6 +11,7 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
+	"github.com/punchclock/punchclock/node/internal/routine"
 	"github.com/punchclock/punchclock/node/internal/store/dbconn"
 )
 
@@ -165,7 +166,7 @@ func (db *DB) writePart(ctx context.Context, to *pgx.Conn, left Company, t compa
 			return nil
 		}
 		if reason := dbconn.Classify(err); reason != dbconn.CauseConflict || attempt == maxPartAttempts ||
-			!dbconn.Sleep(ctx, dbconn.Backoff(reason, attempt)) {
+			!routine.Sleep(ctx, dbconn.Backoff(reason, attempt)) {
 			return err
 		}
 	}

@@ -45,7 +45,7 @@ func (a audited) person() string {
 // rebuild changes days.
 func (db *DB) AuditRebuild(ctx context.Context, company string, from, to attendance.Date) error {
 	entry := audited{action: "rebuild", subject: fmt.Sprintf("from %s to %s", from, to)}
-	return db.withCompanyLock(ctx, company, func(ctx context.Context, v *companyView, _ sheetLock) error {
+	return db.withCompanyLock(ctx, controlLane, company, func(ctx context.Context, v *companyView, _ sheetLock) error {
 		return writeAudit(ctx, v.tx, v.home, company, entry)
 	})
 }

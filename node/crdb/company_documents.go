@@ -25,7 +25,7 @@ func (db *DB) Document(ctx context.Context, home, company, name string, look boa
 // PutDocument replaces a document, with an audit entry if that changes it. Erasure does not look into documents, so they
 // must not be about people.
 func (db *DB) PutDocument(ctx context.Context, company, name string, document any) error {
-	return db.withCompanyLock(ctx, company, func(ctx context.Context, v *companyView, _ sheetLock) error {
+	return db.withCompanyLock(ctx, controlLane, company, func(ctx context.Context, v *companyView, _ sheetLock) error {
 		return v.putDocument(ctx, name, document)
 	})
 }

@@ -54,7 +54,7 @@ func (db *DB) EraseEmployee(ctx context.Context, company, employee, reason strin
 	if err := db.foldLast(ctx, company, employee); err != nil {
 		return done, err
 	}
-	if err := db.withCompanyLockInBackground(ctx, company, func(ctx context.Context, v *companyView, lock sheetLock) (err error) {
+	if err := db.withCompanyLock(ctx, backgroundLane, company, func(ctx context.Context, v *companyView, lock sheetLock) (err error) {
 		done, err = beginErasure(ctx, v, lock, employee, reason)
 		return err
 	}); err != nil {
@@ -236,7 +236,7 @@ type tombstone struct {
 // Badges come before the employee's own id, which must be finished last because EraseEmployee recognises an interrupted
 // erasure by that id.
 func (db *DB) tombstones(ctx context.Context, company string, all bool) (list []tombstone, err error) {
-	err = db.withCompanyLockInBackground(ctx, company, func(ctx context.Context, v *companyView, _ sheetLock) error {
+	err = db.withCompanyLock(ctx, backgroundLane, company, func(ctx context.Context, v *companyView, _ sheetLock) error {
 		list, err = collect(ctx, v, func(row pgx.CollectableRow) (t tombstone, err error) {
 			return t, row.Scan(&t.id, &t.Since, &t.Until, &t.seq, &t.pseudonym)
 		}, `SELECT e.employee_id, e.since, e.until, e.seq, e.pseudonym FROM erasures AS e
@@ -267,7 +267,7 @@ func (db *DB) finishErasures(ctx context.Context, company string) (Rows, error) 
 		}
 	}
 	if err == nil {
-		err = db.withCompanyLockInBackground(ctx, company, forgetLeftovers)
+		err = db.withCompanyLock(ctx, backgroundLane, company, forgetLeftovers)
 	}
 	return done, err
 }
@@ -275,7 +275,7 @@ func (db *DB) finishErasures(ctx context.Context, company string) (Rows, error) 
 // removePunches deletes the punches that a tombstone covers, including those that a device has resent since the erasure.
 func (db *DB) removePunches(ctx context.Context, company string, p *punchedAs) (removed int, err error) {
 	var first time.Time
-	if err := db.withCompanyLockInBackground(ctx, company, func(ctx context.Context, v *companyView, _ sheetLock) (err error) {
+	if err := db.withCompanyLock(ctx, backgroundLane, company, func(ctx context.Context, v *companyView, _ sheetLock) (err error) {
 		first, err = firstPunchDay(ctx, v)
 		return err
 	}); err != nil {
@@ -283,7 +283,7 @@ func (db *DB) removePunches(ctx context.Context, company string, p *punchedAs) (
 	}
 	for _, days := range p.days(first) {
 		var n int
-		if err := db.withCompanyLockInBackground(ctx, company, func(ctx context.Context, v *companyView, _ sheetLock) (err error) {
+		if err := db.withCompanyLock(ctx, backgroundLane, company, func(ctx context.Context, v *companyView, _ sheetLock) (err error) {
 			n, err = v.exec(ctx, `DELETE FROM punches AS t WHERE HERE(t) AND `+punchesAs, days, p.id, p.Since, p.Until)
 			return err
 		}); err != nil {
@@ -314,7 +314,7 @@ func (db *DB) rename(ctx context.Context, company, table string, t *tombstone) (
 	}
 	for after := int64(0); ; {
 		var seqs []int64
-		err := db.withCompanyLockInBackground(ctx, company, func(ctx context.Context, v *companyView, _ sheetLock) error {
+		err := db.withCompanyLock(ctx, backgroundLane, company, func(ctx context.Context, v *companyView, _ sheetLock) error {
 			seqs = nil
 			var documents []string
 			var seq int64
@@ -356,7 +356,7 @@ func (db *DB) rename(ctx context.Context, company, table string, t *tombstone) (
 // finish removes the employee from the audit log and from webhook deliveries. It then clears the tombstone's pseudonym,
 // which marks the tombstone as finished.
 func (db *DB) finish(ctx context.Context, company string, t *tombstone) error {
-	return db.withCompanyLockInBackground(ctx, company, func(ctx context.Context, v *companyView, _ sheetLock) error {
+	return db.withCompanyLock(ctx, backgroundLane, company, func(ctx context.Context, v *companyView, _ sheetLock) error {
 		if t.id != t.pseudonym {
 			if err := forgetEntries(ctx, v, t); err != nil {
 				return err

@@ -173,7 +173,7 @@ func TestErasureLeavesTotalsAlone(t *testing.T) {
 // interruptErasure stops after the first transaction and after one table.
 func (l *leaver) interruptErasure() {
 	l.tb.Helper()
-	err := l.withCompanyLock(l.ctx, l.company, func(ctx context.Context, v *companyView, lock sheetLock) error {
+	err := l.withCompanyLock(l.ctx, controlLane, l.company, func(ctx context.Context, v *companyView, lock sheetLock) error {
 		_, err := beginErasure(ctx, v, lock, l.id, "request")
 		return err
 	})

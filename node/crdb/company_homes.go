@@ -2,9 +2,9 @@ package crdb
 
 import (
 	"context"
-	"sync"
 	"time"
 
+	"github.com/punchclock/punchclock/node/internal/store/readbatch"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -19,59 +19,39 @@ const homeReadPatience = 250 * time.Millisecond
 //
 // The zero value is not usable. It is safe for concurrent use.
 type homeReads struct {
-	read func(ctx context.Context, companies []string) (map[string]region.Home, error)
-	turn chan struct{} // holds a value during a statement
-
-	mu   sync.Mutex // guards next and its companies
-	next *homeRead  // the read that new lookups join; nil if no lookup is waiting
-}
-
-// homeRead is one statement, with the companies that it looks up and its result.
-type homeRead struct {
-	companies []string
-	done      chan struct{} // closed when homes and err are set
-	homes     map[string]region.Home
-	err       error
+	read  func(ctx context.Context, companies []string) (map[string]region.Home, error)
+	turn  chan struct{} // holds a value during a statement
+	queue readbatch.Queue[string, map[string]region.Home]
 }
 
 // get returns a map that contains the company's home if the company has a row. The map comes from a statement that began
 // after the call, so it is never stale.
 func (h *homeReads) get(ctx context.Context, company string) (map[string]region.Home, error) {
-	h.mu.Lock()
-	first := h.next == nil
+	batch, first := h.queue.Join(ctx, company)
 	if first {
-		h.next = &homeRead{done: make(chan struct{})}
-	}
-	r := h.next
-	r.companies = append(r.companies, company)
-	h.mu.Unlock()
-	if first {
-		h.run(ctx, r)
+		h.run(ctx)
 	} else {
 		select {
-		case <-r.done:
+		case <-batch.Done():
 		case <-ctx.Done():
 			return nil, ctx.Err()
 		}
 	}
+	homes, err := batch.Result()
 	// A shared statement may have failed because of another company, or because the caller that ran it gave up. Retry
 	// with this company alone.
-	if r.err != nil && len(r.companies) > 1 && ctx.Err() == nil {
+	if err != nil && batch.Shared() && ctx.Err() == nil {
 		return h.read(ctx, []string{company})
 	}
-	return r.homes, r.err
+	return homes, err
 }
 
-func (h *homeReads) run(ctx context.Context, r *homeRead) {
-	defer close(r.done)
+func (h *homeReads) run(ctx context.Context) {
 	select {
 	case h.turn <- struct{}{}:
 		defer func() { <-h.turn }()
 	case <-time.After(homeReadPatience):
 	case <-ctx.Done():
 	}
-	h.mu.Lock()
-	h.next = nil
-	h.mu.Unlock()
-	r.homes, r.err = h.read(ctx, r.companies)
+	h.queue.Run(ctx, h.read)
 }

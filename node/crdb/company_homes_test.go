@@ -10,7 +10,7 @@ import (
 	"testing/synctest"
 	"time"
 
-	"github.com/punchclock/punchclock/node/internal/store/dbconn"
+	"github.com/punchclock/punchclock/node/internal/routine"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -66,7 +66,7 @@ func readSlowly(ctx context.Context, companies []string) (map[string]region.Home
 	if slices.Contains(companies, "locked") {
 		took = time.Hour
 	}
-	if !dbconn.Sleep(ctx, took) {
+	if !routine.Sleep(ctx, took) {
 		return nil, ctx.Err()
 	}
 	if slices.Contains(companies, "refused") {

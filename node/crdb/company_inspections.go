@@ -111,7 +111,7 @@ func (db app) Inspections(ctx context.Context, home, company string, log bool) (
 
 // EditInspections implements inspection.Store.
 func (db app) EditInspections(ctx context.Context, company string, edit func(*inspection.Links) (inspection.Use, error)) error {
-	return db.withCompanyLock(ctx, company, func(ctx context.Context, v *companyView, _ sheetLock) error {
+	return db.withCompanyLock(ctx, controlLane, company, func(ctx context.Context, v *companyView, _ sheetLock) error {
 		if _, err := v.presentedSession(ctx); err != nil {
 			return err
 		}
@@ -136,7 +136,7 @@ func (v *companyView) editInspections(ctx context.Context, links *inspection.Lin
 
 // LogInspection implements inspection.Store.
 func (db app) LogInspection(ctx context.Context, company string, use inspection.Use) error {
-	return db.withCompanyLock(ctx, company, func(ctx context.Context, v *companyView, _ sheetLock) error {
+	return db.withCompanyLock(ctx, controlLane, company, func(ctx context.Context, v *companyView, _ sheetLock) error {
 		return v.logInspection(ctx, loggedUse{Use: use})
 	})
 }

@@ -82,7 +82,7 @@ func (db *DB) narrowLocked(ctx context.Context, home region.Name, failure error)
 		return failure
 	}
 	var free []string
-	err := db.queryInBackground(ctx, func(ctx context.Context, pool *pool) (err error) {
+	err := db.query(ctx, backgroundLane, func(ctx context.Context, pool *pool) (err error) {
 		free, err = queryStrings(ctx, pool, `SELECT company_id FROM timesheets
 			WHERE crdb_region = $1::text::crdb_internal_region AND company_id = ANY ($2::text[]) FOR UPDATE SKIP LOCKED`,
 			string(home), suspects.Companies)

@@ -23,7 +23,7 @@ func TestLockedCompaniesLeaveTheirSlotsToOthers(t *testing.T) {
 		ctx, cancel := context.WithTimeout(s.ctx, time.Minute)
 		defer cancel()
 		change := func(company string) {
-			if err := db.withCompanyLockAt(ctx, foldHome, company, func(context.Context, *companyView, sheetLock) error { return nil }); err != nil {
+			if err := db.withCompanyLock(ctx, controlLane.at(string(foldHome)), company, func(context.Context, *companyView, sheetLock) error { return nil }); err != nil {
 				t.Errorf("a change of %s: %v", company, err)
 			}
 		}

@@ -49,7 +49,7 @@ var leftSQL = func() string {
 // number. A result of 0 does not prove that no rows are left, because another mover may have locked some. NotHome means
 // that the move has ended or was reversed. If a key exists in both regions, the error is Conflict and nothing is changed.
 func (db *DB) CarryAttendance(ctx context.Context, m region.Move, limit int) (carried int, err error) {
-	err = db.transactionOn(ctx, (*gateway).BackgroundPool, func(ctx context.Context, tx pgx.Tx) error {
+	err = db.transaction(ctx, backgroundLane, func(ctx context.Context, tx pgx.Tx) error {
 		carried = 0
 		if err := checkMove(ctx, tx, m); err != nil {
 			return err
@@ -83,7 +83,7 @@ func (db *DB) checkTables(ctx context.Context) error {
 		return nil
 	}
 	known := partitionedTables()
-	err := db.query(ctx, func(ctx context.Context, pool *pool) error {
+	err := db.query(ctx, controlLane, func(ctx context.Context, pool *pool) error {
 		tables, err := regionalTables(ctx, pool)
 		if err != nil {
 			return err

@@ -38,7 +38,7 @@ const moveSQL = `SELECT company_id, home_region::text, coalesce(moving_from::tex
 func (db *DB) MovesOf(ctx context.Context, name region.Name) (list []region.Move, err error) {
 	for after := ""; ; {
 		var page []region.Move
-		err := db.query(ctx, func(ctx context.Context, pool *pool) error {
+		err := db.query(ctx, controlLane, func(ctx context.Context, pool *pool) error {
 			rows, err := pool.Query(ctx, moveSQL+`WHERE company_id > $2
 				AND (home_region = $1::text::crdb_internal_region OR moving_from = $1::text::crdb_internal_region)
 				ORDER BY company_id LIMIT $3`, string(name), after, companiesPage)
@@ -61,7 +61,7 @@ func (db *DB) MovesOf(ctx context.Context, name region.Name) (list []region.Move
 // does. The reason is that CockroachDB commits a change to a global table a few hundred milliseconds in the future, so a
 // locking transaction sees a change that a plain read would still miss.
 func (db *DB) Where(ctx context.Context, company string) (m region.Move, err error) {
-	err = db.transaction(ctx, func(ctx context.Context, tx pgx.Tx) error {
+	err = db.transaction(ctx, controlLane, func(ctx context.Context, tx pgx.Tx) error {
 		m, err = lockCompany(ctx, tx, company)
 		return err
 	})
@@ -82,7 +82,7 @@ func (db *DB) Flip(ctx context.Context, company string, to region.Name) (m regio
 	if !slices.Contains(regions, string(to)) {
 		return m, punch.InvalidField("home_region", "must be one of the database's regions %v, is %q", regions, to)
 	}
-	err = db.transaction(ctx, func(ctx context.Context, tx pgx.Tx) error {
+	err = db.transaction(ctx, controlLane, func(ctx context.Context, tx pgx.Tx) error {
 		if m, err = lockCompany(ctx, tx, company); err != nil || m.Home == to {
 			return err
 		}
@@ -162,7 +162,7 @@ func execOne(ctx context.Context, tx pgx.Tx, sql string, args ...any) error {
 // row with the same key, Carry changes nothing and returns the first few such keys. NotHome means that the move has ended
 // or was reversed.
 func (db *DB) Carry(ctx context.Context, m region.Move, limit int) (carried int, differing []punch.Key, err error) {
-	err = db.transactionOn(ctx, (*gateway).BackgroundPool, func(ctx context.Context, tx pgx.Tx) error {
+	err = db.transaction(ctx, backgroundLane, func(ctx context.Context, tx pgx.Tx) error {
 		carried, differing, err = carry(ctx, tx, m, limit)
 		return err
 	})
@@ -254,7 +254,7 @@ func findMismatches(ctx context.Context, tx pgx.Tx, company string, span []any) 
 // Finish ends a move when no table has a row left at the old home, and reports whether it did. It returns false while
 // rows are left, which another mover may have locked. NotHome means that the move has ended or was reversed.
 func (db *DB) Finish(ctx context.Context, m region.Move) (done bool, err error) {
-	err = db.transaction(ctx, func(ctx context.Context, tx pgx.Tx) error {
+	err = db.transaction(ctx, controlLane, func(ctx context.Context, tx pgx.Tx) error {
 		if _, err := lockCompany(ctx, tx, m.Company); err != nil {
 			return err
 		}

@@ -41,7 +41,7 @@ func TestAStuckHomesChangesLeaveConnectionsToOthers(t *testing.T) {
 		defer close(release)
 		for _, company := range companies {
 			changes.Go(func() {
-				_ = s.withCompanyLock(s.ctx, company, func(context.Context, *companyView, sheetLock) error { stuck.Add(1); <-release; return nil })
+				_ = s.withCompanyLock(s.ctx, controlLane, company, func(context.Context, *companyView, sheetLock) error { stuck.Add(1); <-release; return nil })
 			})
 		}
 		await(t, "changes are stuck", func() bool { return stuck.Load() >= controlConnections })

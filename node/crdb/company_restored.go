@@ -174,7 +174,7 @@ func restoredAt(ctx context.Context, conn querier) (at string, err error) {
 
 // RestoredAt returns since when the database may lack companies, such as 2026-11-28T09:12:00Z, or "" if it lacks none.
 func (db *DB) RestoredAt(ctx context.Context) (at string, err error) {
-	err = db.query(ctx, func(ctx context.Context, pool *pool) error {
+	err = db.query(ctx, controlLane, func(ctx context.Context, pool *pool) error {
 		at, err = restoredAt(ctx, pool)
 		return err
 	})
@@ -185,7 +185,7 @@ func (db *DB) RestoredAt(ctx context.Context) (at string, err error) {
 // restore from a copy of the disks, which markRestored cannot detect because the tables still belong to the migrator. It
 // returns false if the restore had been noted already.
 func (db *DB) CompaniesIncomplete(ctx context.Context) (changed bool, err error) {
-	err = db.transaction(ctx, func(ctx context.Context, tx pgx.Tx) error {
+	err = db.transaction(ctx, controlLane, func(ctx context.Context, tx pgx.Tx) error {
 		done, err := tx.Exec(ctx, `INSERT INTO controls (name, value, version) VALUES ($1, $2, 1) ON CONFLICT (name) DO NOTHING`,
 			restoredControl, time.Now().UTC().Format(time.RFC3339))
 		if changed = done.RowsAffected() > 0; err == nil && !changed {
@@ -205,7 +205,7 @@ func (db *DB) CompaniesIncomplete(ctx context.Context) (changed bool, err error)
 // The restore has asked devices to resend. Unless resendSince is zero, they are asked to send again what was recorded since
 // then instead.
 func (db *DB) CompaniesComplete(ctx context.Context, resendSince time.Time) (changed bool, err error) {
-	err = db.transaction(ctx, func(ctx context.Context, tx pgx.Tx) error {
+	err = db.transaction(ctx, controlLane, func(ctx context.Context, tx pgx.Tx) error {
 		if err := askToResend(ctx, tx); err != nil { // an older release may have noted the restore
 			return err
 		}

@@ -27,7 +27,7 @@ func (db *DB) SetRetention(ctx context.Context, company string, months int) erro
 	if months != 0 && (months < MinRetention || months > MaxRetention) {
 		return punch.InvalidField("months", "must be %d to %d, or 0 for no limit, is %d", MinRetention, MaxRetention, months)
 	}
-	return db.withCompanyLockInBackground(ctx, company, func(ctx context.Context, v *companyView, _ sheetLock) error {
+	return db.withCompanyLock(ctx, backgroundLane, company, func(ctx context.Context, v *companyView, _ sheetLock) error {
 		_, err := v.tx.Exec(ctx, `INSERT INTO erasures (crdb_region, company_id, employee_id, since, until, kept_from, months)
 			VALUES ($1::text::crdb_internal_region, $2, '', $3, $3, $4, $5)
 			ON CONFLICT (crdb_region, company_id, employee_id, since) DO UPDATE SET months = excluded.months`,
@@ -99,7 +99,7 @@ func (db *DB) ApplyRetention(ctx context.Context, company string, today attendan
 	if err := db.carryBalances(ctx, company, today); err != nil {
 		return r, fmt.Errorf("carry balances forward: %w", err)
 	}
-	err = db.withCompanyLockInBackground(ctx, company, func(ctx context.Context, v *companyView, _ sheetLock) error { return r.begin(ctx, v, today, dry) })
+	err = db.withCompanyLock(ctx, backgroundLane, company, func(ctx context.Context, v *companyView, _ sheetLock) error { return r.begin(ctx, v, today, dry) })
 	if err != nil || r.Months == 0 {
 		return r, err
 	}
@@ -190,7 +190,7 @@ func (db *DB) expire(ctx context.Context, company string, t companyTable, keptFr
 		`DELETE FROM `+t.name+` AS t WHERE HERE(t) AND t.ctid = ANY (ARRAY(SELECT t.ctid FROM `+from+` LIMIT $5))`)
 	for {
 		var n int
-		err := db.withCompanyLockInBackground(ctx, company, func(ctx context.Context, v *companyView, _ sheetLock) (err error) {
+		err := db.withCompanyLock(ctx, backgroundLane, company, func(ctx context.Context, v *companyView, _ sheetLock) (err error) {
 			n, err = v.exec(ctx, sql, keptFrom.Time(), erasureBatch)
 			return err
 		})
@@ -206,7 +206,7 @@ func (db *DB) expire(ctx context.Context, company string, t companyTable, keptFr
 func (db *DB) expireLeavers(ctx context.Context, company string, r *Retained) error {
 	for more := true; more; {
 		var done Rows
-		err := db.withCompanyLockInBackground(ctx, company, func(ctx context.Context, v *companyView, _ sheetLock) error {
+		err := db.withCompanyLock(ctx, backgroundLane, company, func(ctx context.Context, v *companyView, _ sheetLock) error {
 			list, err := collect(ctx, v, pgx.RowTo[string], `SELECT e.employee_id `+leaversSQL+` LIMIT $5`, r.KeptFrom.Time(), erasureBatch)
 			if more = len(list) > 0; err != nil || !more {
 				return err
@@ -223,7 +223,7 @@ func (db *DB) expireLeavers(ctx context.Context, company string, r *Retained) er
 	if err != nil {
 		return err
 	}
-	return db.withCompanyLockInBackground(ctx, company, func(ctx context.Context, v *companyView, _ sheetLock) error {
+	return db.withCompanyLock(ctx, backgroundLane, company, func(ctx context.Context, v *companyView, _ sheetLock) error {
 		return writeAudit(ctx, v.tx, v.home, v.company, audited{action: string(timesheet.ChangeRetention), subject: "(expired)", document: string(document)})
 	})
 }
@@ -233,7 +233,7 @@ func (db *DB) expireLeavers(ctx context.Context, company string, r *Retained) er
 func (db *DB) expireChanges(ctx context.Context, company string, keptFrom attendance.Date) (total int, err error) {
 	for {
 		var n int
-		err := db.withCompanyLockInBackground(ctx, company, func(ctx context.Context, v *companyView, _ sheetLock) error {
+		err := db.withCompanyLock(ctx, backgroundLane, company, func(ctx context.Context, v *companyView, _ sheetLock) error {
 			n = 0
 			var seq, last int64
 			var at time.Time

@@ -12,15 +12,10 @@ import (
 
 // RuleSet returns all settings, schedules and holidays of a company. While the company moves it is Unavailable.
 func (db *DB) RuleSet(ctx context.Context, company string) (set *attendance.RuleSet, err error) {
-	var moving bool
 	err = db.readCurrent(ctx, company, func(_ context.Context, v *companyView) error {
 		set = v.queueRules()
-		moving = v.from != v.home
-		return nil
+		return v.refuseIfMoving()
 	})
-	if err == nil && moving {
-		return nil, rotaIsMoving()
-	}
 	return set, err
 }
 

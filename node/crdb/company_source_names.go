@@ -17,7 +17,7 @@ func (db *DB) SourceNames(ctx context.Context, home, company string, look board.
 
 // NameSource stores the name of a source, or forgets it if name is empty.
 func (db *DB) NameSource(ctx context.Context, company, source, name string) error {
-	return db.withCompanyLock(ctx, company, func(ctx context.Context, v *companyView, _ sheetLock) error {
+	return db.withCompanyLock(ctx, controlLane, company, func(ctx context.Context, v *companyView, _ sheetLock) error {
 		names := make(map[string]string)
 		if err := v.document(ctx, sourceNamesDocument, &names); err != nil || names[source] == name {
 			return err

@@ -111,7 +111,7 @@ func (db *DB) switchCompany(ctx context.Context, company, action string, change 
 	if err := usertext.CheckLine("by", by, maxSwitchText); err != nil {
 		return c, err
 	}
-	err = db.transaction(ctx, func(ctx context.Context, tx pgx.Tx) error {
+	err = db.transaction(ctx, controlLane, func(ctx context.Context, tx pgx.Tx) error {
 		m, err := lockCompany(ctx, tx, company)
 		if err != nil {
 			return err
@@ -163,7 +163,7 @@ const switchedWhere = `WHERE suspended OR rate_limit IS NOT NULL ORDER BY compan
 
 // SwitchedCompanies returns up to limit companies that are suspended or limited, in the order of their ids.
 func (db *DB) SwitchedCompanies(ctx context.Context, limit int) (list []Company, err error) {
-	err = db.query(ctx, func(ctx context.Context, pool *pool) error {
+	err = db.query(ctx, controlLane, func(ctx context.Context, pool *pool) error {
 		list, err = companies(ctx, pool, switchedWhere, limit)
 		return err
 	})

@@ -27,7 +27,7 @@ func (db *DB) SetZone(ctx context.Context, company, name string, rebuild bool) (
 	}
 	// This change does not go through Apply, but takes the same lock as a move. It must update the fence, which Apply
 	// holds in shared mode, and taking the fence before the company's row could deadlock with a move.
-	err = db.transaction(ctx, func(ctx context.Context, tx pgx.Tx) error {
+	err = db.transaction(ctx, controlLane, func(ctx context.Context, tx pgx.Tx) error {
 		m, err := lockCompany(ctx, tx, company)
 		if err != nil {
 			return err

@@ -22,6 +22,7 @@ import (
 	"golang.org/x/time/rate"
 
 	"github.com/punchclock/punchclock/node/internal/days/checked"
+	"github.com/punchclock/punchclock/node/internal/routine"
 	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/internal/store/dbconn"
 	"github.com/punchclock/punchclock/node/internal/store/fairshare"
@@ -207,7 +208,7 @@ func (db *DB) detect(ctx context.Context, cc *pgx.ConnConfig) error {
 			return fmt.Errorf("database: %w", err)
 		}
 		db.log.WarnContext(ctx, "the database does not answer yet", "error", err)
-		if !dbconn.Sleep(ctx, retryInterval) {
+		if !routine.Sleep(ctx, retryInterval) {
 			return fmt.Errorf("database: %w", errors.Join(context.Cause(ctx), err))
 		}
 	}
@@ -222,7 +223,7 @@ func permanent(err error) bool {
 
 // Regions returns the labels of the database's regions. It tries until ctx is done.
 func (db *DB) Regions(ctx context.Context) (list []string, err error) {
-	err = db.retryUntilAnswer(ctx, func(ctx context.Context, pool *pool) error {
+	err = db.query(ctx, startLane, func(ctx context.Context, pool *pool) error {
 		list, err = labels(ctx, pool, db.Engine)
 		return err
 	})
@@ -232,7 +233,7 @@ func (db *DB) Regions(ctx context.Context) (list []string, err error) {
 // ClockOffset returns how far the given clock is ahead of the database's clock. The measurement is accurate to within
 // half of the returned round trip.
 func (db *DB) ClockOffset(ctx context.Context, clock func() time.Time) (offset, roundTrip time.Duration, err error) {
-	err = db.query(ctx, func(ctx context.Context, pool *pool) error {
+	err = db.query(ctx, controlLane, func(ctx context.Context, pool *pool) error {
 		// Acquire the connection before reading the clock, because connecting is not part of the round trip.
 		conn, err := pool.Acquire(ctx)
 		if err != nil {

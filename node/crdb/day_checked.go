@@ -180,7 +180,7 @@ func (db settlements) SaveNotes(ctx context.Context, home, company string, notes
 	sql := db.dialect(withLookupJoins(saveNotesSQL), saveNotesSQL)
 	ctx, cancel := tempo.WithTimeout(fairshare.Impatient(ctx), notesPatience)
 	defer cancel()
-	return db.transactionOn(ctx, (*gateway).BackgroundPool, func(ctx context.Context, tx pgx.Tx) error {
+	return db.transaction(ctx, backgroundLane, func(ctx context.Context, tx pgx.Tx) error {
 		return execLater(ctx, tx, sql, home, company, notesDocument, string(document), version)
 	})
 }

@@ -126,7 +126,7 @@ func (v *companyView) queueStoredCounts(date attendance.Date, s *tally.Snapshot)
 func (db *DB) saveBaseline(ctx context.Context, home region.Name, company, baseline string) error {
 	ctx, cancel := tempo.WithTimeout(ctx, baselinePatience)
 	defer cancel()
-	return db.homeTransaction(fairshare.For(ctx, company), home, func(_ context.Context, tx pgx.Tx) error {
+	return db.transaction(fairshare.For(ctx, company), controlLane.at(string(home)), func(_ context.Context, tx pgx.Tx) error {
 		homeView(tx, home, company).queue(saveBaselineSQL, baseline)
 		return nil
 	})

@@ -210,7 +210,7 @@ func TestCountsNoticeRemovalsAndMoves(t *testing.T) {
 		"an interrupted erasure ends after the id has returned": func(c *largeCompany) {
 			c.employ("idle-1", time.Time{}, time.Now().Add(-time.Minute))
 			c.fold("idle-1")
-			c.must(c.withCompanyLock(c.ctx, c.id, func(ctx context.Context, v *companyView, lock sheetLock) error {
+			c.must(c.withCompanyLock(c.ctx, controlLane, c.id, func(ctx context.Context, v *companyView, lock sheetLock) error {
 				_, err := beginErasure(ctx, v, lock, "idle-1", "asked for it")
 				return err
 			}))

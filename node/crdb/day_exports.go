@@ -87,7 +87,7 @@ func (db *DB) ExportDays(
 		last = after.Employee
 	}
 	from, to, _, _ := dayBounds(&q)
-	err = db.readHereAs(ctx, home, q.Company, exportLook(&q), func(ctx context.Context, pool *pool, old string) error {
+	err = db.readHere(ctx, home, q.Company, exportLook(&q), func(ctx context.Context, pool *pool, old string) error {
 		rows, err := pool.Query(ctx, expandHere(sql, home, old), home, old, q.Company, from, to, lastDate, last, limit)
 		if err != nil {
 			return err
@@ -178,7 +178,7 @@ func (db *DB) ExportPunches(
 // AuditExport implements feed.ExportStore. It may run while the company is moving, because the entry is either written at
 // the new home or carried there by the move.
 func (db *DB) AuditExport(ctx context.Context, home string, q feed.ExportQuery) error {
-	return db.transaction(ctx, func(ctx context.Context, tx pgx.Tx) error {
+	return db.transaction(ctx, controlLane, func(ctx context.Context, tx pgx.Tx) error {
 		var epoch int64
 		err := tx.QueryRow(ctx, db.dialect(withLookupJoins(lockHomeSQL), lockHomeSQL), home, q.Company).Scan(&epoch)
 		if isNoRows(err) {
@@ -197,7 +197,7 @@ func (db *DB) ExportMark(ctx context.Context, home string, q feed.ExportQuery) (
 	var nextChange, erasures, rows int64
 	var latest *time.Time
 	allowances := "{}"
-	err = db.readHere(ctx, home, q.Company, func(ctx context.Context, pool *pool, old string) error {
+	err = db.readHere(ctx, home, q.Company, board.Look{Fresh: true}, func(ctx context.Context, pool *pool, old string) error {
 		if q.What == "punches" {
 			return pool.QueryRow(ctx, expandHere(punchesMarkSQL, home, old), home, old, q.Company, from, to, start, end).Scan(&rows, &latest)
 		}

@@ -178,7 +178,7 @@ func (db *DB) carryBalances(ctx context.Context, company string, today attendanc
 		if err := days.Run(ctx, Present{db}); err != nil {
 			return err
 		}
-		if err := db.withCompanyLockInBackground(ctx, company, func(ctx context.Context, v *companyView, _ sheetLock) error { return v.reopenAccounts(ctx, page) }); err != nil {
+		if err := db.withCompanyLock(ctx, backgroundLane, company, func(ctx context.Context, v *companyView, _ sheetLock) error { return v.reopenAccounts(ctx, page) }); err != nil {
 			return err
 		}
 	}

@@ -62,7 +62,7 @@ func (db *DB) Fold(
 		companies[i] = work[i].Company
 	}
 	slices.Sort(companies)
-	err = db.transactionOn(ctx, (*gateway).BackgroundPool, func(ctx context.Context, tx pgx.Tx) error {
+	err = db.transaction(ctx, backgroundLane, func(ctx context.Context, tx pgx.Tx) error {
 		skipped = nil
 		locks, err := db.lockSheets(ctx, tx, home, companies)
 		if err != nil {
@@ -255,7 +255,7 @@ func (db *DB) Sheet(ctx context.Context, home region.Name, company string, span 
 
 func (db *DB) readSheet(ctx context.Context, home region.Name, work timesheet.Work, load loading, fresh bool) (sheet timesheet.Sheet, err error) {
 	load.last = true
-	err = db.queryInBackground(ctx, func(ctx context.Context, pool *pool) error {
+	err = db.query(ctx, backgroundLane, func(ctx context.Context, pool *pool) error {
 		return db.snapshot(ctx, pool, fresh, func(tx *dbconn.Tx) (err error) {
 			sheet, err = db.loadSheet(ctx, tx, home, work, load)
 			return err

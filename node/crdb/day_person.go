@@ -114,7 +114,7 @@ const exportedEmployee = "employee export"
 // ExportEmployee passes all rows about an employee to take, as JSON with the names of the columns. It reads one table
 // after the other. Credentials and their hashes stay out.
 func (db *DB) ExportEmployee(ctx context.Context, company, employee string, take func(table string, row jsontext.Value) error) error {
-	if err := db.withCompanyLock(ctx, company, func(ctx context.Context, v *companyView, _ sheetLock) error {
+	if err := db.withCompanyLock(ctx, controlLane, company, func(ctx context.Context, v *companyView, _ sheetLock) error {
 		return writeAudit(ctx, v.tx, v.home, v.company, audited{action: exportedEmployee, subject: employee})
 	}); err != nil {
 		return err

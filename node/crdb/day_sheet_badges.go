@@ -112,7 +112,7 @@ func (db *DB) Holders(ctx context.Context, home region.Name, badges []timesheet.
 		company[i] = b.Company
 		id[i] = b.ID
 	}
-	err = db.queryInBackground(ctx, func(ctx context.Context, pool *pool) error {
+	err = db.query(ctx, backgroundLane, func(ctx context.Context, pool *pool) error {
 		list = nil
 		var s scannedHolding
 		return eachRow(ctx, pool, db.byKey(badgesOfSQL), []any{string(home), company, id}, s.targets(), func() error {

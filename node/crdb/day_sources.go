@@ -94,7 +94,7 @@ func (db *DB) SaveContacts(ctx context.Context, home string, list []board.Contac
 
 	// Nodes wait for each other's row locks here. On the control pool that would delay the directory's lookups, and with
 	// them punches.
-	err = db.queryInBackground(ctx, func(ctx context.Context, pool *pool) error {
+	err = db.query(ctx, backgroundLane, func(ctx context.Context, pool *pool) error {
 		saved = saved[:0]
 		rows, err := pool.Query(ctx, db.dialect(saveContactsLookupSQL, saveContactsSQL), home, company, source, contact, reported, waiting,
 			oldest, offset, role, reporter)
@@ -118,7 +118,7 @@ const recentSource = 7 * 24 * time.Hour
 // SilentSources counts the sources of a home whose last contact was before since. holding counts those that still hold
 // punches, and idle counts those that hold none and were heard in the week before since.
 func (db *DB) SilentSources(ctx context.Context, home string, since time.Time) (holding, idle int64, err error) {
-	err = db.query(ctx, func(ctx context.Context, pool *pool) error {
+	err = db.query(ctx, controlLane, func(ctx context.Context, pool *pool) error {
 		return pool.QueryRow(ctx, `SELECT count(CASE WHEN waiting > 0 THEN 1 END), count(CASE WHEN waiting = 0 AND last_contact > $3 THEN 1 END)
 			FROM sources WHERE crdb_region = $1::text::crdb_internal_region AND last_contact < $2`, home, since, since.Add(-recentSource)).
 			Scan(&holding, &idle)
@@ -224,7 +224,7 @@ func (db *DB) Correction(ctx context.Context, home region.Name, company string, 
 // LatestCanary returns when the canary of a home was last heard, and the zero time without a canary. Its company is named
 // canary-HOME, see docs/operations/canary.md, so the statement reads a few rows by their key.
 func (db *DB) LatestCanary(ctx context.Context, home string) (at time.Time, err error) {
-	err = db.readInHomeSlot(ctx, home, func(ctx context.Context, pool *pool) error {
+	err = db.query(ctx, readLane(home), func(ctx context.Context, pool *pool) error {
 		var latest *time.Time
 		err := pool.QueryRow(ctx, `SELECT max(last_contact) FROM sources
 			WHERE crdb_region = $1::text::crdb_internal_region AND company_id = 'canary-' || $1::text AND source = 'canary'`, home).Scan(&latest)

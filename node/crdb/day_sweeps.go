@@ -17,12 +17,12 @@ import (
 
 // sweepOldStrings is sweepStrings as a follower read.
 func (db *DB) sweepOldStrings(ctx context.Context, sql string, args ...any) (list []string, err error) {
-	err = db.pollInBackground(ctx, rowsInto(&list, pgx.RowTo[string], sql, args...))
+	err = db.poll(ctx, backgroundLane, rowsInto(&list, pgx.RowTo[string], sql, args...))
 	return list, err
 }
 
 func (db *DB) sweepStrings(ctx context.Context, sql string, args ...any) (list []string, err error) {
-	err = db.queryInBackground(ctx, func(ctx context.Context, pool *pool) error {
+	err = db.query(ctx, backgroundLane, func(ctx context.Context, pool *pool) error {
 		list, err = queryStrings(ctx, pool, sql, args...)
 		return err
 	})
@@ -82,7 +82,7 @@ func (p Present) Look(ctx context.Context, home region.Name, work timesheet.Work
 // Everyone implements timesheet.SettleStore. The primary key of punches has the day before the employee, so it reads a
 // page of ids for each day, all in one round trip, and merges the pages.
 func (p Present) Everyone(ctx context.Context, s timesheet.Settlement, limit int) (ids []string, err error) {
-	err = p.queryInBackground(ctx, func(ctx context.Context, pool *pool) error {
+	err = p.query(ctx, backgroundLane, func(ctx context.Context, pool *pool) error {
 		return p.snapshot(ctx, pool, true, func(tx *dbconn.Tx) error {
 			ids = nil
 			var id string
@@ -124,7 +124,7 @@ const foldedSQL = `SELECT employee_id FROM (
 func (db *DB) Dates(
 	ctx context.Context, home region.Name, company, employee string, from, to attendance.Date,
 ) (list []attendance.Date, err error) {
-	err = db.queryInBackground(ctx, func(ctx context.Context, pool *pool) error {
+	err = db.query(ctx, backgroundLane, func(ctx context.Context, pool *pool) error {
 		list = nil
 		var date time.Time
 		return eachRow(ctx, pool, `SELECT work_date FROM days WHERE crdb_region = $1::text::crdb_internal_region AND company_id = $2
@@ -139,7 +139,7 @@ func (db *DB) Dates(
 
 // FirstDay implements timesheet.Store.
 func (db *DB) FirstDay(ctx context.Context, home region.Name, company string) (day attendance.Date, found bool, err error) {
-	err = db.pollInBackground(ctx, func(ctx context.Context, q querier) error {
+	err = db.poll(ctx, backgroundLane, func(ctx context.Context, q querier) error {
 		found = false
 		var first time.Time
 		return eachRow(ctx, q, `SELECT day FROM (
@@ -158,7 +158,7 @@ func (db *DB) FirstDay(ctx context.Context, home region.Name, company string) (d
 
 // Due implements timesheet.Store.
 func (db *DB) Due(ctx context.Context, home region.Name, companies []string, now time.Time, limit int) (list []timesheet.Due, err error) {
-	err = db.queryInBackground(ctx, func(ctx context.Context, pool *pool) error {
+	err = db.query(ctx, backgroundLane, func(ctx context.Context, pool *pool) error {
 		rows, err := pool.Query(ctx, `SELECT company_id, employee_id, work_date FROM days
 			WHERE crdb_region = $1::text::crdb_internal_region AND company_id = ANY ($2) AND fold_again_at <= $3 LIMIT $4`,
 			string(home), companies, now, limit)
@@ -200,7 +200,7 @@ LIMIT $7`)
 func (db *DB) Missed(
 	ctx context.Context, home region.Name, companies []string, punches timesheet.Recorded, limit int,
 ) (list []timesheet.Due, err error) {
-	err = db.queryInBackground(ctx, func(ctx context.Context, pool *pool) error {
+	err = db.query(ctx, backgroundLane, func(ctx context.Context, pool *pool) error {
 		rows, err := pool.Query(ctx, db.missedSQL(),
 			string(home), companies, punches.From.Time(), punches.To.Time(), punches.After, punches.Until, limit)
 		if err != nil {
@@ -221,7 +221,7 @@ func scanDue(row pgx.CollectableRow) (d timesheet.Due, err error) {
 
 // Pending implements timesheet.Store.
 func (db *DB) Pending(ctx context.Context, home region.Name, companies []string, limit int) (list []timesheet.Pending, err error) {
-	err = db.queryInBackground(ctx, db.withoutWaiting(func(ctx context.Context, q querier) error {
+	err = db.query(ctx, backgroundLane, db.withoutWaiting(func(ctx context.Context, q querier) error {
 		rows, err := q.Query(ctx, `SELECT company_id, employee_id, from_date, to_date, mark FROM pending
 			WHERE crdb_region = $1::text::crdb_internal_region AND company_id = ANY ($2) ORDER BY company_id, employee_id LIMIT $3`,
 			string(home), companies, limit)

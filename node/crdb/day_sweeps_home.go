@@ -31,7 +31,7 @@ func (db app) DueAtHome(
 	ctx context.Context, home region.Name, at time.Time, after timesheet.Due, until time.Time, limit int,
 ) (list []timesheet.Due, last time.Time, err error) {
 	const key = `fold_again_at, company_id, employee_id, work_date`
-	err = db.pollInBackground(ctx, func(ctx context.Context, q querier) error {
+	err = db.poll(ctx, backgroundLane, func(ctx context.Context, q querier) error {
 		list = nil
 		var d timesheet.Due
 		var date time.Time
@@ -52,7 +52,7 @@ func (db app) DueAtHome(
 
 // WithPending implements store.Store.
 func (db app) WithPending(ctx context.Context, home region.Name, since time.Time) (companies []string, err error) {
-	err = db.pollInBackground(ctx, func(ctx context.Context, q querier) error {
+	err = db.poll(ctx, backgroundLane, func(ctx context.Context, q querier) error {
 		companies, err = queryStrings(ctx, q, `SELECT DISTINCT company_id FROM pending WHERE `+acrossHome+` AND added_at > $2`, string(home), since)
 		return err
 	})
@@ -69,7 +69,7 @@ func (db app) DoneWithAll(ctx context.Context, home region.Name, rows []timeshee
 		employees[p.Company] = append(employees[p.Company], p.Employee)
 		marks[p.Company] = append(marks[p.Company], p.Mark)
 	}
-	return db.transactionOn(ctx, (*gateway).BackgroundPool, func(ctx context.Context, tx pgx.Tx) error {
+	return db.transaction(ctx, backgroundLane, func(ctx context.Context, tx pgx.Tx) error {
 		locks, err := db.lockSheets(ctx, tx, home, slices.Sorted(maps.Keys(marks)))
 		// The BETWEEN looks redundant, but without it a plan that PostgreSQL has made while the table was empty reads all pending
 		// rows of a large import each time.
@@ -101,7 +101,7 @@ func (db app) SmallCompanies(ctx context.Context, home region.Name, work []times
 		return nil, nil
 	}
 	var rows map[string]int
-	err = db.queryInBackground(ctx, func(ctx context.Context, pool *pool) error {
+	err = db.query(ctx, backgroundLane, func(ctx context.Context, pool *pool) error {
 		ids = make(map[string][]string)
 		rows = make(map[string]int)
 		return db.snapshot(ctx, pool, false, func(tx *dbconn.Tx) error {
@@ -137,7 +137,7 @@ func (db app) LookAtAll(ctx context.Context, home region.Name, work []timesheet.
 		companies[i] = work[i].Company
 	}
 	load.last = true
-	err = db.queryInBackground(ctx, func(ctx context.Context, pool *pool) error {
+	err = db.query(ctx, backgroundLane, func(ctx context.Context, pool *pool) error {
 		return db.snapshot(ctx, pool, false, func(tx *dbconn.Tx) (err error) {
 			epochs := make(map[string]int64)
 			var company string

@@ -15,7 +15,7 @@ import (
 
 // NoteSweeps implements store.Store.
 func (db app) NoteSweeps(ctx context.Context, home region.Name, sweeps map[string]optional.Sweep) error {
-	err := db.transactionOn(ctx, (*gateway).BackgroundPool, func(ctx context.Context, tx pgx.Tx) error {
+	err := db.transaction(ctx, backgroundLane, func(ctx context.Context, tx pgx.Tx) error {
 		locks, err := db.lockSheets(ctx, tx, home, slices.Sorted(maps.Keys(sweeps)))
 		if err != nil {
 			return err
@@ -40,7 +40,7 @@ const lateCommit = 2 * time.Minute
 func (db app) Sweeps(ctx context.Context, home region.Name, companies []string) (sweeps map[string]optional.Sweep, err error) {
 	sql := `SELECT u.company_id, coalesce((SELECT t.swept FROM timesheets` + db.ofListed() + `), ''),
 		coalesce((SELECT t.epoch FROM homes` + db.ofListed() + `), 0), ` + db.rulesVersionColumns() + ` FROM unnest($2::text[]) AS u (company_id)`
-	err = db.pollInBackground(ctx, func(ctx context.Context, q querier) error {
+	err = db.poll(ctx, backgroundLane, func(ctx context.Context, q querier) error {
 		sweeps = make(map[string]optional.Sweep)
 		var company, document string
 		var rules rulesVersion

@@ -30,12 +30,6 @@ const (
 // company is moving from, or the home if it is not moving. Unlike readCompany it uses no transaction, so each statement
 // of do has its own snapshot.
 func (db *DB) readHere(
-	ctx context.Context, home, company string, do func(ctx context.Context, pool *pool, from string) error,
-) error {
-	return db.readHereAs(ctx, home, company, board.Look{Fresh: true}, do)
-}
-
-func (db *DB) readHereAs(
 	ctx context.Context, home, company string, look board.Look, do func(ctx context.Context, pool *pool, from string) error,
 ) error {
 	here := false
@@ -73,7 +67,7 @@ func (db *DB) readHereAs(
 // moment, while a move carries rows that an earlier statement of this call did not see. The permanent gaps that
 // retention and restores leave end with a retention change, and the next page starts with that change.
 func (db *DB) Changes(ctx context.Context, home, company string, after int64, limit int) (list []feed.Change, err error) {
-	err = db.readHere(ctx, home, company, func(ctx context.Context, pool *pool, from string) error {
+	err = db.readHere(ctx, home, company, board.Look{Fresh: true}, func(ctx context.Context, pool *pool, from string) error {
 		sizes, err := readChangeSizes(ctx, pool, expandHere(changeSizesSQL+changesAfter, home, from), home, from, company, after, limit)
 		if err != nil || len(sizes) == 0 {
 			return err
@@ -105,7 +99,7 @@ func (db *DB) Changes(ctx context.Context, home, company string, after int64, li
 
 // ChangesAt implements feed.WebhookStore.
 func (db *DB) ChangesAt(ctx context.Context, home, company string, seqs []int64) (list []feed.Change, err error) {
-	err = db.readHere(ctx, home, company, func(ctx context.Context, pool *pool, from string) error {
+	err = db.readHere(ctx, home, company, board.Look{Fresh: true}, func(ctx context.Context, pool *pool, from string) error {
 		list, err = readChanges(ctx, pool, expandHere(feedSQL+changesAt, home, from), home, from, company, seqs)
 		return err
 	})
@@ -132,7 +126,7 @@ func readChanges(ctx context.Context, pool *pool, sql string, args ...any) ([]fe
 
 // LastChanges implements feed.Store. It is a poll, so on CockroachDB it misses the last few seconds.
 func (db *DB) LastChanges(ctx context.Context, home string, companies []string) (last map[string]int64, err error) {
-	err = db.poll(ctx, home, func(ctx context.Context, q querier) error {
+	err = db.poll(ctx, readLane(home), func(ctx context.Context, q querier) error {
 		rows, err := q.Query(ctx, lastChangesSQL, home, companies)
 		if err != nil {
 			return err
@@ -213,7 +207,7 @@ func (db *DB) Webhooks(ctx context.Context, home string) (list []feed.WebhookSta
 
 // Deliveries implements feed.WebhookStore.
 func (db *DB) Deliveries(ctx context.Context, home, company, webhook string, limit int) (list []feed.Delivery, err error) {
-	err = db.readInHomeSlot(ctx, home, func(ctx context.Context, pool *pool) error {
+	err = db.query(ctx, readLane(home), func(ctx context.Context, pool *pool) error {
 		rows, err := pool.Query(ctx, waitingSQL, home, company, webhook, limit)
 		if err != nil {
 			return err
@@ -228,7 +222,7 @@ func (db *DB) Deliveries(ctx context.Context, home, company, webhook string, lim
 func (db *DB) SaveDeliveries(
 	ctx context.Context, home string, w *feed.Webhook, next int64, keep []feed.Delivery, accepted []int64,
 ) error {
-	return db.transaction(ctx, func(ctx context.Context, tx pgx.Tx) error {
+	return db.transaction(ctx, controlLane, func(ctx context.Context, tx pgx.Tx) error {
 		if err := db.lockOpenFence(ctx, tx, home, w.Company); err != nil {
 			return err
 		}

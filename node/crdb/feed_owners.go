@@ -92,7 +92,7 @@ func (db app) EditWebhook(ctx context.Context, company string, r *webhooks.Reque
 		}
 		finalized = upgrade.Format >= ownersWebhooksFormat
 	}
-	err = db.withCompanyLock(ctx, company, func(ctx context.Context, v *companyView, _ sheetLock) error {
+	err = db.withCompanyLock(ctx, controlLane, company, func(ctx context.Context, v *companyView, _ sheetLock) error {
 		var all []webhooks.Webhook
 		into(&all, scanWebhook, v.queue(companyWebhooksSQL))
 		if _, err := v.presentedSession(ctx); err != nil {
@@ -152,7 +152,7 @@ func (db app) OwnersWebhooks(ctx context.Context, home string) (list []webhooks.
 // SaveResults implements webhooks.Queue. It saves nothing if the webhook has been removed or has another URL by now, so a
 // test that was under way is then sent again, to the new URL.
 func (db app) SaveResults(ctx context.Context, w *webhooks.Active, results []webhooks.Result) error {
-	return db.transaction(ctx, func(ctx context.Context, tx pgx.Tx) error {
+	return db.transaction(ctx, controlLane, func(ctx context.Context, tx pgx.Tx) error {
 		if err := db.lockOpenFence(ctx, tx, w.Home, w.Company); err != nil {
 			return err
 		}

@@ -6,6 +6,7 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
+	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/feed"
 	"github.com/punchclock/punchclock/node/internal/store/compact"
 )
@@ -67,7 +68,7 @@ func readChangeSizes(ctx context.Context, pool *pool, sql string, args ...any) (
 // ChangesInPage returns how many of the leading changes with these ascending numbers fit into one call of ChangesAt.
 func (db *DB) ChangesInPage(ctx context.Context, home, company string, seqs []int64) (n int, err error) {
 	var sizes []changeSize
-	err = db.readHere(ctx, home, company, func(ctx context.Context, pool *pool, from string) error {
+	err = db.readHere(ctx, home, company, board.Look{Fresh: true}, func(ctx context.Context, pool *pool, from string) error {
 		sizes, err = readChangeSizes(ctx, pool, expandHere(changeSizesSQL+changesAt, home, from), home, from, company, seqs)
 		return err
 	})

@@ -34,7 +34,7 @@ type webhookPoll[T any] struct {
 // would repeat deliveries, or send them to an address that has been removed. An old backlog only causes a pass that finds nothing.
 func (p webhookPoll[T]) run(ctx context.Context, db *DB, home string) ([]T, error) {
 	var polled []T
-	if err := db.poll(ctx, home, rowsInto(&polled, p.scan, p.sql, home)); err != nil {
+	if err := db.poll(ctx, readLane(home), rowsInto(&polled, p.scan, p.sql, home)); err != nil {
 		return nil, err
 	}
 	var list []T
@@ -54,7 +54,7 @@ func (p webhookPoll[T]) run(ctx context.Context, db *DB, home string) ([]T, erro
 
 	var current []webhooks.Active
 	read := rowsInto(&current, scanActive(home), db.byKey(currentWebhooksSQL), home, distinct(companies), p.ofOperator)
-	if err := db.readInHomeSlot(ctx, home, db.withoutWaiting(read)); err != nil {
+	if err := db.query(ctx, readLane(home), db.withoutWaiting(read)); err != nil {
 		return nil, err
 	}
 	for i := range current {

@@ -29,7 +29,7 @@ func isNoRows(err error) bool { return errors.Is(err, pgx.ErrNoRows) }
 // changeWebhook runs do in a transaction in which the company is not moving, and writes the subject to the audit log. The
 // address of a webhook may contain a secret, so the log does not have it.
 func (db *DB) changeWebhook(ctx context.Context, company, subject string, do func(ctx context.Context, tx pgx.Tx, home string) error) error {
-	return db.transaction(ctx, func(ctx context.Context, tx pgx.Tx) error {
+	return db.transaction(ctx, controlLane, func(ctx context.Context, tx pgx.Tx) error {
 		c, err := oneCompany(ctx, tx, company)
 		if err != nil {
 			return err
@@ -156,7 +156,7 @@ func (db *DB) ListWebhooks(ctx context.Context, company string) (list []WebhookI
 	if c.MovingFrom != "" {
 		from = c.MovingFrom
 	}
-	err = db.query(ctx, func(ctx context.Context, pool *pool) error {
+	err = db.query(ctx, controlLane, func(ctx context.Context, pool *pool) error {
 		rows, err := pool.Query(ctx, expandHere(`SELECT w.webhook, CASE WHEN w.url = '' THEN w.owner_url ELSE w.url END, w.next_seq,
 				coalesce((SELECT max(t.next_seq) - 1 FROM timesheets AS t WHERE HERE(t)), 0),
 				(SELECT count(*) FROM deliveries AS d WHERE HERE(d) AND d.webhook = w.webhook AND d.state = 'waiting'),

@@ -49,7 +49,7 @@ func (db app) LogImport(ctx context.Context, by access.Actor, home string, impor
 	if err != nil {
 		return err
 	}
-	return db.transaction(ctx, func(ctx context.Context, tx pgx.Tx) error {
+	return db.transaction(ctx, controlLane, func(ctx context.Context, tx pgx.Tx) error {
 		if err := db.lockOpenFence(ctx, tx, home, by.Company); err != nil {
 			return err
 		}

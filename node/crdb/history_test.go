@@ -21,7 +21,7 @@ type members = map[string]any
 
 func (s *testStore) mustRecord(company string, by access.Actor, changes ...history.Event) {
 	s.tb.Helper()
-	if err := s.withCompanyLock(s.ctx, company, func(ctx context.Context, v *companyView, _ sheetLock) error { return v.record(ctx, by, changes) }); err != nil {
+	if err := s.withCompanyLock(s.ctx, controlLane, company, func(ctx context.Context, v *companyView, _ sheetLock) error { return v.record(ctx, by, changes) }); err != nil {
 		s.tb.Fatal(err)
 	}
 }

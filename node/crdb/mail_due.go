@@ -61,7 +61,7 @@ JOIN homes AS h
 // OpenEvents implements notify.Store.
 func (db app) OpenEvents(ctx context.Context, home string, since, now time.Time, take func(notify.Event)) error {
 	var events map[string][]notify.Event
-	err := db.poll(ctx, home, func(ctx context.Context, q querier) error {
+	err := db.poll(ctx, readLane(home), func(ctx context.Context, q querier) error {
 		events = make(map[string][]notify.Event)
 		var row eventRow
 		args := []any{home, since, now, datesOfNotices(now), now.Add(-notify.NoShowAfter)}
@@ -114,7 +114,7 @@ func (r *eventRow) event(now time.Time) (e notify.Event, wanted bool) {
 func (db *DB) withAddresses(ctx context.Context, home string, companies []string) ([]string, error) {
 	found := make(map[string]bool)
 	for page := range slices.Chunk(companies, companiesPerAddressCheck) {
-		err := db.readInHomeSlot(ctx, home, func(ctx context.Context, pool *pool) error {
+		err := db.query(ctx, readLane(home), func(ctx context.Context, pool *pool) error {
 			return db.snapshot(ctx, pool, false, func(tx *dbconn.Tx) error {
 				for _, company := range page {
 					each(tx.Queue(hasAddressSQL, home, company), pgx.RowTo[string], func(*string) { found[company] = true })
@@ -174,7 +174,7 @@ func (db app) SwitchMailOn(ctx context.Context, home string, since, now time.Tim
 		SELECT crdb_region, company_id, statement_timestamp(), gen_random_uuid(), $5::text, $6::text, 'document', $3::text, $4::text FROM switched`
 	actor := board.ActorOf(ctx)
 	for page := range slices.Chunk(companies, companiesPerSwitch) {
-		if err := db.transactionOn(ctx, (*gateway).BackgroundPool, func(ctx context.Context, tx pgx.Tx) error {
+		if err := db.transaction(ctx, backgroundLane, func(ctx context.Context, tx pgx.Tx) error {
 			return execLater(ctx, tx, sql, home, page, mailDocument, document, actor.Name, actor.Role)
 		}); err != nil {
 			return err

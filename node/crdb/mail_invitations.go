@@ -84,7 +84,7 @@ func (db app) InviteByMailAs(ctx context.Context, by access.Actor, home string, 
 		list[i] = &notify.Notice{Employee: made.Employee, Kind: notify.Invitation, Ref: ref}
 		list[i].Code, _ = enrol.CodeDigest(made.Code)
 	}
-	err = db.withCompanyLock(ctx, in.Company, func(_ context.Context, v *companyView, _ sheetLock) error {
+	err = db.withCompanyLock(ctx, controlLane, in.Company, func(_ context.Context, v *companyView, _ sheetLock) error {
 		v.queue(insertNoticesSQL+`DO NOTHING`, noticeArgs(list, now, now)...)
 		return nil
 	})
@@ -148,7 +148,7 @@ func (db app) RenewInvitations(ctx context.Context, company string, list []*noti
 		to = append(to, digest, digest)
 	}
 	open := make(map[string]time.Time, len(list))
-	err := db.withCompanyLockInBackground(ctx, company, func(ctx context.Context, v *companyView, _ sheetLock) error {
+	err := db.withCompanyLock(ctx, backgroundLane, company, func(ctx context.Context, v *companyView, _ sheetLock) error {
 		clear(open)
 		rows, _ := v.tx.Query(ctx, `UPDATE sessions AS s SET code = u.renewed FROM unnest($1::text[], $2::text[]) AS u (digest, renewed)
 			WHERE s.code = u.digest AND s.code = ANY ($1::text[]) AND s.company_id = $3 AND s.token IS NULL

@@ -47,9 +47,9 @@ func (db app) ReleaseMail(ctx context.Context, company string, slots []notify.Sl
 // that without the company's lock, for which a sign-in code must not wait there.
 func (db *DB) withMailSlots(ctx context.Context, company string, do func(context.Context, *companyView) error) error {
 	if db.Engine != CockroachDB {
-		return db.withCompanyLockInBackground(ctx, company, func(ctx context.Context, v *companyView, _ sheetLock) error { return do(ctx, v) })
+		return db.withCompanyLock(ctx, backgroundLane, company, func(ctx context.Context, v *companyView, _ sheetLock) error { return do(ctx, v) })
 	}
-	return db.transactionOn(ctx, (*gateway).BackgroundPool, func(ctx context.Context, tx pgx.Tx) error {
+	return db.transaction(ctx, backgroundLane, func(ctx context.Context, tx pgx.Tx) error {
 		home, err := db.auditHome(ctx, tx, company)
 		if err != nil {
 			return err

@@ -79,7 +79,7 @@ func TestMailIsRetriedSoonAfterThrottling(t *testing.T) {
 func TestMailAboutANewDeviceIgnoresTheOptOut(t *testing.T) {
 	inMailroom(t, func(_ *testing.T, m *mailroom) {
 		signIn := func(device string) {
-			m.must(m.withCompanyLock(m.ctx, m.id, func(_ context.Context, v *companyView, _ sheetLock) error {
+			m.must(m.withCompanyLock(m.ctx, controlLane, m.id, func(_ context.Context, v *companyView, _ sheetLock) error {
 				v.noticeNewDevice("ana", device)
 				v.noticeNewDevice("stranger", device)
 				return nil

@@ -58,7 +58,7 @@ func (db *DB) ClaimNotices(ctx context.Context, company string, list []*notify.N
 		n.Due = until
 		return &n, json.Unmarshal([]byte(document), &n.Progress)
 	}
-	err = db.withCompanyLockInBackground(ctx, company, func(ctx context.Context, v *companyView, _ sheetLock) (err error) {
+	err = db.withCompanyLock(ctx, backgroundLane, company, func(ctx context.Context, v *companyView, _ sheetLock) (err error) {
 		if _, err := v.exec(ctx, `DELETE FROM notices AS n WHERE HERE(n) AND n.made_at < $4`, now.Add(-keepNotices)); err != nil {
 			return err
 		}
@@ -71,7 +71,7 @@ func (db *DB) ClaimNotices(ctx context.Context, company string, list []*notify.N
 
 // SaveNotices implements notify.Store.
 func (db *DB) SaveNotices(ctx context.Context, company string, list []*notify.Notice, lease time.Time) error {
-	return db.withCompanyLockInBackground(ctx, company, func(_ context.Context, v *companyView, _ sheetLock) error {
+	return db.withCompanyLock(ctx, backgroundLane, company, func(_ context.Context, v *companyView, _ sheetLock) error {
 		v.queueNotices(list, lease)
 		return nil
 	})

@@ -91,7 +91,7 @@ func (db *DB) Subscriber(ctx context.Context, home, company, employee, key strin
 
 // MailSecret implements notify.Store.
 func (db *DB) MailSecret(ctx context.Context, company, employee string) (secret string, err error) {
-	err = db.withCompanyLock(ctx, company, func(ctx context.Context, v *companyView, _ sheetLock) error {
+	err = db.withCompanyLock(ctx, controlLane, company, func(ctx context.Context, v *companyView, _ sheetLock) error {
 		if _, err := grantOf(ctx, v, employee); err != nil { // the employee may have been erased meanwhile
 			return err
 		}
@@ -107,7 +107,7 @@ func (db *DB) MailSecret(ctx context.Context, company, employee string) (secret 
 
 // SetMailPreference stores what a person has chosen.
 func (db *DB) SetMailPreference(ctx context.Context, company, employee string, p notify.Preference) error {
-	return db.withCompanyLock(ctx, company, func(ctx context.Context, v *companyView, _ sheetLock) error {
+	return db.withCompanyLock(ctx, controlLane, company, func(ctx context.Context, v *companyView, _ sheetLock) error {
 		if _, err := grantOf(ctx, v, employee); err != nil { // the employee may have been erased meanwhile
 			return err
 		}

@@ -23,7 +23,7 @@ func TestPgBouncerWorksInSessionModeAndIsRefusedInOthers(t *testing.T) {
 	s.mustWrite(item)
 	s.mustWrite(item)
 	var timeout, plans string
-	err := s.queryInBackground(s.ctx, func(ctx context.Context, p *pool) error {
+	err := s.query(s.ctx, backgroundLane, func(ctx context.Context, p *pool) error {
 		return p.QueryRow(ctx, `SELECT current_setting('statement_timeout'), current_setting('plan_cache_mode')`).Scan(&timeout, &plans)
 	})
 	if err != nil || timeout != "601s" || plans != "force_generic_plan" {

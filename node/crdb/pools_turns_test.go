@@ -25,13 +25,13 @@ func TestABusyCompanyLeavesConnectionsToOthers(t *testing.T) {
 				return err
 			}},
 			"changes": {2, func(ctx context.Context, hold func() error) error {
-				return db.homeTransaction(ctx, "us-east", func(context.Context, pgx.Tx) error { return hold() })
+				return db.transaction(ctx, controlLane.at("us-east"), func(context.Context, pgx.Tx) error { return hold() })
 			}},
 			"changes of access": {3, func(ctx context.Context, hold func() error) error {
-				return db.transaction(ctx, func(context.Context, pgx.Tx) error { return hold() })
+				return db.transaction(ctx, controlLane, func(context.Context, pgx.Tx) error { return hold() })
 			}},
 			"queries": {3, func(ctx context.Context, hold func() error) error {
-				return db.query(ctx, func(ctx context.Context, p *pool) error {
+				return db.query(ctx, controlLane, func(ctx context.Context, p *pool) error {
 					conn, err := p.Acquire(ctx)
 					if err != nil {
 						return err

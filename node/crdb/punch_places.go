@@ -24,7 +24,7 @@ func (db app) AddPlace(ctx context.Context, key punch.Key, subject string, place
 		At             time.Time
 		Subject, Place string
 	}
-	err = db.withCompanyLock(ctx, key.Company, func(ctx context.Context, v *companyView, _ sheetLock) error {
+	err = db.withCompanyLock(ctx, controlLane, key.Company, func(ctx context.Context, v *companyView, _ sheetLock) error {
 		found, err := collect(ctx, v, pgx.RowToStructByPos[stored], placeOfPunchSQL, key.Employee, key.ID.Day(), [16]byte(key.ID))
 		if err != nil {
 			return err

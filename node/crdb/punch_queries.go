@@ -109,7 +109,7 @@ type fenced struct {
 func (db *DB) readOnce(
 	ctx context.Context, home, sql string, args []any, reset func(), take func(*scannedPunch, punch.Key),
 ) (fence fenced, err error) {
-	err = db.readInHomeSlot(ctx, home, func(ctx context.Context, pool *pool) error {
+	err = db.query(ctx, readLane(home), func(ctx context.Context, pool *pool) error {
 		rows, err := pool.QueryConfirmed(ctx, sql, args...)
 		if err != nil {
 			return err

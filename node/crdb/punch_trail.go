@@ -49,7 +49,7 @@ func (db *DB) FindRows(ctx context.Context, company string, id punch.ID) (rows [
 		where = expandHere(`HERE(p) AND p.day = $4 AND p.punch_id = $5`, c.HomeRegion, from)
 		args = append([]any{c.HomeRegion, from, company}, args...)
 	}
-	err = db.queryInBackground(ctx, func(ctx context.Context, pool *pool) error {
+	err = db.query(ctx, backgroundLane, func(ctx context.Context, pool *pool) error {
 		found, err := pool.Query(ctx, `SELECT c.company_id, p.employee_id, p.crdb_region::text, c.home_region::text,
 				coalesce(c.moving_from::text, ''), p.kind, p.punched_at, p.received_at, p.recorded_at, p.entry_region,
 				coalesce(p.source, ''), coalesce(p.note, ''), p.late, p.review, coalesce(p.trace_id, ''), p.utc_offset,

@@ -10,6 +10,7 @@ import (
 	"github.com/jackc/pgx/v5"
 	"golang.org/x/sync/errgroup"
 
+	"github.com/punchclock/punchclock/node/internal/routine"
 	"github.com/punchclock/punchclock/node/internal/store/dbconn"
 )
 
@@ -93,10 +94,8 @@ func (db *DB) warm(ctx context.Context, g *gateway, homes []string) error {
 	}
 	for pool, idle := range map[*pool]int{g.Writes: db.cfg.ConnectionsPerHome, g.Reads: 1, g.Control: 1} {
 		for int(pool.Stat().IdleConns()) < idle {
-			select {
-			case <-ctx.Done():
+			if !routine.Sleep(ctx, warmPoll) {
 				return ctx.Err()
-			case <-time.After(warmPoll):
 			}
 		}
 	}

@@ -10,6 +10,7 @@ import (
 	"go.opentelemetry.io/otel/attribute"
 	"go.opentelemetry.io/otel/trace"
 
+	"github.com/punchclock/punchclock/node/internal/routine"
 	"github.com/punchclock/punchclock/node/internal/store/dbconn"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/tracing"
@@ -109,7 +110,7 @@ func (w *Writer) resolve(ctx context.Context, rows []*row, refusals *int) {
 			g.Writes.ResetSometimes()
 		}
 		w.db.metrics.retried(ctx, reason)
-		if unresolved > maxUnresolved || !dbconn.Sleep(ctx, dbconn.Backoff(reason, attempt+1)) {
+		if unresolved > maxUnresolved || !routine.Sleep(ctx, dbconn.Backoff(reason, attempt+1)) {
 			fail(rows, punch.Retryable(punch.Unavailable, time.Second,
 				"the database did not confirm the punch in time; send it again with the same id", errors.Join(err, ctx.Err())))
 			return

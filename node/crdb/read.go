@@ -15,6 +15,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/internal/store/dbconn"
 	"github.com/punchclock/punchclock/node/internal/store/fairshare"
+	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -63,7 +64,7 @@ func (db *DB) readCompany(ctx context.Context, home, company string, look board.
 // errNoFence says that the company has no row in homes for the region. It wraps pgx.ErrNoRows so that it is not retried.
 var errNoFence = fmt.Errorf("the company's home is not here: %w", pgx.ErrNoRows)
 
-// readNearby runs do on PostgreSQL's local standby if look allows that, and otherwise through readInHomeSlot. It returns
+// readNearby runs do on PostgreSQL's local standby if look allows that, and otherwise in the home's readLane. It returns
 // how old the rows may be. After any failure on the standby it falls back to the primary, because the standby may not
 // have a new company yet, or may have cancelled the read in order to replay the log.
 func (db *DB) readNearby(
@@ -88,7 +89,7 @@ func (db *DB) readNearby(
 			return age, nil
 		}
 	}
-	return 0, db.readInHomeSlot(ctx, home, do)
+	return 0, db.query(ctx, readLane(home), do)
 }
 
 var errBehind = errors.New("the standby is behind the primary")
@@ -210,4 +211,12 @@ func (v *companyView) exec(ctx context.Context, sql string, args ...any) (int, e
 	}
 	rows.Close()
 	return int(rows.CommandTag().RowsAffected()), rows.Err()
+}
+
+// refuseIfMoving is for a read whose statements look at one region only, and so could miss rows during a move.
+func (v *companyView) refuseIfMoving() error {
+	if v.from != v.home {
+		return punch.Retryable(punch.Unavailable, time.Minute, "the company is moving to another region; try again when it has arrived", nil)
+	}
+	return nil
 }

@@ -18,23 +18,14 @@ import (
 // the planner cannot choose one of those indexes for it, as it might when the statistics say that today has no rows.
 const acrossHome = `crdb_region = $1::text::crdb_internal_region AND length(company_id) > 0`
 
-// poll runs a poll in a slot of the home, so that a home that is down holds no connection of the others.
-func (db *DB) poll(ctx context.Context, home string, do func(context.Context, querier) error) error {
-	return db.readInHomeSlot(ctx, home, db.onFollower(do))
-}
-
-// pollInBackground runs a poll at the priority of background work.
-func (db *DB) pollInBackground(ctx context.Context, do func(context.Context, querier) error) error {
-	return db.queryInBackground(ctx, db.onFollower(do))
-}
-
-func (db *DB) onFollower(do func(context.Context, querier) error) func(context.Context, *pool) error {
-	return func(ctx context.Context, pool *pool) error {
+// poll runs do as a poll, which the comment above describes.
+func (db *DB) poll(ctx context.Context, l lane, do func(context.Context, querier) error) error {
+	return db.query(ctx, l, func(ctx context.Context, pool *pool) error {
 		if db.Engine != CockroachDB {
 			return do(ctx, pool)
 		}
 		return db.snapshot(ctx, pool, false, func(tx *dbconn.Tx) error { return do(ctx, tx) })
-	}
+	})
 }
 
 // withoutWaiting reads the current rows of several companies. On CockroachDB its high priority makes an open transaction of one
@@ -51,7 +42,7 @@ func (db *DB) withoutWaiting(do func(context.Context, querier) error) func(conte
 
 // pollStrings is poll for a statement with one column.
 func (db *DB) pollStrings(ctx context.Context, home, sql string, args ...any) (list []string, err error) {
-	err = db.poll(ctx, home, rowsInto(&list, pgx.RowTo[string], sql, args...))
+	err = db.poll(ctx, readLane(home), rowsInto(&list, pgx.RowTo[string], sql, args...))
 	return list, err
 }
 

@@ -12,7 +12,7 @@ import (
 // a queued statement's result, or its error, is available only after the next statement that is not queued, after Flush,
 // or when the transaction has ended. See "Round trips" in DESIGN.md.
 
-// pipelineOf returns the statement queue of a transaction, which must have been started by transactionOn or snapshot.
+// pipelineOf returns the statement queue of a transaction, which must have been started by transaction or snapshot.
 func pipelineOf(tx pgx.Tx) *dbconn.Tx { return tx.(*dbconn.Tx) }
 
 // execLater queues a statement whose result is not needed. A transaction without a queue runs it at once.

@@ -30,7 +30,7 @@ func TestAFailureInTheQueueCommitsNothing(t *testing.T) {
 				_, _ = tx.Exec(ctx, `SELECT $1::int8`, 2)
 			},
 		} {
-			err := s.transaction(s.ctx, func(ctx context.Context, tx pgx.Tx) error {
+			err := s.transaction(s.ctx, controlLane, func(ctx context.Context, tx pgx.Tx) error {
 				defer fail(ctx, pipelineOf(tx))
 				return writeAudit(ctx, tx, "us-east", company, audited{action: name})
 			})
@@ -100,7 +100,7 @@ func TestAnAttemptThatGetsRepliesIsNotAbandoned(t *testing.T) {
 		if _, err := db.readCompany(ctx, "us-east", company, board.Look{Fresh: true}, slow); err != nil {
 			t.Errorf("a read on %s: %v", server.Engine, err)
 		}
-		if err := db.withCompanyLock(ctx, company, func(ctx context.Context, v *companyView, _ sheetLock) error { return slow(ctx, v) }); err != nil {
+		if err := db.withCompanyLock(ctx, controlLane, company, func(ctx context.Context, v *companyView, _ sheetLock) error { return slow(ctx, v) }); err != nil {
 			t.Errorf("a write on %s: %v", server.Engine, err)
 		}
 	}

@@ -11,6 +11,7 @@ import (
 	"github.com/jackc/pgx/v5"
 	"github.com/jackc/pgx/v5/pgconn"
 
+	"github.com/punchclock/punchclock/node/internal/routine"
 	"github.com/punchclock/punchclock/node/internal/store/dbconn"
 	"github.com/punchclock/punchclock/region"
 )
@@ -63,7 +64,7 @@ func find(uses []RegionUse, name string) *RegionUse {
 
 func (db *DB) countHomes(ctx context.Context, uses []RegionUse) error {
 	// This uses the background pool because it reads all companies.
-	return db.queryInBackground(ctx, func(ctx context.Context, pool *pool) error {
+	return db.query(ctx, backgroundLane, func(ctx context.Context, pool *pool) error {
 		rows, err := pool.Query(ctx, `SELECT home_region::text, coalesce(moving_from::text, ''), count(*) FROM companies GROUP BY 1, 2`)
 		if err != nil {
 			return err
@@ -92,7 +93,7 @@ func (db *DB) findPrimary(ctx context.Context, uses []RegionUse) error {
 		return nil
 	}
 	var primary string
-	err := db.query(ctx, func(ctx context.Context, pool *pool) error {
+	err := db.query(ctx, controlLane, func(ctx context.Context, pool *pool) error {
 		return pool.QueryRow(ctx, `SELECT region FROM [SHOW REGIONS FROM DATABASE] WHERE "primary"`).Scan(&primary)
 	})
 	find(uses, primary).Primary = true
@@ -208,7 +209,7 @@ func (db *DB) awaitRegion(ctx context.Context, conn *pgx.Conn, name string, say 
 			say("waiting for " + missing)
 			reported = missing
 		}
-		if !dbconn.Sleep(ctx, regionPollInterval) {
+		if !routine.Sleep(ctx, regionPollInterval) {
 			return fmt.Errorf("region %s is not usable yet: %s is missing; run this again: %w", name, missing, context.Cause(ctx))
 		}
 	}

@@ -45,7 +45,7 @@ var switchesSQL = `SELECT name, value FROM controls WHERE name IN ('` + strings.
 // Switches returns the stored switches of all kinds. It also notes what ResendSince returns and whether the upgrade
 // is finalized, which are in the same table.
 func (db *DB) Switches(ctx context.Context) (list []region.Switch, err error) {
-	err = db.query(ctx, func(ctx context.Context, pool *pool) error {
+	err = db.query(ctx, controlLane, func(ctx context.Context, pool *pool) error {
 		list = nil                              // discard the result of a failed attempt
 		rows, _ := pool.Query(ctx, switchesSQL) // CollectRows returns the error
 		stored, err := pgx.CollectRows(rows, pgx.RowToStructByPos[struct{ Name, Value string }])
@@ -101,7 +101,7 @@ func decodeSwitches(value string) (map[string]storedSwitch, error) {
 // the kind and not below the given ones. SetSwitches refuses to evacuate the last region in service with Conflict.
 func (db *DB) SetSwitches(ctx context.Context, kind region.SwitchKind, list []region.Switch) ([]region.Switch, error) {
 	stored := make([]region.Switch, len(list))
-	err := db.transaction(ctx, func(ctx context.Context, tx pgx.Tx) error {
+	err := db.transaction(ctx, controlLane, func(ctx context.Context, tx pgx.Tx) error {
 		copy(stored, list)
 		// The row must exist before it is locked, so that two operators take turns.
 		if _, err := tx.Exec(ctx, `INSERT INTO controls (name, value, version) VALUES ($1, '', 0) ON CONFLICT (name) DO NOTHING`,

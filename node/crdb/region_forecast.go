@@ -29,7 +29,7 @@ type Arrival struct {
 // Arrivals counts the punches of a home whose ids are dated on day, by entry region, zone and minute of arrival. It reads
 // at most limit rows, and complete is false if the day has more.
 func (db *DB) Arrivals(ctx context.Context, home string, day time.Time, limit int64) (list []Arrival, complete bool, err error) {
-	err = db.pollInBackground(ctx, func(ctx context.Context, q querier) error {
+	err = db.poll(ctx, backgroundLane, func(ctx context.Context, q querier) error {
 		rows, err := q.Query(ctx, db.hinted(arrivalsSQL), home, day, limit+1)
 		if err != nil {
 			return err
@@ -53,7 +53,7 @@ type Crowd struct {
 // Crowds returns the companies of a home that had at least busiest punches in one minute, among the punches whose ids are
 // dated on day. It reads at most limit rows.
 func (db *DB) Crowds(ctx context.Context, home string, day time.Time, limit, busiest int64) (list []Crowd, err error) {
-	err = db.pollInBackground(ctx, func(ctx context.Context, q querier) error {
+	err = db.poll(ctx, backgroundLane, func(ctx context.Context, q querier) error {
 		rows, err := q.Query(ctx, db.hinted(crowdsSQL), home, day, limit, busiest)
 		if err != nil {
 			return err
@@ -81,7 +81,7 @@ func (db *DB) Split(ctx context.Context, home, company string, day, like time.Ti
 		starts[0] = ""
 	}
 	until := expires.UTC().Format(time.DateTime)
-	return len(starts), db.queryInBackground(ctx, func(ctx context.Context, pool *pool) error {
+	return len(starts), db.query(ctx, backgroundLane, func(ctx context.Context, pool *pool) error {
 		for _, employee := range starts {
 			at := literals(home, company, day.Format(time.DateOnly), employee)
 			if _, err := pool.Exec(ctx, `ALTER TABLE punches SPLIT AT VALUES `+at+` WITH EXPIRATION `+literals(until)); err != nil {
@@ -99,7 +99,7 @@ func (db *DB) Split(ctx context.Context, home, company string, day, like time.Ti
 
 // partsOfCrowd divides the employees who punched on a day into parts of equal size, and returns the first of each.
 func (db *DB) partsOfCrowd(ctx context.Context, home, company string, day time.Time, parts int) (starts []string, err error) {
-	err = db.pollInBackground(ctx, func(ctx context.Context, q querier) error {
+	err = db.poll(ctx, backgroundLane, func(ctx context.Context, q querier) error {
 		starts, err = queryStrings(ctx, q, db.hinted(employeesSQL), home, company, day, parts)
 		return err
 	})

@@ -157,7 +157,7 @@ func TestBackgroundWorkGivesWay(t *testing.T) {
 			return // PostgreSQL has no priorities
 		}
 		var quality string
-		err := s.mustOpenForBackground(OperatorRole).queryInBackground(s.ctx, func(ctx context.Context, pool *pool) error {
+		err := s.mustOpenForBackground(OperatorRole).query(s.ctx, backgroundLane, func(ctx context.Context, pool *pool) error {
 			return pool.QueryRow(ctx, `SHOW default_transaction_quality_of_service`).Scan(&quality)
 		})
 		if err != nil || quality != "background" {

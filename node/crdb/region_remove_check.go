@@ -49,7 +49,7 @@ func (u *RegionUse) inService(served bool) []string {
 
 // companiesIn returns an obstacle for the companies or rows in the region.
 func (db *DB) companiesIn(ctx context.Context, u *RegionUse) (list []string, err error) {
-	err = db.query(ctx, func(ctx context.Context, pool *pool) error {
+	err = db.query(ctx, controlLane, func(ctx context.Context, pool *pool) error {
 		list = nil
 		for _, side := range []struct {
 			n             int
@@ -114,7 +114,7 @@ func (db *DB) requiredBy(ctx context.Context, uses []RegionUse, u *RegionUse) (l
 		return nil, nil
 	}
 	var name, goal string
-	err = db.query(ctx, func(ctx context.Context, pool *pool) error {
+	err = db.query(ctx, controlLane, func(ctx context.Context, pool *pool) error {
 		return pool.QueryRow(ctx, `SELECT current_database(), survival_goal FROM [SHOW SURVIVAL GOAL FROM DATABASE]`).Scan(&name, &goal)
 	})
 	name = pgx.Identifier{name}.Sanitize()

@@ -50,7 +50,7 @@ func TestACancelledWaitForTheStandbyIsNoReceipt(t *testing.T) {
 	calls := map[string]<-chan error{
 		"a punch": start(func() error { outcome = s.writeOne(s.ctx, item); return outcome.Err }),
 		"a transaction whose repetition changes nothing": start(func() error {
-			return s.transaction(s.ctx, func(ctx context.Context, tx pgx.Tx) error {
+			return s.transaction(s.ctx, controlLane, func(ctx context.Context, tx pgx.Tx) error {
 				_, err := tx.Exec(ctx, `INSERT INTO revocations (company_id, subject, role, revoked_at) VALUES ($1, 'ben', 'manager', now())
 					ON CONFLICT DO NOTHING`, item.Punch.Company)
 				return err

@@ -71,11 +71,11 @@ func TestEveryPoolFindsAndFollowsThePrimary(t *testing.T) {
 	everyPoolWrites := func(s *testStore, when string) {
 		t.Helper()
 		s.mustWrite(s.item(company, "us-east", "anna"))
-		for name, of := range map[string]func(*gateway) *pool{
-			"reads": (*gateway).ReadsPool, "control": (*gateway).ControlPool, "background": (*gateway).BackgroundPool,
+		for name, of := range map[string]lane{
+			"reads": readLane("us-east"), "control": controlLane, "background": backgroundLane,
 		} {
 			var readOnly string
-			err := s.retryRead(s.ctx, of, 0, func(ctx context.Context, p *pool) error {
+			err := s.retryRead(s.ctx, of, func(ctx context.Context, p *pool) error {
 				return p.QueryRow(ctx, `SHOW transaction_read_only`).Scan(&readOnly)
 			})
 			if err != nil || readOnly != "off" {
@@ -155,7 +155,7 @@ func TestAURLWithoutAPrimarySaysSo(t *testing.T) {
 	longtest.Skip(t, "it starts one more primary with a standby")
 	s, primary, standby := replicated(t)
 	alone := s.mustOpenWith(testConfig(replicas.URL(standby)), testDeps())
-	err := alone.transaction(s.ctx, func(ctx context.Context, tx pgx.Tx) error { return setControl(ctx, tx, "x", "{}") })
+	err := alone.transaction(s.ctx, controlLane, func(ctx context.Context, tx pgx.Tx) error { return setControl(ctx, tx, "x", "{}") })
 	if dbconn.Classify(err) != dbconn.CauseWrongHost || !strings.Contains(err.Error(), standby.Addr+" is read-only") {
 		t.Errorf("a write to a standby returned %v", err)
 	}

@@ -57,7 +57,7 @@ func (db *DB) Replication(ctx context.Context) (r Replication, err error) {
 	var setting string
 	var started time.Time
 	var standbys, slots []string
-	err = db.query(ctx, func(ctx context.Context, pool *pool) error {
+	err = db.query(ctx, controlLane, func(ctx context.Context, pool *pool) error {
 		return pool.QueryRow(ctx, replicationSQL).Scan(&readOnly, &r.FsyncOff, &setting, &started, &standbys, &slots)
 	})
 	if err != nil { // the query went to the last known primary, which may be dead

@@ -10,11 +10,11 @@ import (
 	"github.com/jackc/pgx/v5"
 	"github.com/jackc/pgx/v5/pgxpool"
 
+	"github.com/punchclock/punchclock/node/internal/routine"
 	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/internal/store/dbconn"
 	"github.com/punchclock/punchclock/node/internal/store/fairshare"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/region"
 )
 
 const (
@@ -25,24 +25,25 @@ const (
 	transactionTimeout = 5 * time.Minute
 )
 
-// transaction runs do in a transaction on the control pool. do must be idempotent and use the context that it gets. A
-// *punch.Error from do is returned unchanged.
+// transaction runs do in a transaction. If do finds its company locked, the transaction gives its slots back and queues for
+// them again, so that other companies get their turns.
 //
 // After a conflict, a timeout or a lost connection the whole transaction is retried with backoff, possibly through
 // another gateway, until ctx ends or transactionTimeout has passed. Errors that a retry cannot fix, such as a constraint
 // violation, are returned at once. A failed attempt may have committed after all, which unlessCommitted detects for
 // transactions that write an audit entry.
-func (db *DB) transaction(ctx context.Context, do func(context.Context, pgx.Tx) error) error {
-	return db.transactionOn(ctx, (*gateway).ControlPool, do)
-}
-
-// homeTransaction is like transaction, for a change in one home. A home gets at most half of the control pool's
-// connections, so that lookups for the punches of other homes can go on while that home's database is unavailable.
-func (db *DB) homeTransaction(ctx context.Context, home region.Name, do func(context.Context, pgx.Tx) error) error {
-	slots := slotsOf(&db.changeSlots, string(home), controlConnections, changesPerCompany)
-	return db.retryTransaction(ctx, (*gateway).ControlPool, do, func(attempts func() error) error {
-		return inSlot(ctx, slots, func() error { return inShare(ctx, db.transactions, attempts) })
-	})
+func (db *DB) transaction(ctx context.Context, l lane, do func(context.Context, pgx.Tx) error) error {
+	ctx, cancel := context.WithTimeout(ctx, transactionTimeout)
+	defer cancel()
+	defer store.ForgetMemo(ctx)
+	do = unlessCommitted(do)
+	for {
+		err := db.inLane(ctx, l, db.transactions, func() error { return db.attemptTransaction(ctx, l, do) })
+		if !fairshare.IsLocked(err) || fairshare.IsImpatient(ctx) {
+			return withOperation(err)
+		}
+		db.metrics.retried(ctx, dbconn.CauseConflict)
+	}
 }
 
 // noRegionRetries is how often a statement is retried when the database says that its region is unknown. It does not
@@ -54,33 +55,11 @@ const noRegionRetries = 8
 // is more likely a wrong URL than a failover, so an operator should see the error within seconds.
 const readOnlyRetries = 8
 
-func (db *DB) transactionOn(ctx context.Context, of func(*gateway) *pool, do func(context.Context, pgx.Tx) error) error {
-	return db.retryTransaction(ctx, of, do, func(attempts func() error) error { return inShare(ctx, db.transactions, attempts) })
-}
-
-// retryTransaction runs a transaction in the slots that inSlots takes. If its company is locked, it gives the slots back
-// and queues for them again, so that other companies get their turns.
-func (db *DB) retryTransaction(
-	ctx context.Context, of func(*gateway) *pool, do func(context.Context, pgx.Tx) error, inSlots func(attempts func() error) error,
-) error {
-	ctx, cancel := context.WithTimeout(ctx, transactionTimeout)
-	defer cancel()
-	defer store.ForgetMemo(ctx)
-	do = unlessCommitted(do)
-	for {
-		err := inSlots(func() error { return db.attemptTransaction(ctx, of, do) })
-		if !fairshare.IsLocked(err) || fairshare.IsImpatient(ctx) {
-			return err
-		}
-		db.metrics.retried(ctx, dbconn.CauseConflict)
-	}
-}
-
 // attemptTransaction repeats a transaction until it commits, is refused, finds its company locked, or ctx ends.
-func (db *DB) attemptTransaction(ctx context.Context, of func(*gateway) *pool, do func(context.Context, pgx.Tx) error) error {
+func (db *DB) attemptTransaction(ctx context.Context, l lane, do func(context.Context, pgx.Tx) error) error {
 	for n := 0; ; n++ {
 		g := db.gateways.Pick(n)
-		p := of(g)
+		p := l.pool(g)
 		reason, err := db.gateways.TryPatiently(ctx, g, p, p.Attempt, func(ctx context.Context) error {
 			return db.executeTx(ctx, p.Pool, func(tx pgx.Tx) error { return do(store.WithMemo(ctx), tx) })
 		})
@@ -94,7 +73,7 @@ func (db *DB) attemptTransaction(ctx context.Context, of func(*gateway) *pool, d
 		if stale {
 			p.ResetSometimes()
 		}
-		if reason.IsAnswer() && !stale || !dbconn.Sleep(ctx, dbconn.Backoff(reason, n+1)) {
+		if reason.IsAnswer() && !stale || !routine.Sleep(ctx, dbconn.Backoff(reason, n+1)) {
 			return err
 		}
 		db.metrics.retried(ctx, reason)
@@ -145,36 +124,19 @@ func (r *commitRecorder) Commit(ctx context.Context) error {
 // Rollback implements crdb.Tx. When ctx has ended, pgx closes the connection instead.
 func (r *commitRecorder) Rollback(ctx context.Context) error { return r.tx.Rollback(ctx) }
 
-// query runs do on the control pool, with the retries of retryRead.
-func (db *DB) query(ctx context.Context, do func(context.Context, *pool) error) error {
-	return inShare(ctx, db.queries, func() error { return db.retryRead(ctx, (*gateway).ControlPool, noRegionRetries, do) })
-}
-
-// queryInBackground runs do at the priority of background work, so that punches go first.
-func (db *DB) queryInBackground(ctx context.Context, do func(context.Context, *pool) error) error {
-	return inShare(ctx, db.queries, func() error { return db.retryRead(ctx, (*gateway).BackgroundPool, noRegionRetries, do) })
-}
-
-// retryUntilAnswer retries do until the database responds or ctx ends, which a node needs when it starts before its
-// database. An error from the database itself, such as for a missing table, counts as a response.
-func (db *DB) retryUntilAnswer(ctx context.Context, do func(context.Context, *pool) error) error {
+// query runs do with the retries of retryRead. In the startLane it goes on until the database responds or ctx ends, because a
+// node may start before its database. An error from the database itself, such as for a missing table, counts as a response.
+func (db *DB) query(ctx context.Context, l lane, do func(context.Context, *pool) error) error {
 	for {
-		err := db.query(ctx, do)
-		if reason := dbconn.Classify(err); reason == dbconn.CauseNone || reason.IsAnswer() || errors.Is(err, pgx.ErrNoRows) {
+		err := withOperation(db.inLane(ctx, l, db.queries, func() error { return db.retryRead(ctx, l, do) }))
+		if err == nil || l.kind != forStart || dbconn.Classify(err).IsAnswer() || errors.Is(err, pgx.ErrNoRows) {
 			return err
 		}
 		db.log.WarnContext(ctx, "the database does not answer yet", "error", err)
-		if !dbconn.Sleep(ctx, retryInterval) {
+		if !routine.Sleep(ctx, retryInterval) {
 			return fmt.Errorf("database: %w", errors.Join(context.Cause(ctx), err))
 		}
 	}
-}
-
-// readInHomeSlot runs do on the reads pool in one of the home's slots.
-func (db *DB) readInHomeSlot(ctx context.Context, home string, do func(context.Context, *pool) error) error {
-	return db.inReadSlot(ctx, home, func() error {
-		return db.retryRead(ctx, (*gateway).ReadsPool, 0, do) // an unknown region means a stale route, so do not retry
-	})
 }
 
 // maxStale limits the retries of a read whose cached plan predates a change of regions. With their backoff, the retries
@@ -183,19 +145,21 @@ const maxStale = 10
 
 // retryRead runs do through the nearest healthy gateway, and once more through another if the first fails or does not
 // respond. Errors that follow a change of regions are counted separately, and reset the pool's connections: a stale plan
-// is retried up to maxStale times, and an unknown region up to maxNoRegion times.
-func (db *DB) retryRead(
-	ctx context.Context, of func(*gateway) *pool, maxNoRegion int, do func(context.Context, *pool) error,
-) error {
+// is retried up to maxStale times, and an unknown region up to noRegionRetries times.
+func (db *DB) retryRead(ctx context.Context, l lane, do func(context.Context, *pool) error) error {
 	const attempts = 2 // two gateways are enough, because the caller repeats a failed read
+	maxNoRegion := noRegionRetries
+	if l.kind == forReads {
+		maxNoRegion = 0 // here an unknown region means a stale route
+	}
 	stale := 0
 	for i := 0; ; {
 		g := db.gateways.Pick(i)
-		p := of(g)
+		p := l.pool(g)
 		reason, err := db.gateways.TryPatiently(ctx, g, p, attemptTimeout(ctx, p.Attempt, attempts-i), func(ctx context.Context) error {
 			return do(ctx, p)
 		})
-		if err == nil || errors.Is(err, pgx.ErrNoRows) {
+		if _, refused := errors.AsType[*punch.Error](err); err == nil || refused || errors.Is(err, pgx.ErrNoRows) {
 			return err
 		}
 		again := reason == dbconn.CauseStale && stale < maxStale || reason == dbconn.CauseNoRegion && stale < maxNoRegion
@@ -214,7 +178,7 @@ func (db *DB) retryRead(
 			}
 			i = 0
 		}
-		if !dbconn.Sleep(ctx, dbconn.Backoff(reason, i+stale)) {
+		if !routine.Sleep(ctx, dbconn.Backoff(reason, i+stale)) {
 			return err
 		}
 		db.metrics.retried(ctx, reason)

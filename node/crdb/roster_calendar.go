@@ -30,7 +30,7 @@ func (l calendarLink) credential(employee string) *credential.Credential {
 
 // SetCalendarLink replaces an employee's calendar link. An empty hash ends it.
 func (db *DB) SetCalendarLink(ctx context.Context, company, employee, hash string) error {
-	return db.withCompanyLock(ctx, company, func(ctx context.Context, v *companyView, _ sheetLock) error {
+	return db.withCompanyLock(ctx, controlLane, company, func(ctx context.Context, v *companyView, _ sheetLock) error {
 		var old calendarLink
 		if err := v.employeeDocument(ctx, employee, calendarDocument, &old); err != nil || old.Hash == hash {
 			return err
@@ -65,11 +65,10 @@ func (db *DB) SetCalendarLink(ctx context.Context, company, employee, hash strin
 // Calendar returns the rota behind an employee's calendar link. The page has no member if there is no live link or if
 // accept refuses it, so a wrong key costs one look-up.
 func (db *DB) Calendar(ctx context.Context, home string, s board.Scope, accept func(rota.Link) bool) (page rota.Page, err error) {
-	var moving bool
 	_, err = db.readCompany(ctx, home, s.Company, board.Look{Fresh: true}, func(ctx context.Context, v *companyView) error {
 		page = rota.Page{}
-		if moving = v.from != v.home; moving {
-			return nil
+		if err := v.refuseIfMoving(); err != nil {
+			return err
 		}
 		var link calendarLink
 		if err := v.employeeDocument(ctx, s.Employee, calendarDocument, &link); err != nil || link.Hash == "" || !accept(link.Link) {
@@ -85,8 +84,5 @@ func (db *DB) Calendar(ctx context.Context, home string, s board.Scope, accept f
 		page, err = db.rotaOf(ctx, v.last(), []board.Person{{Employee: s.Employee}}, today-rota.CalendarBack, today+rota.CalendarAhead)
 		return err
 	})
-	if err == nil && moving {
-		err = rotaIsMoving()
-	}
 	return page, err
 }

@@ -3,7 +3,6 @@ package crdb
 import (
 	"context"
 	"fmt"
-	"time"
 
 	"github.com/go-json-experiment/json"
 	"github.com/jackc/pgx/v5"
@@ -13,7 +12,6 @@ import (
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/leave"
 	"github.com/punchclock/punchclock/node/internal/leave/ledger"
-	"github.com/punchclock/punchclock/node/punch"
 )
 
 const leaveSQL = `SELECT r.document, '' FROM leave_requests AS r WHERE HERE(r) AND `
@@ -56,27 +54,14 @@ func (db *DB) LeaveAccount(ctx context.Context, home string, s board.Span) (a *l
 }
 
 func (db *DB) readLeave(ctx context.Context, home string, s board.Span, worked bool) (a *leave.Account, err error) {
-	err = db.readUnlessMoving(ctx, home, s.Company, func(ctx context.Context, v *companyView) (err error) {
+	_, err = db.readCompany(ctx, home, s.Company, board.Look{Fresh: true}, func(ctx context.Context, v *companyView) (err error) {
+		if err := v.refuseIfMoving(); err != nil {
+			return err
+		}
 		a, err = db.leaveAccount(ctx, v.last(), s, worked)
 		return err
 	})
 	return a, err
-}
-
-// readUnlessMoving refuses to read during a move, because the loader of timelines reads one region and could miss absences.
-func (db *DB) readUnlessMoving(ctx context.Context, home, company string, read func(context.Context, *companyView) error) error {
-	var moving bool
-	_, err := db.readCompany(ctx, home, company, board.Look{Fresh: true}, func(ctx context.Context, v *companyView) (err error) {
-		moving = v.from != v.home
-		if !moving {
-			err = read(ctx, v)
-		}
-		return err
-	})
-	if err == nil && moving {
-		err = punch.Retryable(punch.Unavailable, time.Minute, "the company is moving to another region; try again when it has arrived", nil)
-	}
-	return err
 }
 
 func (db *DB) leaveAccount(ctx context.Context, v *companyView, s board.Span, worked bool) (*leave.Account, error) {

@@ -105,7 +105,10 @@ func (db app) LeaveLedger(ctx context.Context, home string, s board.Span, today 
 
 // InLieu implements store.Store.
 func (db app) InLieu(ctx context.Context, home string, s board.Scope, today attendance.Date) (hours *leave.InLieu, err error) {
-	err = db.readUnlessMoving(ctx, home, s.Company, func(ctx context.Context, v *companyView) (err error) {
+	_, err = db.readCompany(ctx, home, s.Company, board.Look{Fresh: true}, func(ctx context.Context, v *companyView) (err error) {
+		if err := v.refuseIfMoving(); err != nil {
+			return err
+		}
 		hours, err = db.inLieu(ctx, v, s, today)
 		return err
 	})
@@ -200,7 +203,7 @@ func (db *DB) closeLeave(ctx context.Context, home, company string, keptFrom att
 		if !a.Rostered || a.Closing.Year >= year || len(closing.Left) == 0 {
 			continue
 		}
-		err = db.withCompanyLockInBackground(ctx, company, func(_ context.Context, v *companyView, _ sheetLock) error {
+		err = db.withCompanyLock(ctx, backgroundLane, company, func(_ context.Context, v *companyView, _ sheetLock) error {
 			return v.queuePutEmployeeDocument(s.Employee, closingDocument, closing)
 		})
 		if err != nil {

@@ -53,7 +53,7 @@ func (db *DB) RosterNames(ctx context.Context, company string, kind roster.Kind,
 		sql += ` AND n.name = ANY ($3::text[])`
 		args = append(args, among)
 	}
-	err = db.query(ctx, func(ctx context.Context, pool *pool) error {
+	err = db.query(ctx, controlLane, func(ctx context.Context, pool *pool) error {
 		names, err = queryStrings(ctx, pool, sql, args...)
 		return err
 	})

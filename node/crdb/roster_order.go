@@ -97,7 +97,7 @@ func (db *DB) keyNames(ctx context.Context, company string) (done bool) {
 	defer cancel()
 	var err error
 	for began := time.Now(); err == nil && !done && time.Since(began) < keyPatience; {
-		err = db.withCompanyLock(ctx, company, func(ctx context.Context, v *companyView, _ sheetLock) error {
+		err = db.withCompanyLock(ctx, controlLane, company, func(ctx context.Context, v *companyView, _ sheetLock) error {
 			db.planForArguments(v)
 			unkeyed, err := collect(ctx, v, pgx.RowToStructByPos[struct{ ID, Name string }], unkeyedSQL(`$4::int8`), keyBatch)
 			done = len(unkeyed) < keyBatch

@@ -10,7 +10,6 @@ import (
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/rota"
-	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
 )
@@ -26,11 +25,10 @@ func (db app) RotaPlan(ctx context.Context, home string, s board.Span, look boar
 }
 
 func (db *DB) rotaPage(ctx context.Context, home string, s board.Span, look board.Look, entries bool) (page rota.Page, age time.Duration, err error) {
-	var moving bool
 	age, err = db.readCompany(ctx, home, s.Company, look, func(ctx context.Context, v *companyView) error {
 		page = rota.Page{}
-		if moving = v.from != v.home; moving { // the loader reads one region, so it could miss shifts
-			return nil
+		if err := v.refuseIfMoving(); err != nil {
+			return err
 		}
 		people, more, err := db.people(ctx, v, s)
 		if err != nil || len(people) == 0 {
@@ -40,14 +38,7 @@ func (db *DB) rotaPage(ctx context.Context, home string, s board.Span, look boar
 		page.More = more
 		return err
 	})
-	if err == nil && moving {
-		err = rotaIsMoving()
-	}
 	return page, age, err
-}
-
-func rotaIsMoving() error {
-	return punch.Retryable(punch.Unavailable, time.Minute, "the company is moving to another region; try again when it has arrived", nil)
 }
 
 // planOf is like rotaOf. If entries is set, it also reads the people's limits and drafts in the same round trip. It

@@ -22,12 +22,10 @@ func (db app) readOffers(
 	ctx context.Context, home, company string, from attendance.Date,
 	queue func(*companyView, *rota.Offers), concerned func(context.Context, *rota.Offers) ([]board.Person, error),
 ) (m *rota.Offers, err error) {
-	var moving bool
 	_, err = db.readCompany(ctx, home, company, board.Look{Fresh: true}, func(ctx context.Context, v *companyView) error {
 		m = &rota.Offers{From: from}
-		moving = v.from != v.home
-		if moving {
-			return nil
+		if err := v.refuseIfMoving(); err != nil {
+			return err
 		}
 		var options settings.Profile
 		v.queueDocument(change.ProfileDocument, &options)
@@ -46,9 +44,6 @@ func (db app) readOffers(
 		m.Page, err = db.planOf(ctx, v.last(), people, from, from+offersReach, options.Rota.Limits)
 		return err
 	})
-	if err == nil && moving {
-		err = rotaIsMoving()
-	}
 	return m, err
 }
 

@@ -69,7 +69,7 @@ func readUpgrade(ctx context.Context, q querier) (store.Upgrade, error) {
 // checkFormat notes which form to write, and refuses a database with forms that this release cannot read.
 func (db *DB) checkFormat(ctx context.Context) error {
 	var u store.Upgrade
-	if err := db.retryUntilAnswer(ctx, func(ctx context.Context, pool *pool) (err error) {
+	if err := db.query(ctx, startLane, func(ctx context.Context, pool *pool) (err error) {
 		u, err = readUpgrade(ctx, pool)
 		return err
 	}); err != nil {
@@ -85,7 +85,7 @@ func (db *DB) checkFormat(ctx context.Context) error {
 
 // Upgrade implements store.Store.
 func (db app) Upgrade(ctx context.Context) (u store.Upgrade, err error) {
-	err = db.query(ctx, func(ctx context.Context, pool *pool) error {
+	err = db.query(ctx, controlLane, func(ctx context.Context, pool *pool) error {
 		u, err = readUpgrade(ctx, pool)
 		return err
 	})
@@ -97,7 +97,7 @@ func (db app) OlderConnections(ctx context.Context) (n int, known bool, err erro
 	if db.Engine != PostgreSQL {
 		return 0, false, nil
 	}
-	err = db.query(ctx, func(ctx context.Context, pool *pool) error {
+	err = db.query(ctx, controlLane, func(ctx context.Context, pool *pool) error {
 		return pool.QueryRow(ctx, `SELECT count(*) FROM pg_stat_activity WHERE datname = current_database()
 			AND application_name LIKE 'punchclock %' AND strpos(application_name, $1) = 0`, dbconn.FormatTag).Scan(&n)
 	})
@@ -106,7 +106,7 @@ func (db app) OlderConnections(ctx context.Context) (n int, known bool, err erro
 
 // Finalize implements store.Store.
 func (db app) Finalize(ctx context.Context, jsonChanges bool) error {
-	return db.transaction(ctx, func(ctx context.Context, tx pgx.Tx) error { return finalize(ctx, tx, jsonChanges) })
+	return db.transaction(ctx, controlLane, func(ctx context.Context, tx pgx.Tx) error { return finalize(ctx, tx, jsonChanges) })
 }
 
 func finalize(ctx context.Context, tx pgx.Tx, jsonChanges bool) error {

@@ -7,7 +7,7 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
-	"github.com/punchclock/punchclock/node/internal/store/dbconn"
+	"github.com/punchclock/punchclock/node/internal/routine"
 )
 
 // clockOffset is how far CockroachDB allows the clocks of its servers to differ, by default.
@@ -24,7 +24,7 @@ func awaitFollowers(ctx context.Context, conn *pgx.Conn, engine Engine) error {
 	if err := conn.QueryRow(ctx, `SELECT now(), follower_read_timestamp()`).Scan(&now, &followed); err != nil {
 		return fmt.Errorf("read the age of follower reads: %w", err)
 	}
-	if !dbconn.Sleep(ctx, now.Sub(followed)+clockOffset) {
+	if !routine.Sleep(ctx, now.Sub(followed)+clockOffset) {
 		return fmt.Errorf("wait until follower reads see the schema: %w", context.Cause(ctx))
 	}
 	return nil

@@ -18,6 +18,7 @@ import (
 	"github.com/pressly/goose/v3"
 	"github.com/pressly/goose/v3/lock"
 
+	"github.com/punchclock/punchclock/node/internal/routine"
 	"github.com/punchclock/punchclock/node/internal/store/dbconn"
 	"github.com/punchclock/punchclock/region"
 )
@@ -68,7 +69,7 @@ func retryConcurrent(ctx context.Context, log *slog.Logger, change func() error)
 		err := change()
 		// Two runs may create the same thing at the same time, and one of them gets an error. On CockroachDB the other
 		// run may change regions for some seconds. Twenty attempts take longer than that.
-		if err == nil || attempt == 20 || !isConcurrentDDL(err) || !dbconn.Sleep(ctx, dbconn.Backoff(dbconn.CauseUnavailable, attempt)) {
+		if err == nil || attempt == 20 || !isConcurrentDDL(err) || !routine.Sleep(ctx, dbconn.Backoff(dbconn.CauseUnavailable, attempt)) {
 			return err
 		}
 		log.InfoContext(ctx, "the schema or a table is in use by another session; trying again", "error", err)
@@ -196,7 +197,7 @@ func awaitServers(ctx context.Context, conn *pgx.Conn, regions []string, patienc
 			if attempt == 1 {
 				log.InfoContext(ctx, "waiting for the servers of a region", "region", r)
 			}
-			if !dbconn.Sleep(ctx, regionPollInterval) {
+			if !routine.Sleep(ctx, regionPollInterval) {
 				return err
 			}
 		}

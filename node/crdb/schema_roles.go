@@ -303,7 +303,7 @@ func (db *DB) MissingRights(ctx context.Context) (missing []string, err error) {
 	const rights = `SELECT u.privilege || ' ' || u.name FROM unnest($1::text[], $2::text[]) AS u (name, privilege)
 		WHERE NOT has_table_privilege(u.name, u.privilege)`
 	const lock = ` UNION ALL SELECT 'UPDATE homes (moving_from)' WHERE NOT has_column_privilege('homes', 'moving_from', 'UPDATE')` // see lockGrant
-	err = db.query(ctx, func(ctx context.Context, pool *pool) error {
+	err = db.query(ctx, controlLane, func(ctx context.Context, pool *pool) error {
 		missing, err = queryStrings(ctx, pool, db.dialect(rights, rights+lock)+` ORDER BY 1`, tables, privileges)
 		return err
 	})

@@ -70,7 +70,7 @@ func (db app) CheckRollback(ctx context.Context) (storedrules.Report, error) {
 	for after := ""; ; {
 		var companies []string
 		var page storedrules.Report
-		err := db.queryInBackground(ctx, func(ctx context.Context, pool *pool) (err error) {
+		err := db.query(ctx, backgroundLane, func(ctx context.Context, pool *pool) (err error) {
 			companies, err = queryStrings(ctx, pool, `SELECT company_id FROM companies WHERE company_id > $1 ORDER BY company_id LIMIT $2`,
 				after, rollbackPage)
 			if err == nil {
@@ -92,7 +92,7 @@ func (db app) CheckRollback(ctx context.Context) (storedrules.Report, error) {
 // checkRollbackOfFeeds reports the latest restore, which has left a marker in the feed of every company.
 func (db app) checkRollbackOfFeeds(ctx context.Context) (storedrules.Report, error) {
 	report := storedrules.Report{}
-	err := db.queryInBackground(ctx, func(ctx context.Context, pool *pool) error {
+	err := db.query(ctx, backgroundLane, func(ctx context.Context, pool *pool) error {
 		restored, err := latestRestore(ctx, pool)
 		if !restored.IsZero() {
 			report.Add(storedrules.RestoredFeeds, storedrules.EveryCompany, "restored at "+restored.Format(time.RFC3339))

@@ -24,7 +24,7 @@ func (db *DB) CheckSchema(ctx context.Context) error {
 		return err
 	}
 	var have int64
-	err = db.retryUntilAnswer(ctx, func(ctx context.Context, pool *pool) (err error) {
+	err = db.query(ctx, startLane, func(ctx context.Context, pool *pool) (err error) {
 		have, err = versionOf(ctx, pool)
 		return err
 	})
@@ -44,7 +44,7 @@ func (db app) SchemaIsNewer(ctx context.Context) (bool, error) {
 		return false, err
 	}
 	var have int64
-	err = db.query(ctx, func(ctx context.Context, pool *pool) (err error) {
+	err = db.query(ctx, controlLane, func(ctx context.Context, pool *pool) (err error) {
 		have, err = versionOf(ctx, pool)
 		return err
 	})

@@ -11,7 +11,6 @@ import (
 
 	"github.com/punchclock/punchclock/node/internal/seal"
 	"github.com/punchclock/punchclock/node/internal/seal/sealing"
-	"github.com/punchclock/punchclock/region"
 )
 
 // sealBatch is how many people one transaction seals. The company's folds and changes wait for that transaction.
@@ -31,7 +30,7 @@ func (v *companyView) queueSealing(period string) {
 
 // SealsDue implements sealing.Store.
 func (db app) SealsDue(ctx context.Context, home string, since time.Time, limit int) (list []sealing.Due, err error) {
-	err = db.pollInBackground(ctx, func(ctx context.Context, q querier) error {
+	err = db.poll(ctx, backgroundLane, func(ctx context.Context, q querier) error {
 		list = nil
 		var company string
 		var due, now time.Time
@@ -51,17 +50,17 @@ func (v *companyView) queueSealsDue(at time.Time) {
 
 // PostponeSeals implements sealing.Store.
 func (db app) PostponeSeals(ctx context.Context, home, company string, by time.Duration) error {
-	return db.transactionOn(ctx, (*gateway).BackgroundPool, db.underLock(region.Name(home), company, func(_ context.Context, v *companyView, _ sheetLock) error {
+	return db.withCompanyLock(ctx, backgroundLane.at(home), company, func(_ context.Context, v *companyView, _ sheetLock) error {
 		v.queueSealsDue(time.Now().Add(by))
 		return nil
-	}))
+	})
 }
 
 // Countersign implements sealing.Store.
 func (db app) Countersign(ctx context.Context, company string, k *seal.Keys) error {
 	// A refusal is kept apart from the database's errors, because the transaction would retry it.
 	var refusal error
-	err := db.withCompanyLockInBackground(ctx, company, func(ctx context.Context, v *companyView, _ sheetLock) error {
+	err := db.withCompanyLock(ctx, backgroundLane, company, func(ctx context.Context, v *companyView, _ sheetLock) error {
 		var head seal.Head
 		v.queueHead(&head)
 		if err := v.tx.Flush(ctx); err != nil || head.Size == 0 {
@@ -98,7 +97,7 @@ type sealStep struct {
 func (db app) SealNext(ctx context.Context, home, company string, k *seal.Keys) (appended int, more bool, err error) {
 	// A refusal is kept apart from the database's errors, because the transaction would retry it.
 	var refusal error
-	err = db.transactionOn(ctx, (*gateway).BackgroundPool, db.underLock(region.Name(home), company, func(ctx context.Context, v *companyView, lock sheetLock) error {
+	err = db.withCompanyLock(ctx, backgroundLane.at(home), company, func(ctx context.Context, v *companyView, lock sheetLock) error {
 		s := sealStep{db: db.DB, v: v, lock: lock}
 		appended = 0
 		more = false
@@ -130,7 +129,7 @@ func (db app) SealNext(ctx context.Context, home, company string, k *seal.Keys) 
 		appended = len(s.rows)
 		more = true
 		return s.save(p)
-	}))
+	})
 	if err == nil {
 		err = refusal
 	}

@@ -99,19 +99,15 @@ func (db app) Evidence(ctx context.Context, home, company string, ids []string, 
 func (db app) evidenceAnd(
 	ctx context.Context, home, company string, ids []string, from, to attendance.Date, more func(*companyView, *seal.Evidence),
 ) (e *seal.Evidence, err error) {
-	moving := false
 	_, err = db.readCompany(ctx, home, company, board.Look{Fresh: true}, func(ctx context.Context, v *companyView) (err error) {
-		if moving = v.from != v.home; moving {
-			return nil
+		if err := v.refuseIfMoving(); err != nil {
+			return err
 		}
 		if e, err = db.readEvidence(ctx, v, ids, from, to, ""); err == nil {
 			more(v, e)
 		}
 		return err
 	})
-	if err == nil && moving {
-		err = punch.Retryable(punch.Unavailable, movingRetryAfter, "the company is moving to another region; try again", nil)
-	}
 	return e, err
 }
 

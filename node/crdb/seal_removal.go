@@ -62,7 +62,7 @@ func (v *companyView) queueRemovalsWhere(whose string, args ...any) *seal.Remova
 
 func (db *DB) expireStatements(ctx context.Context, company string, keptFrom attendance.Date) (total int, err error) {
 	for n := erasureBatch; n == erasureBatch && err == nil; total += n {
-		err = db.withCompanyLockInBackground(ctx, company, func(ctx context.Context, v *companyView, _ sheetLock) error {
+		err = db.withCompanyLock(ctx, backgroundLane, company, func(ctx context.Context, v *companyView, _ sheetLock) error {
 			leaves, err := collect(ctx, v, pgx.RowTo[int64], `SELECT t.leaf FROM seals AS t WHERE HERE(t) AND `+expiredStatements+` LIMIT $5`,
 				keptFrom.Time(), erasureBatch)
 			if n = len(leaves); err == nil && n > 0 {

@@ -114,7 +114,7 @@ func (db app) OwnPeriods(ctx context.Context, home, company, employee string) ([
 
 // Confirm implements sealing.Store.
 func (db app) Confirm(ctx context.Context, company, employee, period string, entry int64) (at time.Time, err error) {
-	err = db.withCompanyLock(ctx, company, func(ctx context.Context, v *companyView, _ sheetLock) error {
+	err = db.withCompanyLock(ctx, controlLane, company, func(ctx context.Context, v *companyView, _ sheetLock) error {
 		own := v.queueOwn(employee)
 		v.queueNow(&at)
 		if err := v.tx.Flush(ctx); err != nil {

@@ -45,7 +45,7 @@ func TestABlockedBatchHasOneSpanWithItsSQL(t *testing.T) {
 		s.exec(lock, company)
 		done := make(chan error, 1)
 		go func() {
-			done <- db.transaction(ctx, func(ctx context.Context, tx pgx.Tx) error {
+			done <- db.transaction(ctx, controlLane, func(ctx context.Context, tx pgx.Tx) error {
 				pipelineOf(tx).Queue(lock, company)
 				pipelineOf(tx).Queue(`SELECT 1 FROM companies WHERE company_id = $1`, company)
 				return pipelineOf(tx).Flush(ctx)
@@ -84,7 +84,7 @@ func TestTheSpanOfAFailedBatchNamesTheStatement(t *testing.T) {
 		ctx, db, spans := s.traced()
 		company := s.company("us-east")
 		s.exec(insert, company)
-		err := db.transaction(ctx, func(ctx context.Context, tx pgx.Tx) error { return execLater(ctx, tx, insert, company) })
+		err := db.transaction(ctx, controlLane, func(ctx context.Context, tx pgx.Tx) error { return execLater(ctx, tx, insert, company) })
 		attempts := spansWithSQL(spans.Ended(), insert)
 		if err == nil || len(attempts) == 0 {
 			t.Fatalf("a duplicate row gave %v and %d spans with its SQL, want an error and a span", err, len(attempts))

@@ -22,7 +22,7 @@ func (db app) Upkeep(ctx context.Context) (u store.Upkeep, err error) {
 	if db.Engine != PostgreSQL {
 		return u, nil
 	}
-	err = db.query(ctx, func(ctx context.Context, pool *pool) error {
+	err = db.query(ctx, controlLane, func(ctx context.Context, pool *pool) error {
 		return pool.QueryRow(ctx, upkeepSQL).Scan(&u.Backup, &u.BackupCopy, &u.LocalCluster)
 	})
 	if err != nil {
@@ -42,7 +42,7 @@ func (db app) ProbeDisk(ctx context.Context) error {
 	if db.Engine != PostgreSQL {
 		return nil
 	}
-	err := db.transaction(ctx, func(ctx context.Context, tx pgx.Tx) error {
+	err := db.transaction(ctx, controlLane, func(ctx context.Context, tx pgx.Tx) error {
 		if _, err := tx.Exec(ctx, `SELECT set_config('work_mem', '64kB', true)`); err != nil {
 			return err
 		}
@@ -74,5 +74,5 @@ func (db app) ProbeWrite(ctx context.Context) error {
 	if err := db.ProbeDisk(ctx); err != nil {
 		return err
 	}
-	return db.transaction(ctx, func(ctx context.Context, tx pgx.Tx) error { return setControl(ctx, tx, probeControl+db.cfg.Home, "") })
+	return db.transaction(ctx, controlLane, func(ctx context.Context, tx pgx.Tx) error { return setControl(ctx, tx, probeControl+db.cfg.Home, "") })
 }

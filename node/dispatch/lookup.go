@@ -5,6 +5,7 @@ import (
 	"errors"
 	"time"
 
+	"github.com/punchclock/punchclock/node/internal/routine"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
 )
@@ -21,10 +22,8 @@ func lookupWithRetry(ctx context.Context, company string, lookup func(context.Co
 		if err == nil || answered(err) {
 			return home, err
 		}
-		select {
-		case <-ctx.Done():
+		if !routine.Sleep(ctx, lookupInterval) {
 			return region.Home{}, err
-		case <-time.After(lookupInterval):
 		}
 	}
 }

@@ -11,6 +11,7 @@ import (
 	"golang.org/x/time/rate"
 
 	"github.com/punchclock/punchclock/node/internal/payroll/feedgap"
+	"github.com/punchclock/punchclock/node/internal/routine"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -213,7 +214,7 @@ func (f *Feed) run(ctx context.Context) {
 		}
 		for companies := f.watched(); len(companies) > 0; companies = f.watched() {
 			f.poll(ctx, companies)
-			if !sleep(ctx, f.cfg.Every) {
+			if !routine.Sleep(ctx, f.cfg.Every) {
 				return
 			}
 		}
@@ -262,16 +263,5 @@ func (f *Feed) tell(last map[string]int64) {
 				close(w.news)
 			}
 		}
-	}
-}
-
-func sleep(ctx context.Context, d time.Duration) bool {
-	t := time.NewTimer(d)
-	defer t.Stop()
-	select {
-	case <-ctx.Done():
-		return false
-	case <-t.C:
-		return true
 	}
 }

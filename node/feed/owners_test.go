@@ -21,9 +21,9 @@ func TestASlowReceiverEndsItsTurnAndLosesNothing(t *testing.T) {
 	for range 5 {
 		store.add("anna")
 	}
-	loop := &ownersLoop{sender: s, http: &http.Client{Transport: receiver}}
+	o := &owners{sender: s, http: &http.Client{Transport: receiver}}
 	for turn, waiting := range []int{3, 1, 0} {
-		via := &ownersCourier{loop: loop, kinds: []string{"day"}}
+		via := &ownersCourier{owners: o, kinds: []string{"day"}}
 		w := &Webhook{Company: "acme", Name: "hr", URL: "https://hr.example.com", NextSeq: store.next}
 		if err := s.pass(t.Context(), w, new(pause), via); err != nil {
 			t.Fatal(err)

@@ -9,6 +9,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/punchclock/punchclock/node/internal/routine"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -105,10 +106,8 @@ func (w *Watcher) Start(ctx context.Context) error {
 			break
 		}
 		w.deps.Log.WarnContext(ctx, "the database's clock cannot be read yet", "error", err)
-		select {
-		case <-ctx.Done():
+		if !routine.Sleep(ctx, startRetry) {
 			return err
-		case <-time.After(startRetry):
 		}
 	}
 	watch, stop := context.WithCancel(context.WithoutCancel(ctx))

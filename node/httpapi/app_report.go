@@ -5,13 +5,12 @@ import (
 	"slices"
 	"strings"
 
-	"golang.org/x/sync/errgroup"
-
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/auth"
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/internal/days"
 	"github.com/punchclock/punchclock/node/internal/payroll"
+	"github.com/punchclock/punchclock/node/internal/routine"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
@@ -199,10 +198,10 @@ func (r *reportReader) each(c *call, visit func(*days.SummedPerson) error) error
 // readPages reads pages concurrently, and returns their people in the order of the pages.
 func (r *reportReader) readPages(c *call, pages [][]days.GridPosition) ([]days.SummedPerson, error) {
 	people := make([][]days.SummedPerson, len(pages))
-	reads, ctx := errgroup.WithContext(c.ctx)
+	var reads routine.Group
 	for i, listed := range pages {
 		reads.Go(func() (err error) {
-			people[i], err = r.readPage(ctx, c.api, listed)
+			people[i], err = r.readPage(c.ctx, c.api, listed)
 			return err
 		})
 	}
@@ -213,19 +212,17 @@ func (r *reportReader) readPages(c *call, pages [][]days.GridPosition) ([]days.S
 }
 
 func (r *reportReader) readPage(ctx context.Context, a *API, listed []days.GridPosition) (people []days.SummedPerson, err error) {
-	err = a.containPanic(ctx, "panic while reading a report", func() error {
-		return a.deps.Homes.AtHome(ctx, r.query.Company, func(home string) (err error) {
-			if r.sums {
-				people, err = a.store.SummedPeople(ctx, home, r.query, listed, r.look)
-				return err
-			}
-			whole, err := a.store.GridPeople(ctx, home, r.query, listed, r.look)
-			people = make([]days.SummedPerson, len(whole))
-			for i := range whole {
-				people[i].Person = whole[i]
-			}
+	err = a.deps.Homes.AtHome(ctx, r.query.Company, func(home string) (err error) {
+		if r.sums {
+			people, err = a.store.SummedPeople(ctx, home, r.query, listed, r.look)
 			return err
-		})
+		}
+		whole, err := a.store.GridPeople(ctx, home, r.query, listed, r.look)
+		people = make([]days.SummedPerson, len(whole))
+		for i := range whole {
+			people[i].Person = whole[i]
+		}
+		return err
 	})
 	return people, err
 }

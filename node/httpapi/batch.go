@@ -6,13 +6,13 @@ import (
 	"io"
 	"net/http"
 	"strconv"
-	"sync"
 	"sync/atomic"
 	"time"
 
 	"github.com/go-json-experiment/json/jsontext"
 	"go.opentelemetry.io/otel/trace"
 
+	"github.com/punchclock/punchclock/node/internal/routine"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/tracing"
 )
@@ -66,18 +66,19 @@ func (a *API) recordItems(c *call, items []item) {
 	defer a.inFlight.Add(-int64(len(items)))
 	var (
 		next    atomic.Int64
-		workers sync.WaitGroup
+		workers routine.Group
 	)
 	for range min(batchWorkers, len(items)) {
-		workers.Go(func() {
+		workers.Go(func() error {
 			for i := next.Add(1) - 1; i < int64(len(items)); i = next.Add(1) - 1 {
 				if it := &items[i]; it.err == nil {
 					it.receipt, it.err = a.recordItem(c, it.request, int(i))
 				}
 			}
+			return nil
 		})
 	}
-	workers.Wait()
+	_ = workers.Wait() // each item has its own error, even after a panic
 }
 
 // recordItem records one punch of a batch.
@@ -85,7 +86,7 @@ func (a *API) recordItems(c *call, items []item) {
 // The items of a batch get receive times one microsecond apart, because the receive time shows which attempt wrote a row,
 // and a batch may hold the same punch twice.
 func (a *API) recordItem(c *call, request punch.Request, place int) (receipt punch.Receipt, err error) {
-	err = a.containPanic(c.ctx, "panic while recording a punch", func() (err error) {
+	err = routine.Safely(func() (err error) {
 		receipt, err = a.recordOne(c, request, c.at.Add(time.Duration(place)*time.Microsecond))
 		return err
 	})
@@ -102,7 +103,7 @@ func (a *API) writeResults(c *call, items []item) (home string) {
 		it := &items[i]
 		b = append(b, `{"status":`...)
 		if it.err != nil {
-			refusal := a.toProblem(c.ctx, it.err)
+			refusal := a.toProblem(c.ctx, c, it.err)
 			a.metrics.punch(outcomeOf(c.ctx, refusal.Code))
 			b = strconv.AppendInt(b, int64(refusals[refusal.Code].status), 10)
 			b = appendProblem(append(b, `,"problem":`...), newProblem(refusal, tracing.TraceID(c.ctx)))

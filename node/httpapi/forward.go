@@ -10,6 +10,7 @@ import (
 	"go.opentelemetry.io/otel/trace"
 
 	"github.com/punchclock/punchclock/node/auth"
+	"github.com/punchclock/punchclock/node/internal/routine"
 	"github.com/punchclock/punchclock/node/internal/routing/forward"
 	"github.com/punchclock/punchclock/node/internal/tempo"
 	"github.com/punchclock/punchclock/node/punch"
@@ -97,7 +98,7 @@ func (a *API) forward(ctx context.Context, rt *route, c *call) (reply, error) {
 		if a.deps.Draining() {
 			return reply{}, nil
 		}
-		go a.cancelOnDrain(ctx, cancel)
+		defer a.cancelOnDrain(ctx, cancel)()
 	}
 	query := c.r.URL.Query()
 	// Whether an employee is in a manager's team is always read from fresh rows.
@@ -130,14 +131,19 @@ func (c *call) noSlot(code punch.Code, retryAfter time.Duration, message string)
 	return punch.Retryable(code, retryAfter, message, nil)
 }
 
-func (a *API) cancelOnDrain(ctx context.Context, cancel context.CancelFunc) {
-	defer cancel()
-	for tick := time.Tick(changesWaitSlice); !a.deps.Draining(); {
-		select {
-		case <-ctx.Done():
-			return
-		case <-tick:
+// cancelOnDrain calls cancel when the node begins to drain, or at the latest when stop is called.
+func (a *API) cancelOnDrain(ctx context.Context, cancel context.CancelFunc) (stop func()) {
+	var watcher routine.Group
+	watcher.Go(func() error {
+		defer cancel()
+		for ctx.Err() == nil && !a.deps.Draining() {
+			routine.Sleep(ctx, changesWaitSlice)
 		}
+		return nil
+	})
+	return func() {
+		cancel()
+		_ = watcher.Wait() // the request has ended either way
 	}
 }
 

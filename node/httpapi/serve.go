@@ -16,6 +16,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/admission"
 	"github.com/punchclock/punchclock/node/auth"
+	"github.com/punchclock/punchclock/node/internal/routine"
 	"github.com/punchclock/punchclock/node/internal/routing/forward"
 	"github.com/punchclock/punchclock/node/internal/store/fairshare"
 	"github.com/punchclock/punchclock/node/internal/tempo"
@@ -202,7 +203,7 @@ func (a *API) serve(rt route) http.Handler {
 			err = c.checkResponse()
 		}
 		if err != nil {
-			refusal := a.proveMisspelt(ctx, &rt, c, a.toProblem(ctx, err))
+			refusal := a.proveMisspelt(ctx, &rt, c, a.toProblem(ctx, c, err))
 			answer = c.refuse(refusal)
 			outcome = outcomeOf(ctx, refusal.Code)
 			a.spreadUploads(w.Header(), refusal.Code == punch.Overloaded)
@@ -357,15 +358,16 @@ func (a *API) write(c *call, answer reply) {
 
 // toProblem converts err into the error that the caller may see. The underlying cause is hidden from the caller, and is
 // logged at most once per logInterval.
-func (a *API) toProblem(ctx context.Context, err error) *punch.Error {
+func (a *API) toProblem(ctx context.Context, c *call, err error) *punch.Error {
 	refusal := punch.AsError(err)
 	_, coded := errors.AsType[*punch.Error](err)
-	if !coded || (refusal.Err != nil && !refusal.Code.Final()) {
-		if !clientGone(ctx) {
-			a.logLimiter.Do(func() {
-				a.deps.Log.WarnContext(ctx, "request failed", "code", refusal.Code, "error", err)
-			})
-		}
+	failed := !coded || (refusal.Err != nil && !refusal.Code.Final())
+	if p, panicked := errors.AsType[*routine.PanicError](err); panicked {
+		a.deps.Log.ErrorContext(ctx, "panic while serving a request", "route", c.r.Pattern, "panic", p.Cause, "stack", p.Stack)
+	} else if failed && !clientGone(ctx) {
+		a.logLimiter.Do(func() {
+			a.deps.Log.WarnContext(ctx, "request failed", "route", c.r.Pattern, "code", refusal.Code, "error", err)
+		})
 	}
 	if _, known := refusals[refusal.Code]; !known {
 		// The code is only meant for use between nodes, or comes from a newer release.

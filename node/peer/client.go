@@ -165,10 +165,10 @@ func (c *Client) RecordBatch(
 		return nil, 0, errFull(time.Second, err)
 	}
 	if err != nil {
-		return nil, 0, fmt.Errorf("peer %s: %w", addr, err)
+		return nil, 0, fmt.Errorf("forwarding punches to the peer %s: %w", addr, err)
 	}
 	if len(res.GetResults()) != len(items) {
-		return nil, 0, fmt.Errorf("peer %s: %d results for %d items", addr, len(res.GetResults()), len(items))
+		return nil, 0, fmt.Errorf("forwarding punches to the peer %s: %d results for %d items", addr, len(res.GetResults()), len(items))
 	}
 	outcomes = make([]punch.Outcome, len(items))
 	for i := range items {

@@ -13,6 +13,7 @@ import (
 	"go.opentelemetry.io/otel/attribute"
 	"go.opentelemetry.io/otel/metric"
 
+	"github.com/punchclock/punchclock/node/internal/routine"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
 )
@@ -168,10 +169,8 @@ func (m *Mover) carry(ctx context.Context, r *Result) error {
 		if n > 0 {
 			continue
 		}
-		select {
-		case <-ctx.Done():
+		if !routine.Sleep(ctx, othersInterval) {
 			return ctx.Err()
-		case <-time.After(othersInterval):
 		}
 	}
 }

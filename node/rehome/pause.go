@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/punchclock/punchclock/node/internal/routine"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -31,10 +32,8 @@ func (m *Mover) awaitService(ctx context.Context, names ...region.Name) error {
 			m.deps.Log.WarnContext(ctx, "the move waits, because an operator has degraded a region", "target", string(list[i].Region),
 				"level", list[i].Level, "until", list[i].Until)
 		}
-		select {
-		case <-ctx.Done():
+		if !routine.Sleep(ctx, pauseInterval) {
 			return ctx.Err()
-		case <-time.After(pauseInterval):
 		}
 	}
 }

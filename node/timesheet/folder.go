@@ -10,6 +10,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/overload"
+	"github.com/punchclock/punchclock/node/internal/routine"
 	"github.com/punchclock/punchclock/node/internal/store/storedrules"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
@@ -117,7 +118,7 @@ func (f *Folder) workerOf(home region.Name) *worker {
 // watchOrphans starts workers for the homes that have no ready node, because nodes in other regions must then sweep their
 // companies.
 func (f *Folder) watchOrphans(ctx context.Context) {
-	for wait(ctx, f.cfg.PollEvery) {
+	for routine.Sleep(ctx, f.cfg.PollEvery) {
 		view := f.deps.View()
 		for _, home := range f.deps.Homes() {
 			if _, found := heaviest(view.In(home), ""); !found {
@@ -205,21 +206,6 @@ func (f *Folder) unswept() (companies int64) {
 		companies += w.unswept.Load()
 	}
 	return companies
-}
-
-// wait sleeps for d, and returns false if ctx ends first.
-func wait(ctx context.Context, d time.Duration) bool {
-	if d <= 0 {
-		return ctx.Err() == nil
-	}
-	timer := time.NewTimer(d)
-	defer timer.Stop()
-	select {
-	case <-ctx.Done():
-		return false
-	case <-timer.C:
-		return true
-	}
 }
 
 // heldRules pins the cached rules that one transaction relies on. The store leaves the rules out of a sheet when the

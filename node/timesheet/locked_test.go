@@ -10,6 +10,7 @@ import (
 	"testing/synctest"
 	"time"
 
+	"github.com/punchclock/punchclock/node/internal/routine"
 	"github.com/punchclock/punchclock/node/internal/store/fairshare"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
@@ -30,7 +31,7 @@ func (s lockedStore) Fold(ctx context.Context, home region.Name, work []Work, kn
 		}
 	}
 	for len(met) > 0 && time.Now().Before(s.until) {
-		if !wait(ctx, time.Second) {
+		if !routine.Sleep(ctx, time.Second) {
 			return nil, ctx.Err()
 		}
 		if fairshare.IsImpatient(ctx) {

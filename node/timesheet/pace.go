@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/internal/overload"
+	"github.com/punchclock/punchclock/node/internal/routine"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -50,7 +51,7 @@ func (w *worker) nextChunk(rested bool) int {
 func (s *sweeper) rest(ctx context.Context) {
 	s.w.rest(ctx, time.Since(s.resumed))
 	for ctx.Err() == nil && s.w.f.deps.Level() >= region.NoBackground {
-		wait(ctx, pauseInterval)
+		routine.Sleep(ctx, pauseInterval)
 	}
 	s.resumed = time.Now()
 }

@@ -9,6 +9,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/days/checked"
+	"github.com/punchclock/punchclock/node/internal/routine"
 	"github.com/punchclock/punchclock/node/internal/store/fairshare"
 	"github.com/punchclock/punchclock/region"
 )
@@ -161,7 +162,7 @@ func (s *settling) fold(ctx context.Context, touches []touch) error {
 			_, err := foldOnce(fairshare.Impatient(ctx), s.store, s.Home, work, s.purpose(), now)
 			return err
 		})
-		if !fairshare.IsLocked(err) || !wait(ctx, pauseInterval) {
+		if !fairshare.IsLocked(err) || !routine.Sleep(ctx, pauseInterval) {
 			return err
 		}
 	}

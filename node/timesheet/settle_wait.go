@@ -6,6 +6,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/punchclock/punchclock/node/internal/routine"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -104,7 +105,7 @@ func (f *Folder) startSettling(store SettleStore, s *Settlement) *settleRun {
 	f.wg.Go(func() {
 		defer close(run.ended)
 		defer cancel()
-		run.err = safely(func() error { return work.run(ctx) })
+		run.err = routine.Safely(func() error { return work.run(ctx) })
 		run.endedAt = time.Now()
 		if run.err != nil && ctx.Err() == nil {
 			f.log.WarnContext(ctx, "days were not brought up to date for a total, an export or a closing", "company", s.Company, "error", run.err)

@@ -16,6 +16,7 @@ import (
 	tracenoop "go.opentelemetry.io/otel/trace/noop"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/routine"
 	"github.com/punchclock/punchclock/node/internal/store/optional"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
@@ -144,7 +145,7 @@ func (m *modelStore) Holders(_ context.Context, _ region.Name, badges []Badge) (
 func (m *modelStore) Fold(
 	ctx context.Context, _ region.Name, work []Work, known RulesVersions, do func([]Sheet) []Outcome,
 ) (skipped []string, err error) {
-	if m.took > 0 && !wait(ctx, m.took) { // before the lock: a bubble's clock stands while a goroutine waits for a mutex
+	if m.took > 0 && !routine.Sleep(ctx, m.took) { // before the lock: a bubble's clock stands while a goroutine waits for a mutex
 		return nil, ctx.Err()
 	}
 	m.mu.Lock()

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/punchclock/punchclock/node/internal/routine"
 	"github.com/punchclock/punchclock/node/internal/store/fairshare"
 	"github.com/punchclock/punchclock/node/internal/store/lookback"
 	"github.com/punchclock/punchclock/node/internal/store/optional"
@@ -134,7 +135,7 @@ func (s *sweeper) run(ctx context.Context) {
 			s.w.unswept.Store(0)
 		}
 		if f.deps.Level() >= region.NoBackground || !owns {
-			wait(ctx, pauseInterval)
+			routine.Sleep(ctx, pauseInterval)
 			continue
 		}
 		began := time.Now()
@@ -145,9 +146,9 @@ func (s *sweeper) run(ctx context.Context) {
 				f.metrics.failed.Add(1)
 				f.log.WarnContext(ctx, "a step of the sweep has failed; it is tried again", "home", string(s.w.home), "error", err)
 			}
-			wait(ctx, max(pauseInterval, time.Since(began))) // a step that has timed out may have kept the database busy
+			routine.Sleep(ctx, max(pauseInterval, time.Since(began))) // a step that has timed out may have kept the database busy
 		case !worked:
-			wait(ctx, min(pauseInterval, f.cfg.PollEvery))
+			routine.Sleep(ctx, min(pauseInterval, f.cfg.PollEvery))
 		}
 	}
 }

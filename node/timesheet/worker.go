@@ -3,7 +3,6 @@ package timesheet
 import (
 	"context"
 	"fmt"
-	"runtime/debug"
 	"slices"
 	"sync/atomic"
 	"time"
@@ -11,6 +10,7 @@ import (
 	"go.opentelemetry.io/otel/trace"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/routine"
 	"github.com/punchclock/punchclock/node/internal/store/fairshare"
 	"github.com/punchclock/punchclock/node/internal/store/storedrules"
 	"github.com/punchclock/punchclock/region"
@@ -235,7 +235,7 @@ func (f *Folder) deriveAll(ctx context.Context, sheets []Sheet, now time.Time, r
 		if err == nil {
 			result.see(s, rules)
 			var o Outcome
-			if err = safely(func() error {
+			if err = routine.Safely(func() error {
 				o = derive(s, rules.Rules, now)
 				return nil
 			}); err == nil {
@@ -268,17 +268,6 @@ func (f *folded) note(s *Sheet, o *Outcome) {
 			f.missed[missedDay{o.Company, key}] = newest[d.Employee]
 		}
 	}
-}
-
-// safely runs do and turns a panic into an error, because a day that cannot be folded must not bring down a process that
-// is also recording punches.
-func safely(do func() error) (err error) {
-	defer func() {
-		if cause := recover(); cause != nil {
-			err = fmt.Errorf("panic: %v\n%s", cause, debug.Stack())
-		}
-	}()
-	return do()
 }
 
 // repairAge is how old a punch must be before its day counts as repaired by the sweep. A younger one was still on its way

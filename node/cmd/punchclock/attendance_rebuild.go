@@ -12,6 +12,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/crdb"
+	"github.com/punchclock/punchclock/node/internal/routine"
 	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
 )
@@ -131,10 +132,8 @@ const longestPause = 5 * time.Second
 func giveWay(ctx context.Context, db *crdb.DB, home region.Name, took time.Duration) error {
 	pause := min(took, longestPause)
 	for {
-		select {
-		case <-ctx.Done():
+		if !routine.Sleep(ctx, pause) {
 			return ctx.Err()
-		case <-time.After(pause):
 		}
 		list, err := db.Switches(ctx)
 		if err != nil {

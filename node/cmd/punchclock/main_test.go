@@ -17,6 +17,7 @@ import (
 	"github.com/rogpeppe/go-internal/testscript"
 
 	"github.com/punchclock/punchclock/node/crdb"
+	"github.com/punchclock/punchclock/node/internal/routine"
 	"github.com/punchclock/punchclock/node/internal/tempo"
 	"github.com/punchclock/punchclock/node/internal/testkit/testdb"
 	"github.com/punchclock/punchclock/node/lab/cluster"
@@ -159,7 +160,7 @@ func askNode(ts *testscript.TestScript, neg bool, args []string) {
 	defer cancel()
 	got := "no answer"
 	for !want.MatchString(got) {
-		if !cluster.Pause(ctx, 100*time.Millisecond) {
+		if !routine.Sleep(ctx, 100*time.Millisecond) {
 			ts.Fatalf("%s %s: got %s, want %s", method, args[1], got, want)
 		}
 		r, err := http.NewRequestWithContext(ctx, method, "http://"+ts.Getenv("ADDR")+args[1], strings.NewReader(body))

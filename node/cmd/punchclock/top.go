@@ -14,6 +14,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/adminapi"
 	"github.com/punchclock/punchclock/node/console"
+	"github.com/punchclock/punchclock/node/internal/routine"
 )
 
 // topCommand is `punchclock top`.
@@ -58,10 +59,7 @@ func (c *topCommand) Run(ctx context.Context, out io.Writer) error {
 		case err != nil:
 			fmt.Fprintln(os.Stderr, "punchclock:", err)
 		}
-		select {
-		case <-ctx.Done():
-		case <-time.After(time.Second): // a node that is restarting needs some time
-		}
+		routine.Sleep(ctx, time.Second) // a node that is restarting needs some time
 	}
 }
 

@@ -18,6 +18,7 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
+	"github.com/punchclock/punchclock/node/internal/routine"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 )
 
@@ -335,7 +336,7 @@ func (s *site) await(what string, done func() bool) {
 	ctx, cancel := context.WithTimeout(s.Context(), patience)
 	defer cancel()
 	for !done() {
-		if !cluster.Pause(ctx, 200*time.Millisecond) {
+		if !routine.Sleep(ctx, 200*time.Millisecond) {
 			s.Fatalf("waited %v for %s", patience, what)
 		}
 	}

@@ -8,6 +8,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/internal/routine"
 )
 
 // The counts of a board are cached for some seconds, so that all pages and screens of a company share one query. A large
@@ -64,7 +65,7 @@ type CountCache struct {
 
 	running context.Context //nolint:containedctx // the lifetime of retries
 	stop    context.CancelFunc
-	retries sync.WaitGroup
+	retries routine.Group
 }
 
 // NewCountCache returns an empty cache.
@@ -76,7 +77,7 @@ func NewCountCache(cfg CountCacheConfig, deps CountCacheDeps) *CountCache {
 // Close ends the background queries and waits for them. No call of Counts may be running.
 func (c *CountCache) Close() {
 	c.stop()
-	c.retries.Wait()
+	_ = c.retries.Wait() // retry says why the error is dropped
 }
 
 type countKey struct {
@@ -174,11 +175,11 @@ func (c *CountCache) retry(e *countEntry, q board.Query, look board.Look) {
 		<-e.reading
 		return
 	}
-	c.retries.Go(func() {
+	c.retries.Go(func() error {
 		defer func() { <-e.reading }()
 		ctx, cancel := context.WithTimeout(c.running, retryTimeout)
 		defer cancel()
-		_ = c.deps.Homes.AtHome(ctx, q.Company, func(home string) error {
+		return c.deps.Homes.AtHome(ctx, q.Company, func(home string) error {
 			_, _, err := c.count(ctx, e, home, q, look)
 			return err
 		})

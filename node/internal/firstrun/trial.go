@@ -14,6 +14,8 @@ import (
 
 	"github.com/jackc/pgx/v5"
 	"github.com/moby/sys/atomicwriter"
+
+	"github.com/punchclock/punchclock/node/internal/routine"
 )
 
 // The files of a trial, beside its settings.
@@ -194,10 +196,8 @@ func awaitServer(ctx context.Context, cfg *pgx.ConnConfig) error {
 }
 
 func pause(ctx context.Context) error {
-	select {
-	case <-ctx.Done():
+	if !routine.Sleep(ctx, 100*time.Millisecond) {
 		return context.Cause(ctx)
-	case <-time.After(100 * time.Millisecond):
-		return nil
 	}
+	return nil
 }

@@ -10,6 +10,8 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
+	"github.com/punchclock/punchclock/node/internal/routine"
+	"github.com/punchclock/punchclock/node/internal/store/lookback"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -38,8 +40,7 @@ type Event struct {
 // even if another node serves that event's company. An unfinished event is therefore found again by every search, so
 // neither a retry nor a company's change of owner needs any other state.
 type search struct {
-	events, rosters time.Time
-	all             time.Time // when the last search that ignored this cursor began
+	events, rosters lookback.Cursor
 }
 
 // Round finds the companies of a home that have something to send, and runs a pass for each one that this node owns. It
@@ -79,7 +80,7 @@ func (s *Sender) Round(ctx context.Context, home string) error {
 // resumed waits while mail is paused, and reports whether ctx is still alive.
 func (s *Sender) resumed(ctx context.Context) bool {
 	for ctx.Err() == nil && s.deps.Paused() {
-		sleep(ctx, time.Second)
+		routine.Sleep(ctx, time.Second)
 	}
 	return ctx.Err() == nil
 }
@@ -90,30 +91,28 @@ func (s *Sender) due(ctx context.Context, home string) ([]string, error) {
 	ctx, cancel := context.WithTimeout(ctx, 4*storeTimeout)
 	defer cancel()
 	now := s.deps.Clock().Truncate(time.Microsecond)
-	from := s.searched[home]
-	if now.Sub(from.all).Abs() >= searchAllEvery {
-		from = search{all: now}
+	if s.searched[home] == nil {
+		first := lookback.Cursor{Overlap: searchOverlap, FullEvery: searchAllEvery}
+		s.searched[home] = &search{events: first, rosters: first}
 	}
-	if oldest := now.Add(-MaxAge); from.events.Before(oldest) {
-		from.events = oldest
-	}
-	next := search{events: now.Add(-searchOverlap), rosters: now.Add(-searchOverlap), all: from.all}
-	if err := s.deps.Store.SwitchMailOn(ctx, home, from.rosters, now); err != nil {
-		s.warn(ctx, err, "home", home) // the other companies still get their mail
-		next.rosters = from.rosters
-	}
+	searched := s.searched[home]
+	err := searched.rosters.Poll(now, func(since time.Time) error { return s.deps.Store.SwitchMailOn(ctx, home, since, now) })
+	s.warn(ctx, err, "home", home) // the other companies still get their mail
+
 	newest := make(map[string]time.Time)
-	err := s.deps.Store.OpenEvents(ctx, home, from.events, now, func(e Event) {
-		if !e.At.After(next.events) {
-			next.events = e.At.Add(-time.Microsecond)
+	err = searched.events.Poll(now, func(since time.Time) error {
+		if oldest := now.Add(-MaxAge); since.Before(oldest) {
+			since = oldest
 		}
-		if e.Due && e.At.After(newest[e.Company]) {
-			newest[e.Company] = e.At
-		}
+		return s.deps.Store.OpenEvents(ctx, home, since, now, func(e Event) {
+			searched.events.Hold(e.At)
+			if e.Due && e.At.After(newest[e.Company]) {
+				newest[e.Company] = e.At
+			}
+		})
 	})
 	if err != nil {
 		return nil, err
 	}
-	s.searched[home] = next
 	return slices.SortedFunc(maps.Keys(newest), func(a, b string) int { return newest[b].Compare(newest[a]) }), nil
 }

@@ -11,6 +11,8 @@ import (
 	"go.opentelemetry.io/otel/attribute"
 	"go.opentelemetry.io/otel/codes"
 	"go.opentelemetry.io/otel/trace"
+
+	"github.com/punchclock/punchclock/node/internal/routine"
 )
 
 // Letter is a sign-in code for an address.
@@ -60,7 +62,7 @@ func (s *Sender) deliverCode(ctx context.Context, to, language, code string) err
 		return fmt.Errorf("--mail-rate: %w", err)
 	}
 	for wait := time.Second / 2; ; wait = min(2*wait, 8*time.Second) {
-		if err := s.send(ctx, m, signInCode); !errors.Is(err, ErrLater) || !sleep(ctx, wait) {
+		if err := s.send(ctx, m, signInCode); !errors.Is(err, ErrLater) || !routine.Sleep(ctx, wait) {
 			return err
 		}
 	}
@@ -89,7 +91,7 @@ func (s *Sender) pace(ctx context.Context, within time.Duration) bool {
 		if missing <= 0 && s.rate.Allow() {
 			return true
 		}
-		if !sleep(ctx, time.Duration(missing*float64(time.Minute))/time.Duration(s.cfg.Rate)+time.Microsecond) {
+		if !routine.Sleep(ctx, time.Duration(missing*float64(time.Minute))/time.Duration(s.cfg.Rate)+time.Microsecond) {
 			return false
 		}
 	}

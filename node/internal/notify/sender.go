@@ -15,6 +15,7 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/internal/company/settings"
+	"github.com/punchclock/punchclock/node/internal/routine"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -93,7 +94,7 @@ type Sender struct {
 	tracer   trace.Tracer
 	messages metric.Int64Counter
 	failures rate.Sometimes
-	searched map[string]search // by home; only Round uses it
+	searched map[string]*search // by home; only Round uses it
 	stuck    metric.Int64Counter
 	rate     *rate.Limiter
 	pacing   chan struct{} // a lock that lets one pass at a time wait for a token
@@ -113,7 +114,7 @@ func New(cfg Config, deps Deps) (*Sender, error) {
 	tracer := deps.Tracer.Tracer("punchclock/notify")
 	return &Sender{
 		cfg: cfg, deps: deps, tracer: tracer, messages: messages, failures: rate.Sometimes{Interval: time.Minute},
-		searched: make(map[string]search), stuck: stuck, rate: rate.NewLimiter(perSecond, rateBurst), pacing: make(chan struct{}, 1),
+		searched: make(map[string]*search), stuck: stuck, rate: rate.NewLimiter(perSecond, rateBurst), pacing: make(chan struct{}, 1),
 	}, errors.Join(err, errStuck)
 }
 
@@ -124,7 +125,7 @@ func (s *Sender) Run(ctx context.Context) {
 	s.count(ctx, "failed", 0)
 	s.stuck.Add(ctx, 0)
 	defer s.deps.HangUp(ctx)
-	for pause := time.Duration(0); sleep(ctx, pause); {
+	for pause := time.Duration(0); routine.Sleep(ctx, pause); {
 		for _, home := range s.deps.Homes() {
 			s.warn(ctx, s.Round(ctx, home), "home", home)
 		}
@@ -144,13 +145,4 @@ func (s *Sender) warn(ctx context.Context, err error, key, value string) {
 
 func (s *Sender) count(ctx context.Context, outcome string, n int64) {
 	s.messages.Add(ctx, n, metric.WithAttributes(attribute.String("outcome", outcome)))
-}
-
-func sleep(ctx context.Context, d time.Duration) bool {
-	select {
-	case <-ctx.Done():
-		return false
-	case <-time.After(d):
-		return true
-	}
 }

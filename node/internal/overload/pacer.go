@@ -6,6 +6,7 @@ import (
 	"context"
 	"time"
 
+	"github.com/punchclock/punchclock/node/internal/routine"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -42,10 +43,8 @@ func (p Pacer) Rest(ctx context.Context, home region.Name, took time.Duration) (
 
 	for p.Slow(home) {
 		waited = true
-		select {
-		case <-ctx.Done():
+		if !routine.Sleep(ctx, SlowQueueing) {
 			return true
-		case <-time.After(SlowQueueing):
 		}
 	}
 	if p.Yield != nil && p.Yield(ctx) {

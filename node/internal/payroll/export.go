@@ -3,7 +3,6 @@ package payroll
 import (
 	"fmt"
 	"slices"
-	"sync"
 	"time"
 
 	"github.com/go-json-experiment/json"
@@ -11,6 +10,7 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/internal/days"
+	"github.com/punchclock/punchclock/node/internal/routine"
 	"github.com/punchclock/punchclock/node/timesheet"
 )
 
@@ -129,15 +129,18 @@ func (r *Export) read(visit func(*board.Person, []timesheet.Adjustment) error) (
 func (r *Export) pages(yield func([]board.Person, error) bool) {
 	limit := pageDays / max(int(r.To-r.From)+1, 7)
 	page, more, err := r.People("", limit)
-	var ahead sync.WaitGroup
-	defer ahead.Wait()
+	var ahead routine.Group
+	defer ahead.Wait() //nolint:errcheck // a caller who stops early does not need the next page
 	for more && err == nil {
 		current := page
-		ahead.Go(func() { page, more, err = r.People(current[len(current)-1].Employee, limit) })
+		ahead.Go(func() (err error) {
+			page, more, err = r.People(current[len(current)-1].Employee, limit)
+			return err
+		})
 		if !yield(current, nil) {
 			return
 		}
-		ahead.Wait()
+		err = ahead.Wait()
 	}
 	yield(page, err)
 }

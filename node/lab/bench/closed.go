@@ -19,6 +19,7 @@ import (
 
 	"github.com/HdrHistogram/hdrhistogram-go"
 
+	"github.com/punchclock/punchclock/node/internal/routine"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 	"github.com/punchclock/punchclock/node/lab/load"
 	"github.com/punchclock/punchclock/node/punch"
@@ -139,7 +140,7 @@ func (l *closedLoop) call(ctx context.Context, number int) error {
 		}
 		l.mu.Unlock()
 		if acknowledged == 0 {
-			cluster.Pause(ctx, refusalPause)
+			routine.Sleep(ctx, refusalPause)
 		}
 	}
 	return nil

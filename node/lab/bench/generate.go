@@ -13,6 +13,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/punchclock/punchclock/node/internal/routine"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 	"github.com/punchclock/punchclock/node/lab/load"
 )
@@ -159,7 +160,7 @@ func runIdle(ctx context.Context, j *idleJob) (result idleResult, err error) {
 		}
 		result.Open++
 	}
-	cluster.Pause(ctx, j.Hold)
+	routine.Sleep(ctx, j.Hold)
 	return result, nil
 }
 

@@ -12,7 +12,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/punchclock/punchclock/node/lab/cluster"
+	"github.com/punchclock/punchclock/node/internal/routine"
 )
 
 // machine says where a part ran and what else ran there.
@@ -67,7 +67,7 @@ func field(text, name string) string {
 func otherProcesses(ctx context.Context) (names []string) {
 	before := allCPU()
 	began := time.Now()
-	if !cluster.Pause(ctx, othersWatched) {
+	if !routine.Sleep(ctx, othersWatched) {
 		return nil
 	}
 	seconds := time.Since(began).Seconds()

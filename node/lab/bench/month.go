@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/client"
+	"github.com/punchclock/punchclock/node/internal/routine"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/zone"
@@ -143,7 +144,7 @@ func (s *session) settleMonth(ctx context.Context, m *payMonth) error {
 		case err != nil:
 			return err
 		case page.Unchecked != "":
-			cluster.Pause(ctx, 100*time.Millisecond)
+			routine.Sleep(ctx, 100*time.Millisecond)
 		case page.Next == "":
 			return nil
 		default:

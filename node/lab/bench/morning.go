@@ -9,7 +9,7 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
-	"github.com/punchclock/punchclock/node/lab/cluster"
+	"github.com/punchclock/punchclock/node/internal/routine"
 )
 
 const (
@@ -101,7 +101,7 @@ func (t *site) openBoards(ctx context.Context) (leave func() error) {
 		}
 		return nil
 	})
-	cluster.Pause(ctx, todayPause)
+	routine.Sleep(ctx, todayPause)
 	return func() error {
 		cancel()
 		return managers.Wait()

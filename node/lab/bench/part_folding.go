@@ -14,6 +14,7 @@ import (
 	"github.com/prometheus/common/expfmt"
 	"github.com/prometheus/common/model"
 
+	"github.com/punchclock/punchclock/node/internal/routine"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 )
 
@@ -95,7 +96,7 @@ func (s *session) folded(ctx context.Context) error {
 		if err != nil || waiting == 0 {
 			return err
 		}
-		if !cluster.Pause(ctx, 500*time.Millisecond) {
+		if !routine.Sleep(ctx, 500*time.Millisecond) {
 			return fmt.Errorf("after %s %.0f employees still wait for their days", foldLimit, waiting)
 		}
 	}

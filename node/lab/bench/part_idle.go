@@ -7,7 +7,7 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
-	"github.com/punchclock/punchclock/node/lab/cluster"
+	"github.com/punchclock/punchclock/node/internal/routine"
 )
 
 // measureIdleness counts the statements of the million and of a hundredth of it while nobody comes.
@@ -20,13 +20,13 @@ func measureIdleness(ctx context.Context, s *session, run *partRun) error {
 	if err != nil {
 		return err
 	}
-	cluster.Pause(ctx, 5*time.Second) // a node reconnects after its database has been copied
+	routine.Sleep(ctx, 5*time.Second) // a node reconnects after its database has been copied
 	var used [2]usage
 	var both errgroup.Group
 	for i, t := range []*site{all, few} {
 		both.Go(func() (err error) {
 			used[i], err = t.observe(ctx, fmt.Sprint("idle-", t.population.companies), s.cmd.Idle, func() error {
-				cluster.Pause(ctx, s.cmd.Idle)
+				routine.Sleep(ctx, s.cmd.Idle)
 				return ctx.Err()
 			})
 			return err

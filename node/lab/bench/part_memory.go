@@ -11,6 +11,7 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
+	"github.com/punchclock/punchclock/node/internal/routine"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 	"github.com/punchclock/punchclock/node/lab/load"
 )
@@ -102,7 +103,7 @@ func watchMemory(ctx context.Context, pids []int, done <-chan error) (highest in
 		case err := <-done:
 			return highest, err
 		default:
-			cluster.Pause(ctx, 100*time.Millisecond)
+			routine.Sleep(ctx, 100*time.Millisecond)
 		}
 	}
 }

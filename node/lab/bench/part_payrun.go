@@ -9,7 +9,7 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
-	"github.com/punchclock/punchclock/node/lab/cluster"
+	"github.com/punchclock/punchclock/node/internal/routine"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -81,7 +81,7 @@ func (t *site) passMidnight(ctx context.Context) error {
 		return err
 	}
 	const poll = 7 * time.Second // longer than the sweep's
-	cluster.Pause(ctx, time.Until(midnight)+poll)
+	routine.Sleep(ctx, time.Until(midnight)+poll)
 	return inOrder(ctx, t.settle, t.awaitQuiet)
 }
 

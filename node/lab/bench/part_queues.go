@@ -12,6 +12,7 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
+	"github.com/punchclock/punchclock/node/internal/routine"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 )
 
@@ -99,7 +100,7 @@ func (s *session) throughQueue(ctx context.Context, url, name string) (queueRun,
 		if missing := r.Closed.Acknowledged - (after - before); missing <= 0 {
 			break
 		}
-		cluster.Pause(limit, 50*time.Millisecond)
+		routine.Sleep(limit, 50*time.Millisecond)
 	}
 	result := queueRun{rate: r.Closed.Rate(), rows: time.Since(began)}
 	s.say("%-30s %8.0f punches/s acknowledged, all rows after %s, p99 %s", name, result.rate, brief(result.rows), brief(r.Closed.P99))
@@ -189,7 +190,7 @@ func (s *session) quiet(ctx context.Context) error {
 			return err
 		}
 		last = n
-		if !cluster.Pause(ctx, time.Second) {
+		if !routine.Sleep(ctx, time.Second) {
 			return ctx.Err()
 		}
 	}
@@ -232,7 +233,7 @@ func (s *session) startRedis(ctx context.Context, dir, fsync string) (*redisServ
 		if err == nil {
 			return r, conn.Close()
 		}
-		if time.Now().After(deadline) || !cluster.Pause(ctx, 50*time.Millisecond) {
+		if time.Now().After(deadline) || !routine.Sleep(ctx, 50*time.Millisecond) {
 			return nil, errors.Join(fmt.Errorf("redis-server does not answer: %w", err), r.stop())
 		}
 	}

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/punchclock/punchclock/node/internal/routine"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 )
 
@@ -98,7 +99,7 @@ func (t *site) closeMonth(ctx context.Context, company string) error {
 // awaitSeal asks as an employee, which is the cheapest way.
 func (t *site) awaitSeal(ctx context.Context, company string) error {
 	token, err := t.env.Token(ctx, company, "employee", "watcher")
-	for state := t.env.State(); err == nil; cluster.Pause(ctx, 100*time.Millisecond) {
+	for state := t.env.State(); err == nil; routine.Sleep(ctx, 100*time.Millisecond) {
 		var got struct {
 			Periods []struct {
 				State string `json:"state"`

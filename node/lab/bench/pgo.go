@@ -13,6 +13,7 @@ import (
 	"github.com/google/pprof/profile"
 	"golang.org/x/sync/errgroup"
 
+	"github.com/punchclock/punchclock/node/internal/routine"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 )
 
@@ -113,7 +114,7 @@ func (s *session) profileNodes(ctx context.Context, j closedJob, nodes []*cluste
 		_, err := s.generate(ctx, &job{Closed: &j})
 		return err
 	})
-	cluster.Pause(ctx, time.Second) // the load has begun
+	routine.Sleep(ctx, time.Second) // the load has begun
 	for i, n := range nodes {
 		files[i] = s.env.Path(fmt.Sprintf("%s-%d.pprof", n.Name, time.Now().UnixNano()))
 		work.Go(func() error {

@@ -6,7 +6,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
-	"github.com/punchclock/punchclock/node/lab/cluster"
+	"github.com/punchclock/punchclock/node/internal/routine"
 )
 
 const (
@@ -42,13 +42,13 @@ func limitCPU(ctx context.Context, share float64, pids []int) {
 	credit := burst
 	last := time.Now()
 	// The processes have one core, so they cannot spend their credit in less time than it is worth.
-	for cluster.Pause(ctx, max(slice, credit/2)) {
+	for routine.Sleep(ctx, max(slice, credit/2)) {
 		now := time.Now()
 		credit = min(burst, credit+time.Duration(share*float64(now.Sub(last)))-spent())
 		last = now
 		if credit < 0 {
 			signal(unix.SIGSTOP)
-			cluster.Pause(ctx, time.Duration(float64(slice-credit)/share))
+			routine.Sleep(ctx, time.Duration(float64(slice-credit)/share))
 			signal(unix.SIGCONT)
 		}
 	}

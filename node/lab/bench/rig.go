@@ -6,6 +6,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/punchclock/punchclock/node/internal/routine"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 	"github.com/punchclock/punchclock/node/lab/load"
 )
@@ -126,7 +127,7 @@ func (r *rig) press(ctx context.Context, kind string, j *openJob) (result load.R
 
 // overload sends a load under the CPU limit, and leaves its folds undone.
 func (r *rig) overload(ctx context.Context, j *openJob) (load.Result, error) {
-	cluster.Pause(ctx, time.Until(r.calmAt))
+	routine.Sleep(ctx, time.Until(r.calmAt))
 	lift := r.limit(ctx)
 	defer lift()
 	return r.send(ctx, j)

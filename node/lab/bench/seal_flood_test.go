@@ -14,6 +14,7 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
+	"github.com/punchclock/punchclock/node/internal/routine"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 	"github.com/punchclock/punchclock/node/punch"
 )
@@ -74,7 +75,7 @@ func (f *sealFlood) must(err error) {
 
 // call returns the size of a response. An employee retries when the node asks for it, but payroll's download must not need to.
 func (f *sealFlood) call(token, method, path, body string) (int64, error) {
-	for ; ; cluster.Pause(f.Context(), time.Second) {
+	for ; ; routine.Sleep(f.Context(), time.Second) {
 		r, err := http.NewRequestWithContext(f.Context(), method, f.node.PublicURL+path, strings.NewReader(body))
 		if err != nil {
 			return 0, err
@@ -100,7 +101,7 @@ func (f *sealFlood) number(sql string) (n int) {
 }
 
 func (f *sealFlood) await(sql string, above int) {
-	for deadline := time.Now().Add(2 * time.Minute); f.number(sql) <= above; cluster.Pause(f.Context(), 100*time.Millisecond) {
+	for deadline := time.Now().Add(2 * time.Minute); f.number(sql) <= above; routine.Sleep(f.Context(), 100*time.Millisecond) {
 		if time.Now().After(deadline) {
 			f.Fatalf("%s is still not above %d", sql, above)
 		}

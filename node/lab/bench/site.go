@@ -14,6 +14,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"github.com/punchclock/punchclock/node/certs"
+	"github.com/punchclock/punchclock/node/internal/routine"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 	"github.com/punchclock/punchclock/node/lab/mailsink"
 )
@@ -181,7 +182,7 @@ func (t *site) firstSweep(ctx context.Context) error {
 	began := time.Now()
 	u, err := t.observe(ctx, fmt.Sprint("sweep-", t.employees, "-", t.population.companies), 2*time.Second, func() error {
 		for days := 0; days < t.employees; {
-			cluster.Pause(ctx, time.Second)
+			routine.Sleep(ctx, time.Second)
 			if err := errors.Join(t.settle(ctx), t.query(ctx, "SELECT count(*) FROM days WHERE work_date = '"+t.date(0)+"'", &days)); err != nil {
 				return err
 			}
@@ -197,7 +198,7 @@ func (t *site) firstSweep(ctx context.Context) error {
 func (t *site) awaitQuiet(ctx context.Context) error {
 	const quiet = 0.1 // of a core
 	deadline := time.Now().Add(foldLimit)
-	for before := math.Inf(-1); ctx.Err() == nil && time.Now().Before(deadline); cluster.Pause(ctx, time.Second) {
+	for before := math.Inf(-1); ctx.Err() == nil && time.Now().Before(deadline); routine.Sleep(ctx, time.Second) {
 		used, err := cpuOf(append(t.databasePIDs(), t.node().PID())...)
 		if err != nil || used-before < quiet {
 			return err
@@ -217,7 +218,7 @@ func (t *site) awaitNone(ctx context.Context, rows string) error {
 	ctx, cancel := context.WithTimeout(ctx, foldLimit)
 	defer cancel()
 	for left := true; left; {
-		cluster.Pause(ctx, time.Second)
+		routine.Sleep(ctx, time.Second)
 		if err := t.query(ctx, "SELECT EXISTS (SELECT FROM "+rows+")", &left); err != nil {
 			return err
 		}
@@ -238,6 +239,6 @@ func (t *site) settle(ctx context.Context) error {
 		if i%15 == 0 {
 			t.say("%.0f companies wait for the sweep", waiting)
 		}
-		cluster.Pause(ctx, time.Second)
+		routine.Sleep(ctx, time.Second)
 	}
 }

@@ -9,7 +9,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/punchclock/punchclock/node/lab/cluster"
+	"github.com/punchclock/punchclock/node/internal/routine"
 )
 
 // daysWithin is the time from a receipt in which 99% of the days must be stored, if a load is to count as held.
@@ -71,7 +71,7 @@ func (t *trial) String() string {
 
 // try sends a load, waits for its folds, and judges whether it was held.
 func (t *site) try(ctx context.Context, o *offer) (result trial, err error) {
-	cluster.Pause(ctx, time.Until(t.calmAt))
+	routine.Sleep(ctx, time.Until(t.calmAt))
 	t.resetPeakMemory()
 	result.rate = o.rate
 	name := t.profileName(o.kind, o.rate)
@@ -148,7 +148,7 @@ func (t *site) sendAndFold(ctx context.Context, o *offer, result *trial) (err er
 // awaitBacklog returns errBacklog once clearly more folds wait than arrive in daysWithin, and nil when ctx ends. It asks
 // rarely, because a scrape costs the node CPU time.
 func (t *site) awaitBacklog(ctx context.Context, rate float64) error {
-	for cluster.Pause(ctx, t.cmd.Hold/8) {
+	for routine.Sleep(ctx, t.cmd.Hold/8) {
 		if waiting, err := t.foldsWaiting(ctx); err == nil && waiting > 1.3*rate*daysWithin.Seconds() {
 			return errBacklog
 		}
@@ -158,11 +158,11 @@ func (t *site) awaitBacklog(ctx context.Context, rate float64) error {
 
 // awaitFolds waits until the days of the latest punches are stored, and fails if the queue is not empty within the limit.
 func (t *site) awaitFolds(ctx context.Context, limit time.Duration) error {
-	cluster.Pause(ctx, time.Second) // a worker collects for so long
+	routine.Sleep(ctx, time.Second) // a worker collects for so long
 	limited, cancel := context.WithTimeout(ctx, limit)
 	defer cancel()
 	err := t.folded(limited)
-	cluster.Pause(ctx, 500*time.Millisecond) // the last fold has left the queue, but may not have ended
+	routine.Sleep(ctx, 500*time.Millisecond) // the last fold has left the queue, but may not have ended
 	return err
 }
 

@@ -18,7 +18,7 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
-	"github.com/punchclock/punchclock/node/lab/cluster"
+	"github.com/punchclock/punchclock/node/internal/routine"
 	"github.com/punchclock/punchclock/node/lab/load"
 	"github.com/punchclock/punchclock/node/lab/visit"
 	"github.com/punchclock/punchclock/node/punch"
@@ -207,13 +207,13 @@ func runWatch(ctx context.Context, j *watchJob) error {
 		token := sessionToken(manager)
 		changed := make(chan struct{}, 1)
 		managers.Go(func() (err error) {
-			for open := true; open && err == nil; open = cluster.Pause(ctx, todayPause) {
+			for open := true; open && err == nil; open = routine.Sleep(ctx, todayPause) {
 				err = followEvents(ctx, client, j.URL, token, changed)
 			}
 			return err
 		})
 		managers.Go(func() error {
-			for open := true; open; open = cluster.Pause(ctx, todayPause) {
+			for open := true; open; open = routine.Sleep(ctx, todayPause) {
 				select {
 				case <-changed:
 				case <-time.After(time.Minute):
@@ -223,7 +223,7 @@ func runWatch(ctx context.Context, j *watchJob) error {
 			}
 			return nil
 		})
-		if !cluster.Pause(ctx, todayPause/watchers) {
+		if !routine.Sleep(ctx, todayPause/watchers) {
 			break
 		}
 	}

@@ -10,8 +10,8 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
+	"github.com/punchclock/punchclock/node/internal/routine"
 	"github.com/punchclock/punchclock/node/internal/store/statements"
-	"github.com/punchclock/punchclock/node/lab/cluster"
 	"github.com/punchclock/punchclock/node/lab/workload"
 )
 
@@ -121,7 +121,7 @@ func (r *run) checkLeaseholders(ctx context.Context) error {
 			if err != nil || len(misplaced) == 0 {
 				return err
 			}
-			if time.Now().After(deadline) || !cluster.Pause(ctx, 5*time.Second) {
+			if time.Now().After(deadline) || !routine.Sleep(ctx, 5*time.Second) {
 				return errors.Join(misplaced...)
 			}
 		}

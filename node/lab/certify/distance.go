@@ -10,7 +10,7 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
-	"github.com/punchclock/punchclock/node/lab/cluster"
+	"github.com/punchclock/punchclock/node/internal/routine"
 )
 
 // In production, a home's work is done by a node and a database server in that region. Here two distances can come on top:
@@ -101,7 +101,7 @@ func (r *run) measureHome(ctx context.Context, region string, deadline time.Time
 				return err
 			}
 			r.report.say("waiting until the rows of %s are served from there", region)
-			cluster.Pause(ctx, 15*time.Second)
+			routine.Sleep(ctx, 15*time.Second)
 		}
 	})
 	return d, err
@@ -117,7 +117,7 @@ func fastest(ctx context.Context, conn *pgx.Conn, sql, argument string) (time.Du
 			return 0, err
 		}
 		least = min(least, time.Since(began))
-		cluster.Pause(ctx, nearby)
+		routine.Sleep(ctx, nearby)
 	}
 	return least, nil
 }

@@ -11,7 +11,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/punchclock/punchclock/node/lab/cluster"
+	"github.com/punchclock/punchclock/node/internal/routine"
 	"github.com/punchclock/punchclock/node/lab/routes"
 )
 
@@ -80,7 +80,7 @@ func (v *visitor) insist(ctx context.Context, what string, try func() error) {
 		if err == nil {
 			return
 		}
-		if time.Now().After(deadline) || !cluster.Pause(ctx, 300*time.Millisecond) {
+		if time.Now().After(deadline) || !routine.Sleep(ctx, 300*time.Millisecond) {
 			v.failures = append(v.failures, fmt.Errorf("%s: %s: %w", v.values["company"], what, err))
 			return
 		}

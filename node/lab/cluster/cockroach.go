@@ -10,6 +10,8 @@ import (
 	"syscall"
 
 	"github.com/jackc/pgx/v5"
+
+	"github.com/punchclock/punchclock/node/internal/routine"
 )
 
 // InitSQLVariable names the environment variable with SQL statements that run once on a new CockroachDB cluster, after
@@ -181,7 +183,7 @@ func until(ctx context.Context, conn *pgx.Conn, question string, args ...any) er
 		if yes {
 			return nil
 		}
-		if !Pause(ctx, pollEvery) {
+		if !routine.Sleep(ctx, pollEvery) {
 			return fmt.Errorf("cockroach: not yet: %s: %w", question, ctx.Err())
 		}
 	}

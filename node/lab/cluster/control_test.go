@@ -7,6 +7,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"github.com/punchclock/punchclock/node/internal/routine"
 )
 
 // oneNode is the smallest cluster of stand-ins.
@@ -62,7 +64,7 @@ func TestControl(t *testing.T) {
 
 	mustCrash(t, c.Nodes()[0]) // the file shows it without any change that is asked for
 	for ctx := testContext(t); state.Nodes[0].Crashes == 0; {
-		if !Pause(ctx, pollEvery) {
+		if !routine.Sleep(ctx, pollEvery) {
 			t.Fatal("the crash is not in the file")
 		}
 		if state, err = ReadState(file); err != nil {

@@ -308,18 +308,6 @@ func poll(ctx context.Context, p *process, try func(context.Context) error) erro
 	}
 }
 
-// Pause waits for a time and reports whether ctx is still valid.
-func Pause(ctx context.Context, d time.Duration) bool {
-	timer := time.NewTimer(d)
-	defer timer.Stop()
-	select {
-	case <-timer.C:
-		return ctx.Err() == nil
-	case <-ctx.Done():
-		return false
-	}
-}
-
 // ping asks one process for an answer.
 func (d *Database) ping(ctx context.Context, h *host) error {
 	ctx, cancel := context.WithTimeout(ctx, pingTimeout)

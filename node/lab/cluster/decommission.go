@@ -10,6 +10,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"github.com/punchclock/punchclock/node/internal/routine"
 )
 
 // decommission lets the database move the replicas of a region's servers to the other regions, and forget the servers.
@@ -55,7 +57,7 @@ func (d *Database) decommissionBy(ctx context.Context, addr, region string, say 
 			say("%s is decommissioned after %.1f s", serverName(region), time.Since(began).Seconds())
 			return nil
 		}
-		if !Pause(ctx, time.Second) { // each look is a process that takes a third of it
+		if !routine.Sleep(ctx, time.Second) { // each look is a process that takes a third of it
 			return ctx.Err()
 		}
 	}

@@ -11,6 +11,8 @@ import (
 	"strings"
 	"sync"
 	"testing"
+
+	"github.com/punchclock/punchclock/node/internal/routine"
 )
 
 // steps collects the steps that a change reports.
@@ -295,7 +297,7 @@ func mustLog(t *testing.T, path, text string, times int) {
 		if log, err := os.ReadFile(path); err == nil && strings.Count(string(log), text) >= times {
 			return
 		}
-		if !Pause(ctx, pollEvery) {
+		if !routine.Sleep(ctx, pollEvery) {
 			t.Fatalf("%s does not have %q %d times", path, text, times)
 		}
 	}

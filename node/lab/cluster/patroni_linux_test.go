@@ -18,6 +18,7 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
+	"github.com/punchclock/punchclock/node/internal/routine"
 	"github.com/punchclock/punchclock/node/lab/longtest"
 )
 
@@ -132,7 +133,7 @@ func TestPatroniLosesAndRegainsARegion(t *testing.T) {
 		if len(states) > 5 && len(slices.DeleteFunc(slices.Clone(states), func(s string) bool { return s == "T" })) == 1 {
 			break
 		}
-		if !Pause(ctx, pollEvery) {
+		if !routine.Sleep(ctx, pollEvery) {
 			t.Fatalf("the processes of a frozen region have the states %v", states)
 		}
 	}
@@ -207,7 +208,7 @@ func TestAwaitCommitWaitsForAStandby(t *testing.T) {
 	}()
 	const waiting = `SELECT count(*) FROM pg_stat_activity WHERE wait_event = 'SyncRep' AND query LIKE '%emit_message%'`
 	for mustQuery[int](t, d.urlOfHost(d.hosts[0]), waiting) == 0 {
-		if len(done) > 0 || !Pause(ctx, pollEvery) {
+		if len(done) > 0 || !routine.Sleep(ctx, pollEvery) {
 			t.Fatalf("AwaitCommit did not wait for the frozen standbys: %v", <-done)
 		}
 	}
@@ -248,7 +249,7 @@ func TestAKeeperThatIsKilledLeavesNoProcess(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for len(statesIn(dir)) < 3 && Pause(ctx, pollEvery) {
+	for len(statesIn(dir)) < 3 && routine.Sleep(ctx, pollEvery) {
 	}
 	pids := processesIn(t, dir)
 	late, cancel := context.WithCancel(ctx)

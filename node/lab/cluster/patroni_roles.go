@@ -7,6 +7,8 @@ import (
 	"sync"
 	"syscall"
 	"time"
+
+	"github.com/punchclock/punchclock/node/internal/routine"
 )
 
 // Roles names the regions of the engine Patroni that have a role.
@@ -30,7 +32,7 @@ func (d *Database) Roles(ctx context.Context) (Roles, error) {
 		if reason == nil || ctx.Err() == nil { // otherwise it only says that its context has ended
 			reason = err
 		}
-		if !Pause(ctx, 5*pollEvery) { // each try opens a connection to every member
+		if !routine.Sleep(ctx, 5*pollEvery) { // each try opens a connection to every member
 			return Roles{}, fmt.Errorf("patroni: %w: %w; see %s", ctx.Err(), reason, d.ws.logFile("patroni-*"))
 		}
 	}
@@ -108,7 +110,7 @@ func (d *Database) AwaitCommit(ctx context.Context, outside string) (Commit, err
 		}
 		probes.Go(func() {
 			for d.commitOn(ctx, h) != nil {
-				if !Pause(ctx, pollEvery) {
+				if !routine.Sleep(ctx, pollEvery) {
 					return
 				}
 			}
@@ -136,7 +138,7 @@ func (d *Database) commitOn(ctx context.Context, h *host) error {
 		if err != nil || tag.RowsAffected() == 1 {
 			return err
 		}
-		if !Pause(ctx, pollEvery) {
+		if !routine.Sleep(ctx, pollEvery) {
 			return ctx.Err()
 		}
 	}

@@ -13,6 +13,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/punchclock/punchclock/node/internal/routine"
 	"github.com/punchclock/punchclock/node/lab/longtest"
 )
 
@@ -427,7 +428,7 @@ func (m *backupMachine) await(check func(context.Context) error) {
 	m.must(poll(m.ctx, m.db.processOf(m.host), func(ctx context.Context) error {
 		err := check(ctx)
 		if err != nil {
-			Pause(ctx, 5*pollEvery) // each check costs a process or a TLS handshake
+			routine.Sleep(ctx, 5*pollEvery) // each check costs a process or a TLS handshake
 		}
 		return err
 	}))

@@ -13,6 +13,8 @@ import (
 	"sync/atomic"
 	"syscall"
 	"time"
+
+	"github.com/punchclock/punchclock/node/internal/routine"
 )
 
 // command describes how to start a child process.
@@ -199,12 +201,10 @@ func (p *process) end(ctx context.Context, sig syscall.Signal) error {
 		signalDescendants(p.pid(), syscall.SIGKILL)
 	}
 	_ = p.cmd.Process.Kill() // fails only when the child is gone
-	select {
-	case <-p.gone.Done():
+	if !routine.Sleep(p.gone, killWait) {
 		return p.failure(fmt.Errorf("killed, since it did not stop in time: %w", ctx.Err()))
-	case <-time.After(killWait):
-		return p.failure(fmt.Errorf("pid %d outlives SIGKILL", p.pid()))
 	}
+	return p.failure(fmt.Errorf("pid %d outlives SIGKILL", p.pid()))
 }
 
 // failure adds the end of the child's log to an error.

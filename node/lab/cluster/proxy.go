@@ -11,6 +11,8 @@ import (
 	"sync"
 	"sync/atomic"
 	"time"
+
+	"github.com/punchclock/punchclock/node/internal/routine"
 )
 
 // Proxy carries connections between the nodes and a region's database, and can make them slow. It changes no byte.
@@ -63,7 +65,7 @@ func (p *Proxy) accept() {
 func (p *Proxy) join(from *net.TCPConn) {
 	accepted := time.Now()
 	roundTrip := p.roundTrip(from)
-	Pause(p.ctx, roundTrip-time.Since(accepted))
+	routine.Sleep(p.ctx, roundTrip-time.Since(accepted))
 	conn, err := (&net.Dialer{}).DialContext(p.ctx, "tcp4", p.target)
 	to, ok := conn.(*net.TCPConn)
 	if err != nil || !ok {
@@ -128,11 +130,11 @@ func takeIn(ctx context.Context, from net.Conn, held chan<- chunk, delay func() 
 // passOn writes each chunk when it is due, and reports whether the sender closed its side in good order.
 func passOn(ctx context.Context, held <-chan chunk, to *net.TCPConn, delay func() time.Duration) bool {
 	for c := range held {
-		if !Pause(ctx, time.Until(c.due)) {
+		if !routine.Sleep(ctx, time.Until(c.due)) {
 			return false
 		}
 		if _, err := to.Write(c.data); err != nil {
-			Pause(ctx, delay()) // the reset travels back behind the receiver's last bytes
+			routine.Sleep(ctx, delay()) // the reset travels back behind the receiver's last bytes
 			return false
 		}
 		if errors.Is(c.end, io.EOF) {

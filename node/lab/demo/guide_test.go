@@ -22,6 +22,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/punchclock/punchclock/node/internal/routine"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 	"github.com/punchclock/punchclock/node/lab/longtest"
 )
@@ -210,7 +211,7 @@ func (s *readerShell) follow(t *testing.T, e *example) string {
 			t.Logf("%s printed:\n%s", e.where, stdout)
 			return stdout
 		}
-		if e.posts() || time.Now().After(deadline) || !cluster.Pause(t.Context(), 500*time.Millisecond) {
+		if e.posts() || time.Now().After(deadline) || !routine.Sleep(t.Context(), 500*time.Millisecond) {
 			t.Fatalf("%s: %v\nThe block:\n%s\nprinted:\n%s%s\nThe guide shows:\n%s", e.where, err, e.script, stdout, stderr, e.output)
 		}
 	}

@@ -12,6 +12,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/punchclock/punchclock/node/internal/routine"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 	"github.com/punchclock/punchclock/node/lab/drill/audit"
 	"github.com/punchclock/punchclock/node/lab/load"
@@ -47,7 +48,7 @@ func (o *outage) prepare(ctx context.Context, st *cluster.Environment) error {
 
 // run kills the region after a time, and returns when all other nodes have noticed.
 func (o *outage) run(ctx context.Context, st *cluster.Environment, after time.Duration) error {
-	if !cluster.Pause(ctx, after) {
+	if !routine.Sleep(ctx, after) {
 		return context.Cause(ctx)
 	}
 	state := st.State()
@@ -79,7 +80,7 @@ func (o *outage) awaitReady(ctx context.Context, state *cluster.State, want int)
 			if err == nil && have == want {
 				break
 			}
-			if !cluster.Pause(ctx, detectEvery) {
+			if !routine.Sleep(ctx, detectEvery) {
 				return errors.Join(fmt.Errorf("%s does not count %d ready nodes in %s: %w", n.Name, want, o.region, context.Cause(ctx)), err)
 			}
 		}

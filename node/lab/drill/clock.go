@@ -16,6 +16,7 @@ import (
 	"github.com/google/renameio/v2"
 
 	"github.com/punchclock/punchclock/node/client"
+	"github.com/punchclock/punchclock/node/internal/routine"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 	"github.com/punchclock/punchclock/node/punch"
 )
@@ -216,7 +217,7 @@ func (p *probe) until(ctx context.Context, want int) error {
 		if status == want {
 			return nil
 		}
-		if !cluster.Pause(ctx, probeEvery) {
+		if !routine.Sleep(ctx, probeEvery) {
 			return fmt.Errorf("the node answers %d, not %d: %w", status, want, context.Cause(ctx))
 		}
 	}

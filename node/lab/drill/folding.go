@@ -10,7 +10,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"github.com/punchclock/punchclock/node/client"
-	"github.com/punchclock/punchclock/node/lab/cluster"
+	"github.com/punchclock/punchclock/node/internal/routine"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -86,7 +86,7 @@ func awaitFolder(ctx context.Context, s *target) error {
 			s.folding.Took = new(time.Since(s.diedAt))
 			break
 		}
-		if !cluster.Pause(ctx, watchEvery) {
+		if !routine.Sleep(ctx, watchEvery) {
 			return errors.Join(err, context.Cause(ctx))
 		}
 	}

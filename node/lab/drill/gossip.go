@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"sync"
 
+	"github.com/punchclock/punchclock/node/internal/routine"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 )
 
@@ -56,7 +57,7 @@ func (f *firewall) raise(ctx context.Context, s *target) error {
 func (f *firewall) watch(ctx context.Context, s *target) {
 	w := newWatcher(&s.state)
 	defer w.close()
-	for cluster.Pause(ctx, watchEvery) {
+	for routine.Sleep(ctx, watchEvery) {
 		for _, v := range w.look(ctx, allRegions) {
 			if v.answered {
 				f.views++

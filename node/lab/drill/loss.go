@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/client"
+	"github.com/punchclock/punchclock/node/internal/routine"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 	"github.com/punchclock/punchclock/node/lab/drill/audit"
 	"github.com/punchclock/punchclock/node/punch"
@@ -49,7 +50,7 @@ func loseEverything(ctx context.Context, s *target) error {
 	if err != nil {
 		return fmt.Errorf("company %s: %w", newcomer, err)
 	}
-	if !cluster.Pause(ctx, sinceBackup) {
+	if !routine.Sleep(ctx, sinceBackup) {
 		return context.Cause(ctx)
 	}
 	s.say("destroying all servers of the database and their disks")

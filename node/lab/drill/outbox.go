@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/client"
+	"github.com/punchclock/punchclock/node/internal/routine"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 	"github.com/punchclock/punchclock/node/punch"
 )
@@ -186,7 +187,7 @@ func (d *device) drain(ctx context.Context, settle time.Duration) {
 		d.box = box
 		done, err := d.box.Flush(ctx, d.asks)
 		d.flushed(done, whileOpen(ctx, err))
-		if err != nil || done.Kept == 0 || !cluster.Pause(ctx, drainEvery) {
+		if err != nil || done.Kept == 0 || !routine.Sleep(ctx, drainEvery) {
 			return // outboxes counts the punches that still wait
 		}
 	}

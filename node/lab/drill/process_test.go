@@ -11,7 +11,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/punchclock/punchclock/node/lab/cluster"
+	"github.com/punchclock/punchclock/node/internal/routine"
 	"github.com/punchclock/punchclock/node/lab/drill/audit"
 )
 
@@ -43,7 +43,7 @@ func (p *drillProcess) file(t *testing.T, name string) string {
 		if err == nil && len(found) == 1 {
 			return found[0]
 		}
-		if !cluster.Pause(ctx, 10*time.Millisecond) {
+		if !routine.Sleep(ctx, 10*time.Millisecond) {
 			_ = p.cmd.Wait() // the test's context has ended the process, and its output is complete after this
 			t.Fatalf("%s: %q, %v; the drill said:\n%s", name, found, err, p.text)
 		}

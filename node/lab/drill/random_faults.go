@@ -10,6 +10,7 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
+	"github.com/punchclock/punchclock/node/internal/routine"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 )
 
@@ -62,7 +63,7 @@ func (r *randomRun) onNodes(f *fault, do func(*cluster.Node) error) error {
 func (r *randomRun) insist(ctx context.Context, step func() error) error {
 	for first := true; ; first = false {
 		err := step()
-		if err == nil || !cluster.Pause(ctx, time.Second) {
+		if err == nil || !routine.Sleep(ctx, time.Second) {
 			return err
 		}
 		if first {
@@ -86,7 +87,7 @@ func (r *randomRun) freezeInTransaction(ctx context.Context, n *cluster.Node) er
 	defer cancel()
 	probe := databaseProbe{url: r.state.Database.URL}
 	defer probe.close(ctx)
-	for cluster.Pause(aiming, rand.N(10*time.Millisecond)) {
+	for routine.Sleep(aiming, rand.N(10*time.Millisecond)) {
 		// A look without freezing keeps the node from stuttering while nobody holds a lock.
 		if len(probe.locks(aiming)) == 0 {
 			continue

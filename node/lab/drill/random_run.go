@@ -11,6 +11,7 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
+	"github.com/punchclock/punchclock/node/internal/routine"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 	"github.com/punchclock/punchclock/node/lab/workload"
 )
@@ -99,7 +100,7 @@ func (r *randomRun) playSchedule(ctx context.Context) error {
 	probe := databaseProbe{url: r.state.Database.URL}
 	defer probe.close(ctx)
 	for probe.commit(ctx) == "" {
-		if !cluster.Pause(ctx, observeEvery) {
+		if !routine.Sleep(ctx, observeEvery) {
 			return errors.New("the database accepts no writes, although all faults are healed")
 		}
 	}
@@ -107,7 +108,7 @@ func (r *randomRun) playSchedule(ctx context.Context) error {
 }
 
 func (r *randomRun) play(ctx context.Context, f *fault) error {
-	if !cluster.Pause(ctx, f.from) {
+	if !routine.Sleep(ctx, f.from) {
 		return context.Cause(ctx)
 	}
 	r.mu.Lock()
@@ -116,7 +117,7 @@ func (r *randomRun) play(ctx context.Context, f *fault) error {
 
 	err := f.kind.play(r, ctx, f, func() {
 		r.note("injected: %s", f)
-		cluster.Pause(ctx, f.until-f.from)
+		routine.Sleep(ctx, f.until-f.from)
 	})
 	if err != nil {
 		return fmt.Errorf("%s: %w", f, err)
@@ -171,7 +172,7 @@ func (r *randomRun) watch(ctx context.Context) {
 	defer probe.close(ctx)
 	previous := observation{at: time.Now()}
 	noted := ""
-	for cluster.Pause(ctx, observeEvery) {
+	for routine.Sleep(ctx, observeEvery) {
 		o, situation := r.observe(ctx, &probe)
 		if ctx.Err() != nil {
 			return

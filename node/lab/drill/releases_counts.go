@@ -10,6 +10,7 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
+	"github.com/punchclock/punchclock/node/internal/routine"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 	"github.com/punchclock/punchclock/node/punch"
 )
@@ -132,7 +133,7 @@ func (s *target) awaitRow(ctx context.Context, query, company string, step func(
 		if err == nil {
 			return nil
 		}
-		if !errors.Is(err, pgx.ErrNoRows) || !cluster.Pause(ctx, 200*time.Millisecond) {
+		if !errors.Is(err, pgx.ErrNoRows) || !routine.Sleep(ctx, 200*time.Millisecond) {
 			return fmt.Errorf("wait for %s: %w", query, err)
 		}
 	}

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/enrol"
-	"github.com/punchclock/punchclock/node/lab/cluster"
+	"github.com/punchclock/punchclock/node/internal/routine"
 )
 
 // readPatience covers a refusal under load, an export that first folds for 20 s, and the 5 s in which a revocation spreads.
@@ -99,7 +99,7 @@ func awaitResponse(ctx context.Context, token, url string, status int, part stri
 			}
 			last = fmt.Sprintf("%s: %.300s", res.Status, text)
 		}
-		if !cluster.Pause(ctx, time.Second) {
+		if !routine.Sleep(ctx, time.Second) {
 			return fmt.Errorf("GET %s: %s; want status %d with %q", url, last, status, part)
 		}
 	}

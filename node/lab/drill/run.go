@@ -9,6 +9,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/punchclock/punchclock/node/internal/routine"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 	"github.com/punchclock/punchclock/node/lab/drill/audit"
 	"github.com/punchclock/punchclock/node/lab/load"
@@ -124,7 +125,7 @@ func distinct(errs ...error) (joined error) {
 // runScenario breaks and heals. After the break has begun it always heals, also if the break fails or ctx ends: a cluster
 // that the drill did not start must not stay broken.
 func (r *run) runScenario(ctx context.Context) error {
-	if !cluster.Pause(ctx, r.scenario.Before) {
+	if !routine.Sleep(ctx, r.scenario.Before) {
 		return context.Cause(ctx)
 	}
 	r.awaitServed(ctx, time.Time{})
@@ -135,7 +136,7 @@ func (r *run) runScenario(ctx context.Context) error {
 	if r.failover != nil {
 		r.awaitRejoin(ctx)
 	}
-	if !cluster.Pause(ctx, r.scenario.After) {
+	if !routine.Sleep(ctx, r.scenario.After) {
 		return context.Cause(ctx)
 	}
 	r.awaitServed(ctx, r.now().Healed)
@@ -152,7 +153,7 @@ func (r *run) awaitServed(ctx context.Context, since time.Time) {
 	ctx, cancel := context.WithTimeout(ctx, servedTimeout)
 	defer cancel()
 	for homes := r.target.homes(); !r.samples.served(homes, since); {
-		if !cluster.Pause(ctx, watchEvery) {
+		if !routine.Sleep(ctx, watchEvery) {
 			return
 		}
 	}
@@ -173,7 +174,7 @@ func (r *run) inject(ctx context.Context) error {
 	if err := act(ctx); err != nil {
 		return err
 	}
-	if !cluster.Pause(ctx, r.scenario.During) {
+	if !routine.Sleep(ctx, r.scenario.During) {
 		return context.Cause(ctx)
 	}
 	return nil
@@ -239,7 +240,7 @@ func (r *run) observe(ctx context.Context, enough <-chan struct{}) error {
 			}
 		default:
 		}
-		if !cluster.Pause(ctx, watchEvery) {
+		if !routine.Sleep(ctx, watchEvery) {
 			return context.Cause(ctx)
 		}
 	}

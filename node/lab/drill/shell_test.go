@@ -13,7 +13,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/punchclock/punchclock/node/lab/cluster"
+	"github.com/punchclock/punchclock/node/internal/routine"
 )
 
 // waitForFile returns a file's text when done accepts it.
@@ -24,7 +24,7 @@ func waitForFile(t *testing.T, path string, done func(text string) bool) string 
 		if err == nil && done(string(text)) {
 			return string(text)
 		}
-		if !cluster.Pause(ctx, 10*time.Millisecond) {
+		if !routine.Sleep(ctx, 10*time.Millisecond) {
 			t.Fatalf("%s never got so far: %q, %v", path, text, err)
 		}
 	}
@@ -73,7 +73,7 @@ func TestRunCommandInterruptsTheWholeGroup(t *testing.T) {
 				t.Errorf("it ended with %v, want %v", err, reason)
 			}
 			for ctx := testContext(t); !gone(child); {
-				if !cluster.Pause(ctx, 10*time.Millisecond) {
+				if !routine.Sleep(ctx, 10*time.Millisecond) {
 					t.Fatalf("its child %d goes on", child)
 				}
 			}

@@ -6,6 +6,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/punchclock/punchclock/node/internal/routine"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 	"github.com/punchclock/punchclock/node/lab/load"
 )
@@ -70,7 +71,7 @@ func (s *target) killing(send sender) sender {
 		var killer sync.WaitGroup
 		var killed error
 		killer.Go(func() {
-			if cluster.Pause(ctx, overloadLead+killAfter) {
+			if routine.Sleep(ctx, overloadLead+killAfter) {
 				s.say("killing %s", s.victim)
 				killed = killRegion(ctx, s)
 			}

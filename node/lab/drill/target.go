@@ -14,6 +14,7 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
+	"github.com/punchclock/punchclock/node/internal/routine"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 	"github.com/punchclock/punchclock/node/lab/load"
 	"github.com/punchclock/punchclock/node/lab/traceview"
@@ -128,7 +129,7 @@ func thawDatabase(ctx context.Context, s *target) error {
 			s.notes = append(s.notes, "the database of "+s.victim+" ended itself when it woke up, as CockroachDB does after 20 s without its disk; the drill started it again")
 			return s.environment.Database.Restart(ctx, s.victim)
 		}
-		if !cluster.Pause(ctx, watchEvery) {
+		if !routine.Sleep(ctx, watchEvery) {
 			return context.Cause(ctx)
 		}
 	}
@@ -311,7 +312,7 @@ func (s *target) rest(ctx context.Context) error {
 		if home {
 			return errors.Join(err, s.whole(ctx))
 		}
-		if !cluster.Pause(ctx, watchEvery) {
+		if !routine.Sleep(ctx, watchEvery) {
 			return errors.Join(errors.New("leases did not come home before the drill"), err)
 		}
 	}
@@ -339,7 +340,7 @@ func (s *target) await(ctx context.Context, what, without string, seen func([]vi
 		if seen(views) {
 			return nil
 		}
-		if !cluster.Pause(ctx, watchEvery) {
+		if !routine.Sleep(ctx, watchEvery) {
 			err := fmt.Errorf("did not come: %s: %w", what, context.Cause(ctx))
 			for _, v := range views {
 				err = errors.Join(err, v.err)

@@ -13,7 +13,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
-	"github.com/punchclock/punchclock/node/lab/cluster"
+	"github.com/punchclock/punchclock/node/internal/routine"
 )
 
 // Processors are the processors that this process may use.
@@ -60,7 +60,7 @@ func (p Processors) Supply(ctx context.Context) <-chan []Supply {
 			return
 		}
 		stolen := Stolen(p.all[0])
-		for began := time.Now(); cluster.Pause(ctx, sampleEvery); {
+		for began := time.Now(); routine.Sleep(ctx, sampleEvery); {
 			samples = append(samples, sampleSpeed())
 			for time.Since(began) >= time.Duration(len(bySecond)+1)*time.Second {
 				taken := min(time.Second, Stolen(p.all[0])-stolen)

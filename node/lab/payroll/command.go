@@ -12,6 +12,8 @@ import (
 	"path/filepath"
 	"strings"
 	"time"
+
+	"github.com/punchclock/punchclock/node/internal/routine"
 )
 
 // Consumer is `punchclock-lab payroll`. It runs until it is interrupted. Only one may run on the same books.
@@ -54,10 +56,7 @@ func (c *Consumer) Run(ctx context.Context, out io.Writer) error {
 		if err != nil { // a node or a region is away, or the token has expired: the numbers are the same everywhere
 			fmt.Fprintln(os.Stderr, err)
 			next++
-			select {
-			case <-ctx.Done():
-			case <-time.After(time.Second / 2):
-			}
+			routine.Sleep(ctx, time.Second/2)
 			continue
 		}
 		paid := len(books.Payments)

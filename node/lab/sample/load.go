@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/client"
+	"github.com/punchclock/punchclock/node/internal/routine"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 	"github.com/punchclock/punchclock/node/punch"
 )
@@ -54,7 +55,7 @@ func (c *Cafe) Load(ctx context.Context, env Deployment, company string) (err er
 func (l *loader) call(ctx context.Context, token, method, path, body string, answer any) error {
 	state := l.env.State()
 	for i := 1; ; i++ {
-		if err := state.Call(ctx, token, method, path, body, answer); err == nil || i == attempts || !cluster.Pause(ctx, time.Second) {
+		if err := state.Call(ctx, token, method, path, body, answer); err == nil || i == attempts || !routine.Sleep(ctx, time.Second) {
 			return err
 		}
 	}
@@ -229,7 +230,7 @@ func (l *loader) settle(ctx context.Context) error {
 		}
 		if totals.Unchecked == "" {
 			to = to.AddDate(0, 0, -28)
-		} else if !cluster.Pause(ctx, time.Second) {
+		} else if !routine.Sleep(ctx, time.Second) {
 			return fmt.Errorf("days are still not counted (%s): %w", totals.Unchecked, context.Cause(ctx))
 		}
 	}

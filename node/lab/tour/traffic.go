@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/client"
-	"github.com/punchclock/punchclock/node/lab/cluster"
+	"github.com/punchclock/punchclock/node/internal/routine"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -43,7 +43,7 @@ func (t *Tour) startTraffic(ctx context.Context) error {
 
 func (t *traffic) send(ctx context.Context, device *client.Client) {
 	defer device.Close()
-	for i := 0; cluster.Pause(ctx, punchEvery); i++ {
+	for i := 0; routine.Sleep(ctx, punchEvery); i++ {
 		if time.Since(time.Unix(t.watched.Load(), 0)) > idleAfter {
 			continue
 		}

@@ -13,7 +13,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/punchclock/punchclock/node/lab/cluster"
+	"github.com/punchclock/punchclock/node/internal/routine"
 )
 
 const (
@@ -148,7 +148,7 @@ func (a *api) fetch(ctx context.Context, r request) ([]byte, error) {
 		if got.ok() {
 			return got.body, nil
 		}
-		if got.final() || !cluster.Pause(ctx, retryPause) {
+		if got.final() || !routine.Sleep(ctx, retryPause) {
 			return nil, fmt.Errorf("%s through %s: %s", r.line, node, got)
 		}
 	}

@@ -10,7 +10,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/punchclock/punchclock/node/lab/cluster"
+	"github.com/punchclock/punchclock/node/internal/routine"
 )
 
 // check looks for violations in one company. An error means that it could not read what it compares.
@@ -54,7 +54,7 @@ func (c *company) insist(ctx context.Context, do check, deadline time.Time) []Vi
 		if err != nil {
 			found = c.violation(EverythingWorks, "the audit could not read: %v", err)
 		}
-		if len(found) == 0 || last || !cluster.Pause(ctx, checkEvery) {
+		if len(found) == 0 || last || !routine.Sleep(ctx, checkEvery) {
 			return found
 		}
 	}

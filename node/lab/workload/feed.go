@@ -9,7 +9,7 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/punchclock/punchclock/node/lab/cluster"
+	"github.com/punchclock/punchclock/node/internal/routine"
 )
 
 // change is an entry of a company's feed, or the body of a webhook's delivery.
@@ -23,7 +23,7 @@ type change struct {
 func (c *company) consume(ctx context.Context) {
 	node := c.api.anyNode()
 	var after int64
-	for cluster.Pause(ctx, retryPause) {
+	for routine.Sleep(ctx, retryPause) {
 		got := c.api.send(ctx, node, c.asOwner(fmt.Sprintf("GET /v1/changes?after=%d&limit=1000&wait=2s", after), nil))
 		if got.final() {
 			c.ledger.report(Violation{Rule: FeedIsWhole, Company: c.id, Detail: fmt.Sprintf("%s refused the cursor %d: %s", node, after, got)})

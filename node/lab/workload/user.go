@@ -6,7 +6,7 @@ import (
 	"net/http"
 	"time"
 
-	"github.com/punchclock/punchclock/node/lab/cluster"
+	"github.com/punchclock/punchclock/node/internal/routine"
 )
 
 // user sends the requests of one journey.
@@ -56,7 +56,7 @@ func (u user) write(ctx context.Context, in intent) bool {
 		}
 		u.attempt(ctx, node, in, &w)
 		givesUp := u.onlyNode == "" && time.Now().After(giveUpAt)
-		if w.Outcome != Unknown || givesUp || !cluster.Pause(ctx, retryPause) {
+		if w.Outcome != Unknown || givesUp || !routine.Sleep(ctx, retryPause) {
 			break
 		}
 	}

@@ -14,7 +14,7 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
-	"github.com/punchclock/punchclock/node/lab/cluster"
+	"github.com/punchclock/punchclock/node/internal/routine"
 )
 
 // Config describes the deployment that a Workload uses.
@@ -144,7 +144,7 @@ func (c *company) askWorkingNode(ctx context.Context) {
 func repeat(ctx context.Context, mean time.Duration, do func(turn int)) {
 	var running errgroup.Group
 	running.SetLimit(mostAtOnce)
-	for turn := 0; cluster.Pause(ctx, mean/2+rand.N(mean)); turn++ {
+	for turn := 0; routine.Sleep(ctx, mean/2+rand.N(mean)); turn++ {
 		running.TryGo(func() error {
 			do(turn)
 			return nil

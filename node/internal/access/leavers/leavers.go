@@ -22,6 +22,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/access/apikey"
 	"github.com/punchclock/punchclock/node/internal/access/bearer"
+	"github.com/punchclock/punchclock/node/internal/routine"
 	"github.com/punchclock/punchclock/node/internal/tempo"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
@@ -117,10 +118,7 @@ func (g *Guard) Run(ctx context.Context) {
 			cancel()
 			c.queued.Store(false)
 		}
-		select {
-		case <-ctx.Done():
-		case <-time.After(refreshPause):
-		}
+		routine.Sleep(ctx, refreshPause)
 	}
 }
 

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/internal/access"
+	"github.com/punchclock/punchclock/node/internal/store/lookback"
 	"github.com/punchclock/punchclock/node/internal/tempo"
 	"github.com/punchclock/punchclock/region"
 )
@@ -16,9 +17,8 @@ import (
 const (
 	// pollEvery is two thirds of freshFor, which leaves a poll the last third to finish before the lists go stale.
 	pollEvery = 10 * time.Second
-	// pollOverlap is how far each poll looks back before the start of the previous poll. A change is timestamped when its
-	// statement begins, and may be committed a minute later.
-	pollOverlap = 2 * time.Minute
+	// pollTimeout ends a poll whose home does not respond.
+	pollTimeout = 2 * time.Minute
 	// reloadEvery is how often all lists are read again, on average. A reload catches what polling misses because no row
 	// has changed recently: the day on which someone returns, and a restored backup. If a list has missed its reload, it
 	// is trusted only until it is trustFor old.
@@ -45,8 +45,9 @@ type watch struct {
 
 	polled  atomic.Pointer[time.Time] // when the last successful poll began; never nil
 	running atomic.Bool               // the goroutine that sets it owns the fields below
-	reload  time.Time                 // when the next reload is due
-	after   string                    // the last company of an unfinished reload
+	changes lookback.Cursor
+	reload  time.Time // when the next reload is due
+	after   string    // the last company of an unfinished reload
 }
 
 // Watch loads the lists of all companies and polls each home for changes, until ctx ends. As long as the polls of a home
@@ -57,8 +58,10 @@ func (g *Guard) Watch(ctx context.Context, store Store, homes func() []region.Na
 	defer polls.Wait()
 	for tick := time.Tick(tempo.Poll(ctx, pollEvery)); ; {
 		for _, home := range homes() {
-			first := &watch{guard: g, store: store, home: home}
-			first.polled.Store(&g.made) // no list was read before the Guard was made
+			first := &watch{guard: g, store: store, home: home, changes: lookback.Cursor{FullEvery: lookback.Never}}
+			// No list was read before the Guard was made, so that moment counts as the first poll.
+			first.changes.Next(g.made)
+			first.polled.Store(&g.made)
 			known, _ := g.watches.LoadOrStore(home, first)
 			if w := known.(*watch); w.running.CompareAndSwap(false, true) {
 				polls.Go(func() {
@@ -77,16 +80,19 @@ func (g *Guard) Watch(ctx context.Context, store Store, homes func() []region.Na
 
 // poll reads the cached lists that have changed. If a full reload is due, it continues that with the time that is left.
 func (w *watch) poll(ctx context.Context) error {
-	ctx, cancel := context.WithTimeout(ctx, pollOverlap)
+	ctx, cancel := context.WithTimeout(ctx, pollTimeout)
 	defer cancel()
 	began := time.Now()
-	changed, err := w.store.ChangedLimits(ctx, w.home, began.Sub(*w.polled.Load())+pollOverlap)
-	if err == nil {
-		err = w.load(ctx, slices.DeleteFunc(changed, func(id string) bool {
+	err := w.changes.Poll(began, func(since time.Time) error {
+		changed, err := w.store.ChangedLimits(ctx, w.home, began.Sub(since))
+		if err != nil {
+			return err
+		}
+		return w.load(ctx, slices.DeleteFunc(changed, func(id string) bool {
 			_, cached := w.guard.companies.GetEntryQuietly(id)
 			return !cached
 		}))
-	}
+	})
 	if err != nil {
 		return err
 	}

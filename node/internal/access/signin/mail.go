@@ -9,10 +9,10 @@ import (
 	"math/big"
 	"slices"
 	"strings"
-	"sync"
 	"time"
 
 	"github.com/punchclock/punchclock/node/enrol"
+	"github.com/punchclock/punchclock/node/internal/routine"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -138,17 +138,19 @@ func eachCompany(ctx context.Context, companies []Holders, do func(context.Conte
 	defer cancel()
 	tickets := make([]Ticket, len(companies))
 	failures := make([]error, len(companies))
-	var work sync.WaitGroup
+	var work routine.Group
 	for i, h := range companies {
-		work.Go(func() {
+		work.Go(func() error {
 			if o, err := do(ctx, h); err == nil {
 				tickets[i] = o
 			} else if !final(err) {
 				failures[i] = err
 			}
+			return nil
 		})
 	}
-	work.Wait()
+	panicked := work.Wait()
+	failures = append(failures, panicked)
 	if tickets = slices.DeleteFunc(tickets, func(o Ticket) bool { return o.Company == "" }); len(tickets) == 0 {
 		return nil, cmp.Or(append(failures, Refused())...)
 	}

@@ -8,6 +8,8 @@ import (
 
 	"github.com/go-webauthn/webauthn/webauthn"
 
+	"github.com/punchclock/punchclock/node/internal/routine"
+	"github.com/punchclock/punchclock/node/internal/store/lookback"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
 )
@@ -44,10 +46,8 @@ type Service struct {
 const (
 	maxLetters = 512
 	senders    = 4
-	// indexOverlap is how far each search for new addresses looks back before the start of the previous one. It allows
-	// for late commits, and for a company's background work moving to another node. A full search every indexAllEvery
-	// finds the remaining addresses, such as those of a company that has come from another deployment.
-	indexOverlap  = 2 * time.Minute
+	// indexAllEvery is how often a full search finds the addresses that polls miss, such as those of a company that has come
+	// from another deployment.
 	indexAllEvery = 24 * time.Hour
 )
 
@@ -98,7 +98,7 @@ func (s *Service) Run(ctx context.Context) {
 			work.Go(func() { s.sendLetters(ctx) })
 		}
 	}
-	for sleep(ctx, ChallengeValid) {
+	for routine.Sleep(ctx, ChallengeValid) {
 		s.attempt(ctx, "old sign-in challenges were not removed", s.PruneChallenges)
 	}
 }
@@ -107,48 +107,41 @@ func (s *Service) Run(ctx context.Context) {
 // no company, so HoldersOf needs this index. Each node indexes the companies that it owns, at every Mail.Interval and
 // unless the home is paused. A new address cannot sign in until it has been indexed.
 func (s *Service) index(ctx context.Context) {
-	var since map[string]time.Time
-	var all time.Time
-	for awake := true; awake; awake = sleep(ctx, s.deps.Mail.Interval) {
-		if time.Since(all) > indexAllEvery {
-			since = make(map[string]time.Time)
-			all = time.Now()
-		}
+	searched := make(map[string]*lookback.Cursor)
+	for awake := true; awake; awake = routine.Sleep(ctx, s.deps.Mail.Interval) {
 		for _, home := range s.deps.Mail.Homes() {
-			began := time.Now()
-			if !s.deps.Mail.Paused() && s.attempt(ctx, "new addresses cannot sign in yet", func(ctx context.Context) error {
-				resumed := time.Now()
-				return s.IndexAddresses(ctx, home, since[home], func(company string) bool {
-					s.deps.Mail.Rest(ctx, region.Name(home), time.Since(resumed))
-					for s.deps.Mail.Paused() && ctx.Err() == nil {
-						sleep(ctx, time.Second)
-					}
-					resumed = time.Now()
-					return s.deps.Mail.Owns(home, company)
-				})
-			}) {
-				since[home] = began.Add(-indexOverlap)
+			if searched[home] == nil {
+				searched[home] = &lookback.Cursor{FullEvery: indexAllEvery}
 			}
+			if s.deps.Mail.Paused() {
+				continue
+			}
+			s.attempt(ctx, "new addresses cannot sign in yet", func(ctx context.Context) error {
+				return searched[home].Poll(time.Now(), func(since time.Time) error { return s.indexHome(ctx, home, since) })
+			})
 		}
 	}
 }
 
+// indexHome indexes the addresses that have changed since a time. It rests between companies, so that punches go first.
+func (s *Service) indexHome(ctx context.Context, home string, since time.Time) error {
+	resumed := time.Now()
+	return s.IndexAddresses(ctx, home, since, func(company string) bool {
+		s.deps.Mail.Rest(ctx, region.Name(home), time.Since(resumed))
+		for s.deps.Mail.Paused() && ctx.Err() == nil {
+			routine.Sleep(ctx, time.Second)
+		}
+		resumed = time.Now()
+		return s.deps.Mail.Owns(home, company)
+	})
+}
+
 // attempt gives background work a deadline, and logs its failure.
-func (s *Service) attempt(ctx context.Context, failure string, do func(context.Context) error) bool {
+func (s *Service) attempt(ctx context.Context, failure string, do func(context.Context) error) {
 	limited, cancel := context.WithTimeout(ctx, ChallengeValid)
 	defer cancel()
 	err := do(limited)
 	if err != nil && ctx.Err() == nil {
 		s.deps.Log.WarnContext(ctx, "sign-in: background work failed", "effect", failure, "error", err)
-	}
-	return err == nil
-}
-
-func sleep(ctx context.Context, d time.Duration) bool {
-	select {
-	case <-ctx.Done():
-		return false
-	case <-time.After(d):
-		return true
 	}
 }

@@ -13,6 +13,7 @@ import (
 
 	"go.opentelemetry.io/otel/metric"
 
+	"github.com/punchclock/punchclock/node/internal/routine"
 	"github.com/punchclock/punchclock/node/internal/seal"
 	"github.com/punchclock/punchclock/node/internal/store/fairshare"
 	"github.com/punchclock/punchclock/node/internal/store/lookback"
@@ -207,12 +208,11 @@ func (s *Sealer) work(ctx context.Context, j job) bool {
 // step appends a company's next entries. It turns a panic into an error, so that one company's rows cannot crash a node
 // that takes punches.
 func (s *Sealer) step(ctx context.Context, j job) (appended int, more bool, err error) {
-	defer func() {
-		if p := recover(); p != nil {
-			err = fmt.Errorf("panic: %v", p)
-		}
-	}()
-	return s.deps.Store.SealNext(fairshare.Impatient(ctx), j.home, j.company, s.Keys())
+	err = routine.Safely(func() (err error) {
+		appended, more, err = s.deps.Store.SealNext(fairshare.Impatient(ctx), j.home, j.company, s.Keys())
+		return err
+	})
+	return appended, more, err
 }
 
 func (s *Sealer) failed(ctx context.Context, j job, err error) {

@@ -156,15 +156,3 @@ func Backoff(reason Cause, n int) time.Duration {
 	wait := min(5*time.Millisecond<<min(n, 10), ceiling)
 	return wait/2 + rand.N(wait/2)
 }
-
-// Sleep waits for d. It returns false when ctx ended first.
-func Sleep(ctx context.Context, d time.Duration) bool {
-	timer := time.NewTimer(d)
-	defer timer.Stop()
-	select {
-	case <-ctx.Done():
-		return false
-	case <-timer.C:
-		return true
-	}
-}

@@ -71,12 +71,6 @@ type Gateway struct {
 	sockets
 }
 
-// ReadsPool returns Reads, for callers that choose the kind of pool before the gateway is known.
-func (g *Gateway) ReadsPool() *Pool { return g.Reads }
-
-// ControlPool returns Control in the same way.
-func (g *Gateway) ControlPool() *Pool { return g.Control }
-
 // BackgroundPool returns the pool for background work, or Control if the database was opened without such a pool.
 func (g *Gateway) BackgroundPool() *Pool {
 	if g.Background == nil {

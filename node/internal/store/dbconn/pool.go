@@ -8,6 +8,8 @@ import (
 	"github.com/jackc/pgx/v5"
 	"github.com/jackc/pgx/v5/pgxpool"
 	"golang.org/x/time/rate"
+
+	"github.com/punchclock/punchclock/node/internal/routine"
 )
 
 // Pool holds the connections of a gateway for one kind of work.
@@ -92,7 +94,13 @@ func (p *Pool) query(ctx context.Context, send func(context.Context, *heldRows))
 	answered := make(chan struct{})
 	go func() {
 		defer close(answered)
-		send(statement, rows)
+		panicked := routine.Safely(func() error {
+			send(statement, rows)
+			return nil
+		})
+		if panicked != nil {
+			rows.Rows = noRows{err: panicked}
+		}
 	}()
 	select {
 	case <-ctx.Done():

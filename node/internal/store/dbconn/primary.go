@@ -11,6 +11,8 @@ import (
 	"time"
 
 	"github.com/jackc/pgx/v5"
+
+	"github.com/punchclock/punchclock/node/internal/routine"
 )
 
 // ErrNotPrimary says that a statement was not sent, because its server is a standby or has been replaced as the primary.
@@ -93,7 +95,7 @@ func (rs *roles) poll(ctx context.Context, g *Gateway, polled func()) {
 		defer cancel()
 		return readRole(limited, conn)
 	}
-	for again := true; again; again = Sleep(ctx, pollEvery) {
+	for again := true; again; again = routine.Sleep(ctx, pollEvery) {
 		r, err := ask()
 		rs.note(g, r, err)
 		polled()
@@ -219,7 +221,7 @@ func (rs *roles) await(ctx context.Context) (*Gateway, error) {
 		if n%10 == 0 {
 			rs.log.WarnContext(ctx, "waiting for the database's primary", "error", err)
 		}
-		if !Sleep(ctx, pollEvery) {
+		if !routine.Sleep(ctx, pollEvery) {
 			return nil, err
 		}
 	}
@@ -238,7 +240,7 @@ func (gs *Gateways) OutwaitFailover(ctx context.Context) bool {
 	before, _ := gs.roles.primary() // nil without one
 	ctx, cancel := context.WithTimeout(ctx, failoverPatience)
 	defer cancel()
-	if !Sleep(ctx, 2*pollEvery) {
+	if !routine.Sleep(ctx, 2*pollEvery) {
 		return false
 	}
 	if now, _ := gs.roles.primary(); now != nil {

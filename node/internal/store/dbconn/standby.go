@@ -4,6 +4,8 @@ import (
 	"context"
 	"slices"
 	"time"
+
+	"github.com/punchclock/punchclock/node/internal/routine"
 )
 
 const (
@@ -59,7 +61,7 @@ func (gs *Gateways) CatchUp(ctx context.Context, standby *Gateway) bool {
 		if err == nil && r.has(primary) {
 			return true
 		}
-		if err != nil || time.Now().After(deadline) || !Sleep(ctx, catchUpPatience/20) {
+		if err != nil || time.Now().After(deadline) || !routine.Sleep(ctx, catchUpPatience/20) {
 			return false
 		}
 	}

@@ -12,6 +12,7 @@ import (
 
 	"golang.org/x/time/rate"
 
+	"github.com/punchclock/punchclock/node/internal/routine"
 	"github.com/punchclock/punchclock/node/internal/store/fairshare"
 	"github.com/punchclock/punchclock/node/internal/tempo"
 	"github.com/punchclock/punchclock/node/punch"
@@ -44,7 +45,7 @@ const (
 	mostApart = 8
 )
 
-// Batcher collects queries of type Q into batches, whose callers all get the same result of type R.
+// Batcher runs a Queue for reads that are costly, and that can wait a little. It spaces their batches.
 //
 // One company's rows can make a whole batch fail, or make it wait for an uncommitted write. The callers of such a batch
 // therefore read again, each alone and within her company's share of the connections. That shows which company is at
@@ -54,13 +55,13 @@ type Batcher[Q, R any] struct {
 	pace    *rate.Limiter
 	turns   chan struct{}
 	rereads chan struct{}
-	running sync.WaitGroup
+	queue   Queue[Q, R]
+	running routine.Group
 	// Reads are numbered as they begin. succeeded is the number of the latest one to end well.
 	begun, succeeded atomic.Int64
 
-	mu    sync.Mutex   // guards the fields below, and those of a batch until it is done
-	next  *batch[Q, R] // the batch that callers join; nil if nobody is waiting
-	apart []exile      // the oldest first
+	mu    sync.Mutex // guards apart
+	apart []exile    // the oldest first
 }
 
 // exile says until when a company reads alone.
@@ -68,15 +69,6 @@ type exile struct {
 	company string
 	until   time.Time
 	failed  bool // it is there for a read that has failed, and not for a slow one
-}
-
-type batch[Q, R any] struct {
-	queries []Q
-	company string // empty if there are several
-	started bool
-	done    chan struct{} // closed when result and err are set
-	result  R
-	err     error
 }
 
 // New returns a Batcher that calls read for each batch. The caller must Close it.
@@ -87,18 +79,27 @@ func New[Q, R any](read func(context.Context, []Q) (R, error)) *Batcher[Q, R] {
 }
 
 // Close waits for the batches that are under way. No Read may begin after it.
-func (b *Batcher[Q, R]) Close() { b.running.Wait() }
+func (b *Batcher[Q, R]) Close() {
+	_ = b.running.Wait() // the callers of each batch have got its error
+}
 
 // Read returns the result of a batch with the query, which is about the company of fairshare.For. It does not bound the
 // number of its callers, and so the size of a batch; its users must do that.
 func (b *Batcher[Q, R]) Read(ctx context.Context, q Q) (result R, err error) {
-	shared := b.join(ctx, q)
-	if shared == nil {
+	if b.isApart(fairshare.Company(ctx)) {
 		result, err = b.read(ctx, []Q{q})
 		if err == nil {
 			b.pardon(fairshare.Company(ctx))
 		}
 		return result, err
+	}
+	shared, first := b.queue.Join(ctx, q)
+	if first {
+		// The batch belongs to the trace of its first caller, but not to her deadline or her company's share.
+		b.running.Go(func() error {
+			b.run(fairshare.For(context.WithoutCancel(ctx), ""), shared)
+			return nil
+		})
 	}
 	timer := time.NewTimer(patience)
 	defer timer.Stop()
@@ -113,7 +114,7 @@ func (b *Batcher[Q, R]) Read(ctx context.Context, q Q) (result R, err error) {
 			done = nil
 			rereads = b.rereads
 		case <-timer.C:
-			if b.waitsForOthers(shared) {
+			if b.queue.waitsForOthers(shared) {
 				rereads = b.rereads
 			}
 		case rereads <- struct{}{}:
@@ -124,46 +125,19 @@ func (b *Batcher[Q, R]) Read(ctx context.Context, q Q) (result R, err error) {
 	}
 }
 
-// join adds a query to the next batch. It returns nil if the query's company is kept apart.
-func (b *Batcher[Q, R]) join(ctx context.Context, q Q) *batch[Q, R] {
-	company := fairshare.Company(ctx)
+func (b *Batcher[Q, R]) isApart(company string) bool {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	if slices.ContainsFunc(b.apart, func(e exile) bool { return e.company == company && time.Now().Before(e.until) }) {
-		return nil
-	}
-	if b.next == nil {
-		next := &batch[Q, R]{company: company, done: make(chan struct{})}
-		b.next = next
-		// The batch belongs to the trace of its first caller, but not to her deadline or her company's share.
-		b.running.Go(func() { b.run(fairshare.For(context.WithoutCancel(ctx), ""), next) })
-	}
-	if b.next.company != company {
-		b.next.company = ""
-	}
-	b.next.queries = append(b.next.queries, q)
-	return b.next
+	return slices.ContainsFunc(b.apart, func(e exile) bool { return e.company == company && time.Now().Before(e.until) })
 }
 
-func (b *Batcher[Q, R]) run(ctx context.Context, next *batch[Q, R]) {
-	defer close(next.done)
+func (b *Batcher[Q, R]) run(ctx context.Context, next *Batch[Q, R]) {
 	time.Sleep(tempo.Poll(ctx, b.pace.Reserve().Delay()))
 	b.turns <- struct{}{}
 	defer func() { <-b.turns }()
-	b.mu.Lock()
-	b.next = nil
-	next.started = true
-	b.mu.Unlock()
-
 	ctx, cancel := tempo.WithTimeout(ctx, timeout)
 	defer cancel()
-	next.result, next.err = b.readAndJudge(ctx, next.company, next.queries)
-}
-
-func (b *Batcher[Q, R]) waitsForOthers(shared *batch[Q, R]) bool {
-	b.mu.Lock()
-	defer b.mu.Unlock()
-	return !shared.started || shared.company == ""
+	b.queue.Run(ctx, func(ctx context.Context, queries []Q) (R, error) { return b.readAndJudge(ctx, next.company, queries) })
 }
 
 // reread reads a query alone. The caller has taken a place in b.rereads.

@@ -13,6 +13,7 @@ import (
 
 	"go.uber.org/goleak"
 
+	"github.com/punchclock/punchclock/node/internal/routine"
 	"github.com/punchclock/punchclock/node/internal/store/fairshare"
 )
 
@@ -154,4 +155,13 @@ func TestAnOutageDoesNotKeepEveryCompanyApart(t *testing.T) {
 			t.Errorf("1,000 visits took %d reads, want at most 50", reads)
 		}
 	})
+}
+
+func TestAPanicOfAReadFailsOnlyItsCaller(t *testing.T) {
+	b := New(func(context.Context, []string) (string, error) { panic("broken") })
+	defer b.Close()
+	_, err := b.Read(fairshare.For(t.Context(), "cafe"), "anna")
+	if _, contained := errors.AsType[*routine.PanicError](err); !contained {
+		t.Errorf("got %v, want the panic as an error", err)
+	}
 }

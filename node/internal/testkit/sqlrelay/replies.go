@@ -6,6 +6,8 @@ import (
 	"context"
 	"io"
 	"time"
+
+	"github.com/punchclock/punchclock/node/internal/routine"
 )
 
 // GlobalCommitWait is how long CockroachDB lets a transaction wait after it has written a GLOBAL table, with the lead that
@@ -56,8 +58,5 @@ func (s *session) awaitGlobalCommit(ctx context.Context) {
 	if !s.cfg.CommitWait {
 		return
 	}
-	select {
-	case <-time.After(GlobalCommitWait):
-	case <-ctx.Done():
-	}
+	routine.Sleep(ctx, GlobalCommitWait)
 }

@@ -7,7 +7,7 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
-	"github.com/punchclock/punchclock/node/lab/cluster"
+	"github.com/punchclock/punchclock/node/internal/routine"
 )
 
 // AwaitFollowers returns when polls, and reads without fresh=1, see everything that has been committed so far. Only
@@ -21,7 +21,7 @@ func AwaitFollowers(ctx context.Context, conn *pgx.Conn) error {
 	}
 	err := conn.QueryRow(ctx, `SELECT now()`).Scan(&now)
 	for caughtUp := false; err == nil && !caughtUp; {
-		cluster.Pause(ctx, 50*time.Millisecond)
+		routine.Sleep(ctx, 50*time.Millisecond)
 		err = conn.QueryRow(ctx, `SELECT follower_read_timestamp() > $1`, now).Scan(&caughtUp)
 	}
 	return err

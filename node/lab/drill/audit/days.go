@@ -11,6 +11,8 @@ import (
 	"time"
 
 	"github.com/go-json-experiment/json"
+
+	"github.com/punchclock/punchclock/node/internal/routine"
 )
 
 // DaysWithin is how long days may lag behind their punches. After the death of a node another one folds its days within
@@ -58,10 +60,8 @@ func (r *Report) CompareDays(ctx context.Context, binary, databaseURL string, wi
 		}
 		slices.Sort(companies)
 		companies = slices.Compact(companies)
-		select {
-		case <-ctx.Done():
+		if !routine.Sleep(ctx, daysEvery) {
 			return context.Cause(ctx)
-		case <-time.After(daysEvery):
 		}
 	}
 }

@@ -1,0 +1,80 @@
+package punchclock_test
+
+import (
+	"go/ast"
+	"go/types"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+)
+
+// The tests in this file keep a mechanism that exists once from being written a second time.
+
+// nodeSources returns the source of a node, without tests and the laboratory.
+func nodeSources(t *testing.T) []sourceFile {
+	t.Helper()
+	return slices.DeleteFunc(slices.Clone(sources(t)), func(f sourceFile) bool {
+		return f.test || f.generated || !matches([]string{"node/..."}, f.pkg) ||
+			matches([]string{"node/lab/...", "node/internal/testkit/...", "node/internal/routine"}, f.pkg)
+	})
+}
+
+// awaited returns the channels from which a select receives, in alphabetical order. Any other case counts as "".
+func awaited(s *ast.SelectStmt) (channels []string) {
+	for _, clause := range s.Body.List {
+		var channel string
+		if receive, ok := clause.(*ast.CommClause).Comm.(*ast.ExprStmt); ok {
+			channel = types.ExprString(receive.X)
+		}
+		channels = append(channels, channel)
+	}
+	slices.Sort(channels)
+	return channels
+}
+
+func TestSleepingAndRecoveringAreWrittenOnce(t *testing.T) {
+	sleep := regexp.MustCompile(`^<-ctx\.Done\(\);<-(time\.After\([^;]*|t\.C|timer\.C)$`)
+	for _, f := range nodeSources(t) {
+		for n := range ast.Preorder(f.ast) {
+			if s, ok := n.(*ast.SelectStmt); ok && sleep.MatchString(strings.Join(awaited(s), ";")) {
+				t.Errorf("%s: use routine.Sleep instead of this select.", f.at(n.Pos()))
+			}
+			if call, ok := n.(*ast.CallExpr); ok && types.ExprString(call.Fun) == "recover" {
+				t.Errorf("%s: use routine.Safely instead of recover.", f.at(n.Pos()))
+			}
+		}
+	}
+}
+
+// startOwnGoroutines are the files behind the API that may start goroutines without a routine.Group, because those goroutines
+// work for the node and not for a request.
+var startOwnGoroutines = []string{
+	"node/crdb/punch_warm.go",
+	"node/internal/access/leavers/watch.go",
+	"node/internal/access/signin/service.go",
+	"node/internal/firstrun/trial.go",
+	"node/internal/notify/round.go",
+	"node/internal/routing/forward/links.go",
+	"node/internal/routing/forward/receiver.go",
+	"node/internal/store/dbconn/gateways.go",
+	"node/internal/store/dbconn/pool.go", // a statement may outlive its request, and calls routine.Safely itself
+	"node/internal/store/dbconn/primary.go",
+}
+
+func TestGoroutinesOfRequestsAreGuarded(t *testing.T) {
+	for _, f := range nodeSources(t) {
+		if !matches([]string{"node/httpapi", "node/crdb", "node/roster", "node/internal/..."}, f.pkg) || slices.Contains(startOwnGoroutines, f.path) {
+			continue
+		}
+		for n := range ast.Preorder(f.ast) {
+			_, unguarded := n.(*ast.GoStmt)
+			if name, ok := n.(*ast.SelectorExpr); ok {
+				unguarded = name.Sel.Name == "WaitGroup" || types.ExprString(name.X) == "errgroup"
+			}
+			if unguarded {
+				t.Errorf("%s: a panic in this goroutine would end the node. Start it with a routine.Group.", f.at(n.Pos()))
+			}
+		}
+	}
+}

@@ -1,0 +1,45 @@
+package routine
+
+import (
+	"context"
+	"errors"
+	"strings"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"go.uber.org/goleak"
+)
+
+func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
+
+func TestASleepEndsWithItsContext(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		began := time.Now()
+		ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+		defer cancel()
+		for _, step := range []struct {
+			sleep, ends time.Duration
+			alive       bool
+		}{{0, 0, true}, {time.Second, time.Second, true}, {time.Hour, time.Minute, false}, {0, time.Minute, false}} {
+			if alive := Sleep(ctx, step.sleep); alive != step.alive || time.Since(began) != step.ends {
+				t.Errorf("got %t after %s, want %+v", alive, time.Since(began), step)
+			}
+		}
+	})
+}
+
+func TestAPanicInAGroupBecomesItsError(t *testing.T) {
+	var group Group
+	finished := false
+	group.Go(func() error { panic("broken") })
+	group.Go(func() error {
+		finished = true
+		return nil
+	})
+	err := group.Wait()
+	stopped, ok := errors.AsType[*PanicError](err)
+	if !ok || stopped.Cause != "broken" || !strings.Contains(stopped.Stack, "routine_test.go") || !finished {
+		t.Errorf("got %v, and the other goroutine finished: %t; want the panic with its stack, and true", err, finished)
+	}
+}
