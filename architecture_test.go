@@ -83,7 +83,7 @@ func (f *sourceFile) at(pos token.Pos) string {
 func matches(patterns []string, pkg string) bool {
 	return slices.ContainsFunc(patterns, func(p string) bool {
 		below, tree := strings.CutSuffix(p, "/...")
-		return pkg == below || tree && strings.HasPrefix(pkg, below+"/")
+		return pkg == below || (tree && strings.HasPrefix(pkg, below+"/"))
 	})
 }
 

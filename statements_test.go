@@ -25,11 +25,13 @@ type finding struct {
 
 func TestOneStatementDoesOneThing(t *testing.T) {
 	for _, f := range sources(t) {
-		if f.generated || f.test {
+		if f.generated {
 			continue
 		}
 		for _, found := range squeezedStatements(f.fset, f.ast) {
-			t.Errorf("%s: %s", f.at(found.at), found.advice)
+			if !f.test || found.advice == mixedOperators {
+				t.Errorf("%s: %s", f.at(found.at), found.advice)
+			}
 		}
 	}
 }
@@ -82,6 +84,10 @@ func squeezedStatements(fset *token.FileSet, file *ast.File) (found []finding) {
 			if hides(n.Init, testsOf(n)...) {
 				report(n, "this switch begins with a statement whose result it does not test. Put that statement on a line before it.")
 			}
+		case *ast.BinaryExpr:
+			if n.Op == token.LOR && (isConjunction(n.X) || isConjunction(n.Y)) {
+				report(n, mixedOperators)
+			}
 		case *ast.CallExpr:
 			if types.ExprString(n.Fun) == "cmp.Or" && slices.ContainsFunc(n.Args[1:], callsFunction) {
 				report(n, "cmp.Or looks like an early return, but evaluates every argument. Test each result with an if, "+
@@ -91,6 +97,14 @@ func squeezedStatements(fset *token.FileSet, file *ast.File) (found []finding) {
 		return true
 	})
 	return found
+}
+
+// mixedOperators is the one finding that applies to tests too.
+const mixedOperators = "this condition mixes && and ||. Put parentheses around each && part, or give that part a name."
+
+func isConjunction(e ast.Expr) bool {
+	binary, ok := e.(*ast.BinaryExpr)
+	return ok && binary.Op == token.LAND
 }
 
 // assignsSeveralValues accepts the results of one call, and a swap.
@@ -162,6 +176,7 @@ func TestTheLinterFindsSqueezedStatements(t *testing.T) {
 		"a, b := 1, 2":                         "several assignments",
 		"switch { case ok: a.x, a.y = 1, 2 }":  "several assignments",
 		"a, b = b, a+b":                        "several assignments",
+		"return a || b && c":                   "mixes && and ||",
 		"a(); b()":                             "share a line",
 		"if a = f(); b {}":                     "does not test",
 		"if x.a = f(); x.b {}":                 "does not test",
@@ -172,6 +187,7 @@ func TestTheLinterFindsSqueezedStatements(t *testing.T) {
 		"return cmp.Or(write(), commit())":     "evaluates every argument",
 		"return cmp.Or(err, string(commit()))": "evaluates every argument",
 
+		"return (a && b) || c || d":                      "",
 		"a, err := f()":                                  "",
 		"a[i], a[j] = a[j], a[i]":                        "",
 		"for i, n := 0, len(a); i < n; i++ {}":           "",
@@ -187,7 +203,7 @@ func TestTheLinterFindsSqueezedStatements(t *testing.T) {
 			t.Fatalf("%s: %v", code, err)
 		}
 		found := squeezedStatements(fset, file)
-		if want == "" && len(found) > 0 || want != "" && (len(found) != 1 || !strings.Contains(found[0].advice, want)) {
+		if (want == "" && len(found) > 0) || (want != "" && (len(found) != 1 || !strings.Contains(found[0].advice, want))) {
 			t.Errorf("%s: got %v, want %q", code, found, want)
 		}
 	}

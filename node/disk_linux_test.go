@@ -24,7 +24,7 @@ func TestTheDiskIsMeasuredOnlyWhereTheSettingsPlaceIt(t *testing.T) {
 		if err := os.WriteFile(filepath.Join(clusters, name, "postgresql.conf"), []byte(c.settings), 0o644); err != nil {
 			t.Fatal(err)
 		}
-		if got := localDisk(clusters, name); (got != nil) != c.known || got != nil && (got.Free <= 0 || got.Free > 1) {
+		if got := localDisk(clusters, name); (got != nil) != c.known || (got != nil && (got.Free <= 0 || got.Free > 1)) {
 			t.Errorf("cluster %q with %q: got %+v, want known = %t", name, c.settings, got, c.known)
 		}
 	}

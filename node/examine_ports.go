@@ -30,7 +30,7 @@ func (n *Node) examinePorts(ctx context.Context) (note string, err error) {
 		inUse := errors.Is(err, syscall.EADDRINUSE)
 		// A node opens its operations port first, and exits if it cannot open one of the others. So a node that has
 		// started holds all of its ports, while a starting node is only known to hold the first.
-		own := started || running && p.setting == "ops-addr"
+		own := started || (running && p.setting == "ops-addr")
 		switch {
 		case err == nil, own && (inUse || errors.Is(err, syscall.EACCES)):
 		case inUse:

@@ -57,7 +57,7 @@ func (f *employer) call(method, path string, in any) body {
 	f.t.Helper()
 	for deadline := time.Now().Add(time.Minute); ; time.Sleep(100 * time.Millisecond) { // poll
 		a := send(f.t, method, f.url+path, token(f.t, f.id), in)
-		if a.status != http.StatusServiceUnavailable && a.body["unchecked"] == nil || time.Now().After(deadline) {
+		if (a.status != http.StatusServiceUnavailable && a.body["unchecked"] == nil) || time.Now().After(deadline) {
 			wantStatus(f.t, a, http.StatusOK, "")
 			return a.body
 		}

@@ -253,7 +253,7 @@ func sendUntilAnswered(t *testing.T, n *cluster.Node, token string, items []body
 			status := int(result["status"].(float64))
 			if problem, _ := result["problem"].(map[string]any); !bad(i) && status == http.StatusServiceUnavailable && problem["code"] == "overloaded" {
 				again = append(again, i)
-			} else if bad(i) != (status == http.StatusBadRequest) || !bad(i) && status != http.StatusCreated {
+			} else if bad(i) != (status == http.StatusBadRequest) || (!bad(i) && status != http.StatusCreated) {
 				t.Fatalf("punch %d: %v", i, r)
 			}
 		}

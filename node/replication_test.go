@@ -35,7 +35,7 @@ func TestReplicationShowsInStatusMetricsAndDoctor(t *testing.T) {
 		for _, f := range found {
 			wrong += f.Wrong
 		}
-		if !strings.Contains(wrong, want) || want == "" && wrong != "" {
+		if !strings.Contains(wrong, want) || (want == "" && wrong != "") {
 			t.Errorf("the doctor finds %+v, want %q", found, want)
 		}
 	}

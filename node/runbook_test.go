@@ -48,7 +48,7 @@ func TestRunbookCommandsRun(t *testing.T) {
 		ran := 0
 		for _, file := range files {
 			for _, command := range shellCommands(t, file, false) {
-				if !harmless.MatchString(command) || noPsql != nil && strings.HasPrefix(command, "psql") {
+				if !harmless.MatchString(command) || (noPsql != nil && strings.HasPrefix(command, "psql")) {
 					continue
 				}
 				if strings.Contains(command, " FROM pg_") {

@@ -71,7 +71,7 @@ func TestMistakesAreRefused(t *testing.T) {
 					continue
 				}
 				delete(list, r.name)
-				if said := strings.Join(strings.Fields(strings.Join(r.diagnostics, " ")), " "); r.status != "error" && r.status != "fail" || !strings.Contains(said, m.want) {
+				if said := strings.Join(strings.Fields(strings.Join(r.diagnostics, " ")), " "); (r.status != "error" && r.status != "fail") || !strings.Contains(said, m.want) {
 					t.Errorf("%s: %s, want %q, terraform said %s", r.name, r.status, m.want, said)
 				}
 			}

@@ -132,7 +132,7 @@ func (p *plan) allowance() int64 {
 
 // released reports whether partial absences leave no work that the employee must come or stay for.
 func (p *plan) released() bool {
-	return p.target > 0 && p.absentSeconds() == p.target || slices.ContainsFunc(p.away, func(a Absence) bool { return a.Part == RestOfDay })
+	return (p.target > 0 && p.absentSeconds() == p.target) || slices.ContainsFunc(p.away, func(a Absence) bool { return a.Part == RestOfDay })
 }
 
 func (f *folding) absencesOn(d Date) (list []Absence) {
@@ -182,7 +182,7 @@ func (f *folding) takesStandardDay(p *plan, kind string) bool {
 			if !slices.ContainsFunc(f.in.Absences, func(a Absence) bool { return a.Date == d && a.Kind == kind && a.Standard == 0 }) {
 				break
 			}
-			if f.isFreeWeekend(p.date) && !f.isFreeWeekend(d) || f.rules.firstDate(d) == f.rules.firstDate(p.date) && len(f.plansOf(d)) > 0 {
+			if (f.isFreeWeekend(p.date) && !f.isFreeWeekend(d)) || (f.rules.firstDate(d) == f.rules.firstDate(p.date) && len(f.plansOf(d)) > 0) {
 				return false
 			}
 		}

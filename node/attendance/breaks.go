@@ -32,7 +32,7 @@ type shortfall struct {
 // neither paid nor a break.
 func (r BreakRules) pays(pause int64) bool {
 	adjoins := r.PaidUpToMinutes > 0 && r.PaidUpToMinutes+1 == r.MinimumMinutes
-	return pause <= int64(r.PaidUpToMinutes)*60 || adjoins && pause < int64(r.MinimumMinutes)*60
+	return pause <= int64(r.PaidUpToMinutes)*60 || (adjoins && pause < int64(r.MinimumMinutes)*60)
 }
 
 // findDuties applies the break rules, if there are any, to each duty with a part on the date.

@@ -150,7 +150,7 @@ func (w *dayWork) stintsOf(s *session) []stint {
 		}
 	}
 	var named []stint
-	for i := s.in; i < len(f.events) && (i == s.in || f.events[i].sec < end && i != s.out); i++ {
+	for i := s.in; i < len(f.events) && (i == s.in || (f.events[i].sec < end && i != s.out)); i++ {
 		switch e := &f.events[i]; {
 		case !e.namesJob():
 		case workplace.Job(e.job) == nil:

@@ -61,7 +61,7 @@ func (f *folding) canFollow(before, e *event) bool {
 	case !f.withinLongestSession(before, e), before.is(punch.Out):
 		return e.is(punch.In)
 	case before.is(punch.BreakStart):
-		return e.is(punch.BreakEnd) || e.is(punch.In) && f.plans[e.plan].settings.InEndsBreak
+		return e.is(punch.BreakEnd) || (e.is(punch.In) && f.plans[e.plan].settings.InEndsBreak)
 	default:
 		return !before.is(punch.Auto) && e.is(punch.Out, punch.BreakStart)
 	}

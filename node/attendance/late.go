@@ -117,7 +117,7 @@ func (w *dayWork) attended(p *plan, shift interval) (first, last *session, open 
 		} else if s.out < 0 {
 			end = p.plannedEnd(s)
 		}
-		if !s.inShift || len(p.blocks) > 1 && (s.start >= shift.end || end <= shift.start) {
+		if !s.inShift || (len(p.blocks) > 1 && (s.start >= shift.end || end <= shift.start)) {
 			continue
 		}
 		if first == nil {
@@ -129,7 +129,7 @@ func (w *dayWork) attended(p *plan, shift interval) (first, last *session, open 
 		open = open || s.state == SessionOpen
 	}
 	// A derived end says nothing about when the employee left.
-	open = open || last != nil && last.state == SessionMissingOut
+	open = open || (last != nil && last.state == SessionMissingOut)
 	return first, last, open
 }
 
@@ -170,7 +170,7 @@ func (w *dayWork) rest() (seconds int64, known bool) {
 			return 0, false
 		}
 		closed := f.sessions[p.session].state == SessionClosed
-		if closed && p.span.length() == 0 || p.span.start >= begin {
+		if (closed && p.span.length() == 0) || p.span.start >= begin {
 			continue
 		}
 		if !found || p.date > latest {

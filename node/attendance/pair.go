@@ -156,7 +156,7 @@ func (p *pairing) firstInLastOut(taps []tap) {
 // of earlier dates can get a clock-out any more.
 func (p *pairing) press(t *tap) {
 	f := p.f
-	if t.kind == punch.Out || t.kind == punch.Auto && p.candidate(t) >= 0 {
+	if t.kind == punch.Out || (t.kind == punch.Auto && p.candidate(t) >= 0) {
 		p.leave(t)
 		return
 	}
@@ -214,7 +214,7 @@ func (p *pairing) candidate(t *tap) int {
 	found := -1
 	for i, s := range slices.Backward(p.open) {
 		old := &p.f.sessions[s]
-		if !p.f.inTime(old, t) || auto && (old.plan != t.plan || old.followed) {
+		if !p.f.inTime(old, t) || (auto && (old.plan != t.plan || old.followed)) {
 			continue
 		}
 		if p.f.events[old.in].sameDevice(out) {

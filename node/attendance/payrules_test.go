@@ -61,7 +61,7 @@ func (w *world) expect(summary string, rule attendance.Rule) {
 	for _, m := range d.Marks {
 		got = append(got, string(m))
 	}
-	if strings.Join(got, " ") != summary || rule != "" && len(w.applied(date, rule)) == 0 {
+	if strings.Join(got, " ") != summary || (rule != "" && len(w.applied(date, rule)) == 0) {
 		w.tb.Errorf("%s, want %q with the rule %q\n%s", got, summary, rule, w.explain(date))
 	}
 }

@@ -213,7 +213,7 @@ func (f *folding) weeklyShare(p *plan, weekStart Date) int64 {
 		if !dated {
 			shift, _ = f.patternShift(p.schedule, d)
 		}
-		p.replanned = p.replanned || dated && d >= weekStart
+		p.replanned = p.replanned || (dated && d >= weekStart)
 		if p.countsInWeek(shift, d, weekStart) {
 			all++
 		}

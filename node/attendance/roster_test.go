@@ -41,7 +41,7 @@ func TestDatedShiftsCountLikeASchedule(t *testing.T) {
 		changed.Shifts = dated
 		before, want := foldWith(plain, usual), foldWith(plain, edited)
 		for i, got := range foldWith(changed, usual) {
-			if same := got.Inputs.Rules == before[i].Inputs.Rules; same && got.Totals.Target != before[i].Totals.Target || !same && i > 7 {
+			if same := got.Inputs.Rules == before[i].Inputs.Rules; (same && got.Totals.Target != before[i].Totals.Target) || (!same && i > 7) {
 				t.Fatalf("round %d, %s: same digest is %v, target %d was %d", round, got.Date, same, got.Totals.Target, before[i].Totals.Target)
 			}
 			if got.Inputs.Rules = want[i].Inputs.Rules; !reflect.DeepEqual(got, want[i]) {

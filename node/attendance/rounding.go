@@ -18,7 +18,7 @@ func (f *folding) roundPunches() {
 		}
 		// Rounding must not make the length negative, nor give a length to a session without a clock-out of which nothing
 		// counts.
-		if s.end < s.start || s.out < 0 && s.end == f.events[s.in].sec {
+		if s.end < s.start || (s.out < 0 && s.end == f.events[s.in].sec) {
 			s.end = s.start
 		}
 	}

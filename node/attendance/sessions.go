@@ -153,7 +153,7 @@ func (f *folding) pairBreaks() {
 			open = i
 			continue
 		}
-		if open < 0 || f.breakTaps[open].plan != t.plan && !f.inOneSession(f.breakTaps[open].last, t.first) {
+		if open < 0 || (f.breakTaps[open].plan != t.plan && !f.inOneSession(f.breakTaps[open].last, t.first)) {
 			f.breakWithoutEnd(open)
 			open = -1
 			f.lone = append(f.lone, t.first)

@@ -36,7 +36,7 @@ func (p *plan) locate(t *Timeline, shift *Shift) {
 
 	local := p.settings.sites[p.site]
 	p.settings = cmp.Or(local, p.settings)
-	if p.loc = t.Location; p.loc == nil || local != nil && p.site != p.usual.site {
+	if p.loc = t.Location; p.loc == nil || (local != nil && p.site != p.usual.site) {
 		p.loc = p.settings.loc
 	}
 }

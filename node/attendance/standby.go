@@ -140,8 +140,8 @@ func (f *folding) pairingOn(i int) Pairing {
 func (f *folding) mayHaveCallOuts(i int) bool {
 	has := func(i int) bool { return 0 <= i && i < len(f.plans) && len(f.plans[i].standby) > 0 }
 	return has(i) ||
-		has(i-1) && f.plans[i-1].standbySpan().end > f.plans[i].start ||
-		has(i+1) && f.plans[i+1].standbySpan().start < f.plans[i+1].start
+		(has(i-1) && f.plans[i-1].standbySpan().end > f.plans[i].start) ||
+		(has(i+1) && f.plans[i+1].standbySpan().start < f.plans[i+1].start)
 }
 
 // standby lists and counts the standby shifts that start on the date.

@@ -99,7 +99,7 @@ func (w *dayWork) chooseStatus() Status {
 		return w.awayFromShifts()
 	case fullHoliday(w.own) && len(w.day.AbsenceTotals) == 0:
 		return OnHoliday
-	case len(w.own.absences) > 0 && (len(w.f.plansOf(w.own.date)) > 0 || !w.own.patterned() && !w.own.conflict):
+	case len(w.own.absences) > 0 && (len(w.f.plansOf(w.own.date)) > 0 || (!w.own.patterned() && !w.own.conflict)):
 		return OnLeave
 	case w.own.hasRoster && w.own.holiday != nil:
 		// The holiday covers half the day, and the employee was employed only in the other half.
@@ -120,7 +120,7 @@ func (w *dayWork) onBreak() bool {
 	}
 	from := w.day.Breaks[n-1].From.At
 	last := &w.day.Sessions[len(w.day.Sessions)-1]
-	return !from.Before(last.Start) || last.State == SessionOpen && !from.Before(last.In.At) // the start may be rounded up
+	return !from.Before(last.Start) || (last.State == SessionOpen && !from.Before(last.In.At)) // the start may be rounded up
 }
 
 // awayFromShifts returns the status of a date that has shifts but no punch. Not every shift obliges the employee to come:

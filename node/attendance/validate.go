@@ -303,7 +303,7 @@ func (c *Correction) Validate() error {
 		return punch.InvalidField("until", "must be after from")
 	case c.Op == OpShift && (c.BySeconds == 0 || c.BySeconds > maxShift || c.BySeconds < -maxShift):
 		return punch.InvalidField("by_seconds", "must be from -%d to %d and not 0", maxShift, maxShift)
-	case c.Job != "" && (c.Op != OpAdd && c.Op != OpRekind || c.Kind == punch.Out):
+	case c.Job != "" && ((c.Op != OpAdd && c.Op != OpRekind) || c.Kind == punch.Out):
 		return punch.InvalidField("job", "is only for the ops add and rekind, and not for an out")
 	case c.MadeAt.IsZero():
 		return punch.InvalidField("made_at", "must be the time of the correction")

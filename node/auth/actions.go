@@ -126,7 +126,7 @@ func (i Identity) May(a Action, employee, team string) bool {
 	case Company:
 		return true
 	case Team:
-		return i.Team != "" && i.Team == team || i.Employee != "" && i.Employee == employee && permissions[a].employee != None
+		return (i.Team != "" && i.Team == team) || (i.Employee != "" && i.Employee == employee && permissions[a].employee != None)
 	case Own:
 		return i.Employee != "" && i.Employee == employee
 	default:

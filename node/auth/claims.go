@@ -141,7 +141,7 @@ func (p *trustedProvider) account(ctx context.Context, all claimSet, needed bool
 		return Account{}, refuse("the token has no e-mail address (" + p.EmailClaim + ")")
 	}
 	// Entra may write xms_edov as "1".
-	if proven := proof == true || proof == "true" || proof == "1" || proof == 1.0 || proof == nil && p.TrustEmail; !proven {
+	if proven := proof == true || proof == "true" || proof == "1" || proof == 1.0 || (proof == nil && p.TrustEmail); !proven {
 		return Account{}, refuse("the token's e-mail address is not verified (" + p.VerifiedClaim + ")")
 	}
 	account, err := p.emails.find(ctx, address)

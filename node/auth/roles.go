@@ -43,7 +43,7 @@ func (i Identity) WithRoles(roles ...Role) Identity {
 }
 
 // Has reports whether the caller holds a role.
-func (i Identity) Has(r Role) bool { return i.Role == r || i.also != 0 && i.also&setOf(r) != 0 }
+func (i Identity) Has(r Role) bool { return i.Role == r || (i.also != 0 && i.also&setOf(r) != 0) }
 
 // Roles returns every role of the caller, beginning with Role.
 func (i Identity) Roles() []Role {

@@ -204,7 +204,7 @@ func TestAFullBucketDropsItsOldestSession(t *testing.T) {
 	}
 	p.replace([32]byte{17: 18}, nil)
 	for i, kept := range map[byte]bool{0: false, 17: true, 18: false, 19: true} {
-		if got, found := p.get([32]byte{17: i}); found != kept || found && got != want {
+		if got, found := p.get([32]byte{17: i}); found != kept || (found && got != want) {
 			t.Errorf("session %d is %+v, %t; want %+v, %t", i, got, found, want, kept)
 		}
 	}

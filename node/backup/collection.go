@@ -87,7 +87,7 @@ func (c *Cluster) allowInternals(ctx context.Context) error {
 	const undefinedObject = "42704"
 	_, err := c.conn.Exec(ctx, `SET allow_unsafe_internals = true`)
 	var refusal *pgconn.PgError
-	if err == nil || errors.As(err, &refusal) && refusal.Code == undefinedObject {
+	if err == nil || (errors.As(err, &refusal) && refusal.Code == undefinedObject) {
 		return nil
 	}
 	return fmt.Errorf("set allow_unsafe_internals, which is needed to read and write %s: %w", placesFile, err)

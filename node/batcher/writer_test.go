@@ -109,7 +109,7 @@ func TestAPanicOfTheWriterFailsItsBatchAlone(t *testing.T) {
 				t.Errorf("the next punch: %v", err)
 			}
 			mustClose(t, b)
-			if got := log.String(); strings.Count(got, "panic") == 0 || !strings.Contains(got, "writer_test.go") && name == "a panic" {
+			if got := log.String(); strings.Count(got, "panic") == 0 || (!strings.Contains(got, "writer_test.go") && name == "a panic") {
 				t.Errorf("the log does not show the panic and its stack: %s", got)
 			}
 		})
@@ -252,7 +252,7 @@ func TestABusyDatabaseGetsFewerWrites(t *testing.T) {
 				send(1000)
 				callers.Wait()
 				mustClose(t, b)
-				if got := int(most.Load()); got > c.inFlight || c.atLeast && got < c.inFlight {
+				if got := int(most.Load()); got > c.inFlight || (c.atLeast && got < c.inFlight) {
 					t.Errorf("%d writes in flight, want %d", got, c.inFlight)
 				}
 			})

@@ -126,7 +126,7 @@ const restoreSource = "restored-backup"
 
 // Expected reports whether readers wait for the source at a time.
 func (s *Source) Expected(at time.Time) bool {
-	return s.Waiting > 0 || at.Sub(s.LastContact) < forgetAfter || s.Name == restoreSource && at.Sub(s.ReportedAt) < forgetAfter
+	return s.Waiting > 0 || at.Sub(s.LastContact) < forgetAfter || (s.Name == restoreSource && at.Sub(s.ReportedAt) < forgetAfter)
 }
 
 // Completeness says up to which time a range of dates is complete, and which sources are still outstanding.

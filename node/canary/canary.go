@@ -191,7 +191,7 @@ func (c *Canary) check(ctx context.Context, p path) Result {
 	_, err = p.client.Find(ctx, c.cfg.Employee, sent.ID)
 	refusal, _ := errors.AsType[*client.Error](err)
 	switch {
-	case err == nil || refusal != nil && refusal.Code == punch.Degraded: // at level 3 no one can read
+	case err == nil || (refusal != nil && refusal.Code == punch.Degraded): // at level 3 no one can read
 	case refusal != nil && refusal.Code == punch.NotFound:
 		r.Err = fmt.Errorf("%w: company %s, punch %s, trace %s", ErrMissing, receipt.Company, sent.ID, receipt.TraceID)
 	default:

@@ -77,7 +77,7 @@ func TestEachPathHasItsResult(t *testing.T) {
 		{"forgets us-east", "has its home in eu-west"},
 	} {
 		r := results[i]
-		if r.Entry+" "+r.Home != want.path || (r.Err == nil) != (want.err == "") || r.Err != nil && !strings.Contains(r.Err.Error(), want.err) {
+		if r.Entry+" "+r.Home != want.path || (r.Err == nil) != (want.err == "") || (r.Err != nil && !strings.Contains(r.Err.Error(), want.err)) {
 			t.Errorf("result %d is %+v, want %v", i, r, want)
 		}
 	}

@@ -71,7 +71,7 @@ func TestAgainstTheRealAPI(t *testing.T) {
 	} {
 		var e *Error
 		if !errors.As(batch[i].Err, &e) || e.Status != want.Status || e.Code != want.Code || e.Final != want.Final ||
-			want.Field != "" && e.Field != want.Field {
+			(want.Field != "" && e.Field != want.Field) {
 			t.Errorf("item %d: %s, want %+v", i, describe(batch[i].Err), want)
 		}
 	}

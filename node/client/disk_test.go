@@ -36,7 +36,7 @@ type change struct {
 }
 
 func (c change) touches(dir string) bool {
-	return c.added != "" && filepath.Dir(c.added) == dir || c.removed != "" && filepath.Dir(c.removed) == dir
+	return (c.added != "" && filepath.Dir(c.added) == dir) || (c.removed != "" && filepath.Dir(c.removed) == dir)
 }
 
 func (c change) apply(names map[string]*[]byte) {
@@ -78,7 +78,7 @@ func (d *powerDisk) restart() {
 	var lost []change
 	for _, c := range d.changes {
 		behind := slices.ContainsFunc(lost, func(l change) bool {
-			return l.added != "" && c.touches(filepath.Dir(l.added)) || l.removed != "" && c.touches(filepath.Dir(l.removed))
+			return (l.added != "" && c.touches(filepath.Dir(l.added))) || (l.removed != "" && c.touches(filepath.Dir(l.removed)))
 		})
 		if behind || d.random.IntN(2) == 0 {
 			lost = append(lost, c)

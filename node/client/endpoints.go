@@ -87,7 +87,7 @@ func (e *endpoints) skipRegion(i int, until time.Time) {
 	e.mu.Lock()
 	defer e.mu.Unlock()
 	for j, region := range e.regions {
-		if j == i || region != "" && region == e.regions[i] {
+		if j == i || (region != "" && region == e.regions[i]) {
 			e.until[j] = until
 		}
 	}

@@ -37,7 +37,7 @@ func TestPunchesFlowSoonAfterAFailover(t *testing.T) {
 					callers.Go(func() {
 						pressed := time.Now()
 						_, err := client.Punch(t.Context(), request())
-						if took := time.Since(pressed); !IsFinal(err) || !pressed.Before(back) && took > time.Second {
+						if took := time.Since(pressed); !IsFinal(err) || (!pressed.Before(back) && took > time.Second) {
 							t.Errorf("a punch made %s after the failover was answered in %s: %s", pressed.Sub(back), took, describe(err))
 						}
 					})

@@ -80,7 +80,7 @@ func isPunchFile(dir, name string) bool {
 	if id, err := punch.ParseID(name[:idLength]); err != nil || id.String() != name[:idLength] {
 		return false
 	}
-	return name[idLength:] == punchExt || dir == quarantineDir && strings.HasSuffix(name, corruptExt)
+	return name[idLength:] == punchExt || (dir == quarantineDir && strings.HasSuffix(name, corruptExt))
 }
 
 // idLength is the length of an id in the name of a file.

@@ -210,7 +210,7 @@ func (f *flush) count(entries []Entry, outcomes []Outcome) {
 	if f.Kept > 0 {
 		f.RetryAfter = max(f.RetryAfter, later)
 	}
-	f.stop = f.stop || settled == 0 && waiting > 0 || later > 0
+	f.stop = f.stop || (settled == 0 && waiting > 0) || later > 0
 }
 
 // leave removes a settled punch from the waiting ones.

@@ -327,7 +327,7 @@ func (m *outboxModel) correct(t *rapid.T) {
 			if err != nil && attempt == 0 {
 				m.may[r.ID] = append(m.may[r.ID], nowhere)
 			}
-			if err == nil && corrected.ID != r.ID || err != nil && !m.disk.dead {
+			if (err == nil && corrected.ID != r.ID) || (err != nil && !m.disk.dead) {
 				t.Fatalf("%s was corrected to %s, %v; want %s", id, corrected.ID, err, r.ID)
 			}
 		})

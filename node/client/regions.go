@@ -86,7 +86,7 @@ func Order(regions []Region, preferred, configured []string) []string {
 		}
 		var usable []string
 		for _, e := range r.Endpoints {
-			if u, err := url.Parse(e); err == nil && u.Host != "" && u.User == nil && (u.Scheme == "https" || plain && u.Scheme == "http") {
+			if u, err := url.Parse(e); err == nil && u.Host != "" && u.User == nil && (u.Scheme == "https" || (plain && u.Scheme == "http")) {
 				usable = append(usable, strings.TrimRight(e, "/"))
 			}
 		}

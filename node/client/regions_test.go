@@ -100,7 +100,7 @@ func TestOrder(t *testing.T) {
 		configured := rapid.SliceOfDistinct(some, rapid.ID[string]).Draw(t, "configured")
 		plain := slices.Contains(configured, "http://y")
 		usable := func(e string) bool {
-			return strings.HasPrefix(e, "https://") && !strings.Contains(e, "@") || plain && e == "http://d"
+			return (strings.HasPrefix(e, "https://") && !strings.Contains(e, "@")) || (plain && e == "http://d")
 		}
 		got := Order(regions, preferred, configured)
 		seen := map[string]bool{}
@@ -109,7 +109,7 @@ func TestOrder(t *testing.T) {
 				t.Fatalf("%s is there twice: %q", e, got)
 			}
 			seen[e] = true
-			if e == "http://d" && !plain || strings.Contains(e, "@") || !strings.HasPrefix(e, "http") {
+			if (e == "http://d" && !plain) || strings.Contains(e, "@") || !strings.HasPrefix(e, "http") {
 				t.Fatalf("%s must not get the token: %q", e, got)
 			}
 		}

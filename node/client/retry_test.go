@@ -207,7 +207,7 @@ func FuzzAnswer(f *testing.F) {
 	r := Request{ID: punch.IDAt(time.UnixMilli(1688000000000)), Employee: "e1", Kind: punch.In}
 	f.Fuzz(func(t *testing.T, status int, contentType, after string, body []byte) {
 		header := http.Header{"Content-Type": {contentType}, "Retry-After": {after}}
-		if e := refusal(status, header, body, time.Unix(0, 0)); e.Code == "" || e.RetryAfter < 0 || e.Final && (status < 400 || status > 499) {
+		if e := refusal(status, header, body, time.Unix(0, 0)); e.Code == "" || e.RetryAfter < 0 || (e.Final && (status < 400 || status > 499)) {
 			t.Fatalf("status %d, %q: %+v", status, body, e)
 		}
 		receipt, err := answer{status: status, body: body}.receiptFor(r.Employee, r.ID)

@@ -33,7 +33,7 @@ func (m *memory) CreateCompanies(_ context.Context, list []crdb.Company) ([]erro
 	for i, c := range list {
 		there := slices.IndexFunc(m.kept, func(k crdb.Company) bool { return k.ID == c.ID })
 		switch {
-		case c.ID == "taken" || there >= 0 && m.kept[there] != c:
+		case c.ID == "taken" || (there >= 0 && m.kept[there] != c):
 			out[i] = punch.Errorf(punch.Conflict, "exists with other values")
 		case there < 0:
 			m.kept = append(m.kept, c)
@@ -291,7 +291,7 @@ func FuzzImport(f *testing.F) {
 			t.Errorf("%s; the store has %d companies", &result, len(m.kept))
 		}
 		refused := refusedLines(result)
-		if !slices.IsSorted(refused) || len(slices.Compact(slices.Clone(refused))) != len(refused) || len(refused) > 0 && refused[0] < 2 {
+		if !slices.IsSorted(refused) || len(slices.Compact(slices.Clone(refused))) != len(refused) || (len(refused) > 0 && refused[0] < 2) {
 			t.Errorf("refused lines %v", refused)
 		}
 		for _, c := range m.kept {

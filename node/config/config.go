@@ -150,7 +150,7 @@ func (s *SignIn) check(wrong *problems, issuer string, development bool) {
 	}
 	for setting, value := range urls {
 		u, err := url.Parse(value)
-		secure := err == nil && u.Host != "" && (u.Scheme == "https" || u.Scheme == "http" && development)
+		secure := err == nil && u.Host != "" && (u.Scheme == "https" || (u.Scheme == "http" && development))
 		switch {
 		case s.ClientID == "" && value != "":
 			wrong.add(setting, "needs --sign-in-client-id")
@@ -231,7 +231,7 @@ func (c *Node) checkIssuers(wrong *problems) {
 	if err != nil {
 		wrong.add("identity-providers", "%w", err)
 	}
-	if c.Tokens.JWKS == "" && (err == nil && len(providers) == 0 || c.SignIn.ClientID != "") {
+	if c.Tokens.JWKS == "" && ((err == nil && len(providers) == 0) || c.SignIn.ClientID != "") {
 		wrong.add("token-jwks", "is required: the keys that verify the callers' tokens")
 	}
 	for _, p := range providers {

@@ -66,7 +66,7 @@ func (m *Mail) check(wrong *problems, publicURL string) {
 func (m *Mail) checkOAuth(wrong *problems) {
 	switch u, err := url.Parse(m.OAuthTokenURL); {
 	case m.OAuthTokenURL+m.OAuthClientID+m.OAuthScope == "":
-	case err != nil || u.Host == "" || u.Scheme != "https" && (u.Scheme != "http" || !Loopback(u.Host)):
+	case err != nil || u.Host == "" || (u.Scheme != "https" && (u.Scheme != "http" || !Loopback(u.Host))):
 		wrong.add("mail-oauth-token-url", "must be an https URL, is %q", m.OAuthTokenURL)
 	case m.OAuthClientID == "" || m.User == "":
 		wrong.add("mail-oauth-token-url", "needs --mail-oauth-client-id, --mail-user and --mail-password-file")

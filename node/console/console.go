@@ -147,7 +147,7 @@ func (c *Console) leave() {
 func (c *Console) abandoned() bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if c.watchers == 0 && time.Since(c.left) > c.cfg.Linger || c.life.Err() != nil {
+	if (c.watchers == 0 && time.Since(c.left) > c.cfg.Linger) || c.life.Err() != nil {
 		c.running = false
 	}
 	return !c.running

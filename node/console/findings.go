@@ -119,17 +119,17 @@ func (s *State) findings(nodes map[string]*followed, shown, now time.Time) {
 func (f *Finding) count(s *State, nodes map[string]*followed, shown, now time.Time) (answering int, limited bool) {
 	for name, node := range nodes {
 		present := node.shown.Equal(shown)
-		if string(node.member.Region) != f.Region || !present && node.member.State == region.Draining {
+		if string(node.member.Region) != f.Region || (!present && node.member.State == region.Draining) {
 			continue // a node that shut down cleanly does not count as missing
 		}
 		f.Nodes++
-		if node.answers(now) || node.err == "" && len(node.samples) == 0 {
+		if node.answers(now) || (node.err == "" && len(node.samples) == 0) {
 			answering++
 			if present && node.member.State == region.Ready {
 				f.Ready++
 			}
 		}
-		limited = limited || s.Figures[name].Limit > 0 && s.Figures[name].Refused > 0
+		limited = limited || (s.Figures[name].Limit > 0 && s.Figures[name].Refused > 0)
 	}
 	return answering, limited
 }

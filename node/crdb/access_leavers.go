@@ -94,7 +94,7 @@ func (db app) LimitsOf(ctx context.Context, home region.Name, companies []string
 		rows, _ := q.Query(ctx, sql, string(home), companies)
 		var r limitRow
 		_, err := pgx.ForEachRow(rows, r.fields(), func() error {
-			if l, fenced := found[r.company]; r.employee == "" || fenced && r.addTo(&l) == nil {
+			if l, fenced := found[r.company]; r.employee == "" || (fenced && r.addTo(&l) == nil) {
 				found[r.company] = l
 			} else {
 				delete(found, r.company)

@@ -251,7 +251,7 @@ func errOvertaken(id string) error {
 // openCopy opens the copy to which a company was handed over.
 func (db *DB) openCopy(ctx context.Context, left Company) error {
 	_, err := db.openFence(ctx, left.ID, arriving, func(c Company) error {
-		if c.Reason == handedOver || c.Reason == adopting || c.Reason == arriving && c.Epoch != left.Epoch+copyAhead {
+		if c.Reason == handedOver || c.Reason == adopting || (c.Reason == arriving && c.Epoch != left.Epoch+copyAhead) {
 			return errHandedOver(c.ID)
 		}
 		return nil

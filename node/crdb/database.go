@@ -218,7 +218,7 @@ func (db *DB) detect(ctx context.Context, cc *pgx.ConnConfig) error {
 func permanent(err error) bool {
 	var pg *pgconn.PgError
 	return errors.Is(err, dbconn.ErrPoolMode) ||
-		errors.As(err, &pg) && (strings.HasPrefix(pg.Code, "28") || strings.HasPrefix(pg.Code, "3D"))
+		(errors.As(err, &pg) && (strings.HasPrefix(pg.Code, "28") || strings.HasPrefix(pg.Code, "3D")))
 }
 
 // Regions returns the labels of the database's regions. It tries until ctx is done.

@@ -90,7 +90,7 @@ func TestBoardOfADate(t *testing.T) {
 						for _, r := range page.Rows {
 							ids = append(ids, r.Employee)
 							known := r.Employee != "stranger"
-							if r.Rostered != known || (r.Day == nil) != (r.Employee == "e-3") || r.Day != nil && (r.Day.Employee != r.Employee || r.Revision != 2) {
+							if r.Rostered != known || (r.Day == nil) != (r.Employee == "e-3") || (r.Day != nil && (r.Day.Employee != r.Employee || r.Revision != 2)) {
 								t.Errorf("%s: the row of %s is %+v", name, r.Employee, r)
 							}
 						}

@@ -36,14 +36,14 @@ func (s *testStore) mustConsume(company string, want int) (last int64) {
 	var got []int64
 	for {
 		page, err := s.consume(company, last)
-		if err != nil || len(page) == 0 && len(got) != want {
+		if err != nil || (len(page) == 0 && len(got) != want) {
 			s.tb.Fatalf("the feed has the changes %v, %v; want %d changes", got, err, want)
 		}
 		if len(page) == 0 {
 			return last
 		}
 		for _, c := range page {
-			if c.Seq != last+1 && c.Kind != "retention" || c.Seq >= 1<<53 {
+			if (c.Seq != last+1 && c.Kind != "retention") || c.Seq >= 1<<53 {
 				s.tb.Fatalf("%+v follows change %d", c, last)
 			}
 			last = c.Seq

@@ -127,13 +127,13 @@ func TestAnInvitationOfAnOlderNodeIsCheckedWhenItIsUsed(t *testing.T) {
 		} {
 			code := regexp.MustCompile(`#code=(\S+)`).FindStringSubmatch(messages[c.person])[1]
 			ticket, err := app{m.DB}.PreviewCode(m.ctx, code)
-			if punch.CodeOf(err) != c.refusal || err == nil && ticket.Role != c.role {
+			if punch.CodeOf(err) != c.refusal || (err == nil && ticket.Role != c.role) {
 				t.Errorf("the preview for %s has the role %q, %v; want %+v", c.person, ticket.Role, err, c)
 			}
 			digest, _ := enrol.CodeDigest(code)
 			for range 2 { // the repetition reads what the first call has stored
 				session, err := m.BeginSession(m.ctx, digest, m.id+c.person)
-				if punch.CodeOf(err) != c.refusal || err == nil && session.Roles+" "+session.Team != c.stored {
+				if punch.CodeOf(err) != c.refusal || (err == nil && session.Roles+" "+session.Team != c.stored) {
 					t.Errorf("%s got the roles %q and the team %q, %v; want %+v", c.person, session.Roles, session.Team, err, c)
 				}
 			}

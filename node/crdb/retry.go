@@ -69,11 +69,11 @@ func (db *DB) attemptTransaction(ctx context.Context, l lane, do func(context.Co
 		if reason == dbconn.CauseWrongHost && len(db.gateways.All) == 1 && n >= readOnlyRetries {
 			return err
 		}
-		stale := reason == dbconn.CauseStale || reason == dbconn.CauseNoRegion && n < noRegionRetries
+		stale := reason == dbconn.CauseStale || (reason == dbconn.CauseNoRegion && n < noRegionRetries)
 		if stale {
 			p.ResetSometimes()
 		}
-		if reason.IsAnswer() && !stale || !routine.Sleep(ctx, dbconn.Backoff(reason, n+1)) {
+		if (reason.IsAnswer() && !stale) || !routine.Sleep(ctx, dbconn.Backoff(reason, n+1)) {
 			return err
 		}
 		db.metrics.retried(ctx, reason)
@@ -162,7 +162,7 @@ func (db *DB) retryRead(ctx context.Context, l lane, do func(context.Context, *p
 		if _, refused := errors.AsType[*punch.Error](err); err == nil || refused || errors.Is(err, pgx.ErrNoRows) {
 			return err
 		}
-		again := reason == dbconn.CauseStale && stale < maxStale || reason == dbconn.CauseNoRegion && stale < maxNoRegion
+		again := (reason == dbconn.CauseStale && stale < maxStale) || (reason == dbconn.CauseNoRegion && stale < maxNoRegion)
 		if reason.IsAnswer() && !again {
 			return err
 		}

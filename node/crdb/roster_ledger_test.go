@@ -41,7 +41,7 @@ func TestLedgersSurviveRetention(t *testing.T) {
 			a, err := app{s.DB}.LeaveLedger(s.ctx, home, next, next.To)
 			must(a, err)
 			hours, days := *list[0].Seconds/3600, *a.Balances()[0].Remaining
-			if hours != 8-2-5*9 || days != 25 && a.Closing.Year <= year {
+			if hours != 8-2-5*9 || (days != 25 && a.Closing.Year <= year) {
 				t.Errorf("%s: %d h of flexitime and %v days of leave, want -39 and 25", when, hours, days)
 			}
 		}

@@ -89,7 +89,7 @@ func (db *DB) calendarsInUse(ctx context.Context, company string, among []string
 			names = append(names, site.Calendar)
 		}
 	}
-	names = slices.DeleteFunc(names, func(name string) bool { return name == "" || len(among) > 0 && !slices.Contains(among, name) })
+	names = slices.DeleteFunc(names, func(name string) bool { return name == "" || (len(among) > 0 && !slices.Contains(among, name)) })
 	return distinct(names), nil
 }
 

@@ -138,7 +138,7 @@ func TestRulesDoNotReachOldDays(t *testing.T) {
 				t.Fatal(err)
 			}
 			for i, o := range outcomes {
-				if state := [...]string{"unchanged", "created", "changed"}[o.State]; o.Err == nil && state != want[i] || o.Err != nil && want[i] != "refused" {
+				if state := [...]string{"unchanged", "created", "changed"}[o.State]; (o.Err == nil && state != want[i]) || (o.Err != nil && want[i] != "refused") {
 					t.Errorf("version %d: %s, %v; want %s", i, state, o.Err, want[i])
 				}
 			}

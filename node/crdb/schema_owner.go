@@ -41,7 +41,7 @@ func readAccount(ctx context.Context, conn *pgx.Conn, engine Engine) (me account
 	return me, nil
 }
 
-func (me account) admin() bool { return me.super || me.owner && me.createsRole }
+func (me account) admin() bool { return me.super || (me.owner && me.createsRole) }
 
 // lacks returns the end of an error message, which says what the account lacks to be an administrator.
 func (me account) lacks() string {

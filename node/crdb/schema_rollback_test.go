@@ -100,7 +100,7 @@ func TestRulesOfANewerReleaseAreRefused(t *testing.T) {
 					}
 					err := l.load()
 					refused := punch.CodeOf(err) == punch.Unavailable && strings.Contains(punch.AsError(err).Message, "written by a newer release")
-					if version > storedrules.CurrentVersion && !refused || version == storedrules.CurrentVersion && err != nil {
+					if (version > storedrules.CurrentVersion && !refused) || (version == storedrules.CurrentVersion && err != nil) {
 						t.Errorf("%s with %s of version %d returned %v", l.name, table, version, err)
 					}
 				}

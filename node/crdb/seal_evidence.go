@@ -141,7 +141,7 @@ func (db app) Fates(ctx context.Context, home, company string, punches []*seal.M
 				p.StoredAs, punch.ID(p.ID).Day(), [16]byte(p.ID), string(p.Kind), p.At, sealedAt,
 				p.ReceivedAt, p.Review, p.Source, p.Job, p.SenderRole, p.SenderSubject),
 				[]any{&fates[i].Stored, &fates[i].Erased, &fates[i].Rebadged, &rostered}, func() error {
-					fates[i].Rebadged = fates[i].Rebadged || changed[p.StoredAs] || changed[""] && !rostered
+					fates[i].Rebadged = fates[i].Rebadged || changed[p.StoredAs] || (changed[""] && !rostered)
 					return nil
 				})
 		}

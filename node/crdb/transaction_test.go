@@ -202,7 +202,7 @@ func TestAPreloadContinuesWhereItStopped(t *testing.T) {
 			t.Fatal(err)
 		}
 		for n, company := range want {
-			if seen[company] == 0 || n < 3 && seen[company] > 1 {
+			if seen[company] == 0 || (n < 3 && seen[company] > 1) {
 				t.Errorf("company %d was passed %d times; the first page must be read once", n, seen[company])
 			}
 		}

@@ -153,7 +153,7 @@ func (d *Dispatch) candidates(home region.Name) []region.Candidate {
 }
 
 func (d *Dispatch) writesHere(home region.Name, company string) bool {
-	return d.deps.Router.Local(home, d.breakers.usable) || d.deps.Keeps != nil && d.deps.Keeps(home, company)
+	return d.deps.Router.Local(home, d.breakers.usable) || (d.deps.Keeps != nil && d.deps.Keeps(home, company))
 }
 
 // OpenBreakers lists the peers that are not called, or only to probe them.

@@ -309,7 +309,7 @@ func TestAForwardedPunchIsNotForwardedAgain(t *testing.T) {
 		}
 		for i, o := range d.RecordBatch(items) {
 			fits := items[i].HomeRegion == string(w.home.Region) && items[i].Epoch == w.home.Epoch
-			if fits != (o.Err == nil) || fits && o.Receipt.ID != items[i].ID || !fits && punch.CodeOf(o.Err) != punch.NotHome {
+			if fits != (o.Err == nil) || (fits && o.Receipt.ID != items[i].ID) || (!fits && punch.CodeOf(o.Err) != punch.NotHome) {
 				t.Fatalf("item %d for %s epoch %d: %+v", i, items[i].HomeRegion, items[i].Epoch, o)
 			}
 		}

@@ -219,7 +219,7 @@ func TestUnknownTerminalsAreRefusedAndNamed(t *testing.T) {
 	} {
 		log.Reset()
 		w := ask(g, "GET", v.target, "", "")
-		if w.Code != v.status || !strings.Contains(log.String(), v.log) || v.log == "" && log.Len() > 0 || strings.Contains(log.String(), secret) {
+		if w.Code != v.status || !strings.Contains(log.String(), v.log) || (v.log == "" && log.Len() > 0) || strings.Contains(log.String(), secret) {
 			t.Errorf("%s: %d, want %d; log %q, want %q", v.target, w.Code, v.status, &log, v.log)
 		}
 	}

@@ -29,7 +29,7 @@ func TestSettingsNameTheirMistake(t *testing.T) {
 		if err == nil {
 			err = cfg.Validate()
 		}
-		if want == "" && err != nil || want != "" && (err == nil || !strings.Contains(err.Error(), want)) {
+		if (want == "" && err != nil) || (want != "" && (err == nil || !strings.Contains(err.Error(), want))) {
 			t.Errorf("%s: %v, want %q", text, err, want)
 		}
 	}

@@ -203,7 +203,7 @@ func (a *API) inspectDays(c *call, link *inspection.Link) (reply, error) {
 	}{wireComplete: co.complete(use.To)}
 	deadline := time.Now().Add(tempo.Limit(c.ctx, appDeadline/3))
 	err = a.deps.Homes.AtHome(c.ctx, c.caller.Company, func(home string) error {
-		for seen := 0; seen == 0 || len(body.People) == 0 && seen < maxInspected && time.Now().Before(deadline); seen += inspectedStep {
+		for seen := 0; seen == 0 || (len(body.People) == 0 && seen < maxInspected && time.Now().Before(deadline)); seen += inspectedStep {
 			ids, err := a.store.SealedPeople(c.ctx, home, c.caller.Company, after, inspectedStep)
 			body.Next = ""
 			if err != nil || len(ids) == 0 {

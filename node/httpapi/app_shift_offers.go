@@ -91,7 +91,7 @@ func (a *API) offers(c *call) (reply, error) {
 	}
 	choose := func(m *rota.Offers) []rota.OpenOffer {
 		return m.Open(c.at, func(o rota.OpenOffer) bool {
-			return change.MayPlanOffer(c.by(), o.Offer) && (o.Claim == nil && !claimed || o.Claim != nil && change.MayPlanOffer(c.by(), o.Claim))
+			return change.MayPlanOffer(c.by(), o.Offer) && ((o.Claim == nil && !claimed) || (o.Claim != nil && change.MayPlanOffer(c.by(), o.Claim)))
 		})
 	}
 	var body struct {

@@ -74,8 +74,8 @@ func (s *sheets) Board(_ context.Context, _ string, q board.Query, look board.Lo
 		if d := dayOf(p, q.Date); d != nil {
 			row.Day, row.Revision = &d.Day, d.Revision
 		}
-		if !s.inScope(p, q.Scope) || p.Employee <= q.After || q.Status != "" && (row.Day == nil || row.Day.Status != q.Status) ||
-			q.Late && (row.Day == nil || row.Day.Totals.Late == 0) || q.Unknown && row.Rostered ||
+		if !s.inScope(p, q.Scope) || p.Employee <= q.After || (q.Status != "" && (row.Day == nil || row.Day.Status != q.Status)) ||
+			(q.Late && (row.Day == nil || row.Day.Totals.Late == 0)) || (q.Unknown && row.Rostered) ||
 			!strings.Contains(strings.ToLower(p.Name+p.Employee), strings.ToLower(q.Search)) {
 			continue
 		}

@@ -256,7 +256,7 @@ func TestABrokenExportBreaksItsConnection(t *testing.T) {
 		}
 		_ = resp.Body.Close()
 	}
-	if rows == 0 && err == nil || err.Error() == "EOF" {
+	if (rows == 0 && err == nil) || err.Error() == "EOF" {
 		t.Errorf("%d lines, then %v; want a broken connection", rows, err)
 	}
 }

@@ -88,7 +88,7 @@ func (a *API) heard(c *call, request punch.Request, err error) {
 
 // heardItems reports a batch to Contacts.
 func (a *API) heardItems(c *call, items []item) {
-	if a.deps.Contacts == nil || !a.mayReport(c) || len(items) > 0 && !slices.ContainsFunc(items, func(it item) bool { return !c.ownPunch(it.request.Employee) }) {
+	if a.deps.Contacts == nil || !a.mayReport(c) || (len(items) > 0 && !slices.ContainsFunc(items, func(it item) bool { return !c.ownPunch(it.request.Employee) })) {
 		return
 	}
 	header := c.r.Header[punch.WaitingHeader]

@@ -119,7 +119,7 @@ func TestEveryRouteMakesOneHopAtMost(t *testing.T) {
 				break
 			}
 		}
-		if got := p.hops.Swap(0); got != want || rt.action == auth.RecordPunches && got > 0 {
+		if got := p.hops.Swap(0); got != want || (rt.action == auth.RecordPunches && got > 0) {
 			t.Errorf("%s made %d hops, want %d", pattern, got, want)
 		}
 	}

@@ -20,7 +20,7 @@ var encoder = attribute.DefaultEncoder()
 func mustBeInvalid(t *testing.T, err error) {
 	t.Helper()
 	var e *punch.Error
-	if !errors.As(err, &e) || e.Code != punch.Invalid && e.Code != punch.UnknownField || e.Message == "" || len(e.Field) > punch.MaxName {
+	if !errors.As(err, &e) || (e.Code != punch.Invalid && e.Code != punch.UnknownField) || e.Message == "" || len(e.Field) > punch.MaxName {
 		t.Fatalf("error is %v, want an Invalid that says what is wrong", err)
 	}
 	if text := appendProblem(nil, newProblem(e, "")); mustDecode[wireProblem](t, text).Code != e.Code {

@@ -76,7 +76,7 @@ func TestCorrectionTimesOutOfRangeAreInvalid(t *testing.T) {
 	} {
 		body := correctionBody(idAt(0), `"employee":"anna","work_date":"2026-02-28",`+fields)
 		got := h.send(t, request{method: "POST", path: "/v1/corrections", body: body, authorization: h.as(t, auth.Manager, "boss")})
-		if (got.status == 201) != (want == "") || want != "" && got.problem(t).Field != want {
+		if (got.status == 201) != (want == "") || (want != "" && got.problem(t).Field != want) {
 			t.Errorf("%s was answered %d %s, want the wrong field %q", fields, got.status, got.body, want)
 		}
 	}

@@ -17,7 +17,7 @@ import (
 // An API key sends punches as a kiosk does, whose late deliveries are not suspect. But its maker's punches count as her own.
 func senderOf(caller *auth.Identity, employee string) punch.Sender {
 	role := caller.Role
-	unrecognised := role == auth.Payroll || role == auth.Manager && caller.Subject != employee
+	unrecognised := role == auth.Payroll || (role == auth.Manager && caller.Subject != employee)
 	switch {
 	case unrecognised && caller.Person() == employee, role == apikey.Role && caller.Is(employee):
 		role = auth.Employee

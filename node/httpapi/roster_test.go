@@ -61,7 +61,7 @@ func (r *rosterOf) RosterPage(_ context.Context, _ string, q roster.Query, look 
 	r.asked = q
 	page.Entries = []jsontext.Value{}
 	for i, p := range r.sheets.people {
-		if len(q.After) > 0 && p.Employee <= q.After[0] || q.Team != "" && p.Team != q.Team {
+		if (len(q.After) > 0 && p.Employee <= q.After[0]) || (q.Team != "" && p.Team != q.Team) {
 			continue
 		}
 		text, err := json.Marshal(map[string]string{"employee": p.Employee, "name": p.Name, "team": p.Team}, json.Deterministic(true))

@@ -235,6 +235,6 @@ func (s *Stored) Resolve(p *Punch) (Receipt, error) {
 	r := s.Receipt
 	// A row that carries this request's own stamp was written by this request. That is not a replay, even if the response
 	// to the writing statement was lost.
-	r.Replayed = !s.ReceivedAt.Equal(p.ReceivedAt) || s.TraceID != p.TraceID || s.Sender != p.Sender && s.Sender != Sender{}
+	r.Replayed = !s.ReceivedAt.Equal(p.ReceivedAt) || s.TraceID != p.TraceID || (s.Sender != p.Sender && s.Sender != Sender{})
 	return r, nil
 }

@@ -154,7 +154,7 @@ type killableStore struct {
 
 func callOrDie[T any](m *killableStore, call func() (T, error)) (none T, err error) {
 	m.calls--
-	if m.calls == 0 && !m.answer || m.calls < 0 {
+	if (m.calls == 0 && !m.answer) || m.calls < 0 {
 		return none, errKilled
 	}
 	got, err := call()

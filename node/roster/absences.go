@@ -75,10 +75,10 @@ func (in Import) readParts(r row, a *Absence, dates int) (first, last attendance
 
 func absenceDates(r row) (first, last attendance.Date, err error) {
 	field := "date"
-	if r.Field("from") != "" && (r.Has("to") || !r.Has("date")) || r.Has("from") && r.Field("to") != "" {
+	if (r.Field("from") != "" && (r.Has("to") || !r.Has("date"))) || (r.Has("from") && r.Field("to") != "") {
 		field = "from" // if a file has from and to, its column date is the date of the request
 	}
-	if first, err = date(field, r.Field(field)); err != nil || field == "date" && r.Field("to") == "" {
+	if first, err = date(field, r.Field(field)); err != nil || (field == "date" && r.Field("to") == "") {
 		return first, first, err
 	}
 	if r.Field("to") == "" {

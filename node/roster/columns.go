@@ -101,7 +101,7 @@ var schemas = map[Kind]table.Schema{
 			timeColumn("end_time", "to time, time to, endzeit, uhrzeit bis, hora de fin, hora fin, 结束时间"),
 		},
 		Check: func(has func(string) bool) error {
-			return need(has("date") || has("from") && has("to"), "the column date is missing, or from and to")
+			return need(has("date") || (has("from") && has("to")), "the column date is missing, or from and to")
 		},
 	}),
 }

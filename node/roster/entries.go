@@ -94,7 +94,7 @@ func date(field, s string) (attendance.Date, error) {
 // later, so callers pass 1 for an inclusive end date. An empty text gives the zero time, and so does an end date of
 // 9999-12-31.
 func instant(field, s string, days int, loc *time.Location) (time.Time, error) {
-	if s == "" || days > 0 && s == "9999-12-31" {
+	if s == "" || (days > 0 && s == "9999-12-31") {
 		return time.Time{}, nil
 	}
 	for _, layout := range []string{time.RFC3339, time.DateTime} {

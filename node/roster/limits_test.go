@@ -13,7 +13,7 @@ func TestAnImportStopsAfterTooManyRefusals(t *testing.T) {
 	_, in := mustImport(t)
 	for bad, stops := range map[int]bool{1000: false, 5000: true} {
 		r, err := in.CSV(t.Context(), roster.Employees, strings.NewReader("employee;name\n"+strings.Repeat("a;b\n", 1+bad)))
-		if r.Created != 1 || len(r.Refused) != 1000 || (err != nil) != stops || stops && !strings.Contains(err.Error(), "line 1003") {
+		if r.Created != 1 || len(r.Refused) != 1000 || (err != nil) != stops || (stops && !strings.Contains(err.Error(), "line 1003")) {
 			t.Errorf("%d bad lines: %s, %v; want 1 created and 1000 refused, and an error with the first unread line: %t", bad, &r, err, stops)
 		}
 	}

@@ -62,7 +62,7 @@ func edges(r row, dates int, literal bool) (first, last attendance.Part, err err
 			return inner
 		case (p == am || p == pm) && (literal || dates == 1):
 			return p
-		case p != am && p != pm || !r.Has(other):
+		case (p != am && p != pm) || !r.Has(other):
 			err = punch.InvalidField(column, "%.64q does not say which half of which day; %s", p, ownLine)
 		}
 		return full
@@ -119,7 +119,7 @@ func timedMinutes(r row, dates int) (int, error) {
 	timed := func(column string) bool {
 		return strings.Trim(r.Field(column), "-–0:") != "" && r.Field(column) != "full"
 	}
-	if days, _ := amount(r.Field("days")); !slices.ContainsFunc(columns, timed) || days >= 1 && wholeDays.MatchString(r.Field("days")) {
+	if days, _ := amount(r.Field("days")); !slices.ContainsFunc(columns, timed) || (days >= 1 && wholeDays.MatchString(r.Field("days"))) {
 		return 0, nil
 	}
 	var at [2]time.Time

@@ -85,7 +85,7 @@ func (v *resolver) employee(r row) (string, error) {
 		// An id such as 1042.0 is usually 1042 after a spreadsheet has treated it as a number. It is kept as written if
 		// the roster has it, or if it comes from JSON, which has passed through no spreadsheet, and the roster lacks the
 		// short form.
-		if v.people().Has(text) || r.text != nil && !v.people().Has(whole) {
+		if v.people().Has(text) || (r.text != nil && !v.people().Has(whole)) {
 			return text, nil
 		}
 		return whole, nil

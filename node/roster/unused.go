@@ -30,7 +30,7 @@ func checkUnused(ctx context.Context, kind Kind, r *table.Reader) error {
 				"term, leaving, leaver, left, exit, end, until, reliev, separat, resign, last day, last work, austritt, ausgeschieden, bis, baja, cese, hasta, 离职")},
 			table.Lack{Column: "active_from", What: "first days of employment", Fits: table.IsDate, Except: otherDates, Headers: words(
 				"hire, hiring, join, doj, start, begin, commence, since, employ, eintritt, einstell, seit, ingreso, inicio, alta, contrata, 入职")})
-	case kind != Absences || slices.ContainsFunc([]string{"part", "hours", "minutes"}, r.Has) || r.Has("from_part") && r.Has("to_part"):
+	case kind != Absences || slices.ContainsFunc([]string{"part", "hours", "minutes"}, r.Has) || (r.Has("from_part") && r.Has("to_part")):
 		return nil
 	}
 	isPart := func(s string) bool { return isWholeDay(s) || isHalfDay(s) }

@@ -132,7 +132,7 @@ func (s *survey) isUSB() bool {
 		return false
 	}
 	verified := s.most(s.after[2].count(verifyModes...))
-	return s.most(s.padded) && (verified || second.count(0, noKey) > 0) || verified && s.usbIns > 0 || first.count(knownStates...) == 0
+	return (s.most(s.padded) && (verified || second.count(0, noKey) > 0)) || (verified && s.usbIns > 0) || first.count(knownStates...) == 0
 }
 
 // isPush reports whether the file has the push layout. The first column must be plausible as the state, and no later

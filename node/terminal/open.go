@@ -54,14 +54,14 @@ func OpenFile(ctx context.Context, file *io.SectionReader, cfg Config, opts tabl
 	if shape.found && punchSchema.HasChineseHeader(string(headOf(file))) {
 		// Release 0.4 knows no Chinese headers, so it may have imported a terminal's bare users and times as ATTLOG.
 		shape.header = true
-		shape.coded = shape.coded || !shape.more && needsTerminal(cfg) == nil
+		shape.coded = shape.coded || (!shape.more && needsTerminal(cfg) == nil)
 	}
 	r, err := newTableReader(ctx, file, cfg, opts)
 	fault, _ := errors.AsType[*table.Error](err)
 	switch {
 	case fault != nil && fault.Code == table.UnusedColumn && !shape.coded:
 		return nil, err
-	case err != nil && (shape.coded || shape.found && !shape.header):
+	case err != nil && (shape.coded || (shape.found && !shape.header)):
 		return openAttlog(file, cfg)
 	case err != nil || !shape.coded:
 		return r, err
@@ -145,7 +145,7 @@ func shapeOf(file *io.SectionReader) (s attlogShape) {
 		if err != nil && !errors.Is(err, spreadsheet.ErrLongLine) {
 			break
 		}
-		s.header = s.header || !s.found && isHeader(text)
+		s.header = s.header || (!s.found && isHeader(text))
 		fields := splitFields(text)
 		if len(fields) < 2 || !punch.ValidSource(fields[0]) {
 			continue

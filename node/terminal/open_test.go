@@ -35,7 +35,7 @@ func openAll(t *testing.T, text, columns string, mapped map[string]string) (punc
 	if r.table != nil && r.table.Has("out") { // a row has several punches
 		return punches, strings.Join(lines, "; ")
 	}
-	if len(lines) != r.Lines() || r.Report() != nil && len(lines) != r.Report().Rows {
+	if len(lines) != r.Lines() || (r.Report() != nil && len(lines) != r.Report().Rows) {
 		t.Fatalf("%q: %d outcomes for %d lines; report %v", text, len(lines), r.Lines(), r.Report())
 	}
 	return punches, strings.Join(lines, "; ")

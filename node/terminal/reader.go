@@ -205,7 +205,7 @@ func (r *Reader) nextTable() (Punch, error) {
 	return p, nil
 }
 
-func isControl(c rune) bool { return c < ' ' && c != '\t' || c == 0x7f }
+func isControl(c rune) bool { return (c < ' ' && c != '\t') || c == 0x7f }
 
 // record is a line that has been parsed into its fields.
 type record struct {

@@ -239,7 +239,7 @@ func (t *punchTable) checkPerson() error {
 		}
 	}
 	for _, header := range report.Ignored {
-		if employee.By == "name" && among(employeeHeaders, header) || user.By == "name" && among(userHeaders, header) {
+		if (employee.By == "name" && among(employeeHeaders, header)) || (user.By == "name" && among(userHeaders, header)) {
 			headers = append(headers, header)
 		}
 	}
@@ -257,7 +257,7 @@ func (t *punchTable) survey(ctx context.Context) {
 	id := t.match("id")
 	t.own = strings.EqualFold(kind.Header, "kind")
 	t.ids = t.own || id.By == "map"
-	t.codes = kind.By == "map" || among(codeHeaders, kind.Header) && (t.Has("user") || table.Fold(kind.Header) == "punchstate")
+	t.codes = kind.By == "map" || (among(codeHeaders, kind.Header) && (t.Has("user") || table.Fold(kind.Header) == "punchstate"))
 	if t.own {
 		return
 	}

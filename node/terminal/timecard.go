@@ -157,7 +157,7 @@ func (t *punchTable) person(row *table.Row) (in record, err error) {
 	in.employee = row.Field("employee")
 	in.user = row.Field("user")
 	switch name := nameIn(row); {
-	case t.userIsName || !t.Has("employee") && !t.Has("user"):
+	case t.userIsName || (!t.Has("employee") && !t.Has("user")):
 		in.user = ""
 		in.employee, err = t.find(name, row.Field("payroll_id"))
 	case t.people == nil || in.employee == "":

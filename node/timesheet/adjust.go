@@ -96,7 +96,7 @@ func (s *Sheet) supplement(before *attendance.Day, row *Row, day *attendance.Day
 // supplementHoliday fills in the holiday totals that days before fold version 3 lack, for the same reason as supplement.
 // Those versions store no row for an old holiday without punches, so an old date without a row is filled in too.
 func supplementHoliday(before, day *attendance.Day, now time.Time) {
-	if before.Holiday != "" || before.Inputs.FoldVersion == 0 && day.Date < today(day, now)-emptyBack {
+	if before.Holiday != "" || (before.Inputs.FoldVersion == 0 && day.Date < today(day, now)-emptyBack) {
 		before.Totals.Holiday = day.Totals.Holiday
 	}
 	if slices.Contains(before.Marks, attendance.MarkWorkedOnHoliday) {

@@ -50,7 +50,7 @@ func (s *Sheet) leftToItsOwnFold(row *Row, day *attendance.Day, now time.Time) b
 		return false
 	}
 	known, folded := s.inputs(DayKey{row.Employee, day.Date})
-	return known.Punches != day.Inputs.Punches || folded && known.Digest != day.Inputs.Digest
+	return known.Punches != day.Inputs.Punches || (folded && known.Digest != day.Inputs.Digest)
 }
 
 // place compares a folded day with the stored one and adds to out what has to be written: a new revision, an adjustment,
@@ -74,7 +74,7 @@ func (s *Sheet) place(out *Outcome, row *Row, day *attendance.Day, now time.Time
 	}
 	switch {
 	case !exists && closed:
-	case closed || sameInputs(stored.Inputs, day.Inputs) && sameDay(stored.Document, document):
+	case closed || (sameInputs(stored.Inputs, day.Inputs) && sameDay(stored.Document, document)):
 		// The document stays as it is, because the day is closed or has not changed. (A document includes its inputs, so
 		// it cannot be the same if they differ.) The row still needs this fold's time and inputs. Without the new time
 		// the day would be due forever, and without the new inputs the sweep would fold it again and again.
@@ -115,7 +115,7 @@ func (s *Sheet) keeps(row *Row, day *attendance.Day, now time.Time) bool {
 		return true
 	}
 	t := today(day, now)
-	fill := row.Fill && (s.fillOnly == nil || s.fillOnly.From <= day.Date && day.Date <= s.fillOnly.To) &&
+	fill := row.Fill && (s.fillOnly == nil || (s.fillOnly.From <= day.Date && day.Date <= s.fillOnly.To)) &&
 		(day.Date >= t-emptyBack || counts(day))
 	return row.Rostered && day.Status != attendance.NotEmployed && day.Date <= t && (fill || day.Date >= t-fillBack)
 }

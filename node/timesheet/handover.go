@@ -73,7 +73,7 @@ func (s *sweeper) remember(p *pass, now time.Time) {
 // says that the punches before it need no search. A note that is lost only costs the next owner a pass, so a failure drops
 // the notes.
 func (s *sweeper) noteStep(ctx context.Context, _ time.Time) (worked bool, err error) {
-	if len(s.passed) == 0 || len(s.passed) < notesAtOnce && s.urgent.length() > 0 || s.missed.busy() {
+	if len(s.passed) == 0 || (len(s.passed) < notesAtOnce && s.urgent.length() > 0) || s.missed.busy() {
 		return false, nil
 	}
 	notes := make(map[string]optional.Sweep)

@@ -260,7 +260,7 @@ func (s *sweeper) end(ctx context.Context, l *lane, p *pass) error {
 		return nil
 	}
 	first, found, err := s.w.f.deps.Store.FirstDay(ctx, s.w.home, p.company)
-	if err != nil || found && first < p.from {
+	if err != nil || (found && first < p.from) {
 		l.waiting = append(l.waiting, &pass{sweep: p.sweep, from: p.from - rebuildDates, to: p.from - 1, backwards: true})
 	}
 	return err

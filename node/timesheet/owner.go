@@ -25,7 +25,7 @@ func heaviest(members []region.Member, company string) (node string, found bool)
 		if m.State != region.Ready {
 			continue
 		}
-		if w := weight(m.Node, company); !found || w > most || w == most && m.Node < node {
+		if w := weight(m.Node, company); !found || w > most || (w == most && m.Node < node) {
 			node = m.Node
 			most = w
 			found = true

@@ -151,7 +151,7 @@ func (s *sweeper) pendingStep(ctx context.Context, now time.Time) (worked bool, 
 		default:
 			done = append(done, j.rows[:n]...)
 			j.rows = j.rows[n:]
-			scan.more = scan.more || n == sweepPage && len(j.rows) == 0 // its company may have further rows
+			scan.more = scan.more || (n == sweepPage && len(j.rows) == 0) // its company may have further rows
 		}
 	}
 	if len(done) > 0 {

@@ -151,7 +151,7 @@ func (e *entry) merge(t *touch) {
 	e.to = max(e.to, t.to)
 	e.tries = max(e.tries, t.tries)
 	e.sweep = e.sweep && t.sweep
-	if e.oldest.IsZero() || !t.at.IsZero() && t.at.Before(e.oldest) {
+	if e.oldest.IsZero() || (!t.at.IsZero() && t.at.Before(e.oldest)) {
 		e.oldest = t.at
 	}
 	if !e.link.IsValid() {

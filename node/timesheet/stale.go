@@ -24,7 +24,7 @@ func stale(s *Sheet, rules *attendance.Rules, now time.Time) (spans []Span) {
 		for d, in := range inputs {
 			known, exists := s.inputs(DayKey{row.Employee, d})
 			switch {
-			case exists && (newer(known, in) || known.FoldVersion == in.FoldVersion && sameInputs(known, in)):
+			case exists && (newer(known, in) || (known.FoldVersion == in.FoldVersion && sameInputs(known, in))):
 			case exists || in.Punches > 0:
 				add(d, known.Rules != in.Rules && (exists || s.closed(d)))
 			case inputs[d-1].Punches > 0 || s.mayFill(row, d, now):
@@ -55,8 +55,8 @@ func (s *Sheet) mayFill(row *Row, d attendance.Date, now time.Time) bool {
 	const easternmost = 14 * time.Hour
 	latest := attendance.DateOf(now.UTC().Add(easternmost))
 	e := row.Employment
-	employed := len(row.Employments) > 0 || (d+slack).Time().After(e.From) && (e.To.IsZero() || (d-slack).Time().Before(e.To))
-	asked := row.Fill && (s.fillOnly == nil || s.fillOnly.From <= d && d <= s.fillOnly.To)
+	employed := len(row.Employments) > 0 || ((d + slack).Time().After(e.From) && (e.To.IsZero() || (d - slack).Time().Before(e.To)))
+	asked := row.Fill && (s.fillOnly == nil || (s.fillOnly.From <= d && d <= s.fillOnly.To))
 	return row.Rostered && employed && d <= latest && (asked || d >= latest-slack-fillBack)
 }
 

@@ -164,7 +164,7 @@ func (c *octoberCompany) wantPay(export []byte, leftOut ...string) {
 			var found []string
 			for name, value := range row {
 				// The calculator deducts breaks, but does not add them up.
-				calculated := strings.Contains(name, "_days") || strings.Contains(name, "_hours") && name != "break_hours"
+				calculated := strings.Contains(name, "_days") || (strings.Contains(name, "_hours") && name != "break_hours")
 				if calculated && value != "0.00" {
 					found = append(found, name+"="+value)
 				}

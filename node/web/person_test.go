@@ -98,7 +98,7 @@ func TestPersonAsksForACorrectionAndSeesTheDecision(t *testing.T) {
 	p.hit("Send request")
 	p.shows("answer", "Sent to your manager")
 	requests := grace.waiting(t)
-	if len(requests) != 1 || requests[0].At != "2026-10-25T02:30:00+01:00" && requests[0].At != "2026-10-25T01:30:00Z" {
+	if len(requests) != 1 || (requests[0].At != "2026-10-25T02:30:00+01:00" && requests[0].At != "2026-10-25T01:30:00Z") {
 		t.Fatalf("the second 02:30 has been stored as %v, want one request at 01:30 UTC", requests)
 	}
 	grace.manager(t, "POST", "/v1/corrections/"+requests[0].ID+"/decision", map[string]string{"decision": "accepted"}, new(any))

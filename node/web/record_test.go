@@ -72,7 +72,7 @@ func (w *witness) look(texts ...string) {
 func (w *witness) wantAlarm(want bool) {
 	w.Helper()
 	text := js[string](w.tab, `document.getElementById("records").innerText`)
-	if got := js[bool](w.tab, `!!document.querySelector(".record-alarm")`); got != want || want && strings.Contains(text, "punches from this phone") {
+	if got := js[bool](w.tab, `!!document.querySelector(".record-alarm")`); got != want || (want && strings.Contains(text, "punches from this phone")) {
 		w.Errorf("alarm is %t, want %t. The page says:\n%s", got, want, text)
 	}
 }

@@ -296,7 +296,7 @@ func TestClientNetworkDecides(t *testing.T) {
 		}
 		got, ok := reply.IsEdns0().Option[0].(*miekg.EDNS0_SUBNET)
 		if !ok || got.Family != test.subnet.Family || got.SourceNetmask != test.subnet.SourceNetmask || int(got.SourceScope) != test.scope ||
-			test.subnet.Address != nil && !got.Address.Equal(test.subnet.Address) {
+			(test.subnet.Address != nil && !got.Address.Equal(test.subnet.Address)) {
 			t.Errorf("%s has the client's network back as %v, want %v with scope %d", name, got, test.subnet, test.scope)
 		}
 	}

@@ -96,7 +96,7 @@ func (p *snapshot) forClient(client netip.Prefix, of family, choose func(*snapsh
 		}
 	}
 	moved := choose(&without)
-	if moved.reason != reasonGood || slices.ContainsFunc(usual.addrs, of) && !slices.ContainsFunc(moved.addrs, of) {
+	if moved.reason != reasonGood || (slices.ContainsFunc(usual.addrs, of) && !slices.ContainsFunc(moved.addrs, of)) {
 		return usual
 	}
 	return moved

@@ -143,7 +143,7 @@ func (c *simCluster) untilWhole() time.Duration {
 	return took + c.until("uses all nodes", func(n *simNode) bool {
 		answers := n.answers(c.nodes)
 		return !slices.ContainsFunc(c.nodes, func(other *simNode) bool {
-			return !answers[other.address.Addr()] || other.place != n.place && !n.routesTo(other)
+			return !answers[other.address.Addr()] || (other.place != n.place && !n.routesTo(other))
 		})
 	})
 }

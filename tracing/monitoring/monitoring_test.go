@@ -182,7 +182,7 @@ func TestDashboards(t *testing.T) {
 			checkPanel(t, file, p, known)
 			for _, other := range d.Panels[:i] {
 				a, b := p.GridPos, other.GridPos
-				if p.ID == other.ID || a.X < b.X+b.W && b.X < a.X+a.W && a.Y < b.Y+b.H && b.Y < a.Y+a.H {
+				if p.ID == other.ID || (a.X < b.X+b.W && b.X < a.X+a.W && a.Y < b.Y+b.H && b.Y < a.Y+a.H) {
 					t.Errorf("%s: %q and %q share an id or a place", file, p.Title, other.Title)
 				}
 			}
@@ -208,7 +208,7 @@ func checkPanel(t *testing.T, file string, p Panel, known []string) {
 		t.Errorf("%s does not fit the grid of 24 columns: %+v", where, g)
 	}
 	steps := p.FieldConfig.Defaults.Thresholds.Steps
-	if len(steps) == 0 || steps[0].Value != nil || p.Type == "stat" && len(steps) < 2 && p.FieldConfig.Defaults.Unit != "reqps" {
+	if len(steps) == 0 || steps[0].Value != nil || (p.Type == "stat" && len(steps) < 2 && p.FieldConfig.Defaults.Unit != "reqps") {
 		t.Errorf("%s has no thresholds that tell good from bad: %v", where, steps)
 	}
 	if len(p.Targets) == 0 {

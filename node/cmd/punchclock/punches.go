@@ -82,7 +82,7 @@ func (c *importPunchesCommand) Run(ctx context.Context, out io.Writer) error {
 	}
 
 	// A terminal's file with a given zone must not wait for a service that serves no reads.
-	if people.CompanyErr != nil && (c.Zone == "" || file.has("out") && !c.DryRun && !refusedWith(people.CompanyErr, punch.Forbidden)) {
+	if people.CompanyErr != nil && (c.Zone == "" || (file.has("out") && !c.DryRun && !refusedWith(people.CompanyErr, punch.Forbidden))) {
 		return unfinished("nothing was changed, because the company's zones, sites and jobs could not be read", people.CompanyErr)
 	} else if people.CompanyErr != nil {
 		fmt.Fprintf(os.Stderr, "warning: the file is read without the company's sites, jobs and earlier answers: %v\n", people.CompanyErr)

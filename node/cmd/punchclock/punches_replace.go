@@ -26,7 +26,7 @@ type replacement struct {
 func (in *punchImport) replace(ctx context.Context, f *punchFile, mode undo.Mode, dryRun bool) error {
 	const step = "nothing was changed, because the file could not be compared with earlier imports"
 	before, err := openEarlier(ctx, in.sender, f)
-	if mode == undo.Add && (errors.Is(err, errForbidden) || dryRun && errors.Is(err, errNoReads)) {
+	if mode == undo.Add && (errors.Is(err, errForbidden) || (dryRun && errors.Is(err, errNoReads))) {
 		fmt.Fprintf(os.Stderr, "warning: the file is not compared with earlier imports, so a corrected row is added to the old one: %v\n", err)
 		return nil
 	} else if err != nil {

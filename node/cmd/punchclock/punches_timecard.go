@@ -69,7 +69,7 @@ func readTimecardCompany(ctx context.Context, api *client.Client) (company table
 		Workplace *attendance.Workplace `json:"workplace"`
 	}
 	versions, err := readEntries[version](ctx, api, "settings")
-	if err == nil && len(versions) == 0 || refusedWith(err, punch.Forbidden) {
+	if (err == nil && len(versions) == 0) || refusedWith(err, punch.Forbidden) {
 		// A company that has never changed its settings has only the zone with which it was created. A kiosk may
 		// read no more than today's sites and jobs, without their pay codes.
 		versions = make([]version, 1)

@@ -171,7 +171,7 @@ func (in *punchImport) reconcile(ctx context.Context, f *punchFile) error {
 		differs = true
 		return nil
 	})
-	if err != nil || in.replayed.count() == 0 && !differs {
+	if err != nil || (in.replayed.count() == 0 && !differs) {
 		return err
 	}
 

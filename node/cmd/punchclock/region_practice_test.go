@@ -60,7 +60,7 @@ func TestAPracticeEndsAtTheFirstBreach(t *testing.T) {
 			made = append(made, call)
 		}
 		text, wantCalls, _ := strings.Cut(want, " [")
-		if !strings.Contains(fmt.Sprint(err), text) || wantCalls != "" && fmt.Sprint(made) != "["+wantCalls {
+		if !strings.Contains(fmt.Sprint(err), text) || (wantCalls != "" && fmt.Sprint(made) != "["+wantCalls) {
 			t.Errorf("with {%s}: %v %v, want %s", state, err, made, want)
 		}
 	}
@@ -139,7 +139,7 @@ func TestAPracticeAvoidsTheRush(t *testing.T) {
 	eight := time.Date(2026, 1, 5, 8, 0, 0, 0, time.UTC)
 	for minutes, rush := range map[int]bool{-11: false, -10: true, 30: true, 60: false} {
 		err := c.checkPeaks(eight.Add(time.Duration(minutes) * time.Minute))
-		if rush != (err != nil) || rush && !strings.Contains(err.Error(), "the rush of us") {
+		if rush != (err != nil) || (rush && !strings.Contains(err.Error(), "the rush of us")) {
 			t.Errorf("%d minutes after the rush begins: %v, want a refusal: %t", minutes, err, rush)
 		}
 	}

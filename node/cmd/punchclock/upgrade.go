@@ -103,7 +103,7 @@ func (c *upgradeFinalizeCommand) Run(ctx context.Context, out io.Writer) error {
 				"upgrade or stop its nodes and commands first (`punchclock status` lists the nodes)", older)
 		}
 	}
-	if err := store.Finalize(ctx, c.Changes == "json" || c.Changes == "keep" && u.JSONChanges); err != nil {
+	if err := store.Finalize(ctx, c.Changes == "json" || (c.Changes == "keep" && u.JSONChanges)); err != nil {
 		return err
 	}
 	return printUpgrade(ctx, out, store)

@@ -42,7 +42,7 @@ func (g Grant) Stored() string {
 
 // Has reports whether the grant names or implies a role. Everyone is an employee, and an owner has every role.
 func (g Grant) Has(r auth.Role) bool {
-	return r == auth.Employee || slices.Contains(g.Roles, r) || slices.Contains(g.Roles, auth.Owner) && slices.Contains(assignable, r)
+	return r == auth.Employee || slices.Contains(g.Roles, r) || (slices.Contains(g.Roles, auth.Owner) && slices.Contains(assignable, r))
 }
 
 // Complete returns the grant with its implied roles added, and with all roles in a fixed order.
@@ -70,7 +70,7 @@ func (g Grant) Validate() error {
 // An owner's rights count as part of the role manager.
 func (g Grant) Reduced(next Grant) (roles []string) {
 	lost := func(r auth.Role) bool { return g.Has(r) && !next.Has(r) }
-	if lost(auth.Owner) || lost(auth.Manager) || g.Has(auth.Manager) && !Select(next.Team).includes(Select(g.Team)) {
+	if lost(auth.Owner) || lost(auth.Manager) || (g.Has(auth.Manager) && !Select(next.Team).includes(Select(g.Team))) {
 		roles = append(roles, string(auth.Manager))
 	}
 	if lost(auth.Payroll) {

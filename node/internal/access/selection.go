@@ -104,7 +104,7 @@ func (s Selection) includes(other Selection) bool {
 	lacks := func(all, some []string) bool {
 		return slices.ContainsFunc(some, func(name string) bool { return !slices.Contains(all, name) })
 	}
-	return !s.limited() || other.limited() && !lacks(s.Teams, other.Teams) && !lacks(s.Sites, other.Sites)
+	return !s.limited() || (other.limited() && !lacks(s.Teams, other.Teams) && !lacks(s.Sites, other.Sites))
 }
 
 // Reaches is Identity.May for an actor who can have several teams or sites.

@@ -56,7 +56,7 @@ func (d *decision) putAbsence(a *roster.Absence) (o roster.Outcome) {
 			set(d.next.Absences, DayKey{a.Employee, a.Date, id}, s[n], s[n].Kind == "", nil)
 		}
 	}
-	if !a.Remove && (a.ID == "" && o.State != roster.Unchanged || a.Kind == leave.Sick) && d.replaceLeave(a.Employee, a.Absence) {
+	if !a.Remove && ((a.ID == "" && o.State != roster.Unchanged) || a.Kind == leave.Sick) && d.replaceLeave(a.Employee, a.Absence) {
 		o.State = roster.Changed
 		o.Warning = strings.TrimPrefix(o.Warning+" and replaces approved leave", " and ")
 	}

@@ -89,7 +89,7 @@ func TestLimitsRefuseOnlyGrowth(t *testing.T) {
 				continue
 			}
 			_, err := Decide(operator, f, c.put(today))
-			if full := n >= c.most-1; full != (err != nil) || full && (punch.CodeOf(err) != punch.TooLarge || !strings.Contains(err.Error(), what)) {
+			if full := n >= c.most-1; full != (err != nil) || (full && (punch.CodeOf(err) != punch.TooLarge || !strings.Contains(err.Error(), what))) {
 				t.Errorf("adding to %d %s: %v", n+1, what, err)
 			}
 			if _, err := Decide(operator, f, c.put(0)); err != nil {

@@ -29,7 +29,7 @@ func TestChangingACompanysZone(t *testing.T) {
 		f.Company = c.stored
 		f.Company.Zone = "UTC"
 		plan, code := tryRequest(&Request{By: c.by, Change: roster.Change{Rebuild: c.rebuild}}, f, CompanyZone(c.zone))
-		if code != c.want || code == "" && ((len(plan.Refold) > 0) != c.refolds || (len(plan.Audit) > 0) != (c.zone != "UTC")) {
+		if code != c.want || (code == "" && ((len(plan.Refold) > 0) != c.refolds || (len(plan.Audit) > 0) != (c.zone != "UTC"))) {
 			t.Errorf("%s: got %+v, %q; want %q, and a fold of all dates: %t", name, plan, code, c.want, c.refolds)
 		}
 	}

@@ -163,7 +163,7 @@ func TestARepeatedCorrectionOrDecisionWritesNothing(t *testing.T) {
 		{asBen, Correction(request), false, ""},
 	} {
 		plan, code := try(step.by, f, step.change)
-		if code != step.want || code == "" && (len(plan.Corrections)+len(plan.Feed)+len(plan.Audit) > 0) != step.writes {
+		if code != step.want || (code == "" && (len(plan.Corrections)+len(plan.Feed)+len(plan.Audit) > 0) != step.writes) {
 			t.Fatalf("step %d: got %+v, %q; want %q, and writes: %t", i, plan, code, step.want, step.writes)
 		}
 		if code == "" {

@@ -158,7 +158,7 @@ func (d *decision) leaveChanged(key LeaveKey, old, next *leave.Request) {
 func (d *decision) holidayChanged(key DayKey, old, next *attendance.Holiday) {
 	// Earlier dates are folded too, because a holiday lowers the target of its whole week.
 	last := key.Date
-	if old != nil && old.Part.IsMakeUp() || next != nil && next.Part.IsMakeUp() {
+	if (old != nil && old.Part.IsMakeUp()) || (next != nil && next.Part.IsMakeUp()) {
 		last += 1 + ShiftReach // its shift may count on the next date, and raises the target of that date's week
 	}
 	d.refold("", key.Date-ShiftReach, last)

@@ -32,10 +32,10 @@ func TestSavingALayout(t *testing.T) {
 		f := shop()
 		f.Layouts = stored
 		plan, code := tryRequest(&Request{By: c.by, IfMatch: etag.Condition(c.ifMatch)}, f, c.change)
-		if code != c.want || code == "" && (len(plan.Documents) == 1 && len(plan.Audit) == 1) != c.writes {
+		if code != c.want || (code == "" && (len(plan.Documents) == 1 && len(plan.Audit) == 1) != c.writes) {
 			t.Fatalf("%s: got %+v, %q; want %q, and writes: %t", name, plan, code, c.want, c.writes)
 		}
-		if code == "" && (plan.Layouts[c.change.ID] == nil) != (c.change.Layout == nil) || len(stored) != 1 || stored["ours"].Name != "Ours" {
+		if (code == "" && (plan.Layouts[c.change.ID] == nil) != (c.change.Layout == nil)) || len(stored) != 1 || stored["ours"].Name != "Ours" {
 			t.Errorf("%s: the result is %v, and the facts have become %v", name, plan, stored)
 		}
 	}

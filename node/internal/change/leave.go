@@ -239,7 +239,7 @@ func (d *decision) replaceLeave(employee string, a attendance.Absence) (replaced
 		key := DayKey{employee, a.Date, (&leave.Input{ID: request.ID}).AbsenceID()}
 		switch held, found := d.next.Absences[key]; {
 		case !found || ledger.SameWords(a.Kind, held.Kind):
-		case a.Part == attendance.Full || a.Part == held.Part && a.Part != attendance.SomeMinutes:
+		case a.Part == attendance.Full || (a.Part == held.Part && a.Part != attendance.SomeMinutes):
 			delete(d.next.Absences, key)
 			replaced = true
 		case held.Part == attendance.Full && otherHalf[a.Part] != "":

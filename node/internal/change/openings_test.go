@@ -20,7 +20,7 @@ func TestAnOpeningBalanceIsStoredOnce(t *testing.T) {
 		}
 		store(c.facts.Entries, plan.Entries)
 		store(c.facts.Documents, plan.Documents)
-		if got := plan.Outcomes[0].State; got != step.want || len(c.facts.Entries) != 1 || got == roster.Unchanged && len(plan.History) > 0 {
+		if got := plan.Outcomes[0].State; got != step.want || len(c.facts.Entries) != 1 || (got == roster.Unchanged && len(plan.History) > 0) {
 			t.Errorf("step %d: state %v with entries %v and history %v, want state %v and one entry", i, got, c.facts.Entries, plan.History, step.want)
 		}
 	}

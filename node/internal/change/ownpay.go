@@ -49,14 +49,14 @@ func (d *decision) selfApproval() bool { return d.stored.settingsOn(d.today).Sel
 func (d *decision) ownPay() (subjects []string, err error) {
 	plansShifts := d.action == auth.MakeCorrection
 	editsRoster := d.action == auth.WriteRoster && d.hasOwner()
-	if !plansShifts && !editsRoster || d.By.IsKey() && d.selfApproval() {
+	if (!plansShifts && !editsRoster) || (d.By.IsKey() && d.selfApproval()) {
 		return nil, nil
 	}
 	for _, id := range d.selves() {
 		if MayApprove(d.By, id, d.member(id), d.selfApproval()) {
 			continue
 		}
-		if d.altersEntitlements(id) || !d.allNewShifts(id, hasStandby) || d.regainsStandby(id) || d.hasOwner() && d.selectsRules(id) {
+		if d.altersEntitlements(id) || !d.allNewShifts(id, hasStandby) || d.regainsStandby(id) || (d.hasOwner() && d.selectsRules(id)) {
 			return []string{id}, nil
 		}
 		if subjects, err := d.editsSoleRules(id); len(subjects) > 0 || err != nil {
@@ -77,7 +77,7 @@ func (d *decision) altersEntitlements(id string) bool {
 	old, rostered := d.stored.People[id]
 	next := d.next.People[id]
 	allowances := DocumentKey{id, AllowancesDocument}
-	return rostered && d.altersEmployment(old.Periods, next.Periods) ||
+	return (rostered && d.altersEmployment(old.Periods, next.Periods)) ||
 		old.FlexitimeFrom != next.FlexitimeFrom || old.FlexitimeSeconds != next.FlexitimeSeconds ||
 		!slices.Equal(d.stored.Documents[allowances], d.next.Documents[allowances]) ||
 		slices.ContainsFunc(d.plan.Entries, func(c Delta[EntryKey, ledger.Entry]) bool { return c.Key.Employee == id }) ||

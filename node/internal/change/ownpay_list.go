@@ -119,7 +119,7 @@ func altersEveryonesPay(old, next attendance.Settings) bool {
 	for i := range workplace.Sites {
 		site := &workplace.Sites[i]
 		was := cmp.Or(old.Workplace.Site(site.ID), &attendance.Site{})
-		if !slices.Equal(was.Kiosks, site.Kiosks) || was.ID != "" && was.PayCode != site.PayCode {
+		if !slices.Equal(was.Kiosks, site.Kiosks) || (was.ID != "" && was.PayCode != site.PayCode) {
 			return true
 		}
 	}

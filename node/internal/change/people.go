@@ -302,7 +302,7 @@ func (d *decision) checkProtected(old, p *StoredPerson) error {
 	leaves := !to.Equal(oldTo) || gaps != oldGaps
 	postponed := from.After(oldFrom) && from.After(d.stored.Now)
 	// An HR system must be able to report that a payroll clerk has left, because only that ends the clerk's access.
-	employs := d.By.Governs() || d.By.IsKey() && !old.Grant.Has(auth.Owner)
+	employs := d.By.Governs() || (d.By.IsKey() && !old.Grant.Has(auth.Owner))
 	switch g := old.Grant; {
 	case !d.By.Governs() && g.Privileged() && p.Email != old.Email:
 		return refuse(punch.Forbidden, "email", "only an owner may change the address of a manager or of payroll")

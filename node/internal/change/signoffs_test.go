@@ -69,7 +69,7 @@ func TestASignOffIsForWhatWasSeen(t *testing.T) {
 			f.SignOffs[signing.Key("ben")] = payroll.SignOff{By: "kim", Version: c.stored}
 		}
 		plan, got := try(asLea, f, signing)
-		if got != c.want || plan != nil && (len(plan.SignOffs) != c.writes || len(plan.History) != c.writes || len(plan.Refold) > 0) {
+		if got != c.want || (plan != nil && (len(plan.SignOffs) != c.writes || len(plan.History) != c.writes || len(plan.Refold) > 0)) {
 			t.Errorf("%+v: got %q and the plan %+v", c, got, plan)
 		}
 	}

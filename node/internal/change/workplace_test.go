@@ -19,7 +19,7 @@ func TestNearNeedsAFinalizedUpgrade(t *testing.T) {
 		f := shop()
 		f.Unfinalized = unfinalized
 		_, err := Decide(operator, f, Company{Workplace: &attendance.Workplace{Sites: []attendance.Site{site}}})
-		if (err != nil) != unfinalized || unfinalized && punch.CodeOf(err) != punch.Conflict {
+		if (err != nil) != unfinalized || (unfinalized && punch.CodeOf(err) != punch.Conflict) {
 			t.Errorf("unfinalized is %t: got %v", unfinalized, err)
 		}
 	}

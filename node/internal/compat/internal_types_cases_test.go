@@ -39,7 +39,7 @@ func TestInternalTypesAreComparedByTheirContents(t *testing.T) {
 			comparison := newTypeComparison()
 			comparison.comparePackages(compileAPI(t, "staff", released, releasedAPI), compileAPI(t, "people", edit(released), edit(releasedAPI)))
 			got := strings.Join(comparison.findings, "\n")
-			if !strings.Contains(got, c.want) || c.want == "" && got != "" {
+			if !strings.Contains(got, c.want) || (c.want == "" && got != "") {
 				t.Errorf("the findings are %q, want %q", got, c.want)
 			}
 		})

@@ -23,7 +23,7 @@ func changesInternalType(finding string) bool {
 	_, change, _ := strings.Cut(finding, ": changed from ")
 	old, current, _ := strings.Cut(change, " to ")
 	wasUnexported := token.IsIdentifier(old) && !token.IsExported(old) && types.Universe.Lookup(old) == nil
-	return isInternal(old) || wasUnexported && isInternal(current)
+	return isInternal(old) || (wasUnexported && isInternal(current))
 }
 
 // beforeFixedContents is the one release whose internal types are not compared. Release 0.4 changed some of their methods,
@@ -154,7 +154,7 @@ func (c *typeComparison) matchesNamed(old, current *types.Named) bool {
 	}
 	name := old.Obj()
 	ours := name.Pkg() != nil && strings.HasPrefix(name.Pkg().Path(), module+"/")
-	nameCounts := !ours || name.Exported() && !isInternal(name.Pkg().Path())
+	nameCounts := !ours || (name.Exported() && !isInternal(name.Pkg().Path()))
 	if nameCounts && qualifiedName(name) != qualifiedName(current.Obj()) {
 		return false
 	}

@@ -325,7 +325,7 @@ func (s *site) rows(employee string) (lines string) {
 func (s *site) same(name, old, now string) {
 	s.Helper()
 	for _, difference := range differences("", parse(old), parse(now)) {
-		if s.release != "81c5b43" && s.release != "6b7eb94" || !corrected.MatchString(difference) { // fold versions 1 and 2
+		if (s.release != "81c5b43" && s.release != "6b7eb94") || !corrected.MatchString(difference) { // fold versions 1 and 2
 			s.Errorf("%s: %s", name, difference)
 		}
 	}

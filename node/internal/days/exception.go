@@ -47,7 +47,7 @@ func ExceptionOfMark(m attendance.Mark) Exception {
 func ExceptionsOf(d *attendance.Day) (kinds []Exception) {
 	for _, k := range Exceptions {
 		marked := slices.ContainsFunc(d.Marks, func(m attendance.Mark) bool { return ExceptionOfMark(m) == k })
-		if marked || k == Absent && d.Status == attendance.Absent {
+		if marked || (k == Absent && d.Status == attendance.Absent) {
 			kinds = append(kinds, k)
 		}
 	}

@@ -64,7 +64,7 @@ func hasSetting(text []byte, name string) bool {
 // through its group, but not change it.
 func (m Machine) ensureSealKey(path string) error {
 	info, err := os.Stat(path)
-	if errors.Is(err, fs.ErrNotExist) || err == nil && info.Size() == 0 { // empty after an interruption
+	if errors.Is(err, fs.ErrNotExist) || (err == nil && info.Size() == 0) { // empty after an interruption
 		_, err = sealing.AddKey(path)
 	} else {
 		_, err = sealing.ReadKeys(path)

@@ -55,7 +55,7 @@ func TestTheSealKeyIsAddedOnceAndNeverReplaced(t *testing.T) {
 			if had := c.files["seal.key"]; (had != "" || !c.added) && key != had {
 				t.Errorf("the key file changed from %q to %q", had, key)
 			}
-			if had := c.files["node.yaml"]; !strings.HasPrefix(settings, had) || !c.added && settings != had {
+			if had := c.files["node.yaml"]; !strings.HasPrefix(settings, had) || (!c.added && settings != had) {
 				t.Errorf("the settings changed from %q to %q", had, settings)
 			}
 			if path, _ := m.AddSealKey(); path != "" || read("node.yaml") != settings || read("seal.key") != key {

@@ -12,7 +12,7 @@ func TestParseAddress(t *testing.T) {
 		"localhost": "http://localhost:8080", "127.0.0.1:81": "http://127.0.0.1:81",
 		"http://clock.example.com": "", "example.com/clock": "", "me@example.com": "", "a b": "", "example.com#x": "", "a\nalone: false": "",
 	} {
-		if u, err := ParseAddress(address); (err != nil) != (want == "") || err == nil && u.String() != want {
+		if u, err := ParseAddress(address); (err != nil) != (want == "") || (err == nil && u.String() != want) {
 			t.Errorf("ParseAddress(%q) = %v, %v; want %q", address, u, err, want)
 		}
 	}

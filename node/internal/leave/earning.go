@@ -82,7 +82,7 @@ func (y *leaveYear) earnedInAdvance() []ledger.Line {
 	lines = append(lines, ledger.Line{Date: y.from, Type: ledger.Allowance, Amount: whole})
 	// Whatever the rule's accrual, a year that lies wholly outside the employment earns nothing. Otherwise a new employee
 	// would carry over leave from the year before joining.
-	if share, _ := y.account.employed(y.from, y.to); y.rule.Accrual == Prorated || share == 0 && y.rule.FromYear != 0 {
+	if share, _ := y.account.employed(y.from, y.to); y.rule.Accrual == Prorated || (share == 0 && y.rule.FromYear != 0) {
 		lines = append(lines, ledger.Line{Date: y.from, Type: ledger.Share, Amount: whole * (share - 1)})
 	}
 	return lines

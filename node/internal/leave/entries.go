@@ -69,7 +69,7 @@ func (a *Account) PayoutYear(payout *ledger.Entry, closed func(attendance.Date) 
 	}
 	left := before.left().Value()
 	carry := before.rule.CarryOver
-	loses := carry == nil || carry.IsSet() && before.amount(carry.Quantity) < left
+	loses := carry == nil || (carry.IsSet() && before.amount(carry.Quantity) < left)
 	if loses && ledger.Round(before.amount(payout.Quantity)) <= left {
 		return before.number
 	}

@@ -35,9 +35,9 @@ func (p Replan) Follow(in *Input, absences []attendance.Absence) []attendance.Ab
 	weeks := make(map[attendance.Date]replannedWeek)
 	for date := in.From; date <= in.To; date++ {
 		week := weeks[p.After.weekOf(date)]
-		week.gained = week.gained || has[date] && !had[date]
-		week.lost = week.lost || had[date] && !has[date] && standard[date] < 0
-		week.counts = week.counts || has[date] || standard[date] > 0 && date >= p.From
+		week.gained = week.gained || (has[date] && !had[date])
+		week.lost = week.lost || (had[date] && !has[date] && standard[date] < 0)
+		week.counts = week.counts || has[date] || (standard[date] > 0 && date >= p.From)
 		weeks[p.After.weekOf(date)] = week
 	}
 

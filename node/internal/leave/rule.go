@@ -138,7 +138,7 @@ func (a *Account) ruleOn(kind string, date attendance.Date) (r Rule, personal bo
 	}
 	r = a.Company.rule(kind, a.years(), date)
 	own := a.Personal.rule(kind, a.years(), date)
-	if personal = own.IsSet() || own.Kind != "" && own.FromYear == 0; personal {
+	if personal = own.IsSet() || (own.Kind != "" && own.FromYear == 0); personal {
 		r.Quantity = own.Quantity
 	}
 	if own.Accrual != "" {

@@ -58,7 +58,7 @@ func (a *Account) countable(year int) bool {
 func (a *Account) Reach() (from attendance.Date, worked bool) {
 	first := a.Year
 	for _, each := range a.policy().Allowances {
-		for year := a.Year; year == a.Year || a.countable(year) && a.carryFrom(each.Kind, year) != nil; year-- {
+		for year := a.Year; year == a.Year || (a.countable(year) && a.carryFrom(each.Kind, year) != nil); year-- {
 			r, _ := a.Rule(each.Kind, year)
 			first = min(first, year)
 			worked = worked || r.Accrual == ByWork
@@ -213,7 +213,7 @@ func (y *leaveYear) expiry(carried float64, last attendance.Date, lines []ledger
 		return ledger.Line{}
 	}
 	for _, l := range lines {
-		spends := l.Type == ledger.Use || l.Type == ledger.Payout || l.Type == ledger.Manual && l.Amount < 0
+		spends := l.Type == ledger.Use || l.Type == ledger.Payout || (l.Type == ledger.Manual && l.Amount < 0)
 		if spends && l.Date <= last {
 			carried += l.Amount
 		}

@@ -47,7 +47,7 @@ func (c *Client) Send(ctx context.Context, m Message) error {
 		// message's text is sent, so the message is retried on a new connection. Any other result is returned.
 		err := c.submit(ctx, conn, msg, m.To)
 		refusal, ok := errors.AsType[*mail.SendError](msg.SendError())
-		if !errors.Is(err, ErrServer) || ok && refusal.Reason != mail.ErrSMTPMailFrom {
+		if !errors.Is(err, ErrServer) || (ok && refusal.Reason != mail.ErrSMTPMailFrom) {
 			return err
 		}
 	}

@@ -179,7 +179,7 @@ func (c *Company) certain(n *Notice, now time.Time) bool {
 	due, last := c.gap(n)
 	sources := people.SourcesAtSites(&c.Company, n.From, people.SitesOfDay(n.Day))
 	for _, s := range sources {
-		if s.Expected(now) && (s.CompleteUntil().Before(due) || s.Waiting > 0 && !s.Oldest.After(last)) {
+		if s.Expected(now) && (s.CompleteUntil().Before(due) || (s.Waiting > 0 && !s.Oldest.After(last))) {
 			return false
 		}
 	}

@@ -42,7 +42,7 @@ const maxCauses = 10
 
 // Causes compares the day before and after the adjustment. It returns at least one cause.
 func (c *ExplainedAdjustment) Causes() []Cause {
-	if c.Before.Provisional || c.Before.Status == "" && c.Since.Before(c.WorkDate.Time().AddDate(0, 0, 1)) {
+	if c.Before.Provisional || (c.Before.Status == "" && c.Since.Before(c.WorkDate.Time().AddDate(0, 0, 1))) {
 		return []Cause{{Kind: "closed_early"}}
 	}
 	causes := append(c.rosterCauses(), c.punchCauses()...)

@@ -108,11 +108,11 @@ func isAmount(field string) bool {
 	case isPayout(field), field == standbyHours:
 		return true
 	case !divided:
-		return slices.Contains(laterAmounts, group) || slices.Contains(amountOrder, group) && !slices.Contains(onlyInParts, group)
+		return slices.Contains(laterAmounts, group) || (slices.Contains(amountOrder, group) && !slices.Contains(onlyInParts, group))
 	case group == overtimeHours:
 		multiplier, _ := strconv.ParseFloat(part, 64)
 		// The multiplier must be written as tierField writes it, because a field with "1.50" would never match an amount.
-		return field == otherOvertime || multiplier > 0 && field == tierField(multiplier)
+		return field == otherOvertime || (multiplier > 0 && field == tierField(multiplier))
 	default:
 		return part != "" && (group == absenceHours || slices.Contains(onlyInParts, group))
 	}

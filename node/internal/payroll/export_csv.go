@@ -117,7 +117,7 @@ func (r *rows) person(h *hours) error {
 	for _, p := range withoutEmptyRest(parts, slices.Concat(r.amounts, codes)) {
 		r.directory.describe(&p, r.texts)
 		r.texts[payCode] = ""
-		if len(codes) == 0 && !l.OmitEmpty || p.hasAny(r.amounts) {
+		if (len(codes) == 0 && !l.OmitEmpty) || p.hasAny(r.amounts) {
 			if err := r.write(r.filled(&p), p.amounts); err != nil {
 				return err
 			}

@@ -130,7 +130,7 @@ func (l *Layout) Validate() error {
 			return coded
 		}
 		known := slices.Contains(slices.Concat(personFields, nameFields, periodFields, siteFields, jobFields), field)
-		return known || field == blank || strings.HasPrefix(field, fixedText) || (!coded || l.AmountsRow) && isAmount(field)
+		return known || field == blank || strings.HasPrefix(field, fixedText) || ((!coded || l.AmountsRow) && isAmount(field))
 	}
 	if err := usertext.CheckName("name", l.Name, maxLabel); err != nil {
 		return err

@@ -20,7 +20,7 @@ const (
 
 func isPayout(field string) bool {
 	group, kind, _ := strings.Cut(field, ":")
-	return field == flexitimePayout || kind != "" && (group == payoutDays || group == payoutHours)
+	return field == flexitimePayout || (kind != "" && (group == payoutDays || group == payoutHours))
 }
 
 // PayoutAmounts lists the amounts for payouts of flexitime and of these kinds of leave.

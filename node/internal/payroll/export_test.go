@@ -139,7 +139,7 @@ func TestMissingDataIsVisible(t *testing.T) {
 	silent.SourceNames, busy.Calculating = map[string]string{"k1": "Front door"}, true
 	open := runOf(1, func(p *board.Person) { mixed(p); p.Days[0].Provisional = true })
 	for want, r := range map[string]*Export{"device Front door": silent, "calculated Yes": busy, "change 1": open} {
-		if text, complete := csvOf(t, r, nil); complete || !strings.Contains(text, ",false,") || r == silent && !strings.Contains(text, "Front door") {
+		if text, complete := csvOf(t, r, nil); complete || !strings.Contains(text, ",false,") || (r == silent && !strings.Contains(text, "Front door")) {
 			t.Errorf("%s: the CSV hides it: %s", want, text)
 		}
 		var file bytes.Buffer

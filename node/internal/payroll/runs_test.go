@@ -46,7 +46,7 @@ func TestEveryDateHasOneRunHoweverTheRhythmChanges(t *testing.T) {
 			c.Rhythm, c.Anchor = rhythms[random.IntN(4)], new(in2024(3, 1+random.IntN(28)))
 			runs, names := c.Back(in2024(7, 1), 15), map[string]bool{}
 			for i, r := range runs {
-				if r.From > r.To || names[r.Period] || i > 0 && r.To+1 != runs[i-1].From || c.On(r.From) != r || c.On(r.To) != r {
+				if r.From > r.To || names[r.Period] || (i > 0 && r.To+1 != runs[i-1].From) || c.On(r.From) != r || c.On(r.To) != r {
 					t.Fatalf("seed %d: %v does not fit in %v", seed, r, runs)
 				}
 				names[r.Period] = true

@@ -87,7 +87,7 @@ func (e *DateChanges) Extent() (Extent, error) {
 	from := attendance.MaxDate
 	to := attendance.MinDate
 	for i, c := range e.List {
-		if c.Off && c.Reset || (c.Shift != nil) == (c.Off || c.Reset) {
+		if (c.Off && c.Reset) || (c.Shift != nil) == (c.Off || c.Reset) {
 			return Extent{}, punch.InvalidField("changes", "change %d needs exactly one of shift, off and reset", i+1)
 		}
 		if slices.ContainsFunc(e.List[:i], func(o DateChange) bool { return o.Employee == c.Employee && o.Date == c.Date }) {
@@ -184,7 +184,7 @@ func (m *Member) Resolve(e Edit, rules *attendance.Rules, by *Planner) (writes [
 		if err := by.MayChange(c.Date); err != nil {
 			return nil, err
 		}
-		reset := c.Reset || !pattern.Unclear && !reopens && version(c.Shift) == version(pattern.Shift)
+		reset := c.Reset || (!pattern.Unclear && !reopens && version(c.Shift) == version(pattern.Shift))
 		writes = append(writes, DateChange{Date: c.Date, Shift: c.Shift, Off: c.Off, Reset: reset})
 	}
 	return writes, nil

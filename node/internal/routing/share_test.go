@@ -32,7 +32,7 @@ func TestAShareOfTheCompaniesIsKept(t *testing.T) {
 				kept++
 			}
 		}
-		if off := kept/20 - c.want; off < -4 || off > 4 || c.want == 0 && kept > 0 {
+		if off := kept/20 - c.want; off < -4 || off > 4 || (c.want == 0 && kept > 0) {
 			t.Errorf("%s: the entry keeps %d of 2000 companies, want %d%%", name, kept, c.want)
 		}
 	}

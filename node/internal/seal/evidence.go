@@ -107,7 +107,7 @@ func (h hider) hideKinds(list []Absence) {
 	contested := false
 	for i, a := range list {
 		kinds = append(kinds, a.Kind)
-		contested = contested || i > 0 && list[i-1].Date == a.Date && list[i-1].Kind != a.Kind
+		contested = contested || (i > 0 && list[i-1].Date == a.Date && list[i-1].Kind != a.Kind)
 	}
 	if contested {
 		slices.Sort(kinds)

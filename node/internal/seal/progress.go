@@ -80,7 +80,7 @@ func (p *Period) reopened() bool {
 // closing that is partly sealed goes first, because its statements must be consecutive in the tree.
 func Next(periods []Period) (*Period, Kind) {
 	waiting := func(p Period) bool {
-		return p.Progress != nil && (p.reopened() || p.Closed && p.Progress.ClosedAt.IsZero())
+		return p.Progress != nil && (p.reopened() || (p.Closed && p.Progress.ClosedAt.IsZero()))
 	}
 	i := slices.IndexFunc(periods, func(p Period) bool { return p.Begun() })
 	if i < 0 {
@@ -99,11 +99,11 @@ func Next(periods []Period) (*Period, Kind) {
 // Entry returns a new entry for the period. For a statement, Evidence.Statement then fills in the content.
 func (p *Period) Entry(company string, kind Kind, now time.Time) *LogEntry {
 	e := &LogEntry{Kind: kind, Company: company, Period: p.Name, From: p.From, To: p.To, ClosedAt: p.Progress.ClosedAt, SealedAt: now}
-	if kind == KindClosing || kind == KindReopening && p.Begun() {
+	if kind == KindClosing || (kind == KindReopening && p.Begun()) {
 		e.People = p.Progress.People
 	}
 	// If the period has been closed again, ChangedBy no longer says who reopened it, so that reopening has no author.
-	if kind == KindClosing || kind == KindReopening && !p.Closed {
+	if kind == KindClosing || (kind == KindReopening && !p.Closed) {
 		e.By = e.hider().hide(Person, p.ChangedBy)
 	}
 	return e

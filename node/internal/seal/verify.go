@@ -43,7 +43,7 @@ func Verify(file io.Reader, k *Keys, take func(Result)) (Header, Checkpoint, err
 	})
 	switch {
 	case err != nil:
-	case v.period != "" && v.period != h.Period, h.Employee != "" && (v.several || v.employee != "" && v.employee != h.Employee):
+	case v.period != "" && v.period != h.Period, h.Employee != "" && (v.several || (v.employee != "" && v.employee != h.Employee)):
 		err = errors.New("the entries are of another period or person than the file says")
 	case h.Employee != "" && v.employee == "":
 		err = errors.New("the file has no statement of its person")
@@ -100,7 +100,7 @@ func (v *verifier) follow(index int64, e *LogEntry) error {
 		v.period = e.Period
 	}
 	if s := e.Statement; s != nil {
-		v.several = v.several || v.employee != "" && v.employee != s.Employee
+		v.several = v.several || (v.employee != "" && v.employee != s.Employee)
 		v.employee = s.Employee
 	}
 	if e.Kind == KindStatement || e.Kind == KindClosing || e.People > 0 {

@@ -67,7 +67,7 @@ type Versions map[string]string
 func (v Versions) Update(have Versions, name, version string) bool {
 	v[name] = version
 	kept, ok := have[name]
-	return !ok || kept != "" && kept != version
+	return !ok || (kept != "" && kept != version)
 }
 
 // Visit is what an employee's phone shows when it opens. Days, Plan and Workplace contain only the parts whose current

@@ -25,7 +25,7 @@ func TestEachCheckAcceptsItsKindOfText(t *testing.T) {
 		for name, check := range checks {
 			err := check("team", value, 5)
 			want := slices.Contains(accepting, name)
-			if want != (err == nil) || err != nil && (punch.CodeOf(err) != punch.Invalid || punch.AsError(err).Field != "team") {
+			if want != (err == nil) || (err != nil && (punch.CodeOf(err) != punch.Invalid || punch.AsError(err).Field != "team")) {
 				t.Errorf("%q as a %s: got %v, want accepted = %t", value, name, err, want)
 			}
 		}
@@ -35,7 +35,7 @@ func TestEachCheckAcceptsItsKindOfText(t *testing.T) {
 func FuzzEscapedTextIsALine(f *testing.F) {
 	f.Add("a\x00\n\x7f\\\u009b\xff é")
 	f.Fuzz(func(t *testing.T, s string) {
-		if got := Line(s); !IsLine(got) || IsLine(s) && got != s {
+		if got := Line(s); !IsLine(got) || (IsLine(s) && got != s) {
 			t.Errorf("Line(%q) = %q, want only its control characters replaced", s, got)
 		}
 		document, _ := json.Marshal(s)

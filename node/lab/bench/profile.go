@@ -12,7 +12,7 @@ import (
 func slug(name string) string {
 	out := []byte(name)
 	for i, c := range out {
-		if !('a' <= c && c <= 'z' || '0' <= c && c <= '9') {
+		if !(('a' <= c && c <= 'z') || ('0' <= c && c <= '9')) {
 			out[i] = '-'
 		}
 	}

@@ -89,7 +89,7 @@ func (f *sealFlood) call(token, method, path, body string) (int64, error) {
 		if err := errors.Join(err, got.Body.Close()); err != nil || got.StatusCode == http.StatusOK {
 			return size, err
 		}
-		if got.Header.Get("Retry-After") == "" || token == f.payroll && method == http.MethodGet {
+		if got.Header.Get("Retry-After") == "" || (token == f.payroll && method == http.MethodGet) {
 			return 0, fmt.Errorf("%s %s: %s", method, path, got.Status)
 		}
 	}

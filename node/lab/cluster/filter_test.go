@@ -87,7 +87,7 @@ func filtersDropOnlyWhatTheyName(t *testing.T) {
 				}
 				err := sendByte(n, c.from, protocol, addrs[c.to], patience)
 				failure, failed := errors.AsType[net.Error](err)
-				if (err != nil) != blocked[c] || failed && !failure.Timeout() {
+				if (err != nil) != blocked[c] || (failed && !failure.Timeout()) {
 					t.Errorf("%s, %+v: error %v, want a timeout: %t", when, c, err, blocked[c])
 				}
 			}

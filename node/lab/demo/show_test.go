@@ -72,7 +72,7 @@ func TestVerdict(t *testing.T) {
 	} {
 		result, report := good()
 		c.change(&result, &report)
-		if err := verdict(&result, &report, 0); err == nil || c.want != nil && !errors.Is(err, c.want) {
+		if err := verdict(&result, &report, 0); err == nil || (c.want != nil && !errors.Is(err, c.want)) {
 			t.Errorf("%s: %v, want an error", name, err)
 		}
 	}

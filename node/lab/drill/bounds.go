@@ -99,7 +99,7 @@ func (o *Outcome) checkGap(what string, gap *Gap, limit time.Duration) {
 func longest(gaps []Gap, among func(*Gap) bool) (longest *Gap) {
 	for i := range gaps {
 		g := &gaps[i]
-		if among(g) && (longest == nil || g.Open && !longest.Open || g.Open == longest.Open && g.Took >= longest.Took) {
+		if among(g) && (longest == nil || (g.Open && !longest.Open) || (g.Open == longest.Open && g.Took >= longest.Took)) {
 			longest = g
 		}
 	}

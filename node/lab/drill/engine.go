@@ -32,7 +32,7 @@ func (c *Command) engineFor(sc *Scenario) (string, error) {
 		return "", err
 	}
 	var noPatroni error
-	if c.Engine == "" && (sc.needs.patroni || sc.failover != nil && engine.Name == cluster.Postgres) {
+	if c.Engine == "" && (sc.needs.patroni || (sc.failover != nil && engine.Name == cluster.Postgres)) {
 		if _, noPatroni = cluster.FindEngine(cluster.Patroni); noPatroni == nil {
 			engine.Name = cluster.Patroni
 		}

@@ -284,7 +284,7 @@ func (c *crowd) stampede(ctx context.Context, name string, send sender, from, to
 		c.target.overloads = append(c.target.overloads, o)
 		c.target.say("%s", &o)
 		easy := got > littleMore*peak // the nodes refused less than a fifth, so the peak was found too low
-		if n == mostOverloads || !o.Repeated && !easy {
+		if n == mostOverloads || (!o.Repeated && !easy) {
 			return nil
 		}
 		before = after

@@ -62,7 +62,7 @@ func (l *liveness) observe(o observation) (found []workload.Violation) {
 		key := stallKey{p.Company, p.Activity}
 		needsLock := p.Activity != workload.Punching
 		s, known := l.stalls[key]
-		if !known || !o.counts || needsLock && o.moving[p.Company] {
+		if !known || !o.counts || (needsLock && o.moving[p.Company]) {
 			s = stall{since: o.at}
 		}
 		if p.Last.After(s.since) {

@@ -48,7 +48,7 @@ func (f *fault) company() string { return workload.CompanyID(f.region, f.number)
 
 // hits reports whether the fault takes hold of a node.
 func (f *fault) hits(region string, number int) bool {
-	return f.region == region && (f.kind.scope == allNodes || f.kind.scope == oneNode && f.number == number)
+	return f.region == region && (f.kind.scope == allNodes || (f.kind.scope == oneNode && f.number == number))
 }
 
 // collides reports whether two faults need the same part of the cluster, so that healing one would undo the other. Their

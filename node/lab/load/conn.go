@@ -36,7 +36,7 @@ type target struct {
 
 func newTarget(f *fleet, endpoint string) (*target, error) {
 	u, err := url.Parse(endpoint)
-	if err != nil || u.Host == "" || u.Scheme != "http" && u.Scheme != "https" {
+	if err != nil || u.Host == "" || (u.Scheme != "http" && u.Scheme != "https") {
 		return nil, fmt.Errorf("%q is not an http or https URL", endpoint)
 	}
 	t := &target{fleet: f, addr: u.Host}

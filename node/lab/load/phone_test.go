@@ -36,7 +36,7 @@ func TestWhatClientsSend(t *testing.T) {
 				defer mu.Unlock()
 				got := requests[r.RemoteAddr] + r.Method + r.Proto[4:6] + " "
 				requests[r.RemoteAddr] = got
-				if r.Header.Get("Origin") != origin || client != Balancer && (r.TLS.DidResume || !strings.HasPrefix(want, got)) {
+				if r.Header.Get("Origin") != origin || (client != Balancer && (r.TLS.DidResume || !strings.HasPrefix(want, got))) {
 					t.Errorf("a connection carried %q from %q, resumed: %t; want %q", got, r.Header.Get("Origin"), r.TLS.DidResume, want)
 				}
 				if got == want && (client == Balancer || len(requests) > 2) {

@@ -50,7 +50,7 @@ func TestPlainRush(t *testing.T) {
 			t.Errorf("%d are stored; the result is\n%s", len(s.stored), &r)
 		}
 		// A repeat that is due in the end of the run stays unsent.
-		if r.Repeated == 0 || r.RepeatsWrong != 0 || withJournal && journal.settled != r.Sent+r.Repeated || journal.failed != 0 {
+		if r.Repeated == 0 || r.RepeatsWrong != 0 || (withJournal && journal.settled != r.Sent+r.Repeated) || journal.failed != 0 {
 			t.Errorf("the journal has %d outcomes, %d failed; the result is\n%s", journal.settled, journal.failed, &r)
 		}
 		if r.Crossed == 0 || r.Crossed == r.Sent || r.Presses.Sent != r.Sent || r.Presses.Acknowledged != r.Sent {
@@ -303,7 +303,7 @@ func TestAPlainRunEnds(t *testing.T) {
 			cfg.Entries[i].Endpoints = []string{url}
 		}
 		r, err := Run(bounded(t), cfg)
-		if err != nil || r.Unresolved != r.Sent || r.Presses.NoAnswer != r.Sent || r.Void() != nil && r.LocalErrors > 0 {
+		if err != nil || r.Unresolved != r.Sent || r.Presses.NoAnswer != r.Sent || (r.Void() != nil && r.LocalErrors > 0) {
 			t.Errorf("%v\n%s", err, &r)
 		}
 	})
@@ -356,7 +356,7 @@ func FuzzReadAnswer(f *testing.F) {
 		if o.status < 200 || o.status > 999 || len(o.body) > maxBody || o.retryAfter < 0 {
 			t.Fatalf("%q: %+v", text, o)
 		}
-		if code, final := o.problem(); code == "" || final && o.status == 0 {
+		if code, final := o.problem(); code == "" || (final && o.status == 0) {
 			t.Fatalf("%q: %q", text, code)
 		}
 	})

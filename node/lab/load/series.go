@@ -119,7 +119,7 @@ func (s *series) overload(lead, during time.Duration, used []usage) ([]PhaseResu
 
 // recovered counts a refusal as slow.
 func (s *secondTally) recovered() bool {
-	return s.sent == 0 || 100*len(s.acknowledged) >= 99*s.sent && percentile(s.acknowledged, 99) < recoveredP99
+	return s.sent == 0 || (100*len(s.acknowledged) >= 99*s.sent && percentile(s.acknowledged, 99) < recoveredP99)
 }
 
 func phase(name string, list []*secondTally, from int, used []usage) PhaseResult {

@@ -97,7 +97,7 @@ func New(cfg Config) (*Cafe, error) {
 	for ago := range 7*cfg.Weeks + 1 {
 		day := cfg.Now.AddDate(0, 0, -ago)
 		for i, p := range c.People {
-			if !p.pattern.worksOn(day.Weekday()) || ago == 0 && p.ID == Employee {
+			if !p.pattern.worksOn(day.Weekday()) || (ago == 0 && p.ID == Employee) {
 				continue
 			}
 			var kind Kind

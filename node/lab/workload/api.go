@@ -44,7 +44,7 @@ func (r response) ok() bool { return r.status/100 == 2 }
 // then asks its user to sign in.
 func (r response) final() bool {
 	var problem struct{ Final bool }
-	return r.status == http.StatusUnauthorized || json.Unmarshal(r.body, &problem) == nil && problem.Final
+	return r.status == http.StatusUnauthorized || (json.Unmarshal(r.body, &problem) == nil && problem.Final)
 }
 
 func (r response) String() string {

@@ -62,7 +62,7 @@ func (u user) write(ctx context.Context, in intent) bool {
 	}
 
 	u.ledger.add(w)
-	if in.expect == valid && w.Outcome == Refused || in.expect == invalid && w.Outcome == Acknowledged {
+	if (in.expect == valid && w.Outcome == Refused) || (in.expect == invalid && w.Outcome == Acknowledged) {
 		u.ledger.report(w.violates(RightVerdict, "was "+string(w.Outcome)))
 	}
 	return w.Outcome == Acknowledged

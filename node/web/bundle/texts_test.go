@@ -50,7 +50,7 @@ func TestTranslationsAreCompleteAndAgreeOnPlaceholders(t *testing.T) {
 
 func checkTranslations(t *testing.T, translations []string) {
 	t.Helper()
-	if len(translations) != 5 || translations[0] != "" && slices.Contains(translations, "") {
+	if len(translations) != 5 || (translations[0] != "" && slices.Contains(translations, "")) {
 		t.Errorf("%q is not in five languages", translations)
 	}
 	want := placeholders(translations[0])

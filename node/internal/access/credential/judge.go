@@ -122,7 +122,7 @@ func (f *Facts) judgeRoot(digest string) Verdict {
 // what is removed could come back through a code that it has ready.
 func (f *Facts) removes(c *Credential) bool {
 	id := f.Events[c.Subject].Removed
-	return id != "" && (id == c.ID() || c.Kind == Invitation && c.Proof.own())
+	return id != "" && (id == c.ID() || (c.Kind == Invitation && c.Proof.own()))
 }
 
 func (f *Facts) judgeSession(c *Credential) Verdict {
@@ -196,7 +196,7 @@ func (f *Facts) revokedSince(subject, role string, since time.Time) bool {
 
 // earlier returns the earlier of two ends, where the zero time is no end.
 func earlier(a, b time.Time) time.Time {
-	if a.IsZero() || !b.IsZero() && b.Before(a) {
+	if a.IsZero() || (!b.IsZero() && b.Before(a)) {
 		return b
 	}
 	return a

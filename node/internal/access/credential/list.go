@@ -122,7 +122,7 @@ func (f *Facts) Describe(c *Credential) Listed {
 // CheckOwner refuses an actor who is neither an operator nor an owner on the roster. The actor's token is not enough, because
 // nodes accept a demoted owner's token until their next poll.
 func (f *Facts) CheckOwner(by access.Actor) error {
-	if by.Has(auth.Operator) || by.Has(auth.Owner) && f.isOwner(by.Person()) {
+	if by.Has(auth.Operator) || (by.Has(auth.Owner) && f.isOwner(by.Person())) {
 		return nil
 	}
 	return punch.Errorf(punch.Forbidden, "only an owner may manage the company's credentials")

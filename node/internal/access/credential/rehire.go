@@ -59,7 +59,7 @@ func Rehires(old, next employment.Periods, now time.Time) bool {
 	leaves, returns := absenceAfter(next, lastMoment)
 
 	neverLeft := leaves.IsZero() || leaves.After(now)
-	return neverLeft || planned.IsZero() && !returns.IsZero()
+	return neverLeft || (planned.IsZero() && !returns.IsZero())
 }
 
 // ErasedAbsence returns the start of the latest past absence that a change of employment removes, or the zero time. What was

@@ -17,7 +17,7 @@ var lea = auth.Identity{Company: "acme", Subject: "lea", Employee: "lea", Role: 
 
 func wantCode(t *testing.T, what string, err error, want punch.Code) {
 	t.Helper()
-	if (err == nil) != (want == "") || err != nil && punch.CodeOf(err) != want {
+	if (err == nil) != (want == "") || (err != nil && punch.CodeOf(err) != want) {
 		t.Errorf("%s: got %v, want the code %q", what, err, want)
 	}
 }

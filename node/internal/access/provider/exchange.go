@@ -137,7 +137,7 @@ func (p *Provider) post(ctx context.Context, m *metadata, form url.Values) (stat
 		return 0, nil, err
 	}
 	offered := len(m.Methods) == 0 || slices.Contains(m.Methods, "client_secret_basic")
-	basic := secret != "" && (p.ClientAuth == "basic" || p.ClientAuth == "" && offered)
+	basic := secret != "" && (p.ClientAuth == "basic" || (p.ClientAuth == "" && offered))
 	if !basic {
 		form.Set("client_id", p.ClientID)
 		if secret != "" {

@@ -156,5 +156,5 @@ func (s *Settings) Issued(issuer string, audience []string) bool {
 
 func (s *Settings) secure(location string) bool {
 	u, err := url.Parse(location)
-	return err == nil && u.Host != "" && u.User == nil && u.Fragment == "" && (u.Scheme == "https" || u.Scheme == "http" && s.plainHTTP)
+	return err == nil && u.Host != "" && u.User == nil && u.Fragment == "" && (u.Scheme == "https" || (u.Scheme == "http" && s.plainHTTP))
 }

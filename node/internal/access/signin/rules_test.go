@@ -86,7 +86,7 @@ func TestWhatACodeBegins(t *testing.T) {
 	} {
 		facts := Facts{People: []Employee{{ID: "olga", Confirmed: c.confirmed}}, Policy: c.policy}
 		s, err := facts.Redeem(c.code, c.via)
-		if codeOf(err) != c.refusal || err == nil && ((s.Roles != "") != c.keepsRoles || (s.Team != "") != c.keepsRoles) {
+		if codeOf(err) != c.refusal || (err == nil && ((s.Roles != "") != c.keepsRoles || (s.Team != "") != c.keepsRoles)) {
 			t.Errorf("%s: got %+v, %v; want the roles kept: %t, and the refusal %q", c.name, s, err, c.keepsRoles, c.refusal)
 		}
 	}

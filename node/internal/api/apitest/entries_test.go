@@ -41,7 +41,7 @@ type change struct {
 }
 
 func (c change) fits(e entry) bool {
-	return e == byForm && c.form != "" || e != byForm && c.table != ""
+	return (e == byForm && c.form != "") || (e != byForm && c.table != "")
 }
 
 var placeholder = regexp.MustCompile(`<[-+]?\d+>`)

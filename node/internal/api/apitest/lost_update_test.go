@@ -57,7 +57,7 @@ func TestAStaleSaveIsRefused(t *testing.T) {
 				line, body := s.request(fmt.Sprintf(r.save, value))
 				got := s.send(s.Token, line, body, http.Header{"If-Match": tag})
 				code := decode[struct{ Code string }](s, line, got).Code
-				if stale := value != stored; stale && (got.status != 412 || code != "conflict") || !stale && got.status >= 300 {
+				if stale := value != stored; (stale && (got.status != 412 || code != "conflict")) || (!stale && got.status >= 300) {
 					s.T.Errorf("saving %d with If-Match %v (stale: %t): got %d %s", value, tag, stale, got.status, got.body)
 				}
 				s.wantView(shown(r.read, r.member), fmt.Sprint(stored))

@@ -300,7 +300,7 @@ func (g *accessGame) play(steps int) {
 			g.done[name]++
 		}
 		for _, s := range g.secrets {
-			if s.code != "" && g.random.IntN(4) == 0 || s.passkey != "" && g.random.IntN(40) == 0 {
+			if (s.code != "" && g.random.IntN(4) == 0) || (s.passkey != "" && g.random.IntN(40) == 0) {
 				g.use(s)
 			}
 		}

@@ -177,7 +177,7 @@ func (g *payGame) placement() string {
 func (g *payGame) make(move payMove) (accepted bool) {
 	token := g.mia
 	role := g.pick("", "", "manager", "kiosk")
-	if role == "manager" || role == "kiosk" && strings.HasPrefix(move.listedAs, "punches") {
+	if role == "manager" || (role == "kiosk" && strings.HasPrefix(move.listedAs, "punches")) {
 		token = g.enrol(g.mia, role, fmt.Sprint("device", len(g.log)))
 		g.log = append(g.log, "with a new "+role+":")
 	}

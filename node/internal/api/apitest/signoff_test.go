@@ -47,7 +47,7 @@ func (s *Shop) signOffPage(token, address string) signOffPage {
 func (p signOffPage) signing(address string, only ...string) string {
 	var people []string
 	for _, e := range p.Employees {
-		if only == nil && !e.Own || slices.Contains(only, e.Employee) {
+		if (only == nil && !e.Own) || slices.Contains(only, e.Employee) {
 			people = append(people, fmt.Sprintf(`{"employee":%q,"version":%q}`, e.Employee, e.Version))
 		}
 	}

@@ -217,7 +217,7 @@ func TestEveryTextFieldOfTheContractChecksForControlCharacters(t *testing.T) {
 				tried[operations[at]+field] = true
 				got := s.send(tokens[sample.role], fill(sample.line), body, nil)
 				want := sample.rule == storesEvidence && character != "\x00"
-				if got.status >= 500 || sample.rule != storesNoText && wasAccepted(got) != want {
+				if got.status >= 500 || (sample.rule != storesNoText && wasAccepted(got) != want) {
 					t.Errorf("%s with %q in %s: got %d %.200q, want accepted = %t", sample.line, character, field, got.status, got.body, want)
 				}
 			}

@@ -29,7 +29,7 @@ func TestARowThatIsNoLongerWorkReplacesItsShift(t *testing.T) {
 		{row("Sick Pay") + other, "", "2 replayed, 1 refused", 0},
 	} {
 		read := Call[struct{ Overlaps, Corrections []object }](s, s.Token, "POST /v1/punch-files?mode=replace", []byte(header+step.rows), 200)
-		if len(read.Overlaps) != step.overlaps || step.overlaps > 0 && (len(read.Corrections) != 2 || fmt.Sprint(read.Overlaps[0]["after"]) != "[]") {
+		if len(read.Overlaps) != step.overlaps || (step.overlaps > 0 && (len(read.Corrections) != 2 || fmt.Sprint(read.Overlaps[0]["after"]) != "[]")) {
 			t.Errorf("%+v: the API answers %+v", step, read)
 		}
 		if said := importText(s, header+step.rows, step.flags); !strings.Contains(said, step.want) {

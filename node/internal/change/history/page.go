@@ -56,7 +56,7 @@ func NewPage(rows []AuditEntry, limit int) (p Page) {
 			return row.Listing == Summary && e.Details != nil && e.Kind == row.Kind && e.Actor == row.Actor && e.Details.First.Sub(row.At) < bulkPause
 		})
 		switch {
-		case i == MaxRows-1 || open < 0 && len(p.Entries) == limit:
+		case i == MaxRows-1 || (open < 0 && len(p.Entries) == limit):
 			p.Next = &Position{rows[i-1].At, rows[i-1].ID}
 			return p
 		case open >= 0:

@@ -112,7 +112,7 @@ func Records(changes []Event, own func(employee string) bool) ([]Record, error) 
 		if err != nil {
 			return nil, fmt.Errorf("record a change of %s: %w", changes[0].Kind, err)
 		}
-		if len(records) > bulkRecords || len(records) > 1 && n > bulkChanges {
+		if len(records) > bulkRecords || (len(records) > 1 && n > bulkChanges) {
 			records = summarise(records, own)
 		}
 		all = append(all, records...)

@@ -121,7 +121,7 @@ func TestCountries(t *testing.T) {
 			for i, d := range days {
 				date, err := attendance.ParseDate(d.Date)
 				h := attendance.Holiday{Calendar: place.Code, Date: date, Name: d.Name, Part: d.Part()}
-				if err := errors.Join(err, h.Validate()); err != nil || i > 0 && days[i-1].Date == d.Date && days[i-1].Skipped == d.Skipped {
+				if err := errors.Join(err, h.Validate()); err != nil || (i > 0 && days[i-1].Date == d.Date && days[i-1].Skipped == d.Skipped) {
 					t.Fatalf("%+v: %v; want one valid holiday on each date", h, err)
 				}
 			}

@@ -186,7 +186,7 @@ func (p *parser) add(prop property) error {
 	switch {
 	case depth == 0 && (prop.name != "BEGIN" || component != "VCALENDAR"):
 		return fileError(BadCalendar, prop.line, "expected BEGIN:VCALENDAR, found %.40q", prop.value)
-	case prop.name == "BEGIN" && (depth == maxDepth || component == "VEVENT" && depth != 1),
+	case prop.name == "BEGIN" && (depth == maxDepth || (component == "VEVENT" && depth != 1)),
 		prop.name == "END" && component != p.open[depth-1]:
 		return fileError(BadCalendar, prop.line, "expected %.40q, found %.40q", "END:"+p.open[depth-1], prop.name+":"+prop.value)
 	case prop.name == "BEGIN":

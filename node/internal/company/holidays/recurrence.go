@@ -112,7 +112,7 @@ func (r *rule) expand(start time.Time, thisYear int) (dates []time.Time) {
 				continue
 			}
 			count++
-			if r.count > 0 && count > r.count || !r.until.IsZero() && date.After(r.until) {
+			if (r.count > 0 && count > r.count) || (!r.until.IsZero() && date.After(r.until)) {
 				return dates
 			}
 			if year >= from {

@@ -125,7 +125,7 @@ func (c *comparison) compare(ctx context.Context, ids []string, from, to attenda
 			a := &before[j]
 			b := &after[j]
 			// A day without punches is never stored for someone who is not in the roster, so it does not count.
-			if sameResult(a, b) || !row.Rostered && a.Inputs.Punches+b.Inputs.Punches == 0 {
+			if sameResult(a, b) || (!row.Rostered && a.Inputs.Punches+b.Inputs.Punches == 0) {
 				continue
 			}
 			c.Days++

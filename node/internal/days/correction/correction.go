@@ -32,7 +32,7 @@ func validateDecidedTime(c *attendance.Correction) error {
 	earliest := (c.WorkDate - 2).Time()
 	latest := (c.WorkDate + 3).Time()
 	switch {
-	case c.Op != attendance.OpNote || c.Source != attendance.ApprovedTime && c.Source != attendance.DeclinedTime:
+	case c.Op != attendance.OpNote || (c.Source != attendance.ApprovedTime && c.Source != attendance.DeclinedTime):
 		return nil
 	case c.From.Before(earliest):
 		return punch.InvalidField("from", "must be the start of the time that is decided, on the work date %s", c.WorkDate)

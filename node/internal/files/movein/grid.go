@@ -111,7 +111,7 @@ func (g *grid) readHeadingLine(l table.Line) headingLine {
 			continue
 		}
 		p := precisionOf(day)
-		if (p == noDay || serialForm.MatchString(day)) && part == "" && (g.isPerson(day) || rangeForm.MatchString(day) && len(g.days) > 0 && !slices.Contains(g.kept, i)) {
+		if (p == noDay || serialForm.MatchString(day)) && part == "" && (g.isPerson(day) || (rangeForm.MatchString(day) && len(g.days) > 0 && !slices.Contains(g.kept, i))) {
 			return headingLine{Line: l}
 		}
 		h.hasParts = h.hasParts || part == timesPart
@@ -133,8 +133,8 @@ func (g *grid) heading(lines []table.Line) (block []headingLine, length int) {
 	for _, l := range lines[:min(len(lines), maxHeadingLines)] {
 		h := g.readHeadingLine(l)
 		named := slices.ContainsFunc(l.Cells, isPersonHeader)
-		begins := len(h.days) > 1 || len(h.days) == 1 && (named || len(g.days) > 0 && h.days[g.days[0].first()] != "")
-		if !begins && (block == nil || !h.hasParts && !named) {
+		begins := len(h.days) > 1 || (len(h.days) == 1 && (named || (len(g.days) > 0 && h.days[g.days[0].first()] != "")))
+		if !begins && (block == nil || (!h.hasParts && !named)) {
 			break
 		}
 		block = append(block, h)

@@ -54,7 +54,7 @@ func shiftSchema(reshape table.Reshaper) table.Schema {
 			column("break_start", table.Time, "lunch start, meal start, pausenbeginn, pause von, inicio de descanso, 休息开始, 午休开始", ""),
 			column("break_end", table.Time, "lunch end, meal end, pausenende, pause bis, fin de descanso, 休息结束, 午休结束", "")),
 		Check: func(has func(string) bool) error {
-			if has("start_time") && has("end_time") || has("shift") && has("date") {
+			if (has("start_time") && has("end_time")) || (has("shift") && has("date")) {
 				return needPerson(has)
 			}
 			return errors.New("a rota needs a column for each date, or the columns date, start_time and end_time, or date and shift")
@@ -97,7 +97,7 @@ func (s *shiftImport) cellSorter() table.Sorter {
 		Know: func(value string) string {
 			// A mistyped time is refused in its line, so that it does not stop the whole file.
 			_, err := s.times.read(value, "")
-			if err == nil || beginsWithDigit(value) && len(value) > 2 && !errors.Is(err, errHalfDay) {
+			if err == nil || (beginsWithDigit(value) && len(value) > 2 && !errors.Is(err, errHalfDay)) {
 				return asWritten
 			}
 			return ""

@@ -129,7 +129,7 @@ func (s *shiftImport) take(row *table.Row) error {
 		return nil
 	case err != nil:
 		return err
-	case meaning == dayOff || !row.Has("shift") && isOff(text):
+	case meaning == dayOff || (!row.Has("shift") && isOff(text)):
 		day.Off = true
 	default:
 		shifts, err := s.shiftsOf(row, day.Date, text, meaning)
@@ -252,7 +252,7 @@ func (s *shiftImport) save(ctx context.Context) error {
 			}
 			continue
 		}
-		if len(batch) == batchSize || len(batch) > 0 && batch[0].Date/batchDates != day.Date/batchDates {
+		if len(batch) == batchSize || (len(batch) > 0 && batch[0].Date/batchDates != day.Date/batchDates) {
 			if err := s.saveBatch(ctx, batch); err != nil {
 				return err
 			}

@@ -131,7 +131,7 @@ func (r *timesReader) settle(start, end writtenTime, meaning string, earlier []a
 	switch {
 	case meaning == startsAM || meaning == startsPM:
 		return writtenTime{clock: after + until(after, start.clock, noon)%noon, marked: true}, nil
-	case end.clock <= start.clock && (!end.padded || length > longestPlain && length < fullDay),
+	case end.clock <= start.clock && (!end.padded || (length > longestPlain && length < fullDay)),
 		!start.padded && !end.padded && (r.twelveHours || start.clock < after):
 		return start, errHalfDay
 	}

@@ -94,7 +94,7 @@ func (s *scanner) continued(r *record, first string) {
 	for open := true; open; {
 		line := ahead.nextLine()
 		lines = append(lines, line)
-		if bytes += len(line); line == "" && ahead.rest == "" || bytes > MaxRowBytes || len(lines) > maxRowLines {
+		if bytes += len(line); (line == "" && ahead.rest == "") || bytes > MaxRowBytes || len(lines) > maxRowLines {
 			return
 		}
 		open = strings.Count(line, `"`)%2 == 0

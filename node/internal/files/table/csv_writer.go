@@ -79,7 +79,7 @@ func (w *CSVWriter) Guard(cell string) string {
 			guarded.WriteByte('\'')
 		}
 		guarded.WriteByte(c)
-		atStart = strings.IndexByte(w.others, c) >= 0 || atStart && c == '"' // a spreadsheet strips leading quotes
+		atStart = strings.IndexByte(w.others, c) >= 0 || (atStart && c == '"') // a spreadsheet strips leading quotes
 	}
 	return guarded.String()
 }

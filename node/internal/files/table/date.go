@@ -83,7 +83,7 @@ func parseClock(text string) string {
 	hour := number(p[1])
 	minute := number(p[2])
 	second := number(p[3])
-	if hour > 23 || minute > 59 || second > 59 || p[5] != "" && hour > 12 {
+	if hour > 23 || minute > 59 || second > 59 || (p[5] != "" && hour > 12) {
 		return ""
 	}
 	switch p[5] {

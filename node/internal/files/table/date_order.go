@@ -18,7 +18,7 @@ type dateEvidence struct {
 func (e *dateEvidence) possible(m moment) [len(orders)]string {
 	for i, order := range orders {
 		// 24.12.26 is the ordinary German short form, so with dots the year comes first only on request.
-		if e.given != order && (e.given != "" || order == YMD && m.separator == '.') {
+		if e.given != order && (e.given != "" || (order == YMD && m.separator == '.')) {
 			m.readings[i] = ""
 		}
 	}
@@ -87,7 +87,7 @@ func (e *dateEvidence) resolve(m moment, text string) (string, *Error) {
 func (e *dateEvidence) order() (order DateOrder) {
 	for _, out := range e.ruledOut {
 		i := slices.Index(out[:], false)
-		if i < 0 || slices.Contains(out[i+1:], false) || order != "" && order != orders[i] {
+		if i < 0 || slices.Contains(out[i+1:], false) || (order != "" && order != orders[i]) {
 			return ""
 		}
 		order = orders[i]

@@ -25,7 +25,7 @@ const (
 )
 
 func (s *serialDates) observe(text string, t Type) {
-	s.ruledOut = s.ruledOut || t != Time && len(text) == 6 && number(text) > 0
+	s.ruledOut = s.ruledOut || (t != Time && len(text) == 6 && number(text) > 0)
 	if s.example == "" && s.read(text, t) != text {
 		s.example = text
 	}
@@ -37,13 +37,13 @@ func (s *serialDates) read(text string, t Type) string {
 		return text
 	}
 	p := serialForm.FindStringSubmatch(text)
-	if p == nil || t == Time && p[1] == "" { // 43000 may be half past four
+	if p == nil || (t == Time && p[1] == "") { // 43000 may be half past four
 		return text
 	}
 	n, _ := strconv.ParseFloat(strings.Replace(text, ",", ".", 1), 64) // the pattern has checked it
 	// Fewer than five decimals cannot tell seconds apart, so they have been rounded unless they give a quarter of an hour.
 	rounded := len(p[1]) < 5 && math.Mod(n*24*4, 1) != 0
-	if rounded || n < firstSerial || n >= endSerial && n != noEndSerial {
+	if rounded || n < firstSerial || (n >= endSerial && n != noEndSerial) {
 		return text
 	}
 	book := workbook{date1904: s.date1904}

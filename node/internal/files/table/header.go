@@ -47,7 +47,7 @@ func (h *header) better(other *header) bool {
 	case h.line == other.line && (h.cells == nil || other.cells == nil):
 		// Both are the same line, and at least one separator failed to split it. If the other separator finds only a
 		// single cell, the failure wins, because its quoting error is worth reporting.
-		return len(h.cells) > 1 || h.cells == nil && len(other.cells) == 1
+		return len(h.cells) > 1 || (h.cells == nil && len(other.cells) == 1)
 	}
 	return len(h.cells) > len(other.cells)
 }
@@ -226,7 +226,7 @@ func (h *header) claim(c *Column, by string, fits func(index int) bool) {
 	}
 	var names, positions []string
 	for i, cell := range h.cells {
-		if !fits(i) || h.taken(i) || h.ignores(i) || c.Repeats && slices.Contains(names, cell) {
+		if !fits(i) || h.taken(i) || h.ignores(i) || (c.Repeats && slices.Contains(names, cell)) {
 			continue
 		}
 		if names == nil {

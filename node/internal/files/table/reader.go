@@ -154,7 +154,7 @@ func (r *Reader) survey(ctx context.Context, maxRows int) error {
 
 func (r *Reader) findUnnamed(rec record, unnamed map[int]bool) {
 	for i, field := range rec.fields {
-		if field != "" && (i >= len(r.header.cells) || r.header.cells[i] == "" && !r.header.taken(i)) {
+		if field != "" && (i >= len(r.header.cells) || (r.header.cells[i] == "" && !r.header.taken(i))) {
 			unnamed[i] = true
 		}
 	}
@@ -185,7 +185,7 @@ func (r *Reader) checkShape(rec record) *Error {
 	}
 	n := len(rec.fields)
 	named := len(r.header.cells)
-	if n < named || n != r.header.fields && slices.ContainsFunc(rec.fields[named:], filled) {
+	if n < named || (n != r.header.fields && slices.ContainsFunc(rec.fields[named:], filled)) {
 		return errorf(FieldCount, "the line has %d fields, the header has %d", n, named)
 	}
 	return nil
@@ -203,7 +203,7 @@ func (r *Reader) checkIsData(rec record) *Error {
 			headers++
 		case totalWords[word] > 0:
 			labels++
-		case text == "" || numeric(text) && !isDate && !c.Type.dated() && (c.Type != ID || labels > 0):
+		case text == "" || (numeric(text) && !isDate && !c.Type.dated() && (c.Type != ID || labels > 0)):
 			numbers++
 		}
 		if headers <= i && labels+numbers <= i {

@@ -136,7 +136,7 @@ func ParseMap(pairs []string) (map[string]string, error) {
 func Fold(s string) string {
 	return strings.ReplaceAll(strings.Map(func(r rune) rune {
 		// Marks beyond the block of Latin accents are vowels in scripts such as Devanagari and Thai.
-		if unicode.IsLetter(r) || unicode.IsDigit(r) || r > '\u036f' && unicode.IsMark(r) {
+		if unicode.IsLetter(r) || unicode.IsDigit(r) || (r > '\u036f' && unicode.IsMark(r)) {
 			return unicode.ToLower(r)
 		}
 		return -1

@@ -118,7 +118,7 @@ func (r *Reader) Sort(ctx context.Context, sorters ...Sorter) error {
 	slices.SortStableFunc(columns, func(a, b *candidate) int { return cmp.Compare(b.evidence, a.evidence) })
 	served := make(map[*Sorter]bool)
 	for _, c := range columns {
-		if c.sorter == nil || c.sorter.Single && served[c.sorter] && c.given == nil {
+		if c.sorter == nil || (c.sorter.Single && served[c.sorter] && c.given == nil) {
 			continue
 		}
 		if len(r.report.Questions) >= maxQuestions {
@@ -200,7 +200,7 @@ func (r *Reader) ask(c *candidate) (speaks bool) {
 		}
 		speaks = true
 		used = used || v.Meaning != ""
-		q.Required = q.Required || decisive && v.Meaning == "" && k.settled[s] < k.rows
+		q.Required = q.Required || (decisive && v.Meaning == "" && k.settled[s] < k.rows)
 		if v.Meaning == "" && c.bound != nil {
 			v.Meaning = s.Open
 		}

@@ -60,7 +60,7 @@ func HasWord(words ...string) func(text string) bool {
 			parts = append(parts, Fold(part))
 		}
 		return slices.ContainsFunc(folded, func(word string) bool {
-			return word != "" && slices.Contains(parts, word) || len(word) >= 6 && strings.Contains(whole, word)
+			return (word != "" && slices.Contains(parts, word)) || (len(word) >= 6 && strings.Contains(whole, word))
 		})
 	}
 }
@@ -107,18 +107,18 @@ func (r *Reader) candidates(sorters []*Sorter, given map[int]map[string]string) 
 	}
 	wide := 0
 	for i := range maxColumns {
-		if r.header.ignores(i) || i >= len(r.header.cells) && !slices.Contains(r.report.Ignored, position(i)) {
+		if r.header.ignores(i) || (i >= len(r.header.cells) && !slices.Contains(r.report.Ignored, position(i))) {
 			continue
 		}
 		c := r.newCandidate(i, sorters, remembered[Fold(r.header.cell(i))])
 		c.given = given[i]
-		if len(sorters) == 0 || r.header.taken(i) && c.bound == nil {
+		if len(sorters) == 0 || (r.header.taken(i) && c.bound == nil) {
 			if c.given != nil {
 				return nil, errorf(BadOption, "--means: this import has no question about the column %q", c.header)
 			}
 			continue
 		}
-		if c.bound != nil || wide < maxQuestions && len(c.headed)+len(c.given)+len(c.remembered) > 0 {
+		if c.bound != nil || (wide < maxQuestions && len(c.headed)+len(c.given)+len(c.remembered) > 0) {
 			c.limit = maxNamedKinds
 			wide++
 		}
@@ -133,7 +133,7 @@ func (r *Reader) newCandidate(index int, sorters []*Sorter, answers []Answer) *c
 		if i, ok := r.index[s.Column]; ok && r.columns[i].index == index {
 			c.bound = s
 		}
-		if HasWord(s.Headers...)(c.header) && !HasWord(s.Except...)(c.header) || c.header != "" && OneOf(s.Titles...)(c.header) {
+		if (HasWord(s.Headers...)(c.header) && !HasWord(s.Except...)(c.header)) || (c.header != "" && OneOf(s.Titles...)(c.header)) {
 			c.headed = append(c.headed, s)
 		}
 	}
@@ -338,7 +338,7 @@ func (c *candidate) share(test func(value string) bool) float64 {
 
 // isMeasure recognises dates, times and amounts. Whole numbers may be codes.
 func isMeasure(value string) bool {
-	return IsDate(value) || IsTime(value) || numeric(value) && strings.ContainsAny(value, ".,:")
+	return IsDate(value) || IsTime(value) || (numeric(value) && strings.ContainsAny(value, ".,:"))
 }
 
 // isLabel recognises a few words that are no weekday.

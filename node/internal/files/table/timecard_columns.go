@@ -44,7 +44,7 @@ func series(name string, when func(has func(string) bool) bool, usual, vague str
 			c.Fallback = list(vague)
 		} else {
 			c.When = func(has func(string) bool) bool {
-				return has(numberedHeaders(name, n-1)) || name == "in" && has(numberedHeaders("out", n))
+				return has(numberedHeaders(name, n-1)) || (name == "in" && has(numberedHeaders("out", n)))
 			}
 		}
 		columns = append(columns, c)
@@ -105,7 +105,7 @@ var (
 func TimecardLacks(has func(string) bool) []Lack {
 	times := func(name string, headers []string, except ...[]string) Lack {
 		n := 1
-		for n < maxPairs && (has(numberedHeaders(name, n)) || name == "in" && n == 1) {
+		for n < maxPairs && (has(numberedHeaders(name, n)) || (name == "in" && n == 1)) {
 			n++
 		}
 		return Lack{Column: numberedHeaders(name, n), What: "times of punches", Fits: IsTime, Headers: headers,

@@ -87,7 +87,7 @@ func (p *TimecardPeople) ZoneAt(id, site string, shown time.Time) string {
 			nearest = distance
 			ofNearest = day.Zone
 		}
-		if day.Date == date || day.Date == date-1 && early {
+		if day.Date == date || (day.Date == date-1 && early) {
 			ofDate = day.Zone
 		}
 	}

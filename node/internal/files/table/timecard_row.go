@@ -57,7 +57,7 @@ var isPlaceholder = OneOf(list("n/a, none, null, nil, no, no break, k. A., keine
 // field returns a column's value, or "" if it has only the dashes or words with which reports fill empty cells.
 func field(row *Row, column string) string {
 	text := row.Field(column)
-	if strings.Trim(text, "-–—: ") == "" || text[0] > '9' && isPlaceholder(text) {
+	if strings.Trim(text, "-–—: ") == "" || (text[0] > '9' && isPlaceholder(text)) {
 		return ""
 	}
 	return text
@@ -105,7 +105,7 @@ func (r *TimecardReader) Read(row *Row) (stamps []TimecardStamp, continued bool,
 // Dropped returns the ins and outs of a row that is time off or left out, if they can be read. A row of a break has none,
 // because it does not deny the shift around it.
 func (r *TimecardReader) Dropped(row *Row) []TimecardStamp {
-	if row.Err != nil || !LeftOut(row) && row.Means(TimecardType) != meansTimeOff {
+	if row.Err != nil || (!LeftOut(row) && row.Means(TimecardType) != meansTimeOff) {
 		return nil
 	}
 	stamps, err := r.pairs(row)
@@ -298,8 +298,8 @@ func parseLength(text, header string) (time.Duration, bool) {
 	}
 	n, err := strconv.ParseFloat(p[1], 64)
 	switch {
-	case p[2] != "" || p[3] == "" && (strings.Contains(Fold(header), "min") || strings.Contains(header, "分钟")):
-	case p[3] != "" || hoursHeader.MatchString(header) || n <= 2 || n < 5 && strings.Contains(p[1], "."):
+	case p[2] != "" || (p[3] == "" && (strings.Contains(Fold(header), "min") || strings.Contains(header, "分钟"))):
+	case p[3] != "" || hoursHeader.MatchString(header) || n <= 2 || (n < 5 && strings.Contains(p[1], ".")):
 		n *= 60
 	case n < 5:
 		return 0, false

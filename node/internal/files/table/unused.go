@@ -138,7 +138,7 @@ func (r *Reader) examples(ctx context.Context, samples [][]string, l *Lack) ([]s
 // recognise returns a value that fits if the column looks like the lacking one, and otherwise "".
 func (l *Lack) recognise(header string, values []string) string {
 	inHeader := func(word string) bool { return strings.Contains(Fold(header), Fold(word)) }
-	if len(values) == 0 || len(l.Headers) > 0 && !slices.ContainsFunc(l.Headers, inHeader) || slices.ContainsFunc(l.Except, inHeader) {
+	if len(values) == 0 || (len(l.Headers) > 0 && !slices.ContainsFunc(l.Headers, inHeader)) || slices.ContainsFunc(l.Except, inHeader) {
 		return ""
 	}
 	fitting := slices.DeleteFunc(slices.Clone(values), func(v string) bool { return !l.Fits(v) })
@@ -159,7 +159,7 @@ func (h *header) cell(index int) string {
 func (h *header) name(index int) string {
 	cell := h.cell(index)
 	for i, other := range h.folded {
-		if other == Fold(cell) && i != index || Fold(cell) == "" {
+		if (other == Fold(cell) && i != index) || Fold(cell) == "" {
 			return position(index)
 		}
 	}
@@ -167,7 +167,7 @@ func (h *header) name(index int) string {
 }
 
 func (h *header) ignores(index int) bool {
-	return h.ignored[position(index)] || index < len(h.folded) && h.folded[index] != "" && h.ignored[h.folded[index]]
+	return h.ignored[position(index)] || (index < len(h.folded) && h.folded[index] != "" && h.ignored[h.folded[index]])
 }
 
 // ignoreKey is what header.ignored holds for an entry of Options.Ignore.

@@ -200,7 +200,7 @@ func (w *workbook) dateText(serial float64, showsTime bool) string {
 	seconds := int64(math.Round(serial * day))
 	layout := time.DateTime
 	switch {
-	case showsTime && seconds < 60*day || seconds < day: // a time of day, or a duration such as 24:00
+	case (showsTime && seconds < 60*day) || seconds < day: // a time of day, or a duration such as 24:00
 		return fmt.Sprintf("%s%02d:%02d:%02d", dateMark, seconds/3600, seconds/60%60, seconds%60)
 	case !showsTime && seconds%day == 0:
 		layout = time.DateOnly

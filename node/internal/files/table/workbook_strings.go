@@ -36,7 +36,7 @@ func (c *cellContent) add(at xpath, token xml.Token) error {
 			c.text = c.text[:0]
 		}
 	case xml.CharData:
-		if name := at[len(at)-1]; name == "v" || name == "t" && at[len(at)-2] != "rPh" {
+		if name := at[len(at)-1]; name == "v" || (name == "t" && at[len(at)-2] != "rPh") {
 			if c.text = append(c.text, token...); len(c.text) > maxToken {
 				return exceeds("%s in one text", size(maxToken))
 			}

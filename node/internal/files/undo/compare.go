@@ -211,12 +211,12 @@ func (c *comparison) idFor(p *terminal.Punch) punch.ID {
 	best := noFit
 	var match terminal.Punch
 	for _, old := range c.imported[p.At.UnixMicro()] {
-		if fit := c.fit(p, &old); fit > best || fit == best && c.claimed[match.ID] {
+		if fit := c.fit(p, &old); fit > best || (fit == best && c.claimed[match.ID]) {
 			best = fit
 			match = old
 		}
 	}
-	if best == compatible && (p.Job != "" && match.Job == "" || sitesource.Site(p.Source) != "" && sitesource.Site(match.Source) == "") {
+	if best == compatible && ((p.Job != "" && match.Job == "") || (sitesource.Site(p.Source) != "" && sitesource.Site(match.Source) == "")) {
 		c.Unlabelled++
 	}
 	switch {
@@ -249,7 +249,7 @@ func (c *comparison) judge(row, before shift, inFile map[punch.ID]bool) {
 			ends++
 		}
 	}
-	if differs || adds && ends == 2 {
+	if differs || (adds && ends == 2) {
 		c.Overlaps = append(c.Overlaps, Overlap{
 			Line: row[0].Line, Employee: row[0].Employee, Zone: zone.String(), Before: before.in(zone), After: row.in(zone),
 		})

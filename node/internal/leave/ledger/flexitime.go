@@ -96,7 +96,7 @@ func (a *FlexitimeAccount) AddDay(date attendance.Date, text []byte, closed bool
 // work date may be before the opening date, unless a Carried opening balance already includes the adjustment.
 func (a *FlexitimeAccount) AddAdjustment(date attendance.Date, text []byte, bookedBy attendance.Date) error {
 	var d document
-	if err := json.Unmarshal(text, &d); err != nil || d.BookedOn < a.From || d.BookedOn > bookedBy || a.Carried && date < a.From {
+	if err := json.Unmarshal(text, &d); err != nil || d.BookedOn < a.From || d.BookedOn > bookedBy || (a.Carried && date < a.From) {
 		return err
 	}
 	seconds := attendance.FlexitimeOf(d.WorkedRounded, d.Totals.Target, d.OvertimeRates) - a.inLieu(date, &d)
@@ -133,7 +133,7 @@ func (a *FlexitimeAccount) add(l Line) {
 
 // HasDeducted reports whether the balance already reflects the time off in lieu of a date.
 func (a *FlexitimeAccount) HasDeducted(date attendance.Date) bool {
-	return slices.ContainsFunc(a.lines, func(l Line) bool { return l.Type == InLieu && l.Date == date || l.WorkDate == date })
+	return slices.ContainsFunc(a.lines, func(l Line) bool { return (l.Type == InLieu && l.Date == date) || l.WorkDate == date })
 }
 
 // Statement returns the balance at the start of a date, and the lines from then on.

@@ -228,7 +228,7 @@ func (l *leaveRun) playOnNode() {
 		const line = "POST /v1/employees/anna/balance-entries"
 		e.ID = apitest.IDAt(time.Now())
 		placed := e
-		if placed.Year = year; e.Type != "payout" || !l.book.overdraws(placed) && !l.book.openedAfter(min(e.Date, l.book.year(year).To)) {
+		if placed.Year = year; e.Type != "payout" || (!l.book.overdraws(placed) && !l.book.openedAfter(min(e.Date, l.book.year(year).To))) {
 			l.call(l.manager, line, e, nil)
 			return
 		}

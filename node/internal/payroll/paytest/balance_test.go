@@ -397,7 +397,7 @@ func (b *leaveBook) payoutYear(e leaveEntry) int {
 	if old == nil || !monthOf(old.To+1).has(e.Date) || !b.Closed.has(old.To) || cents(old.balance) < cents(old.in(e.leaveAmount)) {
 		return n
 	}
-	if b.share(old.dateRange) == 0 || b.openedAfter(old.To) || next != nil && next.carried == next.in(old.final()) {
+	if b.share(old.dateRange) == 0 || b.openedAfter(old.To) || (next != nil && next.carried == next.in(old.final())) {
 		return n
 	}
 	return n - 1

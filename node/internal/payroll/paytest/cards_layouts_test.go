@@ -86,7 +86,7 @@ func (l *cardLayout) canWrite(s stint) bool {
 	case strings.HasSuffix(l.clock, "Z07:00"):
 		return true
 	}
-	return !repeated(s.in) && !repeated(s.out) && (l.breaks == breakAsLength || !repeated(s.pause) && !repeated(s.resume))
+	return !repeated(s.in) && !repeated(s.out) && (l.breaks == breakAsLength || (!repeated(s.pause) && !repeated(s.resume)))
 }
 
 // fit returns the stints as far as the layout can describe them. A break without times is in the middle, as the manual says.
@@ -132,7 +132,7 @@ func (c *cardRun) file(l *cardLayout, stints []stint) []byte {
 		cells := l.cells(s)
 		for column := range strings.SplitSeq(l.columns, "|") {
 			header, value, _ := strings.Cut(column, "=")
-			if strings.HasPrefix(value, "job") && stints[0].job == "" || strings.HasPrefix(value, "site") && stints[0].site == "" {
+			if (strings.HasPrefix(value, "job") && stints[0].job == "") || (strings.HasPrefix(value, "site") && stints[0].site == "") {
 				continue
 			}
 			if cell, known := cells[value]; known {

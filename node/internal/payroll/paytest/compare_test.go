@@ -84,7 +84,7 @@ func (r *run) export(from, to date) map[string]amounts {
 	for _, row := range rows[1:] {
 		people[row[0]] = amounts{}
 		for i, name := range rows[0] {
-			if strings.Contains(name, "_hours") && name != "break_hours" || strings.HasPrefix(name, "absence_days") {
+			if (strings.Contains(name, "_hours") && name != "break_hours") || strings.HasPrefix(name, "absence_days") {
 				people[row[0]][name], err = strconv.ParseFloat(row[i], 64)
 				must(r.t, err)
 			}

@@ -119,7 +119,7 @@ func (r *run) clash(s, next *shift) bool {
 	if s == nil || next == nil {
 		return false
 	}
-	return s.End > next.Start+23*hour || r.hasSites() && s.End > next.Start+20*hour || r.clash(s.Next, next)
+	return s.End > next.Start+23*hour || (r.hasSites() && s.End > next.Start+20*hour) || r.clash(s.Next, next)
 }
 
 func (r *run) randomPattern(kind string) pattern {
@@ -143,7 +143,7 @@ func (r *run) randomPattern(kind string) pattern {
 	}
 	for i := range n.Cycle {
 		s, size := pick(r, shifts...), len(n.Cycle)
-		if i == 0 || !r.oneIn(4) && !r.clash(n.Cycle[i-1], s) && !r.clash(s, n.Cycle[(i+1)%size]) {
+		if i == 0 || (!r.oneIn(4) && !r.clash(n.Cycle[i-1], s) && !r.clash(s, n.Cycle[(i+1)%size])) {
 			n.Cycle[i] = s
 		}
 	}
@@ -234,7 +234,7 @@ func (r *run) changeRota(from date, oneIn int) {
 			if d == r.turn-1 || d == r.turn {
 				s, often = r.nightWithLunch(), true
 			}
-			if chosen := r.oneIn(oneIn) || often && r.oneIn(oneIn/3); !chosen {
+			if chosen := r.oneIn(oneIn) || (often && r.oneIn(oneIn/3)); !chosen {
 				continue
 			}
 			if r.oneIn(3) && p.usualShift(d) != nil && r.holidays[d] != "" {
@@ -276,13 +276,13 @@ func (r *run) addTimeOff(start date, count int) {
 		next.absences = maps.Clone(p.absences)
 		for d := from; d <= to; d++ {
 			old, taken := p.absences[d]
-			overlaps = overlaps || taken && (a.requested || a.kind != "sick" || a.part != full || old.kind != "leave" || old.part != full)
+			overlaps = overlaps || (taken && (a.requested || a.kind != "sick" || a.part != full || old.kind != "leave" || old.part != full))
 			a.period = dateRange{from, to}
 			a.free = a.requested && p.freeWhenApproved(d, a)
 			next.absences[d] = a
 			cost += next.plan(d).cost
 		}
-		if overlaps || a.requested && cost == 0 {
+		if overlaps || (a.requested && cost == 0) {
 			continue // the node would refuse it
 		}
 		p.absences = next.absences

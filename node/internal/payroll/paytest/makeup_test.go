@@ -41,7 +41,7 @@ func (p *person) neverWorks(d date) bool {
 
 func (p *person) usualShift(d date) *shift {
 	monday := d.latest(time.Monday)
-	if own := p.cycleShift(d); own.isWork() || p.Open || !d.weekend() || !p.neverWorks(monday+5) && !p.neverWorks(monday+6) {
+	if own := p.cycleShift(d); own.isWork() || p.Open || !d.weekend() || (!p.neverWorks(monday+5) && !p.neverWorks(monday+6)) {
 		return own
 	}
 	for i, part := range workedAs {

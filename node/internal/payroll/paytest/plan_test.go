@@ -315,7 +315,7 @@ func (p *person) freeWithin(d, from, to date) bool {
 		return false
 	}
 	for other := from; other <= to; other++ {
-		if p.week(other) == p.week(d) && p.duties(other, p.rota) != nil || p.restsOn(d) && !p.restsOn(other) {
+		if (p.week(other) == p.week(d) && p.duties(other, p.rota) != nil) || (p.restsOn(d) && !p.restsOn(other)) {
 			return true
 		}
 	}

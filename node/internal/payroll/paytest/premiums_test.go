@@ -48,7 +48,7 @@ func (p *person) premiumTimes(rule premium, workDate date) (times []span) {
 		if at := p.siteOn(workDate); at != nil {
 			holiday = at.holidays[d]
 		}
-		if rule.Weekdays != nil && !slices.Contains(rule.Weekdays, weekday) || rule.Holidays && holiday != full {
+		if (rule.Weekdays != nil && !slices.Contains(rule.Weekdays, weekday)) || (rule.Holidays && holiday != full) {
 			continue
 		}
 		if rule.Start == nil {

@@ -34,11 +34,11 @@ func (p *person) followRota(before map[date]*shift) {
 				continue
 			}
 			had, has := p.duties(other, before) != nil, p.duties(other, p.rota) != nil
-			gained = gained || has && !had
-			lost = lost || had && !has && old[other].free
-			counts = counts || has || old[other].requested && !old[other].free
+			gained = gained || (has && !had)
+			lost = lost || (had && !has && old[other].free)
+			counts = counts || has || (old[other].requested && !old[other].free)
 		}
-		if gained || lost && !counts {
+		if gained || (lost && !counts) {
 			a.free = p.duties(d, p.rota) != nil || p.freeWhenApproved(d, a)
 			p.absences[d] = a
 		}

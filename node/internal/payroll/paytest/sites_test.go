@@ -106,7 +106,7 @@ func (p *person) comesBack(s *session, e punch) bool {
 // sameNight reports whether a clock-in after the day boundary still belongs to an unplanned night.
 func (p *person) sameNight(s *session, e punch) bool {
 	evening, morning := p.dutyFrom(p.dayOf(s.in), p.rota).slots, p.dutyFrom(p.dayOf(e.at), p.rota).slots
-	if e.at > s.in+13*hour || evening != nil && s.in < extent(evening).to || morning != nil && e.at >= morning[0].from-3*hour {
+	if e.at > s.in+13*hour || (evening != nil && s.in < extent(evening).to) || (morning != nil && e.at >= morning[0].from-3*hour) {
 		return false
 	}
 	out := never

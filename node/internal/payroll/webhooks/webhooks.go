@@ -182,7 +182,7 @@ func checkURL(address string) error {
 		return punch.InvalidField("url", "must not contain a user or a password; receivers check the signature")
 	}
 	ip, err := netip.ParseAddr(u.Hostname())
-	if err == nil && !Public(ip) || strings.EqualFold(u.Hostname(), "localhost") {
+	if (err == nil && !Public(ip)) || strings.EqualFold(u.Hostname(), "localhost") {
 		return punch.InvalidField("url", "must have a public address")
 	}
 	return nil

@@ -23,7 +23,7 @@ func ParsePostings(text string) (list []attendance.Posting, err error) {
 	for entry := range strings.FieldsSeq(text) {
 		parts := strings.Split(entry, "/")
 		from, err := attendance.ParseDate(parts[0])
-		if err != nil || len(parts) != 3 || len(list) > 0 && from <= list[len(list)-1].From {
+		if err != nil || len(parts) != 3 || (len(list) > 0 && from <= list[len(list)-1].From) {
 			return nil, fmt.Errorf("%.80q must be a date, a site and jobs, such as 2026-01-05/soho/bar,serving, and follow the date before it", entry)
 		}
 		p := attendance.Posting{From: from, Site: parts[1]}

@@ -17,7 +17,7 @@ func Fold(name string) string {
 	return spellings.Replace(strings.Map(func(r rune) rune {
 		// Drop accents and the optional marks of Arabic. Keep all other marks, because in scripts such as Devanagari and
 		// Thai they are vowels.
-		if r >= '\u0300' && r <= '\u036f' || r >= '\u064b' && r <= '\u0655' {
+		if (r >= '\u0300' && r <= '\u036f') || (r >= '\u064b' && r <= '\u0655') {
 			return -1
 		}
 		return unicode.ToLower(r)

@@ -101,11 +101,11 @@ type Request struct {
 // nothing has been written, and the caller must serve the request itself. If the peer's response breaks off midway, Serve
 // panics with http.ErrAbortHandler.
 func (f *Forwarder) Serve(ctx context.Context, w http.ResponseWriter, r *Request) (status int, err error) {
-	if r.Stale && f.deps.HasReplica() || !f.linked() {
+	if (r.Stale && f.deps.HasReplica()) || !f.linked() {
 		return 0, nil
 	}
 	peers := f.deps.Placement.Peers(f.home(ctx, r))
-	if len(peers) == 0 || f.deps.Keeps != nil && f.deps.Keeps(peers[0].Region, cmp.Or(r.Company, r.Caller)) {
+	if len(peers) == 0 || (f.deps.Keeps != nil && f.deps.Keeps(peers[0].Region, cmp.Or(r.Company, r.Caller))) {
 		return 0, nil
 	}
 	h := hop{link: f.choose(peers, cmp.Or(r.Caller, r.RemoteAddr)), request: r}

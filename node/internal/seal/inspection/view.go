@@ -170,7 +170,7 @@ func (g *Grant) Redact(it *seal.Item) {
 		return
 	}
 	e, err := it.Outline()
-	if err != nil || e.Statement != nil && !slices.ContainsFunc(e.Statement.Days, func(d seal.Day) bool { return g.shows(d.Sites) }) {
+	if err != nil || (e.Statement != nil && !slices.ContainsFunc(e.Statement.Days, func(d seal.Day) bool { return g.shows(d.Sites) })) {
 		it.WithholdAll()
 	}
 }

@@ -98,7 +98,7 @@ func newWording(e *seal.LogEntry) *wording {
 // a session within a day it falls back on the usual zone, and is not sure.
 func (w *wording) local(t time.Time) (_ time.Time, sure bool) {
 	i, _ := slices.BinarySearchFunc(w.clocks, t, time.Time.Compare)
-	if i == len(w.clocks) || i > 0 && t.Sub(w.clocks[i-1]) < w.clocks[i].Sub(t) {
+	if i == len(w.clocks) || (i > 0 && t.Sub(w.clocks[i-1]) < w.clocks[i].Sub(t)) {
 		i--
 	}
 	if i < 0 || t.Sub(w.clocks[i]).Abs() > 24*time.Hour {
@@ -125,7 +125,7 @@ func (w *wording) dateOf(t time.Time) (attendance.Date, bool) {
 	date := attendance.DateOf(time.Date(t.Year(), t.Month(), t.Day(), 0, 0, 0, 0, time.UTC))
 	// A session's ends are rounded, so its punches may lie just outside it.
 	atWork := len(w.clocks) > 0 && t.After(w.clocks[0].Add(-time.Hour)) && t.Before(w.clocks[len(w.clocks)-1].Add(time.Hour))
-	return date, atWork || w.From <= date && date <= w.To
+	return date, atWork || (w.From <= date && date <= w.To)
 }
 
 // describe leaves out the punches and corrections of neighbouring periods, which a statement has for its weekly rules.
@@ -172,7 +172,7 @@ func describe(e *seal.LogEntry, withDays bool) *version {
 func (w *wording) concerns(c *seal.Correction) bool {
 	_, movedFrom := w.dateOf(w.targets[c.Target].at)
 	_, movedTo := w.dateOf(c.At)
-	return movedFrom || movedTo || c.Op == attendance.OpShift || w.From-1 <= c.WorkDate && c.WorkDate <= w.To+1
+	return movedFrom || movedTo || c.Op == attendance.OpShift || (w.From-1 <= c.WorkDate && c.WorkDate <= w.To+1)
 }
 
 func (w *wording) days(facts map[attendance.Date][]fact) (list []change) {

@@ -165,7 +165,7 @@ func (s *Sealer) poll(ctx context.Context, add func(job)) {
 		due, err := s.deps.Store.SealsDue(attempt, home, cursor.Next(time.Now()), duePage)
 		cancel()
 		// Work that has waited this long may be left for longer, and must stay within reach of the next poll.
-		if err != nil || len(due) > 0 && due[0].Waited > takeOverAfter {
+		if err != nil || (len(due) > 0 && due[0].Waited > takeOverAfter) {
 			cursor.Rewind()
 		}
 		s.searched[home] = cursor

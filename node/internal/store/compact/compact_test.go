@@ -49,7 +49,7 @@ func roundTrip(t *testing.T, document string) {
 		if got, err := Unpack(stored); err != nil || string(got) != document {
 			t.Fatalf("%q is stored as %q and read as %q, %v", document, stored, got, err)
 		}
-		if len(stored) > len(document) || utf8.ValidString(document) && !utf8.ValidString(stored) {
+		if len(stored) > len(document) || (utf8.ValidString(document) && !utf8.ValidString(stored)) {
 			t.Fatalf("%q is stored as %q, which is longer or not text", document, stored)
 		}
 	}

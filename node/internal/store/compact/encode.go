@@ -43,7 +43,7 @@ func (e *encoder) next(s string) string {
 	before := e.progress
 	for i := textTemplate + 1; i < len(templates); i++ {
 		// Most templates begin with `,"`, so the third byte rules them out without a call.
-		if text := templates[i][0].text; len(text) > 2 && len(s) > 2 && text[2] != s[2] || !strings.HasPrefix(s, text) {
+		if text := templates[i][0].text; (len(text) > 2 && len(s) > 2 && text[2] != s[2]) || !strings.HasPrefix(s, text) {
 			continue
 		}
 		e.digits(i, 1)
@@ -155,7 +155,7 @@ func field(s string, i int, separator byte, limit int) (int, bool) {
 
 func (e *encoder) number(s string) int {
 	value, n := decimal(0, s)
-	if n == 0 || n > 1 && s[0] == '0' {
+	if n == 0 || (n > 1 && s[0] == '0') {
 		return noMatch
 	}
 	e.varint(value)

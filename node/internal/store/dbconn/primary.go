@@ -165,7 +165,7 @@ func (rs *roles) candidates(all []*Gateway) []*Gateway {
 func (rs *roles) refused(g *Gateway) bool {
 	rs.mu.Lock()
 	defer rs.mu.Unlock()
-	return rs.last[g].writable && !rs.isPrimary(g) || errors.Is(rs.silent[g], ErrPoolMode)
+	return (rs.last[g].writable && !rs.isPrimary(g)) || errors.Is(rs.silent[g], ErrPoolMode)
 }
 
 // checkPoolers returns an error if any server is behind a pooler in the wrong mode. It includes the standbys, because the

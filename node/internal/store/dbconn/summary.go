@@ -39,7 +39,7 @@ func summarize(queries ...string) string {
 		}
 		words = append(words, a.table)
 	}
-	if len(words) == 0 || len(writes) > 0 && last.verb == "COMMIT" {
+	if len(words) == 0 || (len(writes) > 0 && last.verb == "COMMIT") {
 		words = append(words, last.verb)
 	}
 	return strings.Join(words, " ")
@@ -110,5 +110,5 @@ func wordsOf(query string) (words []string) {
 }
 
 func inWord(c byte) bool {
-	return 'a' <= c && c <= 'z' || 'A' <= c && c <= 'Z' || '0' <= c && c <= '9' || c == '_' || c == '.' || c == '@'
+	return ('a' <= c && c <= 'z') || ('A' <= c && c <= 'Z') || ('0' <= c && c <= '9') || c == '_' || c == '.' || c == '@'
 }

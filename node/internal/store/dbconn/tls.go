@@ -29,9 +29,9 @@ func CheckTransport(url string, plaintext bool) error {
 		// pgx leaves InsecureSkipVerify unset only for sslmode=verify-full.
 		verified := way.TLSConfig != nil && !way.TLSConfig.InsecureSkipVerify
 		ip := net.ParseIP(way.Host)
-		local := way.Host == "localhost" || ip != nil && ip.IsLoopback()
+		local := way.Host == "localhost" || (ip != nil && ip.IsLoopback())
 		switch {
-		case network == "unix" || verified && !plaintext || plaintext && local:
+		case network == "unix" || (verified && !plaintext) || (plaintext && local):
 		case plaintext:
 			return fmt.Errorf("--insecure: is refused because the database host %s is not on loopback", way.Host)
 		default:

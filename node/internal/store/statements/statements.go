@@ -50,7 +50,7 @@ func Listed(sql string) string {
 
 // For returns the statements that an engine gets.
 func For(cockroach bool) []Statement {
-	return slices.DeleteFunc(parse(list), func(s Statement) bool { return cockroach && !s.Cockroach || !cockroach && !s.Postgres })
+	return slices.DeleteFunc(parse(list), func(s Statement) bool { return (cockroach && !s.Cockroach) || (!cockroach && !s.Postgres) })
 }
 
 func parse(text string) (all []Statement) {

@@ -107,7 +107,7 @@ func lastOperand(tokens []string) []string {
 		if depth > 0 {
 			continue
 		}
-		if tokens[i-1] == "::" || tokens[i] == "(" && isCall(tokens, i-1) {
+		if tokens[i-1] == "::" || (tokens[i] == "(" && isCall(tokens, i-1)) {
 			return tokens[i-1:]
 		}
 		return tokens[i:]

@@ -266,7 +266,7 @@ func FindRelease(version string) (Release, bool) {
 	for _, release := range Releases {
 		patch, ok := strings.CutPrefix(strings.TrimPrefix(version, "v"), release.Name)
 		number, dotted := strings.CutPrefix(patch, ".")
-		if ok && (patch == "" || dotted && number != "" && strings.Trim(number, "0123456789") == "") {
+		if ok && (patch == "" || (dotted && number != "" && strings.Trim(number, "0123456789") == "")) {
 			return release, true
 		}
 	}

@@ -80,7 +80,7 @@ func (s *session) inject(sql string, args [][]byte) (conflict bool) {
 	}
 	tx.open = !commits
 	tx.mayLose = tx.mayLose || mayLose
-	if tx.conflictIn == 1 || tx.conflictIn > 1 && (commits || verb == "RELEASE") {
+	if tx.conflictIn == 1 || (tx.conflictIn > 1 && (commits || verb == "RELEASE")) {
 		tx.conflictIn = 0
 		tx.aborted = true
 		return true

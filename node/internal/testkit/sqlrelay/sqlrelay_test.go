@@ -102,7 +102,7 @@ func TestTheRelayImitatesIsolationCommitWaitsAndFollowerReads(t *testing.T) {
 				refusals += err.Error()
 			}
 		}
-		if commits.Load() != step.commits || !strings.Contains(refusals, step.refusal) || step.refusal == "" && refusals != "" {
+		if commits.Load() != step.commits || !strings.Contains(refusals, step.refusal) || (step.refusal == "" && refusals != "") {
 			t.Errorf("%q: %d commits to GLOBAL tables and the error %q, want %d and %q", step.statements, commits.Load(), refusals, step.commits, step.refusal)
 		}
 	}

@@ -127,7 +127,7 @@ func (a *auditor) readLedger(ledger io.Reader) error {
 			a.begin = e.Begin
 		case !e.Restored.IsZero():
 			for _, r := range requests {
-				r.undone = r.undone || r.receipt != nil && !r.receipt.RecordedAt.Before(e.Restored)
+				r.undone = r.undone || (r.receipt != nil && !r.receipt.RecordedAt.Before(e.Restored))
 			}
 		case !e.End.IsZero():
 			a.end = e.End

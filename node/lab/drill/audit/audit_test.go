@@ -282,7 +282,7 @@ func TestARestoredDatabase(t *testing.T) {
 				lines: c.lines, db: memory{fence: []Home{{Region: "us-east", Company: claim.Company, Epoch: 1}}, stored: c.stored},
 			}
 			report, err := audit(context.Background(), s.ledger(), &s.db)
-			if err != nil || report.Clean() != (c.fault == "") || c.fault != "" && report.Count(c.fault) != 1 {
+			if err != nil || report.Clean() != (c.fault == "") || (c.fault != "" && report.Count(c.fault) != 1) {
 				t.Fatalf("%s: want %q (%v):\n%s", c.name, c.fault, err, &report)
 			}
 		}
