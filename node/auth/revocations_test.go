@@ -80,10 +80,10 @@ func (failingOver) Revocations(ctx context.Context, _ time.Duration) ([]enrol.Re
 func TestOnlyTheFirstReadOfRevocationsWaitsOutAFailover(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		r := &revocations{store: failingOver{}}
-		if err := r.follow(t.Context()); err != nil {
+		if err := r.follow(t.Context(), sessionTimeout); err != nil {
 			t.Errorf("a starting node gave up: %v", err)
 		}
-		if err := r.follow(t.Context()); err == nil {
+		if err := r.follow(t.Context(), sessionTimeout); err == nil {
 			t.Error("a later read waited too, which holds up the lookups of sessions")
 		}
 	})
@@ -106,18 +106,18 @@ func TestAFailedFullReadOfRevocationsIsRepeated(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		store := &flakyRevocations{}
 		r := &revocations{store: store}
-		if err := r.follow(t.Context()); err != nil {
+		if err := r.follow(t.Context(), sessionTimeout); err != nil {
 			t.Fatal(err)
 		}
 		store.stored = oldRevocations{{Subject: "anna", Role: string(Manager), At: time.Now()}}
 		time.Sleep(rereadRevocations + time.Second)
 
 		store.err = context.DeadlineExceeded
-		if err := r.follow(t.Context()); err == nil {
+		if err := r.follow(t.Context(), sessionTimeout); err == nil {
 			t.Fatal("the read did not fail")
 		}
 		store.err = nil
-		if err := r.follow(t.Context()); err != nil || r.known.Load() == nil {
+		if err := r.follow(t.Context(), sessionTimeout); err != nil || r.known.Load() == nil {
 			t.Errorf("the read after the failure missed the revocation, and returned %v", err)
 		}
 	})
