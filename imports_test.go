@@ -60,7 +60,7 @@ var mayImport = map[string][]string{
 	"node/listener": {"node/admission"},
 	"node/httpapi": {
 		"node/admission", "node/attendance", "node/auth", "node/board", "node/enrol", "node/feed", "node/internal/access",
-		"node/internal/access/apikey", "node/internal/access/credential", "node/internal/access/provider",
+		"node/internal/access/credential", "node/internal/access/provider", "node/internal/access/rights",
 		"node/internal/access/signin", "node/internal/api/etag", "node/internal/change", "node/internal/change/history",
 		"node/internal/company/holidays", "node/internal/company/settings", "node/internal/days", "node/internal/days/correction",
 		"node/internal/days/direction", "node/internal/files/movein", "node/internal/files/table", "node/internal/files/undo",
@@ -74,7 +74,7 @@ var mayImport = map[string][]string{
 	"node/console":  {"node/adminapi", "node/internal/routing", "node/peer/peerpb", "region"},
 	"node/auth": {
 		"node/enrol", "node/internal/access/apikey", "node/internal/access/provider", "node/internal/store/optional",
-		"node/internal/store/lookback", "node/internal/store/readbatch", "node/punch",
+		"node/internal/access/bearer", "node/internal/access/rights", "node/internal/store/lookback", "node/internal/store/readbatch", "node/punch",
 	},
 	"node/dispatch":          {"node/punch", "region"},
 	"node/fair":              {},
@@ -159,8 +159,10 @@ var mayImport = map[string][]string{
 	},
 	"node/internal/access": {
 		"node/auth", "node/board", "node/internal/access/apikey", "node/internal/api/etag", "node/punch",
+		"node/attendance", "node/enrol", "node/internal/access/rights", "node/internal/change/history",
 	},
 	"node/internal/access/apikey": {},
+	"node/internal/access/rights": {"node/internal/access/apikey"},
 	"node/internal/access/credential": {
 		"node/auth", "node/internal/access", "node/internal/access/apikey", "node/internal/people/employment", "node/punch",
 	},
@@ -323,7 +325,7 @@ var testsMayImport = map[string][]string{
 	"node/cmd/punchclock": {"node/client/clienttest", "node/lab/cluster", "node/lab/mailbox", "node/lab/replicas"},
 	"tracing":             {"node/lab/traceview"},
 	"tracing/monitoring":  {"node/lab/cluster", "node/lab/traceview"},
-	"node/httpapi":        {"node/client"},
+	"node/httpapi":        {"node/client", "node/internal/access/apikey"},
 	"node/peer":           {"node/batcher", "node/certs", "node/lab/traceview", "node/punch/punchtest"},
 	"node/dispatch": {
 		"node/admission", "node/batcher", "node/lab/traceview", "node/peer", "node/punch/punchtest", "node/zone",

@@ -78,3 +78,37 @@ func TestGoroutinesOfRequestsAreGuarded(t *testing.T) {
 		}
 	}
 }
+
+// notInHandlers are the expressions that only the adapter or package access may have, with the advice for their author.
+var notInHandlers = map[*regexp.Regexp]string{
+	regexp.MustCompile(`\b(deps\.\w+|store(\.\w+)?) [!=]= nil$`):                                        "give the route its needs, or the adapter a fallback",
+	regexp.MustCompile(`^(optional\.\w+|store\.(Of|OfUnwrapped|Around))$|\.(deps|store)[.\w]*\.\(`):     "ask for a newer method in the adapter",
+	regexp.MustCompile(`\bdeps\.(Homes|Attendance|Timesheet|Roster|Sessions|Feed|Exports|App|Settle)$`): "use API.store",
+	regexp.MustCompile(`^(punch\.Errorf\(|Code: )punch\.Forbidden`):                                     "let package access refuse",
+	regexp.MustCompile(`^auth\.(Employee|Kiosk|Manager|Payroll|Operator|Owner)$`):                       "ask package access, and not for a role",
+	regexp.MustCompile(`(caller|by|by\(\))\.(Reach|Reaches|Has|May\w*|Governs|ManagesSome)$`):           "ask package access, and not for a reach",
+}
+
+func TestHandlersOnlyTranslate(t *testing.T) {
+	for _, f := range nodeSources(t) {
+		if f.pkg != "node/httpapi" || strings.HasPrefix(f.path, "node/httpapi/adapter") {
+			continue
+		}
+		for n := range ast.Preorder(f.ast) {
+			var text string
+			switch n := n.(type) {
+			case *ast.KeyValueExpr:
+				text = types.ExprString(n.Key) + ": " + types.ExprString(n.Value)
+			case *ast.BinaryExpr, *ast.SelectorExpr, *ast.CallExpr, *ast.TypeAssertExpr:
+				text = types.ExprString(n.(ast.Expr))
+			default:
+				continue
+			}
+			for pattern, advice := range notInHandlers {
+				if pattern.MatchString(text) {
+					t.Errorf("%s: a handler has %s; %s.", f.at(n.Pos()), text, advice)
+				}
+			}
+		}
+	}
+}

@@ -10,23 +10,14 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/internal/access/apikey"
+	"github.com/punchclock/punchclock/node/internal/access/rights"
 	"github.com/punchclock/punchclock/node/internal/store/optional"
 	"github.com/punchclock/punchclock/node/internal/tempo"
 )
 
-// scopeActions lists the actions that the routes of each scope of an API key need. The public API limits a key further, to
-// those routes.
-var scopeActions = map[Role][]Action{
-	apikey.ReadHours:     {ReadRegions, ReadRoster, ReadPeriods, ReadCompleteness, ReadPunches, ReadDays, ReadBoard, ReadTotals, ReadChanges, Export},
-	apikey.ManagePeople:  {ReadRegions, ReadRoster, WriteRoster},
-	apikey.ManageShifts:  {ReadRegions, ReadRoster, WriteRoster, ReadDays, MakeCorrection},
-	apikey.RecordPunches: {ReadRegions, RecordPunches, ReportContact},
-	apikey.ClosePayRuns:  {ReadRegions, ReadPeriods, ReadCompleteness, ClosePeriods},
-}
-
 func (i Identity) reachOfKey(a Action) Reach {
-	for scope, actions := range scopeActions {
-		if i.Has(scope) && slices.Contains(actions, a) {
+	for _, scope := range rights.ScopesOf(string(a)) {
+		if i.Has(Role(scope)) {
 			return Company
 		}
 	}

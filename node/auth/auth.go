@@ -7,7 +7,7 @@ import "cmp"
 // Role says what a token is for.
 type Role string
 
-// The roles. The table permissions says what each of them may do.
+// The roles. Identity.Reach says what each of them may do.
 const (
 	Employee Role = "employee" // punches for itself, reads its own attendance and asks for corrections
 	Kiosk    Role = "kiosk"    // punches for every employee of its company

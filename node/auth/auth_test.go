@@ -1,48 +1,52 @@
 package auth
 
-import "testing"
+import (
+	"testing"
+
+	"github.com/punchclock/punchclock/node/internal/access/rights"
+)
 
 // TestWhatRolesMayDo states the reach of every role for every action once more, in letters: - none, o own, t team,
 // c company. The columns are employee, kiosk, manager of a team, manager, payroll and operator.
 func TestWhatRolesMayDo(t *testing.T) {
 	want := map[Action]string{
-		RecordPunches:     "occc-c",
-		ReportContact:     "-ccc-c",
-		ReadPunches:       "o-tccc",
-		ReadRegions:       "cccccc",
-		KnowPeople:        "-c---c",
-		ReadMe:            "o-----",
-		ReadDays:          "o-tccc",
-		ReadBoard:         "--tccc",
-		ReadTotals:        "o-tccc",
-		ReadCompleteness:  "--cccc",
-		RequestCorrection: "o-tc-c",
-		MakeCorrection:    "--tc-c",
-		ShiftSource:       "---c-c",
-		RetireSource:      "-----c",
-		DecideRequest:     "--tc-c",
-		ReadPeriods:       "--cccc",
-		ClosePeriods:      "---ccc",
-		ReadRoster:        "--tccc",
-		WriteRoster:       "---c-c",
-		MakeCode:          "---c-c",
-		replacePhones:     "--tc-c",
-		MakePayrollCode:   "-----c",
-		AssignRoles:       "-----c",
-		InviteInspector:   "-----c",
-		ReadSession:       "cccccc",
-		EndSession:        "cccccc",
-		ReadChanges:       "----cc",
-		Export:            "---ccc",
-		ManageWebhooks:    "----cc",
-		Administer:        "-----c",
+		RecordPunches:        "occc-c",
+		ReportContact:        "-ccc-c",
+		ReadPunches:          "o-tccc",
+		ReadRegions:          "cccccc",
+		KnowPeople:           "-c---c",
+		ReadMe:               "o-----",
+		ReadDays:             "o-tccc",
+		ReadBoard:            "--tccc",
+		ReadTotals:           "o-tccc",
+		ReadCompleteness:     "--cccc",
+		RequestCorrection:    "o-tc-c",
+		MakeCorrection:       "--tc-c",
+		ShiftSource:          "---c-c",
+		RetireSource:         "-----c",
+		DecideRequest:        "--tc-c",
+		ReadPeriods:          "--cccc",
+		ClosePeriods:         "---ccc",
+		ReadRoster:           "--tccc",
+		WriteRoster:          "---c-c",
+		MakeCode:             "---c-c",
+		rights.ReplacePhones: "--tc-c",
+		MakePayrollCode:      "-----c",
+		AssignRoles:          "-----c",
+		InviteInspector:      "-----c",
+		ReadSession:          "cccccc",
+		EndSession:           "cccccc",
+		ReadChanges:          "----cc",
+		Export:               "---ccc",
+		ManageWebhooks:       "----cc",
+		Administer:           "-----c",
 	}
 	roles := []Identity{
 		{Role: Employee, Employee: "e-1"}, {Role: Kiosk}, {Role: Manager, Team: "paint"}, {Role: Manager}, {Role: Payroll}, {Role: Operator},
 	}
-	for action := range permissions {
-		if want[action] == "" {
-			t.Errorf("the action %q has a row in permissions and none in this test", action)
+	for action, right := range rights.Table {
+		if want[Action(action)] == "" && len(right.Operations) > 0 && action != rights.NoToken {
+			t.Errorf("the action %q has a row in the table of rights and none in this test", action)
 		}
 	}
 	for action, letters := range want {
@@ -65,7 +69,7 @@ func TestWhatRolesMayDo(t *testing.T) {
 		}
 	}
 	if (Identity{Role: Operator}).Reach("fly") != None {
-		t.Error("an operator may do an action without a row in permissions")
+		t.Error("an operator may do an action without a row in the table of rights")
 	}
 	if (Identity{Role: Employee}).May(ReadDays, "", "") || (Identity{Role: Manager, Team: "paint"}).May(ReadDays, "e-1", "") {
 		t.Error("an empty employee or team is the caller's own")

@@ -1,6 +1,7 @@
 package httpapi
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"io"
@@ -325,7 +326,10 @@ func locationIn(h *harness) string {
 
 func TestEveryDocumentedStatusIsAnsweredAsDocumented(t *testing.T) {
 	var documented, exercised []string
-	onRealNodes := newHarness(t).appRoutes() // node/internal/api/apitest holds their responses to the document
+	// node/internal/api/apitest holds the responses of these routes to the document.
+	onRealNodes := slices.DeleteFunc(newHarness(t).routes(), func(rt route) bool {
+		return cmp.Or(rt.needs, withStore)&withApp == 0 && rt.pattern != "GET /v1/session" && !strings.HasPrefix(rt.path, "/v1/providers/")
+	})
 	for path, item := range mustDocument(t).Paths.Map() {
 		for method, op := range item.Operations() {
 			if slices.ContainsFunc(onRealNodes, func(rt route) bool { return rt.method == method && rt.path == path }) {
@@ -341,7 +345,11 @@ func TestEveryDocumentedStatusIsAnsweredAsDocumented(t *testing.T) {
 			exercised = append(exercised, operation+" "+strconv.Itoa(status))
 			t.Run(operation+" "+strconv.Itoa(status), func(t *testing.T) {
 				kept := newSheets(t)
-				h := newHarness(t, withSheets(kept))
+				h := newHarness(t, withSheets(kept), func(_ *Config, d *Deps) {
+					if byStatus[status].deaf {
+						d.Contacts = nil
+					}
+				})
 				s := situations(t, h)[operation][status]
 				if s.change != nil {
 					s.change(&s.request)
@@ -350,9 +358,6 @@ func TestEveryDocumentedStatusIsAnsweredAsDocumented(t *testing.T) {
 				kept.fail = func() error { return s.fail }
 				h.sessions.fail = kept.fail
 				h.probe.write = func(context.Context) error { return s.fail }
-				if s.deaf {
-					h.deps.Contacts = nil
-				}
 				h.away.Store(s.away)
 				if s.twice {
 					h.send(t, s.request)

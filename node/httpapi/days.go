@@ -65,7 +65,7 @@ func (a *API) readSpan(c *call, p *parameters, scope board.Scope, limit int, aft
 	if p.err != nil {
 		return co, s, nil, false, p.err
 	}
-	err = a.deps.Homes.AtHome(c.ctx, scope.Company, func(home string) (err error) {
+	err = a.store.AtHome(c.ctx, scope.Company, func(home string) (err error) {
 		if co, err = a.company(c, home, look); err != nil {
 			return err
 		}
@@ -75,13 +75,13 @@ func (a *API) readSpan(c *call, p *parameters, scope board.Scope, limit int, aft
 			return p.err
 		}
 		var age time.Duration
-		people, more, age, err = a.deps.Attendance.People(c.ctx, home, s, look)
+		people, more, age, err = a.store.People(c.ctx, home, s, look)
 		if err == nil && scope.Employee != "" && len(people) == 1 {
 			// The zone comes with the days, so a second read is needed only while the person's date is not the company's.
 			if from, to := p.span(co.todayIn(people[0].Zone)); to != s.To && p.err == nil {
 				s.From = from
 				s.To = to
-				people, more, age, err = a.deps.Attendance.People(c.ctx, home, s, look)
+				people, more, age, err = a.store.People(c.ctx, home, s, look)
 			}
 		}
 		co.age = max(co.age, age)
@@ -151,10 +151,10 @@ func (a *API) totals(c *call) (reply, error) {
 	}
 	var covered coverage
 	page := reliance{Settlement: behindPage(&s, people, more), sources: co.complete(s.To), patience: pagePatience}
-	err = a.deps.Homes.AtHome(c.ctx, scope.Company, func(home string) (err error) {
+	err = a.store.AtHome(c.ctx, scope.Company, func(home string) (err error) {
 		// Read again even if the settlement folded nothing, because the queue may have folded days since the first read.
-		if covered = a.settle(c, home, page); covered.Done && a.deps.Settle != nil {
-			people, more, _, err = a.deps.Attendance.People(c.ctx, home, s, board.Look{Fresh: true, Nearby: !a.freshness(p).Fresh})
+		if covered = a.settle(c, home, page); covered.Done {
+			people, more, _, err = a.store.People(c.ctx, home, s, board.Look{Fresh: true, Nearby: !a.freshness(p).Fresh})
 		}
 		return err
 	})
@@ -214,16 +214,14 @@ func (a *API) me(c *call) (reply, error) {
 	if body.Latest, err = a.latestPunches(c, a.freshness(p)); err != nil {
 		return reply{}, err
 	}
-	if a.deps.Timesheet != nil {
-		q := timesheet.CorrectionQuery{Employee: c.caller.Employee, From: s.From, To: s.To, Limit: maxCorrections}
-		err = a.deps.Homes.AtHome(c.ctx, c.caller.Company, func(home string) error {
-			list, err := a.deps.Timesheet.Corrections(c.ctx, region.Name(home), c.caller.Company, q)
-			body.Requests = append(body.Requests[:0], list...)
-			return err
-		})
-		if err != nil {
-			return reply{}, err
-		}
+	q := timesheet.CorrectionQuery{Employee: c.caller.Employee, From: s.From, To: s.To, Limit: maxCorrections}
+	err = a.store.AtHome(c.ctx, c.caller.Company, func(home string) error {
+		list, err := a.store.Corrections(c.ctx, region.Name(home), c.caller.Company, q)
+		body.Requests = append(body.Requests[:0], list...)
+		return err
+	})
+	if err != nil {
+		return reply{}, err
 	}
 	return c.answerDerived(body, co.age)
 }

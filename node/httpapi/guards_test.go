@@ -88,7 +88,7 @@ func TestConcurrentWrongPINsAreLimited(t *testing.T) {
 		t.Fatal(err)
 	}
 	s := newSheets(t)
-	h := newHarness(t, withSheets(s), withRoster(&rosterOf{sheets: s, pins: map[string]string{"anna": hash}}))
+	h := newHarness(t, withSheets(s), withPeople(&rosterOf{sheets: s, pins: map[string]string{"anna": hash}}))
 	guess := request{method: "POST", path: "/v1/people/anna/pin", authorization: h.as(t, auth.Kiosk, "gate"), body: `{"pin":"4711"}`}
 	for range maxWrongPINs + 1 {
 		if got := h.send(t, guess); got.status != 200 {

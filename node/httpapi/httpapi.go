@@ -1,6 +1,8 @@
 // Package httpapi is the public HTTP API. It decodes requests, calls the recorder or the reader, and encodes the
 // response. No other package maps errors to HTTP statuses for this API. It neither decides where a punch goes nor stores
-// anything. Its tests check it against the contract in openapi.yaml.
+// anything, and it asks package access what a caller may do. Its tests check it against the contract in openapi.yaml.
+//
+// routes.go lists every operation with its handler. The files of the handlers begin with their subject in node/internal.
 package httpapi
 
 import (
@@ -169,11 +171,10 @@ const (
 
 // API is the public HTTP API, an http.Handler.
 type API struct {
-	cfg  Config
-	deps Deps
-	// store is the database behind the routes in app_*.go, and nil without Deps.App. These routes are tested on a node of
-	// the test kit, in node/internal/api/apitest.
-	store   store.Store
+	cfg Config
+	// Handlers take the hooks of deps, none of which is nil, and reach every database through store.
+	deps    Deps
+	store   *backend
 	handler http.Handler
 	metrics *instruments
 	tracer  trace.Tracer
@@ -207,8 +208,9 @@ func New(cfg Config, deps Deps) (*API, error) {
 	if err := cfg.Validate(); err != nil {
 		return nil, err
 	}
+	db := adapt(&deps)
 	a := &API{
-		cfg: cfg, deps: deps, store: store.Around(deps.App), node: []string{cfg.Node}, tracer: deps.Tracer.Tracer("punchclock/httpapi"),
+		cfg: cfg, deps: deps, store: db, node: []string{cfg.Node}, tracer: deps.Tracer.Tracer("punchclock/httpapi"),
 		full:       newAtDoor(punch.Overloaded, "this node has more requests than it can answer; retry after the time in Retry-After"),
 		degraded:   newAtDoor(punch.Degraded, "only punches are accepted for now, because of load; retry after the time in Retry-After"),
 		buffers:    sync.Pool{New: func() any { return new(bytes.Buffer) }},
@@ -219,8 +221,8 @@ func New(cfg Config, deps Deps) (*API, error) {
 		rostering:  fairshare.NewSlots(maxSmallChanges, maxSmallChanges-1),
 		hashing:    fairshare.NewSlots(maxPINChecks, maxPINChecks-1),
 		logLimiter: rate.Sometimes{Interval: logInterval},
-		counts:     newCountCache(days.DefaultCountCacheConfig(), &deps), codes: newCodeLimit(), eventsFor: eventsFor,
-		settled: newSettledBoards(), probe: newWriteProbe(deps.App),
+		counts:     newCountCache(days.DefaultCountCacheConfig(), db, deps.Levels), codes: newCodeLimit(), eventsFor: eventsFor,
+		settled: newSettledBoards(), probe: newWriteProbe(db.ProbeWrite),
 	}
 	var err error
 	if a.metrics, err = newInstruments(deps.Meter.Meter("punchclock/httpapi"), cfg.Secure, a.InFlight, a.memory.held.Load); err != nil {

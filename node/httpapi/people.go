@@ -2,271 +2,199 @@ package httpapi
 
 import (
 	"cmp"
-	"crypto/hmac"
-	"crypto/sha256"
 	"encoding/base64"
+	"net/http"
 	"slices"
-	"strconv"
-	"sync"
+	"strings"
 	"time"
+	"unicode/utf8"
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/board"
-	"github.com/punchclock/punchclock/node/internal/store"
-	"github.com/punchclock/punchclock/node/internal/tempo"
+	"github.com/punchclock/punchclock/node/internal/change"
+	"github.com/punchclock/punchclock/node/internal/people"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/roster"
+	"github.com/punchclock/punchclock/node/zone"
 )
 
-const (
-	// maxPeople is the most people in one response, which is then about 200 kB. A kiosk stores the whole company on its
-	// disk.
-	maxPeople = 2000
-	// maxPINChecks limits concurrent PIN checks, so that hashing uses at most 80 MB. Four checks take 120 ms of processor
-	// time.
-	maxPINChecks = 4
-	// maxWrongPINs is how many wrong PINs a node accepts for one employee within pinWindow. At this rate it takes a day
-	// to guess a PIN of four digits, and no employee is locked out for longer than a minute.
-	maxWrongPINs = 5
-	pinWindow    = time.Minute
-	// pinPatience is how long a PIN check waits for a free slot. It is short because a kiosk gives up after 3 s, and
-	// because waiting checks count towards the limit on concurrent reads.
-	pinPatience = time.Second
-)
+type wireEmployee struct {
+	Employee         string          `json:"employee"`
+	Name             string          `json:"name"`
+	Team             string          `json:"team,omitempty"`
+	Email            string          `json:"email,omitempty"`
+	Zone             string          `json:"zone,omitempty"`
+	State            string          `json:"state"`
+	HasPIN           bool            `json:"has_pin"`
+	FlexitimeFrom    string          `json:"flexitime_from,omitempty"`
+	FlexitimeSeconds int64           `json:"flexitime_seconds,omitzero"`
+	Employment       []people.Period `json:"employment,omitempty"`
+	Badges           []string        `json:"badges,omitempty"`
 
-// wirePerson is what a kiosk knows of an employee.
-type wirePerson struct {
-	Employee string            `json:"employee"`
-	Name     string            `json:"name"`
-	Zone     string            `json:"zone,omitempty"`
-	Badges   []string          `json:"badges,omitempty"`
-	PIN      bool              `json:"pin,omitzero"`
-	CodeKeys map[string]string `json:"code_keys"`
-	Jobs     []string          `json:"jobs,omitempty"` // only if there is a choice
-	// OtherSite is set if both the person and the kiosk have a site, and the two differ.
-	OtherSite bool `json:"other_site,omitzero"`
+	Site     string               `json:"site,omitempty"`
+	Jobs     []string             `json:"jobs,omitempty"`
+	Postings []attendance.Posting `json:"postings,omitempty"`
 }
 
-// wirePeople is a page of a kiosk's list.
-type wirePeople struct {
-	Zone     string            `json:"zone"`
-	SiteZone string            `json:"site_zone,omitempty"`
-	Device   string            `json:"device_name,omitempty"`
-	Jobs     map[string]string `json:"jobs,omitempty"`
-	People   []wirePerson      `json:"people"`
-	Next     string            `json:"next,omitempty"`
-}
-
-// post applies a person's posting to p. It sets the site's time zone unless the person has her own, and lists her jobs if
-// choose is set and she has more than one.
-func (w *wirePeople) post(p *wirePerson, posting attendance.Posting, workplace *attendance.Workplace, choose bool) {
-	if site := workplace.Site(posting.Site); site != nil {
-		p.Zone = cmp.Or(p.Zone, site.Zone)
-	}
-	jobs := slices.DeleteFunc(posting.Jobs, func(id string) bool { return workplace.Job(id) == nil || workplace.Job(id).Retired })
-	if !choose || len(jobs) < 2 {
-		return
-	}
-	p.Jobs = jobs
-	for _, id := range jobs {
-		w.Jobs[id] = workplace.Job(id).Name
+func newWireEmployee(p *people.Person, now time.Time, today attendance.Date) wireEmployee {
+	posting := attendance.PostingOn(p.Postings, today)
+	return wireEmployee{
+		Employee: p.ID, Name: p.Name, Team: p.Team, Email: p.Email, Zone: p.Zone, State: p.State(now), HasPIN: p.PINHash != "",
+		FlexitimeFrom: p.FlexitimeFrom, FlexitimeSeconds: p.FlexitimeSeconds, Badges: p.Badges, Site: posting.Site, Jobs: posting.Jobs,
 	}
 }
 
-// codeKeys derives an employee's keys for kiosk codes from her secret. It returns the keys of this week and the next,
-// indexed by the number of the week since 1970, so that a stolen device holds no key that is valid for longer.
-func codeKeys(secret string, now time.Time) map[string]string {
-	keys := make(map[string]string, 2)
-	for week := now.Unix() / int64(7*24*time.Hour/time.Second); len(keys) < 2; week++ {
-		name := strconv.FormatInt(week, 10)
-		mac := hmac.New(sha256.New, []byte(secret))
-		_, _ = mac.Write([]byte(name)) // a hash never fails
-		keys[name] = base64.RawURLEncoding.EncodeToString(mac.Sum(nil)[:18])
+// staffToday returns the date that selects each person's current posting. That is today in the company's time zone, but
+// finding it costs a read. So unless a posting begins today or tomorrow in UTC, it returns the UTC date, which selects
+// the same postings.
+func (a *API) staffToday(c *call, list []people.Person) (attendance.Date, error) {
+	utc := attendance.DateOf(c.at.UTC())
+	near := func(p attendance.Posting) bool { return p.From == utc || p.From == utc+1 }
+	if !slices.ContainsFunc(list, func(p people.Person) bool { return slices.ContainsFunc(p.Postings, near) }) {
+		return utc, nil
 	}
-	return keys
+	in, err := roster.Begin(c.ctx, a.store.Roster, roster.Change{Company: c.caller.Company}, c.at)
+	return in.Change.Today, err
 }
 
-// people answers GET /v1/people with the list by which a kiosk recognizes employees, even while it is offline.
-func (a *API) people(c *call) (reply, error) {
-	if a.deps.Roster == nil {
-		return reply{}, noAttendance()
+// staffID returns an employee or badge from the path.
+func (c *call) staffID(p *parameters, name string) string {
+	id := c.r.PathValue(name)
+	if !punch.ValidEmployee(id) {
+		p.fail(punch.InvalidField(name, punch.EmployeeRule))
 	}
-	p := c.parameters("cursor", "limit", "fresh")
-	after := p.cursor()
-	limit := p.limit(maxPeople)
+	return id
+}
+
+func (a *API) findStaff(c *call, p *parameters, q *people.Query) (list []people.Person, age time.Duration, err error) {
+	look := a.freshness(p)
+	if p.err != nil {
+		return nil, 0, p.err
+	}
+	err = a.store.AtHome(c.ctx, q.Company, func(home string) (err error) {
+		list, age, err = a.store.Staff(c.ctx, home, q, look)
+		return err
+	})
+	return list, age, err
+}
+
+// staffCursor returns the id and name of the last person on the previous page.
+func (p *parameters) staffCursor() (id, name string) {
+	s := p.values.Get("cursor")
+	text, err := base64.RawURLEncoding.Strict().DecodeString(s)
+	id, name, _ = strings.Cut(string(text), " ")
+	if s != "" && (err != nil || !punch.ValidEmployee(id) || !utf8.Valid(text) || slices.Contains(text, 0)) {
+		p.fail(notCursor())
+	}
+	return id, name
+}
+
+func (a *API) listEmployees(c *call) (reply, error) {
+	p := c.parameters("search", "team", "state", "cursor", "limit", "fresh")
+	limit := p.limit(maxRosterPage)
+	q := people.Query{Scope: c.scope(p), Search: p.text("search"), State: cmp.Or(p.text("state"), people.Active), Limit: limit + 1, Now: c.at}
+	q.AfterID, q.AfterName = p.staffCursor()
+	if !slices.Contains([]string{people.Active, people.Left, "all"}, q.State) {
+		p.fail(punch.InvalidField("state", "must be active, left or all"))
+	}
+	list, age, err := a.findStaff(c, p, &q)
+	if err != nil {
+		return reply{}, err
+	}
+	today, err := a.staffToday(c, list)
+	if err != nil {
+		return reply{}, err
+	}
+	var body struct {
+		Employees []wireEmployee `json:"employees"`
+		Next      string         `json:"next,omitempty"`
+	}
+	for i := range min(len(list), limit) {
+		body.Employees = append(body.Employees, newWireEmployee(&list[i], c.at, today))
+	}
+	if len(list) > limit {
+		body.Next = base64.RawURLEncoding.EncodeToString([]byte(list[limit-1].ID + " " + list[limit-1].Name))
+	}
+	return c.answerDerived(body, age)
+}
+
+func (a *API) readEmployee(c *call) (reply, error) {
+	p := c.parameters("fresh")
+	q := people.Query{Scope: c.scope(p), Limit: 1}
+	q.Employee = c.staffID(p, "employee")
+	list, age, err := a.findStaff(c, p, &q)
+	if err != nil {
+		return reply{}, err
+	}
+	if len(list) == 0 {
+		return reply{}, punch.Errorf(punch.NotFound, "there is no employee %s that this token may see", q.Employee)
+	}
+	settings, err := a.store.Settings(c.ctx, q.Company)
+	if err != nil {
+		return reply{}, err
+	}
+	co := board.Company{Settings: settings}
+	loc, err := zone.Load(co.On(attendance.DateOf(c.at.UTC())).Zone)
+	if err != nil {
+		return reply{}, err
+	}
+	today := attendance.DateOf(c.at.In(loc))
+	body := newWireEmployee(&list[0], c.at, today)
+	body.Employment = list[0].Employment(people.DatedZones(&list[0], co.Settings, loc, co.On(today).Workplace))
+	body.Postings = list[0].Postings
+	return c.answerEditable(body, age, change.PersonVersion(list[0]))
+}
+
+func (a *API) editEmployee(c *call) (reply, error) {
+	p := c.parameters("create", "rebuild")
+	id := c.staffID(p, "employee")
+	create := p.flag("create")
+	rebuild := p.flag("rebuild")
+	var edit people.Edit
+	if p.err != nil {
+		return reply{}, p.err
+	}
+	if err := decodeObject(c.buf.Bytes(), &edit); err != nil {
+		return reply{}, err
+	}
+	if edit.PIN != nil {
+		// Hashing a PIN takes 19 MiB, so the number of concurrent changes is limited.
+		release, err := a.rosterTurn(c, false)
+		if err != nil {
+			return reply{}, err
+		}
+		defer release()
+	}
+	return a.answerApplied(c, roster.Change{Rebuild: rebuild}, change.Employee{ID: id, Edit: &edit, Create: create})
+}
+
+func (a *API) handOverBadge(c *call) (reply, error) {
+	p := c.parameters()
+	h := people.Handover{Employee: c.staffID(p, "employee"), Badge: c.staffID(p, "badge"), Return: c.r.Method == http.MethodDelete}
+	if !h.Return {
+		p.fail(decodeObject(c.buf.Bytes(), &h))
+	}
+	if p.err != nil {
+		return reply{}, p.err
+	}
+	return a.answerApplied(c, roster.Change{}, change.Handover(h))
+}
+
+func (a *API) listTeams(c *call) (reply, error) {
+	p := c.parameters("fresh")
+	scope := c.scope(p)
 	look := a.freshness(p)
 	if p.err != nil {
 		return reply{}, p.err
 	}
-	var (
-		co    company
-		list  []roster.Person
-		facts store.KioskFacts
-		age   time.Duration
-	)
-	err := a.deps.Homes.AtHome(c.ctx, c.caller.Company, func(home string) (err error) {
-		if co, err = a.company(c, home, look); err == nil {
-			list, age, err = a.deps.Roster.RosterPeople(c.ctx, home, roster.PeopleQuery{Company: c.caller.Company, After: after, Limit: limit + 1}, look)
-		}
-		if err == nil && a.store != nil {
-			last := after
-			if len(list) > 0 {
-				last = list[len(list)-1].Employee
-			}
-			facts, err = a.store.KioskFacts(c.ctx, home, c.caller.Company, after, last, look)
-		}
+	var teams []string
+	var age time.Duration
+	err := a.store.AtHome(c.ctx, scope.Company, func(home string) (err error) {
+		teams, age, err = a.store.Teams(c.ctx, home, scope, look)
 		return err
 	})
 	if err != nil {
 		return reply{}, err
 	}
-	today := co.today()
-	settings := co.On(co.today())
-	body := wirePeople{
-		Zone: settings.Zone, Device: facts.Devices[c.caller.Subject], Jobs: map[string]string{}, People: make([]wirePerson, min(len(list), limit)),
-	}
-	site := settings.Workplace.SiteOf(c.caller.Subject)
-	if site != nil {
-		body.SiteZone = cmp.Or(site.Zone, settings.Zone)
-		today = board.Today(c.at, settings, co.locationOf(body.SiteZone, today))
-	}
-	// Jobs are offered only after the upgrade is finalized, because a node of release 0.3 would refuse a punch with a
-	// job.
-	finalized := a.store != nil && a.store.Finalized()
-	for i := range body.People {
-		p := &list[i]
-		posting := attendance.PostingOn(facts.Postings[p.Employee], today)
-		body.People[i] = wirePerson{
-			Employee: p.Employee, Name: p.Name, Zone: facts.Zones[p.Employee], Badges: p.Badges, PIN: p.PIN, CodeKeys: codeKeys(p.CodeSecret, c.at),
-			OtherSite: site != nil && posting.Site != "" && posting.Site != site.ID,
-		}
-		body.post(&body.People[i], posting, settings.Workplace, finalized)
-	}
-	if len(list) > limit {
-		body.Next = nextAfter(list[limit-1].Employee)
-	}
-	return c.answerDerived(body, max(age, co.age))
-}
-
-// codeKeysOfMe answers GET /v1/me/code-keys. With these keys an employee's phone generates codes for kiosks, even while
-// it is offline.
-func (a *API) codeKeysOfMe(c *call) (reply, error) {
-	if a.deps.Roster == nil {
-		return reply{}, noAttendance()
-	}
-	if err := c.parameters().err; err != nil {
-		return reply{}, err
-	}
-	var list []roster.Person
-	err := a.deps.Homes.AtHome(c.ctx, c.caller.Company, func(home string) (err error) {
-		q := roster.PeopleQuery{Company: c.caller.Company, Employee: c.caller.Employee, Limit: 1}
-		list, _, err = a.deps.Roster.RosterPeople(c.ctx, home, q, board.Look{})
-		return err
-	})
-	if err == nil && len(list) == 0 {
-		err = punch.Errorf(punch.NotFound, "the roster has no employee %s, and only people on the roster have a kiosk code", c.caller.Employee)
-	}
-	if err != nil {
-		return reply{}, err
-	}
-	return c.answerChange(struct {
-		Employee string            `json:"employee"`
-		CodeKeys map[string]string `json:"code_keys"`
-	}{list[0].Employee, codeKeys(list[0].CodeSecret, c.at)}, true)
-}
-
-// checkPIN answers POST /v1/people/{employee}/pin. An employee without a PIN needs none.
-func (a *API) checkPIN(c *call) (reply, error) {
-	employee := c.r.PathValue("employee")
-	if !punch.ValidEmployee(employee) {
-		return reply{}, punch.InvalidField("employee", punch.EmployeeRule)
-	}
-	if a.deps.Roster == nil {
-		return reply{}, noAttendance()
-	}
-	if err := c.readBody(); err != nil {
-		return reply{}, err
-	}
-	var body struct {
-		PIN string `json:"pin"`
-	}
-	if err := decodeObject(c.buf.Bytes(), &body); err != nil {
-		return reply{}, err
-	}
-	hashes, err := a.deps.Roster.PINHashes(c.ctx, c.caller.Company, []string{employee})
-	if err != nil {
-		return reply{}, readError(err)
-	}
-	hash, needed := hashes[employee]
-	match := !needed
-	if needed {
-		if match, err = a.matchPIN(c, [2]string{c.caller.Company, employee}, hash, body.PIN); err != nil {
-			return reply{}, err
-		}
-	}
-	return c.answerChange(struct {
-		Match bool `json:"match"`
-	}{match}, true)
-}
-
-func (a *API) matchPIN(c *call, who [2]string, hash, pin string) (bool, error) {
-	window, wait := a.wrongPINs.reserve(who, a.deps.Clock)
-	if wait > 0 {
-		return false, punch.Retryable(punch.RateLimited, wait, "too many wrong PINs of this employee within a minute", nil)
-	}
-	ctx, cancel := tempo.WithTimeout(c.ctx, pinPatience)
-	defer cancel()
-	release, err := a.hashing.Take(ctx)
-	if err != nil {
-		a.wrongPINs.refund(who, window)
-		return false, c.noSlot(punch.Overloaded, time.Second, "too many PINs at once")
-	}
-	defer release()
-	match := roster.CheckPIN(hash, pin)
-	if match {
-		a.wrongPINs.refund(who, window)
-	}
-	return match, nil
-}
-
-// guesses limits the guessing of PINs. It counts wrong PINs by company and employee in a fixed window of pinWindow, and
-// forgets all counts when the window ends. The map therefore cannot outgrow the number of PINs that this node can check
-// in one window. The counts are not shared, so each node allows maxWrongPINs.
-type guesses struct {
-	mu    sync.Mutex // guards the fields below
-	wrong map[[2]string]int
-	since time.Time
-}
-
-// reserve counts a guess as wrong before it is checked, so that simultaneous guesses cannot exceed the limit. It returns the
-// start of the window, or how long the employee must wait. The clock is read under the lock, because a request that
-// arrived earlier would look like a clock that was set back.
-func (g *guesses) reserve(who [2]string, clock func() time.Time) (window time.Time, wait time.Duration) {
-	g.mu.Lock()
-	defer g.mu.Unlock()
-	now := clock()
-	left := pinWindow - now.Sub(g.since)
-	if left <= 0 || left > pinWindow { // the window is over, or the clock was set back
-		g.wrong = make(map[[2]string]int)
-		g.since = now
-		left = pinWindow
-	}
-	if g.wrong[who] >= maxWrongPINs {
-		return g.since, left
-	}
-	g.wrong[who]++
-	return g.since, 0
-}
-
-// refund takes back a guess that was right or never checked.
-func (g *guesses) refund(who [2]string, window time.Time) {
-	g.mu.Lock()
-	defer g.mu.Unlock()
-	if !g.since.Equal(window) {
-		return
-	}
-	g.wrong[who]--
-	if g.wrong[who] == 0 {
-		delete(g.wrong, who)
-	}
+	return c.answerDerived(map[string][]string{"teams": teams}, age)
 }

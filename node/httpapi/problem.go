@@ -5,6 +5,7 @@ import (
 	"math"
 	"net/http"
 	"strconv"
+	"time"
 
 	"github.com/go-json-experiment/json"
 	"github.com/go-json-experiment/json/jsontext"
@@ -120,4 +121,21 @@ func appendProblem(b []byte, problem wireProblem) []byte {
 		panic(err)
 	}
 	return append(b, text...)
+}
+
+// readError turns an error without a code into Unavailable, with a message about reading. The default message for such an
+// error would speak of recording a punch.
+func readError(err error) error {
+	if _, known := errors.AsType[*punch.Error](err); known {
+		return err
+	}
+	return punch.Retryable(punch.Unavailable, time.Second, "the punches cannot be read right now; try again", err)
+}
+
+// changeError turns an error without a code into Unavailable. It asks for a retry, because every change is idempotent.
+func changeError(err error) error {
+	if e := punch.AsError(err); e.Err != err { //nolint:errorlint // AsError wraps an uncoded error as it is
+		return err
+	}
+	return punch.Retryable(punch.Unavailable, time.Second, "the change could not be confirmed; send the same request again", err)
 }

@@ -7,7 +7,6 @@ import (
 
 	"go.opentelemetry.io/otel/trace"
 
-	"github.com/punchclock/punchclock/node/auth"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/tracing"
 )
@@ -23,7 +22,7 @@ func (a *API) record(c *call) (reply, error) {
 	a.metrics.punch(outcomeOfReceipt(&receipt))
 	describe(c.ctx, &receipt)
 	// Only the history says whose work account a sender is, which the checklist of a pay run needs for her badges.
-	if backDatedByManager(c, &receipt) && c.caller.Subject != c.caller.Person() {
+	if c.by().BackDates(&receipt) && c.caller.Subject != c.caller.Person() {
 		a.logImport(c, []item{{receipt: receipt}})
 	}
 	c.buf.Reset()
@@ -76,15 +75,8 @@ func (a *API) recordOne(c *call, request punch.Request, at time.Time) (punch.Rec
 		return punch.Receipt{}, err
 	}
 	p := punch.Stamped(request, at, string(a.cfg.Region), tracing.TraceID(c.ctx))
-	p.Sender = senderOf(&c.caller, request.Employee)
+	p.Sender = c.by().Sender(request.Employee)
 	return a.deps.Recorder.Record(c.ctx, p)
-}
-
-func mayPunch(caller auth.Identity, employee string) error {
-	if caller.MayPunch(employee) {
-		return nil
-	}
-	return &punch.Error{Code: punch.Forbidden, Field: "employee", Message: "this token may only punch for its own employee"}
 }
 
 func statusOf(r *punch.Receipt) int {

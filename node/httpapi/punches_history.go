@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
-	"github.com/punchclock/punchclock/node/auth"
 	"github.com/punchclock/punchclock/node/internal/change/history"
 	"github.com/punchclock/punchclock/node/internal/tempo"
 	"github.com/punchclock/punchclock/node/punch"
@@ -19,16 +18,13 @@ const importLogTimeout = 2 * time.Second
 //
 // A failure is only logged, because the punches are committed, and each is stored with its sender and its time of arrival.
 func (a *API) logImport(c *call, items []item) {
-	if a.store == nil {
-		return
-	}
 	report, _ := punch.ParseWaiting(c.r.Header.Get(punch.WaitingHeader))
 	fromFile := !report.Until.IsZero() && a.mayReport(c)
 	var imported history.Import
 	var home string
 	for i := range items {
 		receipt := &items[i].receipt
-		if items[i].err == nil && !receipt.Replayed && (fromFile || backDatedByManager(c, receipt)) {
+		if items[i].err == nil && !receipt.Replayed && (fromFile || c.by().BackDates(receipt)) {
 			localTime := receipt.PunchedAt.In(time.FixedZone("", int(receipt.UTCOffset)))
 			imported.Add(attendance.DateOf(localTime))
 			home = receipt.HomeRegion
@@ -48,8 +44,4 @@ func (a *API) logImport(c *call, items []item) {
 		a.deps.Log.WarnContext(ctx, "imported punches are recorded, but missing from the history",
 			"company", c.caller.Company, "punches", imported.Punches, "error", err)
 	}
-}
-
-func backDatedByManager(c *call, r *punch.Receipt) bool {
-	return c.caller.Role == auth.Manager && r.Employee != c.caller.Person() && r.ReceivedAt.Sub(r.PunchedAt) > attendance.SentLateAfter
 }

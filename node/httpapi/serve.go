@@ -14,8 +14,8 @@ import (
 	"go.opentelemetry.io/otel/trace"
 	"go.opentelemetry.io/otel/trace/noop"
 
-	"github.com/punchclock/punchclock/node/admission"
 	"github.com/punchclock/punchclock/node/auth"
+	"github.com/punchclock/punchclock/node/internal/access/rights"
 	"github.com/punchclock/punchclock/node/internal/routine"
 	"github.com/punchclock/punchclock/node/internal/routing/forward"
 	"github.com/punchclock/punchclock/node/internal/store/fairshare"
@@ -23,60 +23,6 @@ import (
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/tracing"
 )
-
-// route is one operation of openapi.yaml.
-type route struct {
-	method, path string
-	anonymous    bool        // needs no token
-	action       auth.Action // what the token must allow, unless the route is anonymous
-	noSpan       bool        // not traced, because health checkers call it constantly
-	gated        bool        // passes admission control, in the given class
-	readsCaller  bool        // skips checkEmployed, because the handler calls applyRoster when needed
-	pagesVersion []string    // the value of the header Punchclock-Pages, if the route's responses have it
-	class        admission.Class
-	limits       limits
-	deadline     time.Duration
-	travel       travel // serve sets it
-	answer       func(*call) (reply, error)
-}
-
-func (a *API) routes() []route {
-	return append([]route{
-		{method: http.MethodPost, path: "/v1/punches", action: auth.RecordPunches, limits: ofPunches, gated: true, class: admission.Interactive, deadline: a.cfg.PunchTimeout, answer: a.record},
-		{method: http.MethodPost, path: "/v1/punches/batch", action: auth.RecordPunches, limits: ofPunches, gated: true, class: admission.Stored, deadline: a.cfg.PunchTimeout, answer: a.recordBatch},
-		{method: http.MethodGet, path: "/v1/employees/{employee}/punches", action: auth.ReadPunches, limits: ofPage, gated: true, class: admission.Read, deadline: readDeadline, answer: a.limitReads(a.list)},
-		{method: http.MethodGet, path: "/v1/employees/{employee}/punches/{id}", action: auth.ReadPunches, limits: ofRecord, gated: true, class: admission.Read, deadline: readDeadline, answer: a.limitReads(a.find)},
-		{method: http.MethodGet, path: "/v1/days", action: auth.ReadBoard, limits: ofPage, gated: true, class: admission.Board, deadline: readDeadline, answer: a.derived(a.board)},
-		{method: http.MethodGet, path: "/v1/days/events", action: auth.ReadBoard, limits: ofPage, gated: true, class: admission.Board, deadline: eventsFor + readDeadline, answer: a.dayEvents},
-		{method: http.MethodGet, path: "/v1/employees/{employee}/days", action: auth.ReadDays, limits: ofPage, gated: true, class: admission.Read, deadline: readDeadline, answer: a.derived(a.days)},
-		{method: http.MethodGet, path: "/v1/totals", action: auth.ReadTotals, limits: ofPage, gated: true, class: admission.Board, deadline: appDeadline, answer: a.derived(a.totals)},
-		{method: http.MethodGet, path: "/v1/flexitime", action: auth.ReadTotals, limits: ofPage, gated: true, class: admission.Board, deadline: flexitimeDeadline, answer: a.derived(a.flexitime)},
-		{method: http.MethodGet, path: "/v1/me", action: auth.ReadMe, limits: ofPage, gated: true, class: admission.Read, deadline: readDeadline, answer: a.derived(a.me)},
-		{method: http.MethodGet, path: "/v1/me/code-keys", action: auth.ReadMe, limits: ofRecord, gated: true, class: admission.Read, deadline: readDeadline, answer: a.derived(a.codeKeysOfMe)},
-		{method: http.MethodPost, path: "/v1/corrections", action: auth.RequestCorrection, limits: ofRecord, gated: true, class: admission.Read, deadline: appDeadline, answer: a.changing(a.correct)},
-		{method: http.MethodGet, path: "/v1/corrections", action: auth.ReadDays, limits: ofPage, gated: true, class: admission.Read, deadline: readDeadline, answer: a.changing(a.corrections)},
-		{method: http.MethodPost, path: "/v1/corrections/{id}/decision", action: auth.DecideRequest, limits: ofRecord, gated: true, class: admission.Read, deadline: appDeadline, answer: a.changing(a.decide)},
-		{method: http.MethodGet, path: "/v1/employees/{employee}/days/{date}/history", action: auth.ReadDays, limits: ofPage, gated: true, class: admission.Read, deadline: readDeadline, answer: a.changing(a.dayHistory)},
-		{method: http.MethodGet, path: "/v1/periods", action: auth.ReadPeriods, limits: ofPage, gated: true, class: admission.Read, deadline: readDeadline, answer: a.changing(a.periods)},
-		{method: http.MethodPut, path: "/v1/periods/{period}", action: auth.ClosePeriods, limits: ofRecord, gated: true, class: admission.Read, deadline: closingDeadline, answer: a.changing(a.setPeriod)},
-		{method: http.MethodGet, path: "/v1/roster/{kind}", action: auth.ReadRoster, limits: ofPage, gated: true, class: admission.Board, deadline: readDeadline, answer: a.derived(a.readRoster)},
-		{method: http.MethodPost, path: "/v1/roster/{kind}", action: auth.WriteRoster, limits: ofFile, gated: true, class: admission.Export, deadline: rosterDeadline, answer: a.limitReads(a.changeRoster)},
-		{method: http.MethodGet, path: "/v1/sources", action: auth.ReadCompleteness, limits: ofPage, gated: true, class: admission.Board, deadline: readDeadline, answer: a.derived(a.sources)},
-		{method: http.MethodPost, path: "/v1/sources/{source}/contact", action: auth.ReportContact, limits: ofRecord, gated: true, class: admission.Stored, deadline: readDeadline, answer: a.contact},
-		{method: http.MethodGet, path: "/v1/people", action: auth.KnowPeople, limits: ofPage, gated: true, class: admission.Board, deadline: readDeadline, answer: a.derived(a.people)},
-		{method: http.MethodPost, path: "/v1/people/{employee}/pin", action: auth.KnowPeople, limits: ofPIN, gated: true, class: admission.Read, deadline: readDeadline, answer: a.limitReads(a.checkPIN)},
-		{method: http.MethodGet, path: "/v1/changes", action: auth.ReadChanges, limits: ofPage, gated: true, class: admission.Board, deadline: maxChangesWait + 2*readDeadline, answer: a.changes},
-		{method: http.MethodGet, path: "/v1/export/{what}", action: auth.Export, limits: ofPage, gated: true, class: admission.Export, deadline: exportDeadline, answer: a.export},
-		{method: http.MethodPost, path: "/v1/session", anonymous: true, limits: ofStranger, gated: true, class: admission.Read, deadline: sessionDeadline, answer: a.signing(a.beginSession)},
-		{method: http.MethodDelete, path: "/v1/session", action: auth.EndSession, limits: ofRecord, gated: true, class: admission.Read, deadline: sessionDeadline, answer: a.signing(a.endSession)},
-		{method: http.MethodPost, path: "/v1/codes", action: auth.MakeCode, limits: ofRecord, gated: true, class: admission.Read, deadline: sessionDeadline, answer: a.signing(a.makeCode)},
-		{method: http.MethodDelete, path: "/v1/sessions/{role}/{subject}", action: auth.MakeCode, limits: ofRecord, gated: true, class: admission.Read, deadline: sessionDeadline, answer: a.signing(a.endSessions)},
-		{method: http.MethodGet, path: "/v1/regions", action: auth.ReadRegions, limits: ofRecord, deadline: readDeadline, answer: a.regions},
-		{method: http.MethodGet, path: "/readyz", anonymous: true, limits: ofStranger, noSpan: true, deadline: readDeadline, answer: a.ready},
-		{method: http.MethodGet, path: "/writez", anonymous: true, limits: ofStranger, noSpan: true, deadline: readDeadline, answer: a.writable},
-		{method: http.MethodGet, path: "/openapi.yaml", anonymous: true, limits: ofStranger, deadline: readDeadline, answer: serveOpenAPI},
-	}, a.appRoutes()...)
-}
 
 // mux returns the router for all routes. It has its own handlers for unknown methods and paths, because net/http would
 // refuse those in plain text instead of JSON.
@@ -102,17 +48,15 @@ func (a *API) mux(routes []route) (*http.ServeMux, error) {
 	rest := http.NewServeMux()
 	mux.Handle("/", rest)
 	for path, allow := range allowed {
-		rest.Handle(path, a.serve(route{path: path, anonymous: true, limits: ofStranger, deadline: readDeadline, answer: func(c *call) (reply, error) {
+		rest.Handle(path, a.serve(route{path: path, anonymous: true, travel: stays, limits: ofStranger, deadline: readDeadline, answer: func(c *call) (reply, error) {
 			c.w.Header().Set("Allow", allow)
 			return reply{}, punch.Errorf(punch.MethodNotAllowed, "this path answers %s only", allow)
 		}}))
 	}
-	rest.Handle("/", a.serve(route{path: "/", anonymous: true, limits: ofStranger, deadline: readDeadline, answer: func(c *call) (reply, error) {
-		if a.deps.Pages != nil {
-			a.setCommonHeaders(c.w.Header())
-			if status := a.deps.Pages.Serve(c.w, c.r); status != 0 {
-				return reply{status: status, streamed: true}, nil
-			}
+	rest.Handle("/", a.serve(route{path: "/", anonymous: true, travel: stays, limits: ofStranger, deadline: readDeadline, answer: func(c *call) (reply, error) {
+		a.setCommonHeaders(c.w.Header())
+		if status := a.deps.Pages.Serve(c.w, c.r); status != 0 {
+			return reply{status: status, streamed: true}, nil
 		}
 		return reply{}, punch.Errorf(punch.NotFound, "there is nothing at this path; see /openapi.yaml")
 	}}))
@@ -127,8 +71,8 @@ type call struct {
 	r      *http.Request
 	limits *limits
 	caller auth.Identity
-	reach  auth.Reach // the caller's reach for the route's action; never None
-	at     time.Time  // when it arrived, by the node's clock
+	action auth.Action // the right by which the caller is limited to herself or to her teams
+	at     time.Time   // when it arrived, by the node's clock
 	// buf holds the request's body until it is decoded, and then the response's body.
 	buf *bytes.Buffer
 	// crowdedOut says that a limit of this node has refused the call before it changed anything.
@@ -159,7 +103,6 @@ func (a *API) serve(rt route) http.Handler {
 	// names.
 	pattern := strings.TrimSpace(rt.method + " " + rt.path)
 	metrics := a.metrics.forRoute(rt)
-	rt.travel = travelOf(&rt)
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		received := forward.Received(r.Context())
 		if received && rt.travel == stays {
@@ -182,7 +125,7 @@ func (a *API) serve(rt route) http.Handler {
 		}
 		ctx, cancel := tempo.WithTimeout(traced, rt.deadline)
 		defer cancel()
-		c := &call{api: a, ctx: ctx, w: w, r: r, limits: &rt.limits, at: a.deps.Clock(), buf: a.buffer()}
+		c := &call{api: a, ctx: ctx, w: w, r: r, limits: &rt.limits, action: rt.action, at: a.deps.Clock(), buf: a.buffer()}
 		defer a.release(c.buf)
 
 		// These initial values are recorded if the handler panics. net/http then closes the connection.
@@ -231,11 +174,8 @@ func (a *API) answer(ctx context.Context, rt *route, c *call) (reply, error) {
 		if c.caller, err = a.authenticate(c); err != nil {
 			return reply{}, err
 		}
-		if err := c.checkScope(rt); err != nil {
+		if err := c.by().CheckOperation(rt.action, rt.operation(c.r)); err != nil {
 			return reply{}, err
-		}
-		if c.reach = c.caller.Reach(rt.action); c.reach == auth.None {
-			return reply{}, punch.Errorf(punch.Forbidden, "a token of the role %s may not %s", c.caller.Role, rt.action)
 		}
 	}
 	if a.mayForward(rt, c.r) {
@@ -250,12 +190,12 @@ func (a *API) answer(ctx context.Context, rt *route, c *call) (reply, error) {
 	if rt.limits.share == linkedCompany {
 		c.ctx = fairshare.For(c.ctx, c.sharedBy())
 	}
-	if !rt.anonymous && rt.action != auth.RecordPunches {
+	if !rt.anonymous && rt.action != rights.RecordPunches {
 		c.ctx = fairshare.For(c.ctx, c.caller.Company)
 		if rt.readsCaller {
 			return rt.answer(c)
 		}
-		if err := a.checkEmployed(c, rt.action); err != nil {
+		if err := a.checkEmployed(c); err != nil {
 			return reply{}, err
 		}
 	}
@@ -313,10 +253,8 @@ func (a *API) setCommonHeaders(h http.Header) {
 	h["Cache-Control"] = noStore
 	h["X-Content-Type-Options"] = noSniff
 	a.spreadUploads(h, false)
-	if a.deps.ResendSince != nil {
-		if since := a.deps.ResendSince(); since != "" {
-			h["Punchclock-Resend-Since"] = []string{since}
-		}
+	if since := a.deps.ResendSince(); since != "" {
+		h["Punchclock-Resend-Since"] = []string{since}
 	}
 	a.endIfLeaving(h)
 }

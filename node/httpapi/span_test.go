@@ -71,7 +71,7 @@ func TestACallersTraceIDDecidesNothing(t *testing.T) {
 
 func TestAnImportsSpanHasCountsAndNoContent(t *testing.T) {
 	r := &rosterOf{sheets: newSheets(t)}
-	h := newHarness(t, withSheets(r.sheets), withRoster(r))
+	h := newHarness(t, withSheets(r.sheets), withPeople(r))
 	for _, c := range []struct{ media, body, want string }{
 		{"text/csv", "employee,name\nanna,Anna\nanna berg,\n", "import.refused=1"},
 		{"application/json", `{"employee":"anna","name":"Anna"}`, "import.read=1"},

@@ -149,7 +149,17 @@ const (
 	testAudience = "punchclock"
 )
 
+// newHarness returns an API for a test of its handlers. Only a database can decide a correction or a period as a node does, so
+// here they are stored without a decision. node/internal/api/apitest tests those rules.
 func newHarness(tb testing.TB, changes ...func(*Config, *Deps)) *harness {
+	tb.Helper()
+	h := newOutsideHarness(tb, changes...)
+	h.API.store.changeTimesheet = storeUndecided
+	return h
+}
+
+// newOutsideHarness returns the API of a program that has its own Timesheet, for a test of the adapter.
+func newOutsideHarness(tb testing.TB, changes ...func(*Config, *Deps)) *harness {
 	tb.Helper()
 	h := &harness{store: newStore(), cluster: &region.Cluster{}, spans: tracetest.NewSpanRecorder(), metrics: sdkmetric.NewManualReader(), sessions: newSessions()}
 	cfg := Config{Node: "us-east-n1-x", Region: "us-east", PunchTimeout: 15 * time.Second, MaxBody: 1 << 20}

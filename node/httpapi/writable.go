@@ -8,7 +8,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
 )
@@ -31,12 +30,8 @@ type writeProbe struct {
 	err  error
 }
 
-func newWriteProbe(db any) *writeProbe {
-	p := &writeProbe{turn: make(chan struct{}, 1), write: func(context.Context) error { return noAttendance() }}
-	if store := store.Of(db); store != nil {
-		p.write = store.ProbeWrite
-	}
-	return p
+func newWriteProbe(write func(context.Context) error) *writeProbe {
+	return &writeProbe{write: write, turn: make(chan struct{}, 1)}
 }
 
 func (p *writeProbe) check(ctx context.Context) error {

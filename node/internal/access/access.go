@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/auth"
+	"github.com/punchclock/punchclock/node/internal/api/etag"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -132,3 +133,6 @@ func Platform(userAgent string) string {
 	}
 	return ""
 }
+
+// Version is what If-Match is compared with when the roles are changed.
+func (g Grant) Version() string { return etag.Version(g.Complete()) }

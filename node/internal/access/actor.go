@@ -1,9 +1,12 @@
 package access
 
 import (
+	"cmp"
+
 	"github.com/punchclock/punchclock/node/auth"
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/internal/access/apikey"
+	"github.com/punchclock/punchclock/node/punch"
 )
 
 // Actor is who makes a change. It is passed as an argument, and its zero value has no rights.
@@ -31,3 +34,22 @@ func (a Actor) Governs() bool { return a.Has(auth.Owner) || a.Has(auth.Operator)
 
 // IsKey reports whether the actor is a program with an API key.
 func (a Actor) IsKey() bool { return a.Role == apikey.Role }
+
+// Need returns Forbidden unless the actor may do an action for the whole company.
+func (a Actor) Need(action auth.Action) error {
+	if a.Reach(action) != auth.Company {
+		return punch.Errorf(punch.Forbidden, "this caller may not %s", action)
+	}
+	return nil
+}
+
+// Maker returns the manager who grants access, and her sponsor. The sponsor is the manager who enrolled her, or she
+// herself if no manager did. A sponsor could have used the enrolment code herself, so she also counts as a holder of the
+// maker's token. Both results are empty for an operator.
+func (a Actor) Maker() (maker, sponsor string) {
+	if a.Role != auth.Manager {
+		return "", ""
+	}
+	maker = a.Person()
+	return maker, cmp.Or(a.Sponsor, maker)
+}

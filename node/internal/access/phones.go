@@ -3,12 +3,9 @@ package access
 import (
 	"github.com/punchclock/punchclock/node/auth"
 	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/internal/access/rights"
 	"github.com/punchclock/punchclock/node/punch"
 )
-
-// ReplacePhones is the part of auth.MakeCode that a manager of teams or sites has too: handing over an invitation, and signing
-// a person out everywhere. Package auth has its row of permissions, but does not export it, because its names are released.
-const ReplacePhones auth.Action = "invite people or sign them out"
 
 // Colleague is a person whom a manager of teams or sites wants to invite or to sign out.
 type Colleague struct {
@@ -18,7 +15,7 @@ type Colleague struct {
 }
 
 // ManagesSome reports whether the actor is a manager who is limited to teams or sites.
-func (a Actor) ManagesSome() bool { return a.Reach(ReplacePhones) == auth.Team }
+func (a Actor) ManagesSome() bool { return a.Reach(rights.ReplacePhones) == auth.Team }
 
 // CheckColleague returns Forbidden unless a manager of teams or sites may invite a person, or sign the person out. c is zero
 // for an id that is not on the roster, so that she cannot tell such an id from that of another team's employee.
@@ -28,7 +25,7 @@ func (a Actor) CheckColleague(employee string, c Colleague) error {
 	switch {
 	case a.Is(employee):
 		return punch.Errorf(punch.Forbidden, "add or sign out your own devices under Your account")
-	case !a.Reaches(ReplacePhones, employee, c.Member):
+	case !a.Reaches(rights.ReplacePhones, employee, c.Member):
 		return punch.Errorf(punch.Forbidden, "%s is not in your teams or at your sites; ask a manager of the whole company", employee)
 	case c.Privileged:
 		return punch.Errorf(punch.Forbidden, "%s is a manager or has payroll access; ask an owner", employee)

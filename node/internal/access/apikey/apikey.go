@@ -1,5 +1,5 @@
-// Package apikey defines the keys that a company gives to its programs: their form, their scopes, and the routes that each
-// scope opens. It neither stores nor verifies keys.
+// Package apikey defines the keys that a company gives to its programs: their form and their scopes. It neither stores nor
+// verifies keys, and package rights says what each scope allows.
 //
 // A key is stored as a session with the role "key", and with its scopes as further roles. So it is cached, moved and ended
 // like any session, and checking it reads no database. Earlier releases refuse a key, because they look up only tokens

@@ -1,0 +1,27 @@
+package httpapi
+
+import (
+	"net/http"
+
+	"github.com/punchclock/punchclock/node/internal/change"
+	"github.com/punchclock/punchclock/node/roster"
+	"github.com/punchclock/punchclock/region"
+)
+
+// apply makes a change to the caller's company, as the caller.
+func (a *API) apply(c *call, how roster.Change, what change.Change) (*change.Plan, error) {
+	how.Company = c.caller.Company
+	return a.store.Apply(c.ctx, &change.Request{Change: how, By: c.by(), IfMatch: c.ifMatch()}, what)
+}
+
+// answerApplied is apply for a route that responds with 204.
+func (a *API) answerApplied(c *call, how roster.Change, what change.Change) (reply, error) {
+	_, err := a.apply(c, how, what)
+	return reply{status: http.StatusNoContent}, err
+}
+
+// applyToTimesheet makes a change to corrections or periods, as the caller.
+func (a *API) applyToTimesheet(c *call, home string, what change.Change) (*change.Plan, error) {
+	request := &change.Request{Change: roster.Change{Company: c.caller.Company}, By: c.by(), Home: region.Name(home)}
+	return a.store.changeTimesheet(c, request, what)
+}

@@ -1,0 +1,64 @@
+package httpapi
+
+import (
+	"context"
+	"fmt"
+	"net/http"
+	"testing"
+	"time"
+
+	"github.com/punchclock/punchclock/node/auth"
+	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/internal/days"
+)
+
+// cacheCounts replaces the cache of counts, before the first request.
+func (h *harness) cacheCounts(cfg days.CountCacheConfig) {
+	h.API.counts.Close()
+	h.API.counts = newCountCache(cfg, h.API.store, h.deps.Levels)
+}
+
+// longCounts needs more time for its aggregate than a request has.
+type longCounts struct{ *sheets }
+
+func (*longCounts) AtHome(_ context.Context, _ string, read func(string) error) error {
+	return read("eu-west")
+}
+
+func (*longCounts) Counts(ctx context.Context, _ string, _ board.Query, _ board.Look) (board.Counts, time.Duration, error) {
+	if deadline, _ := ctx.Deadline(); time.Until(deadline) <= readDeadline {
+		return board.Counts{}, 0, context.DeadlineExceeded
+	}
+	return board.Counts{}, 0, nil
+}
+
+func TestCountsThatOutlastARequestServeTheNextOne(t *testing.T) {
+	s := &longCounts{newSheets(t)}
+	h := newHarness(t, func(_ *Config, d *Deps) { d.Attendance, d.Homes = s, s })
+	cfg := days.DefaultCountCacheConfig()
+	cfg.Keep = time.Hour
+	h.cacheCounts(cfg)
+	for _, want := range []int{http.StatusServiceUnavailable, http.StatusOK} {
+		if got := h.get(t, "/v1/days", auth.Manager, "boss"); got.status != want {
+			t.Fatalf("%d %s, want %d", got.status, got.body, want)
+		}
+	}
+}
+
+func TestABoardListsSomeOutstandingSourcesAndAnExportAll(t *testing.T) {
+	s := newSheets(t) // with one outstanding source
+	for i := range days.MaxOutstanding + 4 {
+		silent := s.rules.Sources[1]
+		silent.Name = fmt.Sprint("silent-", i)
+		s.rules.Sources = append(s.rules.Sources, silent)
+	}
+	h := newHarness(t, withSheets(s))
+	b := mustDecode[wireBoard](t, h.get(t, "/v1/days", auth.Manager, "boss").body)
+	if len(b.Outstanding) != days.MaxOutstanding || b.More != 5 {
+		t.Errorf("the board lists %d sources and leaves out %d, want %d and 5", len(b.Outstanding), b.More, days.MaxOutstanding)
+	}
+	export := h.get(t, fmt.Sprintf("/v1/export/days?from=%s&to=%[1]s", b.Date), auth.Payroll, "p")
+	if got := export.header.Get("Punchclock-Outstanding"); got != fmt.Sprint(days.MaxOutstanding+5) {
+		t.Errorf("the export says that %q sources are outstanding, want %d", got, days.MaxOutstanding+5)
+	}
+}

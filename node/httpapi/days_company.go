@@ -1,0 +1,129 @@
+package httpapi
+
+import (
+	"context"
+	"time"
+
+	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/internal/days"
+)
+
+// Homes runs a read at the home of a company. If the read returns NotHome, AtHome looks the home up in the database and
+// retries once.
+type Homes interface {
+	AtHome(ctx context.Context, company string, read func(home string) error) error
+}
+
+// Attendance reads what is derived from punches, at a given home. The result age says how stale the rows may be. The
+// methods return NotHome if the company's home is in another region.
+type Attendance interface {
+	CompanyRules(ctx context.Context, home, company string, look board.Look) (rules board.Company, age time.Duration, err error)
+	Board(ctx context.Context, home string, q board.Query, look board.Look) (page board.Page, age time.Duration, err error)
+	Counts(ctx context.Context, home string, q board.Query, look board.Look) (c board.Counts, age time.Duration, err error)
+	People(ctx context.Context, home string, s board.Span, look board.Look) (people []board.Person, more bool, age time.Duration, err error)
+	// Member returns an employee of the roster. known is false if the roster has no such employee.
+	Member(ctx context.Context, home, company, employee string) (m board.Member, known bool, err error)
+}
+
+// company holds a company's rules and sources, with the age of these rows and the time of the request.
+type company struct {
+	board.Company
+	age time.Duration
+	now time.Time
+}
+
+// company reads the rules and the sources.
+func (a *API) company(c *call, home string, look board.Look) (company, error) {
+	rules, age, err := a.store.CompanyRules(c.ctx, home, c.caller.Company, look)
+	return company{rules, age, c.at}, err
+}
+
+// freshCompany reads the caller's company as it is now, for a change.
+func (a *API) freshCompany(c *call) (co company, err error) {
+	err = a.store.AtHome(c.ctx, c.caller.Company, func(home string) (err error) {
+		co, err = a.company(c, home, board.Look{Fresh: true})
+		return err
+	})
+	return co, err
+}
+
+// location returns the company's time zone on a date, or UTC if this build does not know the zone.
+func (co *company) location(d attendance.Date) *time.Location {
+	return days.Location(&co.Company, "", d)
+}
+
+// locationOf returns a person's zone, or the company's if the name is empty or unknown.
+func (co *company) locationOf(own string, d attendance.Date) *time.Location {
+	return days.Location(&co.Company, own, d)
+}
+
+func (co *company) today() attendance.Date { return co.todayIn("") }
+
+func (co *company) todayIn(own string) attendance.Date {
+	d := attendance.DateOf(co.now.UTC())
+	return board.Today(co.now, co.On(d), co.locationOf(own, d))
+}
+
+// The completeness of data has one form, because a closed period stores it as responses show it.
+type (
+	wireComplete = days.Completeness
+	wireSource   = days.Source
+)
+
+// completeness returns how complete the data is up to the end of the date to, with all outstanding sources, and the
+// company's time zone on that date.
+func (co *company) completeness(to attendance.Date) (board.Completeness, *time.Location) {
+	return days.CompleteUntil(&co.Company, to, co.now)
+}
+
+// complete returns the result of completeness in the form that responses use.
+func (co *company) complete(to attendance.Date) wireComplete {
+	return days.NewCompleteness(co.completeness(to))
+}
+
+// fill sets a day's Complete field. The field is computed on every read instead of being stored, because completeness
+// changes even when the day does not.
+func (co *company) fill(d *attendance.Day) {
+	c, loc := co.forDay(d).completeness(d.Date)
+	d.Complete = attendance.Complete{}
+	if !c.Until.IsZero() {
+		d.Complete.Until = c.Until.In(loc).Truncate(time.Second)
+	}
+	for _, s := range c.Outstanding[:min(len(c.Outstanding), days.MaxOutstanding)] {
+		d.Complete.Silent = append(d.Complete.Silent, attendance.Source{
+			Name: s.Name, CompleteUntil: s.CompleteUntil().In(loc).Truncate(time.Second), Waiting: s.Waiting,
+		})
+	}
+}
+
+// sources answers GET /v1/sources, which shows the devices that keep a date from being complete.
+func (a *API) sources(c *call) (reply, error) {
+	p := c.parameters("date", "fresh")
+	date, given := p.date("date")
+	look := a.freshness(p)
+	if p.err != nil {
+		return reply{}, p.err
+	}
+	var co company
+	err := a.store.AtHome(c.ctx, c.caller.Company, func(home string) (err error) {
+		co, err = a.company(c, home, look)
+		return err
+	})
+	if err != nil {
+		return reply{}, err
+	}
+	if !given {
+		date = co.today()
+	}
+	body := struct {
+		Date attendance.Date `json:"date"`
+		Zone string          `json:"zone"`
+		wireComplete
+		Sources []wireSource `json:"sources"`
+	}{date, co.On(date).Zone, co.complete(date), make([]wireSource, len(co.Sources))}
+	for i := range co.Sources {
+		body.Sources[i] = days.NewSource(&co.Sources[i], co.location(date))
+	}
+	return c.answerDerived(body, co.age)
+}

@@ -1,0 +1,23 @@
+package httpapi
+
+import (
+	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/punch"
+)
+
+// maxLatest covers several days of punches, which is more than a phone needs to choose its next action.
+const maxLatest = 20
+
+// latestPunches returns the caller's newest punches, including those made by badge. A phone needs them besides the days,
+// because folding falls behind in a rush. The result is nil only if the store cannot list them.
+func (a *API) latestPunches(c *call, look board.Look) (list []attendance.Stamp, err error) {
+	q := punch.Query{
+		Company: c.caller.Company, Employee: c.caller.Employee, From: c.at.Add(-defaultSpan), To: c.at.Add(futureSpan), Limit: maxLatest,
+	}
+	err = a.store.AtHome(c.ctx, q.Company, func(home string) (err error) {
+		list, err = a.store.latestPunches(c.ctx, home, q, look)
+		return err
+	})
+	return list, err
+}

@@ -1,0 +1,97 @@
+package httpapi
+
+import (
+	"slices"
+	"time"
+
+	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/tempo"
+	"github.com/punchclock/punchclock/node/timesheet"
+	"github.com/punchclock/punchclock/region"
+)
+
+const (
+	// settlePatience is how long an export or a closing waits for its days to be brought up to date. It must stay below
+	// the 30 to 60 seconds after which load balancers give up on a silent connection.
+	settlePatience = 20 * time.Second
+	// pagePatience is the same for a page of totals, which must still be read within readDeadline.
+	pagePatience = readDeadline / 2
+)
+
+// reliance names the days that a response is about to rely on. Its Settlement needs neither Home nor Company.
+type reliance struct {
+	timesheet.Settlement
+	// sources says how far the company's devices have reported. It must have been read already, so that the settlement sees
+	// every punch that it vouches for.
+	sources  wireComplete
+	patience time.Duration
+	// othersPending says that the people were chosen by their days, and that a pending fold of someone else may add to them.
+	othersPending bool
+}
+
+// coverage is how complete a response is (invariant 11).
+type coverage struct {
+	wireComplete
+	timesheet.Settled
+	// err says that the settlement could not begin. A change must return it. A read is only incomplete, because stored days
+	// can be read from a replica while the home is away.
+	err error
+}
+
+// settle brings days up to date, and is the one place that decides whether they are complete. They are if all sources have
+// reported, and the stored days equal a rebuild. The caller must read the days afterwards, and not from an old snapshot.
+func (a *API) settle(c *call, home string, r reliance) coverage {
+	r.Home = region.Name(home)
+	r.Company = c.caller.Company
+	r.Only = slices.Clone(r.Only)
+	slices.Sort(r.Only)
+	settled, err := a.settleDays(c, &r)
+	if err != nil || r.othersPending {
+		settled = timesheet.Settled{After: r.After}
+	}
+	covered := covering(r.sources, settled)
+	covered.err = err
+	return covered
+}
+
+func covering(sources wireComplete, settled timesheet.Settled) coverage {
+	sources.Complete = sources.Complete && settled.Done
+	return coverage{wireComplete: sources, Settled: settled}
+}
+
+func (a *API) settleDays(c *call, r *reliance) (timesheet.Settled, error) {
+	if r.Only != nil && len(r.Only) == 0 {
+		return timesheet.Settled{Done: true}, nil
+	}
+	return a.store.bringUpToDate(c, r)
+}
+
+// foldPaidDays folds the days whose hours are paid in a range.
+func (b *backend) foldPaidDays(c *call, r *reliance) (timesheet.Settled, error) {
+	ctx, cancel := tempo.WithTimeout(c.ctx, r.patience)
+	defer cancel()
+	began := time.Now()
+	periods, err := b.Periods(ctx, r.Home, r.Company)
+	if err != nil {
+		return timesheet.Settled{}, err
+	}
+	// Late changes to a closed period that ends just before the range are paid in the range, as adjustments.
+	r.From = timesheet.PaidFrom(r.From, periods)
+	return b.fold(c.ctx, r.Settlement, tempo.Limit(ctx, r.patience)-time.Since(began)), nil
+}
+
+// mayBePending reports whether anyone's days up to a date may be waiting for a refold.
+func (a *API) mayBePending(c *call, home string, to attendance.Date) bool {
+	if a.store == nil {
+		return false
+	}
+	ctx, cancel := tempo.WithTimeout(c.ctx, pagePatience)
+	defer cancel()
+	pending, err := a.store.FoldsPending(ctx, home, c.caller.Company, to)
+	return pending || err != nil
+}
+
+// lacks marks the response as incomplete, because the days that it has read can still change or could not be counted.
+func (c *coverage) lacks(something bool) {
+	c.Complete = c.Complete && !something
+}

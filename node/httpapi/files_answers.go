@@ -1,0 +1,40 @@
+package httpapi
+
+import (
+	"net/http"
+
+	"github.com/punchclock/punchclock/node/internal/api/etag"
+	"github.com/punchclock/punchclock/node/internal/change"
+	"github.com/punchclock/punchclock/node/internal/files/table"
+	"github.com/punchclock/punchclock/node/punch"
+	"github.com/punchclock/punchclock/node/roster"
+)
+
+type wireImportAnswers struct {
+	Answers []table.Answer `json:"answers"`
+}
+
+func (a *API) listImportAnswers(c *call) (reply, error) {
+	if err := c.parameters().err; err != nil {
+		return reply{}, err
+	}
+	answers, err := a.store.ImportAnswers(c.ctx, c.caller.Company)
+	if err != nil {
+		return reply{}, err
+	}
+	return c.answerEditable(wireImportAnswers{answers}, 0, etag.Version(answers))
+}
+
+func (a *API) changeImportAnswers(c *call) (reply, error) {
+	if err := c.parameters().err; err != nil {
+		return reply{}, err
+	}
+	var body wireImportAnswers
+	if err := decodeObject(c.buf.Bytes(), &body); err != nil {
+		return reply{}, err
+	}
+	if body.Answers == nil {
+		return reply{}, punch.InvalidField("answers", "is required")
+	}
+	return a.answerApplied(c, roster.Change{}, change.ImportAnswers{Answers: body.Answers, Replace: c.r.Method == http.MethodPut})
+}

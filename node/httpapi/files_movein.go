@@ -1,0 +1,45 @@
+package httpapi
+
+import (
+	"bytes"
+
+	"github.com/punchclock/punchclock/node/internal/change"
+	"github.com/punchclock/punchclock/node/internal/files/movein"
+	"github.com/punchclock/punchclock/node/internal/files/table"
+	"github.com/punchclock/punchclock/node/internal/store"
+	"github.com/punchclock/punchclock/node/roster"
+)
+
+func (a *API) movingIn(read movein.Method) handler {
+	return func(c *call) (reply, error) { return a.moveIn(c, read) }
+}
+
+func (a *API) moveIn(c *call, read movein.Method) (_ reply, err error) {
+	c.ctx = store.WithMemo(c.ctx)
+	p := c.parameters("rebuild", "dry_run", "date", "map", "ignore", "means", "sheet", "date_order")
+	how := roster.Change{Company: c.caller.Company, Rebuild: p.flag("rebuild"), DryRun: p.flag("dry_run")}
+	in := &movein.Import{Store: a.store.Store, By: c.by(), Options: table.Options{
+		Ignore: p.values["ignore"], Means: p.values["means"], Sheet: p.text("sheet"), DateOrder: table.DateOrder(p.text("date_order")),
+		MaxBytes: c.maxBody(), MaxRows: maxRosterEntries,
+	}}
+	in.Date, _ = p.date("date")
+	if in.Options.Map, err = table.ParseMap(p.values["map"]); err != nil {
+		p.fail(importError(err))
+	}
+	if p.err != nil {
+		return reply{}, p.err
+	}
+
+	return a.withImportBody(c, func() (reply, error) {
+		if in.Roster, err = roster.Begin(c.ctx, a.store.Roster, how, c.at); err != nil {
+			return reply{}, changeError(err)
+		}
+		result, err := read(in, c.ctx, bytes.NewReader(c.buf.Bytes()))
+		if err == nil && onlyOwnPay(&result.Result) {
+			return reply{}, change.ErrOwnPay
+		}
+		body := newWireRosterResult(&result.Result, how.DryRun)
+		body.SavedAs = result.SavedAs
+		return c.answerImport(&body, err)
+	})
+}

@@ -1,0 +1,51 @@
+package access
+
+import (
+	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/auth"
+	"github.com/punchclock/punchclock/node/internal/access/apikey"
+	"github.com/punchclock/punchclock/node/punch"
+)
+
+// CheckPunch returns Forbidden unless the actor may send a punch for an employee.
+func (a Actor) CheckPunch(employee string) error {
+	if !a.MayPunch(employee) {
+		return forbid("employee", "this token may only punch for its own employee")
+	}
+	return nil
+}
+
+// Sender returns the sender to store with a punch for an employee.
+//
+// A fold applies a site's rule for clocking in to the punches that people send for themselves. It recognises those by the
+// role employee, or by a manager's subject that equals the employee's id. But the subject of a work account is the
+// provider's own id, and the role payroll outranks the role employee. In those cases a person's own punch is stored with
+// the role employee. The subject still names the credential, and the fold needs no new input, so older nodes and sealed
+// statements give the same result.
+//
+// An API key sends punches as a kiosk does, whose late deliveries are not suspect. But its maker's punches count as her own.
+func (a Actor) Sender(employee string) punch.Sender {
+	role := a.Role
+	unrecognised := role == auth.Payroll || (role == auth.Manager && a.Subject != employee)
+	switch {
+	case unrecognised && a.Person() == employee, role == apikey.Role && a.Is(employee):
+		role = auth.Employee
+	case role == apikey.Role:
+		role = auth.Kiosk
+	}
+	return punch.Sender{Role: string(role), Subject: a.Subject}
+}
+
+// BackDates reports whether the actor is a manager who has sent someone else's punch long after its time.
+func (a Actor) BackDates(r *punch.Receipt) bool {
+	return a.Role == auth.Manager && r.Employee != a.Person() && r.ReceivedAt.Sub(r.PunchedAt) > attendance.SentLateAfter
+}
+
+// CheckSender returns Forbidden unless the caller sent the punch, because only its sender may add afterwards where it was
+// made.
+func CheckSender(id punch.ID, sender, caller string) error {
+	if sender != caller {
+		return punch.Errorf(punch.Forbidden, "only the sender of punch %s may say where it was made", id)
+	}
+	return nil
+}
