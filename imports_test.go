@@ -16,6 +16,7 @@ var mayImport = map[string][]string{
 		"node", "node/adminapi", "node/attendance", "node/auth", "node/backup", "node/board", "node/canary", "node/certs",
 		"node/client", "node/companies", "node/config", "node/console", "node/crdb", "node/enrol", "node/feed", "node/forecast",
 		"node/gateway", "node/internal/access", "node/internal/access/bearer", "node/internal/change",
+		"node/internal/access/apikey", "node/internal/access/credential",
 		"node/internal/change/history", "node/internal/company/holidays", "node/internal/company/settings",
 		"node/internal/compat/renamed", "node/internal/days/sitesource", "node/internal/files/movein",
 		"node/internal/files/table", "node/internal/files/undo", "node/internal/firstrun", "node/internal/firstrun/signup",
@@ -189,7 +190,7 @@ var mayImport = map[string][]string{
 	"node/internal/payroll": {
 		"node/attendance", "node/board", "node/internal/api/etag", "node/internal/company/settings", "node/internal/days",
 		"node/internal/files/table", "node/internal/files/xlsx", "node/internal/leave/ledger", "node/internal/people/names",
-		"node/punch", "node/timesheet",
+		"node/internal/access/bearer", "node/punch", "node/timesheet",
 	},
 	"node/internal/payroll/webhooks": {"node/punch"},
 	"node/internal/seal": {

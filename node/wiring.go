@@ -446,7 +446,9 @@ func (n *Node) startPublic(ctx context.Context) error {
 		ReadTimeout:       30 * time.Second,                    // 1 MiB on a slow mobile network
 		WriteTimeout:      30*time.Second + n.cfg.PunchTimeout, // counted from the end of the headers, so it includes the read
 		IdleTimeout:       2 * time.Minute,                     // devices come back within the rush, balancers close after a minute or so
-		MaxHeaderBytes:    16 << 10,                            // a token is about 1 kB
+		// The longest valid request is an export of 100 teams and 100 sites, whose names take 68 kB in the URL. A token has
+		// at most 8 KiB.
+		MaxHeaderBytes: 80 << 10,
 	}
 	door := &listener.Door{ConnectFrom: n.gate.EnterConnectionFrom, HandshakeFrom: n.gate.EnterHandshakeFrom}
 	l, err := n.serve(ctx, "public", listener.Config{Addr: n.cfg.Public.Addr, MaxConnections: n.cfg.Public.MaxConnections}, door, server)

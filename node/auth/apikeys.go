@@ -87,3 +87,32 @@ func (k *keyUses) flush(ctx context.Context) {
 	defer k.mu.Unlock()
 	k.pending = k.pending[len(digests):]
 }
+
+// refusalsEvery is the least time between two log lines about one refused key, because a program may retry without a pause.
+const refusalsEvery = time.Minute
+
+// refusedKeys tells operators whose program keeps sending a key that has ended. The zero value is ready for use.
+type refusedKeys struct {
+	mu     sync.Mutex // guards the fields below
+	logged map[Identity]bool
+	since  time.Time // when logged was emptied
+}
+
+// log notes a refusal. key is zero if no company has had the key, so invented keys share one line and cannot fill the map.
+func (r *refusedKeys) log(ctx context.Context, to *slog.Logger, key *verified) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if time.Since(r.since) >= refusalsEvery {
+		r.logged = make(map[Identity]bool)
+		r.since = time.Now()
+	}
+	if r.logged[key.identity] {
+		return
+	}
+	r.logged[key.identity] = true
+	if key.identity.Company == "" {
+		to.WarnContext(ctx, "an API key was refused because no company has it")
+		return
+	}
+	to.WarnContext(ctx, "an API key was refused because it has ended", "company", key.identity.Company, "key", key.identity.Subject, "ended", key.expires)
+}

@@ -10,6 +10,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/enrol"
 	"github.com/punchclock/punchclock/node/internal/access/apikey"
+	"github.com/punchclock/punchclock/node/internal/access/bearer"
 	"github.com/punchclock/punchclock/node/internal/store/lookback"
 	"github.com/punchclock/punchclock/node/internal/store/optional"
 	"github.com/punchclock/punchclock/node/internal/store/readbatch"
@@ -52,6 +53,7 @@ type sessionCache struct {
 
 	revoked *revocations // nil if the store has none
 	uses    *keyUses     // nil if the store records none
+	refused refusedKeys
 
 	// Unknown tokens take a place in room, and then join the next batch of lookups. asked holds a value while that batch waits
 	// for the goroutine.
@@ -168,11 +170,12 @@ func (s *sessionCache) follow(ctx context.Context) {
 	}
 }
 
-// take stores a live session in the cache, or removes an ended one.
-func (s *sessionCache) take(session *enrol.Session) (v verified, live bool) {
+// take stores a live session in the cache, or removes an ended one. For that it returns only whose session it was, without a
+// role and without the mark of a session.
+func (s *sessionCache) take(session *enrol.Session) (v verified) {
 	if !session.Ends.After(s.clock()) {
 		s.known.replace(parseDigest(session.Token), nil)
-		return v, false
+		return verified{expires: session.Ends, identity: Identity{Company: session.Company, Subject: session.Subject}}
 	}
 	v = verified{expires: session.Ends, session: true, identity: Identity{
 		Company: session.Company, Subject: session.Subject, Team: session.Team, Role: Role(session.Role),
@@ -183,8 +186,7 @@ func (s *sessionCache) take(session *enrol.Session) (v verified, live bool) {
 	if id := &v.identity; id.Role == Manager && session.Sponsor != "" && session.Sponsor != session.Subject {
 		id.OwnID = session.Subject
 		id.Sponsor = session.Sponsor
-		name := session.Subject + " (via " + session.Sponsor
-		id.Subject = strings.ToValidUTF8(name[:min(len(name), maxSubject-1)], "") + ")"
+		id.Subject = bearer.Sponsored(session.Subject, session.Sponsor)
 	}
 	if v.identity.Role == apikey.Role {
 		v.identity.Sponsor = session.Maker
@@ -193,10 +195,10 @@ func (s *sessionCache) take(session *enrol.Session) (v verified, live bool) {
 		v.identity = v.identity.WithRoles(Role(role))
 	}
 	s.known.put(parseDigest(session.Token), &v)
-	return v, true
+	return v
 }
 
-// look looks up a batch of tokens in one statement, and returns the live sessions among them.
+// look looks up a batch of tokens in one statement, and returns what take makes of their sessions.
 func (s *sessionCache) look(ctx context.Context, digests []string) (map[string]verified, error) {
 	for range digests {
 		<-s.room
@@ -204,25 +206,23 @@ func (s *sessionCache) look(ctx context.Context, digests []string) (map[string]v
 	ctx, cancel := tempo.WithTimeout(ctx, sessionTimeout)
 	defer cancel()
 	sessions, err := s.store.FindSessions(ctx, digests)
-	live := make(map[string]verified, len(sessions))
+	found := make(map[string]verified, len(sessions))
 	for i := range sessions {
-		if v, ok := s.take(&sessions[i]); ok {
-			live[sessions[i].Token] = v
-		}
+		found[sessions[i].Token] = s.take(&sessions[i])
 	}
-	return live, err
+	return found, err
 }
 
 // find returns the session of a token that the cache does not have. Without an answer of the database the error is
-// Unavailable: the device keeps its session and its punches.
+// Unavailable: the device keeps its session and its punches. An ended session comes with its refusal, for the log.
 func (s *sessionCache) find(ctx context.Context, digest string) (verified, error) {
-	live, err := s.ask(ctx, digest)
+	found, err := s.ask(ctx, digest)
 	if err != nil {
 		return verified{}, punch.Retryable(punch.Unavailable, time.Second, "the session cannot be looked up at the moment; try again", err)
 	}
-	v, found := live[digest]
-	if !found {
-		return verified{}, refuse("the session has ended or is not known; sign in again")
+	v := found[digest]
+	if !v.session {
+		return v, refuse("the session has ended or is not known; sign in again")
 	}
 	return v, nil
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"io"
+	"log/slog"
 	"maps"
 	"slices"
 	"strings"
@@ -15,6 +16,7 @@ import (
 	"go.opentelemetry.io/otel/sdk/metric"
 
 	"github.com/punchclock/punchclock/node/enrol"
+	"github.com/punchclock/punchclock/node/internal/access/apikey"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -208,4 +210,24 @@ func TestAFullBucketDropsItsOldestSession(t *testing.T) {
 			t.Errorf("session %d is %+v, %t; want %+v, %t", i, got, found, want, kept)
 		}
 	}
+}
+
+func TestARefusedKeyIsLoggedWithItsCompanyOnceAMinute(t *testing.T) {
+	withTable(t, func(t *testing.T, v *fixture, table *sessionTable) {
+		var log strings.Builder
+		v.sessions.log = slog.New(slog.NewTextHandler(&log, nil))
+		key := apikey.New()
+		digest, _ := apikey.Digest(key)
+		table.rows[digest] = &enrol.Session{Company: "acme", Role: apikey.Role, Subject: "key:HR", Ends: time.Now(), Token: digest}
+		for range 90 {
+			for _, token := range []string{key, apikey.New()} {
+				v.mustRefuse(t, token, "the API key has ended or is not known; ask an owner for a new one")
+			}
+			time.Sleep(time.Second)
+		}
+		got := log.String()
+		if strings.Count(got, "company=acme key=key:HR") != 2 || strings.Count(got, "no company has it") != 2 || strings.Contains(got, key) {
+			t.Errorf("the log of 90 seconds is\n%s\nwant two lines for the ended key, two for all invented ones, and no secret", got)
+		}
+	})
 }

@@ -15,6 +15,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/enrol"
 	"github.com/punchclock/punchclock/node/internal/access/apikey"
+	"github.com/punchclock/punchclock/node/internal/access/bearer"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -22,7 +23,7 @@ const (
 	// maxToken bounds a token in bytes. An RSA signature and a few dozen claims take 2 kB.
 	maxToken = 8 << 10
 	// maxSubject bounds a subject in bytes. It is the bound of OpenID Connect Core, section 2.
-	maxSubject = 255
+	maxSubject = bearer.MaxSubject
 	// leeway is how far the issuer's clock may differ from the clock of this node. Both are servers that keep time.
 	leeway = 30 * time.Second
 )
@@ -68,6 +69,7 @@ func (v *Verifier) check(ctx context.Context, token string) (verified, error) {
 	if digest, ok := apikey.Digest(token); ok && v.sessions != nil {
 		got, err := v.sessions.find(ctx, digest)
 		if punch.CodeOf(err) == punch.Unauthenticated {
+			v.sessions.refused.log(ctx, v.sessions.log, &got)
 			err = refuse("the API key has ended or is not known; ask an owner for a new one")
 		}
 		return got, err

@@ -16,12 +16,7 @@ func (db *DB) checkColleagues(ctx context.Context, v *companyView, by access.Act
 	if !by.ManagesSome() {
 		return nil
 	}
-	var company board.Company
-	v.queueSettings(&company.Settings)
-	staff := factLoader{db: db, v: v, Facts: change.NewFacts()}
-	staff.allowSorting("off")
-	staff.queuePeople(employees)
-	staff.allowSorting("on")
+	staff := db.queueColleagues(v, employees)
 	sessions := newCredentialLoader(v)
 	sessions.queueSessions(ofSubjects, privilegedRoles, employees)
 	if err := v.tx.Flush(ctx); err != nil {
@@ -32,13 +27,50 @@ func (db *DB) checkColleagues(ctx context.Context, v *companyView, by access.Act
 	for _, s := range sessions.Sessions {
 		enrolled[s.Subject] = true
 	}
-	today := people.CompanyDate(&company, time.Now())
+	members := staff.members()
 	for _, id := range employees {
-		p := staff.People[id]
-		colleague := access.Colleague{Member: people.MemberOn(p.Team, p.Postings, today), Privileged: p.Grant.Privileged() || enrolled[id]}
+		colleague := access.Colleague{Member: members[id], Privileged: staff.people[id].Grant.Privileged() || enrolled[id]}
 		if err := by.CheckColleague(id, colleague); err != nil {
 			return err
 		}
 	}
 	return nil
+}
+
+// colleagues are some people of the roster, with the settings that say which date it is for their sites.
+type colleagues struct {
+	company board.Company
+	people  map[string]change.StoredPerson
+}
+
+func (db *DB) queueColleagues(v *companyView, employees []string) *colleagues {
+	staff := factLoader{db: db, v: v, Facts: change.NewFacts()}
+	found := &colleagues{people: staff.People}
+	v.queueSettings(&found.company.Settings)
+	staff.allowSorting("off")
+	staff.queuePeople(employees)
+	staff.allowSorting("on")
+	return found
+}
+
+func (c *colleagues) members() map[string]board.Member {
+	today := people.CompanyDate(&c.company, time.Now())
+	members := make(map[string]board.Member, len(c.people))
+	for id, p := range c.people {
+		members[id] = people.MemberOn(p.Team, p.Postings, today)
+	}
+	return members
+}
+
+// Members implements store.Store.
+func (db app) Members(ctx context.Context, home, company string, employees []string, look board.Look) (map[string]board.Member, error) {
+	var staff *colleagues
+	_, err := db.readCompany(ctx, home, company, look, func(_ context.Context, v *companyView) error {
+		staff = db.queueColleagues(v, employees)
+		return nil
+	})
+	if err != nil {
+		return nil, err
+	}
+	return staff.members(), nil
 }

@@ -54,8 +54,12 @@ func (db app) invite(ctx context.Context, by access.Actor, in access.Invite, via
 		if err := db.checkColleagues(ctx, v, by, in.Employees...); err != nil {
 			return err
 		}
+		checkRoom := queueRoomForCodes(v, in.Sponsor, in.Employees...)
 		grants, err := grantsOf(ctx, v, in.Employees...)
 		if err != nil {
+			return err
+		}
+		if err := checkRoom(ctx); err != nil {
 			return err
 		}
 		roles := make([]string, n)

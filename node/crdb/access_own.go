@@ -17,9 +17,9 @@ const deleteCredentialsSQL = `DELETE FROM credentials WHERE company_id = $1 AND 
 // readWaysIn loads a person's live sessions, unused codes and credentials.
 func readWaysIn(ctx context.Context, v *companyView, subject string) (w signin.WaysIn, err error) {
 	into(&w.Sessions, func(row pgx.CollectableRow) (s signin.Session, err error) {
-		err = row.Scan(append(sessionFields(&s.Session), &s.Code, &s.Root, &s.Platform, &s.Began, &s.ByAddress)...)
+		err = row.Scan(append(sessionFields(&s.Session), &s.Code, &s.Root, &s.Platform, &s.Began, &s.ByAddress, &s.Proof)...)
 		return s, err
-	}, v.tx.Queue(`SELECT `+sessionColumns+`, code, root, device, coalesce(began_at, changed_at), by_address FROM sessions
+	}, v.tx.Queue(`SELECT `+sessionColumns+`, code, root, device, coalesce(began_at, changed_at), by_address, coalesce(proof, '') FROM sessions
 		WHERE company_id = $1 AND role = ANY ($2::text[]) AND subject = $3 AND ends_at > statement_timestamp()
 		AND (token IS NOT NULL OR code_ends_at > now()) ORDER BY roles = '', token IS NULL, changed_at DESC LIMIT $4`, v.company, personRoles, subject, maxDevices))
 	into(&w.Credentials, func(row pgx.CollectableRow) (c signin.StoredCredential, err error) {

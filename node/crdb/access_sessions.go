@@ -8,6 +8,7 @@ import (
 	"github.com/go-json-experiment/json"
 	"github.com/jackc/pgx/v5"
 
+	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/enrol"
 	"github.com/punchclock/punchclock/node/internal/access/apikey"
@@ -34,8 +35,23 @@ const (
 // a node that could not reach the database for longer would never learn it.
 const keepSessions = `interval '30 days'`
 
-const pruneSessionsSQL = `DELETE FROM sessions WHERE company_id = $1
+// sendsForOthers selects the sessions that can send other people's punches.
+const sendsForOthers = `role IN ('kiosk', 'key', 'manager')`
+
+// pruneSessionsSQL removes the sessions and codes that ended long ago. Those that may have sent other people's punches stay
+// until expireSessions removes them, because a pay run needs their makers for as long as these punches exist.
+const pruneSessionsSQL = `DELETE FROM sessions WHERE company_id = $1 AND (token IS NULL OR NOT (` + sendsForOthers + `))
 	AND (ends_at < now() - ` + keepSessions + ` OR token IS NULL AND code_ends_at < now() - ` + keepSessions + `)`
+
+// expireSessions removes the sessions whose punches retention has just removed.
+func (db *DB) expireSessions(ctx context.Context, company string, keptFrom attendance.Date) error {
+	// Punches stay 15 days longer than days do (see older), and a node accepts a session for a moment after its end.
+	const margin = 16
+	return db.transaction(ctx, backgroundLane, func(ctx context.Context, tx pgx.Tx) error {
+		return execLater(ctx, tx, `DELETE FROM sessions WHERE company_id = $1 AND ends_at < $2 AND ends_at < now() - `+keepSessions,
+			company, (keptFrom - margin).Time())
+	})
+}
 
 // sessionColumns are the columns of an enrol.Session, in the order of scanSession.
 const sessionColumns = `company_id, role, subject, team, ends_at, coalesce(token, ''), code_ends_at, maker, sponsor, roles`
@@ -52,7 +68,11 @@ func scanSession(row pgx.CollectableRow) (s enrol.Session, err error) {
 // AddCode stores the digest of a code for a session. It removes sessions of the company that ended long ago.
 func (db *DB) AddCode(ctx context.Context, digest string, s enrol.Session) error {
 	return db.transaction(ctx, controlLane, func(ctx context.Context, tx pgx.Tx) error {
+		checkRoom := queueRoomForCodes(&companyView{tx: pipelineOf(tx), company: s.Company}, s.Sponsor, s.Subject)
 		if err := db.checkMaker(ctx, tx, &s); err != nil {
+			return err
+		}
+		if err := checkRoom(ctx); err != nil {
 			return err
 		}
 		if err := execLater(ctx, tx, pruneSessionsSQL, s.Company); err != nil {
@@ -66,6 +86,22 @@ func (db *DB) AddCode(ctx context.Context, digest string, s enrol.Session) error
 		}
 		return db.auditSession(ctx, tx, madeCode, &s)
 	})
+}
+
+// queueRoomForCodes loads the codes of some subjects. It returns a function that refuses further ones from a sponsor who has
+// made too many. An operator is not limited, and costs no read.
+func queueRoomForCodes(v *companyView, sponsor string, subjects ...string) (check func(context.Context) error) {
+	if sponsor == "" {
+		return func(context.Context) error { return nil }
+	}
+	l := newCredentialLoader(v)
+	l.queueSessionsOf(subjects...)
+	return func(ctx context.Context) error {
+		if err := v.tx.Flush(ctx); err != nil {
+			return err
+		}
+		return credential.CheckRoomForCodes(l.all, sponsor, subjects)
+	}
 }
 
 // BeginSession redeems a code, and binds its session to a token. Repeating the call returns the same session. It returns

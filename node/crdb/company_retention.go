@@ -110,6 +110,9 @@ func (db *DB) ApplyRetention(ctx context.Context, company string, today attendan
 			return r, fmt.Errorf("table %s: %w", t.name, err)
 		}
 	}
+	if err := db.expireSessions(ctx, company, r.KeptFrom); err != nil {
+		return r, fmt.Errorf("table sessions: %w", err)
+	}
 	return r, db.expireLeavers(ctx, company, &r)
 }
 

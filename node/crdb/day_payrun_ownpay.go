@@ -11,6 +11,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/internal/access/apikey"
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/change/history"
 	"github.com/punchclock/punchclock/node/internal/payroll"
@@ -52,15 +53,22 @@ type ownPaySearch struct {
 	firstDate attendance.Date
 	// adjustedIDs are the people in Adjusted, and their badges.
 	adjustedIDs []string
+	untimely    []untimelyPunches
+}
+
+// untimelyPunches are those of one person from one sender. The item does not say yet whether she is behind that sender.
+type untimelyPunches struct {
+	item   payroll.OwnPayItem
+	sender punch.Sender
 }
 
 // OwnPay implements store.Store. The changes are read before the punches, which take far longer in a large company.
 func (db app) OwnPay(ctx context.Context, home, company string, review payroll.Review) (payroll.OwnPayItems, error) {
 	var s ownPaySearch
 	_, err := db.readCompany(ctx, home, company, board.Look{Fresh: true}, func(ctx context.Context, v *companyView) error {
-		s = ownPaySearch{review, v, payroll.Senders{}, payroll.OwnPayList{}, review.Run.From, nil}
+		s = ownPaySearch{Review: review, v: v, senders: payroll.Senders{}, found: payroll.OwnPayList{}, firstDate: review.Run.From}
 		s.queueAdjusted()
-		db.queueSenders(v, s.senders)
+		db.queueSenders(v, s.senders, nil)
 		s.queueChanges()
 		if err := v.tx.Flush(ctx); err != nil {
 			return err
@@ -76,7 +84,28 @@ func (db app) OwnPay(ctx context.Context, home, company string, review payroll.R
 		s.queuePunches()
 		return nil
 	})
+	if names := s.keyNames(); err == nil && len(names) > 0 {
+		_, err = db.readCompany(ctx, home, company, board.Look{Fresh: true}, func(_ context.Context, v *companyView) error {
+			db.queueSenders(v, s.senders, names)
+			return nil
+		})
+	}
+	for _, p := range s.untimely {
+		if p.item.What = s.senders.Own(p.item.Employee, p.sender); p.item.What != "" {
+			s.found.Add(p.item)
+		}
+	}
 	return s.found.Items(), err
+}
+
+// keyNames returns the names of the API keys that have sent untimely punches.
+func (s *ownPaySearch) keyNames() (names []string) {
+	for i := range s.untimely {
+		if name, isKey := strings.CutPrefix(s.untimely[i].sender.Subject, apikey.SubjectPrefix); isKey {
+			names = append(names, name)
+		}
+	}
+	return distinct(names)
 }
 
 func (s *ownPaySearch) queueAdjusted() {
@@ -127,19 +156,24 @@ func (s *ownPaySearch) queueChanges() {
 	})
 }
 
-// queueSenders reads who is behind kiosks, keys, enrolled managers and work accounts. The makers of kiosks are also read
-// from the audit log, because the row of an ended session may be gone before the run is closed.
-func (db *DB) queueSenders(v *companyView, senders payroll.Senders) {
+// queueSenders reads who is behind kiosks, keys, enrolled managers and work accounts.
+//
+// The row of such a session stays as long as its punches do (see pruneSessionsSQL). Releases up to 0.5 delete it 30 days after
+// its end, so the audit log is read too. The log's index finds a key only by its name, which the caller must therefore give.
+func (db *DB) queueSenders(v *companyView, senders payroll.Senders, keyNames []string) {
 	indexed := db.dialect(`t.subject`, `t.subject COLLATE "C"`)
-	q := v.queue(`SELECT s.subject, s.maker, s.sponsor FROM sessions AS s WHERE s.company_id = $3 AND s.role IN ('kiosk', 'key', 'manager')
-		UNION SELECT t.subject, ` + auditAuthor + `, '' FROM audit AS t
-			WHERE HERE(t) AND ` + indexed + ` >= 'kiosk:' AND ` + indexed + ` < 'kiosk;' AND t.action = '` + madeCode + `'
-		UNION SELECT t.actor, t.author, '' FROM audit AS t
-			WHERE HERE(t) AND t.listing = '` + string(history.Summary) + `' AND t.kind = '` + history.PunchesKind + `'`)
-	var subject, maker, sponsor string
-	forEach(q, []any{&subject, &maker, &sponsor}, func() error {
-		name := strings.TrimPrefix(subject, "kiosk:")
-		senders[name] = append(senders[name], maker, sponsor)
+	codesOf := func(role string) string {
+		return ` UNION SELECT '` + role + `', split_part(t.subject, ':', 2), ` + auditAuthor + `, ` + auditAuthor + ` FROM audit AS t
+			WHERE HERE(t) AND ` + indexed + ` >= '` + role + `:' AND ` + indexed + ` < '` + role + `;' AND t.action = '` + madeCode + `'`
+	}
+	q := v.queue(`SELECT role, subject, maker, sponsor FROM sessions WHERE company_id = $3 AND `+sendsForOthers+codesOf("kiosk")+codesOf("manager")+`
+		UNION SELECT 'key', '`+apikey.SubjectPrefix+`' || t.subject, `+auditAuthor+`, '' FROM audit AS t
+			WHERE HERE(t) AND `+indexed+` = ANY ($4::text[]) AND t.action = 'api_key' AND t.document LIKE '%"key_state":"made"%'
+		UNION SELECT '', t.actor, t.author, '' FROM audit AS t
+			WHERE HERE(t) AND t.listing = '`+string(history.Summary)+`' AND t.kind = '`+history.PunchesKind+`'`, append([]string{}, keyNames...))
+	var role, subject, maker, sponsor string
+	forEach(q, []any{&role, &subject, &maker, &sponsor}, func() error {
+		senders.Add(role, subject, maker, sponsor)
 		return nil
 	})
 }
@@ -169,12 +203,9 @@ func (s *ownPaySearch) queueUntimely(from, to attendance.Date, condition string,
 	var first, last time.Time
 	q := s.v.queue(untimelyPunchesSQL(condition), append([]any{days}, args...)...)
 	forEach(q, []any{&item.Employee, &item.Name, &sender.Role, &sender.Subject, &first, &last, &item.Punches}, func() error {
-		item.What = s.senders.Own(item.Employee, sender)
 		item.From = attendance.DateOf(first.In(s.Zone))
 		item.To = attendance.DateOf(last.In(s.Zone))
-		if item.What != "" {
-			s.found.Add(item)
-		}
+		s.untimely = append(s.untimely, untimelyPunches{item, sender})
 		return nil
 	})
 }

@@ -38,13 +38,14 @@ func (v *companyView) queueSignOffs(of change.RunPeople, take func(employee stri
 	})
 }
 
-// queueSigners reads the names of those who have signed off the people, by id. It is not a join, which without current
-// statistics takes seconds for a thousand people.
+// queueSigners reads the names of those who have signed off the people and of their sponsors, by id. It is not a join,
+// which without current statistics takes seconds for a thousand people.
 func (v *companyView) queueSigners(of change.RunPeople) map[string]string {
 	names := make(map[string]string)
 	var id, name string
 	keyedRead[string]{
-		keys: `SELECT DISTINCT coalesce(t.document::jsonb->>'by', '')` + fromSignOffs,
+		keys: `SELECT coalesce(t.document::jsonb->>'by', '')` + fromSignOffs +
+			` UNION SELECT coalesce(t.document::jsonb->>'sponsor', '')` + fromSignOffs,
 		args: []any{of.Employees, signOffName(of.Run.From, of.Run.To)},
 		rows: `SELECT e.employee_id, e.name FROM employees AS e WHERE HERE(e) AND e.employee_id = ANY (%s::text[])`,
 	}.queue(v, func(q *pgx.QueuedQuery) {
@@ -125,7 +126,7 @@ func (db app) RunSheets(ctx context.Context, home, company string, of change.Run
 	}
 	for i := range sheets {
 		if s := sheets[i].SignOff; s != nil {
-			sheets[i].SignerName = names[s.By]
+			sheets[i].SignerName = s.SignerName(names)
 		}
 		if err := sheets[i].AddAdjustments(of.Run, adjusted[i].Adjustments); err != nil {
 			return nil, err

@@ -21,7 +21,8 @@ const (
 	withRole        = `(t.subject LIKE 'manager:%' OR t.subject LIKE 'payroll:%')`
 	auditPerson     = `(CASE WHEN t.action NOT IN (` + personalActions + `) OR t.subject LIKE 'kiosk:%' THEN ''
 		WHEN ` + withRole + ` THEN split_part(t.subject, ':', 2) ELSE split_part(t.subject, ' ', 1) END)`
-	bareActor = `split_part(t.actor, ' (via ', 1)`
+	// bareActor is the actor without her sponsor. A key's name stays whole, because its maker has chosen it.
+	bareActor = `(CASE WHEN t.role = 'key' THEN t.actor ELSE split_part(t.actor, ' (via ', 1) END)`
 	byPerson  = `t.role NOT IN ('operator', 'node', 'kiosk', 'key')`
 	// auditAuthor is the actor's id in the roster. If the entry has no stored author, it is inferred from two facts:
 	// employees act only for themselves, and only a person's own requests wait for approval.

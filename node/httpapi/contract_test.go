@@ -240,7 +240,6 @@ func situations(tb testing.TB, h *harness) map[string]map[int]situation {
 	delete(codeKeys, 304)
 
 	codes := changes(request{method: "POST", path: "/v1/codes", authorization: manager, body: `{"role":"kiosk","subject":"gate-7"}`}, 201, auth.Payroll)
-	delete(codes, 409)
 	code, _ := enrol.CodeDigest("K7QM-3XHP-RD4T")
 	if err := h.sessions.AddCode(tb.Context(), code, enrol.Session{Company: "acme", Role: "manager", Subject: "carla", Team: "paint", Ends: now.Add(time.Hour)}); err != nil {
 		tb.Fatal(err)

@@ -159,22 +159,38 @@ func (a *API) corrections(c *call) (reply, error) {
 	if q.Employee == "" {
 		q.Team = scope.Team // a single employee needs no filter, because her team has been checked above
 	}
-	body := struct {
-		Corrections []timesheet.Entry `json:"corrections"`
-		More        bool              `json:"more"`
-		Next        string            `json:"next,omitempty"`
-	}{Corrections: []timesheet.Entry{}}
-	err := a.store.AtHome(c.ctx, c.caller.Company, func(home string) error {
-		list, err := a.store.Corrections(c.ctx, region.Name(home), c.caller.Company, q)
-		if body.More = len(list) > limit; body.More {
-			body.Next = list[limit-1].ID.String()
-			list = list[:limit]
-		}
-		body.Corrections = append(body.Corrections[:0], list...)
+	return a.answerCorrections(c, q, limit)
+}
+
+type wireListedCorrection struct {
+	timesheet.Entry
+	May []change.Deed `json:"may"`
+}
+
+func (a *API) answerCorrections(c *call, q timesheet.CorrectionQuery, limit int) (reply, error) {
+	var list []timesheet.Entry
+	err := a.store.AtHome(c.ctx, c.caller.Company, func(home string) (err error) {
+		list, err = a.store.Corrections(c.ctx, region.Name(home), c.caller.Company, q)
 		return err
 	})
 	if err != nil {
 		return reply{}, err
+	}
+	var body struct {
+		Corrections []wireListedCorrection `json:"corrections"`
+		More        bool                   `json:"more"`
+		Next        string                 `json:"next,omitempty"`
+	}
+	if body.More = len(list) > limit; body.More {
+		body.Next = list[limit-1].ID.String()
+		list = list[:limit]
+	}
+	allowed, err := a.allowedToDecide(c, employeesOf(list, func(e *timesheet.Entry) string { return e.Employee }))
+	if err != nil {
+		return reply{}, err
+	}
+	for i := range list {
+		body.Corrections = append(body.Corrections, wireListedCorrection{list[i], allowed.Correction(&list[i])})
 	}
 	return c.answerDerived(body, 0)
 }

@@ -5,6 +5,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/days"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/timesheet"
@@ -28,7 +29,13 @@ func (a *API) explainDay(c *call) (reply, error) {
 	var body struct {
 		days.Explanation
 		wireComplete
+		May []change.Deed `json:"may"`
 	}
+	allowed, err := a.allowed(c, board.Look{Fresh: true}, employee)
+	if err != nil {
+		return reply{}, err
+	}
+	body.May = allowed.Person(employee)
 	err = a.store.AtHome(c.ctx, c.caller.Company, func(home string) error {
 		// The company's completeness is read before the day, so that it cannot cover a punch that the explanation lacks.
 		co, err := a.company(c, home, board.Look{Fresh: true})

@@ -1,6 +1,7 @@
 package httpapi
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/punchclock/punchclock/node/attendance"
@@ -37,21 +38,53 @@ func (a *API) listLeave(c *call) (reply, error) {
 		return reply{}, p.err
 	}
 	var body struct {
-		Requests []leave.Request `json:"requests"`
-		Next     string          `json:"next,omitempty"`
+		Requests []wireListedLeave `json:"requests"`
+		Next     string            `json:"next,omitempty"`
 	}
+	var list []leave.Request
 	err := a.store.AtHome(c.ctx, q.Company, func(home string) (err error) {
-		body.Requests, err = a.store.LeaveRequests(c.ctx, home, q)
+		list, err = a.store.LeaveRequests(c.ctx, home, q)
 		return err
 	})
 	if err != nil {
 		return reply{}, err
 	}
-	if len(body.Requests) > limit {
-		body.Next = body.Requests[limit-1].ID.String()
-		body.Requests = body.Requests[:limit]
+	if len(list) > limit {
+		body.Next = list[limit-1].ID.String()
+		list = list[:limit]
+	}
+	if body.Requests, err = a.withDeeds(c, list); err != nil {
+		return reply{}, err
 	}
 	return c.answerDerived(body, 0)
+}
+
+type wireListedLeave struct {
+	leave.Request
+	May []change.Deed `json:"may"`
+}
+
+// withDeeds adds what the caller may do with each request. That can depend on the employee's date, which costs a read. Every
+// zone is within a day of UTC, so the date is read only if yesterday and tomorrow give different results.
+func (a *API) withDeeds(c *call, list []leave.Request) ([]wireListedLeave, error) {
+	allowed, err := a.allowedToDecide(c, employeesOf(list, func(r *leave.Request) string { return r.Employee }))
+	if err != nil {
+		return nil, err
+	}
+	utc := attendance.DateOf(c.at.UTC())
+	rows := make([]wireListedLeave, len(list))
+	for i := range list {
+		r := &list[i]
+		rows[i] = wireListedLeave{*r, allowed.Leave(r, utc-1)}
+		if !slices.Equal(rows[i].May, allowed.Leave(r, utc+1)) {
+			today, err := a.todayOf(c, r.Employee)
+			if err != nil {
+				return nil, err
+			}
+			rows[i].May = allowed.Leave(r, today)
+		}
+	}
+	return rows, nil
 }
 
 // todayOf returns today's date in an employee's time zone. It fails if the caller may not see that employee's leave.

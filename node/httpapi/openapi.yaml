@@ -2901,7 +2901,7 @@ paths:
       description: |
         For managers of the company, and for operators. No one can read a code a second time. Only owners and operators make codes for
         `payroll`, and there are no codes for operators. A manager whom another manager enrols acts as `boss (via mia)`,
-        loses access with her, and cannot enrol further managers.
+        loses access with her, and cannot enrol further managers. A manager gets 409 if the subject has 50 unused codes from her.
       requestBody:
         required: true
         content:
@@ -2923,6 +2923,7 @@ paths:
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/Forbidden"}
         "404": {$ref: "#/components/responses/NotFound"}
+        "409": {$ref: "#/components/responses/Conflict"}
         "413": {$ref: "#/components/responses/TooLarge"}
         "415": {$ref: "#/components/responses/UnsupportedMedia"}
         "503": {$ref: "#/components/responses/Unavailable"}
@@ -4617,6 +4618,7 @@ components:
         complete_until_apart_from_outstanding: {$ref: "#/components/schemas/LocalTime"}
         outstanding: {type: array, items: {$ref: "#/components/schemas/Source"}}
         more_outstanding: {type: integer}
+        may: {$ref: "#/components/schemas/Deeds"}
     ExplainedPunch:
       allOf:
         - {$ref: "#/components/schemas/Stamp"}
@@ -4807,6 +4809,7 @@ components:
         warning: {type: string, description: "Only in the response to a change. `no_flexitime_account` for time off in lieu that is deducted from nothing."}
         made_at: {type: string, format: date-time}
         changed_at: {type: string, format: date-time}
+        may: {$ref: "#/components/schemas/Deeds"}
     LeaveRequests:
       type: object
       required: [requests]
@@ -6143,6 +6146,7 @@ components:
         rostered: {type: boolean, description: False for an id that has only punches. It cannot be planned.}
         limits: {$ref: "#/components/schemas/WorkLimits"}
         days: {type: array, maxItems: 62, items: {$ref: "#/components/schemas/RotaDay"}}
+        may: {$ref: "#/components/schemas/Deeds"}
     RotaDay:
       type: object
       required: [date, zone, employed, shifts, target_seconds, version]
@@ -6412,8 +6416,10 @@ components:
         standby_seconds: {type: integer, description: The length of standby shifts. Not part of the total.}
         own: {type: boolean, description: "These are the caller's own hours, which someone else must sign off."}
         signed_by: {type: string, description: Absent if the state is `unsigned`.}
-        signed_by_name: {type: string}
+        signed_by_name: {type: string, description: "With a sponsor it has both names, as in `Olga (via Mia)`."}
+        sponsor: {type: string, description: "The manager who made the signer's sign-in code, and so could have used it herself."}
         signed_at: {type: string, format: date-time}
+        may: {$ref: "#/components/schemas/Deeds"}
     Employee:
       type: object
       required: [employee, name, state, has_pin]
@@ -6432,6 +6438,7 @@ components:
         site: {type: string, description: Today's.}
         jobs: {type: array, description: "Today's, the usual one first.", items: {type: string}}
         postings: {type: array, description: "All in order, if one person is read.", items: {$ref: "#/components/schemas/Posting"}}
+        may: {$ref: "#/components/schemas/Deeds"}
     EmployeeEdit:
       type: object
       additionalProperties: false
@@ -6709,12 +6716,19 @@ components:
         end: {type: string, format: date-time}
         site: {type: string}
         job: {type: string}
+    Deeds:
+      type: array
+      items: {type: string}
+      description: |
+        What the caller may do with this record: `approve`, `decline` or `cancel` a request, `sign_off` hours or withdraw that,
+        `correct` a person's days as a manager, and `plan` her shifts. Later releases may add values. Only the lists of
+        corrections, leave requests, sign-offs and shifts have it, and the responses for one employee and one explanation.
     DayAbsence:
       type: object
       required: [date, kind, part]
       properties:
         date: {type: string, format: date}
-        kind: {type: string}
+        kind: {type: string, description: "`away` for a caller who may not see kinds, such as an API key that only manages shifts."}
         part: {type: string, description: "`full`, `first_half`, `second_half`, `minutes` or `rest`."}
         minutes: {type: integer}
     WorkSession:
@@ -6964,6 +6978,7 @@ components:
             reason: {type: string}
             author: {type: string}
             made_at: {type: string, format: date-time}
+        may: {$ref: "#/components/schemas/Deeds"}
     EmployeeEntry:
       type: object
       required: [employee]

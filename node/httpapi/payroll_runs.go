@@ -23,6 +23,7 @@ type chosenRun struct {
 	home     string
 	co       company
 	calendar payroll.Calendar
+	signsOff bool
 }
 
 // withPayRun calls do with the pay run that contains the query parameter date, which defaults to today.
@@ -47,7 +48,7 @@ func (a *API) withPayRun(c *call, p *parameters, do func(*chosenRun) error) erro
 		if !given {
 			date = calendar.Today
 		}
-		return do(&chosenRun{calendar.On(date), home, co, calendar})
+		return do(&chosenRun{calendar.On(date), home, co, calendar, profile.SignsOff()})
 	})
 }
 

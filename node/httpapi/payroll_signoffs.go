@@ -39,14 +39,20 @@ type wireSignOff struct {
 	Own          bool                 `json:"own,omitzero"`
 	SignedBy     string               `json:"signed_by,omitempty"`
 	SignedByName string               `json:"signed_by_name,omitempty"`
+	Sponsor      string               `json:"sponsor,omitempty"`
 	SignedAt     time.Time            `json:"signed_at,omitzero"`
+	May          []change.Deed        `json:"may"`
 }
 
-func newWireSignOff(sheet *payroll.RunSheet, own bool) wireSignOff {
-	w := wireSignOff{RunSheet: *sheet, State: sheet.State(), Own: own, SignedByName: sheet.SignerName}
+func newWireSignOff(sheet *payroll.RunSheet, r *chosenRun, allowed *change.Allowed) wireSignOff {
+	w := wireSignOff{RunSheet: *sheet, State: sheet.State(), Own: allowed.NeedsSomeoneElse(sheet.Employee), SignedByName: sheet.SignerName}
 	if s := sheet.SignOff; s != nil {
 		w.SignedBy = s.By
+		w.Sponsor = s.Sponsor
 		w.SignedAt = s.At
+	}
+	if r.signsOff {
+		w.May = allowed.SignOff(r.Run, sheet.Employee)
 	}
 	return w
 }
@@ -72,14 +78,19 @@ func (a *API) signOffs(c *call) (reply, error) {
 			return nil, err
 		}
 
+		allowed, err := a.allowed(c, board.Look{Fresh: true}, listed.Employees...)
+		if err != nil {
+			return nil, err
+		}
+		allowed.SelfApproval = r.co.On(people.CompanyDate(&r.co.Company, c.at)).SelfApproval
+
 		w := wireSignOffs{Run: r.Run, Settled: settled}
-		selfApproval := r.co.On(people.CompanyDate(&r.co.Company, c.at)).SelfApproval
 		for i := range sheets {
 			sheet := &sheets[i]
 			sheet.Name = page[i].Name
 			sheet.Team = page[i].Team
 			if sheet.Listed() {
-				w.Employees = append(w.Employees, newWireSignOff(sheet, !selfApproval && c.caller.Is(sheet.Employee)))
+				w.Employees = append(w.Employees, newWireSignOff(sheet, r, allowed))
 			}
 		}
 		if more {

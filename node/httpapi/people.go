@@ -11,6 +11,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/internal/access/rights"
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/people"
 	"github.com/punchclock/punchclock/node/punch"
@@ -34,14 +35,24 @@ type wireEmployee struct {
 	Site     string               `json:"site,omitempty"`
 	Jobs     []string             `json:"jobs,omitempty"`
 	Postings []attendance.Posting `json:"postings,omitempty"`
+
+	May []change.Deed `json:"may,omitzero"` // only in the response for one person
 }
 
-func newWireEmployee(p *people.Person, now time.Time, today attendance.Date) wireEmployee {
+// wireEmployee returns a person as the caller may see her.
+func (c *call) wireEmployee(p *people.Person, today attendance.Date) wireEmployee {
 	posting := attendance.PostingOn(p.Postings, today)
-	return wireEmployee{
-		Employee: p.ID, Name: p.Name, Team: p.Team, Email: p.Email, Zone: p.Zone, State: p.State(now), HasPIN: p.PINHash != "",
-		FlexitimeFrom: p.FlexitimeFrom, FlexitimeSeconds: p.FlexitimeSeconds, Badges: p.Badges, Site: posting.Site, Jobs: posting.Jobs,
+	w := wireEmployee{
+		Employee: p.ID, Name: p.Name, Team: p.Team, Zone: p.Zone, State: p.State(c.at), HasPIN: p.PINHash != "",
+		FlexitimeFrom: p.FlexitimeFrom, FlexitimeSeconds: p.FlexitimeSeconds, Site: posting.Site, Jobs: posting.Jobs,
 	}
+	if c.by().Can(rights.SeeAddresses) {
+		w.Email = p.Email
+	}
+	if c.by().Can(rights.SeeBadges) {
+		w.Badges = p.Badges
+	}
+	return w
 }
 
 // staffToday returns the date that selects each person's current posting. That is today in the company's time zone, but
@@ -110,7 +121,7 @@ func (a *API) listEmployees(c *call) (reply, error) {
 		Next      string         `json:"next,omitempty"`
 	}
 	for i := range min(len(list), limit) {
-		body.Employees = append(body.Employees, newWireEmployee(&list[i], c.at, today))
+		body.Employees = append(body.Employees, c.wireEmployee(&list[i], today))
 	}
 	if len(list) > limit {
 		body.Next = base64.RawURLEncoding.EncodeToString([]byte(list[limit-1].ID + " " + list[limit-1].Name))
@@ -139,9 +150,11 @@ func (a *API) readEmployee(c *call) (reply, error) {
 		return reply{}, err
 	}
 	today := attendance.DateOf(c.at.In(loc))
-	body := newWireEmployee(&list[0], c.at, today)
+	body := c.wireEmployee(&list[0], today)
 	body.Employment = list[0].Employment(people.DatedZones(&list[0], co.Settings, loc, co.On(today).Workplace))
 	body.Postings = list[0].Postings
+	allowed := change.Allowed{By: c.by(), Members: map[string]board.Member{body.Employee: people.MemberOn(body.Team, body.Postings, today)}}
+	body.May = allowed.Person(body.Employee)
 	return c.answerEditable(body, age, change.PersonVersion(list[0]))
 }
 

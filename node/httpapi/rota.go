@@ -16,7 +16,7 @@ import (
 type wireRota struct {
 	From      attendance.Date `json:"from"`
 	To        attendance.Date `json:"to"`
-	Employees []rota.Row      `json:"employees"`
+	Employees []wireRotaRow   `json:"employees"`
 	Next      string          `json:"next,omitempty"`
 }
 
@@ -75,13 +75,38 @@ func (a *API) shifts(c *call) (reply, error) {
 		}
 	}
 	body := wireRota{From: s.From, To: s.To}
-	if body.Employees, err = page.Rows(c.at); err != nil {
+	if body.Employees, err = a.rotaRows(c, page, look); err != nil {
 		return reply{}, err
 	}
 	if page.More {
 		body.Next = nextAfter(page.Members[len(page.Members)-1].Employee)
 	}
 	return c.answerDerived(body, age)
+}
+
+type wireRotaRow struct {
+	rota.Row
+	May []change.Deed `json:"may"`
+}
+
+// rotaRows returns the rows of a page as the caller may see them.
+func (a *API) rotaRows(c *call, page rota.Page, look board.Look) ([]wireRotaRow, error) {
+	rows, err := page.Rows(c.at)
+	if err != nil {
+		return nil, err
+	}
+	allowed, err := a.allowed(c, look, employeesOf(rows, func(r *rota.Row) string { return r.Employee })...)
+	if err != nil {
+		return nil, err
+	}
+	shown := make([]wireRotaRow, len(rows))
+	for i, row := range rows {
+		if !c.by().Can(rights.SeeAbsenceKinds) {
+			row.WithholdAbsenceKinds()
+		}
+		shown[i] = wireRotaRow{row, allowed.Person(row.Employee)}
+	}
+	return shown, nil
 }
 
 // spanAhead is span with defaults that look forward: two weeks from today.

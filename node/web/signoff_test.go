@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"testing"
 
+	"github.com/punchclock/punchclock/node/internal/api/apitest"
 	"github.com/punchclock/punchclock/node/lab/longtest"
 )
 
@@ -106,4 +107,27 @@ func runSignOff(t *testing.T, s plant) {
 	office.hit("History")
 	office.sees("Signed off with 10:00 worked")
 	office.sees("Withdrawn")
+}
+
+func TestAManagerWithPayrollAccessGetsButtonsOnlyForHerTeam(t *testing.T) {
+	t.Parallel()
+	s := newShop(t, "ana", "ben", "olga", "tom")
+	owner := s.SessionOf(s.OwnerCode("olga"))
+	apitest.Call[object](s.Shop, owner, "PUT /v1/company", object{"sign_off": true}, 200)
+	apitest.Call[object](s.Shop, owner, "PUT /v1/employees/ana", object{"team": "Press"}, 204)
+	apitest.Call[object](s.Shop, owner, "PUT /v1/employees/tom/roles", object{"roles": []string{"manager", "payroll"}, "team": "Press"}, 200)
+	for _, id := range []string{"ana", "ben"} {
+		request := object{"id": apitest.IDAt(s.Now), "employee": id, "kind": "leave", "from": s.DateIn(9), "to": s.DateIn(9)}
+		s.PostAs(s.TokenOf("employee", id), "/v1/leave-requests", request)
+	}
+
+	tom := s.open("/board", s.SessionOf(s.Invitation(owner, "tom")))
+	tom.hit("Timesheets")
+	tom.reviewForSignOff(s.DateIn(-1), "")
+	tom.signOff(1)
+	tom.hit("Requests")
+	tom.await(`[...document.querySelectorAll(".inbox li")].map((row) => row.querySelector("a").innerText + row.querySelectorAll("button").length)
+		.sort().join() === "ANA2,BEN0"`)
+	tom.hit("Rota")
+	tom.await(`document.querySelectorAll("button.rota-shift").length === 7 && document.querySelectorAll("div.rota-shift").length === 21`)
 }

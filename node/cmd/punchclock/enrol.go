@@ -21,7 +21,8 @@ type enrolCommand struct {
 	Create createCodeCommand   `cmd:"" help:"Print a one-time code for each person or kiosk. The first browser that uses it is signed in."`
 	Owner  enrolOwnerCommand   `cmd:"" help:"Make a person an owner, and print a one-time code that is valid for an hour."`
 	List   listSessionsCommand `cmd:"" help:"List who has valid codes and sessions, and when they expire."`
-	Revoke endSessionsCommand  `cmd:"" help:"End all links, codes and sessions of persons or kiosks. Nodes refuse them within 5 seconds."`
+	Keys   listAPIKeysCommand     `cmd:"" help:"List a company's API keys, with their scopes, makers and last uses."`
+	Revoke endSessionsCommand  `cmd:"" help:"End all links, codes and sessions of persons or kiosks, or an API key. Nodes refuse them within 5 seconds."`
 }
 
 type createCodeCommand struct {
@@ -104,7 +105,7 @@ func (c *listSessionsCommand) Run(ctx context.Context, out io.Writer) error {
 type endSessionsCommand struct {
 	revoking
 	JWKS string `name:"token-jwks" help:"File with the keys of the links, as --token-jwks of the nodes. With it, the persons' links are also removed from the file."`
-	All  bool   `help:"End the codes and sessions of everybody in the company."`
+	All  bool   `help:"End the codes and sessions of everybody in the company. Its API keys stay valid."`
 }
 
 // Run implements the command.

@@ -33,7 +33,7 @@ type commands struct {
 	Absence    absenceCommand    `cmd:"" group:"people" help:"Import absences."`
 	Balance    balanceCommand    `cmd:"" group:"people" help:"Import opening balances of leave."`
 	Rota       rotaCommand       `cmd:"" group:"people" help:"Import planned shifts."`
-	Enrol      enrolCommand      `cmd:"" group:"people" help:"Sign people and kiosks in by one-time codes: create and list codes, end sessions."`
+	Enrol      enrolCommand      `cmd:"" group:"people" help:"Sign people and kiosks in by one-time codes: create and list codes, end sessions and API keys."`
 	Link       linkCommand       `cmd:"" group:"people" help:"Sign people in without an identity provider: create, list and revoke links."`
 	Punches    punchesCommand    `cmd:"" group:"people" help:"Import the punches of terminals."`
 	Source     sourceCommand     `cmd:"" group:"people" help:"List the terminals that report, hand one to another token, or retire it."`

@@ -6,10 +6,12 @@ import (
 	"fmt"
 	"io"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/punchclock/punchclock/node/auth"
 	"github.com/punchclock/punchclock/node/crdb"
+	"github.com/punchclock/punchclock/node/internal/access/apikey"
 )
 
 // revoking holds what `link revoke` and `enrol revoke` share. Both commands end all of a person's links, codes and
@@ -17,7 +19,7 @@ import (
 type revoking struct {
 	acting
 	Company  string   `arg:"" help:"Company's id."`
-	Subjects []string `arg:"" name:"person" optional:"" help:"Persons or kiosks whose access ends."`
+	Subjects []string `arg:"" name:"person" optional:"" help:"Persons or kiosks whose access ends. An API key is key:NAME or key:ID."`
 	Enrolled bool     `help:"Also sign out the employees and kiosks that these managers enrolled."`
 
 	found []string // the subjects that had a link, a code or a session
@@ -52,6 +54,10 @@ func (c *revoking) endSessions(ctx context.Context, out io.Writer, role string, 
 	defer done()
 	total := 0
 	for _, subject := range subjects {
+		keys, err := c.endKeys(ctx, db, out, subject)
+		if err != nil {
+			return err
+		}
 		own, err := db.EndSessions(ctx, c.Company, role, subject)
 		if err != nil {
 			return err
@@ -61,7 +67,7 @@ func (c *revoking) endSessions(ctx context.Context, out io.Writer, role string, 
 			return err
 		}
 		total += own + others
-		if own+others > 0 {
+		if own+others+keys > 0 {
 			c.found = append(c.found, subject)
 		}
 	}
@@ -87,7 +93,11 @@ func (c *revoking) endOrListEnrolled(ctx context.Context, db *crdb.DB, out io.Wr
 // missing returns an error for each subject for which nothing was found to revoke, which usually means a typo.
 func (c *revoking) missing(nothing string) (err error) {
 	for _, subject := range c.Subjects {
-		if !slices.Contains(c.found, subject) {
+		switch {
+		case slices.Contains(c.found, subject):
+		case strings.HasPrefix(subject, apikey.SubjectPrefix):
+			err = errors.Join(err, fmt.Errorf("company %s has no API key %s; `punchclock enrol keys` lists them", c.Company, subject))
+		default:
 			err = errors.Join(err, fmt.Errorf("%s has %s in company %s", subject, nothing, c.Company))
 		}
 	}

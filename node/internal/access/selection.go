@@ -99,6 +99,17 @@ func (s Selection) Covers(m board.Member) bool {
 	return slices.Contains(s.Teams, m.Team) || slices.Contains(s.Sites, m.Site) || slices.Contains(s.Sites, m.NextSite)
 }
 
+// Insider returns a person whom the limit covers.
+func (s Selection) Insider() (m board.Member) {
+	if len(s.Teams) > 0 {
+		m.Team = s.Teams[0]
+	}
+	if len(s.Sites) > 0 {
+		m.Site = s.Sites[0]
+	}
+	return m
+}
+
 // includes reports whether the limit of s covers everyone whom the limit of other covers.
 func (s Selection) includes(other Selection) bool {
 	lacks := func(all, some []string) bool {

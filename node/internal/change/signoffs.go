@@ -98,7 +98,9 @@ func (s SignOff) decide(d *decision) error {
 		case sheet.Version == "" && !signed:
 			return refuse(punch.NotFound, "employees", "%s has nothing to sign off in this run", sheet.Employee)
 		case !signed || old.Version != sheet.Version:
-			d.next.SignOffs[key] = payroll.SignOff{Date: key.From, By: d.By.Person(), At: d.stored.Now, Version: sheet.Version, Total: sheet.Total}
+			d.next.SignOffs[key] = payroll.SignOff{
+				Date: key.From, By: d.By.Person(), Sponsor: d.By.Sponsor, At: d.stored.Now, Version: sheet.Version, Total: sheet.Total,
+			}
 		}
 	}
 	return nil

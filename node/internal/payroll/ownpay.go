@@ -4,10 +4,10 @@ import (
 	"cmp"
 	"maps"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/access/bearer"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/timesheet"
 )
@@ -79,19 +79,28 @@ func (r *Review) Dates(employee string, from, to attendance.Date, madeAt time.Ti
 	return from, to, from <= to
 }
 
-// Senders maps the subject of a credential to the people who may be holding it, where the subject does not name them: the
-// maker of a kiosk or a key, and the owner of a work account.
+// Senders maps the subject of a credential to the people who may be holding it: the maker of a kiosk or a key, an enrolled
+// manager and her sponsor, and the owner of a work account.
 type Senders map[string][]string
+
+// Add notes who has made and who sponsors a credential of a role.
+func (s Senders) Add(role, subject, maker, sponsor string) {
+	holders := []string{maker, sponsor}
+	if role == "manager" {
+		holders = append(holders, subject)
+		subject = bearer.Sponsored(subject, sponsor)
+	}
+	s[subject] = append(s[subject], holders...)
+}
 
 // Own returns OwnPunches or DevicePunches if an employee is behind the sender of her punches, and otherwise nothing.
 func (s Senders) Own(employee string, sender punch.Sender) string {
-	subject, sponsor, _ := strings.Cut(sender.Subject, " (via ")
-	holds := slices.Contains(s[subject], employee)
+	holds := slices.Contains(s[sender.Subject], employee)
 	switch sender.Role {
 	case "employee":
 		return OwnPunches
 	case "manager", "payroll", "owner":
-		if holds || subject == employee || sponsor == employee+")" {
+		if holds || sender.Subject == employee {
 			return OwnPunches
 		}
 	case "kiosk":

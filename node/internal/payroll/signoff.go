@@ -1,6 +1,7 @@
 package payroll
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 	"time"
@@ -30,6 +31,16 @@ type SignOff struct {
 	At      time.Time       `json:"at"`
 	Version string          `json:"version"`
 	Total   int64           `json:"total_seconds"`
+	// Sponsor is the manager who enrolled the signer, and so could have been holding her token. Release 0.5 ignores it.
+	Sponsor string `json:"sponsor,omitempty"`
+}
+
+// SignerName returns the name that a pay run shows, given the names of people by id. With a sponsor it names both.
+func (s *SignOff) SignerName(names map[string]string) string {
+	if s.Sponsor == "" {
+		return names[s.By]
+	}
+	return cmp.Or(names[s.By], s.By) + " (via " + cmp.Or(names[s.Sponsor], s.Sponsor) + ")"
 }
 
 // RunSheet sums up one person's hours in a run.

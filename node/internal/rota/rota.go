@@ -37,6 +37,17 @@ type Row struct {
 	Limits   *Limits `json:"limits,omitzero"`
 }
 
+// WithholdAbsenceKinds leaves only that the person is away. The kind is replaced and not removed, because the API promises one.
+func (r *Row) WithholdAbsenceKinds() {
+	for i := range r.Days {
+		absences := slices.Clone(r.Days[i].Absences)
+		for j := range absences {
+			absences[j].Kind = "away"
+		}
+		r.Days[i].Absences = absences
+	}
+}
+
 // Day is the plan for one work date.
 type Day struct {
 	Date     attendance.Date      `json:"date"`

@@ -1,4 +1,4 @@
-// Package bearer reads claims of a token. It does not verify the token; package auth does that.
+// Package bearer reads the claims of a token, and forms its subject. It does not verify the token; package auth does that.
 package bearer
 
 import (

@@ -201,19 +201,3 @@ func earlier(a, b time.Time) time.Time {
 	}
 	return a
 }
-
-// MaxSessions bounds a person's devices of one class; see Surplus.
-const MaxSessions = 50
-
-// Surplus returns the oldest devices of a person, which must make room for a new one. Refusing the new device instead would
-// lock out someone who has lost the old ones. Full sessions and the sessions of each single role are counted apart, because a
-// manager can begin single-role sessions in an owner's name, and must not push the owner's own out.
-func Surplus(all []Credential, newest *Credential) []Credential {
-	rivals := slices.DeleteFunc(slices.Clone(all), func(c Credential) bool {
-		return c.Kind != Device || c.Role != newest.Role || (c.Roles == "") != (newest.Roles == "")
-	})
-	excess := max(0, len(rivals)-MaxSessions)
-	rivals = slices.DeleteFunc(rivals, func(c Credential) bool { return c.Digest == newest.Digest || c.Digest == newest.Root })
-	slices.SortFunc(rivals, func(a, b Credential) int { return a.MadeAt.Compare(b.MadeAt) })
-	return rivals[:excess]
-}

@@ -32,7 +32,7 @@ type Session struct {
 	Began    time.Time
 	// ByAddress says that the session ends when the person's e-mail address is replaced.
 	ByAddress bool
-	// Proof is how the person has shown who she is. It is set for a session that is about to be stored.
+	// Proof is how the person has shown who she is.
 	Proof credential.Proof
 }
 
@@ -181,8 +181,12 @@ func (w *OwnWays) NewDevice() (Session, error) {
 	if err := w.checkAdding(); err != nil {
 		return Session{}, err
 	}
-	if len(w.Sessions) >= MaxDevices {
-		return Session{}, punch.Errorf(punch.Conflict, "you have %d devices and unused codes, which is the limit; sign one out first", len(w.Sessions))
+	// What others have made in her name does not count, or a manager could use up an owner's limit.
+	own := slices.DeleteFunc(slices.Clone(w.Sessions), func(s Session) bool {
+		return s.lineage().Root != w.Root || (s.Token == "" && s.Proof != credential.ByOwnDevice)
+	})
+	if len(own) >= MaxDevices {
+		return Session{}, punch.Errorf(punch.Conflict, "you have %d devices and unused codes, which is the limit; sign one out first", len(own))
 	}
 	s := w.sessionFrom(w.Lineage)
 	s.Proof = credential.ByOwnDevice

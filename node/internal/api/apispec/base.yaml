@@ -366,12 +366,19 @@ components:
         end: {type: string, format: date-time}
         site: {type: string}
         job: {type: string}
+    Deeds:
+      type: array
+      items: {type: string}
+      description: |
+        What the caller may do with this record: `approve`, `decline` or `cancel` a request, `sign_off` hours or withdraw that,
+        `correct` a person's days as a manager, and `plan` her shifts. Later releases may add values. Only the lists of
+        corrections, leave requests, sign-offs and shifts have it, and the responses for one employee and one explanation.
     DayAbsence:
       type: object
       required: [date, kind, part]
       properties:
         date: {type: string, format: date}
-        kind: {type: string}
+        kind: {type: string, description: "`away` for a caller who may not see kinds, such as an API key that only manages shifts."}
         part: {type: string, description: "`full`, `first_half`, `second_half`, `minutes` or `rest`."}
         minutes: {type: integer}
     WorkSession:
@@ -621,6 +628,7 @@ components:
             reason: {type: string}
             author: {type: string}
             made_at: {type: string, format: date-time}
+        may: {$ref: "#/components/schemas/Deeds"}
     EmployeeEntry:
       type: object
       required: [employee]

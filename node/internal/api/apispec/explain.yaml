@@ -123,6 +123,7 @@ components:
         complete_until_apart_from_outstanding: {$ref: "#/components/schemas/LocalTime"}
         outstanding: {type: array, items: {$ref: "#/components/schemas/Source"}}
         more_outstanding: {type: integer}
+        may: {$ref: "#/components/schemas/Deeds"}
     ExplainedPunch:
       allOf:
         - {$ref: "#/components/schemas/Stamp"}

@@ -189,6 +189,7 @@ components:
         warning: {type: string, description: "Only in the response to a change. `no_flexitime_account` for time off in lieu that is deducted from nothing."}
         made_at: {type: string, format: date-time}
         changed_at: {type: string, format: date-time}
+        may: {$ref: "#/components/schemas/Deeds"}
     LeaveRequests:
       type: object
       required: [requests]

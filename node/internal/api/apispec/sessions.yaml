@@ -68,7 +68,7 @@ paths:
       description: |
         For managers of the company, and for operators. No one can read a code a second time. Only owners and operators make codes for
         `payroll`, and there are no codes for operators. A manager whom another manager enrols acts as `boss (via mia)`,
-        loses access with her, and cannot enrol further managers.
+        loses access with her, and cannot enrol further managers. A manager gets 409 if the subject has 50 unused codes from her.
       requestBody:
         required: true
         content:
@@ -90,6 +90,7 @@ paths:
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/Forbidden"}
         "404": {$ref: "#/components/responses/NotFound"}
+        "409": {$ref: "#/components/responses/Conflict"}
         "413": {$ref: "#/components/responses/TooLarge"}
         "415": {$ref: "#/components/responses/UnsupportedMedia"}
         "503": {$ref: "#/components/responses/Unavailable"}

@@ -361,6 +361,7 @@ components:
         rostered: {type: boolean, description: False for an id that has only punches. It cannot be planned.}
         limits: {$ref: "#/components/schemas/WorkLimits"}
         days: {type: array, maxItems: 62, items: {$ref: "#/components/schemas/RotaDay"}}
+        may: {$ref: "#/components/schemas/Deeds"}
     RotaDay:
       type: object
       required: [date, zone, employed, shifts, target_seconds, version]

@@ -105,5 +105,7 @@ components:
         standby_seconds: {type: integer, description: The length of standby shifts. Not part of the total.}
         own: {type: boolean, description: "These are the caller's own hours, which someone else must sign off."}
         signed_by: {type: string, description: Absent if the state is `unsigned`.}
-        signed_by_name: {type: string}
+        signed_by_name: {type: string, description: "With a sponsor it has both names, as in `Olga (via Mia)`."}
+        sponsor: {type: string, description: "The manager who made the signer's sign-in code, and so could have used it herself."}
         signed_at: {type: string, format: date-time}
+        may: {$ref: "#/components/schemas/Deeds"}

@@ -142,6 +142,7 @@ components:
         site: {type: string, description: Today's.}
         jobs: {type: array, description: "Today's, the usual one first.", items: {type: string}}
         postings: {type: array, description: "All in order, if one person is read.", items: {$ref: "#/components/schemas/Posting"}}
+        may: {$ref: "#/components/schemas/Deeds"}
     EmployeeEdit:
       type: object
       additionalProperties: false

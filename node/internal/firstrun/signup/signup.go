@@ -14,6 +14,7 @@ import (
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/firstrun"
+	"github.com/punchclock/punchclock/node/internal/usertext"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/roster"
 )
@@ -48,7 +49,14 @@ func companyID(key string) string {
 }
 
 func (s *service) signUp(ctx context.Context, key string, req request) (response, error) {
-	// The name is checked first, so that a refused request leaves no company without an owner.
+	// The names are checked first, so that a refused request leaves no company without an owner.
+	const maxName = 200
+	if err := usertext.CheckName("name", req.Name, maxName); err != nil {
+		return response{}, err
+	}
+	if err := usertext.CheckName("owner_name", req.OwnerName, maxName); err != nil {
+		return response{}, err
+	}
 	person := roster.Employee{ID: "owner", Name: req.OwnerName}
 	if err := person.Validate(); err != nil {
 		return response{}, punch.InvalidField("owner_name", "is refused: %s", punch.AsError(err).Message)

@@ -79,7 +79,7 @@ func TestSignUp(t *testing.T) {
 func refusals(c *caller) {
 	c.post(strings.Replace(cafe, "{", `{"company":"acme",`, 1), 400, "company")
 	for field, value := range map[string]string{"name": "Cafe", "home_region": "eu-west", "time_zone": "Europe/Berlin", "owner_name": "Olga"} {
-		for _, wrong := range []string{"", `a\u0000`, strings.Repeat("a", 201)} {
+		for _, wrong := range []string{"", "  ", `a\u0000`, strings.Repeat("a", 201)} {
 			c.post(strings.Replace(cafe, value, wrong, 1), 400, `"field":"`+field)
 		}
 	}

@@ -99,6 +99,7 @@ func TestEveryStoredMemberHasItsVersion(t *testing.T) {
 		{storedrules.CompanyDocuments, "profile", settings.Profile{}},
 		{storedrules.EmployeeDocuments, "entry:", ledger.Entry{}},
 		{storedrules.EmployeeDocuments, "leave_closing", leave.Closing{}},
+		{storedrules.EmployeeDocuments, "sign-off:", payroll.SignOff{}},
 	} {
 		all := members(reflect.TypeOf(stored.value))
 		for _, member := range slices.Sorted(maps.Keys(all)) {

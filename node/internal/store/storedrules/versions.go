@@ -14,7 +14,7 @@ const (
 	FirstVersion = 1
 	// CurrentVersion is the highest version that this release understands. Raise it for the first new Feature after a
 	// release.
-	CurrentVersion = 3
+	CurrentVersion = 4
 
 	// noteVersion is the highest version that a Note gives a document. It stays the same when CurrentVersion rises.
 	noteVersion = 2
@@ -127,6 +127,10 @@ var Features = []*Feature{
 		CompanyDocuments, "profile", `"sign_off":true`, 3, Note, "sign-off by managers",
 		"Nobody can sign off, and pay runs neither show sign-offs nor warn of missing ones. They return with the next upgrade.",
 		"Tell payroll to ask the managers before closing a run.",
+	},
+	{
+		EmployeeDocuments, "sign-off:", `"sponsor":`, 4, Note, "sign-offs by managers whom another manager has enrolled",
+		"Pay runs name only the enrolled manager, although the other may have signed.", "Tell payroll that History has both names.",
 	},
 	{CompanyDocuments, allowances, `"rules":[`, 2, Ignored, "leave rules (accrual, carry-over, hours)", wrongBalances, keepLeave},
 	{CompanyDocuments, allowances, `"in_lieu":{`, 2, Ignored, "time off in lieu", wrongBalances, keepLeave},

@@ -6,7 +6,7 @@ import { useEffect, useRef, useState } from "preact/hooks";
 import { t as shared } from "../../src/messages.js";
 import { newID } from "../../src/outbox.js";
 import { call, refresh, useGet } from "../lib/api";
-import { useApp } from "../lib/context";
+import { useAllowed, useApp } from "../lib/context";
 import { Action } from "../lib/form";
 import { addDays, date as dateText } from "../lib/format";
 import { Link } from "../lib/router";
@@ -122,7 +122,7 @@ function Editor({ report }: { report: Report }): VNode {
 
 export function DayDialog(props: { employee: string; name?: string; date: string; onClose(): void }): VNode {
   const { employee, name, onClose } = props;
-  const { may } = useApp();
+  const allowed = useAllowed();
   const [date, setDate] = useState(props.date);
   useEffect(() => setDate(props.date), [employee, props.date]);
   const load = useGet("/v1/employees/{employee}/days/{date}/explanation", { employee, date });
@@ -145,7 +145,7 @@ export function DayDialog(props: { employee: string; name?: string; date: string
         </div>
       )}
       <Loaded from={load}>
-        {(report) => (may.correct && !report.erased ? <Editor key={date} report={report} /> : <Why report={report} />)}
+        {(report) => (allowed(report, "correct") && !report.erased ? <Editor key={date} report={report} /> : <Why report={report} />)}
       </Loaded>
     </Dialog>
   );

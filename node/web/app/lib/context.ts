@@ -19,3 +19,16 @@ export function useApp(): App {
   if (!app) throw new Error("useApp is called outside the application");
   return app;
 }
+
+export type Deed = "approve" | "decline" | "cancel" | "sign_off" | "correct" | "plan";
+
+/** A row of a response, which says what the signed-in person may do with it. */
+export interface Offering {
+  may?: string[];
+}
+
+/** Nodes of 0.5 send no deeds. A manager is then offered everything, and the node refuses what she may not do. */
+export function useAllowed(): (row: Offering, deed: Deed) => boolean {
+  const { may } = useApp();
+  return (row, deed) => row.may?.includes(deed) ?? may.correct;
+}

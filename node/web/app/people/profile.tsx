@@ -1,7 +1,7 @@
 import type { VNode } from "preact";
 import { HistoryCard } from "../history/entries";
 import { useGet } from "../lib/api";
-import { useApp } from "../lib/context";
+import { useAllowed, useApp } from "../lib/context";
 import { Link } from "../lib/router";
 import { Card, Loaded, Page } from "../lib/ui";
 import { word } from "../lib/words";
@@ -21,6 +21,7 @@ import { TimeOffCard } from "./timeoff";
 
 export function Profile({ employee }: { employee: string }): VNode {
   const { may, me } = useApp();
+  const allowed = useAllowed();
   const load = useGet("/v1/employees/{employee}", { employee, fresh: true });
   const found = load.data;
   const invite = found && found.state !== "left" && (
@@ -46,7 +47,7 @@ export function Profile({ employee }: { employee: string }): VNode {
               </div>
               <div class="stack">
                 {may.administer && <AccessCard employee={employee} />}
-                {may.correct && !may.administer && employee !== me && <PhoneCard person={person} />}
+                {allowed(person, "correct") && !may.administer && employee !== me && <PhoneCard person={person} />}
                 <KioskCard person={person} />
                 <EmploymentCard person={person} />
                 <HistoryCard employee={employee} />

@@ -5,7 +5,7 @@ import { quantity } from "../balances/statement";
 import { t as ledger } from "../balances/texts";
 import { decisionText } from "../day/outside-words";
 import { address, call, refresh, type Schemas, useLoad } from "../lib/api";
-import { useApp } from "../lib/context";
+import { type Offering, useAllowed, useApp } from "../lib/context";
 import { Action, Field, Form } from "../lib/form";
 import { date, dateTime } from "../lib/format";
 import { Link } from "../lib/router";
@@ -34,6 +34,7 @@ export function decided(outcome: Outcome, text = term(outcome)): void {
 }
 
 interface RowProps {
+  request: Offering;
   employee: string;
   name?: string;
   state: Leave["state"];
@@ -42,8 +43,8 @@ interface RowProps {
   children: ComponentChildren;
 }
 
-function Row({ employee, name, state, dispute, decide, children }: RowProps): VNode {
-  const { may } = useApp();
+function Row({ request, employee, name, state, dispute, decide, children }: RowProps): VNode {
+  const allowed = useAllowed();
   const [refusal, setRefusal] = useState<Outcome>();
   const close = (): void => setRefusal(undefined);
   const send = async (outcome: Outcome, reason?: string): Promise<void> => {
@@ -62,12 +63,12 @@ function Row({ employee, name, state, dispute, decide, children }: RowProps): VN
       <div class="inbox-what">{children}</div>
       <div class="row">
         {!pending && <span class={`badge ${{ approved: "good", declined: "bad", cancelled: "" }[state]}`}>{term(state)}</span>}
-        {may.correct && (pending || state === "approved") && (
+        {allowed(request, pending ? "decline" : "cancel") && (pending || state === "approved") && (
           <button type="button" onClick={() => setRefusal(pending ? "declined" : "cancelled")}>
             {label}
           </button>
         )}
-        {may.correct && pending && (
+        {allowed(request, "approve") && pending && (
           <Action class="primary" explain={explain} run={() => send("approved")}>
             {t(dispute ? "accept" : "approve")}
           </Action>
@@ -132,7 +133,7 @@ export function LeaveRow({ request }: { request: Leave }): VNode {
   const decide: RowProps["decide"] = (outcome, reason) =>
     call("post", "/v1/employees/{employee}/leave-requests/{id}/decision", { employee, id }, { state: outcome, reason });
   return (
-    <Row employee={employee} name={name} state={state} decide={decide}>
+    <Row request={request} employee={employee} name={name} state={state} decide={decide}>
       <strong>
         <bdi>{kindName(request.kind)}</bdi>
       </strong>
@@ -171,7 +172,7 @@ export function CorrectionRow({ request }: { request: Schemas["Correction"] }): 
   const dispute = isDispute(request);
   const what = decisionText(request, (at) => dateTime(at, zone)) || t.maybe(`op_${op}`);
   return (
-    <Row employee={employee} name={person?.name} state="pending" dispute={dispute} decide={decide}>
+    <Row request={request} employee={employee} name={person?.name} state="pending" dispute={dispute} decide={decide}>
       <strong>{dispute ? t("dispute") : (what ?? t("other"))}</strong>
       <span>{punch(request.kind, request.at)}</span>
       {old && <small>{t("recorded", { punch: punch(old.kind, old.punched_at) })}</small>}

@@ -2,7 +2,6 @@ import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { newID } from "../../src/outbox.js";
 import { call, refresh } from "../lib/api";
-import { useApp } from "../lib/context";
 import { Field, Form } from "../lib/form";
 import { Dialog, toast } from "../lib/ui";
 import { word } from "../lib/words";
@@ -12,9 +11,8 @@ import { explain, t } from "./texts";
 const parts = ["full", "rest", "first_half", "second_half"] as const;
 
 /** Enters sickness in two clicks. If the person has worked that day, it suggests the rest of the day. */
-export function SickButton({ employee, date, worked }: { employee: string; date: string; worked?: boolean }): VNode | null {
+export function SickButton({ employee, date, worked }: { employee: string; date: string; worked?: boolean }): VNode {
   const [id, setID] = useState(""); // stays the same while the dialog is open, so that a retry is a replay
-  if (!useApp().may.correct) return null;
   const close = (): void => setID("");
   const save = async (value: (name: string) => string): Promise<void> => {
     const body = { id, employee, kind: "sick", from: value("from"), to: value("to"), part: value("part") as Leave["part"] };

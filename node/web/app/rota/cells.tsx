@@ -1,7 +1,7 @@
 // What the cells of the rota show.
 
 import type { VNode } from "preact";
-import { useApp } from "../lib/context";
+import { useAllowed, useApp } from "../lib/context";
 import { clock, date } from "../lib/format";
 import { jobColor } from "../lib/workplace";
 import { dayPartOf } from "./dayparts";
@@ -21,7 +21,8 @@ function moveFocus(event: KeyboardEvent): void {
   const step = steps[event.key];
   if (!cell || !step || event.altKey) return;
   event.preventDefault();
-  const rows = [...(cell.closest("table")?.rows ?? [])].filter((row) => row.cells.length > 1); // without the teams' headings
+  // The keys skip the teams' headings, and the people whom this manager does not plan.
+  const rows = [...(cell.closest("table")?.rows ?? [])].filter((row) => row.querySelector("td button"));
   const row = rows[rows.indexOf(cell.parentElement as HTMLTableRowElement) + step[0]];
   row?.cells[cell.cellIndex + step[1]]?.querySelector("button")?.focus();
 }
@@ -56,7 +57,8 @@ function Block({ shift, zone }: { shift: Shift; zone?: string | false }): VNode 
 }
 
 export function ShiftCell({ row, day, offered, onOpen }: Cell & { offered: boolean; onOpen(cell: Cell): void }): VNode {
-  const { company, may } = useApp();
+  const { company } = useApp();
+  const allowed = useAllowed();
   const warnings = warningsOf(day);
   const reasons = [day.holiday, day.absences && t("away")].filter(Boolean);
   const origin = [day.planned && day.pattern && day.changed && !day.draft && t("changed")].filter(Boolean);
@@ -81,7 +83,7 @@ export function ShiftCell({ row, day, offered, onOpen }: Cell & { offered: boole
     </>
   );
   const look = `rota-shift ${tone} ${day.draft ? "draft" : ""}`;
-  if (!may.correct) return <div class={look}>{content}</div>;
+  if (!allowed(row, "plan")) return <div class={look}>{content}</div>;
   return (
     <button type="button" class={look} data-date={day.date} onClick={() => onOpen({ row, day })} onKeyDown={moveFocus}>
       <span class="unseen">

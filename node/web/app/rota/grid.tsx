@@ -1,6 +1,6 @@
 import type { VNode } from "preact";
 import { zoneLabel } from "../../src/time.js";
-import { useApp } from "../lib/context";
+import { useAllowed, useApp } from "../lib/context";
 import { date, duration } from "../lib/format";
 import { useSite } from "../lib/places";
 import { word } from "../lib/words";
@@ -52,16 +52,18 @@ function OwnPlace({ row }: { row: Row }): VNode | null {
 }
 
 export function Grid({ rows, partial, offers, shown, selected, onSelect, onOpen }: GridProps): VNode {
-  const { company, may } = useApp();
+  const { company } = useApp();
+  const allowed = useAllowed();
+  const planned = (row: Row): boolean => allowed(row, "plan");
   const site = useSite();
   const dates = rows[0]?.days.map((day) => day.date) ?? [];
   const teams = [...new Set(rows.map((row) => row.team))];
   const zone = zoneLabel(Date.parse(`${shown}T12:00Z`), company.zone);
   const column = (day: string): string | undefined => (day === shown ? undefined : "rota-other");
   const box = (label: string, people: Row[]): VNode | false => {
-    const ids = people.map((row) => row.employee);
+    const ids = people.filter(planned).map((row) => row.employee);
     return (
-      may.correct && (
+      ids.length > 0 && (
         <input
           type="checkbox"
           aria-label={label}
@@ -77,7 +79,7 @@ export function Grid({ rows, partial, offers, shown, selected, onSelect, onOpen 
         <div class="check">
           {box(nameOf(row), [row])}
           <span class="rota-person">
-            {may.correct && company.rota?.limits ? (
+            {planned(row) && company.rota?.limits ? (
               <button type="button" class="rota-name" aria-label={t("limitsOf", { name: nameOf(row) })} onClick={() => onOpen(row)}>
                 <bdi>{nameOf(row)}</bdi>
               </button>
@@ -100,7 +102,7 @@ export function Grid({ rows, partial, offers, shown, selected, onSelect, onOpen 
     </tr>
   );
   return (
-    <section class="card flush" aria-label={t("rota")} tabIndex={may.correct ? undefined : 0}>
+    <section class="card flush" aria-label={t("rota")} tabIndex={rows.some(planned) ? undefined : 0}>
       <table class="rota">
         {zone && <caption>{t("inZone", { zone })}</caption>}
         <thead>

@@ -1,7 +1,7 @@
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { call, useLoad } from "../lib/api";
-import { useApp } from "../lib/context";
+import { useAllowed, useApp } from "../lib/context";
 import { addDays, date, dateRange, startOfWeek } from "../lib/format";
 import { personOrder, teamOrder } from "../lib/order";
 import { SiteFilter, useSite } from "../lib/places";
@@ -73,7 +73,8 @@ export function Rota(): VNode {
   const loaded = arrange(load.data?.employees);
   const found = loaded.filter((row) => matches(row, search));
   const rows = found.slice(0, pageSize);
-  const everyone = rows.map((row) => row.employee);
+  const allowed = useAllowed();
+  const everyone = rows.filter((row) => allowed(row, "plan")).map((row) => row.employee);
   const selected = everyone.filter((id) => ticked.includes(id));
   const employees = selected.length ? selected : everyone;
   const onClose = (): void => setOpen(undefined);
@@ -96,13 +97,13 @@ export function Rota(): VNode {
           {(close) => <ImportDialog kind="shifts" onClose={close} />}
         </Opens>
       )}
-      {may.correct && opens("copy", !rows.length || to < company.today)}
-      {may.correct && opens("assign", !rows.length, drafts ? undefined : "primary")}
+      {may.correct && opens("copy", !everyone.length || to < company.today)}
+      {may.correct && opens("assign", !everyone.length, drafts ? undefined : "primary")}
     </>
   );
   const teams = [...new Set(loaded.flatMap((row) => row.team ?? []))];
   const dialog = (what: Opened): VNode => {
-    if ("day" in what) return <ShiftDialog cell={what} rows={loaded} onClose={onClose} />;
+    if ("day" in what) return <ShiftDialog cell={what} rows={loaded.filter((row) => allowed(row, "plan"))} onClose={onClose} />;
     if ("days" in what) return <LimitsDialog row={what} onClose={onClose} />;
     if ("id" in what) return <WithdrawDialog offer={what} onClose={onClose} />;
     const own = may.administer || teams.length > 1 ? "" : teams[0];

@@ -3,7 +3,7 @@
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { refresh, useGet } from "../lib/api";
-import { useApp } from "../lib/context";
+import { useAllowed, useApp } from "../lib/context";
 import { Form } from "../lib/form";
 import { dateRange, duration } from "../lib/format";
 import { setQuery, useRoute } from "../lib/router";
@@ -52,11 +52,12 @@ interface Question {
 
 function Signing({ list, person }: { list: SignOffs; person?: string }): VNode | null {
   const { may, company } = useApp();
+  const allowed = useAllowed();
   const [question, setQuestion] = useState<Question>();
   const people = list.employees.filter((one) => !person || one.employee === person);
   const [first] = people;
   if (!first) return null;
-  const managed = people.filter((one) => may.correct && !one.own);
+  const managed = people.filter((one) => allowed(one, "sign_off") && !one.own);
   const waiting = managed.filter((one) => !isSigned(one));
   const done = managed.filter((one) => one.signed_at); // an undone sign-off would hold again if the change were taken back
   const actions = (
