@@ -55,7 +55,7 @@ type sheetLock struct {
 //
 // On PostgreSQL it waits only a second for each lock, and then returns a fairshare.LockedError. A dead node's locks last
 // for 20 s, and a transaction that waited for them would keep its slot, its connection and the locks of its other
-// companies from everybody else. retryTransaction releases all of these before it tries again. The cost is that a
+// companies from everybody else. transaction releases all of these before it tries again. The cost is that a
 // transaction which waits for more than a second loses its place in the lock's queue.
 func (db *DB) lockSheets(ctx context.Context, tx pgx.Tx, home region.Name, companies []string) (map[string]sheetLock, error) {
 	if db.Engine != PostgreSQL {

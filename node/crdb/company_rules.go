@@ -3,6 +3,7 @@ package crdb
 import (
 	"context"
 	"slices"
+	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/store"
@@ -14,7 +15,7 @@ import (
 func (db *DB) RuleSet(ctx context.Context, company string) (set *attendance.RuleSet, err error) {
 	err = db.readCurrent(ctx, company, func(_ context.Context, v *companyView) error {
 		set = v.queueRules()
-		return v.refuseIfMoving()
+		return v.refuseIfMoving(time.Minute)
 	})
 	return set, err
 }

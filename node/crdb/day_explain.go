@@ -9,7 +9,6 @@ import (
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/internal/change/history"
 	"github.com/punchclock/punchclock/node/internal/days"
-	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
 )
@@ -18,12 +17,11 @@ import (
 // uses the reads pool, because people must not hold up the background folds.
 func (db *DB) ExplainDay(ctx context.Context, home, company string, key timesheet.DayKey, now time.Time) (r days.Explanation, err error) {
 	var planned []history.AuditEntry
-	// A refusal is kept apart from the database's errors, because readCompany would retry it.
+	// An error of the fold is kept apart from the database's errors, because readCompany would retry it.
 	var refusal error
 	_, err = db.readCompany(ctx, home, company, board.Look{Fresh: true}, func(ctx context.Context, v *companyView) error {
-		if v.from != v.home {
-			refusal = punch.Retryable(punch.Unavailable, time.Second, "the company is moving to another region", nil)
-			return nil
+		if err := v.refuseIfMoving(time.Second); err != nil {
+			return err
 		}
 		work := timesheet.Work{Company: company, Spans: []timesheet.Span{{Employee: key.Employee, From: key.Date, To: key.Date}}}
 		sheet, err := db.loadSheet(ctx, v.tx, region.Name(home), work, loadAll(func(string) string { return "" }))

@@ -17,7 +17,8 @@ import (
 	"github.com/punchclock/punchclock/node/punch"
 )
 
-// Every statement, except those that write punches, runs through one of six helpers. Choose it by what the statement does:
+// Punches are written by Writer, and migrations and the checks of single servers use connections of their own. Every other
+// statement runs through one of six helpers. Choose it by what the statement does:
 //
 //	withCompanyLock  changes one company's rows, while its other changes and its folds wait
 //	transaction      changes anything else, such as a GLOBAL table or the rows of many companies

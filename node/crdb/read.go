@@ -214,9 +214,9 @@ func (v *companyView) exec(ctx context.Context, sql string, args ...any) (int, e
 }
 
 // refuseIfMoving is for a read whose statements look at one region only, and so could miss rows during a move.
-func (v *companyView) refuseIfMoving() error {
+func (v *companyView) refuseIfMoving(retryAfter time.Duration) error {
 	if v.from != v.home {
-		return punch.Retryable(punch.Unavailable, time.Minute, "the company is moving to another region; try again when it has arrived", nil)
+		return punch.Retryable(punch.Unavailable, retryAfter, "the company is moving to another region; try again when it has arrived", nil)
 	}
 	return nil
 }

@@ -67,7 +67,7 @@ func (db *DB) SetCalendarLink(ctx context.Context, company, employee, hash strin
 func (db *DB) Calendar(ctx context.Context, home string, s board.Scope, accept func(rota.Link) bool) (page rota.Page, err error) {
 	_, err = db.readCompany(ctx, home, s.Company, board.Look{Fresh: true}, func(ctx context.Context, v *companyView) error {
 		page = rota.Page{}
-		if err := v.refuseIfMoving(); err != nil {
+		if err := v.refuseIfMoving(time.Minute); err != nil {
 			return err
 		}
 		var link calendarLink

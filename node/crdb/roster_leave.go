@@ -3,6 +3,7 @@ package crdb
 import (
 	"context"
 	"fmt"
+	"time"
 
 	"github.com/go-json-experiment/json"
 	"github.com/jackc/pgx/v5"
@@ -55,7 +56,7 @@ func (db *DB) LeaveAccount(ctx context.Context, home string, s board.Span) (a *l
 
 func (db *DB) readLeave(ctx context.Context, home string, s board.Span, worked bool) (a *leave.Account, err error) {
 	_, err = db.readCompany(ctx, home, s.Company, board.Look{Fresh: true}, func(ctx context.Context, v *companyView) (err error) {
-		if err := v.refuseIfMoving(); err != nil {
+		if err := v.refuseIfMoving(time.Minute); err != nil {
 			return err
 		}
 		a, err = db.leaveAccount(ctx, v.last(), s, worked)

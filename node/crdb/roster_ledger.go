@@ -106,7 +106,7 @@ func (db app) LeaveLedger(ctx context.Context, home string, s board.Span, today 
 // InLieu implements store.Store.
 func (db app) InLieu(ctx context.Context, home string, s board.Scope, today attendance.Date) (hours *leave.InLieu, err error) {
 	_, err = db.readCompany(ctx, home, s.Company, board.Look{Fresh: true}, func(ctx context.Context, v *companyView) (err error) {
-		if err := v.refuseIfMoving(); err != nil {
+		if err := v.refuseIfMoving(time.Minute); err != nil {
 			return err
 		}
 		hours, err = db.inLieu(ctx, v, s, today)

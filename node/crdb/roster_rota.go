@@ -27,7 +27,7 @@ func (db app) RotaPlan(ctx context.Context, home string, s board.Span, look boar
 func (db *DB) rotaPage(ctx context.Context, home string, s board.Span, look board.Look, entries bool) (page rota.Page, age time.Duration, err error) {
 	age, err = db.readCompany(ctx, home, s.Company, look, func(ctx context.Context, v *companyView) error {
 		page = rota.Page{}
-		if err := v.refuseIfMoving(); err != nil {
+		if err := v.refuseIfMoving(time.Minute); err != nil {
 			return err
 		}
 		people, more, err := db.people(ctx, v, s)

@@ -24,7 +24,7 @@ func (db app) readOffers(
 ) (m *rota.Offers, err error) {
 	_, err = db.readCompany(ctx, home, company, board.Look{Fresh: true}, func(ctx context.Context, v *companyView) error {
 		m = &rota.Offers{From: from}
-		if err := v.refuseIfMoving(); err != nil {
+		if err := v.refuseIfMoving(time.Minute); err != nil {
 			return err
 		}
 		var options settings.Profile

@@ -100,7 +100,7 @@ func (db app) evidenceAnd(
 	ctx context.Context, home, company string, ids []string, from, to attendance.Date, more func(*companyView, *seal.Evidence),
 ) (e *seal.Evidence, err error) {
 	_, err = db.readCompany(ctx, home, company, board.Look{Fresh: true}, func(ctx context.Context, v *companyView) (err error) {
-		if err := v.refuseIfMoving(); err != nil {
+		if err := v.refuseIfMoving(movingRetryAfter); err != nil {
 			return err
 		}
 		if e, err = db.readEvidence(ctx, v, ids, from, to, ""); err == nil {

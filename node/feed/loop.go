@@ -25,7 +25,8 @@ const (
 // kind has its own slots. A round reads the webhooks and starts a pass for each one that has work. It does not wait for those
 // passes, so a slow receiver or a locked company delays the others only while all slots are taken.
 type loop struct {
-	sender *Sender
+	sender  *Sender
+	failure string // the log message for a pass that has failed
 	// list returns the webhooks that this node serves. some says whether any webhook may exist, even one of another node.
 	list   func(context.Context) (own []listed, some bool)
 	slots  chan struct{}
@@ -78,7 +79,7 @@ func (l *loop) round(ctx context.Context) bool {
 		w.busy.Store(true)
 		l.passes.Go(func() {
 			if err := w.pass(ctx, w.pause); err != nil {
-				l.sender.complain(ctx, "a webhook was not served", fmt.Errorf("webhook %s: %w", w.key, err))
+				l.sender.complain(ctx, l.failure, fmt.Errorf("webhook %s: %w", w.key, err))
 			}
 			w.busy.Store(false)
 			<-l.slots

@@ -36,7 +36,7 @@ type owners struct {
 func (s *Sender) serveOwners(ctx context.Context, queue webhooks.Queue) {
 	o := &owners{sender: s, queue: queue, http: newHTTPClient(false, s.cfg.Timeout, webhooks.FakeDialerOf(ctx))}
 	defer o.http.CloseIdleConnections()
-	rounds := &loop{sender: s, list: o.list, slots: make(chan struct{}, ownersPasses)}
+	rounds := &loop{sender: s, failure: "an owner's webhook was not served", list: o.list, slots: make(chan struct{}, ownersPasses)}
 	rounds.run(ctx)
 }
 

@@ -127,7 +127,7 @@ func NewSender(cfg SenderConfig, deps SenderDeps) (*Sender, error) {
 		cfg: cfg, deps: deps, http: newHTTPClient(cfg.Private, cfg.Timeout, nil), failures: rate.Sometimes{Interval: time.Minute},
 		metrics: metrics, stop: func() {},
 	}
-	s.operators = &loop{sender: s, list: s.listOperators, slots: make(chan struct{}, cfg.Concurrency)}
+	s.operators = &loop{sender: s, failure: "a webhook was not served", list: s.listOperators, slots: make(chan struct{}, cfg.Concurrency)}
 	return s, nil
 }
 

@@ -83,10 +83,10 @@ type wireBoard struct {
 	Next      string                    `json:"next,omitempty"`
 }
 
-func newCountCache(cfg days.CountCacheConfig, db *backend, levels Levels) *days.CountCache {
+func newCountCache(cfg days.CountCacheConfig, db *backend, deps *Deps) *days.CountCache {
 	return days.NewCountCache(cfg, days.CountCacheDeps{
-		Counter: db, Homes: db,
-		Degraded: func() bool { return levels.Level() >= region.CachedBoards },
+		Counter: db, Homes: db, Log: deps.Log,
+		Degraded: func() bool { return deps.Levels.Level() >= region.CachedBoards },
 	})
 }
 

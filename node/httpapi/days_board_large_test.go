@@ -15,7 +15,7 @@ import (
 // cacheCounts replaces the cache of counts, before the first request.
 func (h *harness) cacheCounts(cfg days.CountCacheConfig) {
 	h.API.counts.Close()
-	h.API.counts = newCountCache(cfg, h.API.store, h.deps.Levels)
+	h.API.counts = newCountCache(cfg, h.API.store, &h.deps)
 }
 
 // longCounts needs more time for its aggregate than a request has.

@@ -187,11 +187,15 @@ func (r *reportReader) each(c *call, visit func(*days.SummedPerson) error) error
 // readPages reads pages concurrently, and returns their people in the order of the pages.
 func (r *reportReader) readPages(c *call, pages [][]days.GridPosition) ([]days.SummedPerson, error) {
 	people := make([][]days.SummedPerson, len(pages))
+	ctx, fail := context.WithCancelCause(c.ctx)
+	defer fail(nil)
 	var reads routine.Group
 	for i, listed := range pages {
 		reads.Go(func() (err error) {
-			people[i], err = r.readPage(c.ctx, c.api, listed)
-			return err
+			if people[i], err = r.readPage(ctx, c.api, listed); err != nil {
+				fail(err) // the other pages are no longer needed
+			}
+			return context.Cause(ctx)
 		})
 	}
 	if err := reads.Wait(); err != nil {

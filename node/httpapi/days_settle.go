@@ -82,9 +82,6 @@ func (b *backend) foldPaidDays(c *call, r *reliance) (timesheet.Settled, error) 
 
 // mayBePending reports whether anyone's days up to a date may be waiting for a refold.
 func (a *API) mayBePending(c *call, home string, to attendance.Date) bool {
-	if a.store == nil {
-		return false
-	}
 	ctx, cancel := tempo.WithTimeout(c.ctx, pagePatience)
 	defer cancel()
 	pending, err := a.store.FoldsPending(ctx, home, c.caller.Company, to)

@@ -102,6 +102,9 @@ func (a *API) compareFile(c *call, f *punchFile, dropped []terminal.Punch, mode 
 	if err != nil || len(stored) == 0 {
 		return w, err
 	}
+	if err := a.store.require(withTimesheet | withRoster); err != nil {
+		return w, err
+	}
 	var voids *undo.Voids
 	err = a.store.AtHome(c.ctx, c.caller.Company, func(home string) error {
 		voids = undo.New(f.cfg)

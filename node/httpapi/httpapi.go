@@ -193,14 +193,15 @@ type API struct {
 	wrongPINs guesses
 	endpoints atomic.Pointer[endpoints]
 	// inFlight counts the punches that are accepted and not yet answered.
-	inFlight   atomic.Int64
-	memory     memory // the memory that is reserved for punches and batches
-	logLimiter rate.Sometimes
-	counts     *days.CountCache
-	settled    *settledBoards
-	probe      *writeProbe
-	codes      *rate.Limiter // limits attempts to redeem one-time codes
-	eventsFor  time.Duration // the constant eventsFor, which tests shorten
+	inFlight     atomic.Int64
+	memory       memory // the memory that is reserved for punches and batches
+	logLimiter   rate.Sometimes
+	panicLimiter rate.Sometimes
+	counts       *days.CountCache
+	settled      *settledBoards
+	probe        *writeProbe
+	codes        *rate.Limiter // limits attempts to redeem one-time codes
+	eventsFor    time.Duration // the constant eventsFor, which tests shorten
 }
 
 // New makes the API.
@@ -211,17 +212,18 @@ func New(cfg Config, deps Deps) (*API, error) {
 	db := adapt(&deps)
 	a := &API{
 		cfg: cfg, deps: deps, store: db, node: []string{cfg.Node}, tracer: deps.Tracer.Tracer("punchclock/httpapi"),
-		full:       newAtDoor(punch.Overloaded, "this node has more requests than it can answer; retry after the time in Retry-After"),
-		degraded:   newAtDoor(punch.Degraded, "only punches are accepted for now, because of load; retry after the time in Retry-After"),
-		buffers:    sync.Pool{New: func() any { return new(bytes.Buffer) }},
-		reading:    fairshare.NewRoom(maxReads),
-		linking:    fairshare.NewRoom(maxReads),
-		exporting:  make(chan struct{}, maxExports),
-		importing:  make(chan struct{}, maxRosterChanges),
-		rostering:  fairshare.NewSlots(maxSmallChanges, maxSmallChanges-1),
-		hashing:    fairshare.NewSlots(maxPINChecks, maxPINChecks-1),
-		logLimiter: rate.Sometimes{Interval: logInterval},
-		counts:     newCountCache(days.DefaultCountCacheConfig(), db, deps.Levels), codes: newCodeLimit(), eventsFor: eventsFor,
+		full:         newAtDoor(punch.Overloaded, "this node has more requests than it can answer; retry after the time in Retry-After"),
+		degraded:     newAtDoor(punch.Degraded, "only punches are accepted for now, because of load; retry after the time in Retry-After"),
+		buffers:      sync.Pool{New: func() any { return new(bytes.Buffer) }},
+		reading:      fairshare.NewRoom(maxReads),
+		linking:      fairshare.NewRoom(maxReads),
+		exporting:    make(chan struct{}, maxExports),
+		importing:    make(chan struct{}, maxRosterChanges),
+		rostering:    fairshare.NewSlots(maxSmallChanges, maxSmallChanges-1),
+		hashing:      fairshare.NewSlots(maxPINChecks, maxPINChecks-1),
+		logLimiter:   rate.Sometimes{Interval: logInterval},
+		panicLimiter: rate.Sometimes{Interval: logInterval},
+		counts:       newCountCache(days.DefaultCountCacheConfig(), db, &deps), codes: newCodeLimit(), eventsFor: eventsFor,
 		settled: newSettledBoards(), probe: newWriteProbe(db.ProbeWrite),
 	}
 	var err error

@@ -157,9 +157,7 @@ func (a *API) stream(c *call, e *feed.Export) {
 
 func (a *API) abortExportOn(c *call, err error) {
 	if err != nil {
-		if !clientGone(c.ctx) {
-			a.logLimiter.Do(func() { a.deps.Log.WarnContext(c.ctx, "an export ended early", "error", err) })
-		}
+		a.logFailure(c.ctx, c, "an export ended early", err)
 		panic(http.ErrAbortHandler)
 	}
 }

@@ -104,7 +104,10 @@ func (a *API) rotaRows(c *call, page rota.Page, look board.Look) ([]wireRotaRow,
 		if !c.by().Can(rights.SeeAbsenceKinds) {
 			row.WithholdAbsenceKinds()
 		}
-		shown[i] = wireRotaRow{row, allowed.Person(row.Employee)}
+		shown[i].Row = row
+		if row.Rostered {
+			shown[i].May = allowed.Person(row.Employee)
+		}
 	}
 	return shown, nil
 }

@@ -209,7 +209,7 @@ func (a *API) routeTable() []route {
 		{pattern: "POST /v1/import-answers", answer: a.changeImportAnswers, limits: ofDocument},
 		{
 			pattern: "POST /v1/punch-files", answer: a.readPunchFile, limits: ofFile,
-			steps: limitOnly, priority: asExport, deadline: rosterDeadline, travel: idempotent, needs: withStore | withRoster,
+			steps: limitOnly, priority: asExport, deadline: rosterDeadline, travel: idempotent, needs: withDays | withApp,
 		},
 		{pattern: "GET /v1/employees/{employee}/punch-details", answer: a.punchDetails, limits: ofPage},
 

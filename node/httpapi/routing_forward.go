@@ -56,7 +56,7 @@ func (a *API) forward(ctx context.Context, rt *route, c *call) (reply, error) {
 	r := forward.Request{
 		Request: c.r, Company: c.caller.Company, Caller: c.caller.Company + "/" + c.caller.Subject,
 		Stale:      rt.travel == replica && !checksTeam && !a.freshness(&parameters{values: query}).Fresh,
-		Idempotent: rt.travel == idempotent || rt.method == http.MethodGet,
+		Idempotent: rt.travel != toData || rt.method == http.MethodGet,
 		Respond:    func(h http.Header) { a.adoptHeaders(h, rt.anonymous) },
 	}
 	if rt.anonymous { // links in calendars and mail name their company

@@ -299,13 +299,8 @@ func (a *API) write(c *call, answer reply) {
 func (a *API) toProblem(ctx context.Context, c *call, err error) *punch.Error {
 	refusal := punch.AsError(err)
 	_, coded := errors.AsType[*punch.Error](err)
-	failed := !coded || (refusal.Err != nil && !refusal.Code.Final())
-	if p, panicked := errors.AsType[*routine.PanicError](err); panicked {
-		a.deps.Log.ErrorContext(ctx, "panic while serving a request", "route", c.r.Pattern, "panic", p.Cause, "stack", p.Stack)
-	} else if failed && !clientGone(ctx) {
-		a.logLimiter.Do(func() {
-			a.deps.Log.WarnContext(ctx, "request failed", "route", c.r.Pattern, "code", refusal.Code, "error", err)
-		})
+	if !coded || (refusal.Err != nil && !refusal.Code.Final()) {
+		a.logFailure(ctx, c, "request failed", err)
 	}
 	if _, known := refusals[refusal.Code]; !known {
 		// The code is only meant for use between nodes, or comes from a newer release.
@@ -315,6 +310,19 @@ func (a *API) toProblem(ctx context.Context, c *call, err error) *punch.Error {
 		trace.SpanFromContext(ctx).SetAttributes(tracing.Code.String(string(refusal.Code)))
 	}
 	return refusal
+}
+
+// logFailure logs why a request has failed. Panics have a limit of their own, so that an outage cannot hide them.
+func (a *API) logFailure(ctx context.Context, c *call, message string, err error) {
+	if p, panicked := errors.AsType[*routine.PanicError](err); panicked {
+		a.panicLimiter.Do(func() {
+			a.deps.Log.ErrorContext(ctx, "panic while serving a request", "route", c.r.Pattern, "panic", p.Cause, "stack", p.Stack)
+		})
+	} else if !clientGone(ctx) {
+		a.logLimiter.Do(func() {
+			a.deps.Log.WarnContext(ctx, message, "route", c.r.Pattern, "code", punch.CodeOf(err), "error", err)
+		})
+	}
 }
 
 // clientGone reports whether the caller left before it had its answer.

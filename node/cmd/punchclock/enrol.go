@@ -21,7 +21,7 @@ type enrolCommand struct {
 	Create createCodeCommand   `cmd:"" help:"Print a one-time code for each person or kiosk. The first browser that uses it is signed in."`
 	Owner  enrolOwnerCommand   `cmd:"" help:"Make a person an owner, and print a one-time code that is valid for an hour."`
 	List   listSessionsCommand `cmd:"" help:"List who has valid codes and sessions, and when they expire."`
-	Keys   listAPIKeysCommand     `cmd:"" help:"List a company's API keys, with their scopes, makers and last uses."`
+	Keys   listAPIKeysCommand  `cmd:"" help:"List a company's API keys, with their scopes, makers and last uses."`
 	Revoke endSessionsCommand  `cmd:"" help:"End all links, codes and sessions of persons or kiosks, or an API key. Nodes refuse them within 5 seconds."`
 }
 

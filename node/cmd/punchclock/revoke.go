@@ -58,6 +58,10 @@ func (c *revoking) endSessions(ctx context.Context, out io.Writer, role string, 
 		if err != nil {
 			return err
 		}
+		if keys > 0 {
+			c.found = append(c.found, subject)
+			continue
+		}
 		own, err := db.EndSessions(ctx, c.Company, role, subject)
 		if err != nil {
 			return err
@@ -67,7 +71,7 @@ func (c *revoking) endSessions(ctx context.Context, out io.Writer, role string, 
 			return err
 		}
 		total += own + others
-		if own+others+keys > 0 {
+		if own+others > 0 {
 			c.found = append(c.found, subject)
 		}
 	}

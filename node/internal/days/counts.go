@@ -2,6 +2,8 @@ package days
 
 import (
 	"context"
+	"errors"
+	"log/slog"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -53,6 +55,8 @@ type CountCacheDeps struct {
 	Counter  Counter
 	Homes    Homes
 	Degraded func() bool // reports whether boards must spare the database
+	// Log gets the panic of a count for which no request is waiting.
+	Log *slog.Logger
 }
 
 // CountCache holds the counts of boards. It is safe for concurrent use.
@@ -179,9 +183,15 @@ func (c *CountCache) retry(e *countEntry, q board.Query, look board.Look) {
 		defer func() { <-e.reading }()
 		ctx, cancel := context.WithTimeout(c.running, retryTimeout)
 		defer cancel()
-		return c.deps.Homes.AtHome(ctx, q.Company, func(home string) error {
-			_, _, err := c.count(ctx, e, home, q, look)
-			return err
+		err := c.deps.Homes.AtHome(ctx, q.Company, func(home string) error {
+			return routine.Safely(func() error {
+				_, _, err := c.count(ctx, e, home, q, look)
+				return err
+			})
 		})
+		if _, panicked := errors.AsType[*routine.PanicError](err); panicked {
+			c.deps.Log.ErrorContext(ctx, "panic while counting a board", "company", q.Company, "error", err)
+		}
+		return nil
 	})
 }

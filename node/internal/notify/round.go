@@ -36,7 +36,7 @@ type Event struct {
 	Due bool
 }
 
-// search is the cursor from which the next search of a home begins. It never advances past the oldest unfinished event,
+// search has the cursors of a home. That of the events never advances past the oldest unfinished event,
 // even if another node serves that event's company. An unfinished event is therefore found again by every search, so
 // neither a retry nor a company's change of owner needs any other state.
 type search struct {

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"maps"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
@@ -100,7 +101,10 @@ func (s Senders) Own(employee string, sender punch.Sender) string {
 	case "employee":
 		return OwnPunches
 	case "manager", "payroll", "owner":
-		if holds || sender.Subject == employee {
+		// Erasing an enrolled manager takes her id out of her session's row. Her punches still end with the sponsor's id, which
+		// Punchclock has put there and no user can imitate in an id.
+		sponsors := strings.HasSuffix(sender.Subject, bearer.Sponsored("", employee))
+		if holds || sponsors || sender.Subject == employee {
 			return OwnPunches
 		}
 	case "kiosk":

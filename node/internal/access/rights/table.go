@@ -11,7 +11,7 @@ const (
 	closePayRuns  = apikey.ClosePayRuns
 )
 
-// noKey marks an operation that no API key may call.
+// noKey marks an operation that no scope opens.
 var noKey Scopes
 
 // Table says what each role and each scope of an API key may see and do. Whatever it does not grant is refused.
@@ -98,7 +98,8 @@ var Table = map[string]Right{
 			"GET /v1/employees/{employee}/punches/{id}":  {readHours},
 		},
 	},
-	// Everybody may read the company's name, zone and pay period, and the names of its sites and jobs.
+	// Everybody may read the company's name, zone and pay period, and the names of its sites and jobs. Its pay rules
+	// are not here, but in the roster's table settings.
 	ReadRegions: {
 		Roles:        Roles{Employee: Company, Kiosk: Company, TeamManager: Company, Manager: Company, Payroll: Company, Operator: Company},
 		AfterLeaving: true,
@@ -230,7 +231,8 @@ var Table = map[string]Right{
 		},
 	},
 	// The list of employees has each person's name, team, site, jobs, periods of employment and opening flexitime balance, and
-	// says whether she has a PIN. Assignments say who has which schedule.
+	// says whether she has a PIN. It is also where addresses and badges appear. Schedules are work patterns with any pay
+	// rules of their own, and assignments say who has which. {kind} stands for the tables that have no line, such as settings.
 	ReadRoster: {
 		Roles: Roles{TeamManager: Team, Manager: Company, Payroll: Company, Operator: Company},
 		Operations: Operations{

@@ -149,8 +149,9 @@ func eachCompany(ctx context.Context, companies []Holders, do func(context.Conte
 			return nil
 		})
 	}
-	panicked := work.Wait()
-	failures = append(failures, panicked)
+	if panicked := work.Wait(); panicked != nil {
+		return nil, panicked
+	}
 	if tickets = slices.DeleteFunc(tickets, func(o Ticket) bool { return o.Company == "" }); len(tickets) == 0 {
 		return nil, cmp.Or(append(failures, Refused())...)
 	}

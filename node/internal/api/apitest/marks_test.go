@@ -40,7 +40,7 @@ type markedShop struct {
 }
 
 func plantMarks(t *testing.T) *markedShop {
-	s := &markedShop{Shop: newShop(t, "olga", "ana", "ben")}
+	s := &markedShop{Shop: newShop(t, "olga", "ana", "ben", "pia", "sam")}
 	s.OpenSites("ana/soho/bar")
 	s.owner = s.SessionOf(s.OwnerCode("olga"))
 	s.enrol(s.TokenOf("operator", "markedmaker"), "kiosk", "gate")
@@ -103,6 +103,11 @@ func (s *markedShop) everyKindOfCaller() map[string]markCaller {
 		"another team's manager":    {s.TeamManager("tim", "hall"), auth.Identity{Role: auth.Manager, Team: "hall"}},
 		"the owner":                 {s.owner, auth.Identity{}.WithRoles(auth.Owner)},
 	}
+	s.wantFormVerdict(s.owner, `PUT /v1/employees/pia/roles {"roles":["manager","payroll"],"team":"hall"}`, "ok")
+	s.wantFormVerdict(s.owner, `PUT /v1/employees/sam/roles {"roles":["manager"],"sites":["venice"]}`, "ok")
+	elsewhere := auth.Identity{Role: auth.Manager, Team: "hall"}
+	all["another team's manager with payroll access"] = markCaller{s.SessionOf(s.Invitation(s.owner, "pia")), elsewhere.WithRoles(auth.Payroll)}
+	all["another site's manager"] = markCaller{s.SessionOf(s.Invitation(s.owner, "sam")), elsewhere}
 	for _, role := range []auth.Role{auth.Kiosk, auth.Manager, auth.Payroll, auth.Operator} {
 		all["the role "+string(role)] = markCaller{s.TokenOf(string(role), "someone"), auth.Identity{Role: role}}
 	}

@@ -333,7 +333,7 @@ func (g *Gateway) Ping(ctx context.Context) (time.Duration, error) {
 			return took, err
 		}
 	}
-	conn, err := pgx.ConnectConfig(ctx, g.ConnConfig(ctx))
+	conn, err := connectProbe(ctx, g.ConnConfig(ctx))
 	if err != nil {
 		return 0, err
 	}

@@ -92,9 +92,10 @@ func (p *Pool) query(ctx context.Context, send func(context.Context, *heldRows))
 	statement, cancel := context.WithCancel(context.WithoutCancel(ctx))
 	rows := &heldRows{conn: conn, cancel: cancel}
 	answered := make(chan struct{})
+	var panicked error
 	go func() {
 		defer close(answered)
-		panicked := routine.Safely(func() error {
+		panicked = routine.Safely(func() error {
 			send(statement, rows)
 			return nil
 		})
@@ -107,6 +108,11 @@ func (p *Pool) query(ctx context.Context, send func(context.Context, *heldRows))
 		go p.finish(rows, answered) // Pool.Close waits for this goroutine to release the connection
 		return noRows{err: ctx.Err()}, ctx.Err()
 	case <-answered:
+	}
+	if panicked != nil {
+		// The panic goes on in the caller's goroutine, which has a guard. As an error it would be retried.
+		rows.Close()
+		panic(panicked)
 	}
 	context.AfterFunc(ctx, cancel) // the server may stall in the middle of its response
 	if err = rows.Err(); err != nil {

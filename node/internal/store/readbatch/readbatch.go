@@ -160,7 +160,12 @@ func (b *Batcher[Q, R]) readAndJudge(ctx context.Context, company string, querie
 		})
 		defer slow.Stop()
 	}
-	result, err := b.read(ctx, queries)
+	// A panic counts as a failure, so that its company is kept apart too.
+	var result R
+	err := routine.Safely(func() (err error) {
+		result, err = b.read(ctx, queries)
+		return err
+	})
 	switch {
 	case err == nil:
 		b.succeeded.Store(number)

@@ -3,7 +3,7 @@
 import type { VNode } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { call, useLoad } from "../lib/api";
-import { useApp } from "../lib/context";
+import { type Offering, useAllowed, useApp } from "../lib/context";
 import { useRoute } from "../lib/router";
 import { t } from "./texts";
 import "./requests.css";
@@ -13,16 +13,18 @@ const most = 20;
 const pollEvery = 120_000;
 
 /** Reads one list at a time, because a node limits a company's concurrent reads and the screen comes first. */
-async function count(claims?: boolean): Promise<number> {
+async function count(decides: (request: Offering) => boolean, claims?: boolean): Promise<number> {
   const limit = most + 1;
   const leave = await call("get", "/v1/leave-requests", { state: "pending", limit });
   const { corrections } = await call("get", "/v1/corrections", { waiting: true, limit });
   const offers = claims ? (await call("get", "/v1/shift-offers", { claimed: true })).offers : [];
-  return leave.requests.length + corrections.length + offers.length;
+  return [...leave.requests, ...corrections].filter(decides).length + offers.length;
 }
 
 export function RequestCount(): VNode | null {
   const { company, may } = useApp();
+  const allowed = useAllowed();
+  const decides = (request: Offering): boolean => allowed(request, "decline");
   const [round, setRound] = useState(0);
   useEffect(() => {
     const timer = setInterval(() => document.hidden || setRound((n) => n + 1), pollEvery);
@@ -30,7 +32,7 @@ export function RequestCount(): VNode | null {
   }, []);
   const claims = company.rota?.sharing;
   const inInbox = useRoute().path[0] === "requests"; // an older count would contradict the list beside it
-  const { data } = useLoad(`${round} ${claims} ${inInbox}`, async () => (may.correct ? count(claims) : 0));
+  const { data } = useLoad(`${round} ${claims} ${inInbox}`, async () => (may.correct ? count(decides, claims) : 0));
   const last = useRef(0);
   last.current = data ?? last.current;
   return last.current ? (
