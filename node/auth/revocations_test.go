@@ -80,7 +80,7 @@ func (failingOver) Revocations(ctx context.Context, _ time.Duration) ([]enrol.Re
 func TestOnlyTheFirstReadOfRevocationsWaitsOutAFailover(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		r := &revocations{store: failingOver{}}
-		if err := r.follow(t.Context(), sessionTimeout); err != nil {
+		if err := r.follow(t.Context(), firstRevocationsTimeout); err != nil {
 			t.Errorf("a starting node gave up: %v", err)
 		}
 		if err := r.follow(t.Context(), sessionTimeout); err == nil {

@@ -82,8 +82,8 @@ func (h *harness) decideInTeams(t *testing.T, s *sheets, id string) {
 	waiting := func(authorization string) int {
 		got := h.send(t, request{method: "GET", path: "/v1/corrections?waiting=1", authorization: authorization})
 		return len(mustDecode[struct {
-			Corrections []timesheet.Entry `json:"corrections"`
-			More        bool              `json:"more"`
+			Corrections []wireListedCorrection `json:"corrections"`
+			More        bool                   `json:"more"`
 		}](t, got.body).Corrections)
 	}
 	if n, m := waiting(body), waiting(paint); n != 0 || m != 1 {

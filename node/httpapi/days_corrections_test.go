@@ -218,9 +218,9 @@ func TestCorrectionsOfATeam(t *testing.T) {
 	} {
 		got := h.send(t, request{method: "GET", path: "/v1/corrections", authorization: tt.authorization})
 		answer := mustDecode[struct {
-			Corrections []timesheet.Entry `json:"corrections"`
-			More        bool              `json:"more"`
-			Next        string            `json:"next"`
+			Corrections []wireListedCorrection `json:"corrections"`
+			More        bool                   `json:"more"`
+			Next        string                 `json:"next"`
 		}](t, got.body)
 		if len(answer.Corrections) != tt.want || answer.More != tt.more || (answer.Next != "") != tt.more {
 			t.Errorf("%d corrections, more %t; want %d, %t", len(answer.Corrections), answer.More, tt.want, tt.more)

@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"testing"
 
+	"github.com/chromedp/chromedp"
+
 	"github.com/punchclock/punchclock/node/internal/api/apitest"
 	"github.com/punchclock/punchclock/node/lab/longtest"
 )
@@ -121,7 +123,9 @@ func TestAManagerWithPayrollAccessGetsButtonsOnlyForHerTeam(t *testing.T) {
 		s.PostAs(s.TokenOf("employee", id), "/v1/leave-requests", request)
 	}
 
-	tom := s.open("/board", s.SessionOf(s.Invitation(owner, "tom")))
+	tom := s.tab(t)
+	tom.do(chromedp.EmulateViewport(1280, 800))
+	tom.accept(s.URL() + "/board#code=" + s.Invitation(owner, "tom"))
 	tom.hit("Timesheets")
 	tom.reviewForSignOff(s.DateIn(-1), "")
 	tom.signOff(1)

@@ -22,7 +22,7 @@ func Surplus(all []Credential, newest *Credential) []Credential {
 	return rivals[:excess]
 }
 
-// CheckRoomForCodes refuses a further code for each of the subjects, if one of them would have too many unused codes from the
+// CheckRoomForCodes refuses a further code for each of the subjects, if one of them already has too many unused codes from the
 // sponsor. Each sponsor's codes are counted apart, so that a manager cannot keep an owner from inviting someone.
 func CheckRoomForCodes(stored []Credential, sponsor string, subjects []string) error {
 	unused := make(map[string]int)
@@ -32,9 +32,8 @@ func CheckRoomForCodes(stored []Credential, sponsor string, subjects []string) e
 		}
 	}
 	for _, subject := range subjects {
-		unused[subject]++
-		if unused[subject] > MaxSessions {
-			return punch.Errorf(punch.Conflict, "%s may have at most %d unused codes from you; use one, or wait until some have expired", subject, MaxSessions)
+		if unused[subject] >= MaxSessions {
+			return punch.Errorf(punch.Conflict, "%s already has %d unused codes from you; use one, or wait until some have expired", subject, unused[subject])
 		}
 	}
 	return nil
