@@ -222,8 +222,8 @@ var mayImport = map[string][]string{
 	},
 	"node/spreadsheet": {"node/internal/files/table"},
 	"node/internal/files/movein": {
-		"node/attendance", "node/internal/access", "node/internal/change", "node/internal/files/table", "node/internal/people/names",
-		"node/internal/rota", "node/punch", "node/roster",
+		"node/attendance", "node/internal/access", "node/internal/change", "node/internal/files/table", "node/internal/leave/ledger",
+		"node/internal/people/names", "node/internal/rota", "node/punch", "node/roster",
 	},
 	"node/roster": {
 		"node/attendance", "node/internal/company/holidays", "node/internal/files/table", "node/internal/leave/ledger",

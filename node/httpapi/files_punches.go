@@ -88,6 +88,7 @@ func (a *API) readPunchFile(c *call) (reply, error) {
 		Load:        func() ([]table.RosterName, error) { return a.everyone(c) },
 		LoadCompany: func() (table.TimecardCompany, error) { return a.timecardCompany(c) },
 		LoadPlan:    func(q table.PlanQuery) (table.PlanPage, error) { return a.plannedZones(c, q) },
+		Undoing:     mode == undo.Undo,
 		Dropped: func(line int, employee string, kind punch.Kind, at time.Time) {
 			dropped = append(dropped, terminal.Punch{Line: line, Employee: employee, Kind: kind, At: at})
 		},

@@ -7360,7 +7360,7 @@ components:
         - Files: `too_large`, `unsupported_format`, `damaged_file`, `bad_option`, `no_header`, `missing_column`,
           `ambiguous_column`, `unused_column`, `unknown_sheet`, `ambiguous_sheet`, `ambiguous_date_order`.
         - Lines: `long_line`, `bad_quote`, `bad_text`, `field_count`, `repeated_header`, `totals_row`, `damaged_cell`, `bad_date`,
-          `repeated_entry`, `unknown_person`.
+          `repeated_entry`, `unknown_person`, `contradiction`.
         - Punches: `needs_terminal`, `bad_value`, `bad_shift`, `repeated_hour`, `future`.
         - iCalendar: `bad_calendar`, `bad_event`, `unsupported_recurrence`.
       required: [code, message]

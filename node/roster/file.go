@@ -96,6 +96,7 @@ func (in Import) table(ctx context.Context, kind Kind, file io.Reader, schema ta
 
 	in.literalHalves = slices.ContainsFunc(r.Report().Columns, func(m table.Match) bool { return strings.HasSuffix(table.Fold(m.Header), "breakdown") })
 	sorted.timed = kind == Absences && slices.ContainsFunc(r.Report().Columns, func(m table.Match) bool { return m.Column == "from" && m.Header == "开始时间" })
+	compared := newComparison(kind, r)
 	if in.Change.DryRun {
 		r.AddPreview(previewRows)
 	}
@@ -109,6 +110,9 @@ func (in Import) table(ctx context.Context, kind Kind, file io.Reader, schema ta
 			}
 			if err == nil && next.err == nil {
 				next.err = sorted.apply(&next, &l)
+			}
+			if err == nil && next.err == nil {
+				next.err = compared.apply(&next, &l)
 			}
 			if err != nil || !yield(next) {
 				return

@@ -219,6 +219,7 @@ type row struct {
 	err     error // why it cannot be read
 	cells         // of a table
 	text    jsontext.Value
+	name    string   // the name beside the id of the employee, which the resolver checks
 	warning *Warning // a warning about the kind of absence, from the resolver
 	// otherPart marks a row that another request imports.
 	otherPart bool

@@ -115,28 +115,37 @@ const (
 
 // timedMinutes returns the minutes from start_time to end_time, or 0 for whole days.
 func timedMinutes(r row, dates int) (int, error) {
-	columns := []string{"start_time", "end_time"}
 	timed := func(column string) bool {
 		return strings.Trim(r.Field(column), "-–0:") != "" && r.Field(column) != "full"
 	}
-	if days, _ := amount(r.Field("days")); !slices.ContainsFunc(columns, timed) || (days >= 1 && wholeDays.MatchString(r.Field("days"))) {
+	if days, _ := amount(r.Field("days")); !slices.ContainsFunc(timeColumns, timed) || (days >= 1 && wholeDays.MatchString(r.Field("days"))) {
 		return 0, nil
 	}
-	var at [2]time.Time
-	for i, column := range columns {
-		text := r.Field(column)
-		clock, err := time.Parse(time.TimeOnly, text[max(0, len(text)-len(time.TimeOnly)):])
-		if err != nil {
-			return 0, punch.InvalidField(column, "must be a time of day, is %.64q; correct it, or leave the times out with --ignore", text)
-		}
-		at[i] = clock
-	}
-	const day = 24 * time.Hour
-	switch length := cmp.Or((at[1].Sub(at[0])+day)%day, day); {
-	case length >= shortestDay && (length <= longestNight || !at[1].Before(at[0])):
+	length, overnight, err := timeSpan(r)
+	switch {
+	case err != nil:
+		return 0, err
+	case length >= shortestDay && (length <= longestNight || !overnight):
 		return 0, nil
 	case length < shortestDay && dates == 1:
 		return int(math.Ceil(length.Minutes())), nil
 	}
 	return 0, punch.InvalidField("start_time", "and end_time do not look like whole days; %s, or leave the times out with --ignore", ownLine)
+}
+
+var timeColumns = []string{"start_time", "end_time"}
+
+// timeSpan returns the time from start_time until a clock next shows end_time, and whether that crosses midnight.
+func timeSpan(r row) (length time.Duration, overnight bool, err error) {
+	var at [2]time.Time
+	for i, column := range timeColumns {
+		text := r.Field(column)
+		clock, err := time.Parse(time.TimeOnly, text[max(0, len(text)-len(time.TimeOnly)):])
+		if err != nil {
+			return 0, false, punch.InvalidField(column, "must be a time of day, is %.64q; correct it, or leave the times out with --ignore", text)
+		}
+		at[i] = clock
+	}
+	const day = 24 * time.Hour
+	return cmp.Or((at[1].Sub(at[0])+day)%day, day), at[1].Before(at[0]), nil
 }

@@ -68,6 +68,11 @@ func (v *resolver) resolve(r *row) error {
 	}
 	c := resolvedCells{cells: r.cells}
 	c.employee, r.err = v.employee(*r)
+	if r.err == nil && r.name != "" {
+		if err := v.people().CheckName(c.employee, r.name); err != nil {
+			r.err = table.Contradicts("name", r.name, err)
+		}
+	}
 	c.kind, r.warning = v.absenceKind(r.Field("kind"))
 	r.cells = c
 	if r.Field("remove") == "yes" {
@@ -114,7 +119,7 @@ func (v *resolver) absenceKind(text string) (string, *Warning) {
 	if plain := singleSpaced(text); plain != text && !slices.Contains(v.used(), text) {
 		return v.absenceKind(plain)
 	}
-	kind, known := meantKind(singleSpaced(text), v.setUp())
+	kind, known := meantKind(singleSpaced(text), v.setUp(), v.used())
 	used := slices.Contains(v.used(), text)
 	if known && !used {
 		return kind, nil
@@ -127,7 +132,8 @@ func (v *resolver) absenceKind(text string) (string, *Warning) {
 	if used {
 		kind = text
 	}
-	w.Detail = fmt.Sprintf("kind %.64q is not among the leave types (%s), so it counts against no allowance", kind, strings.Join(v.setUp(), ", "))
+	w.Detail = fmt.Sprintf("kind %.64q is not among the leave types (%s), so it counts against no allowance, "+
+		"and is paid unless the settings list it as unpaid", kind, strings.Join(v.setUp(), ", "))
 	if w.Suggestion != "" {
 		w.Detail += fmt.Sprintf("; did you mean %q?", w.Suggestion)
 	}
@@ -136,7 +142,7 @@ func (v *resolver) absenceKind(text string) (string, *Warning) {
 
 // meantKind returns the kind that a text most likely means, and whether the company has that kind. The company's own
 // kinds take precedence over the standard ones.
-func meantKind(text string, setUp []string) (kind string, known bool) {
+func meantKind(text string, setUp, used []string) (kind string, known bool) {
 	folded := names.Fold(text)
 	if i := slices.IndexFunc(setUp, func(k string) bool { return names.Fold(singleSpaced(k)) == folded }); i >= 0 {
 		return setUp[i], true
@@ -146,6 +152,10 @@ func meantKind(text string, setUp []string) (kind string, known bool) {
 			return standard, true
 		}
 		kind = cmp.Or(kind, standard)
+	}
+	// A standard kind stays if the text is its id or if absences have it already, because payroll may expect its column.
+	if meant := ledger.TypeMeant(text, setUp); meant != "" && text != kind && !slices.Contains(used, kind) {
+		return meant, true
 	}
 	return cmp.Or(kind, text), false
 }

@@ -55,6 +55,7 @@ type punchTable struct {
 	ownZones   bool // each person's times are in that person's zone
 
 	people table.People // may be nil
+	name   table.NameWitness
 	card   table.TimecardReader
 	above  record // the person of the last row of a timecard
 }
@@ -126,6 +127,10 @@ func (t *punchTable) examine(ctx context.Context, order table.DateOrder) error {
 	}}
 	detected := t.Report().DateOrder
 	t.card.DateOrder = cmp.Or(order, detected)
+	if people, ok := t.people.(*table.TimecardPeople); ok {
+		t.card.Undoing = people.Undoing
+	}
+	t.name = t.NameWitness()
 	t.survey(ctx)
 
 	if err := ctx.Err(); err != nil {
@@ -250,7 +255,7 @@ func (t *punchTable) checkPerson() error {
 		"the columns %q could each say who punched; add --map 'employee=HEADER' for ids of the roster, or --map 'user=HEADER' for the terminal's numbers", headers)}
 }
 
-// survey reads the whole table to decide what the columns id and kind hold, and then rewinds it. A file with Punchclock's
+// survey reads the whole table to decide what its ids, kinds and times mean, and then rewinds it. A file with Punchclock's
 // own header "kind" is trusted without that pass.
 func (t *punchTable) survey(ctx context.Context) {
 	kind := t.match("kind")
@@ -262,6 +267,7 @@ func (t *punchTable) survey(ctx context.Context) {
 		return
 	}
 	for row, err := t.Next(); err == nil && ctx.Err() == nil; row, err = t.Next() {
+		t.card.Observe(&row)
 		t.outIsBreak = t.outIsBreak || among(zkTimeWords, row.Field("kind"))
 		if text := row.Field("id"); text != "" && !t.ids {
 			_, err := punch.ParseID(text)

@@ -171,6 +171,9 @@ func (t *punchTable) person(row *table.Row) (in record, err error) {
 	default:
 		in.employee, err = t.find(name, "")
 	}
+	if people, ok := t.people.(*table.TimecardPeople); ok && err == nil {
+		err = people.CheckName(in.employee, t.name.In(row))
+	}
 	return in, err
 }
 

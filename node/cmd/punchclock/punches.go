@@ -69,6 +69,7 @@ func (c *importPunchesCommand) Run(ctx context.Context, out io.Writer) error {
 		LoadCompany: func() (table.TimecardCompany, error) { return readTimecardCompany(ctx, sender) },
 		LoadPlan:    func(q table.PlanQuery) (table.PlanPage, error) { return readPlannedZones(ctx, sender, q) },
 		Dropped:     file.drop,
+		Undoing:     c.Undo,
 	}
 	// A large file's text and indexes hold few pointers, so collecting garbage early costs little and lowers the peak.
 	defer debug.SetGCPercent(debug.SetGCPercent(importGCPercent))

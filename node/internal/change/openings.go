@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"crypto/sha256"
 	"fmt"
+	"strings"
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/leave"
@@ -44,21 +45,18 @@ func (list OpeningBalances) decide(d *decision) error {
 	}
 	index := d.stored.openings()
 	for _, o := range list {
-		d.entry(o.Employee, func() roster.Outcome {
-			state, err := d.importOpening(&o, company, index)
-			return roster.Outcome{State: state, Err: err}
-		})
+		d.entry(o.Employee, func() roster.Outcome { return d.importOpening(&o, company, index) })
 	}
 	return nil
 }
 
-func (d *decision) importOpening(o *OpeningBalance, company leave.Policy, index openings) (roster.State, error) {
+func (d *decision) importOpening(o *OpeningBalance, company leave.Policy, index openings) roster.Outcome {
 	if err := d.checkReach(o.Employee); err != nil {
-		return roster.Unchanged, err
+		return roster.Outcome{Err: err}
 	}
 	personal, err := d.next.policy(o.Employee)
 	if err != nil {
-		return roster.Unchanged, err
+		return roster.Outcome{Err: err}
 	}
 	account := &leave.Account{Company: company, Personal: personal}
 	rule, _ := account.Rule(o.Kind, company.YearStarts.YearOf(o.Date))
@@ -67,16 +65,17 @@ func (d *decision) importOpening(o *OpeningBalance, company leave.Policy, index 
 		unit = rule.Unit()
 	}
 	if unit != "days" && unit != "hours" {
-		return roster.Unchanged, punch.InvalidField("unit", "must be days or hours, is %.64q", unit)
+		return roster.Outcome{Err: punch.InvalidField("unit", "must be days or hours, is %.64q", unit)}
 	}
+	outcome := d.doubtOpening(o, unit, account)
 	if o.Allowance != nil {
 		if err := account.SetAllowance(o.Kind, o.Date, ledger.In(unit, *o.Allowance)); err != nil {
-			return roster.Unchanged, err
+			return roster.Outcome{Err: err}
 		}
 	}
 	document, err := EncodeDocument(AllowancesDocument, account.Personal)
 	if err != nil {
-		return roster.Unchanged, err
+		return roster.Outcome{Err: err}
 	}
 
 	entry := ledger.Entry{
@@ -84,14 +83,51 @@ func (d *decision) importOpening(o *OpeningBalance, company leave.Policy, index 
 		Carried: o.Carried, Expires: o.Expires,
 	}
 	if err := d.checkEntry(o.Employee, account, &entry); err != nil {
-		return roster.Unchanged, err
+		return roster.Outcome{Err: err}
 	}
-	state := d.putOpening(o.Employee, entry, company.YearStarts, index)
+	outcome.State = d.putOpening(o.Employee, entry, company.YearStarts, index)
 	if !same(personal, account.Personal) {
 		d.next.Documents[DocumentKey{o.Employee, AllowancesDocument}] = []byte(document)
-		state = cmp.Or(state, roster.Changed)
+		outcome.State = cmp.Or(outcome.State, roster.Changed)
 	}
-	return state, nil
+	return outcome
+}
+
+// doubtOpening returns an outcome that warns of each way in which the company's rules will lead to another balance than the
+// file suggests. The account must not have the file's allowance yet.
+func (d *decision) doubtOpening(o *OpeningBalance, unit string, account *leave.Account) (outcome roster.Outcome) {
+	var doubts []string
+	doubt := func(field, format string, args ...any) {
+		outcome.WarningField = cmp.Or(outcome.WarningField, field)
+		doubts = append(doubts, fmt.Sprintf(format, args...))
+	}
+	years := account.Company.YearStarts
+	year := years.YearOf(o.Date)
+	rule, _ := account.Rule(o.Kind, year)
+	next, _ := account.Rule(o.Kind, year+1)
+	if o.Balance != 0 && rule.CarryOver == nil && next.CarryOver != nil {
+		doubt("carry_over", "is not carried into the next leave year, because the rule that carries leave over begins only then; let it begin in %d", year)
+	}
+	if last := d.lastDayOf(o.Employee); rule.Accrual == leave.Prorated && o.Date < last && last < years.Last(year) {
+		doubt("last_day", "loses the allowance for the time after the last day, %s; if the file has deducted that already, add it back", last)
+	}
+	if o.Allowance != nil && next.IsSet() && (next.Unit() != unit || next.Value() != *o.Allowance) {
+		doubt("allowance", "differs from the yearly allowance of %.6g %s, which it can replace in later years too; "+
+			"if it is prorated or includes carried leave, leave its column out", next.Value(), next.Unit())
+	}
+	outcome.Warning = strings.Join(doubts, "; it also ")
+	return outcome
+}
+
+// lastDayOf returns the last day of a person's employment, or zero if none is known.
+func (d *decision) lastDayOf(employee string) attendance.Date {
+	person := d.stored.People[employee]
+	periods := person.Employment(d.zonesOf(person))
+	if len(periods) == 0 {
+		return 0
+	}
+	last, _ := attendance.ParseDate(periods[len(periods)-1].LastDay)
+	return last
 }
 
 // id derives the entry's id from its content, because a file has no ids and a decision has no source of randomness. The id

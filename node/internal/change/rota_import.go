@@ -87,5 +87,17 @@ func (d *decision) resolveImported(m *rota.Member, c rota.DateChange, rules *att
 		o.WarningField = "time_off"
 		o.Warning = "has time off, whose paid hours follow the planned shift"
 	}
+	if c.Shift != nil && !hasWork(c.Shift) && hasWork(day.Shift) {
+		o.WarningField = "standby"
+		o.Warning = "has only standby, and so removes the working shift of that date; to keep the shift, add it to the file"
+	}
 	return writes, o
+}
+
+// hasWork reports whether any of a date's shifts is more than standby.
+func hasWork(s *attendance.Shift) bool {
+	for s != nil && s.Standby {
+		s = s.Next
+	}
+	return s != nil
 }

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/punchclock/punchclock/node/internal/files/table"
+	"github.com/punchclock/punchclock/node/internal/leave/ledger"
 )
 
 // measures are the columns of one type of leave, each with the words that mark it in a header. The first match counts, so
@@ -17,7 +18,9 @@ var measures = []struct {
 	column string
 	form   *regexp.Regexp
 }{
-	{"", regexp.MustCompile(`taken|\bused|booked|pending|accru|genommen|disfrutad|flexi|gleit|\bas (of|at)\b|^balance date|date left|已休|已用|已使用|截至`)},
+	{"", regexp.MustCompile(`flexi|gleit|\bas (of|at)\b|^balance date|date left|截至`)},
+	{takenFigure, regexp.MustCompile(`taken|\bused|genommen\w*|disfrutad\w*|已休|已用|已使用`)},
+	{otherFigure, regexp.MustCompile(`booked|pending|accru\w*`)},
 	{"expires", regexp.MustCompile(`(carr\w+( over)? )?(expir\w*( date| on)?|verfall\w*|caduc\w*|(结转)?(有效期至?|到期日期?|失效日期))`)},
 	{"carried", regexp.MustCompile(`(balance )?(carr(y|ied) ?(over|forward)?|brought forward)|(rest\w* )?vorjahr|s?übertrag|arrastre|(上年|去年)(结转|剩余)|结转`)},
 	{"balance", regexp.MustCompile(`(allowance |entitlement )?(balance|remaining|\bleft\b|available|unused)( allowance| entitlement)?|saldo|restantes?|pendientes|^rest|(剩余|可用)(额度|余额)?|余额|未休`)},
@@ -34,10 +37,10 @@ var (
 	chineseUnit = regexp.MustCompile(`(天|小时)数?`)
 	isHours     = oneOf(words("hours, hour, hrs, h, stunden, std, horas, 小时")...)
 	isDays      = oneOf(words("days, day, d, tage, tag, días, 天")...)
+	// isOtherUnit recognises the units that cannot be imported. They must not pass for a part of a name.
+	isOtherUnit = oneOf(words("weeks, wks, wochen, semanas, minutes, mins, minuten, minutos")...)
 	// isVague recognises the words that do not tell one type of leave from another.
-	isVague  = oneOf(words("leave, leaves, annual, yearly, per, year, current, total, in, of, de, jahre, 假期, 当前")...)
-	isAnnual = oneOf(words("leave, annual, annual leave, vacation, holiday, holidays, pto, paid time off, urlaub, jahresurlaub, vacaciones, إجازة سنوية, 年假, 年休假")...)
-	isSick   = oneOf(words("sick, sick leave, sickness, krank, baja médica, إجازة مرضية, 病假")...)
+	isVague = oneOf(words("leave, leaves, annual, yearly, per, year, current, total, in, of, de, jahre, 假期, 当前")...)
 )
 
 func unitOf(text string) string {
@@ -53,17 +56,8 @@ func unitOf(text string) string {
 // leaveKinds are the company's types of leave.
 type leaveKinds []string
 
-// find returns the type that a text names, or "". The usual names for annual leave count if the company has one such type.
-func (kinds leaveKinds) find(text string) string {
-	short := strings.TrimSuffix(table.Fold(text), "leave")
-	for _, is := range []func(string) bool{oneOf(text), oneOf(short, short+" leave"), isAnnual, isSick} {
-		found := slices.DeleteFunc(slices.Clone(kinds), func(kind string) bool { return !is(kind) })
-		if is(text) && len(found) == 1 {
-			return found[0]
-		}
-	}
-	return ""
-}
+// find returns the type that a text names, or "".
+func (kinds leaveKinds) find(text string) string { return ledger.TypeOfBalance(text, kinds) }
 
 // measured is a header such as "Sick leave balance (hours)", taken apart.
 type measured struct {
@@ -87,9 +81,12 @@ func (kinds leaveKinds) measure(header string) (m measured) {
 	}
 	var all []string
 	for word := range strings.FieldsSeq(text) {
-		if unit := unitOf(word); unit != "" {
-			m.unit = unit
-		} else {
+		switch {
+		case unitOf(word) != "":
+			m.unit = unitOf(word)
+		case isOtherUnit(word):
+			m.unit = word
+		default:
 			all = append(all, word)
 		}
 	}
@@ -107,7 +104,7 @@ var balanceColumns = []string{"balance", "allowance", "carried", "expires"}
 func (b *balanceImport) schema() table.Schema {
 	return table.Schema{Reshape: b.reshape, Check: needPerson, Columns: append(slices.Clip(personColumns),
 		kindColumn, table.Column{Name: "balance", Required: true}, table.Column{Name: "allowance"}, table.Column{Name: "carried"},
-		column("expires", table.EndDate, "", ""), column("unit", table.Text, "units, einheit, unidad, 单位", ""),
+		column("expires", table.EndDate, "", ""), column("unit", table.Text, "units, einheit, unidad, 单位", "unit of measure, uom, time unit, unit type, maßeinheit, unidad de medida"),
 		column("date", table.Date, "as of, as at, as of date, balance date, stichtag, stand, 截至日期", "datum, fecha, 日期"),
 	)}
 }
@@ -124,6 +121,7 @@ func (b *balanceImport) reshape(lines []table.Line, emit func(table.Line) bool) 
 			return err
 		}
 		if len(layout.kinds) > 0 {
+			b.typed = layout.typed
 			layout.emit(lines[i:], emit)
 			break
 		}

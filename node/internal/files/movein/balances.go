@@ -25,7 +25,9 @@ var (
 
 type balanceImport struct {
 	*Import
-	kinds leaveKinds
+	kinds   leaveKinds
+	typed   bool // as in balanceLayout
+	figures []figure
 }
 
 type balanceRow struct {
@@ -60,6 +62,7 @@ func (in *Import) Balances(ctx context.Context, file io.Reader) (_ Result, err e
 	if err := r.Sort(ctx, sorter); err != nil {
 		return Result{}, err
 	}
+	b.findFigures(r)
 	list := b.readAll(r)
 	return in.finish(ctx, r, func() error { return b.save(ctx, list) })
 }
@@ -108,6 +111,9 @@ func (b *balanceImport) read(row *table.Row) (o change.OpeningBalance, err error
 	}
 	if err := readAmounts(row, &o); err != nil {
 		return o, err
+	}
+	if o.Kind != skipRow {
+		b.compare(row, &o)
 	}
 	if text := row.Field("expires"); !isBlank(text) && (o.Carried != 0 || !row.Has("carried")) {
 		o.Expires, err = parseDate("expires", text)

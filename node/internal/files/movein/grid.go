@@ -95,18 +95,37 @@ func (g *grid) isPerson(cell string) bool {
 	return err == nil
 }
 
+// daysOfMonth returns the columns in which a line counts through the days of a month, which may begin on any day, as a pay
+// period from the 21st to the 20th does. The range is empty if there are none.
+func daysOfMonth(l table.Line) (from, to int) {
+	const shortestMonth = 28
+	if len(l.Cells) < shortestMonth {
+		return 0, 0
+	}
+	previous := 0
+	for i := range len(l.Cells) + 1 {
+		day, _ := strconv.Atoi(table.PlainDigits(l.Cell(i))) // 0 for other text
+		follows := (previous > 0 && day == previous+1 && day <= 31) || (previous >= shortestMonth && previous <= 31 && day == 1)
+		if !follows && i-from >= shortestMonth {
+			return from, i
+		}
+		if !follows {
+			from = i
+		}
+		previous = day
+	}
+	return 0, 0
+}
+
 // readHeadingLine finds no days in a person's line, where a spreadsheet may have turned "9-17" into a date.
 func (g *grid) readHeadingLine(l table.Line) headingLine {
 	h := headingLine{Line: l, days: make(map[int]string)}
-	counted := slices.Index(l.Cells, "1")
-	if counted < 0 || l.Cell(counted+1) != "2" || l.Cell(counted+27) != "28" {
-		counted = len(l.Cells)
-	}
+	from, to := daysOfMonth(l)
 	previous := ""
 	for i := range l.Cells {
 		day, part := splitHeading(l.Cell(i))
-		if i >= counted && day == strconv.Itoa(i-counted+1) {
-			h.precision = withoutYear // the days of a month
+		if from <= i && i < to {
+			h.precision = withoutYear
 			h.days[i] = day
 			continue
 		}

@@ -153,17 +153,15 @@ func (in *Import) person(row *table.Row) (string, error) {
 	if row.Err != nil {
 		return "", row.Err
 	}
-	name := row.Field("name")
-	first := row.Field("first_name")
-	last := row.Field("last_name")
-	if name == "" || (first == "") != (last == "") { // "Name" beside "Surname" is the first name, and beside "Vorname" the last
-		name = strings.TrimSpace(cmp.Or(first, name) + " " + cmp.Or(last, name))
-	}
+	name := table.JoinName(row.Field("name"), row.Field("first_name"), row.Field("last_name"))
 	number := row.Field("id")
 	text := cmp.Or(row.Field("employee"), number, name)
 	id, err := in.people.Find(text)
 	if err != nil {
 		return "", fault(table.UnknownPerson, "employee", text, err)
+	}
+	if err := in.people.CheckName(id, name); err != nil && text != name {
+		return "", table.Contradicts("name", name, err)
 	}
 	return id, nil
 }

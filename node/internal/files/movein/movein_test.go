@@ -43,7 +43,7 @@ func (cafe) Apply(context.Context, *change.Request, change.Change) (*change.Plan
 	return plan, nil
 }
 
-// understood returns what a dry run plans and refuses, or its error. An option is a date or an answer.
+// understood returns what a dry run plans, refuses and warns of, or its error. An option is a date or an answer.
 func understood(ctx context.Context, read Method, file, options string) string {
 	today, _ := attendance.ParseDate("2026-12-31")
 	in := &Import{Store: cafe{}, Roster: roster.Import{Store: cafe{}, Change: roster.Change{DryRun: true, Today: today}}}
@@ -65,6 +65,9 @@ func understood(ctx context.Context, read Method, file, options string) string {
 	}
 	for _, refused := range result.Refused {
 		lines = append(lines, fmt.Sprint("refused ", refused.Number))
+	}
+	for _, warning := range result.Warnings {
+		lines = append(lines, "doubts "+warning.Field)
 	}
 	return strings.Join(lines, "; ")
 }
@@ -123,16 +126,36 @@ var rotas = examples{
 	"half a split shift":     {"Name,Date,Shift\nanna,2027-01-04,17-72\nanna,2027-01-04,9-12", "", "refused 2; refused 3"},
 	"overlapping rows":       {"Name,Date,Shift\nanna,2027-01-04,9-17\nanna,2027-01-04,16-20", "", "refused 2; refused 3"},
 	"a lunch, and a status":  {"Name,Date,Shift,Break,Status\nanna,2027-01-04,9-17,12-12:30,Published\n7,2027-01-04,9-17,,Cancelled", "", "anna 04 09:00–17:00, lunch 12:00–12:30"},
+	"an evening without pm":  {twoDates + "anna,9am-5pm,4-10\n7,8-12,05:00-11:00", "", "7 04 08:00–12:00; 7 05 05:00–11:00; anna 04 09:00–17:00; refused 2"},
+	"an explained evening":   {twoDates + "anna,9am-5pm,4-10", "Shift:4-10=starts_pm", "anna 04 09:00–17:00; anna 05 16:00–22:00"},
+	"a night in two rows":    {"Name,Date,Start,End\nanna,2027-01-04,21:00,00:30\nanna,2027-01-04,01:00,06:00", "", "refused 2; refused 3"},
+	"a row of leave":         {"Name,Date,Shift,Start,End\nanna,2027-01-04,Sick leave,9,17", "", ""},
+	"a doubtful name":        {"Name,Date,Shift,Start,End\nanna,2027-01-04,Weekend on call,9,17", "", "anna 04 09:00–17:00; doubts shift_name"},
 	"an unknown site":        {"Name,Store,2027-01-04\nanna,Quay,9-17\n7,Mill,9-17", "", "!'Store:Mill=MEANING'"},
 }
 
 func TestRotas(t *testing.T) { rotas.check(t, (*Import).Shifts) }
+
+func TestAGridMayBeginOnAnyDayOfTheMonth(t *testing.T) {
+	for _, from := range []string{"2027-03-01", "2027-02-21", "2027-03-21", "2027-04-26"} {
+		first, _ := attendance.ParseDate(from)
+		last := attendance.DateOf(first.Time().AddDate(0, 1, -1))
+		file := "Name"
+		for date := first; date <= last; date++ {
+			file += fmt.Sprint(",", date.Time().Day())
+		}
+		file += "\nanna,9-17" + strings.Repeat(",", int(last-first)) + "off"
+		examples{from: {file, from, fmt.Sprintf("anna %s 09:00–17:00; anna %s off", first, last)}}.check(t, (*Import).Shifts)
+	}
+}
 
 func TestTimes(t *testing.T) {
 	for cell, want := range map[string]string{
 		"9am-5pm": "09:00–17:00", "9a - 5:30p": "09:00–17:30", "9-5pm": "09:00–17:00", "5-11 p.m.": "17:00–23:00", "10pm to 6": "22:00–06:00",
 		"22:00–06:00": "22:00–06:00", "0900-1730": "09:00–17:30", "930-1700": "09:30–17:00", "16-24 Uhr": "16:00–24:00", "9 a 17": "09:00–17:00",
 		"noon-midnight": "12:00–00:00", "11:00-02:00": "11:00–02:00", "08:00-08:00": "08:00–08:00", "9-12 / 17-22 (Bar)": "09:00–12:00, 17:00–22:00 · Bar",
+		"９：００－１７：３０": "09:00–17:30", "18:00-次日02:00": "18:00–02:00", "08:00-次日09:00": "",
+		"17-22, 09-12": "09:00–12:00, 17:00–22:00", "19:00-23:30, 00:30-04:00": "", "24:00-06:00": "",
 		"9-5": "", "09:00-05:00": "", "9-12, 2-6": "", "9-17?": "", "9-close": "", "9-25": "", "8": "", "0-0": "", "9.5-17": "", "9-17 sick": "",
 	} {
 		got := understood(t.Context(), (*Import).Shifts, "Name;2027-01-04;\nanna;"+cell+";", "")
@@ -143,18 +166,28 @@ func TestTimes(t *testing.T) {
 }
 
 var balances = examples{
-	"Chinese":           {"工号,年假额度,已休年假,剩余年假天数,病假余额（小时）\nanna,10,7,3天,8", "2027-01-01", `anna "leave" 3 days on 01, allowance 10; anna "sick" 8 hours on 01`},
-	"one type":          {"Name,Annual allowance,Days taken,Holiday remaining\nanna,30,27,3", "2027-01-01", `anna "leave" 3 on 01, allowance 30`},
-	"a sign behind":     {"Name,Balance\nanna,3.25-", "2027-01-01", `anna "leave" -3.25 on 01`},
-	"no date":           {"Name,Balance\nanna,3", "", "!--date"},
-	"types across":      {"ID,VacationBalance,Sick leave (hours)\nanna,-1.5,7:30\n7,,8", "2027-01-01", `anna "leave" -1.5 on 01; anna "sick" 7.5 hours on 01; 7 "sick" 8 hours on 01`},
-	"types down":        {"Name,Leave type,Balance,Unit,As of\nanna,PTO,12.125,Hours,2027-01-02\nanna,Study leave,2,,2027-01-02", "", `anna "leave" 12.125 hours on 02; anna "study" 2 on 02`},
-	"German":            {"Name;Vorname;Urlaubsanspruch;Resturlaub;Übertrag;Verfall\nBerg;Anna;30;32,5;2,5;31.03.2027", "2027-01-01", `anna "leave" 32.5 on 01, of which 2.5 carried over until 2027-03-31, allowance 30`},
-	"an unknown type":   {"Name,Leave balance,Casual balance\nanna,1,2", "2027-01-01", "!'Type:casual=MEANING'"},
-	"an explained type": {"Name,Type,Balance\nanna,CL,2\nanna,ML,9", "2027-01-01 Type:CL=study Type:ML=skip", `anna "study" 2 on 01`},
-	"two balances":      {"Name,Balance,Available\nanna,1,2", "2027-01-01", "!could each be balance"},
-	"two years":         {"Name,Year,Balance\nanna,2026,1\nanna,2027,2", "2027-01-01", "refused 2; refused 3"},
-	"bad amounts":       {"Name,Balance (days),Allowance\nanna,2 weeks,\nanna,1.250,\nanna,,30\n7,3,200 h", "2027-01-01", "refused 2; refused 3; refused 4; refused 5"},
+	"Chinese":                 {"工号,年假额度,已休年假,剩余年假天数,病假余额（小时）\nanna,10,7,3天,8", "2027-01-01", `anna "leave" 3 days on 01, allowance 10; anna "sick" 8 hours on 01`},
+	"one type":                {"Name,Annual allowance,Days taken,Holiday remaining\nanna,30,27,3", "2027-01-01", `anna "leave" 3 days on 01, allowance 30`},
+	"a sign behind":           {"Name,Balance\nanna,3.25-", "2027-01-01", `anna "leave" -3.25 on 01`},
+	"no date":                 {"Name,Balance\nanna,3", "", "!--date"},
+	"types across":            {"ID,VacationBalance,Sick leave (hours)\nanna,-1.5,7:30\n7,,8", "2027-01-01", `anna "leave" -1.5 on 01; anna "sick" 7.5 hours on 01; 7 "sick" 8 hours on 01`},
+	"types down":              {"Name,Leave type,Balance,Unit,As of\nanna,PTO,12.125,Hours,2027-01-02\nanna,Study leave,2,,2027-01-02", "", `anna "leave" 12.125 hours on 02; anna "study" 2 on 02`},
+	"German":                  {"Name;Vorname;Urlaubsanspruch;Resturlaub;Übertrag;Verfall\nBerg;Anna;30;32,5;2,5;31.03.2027", "2027-01-01", `anna "leave" 32.5 on 01, of which 2.5 carried over until 2027-03-31, allowance 30`},
+	"an unknown type":         {"Name,Leave balance,Casual balance\nanna,1,2", "2027-01-01", "!'Type:casual=MEANING'"},
+	"an explained type":       {"Name,Type,Balance\nanna,CL,2\nanna,ML,9", "2027-01-01 Type:CL=study Type:ML=skip", `anna "study" 2 on 01`},
+	"two balances":            {"Name,Balance,Available\nanna,1,2", "2027-01-01", "!could each be balance"},
+	"two years":               {"Name,Year,Balance\nanna,2026,1\nanna,2027,2", "2027-01-01", "refused 2; refused 3"},
+	"full-width digits":       {"Name,Balance,As of\nanna,１２．５,２０２７/１/２", "", `anna "leave" 12.5 on 02`},
+	"a unit's column":         {"Name,Balance,UOM\nanna,80,Hours", "2027-01-01", `anna "leave" 80 hours on 01`},
+	"a neighbour's unit":      {"Name,Type,Hours used,Balance\nanna,Sick,16,80", "2027-01-01", `anna "sick" 80 hours on 01`},
+	"another type's unit":     {"Name,Sick hours used,Leave balance\nanna,16,8", "2027-01-01", `anna "leave" 8 on 01`},
+	"neighbours in two units": {"Name,Hours taken,Days taken,Balance\nanna,8,1,9", "2027-01-01", `anna "leave" 9 on 01`},
+	"the unit of a rate":      {"Name,Type,Days accrued per year,Balance\nanna,Leave,10,80", "2027-01-01", `anna "leave" 80 on 01`},
+	"weeks":                   {"Name,Type,Weeks remaining\nanna,Leave,3", "2027-01-01", "refused 2"},
+	"carried and taken": {"Name,Allowance,Carried,Used,Balance\nanna,20,4,6,18\n7,20,4,1,23", "2027-01-01",
+		`anna "leave" 18 on 01, allowance 20; 7 "leave" 23 on 01, of which 3 carried over, allowance 20`},
+	"carried, perhaps taken": {"Name,Carried,Used,Balance\nanna,4,6,18", "2027-01-01", `anna "leave" 18 on 01, of which 4 carried over; doubts carried`},
+	"bad amounts":            {"Name,Balance (days),Allowance\nanna,2 weeks,\nanna,1.250,\nanna,,30\n7,3,200 h", "2027-01-01", "refused 2; refused 3; refused 4; refused 5"},
 }
 
 func TestBalances(t *testing.T) { balances.check(t, (*Import).Balances) }

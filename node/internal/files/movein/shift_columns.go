@@ -40,12 +40,15 @@ var (
 
 	standbyWords = words("standby, stand-by, on call, on-call, oncall, rufbereitschaft, guardia localizada, 待命")
 	isStandby    = oneOf(standbyWords...)
+
+	// suggestsNoWork only leads to a warning, because "Sick cover" is work.
+	suggestsNoWork = table.HasWord(slices.Concat(standbyWords, words("leave, time off, pto, vacation, holiday, sick, unavailable, urlaub, krank, vacaciones, 请假, 事假, 调休"))...)
 )
 
 func shiftSchema(reshape table.Reshaper) table.Schema {
 	shift := shiftColumn
 	shift.When = func(has func(string) bool) bool { return !has("start_time") || !has("end_time") }
-	name := column("shift_name", table.Text, "", "shift, schicht, dienst, turno, 班次") // read only for its days off and standby
+	name := column("shift_name", table.Text, "", "shift, schicht, dienst, turno, 班次") // read only to tell work from other rows
 	name.When = func(has func(string) bool) bool { return !has("shift") }
 	return table.Schema{
 		Reshape: reshape,

@@ -3,7 +3,6 @@ package movein
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"io"
 	"maps"
@@ -15,6 +14,7 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/files/table"
+	"github.com/punchclock/punchclock/node/internal/leave/ledger"
 	"github.com/punchclock/punchclock/node/internal/rota"
 	"github.com/punchclock/punchclock/node/punch"
 )
@@ -57,10 +57,7 @@ func (in *Import) Shifts(ctx context.Context, file io.Reader) (Result, error) {
 	s := &shiftImport{Import: in, breakHeader: headerOf(r, "break_length"), dates: make(map[change.DayKey]*plannedDate)}
 	s.times.workplace = versions[len(versions)-1].Workplace
 	for row := range rows(r) {
-		if _, err := s.times.read(timesOf(row), ""); errors.Is(err, errHalfDay) {
-			s.times.twelveHours = true
-			break
-		}
+		s.times.observe(timesOf(row))
 	}
 	if err := s.ask(ctx, r); err != nil {
 		return Result{}, err
@@ -115,6 +112,10 @@ func (s *shiftImport) take(row *table.Row) error {
 			return nil
 		}
 	}
+	if name := row.Field("shift_name"); ledger.KindsNamed(name) != nil {
+		s.skip(row.Number, strconv.Quote(name))
+		return nil
+	}
 	text := timesOf(row)
 	meaning := row.Means(cellTopic)
 	day, err := s.dateOf(row)
@@ -133,6 +134,9 @@ func (s *shiftImport) take(row *table.Row) error {
 		day.Off = true
 	default:
 		shifts, err := s.shiftsOf(row, day.Date, text, meaning)
+		if err == nil && continuesNight(day.shifts, &shifts[0]) {
+			err = fault(badTimes, "shift", text, errNextDate)
+		}
 		if err != nil {
 			day.badLine = row.Number
 			return err
@@ -172,6 +176,9 @@ func (s *shiftImport) shiftsOf(row *table.Row, date attendance.Date, text, meani
 	site := row.Means("site")
 	job := row.Means("job")
 	onCall := row.Means(statusTopic) == standby || isStandby(row.Field("shift_name"))
+	if name := row.Field("shift_name"); name != "" && !onCall && suggestsNoWork(name) {
+		s.warn(row.Number, "shift_name", fmt.Sprintf("%.64q on %s is planned as work; name it Standby if the person is on call, or delete the row if it is time off", name, date))
+	}
 	for i := range shifts {
 		shifts[i].Standby = shifts[i].Standby || onCall
 		shifts[i].Site = cmp.Or(shifts[i].Site, site)

@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"unicode"
+	"unicode/utf8"
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/files/table"
@@ -18,20 +20,33 @@ const (
 	// longestPlain is the longest shift from before 13:00 into the next day that is believed without a question. A
 	// spreadsheet shows "9:00" and "5:00" as 09:00 and 05:00.
 	longestPlain = 16 * hour
+	// earliestPlain is the earliest start without am that is believed in a file that writes am and pm elsewhere.
+	earliestPlain = 7 * hour
+	// longestPause is the longest gap after which a part of a cell may still continue the night before it.
+	longestPause = 4 * hour
 )
 
 const clockPattern = `(\d\d?)(?:[:：.h]?([0-5]\d)(?::00)?)?\s*(?:([ap])\.?(?: ?m)?\b\.?|uhr|h\b)?`
 
 var (
-	rangeForm = regexp.MustCompile(`(?i)` + clockPattern + `\s*(?:[-–—−~～－至到]|to|till|until|bis|a)\s*` + clockPattern)
-	clockWord = strings.NewReplacer("12 noon", "12pm", "noon", "12pm", "midnight", "12am")
+	rangeForm  = regexp.MustCompile(`(?i)` + clockPattern + `\s*(?:[-–—−~～－至到]|to|till|until|bis|a)\s*(?:` + table.NextDay + `\s*)?` + clockPattern)
+	markedForm = regexp.MustCompile(`(?i)\d ?[ap]\.?m?\b(?:\.? ?[-–—]|\.?$)`)
+	clockWord  = strings.NewReplacer("12 noon", "12pm", "noon", "12pm", "midnight", "12am")
 
 	errNoTimes  = errors.New("is not a shift; write times such as 9-17, 9am-5pm or 22:00-06:00, or OFF")
 	errHalfDay  = errors.New("could be before or after noon; add am and pm, or use the 24-hour clock")
+	errLacksPM  = errors.New("starts very early, and has no am or pm although other cells do; add it, or write the times as 05:00-11:00")
+	errNextDate = errors.New("has a part that starts after midnight; put that part under the next date, or write one shift with a break")
+	errTooLong  = errors.New("lasts more than 24 hours; split it between the two dates")
 	errMadeDate = errors.New("was turned into a date by a spreadsheet; write the times as 09:00-17:00")
 )
 
-func beginsWithDigit(text string) bool { return text != "" && '0' <= text[0] && text[0] <= '9' }
+func beginsWithDigit(text string) bool {
+	first, _ := utf8.DecodeRuneInString(text)
+	return unicode.IsDigit(first)
+}
+
+func isRange(text string) bool { return rangeForm.MatchString(table.PlainDigits(text)) }
 
 func isBlank(text string) bool { return strings.Trim(text, "-–—/ ") == "" }
 
@@ -39,7 +54,7 @@ func isBlank(text string) bool { return strings.Trim(text, "-–—/ ") == "" }
 func joinTimes(cells ...string) string {
 	var shifts []string
 	for pair := range slices.Chunk(cells, 2) {
-		if len(pair) == 2 && beginsWithDigit(pair[0]) && !slices.ContainsFunc(pair, rangeForm.MatchString) {
+		if len(pair) == 2 && beginsWithDigit(pair[0]) && !slices.ContainsFunc(pair, isRange) {
 			pair = []string{pair[0] + "-" + pair[1]}
 		}
 		shifts = append(shifts, pair...)
@@ -81,12 +96,23 @@ type timesReader struct {
 	workplace *attendance.Workplace
 	// twelveHours is set once a cell such as "9-5" has shown that the file's "5-11" need not be in the morning.
 	twelveHours bool
+	marked      bool // some cell has am or pm
+}
+
+// observe must see every cell before the first is read.
+func (r *timesReader) observe(cell string) {
+	if r.twelveHours {
+		return
+	}
+	_, err := r.read(cell, "")
+	r.twelveHours = errors.Is(err, errHalfDay)
+	r.marked = r.marked || (err == nil && markedForm.MatchString(cell))
 }
 
 // read returns the shifts in a cell such as "9-12, 17:30-22 Bar". If meaning is startsAM or startsPM, the times are on
 // the 12-hour clock.
 func (r *timesReader) read(cell, meaning string) (shifts []attendance.Shift, err error) {
-	text := clockWord.Replace(strings.ToLower(strings.Join(strings.Fields(cell), " ")))
+	text := clockWord.Replace(strings.ToLower(strings.Join(strings.Fields(table.PlainDigits(cell)), " ")))
 	labels := rangeForm.Split(text, -1)
 	switch {
 	case table.IsDate(cell):
@@ -114,9 +140,26 @@ func (r *timesReader) read(cell, meaning string) (shifts []attendance.Shift, err
 		case end.marked && start.open() && !start.padded:
 			s.Start = (s.End + fullDay - until(s.Start, s.End, noon)) % fullDay
 		}
+		switch {
+		case s.End > s.Start && strings.Contains(match[0], table.NextDay):
+			return nil, errTooLong
+		case (start.clock == fullDay && !start.marked) || continuesNight(shifts, &s):
+			return nil, errNextDate
+		}
 		shifts = append(shifts, s)
 	}
 	return shifts, nil
+}
+
+// continuesNight reports whether a part of a cell follows the part before it after midnight. All shifts of a date start on
+// that date, so it would be planned a day early.
+func continuesNight(earlier []attendance.Shift, s *attendance.Shift) bool {
+	if len(earlier) == 0 {
+		return false
+	}
+	last := &earlier[len(earlier)-1]
+	pause := until(last.End, s.Start, fullDay) % fullDay
+	return !last.Standby && s.Start < last.Start && pause <= longestPause
 }
 
 // settle decides the half of the day for a shift whose start and end are both open.
@@ -134,6 +177,8 @@ func (r *timesReader) settle(start, end writtenTime, meaning string, earlier []a
 	case end.clock <= start.clock && (!end.padded || (length > longestPlain && length < fullDay)),
 		!start.padded && !end.padded && (r.twelveHours || start.clock < after):
 		return start, errHalfDay
+	case r.marked && !start.padded && !end.padded && start.clock < earliestPlain:
+		return start, errLacksPM
 	}
 	return start, nil
 }
@@ -148,7 +193,7 @@ func (r *timesReader) label(s *attendance.Shift, text string) bool {
 	found := 0
 	for field, meanings := range map[*string][]table.Meaning{&s.Site: sitesOf(r.workplace), &s.Job: jobsOf(r.workplace)} {
 		for _, m := range meanings {
-			if strings.EqualFold(text, m.Label) || strings.EqualFold(text, m.Name) {
+			if strings.EqualFold(text, table.PlainDigits(m.Label)) || strings.EqualFold(text, m.Name) {
 				*field = m.Name
 				found++
 			}

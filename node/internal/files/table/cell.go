@@ -126,4 +126,4 @@ func (c *boundColumn) readDate(text string, dates *dateEvidence) (string, *Error
 var minusAfter = regexp.MustCompile(`^([\d.,:]+) ?[-−]$|^\(([\d.,:]+)\)$`)
 
 // SignFirst rewrites a negative number as SAP and DATEV write it, or in an accountant's brackets, with a leading minus.
-func SignFirst(text string) string { return minusAfter.ReplaceAllString(text, "-$1$2") }
+func SignFirst(text string) string { return minusAfter.ReplaceAllString(PlainDigits(text), "-$1$2") }

@@ -76,8 +76,19 @@ var chineseForms = []struct {
 	{regexp.MustCompile(`下午 ?([\d:]+)$|(:\d\d) ?下午$`), "$2 $1 pm"},
 }
 
+// PlainDigits replaces the full-width digits, minus, point and slash that Chinese and Japanese keyboards write.
+func PlainDigits(text string) string {
+	return strings.Map(func(r rune) rune {
+		if '－' <= r && r <= '９' {
+			return r - '０' + '0'
+		}
+		return r
+	}, text)
+}
+
 // plainMoment rewrites a date or time such as "2026年10月10日 星期六 下午6:05" as "2026-10-10 6:05 pm".
 func plainMoment(text string) string {
+	text = PlainDigits(text)
 	if !strings.ContainsFunc(text, isHan) && !strings.Contains(text, "：") {
 		return text
 	}
@@ -90,6 +101,7 @@ func plainMoment(text string) string {
 
 // plainPartialDate rewrites a heading such as "10月10日 周六" as "October 10 th Saturday".
 func plainPartialDate(text string) string {
+	text = PlainDigits(text)
 	if !strings.ContainsFunc(text, isHan) {
 		return text
 	}

@@ -200,7 +200,7 @@ func (r *Reader) ask(c *candidate) (speaks bool) {
 		}
 		speaks = true
 		used = used || v.Meaning != ""
-		q.Required = q.Required || (decisive && v.Meaning == "" && k.settled[s] < k.rows)
+		q.Required = q.Required || (decisive && v.Meaning == "" && k.settled[s] < k.rows && !c.leavesOpen(k.value))
 		if v.Meaning == "" && c.bound != nil {
 			v.Meaning = s.Open
 		}
@@ -264,6 +264,9 @@ func (c *candidate) wordFor(value string) string {
 			return "" // among nothing but ticks, an empty cell may well mean no
 		}
 	}
+	if c.leavesOpen(value) {
+		return ""
+	}
 	if value == "" {
 		return Ignore
 	}
@@ -275,6 +278,16 @@ func (c *candidate) wordFor(value string) string {
 		return ""
 	}
 	return meaning
+}
+
+// leavesOpen reports whether a value is an empty cell in a column that says so when a row is usual, as among "Approved". Such
+// a row gets the meaning Sorter.Open, and does not stop the others.
+func (c *candidate) leavesOpen(value string) bool {
+	s := c.sorter
+	if value != "" || c.bound == nil || s.Open == "" || c.flag(s) != "" {
+		return false
+	}
+	return slices.ContainsFunc(c.kinds, func(k *kind) bool { return k.value != "" && s.know(k.value) == s.Usual })
 }
 
 // Learned returns the answers in Options.Means that the company does not remember yet. An import stores them unless it is

@@ -46,10 +46,14 @@ type TimecardPeople struct {
 	// Dropped, if set, receives the ins and outs of a timecard's rows that are time off or left out, because an earlier
 	// import may have recorded them as work.
 	Dropped func(line int, employee string, kind punch.Kind, at time.Time)
+	// Undoing says that the file is read to take its import back. Doubtful rows are then read as they are written, because an
+	// earlier release may have recorded them.
+	Undoing bool
 
 	Err        error // the error of Load or LoadPlan; if it is set, nothing that was read from the file may be used
 	CompanyErr error // the error of LoadCompany
 
+	loadErr error
 	company *TimecardCompany
 	byID    map[string]RosterName
 	index   names.Index
@@ -57,14 +61,20 @@ type TimecardPeople struct {
 	plans   int                             // in all windows
 }
 
+// load reads the roster for a purpose that cannot do without it.
 func (p *TimecardPeople) load() {
+	p.tryLoad()
+	p.Err = cmp.Or(p.Err, p.loadErr)
+}
+
+func (p *TimecardPeople) tryLoad() {
 	if p.byID != nil {
 		return
 	}
 	var list []RosterName
-	if list, p.Err = p.Load(); len(list) > MaxTimecardPeople {
+	if list, p.loadErr = p.Load(); len(list) > MaxTimecardPeople {
 		list = nil
-		p.Err = punch.Errorf(punch.TooLarge, "the roster has more than %d people; use ids, and name a zone", MaxTimecardPeople)
+		p.loadErr = punch.Errorf(punch.TooLarge, "the roster has more than %d people; use ids, and name a zone", MaxTimecardPeople)
 	}
 	p.windows = make(map[attendance.Date]*planWindow)
 	p.byID = make(map[string]RosterName)
@@ -85,6 +95,19 @@ func (p *TimecardPeople) Find(idOrName string) (string, error) {
 		return "", fault(UnknownPerson, "name", idOrName, err.Error())
 	}
 	return id, nil
+}
+
+// CheckName refuses another person's name beside an id. It passes if the roster cannot be read, because a file with ids and
+// a given zone needs no right to read it.
+func (p *TimecardPeople) CheckName(id, name string) error {
+	if id == "" || name == "" || p.Undoing {
+		return nil
+	}
+	p.tryLoad()
+	if err := p.index.CheckName(id, name); err != nil {
+		return Contradicts("name", name, err)
+	}
+	return nil
 }
 
 // Company returns the company, which is empty if CompanyErr is set.

@@ -12,10 +12,6 @@ import (
 	"github.com/punchclock/punchclock/node/punch"
 )
 
-// longestNight bounds the time between two punches of a row if the second is inferred to be on the next day. A row from
-// 9:00 to 5:00 is more likely to lack a PM than to last 20 hours.
-const longestNight = 16 * time.Hour
-
 // placedNote is the note on the punches that placeBreak adds. It is part of a punch's content, so changing it would make
 // a repeated import conflict.
 const placedNote = "the file gives only the length of this break"
@@ -47,9 +43,11 @@ type TimecardReader struct {
 	// LengthHeader is the header of the column break_length, which may name the unit.
 	LengthHeader string
 	DateOrder    DateOrder // of the file, if it is known
+	Undoing      bool      // as in TimecardPeople
 
-	shift  []TimecardStamp // the ins and outs of the last row that had any; further breaks may follow in later rows
-	before []TimecardStamp // the previous value of shift
+	tellsHalves bool            // see Observe
+	shift       []TimecardStamp // the ins and outs of the last row that had any; further breaks may follow in later rows
+	before      []TimecardStamp // the previous value of shift
 }
 
 var isPlaceholder = OneOf(list("n/a, none, null, nil, no, no break, k. A., keine, n/d, ninguno")...)
@@ -177,43 +175,6 @@ func (r *TimecardReader) pairs(row *Row) (stamps []TimecardStamp, err error) {
 		}
 	}
 	return stamps, nil
-}
-
-// stamp reads the time in a column, which comes after the times in before. If no date is given, it is the next moment
-// after them at which a clock shows that time.
-func (r *TimecardReader) stamp(row *Row, column, date string, before []TimecardStamp) (s TimecardStamp, err error) {
-	text, label := CutZoneLabel(row.Field(column), r.DateOrder)
-	s.Label = label
-	inferred := false
-	var last TimecardStamp
-	if len(before) > 0 {
-		last = before[len(before)-1]
-	}
-	if s.Shown, s.Exact, err = r.Parse(text); err != nil {
-		if inferred = date == "" && len(before) > 0 && !last.Exact; inferred {
-			date = last.Shown.Format(time.DateOnly)
-		}
-		if text == "24:00" || text == "24:00:00" {
-			s.Shown, s.Exact, err = r.Parse(date + " 00:00")
-			s.Shown = s.Shown.AddDate(0, 0, 1)
-		} else {
-			s.Shown, s.Exact, err = r.Parse(date + " " + text)
-		}
-	}
-	switch {
-	case err != nil:
-		return s, fault(BadDate, column, strings.TrimSpace(date+" "+text), "must be a date and a time of day, such as 2026-11-28 08:51")
-	case len(before) > 0 && s.Exact != last.Exact:
-		return s, fault(BadShift, column, text, "must have an offset if, and only if, the other times of the row have one")
-	case inferred && strings.HasPrefix(column, "out") && s.since(last) == 0:
-		return s, fault(BadShift, column, text, "could end a shift of 0 or of 24 hours; add its date")
-	case s.since(last) >= 0:
-		return s, nil
-	}
-	if s.Shown = s.Shown.AddDate(0, 0, 1); !inferred || s.Shown.Sub(last.Shown) > longestNight {
-		return s, fault(BadShift, column, text, "is earlier than the time before it; correct it, or give it the right date")
-	}
-	return s, nil
 }
 
 func (r *TimecardReader) breaks(row *Row) (stamps []TimecardStamp, err error) {

@@ -29,6 +29,45 @@ func KindsNamed(name string) []string {
 	return kindsByName[table.Fold(name)]
 }
 
+var (
+	isAnnual = table.OneOf("leave", "annual", "annual leave", "vacation", "pto", "paid time off", "urlaub", "jahresurlaub", "vacaciones", "إجازة سنوية", "年假", "年休假")
+	// isHoliday recognises annual leave in British English, and a public holiday elsewhere.
+	isHoliday = table.OneOf("holiday", "holidays")
+)
+
+// TypeMeant returns the only one of some types of leave that a name in a file can mean, or "". The word "leave" may be added
+// or left out, and the usual names for annual leave stand for each other, as do those for sickness.
+func TypeMeant(name string, types []string) string {
+	if name == "" {
+		return ""
+	}
+	short := func(text string) string { return strings.TrimSuffix(table.Fold(text), "leave") }
+	isSick := func(text string) bool {
+		return slices.Contains(KindsNamed(text), "sick") || table.Fold(text) == "sickness"
+	}
+	for _, fits := range []func(kind string) bool{
+		table.OneOf(name),
+		func(kind string) bool { return short(kind) != "" && short(kind) == short(name) },
+		func(kind string) bool { return isAnnual(name) && (isAnnual(kind) || isHoliday(kind)) },
+		func(kind string) bool { return isSick(name) && isSick(kind) },
+	} {
+		found := slices.DeleteFunc(slices.Clone(types), func(kind string) bool { return !fits(kind) })
+		if len(found) == 1 {
+			return found[0]
+		}
+	}
+	return ""
+}
+
+// TypeOfBalance is TypeMeant for the name of a balance, where "holiday" can only mean annual leave.
+func TypeOfBalance(name string, types []string) string {
+	meant := TypeMeant(name, types)
+	if meant == "" && name != "" && isHoliday(name) {
+		return TypeMeant("paid time off", types)
+	}
+	return meant
+}
+
 // SameWords reports whether two kinds of absence differ at most in case and spaces.
 func SameWords(a, b string) bool {
 	return slices.EqualFunc(strings.Fields(a), strings.Fields(b), strings.EqualFold)

@@ -17,29 +17,52 @@ var (
 
 // Index is a roster in memory. The zero value is empty.
 type Index struct {
-	ids   map[string]bool
+	ids   map[string]string // the nameKey of each person
 	names map[string][]string
 }
 
 // Add adds a person.
 func (p *Index) Add(id, name string) {
 	if p.ids == nil {
-		p.ids = make(map[string]bool)
+		p.ids = make(map[string]string)
 		p.names = make(map[string][]string)
 	}
-	if key := nameKey(name); key != "" && !p.ids[id] {
+	if p.Has(id) {
+		return
+	}
+	key := nameKey(name)
+	p.ids[id] = key
+	if key != "" {
 		p.names[key] = append(p.names[key], id)
 	}
-	p.ids[id] = true
 }
 
 // Has reports whether someone has exactly this id.
-func (p *Index) Has(id string) bool { return p.ids[id] }
+func (p *Index) Has(id string) bool {
+	_, known := p.ids[id]
+	return known
+}
+
+// CheckName returns an error if a name that stands beside someone's id is another person's. A name that nobody has proves
+// nothing, because other programs keep nicknames, former names and other scripts. The error reads well after the name.
+func (p *Index) CheckName(id, name string) error {
+	own, known := p.ids[id]
+	key := nameKey(name)
+	if !known || own == key || len(p.names[key]) == 0 {
+		return nil
+	}
+	for word := range strings.FieldsSeq(key) {
+		if !slices.Contains(strings.Fields(own), word) {
+			return fmt.Errorf("has the id %s in the roster, but the row has the id %s", p.names[key][0], id)
+		}
+	}
+	return nil // "Kim" may be short for Kim Roth, even if a colleague is called just that
+}
 
 // Find returns the id of the person whom a text means: an id, an id written as 1042.0, or a name that only one person has.
 func (p *Index) Find(text string) (string, error) {
 	for _, id := range []string{text, Whole(text)} {
-		if p.ids[id] {
+		if p.Has(id) {
 			return id, nil
 		}
 	}

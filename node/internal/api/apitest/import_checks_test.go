@@ -1,0 +1,111 @@
+package apitest
+
+import (
+	"fmt"
+	"testing"
+)
+
+func TestNoImportGivesARowToAnIDBesideAnothersName(t *testing.T) {
+	t.Parallel()
+	s := newShop(t)
+	s.Post("/v1/roster/employees", []object{
+		{"employee": "11", "name": "Kim Roth"}, {"employee": "12", "name": "Lea Sand"}, {"employee": "13", "name": "Kim"},
+	})
+	for route, rest := range map[string][2]string{
+		"roster/absences":       {"Type,Date", "sick," + s.DateIn(3)},
+		"roster/badges":         {"Card", "c7"},
+		"roster/assignments":    {"Schedule,From", "late," + s.DateIn(3)},
+		"shifts/import":         {"Date,Shift", s.DateIn(4) + ",10-18"},
+		"leave-balances/import": {"Allowance,Balance,As of", "20,2," + s.DateIn(0)},
+		"punch-files":           {"Date,In,Out", s.DateIn(-3) + ",10:00,18:00"},
+	} {
+		for _, c := range []struct{ name, query, want string }{
+			{"Lea Sand", "", "[{{contradiction}}]"},
+			{"Lea Sand", "?ignore=Name", "[]"},
+			{"ROTH, Kim", "", "[]"},
+			{"Kim", "", "[]"},
+			{"Kim Meier", "", "[]"},
+		} {
+			file := fmt.Appendf(nil, "Employee ID,Name,%s\n11,%q,%s", rest[0], c.name, rest[1])
+			got := Call[struct {
+				Refused []struct{ Fault struct{ Code string } }
+			}](s, s.Token, "POST /v1/"+route+c.query, file, 200)
+			if fmt.Sprint(got.Refused) != c.want {
+				t.Errorf("%s%s with %q refuses %v, want %s", route, c.query, file, got.Refused, c.want)
+			}
+		}
+	}
+}
+
+func TestDoubtfulRowsCanStillBeUndone(t *testing.T) {
+	t.Parallel()
+	s := newShop(t, "anna", "ben")
+	file := fmt.Appendf(nil, "Employee ID,Name,Date,In,Out\nanna,Ben,%s,8:00,11:00\nanna,Anna,%s,11:00,2:00", s.DateIn(-5), s.DateIn(-4))
+	for query, want := range map[string]int{"": 2, "?mode=undo": 0} {
+		if got := Call[struct{ Refused []object }](s, s.Token, "POST /v1/punch-files"+query, file, 200); len(got.Refused) != want {
+			t.Errorf("with %q the refusals are %v, want %d", query, got.Refused, want)
+		}
+	}
+}
+
+func TestAnAbsenceThatMayNotBeInForceIsRefused(t *testing.T) {
+	t.Parallel()
+	s := newShop(t, "anna")
+	for _, c := range []struct{ header, first, second, query, want string }{
+		{"Status", "Approved", "", "", "{1 0 0 [{status}] [] }"},
+		{"Status", "Approved", "", "&means=Status:%3Dimport", "{2 0 0 [] [] }"},
+		{"Status", "Rejected", "", "", "{1 0 0 [] [] }"},
+		{"Date withdrawn", "", s.DateIn(-1), "", "{1 0 0 [{Date withdrawn}] [] }"},
+		{"Date withdrawn", "", "1900-01-01", "", "{2 0 0 [] [] }"},
+		{"Approved or rejected on", "", s.DateIn(-1), "", "{2 0 0 [] [] }"},
+	} {
+		file := fmt.Appendf(nil, "employee,kind,date,%s\nanna,leave,%s,%s\nanna,leave,%s,%s", c.header, s.DateIn(3), c.first, s.DateIn(4), c.second)
+		s.wantImport(s.Token, "roster/absences?dry_run=1"+c.query, file, c.want)
+	}
+}
+
+func TestAFilesNamesForTypesOfLeaveAreMatched(t *testing.T) {
+	t.Parallel()
+	s := newShop(t, "anna")
+	s.given(`PUT /v1/leave-allowances {"allowances":[{"kind":"leave"},{"kind":"unpaid"}]}`)
+	file := "employee,kind,date\n"
+	for i, kind := range []string{"UNPAID LEAVE", "Vacation", "vacation", "Holiday"} {
+		file += "anna," + kind + "," + s.NextMarch(i+1) + "\n"
+	}
+	s.wantImport(s.Token, "roster/absences", []byte(file), "{4 0 0 [] [{kind} {kind}] }")
+	const want = "[{unpaid} {leave} {vacation} {Holiday}]"
+	if got := fmt.Sprint(Stored[struct{ Kind string }](s, "absences")); got != want {
+		t.Errorf("the kinds are %s, want %s", got, want)
+	}
+}
+
+func TestStandbyInPlaceOfWorkIsPointedOut(t *testing.T) {
+	t.Parallel()
+	s := newShop(t, "anna")
+	for _, step := range [][2]string{
+		{"9-17 / 18-23 On call", "{0 1 0 [] [] published}"},
+		{"18-23 On call", "{0 1 0 [] [{standby}] published}"},
+		{"19-23 On call", "{0 1 0 [] [] published}"},
+	} {
+		s.wantImport(s.Token, "shifts/import", []byte("Name,"+s.DateIn(3)+"\nanna,"+step[0]), step[1])
+	}
+}
+
+func TestAnImportSaysWhyABalanceWillDifferFromTheFile(t *testing.T) {
+	t.Parallel()
+	s := newShop(t)
+	year := s.Now.Year() - 1
+	s.Post("/v1/roster/employees", []object{
+		{"employee": "kim", "name": "Kim"}, {"employee": "lea", "name": "Lea", "active_to": fmt.Sprint(year, "-06-30")},
+	})
+	Call[object](s, s.Token, "PUT /v1/leave-allowances", object{"allowances": []object{{"kind": "leave"}, {"kind": "study"}}, "rules": []object{
+		{"kind": "leave", "from_year": year, "days": 20, "accrual": "prorated"},
+		{"kind": "study", "from_year": year + 1, "days": 5, "carry_over": object{}},
+	}}, 204)
+	for row, want := range map[string]string{
+		"kim,leave,20": "", "kim,leave,10": "{allowance}", "lea,leave,20": "{last_day}", "kim,study,5": "{carry_over}",
+	} {
+		route := fmt.Sprintf("leave-balances/import?dry_run=1&date=%d-02-01", year)
+		s.wantImport(s.Token, route, []byte("Employee,Type,Allowance,Balance\n"+row+",4"), "{1 0 0 [] ["+want+"] }")
+	}
+}
