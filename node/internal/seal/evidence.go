@@ -27,9 +27,11 @@ type Evidence struct {
 	// under the person's own id.
 	Badges   map[Owned]string
 	KeptFrom attendance.Date // retention may have removed the records of earlier dates
-	// Only a check of the seals reads Paid, which is by employee, and Periods.
+	// Only a check of the seals reads Paid, which is by employee, Periods and FirstClosed.
 	Paid    map[string]Paid
 	Periods []timesheet.Period
+	// FirstClosed has the earliest closing that the tree knows of each period, by the period's name.
+	FirstClosed map[string]time.Time
 }
 
 // Owned identifies a person's punch or correction.

@@ -151,6 +151,10 @@ func (c *payComparison) adjustments(now *attendance.Day) {
 			c.add(true, nil, "an adjustment of %s is paid on %s, which does not follow its period or a later one", now.Date, a.BookedOn)
 			return
 		}
+		if period, found := c.misbooked(a); found {
+			c.add(true, nil, "an adjustment of %s is paid on %s, which does not fit the time at which %s was closed", now.Date, a.BookedOn, period)
+			return
+		}
 		before = &a.Day
 	}
 	// A date without any row gets its first adjustment only when it has begun, or when someone reads it.
@@ -161,6 +165,21 @@ func (c *payComparison) adjustments(now *attendance.Day) {
 	if got := hoursOf([]attendance.Day{*before}); !samePay(before, got, want) {
 		c.add(true, nil, "the adjustments of %s do not add up to the change since the closing: %s", now.Date, changedPay(want, got))
 	}
+}
+
+// misbooked looks for a period that shows an adjustment to have been moved to another run. A fold books an adjustment on the
+// first date that is open, so it neither passes over a period that has never been closed, nor books into a closed one.
+func (c *payComparison) misbooked(a *timesheet.Adjustment) (period string, found bool) {
+	for _, p := range c.live.Periods {
+		// The tree may lack the closings from before this period's seal, because the company may not have had seals then.
+		wasOpen := a.MadeAt.After(c.SealedAt) && c.live.FirstClosed[p.Name].After(a.MadeAt.Add(inFlight))
+		wasClosed := p.Closed && a.MadeAt.After(p.ChangedAt.Add(inFlight))
+		passedOver := c.To < p.From && p.To < a.BookedOn
+		if (passedOver && wasOpen) || (p.From == a.BookedOn && wasClosed) {
+			return p.Name, true
+		}
+	}
+	return "", false
 }
 
 // adjusted returns what an export pays for a day and one adjustment.

@@ -40,6 +40,7 @@ type Check struct {
 
 	size    int64                     // of the tree that was walked
 	latest  map[string]*seal.LogEntry // each period's latest closing or reopening
+	first   map[string]time.Time      // when each period was first closed
 	skipped map[string]int64          // an entry of each period whose statements were not opened
 	expired map[string]bool           // the periods that have a statement marked as expired
 	erased  []erasedEntry
@@ -80,6 +81,7 @@ func (c *Check) Run(ctx context.Context) error {
 // tree's right edge, so it never holds the whole tree in memory.
 func (c *Check) walk(ctx context.Context, periods []string) error {
 	c.latest = make(map[string]*seal.LogEntry)
+	c.first = make(map[string]time.Time)
 	c.expired = make(map[string]bool)
 	c.skipped = make(map[string]int64)
 	t := tree{edge: seal.Hashes{}}
@@ -187,6 +189,9 @@ func (c *Check) open(r *seal.Row, chosen bool) {
 	case err != nil && !errors.Is(err, seal.ErrNotRecomputed):
 		c.fault(r.Period, r.Employee, "the %s in entry %d cannot be trusted: %s", r.Kind, r.Index, err)
 	case !personal:
+		if c.latest[r.Period] == nil {
+			c.first[r.Period] = e.ClosedAt
+		}
 		c.latest[r.Period] = e
 	}
 }
@@ -231,6 +236,7 @@ func (c *Check) comparePeople(ctx context.Context, last *seal.LogEntry, closed b
 		if err != nil {
 			return err
 		}
+		live.FirstClosed = c.first
 		if first {
 			c.compareRetention(last, live.KeptFrom)
 		}
