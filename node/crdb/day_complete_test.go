@@ -73,6 +73,19 @@ func TestAHolidayAfterTheRangeMakesOvertimeInIt(t *testing.T) {
 	})
 }
 
+func TestARangeThatBeginsInAClosedPeriodHasItsAdjustments(t *testing.T) {
+	onEveryEngine(t, func(t *testing.T, s *testStore) {
+		w := newWeek(newTripsAPI(s), 0)
+		w.send("PUT /v1/periods/long", `{"from":"%s","to":"%s","closed":true,"accept_incomplete":true}`, w.monday-21, w.monday+2)
+		before := w.compare(completeReads[3])
+		w.punch("anna", punch.In, w.at(w.monday-21, 9))
+		w.punch("anna", punch.Out, w.at(w.monday-21, 12))
+		if after := w.compare(completeReads[3]); after == before {
+			t.Errorf("the totals lack the adjustment: %s", after)
+		}
+	})
+}
+
 func TestAPageOfTimesheetsIsOrderedByItsSettledDays(t *testing.T) {
 	onEveryEngine(t, func(_ *testing.T, s *testStore) {
 		w := newWeek(newTripsAPI(s), 0)

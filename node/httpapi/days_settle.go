@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/days"
 	"github.com/punchclock/punchclock/node/internal/tempo"
 	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
@@ -75,8 +76,7 @@ func (b *backend) foldPaidDays(c *call, r *reliance) (timesheet.Settled, error) 
 	if err != nil {
 		return timesheet.Settled{}, err
 	}
-	// Late changes to a closed period that ends just before the range are paid in the range, as adjustments.
-	r.From = timesheet.PaidFrom(r.From, periods)
+	r.From = days.PaidFrom(r.From, r.To, periods)
 	return b.fold(c.ctx, r.Settlement, tempo.Limit(ctx, r.patience)-time.Since(began)), nil
 }
 

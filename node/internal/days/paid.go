@@ -1,0 +1,18 @@
+package days
+
+import (
+	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/timesheet"
+)
+
+// PaidFrom returns the earliest date whose hours are likely to be paid in a range. Late changes to a closed period are paid as
+// adjustments on the open date that follows it, so a range that has such a date depends on the whole period.
+func PaidFrom(from, to attendance.Date, periods []timesheet.Period) attendance.Date {
+	earliest := from
+	for _, p := range periods {
+		if p.Closed && from <= p.To+1 && p.To+1 <= to {
+			earliest = min(earliest, timesheet.PaidFrom(p.To+1, periods))
+		}
+	}
+	return earliest
+}
