@@ -19,6 +19,7 @@ var mayImport = map[string][]string{
 		"node/internal/access/apikey", "node/internal/access/credential",
 		"node/internal/change/history", "node/internal/company/holidays", "node/internal/company/settings",
 		"node/internal/compat/renamed", "node/internal/days/sitesource", "node/internal/files/movein",
+		"node/internal/change/effect", "node/internal/files/punchfile",
 		"node/internal/files/table", "node/internal/files/undo", "node/internal/firstrun", "node/internal/firstrun/signup",
 		"node/internal/notify", "node/internal/overload/reserve", "node/internal/people", "node/internal/people/employment",
 		"node/internal/people/names",
@@ -65,6 +66,7 @@ var mayImport = map[string][]string{
 		"node/internal/access/signin", "node/internal/api/etag", "node/internal/change", "node/internal/change/history",
 		"node/internal/company/holidays", "node/internal/company/settings", "node/internal/days", "node/internal/days/correction",
 		"node/internal/days/direction", "node/internal/files/movein", "node/internal/files/table", "node/internal/files/undo",
+		"node/internal/change/effect", "node/internal/files/punchfile",
 		"node/internal/files/xlsx", "node/internal/leave", "node/internal/leave/ledger", "node/internal/notify",
 		"node/internal/payroll", "node/internal/payroll/webhooks", "node/internal/people", "node/internal/people/employment",
 		"node/internal/rota", "node/internal/routing/forward", "node/internal/seal", "node/internal/seal/inspection",
@@ -95,7 +97,7 @@ var mayImport = map[string][]string{
 		"node/internal/store/compact", "node/internal/store/dbconn", "node/internal/store/fairshare",
 		"node/internal/store/optional", "node/internal/store/readbatch", "node/internal/store/storedrules", "node/punch",
 		"node/roster", "node/timesheet", "node/zone", "region", "node/internal/files/table", "node/internal/days/tally",
-		"node/internal/days/checked",
+		"node/internal/days/checked", "node/internal/files/undo",
 		"node/internal/tempo",
 	},
 	"node/health":   {"region"},
@@ -127,6 +129,11 @@ var mayImport = map[string][]string{
 		"node/internal/people", "node/internal/people/employment", "node/internal/people/names", "node/internal/rota",
 		"node/punch", "node/roster", "node/timesheet", "node/zone", "region", "node/internal/files/table",
 	},
+	"node/internal/change/effect": {
+		"node/attendance", "node/board", "node/internal/change", "node/internal/company/settings", "node/internal/leave",
+		"node/internal/leave/ledger", "node/internal/people", "node/internal/people/names", "node/internal/rota", "node/punch",
+		"node/roster", "node/timesheet", "node/zone", "region",
+	},
 	"node/internal/store": {
 		"node/attendance", "node/board", "node/enrol", "node/internal/access", "node/internal/access/credential",
 		"node/internal/access/leavers", "node/internal/access/signin", "node/internal/api/etag", "node/internal/change",
@@ -135,7 +142,7 @@ var mayImport = map[string][]string{
 		"node/internal/people", "node/internal/people/names", "node/internal/rota", "node/internal/seal/inspection",
 		"node/internal/seal/sealing", "node/internal/store/dbconn", "node/internal/store/optional",
 		"node/internal/store/storedrules", "node/punch", "node/roster", "node/timesheet", "region", "node/internal/files/table",
-		"node/internal/days/checked",
+		"node/internal/days/checked", "node/internal/files/undo",
 	},
 	"node/internal/store/optional":  {"node/attendance", "node/enrol", "node/internal/leave/ledger", "node/internal/store/storedrules", "node/punch", "region"},
 	"node/internal/store/compact":   {},
@@ -151,7 +158,7 @@ var mayImport = map[string][]string{
 	"node/internal/people/employment": {"node/attendance"},
 	"node/internal/company/holidays":  {"node/attendance", "node/internal/files/table"},
 	"node/internal/company/settings": {
-		"node/attendance", "node/internal/company/holidays", "node/punch", "node/roster", "node/timesheet", "region",
+		"node/attendance", "node/internal/company/holidays", "node/punch", "node/roster",
 	},
 	"node/internal/files/table": {"node/attendance", "node/internal/people/names", "node/punch"},
 	"node/internal/access/signin": {
@@ -207,6 +214,9 @@ var mayImport = map[string][]string{
 	"node/internal/testkit/sqlrelay": {"node/certs", "node/internal/store/statements"},
 	"node/internal/store/statements": {},
 	"node/internal/files/xlsx":       {},
+	"node/internal/files/punchfile": {
+		"node/attendance", "node/internal/files/table", "node/internal/files/undo", "node/punch", "node/terminal",
+	},
 	"node/internal/files/undo": {
 		"node/attendance", "node/internal/days/sitesource", "node/internal/files/table", "node/punch", "node/terminal",
 		"node/timesheet",
@@ -269,8 +279,8 @@ var mayImport = map[string][]string{
 	"node/lab/passkey":  {},
 	"node/lab/routes":   {},
 	"node/lab/certify": {
-		"node/internal/store/statements", "node/internal/tempo", "node/lab/cluster", "node/lab/mailsink", "node/lab/passkey", "node/lab/routes",
-		"node/lab/workload", "node/enrol", "node/punch",
+		"node/internal/store/statements", "node/internal/tempo", "node/lab/cluster", "node/lab/mailsink",
+		"node/lab/passkey", "node/lab/routes", "node/lab/workload", "node/enrol", "node/punch",
 	},
 	"node/lab/visit":     {},
 	"node/lab/traceview": {},
@@ -360,6 +370,7 @@ var testsMayImport = map[string][]string{
 		"node/attendance", "node/feed", "node/internal/...", "node/lab/cluster", "node/lab/mailbox", "node/lab/mailsink",
 		"node/lab/passkey", "node/punch", "node/roster",
 	},
+	"node/internal/files/punchfile": {"node/timesheet"},
 	"node/internal/payroll/paytest": {
 		"node/admission", "node/attendance", "node/auth", "node/board", "node/crdb", "node/dispatch", "node/httpapi",
 		"node/internal/api/apitest", "node/internal/seal/...", "node/internal/store", "node/rehome", "node/timesheet", "node/zone", "region",

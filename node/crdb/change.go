@@ -15,7 +15,9 @@ import (
 // Apply implements store.Store. In one transaction it takes the company's lock, loads the facts that the change needs,
 // lets package change decide, and writes the plan with its entries for the feed and the audit log. The lock keeps the
 // facts valid until the commit, at the price that a company's changes and folds run one at a time. A dry run returns the
-// plan without writing it. While the company moves to another region, the error is Unavailable.
+// plan without writing it, and shows it to the context's observer.
+//
+// While the company moves to another region, the error is Unavailable.
 func (db app) Apply(ctx context.Context, r *change.Request, c change.Change) (plan *change.Plan, err error) {
 	needs, err := r.Needs(c)
 	if err != nil {
@@ -32,6 +34,9 @@ func (db app) Apply(ctx context.Context, r *change.Request, c change.Change) (pl
 		return db.writePlan(ctx, v, r.By, plan)
 	}
 	err = db.withCompanyLock(ctx, controlLane.at(string(r.Home)), r.Company, apply)
+	if err == nil && r.DryRun {
+		change.Observe(ctx, plan)
+	}
 	return plan, err
 }
 

@@ -276,6 +276,10 @@ func (db *DB) finishErasures(ctx context.Context, company string) (Rows, error) 
 func (db *DB) removePunches(ctx context.Context, company string, p *punchedAs) (removed int, err error) {
 	var first time.Time
 	if err := db.withCompanyLock(ctx, backgroundLane, company, func(ctx context.Context, v *companyView, _ sheetLock) (err error) {
+		// The records of imports under a badge tell the times of its punches. Those under the person's own id are gone already.
+		if _, err := v.exec(ctx, `DELETE FROM employee_documents AS t WHERE HERE(t) AND t.employee_id = $4 AND `+isImport, p.id); err != nil {
+			return err
+		}
 		first, err = firstPunchDay(ctx, v)
 		return err
 	}); err != nil {

@@ -13,6 +13,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/leave"
 	"github.com/punchclock/punchclock/node/internal/leave/ledger"
+	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 const leaveSQL = `SELECT r.document, '' FROM leave_requests AS r WHERE HERE(r) AND `
@@ -85,16 +86,35 @@ func (db *DB) leaveAccount(ctx context.Context, v *companyView, s board.Span, wo
 	if err != nil {
 		return nil, err
 	}
-	t := members[0].Timeline
 	a.Year = a.Company.YearStarts.YearOf(s.To)
-	a.Rostered = t.Rostered
-	a.Calendar = leave.NewCalendar(t, rules)
-	a.Absences = t.Absences
-	a.Employed = make(map[attendance.Date]bool)
-	for _, day := range attendance.RosterOf(t, rules) {
-		a.Employed[day.Date] = day.Employed
-	}
+	a.SetCalendar(leave.NewCalendar(members[0].Timeline, rules))
 	return a, nil
+}
+
+// LeaveDays implements store.Store.
+func (db app) LeaveDays(ctx context.Context, company string, list []ledger.Stretch) (days []float64, err error) {
+	spans := make([]timesheet.Span, len(list))
+	for i, s := range list {
+		spans[i] = timesheet.Span{Employee: s.Employee, From: s.Absences[0].Date, To: s.Absences[len(s.Absences)-1].Date}
+	}
+	var set *attendance.RuleSet
+	var rows []timesheet.Row
+	err = db.readCurrent(ctx, company, func(ctx context.Context, v *companyView) (err error) {
+		set = v.queueRules()
+		rows, err = db.timelines(ctx, v.last(), spans)
+		return err
+	})
+	if err != nil {
+		return nil, err
+	}
+	rules, err := attendance.NewRules(*set)
+	for i := 0; err == nil && i < len(list); i++ {
+		days = append(days, -1)
+		if t := rows[i].Timeline; len(t.Assignments)+len(t.Shifts) > 0 {
+			days[i] = leave.NewCalendar(t, rules).Days(list[i].Absences[0].Kind, list[i].Absences)
+		}
+	}
+	return days, err
 }
 
 // LeavePolicy returns the company's allowances.

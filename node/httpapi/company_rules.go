@@ -4,16 +4,12 @@ import (
 	"cmp"
 
 	"github.com/punchclock/punchclock/node/attendance"
-	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/company/holidays"
 	"github.com/punchclock/punchclock/node/internal/company/settings"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/roster"
-	"github.com/punchclock/punchclock/region"
 )
-
-var impactQuota = quota{what: "count of changed days", perCompany: 1, perCaller: 1}
 
 func listPresets(c *call) (reply, error) {
 	if p := c.parameters(); p.err != nil {
@@ -55,6 +51,10 @@ func (a *API) addCountryHolidays(c *call) (reply, error) {
 	if err != nil {
 		return reply{}, err
 	}
+	previewed, err := a.draftFor(c, preview)
+	if err != nil {
+		return reply{}, err
+	}
 	var draft settings.Draft
 	var calendar string
 	how := roster.Change{Today: co.today(), Rebuild: true, DryRun: preview}
@@ -73,41 +73,10 @@ func (a *API) addCountryHolidays(c *call) (reply, error) {
 		body["missing_years"] = missing
 	}
 	if err == nil && preview {
-		body["impact"], err = a.impact(c, &draft)
+		body["impact"], err = a.impact(c, previewed)
 	}
 	if err != nil {
 		return reply{}, err
 	}
 	return c.answerChange(body, true)
-}
-
-// importImpact runs an import a second time, into a draft instead of the database, and counts the past days that it would
-// change.
-func (a *API) importImpact(c *call, kind roster.Kind, q *importQuery) (*settings.Impact, error) {
-	if err := a.store.require(withDays | withApp); err != nil {
-		return nil, err
-	}
-	var draft settings.Draft
-	if _, err := c.importBody(draft.Recorder(a.store.Roster), kind, q); err != nil {
-		return nil, err
-	}
-	impact, err := a.impact(c, &draft)
-	return &impact, err
-}
-
-func (a *API) impact(c *call, draft *settings.Draft) (impact settings.Impact, err error) {
-	release, err := a.shares.take(impactQuota, c.caller)
-	if err != nil {
-		return impact, err
-	}
-	defer release()
-	err = a.store.AtHome(c.ctx, c.caller.Company, func(home string) error {
-		co, err := a.company(c, home, board.Look{Fresh: true})
-		if err != nil {
-			return err
-		}
-		impact, err = draft.Impact(c.ctx, a.store.Store, settings.ImpactScope{Home: region.Name(home), ID: c.caller.Company, Today: co.today(), Now: c.at})
-		return err
-	})
-	return impact, err
 }

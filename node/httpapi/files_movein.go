@@ -16,11 +16,11 @@ func (a *API) movingIn(read movein.Method) handler {
 
 func (a *API) moveIn(c *call, read movein.Method) (_ reply, err error) {
 	c.ctx = store.WithMemo(c.ctx)
-	p := c.parameters("rebuild", "dry_run", "date", "map", "ignore", "means", "sheet", "date_order")
-	how := roster.Change{Company: c.caller.Company, Rebuild: p.flag("rebuild"), DryRun: p.flag("dry_run")}
+	p := c.parameters("rebuild", "dry_run", "impact", "ask", "date", "map", "ignore", "means", "sheet", "date_order")
+	how := roster.Change{Company: c.caller.Company, Rebuild: p.flag("rebuild"), DryRun: p.flag("dry_run") || p.flag("impact")}
 	in := &movein.Import{Store: a.store.Store, By: c.by(), Options: table.Options{
 		Ignore: p.values["ignore"], Means: p.values["means"], Sheet: p.text("sheet"), DateOrder: table.DateOrder(p.text("date_order")),
-		MaxBytes: c.maxBody(), MaxRows: maxRosterEntries,
+		MaxBytes: c.maxBody(), MaxRows: maxRosterEntries, Ask: p.flag("ask"),
 	}}
 	in.Date, _ = p.date("date")
 	if in.Options.Map, err = table.ParseMap(p.values["map"]); err != nil {
@@ -28,6 +28,10 @@ func (a *API) moveIn(c *call, read movein.Method) (_ reply, err error) {
 	}
 	if p.err != nil {
 		return reply{}, p.err
+	}
+	draft, err := a.draftFor(c, p.flag("impact"))
+	if err != nil {
+		return reply{}, err
 	}
 
 	return a.withImportBody(c, func() (reply, error) {
@@ -40,6 +44,9 @@ func (a *API) moveIn(c *call, read movein.Method) (_ reply, err error) {
 		}
 		body := newWireRosterResult(&result.Result, how.DryRun)
 		body.SavedAs = result.SavedAs
+		if err == nil {
+			body.Impact, err = a.impact(c, draft)
+		}
 		return c.answerImport(&body, err)
 	})
 }

@@ -1,6 +1,7 @@
 package httpapi
 
 import (
+	"bytes"
 	"cmp"
 	"errors"
 	"io"
@@ -11,11 +12,10 @@ import (
 	"github.com/go-json-experiment/json"
 	"github.com/go-json-experiment/json/jsontext"
 
-	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/internal/change/effect"
+	"github.com/punchclock/punchclock/node/internal/files/punchfile"
 	"github.com/punchclock/punchclock/node/internal/files/table"
 	"github.com/punchclock/punchclock/node/internal/files/undo"
-	"github.com/punchclock/punchclock/node/internal/people"
-	"github.com/punchclock/punchclock/node/internal/rota"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/roster"
 	"github.com/punchclock/punchclock/node/terminal"
@@ -31,7 +31,20 @@ type wirePunchFile struct {
 	Refused []wireRosterRefusal `json:"refused"`
 	Waiting string              `json:"waiting"`
 	File    *table.Report       `json:"file,omitzero"`
-	wireEarlier
+	Digest  string              `json:"digest"`
+	Impact  *effect.Impact      `json:"impact,omitzero"`
+
+	// The remaining members say what earlier imports mean for the file.
+	Overlaps    []undo.Overlap    `json:"overlaps,omitempty"`
+	Lacking     []undo.Shift      `json:"lacking,omitempty"`
+	MoreLacking int               `json:"more_lacking,omitzero"`
+	Corrections []undo.Correction `json:"corrections,omitempty"`
+	Counting    int               `json:"counting,omitzero"`
+	Undecided   int               `json:"undecided,omitzero"`
+	Unlabelled  int               `json:"unlabelled,omitzero"`
+	BesideLive  []int             `json:"beside_live,omitempty"`
+	Kept        int               `json:"kept,omitzero"`
+	Unrecorded  bool              `json:"unrecorded,omitzero"`
 }
 
 type wireFilePunch struct {
@@ -49,31 +62,45 @@ type wireFilePunch struct {
 	} `json:"punch"`
 }
 
-func (c *call) punchFileQuery() (cfg terminal.Config, opts table.Options, mode undo.Mode, err error) {
-	p := c.parameters("map", "ignore", "means", "sheet", "date_order", "source", "zone", "repeated_hour", "mode")
-	cfg = terminal.Config{Company: c.caller.Company, Source: p.text("source"), Repeated: terminal.Repeated(cmp.Or(p.text("repeated_hour"), "refuse"))}
+// punchFileQuery is what a request says about its file of punches.
+type punchFileQuery struct {
+	punchfile.Options
+	impact  bool
+	confirm string // the digest of the preview that the caller is about to carry out
+}
+
+func (c *call) punchFileQuery() (q punchFileQuery, err error) {
+	p := c.parameters("map", "ignore", "means", "sheet", "date_order", "source", "zone", "repeated_hour", "mode", "ask", "impact", "confirm")
+	q.Config = terminal.Config{Company: c.caller.Company, Source: p.text("source"), Repeated: terminal.Repeated(cmp.Or(p.text("repeated_hour"), "refuse"))}
 	if name := p.text("zone"); name != "" {
-		if cfg.Zone, err = zone.Load(name); err != nil {
+		if q.Config.Zone, err = zone.Load(name); err != nil {
 			p.fail(punch.InvalidField("zone", "%s", err))
 		}
 	}
-	opts = table.Options{Ignore: p.values["ignore"], Sheet: p.text("sheet"), DateOrder: table.DateOrder(p.text("date_order")), MaxRows: maxFilePunches}
-	opts.Means = p.values["means"]
-	if opts.Map, err = table.ParseMap(p.values["map"]); err != nil {
+	q.impact = p.flag("impact")
+	q.confirm = p.text("confirm")
+	q.Table = table.Options{
+		Ignore: p.values["ignore"], Means: p.values["means"], Sheet: p.text("sheet"), DateOrder: table.DateOrder(p.text("date_order")),
+		MaxBytes: c.maxBody(), MaxRows: maxFilePunches, Ask: p.flag("ask") || q.impact,
+	}
+	if q.Table.Map, err = table.ParseMap(p.values["map"]); err != nil {
 		p.fail(importError(err))
 	}
 	mode, known := map[string]undo.Mode{"": undo.Add, "add": undo.Add, "replace": undo.Replace, "undo": undo.Undo}[p.text("mode")]
 	if !known {
 		p.fail(punch.InvalidField("mode", "must be add, replace or undo"))
 	}
-	return cfg, opts, mode, p.err
+	q.Mode = mode
+	q.Latest = c.at
+	q.MaxLines = maxFilePunches
+	return q, p.err
 }
 
 // readPunchFile parses an uploaded file and returns its punches without storing them. The caller then sends them in
 // batches, so that they take the same path as every other punch. The same holds for the corrections that replace,
 // take back or restore an earlier import.
 func (a *API) readPunchFile(c *call) (reply, error) {
-	cfg, opts, mode, err := c.punchFileQuery()
+	q, err := c.punchFileQuery()
 	if err != nil {
 		return reply{}, err
 	}
@@ -82,19 +109,6 @@ func (a *API) readPunchFile(c *call) (reply, error) {
 		return reply{}, err
 	}
 	defer release()
-
-	var dropped []terminal.Punch
-	people := &table.TimecardPeople{
-		Load:        func() ([]table.RosterName, error) { return a.everyone(c) },
-		LoadCompany: func() (table.TimecardCompany, error) { return a.timecardCompany(c) },
-		LoadPlan:    func(q table.PlanQuery) (table.PlanPage, error) { return a.plannedZones(c, q) },
-		Undoing:     mode == undo.Undo,
-		Dropped: func(line int, employee string, kind punch.Kind, at time.Time) {
-			dropped = append(dropped, terminal.Punch{Line: line, Employee: employee, Kind: kind, At: at})
-		},
-	}
-	opts.People = people
-	opts.MaxBytes = c.maxBody()
 	if err := c.readBody(fileMedia...); err != nil {
 		return reply{}, err
 	}
@@ -104,152 +118,125 @@ func (a *API) readPunchFile(c *call) (reply, error) {
 	}
 	defer done()
 
-	file, err := c.filePunches(cfg, opts)
-	if err := cmp.Or(people.Err, people.CompanyErr); err != nil {
-		return reply{}, readError(err)
+	var refused []roster.Refusal
+	q.Refuse = func(line int, err error) { refused = append(refused, roster.Refusal{Number: line, Err: err}) }
+	content := io.NewSectionReader(bytes.NewReader(c.buf.Bytes()), 0, int64(c.buf.Len()))
+	file, err := punchfile.Read(c.ctx, content, storedFiles{a, c}, q.Options)
+	defer file.Close()
+	if err != nil || file.People.Err != nil || file.People.CompanyErr != nil {
+		return reply{}, c.punchFileError(file, err)
 	}
-	if err := c.ctx.Err(); err != nil {
-		return reply{}, readError(err)
+
+	body := wirePunchFile{File: file.Report, Waiting: table.Unreported(c.at).String()}
+	plan, err := file.Compare(c.ctx, storedFiles{a, c}, func(found undo.Comparison) {
+		body.Overlaps = append(body.Overlaps, found.Overlaps...)
+		body.BesideLive = append(body.BesideLive, found.BesideLive...)
+	})
+	defer plan.Close()
+	if errors.Is(err, punchfile.ErrBuried) {
+		return reply{}, &punch.Error{Code: punch.Conflict, Field: "mode", Message: err.Error()}
+	}
+	if err == nil {
+		body.describe(file, plan, refused)
+		err = a.followPlan(c, &q, plan, &body)
 	}
 	if err != nil {
-		if fileFault(err) == nil {
-			err = &table.Error{Code: table.BadOption, Message: err.Error()}
-		}
-		return reply{}, importError(err)
-	}
-	earlier, err := a.compareFile(c, file, dropped, mode)
-	if err != nil {
 		return reply{}, readError(err)
 	}
-	body := file.wire(earlier, mode, people)
-	body.Waiting = table.Unreported(c.at).String()
 	c.buf.Reset()
 	return reply{status: http.StatusOK}, json.MarshalWrite(c.buf, body, jsontext.AllowInvalidUTF8(true))
 }
 
-// punchFile is an uploaded file that has been read.
-type punchFile struct {
-	cfg     terminal.Config
-	report  *table.Report // nil for ATTLOG
-	punches []terminal.Punch
-	refused []roster.Refusal
-}
-
-func (f *punchFile) isTimecard() bool {
-	return f.report != nil && slices.ContainsFunc(f.report.Columns, func(m table.Match) bool { return m.Column == "out" })
-}
-
-func (f *punchFile) refuse(line int, code table.Code, message string) {
-	f.refused = append(f.refused, roster.Refusal{Number: line, Err: &table.Error{Code: code, Message: message}})
-}
-
-func (c *call) filePunches(cfg terminal.Config, opts table.Options) (*punchFile, error) {
-	lines, err := terminal.Open(c.ctx, c.buf.Bytes(), cfg, opts)
-	if err != nil {
-		return nil, err
+// punchFileError tells a failure of the store from a fault of the file.
+func (c *call) punchFileError(file *punchfile.File, err error) error {
+	if failure := errors.Join(file.People.Err, file.People.CompanyErr, c.ctx.Err(), file.Punches.Err()); failure != nil {
+		return readError(failure)
 	}
-	f := &punchFile{cfg: lines.Config(), report: lines.Report()}
-	for range maxFilePunches + 1 {
-		p, err := lines.Next()
-		refusal, bad := errors.AsType[*terminal.Refusal](err)
-		switch {
-		case bad && errors.Is(err, terminal.ErrRepeated):
-			f.refuse(refusal.Line, "repeated_hour", refusal.Err.Error())
-		case bad:
-			f.refused = append(f.refused, roster.Refusal{Number: refusal.Line, Err: refusal.Err})
-		case errors.Is(err, io.EOF):
-			return f, nil
-		case err != nil:
-			return nil, err
-		case p.At.After(c.at):
-			f.refuse(p.Line, "future", p.At.Format(time.RFC3339)+" is in the future")
-		default:
-			f.punches = append(f.punches, p)
+	switch {
+	case errors.Is(err, punchfile.ErrTooMany):
+		err = &table.Error{Code: table.TooLarge, Message: "the file has more than 20,000 punches; split it, or use punchclock punches import"}
+	case fileFault(err) == nil:
+		err = &table.Error{Code: table.BadOption, Message: err.Error()}
+	}
+	return importError(err)
+}
+
+// followPlan adds the plan's effect if the caller asks for it. If the caller confirms a preview, it stores the record of the
+// import, provided that the comparison still has the same result.
+func (a *API) followPlan(c *call, q *punchFileQuery, plan *punchfile.Plan, body *wirePunchFile) error {
+	if q.confirm != "" && q.confirm != body.Digest {
+		return &punch.Error{Code: punch.Conflict, Field: "confirm", Message: "the punches of these dates have changed since the preview; preview the file again"}
+	}
+	if plan.Stops() {
+		return nil
+	}
+	if q.confirm != "" {
+		for batch := range punchfile.Batches(plan.Records()) {
+			if err := punchfile.Remember(c.ctx, storedFiles{a, c}, batch, c.at); err != nil {
+				return err
+			}
 		}
 	}
-	return nil, &table.Error{Code: table.TooLarge, Message: "the file has more than 20,000 punches; split it, or use punchclock punches import"}
+	draft, err := a.draftFor(c, q.impact)
+	if draft == nil || err != nil {
+		return errors.Join(err, plan.Err())
+	}
+	var proposal punchfile.Proposal
+	for share := range plan.Shares() {
+		proposal.Add(&share)
+	}
+	propose(draft, &proposal, c.at)
+	body.Impact, err = a.impact(c, draft)
+	return errors.Join(err, plan.Err())
 }
 
-// wire returns the response. While overlaps are unresolved it has nothing to send, so that a program that knows nothing
+// describe fills in the response. While overlaps are unresolved it has nothing to send, so that a program that knows nothing
 // of overlaps stops too.
-func (f *punchFile) wire(earlier wireEarlier, mode undo.Mode, people *table.TimecardPeople) wirePunchFile {
-	body := wirePunchFile{File: f.report, wireEarlier: earlier}
-	stops := mode == undo.Add && len(body.Overlaps) > 0
-	for i := range body.Overlaps {
-		o := &body.Overlaps[i]
-		o.Name = people.Name(o.Employee)
-		if stops {
-			body.Corrections = nil
-			f.refuse(o.Line, "overlap", "the row overlaps a different one that was imported earlier; mode=replace replaces that one")
+func (w *wirePunchFile) describe(file *punchfile.File, plan *punchfile.Plan, refused []roster.Refusal) {
+	w.Digest = plan.Digest()
+	w.Lacking = plan.Lacking
+	w.MoreLacking = plan.MoreLacking
+	w.Counting = plan.Counting
+	w.Unlabelled = plan.Unlabelled
+	w.Unrecorded = plan.Undo.Unrecorded
+	slices.Sort(w.BesideLive)
+	slices.SortStableFunc(w.Overlaps, func(a, b undo.Overlap) int { return cmp.Compare(a.Line, b.Line) })
+	for i := range w.Overlaps {
+		o := &w.Overlaps[i]
+		o.Name = file.People.Name(o.Employee)
+		if plan.Stops() {
+			fault := &table.Error{Code: "overlap", Message: "the row overlaps a different one that was imported earlier; mode=replace replaces that one"}
+			refused = append(refused, roster.Refusal{Number: o.Line, Err: fault})
 		}
 	}
-	body.Refused = newWireRosterResult(&roster.Result{Refused: f.refused}, true).Refused
-	if stops || mode == undo.Undo {
-		return body
+	w.Refused = newWireRosterResult(&roster.Result{Refused: refused}, true).Refused
+	for step := range plan.Steps() {
+		if step.Waits {
+			w.Undecided++
+		}
+		if step.Action == punchfile.Keep {
+			w.Kept++
+		}
+		if !plan.Stops() {
+			w.Corrections = append(w.Corrections, step.Corrections...)
+		}
 	}
-	for _, p := range f.punches {
+	if plan.Sends() {
+		w.addPunches(file)
+	}
+}
+
+func (w *wirePunchFile) addPunches(file *punchfile.File) {
+	for _, p := range file.Punches.All() {
 		punchZone := p.At.Location()
-		w := wireFilePunch{Line: p.Line, Name: people.Name(p.Employee), Zone: cmp.Or(f.cfg.Zone, punchZone).String()}
-		w.Punch.ID = p.ID.String()
-		w.Punch.Employee = p.Employee
-		w.Punch.Kind = p.Kind
-		w.Punch.At = p.At.UTC()
-		w.Punch.Source = p.Source
-		w.Punch.Note = p.Note
-		w.Punch.Job = p.Job
-		body.Punches = append(body.Punches, w)
+		each := wireFilePunch{Line: p.Line, Name: file.People.Name(p.Employee), Zone: cmp.Or(file.Config.Zone, punchZone).String()}
+		each.Punch.ID = p.ID.String()
+		each.Punch.Employee = p.Employee
+		each.Punch.Kind = p.Kind
+		each.Punch.At = p.At.UTC()
+		each.Punch.Source = p.Source
+		each.Punch.Note = p.Note
+		each.Punch.Job = p.Job
+		w.Punches = append(w.Punches, each)
 	}
-	return body
-}
-
-// everyone returns the caller's roster, including leavers.
-func (a *API) everyone(c *call) (everyone []table.RosterName, err error) {
-	var list []people.Person
-	q := people.Query{Scope: board.Scope{Company: c.caller.Company}, Limit: table.MaxTimecardPeople + 1}
-	err = a.store.AtHome(c.ctx, q.Company, func(home string) (err error) {
-		list, _, err = a.store.Staff(c.ctx, home, &q, board.Look{Fresh: true})
-		return err
-	})
-	for i := range list {
-		p := &list[i]
-		everyone = append(everyone, table.RosterName{ID: p.ID, Name: p.Name, Zone: p.Zone, Postings: p.Postings})
-	}
-	return everyone, err
-}
-
-func (a *API) timecardCompany(c *call) (found table.TimecardCompany, err error) {
-	err = a.store.AtHome(c.ctx, c.caller.Company, func(home string) error {
-		co, err := a.company(c, home, board.Look{Fresh: true})
-		found.Settings = co.Settings
-		return err
-	})
-	if err == nil {
-		found.Answers, err = a.store.ImportAnswers(c.ctx, c.caller.Company)
-	}
-	return found, err
-}
-
-func (a *API) plannedZones(c *call, q table.PlanQuery) (plan table.PlanPage, err error) {
-	var page rota.Page
-	span := board.Span{Scope: board.Scope{Company: c.caller.Company, Employee: q.Employee}, From: q.From, To: q.To, After: q.Cursor, Limit: q.Limit}
-	err = a.store.AtHome(c.ctx, span.Company, func(home string) (err error) {
-		page, _, err = a.store.Rota(c.ctx, home, span, board.Look{Fresh: true})
-		return err
-	})
-	if err != nil {
-		return plan, err
-	}
-	if page.More {
-		plan.Next = page.Members[len(page.Members)-1].Employee
-	}
-	rows, err := page.Rows(c.at)
-	for _, row := range rows {
-		days := make([]table.PlanDay, len(row.Days))
-		for i := range row.Days {
-			day := &row.Days[i]
-			days[i] = table.PlanDay{Date: day.Date, Zone: day.Zone, Planned: day.Planned}
-		}
-		plan.Employees = append(plan.Employees, table.PlanRow{Employee: row.Employee, Days: days})
-	}
-	return plan, err
 }

@@ -15,7 +15,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/change"
-	"github.com/punchclock/punchclock/node/internal/company/settings"
+	"github.com/punchclock/punchclock/node/internal/change/effect"
 	"github.com/punchclock/punchclock/node/internal/files/table"
 	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/punch"
@@ -53,6 +53,9 @@ var asParameters = strings.NewReplacer(
 	"--date", "the parameter date",
 )
 
+// ruleKinds are the kinds whose preview implies rebuild, because it exists to show what a rebuild would do.
+var ruleKinds = []roster.Kind{roster.Settings, roster.Schedules, roster.Holidays}
+
 // importQuery is what a request says about its body.
 type importQuery struct {
 	roster.FileOptions
@@ -60,19 +63,15 @@ type importQuery struct {
 }
 
 func (c *call) importQuery(kind roster.Kind) (q importQuery, err error) {
-	p := c.parameters("rebuild", "dry_run", "impact", "map", "ignore", "means", "sheet", "date_order", "calendar", "ids_from_names", "part")
+	p := c.parameters("rebuild", "dry_run", "impact", "ask", "map", "ignore", "means", "sheet", "date_order", "calendar", "ids_from_names", "part")
 	media, _, _ := mime.ParseMediaType(c.r.Header.Get("Content-Type"))
 	q.isJSON = media == "application/json"
 	q.rebuild = p.flag("rebuild")
 	q.dryRun = p.flag("dry_run")
-	if p.flag("impact") {
-		q.impact = true
-		q.rebuild = true
-		q.dryRun = true
-		if !slices.Contains(settings.RuleKinds, kind) {
-			p.fail(punch.InvalidField("impact", "applies only to %v", settings.RuleKinds))
-		}
-	}
+	q.impact = p.flag("impact")
+	q.dryRun = q.dryRun || q.impact
+	q.rebuild = q.rebuild || (q.impact && slices.Contains(ruleKinds, kind))
+	q.Ask = p.flag("ask")
 	q.Sheet = p.text("sheet")
 	q.DateOrder = table.DateOrder(p.text("date_order"))
 	q.Calendar = p.values.Get("calendar")
@@ -114,6 +113,10 @@ func (a *API) changeRoster(c *call) (reply, error) {
 	if err != nil {
 		return reply{}, err
 	}
+	draft, err := a.draftFor(c, q.impact)
+	if err != nil {
+		return reply{}, err
+	}
 	q.MaxBytes = c.maxBody()
 	q.MaxRows = maxRosterEntries
 	return a.withImportBody(c, func() (reply, error) {
@@ -122,8 +125,8 @@ func (a *API) changeRoster(c *call) (reply, error) {
 			return reply{}, change.ErrOwnPay
 		}
 		body := newWireRosterResult(&result, q.dryRun)
-		if err == nil && q.impact {
-			body.Impact, err = a.importImpact(c, kind, &q)
+		if err == nil {
+			body.Impact, err = a.impact(c, draft)
 		}
 		return c.answerImport(&body, err)
 	})
@@ -233,7 +236,7 @@ type wireRosterResult struct {
 	DryRun       bool                `json:"dry_run,omitzero"`
 	SavedAs      string              `json:"saved_as,omitempty"`
 	File         *table.Report       `json:"file,omitzero"`
-	Impact       *settings.Impact    `json:"impact,omitzero"`
+	Impact       *effect.Impact      `json:"impact,omitzero"`
 
 	Holidays []attendance.Holiday `json:"holidays,omitempty"`
 }

@@ -1630,6 +1630,8 @@ paths:
         - {name: date, in: query, description: "The first date, for headings without a year. It answers the fault `needs_date`.", schema: {type: string, format: date}}
         - {name: rebuild, in: query, description: 1 accepts dates before today., schema: {type: integer, enum: [1]}}
         - {name: dry_run, in: query, description: 1 reports what would change and stores nothing., schema: {type: integer, enum: [1]}}
+        - {name: impact, in: query, description: "1 is a dry run that also returns `impact`. A key needs the scope `read_hours` for it.", schema: {type: integer, enum: [1]}}
+        - {name: ask, in: query, description: "1 says that the caller can answer questions, so that an unexplained value stops the import.", schema: {type: integer, enum: [1]}}
         - {name: map, in: query, schema: {type: array, items: {type: string}}}
         - {name: ignore, in: query, schema: {type: array, items: {type: string}}}
         - {name: means, in: query, schema: {type: array, items: {type: string}}}
@@ -1670,6 +1672,8 @@ paths:
       parameters:
         - {name: date, in: query, description: "The date of balances whose rows have none. It answers the fault `needs_date`.", schema: {type: string, format: date}}
         - {name: dry_run, in: query, description: 1 reports what would change and stores nothing., schema: {type: integer, enum: [1]}}
+        - {name: impact, in: query, description: "1 is a dry run that also returns `impact`. A key needs the scope `read_hours` for it.", schema: {type: integer, enum: [1]}}
+        - {name: ask, in: query, description: "1 says that the caller can answer questions, so that an unexplained value stops the import.", schema: {type: integer, enum: [1]}}
         - {name: map, in: query, schema: {type: array, items: {type: string}}}
         - {name: ignore, in: query, schema: {type: array, items: {type: string}}}
         - {name: means, in: query, schema: {type: array, items: {type: string}}}
@@ -1995,11 +1999,20 @@ paths:
       tags: [Punches]
       summary: Read a file of punches or timecards
       description: |
-        Stores nothing: send each of `corrections` to `POST /v1/corrections`, then each `punch` to `POST /v1/punches/batch`,
-        and `file.learned` to `POST /v1/import-answers`. Files and ids are those of `punchclock punches import`.
+        Records no punch. Call it once for a preview, and again with `confirm`. Then send each of `corrections` to
+        `POST /v1/corrections`, each `punch` to `POST /v1/punches/batch`, and `file.learned` to `POST /v1/import-answers`.
+        Files and ids are those of `punchclock punches import`.
         For operators and managers of the whole company. A file may be as large as one of the roster, with 20,000 punches.
         `map`, `ignore`, `means`, `sheet` and `date_order` are as in `POST /v1/roster/{kind}`.
       parameters:
+        - {name: ask, in: query, description: "1 says that the caller can answer questions, so that an unexplained value stops the import.", schema: {type: integer, enum: [1]}}
+        - {name: impact, in: query, description: "1 also returns `impact`, and implies `ask`.", schema: {type: integer, enum: [1]}}
+        - name: confirm
+          in: query
+          description: |
+            The `digest` of the preview that the caller is about to carry out. The response is 409 if the comparison has another
+            result now. Otherwise the node stores a record of the import, which a later `undo` needs to leave other imports alone.
+          schema: {type: string}
         - {name: map, in: query, schema: {type: array, items: {type: string}}}
         - {name: ignore, in: query, schema: {type: array, items: {type: string}}}
         - {name: means, in: query, schema: {type: array, items: {type: string}}}
@@ -2021,8 +2034,8 @@ paths:
           in: query
           description: |
             With `add`, a timecard that has `overlaps` yields neither punches nor corrections, and those rows are refused.
-            With `replace`, the corrections void the overlapped punches. With `undo`, they void the file's own punches, and
-            there are no punches to send.
+            With `replace`, the corrections void the overlapped punches. With `undo`, they void the punches that only this
+            import has, and restore those that it replaced. There are then no punches to send.
           schema: {type: string, enum: [add, replace, undo], default: add}
       requestBody:
         required: true
@@ -2039,7 +2052,112 @@ paths:
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/Forbidden"}
         "404": {$ref: "#/components/responses/NotFound"}
+        "409": {$ref: "#/components/responses/Conflict"}
         "413": {$ref: "#/components/responses/RefusedImport"}
+        "415": {$ref: "#/components/responses/UnsupportedMedia"}
+        "503": {$ref: "#/components/responses/Unavailable"}
+  /v1/imports:
+    get:
+      operationId: listImports
+      tags: [Punches]
+      summary: Read the records of imported files of punches
+      description: |
+        The records with punches from `from` to `to`. `punchclock punches import` compares its file with them, and a program that
+        uses `POST /v1/punch-files` does not need them. For operators and managers of the whole company.
+      parameters:
+        - {name: from, in: query, required: true, schema: {type: string, format: date}}
+        - {name: to, in: query, required: true, schema: {type: string, format: date}}
+        - {name: after, in: query, description: The member `next` of the page before., schema: {type: string}}
+      responses:
+        "200":
+          description: A page of records.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [records]
+                properties:
+                  records: {type: array, items: {$ref: "#/components/schemas/ImportRecord"}}
+                  next: {type: string}
+        "400": {$ref: "#/components/responses/Invalid"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "503": {$ref: "#/components/responses/Unavailable"}
+    post:
+      operationId: rememberImport
+      tags: [Punches]
+      summary: Store the records of an import before its punches are sent
+      description: |
+        `punchclock punches import` sends up to 1,000 records at a time. The node sets `made_at`, `from`, `date` and `found`, and
+        keeps the latest 20 records of each person. For operators and managers of the whole company.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                records: {type: array, items: {$ref: "#/components/schemas/ImportRecord"}}
+      responses:
+        "204": {description: The records are stored.}
+        "400": {$ref: "#/components/responses/Invalid"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "415": {$ref: "#/components/responses/UnsupportedMedia"}
+        "503": {$ref: "#/components/responses/Unavailable"}
+  /v1/imports/impact:
+    post:
+      operationId: previewPunches
+      tags: [Punches]
+      summary: See what punches and voids would do to people's hours
+      description: |
+        Stores nothing. `punchclock punches import --dry-run` sends up to 3,000 punches and corrections at a time. For operators
+        and managers of the whole company.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                punches:
+                  type: array
+                  items:
+                    type: object
+                    required: [employee, id, kind, at]
+                    properties:
+                      employee: {type: string}
+                      id: {$ref: "#/components/schemas/PunchID"}
+                      kind: {$ref: "#/components/schemas/Kind"}
+                      at: {type: string, format: date-time}
+                      source: {type: string}
+                      job: {type: string}
+                corrections:
+                  type: array
+                  items:
+                    type: object
+                    required: [id, employee, op, target, work_date]
+                    properties:
+                      id: {$ref: "#/components/schemas/PunchID"}
+                      employee: {type: string}
+                      op: {type: string, enum: [void]}
+                      target: {$ref: "#/components/schemas/PunchID"}
+                      work_date: {type: string, format: date}
+                      reason: {type: string}
+      responses:
+        "200":
+          description: The effect.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/Impact"}
+        "400": {$ref: "#/components/responses/Invalid"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "413": {$ref: "#/components/responses/TooLarge"}
         "415": {$ref: "#/components/responses/UnsupportedMedia"}
         "503": {$ref: "#/components/responses/Unavailable"}
   /v1/employees/{employee}/punch-details:
@@ -2501,8 +2619,11 @@ paths:
           schema: {type: integer, enum: [1]}
         - name: impact
           in: query
-          description: 1 is a dry run with `rebuild` that also returns `impact`. For settings, schedules and holidays.
+          description: |
+            1 is a dry run that also returns `impact`. For settings, schedules and holidays it implies `rebuild`. A key needs the
+            scope `read_hours` for it.
           schema: {type: integer, enum: [1]}
+        - {name: ask, in: query, description: "1 says that the caller can answer questions, so that an unexplained value stops the import.", schema: {type: integer, enum: [1]}}
         - name: map
           in: query
           description: "`COLUMN=HEADER`, once for each column. `#3` is the third column, and an empty header ignores the column."
@@ -4295,15 +4416,72 @@ components:
     Impact:
       type: object
       description: |
-        The days whose status, marks or hours would change, from the company's first recorded day to yesterday. A day is one
-        date of one person. The comparison stops after about 20,000 days, 1,000 people or 5 seconds.
-      required: [days, people, closed_days, checked_days, exact]
+        What a change would do to people's days. A day is one date of one person. A change without an end is followed from the
+        company's first recorded day to yesterday. The comparison stops after about 100,000 days, 1,000 people or 10 seconds.
+      required: [days, people, closed_days, checked_days, checked_people, exact]
       properties:
-        days: {type: integer}
+        days: {type: integer, description: "The days whose status, marks or hours would change."}
         people: {type: integer}
         closed_days: {type: integer, description: Those of the days that lie in closed periods.}
         checked_days: {type: integer}
+        checked_people: {type: integer}
         exact: {type: boolean, description: False if the comparison stopped early. The counts are then lower bounds.}
+        changes:
+          type: array
+          description: The people whose hours, shifts or leave balances would change outside closed periods, with the largest change first.
+          items: {$ref: "#/components/schemas/PersonImpact"}
+        closed_changes:
+          type: array
+          description: The same for closed periods, whose changes are paid as adjustments.
+          items: {$ref: "#/components/schemas/PersonImpact"}
+    PersonImpact:
+      type: object
+      description: "`before` and `after` add up only the days that differ, which lie from `from` to `to`."
+      required: [employee, days, before, after]
+      properties:
+        employee: {type: string}
+        name: {type: string}
+        days: {type: integer}
+        from: {type: string, format: date}
+        to: {type: string, format: date}
+        before: {$ref: "#/components/schemas/ImpactFigures"}
+        after: {$ref: "#/components/schemas/ImpactFigures"}
+        balances:
+          type: array
+          description: The leave that remains at the end of a leave year. `before` is absent if the person has no allowance yet.
+          items:
+            type: object
+            required: [kind, year, unit, after]
+            properties:
+              kind: {type: string}
+              year: {type: integer}
+              unit: {type: string, enum: [days, hours]}
+              before: {type: number}
+              after: {type: number}
+        removed:
+          type: array
+          description: The first ten times of work, shifts and absences that would be removed or replaced. Times are local.
+          items:
+            type: object
+            required: [date, what]
+            properties:
+              date: {type: string, format: date}
+              what: {type: string, enum: [work, shift, absence]}
+              start: {type: string}
+              end: {type: string}
+              kind: {type: string}
+        more_removed: {type: integer}
+    ImpactFigures:
+      type: object
+      required: [worked_seconds, overtime_seconds, premium_seconds, time_off_seconds, standby_seconds, target_seconds, shifts]
+      properties:
+        worked_seconds: {type: integer}
+        overtime_seconds: {type: integer}
+        premium_seconds: {type: integer}
+        time_off_seconds: {type: integer, description: Paid absences and holidays.}
+        standby_seconds: {type: integer}
+        target_seconds: {type: integer}
+        shifts: {type: integer}
     Presets:
       type: object
       required: [presets]
@@ -5335,9 +5513,24 @@ components:
         at: {type: string, format: date-time}
         source: {type: string, description: "It ends in `.at.SITE` if a file named the site."}
         job: {type: string}
+        corrected_at: {type: string, format: date-time, description: "In an overlap, the time at which a corrected punch counts."}
+    ImportRecord:
+      type: object
+      description: What one import has done to the punches under one id. Each list is the base64 of up to 15,000 punch ids of 16 bytes.
+      required: [import, employee]
+      properties:
+        import: {type: string, description: A digest of the file and of the way in which it was read.}
+        employee: {type: string}
+        made_at: {type: string, format: date-time}
+        from: {type: string, format: date}
+        date: {type: string, format: date, description: The last date that the record concerns.}
+        punches: {type: string, format: byte, description: All that the file has.}
+        found: {type: string, format: byte, description: Those that counted before the import.}
+        replaced: {type: string, format: byte, description: The punches of earlier imports that it has voided.}
+        undone: {type: boolean}
     PunchFile:
       type: object
-      required: [punches, refused, waiting]
+      required: [punches, refused, waiting, digest]
       properties:
         punches:
           type: array
@@ -5375,6 +5568,23 @@ components:
               zone: {type: string}
               before: {type: array, items: {$ref: "#/components/schemas/PunchDetail"}}
               after: {type: array, items: {$ref: "#/components/schemas/PunchDetail"}}
+              loses_correction: {type: boolean, description: "`replace` voids a punch that a manager has corrected."}
+        lacking:
+          type: array
+          description: The first 1,000 imported shifts within the file's dates that the file does not have. They go on counting.
+          items:
+            type: object
+            required: [employee, zone, punches]
+            properties:
+              employee: {type: string}
+              name: {type: string}
+              zone: {type: string}
+              punches: {type: array, items: {$ref: "#/components/schemas/PunchDetail"}}
+        more_lacking: {type: integer}
+        digest: {type: string, description: Send it as `confirm`.}
+        impact: {$ref: "#/components/schemas/Impact"}
+        kept: {type: integer, description: "With `undo`, how many of the file's punches stay because another import has them too."}
+        unrecorded: {type: boolean, description: "With `undo`, the import has no record, so all of the file's punches are voided and none is restored."}
         corrections:
           type: array
           description: They void punches as `mode` says, and restore those of the file that an undo or a replacement has voided.
@@ -5384,7 +5594,7 @@ components:
         unlabelled: {type: integer, description: "How many shifts were imported without the file's job or site, which `replace` corrects."}
         beside_live:
           type: array
-          description: The lines that overlap punches from devices or other sources, which are never replaced.
+          description: The lines that overlap punches from devices, managers or other sources, which are never replaced.
           items: {type: integer}
     Bound:
       type: string
@@ -7338,6 +7548,20 @@ components:
           type: array
           description: The answers in the parameter `means` that the company did not remember before this request.
           items: {$ref: "#/components/schemas/ImportAnswer"}
+        warnings:
+          type: array
+          description: |
+            The first 1,000 lines that are imported although the file speaks against them. With the code `other_total`, `value` has
+            the hours that the row's times give. With `unused_column`, it has the header of a column with dates that is not read.
+          items:
+            type: object
+            required: [line, code, message]
+            properties:
+              line: {type: integer}
+              code: {type: string}
+              value: {type: string}
+              message: {type: string}
+        more_warnings: {type: integer}
     FileColumn:
       type: object
       required: [column, header, position, by]
@@ -7360,7 +7584,7 @@ components:
         - Files: `too_large`, `unsupported_format`, `damaged_file`, `bad_option`, `no_header`, `missing_column`,
           `ambiguous_column`, `unused_column`, `unknown_sheet`, `ambiguous_sheet`, `ambiguous_date_order`.
         - Lines: `long_line`, `bad_quote`, `bad_text`, `field_count`, `repeated_header`, `totals_row`, `damaged_cell`, `bad_date`,
-          `repeated_entry`, `unknown_person`, `contradiction`.
+          `repeated_entry`, `unknown_person`, `contradiction`, `unexplained`.
         - Punches: `needs_terminal`, `bad_value`, `bad_shift`, `repeated_hour`, `future`.
         - iCalendar: `bad_calendar`, `bad_event`, `unsupported_recurrence`.
       required: [code, message]

@@ -211,6 +211,9 @@ func (a *API) routeTable() []route {
 			pattern: "POST /v1/punch-files", answer: a.readPunchFile, limits: ofFile,
 			steps: limitOnly, priority: asExport, deadline: rosterDeadline, travel: idempotent, needs: withDays | withApp,
 		},
+		{pattern: "GET /v1/imports", answer: a.listImports, limits: ofPage, priority: asExport},
+		{pattern: "POST /v1/imports", answer: a.rememberImport, limits: ofFile, priority: asExport, deadline: rosterDeadline, travel: idempotent},
+		{pattern: "POST /v1/imports/impact", answer: a.previewPunches, limits: ofFile, priority: asExport, deadline: rosterDeadline, travel: idempotent},
 		{pattern: "GET /v1/employees/{employee}/punch-details", answer: a.punchDetails, limits: ofPage},
 
 		// Access.

@@ -12,20 +12,15 @@ import (
 )
 
 var (
-	saysWithdrawn = table.HasWord(words("cancelled, canceled, cancellation date, withdrawn, revoked, rejected, declined, deleted, " +
-		"storniert, abgelehnt, cancelado, fecha de cancelación, 撤销, 取消")...)
-	saysOtherDate = table.HasWord(words("approv, genehmigt, aprobado, until, deadline, 截止")...)
-	saysLength    = table.OneOf(words("duration, dauer, duración, 时长, 请假时长")...)
-	// noDateForm matches the years that programs write in place of an empty date.
-	noDateForm = regexp.MustCompile(`\b(0001|1753|1899|1900|1970|9999)\b`)
+	saysLength = table.OneOf(words("duration, dauer, duración, 时长, 请假时长")...)
 	lengthForm = regexp.MustCompile(`(?i)^(\d{1,4}(?:[.,]\d+)?) ?(h|hrs?|hours?|std\.?|stunden?|horas?|小时)?$`)
 )
 
 // comparison checks the rows of a file against what the file says a second time.
 type comparison struct {
 	name        table.NameWitness
-	withdrawals []table.Witness // the dates on which absences were cancelled
-	unitless    bool            // the header of the column days does not say that it counts days
+	withdrawals table.Withdrawals
+	unitless    bool // the header of the column days does not say that it counts days
 }
 
 func newComparison(kind Kind, r *table.Reader) *comparison {
@@ -33,8 +28,10 @@ func newComparison(kind Kind, r *table.Reader) *comparison {
 	if kind != Employees && r.Has("employee") {
 		c.name = r.NameWitness()
 	}
+	if kind != Employees && kind != Badges { // for those, such a date is a last day; see checkUnused
+		c.withdrawals = r.Withdrawals()
+	}
 	if kind == Absences {
-		c.withdrawals = r.Witnesses(func(header string) bool { return saysWithdrawn(header) && !saysOtherDate(header) })
 		c.unitless = slices.ContainsFunc(r.Report().Columns, func(m table.Match) bool { return m.Column == "days" && saysLength(m.Header) })
 	}
 	return c
@@ -48,10 +45,8 @@ func (c *comparison) apply(r *row, line *table.Row) error {
 		return nil
 	}
 	r.name = c.name.In(line)
-	for _, w := range c.withdrawals {
-		if text := w.In(line); table.IsDate(text) && !noDateForm.MatchString(text) {
-			return table.Contradicts(w.Header, text, "says that the absence is no longer in force")
-		}
+	if withdrawn := c.withdrawals.Check(line); withdrawn != nil {
+		return withdrawn
 	}
 	return err
 }

@@ -45,6 +45,7 @@ func (in Import) File(ctx context.Context, kind Kind, file io.Reader, opts FileO
 		return Result{}, punch.Errorf(punch.UnsupportedMedia, "%s must be JSON", kind)
 	}
 	in.calendar = cmp.Or(opts.Calendar, in.calendar)
+	opts.Ask = opts.Ask || in.Change.DryRun
 	if kind == Employees {
 		schema = in.withPostings(schema)
 	}

@@ -282,7 +282,8 @@ func (in Import) rowsOfKind(ctx context.Context, kind Kind, from source) (Result
 	case Holidays:
 		return in.importHolidays(ctx, from)
 	case Absences:
-		return importRows(ctx, in, from, in.absences, absenceKeys, s.SaveAbsences)
+		lengths := &lengthCheck{in: in, stated: make(map[Absence]statedLength)}
+		return importRows(ctx, in, from, lengths.parse, absenceKeys, lengths.save)
 	case Schedules:
 		parse := func(r row) (attendance.Schedule, error) { return attendance.ParseSchedule(r.text) }
 		key := func(v *attendance.Schedule) []string { return join(v.Name, v.EffectiveFrom.String()) }

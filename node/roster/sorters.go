@@ -14,6 +14,7 @@ const (
 	siteTopic         = "home_site"
 	jobTopic          = "own_job"
 	absenceTopic      = "absence_status"
+	absenceKindTopic  = "absence_kind"
 	absencePayTopic   = "absence_pay"
 	badgeTopic        = "badge_status"
 	assignmentTopic   = "assignment_status"
@@ -25,6 +26,7 @@ const (
 	meansImport   = "import"
 	meansSkip     = "skip"
 	meansKind     = "as:" // followed by a type of leave
+	meansOwnKind  = "new_type"
 	meansWorked   = string(attendance.AsFriday)
 	meansUnknown  = "unknown"
 )
@@ -40,10 +42,17 @@ var (
 		"pendiente, rechazado, rechazada, cancelado, cancelada, anulado, anulada, " +
 		"无效, 待审批, 审批中, 拒绝, 已拒绝, 驳回, 已驳回, 未通过, 已撤销, 已撤回, 已取消")
 
+	workedWords = words("make-up working day, adjusted working day, 班, 补班, 上班, 调休上班, 调休补班, 工作日")
+
+	// isOffDayFlag is the header of the usual lists of China's calendar. They have only days off and make-up working days.
+	isOffDayFlag = table.OneOf("is off day", "是否放假")
+
 	// otherStatuses mark the status of something else than the row.
 	otherStatuses = words("marital, civil, tax, filing, visa, permit, flsa, veteran, student, insurance, benefit, pension, union, citizen, " +
 		"account, login, invite, invitation, training, licence, license, certificate, document, sync, export, payroll")
 	aboutPeople = slices.Concat(otherStatuses, words("employee, employment, staff, mitarbeiter, empleado, reason, grund, motivo"))
+
+	mayBeUnpaid = table.HasWord(words("unpaid, without pay, no pay, half pay, lwop, unbezahlt, no retribuido, sin sueldo, 事假, 无薪")...)
 
 	// isSubdivision recognises codes of ISO 3166-2 such as DE-BY, and lists such as "BW, BY".
 	isSubdivision = regexp.MustCompile(`^[A-Z]{2}-[A-Z0-9]{1,3}\b|^[A-Z]{2,3}([,;/ ]+[A-Z]{2,3})+$`).MatchString
@@ -141,21 +150,43 @@ func absenceSorters(r *table.Reader, leaveKinds []string) []table.Sorter {
 	status := statusSorter(absenceTopic, "which absences are approved")
 	status.Column = "status"
 	status.Open = meansUnknown
+	status.Doubt = table.DoubtOutliers
 	status.Know = when(table.OneOf(words("open, offen, no, false, nein")...), meansSkip)
 	status.Neutral = table.OneOf(words("taken, scheduled, genommen, yes, true, ja, sí")...)
 	status.Settled = unlessEnded(r, "")
 
 	// The type of leave decides what an absence pays, so such a column matters only if it divides one type.
 	pay := table.Sorter{
-		Topic: absencePayTopic, What: "which absences are paid", Usual: meansImport, Follows: "kind",
+		Topic: absencePayTopic, What: "which absences are paid", Usual: meansImport, Follows: "kind", Doubt: table.DoubtOutliers,
 		Meanings: []table.Meaning{{Name: meansImport, Words: words("paid, with pay, full pay, bezahlt, retribuido")}, {Name: meansSkip}},
 		Titles:   words("paid, is paid, unpaid, is unpaid, without pay, bezahlt, unbezahlt, retribuido"),
-		Suggest:  when(table.HasWord(words("unpaid, without pay, half pay, lwop, unbezahlt, no retribuido")...), table.Unsure),
+		Suggest:  when(mayBeUnpaid, table.Unsure),
 	}
 	for _, kind := range leaveKinds {
 		pay.Meanings = append(pay.Meanings, table.Meaning{Name: meansKind + kind})
 	}
 	return []table.Sorter{status, pay}
+}
+
+// kindSorter asks about the types of leave that the company does not have. A new type is paid, and uses up no allowance.
+func kindSorter(r *table.Reader, v *resolver) table.Sorter {
+	s := table.Sorter{
+		Topic: absenceKindTopic, What: "the type of leave", Column: "kind", Usual: meansOwnKind, Bound: true, Doubt: table.DoubtSuggestive,
+		Meanings: []table.Meaning{{Name: meansOwnKind}, {Name: meansSkip}},
+		Settled:  unlessEnded(r, ""),
+		Applies:  func(*table.Row) bool { return false }, // a line without a type is refused anyway
+		Know: func(value string) string {
+			if _, warning := v.absenceKind(value); warning == nil || slices.Contains(v.used(), value) {
+				return meansOwnKind // the resolver knows what to make of it
+			}
+			return ""
+		},
+		Suggest: when(mayBeUnpaid, table.Unsure),
+	}
+	for _, kind := range v.setUp() {
+		s.Meanings = append(s.Meanings, table.Meaning{Name: meansKind + kind})
+	}
+	return s
 }
 
 func (in Import) holidaySorters(r *table.Reader) []table.Sorter {
@@ -170,6 +201,7 @@ func (in Import) holidaySorters(r *table.Reader) []table.Sorter {
 	isLocal := table.HasWord(local...)
 	place := table.Sorter{
 		Topic: holidayPlaceTopic + in.calendar, What: "where each holiday applies", Usual: meansImport, Column: "region", ByShape: true,
+		Doubt:    table.DoubtAll,
 		Meanings: []table.Meaning{{Name: meansImport}, {Name: meansSkip}},
 		Headers: words("region, state, states, province, county, counties, country, canton, kanton, territor, jurisdiction, subdivision, " +
 			"location, site, sites, office, branch, applies, applicable, observed in, scope, land, länder, gilt, geltung, ámbito, provincia"),
@@ -183,7 +215,11 @@ func (in Import) holidaySorters(r *table.Reader) []table.Sorter {
 		words("observance, season, working day, workday, not a public holiday, gedenktag, arbeitstag, laborable")...)
 	kind.Meanings[0].Words = slices.Concat(kind.Meanings[0].Words, words("holiday, day off, off day, arbeitsfrei, feiertag, festivo, 休, 休息, 放假, 假期, 节假日, 法定假日, 法定节假日"))
 	kind.Meanings = append(kind.Meanings, table.Meaning{Name: string(attendance.FirstHalf)}, table.Meaning{Name: string(attendance.SecondHalf)})
-	kind.Meanings = append(kind.Meanings, table.Meaning{Name: meansWorked, Words: words("make-up working day, 班, 补班, 上班, 调休上班, 调休补班, 工作日")})
+	kind.Meanings = append(kind.Meanings, table.Meaning{Name: meansWorked, Words: workedWords})
+	if r.Witnesses(isOffDayFlag) != nil {
+		kind.Opposite = meansWorked
+	}
+	kind.Doubt = table.DoubtOutliers
 	kind.Headers = words("type, types, kind, category, art, typ, kategorie, tipo, 类型")
 	kind.Titles = slices.Concat(kind.Titles, words("public, public holiday, statutory, gesetzlich, paid, optional, closed, 是否放假, 安排"))
 	kind.Know = when(table.OneOf(words("public, public holiday, bank, bank holiday, national holiday, federal holiday, statutory, "+

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/punchclock/punchclock/node/internal/files/table"
+	"github.com/punchclock/punchclock/node/internal/leave/ledger"
 	"github.com/punchclock/punchclock/node/internal/people/names"
 	"github.com/punchclock/punchclock/node/punch"
 )
@@ -17,6 +18,7 @@ type sortingStore interface {
 	names.Store
 	table.Memory
 	WithLastDay(ctx context.Context, company string) ([]string, error)
+	LeaveDays(ctx context.Context, company string, list []ledger.Stretch) ([]float64, error)
 }
 
 func (in Import) sortingStore() sortingStore {
@@ -28,8 +30,9 @@ func (in Import) sortingStore() sortingStore {
 type sortedRows struct {
 	kind     Kind
 	calendar string
-	ended    []string // the employees who have a stored last day, in order
-	timed    bool     // see splitMoments
+	ended    []string        // the employees who have a stored last day, in order
+	timed    bool            // see splitMoments
+	remarks  []table.Witness // the unused columns of a list of holidays
 }
 
 // sort settles what the sorting columns of a file mean, or returns the questions as a *table.Error.
@@ -42,6 +45,9 @@ func (in Import) sort(ctx context.Context, kind Kind, r *table.Reader) (*sortedR
 		return nil, err
 	}
 	rows := &sortedRows{kind: kind, calendar: in.calendar}
+	if kind == Holidays {
+		rows.remarks = r.Witnesses(func(string) bool { return true })
+	}
 	hasLeavers := slices.ContainsFunc(r.Report().Questions, func(q table.Question) bool {
 		return slices.ContainsFunc(q.Values, func(v table.Value) bool { return v.Meaning == meansLeft })
 	})
@@ -52,7 +58,7 @@ func (in Import) sort(ctx context.Context, kind Kind, r *table.Reader) (*sortedR
 	return rows, err
 }
 
-func (in Import) sorters(ctx context.Context, kind Kind, r *table.Reader) (_ []table.Sorter, err error) {
+func (in Import) sorters(ctx context.Context, kind Kind, r *table.Reader) ([]table.Sorter, error) {
 	switch kind {
 	case Employees:
 		return in.employeeSorters(r), nil
@@ -63,11 +69,11 @@ func (in Import) sorters(ctx context.Context, kind Kind, r *table.Reader) (_ []t
 	case Holidays:
 		return in.holidaySorters(r), nil
 	default:
-		var leaveKinds []string
-		if store := in.sortingStore(); store != nil && len(r.Report().Ignored) > 0 {
-			leaveKinds, err = store.LeaveKinds(ctx, in.Change.Company)
+		v := in.newResolver(ctx, kind)
+		if v == nil {
+			return absenceSorters(r, nil), nil
 		}
-		return absenceSorters(r, leaveKinds), err
+		return append(absenceSorters(r, v.setUp()), kindSorter(r, v)), v.err
 	}
 }
 
@@ -109,7 +115,11 @@ func (s *sortedRows) apply(r *row, line *table.Row) error {
 	case s.kind == Employees:
 		return s.employee(r, line)
 	case s.kind == Holidays:
-		switch meaning := line.Means(holidayKindTopic + s.calendar); meaning {
+		meaning := line.Means(holidayKindTopic + s.calendar)
+		if slices.ContainsFunc(s.remarks, func(w table.Witness) bool { return saysWorked(w.In(line)) }) {
+			meaning = meansWorked
+		}
+		switch meaning {
 		case meansImport, meansSkip:
 		case meansWorked:
 			if err := markWorkingDay(r); err != nil {
@@ -122,13 +132,18 @@ func (s *sortedRows) apply(r *row, line *table.Row) error {
 		if err := skipMarked(line, holidayPlaceTopic+s.calendar); err != nil {
 			return err
 		}
+		if meaning == meansWorked {
+			return nil
+		}
 	case s.timed:
 		r.cells = splitMoments(r.cells)
 	case s.kind == Badges && r.Field("to") != "":
 		return nil // a lost badge still accounts for the punches until its last day
 	}
-	if kind, ok := strings.CutPrefix(line.Means(absencePayTopic), meansKind); ok {
-		r.cells = editedCells{r.cells, "kind", kind}
+	for _, topic := range []string{absenceKindTopic, absencePayTopic} {
+		if kind, ok := strings.CutPrefix(line.Means(topic), meansKind); ok {
+			r.cells = editedCells{r.cells, "kind", kind}
+		}
 	}
 	if r.Field("remove") == "yes" {
 		return nil
@@ -136,7 +151,7 @@ func (s *sortedRows) apply(r *row, line *table.Row) error {
 	if meaning, value := line.MeansBy(absenceTopic); meaning == meansUnknown {
 		return punch.InvalidField("status", "must be approved, pending, rejected or cancelled, is %.64q; correct it, or explain it with --means", value)
 	}
-	return skipMarked(line, absenceTopic, absencePayTopic, badgeTopic, assignmentTopic, holidayKindTopic+s.calendar)
+	return skipMarked(line, absenceTopic, absenceKindTopic, absencePayTopic, badgeTopic, assignmentTopic, holidayKindTopic+s.calendar)
 }
 
 func skipMarked(line *table.Row, topics ...string) error {
@@ -147,6 +162,11 @@ func skipMarked(line *table.Row, topics ...string) error {
 	}
 	return nil
 }
+
+var isWorkedWord = table.OneOf(workedWords...)
+
+// saysWorked reports whether a remark marks a date of a list of holidays as a make-up working day.
+func saysWorked(remark string) bool { return remark != "" && isWorkedWord(remark) }
 
 func (s *sortedRows) employee(r *row, line *table.Row) error {
 	if site := line.Means(siteTopic); site != "" {

@@ -30,6 +30,16 @@ func checkUnused(ctx context.Context, kind Kind, r *table.Reader) error {
 				"term, leaving, leaver, left, exit, end, until, reliev, separat, resign, last day, last work, austritt, ausgeschieden, bis, baja, cese, hasta, 离职")},
 			table.Lack{Column: "active_from", What: "first days of employment", Fits: table.IsDate, Except: otherDates, Headers: words(
 				"hire, hiring, join, doj, start, begin, commence, since, employ, eintritt, einstell, seit, ingreso, inicio, alta, contrata, 入职")})
+	case kind == Badges || kind == Assignments:
+		except := slices.Concat(otherDates, words("hire, employ, termin, eintritt, austritt, 入职, 离职"))
+		if kind == Assignments {
+			except = append(except, "cancel", "revok") // such an assignment has never applied, and its row is refused
+		}
+		return r.CheckUnused(ctx,
+			table.Lack{Column: "to", What: "last days", Fits: table.IsDate, Except: except, Tolerated: true, Headers: words(
+				"return, expir, until, end, deactivat, lost, cancel, revok, rückgabe, ablauf, devol, caduc, 归还, 失效, 注销")},
+			table.Lack{Column: "from", What: "first days", Fits: table.IsDate, Except: except, Tolerated: true, Headers: words(
+				"issue, since, assigned, activat, ausgabe, ausgegeben, entrega, 发卡")})
 	case kind != Absences || slices.ContainsFunc([]string{"part", "hours", "minutes"}, r.Has) || (r.Has("from_part") && r.Has("to_part")):
 		return nil
 	}

@@ -173,6 +173,7 @@ func (r *Reader) nextTable() (Punch, error) {
 	for len(r.row) == 0 {
 		l, err := r.table.Next()
 		if err != nil {
+			r.table.totals.Finish()
 			return Punch{}, err
 		}
 		records, refused := r.table.records(&l)
@@ -199,6 +200,7 @@ func (r *Reader) nextTable() (Punch, error) {
 			r.table.card.Forget()
 			return Punch{}, &Refusal{Line: l.Number, Err: refused}
 		}
+		r.table.compareTotal(&l, r.row)
 	}
 	p := r.row[0]
 	r.row = r.row[1:]

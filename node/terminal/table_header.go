@@ -54,10 +54,12 @@ type punchTable struct {
 	userIsName bool // the column user holds names, as in the exports of Toggl and Clockify
 	ownZones   bool // each person's times are in that person's zone
 
-	people table.People // may be nil
-	name   table.NameWitness
-	card   table.TimecardReader
-	above  record // the person of the last row of a timecard
+	people      table.People // may be nil
+	name        table.NameWitness
+	withdrawals table.Withdrawals
+	totals      *table.Totals
+	card        table.TimecardReader
+	above       record // the person of the last row of a timecard
 }
 
 func openTable(ctx context.Context, file *io.SectionReader, ownZones bool, opts table.Options) (*punchTable, error) {
@@ -131,6 +133,10 @@ func (t *punchTable) examine(ctx context.Context, order table.DateOrder) error {
 		t.card.Undoing = people.Undoing
 	}
 	t.name = t.NameWitness()
+	t.totals = t.Totals()
+	if !t.card.Undoing {
+		t.withdrawals = t.Withdrawals()
+	}
 	t.survey(ctx)
 
 	if err := ctx.Err(); err != nil {
@@ -152,7 +158,7 @@ func (t *punchTable) examine(ctx context.Context, order table.DateOrder) error {
 func (t *punchTable) sort(ctx context.Context) error {
 	company := new(table.TimecardCompany)
 	people, known := t.people.(*table.TimecardPeople)
-	if known && (len(t.Report().Ignored) > 0 || slices.ContainsFunc([]string{"entry_type", "job", "site"}, t.Has)) {
+	if known && (len(t.Report().Ignored) > 0 || slices.ContainsFunc([]string{"entry_type", "break_type", "job", "site"}, t.Has)) {
 		company = people.Company()
 	}
 	sorters := company.Sorters()
@@ -166,6 +172,9 @@ func (t *punchTable) sort(ctx context.Context) error {
 			}
 			return know(value)
 		}
+	}
+	for i := 0; t.card.Undoing && i < len(sorters); i++ {
+		sorters[i].Doubt = table.DoubtNone // an earlier release may have recorded those rows
 	}
 	t.Recall(company.Answers)
 	if err := t.Sort(ctx, sorters...); err != nil {

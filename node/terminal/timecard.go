@@ -24,6 +24,9 @@ func (t *punchTable) records(row *table.Row) (list []record, err error) {
 		t.card.Forget()
 		return nil, nil
 	}
+	if err := t.withdrawals.Check(row); err != nil {
+		return nil, err
+	}
 	if !t.Has("out") {
 		in, err := t.record(row)
 		return []record{in}, err
@@ -143,6 +146,19 @@ func (r *Reader) punchesOf(records []record, line int) ([]Punch, error) {
 	*start = in.Add((rest / 2).Truncate(time.Minute))
 	*end = start.Add(length)
 	return punches, nil
+}
+
+// compareTotal passes the punches of a timecard's row to the check of its total.
+func (t *punchTable) compareTotal(row *table.Row, punches []Punch) {
+	if !t.Has("out") {
+		return
+	}
+	if slices.ContainsFunc(punches, func(p Punch) bool { return p.Kind == punch.In || p.Kind == punch.Out }) {
+		t.totals.Begin(row, punches[0].Employee, punches[0].At)
+	}
+	for i := range punches {
+		t.totals.Add(punches[i].Kind, punches[i].At)
+	}
 }
 
 func nameIn(row *table.Row) string {

@@ -61,14 +61,37 @@ func TestATimecardIsReplacedAndUndone(t *testing.T) {
 	p.sees("1 shift differs")
 	p.sound()
 	p.hit("Replace the earlier shifts")
+	p.sees("Worked: from 9:00 to 10:00")
+	p.sees("Removes or replaces the work")
+	p.sound()
 	confirm("Import 4 punches", "1 new", 10)
 
 	p.dropFile(card("17:00"))
 	p.hit("Undo this import")
-	confirm("Take back 4 punches", "The import is undone", 0)
+	p.sees("Punches that another import has too are kept: 3")
+	confirm("Take the import back", "The import is undone", 9)
 
 	p.open(s.URL() + "/board/timesheets?employee=anna&date=" + date)
 	p.dayShows("Imported from a file")
+}
+
+func TestAnImportStopsIfAColleaguesFileCameInDuringItsPreview(t *testing.T) {
+	t.Parallel()
+	s := newShop(t, "anna")
+	card := func(times string) string {
+		return "Employee ID,Date,In,Out,Total\nanna," + s.DateIn(-3) + "," + times + ",7\n"
+	}
+	p := s.open("/board/timesheets", s.token)
+	p.hit("Import punches")
+	p.dropFile(card("9:00,17:00"))
+	p.sees("Worked: from 0:00 to 8:00")
+	p.sees("Row 2: The row’s total differs from its times, which give 8:00")
+
+	other := api[struct{ Punches []struct{ Punch any } }](s, s.token, "POST /v1/punch-files", []byte(card("7:00,15:00")), 200)
+	s.Post("/v1/punches/batch", map[string]any{"punches": []any{other.Punches[0].Punch, other.Punches[1].Punch}})
+	p.hit("Import 2 punches")
+	p.sees("so nothing was imported")
+	p.sees("1 shift differs")
 }
 
 // A node reads one file at a time for a company, and refuses a second one.

@@ -88,6 +88,7 @@ func (c *holidayCountry) Run(ctx context.Context, out io.Writer) error {
 		fmt.Fprintln(out, "dry run: nothing is stored; the result would be")
 	}
 	fmt.Fprintf(out, "%s, %d, in the calendar %q\n", place.Name, c.Year, calendar)
+	ctx, preview := withPreview(ctx, db, in.Change)
 	if err := c.add(ctx, out, in, calendar, days); err != nil {
 		return err
 	}
@@ -99,7 +100,10 @@ func (c *holidayCountry) Run(ctx context.Context, out io.Writer) error {
 		fmt.Fprintf(os.Stderr, "warning: %s leaves out regional holidays; use one of %s\n", place.Code, strings.Join(codes, ", "))
 	}
 	in.Store = settingsEdit{db, func(s *attendance.Settings) { s.Calendar = calendar }}
-	return c.putInEffect(ctx, out, in, calendar, versions)
+	if err := c.putInEffect(ctx, out, in, calendar, versions); err != nil {
+		return err
+	}
+	return preview(out)
 }
 
 // calendar chooses the calendar to which the holidays are added. Unlike the API, the command can also fill the calendar
@@ -180,10 +184,7 @@ func (c *holidayCountry) putInEffect(ctx context.Context, out io.Writer, in rost
 				"To make it the company's calendar, repeat this command with %s\n", v.EffectiveFrom, calendar, flags)
 			return nil
 		}
-		if c.DryRun {
-			fmt.Fprintf(out, "the settings from %s would get \"calendar\": %q\n", v.EffectiveFrom, calendar)
-			continue
-		}
+		in.Change.Rebuild = in.Change.Rebuild || c.DryRun // a dry run shows what --rebuild would do
 		v.Calendar = calendar
 		document, err := json.Marshal(&v)
 		if err != nil {
@@ -192,6 +193,10 @@ func (c *holidayCountry) putInEffect(ctx context.Context, out io.Writer, in rost
 		result, err := in.JSON(ctx, roster.Settings, document)
 		if err := firstRefusal(&result, err); err != nil {
 			return fmt.Errorf("the holidays are not in effect from %s, because the settings were not changed: %w", v.EffectiveFrom, err)
+		}
+		if c.DryRun {
+			fmt.Fprintf(out, "the settings from %s would get \"calendar\": %q\n", v.EffectiveFrom, calendar)
+			continue
 		}
 		fmt.Fprintf(out, "the settings from %s now have \"calendar\": %q; keep it in later versions\n", v.EffectiveFrom, calendar)
 	}

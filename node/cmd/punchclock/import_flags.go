@@ -6,6 +6,8 @@ import (
 	"os"
 	"strings"
 
+	"golang.org/x/term"
+
 	"github.com/punchclock/punchclock/node/internal/files/table"
 )
 
@@ -16,12 +18,15 @@ type importFlags struct {
 	Means     []string `help:"Say what a value means in a column that sorts the rows into kinds, as in --means 'Status:T=left'. The value * stands for all that are not understood. The company remembers the answer. Repeat it for each value." placeholder:"HEADER:VALUE=MEANING" sep:"none"`
 	Sheet     string   `help:"Sheet of a workbook, by name or number. Needed only if several sheets have the columns."`
 	DateOrder string   `help:"Order of day, month and year in dates such as 01/02/2026: dmy, mdy or ymd. Needed only if the dates in the file are ambiguous." placeholder:"ORDER"`
-	DryRun    bool     `help:"Show how the file is understood and what would change, and store nothing."`
+	DryRun    bool     `help:"Show how the file is understood and what it would do to people's hours, shifts and balances, and store nothing."`
 }
 
 func (f *importFlags) options() (table.Options, error) {
 	columns, err := table.ParseMap(f.Map)
-	return table.Options{Map: columns, Ignore: f.Ignore, Means: f.Means, Sheet: f.Sheet, DateOrder: table.DateOrder(strings.ToLower(f.DateOrder))}, err
+	return table.Options{
+		Map: columns, Ignore: f.Ignore, Means: f.Means, Sheet: f.Sheet, DateOrder: table.DateOrder(strings.ToLower(f.DateOrder)),
+		Ask: f.DryRun || term.IsTerminal(int(os.Stderr.Fd())),
+	}, err
 }
 
 // printReport prints the whole report in a dry run, and otherwise its notes on standard error. The report may be nil.

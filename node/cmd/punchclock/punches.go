@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -15,6 +16,7 @@ import (
 	"github.com/punchclock/punchclock/node/client"
 	"github.com/punchclock/punchclock/node/internal/access/bearer"
 	"github.com/punchclock/punchclock/node/internal/compat/renamed"
+	"github.com/punchclock/punchclock/node/internal/files/punchfile"
 	"github.com/punchclock/punchclock/node/internal/files/table"
 	"github.com/punchclock/punchclock/node/internal/files/undo"
 	"github.com/punchclock/punchclock/node/punch"
@@ -39,7 +41,7 @@ type importPunchesCommand struct {
 	Repeated  string   `name:"repeated-hour" help:"How to read a local time that occurs twice because the clocks go back: first, second, or refuse (its line)." enum:"refuse,first,second" default:"refuse"`
 	Each      bool     `help:"Print a line for each line of the file."`
 	Replace   bool     `help:"Let the rows of a timecard replace different rows that were imported earlier for the same time, as audited corrections. Punches from devices are never replaced. With --dry-run it shows both versions." xor:"mode"`
-	Undo      bool     `help:"Take back the punches that this file recorded with these options, as audited corrections. Needs the token of a manager or an operator. Importing the file again restores them." xor:"mode"`
+	Undo      bool     `help:"Take back the punches that this file recorded with these options, and restore those that it replaced, as audited corrections. Punches of other imports stay. Needs the token of a manager or an operator. Importing the file again restores them." xor:"mode"`
 	File      *os.File `arg:"" help:"File, - for standard input."`
 }
 
@@ -62,101 +64,150 @@ func (c *importPunchesCommand) Run(ctx context.Context, out io.Writer) error {
 	}
 	defer sender.Close()
 
-	file := new(punchFile)
-	defer file.close()
-	people := &table.TimecardPeople{
-		Load:        func() ([]table.RosterName, error) { return readPeople(ctx, sender) },
-		LoadCompany: func() (table.TimecardCompany, error) { return readTimecardCompany(ctx, sender) },
-		LoadPlan:    func(q table.PlanQuery) (table.PlanPage, error) { return readPlannedZones(ctx, sender, q) },
-		Dropped:     file.drop,
-		Undoing:     c.Undo,
+	in := &punchImport{service: &service{api: sender}, terminal: c.Source, company: c.Company, out: out, each: c.Each, dryRun: c.DryRun}
+	defer in.replayed.Close()
+	switch {
+	case c.Replace:
+		in.mode = undo.Replace
+	case c.Undo:
+		in.mode = undo.Undo
 	}
 	// A large file's text and indexes hold few pointers, so collecting garbage early costs little and lowers the peak.
 	defer debug.SetGCPercent(debug.SetGCPercent(importGCPercent))
-	err = c.read(ctx, file, people)
-	// A file with employee ids can be imported without the roster if --zone is given. In that case a failure to read the
-	// roster refuses only the lines that hold names.
-	if people.Err != nil && (err != nil || c.Zone == "" || !file.has("time") || !file.has("employee")) {
-		return unfinished("nothing was changed, because names and zones could not be read from the roster", people.Err)
-	} else if err != nil {
+	content, err := contentOf(c.File)
+	if err != nil {
 		return err
 	}
-
-	// A terminal's file with a given zone must not wait for a service that serves no reads.
-	if people.CompanyErr != nil && (c.Zone == "" || (file.has("out") && !c.DryRun && !refusedWith(people.CompanyErr, punch.Forbidden))) {
-		return unfinished("nothing was changed, because the company's zones, sites and jobs could not be read", people.CompanyErr)
-	} else if people.CompanyErr != nil {
-		fmt.Fprintf(os.Stderr, "warning: the file is read without the company's sites, jobs and earlier answers: %v\n", people.CompanyErr)
+	if err := checkContent(content, c.Columns); err != nil {
+		return err
 	}
-
-	in := &punchImport{sender: sender, source: c.Source, company: c.Company, out: out, each: c.Each}
-	defer in.replayed.close()
-	return c.carryOut(ctx, in, file)
+	return c.read(ctx, in, content)
 }
 
 const importGCPercent = 25
 
-// carryOut does what the flags ask for with a file that has been read.
-func (c *importPunchesCommand) carryOut(ctx context.Context, in *punchImport, file *punchFile) error {
-	file.describe(in.out)
-	for _, r := range file.refusals.all() {
-		in.refuse(r.Line, errors.New(r.Note))
-	}
-	mode := undo.Add
-	if c.Replace {
-		mode = undo.Replace
-	}
-	switch {
-	case file.refusals.err != nil:
-		return file.refusals.err
-	case file.punches.count() == 0 && file.dropped.count() == 0:
-	case c.Undo:
-		return in.undo(ctx, file, c.DryRun)
-	case file.has("out"):
-		if err := in.replace(ctx, file, mode, c.DryRun); err != nil {
-			return err
-		}
-	case c.Replace:
-		return errors.New("--replace is for timecards, with an in and an out in each row; take a list of punches back with --undo")
-	}
-	if c.DryRun {
-		return in.preview(file)
-	}
-	in.remember(ctx, file)
-	return in.run(ctx, file)
-}
-
-func (c *importPunchesCommand) read(ctx context.Context, file *punchFile, people table.People) error {
-	opts, err := c.options()
+// read reads the file, and carries out the import unless the file or the roster cannot be read.
+func (c *importPunchesCommand) read(ctx context.Context, in *punchImport, content *io.SectionReader) error {
+	opts, err := c.readingOptions(in.mode)
 	if err != nil {
 		return err
 	}
-	cfg := terminal.Config{Company: c.Company, Source: c.Source, Repeated: terminal.Repeated(c.Repeated), Columns: c.Columns}
-	opts.People = people
-	if c.Zone != "" {
-		if cfg.Zone, err = zone.Load(c.Zone); err != nil {
-			return err
+	var refusals punchfile.Spool // each has a line, and its reason as the note
+	defer refusals.Close()
+	opts.Refuse = func(line int, err error) {
+		reason := err.Error()
+		if fault, ok := errors.AsType[*table.Error](err); ok && fault.Code == punchfile.Future {
+			reason = fault.Value + " lies ahead of this machine's clock; correct the clock of the terminal or of this machine"
 		}
+		refusals.Add(&terminal.Punch{Line: line, Note: reason})
 	}
+	file, err := punchfile.Read(ctx, content, in.service, opts)
+	defer file.Close()
+	if err == nil && file.IsEmpty() && file.Refused == 0 {
+		err = errNoPunches
+	}
+	if err := c.checkRoster(file, withAdvice(err)); err != nil {
+		return err
+	}
+
+	describeFile(in.out, file)
+	for _, r := range refusals.All() {
+		in.refuse(r.Line, errors.New(r.Note))
+	}
+	if refusals.Err() != nil {
+		return refusals.Err()
+	}
+	if c.Replace && !file.IsTimecard() && !file.IsEmpty() {
+		return errors.New("--replace is for timecards, with an in and an out in each row; take a list of punches back with --undo")
+	}
+	in.source = file.Config.Source
+	return in.carryOut(ctx, file)
+}
+
+func (c *importPunchesCommand) readingOptions(mode undo.Mode) (opts punchfile.Options, err error) {
+	opts = punchfile.Options{Mode: mode, Latest: time.Now().Add(farAhead), MaxLines: terminal.MaxFileLines}
+	if opts.Table, err = c.options(); err != nil {
+		return opts, err
+	}
+	opts.Config = terminal.Config{Company: c.Company, Source: c.Source, Repeated: terminal.Repeated(c.Repeated), Columns: c.Columns}
 	if c.Format != "auto" {
-		cfg.Format = terminal.Format(c.Format)
+		opts.Config.Format = terminal.Format(c.Format)
 	}
-	return file.read(ctx, c.File, cfg, opts)
+	if c.Zone != "" {
+		opts.Config.Zone, err = zone.Load(c.Zone)
+	}
+	return opts, err
+}
+
+// checkRoster returns the error that ends an import after its file has been read. fault is the error of that reading.
+func (c *importPunchesCommand) checkRoster(file *punchfile.File, fault error) error {
+	people := file.People
+	// A file with employee ids can be imported without the roster if --zone is given. In that case a failure to read the
+	// roster refuses only the lines that hold names.
+	if people.Err != nil && (fault != nil || c.Zone == "" || !file.Has("time") || !file.Has("employee")) {
+		return unfinished("nothing was changed, because names and zones could not be read from the roster", people.Err)
+	}
+	if fault != nil || people.CompanyErr == nil {
+		return fault
+	}
+	// A terminal's file with a given zone must not wait for a service that serves no reads.
+	if c.Zone == "" || (file.IsTimecard() && !c.DryRun && !refusedWith(people.CompanyErr, punch.Forbidden)) {
+		return unfinished("nothing was changed, because the company's zones, sites and jobs could not be read", people.CompanyErr)
+	}
+	fmt.Fprintf(os.Stderr, "warning: the file is read without the company's sites, jobs and earlier answers: %v\n", people.CompanyErr)
+	return nil
 }
 
 // punchImport sends the punches of a file and accounts for its lines.
 type punchImport struct {
-	sender   *client.Client
+	*service
 	company  string
 	out      io.Writer
+	mode     undo.Mode
 	each     bool
-	source   string                   // empty if the user named none
+	dryRun   bool
+	terminal string                   // empty if the user named no source
 	progress *progressbar.ProgressBar // nil until punches are sent
 
-	recorded, refused int
-	undecided         int // replaced punches whose corrections are only requests
-	replayed          spool
-	newest            time.Time // the latest time among the punches sent so far
+	recorded, refused    int
+	overlaps, besideLive int
+	undecided            int // punches whose corrections are only requests
+	replayed             punchfile.Spool
+	newest               time.Time // the latest time among the punches sent so far
+}
+
+// carryOut compares a file with earlier imports, and then shows or does what the flags ask for.
+func (in *punchImport) carryOut(ctx context.Context, file *punchfile.File) error {
+	compared, err := in.compare(ctx, file)
+	if err != nil {
+		return err
+	}
+	plan := cmp.Or(compared, file.Uncompared())
+	defer plan.Close()
+	switch {
+	case plan.Stops():
+		return fmt.Errorf("nothing was changed, because %d shifts overlap different ones that were imported earlier; "+
+			"add --replace to replace those, or take the earlier file back with --undo", plan.Overlaps)
+	case !in.dryRun:
+		err = in.keepRecords(ctx, plan)
+	case compared != nil && !file.IsEmpty():
+		in.showEffect(ctx, plan)
+	}
+	if err != nil {
+		return err
+	}
+
+	if in.mode == undo.Undo && !file.IsEmpty() {
+		return in.undo(ctx, file, plan)
+	}
+	if err := in.supersede(ctx, plan); err != nil {
+		return err
+	}
+	if in.dryRun {
+		return in.preview(file)
+	}
+	in.remember(ctx, file)
+	return in.run(ctx, file, compared)
 }
 
 // newBar returns a progress bar, which is hidden for short files and when every line is printed anyway.
@@ -173,35 +224,35 @@ func (in *punchImport) clearBar() {
 	}
 }
 
-func (in *punchImport) preview(f *punchFile) error {
-	for _, p := range f.punches.all() {
+func (in *punchImport) preview(f *punchfile.File) error {
+	for _, p := range f.Punches.All() {
 		in.line(&p, "readable")
 	}
-	if f.punches.count() > 0 {
+	if f.Punches.Count() > 0 {
 		show := func(label string, p terminal.Punch) {
 			at := p.At
-			if f.cfg.Zone != nil {
-				at = at.In(f.cfg.Zone)
+			if f.Config.Zone != nil {
+				at = at.In(f.Config.Zone)
 			}
 			fmt.Fprintf(in.out, "%s: %s %s on %s\n", label, p.Employee, p.Kind, at.Format("2 January 2006 at 15:04"))
 		}
-		show("earliest", f.earliest)
-		show("latest", f.latest)
+		show("earliest", f.Earliest)
+		show("latest", f.Latest)
 	}
-	fmt.Fprintf(in.out, "%s: %d readable, %d refused; dry run, nothing was recorded\n", f.summary(), f.punches.count(), in.refused)
+	fmt.Fprintf(in.out, "%s: %d readable, %d refused; dry run, nothing was recorded\n", summaryOf(f), f.Punches.Count(), in.refused)
 	if in.refused > 0 {
 		return errors.New("some lines cannot be imported")
 	}
-	return f.punches.err
+	return f.Punches.Err()
 }
 
-func (in *punchImport) run(ctx context.Context, f *punchFile) error {
-	in.progress = in.newBar(f.punches.count())
+func (in *punchImport) run(ctx context.Context, f *punchfile.File, compared *punchfile.Plan) error {
+	in.progress = in.newBar(f.Punches.Count())
 	defer in.clearBar()
 	var batch []terminal.Punch
-	for i, p := range f.punches.all() {
+	for i, p := range f.Punches.All() {
 		batch = append(batch, p)
-		last := i == f.punches.count()-1
+		last := i == f.Punches.Count()-1
 		if len(batch) < client.MaxBatch && !last {
 			continue
 		}
@@ -212,12 +263,12 @@ func (in *punchImport) run(ctx context.Context, f *punchFile) error {
 		_ = in.progress.Add(len(batch))
 		batch = batch[:0]
 	}
-	if f.punches.err != nil {
-		return f.punches.err
+	if f.Punches.Err() != nil {
+		return f.Punches.Err()
 	}
 	var err error
-	if f.punches.count() > 0 {
-		err = in.reconcile(ctx, f)
+	if f.Punches.Count() > 0 {
+		err = in.reconcile(ctx, f, compared)
 	}
 	if in.undecided > 0 {
 		err = errors.Join(err, undecided(in.undecided))
@@ -233,8 +284,8 @@ func (in *punchImport) reporting(ctx context.Context, batch []terminal.Punch, la
 			in.newest = batch[i].At
 		}
 	}
-	w := punch.Waiting{Source: in.source, Until: in.newest}
-	if !last || in.source == "" {
+	w := punch.Waiting{Source: in.terminal, Until: in.newest}
+	if !last || in.terminal == "" {
 		w = table.Unreported(in.newest)
 	}
 	return client.WithWaiting(ctx, w)
@@ -248,7 +299,7 @@ func (in *punchImport) send(ctx context.Context, batch []terminal.Punch) *termin
 		requests[i] = client.Request{ID: p.ID, Employee: p.Employee, Kind: p.Kind, At: p.At, Source: p.Source, Note: p.Note, Job: p.Job}
 	}
 	for len(requests) > 0 {
-		outcomes, err := in.sender.PunchBatch(ctx, requests)
+		outcomes, err := in.api.PunchBatch(ctx, requests)
 		if err != nil {
 			return &terminal.Refusal{Line: batch[0].Line, Err: err}
 		}
@@ -283,7 +334,7 @@ func (in *punchImport) settle(p *terminal.Punch, o client.Outcome) bool {
 	case o.Err == nil && o.Receipt.Company != in.company:
 		in.refuse(p.Line, fmt.Errorf("the punch was recorded for company %s: the token is of that company", o.Receipt.Company))
 	case o.Err == nil && o.Receipt.Replayed:
-		in.replayed.add(p)
+		in.replayed.Add(p)
 		in.line(p, "replayed")
 	case o.Err == nil:
 		in.recorded++
@@ -321,10 +372,10 @@ func (in *punchImport) refuse(line int, err error) {
 	}
 }
 
-func (in *punchImport) report(f *punchFile) error {
-	fmt.Fprintf(in.out, "%s: %d recorded, %d replayed, %d refused\n", f.summary(), in.recorded, in.replayed.count(), in.refused)
-	if sum := in.recorded + in.replayed.count() + in.refused; sum != f.lines() {
-		return fmt.Errorf("%d lines are settled, %d were read: report this", sum, f.lines())
+func (in *punchImport) report(f *punchfile.File) error {
+	fmt.Fprintf(in.out, "%s: %d recorded, %d replayed, %d refused\n", summaryOf(f), in.recorded, in.replayed.Count(), in.refused)
+	if sum := in.recorded + in.replayed.Count() + in.refused; sum != f.Lines() {
+		return fmt.Errorf("%d lines are settled, %d were read: report this", sum, f.Lines())
 	}
 	if in.refused > 0 {
 		return errBadLines

@@ -17,7 +17,6 @@ import (
 	"github.com/punchclock/punchclock/node/client"
 	"github.com/punchclock/punchclock/node/client/clienttest"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/terminal"
 )
 
 // mustImport imports a text and returns its report. A status of 0 wants no error.
@@ -93,17 +92,6 @@ func TestImportDetectsATable(t *testing.T) {
 	}
 }
 
-func TestImportNoticesLookalikeIDs(t *testing.T) {
-	for ids, want := range map[[2]string]bool{{"anna", "ANNA."}: true, {"@@T@007", "@@T@7.0"}: true, {"7", "70"}: false, {"7", "7"}: false} {
-		var f punchFile
-		f.punches.add(&terminal.Punch{Employee: ids[0]})
-		f.punches.add(&terminal.Punch{Employee: ids[1]})
-		if a, _ := f.lookalikes(); (a != nil) != want {
-			t.Errorf("%q look alike: %t, want %t", ids, a != nil, want)
-		}
-	}
-}
-
 // TestImportGoesOnAfterAnOutage runs the import against a service that refuses, and then again.
 func TestImportGoesOnAfterAnOutage(t *testing.T) {
 	d := mustTerminal(t)
@@ -144,7 +132,9 @@ func TestImportIsCompleteUntilItsNewestPunch(t *testing.T) {
 	}
 	headers := make(chan string, 100)
 	proxy := httptest.NewServer(&httputil.ReverseProxy{Rewrite: func(r *httputil.ProxyRequest) {
-		headers <- r.In.Header.Get(punch.WaitingHeader)
+		if r.In.URL.Path == "/v1/punches/batch" {
+			headers <- r.In.Header.Get(punch.WaitingHeader)
+		}
 		r.SetURL(node)
 		r.Out.Close = true
 	}})
@@ -154,31 +144,5 @@ func TestImportIsCompleteUntilItsNewestPunch(t *testing.T) {
 		if got := <-headers; !strings.HasPrefix(got, count) || !strings.Contains(got, "until=2026-09-03T10:00:00Z") {
 			t.Errorf("a batch reports %q, want %s until the newest punch", got, count)
 		}
-	}
-}
-
-func TestASpoolReturnsWhatItHasWrittenOut(t *testing.T) {
-	var s spool
-	defer s.close()
-	var want []terminal.Punch
-	for i := range 25 {
-		at := time.Date(2026, 3, 1+i, 8, 0, 0, 1000, time.FixedZone("", -5*3600))
-		want = append(want, terminal.Punch{Line: i, Employee: fmt.Sprint(i % 3), At: at, Kind: punch.In, Job: "bar", Note: strings.Repeat("\n", spoolMemory/10)})
-		s.add(&want[i])
-		want[i].ID = punch.NewID()
-	}
-	err := s.eachEmployee(func(punches []terminal.Punch) error {
-		for i := range punches {
-			punches[i].ID = want[punches[i].Line].ID
-		}
-		return s.setIDs(punches)
-	})
-	for i, p := range s.all() {
-		if fmt.Sprint(p) != fmt.Sprint(want[i]) {
-			t.Errorf("got %.150q, want %.150q", fmt.Sprint(p), fmt.Sprint(want[i]))
-		}
-	}
-	if err != nil || s.err != nil || s.written == 0 {
-		t.Errorf("got %v and %v with %d bytes on disk, want no error and some bytes", err, s.err, s.written)
 	}
 }

@@ -152,6 +152,7 @@ func (c *rostering) save(
 	if err != nil {
 		return err
 	}
+	ctx, preview := withPreview(ctx, db, in.Change)
 	result, err := read(ctx, in)
 	if err != nil && result.Read == 0 {
 		return err
@@ -166,6 +167,9 @@ func (c *rostering) save(
 	}
 	for _, warning := range result.Warnings {
 		fmt.Fprintln(os.Stderr, warning)
+	}
+	if err == nil {
+		err = preview(out)
 	}
 	fmt.Fprintln(out, &result)
 	if err == nil && len(result.Refused) > 0 {

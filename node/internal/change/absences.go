@@ -6,6 +6,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/leave"
+	"github.com/punchclock/punchclock/node/internal/leave/ledger"
 	"github.com/punchclock/punchclock/node/roster"
 	"github.com/punchclock/punchclock/node/timesheet"
 )
@@ -29,15 +30,42 @@ type Absences []roster.Absence
 func (list Absences) needs() (n Needs, _ error) {
 	for i := range list {
 		n.Absences = append(n.Absences, timesheet.Span{Employee: list[i].Employee, From: list[i].Date, To: list[i].Date})
+		n.Entries = append(n.Entries, list[i].Employee)
 	}
 	return n, nil
 }
 
 func (list Absences) decide(d *decision) error {
+	index := d.stored.entryIndex()
 	for i := range list {
-		d.entry(list[i].Employee, func() roster.Outcome { return d.putAbsence(&list[i]) })
+		a := &list[i]
+		d.entry(a.Employee, func() roster.Outcome {
+			o := d.putAbsence(a)
+			if opening := d.recentOpening(a, index); opening != nil && o.State == roster.Created && o.Warning == "" {
+				o.WarningField = "opening"
+				o.Warning = fmt.Sprintf("and the person's other leave from %s on are deducted from the opening balance of that date; "+
+					"if that balance has deducted them already, raise it", opening.Date)
+				delete(index, a.Employee) // one warning for each person is enough
+			}
+			return o
+		})
 	}
 	return d.recountLeave()
+}
+
+// movingInDays is how long after the date of an opening balance a company is taken to be moving in. Leave that it imports in
+// that time may have been booked before, and then the other program's balance may have deducted it.
+const movingInDays = 62
+
+// recentOpening returns the opening balance of a company that is moving in, if an absence is deducted from it.
+func (d *decision) recentOpening(a *roster.Absence, index entryIndex) *ledger.Entry {
+	for _, e := range d.stored.entriesOf(a.Employee, index) {
+		recent := e.Type == ledger.Opening && d.today-movingInDays <= e.Date
+		if recent && e.Date <= a.Date && a.Date < e.Date+daysInYear && ledger.TypeOf(a.Kind, []string{e.Kind}) == e.Kind {
+			return &e
+		}
+	}
+	return nil
 }
 
 func (d *decision) putAbsence(a *roster.Absence) (o roster.Outcome) {

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"crypto/sha256"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/punchclock/punchclock/node/attendance"
@@ -11,6 +12,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/leave/ledger"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/roster"
+	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 // OpeningBalance sets a person's balance of one kind of leave on a date, whatever was recorded before that date.
@@ -19,8 +21,10 @@ type OpeningBalance struct {
 	Date           attendance.Date
 	Unit           string // "days", "hours", or empty for the unit in which the kind is kept
 	Balance        float64
-	Carried        float64         // the part of Balance that expires
-	Expires        attendance.Date // zero for the date that the rule gives
+	// Booked is the leave on later dates that Balance has deducted. It is added back, because its absences deduct it again.
+	Booked  float64
+	Carried float64         // the part of Balance that expires
+	Expires attendance.Date // zero for the date that the rule gives
 	// Allowance, if it is set and differs from the one on Date, becomes the person's own from the leave year of Date.
 	Allowance *float64
 }
@@ -28,13 +32,17 @@ type OpeningBalance struct {
 // OpeningBalances imports opening balances. Each replaces the one that its person has for the same kind and leave year.
 type OpeningBalances []OpeningBalance
 
+const daysInYear = 366
+
 func (list OpeningBalances) needs() (Needs, error) {
 	n := Needs{Documents: []DocumentKey{{"", AllowancesDocument}}}
 	for _, o := range list {
 		n.People = append(n.People, o.Employee)
 		n.Entries = append(n.Entries, o.Employee)
 		n.Documents = append(n.Documents, DocumentKey{o.Employee, AllowancesDocument})
+		n.Timelines = append(n.Timelines, timesheet.Span{Employee: o.Employee, From: o.Date, To: min(o.Date+daysInYear, attendance.MaxDate)})
 	}
+	n.Timelines = slices.Compact(n.Timelines)
 	return n, nil
 }
 
@@ -43,14 +51,14 @@ func (list OpeningBalances) decide(d *decision) error {
 	if err != nil {
 		return err
 	}
-	index := d.stored.openings()
+	index := d.stored.entryIndex()
 	for _, o := range list {
 		d.entry(o.Employee, func() roster.Outcome { return d.importOpening(&o, company, index) })
 	}
 	return nil
 }
 
-func (d *decision) importOpening(o *OpeningBalance, company leave.Policy, index openings) roster.Outcome {
+func (d *decision) importOpening(o *OpeningBalance, company leave.Policy, index entryIndex) roster.Outcome {
 	if err := d.checkReach(o.Employee); err != nil {
 		return roster.Outcome{Err: err}
 	}
@@ -58,7 +66,7 @@ func (d *decision) importOpening(o *OpeningBalance, company leave.Policy, index 
 	if err != nil {
 		return roster.Outcome{Err: err}
 	}
-	account := &leave.Account{Company: company, Personal: personal}
+	account := &leave.Account{Company: company, Personal: personal, Entries: d.stored.entriesOf(o.Employee, index)}
 	rule, _ := account.Rule(o.Kind, company.YearStarts.YearOf(o.Date))
 	unit := o.Unit
 	if unit == "" {
@@ -67,7 +75,7 @@ func (d *decision) importOpening(o *OpeningBalance, company leave.Policy, index 
 	if unit != "days" && unit != "hours" {
 		return roster.Outcome{Err: punch.InvalidField("unit", "must be days or hours, is %.64q", unit)}
 	}
-	outcome := d.doubtOpening(o, unit, account)
+	doubts := d.doubtOpening(o, unit, account)
 	if o.Allowance != nil {
 		if err := account.SetAllowance(o.Kind, o.Date, ledger.In(unit, *o.Allowance)); err != nil {
 			return roster.Outcome{Err: err}
@@ -79,12 +87,16 @@ func (d *decision) importOpening(o *OpeningBalance, company leave.Policy, index 
 	}
 
 	entry := ledger.Entry{
-		ID: o.id(), Kind: o.Kind, Type: ledger.Opening, Date: o.Date, Quantity: ledger.In(unit, o.Balance),
+		ID: o.id(), Kind: o.Kind, Type: ledger.Opening, Date: o.Date, Quantity: ledger.In(unit, o.Balance+o.Booked),
 		Carried: o.Carried, Expires: o.Expires,
 	}
 	if err := d.checkEntry(o.Employee, account, &entry); err != nil {
 		return roster.Outcome{Err: err}
 	}
+	if err := d.doubtLaterLeave(&doubts, o, &entry, account); err != nil {
+		return roster.Outcome{Err: err}
+	}
+	outcome := roster.Outcome{WarningField: doubts.field, Warning: strings.Join(doubts.texts, "; it also ")}
 	outcome.State = d.putOpening(o.Employee, entry, company.YearStarts, index)
 	if !same(personal, account.Personal) {
 		d.next.Documents[DocumentKey{o.Employee, AllowancesDocument}] = []byte(document)
@@ -93,14 +105,37 @@ func (d *decision) importOpening(o *OpeningBalance, company leave.Policy, index 
 	return outcome
 }
 
-// doubtOpening returns an outcome that warns of each way in which the company's rules will lead to another balance than the
-// file suggests. The account must not have the file's allowance yet.
-func (d *decision) doubtOpening(o *OpeningBalance, unit string, account *leave.Account) (outcome roster.Outcome) {
-	var doubts []string
-	doubt := func(field, format string, args ...any) {
-		outcome.WarningField = cmp.Or(outcome.WarningField, field)
-		doubts = append(doubts, fmt.Sprintf(format, args...))
+// doubts collects the reasons for which a person's balance will not be what a file says.
+type doubts struct {
+	field string // of the first reason
+	texts []string
+}
+
+func (all *doubts) add(field, format string, args ...any) {
+	all.field = cmp.Or(all.field, field)
+	all.texts = append(all.texts, fmt.Sprintf(format, args...))
+}
+
+// doubtLaterLeave adds a doubt if what is recorded from the date of a balance on is not what the file has deducted.
+func (d *decision) doubtLaterLeave(found *doubts, o *OpeningBalance, opening *ledger.Entry, account *leave.Account) error {
+	rules, err := d.rules()
+	if err != nil {
+		return err
 	}
+	t := d.stored.timeline(o.Employee, o.Date, account.Company.YearStarts.Last(account.Company.YearStarts.YearOf(o.Date)))
+	account.Calendar = leave.NewCalendar(t, rules)
+	account.Absences = slices.DeleteFunc(slices.Clone(t.Absences), func(a attendance.Absence) bool { return a.Date < t.From || a.Date > t.To })
+	if since := account.SinceOpening(opening); ledger.Round(since+o.Booked) != 0 {
+		found.add("later_leave", "leaves %.6g %s and not %.6g, because the leave and the entries that are recorded from %s on come to %.6g, "+
+			"and the file allows for %.6g", ledger.Round(opening.Value()+since), opening.Unit(), o.Balance, o.Date, ledger.Round(-since), o.Booked)
+	}
+	return nil
+}
+
+// doubtOpening returns each way in which the company's rules will lead to another balance than the file suggests. The account
+// must not have the file's allowance yet.
+func (d *decision) doubtOpening(o *OpeningBalance, unit string, account *leave.Account) (found doubts) {
+	doubt := found.add
 	years := account.Company.YearStarts
 	year := years.YearOf(o.Date)
 	rule, _ := account.Rule(o.Kind, year)
@@ -115,8 +150,7 @@ func (d *decision) doubtOpening(o *OpeningBalance, unit string, account *leave.A
 		doubt("allowance", "differs from the yearly allowance of %.6g %s, which it can replace in later years too; "+
 			"if it is prorated or includes carried leave, leave its column out", next.Value(), next.Unit())
 	}
-	outcome.Warning = strings.Join(doubts, "; it also ")
-	return outcome
+	return found
 }
 
 // lastDayOf returns the last day of a person's employment, or zero if none is known.
@@ -140,25 +174,32 @@ func (o *OpeningBalance) id() attendance.ID {
 	return id
 }
 
-// openings lists the keys of opening balances by employee, so that a batch does not search all entries for each row.
-type openings map[string][]EntryKey
+// entryIndex lists the keys of ledger entries by employee, so that a batch does not search all entries for each row.
+type entryIndex map[string][]EntryKey
 
-func (r *Records) openings() openings {
-	index := make(openings)
+func (r *Records) entryIndex() entryIndex {
+	index := make(entryIndex)
 	for key := range r.Entries {
-		if r.Entries[key].Type == ledger.Opening {
-			index[key.Employee] = append(index[key.Employee], key)
-		}
+		index[key.Employee] = append(index[key.Employee], key)
 	}
 	return index
 }
 
+func (r *Records) entriesOf(employee string, index entryIndex) (list []ledger.Entry) {
+	for _, key := range index[employee] {
+		if e, stored := r.Entries[key]; stored {
+			list = append(list, e)
+		}
+	}
+	return list
+}
+
 // putOpening stores an opening balance in place of the one for the same kind and leave year, unless only their ids differ.
-func (d *decision) putOpening(employee string, e ledger.Entry, years leave.YearStart, index openings) roster.State {
+func (d *decision) putOpening(employee string, e ledger.Entry, years leave.YearStart, index entryIndex) roster.State {
 	state := roster.Created
 	for _, key := range index[employee] {
 		old := d.next.Entries[key]
-		if old.Kind != e.Kind || years.YearOf(old.Date) != years.YearOf(e.Date) {
+		if old.Type != ledger.Opening || old.Kind != e.Kind || years.YearOf(old.Date) != years.YearOf(e.Date) {
 			continue
 		}
 		old.ID = e.ID

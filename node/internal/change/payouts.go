@@ -72,7 +72,7 @@ func (c BalanceEntry) decide(d *decision) error {
 		return err
 	}
 	if entry.Type == ledger.Opening {
-		d.putOpening(c.Employee, entry, years, d.stored.openings())
+		d.putOpening(c.Employee, entry, years, d.stored.entryIndex())
 		return nil
 	}
 	if entry.Type == ledger.Payout && entry.Kind == "" {

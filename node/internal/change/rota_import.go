@@ -3,17 +3,26 @@ package change
 import (
 	"maps"
 	"slices"
+	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/rota"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/roster"
+	"github.com/punchclock/punchclock/node/zone"
 )
 
 // ImportedShifts imports the shifts of dates, as drafts if the company plans in drafts. A person's date may occur only
 // once. An entry that is neither a shift nor a day off stands for an empty cell: it changes nothing, and warns if the date
 // has a shift.
-type ImportedShifts []rota.DateChange
+type ImportedShifts []ImportedShift
+
+// ImportedShift is an entry of ImportedShifts. The target of a shift is its length on the clock less its break.
+type ImportedShift struct {
+	rota.DateChange
+	// KeepsWork says that the entry has only standby, and leaves the working shifts of its date as they are.
+	KeepsWork bool
+}
 
 func (list ImportedShifts) needs() (Needs, error) {
 	x := rota.Extent{From: attendance.MaxDate}
@@ -56,7 +65,8 @@ func (list ImportedShifts) decide(d *decision) error {
 }
 
 // resolveImported returns what must be stored for an entry, which is nothing if it is refused.
-func (d *decision) resolveImported(m *rota.Member, c rota.DateChange, rules *attendance.Rules) (writes []rota.DateChange, o roster.Outcome) {
+func (d *decision) resolveImported(m *rota.Member, entry ImportedShift, rules *attendance.Rules) (writes []rota.DateChange, o roster.Outcome) {
+	c := entry.DateChange
 	if err := d.checkReach(c.Employee); err != nil {
 		return nil, roster.Outcome{Err: err}
 	}
@@ -72,6 +82,13 @@ func (d *decision) resolveImported(m *rota.Member, c rota.DateChange, rules *att
 		return nil, o
 	}
 
+	c.Shift = d.withElapsedTarget(m.Timeline, c.Shift, rules)
+	if entry.KeepsWork {
+		c.Shift = withWorkOf(day.Shift, c.Shift)
+		if err := (attendance.DatedShift{Shift: c.Shift}).Validate(); err != nil {
+			return nil, roster.Outcome{Err: refuse(punch.Invalid, "standby", "does not fit beside the working shifts of %s: %s", c.Date, punch.AsError(err).Message)}
+		}
+	}
 	writes, err := d.resolve(m, &rota.DateChanges{List: []rota.DateChange{c}}, rules, &rota.Planner{Rebuild: true})
 	if err != nil || len(writes) == 0 {
 		return nil, roster.Outcome{Err: err}
@@ -92,6 +109,51 @@ func (d *decision) resolveImported(m *rota.Member, c rota.DateChange, rules *att
 		o.Warning = "has only standby, and so removes the working shift of that date; to keep the shift, add it to the file"
 	}
 	return writes, o
+}
+
+// withWorkOf returns the standby shifts of a date together with the working shifts that it had.
+func withWorkOf(old, standby *attendance.Shift) (first *attendance.Shift) {
+	var all []attendance.Shift
+	for s := old; s != nil; s = s.Next {
+		if !s.Standby {
+			all = append(all, *s)
+		}
+	}
+	for s := standby; s != nil; s = s.Next {
+		all = append(all, *s)
+	}
+	slices.SortStableFunc(all, func(a, b attendance.Shift) int { return int(a.Start - b.Start) })
+	for _, s := range slices.Backward(all) {
+		s.Next = first
+		first = &s
+	}
+	return first
+}
+
+// withElapsedTarget returns a shift whose target allows for a change of the clocks during it. Otherwise working exactly the
+// plan would earn an hour of overtime in autumn, and fall an hour short in spring.
+func (d *decision) withElapsedTarget(t attendance.Timeline, s *attendance.Shift, rules *attendance.Rules) *attendance.Shift {
+	const lastChange = 5 * 60 // clocks change at night, and no later than this minute
+	if s == nil || s.TargetMinutes == 0 || (lastChange <= s.Start && s.Start < s.End) {
+		return s
+	}
+	t.Shifts = []attendance.DatedShift{{Date: t.From, Shift: s}}
+	loc, err := zone.Load(attendance.Fold(t, rules, d.stored.Now)[0].Zone)
+	if err != nil {
+		return s // this cannot happen, because the fold has loaded the zone
+	}
+	offsetAt := func(clock attendance.Clock) int {
+		year, month, day := t.From.Time().Date()
+		_, seconds := time.Date(year, month, day, 0, int(clock), 0, 0, loc).Zone()
+		return seconds / 60
+	}
+	end := s.End
+	if end <= s.Start {
+		end += 24 * 60
+	}
+	elapsed := *s
+	elapsed.TargetMinutes = max(1, s.TargetMinutes+offsetAt(s.Start)-offsetAt(end))
+	return &elapsed
 }
 
 // hasWork reports whether any of a date's shifts is more than standby.

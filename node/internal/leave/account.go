@@ -25,6 +25,24 @@ type Account struct {
 	Closing         Closing
 }
 
+// WithTimeline returns a copy of the account in which the person's timeline has been edited.
+func (a *Account) WithTimeline(edit func(attendance.Timeline) attendance.Timeline) *Account {
+	edited := *a
+	edited.SetCalendar(NewCalendar(edit(a.Calendar.line), a.Calendar.rules))
+	return &edited
+}
+
+// SetCalendar sets the calendar, and all that follows from its timeline.
+func (a *Account) SetCalendar(c Calendar) {
+	a.Calendar = c
+	a.Rostered = c.line.Rostered
+	a.Absences = c.line.Absences
+	a.Employed = make(map[attendance.Date]bool)
+	for _, day := range attendance.RosterOf(c.line, c.rules) {
+		a.Employed[day.Date] = day.Employed
+	}
+}
+
 // Balance is the state of one kind of leave, in working days.
 type Balance struct {
 	Kind      string     `json:"kind"`

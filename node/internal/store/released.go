@@ -32,7 +32,9 @@ type Released interface {
 	SourceNames(ctx context.Context, home, company string, look board.Look) (map[string]string, error)
 	NameSource(ctx context.Context, company, source, name string) error
 	RetireSource(ctx context.Context, company, source string, discardWaiting bool) error
-	settings.ImpactStore
+	FirstDay(ctx context.Context, home region.Name, company string) (attendance.Date, bool, error)
+	Folded(ctx context.Context, home region.Name, company, after string, limit int) ([]string, error)
+	WorkSheet(ctx context.Context, home region.Name, work timesheet.Work) (timesheet.Sheet, error)
 
 	// People.
 	Staff(ctx context.Context, home string, q *people.Query, look board.Look) ([]people.Person, time.Duration, error)

@@ -7,6 +7,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/days/checked"
 	"github.com/punchclock/punchclock/node/internal/files/table"
+	"github.com/punchclock/punchclock/node/internal/leave/ledger"
 	"github.com/punchclock/punchclock/node/internal/notify"
 	"github.com/punchclock/punchclock/node/internal/payroll/webhooks"
 	"github.com/punchclock/punchclock/node/internal/people/names"
@@ -40,6 +41,8 @@ type Store interface {
 	table.Memory
 	// WithLastDay returns the employees whose latest employment has an end.
 	WithLastDay(ctx context.Context, company string) ([]string, error)
+	// LeaveDays returns the working days that each stretch covers, or -1 where nothing is planned for the person.
+	LeaveDays(ctx context.Context, company string, list []ledger.Stretch) ([]float64, error)
 	Proximity() *dbconn.Proximity
 	// Apply decides and stores a change, in one transaction under the company's lock.
 	Apply(ctx context.Context, r *change.Request, c change.Change) (*change.Plan, error)

@@ -12,6 +12,9 @@ var Life = []Step{
 	{6, "owner", "POST /v1/roster/absences", `[{"employee":"anna","date":"{-13}","kind":"sick"}]`},
 	{7, "owner", "PUT /v1/employees/mia/badges/100", `{"earlier":true}`}, // her own hours are compared
 	{5, "owner", "POST /v1/punch-files", "name,date,in,out\nMia,{-2},8:00,16:00"},
+	{8, "owner", "POST /v1/imports", `{"records":[{"import":"0123456789abcdef01234567","employee":"mia","punches":"AZAAAAAAcACAAAAAAAAAAA=="}]}`},
+	{2, "owner", "GET /v1/imports?from={-2}&to={-2}", ""},
+	{2, "owner", "POST /v1/imports/impact", `{}`},
 	{1, "owner", "GET /v1/roster/employees", ""},
 	{3, "owner", "GET /v1/roster/settings", ""},
 	{2, "owner", "GET /v1/company", ""},

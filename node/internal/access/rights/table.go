@@ -156,6 +156,7 @@ var Table = map[string]Right{
 			"GET /v1/pay-runs/sign-offs": {readHours},
 		},
 	},
+	// The preview of an import shows hours too, so the parameter impact needs this right.
 	ReadTotals: {
 		Roles: Roles{Employee: Own, TeamManager: Team, Manager: Company, Payroll: Company, Operator: Company},
 		Operations: Operations{
@@ -270,6 +271,9 @@ var Table = map[string]Right{
 			"POST /v1/import-answers":                              noKey,
 			"PUT /v1/import-answers":                               noKey,
 			"PUT /v1/leave-allowances":                             noKey,
+			"GET /v1/imports":                                      noKey,
+			"POST /v1/imports":                                     noKey,
+			"POST /v1/imports/impact":                              noKey,
 			"POST /v1/leave-balances/import":                       {managePeople},
 			"POST /v1/punch-files":                                 noKey,
 			"POST /v1/roster/absences":                             {managePeople},

@@ -988,6 +988,20 @@ components:
           type: array
           description: The answers in the parameter `means` that the company did not remember before this request.
           items: {$ref: "#/components/schemas/ImportAnswer"}
+        warnings:
+          type: array
+          description: |
+            The first 1,000 lines that are imported although the file speaks against them. With the code `other_total`, `value` has
+            the hours that the row's times give. With `unused_column`, it has the header of a column with dates that is not read.
+          items:
+            type: object
+            required: [line, code, message]
+            properties:
+              line: {type: integer}
+              code: {type: string}
+              value: {type: string}
+              message: {type: string}
+        more_warnings: {type: integer}
     FileColumn:
       type: object
       required: [column, header, position, by]
@@ -1010,7 +1024,7 @@ components:
         - Files: `too_large`, `unsupported_format`, `damaged_file`, `bad_option`, `no_header`, `missing_column`,
           `ambiguous_column`, `unused_column`, `unknown_sheet`, `ambiguous_sheet`, `ambiguous_date_order`.
         - Lines: `long_line`, `bad_quote`, `bad_text`, `field_count`, `repeated_header`, `totals_row`, `damaged_cell`, `bad_date`,
-          `repeated_entry`, `unknown_person`, `contradiction`.
+          `repeated_entry`, `unknown_person`, `contradiction`, `unexplained`.
         - Punches: `needs_terminal`, `bad_value`, `bad_shift`, `repeated_hour`, `future`.
         - iCalendar: `bad_calendar`, `bad_event`, `unsupported_recurrence`.
       required: [code, message]

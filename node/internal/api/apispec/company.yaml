@@ -251,15 +251,72 @@ components:
     Impact:
       type: object
       description: |
-        The days whose status, marks or hours would change, from the company's first recorded day to yesterday. A day is one
-        date of one person. The comparison stops after about 20,000 days, 1,000 people or 5 seconds.
-      required: [days, people, closed_days, checked_days, exact]
+        What a change would do to people's days. A day is one date of one person. A change without an end is followed from the
+        company's first recorded day to yesterday. The comparison stops after about 100,000 days, 1,000 people or 10 seconds.
+      required: [days, people, closed_days, checked_days, checked_people, exact]
       properties:
-        days: {type: integer}
+        days: {type: integer, description: "The days whose status, marks or hours would change."}
         people: {type: integer}
         closed_days: {type: integer, description: Those of the days that lie in closed periods.}
         checked_days: {type: integer}
+        checked_people: {type: integer}
         exact: {type: boolean, description: False if the comparison stopped early. The counts are then lower bounds.}
+        changes:
+          type: array
+          description: The people whose hours, shifts or leave balances would change outside closed periods, with the largest change first.
+          items: {$ref: "#/components/schemas/PersonImpact"}
+        closed_changes:
+          type: array
+          description: The same for closed periods, whose changes are paid as adjustments.
+          items: {$ref: "#/components/schemas/PersonImpact"}
+    PersonImpact:
+      type: object
+      description: "`before` and `after` add up only the days that differ, which lie from `from` to `to`."
+      required: [employee, days, before, after]
+      properties:
+        employee: {type: string}
+        name: {type: string}
+        days: {type: integer}
+        from: {type: string, format: date}
+        to: {type: string, format: date}
+        before: {$ref: "#/components/schemas/ImpactFigures"}
+        after: {$ref: "#/components/schemas/ImpactFigures"}
+        balances:
+          type: array
+          description: The leave that remains at the end of a leave year. `before` is absent if the person has no allowance yet.
+          items:
+            type: object
+            required: [kind, year, unit, after]
+            properties:
+              kind: {type: string}
+              year: {type: integer}
+              unit: {type: string, enum: [days, hours]}
+              before: {type: number}
+              after: {type: number}
+        removed:
+          type: array
+          description: The first ten times of work, shifts and absences that would be removed or replaced. Times are local.
+          items:
+            type: object
+            required: [date, what]
+            properties:
+              date: {type: string, format: date}
+              what: {type: string, enum: [work, shift, absence]}
+              start: {type: string}
+              end: {type: string}
+              kind: {type: string}
+        more_removed: {type: integer}
+    ImpactFigures:
+      type: object
+      required: [worked_seconds, overtime_seconds, premium_seconds, time_off_seconds, standby_seconds, target_seconds, shifts]
+      properties:
+        worked_seconds: {type: integer}
+        overtime_seconds: {type: integer}
+        premium_seconds: {type: integer}
+        time_off_seconds: {type: integer, description: Paid absences and holidays.}
+        standby_seconds: {type: integer}
+        target_seconds: {type: integer}
+        shifts: {type: integer}
     Presets:
       type: object
       required: [presets]

@@ -5,11 +5,20 @@ paths:
       tags: [Punches]
       summary: Read a file of punches or timecards
       description: |
-        Stores nothing: send each of `corrections` to `POST /v1/corrections`, then each `punch` to `POST /v1/punches/batch`,
-        and `file.learned` to `POST /v1/import-answers`. Files and ids are those of `punchclock punches import`.
+        Records no punch. Call it once for a preview, and again with `confirm`. Then send each of `corrections` to
+        `POST /v1/corrections`, each `punch` to `POST /v1/punches/batch`, and `file.learned` to `POST /v1/import-answers`.
+        Files and ids are those of `punchclock punches import`.
         For operators and managers of the whole company. A file may be as large as one of the roster, with 20,000 punches.
         `map`, `ignore`, `means`, `sheet` and `date_order` are as in `POST /v1/roster/{kind}`.
       parameters:
+        - {name: ask, in: query, description: "1 says that the caller can answer questions, so that an unexplained value stops the import.", schema: {type: integer, enum: [1]}}
+        - {name: impact, in: query, description: "1 also returns `impact`, and implies `ask`.", schema: {type: integer, enum: [1]}}
+        - name: confirm
+          in: query
+          description: |
+            The `digest` of the preview that the caller is about to carry out. The response is 409 if the comparison has another
+            result now. Otherwise the node stores a record of the import, which a later `undo` needs to leave other imports alone.
+          schema: {type: string}
         - {name: map, in: query, schema: {type: array, items: {type: string}}}
         - {name: ignore, in: query, schema: {type: array, items: {type: string}}}
         - {name: means, in: query, schema: {type: array, items: {type: string}}}
@@ -31,8 +40,8 @@ paths:
           in: query
           description: |
             With `add`, a timecard that has `overlaps` yields neither punches nor corrections, and those rows are refused.
-            With `replace`, the corrections void the overlapped punches. With `undo`, they void the file's own punches, and
-            there are no punches to send.
+            With `replace`, the corrections void the overlapped punches. With `undo`, they void the punches that only this
+            import has, and restore those that it replaced. There are then no punches to send.
           schema: {type: string, enum: [add, replace, undo], default: add}
       requestBody:
         required: true
@@ -49,7 +58,112 @@ paths:
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/Forbidden"}
         "404": {$ref: "#/components/responses/NotFound"}
+        "409": {$ref: "#/components/responses/Conflict"}
         "413": {$ref: "#/components/responses/RefusedImport"}
+        "415": {$ref: "#/components/responses/UnsupportedMedia"}
+        "503": {$ref: "#/components/responses/Unavailable"}
+  /v1/imports:
+    get:
+      operationId: listImports
+      tags: [Punches]
+      summary: Read the records of imported files of punches
+      description: |
+        The records with punches from `from` to `to`. `punchclock punches import` compares its file with them, and a program that
+        uses `POST /v1/punch-files` does not need them. For operators and managers of the whole company.
+      parameters:
+        - {name: from, in: query, required: true, schema: {type: string, format: date}}
+        - {name: to, in: query, required: true, schema: {type: string, format: date}}
+        - {name: after, in: query, description: The member `next` of the page before., schema: {type: string}}
+      responses:
+        "200":
+          description: A page of records.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [records]
+                properties:
+                  records: {type: array, items: {$ref: "#/components/schemas/ImportRecord"}}
+                  next: {type: string}
+        "400": {$ref: "#/components/responses/Invalid"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "503": {$ref: "#/components/responses/Unavailable"}
+    post:
+      operationId: rememberImport
+      tags: [Punches]
+      summary: Store the records of an import before its punches are sent
+      description: |
+        `punchclock punches import` sends up to 1,000 records at a time. The node sets `made_at`, `from`, `date` and `found`, and
+        keeps the latest 20 records of each person. For operators and managers of the whole company.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                records: {type: array, items: {$ref: "#/components/schemas/ImportRecord"}}
+      responses:
+        "204": {description: The records are stored.}
+        "400": {$ref: "#/components/responses/Invalid"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "415": {$ref: "#/components/responses/UnsupportedMedia"}
+        "503": {$ref: "#/components/responses/Unavailable"}
+  /v1/imports/impact:
+    post:
+      operationId: previewPunches
+      tags: [Punches]
+      summary: See what punches and voids would do to people's hours
+      description: |
+        Stores nothing. `punchclock punches import --dry-run` sends up to 3,000 punches and corrections at a time. For operators
+        and managers of the whole company.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                punches:
+                  type: array
+                  items:
+                    type: object
+                    required: [employee, id, kind, at]
+                    properties:
+                      employee: {type: string}
+                      id: {$ref: "#/components/schemas/PunchID"}
+                      kind: {$ref: "#/components/schemas/Kind"}
+                      at: {type: string, format: date-time}
+                      source: {type: string}
+                      job: {type: string}
+                corrections:
+                  type: array
+                  items:
+                    type: object
+                    required: [id, employee, op, target, work_date]
+                    properties:
+                      id: {$ref: "#/components/schemas/PunchID"}
+                      employee: {type: string}
+                      op: {type: string, enum: [void]}
+                      target: {$ref: "#/components/schemas/PunchID"}
+                      work_date: {type: string, format: date}
+                      reason: {type: string}
+      responses:
+        "200":
+          description: The effect.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/Impact"}
+        "400": {$ref: "#/components/responses/Invalid"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "413": {$ref: "#/components/responses/TooLarge"}
         "415": {$ref: "#/components/responses/UnsupportedMedia"}
         "503": {$ref: "#/components/responses/Unavailable"}
   /v1/employees/{employee}/punch-details:
@@ -92,9 +206,24 @@ components:
         at: {type: string, format: date-time}
         source: {type: string, description: "It ends in `.at.SITE` if a file named the site."}
         job: {type: string}
+        corrected_at: {type: string, format: date-time, description: "In an overlap, the time at which a corrected punch counts."}
+    ImportRecord:
+      type: object
+      description: What one import has done to the punches under one id. Each list is the base64 of up to 15,000 punch ids of 16 bytes.
+      required: [import, employee]
+      properties:
+        import: {type: string, description: A digest of the file and of the way in which it was read.}
+        employee: {type: string}
+        made_at: {type: string, format: date-time}
+        from: {type: string, format: date}
+        date: {type: string, format: date, description: The last date that the record concerns.}
+        punches: {type: string, format: byte, description: All that the file has.}
+        found: {type: string, format: byte, description: Those that counted before the import.}
+        replaced: {type: string, format: byte, description: The punches of earlier imports that it has voided.}
+        undone: {type: boolean}
     PunchFile:
       type: object
-      required: [punches, refused, waiting]
+      required: [punches, refused, waiting, digest]
       properties:
         punches:
           type: array
@@ -132,6 +261,23 @@ components:
               zone: {type: string}
               before: {type: array, items: {$ref: "#/components/schemas/PunchDetail"}}
               after: {type: array, items: {$ref: "#/components/schemas/PunchDetail"}}
+              loses_correction: {type: boolean, description: "`replace` voids a punch that a manager has corrected."}
+        lacking:
+          type: array
+          description: The first 1,000 imported shifts within the file's dates that the file does not have. They go on counting.
+          items:
+            type: object
+            required: [employee, zone, punches]
+            properties:
+              employee: {type: string}
+              name: {type: string}
+              zone: {type: string}
+              punches: {type: array, items: {$ref: "#/components/schemas/PunchDetail"}}
+        more_lacking: {type: integer}
+        digest: {type: string, description: Send it as `confirm`.}
+        impact: {$ref: "#/components/schemas/Impact"}
+        kept: {type: integer, description: "With `undo`, how many of the file's punches stay because another import has them too."}
+        unrecorded: {type: boolean, description: "With `undo`, the import has no record, so all of the file's punches are voided and none is restored."}
         corrections:
           type: array
           description: They void punches as `mode` says, and restore those of the file that an undo or a replacement has voided.
@@ -141,5 +287,5 @@ components:
         unlabelled: {type: integer, description: "How many shifts were imported without the file's job or site, which `replace` corrects."}
         beside_live:
           type: array
-          description: The lines that overlap punches from devices or other sources, which are never replaced.
+          description: The lines that overlap punches from devices, managers or other sources, which are never replaced.
           items: {type: integer}

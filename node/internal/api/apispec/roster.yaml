@@ -95,8 +95,11 @@ paths:
           schema: {type: integer, enum: [1]}
         - name: impact
           in: query
-          description: 1 is a dry run with `rebuild` that also returns `impact`. For settings, schedules and holidays.
+          description: |
+            1 is a dry run that also returns `impact`. For settings, schedules and holidays it implies `rebuild`. A key needs the
+            scope `read_hours` for it.
           schema: {type: integer, enum: [1]}
+        - {name: ask, in: query, description: "1 says that the caller can answer questions, so that an unexplained value stops the import.", schema: {type: integer, enum: [1]}}
         - name: map
           in: query
           description: "`COLUMN=HEADER`, once for each column. `#3` is the third column, and an empty header ignores the column."

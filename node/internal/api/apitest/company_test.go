@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"github.com/punchclock/punchclock/node/attendance"
-	"github.com/punchclock/punchclock/node/internal/company/settings"
+	"github.com/punchclock/punchclock/node/internal/change/effect"
 	"github.com/punchclock/punchclock/node/lab/longtest"
 )
 
@@ -90,12 +90,13 @@ func TestCompanyCountsChangedDays(t *testing.T) {
 	s.AwaitFollowers()
 	for from, days := range map[int]int{-30: 2, -2: 1, 0: 0} {
 		stored["effective_from"] = s.DateIn(from)
-		got := Call[struct{ Impact settings.Impact }](s, s.Token, "POST /v1/roster/settings?impact=1", stored, 200).Impact
+		got := Call[struct{ Impact effect.Impact }](s, s.Token, "POST /v1/roster/settings?impact=1", stored, 200).Impact
 		if got.Days != days || got.People != min(days, 1) || !got.Exact {
 			t.Errorf("overtime from day %d: got %+v, want exactly %d days", from, got, days)
 		}
 	}
-	Call[object](s, s.Token, "POST /v1/roster/employees?impact=1", object{"employee": "eve", "name": "Eve"}, 400)
+	Call[object](s, s.Token, "POST /v1/roster/employees?impact=1", object{"employee": "eve", "name": "Eve"}, 200)
+	Call[object](s, s.Token, "GET /v1/employees/eve?fresh=1", nil, 404)
 	Call[object](s, s.Token, "PUT /v1/company", object{"preset": "california"}, 200)
 	got := Stored[attendance.Settings](s, "settings")
 	if len(got) != 2 || got[0].Pay != nil || got[1].Pay == nil || got[1].EffectiveFrom.String() != s.DateIn(0) {

@@ -2,6 +2,8 @@ package apitest
 
 import (
 	"fmt"
+	"regexp"
+	"strings"
 	"testing"
 )
 
@@ -50,17 +52,17 @@ func TestDoubtfulRowsCanStillBeUndone(t *testing.T) {
 
 func TestAnAbsenceThatMayNotBeInForceIsRefused(t *testing.T) {
 	t.Parallel()
-	s := newShop(t, "anna")
 	for _, c := range []struct{ header, first, second, query, want string }{
 		{"Status", "Approved", "", "", "{1 0 0 [{status}] [] }"},
-		{"Status", "Approved", "", "&means=Status:%3Dimport", "{2 0 0 [] [] }"},
+		{"Status", "Approved", "", "?means=Status:%3Dimport", "{2 0 0 [] [] }"},
 		{"Status", "Rejected", "", "", "{1 0 0 [] [] }"},
-		{"Date withdrawn", "", s.DateIn(-1), "", "{1 0 0 [{Date withdrawn}] [] }"},
+		{"Date withdrawn", "", "2026-03-02", "", "{1 0 0 [{Date withdrawn}] [] }"},
 		{"Date withdrawn", "", "1900-01-01", "", "{2 0 0 [] [] }"},
-		{"Approved or rejected on", "", s.DateIn(-1), "", "{2 0 0 [] [] }"},
+		{"Approved or rejected on", "", "2026-03-02", "", "{2 0 0 [] [] }"},
 	} {
+		s := newShop(t, "anna")
 		file := fmt.Appendf(nil, "employee,kind,date,%s\nanna,leave,%s,%s\nanna,leave,%s,%s", c.header, s.DateIn(3), c.first, s.DateIn(4), c.second)
-		s.wantImport(s.Token, "roster/absences?dry_run=1"+c.query, file, c.want)
+		s.wantImport(s.Token, "roster/absences"+c.query, file, c.want)
 	}
 }
 
@@ -79,15 +81,25 @@ func TestAFilesNamesForTypesOfLeaveAreMatched(t *testing.T) {
 	}
 }
 
-func TestStandbyInPlaceOfWorkIsPointedOut(t *testing.T) {
+func TestAListOfStandbyKeepsTheWorkingShifts(t *testing.T) {
 	t.Parallel()
-	s := newShop(t, "anna")
-	for _, step := range [][2]string{
-		{"9-17 / 18-23 On call", "{0 1 0 [] [] published}"},
-		{"18-23 On call", "{0 1 0 [] [{standby}] published}"},
-		{"19-23 On call", "{0 1 0 [] [] published}"},
+	s := newShop(t, "anna", "ben")
+	for _, step := range [][3]string{
+		{"anna,9-17", "{0 1 0 [] [] published}", "09:00"},
+		{"anna,18-23 On call", "{0 1 0 [] [] published}", "09:00 18:00"},
+		{"anna,19-23 On call", "{0 1 0 [] [] published}", "09:00 19:00"},
+		{"anna,16-23 On call", "{0 0 0 [{standby}] [] published}", "09:00 19:00"},
+		{"anna,18-23 On call\nben,OFF", "{0 2 0 [] [{standby}] published}", "18:00"},
 	} {
-		s.wantImport(s.Token, "shifts/import", []byte("Name,"+s.DateIn(3)+"\nanna,"+step[0]), step[1])
+		s.wantImport(s.Token, "shifts/import", []byte("Name,"+s.DateIn(3)+"\n"+step[0]), step[1])
+		rota := s.send(s.Token, "GET /v1/shifts?fresh=1&employee=anna&from="+s.DateIn(3)+"&to="+s.DateIn(3), nil, nil).body
+		var starts []string
+		for _, match := range regexp.MustCompile(`"start":"(\d\d:\d\d)"`).FindAllSubmatch(rota, -1) {
+			starts = append(starts, string(match[1]))
+		}
+		if got := strings.Join(starts, " "); got != step[2] {
+			t.Errorf("after %q the shifts start at %s, want %s", step[0], got, step[2])
+		}
 	}
 }
 

@@ -28,7 +28,7 @@ func TestARotaIsImported(t *testing.T) {
 	s := newShop(t, "anna", "ben")
 	lines := []string{"Name," + s.DateIn(1) + "," + s.DateIn(2), "anna,E,OFF", "ben,,03:00-04:00"}
 	file := []byte(strings.Join(lines, "\n"))
-	Call[object](s, s.Token, "POST /v1/shifts/import", file, 400)
+	Call[object](s, s.Token, "POST /v1/shifts/import?ask=1", file, 400)
 	Call[object](s, s.TeamManager("ben", "bar"), "POST /v1/shifts/import", file, 403)
 	for _, flags := range []string{"&dry_run=1", ""} {
 		s.wantShift("anna", 1, "01:00")
@@ -75,7 +75,7 @@ func TestAnOperatorMovesACompanyIn(t *testing.T) {
 		{"employee", "--dry-run", balances, "punchclock balance import"},
 		{"balance", "--date=" + s.DateIn(0), balances, "1 created"},
 		{"rota", "--means=Shift:E=06:00-14:00", "Name," + s.DateIn(1) + "\nanna,E", "are drafts"},
-		{"rota", "--dry-run", "Name," + s.DateIn(2) + "\nanna,18:00-06:00 On call", "(standby)"},
+		{"rota", "--dry-run", "Name," + s.DateIn(2) + "\nanna,18:00-23:00 On call", "(standby)"},
 	} {
 		path := s.Env.Path(s.Company + "-move.csv")
 		s.must(os.WriteFile(path, []byte(c.file), 0o600))

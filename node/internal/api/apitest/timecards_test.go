@@ -50,7 +50,7 @@ func TestACorrectedTimecardReplacesTheFirst(t *testing.T) {
 		return fmt.Sprintf("Employee ID,Date,In,Out,Role,Store,Type\nanna,%[1]s,8:00,%[2]s,K1,Old Pier,A\nanna,%[1]s,20:00,21:00,,,B\n", date, out)
 	}
 	for _, step := range []struct{ out, flags, want, shares string }{
-		{"16:00", "", "--means", "[]"},
+		{"16:00", "--dry-run", "--means", "[]"},
 		{"16:00", "--means=Type:A=work --means=Type:B=skip --ignore=Role --ignore=Store", "2 recorded", "[]"},
 		{"16:00", "", "without their job or site", "[]"},
 		{"16:00", "--replace", "1 recorded", "[{pier cook 28800}]"},
@@ -59,7 +59,8 @@ func TestACorrectedTimecardReplacesTheFirst(t *testing.T) {
 		{"17:00", "--replace", "1 punches were voided", "[{pier cook 32400}]"},
 		{"17:00", "", "0 recorded, 2 replayed", "[{pier cook 32400}]"},
 		{"16:00", "--replace", "1 restored", "[{pier cook 28800}]"},
-		{"16:00", "--undo", "2 taken back", "[]"},
+		{"16:00", "--undo", "1 taken back", "[{pier cook 32400}]"},
+		{"17:00", "--undo", "2 taken back", "[]"},
 		{"16:00", "", "2 restored", "[{pier cook 28800}]"},
 	} {
 		said := importText(s, card(step.out), step.flags)
@@ -72,7 +73,8 @@ func TestACorrectedTimecardReplacesTheFirst(t *testing.T) {
 			t.Fatalf("%+v: got the shares %v after %s", step, day.Shares, said)
 		}
 	}
-	for mode, want := range map[string][3]int{"add": {0, 1, 0}, "replace": {2, 1, 2}, "undo": {0, 0, 1}} {
+	// The card that ends at 17:00 has been undone, and a second undo must leave the other card's clock-in alone.
+	for mode, want := range map[string][3]int{"add": {0, 1, 0}, "replace": {2, 1, 2}, "undo": {0, 0, 0}} {
 		read := Call[struct{ Punches, Overlaps, Corrections []object }](s, s.Token, "POST /v1/punch-files?mode="+mode, []byte(card("17:00")), 200)
 		if got := [3]int{len(read.Punches), len(read.Overlaps), len(read.Corrections)}; got != want {
 			t.Errorf("mode %s: got %v punches, overlaps and corrections, want %v", mode, got, want)

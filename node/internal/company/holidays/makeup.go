@@ -7,7 +7,7 @@ import (
 
 // makeUpName matches names such as 国庆节（班）, 春节 补班 and 调休上班, but not their negations. 调休 alone does not count,
 // because calendars use it for the days off as well.
-var makeUpName = regexp.MustCompile(`(?:^|[^不无需用])[补補上]班|(?:^|\PL)班(?:$|\PL)|(?i:make-?up work)`)
+var makeUpName = regexp.MustCompile(`(?:^|[^不无需用])[补補上]班|(?:^|\PL)班(?:$|\PL)|(?i:(?:make-?up|adjusted|compensatory) work)`)
 
 // NamesMakeUpDay reports whether the name of a calendar's entry marks it as a make-up working day.
 func NamesMakeUpDay(name string) bool { return makeUpName.MatchString(name) }

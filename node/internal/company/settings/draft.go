@@ -1,7 +1,6 @@
 package settings
 
 import (
-	"context"
 	"reflect"
 	"slices"
 
@@ -14,34 +13,6 @@ type Draft struct {
 	Settings  []attendance.Settings
 	Schedules []attendance.Schedule
 	Holidays  []roster.Holiday
-}
-
-// RuleKinds are the parts of a roster that a Draft holds.
-var RuleKinds = []roster.Kind{roster.Settings, roster.Schedules, roster.Holidays}
-
-// Recorder returns a store that adds imports of RuleKinds to the draft instead of saving them.
-func (d *Draft) Recorder(store roster.Store) roster.Store { return recorder{store, d} }
-
-type recorder struct {
-	roster.Store
-	draft *Draft
-}
-
-func record[T any](into *[]T, list []T) ([]roster.Outcome, error) {
-	*into = append(*into, list...)
-	return make([]roster.Outcome, len(list)), nil
-}
-
-func (r recorder) SaveSettings(_ context.Context, _ roster.Change, list []attendance.Settings) ([]roster.Outcome, error) {
-	return record(&r.draft.Settings, list)
-}
-
-func (r recorder) SaveSchedules(_ context.Context, _ roster.Change, list []attendance.Schedule) ([]roster.Outcome, error) {
-	return record(&r.draft.Schedules, list)
-}
-
-func (r recorder) SaveHolidays(_ context.Context, _ roster.Change, list []roster.Holiday) ([]roster.Outcome, error) {
-	return record(&r.draft.Holidays, list)
 }
 
 // EditFrom returns the versions of the settings that must be stored so that an edit applies from a date on. These are a
@@ -95,24 +66,4 @@ func (d *Draft) Rules(set *attendance.RuleSet) (*attendance.Rules, error) {
 		Schedules: overlay(set.Schedules, d.Schedules, nil, func(s attendance.Schedule) key { return key{s.Name, s.EffectiveFrom} }),
 		Holidays:  overlay(set.Holidays, put, removed, func(h attendance.Holiday) key { return key{h.Calendar, h.Date} }),
 	})
-}
-
-// reach returns the range of dates that the draft can alter. It adds a week on each side, because weekly targets and
-// overtime spread the effect of a change over its whole week.
-func (d *Draft) reach() (from, to attendance.Date) {
-	from = attendance.MaxDate
-	to = attendance.MinDate
-	for i := range d.Settings {
-		from = min(from, d.Settings[i].EffectiveFrom)
-		to = attendance.MaxDate
-	}
-	for i := range d.Schedules {
-		from = min(from, d.Schedules[i].EffectiveFrom)
-		to = attendance.MaxDate
-	}
-	for _, h := range d.Holidays {
-		from = min(from, h.Date)
-		to = max(to, h.Date)
-	}
-	return from - 7, to + 7
 }

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"math"
 	"slices"
+	"strings"
 
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/files/table"
@@ -13,8 +14,11 @@ import (
 
 // The figures of a balance that are not stored.
 const (
-	takenFigure = "taken"
-	otherFigure = "other"
+	takenFigure    = "taken"
+	bookedFigure   = "booked"
+	pendingFigure  = "pending"
+	accruedFigure  = "accrued"
+	adjustedFigure = "adjusted"
 )
 
 // figure is a column with such a figure.
@@ -26,16 +30,18 @@ type figure struct {
 func (b *balanceImport) findFigures(r *table.Reader) {
 	isRate := table.HasWord("rate", "per") // leave may be earned in days and kept in hours
 	for _, w := range r.Witnesses(func(header string) bool { return !isRate(header) }) {
-		if m := b.kinds.measure(w.Header); m.column == takenFigure || m.column == otherFigure {
+		m := b.kinds.measure(w.Header)
+		if slices.Contains([]string{takenFigure, bookedFigure, pendingFigure, accruedFigure, adjustedFigure}, m.column) {
 			b.figures = append(b.figures, figure{w, m})
 		}
 	}
 }
 
-// compare completes a balance from the other figures that its row has for the same type of leave.
+// compare completes a balance from the other figures that its row has for the same type of leave, and warns if they do not
+// lead to it.
 func (b *balanceImport) compare(row *table.Row, o *change.OpeningBalance) {
 	var units []string
-	taken := make(map[string]float64) // by unit
+	byUnit := make(map[string]map[string]float64)
 	for _, f := range b.figures {
 		n, unit, ok := parseAmount(table.SignFirst(f.In(row)))
 		if !ok || (!b.typed && f.kind != row.Field("kind")) {
@@ -47,26 +53,82 @@ func (b *balanceImport) compare(row *table.Row, o *change.OpeningBalance) {
 		if unit != "" && !slices.Contains(units, unit) {
 			units = append(units, unit)
 		}
-		if f.column == takenFigure {
-			taken[unit] = math.Abs(n)
+		if f.column != adjustedFigure {
+			n = math.Abs(n)
 		}
+		if byUnit[unit] == nil {
+			byUnit[unit] = make(map[string]float64)
+		}
+		byUnit[unit][f.column] = n
 	}
 	if o.Unit == "" && len(units) == 1 {
 		o.Unit = units[0]
 	}
-	b.spendCarried(row.Number, o, cmp.Or(taken[o.Unit], taken[""], taken["days"]))
+	figures := make(map[string]float64)
+	for _, unit := range []string{"", cmp.Or(o.Unit, "days")} {
+		for name, n := range byUnit[unit] {
+			figures[name] = n
+		}
+	}
+	b.addUp(row.Number, o, figures)
 }
 
-// spendCarried deducts the leave that was taken from the carried part, which is spent first. It does so only if the figures
-// add up, because that proves that the file shows what was carried into the year, and not what is left of it.
-func (b *balanceImport) spendCarried(line int, o *change.OpeningBalance, taken float64) {
-	const rounding = 0.02
+// addUp finds out how a file arrives at a balance. Leave that is booked for later dates is added back if the balance has
+// deducted it, because Punchclock deducts it too once it is imported. Leave that was taken is deducted from the carried part,
+// which is spent first. Both happen only if the figures add up, because nothing else proves what they mean.
+func (b *balanceImport) addUp(line int, o *change.OpeningBalance, figures map[string]float64) {
+	taken, hasTaken := figures[takenFigure]
+	booked := figures[bookedFigure]
+	ahead, known, found := deducted(o, figures)
 	switch {
-	case taken == 0 || o.Carried <= 0:
-	case o.Allowance != nil && math.Abs(*o.Allowance+o.Carried-taken-o.Balance) < rounding:
+	case found:
+		o.Booked = ahead
 		o.Carried = ledger.Round(max(0, o.Carried-taken))
-	default:
+	case known && hasTaken:
+		b.warn(line, "figures", fmt.Sprintf("the balance of %.6g does not follow from the row's other figures (%s), and is imported as it stands",
+			o.Balance, listFigures(o, figures)))
+	case taken > 0 && o.Carried > 0:
 		b.warn(line, "carried", fmt.Sprintf("all of the %.6g carried over can still expire, although %.6g were taken; "+
 			"write only what is left of the carried leave", o.Carried, taken))
+	case booked > 0:
+		b.warn(line, "booked", fmt.Sprintf("the row does not show whether its balance has deducted the %.6g booked; "+
+			"if it has, add them back, because booked leave is deducted when it is imported", booked))
 	}
+}
+
+// deducted returns how much leave on later dates a balance has deducted. known says that the row has what was granted, and found
+// that some sum of its figures gives the balance. An allowance may or may not include what was carried over.
+func deducted(o *change.OpeningBalance, figures map[string]float64) (ahead float64, known, found bool) {
+	const rounding = 0.021 // of four figures with two decimals each
+	var granted []float64
+	if accrued, has := figures[accruedFigure]; has {
+		granted = append(granted, accrued+o.Carried)
+	}
+	if o.Allowance != nil {
+		granted = append(granted, *o.Allowance+o.Carried, *o.Allowance)
+	}
+	for _, ahead := range []float64{0, figures[bookedFigure], figures[bookedFigure] + figures[pendingFigure]} {
+		for _, total := range granted {
+			if math.Abs(total+figures[adjustedFigure]-figures[takenFigure]-ahead-o.Balance) < rounding {
+				return ahead, true, true
+			}
+		}
+	}
+	return 0, len(granted) > 0, false
+}
+
+func listFigures(o *change.OpeningBalance, figures map[string]float64) string {
+	var parts []string
+	if o.Allowance != nil {
+		parts = append(parts, fmt.Sprintf("allowance %.6g", *o.Allowance))
+	}
+	if o.Carried != 0 {
+		parts = append(parts, fmt.Sprintf("carried %.6g", o.Carried))
+	}
+	for _, name := range []string{accruedFigure, adjustedFigure, takenFigure, bookedFigure, pendingFigure} {
+		if n, has := figures[name]; has {
+			parts = append(parts, fmt.Sprintf("%s %.6g", name, n))
+		}
+	}
+	return strings.Join(parts, ", ")
 }

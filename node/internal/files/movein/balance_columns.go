@@ -20,7 +20,10 @@ var measures = []struct {
 }{
 	{"", regexp.MustCompile(`flexi|gleit|\bas (of|at)\b|^balance date|date left|截至`)},
 	{takenFigure, regexp.MustCompile(`taken|\bused|genommen\w*|disfrutad\w*|已休|已用|已使用`)},
-	{otherFigure, regexp.MustCompile(`booked|pending|accru\w*`)},
+	{bookedFigure, regexp.MustCompile(`booked|scheduled|planned|upcoming|future|approved|geplant\w*|verplant\w*`)},
+	{pendingFigure, regexp.MustCompile(`pending|requested|beantragt\w*`)},
+	{accruedFigure, regexp.MustCompile(`accru\w*|earned`)},
+	{adjustedFigure, regexp.MustCompile(`adjust\w*|korrektur\w*|ajustes?|调整`)},
 	{"expires", regexp.MustCompile(`(carr\w+( over)? )?(expir\w*( date| on)?|verfall\w*|caduc\w*|(结转)?(有效期至?|到期日期?|失效日期))`)},
 	{"carried", regexp.MustCompile(`(balance )?(carr(y|ied) ?(over|forward)?|brought forward)|(rest\w* )?vorjahr|s?übertrag|arrastre|(上年|去年)(结转|剩余)|结转`)},
 	{"balance", regexp.MustCompile(`(allowance |entitlement )?(balance|remaining|\bleft\b|available|unused)( allowance| entitlement)?|saldo|restantes?|pendientes|^rest|(剩余|可用)(额度|余额)?|余额|未休`)},

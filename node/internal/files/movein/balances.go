@@ -187,6 +187,9 @@ func (b *balanceImport) save(ctx context.Context, all []balanceRow) error {
 
 func (r *balanceRow) describe() string {
 	text := fmt.Sprintf("%s %q %s on %s", r.Employee, r.Kind, strings.TrimSpace(fmt.Sprintf("%.6g %s", r.Balance, r.Unit)), r.Date)
+	if r.Booked != 0 {
+		text += fmt.Sprintf(", after %.6g booked for later dates", r.Booked)
+	}
 	if r.Carried != 0 {
 		text += fmt.Sprintf(", of which %.6g carried over", r.Carried)
 	}

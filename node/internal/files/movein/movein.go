@@ -122,6 +122,7 @@ func needPerson(has func(string) bool) error {
 // prepare reads what both imports need before they open their file.
 func (in *Import) prepare(ctx context.Context) (err error) {
 	company := in.Roster.Change.Company
+	in.Options.Ask = in.Options.Ask || in.Roster.Change.DryRun
 	in.Options.MaxBytes = cmp.Or(in.Options.MaxBytes, maxBytes)
 	in.Options.MaxRows = cmp.Or(in.Options.MaxRows, maxRows)
 	if in.people, err = in.Store.Everyone(ctx, company); err != nil {

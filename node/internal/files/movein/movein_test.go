@@ -114,7 +114,7 @@ var rotas = examples{
 	"standby in a cell":      {twoDates + "anna,\"9-17, 17-23 (On call)\",", "", "anna 04 09:00–17:00, 17:00–23:00 (standby)"},
 	"standby by type":        {"Name,Date,Start,End,Type\nanna,2027-01-04,18:00,06:00,On-call\n7,2027-01-04,09:00,17:00,Shift", "", "7 04 09:00–17:00; anna 04 18:00–06:00 (standby)"},
 	"standby on a day off":   {"工号,日期,班次,上班时间,下班时间\nanna,2027/1/4,待命,18:00,06:00\nanna,2027/1/4,休,,", "", "anna 04 18:00–06:00 (standby); anna 04 18:00–06:00 (standby)"},
-	"a single code":          {"Name,2027-01-04\nanna,AL", "", "refused 2"},
+	"a single code":          {"Name,2027-01-04\nanna,AL", "", "!'Shift:AL=MEANING'"},
 	"twelve hours":           {twoDates + "anna,9-5,5-11", "Shift:9-5=starts_am", "!'Shift:5-11=MEANING'"},
 	"explained hours":        {twoDates + "anna,9-5,5-11", "Shift:9-5=starts_am Shift:5-11=starts_pm", "anna 04 09:00–17:00; anna 05 17:00–23:00"},
 	"a date's break and job": {"Name,2027-01-04,,,\n,In,Out,Break,Role\nanna,9:00,17:00,30,Bar", "", "anna 04 09:00–17:00 · Bar, break 30 min"},
@@ -130,7 +130,10 @@ var rotas = examples{
 	"an explained evening":   {twoDates + "anna,9am-5pm,4-10", "Shift:4-10=starts_pm", "anna 04 09:00–17:00; anna 05 16:00–22:00"},
 	"a night in two rows":    {"Name,Date,Start,End\nanna,2027-01-04,21:00,00:30\nanna,2027-01-04,01:00,06:00", "", "refused 2; refused 3"},
 	"a row of leave":         {"Name,Date,Shift,Start,End\nanna,2027-01-04,Sick leave,9,17", "", ""},
-	"a doubtful name":        {"Name,Date,Shift,Start,End\nanna,2027-01-04,Weekend on call,9,17", "", "anna 04 09:00–17:00; doubts shift_name"},
+	"a doubtful name":        {"Name,Date,Shift,Start,End\nanna,2027-01-04,Weekend on call,9,17", "", "!'Shift:Weekend on call=standby'"},
+	"an unknown name":        {"Name,Date,Shift,Start,End\nanna,2027-01-04,Early,9,17\n7,2027-01-04,Pikett,9,17", "", "!'Shift:Pikett=MEANING'"},
+	"other hours":            {"Name,Date,Start,End,Break,Hours\nanna,2027-01-04,9,17,30,7.5\n7,2027-01-04,9,18,,8", "", "7 04 09:00–18:00; anna 04 09:00–17:00, break 30 min; doubts length"},
+	"a cancelled shift":      {"Name,Date,Start,End,Cancelled on\nanna,2027-01-04,9,17,2027-01-01", "", "refused 2"},
 	"an unknown site":        {"Name,Store,2027-01-04\nanna,Quay,9-17\n7,Mill,9-17", "", "!'Store:Mill=MEANING'"},
 }
 
@@ -159,7 +162,7 @@ func TestTimes(t *testing.T) {
 		"9-5": "", "09:00-05:00": "", "9-12, 2-6": "", "9-17?": "", "9-close": "", "9-25": "", "8": "", "0-0": "", "9.5-17": "", "9-17 sick": "",
 	} {
 		got := understood(t.Context(), (*Import).Shifts, "Name;2027-01-04;\nanna;"+cell+";", "")
-		if got != "anna 04 "+want && (want != "" || got != "refused 2") {
+		if got != "anna 04 "+want && (want != "" || (got != "refused 2" && !strings.Contains(got, "answer with --means"))) {
 			t.Errorf("%q: got %s, want %q", cell, got, want)
 		}
 	}
@@ -187,7 +190,11 @@ var balances = examples{
 	"carried and taken": {"Name,Allowance,Carried,Used,Balance\nanna,20,4,6,18\n7,20,4,1,23", "2027-01-01",
 		`anna "leave" 18 on 01, allowance 20; 7 "leave" 23 on 01, of which 3 carried over, allowance 20`},
 	"carried, perhaps taken": {"Name,Carried,Used,Balance\nanna,4,6,18", "2027-01-01", `anna "leave" 18 on 01, of which 4 carried over; doubts carried`},
-	"bad amounts":            {"Name,Balance (days),Allowance\nanna,2 weeks,\nanna,1.250,\nanna,,30\n7,3,200 h", "2027-01-01", "refused 2; refused 3; refused 4; refused 5"},
+	"booked leave": {"Name,Allowance,Taken,Booked,Balance\nanna,20,5,3,12\n7,20,5,3,15", "2027-01-01",
+		`anna "leave" 12 on 01, after 3 booked for later dates, allowance 20; 7 "leave" 15 on 01, allowance 20`},
+	"booked, perhaps deducted":   {"Name,Booked,Balance\nanna,3,12", "2027-01-01", `anna "leave" 12 on 01; doubts booked`},
+	"figures that do not add up": {"Name,Accrued,Adjustment,Used,Balance\nanna,10,-1,4,5\n7,10,0,4,16", "2027-01-01", `anna "leave" 5 on 01; 7 "leave" 16 on 01; doubts figures`},
+	"bad amounts":                {"Name,Balance (days),Allowance\nanna,2 weeks,\nanna,1.250,\nanna,,30\n7,3,200 h", "2027-01-01", "refused 2; refused 3; refused 4; refused 5"},
 }
 
 func TestBalances(t *testing.T) { balances.check(t, (*Import).Balances) }

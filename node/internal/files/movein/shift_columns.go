@@ -8,6 +8,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/files/table"
+	"github.com/punchclock/punchclock/node/internal/leave/ledger"
 )
 
 var (
@@ -25,7 +26,9 @@ var (
 const (
 	cellTopic   = "rota_cell"
 	statusTopic = "rota_status"
+	nameTopic   = "rota_shift_name"
 
+	asWork    = "work"
 	asWritten = "times"
 	dayOff    = "off"
 	skipRow   = "skip"
@@ -41,7 +44,7 @@ var (
 	standbyWords = words("standby, stand-by, on call, on-call, oncall, rufbereitschaft, guardia localizada, 待命")
 	isStandby    = oneOf(standbyWords...)
 
-	// suggestsNoWork only leads to a warning, because "Sick cover" is work.
+	// suggestsNoWork only leads to a question, because "Sick cover" is work.
 	suggestsNoWork = table.HasWord(slices.Concat(standbyWords, words("leave, time off, pto, vacation, holiday, sick, unavailable, urlaub, krank, vacaciones, 请假, 事假, 调休"))...)
 )
 
@@ -95,7 +98,7 @@ func (s *shiftImport) cellSorter() table.Sorter {
 		}
 	}
 	return table.Sorter{
-		Topic: cellTopic, Column: "shift", Usual: asWritten, Meanings: meanings, Single: true,
+		Topic: cellTopic, Column: "shift", Usual: asWritten, Meanings: meanings, Bound: true,
 		What: "when people work, and a code can also mean times such as 06:00-14:00",
 		Know: func(value string) string {
 			// A mistyped time is refused in its line, so that it does not stop the whole file.
@@ -108,10 +111,41 @@ func (s *shiftImport) cellSorter() table.Sorter {
 	}
 }
 
+// nameSorter asks about the names beside the times of shifts, because a rota may list leave and standby in the same way.
+func nameSorter() table.Sorter {
+	isWork := table.HasWord(words("early, late, day, days, night, nights, morning, afternoon, evening, am, pm, mid, open, opening, close, closing, " +
+		"regular, normal, standard, office, früh, frühschicht, spät, spätschicht, nacht, nachtschicht, tagschicht, mañana, tarde, noche, " +
+		"早班, 中班, 晚班, 夜班, 白班")...)
+	return table.Sorter{
+		Topic: nameTopic, Column: "shift_name", What: "which rows are work", Usual: asWork, Bound: true, Doubt: table.DoubtSuggestive,
+		Meanings: []table.Meaning{{Name: asWork}, {Name: standby, Words: standbyWords}, {Name: skipRow}},
+		Applies:  func(*table.Row) bool { return false }, // many shifts have no name
+		Know: func(value string) string {
+			switch {
+			case ledger.KindsNamed(value) != nil:
+				return skipRow
+			case isOff(value) || isRange(value) || (isWork(value) && !suggestsNoWork(value)):
+				return asWork // timesOf reads a day off
+			}
+			return ""
+		},
+		Suggest: func(value string) string {
+			switch {
+			case table.HasWord(standbyWords...)(value):
+				return standby
+			case suggestsNoWork(value):
+				return skipRow
+			}
+			return ""
+		},
+	}
+}
+
 // ask settles the columns that could change a shift and that the schema does not read.
 func (s *shiftImport) ask(ctx context.Context, r *table.Reader) error {
 	sorters := []table.Sorter{{
-		Topic: statusTopic, What: "which rows are shifts", Usual: "import", Opposite: skipRow, ByShape: true, Headers: words("status, state, type, art, typ, estado, tipo, 状态, 类型"),
+		Topic: statusTopic, What: "which rows are shifts", Usual: "import", Opposite: skipRow, ByShape: true, Doubt: table.DoubtOutliers,
+		Headers: words("status, state, type, art, typ, estado, tipo, 状态, 类型"),
 		Meanings: []table.Meaning{
 			{Name: "import", Words: words("shift, work, regular, scheduled, planned, published, confirmed, approved, active, geplant, confirmado, 已发布, 正常")},
 			{Name: skipRow, Words: words("cancelled, canceled, deleted, declined, leave, time off, vacation, sick, unavailable, storniert, urlaub, cancelado, 已取消, 请假")},
@@ -120,6 +154,8 @@ func (s *shiftImport) ask(ctx context.Context, r *table.Reader) error {
 	}}
 	if r.Has("shift") {
 		sorters = append(sorters, s.cellSorter())
+	} else {
+		sorters = append(sorters, nameSorter())
 	}
 	if sites := sitesOf(s.times.workplace); sites != nil {
 		sorters = append(sorters, table.Sorter{Topic: "site", What: "the site of a shift", Single: true, Meanings: sites, Headers: headers(siteColumn)})
@@ -131,20 +167,8 @@ func (s *shiftImport) ask(ctx context.Context, r *table.Reader) error {
 	err := r.CheckUnused(ctx,
 		table.Lack{Column: "break_start", What: "times of a break or of a second shift, which needs its own row", Fits: isClock, Headers: words("start, begin, inicio, 2")},
 		table.Lack{Column: "break_length", What: "breaks", Fits: beginsWithDigit, Headers: words("break, lunch, meal, pause, descanso, 休息, 午休")})
-	if err == nil {
-		err = r.Sort(ctx, sorters...)
+	if err != nil {
+		return err
 	}
-
-	// The many cells that simply hold times would hide the few that need a look.
-	report := r.Report()
-	for i, q := range report.Questions {
-		report.Questions[i].Values = slices.DeleteFunc(q.Values, func(v table.Value) bool {
-			return q.Topic == cellTopic && v.By == "word" && v.Meaning != dayOff
-		})
-	}
-	report.Questions = slices.DeleteFunc(report.Questions, func(q table.Question) bool { return len(q.Values) == 0 })
-	if stop, ok := errors.AsType[*table.Error](err); ok {
-		stop.Questions = report.Questions
-	}
-	return err
+	return r.Sort(ctx, sorters...)
 }

@@ -14,7 +14,6 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/files/table"
-	"github.com/punchclock/punchclock/node/internal/leave/ledger"
 	"github.com/punchclock/punchclock/node/internal/rota"
 	"github.com/punchclock/punchclock/node/punch"
 )
@@ -26,7 +25,11 @@ type shiftImport struct {
 	*Import
 	times       timesReader
 	breakHeader string
+	withdrawals table.Withdrawals
+	lengths     table.Lengths
 	dates       map[change.DayKey]*plannedDate
+	// hasWork is set by a working shift or a day off. A file without either lists only who is on call, and adds to the rota.
+	hasWork bool
 }
 
 // plannedDate collects the rows about one person's date. They are stored or refused together, because they replace all of
@@ -55,6 +58,8 @@ func (in *Import) Shifts(ctx context.Context, file io.Reader) (Result, error) {
 	}
 
 	s := &shiftImport{Import: in, breakHeader: headerOf(r, "break_length"), dates: make(map[change.DayKey]*plannedDate)}
+	s.withdrawals = r.Withdrawals()
+	s.lengths = r.Lengths()
 	s.times.workplace = versions[len(versions)-1].Workplace
 	for row := range rows(r) {
 		s.times.observe(timesOf(row))
@@ -106,15 +111,14 @@ func timesOf(row *table.Row) string {
 
 // take adds a row to its date. An empty cell of a grid is not counted, and its line may be the title of a team.
 func (s *shiftImport) take(row *table.Row) error {
-	for _, topic := range []string{statusTopic, cellTopic} {
+	for _, topic := range []string{statusTopic, cellTopic, nameTopic} {
 		if meaning, value := row.MeansBy(topic); meaning == skipRow && row.Err == nil {
 			s.skip(row.Number, strconv.Quote(value))
 			return nil
 		}
 	}
-	if name := row.Field("shift_name"); ledger.KindsNamed(name) != nil {
-		s.skip(row.Number, strconv.Quote(name))
-		return nil
+	if err := s.withdrawals.Check(row); err != nil && row.Err == nil {
+		return err
 	}
 	text := timesOf(row)
 	meaning := row.Means(cellTopic)
@@ -132,6 +136,7 @@ func (s *shiftImport) take(row *table.Row) error {
 		return err
 	case meaning == dayOff || (!row.Has("shift") && isOff(text)):
 		day.Off = true
+		s.hasWork = true
 	default:
 		shifts, err := s.shiftsOf(row, day.Date, text, meaning)
 		if err == nil && continuesNight(day.shifts, &shifts[0]) {
@@ -175,12 +180,10 @@ func (s *shiftImport) shiftsOf(row *table.Row, date attendance.Date, text, meani
 	}
 	site := row.Means("site")
 	job := row.Means("job")
-	onCall := row.Means(statusTopic) == standby || isStandby(row.Field("shift_name"))
-	if name := row.Field("shift_name"); name != "" && !onCall && suggestsNoWork(name) {
-		s.warn(row.Number, "shift_name", fmt.Sprintf("%.64q on %s is planned as work; name it Standby if the person is on call, or delete the row if it is time off", name, date))
-	}
+	onCall := row.Means(statusTopic) == standby || row.Means(nameTopic) == standby
 	for i := range shifts {
 		shifts[i].Standby = shifts[i].Standby || onCall
+		s.hasWork = s.hasWork || !shifts[i].Standby
 		shifts[i].Site = cmp.Or(shifts[i].Site, site)
 		shifts[i].Job = cmp.Or(shifts[i].Job, job)
 	}
@@ -194,7 +197,30 @@ func (s *shiftImport) shiftsOf(row *table.Row, date attendance.Date, text, meani
 	if ended != "" && !strings.HasPrefix(ended, date.String()) {
 		return nil, fault(badValue, "end_time", ended, "must be within 24 hours after the start")
 	}
-	return shifts, s.readBreak(row, &shifts[0])
+	if err := s.readBreak(row, &shifts[0]); err != nil {
+		return nil, err
+	}
+	s.compareLength(row, shifts)
+	return shifts, nil
+}
+
+// compareLength warns if a row states other hours than its shifts have, with or without their breaks.
+func (s *shiftImport) compareLength(row *table.Row, shifts []attendance.Shift) {
+	var whole, worked time.Duration
+	for i := range shifts {
+		shift := &shifts[i]
+		minutes := until(shift.Start, shift.End, fullDay)
+		whole += time.Duration(minutes) * time.Minute
+		if shift.Lunch != nil {
+			minutes -= until(shift.Lunch.Start, shift.Lunch.End, fullDay)
+		}
+		worked += time.Duration(cmp.Or(shift.TargetMinutes, int(minutes))) * time.Minute
+	}
+	if stated, differs := s.lengths.Differs(row, worked); differs && row.Has("start_time") {
+		if _, differs := s.lengths.Differs(row, whole); differs {
+			s.warn(row.Number, "length", fmt.Sprintf("%s, but the row's times give %.4g hours, and those are planned", stated, worked.Hours()))
+		}
+	}
 }
 
 // readBreak makes a break with times the shift's lunch. A mere length lowers the target instead, because a lunch at an
@@ -276,7 +302,7 @@ func (s *shiftImport) saveBatch(ctx context.Context, batch []*plannedDate) error
 	}
 	var list change.ImportedShifts
 	for _, day := range batch {
-		list = append(list, day.DateChange)
+		list = append(list, change.ImportedShift{DateChange: day.DateChange, KeepsWork: !s.hasWork})
 	}
 	plan, err := s.apply(ctx, list)
 	if err != nil {

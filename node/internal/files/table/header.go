@@ -3,6 +3,7 @@ package table
 import (
 	"context"
 	"errors"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -33,6 +34,27 @@ func (h *header) has(column string) bool {
 
 func (h *header) taken(index int) bool {
 	return slices.ContainsFunc(h.matches, func(m Match) bool { return m.Position == index+1 })
+}
+
+// epochMillis matches a Unix time in milliseconds, of the years from 2001 to 2286.
+var epochMillis = regexp.MustCompile(`^\d{13}$`)
+
+// dropTimestamps gives up a column of dates that was recognised only by a word and holds a program's timestamps, if the
+// file has the dates in another column too. A timestamp is no date without a zone.
+func (h *header) dropTimestamps(schema Schema) {
+	names := schema.names()
+	isDate := func(m Match) bool { return schema.Columns[slices.Index(names, m.Column)].Type == Date }
+	body := h.body
+	if body.rest == "" {
+		return
+	}
+	first := body.next()
+	kept := slices.DeleteFunc(slices.Clone(h.matches), func(m Match) bool {
+		return m.By == "word" && isDate(m) && epochMillis.MatchString(fieldAt(first.fields, m.Position-1))
+	})
+	if slices.ContainsFunc(kept, isDate) {
+		h.matches = kept
+	}
 }
 
 // better reports whether h is more likely than other to be the line that the user meant as the header.

@@ -46,6 +46,7 @@ func Open(ctx context.Context, file io.Reader, schema Schema, opts Options) (*Re
 	if err := r.header.checkIgnored(opts.Ignore); err != nil {
 		return nil, err
 	}
+	r.header.dropTimestamps(schema)
 	r.bindColumns(schema)
 	if err := r.survey(ctx, opts.MaxRows); err != nil {
 		return nil, err
@@ -235,7 +236,7 @@ func (r *Reader) values(rec record) ([]string, *Error) {
 func (r *Reader) Next() (Row, error) {
 	for r.cursor.rest != "" {
 		if rec := r.cursor.next(); !rec.empty() {
-			return r.row(rec), nil
+			return r.checkedRow(rec), nil
 		}
 	}
 	return Row{}, cmp.Or(r.cursor.failure(), io.EOF)
@@ -245,6 +246,19 @@ func (r *Reader) row(rec record) Row {
 	values, refusal := r.values(rec)
 	row := Row{Number: rec.line, values: values, index: r.index, fields: rec.fields, sorting: r.sorting}
 	if refusal != nil {
+		refusal.inRow = true
+		row.Err = refusal.at(rec.line)
+	}
+	return row
+}
+
+// checkedRow is row, and also refuses a row whose meaning is in doubt.
+func (r *Reader) checkedRow(rec record) Row {
+	row := r.row(rec)
+	if row.Err != nil || r.sorting == nil {
+		return row
+	}
+	if refusal := r.sorting.checkExplained(&row); refusal != nil {
 		refusal.inRow = true
 		row.Err = refusal.at(rec.line)
 	}

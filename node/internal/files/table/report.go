@@ -23,6 +23,9 @@ type Report struct {
 	Questions []Question `json:"questions,omitempty"` // see Sort
 	Learned   []Answer   `json:"learned,omitempty"`   // see Reader.Learned
 
+	Warnings     []Warning `json:"warnings,omitempty"`
+	MoreWarnings int       `json:"more_warnings,omitzero"` // beyond MaxRefused
+
 	serials string // see serialDates.note
 }
 
@@ -38,6 +41,25 @@ type Match struct {
 type Skipped struct {
 	Line   int    `json:"line"`
 	Reason string `json:"reason"`
+}
+
+// Warning is about a line that is imported although something in the file speaks against it.
+type Warning struct {
+	Line    int    `json:"line"`
+	Code    Code   `json:"code"`
+	Value   string `json:"value,omitempty"`
+	Message string `json:"message"`
+}
+
+// OtherTotal warns of a row whose times give other hours than its total. Warning.Value has those hours.
+const OtherTotal Code = "other_total"
+
+func (r *Reader) warn(w Warning) {
+	if len(r.report.Warnings) == MaxRefused {
+		r.report.MoreWarnings++
+		return
+	}
+	r.report.Warnings = append(r.report.Warnings, w)
 }
 
 // String returns the whole report for a terminal, without a final newline.
@@ -75,6 +97,12 @@ func (r *Report) Notes() (notes []string) {
 	}
 	for _, s := range r.Skipped {
 		notes = append(notes, fmt.Sprintf("line %d skipped: %s", s.Line, s.Reason))
+	}
+	for _, w := range r.Warnings {
+		notes = append(notes, fmt.Sprintf("line %d: warning: %s", w.Line, w.Message))
+	}
+	if r.MoreWarnings > 0 {
+		notes = append(notes, fmt.Sprintf("and %d more warnings", r.MoreWarnings))
 	}
 	return notes
 }

@@ -86,6 +86,8 @@ type Options struct {
 	MaxRows   int    // 0 means MaxRows
 	People    People // for a file of punches
 
+	// Ask says that the caller can answer questions, so that one stops the import. See Doubt for other callers.
+	Ask        bool
 	Means      []string // answers for Sort, each as HEADER:VALUE=MEANING
 	Remembered []Answer // the answers that the company gave earlier
 	// Part, counted from 1, limits an import of employees to RowsPerPart rows. The reader still returns all rows.

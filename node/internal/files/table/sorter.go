@@ -35,6 +35,13 @@ type Sorter struct {
 	Settled func(*Row) bool
 	// Harmless says that no answer can change pay, so that open values only cause a warning.
 	Harmless bool
+	// Doubt says which rows with open values are refused if the caller cannot be asked.
+	Doubt Doubt
+	// Applies, if set, reports whether a row needs a value at all. The empty cells of other rows are not asked about.
+	Applies func(*Row) bool
+	// Bound limits the sorter to Column. That column is then asked about even if it has a single value, and the report leaves
+	// out its usual values, which would hide the few that need a look.
+	Bound bool
 	// ByShape makes this the sorter that warns of columns that have nothing but the shape of kinds.
 	ByShape bool
 
@@ -51,6 +58,10 @@ type sortedColumn struct {
 	index    int
 	label    string            // precedes a yes or no in a message
 	meanings map[string]string // by the cell's text; only those that are not usual
+
+	sorter  *Sorter
+	header  string
+	doubted map[string]string // the values whose rows are refused, by the cell's text
 }
 
 // sorting is the outcome of Sort.
@@ -85,8 +96,8 @@ func (r *Row) MeansBy(topic string) (meaning, value string) {
 // Each column goes to the sorter with the best evidence for it, or to the first among equals. A value's meaning comes
 // from Options.Means, from Options.Remembered, or from the sorter's words. Words are trusted to make a row unusual only if
 // the header is recognised too; otherwise they are suggestions. A value that stays open stops the import with an *Error
-// that has Questions, provided that the column has several values and that the answer could change pay. In all other
-// cases its rows are usual, and the report has the question as a warning.
+// that has Questions, provided that the caller can answer, that the column has several values and that the answer could change
+// pay. In all other cases the report has the question as a warning, and the value's rows are usual unless Sorter.Doubt refuses them.
 func (r *Reader) Sort(ctx context.Context, sorters ...Sorter) error {
 	given, err := r.givenAnswers()
 	if err != nil {
@@ -182,7 +193,7 @@ func (s *Sorter) meaning(answer string) string {
 func (r *Reader) ask(c *candidate) (speaks bool) {
 	s := c.sorter
 	q := Question{Topic: s.Topic, Header: r.header.name(c.index), Meanings: append(slices.Clip(s.Meanings), Meaning{Name: Ignore}), what: s.What}
-	read := sortedColumn{topic: s.Topic, index: c.index, meanings: make(map[string]string)}
+	read := sortedColumn{topic: s.Topic, index: c.index, sorter: s, header: q.Header, meanings: make(map[string]string), doubted: make(map[string]string)}
 	decisive := c.decisive()
 	if c.flag(s) != "" {
 		read.label = printable(c.header) + ": "
@@ -190,7 +201,9 @@ func (r *Reader) ask(c *candidate) (speaks bool) {
 	used := false
 	for _, k := range c.kinds {
 		v := c.explain(k)
-		q.Values = append(q.Values, v)
+		if obvious := v.By == byWord && (v.Meaning == s.Usual || v.Meaning == Ignore); !obvious || !s.Bound {
+			q.Values = append(q.Values, v)
+		}
 		// An answer about a position is not remembered, because the next file may have another column there.
 		if v.By == byOption && q.Header != position(c.index) && c.remembered[s.Topic][k.key] != v.Meaning {
 			r.report.Learned = append(r.report.Learned, Answer{Topic: s.Topic, Header: printable(q.Header), Value: v.Value, Meaning: v.Meaning})
@@ -200,23 +213,38 @@ func (r *Reader) ask(c *candidate) (speaks bool) {
 		}
 		speaks = true
 		used = used || v.Meaning != ""
-		q.Required = q.Required || (decisive && v.Meaning == "" && k.settled[s] < k.rows && !c.leavesOpen(k.value))
-		if v.Meaning == "" && c.bound != nil {
-			v.Meaning = s.Open
-		}
-		if v.Meaning != s.Usual {
-			for _, text := range k.spellings {
-				read.meanings[text] = v.Meaning
-			}
-		}
+		matters := decisive && v.Meaning == "" && k.settled[s] < k.rows
+		q.Required = q.Required || (matters && r.asks())
+		read.add(k, c.meaningOf(v), matters && !r.asks() && c.doubts(k.value))
 	}
-	r.report.Questions = append(r.report.Questions, q)
+	if len(q.Values) > 0 {
+		r.report.Questions = append(r.report.Questions, q)
+	}
 	r.sorting.columns = append(r.sorting.columns, read)
 	unnamed := position(c.index)
 	if i := slices.Index(r.report.Ignored, cmp.Or(c.header, unnamed)); used && i >= 0 && c.bound == nil {
 		r.report.Ignored = slices.Delete(r.report.Ignored, i, i+1)
 	}
 	return speaks
+}
+
+// meaningOf returns the meaning with which the rows that have a value are read.
+func (c *candidate) meaningOf(v Value) string {
+	if v.Meaning == "" && c.bound != nil {
+		return c.sorter.Open
+	}
+	return v.Meaning
+}
+
+func (c *sortedColumn) add(k *kind, meaning string, doubted bool) {
+	for _, text := range k.spellings {
+		if meaning != c.sorter.Usual {
+			c.meanings[text] = meaning
+		}
+		if doubted {
+			c.doubted[text] = k.value
+		}
+	}
 }
 
 // decisive reports whether the column divides the rows in a way that could change pay. Values that occur only in settled
@@ -229,7 +257,7 @@ func (c *candidate) decisive() bool {
 			unsettled++
 		}
 	}
-	return c.evidence > byShape && unsettled > 1 && !s.Harmless && (s.Follows == "" || c.divides[s])
+	return c.evidence > byShape && (unsettled > 1 || s.Bound) && !s.Harmless && (s.Follows == "" || c.divides[s])
 }
 
 // explain finds the meaning of one of the column's values.
@@ -278,16 +306,6 @@ func (c *candidate) wordFor(value string) string {
 		return ""
 	}
 	return meaning
-}
-
-// leavesOpen reports whether a value is an empty cell in a column that says so when a row is usual, as among "Approved". Such
-// a row gets the meaning Sorter.Open, and does not stop the others.
-func (c *candidate) leavesOpen(value string) bool {
-	s := c.sorter
-	if value != "" || c.bound == nil || s.Open == "" || c.flag(s) != "" {
-		return false
-	}
-	return slices.ContainsFunc(c.kinds, func(k *kind) bool { return k.value != "" && s.know(k.value) == s.Usual })
 }
 
 // Learned returns the answers in Options.Means that the company does not remember yet. An import stores them unless it is

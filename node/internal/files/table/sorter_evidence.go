@@ -164,7 +164,9 @@ func (r *Reader) tally(ctx context.Context, columns []*candidate, sorters []*Sor
 			}
 		}
 		for _, c := range columns {
-			c.count(fieldAt(rec.fields, c.index), settled)
+			if text := fieldAt(rec.fields, c.index); text != "" || c.needsValue(r, rec) {
+				c.count(text, settled)
+			}
 		}
 		for _, s := range sorters {
 			r.findDividing(s, rec, columns)
@@ -175,6 +177,16 @@ func (r *Reader) tally(ctx context.Context, columns []*candidate, sorters []*Sor
 		slices.SortStableFunc(c.kinds, func(a, b *kind) int { return cmp.Compare(b.rows, a.rows) })
 	}
 	return err
+}
+
+// needsValue reports whether an empty cell of a record could mean something.
+func (c *candidate) needsValue(r *Reader, rec record) bool {
+	for _, s := range append([]*Sorter{c.bound}, c.headed...) {
+		if s != nil && s.Applies != nil && !s.Applies(new(r.row(rec))) {
+			return false
+		}
+	}
+	return true
 }
 
 // findDividing notes the columns in which a record differs from the first one with the same value in s.Follows.
@@ -244,7 +256,7 @@ func (c *candidate) choose(sorters []*Sorter) error {
 	var meanings []string
 	for _, s := range sorters {
 		e := c.weigh(s)
-		if c.given != nil {
+		if c.given != nil && !s.Bound {
 			e = max(e, byShape)
 		}
 		if e > c.evidence && c.answersFit(s) {
@@ -293,6 +305,8 @@ func (c *candidate) weigh(s *Sorter) evidence {
 	switch {
 	case c.bound == s:
 		return bySchema
+	case s.Bound:
+		return noEvidence
 	case confirms(c.remembered[s.Topic]):
 		return byAnswer
 	case HasWord(s.Except...)(c.header) || c.share(isMeasure) > 0.5:

@@ -10,6 +10,7 @@ var payCodes = Sorter{Topic: "code", What: "what is work", Usual: "work", Header
 	Meanings: []Meaning{{Name: "work", Words: []string{"regular"}}, {Name: "skip"}}}
 
 func sortCodes(t *testing.T, file string, opts Options) (*Reader, error) {
+	opts.Ask = true
 	r, err := Open(t.Context(), strings.NewReader(file), staff, opts)
 	if err != nil {
 		return nil, err

@@ -76,7 +76,7 @@ var TimecardColumns = slices.Concat(
 		{Name: "out_date", When: paired, Type: Date, Words: list("Clock Out Date, Out Date, Date Out, End Date, Stop Date, Fecha de salida, Fecha de fin, Enddatum")},
 		{Name: "break_length", When: paired, Words: list("Meal Break, Total Meal Break, Unpaid Break, Unpaid Breaks, Unpaid Break Time"),
 			Fallback: list("Break, Breaks, Break Duration, Break Minutes, Break (min), Break Hours, Lunch, Descanso, Pausa, Pause, Pause (min), 休息时长, 休息(分钟), 休息(小时)")},
-		{Name: "break_type", When: paired},
+		{Name: "break_type", When: paired, FreeText: true},
 		{Name: "entry_type", When: paired, FreeText: true, Words: list("Pay Code"), Fallback: list("Type, Art, Tipo")},
 		{Name: "name", When: anonymous, Words: list("Employee Name, Full Name, Member, Team Member, Empleado, Nombre completo, Mitarbeiter, 姓名, 员工姓名"),
 			Fallback: list("Usuario, Benutzer")},
@@ -95,6 +95,7 @@ var (
 	notPunched = list("creat, updat, modif, edit, upload, download, sync, server, receiv, export, import, insert, approv, sched, plan, origin, " +
 		"cycle, period, erstellt, geändert, soll, creado, actualiz, 考勤时间, 创建, 更新, 上传, 计划")
 	amounts    = list("total, hours, duration, work, late, early, dauer, stunden, horas, 时长, 工时, 迟到, 早退")
+	dayCounts  = list("days, tage, días, 天数")
 	breakWords = list("break, lunch, meal, unpaid, paus, descanso, comida, 休息, 午休")
 	inWords    = list("in, start, back, return, arriv, komm, von, entrada, 上班, 签到")
 	outWords   = list("out, end, stop, finish, left, leav, exit, depart, geh, bis, salida, fin, 下班, 签退")
@@ -117,15 +118,19 @@ func TimecardLacks(has func(string) bool) []Lack {
 	shift := list("shift")
 	lacks := []Lack{times("out", outWords, amounts, breakWords, shift), times("in", inWords, amounts, breakWords, shift)}
 	if !has("break_start") {
-		lacks = append(lacks, Lack{Column: "break_length", What: "lengths of breaks", Headers: breakWords, Except: notPunched, Fits: func(s string) bool {
-			length, ok := parseLength(s, "")
-			return ok && length < 5*time.Hour // not a time of day
-		}})
+		lacks = append(lacks, Lack{Column: "break_length", What: "lengths of breaks", Headers: breakWords,
+			Except: slices.Concat(notPunched, dayCounts), Fits: isBreakLength})
 	}
 	for _, name := range []string{"break_start", "break_end"} {
 		lacks = append(lacks, times(name, breakWords, amounts, list("length, paid")))
 	}
 	return lacks
+}
+
+// isBreakLength reports whether a cell holds a length that is too short to be a time of day.
+func isBreakLength(cell string) bool {
+	length, ok := parseLength(cell, "")
+	return ok && length < 5*time.Hour
 }
 
 // TimecardMissing returns the missing half of a pair of columns, such as out if the header has only in, or "".

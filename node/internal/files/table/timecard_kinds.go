@@ -2,6 +2,7 @@ package table
 
 import (
 	"slices"
+	"strings"
 )
 
 // The topics on which the columns of a file of punches are read or asked about. Stored answers name them.
@@ -9,6 +10,7 @@ const (
 	TimecardType = "timecard_type"
 	TimecardJob  = "job"
 	TimecardSite = "site"
+	breakTopic   = "break_pay"
 )
 
 // The meanings of TimecardType.
@@ -19,33 +21,47 @@ const (
 	meansSkip    = "skip"
 )
 
+// The meanings of breakTopic.
+const (
+	meansPaid   = "paid"
+	meansUnpaid = "unpaid"
+)
+
 // These words only save questions. A value that has none of them is asked about.
 var (
 	isTimeOff = HasWord(list("sick, sickness, vacation, pto, time off, bereavement, jury, maternity, paternity, urlaub, krank, krankheit, vacaciones, 年假, 病假, 事假, 产假, 婚假")...)
+	// These are not among the words of the meaning, because a no or a 0 under such a header does not deny that a row is work.
+	isKindOfWork = OneOf(list("working, regular, regular hours, regular pay, reg, normal, ordinary, standard, shift, hourly, salary, salaried, " +
+		"overtime, ot, double time, present, on time, late, early, pending, submitted, open, closed, complete, completed, " +
+		"Arbeit, Arbeitszeit, Überstunden, trabajo, horas extra, 正常, 迟到, 早退")...)
 	// Hours on a holiday may be either worked or taken off.
 	mayBeTimeOff = HasWord(list("holiday, leave, absence, absent, unpaid, lieu, feiertag, abwesend, festivo, permiso, ausencia, 请假, 调休")...)
 	mayBeBreak   = HasWord(list("break, meal, pause, mittagspause, descanso")...)
+	mayBePaid    = HasWord(list("paid, rest, bezahlt, retribuido, pagado, 带薪")...)
 	mayBeWork    = HasWord(list("work, worked, cover, regular, overtime, vertretung")...)
 )
 
 func typeSorter() Sorter {
 	return Sorter{
 		Topic: TimecardType, What: "which rows are work", Column: "entry_type", Usual: meansWork, Opposite: meansSkip, ByShape: true,
+		Doubt:   DoubtOutliers,
+		Applies: func(row *Row) bool { return field(row, "in")+field(row, "out")+field(row, "time") != "" },
 		Headers: list("type, status, pay code, earning, category, valid, validity, approval, result, art, typ, lohnart, zeitart, tipo, estado, concepto, " +
 			"类型, 状态, 结果"),
 		Except: list("break, meal, verify, verification, device, terminal, card, employee, employment, user, person, job, mask, temperature, sync, export, " +
 			"billable, invoice, tip, tips"),
 		Meanings: []Meaning{
-			{Name: meansWork, Words: list("worked, working, regular, regular hours, regular pay, reg, normal, ordinary, standard, shift, hourly, salary, " +
-				"salaried, overtime, ot, double time, present, on time, late, early, approved, pending, submitted, open, closed, complete, completed, " +
-				"valid, ok, success, Arbeit, Arbeitszeit, Überstunden, genehmigt, gültig, trabajo, horas extra, aprobado, válido, 正常, 迟到, 早退")},
+			{Name: meansWork, Words: list("worked, approved, valid, ok, success, genehmigt, gültig, aprobado, válido")},
 			{Name: meansTimeOff, Words: list("leave, annual leave, unpaid leave, baja")},
 			{Name: meansBreak, Words: list("unpaid break, meal break, lunch break, pause, descanso")},
 			{Name: meansSkip, Words: list("deleted, void, voided, rejected, declined, denied, discarded, cancelled, canceled, invalid, " +
 				"gelöscht, storniert, abgelehnt, ungültig, eliminado, anulado, rechazado, 无效")},
 		},
 		Know: func(value string) string {
-			if isTimeOff(value) && !mayBeWork(value) {
+			switch {
+			case isKindOfWork(value):
+				return meansWork
+			case isTimeOff(value) && !mayBeWork(value):
 				return meansTimeOff
 			}
 			return ""
@@ -56,6 +72,36 @@ func typeSorter() Sorter {
 				return meansBreak
 			case mayBeTimeOff(value) && !mayBeWork(value):
 				return meansTimeOff
+			}
+			return ""
+		},
+	}
+}
+
+// breakSorter tells paid breaks from unpaid ones. Programs put that into the name of a break, as in "30 min - Unpaid".
+func breakSorter() Sorter {
+	saysUnpaid := HasWord(list("unpaid, not paid, non paid, unbezahlt, no retribuido, no pagado, 无薪")...)
+	isMeal := HasWord(list("lunch, meal, dinner, mittag, mittagspause, comida, almuerzo, 午休")...)
+	return Sorter{
+		Topic: breakTopic, What: "which breaks are paid", Column: "break_type", Usual: meansUnpaid, Bound: true, Doubt: DoubtSuggestive,
+		Meanings: []Meaning{{Name: meansUnpaid}, {Name: meansPaid}},
+		Applies: func(row *Row) bool {
+			return field(row, "break_start")+strings.Trim(field(row, "break_length"), "0:.,") != ""
+		},
+		Know: func(value string) string {
+			switch {
+			case saysUnpaid(value):
+				return meansUnpaid
+			case slices.Contains(strings.Fields(strings.ToLower(value)), "paid"):
+				return meansPaid
+			case isMeal(value) && !mayBePaid(value):
+				return meansUnpaid
+			}
+			return ""
+		},
+		Suggest: func(value string) string {
+			if mayBePaid(value) {
+				return meansPaid
 			}
 			return ""
 		},
@@ -81,7 +127,7 @@ func (c *TimecardCompany) Sorters() []Sorter {
 			sites.addPost(site.ID, site.Name, site.PayCode)
 		}
 	}
-	return slices.DeleteFunc([]Sorter{typeSorter(), jobs, sites}, func(s Sorter) bool { return len(s.Meanings) == 0 })
+	return slices.DeleteFunc([]Sorter{typeSorter(), breakSorter(), jobs, sites}, func(s Sorter) bool { return len(s.Meanings) == 0 })
 }
 
 // addPost adds a job or a site to the meanings. While there is only one, no answer can move hours to another.

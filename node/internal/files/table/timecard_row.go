@@ -88,7 +88,7 @@ func (r *TimecardReader) Read(row *Row) (stamps []TimecardStamp, continued bool,
 		r.shift = shift
 	}
 
-	if slices.Contains(strings.Fields(strings.ToLower(row.Field("break_type"))), "paid") {
+	if row.Means(breakTopic) == meansPaid {
 		return shift, continued, nil // a paid break makes no punches, because they would be deducted from the hours
 	}
 	breaks, err := r.breaks(row)

@@ -16,6 +16,8 @@ type Lack struct {
 	Usual   func(value string) bool // if set, a column with only such values, like "Full day", is not reported
 	Headers []string                // if any, the header must contain one of these, after Fold
 	Except  []string                // the header must contain none of these
+	// Tolerated says that earlier releases have imported such files, so a caller who cannot be asked gets only a warning.
+	Tolerated bool
 }
 
 // IsDate reports whether a cell holds a date, with or without a time.
@@ -73,13 +75,17 @@ func (r *Reader) CheckUnused(ctx context.Context, lacks ...Lack) error {
 			return err
 		}
 		for i, example := range examples {
-			if example != "" {
-				name := r.header.name(i)
-				e := errorf(UnusedColumn, "the column %q looks like %s, such as %q; read it with --map %q, or leave it out with --ignore %[1]q",
-					name, l.What, clip(example), l.Column+"="+name)
-				e.Value = clip(example)
+			if example == "" {
+				continue
+			}
+			name := r.header.name(i)
+			e := errorf(UnusedColumn, "the column %q looks like %s, such as %q; read it with --map %q, or leave it out with --ignore %[1]q",
+				name, l.What, clip(example), l.Column+"="+name)
+			e.Value = clip(example)
+			if !l.Tolerated || r.asks() {
 				return e.choose(l.Column, []string{name}).at(r.header.line)
 			}
+			r.warn(Warning{Line: r.header.line, Code: UnusedColumn, Value: name, Message: e.Message})
 		}
 	}
 	return nil

@@ -3,6 +3,7 @@ package table
 import (
 	"cmp"
 	"fmt"
+	"regexp"
 	"strings"
 )
 
@@ -37,6 +38,32 @@ func (w Witness) In(row *Row) string {
 // Contradicts returns the refusal of a row whose value in a column disagrees with the rest of the row.
 func Contradicts(column, value string, reason any) error {
 	return fault(Contradiction, printable(column), value, fmt.Sprintf("%v; correct the row, or leave the wrong column out with --ignore", reason))
+}
+
+var (
+	saysWithdrawn = HasWord(list("cancelled, canceled, cancellation date, withdrawn, revoked, rejected, declined, deleted, voided, " +
+		"storniert, abgelehnt, gelöscht, cancelado, fecha de cancelación, 撤销, 取消")...)
+	saysOtherDate = HasWord(list("approv, genehmigt, aprobado, until, deadline, 截止")...)
+	// noDateForm matches the years that programs write in place of an empty date.
+	noDateForm = regexp.MustCompile(`\b(0001|1753|1899|1900|1970|9999)\b`)
+)
+
+// Withdrawals are the columns with the dates on which rows were cancelled.
+type Withdrawals []Witness
+
+// Withdrawals finds those columns among the unused ones.
+func (r *Reader) Withdrawals() Withdrawals {
+	return r.Witnesses(func(header string) bool { return saysWithdrawn(header) && !saysOtherDate(header) })
+}
+
+// Check refuses a row that has such a date.
+func (list Withdrawals) Check(row *Row) error {
+	for _, w := range list {
+		if text := w.In(row); IsDate(text) && !noDateForm.MatchString(text) {
+			return Contradicts(w.Header, text, "says that the row is no longer in force")
+		}
+	}
+	return nil
 }
 
 // NameWitness is the name that a file has beside the id by which it identifies people.

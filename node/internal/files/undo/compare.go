@@ -22,6 +22,26 @@ type Stored struct {
 	At     time.Time     `json:"at"`
 	Source string        `json:"source,omitempty"`
 	Job    string        `json:"job,omitempty"`
+	// Corrected is the time at which the punch counts, if a manager has corrected its time or its kind. Only an Overlap has it.
+	Corrected time.Time `json:"corrected_at,omitzero"`
+}
+
+// Shift is an imported shift.
+type Shift struct {
+	Employee string   `json:"employee"`
+	Name     string   `json:"name,omitempty"` // for the caller to fill in
+	Zone     string   `json:"zone"`
+	Punches  []Stored `json:"punches"`
+}
+
+// In returns the shift with its times in a zone.
+func (s Shift) In(zone *time.Location) Shift {
+	s.Zone = zone.String()
+	s.Punches = slices.Clone(s.Punches)
+	for i := range s.Punches {
+		s.Punches[i].At = s.Punches[i].At.In(zone)
+	}
+	return s
 }
 
 // Same reports whether sending p would replay s, given that they have the same id.
@@ -54,6 +74,8 @@ type Overlap struct {
 	Zone     string   `json:"zone"`
 	Before   []Stored `json:"before"`
 	After    []Stored `json:"after"` // empty if the row is not work
+	// LosesCorrection says that replacing the shift voids a punch that a manager has corrected, and the correction with it.
+	LosesCorrection bool `json:"loses_correction,omitzero"`
 }
 
 // Comparison says how the shifts of one employee in a timecard relate to her recorded punches.
@@ -64,8 +86,11 @@ type Comparison struct {
 	// Unlabelled counts the shifts that were imported without the job or site that the file gives them. They are no
 	// Overlaps unless the mode is Replace, because release 0.4 read neither, and its imports must stay repeatable.
 	Unlabelled int
-	// BesideLive lists the lines that overlap punches that no timecard has recorded. Those are never replaced.
+	// BesideLive lists the lines that overlap punches that no timecard has recorded, including those that a manager has
+	// added. Those are never replaced.
 	BesideLive []int
+	// Untouched lists the imported shifts that the file neither repeats nor overlaps.
+	Untouched []Shift
 }
 
 // comparison is a Comparison under way.
@@ -87,9 +112,8 @@ type comparison struct {
 // whose id is taken by one with another instant, job or site gets a substitute id. The result depends only on the file
 // and on what is stored, so an interrupted import can be repeated.
 func (v *Voids) Compare(punches, dropped []terminal.Punch, stored []Stored, mode Mode) Comparison {
-	c := &comparison{Voids: v, mode: mode, stored: make(map[punch.ID]bool), imported: make(map[int64][]terminal.Punch),
-		counts: make(map[punch.ID]bool), claimed: make(map[punch.ID]bool)}
-	earlier, live := c.index(&slices.Concat(punches, dropped)[0], stored)
+	c := v.newComparison(mode)
+	earlier, live := c.index(slices.Concat(punches, dropped)[0].Employee, stored)
 	derived := slices.Clone(punches)
 	for i := range punches {
 		punches[i].ID = c.idFor(&punches[i])
@@ -117,11 +141,45 @@ func (v *Voids) Compare(punches, dropped []terminal.Punch, stored []Stored, mode
 	for _, row := range shiftsOf(dropped, startsRow) {
 		c.judgeDropped(row, earlier.near(row))
 	}
+	c.Untouched = c.unclaimed(earlier)
 	return c.Comparison
 }
 
-// index sorts the stored punches that count into imported shifts and others. sample is any punch of the employee.
-func (c *comparison) index(sample *terminal.Punch, stored []Stored) (earlier, live shifts) {
+// Imported returns the imported shifts that count among the stored punches of an employee.
+func (v *Voids) Imported(employee string, stored []Stored) []Shift {
+	c := v.newComparison(Add)
+	earlier, _ := c.index(employee, stored)
+	return c.unclaimed(earlier)
+}
+
+func (v *Voids) newComparison(mode Mode) *comparison {
+	return &comparison{Voids: v, mode: mode, stored: make(map[punch.ID]bool), imported: make(map[int64][]terminal.Punch),
+		counts: make(map[punch.ID]bool), claimed: make(map[punch.ID]bool)}
+}
+
+func (c *comparison) unclaimed(earlier shifts) (list []Shift) {
+	for _, s := range earlier {
+		if !slices.ContainsFunc(s, func(p terminal.Punch) bool { return c.claimed[p.ID] }) {
+			list = append(list, Shift{Employee: s[0].Employee, Punches: s.in(time.UTC)})
+		}
+	}
+	return list
+}
+
+// overlap describes how a row, which may be empty, would replace some punches.
+func (c *comparison) overlap(line int, before, after shift, zone *time.Location) Overlap {
+	o := Overlap{Line: line, Employee: slices.Concat(before, after)[0].Employee, Zone: zone.String(), Before: before.in(zone), After: after.in(zone)}
+	for i := range before {
+		if at, corrected := c.correctedAt(&before[i]); corrected {
+			o.Before[i].Corrected = at.In(zone)
+			o.LosesCorrection = o.LosesCorrection || !after.has(before[i])
+		}
+	}
+	return o
+}
+
+// index sorts the stored punches that count into imported shifts and others.
+func (c *comparison) index(employee string, stored []Stored) (earlier, live shifts) {
 	var imported, others []terminal.Punch
 	for _, s := range stored {
 		id := punch.ID(s.ID)
@@ -129,7 +187,7 @@ func (c *comparison) index(sample *terminal.Punch, stored []Stored) (earlier, li
 			continue
 		}
 		c.stored[id] = true
-		p := terminal.Punch{Employee: sample.Employee, ID: id, Kind: s.Kind, At: s.At, Source: s.Source, Job: s.Job}
+		p := terminal.Punch{Employee: employee, ID: id, Kind: s.Kind, At: s.At, Source: s.Source, Job: s.Job}
 		fromFile := c.derivedFrom(&p, c.cfg.Source) || c.derivedFrom(&p, table.TimecardSource)
 		if fromFile {
 			c.imported[p.At.UnixMicro()] = append(c.imported[p.At.UnixMicro()], p)
@@ -143,7 +201,7 @@ func (c *comparison) index(sample *terminal.Punch, stored []Stored) (earlier, li
 			others = append(others, p)
 		}
 	}
-	return storedShifts(imported), storedShifts(others)
+	return storedShifts(imported), storedShifts(append(others, c.addedTo(employee)...))
 }
 
 // event returns the event from which a source would have derived the id of a timecard's punch.
@@ -250,9 +308,7 @@ func (c *comparison) judge(row, before shift, inFile map[punch.ID]bool) {
 		}
 	}
 	if differs || (adds && ends == 2) {
-		c.Overlaps = append(c.Overlaps, Overlap{
-			Line: row[0].Line, Employee: row[0].Employee, Zone: zone.String(), Before: before.in(zone), After: row.in(zone),
-		})
+		c.Overlaps = append(c.Overlaps, c.overlap(row[0].Line, before, row, zone))
 	}
 }
 
@@ -272,7 +328,7 @@ func (c *comparison) judgeDropped(row shift, near shifts) {
 	for _, old := range before {
 		c.markStale(old, row[0].Line, zone)
 	}
-	c.Overlaps = append(c.Overlaps, Overlap{Line: row[0].Line, Employee: row[0].Employee, Zone: zone.String(), Before: before.in(zone)})
+	c.Overlaps = append(c.Overlaps, c.overlap(row[0].Line, before, nil, zone))
 }
 
 func (c *comparison) markStale(old terminal.Punch, line int, zone *time.Location) {

@@ -2,8 +2,7 @@
 // restore. Nothing is deleted: taking a punch back is a void correction, and restoring it voids that correction. Every
 // decision starts from the stored corrections, so an interrupted or repeated run adds only what is missing.
 //
-// The package does no I/O. The command and the route behind the browser's import each load what is stored, and the
-// corrections are then sent like any others.
+// The package does no I/O. Package punchfile loads what is stored, and its callers send the corrections like any others.
 package undo
 
 import (
@@ -62,25 +61,64 @@ func (b *bound) UnmarshalText(text []byte) error {
 	return b.at.UnmarshalText(text)
 }
 
-// Voids holds a company's voids and badges for the dates of one file.
+// Voids holds a company's corrections and badges for the dates of one file.
 type Voids struct {
 	cfg     terminal.Config
 	voids   map[attendance.ID][]timesheet.Entry // by target
+	edits   map[attendance.ID][]timesheet.Entry // the other corrections of punches, by target
+	added   map[string][]timesheet.Entry        // the punches that managers have added, by employee
 	holders map[string][]timesheet.Holding      // by badge
 }
 
 // New returns empty Voids for a file that was read with cfg.
 func New(cfg terminal.Config) *Voids {
-	return &Voids{cfg: cfg, voids: make(map[attendance.ID][]timesheet.Entry), holders: make(map[string][]timesheet.Holding)}
+	return &Voids{
+		cfg: cfg, voids: make(map[attendance.ID][]timesheet.Entry), edits: make(map[attendance.ID][]timesheet.Entry),
+		added: make(map[string][]timesheet.Entry), holders: make(map[string][]timesheet.Holding),
+	}
 }
 
-// AddCorrections adds the voids among some stored corrections.
+// AddCorrections adds some stored corrections.
 func (v *Voids) AddCorrections(list []timesheet.Entry) {
 	for _, c := range list {
-		if c.Op == attendance.OpVoid {
+		switch {
+		case c.Op == attendance.OpVoid:
 			v.voids[c.Target] = append(v.voids[c.Target], c)
+		case c.Decision != attendance.Accepted:
+		case c.Op == attendance.OpRetime || c.Op == attendance.OpRekind:
+			v.edits[c.Target] = append(v.edits[c.Target], c)
+		case c.Op == attendance.OpAdd:
+			v.added[c.Employee] = append(v.added[c.Employee], c)
 		}
 	}
+}
+
+// correctedAt returns the time at which a punch counts, and whether a manager has corrected the punch.
+func (v *Voids) correctedAt(p *terminal.Punch) (at time.Time, corrected bool) {
+	at = p.At
+	edits := v.edits[attendance.ID(p.ID)]
+	slices.SortFunc(edits, func(a, b timesheet.Entry) int { return a.MadeAt.Compare(b.MadeAt) })
+	for _, edit := range edits {
+		if len(v.against(p, edit.ID, edit.MadeAt, attendance.Accepted)) > 0 {
+			continue
+		}
+		corrected = true
+		if edit.Op == attendance.OpRetime {
+			at = edit.At
+		}
+	}
+	return at, corrected
+}
+
+// addedTo returns the punches that managers have added to an employee's days, and that still count.
+func (v *Voids) addedTo(employee string) (list []terminal.Punch) {
+	for _, c := range v.added[employee] {
+		p := terminal.Punch{Employee: employee, ID: punch.ID(c.ID), Kind: c.Kind, At: c.At}
+		if !v.Voided(&p) {
+			list = append(list, p)
+		}
+	}
+	return list
 }
 
 // AddBadges adds entries of the roster.

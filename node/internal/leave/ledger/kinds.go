@@ -108,3 +108,9 @@ func (p FlexitimePolicy) Deducts(kind string, date attendance.Date) bool {
 	from, listed := p.InLieu[TypeOf(kind, types)]
 	return listed && from <= date
 }
+
+// Stretch is one person's absence of one kind, with an entry for each of its dates in their order.
+type Stretch struct {
+	Employee string
+	Absences []attendance.Absence
+}

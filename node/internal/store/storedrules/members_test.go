@@ -14,6 +14,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/company/settings"
+	"github.com/punchclock/punchclock/node/internal/files/undo"
 	"github.com/punchclock/punchclock/node/internal/leave"
 	"github.com/punchclock/punchclock/node/internal/leave/ledger"
 	"github.com/punchclock/punchclock/node/internal/payroll"
@@ -98,6 +99,7 @@ func TestEveryStoredMemberHasItsVersion(t *testing.T) {
 		{storedrules.CompanyDocuments, "export_layouts", payroll.Layouts{}},
 		{storedrules.CompanyDocuments, "profile", settings.Profile{}},
 		{storedrules.EmployeeDocuments, "entry:", ledger.Entry{}},
+		{storedrules.EmployeeDocuments, "import:", undo.Record{}},
 		{storedrules.EmployeeDocuments, "leave_closing", leave.Closing{}},
 		{storedrules.EmployeeDocuments, "sign-off:", payroll.SignOff{}},
 	} {

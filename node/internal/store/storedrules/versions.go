@@ -132,6 +132,10 @@ var Features = []*Feature{
 		EmployeeDocuments, "sign-off:", `"sponsor":`, 4, Note, "sign-offs by managers whom another manager has enrolled",
 		"Pay runs name only the enrolled manager, although the other may have signed.", "Tell payroll that History has both names.",
 	},
+	{
+		EmployeeDocuments, "import:", "{", 4, Note, "records of imported punches",
+		"An undo takes back all punches of its file, also those of other imports, and restores nothing.", "Undo no import until the next upgrade.",
+	},
 	{CompanyDocuments, allowances, `"rules":[`, 2, Ignored, "leave rules (accrual, carry-over, hours)", wrongBalances, keepLeave},
 	{CompanyDocuments, allowances, `"in_lieu":{`, 2, Ignored, "time off in lieu", wrongBalances, keepLeave},
 	{EmployeeDocuments, allowances, `"rules":[`, 2, Ignored, "personal leave rules", wrongBalances, keepLeave},

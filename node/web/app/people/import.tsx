@@ -9,6 +9,7 @@ import { Dialog, Loaded, toast } from "../lib/ui";
 import { brokenRule, word } from "../lib/words";
 import { MoveInControls } from "../movein/movein";
 import { HolidayPreview } from "../settings/calendar";
+import { Effect } from "../settings/effect";
 import { ImpactNote } from "../settings/impact";
 import { type Choices, Controls, fields, type Kind, type Reading } from "./import_choices";
 import { asBadges, badgeWord, wholeOrInParts } from "./import_people";
@@ -114,11 +115,11 @@ function Review({ kind, calendar, file, start, onClose }: Props & { file: File; 
   const send = async (dry: boolean): Promise<Result> => {
     if (file.size > maxBytes) throw new Message(fault("too_large"));
     copy.current ??= new Blob([await file.arrayBuffer().catch(() => Promise.reject(new Message(fault("unreadable"))))]);
-    const query = { ...asQuery(choices), dry_run: dry };
+    const query = { ...asQuery(choices), dry_run: dry, impact: dry, ask: true };
     if (kind === "shifts") return call("post", "/v1/shifts/import", query, copy.current);
     if (kind === "balances") return call("post", "/v1/leave-balances/import", query, copy.current);
     const post = (more: Params): Promise<Result> => call("post", "/v1/roster/{kind}", { ...query, kind, calendar, ...more }, copy.current);
-    return kind === "employees" ? wholeOrInParts(post) : post({ impact: dry && kind === "holidays" });
+    return kind === "employees" ? wholeOrInParts(post) : post({});
   };
   const dryRun = async (): Promise<Trial> => {
     const result = await send(true);
@@ -165,7 +166,7 @@ function Review({ kind, calendar, file, start, onClose }: Props & { file: File; 
           <MoveInControls kind={kind} result={result} fault={cause} choices={choices} choose={choose} />
           {result?.holidays && <HolidayPreview list={result.holidays} />}
           {result && <Outcome result={result} />}
-          <ImpactNote impact={result?.impact} />
+          {kind === "holidays" ? <ImpactNote impact={result?.impact} /> : <Effect impact={result?.impact} />}
           {loaded.data &&
             result &&
             !cause &&

@@ -34,6 +34,7 @@ function sum(a: Result, b: Result): Result {
     refused: [...a.refused, ...b.refused],
     skipped: [...(a.skipped ?? []), ...(b.skipped ?? [])],
     warnings: [...(a.warnings ?? []), ...(b.warnings ?? [])],
+    impact: a.impact && { ...a.impact, exact: false }, // it covers only the first part
   };
 }
 

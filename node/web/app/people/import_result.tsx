@@ -97,6 +97,9 @@ function Lines({ tone, lines }: { tone: string; lines: [number, string][] }): VN
 
 export function Outcome({ result }: { result: Result }): VNode {
   const { file, refused, warnings = [], skipped = [] } = result;
+  const doubts = warnings.map((line): [number, string] => [line.number, doubt(line, file)]);
+  for (const { line, code, value = "", message } of file?.warnings ?? [])
+    doubts.push([line, t.maybe(`warn_${code}`, { value }) ?? message]);
   const counts = [
     ["created", result.created, "good"],
     ["changed", result.changed, "info"],
@@ -117,7 +120,7 @@ export function Outcome({ result }: { result: Result }): VNode {
         )}
       </p>
       <Lines tone="bad" lines={refused.map((line) => [line.number, reason(line, file)])} />
-      <Lines tone="wait" lines={warnings.map((line) => [line.number, doubt(line, file)])} />
+      <Lines tone="wait" lines={doubts} />
     </>
   );
 }

@@ -6,6 +6,7 @@ import { call, Refusal, refresh, type Schemas } from "../lib/api";
 import { type Explain, Form } from "../lib/form";
 import { Dialog, toast } from "../lib/ui";
 import { word } from "../lib/words";
+import { PeopleChanged } from "./effect";
 import { t } from "./texts";
 import type { Draft, Entries } from "./versions";
 
@@ -20,10 +21,13 @@ export function ImpactNote({ impact }: { impact?: Impact }): VNode | null {
   if (!matters(impact)) return null;
   const { days, people, exact, closed_days, checked_days } = impact;
   return (
-    <p class="notice wait">
-      <strong>{days ? t(exact ? "alters" : "alters_least", { n: days, people: t("people", { n: people }) }) : t("may_alter")}</strong>{" "}
-      {!exact && t("checked", { n: checked_days })} {closed_days > 0 && t("closed", { n: closed_days })}
-    </p>
+    <>
+      <p class="notice wait">
+        <strong>{days ? t(exact ? "alters" : "alters_least", { n: days, people: t("people", { n: people }) }) : t("may_alter")}</strong>{" "}
+        {!exact && t("checked", { n: checked_days })} {closed_days > 0 && t("closed", { n: closed_days })}
+      </p>
+      <PeopleChanged impact={impact} />
+    </>
   );
 }
 

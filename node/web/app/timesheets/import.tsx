@@ -1,9 +1,9 @@
-// Imports a file of punches. The node only reads it, and the page sends what it previewed as ordinary corrections
-// and batches.
+// Imports a file of punches. The node reads it and compares it with earlier imports, once for the preview and again when the
+// person confirms. The page then sends the result as ordinary corrections and batches.
 
 import type { VNode } from "preact";
 import { useRef, useState } from "preact/hooks";
-import { call, type Schemas, sendPunches, useLoad } from "../lib/api";
+import { call, type Params, Refusal, type Schemas, sendPunches, useLoad } from "../lib/api";
 import { Field, Form, Message } from "../lib/form";
 import { dateTime } from "../lib/format";
 import { Loaded } from "../lib/ui";
@@ -12,6 +12,7 @@ import { asReading, ImportDialog, inTurn, maxBytes, Question } from "../people/i
 import { type Choices, Controls, type Reading, Select } from "../people/import_choices";
 import { Outcome, Preview, type Result } from "../people/import_result";
 import { column, fault, t as shared } from "../people/import_texts";
+import { Effect } from "../settings/effect";
 import { Earlier, type KindOf, type Mode, useKindOf } from "./import_earlier";
 import { t } from "./import_texts";
 
@@ -34,6 +35,8 @@ export function PunchesDialog({ onClose }: { onClose(): void }): VNode {
 function unsent({ file, refused }: PunchFile): Result {
   return { file, refused: refused.filter((line) => line.fault?.code !== "overlap"), read: 0, created: 0, changed: 0, unchanged: 0 };
 }
+
+const isConflict = (error: unknown): boolean => error instanceof Refusal && error.code === "conflict";
 
 const steps = ({ punches, corrections = [] }: PunchFile): number => punches.length + corrections.length;
 
@@ -129,13 +132,33 @@ function Review({ file, onClose }: { file: File; onClose(): void }): VNode {
   const kindOf = useKindOf();
   const { mode = "add" } = choices;
   const choose = (changes: Partial<Choices> & Options): void => setChoices({ ...choices, ...changes });
-  const loaded = useLoad(JSON.stringify(choices), async (): Promise<Reading & { read?: PunchFile }> => {
+  const [conflicts, setConflicts] = useState(0);
+  const copy = useRef<Blob | undefined>(undefined); // what was previewed is what is imported, even if the file changes meanwhile
+  const compare = async (more: Params): Promise<PunchFile> => {
     if (file.size > maxBytes) throw new Message(fault("too_many_punches"));
-    const content = new Blob([await file.arrayBuffer().catch(() => Promise.reject(new Message(fault("unreadable"))))]);
+    copy.current ??= new Blob([await file.arrayBuffer().catch(() => Promise.reject(new Message(fault("unreadable"))))]);
     const map = Object.entries(choices.map).map((pair) => pair.join("="));
-    const next = inTurn(() => call("post", "/v1/punch-files", { ...choices, map }, content));
-    return next.then((read) => ({ read, result: unsent(read) }), asReading);
-  });
+    return inTurn(() => call("post", "/v1/punch-files", { ...choices, map, ask: true, ...more }, copy.current));
+  };
+  const loaded = useLoad(
+    JSON.stringify([choices, conflicts]),
+    (): Promise<Reading & { read?: PunchFile }> =>
+      compare({ impact: true }).then(
+        (read) => ({ read, result: unsent(read) }),
+        (error: unknown) => (isConflict(error) ? Promise.reject(new Message(t("buried"))) : asReading(error)),
+      ),
+  );
+  // A retry after an interruption sends the same again. A new comparison would differ, because a part is stored by then.
+  const confirmed = useRef<PunchFile | undefined>(undefined);
+  const confirm = async ({ digest }: PunchFile): Promise<void> => {
+    try {
+      if (confirmed.current?.digest !== digest) confirmed.current = await compare({ confirm: digest });
+    } catch (error) {
+      if (!isConflict(error)) throw error;
+      return setConflicts(conflicts + 1);
+    }
+    setDone(await carryOut(confirmed.current, setSettled));
+  };
   const last = useRef(loaded.data); // stays on the screen during the next reading, so that controls keep the focus
   last.current = loaded.data ?? last.current;
   const undo = (): void => {
@@ -148,7 +171,7 @@ function Review({ file, onClose }: { file: File; onClose(): void }): VNode {
       <Form submit={word("close")} onSubmit={onClose}>
         <Outcome result={done} />
         {done.undecided ? <p class="notice wait">{t("undecided")}</p> : mode === "undo" && <p>{t("undone")}</p>}
-        {mode === "add" && done.created > 0 && !done.unchanged && (
+        {mode !== "undo" && done.created > 0 && (
           <button type="button" onClick={undo}>
             {t("undo")}
           </button>
@@ -160,6 +183,11 @@ function Review({ file, onClose }: { file: File; onClose(): void }): VNode {
       {({ read, result, fault: cause }) => (
         <div class="stack" aria-busy={!loaded.data && !loaded.error}>
           {cause && <Question kind="punches" cause={{ ...cause, code: (!cause.column && reworded[cause.code]) || cause.code }} />}
+          {conflicts > 0 && (
+            <p role="alert" class="notice bad">
+              {t("outdated")}
+            </p>
+          )}
           {read && read.punches.length > 0 && <Preview file={preview(read, kindOf)} />}
           {settled === undefined && (
             <>
@@ -169,13 +197,11 @@ function Review({ file, onClose }: { file: File; onClose(): void }): VNode {
             </>
           )}
           {result && <Outcome result={result} />}
+          <Effect impact={read?.impact} />
           {loaded.data &&
             read &&
             (steps(read) ? (
-              <Form
-                submit={read.punches.length ? t("confirm", { n: read.punches.length }) : t("takeBack", { n: steps(read) })}
-                onSubmit={() => carryOut(read, setSettled).then(setDone)}
-              >
+              <Form submit={read.punches.length ? t("confirm", { n: read.punches.length }) : t("takeBack")} onSubmit={() => confirm(read)}>
                 {settled !== undefined && <progress aria-label={t("open")} value={settled} max={steps(read)} />}
               </Form>
             ) : (

@@ -53,6 +53,7 @@ function Overlaps({ list }: { list: NonNullable<PunchFile["overlaps"]> }): VNode
                     {punches.map((punch, i) => (
                       <div key={i}>
                         {(i ? time : dateTime)(punch.at, zone)} <span class="soft">{kindOf(punch)}</span>
+                        {punch.corrected_at && <b> {t("corrected", { time: time(punch.corrected_at, zone) })}</b>}
                       </div>
                     ))}
                   </td>
@@ -71,6 +72,20 @@ function Overlaps({ list }: { list: NonNullable<PunchFile["overlaps"]> }): VNode
   );
 }
 
+function Lacking({ read: { lacking = [], more_lacking: more = 0 } }: { read: PunchFile }): VNode | null {
+  if (!lacking.length) return null;
+  return (
+    <details class="notice wait" open={lacking.length <= 8}>
+      <summary>{t("lacking", { n: lacking.length + more })}</summary>
+      {lacking.map(({ name, employee, zone, punches }, row) => (
+        <div key={row}>
+          <bdi>{name ?? employee}</bdi>: {punches.map((punch, i) => (i ? time : dateTime)(punch.at, zone)).join(" – ")}
+        </div>
+      ))}
+    </details>
+  );
+}
+
 export function Earlier({ read, mode, set }: { read: PunchFile; mode: Mode; set(mode: Mode): void }): VNode {
   const offer = (which: "replace" | "undo", applies: unknown): VNode | null =>
     applies || mode === which ? (
@@ -79,9 +94,14 @@ export function Earlier({ read, mode, set }: { read: PunchFile; mode: Mode; set(
         {t(which)}
       </label>
     ) : null;
+  const corrected = read.overlaps?.filter((overlap) => overlap.loses_correction).map((overlap) => overlap.line) ?? [];
   return (
     <>
       {read.overlaps && <Overlaps list={read.overlaps} />}
+      {corrected.length > 0 && <p class="notice wait">{t("losesCorrection", { rows: corrected.slice(0, 50).join(", ") })}</p>}
+      <Lacking read={read} />
+      {read.kept && <p class="notice info">{t("kept", { n: read.kept })}</p>}
+      {read.unrecorded && <p class="notice wait">{t("unrecorded")}</p>}
       {read.unlabelled && <p class="notice wait">{t("unlabelled")}</p>}
       {read.beside_live && <p class="notice wait">{t("besideLive", { rows: read.beside_live.slice(0, 50).join(", ") })}</p>}
       {read.undecided && <p class="notice wait">{t("undecided")}</p>}

@@ -1,4 +1,4 @@
-package main
+package punchfile
 
 import (
 	"bytes"
@@ -17,12 +17,10 @@ import (
 // need no temporary folder.
 const spoolMemory = 4 << 20
 
-// spool keeps the punches of a file on disk. An import passes over them several times, because it must have checked the
+// Spool keeps the punches of a file on disk. An import passes over them several times, because it must have checked the
 // last row before it sends the first. Memory holds only 12 bytes for each punch, by which it is found in the file's order
 // or among those of its employee. The zero value is empty.
-type spool struct {
-	// err is the first failure of the temporary file. Iterations end at once while it is set, so callers check it after
-	// each pass.
+type Spool struct {
 	err error
 
 	file      *os.File
@@ -31,15 +29,23 @@ type spool struct {
 	ends      []int64 // of each record
 	employees []string
 	places    map[string][]int32 // in ends, by employee
+	zones     []*time.Location
 }
 
-// A record has an id, an instant, an offset from UTC and a line, and then its texts, with the note last because it may
+// A record has an id, an instant, the index of its zone and a line, and then its texts, with the note last because it may
 // have line breaks.
 const recordHead = 16 + 8 + 4 + 4
 
-func (s *spool) count() int { return len(s.ends) }
+// Err returns the first failure of the temporary file. Iterations end at once after it, so callers check it after each pass.
+func (s *Spool) Err() error { return s.err }
 
-func (s *spool) add(p *terminal.Punch) {
+func (s *Spool) has(employee string) bool { return len(s.places[employee]) > 0 }
+
+// Count returns the number of punches.
+func (s *Spool) Count() int { return len(s.ends) }
+
+// Add appends a punch.
+func (s *Spool) Add(p *terminal.Punch) {
 	if s.places == nil {
 		s.places = make(map[string][]int32)
 	}
@@ -47,12 +53,11 @@ func (s *spool) add(p *terminal.Punch) {
 	if s.places[employee] == nil {
 		s.employees = append(s.employees, employee)
 	}
-	s.places[employee] = append(s.places[employee], int32(s.count()))
+	s.places[employee] = append(s.places[employee], int32(s.Count()))
 
-	_, offset := p.At.Zone()
 	s.tail = append(s.tail, p.ID[:]...)
 	s.tail = binary.BigEndian.AppendUint64(s.tail, uint64(p.At.UnixMicro()))
-	s.tail = binary.BigEndian.AppendUint32(s.tail, uint32(offset))
+	s.tail = binary.BigEndian.AppendUint32(s.tail, uint32(s.indexOf(p.At)))
 	s.tail = binary.BigEndian.AppendUint32(s.tail, uint32(p.Line))
 	s.tail = append(s.tail, strings.Join([]string{p.Employee, string(p.Kind), p.Source, p.Job, p.Note}, "\n")...)
 	s.ends = append(s.ends, s.written+int64(len(s.tail)))
@@ -61,12 +66,25 @@ func (s *spool) add(p *terminal.Punch) {
 	}
 }
 
-func (s *spool) flush() (err error) {
+// indexOf returns the place of a time's zone in zones. Each time that was written with an offset has a zone of its own without a
+// name, so those are compared by their offsets.
+func (s *Spool) indexOf(at time.Time) int {
+	_, offset := at.Zone()
+	for i, zone := range s.zones {
+		if _, other := at.In(zone).Zone(); zone.String() == at.Location().String() && other == offset {
+			return i
+		}
+	}
+	s.zones = append(s.zones, at.Location())
+	return len(s.zones) - 1
+}
+
+func (s *Spool) flush() (err error) {
 	if s.file == nil {
 		if s.file, err = os.CreateTemp("", "punchclock-import-"); err != nil {
 			return err
 		}
-		// Without a name, the file disappears even if the process is killed. Windows refuses this, so close tries again.
+		// Without a name, the file disappears even if the process is killed. Windows refuses this, so Close tries again.
 		_ = os.Remove(s.file.Name())
 	}
 	_, err = s.file.Write(s.tail)
@@ -75,20 +93,21 @@ func (s *spool) flush() (err error) {
 	return err
 }
 
-func (s *spool) fail(err error) {
+func (s *Spool) fail(err error) {
 	if err != nil && s.err == nil {
 		s.err = fmt.Errorf("a file of this size needs a temporary file; set TMPDIR to a folder with free space: %w", err)
 	}
 }
 
-func (s *spool) close() {
+// Close removes the temporary file.
+func (s *Spool) Close() {
 	if s.file != nil {
 		_ = s.file.Close() // its content is no longer needed
 		_ = os.Remove(s.file.Name())
 	}
 }
 
-func (s *spool) at(i int) terminal.Punch {
+func (s *Spool) at(i int) terminal.Punch {
 	var start int64
 	if i > 0 {
 		start = s.ends[i-1]
@@ -100,7 +119,7 @@ func (s *spool) at(i int) terminal.Punch {
 		s.fail(err)
 		return terminal.Punch{}
 	}
-	zone := time.FixedZone("", int(int32(binary.BigEndian.Uint32(record[24:]))))
+	zone := s.zones[binary.BigEndian.Uint32(record[24:])]
 	texts := bytes.SplitN(record[recordHead:], []byte("\n"), 5)
 	return terminal.Punch{
 		ID: punch.ID(record), At: time.UnixMicro(int64(binary.BigEndian.Uint64(record[16:]))).In(zone), Line: int(binary.BigEndian.Uint32(record[28:])),
@@ -108,8 +127,8 @@ func (s *spool) at(i int) terminal.Punch {
 	}
 }
 
-// all yields the punches in the file's order.
-func (s *spool) all() iter.Seq2[int, terminal.Punch] {
+// All yields the punches in the file's order.
+func (s *Spool) All() iter.Seq2[int, terminal.Punch] {
 	return func(yield func(int, terminal.Punch) bool) {
 		for i := range s.ends {
 			p := s.at(i)
@@ -120,31 +139,23 @@ func (s *spool) all() iter.Seq2[int, terminal.Punch] {
 	}
 }
 
-// of returns the punches of an employee in the file's order.
-func (s *spool) of(employee string) ([]terminal.Punch, error) {
+// Of returns the punches of an employee in the file's order, or none after a failure.
+func (s *Spool) Of(employee string) []terminal.Punch {
 	punches := make([]terminal.Punch, len(s.places[employee]))
 	for n, i := range s.places[employee] {
 		punches[n] = s.at(int(i))
 	}
-	return punches, s.err
-}
-
-// eachEmployee visits the punches of one employee at a time, until visit returns an error.
-func (s *spool) eachEmployee(visit func(punches []terminal.Punch) error) error {
-	for _, employee := range s.employees {
-		punches, err := s.of(employee)
-		if err == nil {
-			err = visit(punches)
-		}
-		if err != nil {
-			return err
-		}
+	if s.err != nil {
+		return nil
 	}
-	return nil
+	return punches
 }
 
-// setIDs stores the ids of the punches that of has returned.
-func (s *spool) setIDs(punches []terminal.Punch) error {
+// setIDs stores the ids of the punches that Of has returned.
+func (s *Spool) setIDs(punches []terminal.Punch) {
+	if len(punches) == 0 {
+		return
+	}
 	for n, i := range s.places[punches[0].Employee] {
 		var start int64
 		if i > 0 {
@@ -156,5 +167,4 @@ func (s *spool) setIDs(punches []terminal.Punch) error {
 			s.fail(err)
 		}
 	}
-	return s.err
 }

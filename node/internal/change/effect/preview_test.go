@@ -1,0 +1,157 @@
+package effect
+
+import (
+	"context"
+	"fmt"
+	"strconv"
+	"strings"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/internal/change"
+	"github.com/punchclock/punchclock/node/internal/people"
+	"github.com/punchclock/punchclock/node/punch"
+	"github.com/punchclock/punchclock/node/timesheet"
+	"github.com/punchclock/punchclock/region"
+)
+
+const today attendance.Date = 20_000
+
+// absentees is a company whose people have missed a shift every day. All dates before yesterday are closed.
+type absentees struct {
+	Store
+	people int
+	dates  attendance.Date
+	delay  time.Duration // of each sheet
+}
+
+func (a absentees) FirstDay(context.Context, region.Name, string) (attendance.Date, bool, error) {
+	return today - a.dates, true, nil
+}
+
+func (a absentees) Folded(_ context.Context, _ region.Name, _, _ string, limit int) (ids []string, err error) {
+	for i := range min(a.people, limit) {
+		ids = append(ids, strconv.Itoa(i))
+	}
+	return ids, nil
+}
+
+func (absentees) Staff(context.Context, string, *people.Query, board.Look) ([]people.Person, time.Duration, error) {
+	return []people.Person{{ID: "1", Name: "Anna Berg"}}, 0, nil
+}
+
+func (absentees) Holders(context.Context, region.Name, []timesheet.Badge) ([]timesheet.Holding, error) {
+	return []timesheet.Holding{{Badge: timesheet.Badge{ID: "card"}, Employee: "1"}}, nil
+}
+
+func daily(end attendance.Clock) []attendance.Schedule {
+	return []attendance.Schedule{{Name: "daily", EffectiveFrom: today - 1000, CycleStart: today, Cycle: []*attendance.Shift{{Start: 540, End: end}}}}
+}
+
+func (a absentees) WorkSheet(ctx context.Context, _ region.Name, work timesheet.Work) (sheet timesheet.Sheet, err error) {
+	time.Sleep(a.delay)
+	settings := attendance.DefaultSettings("UTC")
+	settings.Calendar = "c"
+	sheet.RuleSet = &attendance.RuleSet{Settings: []attendance.Settings{settings}, Schedules: daily(1020), Holidays: []attendance.Holiday{holiday(100)}}
+	sheet.Periods = []timesheet.Period{{To: today - 2, Closed: true}}
+	for _, span := range work.Spans {
+		sheet.Rows = append(sheet.Rows, timesheet.Row{Timeline: attendance.Timeline{
+			Employee: span.Employee, From: span.From, To: span.To, Rostered: true, Assignments: []attendance.Assignment{{Schedule: "daily"}},
+		}})
+	}
+	return sheet, ctx.Err()
+}
+
+func holiday(ago attendance.Date) attendance.Holiday {
+	return attendance.Holiday{Calendar: "c", Date: today - ago, Name: "Feast", Part: attendance.Full}
+}
+
+func (a absentees) preview(t *testing.T, draft *Draft) *Impact {
+	t.Helper()
+	impact, err := draft.Preview(t.Context(), a, Scope{Today: today, Now: today.Time().Add(12 * time.Hour), Patience: 5 * time.Second})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return impact
+}
+
+func TestTheLimitsOfAPreviewOfRules(t *testing.T) {
+	ending := func(end attendance.Clock) change.Plan {
+		return change.Plan{
+			Schedules: []change.Delta[change.DayKey, attendance.Schedule]{{New: &daily(end)[0]}},
+			Refold:    map[string]timesheet.Span{"": {From: today - 1000, To: attendance.MaxDate}},
+		}
+	}
+	moved := change.Plan{Holidays: []change.Delta[change.DayKey, attendance.Holiday]{
+		{Key: change.DayKey{Date: today - 1}, New: new(holiday(1))}, {Key: change.DayKey{Date: today - 100}, Old: new(holiday(100))},
+	}}
+	for name, c := range map[string]struct {
+		plan  change.Plan
+		store absentees
+		want  string // days, people, closed days, checked days, and whether that is all
+	}{
+		"the same rule":   {ending(1020), absentees{people: 2, dates: 10}, "0 0 0 20 true"},
+		"several reads":   {ending(960), absentees{people: 60, dates: 70}, "4200 60 4140 4200 true"},
+		"a moved holiday": {moved, absentees{people: 2, dates: 500}, "4 2 2 214 true"},
+		"too many days":   {ending(1020), absentees{people: 1000, dates: 200}, "0 0 0 102300 false"},
+		"too many people": {ending(960), absentees{people: 5000, dates: 1}, "1000 1000 0 1000 false"},
+		"a slow database": {ending(960), absentees{people: 200, dates: 1, delay: 2 * time.Second}, "100 100 0 100 false"},
+	} {
+		synctest.Test(t, func(t *testing.T) {
+			var draft Draft
+			draft.AddPlan(&c.plan)
+			im := c.store.preview(t, &draft)
+			if got := fmt.Sprint(im.Days, im.People, im.Closed, im.Checked, im.Exact); got != c.want {
+				t.Errorf("%s: got %s, want %s", name, got, c.want)
+			}
+		})
+	}
+}
+
+func TestTimeOffRemovesNoShift(t *testing.T) {
+	var draft Draft
+	draft.AddPlan(&change.Plan{Holidays: []change.Delta[change.DayKey, attendance.Holiday]{{Key: change.DayKey{Date: today - 1}, New: new(holiday(1))}}})
+	if got := (absentees{people: 1, dates: 10}).preview(t, &draft); len(got.Changes) != 1 || got.Changes[0].Removed != nil {
+		t.Errorf("a new holiday gives %v, want a change that removes nothing", got)
+	}
+}
+
+func TestAPreviewListsTheLargestChangeFirstAndClosedRunsApart(t *testing.T) {
+	var draft Draft
+	work := func(carrier string, date attendance.Date, hours time.Duration) {
+		for kind, at := range map[punch.Kind]time.Duration{punch.In: 9, punch.Out: 9 + hours} {
+			when := date.Time().Add(at * time.Hour)
+			draft.AddPunch(carrier, attendance.Punch{ID: attendance.ID(punch.IDAt(when)), Kind: kind, At: when})
+		}
+	}
+	work("0", today-1, 2)
+	work("card", today-1, 5)
+	work("0", today-5, 3)
+	draft.AddPlan(&change.Plan{
+		Shifts: []change.Delta[change.DayKey, *attendance.Shift]{{Key: change.DayKey{Employee: "2", Date: today + 3}, New: new((*attendance.Shift)(nil))}},
+		Refold: map[string]timesheet.Span{"2": {From: today + 3, To: today + 3}},
+	})
+	const want = `effect, with the largest change first:
+  2, on 2024-10-07: planned 8:00 to 0:00, shifts 1 to 0
+    removes or replaces the shift 09:00-17:00 on 2024-10-07
+  Anna Berg (1), on 2024-10-03: worked 0:00 to 5:00
+  0, on 2024-10-03: worked 0:00 to 2:00
+effect on closed runs, which a later run pays as adjustments:
+  0, on 2024-09-29: worked 0:00 to 3:00`
+	if got := (absentees{dates: 10}).preview(t, &draft).String(); got != want {
+		t.Errorf("got\n%s\nwant\n%s", got, want)
+	}
+}
+
+func TestAPreviewSaysThatItCoversOnlySomePeople(t *testing.T) {
+	var draft Draft
+	for i := range MaxPeople + 1 {
+		draft.AddPunch(strconv.Itoa(i), attendance.Punch{ID: attendance.ID(punch.NewID()), Kind: punch.In, At: today.Time()})
+	}
+	if got := (absentees{dates: 1}).preview(t, &draft); got.Exact || !strings.Contains(got.String(), "covers only 1000 people") {
+		t.Errorf("got %.200s, want a note on the limit", got)
+	}
+}

@@ -1,0 +1,116 @@
+package punchfile
+
+import (
+	"cmp"
+	"context"
+	"maps"
+	"slices"
+	"time"
+
+	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/files/undo"
+	"github.com/punchclock/punchclock/node/punch"
+)
+
+const (
+	// maxLacking is how many lacking shifts are listed.
+	maxLacking = 1000
+	// maxUntouched bounds the memory for the shifts that may turn out to be lacking.
+	maxUntouched = 100_000
+)
+
+// seeksLacking reports whether the plan looks for imported shifts that the file lacks. Such a shift is paid twice if a
+// corrected file has moved it to another person or time.
+func (p *Plan) seeksLacking() bool {
+	f := p.file
+	return f.IsTimecard() && f.opts.Mode != undo.Undo && f.Punches.Count() > 0 && f.to.Sub(f.from) <= longestCompared
+}
+
+// noteUntouched keeps those shifts that begin within the file's dates.
+func (p *Plan) noteUntouched(shifts []undo.Shift, zone *time.Location) {
+	zone = cmp.Or(p.file.Config.Zone, zone)
+	first := attendance.DateOf(p.file.Earliest.At.In(zone))
+	last := attendance.DateOf(p.file.lastStart.In(zone))
+	for _, s := range shifts {
+		date := attendance.DateOf(s.Punches[0].At.In(zone))
+		if p.seeksLacking() && first <= date && date <= last && len(p.untouched) < maxUntouched {
+			p.untouched = append(p.untouched, s.In(zone))
+		}
+	}
+}
+
+// findLacking lists the shifts that the file lacks, if it is another version of an earlier file. It leaves out the shifts of
+// imports that have no punch in common with the file, such as those of another site. It includes the people whom only the
+// earlier version had.
+func (p *Plan) findLacking(ctx context.Context) error {
+	if !p.seeksLacking() || (!p.repeats && (p.file.opts.Mode != undo.Replace || len(p.untouched) == 0)) {
+		return nil
+	}
+	from, to := undo.Around(p.file.from, p.file.to)
+	records, err := p.source.Imports(ctx, from, to)
+	if err != nil {
+		return err
+	}
+	records = slices.DeleteFunc(records, func(r *undo.Record) bool { return r.Undone })
+	byEmployee := groupRecords(records)
+	related := p.relatedImports(byEmployee)
+	if err := p.addAbsent(ctx, records, related); err != nil {
+		return err
+	}
+
+	for _, s := range p.untouched {
+		id := punch.ID(s.Punches[0].ID)
+		owners := slices.DeleteFunc(slices.Clone(byEmployee[s.Employee]), func(r *undo.Record) bool { return !r.Punches.Has(id) })
+		isRelated := func(r *undo.Record) bool { return related[r.Import] }
+		switch {
+		case len(related) > 0 && len(owners) > 0 && !slices.ContainsFunc(owners, isRelated):
+		case len(p.Lacking) < maxLacking:
+			s.Name = p.file.People.Name(s.Employee)
+			p.Lacking = append(p.Lacking, s)
+		default:
+			p.MoreLacking++
+		}
+	}
+	return p.Err()
+}
+
+func groupRecords(records []*undo.Record) map[string][]*undo.Record {
+	byEmployee := make(map[string][]*undo.Record)
+	for _, r := range records {
+		byEmployee[r.Employee] = append(byEmployee[r.Employee], r)
+	}
+	return byEmployee
+}
+
+// relatedImports returns the imports with a punch that the file has too, or that it replaces.
+func (p *Plan) relatedImports(byEmployee map[string][]*undo.Record) map[string]bool {
+	related := make(map[string]bool)
+	for share := range p.Shares() {
+		ids := share.Record.Punches.With(share.Record.Replaced...)
+		for _, r := range byEmployee[share.Record.Employee] {
+			if slices.ContainsFunc(ids, r.Punches.Has) {
+				related[r.Import] = true
+			}
+		}
+	}
+	return related
+}
+
+// addAbsent notes the imported shifts of the people whom related imports have, and the file has not.
+func (p *Plan) addAbsent(ctx context.Context, records []*undo.Record, related map[string]bool) error {
+	f := p.file
+	wanted := make(Days)
+	for _, r := range records {
+		if related[r.Import] && !f.Punches.has(r.Employee) && !f.dropped.has(r.Employee) && len(wanted) < maxLacking {
+			wanted.add(r.Employee, f.from, f.to)
+		}
+	}
+	if len(wanted) == 0 {
+		return nil
+	}
+	stored, err := p.source.Recorded(ctx, wanted)
+	for _, employee := range slices.Sorted(maps.Keys(stored)) {
+		p.noteUntouched(p.voids.Imported(employee, stored[employee]), f.Earliest.At.Location())
+	}
+	return err
+}

@@ -1,0 +1,300 @@
+package punchfile
+
+import (
+	"context"
+	"crypto/sha256"
+	"encoding/hex"
+	"errors"
+	"fmt"
+	"iter"
+	"slices"
+	"time"
+
+	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/files/undo"
+	"github.com/punchclock/punchclock/node/terminal"
+)
+
+// Source reads what a company has stored. The route reads the database, and the command calls the API.
+type Source interface {
+	// Recorded returns at least the punches whose ids are of the given days, by the id that they carry.
+	Recorded(ctx context.Context, days Days) (map[string][]undo.Stored, error)
+	// Voids adds the company's badges, and its corrections of a range of dates.
+	Voids(ctx context.Context, from, to attendance.Date, into *undo.Voids) error
+	// Imports returns the records that have punches in a range of dates.
+	Imports(ctx context.Context, from, to attendance.Date) ([]*undo.Record, error)
+}
+
+// Days has the dates of each employee, in order.
+type Days map[string][]attendance.Date
+
+// add adds the dates that concern punches from first to last.
+func (d Days) add(employee string, first, last time.Time) {
+	from, to := undo.Around(first, last)
+	for day := from; day <= to; day++ {
+		if i, found := slices.BinarySearch(d[employee], day); !found {
+			d[employee] = slices.Insert(d[employee], i, day)
+		}
+	}
+}
+
+// Action is what an import does about a punch, apart from sending it.
+type Action string
+
+// The actions of an import.
+const (
+	Supersede  Action = "supersede"  // void a punch of an earlier import, because a row of the file replaces it
+	Restore    Action = "restore"    // cancel the undo or the replacement of a punch that the file has
+	Undirected Action = "undirected" // void what release 0.3 has recorded for an in of the file
+)
+
+// The actions of an undo.
+const (
+	TakeBack   Action = "take back"
+	Reinstate  Action = "reinstate"  // let a punch count again that the import has replaced
+	Keep       Action = "keep"       // the punch belongs to another import too
+	Unrecorded Action = "unrecorded" // the punch is not stored
+	Misread    Action = "misread"    // the punch is stored with another time or kind, which the step has
+)
+
+// Step is an action with the corrections that carry it out, of which there may be none.
+type Step struct {
+	undo.Step
+	Action Action
+	Punch  terminal.Punch
+	Voided bool // the punch did not count when the plan was made
+}
+
+// Plan is what importing a file, or undoing its import, would do to earlier imports.
+type Plan struct {
+	Overlaps   int
+	Unlabelled int // see undo.Comparison
+	Counting   int // how many of the file's punches are recorded and not void
+	// Lacking lists imported shifts within the file's dates that the file does not have, and MoreLacking counts the rest.
+	Lacking     []undo.Shift
+	MoreLacking int
+	Undo        UndoFindings
+
+	file   *File
+	source Source
+	voids  *undo.Voids // nil until a stored punch needs them
+	steps  Spool       // each has its action as the note
+
+	repeats   bool // the file has a shift of an earlier import, unchanged or not
+	untouched []undo.Shift
+}
+
+// Compare compares a file with what is stored, and gives its punches the ids under which they must be sent. It calls found
+// for each employee of a timecard, so that a caller need not hold the overlaps of a large file. The caller closes the result,
+// also after an error.
+func (f *File) Compare(ctx context.Context, source Source, found func(undo.Comparison)) (*Plan, error) {
+	p := &Plan{file: f, source: source}
+	if f.IsEmpty() {
+		return p, nil
+	}
+	if f.opts.Mode == undo.Undo {
+		return p, p.planUndo(ctx)
+	}
+	err := p.eachCard(ctx, func(c card, stored []undo.Stored) {
+		if len(stored) > 0 {
+			p.planCard(c, stored, found)
+		}
+	})
+	if err != nil {
+		return p, err
+	}
+	return p, p.findLacking(ctx)
+}
+
+// Close removes the plan's temporary data.
+func (p *Plan) Close() { p.steps.Close() }
+
+// Err returns the failure of a temporary file, which ends every iteration early.
+func (p *Plan) Err() error { return errors.Join(p.file.Punches.Err(), p.steps.Err()) }
+
+// longestCompared is the longest timecard whose dates between a person's shifts are compared too. A longer one probably has a
+// mistyped year.
+const longestCompared = 370 * 24 * time.Hour
+
+// eachCard visits each card with the punches that are stored around it.
+func (p *Plan) eachCard(ctx context.Context, visit func(card, []undo.Stored)) error {
+	f := p.file
+	return f.eachGroup(func(cards []card) error {
+		wanted := make(Days)
+		for _, c := range cards {
+			if p.seeksLacking() {
+				wanted.add(c.employee, f.from, f.to)
+				continue
+			}
+			for _, each := range slices.Concat(c.punches, c.dropped) {
+				wanted.add(c.employee, each.At, each.At)
+			}
+		}
+		stored, err := p.source.Recorded(ctx, wanted)
+		if err != nil {
+			return err
+		}
+		for _, c := range cards {
+			if len(stored[c.employee]) > 0 {
+				if err := p.loadVoids(ctx); err != nil {
+					return err
+				}
+			}
+			visit(c, stored[c.employee])
+		}
+		return p.Err()
+	})
+}
+
+func (p *Plan) loadVoids(ctx context.Context) error {
+	if p.voids != nil {
+		return nil
+	}
+	p.voids = undo.New(p.file.Config)
+	from, to := undo.Around(p.file.from, p.file.to)
+	return p.source.Voids(ctx, from, to, p.voids)
+}
+
+func (p *Plan) add(action Action, about terminal.Punch) {
+	about.Note = string(action)
+	p.steps.Add(&about)
+}
+
+func (p *Plan) planCard(c card, stored []undo.Stored, found func(undo.Comparison)) {
+	recorded := undo.ByID(stored)
+	if p.file.IsTimecard() {
+		for _, old := range p.file.undirected(c.punches) {
+			if _, exists := recorded[old.ID]; exists && !p.voids.Voided(&old) {
+				p.add(Undirected, old)
+			}
+		}
+		compared := p.voids.Compare(c.punches, c.dropped, stored, p.file.opts.Mode)
+		p.file.Punches.setIDs(c.punches)
+		p.Overlaps += len(compared.Overlaps)
+		p.Unlabelled += compared.Unlabelled
+		p.repeats = p.repeats || len(compared.Overlaps) > 0
+		for _, stale := range compared.Stale {
+			p.add(Supersede, stale)
+		}
+		p.noteUntouched(compared.Untouched, slices.Concat(c.punches, c.dropped)[0].At.Location())
+		found(compared)
+	}
+	for _, each := range c.punches {
+		if !recorded[each.ID].Same(&each) {
+			continue
+		}
+		voided := p.voids.Voided(&each)
+		if !voided {
+			p.Counting++
+			p.repeats = true
+		}
+		if voided || p.voids.Restore(&each).Waits {
+			p.add(Restore, each)
+		}
+	}
+}
+
+// Stops reports whether nothing may be sent, because the file overlaps earlier shifts that it was not told to replace.
+func (p *Plan) Stops() bool { return p.file.opts.Mode == undo.Add && p.Overlaps > 0 }
+
+// Sends reports whether the file's punches are to be sent.
+func (p *Plan) Sends() bool { return !p.Stops() && p.file.opts.Mode != undo.Undo }
+
+// Steps yields the steps that have one of some actions, or all steps if no action is given. Each iteration makes corrections
+// with new ids.
+func (p *Plan) Steps(actions ...Action) iter.Seq[Step] {
+	return func(yield func(Step) bool) {
+		for _, each := range p.steps.All() {
+			action := Action(each.Note)
+			if (len(actions) == 0 || slices.Contains(actions, action)) && !yield(p.step(action, each)) {
+				return
+			}
+		}
+	}
+}
+
+func (p *Plan) step(action Action, about terminal.Punch) Step {
+	about.Note = ""
+	s := Step{Action: action, Punch: about, Voided: p.voids != nil && p.voids.Voided(&about)}
+	switch action {
+	case Supersede:
+		s.Step = p.voids.Supersede(&about)
+	case Restore, Reinstate:
+		s.Step = p.voids.Restore(&about)
+	case TakeBack, Undirected:
+		s.Step = p.voids.TakeBack(&about)
+	}
+	return s
+}
+
+// Digest differs between two plans of a file if they would store different things, or if one stops and the other does not.
+func (p *Plan) Digest() string {
+	hash := sha256.New()
+	fmt.Fprintln(hash, p.file.ID(), p.Overlaps)
+	for _, each := range p.file.Punches.All() {
+		fmt.Fprintln(hash, each.Employee, each.ID, each.At.UnixMicro())
+	}
+	for s := range p.Steps() {
+		fmt.Fprintln(hash, s.Action, s.Punch.ID, len(s.Corrections))
+	}
+	return hex.EncodeToString(hash.Sum(nil)[:idBytes])
+}
+
+// Share is what a plan does under one id.
+type Share struct {
+	Punches     []terminal.Punch // to send
+	Corrections []undo.Correction
+	Record      undo.Record // to store first
+}
+
+// Shares yields the plan by employees.
+func (p *Plan) Shares() iter.Seq[Share] {
+	return func(yield func(Share) bool) {
+		id := p.file.ID()
+		employees := slices.Clone(p.file.Punches.employees)
+		employees = append(employees, slices.DeleteFunc(slices.Clone(p.steps.employees), p.file.Punches.has)...)
+		for _, employee := range employees {
+			if !yield(p.shareOf(id, employee)) {
+				return
+			}
+		}
+	}
+}
+
+func (p *Plan) shareOf(id, employee string) Share {
+	share := Share{Record: undo.Record{Import: id, Employee: employee, Undone: p.file.opts.Mode == undo.Undo}}
+	if !share.Record.Undone {
+		share.Punches = p.file.Punches.Of(employee)
+	}
+	for i := range share.Punches {
+		share.Record.Punches = append(share.Record.Punches, share.Punches[i].ID)
+	}
+	for _, each := range p.steps.Of(employee) {
+		s := p.step(Action(each.Note), each)
+		share.Corrections = append(share.Corrections, s.Corrections...)
+		if s.Action == Supersede {
+			share.Record.Replaced = append(share.Record.Replaced, each.ID)
+		}
+	}
+	share.Record.Punches = share.Record.Punches.With()
+	share.Record.Replaced = share.Record.Replaced.With()
+	return share
+}
+
+// Records yields what must be stored about the import before anything is sent.
+func (p *Plan) Records() iter.Seq[undo.Record] {
+	if p.file.opts.Mode == undo.Undo {
+		return slices.Values(p.Undo.ended)
+	}
+	return func(yield func(undo.Record) bool) {
+		for share := range p.Shares() {
+			size := len(share.Record.Punches) + len(share.Record.Replaced)
+			if 0 < size && size <= undo.MaxRecordedIDs && !yield(share.Record) {
+				return
+			}
+		}
+	}
+}
+
+// Uncompared returns the plan of an import that only sends the file's punches.
+func (f *File) Uncompared() *Plan { return &Plan{file: f} }

@@ -1,0 +1,257 @@
+package punchfile
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"maps"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/files/table"
+	"github.com/punchclock/punchclock/node/internal/files/undo"
+	"github.com/punchclock/punchclock/node/punch"
+	"github.com/punchclock/punchclock/node/terminal"
+	"github.com/punchclock/punchclock/node/timesheet"
+)
+
+// office is a company in memory.
+type office struct {
+	t           *testing.T
+	now         time.Time
+	punches     map[string][]undo.Stored
+	corrections []timesheet.Entry
+	records     map[[2]string]*undo.Record
+}
+
+func newOffice(t *testing.T) *office {
+	return &office{t: t, now: time.Date(2027, 1, 1, 0, 0, 0, 0, time.UTC), punches: map[string][]undo.Stored{}, records: map[[2]string]*undo.Record{}}
+}
+
+func (*office) People(context.Context) ([]table.RosterName, error) {
+	return []table.RosterName{{ID: "anna"}, {ID: "ben"}}, nil
+}
+
+func (*office) Company(context.Context) (table.TimecardCompany, error) {
+	return table.TimecardCompany{}, nil
+}
+
+func (*office) PlannedZones(context.Context, table.PlanQuery) (table.PlanPage, error) {
+	return table.PlanPage{}, nil
+}
+
+func (o *office) Recorded(_ context.Context, days Days) (map[string][]undo.Stored, error) {
+	found := map[string][]undo.Stored{}
+	for employee, dates := range days {
+		for _, p := range o.punches[employee] {
+			if slices.Contains(dates, attendance.DateOf(punch.ID(p.ID).Day())) {
+				found[employee] = append(found[employee], p)
+			}
+		}
+	}
+	return found, nil
+}
+
+func (o *office) Voids(_ context.Context, _, _ attendance.Date, into *undo.Voids) error {
+	into.AddCorrections(o.corrections)
+	return nil
+}
+
+func (o *office) Imports(ctx context.Context, _, _ attendance.Date) ([]*undo.Record, error) {
+	return o.RecordsOf(ctx, []string{"anna", "ben"})
+}
+
+func (o *office) RecordsOf(_ context.Context, employees []string) (list []*undo.Record, _ error) {
+	for _, r := range o.records {
+		if slices.Contains(employees, r.Employee) {
+			list = append(list, new(*r))
+		}
+	}
+	return list, nil
+}
+
+func (o *office) SaveRecords(_ context.Context, put, gone []*undo.Record) error {
+	for _, r := range put {
+		o.records[[2]string{r.Employee, r.Import}] = r
+	}
+	for _, r := range gone {
+		delete(o.records, [2]string{r.Employee, r.Import})
+	}
+	return nil
+}
+
+func (o *office) tick() time.Time {
+	o.now = o.now.Add(time.Second)
+	return o.now
+}
+
+func (o *office) correct(employee string, c attendance.Correction) {
+	c.Decision, c.MadeAt = attendance.Accepted, o.tick()
+	o.corrections = append(o.corrections, timesheet.Entry{Employee: employee, Correction: c})
+}
+
+// plan compares rows such as "anna 14 8-16", which is 14 December.
+func (o *office) plan(mode undo.Mode, rows string) (plan *Plan, overlaps []undo.Overlap, err error) {
+	text := "employee,date,in,out\n"
+	for row := range strings.SplitSeq(rows, ", ") {
+		f := strings.Fields(strings.Replace(row, "-", " ", 1))
+		text += fmt.Sprintf("%s,2026-12-%s,%02s:00,%02s:00\n", f[0], f[1], f[2], f[3])
+	}
+	file, err := Read(o.t.Context(), io.NewSectionReader(strings.NewReader(text), 0, int64(len(text))), o, Options{
+		Config: terminal.Config{Company: "office", Zone: time.UTC, Repeated: terminal.RepeatedRefuse}, Mode: mode, Latest: o.now, MaxLines: 100,
+		Refuse: func(line int, err error) { o.t.Fatalf("line %d of %s: %v", line, text, err) },
+	})
+	if err != nil {
+		o.t.Fatal(err)
+	}
+	plan, err = file.Compare(o.t.Context(), o, func(c undo.Comparison) { overlaps = append(overlaps, c.Overlaps...) })
+	return plan, overlaps, err
+}
+
+// run does what a caller does with a plan. An "old" run is one by release 0.5, and a "cut" one ends after its first punch.
+func (o *office) run(how, rows string) error {
+	plan, _, err := o.plan(map[string]undo.Mode{"replace": undo.Replace, "undo": undo.Undo}[how], rows)
+	if err != nil || plan.Stops() {
+		return errors.Join(err, errors.New("stopped"))
+	}
+	if how != "old" {
+		if err := Remember(o.t.Context(), o, slices.Collect(plan.Records()), o.tick()); err != nil {
+			o.t.Fatal(err)
+		}
+	}
+	for _, share := range slices.Collect(plan.Shares()) {
+		for _, c := range share.Corrections {
+			o.correct(c.Employee, attendance.Correction{ID: c.ID, Op: c.Op, Target: c.Target, Reason: c.Reason})
+		}
+		for _, p := range share.Punches {
+			if _, stored := undo.ByID(o.punches[p.Employee])[p.ID]; !stored {
+				o.punches[p.Employee] = append(o.punches[p.Employee], undo.Stored{ID: attendance.ID(p.ID), Kind: p.Kind, At: p.At, Source: p.Source})
+			}
+			if how == "cut" {
+				return nil
+			}
+		}
+	}
+	return nil
+}
+
+func outline(shifts []undo.Shift) string {
+	var rows []string
+	for _, s := range shifts {
+		var hours []string
+		for _, p := range s.Punches {
+			hours = append(hours, fmt.Sprint(p.At.Hour()))
+		}
+		rows = append(rows, fmt.Sprint(s.Employee, " ", s.Punches[0].At.Day(), " ", strings.Join(hours, "-")))
+	}
+	return strings.Join(rows, ", ")
+}
+
+// counting returns the shifts that count, in the form that plan takes.
+func (o *office) counting() string {
+	voids := undo.New(terminal.Config{Company: "office", Source: table.TimecardSource})
+	voids.AddCorrections(o.corrections)
+	var shifts []undo.Shift
+	for _, employee := range slices.Sorted(maps.Keys(o.punches)) {
+		shifts = append(shifts, voids.Imported(employee, o.punches[employee])...)
+	}
+	return outline(shifts)
+}
+
+func TestAnUndoRestoresWhatItsImportReplacedAndLeavesOtherImportsAlone(t *testing.T) {
+	const (
+		first  = "anna 14 8-16, anna 15 8-16"
+		second = "anna 14 8-17, anna 15 8-16"
+		third  = "anna 14 8-18, anna 15 8-16"
+		longer = "anna 15 8-16, anna 16 8-16, ben 16 9-17"
+	)
+	for name, steps := range map[string][][3]string{
+		"a replacement":             {{"add", first}, {"replace", second, second}, {"undo", second, first}, {"undo", second, first}, {"undo", first, "none"}},
+		"the first of two":          {{"add", first}, {"replace", second}, {"undo", first, second}, {"undo", second, "none"}},
+		"files that share a row":    {{"add", first}, {"add", longer}, {"undo", first, longer}, {"undo", longer, "none"}, {"add", first, first}},
+		"the later of those":        {{"add", first}, {"add", longer}, {"undo", longer, first}},
+		"after release 0.5":         {{"old", first}, {"replace", second}, {"undo", second, first}, {"undo", first, "none"}},
+		"a repeated import of 0.5":  {{"old", first}, {"add", first}, {"undo", first, "none"}},
+		"a part of an earlier file": {{"add", first}, {"add", "anna 15 8-16"}, {"undo", "anna 15 8-16", first}},
+		"an interrupted import":     {{"cut", first, "anna 14 8"}, {"add", first}, {"undo", first, "none"}},
+		"there and back":            {{"add", first}, {"replace", second}, {"replace", first, first}, {"undo", first, second}, {"undo", second, "none"}},
+		"three versions": {
+			{"add", first}, {"replace", second}, {"replace", third}, {"undo", second, "refused"}, {"undo", third, second}, {"undo", second, first},
+		},
+	} {
+		o := newOffice(t)
+		for i, step := range steps {
+			err := o.run(step[0], step[1])
+			got := o.counting()
+			switch {
+			case errors.Is(err, ErrBuried):
+				got = "refused"
+			case err != nil:
+				t.Fatalf("%s, step %d: %v", name, i+1, err)
+			case got == "":
+				got = "none"
+			}
+			if step[2] != "" && got != step[2] {
+				t.Errorf("%s: after step %d, %s %s, got %s, want %s", name, i+1, step[0], step[1], got, step[2])
+			}
+		}
+	}
+}
+
+func TestAFileListsTheImportedShiftsThatItLacks(t *testing.T) {
+	for _, c := range []struct {
+		earlier    []string
+		mode       undo.Mode
+		file, want string
+	}{
+		{[]string{"anna 14 8-16, anna 18 8-16, anna 22 8-16"}, undo.Add, "anna 14 8-16, ben 18 8-16, anna 22 8-16", "anna 18 8-16"},
+		{[]string{"anna 14 8-16, ben 14 9-17"}, undo.Replace, "anna 14 8-17", "ben 14 9-17"},
+		{[]string{"anna 14 5-11"}, undo.Replace, "anna 14 17-23", "anna 14 5-11"},
+		{[]string{"anna 14 5-11"}, undo.Add, "anna 14 17-23", ""},
+		{[]string{"anna 13 8-16, anna 14 8-16, anna 15 8-16"}, undo.Replace, "anna 14 8-17", ""},
+		{[]string{"anna 14 8-16, anna 16 8-16", "anna 15 8-16, ben 15 8-16"}, undo.Replace, "anna 14 8-17, anna 16 8-16", ""},
+	} {
+		o := newOffice(t)
+		for _, rows := range c.earlier {
+			if err := o.run("add", rows); err != nil {
+				t.Fatal(err)
+			}
+		}
+		if plan, _, err := o.plan(c.mode, c.file); err != nil || outline(plan.Lacking) != c.want {
+			t.Errorf("%+v: got %q and %v", c, outline(plan.Lacking), err)
+		}
+	}
+}
+
+func TestAnOverlapShowsAManagersCorrection(t *testing.T) {
+	for file, loses := range map[string]bool{"anna 14 8-17": true, "anna 14 7-16": false} {
+		o := newOffice(t)
+		if err := o.run("add", "anna 14 8-16"); err != nil {
+			t.Fatal(err)
+		}
+		out := o.punches["anna"][1]
+		o.correct("anna", attendance.Correction{ID: attendance.ID(punch.NewID()), Op: attendance.OpRetime, Target: out.ID, At: out.At.Add(2 * time.Hour)})
+		_, overlaps, err := o.plan(undo.Replace, file)
+		if err != nil || len(overlaps) != 1 || overlaps[0].Before[1].Corrected.Hour() != 18 || overlaps[0].LosesCorrection != loses {
+			t.Errorf("%s: got %+v and %v, want the out at 18:00, and lost: %t", file, overlaps, err, loses)
+		}
+	}
+}
+
+func TestOnlyThePersonsLatestImportsAreRemembered(t *testing.T) {
+	o := newOffice(t)
+	for day := range keptRecords + 3 {
+		if err := o.run("add", fmt.Sprintf("anna %02d 8-16", day+1)); err != nil {
+			t.Fatal(err)
+		}
+	}
+	for _, r := range o.records {
+		if day := r.Punches[0].Time().Day(); day <= 3 || len(o.records) != keptRecords {
+			t.Fatalf("the import of day %d is among %d records, want the latest %d", day, len(o.records), keptRecords)
+		}
+	}
+}
