@@ -279,7 +279,7 @@ var mayImport = map[string][]string{
 	"node/lab/passkey":  {},
 	"node/lab/routes":   {},
 	"node/lab/certify": {
-		"node/internal/store/statements", "node/internal/tempo", "node/lab/cluster", "node/lab/mailsink",
+		"node/internal/access/signin", "node/internal/store/statements", "node/internal/tempo", "node/lab/cluster", "node/lab/mailsink",
 		"node/lab/passkey", "node/lab/routes", "node/lab/workload", "node/enrol", "node/punch",
 	},
 	"node/lab/visit":     {},

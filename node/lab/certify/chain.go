@@ -54,28 +54,40 @@ var chainLife = []routes.Step{
 	// The calendar now applies to the owner herself, so the node looks for a colleague who shares it.
 	{Caller: "owner", Request: "POST /v1/roster/holidays", Body: `[{"calendar":"local","date":"{5}","name":"Parade"}]`},
 	{Caller: "owner", Request: "GET /v1/pay-runs/checklist"},
+
+	{Caller: "anna", Request: "POST /v1/leave-requests", Body: `{"id":"{new}","employee":"anna","kind":"leave","from":"{40}","to":"{41}"}`},
+	{Caller: "owner", Request: "PUT /v1/shifts/options", Body: `{"sharing":true}`},
+	{Caller: "anna", Request: "GET /v1/me/rota"},
+	{Caller: "owner", Request: "POST /v1/roster/employees?impact=1", Body: "employee,name,Status\ntom,Tom,Active"},
+	{Caller: "owner", Request: "POST /v1/roster/absences?impact=1&means=kind:Training=new_type", Body: "employee,kind,date\nben,Training,{-3}"},
+	{Caller: "owner", Request: "POST /v1/roster/holidays?impact=1", Body: "calendar,date,name\nlocal,{-4},Feast"},
+	{Caller: "owner", Request: "POST /v1/roster/badges", Body: `[{"badge":"200","employee":"ben","from":"{9}"}]`},
+	{Caller: "owner", Request: "POST /v1/roster/badges", Body: `[{"badge":"200","employee":"ben","from":"{9}","remove":"yes"}]`},
+	{Caller: "owner", Request: "POST /v1/roster/assignments", Body: `[{"employee":"tom","schedule":"day","from":"{9}"}]`},
+	{Caller: "owner", Request: "POST /v1/roster/assignments", Body: `[{"employee":"tom","schedule":"day","from":"{9}","remove":"yes"}]`},
 }
 
 // lists take the filters team and site. Their statements differ with the filters, and with the limits of the manager.
 var lists = []string{
 	"days?fresh=1", "employees?fresh=1", "timesheets?from={-6}&to={0}", "shifts?fresh=1", "totals?from={-6}&to={0}", "flexitime?fresh=1",
 	"roster/assignments?fresh=1", "roster/absences?fresh=1", "corrections?waiting=1", "leave-requests?state=pending",
-	"missing-clock-outs?fresh=1", "payouts?from={-6}&to={0}",
+	"missing-clock-outs?fresh=1", "payouts?from={-6}&to={0}", "leave-requests?limit=50", "employees?state=all", "employees?state=left",
+	"roster/employees?fresh=1", "roster/badges?fresh=1",
+	"roster/employees?employee=anna", "roster/badges?employee=anna", "roster/assignments?employee=anna", "roster/absences?employee=anna",
 }
 
 // variants are other reads whose parameters choose a statement.
 var variants = []string{
 	"days?late=1", "days?exceptions=1", "days?exceptions=1&status=absent", "days?status=absent", "days?unknown=1", "days?search=an",
 	"days?search=an&exceptions=1", "days?team=Floor&exceptions=1",
-	"employees?state=all", "employees?state=left", "employees?search=an", "employees?state=all&search=an", "employees?state=all&limit=1",
+	"employees?search=an", "employees?state=all&search=an", "employees?state=all&limit=1",
 	"timesheets?from={-6}&to={0}&employee=anna", "timesheets?from={-6}&to={0}&employee=anna&team=Floor",
 	"timesheets?from={-6}&to={0}&filter=any", "timesheets?from={-6}&to={0}&filter=absent", "timesheets?from={-6}&to={0}&filter=late",
 	"timesheets?from={-6}&to={0}&filter=back_dated", "timesheets?from={-6}&to={0}&filter=legal_limit",
 	"timesheets?from={-6}&to={0}&filter=missing_punch", "timesheets?from={-6}&to={0}&filter=any&team=Floor",
 	"flexitime?employee=anna", "flexitime?employee=anna&team=Floor", "flexitime?employee=anna&statement=1",
 	"corrections?limit=1", "corrections?employee=anna&from={-6}&to={0}", "corrections?waiting=1&employee=anna", "corrections?waiting=1&limit=1",
-	"leave-requests?limit=1", "leave-requests?team=Floor", "leave-requests?state=pending&employee=anna", "leave-requests?state=pending&limit=1",
-	"roster/absences?employee=anna", "roster/absences?employee=anna&team=Floor", "roster/assignments?employee=anna",
+	"leave-requests?limit=1", "leave-requests?state=pending&employee=anna", "leave-requests?state=pending&limit=1",
 	"roster/badges?limit=1", "roster/holidays?limit=1", "roster/schedules?limit=1", "roster/settings?limit=1",
 	"shifts?employee=anna", "shifts?employee=anna&team=Floor", "teams?fresh=1", "history?limit=1", "history?employee=anna",
 	"export/totals?from={-6}&to={0}", "export/punches?from={-6}&to={0}", "employees/anna/days/{-2}/explanation",

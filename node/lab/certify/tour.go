@@ -11,7 +11,10 @@ import (
 	"sync"
 	"time"
 
+	"github.com/jackc/pgx/v5"
+
 	"github.com/punchclock/punchclock/node/enrol"
+	"github.com/punchclock/punchclock/node/internal/access/signin"
 	"github.com/punchclock/punchclock/node/lab/passkey"
 	"github.com/punchclock/punchclock/node/lab/routes"
 	"github.com/punchclock/punchclock/node/punch"
@@ -102,6 +105,7 @@ func (v *visitor) signInEveryWay(ctx context.Context) {
 	v.do(ctx, "", "POST /v1/sign-in/passkey", asJSON(map[string]any{"credential": key.Assert(options), "token": v.values["phone"]}))
 	v.do(ctx, "", "POST /v1/session", `{"code":"{code}","token":"{phone}"}`)
 
+	v.insist(ctx, "the index of e-mail addresses", func() error { return v.findAddress(ctx, "mia") })
 	v.do(ctx, "", "POST /v1/sign-in/mail", `{"email":"mia@{company}.example","request":"{token}"}`)
 	v.insist(ctx, "a code by e-mail", func() error {
 		if v.values["mailed"] = v.mailed("mia", mailedCode); v.values["mailed"] == "" {
@@ -115,6 +119,19 @@ func (v *visitor) signInEveryWay(ctx context.Context) {
 	var account struct{ Passkeys [1]struct{ ID string } }
 	v.read(ctx, "owner", "GET /v1/me/sign-in", "", &account)
 	v.do(ctx, "owner", "DELETE /v1/me/passkeys/"+account.Passkeys[0].ID, "")
+}
+
+// findAddress fails until a person can ask for a code by e-mail. Nodes index new addresses in the background, from old reads,
+// and on purpose no response tells whether an address is known. A request that comes too early gets no mail.
+func (v *visitor) findAddress(ctx context.Context, person string) error {
+	return withConnection(ctx, v.scratch.config(), func(conn *pgx.Conn) error {
+		found, err := column(ctx, conn, `SELECT subject FROM credentials WHERE digest = $1`,
+			signin.AddressDigest(person+"@"+v.values["company"]+".example"))
+		if err == nil && len(found) == 0 {
+			return errors.New("it lacks the address")
+		}
+		return err
+	})
 }
 
 // moveTo gives the company another home. A move needs more privileges than the operators' role has.

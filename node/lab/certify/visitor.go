@@ -104,6 +104,9 @@ func (v *visitor) send(ctx context.Context, caller, request, body string) (strin
 		return "", err
 	}
 	r.Header.Set("Content-Type", "application/json")
+	if body != "" && body[0] != '{' && body[0] != '[' {
+		r.Header.Set("Content-Type", "text/csv")
+	}
 	if caller != "" {
 		r.Header.Set("Authorization", "Bearer "+v.values[strings.Trim(caller, "{}")])
 	}
