@@ -8,10 +8,7 @@ import (
 )
 
 // The accepted differences are read from the page that tells users about them, so that the two cannot disagree.
-const (
-	compatibilityPage = "../../../../docs/reference/compatibility.md"
-	acceptedHeader    = "| Step of the replay | Difference | Reason |"
-)
+const compatibilityPage = "../../../../docs/reference/compatibility.md"
 
 // difference is one finding of the comparison, or a pair of patterns for the findings that a row of the table accepts.
 type difference struct {
@@ -19,10 +16,10 @@ type difference struct {
 	place      string // of the step in the script
 }
 
-func parseAccepted(page string) (rows []difference, err error) {
-	_, table, found := strings.Cut(page, acceptedHeader+"\n|---|---|---|\n")
+func (p program) parseAccepted(page string) (rows []difference, err error) {
+	_, table, found := strings.Cut(page, p.table+"\n|---|---|---|\n")
 	if !found {
-		return nil, fmt.Errorf("found no table with the header %q", acceptedHeader)
+		return nil, fmt.Errorf("found no table with the header %q", p.table)
 	}
 	for line := range strings.Lines(table) {
 		line = strings.TrimSpace(line)
@@ -65,9 +62,9 @@ func unused(found, accepted []difference) (complaints []string) {
 	return complaints
 }
 
-func mustAccepted(t *testing.T) []difference {
+func (p program) mustAccepted(t *testing.T) []difference {
 	t.Helper()
-	rows, err := parseAccepted(mustRead(t, compatibilityPage))
+	rows, err := p.parseAccepted(mustRead(t, compatibilityPage))
 	if err != nil {
 		t.Fatalf("%s: %v", compatibilityPage, err)
 	}
@@ -76,10 +73,12 @@ func mustAccepted(t *testing.T) []difference {
 
 // This check needs no release, so a broken table or a renamed step shows before `make compat` runs.
 func TestAcceptedDifferencesNameSteps(t *testing.T) {
-	steps := readScript(t, scriptFiles)
-	for _, row := range mustAccepted(t) {
-		if !slices.ContainsFunc(steps, func(s *step) bool { return matches(row.step, s.name()) }) {
-			t.Errorf("compatibility.md accepts a difference in `%s`, but the script has no such step", row.step)
+	for _, p := range []program{everyRoute, importsOf04} {
+		steps := readScript(t, p.script)
+		for _, row := range p.mustAccepted(t) {
+			if !slices.ContainsFunc(steps, func(s *step) bool { return matches(row.step, s.name()) }) {
+				t.Errorf("compatibility.md accepts a difference in `%s`, but %s has no such step", row.step, p.script)
+			}
 		}
 	}
 }
@@ -97,7 +96,7 @@ func TestOnlyListedDifferencesAreAccepted(t *testing.T) {
 		"| `Staff: *` | `status was 400 and is 200` | |\n":                  "must have a step, a difference and a reason",
 		"| `Staff: *` | `status was 400 and is 200` |\n":                    "must have a step, a difference and a reason",
 	} {
-		accepted, err := parseAccepted(acceptedHeader + "\n|---|---|---|\n" + rows)
+		accepted, err := everyRoute.parseAccepted(everyRoute.table + "\n|---|---|---|\n" + rows)
 		got := strings.Join(slices.Concat(unlisted(found, accepted), unused(found, accepted)), "; ")
 		if err != nil {
 			got = err.Error()
@@ -106,7 +105,7 @@ func TestOnlyListedDifferencesAreAccepted(t *testing.T) {
 			t.Errorf("with the rows %q: got %q, want %q", rows, got, want)
 		}
 	}
-	if _, err := parseAccepted("# Compatibility\n"); err == nil {
+	if _, err := everyRoute.parseAccepted("# Compatibility\n"); err == nil {
 		t.Error("a page without the table was accepted, want an error")
 	}
 }

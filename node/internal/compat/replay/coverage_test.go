@@ -24,7 +24,7 @@ func checkCoverage(t *testing.T, folder string, succeeded []*step) {
 	}
 	t.Logf("the release has %d changing routes and %d importing commands", len(routes), len(imports))
 	for _, name := range uncovered(slices.Concat(routes, imports), succeeded) {
-		t.Errorf("the release has %s, but no step calls it with success: add one to %s", name, scriptFiles)
+		t.Errorf("the release has %s, but no step calls it with success: add one to %s", name, everyRoute.script)
 	}
 }
 

@@ -1,6 +1,7 @@
 package replay
 
 import (
+	"cmp"
 	"errors"
 	"flag"
 	"fmt"
@@ -13,33 +14,58 @@ import (
 	"github.com/punchclock/punchclock/node/lab/cluster"
 )
 
-const (
-	preparationFile = "testdata/preparation.txt"
-	scriptFiles     = "testdata/script/*.txt"
-	filesFolder     = "testdata/files"
+const filesFolder = "testdata/files"
+
+// program is a script that was written for one release.
+type program struct {
+	commit      string // of the release; empty for the last one
+	preparation string // a file
+	script      string // a pattern of files
+	table       string // the header of its accepted differences in compatibility.md
+}
+
+var (
+	everyRoute = program{
+		preparation: "testdata/preparation.txt", script: "testdata/script/*.txt", table: "| Step of the replay | Difference | Reason |",
+	}
+	// Release 0.4 asked no questions about a file, so its users' programs cannot answer any.
+	importsOf04 = program{
+		commit: "d86c603", preparation: "testdata/0.4/preparation.txt", script: "testdata/0.4/imports.txt",
+		table: "| Import of 0.4 | Difference | Reason |",
+	}
 )
 
 var logOutputs = flag.Bool("outputs", false, "log what the release returns for each step")
 
 func TestReleaseAndCurrentCodeAnswerAlike(t *testing.T) {
-	folder := lastRelease(t)
-	accepted := mustAccepted(t)
-	steps := readScript(t, scriptFiles)
+	t.Parallel()
+	folder := everyRoute.release(t)
+	checkCoverage(t, folder, everyRoute.replay(t, folder))
+}
+
+func TestRelease04AndCurrentCodeImportAlike(t *testing.T) {
+	t.Parallel()
+	importsOf04.replay(t, importsOf04.release(t))
+}
+
+// replay compares the release in a folder with the current code, and returns the steps that the release has carried out.
+func (p program) replay(t *testing.T, folder string) (succeeded []*step) {
+	accepted := p.mustAccepted(t)
+	steps := readScript(t, p.script)
 	releaseBinary := filepath.Join(folder, "bin", "punchclock")
 	currentBinary, err := cluster.Build(t.Context(), t.TempDir())
 	if err != nil {
 		t.Fatal(err)
 	}
 
-	w := newWorld(t, releaseBinary)
+	w := newWorld(t, releaseBinary, p.preparation)
 	release := w.newSide("release", releaseBinary)
 	current := w.newSide("current", currentBinary)
 	control := w.newSide("control", releaseBinary)
 
 	var found []difference
-	var succeeded []*step
 	for _, st := range steps {
-		differences, err := replay(t, st, release, current, control)
+		differences, err := replayStep(t, st, release, current, control)
 		found = append(found, differences...)
 		for _, complaint := range unlisted(differences, accepted) {
 			t.Error(complaint)
@@ -53,13 +79,13 @@ func TestReleaseAndCurrentCodeAnswerAlike(t *testing.T) {
 	for _, complaint := range unused(found, accepted) {
 		t.Error(complaint)
 	}
-	checkCoverage(t, folder, succeeded)
 	t.Logf("replayed %d steps of %s, with %d differences", len(steps), filepath.Base(folder), len(found))
+	return succeeded
 }
 
-// replay runs a step on all sides, in the order that the comparison relies on. An error means that the script is wrong about
-// the release.
-func replay(t *testing.T, st *step, release, current, control *side) (found []difference, err error) {
+// replayStep runs a step on all sides, in the order that the comparison relies on. An error means that the script is wrong
+// about the release.
+func replayStep(t *testing.T, st *step, release, current, control *side) (found []difference, err error) {
 	run := func(s *side) (result, error) {
 		r, err := s.run(t.Context(), st)
 		if errors.Is(err, errStuck) {
@@ -113,16 +139,16 @@ func checkRelease(st *step, r result) error {
 	return nil
 }
 
-// lastRelease returns the folder in which scripts/compat/build has built the last release.
-func lastRelease(t *testing.T) string {
+// release returns the folder in which scripts/compat/build has built the program's release.
+func (p program) release(t *testing.T) string {
 	t.Helper()
 	built := os.Getenv("PUNCHCLOCK_LAB_RELEASES")
 	if built == "" {
-		t.Skip("it needs the last release: run make compat")
+		t.Skip("it needs the releases: run make compat")
 	}
 	commits := regexp.MustCompile(`(?m)^[0-9a-f]+`).FindAllString(mustRead(t, "../../../../scripts/compat/releases"), -1)
 	if len(commits) == 0 {
 		t.Fatal("scripts/compat/releases lists no release")
 	}
-	return filepath.Join(built, commits[len(commits)-1])
+	return filepath.Join(built, cmp.Or(p.commit, commits[len(commits)-1]))
 }

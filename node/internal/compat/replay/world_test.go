@@ -33,7 +33,7 @@ type world struct {
 }
 
 // newWorld lets the release prepare the database that each side gets a copy of.
-func newWorld(t *testing.T, release string) *world {
+func newWorld(t *testing.T, release, preparation string) *world {
 	t.Helper()
 	server, err := cluster.StartDatabase(t.Context(), cluster.Config{Engine: cluster.Postgres, Regions: []string{region}, NoFsync: true})
 	if err != nil {
@@ -44,7 +44,7 @@ func newWorld(t *testing.T, release string) *world {
 	w.makeKeys(release)
 
 	s := w.start("preparation", release, server)
-	for _, st := range readScript(t, preparationFile) {
+	for _, st := range readScript(t, preparation) {
 		r, err := s.run(t.Context(), st)
 		if err == nil {
 			err = checkRelease(st, r)

@@ -76,7 +76,7 @@ func (s *sorting) checkExplained(row *Row) *Error {
 		if !doubted || (c.sorter.Settled != nil && c.sorter.Settled(row)) {
 			continue
 		}
-		return &Error{Code: Unexplained, Column: printable(c.header), Value: value, Message: fmt.Sprintf(
+		return &Error{Code: Unexplained, Column: c.column, Value: value, Message: fmt.Sprintf(
 			"%q in the column %q may say %s; explain it with %s", value, c.header, c.sorter.What, shellOption("--means", c.header+":"+value+"=MEANING"))}
 	}
 	return nil

@@ -61,6 +61,7 @@ type sortedColumn struct {
 
 	sorter  *Sorter
 	header  string
+	column  string            // of the schema, or else the header
 	doubted map[string]string // the values whose rows are refused, by the cell's text
 }
 
@@ -194,6 +195,10 @@ func (r *Reader) ask(c *candidate) (speaks bool) {
 	s := c.sorter
 	q := Question{Topic: s.Topic, Header: r.header.name(c.index), Meanings: append(slices.Clip(s.Meanings), Meaning{Name: Ignore}), what: s.What}
 	read := sortedColumn{topic: s.Topic, index: c.index, sorter: s, header: q.Header, meanings: make(map[string]string), doubted: make(map[string]string)}
+	read.column = printable(q.Header)
+	if c.bound != nil {
+		read.column = s.Column
+	}
 	decisive := c.decisive()
 	if c.flag(s) != "" {
 		read.label = printable(c.header) + ": "
