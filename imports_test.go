@@ -374,7 +374,7 @@ var testsMayImport = map[string][]string{
 	"node/internal/payroll/paytest": {
 		"node/admission", "node/attendance", "node/auth", "node/board", "node/crdb", "node/dispatch", "node/httpapi",
 		"node/internal/api/apitest", "node/internal/seal/...", "node/internal/store", "node/rehome", "node/timesheet", "node/zone", "region",
-		"node/internal/store/compact",
+		"node/internal/store/compact", "node/internal/change/effect",
 		"node/internal/files/table", "node/internal/leave/...", "node/internal/payroll", "node/terminal",
 	},
 	"node/internal/testkit/costs": {

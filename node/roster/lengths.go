@@ -24,11 +24,14 @@ type statedLength struct {
 func (c *lengthCheck) parse(r row) ([]Absence, error) {
 	list, err := c.in.absences(r)
 	days, stated := amount(r.Field("days"))
-	// A file may count every date, as is usual for sickness.
-	if err == nil && stated && len(list) > 1 && !list[0].Remove && days != float64(len(list)) && !strings.Contains(r.Field("days"), "h") {
+	if err != nil || !stated || len(list) < 2 || list[0].Remove || strings.Contains(r.Field("days"), "h") {
+		return list, err
+	}
+	// Sickness is usually counted in calendar days. For other kinds, such a count changes the balance.
+	if list[0].Kind != "sick" || days != float64(len(list)) {
 		c.stated[list[0]] = statedLength{days, len(list)}
 	}
-	return list, err
+	return list, nil
 }
 
 func (c *lengthCheck) save(ctx context.Context, how Change, list []Absence) ([]Outcome, error) {

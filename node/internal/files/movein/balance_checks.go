@@ -79,12 +79,18 @@ func (b *balanceImport) compare(row *table.Row, o *change.OpeningBalance) {
 func (b *balanceImport) addUp(line int, o *change.OpeningBalance, figures map[string]float64) {
 	taken, hasTaken := figures[takenFigure]
 	booked := figures[bookedFigure]
-	ahead, known, found := deducted(o, figures)
+	ahead, found := deducted(o, figures, grantedIn(o, figures)...)
+	if !found && o.Allowance != nil {
+		if ahead, found = deducted(o, figures, *o.Allowance); found {
+			b.warn(line, "figures", fmt.Sprintf("the row's figures (%s) give its balance only if the allowance includes what was carried over, "+
+				"which would then be granted every year", listFigures(o, figures)))
+		}
+	}
 	switch {
 	case found:
 		o.Booked = ahead
 		o.Carried = ledger.Round(max(0, o.Carried-taken))
-	case known && hasTaken:
+	case hasTaken && grantedIn(o, figures) != nil:
 		b.warn(line, "figures", fmt.Sprintf("the balance of %.6g does not follow from the row's other figures (%s), and is imported as it stands",
 			o.Balance, listFigures(o, figures)))
 	case taken > 0 && o.Carried > 0:
@@ -96,25 +102,29 @@ func (b *balanceImport) addUp(line int, o *change.OpeningBalance, figures map[st
 	}
 }
 
-// deducted returns how much leave on later dates a balance has deducted. known says that the row has what was granted, and found
-// that some sum of its figures gives the balance. An allowance may or may not include what was carried over.
-func deducted(o *change.OpeningBalance, figures map[string]float64) (ahead float64, known, found bool) {
-	const rounding = 0.021 // of four figures with two decimals each
-	var granted []float64
+// grantedIn returns the amounts of leave that a row may have started from.
+func grantedIn(o *change.OpeningBalance, figures map[string]float64) (granted []float64) {
 	if accrued, has := figures[accruedFigure]; has {
 		granted = append(granted, accrued+o.Carried)
 	}
 	if o.Allowance != nil {
-		granted = append(granted, *o.Allowance+o.Carried, *o.Allowance)
+		granted = append(granted, *o.Allowance+o.Carried)
 	}
+	return granted
+}
+
+// deducted returns how much leave on later dates a balance has deducted. found says that one of the granted amounts leads to
+// the balance.
+func deducted(o *change.OpeningBalance, figures map[string]float64, granted ...float64) (ahead float64, found bool) {
+	const rounding = 0.021 // of four figures with two decimals each
 	for _, ahead := range []float64{0, figures[bookedFigure], figures[bookedFigure] + figures[pendingFigure]} {
 		for _, total := range granted {
 			if math.Abs(total+figures[adjustedFigure]-figures[takenFigure]-ahead-o.Balance) < rounding {
-				return ahead, true, true
+				return ahead, true
 			}
 		}
 	}
-	return 0, len(granted) > 0, false
+	return 0, false
 }
 
 func listFigures(o *change.OpeningBalance, figures map[string]float64) string {

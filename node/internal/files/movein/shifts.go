@@ -204,7 +204,7 @@ func (s *shiftImport) shiftsOf(row *table.Row, date attendance.Date, text, meani
 	return shifts, nil
 }
 
-// compareLength warns if a row states other hours than its shifts have, with or without their breaks.
+// compareLength warns if a row states other hours than its shifts have. Unless they are the paid hours, they may include the breaks.
 func (s *shiftImport) compareLength(row *table.Row, shifts []attendance.Shift) {
 	var whole, worked time.Duration
 	for i := range shifts {
@@ -216,10 +216,12 @@ func (s *shiftImport) compareLength(row *table.Row, shifts []attendance.Shift) {
 		}
 		worked += time.Duration(cmp.Or(shift.TargetMinutes, int(minutes))) * time.Minute
 	}
-	if stated, differs := s.lengths.Differs(row, worked); differs && row.Has("start_time") {
-		if _, differs := s.lengths.Differs(row, whole); differs {
-			s.warn(row.Number, "length", fmt.Sprintf("%s, but the row's times give %.4g hours, and those are planned", stated, worked.Hours()))
-		}
+	stated, differs := s.lengths.Differs(row, worked)
+	if differs && !s.lengths.Paid {
+		_, differs = s.lengths.Differs(row, whole)
+	}
+	if differs && row.Has("start_time") {
+		s.warn(row.Number, "length", fmt.Sprintf("%s, but the row's times give %.4g hours, and those are planned", stated, worked.Hours()))
 	}
 }
 

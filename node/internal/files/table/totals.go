@@ -30,12 +30,15 @@ var (
 type Lengths struct {
 	columns []Witness // any of which may be the total
 	parts   []Witness // which add up to the total, if there are no columns
+	// Paid says that the columns have the paid hours, which never include an unpaid break.
+	Paid bool
 }
 
 // Lengths finds those columns. If one says that it has the paid hours, the others are left out, because they may include breaks.
 func (r *Reader) Lengths() Lengths {
 	l := Lengths{columns: r.Witnesses(isPaidTotal)}
-	if l.columns == nil {
+	l.Paid = l.columns != nil
+	if !l.Paid {
 		l.columns = r.Witnesses(isTotal)
 	}
 	if regular := r.Witnesses(isRegularPart); l.columns == nil && len(regular) == 1 {
