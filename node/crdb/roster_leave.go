@@ -109,10 +109,7 @@ func (db app) LeaveDays(ctx context.Context, company string, list []ledger.Stret
 	}
 	rules, err := attendance.NewRules(*set)
 	for i := 0; err == nil && i < len(list); i++ {
-		days = append(days, -1)
-		if t := rows[i].Timeline; len(t.Assignments)+len(t.Shifts) > 0 {
-			days[i] = leave.NewCalendar(t, rules).Days(list[i].Absences[0].Kind, list[i].Absences)
-		}
+		days = append(days, leave.NewCalendar(rows[i].Timeline, rules).Days(list[i].Absences[0].Kind, list[i].Absences))
 	}
 	return days, err
 }

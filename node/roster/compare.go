@@ -1,6 +1,7 @@
 package roster
 
 import (
+	"cmp"
 	"math"
 	"regexp"
 	"slices"
@@ -12,15 +13,20 @@ import (
 )
 
 var (
-	saysLength = table.OneOf(words("duration, dauer, duración, 时长, 请假时长")...)
-	lengthForm = regexp.MustCompile(`(?i)^(\d{1,4}(?:[.,]\d+)?) ?(h|hrs?|hours?|std\.?|stunden?|horas?|小时)?$`)
+	saysLength   = table.OneOf(words("duration, dauer, duración, 时长, 请假时长")...)
+	saysUnit     = table.OneOf(words("unit, units, unit of measure, uom, einheit, unidad, 单位")...)
+	saysQuantity = table.OneOf(words("amount, quantity, length, units, anzahl, menge, cantidad, 数量")...)
+	isHours      = table.OneOf(words("h, hr, hrs, hour, hours, std, stunde, stunden, hora, horas, 小时")...)
+	lengthForm   = regexp.MustCompile(`(?i)^(\d{1,4}(?:[.,]\d+)?) ?(h|hrs?|hours?|std\.?|stunden?|horas?|小时)?$`)
 )
 
 // comparison checks the rows of a file against what the file says a second time.
 type comparison struct {
 	name        table.NameWitness
 	withdrawals table.Withdrawals
-	unitless    bool // the header of the column days does not say that it counts days
+	unit        table.Witness // of an absence's length
+	quantity    table.Witness // that length, unless the column days has it
+	unitless    bool          // the header of the column days does not say that it counts days
 }
 
 func newComparison(kind Kind, r *table.Reader) *comparison {
@@ -33,6 +39,8 @@ func newComparison(kind Kind, r *table.Reader) *comparison {
 	}
 	if kind == Absences {
 		c.unitless = slices.ContainsFunc(r.Report().Columns, func(m table.Match) bool { return m.Column == "days" && saysLength(m.Header) })
+		c.unit = cmp.Or(r.Witnesses(saysUnit)...)
+		c.quantity = cmp.Or(r.Witnesses(saysQuantity)...)
 	}
 	return c
 }
@@ -40,6 +48,7 @@ func newComparison(kind Kind, r *table.Reader) *comparison {
 // apply completes a row, or returns why it is refused. A row that removes its entry is never refused, because that is how
 // a wrong import is taken back.
 func (c *comparison) apply(r *row, line *table.Row) error {
+	c.takeHours(r, line)
 	err := c.settleLength(r)
 	if r.Field("remove") == "yes" {
 		return nil
@@ -49,6 +58,21 @@ func (c *comparison) apply(r *row, line *table.Row) error {
 		return withdrawn
 	}
 	return err
+}
+
+// takeHours reads a length whose unit has a column of its own, if it is less than a working day.
+func (c *comparison) takeHours(r *row, line *table.Row) {
+	if unit := c.unit.In(line); unit == "" || !isHours(unit) || r.Field("part")+r.Field("hours")+r.Field("minutes") != "" {
+		return
+	}
+	text := c.quantity.In(line)
+	if c.unitless {
+		text = r.Field("days")
+	}
+	if hours, ok := amount(text); ok && hours > 0 && hours < shortestDay.Hours() {
+		r.cells = editedCells{r.cells, "days", ""}
+		r.cells = editedCells{r.cells, "hours", text}
+	}
 }
 
 // settleLength compares an absence's length in hours with its times. The length counts, because the times may span a lunch.

@@ -60,7 +60,7 @@ func (c *lengthCheck) save(ctx context.Context, how Change, list []Absence) ([]O
 
 	outcomes, err := c.in.Store.SaveAbsences(ctx, how, list)
 	for n := 0; err == nil && n < len(counted); n++ {
-		if stated := c.stated[list[firsts[n]]].days; counted[n] >= 0 && counted[n] != stated {
+		if stated := c.stated[list[firsts[n]]].days; counted[n] != stated {
 			o := &outcomes[firsts[n]]
 			difference := fmt.Sprintf("says %v days, but its dates cover %v of the person's working days, and those count", stated, counted[n])
 			o.Warning = strings.TrimSuffix(difference+"; it also "+o.Warning, "; it also ")

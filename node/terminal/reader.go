@@ -186,6 +186,7 @@ func (r *Reader) nextTable() (Punch, error) {
 			if table.LeftOut(&l) {
 				reason = "its type or status means skip"
 			}
+			r.table.compare(&l, nil)
 			report.Rows--
 			report.Skipped = append(report.Skipped, table.Skipped{Line: l.Number, Reason: reason})
 			continue
@@ -200,7 +201,7 @@ func (r *Reader) nextTable() (Punch, error) {
 			r.table.card.Forget()
 			return Punch{}, &Refusal{Line: l.Number, Err: refused}
 		}
-		r.table.compareTotal(&l, r.row)
+		r.table.compare(&l, r.row)
 	}
 	p := r.row[0]
 	r.row = r.row[1:]

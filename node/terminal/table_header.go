@@ -58,6 +58,7 @@ type punchTable struct {
 	name        table.NameWitness
 	withdrawals table.Withdrawals
 	totals      *table.Totals
+	activities  table.Activities
 	card        table.TimecardReader
 	above       record // the person of the last row of a timecard
 }
@@ -134,6 +135,7 @@ func (t *punchTable) examine(ctx context.Context, order table.DateOrder) error {
 	}
 	t.name = t.NameWitness()
 	t.totals = t.Totals()
+	t.activities = t.Activities()
 	if !t.card.Undoing {
 		t.withdrawals = t.Withdrawals()
 	}

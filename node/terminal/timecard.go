@@ -148,11 +148,16 @@ func (r *Reader) punchesOf(records []record, line int) ([]Punch, error) {
 	return punches, nil
 }
 
-// compareTotal passes the punches of a timecard's row to the check of its total.
-func (t *punchTable) compareTotal(row *table.Row, punches []Punch) {
-	if !t.Has("out") {
+// compare checks the punches of a timecard's row, of which there may be none, against what else the row says.
+func (t *punchTable) compare(row *table.Row, punches []Punch) {
+	if !t.Has("out") || row.Err != nil || table.LeftOut(row) {
 		return
 	}
+	if len(punches) == 0 {
+		t.totals.Skip(row)
+		return
+	}
+	t.activities.Check(row)
 	if slices.ContainsFunc(punches, func(p Punch) bool { return p.Kind == punch.In || p.Kind == punch.Out }) {
 		t.totals.Begin(row, punches[0].Employee, punches[0].At)
 	}

@@ -45,6 +45,9 @@ func TestATimecardIsComparedWithWhatElseItSays(t *testing.T) {
 		card + "Deleted at" + day + "08:00,12:00," + day + "13:00,17:00,2026-12-08":      "[refused 3]",
 		card + "Pay Code" + day + "08:00,12:00,REG" + day + "13:00,17:00,VAC":            "[refused 3]",
 		card + "Rest days,workDate" + day + "08:00,12:00,1,1796601600000":                "[]",
+		card + "Hours" + day + ",,8:00" + "\nb,2026-12-07,,,0":                           "[skipped 2 skipped 3 2 gives 0:00]",
+		card + "jobcode_1" + day + "08:00,12:00,Acme" + day + "12:00,13:00,LUNCH":        "[3 gives LUNCH]",
+		card + "Job" + day + "08:00,12:00,Lunch service" + day + "13:00,17:00,Vacation":  "[3 gives Vacation]",
 		card + "Type" + day + "08:00,12:00,A" + day + "13:00,17:00,B":                    "[]",
 		card + "Break,Break type" + day + "08:00,12:00,10,Rest" + day + "13:00,17:00,0,": "[refused 2]",
 	} {

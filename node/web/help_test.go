@@ -44,6 +44,9 @@ func TestEveryLinkAndPictureOfTheHelpIsServed(t *testing.T) {
 			}
 		}
 	}
+	for _, former := range []string{"/help/roster", "/help/moving-in"} {
+		checkHelpLink(t, pages, "an earlier release", former)
+	}
 	for _, manual := range []string{"employee", "manager", "payroll", "owner", "rules", "limits"} {
 		if !found["/help/"+manual] {
 			t.Errorf("no link leads from /help to /help/%s", manual)

@@ -169,6 +169,11 @@ func moveHelp(content map[string][]byte) (paths []string) {
 			paths = append(paths, path)
 		}
 	}
+	// Earlier releases had these pages, and companies may have linked to them.
+	for _, path := range []string{"/help/roster", "/help/moving-in"} {
+		content[path] = content["/help/files"]
+		paths = append(paths, path)
+	}
 	return paths
 }
 

@@ -132,6 +132,9 @@ func (d *decision) doubtLaterLeave(found *doubts, o *OpeningBalance, opening *le
 	return nil
 }
 
+// mostLikelyDays is the most leave that is taken for days without a warning. Three weeks are already more in hours.
+const mostLikelyDays = 99
+
 // doubtOpening returns each way in which the company's rules will lead to another balance than the file suggests. The account
 // must not have the file's allowance yet.
 func (d *decision) doubtOpening(o *OpeningBalance, unit string, account *leave.Account) (found doubts) {
@@ -145,6 +148,9 @@ func (d *decision) doubtOpening(o *OpeningBalance, unit string, account *leave.A
 	}
 	if last := d.lastDayOf(o.Employee); rule.Accrual == leave.Prorated && o.Date < last && last < years.Last(year) {
 		doubt("last_day", "loses the allowance for the time after the last day, %s; if the file has deducted that already, add it back", last)
+	}
+	if o.Unit == "" && unit == "days" && max(o.Balance, *cmp.Or(o.Allowance, &o.Balance)) > mostLikelyDays {
+		doubt("unit", "is read as days, because the file names no unit; if it is hours, add a column Unit")
 	}
 	if o.Allowance != nil && next.IsSet() && (next.Unit() != unit || next.Value() != *o.Allowance) {
 		doubt("allowance", "differs from the yearly allowance of %.6g %s, which it can replace in later years too; "+

@@ -41,7 +41,7 @@ type Store interface {
 	table.Memory
 	// WithLastDay returns the employees whose latest employment has an end.
 	WithLastDay(ctx context.Context, company string) ([]string, error)
-	// LeaveDays returns the working days that each stretch covers, or -1 where nothing is planned for the person.
+	// LeaveDays returns the working days that each stretch covers.
 	LeaveDays(ctx context.Context, company string, list []ledger.Stretch) ([]float64, error)
 	Proximity() *dbconn.Proximity
 	// Apply decides and stores a change, in one transaction under the company's lock.

@@ -991,8 +991,10 @@ components:
         warnings:
           type: array
           description: |
-            The first 1,000 lines that are imported although the file speaks against them. With the code `other_total`, `value` has
-            the hours that the row's times give. With `unused_column`, it has the header of a column with dates that is not read.
+            The first 1,000 lines that are imported although the file speaks against them. `value` depends on the code. It has the
+            hours that the row's times give (`other_total`), a job that seems to be no work (`not_work`), the line of the other row
+            (`overlap`), the company's longest session (`too_long`), a date of a year ago or more (`too_old`), or the header of a
+            column with dates that is not read (`unused_column`).
           items:
             type: object
             required: [line, code, message]

@@ -121,3 +121,18 @@ func TestAnImportSaysWhyABalanceWillDifferFromTheFile(t *testing.T) {
 		s.wantImport(s.Token, route, []byte("Employee,Type,Allowance,Balance\n"+row+",4"), "{1 0 0 [] ["+want+"] }")
 	}
 }
+
+func TestALengthIsComparedInItsUnit(t *testing.T) {
+	t.Parallel()
+	s := newShop(t)
+	s.Post("/v1/roster/employees", []object{{"employee": "kim", "name": "Kim Roth"}})
+	s.wantImport(s.Token, "roster/absences", []byte("employee,kind,date,Amount,Unit\nkim,leave,2030-03-04,2,hours\nkim,leave,2030-03-05,8,hours"), "{2 0 0 [] [] }")
+	if got := fmt.Sprint(Stored[struct{ Minutes any }](s, "absences")); got != "[{120} {<nil>}]" {
+		t.Errorf("the minutes are %s, want two hours and a full day", got)
+	}
+	// Kim has no work pattern, so every weekday counts.
+	s.wantImport(s.Token, "roster/absences", []byte("employee,kind,from,to,Days\nkim,leave,2030-03-11,2030-03-15,2"), "{1 0 0 [] [{days}] }")
+	balances := "leave-balances/import?dry_run=1&date=" + s.DateIn(0)
+	s.wantImport(s.Token, balances, []byte("employee,Allowance,Balance\nkim,224,144"), "{1 0 0 [] [{unit}] }")
+	s.wantImport(s.Token, balances, []byte("employee,Allowance,Balance,Unit\nkim,224,144,hours"), "{1 0 0 [] [] }")
+}

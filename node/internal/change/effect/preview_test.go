@@ -111,6 +111,17 @@ func TestTheLimitsOfAPreviewOfRules(t *testing.T) {
 	}
 }
 
+func TestPunchesThatAreTooOldToCountAddNoHours(t *testing.T) {
+	var draft Draft
+	for kind, hour := range map[punch.Kind]time.Duration{punch.In: 9, punch.Out: 17} {
+		at := (today - 400).Time().Add(hour * time.Hour)
+		draft.AddPunch("0", attendance.Punch{ID: attendance.ID(punch.IDAt(at)), Kind: kind, At: at})
+	}
+	if got := (absentees{dates: 500}).preview(t, &draft); got.Changes != nil || got.ClosedChanges != nil {
+		t.Errorf("got %v, want no change", got)
+	}
+}
+
 func TestTimeOffRemovesNoShift(t *testing.T) {
 	var draft Draft
 	draft.AddPlan(&change.Plan{Holidays: []change.Delta[change.DayKey, attendance.Holiday]{{Key: change.DayKey{Date: today - 1}, New: new(holiday(1))}}})

@@ -24,7 +24,10 @@ func (c *comparison) placePunches(ctx context.Context, past dates) error {
 		return err
 	}
 	for carrier, list := range c.draft.punches {
-		carried[carrier] = append(carried[carrier], list...)
+		for _, p := range list {
+			p.Review = c.Now.Sub(p.At) > punch.ReviewAfter
+			carried[carrier] = append(carried[carrier], p)
+		}
 	}
 	if len(carried) == 0 {
 		return nil

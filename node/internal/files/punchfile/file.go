@@ -87,6 +87,11 @@ func Read(ctx context.Context, content *io.SectionReader, roster Roster, opts Op
 		return f, err
 	}
 	f.Header = lines.SkippedHeader()
+	if opts.Mode != undo.Undo {
+		if err := f.warnOfRows(); err != nil {
+			return f, err
+		}
+	}
 
 	hash := sha256.New()
 	_, err = io.Copy(hash, f.reread())

@@ -255,3 +255,27 @@ func TestOnlyThePersonsLatestImportsAreRemembered(t *testing.T) {
 		}
 	}
 }
+
+func TestRowsThatWouldNotBePaidAsWrittenAreNamed(t *testing.T) {
+	for rows, want := range map[string]string{
+		"anna,2026-12-14 08:00,2026-12-14 12:00\nanna,2026-12-14 12:00,2026-12-14 16:00": "[]",
+		"anna,2026-12-14 10:00,2026-12-14 22:00\nanna,2026-12-14 08:00,2026-12-14 12:00": "[2 overlap 3]",
+		"anna,2026-12-14 10:00,2026-12-14 22:00\nben,2026-12-14 08:00,2026-12-14 12:00":  "[]",
+		"anna,2026-12-14 05:00,2026-12-14 21:00\nben,2026-12-14 05:00,2026-12-14 22:30":  "[3 too_long 16:00]",
+		"anna,2026-01-05 08:00,2026-01-05 16:00\nben,2025-12-29 08:00,2025-12-29 16:00":  "[3 too_old 2025-12-29]",
+	} {
+		text := "Employee ID,In,Out\n" + rows
+		opts := Options{Config: terminal.Config{Company: "acme", Repeated: terminal.RepeatedRefuse}, Latest: time.Date(2027, 1, 2, 0, 0, 0, 0, time.UTC), MaxLines: 100}
+		f, err := Read(t.Context(), io.NewSectionReader(strings.NewReader(text), 0, int64(len(text))), newOffice(t), opts)
+		if err != nil {
+			t.Fatal(err)
+		}
+		var got []any
+		for _, w := range f.Report.Warnings {
+			got = append(got, w.Line, w.Code, w.Value)
+		}
+		if fmt.Sprint(got) != want {
+			t.Errorf("%q: got %v, want %s", rows, got, want)
+		}
+	}
+}

@@ -51,15 +51,21 @@ type Warning struct {
 	Message string `json:"message"`
 }
 
-// OtherTotal warns of a row whose times give other hours than its total. Warning.Value has those hours.
-const OtherTotal Code = "other_total"
+// The warnings about a timecard's rows.
+const (
+	// OtherTotal warns of a row whose times give other hours than its total. Warning.Value has those hours.
+	OtherTotal Code = "other_total"
+	// NotWork warns of a row that is booked to a break or to time off as if that were a job. Warning.Value has that name.
+	NotWork Code = "not_work"
+)
 
-func (r *Reader) warn(w Warning) {
-	if len(r.report.Warnings) == MaxRefused {
-		r.report.MoreWarnings++
+// Warn adds a warning, or only counts it if there are already MaxRefused.
+func (r *Report) Warn(w Warning) {
+	if len(r.Warnings) == MaxRefused {
+		r.MoreWarnings++
 		return
 	}
-	r.report.Warnings = append(r.report.Warnings, w)
+	r.Warnings = append(r.Warnings, w)
 }
 
 // String returns the whole report for a terminal, without a final newline.

@@ -43,6 +43,9 @@ var (
 		"city address currency language abteilung geschlecht wochentag gerät bemerkung kommentar notiz vorname nachname " +
 		"departamento género sexo dispositivo nota notas comentario observaciones nombre apellido 部门 性别 备注 星期 姓名 职位 设备 考勤组 地址 事由")...)
 
+	// mayDescribe recognises the headers of columns that sort the rows only if their values say so.
+	mayDescribe = OneOf("group", "class", "gruppe", "grupo")
+
 	wordForm = regexp.MustCompile(`\p{Lu}?[\p{Ll}\pM]+|[\p{Lu}\pM]+|[\pL\pM]+`)
 )
 
@@ -326,7 +329,7 @@ func (c *candidate) weigh(s *Sorter) evidence {
 		return noEvidence
 	case familiar >= 0.5, familiar > 0 && len(c.kinds) <= fewKinds && c.share(isLabel) == 1, shaped && c.singlesOut(s):
 		return byValues
-	case familiar > 0 && len(c.kinds) <= maxKinds, shaped && s.ByShape && c.share(isLabel) == 1:
+	case familiar > 0 && len(c.kinds) <= maxKinds, shaped && s.ByShape && c.share(isLabel) == 1 && !mayDescribe(c.header):
 		return byShape
 	}
 	return noEvidence

@@ -1,6 +1,7 @@
 package table
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 )
@@ -139,6 +140,45 @@ func (s *Sorter) addPost(id, name, payCode string) {
 	}
 	s.Meanings[i].Words = append(s.Meanings[i].Words, name, payCode)
 	s.Harmless = len(s.Meanings) == 1
+}
+
+// Activities are the columns in which a timecard says what people worked on. Some programs book breaks and time off there too,
+// among more projects than anyone could be asked about.
+type Activities struct {
+	report  *Report
+	columns []Witness
+}
+
+var (
+	saysActivity = HasWord(list("job, jobcode, project, task, activity, tätigkeit, projekt, actividad, proyecto, 项目")...)
+	isBreak      = OneOf(list("break, lunch, lunch break, meal, meal break, unpaid break, pause, mittagspause, descanso, comida, 午休")...)
+)
+
+// Activities finds those columns.
+func (r *Reader) Activities() Activities {
+	a := Activities{report: &r.report, columns: r.Witnesses(saysActivity)}
+	for _, m := range r.report.Columns {
+		if m.Column == "job" {
+			a.columns = append(a.columns, Witness{m.Header, m.Position - 1})
+		}
+	}
+	return a
+}
+
+// Check warns of a row that is recorded as work although its activity is none, unless that is one of the company's jobs.
+func (a Activities) Check(row *Row) {
+	for _, w := range a.columns {
+		name := w.In(row)
+		if name == "" || row.Means(TimecardJob) != "" {
+			continue
+		}
+		if isBreak(name) || (isTimeOff(name) && !mayBeWork(name)) {
+			a.report.Warn(Warning{Line: row.Number, Code: NotWork, Value: clip(name), Message: fmt.Sprintf(
+				"%q is %q, but the row counts as work; if it is none, delete the row, or read that column with %s",
+				printable(w.Header), clip(name), shellOption("--map", "entry_type="+w.Header))})
+			return
+		}
+	}
 }
 
 // Recall sets Options.Remembered before Sort, for callers that load the answers only if the file may need them.

@@ -134,6 +134,14 @@ func (t *Totals) Begin(row *Row, person string, start time.Time) {
 	t.day = append(t.day, statedRow{statement: t.lengths.statedIn(row), line: row.Number})
 }
 
+// Skip checks a row that has no times, and so adds no hours.
+func (t *Totals) Skip(row *Row) {
+	if s := t.lengths.statedIn(row); s.excludes(0) {
+		t.reader.report.Warn(Warning{Line: row.Number, Code: OtherTotal, Value: "0:00",
+			Message: s.text + ", but the row has no times, so nothing is recorded for it; add its times, or enter it as an absence"})
+	}
+}
+
 // Add adds a punch to the current row.
 func (t *Totals) Add(kind punch.Kind, at time.Time) {
 	if len(t.day) == 0 {
@@ -164,7 +172,7 @@ func (t *Totals) Finish() {
 		running += row.hours
 		if row.excludes(row.hours, running, whole, t.earlier+running) {
 			hours := fmt.Sprintf("%d:%02d", int(row.hours.Hours()), int(row.hours.Minutes())%60)
-			t.reader.warn(Warning{Line: row.line, Code: OtherTotal, Value: hours, Message: fmt.Sprintf(
+			t.reader.report.Warn(Warning{Line: row.line, Code: OtherTotal, Value: hours, Message: fmt.Sprintf(
 				"%s, but the row's times give %s, which counts unless the company's rules deduct or round the difference", row.text, hours)})
 		}
 	}

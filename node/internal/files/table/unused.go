@@ -85,7 +85,7 @@ func (r *Reader) CheckUnused(ctx context.Context, lacks ...Lack) error {
 			if !l.Tolerated || r.asks() {
 				return e.choose(l.Column, []string{name}).at(r.header.line)
 			}
-			r.warn(Warning{Line: r.header.line, Code: UnusedColumn, Value: name, Message: e.Message})
+			r.report.Warn(Warning{Line: r.header.line, Code: UnusedColumn, Value: name, Message: e.Message})
 		}
 	}
 	return nil
