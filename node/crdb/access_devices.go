@@ -59,7 +59,7 @@ func (db app) invite(ctx context.Context, by access.Actor, in access.Invite, via
 		if err != nil {
 			return err
 		}
-		if err := checkRoom(ctx); err != nil {
+		if err := checkRoom(ctx, digests...); err != nil {
 			return err
 		}
 		roles := make([]string, n)

@@ -2,6 +2,7 @@ package crdb
 
 import (
 	"context"
+	"slices"
 	"strings"
 	"time"
 
@@ -72,7 +73,7 @@ func (db *DB) AddCode(ctx context.Context, digest string, s enrol.Session) error
 		if err := db.checkMaker(ctx, tx, &s); err != nil {
 			return err
 		}
-		if err := checkRoom(ctx); err != nil {
+		if err := checkRoom(ctx, digest); err != nil {
 			return err
 		}
 		if err := execLater(ctx, tx, pruneSessionsSQL, s.Company); err != nil {
@@ -90,17 +91,19 @@ func (db *DB) AddCode(ctx context.Context, digest string, s enrol.Session) error
 
 // queueRoomForCodes loads the codes of some subjects. It returns a function that refuses further ones from a sponsor who has
 // made too many. An operator is not limited, and costs no read.
-func queueRoomForCodes(v *companyView, sponsor string, subjects ...string) (check func(context.Context) error) {
+func queueRoomForCodes(v *companyView, sponsor string, subjects ...string) (check func(ctx context.Context, adding ...string) error) {
 	if sponsor == "" {
-		return func(context.Context) error { return nil }
+		return func(context.Context, ...string) error { return nil }
 	}
 	l := newCredentialLoader(v)
 	l.queueSessionsOf(subjects...)
-	return func(ctx context.Context) error {
+	return func(ctx context.Context, adding ...string) error {
 		if err := v.tx.Flush(ctx); err != nil {
 			return err
 		}
-		return credential.CheckRoomForCodes(l.all, sponsor, subjects)
+		// The retry of a transaction whose commit was not confirmed finds its own codes.
+		earlier := slices.DeleteFunc(l.all, func(c credential.Credential) bool { return slices.Contains(adding, c.Digest) })
+		return credential.CheckRoomForCodes(earlier, sponsor, subjects)
 	}
 }
 

@@ -6,7 +6,9 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
+	"github.com/punchclock/punchclock/node/enrol"
 	"github.com/punchclock/punchclock/node/internal/access/apikey"
 	"github.com/punchclock/punchclock/node/internal/access/credential"
 )
@@ -79,6 +81,22 @@ func TestAManagersUnusedCodesAreLimitedAndBlockNobody(t *testing.T) {
 	Call[object](s, s.Token, "POST /v1/invitations", object{"employees": []string{"olga"}}, 409)
 	Call[object](s, s.Token, "POST /v1/codes", object{"role": "manager", "subject": "olga"}, 409)
 	s.Invitation(s.TokenOf("manager", "max"), "olga")
+}
+
+// A transaction is repeated if the reply to its commit is lost, and must not count its own code against the limit.
+func TestTheLastCodeThatFitsCanBeStoredTwice(t *testing.T) {
+	t.Parallel()
+	s := newShop(t, "olga")
+	ends := time.Now().Add(time.Hour)
+	session := enrol.Session{Company: s.Company, Role: "employee", Subject: "olga", Sponsor: "max", CodeEnds: ends, Ends: ends}
+	var digest string
+	for range credential.MaxSessions {
+		digest, _ = enrol.CodeDigest(enrol.NewCode())
+		s.must(s.Env.Store.AddCode(t.Context(), digest, session))
+	}
+	if err := s.Env.Store.AddCode(t.Context(), digest, session); err != nil {
+		t.Errorf("repeating the last code gives %v, want it accepted", err)
+	}
 }
 
 func TestAnOperatorListsAndEndsKeys(t *testing.T) {
