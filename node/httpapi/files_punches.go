@@ -122,7 +122,7 @@ func (a *API) readPunchFile(c *call) (reply, error) {
 	q.Refuse = func(line int, err error) { refused = append(refused, roster.Refusal{Number: line, Err: err}) }
 	content := io.NewSectionReader(bytes.NewReader(c.buf.Bytes()), 0, int64(c.buf.Len()))
 	file, err := punchfile.Read(c.ctx, content, storedFiles{a, c}, q.Options)
-	defer file.Close()
+	defer file.Close() //nolint:staticcheck // it must be closed after an error too
 	if err != nil || file.People.Err != nil || file.People.CompanyErr != nil {
 		return reply{}, c.punchFileError(file, err)
 	}
@@ -132,7 +132,7 @@ func (a *API) readPunchFile(c *call) (reply, error) {
 		body.Overlaps = append(body.Overlaps, found.Overlaps...)
 		body.BesideLive = append(body.BesideLive, found.BesideLive...)
 	})
-	defer plan.Close()
+	defer plan.Close() //nolint:staticcheck // it must be closed after an error too
 	if errors.Is(err, punchfile.ErrBuried) {
 		return reply{}, &punch.Error{Code: punch.Conflict, Field: "mode", Message: err.Error()}
 	}

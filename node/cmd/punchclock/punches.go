@@ -102,7 +102,7 @@ func (c *importPunchesCommand) read(ctx context.Context, in *punchImport, conten
 		refusals.Add(&terminal.Punch{Line: line, Note: reason})
 	}
 	file, err := punchfile.Read(ctx, content, in.service, opts)
-	defer file.Close()
+	defer file.Close() //nolint:staticcheck // it must be closed after an error too
 	if err == nil && file.IsEmpty() && file.Refused == 0 {
 		err = errNoPunches
 	}

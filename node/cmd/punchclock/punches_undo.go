@@ -180,7 +180,7 @@ func (in *punchImport) reconcile(ctx context.Context, f *punchfile.File, plan *p
 	var err error
 	if plan == nil {
 		plan, err = f.Compare(ctx, replays{in.service, &in.replayed}, func(undo.Comparison) {})
-		defer plan.Close()
+		defer plan.Close() //nolint:staticcheck // it must be closed after an error too
 	}
 	if err == nil {
 		rival, err = f.FindRival(ctx, in.service)

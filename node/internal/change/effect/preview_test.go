@@ -113,8 +113,8 @@ func TestTheLimitsOfAPreviewOfRules(t *testing.T) {
 
 func TestPunchesThatAreTooOldToCountAddNoHours(t *testing.T) {
 	var draft Draft
-	for kind, hour := range map[punch.Kind]time.Duration{punch.In: 9, punch.Out: 17} {
-		at := (today - 400).Time().Add(hour * time.Hour)
+	for kind, hour := range map[punch.Kind]time.Duration{punch.In: 9 * time.Hour, punch.Out: 17 * time.Hour} {
+		at := (today - 400).Time().Add(hour)
 		draft.AddPunch("0", attendance.Punch{ID: attendance.ID(punch.IDAt(at)), Kind: kind, At: at})
 	}
 	if got := (absentees{dates: 500}).preview(t, &draft); got.Changes != nil || got.ClosedChanges != nil {
@@ -132,9 +132,9 @@ func TestTimeOffRemovesNoShift(t *testing.T) {
 
 func TestAPreviewListsTheLargestChangeFirstAndClosedRunsApart(t *testing.T) {
 	var draft Draft
-	work := func(carrier string, date attendance.Date, hours time.Duration) {
-		for kind, at := range map[punch.Kind]time.Duration{punch.In: 9, punch.Out: 9 + hours} {
-			when := date.Time().Add(at * time.Hour)
+	work := func(carrier string, date attendance.Date, hours int) {
+		for kind, at := range map[punch.Kind]int{punch.In: 9, punch.Out: 9 + hours} {
+			when := date.Time().Add(time.Duration(at) * time.Hour)
 			draft.AddPunch(carrier, attendance.Punch{ID: attendance.ID(punch.IDAt(when)), Kind: kind, At: when})
 		}
 	}

@@ -3,6 +3,7 @@ package movein
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"math"
 	"slices"
 	"strings"
@@ -66,9 +67,7 @@ func (b *balanceImport) compare(row *table.Row, o *change.OpeningBalance) {
 	}
 	figures := make(map[string]float64)
 	for _, unit := range []string{"", cmp.Or(o.Unit, "days")} {
-		for name, n := range byUnit[unit] {
-			figures[name] = n
-		}
+		maps.Copy(figures, byUnit[unit])
 	}
 	b.addUp(row.Number, o, figures)
 }

@@ -108,7 +108,7 @@ func (f *File) FindRival(ctx context.Context, source Source) (*Rival, error) {
 		return nil, nil
 	}
 	other, err := f.otherReading(ctx)
-	defer other.Close()
+	defer other.Close() //nolint:staticcheck // it must be closed after an error too
 	if err != nil {
 		return nil, err
 	}

@@ -41,7 +41,7 @@ type undoPlanner struct {
 
 func (p *Plan) planUndo(ctx context.Context) error {
 	other, err := p.file.otherReading(ctx)
-	defer other.Close()
+	defer other.Close() //nolint:staticcheck // it must be closed after an error too
 	if err != nil {
 		return err
 	}

@@ -150,7 +150,7 @@ func Continue(sent *Record, stored []*Record, counts func(punch.ID) bool) *Recor
 		next = earlier
 	}
 	found := slices.DeleteFunc(slices.Clone(sent.Punches), func(id punch.ID) bool { return earlier.added(id) || !counts(id) })
-	next.Found = IDs(slices.DeleteFunc(slices.Clone(next.Found), sent.Punches.Has)).With(found...)
+	next.Found = slices.DeleteFunc(slices.Clone(next.Found), sent.Punches.Has).With(found...)
 	next.Punches = next.Punches.With(sent.Punches...)
 	next.Replaced = next.Replaced.With(sent.Replaced...)
 	if all := next.Punches.With(next.Replaced...); len(all) > 0 {
