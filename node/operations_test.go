@@ -29,13 +29,14 @@ var notRun = map[string]string{
 	"it needs a monitoring server":       `prom[ (]|amtool `,
 	"it needs the deployment's names":    `(until )?curl |kdig `,
 	"it needs a token of a provider":     `cut .* TOKEN `,
+	"it needs an owner's API key":        `punchclock enrol revoke COMPANY key:`, // see TestAnOperatorListsAndEndsKeys
 	"it belongs to the operator's CA":    `openssl |mkdir -p ca|for user |done$`,
 	"it needs CockroachDB":               `(timeout 10 )?cockroach |punchclock (backup|region promote|forecast --split) `,
 	"the walk sets the variables itself": `export |OPERATOR\+?=`,
 	"it is another test":                 `make test-(long|cockroach) `,
 	"the walk's database is finalized":   `punchclock upgrade check `,
 	"it runs until Ctrl-C":               `punchclock (top|console|company serve)\b`,
-	"a sentence names only a part of it": `punchclock (company create|company move|why|canary --once|punch --flush)$`,
+	"a sentence names only a part of it": `punchclock (company create|company move|enrol create|why|canary --once|punch --flush)$`,
 }
 
 // TestOperationsRunFromTopToBottom runs the commands of RUNBOOK and docs/operations in their order, with the database

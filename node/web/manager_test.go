@@ -98,8 +98,10 @@ func TestManagersOwnCorrectionWaitsForAnotherManager(t *testing.T) {
 	p.dayShows("Pending approval")
 	p.closeDay()
 	p.hit("Requests")
-	p.hit("Approve")
-	p.sees("Another manager must approve your own request")
+	p.sees("Decline")
+	if js[bool](p, `[...document.querySelectorAll("button")].some((button) => button.textContent === "Approve")`) {
+		t.Error("Mia is offered a button to approve her own request, want none")
+	}
 	other := s.open("/board/requests", s.TokenOf("manager", "noah"))
 	other.hit("Approve")
 	other.sees("No requests are waiting")

@@ -113,7 +113,17 @@ func TestPayrollFilesEqualTheTotalsAcrossAClosing(t *testing.T) {
 				t.Errorf("summary %q, but the days have %v and the API %d seconds", row, daily, total.WorkedRounded)
 			}
 		}
-		wantRecord(t, sheets["Days"], record{"In": "01:00", "Out": "09:30", "Worked hours": "8.5", "Notes": "Adjustment"})
+		// A fold between the late in and the late out makes two adjustments of that day instead of one.
+		var adjusted int64
+		for _, day := range sheets["Days"] {
+			if strings.Contains(day["Notes"], "Adjustment") {
+				adjusted += day.seconds(t, "Worked hours")
+			}
+		}
+		if adjusted != 510*60 {
+			t.Errorf("the adjustments add up to %d seconds, want eight and a half hours: %q", adjusted, sheets["Days"])
+		}
+		wantRecord(t, sheets["Days"], record{"In": "01:00", "Out": "09:30", "Notes": "Adjustment"})
 		wantRecord(t, sheets["Exceptions"], record{"Employee ID": "007", "Exception": "Missing clock-out"})
 		wantRecord(t, sheets["Completeness"], record{"Item": "People", "Value": "2"})
 	})
