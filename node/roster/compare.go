@@ -17,6 +17,7 @@ var (
 	saysUnit     = table.OneOf(words("unit, units, unit of measure, uom, einheit, unidad, 单位")...)
 	saysQuantity = table.OneOf(words("amount, quantity, length, units, anzahl, menge, cantidad, 数量")...)
 	isHours      = table.OneOf(words("h, hr, hrs, hour, hours, std, stunde, stunden, hora, horas, 小时")...)
+	isDays       = table.OneOf(words("d, day, days, tag, tage, día, días, 天")...)
 	lengthForm   = regexp.MustCompile(`(?i)^(\d{1,4}(?:[.,]\d+)?) ?(h|hrs?|hours?|std\.?|stunden?|horas?|小时)?$`)
 )
 
@@ -48,7 +49,7 @@ func newComparison(kind Kind, r *table.Reader) *comparison {
 // apply completes a row, or returns why it is refused. A row that removes its entry is never refused, because that is how
 // a wrong import is taken back.
 func (c *comparison) apply(r *row, line *table.Row) error {
-	c.takeHours(r, line)
+	c.takeLength(r, line)
 	err := c.settleLength(r)
 	if r.Field("remove") == "yes" {
 		return nil
@@ -60,16 +61,21 @@ func (c *comparison) apply(r *row, line *table.Row) error {
 	return err
 }
 
-// takeHours reads a length whose unit has a column of its own, if it is less than a working day.
-func (c *comparison) takeHours(r *row, line *table.Row) {
-	if unit := c.unit.In(line); unit == "" || !isHours(unit) || r.Field("part")+r.Field("hours")+r.Field("minutes") != "" {
+// takeLength reads a length whose unit has a column of its own. Hours are taken only if they are less than a working day.
+func (c *comparison) takeLength(r *row, line *table.Row) {
+	unit := c.unit.In(line)
+	if unit == "" || r.Field("part")+r.Field("hours")+r.Field("minutes") != "" {
 		return
 	}
 	text := c.quantity.In(line)
 	if c.unitless {
 		text = r.Field("days")
 	}
-	if hours, ok := amount(text); ok && hours > 0 && hours < shortestDay.Hours() {
+	switch n, ok := amount(text); {
+	case !ok || n <= 0:
+	case isDays(unit) && !r.Has("days"):
+		r.cells = editedCells{r.cells, "days", text}
+	case isHours(unit) && n < shortestDay.Hours():
 		r.cells = editedCells{r.cells, "days", ""}
 		r.cells = editedCells{r.cells, "hours", text}
 	}

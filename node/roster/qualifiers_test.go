@@ -15,6 +15,7 @@ func TestColumnsThatChangeALinesMeaning(t *testing.T) {
 		{roster.Absences, "employee,kind,date,Days", "a,leave,2026-07-06,1.00", "b,leave,2026-07-06,3", "days"},
 		{roster.Absences, "employee;kind;date;Tage;part", "a;leave;2026-07-06;0,5;am", "b;leave;2026-07-06;0,5;", "days"},
 		{roster.Absences, "employee,kind,from,to,Duration", "a,leave,2026-07-06,2026-07-17,10 days", "b,leave,2026-07-06,2026-07-06,Half day", "days"},
+		{roster.Absences, "employee,kind,date,Amount,Unit", "a,leave,2026-07-06,1,days", "b,leave,2026-07-06,3,days", "days"},
 		{roster.Absences, "employee,kind,date,Half day", "a,leave,2026-07-06,No", "b,leave,2026-07-06,Yes", "half_day"},
 		{roster.Absences, "employee,kind,date,from,to", "a,leave,2026-07-06,,", "b,leave,2026-01-05,,2026-07-06", "from"},
 		{roster.Holidays, "calendar,name,date,End date", "c,A,2026-07-06,2026-07-06", "c,B,2026-12-24,2026-12-26", "to"},

@@ -26,7 +26,7 @@ type shiftImport struct {
 	times       timesReader
 	breakHeader string
 	withdrawals table.Withdrawals
-	lengths     table.Lengths
+	hours       lineHours
 	dates       map[change.DayKey]*plannedDate
 	// hasWork is set by a working shift or a day off. A file without either lists only who is on call, and adds to the rota.
 	hasWork bool
@@ -59,7 +59,7 @@ func (in *Import) Shifts(ctx context.Context, file io.Reader) (Result, error) {
 
 	s := &shiftImport{Import: in, breakHeader: headerOf(r, "break_length"), dates: make(map[change.DayKey]*plannedDate)}
 	s.withdrawals = r.Withdrawals()
-	s.lengths = r.Lengths()
+	s.hours.lengths = r.Lengths()
 	s.times.workplace = versions[len(versions)-1].Workplace
 	for row := range rows(r) {
 		s.times.observe(timesOf(row))
@@ -68,10 +68,13 @@ func (in *Import) Shifts(ctx context.Context, file io.Reader) (Result, error) {
 		return Result{}, err
 	}
 	for row := range rows(r) {
+		s.hours.moveTo(row.Number, in)
 		if err := s.take(row); err != nil {
 			in.refuse(row.Number, err)
+			s.hours.partial = true
 		}
 	}
+	s.hours.moveTo(0, in)
 	return in.finish(ctx, r, func() error { return s.save(ctx) })
 }
 
@@ -114,6 +117,7 @@ func (s *shiftImport) take(row *table.Row) error {
 	for _, topic := range []string{statusTopic, cellTopic, nameTopic} {
 		if meaning, value := row.MeansBy(topic); meaning == skipRow && row.Err == nil {
 			s.skip(row.Number, strconv.Quote(value))
+			s.hours.partial = true
 			return nil
 		}
 	}
@@ -200,29 +204,8 @@ func (s *shiftImport) shiftsOf(row *table.Row, date attendance.Date, text, meani
 	if err := s.readBreak(row, &shifts[0]); err != nil {
 		return nil, err
 	}
-	s.compareLength(row, shifts)
+	s.hours.add(row, shifts)
 	return shifts, nil
-}
-
-// compareLength warns if a row states other hours than its shifts have. Unless they are the paid hours, they may include the breaks.
-func (s *shiftImport) compareLength(row *table.Row, shifts []attendance.Shift) {
-	var whole, worked time.Duration
-	for i := range shifts {
-		shift := &shifts[i]
-		minutes := until(shift.Start, shift.End, fullDay)
-		whole += time.Duration(minutes) * time.Minute
-		if shift.Lunch != nil {
-			minutes -= until(shift.Lunch.Start, shift.Lunch.End, fullDay)
-		}
-		worked += time.Duration(cmp.Or(shift.TargetMinutes, int(minutes))) * time.Minute
-	}
-	stated, differs := s.lengths.Differs(row, worked)
-	if differs && !s.lengths.Paid {
-		_, differs = s.lengths.Differs(row, whole)
-	}
-	if differs && row.Has("start_time") {
-		s.warn(row.Number, "length", fmt.Sprintf("%s, but the row's times give %.4g hours, and those are planned", stated, worked.Hours()))
-	}
 }
 
 // readBreak makes a break with times the shift's lunch. A mere length lowers the target instead, because a lunch at an
