@@ -191,10 +191,13 @@ JOIN pending AS p
     ON p.crdb_region = $1::text::crdb_internal_region AND p.company_id = u.company_id AND p.employee_id = u.employee_id`
 
 // LookWithPending implements checked.Store.
-func (db settlements) LookWithPending(ctx context.Context, home string, work timesheet.Work) (timesheet.Sheet, []checked.Doubt, error) {
+func (db settlements) LookWithPending(
+	ctx context.Context, home string, work timesheet.Work, neighbours bool,
+) (timesheet.Sheet, []checked.Doubt, error) {
 	var pending []checked.Doubt
 	load := loadInputs(func(string) string { return "" })
 	load.pending = &pending
+	load.neighbours = neighbours
 	sheet, err := db.readSheet(ctx, region.Name(home), work, load, true)
 	return sheet, pending, err
 }

@@ -31,8 +31,8 @@ type loading struct {
 	// which a sheet has no field.
 	evidence *seal.Evidence
 	rules    *attendance.Rules // if set, only the punches in the window of these rules are read
-	// neighbours says that the spans are consecutive people of one company, in the database's order, so that their
-	// punches can be read as a range.
+	// neighbours says that the spans are consecutive people of one company, so that their punches are cheaper to read as
+	// a range. It does not change the result.
 	neighbours bool
 	// pending is set by a settlement, and receives the refolds that are queued for the people of its one company.
 	pending *[]checked.Doubt

@@ -26,7 +26,7 @@ const (
 			AND p.day BETWEEN $3 AND $4 ORDER BY p.day DESC LIMIT 1)`
 	// punchesByKey reads the punches of some ids on the same days, each by its key. With a list of days in the condition,
 	// PostgreSQL would read all punches of the company for each id while it has no statistics.
-	punchesByKey = selectPunches + ` coalesce(p.place, '')
+	punchesByKey = selectPunches + `
 ` + spansSQL + ` CROSS JOIN unnest($4::date[]) AS d (day)
 JOIN punches AS p
     ON p.crdb_region = $1::text::crdb_internal_region AND p.company_id = u.company_id AND p.day = d.day
@@ -39,10 +39,17 @@ JOIN punch_places AS l
     ON l.crdb_region = $1::text::crdb_internal_region AND l.company_id = u.company_id AND l.employee_id = u.employee_id
     AND l.day BETWEEN $4 AND $5`
 	selectPunches = `SELECT p.company_id, p.employee_id, p.punch_id, p.kind, p.punched_at, p.source, p.review, p.recorded_at,
-    p.received_at, coalesce(p.sender_role, ''), coalesce(p.sender_subject, ''), coalesce(p.job, ''),`
-	// inRange finds the punches of the ids from $3 to $4. For a page of consecutive people this reads one key range for
+    p.received_at, coalesce(p.sender_role, ''), coalesce(p.sender_subject, ''), coalesce(p.job, ''), coalesce(p.place, '')`
+	// punchesInRange reads the punches of the ids from $3 to $4. For a page of consecutive people this reads one key range for
 	// each day, instead of making a lookup for each id and day.
-	inRange = `p.crdb_region = $1::text::crdb_internal_region AND p.company_id = $2 AND p.employee_id BETWEEN $3 AND $4`
+	punchesInRange = selectPunches + ` FROM punches AS p
+		WHERE p.crdb_region = $1::text::crdb_internal_region AND p.company_id = $2 AND p.employee_id BETWEEN $3 AND $4 AND p.day = ANY ($5::date[])`
+	// punchesAmong is punchesInRange for PostgreSQL. It takes the range from the ids $3, because the database's collation may
+	// order them differently than Go does.
+	punchesAmong = selectPunches + `
+FROM (SELECT min(u.id) AS low, max(u.id) AS high FROM unnest($3::text[]) AS u (id)) AS r CROSS JOIN unnest($4::date[]) AS d (day)
+JOIN punches AS p
+    ON p.crdb_region = $1::text::crdb_internal_region AND p.company_id = $2 AND p.day = d.day AND p.employee_id BETWEEN r.low AND r.high`
 )
 
 // queuePunchedDays reads the first and the last day of the window on which each company has punches, so that daysOf can
@@ -177,11 +184,13 @@ func (l *sheetLoader) queuePunchesOf(
 		})
 		return nil
 	}
+	if l.load.evidence == nil && len(g.id) > 0 { // seals contain no places
+		l.queueLatePlaces(b, g, latePlaces)
+	}
 	if l.load.neighbours && 2*len(g.id) > len(l.keys) {
 		g = l.queueRange(b, g, targets, &k.employee, take)
 	}
 	if len(g.id) > 0 {
-		l.queueLatePlaces(b, g, latePlaces)
 		l.queue(b, punchesByKey, []any{g.company, g.id, g.days}, targets, take)
 	}
 }
@@ -198,8 +207,7 @@ func (l *sheetLoader) queueLatePlaces(b *pgx.Batch, g *idsOfDays, places map[pun
 }
 
 // queueRange reads the punches of the group's employees as a key range, and returns the ids that remain to be looked up,
-// which are their badges. It does not read places, because seals do not contain them. scanned must point to the employee
-// id among the targets.
+// which are their badges. scanned must point to the employee id among the targets.
 func (l *sheetLoader) queueRange(b *pgx.Batch, g *idsOfDays, targets []any, scanned *string, take func() error) *idsOfDays {
 	rest := &idsOfDays{days: g.days}
 	ranged := make(map[string]bool, len(g.id))
@@ -209,9 +217,15 @@ func (l *sheetLoader) queueRange(b *pgx.Batch, g *idsOfDays, targets []any, scan
 			rest.id = append(rest.id, id)
 		}
 	}
-	sql := selectPunches + ` '' FROM ` + l.db.dialect(`punches AS p WHERE `+inRange+` AND p.day = ANY ($5::date[])`,
-		withLookups("unnest($5::date[]) AS d (day)\nJOIN punches AS p\n    ON "+inRange+` AND p.day = d.day`))
-	l.queueAs(b, sql, []any{l.keys[0].company, l.keys[0].employee, l.keys[len(l.keys)-1].employee, g.days}, targets, func() error {
+	people := make([]string, len(l.keys))
+	for i, k := range l.keys {
+		people[i] = k.employee
+	}
+	args := []any{l.keys[0].company, people, g.days}
+	if l.db.Engine == CockroachDB {
+		args = []any{l.keys[0].company, slices.Min(people), slices.Max(people), g.days}
+	}
+	l.queueAs(b, l.db.dialect(punchesInRange, withLookups(punchesAmong)), args, targets, func() error {
 		if !ranged[*scanned] {
 			return nil
 		}

@@ -67,3 +67,34 @@ func TestAFoldReadsEachEntryOfAReturningBadgeOnce(t *testing.T) {
 		}
 	})
 }
+
+func TestARangeReadsThePunchesThatLookupsRead(t *testing.T) {
+	onEveryEngine(t, func(t *testing.T, s *testStore) {
+		company := s.company("eu-west")
+		work := timesheet.Work{Company: company}
+		for _, employee := range []string{"mia", "Zoe", "unlisted", "zed", "anna"} { // in the order of no collation
+			item := s.item(company, "eu-west", employee)
+			item.Sender.Subject = employee
+			if employee == "mia" {
+				item.Place = punch.ParsePlace("near")
+			}
+			wantCode(t, s.Writer("eu-west").Write(s.ctx, []punch.Item{item})[0], "")
+			if employee != "mia" {
+				s.exec(`INSERT INTO punch_places (crdb_region, company_id, employee_id, day, punch_id, place, made_at)
+					SELECT crdb_region, company_id, employee_id, day, punch_id, 'near', now() FROM punches WHERE company_id = $1 AND employee_id = $2`, company, employee)
+			}
+			if today := dateOf(item.ID.Day()); employee != "unlisted" {
+				work.Spans = append(work.Spans, timesheet.Span{Employee: employee, From: today, To: today})
+			}
+		}
+		for _, neighbours := range []bool{false, true} {
+			sheet, _, err := settlements{Present{s.DB}}.LookWithPending(s.ctx, "eu-west", work, neighbours)
+			s.must(err)
+			for _, row := range sheet.Rows {
+				if len(row.Punches) != 1 || row.Punches[0].Place == (punch.Place{}) {
+					t.Errorf("neighbours=%t: %s has %+v, want one punch with its place", neighbours, row.Employee, row.Punches)
+				}
+			}
+		}
+	})
+}

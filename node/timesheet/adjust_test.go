@@ -68,3 +68,11 @@ func TestSharesInAdjustments(t *testing.T) {
 		}
 	}
 }
+
+// Some companies deduct lateness, so an operator must be able to show such a correction to payroll before an upgrade.
+func TestACheckNamesAChangeOfLateness(t *testing.T) {
+	a := Adjustment{Totals: attendance.Totals{Late: 5400, Early: -1800}}
+	if got, want := hoursOf(&a), "; late +1.50 h; left early -0.50 h"; got != want {
+		t.Errorf("a check says %q, want %q", got, want)
+	}
+}

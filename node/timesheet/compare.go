@@ -77,7 +77,7 @@ func (s *Sheet) differences(o *Outcome) (list []Difference) {
 	return list
 }
 
-// hoursOf describes the changes in paid hours that an adjustment holds.
+// hoursOf describes the changes in an adjustment that can affect pay.
 func hoursOf(a *Adjustment) (text string) {
 	add := func(name string, seconds int64) {
 		if seconds != 0 {
@@ -90,6 +90,8 @@ func hoursOf(a *Adjustment) (text string) {
 	add("holiday", a.Totals.Holiday)
 	add("worked on a holiday", a.Totals.HolidayWorked)
 	add("standby", a.Totals.Standby)
+	add("late", a.Totals.Late)
+	add("left early", a.Totals.Early)
 	for _, t := range a.AbsenceTotals {
 		add(fmt.Sprintf("absence %q", t.Kind), t.Seconds)
 		if t.Days != 0 {

@@ -37,7 +37,7 @@ func newInstruments(provider metric.MeterProvider, f *Folder) (*instruments, err
 	_, err4 := meter.Int64ObservableCounter("punchclock.fold.adjustments", metric.WithUnit("{adjustment}"),
 		metric.WithDescription("Adjustments for days of closed periods."), counter(&m.adjustments))
 	_, err5 := meter.Int64ObservableCounter("punchclock.fold.failures", metric.WithUnit("{chunk}"),
-		metric.WithDescription("Chunks of a company that were not folded, and failed steps of the sweep."), counter(&m.failed))
+		metric.WithDescription("Failed attempts to fold a batch of one company's days, and failed steps of the sweep."), counter(&m.failed))
 	_, err6 := meter.Int64ObservableCounter("punchclock.sweep.repaired", metric.WithUnit("{day}"),
 		metric.WithDescription("Days that the sweep repaired: their punches had not been folded within a minute."), counter(&m.repaired))
 	_, err7 := meter.Int64ObservableCounter("punchclock.fold.queue.overflows", metric.WithUnit("{company}"),
@@ -58,7 +58,7 @@ func (m *instruments) observe(meter metric.Meter, f *Folder) error {
 	failing, err3 := meter.Int64ObservableGauge("punchclock.fold.failing", metric.WithUnit("{home}"),
 		metric.WithDescription("Homes whose folds keep failing on this node. Its status has the cause."))
 	unswept, err4 := meter.Int64ObservableGauge("punchclock.sweep.waiting", metric.WithUnit("{company}"),
-		metric.WithDescription("Companies that wait for the sweep after a start, a change or midnight."))
+		metric.WithDescription("Companies that wait for the sweep, because this node has just taken them over, a change has queued their days, or their midnight has passed."))
 	if err := errors.Join(err1, err2, err3, err4); err != nil {
 		return err
 	}

@@ -25,7 +25,7 @@ func (s notingStore) SaveNotes(_ context.Context, _, _ string, notes checked.Not
 	return nil
 }
 
-func (s notingStore) LookWithPending(ctx context.Context, _ string, work Work) (Sheet, []checked.Doubt, error) {
+func (s notingStore) LookWithPending(ctx context.Context, _ string, work Work, _ bool) (Sheet, []checked.Doubt, error) {
 	sheet, err := s.Look(ctx, "eu-west", work, func(string) string { return "" })
 	return sheet, nil, err
 }

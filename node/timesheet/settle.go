@@ -53,6 +53,8 @@ type settling struct {
 	reached func(employee string)
 	// compared, if it is set, replaces inputDates, because notes vouch for the other dates.
 	compared *checked.Dates
+	// neighbours says that the employees being settled are one whole page of everyone.
+	neighbours bool
 }
 
 // inputDates returns the dates whose punches and rules can change the days of the settlement. The range begins earlier,
@@ -129,6 +131,7 @@ func (s *settling) settleWithHolders(ctx context.Context, ids []string) error {
 	if err != nil {
 		return err
 	}
+	s.neighbours = s.compared != nil && len(holders) == 0
 	return s.settle(ctx, slices.Concat(ids, holders))
 }
 
@@ -219,7 +222,7 @@ func (s *settling) outdated(ctx context.Context, employees []string) ([]Span, er
 
 func (s *settling) look(ctx context.Context, work Work) (Sheet, []checked.Doubt, error) {
 	if store := checked.StoreOf[Work, Sheet](s.store); store != nil {
-		return store.LookWithPending(ctx, string(s.Home), work)
+		return store.LookWithPending(ctx, string(s.Home), work, s.neighbours)
 	}
 	// Another store lists only a whole company's refolds. They are read first, because the sweep may finish one in between.
 	rows, err := s.store.Pending(ctx, s.Home, []string{s.Company}, math.MaxInt32)

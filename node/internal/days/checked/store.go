@@ -12,7 +12,8 @@ type Store[Work, Sheet any] interface {
 	// SaveNotes gives up soon if it has to wait.
 	SaveNotes(ctx context.Context, home, company string, notes Notes) error
 	// LookWithPending is like Look, and also returns the refolds that are queued for these employees or for everyone.
-	LookWithPending(ctx context.Context, home string, work Work) (Sheet, []Doubt, error)
+	// neighbours says that few other people lie between their ids, which allows a cheaper read.
+	LookWithPending(ctx context.Context, home string, work Work, neighbours bool) (Sheet, []Doubt, error)
 }
 
 // Handle lets a type carry a Store without gaining exported methods, as store.Handle does.
