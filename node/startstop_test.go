@@ -107,6 +107,36 @@ func TestANewNodeStartsWhileTheIssuerIsAway(t *testing.T) {
 	})
 }
 
+// An exit status other than 0 tells an operator that punches were abandoned, so lost spans must not cause one.
+func TestANodeStopsCleanlyWhileTheCollectorIsAway(t *testing.T) {
+	onOneEngine(t, func(t *testing.T, w *world) {
+		asked := make(chan struct{}, 1)
+		silent := httptest.NewServer(http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) {
+			_, _ = io.Copy(io.Discard, r.Body) // the server notices that a client has left only after the body
+			select {
+			case asked <- struct{}{}:
+			default:
+			}
+			<-r.Context().Done()
+		}))
+		defer silent.Close()
+		t.Setenv("OTEL_EXPORTER_OTLP_ENDPOINT", silent.URL)
+		// With these limits, the first export is still waiting when the node stops.
+		t.Setenv("OTEL_BSP_EXPORT_TIMEOUT", "3600000")
+		t.Setenv("OTEL_EXPORTER_OTLP_TIMEOUT", "3600000")
+		settings := w.settings(t)
+		settings.Public.Addr = freeAddr(t)
+		runWhileReady(t, settings, func() {
+			wantStatus(t, send(t, http.MethodGet, "http://"+settings.Public.Addr+"/v1/regions", token(t, "acme"), nil), http.StatusOK, "")
+			select {
+			case <-asked:
+			case <-longtest.Context(t).Done():
+				t.Error("the node has sent no spans to the collector")
+			}
+		})
+	})
+}
+
 // runWhileReady runs a node until it is ready and do has returned.
 func runWhileReady(t *testing.T, settings config.Node, do func()) {
 	t.Helper()

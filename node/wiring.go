@@ -43,10 +43,15 @@ func (n *Node) startTelemetry(ctx context.Context) (err error) {
 	n.telemetry, err = tracing.Setup(ctx, tracing.Config{
 		Service: "punchclock", Version: Version, Node: n.self.Node, Region: string(n.self.Region), Log: n.log,
 	})
-	if err == nil {
-		n.closer.add("telemetry", 0, n.telemetry.Shutdown)
+	if err != nil {
+		return err
 	}
-	return err
+	n.closer.add("telemetry", 0, func(ctx context.Context) error {
+		// Shutdown logs its failure. A failed stop means that requests were abandoned, which lost spans do not.
+		_ = n.telemetry.Shutdown(ctx)
+		return nil
+	})
+	return nil
 }
 
 func (n *Node) meter() metric.Meter { return n.telemetry.MeterProvider.Meter("punchclock/node") }

@@ -44,6 +44,7 @@ type Telemetry struct {
 	// Metrics reads all metrics, as a scrape does.
 	Metrics prometheus.Gatherer
 
+	log      *slog.Logger
 	spans    *spans
 	metrics  *sdkmetric.MeterProvider
 	stopOnce sync.Once
@@ -92,18 +93,23 @@ func Setup(ctx context.Context, cfg Config) (*Telemetry, error) {
 		MeterProvider:  meters,
 		MetricsHandler: metricsHandler(registry, cfg.Log),
 		Metrics:        registry,
+		log:            cfg.Log,
 		spans:          spans,
 		metrics:        meters,
 	}, nil
 }
 
 // Shutdown sends the queued spans, for at most 3 s, and stops. Call it last, because metrics end with it. Further calls
-// return the first result.
+// return the first result. A failure is logged too, so that a program can keep it out of its exit status, which should
+// describe the program's own work.
 func (t *Telemetry) Shutdown(ctx context.Context) error {
 	t.stopOnce.Do(func() {
 		ctx, cancel := context.WithTimeout(ctx, shutdownLimit)
 		defer cancel()
 		t.stopErr = errors.Join(t.spans.shutdown(ctx), t.metrics.Shutdown(ctx))
+		if t.stopErr != nil {
+			t.log.WarnContext(ctx, "the last spans or metrics were not sent", "error", t.stopErr)
+		}
 	})
 	return t.stopErr
 }

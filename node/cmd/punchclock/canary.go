@@ -26,13 +26,13 @@ type canaryCommand struct {
 }
 
 // Run implements the command.
-func (c *canaryCommand) Run(ctx context.Context, out io.Writer) (err error) {
+func (c *canaryCommand) Run(ctx context.Context, out io.Writer) error {
 	log := slog.New(slog.NewJSONHandler(os.Stderr, nil))
 	telemetry, err := tracing.Setup(ctx, tracing.Config{Service: "punchclock-canary", Version: node.Version, Node: punch.NewID().String(), Log: log})
 	if err != nil {
 		return err
 	}
-	defer func() { err = errors.Join(err, telemetry.Shutdown(context.WithoutCancel(ctx))) }()
+	defer telemetry.Shutdown(context.WithoutCancel(ctx)) //nolint:errcheck // it logs its failure
 	checks, err := canary.New(c.Config, canary.Deps{Log: log, Meter: telemetry.MeterProvider})
 	if err != nil {
 		return err

@@ -33,7 +33,7 @@ type moving struct {
 func (c *moving) run(
 	ctx context.Context, out io.Writer, parallel int,
 	do func(context.Context, *rehome.Mover, region.Name) (result string, err error),
-) (err error) {
+) error {
 	ctx, cancel := context.WithTimeout(ctx, moveTimeout)
 	defer cancel()
 	to, err := region.ParseName(c.To)
@@ -46,7 +46,7 @@ func (c *moving) run(
 	if err != nil {
 		return err
 	}
-	defer func() { err = errors.Join(err, telemetry.Shutdown(context.WithoutCancel(ctx))) }()
+	defer telemetry.Shutdown(context.WithoutCancel(ctx)) //nolint:errcheck // it logs its failure
 
 	db, err := c.open(ctx, parallel)
 	if err != nil {

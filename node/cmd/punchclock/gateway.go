@@ -2,7 +2,6 @@ package main
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"log/slog"
 	"os"
@@ -24,7 +23,7 @@ type gatewayCommand struct {
 }
 
 // Run implements the command.
-func (c *gatewayCommand) Run(ctx context.Context) (err error) {
+func (c *gatewayCommand) Run(ctx context.Context) error {
 	token := client.TokenFile(c.TokenFile)
 	text, err := token(ctx)
 	if err != nil {
@@ -50,7 +49,7 @@ func (c *gatewayCommand) Run(ctx context.Context) (err error) {
 	if err != nil {
 		return err
 	}
-	defer func() { err = errors.Join(err, telemetry.Shutdown(context.WithoutCancel(ctx))) }()
+	defer telemetry.Shutdown(context.WithoutCancel(ctx)) //nolint:errcheck // it logs its failure
 
 	g, err := gateway.New(c.Config, gateway.Deps{
 		Sender: sender, Log: log, Clock: time.Now, Meter: telemetry.MeterProvider, Metrics: telemetry.MetricsHandler,

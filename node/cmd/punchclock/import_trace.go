@@ -29,7 +29,7 @@ func runTraced(ctx context.Context, chosen *kong.Context) error {
 		log.WarnContext(ctx, "the import is not traced", "error", err)
 		return chosen.Run()
 	}
-	defer telemetry.Shutdown(context.WithoutCancel(ctx)) //nolint:errcheck // the exporter logs lost spans
+	defer telemetry.Shutdown(context.WithoutCancel(ctx)) //nolint:errcheck // it logs its failure
 	ctx, span := telemetry.TracerProvider.Tracer("punchclock/command").Start(ctx, chosen.Selected().FullPath())
 	defer span.End()
 	chosen.BindTo(ctx, (*context.Context)(nil))
