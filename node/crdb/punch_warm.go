@@ -89,7 +89,7 @@ func (db *DB) Warm(ctx context.Context, homes []string) error {
 // warm warms one gateway. It gives up at once if the gateway refuses a ping, because the gateway's pools would try to
 // connect again only after a while.
 func (db *DB) warm(ctx context.Context, g *gateway, homes []string) error {
-	if _, err := g.Ping(ctx); err != nil {
+	if _, err := g.Ping(ctx, max(dbconn.PingTimeout, db.cfg.ConnectTimeout)); err != nil {
 		return err
 	}
 	for pool, idle := range map[*pool]int{g.Writes: db.cfg.ConnectionsPerHome, g.Reads: 1, g.Control: 1} {

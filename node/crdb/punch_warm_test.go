@@ -9,6 +9,8 @@ import (
 	sdkmetric "go.opentelemetry.io/otel/sdk/metric"
 	"go.opentelemetry.io/otel/sdk/metric/metricdata"
 
+	"github.com/punchclock/punchclock/node/internal/store/dbconn"
+	"github.com/punchclock/punchclock/node/internal/tempo"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -62,6 +64,7 @@ func (s *testStore) firstPunches(t *testing.T, companies map[string]string) open
 	deps.Meter = sdkmetric.NewMeterProvider(sdkmetric.WithReader(reader))
 	cfg := testConfig(s.server.URL("us-east"))
 	cfg.Home = "us-east"
+	cfg.ConnectTimeout = tempo.Limit(s.ctx, cfg.ConnectTimeout) // a warm-up does not repeat a step that times out
 	db, err := Open(s.ctx, cfg, deps)
 	if err != nil {
 		t.Fatal(err)
@@ -88,6 +91,25 @@ func (s *testStore) firstPunches(t *testing.T, companies map[string]string) open
 	}
 	after := db.opened(t, reader)
 	return opened{after.connections - before.connections, after.prepares - before.prepares}
+}
+
+// An operator who raises the connect timeout for a slow database expects the warm-up to wait for it too.
+func TestAWarmUpWaitsAsLongAsAConnectionMayTake(t *testing.T) {
+	onEveryEngine(t, func(t *testing.T, s *testStore) {
+		dsn := s.server.URL("us-east")
+		g := mustProxy(t, firstAddress(t, dsn))
+		cfg := testConfig(through(t, g, dsn, 0))
+		cfg.ConnectTimeout = time.Minute
+		db := s.mustOpenWith(cfg, testDeps())
+		if err := db.Warm(s.ctx, nil); err != nil {
+			t.Fatal(err)
+		}
+		g.delay.Store(int64(dbconn.PingTimeout + 100*time.Millisecond))
+		defer g.delay.Store(0)
+		if err := db.Warm(s.ctx, nil); err != nil {
+			t.Errorf("the warm-up of a gateway that responds within the connect timeout says %v, want no error", err)
+		}
+	})
 }
 
 // TestAWarmUpLeavesWhatDoesNotAnswer warms a node whose first gateway accepts and never answers. The other gateway must

@@ -278,7 +278,7 @@ func (gs *Gateways) watch(ctx context.Context) {
 
 // Probe pings a gateway and sets its health. It must not run while the watcher pings the same gateway.
 func (gs *Gateways) Probe(ctx context.Context, g *Gateway) {
-	took, err := g.Ping(ctx)
+	took, err := g.Ping(ctx, PingTimeout)
 	if ctx.Err() != nil {
 		return
 	}
@@ -309,7 +309,7 @@ func (gs *Gateways) fasterExists(ctx context.Context, than *Gateway, took time.D
 			continue
 		}
 		gs.wg.Go(func() {
-			other, err := g.Ping(ctx)
+			other, err := g.Ping(ctx, PingTimeout)
 			found <- err == nil && other < took/2
 		})
 	}
@@ -321,10 +321,10 @@ func (gs *Gateways) fasterExists(ctx context.Context, than *Gateway, took time.D
 	return false
 }
 
-// Ping returns the time of an empty statement: one round trip in which the server answered. It uses an idle connection
-// when there is one, because connecting takes a slow gateway several round trips.
-func (g *Gateway) Ping(ctx context.Context) (time.Duration, error) {
-	ctx, cancel := context.WithTimeout(ctx, PingTimeout)
+// Ping returns the time of an empty statement: one round trip in which the server answered within the limit. It uses an
+// idle connection when there is one, because connecting takes a slow gateway several round trips.
+func (g *Gateway) Ping(ctx context.Context, limit time.Duration) (time.Duration, error) {
+	ctx, cancel := context.WithTimeout(ctx, limit)
 	defer cancel()
 	if idle := g.idleConn(ctx); idle != nil {
 		took, err := roundTrip(ctx, idle.Conn())

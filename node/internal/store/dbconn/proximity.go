@@ -56,7 +56,7 @@ func (p *Proximity) reachesPrimary(ctx context.Context) bool {
 	if p.gateways.CheckPrimary() != nil {
 		return false
 	}
-	_, err := p.gateways.Pick(0).Ping(ctx)
+	_, err := p.gateways.Pick(0).Ping(ctx, PingTimeout)
 	return err == nil
 }
 
