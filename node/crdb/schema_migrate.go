@@ -219,14 +219,20 @@ func applySchema(ctx context.Context, cc *pgx.ConnConfig, done *Migrations, log 
 	if err != nil {
 		return err
 	}
-	db := stdlib.OpenDB(*cc, stdlib.OptionAfterConnect(setRole))
+	db := stdlib.OpenDB(*cc, stdlib.OptionAfterConnect(func(ctx context.Context, conn *pgx.Conn) error {
+		if err := setRole(ctx, conn); err != nil || done.Engine == CockroachDB {
+			return err
+		}
+		_, err := conn.Exec(ctx, migrationLockTimeout)
+		return err
+	}))
 	defer db.Close() //nolint:errcheck // all statements have ended
 	provider, err := goose.NewProvider(goose.DialectPostgres, db, files,
 		goose.WithLocker(locker), goose.WithSlog(log), goose.WithDisableGlobalRegistry(true))
 	if err != nil {
 		return fmt.Errorf("schema: %w", err)
 	}
-	if err := applyEach(ctx, provider, migrationTimeout, done); err != nil {
+	if err := applyEach(ctx, provider, migrationTimeout, done, log); err != nil {
 		return fmt.Errorf("schema: %w", err)
 	}
 	done.Version, err = provider.GetDBVersion(ctx)
@@ -238,11 +244,32 @@ func applySchema(ctx context.Context, cc *pgx.ConnConfig, done *Migrations, log 
 // together would have to grow with each release.
 const migrationTimeout = 30 * time.Minute
 
+// On PostgreSQL, a migration that waits for a table's lock makes every later statement on that table wait behind it. One
+// forgotten transaction or a running backup would so stop all companies. A migration therefore gives up its place in the
+// queue, and tries again after a pause. It waits longer than the second after which autovacuum gives way.
+const (
+	migrationLockTimeout = `SET lock_timeout = '1500ms'`
+	migrationLockPause   = 5 * time.Second
+)
+
+func applyNext(ctx context.Context, provider *goose.Provider, log *slog.Logger) (*goose.MigrationResult, error) {
+	for {
+		result, err := provider.UpByOne(ctx)
+		if pg, ok := errors.AsType[*pgconn.PgError](err); !ok || pg.Code != "55P03" {
+			return result, err
+		}
+		log.WarnContext(ctx, "a migration waits for another session's transaction; see RUNBOOK.md#postgresql-sessions-wait-for-a-lock")
+		if !routine.Sleep(ctx, migrationLockPause) {
+			return nil, fmt.Errorf("another session keeps a table locked: %w", ctx.Err())
+		}
+	}
+}
+
 // applyEach applies the pending migrations, each within its own time limit.
-func applyEach(ctx context.Context, provider *goose.Provider, limit time.Duration, done *Migrations) error {
+func applyEach(ctx context.Context, provider *goose.Provider, limit time.Duration, done *Migrations, log *slog.Logger) error {
 	for {
 		step, cancel := context.WithTimeout(ctx, limit)
-		result, err := provider.UpByOne(step)
+		result, err := applyNext(step, provider, log)
 		late := step.Err() != nil && ctx.Err() == nil
 		cancel()
 		switch {

@@ -12,6 +12,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/jackc/pgx/v5"
 	"github.com/jackc/pgx/v5/stdlib"
 	"github.com/pressly/goose/v3"
 
@@ -40,6 +41,7 @@ func TestOneAfterTheOther(t *testing.T) {
 			{"an empty database knows no company", anEmptyDatabaseKnowsNoCompany},
 			{"migrate restores the roles", migrateRestoresTheRoles},
 			{"an older migrate changes nothing", anOlderMigrateChangesNothing},
+			{"a migration gives way", aWaitingMigrationGivesWay},
 			{"remove and add a region", removeAndAddRegion},
 			{"plans", plans},
 			{"the console finds drills and canaries", theConsoleFindsDrillsAndCanaries},
@@ -161,7 +163,7 @@ func TestAMigrationThatOutlastsItsLimitIsGivenUp(t *testing.T) {
 		}}
 		provider, err := goose.NewProvider(goose.DialectPostgres, db, nil, goose.WithGoMigrations(goose.NewGoMigration(1, endless, nil)))
 		if err == nil {
-			err = applyEach(s.ctx, provider, 200*time.Millisecond, new(Migrations))
+			err = applyEach(s.ctx, provider, 200*time.Millisecond, new(Migrations), testDeps().Log)
 		}
 		if err == nil || !strings.Contains(err.Error(), "run `punchclock migrate` again") {
 			t.Errorf("got %v, want the advice to migrate again", err)
@@ -188,4 +190,24 @@ func TestBadRegionNameIsRefused(t *testing.T) {
 			t.Errorf("region %q: %v", name, err)
 		}
 	}
+}
+
+func aWaitingMigrationGivesWay(t *testing.T, s *testStore) {
+	if s.Engine == CockroachDB {
+		return // its schema changes lock no tables
+	}
+	s.exec(`DELETE FROM goose_db_version WHERE version_id >= 37`) // it alters days
+	forgotten, err := pgx.Connect(s.ctx, s.cfg.URL)
+	s.must(err)
+	s.must(errorOf(forgotten.Exec(s.ctx, `BEGIN; SELECT count(*) FROM days`)))
+	migrated := make(chan error, 1)
+	go func() { migrated <- errorOf(Migrate(s.ctx, s.cfg.URL, nil, testDeps().Log)) }()
+	waits := func() (waiting bool) {
+		s.must(s.admin.QueryRow(s.ctx, `SELECT count(*) > 0 FROM pg_locks WHERE relation = 'days'::regclass AND NOT granted`).Scan(&waiting))
+		return waiting
+	}
+	await(t, "the migration waits for the table", waits)
+	await(t, "the migration has left the table's queue", func() bool { return !waits() })
+	s.must(forgotten.Close(s.ctx))
+	s.must(<-migrated)
 }
