@@ -124,7 +124,7 @@ func (w *Watcher) Close() {
 	}
 }
 
-// ClockOffset returns how far the node's clock was ahead of the database's at the last comparison.
+// ClockOffset estimates how far the node's clock was ahead of the database's at the last comparison.
 func (w *Watcher) ClockOffset() time.Duration { return time.Duration(w.offset.Load()) }
 
 // DatabaseAway reports whether the database has been silent for longer than DatabaseGrace. Peers are told so.
@@ -155,7 +155,11 @@ func (w *Watcher) watch(ctx context.Context) {
 }
 
 func (w *Watcher) checkClock(offset, roundTrip time.Duration) {
-	w.offset.Store(int64(offset))
+	// A measurement only shows that the offset is within half a round trip of it. The estimate moves no further than that
+	// requires, so that a slow reply neither raises the alert ClockOff nor clears it.
+	estimate := min(max(w.ClockOffset(), offset-roundTrip/2), offset+roundTrip/2)
+	w.offset.Store(int64(estimate))
+
 	reason := ""
 	if offset.Abs() > w.cfg.MaxClockOffset+roundTrip/2 {
 		reason = fmt.Sprintf("the clock is %s off the database's", offset.Round(time.Millisecond))

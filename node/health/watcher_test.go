@@ -212,3 +212,19 @@ func TestConfigIsChecked(t *testing.T) {
 		}
 	}
 }
+
+func TestASlowReplyIsNotReportedAsAnOffset(t *testing.T) {
+	const ms = time.Millisecond
+	w := newWatched(t)
+	for _, c := range []struct{ measured, roundTrip, want time.Duration }{
+		{450 * ms, 1000 * ms, 0},
+		{400 * ms, 2 * ms, 399 * ms},
+		{0, 1000 * ms, 399 * ms},
+		{-900 * ms, 1000 * ms, -400 * ms},
+	} {
+		w.checkClock(c.measured, c.roundTrip)
+		if got := w.ClockOffset(); got != c.want {
+			t.Errorf("after measuring %s in a round trip of %s, the offset is %s, want %s", c.measured, c.roundTrip, got, c.want)
+		}
+	}
+}
