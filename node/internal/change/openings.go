@@ -76,10 +76,8 @@ func (d *decision) importOpening(o *OpeningBalance, company leave.Policy, index 
 		return roster.Outcome{Err: punch.InvalidField("unit", "must be days or hours, is %.64q", unit)}
 	}
 	doubts := d.doubtOpening(o, unit, account)
-	if o.Allowance != nil {
-		if err := account.SetAllowance(o.Kind, o.Date, ledger.In(unit, *o.Allowance)); err != nil {
-			return roster.Outcome{Err: err}
-		}
+	if err := setAllowance(&doubts, o, unit, account); err != nil {
+		return roster.Outcome{Err: err}
 	}
 	document, err := EncodeDocument(AllowancesDocument, account.Personal)
 	if err != nil {
@@ -103,6 +101,25 @@ func (d *decision) importOpening(o *OpeningBalance, company leave.Policy, index 
 		outcome.State = cmp.Or(outcome.State, roster.Changed)
 	}
 	return outcome
+}
+
+// setAllowance gives the account the allowance of an opening balance, if it has one. It adds a doubt if that overrides the
+// allowance of later years, even with an equal figure, because the person then no longer follows the company's changes.
+func setAllowance(found *doubts, o *OpeningBalance, unit string, account *leave.Account) error {
+	if o.Allowance == nil {
+		return nil
+	}
+	before := account.Personal
+	next, _ := account.Rule(o.Kind, account.Company.YearStarts.YearOf(o.Date)+1)
+	if err := account.SetAllowance(o.Kind, o.Date, ledger.In(unit, *o.Allowance)); err != nil {
+		return err
+	}
+	if next.IsSet() && !same(before, account.Personal) {
+		found.add("allowance", "gets a personal allowance, which overrides the yearly allowance of %.6g %s in later years too; "+
+			"if the file's figure is prorated or includes carried leave, leave its column out, or after the import "+
+			"remove the personal allowance under Set allowances on the person's page", next.Value(), next.Unit())
+	}
+	return nil
 }
 
 // doubts collects the reasons for which a person's balance will not be what a file says.
@@ -143,18 +160,17 @@ func (d *decision) doubtOpening(o *OpeningBalance, unit string, account *leave.A
 	year := years.YearOf(o.Date)
 	rule, _ := account.Rule(o.Kind, year)
 	next, _ := account.Rule(o.Kind, year+1)
-	if o.Balance != 0 && rule.CarryOver == nil && next.CarryOver != nil {
-		doubt("carry_over", "is not carried into the next leave year, because the rule that carries leave over begins only then; let it begin in %d", year)
+	// A balance of the last week of a year leaves no time to use it, so its sender expects it to be carried over.
+	const daysInWeek = 7
+	meantToCarry := next.CarryOver != nil || years.Last(year)-o.Date < daysInWeek
+	if o.Balance != 0 && rule.CarryOver == nil && meantToCarry {
+		doubt("carry_over", "is not carried into the next leave year; to keep it, let a rule that carries leave over begin in %d", year)
 	}
 	if last := d.lastDayOf(o.Employee); rule.Accrual == leave.Prorated && o.Date < last && last < years.Last(year) {
 		doubt("last_day", "loses the allowance for the time after the last day, %s; if the file has deducted that already, add it back", last)
 	}
 	if o.Unit == "" && unit == "days" && max(o.Balance, *cmp.Or(o.Allowance, &o.Balance)) > mostLikelyDays {
 		doubt("unit", "is read as days, because the file names no unit; if it is hours, add a column Unit")
-	}
-	if o.Allowance != nil && next.IsSet() && (next.Unit() != unit || next.Value() != *o.Allowance) {
-		doubt("allowance", "differs from the yearly allowance of %.6g %s, which it can replace in later years too; "+
-			"if it is prorated or includes carried leave, leave its column out", next.Value(), next.Unit())
 	}
 	return found
 }

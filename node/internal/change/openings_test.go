@@ -3,7 +3,9 @@ package change
 import (
 	"testing"
 
+	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/leave"
+	"github.com/punchclock/punchclock/node/internal/leave/ledger"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/roster"
 )
@@ -35,5 +37,48 @@ func TestRetentionFixesTheStartOfTheLeaveYear(t *testing.T) {
 	policy.YearStarts = 4
 	if _, err := c.decide(operator.By, Allowances{Policy: policy}); punch.CodeOf(err) != punch.Conflict {
 		t.Errorf("moving the leave year gives %v, want a conflict", err)
+	}
+}
+
+func TestABalanceThatLapsesAtOnceGetsAWarning(t *testing.T) {
+	c := newCompany(t, places[0])
+	years := leave.DefaultPolicy().YearStarts
+	year := years.YearOf(c.today)
+	for date, want := range map[attendance.Date]string{
+		years.Last(year-1) - 3: "carry_over",
+		years.Last(year - 1):   "carry_over",
+		years.First(year):      "",
+		years.Last(year):       "carry_over",
+	} {
+		plan, err := c.decide(operator.By, OpeningBalances{{Employee: "ben", Kind: "leave", Date: date, Balance: 3, Allowance: new(30.0)}})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got := plan.Outcomes[0]; got.Err != nil || got.WarningField != want {
+			t.Errorf("a balance on %s without a rule for carrying over gives %+v, want the warning %q", date, got, want)
+		}
+	}
+}
+
+// A person's own allowance no longer follows the company's, even if the two are equal when it is imported.
+func TestAnImportWarnsWheneverItOverridesTheCompanysAllowance(t *testing.T) {
+	c := newCompany(t, places[0])
+	policy := leave.DefaultPolicy()
+	year := policy.YearStarts.YearOf(c.today)
+	policy.Rules = []leave.Rule{{Kind: "leave", FromYear: year, Quantity: ledger.In("days", 30)}}
+	c.given(Allowances{Policy: policy})
+	for _, row := range []struct {
+		year      int
+		allowance float64
+		want      string
+	}{{year, 30, ""}, {year, 25, "allowance"}, {year - 1, 30, "allowance"}} {
+		opening := OpeningBalance{Employee: "ben", Kind: "leave", Date: policy.YearStarts.First(row.year), Allowance: &row.allowance}
+		plan, err := c.decide(operator.By, OpeningBalances{opening})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got := plan.Outcomes[0]; got.Err != nil || got.WarningField != row.want {
+			t.Errorf("an allowance of %v days in %d gives %+v, want the warning %q", row.allowance, row.year, got, row.want)
+		}
 	}
 }

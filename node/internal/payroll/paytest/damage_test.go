@@ -70,7 +70,10 @@ func newOffice(t *testing.T, env *testkit.Deployment, company, zone string) *off
 	apitest.Call[object](o.Shop, o.token, "POST /v1/roster/schedules?rebuild=1", week, 200)
 	apitest.Call[object](o.Shop, o.token, "POST /v1/roster/employees", people, 200)
 	apitest.Call[object](o.Shop, o.token, "POST /v1/roster/assignments?rebuild=1", assignments, 200)
-	apitest.Call[object](o.Shop, o.token, "PUT /v1/leave-allowances", object{"allowances": []object{{"kind": "leave", "days": 25}}}, 204)
+	// Without the rule, yesterday's balance would rightly get a warning on New Year's Day.
+	carries := object{"kind": "leave", "from_year": now.AddDate(0, 0, -1).Year(), "days": 25, "carry_over": object{}}
+	leave := object{"allowances": []object{{"kind": "leave", "days": 25}}, "rules": []object{carries}}
+	apitest.Call[object](o.Shop, o.token, "PUT /v1/leave-allowances", leave, 204)
 	return o
 }
 

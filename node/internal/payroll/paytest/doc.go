@@ -1,5 +1,6 @@
 // Package paytest compares a real node with a second calculator of pay. That calculator follows docs/using/rules.md
-// minute by minute and shares no code with the product, so a difference is a fault in one of them or a gap in the manual.
+// and docs/reference/hours.md minute by minute. It shares no code with the product,
+// so a difference is a fault in one of them or a gap in the manual.
 //
 // The package has only tests. Each seed is a random company, entered through the public API. Its exports, timesheets,
 // seals and attendance report are compared, but not its marks, flexitime, wrong keys or the sites of kiosks. Beyond the first
