@@ -45,6 +45,12 @@ func rollbackSQL(regions int) string {
 		`SELECT 'parts', t.company_id, t.calendar || ' on ' || t.date::text, '', t.part FROM calendars AS t
 			WHERE t.crdb_region IN (` + strings.Join(in, ", ") + `) AND t.company_id = ANY ($1::text[])
 			AND t.part NOT IN ('full', 'first_half', 'second_half')`,
+		`SELECT 'payouts', e.company_id, e.employee_id || ' on ' || e.date::text, '', coalesce((SELECT max(p.state) FROM periods AS p
+				WHERE p.crdb_region IN (` + strings.Join(in, ", ") + `) AND p.company_id = ANY ($1::text[]) AND p.company_id = e.company_id
+				AND p.state = 'closed' AND e.date BETWEEN p.from_date AND p.to_date), '')
+			FROM (SELECT t.company_id, t.employee_id, ` + entryDate + ` AS date FROM employee_documents AS t
+				WHERE t.crdb_region IN (` + strings.Join(in, ", ") + `) AND t.company_id = ANY ($1::text[])
+				AND ` + isEntry + ` AND strpos(t.document, '"type":"payout"') > 0) AS e`,
 	}
 	for _, t := range rollbackTables {
 		used := []string{isNewer("t")}
@@ -97,7 +103,9 @@ func (db app) checkRollbackOfFeeds(ctx context.Context) (storedrules.Report, err
 	err := db.query(ctx, backgroundLane, func(ctx context.Context, pool *pool) error {
 		restored, err := latestRestore(ctx, pool)
 		if !restored.IsZero() {
-			report.Add(storedrules.RestoredFeeds, storedrules.EveryCompany, "restored at "+restored.Format(time.RFC3339))
+			place := "restored at " + restored.Format(time.RFC3339)
+			report.Add(storedrules.RestoredFeeds, storedrules.EveryCompany, place)
+			report.Add(storedrules.RestoreWarnings, storedrules.EveryCompany, place)
 		}
 		return err
 	})
@@ -125,6 +133,10 @@ func checkRollbackOf(ctx context.Context, q querier, companies, regions []string
 			report.Add(storedrules.MakeUpDays, company, place)
 		case table == "parts":
 			report.Add(storedrules.RestDays, company, place)
+		case table == "payouts" && text == "closed":
+			report.Add(storedrules.ClosedPayouts, company, place)
+		case table == "payouts":
+			report.Add(storedrules.OpenPayouts, company, place)
 		case table == "webhooks":
 			report.Add(storedrules.OwnersWebhooks, company, place)
 		case table == "employees":

@@ -174,6 +174,7 @@ func TestTheRollbackCheckNamesWhatThePreviousReleaseLacks(t *testing.T) {
 			"ignored: leave rules (accrual, carry-over, hours)",
 			"ignored: payouts and manual entries of balances: anna",
 			"ignored: a required identity provider",
+			"ignored: payouts in open pay runs: anna on " + date,
 			"note: passkeys and recovery codes: anna",
 			"note: devices signed in through another device or an unconfirmed address: anna",
 			"note: managers of sites or of several teams: anna",

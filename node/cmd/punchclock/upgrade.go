@@ -14,7 +14,7 @@ import (
 // upgradeCommand is `punchclock upgrade`.
 type upgradeCommand struct {
 	Status   upgradeStatusCommand   `cmd:"" help:"Show whether the upgrade is finalized, and whether older releases are connected."`
-	Check    upgradeCheckCommand    `cmd:"" help:"List what each company has stored that an older release cannot read or would ignore. Exit status 1: a rollback is unsafe."`
+	Check    upgradeCheckCommand    `cmd:"" help:"List what each company has stored that an older release cannot read, would ignore or would pay differently. Advise what to repair, and show how the repairs would change hours. Exit status 1: a rollback is unsafe."`
 	Finalize upgradeFinalizeCommand `cmd:"" help:"Store days and changes compactly from now on. This ends the option to roll back to 0.3. Use the migrator's account."`
 }
 
@@ -32,8 +32,9 @@ func (c *upgradeStatusCommand) Run(ctx context.Context, out io.Writer) error {
 
 type upgradeCheckCommand struct {
 	database
-	To           string `required:"" placeholder:"VERSION" help:"Release to roll back to: 0.3 or a later one."`
-	AllowIgnored bool   `help:"Accept features that the older release would ignore, and fail only for data that it cannot read."`
+	To           string   `required:"" placeholder:"VERSION" help:"Release to roll back to: 0.3 or a later one."`
+	AllowIgnored bool     `help:"Accept features that the older release would ignore, and fail only for data that it cannot read."`
+	HoursOf      []string `placeholder:"COMPANY" help:"Companies whose changes of hours are shown. Default: the first 10 whose rules need a repair."`
 }
 
 // Validate runs before the command, so that a mistyped version has the exit status of an invalid command line.
@@ -51,25 +52,27 @@ func (c *upgradeCheckCommand) Run(ctx context.Context, out io.Writer) error {
 	if !known { // Validate has refused every other unknown version.
 		return errors.New("--to is empty: the previous release is " + storedrules.PreviousRelease)
 	}
-	ctx, db, done, err := c.begin(ctx)
+	limited, db, done, err := c.begin(ctx)
 	if err != nil {
 		return err
 	}
 	defer done()
 	store := store.Of(db)
-	switch u, err := store.Upgrade(ctx); {
+	switch u, err := store.Upgrade(limited); {
 	case err != nil:
 		return err
 	case u.Format > release.Format:
 		return fmt.Errorf("a rollback is unsafe: the database was finalized at %s, and %s cannot read compact days; it needs an earlier backup",
 			u.FinalizedAt.Format(time.RFC3339), release.Name)
 	}
-	report, err := store.CheckRollback(ctx)
+	report, err := store.CheckRollback(limited)
 	if err != nil {
 		return err
 	}
 	report = report.UnknownTo(release)
 	report.Print(out)
+	release.PrintMiscounts(out)
+	c.printAdjusted(ctx, out, db, release, report.Adjusted())
 	return report.Verdict(out, release, c.AllowIgnored)
 }
 

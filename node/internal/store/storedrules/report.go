@@ -74,6 +74,26 @@ func (r Report) Companies(e Effect) int {
 	return len(found)
 }
 
+// Adjusted returns, in order, the companies whose past hours can change if the advice is followed.
+func (r Report) Adjusted() []string {
+	found := make(map[string]*uses)
+	for f, companies := range r {
+		if strings.HasSuffix(f.Advice, adjusts) {
+			maps.Copy(found, companies)
+		}
+	}
+	return slices.Sorted(maps.Keys(found))
+}
+
+// PrintMiscounts says which days a release pays differently in any company.
+func (to Release) PrintMiscounts(out io.Writer) {
+	fmt.Fprintf(out, "%s computes these days differently (CHANGELOG.md):\n", to.Name)
+	for _, release := range Releases[:slices.Index(Releases, to)+1] {
+		fmt.Fprintln(out, " ", release.Miscounts)
+	}
+	fmt.Fprintf(out, " %s\n\n", refolded)
+}
+
 // Print explains each feature in use once, and gives each of its companies a line.
 func (r Report) Print(out io.Writer) {
 	for _, f := range all() {

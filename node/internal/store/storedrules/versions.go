@@ -30,14 +30,20 @@ type Release struct {
 	Rules int64
 	// Format is the highest format of a finalized database that it reads, and 0 if it reads none.
 	Format int
+	// Miscounts names the days whose hours its successor has corrected. The releases before it miscount them too.
+	Miscounts string
 }
 
 // Releases are the targets of a rollback, the newest first. A release stays among them for good, because scripts that were
 // written for its successor ask about it, and because an installation may have upgraded from it directly.
 var Releases = []Release{
-	{Name: PreviousRelease, Rules: 3, Format: 1},
-	{Name: "0.4", Rules: 2, Format: 1},
-	{Name: "0.3", Rules: FirstVersion, Format: 0},
+	{Name: PreviousRelease, Rules: 3, Format: 1, Miscounts: "call-outs before a shift, breaks beside unapproved time, and a holiday after a leaver's change of zone"},
+	{
+		Name: "0.4", Rules: 2, Format: 1,
+		Miscounts: "lunches at a clock change, unequal half days, split shifts without a clock-out, nights with another job or site, " +
+			"and clock-outs that a manager has corrected",
+	},
+	{Name: "0.3", Rules: FirstVersion, Format: 0, Miscounts: "leave without a work pattern, half days, shifts on holidays, long shifts and weekly targets"},
 }
 
 // Effect is what a release does with a feature that it does not know.
@@ -76,17 +82,24 @@ const (
 const (
 	allowances = "leave_allowances"
 
+	// adjusts ends every piece of advice that edits the rules of past dates.
+	adjusts = " This changes past hours, and closed runs get adjustments."
+	// refolded ends the consequence of a correction that the older release lacks.
+	refolded   = " This concerns new days, and each day whose punches or rules change. A closed day then gets an adjustment."
+	callOuts   = "A call-out shortly before the next shift counts for that shift, hides lateness, and is taken off sick pay." + refolded
+	reviewDays = "Have payroll review such days. The next upgrade corrects them, in closed runs by adjustments."
+
 	breaksCompany = "The company's days are not computed, and its board, totals and exports fail. Punches are still recorded."
 	stopsFolds    = "The company's days are not computed, its rota fails, and its totals and exports stay incomplete."
 	editSettings  = "Run `punchclock company settings COMPANY > FILE`, remove the member from every version, and run " +
-		"`punchclock company settings COMPANY FILE --rebuild`. This can change past hours."
+		"`punchclock company settings COMPANY FILE --rebuild`." + adjusts
 	editSchedules = "Save the entries of GET /v1/roster/schedules, remove the member from every version, and run " +
-		"`punchclock schedule import FILE --company COMPANY --rebuild`. This can change past hours."
+		"`punchclock schedule import FILE --company COMPANY --rebuild`." + adjusts
 	editWorkplace = "Run `punchclock company settings COMPANY > FILE`, set workplace to {} in every version, and run " +
-		"`punchclock company settings COMPANY FILE --rebuild`. This can change past hours."
-	editShifts    = "In the rota, take the site and the job off each of these shifts."
-	removeStandby = "Export open pay runs first, and then remove the standby shifts. This can change past hours."
-	removeWindows = "Export open pay runs first, and then remove the start windows of these shifts. This can change past hours."
+		"`punchclock company settings COMPANY FILE --rebuild`." + adjusts
+	editShifts    = "In the rota, take the site and the job off each of these shifts." + adjusts
+	removeStandby = "Export open pay runs first, and then remove the standby shifts." + adjusts
+	removeWindows = "Export open pay runs first, and then remove the start windows of these shifts." + adjusts
 	wrongBalances = "Balances are wrong, and saving the allowances deletes this for good."
 	stopsBalances = "Requests that read them fail: leave, balances, flexitime, payouts, retention and payroll exports."
 	editLeave     = "Take this out of the leave rules, and correct the balances with manual entries."
@@ -120,7 +133,7 @@ var Features = []*Feature{
 	{
 		Shifts, "", `"next":{`, 2, Unreadable, "dates of the rota with several shifts",
 		"Days near these dates are not computed, the rota fails there, and totals and exports stay incomplete.",
-		"In the rota, give each of these dates one shift, with a lunch for the gap.",
+		"In the rota, give each of these dates one shift, with a lunch for the gap." + adjusts,
 	},
 	{Settings, "", `"workplace":`, 2, Unreadable, "sites and jobs (workplace)", breaksCompany, editWorkplace},
 	{Schedules, "", `"site":`, 2, Unreadable, "schedules with a site", stopsFolds, editSchedules},
@@ -130,6 +143,16 @@ var Features = []*Feature{
 	{Schedules, "", `"standby":`, 3, Unreadable, "schedules with standby shifts", stopsFolds, removeStandby},
 	{Shifts, "", `"standby":`, 3, Unreadable, "standby shifts in the rota", stopsFolds, removeStandby},
 	{EmployeeDocuments, "rota:", `"standby":`, 3, Unreadable, "drafts, offers and notices of standby shifts", "The rota fails on these dates.", removeStandby},
+	{Schedules, "", `"standby":`, 4, Note, "pay for call-outs from the standby of a schedule", callOuts, reviewDays},
+	{Shifts, "", `"standby":`, 4, Note, "pay for call-outs from standby in the rota", callOuts, reviewDays},
+	{
+		Settings, "", `"outside_shift":`, 4, Note, "required breaks beside time that is not approved",
+		"Waiting or declined time counts as the break, so the break is not deducted." + refolded, reviewDays,
+	},
+	{
+		Settings, "", `"unpaid":[`, 4, Note, "sickness during unpaid leave", "Sickness that is entered replaces the unpaid leave, and is paid.",
+		"Have managers enter no sickness during unpaid leave. The next upgrade does not correct it.",
+	},
 	{
 		CompanyDocuments, "profile", `"rota":{`, 2, Note, "options of the rota",
 		"Staff cannot trade shifts, and saving the company's details turns the options off.", "Turn them on again after the next upgrade.",
@@ -215,12 +238,28 @@ var (
 	MakeUpDays = &Feature{
 		Version: 3,
 		Effect:  Unreadable, What: "make-up working days in calendars", Consequence: stopsFolds,
-		Advice: "Remove them under Settings → Holidays, and plan shifts for these dates in the rota. This can change past hours.",
+		Advice: "Remove them under Settings → Holidays, and plan shifts for these dates in the rota." + adjusts,
 	}
 	RestDays = &Feature{
 		Version: 4,
 		Effect:  Unreadable, What: "swapped rest days and substitute days in calendars", Consequence: stopsFolds,
-		Advice: "Run `punchclock holiday add-country` for those years without --rest-days. This pays the swapped rest days, also in closed runs.",
+		Advice: "Run `punchclock holiday add-country` for those years without --rest-days." + adjusts,
+	}
+	OpenPayouts = &Feature{
+		Version: 3,
+		Effect:  Ignored, What: "payouts in open pay runs", Consequence: "Exports leave them out, although they have lowered the balances.",
+		Advice: "Have payroll add payouts by hand to each run that the older release exports, but to none that is exported after the next upgrade.",
+	}
+	ClosedPayouts = &Feature{
+		Version: 3,
+		Effect:  Note, What: "payouts in closed pay runs", Consequence: "A new export of such a run leaves them out.",
+		Advice: "Before the rollback, export the closed runs that have not been paid yet.",
+	}
+	RestoreWarnings = &Feature{
+		Version: 4,
+		Effect:  Note, What: "the precautions after a restore",
+		Consequence: "Webhooks do not wait for `company complete`, owners are not asked to review access, and no run says that it may have been paid.",
+		Advice:      "Finish the steps after the restore first.",
 	}
 	Credentials = &Feature{
 		Version: 2,
@@ -312,5 +351,8 @@ func ReleaseNames() string {
 }
 
 func all() []*Feature {
-	return slices.Concat([]*Feature{Newer, MakeUpDays, RestDays}, Features, []*Feature{Credentials, DependentSessions, SiteManagers, APIKeys, BoundCalendars, OwnersWebhooks, RestoredFeeds})
+	return slices.Concat([]*Feature{Newer, MakeUpDays, RestDays}, Features, []*Feature{
+		OpenPayouts, ClosedPayouts, Credentials, DependentSessions, SiteManagers, APIKeys, BoundCalendars, OwnersWebhooks, RestoredFeeds,
+		RestoreWarnings,
+	})
 }
