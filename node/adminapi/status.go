@@ -123,7 +123,7 @@ func (s *Status) WriteTable(out io.Writer) error {
 	}
 	s.Upkeep.Each(func(subject, text, _ string) { line(subject, text) })
 	if s.RestoredAt != "" {
-		line("RESTORED", s.RestoredAt+": devices of unknown companies keep their punches until `punchclock company complete`")
+		line("RESTORED", s.RestoredAt+": webhooks wait, and devices of unknown companies keep their punches until `punchclock company complete`")
 	}
 	line()
 	line("REGION", "READY", "EVACUATED", "LEVEL")

@@ -91,6 +91,7 @@ func (db app) OpenPoints(ctx context.Context, home, company string, run payroll.
 	_, err = db.readCompany(ctx, home, company, board.Look{Fresh: true}, func(_ context.Context, v *companyView) error {
 		open = payroll.OpenPoints{}
 		v.queueUnsettled(run.From, run.To, &open.Unsettled)
+		v.queueLatestRestore(&open.LatestRestore)
 		if run.State == payroll.Closed {
 			v.queueRunAdjusted(run, &open.Adjusted)
 			return nil

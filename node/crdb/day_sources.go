@@ -222,7 +222,7 @@ func (db *DB) Correction(ctx context.Context, home region.Name, company string, 
 }
 
 // LatestCanary returns when the canary of a home was last heard, and the zero time without a canary. Its company is named
-// canary-HOME, see docs/operations/canary.md, so the statement reads a few rows by their key.
+// canary-HOME, see docs/operations/monitoring.md#canary, so the statement reads a few rows by their key.
 func (db *DB) LatestCanary(ctx context.Context, home string) (at time.Time, err error) {
 	err = db.query(ctx, readLane(home), func(ctx context.Context, pool *pool) error {
 		var latest *time.Time

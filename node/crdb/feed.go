@@ -205,9 +205,13 @@ func (db *DB) Webhooks(ctx context.Context, home string) (list []feed.WebhookSta
 	}.run(ctx, db, home)
 }
 
-// Deliveries implements feed.WebhookStore.
+// Deliveries implements feed.WebhookStore. After a restore it fails until CompaniesComplete has been called. Every pass of a
+// webhook begins with this read, so nothing is delivered meanwhile, while the backlog still shows in the metrics.
 func (db *DB) Deliveries(ctx context.Context, home, company, webhook string, limit int) (list []feed.Delivery, err error) {
 	err = db.query(ctx, readLane(home), func(ctx context.Context, pool *pool) error {
+		if err := holdWebhooks(ctx, pool); err != nil {
+			return err
+		}
 		rows, err := pool.Query(ctx, waitingSQL, home, company, webhook, limit)
 		if err != nil {
 			return err

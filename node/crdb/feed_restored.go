@@ -18,6 +18,8 @@ import (
 const feedRestoredControl = "feed restored"
 
 const (
+	controlSQL = `SELECT value FROM controls WHERE name = $1`
+
 	// lockCountersSQL locks in the same order as folds do, in case a node is running.
 	lockCountersSQL = `SELECT crdb_region::text, company_id, next_seq FROM timesheets
 		WHERE crdb_region = $1::text::crdb_internal_region AND company_id = ANY ($2::text[]) ORDER BY company_id FOR UPDATE`
@@ -90,7 +92,7 @@ func latestRestore(ctx context.Context, q querier) (time.Time, error) {
 
 // controlTime returns the time that a row of the table controls holds, or zero if there is no such row.
 func controlTime(ctx context.Context, q querier, name string) (time.Time, error) {
-	values, err := queryStrings(ctx, q, `SELECT value FROM controls WHERE name = $1`, name)
+	values, err := queryStrings(ctx, q, controlSQL, name)
 	if err != nil || len(values) == 0 {
 		return time.Time{}, err
 	}

@@ -270,6 +270,10 @@ func webhooksPassLostChanges(t *testing.T, s *testStore, company string) {
 	s.reportRestore(MigratorRole)
 	marker := s.mustConsume(company, 4)
 	s.change("us-east", company, marker+1, marker+1, "anna")
+	if _, err := s.Deliveries(s.ctx, "us-east", company, "behind", 1); err == nil || !strings.Contains(err.Error(), "company complete") {
+		t.Errorf("before the restore is complete, a pass begins with the error %v; want it held", err)
+	}
+	s.must(errorOf(s.CompaniesComplete(s.ctx, time.Time{})))
 	s.sender("us-east", company)
 	await(t, "change 3 has arrived once, and the marker and the next change three times", func() bool { return r.distinct() == 7 })
 	await(t, "no webhook has a backlog", func() bool {

@@ -30,7 +30,7 @@ func newMetrics(provider metric.MeterProvider) (m metrics, err error) {
 		return m, fmt.Errorf("database metrics: %w", err)
 	}
 	if m.rows, err = meter.Int64Counter("punchclock.database.punches", metric.WithUnit("{punch}"),
-		metric.WithDescription("Punches settled by the database, by home region and result.")); err != nil {
+		metric.WithDescription("Punches that this node tried to write, by home region and result: recorded, replayed or an error code.")); err != nil {
 		return m, fmt.Errorf("database metrics: %w", err)
 	}
 	if m.inTransit, err = meter.Int64Counter("punchclock.database.punches.in_transit", metric.WithUnit("{punch}"),
@@ -38,7 +38,7 @@ func newMetrics(provider metric.MeterProvider) (m metrics, err error) {
 		return m, fmt.Errorf("database metrics: %w", err)
 	}
 	if m.prepares, err = meter.Int64Counter("punchclock.database.prepares", metric.WithUnit("{statement}"),
-		metric.WithDescription("Statements that were prepared on a connection, by pool. A first punch should find its statements prepared.")); err != nil {
+		metric.WithDescription("Statements that were prepared on a connection, by pool. Nodes prepare those for punches in advance.")); err != nil {
 		return m, fmt.Errorf("database metrics: %w", err)
 	}
 	// A counter must exist before the first failure, or an alert on its increase misses that failure.

@@ -13,8 +13,9 @@ import (
 	"github.com/punchclock/punchclock/node/internal/rota"
 )
 
-// offersReach is the last date of an offer, counted from yesterday.
-const offersReach = rota.OfferAhead + 1
+// offersReach is the last date of an offer, counted from yesterday's work date. Between midnight and the day boundary, that
+// date lies two days before the calendar date from which OfferAhead counts.
+const offersReach = rota.OfferAhead + 2
 
 // readOffers reads a company's offers, and then the rota of the people that concerned returns. queue may add statements to
 // the first round trip.

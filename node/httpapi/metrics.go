@@ -62,7 +62,7 @@ func newInstruments(meter metric.Meter, secure bool, inFlight, held func() int64
 	m.duration, errs[0] = meter.Float64Histogram("http.server.request.duration", metric.WithUnit("s"),
 		metric.WithDescription("Time from a request's headers to its response."))
 	_, errs[1] = meter.Int64ObservableCounter("punchclock.http.requests", metric.WithUnit("{request}"),
-		metric.WithDescription("Requests: ok, gone when the caller left, or refused by code."), metric.WithInt64Callback(m.requests.Observe))
+		metric.WithDescription("Requests, by outcome: ok, gone (the caller disconnected first) or the error's code."), metric.WithInt64Callback(m.requests.Observe))
 	_, errs[2] = meter.Int64ObservableCounter("punchclock.http.punches", metric.WithUnit("{punch}"),
 		metric.WithDescription("Punches, alone or in batches, by outcome."), metric.WithInt64Callback(punches.Observe))
 	_, errs[3] = meter.Int64ObservableGauge("punchclock.http.in_flight", metric.WithUnit("{punch}"),

@@ -473,6 +473,34 @@ paths:
             application/json:
               schema: {$ref: "#/components/schemas/Restore"}
         default: {$ref: "#/components/responses/Refused"}
+  /v1/restore/review:
+    get:
+      operationId: readRestoreReview
+      tags: [Company]
+      summary: Whether access must be reviewed after a restore
+      description: |
+        A restore brings back the credentials, roles and webhooks that were ended after its backup. For owners and operators.
+      responses:
+        "200":
+          description: The restore whose review is due, or an empty object.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/RestoreReview"}
+        default: {$ref: "#/components/responses/Refused"}
+    put:
+      operationId: confirmRestoreReview
+      tags: [Company]
+      summary: Confirm that access has been reviewed
+      description: |
+        Ends the owners' notice. The response is 409 if the review of another restore is due. For owners and operators.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/RestoreReview"}
+      responses:
+        "204": {description: No review is due now.}
+        default: {$ref: "#/components/responses/Refused"}
   /v1/source-names:
     get:
       operationId: listSourceNames
@@ -2976,7 +3004,7 @@ paths:
       tags: [Sign-in]
       summary: Say who the caller is
       description: |
-        Works with every kind of token.
+        Works with every kind of token except an API key.
       responses:
         "200":
           description: The caller.
@@ -4562,6 +4590,10 @@ components:
               name: {type: string}
               punches: {type: integer, description: Made before the restore and recorded after it.}
         more: {type: boolean, description: Whether the list is cut.}
+    RestoreReview:
+      type: object
+      properties:
+        restored_at: {type: string, format: date-time, description: "Identifies the restore. A confirmation must repeat it exactly."}
     SourceNames:
       type: object
       required: [names]
@@ -5401,6 +5433,12 @@ components:
         more_outstanding: {type: integer, minimum: 1}
         computing: {type: boolean, description: Corrections or changes of the roster have not reached the days yet.}
         previous_open: {type: boolean, description: The run before is open although an earlier one is closed.}
+        restored_at:
+          type: string
+          format: date-time
+          description: |
+            Present if the run may have been closed and paid in the time that this restore of the database has lost. Compare its
+            export with the file that was paid, because no adjustment pays a difference.
         adjusted: {type: boolean, description: "A later run adjusts days of this one, so it cannot be reopened."}
         outside_shift: {type: boolean, description: "Time outside the shifts needs approval in this run. `/v1/totals` has each person's."}
         clocked_in: {$ref: "#/components/schemas/PayRunItems"}
@@ -6923,7 +6961,7 @@ components:
         clock_offset_seconds: {type: number, description: How far the clock of the source is ahead.}
     Day:
       type: object
-      description: A day as `node/attendance/DESIGN.md` documents it, with its number of versions.
+      description: A day as `docs/reference/hours.md` describes it, with its number of versions.
       required: [company, employee, date, zone, status, totals, complete, inputs, revision]
       properties:
         company: {type: string}

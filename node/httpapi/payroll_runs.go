@@ -96,6 +96,7 @@ type wireChecklist struct {
 	PreviousOpen bool                `json:"previous_open"`
 	Adjusted     bool                `json:"adjusted"`
 	OutsideShift bool                `json:"outside_shift,omitzero"`
+	RestoredAt   string              `json:"restored_at,omitempty"`
 }
 
 func (a *API) payRunChecklist(c *call) (reply, error) {
@@ -119,6 +120,9 @@ func (a *API) payRunChecklist(c *call) (reply, error) {
 		}
 		for date := r.From - 1; date <= r.To; date++ { // a night shift follows the rules of the date on which it starts
 			w.OutsideShift = w.OutsideShift || r.co.On(date).OutsideShift != nil
+		}
+		if zone := r.co.location(r.To); r.MayHaveLostClosing(open.LatestRestore, zone) {
+			w.RestoredAt = days.LocalTime(open.LatestRestore, zone)
 		}
 		w.OwnPay = a.ownPay(c, r, end)
 		return w, nil

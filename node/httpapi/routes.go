@@ -103,6 +103,8 @@ func (a *API) routeTable() []route {
 		{pattern: "DELETE /v1/source-names/{source}", answer: a.nameSource, limits: ofRecord},
 		{pattern: "DELETE /v1/sources/{source}", answer: a.retireSource, limits: ofRecord},
 		{pattern: "GET /v1/restore", answer: a.restore, limits: ofPage},
+		{pattern: "GET /v1/restore/review", answer: a.dueReview, limits: ofPage},
+		{pattern: "PUT /v1/restore/review", answer: a.confirmReview, limits: ofRecord},
 		{pattern: "GET /v1/history", answer: a.readHistory, limits: ofPage},
 
 		// The rota.

@@ -21,9 +21,9 @@ import (
 type backupCommand struct {
 	Schedule backupScheduleCommand `cmd:"" help:"Schedule CockroachDB's backups: an incremental one every ten minutes, and a full one every day. Safe to repeat."`
 	Now      backupNowCommand      `cmd:"" help:"Make a backup at once, as before an upgrade."`
-	List     backupListCommand     `cmd:"" help:"List the backups of this cluster or of another one, with the time that each can restore."`
-	Restore  backupRestoreCommand  `cmd:"" help:"Restore the database, also on a new and empty cluster. On PostgreSQL also restore the settings, and migrate. After an interruption, run the same command again."`
-	Verify   backupVerifyCommand   `cmd:"" help:"Restore the newest backup beside the live database, compare the number of punches of each company and day, and remove it again. Exit status 1: some differ."`
+	List     backupListCommand     `cmd:"" help:"List the backups of this cluster or of another one, with the earliest and latest moment to which each can restore the database."`
+	Restore  backupRestoreCommand  `cmd:"" help:"Restore the database from a backup, for example into a new and empty cluster. On PostgreSQL, the command also restores the settings files that the backup holds, and migrates the schema to this release. After an interruption, run the same command again."`
+	Verify   backupVerifyCommand   `cmd:"" help:"Restore the newest backup beside the live database, compare the number of punches of each company and day, and remove the restored copy. Exit status 1: some numbers differ."`
 }
 
 // administrator holds the flags of a command on a whole cluster.
@@ -160,13 +160,11 @@ func (c *backupRestoreCommand) Run(ctx context.Context, out io.Writer) error {
 	if err != nil {
 		return err
 	}
-	_, err = fmt.Fprintf(out, "restored as of %s in %s\nnow run `punchclock migrate`, which sets the rights of the roles\n"+
-		"devices then resend by themselves; clients and gateways of 0.4 or earlier need: punchclock punch --resend-since %[3]s\n"+
-		"people who were hired after the backup must be added and invited again\n"+
-		"payroll programs must read the change feed again\n"+
-		"finish with: punchclock company complete --resend-since %[3]s\n",
-		at.UTC().Format(time.RFC3339), time.Since(began).Round(time.Second), at.Add(-commitMargin).UTC().Format(time.RFC3339))
-	return err
+	since := at.Add(-commitMargin)
+	fmt.Fprintf(out, "restored as of %s in %s\n", at.UTC().Format(time.RFC3339), time.Since(began).Round(time.Second))
+	fmt.Fprintf(out, "devices resend by themselves; clients and gateways of 0.4 or earlier need: punchclock punch --resend-since %s\n"+
+		"in step 3, use: punchclock company complete --resend-since %[1]s\n", since.UTC().Format(time.RFC3339))
+	return printStepsAfterRestore(out, "run `punchclock migrate`, which sets the rights of the roles", since)
 }
 
 // commitMargin exceeds the time between the statement that inserts a punch and its commit. A receipt carries the time of
@@ -213,7 +211,7 @@ func reportVerified(ctx context.Context, at time.Time) error {
 		return err
 	}
 	verified, err := t.MeterProvider.Meter("punchclock/backup").Float64Gauge("punchclock.backup.verified", metric.WithUnit("s"),
-		metric.WithDescription("Unix time of the newest backup that `punchclock backup verify` found complete. No node has it."))
+		metric.WithDescription("Unix time of the newest backup that `punchclock backup verify` found complete. That command sends it, not a node."))
 	if err == nil {
 		verified.Record(ctx, float64(at.Unix()))
 	}

@@ -145,13 +145,20 @@ const startAfterRestore = "`sudo punchclock init` on one machine, or else the no
 func printStepsAfterRestore(out io.Writer, start string, since time.Time) error {
 	_, err := fmt.Fprintf(out, `what is left to do:
   1. start Punchclock: %s
-  2. repeat what was done after the backup, %s at the earliest:
-     sign-outs (a lost phone works again), erasures, invitations, corrections, approvals, closings and other edits
-  3. create any company that is newer than the backup, then run %s (on one machine, as init prints it)
-  4. add and invite again the people who were hired after the backup; their phones cannot resend until then
+  2. end again the access that was ended after the backup, %s at the earliest, because it works again:
+     devices (repeat their sign-outs), invitations and codes, passkeys, recovery codes, e-mail addresses, PINs and badges, roles, leavers,
+     API keys, inspectors', calendar and sign-in links, webhooks and their old secrets, suspended companies,
+     and sign-in without a work account; each owner is led to Who has access until she has reviewed it
+  3. create any company that is newer than the backup, then run %s (on one machine, as init prints it);
+     webhooks wait until then, so remove the unwanted ones first
+  4. repeat the other changes: erasures, invitations, corrections, approvals and other edits;
+     add and invite again the people who were hired after the backup; their phones cannot resend until then
   5. have payroll programs read the change feed again; its numbers have jumped, and a cursor in the lost span gets an error
      (docs/integrating/payroll-consumer.md#after-a-restore)
   6. when devices have resent, the owner stops waiting on the page Today; totals are incomplete until then
+  7. have payroll compare each run that it closes again with the file that was paid, and settle the difference by hand,
+     because no adjustment pays it (docs/using/payroll.md#after-a-restore)
+  8. with several regions, end the evacuations and finish the moves that were under way at the backup
 `, start, since.UTC().Format(time.RFC3339), "`punchclock company complete`")
 	return err
 }

@@ -224,7 +224,7 @@ func (c *allCompaniesCommand) Run(ctx context.Context, out io.Writer) error {
 
 	switch {
 	case changed:
-		fmt.Fprintln(out, "from now on nodes refuse punches of unknown companies for good")
+		fmt.Fprintln(out, "from now on nodes refuse punches of unknown companies for good, and deliver to webhooks again")
 	case c.ResendSince.IsZero() && !c.StopWaiting:
 		fmt.Fprintln(out, "nothing to do: the database lacks no company")
 	}

@@ -209,6 +209,7 @@ func (c *initCommand) prepare(ctx context.Context, out io.Writer, m firstrun.Mac
 	}
 	if migrated.Restored != "" {
 		fmt.Fprintln(out, "The database was restored from a backup, and devices have been asked to resend their punches.")
+		fmt.Fprintln(out, "Access that was ended after the backup works again, so review it first. Webhooks wait for the command below.")
 		fmt.Fprintf(out, "Recreate any company that is newer than the backup, then run:\n\n  %s company complete\n\n", withSettings(m))
 	}
 

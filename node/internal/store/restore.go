@@ -34,7 +34,16 @@ type Resender struct {
 	Punches int    `json:"punches"` // made before the restore and recorded after it
 }
 
+// RestoreReview is an owner's review of the access that a restore may have brought back.
+type RestoreReview struct {
+	RestoredAt time.Time `json:"restored_at,omitzero"`
+}
+
 type restoreStore interface {
+	// DueReview returns the zero value if no review is due.
+	DueReview(ctx context.Context, company string) (RestoreReview, error)
+	// ConfirmReview does nothing if no review is due, and refuses a review of another restore than the latest.
+	ConfirmReview(ctx context.Context, company string, done RestoreReview) error
 	// Restore returns the zero value if the company does not wait for RestoreSource.
 	Restore(ctx context.Context, home, company string) (Restore, error)
 }

@@ -148,6 +148,8 @@ var Life = []Step{
 	{5, "owner", "DELETE /v1/source-names/door", ""},
 	{4, "owner", "DELETE /v1/sources/door", ""},
 	{2, "owner", "GET /v1/restore", ""},
+	{2, "owner", "GET /v1/restore/review", ""},
+	{2, "owner", "PUT /v1/restore/review", `{"restored_at":"{-1}T00:00:00Z"}`},
 
 	{5, "owner", "POST /v1/codes", `{"role":"kiosk","subject":"door"}`},
 	{5, "", "POST /v1/session", `{"code":"{code}","token":"{token}"}`},

@@ -37,17 +37,26 @@ func Fill(text string, today time.Time, lookUp func(name string) string) string 
 var (
 	codeInResponse       = regexp.MustCompile(`"codes?":\[?"(.*?)"`)
 	keyInResponse        = regexp.MustCompile(`"credential":\{"id":"(.*?)"`)
+	secretInResponse     = regexp.MustCompile(`pck_[^"]+`)
+	deviceInResponse     = regexp.MustCompile(`"devices":\[\{"id":"(.*?)"`)
 	hoursInResponse      = regexp.MustCompile(`"version":"([\w-]+)","total_seconds"`)
 	inspectionInResponse = regexp.MustCompile(`"id":"(\w+)".*/inspect#.*key=(\w+)`)
 )
 
-// Remember stores what later steps need of a successful response: the values code, key, hours, inspection and inspector.
+// Remember stores what later steps need of a successful response: the values code, key, secret, device, hours,
+// inspection and inspector.
 func Remember(response string, values map[string]string) {
 	if code := codeInResponse.FindStringSubmatch(response); code != nil {
 		values["code"] = code[1]
 	}
 	if key := keyInResponse.FindStringSubmatch(response); key != nil {
 		values["key"] = key[1]
+	}
+	if secret := secretInResponse.FindString(response); secret != "" {
+		values["secret"] = secret
+	}
+	if device := deviceInResponse.FindStringSubmatch(response); device != nil {
+		values["device"] = device[1]
 	}
 	if version := hoursInResponse.FindStringSubmatch(response); version != nil {
 		values["hours"] = version[1]

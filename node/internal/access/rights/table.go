@@ -317,6 +317,8 @@ var Table = map[string]Right{
 			"POST /v1/api-keys":                  noKey,
 			"PUT /v1/api-keys/{id}/keeper":       noKey,
 			"PUT /v1/company/sign-in":            noKey,
+			"GET /v1/restore/review":             noKey,
+			"PUT /v1/restore/review":             noKey,
 			"GET /v1/credentials":                noKey,
 			"DELETE /v1/credentials/{id}":        noKey,
 			"PUT /v1/employees/{employee}/roles": noKey,

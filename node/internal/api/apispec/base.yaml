@@ -326,7 +326,7 @@ components:
         clock_offset_seconds: {type: number, description: How far the clock of the source is ahead.}
     Day:
       type: object
-      description: A day as `node/attendance/DESIGN.md` documents it, with its number of versions.
+      description: A day as `docs/reference/hours.md` describes it, with its number of versions.
       required: [company, employee, date, zone, status, totals, complete, inputs, revision]
       properties:
         company: {type: string}

@@ -111,6 +111,34 @@ paths:
             application/json:
               schema: {$ref: "#/components/schemas/Restore"}
         default: {$ref: "#/components/responses/Refused"}
+  /v1/restore/review:
+    get:
+      operationId: readRestoreReview
+      tags: [Company]
+      summary: Whether access must be reviewed after a restore
+      description: |
+        A restore brings back the credentials, roles and webhooks that were ended after its backup. For owners and operators.
+      responses:
+        "200":
+          description: The restore whose review is due, or an empty object.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/RestoreReview"}
+        default: {$ref: "#/components/responses/Refused"}
+    put:
+      operationId: confirmRestoreReview
+      tags: [Company]
+      summary: Confirm that access has been reviewed
+      description: |
+        Ends the owners' notice. The response is 409 if the review of another restore is due. For owners and operators.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/RestoreReview"}
+      responses:
+        "204": {description: No review is due now.}
+        default: {$ref: "#/components/responses/Refused"}
   /v1/source-names:
     get:
       operationId: listSourceNames
@@ -385,6 +413,10 @@ components:
               name: {type: string}
               punches: {type: integer, description: Made before the restore and recorded after it.}
         more: {type: boolean, description: Whether the list is cut.}
+    RestoreReview:
+      type: object
+      properties:
+        restored_at: {type: string, format: date-time, description: "Identifies the restore. A confirmation must repeat it exactly."}
     SourceNames:
       type: object
       required: [names]

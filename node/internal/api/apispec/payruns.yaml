@@ -92,6 +92,12 @@ components:
         more_outstanding: {type: integer, minimum: 1}
         computing: {type: boolean, description: Corrections or changes of the roster have not reached the days yet.}
         previous_open: {type: boolean, description: The run before is open although an earlier one is closed.}
+        restored_at:
+          type: string
+          format: date-time
+          description: |
+            Present if the run may have been closed and paid in the time that this restore of the database has lost. Compare its
+            export with the file that was paid, because no adjustment pays a difference.
         adjusted: {type: boolean, description: "A later run adjusts days of this one, so it cannot be reopened."}
         outside_shift: {type: boolean, description: "Time outside the shifts needs approval in this run. `/v1/totals` has each person's."}
         clocked_in: {$ref: "#/components/schemas/PayRunItems"}

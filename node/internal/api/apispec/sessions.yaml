@@ -5,7 +5,7 @@ paths:
       tags: [Sign-in]
       summary: Say who the caller is
       description: |
-        Works with every kind of token.
+        Works with every kind of token except an API key.
       responses:
         "200":
           description: The caller.

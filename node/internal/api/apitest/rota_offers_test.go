@@ -200,3 +200,15 @@ func TestAnOfferedShiftMovesOrLapses(t *testing.T) {
 		t.Errorf("the history lacks the approval: %v", history)
 	}
 }
+
+func TestAnOfferOnTheLastDateIsListedBeforeTheDayBoundary(t *testing.T) {
+	t.Parallel()
+	s := newRestaurant(t, "anna")
+	operator := s.TokenOf("operator", "root")
+	zone := Call[struct{ Zone string }](s, operator, "GET /v1/company", nil, 200).Zone
+	s.PostAs(operator, "/v1/roster/settings?rebuild=1", object{"zone": zone, "day_boundary": "12:00"})
+	Call[object](s, s.Token, "PUT /v1/shift-offers/"+s.DateIn(rota.OfferAhead)+"/far", object{"shift": object{"start": "14:00", "end": "18:00"}}, 204)
+	if listed := s.offers(s.Token); len(listed) != 1 {
+		t.Errorf("%d offers are listed, want the one that was accepted", len(listed))
+	}
+}
