@@ -266,7 +266,7 @@ var mayImport = map[string][]string{
 	"node/lab/drill": {
 		"node/adminapi", "node/certs", "node/client", "node/enrol", "node/internal/store/compact",
 		"node/internal/store/storedrules", "node/lab/cluster", "node/lab/drill/audit", "node/lab/load", "node/lab/payroll",
-		"node/lab/traceview", "node/lab/workload", "node/punch", "region",
+		"node/lab/traceview", "node/lab/workload", "node/punch", "region", "tracing/monitoring",
 	},
 	"node/lab/drill/audit": {"node/lab/cluster"}, // shares no code with the product whose work it checks, and runs its command
 	"node/lab/demo": {
@@ -276,7 +276,7 @@ var mayImport = map[string][]string{
 	"node/lab/payroll":  {}, // an integrator may copy it
 	"node/lab/sample":   {"node/client", "node/lab/cluster", "node/punch"},
 	"node/lab/tour":     {"node/client", "node/lab/cluster", "node/lab/sample", "node/punch"},
-	"node/lab/workload": {"node/lab/cluster", "node/zone"},
+	"node/lab/workload": {"node/lab/cluster", "node/lab/routes", "node/zone"},
 	"node/lab/mailbox":  {},
 	"node/lab/mailsink": {},
 	"node/lab/passkey":  {},
@@ -302,6 +302,7 @@ var mayImport = map[string][]string{
 		"node/internal/testkit/testdb", "node/lab/cluster", "node/lab/longtest",
 	},
 	"node/internal/testkit/costs":             {},
+	"node/internal/testkit/manual":            {"node/internal/files/table"},
 	"node/internal/testkit/testdb":            {"node/internal/testkit/sqlrelay", "node/lab/cluster"},
 	"node/internal/testkit/testdb/withserver": {"node/lab/cluster"},
 

@@ -84,6 +84,9 @@ func (w *workspace) opsClient() (*http.Client, error) {
 	return &http.Client{Transport: &http.Transport{DisableKeepAlives: true, TLSClientConfig: config}}, nil
 }
 
+// OpsClient returns a client that trusts the nodes' operations listeners.
+func (c *Cluster) OpsClient() (*http.Client, error) { return c.ws.opsClient() }
+
 // SealKeyFile is the key file that all nodes read, if Config.Seals is set.
 func (c *Cluster) SealKeyFile() string { return filepath.Join(c.ws.dir, "seal.key") }
 

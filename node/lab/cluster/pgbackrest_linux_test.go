@@ -17,8 +17,8 @@ import (
 	"github.com/punchclock/punchclock/node/lab/longtest"
 )
 
-// These tests follow docs/operations/continuous-backup.md. They take its settings and commands from the page, move its
-// paths into a folder for each machine, and do the work of systemd themselves.
+// These tests follow "Continuous backups" in docs/operations/backup.md. They take the settings and commands from that
+// section, move its paths into a folder for each machine, and do the work of systemd themselves.
 
 const (
 	restoreCommand = "pgbackrest --stanza=punchclock restore"
@@ -135,9 +135,7 @@ func mustStartSite(t *testing.T, engineName string) *backupSite {
 	ctx, cancel := context.WithTimeout(t.Context(), 4*testDeadline) // the database starts at least four times
 	t.Cleanup(cancel)
 	s := &backupSite{t: t, ctx: ctx}
-	page, err := os.ReadFile("../../../docs/operations/continuous-backup.md")
-	s.must(err)
-	s.page = string(page)
+	s.page = s.readSection("Continuous backups")
 	s.account, err = unprivileged()
 	s.must(err)
 	s.installPrograms()
@@ -171,6 +169,21 @@ func mustStartSite(t *testing.T, engineName string) *backupSite {
 	}
 	s.must(start(ctx))
 	return s
+}
+
+// readSection returns a second-level section of the page on backups, with its subsections. The tests find code blocks by
+// their text, and would confuse them with similar blocks in the other sections.
+func (s *backupSite) readSection(heading string) string {
+	s.t.Helper()
+	const file = "../../../docs/operations/backup.md"
+	page, err := os.ReadFile(file)
+	s.must(err)
+	_, rest, found := strings.Cut(string(page), "\n## "+heading+"\n")
+	if !found {
+		s.t.Fatalf("%s has no section %q", file, heading)
+	}
+	section, _, _ := strings.Cut(rest, "\n## ")
+	return section
 }
 
 // installPrograms copies Punchclock's programs to a folder that the database's account can read.

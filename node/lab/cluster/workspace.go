@@ -21,6 +21,7 @@ type workspace struct {
 	wanted   bool        // the user asked for the folder, so it stays for good
 	keep     atomic.Bool // the folder stays
 	released atomic.Bool // the links and networks are closed
+	mounted  string      // the file system of UseSmallDisk, if there is one
 	certs    certs.Dir
 	spawner  *spawner
 	loopback loopback
@@ -68,7 +69,7 @@ func (w *workspace) release() error {
 	}
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	var errs []error
+	errs := []error{w.unmount()}
 	for _, p := range w.links {
 		errs = append(errs, p.close())
 	}

@@ -29,6 +29,7 @@ type Command struct {
 	Heal          string  `help:"Shell command that heals it." placeholder:"CMD"`
 	Region        string  `help:"Region to break. The default is the database's primary region, which is the hardest to lose."`
 	Seed          *uint64 `help:"Seed from which the drill random draws its schedule of faults. Without --engine, odd seeds run on PostgreSQL and even seeds on Patroni. Default: a new seed."`
+	Faults        int     `help:"Play only so many of the first faults of the random drill, to narrow down a failure. Default: all."`
 	// Two cores that also run the whole cluster hold this rate easily. Each of nine pairs of home and entry gets
 	// eleven punches a second.
 	Rate   float64       `help:"Punches per second." default:"100"`

@@ -21,25 +21,25 @@ const backupScript = "scripts/release/files/backup-postgres"
 // but then devices would send the whole drill again, and an empty backup would pass.
 const commitMargin = 3 * time.Second
 
-// findBackupScript looks in the working folder and above it.
-func findBackupScript() (string, error) {
+// findInRepository finds a program by its path in the repository, which it looks for in the working folder and above it.
+func findInRepository(program string) (string, error) {
 	dir, err := os.Getwd()
 	for ; err == nil; dir = filepath.Dir(dir) {
 		if _, missing := os.Stat(filepath.Join(dir, "go.mod")); missing == nil {
-			return exec.LookPath(filepath.Join(dir, backupScript))
+			return exec.LookPath(filepath.Join(dir, program))
 		}
 		if dir == filepath.Dir(dir) {
 			break
 		}
 	}
-	return "", fmt.Errorf("%s was not found: run the drill in Punchclock's repository", backupScript)
+	return "", fmt.Errorf("%s was not found: run the drill in Punchclock's repository", program)
 }
 
 // backups is the folder of the dumps, which is not on the database's disk.
 func (s *target) backups() string { return s.environment.Path("backups") }
 
 func backUpPostgres(ctx context.Context, s *target) error {
-	script, err := findBackupScript()
+	script, err := findInRepository(backupScript)
 	if err != nil {
 		return err
 	}

@@ -7,6 +7,7 @@ import (
 	"io"
 	"math/rand/v2"
 	"os"
+	"slices"
 
 	"github.com/punchclock/punchclock/node/lab/cluster"
 	"github.com/punchclock/punchclock/node/lab/workload"
@@ -14,7 +15,8 @@ import (
 
 // The random drill searches for faults that nobody has thought of. It draws a schedule of overlapping faults from a seed
 // (random_schedule.go), plays it (random_faults.go) under the load of package workload, and watches meanwhile that the
-// companies make progress (random_liveness.go). After the last heal, the workload audits what was stored.
+// companies make progress (random_liveness.go). After the last heal, the workload audits what was stored,
+// and the alert rules are evaluated on the metrics of the run (random_alerts.go).
 
 const randomName = "random"
 
@@ -36,6 +38,10 @@ func (c *Command) random(ctx context.Context, sc *Scenario, out io.Writer) (err 
 	if err := c.possible(sc); err != nil {
 		return err
 	}
+	metrics, err := newRecording()
+	if err != nil {
+		return err
+	}
 	s := newTarget()
 	defer func() { err = errors.Join(err, s.close(ctx)) }()
 	if err := c.findReleases(ctx, s); err != nil {
@@ -44,6 +50,16 @@ func (c *Command) random(ctx context.Context, sc *Scenario, out io.Writer) (err 
 	s.say("seed %d on %s", *c.Seed, c.Engine)
 	if err := s.start(ctx, c.Setup, sc.needs); err != nil {
 		return err
+	}
+	regions := s.state.Regions
+	schedule := drawSchedule(*c.Seed, c.Engine, regions, len(s.environment.Region(regions[0])))
+	if c.Faults > 0 {
+		schedule = schedule[:min(len(schedule), c.Faults)]
+	}
+	if slices.ContainsFunc(schedule, func(f *fault) bool { return f.kind.name == fullDisk }) {
+		if err := s.environment.Database.UseSmallDisk(ctx); err != nil {
+			return err
+		}
 	}
 	if err := s.rest(ctx); err != nil {
 		return err
@@ -58,9 +74,8 @@ func (c *Command) random(ctx context.Context, sc *Scenario, out io.Writer) (err 
 	}
 	defer users.Close()
 
-	regions := s.state.Regions
 	r := &randomRun{
-		target: s, schedule: drawSchedule(*c.Seed, c.Engine, regions, len(s.environment.Region(regions[0]))), users: users,
+		target: s, schedule: schedule, metrics: metrics, users: users,
 		liveness: newLiveness(), moving: make(map[string]bool), primary: regions[0],
 	}
 	violations, err := r.execute(ctx)

@@ -16,10 +16,15 @@ import (
 
 // faultKind is a way to break the cluster.
 type faultKind struct {
-	name        string
-	scope       scope
-	atLeast     time.Duration // how long it must last to show its effect
-	patroniOnly bool
+	name    string
+	scope   scope
+	atLeast time.Duration // how long it must last to show its effect
+	engine  string        // the only engine that has it, or empty
+	// alert must fire if the fault lasts for alertWithin on an otherwise healthy cluster. It may be empty.
+	alert       string
+	alertWithin time.Duration
+	// symptoms are the other alerts that it may raise.
+	symptoms []string
 	// play breaks, calls hold, and heals. hold returns when the fault has lasted as long as the schedule says.
 	play func(r *randomRun, ctx context.Context, f *fault, hold func()) error
 }
@@ -28,25 +33,65 @@ type faultKind struct {
 // Patroni needs for a failover.
 const outlast = blockedAtMost + 5*time.Second
 
-// faultKinds returns all kinds. A change of the list changes the schedule of every seed.
+// The kinds that other parts of the drill must recognise.
+const (
+	fullDisk    = "full-disk"
+	foreignLock = "foreign-lock"
+	companyMove = "move-company"
+	oldRelease  = "old-release"
+)
+
+// faultKinds returns all kinds. A change of the list changes the schedule of every seed. Its length must be odd, so that
+// each kind leads on both engines.
 func faultKinds() []*faultKind {
+	lose := func(name string, s scope, atLeast time.Duration, play func(*randomRun, context.Context, *fault, func()) error) *faultKind {
+		kind := &faultKind{name: name, scope: s, atLeast: atLeast, play: play, symptoms: ofNodes}
+		if s == allNodes {
+			kind.alert = "RegionUnreachable"
+			kind.alertWithin = 25 * time.Second
+		}
+		return kind
+	}
+	// A node that froze during a write wakes up with that home's circuit breaker open, until it writes again or a minute has
+	// passed. That outlasts the drill's shortened wait for the alert.
+	freeze := func(name string, s scope) *faultKind {
+		kind := lose(name, s, outlast, (*randomRun).freeze)
+		kind.symptoms = append([]string{"HomeCircuitOpen"}, kind.symptoms...)
+		return kind
+	}
 	return []*faultKind{
-		{name: "power-off-node", scope: oneNode, atLeast: outlast, play: (*randomRun).powerOff},
-		{name: "freeze-node", scope: oneNode, atLeast: outlast, play: (*randomRun).freeze},
-		{name: "kill-node", scope: oneNode, play: (*randomRun).kill},
-		{name: "power-off-region", scope: allNodes, atLeast: outlast, play: (*randomRun).powerOff},
-		{name: "freeze-region", scope: allNodes, atLeast: outlast, play: (*randomRun).freeze},
-		{name: "kill-region", scope: allNodes, play: (*randomRun).kill},
-		{name: "partition", scope: network, atLeast: outlast, play: (*randomRun).partition},
-		{name: "one-way-partition", scope: network, play: (*randomRun).partitionOneWay},
-		{name: "restart-database", scope: database, play: (*randomRun).crashDatabase},
-		{name: "fail-over-database", scope: database, atLeast: outlast, patroniOnly: true, play: (*randomRun).crashDatabase},
-		{name: "wrong-clock", scope: oneNode, play: (*randomRun).skewClock},
-		{name: "move-company", scope: oneCompany, play: (*randomRun).moveCompany},
-		{name: "evacuate", scope: traffic, play: (*randomRun).evacuate},
-		{name: "old-release", scope: oneNode, play: (*randomRun).runOldRelease},
+		{
+			name: "power-off-node", scope: oneNode, atLeast: outlast, play: (*randomRun).powerOff,
+			alert: "NodeNotReady", alertWithin: outlast, symptoms: ofNodes,
+		},
+		{name: "restore", scope: database, engine: cluster.Postgres, play: (*randomRun).backUp},
+		{name: "fail-over-database", scope: database, atLeast: outlast, engine: cluster.Patroni, play: (*randomRun).crashDatabase, symptoms: ofDatabase},
+		{name: fullDisk, scope: database, engine: cluster.Postgres, play: (*randomRun).fillDisk, symptoms: ofDatabase},
+		{name: "migration", scope: database, play: (*randomRun).migrate, symptoms: ofFolds},
+		{
+			name: foreignLock, scope: oneCompany, atLeast: outlast, play: (*randomRun).holdLock,
+			alert: "FoldLags", alertWithin: 45 * time.Second, symptoms: ofFolds,
+		},
+		{name: "failing-receiver", scope: oneCompany, play: (*randomRun).failReceiver, alert: "FeedLags", alertWithin: 55 * time.Second},
+		{name: oldRelease, scope: oneNode, play: (*randomRun).runOldRelease, symptoms: ofNodes},
+		{
+			name: "restart-database", scope: database, play: (*randomRun).crashDatabase,
+			alert: "DatabaseDoesNotAnswer", alertWithin: 20 * time.Second, symptoms: ofDatabase,
+		},
+		{name: "wrong-clock", scope: oneNode, play: (*randomRun).skewClock, alert: "ClockOff", alertWithin: 25 * time.Second, symptoms: ofNodes},
+		{name: "partition", scope: network, atLeast: outlast, play: (*randomRun).partition, symptoms: ofDatabase},
+		{name: "one-way-partition", scope: network, play: (*randomRun).partitionOneWay, symptoms: ofDatabase},
+		freeze("freeze-node", oneNode),
+		lose("kill-node", oneNode, 0, (*randomRun).kill),
+		lose("power-off-region", allNodes, outlast, (*randomRun).powerOff),
+		freeze("freeze-region", allNodes),
+		lose("kill-region", allNodes, 0, (*randomRun).kill),
+		{name: companyMove, scope: oneCompany, play: (*randomRun).moveCompany, symptoms: ofFolds},
+		{name: "evacuate", scope: traffic, play: (*randomRun).evacuate, symptoms: ofDelays},
 	}
 }
+
+func (k *faultKind) worksOn(engine string) bool { return k.engine == "" || k.engine == engine }
 
 // onNodes calls do at once for all nodes that a fault hits.
 func (r *randomRun) onNodes(f *fault, do func(*cluster.Node) error) error {
@@ -219,23 +264,24 @@ func (r *randomRun) moveCompany(ctx context.Context, f *fault, hold func()) erro
 }
 
 func (r *randomRun) evacuate(ctx context.Context, f *fault, hold func()) error {
-	set := func(verb string) error {
-		return r.insist(ctx, func() error {
-			nodes := r.servingNodes(r.lastPrimary())
-			if len(nodes) == 0 {
-				return errors.New("no node can take the switch")
-			}
-			if text, err := r.operateAt(ctx, nodes[rand.IntN(len(nodes))].OpsURL, "region", verb, f.region); err != nil {
-				return fmt.Errorf("region %s: %w: %s", verb, err, text)
-			}
-			return nil
-		})
-	}
-	if err := set("evacuate"); err != nil {
+	if err := r.switchRegion(ctx, "evacuate", f.region); err != nil {
 		return err
 	}
 	hold()
-	return set("restore")
+	return r.switchRegion(ctx, "restore", f.region)
+}
+
+func (r *randomRun) switchRegion(ctx context.Context, verb, region string) error {
+	return r.insist(ctx, func() error {
+		nodes := r.servingNodes(r.lastPrimary())
+		if len(nodes) == 0 {
+			return errors.New("no node can take the switch")
+		}
+		if text, err := r.operateAt(ctx, nodes[rand.IntN(len(nodes))].OpsURL, "region", verb, region); err != nil {
+			return fmt.Errorf("region %s: %w: %s", verb, err, text)
+		}
+		return nil
+	})
 }
 
 // runOldRelease lets a node of the last release take the place of a node, and upgrades it again.
@@ -247,4 +293,10 @@ func (r *randomRun) runOldRelease(ctx context.Context, f *fault, hold func()) er
 	}
 	hold()
 	return r.insist(ctx, func() error { return r.environment.Replace(ctx, n, r.releases.own) })
+}
+
+func (r *randomRun) failReceiver(ctx context.Context, f *fault, hold func()) error {
+	repair := r.users.FailReceiver(f.company())
+	hold()
+	return repair(ctx)
 }

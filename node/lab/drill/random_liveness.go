@@ -30,7 +30,7 @@ type observation struct {
 	// counts is set while progress is owed: the database accepts writes, and a healthy node can reach it.
 	counts    bool
 	abandoned map[string]bool // the companies whose locks a silent node holds
-	moving    map[string]bool // the companies that are moving, and so can punch but not save
+	excused   map[string]bool // the companies that must be able to punch, but not to save
 	progress  []workload.Progress
 }
 
@@ -62,7 +62,7 @@ func (l *liveness) observe(o observation) (found []workload.Violation) {
 		key := stallKey{p.Company, p.Activity}
 		needsLock := p.Activity != workload.Punching
 		s, known := l.stalls[key]
-		if !known || !o.counts || (needsLock && o.moving[p.Company]) {
+		if !known || !o.counts || (needsLock && o.excused[p.Company]) {
 			s = stall{since: o.at}
 		}
 		if p.Last.After(s.since) {

@@ -28,6 +28,7 @@ type randomResult struct {
 	Counted  time.Duration    `json:"counted_ns"`
 	Blocked  time.Duration    `json:"blocked_ns"`
 	Stalled  time.Duration    `json:"stalled_ns"`
+	Alerts   []firing         `json:"alerts"`
 	Timeline []event          `json:"timeline"`
 	Writes   []workload.Write `json:"writes"`
 }
@@ -36,7 +37,7 @@ func (r *randomRun) result(seed uint64, violations []workload.Violation, err err
 	result := &randomResult{
 		Seed: seed, Engine: r.state.Database.Engine, Began: r.began, Nodes: make(map[string]string), Violations: violations,
 		Counted: r.counted, Blocked: r.liveness.longest[locksAreFreed], Stalled: r.liveness.longest[othersGoOn],
-		Timeline: r.timeline, Writes: r.users.Writes(),
+		Alerts: r.fired, Timeline: r.timeline, Writes: r.users.Writes(),
 	}
 	for _, n := range r.state.Nodes {
 		result.Nodes[n.PublicURL] = n.Name
@@ -65,13 +66,16 @@ func (r *randomResult) String() string {
 	r.printWrites(&text)
 	fmt.Fprintf(&text, "\nLiveness was judged for %.0f s. The longest stall was %.1f s behind a dead node's lock, and %.1f s otherwise.\n",
 		r.Counted.Seconds(), r.Blocked.Seconds(), r.Stalled.Seconds())
+	for _, f := range r.Alerts {
+		fmt.Fprintf(&text, "The alert %s fired after %.0f s.\n", f.Alert, f.After.Seconds())
+	}
 	if r.Error == "" && len(r.Violations) == 0 {
 		fmt.Fprintf(&text, "\nPASSED  seed %d", r.Seed)
 		return text.String()
 	}
 
 	r.printFailure(&text)
-	fmt.Fprintf(&text, "\nFAILED  To repeat the schedule: punchclock-lab drill random --seed %d --engine %s", r.Seed, r.Engine)
+	fmt.Fprintf(&text, "\nFAILED  To repeat the schedule: punchclock-lab drill random --seed %d --engine %s --faults %d", r.Seed, r.Engine, len(r.Schedule))
 	var names []string
 	for url, name := range r.Nodes {
 		names = append(names, url, name)
@@ -87,7 +91,7 @@ func (r *randomResult) printWrites(out io.Writer) {
 		}
 		counts[w.Kind][w.Outcome]++
 	}
-	const row = "%-26v %12v %8v %8v\n"
+	const row = "%-52v %12v %8v %8v\n"
 	fmt.Fprintf(out, "\n"+row, "Writes", workload.Acknowledged, workload.Refused, workload.Unknown)
 	for _, kind := range slices.Sorted(maps.Keys(counts)) {
 		fmt.Fprintf(out, row, kind, counts[kind][workload.Acknowledged], counts[kind][workload.Refused], counts[kind][workload.Unknown])

@@ -22,6 +22,9 @@ type randomRun struct {
 	schedule []*fault
 	users    *workload.Workload
 	began    time.Time
+	metrics  *recording
+	fired    []firing
+	backupAt time.Time // when the backup began, if the schedule has a restore
 
 	// Only watch writes these.
 	liveness *liveness
@@ -49,16 +52,21 @@ func (r *randomRun) note(format string, args ...any) {
 }
 
 // scheduleTimeout is several times the longest schedule. It ends a heal that never succeeds.
-const scheduleTimeout = 4 * time.Minute
+const scheduleTimeout = 6 * time.Minute
 
 // execute plays the schedule and returns the broken rules. An error means that the drill itself could not go on.
 func (r *randomRun) execute(ctx context.Context) ([]workload.Violation, error) {
+	scraper, err := r.environment.OpsClient()
+	if err != nil {
+		return nil, err
+	}
 	r.began = time.Now()
 	working, stop := context.WithCancel(ctx)
 	var background sync.WaitGroup
 	background.Go(func() { r.users.Run(working) })
 	background.Go(func() { r.watch(working) })
-	err := r.playSchedule(ctx)
+	background.Go(func() { r.metrics.scrape(working, scraper, r.state.Nodes) })
+	err = r.playSchedule(ctx)
 	stop()
 	background.Wait()
 	if err == nil && r.counted == 0 {
@@ -74,7 +82,7 @@ func (r *randomRun) execute(ctx context.Context) ([]workload.Violation, error) {
 	healed, cancel := context.WithDeadline(ctx, deadline)
 	defer cancel()
 	r.users.TryEverything(healed)
-	r.note("every journey has been tried through every node")
+	r.note("every journey has been tried again")
 	// The nodes get a moment to respond even if the journeys have used up the time.
 	meeting, cancel := context.WithDeadline(ctx, later(deadline, time.Now().Add(answerWithin)))
 	defer cancel()
@@ -83,7 +91,17 @@ func (r *randomRun) execute(ctx context.Context) ([]workload.Violation, error) {
 	}
 	found = append(found, r.users.Audit(ctx, deadline)...)
 	r.note("the audit has ended")
-	return found, context.Cause(ctx)
+	if len(found) == 0 && !r.backupAt.IsZero() {
+		if err := r.restore(ctx); err != nil {
+			return nil, fmt.Errorf("restore: %w", err)
+		}
+		found = r.users.Audit(ctx, time.Now().Add(healedWithin))
+		r.note("the audit of the restored database has ended")
+	}
+	if r.fired, err = r.metrics.evaluate(ctx, r.environment.Path("alerts")); err != nil {
+		return found, err
+	}
+	return append(found, judgeAlerts(r.schedule, r.began, r.fired)...), context.Cause(ctx)
 }
 
 // playSchedule returns when all faults are healed and the database has recovered, for which there is no bound.
@@ -116,6 +134,7 @@ func (r *randomRun) play(ctx context.Context, f *fault) error {
 	r.mu.Unlock()
 
 	err := f.kind.play(r, ctx, f, func() {
+		f.injected = time.Now()
 		r.note("injected: %s", f)
 		routine.Sleep(ctx, f.until-f.from)
 	})
@@ -192,6 +211,22 @@ func (r *randomRun) watch(ctx context.Context) {
 	}
 }
 
+// excused returns the companies that cannot be expected to save or fold. The caller must hold r.mu.
+func (r *randomRun) excused() map[string]bool {
+	excused := maps.Clone(r.moving)
+	for _, f := range r.active {
+		switch f.kind.name {
+		case foreignLock:
+			excused[f.company()] = true
+		case oldRelease:
+			for _, region := range r.state.Regions {
+				excused[workload.CompanyID(region, workload.WithNewestRules)] = true
+			}
+		}
+	}
+	return excused
+}
+
 // observe returns the current state, and a description of it.
 func (r *randomRun) observe(ctx context.Context, probe *databaseProbe) (o observation, situation string) {
 	host := probe.commit(ctx)
@@ -203,8 +238,11 @@ func (r *randomRun) observe(ctx context.Context, probe *databaseProbe) (o observ
 	primary := r.state.Regions[i]
 	r.mu.Lock()
 	r.primary = primary
-	o.moving = maps.Clone(r.moving)
+	o.excused = r.excused()
 	r.mu.Unlock()
+	if r.anyActive(func(f *fault) bool { return f.kind.name == fullDisk }) {
+		return o, "the database's disk is full"
+	}
 
 	situation = "the database accepts writes in " + primary
 	if len(r.servingNodes(primary)) == 0 {

@@ -16,22 +16,33 @@ func TestCatchesPlantedFaultsWithARandomSchedule(t *testing.T) {
 	withClock := func(ctx context.Context, dir string, flags ...string) (string, error) {
 		return cluster.Build(ctx, dir, append(flags, "-tags=lab_clock")...)
 	}
-	// This seed moves no company. A move would wait for the dead node's lock, and the drill would end before its audit.
-	seed := uint64(657)
-	if first := scheduleOf(seed)[0].String(); first != "power-off-region us-east" {
-		t.Fatalf("seed %d begins with %s: choose a seed in which the nodes beside the database lose power", seed, first)
-	}
-	c := Command{Name: randomName, Seed: &seed, Out: t.TempDir()}
-	c.Binary = mustSabotage(t, withClock, threeFaults...)
-	var report strings.Builder
-	err := c.Run(t.Context(), &report)
-	if errors.Is(err, ErrSkipped) {
-		t.Skip(err)
-	}
-	t.Log(&report)
-	for _, rule := range []workload.Rule{locksAreFreed, workload.ExactlyOnce, workload.ClosedStaysSame} {
-		if err == nil || !strings.Contains(report.String(), "BROKEN  "+string(rule)) {
-			t.Errorf("the drill returned %v, and did not find that this rule is broken: %s", err, rule)
-		}
+	for _, c := range []struct {
+		seed  uint64
+		fault string
+		edits []edit
+		want  []workload.Rule
+	}{
+		{33, "power-off-region us-east", threeFaults, []workload.Rule{locksAreFreed, workload.ExactlyOnce, workload.ClosedStaysSame}},
+		{1, "restore", forgetful, []workload.Rule{workload.PayAddsUp, workload.RestoreIsKnown}},
+		{5, foreignLock, forgetful, []workload.Rule{alertsFire}},
+	} {
+		t.Run(c.fault, func(t *testing.T) {
+			if first := scheduleOf(c.seed)[0].String(); !strings.HasPrefix(first, c.fault) {
+				t.Fatalf("seed %d begins with %s: choose one that begins with %s", c.seed, first, c.fault)
+			}
+			drill := Command{Name: randomName, Seed: &c.seed, Faults: 1, Out: t.TempDir()}
+			drill.Binary = mustSabotage(t, withClock, c.edits...)
+			var report strings.Builder
+			err := drill.Run(t.Context(), &report)
+			if errors.Is(err, ErrSkipped) {
+				t.Skip(err)
+			}
+			t.Log(&report)
+			for _, rule := range c.want {
+				if err == nil || !strings.Contains(report.String(), "BROKEN  "+string(rule)) {
+					t.Errorf("the drill returned %v, and did not find that this rule is broken: %s", err, rule)
+				}
+			}
+		})
 	}
 }

@@ -29,6 +29,7 @@ type fault struct {
 	region      string
 	number      int // of the node or the company in its region, from 0
 	from, until time.Duration
+	injected    time.Time // set when it is played
 }
 
 func (f *fault) String() string {
@@ -79,8 +80,9 @@ const (
 
 // drawSchedule returns the faults of a seed in the order of their start.
 //
-// The kind of the first fault is not random but goes round with every second seed, and engineOfSeed alternates the engine.
-// So any 28 consecutive seeds have every kind on both engines. The second fault always begins while the first one lasts.
+// The kind of the first fault is not random but goes round with the seed, and engineOfSeed alternates the engine. So any
+// 38 consecutive seeds have every kind on both engines. The first fault stays alone until its alert is due, because another
+// fault could rightly silence that alert. The second fault always begins while the first one lasts.
 // Half of all faults hit the first region, because the database's primary starts there, and the nodes beside it run the
 // transactions of all companies.
 func drawSchedule(seed uint64, engine string, regions []string, nodesPerRegion int) (schedule []*fault) {
@@ -88,19 +90,26 @@ func drawSchedule(seed uint64, engine string, regions []string, nodesPerRegion i
 	upTo := func(d time.Duration) time.Duration {
 		return time.Duration(random.Int64N(int64(d))).Truncate(100 * time.Millisecond)
 	}
-	kinds := slices.DeleteFunc(faultKinds(), func(k *faultKind) bool { return k.patroniOnly && engine != cluster.Patroni })
+	kinds := faultKinds()
+	lead := kinds[seed%uint64(len(kinds))]
+	kinds = slices.DeleteFunc(kinds, func(k *faultKind) bool { return !k.worksOn(engine) })
+	if !lead.worksOn(engine) {
+		lead = kinds[random.IntN(len(kinds))]
+	}
 
 	for count := leastFaults + random.IntN(mostFaults-leastFaults+1); len(schedule) < count; {
 		f := &fault{kind: kinds[random.IntN(len(kinds))], region: regions[0], from: firstFaultAt}
+		lasts := shortestFault
 		switch len(schedule) {
 		case 0:
-			f.kind = kinds[seed/2%uint64(len(kinds))]
+			f.kind = lead
+			lasts += lead.alertWithin
 		case 1:
-			f.from += upTo(shortestFault / 2)
+			f.from += lead.alertWithin + upTo(shortestFault/2)
 		default:
-			f.from += upTo(faultSpan)
+			f.from += lead.alertWithin + upTo(faultSpan)
 		}
-		f.until = f.from + max(shortestFault, f.kind.atLeast) + upTo(shortestFault)
+		f.until = f.from + max(lasts, f.kind.atLeast) + upTo(shortestFault)
 		if random.IntN(2) == 0 {
 			f.region = regions[1+random.IntN(len(regions)-1)]
 		}

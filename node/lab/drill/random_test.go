@@ -41,14 +41,14 @@ func TestEverySeedRepeatsItsOverlappingFaults(t *testing.T) {
 func TestConsecutiveSeedsHaveEveryFaultOnBothEngines(t *testing.T) {
 	for first := range uint64(60) {
 		seen := make(map[string]bool)
-		for seed := first; seed < first+28; seed++ {
+		for seed := first; seed < first+38; seed++ {
 			for _, f := range scheduleOf(seed) {
 				seen[engineOfSeed(seed)+f.kind.name] = true
 			}
 		}
 		for _, kind := range faultKinds() {
-			if !seen[cluster.Patroni+kind.name] || seen[cluster.Postgres+kind.name] == kind.patroniOnly {
-				t.Errorf("the 28 seeds from %d do not have %s on exactly the engines that support it", first, kind.name)
+			if seen[cluster.Patroni+kind.name] != kind.worksOn(cluster.Patroni) || seen[cluster.Postgres+kind.name] != kind.worksOn(cluster.Postgres) {
+				t.Errorf("the 38 seeds from %d do not have %s on exactly the engines that support it", first, kind.name)
 			}
 		}
 	}
@@ -84,7 +84,7 @@ func TestAStallIsJudgedByItsCause(t *testing.T) {
 			}
 			for _, v := range l.observe(observation{
 				at: at, counts: letter != 'D', progress: []workload.Progress{progress},
-				abandoned: map[string]bool{"shop": letter == 'L'}, moving: map[string]bool{"shop": letter == 'M'},
+				abandoned: map[string]bool{"shop": letter == 'L'}, excused: map[string]bool{"shop": letter == 'M'},
 			}) {
 				got += v.Rule
 			}
@@ -110,6 +110,33 @@ func TestAFailureShowsSeedScheduleRuleAndTimeline(t *testing.T) {
 		var found bool
 		if _, rest, found = strings.Cut(rest, want); !found {
 			t.Fatalf("%q is missing or out of order in:\n%s", want, &result)
+		}
+	}
+}
+
+func TestAnAlertIsOwedInTimeAndNeedsAFault(t *testing.T) {
+	began := time.Unix(0, 0)
+	schedule := []*fault{
+		{kind: &faultKind{alert: "FoldLags", alertWithin: 10}, from: 4, injected: began.Add(5)},
+		{kind: &faultKind{symptoms: []string{"NoPrimary"}}, from: 20},
+	}
+	for _, c := range []struct {
+		fired []firing
+		want  workload.Rule
+	}{
+		{[]firing{{"FoldLags", 15}, {"NoPrimary", 21}}, ""},
+		{nil, alertsFire},
+		{[]firing{{"FoldLags", 16}}, alertsFire},
+		{[]firing{{"FoldLags", 3}}, alertsAreTrue},
+		{[]firing{{"FoldLags", 15}, {"NoPrimary", 19}}, alertsAreTrue},
+		{[]firing{{"FoldLags", 15}, {"ClockOff", 30}}, alertsAreTrue},
+	} {
+		var got workload.Rule
+		for _, v := range judgeAlerts(schedule, began, c.fired) {
+			got += v.Rule
+		}
+		if got != c.want {
+			t.Errorf("%v breaks %q, want %q", c.fired, got, c.want)
 		}
 	}
 }

@@ -82,11 +82,15 @@ func (s *target) checkCounts(ctx context.Context) error {
 }
 
 func (s *target) createCounted(ctx context.Context, company string) (*countedBoard, error) {
-	text, err := s.operate(ctx, "company", "create", company, "--name="+company, "--home-region="+s.state.Regions[0], "--time-zone=UTC")
+	// It is about noon in the company, because a punch before the day boundary would count on the board of the date before.
+	now := time.Now().UTC()
+	hoursAhead := 12 - now.Hour()
+	zone := fmt.Sprintf("Etc/GMT%+d", -hoursAhead) // the sign in these names is the opposite of the offset's
+	text, err := s.operate(ctx, "company", "create", company, "--name="+company, "--home-region="+s.state.Regions[0], "--time-zone="+zone)
 	if err != nil {
 		return nil, fmt.Errorf("%w\n%s", err, text)
 	}
-	b := &countedBoard{company: company, at: time.Now().UTC()}
+	b := &countedBoard{company: company, at: now.In(time.FixedZone(zone, hoursAhead*3600))}
 	if b.token, err = s.environment.ManagerToken(ctx, company); err != nil {
 		return nil, err
 	}

@@ -110,3 +110,11 @@ var threeFaults = sabotage(
 	// A fold overwrites the days of a closed period.
 	edit{"node/timesheet/derive.go", `closed := s.closed(day.Date)`, `closed := false`},
 )
+
+// forgetful gives a node that neither speaks of a restore nor reports a locked company.
+var forgetful = sabotage(
+	edit{"node/internal/payroll/restored.go", `return r.State != Closed || !r.ClosedAt.Before(restored)`, `return false`},
+	edit{"node/crdb/company_restored_review.go", `if err != nil || at == "" {`, `if true {`},
+	edit{"node/crdb/company_restored_review.go", `c.CreatedAt.After(due.RestoredAt)`, `c.ID != ""`},
+	edit{"node/timesheet/stuck.go", `if err == nil || len(touches) == 0 {`, `if true {`},
+)

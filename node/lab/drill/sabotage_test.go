@@ -29,7 +29,7 @@ func mustSabotage(t *testing.T, build func(ctx context.Context, dir string, flag
 	if err != nil {
 		t.Fatal(err)
 	}
-	replaced := make(map[string]string)
+	replaced := inheritedOverlay(t)
 	for path, text := range mustEdit(t, edits) {
 		broken := filepath.Join(dir, filepath.Base(path))
 		if err := os.WriteFile(broken, []byte(text), 0o600); err != nil {
@@ -50,6 +50,27 @@ func mustSabotage(t *testing.T, build func(ctx context.Context, dir string, flag
 		t.Fatal(err)
 	}
 	return binary
+}
+
+// inheritedOverlay returns the files that scripts/go-env replaces. A build takes only one overlay, and without these files
+// it would compile every package again.
+func inheritedOverlay(t *testing.T) map[string]string {
+	t.Helper()
+	overlay := struct{ Replace map[string]string }{make(map[string]string)}
+	for flag := range strings.FieldsSeq(os.Getenv("GOFLAGS")) {
+		file, found := strings.CutPrefix(strings.Trim(flag, "'"), "-overlay=")
+		if !found {
+			continue
+		}
+		text, err := os.ReadFile(file)
+		if err == nil {
+			err = json.Unmarshal(text, &overlay)
+		}
+		if err != nil {
+			t.Fatal(err)
+		}
+	}
+	return overlay.Replace
 }
 
 // brokenVariable chooses the fault of the node that mustBrokenNode builds.

@@ -106,6 +106,17 @@ func (a *api) send(ctx context.Context, node string, r request) response {
 	return got
 }
 
+// sendToEach makes one attempt at each of the nodes at once.
+func (a *api) sendToEach(ctx context.Context, nodes []string, r request) []response {
+	all := make([]response, len(nodes))
+	var askers sync.WaitGroup
+	for i, node := range nodes {
+		askers.Go(func() { all[i] = a.send(ctx, node, r) })
+	}
+	askers.Wait()
+	return all
+}
+
 func (a *api) roundTrip(ctx context.Context, node string, r request) (got response, err error) {
 	header := make(http.Header)
 	if r.token != "" {

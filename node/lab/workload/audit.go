@@ -3,7 +3,6 @@ package workload
 import (
 	"context"
 	"fmt"
-	"maps"
 	"os"
 	"path/filepath"
 	"slices"
@@ -33,8 +32,10 @@ func (w *Workload) Audit(ctx context.Context, deadline time.Time) []Violation {
 	var auditors sync.WaitGroup
 	for i, c := range w.companies {
 		auditors.Go(func() {
-			// The days come first, because reading totals or an export repairs them.
-			for _, next := range []check{c.checkDays, c.checkSeals, c.checkFeed, c.checkWrites, c.checkSessions, c.checkTotals, c.checkWebhook} {
+			// The days are checked first, because reading totals or an export repairs them.
+			for _, next := range []check{
+				c.sendOutbox, c.checkDays, c.checkSeals, c.checkFeed, c.checkWrites, c.checkSessions, c.checkFacts, c.checkPay, c.checkWebhook,
+			} {
 				found[i] = append(found[i], c.insist(ctx, next, deadline)...)
 			}
 		})
@@ -145,28 +146,10 @@ func (c *company) checkSessions(ctx context.Context) ([]Violation, error) {
 			last[w.Key] = w
 		}
 	}
-	found := make([][]Violation, len(c.cfg.Nodes))
-	var askers sync.WaitGroup
-	for i, node := range c.cfg.Nodes {
-		askers.Go(func() {
-			for key, w := range last {
-				got := c.api.send(ctx, node, request{token: c.sessions[key], line: "GET /v1/session"})
-				found[i] = append(found[i], judgeSession(w, node, got)...)
-			}
-		})
-	}
-	askers.Wait()
-	return slices.Concat(found...), nil
-}
-
-func (c *company) checkTotals(ctx context.Context) (found []Violation, _ error) {
-	for p, paid := range c.closed {
-		now, err := c.readTotals(ctx, p)
-		if err != nil {
-			return nil, err
-		}
-		if !maps.Equal(now, paid) {
-			found = append(found, c.violation(ClosedStaysSame, "period %s was closed with %v, and now has %v", p.From, paid, now)...)
+	var found []Violation
+	for key, w := range last {
+		for i, got := range c.api.sendToEach(ctx, c.cfg.Nodes, request{token: c.sessions[key], line: "GET /v1/session"}) {
+			found = append(found, judgeSession(w, c.cfg.Nodes[i], got)...)
 		}
 	}
 	return found, nil

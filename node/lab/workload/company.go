@@ -4,6 +4,7 @@ import (
 	"context"
 	"crypto/rand"
 	"encoding/base64"
+	"encoding/json"
 	"fmt"
 	"regexp"
 	"sync"
@@ -20,6 +21,7 @@ const (
 	absent    = "leah"
 	imported  = "ivan"
 	signer    = "sam"
+	earner    = "walt"
 	// punchers is the number of employees who punch. Each punches rarely enough for her day to stay small.
 	punchers = 12
 )
@@ -34,20 +36,25 @@ type company struct {
 	id     string
 	today  time.Time         // when the company was created, in its zone
 	tokens map[string]string // by employee
+	newest bool              // see WithNewestRules
+	// deliveredBefore is how many deliveries its webhook had got when the database was restored.
+	deliveredBefore int
 
 	mu       sync.Mutex // guards the fields below
 	counters map[Kind]int
 	progress map[Activity]time.Time
-	dayOwed  bool              // a punch was acknowledged after the feed's latest day
-	sessions map[string]string // the token of each sign-in, by its key
-	closed   map[period]totals // as they were read after the closing
+	dayOwed  bool               // a punch was acknowledged after the feed's latest day
+	sessions map[string]string  // the token of each sign-in, by its key
+	paid     map[period]payFile // as they were read after the closing
+	worked   time.Duration      // by the earner
+	outbox   []intent           // the punches that devices must still send
 	feed     []change
 }
 
 func newCompany(w *Workload, id string) *company {
 	return &company{
 		Workload: w, id: id, tokens: make(map[string]string), counters: make(map[Kind]int),
-		progress: make(map[Activity]time.Time), sessions: make(map[string]string), closed: make(map[period]totals),
+		progress: make(map[Activity]time.Time), sessions: make(map[string]string), paid: make(map[period]payFile),
 	}
 }
 
@@ -82,21 +89,51 @@ func (c *company) create(ctx context.Context, region, zoneName string) error {
 	return c.hireStaff(ctx)
 }
 
+// rules returns the requests that give the company its sites, its jobs and a work pattern.
+func (c *company) rules() []request {
+	since := c.date(-2 * pastDays)
+	shift := object{"start": "13:00", "end": "23:00"}
+	settings := object{
+		"effective_from": since, "zone": c.today.Location().String(), "open_on_holidays": true,
+		"workplace": object{
+			"jobs":  []object{{"job": "bar", "name": "Bar"}},
+			"sites": []object{{"site": "main", "name": "Main"}, {"site": "far", "name": "Far", "zone": "Asia/Shanghai"}},
+		},
+	}
+	if c.newest {
+		shift["start_window_minutes"] = 30
+		settings["usual_lunch"] = object{"start": "12:00", "end": "12:30"}
+		settings["outside_shift"] = object{"short_lunch": true}
+		settings["time_off"] = object{"worked": []string{"trip"}}
+		settings["pay"] = object{"overtime_tiers": []object{{"basis": "rest_day", "multiplier": 2}, {"basis": "holiday", "multiplier": 3}}}
+	}
+	return []request{
+		c.asOwner("PUT /v1/company", object{"sign_off": true}),
+		c.asOwner("POST /v1/roster/settings?rebuild=1", settings),
+		c.asOwner("POST /v1/roster/schedules?rebuild=1", object{"schedule": "late", "effective_from": since, "cycle_start": since, "cycle": []object{shift}}),
+		// With these two, neither a closing nor a new holiday changes the run in which managers sign off.
+		c.asOwner("PUT /v1/periods/open", object{"from": c.date(-2), "to": c.date(-1), "closed": false}),
+		c.asOwner("POST /v1/company/holidays", object{"country": "DE"}),
+		c.asOwner("PUT /v1/shifts/options", json.RawMessage(rotaOptions)),
+		c.asOwner("PUT /v1/leave-allowances", json.RawMessage(allowances)),
+	}
+}
+
 func (c *company) hireStaff(ctx context.Context) error {
 	withPhones := append([]string{corrected, absent}, claimants...)
-	names := append([]string{planned, imported, signer}, withPhones...)
+	names := append([]string{planned, imported, signer, earner}, withPhones...)
 	for number := range punchers {
 		names = append(names, puncher(number))
 	}
 	var staff []object
 	for _, name := range names {
-		staff = append(staff, object{"employee": name, "name": name, "active_from": c.date(-pastDays)})
+		staff = append(staff, object{"employee": name, "name": name, "active_from": c.date(-pastDays), "postings": c.date(-pastDays) + "/main/bar"})
 	}
-	if _, err := c.api.fetch(ctx, c.asOwner("POST /v1/roster/employees", staff)); err != nil {
-		return err
-	}
-	if _, err := c.api.fetch(ctx, c.asOwner("PUT /v1/shifts/options", object{"sharing": true})); err != nil {
-		return err
+	pattern := []object{{"employee": earner, "schedule": "late", "from": c.date(-pastDays)}}
+	for _, r := range append(c.rules(), c.asOwner("POST /v1/roster/employees?rebuild=1", staff), c.asOwner("POST /v1/roster/assignments?rebuild=1", pattern)) {
+		if _, err := c.api.fetch(ctx, r); err != nil {
+			return err
+		}
 	}
 	for _, name := range withPhones {
 		code, err := c.invite(ctx, name)
@@ -179,7 +216,9 @@ func randomBytes(n int) []byte {
 func newToken() string { return "pcs_" + base64.RawURLEncoding.EncodeToString(randomBytes(32)) }
 
 // newID returns a UUID of version 7 with the current time.
-func newID() string {
-	ms := time.Now().UnixMilli()
+func newID() string { return idAt(time.Now()) }
+
+func idAt(at time.Time) string {
+	ms := at.UnixMilli()
 	return fmt.Sprintf("%08x-%04x-7000-8000-%x", ms>>16, ms&0xffff, randomBytes(6))
 }

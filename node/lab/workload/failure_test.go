@@ -25,7 +25,7 @@ func TestAFailedJourneyNamesItsLastResponse(t *testing.T) {
 			explained++
 		}
 	}
-	if explained != len(journeys)+1 {
+	if explained != len(journeys)+len(errands)+1 {
 		t.Errorf("%d journeys name the response, want all and the punch: %v", explained, w.ledger.reported())
 	}
 }

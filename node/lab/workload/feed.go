@@ -25,6 +25,13 @@ func (c *company) consume(ctx context.Context) {
 	var after int64
 	for routine.Sleep(ctx, retryPause) {
 		got := c.api.send(ctx, node, c.asOwner(fmt.Sprintf("GET /v1/changes?after=%d&limit=1000&wait=2s", after), nil))
+		if got.status == http.StatusConflict && c.restored.Load() && after > 0 { // the cursor is in the lost span
+			after = 0
+			c.mu.Lock()
+			c.feed = nil
+			c.mu.Unlock()
+			continue
+		}
 		if got.final() {
 			c.ledger.report(Violation{Rule: FeedIsWhole, Company: c.id, Detail: fmt.Sprintf("%s refused the cursor %d: %s", node, after, got)})
 			return
@@ -60,6 +67,7 @@ type receiver struct {
 	url     string
 	server  *http.Server
 	serving sync.WaitGroup
+	failing sync.Map // the companies whose deliveries get 503
 
 	mu         sync.Mutex          // guards deliveries
 	deliveries map[string][]change // by company
@@ -85,9 +93,29 @@ func (r *receiver) receive(w http.ResponseWriter, req *http.Request) {
 		http.Error(w, err.Error(), http.StatusBadRequest)
 		return
 	}
+	if _, fails := r.failing.Load(delivery.Company); fails {
+		w.WriteHeader(http.StatusServiceUnavailable)
+		return
+	}
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	r.deliveries[delivery.Company] = append(r.deliveries[delivery.Company], delivery.change)
+}
+
+// FailReceiver makes the receiver of a company's webhook respond with 503 until the returned function is called. That function
+// returns when a delivery has arrived again, which takes as long as the backoff that the outage has built up.
+func (w *Workload) FailReceiver(company string) (repair func(context.Context) error) {
+	w.receiver.failing.Store(company, true)
+	return func(ctx context.Context) error {
+		before := len(w.receiver.received(company))
+		w.receiver.failing.Delete(company)
+		for len(w.receiver.received(company)) == before {
+			if !routine.Sleep(ctx, retryPause) {
+				return fmt.Errorf("the repaired receiver got no delivery: %w", context.Cause(ctx))
+			}
+		}
+		return nil
+	}
 }
 
 func (r *receiver) received(company string) []change {

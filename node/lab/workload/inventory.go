@@ -19,7 +19,7 @@ type item struct {
 // inventory says how often each write is stored.
 type inventory map[item]int
 
-// takeInventory reads back what the journeys may have written, except sessions.
+// takeInventory reads back what the journeys may have written, except sessions and the facts of errands.
 //
 // Most records have a unique key, so a write that was applied twice would still be listed once. Such a write shows in the
 // feed or in the company's history, which is why the entries there are counted too.
@@ -129,8 +129,10 @@ func (c *company) countShifts(ctx context.Context, stored inventory) error {
 	}
 	for _, r := range rows {
 		for _, day := range r.Days {
-			if !slices.Contains(claimants, r.Employee) {
+			if r.Employee == planned {
 				stored[item{Shift, day.Date}] += len(day.Shifts)
+			}
+			if !slices.Contains(claimants, r.Employee) {
 				continue
 			}
 			stored[item{OpenShift, day.Date}] += len(day.Shifts)
@@ -141,12 +143,15 @@ func (c *company) countShifts(ctx context.Context, stored inventory) error {
 
 	var open struct {
 		Offers []struct {
-			Date  string
-			Claim *struct{ Employee string }
+			ID, Date string
+			Claim    *struct{ Employee string }
 		}
 	}
 	err = c.api.fetchJSON(ctx, c.asOwner("GET /v1/shift-offers", nil), &open)
 	for _, offer := range open.Offers {
+		if offer.ID != offerID {
+			continue
+		}
 		stored[item{OpenShift, offer.Date}]++
 		if offer.Claim != nil {
 			stored[item{Claim, offer.Date + " " + offer.Claim.Employee}]++
@@ -163,7 +168,7 @@ func (c *company) countLeave(ctx context.Context, stored inventory) error {
 	for _, r := range requests {
 		stored[item{Leave, r.ID}]++
 	}
-	absences, err := readList[struct{ ID string }](ctx, c, "/v1/roster/absences?fresh=1", "entries")
+	absences, err := readList[struct{ ID string }](ctx, c, "/v1/roster/absences?fresh=1&employee="+absent, "entries")
 	for _, absence := range absences {
 		stored[item{LeaveApproval, strings.TrimPrefix(absence.ID, "request:")}]++
 	}
@@ -233,7 +238,7 @@ func (c *company) countInHistory(ctx context.Context, logged inventory) error {
 			switch {
 			case e.Kind == "shifts" && e.Employee == planned:
 				logged[item{Shift, ch.From}]++
-			case e.Kind == "shifts":
+			case e.Kind == "shifts" && slices.Contains(claimants, e.Employee):
 				logged[item{ClaimApproval, ch.From}]++
 			case e.Kind == "employees" && strings.HasPrefix(e.Employee, hirePrefix):
 				logged[item{ImportedHire, e.Employee}]++
@@ -245,21 +250,4 @@ func (c *company) countInHistory(ctx context.Context, logged inventory) error {
 		}
 	}
 	return err
-}
-
-// totals holds each figure of a period that is not zero, by employee and name.
-type totals map[string]float64
-
-func (c *company) readTotals(ctx context.Context, p period) (totals, error) {
-	// Without fresh=1, a response whose settlement has not finished may have rows from before the closing.
-	rows, err := readList[object](ctx, c, "/v1/totals?fresh=1&from="+p.From+"&to="+p.To, "employees")
-	figures := make(totals)
-	for _, row := range rows {
-		for name, value := range row {
-			if seconds, _ := value.(float64); seconds != 0 && strings.HasSuffix(name, "_seconds") {
-				figures[fmt.Sprint(row["employee"], " ", name)] = seconds
-			}
-		}
-	}
-	return figures, err
 }

@@ -16,7 +16,7 @@ type journey struct {
 	run  func(user, context.Context) bool
 }
 
-// journeys lists all journeys except the punch, which has its own pace.
+// journeys lists all journeys except the errands, and the punch, which has its own pace.
 var journeys = []journey{
 	{"correcting a day", user.correct},
 	{"planning a shift", user.planShift},
@@ -26,6 +26,15 @@ var journeys = []journey{
 	{"importing punches", user.importPunches},
 	{"signing in and out", user.signInAndOut},
 	{"closing a period", user.closePeriod},
+}
+
+// withErrands returns the journeys together with every nth errand, beginning with the given one.
+func withErrands(first, nth int) []journey {
+	list := slices.Clone(journeys)
+	for i := first; i < len(errands); i += nth {
+		list = append(list, journey{errands[i].name, errands[i].run})
+	}
+	return list
 }
 
 const (
@@ -53,7 +62,7 @@ func (u user) punch(ctx context.Context) bool {
 	send := func(sender string, expect expectation) bool {
 		id := newID()
 		body := object{"id": id, "employee": puncher(n), "kind": inOrOut(n / punchers)}
-		return u.write(ctx, intent{kind: Punch, key: id, request: u.as(sender, "POST /v1/punches", body), expect: expect})
+		return u.write(ctx, intent{kind: Punch, key: id, request: u.as(sender, "POST /v1/punches", body), expect: expect, punch: body})
 	}
 	if n%20 == 0 {
 		send(corrected, invalid)
@@ -74,8 +83,8 @@ func (u user) correct(ctx context.Context) bool {
 	if !add(newID(), owner, "in", 0) || !add(requested, corrected, "out", 45) {
 		return false
 	}
-	accept := u.asOwner("POST /v1/corrections/"+requested+"/decision", object{"decision": "accepted"})
-	return u.write(ctx, intent{kind: Decision, key: requested, request: accept})
+	decide := u.asOwner("POST /v1/corrections/"+requested+"/decision", object{"decision": "accepted"})
+	return u.write(ctx, intent{kind: Decision, key: requested, request: decide})
 }
 
 var lunchShift = object{"start": "10:00", "end": "14:00"}
@@ -89,13 +98,15 @@ func (u user) planShift(ctx context.Context) bool {
 	return u.write(ctx, intent{kind: Shift, key: date, request: u.asOwner("POST /v1/shifts", body)})
 }
 
+const offerID = "lunch"
+
 // claimShift posts an open shift, lets two employees claim it at once, and approves the claim that has won.
 func (u user) claimShift(ctx context.Context) bool {
 	date, ok := u.futureDate(OpenShift)
 	if !ok {
 		return true
 	}
-	offer := "/v1/shift-offers/" + date + "/lunch"
+	offer := "/v1/shift-offers/" + date + "/" + offerID
 	if !u.write(ctx, intent{kind: OpenShift, key: date, request: u.asOwner("PUT "+offer, object{"shift": lunchShift})}) {
 		return false
 	}
@@ -156,12 +167,17 @@ func (u user) importPunches(ctx context.Context) bool {
 		return false
 	}
 	for _, line := range read.Punches {
-		upload := u.asOwner("POST /v1/punches/batch", object{"punches": []object{line.Punch}})
-		if !u.write(ctx, intent{kind: ImportedPunch, key: fmt.Sprint(line.Punch["id"]), request: upload, verdict: resultOfBatch}) {
+		if !u.write(ctx, u.upload(ImportedPunch, line.Punch)) {
 			return false
 		}
 	}
 	return len(read.Punches) == 2
+}
+
+// upload sends a punch that was made earlier.
+func (c *company) upload(kind Kind, punch object) intent {
+	batch := c.asOwner("POST /v1/punches/batch", object{"punches": []object{punch}})
+	return intent{kind: kind, key: fmt.Sprint(punch["id"]), request: batch, verdict: resultOfBatch, punch: punch}
 }
 
 // resultOfBatch returns the result of the only punch in a batch, because the batch has status 200 even if that punch fails.
@@ -215,25 +231,4 @@ func (u user) signIn(ctx context.Context) (key, token string, ok bool) {
 	u.mu.Unlock()
 	redeem := request{line: "POST /v1/session", body: object{"code": code, "token": token}}
 	return key, token, u.write(ctx, intent{kind: SignIn, key: key, request: redeem})
-}
-
-// period is a pay period. Its first date is also its name.
-type period struct{ From, To string }
-
-// closePeriod closes the two dates before those that were closed last, and remembers their totals.
-func (u user) closePeriod(ctx context.Context) bool {
-	last := -3 - 2*u.next(Closing)
-	p := period{From: u.date(last - 1), To: u.date(last)}
-	body := object{"from": p.From, "to": p.To, "closed": true, "accept_incomplete": true}
-	if !u.write(ctx, intent{kind: Closing, key: p.From, request: u.asOwner("PUT /v1/periods/"+p.From, body)}) {
-		return false
-	}
-	paid, err := u.readTotals(ctx, p)
-	if err != nil {
-		return false
-	}
-	u.mu.Lock()
-	defer u.mu.Unlock()
-	u.closed[p] = paid
-	return true
 }

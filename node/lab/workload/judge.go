@@ -10,11 +10,11 @@ import (
 
 // The functions in this file compare what users were told with what is stored. They do no I/O.
 
-// judgeWrites compares a company's writes with its inventory. Sessions are left to judgeSession.
+// judgeWrites compares a company's writes with its inventory. Sessions are left to judgeSession, and errands to judgeFact.
 func judgeWrites(company string, writes []Write, stored inventory) (found []Violation) {
 	unsent := maps.Clone(stored)
 	for _, w := range writes {
-		if w.Kind == SignIn || w.Kind == SignOut {
+		if w.Kind == SignIn || w.Kind == SignOut || w.leaves != nil {
 			continue
 		}
 		it := item{w.Kind, w.Key}

@@ -7,7 +7,7 @@ import (
 	"time"
 )
 
-// Kind is a kind of write.
+// Kind is a kind of write. The kind of an errand's step is its route.
 type Kind string
 
 // The kinds of writes.
@@ -45,6 +45,11 @@ type Write struct {
 	Key      string    `json:"key"` // unique among the company's writes of this kind
 	Outcome  Outcome   `json:"outcome"`
 	Attempts []Attempt `json:"attempts"`
+	// Forgotten says that the write was acknowledged after the backup that has been restored. Its outcome is unknown again.
+	Forgotten bool `json:"forgotten,omitempty"`
+
+	leaves *fact  // nil unless it is a step of an errand
+	punch  object // nil unless it is a punch
 }
 
 // Attempt is one request of a Write.
@@ -71,7 +76,9 @@ const (
 	SealsVerify      Rule = "every closed period has a seal that verifies"
 	FeedIsWhole      Rule = "the consumer of the feed ends with the days of the database"
 	WebhookIsWhole   Rule = "the webhook delivers every change of the feed"
-	EndedStaysEnded  Rule = "an ended session stays ended"
+	EndedStaysEnded  Rule = "access that was ended stays ended, unless a restore has lost that change"
+	PayAddsUp        Rule = "the paid files and the feed add up to the hours worked, or the checklist says why not"
+	RestoreIsKnown   Rule = "after a restore, webhooks wait and owners are asked to review access"
 	EverythingWorks  Rule = "everything works through every node"
 )
 
@@ -100,10 +107,21 @@ func (l *ledger) add(w Write) {
 	l.writes = append(l.writes, w)
 }
 
-func (l *ledger) report(v Violation) {
+func (l *ledger) report(found ...Violation) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	l.violations = append(l.violations, v)
+	l.violations = append(l.violations, found...)
+}
+
+func (l *ledger) forget(backup time.Time) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	for i := range l.writes {
+		if w := &l.writes[i]; w.Outcome == Acknowledged && w.Attempts[len(w.Attempts)-1].Ended.After(backup) {
+			w.Outcome = Unknown
+			w.Forgotten = true
+		}
+	}
 }
 
 func (l *ledger) all() []Write {

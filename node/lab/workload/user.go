@@ -37,6 +37,9 @@ type intent struct {
 	expect expectation
 	// verdict translates the response of a route whose status does not say what became of the write. It may be nil.
 	verdict func(response) response
+	// leaves is set for a step of an errand. It is called after the last attempt, whose response may hold a new credential.
+	leaves func() fact
+	punch  object // the body, if it is a punch
 }
 
 // write sends a write, enters it in the ledger, and reports whether it was acknowledged. One user in five gives up after
@@ -45,7 +48,7 @@ func (u user) write(ctx context.Context, in intent) bool {
 	if ctx.Err() != nil {
 		return false
 	}
-	w := Write{Company: u.id, Kind: in.kind, Key: in.key, Outcome: Unknown}
+	w := Write{Company: u.id, Kind: in.kind, Key: in.key, Outcome: Unknown, punch: in.punch}
 	giveUpAt := time.Now().Add(u.cfg.slowed(patience))
 	if rand.IntN(5) == 0 {
 		giveUpAt = time.Now()
@@ -61,6 +64,13 @@ func (u user) write(ctx context.Context, in intent) bool {
 		}
 	}
 
+	if in.leaves != nil {
+		w.leaves = new(in.leaves())
+		// Many of these routes take no id from their caller, so they refuse a retry that finds its first attempt applied.
+		if w.Outcome == Refused && len(w.Attempts) > 1 {
+			w.Outcome = Unknown
+		}
+	}
 	u.ledger.add(w)
 	if (in.expect == valid && w.Outcome == Refused) || (in.expect == invalid && w.Outcome == Acknowledged) {
 		u.ledger.report(w.violates(RightVerdict, "was "+string(w.Outcome)))
@@ -91,8 +101,8 @@ func (u user) attempt(ctx context.Context, node string, in intent, w *Write) {
 	switch in.kind {
 	case Punch, ImportedPunch:
 		u.advance(Punching)
-	case SignIn, SignOut: // they need not take the company's lock, so they do not show that changes get through
-	default:
+	case Correction, Decision, Shift, OpenShift, Claim, ClaimApproval, Leave, LeaveApproval, ImportedHire, Closing:
 		u.advance(Saving)
+	default: // the others need not take the company's lock, so they do not show that changes get through
 	}
 }

@@ -10,6 +10,7 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"golang.org/x/sync/errgroup"
@@ -41,6 +42,7 @@ type Workload struct {
 	ledger    *ledger
 	receiver  *receiver
 	companies []*company
+	restored  atomic.Bool
 
 	stopConsumers context.CancelFunc
 	consumers     sync.WaitGroup
@@ -48,6 +50,9 @@ type Workload struct {
 
 // CompaniesPerRegion is two, so that a company that is blocked has a neighbour which must not be.
 const CompaniesPerRegion = 2
+
+// WithNewestRules is the number of each region's company that uses rules which the last release cannot read.
+const WithNewestRules = 1
 
 // CompanyID names a region's company by its number from 0.
 func CompanyID(region string, number int) string { return fmt.Sprintf("%s-shop%d", region, number+1) }
@@ -71,6 +76,7 @@ func Prepare(ctx context.Context, cfg Config) (*Workload, error) {
 	for _, region := range cfg.Regions {
 		for number := range CompaniesPerRegion {
 			c := newCompany(w, CompanyID(region, number))
+			c.newest = number == WithNewestRules
 			zone := zones[len(w.companies)%len(zones)]
 			w.companies = append(w.companies, c)
 			founders.Go(func() error { return c.create(ctx, region, zone) })
@@ -107,14 +113,15 @@ const (
 // user who waits for a dead node does not hide that the other nodes work.
 func (w *Workload) Run(ctx context.Context) {
 	var users sync.WaitGroup
+	all := withErrands(0, 1)
 	for i, c := range w.companies {
-		order := rand.New(rand.NewPCG(w.cfg.Seed, uint64(i))).Perm(len(journeys))
+		order := rand.New(rand.NewPCG(w.cfg.Seed, uint64(i))).Perm(len(all))
 		anyNode := user{company: c}
 		users.Go(func() {
 			repeat(ctx, w.cfg.slowed(punchEvery), func(int) { anyNode.punch(ctx) })
 		})
 		users.Go(func() {
-			repeat(ctx, w.cfg.slowed(journeyEvery), func(turn int) { journeys[order[turn%len(order)]].run(anyNode, ctx) })
+			repeat(ctx, w.cfg.slowed(journeyEvery), func(turn int) { all[order[turn%len(order)]].run(anyNode, ctx) })
 		})
 		users.Go(func() {
 			repeat(ctx, w.cfg.slowed(punchEvery), func(int) { c.askWorkingNode(ctx) })
@@ -155,11 +162,15 @@ func repeat(ctx context.Context, mean time.Duration, do func(turn int)) {
 
 // TryEverything sends a punch and every journey through each node, and reports those that have not succeeded when ctx
 // ends. A user who is refused retries at the same node, so that a healthy node cannot stand in for a broken one.
+//
+// Each node gets only a third of the errands, because all of them at once would queue for the lock of its company for most of the time.
 func (w *Workload) TryEverything(ctx context.Context) {
 	var users sync.WaitGroup
-	for i := range max(len(w.cfg.Nodes), len(w.companies)) {
+	count := max(len(w.cfg.Nodes), len(w.companies))
+	shares := min(count, 3)
+	for i := range count {
 		u := user{company: w.companies[i%len(w.companies)], onlyNode: w.cfg.Nodes[i%len(w.cfg.Nodes)]}
-		for _, j := range append([]journey{{"punch", user.punch}}, journeys...) {
+		for _, j := range append(withErrands(i%shares, shares), journey{"punch", user.punch}) {
 			users.Go(func() {
 				ctx, last := watchFailures(ctx)
 				if !j.run(u, ctx) {

@@ -1,6 +1,7 @@
 package workload
 
 import (
+	"cmp"
 	"context"
 	"testing"
 	"time"
@@ -36,8 +37,9 @@ func TestAHealthyDeploymentPassesItsAudit(t *testing.T) {
 	defer func() { must(env.Close(ctx)) }()
 	t.Setenv("PUNCHCLOCK_DATABASE_URL", env.DatabaseURL("eu-west"))
 
+	proxy, used := recordRoutes(t, env.Nodes()[0].PublicURL)
 	w, err := Prepare(ctx, Config{
-		Nodes: []string{env.Nodes()[0].PublicURL}, Regions: env.Regions(),
+		Nodes: []string{proxy}, Regions: env.Regions(),
 		ReceiverHost: "127.0.0.1", SealKeyFile: env.SealKeyFile(), Dir: t.TempDir(),
 		Operate: func(ctx context.Context, args ...string) ([]byte, error) {
 			output, err := env.Run(ctx, args...)
@@ -46,7 +48,12 @@ func TestAHealthyDeploymentPassesItsAudit(t *testing.T) {
 	})
 	must(err)
 	defer w.Close()
+	used.Clear() // the setup meets no faults
 	w.TryEverything(ctx)
+	wantEveryRoute(t, used)
+	for _, e := range errands {
+		t.Run(e.name, func(t *testing.T) { wantEachFact(t, user{company: w.companies[WithNewestRules], onlyNode: proxy}, e) })
+	}
 	for _, v := range w.Audit(ctx, time.Now().Add(3*time.Minute)) {
 		t.Errorf("%+v", v)
 	}
@@ -61,6 +68,27 @@ func TestAHealthyDeploymentPassesItsAudit(t *testing.T) {
 			if n := logged[item{write.Kind, write.Key}]; write.Outcome == Acknowledged && n != 1 {
 				t.Errorf("the %s %s is logged %d times, want once; the logs have %v", write.Kind, write.Key, n, logged)
 			}
+		}
+	}
+}
+
+// wantEachFact checks the facts of an errand after every step. The audit sees only the last fact of each probe, and would
+// never notice a probe that cannot find anything.
+func wantEachFact(t *testing.T, u user, e errand) {
+	values := u.newValues()
+	for i, s := range e.steps {
+		ctx, last := watchFailures(t.Context())
+		if !u.take(ctx, &e.steps[i], values) {
+			t.Fatal(last)
+		}
+		if s.leaves.path == "" || s.leaves.gone {
+			continue
+		}
+		writes := u.ledger.of(u.id)
+		w := writes[len(writes)-1]
+		got := u.api.send(ctx, u.onlyNode, request{token: cmp.Or(w.leaves.as, u.tokens[owner]), line: "GET " + w.leaves.path})
+		for _, v := range judgeFact(w, u.onlyNode, got) {
+			t.Error(v.Detail)
 		}
 	}
 }
