@@ -51,7 +51,7 @@ up: programs database ## Start the same distant regions with a sample cafe, unti
 
 .PHONY: drill
 drill: DRILL = all
-drill: build database patroni pgbouncer firewall ## Break the cluster in every way under load and audit every punch (DRILL=kill-node for one)
+drill: build database patroni pgbouncer firewall promtool ## Break the cluster in every way under load and audit every punch (DRILL=kill-node for one)
 	CGO_ENABLED=0 go build -trimpath -tags lab_clock -o bin/punchclock-lab-clock ./node/cmd/punchclock
 	@exec bin/punchclock-lab drill $(DRILL) $(ARGS)
 
@@ -166,8 +166,12 @@ release: ## Build binaries, packages, image and chart of this commit in dist/ (V
 	scripts/release/build $(TOOLS) dist $(if $(filter file,$(origin VERSION)),,$(VERSION))
 
 .PHONY: release-test
-release-test: machines browser ## Follow the manual with the package in a fresh Debian, render the chart, and build the release again to compare it
+release-test: machines browser dist/SHA256SUMS ## Follow the manual with the package in dist/ in a fresh Debian, render the chart, and build the release again to compare it
 	cd scripts/release && go test -count=1 -timeout=40m ./...
+
+# A release that is already there is tested as it is, because building it again could give it another VERSION.
+dist/SHA256SUMS:
+	$(MAKE) release
 
 .PHONY: clean
 clean: ## Remove what was built, and cached tools

@@ -2,8 +2,6 @@ package punchclock_test
 
 import (
 	"flag"
-	"fmt"
-	"go/doc"
 	"io/fs"
 	"maps"
 	"os"
@@ -15,7 +13,7 @@ import (
 	"testing"
 )
 
-//go:generate go test -run Page . -write
+//go:generate go test -run MetricsPage . -write
 
 var writePages = flag.Bool("write", false, "write generated pages instead of comparing them")
 
@@ -30,22 +28,6 @@ func checkGenerated(t *testing.T, page, text string) {
 	if got, err := os.ReadFile(page); err != nil || string(got) != text {
 		t.Errorf("%s differs from what the code gives (%v). Run make generate.", page, err)
 	}
-}
-
-func TestThePageOfPackagesIsCurrent(t *testing.T) {
-	purposes := make(map[string]string)
-	for _, f := range sources(t) {
-		if !f.test && f.ast.Doc != nil {
-			purposes[f.pkg] = new(doc.Package).Synopsis(f.ast.Doc.Text())
-		}
-	}
-	var page strings.Builder
-	page.WriteString("# Packages\n\n`make generate` writes this list from the first sentence of each package's comment. " +
-		"[Architecture](../../ARCHITECTURE.md#the-subjects)\ngroups the packages by subject.\n\n| Folder | Purpose |\n|---|---|\n")
-	for _, folder := range slices.Sorted(maps.Keys(purposes)) {
-		fmt.Fprintf(&page, "| [`%s`](../../%s) | %s |\n", folder, folder, purposes[folder])
-	}
-	checkGenerated(t, "docs/reference/packages.md", page.String())
 }
 
 // documents returns the text of every Markdown file by its path.
@@ -114,15 +96,16 @@ func TestEveryLinkLeadsSomewhere(t *testing.T) {
 // Messages and comments send their readers to pages too.
 func TestThePagesThatTheCodeNamesExist(t *testing.T) {
 	all := documents(t)
-	named := regexp.MustCompile(`\bdocs/[a-z/-]+\.md`)
+	named := regexp.MustCompile(`\b(docs/[a-z/-]+|RUNBOOK|CHANGELOG)\.md(#[a-z0-9-]+)?`)
 	for _, f := range sources(t) {
 		source, err := os.ReadFile(f.path)
 		if err != nil {
 			t.Fatal(err)
 		}
-		for _, page := range named.FindAllString(string(source), -1) {
-			if all[page] == "" {
-				t.Errorf("%s names %s, which does not exist", f.path, page)
+		for _, address := range named.FindAllString(string(source), -1) {
+			page, anchor, _ := strings.Cut(address, "#")
+			if all[page] == "" || (anchor != "" && !hasAnchor(all[page], anchor)) {
+				t.Errorf("%s names %s, which does not exist", f.path, address)
 			}
 		}
 	}
@@ -134,6 +117,65 @@ func TestTheManualsNeedNoTerminal(t *testing.T) {
 	for name, text := range documents(t) {
 		if found := technical.FindString(text); found != "" && path.Dir(name) == "docs/using" {
 			t.Errorf("%s contains %q. Move commands, routes and JSON to docs/integrating.", name, found)
+		}
+	}
+}
+
+var (
+	generatedText = regexp.MustCompile(`(?s)<!-- generated: .*?<!-- end of generated text -->`)
+	picture       = regexp.MustCompile(`!\[.*\)`)
+	sentenceEnd   = regexp.MustCompile(`[.:?]\**\s|\n\n|\|`)
+	word          = regexp.MustCompile(`[\pL\pN]+`)
+)
+
+// A copied sentence is the one kind of repeated fact that a program can find.
+func TestNoSentenceStandsOnTwoPages(t *testing.T) {
+	const shortest = 12 // words; shorter sentences can be equal by chance
+	all := documents(t)
+	delete(all, "node/lab/bench/further.md") // it is the source of a generated page
+	delete(all, "docs/benchmarks/README.md") // it names its machine in the same words as BENCHMARKS.md
+	pageOf := make(map[string]string)
+	for _, name := range slices.Sorted(maps.Keys(all)) {
+		text := all[name]
+		for _, ignored := range []*regexp.Regexp{codeBlock, generatedText, picture, link} {
+			text = ignored.ReplaceAllString(text, "")
+		}
+		for _, sentence := range sentenceEnd.Split(strings.ToLower(text), -1) {
+			words := word.FindAllString(sentence, -1)
+			plain := strings.Join(words, " ")
+			if other := pageOf[plain]; len(words) >= shortest && other != "" && other != name {
+				t.Errorf("%s and %s both say %q. Keep it on one page, and link to it.", other, name, plain)
+			}
+			pageOf[plain] = name
+		}
+	}
+}
+
+func TestTheContentsListEveryPage(t *testing.T) {
+	all := documents(t)
+	listed := map[string]bool{"docs/README.md": true}
+	for _, contents := range []string{"docs/README.md", "docs/using/README.md"} {
+		for _, match := range link.FindAllStringSubmatch(all[contents], -1) {
+			listed[path.Join(path.Dir(contents), match[1])] = true
+		}
+	}
+	for name := range all {
+		if (strings.HasPrefix(name, "docs/") || path.Base(name) == "DESIGN.md") && !listed[name] {
+			t.Errorf("neither docs/README.md nor docs/using/README.md links to %s", name)
+		}
+	}
+}
+
+func TestEachReleaseBeginsWithWhatAnOperatorMustKnow(t *testing.T) {
+	releases := strings.Split(codeBlock.ReplaceAllString(documents(t)["CHANGELOG.md"], ""), "\n## ")[1:]
+	if len(releases) == 0 {
+		t.Fatal("CHANGELOG.md has no release")
+	}
+	want := []string{"### What you must do", "### Security"}
+	for _, release := range releases {
+		name, _, _ := strings.Cut(release, "\n")
+		if got := regexp.MustCompile(`(?m)^### .*`).FindAllString(release, 2); !slices.Equal(got, want) {
+			t.Errorf("the release %s begins with %q, want %q", name, got, want)
 		}
 	}
 }

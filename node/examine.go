@@ -121,7 +121,7 @@ func examineEnds(metrics prometheus.Gatherer) (found []Finding) {
 			f.Note = "ends " + ends.Format(time.DateOnly)
 			switch left := time.Until(ends); {
 			case left < failsSoon:
-				f.Wrong = fmt.Sprintf("it ends at %s: renew it now, see docs/operations/certificates.md", ends.Format(time.RFC3339))
+				f.Wrong = fmt.Sprintf("it ends at %s: renew it now, see docs/operations/keys.md#certificates", ends.Format(time.RFC3339))
 			case left < renewBefore:
 				f.Note += ": renew it soon, unless a program does it"
 			}

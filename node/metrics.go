@@ -48,7 +48,7 @@ func observeHealth(meter metric.Meter, monitor *health.Monitor, watcher *health.
 	clock, err2 := meter.Float64ObservableGauge("punchclock.node.clock_offset", metric.WithUnit("s"),
 		metric.WithDescription("How far this node's clock is ahead of the database's."))
 	read, err3 := meter.Float64ObservableGauge("punchclock.database.last_success.age", metric.WithUnit("s"),
-		metric.WithDescription("Time since the switches were last read from the database. Nodes poll them every second."))
+		metric.WithDescription("Time since this node last read the operator's switches, such as evacuations, from the database. Nodes poll them every second."))
 	if err := errors.Join(err1, err2, err3); err != nil {
 		return fmt.Errorf("node metrics: %w", err)
 	}
@@ -108,7 +108,7 @@ func observeRegions(
 // observePeers counts the connections that this node has had to open to its peers.
 func observePeers(meter metric.Meter, peers *peer.Client) error {
 	_, err := meter.Int64ObservableCounter("punchclock.peer.connections.opened", metric.WithUnit("{connection}"),
-		metric.WithDescription("Connections that this node opened to its peers. Punches should find them open."),
+		metric.WithDescription("Connections that this node opened to its peers. They are opened before any punch needs them."),
 		metric.WithInt64Callback(func(_ context.Context, o metric.Int64Observer) error {
 			o.Observe(int64(peers.Opened()))
 			return nil
@@ -122,9 +122,9 @@ func observePeers(meter metric.Meter, peers *peer.Client) error {
 // observeAdmission shows what the gate lets in and what it refuses.
 func observeAdmission(meter metric.Meter, gate *admission.Gate, levels *admission.Levels) error {
 	requests, err1 := meter.Int64ObservableCounter("punchclock.admission.requests", metric.WithUnit("{request}"),
-		metric.WithDescription("Requests and forwarded punches at the gate, by class and by outcome: admitted or refused."))
+		metric.WithDescription("Requests and forwarded punches at admission control, by class and by outcome: admitted or refused."))
 	limit, err2 := meter.Float64ObservableGauge("punchclock.admission.limit", metric.WithUnit("{request}/s"),
-		metric.WithDescription("Rate that the gate admits under overload; missing without overload."))
+		metric.WithDescription("Requests a second that the node admits under overload; missing without overload."))
 	wait, err3 := meter.Float64ObservableGauge("punchclock.admission.wait", metric.WithUnit("s"),
 		metric.WithDescription("How long requests wait for a processor."))
 	largest, err4 := meter.Float64ObservableGauge("punchclock.admission.largest_share", metric.WithUnit("1"),

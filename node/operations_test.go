@@ -39,6 +39,16 @@ var notRun = map[string]string{
 	"a sentence names only a part of it": `punchclock (company create|company move|enrol create|why|canary --once|punch --flush)$`,
 }
 
+// sectionsNotRun has the second-level headings of the sections that the walk leaves out, by page.
+var sectionsNotRun = map[string][]string{
+	// A recovery destroys the database, so this section has its own tests in node/lab/cluster.
+	"backup.md": {"Continuous backups"},
+	// This section needs the files of a release, and starts nodes of its own.
+	"cockroachdb.md": {"Certify a cluster"},
+	// These sections set up other programs.
+	"monitoring.md": {"Set up", "Traces", "In AWS"},
+}
+
 // TestOperationsRunFromTopToBottom runs the commands of RUNBOOK and docs/operations in their order, with the database
 // role that each page names. They remove regions, so the cluster is the test's own. PostgreSQL keeps that short.
 func TestOperationsRunFromTopToBottom(t *testing.T) {
@@ -49,12 +59,10 @@ func TestOperationsRunFromTopToBottom(t *testing.T) {
 		t.Fatal(err)
 	}
 	ran, left := 0, make(map[string]int)
-	// Drills start clusters of their own, and monitoring sets up other programs. The page on continuous backups destroys
-	// its database, so it has its own tests in node/lab/cluster.
-	elsewhere := []string{"drills.md", "monitoring.md", "continuous-backup.md"}
-	pages = slices.DeleteFunc(pages, func(p string) bool { return slices.Contains(elsewhere, filepath.Base(p)) })
+	// Drills start clusters of their own.
+	pages = slices.DeleteFunc(pages, func(p string) bool { return filepath.Base(p) == "drills.md" })
 	for _, page := range append([]string{"../RUNBOOK.md"}, pages...) {
-		for _, command := range shellCommands(t, page, page == "../RUNBOOK.md") {
+		for _, command := range shellCommands(textToWalk(t, page), page == "../RUNBOOK.md") {
 			if why := reasonNotToRun(command); why != "" {
 				left[why]++
 				continue
@@ -71,6 +79,25 @@ func TestOperationsRunFromTopToBottom(t *testing.T) {
 	if ran == 0 || len(left) != len(notRun) {
 		t.Errorf("%d commands ran, and %d of the %d reasons are in use", ran, len(left), len(notRun))
 	}
+}
+
+// textToWalk returns a page without its sectionsNotRun and their subsections. A missing heading stops the test, because
+// the walk would otherwise run the commands of a section that was only renamed.
+func textToWalk(t *testing.T, page string) string {
+	t.Helper()
+	const headingStart = "\n## "
+	text := mustReadDocument(t, page)
+	for _, heading := range sectionsNotRun[filepath.Base(page)] {
+		before, rest, found := strings.Cut(text, headingStart+heading+"\n")
+		if !found {
+			t.Fatalf("%s has no section %q: update sectionsNotRun", page, heading)
+		}
+		text = before
+		if next := strings.Index(rest, headingStart); next >= 0 {
+			text += rest[next:]
+		}
+	}
+	return text
 }
 
 func reasonNotToRun(command string) string {
@@ -95,9 +122,9 @@ type walk struct {
 
 // ownNames are the placeholders that a page means otherwise than the other pages.
 var ownNames = map[string][]string{
-	"regions.md":     {"NAME", "sa-east", "create COMPANY", "create other"},
-	"gossip-keys.md": {"NEW", "$(fingerprint 2)", "OLD", "$(fingerprint 2)"}, // `use` swaps the two lines
-	"install.md":     {"=URL", `="$MIGRATOR"`},
+	"regions.md": {"NAME", "sa-east", "create COMPANY", "create other"},
+	"keys.md":    {"NEW", "$(fingerprint 2)", "OLD", "$(fingerprint 2)"}, // `use` swaps the two lines
+	"install.md": {"=URL", `="$MIGRATOR"`},
 }
 
 // ownRoles are the roles that a page asks for in its text. The default is the operator.

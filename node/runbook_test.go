@@ -47,7 +47,7 @@ func TestRunbookCommandsRun(t *testing.T) {
 		_, noPsql := exec.LookPath("psql")
 		ran := 0
 		for _, file := range files {
-			for _, command := range shellCommands(t, file, false) {
+			for _, command := range shellCommands(mustReadDocument(t, file), false) {
 				if !harmless.MatchString(command) || (noPsql != nil && strings.HasPrefix(command, "psql")) {
 					continue
 				}
@@ -68,18 +68,22 @@ func TestRunbookCommandsRun(t *testing.T) {
 	})
 }
 
-var inlineCommand = regexp.MustCompile("`(punchclock [^`]+)`")
-
-// shellCommands returns the commands in the blocks of a document for the shell. A command ends when its quotes are closed.
-// With inline it also returns the commands of punchclock in sentences and tables.
-func shellCommands(t *testing.T, file string, inline bool) (list []string) {
+func mustReadDocument(t *testing.T, file string) string {
 	t.Helper()
 	text, err := os.ReadFile(file)
 	if err != nil {
 		t.Fatal(err)
 	}
+	return string(text)
+}
+
+var inlineCommand = regexp.MustCompile("`(punchclock [^`]+)`")
+
+// shellCommands returns the commands in the blocks of a document for the shell. A command ends when its quotes are closed.
+// With inline it also returns the commands of punchclock in sentences and tables.
+func shellCommands(text string, inline bool) (list []string) {
 	fence, shell, open := false, false, ""
-	for line := range strings.Lines(string(text)) {
+	for line := range strings.Lines(text) {
 		trimmed := strings.TrimSpace(line)
 		if strings.HasPrefix(trimmed, "```") {
 			fence, open = !fence, ""

@@ -24,7 +24,7 @@ import (
 )
 
 // TestThePrimaryRegionIsLost kills the primary region of four and never starts it again. It follows the database's part of
-// docs/operations/lose-primary-region.md.
+// "Replace a lost primary region" in docs/operations/regions.md.
 func TestThePrimaryRegionIsLost(t *testing.T) {
 	longtest.Skip(t, "it starts four servers of CockroachDB, and removes a dead region")
 	engine, err := cluster.FindEngine(cluster.Cockroach)

@@ -319,7 +319,7 @@ func testModule(t *testing.T, w workspace, module string) map[string]made {
 // resource that is left there cannot be reached. A resource of another region must stay.
 func checkForgotten(t *testing.T, r *result) {
 	t.Helper()
-	const page = "../docs/operations/lose-primary-region.md"
+	const page = "../docs/operations/regions.md"
 	content, err := os.ReadFile(page)
 	if err != nil {
 		t.Fatal(err)

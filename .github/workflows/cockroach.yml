@@ -1,7 +1,7 @@
 ---
 # CockroachDB has a licence of its own. This workflow does nothing until an owner of the repository has read that licence,
 # and has set the repository variable COCKROACH_LICENSE_ACCEPTED to true. The variable COCKROACH_VERSION chooses another
-# release. The workflow has never run; see docs/reference/engines.md.
+# release. The workflow has never run; see docs/operations/cockroachdb.md.
 name: CockroachDB
 
 "on":

@@ -18,7 +18,7 @@ const (
 	inFlexitime = "the week's flexitime"
 )
 
-// manualExample is a worked example of docs/using/rules.md. It takes place in the week of Monday, 2026-11-02.
+// manualExample is a worked example of the manual. It takes place in the week of Monday, 2026-11-02.
 type manualExample struct {
 	name           string
 	settings       string         // members of the company's settings
@@ -115,8 +115,8 @@ func leaveAllWeek(w *world) {
 	}
 }
 
-// TestManualExamples keeps the figures in docs/using/rules.md true. The examples are in the order of that page, so
-// change the page and the table together.
+// TestManualExamples keeps the figures in docs/using/rules.md and docs/reference/hours.md true, so
+// change those pages and the table together.
 func TestManualExamples(t *testing.T) {
 	const (
 		withLunch     = `{"start":"08:00","end":"17:00","lunch":{"start":"12:00","end":"13:00"}}`

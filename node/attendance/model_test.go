@@ -13,7 +13,7 @@ import (
 	"github.com/punchclock/punchclock/node/punch"
 )
 
-// The model pairs punches by the sentences of DESIGN.md, without state between punches and without regard to speed. It
+// The model pairs punches by the sentences of docs/reference/hours.md, without state between punches and without regard to speed. It
 // knows UTC, a day boundary at 04:00 and no shifts.
 
 type modelTap struct {

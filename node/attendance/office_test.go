@@ -35,7 +35,7 @@ func checkExamples(t *testing.T, examples []manualExample) {
 
 func mondayHas(figures string) map[string]string { return map[string]string{onMonday: figures} }
 
-// The first five cases are the example of docs/using/rules.md.
+// The cases include the example of docs/using/rules.md.
 func TestAStartWindowMovesTheShift(t *testing.T) {
 	examples := []manualExample{
 		{name: "before the window", keys: "+08:50 -18:00", want: mondayHas("8:10/8:00")},
@@ -188,7 +188,7 @@ func TestASwappedRestDayIsADayOff(t *testing.T) {
 	}
 }
 
-// The first four cases are the example of docs/using/rules.md.
+// The cases include the example of docs/using/rules.md.
 func TestTimeAwayCountsAsWork(t *testing.T) {
 	trip := func(part attendance.Part, minutes int, dates ...string) []func(*world) {
 		return steps(func(w *world) {

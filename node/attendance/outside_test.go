@@ -16,7 +16,7 @@ func decideTime(source, span string) func(*world) {
 	}
 }
 
-// The first five cases are the example of docs/using/rules.md.
+// The cases include the example of docs/using/rules.md.
 func TestTimeOutsideTheShiftWaitsForApproval(t *testing.T) {
 	const early = `{"start":"06:00","end":"14:00"}`
 	const long = "+05:50 -16:00"

@@ -29,8 +29,8 @@ type session struct {
 const maxOpen = 16
 
 // pairing holds the sessions that are open while the taps are paired one after another. All open sessions began on the
-// same date, so an earlier date affects a later one only until that date's first session begins. DESIGN.md has the rules
-// of each mode.
+// same date, so an earlier date affects a later one only until that date's first session begins. The rules of each mode
+// are in docs/reference/hours.md#pairing.
 type pairing struct {
 	f    *folding
 	open []int // sessions that may get an out, in the order of their ins

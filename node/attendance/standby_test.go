@@ -11,7 +11,7 @@ import (
 	"github.com/punchclock/punchclock/node/punch"
 )
 
-// The first three cases are the example of docs/using/rules.md.
+// The cases include the example of docs/using/rules.md.
 func TestStandbyExpectsNoWork(t *testing.T) {
 	const night = `{"start":"18:00","end":"06:00","standby":true}`
 	const afterWork = `{"start":"08:00","end":"16:00","next":{"start":"16:00","end":"08:00","standby":true}}`

@@ -31,7 +31,7 @@ func newMetrics(provider metric.MeterProvider, paths []path) (*metrics, error) {
 	m.punches, errs[0] = meter.Int64Counter("punchclock.canary.punches", metric.WithUnit("{punch}"),
 		metric.WithDescription("Punches of `punchclock canary`, by entry, home region and outcome: recorded, failed, or missing after a receipt."))
 	m.duration, errs[1] = meter.Float64Histogram("punchclock.canary.punch.duration", metric.WithUnit("s"),
-		metric.WithDescription("Time from outside until the receipt, with connecting and retries, or until the canary gave up."))
+		metric.WithDescription("Time from when the canary sends a punch until it gets the receipt or gives up, including connecting and retries."))
 	m.working, errs[2] = meter.Int64Gauge("punchclock.canary.working", metric.WithUnit("{path}"),
 		metric.WithDescription("1 if the last punch through the entry to the home was recorded and read back, else 0."))
 	m.last, errs[3] = meter.Float64Gauge("punchclock.canary.last_check", metric.WithUnit("s"),

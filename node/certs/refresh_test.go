@@ -249,7 +249,7 @@ func TestHalfAListOfCAs(t *testing.T) {
 	}
 }
 
-// TestTheCAIsReplaced in the three steps of docs/operations/certificates.md, with a call after each step.
+// TestTheCAIsReplaced in the three steps of docs/operations/keys.md#certificates, with a call after each step.
 func TestTheCAIsReplaced(t *testing.T) {
 	w := mustWorld(t)
 	next := Dir(t.TempDir())

@@ -56,7 +56,7 @@ type Node struct {
 	// A node's live heap is a few tens of megabytes, and a punch allocates a few kilobytes. Go collects garbage whenever
 	// the heap has doubled, so a node under load would collect many times a second. A higher GOGC would help, but would
 	// also multiply the memory of a node with thousands of connections, which a fixed reserve does not.
-	HeapReserve int `help:"Bytes of garbage that may pile up beyond half of the live heap, so that the garbage collector runs less often. A busy node takes up to this much more memory. If GOGC or GOMEMLIMIT is set, they apply as to every Go program, and the collector counts these bytes as live." default:"67108864"`
+	HeapReserve int `help:"Extra memory, in bytes, that the node may use so that it collects garbage less often. It collects when the garbage reaches half of the live heap plus this amount. If you set GOGC or GOMEMLIMIT, Go's usual rules apply instead, and the reserve is an unused allocation that counts towards GOMEMLIMIT." default:"67108864"`
 
 	Alone bool `help:"This node has no other nodes, as on the one machine of a small company. It then needs no certificates and keys for them, and refuses their settings."`
 
@@ -119,7 +119,7 @@ type DB struct {
 	// CockroachDB works best with about 4 active connections for each vCPU. A statement carries hundreds of punches, so
 	// a few connections already saturate a small database.
 	ConnectionsPerHome int           `help:"Database connections for the punches of each home region, which is also the number of statements that can run at once." default:"4"`
-	ReadConnections    int           `help:"Connections for reads of punches. Reads are few and cheap." default:"4"`
+	ReadConnections    int           `help:"Database connections for the reads of API requests." default:"4"`
 	ConnectTimeout     time.Duration `help:"Time limit for connecting to one database host. Keep it far below --punch-timeout, so that a host that accepts and never answers leaves time for another host." default:"2s"`
 }
 

@@ -20,7 +20,7 @@ type Mail struct {
 	Interval     time.Duration `help:"Pause between two searches for due notifications. Everything that one search finds for a person goes into one message." default:"2m"`
 
 	Rate         int `help:"Most messages a minute from this node. 0 means no limit."`
-	CompanyLimit int `help:"Most messages an hour for one company, from all nodes. Each of three kinds of message has this limit to itself: invitations, warnings about new devices, and all other notifications. 0 means no limit." default:"2000"`
+	CompanyLimit int `help:"Most messages an hour for one company, from all nodes. Each of four kinds of message has this limit to itself: invitations, sign-in codes, warnings about new devices, and all other notifications. 0 means no limit." default:"2000"`
 
 	OAuthTokenURL string `name:"oauth-token-url" help:"OAuth token endpoint. With it --mail-user logs in by XOAUTH2."`
 	OAuthClientID string `name:"oauth-client-id" help:"Client id at --mail-oauth-token-url."`

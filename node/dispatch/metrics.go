@@ -40,7 +40,7 @@ func newInstruments(provider metric.MeterProvider) (instruments, error) {
 	m.forwarded, errs[1] = m.meter.Int64Counter("punchclock.peer.forwarded", metric.WithUnit("{punch}"),
 		metric.WithDescription("Punches sent to other nodes, by target region and result."))
 	m.staleHome, errs[2] = m.meter.Int64Counter("punchclock.dispatch.stale_home", metric.WithUnit("{punch}"),
-		metric.WithDescription("Punches that were routed under an old home."))
+		metric.WithDescription("Punches that were sent to a company's former home, because this node had not yet learned of its move."))
 	if err := errors.Join(errs[:]...); err != nil {
 		return m, fmt.Errorf("dispatch metrics: %w", err)
 	}

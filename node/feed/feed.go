@@ -111,7 +111,7 @@ func New(cfg Config, deps Deps) (*Feed, error) {
 	}
 	close(f.done)
 	_, err := deps.Meter.Meter("punchclock/feed").Int64ObservableGauge("punchclock.feed.waiters", metric.WithUnit("{caller}"),
-		metric.WithDescription("Callers waiting for a change."),
+		metric.WithDescription("Requests that are waiting for the next change in a feed."),
 		metric.WithInt64Callback(func(_ context.Context, o metric.Int64Observer) error {
 			f.mu.Lock()
 			defer f.mu.Unlock()

@@ -77,7 +77,7 @@ func (g *Gateway) observe() error {
 		metric.WithDescription("Requests of terminals that are not in the settings of `punchclock gateway`."))
 	errs[0] = err
 	events, err := meter.Int64ObservableGauge("punchclock.gateway.events", metric.WithUnit("{event}"),
-		metric.WithDescription("Events of terminals without a receipt, by state: waiting, quarantined after a final refusal, or aside without a punch."))
+		metric.WithDescription("Time clock events without a receipt, by state: waiting, quarantined (refused for good) or aside (unreadable lines)."))
 	errs[1] = err
 	terminals, err := meter.Int64ObservableGauge("punchclock.gateway.terminals", metric.WithUnit("{terminal}"),
 		metric.WithDescription("Terminals in the settings, by state: connected, silent for 2 minutes, or failed because of access-control mode or an unreadable folder."))

@@ -21,10 +21,10 @@ func (m *instruments) register(meter metric.Meter, held func() int64) error {
 	var reports, writes tracing.Counters
 	var errs [4]error
 	_, errs[0] = meter.Int64ObservableCounter("punchclock.sources.reports", metric.WithUnit("{report}"),
-		metric.WithDescription("Reports of waiting punches: taken, ignored as not readable or without a source, or dropped for lack of room."),
+		metric.WithDescription("Sources' reports of how many punches they hold. A report is taken, ignored (it is unreadable or names no source) or dropped (the node has no room for it)."),
 		metric.WithInt64Callback(reports.Observe))
 	_, errs[1] = meter.Int64ObservableCounter("punchclock.sources.writes", metric.WithUnit("{write}"),
-		metric.WithDescription("Sources written to the database, and statements that failed."), metric.WithInt64Callback(writes.Observe))
+		metric.WithDescription("Writes of sources' reports, by outcome: written counts sources, and failed counts SQL statements."), metric.WithInt64Callback(writes.Observe))
 	_, errs[2] = meter.Int64ObservableGauge("punchclock.sources.held", metric.WithUnit("{source}"),
 		metric.WithDescription("Sources in the memory of this node."),
 		metric.WithInt64Callback(func(_ context.Context, o metric.Int64Observer) error {

@@ -125,7 +125,7 @@ func TestConsoleShowsAnEvacuationAndALostRegion(t *testing.T) {
 	p.shows("findings", "All 2 regions are operational.")
 }
 
-// TestConsoleShowsTheCanary lets a real canary punch, as docs/operations/canary.md sets it up.
+// TestConsoleShowsTheCanary lets a real canary punch, as docs/operations/monitoring.md#canary sets it up.
 func TestConsoleShowsTheCanary(t *testing.T) {
 	t.Parallel()
 	w := mustWorld(t)

@@ -3,6 +3,8 @@ package web_test
 import (
 	"fmt"
 	"net/http"
+	"os"
+	"path/filepath"
 	"regexp"
 	"strings"
 	"testing"
@@ -44,12 +46,41 @@ func TestEveryLinkAndPictureOfTheHelpIsServed(t *testing.T) {
 			}
 		}
 	}
-	for _, former := range []string{"/help/roster", "/help/moving-in"} {
-		checkHelpLink(t, pages, "an earlier release", former)
-	}
-	for _, manual := range []string{"employee", "manager", "payroll", "owner", "rules", "limits"} {
+	for _, manual := range []string{"employee", "manager", "payroll", "owner", "rules", "reference/limits", "reference/hours"} {
 		if !found["/help/"+manual] {
 			t.Errorf("no link leads from /help to /help/%s", manual)
+		}
+	}
+}
+
+func TestReleasedAddressesOfTheHelpKeepWorking(t *testing.T) {
+	releases := os.Getenv("PUNCHCLOCK_LAB_RELEASES")
+	if releases == "" {
+		t.Skip("it needs the releases: run make compat")
+	}
+	pages := newPages(t, web.Config{EmployeeClaim: "sub"})
+	ids := regexp.MustCompile(` id="([^"]+)"`)
+	moves := regexp.MustCompile(`at <a href="(/help[^"]*)"`)
+	for _, pattern := range []string{"help.html", "help/*.html", "help/*/*.html"} {
+		files, err := filepath.Glob(releases + "/*/src/node/web/dist/" + pattern)
+		if len(files) == 0 {
+			t.Fatalf("no release has %s (%v)", pattern, err)
+		}
+		for _, file := range files {
+			released, err := os.ReadFile(file)
+			if err != nil {
+				t.Fatal(err)
+			}
+			_, address, _ := strings.Cut(strings.TrimSuffix(file, ".html"), "/node/web/dist")
+			current := checkHelpLink(t, pages, "a release", address)
+			for _, id := range ids.FindAllStringSubmatch(string(released), -1) {
+				if !strings.Contains(current, id[0]) {
+					t.Errorf("%s#%s is gone: give its new address in bundle/moved.txt", address, id[1])
+				}
+			}
+			for _, move := range moves.FindAllStringSubmatch(current, -1) {
+				checkHelpLink(t, pages, address, move[1])
+			}
 		}
 	}
 }
@@ -92,6 +123,9 @@ func TestEveryScreenLinksToItsHelp(t *testing.T) {
 		p.open(s.URL() + screen)
 		follow(screen)
 	}
+
+	p.open(s.URL() + "/help/why#correct-a-day")
+	p.await(`[...document.querySelectorAll(".moved")].filter((note) => note.checkVisibility()).map((note) => note.id).join() === "correct-a-day"`)
 
 	p.open(s.URL() + "/help/manager")
 	p.await(`document.images.length > 1 && [...document.images].every((picture) => picture.naturalWidth > 0)`)

@@ -119,3 +119,24 @@ func TestTheInboxReachesBackToTheFirstOpenRun(t *testing.T) {
 	s.settledHours("from=" + s.dateOn(longAgo) + "&to=" + s.dateOn(longAgo))
 	s.open("/board/requests", s.TeamManager("tom", "Press")).sees("Time outside the shift · 16:00")
 }
+
+func TestAPayRunOffersSignOffAndNamesWaitingTimeWhenItCloses(t *testing.T) {
+	t.Parallel()
+	s := newSaturday(t, 2)
+	p := s.open("/board/payrun/"+s.dateOn(0), s.token)
+	const waiting = `document.querySelector("dialog[open]")?.innerText.includes("Not included: 16:00")`
+	p.hit("Close pay run")
+	p.await(waiting)
+	p.hit("Cancel")
+	p.hit("Sign off")
+	p.await(waiting)
+}
+
+// A company that is set up in January gets no holidays for the December that it may import.
+func TestNoShowsPointToAYearWithoutHolidays(t *testing.T) {
+	t.Parallel()
+	s := newPlant(t, newShop)
+	s.Post("/v1/roster/holidays", []object{{"calendar": "local", "date": s.NextMarch(1), "name": "Fair"}})
+	p := s.open("/board/payrun/"+s.dateOn(0), s.token)
+	p.sees("Your calendar has no holidays in " + s.dateOn(0)[:4])
+}

@@ -115,6 +115,19 @@ func TestPhoneUpdatesAnOpenTimesheet(t *testing.T) {
 	p.await(`document.querySelector("#sheet .time")`)
 }
 
+// Punches that have waited on a phone or a kiosk can be recorded after later ones.
+func TestPhoneUpdatesAnOpenTimesheetForAnEarlierPunch(t *testing.T) {
+	t.Parallel()
+	s := newShop(t, "felix")
+	s.Punch(s.token, "felix", "out", s.At(3, 0))
+	p := s.open("/", s.TokenOf("employee", "felix"))
+	p.comesTo("#punches", "Out")
+	p.toggle("days")
+	p.comesTo("#sheet", "3:00")
+	s.Punch(s.token, "felix", "in", s.At(1, 0))
+	p.comesTo("#sheet tfoot", "Total2:00")
+}
+
 func TestPhoneForgetsShiftsAndKioskCodeWhenRefused(t *testing.T) {
 	t.Parallel()
 	s := newShop(t, "felix")

@@ -74,7 +74,29 @@ func TestOwnerReviewsARestore(t *testing.T) {
 	p.await(`!document.getElementById("restored")`)
 	wantComplete(true)
 
+	// What payroll and the owner must check outlasts the wait for punches.
+	for _, days := range []int{-1, -11} {
+		p.visitPayRun(s.DateIn(days))
+		p.sees("compare its export with the file that was paid")
+	}
+	if list := api[object](s, olga, "GET /v1/pay-runs/checklist?date="+s.DateIn(-12), nil, 200); list["restored_at"] != nil {
+		t.Errorf("a run that was closed in the backup is doubted: %v", list)
+	}
+	const review = " /v1/restore/review"
+	first := api[object](s, olga, "GET"+review, nil, 200)
+	api[object](s, s.token, "PUT"+review, first, 403)
+	p.hit("Today")
+	p.hit("Check who has access")
+	p.sees("Whatever was ended after the backup works again")
+	p.sound()
+	p.hit("I have reviewed all access")
+	p.await(`!document.body.innerText.includes("works again")`)
+	if due := api[object](s, olga, "GET"+review, nil, 200); len(due) > 0 {
+		t.Errorf("after the review, %v is due", due)
+	}
+
 	restore()
+	api[object](s, olga, "PUT"+review, first, 409)
 	wantComplete(false)
 	if said := s.Shop.Run("company", "complete", "--stop-waiting", admin); !strings.Contains(said, "no company's totals wait") {
 		t.Errorf("company complete --stop-waiting says %q", said)

@@ -159,7 +159,7 @@ func inlineScript(page []byte) string {
 }
 
 // moveHelp takes the extension off the paths of the help pages, and returns the new paths. The pages are built from the
-// manuals in docs/using and from the OpenAPI document, and are the same for every deployment.
+// manuals, the reference and the OpenAPI document, and are the same for every deployment.
 func moveHelp(content map[string][]byte) (paths []string) {
 	for file, text := range content {
 		path, isPage := strings.CutSuffix(file, ".html")
@@ -168,11 +168,6 @@ func moveHelp(content map[string][]byte) (paths []string) {
 			delete(content, file)
 			paths = append(paths, path)
 		}
-	}
-	// Earlier releases had these pages, and companies may have linked to them.
-	for _, path := range []string{"/help/roster", "/help/moving-in"} {
-		content[path] = content["/help/files"]
-		paths = append(paths, path)
 	}
 	return paths
 }

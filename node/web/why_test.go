@@ -87,6 +87,28 @@ func (s *shop) missingOuts(token string) int {
 	return len(api[struct{ Days []days.MissingOut }](s, token, "GET /v1/missing-clock-outs?fresh=1", nil, 200).Days)
 }
 
+func TestADaySaysWhyItsPatternDoesNotApply(t *testing.T) {
+	t.Parallel()
+	s := newShop(t, "anna", "ben")
+	past := s.DateIn(-3)
+	for name, from := range map[string]string{"early": past, "other": past, "future": s.DateIn(3)} {
+		s.Post("/v1/roster/schedules?rebuild=1", object{
+			"schedule": name, "effective_from": from, "cycle_start": from, "cycle": []object{{"start": "09:00", "end": "17:00"}},
+		})
+	}
+	s.Post("/v1/roster/assignments?rebuild=1", []object{
+		{"employee": "anna", "schedule": "future", "from": past},
+		{"employee": "ben", "schedule": "early", "from": past, "roster": "one"},
+		{"employee": "ben", "schedule": "other", "from": past, "roster": "two"},
+	})
+	p := s.board()
+	for employee, want := range map[string]string{"anna": "does not apply on this date", "ben": "Two work patterns"} {
+		p.click(`[data-employee="` + employee + `"]`)
+		p.dayShows(want)
+		p.closeDay()
+	}
+}
+
 func TestExplanationRoute(t *testing.T) {
 	longtest.Keep(t, "it is the main path of the explanation of a number")
 	t.Parallel()

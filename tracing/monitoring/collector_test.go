@@ -323,12 +323,14 @@ func TestCollectorJudgesAPunchWithoutItsFold(t *testing.T) {
 // TestCollectorOfAnInstalledNode takes the variables from the manual, and changes only their addresses.
 func TestCollectorOfAnInstalledNode(t *testing.T) {
 	binary := otelcol(t)
-	page, err := os.ReadFile("../../docs/operations/monitoring.md")
-	if err != nil {
-		t.Fatal(err)
+	// The test reads only this section, because the page also names variables that are meant for the canary.
+	const anchor = "view-an-installed-nodes-traces"
+	steps, found := sections(t, "../../docs/operations/monitoring.md")[anchor]
+	if !found {
+		t.Fatalf("monitoring.md has no section #%s", anchor)
 	}
 	settings := func(prefix, documented, actual string) []string {
-		return regexp.MustCompile(prefix+`\w+=[\w:/.]+`).FindAllString(strings.ReplaceAll(string(page), documented, actual), -1)
+		return regexp.MustCompile(prefix+`\w+=[\w:/.]+`).FindAllString(strings.ReplaceAll(steps, documented, actual), -1)
 	}
 	viewer, err := traceview.Start("127.0.0.1:0", traceview.DefaultConfig())
 	if err != nil {

@@ -1,5 +1,5 @@
 // Package monitoring holds rules for Prometheus, dashboards for Grafana and a configuration of OpenTelemetry's
-// collector. The Go code lets tests compare these files with running nodes. No program contains it.
+// collector. The Go code lets tests and drills compare these files with running nodes. A node does not contain it.
 package monitoring
 
 import (

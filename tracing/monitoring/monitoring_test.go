@@ -84,7 +84,7 @@ func TestAlertsSayWhatIsWrongAndWhatToDo(t *testing.T) {
 		if !ok || text == "" {
 			t.Errorf("%s: runbook_url %q leads to no heading of RUNBOOK.md", r.Alert, r.Annotations["runbook_url"])
 		}
-		for _, part := range []string{"**Means.**", "**Check.**", "**Fix.**", "**Escalate.**"} {
+		for _, part := range []string{"**Check.**", "**Fix.**"} {
 			if !strings.Contains(text, part) {
 				t.Errorf("%s: its section in RUNBOOK.md has no %s", r.Alert, part)
 			}

@@ -1,6 +1,6 @@
 // Command example shows how an HR system uses an API key. It adds two people, plans their shifts, waits for the webhook which
 // says that a pay run was closed, and prints that run's hours. It imports nothing from Punchclock, and leaves out the retries
-// that a real program needs. The page api-keys.md explains how to run it.
+// that a real program needs. The page access.md explains how to run it.
 package main
 
 import (

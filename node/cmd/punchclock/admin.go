@@ -98,7 +98,7 @@ type regionCommand struct {
 	MoveHomes moveHomesCommand    `cmd:"" help:"Move all companies of a region to another home region. They can punch meanwhile, though punches may be delayed briefly. After an interruption, run the same command again."`
 	Remove    removeRegionCommand `cmd:"" help:"Remove a region from the database. The command refuses a region that is in service or has companies."`
 
-	Promote     promoteRegionCommand `cmd:"" help:"Make a region the primary region of the database, for example because the primary region is lost."`
+	Promote     promoteRegionCommand `cmd:"" help:"Make another region CockroachDB's primary region, for example because the present one is lost. On PostgreSQL, use Patroni's switchover instead."`
 	CheckServer checkServerCommand   `cmd:"" help:"Fail unless the database server on this host has been decommissioned. Terraform runs this check before it destroys a disk."`
 }
 

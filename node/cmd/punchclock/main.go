@@ -39,7 +39,7 @@ type commands struct {
 	Source     sourceCommand     `cmd:"" group:"people" help:"List the terminals that report, hand one to another token, or retire it."`
 	Attendance attendanceCommand `cmd:"" group:"people" help:"Check, explain and recalculate the days that are derived from punches."`
 	Why        whyCommand        `cmd:"" group:"people" help:"Show where a punch is and what happened to it. Exit status 1: the database has no row of it."`
-	Verify     verifyCommand     `cmd:"" group:"people" help:"Verify a sealed statement or pay period, without a network or a database. Exit status 1: it is not what was sealed, 3: it is, but its hours were not recomputed."`
+	Verify     verifyCommand     `cmd:"" group:"people" help:"Verify a sealed statement or pay period, without a network or a database. Exit status 1: the file is not what was sealed, 3: the file is intact, but this release cannot recompute all its hours."`
 	AuditLog   auditLogCommand   `cmd:"" group:"people" name:"audit-log" help:"Print who changed a company, and who exported its attendance."`
 
 	Init      initCommand      `cmd:"" group:"operate" help:"Set up Punchclock on this machine, start it, and print the owner's sign-in link. Safe to repeat."`

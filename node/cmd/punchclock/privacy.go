@@ -111,7 +111,7 @@ func counted(rows crdb.Rows) string {
 // retentionCommand is `punchclock retention`.
 type retentionCommand struct {
 	Set   retentionSet   `cmd:"" help:"Set for how many months a company keeps its attendance. Without this setting, a company keeps everything. Run it as punchclock_migrator."`
-	Apply retentionApply `cmd:"" help:"Remove the records that have expired, and finish interrupted erasures. A timer runs it each day. After an interruption, run it again. Run it as punchclock_migrator."`
+	Apply retentionApply `cmd:"" help:"Remove the records that have expired, and finish interrupted erasures. Schedule it daily, for example with cron. After an interruption, run it again. Run it as punchclock_migrator."`
 }
 
 // retentionSet is `punchclock retention set`.

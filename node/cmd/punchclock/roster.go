@@ -27,13 +27,13 @@ type employeeCommand struct {
 
 // badgeCommand is `punchclock badge`.
 type badgeCommand struct {
-	Import badgeImport `cmd:"" help:"Import cards, terminal user numbers and addresses from a CSV file or workbook with the columns badge and employee, and optionally from, to and remove."`
+	Import badgeImport `cmd:"" help:"Import badges, such as cards and terminal user numbers, from a CSV file or workbook with the columns badge and employee, and optionally from, to and remove."`
 }
 
 // scheduleCommand is `punchclock schedule`.
 type scheduleCommand struct {
 	Import scheduleImport `cmd:"" help:"Import versions of schedules from a JSON file: one schedule, or a list of them."`
-	Assign scheduleAssign `cmd:"" help:"Assign employees to schedules from a CSV file or workbook with the columns employee, schedule and from, and optionally roster and remove. An empty schedule ends the previous assignment."`
+	Assign scheduleAssign `cmd:"" help:"Assign employees to schedules from a CSV file or workbook with the columns employee, schedule and from, and optionally remove and roster, which names the planning system that a row comes from. An empty schedule ends the previous assignment."`
 }
 
 // holidayCommand is `punchclock holiday`.

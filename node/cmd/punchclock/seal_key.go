@@ -18,7 +18,7 @@ type sealKeyCommand struct {
 	Add    sealKeyAdd    `cmd:"" help:"Add a new key to a file, or make the file, and print its public key. Nodes sign with every private key of their file."`
 	Show   sealKeyShow   `cmd:"" help:"Print the public keys of a file, for those who verify."`
 	Retire sealKeyRetire `cmd:"" help:"Replace the oldest private key by its public key, which still verifies earlier seals. First give every node a newer key."`
-	Revoke sealKeyRevoke `cmd:"" help:"Stop trusting the retired keys of a file, after signing every company's newest seal with its private keys. It needs the migrator's account."`
+	Revoke sealKeyRevoke `cmd:"" help:"Sign every company's newest seal with the file's private keys, and then stop trusting the file's retired keys. It needs the migrator's account."`
 }
 
 type sealKeyFile struct {

@@ -17,7 +17,7 @@ import (
 type sourceCommand struct {
 	List   listSourcesCommand  `cmd:"" help:"List the devices that report to a company, and the role and subject of the token that may report for each."`
 	Assign assignSourceCommand `cmd:"" help:"Let another token report for a device, such as the token of a new gateway."`
-	Retire retireSourceCommand `cmd:"" help:"Stop waiting for the punches of a device that is gone. Its stored punches stay, and it counts again if it ever reports."`
+	Retire retireSourceCommand `cmd:"" help:"Stop waiting for the punches of a device that is gone. Its stored punches stay. If it ever reports again, it is no longer retired."`
 }
 
 type listSourcesCommand struct {

@@ -106,7 +106,7 @@ func New(cfg Config, deps Deps) (*Sender, error) {
 	messages, err := deps.Meter.Meter("punchclock/notify").Int64Counter("punchclock.mail.messages", metric.WithUnit("{message}"),
 		metric.WithDescription("Attempts to hand an e-mail to the SMTP server, by outcome: sent, rejected or failed."))
 	stuck, errStuck := deps.Meter.Meter("punchclock/notify").Int64Counter("punchclock.mail.stuck", metric.WithUnit("{message}"),
-		metric.WithDescription("Postponements of e-mail that has waited an hour for the server or a limit."))
+		metric.WithDescription("How often an e-mail was put off again after it had waited an hour for the SMTP server or for a limit on sending."))
 	perSecond := rate.Inf
 	if cfg.Rate > 0 {
 		perSecond = rate.Limit(cfg.Rate) / 60

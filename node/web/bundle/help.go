@@ -23,14 +23,15 @@ import (
 const (
 	manualsFolder = "docs/using"
 	contentsPage  = manualsFolder + "/README.md"
-	// limitsPage is the only page outside manualsFolder that is served, because the manuals link to it for their limits.
-	limitsPage = "docs/reference/limits.md"
+	// The reference is served too, because the manuals link to it for their limits and rare cases.
+	referenceFolder = "docs/reference"
 )
 
 // helpPage is what the template help.html shows.
 type helpPage struct {
 	Title string
 	Body  template.HTML
+	Moved []movedSection
 }
 
 // helpBuilder adds the help pages and their pictures to the files of dist.
@@ -39,6 +40,7 @@ type helpBuilder struct {
 	layout   *template.Template
 	markdown goldmark.Markdown
 	files    map[string][]byte
+	moved    map[string][]movedSection // by the address of the page that had them
 }
 
 // buildHelp replaces the template help.html in files with one page for each manual.
@@ -51,22 +53,24 @@ func buildHelp(root string, files map[string][]byte) error {
 	markdown := goldmark.New(goldmark.WithExtensions(
 		extension.NewTable(extension.WithTableCellAlignMethod(extension.TableCellAlignAttribute)), // the policy forbids inline styles
 	), goldmark.WithParserOptions(parser.WithAutoHeadingID(), parser.WithHeadingAttribute()))
-	builder := &helpBuilder{root: root, layout: layout, markdown: markdown, files: files}
+	builder := &helpBuilder{root: root, layout: layout, markdown: markdown, files: files, moved: movedSections()}
 
-	entries, err := os.ReadDir(filepath.Join(root, manualsFolder))
-	if err != nil {
-		return err
-	}
-	manuals := []string{limitsPage}
-	for _, entry := range entries {
-		manuals = append(manuals, path.Join(manualsFolder, entry.Name()))
-	}
-	for _, manual := range manuals {
-		if err := builder.addPage(manual); err != nil {
-			return fmt.Errorf("%s: %w", manual, err)
+	for _, folder := range []string{manualsFolder, referenceFolder} {
+		entries, err := os.ReadDir(filepath.Join(root, folder))
+		if err != nil {
+			return err
+		}
+		for _, entry := range entries {
+			manual := path.Join(folder, entry.Name())
+			if err := builder.addPage(manual); err != nil {
+				return fmt.Errorf("%s: %w", manual, err)
+			}
 		}
 	}
-	return builder.addReference()
+	if err := builder.addReference(); err != nil {
+		return err
+	}
+	return builder.addFormerPages()
 }
 
 // addressOf returns the path at which a node serves a file of the documentation, or "" if it does not serve that file.
@@ -76,7 +80,9 @@ func addressOf(file string) string {
 		return "/help"
 	case file == contractFile:
 		return referenceAddress
-	case file == limitsPage || path.Dir(file) == manualsFolder:
+	case path.Dir(file) == referenceFolder:
+		return "/help/reference/" + strings.TrimSuffix(path.Base(file), ".md")
+	case path.Dir(file) == manualsFolder:
 		return "/help/" + strings.TrimSuffix(path.Base(file), ".md")
 	}
 	return ""
@@ -107,6 +113,7 @@ func (b *helpBuilder) render(address string, source []byte, folder string) error
 	content := helpPage{
 		Title: string(heading.Lines().Value(source)),
 		Body:  template.HTML(body.String()), //nolint:gosec // goldmark escapes all text, and leaves out raw HTML
+		Moved: b.moved[address],
 	}
 	if err := b.layout.Execute(&page, content); err != nil {
 		return err
@@ -134,7 +141,9 @@ func (b *helpBuilder) adapt(document ast.Node, folder string) error {
 		return ast.WalkContinue, nil
 	})
 	for _, link := range links {
-		redirect(link, folder)
+		if served := redirect(link, folder); !served && folder == manualsFolder {
+			return fmt.Errorf("it links to %s, which a reader of /help cannot open", link.Destination)
+		}
 	}
 	return err
 }
@@ -153,10 +162,10 @@ func (b *helpBuilder) addPicture(picture *ast.Image, folder string) error {
 
 // redirect points a link at the served page. A node does not have the technical documentation, so a link to it becomes
 // text that names the file, which the reader can pass on to whoever runs Punchclock.
-func redirect(link *ast.Link, folder string) {
+func redirect(link *ast.Link, folder string) (served bool) {
 	target, anchor, hasAnchor := strings.Cut(string(link.Destination), "#")
 	if target == "" || path.IsAbs(target) || strings.Contains(target, "://") {
-		return
+		return true
 	}
 	file := path.Join(folder, target)
 	if address := addressOf(file); address != "" {
@@ -164,11 +173,12 @@ func redirect(link *ast.Link, folder string) {
 			address += "#" + anchor
 		}
 		link.Destination = []byte(address)
-		return
+		return true
 	}
 	parent := link.Parent()
 	for link.HasChildren() {
 		parent.InsertBefore(parent, link, link.FirstChild())
 	}
 	parent.ReplaceChild(parent, link, ast.NewString([]byte(" ("+file+" in the technical documentation)")))
+	return false
 }

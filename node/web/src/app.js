@@ -3,7 +3,7 @@
 import { hideRecords, renderRecords, startRecords } from "../app/record/phone";
 import { clockOffset, learnEndpoints, request } from "./api.js";
 import { startBacklog } from "./backlog";
-import { addMissing, followPunch, renderAll, startDays } from "./days.js";
+import { addMissing, followPunches, renderAll, startDays } from "./days.js";
 import { element, get, show } from "./dom.js";
 import { action, hours } from "./hours";
 import { nameOfJob, postOf, renderJobs, switchText } from "./jobs";
@@ -163,7 +163,7 @@ function render() {
     return;
   }
   const list = merged();
-  followPunch(list.find((punch) => punch.state === "recorded")?.id);
+  followPunches(list.filter((punch) => punch.state === "recorded").map((punch) => punch.id));
   const button = get("punch");
   get("break").hidden = button.dataset.kind !== "out";
   for (const each of [button, get("break")]) each.setAttribute("aria-disabled", !ready);

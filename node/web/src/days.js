@@ -20,7 +20,9 @@ let running; // returns the seconds by date, including the current session
 let draft; // the id of the request in the form; it stays until the request is stored
 let target; // the punch that is wrong, with its day; undefined for a missing punch
 let shown; // the latest answers
-let newest; // the id of the latest recorded punch
+let recorded = []; // the ids of the recorded punches
+const awaited = new Set(); // the latest id of each delivery, which the days should come to include
+let reads = 0; // counts the refreshes, so that a slow one does not replace a later one
 let retry;
 
 export function startDays(getSession, getZone, getRunning) {
@@ -50,31 +52,36 @@ export function renderAll() {
   renderRequests(shown);
 }
 
-// followPunch updates an open timesheet when another punch has been recorded.
-export function followPunch(id) {
-  if (id === newest) return;
-  newest = id;
+// followPunches updates an open timesheet when further punches have been recorded. ids begins with the latest punch, but
+// an earlier one can be recorded after it.
+export function followPunches(ids) {
+  const added = ids.find((id) => !recorded.includes(id));
+  if (!added) return;
+  recorded = ids;
+  awaited.add(added);
   if (session && isShown("hours")) refresh();
 }
 
 async function refresh(wait = 1_000) {
   clearTimeout(retry);
   if (!isShown("hours")) return;
+  const read = ++reads;
   try {
     const from = firstListed(zone());
     const { status, data } = await request(session().token, { path: `/v1/me?from=${from}&fresh=1` });
     if (status !== 200) throw new Error(data.detail);
     const since = isoDate(Date.now() - 90 * 24 * 3_600_000, zone()); // longer than managers take
     const filter = `from=${since}&employee=${encodeURIComponent(session().employee)}`; // a manager could read everyone's
-    shown = { me: data, ...await readCorrections(async (path) => (await request(session().token, { path })).data, filter) };
+    const corrections = await readCorrections(async (path) => (await request(session().token, { path })).data, filter);
+    if (read !== reads) return;
+    shown = { me: data, ...corrections };
     renderAll();
     // Days follow punches after a moment. The retries end, because a repeated or removed punch never shows up.
-    const last = data.latest_punches?.find((punch) => punch.id === newest);
-    const behind = last && Date.now() - Date.parse(last.at) < 24 * 3_600_000 && !JSON.stringify(data.days).includes(newest);
-    clearTimeout(retry);
+    const days = JSON.stringify(data.days);
+    const behind = data.latest_punches?.some(({ id, at }) => awaited.has(id) && Date.now() - Date.parse(at) < 24 * 3_600_000 && !days.includes(id));
     if (behind && wait <= 16_000 && isShown("hours")) retry = setTimeout(refresh, wait, wait * 2);
   } catch {
-    get("sheet").replaceChildren(element("p", {}, t("not_now")));
+    if (read === reads) get("sheet").replaceChildren(element("p", {}, t("not_now")));
   }
 }
 

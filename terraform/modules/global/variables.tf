@@ -26,7 +26,7 @@ variable "domain" {
 }
 
 variable "primary" {
-  description = "Region of what exists only once: the key from which the other regions' keys are made, uploaded artifacts, static files. It changes only when the region is lost for good: docs/operations/lose-primary-region.md."
+  description = "Region of what exists only once: the key from which the other regions' keys are made, uploaded artifacts, static files. It changes only when the region is lost for good: docs/operations/regions.md#replace-a-lost-primary-region."
   type        = string
   validation {
     condition     = contains(var.regions, var.primary)

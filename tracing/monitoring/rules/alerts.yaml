@@ -1,5 +1,6 @@
 # Alerts. A "page" means that pay is at risk, or would be after the next failure. A "ticket" can wait for working hours.
-# Each alert has a section of its own in RUNBOOK.md.
+# Each alert has a section of its own in RUNBOOK.md, into which `make generate` copies its severity and its description.
+# So the labels and values of one firing belong in the summary.
 #
 # Nodes recover by themselves, so no alert asks for a restart. No alert fires for a failure that the design tolerates.
 # Examples are the loss of one node, and the seconds in which a database region moves its leases.
@@ -26,7 +27,7 @@ groups:
           window: 1h
         annotations:
           summary: '{{ $value | printf "%.0f" }} punches in 1h were not acknowledged within 2 s'
-          description: '{{ $value | printf "%.0f" }} punches in the last 1h got 503 or took longer than 2 s. That is more than 2% of the budget of 30 days, and it continues.'
+          description: 'At least 10 punches got 503 or took over 2 s. They used 2% of the monthly error budget in an hour, or 5% in six hours, and punches are still failing.'
           runbook_url: RUNBOOK.md#punchbudgetburnsfast
       - alert: PunchBudgetBurnsFast
         expr: |
@@ -38,7 +39,7 @@ groups:
           window: 6h
         annotations:
           summary: '{{ $value | printf "%.0f" }} punches in 6h were not acknowledged within 2 s'
-          description: '{{ $value | printf "%.0f" }} punches in the last 6h got 503 or took longer than 2 s. That is more than 5% of the budget of 30 days, and it continues.'
+          description: 'At least 10 punches got 503 or took over 2 s. They used 2% of the monthly error budget in an hour, or 5% in six hours, and punches are still failing.'
           runbook_url: RUNBOOK.md#punchbudgetburnsfast
       - alert: PunchBudgetBurnsSlowly
         expr: |
@@ -49,7 +50,7 @@ groups:
           severity: ticket
         annotations:
           summary: '{{ $value | printf "%.0f" }} punches in 3 days were not acknowledged within 2 s'
-          description: '{{ $value | printf "%.0f" }} punches in the last 3 days got 503 or took longer than 2 s. That is more than 10% of the budget of 30 days.'
+          description: 'Punches that got 503 or took over 2 s, usually from a small recurring fault, used 10% of the monthly error budget in three days.'
           runbook_url: RUNBOOK.md#punchbudgetburnsslowly
       # Below one punch a second the 99th percentile is a single punch.
       - alert: QueueWaits
@@ -61,7 +62,7 @@ groups:
           severity: ticket
         annotations:
           summary: 'Punches of {{ $labels.home_region }} wait {{ $value | printf "%.1f" }} s before the {{ $labels.kind }}'
-          description: 'For 5 minutes 1% of the punches of home {{ $labels.home_region }} have waited {{ $value | printf "%.1f" }} s or longer before the write began. The objective is 2 s in all. The capacity is less than the load needs.'
+          description: 'For 5 minutes, the slowest 1% of a home''s punches waited 0.5 s or more before their write began. Expect the same in tomorrow''s rush.'
           runbook_url: RUNBOOK.md#queuewaits
       # Not a page: devices keep the punches in quarantine, and one faulty integration can cause this alone.
       - alert: PunchesRefusedForGood
@@ -74,7 +75,7 @@ groups:
           severity: ticket
         annotations:
           summary: '{{ $value | printf "%.0f" }} punches got a final refusal within an hour in {{ $labels.cloud_region }}'
-          description: '{{ $value | printf "%.0f" }} punches (more than 1%) that entered in {{ $labels.cloud_region }} within the last hour got a final refusal. Devices hold these punches in quarantine. Employees are not paid for them until a person settles them.'
+          description: 'In one hour, over 1% of one entry region''s punches (and more than 20) were permanently rejected. Devices put such punches in quarantine and no longer retry them, so they stay unpaid until someone acts.'
           runbook_url: RUNBOOK.md#punchesrefusedforgood
       # One invalid token is its caller's fault, so it does not count as a bad punch. Most tokens at once point to the
       # identity provider. The second condition prevents a page for one broken device at night.
@@ -89,7 +90,7 @@ groups:
           severity: page
         annotations:
           summary: '{{ $value | printf "%.1f" }} punches a second have an invalid token'
-          description: 'More than half of the punches of the last 10 minutes, {{ $value | printf "%.1f" }} a second, came with an invalid token. Devices keep these punches. Their employees get no receipt.'
+          description: 'Over half of the punches of the last 10 minutes carried an invalid token. Devices keep these punches.'
           runbook_url: RUNBOOK.md#tokensrefused
       - alert: TokenKeysStale
         expr: punchclock_auth_keys_age_seconds > 3600
@@ -98,7 +99,7 @@ groups:
           severity: ticket
         annotations:
           summary: '{{ $labels.instance }} cannot read the token keys, for {{ $value | humanizeDuration }}'
-          description: 'A node reads the keys that verify tokens every 5 minutes. For {{ $labels.instance }} in {{ $labels.cloud_region }} the last success was {{ $value | humanizeDuration }} ago. The node refuses tokens under newer keys.'
+          description: 'A node has failed to refresh the token keys for an hour, although it tries every 5 minutes, so it rejects tokens signed with newer keys.'
           runbook_url: RUNBOOK.md#tokenkeysstale
       - alert: SourceSilent
         expr: max by (cloud_region) (punchclock_sources_silent{holding="true"}) > 0
@@ -107,7 +108,7 @@ groups:
           severity: ticket
         annotations:
           summary: '{{ $value }} sources of companies in {{ $labels.cloud_region }} are silent and hold punches'
-          description: 'For 1 h {{ $value }} terminals or programs, whose companies have their home in {{ $labels.cloud_region }}, have sent nothing. Their last report named punches that they still hold. Days and totals of these companies are not complete.'
+          description: 'A device reported unsent punches and has been silent for 60 minutes. Its company''s days, totals and period closings are incomplete until they arrive.'
           runbook_url: RUNBOOK.md#sourcesilent
   - name: punchclock-regions-alerts
     rules:
@@ -121,7 +122,7 @@ groups:
           severity: page
         annotations:
           summary: 'No node of {{ $labels.region }} can be seen'
-          description: 'For 2 minutes most nodes have not seen a single node of {{ $labels.region }}. Its entry does not answer. Nodes of other regions write its companies'' punches. If its database is away as well, the loss of a second region stops all writes.'
+          description: 'For 2 minutes, most nodes have seen no node of one region, although that region is not evacuated. Other regions write the punches of its companies. If its database servers are down too, the loss of a second region stops all writes.'
           runbook_url: RUNBOOK.md#regionunreachable
       # A node starts within seconds, of which joining takes at most 10 s.
       - alert: HomeWithoutReadyNodes
@@ -134,7 +135,7 @@ groups:
           severity: page
         annotations:
           summary: '{{ $labels.region }} has nodes, but none is ready'
-          description: 'For 3 minutes no node of {{ $labels.region }} has been ready. The nodes run, and the region is not evacuated. Its entry does not answer. Nodes of other regions write its companies'' punches.'
+          description: 'A region''s nodes are running and not evacuated, but none has been ready for 3 minutes. Other regions write the punches of its companies.'
           runbook_url: RUNBOOK.md#homewithoutreadynodes
       # Each region may have a Prometheus of its own. An evacuated region whose nodes were then stopped is not a fault
       # there, for the 7 days in which a region counts as expected.
@@ -147,7 +148,7 @@ groups:
           severity: page
         annotations:
           summary: 'No Punchclock node reports metrics'
-          description: 'For 5 minutes no node''s metrics have arrived. Either all nodes are down, or monitoring does not work and would not show it.'
+          description: 'No node metrics have arrived for 5 minutes. Either all nodes or the monitoring are down.'
           runbook_url: RUNBOOK.md#nonodereports
       # A frozen region of the database hands over within 20 s. A circuit closes by itself a minute after the last
       # failed write, so an open one says that writes fail now. A node that alone cannot reach the database turns unready
@@ -163,7 +164,7 @@ groups:
           severity: page
         annotations:
           summary: '{{ $value }} nodes cannot write punches of {{ $labels.home_region }}'
-          description: 'For 1 minute the circuit breaker of home {{ $labels.home_region }} has been open on {{ $value }} ready nodes. A breaker opens when no write has succeeded for 10 s. These nodes refuse the home''s punches at once with 503. Devices keep them.'
+          description: 'For a minute, at least one ready node has failed every write for one home. The node''s circuit breaker for that home is open, so the home''s punches get an immediate 503. Other homes have their own breakers, but on PostgreSQL all homes share the primary and usually fail together.'
           runbook_url: RUNBOOK.md#homecircuitopen
       # Breakers know only homes that receive punches. CockroachDB without a quorum for its own ranges reports no
       # unavailable range. A node reads a table every second, day and night, so this alert needs neither.
@@ -175,7 +176,7 @@ groups:
           severity: page
         annotations:
           summary: 'Nodes of {{ $labels.cloud_region }} could not read the database for {{ $value | humanizeDuration }}'
-          description: 'For 2 minutes most nodes of {{ $labels.cloud_region }} have not been able to read a table of the database. They try every second. The last success was {{ $value | humanizeDuration }} ago. Punches of most homes get no receipt there.'
+          description: 'For 2 minutes, most nodes of a region have been unable to read the database: it has lost quorum or is unreachable. This fires even without traffic, and even if CockroachDB reports no unavailable range.'
           runbook_url: RUNBOOK.md#databasedoesnotanswer
   - name: punchclock-nodes-alerts
     rules:
@@ -193,7 +194,7 @@ groups:
           severity: ticket
         annotations:
           summary: '{{ $labels.instance }} is not ready'
-          description: '{{ $labels.instance }} has been out of service for 15 minutes, and its region is not evacuated. Its /readyz gives the reason.'
+          description: 'For 15 minutes, a node has been unready or Prometheus has not reached it. Other nodes carry its load.'
           runbook_url: RUNBOOK.md#nodenotready
       # The comparison itself may be wrong by half a round trip, 0.1 s between continents.
       - alert: ClockOff
@@ -203,7 +204,7 @@ groups:
           severity: ticket
         annotations:
           summary: 'The clock of {{ $labels.instance }} is {{ $value | printf "%.2f" }} s away from the database''s'
-          description: '{{ $labels.instance }} in {{ $labels.cloud_region }} has differed from the database''s clock by {{ $value | printf "%.2f" }} s for 5 minutes. At 1 s a node takes itself out of service, because receive times are evidence. A database server that is 0.4 s away from the others ends itself.'
+          description: 'A node''s clock differs from the database''s by over 0.3 s. If the difference exceeds 1 s, the node is unready and returns 503 for punches. Reads continue, and devices use other nodes.'
           runbook_url: RUNBOOK.md#clockoff
       # A node tries to read its keyring file every second. With a window as long as the wait, one failed read would
       # be a ticket.
@@ -216,7 +217,7 @@ groups:
           severity: ticket
         annotations:
           summary: 'Gossip keys differ between nodes, or a node cannot read its keyring'
-          description: 'A rotation of gossip keys was not finished. For 15 minutes {{ $value | printf "%.0f" }} nodes have had different keys, or a node has failed to read its keyring that often in 2 minutes. The next step could split the cluster.'
+          description: 'For 15 minutes nodes have had different gossip keys, or one cannot read its key file. Gossip still works, but the next rotation step could split the cluster.'
           runbook_url: RUNBOOK.md#gossipkeysdiffer
       # Not a page: devices keep the punches, and PunchBudgetBurnsFast pages when it costs the objective.
       - alert: PunchesShed
@@ -229,7 +230,7 @@ groups:
           severity: ticket
         annotations:
           summary: 'Nodes of {{ $labels.cloud_region }} refuse {{ $value | humanizePercentage }} of the punches at the door'
-          description: 'For 5 minutes nodes of {{ $labels.cloud_region }} have refused {{ $value | humanizePercentage }} of the punches of people, more than 1%, because requests wait for a processor. Devices keep the punches and send them again.'
+          description: 'For 5 minutes, a region refused more than 1% of live punches for lack of CPU or database capacity. Live punches (class `interactive`) are those that people are making now, as opposed to uploads of stored punches.'
           runbook_url: RUNBOOK.md#punchesshed
       # A company that sends nearly all punches is the only one, and harms no other.
       - alert: CompanyFloods
@@ -242,7 +243,7 @@ groups:
           severity: ticket
         annotations:
           summary: 'One company sends {{ $value | humanizePercentage }} of the punches to a node in {{ $labels.cloud_region }}, and nodes refuse punches'
-          description: 'For 5 minutes one company has sent {{ $value | humanizePercentage }} of the punches to a node in {{ $labels.cloud_region }}, more than 50%. Nodes there refuse punches. They serve other companies first.'
+          description: 'For 5 minutes, one company sent over half of a node''s punches while the region was shedding load. Nodes serve companies in turn, but the other companies lose throughput too, especially for punches from phones.'
           runbook_url: RUNBOOK.md#companyfloods
       # The rush lasts for half an hour.
       - alert: DegradedForLong
@@ -252,7 +253,7 @@ groups:
           severity: ticket
         annotations:
           summary: 'Level {{ $value }} has held in {{ $labels.cloud_region }} for 2 h, set by the {{ $labels.source }}'
-          description: 'For 2 h nodes of {{ $labels.cloud_region }} have served less, at level {{ $value }}, set by the {{ $labels.source }}. Level 3 serves no reads. Either an operator has forgotten a level, or nodes have refused punches all the time.'
+          description: 'For 2 hours, nodes have run at a degradation level, at which they serve less in order to keep capacity for punches. Punches are accepted at every level.'
           runbook_url: RUNBOOK.md#degradedforlong
   - name: punchclock-folding-alerts
     rules:
@@ -264,7 +265,7 @@ groups:
           severity: ticket
         annotations:
           summary: 'Days in {{ $labels.cloud_region }} lag behind their punches'
-          description: 'For 10 minutes the oldest punches have waited more than 60 s to be folded in {{ $labels.cloud_region }}, now {{ $value | humanizeDuration }}. Boards and totals are out of date. No punch is affected.'
+          description: 'For 10 minutes, days have waited more than a minute after their punches to be folded, so boards and totals are stale. Punches are unaffected. Such a lag is expected under load shedding, and while an operator has set degradation level 2 or 3.'
           runbook_url: RUNBOOK.md#foldlags
       - alert: FoldFails
         expr: sum by (cloud_region) (increase(punchclock_fold_failures_total[15m])) > 5
@@ -273,7 +274,7 @@ groups:
           severity: ticket
         annotations:
           summary: 'Folds fail in {{ $labels.cloud_region }}'
-          description: 'In 15 minutes {{ $value | printf "%.0f" }} folds or steps of the sweep have failed in {{ $labels.cloud_region }}. Days of some companies are out of date. No punch is affected.'
+          description: 'For 15 minutes, folds have kept failing for some companies. Their days are stale, but their punches are safe.'
           runbook_url: RUNBOOK.md#foldfails
       # FoldFails counts failures, and a node with few punches has few. This one holds for as long as the fault does.
       - alert: NodeCannotFold
@@ -283,7 +284,7 @@ groups:
           severity: ticket
         annotations:
           summary: '{{ $labels.instance }} cannot fold days'
-          description: 'For 5 minutes the folds of {{ $labels.instance }} in {{ $labels.cloud_region }} have failed. It still records punches, but boards and totals are out of date. `punchclock status` on that node shows the cause.'
+          description: 'For 5 minutes, a node''s folds for one home or one company have kept failing. It stays ready and records punches, but boards and totals are stale.'
           runbook_url: RUNBOOK.md#nodecannotfold
       - alert: SweepRepaired
         expr: sum by (cloud_region) (increase(punchclock_sweep_repaired_total[15m])) > 0
@@ -291,7 +292,7 @@ groups:
           severity: ticket
         annotations:
           summary: 'The sweep has repaired {{ $value | printf "%.0f" }} days in {{ $labels.cloud_region }}'
-          description: 'In 15 minutes the sweep of {{ $labels.cloud_region }} has folded {{ $value | printf "%.0f" }} days whose punches were older than a minute. A node has died with its queue, or a queue has lost work.'
+          description: 'In the last 15 minutes, the sweep has repaired days that did not include all their stored punches. The usual cause is a node that died with folds queued.'
           runbook_url: RUNBOOK.md#sweeprepaired
       # A company is retried every minute, by any node, so the sum over a region stays above 0 for as long as the fault lasts.
       - alert: SealingFails
@@ -301,7 +302,7 @@ groups:
           severity: ticket
         annotations:
           summary: 'Sealing fails in {{ $labels.cloud_region }}'
-          description: 'For 15 minutes nodes in {{ $labels.cloud_region }} have failed to read their seal key or to seal a closed period. Punches and payroll are unaffected.'
+          description: 'For 15 minutes, nodes have failed to read their seal key or to seal a closed period. They retry every minute. Punches and payroll are unaffected.'
           runbook_url: RUNBOOK.md#sealingfails
       # A rejected message is retried every 30 minutes, so the window spans two attempts.
       - alert: MailNotSent
@@ -313,7 +314,7 @@ groups:
           severity: ticket
         annotations:
           summary: '{{ $labels.instance }} cannot send e-mail'
-          description: 'For 60 minutes every e-mail of {{ $labels.instance }} has failed or been rejected. Invitations and notifications are dropped after 48 hours.'
+          description: 'For an hour, all of a node''s attempts to send e-mail have failed. Unsent messages are dropped after 48 hours.'
           runbook_url: RUNBOOK.md#mailnotsent
       # Unlike MailNotSent, this also fires while other messages leave.
       - alert: MailStuck
@@ -323,7 +324,7 @@ groups:
           severity: ticket
         annotations:
           summary: 'E-mail is stuck on {{ $labels.instance }}'
-          description: 'For 5 minutes {{ $labels.instance }} has held e-mail that has waited over an hour for the server or a limit. It is dropped after 48 hours.'
+          description: 'E-mail has waited an hour to be sent. It is dropped after 48 hours.'
           runbook_url: RUNBOOK.md#mailstuck
       # A receiver that is down is tried every 5 minutes at least, and most are back within minutes.
       - alert: FeedLags
@@ -333,7 +334,7 @@ groups:
           severity: ticket
         annotations:
           summary: 'A webhook of a company in {{ $labels.cloud_region }} gets no changes'
-          description: 'For 15 minutes the oldest change that no delivery was tried for has been older than 15 minutes, now {{ $value | humanizeDuration }}. Either the receiver is down, or the nodes of {{ $labels.cloud_region }} do not deliver. No change is lost.'
+          description: 'Changes have waited over 15 minutes for a webhook, and will be delivered in order. This is expected from degradation level 2 upwards, while a company moves to another region, and after a restore until `company complete`.'
           runbook_url: RUNBOOK.md#feedlags
       - alert: DeadLetters
         expr: sum by (cloud_region) (punchclock_feed_dead_letters) > 0
@@ -342,7 +343,7 @@ groups:
           severity: ticket
         annotations:
           summary: '{{ $value }} changes for webhooks in {{ $labels.cloud_region }} were given up'
-          description: 'The nodes of {{ $labels.cloud_region }} have tried to deliver {{ $value }} changes 16 times each and have given up. The systems behind these webhooks, such as payroll, lack days until the changes are delivered again.'
+          description: 'A webhook''s receiver rejected changes 60 times over about three days, and nodes gave up on them. Later changes are still delivered.'
           runbook_url: RUNBOOK.md#deadletters
   # Nodes read these states from PostgreSQL. On one server and on CockroachDB the alerts stay silent. Patroni passes through
   # such states during a failover, for well under 2 minutes with its default timings.
@@ -355,7 +356,7 @@ groups:
           severity: page
         annotations:
           summary: 'PostgreSQL replicates asynchronously'
-          description: 'For 2 minutes the primary has committed without waiting for a standby. Punches get receipts, but a failover can lose acknowledged punches.'
+          description: 'For 2 minutes, PostgreSQL''s `synchronous_standby_names` has been empty, although there is a sign of replication: a connected standby, a physical replication slot, or a second server in `--database-url`. Punches get receipts when only the primary has them, so a failover can lose them.'
           runbook_url: RUNBOOK.md#replicationasynchronous
       - alert: NoSynchronousStandby
         expr: max(punchclock_database_replication{state="no_standby"}) == 1
@@ -364,7 +365,7 @@ groups:
           severity: page
         annotations:
           summary: 'PostgreSQL has no synchronous standby'
-          description: 'For 2 minutes the standbys that commits wait for have not been connected to the primary. No punch gets a receipt. Devices keep their punches.'
+          description: 'For 2 minutes, fewer standbys have been connected to the primary than `synchronous_standby_names` requires. Commits wait, so punches get 503.'
           runbook_url: RUNBOOK.md#nosynchronousstandby
       - alert: NoPrimary
         expr: max by (cloud_region) (punchclock_database_replication{state="no_primary"}) == 1
@@ -373,7 +374,7 @@ groups:
           severity: page
         annotations:
           summary: 'Nodes of {{ $labels.cloud_region }} reach no primary of PostgreSQL'
-          description: 'For 2 minutes the database URL of nodes in {{ $labels.cloud_region }} has led to no server that accepts writes. These nodes cannot write punches.'
+          description: 'For 2 minutes, no host in a node''s `--database-url` has accepted writes: they are standbys, or the primary does not answer and no standby has been promoted.'
           runbook_url: RUNBOOK.md#noprimary
   # Nodes read what backup-postgres records. A node sees only the disk of a server on its own machine, so other servers
   # need node_exporter.
@@ -388,7 +389,7 @@ groups:
           engine: postgresql
         annotations:
           summary: 'No backup of PostgreSQL has been recorded'
-          description: 'Nodes have run for 12 hours without a record of any backup. If the database is lost, so is all attendance.'
+          description: 'Nodes have run for 12 hours, and PostgreSQL has no recorded backup.'
           runbook_url: RUNBOOK.md#backupmissing
       - alert: BackupTooOld
         expr: time() - max(punchclock_backup_last_success_seconds{place="local"}) > 12 * 3600
@@ -398,7 +399,7 @@ groups:
           engine: postgresql
         annotations:
           summary: 'No backup of PostgreSQL for more than 12 hours'
-          description: 'The last good backup is more than 12 hours old. There should be 4 a day. If the database is lost, devices must send all punches since then again.'
+          description: 'No backup has succeeded for 6 hours on CockroachDB, or 12 hours on PostgreSQL. The ticket becomes a page after 24 hours. If the database is lost, devices must resend all punches since the last backup.'
           runbook_url: RUNBOOK.md#backuptooold
       - alert: BackupTooOld
         expr: time() - max(punchclock_backup_last_success_seconds{place="local"}) > 24 * 3600
@@ -408,7 +409,7 @@ groups:
           engine: postgresql
         annotations:
           summary: 'No backup of PostgreSQL for more than 24 hours'
-          description: 'The last good backup is more than 24 hours old. There should be 4 a day. If the database is lost, devices must send all punches since then again.'
+          description: 'No backup has succeeded for 6 hours on CockroachDB, or 12 hours on PostgreSQL. The ticket becomes a page after 24 hours. If the database is lost, devices must resend all punches since the last backup.'
           runbook_url: RUNBOOK.md#backuptooold
       - alert: BackupNotCopied
         expr: |
@@ -420,7 +421,7 @@ groups:
           engine: postgresql
         annotations:
           summary: 'No backup has reached the second disk for more than 12 hours'
-          description: 'The local backup is recent, but the second disk has none of the last 12 hours. One lost disk can take the database and its backups.'
+          description: 'PostgreSQL''s backups succeed, but none has been copied to the second disk in 12 hours.'
           runbook_url: RUNBOOK.md#backupnotcopied
       - alert: DatabaseDiskFills
         expr: |
@@ -434,7 +435,7 @@ groups:
           engine: postgresql
         annotations:
           summary: 'The disk of PostgreSQL at {{ $labels.instance }} has {{ $value | humanizePercentage }} left'
-          description: 'The disk has {{ $value | humanizePercentage }} left, less than 25%. On a full disk no punch gets a receipt, and PostgreSQL may stop.'
+          description: 'A disk has under 25% (ticket) or 10% (page) free. On a full disk, PostgreSQL takes no punches and may stop. A CockroachDB server stops, and its data is then copied to the other servers, which fills their disks.'
           runbook_url: RUNBOOK.md#databasediskfills
       - alert: DatabaseDiskFills
         expr: |
@@ -448,7 +449,7 @@ groups:
           engine: postgresql
         annotations:
           summary: 'The disk of PostgreSQL at {{ $labels.instance }} has {{ $value | humanizePercentage }} left'
-          description: 'The disk has {{ $value | humanizePercentage }} left, less than 10%. On a full disk no punch gets a receipt, and PostgreSQL may stop.'
+          description: 'A disk has under 25% (ticket) or 10% (page) free. On a full disk, PostgreSQL takes no punches and may stop. A CockroachDB server stops, and its data is then copied to the other servers, which fills their disks.'
           runbook_url: RUNBOOK.md#databasediskfills
   # These read CockroachDB's own metrics. On PostgreSQL they stay silent.
   - name: punchclock-database-alerts
@@ -460,7 +461,7 @@ groups:
           severity: page
         annotations:
           summary: '{{ $value }} ranges of the database have no quorum'
-          description: 'For 2 minutes {{ $value }} ranges have had no quorum. Their data can be neither read nor written.'
+          description: 'CockroachDB only. For 2 minutes, some ranges have had no quorum and can be neither read nor written. This fires even without traffic.'
           runbook_url: RUNBOOK.md#databaserangesunavailable
       # Not a page: the other servers take over. A machine that is replaced is back sooner.
       - alert: DatabaseHostGone
@@ -470,7 +471,7 @@ groups:
           severity: ticket
         annotations:
           summary: '{{ $labels.instance }} does not answer: a database server'
-          description: 'The server {{ $labels.instance }} in {{ $labels.cloud_region }} has not answered for 15 minutes. The database works without it. The loss of more servers may take a quorum.'
+          description: 'CockroachDB only. Prometheus has not reached a database server for 15 minutes. If another server is lost, some ranges may lose their quorum.'
           runbook_url: RUNBOOK.md#databasehostgone
       # CockroachDB replaces the replicas of a lost server after 5 minutes. When an hour is not enough, there is no room.
       - alert: DatabaseUnderReplicated
@@ -480,7 +481,7 @@ groups:
           severity: ticket
         annotations:
           summary: '{{ $value }} ranges of the database have too few replicas'
-          description: 'For 1 h {{ $value }} ranges have had too few replicas. The loss of one more server or region may take their quorum.'
+          description: 'CockroachDB only. Ranges have had too few replicas for 60 minutes, for example after the loss of a region.'
           runbook_url: RUNBOOK.md#databaseunderreplicated
       - alert: DatabaseDiskFills
         expr: min by (instance) (capacity_available / capacity) < 0.25
@@ -489,7 +490,7 @@ groups:
           severity: ticket
         annotations:
           summary: '{{ $labels.instance }} has {{ $value | humanizePercentage }} of its disk left'
-          description: 'The store of {{ $labels.instance }} has {{ $value | humanizePercentage }} left, less than 25%. A full store ends its server. Punches are never deleted, so no room becomes free.'
+          description: 'A disk has under 25% (ticket) or 10% (page) free. On a full disk, PostgreSQL takes no punches and may stop. A CockroachDB server stops, and its data is then copied to the other servers, which fills their disks.'
           runbook_url: RUNBOOK.md#databasediskfills
       - alert: DatabaseDiskFills
         expr: min by (instance) (capacity_available / capacity) < 0.10
@@ -498,7 +499,7 @@ groups:
           severity: page
         annotations:
           summary: '{{ $labels.instance }} has {{ $value | humanizePercentage }} of its disk left'
-          description: 'The store of {{ $labels.instance }} has {{ $value | humanizePercentage }} left, less than 10%. A full store ends its server. Punches are never deleted, so no room becomes free.'
+          description: 'A disk has under 25% (ticket) or 10% (page) free. On a full disk, PostgreSQL takes no punches and may stop. A CockroachDB server stops, and its data is then copied to the other servers, which fills their disks.'
           runbook_url: RUNBOOK.md#databasediskfills
       # CockroachDB ends a server whose clock is 0.4 s away from most others.
       - alert: DatabaseClockOff
@@ -508,7 +509,7 @@ groups:
           severity: ticket
         annotations:
           summary: 'The clock of {{ $labels.instance }} is {{ $value | printf "%.2f" }} s away from those of other database servers'
-          description: 'For 5 minutes the clock of the database server {{ $labels.instance }} has been {{ $value | printf "%.2f" }} s away from the others. At 0.4 s the server ends itself.'
+          description: 'CockroachDB only. A database server''s clock differs from those of the other servers by over 0.2 s. At 0.4 s the server shuts down.'
           runbook_url: RUNBOOK.md#databaseclockoff
       # A rush of half an hour at full load is a quarter of two hours. Above 60% little is left for the next rush.
       - alert: DatabaseBusy
@@ -517,7 +518,7 @@ groups:
           severity: ticket
         annotations:
           summary: 'The processors of {{ $labels.instance }} were busy for {{ $value | humanizePercentage }} of 2 h'
-          description: 'Over 2 h the processors of the database server {{ $labels.instance }} were busy for {{ $value | humanizePercentage }} of the time, more than 60%. The next rush may find too little left.'
+          description: 'CockroachDB only. A database server averaged over 60% CPU for two hours, which leaves too little for the next rush.'
           runbook_url: RUNBOOK.md#databasebusy
       # From 20 sublevels on CockroachDB admits fewer writes.
       - alert: DatabaseDiskSlow
@@ -529,7 +530,7 @@ groups:
           severity: ticket
         annotations:
           summary: 'The disk of {{ $labels.instance }} is too slow for its writes'
-          description: 'For 10 minutes the store of {{ $labels.instance }} has had more than 20 sublevels, or has stopped writes to catch up (value {{ $value | printf "%.0f" }}). CockroachDB slows down writes there.'
+          description: 'CockroachDB only. For 10 minutes, a server''s disk has not kept up, so CockroachDB throttles its writes. That delays the punches of every home whose ranges the server leads.'
           runbook_url: RUNBOOK.md#databasediskslow
       - alert: DatabaseRequestsHang
         expr: max by (instance) (requests_slow_raft + requests_slow_latch + requests_slow_lease) > 0
@@ -538,7 +539,7 @@ groups:
           severity: ticket
         annotations:
           summary: '{{ $value }} requests hang in {{ $labels.instance }}'
-          description: 'For 5 minutes {{ $value }} requests have hung in the database server {{ $labels.instance }}, although it is live. A range, a disk or a transaction is stuck.'
+          description: 'CockroachDB only. Requests have been stuck in a live server for 5 minutes, because of a lost quorum, a hung disk or a lock.'
           runbook_url: RUNBOOK.md#databaserequestshang
   # Backups help only after the loss of the whole database. For the time since the last one, each device keeps its last
   # 20,000 receipts. So the first hours without a backup are no page.
@@ -555,7 +556,7 @@ groups:
           severity: ticket
         annotations:
           summary: 'No backup of the database for more than 6 hours'
-          description: 'The servers of this region have finished no backup for more than 6 hours. There should be one every 10 minutes. If the whole database is lost, devices must send all punches since the last backup again.'
+          description: 'No backup has succeeded for 6 hours on CockroachDB, or 12 hours on PostgreSQL. The ticket becomes a page after 24 hours. If the database is lost, devices must resend all punches since the last backup.'
           runbook_url: RUNBOOK.md#backuptooold
       - alert: BackupTooOld
         expr: |
@@ -566,7 +567,7 @@ groups:
           severity: page
         annotations:
           summary: 'No backup of the database for more than 24 hours'
-          description: 'The servers of this region have finished no backup for more than 24 hours. There should be one every 10 minutes. If the whole database is lost, devices must send all punches since the last backup again.'
+          description: 'No backup has succeeded for 6 hours on CockroachDB, or 12 hours on PostgreSQL. The ticket becomes a page after 24 hours. If the database is lost, devices must resend all punches since the last backup.'
           runbook_url: RUNBOOK.md#backuptooold
       # CockroachDB repeats a backup that failed, so one failure is harmless.
       - alert: BackupFailed
@@ -575,7 +576,7 @@ groups:
           severity: ticket
         annotations:
           summary: '{{ $value | printf "%.0f" }} backups of the database have failed'
-          description: '{{ $value | printf "%.0f" }} backups have failed on the servers of this region within 6 hours. Every backup since then may be missing.'
+          description: 'CockroachDB only. More than two backups failed in 6 hours. CockroachDB retries automatically.'
           runbook_url: RUNBOOK.md#backupfailed
       # The check runs once a week. The rule asks for a missing success, so it also finds a check that never ran.
       # Only a Prometheus that gets the result may have this rule. In AWS that is the primary region's.
@@ -587,7 +588,7 @@ groups:
           severity: ticket
         annotations:
           summary: 'No backup was found complete for more than 8 days'
-          description: 'No backup of the last 8 days was restored and found equal to the database. The check should run every 7 days. It found differences, failed or did not run.'
+          description: 'CockroachDB only. The weekly test restore has not succeeded in 8 days. After you change the primary region, the ticket stays open until a test restore there succeeds.'
           runbook_url: RUNBOOK.md#backupnotverified
   - name: punchclock-expiry-alerts
     rules:
@@ -598,7 +599,7 @@ groups:
           severity: ticket
         annotations:
           summary: 'The {{ $labels.certificate }} certificate in {{ $labels.cloud_region }} ends in {{ $value | humanizeDuration }}'
-          description: 'The {{ $labels.certificate }} certificate that ends first in {{ $labels.cloud_region }} has {{ $value | humanizeDuration }} left, less than 14 days. After its end new connections fail, between nodes or to the database.'
+          description: 'A certificate expires within 14 days (ticket) or 2 days (page). Once it has expired, new connections fail.'
           runbook_url: RUNBOOK.md#certificateexpires
       - alert: CertificateExpires
         expr: punchclock:certificate:left_seconds < 172800
@@ -607,7 +608,7 @@ groups:
           severity: page
         annotations:
           summary: 'The {{ $labels.certificate }} certificate in {{ $labels.cloud_region }} ends in {{ $value | humanizeDuration }}'
-          description: 'The {{ $labels.certificate }} certificate that ends first in {{ $labels.cloud_region }} has {{ $value | humanizeDuration }} left, less than 2 days. After its end new connections fail, between nodes or to the database.'
+          description: 'A certificate expires within 14 days (ticket) or 2 days (page). Once it has expired, new connections fail.'
           runbook_url: RUNBOOK.md#certificateexpires
       - alert: DatabaseLicenceEnds
         expr: min(seconds_until_license_expiry) < 30 * 86400
@@ -616,7 +617,7 @@ groups:
           severity: ticket
         annotations:
           summary: 'The database''s licence has {{ $value | humanizeDuration }} left'
-          description: 'CockroachDB reports {{ $value | humanizeDuration }} until its licence ends. 0 means that there is no licence. Seven days after its start a cluster without a licence takes five transactions at a time.'
+          description: 'CockroachDB''s licence is missing or expires within 30 days. The ticket becomes a page 3 days before the expiry, or when CockroachDB already limits the cluster to five concurrent transactions.'
           runbook_url: RUNBOOK.md#databaselicenceends
       # The second condition sees throttling without a licence: a new cluster without a licence also reports 0 seconds.
       - alert: DatabaseLicenceEnds
@@ -627,7 +628,7 @@ groups:
           severity: page
         annotations:
           summary: 'The database''s licence ends within 3 days, or the database throttles already'
-          description: 'CockroachDB''s licence ends within 3 days, or CockroachDB refused transactions without a licence in the last 10 minutes (value {{ $value | printf "%.0f" }} is the seconds left, or the refusals). A throttled database takes five transactions at a time, which is too few for the morning rush.'
+          description: 'CockroachDB''s licence is missing or expires within 30 days. The ticket becomes a page 3 days before the expiry, or when CockroachDB already limits the cluster to five concurrent transactions.'
           runbook_url: RUNBOOK.md#databaselicenceends
   # `punchclock canary` punches from outside. Only it sees the failures of names, certificates and balancers.
   - name: punchclock-canary-alerts
@@ -644,7 +645,7 @@ groups:
           severity: page
         annotations:
           summary: 'Punches from outside through {{ $labels.entry }} to {{ $labels.home_region }} fail'
-          description: 'In most of the last 5 minutes a punch from outside through the entry {{ $labels.entry }} to the home {{ $labels.home_region }} got no receipt within 20 s. People there cannot punch either. Devices keep their punches.'
+          description: 'For 5 minutes, most of the canary''s test punches through one entry to one home got no receipt within 20 s. The nodes may be healthy, because only the canary tests DNS, certificates and load balancers.'
           runbook_url: RUNBOOK.md#canaryfails
       - alert: CanaryPunchMissing
         expr: sum by (home_region) (increase(punchclock_canary_punches_total{outcome="missing"}[30m])) > 0
@@ -652,7 +653,7 @@ groups:
           severity: page
         annotations:
           summary: 'A punch of the home {{ $labels.home_region }} has a receipt and cannot be found'
-          description: 'In 30 minutes {{ $value | printf "%.0f" }} punches from outside got a receipt of the home {{ $labels.home_region }}, and the service did not find them afterwards. This must never happen: a receipt means that the punch is committed.'
+          description: 'In the last 30 minutes, a test punch got a receipt but could not be read back. This must never happen.'
           runbook_url: RUNBOOK.md#canarypunchmissing
       # A deployment without a canary gets no ticket, and a canary that was taken away gets one for 7 days.
       - alert: CanarySilent
@@ -662,7 +663,7 @@ groups:
           severity: ticket
         annotations:
           summary: 'No punches come from outside, for {{ $value | humanizeDuration }}'
-          description: 'The last check of `punchclock canary` ended {{ $value | humanizeDuration }} ago, more than 10 minutes. Failures of names, certificates and balancers stay unseen.'
+          description: 'The canary has not punched for 10 minutes, so DNS, certificate and load balancer failures go unnoticed.'
           runbook_url: RUNBOOK.md#canarysilent
   # `punchclock gateway` keeps the punches of time clocks.
   - name: punchclock-gateway-alerts
@@ -674,7 +675,7 @@ groups:
           severity: ticket
         annotations:
           summary: 'Time clocks have {{ $value | printf "%.0f" }} events that are not recorded ({{ $labels.state }})'
-          description: 'The gateway {{ $labels.instance }} keeps {{ $value | printf "%.0f" }} events of time clocks that the service refused for good, or that are no punches. They are not paid before a person has looked at them.'
+          description: 'For 15 minutes, a time clock gateway has held events that it will not retry: rejected punches (`quarantined`) or unreadable lines (`aside`). They stay unpaid until someone acts.'
           runbook_url: RUNBOOK.md#timeclockeventsstuck
   # Unfinished work, and things that run out. Most of it is harmless until the next rush.
   - name: punchclock-upkeep-alerts
@@ -686,7 +687,7 @@ groups:
           severity: none
         annotations:
           summary: 'Alerts are delivered'
-          description: 'This alert always fires. When its messages stop for 20 minutes, other alerts are not delivered either.'
+          description: 'This alert always fires. An external receiver pages you when the alert has not arrived for 20 minutes, because then no other alert can reach you either. Punches are unaffected.'
           runbook_url: RUNBOOK.md#watchdog
       # An upgrade starts each process once. A process that runs for some minutes each time is never down for long enough
       # for NodeNotReady and DatabaseHostGone.
@@ -698,7 +699,7 @@ groups:
           severity: ticket
         annotations:
           summary: '{{ $labels.instance }} has started {{ $value }} times in 30 minutes'
-          description: 'The node or the database server {{ $labels.instance }} has started {{ $value }} times in 30 minutes. It ends soon after each start, and is ready too often for other alerts.'
+          description: 'A node or database server started at least three times in 30 minutes, possibly without triggering other alerts.'
           runbook_url: RUNBOOK.md#restartsoften
       - alert: VersionsDiffer
         expr: |
@@ -709,7 +710,7 @@ groups:
           severity: ticket
         annotations:
           summary: '{{ $value }} releases run side by side: {{ $labels.of }}'
-          description: 'For 24 h the {{ $labels.of }} have run {{ $value }} releases. An upgrade was begun and not finished.'
+          description: 'Nodes or database servers have run two different releases for 24 hours. That works, but do not use the newer release''s features until all of them run it.'
           runbook_url: RUNBOOK.md#versionsdiffer
       - alert: EvacuatedForLong
         expr: max by (region) (punchclock_region_evacuated) == 1 or max by (region) (punchclock_region_evacuated_share) > 0
@@ -718,7 +719,7 @@ groups:
           severity: ticket
         annotations:
           summary: '{{ $labels.region }} has been evacuated for 12 h'
-          description: 'For 12 h {{ $labels.region }} has been wholly or partly out of service on purpose. Other regions carry its load. An operator may have forgotten to restore it.'
+          description: 'A region, or a share of its traffic, has been evacuated for 12 hours, so the others will carry its next rush.'
           runbook_url: RUNBOOK.md#evacuatedforlong
       # Punches of a moving company are the only sign of a move that was interrupted: the mover is a command.
       - alert: MoveStuck
@@ -729,7 +730,7 @@ groups:
           severity: ticket
         annotations:
           summary: 'A company has been moving to {{ $labels.home_region }} for a day'
-          description: 'In the last 2 h {{ $value | printf "%.0f" }} punches were of companies that are moving to {{ $labels.home_region }}, and a day ago as well. While a company moves, its days are not folded and its corrections wait.'
+          description: 'Companies have been moving to another home region for a day. Either the command that moves them (`company move` or `region move-homes`) was stopped, or it is still moving the rows of a large region. The companies can still punch, but their corrections and imports get 503 and their days are not folded.'
           runbook_url: RUNBOOK.md#movestuck
       - alert: DNSUncertain
         expr: |
@@ -740,7 +741,7 @@ groups:
           severity: ticket
         annotations:
           summary: 'DNS servers of {{ $labels.cloud_region }} know no ready node'
-          description: 'For 5 minutes nodes of {{ $labels.cloud_region }} have answered DNS queries with addresses of nodes that are not ready, or with an error: {{ $value | printf "%.0f" }} answers. New connections go nowhere.'
+          description: 'For 5 minutes, the nodes'' DNS server has returned errors or addresses of unready nodes.'
           runbook_url: RUNBOOK.md#dnsuncertain
       - alert: OpenFilesRunOut
         expr: |
@@ -751,7 +752,7 @@ groups:
           severity: ticket
         annotations:
           summary: '{{ $labels.instance }} has used {{ $value | humanizePercentage }} of its open files'
-          description: 'For 10 minutes {{ $labels.instance }} has used {{ $value | humanizePercentage }} of the files and connections that it may open, more than 80%. At 100% it takes no connection.'
+          description: 'A process uses over 80% of its file descriptors. At 100% it refuses connections.'
           runbook_url: RUNBOOK.md#openfilesrunout
       - alert: TracesLost
         expr: |
@@ -762,7 +763,7 @@ groups:
           severity: ticket
         annotations:
           summary: 'Traces of {{ $labels.cloud_region }} are lost'
-          description: 'For 30 minutes {{ $value | humanizePercentage }} of the spans of {{ $labels.cloud_region }} have not reached the trace collector, more than 10%. No punch waits for it.'
+          description: 'For 30 minutes, over 10% of spans have not reached the collector. Punches are unaffected.'
           runbook_url: RUNBOOK.md#traceslost
       - alert: CertificatesRefused
         expr: sum by (instance) (increase(punchclock_tls_handshake_failures_total[5m])) > 0
@@ -771,7 +772,7 @@ groups:
           severity: ticket
         annotations:
           summary: '{{ $labels.instance }} refuses certificates'
-          description: 'For 15 minutes {{ $labels.instance }} has refused connections because of the certificate of the other side. Forwarded punches take a longer way.'
+          description: 'For 15 minutes a node has rejected peer certificates. The rejected peers cannot forward punches to it, so they write those punches themselves, which is slower.'
           runbook_url: RUNBOOK.md#certificatesrefused
       - alert: GossipUnhealthy
         expr: avg by (instance) (avg_over_time(punchclock_gossip_awareness[5m])) > 2
@@ -780,7 +781,7 @@ groups:
           severity: ticket
         annotations:
           summary: 'Probes of {{ $labels.instance }} fail'
-          description: 'For 15 minutes the gossip probes of {{ $labels.instance }} have failed. It notices a lost peer several times later than usual.'
+          description: 'Nodes learn of each other''s health by gossip. One node''s gossip probes have failed for 15 minutes, so it detects lost peers late. After a failed call to a peer, the node still tries the next peer immediately, but it writes more punches itself instead of forwarding them.'
           runbook_url: RUNBOOK.md#gossipunhealthy
       - alert: PoolExhausted
         expr: max by (instance) (pgxpool_acquired_connections / pgxpool_max_connections) >= 1
@@ -789,5 +790,5 @@ groups:
           severity: ticket
         annotations:
           summary: '{{ $labels.instance }} waits for connections'
-          description: 'For 15 minutes all connections of a pool of {{ $labels.instance }} have been in use. Statements wait for one.'
+          description: 'All connections of one of a node''s database pools have been in use for 15 minutes. Each kind of work has its own pool, so a full `reads` pool does not block punches.'
           runbook_url: RUNBOOK.md#poolexhausted

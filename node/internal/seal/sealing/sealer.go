@@ -73,7 +73,7 @@ func New(keyFile string, deps Deps) (*Sealer, error) {
 	meter := deps.Meter.Meter("punchclock/sealing")
 	var err1, err2 error
 	s.entries, err1 = meter.Int64Counter("punchclock.seals.entries", metric.WithUnit("{entry}"),
-		metric.WithDescription("Entries that this node has appended to companies' trees."))
+		metric.WithDescription("Entries that this node has appended to companies' logs of sealed records."))
 	s.failures, err2 = meter.Int64Counter("punchclock.seals.failures", metric.WithUnit("{failure}"),
 		metric.WithDescription("Failed attempts to seal, or to read the key file."))
 	if err := errors.Join(err1, err2); err != nil {

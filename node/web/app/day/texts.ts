@@ -4,6 +4,20 @@ import { why } from "./question";
 /** The texts of an explanation, which the phone page shares. */
 export const t = texts({
   why,
+  unknown_schedule: [
+    "The assigned work pattern does not apply on this date. In Settings, check that it exists and applies early enough.",
+    "Das zugewiesene Arbeitszeitmodell gilt an diesem Tag nicht. Prüfen Sie in den Einstellungen, ob es existiert und früh genug gilt.",
+    "El horario asignado no se aplica en esta fecha. Comprueba en Ajustes que existe y que empieza a tiempo.",
+    "نمط الدوام المعيَّن لا يسري في هذا التاريخ. تحقّق في الإعدادات من وجوده ومن تاريخ سريانه.",
+    "所分配的班制在该日期未生效。请在设置中检查该班制是否存在及其生效日期。",
+  ],
+  roster_conflict: [
+    "Two work patterns are assigned from the same date. One assignment must be removed.",
+    "Zwei Arbeitszeitmodelle sind ab demselben Tag zugewiesen. Eine Zuweisung muss entfernt werden.",
+    "Hay dos horarios asignados desde la misma fecha. Hay que quitar una asignación.",
+    "عُيّن نمطا دوام من التاريخ نفسه. يجب إزالة أحد التعيينين.",
+    "同一日期起分配了两个班制，需删除其中一个。",
+  ],
   punches: ["Punches", "Buchungen", "Fichajes", "التسجيلات", "打卡记录"],
   none: [
     "No punches on this day.",

@@ -161,6 +161,8 @@ export function caveats(report: Report): string[] {
   return [
     report.closed_rounded_seconds !== undefined && t("closed", { length: length(report.closed_rounded_seconds) }),
     report.erased && t("erased"),
+    report.day.marks?.includes("unknown_schedule") && t("unknown_schedule"),
+    report.day.marks?.includes("roster_conflict") && t("roster_conflict"),
     omitted && shared("mark_shortened"),
   ].filter(Boolean);
 }

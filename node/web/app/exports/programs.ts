@@ -1,4 +1,4 @@
-// Layouts for payroll programs, as starting points for the editor. docs/using/exports.md cites their sources.
+// Layouts for payroll programs, as starting points for the editor. docs/reference/exports.md cites their sources.
 //
 // What only the clerk knows is left empty, and the editor does not save until she has filled it in.
 

@@ -23,7 +23,7 @@ const groups = [
   ["api_key"],
   ["webhook"],
   ["roles"],
-  ["sign-in", "sign-in code", "sign-out", "revocation"],
+  ["sign-in", "sign-in code", "sign-out", "revocation", "restore_review"],
 ] as const;
 
 function Choice(props: { name: string; label: string; any: string; options: string[][] }): VNode {

@@ -105,6 +105,13 @@ export const kind = texts({
   revocation: ["Signed out everywhere", "Überall abgemeldet", "Todas las sesiones cerradas", "خروج من كل الأجهزة", "已在所有设备退出"],
   calendar: ["Calendar link", "Kalenderlink", "Enlace de calendario", "رابط التقويم", "日历链接"],
   mail: ["Email preferences", "E-Mail-Einstellungen", "Preferencias de correo", "تفضيلات البريد", "邮件偏好"],
+  restore_review: [
+    "Review of access after a restore",
+    "Prüfung der Zugriffe nach Wiederherstellung",
+    "Revisión de accesos tras una restauración",
+    "مراجعة الصلاحيات بعد الاستعادة",
+    "恢复备份后的权限检查",
+  ],
   source_names: ["Device names", "Gerätenamen", "Nombres de dispositivos", "أسماء الأجهزة", "设备名称"],
   "source assigned": ["Device assigned", "Gerät zugewiesen", "Dispositivo asignado", "تعيين جهاز", "已分配设备"],
   "source retired": ["Device retired", "Gerät stillgelegt", "Dispositivo retirado", "إيقاف جهاز", "已停用设备"],

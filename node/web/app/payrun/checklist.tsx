@@ -8,7 +8,9 @@ import { describe } from "../lib/form";
 import { addDays, date, dateTime } from "../lib/format";
 import { Link } from "../lib/router";
 import { Card } from "../lib/ui";
+import { useAll } from "../settings/versions";
 import { isSigned, type SignOffs, useSignOffs } from "../signoff/data";
+import { SignOffButton } from "../signoff/panel";
 import { Teams } from "../signoff/teams";
 import { t as signOff } from "../signoff/texts";
 import { restoreSource } from "../today/restored";
@@ -57,6 +59,8 @@ function checksOf(list: List, zone: string): Check[] {
   if (ownPay) checks.push({ text: ownPayHeading(ownPay), detail: <OwnPay {...ownPay} /> });
   const restore = list.outstanding.find(({ source }) => source === restoreSource);
   if (restore) checks.unshift({ text: t("restored", { time: dateTime(restore.complete_until, zone) }), detail: <RestoreAdvice /> });
+  if (list.restored_at)
+    checks.unshift({ text: t("maybe_paid", { time: dateTime(list.restored_at, zone) }), detail: <p>{t("compare_paid")}</p> });
   if (!list.ended) checks.unshift({ text: t("not_ended", { time: dateTime(list.ends_at, zone) }) });
   if (list.previous_open)
     checks.push({ text: t("previous_open"), detail: <Link to={`/board/payrun/${addDays(list.run.from, -1)}`}>{t("go_previous")}</Link> });
@@ -67,7 +71,12 @@ function checksOf(list: List, zone: string): Check[] {
 /** It passes only on a result that is up to date, so that a slow or failed read warns too. */
 function signOffCheck({ data, error }: Load<SignOffs | undefined>): Check {
   if (error) return { text: signOff("unknown"), detail: <p class="soft">{describe(error)}</p> };
-  const detail = data && <Teams {...data} />;
+  const detail = data && (
+    <>
+      <Teams {...data} />
+      <SignOffButton action="sign" list={data} people={data.employees} />
+    </>
+  );
   if (!data?.settled) return { text: signOff("unknown"), detail };
   const n = data.employees.filter((person) => !isSigned(person)).length;
   return { passed: !n, text: signOff(n ? "missing" : "none_missing", { n }), detail };
@@ -159,7 +168,14 @@ function Days({ list, kind }: { list: List; kind: Kind | Marked }): VNode {
       </div>
       {!may.correct && <p class="soft">{t("ask_manager")}</p>}
       {kind === "implausible" && <p class="soft">{`${t("implausible_why")} ${t("may_stay")}`}</p>}
-      {kind === "no_shows" && <p class="soft">{t("may_stay")}</p>}
+      {kind === "no_shows" && <NoShowAdvice {...list.run} />}
     </>
   );
+}
+
+/** A country's holidays are added for three years from the current one, so in any other year a holiday looks like a no-show. */
+function NoShowAdvice({ from, to }: List["run"]): VNode {
+  const holidays = useAll("holidays").data ?? [];
+  const year = [from, to].map((day) => day.slice(0, 4)).find((one) => !holidays.some((holiday) => holiday.date.startsWith(one)));
+  return year && holidays.length ? <p class="notice wait">{t("no_holidays", { year })}</p> : <p class="soft">{t("may_stay")}</p>;
 }

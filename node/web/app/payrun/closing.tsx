@@ -8,6 +8,7 @@ import { Form } from "../lib/form";
 import { addDays, dateTime } from "../lib/format";
 import { Link } from "../lib/router";
 import { Card, Dialog, toast } from "../lib/ui";
+import { WaitingNotice } from "../requests/waiting";
 import { t as seal } from "./seal-texts";
 import { t } from "./texts";
 
@@ -46,12 +47,19 @@ export function CloseButton({ list, warnings }: { list: List; warnings: string[]
                 {text}
               </p>
             ))}
+            {list.outside_shift && <Waiting {...list.run} />}
             <p>{t("close_effect")}</p>
           </Form>
         </Dialog>
       )}
     </>
   );
+}
+
+/** A closing concerns everyone, so this ignores the teams that are chosen for the run's totals. */
+function Waiting({ from, to }: List["run"]): VNode {
+  const totals = useGet("/v1/payroll/totals", { from, to, fresh: true }).data;
+  return <WaitingNotice of={totals ? [totals] : []} />;
 }
 
 export function Closed({ list: { run, adjusted } }: { list: List }): VNode {

@@ -6,7 +6,7 @@ import { useOptions } from "../exports/options";
 import { ExportPanel } from "../exports/panel";
 import { address, type Schemas, useGet } from "../lib/api";
 import { useApp } from "../lib/context";
-import { addDays, dateRange } from "../lib/format";
+import { addDays, dateRange, dateTime } from "../lib/format";
 import { Link, useRoute } from "../lib/router";
 import { Card, Loaded, Page, usePages } from "../lib/ui";
 import { RestDaysCheck } from "../settings/rest-days";
@@ -86,6 +86,11 @@ function Run({ date }: { date: string }): VNode {
         {(list) => (
           <>
             {inChina && list.run.state !== "closed" && <RestDaysCheck />}
+            {list.run.state === "closed" && list.restored_at && (
+              <Card title={t("maybe_paid", { time: dateTime(list.restored_at, company.zone) })}>
+                <p class="notice wait">{t("compare_paid")}</p>
+              </Card>
+            )}
             <Totals run={list.run} options={options} />
             {list.run.state === "closed" ? <Closed list={list} /> : <Checklist list={list} />}
             {list.run.state === "closed" && ownPay && (

@@ -7,7 +7,7 @@ export const t = texts({
   open: ["Not closed", "Offen", "Sin cerrar", "غير مغلقة", "未封账"],
   closed: ["Closed", "Abgeschlossen", "Cerrado", "مغلقة", "已封账"],
   change_rhythm: ["Change pay period", "Zeitraum ändern", "Cambiar periodo de pago", "تغيير فترة الدفع", "更改结算周期"],
-  review: ["Review timesheets", "Stundenzettel prüfen", "Revisar horas", "مراجعة سجلات الدوام", "核对考勤表"],
+  review: ["Review timesheets", "Stundenzettel prüfen", "Revisar horas", "مراجعة كشوف الدوام", "核对考勤表"],
   before_closing: ["Before you close", "Vor dem Abschluss", "Antes de cerrar", "قبل الإغلاق", "封账前检查"],
   not_ended: [
     "Shifts in this run can last until {time}",
@@ -50,6 +50,20 @@ export const t = texts({
     "Enciende el dispositivo y conéctalo a la red.",
     "شغّل الجهاز وصِله بالشبكة.",
     "请开启设备并连接网络。",
+  ],
+  maybe_paid: [
+    "This run may have been paid before a backup was restored on {time}",
+    "Dieser Lauf wurde vielleicht bezahlt, bevor am {time} eine Sicherung wiederhergestellt wurde",
+    "Puede que esta nómina se pagara antes de restaurar una copia el {time}",
+    "ربما دُفعت هذه الدورة قبل استعادة نسخة احتياطية في {time}",
+    "本期薪资可能在 {time} 恢复备份之前已经发放",
+  ],
+  compare_paid: [
+    "If it was, do not pay it again. After closing it, compare its export with the file that was paid, and settle the difference in your payroll program. No later run pays that difference.",
+    "Falls ja, zahlen Sie ihn nicht erneut. Vergleichen Sie nach dem Abschluss den Export mit der bezahlten Datei und gleichen Sie die Differenz im Lohnprogramm aus. Kein späterer Lauf zahlt sie.",
+    "Si es así, no la pagues otra vez. Tras cerrarla, compara su exportación con el archivo pagado y liquida la diferencia en tu programa de nóminas. Ninguna nómina posterior la paga.",
+    "إن كان كذلك فلا تدفعها مجددًا. بعد إغلاقها قارن ملف التصدير بالملف الذي دُفع، وسوِّ الفرق في برنامج الرواتب. لن تدفع أي دورة لاحقة هذا الفرق.",
+    "如已发放，请勿重复发放。封账后请将导出文件与已发放的文件核对，并在薪资软件中补差。之后的薪资期不会补发该差额。",
   ],
   restored: [
     "Punchclock was restored from a backup, so punches, imports and corrections made since {time} may be missing",
@@ -238,6 +252,14 @@ export const t = texts({
     "قد يكون السبب يومًا طويلًا جدًا أو راحة غير كافية أو انصرافًا متأخرًا جدًا.",
     "原因可能是当天工时过长、休息不足或下班打卡过晚。",
   ],
+  no_holidays: [
+    "Your calendar has no holidays in {year}. If one of these dates was a holiday, it is unpaid until you add it in Settings.",
+    "Ihr Kalender enthält keine Feiertage für {year}. War einer dieser Tage ein Feiertag, bleibt er unbezahlt, bis Sie ihn in den Einstellungen hinzufügen.",
+    "Tu calendario no tiene festivos en {year}. Si alguna de estas fechas fue festivo, no se paga hasta que lo añadas en Ajustes.",
+    "لا يحتوي تقويمك على عطلات في {year}. إن كان أحد هذه التواريخ عطلة فلن يُدفع حتى تضيفه في الإعدادات.",
+    "日历中没有 {year} 年的节假日。如果其中某天是节假日，须在设置中添加后才会计薪。",
+  ],
+  nobody_withheld: ["Nobody has any.", "Niemand hat welche.", "Nadie lo tiene.", "لا يوجد لأحد.", "所有人员均无。"],
   may_stay: [
     "If the punches are right, this warning stays, and you can close all the same.",
     "Stimmen die Buchungen, bleibt dieser Hinweis stehen, und Sie können trotzdem abschließen.",

@@ -29,7 +29,7 @@ export function Withheld({ from, to, state }: Schemas["PayRun"]): VNode {
                     .join(" · ")}
                 </p>
               ))}
-              {!people.length && <p class="soft">{t("none_withheld")}</p>}
+              {!people.length && <p class="soft">{t(cursor || next ? "none_withheld" : "nobody_withheld")}</p>}
               {pager(next)}
             </>
           );

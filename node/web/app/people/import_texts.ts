@@ -222,11 +222,11 @@ export const t = texts({
     "全部结转假期仍可能过期。如已休了一部分，请只填写剩余部分。",
   ],
   warn_carry_over: [
-    "This balance isn’t carried into the next year. Let your rule for carrying over begin a year earlier.",
-    "Dieser Saldo wird nicht ins nächste Jahr übertragen. Lassen Sie die Regel für den Übertrag ein Jahr früher beginnen.",
-    "Este saldo no pasa al año siguiente. Haz que la regla de arrastre empiece un año antes.",
-    "لن يُرحّل هذا الرصيد إلى السنة التالية. قدّم بداية قاعدة الترحيل سنة واحدة.",
-    "此余额不会结转到下一年。请将结转规则提前一年生效。",
+    "This balance isn’t carried into the next year. To keep it, let a rule for carrying over begin in its year.",
+    "Dieser Saldo wird nicht ins nächste Jahr übertragen. Dafür muss im Jahr des Saldos eine Regel für den Übertrag gelten.",
+    "Este saldo no pasa al año siguiente. Para conservarlo, haz que una regla de arrastre empiece en su año.",
+    "لن يُرحّل هذا الرصيد إلى السنة التالية. للاحتفاظ به، اجعل قاعدة الترحيل تبدأ في سنة الرصيد.",
+    "此余额不会结转到下一年。如需保留，请让结转规则从余额所属年度起生效。",
   ],
   warn_last_day: [
     "The allowance for the time after this person’s last day will be deducted. If the file has deducted it already, add it back.",

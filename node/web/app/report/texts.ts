@@ -49,10 +49,10 @@ export const t = texts({
     "晚到 {span} 分钟：",
   ],
   open_days: [
-    "{n} day may still change.|{n} days may still change.",
-    "{n} Tag kann sich noch ändern.|{n} Tage können sich noch ändern.",
-    "{n} día aún puede cambiar.|{n} días aún pueden cambiar.",
-    "أيام قد تتغير: {n}.",
+    "{n} daily record may still change.|{n} daily records may still change.",
+    "{n} Tageseintrag kann sich noch ändern.|{n} Tageseinträge können sich noch ändern.",
+    "{n} registro diario aún puede cambiar.|{n} registros diarios aún pueden cambiar.",
+    "سجلات يومية قد تتغير: {n}.",
     "还有 {n} 条每日记录可能变动。",
   ],
   too_large: [

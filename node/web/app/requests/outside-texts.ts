@@ -14,7 +14,7 @@ export const t = texts({
     "Auch Minuten auflisten, die zu wenige sind, um einen Tag zu markieren. Ohne Genehmigung bleiben sie unbezahlt.",
     "Mostrar también los minutos que no bastan para marcar un día. No se pagan si no los apruebas.",
     "عرض الدقائق التي لا تكفي لتمييز اليوم أيضًا. تبقى بلا أجر ما لم تعتمدها.",
-    "同时列出不足以标记当天的零星时间。未经批准不计薪。",
+    "同时列出早到或晚走的零星分钟。未经批准不计薪。",
   ],
   decide: ["Decide", "Entscheiden", "Decidir", "اتخاذ قرار", "处理"],
   decideAll: ["Decide all", "Alle entscheiden", "Decidir todo", "اتخاذ قرار للكل", "全部处理"],
@@ -77,7 +77,7 @@ export const t = texts({
     "Nicht enthalten: {hours} außerhalb der Schichten, die noch nicht genehmigt sind.",
     "No se incluyen {hours} fuera de turno, pendientes de aprobación.",
     "غير مشمول: {hours} خارج الورديات بانتظار الاعتماد.",
-    "不含班次外待审批的 {hours}。",
+    "不含班次外待审批的工时 {hours}。",
   ],
   unpaidAtClosing: [
     "Not paid: {hours} outside the shifts, which nobody had approved when the run was closed.",

@@ -10,6 +10,7 @@ import { Card, Loaded, toast, usePages } from "../lib/ui";
 import { problem } from "../lib/words";
 import { kindWord, proofWord, t } from "./credential-texts";
 import { keyWord } from "./key-words";
+import { RestoreReview } from "./restore-review";
 
 type Credential = Schemas["ListedCredential"];
 type Page = Schemas["CredentialList"];
@@ -98,9 +99,12 @@ export function CredentialList(props: { from: Load<Page>; empty: string; footer?
 export function Credentials(): VNode {
   const { cursor, pager } = usePages("");
   return (
-    <Card title={t("all")}>
-      <p class="soft">{t("all_hint")}</p>
-      <CredentialList from={useGet("/v1/credentials", { cursor })} empty={t("none")} footer={(page) => pager(page.next)} />
-    </Card>
+    <>
+      <RestoreReview />
+      <Card title={t("all")}>
+        <p class="soft">{t("all_hint")}</p>
+        <CredentialList from={useGet("/v1/credentials", { cursor })} empty={t("none")} footer={(page) => pager(page.next)} />
+      </Card>
+    </>
   );
 }

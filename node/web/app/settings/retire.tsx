@@ -20,7 +20,7 @@ export const retiring = texts({
     "It still holds 1 punch that will be missing from timesheets.|It still holds {n} punches that will be missing from timesheets.",
     "1 Buchung wurde noch nicht gesendet und wird fehlen.|{n} Buchungen wurden noch nicht gesendet und werden fehlen.",
     "Aún guarda 1 fichaje que faltará en el registro.|Aún guarda {n} fichajes que faltarán en el registro.",
-    "ما زالت عليه تسجيلات لن تظهر في سجلات الدوام، وعددها {n}.",
+    "ما زالت عليه تسجيلات لن تظهر في كشوف الدوام، وعددها {n}.",
     "设备上还有 {n} 条打卡，考勤表将缺少这些记录。",
   ],
   offline: [

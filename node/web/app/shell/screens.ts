@@ -35,7 +35,7 @@ export const screens: Screen[] = [
   { name: "timesheets", View: Timesheets, help: "manager#read-the-timesheet", icon: "M3 4h18v16H3zM3 9h18M3 14.5h18M9 4v16" },
   { name: "rota", View: onDemand("Rota"), help: "rota", icon: "M4 5h16v16H4zM4 10h16M8 3v4m8-4v4M8 15h4" },
   { name: "requests", View: Requests, help: "leave", icon: "M3 13l3-8h12l3 8v6H3zM3 13h5l1 3h6l1-3h5" },
-  { name: "attendance", View: onDemand("Attendance"), help: "attendance", icon: "M3 20h18M6 20v-7m6 7V4m6 16V9" },
+  { name: "attendance", View: onDemand("Attendance"), help: "manager#the-attendance-report", icon: "M3 20h18M6 20v-7m6 7V4m6 16V9" },
   { name: "payrun", View: onDemand("PayRuns"), help: "payroll", icon: "M2 6h20v12H2zM9 12a3 3 0 1 0 6 0a3 3 0 1 0-6 0", needs: "pay" },
   {
     name: "people",

@@ -50,7 +50,7 @@ export function Shell({ session, failed }: { session?: Session; failed?: string 
   Object.assign(document.documentElement, { lang: language(), dir: direction() });
   if (session && holds(session, "manager", "payroll", "operator")) return <SignedIn session={session} failed={failed} />;
   return (
-    <Plain signedIn={Boolean(session)} help="sign-in">
+    <Plain signedIn={Boolean(session)} help="employee#sign-in">
       <SignIn why={session && t("otherRole")} failed={failed} />
     </Plain>
   );
@@ -75,7 +75,7 @@ function SignedIn({ session, failed }: { session: Session; failed?: string }): V
   const again = (session.expired || addingAt === name) && <SignIn why={session.expired ? t("ended") : undefined} failed={failed} />;
   if (!company)
     return (
-      <Plain signedIn help="sign-in">
+      <Plain signedIn help="employee#sign-in">
         {again || <Loaded from={loaded}>{() => null}</Loaded>}
       </Plain>
     );

@@ -53,26 +53,13 @@ interface Question {
 
 function Signing({ list, person }: { list: SignOffs; person?: string }): VNode | null {
   const { may, company } = useApp();
-  const allowed = useAllowed();
-  const [question, setQuestion] = useState<Question>();
   const people = list.employees.filter((one) => !person || one.employee === person);
   const [first] = people;
   if (!first) return null;
-  const managed = people.filter((one) => allowed(one, "sign_off") && !one.own);
-  const waiting = managed.filter((one) => !isSigned(one));
-  const done = managed.filter((one) => one.signed_at); // an undone sign-off would hold again if the change were taken back
   const actions = (
     <>
-      {done.length > 0 && (
-        <button type="button" onClick={() => setQuestion({ action: "withdraw", people: done })}>
-          {t("withdraw")}
-        </button>
-      )}
-      {waiting.length > 0 && list.settled && (
-        <button type="button" class="primary" onClick={() => setQuestion({ action: "sign", people: waiting })}>
-          {t("sign", { n: waiting.length })}
-        </button>
-      )}
+      <SignOffButton action="withdraw" list={list} people={people} />
+      <SignOffButton action="sign" primary list={list} people={people} />
     </>
   );
   return (
@@ -80,8 +67,26 @@ function Signing({ list, person }: { list: SignOffs; person?: string }): VNode |
       {!list.settled && <p class="notice wait">{t("unknown")}</p>}
       {person ? <p>{stateOf(first, company.zone)}</p> : <Teams {...list} />}
       {may.correct && people.some((one) => one.own && !isSigned(one)) && <p class="soft">{t("own")}</p>}
-      {question && <Confirmation {...question} run={list.run} onClose={() => setQuestion(undefined)} />}
     </Card>
+  );
+}
+
+/** Offers an action for those of the people to whom the caller can apply it. */
+export function SignOffButton({ action, people, list, primary }: Question & { list: SignOffs; primary?: boolean }): VNode {
+  const allowed = useAllowed();
+  const [question, setQuestion] = useState<Question>();
+  // An undone sign-off can be withdrawn too, because it would hold again if the change were taken back.
+  const applies = (one: Person): boolean => (action === "sign" ? list.settled && !isSigned(one) : Boolean(one.signed_at));
+  const chosen = people.filter((one) => allowed(one, "sign_off") && !one.own && applies(one));
+  return (
+    <>
+      {chosen.length > 0 && (
+        <button type="button" class={primary ? "primary" : undefined} onClick={() => setQuestion({ action, people: chosen })}>
+          {t(action, { n: chosen.length })}
+        </button>
+      )}
+      {question && <Confirmation {...question} run={list.run} onClose={() => setQuestion(undefined)} />}
+    </>
   );
 }
 

@@ -7,7 +7,7 @@ export const signOffWord = texts({
     "Managers sign off their team’s hours for each pay period",
     "Führungskräfte geben die Stunden ihres Teams für jeden Abrechnungszeitraum frei",
     "Los responsables dan el visto bueno a las horas de su equipo en cada periodo de pago",
-    "يعتمد المديرون ساعات فرقهم في كل فترة دفع",
+    "يعتمد المديرون ساعات فرقهم في كل فترة رواتب",
     "每个结算周期由主管签核本部门的工时",
   ],
   hours_signed: [

@@ -5,6 +5,7 @@ import { useState } from "preact/hooks";
 import { call, useGet } from "../lib/api";
 import { Form } from "../lib/form";
 import { dateTime } from "../lib/format";
+import { Link } from "../lib/router";
 import { texts } from "../lib/text";
 import { Dialog, Loaded } from "../lib/ui";
 import { word } from "../lib/words";
@@ -28,6 +29,14 @@ const t = texts({
     "تمت استعادة Punchclock من نسخة احتياطية. قد تنقص تسجيلات وتغييرات منذ {from}.",
     "Punchclock 已从备份恢复，{from} 之后的打卡和更改可能缺失。",
   ],
+  revived: [
+    "A restore from a backup may have brought back access that was ended.",
+    "Eine Wiederherstellung kann beendete Zugriffe zurückgebracht haben.",
+    "Una restauración puede haber reactivado accesos revocados.",
+    "ربما أعادت الاستعادة من نسخة احتياطية صلاحيات وصول أُنهيت.",
+    "恢复备份后，已终止的访问权限可能重新生效。",
+  ],
+  access: ["Check who has access", "Zugriffe prüfen", "Comprobar quién tiene acceso", "تحقق ممن لديه صلاحية الوصول", "检查谁有访问权限"],
   review: ["Review", "Prüfen", "Revisar", "مراجعة", "查看"],
   span: [
     "What happened between {from} and {until} may be lost.",
@@ -97,6 +106,16 @@ export function restoreNotice({ outstanding, zone }: Pick<Board, "outstanding" |
 export function Restored(props: Props): VNode | null {
   const text = restoreNotice(props.board);
   return text ? <Notice {...props} text={text} /> : null;
+}
+
+/** Leads an owner to the review of access. It outlasts the wait for punches, which an operator can end for everyone. */
+export function RevivedAccess(): VNode | null {
+  if (!useGet("/v1/restore/review").data?.restored_at) return null;
+  return (
+    <p id="revived" class="notice wait no-print">
+      {t("revived")} <Link to="/board/settings/access">{t("access")}</Link>
+    </p>
+  );
 }
 
 function Notice({ text, ...props }: Props & { text: string }): VNode {

@@ -16,7 +16,7 @@ import { List } from "./list";
 import { useBoard } from "./live";
 import { Missed } from "./missed";
 import { Orphans } from "./orphans";
-import { Restored } from "./restored";
+import { Restored, RevivedAccess } from "./restored";
 import { awaitsFold, type Board, type Filter, filters, readRows, size, type View } from "./rows";
 import { useSourceNames } from "./sources";
 import { Counts, Freshness, Outstanding } from "./summary";
@@ -76,6 +76,7 @@ export function Today(): VNode {
               <>
                 <div class="today-notices">
                   <Restored nameOf={nameOf} board={board} />
+                  {may.govern && <RevivedAccess />}
                   {may.govern && <Orphans />}
                   <Outstanding nameOf={nameOf} board={board} />
                   {!view.date && <Missed key={`${view.team}/${view.site}`} team={view.team} site={view.site} asOf={board.asOf} />}

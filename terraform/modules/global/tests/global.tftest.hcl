@@ -36,7 +36,7 @@ run "what_regions_share" {
   }
 }
 
-# `go test` compares this plan with the list in docs/operations/lose-primary-region.md.
+# `go test` compares this plan with the list in docs/operations/regions.md.
 run "what_terraform_must_forget" {
   command = plan
   variables {

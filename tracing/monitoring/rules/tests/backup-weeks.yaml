@@ -24,7 +24,7 @@ tests:
               severity: ticket
             exp_annotations:
               summary: 'No backup was found complete for more than 8 days'
-              description: 'No backup of the last 8 days was restored and found equal to the database. The check should run every 7 days. It found differences, failed or did not run.'
+              description: 'CockroachDB only. The weekly test restore has not succeeded in 8 days. After you change the primary region, the ticket stays open until a test restore there succeeds.'
               runbook_url: RUNBOOK.md#backupnotverified
       - eval_time: 40d
         alertname: BackupNotVerified

@@ -29,7 +29,7 @@ tests:
               severity: ticket
             exp_annotations:
               summary: '4 backups of the database have failed'
-              description: '4 backups have failed on the servers of this region within 6 hours. Every backup since then may be missing.'
+              description: 'CockroachDB only. More than two backups failed in 6 hours. CockroachDB retries automatically.'
               runbook_url: RUNBOOK.md#backupfailed
       - eval_time: 8h
         alertname: BackupTooOld
@@ -41,7 +41,7 @@ tests:
               severity: ticket
             exp_annotations:
               summary: 'No backup of the database for more than 6 hours'
-              description: 'The servers of this region have finished no backup for more than 6 hours. There should be one every 10 minutes. If the whole database is lost, devices must send all punches since the last backup again.'
+              description: 'No backup has succeeded for 6 hours on CockroachDB, or 12 hours on PostgreSQL. The ticket becomes a page after 24 hours. If the database is lost, devices must resend all punches since the last backup.'
               runbook_url: RUNBOOK.md#backuptooold
       - eval_time: 26h20m
         alertname: BackupTooOld
@@ -50,13 +50,13 @@ tests:
               severity: ticket
             exp_annotations:
               summary: 'No backup of the database for more than 6 hours'
-              description: 'The servers of this region have finished no backup for more than 6 hours. There should be one every 10 minutes. If the whole database is lost, devices must send all punches since the last backup again.'
+              description: 'No backup has succeeded for 6 hours on CockroachDB, or 12 hours on PostgreSQL. The ticket becomes a page after 24 hours. If the database is lost, devices must resend all punches since the last backup.'
               runbook_url: RUNBOOK.md#backuptooold
           - exp_labels:
               severity: page
             exp_annotations:
               summary: 'No backup of the database for more than 24 hours'
-              description: 'The servers of this region have finished no backup for more than 24 hours. There should be one every 10 minutes. If the whole database is lost, devices must send all punches since the last backup again.'
+              description: 'No backup has succeeded for 6 hours on CockroachDB, or 12 hours on PostgreSQL. The ticket becomes a page after 24 hours. If the database is lost, devices must resend all punches since the last backup.'
               runbook_url: RUNBOOK.md#backuptooold
   - name: all servers are restarted one after the other, and have forgotten the last backup
     interval: 10m

@@ -26,7 +26,7 @@ tests:
               home_region: us-east
             exp_annotations:
               summary: 'Punches from outside through eu-west to us-east fail'
-              description: 'In most of the last 5 minutes a punch from outside through the entry eu-west to the home us-east got no receipt within 20 s. People there cannot punch either. Devices keep their punches.'
+              description: 'For 5 minutes, most of the canary''s test punches through one entry to one home got no receipt within 20 s. The nodes may be healthy, because only the canary tests DNS, certificates and load balancers.'
               runbook_url: RUNBOOK.md#canaryfails
   - name: one punch of five fails
     interval: 1m
@@ -78,7 +78,7 @@ tests:
               home_region: us-east
             exp_annotations:
               summary: 'A punch of the home us-east has a receipt and cannot be found'
-              description: 'In 30 minutes 1 punches from outside got a receipt of the home us-east, and the service did not find them afterwards. This must never happen: a receipt means that the punch is committed.'
+              description: 'In the last 30 minutes, a test punch got a receipt but could not be read back. This must never happen.'
               runbook_url: RUNBOOK.md#canarypunchmissing
       - eval_time: 60m
         alertname: CanaryPunchMissing
@@ -99,7 +99,7 @@ tests:
               severity: ticket
             exp_annotations:
               summary: 'No punches come from outside, for 20m 0s'
-              description: 'The last check of `punchclock canary` ended 20m 0s ago, more than 10 minutes. Failures of names, certificates and balancers stay unseen.'
+              description: 'The canary has not punched for 10 minutes, so DNS, certificate and load balancer failures go unnoticed.'
               runbook_url: RUNBOOK.md#canarysilent
   - name: there has never been a canary
     interval: 1m

@@ -34,7 +34,7 @@ tests:
               severity: page
             exp_annotations:
               summary: '4 ranges of the database have no quorum'
-              description: 'For 2 minutes 4 ranges have had no quorum. Their data can be neither read nor written.'
+              description: 'CockroachDB only. For 2 minutes, some ranges have had no quorum and can be neither read nor written. This fires even without traffic.'
               runbook_url: RUNBOOK.md#databaserangesunavailable
   - name: a region hands over its leases
     interval: 30s
@@ -64,7 +64,7 @@ tests:
               severity: ticket
             exp_annotations:
               summary: '12 ranges of the database have too few replicas'
-              description: 'For 1 h 12 ranges have had too few replicas. The loss of one more server or region may take their quorum.'
+              description: 'CockroachDB only. Ranges have had too few replicas for 60 minutes, for example after the loss of a region.'
               runbook_url: RUNBOOK.md#databaseunderreplicated
   - name: a lost server was replaced
     interval: 30s
@@ -97,7 +97,7 @@ tests:
               instance: db1
             exp_annotations:
               summary: 'db1 has 18% of its disk left'
-              description: 'The store of db1 has 18% left, less than 25%. A full store ends its server. Punches are never deleted, so no room becomes free.'
+              description: 'A disk has under 25% (ticket) or 10% (page) free. On a full disk, PostgreSQL takes no punches and may stop. A CockroachDB server stops, and its data is then copied to the other servers, which fills their disks.'
               runbook_url: RUNBOOK.md#databasediskfills
       - eval_time: 120m
         alertname: DatabaseDiskFills
@@ -107,14 +107,14 @@ tests:
               instance: db1
             exp_annotations:
               summary: 'db1 has 6% of its disk left'
-              description: 'The store of db1 has 6% left, less than 25%. A full store ends its server. Punches are never deleted, so no room becomes free.'
+              description: 'A disk has under 25% (ticket) or 10% (page) free. On a full disk, PostgreSQL takes no punches and may stop. A CockroachDB server stops, and its data is then copied to the other servers, which fills their disks.'
               runbook_url: RUNBOOK.md#databasediskfills
           - exp_labels:
               severity: page
               instance: db1
             exp_annotations:
               summary: 'db1 has 6% of its disk left'
-              description: 'The store of db1 has 6% left, less than 10%. A full store ends its server. Punches are never deleted, so no room becomes free.'
+              description: 'A disk has under 25% (ticket) or 10% (page) free. On a full disk, PostgreSQL takes no punches and may stop. A CockroachDB server stops, and its data is then copied to the other servers, which fills their disks.'
               runbook_url: RUNBOOK.md#databasediskfills
   - name: a disk with room
     interval: 30s
@@ -151,7 +151,7 @@ tests:
               certificate: peer
             exp_annotations:
               summary: 'The peer certificate in us ends in 9d 23h 40m 0s'
-              description: 'The peer certificate that ends first in us has 9d 23h 40m 0s left, less than 14 days. After its end new connections fail, between nodes or to the database.'
+              description: 'A certificate expires within 14 days (ticket) or 2 days (page). Once it has expired, new connections fail.'
               runbook_url: RUNBOOK.md#certificateexpires
           - exp_labels:
               severity: ticket
@@ -159,7 +159,7 @@ tests:
               certificate: cockroachdb node
             exp_annotations:
               summary: 'The cockroachdb node certificate in us ends in 23h 40m 0s'
-              description: 'The cockroachdb node certificate that ends first in us has 23h 40m 0s left, less than 14 days. After its end new connections fail, between nodes or to the database.'
+              description: 'A certificate expires within 14 days (ticket) or 2 days (page). Once it has expired, new connections fail.'
               runbook_url: RUNBOOK.md#certificateexpires
           - exp_labels:
               severity: page
@@ -167,7 +167,7 @@ tests:
               certificate: cockroachdb node
             exp_annotations:
               summary: 'The cockroachdb node certificate in us ends in 23h 40m 0s'
-              description: 'The cockroachdb node certificate that ends first in us has 23h 40m 0s left, less than 2 days. After its end new connections fail, between nodes or to the database.'
+              description: 'A certificate expires within 14 days (ticket) or 2 days (page). Once it has expired, new connections fail.'
               runbook_url: RUNBOOK.md#certificateexpires
   - name: renewed certificates
     interval: 30s
@@ -195,7 +195,7 @@ tests:
               severity: page
             exp_annotations:
               summary: 'The database''s licence ends within 3 days, or the database throttles already'
-              description: 'CockroachDB''s licence ends within 3 days, or CockroachDB refused transactions without a licence in the last 10 minutes (value 171000 is the seconds left, or the refusals). A throttled database takes five transactions at a time, which is too few for the morning rush.'
+              description: 'CockroachDB''s licence is missing or expires within 30 days. The ticket becomes a page 3 days before the expiry, or when CockroachDB already limits the cluster to five concurrent transactions.'
               runbook_url: RUNBOOK.md#databaselicenceends
       - eval_time: 90m
         alertname: DatabaseLicenceEnds
@@ -204,13 +204,13 @@ tests:
               severity: ticket
             exp_annotations:
               summary: 'The database''s licence has 1d 22h 30m 0s left'
-              description: 'CockroachDB reports 1d 22h 30m 0s until its licence ends. 0 means that there is no licence. Seven days after its start a cluster without a licence takes five transactions at a time.'
+              description: 'CockroachDB''s licence is missing or expires within 30 days. The ticket becomes a page 3 days before the expiry, or when CockroachDB already limits the cluster to five concurrent transactions.'
               runbook_url: RUNBOOK.md#databaselicenceends
           - exp_labels:
               severity: page
             exp_annotations:
               summary: 'The database''s licence ends within 3 days, or the database throttles already'
-              description: 'CockroachDB''s licence ends within 3 days, or CockroachDB refused transactions without a licence in the last 10 minutes (value 167400 is the seconds left, or the refusals). A throttled database takes five transactions at a time, which is too few for the morning rush.'
+              description: 'CockroachDB''s licence is missing or expires within 30 days. The ticket becomes a page 3 days before the expiry, or when CockroachDB already limits the cluster to five concurrent transactions.'
               runbook_url: RUNBOOK.md#databaselicenceends
   - name: no licence, and no throttling yet
     interval: 30s
@@ -227,7 +227,7 @@ tests:
               severity: ticket
             exp_annotations:
               summary: 'The database''s licence has 0s left'
-              description: 'CockroachDB reports 0s until its licence ends. 0 means that there is no licence. Seven days after its start a cluster without a licence takes five transactions at a time.'
+              description: 'CockroachDB''s licence is missing or expires within 30 days. The ticket becomes a page 3 days before the expiry, or when CockroachDB already limits the cluster to five concurrent transactions.'
               runbook_url: RUNBOOK.md#databaselicenceends
   - name: throttled
     interval: 30s
@@ -244,7 +244,7 @@ tests:
               severity: page
             exp_annotations:
               summary: 'The database''s licence ends within 3 days, or the database throttles already'
-              description: 'CockroachDB''s licence ends within 3 days, or CockroachDB refused transactions without a licence in the last 10 minutes (value 9 is the seconds left, or the refusals). A throttled database takes five transactions at a time, which is too few for the morning rush.'
+              description: 'CockroachDB''s licence is missing or expires within 30 days. The ticket becomes a page 3 days before the expiry, or when CockroachDB already limits the cluster to five concurrent transactions.'
               runbook_url: RUNBOOK.md#databaselicenceends
   - name: a licence for a year, and retries for other causes
     interval: 30s
@@ -280,7 +280,7 @@ tests:
               cloud_region: eu
             exp_annotations:
               summary: 'Nodes of eu could not read the database for 3m 0s'
-              description: 'For 2 minutes most nodes of eu have not been able to read a table of the database. They try every second. The last success was 3m 0s ago. Punches of most homes get no receipt there.'
+              description: 'For 2 minutes, most nodes of a region have been unable to read the database: it has lost quorum or is unreachable. This fires even without traffic, and even if CockroachDB reports no unavailable range.'
               runbook_url: RUNBOOK.md#databasedoesnotanswer
   - name: a database region hands over, and one node does not reach the database
     interval: 30s
@@ -319,5 +319,5 @@ tests:
               job: cockroachdb
             exp_annotations:
               summary: 'eu-db1 does not answer: a database server'
-              description: 'The server eu-db1 in eu has not answered for 15 minutes. The database works without it. The loss of more servers may take a quorum.'
+              description: 'CockroachDB only. Prometheus has not reached a database server for 15 minutes. If another server is lost, some ranges may lose their quorum.'
               runbook_url: RUNBOOK.md#databasehostgone

@@ -29,7 +29,7 @@ tests:
               cloud_region: eu-west
             exp_annotations:
               summary: 'A webhook of a company in eu-west gets no changes'
-              description: 'For 15 minutes the oldest change that no delivery was tried for has been older than 15 minutes, now 40m 0s. Either the receiver is down, or the nodes of eu-west do not deliver. No change is lost.'
+              description: 'Changes have waited over 15 minutes for a webhook, and will be delivered in order. This is expected from degradation level 2 upwards, while a company moves to another region, and after a restore until `company complete`.'
               runbook_url: RUNBOOK.md#feedlags
       - eval_time: 60m
         alertname: DeadLetters
@@ -42,5 +42,5 @@ tests:
               cloud_region: eu-west
             exp_annotations:
               summary: '4 changes for webhooks in eu-west were given up'
-              description: 'The nodes of eu-west have tried to deliver 4 changes 16 times each and have given up. The systems behind these webhooks, such as payroll, lack days until the changes are delivered again.'
+              description: 'A webhook''s receiver rejected changes 60 times over about three days, and nodes gave up on them. Later changes are still delivered.'
               runbook_url: RUNBOOK.md#deadletters

@@ -31,7 +31,7 @@ tests:
               cloud_region: eu-west
             exp_annotations:
               summary: 'The sweep has repaired 12 days in eu-west'
-              description: 'In 15 minutes the sweep of eu-west has folded 12 days whose punches were older than a minute. A node has died with its queue, or a queue has lost work.'
+              description: 'In the last 15 minutes, the sweep has repaired days that did not include all their stored punches. The usual cause is a node that died with folds queued.'
               runbook_url: RUNBOOK.md#sweeprepaired
       - eval_time: 19m
         alertname: FoldLags
@@ -44,7 +44,7 @@ tests:
               cloud_region: eu-west
             exp_annotations:
               summary: 'Days in eu-west lag behind their punches'
-              description: 'For 10 minutes the oldest punches have waited more than 60 s to be folded in eu-west, now 1m 30s. Boards and totals are out of date. No punch is affected.'
+              description: 'For 10 minutes, days have waited more than a minute after their punches to be folded, so boards and totals are stale. Punches are unaffected. Such a lag is expected under load shedding, and while an operator has set degradation level 2 or 3.'
               runbook_url: RUNBOOK.md#foldlags
       - eval_time: 10m
         alertname: FoldFails
@@ -57,7 +57,7 @@ tests:
               cloud_region: eu-west
             exp_annotations:
               summary: 'Folds fail in eu-west'
-              description: 'In 15 minutes 30 folds or steps of the sweep have failed in eu-west. Days of some companies are out of date. No punch is affected.'
+              description: 'For 15 minutes, folds have kept failing for some companies. Their days are stale, but their punches are safe.'
               runbook_url: RUNBOOK.md#foldfails
   - name: one node cannot fold for 20 minutes, and another fails only during a failover
     interval: 1m
@@ -79,7 +79,7 @@ tests:
               instance: n2
             exp_annotations:
               summary: 'n2 cannot fold days'
-              description: 'For 5 minutes the folds of n2 in eu-west have failed. It still records punches, but boards and totals are out of date. `punchclock status` on that node shows the cause.'
+              description: 'For 5 minutes, a node''s folds for one home or one company have kept failing. It stays ready and records punches, but boards and totals are stale.'
               runbook_url: RUNBOOK.md#nodecannotfold
       - eval_time: 27m
         alertname: NodeCannotFold

@@ -24,5 +24,5 @@ tests:
               state: quarantined
             exp_annotations:
               summary: 'Time clocks have 3 events that are not recorded (quarantined)'
-              description: 'The gateway g1 keeps 3 events of time clocks that the service refused for good, or that are no punches. They are not paid before a person has looked at them.'
+              description: 'For 15 minutes, a time clock gateway has held events that it will not retry: rejected punches (`quarantined`) or unreadable lines (`aside`). They stay unpaid until someone acts.'
               runbook_url: RUNBOOK.md#timeclockeventsstuck

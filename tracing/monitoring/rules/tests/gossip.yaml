@@ -36,7 +36,7 @@ tests:
               severity: ticket
             exp_annotations:
               summary: 'Gossip keys differ between nodes, or a node cannot read its keyring'
-              description: 'A rotation of gossip keys was not finished. For 15 minutes 4 nodes have had different keys, or a node has failed to read its keyring that often in 2 minutes. The next step could split the cluster.'
+              description: 'For 15 minutes nodes have had different gossip keys, or one cannot read its key file. Gossip still works, but the next rotation step could split the cluster.'
               runbook_url: RUNBOOK.md#gossipkeysdiffer
   - name: a file that cannot be read
     interval: 30s
@@ -56,7 +56,7 @@ tests:
               severity: ticket
             exp_annotations:
               summary: 'Gossip keys differ between nodes, or a node cannot read its keyring'
-              description: 'A rotation of gossip keys was not finished. For 15 minutes 120 nodes have had different keys, or a node has failed to read its keyring that often in 2 minutes. The next step could split the cluster.'
+              description: 'For 15 minutes nodes have had different gossip keys, or one cannot read its key file. Gossip still works, but the next rotation step could split the cluster.'
               runbook_url: RUNBOOK.md#gossipkeysdiffer
   - name: a file that could not be read for a minute
     interval: 30s

@@ -31,14 +31,14 @@ tests:
               instance: n1
             exp_annotations:
               summary: 'n1 cannot send e-mail'
-              description: 'For 60 minutes every e-mail of n1 has failed or been rejected. Invitations and notifications are dropped after 48 hours.'
+              description: 'For an hour, all of a node''s attempts to send e-mail have failed. Unsent messages are dropped after 48 hours.'
               runbook_url: RUNBOOK.md#mailnotsent
           - exp_labels:
               severity: ticket
               instance: n2
             exp_annotations:
               summary: 'n2 cannot send e-mail'
-              description: 'For 60 minutes every e-mail of n2 has failed or been rejected. Invitations and notifications are dropped after 48 hours.'
+              description: 'For an hour, all of a node''s attempts to send e-mail have failed. Unsent messages are dropped after 48 hours.'
               runbook_url: RUNBOOK.md#mailnotsent
   - name: n1 postpones old messages for 20 minutes
     interval: 1m
@@ -54,7 +54,7 @@ tests:
               instance: n1
             exp_annotations:
               summary: 'E-mail is stuck on n1'
-              description: 'For 5 minutes n1 has held e-mail that has waited over an hour for the server or a limit. It is dropped after 48 hours.'
+              description: 'E-mail has waited an hour to be sent. It is dropped after 48 hours.'
               runbook_url: RUNBOOK.md#mailstuck
       - eval_time: 55m
         alertname: MailStuck

@@ -40,7 +40,7 @@ tests:
               kind: database
             exp_annotations:
               summary: 'Punches of eu wait 1.0 s before the database'
-              description: 'For 5 minutes 1% of the punches of home eu have waited 1.0 s or longer before the write began. The objective is 2 s in all. The capacity is less than the load needs.'
+              description: 'For 5 minutes, the slowest 1% of a home''s punches waited 0.5 s or more before their write began. Expect the same in tomorrow''s rush.'
               runbook_url: RUNBOOK.md#queuewaits
   - name: a queue that is empty again at once
     interval: 30s
@@ -93,7 +93,7 @@ tests:
               cloud_region: us
             exp_annotations:
               summary: '480 punches got a final refusal within an hour in us'
-              description: '480 punches (more than 1%) that entered in us within the last hour got a final refusal. Devices hold these punches in quarantine. Employees are not paid for them until a person settles them.'
+              description: 'In one hour, over 1% of one entry region''s punches (and more than 20) were permanently rejected. Devices put such punches in quarantine and no longer retry them, so they stay unpaid until someone acts.'
               runbook_url: RUNBOOK.md#punchesrefusedforgood
   - name: a few mistakes among many punches, and many older mistakes
     interval: 30s
@@ -137,7 +137,7 @@ tests:
               severity: page
             exp_annotations:
               summary: '2.0 punches a second have an invalid token'
-              description: 'More than half of the punches of the last 10 minutes, 2.0 a second, came with an invalid token. Devices keep these punches. Their employees get no receipt.'
+              description: 'Over half of the punches of the last 10 minutes carried an invalid token. Devices keep these punches.'
               runbook_url: RUNBOOK.md#tokensrefused
   - name: one broken device at night
     interval: 30s
@@ -180,7 +180,7 @@ tests:
               job: punchclock
             exp_annotations:
               summary: 'us1 cannot read the token keys, for 1h 15m 0s'
-              description: 'A node reads the keys that verify tokens every 5 minutes. For us1 in us the last success was 1h 15m 0s ago. The node refuses tokens under newer keys.'
+              description: 'A node has failed to refresh the token keys for an hour, although it tries every 5 minutes, so it rejects tokens signed with newer keys.'
               runbook_url: RUNBOOK.md#tokenkeysstale
   - name: keys are read every five minutes
     interval: 30s
@@ -216,7 +216,7 @@ tests:
               job: punchclock
             exp_annotations:
               summary: 'us1 is not ready'
-              description: 'us1 has been out of service for 15 minutes, and its region is not evacuated. Its /readyz gives the reason.'
+              description: 'For 15 minutes, a node has been unready or Prometheus has not reached it. Other nodes carry its load.'
               runbook_url: RUNBOOK.md#nodenotready
           - exp_labels:
               severity: ticket
@@ -224,7 +224,7 @@ tests:
               job: punchclock
             exp_annotations:
               summary: 'us2 is not ready'
-              description: 'us2 has been out of service for 15 minutes, and its region is not evacuated. Its /readyz gives the reason.'
+              description: 'For 15 minutes, a node has been unready or Prometheus has not reached it. Other nodes carry its load.'
               runbook_url: RUNBOOK.md#nodenotready
   - name: a restarted node, and an evacuated region
     interval: 30s
@@ -265,7 +265,7 @@ tests:
               job: punchclock
             exp_annotations:
               summary: 'The clock of us1 is 0.80 s away from the database''s'
-              description: 'us1 in us has differed from the database''s clock by 0.80 s for 5 minutes. At 1 s a node takes itself out of service, because receive times are evidence. A database server that is 0.4 s away from the others ends itself.'
+              description: 'A node''s clock differs from the database''s by over 0.3 s. If the difference exceeds 1 s, the node is unready and returns 503 for punches. Reads continue, and devices use other nodes.'
               runbook_url: RUNBOOK.md#clockoff
   - name: a distant database, and a corrected jump
     interval: 30s

@@ -43,7 +43,7 @@ tests:
               cloud_region: eu-west
             exp_annotations:
               summary: 'Nodes of eu-west refuse 25% of the punches at the door'
-              description: 'For 5 minutes nodes of eu-west have refused 25% of the punches of people, more than 1%, because requests wait for a processor. Devices keep the punches and send them again.'
+              description: 'For 5 minutes, a region refused more than 1% of live punches for lack of CPU or database capacity. Live punches (class `interactive`) are those that people are making now, as opposed to uploads of stored punches.'
               runbook_url: RUNBOOK.md#punchesshed
       - eval_time: 30m
         alertname: CompanyFloods
@@ -75,7 +75,7 @@ tests:
               cloud_region: eu-west
             exp_annotations:
               summary: 'One company sends 80% of the punches to a node in eu-west, and nodes refuse punches'
-              description: 'For 5 minutes one company has sent 80% of the punches to a node in eu-west, more than 50%. Nodes there refuse punches. They serve other companies first.'
+              description: 'For 5 minutes, one company sent over half of a node''s punches while the region was shedding load. Nodes serve companies in turn, but the other companies lose throughput too, especially for punches from phones.'
               runbook_url: RUNBOOK.md#companyfloods
   - name: a level that was forgotten, and a rush in which nodes chose their own
     interval: 1m
@@ -97,5 +97,5 @@ tests:
               source: operator
             exp_annotations:
               summary: 'Level 3 has held in eu-west for 2 h, set by the operator'
-              description: 'For 2 h nodes of eu-west have served less, at level 3, set by the operator. Level 3 serves no reads. Either an operator has forgotten a level, or nodes have refused punches all the time.'
+              description: 'For 2 hours, nodes have run at a degradation level, at which they serve less in order to keep capacity for punches. Punches are accepted at every level.'
               runbook_url: RUNBOOK.md#degradedforlong

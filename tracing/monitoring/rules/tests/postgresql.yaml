@@ -22,7 +22,7 @@ tests:
               engine: postgresql
             exp_annotations:
               summary: 'No backup of PostgreSQL for more than 12 hours'
-              description: 'The last good backup is more than 12 hours old. There should be 4 a day. If the database is lost, devices must send all punches since then again.'
+              description: 'No backup has succeeded for 6 hours on CockroachDB, or 12 hours on PostgreSQL. The ticket becomes a page after 24 hours. If the database is lost, devices must resend all punches since the last backup.'
               runbook_url: RUNBOOK.md#backuptooold
       - eval_time: 13h30m
         alertname: BackupNotCopied
@@ -35,14 +35,14 @@ tests:
               engine: postgresql
             exp_annotations:
               summary: 'No backup of PostgreSQL for more than 12 hours'
-              description: 'The last good backup is more than 12 hours old. There should be 4 a day. If the database is lost, devices must send all punches since then again.'
+              description: 'No backup has succeeded for 6 hours on CockroachDB, or 12 hours on PostgreSQL. The ticket becomes a page after 24 hours. If the database is lost, devices must resend all punches since the last backup.'
               runbook_url: RUNBOOK.md#backuptooold
           - exp_labels:
               severity: page
               engine: postgresql
             exp_annotations:
               summary: 'No backup of PostgreSQL for more than 24 hours'
-              description: 'The last good backup is more than 24 hours old. There should be 4 a day. If the database is lost, devices must send all punches since then again.'
+              description: 'No backup has succeeded for 6 hours on CockroachDB, or 12 hours on PostgreSQL. The ticket becomes a page after 24 hours. If the database is lost, devices must resend all punches since the last backup.'
               runbook_url: RUNBOOK.md#backuptooold
   - name: backups go on, and the second disk has never had one
     interval: 5m
@@ -63,7 +63,7 @@ tests:
               engine: postgresql
             exp_annotations:
               summary: 'No backup has reached the second disk for more than 12 hours'
-              description: 'The local backup is recent, but the second disk has none of the last 12 hours. One lost disk can take the database and its backups.'
+              description: 'PostgreSQL''s backups succeed, but none has been copied to the second disk in 12 hours.'
               runbook_url: RUNBOOK.md#backupnotcopied
   - name: a disk beside a node fills, and so does one that node_exporter reports
     interval: 5m
@@ -99,7 +99,7 @@ tests:
               instance: n1
             exp_annotations:
               summary: 'The disk of PostgreSQL at n1 has 20% left'
-              description: 'The disk has 20% left, less than 25%. On a full disk no punch gets a receipt, and PostgreSQL may stop.'
+              description: 'A disk has under 25% (ticket) or 10% (page) free. On a full disk, PostgreSQL takes no punches and may stop. A CockroachDB server stops, and its data is then copied to the other servers, which fills their disks.'
               runbook_url: RUNBOOK.md#databasediskfills
       - eval_time: 1h50m
         alertname: DatabaseDiskFills
@@ -110,7 +110,7 @@ tests:
               instance: n1
             exp_annotations:
               summary: 'The disk of PostgreSQL at n1 has 5% left'
-              description: 'The disk has 5% left, less than 25%. On a full disk no punch gets a receipt, and PostgreSQL may stop.'
+              description: 'A disk has under 25% (ticket) or 10% (page) free. On a full disk, PostgreSQL takes no punches and may stop. A CockroachDB server stops, and its data is then copied to the other servers, which fills their disks.'
               runbook_url: RUNBOOK.md#databasediskfills
           - exp_labels:
               severity: page
@@ -118,7 +118,7 @@ tests:
               instance: n1
             exp_annotations:
               summary: 'The disk of PostgreSQL at n1 has 5% left'
-              description: 'The disk has 5% left, less than 10%. On a full disk no punch gets a receipt, and PostgreSQL may stop.'
+              description: 'A disk has under 25% (ticket) or 10% (page) free. On a full disk, PostgreSQL takes no punches and may stop. A CockroachDB server stops, and its data is then copied to the other servers, which fills their disks.'
               runbook_url: RUNBOOK.md#databasediskfills
           - exp_labels:
               severity: page
@@ -126,7 +126,7 @@ tests:
               instance: db1
             exp_annotations:
               summary: 'The disk of PostgreSQL at db1 has 5% left'
-              description: 'The disk has 5% left, less than 10%. On a full disk no punch gets a receipt, and PostgreSQL may stop.'
+              description: 'A disk has under 25% (ticket) or 10% (page) free. On a full disk, PostgreSQL takes no punches and may stop. A CockroachDB server stops, and its data is then copied to the other servers, which fills their disks.'
               runbook_url: RUNBOOK.md#databasediskfills
   - name: no backup has ever been recorded
     interval: 5m
@@ -145,7 +145,7 @@ tests:
               engine: postgresql
             exp_annotations:
               summary: 'No backup of PostgreSQL has been recorded'
-              description: 'Nodes have run for 12 hours without a record of any backup. If the database is lost, so is all attendance.'
+              description: 'Nodes have run for 12 hours, and PostgreSQL has no recorded backup.'
               runbook_url: RUNBOOK.md#backupmissing
   - name: the first backup comes after nine hours
     interval: 5m

@@ -108,7 +108,7 @@ tests:
               region: ap
             exp_annotations:
               summary: 'No node of ap can be seen'
-              description: 'For 2 minutes most nodes have not seen a single node of ap. Its entry does not answer. Nodes of other regions write its companies'' punches. If its database is away as well, the loss of a second region stops all writes.'
+              description: 'For 2 minutes, most nodes have seen no node of one region, although that region is not evacuated. Other regions write the punches of its companies. If its database servers are down too, the loss of a second region stops all writes.'
               runbook_url: RUNBOOK.md#regionunreachable
       - eval_time: 40m
         alertname: HomeWithoutReadyNodes
@@ -235,7 +235,7 @@ tests:
               region: ap
             exp_annotations:
               summary: 'No node of ap can be seen'
-              description: 'For 2 minutes most nodes have not seen a single node of ap. Its entry does not answer. Nodes of other regions write its companies'' punches. If its database is away as well, the loss of a second region stops all writes.'
+              description: 'For 2 minutes, most nodes have seen no node of one region, although that region is not evacuated. Other regions write the punches of its companies. If its database servers are down too, the loss of a second region stops all writes.'
               runbook_url: RUNBOOK.md#regionunreachable
   - name: 'a region is evacuated and then stopped, as the operator wants'
     interval: 30s
@@ -365,7 +365,7 @@ tests:
               region: eu
             exp_annotations:
               summary: 'eu has nodes, but none is ready'
-              description: 'For 3 minutes no node of eu has been ready. The nodes run, and the region is not evacuated. Its entry does not answer. Nodes of other regions write its companies'' punches.'
+              description: 'A region''s nodes are running and not evacuated, but none has been ready for 3 minutes. Other regions write the punches of its companies.'
               runbook_url: RUNBOOK.md#homewithoutreadynodes
       - eval_time: 35m
         alertname: RegionUnreachable
@@ -434,7 +434,7 @@ tests:
               severity: page
             exp_annotations:
               summary: 'No Punchclock node reports metrics'
-              description: 'For 5 minutes no node''s metrics have arrived. Either all nodes are down, or monitoring does not work and would not show it.'
+              description: 'No node metrics have arrived for 5 minutes. Either all nodes or the monitoring are down.'
               runbook_url: RUNBOOK.md#nonodereports
   - name: no metrics arrive any more, and another region was evacuated
     interval: 30s
@@ -455,7 +455,7 @@ tests:
               severity: page
             exp_annotations:
               summary: 'No Punchclock node reports metrics'
-              description: 'For 5 minutes no node''s metrics have arrived. Either all nodes are down, or monitoring does not work and would not show it.'
+              description: 'No node metrics have arrived for 5 minutes. Either all nodes or the monitoring are down.'
               runbook_url: RUNBOOK.md#nonodereports
   - name: a region with its own Prometheus was evacuated and then stopped
     interval: 30s
@@ -493,7 +493,7 @@ tests:
               home_region: eu
             exp_annotations:
               summary: '2 nodes cannot write punches of eu'
-              description: 'For 1 minute the circuit breaker of home eu has been open on 2 ready nodes. A breaker opens when no write has succeeded for 10 s. These nodes refuse the home''s punches at once with 503. Devices keep them.'
+              description: 'For a minute, at least one ready node has failed every write for one home. The node''s circuit breaker for that home is open, so the home''s punches get an immediate 503. Other homes have their own breakers, but on PostgreSQL all homes share the primary and usually fail together.'
               runbook_url: RUNBOOK.md#homecircuitopen
   - name: the breaker closed when the database came back
     interval: 30s

@@ -30,7 +30,7 @@ tests:
               severity: page
             exp_annotations:
               summary: 'PostgreSQL replicates asynchronously'
-              description: 'For 2 minutes the primary has committed without waiting for a standby. Punches get receipts, but a failover can lose acknowledged punches.'
+              description: 'For 2 minutes, PostgreSQL''s `synchronous_standby_names` has been empty, although there is a sign of replication: a connected standby, a physical replication slot, or a second server in `--database-url`. Punches get receipts when only the primary has them, so a failover can lose them.'
               runbook_url: RUNBOOK.md#replicationasynchronous
       - eval_time: 21m
         alertname: ReplicationAsynchronous
@@ -45,7 +45,7 @@ tests:
               severity: page
             exp_annotations:
               summary: 'PostgreSQL has no synchronous standby'
-              description: 'For 2 minutes the standbys that commits wait for have not been connected to the primary. No punch gets a receipt. Devices keep their punches.'
+              description: 'For 2 minutes, fewer standbys have been connected to the primary than `synchronous_standby_names` requires. Commits wait, so punches get 503.'
               runbook_url: RUNBOOK.md#nosynchronousstandby
       - eval_time: 21m
         alertname: NoSynchronousStandby
@@ -61,7 +61,7 @@ tests:
               cloud_region: eu-west
             exp_annotations:
               summary: 'Nodes of eu-west reach no primary of PostgreSQL'
-              description: 'For 2 minutes the database URL of nodes in eu-west has led to no server that accepts writes. These nodes cannot write punches.'
+              description: 'For 2 minutes, no host in a node''s `--database-url` has accepted writes: they are standbys, or the primary does not answer and no standby has been promoted.'
               runbook_url: RUNBOOK.md#noprimary
       - eval_time: 21m
         alertname: NoPrimary

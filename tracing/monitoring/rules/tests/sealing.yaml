@@ -25,7 +25,7 @@ tests:
               cloud_region: us
             exp_annotations:
               summary: 'Sealing fails in us'
-              description: 'For 15 minutes nodes in us have failed to read their seal key or to seal a closed period. Punches and payroll are unaffected.'
+              description: 'For 15 minutes, nodes have failed to read their seal key or to seal a closed period. They retry every minute. Punches and payroll are unaffected.'
               runbook_url: RUNBOOK.md#sealingfails
       - eval_time: 45m
         alertname: SealingFails

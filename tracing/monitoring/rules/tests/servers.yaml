@@ -24,7 +24,7 @@ tests:
               instance: db1
             exp_annotations:
               summary: 'The clock of db1 is 0.25 s away from those of other database servers'
-              description: 'For 5 minutes the clock of the database server db1 has been 0.25 s away from the others. At 0.4 s the server ends itself.'
+              description: 'CockroachDB only. A database server''s clock differs from those of the other servers by over 0.2 s. At 0.4 s the server shuts down.'
               runbook_url: RUNBOOK.md#databaseclockoff
   - name: a server has no time left, and another one has a rush
     interval: 1m
@@ -43,7 +43,7 @@ tests:
               instance: db1
             exp_annotations:
               summary: 'The processors of db1 were busy for 70% of 2 h'
-              description: 'Over 2 h the processors of the database server db1 were busy for 70% of the time, more than 60%. The next rush may find too little left.'
+              description: 'CockroachDB only. A database server averaged over 60% CPU for two hours, which leaves too little for the next rush.'
               runbook_url: RUNBOOK.md#databasebusy
   - name: half of the time is left
     interval: 1m
@@ -78,7 +78,7 @@ tests:
               instance: db1
             exp_annotations:
               summary: 'The disk of db1 is too slow for its writes'
-              description: 'For 10 minutes the store of db1 has had more than 20 sublevels, or has stopped writes to catch up (value 30). CockroachDB slows down writes there.'
+              description: 'CockroachDB only. For 10 minutes, a server''s disk has not kept up, so CockroachDB throttles its writes. That delays the punches of every home whose ranges the server leads.'
               runbook_url: RUNBOOK.md#databasediskslow
   - name: requests wait for a latch
     interval: 1m
@@ -101,5 +101,5 @@ tests:
               instance: db1
             exp_annotations:
               summary: '2 requests hang in db1'
-              description: 'For 5 minutes 2 requests have hung in the database server db1, although it is live. A range, a disk or a transaction is stuck.'
+              description: 'CockroachDB only. Requests have been stuck in a live server for 5 minutes, because of a lost quorum, a hung disk or a lock.'
               runbook_url: RUNBOOK.md#databaserequestshang

@@ -39,14 +39,14 @@ tests:
               window: 1h
             exp_annotations:
               summary: '180 punches in 1h were not acknowledged within 2 s'
-              description: '180 punches in the last 1h got 503 or took longer than 2 s. That is more than 2% of the budget of 30 days, and it continues.'
+              description: 'At least 10 punches got 503 or took over 2 s. They used 2% of the monthly error budget in an hour, or 5% in six hours, and punches are still failing.'
               runbook_url: RUNBOOK.md#punchbudgetburnsfast
           - exp_labels:
               severity: page
               window: 6h
             exp_annotations:
               summary: '180 punches in 6h were not acknowledged within 2 s'
-              description: '180 punches in the last 6h got 503 or took longer than 2 s. That is more than 5% of the budget of 30 days, and it continues.'
+              description: 'At least 10 punches got 503 or took over 2 s. They used 2% of the monthly error budget in an hour, or 5% in six hours, and punches are still failing.'
               runbook_url: RUNBOOK.md#punchbudgetburnsfast
       - eval_time: 65m
         alertname: PunchBudgetBurnsFast
@@ -56,14 +56,14 @@ tests:
               window: 1h
             exp_annotations:
               summary: '1350 punches in 1h were not acknowledged within 2 s'
-              description: '1350 punches in the last 1h got 503 or took longer than 2 s. That is more than 2% of the budget of 30 days, and it continues.'
+              description: 'At least 10 punches got 503 or took over 2 s. They used 2% of the monthly error budget in an hour, or 5% in six hours, and punches are still failing.'
               runbook_url: RUNBOOK.md#punchbudgetburnsfast
           - exp_labels:
               severity: page
               window: 6h
             exp_annotations:
               summary: '1350 punches in 6h were not acknowledged within 2 s'
-              description: '1350 punches in the last 6h got 503 or took longer than 2 s. That is more than 5% of the budget of 30 days, and it continues.'
+              description: 'At least 10 punches got 503 or took over 2 s. They used 2% of the monthly error budget in an hour, or 5% in six hours, and punches are still failing.'
               runbook_url: RUNBOOK.md#punchbudgetburnsfast
       - eval_time: 80m
         alertname: PunchBudgetBurnsFast
@@ -73,7 +73,7 @@ tests:
               window: 6h
             exp_annotations:
               summary: '3000 punches in 6h were not acknowledged within 2 s'
-              description: '3000 punches in the last 6h got 503 or took longer than 2 s. That is more than 5% of the budget of 30 days, and it continues.'
+              description: 'At least 10 punches got 503 or took over 2 s. They used 2% of the monthly error budget in an hour, or 5% in six hours, and punches are still failing.'
               runbook_url: RUNBOOK.md#punchbudgetburnsfast
       - eval_time: 65m
         alertname: PunchBudgetBurnsSlowly
@@ -82,7 +82,7 @@ tests:
               severity: ticket
             exp_annotations:
               summary: '1350 punches in 3 days were not acknowledged within 2 s'
-              description: '1350 punches in the last 3 days got 503 or took longer than 2 s. That is more than 10% of the budget of 30 days.'
+              description: 'Punches that got 503 or took over 2 s, usually from a small recurring fault, used 10% of the monthly error budget in three days.'
               runbook_url: RUNBOOK.md#punchbudgetburnsslowly
   - name: answers after 2 s count, with the bound in OpenMetrics
     interval: 30s
@@ -105,14 +105,14 @@ tests:
               window: 1h
             exp_annotations:
               summary: '4650 punches in 1h were not acknowledged within 2 s'
-              description: '4650 punches in the last 1h got 503 or took longer than 2 s. That is more than 2% of the budget of 30 days, and it continues.'
+              description: 'At least 10 punches got 503 or took over 2 s. They used 2% of the monthly error budget in an hour, or 5% in six hours, and punches are still failing.'
               runbook_url: RUNBOOK.md#punchbudgetburnsfast
           - exp_labels:
               severity: page
               window: 6h
             exp_annotations:
               summary: '4650 punches in 6h were not acknowledged within 2 s'
-              description: '4650 punches in the last 6h got 503 or took longer than 2 s. That is more than 5% of the budget of 30 days, and it continues.'
+              description: 'At least 10 punches got 503 or took over 2 s. They used 2% of the monthly error budget in an hour, or 5% in six hours, and punches are still failing.'
               runbook_url: RUNBOOK.md#punchbudgetburnsfast
   - name: callers that gave up after 2 s count, callers that left sooner do not
     interval: 30s
@@ -137,14 +137,14 @@ tests:
               window: 1h
             exp_annotations:
               summary: '930 punches in 1h were not acknowledged within 2 s'
-              description: '930 punches in the last 1h got 503 or took longer than 2 s. That is more than 2% of the budget of 30 days, and it continues.'
+              description: 'At least 10 punches got 503 or took over 2 s. They used 2% of the monthly error budget in an hour, or 5% in six hours, and punches are still failing.'
               runbook_url: RUNBOOK.md#punchbudgetburnsfast
           - exp_labels:
               severity: page
               window: 6h
             exp_annotations:
               summary: '930 punches in 6h were not acknowledged within 2 s'
-              description: '930 punches in the last 6h got 503 or took longer than 2 s. That is more than 5% of the budget of 30 days, and it continues.'
+              description: 'At least 10 punches got 503 or took over 2 s. They used 2% of the monthly error budget in an hour, or 5% in six hours, and punches are still failing.'
               runbook_url: RUNBOOK.md#punchbudgetburnsfast
   - name: the budget of a month is enough for a node that died with its requests
     interval: 30s
@@ -252,5 +252,5 @@ tests:
               severity: ticket
             exp_annotations:
               summary: '291 punches in 3 days were not acknowledged within 2 s'
-              description: '291 punches in the last 3 days got 503 or took longer than 2 s. That is more than 10% of the budget of 30 days.'
+              description: 'Punches that got 503 or took over 2 s, usually from a small recurring fault, used 10% of the monthly error budget in three days.'
               runbook_url: RUNBOOK.md#punchbudgetburnsslowly

@@ -39,5 +39,5 @@ tests:
               cloud_region: eu-west
             exp_annotations:
               summary: '2 sources of companies in eu-west are silent and hold punches'
-              description: 'For 1 h 2 terminals or programs, whose companies have their home in eu-west, have sent nothing. Their last report named punches that they still hold. Days and totals of these companies are not complete.'
+              description: 'A device reported unsent punches and has been silent for 60 minutes. Its company''s days, totals and period closings are incomplete until they arrive.'
               runbook_url: RUNBOOK.md#sourcesilent

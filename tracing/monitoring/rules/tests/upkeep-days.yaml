@@ -27,14 +27,14 @@ tests:
               of: nodes
             exp_annotations:
               summary: '2 releases run side by side: nodes'
-              description: 'For 24 h the nodes have run 2 releases. An upgrade was begun and not finished.'
+              description: 'Nodes or database servers have run two different releases for 24 hours. That works, but do not use the newer release''s features until all of them run it.'
               runbook_url: RUNBOOK.md#versionsdiffer
           - exp_labels:
               severity: ticket
               of: database servers
             exp_annotations:
               summary: '2 releases run side by side: database servers'
-              description: 'For 24 h the database servers have run 2 releases. An upgrade was begun and not finished.'
+              description: 'Nodes or database servers have run two different releases for 24 hours. That works, but do not use the newer release''s features until all of them run it.'
               runbook_url: RUNBOOK.md#versionsdiffer
   - name: one release, and a canary of another one
     interval: 5m
@@ -70,7 +70,7 @@ tests:
               region: eu
             exp_annotations:
               summary: 'eu has been evacuated for 12 h'
-              description: 'For 12 h eu has been wholly or partly out of service on purpose. Other regions carry its load. An operator may have forgotten to restore it.'
+              description: 'A region, or a share of its traffic, has been evacuated for 12 hours, so the others will carry its next rush.'
               runbook_url: RUNBOOK.md#evacuatedforlong
   - name: a share of a region that an operator has forgotten, and a practice
     interval: 5m
@@ -88,7 +88,7 @@ tests:
               region: eu
             exp_annotations:
               summary: 'eu has been evacuated for 12 h'
-              description: 'For 12 h eu has been wholly or partly out of service on purpose. Other regions carry its load. An operator may have forgotten to restore it.'
+              description: 'A region, or a share of its traffic, has been evacuated for 12 hours, so the others will carry its next rush.'
               runbook_url: RUNBOOK.md#evacuatedforlong
   - name: a move that was interrupted, and one that took two hours
     interval: 10m
@@ -109,5 +109,5 @@ tests:
               home_region: eu
             exp_annotations:
               summary: 'A company has been moving to eu for a day'
-              description: 'In the last 2 h 60 punches were of companies that are moving to eu, and a day ago as well. While a company moves, its days are not folded and its corrections wait.'
+              description: 'Companies have been moving to another home region for a day. Either the command that moves them (`company move` or `region move-homes`) was stopped, or it is still moving the rows of a large region. The companies can still punch, but their corrections and imports get 503 and their days are not folded.'
               runbook_url: RUNBOOK.md#movestuck

@@ -17,7 +17,7 @@ tests:
               severity: none
             exp_annotations:
               summary: 'Alerts are delivered'
-              description: 'This alert always fires. When its messages stop for 20 minutes, other alerts are not delivered either.'
+              description: 'This alert always fires. An external receiver pages you when the alert has not arrived for 20 minutes, because then no other alert can reach you either. Punches are unaffected.'
               runbook_url: RUNBOOK.md#watchdog
   - name: a node and a database server crash every ten minutes
     interval: 1m
@@ -43,7 +43,7 @@ tests:
               instance: us1
             exp_annotations:
               summary: 'us1 has started 3 times in 30 minutes'
-              description: 'The node or the database server us1 has started 3 times in 30 minutes. It ends soon after each start, and is ready too often for other alerts.'
+              description: 'A node or database server started at least three times in 30 minutes, possibly without triggering other alerts.'
               runbook_url: RUNBOOK.md#restartsoften
           - exp_labels:
               severity: ticket
@@ -51,7 +51,7 @@ tests:
               instance: db1
             exp_annotations:
               summary: 'db1 has started 3 times in 30 minutes'
-              description: 'The node or the database server db1 has started 3 times in 30 minutes. It ends soon after each start, and is ready too often for other alerts.'
+              description: 'A node or database server started at least three times in 30 minutes, possibly without triggering other alerts.'
               runbook_url: RUNBOOK.md#restartsoften
   - name: DNS servers without a ready node
     interval: 1m
@@ -76,14 +76,14 @@ tests:
               cloud_region: us
             exp_annotations:
               summary: 'DNS servers of us know no ready node'
-              description: 'For 5 minutes nodes of us have answered DNS queries with addresses of nodes that are not ready, or with an error: 30 answers. New connections go nowhere.'
+              description: 'For 5 minutes, the nodes'' DNS server has returned errors or addresses of unready nodes.'
               runbook_url: RUNBOOK.md#dnsuncertain
           - exp_labels:
               severity: ticket
               cloud_region: eu
             exp_annotations:
               summary: 'DNS servers of eu know no ready node'
-              description: 'For 5 minutes nodes of eu have answered DNS queries with addresses of nodes that are not ready, or with an error: 30 answers. New connections go nowhere.'
+              description: 'For 5 minutes, the nodes'' DNS server has returned errors or addresses of unready nodes.'
               runbook_url: RUNBOOK.md#dnsuncertain
   - name: files run out
     interval: 1m
@@ -113,7 +113,7 @@ tests:
               instance: us1
             exp_annotations:
               summary: 'us1 has used 90% of its open files'
-              description: 'For 10 minutes us1 has used 90% of the files and connections that it may open, more than 80%. At 100% it takes no connection.'
+              description: 'A process uses over 80% of its file descriptors. At 100% it refuses connections.'
               runbook_url: RUNBOOK.md#openfilesrunout
           - exp_labels:
               severity: ticket
@@ -121,7 +121,7 @@ tests:
               instance: db1
             exp_annotations:
               summary: 'db1 has used 90% of its open files'
-              description: 'For 10 minutes db1 has used 90% of the files and connections that it may open, more than 80%. At 100% it takes no connection.'
+              description: 'A process uses over 80% of its file descriptors. At 100% it refuses connections.'
               runbook_url: RUNBOOK.md#openfilesrunout
   - name: the trace collector is away in one region
     interval: 1m
@@ -146,7 +146,7 @@ tests:
               cloud_region: us
             exp_annotations:
               summary: 'Traces of us are lost'
-              description: 'For 30 minutes 100% of the spans of us have not reached the trace collector, more than 10%. No punch waits for it.'
+              description: 'For 30 minutes, over 10% of spans have not reached the collector. Punches are unaffected.'
               runbook_url: RUNBOOK.md#traceslost
   - name: CertificatesRefused needs a fault that lasts
     interval: 1m
@@ -167,7 +167,7 @@ tests:
               instance: us1
             exp_annotations:
               summary: 'us1 refuses certificates'
-              description: 'For 15 minutes us1 has refused connections because of the certificate of the other side. Forwarded punches take a longer way.'
+              description: 'For 15 minutes a node has rejected peer certificates. The rejected peers cannot forward punches to it, so they write those punches themselves, which is slower.'
               runbook_url: RUNBOOK.md#certificatesrefused
   - name: GossipUnhealthy needs a fault that lasts
     interval: 1m
@@ -188,7 +188,7 @@ tests:
               instance: us1
             exp_annotations:
               summary: 'Probes of us1 fail'
-              description: 'For 15 minutes the gossip probes of us1 have failed. It notices a lost peer several times later than usual.'
+              description: 'Nodes learn of each other''s health by gossip. One node''s gossip probes have failed for 15 minutes, so it detects lost peers late. After a failed call to a peer, the node still tries the next peer immediately, but it writes more punches itself instead of forwarding them.'
               runbook_url: RUNBOOK.md#gossipunhealthy
   - name: PoolExhausted needs a fault that lasts
     interval: 1m
@@ -213,5 +213,5 @@ tests:
               instance: us1
             exp_annotations:
               summary: 'us1 waits for connections'
-              description: 'For 15 minutes all connections of a pool of us1 have been in use. Statements wait for one.'
+              description: 'All connections of one of a node''s database pools have been in use for 15 minutes. Each kind of work has its own pool, so a full `reads` pool does not block punches.'
               runbook_url: RUNBOOK.md#poolexhausted
