@@ -6,13 +6,11 @@
 package httpapi
 
 import (
-	"bytes"
 	"context"
 	"errors"
 	"fmt"
 	"log/slog"
 	"net/http"
-	"sync"
 	"sync/atomic"
 	"time"
 
@@ -164,9 +162,6 @@ const (
 	// logInterval is the minimum time between two log lines about failed requests, because an outage fails thousands of
 	// requests per second for the same cause.
 	logInterval = time.Second
-	// maxKeptBuffer is the capacity of the largest buffer that is returned to the pool. It has room for a page of
-	// receipts. Larger buffers, such as those of full batches, are dropped so that they do not pile up.
-	maxKeptBuffer = 512 << 10
 )
 
 // API is the public HTTP API, an http.Handler.
@@ -182,7 +177,6 @@ type API struct {
 
 	full      atDoor           // precomputed refusals for overload
 	degraded  atDoor           // precomputed refusals for classes that the degradation level excludes
-	buffers   sync.Pool        // of *bytes.Buffer
 	reading   *fairshare.Room  // limits the reads in progress
 	linking   *fairshare.Room  // limits the requests of links without a token
 	exporting chan struct{}    // holds one value per export under way
@@ -214,7 +208,6 @@ func New(cfg Config, deps Deps) (*API, error) {
 		cfg: cfg, deps: deps, store: db, node: []string{cfg.Node}, tracer: deps.Tracer.Tracer("punchclock/httpapi"),
 		full:         newAtDoor(punch.Overloaded, "this node has more requests than it can answer; retry after the time in Retry-After"),
 		degraded:     newAtDoor(punch.Degraded, "only punches are accepted for now, because of load; retry after the time in Retry-After"),
-		buffers:      sync.Pool{New: func() any { return new(bytes.Buffer) }},
 		reading:      fairshare.NewRoom(maxReads),
 		linking:      fairshare.NewRoom(maxReads),
 		exporting:    make(chan struct{}, maxExports),

@@ -103,6 +103,7 @@ func (a *API) serve(rt route) http.Handler {
 	// names.
 	pattern := strings.TrimSpace(rt.method + " " + rt.path)
 	metrics := a.metrics.forRoute(rt)
+	buffers := new(bufferPool)
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		received := forward.Received(r.Context())
 		if received && rt.travel == stays {
@@ -125,8 +126,8 @@ func (a *API) serve(rt route) http.Handler {
 		}
 		ctx, cancel := tempo.WithTimeout(traced, rt.deadline)
 		defer cancel()
-		c := &call{api: a, ctx: ctx, w: w, r: r, limits: &rt.limits, action: rt.action, at: a.deps.Clock(), buf: a.buffer()}
-		defer a.release(c.buf)
+		c := &call{api: a, ctx: ctx, w: w, r: r, limits: &rt.limits, action: rt.action, at: a.deps.Clock(), buf: buffers.get()}
+		defer buffers.put(c.buf)
 
 		// These initial values are recorded if the handler panics. net/http then closes the connection.
 		status := http.StatusInternalServerError
@@ -327,15 +328,3 @@ func (a *API) logFailure(ctx context.Context, c *call, message string, err error
 
 // clientGone reports whether the caller left before it had its answer.
 func clientGone(ctx context.Context) bool { return errors.Is(ctx.Err(), context.Canceled) }
-
-func (a *API) buffer() *bytes.Buffer {
-	b := a.buffers.Get().(*bytes.Buffer)
-	b.Reset()
-	return b
-}
-
-func (a *API) release(b *bytes.Buffer) {
-	if b.Cap() <= maxKeptBuffer {
-		a.buffers.Put(b)
-	}
-}
