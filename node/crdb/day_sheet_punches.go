@@ -184,7 +184,7 @@ func (l *sheetLoader) queuePunchesOf(
 		})
 		return nil
 	}
-	if l.load.evidence == nil && len(g.id) > 0 { // seals contain no places
+	if len(g.id) > 0 {
 		l.queueLatePlaces(b, g, latePlaces)
 	}
 	if l.load.neighbours && 2*len(g.id) > len(l.keys) {

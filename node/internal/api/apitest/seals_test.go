@@ -228,6 +228,26 @@ func TestTheCheckNamesWhatAnAdministratorDid(t *testing.T) {
 	}
 }
 
+// A place is part of a day's inputs. A check that did not read it would excuse the day as one whose fold is still to come.
+func TestAPlaceThatFollowedItsPunchDoesNotHideAnAlteredDay(t *testing.T) {
+	t.Parallel()
+	s := newShop(t, "ana", "ben")
+	ana := s.TokenOf("employee", "ana")
+	in := s.Punch(ana, "ana", "in", s.At(9, 0).AddDate(0, 0, -5))
+	s.Punch(ana, "ana", "out", s.At(12, 0).AddDate(0, 0, -5))
+	Call[object](s, ana, "PUT /v1/me/punches/"+in+"/place", object{"verdict": "near"}, 201)
+	s.WorkedHours("ben", 5, 8)
+	// A queued fold would excuse the day too, so the test does that work itself.
+	s.Run("attendance", "rebuild", s.Company, "--from="+s.DateIn(-30), s.database())
+	s.sealWeek()
+	s.sql(`WITH queued AS (DELETE FROM pending WHERE company_id = $1) SELECT 1`) // The queue may be empty already.
+	s.wantCommand(0, s.check(), ", 0 faults")
+
+	s.sql(`UPDATE days AS d SET document = b.document FROM days AS b
+		WHERE d.company_id = $1 AND d.employee_id = 'ana' AND b.company_id = $1 AND b.employee_id = 'ben' AND b.work_date = d.work_date`)
+	s.wantCommand(1, s.check(), `FAULT .* ana: the closed day <-5> differs from its statement`)
+}
+
 func TestAnAmendmentDoesNotHideARemovedPunch(t *testing.T) {
 	t.Parallel()
 	s := workedWeek(t)
