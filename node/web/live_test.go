@@ -74,3 +74,40 @@ func TestBoardHearsOfAPunchAndGoesOnAtAnotherNode(t *testing.T) {
 	}
 	p.await("!(" + works("Umar") + ")")
 }
+
+// losableOrigin lets a test cut the page off from the node that served it, and lists in streams where the page has tried to
+// listen. The stream breaks only after a read has moved to another node, which changes the order of the endpoints.
+const losableOrigin = `{
+	window.streams = [];
+	window.lost = false;
+	const ask = fetch;
+	const cut = new AbortController();
+	performance.now = () => 0; // The lost node stays last in that order, however slow the machine is.
+	window.fetch = async (url, options) => {
+		const { origin, pathname } = new URL(url, location.href);
+		if (pathname === "/v1/days/events" && lost) streams.push(origin);
+		if (origin !== location.origin) {
+			if (lost) cut.abort();
+			return ask(url, options);
+		}
+		if (lost) throw new TypeError("Failed to fetch");
+		return ask(url, { ...options, signal: cut.signal });
+	};
+}`
+
+func TestABrokenStreamMovesToAnotherNodeAfterAReadHasMovedThere(t *testing.T) {
+	w := mustWorld(t)
+	o := w.office(t)
+	east := w.node("us-east").PublicURL
+	p := w.tab(t)
+	p.beforeEachPage(noPolls)
+	p.beforeEachPage(losableOrigin)
+	p.open(o.boardLink(t))
+	p.await(fmt.Sprintf(`rests && localStorage.getItem("punchclock.endpoints")?.includes(%q)`, east))
+
+	js[bool](p, `lost = true, dispatchEvent(new Event("refresh"))`)
+	p.await(fmt.Sprintf("listens === %q", east))
+	if tried := js[[]string](p, "streams"); len(tried) == 0 || tried[0] != east {
+		t.Errorf("the board tried to listen at %v, want %s first", tried, east)
+	}
+}

@@ -16,13 +16,18 @@ export const isLive = () => live;
 export async function watch(session, onChange, onSilence) {
   let last; // id of the latest event
   let failures = 0;
+  // Reads change the order of the endpoints, so a position in that list could lead to the same lost node again and again.
+  const failed = new Set();
   for (;;) {
     await seen();
     const list = endpoints();
-    const { status, broken } = await readEvents(`${list[failures % list.length]}/v1/days/events`, {
+    if (list.every((one) => failed.has(one))) failed.clear();
+    const endpoint = list.find((one) => !failed.has(one));
+    const { status, broken } = await readEvents(`${endpoint}/v1/days/events`, {
       token: session.token, last, patience, onEvent: (event, id) => {
         live = true;
         failures = 0;
+        failed.clear();
         if (!event) return;
         last = id;
         onChange();
@@ -33,7 +38,10 @@ export async function watch(session, onChange, onSilence) {
     live = false;
     if (document.hidden) continue;
     if (wasLive) onSilence();
-    if (status || broken) failures++;
+    if (status || broken) {
+      failures++;
+      failed.add(endpoint);
+    }
     const wait = Math.min(longestPause, shortestPause * 2 ** failures);
     await new Promise((done) => { setTimeout(done, wait * (0.5 + Math.random() / 2)); });
   }
