@@ -132,6 +132,22 @@ func TestAPayRunOffersSignOffAndNamesWaitingTimeWhenItCloses(t *testing.T) {
 	p.await(waiting)
 }
 
+func TestARefusedSignOffStaysOnScreenWhenTheChecklistChanges(t *testing.T) {
+	t.Parallel()
+	s := newSaturday(t, 2)
+	p := s.open("/board/payrun/"+s.dateOn(0), s.token)
+	p.hit("Sign off")
+	p.await(`document.querySelector("dialog[open]")`)
+	unsigned := js[int](p, `Number(document.body.innerText.match(/(\d+) people are not signed off/)[1])`)
+
+	s.Post("/v1/roster/employees", []object{{"employee": "newcomer", "name": "Newcomer"}})
+	s.PostAs(s.TokenOf("operator", "root"), "/v1/punches/batch", object{"punches": append(s.shiftOf("worker0", 4), s.shiftOf("newcomer", 4)...)})
+	s.settledHours("from=" + s.dateOn(4) + "&to=" + s.dateOn(4))
+	p.hit("Sign off")
+	p.await(fmt.Sprintf(`document.body.innerText.includes("%d people are not signed off")`, unsigned+1))
+	p.sees("Some of these hours have just changed")
+}
+
 // A company that is set up in January gets no holidays for the December that it may import.
 func TestNoShowsPointToAYearWithoutHolidays(t *testing.T) {
 	t.Parallel()

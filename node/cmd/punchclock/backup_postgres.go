@@ -151,7 +151,8 @@ func printStepsAfterRestore(out io.Writer, start string, since time.Time) error 
      and sign-in without a work account; each owner is led to Who has access until she has reviewed it
   3. create any company that is newer than the backup, then run %s (on one machine, as init prints it);
      webhooks wait until then, so remove the unwanted ones first
-  4. repeat the other changes: erasures, invitations, corrections, approvals and other edits;
+  4. have payroll reopen each run that it reopened after the backup, or the next run pays its corrections again;
+     then repeat the other changes: erasures, invitations, corrections, approvals and other edits;
      add and invite again the people who were hired after the backup; their phones cannot resend until then
   5. have payroll programs read the change feed again; its numbers have jumped, and a cursor in the lost span gets an error
      (docs/integrating/payroll-consumer.md#after-a-restore)

@@ -215,7 +215,7 @@ func restoreOneMachine(t *testing.T, db *cluster.Database, backup, key string) {
 	}
 	write(filepath.Join(folder, "node.yaml"), []byte("# the package's comments\n"))
 	text, err := restoreFrom(t, place, url, folder)
-	if err != nil || !strings.Contains(text, "asked to resend") || !strings.Contains(text, "sign-outs") {
+	if err != nil || !strings.Contains(text, "asked to resend") || !strings.Contains(text, "sign-outs") || !strings.Contains(text, "reopen") {
 		t.Fatal(text)
 	}
 	holds(filepath.Join(folder, "node.yaml"), "alone: true\n")

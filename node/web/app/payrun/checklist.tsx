@@ -13,7 +13,7 @@ import { isSigned, type SignOffs, useSignOffs } from "../signoff/data";
 import { SignOffButton } from "../signoff/panel";
 import { Teams } from "../signoff/teams";
 import { t as signOff } from "../signoff/texts";
-import { restoreSource } from "../today/restored";
+import { ReopenAdvice, restoreSource } from "../today/restored";
 import { CloseButton } from "./closing";
 import { OwnPay, ownPayHeading, ownPayToReview } from "./own-pay";
 import { t } from "./texts";
@@ -38,6 +38,8 @@ const filters: Partial<Record<Kind | Marked, string>> = {
 const mostNamed = 4;
 
 interface Check {
+  /** A check that opens a dialog needs a constant key, or a change of its text would close the dialog. */
+  key?: string;
   passed?: boolean;
   text: string;
   detail?: ComponentChildren;
@@ -59,8 +61,7 @@ function checksOf(list: List, zone: string): Check[] {
   if (ownPay) checks.push({ text: ownPayHeading(ownPay), detail: <OwnPay {...ownPay} /> });
   const restore = list.outstanding.find(({ source }) => source === restoreSource);
   if (restore) checks.unshift({ text: t("restored", { time: dateTime(restore.complete_until, zone) }), detail: <RestoreAdvice /> });
-  if (list.restored_at)
-    checks.unshift({ text: t("maybe_paid", { time: dateTime(list.restored_at, zone) }), detail: <p>{t("compare_paid")}</p> });
+  if (list.restored_at) checks.unshift({ text: t("maybe_paid", { time: dateTime(list.restored_at, zone) }), detail: <PaidAdvice /> });
   if (!list.ended) checks.unshift({ text: t("not_ended", { time: dateTime(list.ends_at, zone) }) });
   if (list.previous_open)
     checks.push({ text: t("previous_open"), detail: <Link to={`/board/payrun/${addDays(list.run.from, -1)}`}>{t("go_previous")}</Link> });
@@ -87,7 +88,7 @@ export function Checklist({ list }: { list: List }): VNode {
   const signsOff = sign_off && list.run.state !== "upcoming";
   const signOffs = useSignOffs(signsOff ? { date: list.run.from } : undefined);
   const checks = checksOf(list, zone);
-  if (signsOff) checks.push(signOffCheck(signOffs));
+  if (signsOff) checks.push({ key: "sign_off", ...signOffCheck(signOffs) });
   const openFirst = checks.toSorted((a, b) => Number(a.passed ?? false) - Number(b.passed ?? false));
   useEffect(() => {
     const timer = list.computing ? setTimeout(refresh, 3_000) : undefined;
@@ -96,8 +97,8 @@ export function Checklist({ list }: { list: List }): VNode {
   return (
     <Card title={t("before_closing")}>
       <ul class="pay-checks">
-        {openFirst.map(({ passed, text, detail }) => (
-          <li key={text}>
+        {openFirst.map(({ key, passed, text, detail }) => (
+          <li key={key ?? text}>
             <span class={passed ? "badge good" : "badge wait"} aria-hidden="true">
               {passed ? "✓" : "!"}
             </span>
@@ -116,6 +117,15 @@ export function Checklist({ list }: { list: List }): VNode {
         </button>
       </div>
     </Card>
+  );
+}
+
+function PaidAdvice(): VNode {
+  return (
+    <>
+      <p>{t("compare_paid")}</p>
+      <ReopenAdvice />
+    </>
   );
 }
 

@@ -45,6 +45,13 @@ const t = texts({
     "قد يكون ما جرى بين {from} و{until} مفقودًا.",
     "{from} 至 {until} 之间的数据可能已丢失。",
   ],
+  reopen: [
+    "If a closed pay run was reopened after the backup, reopen it again before anyone repeats its corrections. Otherwise the next run has them as adjustments, which you must leave out if you have already paid them.",
+    "Wurde ein abgeschlossener Lauf nach der Sicherung wieder geöffnet, öffnen Sie ihn erneut, bevor jemand seine Korrekturen wiederholt. Sonst enthält der nächste Lauf sie als Nachträge, die Sie weglassen müssen, wenn sie schon bezahlt sind.",
+    "Si se reabrió una nómina cerrada después de la copia, vuelve a abrirla antes de que alguien repita sus correcciones. Si no, la siguiente las incluye como ajustes, que debes omitir si ya los pagaste.",
+    "إذا أُعيد فتح دورة رواتب مغلقة بعد النسخة الاحتياطية، فأعد فتحها قبل أن يكرر أحد تصحيحاتها. وإلا ظهرت في الدورة التالية كتسويات يجب استبعادها إن كنت قد دفعتها.",
+    "如果备份之后曾对某个薪资期取消封账，请先再次取消封账，再重做其中的更正。否则这些更正会作为调整计入下一期，已发放的须予以剔除。",
+  ],
   repeat: [
     "Repeat the sign-outs, erasures, invitations and edits of that time. A phone that was signed out then works again.",
     "Wiederholen Sie Abmeldungen, Löschungen, Einladungen und Änderungen aus dieser Zeit. Damals abgemeldete Handys funktionieren wieder.",
@@ -118,6 +125,11 @@ export function RevivedAccess(): VNode | null {
   );
 }
 
+/** A restore loses the record of a reopening, so only the people who made it can keep its corrections from being paid twice. */
+export function ReopenAdvice(): VNode {
+  return <p>{t("reopen")}</p>;
+}
+
 function Notice({ text, ...props }: Props & { text: string }): VNode {
   const [open, setOpen] = useState(false);
   const owner = useGet("/v1/session").data?.roles.some((role) => role === "owner" || role === "operator");
@@ -148,6 +160,7 @@ function Review({ board: { zone }, nameOf, onClose }: Props & { onClose(): void 
         {({ lost_from, lost_until, senders, more }) => (
           <>
             {lost_from && lost_until && <p>{t("span", { from: dateTime(lost_from, zone), until: dateTime(lost_until, zone) })}</p>}
+            <ReopenAdvice />
             <p class="notice wait">{t("repeat")}</p>
             <p>{t("hired")}</p>
             <p>{t("payroll")}</p>
