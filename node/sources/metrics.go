@@ -33,7 +33,7 @@ func (m *instruments) register(meter metric.Meter, held func() int64) error {
 		}))
 	holding := attribute.Key("holding")
 	_, errs[3] = meter.Int64ObservableGauge("punchclock.sources.silent", metric.WithUnit("{source}"),
-		metric.WithDescription("Sources of this node's home region that were silent for an hour, and whether they hold punches."),
+		metric.WithDescription("Sources that last reported over an hour ago, by whether they hold punches, in the companies whose home is this node's region. A source that holds none is counted for a week."),
 		metric.WithInt64Callback(func(_ context.Context, o metric.Int64Observer) error {
 			o.Observe(m.holding.Load(), metric.WithAttributes(holding.Bool(true)))
 			o.Observe(m.idle.Load(), metric.WithAttributes(holding.Bool(false)))

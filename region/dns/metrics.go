@@ -29,7 +29,7 @@ func newMetrics(meter metric.Meter) (*metrics, error) {
 	m.queries, errs[0] = meter.Int64Counter("punchclock.dns.queries", metric.WithUnit("{query}"),
 		metric.WithDescription("DNS queries answered, by response code and transport."))
 	m.answers, errs[1] = meter.Int64Counter("punchclock.dns.answers", metric.WithUnit("{answer}"),
-		metric.WithDescription("DNS answers with addresses, by their region and the reason: good (healthy nodes), ready (merely ready nodes) or last (no node is ready)."))
+		metric.WithDescription("DNS answers with addresses, by their region and the reason: good (healthy nodes), ready (a fallback to nodes that report ready, but have database failures or do not answer their peers) or last (the last known addresses, because no node is ready)."))
 	m.dropped, errs[2] = meter.Int64Counter("punchclock.dns.dropped", metric.WithUnit("{message}"),
 		metric.WithDescription("DNS messages and connections that got no answer, by reason."))
 	if err := errors.Join(errs[:]...); err != nil {
