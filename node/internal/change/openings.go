@@ -160,9 +160,11 @@ func (d *decision) doubtOpening(o *OpeningBalance, unit string, account *leave.A
 	year := years.YearOf(o.Date)
 	rule, _ := account.Rule(o.Kind, year)
 	next, _ := account.Rule(o.Kind, year+1)
-	// A balance of the last week of a year leaves no time to use it, so its sender expects it to be carried over.
+	// If a balance's year is over, or ends within a week of its date, there is no time to use it. Its sender then expects it
+	// to be carried over.
 	const daysInWeek = 7
-	meantToCarry := next.CarryOver != nil || years.Last(year)-o.Date < daysInWeek
+	noTimeLeft := years.Last(year) < max(d.today, o.Date+daysInWeek)
+	meantToCarry := next.CarryOver != nil || noTimeLeft
 	if o.Balance != 0 && rule.CarryOver == nil && meantToCarry {
 		doubt("carry_over", "is not carried into the next leave year; to keep it, let a rule that carries leave over begin in %d", year)
 	}

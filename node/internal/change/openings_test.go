@@ -45,10 +45,11 @@ func TestABalanceThatLapsesAtOnceGetsAWarning(t *testing.T) {
 	years := leave.DefaultPolicy().YearStarts
 	year := years.YearOf(c.today)
 	for date, want := range map[attendance.Date]string{
-		years.Last(year-1) - 3: "carry_over",
-		years.Last(year - 1):   "carry_over",
-		years.First(year):      "",
-		years.Last(year):       "carry_over",
+		years.Last(year-1) - 31: "carry_over",
+		years.Last(year - 1):    "carry_over",
+		years.First(year):       "",
+		years.Last(year) - 3:    "carry_over",
+		years.Last(year):        "carry_over",
 	} {
 		plan, err := c.decide(operator.By, OpeningBalances{{Employee: "ben", Kind: "leave", Date: date, Balance: 3, Allowance: new(30.0)}})
 		if err != nil {
