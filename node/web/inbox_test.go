@@ -148,6 +148,23 @@ func TestARefusedSignOffStaysOnScreenWhenTheChecklistChanges(t *testing.T) {
 	p.sees("Some of these hours have just changed")
 }
 
+func TestAFailedSignOffStaysOnScreenWhenItsListFailsToo(t *testing.T) {
+	t.Parallel()
+	s := newSaturday(t, 2)
+	p := s.open("/board/payrun/"+s.dateOn(0), s.token)
+	p.hit("Sign off")
+	p.await(`document.querySelector("dialog[open]")`)
+
+	js[bool](p, `{
+		const send = fetch;
+		const failure = () => Response.json({ code: "internal", detail: "The node failed." }, { status: 500 });
+		window.fetch = async (url, init) => (String(url).includes("/sign-offs") ? failure() : send(url, init));
+	} true`)
+	p.hit("Sign off")
+	p.sees("Sign-offs have not been checked against the latest hours yet")
+	p.await(`document.querySelector("dialog[open] [role=alert]")`)
+}
+
 // A company that is set up in January gets no holidays for the December that it may import.
 func TestNoShowsPointToAYearWithoutHolidays(t *testing.T) {
 	t.Parallel()

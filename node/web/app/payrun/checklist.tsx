@@ -71,14 +71,13 @@ function checksOf(list: List, zone: string): Check[] {
 
 /** It passes only on a result that is up to date, so that a slow or failed read warns too. */
 function signOffCheck({ data, error }: Load<SignOffs | undefined>): Check {
-  if (error) return { text: signOff("unknown"), detail: <p class="soft">{describe(error)}</p> };
-  const detail = data && (
+  const detail = (
     <>
-      <Teams {...data} />
-      <SignOffButton action="sign" list={data} people={data.employees} />
+      {error ? <p class="soft">{describe(error)}</p> : data && <Teams {...data} />}
+      {data && <SignOffButton action="sign" list={data} people={data.employees} />}
     </>
   );
-  if (!data?.settled) return { text: signOff("unknown"), detail };
+  if (error || !data?.settled) return { text: signOff("unknown"), detail };
   const n = data.employees.filter((person) => !isSigned(person)).length;
   return { passed: !n, text: signOff(n ? "missing" : "none_missing", { n }), detail };
 }
