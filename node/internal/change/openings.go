@@ -166,7 +166,8 @@ func (d *decision) doubtOpening(o *OpeningBalance, unit string, account *leave.A
 	noTimeLeft := years.Last(year) < max(d.today, o.Date+daysInWeek)
 	meantToCarry := next.CarryOver != nil || noTimeLeft
 	if o.Balance != 0 && rule.CarryOver == nil && meantToCarry {
-		doubt("carry_over", "is not carried into the next leave year; to keep it, let a rule that carries leave over begin in %d", year)
+		doubt("carry_over", "loses its balance at the end of that leave year; to keep the balance, "+
+			"let a rule that carries leave over begin in %d", year)
 	}
 	if last := d.lastDayOf(o.Employee); rule.Accrual == leave.Prorated && o.Date < last && last < years.Last(year) {
 		doubt("last_day", "loses the allowance for the time after the last day, %s; if the file has deducted that already, add it back", last)
