@@ -122,7 +122,7 @@ func TestAnImportSaysWhyABalanceWillDifferFromTheFile(t *testing.T) {
 		{"employee": "kim", "name": "Kim"}, {"employee": "lea", "name": "Lea", "active_to": fmt.Sprint(year, "-06-30")},
 	})
 	Call[object](s, s.Token, "PUT /v1/leave-allowances", object{"allowances": []object{{"kind": "leave"}, {"kind": "study"}}, "rules": []object{
-		{"kind": "leave", "from_year": year, "days": 20, "accrual": "prorated"},
+		{"kind": "leave", "from_year": year, "days": 20, "accrual": "prorated", "carry_over": object{}},
 		{"kind": "study", "from_year": year + 1, "days": 5, "carry_over": object{}},
 	}}, 204)
 	for row, want := range map[string]string{
