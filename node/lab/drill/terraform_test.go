@@ -242,16 +242,20 @@ func awaitCrash(t *testing.T, s *target) {
 }
 
 // watchRegion counts the victim's ready nodes until the returned function is called, which returns the smallest count.
+// The nodes are asked one after the other, so a round can miss both the node that has just become ready and the node that
+// is drained right after it. A count therefore holds only if the next round finds no more nodes.
 func watchRegion(t *testing.T, s *target) (least func() int) {
 	t.Helper()
 	ctx, cancel := context.WithCancel(testContext(t))
 	few := len(s.nodes())
 	var watching sync.WaitGroup
 	watching.Go(func() {
+		previous := few
 		for routine.Sleep(ctx, 20*time.Millisecond) {
 			n, err := readyNodes(ctx, s)
 			if err == nil {
-				few = min(few, n)
+				few = min(few, max(previous, n))
+				previous = n
 			}
 		}
 	})
