@@ -82,7 +82,7 @@ func (t *site) passMidnight(ctx context.Context) error {
 	}
 	const poll = 7 * time.Second // longer than the sweep's
 	routine.Sleep(ctx, time.Until(midnight)+poll)
-	return inOrder(ctx, t.settle, t.awaitQuiet)
+	return t.awaitIdle(ctx)
 }
 
 // clockInSomeone records a punch in each company. One punch outdates a company's notes as much as a whole morning does.
@@ -94,7 +94,7 @@ func (t *site) clockInSomeone(ctx context.Context) error {
 			return err
 		}
 	}
-	return inOrder(ctx, t.folded, t.awaitQuiet)
+	return t.awaitIdle(ctx)
 }
 
 func (r payRequest) measure(ctx context.Context, run *partRun, sides []*site) error {

@@ -3,18 +3,14 @@ package bench
 import (
 	"context"
 	"errors"
-	"fmt"
 	"io"
-	"math"
 	"path/filepath"
 	"slices"
 	"time"
 
-	dto "github.com/prometheus/client_model/go"
 	"golang.org/x/sync/errgroup"
 
 	"github.com/punchclock/punchclock/node/certs"
-	"github.com/punchclock/punchclock/node/internal/routine"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 	"github.com/punchclock/punchclock/node/lab/mailsink"
 )
@@ -120,7 +116,7 @@ func (s *session) openSites(ctx context.Context, sites ...*site) (err error) {
 	work, ctx := errgroup.WithContext(ctx)
 	for _, t := range sites {
 		work.Go(func() error {
-			return inOrder(ctx, t.startDatabase, t.restore, t.startNode, t.bothCores, t.firstSweep, t.oneCore)
+			return inOrder(ctx, t.startDatabase, t.restore, t.startNode, t.bothCores, t.firstSweep, t.tidy, t.oneCore)
 		})
 	}
 	return work.Wait()
@@ -175,70 +171,4 @@ func (t *site) startNode(ctx context.Context) (err error) {
 		settings["public-cert-file"], settings["public-key-file"] = t.certificates().Node(regions[0])
 	}
 	return t.env.SetNodes(ctx, regions[0], cluster.NodeGroup{Count: 1, Binary: t.env.Binary, Settings: settings}, quietly)
-}
-
-// firstSweep also counts the days, because the gauge is 0 until the node has listed its companies.
-func (t *site) firstSweep(ctx context.Context) error {
-	began := time.Now()
-	u, err := t.observe(ctx, fmt.Sprint("sweep-", t.employees, "-", t.population.companies), 2*time.Second, func() error {
-		for days := 0; days < t.employees; {
-			routine.Sleep(ctx, time.Second)
-			if err := errors.Join(t.settle(ctx), t.query(ctx, "SELECT count(*) FROM days WHERE work_date = '"+t.date(0)+"'", &days)); err != nil {
-				return err
-			}
-		}
-		return t.awaitQuiet(ctx)
-	})
-	t.say("the first sweep of %s took %s; CPU: node %.1f s, database %.1f s", t, brief(time.Since(began)), u.node, u.database)
-	return err
-}
-
-// awaitQuiet waits for the rest of a node's start, such as the loading of sessions, which no metric reports. It does
-// not wait for ever, because a node that is never quiet must still be measured.
-func (t *site) awaitQuiet(ctx context.Context) error {
-	const quiet = 0.1 // of a core
-	deadline := time.Now().Add(foldLimit)
-	for before := math.Inf(-1); ctx.Err() == nil && time.Now().Before(deadline); routine.Sleep(ctx, time.Second) {
-		used, err := cpuOf(append(t.databasePIDs(), t.node().PID())...)
-		if err != nil || used-before < quiet {
-			return err
-		}
-		before = used
-	}
-	return ctx.Err()
-}
-
-// sweepNoted waits until the node has stored the notes of its sweep, unless its schema has no place for them.
-func (t *site) sweepNoted(ctx context.Context) error {
-	return t.awaitNone(ctx, `timesheets AS t WHERE to_jsonb(t) -> 'swept' = 'null' AND company_id LIKE 'c_____'`)
-}
-
-// awaitNone waits until no such rows are left.
-func (t *site) awaitNone(ctx context.Context, rows string) error {
-	ctx, cancel := context.WithTimeout(ctx, foldLimit)
-	defer cancel()
-	for left := true; left; {
-		routine.Sleep(ctx, time.Second)
-		if err := t.query(ctx, "SELECT EXISTS (SELECT FROM "+rows+")", &left); err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
-// settle waits until neither the sweep nor the queue has work. It asks rarely, because a scrape costs the node CPU.
-func (t *site) settle(ctx context.Context) error {
-	for i := 1; ; i++ {
-		waiting := 0.0
-		if err := t.scrape(ctx, "punchclock_sweep_waiting", func(m *dto.Metric) { waiting += m.GetGauge().GetValue() }); err != nil {
-			return err
-		}
-		if waiting == 0 {
-			return t.folded(ctx)
-		}
-		if i%15 == 0 {
-			t.say("%.0f companies wait for the sweep", waiting)
-		}
-		routine.Sleep(ctx, time.Second)
-	}
 }
