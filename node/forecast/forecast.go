@@ -40,7 +40,7 @@ type Config struct {
 func DefaultConfig() Config {
 	return Config{
 		// This is two cores, each with the rate of visits that one core held with TLS in the benchmark.
-		NodeRate: 360,
+		NodeRate: 330,
 		// This is a third of the rows a second that three servers of CockroachDB stored on two shared cores. Four cores of
 		// PostgreSQL carry more, at the cost of a visit that the benchmark has measured.
 		ServerRate: 1500,
