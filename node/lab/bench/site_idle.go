@@ -11,7 +11,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/routine"
 )
 
-// firstSweep also counts the days, because the gauge is 0 until the node has listed its companies.
+// firstSweep waits until every employee has a day for today and the node is idle, and prints what that has cost.
 func (t *site) firstSweep(ctx context.Context) error {
 	began := time.Now()
 	u, err := t.observe(ctx, fmt.Sprint("sweep-", t.employees, "-", t.population.companies), 2*time.Second, func() error {
@@ -33,7 +33,7 @@ func (t *site) tidy(ctx context.Context) error {
 }
 
 // awaitIdle waits until the node has finished its sweep and its folds, and the work that no metric reports, such as the
-// loading of sessions. A node that never becomes idle must still be measured, so that is only reported.
+// loading of sessions. If that last kind of work does not end, it prints a warning, because the node must still be measured.
 func (t *site) awaitIdle(ctx context.Context) error {
 	idle, err := becomesIdle(ctx, t.settle, t.isQuiet)
 	if err == nil && !idle {
@@ -42,19 +42,32 @@ func (t *site) awaitIdle(ctx context.Context) error {
 	return err
 }
 
-// busySeconds is how long a node may stay busy with work that no metric reports.
-const busySeconds = 180
+const (
+	// busySeconds is how long a node may stay busy with work that no metric reports.
+	busySeconds = 180
+	// quietSeconds is longer than the sweep's pause between two steps, in which a node is quiet although work awaits it.
+	quietSeconds = 3
+)
 
-// becomesIdle reports whether a quiet second follows the end of the backlog. It asks about the backlog again after each
-// busy second, because a node that has just started reports none until its sweep has taken over the companies.
+// becomesIdle reports whether quietSeconds in a row follow the end of the backlog. It asks about the backlog again before
+// each second, because a node that has just started reports none until its sweep has taken over the companies.
 func becomesIdle(ctx context.Context, settle func(context.Context) error, isQuiet func(context.Context) (bool, error)) (bool, error) {
+	quietInARow := 0
 	for range busySeconds {
 		if err := settle(ctx); err != nil {
 			return false, err
 		}
 		quiet, err := isQuiet(ctx)
-		if err != nil || quiet {
-			return quiet, err
+		if err != nil {
+			return false, err
+		}
+		if !quiet {
+			quietInARow = 0
+			continue
+		}
+		quietInARow++
+		if quietInARow == quietSeconds {
+			return true, nil
 		}
 	}
 	return false, nil
@@ -87,7 +100,7 @@ func (t *site) awaitNone(ctx context.Context, rows string) error {
 	return nil
 }
 
-// settle waits until neither the sweep nor the queue has work. It asks rarely, because a scrape costs the node CPU.
+// settle waits until neither the sweep nor the queue has work. It asks only once a second, because a scrape costs the node CPU.
 func (t *site) settle(ctx context.Context) error {
 	for i := 1; ; i++ {
 		waiting := 0.0

@@ -5,14 +5,15 @@ import (
 	"testing"
 )
 
-// startingNode is busy for some seconds before it reports the backlog of its sweep.
+// startingNode is quiet and then busy for some seconds, before it reports the backlog of its sweep.
 type startingNode struct {
+	pause      int // seconds until its sweep takes the next step
 	unreported int // seconds of work that no metric shows
 	backlog    int // seconds of work that follow
 }
 
 func (n *startingNode) settle(context.Context) error {
-	if n.unreported == 0 {
+	if n.pause == 0 && n.unreported == 0 {
 		n.backlog = 0
 	}
 	return nil
@@ -20,6 +21,9 @@ func (n *startingNode) settle(context.Context) error {
 
 func (n *startingNode) isQuiet(context.Context) (bool, error) {
 	switch {
+	case n.pause > 0:
+		n.pause--
+		return true, nil
 	case n.unreported > 0:
 		n.unreported--
 	case n.backlog > 0:
@@ -31,10 +35,14 @@ func (n *startingNode) isQuiet(context.Context) (bool, error) {
 }
 
 func TestAMeasurementWaitsForASweepThatIsReportedLate(t *testing.T) {
-	node := &startingNode{unreported: 2, backlog: 3 * busySeconds}
-	idle, err := becomesIdle(t.Context(), node.settle, node.isQuiet)
-	if err != nil || !idle || node.backlog > 0 {
-		t.Errorf("the wait ended with idle = %t, error %v and %d s of the sweep left; want an idle node", idle, err, node.backlog)
+	for name, node := range map[string]*startingNode{
+		"busy at first":  {unreported: 2, backlog: 3 * busySeconds},
+		"quiet at first": {pause: 2, unreported: 2, backlog: 3 * busySeconds},
+	} {
+		idle, err := becomesIdle(t.Context(), node.settle, node.isQuiet)
+		if err != nil || !idle || node.backlog > 0 {
+			t.Errorf("%s: the wait ended with idle = %t, error %v and %d s of the sweep left; want an idle node", name, idle, err, node.backlog)
+		}
 	}
 }
 
