@@ -319,7 +319,8 @@ func TestTheCertificateDecidesTheUser(t *testing.T) {
 		dir := certs.Dir(filepath.Join(s.server.Dir(), "certs"))
 		certificate, key := dir.Node("us-east")
 		good := mustParse(t, s.server.URLAs(NodeRole, s.server.Name, "us-east"))
-		own := good.TLSConfig.Certificates
+		var own []tls.Certificate // without a list, pgx presents the certificate that the URL names
+		none := []tls.Certificate{}
 		nodes, err := tls.LoadX509KeyPair(certificate, key)
 		if err != nil {
 			t.Fatal(err)
@@ -335,8 +336,8 @@ func TestTheCertificateDecidesTheUser(t *testing.T) {
 			{"a node's certificate", NodeRole, []tls.Certificate{nodes}, true, false},
 			{"a node's certificate", s.admin.Config().User, []tls.Certificate{nodes}, true, false},
 			{"a node's certificate", "node", []tls.Certificate{nodes}, true, false},
-			{"no certificate", NodeRole, nil, true, false},
-			{"no TLS", NodeRole, nil, false, false},
+			{"no certificate", NodeRole, none, true, false},
+			{"no TLS", NodeRole, none, false, false},
 		} {
 			cc := good.Copy()
 			cc.User, cc.Fallbacks, cc.ConnectTimeout = attempt.user, nil, 5*time.Second

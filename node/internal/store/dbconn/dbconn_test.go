@@ -28,8 +28,10 @@ func TestAddresses(t *testing.T) {
 		}
 		var got []string
 		for _, a := range addresses(cc) {
-			got = append(got, fmt.Sprint(a, 1+len(a.alternatives)))
-			for _, f := range a.alternatives {
+			narrowed := cc.Copy()
+			a.only(narrowed)
+			got = append(got, fmt.Sprint(a, len(ways(narrowed))))
+			for _, f := range ways(narrowed) {
 				if f.Host != a.host || f.Port != a.port {
 					t.Errorf("%s: %s falls back to %s:%d", dsn, a, f.Host, f.Port)
 				}

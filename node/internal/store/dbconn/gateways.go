@@ -2,11 +2,11 @@ package dbconn
 
 import (
 	"context"
-	"crypto/tls"
 	"errors"
 	"fmt"
 	"log/slog"
 	"net"
+	"slices"
 	"strconv"
 	"sync"
 	"sync/atomic"
@@ -21,36 +21,32 @@ import (
 type address struct {
 	host string
 	port uint16
-	tls  *tls.Config
-	// alternatives are the other TLS modes to try for the same address, with sslmode=prefer or allow.
-	alternatives []*pgconn.FallbackConfig
 }
+
+func addressOf(way *pgconn.FallbackConfig) address { return address{host: way.Host, port: way.Port} }
 
 func (a address) String() string { return net.JoinHostPort(a.host, strconv.Itoa(int(a.port))) }
 
-// only narrows the settings of a connection with several hosts to this one. target_session_attrs is dropped, because
-// it chooses among hosts and would keep a node from watching the standbys.
+// only narrows the settings of a connection with several hosts to this one, which must be among them. It keeps the
+// tls.Config values of cc, because pgx would present no client certificate with any other. target_session_attrs is
+// dropped, because it chooses among hosts and would keep a node from watching the standbys.
 func (a address) only(cc *pgx.ConnConfig) {
+	own := slices.DeleteFunc(ways(cc), func(way *pgconn.FallbackConfig) bool { return addressOf(way) != a })
 	cc.Host = a.host
 	cc.Port = a.port
-	cc.TLSConfig = a.tls
-	cc.Fallbacks = a.alternatives
+	cc.TLSConfig = own[0].TLSConfig
+	cc.Fallbacks = own[1:]
 	cc.ValidateConnect = nil
 }
 
-// addresses returns the addresses of a connection URL in their order. pgx lists an address once for each TLS mode. The
-// entries after the first become the address's alternatives.
+// addresses returns the addresses of a connection URL in their order. With sslmode=prefer or allow, pgx lists an address
+// once for each TLS mode.
 func addresses(cc *pgx.ConnConfig) []address {
-	list := []address{{host: cc.Host, port: cc.Port, tls: cc.TLSConfig}}
-	at := map[string]int{list[0].String(): 0}
-	for _, f := range cc.Fallbacks {
-		a := address{host: f.Host, port: f.Port, tls: f.TLSConfig}
-		if i, seen := at[a.String()]; seen {
-			list[i].alternatives = append(list[i].alternatives, f)
-			continue
+	var list []address
+	for _, way := range ways(cc) {
+		if a := addressOf(way); !slices.Contains(list, a) {
+			list = append(list, a)
 		}
-		at[a.String()] = len(list)
-		list = append(list, a)
 	}
 	return list
 }

@@ -2,6 +2,8 @@ package dbconn
 
 import (
 	"context"
+	"crypto/tls"
+	"crypto/x509"
 	"errors"
 	"fmt"
 	"log/slog"
@@ -23,8 +25,7 @@ func CheckTransport(url string, plaintext bool) error {
 	if err != nil {
 		return fmt.Errorf("--database-url: %w", err)
 	}
-	ways := append([]*pgconn.FallbackConfig{{Host: cc.Host, Port: cc.Port, TLSConfig: cc.TLSConfig}}, cc.Fallbacks...)
-	for _, way := range ways {
+	for _, way := range ways(cc) {
 		network, _ := pgconn.NetworkAddress(way.Host, way.Port)
 		// pgx leaves InsecureSkipVerify unset only for sslmode=verify-full.
 		verified := way.TLSConfig != nil && !way.TLSConfig.InsecureSkipVerify
@@ -62,33 +63,65 @@ func CertificateFiles(dsn string) (certificate, key, authority string) {
 	return value("sslcert", "PGSSLCERT"), value("sslkey", "PGSSLKEY"), authority
 }
 
-// tlsFiles reads the certificate files of a connection URL again for each new connection, so that a renewed certificate
-// is picked up without breaking the open connections.
+// tlsFiles does for a connection URL's certificate files what pgx does not. pgx reads the client's certificate again for
+// each handshake, but it reads the authority only once, and it fails a handshake while the certificate's file is invalid.
+// So tlsFiles gives each new connection the present authority, and keeps a spare certificate, because a renewal that went
+// wrong must not stop punches while the old certificate is still valid.
 type tlsFiles struct {
 	url string
 	log *slog.Logger
 
-	mu   sync.Mutex // guards last
-	last map[string]address
+	mu        sync.Mutex // guards the fields below, which hold what the files contained when they were last valid
+	authority *x509.CertPool
+	spare     []tls.Certificate
 }
 
-// refresh sets the TLS configuration of a new connection from the present files. Invalid files leave the last good
-// configuration in use.
+// refresh updates the TLS settings of one new connection. It edits them in place, because pgx knows a certificate's files
+// only for the tls.Config values that it has made itself.
 func (t *tlsFiles) refresh(ctx context.Context, cc *pgx.ConnConfig) {
-	addr := address{host: cc.Host, port: cc.Port}.String()
 	fresh, err := pgx.ParseConfig(t.url)
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	if err != nil {
-		t.log.WarnContext(ctx, "the database's certificate files are not valid; the last good ones stay in use", "error", err)
+	if err == nil {
+		t.remember(fresh)
 	} else {
-		t.last = make(map[string]address)
-		for _, a := range addresses(fresh) {
-			t.last[a.String()] = a
+		t.log.WarnContext(ctx, "the database's certificate files are not valid; the last good ones stay in use", "error", err)
+	}
+	for _, config := range tlsConfigs(cc) {
+		if t.authority != nil {
+			config.RootCAs = t.authority
+		}
+		if err != nil {
+			config.Certificates = t.spare
 		}
 	}
-	if a, known := t.last[addr]; known {
-		cc.TLSConfig = a.tls
-		cc.Fallbacks = a.alternatives
+}
+
+// remember keeps the contents of files that pgx has just found valid.
+func (t *tlsFiles) remember(fresh *pgx.ConnConfig) {
+	if configs := tlsConfigs(fresh); len(configs) > 0 {
+		t.authority = configs[0].RootCAs
 	}
+	certificate, key, _ := CertificateFiles(t.url)
+	// This fails for a login without a certificate and for an encrypted key, which then have no spare.
+	if pair, err := tls.LoadX509KeyPair(certificate, key); err == nil {
+		t.spare = []tls.Certificate{pair}
+	}
+}
+
+// ways returns every combination of an address and a TLS mode that pgx tries, in its order.
+func ways(cc *pgx.ConnConfig) []*pgconn.FallbackConfig {
+	first := &pgconn.FallbackConfig{Host: cc.Host, Port: cc.Port, TLSConfig: cc.TLSConfig}
+	return append([]*pgconn.FallbackConfig{first}, cc.Fallbacks...)
+}
+
+// tlsConfigs returns the TLS settings of the ways that use TLS.
+func tlsConfigs(cc *pgx.ConnConfig) []*tls.Config {
+	var configs []*tls.Config
+	for _, way := range ways(cc) {
+		if way.TLSConfig != nil {
+			configs = append(configs, way.TLSConfig)
+		}
+	}
+	return configs
 }

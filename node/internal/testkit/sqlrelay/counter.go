@@ -14,6 +14,8 @@ import (
 
 	"github.com/jackc/pgx/v5/pgconn"
 	"github.com/jackc/pgx/v5/pgproto3"
+
+	"github.com/punchclock/punchclock/node/internal/store/dbconn"
 )
 
 // Counter is a proxy that changes nothing, and counts its clients' statements and their waits for the server. It leaves
@@ -38,6 +40,13 @@ func StartCounter(ctx context.Context, databaseURL string) (*Counter, error) {
 	if err != nil {
 		return nil, err
 	}
+	// The Counter makes the handshake itself, and pgx's settings do not hold the client's certificate.
+	certificate, key, _ := dbconn.CertificateFiles(databaseURL)
+	pair, err := tls.LoadX509KeyPair(certificate, key)
+	if err != nil {
+		return nil, err
+	}
+	server.TLSConfig.Certificates = []tls.Certificate{pair}
 	listener, err := new(net.ListenConfig).Listen(ctx, "tcp", "127.0.0.1:0")
 	if err != nil {
 		return nil, err
