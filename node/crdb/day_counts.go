@@ -100,7 +100,7 @@ func (db *DB) recount(ctx context.Context, home string, q board.Query, look boar
 		c, err = db.countRows(ctx, v, q)
 		return err
 	})
-	if err != nil || unsteady || moving {
+	if err != nil || unsteady || moving || !db.storesBaselinesOf(home) {
 		return c, age, err
 	}
 	if err := db.saveBaseline(ctx, region.Name(home), q.Company, stored.Rebase(c, time.Now())); err != nil {
@@ -108,6 +108,14 @@ func (db *DB) recount(ctx context.Context, home string, q board.Query, look boar
 		db.log.DebugContext(ctx, "the counts of a board were not stored", "company", q.Company, "error", err)
 	}
 	return c, age, nil
+}
+
+// storesBaselinesOf reports whether this node may store the baselines of a home's companies. A node of any region serves
+// boards, but on CockroachDB a distant one would hold the company's lock for round trips between regions, keep its folds
+// waiting, and often exceed baselinePatience. Such a node still uses the baselines that the home's nodes have stored.
+func (db *DB) storesBaselinesOf(home string) bool {
+	distant := db.cfg.Home != "" && db.cfg.Home != home
+	return db.Engine == PostgreSQL || !distant
 }
 
 // queueStoredCounts reads the stored counts of a date. A company that has no row in timesheets has none.

@@ -253,6 +253,30 @@ func TestCountsNoticeARosterChangeFromASlowClock(t *testing.T) {
 	})
 }
 
+func TestADistantNodeStoresABaselineOnlyOnPostgreSQL(t *testing.T) {
+	onEveryEngine(t, func(t *testing.T, s *testStore) {
+		c := s.largeCompany()
+		countFrom := func(region string) (stored bool) {
+			cfg := testConfig(s.cfg.URL)
+			cfg.Home = region
+			node := s.mustOpenWith(cfg, testDeps())
+			for range 2 { // the first read only shows the node that the company is large
+				counts, _, err := node.Counts(s.ctx, c.home, board.Query{Scope: board.Scope{Company: c.id}, Date: c.today}, board.Look{Fresh: true})
+				if _, want := c.snapshot(c.today); err != nil || !reflect.DeepEqual(counts, want) {
+					t.Fatalf("a node in %s counts %+v (%v), want %+v", region, counts, err, want)
+				}
+			}
+			return s.count(`SELECT count(*) FROM timesheets WHERE company_id = $1 AND baseline IS NOT NULL`, c.id) > 0
+		}
+		if stored, want := countFrom("ap-south"), s.Engine == PostgreSQL; stored != want {
+			t.Errorf("a distant node has stored a baseline: %t, want %t", stored, want)
+		}
+		if !countFrom(c.home) {
+			t.Error("a node of the home has stored no baseline")
+		}
+	})
+}
+
 func TestALockedCompanyIsCounted(t *testing.T) {
 	onEveryEngine(t, func(t *testing.T, s *testStore) {
 		if s.Engine == CockroachDB {

@@ -46,6 +46,9 @@ func (db *DB) openGateways(ctx context.Context, base *pgxpool.Config, deps Deps)
 		// CockroachDB may switch to a generic plan at any time if its statistics favour one. Such a plan does not know
 		// the home, so it searches all regions, which makes a rebuild take three times as long.
 		base.ConnConfig.RuntimeParams["plan_cache_mode"] = "force_custom_plan"
+		// From version 26.2 on, a transaction's writes wait at the gateway until it commits. That causes more retries, and
+		// Punchclock has never run with it. A session's setting needs no administrator, so it holds on every cluster.
+		base.ConnConfig.RuntimeParams["kv_transaction_buffered_writes_enabled"] = "off"
 	}
 	// Flip runs on the control pool, so that pool must have room for all companies that move at the same time.
 	control := max(controlConnections, db.cfg.MoveConnections)

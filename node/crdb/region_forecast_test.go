@@ -165,3 +165,18 @@ func TestBackgroundWorkGivesWay(t *testing.T) {
 		}
 	})
 }
+
+func TestNoPoolBuffersWrites(t *testing.T) {
+	onEveryEngine(t, func(t *testing.T, s *testStore) {
+		if s.Engine != CockroachDB {
+			return // PostgreSQL has no such setting
+		}
+		g := s.mustOpenForBackground(NodeRole).gateways.Pick(0)
+		for name, pool := range map[string]*pool{"punches": g.Writes, "control": g.Control, "background": g.Background, "sign-in": g.SignIn} {
+			var buffered string
+			if err := pool.QueryRow(s.ctx, `SHOW kv_transaction_buffered_writes_enabled`).Scan(&buffered); err != nil || buffered != "off" {
+				t.Errorf("the pool for %s has buffered writes %q (%v), want off", name, buffered, err)
+			}
+		}
+	})
+}

@@ -18,6 +18,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/certs"
+	"github.com/punchclock/punchclock/node/internal/store/dbconn"
 	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/roster"
@@ -293,6 +294,24 @@ func TestClientCertificatesAreReadAnew(t *testing.T) {
 		if err := fresh(); err != nil {
 			t.Errorf("with the renewed certificate: %v", err)
 		}
+
+		// Another authority has not signed the server's certificate, so a node that reads the file again must refuse the server.
+		other := certs.Dir(t.TempDir())
+		s.must(other.Make(certs.Dev{Deployment: "y", Regions: regions, DatabaseHosts: []string{"localhost"}, Life: time.Hour}))
+		_, _, authority := dbconn.CertificateFiles(url)
+		trusted, err := os.ReadFile(authority)
+		s.must(err)
+		foreign, err := os.ReadFile(filepath.Join(other.Database(), filepath.Base(authority)))
+		s.must(err)
+		s.must(os.WriteFile(authority, foreign, 0o600))
+		if fresh() == nil {
+			t.Error("a new connection still trusts the authority that the file no longer has")
+		}
+		s.must(os.WriteFile(authority, trusted, 0o600))
+		if err := fresh(); err != nil {
+			t.Errorf("with the first authority again: %v", err)
+		}
+
 		certificate := filepath.Join(own.Database(), "client."+NodeRole+".crt")
 		if err := os.WriteFile(certificate, []byte("half a"), 0o600); err != nil {
 			t.Fatal(err)

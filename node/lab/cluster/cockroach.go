@@ -143,7 +143,6 @@ func (d *Database) prepareCockroach(ctx context.Context) error {
 		"SET enable_implicit_transaction_for_batch_statements = off",
 		// A new cluster would count the rows of its own tables for minutes, with more than half of a core.
 		"SET CLUSTER SETTING sql.stats.system_tables_autostats.enabled = false",
-		"SET CLUSTER SETTING kv.transaction.write_buffering.enabled = false", // as Terraform sets it
 		os.Getenv(InitSQLVariable),
 	} {
 		if _, err := conn.PgConn().Exec(ctx, sql).ReadAll(); err != nil {

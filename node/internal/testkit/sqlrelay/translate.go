@@ -33,7 +33,7 @@ var rules = []rule{
 	replace(`^SELECT version\(\)$`, `SELECT 'CockroachDB imitated by a test relay on ' || version()`),
 	// PostgreSQL accepts and ignores any setting with a dot.
 	replace(`\b(allow_unsafe_internals|autocommit_before_ddl|disallow_full_table_scans|`+
-		`default_transaction_quality_of_service|large_full_scan_rows|optimizer_min_row_count)\b`, `relay.$1`),
+		`default_transaction_quality_of_service|kv_transaction_buffered_writes_enabled|large_full_scan_rows|optimizer_min_row_count)\b`, `relay.$1`),
 
 	// A restart gets a new snapshot on CockroachDB, which on PostgreSQL only a new transaction does.
 	replace(`^ROLLBACK TO SAVEPOINT cockroach_restart$`, `ROLLBACK; BEGIN; SAVEPOINT cockroach_restart`),
