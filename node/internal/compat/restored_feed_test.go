@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"github.com/punchclock/punchclock/node/lab/cluster"
+	"github.com/punchclock/punchclock/node/lab/longtest"
 )
 
 // lastWithoutRestoreMarkers is release 0.4.
@@ -19,6 +20,7 @@ const lastWithoutRestoreMarkers = "d86c603"
 // TestReleaseReadsARestoredFeed lets the example consumer of 0.4 pay a day that comes after the gap which a restore leaves
 // in the feed's numbers, first from today's node and then, as after a rollback, from a node of 0.4.
 func TestReleaseReadsARestoredFeed(t *testing.T) {
+	longtest.SkipLanding(t, "it runs an earlier release than the last")
 	t.Parallel()
 	release := filepath.Join(filepath.Dir(releases(t)[0]), lastWithoutRestoreMarkers)
 	today, err := cluster.Build(t.Context(), t.TempDir())

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/punchclock/punchclock/node/lab/cluster"
+	"github.com/punchclock/punchclock/node/lab/longtest"
 )
 
 // lastWithoutSignOff is release 0.4.
@@ -16,6 +17,7 @@ const lastWithoutSignOff = "d86c603"
 // TestReleaseKeepsSignOffs lets a node of 0.4 work on a company that has signed off, as during an upgrade. Standby is
 // beyond that release, so the rollback check must name it.
 func TestReleaseKeepsSignOffs(t *testing.T) {
+	longtest.SkipLanding(t, "it runs an earlier release than the last")
 	t.Parallel()
 	release := filepath.Join(filepath.Dir(releases(t)[0]), lastWithoutSignOff)
 	today, err := cluster.Build(t.Context(), t.TempDir())

@@ -187,10 +187,17 @@ func (s *site) startSender(dial webhooks.FakeDialer) (stop func()) {
 	}
 }
 
+// askingOnRequest stands in lacks for imports that ask about a file only with ask=1. Those of release 0.5 always ask.
+const askingOnRequest = "ask=1"
+
 // storeAnswers stores what an import was told about a value in a column of statuses.
 func storeAnswers(s *site) func() {
 	const file = "employee,name,Last day,Status\nfrida,Frida Holm,,Active\ntemp,Temp,,T\n"
-	s.refuses(http.StatusBadRequest, s.manager, "POST", "/v1/roster/employees", file)
+	asking := "/v1/roster/employees?ask=1"
+	if !s.has(askingOnRequest) {
+		asking = "/v1/roster/employees"
+	}
+	s.refuses(http.StatusBadRequest, s.manager, "POST", asking, file)
 	s.call(s.manager, "POST", "/v1/roster/employees?means=Status:T=skip", file)
 	s.watchGet(s.manager, "/v1/import-answers", `"skip"`)
 	return func() {

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/lab/cluster"
+	"github.com/punchclock/punchclock/node/lab/longtest"
 )
 
 // subjects are the kinds of stored data. Each function stores data with the release, adds its readings, and returns a
@@ -43,6 +44,10 @@ var subjects = []struct {
 	{"payouts", storePayouts},
 	{"sealed rules", storeSealedRules},
 	{"seals", storeSeals},
+	{"counts", storeCounts},
+	{"notes", storeNotes},
+	{"import records", storeImportRecords},
+	{"office rules", storeOfficeRules},
 }
 
 // TestReleasesDataOpensWhole opens a database that each release has created. A release with compact rows finalizes such a
@@ -54,9 +59,16 @@ func TestReleasesDataOpensWhole(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	last, err := cluster.LastRelease(t.Context())
+	if err != nil {
+		t.Fatal(err)
+	}
 	for _, release := range folders {
 		name := filepath.Base(release)
 		t.Run(name, func(t *testing.T) {
+			if name != last {
+				longtest.SkipLanding(t, "it runs an earlier release than the last")
+			}
 			t.Parallel()
 			s := newSite(t, release)
 			s.store(s.has)
@@ -66,6 +78,7 @@ func TestReleasesDataOpensWhole(t *testing.T) {
 			continue
 		}
 		t.Run(name+"-not-finalized", func(t *testing.T) {
+			longtest.SkipLanding(t, "it runs an earlier release than the last")
 			t.Parallel()
 			s := newSite(t, filepath.Join(filepath.Dir(release), lastWithoutCompactRows))
 			s.store(isInherited)

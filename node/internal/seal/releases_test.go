@@ -14,15 +14,16 @@ import (
 // fold, format or zone table fails here, the verifier must keep the old one as well.
 //
 // Each release's own executable has sealed those in its folder of testdata, during the tests of `make compat`. For release
-// 0.5, whose commit is 8b0c2b5, the commands were:
+// 0.6, whose commit is 92e1c07, the commands were:
 //
 //	export PUNCHCLOCK_LAB_RELEASES=$PWD/.cache/releases
-//	go test ./node/internal/compat -run 'TestReleasesData/^8b0c2b5$' -seal-fixtures=$PWD/node/internal/seal/testdata/0.5
-//	go test ./node/web -run 'TestReleases/^8b0c2b5$' -seal-fixtures=$PWD/node/internal/seal/testdata/0.5
+//	go test ./node/internal/compat -run 'TestReleasesData/^92e1c07$' -seal-fixtures=$PWD/node/internal/seal/testdata/0.6
+//	go test ./node/web -run 'TestReleases/^92e1c07$' -seal-fixtures=$PWD/node/internal/seal/testdata/0.6
 //
 // The first test writes period.json as the release's node has served it, and since 0.5 also rules.json, a period with
-// approved time, standby and unpaid leave. The second writes phone.json, the copy that the release's page has kept in a
-// browser, as that page offers it for download. Each has its public key beside it.
+// approved time, standby and unpaid leave. Since 0.6 it writes office.json too, a period with the rules of version 4. The
+// second writes phone.json, the copy that the release's page has kept in a browser, as that page offers it for download. Each
+// has its public key beside it.
 var releasedFiles = []struct {
 	name    string
 	entries []string
@@ -31,15 +32,22 @@ var releasedFiles = []struct {
 	{"0.4/phone", []string{"statement of Cléo Marsh: 8h0m0s"}},
 	{"0.5/period", slices.Concat(closingOf05, []string{"reopening by mia"}, closingOf05, []string{"amendment of Erik Ström: 6h0m0s"})},
 	{"0.5/phone", []string{"statement of Cléo Marsh: 8h0m0s"}},
-	{"0.5/rules", []string{
-		"statement of Anna Berg: 0s",
-		"statement of Ben O’Connor: 0s",
-		"statement of كارلا: 0s",
-		"statement of Erik Ström: 0s",
-		"statement of Frida Holm: 0s",
-		"statement of Greta Nyström: 7h0m0s, unapproved 3h0m0s, declined 2h0m0s, standby 10h0m0s, unpaid 6h0m0s",
-		"closing by mia",
-	}},
+	{"0.5/rules", rulesOf05},
+	{"0.6/period", slices.Concat(closingOf05, []string{"reopening by mia"}, closingOf05, []string{"amendment of Erik Ström: 6h0m0s"})},
+	{"0.6/phone", []string{"statement of Cléo Marsh: 8h0m0s"}},
+	{"0.6/rules", rulesOf05},
+	// Wei has worked four hours in a start window, six on a trip, six less the usual lunch, and one on a holiday.
+	{"0.6/office", []string{"statement of Li Na: 2h0m0s", "statement of Wei Zhang: 16h0m0s", "closing by mia"}},
+}
+
+var rulesOf05 = []string{
+	"statement of Anna Berg: 0s",
+	"statement of Ben O’Connor: 0s",
+	"statement of كارلا: 0s",
+	"statement of Erik Ström: 0s",
+	"statement of Frida Holm: 0s",
+	"statement of Greta Nyström: 7h0m0s, unapproved 3h0m0s, declined 2h0m0s, standby 10h0m0s, unpaid 6h0m0s",
+	"closing by mia",
 }
 
 var closingOf04 = []string{

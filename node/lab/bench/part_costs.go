@@ -5,6 +5,8 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+
+	"github.com/punchclock/punchclock/node/lab/visit"
 )
 
 // measureHistory compares the CPU time of a visit with a month of history with that of --previous, and with that of a visit
@@ -94,7 +96,8 @@ func (s *session) costsInTurns(ctx context.Context, run *partRun, sides []*site,
 			}
 			j := sides[i].arrivals(rate, s.cmd.Round)
 			j.PressOnly = pressOnly
-			j.WorkerChecks = sides[i].workerChecks()
+			// A held load has a check in every visit, as on a Monday. The cost of a visit is that of an average morning.
+			j.WorkerChecks = visit.WorkerCheckShare
 			v, err := sides[i].visit(ctx, fmt.Sprint("cost-", i), j)
 			if err != nil {
 				return rounds, err

@@ -15,8 +15,8 @@ import (
 // daysWithin is the time from a receipt in which 99% of the days must be stored, if a load is to count as held.
 const daysWithin = 5 * time.Second
 
-// calmDown is a node's rest after a load that it has not held. Release 0.5 folds slowly and refuses reads early for about as
-// long, which would count against the next load.
+// calmDown is a node's rest after a load that it has not held. Without it, the days that the node has yet to fold would
+// count against the next load.
 const calmDown = 20 * time.Second
 
 // offer is a steady load of visits or presses on a site.

@@ -79,6 +79,15 @@ func BuildPrevious(ctx context.Context, dir string, flags ...string) (path, rele
 	return path, release, err
 }
 
+// LastRelease returns the last commit in scripts/compat/releases.
+func LastRelease(ctx context.Context) (string, error) {
+	root, err := moduleRoot(ctx)
+	if err != nil {
+		return "", err
+	}
+	return lastRelease(root)
+}
+
 func lastRelease(root string) (string, error) {
 	file := filepath.Join(root, "scripts", "compat", "releases")
 	list, err := os.ReadFile(file)

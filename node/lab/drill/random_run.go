@@ -12,6 +12,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"github.com/punchclock/punchclock/node/internal/routine"
+	"github.com/punchclock/punchclock/node/internal/store/storedrules"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 	"github.com/punchclock/punchclock/node/lab/workload"
 )
@@ -219,6 +220,9 @@ func (r *randomRun) excused() map[string]bool {
 		case foreignLock:
 			excused[f.company()] = true
 		case oldRelease:
+			if storedrules.Releases[0].Rules == storedrules.CurrentVersion {
+				continue // the last release reads all rules
+			}
 			for _, region := range r.state.Regions {
 				excused[workload.CompanyID(region, workload.WithNewestRules)] = true
 			}

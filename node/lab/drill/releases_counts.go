@@ -15,8 +15,8 @@ import (
 	"github.com/punchclock/punchclock/node/punch"
 )
 
-// This release stores the counts of a large company's board, and must notice the writes of a release that does not maintain
-// them. Each kind of write gets a company of its own, so that noticing one cannot hide that another was missed. The load
+// This release stores the counts of a large company's board, which must be right after the writes of an older release, whether
+// or not that one maintains them. Each kind of write gets a company of its own, so that noticing one cannot hide that another was missed. The load
 // does not touch these companies, and their people begin tomorrow, so nothing else changes their counts.
 
 // countedPeople is enough for a company's counts to be stored.

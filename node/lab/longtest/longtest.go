@@ -1,5 +1,5 @@
-// Package longtest marks the tests that `make test` leaves out and `make test-long` runs. It also limits the time of
-// a test that hangs. It is for tests only.
+// Package longtest marks the tests that `make test` leaves out and `make test-long` runs, and those that .ci/run leaves to
+// .ci/full. It also limits the time of a test that hangs. It is for tests only.
 package longtest
 
 import (
@@ -47,6 +47,37 @@ func SkipUnlessKept(tb testing.TB) {
 func Keep(tb testing.TB, reason string) {
 	tb.Helper()
 	kept.Store(tb.Name(), reason)
+	Land(tb, reason)
+}
+
+// SkipLanding leaves a test to .ci/full, by skipping it where the variable LANDING is set, as it is in .ci/run. It is not for
+// a test of a rule, of the store or of the API, because all of those must pass before a commit lands. The reason says why the
+// test is expensive.
+func SkipLanding(tb testing.TB, reason string) {
+	tb.Helper()
+	if os.Getenv("LANDING") != "" {
+		tb.Skipf("left to .ci/full: %s", reason)
+	}
+}
+
+// landing has the names of the running tests that have called Land.
+var landing sync.Map
+
+// SkipLandingUnlessChosen calls SkipLanding, unless the test has called Land or Keep. The fixture that hands out a browser
+// calls it, so a new journey does not make .ci/run slower unless its author asks for that.
+func SkipLandingUnlessChosen(tb testing.TB, reason string) {
+	tb.Helper()
+	test, _, _ := strings.Cut(tb.Name(), "/")
+	if _, ok := landing.Load(test); !ok {
+		SkipLanding(tb, reason)
+	}
+}
+
+// Land lets a journey in a browser run in .ci/run. It must be called before any fixture. The reason names the screen that
+// .ci/run would otherwise not open.
+func Land(tb testing.TB, reason string) {
+	tb.Helper()
+	landing.Store(tb.Name(), reason)
 }
 
 // hangAfter is far longer than any test needs. Under the race detector, with other packages on the same two processors, a

@@ -18,7 +18,7 @@ const (
 	Press = "/v1/punches"
 	// WorkerCheck is not the page's request: the browser checks the service worker some seconds after a page has opened.
 	// It is a GET without a token and with If-None-Match, which gets 304 from memory. All phones have the same ETag.
-	// CurrentWorkerCheckShare and PreviousWorkerCheckShare say how many visits include it.
+	// WorkerCheckShare says how many visits include it.
 	WorkerCheck = "/sw.js"
 )
 
@@ -27,7 +27,6 @@ const renewEvery = 10
 
 // Read returns the path and query for the nth employee of a population, who last came the day before. now is in the
 // employee's zone. Yesterday and today have changed since, and every tenth employee, from n = 9, is due a new plan.
-// Release 0.5 ignores the name older_punches, which its page does not send.
 func Read(n int, now time.Time) string {
 	var have []string
 	for back := 7; back > 1; back-- {

@@ -29,7 +29,7 @@ func TestTheShareOfChecksFollowsFromTheRule(t *testing.T) {
 			}
 		}
 	}
-	if got := float64(mornings) / (weeks * workdays); math.Abs(got-visit.CurrentWorkerCheckShare) > 0.002 {
-		t.Errorf("%.4f of the morning visits check the worker, want %v", got, visit.CurrentWorkerCheckShare)
+	if got := float64(mornings) / (weeks * workdays); math.Abs(got-visit.WorkerCheckShare) > 0.002 {
+		t.Errorf("%.4f of the morning visits check the worker, want %v", got, visit.WorkerCheckShare)
 	}
 }

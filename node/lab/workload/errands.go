@@ -137,7 +137,7 @@ var errands = []errand{
 		{line: "PUT /v1/import-answers", body: answers},
 		{line: "POST /v1/import-answers", body: answers, leaves: finds("/v1/import-answers", "Gone").shown()},
 		{
-			line: "POST /v1/imports", expect: contested, // release 0.5 lacks the route
+			line: "POST /v1/imports",
 			body: `{"records":[{"import":"0123456789abcdef01234567","employee":"ivan","punches":"AZAAAAAAcACAAAAAAAAAAA=="}]}`,
 		},
 	}},

@@ -51,7 +51,8 @@ type Workload struct {
 // CompaniesPerRegion is two, so that a company that is blocked has a neighbour which must not be.
 const CompaniesPerRegion = 2
 
-// WithNewestRules is the number of each region's company that uses rules which the last release cannot read.
+// WithNewestRules is the number of each region's company that uses the newest rules, which an older release may be unable
+// to read.
 const WithNewestRules = 1
 
 // CompanyID names a region's company by its number from 0.

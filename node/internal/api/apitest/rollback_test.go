@@ -45,4 +45,5 @@ func TestTheRollbackCheckShowsResults(t *testing.T) {
 	check("0.5", true, "note: required breaks beside time that is not approved")
 	rules(object{"short_lunch": true})
 	check("0.5", false, "outside_shift.short_lunch", "effect: no hours")
+	check("0.6", true, "0.6 can read the rules of every company")
 }

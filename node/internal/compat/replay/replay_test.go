@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-	"regexp"
 	"strings"
 	"testing"
 
@@ -146,9 +145,9 @@ func (p program) release(t *testing.T) string {
 	if built == "" {
 		t.Skip("it needs the releases: run make compat")
 	}
-	commits := regexp.MustCompile(`(?m)^[0-9a-f]+`).FindAllString(mustRead(t, "../../../../scripts/compat/releases"), -1)
-	if len(commits) == 0 {
-		t.Fatal("scripts/compat/releases lists no release")
+	last, err := cluster.LastRelease(t.Context())
+	if err != nil {
+		t.Fatal(err)
 	}
-	return filepath.Join(built, cmp.Or(p.commit, commits[len(commits)-1]))
+	return filepath.Join(built, cmp.Or(p.commit, last))
 }

@@ -138,6 +138,7 @@ func (w *world) start(name, binary string, database *cluster.Database) *side {
 	maps.Copy(s.values, w.prepared)
 	s.values["url"] = s.cluster.Nodes()[0].PublicURL
 	s.values["keys"] = w.keys
+	s.values["owners-database"] = s.cluster.DatabaseURL(region)
 	return s
 }
 

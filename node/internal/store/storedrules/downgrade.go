@@ -9,8 +9,11 @@ import (
 // This file does to a copy of the rules what the advice of the rollback check tells an operator to do, so that the check can
 // show the hours that result. It knows the features from version 3 on.
 
-// since05 is the version of the features that release 0.5 has added.
-const since05 = 3
+// The versions of the features that releases 0.5 and 0.6 have added.
+const (
+	since05 = 3
+	since06 = 4
+)
 
 // CanDowngrade reports whether RuleSet and Shift remove everything that the release cannot read.
 func (to Release) CanDowngrade() bool { return to.Rules >= since05-1 }
@@ -26,7 +29,8 @@ func (to Release) RuleSet(set *attendance.RuleSet) *attendance.RuleSet {
 		plain.Schedules = append(plain.Schedules, to.schedule(set.Schedules[i]))
 	}
 	for _, h := range set.Holidays {
-		if h.Part == attendance.SubstituteDay || h.Part == attendance.SwappedRestDay {
+		besideHoliday := h.Part == attendance.SubstituteDay || h.Part == attendance.SwappedRestDay
+		if besideHoliday && to.Rules < since06 {
 			h.Part = attendance.Full
 		}
 		plain.Holidays = append(plain.Holidays, h)
@@ -35,6 +39,9 @@ func (to Release) RuleSet(set *attendance.RuleSet) *attendance.RuleSet {
 }
 
 func (to Release) settings(s attendance.Settings) attendance.Settings {
+	if to.Rules >= since06 {
+		return s
+	}
 	s.UsualLunch = nil
 	s.Pay = plainPay(s.Pay)
 	if to.Rules < since05 {
@@ -61,7 +68,9 @@ func (to Release) settings(s attendance.Settings) attendance.Settings {
 }
 
 func (to Release) schedule(s attendance.Schedule) attendance.Schedule {
-	s.OvertimeTiers = plainTiers(s.OvertimeTiers)
+	if to.Rules < since06 {
+		s.OvertimeTiers = plainTiers(s.OvertimeTiers)
+	}
 	s.Cycle = slices.Clone(s.Cycle)
 	for i, shift := range s.Cycle {
 		s.Cycle[i] = to.Shift(shift)
@@ -78,7 +87,9 @@ func (to Release) Shift(shift *attendance.Shift) *attendance.Shift {
 		return to.Shift(shift.Next)
 	}
 	plain := *shift
-	plain.StartWindowMinutes = 0
+	if to.Rules < since06 {
+		plain.StartWindowMinutes = 0
+	}
 	plain.Next = to.Shift(shift.Next)
 	return &plain
 }

@@ -129,7 +129,15 @@ func TestEveryStoredMemberHasItsVersion(t *testing.T) {
 
 // Without this, the rollback check would leave a new rule out of the hours that it shows.
 func TestADowngradeRemovesExactlyWhatAReleaseCannotRead(t *testing.T) {
-	for _, to := range storedrules.Releases[:2] {
+	for _, to := range storedrules.Releases {
+		if !to.CanDowngrade() {
+			continue
+		}
+		restDay := attendance.RuleSet{Holidays: []attendance.Holiday{{Part: attendance.SwappedRestDay}}}
+		kept := to.RuleSet(&restDay).Holidays[0].Part == attendance.SwappedRestDay
+		if want := to.Rules >= storedrules.RestDays.Version; kept != want {
+			t.Errorf("the downgrade for %s keeps a swapped rest day: %t, want %t", to.Name, kept, want)
+		}
 		for member, value := range members(reflect.TypeFor[attendance.Settings]()) {
 			set := attendance.RuleSet{Settings: []attendance.Settings{value.Interface().(attendance.Settings)}}
 			set.Settings[0].WeekStart = 1

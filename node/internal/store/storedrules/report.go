@@ -85,11 +85,20 @@ func (r Report) Adjusted() []string {
 	return slices.Sorted(maps.Keys(found))
 }
 
-// PrintMiscounts says which days a release pays differently in any company.
+// PrintMiscounts says which days a release pays differently in any company. It prints nothing if there are none.
 func (to Release) PrintMiscounts(out io.Writer) {
-	fmt.Fprintf(out, "%s computes these days differently (CHANGELOG.md):\n", to.Name)
+	var miscounts []string
 	for _, release := range Releases[:slices.Index(Releases, to)+1] {
-		fmt.Fprintln(out, " ", release.Miscounts)
+		if release.Miscounts != "" {
+			miscounts = append(miscounts, release.Miscounts)
+		}
+	}
+	if len(miscounts) == 0 {
+		return
+	}
+	fmt.Fprintf(out, "%s computes these days differently (CHANGELOG.md):\n", to.Name)
+	for _, days := range miscounts {
+		fmt.Fprintln(out, " ", days)
 	}
 	fmt.Fprintf(out, " %s\n\n", refolded)
 }

@@ -20,7 +20,7 @@ const (
 	noteVersion = 2
 
 	// PreviousRelease is the release before this one.
-	PreviousRelease = "0.5"
+	PreviousRelease = "0.6"
 )
 
 // Release is an earlier release to which this one can be rolled back.
@@ -30,14 +30,16 @@ type Release struct {
 	Rules int64
 	// Format is the highest format of a finalized database that it reads, and 0 if it reads none.
 	Format int
-	// Miscounts names the days whose hours its successor has corrected. The releases before it miscount them too.
+	// Miscounts names the days whose hours its successor has corrected. The releases before it miscount them too. It is
+	// empty if its successor has corrected none.
 	Miscounts string
 }
 
 // Releases are the targets of a rollback, the newest first. A release stays among them for good, because scripts that were
 // written for its successor ask about it, and because an installation may have upgraded from it directly.
 var Releases = []Release{
-	{Name: PreviousRelease, Rules: 3, Format: 1, Miscounts: "call-outs before a shift, breaks beside unapproved time, and a holiday after a leaver's change of zone"},
+	{Name: PreviousRelease, Rules: 4, Format: 1},
+	{Name: "0.5", Rules: 3, Format: 1, Miscounts: "call-outs before a shift, breaks beside unapproved time, and a holiday after a leaver's change of zone"},
 	{
 		Name: "0.4", Rules: 2, Format: 1,
 		Miscounts: "lunches at a clock change, unequal half days, split shifts without a clock-out, nights with another job or site, " +

@@ -8,14 +8,14 @@ import (
 
 func TestOnlyTheTargetsOfARollbackAreFound(t *testing.T) {
 	for version, want := range map[string]string{
-		"0.5": "0.5", "v0.5.0": "0.5", "0.4": "0.4", "v0.4.1": "0.4", "0.3": "0.3", "v0.3": "0.3", "0.3.12": "0.3",
-		"": "", "0.2": "", "0.30": "", "0.3.": "", "0.3.x": "", "0.6": "",
+		"0.6": "0.6", "0.5": "0.5", "v0.5.0": "0.5", "0.4": "0.4", "v0.4.1": "0.4", "0.3": "0.3", "v0.3": "0.3", "0.3.12": "0.3",
+		"": "", "0.2": "", "0.30": "", "0.3.": "", "0.3.x": "", "0.7": "",
 	} {
 		if got, found := FindRelease(version); got.Name != want || found != (want != "") {
 			t.Errorf("Find(%q) = %q, %t, want %q", version, got.Name, found, want)
 		}
 	}
-	if got, want := ReleaseNames(), "0.5, 0.4 or 0.3"; got != want {
+	if got, want := ReleaseNames(), "0.6, 0.5, 0.4 or 0.3"; got != want {
 		t.Errorf("a refusal names the targets %q, want %q", got, want)
 	}
 }
@@ -40,6 +40,12 @@ func TestAReportKeepsWhatAReleaseDoesNotKnow(t *testing.T) {
 	got = r.UnknownTo(previous)
 	if got[Newer] == nil || got[APIKeys] != nil || got[MakeUpDays] != nil {
 		t.Errorf("%d features are unknown to 0.5, want the rules of a newer release among them, and none that 0.5 has added", len(got))
+	}
+
+	last, _ := FindRelease("0.6")
+	got = r.UnknownTo(last)
+	if got[Newer] == nil || got[RestDays] != nil || got[RestoreWarnings] != nil {
+		t.Errorf("%d features are unknown to 0.6, want the rules of a newer release among them, and none that 0.6 has added", len(got))
 	}
 }
 
