@@ -26,6 +26,8 @@ type employer struct {
 	first     attendance.Date
 	rules     attendance.RuleSet
 	employees []*attendance.Timeline
+	// keepsNotes says whether the latest call of losePending has left the notes and the pending work.
+	keepsNotes bool
 }
 
 func newEmployer(t *testing.T, w *world, seed uint64) *employer {
@@ -83,8 +85,13 @@ func (f *employer) forgetNotes() {
 	f.exec(`DELETE FROM company_documents WHERE company_id = $1 AND name = 'checked_dates'`)
 }
 
-// losePending leaves it to the digests to show what has changed.
+// losePending leaves it to the digests to show what has changed. On every other call it loses nothing, so that the
+// settlement which follows has the notes of the one before, and must not trust them for what has changed since.
 func (f *employer) losePending() {
+	f.keepsNotes = !f.keepsNotes
+	if f.keepsNotes {
+		return
+	}
 	f.exec(`DELETE FROM pending WHERE company_id = $1`)
 	f.forgetNotes()
 }
@@ -156,7 +163,7 @@ type paid struct {
 	Flexitime int64 `json:"flexitime_balance_seconds"`
 }
 
-// exported returns the export of totals by employee. No sweep has got to the pending work before it.
+// exported returns the export of totals by employee.
 func (f *employer) exported(from, to attendance.Date) map[string]paid {
 	f.t.Helper()
 	f.losePending()

@@ -1,6 +1,7 @@
 package batcher
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"log/slog"
@@ -206,7 +207,8 @@ func TestAQuickDatabaseGetsPauses(t *testing.T) {
 }
 
 // TestABusyDatabaseGetsFewerWrites holds that writes which only wait for each other are not begun side by side. A database
-// that is far away gets as many as are allowed.
+// that is far away gets as many as are allowed. Small batches are smallSpacing apart wherever the database is, so at 80 ms it
+// takes four punches a millisecond to need four writes at once.
 func TestABusyDatabaseGetsFewerWrites(t *testing.T) {
 	const quick = 2 * time.Millisecond
 	for name, c := range map[string]struct {
@@ -214,9 +216,12 @@ func TestABusyDatabaseGetsFewerWrites(t *testing.T) {
 		inFlight   int // that are expected at most
 		atLeast    bool
 		afterQuick bool
+		gap        time.Duration // between two punches; a millisecond unless it is set
 	}{
-		"busy": {took: func(n int) time.Duration { return time.Duration(n) * 40 * time.Millisecond }, inFlight: 2, afterQuick: true},
-		"far":  {took: func(int) time.Duration { return 190 * time.Millisecond }, inFlight: 4, atLeast: true},
+		"busy":                                   {took: func(n int) time.Duration { return time.Duration(n) * 40 * time.Millisecond }, inFlight: 2, afterQuick: true},
+		"far":                                    {took: func(int) time.Duration { return 190 * time.Millisecond }, inFlight: 4, atLeast: true},
+		"in the next region":                     {took: func(int) time.Duration { return 80 * time.Millisecond }, inFlight: 4, atLeast: true, gap: time.Millisecond / 4},
+		"in the next region, with small batches": {took: func(int) time.Duration { return 80 * time.Millisecond }, inFlight: 2, atLeast: true},
 	} {
 		t.Run(name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
@@ -241,7 +246,7 @@ func TestABusyDatabaseGetsFewerWrites(t *testing.T) {
 								t.Error(err)
 							}
 						})
-						time.Sleep(time.Millisecond)
+						time.Sleep(cmp.Or(c.gap, time.Millisecond))
 					}
 				}
 				send(50)

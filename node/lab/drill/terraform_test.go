@@ -242,20 +242,16 @@ func awaitCrash(t *testing.T, s *target) {
 }
 
 // watchRegion counts the victim's ready nodes until the returned function is called, which returns the smallest count.
-// The nodes are asked one after the other, so a round can miss both the node that has just become ready and the node that
-// is drained right after it. A count therefore holds only if the next round finds no more nodes.
 func watchRegion(t *testing.T, s *target) (least func() int) {
 	t.Helper()
 	ctx, cancel := context.WithCancel(testContext(t))
 	few := len(s.nodes())
 	var watching sync.WaitGroup
 	watching.Go(func() {
-		previous := few
 		for routine.Sleep(ctx, 20*time.Millisecond) {
-			n, err := readyNodes(ctx, s)
+			n, err := countDuringHandover(func() (int, error) { return readyNodes(ctx, s) })
 			if err == nil {
-				few = min(few, max(previous, n))
-				previous = n
+				few = min(few, n)
 			}
 		}
 	})
@@ -264,6 +260,17 @@ func watchRegion(t *testing.T, s *target) (least func() int) {
 		watching.Wait()
 		return few
 	}
+}
+
+// countDuringHandover returns the number of ready nodes. They are asked one after the other, so a count can miss both the node
+// that has just become ready and the node that is drained right after it. A count of 0 is therefore repeated at once, which
+// finds the first of those two. It does not wait for the next round, because that would hide an outage of a whole round.
+func countDuringHandover(count func() (int, error)) (int, error) {
+	n, err := count()
+	if n > 0 || err != nil {
+		return n, err
+	}
+	return count()
 }
 
 func readyNodes(ctx context.Context, s *target) (n int, err error) {

@@ -141,8 +141,20 @@ func must(t *testing.T, err error) {
 	}
 }
 
-// call sends a request such as "GET /v1/me" until the node has room for it. It returns the response's body, and decodes
-// it into result unless that is nil. A company without a node sends nothing.
+// asksToWait reports whether a refusal is a normal part of a request's course. The seeds share a node, which takes only a few
+// imports at once, and a period is closed and sealed in the background. Any other refusal is a fault that a retry would hide,
+// such as a failed statement or a change that could not be confirmed.
+func asksToWait(refusal []byte) bool {
+	var problem struct{ Code, Detail string }
+	if json.Unmarshal(refusal, &problem) != nil {
+		return false
+	}
+	inBackground := strings.Contains(problem.Detail, "is being sealed") || strings.Contains(problem.Detail, "not been computed yet")
+	return problem.Code == "overloaded" || (problem.Code == "unavailable" && inBackground)
+}
+
+// call sends a request such as "GET /v1/me", and repeats it while the node asks it to wait. It returns the response's body,
+// and decodes it into result unless that is nil. A company without a node sends nothing.
 func (r *run) call(token, line string, body, result any) []byte {
 	r.t.Helper()
 	if r.shop == nil {
@@ -165,7 +177,7 @@ func (r *run) call(token, line string, body, result any) []byte {
 		must(r.t, err)
 		got, err := io.ReadAll(response.Body)
 		must(r.t, cmp.Or(err, response.Body.Close()))
-		if response.Header.Get("Retry-After") != "" && time.Now().Before(deadline) {
+		if response.StatusCode == http.StatusServiceUnavailable && asksToWait(got) && time.Now().Before(deadline) {
 			continue
 		}
 		if response.StatusCode >= 300 {
