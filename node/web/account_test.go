@@ -18,6 +18,7 @@ import (
 	"github.com/zitadel/oidc/v3/example/server/exampleop"
 	idp "github.com/zitadel/oidc/v3/example/server/storage"
 
+	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/node/lab/mailbox"
 )
 
@@ -82,6 +83,7 @@ func (p *tab) backAsOwner() {
 }
 
 func TestOwnerGetsBackByRecoveryCode(t *testing.T) {
+	longtest.Land(t, "it is the journey of the account")
 	t.Parallel()
 	s := newShop(t, "olga")
 	p := s.remindedOwner(s.URL())

@@ -234,14 +234,8 @@ func TestBoardCountsFiltersAndStaysLive(t *testing.T) {
 	o.manager(t, "POST", "/v1/punches", newPunch{idAt(time.Now()), "e1012", "in", "gate-1"}, new(any))
 	p.await(row + `.includes("Clocked in")`)
 	o.manager(t, "POST", "/v1/roster/employees", map[string]string{"employee": "e1025", "name": hostile}, new(any))
-	var looked time.Time
-	wait(t, "the new name on the board", func() bool { // a name is no change of a day, so the board looks once a minute
-		if time.Since(looked) > 3*time.Second { // a new look ends the one before
-			looked = time.Now()
-			js[bool](p, `dispatchEvent(new Event("online"))`)
-		}
-		return js[bool](p, list+`.includes("onerror=")`)
-	})
+	// A name is no change of a day, so the board would look only once a minute.
+	p.refreshUntil("online", func() { p.await(list + `.includes("onerror=")`) })
 	if js[bool](p, `document.title === "run" || document.querySelector("main img") !== null`) {
 		t.Error("the board took a name for HTML")
 	}

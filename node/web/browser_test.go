@@ -75,6 +75,7 @@ func TestMain(m *testing.M) {
 func mustWorld(t *testing.T) *world {
 	t.Helper()
 	longtest.SkipUnlessKept(t)
+	longtest.SkipLandingUnlessChosen(t, "it needs a browser")
 	if _, err := exec.LookPath(chromium()); err != nil {
 		t.Skip("chromium is not on the PATH, so the pages are not tested in a browser: run scripts/setup browser")
 	}
@@ -214,11 +215,15 @@ type tab struct {
 	incidents *incidents
 }
 
+// productionTimers is a script that takes the tempo of tests from a page, for a test of the timers themselves.
+const productionTimers = `delete globalThis.punchclockTempo;`
+
 // newTab returns the tab of a context of chromedp. If the test fails, it logs what went wrong in the tab.
 func newTab(ctx context.Context, t *testing.T) *tab {
 	t.Helper()
 	p := &tab{t, ctx, &incidents{pending: make(map[network.RequestID]string)}}
 	p.do() // Opening the tab here puts a time limit on it.
+	p.beforeEachPage(tempo.Script())
 	if err := chromedp.Listen(ctx, p.incidents.note); err != nil {
 		t.Fatal(err)
 	}
@@ -296,6 +301,16 @@ func (p *tab) await(expression string) {
 	}
 }
 
+// refreshUntil makes the page read its data again and again, until a check that waits has passed. The event is "refresh", which
+// the manager's application hears, or "online", which every page hears. A screen ends one read before it begins the next.
+func (p *tab) refreshUntil(event string, check func()) {
+	p.Helper()
+	refresh := fmt.Sprintf(`dispatchEvent(new Event(%q))`, event)
+	timer := js[int](p, refresh+`, setInterval(() => `+refresh+`, 1000)`)
+	check()
+	js[bool](p, fmt.Sprintf(`clearInterval(%d), true`, timer))
+}
+
 // shows waits until an element has a text.
 func (p *tab) shows(id, text string) {
 	p.Helper()
@@ -344,6 +359,7 @@ func (p *tab) screenshot(file string, width int64) {
 		return
 	}
 	p.await(`!document.querySelector("#punch[aria-disabled=true]")`)
+	js[bool](p, `document.getElementById("toast")?.replaceChildren(), true`)
 	p.do(chromedp.EmulateViewport(width, 760))
 	p.await(fmt.Sprintf("innerWidth === %d", width))
 	js[bool](p, "scrollTo(0, 0), new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(() => drawn(true))))")

@@ -29,7 +29,7 @@ func TestAChineseBrowserGetsChinesePagesWithNamesByPinyin(t *testing.T) {
 		m.await(fmt.Sprintf(`document.querySelector("h1")?.textContent === %q && %s`, screen, byPinyin))
 	}
 
-	k := s.open("/kiosk", s.TokenOf("kiosk", "door"), unhurried, speaks("zh-CN"))
+	k := s.open("/kiosk", s.TokenOf("kiosk", "door"), speaks("zh-CN"))
 	k.await(byPinyin)
 	k.hit("李娜")
 	k.hit("确认")

@@ -18,7 +18,7 @@ func NewConsole() (http.Handler, error) {
 	content["/console"] = content["/console.html"]
 	delete(content, "/console.html")
 	for name, text := range content {
-		p.add(name, text, content)
+		p.add(name, text)
 	}
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if p.Serve(w, r) == 0 {

@@ -21,6 +21,6 @@ func TestASlowRegionServesWhileTheOthersAreDown(t *testing.T) {
 	t.Parallel()
 	s := newShop(t, "anna")
 	endpoints := fmt.Sprintf(`localStorage.setItem("punchclock.endpoints", '[%q, %q]')`, s.node("us-east").PublicURL, s.node("eu-west").PublicURL)
-	p := s.open("/board/timesheets", s.token, endpoints, slowOrDown)
+	p := s.open("/board/timesheets", s.token, endpoints, productionTimers, slowOrDown)
 	p.await(`document.querySelector("[data-person=anna]")`)
 }

@@ -4,9 +4,12 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+
+	"github.com/punchclock/punchclock/node/lab/longtest"
 )
 
 func TestOwnerReadsWhoChangedWhat(t *testing.T) {
+	longtest.Land(t, "it is the journey of the history")
 	s := newShop(t, "anna", "mia", "olga")
 	owner := s.SessionOf(s.OwnerCode("olga"))
 	s.PostAs(owner, "/v1/roster/employees", []object{{"employee": "mia", "name": "Mia Novak"}, {"employee": "anna", "name": "Anna Berg", "team": "Bar"}})

@@ -15,6 +15,7 @@ import (
 	"testing"
 
 	"github.com/punchclock/punchclock/node/internal/api/apitest"
+	"github.com/punchclock/punchclock/node/lab/longtest"
 )
 
 // copySecret reads the secret that a dialog shows once, and closes the dialog.
@@ -46,6 +47,7 @@ func startExample(t *testing.T, environment ...string) *bufio.Reader {
 }
 
 func TestTheExampleProgramRunsOnAKeyFromTheBrowser(t *testing.T) {
+	longtest.Land(t, "it is the journey of API keys")
 	t.Parallel()
 	// Only a node in this process has the fake dialer, so the world lends just its browser.
 	browser := mustWorld(t)

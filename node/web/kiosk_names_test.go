@@ -13,7 +13,7 @@ func TestKioskClocksInByNameAndPIN(t *testing.T) {
 	})
 	person{s.world, s.company, ""}.listed(t, "Anna Berg")
 	s.Punch(s.TokenOf("employee", "jose"), "jose", "in", time.Now().Add(-20*time.Minute))
-	k := s.kiosk(unhurried)
+	k := s.kiosk()
 	k.sees(hostile)
 	k.sound()
 	k.hit("José Ruiz")

@@ -52,7 +52,7 @@ func TestKioskNeverRecordsAPINAsAPerson(t *testing.T) {
 	s := newShop(t, "e12")
 	s.Post("/v1/roster/employees", object{"employee": "e12", "name": "Felix", "pin": "4716"})
 	person{s.world, s.company, ""}.listed(t, "Felix")
-	k := s.kiosk(unhurried)
+	k := s.kiosk()
 	k.awaitPeople()
 	k.types("4716")
 	if js[bool](k.tab, `document.querySelector("#prompt button") !== null || document.body.innerText.includes("4716")`) {
@@ -89,10 +89,3 @@ func TestKioskWithoutPINsRecordsAnUnknownNumberOnRequest(t *testing.T) {
 	k.click("#prompt button")
 	k.holds("1099")
 }
-
-// unhurried stretches the kiosk's timeouts, so that on a busy machine it still waits for a PIN and for its check.
-const unhurried = `{
-	const later = setTimeout;
-	window.setTimeout = (work, wait, ...more) => later(work, wait >= 3000 ? 40 * wait : wait, ...more);
-	AbortSignal.timeout = () => undefined;
-}`

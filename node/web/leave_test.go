@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/punchclock/punchclock/node/internal/api/apitest"
+	"github.com/punchclock/punchclock/node/lab/longtest"
 )
 
 // requestLeave asks for the first kind of leave on the phone page.
@@ -26,6 +27,7 @@ func (p *tab) approveRequests() {
 }
 
 func TestLeaveFromThePhoneToTheInbox(t *testing.T) {
+	longtest.Land(t, "it is the journey of time off and the inbox")
 	t.Parallel()
 	s := newShop(t, "anna", "ben")
 	s.Post("/v1/roster/employees", []object{{"employee": "anna", "name": "Anna Keller"}, {"employee": "ben", "name": "Ben Okafor"}})

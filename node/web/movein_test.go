@@ -1,8 +1,13 @@
 package web_test
 
-import "testing"
+import (
+	"testing"
+
+	"github.com/punchclock/punchclock/node/lab/longtest"
+)
 
 func TestACompanyMovesIn(t *testing.T) {
+	longtest.Land(t, "it is the journey of the imports of rotas and balances")
 	t.Parallel()
 	s := newShop(t)
 	s.Post("/v1/roster/employees", map[string]string{"employee": "7", "name": "Özlem Berg"})

@@ -19,6 +19,7 @@ import (
 	"github.com/zitadel/oidc/v3/pkg/op"
 
 	"github.com/punchclock/punchclock/node/lab/cluster"
+	"github.com/punchclock/punchclock/node/lab/longtest"
 )
 
 // accounts are the people whom the issuer knows. Each has a subject that is no employee id.
@@ -112,6 +113,7 @@ func (p *tab) signInAtIssuer() {
 }
 
 func TestSignInAtAnIssuer(t *testing.T) {
+	longtest.Land(t, "it is the journey of signing in at an identity provider")
 	t.Parallel()
 	w := mustWorld(t)
 	addr := freeAddr(t)

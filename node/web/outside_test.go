@@ -147,6 +147,7 @@ func TestACompanyChoosesFromWhenShortLunchesWait(t *testing.T) {
 }
 
 func TestManagerDecidesAboutTimeOutsideTheShift(t *testing.T) {
+	longtest.Land(t, "it is the journey of time outside the shift")
 	t.Parallel()
 	s := newPlant(t, newShop)
 	s.badge(s.on(6, 5, 50), s.on(6, 16, 0))

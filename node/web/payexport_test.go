@@ -155,6 +155,7 @@ func TestPayrollExportRefusals(t *testing.T) {
 }
 
 func TestClerkSavesALayoutAndDownloadsIt(t *testing.T) {
+	longtest.Land(t, "it is the journey of export layouts")
 	t.Parallel()
 	s := newShop(t, "anna")
 	in := s.Punch(s.token, "anna", "in", s.At(1, 0))

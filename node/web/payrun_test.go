@@ -7,6 +7,8 @@ import (
 	"time"
 
 	"github.com/chromedp/chromedp"
+
+	"github.com/punchclock/punchclock/node/lab/longtest"
 )
 
 // openPayRun goes to the run that begins on a date.
@@ -25,9 +27,7 @@ func (p *tab) visitPayRun(date string) {
 // seesOnRefresh waits for a text that depends on a fold or on a device's report.
 func (p *tab) seesOnRefresh(text string) {
 	p.Helper()
-	timer := js[int](p, `dispatchEvent(new Event("refresh")), setInterval(() => dispatchEvent(new Event("refresh")), 1500)`)
-	p.sees(text)
-	js[bool](p, fmt.Sprintf(`clearInterval(%d), true`, timer))
+	p.refreshUntil("refresh", func() { p.sees(text) })
 }
 
 // closePayRun confirms with "Close pay run", which needs a clean checklist, or with "Close anyway".
@@ -99,6 +99,7 @@ func newUntidyWeek(t *testing.T) untidyWeek {
 }
 
 func TestClerkClosesAPayRunAndFindsAdjustmentsInTheNext(t *testing.T) {
+	longtest.Land(t, "it is the journey of the pay run")
 	t.Parallel()
 	w := newUntidyWeek(t)
 	clerk := w.TokenOf("payroll", "pat")
@@ -135,7 +136,6 @@ func TestClerkClosesAPayRunAndFindsAdjustmentsInTheNext(t *testing.T) {
 	p.sees("Correction by Mia Torres Forgot to clock out Worked +3:00") // the closed run paid until the end of the shift
 	w.PostAs(w.kiosk, "/v1/punches", object{"id": idAt(w.on(2, 1)), "employee": "ben", "kind": "in", "source": "door"})
 	p.seesOnRefresh("A punch arrived after closing (Front door) Worked +6:00")
-	p.await(`!document.getElementById("toast").textContent`)
 	p.picture("payrun-adjustments")
 	if file := p.download("Download CSV"); !regexp.MustCompile(`Anna Berg,.*,3\.00,`).Match(file) {
 		t.Errorf("the next run's file lacks Anna's 3 hours:\n%s", file)

@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"testing"
 	"time"
+
+	"github.com/punchclock/punchclock/node/lab/longtest"
 )
 
 // saves submits the open dialog and waits for it to close.
@@ -15,6 +17,7 @@ func (p *tab) saves(button string) {
 }
 
 func TestAnOwnerHiresAndInvitesPeople(t *testing.T) {
+	longtest.Land(t, "it is the journey of the list of people")
 	t.Parallel()
 	s := newShop(t, "ben")
 	s.Post("/v1/roster/employees", []object{
@@ -73,6 +76,7 @@ func TestAnOwnerHiresAndInvitesPeople(t *testing.T) {
 }
 
 func TestAnOwnerKeepsAPersonUpToDate(t *testing.T) {
+	longtest.Land(t, "it is the journey of a person's record")
 	t.Parallel()
 	s := newShop(t, "anna", "ben")
 	s.Post("/v1/roster/badges", object{"badge": "106", "employee": "ben"})

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/internal/tempo"
+	"github.com/punchclock/punchclock/node/lab/longtest"
 )
 
 // hostile is text that a careless page would run.
@@ -81,6 +82,7 @@ func (p *tab) ask(at, reason string) {
 }
 
 func TestPersonAsksForACorrectionAndSeesTheDecision(t *testing.T) {
+	longtest.Land(t, "it is the journey of the phone's timesheet")
 	t.Parallel()
 	w := mustWorld(t)
 	grace, p := w.person("grace"), w.tab(t)

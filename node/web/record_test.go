@@ -9,6 +9,8 @@ import (
 	"time"
 
 	"github.com/chromedp/chromedp"
+
+	"github.com/punchclock/punchclock/node/lab/longtest"
 )
 
 // witness is Anna's phone, which has the receipts of two days in a period that ended over two weeks ago.
@@ -128,6 +130,7 @@ const (
 )
 
 func TestPhoneVerifiesItsStatement(t *testing.T) {
+	longtest.Land(t, "it is the journey of the phone's statements")
 	t.Parallel()
 	s := newShop(t, "anna", "ben", "cem")
 	w := newWitness(s)

@@ -16,6 +16,7 @@ import (
 	"github.com/jackc/pgx/v5/pgxpool"
 
 	"github.com/punchclock/punchclock/node/lab/cluster"
+	"github.com/punchclock/punchclock/node/lab/longtest"
 )
 
 // TestReleasesPagesKeepWhatTheyStored lets the pages of each release store a sign-in and punches that they cannot send.
@@ -38,9 +39,16 @@ func TestReleasesPagesKeepWhatTheyStored(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	last, err := cluster.LastRelease(t.Context())
+	if err != nil {
+		t.Fatal(err)
+	}
 	for _, file := range found {
 		release := strings.TrimSuffix(file, pages)
 		t.Run(filepath.Base(release), func(t *testing.T) {
+			if filepath.Base(release) != last {
+				longtest.SkipLanding(t, "it runs an earlier release than the last")
+			}
 			t.Parallel()
 			upgradePages(t, filepath.Join(release, "bin", "punchclock"), today)
 		})
@@ -252,8 +260,9 @@ func (p *tab) update() {
 func (p *tab) runsPageOf(web string) {
 	p.Helper()
 	script := js[string](p, `new URL(document.querySelector("script[type=module]").src).pathname`)
-	if _, err := os.Stat(filepath.Join(web, "dist", script)); err != nil {
-		p.Fatalf("the page runs %s, which is not that of the node: %v", script, err)
+	worker, err := os.ReadFile(filepath.Join(web, "dist", "sw.js")) // it lists the files of the clock-in page and the kiosk
+	if err != nil || !strings.Contains(string(worker), script) {
+		p.Fatalf("the page runs %s, which is not that of the node (%v)", script, err)
 	}
 }
 

@@ -3,9 +3,12 @@ package web_test
 import (
 	"bytes"
 	"testing"
+
+	"github.com/punchclock/punchclock/node/lab/longtest"
 )
 
 func TestAFigureOfTheAttendanceReportOpensItsDays(t *testing.T) {
+	longtest.Land(t, "it is the journey of the attendance report")
 	t.Parallel()
 	s := newShop(t, "anna", "ben")
 	s.Post("/v1/roster/employees", []object{{"employee": "anna", "name": "Anna", "team": "Bar"}, {"employee": "ben", "name": formulaName}})

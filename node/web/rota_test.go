@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/punchclock/punchclock/node/internal/api/apitest"
+	"github.com/punchclock/punchclock/node/lab/longtest"
 )
 
 // shiftCell finds a cell of the rota by a person's name and a date of the week on screen.
@@ -35,6 +36,7 @@ func (p *tab) planShift(name, date, start, end string) {
 }
 
 func TestRotaJourney(t *testing.T) {
+	longtest.Land(t, "it is the journey of the rota")
 	t.Parallel()
 	s := newShop(t)
 	const anna, ben, carla = "Anna Weber", "Ben Okafor", "Carla Ruiz"

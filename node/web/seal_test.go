@@ -11,6 +11,7 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"github.com/punchclock/punchclock/node/internal/tempo"
+	"github.com/punchclock/punchclock/node/lab/longtest"
 )
 
 // newSealShop is a shop whose last weekly run has ended. Six days ago Anna worked in Soho and Ben in Venice.
@@ -63,6 +64,7 @@ func (s *shop) verify(p *tab, file []byte) string {
 }
 
 func TestAClosedRunIsSealedAndItsFilesVerify(t *testing.T) {
+	longtest.Land(t, "it is the journey of a run's seal")
 	t.Parallel()
 	s := newSealShop(t)
 	p := s.open("/board/payrun/"+s.DateIn(-6), s.TokenOf("payroll", "pat"))

@@ -7,11 +7,13 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/api/apitest"
+	"github.com/punchclock/punchclock/node/lab/longtest"
 )
 
 const noOpenDialog = `!document.querySelector("dialog[open]")`
 
 func TestSettingsKeepWhatFormsDoNotShow(t *testing.T) {
+	longtest.Land(t, "it is the journey of the forms of rules")
 	t.Parallel()
 	s := newShop(t, "ann")
 	s.WorkedHours("ann", 2, 9)
@@ -97,6 +99,7 @@ func TestSettingsKeepWhatFormsDoNotShow(t *testing.T) {
 }
 
 func TestSettingsOfCompanyHolidaysAndKiosks(t *testing.T) {
+	longtest.Land(t, "it is the journey of the settings")
 	t.Parallel()
 	s := newShop(t)
 	api[object](s, s.token, "PUT /v1/company", object{"setup_done": true}, 200)
@@ -149,8 +152,8 @@ func TestSettingsOfCompanyHolidaysAndKiosks(t *testing.T) {
 	api[object](s, token, "POST /v1/sources/front-door/contact", nil, 204)
 	p.hit("Close")
 	p.sees("Front door Paired")
-	js[int](p, `window.confirm = () => true; setInterval(() => dispatchEvent(new Event("refresh")), 2000)`) // contacts are written in batches
-	p.sees("Last contact")
+	js[bool](p, `window.confirm = () => true; true`)
+	p.seesOnRefresh("Last contact") // contacts are written in batches
 	p.sound()
 	p.hit("Edit Front door")
 	p.hit("Disconnect")

@@ -14,6 +14,7 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/api/apitest"
 	"github.com/punchclock/punchclock/node/lab/cluster"
+	"github.com/punchclock/punchclock/node/lab/longtest"
 )
 
 // runInit starts `punchclock init`, leaves it running until the test ends, and returns the link that it prints.
@@ -158,6 +159,7 @@ func followGuide(p *tab, zone string) {
 
 // The rule about own pay holds for owners too, so the guide must not touch her hours.
 func TestSetupWithoutSelfApproval(t *testing.T) {
+	longtest.Land(t, "it is the journey of the setup guide")
 	t.Parallel()
 	s := newShop(t, "owner")
 	s.WorkedHours("owner", 2, 9)

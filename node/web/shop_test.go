@@ -86,12 +86,10 @@ func (p *tab) choose(selector, value string) {
 	js[bool](p, fmt.Sprintf(`Object.assign(document.querySelector(%q), { value: %q }).dispatchEvent(new Event("change"))`, selector, value))
 }
 
-// comesTo makes the page read again every two seconds, until an element has a text.
+// comesTo makes the page read again until an element has a text.
 func (p *tab) comesTo(selector, text string) {
 	p.Helper()
-	js[bool](p, `window.again = setInterval(() => dispatchEvent(new Event("online")), 2000), dispatchEvent(new Event("online"))`)
-	p.await(fmt.Sprintf("document.querySelector(%q).textContent.includes(%q)", selector, text))
-	js[bool](p, `clearInterval(again), true`)
+	p.refreshUntil("online", func() { p.await(fmt.Sprintf("document.querySelector(%q).textContent.includes(%q)", selector, text)) })
 }
 
 func rowOf(employee string) string {

@@ -50,6 +50,7 @@ func (p *tab) signOff(people int) {
 }
 
 func TestASupervisorSignsOffHerTeamUntilSomethingChanges(t *testing.T) {
+	longtest.Land(t, "it is the journey of sign-off")
 	t.Parallel()
 	runSignOff(t, newPlant(t, newShop))
 }

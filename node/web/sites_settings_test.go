@@ -5,11 +5,13 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/api/apitest"
+	"github.com/punchclock/punchclock/node/lab/longtest"
 )
 
 const standingInVenice = `navigator.geolocation.getCurrentPosition = (found) => found({coords: {latitude: 33.985047, longitude: -118.469483, accuracy: 20}})`
 
 func TestSitesAndJobsAreSetUpInThePages(t *testing.T) {
+	longtest.Land(t, "it is the journey of sites and jobs")
 	t.Parallel()
 	s := newShop(t, "ann")
 	api[object](s, s.token, "PUT /v1/source-names/door", object{"name": "Front door"}, 204)

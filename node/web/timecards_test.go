@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+
+	"github.com/punchclock/punchclock/node/lab/longtest"
 )
 
 func TestTimecardsAreImportedInSeveralBatches(t *testing.T) {
@@ -37,6 +39,7 @@ func TestTimecardsAreImportedInSeveralBatches(t *testing.T) {
 }
 
 func TestATimecardIsReplacedAndUndone(t *testing.T) {
+	longtest.Land(t, "it is the journey of the import of timecards")
 	t.Parallel()
 	s := newShop(t, "anna")
 	date := s.DateIn(-3)

@@ -12,6 +12,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/days"
+	"github.com/punchclock/punchclock/node/lab/longtest"
 )
 
 type gridPage struct {
@@ -166,6 +167,7 @@ func TestTimesheetsOrderAndScope(t *testing.T) {
 }
 
 func TestTimesheetsByKeyboardAndOnPaper(t *testing.T) {
+	longtest.Land(t, "it is the journey of the timesheets")
 	t.Parallel()
 	s, day := sheetShop(t, newShop)
 	date := day.Format(time.DateOnly)

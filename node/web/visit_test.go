@@ -15,6 +15,7 @@ import (
 
 	"github.com/chromedp/cdproto/page"
 
+	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/node/lab/visit"
 )
 
@@ -159,6 +160,7 @@ func TestPhoneClocksOutWhileItsReadIsRefused(t *testing.T) {
 }
 
 func TestPhoneFollowsTheRotaOnNodesWithAndWithoutVisits(t *testing.T) {
+	longtest.Land(t, "it is the journey of the phone's shifts")
 	t.Parallel()
 	s := newShop(t, "felix")
 	p := s.watchedPhone()

@@ -4,27 +4,20 @@ package web
 
 import (
 	"bytes"
-	"compress/gzip"
+	"cmp"
 	"crypto/sha256"
-	"embed"
 	"encoding/base64"
 	"errors"
 	"fmt"
 	"html"
-	"io/fs"
 	"net/http"
 	"path"
 	"strconv"
 	"strings"
-	"sync"
 
 	"github.com/punchclock/punchclock/node/internal/access/provider"
+	"github.com/punchclock/punchclock/node/internal/api/compression"
 )
-
-//go:generate go run ./bundle
-
-//go:embed dist
-var dist embed.FS
 
 // Config is what the pages need to know of a deployment.
 type Config struct {
@@ -66,13 +59,15 @@ type Pages struct {
 	policy  string
 	version string
 	signIn  bool // whether there is an identity provider
+
+	compressor compression.Compressor
 }
 
 // file is a file in each encoding.
 type file struct {
 	contentType, cache, etag string
 	plain                    []byte
-	compressed               map[string]func() []byte // by the name of the encoding
+	compressed               []compression.Form // the smallest first
 }
 
 // types maps file extensions to content types. The operating system's table is not used, because it may differ.
@@ -90,9 +85,6 @@ const assetsPath = "/assets/"
 // workerCache lets a browser keep the service worker's script for a day, after which it would bypass its cache anyway.
 // Shared caches must not keep the script, because a page that knows of a new version has to get it.
 const workerCache = "private, max-age=86400"
-
-// encodings are the compressed forms, the smallest first.
-var encodings = []struct{ name, ext string }{{"br", ".br"}, {"gzip", ".gz"}}
 
 // New reads the embedded pages and completes them for the deployment.
 func New(cfg Config) (*Pages, error) {
@@ -137,7 +129,7 @@ func New(cfg Config) (*Pages, error) {
 		content[path] = bytes.ReplaceAll(content[path], []byte("VERSION"), []byte(p.version))
 	}
 	for name, text := range content {
-		p.add(name, text, content)
+		p.add(name, text)
 	}
 	p.files["/sw.js"].cache = workerCache
 	for _, path := range documents {
@@ -172,42 +164,16 @@ func moveHelp(content map[string][]byte) (paths []string) {
 	return paths
 }
 
-// read returns the embedded files that are wanted, by path.
-func read(wanted func(name string) bool) (map[string][]byte, error) {
-	content := make(map[string][]byte)
-	err := fs.WalkDir(dist, "dist", func(path string, entry fs.DirEntry, err error) error {
-		if name := strings.TrimPrefix(path, "dist"); err == nil && !entry.IsDir() && wanted(name) {
-			content[name], err = dist.ReadFile(path)
-		}
-		return err
-	})
-	if err != nil {
-		return nil, fmt.Errorf("pages: %w", err)
-	}
-	return content, nil
-}
-
-// add registers a file with its compressed forms. Assets were compressed when they were bundled. Other files, except PNG
-// images, are compressed by the node, because New may have filled in settings. That waits for their first request, because
-// compressing all help pages would take most of the processor time of a node's start.
-func (p *Pages) add(name string, text []byte, content map[string][]byte) {
-	contentType := types[path.Ext(name)]
-	if path.Ext(name) == "" {
-		contentType = types[".html"]
-	}
-	if contentType == "" {
-		return // a .br or .gz file, which is added together with its original
-	}
-	f := &file{contentType: contentType, cache: "no-cache", etag: `"` + hash(text) + `"`, plain: text, compressed: make(map[string]func() []byte)}
-	if strings.HasPrefix(name, assetsPath) { // named by its content
+// add registers a file.
+func (p *Pages) add(name string, text []byte) {
+	extension := cmp.Or(path.Ext(name), ".html")
+	f := &file{contentType: types[extension], cache: "no-cache", etag: `"` + hash(text) + `"`, plain: text}
+	switch {
+	case strings.HasPrefix(name, assetsPath): // named by its content
 		f.cache = "public, max-age=31536000, immutable"
-	} else if path.Ext(name) != ".png" {
-		f.compressed["gzip"] = sync.OnceValue(func() []byte { return compress(text) })
-	}
-	for _, e := range encodings {
-		if made := content[name+e.ext]; made != nil {
-			f.compressed[e.name] = func() []byte { return made }
-		}
+		f.compressed = p.compressor.Smallest(text)
+	case path.Ext(name) != ".png":
+		f.compressed = compression.Quick(text)
 	}
 	p.files[name] = f
 }
@@ -215,14 +181,6 @@ func (p *Pages) add(name string, text []byte, content map[string][]byte) {
 func hash(parts ...[]byte) string {
 	sum := sha256.Sum256(bytes.Join(parts, []byte{0}))
 	return base64.RawURLEncoding.EncodeToString(sum[:12])
-}
-
-func compress(text []byte) []byte {
-	var b bytes.Buffer
-	w := gzip.NewWriter(&b)
-	_, _ = w.Write(text) // a Buffer never fails
-	_ = w.Close()
-	return b.Bytes()
 }
 
 // Serve responds to a request for a page or one of its files, and returns the status. It returns 0 and writes nothing if
@@ -261,10 +219,10 @@ func (p *Pages) Serve(w http.ResponseWriter, r *http.Request) (status int) {
 		return http.StatusNotModified
 	}
 	body := f.plain
-	for _, e := range encodings {
-		if made := f.compressed[e.name]; made != nil && accepts(r, e.name) {
-			h.Set("Content-Encoding", e.name)
-			body = made()
+	for _, form := range f.compressed {
+		if accepts(r, form.Encoding) {
+			h.Set("Content-Encoding", form.Encoding)
+			body = form.Bytes()
 			break
 		}
 	}

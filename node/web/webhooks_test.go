@@ -6,9 +6,12 @@ import (
 	"testing"
 
 	standard "github.com/standard-webhooks/standard-webhooks/libraries/go"
+
+	"github.com/punchclock/punchclock/node/lab/longtest"
 )
 
 func TestAnOwnerAddsTestsAndRemovesAWebhook(t *testing.T) {
+	longtest.Land(t, "it is the journey of webhooks")
 	t.Parallel()
 	// Only a node in this process has the fake dialer, so the world lends just its browser.
 	browser := mustWorld(t)

@@ -152,6 +152,7 @@ func TestExplanationRoute(t *testing.T) {
 }
 
 func TestManagerFixesADayAndTheEmployeeSeesWhy(t *testing.T) {
+	longtest.Land(t, "it is the journey of a day and its explanation")
 	t.Parallel()
 	s, date := forgetfulShop(t, newShop)
 	p := s.board()

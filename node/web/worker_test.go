@@ -15,6 +15,7 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"github.com/punchclock/punchclock/node/lab/cluster"
+	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/node/lab/visit"
 	"github.com/punchclock/punchclock/node/web"
 )
@@ -47,9 +48,10 @@ func TestAPhoneChecksItsWorkerOnceIn24Hours(t *testing.T) {
 	}
 }
 
-// TestReleaseChecksItsWorkerOnEveryVisitAndIsReplaced holds the lab's share for the previous release. It then upgrades and
-// rolls back within a day, in which the browser's own rule would not make the current page check.
+// TestReleaseChecksItsWorkerOnEveryVisitAndIsReplaced starts with the last release whose page is checked on every visit. It
+// then upgrades and rolls back within a day, in which the browser's own rule would not make the current page check.
 func TestReleaseChecksItsWorkerOnEveryVisitAndIsReplaced(t *testing.T) {
+	longtest.SkipLanding(t, "it runs an earlier release than the last")
 	const previous = "8b0c2b5" // release 0.5
 	root := os.Getenv("PUNCHCLOCK_LAB_RELEASES")
 	if root == "" {
@@ -63,9 +65,6 @@ func TestReleaseChecksItsWorkerOnEveryVisitAndIsReplaced(t *testing.T) {
 	}
 	w := releaseWorld(t, release)
 	phone := newCommuter(t, w)
-	if visit.PreviousWorkerCheckShare != 1 {
-		t.Errorf("the lab's share is %v, but this test awaits a check on every visit", visit.PreviousWorkerCheckShare)
-	}
 	var at time.Duration
 	for _, at = range workingWeek() {
 		p := phone.open(at)

@@ -1,5 +1,5 @@
-// Package tempo is the one setting by which tests change a node's timers. It does not choose those timers, and it leaves
-// them as they are in production.
+// Package tempo is the one setting by which tests change the timers of a node and of its pages. It does not choose those
+// timers, and it leaves them as they are in production.
 //
 // A node's timers suit a server of its own. A test shares two processors with dozens of other tests, so there a healthy
 // request can miss its deadline, and the test spends most of its time waiting for polls. At the tempo of tests, polls are
@@ -11,6 +11,7 @@ package tempo
 
 import (
 	"context"
+	"fmt"
 	"time"
 )
 
@@ -33,6 +34,11 @@ func Flags() []string {
 		// These two are not deadlines, but a busy machine would look like an overloaded node to them.
 		"--overload-wait=1h", "--queue-max-wait=1h",
 	}
+}
+
+// Script returns JavaScript that gives a page the tempo of tests. A browser must run it before the page's own scripts.
+func Script() string {
+	return fmt.Sprintf("globalThis.punchclockTempo = { pollDivisor: %d, deadlineFactor: %d };", pollDivisor, deadlineFactor)
 }
 
 // LimitsOnly is the value of Variable for longer time limits without more frequent polls, which suits a distant database.

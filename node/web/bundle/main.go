@@ -1,15 +1,13 @@
-// Command bundle builds the pages: it bundles the sources in node/web/src and app, names files by their content and compresses
-// them. It also renders the users' manuals and the API's reference as help pages. `go generate` runs it, and the result is
-// committed. It serves nothing.
+// Command bundle builds the pages: it bundles the sources in node/web/src and app, and gives each asset an address that has a
+// hash of its content. It also renders the users' manuals and the API's reference as help pages. `go generate` runs it, and
+// the result is committed. It neither compresses nor serves anything.
 package main
 
 import (
 	"bytes"
-	"compress/gzip"
 	"encoding/json"
 	"errors"
 	"fmt"
-	"maps"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -17,7 +15,6 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/andybalholm/brotli"
 	"github.com/evanw/esbuild/pkg/api"
 )
 
@@ -25,9 +22,6 @@ var pages = []string{"index.html", "board.html", "kiosk.html", "console.html", "
 
 func main() {
 	files, err := build("src")
-	if err == nil {
-		err = compressAssets(files)
-	}
 	if err == nil {
 		err = write("dist", files)
 	}
@@ -54,7 +48,7 @@ func write(dir string, files map[string][]byte) error {
 	return nil
 }
 
-// build returns the files of the folder dist, except the compressed copies.
+// build returns the files of the folder dist.
 func build(src string) (map[string][]byte, error) {
 	src, err := filepath.Abs(src)
 	if err != nil {
@@ -71,14 +65,18 @@ func build(src string) (map[string][]byte, error) {
 	if err := inlineReload(files, src); err != nil {
 		return nil, err
 	}
-	for _, f := range assets {
-		name := "assets/" + filepath.Base(f.Path)
-		source, _, _ := strings.Cut(filepath.Base(f.Path), "-")
-		source += filepath.Ext(name)
-		for _, page := range pages {
-			files[page] = bytes.ReplaceAll(files[page], []byte(`"`+source+`"`), []byte(`"/`+name+`"`))
+	addresses := make(map[string]string)
+	for _, asset := range assets {
+		name, err := addAsset(files, addresses, asset)
+		if err != nil {
+			return nil, err
 		}
-		files[name] = f.Contents
+		for _, page := range pages {
+			files[page] = bytes.ReplaceAll(files[page], []byte(`"`+name+`"`), []byte(`"/assets/`+addresses[name]+`"`))
+		}
+	}
+	if files["assets.json"], err = json.MarshalIndent(addresses, "", "\t"); err != nil {
+		return nil, err
 	}
 	if err := buildHelp(filepath.Join(src, "../../.."), files); err != nil {
 		return nil, err
@@ -183,36 +181,18 @@ func finishWorker(files map[string][]byte) error {
 	return failure(result.Errors)
 }
 
-// compressAssets adds the compressed copies of all assets. It is not part of build, because it takes most of the time,
-// and the tests can check the committed copies by decompressing them.
-func compressAssets(files map[string][]byte) error {
-	for _, name := range slices.Collect(maps.Keys(files)) {
-		if !isAsset(name) {
-			continue
-		}
-		if err := compress(files, name); err != nil {
-			return err
-		}
-	}
-	return nil
-}
+// hashedName matches the name of an asset, and has the parts before and after its hash as groups.
+var hashedName = regexp.MustCompile(`^(.+)-[A-Z0-9]{8}(\.\w+)$`)
 
-func isAsset(name string) bool { return strings.HasPrefix(name, "assets/") }
-
-// compress adds the file in the two encodings that browsers take.
-func compress(files map[string][]byte, name string) error {
-	var br, gz bytes.Buffer
-	b := brotli.NewWriterLevel(&br, brotli.BestCompression)
-	z, err := gzip.NewWriterLevel(&gz, gzip.BestCompression)
-	if err != nil {
-		return err
+// addAsset stores an asset under its name without the hash, and returns that name. Git stores a changed file as a difference
+// only if its name stays the same. The node serves the asset under its hashed name, which it finds in addresses.
+func addAsset(files map[string][]byte, addresses map[string]string, asset api.OutputFile) (name string, err error) {
+	hashed := filepath.Base(asset.Path)
+	name = hashedName.ReplaceAllString(hashed, "$1$2")
+	if other, taken := addresses[name]; taken {
+		return "", fmt.Errorf("the assets %s and %s would both be stored as %s: give one of them another name", other, hashed, name)
 	}
-	_, err = b.Write(files[name])
-	_, err2 := z.Write(files[name])
-	if err := errors.Join(err, err2, b.Close(), z.Close()); err != nil {
-		return err
-	}
-	files[name+".br"] = br.Bytes()
-	files[name+".gz"] = gz.Bytes()
-	return nil
+	addresses[name] = hashed
+	files["assets/"+name] = asset.Contents
+	return name, nil
 }

@@ -3,16 +3,12 @@ package main
 import (
 	"bytes"
 	"compress/gzip"
-	"io"
 	"io/fs"
-	"maps"
 	"os"
 	"path/filepath"
 	"regexp"
 	"strings"
 	"testing"
-
-	"github.com/andybalholm/brotli"
 )
 
 const (
@@ -43,44 +39,34 @@ func committed(t *testing.T) map[string][]byte {
 	return files
 }
 
-// decompressed returns the content of a file in the encoding that its name gives.
-func decompressed(name string, content []byte) ([]byte, error) {
-	switch filepath.Ext(name) {
-	case ".br":
-		return io.ReadAll(brotli.NewReader(bytes.NewReader(content)))
-	case ".gz":
-		reader, err := gzip.NewReader(bytes.NewReader(content))
-		if err != nil {
-			return nil, err
-		}
-		return io.ReadAll(reader)
-	default:
-		return content, nil
-	}
-}
-
 func TestCommittedPagesAreBuiltFromTheSources(t *testing.T) {
-	built, err := build("../src")
+	want, err := build("../src")
 	if err != nil {
 		t.Fatal(err)
 	}
-	want := maps.Clone(built)
-	for name, content := range built {
-		if isAsset(name) {
-			want[name+".br"] = content
-			want[name+".gz"] = content
-		}
-	}
-	for name, content := range committed(t) {
-		got, err := decompressed(name, content)
-		if wanted, ok := want[name]; err != nil || !ok || !bytes.Equal(got, wanted) {
-			t.Errorf("%s holds %d bytes (%v), and the sources give %d others: run make generate and commit node/web/dist", name, len(got), err, len(wanted))
+	for name, got := range committed(t) {
+		if wanted, ok := want[name]; !ok || !bytes.Equal(got, wanted) {
+			t.Errorf("%s holds %d bytes, and the sources give %d others: run make generate and commit node/web/dist", name, len(got), len(wanted))
 		}
 		delete(want, name)
 	}
 	for name := range want {
 		t.Errorf("%s is missing in node/web/dist: run make generate and commit it", name)
 	}
+}
+
+// zippedSize returns the size of an asset for a browser that takes only gzip.
+func zippedSize(t *testing.T, content []byte) int {
+	t.Helper()
+	var zipped bytes.Buffer
+	w, err := gzip.NewWriterLevel(&zipped, gzip.BestCompression)
+	if err == nil {
+		_, err = w.Write(content)
+	}
+	if err != nil || len(content) == 0 || w.Close() != nil {
+		t.Fatalf("an asset of %d bytes cannot be compressed: %v", len(content), err)
+	}
+	return zipped.Len()
 }
 
 func TestPagesAreSmall(t *testing.T) {
@@ -97,17 +83,17 @@ func checkSize(t *testing.T, files map[string][]byte, page string, limit int) {
 	t.Helper()
 	script, first := 0, len(files[page])
 	for _, match := range named.FindAllSubmatch(files[page], -1) {
-		name := strings.TrimPrefix(string(match[1]), "/")
+		name := hashedName.ReplaceAllString(strings.TrimPrefix(string(match[1]), "/"), "$1$2")
 		switch filepath.Ext(name) {
 		case ".js":
-			script += len(files[name+".gz"])
+			script += zippedSize(t, files[name])
 			for _, other := range imported.FindAllSubmatch(files[name], -1) {
 				if !bytes.Contains(files[page], other[1]) {
 					t.Errorf("the page does not name %s, so it is not counted and costs a round trip", other[1])
 				}
 			}
 		case ".css":
-			first += len(files[name+".gz"])
+			first += zippedSize(t, files[name])
 		}
 	}
 	t.Logf("%d bytes of compressed script; %d bytes before the first paint", script, first)

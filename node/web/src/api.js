@@ -2,6 +2,7 @@
 // an answer means is in docs/integrating/device-client.md.
 
 import { read, write } from "./store.js";
+import { limit } from "./tempo.ts";
 import { traceHeaders } from "./trace.ts";
 
 const firstWait = 3_000; // for an answer, while another endpoint may be better
@@ -63,7 +64,7 @@ async function ask(endpoint, token, wait, { method = "GET", path, body, etag, if
       ...traceHeaders(endpoint, punch),
     },
     body: body instanceof Blob ? body : body && JSON.stringify(body),
-    signal: AbortSignal.timeout(wait),
+    signal: AbortSignal.timeout(limit(wait)),
     redirect: "error", // the token is for this endpoint
     credentials: "omit",
     keepalive: path === "/v1/punches" || method === "DELETE", // a person presses and closes the page

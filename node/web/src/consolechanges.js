@@ -3,6 +3,7 @@
 import { refusalText } from "./consolerefusals";
 import { element, get } from "./dom.js";
 import { t } from "./messages.js";
+import { limit } from "./tempo.ts";
 
 const hour = 3600e9; // nanoseconds
 const durations = { until_back: 0, minutes_15: hour / 4, hour_1: hour, hours_4: 4 * hour };
@@ -72,7 +73,7 @@ const values = () => ({ region: change.region, ...Object.fromEntries(new FormDat
 const commandInstead = () => !mayChangeCompanies && changes[change.kind].command;
 
 const send = (method, url, body) => fetch(url, {
-  method, headers: { Authorization: `Bearer ${token}` }, body: body && JSON.stringify(body), credentials: "omit", signal: AbortSignal.timeout(20_000),
+  method, headers: { Authorization: `Bearer ${token}` }, body: body && JSON.stringify(body), credentials: "omit", signal: AbortSignal.timeout(limit(20_000)),
 }).catch(() => undefined);
 
 function explain() {

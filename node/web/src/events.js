@@ -1,5 +1,6 @@
 // Streams of server-sent events. EventSource cannot send a token, so the pages read the streams themselves.
 
+import { limit } from "./tempo.ts";
 import { traceHeaders } from "./trace.ts";
 
 // readEvents reads a stream until it ends, is silent for longer than patience, or the page is hidden. It
@@ -8,7 +9,7 @@ export async function readEvents(url, { token, last, patience, onEvent }) {
   const stop = new AbortController();
   const rest = () => document.hidden && stop.abort();
   document.addEventListener("visibilitychange", rest);
-  let watchdog = setTimeout(() => stop.abort(), patience);
+  let watchdog = setTimeout(() => stop.abort(), limit(patience));
   try {
     const response = await fetch(url, {
       headers: { Authorization: `Bearer ${token}`, ...(last && { "Last-Event-ID": last }), ...traceHeaders(url) },
@@ -25,7 +26,7 @@ export async function readEvents(url, { token, last, patience, onEvent }) {
       text = events.pop();
       for (const event of events) {
         clearTimeout(watchdog);
-        watchdog = setTimeout(() => stop.abort(), patience);
+        watchdog = setTimeout(() => stop.abort(), limit(patience));
         const [id, data] = event.split("\n").map((line) => line.slice(line.indexOf(": ") + 2));
         try {
           if (data) onEvent(JSON.parse(data), id);

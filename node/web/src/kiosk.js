@@ -14,12 +14,13 @@ import { flush, heldHere, press, report, seen, start } from "./outbox.js";
 import { deviceName, everyone, find, findNumber, isKnown, jobName, loadPeople, mayBePIN, refreshPeople, zone, zoneOf } from "./people.js";
 import { enrol, redeemLink, signIn, stored } from "./session.js";
 import { punches, read, refusesStorage, write } from "./store.js";
+import { limit } from "./tempo.ts";
 import { clockDate, hour, minutes, withZone } from "./time.js";
 
 const greets = 5_000; // how long a greeting stays until the next person comes
 const shown = 4; // greetings at once, when people pass faster than they can read
-const patience = 15_000; // for the rest of a number or a PIN
-const pinWait = 3_000; // for the answer about a PIN: people stand in line
+const patience = limit(15_000); // for the rest of a number or a PIN
+const pinWait = limit(3_000); // for the answer about a PIN: people stand in line
 const reportEvery = 4 * 60_000; // a kiosk that is silent for longer holds back the board
 const retryEvery = 15_000; // while there is no connection
 const peopleEvery = 3_600_000;

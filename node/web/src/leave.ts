@@ -8,6 +8,7 @@ import { request } from "./api.js";
 import { element, get, show } from "./dom.js";
 import { t } from "./messages.js";
 import { newID } from "./outbox.js";
+import { oneAtATime } from "./serial";
 import { isShown } from "./tabs";
 
 const say = texts({
@@ -73,7 +74,9 @@ export const explainFlexitime = (): void =>
 
 const chosenYear = (): number => leaveYearOf(field("from").value, shown?.from);
 
-async function load(): Promise<void> {
+const load: () => Promise<void> = oneAtATime(readLeave);
+
+async function readLeave(): Promise<void> {
   if (!isShown("leave") || document.hidden) return;
   const mine = ++reads;
   const chosen = chosenYear();

@@ -2,11 +2,12 @@
 // answers. The page loads this file when someone signs in there, or for a new token.
 
 import { exchange, prepare, redeem } from "./providers.ts";
+import { limit } from "./tempo.ts";
 import * as oauth from "./vendor/oauth4webapi.js";
 
 const client = ({ client: id }) => ({ client_id: id });
 const server = ({ issuer, authorize, token }) => ({ issuer, authorization_endpoint: authorize, token_endpoint: token });
-const options = () => ({ [oauth.allowInsecureRequests]: location.protocol === "http:", signal: AbortSignal.timeout(15_000) });
+const options = () => ({ [oauth.allowInsecureRequests]: location.protocol === "http:", signal: AbortSignal.timeout(limit(15_000)) });
 
 // tokens returns what the page keeps. The nodes take the access token. If their audience is the client itself, they take
 // the ID token: access tokens of some issuers are for the issuer alone.

@@ -2,6 +2,7 @@
 
 import { clockOffset, request, resendSince, Trouble, uploadsIn } from "./api.js";
 import * as store from "./store.js";
+import { limit } from "./tempo.ts";
 
 // pause is how long one press counts.
 export const pause = 3_000;
@@ -12,7 +13,7 @@ const witnessFor = 400 * 24 * 3_600_000; // a phone's receipts whose period it h
 const atOnce = 4; // punches sent one by one: a browser has six connections to a node. Others follow as a batch
 const batch = 500; // punches of one request
 const liveFor = 5 * 60_000; // a younger press is retried like its first attempt, without waiting for the upload slot
-export const choiceFor = 8_000; // a kiosk keeps a punch back for this long while its person chooses a job
+export const choiceFor = limit(8_000); // a kiosk keeps a punch back for this long while its person chooses a job
 const mostLive = 20; // more recent presses than this are a backlog, which is cheaper as a batch
 
 const channel = new BroadcastChannel("punchclock");

@@ -7,6 +7,7 @@ import { sendFor } from "./outbox.js";
 import { agree, tellFailure } from "./questions";
 import { add, affectedBy, amend, everyone, parked, samePerson, switchTo } from "./sessions";
 import { forget, read, write, writeList } from "./store.js";
+import { limit } from "./tempo.ts";
 
 const early = 60_000; // a session is renewed this long before it ends
 
@@ -236,7 +237,7 @@ export async function leaveForIssuer(provider) {
   location.assign(url);
 }
 
-const briefly = (work) => Promise.race([work.catch(() => {}), new Promise((done) => setTimeout(done, 3_000))]); // the person waits
+const briefly = (work) => Promise.race([work.catch(() => {}), new Promise((done) => setTimeout(done, limit(3_000)))]); // the person waits
 
 // end removes a session's receipts and statements, and ends it on the server if that answers. Punches that wait stay on the device.
 async function end({ token, company, employee }) {

@@ -2,6 +2,7 @@
 
 import { useEffect, useState } from "preact/hooks";
 import { request, Trouble } from "../../src/api.js";
+import { oneAtATime } from "../../src/serial";
 import type { components, paths } from "./schema";
 
 export type Schemas = components["schemas"];
@@ -156,17 +157,15 @@ export function useLoad<T>(key: string, load: () => Promise<T>): Load<T> {
   const [state, setState] = useState<Load<T> & { key?: string }>({});
   useEffect(() => {
     const listening = new AbortController();
-    let latest = 0;
-    const run = async (): Promise<void> => {
-      const mine = ++latest;
+    const run: () => Promise<void> = oneAtATime(async () => {
+      if (listening.signal.aborted) return;
       const result = await load().then(
         (data) => ({ data }),
         (error: unknown) => ({ error }),
       );
       if ("data" in result && result.data instanceof Object) sources.set(result.data, { read: load, reload: run });
-      if (mine === latest && !listening.signal.aborted)
-        setState((old) => ({ key, data: old.key === key ? old.data : undefined, ...result }));
-    };
+      if (!listening.signal.aborted) setState((old) => ({ key, data: old.key === key ? old.data : undefined, ...result }));
+    });
     for (const name of ["refresh", "online", "renewed"]) addEventListener(name, run, { signal: listening.signal });
     run();
     return () => listening.abort();

@@ -2,6 +2,7 @@
 
 import type { ComponentChildren, VNode } from "preact";
 import { useEffect, useId, useLayoutEffect, useRef, useState } from "preact/hooks";
+import { limit } from "../../src/tempo";
 import { type Load, refresh } from "./api";
 import { describe } from "./form";
 import { word } from "./words";
@@ -142,7 +143,7 @@ export function toast(text: string): void {
   const node = document.getElementById("toast");
   node?.replaceChildren(text);
   clearTimeout(toastTimer);
-  toastTimer = setTimeout(() => node?.replaceChildren(), 5_000);
+  toastTimer = setTimeout(() => node?.replaceChildren(), limit(5_000));
 }
 
 /** Keeps rarely needed content out of the way. A field inside that the browser refuses opens it, or the form would fail unseen. */

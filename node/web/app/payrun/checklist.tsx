@@ -2,6 +2,7 @@
 
 import type { ComponentChildren, VNode } from "preact";
 import { useEffect } from "preact/hooks";
+import { poll } from "../../src/tempo";
 import { address, type Load, refresh, type Schemas, useGet } from "../lib/api";
 import { useApp } from "../lib/context";
 import { describe } from "../lib/form";
@@ -90,7 +91,7 @@ export function Checklist({ list }: { list: List }): VNode {
   if (signsOff) checks.push({ key: "sign_off", ...signOffCheck(signOffs) });
   const openFirst = checks.toSorted((a, b) => Number(a.passed ?? false) - Number(b.passed ?? false));
   useEffect(() => {
-    const timer = list.computing ? setTimeout(refresh, 3_000) : undefined;
+    const timer = list.computing ? setTimeout(refresh, poll(3_000)) : undefined;
     return () => clearTimeout(timer);
   }, [list]);
   return (

@@ -2,6 +2,7 @@
 
 import type { ComponentChildren, VNode } from "preact";
 import { useEffect } from "preact/hooks";
+import { poll } from "../../src/tempo";
 import { type Load, Refusal, type Schemas, sourceOf } from "../lib/api";
 import { dateTime } from "../lib/format";
 import { Loaded } from "../lib/ui";
@@ -17,7 +18,7 @@ type Coverage = Schemas["ReportCoverage"];
 export function LoadedSums<T extends Coverage>({ from, children }: { from: Load<T>; children(data: T): ComponentChildren }): VNode {
   const { data, error } = from;
   useEffect(() => {
-    const timer = data?.settled === false ? setTimeout(sourceOf(data).reload, 5_000) : undefined;
+    const timer = data?.settled === false ? setTimeout(sourceOf(data).reload, poll(5_000)) : undefined;
     return () => clearTimeout(timer);
   }, [from]);
   if (error instanceof Refusal && error.code === "too_large") return <p class="notice">{t("too_large")}</p>;

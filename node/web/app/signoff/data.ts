@@ -1,6 +1,7 @@
 // Reads and changes the sign-offs of a run, for any number of people.
 
 import { useEffect } from "preact/hooks";
+import { poll } from "../../src/tempo";
 import { address, call, type Load, type Params, type Schemas, sourceOf, useLoad } from "../lib/api";
 
 export type SignOffs = Schemas["SignOffs"];
@@ -22,7 +23,7 @@ export function useSignOffs(params?: Params): Load<SignOffs | undefined> {
   const load = useLoad(address(path, params), async () => params && readAll(params));
   const { data } = load;
   useEffect(() => {
-    const timer = data?.settled === false ? setTimeout(sourceOf(data).reload, 3_000) : undefined;
+    const timer = data?.settled === false ? setTimeout(sourceOf(data).reload, poll(3_000)) : undefined;
     return () => clearTimeout(timer);
   }, [data]);
   return load;

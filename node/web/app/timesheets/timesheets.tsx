@@ -3,6 +3,7 @@
 import "./timesheets.css";
 import type { VNode } from "preact";
 import { useEffect, useState } from "preact/hooks";
+import { poll } from "../../src/tempo";
 import { DayDialog } from "../day/day";
 import { refresh, useGet, useLoad } from "../lib/api";
 import { useApp } from "../lib/context";
@@ -38,7 +39,7 @@ export function Timesheets(): VNode {
   const { may, company } = useApp();
   const [printing, setPrinting] = useState(false);
   useEffect(() => {
-    const timer = load.data?.settled === false ? setTimeout(refresh, 5_000) : undefined;
+    const timer = load.data?.settled === false ? setTimeout(refresh, poll(5_000)) : undefined;
     return () => clearTimeout(timer);
   }, [load]);
   useEffect(() => {

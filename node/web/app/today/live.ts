@@ -2,11 +2,12 @@
 
 import { useEffect, useState } from "preact/hooks";
 import { isLive } from "../../src/live.js";
+import { poll } from "../../src/tempo";
 import type { Load } from "../lib/api";
 import { type Board, readRows, type View } from "./rows";
 
 const pageSize = 100;
-const pause = 5_000; // the least time between reads, however many events come
+const pause = poll(5_000); // the least time between reads, however many events come
 const longPause = 60_000; // names and completeness change without an event
 const settle = 600; // a node rounds the age of a response to a second
 
