@@ -1,6 +1,6 @@
-// Package punchclock_test holds the rules of the project: which package may import which, what each package must have,
+// Package repository_test holds the rules of the project: which package may import which, what each package must have,
 // how statements are written, and that the documentation hangs together. It tests no behaviour.
-package punchclock_test
+package repository_test
 
 import (
 	"fmt"
@@ -8,16 +8,25 @@ import (
 	"go/parser"
 	"go/token"
 	"io/fs"
+	"os"
 	"path"
 	"path/filepath"
 	"slices"
-	"strconv"
 	"strings"
 	"sync"
 	"testing"
 )
 
 const module = "github.com/punchclock/punchclock"
+
+// TestMain moves to the module's root, from which all tests of this package name their files.
+func TestMain(m *testing.M) {
+	if err := os.Chdir("../.."); err != nil {
+		fmt.Fprintln(os.Stderr, err)
+		os.Exit(1)
+	}
+	os.Exit(m.Run())
+}
 
 // sourceFile is one parsed Go file of the module.
 type sourceFile struct {
@@ -85,43 +94,4 @@ func matches(patterns []string, pkg string) bool {
 		below, tree := strings.CutSuffix(p, "/...")
 		return pkg == below || (tree && strings.HasPrefix(pkg, below+"/"))
 	})
-}
-
-func TestEveryPackageKeepsToTheImportTable(t *testing.T) {
-	for _, f := range sources(t) {
-		if f.pkg == "." {
-			continue // this test, which imports no package of the module
-		}
-		allowed, known := mayImport[f.pkg]
-		if !known {
-			t.Errorf("%s: package %s has no row in the import table. Decide which packages of the module it may import, and add it to mayImport in imports_test.go.", f.path, f.pkg)
-			continue
-		}
-		allowed = slices.Concat(allowed, allMay)
-		if f.test {
-			allowed = slices.Concat(allowed, []string{f.pkg, "node/lab/longtest", "node/internal/testkit/..."}, testsMayImport[f.pkg])
-		}
-		for _, spec := range f.ast.Imports {
-			imported, err := strconv.Unquote(spec.Path.Value)
-			if err != nil {
-				t.Fatalf("%s: %v", f.at(spec.Pos()), err)
-			}
-			imported, ours := strings.CutPrefix(imported, module+"/")
-			if ours && !matches(allowed, imported) {
-				t.Errorf("%s: %s imports %s, which the import table does not allow. Declare an interface in the importing package and let package node join the two, or move the code. If the architecture must change, change the table in imports_test.go.",
-					f.at(spec.Pos()), f.pkg, imported)
-			}
-		}
-	}
-}
-
-func TestTheImportTableKeepsTheLaboratoryOutOfTheProduct(t *testing.T) {
-	lab := []string{"node/lab/...", "node/cmd/punchclock-lab", "node/internal/api/apitest", "node/internal/testkit/..."}
-	for pkg, allowed := range mayImport {
-		for _, other := range allowed {
-			if !matches(lab, pkg) && (matches(lab, other) || other == "node/...") {
-				t.Errorf("the import table lets %s import %s. No product package may import the laboratory.", pkg, other)
-			}
-		}
-	}
 }

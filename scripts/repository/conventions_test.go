@@ -1,4 +1,4 @@
-package punchclock_test
+package repository_test
 
 import (
 	"go/ast"
@@ -52,7 +52,7 @@ func TestNamesSayWhatAPackageIsFor(t *testing.T) {
 		if slices.Contains(badNames, name) {
 			t.Errorf("%s: the name %s does not say what the package is for, or hides a well-known package. Name it for its role or its technology.", f.path, name)
 		}
-		if base := path.Base(f.pkg); f.pkg != "." && name != "main" && name != base {
+		if base := path.Base(f.pkg); name != "main" && name != base {
 			t.Errorf("%s: the package is named %s and lies in %s. Give both one name.", f.path, name, base)
 		}
 	}

@@ -1,4 +1,4 @@
-package punchclock_test
+package repository_test
 
 import (
 	"go/ast"

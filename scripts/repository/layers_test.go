@@ -1,0 +1,193 @@
+package repository_test
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+)
+
+// layer is a group of packages that may import the same things. In both lists, "x/..." is x and all packages below it.
+type layer struct {
+	name     string
+	packages []string
+	// mayImport names layers and packages. Every layer that is not independent may also import the basics.
+	mayImport []string
+	// reason is what a failure tells the author of a forbidden import.
+	reason string
+}
+
+const (
+	basics      = "the basics"
+	calculation = "the calculation"
+	rules       = "the rules"
+	cluster     = "the cluster"
+	gate        = "the gate"
+	punchPath   = "the path of a punch"
+	connections = "the connections"
+	contract    = "the store's interface"
+	devices     = "the devices"
+	lab         = "the lab"
+	independent = "the independent programs"
+)
+
+// layers says which packages of this module may import which. A package belongs to the first layer that lists it, so a new
+// one below node/internal is among the rules, and needs no entry. Tests may import anything, because a real part proves more
+// than a fake.
+var layers = []layer{
+	{
+		name: independent, packages: []string{"node/lab/payroll", "docs/...", "scripts/...", "terraform/..."},
+		mayImport: []string{"node/internal/routine"},
+		reason:    "Integrators copy these programs, or they are built on their own, so they use nothing of the product.",
+	},
+	{
+		name: "the audit", packages: []string{"node/lab/drill/audit"}, mayImport: []string{"node/lab/cluster"},
+		reason: "The audit shares no logic with the product whose work it checks.",
+	},
+	{
+		name: lab, packages: []string{"node/lab/...", "node/cmd/punchclock-lab"},
+		mayImport: []string{
+			lab, independent, devices, "the audit", "node/adminapi", "node/auth", "node/config", "node/enrol",
+			"node/internal/access/signin", "node/internal/store/compact", "node/internal/store/statements",
+			"node/internal/store/storedrules", "node/internal/testkit/sqlrelay", "tracing/monitoring",
+		},
+		reason: "The lab sees a node from the outside, as a device or an operator does.",
+	},
+	{
+		name: "the test kit", mayImport: []string{"node/...", "region/..."},
+		packages: []string{"node/internal/testkit/...", "node/internal/api/apitest", "node/client/clienttest", "node/punch/punchtest"},
+	},
+	{
+		name: "the assembly", packages: []string{"node", "node/cmd/punchclock", "node/companies", "node/internal/firstrun/..."},
+		mayImport: []string{
+			"the assembly", "the API", "the pages", "the store", contract, connections, rules, calculation, punchPath, gate, cluster, devices,
+		},
+		reason: "The product never imports the lab or the test kit.",
+	},
+	{
+		name: "the API", packages: []string{"node/httpapi"},
+		mayImport: []string{contract, rules, calculation, gate, "node/internal/routing/forward"},
+		reason:    "Handlers reach the store and the path of a punch through interfaces, which package node fills.",
+	},
+	{
+		name: "the pages", packages: []string{"node/web/..."},
+		mayImport: []string{"node/internal/access/provider", "node/internal/api/compression"},
+		reason:    "Pages call the API from a browser, so nothing of the node is in them.",
+	},
+	{
+		name: "the store", packages: []string{"node/crdb"},
+		mayImport: []string{contract, connections, rules, calculation, "node/internal/routing"},
+		reason:    "The store knows nothing of HTTP or of the other nodes.",
+	},
+	{
+		name: contract, packages: []string{"node/internal/store"}, mayImport: []string{connections, rules, calculation},
+		reason: "The interface knows neither its implementation nor its callers.",
+	},
+	{
+		name: connections, packages: []string{"node/internal/store/dbconn", "node/internal/store/statements"},
+		reason: "Connections know no tables.",
+	},
+	{
+		name: gate, packages: []string{"node/admission", "node/fair", "node/peer/peerpb"},
+		reason: "A refusal is decided before anything is known about the request.",
+	},
+	{
+		name: punchPath, packages: []string{"node/listener", "node/dispatch", "node/batcher", "node/peer"}, mayImport: []string{gate},
+		reason: "No rule of attendance may delay a punch, and the steps of its path are joined only by package node.",
+	},
+	{
+		name: cluster, mayImport: []string{cluster, "node/peer/peerpb"},
+		packages: []string{
+			"region/dns", "region/gossip/...", "node/adminapi", "node/console", "node/controls", "node/health", "node/keyrotation",
+			"node/rehome", "node/backup", "node/internal/routing/...",
+		},
+		reason: "Where work is done does not depend on what the work is.",
+	},
+	{
+		name: devices, packages: []string{"node/client", "node/gateway", "node/canary"}, mayImport: []string{devices, "node/terminal"},
+		reason: "A device reaches a node only through its API.",
+	},
+	{
+		name: basics,
+		packages: []string{
+			"node/punch", "node/zone", "node/certs", "node/internal/access/bearer", "node/internal/routine", "node/internal/tempo",
+			"node/internal/usertext", "region", "tracing",
+		},
+		reason: "Every layer imports the basics, so they depend on none.",
+	},
+	{
+		name: calculation, packages: []string{"node/attendance", "node/internal/days/sitesource", "node/internal/people/names"},
+		mayImport: []string{calculation},
+		reason:    "A day is a pure function of punches and rules, which a verifier must be able to compute again.",
+	},
+	{name: "the monitoring", packages: []string{"tracing/monitoring"}, reason: "Alerts know a node only by its metrics."},
+	{
+		name: rules, packages: []string{"node/..."}, mayImport: []string{rules, calculation},
+		reason: "A subject's rules are handed their facts. Declare an interface, and let package node join the two.",
+	},
+}
+
+func layerOf(pkg string) (found layer, known bool) {
+	i := slices.IndexFunc(layers, func(l layer) bool { return matches(l.packages, pkg) })
+	if i < 0 {
+		return layer{}, false
+	}
+	return layers[i], true
+}
+
+func (l layer) allows(imported string) bool {
+	other, known := layerOf(imported)
+	if other.name == basics && l.name != independent {
+		return true
+	}
+	return known && (slices.Contains(l.mayImport, other.name) || matches(l.mayImport, imported))
+}
+
+func TestEveryPackageKeepsToItsLayer(t *testing.T) {
+	for _, f := range sources(t) {
+		own, known := layerOf(f.pkg)
+		if !known {
+			t.Errorf("%s: package %s belongs to no layer. Add it to one in layers_test.go.", f.path, f.pkg)
+		}
+		if !known || f.test {
+			continue
+		}
+		for _, spec := range f.ast.Imports {
+			imported, err := strconv.Unquote(spec.Path.Value)
+			if err != nil {
+				t.Fatalf("%s: %v", f.at(spec.Pos()), err)
+			}
+			imported, ours := strings.CutPrefix(imported, module+"/")
+			if ours && !own.allows(imported) {
+				t.Errorf("%s: %s is part of %s, and must not import %s. %s", f.at(spec.Pos()), f.pkg, own.name, imported, own.reason)
+			}
+		}
+	}
+}
+
+func TestTheLayersForbidTheUsualMistakes(t *testing.T) {
+	for pkg, mistakes := range map[string][]string{
+		"node":                      {"node/lab/cluster", "node/internal/testkit", "node/internal/api/apitest"},
+		"node/punch":                {"node/attendance", "node/admission"},
+		"node/attendance":           {"node/timesheet", "node/roster", "node/crdb"},
+		"node/batcher":              {"node/attendance", "node/dispatch", "node/crdb"},
+		"node/dispatch":             {"node/peer", "node/batcher", "region/gossip"},
+		"node/httpapi":              {"node/crdb", "node/dispatch", "node/internal/store/dbconn", "node/web"},
+		"node/crdb":                 {"node/httpapi", "node/admission", "region/gossip"},
+		"node/internal/change":      {"node/crdb", "node/internal/store", "node/httpapi"},
+		"node/internal/new/subject": {"node/crdb", "node/internal/store/dbconn", "node/batcher", "node/client", "node/lab/longtest"},
+		"node/client":               {"node/httpapi", "node/attendance"},
+		"node/web":                  {"node/auth", "node/internal/store"},
+		"node/lab/drill":            {"node/crdb", "node/httpapi", "node/attendance"},
+		"node/lab/drill/audit":      {"node/client", "node/internal/store/compact"},
+		"node/lab/payroll":          {"node/punch"},
+		"region/gossip":             {"node/batcher", "node/board"},
+	} {
+		own, _ := layerOf(pkg)
+		for _, imported := range mistakes {
+			if own.allows(imported) {
+				t.Errorf("%s may import %s, want that forbidden", pkg, imported)
+			}
+		}
+	}
+}
