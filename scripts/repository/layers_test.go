@@ -11,13 +11,15 @@ import (
 type layer struct {
 	name     string
 	packages []string
-	// mayImport names layers and packages. Every layer that is not independent may also import the basics.
-	mayImport []string
+	// mayImport names layers and packages. Every layer may also import the plumbing, and the basics unless it stands apart.
+	mayImport   []string
+	standsApart bool
 	// reason is what a failure tells the author of a forbidden import.
 	reason string
 }
 
 const (
+	plumbing    = "the plumbing"
 	basics      = "the basics"
 	calculation = "the calculation"
 	rules       = "the rules"
@@ -37,11 +39,11 @@ const (
 var layers = []layer{
 	{
 		name: independent, packages: []string{"node/lab/payroll", "docs/...", "scripts/...", "terraform/..."},
-		mayImport: []string{"node/internal/routine"},
-		reason:    "Integrators copy these programs, or they are built on their own, so they use nothing of the product.",
+		standsApart: true,
+		reason:      "Integrators copy these programs, or they are built on their own, so they use nothing of the product.",
 	},
 	{
-		name: "the audit", packages: []string{"node/lab/drill/audit"}, mayImport: []string{"node/lab/cluster"},
+		name: "the audit", packages: []string{"node/lab/drill/audit"}, mayImport: []string{"node/lab/cluster"}, standsApart: true,
 		reason: "The audit shares no logic with the product whose work it checks.",
 	},
 	{
@@ -61,12 +63,13 @@ var layers = []layer{
 		name: "the assembly", packages: []string{"node", "node/cmd/punchclock", "node/companies", "node/internal/firstrun/..."},
 		mayImport: []string{
 			"the assembly", "the API", "the pages", "the store", contract, connections, rules, calculation, punchPath, gate, cluster, devices,
+			"node/auth", "region/...",
 		},
 		reason: "The product never imports the lab or the test kit.",
 	},
 	{
 		name: "the API", packages: []string{"node/httpapi"},
-		mayImport: []string{contract, rules, calculation, gate, "node/internal/routing/forward"},
+		mayImport: []string{contract, rules, calculation, gate, "node/auth", "node/internal/routing/forward"},
 		reason:    "Handlers reach the store and the path of a punch through interfaces, which package node fills.",
 	},
 	{
@@ -76,7 +79,7 @@ var layers = []layer{
 	},
 	{
 		name: "the store", packages: []string{"node/crdb"},
-		mayImport: []string{contract, connections, rules, calculation, "node/internal/routing"},
+		mayImport: []string{contract, connections, rules, calculation, "node/auth", "node/internal/routing"},
 		reason:    "The store knows nothing of HTTP or of the other nodes.",
 	},
 	{
@@ -96,9 +99,21 @@ var layers = []layer{
 		reason: "No rule of attendance may delay a punch, and the steps of its path are joined only by package node.",
 	},
 	{
-		name: cluster, mayImport: []string{cluster, "node/peer/peerpb"},
+		name: "the check of tokens", packages: []string{"node/auth"},
+		mayImport: []string{
+			"node/enrol", "node/internal/access/apikey", "node/internal/access/provider", "node/internal/access/rights",
+			"node/internal/store/lookback", "node/internal/store/optional", "node/internal/store/readbatch",
+		},
+		reason: "It lies on the path of a punch, which no rule of attendance may delay.",
+	},
+	{
+		name: "the regions", packages: []string{"region/dns", "region/gossip/..."}, mayImport: []string{"region/..."}, standsApart: true,
+		reason: "The folder region decides where work is done, and knows nothing of the node that does it.",
+	},
+	{
+		name: cluster, mayImport: []string{cluster, "region/...", "node/peer/peerpb"},
 		packages: []string{
-			"region/dns", "region/gossip/...", "node/adminapi", "node/console", "node/controls", "node/health", "node/keyrotation",
+			"node/adminapi", "node/console", "node/controls", "node/health", "node/keyrotation",
 			"node/rehome", "node/backup", "node/internal/routing/...",
 		},
 		reason: "Where work is done does not depend on what the work is.",
@@ -108,12 +123,16 @@ var layers = []layer{
 		reason: "A device reaches a node only through its API.",
 	},
 	{
-		name: basics,
-		packages: []string{
-			"node/punch", "node/zone", "node/certs", "node/internal/access/bearer", "node/internal/routine", "node/internal/tempo",
-			"node/internal/usertext", "region", "tracing",
-		},
-		reason: "Every layer imports the basics, so they depend on none.",
+		name: plumbing, packages: []string{"node/internal/routine", "node/internal/tempo", "tracing"}, standsApart: true,
+		reason: "Every layer imports the plumbing, so it depends on none.",
+	},
+	{
+		name: basics, packages: []string{"node/punch", "node/zone", "node/certs", "region"}, standsApart: true,
+		reason: "The domain's packages are leaves.",
+	},
+	{
+		name: basics, packages: []string{"node/internal/access/bearer", "node/internal/usertext"},
+		reason: "Nearly every layer imports the basics, so they depend on none.",
 	},
 	{
 		name: calculation, packages: []string{"node/attendance", "node/internal/days/sitesource", "node/internal/people/names"},
@@ -122,7 +141,7 @@ var layers = []layer{
 	},
 	{name: "the monitoring", packages: []string{"tracing/monitoring"}, reason: "Alerts know a node only by its metrics."},
 	{
-		name: rules, packages: []string{"node/..."}, mayImport: []string{rules, calculation},
+		name: rules, packages: []string{"node/..."}, mayImport: []string{rules, calculation, "node/auth"},
 		reason: "A subject's rules are handed their facts. Declare an interface, and let package node join the two.",
 	},
 }
@@ -137,7 +156,7 @@ func layerOf(pkg string) (found layer, known bool) {
 
 func (l layer) allows(imported string) bool {
 	other, known := layerOf(imported)
-	if other.name == basics && l.name != independent {
+	if other.name == plumbing || (other.name == basics && !l.standsApart) {
 		return true
 	}
 	return known && (slices.Contains(l.mayImport, other.name) || matches(l.mayImport, imported))
@@ -168,7 +187,9 @@ func TestEveryPackageKeepsToItsLayer(t *testing.T) {
 func TestTheLayersForbidTheUsualMistakes(t *testing.T) {
 	for pkg, mistakes := range map[string][]string{
 		"node":                      {"node/lab/cluster", "node/internal/testkit", "node/internal/api/apitest"},
-		"node/punch":                {"node/attendance", "node/admission"},
+		"node/punch":                {"node/attendance", "node/admission", "node/zone"},
+		"node/auth":                 {"node/attendance", "node/timesheet"},
+		"region":                    {"node/punch"},
 		"node/attendance":           {"node/timesheet", "node/roster", "node/crdb"},
 		"node/batcher":              {"node/attendance", "node/dispatch", "node/crdb"},
 		"node/dispatch":             {"node/peer", "node/batcher", "region/gossip"},
@@ -179,9 +200,9 @@ func TestTheLayersForbidTheUsualMistakes(t *testing.T) {
 		"node/client":               {"node/httpapi", "node/attendance"},
 		"node/web":                  {"node/auth", "node/internal/store"},
 		"node/lab/drill":            {"node/crdb", "node/httpapi", "node/attendance"},
-		"node/lab/drill/audit":      {"node/client", "node/internal/store/compact"},
+		"node/lab/drill/audit":      {"node/client", "node/punch", "node/internal/store/compact"},
 		"node/lab/payroll":          {"node/punch"},
-		"region/gossip":             {"node/batcher", "node/board"},
+		"region/gossip":             {"node/batcher", "node/punch", "node/adminapi"},
 	} {
 		own, _ := layerOf(pkg)
 		for _, imported := range mistakes {
