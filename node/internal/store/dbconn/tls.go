@@ -103,7 +103,8 @@ func (t *tlsFiles) remember(fresh *pgx.ConnConfig) {
 		t.authority = configs[0].RootCAs
 	}
 	certificate, key, _ := CertificateFiles(t.url)
-	// This fails for a login without a certificate and for an encrypted key, which then have no spare.
+	// There is no spare for a login without a certificate, for an encrypted key, or for files that neither a URL nor the
+	// environment names.
 	if pair, err := tls.LoadX509KeyPair(certificate, key); err == nil {
 		t.spare = []tls.Certificate{pair}
 	}
