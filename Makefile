@@ -18,6 +18,7 @@ TOOLS         := $(CURDIR)/.cache/bin
 GOLANGCI      := v2.15.0
 GOLANGCI_LINT := $(TOOLS)/golangci-lint-$(GOLANGCI)
 APIDIFF       := $(TOOLS)/v0.0.0-20261121134650-e1094eeca1b5/apidiff
+GOTESTSUM     := $(TOOLS)/v1.13.0/gotestsum
 OASDIFF       := $(TOOLS)/v1.39.0/oasdiff
 # The version in tracing/monitoring/collector/builder.yaml.
 OTELCOL_VERSION := v0.158.0
@@ -62,8 +63,8 @@ test-cockroach: SUITE = cockroach
 test: ## Check format, and run the tests of rules, store and API, one failover and one journey for each page
 test-long: compiler patroni pgbouncer office spin guides backups cache ## Run all tests, and those of concurrent code with -race
 test test-long: postgres clock promtool dns browser smtp $(if $(findstring -race,$(TESTFLAGS)),compiler)
+	@TIMEOUT=$(TIMEOUT) scripts/test $(SUITE) $(PKG)
 	@scripts/check-format
-	TIMEOUT=$(TIMEOUT) scripts/test $(SUITE) $(PKG)
 	$(if $(filter long:./...,$(SUITE):$(PKG)),scripts/test-relay)
 	@command -v chromium >/dev/null || echo 'SKIPPED: chromium is not on the PATH, so the pages were not tested in a browser' >&2
 	@command -v terraform >/dev/null || echo 'SKIPPED: terraform is not on the PATH, so terraform/local and the drill terraform-region were not tested' >&2
@@ -182,6 +183,10 @@ clean: ## Remove what was built, and cached tools
 database postgres patroni pgbouncer compiler promtool dns browser redis firewall machines office smtp spin guides backups cache clock:
 	@scripts/setup $@
 
+.PHONY: gotestsum
+gotestsum: $(GOTESTSUM)
+	@ln -sf $< $(TOOLS)/gotestsum
+
 # The builder writes a program and builds it, once, within some minutes.
 $(OTELCOL): tracing/monitoring/collector/builder.yaml
 	@echo 'building otelcol $(OTELCOL_VERSION), once; it takes some minutes'
@@ -195,7 +200,8 @@ $(TOOLS)/pebble:
 # The name of each one's folder is its version.
 $(APIDIFF): MODULE = golang.org/x/exp/cmd/apidiff
 $(OASDIFF): MODULE = github.com/oasdiff/oasdiff
-$(APIDIFF) $(OASDIFF):
+$(GOTESTSUM): MODULE = gotest.tools/gotestsum
+$(APIDIFF) $(OASDIFF) $(GOTESTSUM):
 	$(DEV) GOBIN=$(@D) go install $(MODULE)@$(notdir $(@D))
 
 $(GOLANGCI_LINT):

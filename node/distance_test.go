@@ -59,6 +59,7 @@ func (s site) servedBy(region, entry string, company cluster.Company, path strin
 }
 
 func TestWorkFollowsThePrimary(t *testing.T) {
+	longtest.SkipLanding(t, "it starts a replicated database")
 	s := mustSite(t.Context(), t, cluster.Setup{Engine: cluster.Patroni, Distance: true})
 	company := s.Companies[2] // at home in ap-south
 	follows := func(primary string) {

@@ -100,6 +100,7 @@ func TestEveryNodeAnswersDNSForEveryRegion(t *testing.T) {
 }
 
 func TestDNSFollowsTheCluster(t *testing.T) {
+	longtest.SkipLanding(t, "it waits until gossip gives a region up")
 	onOneEngine(t, func(t *testing.T, w *world) {
 		all := w.cluster.Nodes()
 		us, eu := w.cluster.Region("us-east"), w.cluster.Region("eu-west")
@@ -147,6 +148,7 @@ func TestDNSFollowsTheCluster(t *testing.T) {
 // TestDNSPrefersRegionsThatCommit keeps the database from committing to one home. A transaction locks all fence rows of
 // that home.
 func TestDNSPrefersRegionsThatCommit(t *testing.T) {
+	longtest.SkipLanding(t, "it waits until a region counts as failing")
 	onOneEngine(t, func(t *testing.T, w *world) {
 		us, eu := w.cluster.Region("us-east"), w.cluster.Region("eu-west")
 		company := w.company(t, "us-east")

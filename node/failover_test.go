@@ -10,11 +10,13 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node"
+	"github.com/punchclock/punchclock/node/lab/longtest"
 )
 
 // TestANodeStartsDuringADatabaseFailover starts many nodes. For each node the database goes away for a second, at another
 // message that the node sends while it starts. Each node must wait, and become ready.
 func TestANodeStartsDuringADatabaseFailover(t *testing.T) {
+	longtest.SkipLanding(t, "it waits for a failover of the database")
 	t.Parallel()
 	onOneEngine(t, func(t *testing.T, w *world) {
 		undisturbed := w.startBehindProxy(t, 0)

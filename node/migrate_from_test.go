@@ -22,6 +22,7 @@ import (
 // TestAShopMovesToThreeRegions drills `punchclock migrate-from` while devices with outboxes punch. Every press must end
 // as one row in the new home, with the time of its receipt.
 func TestAShopMovesToThreeRegions(t *testing.T) {
+	longtest.SkipLanding(t, "it starts two deployments")
 	for _, engine := range mustEngines(t) {
 		t.Run(engine.Name, func(t *testing.T) {
 			old, next := mustOwnCluster(t, cluster.Postgres, "shop"), mustOwnCluster(t, engine.Name, regions...)

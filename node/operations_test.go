@@ -52,6 +52,7 @@ var sectionsNotRun = map[string][]string{
 // TestOperationsRunFromTopToBottom runs the commands of RUNBOOK and docs/operations in their order, with the database
 // role that each page names. They remove regions, so the cluster is the test's own. PostgreSQL keeps that short.
 func TestOperationsRunFromTopToBottom(t *testing.T) {
+	longtest.SkipLanding(t, "it runs the operators' manual")
 	t.Parallel()
 	w := mustWalk(t)
 	pages, err := filepath.Glob("../docs/operations/*.md")

@@ -12,6 +12,7 @@ import (
 )
 
 func TestReplicationShowsInStatusMetricsAndDoctor(t *testing.T) {
+	longtest.SkipLanding(t, "it starts a replicated database")
 	t.Parallel()
 	servers := replicas.Start(t, 1)
 	primary, standby := servers[0], servers[1]

@@ -22,6 +22,7 @@ var harmless = regexp.MustCompile(`^(punchclock (status|company (show|list)|regi
 // TestRunbookCommandsRun walks RUNBOOK, docs and terraform from top to bottom, and runs each harmless command as it stands
 // there. Only the names are those of a real company. TestOperationsRunFromTopToBottom runs the other commands.
 func TestRunbookCommandsRun(t *testing.T) {
+	longtest.SkipLanding(t, "it runs the runbook's commands")
 	t.Parallel()
 	onEveryEngine(t, func(t *testing.T, w *world) {
 		company := w.company(t, "eu-west")

@@ -65,6 +65,7 @@ func mustSQL(t *testing.T, url, sql string) {
 }
 
 func TestANodeThatCannotFoldSaysSoAndTakesPunches(t *testing.T) {
+	longtest.SkipLanding(t, "it waits for a node's report of its folds")
 	t.Parallel()
 	c := mustOwnCluster(t, cluster.Postgres, "us-east")
 	n, admin := c.Nodes()[0], c.DatabaseURL("us-east")
@@ -92,6 +93,7 @@ func TestANodeThatCannotFoldSaysSoAndTakesPunches(t *testing.T) {
 }
 
 func TestStatusFailsForARegionWithoutALiveNode(t *testing.T) {
+	longtest.SkipLanding(t, "it waits until gossip gives a region up")
 	t.Parallel()
 	c := mustOwnCluster(t, cluster.Postgres, "us-east", "eu-west")
 	n, admin := c.Region("us-east")[0], c.DatabaseURL("us-east")

@@ -43,6 +43,7 @@ func runUntilCleanup(t *testing.T, cfg config.Node) {
 }
 
 func TestBackupsAndPortsShowInDoctorStatusAndMetrics(t *testing.T) {
+	longtest.SkipLanding(t, "it starts a cluster of its own")
 	t.Parallel()
 	server, cfg := ownServer(t)
 	doctor := func(cfg config.Node, want ...string) {
@@ -93,6 +94,7 @@ func TestBackupsAndPortsShowInDoctorStatusAndMetrics(t *testing.T) {
 }
 
 func TestWritezFailsWhileTheDatabaseTakesNoWrites(t *testing.T) {
+	longtest.SkipLanding(t, "it starts a cluster of its own")
 	t.Parallel()
 	server, cfg := ownServer(t)
 	runUntilCleanup(t, cfg)

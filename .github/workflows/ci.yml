@@ -30,15 +30,9 @@ jobs:
           terraform_version: "1.11.4"
           terraform_wrapper: false
       - run: .ci/run
-
-  # This check is not in .ci/run, because it needs Go's online database, and can begin to fail without any change here.
-  vulnerabilities:
-    runs-on: ubuntu-24.04
-    timeout-minutes: 15
-    steps:
-      - uses: actions/checkout@v6
-      - uses: actions/setup-go@v6
+      - if: always()
+        uses: actions/upload-artifact@v4
         with:
-          go-version: "1.26"
-          check-latest: true
-      - run: go run golang.org/x/vuln/cmd/govulncheck@v1.10.0 ./...
+          name: times
+          path: .cache/ci
+          include-hidden-files: true

@@ -12,7 +12,13 @@ permissions:
   attestations: write
 
 jobs:
+  check:
+    permissions:
+      contents: read
+    uses: ./.github/workflows/nightly.yml
+
   release:
+    needs: check
     runs-on: ubuntu-24.04
     timeout-minutes: 90
     env:

@@ -74,6 +74,7 @@ var (
 // TestTheModelHasOneWritableHome searches all states of the model. Then it takes out each guard, which must break an
 // invariant within the same bounds. That shows that the searches reach the states that matter.
 func TestTheModelHasOneWritableHome(t *testing.T) {
+	longtest.SkipLanding(t, "it searches millions of states")
 	longtest.Skip(t, "it searches millions of states")
 	t.Parallel()
 	v := mustVerifier(t)

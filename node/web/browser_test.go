@@ -302,7 +302,8 @@ func (p *tab) await(expression string) {
 }
 
 // refreshUntil makes the page read its data again and again, until a check that waits has passed. The event is "refresh", which
-// the manager's application hears, or "online", which every page hears. A screen ends one read before it begins the next.
+// the manager's application hears, or "online", which every page hears. A screen that shows only its
+// latest read ends one read before it begins the next, so a slow response is never lost.
 func (p *tab) refreshUntil(event string, check func()) {
 	p.Helper()
 	refresh := fmt.Sprintf(`dispatchEvent(new Event(%q))`, event)

@@ -151,6 +151,7 @@ func TestAPhoneGetsANewVersionThroughAMixedBalancer(t *testing.T) {
 }
 
 func TestAVisitNamesTheVersionOfItsEntryNodesPages(t *testing.T) {
+	longtest.Land(t, "it tests the API, on the nodes of two regions that only the browser's fixture has")
 	t.Parallel()
 	s := newShop(t, "felix")
 	for _, region := range regions { // One of the nodes may forward the visit to the other.

@@ -108,6 +108,7 @@ func TestAlertsFireAndStaySilent(t *testing.T) {
 		t.Run(filepath.Base(file), func(t *testing.T) {
 			t.Parallel()
 			if slices.Contains(slowRuleTests, strings.TrimSuffix(filepath.Base(file), ".yaml")) {
+				longtest.SkipLanding(t, "it evaluates alerts over long series")
 				longtest.Skip(t, "it evaluates rules over long series")
 			}
 			promtool(t, "test", "rules", file)

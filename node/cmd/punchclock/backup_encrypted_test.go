@@ -17,6 +17,7 @@ import (
 )
 
 func TestEncryptedBackups(t *testing.T) {
+	longtest.SkipLanding(t, "it backs up and restores a database")
 	m := mustEncryptingMachine(t)
 	key := seal.NewKey()
 	m.run(`for name in first second stranger; do age-keygen -o $name.key; done

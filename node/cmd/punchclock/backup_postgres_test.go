@@ -30,6 +30,7 @@ import (
 // TestBackupsOfOneMachine runs the program of the backup timer. It must refuse a backup that misses rows. A good one is
 // restored by `backup restore`.
 func TestBackupsOfOneMachine(t *testing.T) {
+	longtest.SkipLanding(t, "it backs up and restores a database")
 	longtest.Skip(t, "it backs up and restores a database")
 	ageFilesByTheRealClock(t)
 	program, err := filepath.Abs("../../../scripts/release/files/backup-postgres")
@@ -261,6 +262,7 @@ func restoreOneMachine(t *testing.T, db *cluster.Database, backup, key string) {
 // TestTheBackupFindsThePrimary names a lost server and a standby before the primary. The account is the owner of a managed
 // database, who also restores the backup.
 func TestTheBackupFindsThePrimary(t *testing.T) {
+	longtest.SkipLanding(t, "it backs up and restores a replicated database")
 	longtest.Skip(t, "it backs up and restores a replicated database")
 	ageFilesByTheRealClock(t)
 	servers := replicas.Start(t, 2)

@@ -14,6 +14,7 @@ import (
 // TestOnlyTheDrillsBinaryHasAWrongClock sets the variable of the drill of a wrong clock. A released binary refuses
 // it. The drill's binary takes it.
 func TestOnlyTheDrillsBinaryHasAWrongClock(t *testing.T) {
+	longtest.SkipLanding(t, "it builds one more program")
 	longtest.Skip(t, "it builds one more program")
 	clock := filepath.Join(t.TempDir(), "clock")
 	if err := os.WriteFile(clock, []byte("10m\n"), 0o600); err != nil {

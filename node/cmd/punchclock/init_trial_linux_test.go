@@ -130,6 +130,7 @@ func (v *visitor) ports(pid int) (ports []uint16) {
 }
 
 func TestATrialWithoutRoot(t *testing.T) {
+	longtest.SkipLanding(t, "it sets up a machine, with a database of its own")
 	v := mustVisitor(t)
 	const dir = "my trial"
 	if v.account != nil {
@@ -167,6 +168,7 @@ func TestATrialWithoutRoot(t *testing.T) {
 }
 
 func TestATrialSurvivesBeingKilled(t *testing.T) {
+	longtest.SkipLanding(t, "it starts PostgreSQL and a node four times")
 	longtest.Skip(t, "it starts PostgreSQL and a node four times")
 	v := mustVisitor(t)
 	dir := `it's "a", $long ` + strings.Repeat("ü", 60)

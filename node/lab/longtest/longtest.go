@@ -32,7 +32,7 @@ func Skip(tb testing.TB, reason string) {
 var kept sync.Map
 
 // SkipUnlessKept skips a test under -short, unless the test has called Keep. Every fixture that hands out a database, a
-// node or a browser calls it. A new test that uses such a fixture therefore runs in CI, and does not make `make test`
+// node or a browser calls it. A new test that uses such a fixture therefore runs in the long suite, and does not make `make test`
 // slower unless its author asks for that.
 func SkipUnlessKept(tb testing.TB) {
 	tb.Helper()
@@ -50,9 +50,9 @@ func Keep(tb testing.TB, reason string) {
 	Land(tb, reason)
 }
 
-// SkipLanding leaves a test to .ci/full, by skipping it where the variable LANDING is set, as it is in .ci/run. It is not for
-// a test of a rule, of the store or of the API, because all of those must pass before a commit lands. The reason says why the
-// test is expensive.
+// SkipLanding leaves a test to .ci/full, by skipping it where the variable LANDING is set, as it is in .ci/run. It is for
+// tests of the whole system and of large sizes, because those of a rule, of the store and of a route must pass before a commit
+// lands. The reason says why the test is expensive.
 func SkipLanding(tb testing.TB, reason string) {
 	tb.Helper()
 	if os.Getenv("LANDING") != "" {

@@ -251,6 +251,7 @@ func slowFillersOfImports() map[string]filler {
 }
 
 func TestALargeDocumentedLimitCanBeFilledAndNotExceeded(t *testing.T) {
+	longtest.SkipLanding(t, "it fills limits with hundreds of thousands of rows")
 	t.Parallel()
 	longtest.Skip(t, "stores hundreds of thousands of rows")
 	// The background work for these companies would delay the other tests on the shared node.
