@@ -119,7 +119,8 @@ func (rs *roles) note(g *Gateway, r role, err error) {
 	if !rs.isPrimary(g) {
 		return
 	}
-	if before.timeline != r.timeline {
+	// A server that is being promoted can report its new timeline one poll before it is writable.
+	if !before.writable || before.timeline != r.timeline {
 		if known {
 			rs.log.Warn("the database has a new primary", "addr", g.Addr, "timeline", r.timeline)
 		}
