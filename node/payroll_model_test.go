@@ -26,8 +26,7 @@ type employer struct {
 	first     attendance.Date
 	rules     attendance.RuleSet
 	employees []*attendance.Timeline
-	// keepsNotes says whether the latest call of losePending has left the notes and the pending work.
-	keepsNotes bool
+	exports   int // so far
 }
 
 func newEmployer(t *testing.T, w *world, seed uint64) *employer {
@@ -85,13 +84,8 @@ func (f *employer) forgetNotes() {
 	f.exec(`DELETE FROM company_documents WHERE company_id = $1 AND name = 'checked_dates'`)
 }
 
-// losePending leaves it to the digests to show what has changed. On every other call it loses nothing, so that the
-// settlement which follows has the notes of the one before, and must not trust them for what has changed since.
+// losePending leaves it to the digests to show what has changed.
 func (f *employer) losePending() {
-	f.keepsNotes = !f.keepsNotes
-	if f.keepsNotes {
-		return
-	}
 	f.exec(`DELETE FROM pending WHERE company_id = $1`)
 	f.forgetNotes()
 }
@@ -163,10 +157,14 @@ type paid struct {
 	Flexitime int64 `json:"flexitime_balance_seconds"`
 }
 
-// exported returns the export of totals by employee.
+// exported returns the export of totals by employee. Every second export comes after the pending work and the notes are lost.
+// The others meet the notes of earlier settlements, and must not trust them for what has changed since.
 func (f *employer) exported(from, to attendance.Date) map[string]paid {
 	f.t.Helper()
-	f.losePending()
+	f.exports++
+	if f.exports%2 == 0 {
+		f.losePending()
+	}
 	for deadline := time.Now().Add(2 * time.Minute); time.Now().Before(deadline); time.Sleep(100 * time.Millisecond) { // poll
 		if rows, whole := f.tryExport(from, to); whole {
 			return rows
