@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/punchclock/punchclock/node/lab/cluster"
+	"github.com/punchclock/punchclock/node/lab/longtest"
 )
 
 // TestReleasesKeepAnAPIKeyWithinItsScopes rolls back to each release that has sessions. A release without API keys loads
@@ -17,11 +18,18 @@ func TestReleasesKeepAnAPIKeyWithinItsScopes(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	last, err := cluster.LastRelease(t.Context())
+	if err != nil {
+		t.Fatal(err)
+	}
 	for _, folder := range folders {
 		if !releaseHas(filepath.Base(folder), "sessions") {
 			continue
 		}
 		t.Run(filepath.Base(folder), func(t *testing.T) {
+			if filepath.Base(folder) != last {
+				longtest.SkipLanding(t, "it runs an earlier release than the last")
+			}
 			t.Parallel()
 			s := newSite(t, folder)
 			release := s.binary

@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"github.com/punchclock/punchclock/node/lab/cluster"
+	"github.com/punchclock/punchclock/node/lab/longtest"
 )
 
 const filesFolder = "testdata/files"
@@ -43,6 +44,7 @@ func TestReleaseAndCurrentCodeAnswerAlike(t *testing.T) {
 }
 
 func TestRelease04AndCurrentCodeImportAlike(t *testing.T) {
+	longtest.SkipLanding(t, "it runs an earlier release than the last")
 	t.Parallel()
 	importsOf04.replay(t, importsOf04.release(t))
 }
