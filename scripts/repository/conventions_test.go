@@ -17,6 +17,7 @@ var badNames = []string{
 }
 
 func TestEveryPackageHasOneComment(t *testing.T) {
+	enterRoot(t)
 	comments := make(map[string][]string)
 	for _, f := range sources(t) {
 		if f.test {
@@ -47,6 +48,7 @@ func TestEveryPackageHasOneComment(t *testing.T) {
 }
 
 func TestNamesSayWhatAPackageIsFor(t *testing.T) {
+	enterRoot(t)
 	for _, f := range sources(t) {
 		name := strings.TrimSuffix(f.ast.Name.Name, "_test")
 		if slices.Contains(badNames, name) {
@@ -75,6 +77,7 @@ func startsGoroutines(f sourceFile) (found bool) {
 }
 
 func TestPackagesWithGoroutinesLookForLeaks(t *testing.T) {
+	enterRoot(t)
 	starts := make(map[string]string) // the first file of each package that starts a goroutine
 	checked := make(map[string]bool)
 	for _, f := range sources(t) {
@@ -98,6 +101,7 @@ func TestPackagesWithGoroutinesLookForLeaks(t *testing.T) {
 // TestTimeZonesHaveOneSource keeps the host's table of time zones out: two nodes could store two offsets for one
 // company.
 func TestTimeZonesHaveOneSource(t *testing.T) {
+	enterRoot(t)
 	for _, f := range sources(t) {
 		if f.pkg == "node/zone" {
 			continue

@@ -73,6 +73,7 @@ func hasAnchor(text, anchor string) bool {
 }
 
 func TestEveryLinkLeadsSomewhere(t *testing.T) {
+	enterRoot(t)
 	all := documents(t)
 	for name, text := range all {
 		for _, match := range link.FindAllStringSubmatch(codeBlock.ReplaceAllString(text, ""), -1) {
@@ -95,6 +96,7 @@ func TestEveryLinkLeadsSomewhere(t *testing.T) {
 
 // Messages and comments send their readers to pages too.
 func TestThePagesThatTheCodeNamesExist(t *testing.T) {
+	enterRoot(t)
 	all := documents(t)
 	named := regexp.MustCompile(`\b(docs/[a-z/-]+|RUNBOOK|CHANGELOG)\.md(#[a-z0-9-]+)?`)
 	for _, f := range sources(t) {
@@ -113,6 +115,7 @@ func TestThePagesThatTheCodeNamesExist(t *testing.T) {
 
 // The manuals are served at /help to people who use only the browser.
 func TestTheManualsNeedNoTerminal(t *testing.T) {
+	enterRoot(t)
 	technical := regexp.MustCompile("```(sh|json|yaml|sql)|`(sudo )?punchclock |`--[a-z]|/v1/|`\\{")
 	for name, text := range documents(t) {
 		if found := technical.FindString(text); found != "" && path.Dir(name) == "docs/using" {
@@ -130,6 +133,7 @@ var (
 
 // A copied sentence is the one kind of repeated fact that a program can find.
 func TestNoSentenceStandsOnTwoPages(t *testing.T) {
+	enterRoot(t)
 	const shortest = 12 // words; shorter sentences can be equal by chance
 	all := documents(t)
 	delete(all, "node/lab/bench/further.md") // it is the source of a generated page
@@ -152,6 +156,7 @@ func TestNoSentenceStandsOnTwoPages(t *testing.T) {
 }
 
 func TestTheContentsListEveryPage(t *testing.T) {
+	enterRoot(t)
 	all := documents(t)
 	listed := map[string]bool{"docs/README.md": true}
 	for _, contents := range []string{"docs/README.md", "docs/using/README.md"} {
@@ -167,6 +172,7 @@ func TestTheContentsListEveryPage(t *testing.T) {
 }
 
 func TestEachReleaseBeginsWithWhatAnOperatorMustKnow(t *testing.T) {
+	enterRoot(t)
 	releases := strings.Split(codeBlock.ReplaceAllString(documents(t)["CHANGELOG.md"], ""), "\n## ")[1:]
 	if len(releases) == 0 {
 		t.Fatal("CHANGELOG.md has no release")

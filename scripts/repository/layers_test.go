@@ -163,6 +163,7 @@ func (l layer) allows(imported string) bool {
 }
 
 func TestEveryPackageKeepsToItsLayer(t *testing.T) {
+	enterRoot(t)
 	for _, f := range sources(t) {
 		own, known := layerOf(f.pkg)
 		if !known {
@@ -185,6 +186,7 @@ func TestEveryPackageKeepsToItsLayer(t *testing.T) {
 }
 
 func TestTheLayersForbidTheUsualMistakes(t *testing.T) {
+	enterRoot(t)
 	for pkg, mistakes := range map[string][]string{
 		"node":                      {"node/lab/cluster", "node/internal/testkit", "node/internal/api/apitest"},
 		"node/punch":                {"node/attendance", "node/admission", "node/zone"},

@@ -34,6 +34,7 @@ func awaited(s *ast.SelectStmt) (channels []string) {
 }
 
 func TestSleepingAndRecoveringAreWrittenOnce(t *testing.T) {
+	enterRoot(t)
 	sleep := regexp.MustCompile(`^<-ctx\.Done\(\);<-(time\.After\([^;]*|t\.C|timer\.C)$`)
 	for _, f := range nodeSources(t) {
 		for n := range ast.Preorder(f.ast) {
@@ -63,6 +64,7 @@ var startOwnGoroutines = []string{
 }
 
 func TestGoroutinesOfRequestsAreGuarded(t *testing.T) {
+	enterRoot(t)
 	for _, f := range nodeSources(t) {
 		if !matches([]string{"node/httpapi", "node/crdb", "node/roster", "node/internal/..."}, f.pkg) || slices.Contains(startOwnGoroutines, f.path) {
 			continue
@@ -90,6 +92,7 @@ var notInHandlers = map[*regexp.Regexp]string{
 }
 
 func TestHandlersOnlyTranslate(t *testing.T) {
+	enterRoot(t)
 	for _, f := range nodeSources(t) {
 		if f.pkg != "node/httpapi" || strings.HasPrefix(f.path, "node/httpapi/adapter") {
 			continue

@@ -17,6 +17,7 @@ type instrument struct{ name, kind, unit, description string }
 
 // TestMetricsPageIsComplete holds docs/reference/metrics.md: one row for each metric that the product creates.
 func TestMetricsPageIsComplete(t *testing.T) {
+	enterRoot(t)
 	var page strings.Builder
 	page.WriteString("# Metrics of a node\n\n`make generate` writes this list from the code. Prometheus replaces each dot in a name with `_`,\n" +
 		"and appends the unit and, for a counter, `_total`.\n\n| Metric | Kind | Unit | Meaning |\n|---|---|---|---|\n")

@@ -8,7 +8,6 @@ import (
 	"go/parser"
 	"go/token"
 	"io/fs"
-	"os"
 	"path"
 	"path/filepath"
 	"slices"
@@ -19,13 +18,11 @@ import (
 
 const module = "github.com/punchclock/punchclock"
 
-// TestMain moves to the module's root, from which all tests of this package name their files.
-func TestMain(m *testing.M) {
-	if err := os.Chdir("../.."); err != nil {
-		fmt.Fprintln(os.Stderr, err)
-		os.Exit(1)
-	}
-	os.Exit(m.Run())
+// enterRoot moves a test to the module's root, from which it names its files. A TestMain cannot do that, because Go would not
+// notice the move, would watch the wrong files, and would keep a cached result after the real ones have changed.
+func enterRoot(t *testing.T) {
+	t.Helper()
+	t.Chdir("../..")
 }
 
 // sourceFile is one parsed Go file of the module.

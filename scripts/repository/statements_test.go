@@ -24,6 +24,7 @@ type finding struct {
 }
 
 func TestOneStatementDoesOneThing(t *testing.T) {
+	enterRoot(t)
 	for _, f := range sources(t) {
 		if f.generated {
 			continue
@@ -37,6 +38,7 @@ func TestOneStatementDoesOneThing(t *testing.T) {
 }
 
 func TestFilesFitAReader(t *testing.T) {
+	enterRoot(t)
 	for _, f := range sources(t) {
 		if n := countStatements(f.ast); n > maxFileStatements && !f.generated {
 			t.Errorf("%s has %d statements and declarations, more than %d. Split it by purpose.", f.path, n, maxFileStatements)
@@ -172,6 +174,7 @@ func callsFunction(argument ast.Expr) bool {
 }
 
 func TestTheLinterFindsSqueezedStatements(t *testing.T) {
+	enterRoot(t)
 	for code, want := range map[string]string{
 		"a, b := 1, 2":                         "several assignments",
 		"switch { case ok: a.x, a.y = 1, 2 }":  "several assignments",

@@ -11,6 +11,7 @@ import (
 // scripts/test divides a suite among several runs of go test, some of them in the background. If it lost the status of one,
 // CI would pass with failing tests.
 func TestASuiteFailsIfAnyOfItsRunsFails(t *testing.T) {
+	enterRoot(t)
 	work := t.TempDir()
 	for name, text := range map[string]string{
 		"packages": "first/name.test fmt\nsecond/name.test fmt\nraced.test go.uber.org/goleak\n" +
@@ -43,6 +44,7 @@ run_stages 'first second' "$@"
 `
 
 func TestCIReportsEveryFailureOfTheChosenStages(t *testing.T) {
+	enterRoot(t)
 	root, err := os.Getwd()
 	if err != nil {
 		t.Fatal(err)
