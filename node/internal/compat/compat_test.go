@@ -17,6 +17,7 @@ import (
 // tree is a release, or today's work.
 type tree struct {
 	name, src, bin string
+	goflags        string   // what its build has added to GOFLAGS
 	api            string   // where apidiff's summary is kept during the test
 	packages       []string // the promised ones; empty for all
 
@@ -29,7 +30,7 @@ type tree struct {
 
 // read collects what the tree offers. It runs hundreds of short processes, and takes most of the test's time.
 func (tr *tree) read(t *testing.T) {
-	mustRun(t, tr.src, "apidiff", "-m", "-w", tr.api, module)
+	tr.mustRun(t, "apidiff", "-m", "-w", tr.api, module)
 	tr.help = tr.readHelp(t)
 	tr.exports = tr.readExports(t)
 	tr.metrics = tr.readMetrics(t)
@@ -116,7 +117,10 @@ func mustTrees(t *testing.T) (releases []tree, today tree) {
 	}
 	for _, row := range table(t, "releases") {
 		at := filepath.Join(folder, row[0])
-		releases = append(releases, tree{name: row[0], src: at + "/src", bin: at + "/bin", api: t.TempDir() + "/api", packages: strings.Fields(row[1])})
+		releases = append(releases, tree{
+			name: row[0], src: at + "/src", bin: at + "/bin", goflags: strings.TrimSpace(mustRead(t, at+"/goflags")),
+			api: t.TempDir() + "/api", packages: strings.Fields(row[1]),
+		})
 	}
 	if len(releases) == 0 {
 		t.Fatal("scripts/compat/releases lists no release")
@@ -176,12 +180,14 @@ func absolute(t *testing.T, path string) string {
 	return path
 }
 
-// mustRun runs a tool in a folder and returns its standard output.
-func mustRun(t *testing.T, dir, tool string, args ...string) string {
+// mustRun runs a tool in the tree's source folder, and returns its standard output.
+func (tr tree) mustRun(t *testing.T, tool string, args ...string) string {
 	t.Helper()
 	var stderr strings.Builder
 	cmd := exec.CommandContext(t.Context(), tool, args...)
-	cmd.Dir, cmd.Stderr = dir, &stderr
+	cmd.Dir = tr.src
+	cmd.Env = append(os.Environ(), "GOFLAGS="+os.Getenv("GOFLAGS")+" "+tr.goflags)
+	cmd.Stderr = &stderr
 	out, err := cmd.Output()
 	if err != nil {
 		t.Fatalf("%s: %v\n%s%s", cmd, err, out, &stderr)

@@ -46,7 +46,7 @@ func compareInternalTypes(_ *testing.T, old, current tree) []string {
 // readTypes returns the packages that other modules can import, by their paths within the module.
 func (tr tree) readTypes(t *testing.T) map[string]*types.Package {
 	compiled := make(map[string]string)
-	listed := mustRun(t, tr.src, "go", "list", "-export", "-f", "{{if and .Export (ne .Name `main`)}}{{.ImportPath}} {{.Export}}{{end}}", "./...")
+	listed := tr.mustRun(t, "go", "list", "-export", "-f", "{{if and .Export (ne .Name `main`)}}{{.ImportPath}} {{.Export}}{{end}}", "./...")
 	for line := range strings.Lines(listed) {
 		path, file, _ := strings.Cut(strings.TrimSpace(line), " ")
 		compiled[path] = file

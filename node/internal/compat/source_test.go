@@ -27,7 +27,7 @@ func raisesFoldVersion(finding string) bool {
 }
 
 func compareGo(t *testing.T, old, current tree) (findings []string) {
-	for line := range strings.Lines(mustRun(t, ".", "apidiff", "-m", "-incompatible", old.api, current.api)) {
+	for line := range strings.Lines(current.mustRun(t, "apidiff", "-m", "-incompatible", old.api, current.api)) {
 		if raisesFoldVersion(line) || changesInternalType(line) {
 			continue
 		}
@@ -49,7 +49,7 @@ func (tr tree) promises(pkg string) bool {
 func compareOpenAPI(t *testing.T, old, current tree) (findings []string) {
 	const document = "/node/httpapi/openapi.yaml"
 	var changes []struct{ Operation, Path, Text string }
-	out := mustRun(t, ".", "oasdiff", "breaking", "--format=json", old.src+document, current.src+document)
+	out := current.mustRun(t, "oasdiff", "breaking", "--format=json", old.src+document, current.src+document)
 	if err := json.Unmarshal([]byte(out), &changes); err != nil {
 		t.Fatalf("oasdiff: %v: %s", err, out)
 	}
@@ -88,7 +88,7 @@ func (tr tree) readExports(t *testing.T) (columns map[string][]string) {
 	if _, err := os.Stat(tr.src + "/node/feed"); os.IsNotExist(err) {
 		return nil
 	}
-	out := mustRun(t, tr.src, "go", "run", absolute(t, "testdata/columns/main.go"))
+	out := tr.mustRun(t, "go", "run", absolute(t, "testdata/columns/main.go"))
 	if err := json.Unmarshal([]byte(out), &columns); err != nil || len(columns) == 0 {
 		t.Fatalf("%s: columns %q: %v", tr.name, out, err)
 	}
