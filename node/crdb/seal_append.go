@@ -88,7 +88,7 @@ type sealStep struct {
 	lock sheetLock
 	now  time.Time
 	rows []seal.Row
-	// dueAt is set if amendments wait, so that each poll returns to the company. It is never in the future, because that
+	// dueAt is set if statements wait, so that each poll returns to the company. It is never in the future, because that
 	// would hold up the company's other seals.
 	dueAt time.Time
 }
@@ -137,7 +137,7 @@ func (db app) SealNext(ctx context.Context, home, company string, k *seal.Keys) 
 }
 
 // advance builds the next rows of the log, and returns the period whose progress they advance. It returns nil if nothing
-// is left to seal.
+// can be sealed now.
 func (s *sealStep) advance(ctx context.Context, periods []seal.Period) (*seal.Period, error) {
 	switch p, kind := seal.Next(periods); kind {
 	case seal.KindReopening:
@@ -145,10 +145,27 @@ func (s *sealStep) advance(ctx context.Context, periods []seal.Period) (*seal.Pe
 		p.Progress = &seal.Progress{}
 		return p, err
 	case seal.KindStatement:
+		if waits, err := s.waitsForFolds(ctx, p); waits || err != nil {
+			return nil, err
+		}
 		return p, s.close(ctx, p)
 	default:
 		return s.amend(ctx, periods)
 	}
+}
+
+// waitsForFolds reports whether a change that can reach the period has not been folded yet, and then keeps the company due.
+// A statement must not include such a change. If it were undone before its fold, there would be no adjustment, and so no
+// amendment to replace the statement. No change can be made during the step, because changes need the company's lock too.
+func (s *sealStep) waitsForFolds(ctx context.Context, p *seal.Period) (waits bool, err error) {
+	s.v.queuePending(p.To, &waits)
+	if err := s.v.tx.Flush(ctx); err != nil {
+		return false, err
+	}
+	if waits {
+		s.dueAt = s.now
+	}
+	return waits, nil
 }
 
 func (s *sealStep) add(e *seal.LogEntry) error {
@@ -198,6 +215,10 @@ func (s *sealStep) amend(ctx context.Context, periods []seal.Period) (*seal.Peri
 		due := slices.ContainsFunc(dates, func(a adjusted) bool { return p.From <= dateOf(a.Date) && dateOf(a.Date) <= p.To && a.Seq >= through })
 		if !due && p.Progress.Backlog == nil {
 			continue
+		}
+		// The periods are in the order of their dates, so the later ones wait for the same folds.
+		if waits, err := s.waitsForFolds(ctx, p); waits || err != nil {
+			return nil, err
 		}
 		ready, err := s.nextAmended(ctx, p, due)
 		if err != nil {

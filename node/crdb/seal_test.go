@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -27,18 +28,27 @@ func (s *testStore) sealAll(home, company string) {
 	}
 }
 
-// sealedKinds verifies a period's file, and returns how many entries of each kind follow each other.
-func (s *testStore) sealedKinds(home, company, period string) string {
+// verifyFile downloads a period's file, and passes each verified entry to visit.
+func (s *testStore) verifyFile(home, company, period string, visit func(seal.Result)) {
 	s.tb.Helper()
 	var file bytes.Buffer
 	q := sealing.Query{Company: company, Period: period}
 	read := func(q sealing.Query) (sealing.Page, error) { return app{s.DB}.SealedItems(s.ctx, home, q) }
 	first, err := read(q)
 	s.must(errors.Join(err, sealing.WriteFile(&file, seal.Header{}, q, first, read, func(*seal.Item) {})))
-	var runs []string
-	last, n := "", 0
 	_, _, err = seal.Verify(&file, sealKeys, func(r seal.Result) {
 		s.must(r.Err)
+		visit(r)
+	})
+	s.must(err)
+}
+
+// sealedKinds returns how many entries of each kind follow each other in a period's file.
+func (s *testStore) sealedKinds(home, company, period string) string {
+	s.tb.Helper()
+	var runs []string
+	last, n := "", 0
+	s.verifyFile(home, company, period, func(r seal.Result) {
 		kind := string(r.Absent)
 		if r.Entry != nil {
 			kind = string(r.Entry.Kind)
@@ -49,7 +59,6 @@ func (s *testStore) sealedKinds(home, company, period string) string {
 		n++
 		runs[len(runs)-1] = fmt.Sprint(n, " ", kind)
 	})
-	s.must(err)
 	return strings.Join(runs, ", ")
 }
 
@@ -80,7 +89,7 @@ func TestSealingGoesOnAfterACrashAReopeningAndAMove(t *testing.T) {
 		date, at := workday()
 		s.record(company, "e129", punch.In, at("08:00"))
 		s.record(company, "e129", punch.Out, at("12:00"))
-		s.rebuild(company, date, date)
+		s.foldPending(company, date)
 		p, other := timesheet.Period{Name: "p", From: date, To: date + 1, Closed: true}, timesheet.Period{Name: "earlier", From: date - 2, To: date - 1, Closed: true}
 		step := func(want int) {
 			t.Helper()
@@ -114,19 +123,13 @@ func TestSealingGoesOnAfterACrashAReopeningAndAMove(t *testing.T) {
 			s.must(err)
 		}
 		s.mustFinish(move)
-		due := func() (n int) {
-			s.awaitPolls()
-			list, err := app{s.DB}.SealsDue(s.ctx, "eu-west", time.Time{}, 100_000)
-			s.must(err)
-			return strings.Count(fmt.Sprint(list), "{"+company+" ")
-		}
-		if due() != 1 {
+		if !s.sealingIsDue("eu-west", company) {
 			t.Error("the work has not moved with the company")
 		}
 		s.sealAll("eu-west", company)
 		s.wantSeals("eu-west", company, "p", "128 statement, 1 reopening, 130 statement, 1 closing, 1 amendment")
 		s.wantSeals("eu-west", company, "earlier", "130 statement, 1 closing")
-		if due() != 0 {
+		if s.sealingIsDue("eu-west", company) {
 			t.Error("the company still has work")
 		}
 	})
@@ -173,6 +176,7 @@ func TestQuickAmendmentsAreCombinedAndNeverSkipped(t *testing.T) {
 		company := s.company(string(foldHome))
 		s.rosterOf(company).imports("employees", "employee,name\nana,A\nben,B\n", 2, 0, 0, 0)
 		date, at := workday()
+		s.foldPending(company, date)
 		s.must(errorOf(s.SetPeriod(s.ctx, foldHome, company, timesheet.Period{Name: "p", From: date, To: date, Closed: true}, "")))
 		s.sealAll("us-east", company)
 		work := func(employee string, hour int) {
@@ -184,10 +188,8 @@ func TestQuickAmendmentsAreCombinedAndNeverSkipped(t *testing.T) {
 			t.Helper()
 			s.sealAll("us-east", company)
 			s.wantSeals("us-east", company, "p", fmt.Sprintf("2 statement, 1 closing, %d amendment", amendments))
-			s.awaitPolls()
-			list, err := app{s.DB}.SealsDue(s.ctx, "us-east", time.Time{}, 100_000)
-			if err != nil || strings.Contains(fmt.Sprint(list), "{"+company+" ") != due {
-				t.Errorf("after %d amendments the due companies are %v, %v; want %s among them: %t", amendments, list, err, company, due)
+			if got := s.sealingIsDue("us-east", company); got != due {
+				t.Errorf("after %d amendments sealing is due: %t, want %t", amendments, got, due)
 			}
 		}
 		for n := 1; n <= 8; n++ {
@@ -262,4 +264,74 @@ func TestARevokedKeyVouchesOnlyForWhatItHadSigned(t *testing.T) {
 			t.Errorf("countersigning the thief's entries: got %v, want %v", err, seal.ErrDamaged)
 		}
 	})
+}
+
+// Only an adjustment leads to an amendment. A change that is undone before its fold makes none, so a statement that had the
+// change would stay the latest one for ever.
+func TestNoStatementKeepsAChangeThatWasUndoneBeforeItsFold(t *testing.T) {
+	for name, isAmendment := range map[string]bool{"at the closing": false, "in an amendment": true} {
+		t.Run(name, func(t *testing.T) {
+			onEveryEngine(t, func(t *testing.T, s *testStore) {
+				company := s.company(string(foldHome))
+				date, at := workday()
+				s.record(company, "ana", punch.In, at("08:00"))
+				out, _ := s.record(company, "ana", punch.Out, at("16:00"))
+				s.rebuild(company, date, date)
+				s.must(errorOf(s.SetPeriod(s.ctx, foldHome, company, timesheet.Period{Name: "p", From: date, To: date, Closed: true}, "")))
+				leaveAt := func(clock string) {
+					_, _, err := s.AddCorrection(s.ctx, foldHome, company, "ana", attendance.Correction{
+						ID: attendance.ID(punch.NewID()), Op: attendance.OpRetime, WorkDate: date, Target: attendance.ID(out.Punch.ID),
+						At: at(clock), Decision: attendance.Accepted, Reason: "as agreed", Author: "meg",
+					})
+					s.must(err)
+				}
+				end, wantHours, wantFile := "16:00", 8, "1 statement, 1 closing"
+				if isAmendment {
+					end, wantHours, wantFile = "17:00", 9, "1 statement, 1 closing, 1 amendment"
+					s.sealAll("us-east", company)
+					leaveAt(end)
+					s.foldPending(company, date)
+				}
+
+				leaveAt("19:00")
+				s.sealAll("us-east", company)
+				if !s.sealingIsDue("us-east", company) {
+					t.Error("the company is not due while its statement waits, so no sealer would return to it")
+				}
+				leaveAt(end)
+				s.foldPending(company, date)
+				s.sealAll("us-east", company)
+
+				s.wantSeals("us-east", company, "p", wantFile)
+				if got := s.latestStatement(company, "p", "ana").Totals.Worked; int(got) != wantHours*3600 {
+					t.Errorf("the latest statement has %d s of work, want the %d hours that are paid", got, wantHours)
+				}
+			})
+		})
+	}
+}
+
+// foldPending does what a node's sweep does for a company whose changes all concern one date.
+func (s *testStore) foldPending(company string, date attendance.Date) {
+	s.tb.Helper()
+	s.rebuild(company, date, date)
+	s.exec(`DELETE FROM pending WHERE company_id = $1`, company)
+}
+
+func (s *testStore) sealingIsDue(home, company string) bool {
+	s.tb.Helper()
+	s.awaitPolls()
+	list, err := app{s.DB}.SealsDue(s.ctx, home, time.Time{}, 100_000)
+	s.must(err)
+	return slices.ContainsFunc(list, func(d sealing.Due) bool { return d.Company == company })
+}
+
+func (s *testStore) latestStatement(company, period, employee string) (latest *seal.Statement) {
+	s.tb.Helper()
+	s.verifyFile(string(foldHome), company, period, func(r seal.Result) {
+		if r.Entry != nil && r.Entry.Statement != nil && r.Entry.Statement.Employee == employee {
+			latest = r.Entry.Statement
+		}
+	})
+	return latest
 }

@@ -181,8 +181,11 @@ func (l *life) rebuild(into timesheet.Store) {
 	must(l.t, err)
 }
 
-// seal takes the sealer's steps until none is left.
+// seal takes the sealer's steps until none is left. The sealer waits for queued folds, so those come first, as in a sweep.
 func (l *life) seal() {
+	if l.exec(`DELETE FROM pending` + ofCompany) {
+		l.rebuild(crdb.Present{DB: l.asNode})
+	}
 	for more := true; more; {
 		var err error
 		_, more, err = store.Of(l.asNode).SealNext(l.t.Context(), string(l.home), l.shop.Company, l.keys)

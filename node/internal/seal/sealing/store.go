@@ -32,8 +32,8 @@ type Store interface {
 type queue interface {
 	// SealsDue returns companies of a home whose work has become due after since, those that have waited longest first.
 	SealsDue(ctx context.Context, home string, since time.Time, limit int) ([]Due, error)
-	// SealNext appends a company's next entries in one transaction, and reports whether there may be more. An
-	// amendment that has to wait (see seal.Recent) does not count as more, but keeps the company due.
+	// SealNext appends a company's next entries in one transaction, and reports whether there may be more. A
+	// statement that has to wait, for a fold or for seal.Recent, does not count as more, but keeps the company due.
 	SealNext(ctx context.Context, home, company string, k *seal.Keys) (appended int, more bool, err error)
 	// PostponeSeals delays a company's work, so that its failure does not hold up other companies.
 	PostponeSeals(ctx context.Context, home, company string, by time.Duration) error
