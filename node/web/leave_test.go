@@ -3,6 +3,7 @@ package web_test
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/punchclock/punchclock/node/internal/api/apitest"
@@ -24,6 +25,37 @@ func (p *tab) approveRequests() {
 	p.Helper()
 	p.hit("Requests")
 	p.await(`(document.querySelector(".inbox .primary")?.click(), document.body.innerText.includes("No requests are waiting."))`)
+}
+
+// heldBalances lists the page's reads of leave balances in `asked`, and holds them back while `held` is an open promise.
+const heldBalances = `{
+	const send = fetch;
+	window.asked = [];
+	window.fetch = async (url, init) => {
+		if (String(url).includes("/leave-balances")) {
+			asked.push(String(url));
+			await window.held;
+		}
+		return send(url, init);
+	};
+}`
+
+func TestThePhoneStaysInTheYearOfARequestThatWasSentDuringARead(t *testing.T) {
+	t.Parallel()
+	s := newShop(t, "anna")
+	p := s.open("/", s.TokenOf("employee", "anna"), heldBalances)
+	p.toggle("leave")
+	p.sees("First day")
+	js[bool](p, `asked = [], window.held = new Promise((resolve) => { window.release = resolve }), true`)
+	p.enter("First day", s.NextMarch(1))
+	p.await(`asked.length === 1`)
+	p.hit("Request time off")
+	p.await(`!document.querySelector("#leave [name=from]").value`)
+	js[bool](p, `release(), true`)
+	p.await(`asked.length === 2`)
+	if got, want := js[string](p, `asked[1]`), "?year="+s.NextMarch(1)[:4]; !strings.HasSuffix(got, want) {
+		t.Errorf("after the request the page has read %s, want %s", got, want)
+	}
 }
 
 func TestLeaveFromThePhoneToTheInbox(t *testing.T) {

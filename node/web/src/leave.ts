@@ -51,6 +51,7 @@ let session: () => Session;
 let today: () => string;
 let shown: (Schemas["LeaveBalances"] & Schemas["LeaveRequests"]) | undefined;
 let draft = { id: "", content: "" }; // the same content keeps its id until it is answered, so a retry is a replay
+let wantedYear = 0;
 let reads = 0; // only the latest read is shown
 
 const own = (): string => encodeURIComponent(session().employee);
@@ -74,13 +75,18 @@ export const explainFlexitime = (): void =>
 
 const chosenYear = (): number => leaveYearOf(field("from").value, shown?.from);
 
-const load: () => Promise<void> = oneAtATime(readLeave);
+const readInTurn: () => Promise<void> = oneAtATime(readLeave);
+
+/** The year is taken now, because a request clears the form before a read that has to wait for its turn begins. */
+function load(): Promise<void> {
+  wantedYear = chosenYear();
+  return readInTurn();
+}
 
 async function readLeave(): Promise<void> {
   if (!isShown("leave") || document.hidden) return;
   const mine = ++reads;
-  const chosen = chosenYear();
-  const query = Math.abs(chosen - yearOf(today())) <= 3 ? `?year=${chosen}` : "";
+  const query = Math.abs(wantedYear - yearOf(today())) <= 3 ? `?year=${wantedYear}` : "";
   const balances = await read(`/v1/employees/${own()}/leave-balances${query}`);
   const requests = balances && (await read(`/v1/leave-requests?employee=${own()}&limit=${listed}`));
   if (mine !== reads) return;
