@@ -64,8 +64,7 @@ func (s *testStore) leaver() *leaver {
 	}
 	s.foldPending(l.company, l.date)
 	s.sealAll(string(foldHome), l.company)
-	s.exec(`INSERT INTO pending (crdb_region, company_id, employee_id, from_date, to_date, mark, added_at)
-		VALUES ('us-east', $1, $2, $3, $3, gen_random_uuid(), now())`, l.company, l.id, (l.date + 60).Time())
+	s.queueFold(l.company, l.id, l.date+60)
 	s.exec(`INSERT INTO deliveries (crdb_region, company_id, webhook, seq, employee_id, state, changed_at)
 		VALUES ('us-east', $1, 'payroll', 1, $2, 'waiting', now())`, l.company, l.id)
 	s.exec(`INSERT INTO shifts VALUES ('us-east', $1, $2, $3, 'null', now())`, l.company, l.id, (l.date - 20).Time())

@@ -29,6 +29,24 @@ func (v *companyView) queuePending(to attendance.Date, pending *bool) {
 		})
 }
 
+// queuePendingOf is like queuePending for some people, and passes those with a queued refold to found, perhaps twice.
+func (v *companyView) queuePendingOf(ids []string, to attendance.Date, found func(id string)) {
+	const everyone = ""
+	var employee string
+	q := v.queue(`SELECT p.employee_id FROM pending AS p WHERE HERE(p) AND p.employee_id = ANY ($4::text[]) AND p.from_date <= $5`,
+		append([]string{everyone}, ids...), (to + changesBack).Time())
+	forEach(q, []any{&employee}, func() error {
+		if employee != everyone {
+			found(employee)
+			return nil
+		}
+		for _, id := range ids {
+			found(id)
+		}
+		return nil
+	})
+}
+
 // FoldsPending implements feed.ExportStore.
 func (db *DB) FoldsPending(ctx context.Context, home, company string, to attendance.Date) (pending bool, err error) {
 	_, err = db.readCompany(ctx, home, company, board.Look{Fresh: true}, func(_ context.Context, v *companyView) error {

@@ -145,27 +145,19 @@ func (s *sealStep) advance(ctx context.Context, periods []seal.Period) (*seal.Pe
 		p.Progress = &seal.Progress{}
 		return p, err
 	case seal.KindStatement:
-		if waits, err := s.waitsForFolds(ctx, p); waits || err != nil {
-			return nil, err
-		}
-		return p, s.close(ctx, p)
+		return s.close(ctx, p)
 	default:
 		return s.amend(ctx, periods)
 	}
 }
 
-// waitsForFolds reports whether a change that can reach the period has not been folded yet, and then keeps the company due.
-// A statement must not include such a change. If it were undone before its fold, there would be no adjustment, and so no
-// amendment to replace the statement. No change can be made during the step, because changes need the company's lock too.
-func (s *sealStep) waitsForFolds(ctx context.Context, p *seal.Period) (waits bool, err error) {
-	s.v.queuePending(p.To, &waits)
-	if err := s.v.tx.Flush(ctx); err != nil {
-		return false, err
-	}
-	if waits {
-		s.dueAt = s.now
-	}
-	return waits, nil
+// unfolded returns those of some people who have a change that can reach the period and has not been folded yet. A statement
+// must not include such a change. If it were undone before its fold, there would be no adjustment, and so no amendment to
+// replace the statement. No change can be made during the step, because changes need the company's lock too.
+func (s *sealStep) unfolded(ctx context.Context, p *seal.Period, ids []string) (found []string, err error) {
+	s.v.queuePendingOf(ids, p.To, func(id string) { found = append(found, id) })
+	err = s.v.tx.Flush(ctx)
+	return found, err
 }
 
 func (s *sealStep) add(e *seal.LogEntry) error {
@@ -176,24 +168,36 @@ func (s *sealStep) add(e *seal.LogEntry) error {
 
 // close seals the next page of people in a closed period, and adds the closing entry after the last page. Listing the
 // people who have days or are in the roster finds everyone, because closing the period has just folded everyone with a
-// punch.
-func (s *sealStep) close(ctx context.Context, p *seal.Period) error {
+// punch. It returns the period, or nil if the page must wait for a fold.
+func (s *sealStep) close(ctx context.Context, p *seal.Period) (*seal.Period, error) {
 	at := p.Progress
+	ids, err := queryStrings(ctx, s.v.tx, foldedSQL, s.v.home, s.v.company, at.After, sealBatch)
+	if err != nil {
+		return nil, err
+	}
+	unfolded, err := s.unfolded(ctx, p, ids)
+	if err != nil {
+		return nil, err
+	}
+	if len(unfolded) > 0 {
+		s.dueAt = s.now
+		return nil, nil //nolint:nilnil // the period has no work for now
+	}
+
 	if at.ClosedAt.IsZero() {
 		at.ClosedAt = p.ChangedAt
 		at.Through = s.lock.nextSeq
 	}
-	ids, err := queryStrings(ctx, s.v.tx, foldedSQL, s.v.home, s.v.company, at.After, sealBatch)
-	if err == nil {
-		err = s.statements(ctx, p, seal.KindStatement, ids)
+	if err := s.statements(ctx, p, seal.KindStatement, ids); err != nil {
+		return nil, err
 	}
 	at.After = cursorAfter(ids)
 	at.People += len(s.rows)
-	if err != nil || at.After != "" {
-		return err
+	if at.After != "" {
+		return p, nil
 	}
 	at.SealedAt = s.now
-	return s.add(p.Entry(s.v.company, seal.KindClosing, s.now))
+	return p, s.add(p.Entry(s.v.company, seal.KindClosing, s.now))
 }
 
 // amend seals the next people whose days in a sealed period have new adjustments.
@@ -215,10 +219,6 @@ func (s *sealStep) amend(ctx context.Context, periods []seal.Period) (*seal.Peri
 		due := slices.ContainsFunc(dates, func(a adjusted) bool { return p.From <= dateOf(a.Date) && dateOf(a.Date) <= p.To && a.Seq >= through })
 		if !due && p.Progress.Backlog == nil {
 			continue
-		}
-		// The periods are in the order of their dates, so the later ones wait for the same folds.
-		if waits, err := s.waitsForFolds(ctx, p); waits || err != nil {
-			return nil, err
 		}
 		ready, err := s.nextAmended(ctx, p, due)
 		if err != nil {
@@ -250,11 +250,16 @@ func (s *sealStep) nextAmended(ctx context.Context, p *seal.Period, adjusted boo
 			at.Cursor = seal.Cursor{Through: at.Pass}
 		}
 	}
+	candidates := slices.Concat(ids, at.Waiting)
+	held, err := s.unfolded(ctx, p, candidates)
+	if err != nil {
+		return nil, err
+	}
 	recent, err := collect(ctx, s.v, pgx.RowToStructByPos[seal.Recent], `SELECT t.employee_id, count(*),
 		sum(coalesce(octet_length(t.body), 0) + octet_length(t.disclosures)), max(t.sealed_at) FROM seals AS t
 		WHERE HERE(t) AND t.employee_id = ANY ($4::text[]) AND t.period = $5 AND t.kind = 'amendment' AND t.sealed_at BETWEEN $6 AND $7 GROUP BY 1`,
-		slices.Concat(ids, at.Waiting), p.Name, s.now.Add(-seal.RecentFor), s.now)
-	ids = at.Take(ids, recent, s.now, sealBatch)
+		candidates, p.Name, s.now.Add(-seal.RecentFor), s.now)
+	ids = at.Take(ids, held, recent, s.now, sealBatch)
 	p.Progress.SetAmending(at)
 	return ids, err
 }

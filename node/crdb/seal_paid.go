@@ -50,13 +50,9 @@ func (v *companyView) queuePaid(e *seal.Evidence, ids []string, from, to attenda
 		return nil
 	})
 
-	q = v.queue(`SELECT p.employee_id FROM pending AS p WHERE HERE(p) AND p.employee_id = ANY ($4::text[]) AND p.from_date <= $5`,
-		append([]string{""}, ids...), (to + changesBack).Time())
-	forEach(q, []any{&employee}, func() error {
-		for id, paid := range e.Paid {
-			paid.Pending = paid.Pending || employee == "" || employee == id
-			e.Paid[id] = paid
-		}
-		return nil
+	v.queuePendingOf(ids, to, func(id string) {
+		paid := e.Paid[id]
+		paid.Pending = true
+		e.Paid[id] = paid
 	})
 }

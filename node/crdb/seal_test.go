@@ -311,6 +311,38 @@ func TestNoStatementKeepsAChangeThatWasUndoneBeforeItsFold(t *testing.T) {
 	}
 }
 
+// Every punch with a place queues a fold, so a large company always has some.
+func TestAQueuedFoldHoldsUpNobodyElsesStatement(t *testing.T) {
+	onEveryEngine(t, func(t *testing.T, s *testStore) {
+		company := s.company(string(foldHome))
+		date, at := workday()
+		work := func(employee, from, to string) {
+			s.record(company, employee, punch.In, at(from))
+			s.record(company, employee, punch.Out, at(to))
+			s.rebuild(company, date, date)
+		}
+		work("ana", "08:00", "12:00")
+		s.must(errorOf(s.SetPeriod(s.ctx, foldHome, company, timesheet.Period{Name: "p", From: date, To: date, Closed: true}, "")))
+		s.queueFold(company, "ben", date)
+		s.sealAll("us-east", company)
+		s.wantSeals("us-east", company, "p", "1 statement, 1 closing")
+
+		work("ana", "13:00", "14:00")
+		work("ben", "13:00", "14:00")
+		s.sealAll("us-east", company)
+		s.wantSeals("us-east", company, "p", "1 statement, 1 closing, 1 amendment")
+		s.foldPending(company, date)
+		s.sealAll("us-east", company)
+		s.wantSeals("us-east", company, "p", "1 statement, 1 closing, 2 amendment")
+	})
+}
+
+func (s *testStore) queueFold(company, employee string, date attendance.Date) {
+	s.tb.Helper()
+	s.exec(`INSERT INTO pending (crdb_region, company_id, employee_id, from_date, to_date, mark, added_at)
+		VALUES ('us-east', $1, $2, $3, $3, gen_random_uuid(), now())`, company, employee, date.Time())
+}
+
 // foldPending does what a node's sweep does for a company whose changes all concern one date.
 func (s *testStore) foldPending(company string, date attendance.Date) {
 	s.tb.Helper()

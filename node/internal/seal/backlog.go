@@ -62,12 +62,15 @@ func (p *Progress) SetAmending(b Backlog) {
 	p.Backlog = &b
 }
 
-// Take adds newly adjusted people to those who wait, and removes and returns up to limit people whose pause is over. It
-// also returns those for whom the backlog has no room.
-func (b *Backlog) Take(adjusted []string, recent []Recent, now time.Time, limit int) (ready []string) {
+// Take adds newly adjusted people to those who wait, and removes and returns up to limit people whose pause is over and
+// who are not held for another reason. It also returns those for whom the backlog has no room.
+func (b *Backlog) Take(adjusted, held []string, recent []Recent, now time.Time, limit int) (ready []string) {
 	paused := make(map[string]bool)
 	for _, r := range recent {
 		paused[r.Employee] = r.Waits(now)
+	}
+	for _, id := range held {
+		paused[id] = true
 	}
 	all := slices.Compact(slices.Sorted(slices.Values(slices.Concat(b.Waiting, adjusted))))
 	b.Waiting = nil
