@@ -58,7 +58,7 @@ func (s *station) work(punches float64) time.Duration {
 // crowd is what became of some callers.
 type crowd struct {
 	waits, refusals []time.Duration // until Enter returned
-	retryAfter      time.Duration   // the latest
+	retryAfters     []time.Duration
 }
 
 // send lets callers of so many companies arrive at random. Their results are complete after s.callers.Wait.
@@ -85,7 +85,7 @@ func (s *station) call(c *crowd, class Class, company string) {
 	defer s.mu.Unlock()
 	*times = append(*times, time.Since(began))
 	if !ok {
-		c.retryAfter = retryAfter
+		c.retryAfters = append(c.retryAfters, retryAfter)
 	}
 }
 
@@ -291,8 +291,11 @@ func TestRetryAfterGrowsWithTheBacklog(t *testing.T) {
 		long := s.send(Interactive, "acme", 1, 3*capacity, 10*time.Second)
 		s.callers.Wait()
 		time.Sleep(overloadedFor)
-		if next := s.Refuse(Interactive, "acme", 1); long.retryAfter < 4*time.Second || next > 1500*time.Millisecond {
-			t.Errorf("Retry-After is %s after ten seconds of overload, and %s after its end", long.retryAfter, next)
+		// A single value has a random jitter of 50%, so the test takes the median of the last ones.
+		last := slices.Sorted(slices.Values(long.retryAfters[len(long.retryAfters)-500:]))
+		typical := last[len(last)/2]
+		if next := s.Refuse(Interactive, "acme", 1); typical < 6*time.Second || next > 1500*time.Millisecond {
+			t.Errorf("Retry-After is %s after ten seconds of overload, and %s after its end", typical, next)
 		}
 	})
 }
