@@ -17,8 +17,19 @@ jobs:
       contents: read
     uses: ./.github/workflows/nightly.yml
 
+  zones:
+    permissions:
+      contents: read
+    runs-on: ubuntu-24.04
+    container: debian:stable
+    timeout-minutes: 10
+    steps:
+      - uses: actions/checkout@v6
+      - name: Check that no newer time zone table exists
+        run: scripts/update-zones --check
+
   release:
-    needs: check
+    needs: [check, zones]
     runs-on: ubuntu-24.04
     timeout-minutes: 90
     env:

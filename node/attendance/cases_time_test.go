@@ -1,8 +1,6 @@
 package attendance_test
 
 import (
-	"archive/zip"
-	"io"
 	"os"
 	"path/filepath"
 	"strings"
@@ -10,6 +8,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/company/zonetable"
 )
 
 // TestMain gives this host an old table of time zones: Mexico City changes its clocks there as Chicago does. No day may
@@ -32,16 +31,7 @@ func TestMain(m *testing.M) {
 }
 
 func writeOldTable(dir string) error {
-	table, err := zip.OpenReader("../zone/zoneinfo.zip")
-	if err != nil {
-		return err
-	}
-	defer table.Close() //nolint:errcheck // nothing was written
-	chicago, err := table.Open("America/Chicago")
-	if err != nil {
-		return err
-	}
-	data, err := io.ReadAll(chicago)
+	data, err := zonetable.BuiltIn().Data("America/Chicago")
 	if err != nil {
 		return err
 	}

@@ -41,18 +41,18 @@ type settings struct {
 	sites  map[string]*settings // the settings as they apply at each site
 }
 
-func compile(s Settings) (compiled settings, err error) {
+func compile(s Settings, load func(name string) (*time.Location, error)) (compiled settings, err error) {
 	// SelfApproval does not affect any day, so it is kept out of the digest.
 	s.SelfApproval = false
 	compiled = settings{Settings: s, digest: digestJSON(s)}
-	if compiled.loc, err = zone.Load(s.Zone); err != nil || s.Workplace == nil {
+	if compiled.loc, err = load(s.Zone); err != nil || s.Workplace == nil {
 		return compiled, err
 	}
 	compiled.sites = make(map[string]*settings)
 	for i := range s.Workplace.Sites {
 		id := s.Workplace.Sites[i].ID
 		local := &settings{Settings: s.At(id), digest: compiled.digest}
-		if local.loc, err = zone.Load(local.Zone); err != nil {
+		if local.loc, err = load(local.Zone); err != nil {
 			return compiled, err
 		}
 		compiled.sites[id] = local
@@ -86,7 +86,7 @@ func NewRules(set RuleSet) (*Rules, error) {
 		if err := s.Validate(); err != nil {
 			return nil, fmt.Errorf("settings from %s: %w", s.EffectiveFrom, err)
 		}
-		compiled, err := compile(s)
+		compiled, err := compile(s, zone.Load)
 		if err != nil {
 			return nil, punch.InvalidField("zone", "%s", err)
 		}
@@ -111,6 +111,19 @@ func NewRules(set RuleSet) (*Rules, error) {
 	err := r.sortVersions()
 	r.findWeekChanges()
 	return r, err
+}
+
+// WithZones returns a copy of the rules that takes its time zones from another table. A program that verifies a sealed
+// statement needs that if the law has changed since the statement's table was published.
+func (r *Rules) WithZones(load func(name string) (*time.Location, error)) (_ *Rules, err error) {
+	other := *r
+	other.settings = make([]settings, len(r.settings))
+	for i := range r.settings {
+		if other.settings[i], err = compile(r.settings[i].Settings, load); err != nil {
+			return nil, err
+		}
+	}
+	return &other, nil
 }
 
 // addToCalendar keeps make-up working days apart, so that no rule for holidays can apply to them.

@@ -23,19 +23,34 @@ const (
 
 // derive folds a sheet and returns what differs from the stored days. It is a pure function, so that the model test can
 // compare its results over any order of events.
-func derive(s *Sheet, rules *attendance.Rules, now time.Time) Outcome {
+func derive(s *Sheet, rules *attendance.Rules, now time.Time) (Outcome, error) {
 	out := Outcome{Company: s.Company}
 	s.rules = rules
 	for i := range s.Rows {
 		row := &s.Rows[i]
 		days := attendance.Fold(row.Timeline, rules, now)
 		for j := range days {
+			if err := s.checkZoneTable(&days[j]); err != nil {
+				return Outcome{Company: s.Company}, err
+			}
 			if s.exact || row.Cut || !s.leftToItsOwnFold(row, &days[j], now) {
 				s.place(&out, row, &days[j], now)
 			}
 		}
 	}
-	return out
+	return out, nil
+}
+
+// checkZoneTable refuses to fold a day that was stored with a newer time zone table, unless the digest of its rules proves
+// that both tables give it the same boundaries and shifts. The fold fails instead of skipping the day, so that the work
+// stays queued for a node with that table, and no total is called complete without it.
+func (s *Sheet) checkZoneTable(day *attendance.Day) error {
+	known, _ := s.inputs(DayKey{day.Employee, day.Date})
+	if known.ZoneVersion <= day.Inputs.ZoneVersion || known.Rules == day.Inputs.Rules {
+		return nil
+	}
+	return fmt.Errorf("%s was calculated with the time zone table %s, but this program has %s; supply that table with --zone-table",
+		day.Date, known.ZoneVersion, day.Inputs.ZoneVersion)
 }
 
 // leftToItsOwnFold reports whether a day must not be written by this fold, because it lies at an edge of the folded span

@@ -164,7 +164,9 @@ func foldOnce(ctx context.Context, store Store, home region.Name, work Work, why
 			return nil
 		}
 		sheets[0].purpose = why
-		o = derive(&sheets[0], rules, now)
+		if o, wrong = derive(&sheets[0], rules, now); wrong != nil {
+			return nil
+		}
 		return []Outcome{o}
 	})
 	switch {

@@ -8,7 +8,7 @@ import (
 )
 
 // stale returns the dates of a sheet that need a fold: those whose inputs differ from the stored day's, those that an
-// older fold version stored, and those that lack a row which they should have. It never returns a day that a newer
+// older fold version stored, and those that lack a row which they should have. It leaves out a day that a newer
 // release has stored, because two releases that run side by side would otherwise overwrite each other's days forever.
 func stale(s *Sheet, rules *attendance.Rules, now time.Time) (spans []Span) {
 	for i := range s.Rows {
@@ -24,6 +24,8 @@ func stale(s *Sheet, rules *attendance.Rules, now time.Time) (spans []Span) {
 		for d, in := range inputs {
 			known, exists := s.inputs(DayKey{row.Employee, d})
 			switch {
+			case exists && known.ZoneVersion > in.ZoneVersion && known.Digest != in.Digest:
+				add(d, false) // checkZoneTable decides whether this node may add the new punches
 			case exists && (newer(known, in) || (known.FoldVersion == in.FoldVersion && sameInputs(known, in))):
 			case exists || in.Punches > 0:
 				add(d, known.Rules != in.Rules && (exists || s.closed(d)))

@@ -226,7 +226,7 @@ func workOf(touches []touch, today attendance.Date) (work []Work) {
 	return work
 }
 
-// deriveAll derives the days of all sheets of a transaction. A company whose rules do not compile, or whose fold panics,
+// deriveAll derives the days of all sheets of a transaction. A company whose rules do not compile, or whose fold fails,
 // gets no outcome, and the other companies are not affected.
 func (f *Folder) deriveAll(ctx context.Context, sheets []Sheet, now time.Time, result *folded) (outcomes []Outcome) {
 	for i := range sheets {
@@ -235,9 +235,9 @@ func (f *Folder) deriveAll(ctx context.Context, sheets []Sheet, now time.Time, r
 		if err == nil {
 			result.see(s, rules)
 			var o Outcome
-			if err = routine.Safely(func() error {
-				o = derive(s, rules.Rules, now)
-				return nil
+			if err = routine.Safely(func() (err error) {
+				o, err = derive(s, rules.Rules, now)
+				return err
 			}); err == nil {
 				outcomes = append(outcomes, o)
 				result.note(s, &o)

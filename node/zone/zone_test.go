@@ -7,6 +7,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/punchclock/punchclock/node/internal/company/zonetable"
 )
 
 // TestMain gives this machine a false table of its own: Berlin has the rules of Tokyo there, and Mars/Base exists.
@@ -35,16 +37,11 @@ func TestMain(m *testing.M) {
 }
 
 func tzdata(name string) []byte {
-	f, err := index()[name].Open()
+	data, err := zonetable.BuiltIn().Data(name)
 	if err != nil {
 		panic(err)
 	}
-	var b strings.Builder
-	buf := make([]byte, 4096)
-	for n, err := f.Read(buf); n > 0 || err == nil; n, err = f.Read(buf) {
-		b.Write(buf[:n])
-	}
-	return []byte(b.String())
+	return data
 }
 
 func offset(t *testing.T, loc *time.Location, err error, at time.Time) int {
@@ -89,10 +86,10 @@ func TestOnlyNamesOfTheTable(t *testing.T) {
 }
 
 func TestEveryZoneLoads(t *testing.T) {
-	if n := len(index()); n < 500 {
+	if n := len(zonetable.Current().Names()); n < 500 {
 		t.Fatalf("the table has only %d zones", n)
 	}
-	for name := range index() {
+	for _, name := range zonetable.Current().Names() {
 		loc, err := Load(name)
 		if err != nil || loc.String() != name {
 			t.Errorf("Load(%q) = %v, %v", name, loc, err)
@@ -108,5 +105,12 @@ func TestEveryZoneLoads(t *testing.T) {
 	}
 	if !regexp.MustCompile(`^20\d\d[a-z]$`).MatchString(Version()) {
 		t.Errorf("the version is %q, want such as 2026a", Version())
+	}
+}
+
+func TestVancouverHasStoppedChangingItsClocks(t *testing.T) {
+	vancouver, err := Load("America/Vancouver")
+	if got := offset(t, vancouver, err, time.Date(2026, 12, 1, 0, 0, 0, 0, time.UTC)); got != -7*3600 {
+		t.Errorf("Vancouver in December 2026: %d s, want -7 hours", got)
 	}
 }

@@ -103,7 +103,7 @@ func TestPackagesWithGoroutinesLookForLeaks(t *testing.T) {
 func TestTimeZonesHaveOneSource(t *testing.T) {
 	enterRoot(t)
 	for _, f := range sources(t) {
-		if f.pkg == "node/zone" {
+		if f.pkg == "node/zone" || f.pkg == "node/internal/company/zonetable" {
 			continue
 		}
 		for _, spec := range f.ast.Imports {

@@ -127,8 +127,12 @@ var layers = []layer{
 		reason: "Every layer imports the plumbing, so it depends on none.",
 	},
 	{
-		name: basics, packages: []string{"node/punch", "node/zone", "node/certs", "region"}, standsApart: true,
+		name: basics, packages: []string{"node/punch", "node/internal/company/zonetable", "node/certs", "region"}, standsApart: true,
 		reason: "The domain's packages are leaves.",
+	},
+	{
+		name: basics, packages: []string{"node/zone"}, mayImport: []string{"node/internal/company/zonetable"}, standsApart: true,
+		reason: "It only gives out the current time zone table.",
 	},
 	{
 		name: basics, packages: []string{"node/internal/access/bearer", "node/internal/usertext"},

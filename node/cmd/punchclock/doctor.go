@@ -12,6 +12,7 @@ import (
 
 	"github.com/punchclock/punchclock/node"
 	"github.com/punchclock/punchclock/node/config"
+	"github.com/punchclock/punchclock/node/internal/company/zonetable"
 	"github.com/punchclock/punchclock/node/internal/notify"
 )
 
@@ -46,6 +47,7 @@ func (c *doctorCommand) Run(ctx context.Context, out io.Writer) error {
 		found = (&database{DB: c.Node.DB, Insecure: c.Node.Insecure}).examineStatements(ctx)
 	default:
 		found = node.Examine(ctx, config.Node(c.Node), node.Deps{Log: slog.New(slog.DiscardHandler), Clock: time.Now})
+		found = append(found, examineZoneTable(zonetable.HostFolder))
 	}
 	var left error
 	for _, f := range found {

@@ -22,7 +22,8 @@ import (
 )
 
 type commands struct {
-	Settings kong.ConfigFlag `help:"YAML file of settings. A key is the name of a flag." placeholder:"FILE"`
+	Settings  kong.ConfigFlag `help:"YAML file of settings. A key is the name of a flag." placeholder:"FILE"`
+	ZoneTable zoneTableFlag   `help:"Folder with a newer time zone table than the built-in one, such as /usr/share/zoneinfo. Give all nodes and commands the same table." placeholder:"DIR"`
 
 	Company    companyCommand    `cmd:"" group:"people" help:"Create, list, show, move and import companies."`
 	Employee   employeeCommand   `cmd:"" group:"people" help:"Import the employees of a company. Export or erase what is stored about one."`
@@ -153,6 +154,9 @@ func run(ctx context.Context, args []string) int {
 	chosen, err := parser.Parse(args)
 	if err == nil {
 		err = config.CheckEnvironment(parser.Model, os.Environ())
+	}
+	if err == nil {
+		err = app.ZoneTable.use()
 	}
 	if err != nil {
 		return fail(err, exitInvalid)

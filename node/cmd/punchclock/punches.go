@@ -27,6 +27,7 @@ import (
 // punchesCommand is `punchclock punches`.
 type punchesCommand struct {
 	Import importPunchesCommand `cmd:"" help:"Record the punches of a terminal's file or of timecards. Each line is counted as recorded, replayed (already stored) or refused. Safe to repeat. Exit status 0: every line is stored, 1: some lines were refused or the file needs attention, 3: the service did not confirm all lines, so run it again."`
+	Rezone rezoneCommand        `cmd:"" help:"List the punches whose local times were imported with an older time zone table and are now off, and move them. Safe to repeat."`
 }
 
 type importPunchesCommand struct {

@@ -10,6 +10,7 @@ import (
 	"github.com/go-json-experiment/json"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/company/zonetable"
 	"github.com/punchclock/punchclock/node/zone"
 )
 
@@ -158,15 +159,22 @@ func DaysOf(days []attendance.Day) (list []Day) {
 	return list
 }
 
-// fold derives the days from the statement and its punches alone, as they were at its sealing.
+// fold derives the days from the statement and its punches alone, as they were at its sealing. It uses the
+// statement's own time zone table if this process knows it.
 func (e *LogEntry) fold(rules *attendance.Rules, punches []attendance.Punch) (_ []attendance.Day, err error) {
 	s := e.Statement
 	t := attendance.Timeline{
 		Company: e.Company, Employee: s.Employee, From: e.From, To: e.To, Punches: punches, Rostered: s.Plan.Rostered,
 		Employments: s.Plan.Employments, Assignments: s.Plan.Assignments, Postings: s.Plan.Postings,
 	}
+	zones := zonetable.Of(s.ZoneVersion)
+	if zones != zonetable.Current() {
+		if rules, err = rules.WithZones(zones.Load); err != nil {
+			return nil, err
+		}
+	}
 	if s.Plan.Zone != "" {
-		t.Location, err = zone.Load(s.Plan.Zone)
+		t.Location, err = zones.Load(s.Plan.Zone)
 	}
 	for i := range s.Corrections {
 		t.Corrections = append(t.Corrections, s.Corrections[i].Correction)
@@ -222,7 +230,7 @@ func (e *LogEntry) recompute() error {
 		return fmt.Errorf("%w: this release cannot use their rules: %w", ErrNotRecomputed, err)
 	}
 	err = otherHours(s, DaysOf(days), hoursOf(days))
-	if err != nil && s.ZoneVersion != zone.Version() {
+	if err != nil && s.ZoneVersion != zonetable.Of(s.ZoneVersion).Version {
 		return fmt.Errorf("%w: they need the time zone table %.20q, and with this release's table %s %w", ErrNotRecomputed, s.ZoneVersion, zone.Version(), err)
 	}
 	if s.FoldVersion < attendance.FoldVersion {

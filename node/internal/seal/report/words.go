@@ -12,9 +12,9 @@ import (
 	"github.com/go-json-experiment/json"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/company/zonetable"
 	"github.com/punchclock/punchclock/node/internal/seal"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/zone"
 )
 
 const noHours = "worked 0:00"
@@ -71,7 +71,7 @@ func newWording(e *seal.LogEntry) *wording {
 			name = s.Rules.Settings[i].Zone
 		}
 	}
-	if loaded, err := zone.Load(cmp.Or(s.Plan.Zone, name)); err == nil {
+	if loaded, err := zonetable.Of(s.ZoneVersion).Load(cmp.Or(s.Plan.Zone, name)); err == nil {
 		w.zone = loaded
 	}
 	for i := range s.Days {
