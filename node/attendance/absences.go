@@ -15,7 +15,7 @@ func (w *dayWork) absences() {
 	}
 	for i, half := range halves {
 		kind, contested := absenceIn(p.absences, half)
-		seconds := w.standardDay(kind)[i]
+		seconds := w.f.standardDay(p, kind)[i]
 		for _, shift := range w.f.plansOf(p.date) {
 			seconds += shift.worth[i]
 		}
@@ -27,7 +27,7 @@ func (w *dayWork) absences() {
 		}
 		w.day.AbsenceTotals = AddAbsences(w.day.AbsenceTotals, []AbsenceTotal{{Kind: kind, Seconds: seconds, Days: 0.5}})
 	}
-	if day := w.standardDay(p.absences[0].Kind); day[0]+day[1] > 0 {
+	if day := w.f.standardDay(p, p.absences[0].Kind); day[0]+day[1] > 0 {
 		w.f.trace.addOn(ruleStandardDay, p.date, entry{seconds: day[0] + day[1]})
 	}
 	for _, a := range w.day.AbsenceTotals {
@@ -70,7 +70,7 @@ func (w *dayWork) partialAbsences() {
 	if at < 0 {
 		return
 	}
-	for i, seconds := range w.standardDay(p.absences[at].Kind) {
+	for i, seconds := range w.f.standardDay(p, p.absences[at].Kind) {
 		if kind, _ := absenceIn(p.absences, halves[i]); kind == "" {
 			limit += seconds
 		}
@@ -155,9 +155,8 @@ func (f *folding) absencesOn(d Date) (list []Absence) {
 
 // standardDay returns the seconds that a kind of absence pays for each half of a date on which nothing is planned, that
 // is, a date with neither a work pattern nor a shift.
-func (w *dayWork) standardDay(kind string) (worth [2]int64) {
-	p := w.own
-	if p.patterned() || !p.employed || len(w.f.plansOf(p.date)) > 0 || !w.f.takesStandardDay(p, kind) {
+func (f *folding) standardDay(p *plan, kind string) (worth [2]int64) {
+	if p.patterned() || !p.employed || len(f.plansOf(p.date)) > 0 || !f.takesStandardDay(p, kind) {
 		return worth
 	}
 	for i, half := range halves {

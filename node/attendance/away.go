@@ -2,8 +2,9 @@ package attendance
 
 import "slices"
 
-// Time away that counts as work, such as a business trip, is an absence like any other until its seconds are known. So it is
-// requested, excuses lateness and cancels shifts as leave does. Then its seconds become worked time, and return to the target.
+// Time away that counts as work, such as a business trip, fills the day up like a session. It excuses the employee from coming,
+// but leaves the rest of the plan alone: the lunch, the start window, standby and the time that needs no approval (see
+// plan.onDuty). Its seconds are measured like those of leave, and then become worked time wherever the clock has not counted them.
 
 // timeAway adds the absences that count as work to the worked time.
 func (w *dayWork) timeAway() {
@@ -33,22 +34,32 @@ func (w *dayWork) timeAway() {
 	w.f.trace.addOn(ruleTimeAway, w.own.date, entry{seconds: w.away, limit: away})
 }
 
-// clockedWhileAway returns how much work may repeat the time away, which must not be paid twice. That is the work in the planned
-// shifts beyond the target that was still expected there. Work in the other half of the day or outside the shifts counts on top.
+// clockedWhileAway returns how much work may repeat the time away, which must not be paid twice. That is the work in the half
+// that is away, or else the work in the shifts beyond the target that was still expected there. Work in the other half of the
+// day or outside the shifts counts on top.
 func clockedWhileAway(shifts []*plan, work []interval, target int64) int64 {
-	var inShifts, besideHalves int64
+	var inShifts, inHalves, besideHalves int64
 	for _, p := range shifts {
-		for _, b := range p.blocks {
-			inShifts += overlap(touching(work, b.interval), b.interval)
+		inShifts += p.workIn(p.onDuty, work)
+		if !p.flexible {
+			inHalves += p.workIn(p.awaySpan, work)
 		}
-		if p.isAwayForSomeHours() {
-			continue
-		}
-		for b := range p.expected {
-			besideHalves += overlap(touching(work, b.interval), b.interval)
+		if !p.isAwayForSomeHours() {
+			besideHalves += p.workIn(p.shift, work)
 		}
 	}
-	return max(inShifts-max(target, besideHalves), 0)
+	return max(inShifts-max(target, besideHalves), inHalves)
+}
+
+// workIn returns the seconds of work that lie in a span of the shifts.
+func (p *plan) workIn(span interval, work []interval) (sum int64) {
+	for _, b := range p.blocks {
+		part := clip(b.interval, span)
+		if part.length() > 0 {
+			sum += overlap(touching(work, part), part)
+		}
+	}
+	return sum
 }
 
 // isAwayForSomeHours reports whether the date has time away without a fixed place in the shift.
@@ -74,9 +85,12 @@ func (p *plan) awaySeconds() (sum int64) {
 	return sum + min(minutes*60, p.target)
 }
 
+// isLeave reports whether an absence is time off rather than time away that counts as work.
+func (p *plan) isLeave(a Absence) bool { return !p.settings.TimeOff.IsWork(a.Kind) }
+
 // onLeaveAllDay reports whether absences cover both halves of the date, and none of them counts as work.
 func (p *plan) onLeaveAllDay() bool {
-	return p.absentAllDay() && !slices.ContainsFunc(p.absences, func(a Absence) bool { return p.settings.TimeOff.IsWork(a.Kind) })
+	return p.absentAllDay() && !slices.ContainsFunc(p.absences, func(a Absence) bool { return !p.isLeave(a) })
 }
 
 // awayPost returns the site and the job on which time away is booked: those of the date's first shift, or else the usual ones.

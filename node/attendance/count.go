@@ -106,10 +106,11 @@ func (w *dayWork) worked() {
 }
 
 func (w *dayWork) workOnHoliday() {
-	if fullHoliday(w.own) && (len(w.parts) > 0 || w.away > 0) {
+	seconds := total(w.holidayWork(w.day.Rounding.Round(w.day.Totals.Worked)))
+	if seconds > 0 || (fullHoliday(w.own) && (len(w.parts) > 0 || w.away > 0)) {
 		w.mark(MarkWorkedOnHoliday)
-		w.day.Totals.HolidayWorked = w.day.Rounding.Round(w.day.Totals.Worked)
-		w.f.trace.addOn(ruleHolidayWorked, w.own.date, entry{seconds: w.day.Totals.HolidayWorked})
+		w.day.Totals.HolidayWorked = seconds
+		w.f.trace.addOn(ruleHolidayWorked, w.own.date, entry{seconds: seconds})
 	}
 }
 

@@ -63,6 +63,7 @@ const (
 	MarkOtherSiteRules  Mark = "other_site_rules"     // work at a site whose pay rules or holiday the day does not follow
 	MarkUnapprovedTime  Mark = "unapproved_time"      // time outside the shifts waits for a manager
 	MarkMayEndShift     Mark = "may_end_shift"        // a tap without a key began a session, but may end that of the date before
+	MarkRatesByPlan     Mark = "rates_by_plan"        // Settings.RatesByCalendar is off, and would pay the day differently
 	MarkShortened       Mark = "shortened"            // a list was cut to MaxListed entries; the totals still count every punch
 )
 
@@ -72,7 +73,7 @@ var Marks = []Mark{
 	MarkFuturePunch, MarkCorrected, MarkLate, MarkLeftEarly, MarkMissedShift, MarkRosterConflict, MarkUnknownSchedule,
 	MarkWorkedOnLeave, MarkWorkedOnHoliday, MarkNotEmployed, MarkUnknownEmployee, MarkShortRest, MarkLongDay, MarkLongWeek,
 	MarkMissingBreak, MarkOverlap, MarkAbsenceOverlap, MarkSentLate, MarkLateOut, MarkOffSite, MarkUnknownJob,
-	MarkUnassignedJob, MarkOtherSiteRules, MarkUnapprovedTime, MarkMayEndShift, MarkShortened,
+	MarkUnassignedJob, MarkOtherSiteRules, MarkUnapprovedTime, MarkMayEndShift, MarkRatesByPlan, MarkShortened,
 }
 
 // SessionState says how a session ends.

@@ -74,9 +74,9 @@ func appendAbsences(b []byte, absences []Absence) []byte {
 	return b
 }
 
-// digest identifies all inputs of the date's day except its punches. end is the day boundary at which the next date
+// rulesDigest identifies all inputs of the date's day except its punches. end is the day boundary at which the next date
 // begins.
-func (p *plan) digest(end int64) digest {
+func (f *folding) rulesDigest(p *plan, end int64) digest {
 	var scratch [512]byte
 	b := append(scratch[:0], p.settings.digest[:]...)
 	b = appendText(b, p.loc.String())
@@ -134,6 +134,7 @@ func (p *plan) digest(end int64) digest {
 			b = binary.AppendVarint(b, n)
 		}
 	}
+	b = f.appendKind(b, p)
 	sum := sha256.Sum256(b)
 	return digest(sum[:len(digest{})])
 }
@@ -177,6 +178,6 @@ func (f *folding) inputs(d Date) Inputs {
 	i := f.index(d)
 	return Inputs{
 		FoldVersion: FoldVersion, ZoneVersion: zone.Version(), Punches: f.counts[i],
-		Digest: f.digests[i].String(), Rules: f.plans[i].digest(f.plans[i+1].start).String(),
+		Digest: f.digests[i].String(), Rules: f.rulesDigest(&f.plans[i], f.plans[i+1].start).String(),
 	}
 }

@@ -78,6 +78,7 @@ const (
 	ruleShortLunch     Rule = "short_lunch"
 	ruleTimeAway       Rule = "time_away"
 	ruleDayOff         Rule = "day_off"
+	ruleRatesByPlan    Rule = "rates_by_plan"
 	ruleStatus         Rule = "status"
 )
 
@@ -145,6 +146,7 @@ var meaning = map[Rule]string{
 	ruleShortLunch:     "the lunch was shorter than planned by this time",
 	ruleTimeAway:       "time away that counts as work, besides what the clock has counted",
 	ruleDayOff:         "a day off that is not a holiday itself",
+	ruleRatesByPlan:    "the day would be paid differently if rest days and holidays followed the calendar",
 	ruleStatus:         "the status of the day",
 }
 

@@ -126,6 +126,16 @@ func (f *folding) run() []Day {
 	for _, stage := range stagesOfTimeline {
 		stage(f)
 	}
+	days := f.foldDays(false)
+	f.markRatesByPlan(days)
+	for i := range days {
+		days[i].Inputs = f.inputs(days[i].Date)
+	}
+	return days
+}
+
+// foldDays runs the steps of each date. tryCalendar makes it calculate as if Settings.RatesByCalendar were on.
+func (f *folding) foldDays(tryCalendar bool) []Day {
 	days := make([]Day, 0, max(int(f.in.To-f.in.From)+1, 0))
 	week := weekSums{first: f.calcFrom}
 	next := weekSums{}
@@ -136,16 +146,19 @@ func (f *folding) run() []Day {
 			week = next
 			next = weekSums{first: next.first}
 		}
-		w = dayWork{f: f, own: &f.plans[f.index(d)], week: &week}
+		p := &f.plans[f.index(d)]
+		w = dayWork{f: f, own: p, week: &week, byCalendar: tryCalendar || p.settings.RatesByCalendar, tiers: p.pay.OvertimeTiers}
+		if w.byCalendar {
+			w.tiers = withStandardWeek(w.tiers)
+		}
 		for _, step := range stepsOfDay {
 			step(&w)
 		}
 		if next.first != week.first {
-			next.carry(&w.day)
+			next.carry(&w)
 			f.trace.addOn(ruleWeekChange, d, entry{})
 		}
 		if d >= f.in.From {
-			w.day.Inputs = f.inputs(d)
 			days = append(days, w.day)
 		}
 	}
@@ -165,6 +178,12 @@ type dayWork struct {
 	week  *weekSums
 	day   Day
 	parts []part
+	// byCalendar and tiers are the date's rules, unless foldDays tries others.
+	byCalendar bool
+	tiers      []OvertimeTier
+	rated      []ratedWork
+	// tolerated is the work beyond a daily tier that lies within its tolerance.
+	tolerated, toleratedRounded int64
 	// shifts are the plans whose shifts count on this work date. Under some work date rules that includes a shift that
 	// starts on the date before.
 	shifts  []*plan
@@ -204,7 +223,7 @@ func (w *dayWork) describe() {
 	}
 	if p.holiday != nil {
 		w.day.Holiday = p.holiday.Name
-		if p.holiday.Part == SubstituteDay || !p.isPaid(p.holiday) {
+		if p.holiday.Part == SubstituteDay || !w.isPaid(p, p.holiday) {
 			f.trace.addOn(ruleDayOff, p.date, entry{detail: string(p.holiday.Part)})
 		}
 	}
@@ -223,7 +242,7 @@ func (w *dayWork) describe() {
 			w.addShift(other)
 		}
 	}
-	if seconds := f.holidayPay(p); seconds > 0 {
+	if seconds := w.holidayPay(); seconds > 0 {
 		w.day.Totals.Holiday = seconds
 		f.trace.addOn(ruleHoliday, p.date, entry{seconds: seconds})
 	}

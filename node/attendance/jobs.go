@@ -216,7 +216,8 @@ func (w *dayWork) findStints() {
 }
 
 // shares divides the day's work among its posts and pay rates. Overtime is attributed to the last work of the day, with
-// the highest rate last, because that is when the overtime thresholds were passed. Likewise, the time that rounding adds
+// the highest rate last, because that is when the overtime thresholds were passed. Only a holiday's hours can come earlier.
+// Likewise, the time that rounding adds
 // or removes is attributed to the end of the day. Time away counts as the first work of the day.
 func (w *dayWork) shares() {
 	stints := w.stints
@@ -230,17 +231,13 @@ func (w *dayWork) shares() {
 		return
 	}
 	t := &w.day.Totals
-	rates := []Share{{
-		Seconds:        t.Worked - t.OvertimeDaily - t.OvertimeWeekly,
-		RoundedSeconds: w.day.Rounding.Round(t.Worked) - t.OvertimeDailyRounded - t.OvertimeWeeklyRounded,
-	}}
-	for _, r := range w.day.OvertimeRates {
-		rates = append(rates, Share{Overtime: true, Multiplier: r.Multiplier, Seconds: r.Seconds, RoundedSeconds: r.RoundedSeconds})
-	}
-	if len(rates) == 1 {
-		rates = append(rates, Share{
-			Overtime: true, Seconds: t.OvertimeDaily + t.OvertimeWeekly, RoundedSeconds: t.OvertimeDailyRounded + t.OvertimeWeeklyRounded,
-		})
+	rounded := w.day.Rounding.Round(t.Worked)
+	rated := w.rated
+	if len(w.tiers) == 0 {
+		rated = []ratedWork{{
+			exact:   []interval{{t.Worked - t.OvertimeDaily - t.OvertimeWeekly, t.Worked}},
+			rounded: []interval{{rounded - t.OvertimeDailyRounded - t.OvertimeWeeklyRounded, rounded}},
+		}}
 	}
 	var all []Share
 	var own interval // the seconds of the day's work, counted from its start, that belong to the stint
@@ -257,12 +254,14 @@ func (w *dayWork) shares() {
 		if own.end == t.Worked {
 			open.end += secondsPerDay
 		}
-		var exact, rounded interval
-		for _, r := range rates {
-			exact = interval{exact.end, exact.end + r.Seconds}
-			rounded = interval{rounded.end, rounded.end + r.RoundedSeconds}
-			all = append(all, Share{s.site, s.job, r.Overtime, r.Multiplier, clip(own, exact).length(), clip(open, rounded).length()})
+		regular := Share{Site: s.site, Job: s.job, Seconds: own.length(), RoundedSeconds: clip(open, interval{0, rounded}).length()}
+		for _, r := range rated {
+			overtime := Share{s.site, s.job, true, r.multiplier, overlap(r.exact, own), overlap(r.rounded, open)}
+			regular.Seconds -= overtime.Seconds
+			regular.RoundedSeconds -= overtime.RoundedSeconds
+			all = append(all, overtime)
 		}
+		all = append(all, regular)
 	}
 	w.day.Shares = AddShares(nil, all)
 }

@@ -68,7 +68,7 @@ func (w *dayWork) lateOuts() {
 		since := s.start
 		limit := int64(longSession)
 		for i := s.plan; i < min(s.plan+2, len(w.f.plans)); i++ {
-			for b := range w.f.plans[i].expected {
+			for b := range w.f.plans[i].blocksOnDuty {
 				if !w.f.plans[i].flexible && s.start < b.end && b.start < s.end {
 					since = b.end
 					limit = shiftMargin
@@ -89,10 +89,10 @@ func (w *dayWork) unexcused(p *plan, missed interval, allowance *int64) int64 {
 	if seconds == 0 || *allowance <= 0 {
 		return seconds
 	}
-	// A planned lunch is left out of the missed time, unless the allowance already includes it as a break.
-	if p.allowance() == p.absentSeconds() {
-		seconds = p.net(missed)
-	}
+	// A planned lunch is left out of the missed time, as far as the allowance does not already include it as a break.
+	pauses := seconds - p.net(missed)
+	includedBreak := p.allowance() - p.absentSeconds()
+	seconds -= max(pauses-includedBreak, 0)
 	used := min(seconds, *allowance)
 	*allowance -= used
 	w.f.trace.addOn(ruleExcused, w.own.date, entry{seconds: used})
@@ -120,7 +120,7 @@ func (w *dayWork) attended(p *plan, shift interval) (first, last *session, open 
 		} else if s.out < 0 {
 			end = p.plannedEnd(s)
 		}
-		if !s.inShift || (len(p.blocks) > 1 && (s.start >= shift.end || end <= shift.start)) {
+		if !s.attends || (len(p.blocks) > 1 && (s.start >= shift.end || end <= shift.start)) {
 			continue
 		}
 		// A session that ends before the shift, such as an early errand, is not the arrival if a later one reaches the shift.

@@ -25,7 +25,7 @@ func (f *folding) findLateTaps() {
 		own := &f.plans[s.plan]
 		keyless := tap.is(punch.Auto) || !own.settings.Pairing.trustsKeys()
 		inTime := tap.sec <= f.plans[before.plan].limitFrom(before.start)
-		arrives := own.hasShift && tap.sec >= own.shift.start-arrivalMargin
+		arrives := own.isOnDuty() && tap.sec >= own.onDuty.start-arrivalMargin
 		if keyless && !tap.added && !tap.rekinded && inTime && !arrives {
 			f.lateTaps = append(f.lateTaps, lateTap{i - 1, s.in})
 		}

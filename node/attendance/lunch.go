@@ -8,10 +8,11 @@ func tookLunch(lunch, within interval, pauses []interval) bool {
 	return slices.ContainsFunc(pauses, func(i interval) bool { return 2*clip(i, within).length() >= lunch.length() })
 }
 
-// findUnpunched finds the work that falls into planned lunches and into the gaps between a date's shifts.
+// findUnpunched finds the work that falls into planned lunches and into the gaps between a date's shifts. A lunch belongs to
+// the shift as it was planned, so time off does not remove it.
 func (d *duty) findUnpunched(p *plan, pauses []interval) {
-	end := p.shift.end
-	for b := range p.expected {
+	end := p.owed.end
+	for b := range p.blocksOwed {
 		if gap := (interval{end, b.start}); gap.length() > 0 && overlap(d.work, gap) == gap.length() {
 			d.unpunched = append(d.unpunched, gap)
 		}
@@ -35,17 +36,25 @@ func (d *duty) deductLunch(lunch []interval) {
 	d.lunches = union(d.lunches, worked)
 }
 
-// deductUsualLunch deducts the company's usual lunch from a duty without an expected shift. Nobody eats during a call-out.
+// deductUsualLunch deducts the company's usual lunch from a duty without a planned shift. Nobody eats during a call-out.
 func (d *duty) deductUsualLunch(shifts []*plan, whole interval, pauses, callOuts []interval) {
-	p := d.plan
-	usual := p.settings.UsualLunch
-	if usual == nil || slices.ContainsFunc(shifts, func(shift *plan) bool { return shift.hasShift }) {
+	if slices.ContainsFunc(shifts, func(shift *plan) bool { return shift.owed.length() > 0 }) {
 		return
 	}
-	start := p.date.at(usual.Start, p.loc)
-	if lunch := (interval{start, start + 60*int64(usual.End-usual.Start)}); !tookLunch(lunch, whole, pauses) {
+	if lunch, due := d.plan.usualLunch(whole, pauses); due {
 		d.deductLunch(subtract([]interval{lunch}, callOuts))
 	}
+}
+
+// usualLunch returns the company's usual lunch on the date, and whether it is due because no pause was taken for it.
+func (p *plan) usualLunch(whole interval, pauses []interval) (lunch interval, due bool) {
+	usual := p.settings.UsualLunch
+	if usual == nil {
+		return interval{}, false
+	}
+	start := p.date.at(usual.Start, p.loc)
+	lunch = interval{start, start + 60*int64(usual.End-usual.Start)}
+	return lunch, !tookLunch(lunch, whole, pauses)
 }
 
 // findShortLunches finds the work by which each planned lunch was shortened, for a company that pays time outside the shifts
@@ -53,7 +62,7 @@ func (d *duty) deductUsualLunch(shifts []*plan, whole interval, pauses, callOuts
 func (f *folding) findShortLunches() {
 	for i := range f.plans {
 		p := &f.plans[i]
-		if !p.hasLunch || !p.hasShift || !p.needsApproval() {
+		if !p.hasLunch || !p.isOnDuty() || !p.needsApproval() {
 			continue
 		}
 		present := f.presenceOf(p.workDate)
@@ -63,7 +72,7 @@ func (f *folding) findShortLunches() {
 		whole := interval{present[0].start, present[len(present)-1].end}
 		work := subtract(present, touching(f.pressed, whole))
 		pauses := subtract([]interval{whole}, work)
-		for b := range p.expected {
+		for b := range p.blocksOnDuty {
 			lunch := clip(b.lunch, b.interval)
 			if lunch.length() == 0 || (p.settings.DeductLunch && !tookLunch(lunch, b.interval, pauses)) {
 				continue
@@ -93,7 +102,11 @@ func (p *plan) unpaidRest(shift interval, pauses []interval) (rest int64) {
 
 // shortLunches explains a shortened lunch. If the company has not chosen to withhold that time, it marks the day instead.
 func (w *dayWork) shortLunches() {
-	for _, p := range w.shifts {
+	for d := w.own.date - 1; d <= w.own.date; d++ {
+		p := w.f.planAt(d)
+		if p.workDate != w.own.date {
+			continue
+		}
 		seconds := total(p.shortLunch)
 		if seconds < 60 {
 			continue

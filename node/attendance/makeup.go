@@ -80,6 +80,46 @@ func (s *schedule) swapsWeekends() bool {
 	return len(s.Cycle)%7 == 0
 }
 
+// swapReach is how many days a make-up working day can lie from the rest day that was swapped for it. China's lists have had 16.
+// A sealed statement has the calendar for that long after its period.
+const swapReach = 21
+
+// makeUpDayOf returns the make-up working day for which a weekday was given as a swapped rest day. Calendars do not say that,
+// so the swapped weekdays of one break are paired with as many of the nearest make-up days, in the order of their dates.
+func (r *Rules) makeUpDayOf(swapped *Holiday) (makeUp Date, found bool) {
+	var ofBreak, makeUps []Date
+	for d := swapped.Date - 6; d <= swapped.Date+6; d++ {
+		if h := r.holidays[holidayKey{swapped.Calendar, d}]; h != nil && h.Part == SwappedRestDay && !isWeekend(d) {
+			ofBreak = append(ofBreak, d)
+		}
+	}
+	for d := swapped.Date - swapReach; d <= swapped.Date+swapReach; d++ {
+		if _, worked := r.makeUpDays[holidayKey{swapped.Calendar, d}]; worked {
+			makeUps = append(makeUps, d)
+		}
+	}
+	place := slices.Index(ofBreak, swapped.Date)
+	if place < 0 || place >= len(makeUps) {
+		return 0, false
+	}
+	twiceTheMiddle := ofBreak[0] + ofBreak[len(ofBreak)-1]
+	distance := func(d Date) Date { return max(2*d-twiceTheMiddle, twiceTheMiddle-2*d) }
+	slices.SortStableFunc(makeUps, func(a, b Date) int { return cmp.Compare(distance(a), distance(b)) })
+	nearest := makeUps[:min(len(ofBreak), len(makeUps))]
+	slices.Sort(nearest)
+	return nearest[place], true
+}
+
+// getsMakeUpShift reports whether a make-up working day adds a shift to the employee's pattern. If she is not employed on that
+// date, the pattern of the swapped rest day answers for it.
+func (f *folding) getsMakeUpShift(swapped *plan, makeUp Date) bool {
+	if p := f.planAt(makeUp); p.employed {
+		return p.madeUp
+	}
+	_, madeUp := f.patternShift(swapped.schedule, makeUp)
+	return madeUp
+}
+
 // targetOfWeek returns the weekly target of p's schedule for one week. Each make-up working day adds the share of a usual
 // shift, just as the holiday for which it makes up has removed one.
 func (f *folding) targetOfWeek(p *plan, weekStart Date) int64 {

@@ -151,7 +151,7 @@ func TestOvertimeDependsOnTheKindOfDay(t *testing.T) {
 			name: "a make-up day", keys: "/////" + day, prepare: steps(holidayOn(onSaturday, attendance.AsFriday)),
 			want: map[string]string{onSaturday: "8:00/8:00"},
 		},
-		{name: "a shift in the rota", keys: "+09:00 -13:00", prepare: append(monday("rest_day"), rotaOnMonday(9, 13)), want: mondayHas("4:00/4:00")},
+		{name: "a shift in the rota", keys: "+09:00 -13:00", prepare: append(monday("rest_day"), rotaOnMonday(9, 13)), want: mondayHas("4:00/4:00 rates_by_plan")},
 		{name: "no Friday to make up", prepare: append(monday("rest_day"), worksOn(0, 1, 2, 3)), want: mondayHas("0:00/0:00 holiday_hours=8:00")},
 		{name: "no free Saturday", prepare: append(monday("rest_day"), worksOn(0, 1, 2, 3, 4, 5)), want: mondayHas("0:00/0:00 holiday_hours=8:00")},
 		{

@@ -1,7 +1,7 @@
 package attendance
 
 import (
-	"crypto/sha256"
+	"slices"
 
 	"github.com/punchclock/punchclock/node/punch"
 )
@@ -15,6 +15,8 @@ type OutsideShift struct {
 	// ShortLunch also withholds the time by which a planned lunch was shortened. Without it that time is paid, as it is in
 	// release 0.5, and the day is marked "missing_break".
 	ShortLunch bool `json:"short_lunch,omitzero"`
+	// StandardDay lets people without a pattern work a standard day without approval, on a weekday on which they have no shift.
+	StandardDay bool `json:"standard_day,omitzero"`
 }
 
 func (o *OutsideShift) validate() *punch.Error {
@@ -22,76 +24,6 @@ func (o *OutsideShift) validate() *punch.Error {
 		return nil
 	}
 	return within("outside_shift.flag_from_minutes", o.FlagFromMinutes, 0, 120, "minutes")
-}
-
-// A note with one of these sources decides about its work date's time outside the shifts, between its From and Until. A
-// later decision overrides an earlier one. They are notes because programs written for earlier releases expect no
-// further Op.
-const (
-	ApprovedTime = "approved-time"
-	DeclinedTime = "declined-time"
-)
-
-// DecidesTime reports whether the correction approves or declines time outside the shifts.
-func (c *Correction) DecidesTime() bool {
-	return c.Op == OpNote && (c.Source == ApprovedTime || c.Source == DeclinedTime) && c.Until.After(c.From)
-}
-
-// decisionDigest identifies a decision among the inputs of its date. The id is enough, because corrections never change.
-func (c *Correction) decisionDigest() digest {
-	sum := sha256.Sum256(c.ID[:])
-	return digest(sum[:len(digest{})])
-}
-
-// outsideTime is the time of a session's part that lies outside the shifts, by what managers have decided about it.
-type outsideTime struct{ waiting, approved, declined []interval }
-
-// verdicts are the spans of one work date that managers have approved or declined.
-type verdicts struct{ approved, declined []interval }
-
-// verdictsOf applies decisions from the oldest to the newest. It merges the two halves of the list, because applying one
-// decision after the other would take quadratic time, and a day can have any number of them.
-func verdictsOf(decisions []*Correction) verdicts {
-	if len(decisions) > 1 {
-		earlier := verdictsOf(decisions[:len(decisions)/2])
-		later := verdictsOf(decisions[len(decisions)/2:])
-		return verdicts{
-			approved: union(subtract(earlier.approved, later.declined), later.approved),
-			declined: union(subtract(earlier.declined, later.approved), later.declined),
-		}
-	}
-	span := union([]interval{{decisions[0].From.Unix(), decisions[0].Until.Unix()}})
-	if decisions[0].Source == ApprovedTime {
-		return verdicts{approved: span}
-	}
-	return verdicts{declined: span}
-}
-
-func (f *folding) verdictsByDate() map[Date]verdicts {
-	if len(f.decisions) == 0 {
-		return nil
-	}
-	decisions := make(map[Date][]*Correction)
-	for _, c := range f.decisions {
-		decisions[c.WorkDate] = append(decisions[c.WorkDate], c)
-	}
-	all := make(map[Date]verdicts, len(decisions))
-	for date, list := range decisions {
-		all[date] = verdictsOf(list)
-	}
-	return all
-}
-
-// divide sorts the time of a span that lies outside the shifts by its verdict.
-func (v verdicts) divide(span interval, shifts []interval) *outsideTime {
-	outside := subtract([]interval{span}, touching(shifts, span))
-	approved := touching(v.approved, span)
-	declined := touching(v.declined, span)
-	return &outsideTime{
-		waiting:  subtract(subtract(outside, approved), declined),
-		approved: intersect(outside, approved),
-		declined: intersect(outside, declined),
-	}
 }
 
 func (p *plan) needsApproval() bool {
@@ -104,31 +36,37 @@ func (p *plan) needsApproval() bool {
 func (f *folding) findOutsideTime() {
 	decided := f.verdictsByDate()
 	var shifts []interval
+	var dutyOf Date
 	shiftsOf := -1
 	for i := range f.parts {
 		part := &f.parts[i]
-		at := f.sessions[part.session].plan
+		s := &f.sessions[part.session]
+		at := s.plan
 		if !f.plans[at].needsApproval() {
 			continue
 		}
-		if at != shiftsOf {
-			shifts = f.shiftsNear(at)
+		if at != shiftsOf || s.duty != dutyOf {
+			shifts = union(f.shiftsNear(at), f.standardWork(f.planAt(s.duty)))
 			shiftsOf = at
+			dutyOf = s.duty
 		}
 		part.outside = decided[part.date].divide(part.counted, shifts)
+		if s.callOut {
+			f.inheritDecisions(part, decided)
+		}
 		f.withheld = append(f.withheld, part.outside.waiting...)
 		f.withheld = append(f.withheld, part.outside.declined...)
 	}
 	f.withheld = union(f.withheld)
 }
 
-// shiftsNear returns the time that needs no approval: the expected shifts of a plan and of its neighbours, because a session
+// shiftsNear returns the time that needs no approval: the shifts of a plan and of its neighbours, because a session
 // can run into the next shift.
 func (f *folding) shiftsNear(at int) (shifts []interval) {
 	for i := max(at-1, 0); i < min(at+2, len(f.plans)); i++ {
 		p := &f.plans[i]
 		var own []interval
-		for b := range p.expected {
+		for b := range p.blocksOnDuty {
 			own = append(own, b.interval)
 		}
 		if p.withholdsShortLunch() {
@@ -137,6 +75,33 @@ func (f *folding) shiftsNear(at int) (shifts []interval) {
 		shifts = append(shifts, own...)
 	}
 	return union(shifts)
+}
+
+// standardWork returns the time that needs no approval on a date with neither a pattern nor a shift: the first standard day of
+// its work. That applies during a whole day away, which pays those hours anyway, and on weekdays if the company has chosen it.
+func (f *folding) standardWork(p *plan) []interval {
+	if !p.needsApproval() || p.patterned() || !p.employed || len(f.plansOf(p.date)) > 0 {
+		return nil
+	}
+	isWeekday := !f.isFreeWeekend(p.date) && !p.isClosedAllDay()
+	isAway := slices.ContainsFunc(p.absences, func(a Absence) bool {
+		return a.Part == Full && !p.isLeave(a) && bothHalves.sum(f.standardDay(p, a.Kind)) > 0
+	})
+	present := f.presenceOf(p.date)
+	if len(present) == 0 || (!isAway && (!isWeekday || !p.settings.OutsideShift.StandardDay)) {
+		return nil
+	}
+
+	whole := interval{present[0].start, present[len(present)-1].end}
+	work := subtract(present, touching(f.pressed, whole))
+	if lunch, due := p.usualLunch(whole, subtract([]interval{whole}, work)); due {
+		work = subtract(work, []interval{lunch})
+	}
+	callOuts := f.callOutsOf(p.date)
+	if beyond := cutAfter(subtract(work, callOuts), 0, p.standardSeconds()); len(beyond) > 0 {
+		whole.end = beyond[0].start
+	}
+	return subtract([]interval{whole}, callOuts)
 }
 
 func (p *plan) withholdsShortLunch() bool {

@@ -11,16 +11,26 @@ import (
 func (w *dayWork) overtime() {
 	t := &w.day.Totals
 	rounded := w.day.Rounding.Round(w.day.Totals.Worked)
-	if pay := &w.own.pay; len(pay.OvertimeTiers) > 0 {
+	// A shift on a rest day is overtime, so no tier compares with its target. What is worked of it also leaves the target, because
+	// the flexitime balance would otherwise miss those hours.
+	target := t.Target
+	if w.byCalendar && w.hasTier(OnRestDays) && w.isRestDay(w.own) {
+		target = max(target-total(w.work), 0)
+		t.Target = 0
+	}
+	pay := &w.own.pay
+	if len(w.tiers) > 0 {
 		w.tieredOvertime()
 	} else {
 		t.OvertimeDaily, t.OvertimeWeekly = pay.Overtime.of(t.Worked, w.week.regular)
 		t.OvertimeDailyRounded, t.OvertimeWeeklyRounded = pay.Overtime.of(rounded, w.week.regularRounded)
 	}
+	t.Target = target
 	if t.Worked > 0 {
 		w.week.daysWorked++
 	}
 	w.week.worked += t.atWork()
+	w.week.addUncounted(w)
 	w.week.regular += t.Worked - t.OvertimeDaily
 	w.week.regularRounded += rounded - t.OvertimeDailyRounded
 	w.traceOvertime(ruleOvertimeDaily, t.OvertimeDaily, t.OvertimeDailyRounded)
@@ -48,26 +58,35 @@ func (w *dayWork) traceOvertime(rule Rule, exact, rounded int64) {
 	}
 }
 
-// reached is an overtime tier that a day's work has reached. after is how many seconds of that work come before the tier
-// begins.
+// reached is an overtime tier with the work that it applies to, in seconds from the start of the day's work.
 type reached struct {
-	tier  *OvertimeTier
-	after int64
+	tier *OvertimeTier
+	work []interval
+}
+
+// ratedWork is the overtime at one multiplier, in seconds from the start of the day's exact and of its rounded work.
+type ratedWork struct {
+	multiplier     float64
+	exact, rounded []interval
 }
 
 // tieredOvertime fills in the overtime of a day under overtime tiers.
 func (w *dayWork) tieredOvertime() {
 	t := &w.day.Totals
 	add := func(r OvertimeRate) { w.day.OvertimeRates = AddOvertime(w.day.OvertimeRates, []OvertimeRate{r}) }
-	exact := tiering{w: w, earlier: w.week.regular, trace: w.f.trace}
-	t.OvertimeDaily, t.OvertimeWeekly = exact.divide(func(tier *OvertimeTier, seconds int64) {
-		add(OvertimeRate{Multiplier: tier.Multiplier, Seconds: seconds})
-		exact.note(ruleOvertimeTier, tier, seconds)
+	exact := tiering{w: w, earlier: w.week.regular, tolerated: w.week.tolerated, trace: w.f.trace}
+	t.OvertimeDaily, t.OvertimeWeekly = exact.divide(func(tier *OvertimeTier, work []interval) {
+		add(OvertimeRate{Multiplier: tier.Multiplier, Seconds: total(work)})
+		exact.note(ruleOvertimeTier, tier, total(work))
+		w.rated = append(w.rated, ratedWork{multiplier: tier.Multiplier, exact: work})
 	})
-	rounded := tiering{w: w, earlier: w.week.regularRounded, rounding: w.day.Rounding}
-	t.OvertimeDailyRounded, t.OvertimeWeeklyRounded = rounded.divide(func(tier *OvertimeTier, seconds int64) {
-		add(OvertimeRate{Multiplier: tier.Multiplier, RoundedSeconds: seconds})
+	rounded := tiering{w: w, earlier: w.week.regularRounded, tolerated: w.week.toleratedRounded, rounding: w.day.Rounding}
+	t.OvertimeDailyRounded, t.OvertimeWeeklyRounded = rounded.divide(func(tier *OvertimeTier, work []interval) {
+		add(OvertimeRate{Multiplier: tier.Multiplier, RoundedSeconds: total(work)})
+		w.rated = append(w.rated, ratedWork{multiplier: tier.Multiplier, rounded: work})
 	})
+	w.tolerated = exact.tolerated - w.week.tolerated
+	w.toleratedRounded = rounded.tolerated - w.week.toleratedRounded
 }
 
 // tiering applies the tiers to either the exact or the rounded work of a day.
@@ -75,38 +94,68 @@ type tiering struct {
 	w        *dayWork
 	rounding *Rounding
 	earlier  int64 // the week's work before the date, without its daily overtime
-	trace    *trace
+	// tolerated is the week's work that daily tiers have let pass within their tolerance, which divide adds the date's to. It does
+	// not fill a standard week, or five days that each ran a few minutes over would earn the rate of a sixth.
+	tolerated int64
+	trace     *trace
 }
 
 // divide gives each second of overtime to the tier with the highest multiplier that it has reached. Daily overtime does
 // not count towards weekly limits, so no hour earns a premium twice (no pyramiding).
-func (t *tiering) divide(pay func(tier *OvertimeTier, seconds int64)) (daily, weekly int64) {
+func (t *tiering) divide(pay func(tier *OvertimeTier, work []interval)) (daily, weekly int64) {
 	worked := t.rounding.Round(t.w.day.Totals.Worked)
-	tiers := t.w.own.pay.OvertimeTiers
+	tiers := t.w.tiers
 	if worked == 0 {
 		return 0, 0
 	}
 	var all []reached
+	var beyondDay []interval
+	var tolerated int64
 	for i := range tiers {
-		if excess := t.dailyExcess(&tiers[i], worked); t.counts(&tiers[i], excess) {
-			all = append(all, reached{&tiers[i], worked - excess})
-			daily = max(daily, excess)
+		work := t.dailyWork(&tiers[i], worked)
+		if !t.counts(&tiers[i], total(work)) {
+			tolerated = max(tolerated, total(work))
+			continue
 		}
+		all = append(all, reached{&tiers[i], work})
+		beyondDay = union(beyondDay, work)
 	}
+	daily = total(beyondDay)
+	t.tolerated += max(tolerated-daily, 0)
 	for i := range tiers {
-		if limit := t.w.weeklyLimit(&tiers[i]); limit >= 0 && t.counts(&tiers[i], t.earlier+worked-daily-limit) {
-			all = append(all, reached{&tiers[i], max(limit-t.earlier, 0)})
+		limit := t.w.weeklyLimit(&tiers[i])
+		if tiers[i].Basis == PerStandardWeek {
+			limit += t.tolerated
+		}
+		if limit >= 0 && t.counts(&tiers[i], t.earlier+worked-daily-limit) {
+			start := int64(0)
+			if left := limit - t.earlier; left > 0 {
+				start = cutAfter(subtract([]interval{{0, worked}}, beyondDay), 0, left)[0].start
+			}
+			all = append(all, reached{&tiers[i], []interval{{start, worked}}})
 		}
 	}
 	slices.SortStableFunc(all, func(a, b reached) int { return cmp.Compare(b.tier.Multiplier, a.tier.Multiplier) })
-	regular := worked
+	var paid []interval
 	for _, r := range all {
-		if r.after < regular {
-			pay(r.tier, regular-r.after)
-			regular = r.after
+		if work := subtract(r.work, paid); len(work) > 0 {
+			pay(r.tier, work)
+			paid = union(paid, work)
 		}
 	}
-	return daily, worked - regular - daily
+	return daily, total(paid) - daily
+}
+
+// dailyWork returns the work that lies beyond a daily tier. A holiday's hours can lie anywhere in the day, whereas every
+// other tier applies to its end.
+func (t *tiering) dailyWork(tier *OvertimeTier, worked int64) []interval {
+	if tier.Basis == OnHolidays {
+		return cutAfter(t.w.holidayWork(worked), 0, int64(tier.AfterMinutes)*60)
+	}
+	if excess := t.dailyExcess(tier, worked); excess > 0 {
+		return []interval{{max(worked-excess, 0), worked}}
+	}
+	return nil
 }
 
 // dailyExcess returns the work beyond a daily tier. It is not positive if the tier does not apply to the date.
@@ -114,13 +163,15 @@ func (t *tiering) dailyExcess(tier *OvertimeTier, worked int64) int64 {
 	p := t.w.own
 	after := int64(tier.AfterMinutes) * 60
 	switch {
-	case tier.Basis == PerDay, tier.Basis == SeventhDay && t.w.week.daysWorked == 6, tier.Basis == OnHolidays && fullHoliday(p):
+	case tier.Basis == PerDay, tier.Basis == SeventhDay && t.w.week.daysWorked == 6:
 		return worked - after
 	case tier.Basis != BeyondTarget && tier.Basis != OnRestDays:
 		return 0
 	case p.settings.WorkDate == BySplit:
 		return t.rounding.Round(t.w.beyondTargetsOfDuties(tier))
-	case tier.Basis == OnRestDays && !t.w.f.isRestDay(p):
+	case tier.Basis == OnRestDays && t.w.isRestDay(p):
+		return worked - after
+	case tier.Basis == OnRestDays:
 		return 0
 	case p.weeklyTarget > 0, !p.patterned() && len(t.w.f.plansOf(p.date))+len(p.standby) == 0:
 		return 0
@@ -133,19 +184,30 @@ func (t *tiering) dailyExcess(tier *OvertimeTier, worked int64) int64 {
 // uncut night with its own target. Otherwise the morning after the week's last night shift would be overtime, because
 // that date has no target.
 func (w *dayWork) beyondTargetsOfDuties(tier *OvertimeTier) (excess int64) {
+	if tier.Basis == OnRestDays && w.isRestDay(w.own) {
+		excess = w.away
+	}
 	var done []Date
 	for _, part := range w.parts {
 		date := w.f.sessions[part.session].duty
 		p := &w.f.plans[w.f.index(date)]
-		if !p.hasDailyTarget() || slices.Contains(done, date) || (tier.Basis == OnRestDays && !w.f.isRestDay(p)) {
+		resting := w.hasTier(OnRestDays) && w.isRestDay(p)
+		applies := p.hasDailyTarget()
+		if tier.Basis == OnRestDays {
+			applies = resting
+		}
+		if !applies || slices.Contains(done, date) {
 			continue
 		}
 		done = append(done, date)
 		work := w.dutyOf(p).work
 		target := p.target - p.absentSeconds()
-		if p == w.own && len(p.blocks) == 0 {
+		switch {
+		case resting:
+			target = 0
+		case p == w.own && len(p.blocks) == 0:
 			target += w.clockedAway // out of a standard day
-		} else {
+		default:
 			target += min(clockedWhileAway([]*plan{p}, work, target), p.awaySeconds())
 		}
 		excess += total(intersect(w.work, cutAfter(work, 0, target+int64(tier.AfterMinutes)*60)))
@@ -153,13 +215,18 @@ func (w *dayWork) beyondTargetsOfDuties(tier *OvertimeTier) (excess int64) {
 	return excess
 }
 
-// isRestDay reports whether a schedule, the rota or the calendar leaves the employee no shift on a work date. Time off makes no
-// rest day. Someone without usual shifts or with a weekly target has none, because any date may be one of her working days.
-func (f *folding) isRestDay(p *plan) bool {
-	if !p.patterned() || p.weeklyTarget > 0 || !p.employed {
-		return false
+func (w *dayWork) hasTier(basis OvertimeBasis) bool { return hasTier(w.tiers, basis) }
+
+func hasTier(tiers []OvertimeTier, basis OvertimeBasis) bool {
+	return slices.ContainsFunc(tiers, func(t OvertimeTier) bool { return t.Basis == basis })
+}
+
+// timeOff returns how much of a standard day the date's absences have used up.
+func (w *dayWork) timeOff() (seconds int64) {
+	for _, a := range w.day.AbsenceTotals {
+		seconds += a.Seconds + a.UnpaidSeconds
 	}
-	return !slices.ContainsFunc(f.plansOf(p.date), func(shift *plan) bool { return bothHalves.sum(shift.worth) > 0 })
+	return min(seconds, w.own.standardSeconds())
 }
 
 // weeklyLimit returns the regular work in a week after which the tier begins, or -1 for a daily tier.
@@ -168,10 +235,12 @@ func (w *dayWork) weeklyLimit(tier *OvertimeTier) int64 {
 	switch {
 	case tier.Basis == PerWeek:
 		return after
+	case tier.Basis == PerStandardWeek:
+		return max(after*w.f.workingHalves(w.own, w.week.first)/halvesPerWeek-w.week.timeOff, 0)
 	case tier.Basis == BeyondTarget && w.own.weeklyTarget > 0:
 		target := w.f.targetOfWeek(w.own, w.week.first)
 		for d := w.week.first; d < w.week.first+7; d++ {
-			target -= w.f.holidayHours(d, bothHalves, func(*plan, *Holiday) bool { return true })
+			target -= w.holidayHours(d, bothHalves, func(*plan, *Holiday) bool { return true })
 		}
 		return max(target, 0) + after
 	default:

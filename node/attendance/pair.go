@@ -21,6 +21,7 @@ type session struct {
 	duty       Date     // the date whose break rules apply; see the type duty
 	counted    interval // without the time that an earlier session covers
 	inShift    bool     // belongs to the shift of its plan
+	attends    bool     // like inShift, for the part of the shift for which the employee must come
 	callOut    bool     // began during standby, and does not reach into a shift
 }
 
@@ -87,7 +88,7 @@ func (p *pairing) startDay(taps []tap) []tap {
 func (f *folding) endsNight(event int) bool {
 	e := &f.events[event]
 	p := &f.plans[e.plan]
-	return (e.added || e.rekinded) && e.is(punch.Out) && (!p.hasShift || e.sec <= p.shift.start)
+	return (e.added || e.rekinded) && e.is(punch.Out) && (!p.isOnDuty() || e.sec <= p.onDuty.start)
 }
 
 // alternate treats the taps of one date as clock-in and clock-out in turn. A tap that comes after the open session's
@@ -238,7 +239,7 @@ func (f *folding) inTime(s *session, t *tap) bool {
 	}
 	stated := out.stated() || f.events[t.first].stated()
 	later := &f.plans[out.plan]
-	inLaterShift := out.plan > s.plan && later.hasShift && out.sec > later.shift.start
+	inLaterShift := out.plan > s.plan && later.isOnDuty() && out.sec > later.onDuty.start
 	return stated && !out.is(punch.In) && !s.followed && !inLaterShift && out.sec <= s.start+secondsPerDay
 }
 

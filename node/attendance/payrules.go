@@ -42,6 +42,9 @@ const (
 	BeyondTarget OvertimeBasis = "target"      // beyond the day's target, or the schedule's weekly one; needs a schedule
 	OnRestDays   OvertimeBasis = "rest_day"    // a date on which the schedule, the rota or the calendar leaves no shift
 	OnHolidays   OvertimeBasis = "holiday"     // a work date that is a Full holiday
+	// PerStandardWeek is like PerWeek, but its threshold is that of five working days. Holidays and time off lower it, and
+	// make-up working days raise it.
+	PerStandardWeek OvertimeBasis = "standard_week"
 )
 
 // MaxOvertimeTiers bounds the tiers of a company or a schedule. California needs five.
@@ -136,12 +139,12 @@ func validateTiers(list string, tiers []OvertimeTier) error {
 		switch t.Basis {
 		case PerDay:
 			least = 1
-		case PerWeek:
+		case PerWeek, PerStandardWeek:
 			least = 1
 			most = 7 * minutesPerDay
 		}
 		if err := firstError(
-			oneOf(field+".basis", t.Basis, PerDay, PerWeek, SeventhDay, BeyondTarget, OnRestDays, OnHolidays),
+			oneOf(field+".basis", t.Basis, PerDay, PerWeek, SeventhDay, BeyondTarget, OnRestDays, OnHolidays, PerStandardWeek),
 			within(field+".after_minutes", t.AfterMinutes, least, most, "minutes"),
 			within(field+".tolerance_minutes", t.ToleranceMinutes, 0, 120, "minutes"),
 		); err != nil {

@@ -30,11 +30,15 @@ type plan struct {
 	pay      PayRules  // the schedule's, completed by the company's
 	// start is the day boundary: punches from this instant until the next plan's start belong to the date.
 	start int64
-	// shift is the span that is expected after leave, holidays and employment have been taken into account. roster is the
-	// span as it was planned, before any of those.
+	// roster is the span of the shifts as they were planned. Three further spans say what is left of it:
+	//   - owed, after holidays and the limits of the employment. Lunches belong to it.
+	//   - onDuty, after leave too. Pay follows it, so time away that counts as work does not shorten it.
+	//   - shift, after time away too. The employee must come for it, so lateness and the status follow it.
 	hasShift, hasRoster bool
 	shift, roster       interval
-	blocks              []block // the shifts that make up the roster
+	owed, onDuty        interval // without length if nothing is left
+	awaySpan            interval // the part of onDuty that a whole or half day away covers
+	blocks              []block  // the shifts that make up the roster
 	employment          interval
 	worth               [2]int64 // the target of each half after holidays and employment, but before leave
 	cancelled           [2]int64 // what a holiday has taken off each half
@@ -72,7 +76,7 @@ type plan struct {
 	withStandby *Shift  // like stated, but with the standby shifts
 	standby     []block // as planned, before leave and employment
 
-	// These are middle and hasLunch as fold version 3 has them, which ends a lunch by the clock. See plan.digest.
+	// These are middle and hasLunch as fold version 3 has them, which ends a lunch by the clock. See folding.rulesDigest.
 	digestedMiddle interval
 	digestedLunch  bool
 }

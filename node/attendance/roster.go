@@ -72,3 +72,15 @@ func RosterOf(t Timeline, r *Rules) []RosterDay {
 	}
 	return days
 }
+
+// dayOffInReturn returns the date with which any of a date's shifts is paired, or 0. It stops at maxShifts, because the chain may
+// not have been validated yet.
+func (s *Shift) dayOffInReturn() Date {
+	for n := 0; s != nil && n < maxShifts; n++ {
+		if s.InsteadOf != 0 {
+			return s.InsteadOf
+		}
+		s = s.Next
+	}
+	return 0
+}

@@ -16,7 +16,7 @@ import (
 
 // FoldVersion is the version of the rules in this code. It must be raised whenever a change makes the same inputs give a
 // different day.
-const FoldVersion = 5
+const FoldVersion = 6
 
 // RuleSet is what NewRules compiles: every version of the settings and schedules of a company, and its holidays.
 type RuleSet struct {

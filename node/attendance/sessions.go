@@ -45,7 +45,7 @@ func (f *folding) endSessions() {
 		switch {
 		case p.settings.MissingOut == CountLongest:
 			s.end = min(s.limit, s.start+int64(p.settings.LongestSessionMinutes)*60)
-		case p.settings.MissingOut == CountShift && p.hasShift && !s.callOut:
+		case p.settings.MissingOut == CountShift && p.isOnDuty() && !s.callOut:
 			s.end = max(s.start, min(p.plannedEnd(s), s.limit))
 		}
 		if p.settings.WorkDate == BySplit {
@@ -71,7 +71,7 @@ func (f *folding) moveEarlyStarts() {
 		}
 		own := &f.plans[s.plan]
 		next := &f.plans[s.plan+1]
-		leadsUp := next.hasShift && s.end >= max(next.start, next.shift.start-shiftMargin)
+		leadsUp := next.isOnDuty() && s.end >= max(next.start, next.onDuty.start-shiftMargin)
 		if leadsUp && s.start >= next.date.at(0, next.loc) && (!own.hasRoster || s.start >= own.latestEnd()+shiftMargin) {
 			s.plan++
 			f.trace.add(ruleEarlyStart, s.plan, entry{punch: f.events[s.in].id, from: s.start * 1e6})
@@ -87,11 +87,8 @@ func (f *folding) dateSessions() {
 	for i := range f.sessions {
 		s := &f.sessions[i]
 		p := &f.plans[s.plan]
-		end := s.end
-		if s.state != SessionClosed {
-			end = s.limit
-		}
-		s.inShift = p.hasShift && !s.callOut && s.start <= p.shift.end && (end > p.shift.start || s.start >= p.shift.start-shiftMargin)
+		s.inShift = s.isIn(p.onDuty)
+		s.attends = s.isIn(p.shift)
 
 		span := interval{s.start, s.end}
 		rule := p.settings.WorkDate
@@ -117,6 +114,15 @@ func (f *folding) dateSessions() {
 		covered = max(covered, s.end)
 	}
 	slices.SortStableFunc(f.parts, func(a, b part) int { return cmp.Compare(a.date, b.date) })
+}
+
+// isIn reports whether the session overlaps a span of its date's shifts, or begins shortly before it.
+func (s *session) isIn(shift interval) bool {
+	end := s.end
+	if s.state != SessionClosed {
+		end = s.limit
+	}
+	return shift.length() > 0 && !s.callOut && s.start <= shift.end && (end > shift.start || s.start >= shift.start-shiftMargin)
 }
 
 // addParts adds the parts of a session, cut at each local midnight under the rule "split".

@@ -81,8 +81,11 @@ type Settings struct {
 	Workplace          *Workplace    `json:"workplace,omitzero"`
 	TimeOff            *TimeOffPay   `json:"time_off,omitzero"`
 	OutsideShift       *OutsideShift `json:"outside_shift,omitzero"`
-	// UsualLunch is deducted on a date without an expected shift, unless the employee has taken a pause for it.
+	// UsualLunch is deducted on a date without a planned shift, unless the employee has taken a pause for it.
 	UsualLunch *Lunch `json:"usual_lunch,omitzero"`
+	// RatesByCalendar gives each date a kind of its own, which planning work on it does not change, and counts a holiday's
+	// hours by the clock. Without it, the days that it would change are marked.
+	RatesByCalendar bool `json:"rates_by_calendar,omitzero"`
 }
 
 // Limits are the legal limits on working time. A day that violates one is marked. A limit of 0 is not checked.
@@ -162,6 +165,9 @@ type Shift struct {
 	Standby bool `json:"standby,omitzero"`
 	// StartWindowMinutes is how long after Start the employee may begin. The whole shift then moves by as much.
 	StartWindowMinutes int `json:"start_window_minutes,omitzero"`
+	// InsteadOf pairs a DatedShift on a rest day with the date that the employee has off in return. Under
+	// Settings.RatesByCalendar, the shift's date is then a working day.
+	InsteadOf Date `json:"instead_of,omitzero"`
 }
 
 // Lunch lies between the two halves of a shift and is no part of its target. See also Settings.DeductLunch.

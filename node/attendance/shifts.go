@@ -90,15 +90,29 @@ func middleOf(span interval, pauses []interval) (middle interval, isPause bool) 
 	return slices.MinFunc(pauses, func(a, b interval) int { return int(distance(a) - distance(b)) }), true
 }
 
-// expected yields the part of each shift that remains after holidays, leave and the limits of the employment.
+// expected yields the part of each shift for which the employee must come.
 func (p *plan) expected(yield func(block) bool) {
+	if p.hasShift {
+		p.yieldBlocks(p.shift, yield)
+	}
+}
+
+// blocksOnDuty is like expected, but includes the time away that counts as work.
+func (p *plan) blocksOnDuty(yield func(block) bool) { p.yieldBlocks(p.onDuty, yield) }
+
+// blocksOwed is like expected, but includes all time off.
+func (p *plan) blocksOwed(yield func(block) bool) { p.yieldBlocks(p.owed, yield) }
+
+func (p *plan) yieldBlocks(span interval, yield func(block) bool) {
 	for _, b := range p.blocks {
-		b.interval = clip(b.interval, p.shift)
-		if p.hasShift && b.length() > 0 && !yield(b) {
+		b.interval = clip(b.interval, span)
+		if b.length() > 0 && !yield(b) {
 			return
 		}
 	}
 }
+
+func (p *plan) isOnDuty() bool { return p.onDuty.length() > 0 }
 
 // net returns the planned work within a span.
 func (p *plan) net(span interval) (sum int64) {
@@ -150,7 +164,7 @@ func (f *folding) value(p *plan) interval {
 
 // expect cuts the shift by employment, and by the holiday and leave of its work date, and sets its target.
 func (f *folding) expect(p *plan) {
-	p.shift = f.value(p)
+	employed := f.value(p)
 	p.away = p.absences
 	if p.workDate != p.date {
 		p.away = f.absencesOn(p.workDate)
@@ -160,26 +174,43 @@ func (f *folding) expect(p *plan) {
 	}
 
 	middle := p.middle
-	left := false
 	// A break that only the whole shift requires lies between the halves, so that it is part of neither.
 	if !p.hasLunch && !p.flexible && p.statedTarget == 0 {
 		length := plusBreaks(p.targetOf(p.roster)/2, p.pay.Breaks)
 		middle = interval{p.roster.start + length, p.roster.end - length}
 	}
+	var owed, onDuty, expected, away halfSet
 	for i, half := range halves {
-		cancelled := !p.dated && p.closed.Overlaps(half)
-		if cancelled {
+		if !p.dated && p.closed.Overlaps(half) {
 			p.cancelled[i] = p.worth[i]
 			p.worth[i] = 0
+			continue
 		}
-		if kind, _ := absenceIn(p.away, half); cancelled || kind != "" {
-			p.shift = without(p.shift, middle, half)
-		} else {
-			p.target += p.worth[i]
-			left = true
+		kind, _ := absenceIn(p.away, half)
+		owed[i] = true
+		expected[i] = kind == ""
+		away[i] = p.settings.TimeOff.IsWork(kind)
+		onDuty[i] = expected[i] || away[i]
+	}
+	p.target = expected.sum(p.worth)
+	p.owed = p.spanOf(owed, employed, middle)
+	p.onDuty = p.spanOf(onDuty, employed, middle)
+	p.awaySpan = p.spanOf(away, employed, middle)
+	p.shift = p.spanOf(expected, employed, middle)
+	p.hasShift = p.shift.length() > 0
+}
+
+// spanOf returns the part of a span that belongs to some halves of the date. It is zero if no work is planned in them.
+func (p *plan) spanOf(in halfSet, span, middle interval) interval {
+	for i, half := range halves {
+		if !in[i] {
+			span = without(span, middle, half)
 		}
 	}
-	p.hasShift = left && p.net(p.shift) > 0
+	if in == (halfSet{}) || p.net(span) == 0 {
+		return interval{}
+	}
+	return span
 }
 
 // without returns what is left of a span of the shift when a part of the shift is taken off.
@@ -200,15 +231,15 @@ func without(span, middle interval, part Part) interval {
 // LongestSessionMinutes, but a long shift extends it to shiftMargin after the shift's end.
 func (p *plan) limitFrom(start int64) int64 {
 	longest := int64(p.settings.LongestSessionMinutes) * 60
-	if p.hasShift && !p.stated.Flexible && p.shift.length() >= longSession && start >= p.shift.start-shiftMargin {
-		return max(start+longest, p.shift.end+shiftMargin)
+	if p.onDuty.length() >= longSession && !p.stated.Flexible && start >= p.onDuty.start-shiftMargin {
+		return max(start+longest, p.onDuty.end+shiftMargin)
 	}
 	return start + longest
 }
 
 // plannedEnd returns when the missing clock-out of a session was due according to the plan.
 func (p *plan) plannedEnd(s *session) int64 {
-	for b := range p.expected {
+	for b := range p.blocksOnDuty {
 		if s.followed && s.start < b.lunch.start && s.next < b.end*1e6 {
 			return b.lunch.start
 		}

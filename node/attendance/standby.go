@@ -39,10 +39,10 @@ func (p *plan) layOutStandby(first *Shift) {
 // standsBy reports whether the date has standby that is to be kept. Holidays do not cancel it, because those are the dates
 // on which it is needed most.
 func (p *plan) standsBy() bool {
-	if len(p.standby) == 0 || !p.employed || p.absentAllDay() {
+	if len(p.standby) == 0 || !p.employed || p.onLeaveAllDay() {
 		return false
 	}
-	return !slices.ContainsFunc(p.absences, func(a Absence) bool { return a.Part == RestOfDay })
+	return !slices.ContainsFunc(p.absences, func(a Absence) bool { return a.Part == RestOfDay && p.isLeave(a) })
 }
 
 // standbySpan reaches from the start of the first standby to the end of the last. The plan must have one.

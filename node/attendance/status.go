@@ -77,8 +77,12 @@ func (w *dayWork) status() {
 	if w.again > 0 {
 		w.day.FoldAgainAt = w.own.local(w.again)
 	}
-	slices.SortFunc(w.day.Marks, func(a, b Mark) int { return slices.Index(Marks, a) - slices.Index(Marks, b) })
+	sortMarks(w.day.Marks)
 	w.f.trace.addOn(ruleStatus, w.own.date, entry{detail: string(w.day.Status)})
+}
+
+func sortMarks(marks []Mark) {
+	slices.SortFunc(marks, func(a, b Mark) int { return slices.Index(Marks, a) - slices.Index(Marks, b) })
 }
 
 func (w *dayWork) chooseStatus() Status {
@@ -101,7 +105,7 @@ func (w *dayWork) chooseStatus() Status {
 	case len(w.shifts) > 0:
 		return w.awayFromShifts()
 	case w.own.holiday != nil && w.own.holiday.Part.allDay() && len(w.day.AbsenceTotals) == 0:
-		if !w.own.isPaid(w.own.holiday) {
+		if !w.isPaid(w.own, w.own.holiday) {
 			return Off
 		}
 		return OnHoliday

@@ -94,6 +94,9 @@ func (s *Schedule) Validate() error {
 		return err
 	}
 	for i, shift := range s.Cycle {
+		if shift.dayOffInReturn() != 0 {
+			return punch.InvalidField(fmt.Sprintf("cycle[%d].instead_of", i), "is only for a shift in the rota")
+		}
 		if shift != nil && s.StandardDayMinutes > 0 {
 			return punch.InvalidField("standard_day_minutes", "needs a cycle without shifts, because time off pays the shift that it replaces")
 		}
@@ -136,6 +139,8 @@ func (s *Shift) validate(field string) error {
 			return punch.InvalidField(field, "a date has at most %d shifts", maxShifts)
 		case each.Standby && (each.Flexible || each.TargetMinutes > 0 || each.Lunch != nil):
 			return punch.InvalidField(field+".standby", "cannot be flexible or have target_minutes or a lunch, because no work is expected")
+		case each.InsteadOf != 0 && (each.Standby || each.InsteadOf != s.dayOffInReturn()):
+			return punch.InvalidField(field+".instead_of", "needs a shift that is not standby, and one date can replace only one other")
 		case s.worksTwice() && (each.Flexible || each.TargetMinutes > 0):
 			return punch.InvalidField(field, "cannot be flexible or have target_minutes on a date with several shifts")
 		case each.StartWindowMinutes > 0 && (each.Standby || each.Flexible || s.worksTwice()):

@@ -46,12 +46,22 @@ func (r *Rules) sumsFrom(d Date) Date {
 type weekSums struct {
 	first                                       Date
 	worked, regular, regularRounded, daysWorked int64
+	timeOff, tolerated, toleratedRounded        int64
+}
+
+// addUncounted adds what only a standard week needs to know about a date.
+func (s *weekSums) addUncounted(w *dayWork) {
+	s.timeOff += w.timeOff()
+	s.tolerated += w.tolerated
+	s.toleratedRounded += w.toleratedRounded
 }
 
 // carry adds a day to the new week that overlaps the old one after a change of the week's first day. The day has already
 // been counted in the old week, and what was overtime there is left out of the regular time here. This gives the greater
 // of the two calculations in 29 CFR 778.302, without making any day depend on a later one.
-func (s *weekSums) carry(d *Day) {
+func (s *weekSums) carry(w *dayWork) {
+	d := &w.day
+	s.addUncounted(w)
 	t := &d.Totals
 	s.worked += t.atWork()
 	s.regular += t.Worked - t.OvertimeDaily - t.OvertimeWeekly

@@ -56,6 +56,7 @@ func (db *DB) decide(ctx context.Context, v *companyView, r *change.Request, nee
 		var colleagues *change.NeedsColleagues
 		var balance *change.NeedsBalance
 		var leave *change.NeedsLeave
+		var rota *change.NeedsRota
 		switch {
 		case errors.As(err, &hours):
 			err = l.loadHours(ctx, hours)
@@ -63,6 +64,9 @@ func (db *DB) decide(ctx context.Context, v *companyView, r *change.Request, nee
 			err = l.loadColleagues(ctx, *colleagues)
 		case errors.As(err, &balance):
 			err = l.loadBalance(ctx, balance)
+		case errors.As(err, &rota):
+			l.RotaLoaded = true
+			err = l.loadTimelines(ctx, rota.Spans)
 		case errors.As(err, &leave):
 			err = l.loadLeaveNear(ctx, leave)
 		default:

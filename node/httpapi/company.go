@@ -22,11 +22,13 @@ type wireCompany struct {
 	WeekStart attendance.Weekday `json:"week_start"`
 
 	// The pages of employees and of managers who cannot read the settings need these.
-	OpenOnHolidays bool `json:"open_on_holidays,omitzero"`
-	DeductLunch    bool `json:"deduct_lunch,omitzero"`
-	StandardDay    int  `json:"standard_day_minutes,omitzero"`
-	LongestSession int  `json:"longest_session_minutes"`
-	OutsideShift   bool `json:"outside_shift,omitzero"` // in any version, because earlier days may still wait
+	OpenOnHolidays  bool              `json:"open_on_holidays,omitzero"`
+	DeductLunch     bool              `json:"deduct_lunch,omitzero"`
+	UsualLunch      *attendance.Lunch `json:"usual_lunch,omitzero"`
+	RatesByCalendar bool              `json:"rates_by_calendar,omitzero"`
+	StandardDay     int               `json:"standard_day_minutes,omitzero"`
+	LongestSession  int               `json:"longest_session_minutes"`
+	OutsideShift    bool              `json:"outside_shift,omitzero"` // in any version, because earlier days may still wait
 
 	Workplace *attendance.Workplace `json:"workplace,omitzero"`
 }
@@ -70,6 +72,7 @@ func (a *API) describeCompany(c *call, look board.Look) (w wireCompany, co compa
 		w = wireCompany{
 			Company: c.caller.Company, Zone: settings.Zone, Today: co.today(), WeekStart: settings.WeekStart,
 			OpenOnHolidays: settings.OpenOnHolidays, DeductLunch: settings.DeductLunch,
+			UsualLunch: settings.UsualLunch, RatesByCalendar: settings.RatesByCalendar,
 			StandardDay: settings.StandardDayMinutes, LongestSession: settings.LongestSessionMinutes,
 			Workplace:    outline(settings.Workplace),
 			OutsideShift: slices.ContainsFunc(co.Settings, func(s attendance.Settings) bool { return s.OutsideShift != nil }),
@@ -82,12 +85,14 @@ func (a *API) describeCompany(c *call, look board.Look) (w wireCompany, co compa
 
 type wireCompanyChange struct {
 	settings.ProfilePatch
-	SelfApproval   *bool               `json:"self_approval"`
-	OpenOnHolidays *bool               `json:"open_on_holidays"`
-	Zone           *string             `json:"zone"`
-	Preset         *string             `json:"preset"`
-	WeekStart      *attendance.Weekday `json:"week_start"`
-	Workplace      *wireWorkplace      `json:"workplace"`
+	SelfApproval    *bool               `json:"self_approval"`
+	OpenOnHolidays  *bool               `json:"open_on_holidays"`
+	RatesByCalendar *bool               `json:"rates_by_calendar"`
+	ApproveOvertime *bool               `json:"approve_overtime"`
+	Zone            *string             `json:"zone"`
+	Preset          *string             `json:"preset"`
+	WeekStart       *attendance.Weekday `json:"week_start"`
+	Workplace       *wireWorkplace      `json:"workplace"`
 }
 
 type wireWorkplace struct {
@@ -139,6 +144,14 @@ func (w *wireCompanyChange) settingsEdit() (edit func(*attendance.Settings), err
 		s.WeekStart = *cmp.Or(w.WeekStart, &s.WeekStart)
 		s.SelfApproval = *cmp.Or(w.SelfApproval, &s.SelfApproval)
 		s.OpenOnHolidays = *cmp.Or(w.OpenOnHolidays, &s.OpenOnHolidays)
+		s.RatesByCalendar = *cmp.Or(w.RatesByCalendar, &s.RatesByCalendar)
+		switch {
+		case w.ApproveOvertime == nil:
+		case *w.ApproveOvertime:
+			s.OutsideShift = cmp.Or(s.OutsideShift, &attendance.OutsideShift{FlagFromMinutes: 30, ShortLunch: true, StandardDay: true})
+		default:
+			s.OutsideShift = nil
+		}
 		if w.Preset != nil {
 			*s = preset.Apply(*s)
 		}

@@ -45,7 +45,7 @@ func (a *API) addCountryHolidays(c *call) (reply, error) {
 		Country  string         `json:"country"`
 		Dates    holidays.Dates `json:"dates"`
 		Site     string         `json:"site"`
-		RestDays bool           `json:"rest_days"`
+		RestDays *bool          `json:"rest_days"`
 	}
 	p := c.parameters("impact")
 	preview := p.flag("impact")
@@ -71,7 +71,7 @@ func (a *API) addCountryHolidays(c *call) (reply, error) {
 	if err != nil {
 		return reply{}, err
 	}
-	list := settings.List{Place: place, Dates: dates, RestDays: w.RestDays}
+	list := settings.List{Place: place, Dates: dates, RestDays: w.RestDays == nil || *w.RestDays}
 	var draft settings.Draft
 	var calendar string
 	how := roster.Change{Today: co.today(), Rebuild: true, DryRun: preview}
@@ -89,7 +89,7 @@ func (a *API) addCountryHolidays(c *call) (reply, error) {
 	if missing := settings.MissingYears(place, how.Today); len(missing) > 0 {
 		body["missing_years"] = missing
 	}
-	if !w.RestDays && len(place.SpecialDays()) > 0 {
+	if !list.RestDays && len(place.SpecialDays()) > 0 {
 		body["warning"] = "rest_days_are_paid"
 	}
 	if err == nil && preview {

@@ -140,10 +140,8 @@ func (a *API) sendPayroll(c *call, q *payExportQuery) error {
 // describePayExport reads completeness before any day, so that the file is at least as complete as it says.
 func (a *API) describePayExport(c *call, q *payExportQuery) (*payroll.Export, error) {
 	run := &payroll.Export{From: q.From, To: q.To, MadeAt: c.at, Group: q.group}
-	read := func(span board.Span) (people []board.Person, more bool, err error) {
+	run.Read = func(span board.Span) (people []board.Person, more bool, err error) {
 		span.Company = q.Company
-		span.From = q.From
-		span.To = q.To
 		err = a.store.AtHome(c.ctx, q.Company, func(home string) (err error) {
 			people, more, _, err = a.store.People(c.ctx, home, span, q.look())
 			if err != nil {
@@ -154,10 +152,10 @@ func (a *API) describePayExport(c *call, q *payExportQuery) (*payroll.Export, er
 		return people, more, err
 	}
 	run.People = func(after string, limit int) ([]board.Person, bool, error) {
-		return read(board.Span{After: after, Limit: limit})
+		return run.Read(board.Span{From: q.From, To: q.To, After: after, Limit: limit})
 	}
 	run.Person = func(employee string) ([]board.Person, error) {
-		people, _, err := read(board.Span{Scope: board.Scope{Employee: employee}, Limit: 1})
+		people, _, err := run.Read(board.Span{Scope: board.Scope{Employee: employee}, From: q.From, To: q.To, Limit: 1})
 		return people, err
 	}
 	err := a.store.AtHome(c.ctx, q.Company, func(home string) error {

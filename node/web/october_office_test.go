@@ -74,16 +74,12 @@ func (o shanghaiOffice) addNationalDay() {
 	p.submit("导入 8 行")
 }
 
-// setPayRules starts from China's preset, which the guide has applied. It deducts lunch on all days, pays overtime beyond half
-// an hour, and counts a day from its first tap to its last.
+// setPayRules starts from China's preset, which the guide has applied. It pays overtime beyond half an hour, and counts a day
+// from its first tap to its last.
 func (o shanghaiOffice) setPayRules() {
 	p := o.manager
 	o.goTo("/settings/rules")
 	p.enter("生效日期", october(1))
-	p.unfold("休息")
-	p.unfold("午休与短时休息")
-	p.hit("扣除未打卡的计划午休")
-	p.hit("未排班日也扣除平时的午休")
 	p.unfold("加班")
 	p.enter("容差", "30")
 	p.unfold("打卡配对")
@@ -122,10 +118,6 @@ func (o shanghaiOffice) workFromNine() {
 	p.hit("添加班制")
 	p.enter("名称", "朝九晚六")
 	p.enter("生效日期", october(1))
-	p.enter("星期一结束", "18:00")
-	p.hit("星期一添加午休")
-	p.enter("星期一午休开始", "12:00")
-	p.enter("星期一午休结束", "13:00")
 	p.hit("星期一添加弹性到岗")
 	p.hit("将第一天的时间复制到每一天")
 	p.savePast("保存", "保存并重新计算")

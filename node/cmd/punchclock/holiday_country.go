@@ -50,8 +50,8 @@ type holidayCountry struct {
 	Calendar string `help:"Calendar to add to. By default the company's calendar, or a new one named after the code."`
 	Use      bool   `help:"Also make it the company's calendar in the settings that apply to that year. Needs --rebuild if they apply to past days."`
 	Dates    string `help:"Which date is the day off when a holiday has a substitute day: observed (the substitute), actual or both." enum:"observed,actual,both" default:"observed"`
-	RestDays bool   `help:"For China: store swapped rest days, which pay nothing, and substitute days as such, instead of as holidays. Nodes of 0.5 cannot read them."`
-	From     string `help:"With --rest-days: the first date to which that applies. By default the date after the last closed pay period." placeholder:"DATE"`
+	RestDays *bool  `help:"For China: store swapped rest days, which pay nothing, and substitute days as such, or with --no-rest-days as holidays, which nodes of 0.5 need. By default new dates become rest days, and stored dates stay as they are." negatable:""`
+	From     string `help:"The first date to which --rest-days or --no-rest-days applies. By default --rest-days begins after the last closed pay period, and --no-rest-days with the year." placeholder:"DATE"`
 	DryRun   bool   `help:"List the holidays and whether they would be in effect, and store nothing."`
 }
 
@@ -110,39 +110,50 @@ func (c *holidayCountry) Run(ctx context.Context, out io.Writer) error {
 	return preview(out)
 }
 
-// withRestDays returns the days as they are to be stored. Before the first date of --rest-days, a day off is a holiday unless the
-// calendar already knows better, so repeating the command after a closing changes nothing.
+// withRestDays returns the days as they are to be stored. A stored date changes its kind only if a flag asks for that, and only
+// from that flag's first date on, because the change can take back pay.
 func (c *holidayCountry) withRestDays(ctx context.Context, db *crdb.DB, calendar string, days []holidays.Day) ([]holidays.Day, error) {
 	from, err := c.restDaysFrom(ctx, db)
 	if err != nil {
 		return nil, err
 	}
-	result := holidays.AsHolidays(days, from)
-	if !c.RestDays {
-		return result, nil
-	}
 	set, err := db.RuleSet(ctx, c.Company)
 	if err != nil {
 		return nil, err
 	}
-	for i, day := range days {
-		isStored := func(h attendance.Holiday) bool {
-			return h.Calendar == calendar && h.Date.String() == day.Date && h.Part == day.Part()
+	asHolidays := c.RestDays != nil && !*c.RestDays
+	days = slices.Clone(days)
+	var stillPaid []string
+	for i := range days {
+		day := &days[i]
+		if day.DayOff == "" {
+			continue
 		}
-		if slices.ContainsFunc(set.Holidays, isStored) {
-			result[i] = day
+		stored := slices.IndexFunc(set.Holidays, func(h attendance.Holiday) bool { return h.Calendar == calendar && h.Date.String() == day.Date })
+		isKept := stored >= 0 && day.Date < from.String()
+		if isKept {
+			day.DayOff = set.Holidays[stored].Part
+		} else if asHolidays {
+			day.DayOff = attendance.Full
+		}
+		if day.DayOff == attendance.Full {
+			stillPaid = append(stillPaid, day.Date)
 		}
 	}
-	return result, nil
+	if len(stillPaid) > 0 {
+		fmt.Fprintf(os.Stderr, "warning: %d swapped rest days and substitute days are paid as holidays, although the make-up days are paid too; "+
+			"to change that once no node of 0.5 is left, repeat this command with --rest-days --from=%s, "+
+			"or with a later date if closed runs are to keep their holiday hours\n", len(stillPaid), stillPaid[0])
+	}
+	return days, nil
 }
 
-// restDaysFrom returns the date from which days off are told from holidays. Closed periods keep their holidays by default,
-// because a change there would take back pay.
+// restDaysFrom returns the first stored date that may change its kind. By default --rest-days spares closed periods.
 func (c *holidayCountry) restDaysFrom(ctx context.Context, db *crdb.DB) (attendance.Date, error) {
 	switch {
-	case c.From != "" && !c.RestDays:
-		return 0, errors.New("--from needs --rest-days")
-	case !c.RestDays:
+	case c.From != "" && c.RestDays == nil:
+		return 0, errors.New("--from needs --rest-days or --no-rest-days")
+	case c.RestDays == nil:
 		return attendance.MaxDate, nil
 	case c.From != "":
 		from, err := attendance.ParseDate(c.From)
@@ -150,6 +161,8 @@ func (c *holidayCountry) restDaysFrom(ctx context.Context, db *crdb.DB) (attenda
 			return 0, fmt.Errorf("--from: %w", err)
 		}
 		return from, nil
+	case !*c.RestDays:
+		return attendance.MinDate, nil
 	}
 	company, err := db.Company(ctx, c.Company)
 	if err != nil {
@@ -171,10 +184,6 @@ func (c *holidayCountry) warnAbout(place holidays.Place) {
 	}
 	if codes := holidays.Subdivisions(place.Code); len(codes) > 0 {
 		fmt.Fprintf(os.Stderr, "warning: %s leaves out regional holidays; use one of %s\n", place.Code, strings.Join(codes, ", "))
-	}
-	if !c.RestDays && len(place.SpecialDays()) > 0 {
-		fmt.Fprintln(os.Stderr, "warning: swapped rest days are paid as holidays, although their make-up days are paid too; "+
-			"repeat this command with --rest-days once no node of 0.5 is left")
 	}
 }
 

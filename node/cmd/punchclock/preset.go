@@ -18,7 +18,7 @@ import (
 // presetCommand is `punchclock preset`.
 type presetCommand struct {
 	List  presetList  `cmd:"" help:"List the presets, with the legal rules that each one implements and those that it leaves out."`
-	Apply presetApply `cmd:"" help:"Set a company's breaks, overtime and legal limits from a preset. Other settings are kept."`
+	Apply presetApply `cmd:"" help:"Set a company's breaks, lunches, overtime and legal limits from a preset. Other settings are kept."`
 }
 
 const notAdvice = "Presets are starting values, not legal advice. A schedule's own rules take precedence."
@@ -46,10 +46,11 @@ func printPresets(out io.Writer, list ...settings.Preset) error {
 
 type presetApply struct {
 	rostering
-	Preset  string           `arg:"" help:"Name of the preset: us-federal, california, germany, china or none."`
-	Company string           `help:"Company's id." required:""`
-	From    *attendance.Date `help:"First date under the new rules; today by default. An earlier one needs --rebuild." placeholder:"DATE"`
-	DryRun  bool             `help:"Show what would change, and store nothing."`
+	Preset          string           `arg:"" help:"Name of the preset: us-federal, california, germany, china or none."`
+	Company         string           `help:"Company's id." required:""`
+	From            *attendance.Date `help:"First date under the new rules; today by default. An earlier one needs --rebuild." placeholder:"DATE"`
+	RatesByCalendar bool             `help:"Also let rest days and holidays follow the calendar, which China's preset needs. Nodes of 0.6 cannot read that setting."`
+	DryRun          bool             `help:"Show what would change, and store nothing."`
 }
 
 // Run implements the command.
@@ -73,7 +74,14 @@ func (c *presetApply) Run(ctx context.Context, out io.Writer) error {
 		if err := warnOfOwnRules(ctx, in.Store.(*crdb.DB), c.Company); err != nil {
 			return roster.Result{}, err
 		}
-		edit := func(s *attendance.Settings) { *s = preset.Apply(*s) }
+		if len(preset.CalendarTiers) > 0 && !c.RatesByCalendar && !versions[len(versions)-1].RatesByCalendar {
+			fmt.Fprintln(os.Stderr, "warning: planned rest days and work beyond the standard week will earn no overtime; "+
+				"repeat this command with --rates-by-calendar once no node of 0.6 is left")
+		}
+		edit := func(s *attendance.Settings) {
+			s.RatesByCalendar = s.RatesByCalendar || c.RatesByCalendar
+			*s = preset.Apply(*s)
+		}
 		in.Store = settingsEdit{in.Store.(*crdb.DB), edit}
 		changed := settings.EditFrom(versions, from, edit)
 		if len(changed) == 0 {

@@ -133,7 +133,7 @@ type decision struct {
 }
 
 // Decide returns what a change must write. It does not modify f. If the error is a *NeedsHours, a *NeedsColleagues,
-// a *NeedsBalance or a *NeedsLeave, the caller must add those facts and call Decide again.
+// a *NeedsBalance, a *NeedsRota or a *NeedsLeave, the caller must add those facts and call Decide again.
 //
 // Whether a change alters the actor's own pay is known only once the whole plan exists (see ownPay). If it does, a single
 // change is refused with ErrOwnPay. In a batch only the responsible entries are refused, and the batch is decided again
@@ -178,6 +178,9 @@ func (d *decision) run(c Change) (err error) {
 		return err
 	}
 	if err := c.decide(d); err != nil {
+		return err
+	}
+	if err := d.followPairs(); err != nil {
 		return err
 	}
 	if err := d.followRota(); err != nil {

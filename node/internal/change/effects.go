@@ -98,7 +98,7 @@ func (d *decision) badgeChanged(key BadgeKey, old, next *Holding) {
 func (d *decision) assignmentChanged() func(key DayKey, old, next *string) {
 	before := inEffect(d.stored.Assignments)
 	return func(key DayKey, old, next *string) {
-		d.refold(key.Employee, key.Date, attendance.MaxDate)
+		d.refold(key.Employee, key.Date-d.swapReach(), attendance.MaxDate)
 		c := history.Event{Employee: key.Employee, Kind: string(roster.Assignments), Key: key.Name, From: key.Date}
 		earlier := before(key)
 		note(d, c, cmp.Or(old, earlier), next, func(schedule *string) any { return object{"schedule": schedule} })
@@ -161,15 +161,25 @@ func (d *decision) holidayChanged(key DayKey, old, next *attendance.Holiday) {
 	if (old != nil && old.Part.IsMakeUp()) || (next != nil && next.Part.IsMakeUp()) {
 		last += 1 + ShiftReach // its shift may count on the next date, and raises the target of that date's week
 	}
-	d.refold("", key.Date-ShiftReach, last)
+	d.refold("", key.Date-ShiftReach-d.swapReach(), last+d.swapReach())
 	c := history.Event{Kind: string(roster.Holidays), Key: key.Name, From: key.Date, To: key.Date}
 	note(d, c, old, next, func(h *attendance.Holiday) any { return object{"name": h.Name, "part": h.Part} })
+}
+
+// swapReach returns how many days further a change of a pattern or of the calendar reaches, because the pay of a swapped rest
+// day depends on its make-up working day.
+func (d *decision) swapReach() attendance.Date {
+	const threeWeeks = 21
+	if d.usesCalendar() {
+		return threeWeeks
+	}
+	return 0
 }
 
 func (d *decision) scheduleChanged() func(key DayKey, old, next *attendance.Schedule) {
 	before := inEffect(d.stored.Schedules)
 	return func(key DayKey, old, next *attendance.Schedule) {
-		d.refold("", key.Date, attendance.MaxDate)
+		d.refold("", key.Date-d.swapReach(), attendance.MaxDate)
 		earlier := before(key)
 		note(d, history.Event{Kind: string(roster.Schedules), Key: key.Name, From: key.Date}, cmp.Or(old, earlier), next, whole)
 	}

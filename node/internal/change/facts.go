@@ -128,6 +128,7 @@ type Facts struct {
 
 	Balance     *Balance // loaded only in response to a NeedsBalance
 	LeaveLoaded bool     // set in response to a NeedsLeave
+	RotaLoaded  bool     // set in response to a NeedsRota
 
 	// Corrections and pay periods.
 

@@ -22,6 +22,8 @@ type ImportedShift struct {
 	rota.DateChange
 	// KeepsWork says that the entry has only standby, and leaves the working shifts of its date as they are.
 	KeepsWork bool
+	// NoBreak says that the file states a break of zero length.
+	NoBreak bool
 }
 
 func (list ImportedShifts) needs() (Needs, error) {
@@ -82,8 +84,10 @@ func (d *decision) resolveImported(m *rota.Member, entry ImportedShift, rules *a
 		return nil, o
 	}
 
-	c.Shift = d.withElapsedTarget(m.Timeline, c.Shift, rules)
-	c.Shift = withWindowOf(day.Shift, c.Shift)
+	c.Shift = rota.MergeImported(day.Shift, c.Shift, entry.NoBreak)
+	if c.Shift != nil && c.Shift.TargetMinutes == entry.Shift.TargetMinutes {
+		c.Shift = d.withElapsedTarget(m.Timeline, c.Shift, rules)
+	}
 	if entry.KeepsWork {
 		c.Shift = withWorkOf(day.Shift, c.Shift)
 		if err := (attendance.DatedShift{Shift: c.Shift}).Validate(); err != nil {
@@ -105,21 +109,19 @@ func (d *decision) resolveImported(m *rota.Member, entry ImportedShift, rules *a
 		o.WarningField = "time_off"
 		o.Warning = "has time off, whose paid hours follow the planned shift"
 	}
+	if !entry.NoBreak && rota.PaysUsualLunch(c.Shift, d.stored.settingsOn(c.Date)) {
+		o.WarningField = "lunch"
+		o.Warning = "has no lunch, so none is deducted from it; to plan one, give its times in a column Break"
+	}
+	if rota.DropsLunch(day.Shift, c.Shift) {
+		o.WarningField = "lunch"
+		o.Warning = "loses its planned lunch, which is then paid unless it is punched; to keep one, give its times in a column Break"
+	}
 	if c.Shift != nil && !hasWork(c.Shift) && hasWork(day.Shift) {
 		o.WarningField = "standby"
 		o.Warning = "has only standby, and so removes the working shift of that date; to keep the shift, add it to the file"
 	}
 	return writes, o
-}
-
-// withWindowOf lets a shift whose times stay the same keep its start window, because files cannot state one.
-func withWindowOf(old, s *attendance.Shift) *attendance.Shift {
-	if old == nil || s == nil || s.Start != old.Start || s.End != old.End || s.Standby || s.Flexible || hasWork(s.Next) {
-		return s
-	}
-	kept := *s
-	kept.StartWindowMinutes = old.StartWindowMinutes
-	return &kept
 }
 
 // withWorkOf returns the standby shifts of a date together with the working shifts that it had.

@@ -42,6 +42,10 @@ type Export struct {
 	Payouts Payouts
 	// Person reads a page that has only this employee, even if they were not employed in the period.
 	Person func(employee string) ([]board.Person, error)
+	// Read is like People for other dates. Only the amount hoursOver40 needs it.
+	Read func(board.Span) ([]board.Person, bool, error)
+
+	overForty *overForty // nil unless the layout has that amount
 }
 
 // Closed reports whether all these dates lie in closed periods, whose hours no fold changes.
@@ -166,7 +170,10 @@ func (r *Export) addUp(stored *board.Person) (p person, paid []timesheet.Adjustm
 		p.Hours.add(hoursOfAdjustment(&a))
 		paid = append(paid, a)
 	}
-	return p, paid, nil
+	if r.overForty != nil {
+		p.Hours.OverForty, err = r.overForty.of(stored, paid)
+	}
+	return p, paid, err
 }
 
 func appendFindings(list []finding, d *attendance.Day) []finding {

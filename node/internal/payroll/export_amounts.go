@@ -51,8 +51,9 @@ const unit = 3600
 // hours is a day, an adjustment, or a sum of them.
 type hours struct {
 	attendance.Period
-	Adjusted int64            // the part of WorkedRounded that comes from adjustments
-	Payouts  map[string]int64 // by amount; only the total of a person has them
+	Adjusted  int64            // the part of WorkedRounded that comes from adjustments
+	Payouts   map[string]int64 // by amount; only the total of a person has them
+	OverForty int64            `json:",omitzero"` // likewise, and only if a layout asks for it
 }
 
 func hoursOfDay(d *attendance.Day) hours { return hours{Period: attendance.Sum([]attendance.Day{*d})} }
@@ -94,6 +95,9 @@ func (h *hours) amounts() map[string]int64 {
 	for _, p := range h.Premiums {
 		all[premiumHours+":"+p.Premium] = p.Seconds
 	}
+	if h.OverForty != 0 {
+		all[hoursOver40] = h.OverForty
+	}
 	maps.Copy(all, h.Payouts)
 	return all
 }
@@ -105,7 +109,7 @@ func tierField(multiplier float64) string {
 func isAmount(field string) bool {
 	group, part, divided := strings.Cut(field, ":")
 	switch {
-	case isPayout(field), field == standbyHours:
+	case isPayout(field), field == standbyHours, field == hoursOver40:
 		return true
 	case !divided:
 		return slices.Contains(laterAmounts, group) || (slices.Contains(amountOrder, group) && !slices.Contains(onlyInParts, group))
@@ -178,5 +182,5 @@ func Amounts(rules *attendance.RuleSet, absenceKinds []string) []string {
 		s[absenceHours+":"+kind] = true
 		s[absenceDays+":"+kind] = true
 	}
-	return slices.Concat(s.columns(), laterAmounts, []string{standbyHours})
+	return slices.Concat(s.columns(), laterAmounts, []string{standbyHours, hoursOver40})
 }

@@ -29,7 +29,12 @@ type CSV struct {
 }
 
 // CSV reads the period for a valid layout. Without one, the file has every field under its own name.
-func (r *Export) CSV(l *Layout) (*CSV, error) {
+func (r *Export) CSV(l *Layout) (_ *CSV, err error) {
+	if l.needsOverForty() {
+		if r.overForty, err = r.newOverForty(); err != nil {
+			return nil, err
+		}
+	}
 	s, err := r.read(func(*board.Person, []timesheet.Adjustment) error { return nil })
 	if err != nil {
 		return nil, err

@@ -124,6 +124,10 @@ var labels = map[string][5]string{
 		"A tap may end the previous shift", "Eine Buchung beendet womöglich die vorige Schicht", "Un fichaje puede cerrar el turno anterior",
 		"قد ينهي تسجيلٌ الوردية السابقة", "有一次打卡可能是上一班的下班卡",
 	},
+	"rates_by_plan": {
+		"The calendar would give other rates", "Nach Kalender gälten andere Sätze", "El calendario daría otras tarifas",
+		"التقويم يعطي معدلات أخرى", "按日历计算的倍率不同",
+	},
 	"missed_shift":     {"Missed a shift", "Schicht versäumt", "Turno no trabajado", "وردية فائتة", "有班次未出勤"},
 	"late_out":         {"Very late clock-out", "Sehr spätes Gehen", "Salida muy tardía", "تسجيل خروج متأخر جدًا", "下班打卡过晚"},
 	"worked_on_leave":  {"Worked during leave", "Trotz Abwesenheit gearbeitet", "Trabajo durante una ausencia", "عمل أثناء الإجازة", "请假期间出勤"},

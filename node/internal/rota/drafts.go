@@ -41,7 +41,7 @@ func (m *Member) Published(c DateChange) bool {
 	if i < 0 {
 		return c.Reset
 	}
-	return !c.Reset && version(m.Shifts[i].Shift) == version(c.Shift)
+	return !c.Reset && sameShifts(m.Shifts[i].Shift, c.Shift)
 }
 
 // Publication returns the edit that publishes the drafts. It leaves out shifts on dates that the employment no longer covers.
@@ -66,5 +66,5 @@ func (m *Member) News(c DateChange, rules *attendance.Rules) (Document, bool) {
 	if news.Shift == nil {
 		news.Zone = before.Expected.From.Location().String()
 	}
-	return news, version(news.Old) != version(news.Shift)
+	return news, !sameShifts(news.Old, news.Shift)
 }

@@ -4,6 +4,7 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 	"fmt"
+	"reflect"
 	"slices"
 
 	"github.com/punchclock/punchclock/node/attendance"
@@ -125,11 +126,15 @@ func (e *Copy) changesOf(m *Member, days []attendance.RosterDay, by *Planner) (l
 	for i := range week {
 		from := &days[i]
 		to := &days[i+week]
-		if from.MakeUp || to.MakeUp {
+		shift := Unpaired(from.Shift)
+		if from.MakeUp || to.MakeUp || (PairOf(to.Shift) != 0 && sameShifts(shift, Unpaired(to.Shift))) {
 			continue
 		}
+		if off := PairOf(from.Shift); e.Week-week <= off && off < e.Week && !days[off-days[0].Date+week].Closed {
+			shift = pairedWith(shift, off+week) // Both dates of the pair are copied.
+		}
 		if !m.absentOn(from.WorkDate+week) && !m.absentOn(to.WorkDate) && !to.Closed && from.Employed && !from.Unclear && to.Employed && (by.Rebuild || to.Date >= by.Today) {
-			list = append(list, DateChange{Date: to.Date, Shift: from.Shift, Off: from.Shift == nil})
+			list = append(list, DateChange{Date: to.Date, Shift: shift, Off: shift == nil})
 		}
 	}
 	return list
@@ -173,10 +178,10 @@ func (m *Member) Resolve(e Edit, rules *attendance.Rules, by *Planner) (writes [
 		// A holiday cancels the pattern's shift. A shift that is planned on a holiday must therefore be stored even if it
 		// has the same times as the pattern's.
 		reopens := pattern.Closed && c.Shift != nil
-		switch current := version(day.Shift); {
-		case c.Reset && !day.Changed, !c.Reset && !day.Unclear && version(c.Shift) == current && (day.Changed || !reopens):
+		switch {
+		case c.Reset && !day.Changed, !c.Reset && !day.Unclear && sameShifts(c.Shift, day.Shift) && (day.Changed || !reopens):
 			continue
-		case c.IfVersion != "" && c.IfVersion != current:
+		case c.IfVersion != "" && c.IfVersion != version(day.Shift):
 			return nil, punch.Errorf(punch.Conflict, "the shift of %s on %s has changed since it was read", m.Employee, c.Date)
 		case c.Shift != nil && !day.Employed:
 			return nil, punch.InvalidField("date", "%s is not employed on %s", m.Employee, c.Date)
@@ -184,7 +189,7 @@ func (m *Member) Resolve(e Edit, rules *attendance.Rules, by *Planner) (writes [
 		if err := by.MayChange(c.Date); err != nil {
 			return nil, err
 		}
-		reset := c.Reset || (!pattern.Unclear && !reopens && version(c.Shift) == version(pattern.Shift))
+		reset := c.Reset || (!pattern.Unclear && !reopens && sameShifts(c.Shift, pattern.Shift))
 		writes = append(writes, DateChange{Date: c.Date, Shift: c.Shift, Off: c.Off, Reset: reset})
 	}
 	return writes, nil
@@ -194,7 +199,11 @@ func (m *Member) absentOn(date attendance.Date) bool {
 	return slices.ContainsFunc(m.Absences, func(a attendance.Absence) bool { return a.Date == date })
 }
 
-// version returns a short digest of a date's shifts. Equal shifts have equal versions.
+// sameShifts compares the shifts of two dates as whole values, so that a new member of a shift cannot be forgotten.
+func sameShifts(a, b *attendance.Shift) bool { return reflect.DeepEqual(a, b) }
+
+// version returns a short digest of a date's shifts, which a caller sends back to detect a concurrent edit. Nodes of all
+// releases must agree on it, so a new member adds bytes only where it is used.
 func version(s *attendance.Shift) string {
 	if s == nil {
 		return "off"
@@ -208,6 +217,9 @@ func version(s *attendance.Shift) string {
 	}
 	if s.StartWindowMinutes > 0 {
 		sum = sha256.Sum256(fmt.Append(sum[:], "window", s.StartWindowMinutes))
+	}
+	if s.InsteadOf != 0 {
+		sum = sha256.Sum256(fmt.Append(sum[:], "instead of", s.InsteadOf))
 	}
 	if s.Next != nil {
 		sum = sha256.Sum256(append(sum[:], version(s.Next)...))

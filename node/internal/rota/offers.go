@@ -57,7 +57,7 @@ func (m *Member) Offer(ref OfferRef, start attendance.Clock, rules *attendance.R
 
 // NewOffer returns an open offer of a shift whose clock times are in the zone loc.
 func NewOffer(ref OfferRef, shift *attendance.Shift, loc *time.Location) Document {
-	return Document{Kind: OfferKind, Date: ref.Date, ID: ref.ID, Shift: shift, At: Instant(ref.Date, shift.Start, loc).UTC(), Zone: loc.String(), State: Open}
+	return Document{Kind: OfferKind, Date: ref.Date, ID: ref.ID, Shift: Unpaired(shift), At: Instant(ref.Date, shift.Start, loc).UTC(), Zone: loc.String(), State: Open}
 }
 
 // Without returns the shifts that the member keeps on the date if someone takes her offer, or ErrLapsed if she no longer
@@ -65,7 +65,7 @@ func NewOffer(ref OfferRef, shift *attendance.Shift, loc *time.Location) Documen
 // that it replaces.
 func (m *Member) Without(offer *Document, rules *attendance.Rules) (*attendance.Shift, error) {
 	day := m.on(offer.Date, rules)
-	i := slices.IndexFunc(m.blocks(day), func(s attendance.Shift) bool { return version(&s) == version(offer.Shift) })
+	i := slices.IndexFunc(m.blocks(day), func(s attendance.Shift) bool { return sameShifts(&s, offer.Shift) })
 	if i < 0 || m.absentOn(day.WorkDate) {
 		return nil, ErrLapsed
 	}

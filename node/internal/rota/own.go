@@ -72,7 +72,7 @@ func (o *Offers) ForEmployee(employee string, offers []OpenOffer, now time.Time)
 	}
 	for _, open := range offers {
 		for i := range own.Shifts {
-			if s := &own.Shifts[i]; open.Offer.Employee == employee && s.Date == open.Offer.Date && version(s.Shift) == version(open.Offer.Shift) {
+			if s := &own.Shifts[i]; open.Offer.Employee == employee && s.Date == open.Offer.Date && sameShifts(Unpaired(s.Shift), open.Offer.Shift) {
 				s.Offer = open.Offer.ID
 				s.Claimed = open.Claim != nil
 			}

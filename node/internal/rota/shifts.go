@@ -48,6 +48,34 @@ func chain(list []attendance.Shift) (first *attendance.Shift) {
 	return first
 }
 
+// PairOf returns the day off that is given in return for a date's shifts, or 0.
+func PairOf(first *attendance.Shift) attendance.Date {
+	for s := first; s != nil; s = s.Next {
+		if s.InsteadOf != 0 {
+			return s.InsteadOf
+		}
+	}
+	return 0
+}
+
+// Unpaired returns a copy of a date's shifts without a day off in return.
+func Unpaired(first *attendance.Shift) *attendance.Shift {
+	list := unchain(first)
+	for i := range list {
+		list[i].InsteadOf = 0
+	}
+	return chain(list)
+}
+
+// pairedWith returns a copy of a date's shifts in which the first working shift has a day off in return.
+func pairedWith(first *attendance.Shift, off attendance.Date) *attendance.Shift {
+	list := unchain(Unpaired(first))
+	if i := slices.IndexFunc(list, func(s attendance.Shift) bool { return !s.Standby }); i >= 0 {
+		list[i].InsteadOf = off
+	}
+	return chain(list)
+}
+
 // working returns the shifts of a date without standby.
 func working(first *attendance.Shift) []attendance.Shift {
 	return slices.DeleteFunc(unchain(first), func(s attendance.Shift) bool { return s.Standby })
@@ -75,13 +103,15 @@ func occupied(day *attendance.RosterDay) attendance.Span {
 	return attendance.Span{From: remaining(day, &list[0]).From, Until: remaining(day, &list[len(list)-1]).Until}
 }
 
-// blocks returns the standing shifts of a date, each with its site and job.
+// blocks returns the standing shifts of a date, as they could pass to someone else: each with its site and job, and
+// without the day off that the member has in return.
 func (m *Member) blocks(day *attendance.RosterDay) []attendance.Shift {
 	list := standing(day)
 	site, job := m.usual(day.Date)
 	for i := range list {
 		list[i].Site = cmp.Or(list[i].Site, site)
 		list[i].Job = cmp.Or(list[i].Job, job)
+		list[i].InsteadOf = 0
 	}
 	return list
 }

@@ -725,6 +725,10 @@ components:
           properties:
             flag_from_minutes: {type: integer, minimum: 0, maximum: 120, description: So much waiting time marks a day `unapproved_time`.}
             short_lunch: {type: boolean, description: The time by which a planned lunch was shortened waits for approval too.}
+            standard_day: {type: boolean, description: People without a pattern need no approval for a standard day on a weekday without a shift.}
+        rates_by_calendar:
+          type: boolean
+          description: Planning work on a rest day or a holiday does not change its rate, and a holiday's hours are counted by the clock.
         usual_lunch:
           allOf: [{$ref: "#/components/schemas/Lunch"}]
           description: Deducted on a date without a shift, unless a pause was punched for it.
@@ -814,6 +818,10 @@ components:
           maximum: 240
           description: The person may begin this long after `start`, and the shift moves by as much. Only for a date's only fixed shift.
         lunch: {$ref: "#/components/schemas/Lunch"}
+        instead_of:
+          type: string
+          format: date
+          description: Only in the rota. The person gets this date off in return, so the shift is not work on a rest day. At most 62 days away.
         next: {$ref: "#/components/schemas/Shift"}
         site: {type: string, description: Without it the person's own.}
         job: {type: string, description: Without it the person's usual one.}
@@ -916,7 +924,7 @@ components:
       type: object
       required: [basis, multiplier]
       properties:
-        basis: {type: string, enum: [day, week, seventh_day, target, rest_day, holiday]}
+        basis: {type: string, enum: [day, week, seventh_day, target, rest_day, holiday, standard_week]}
         after_minutes: {type: integer}
         tolerance_minutes: {type: integer}
         multiplier: {type: number}

@@ -222,6 +222,8 @@ components:
         week_start: {$ref: "#/components/schemas/Weekday"}
         open_on_holidays: {type: boolean, description: Holidays do not cancel the shifts of work patterns.}
         deduct_lunch: {type: boolean, description: Deducts a planned lunch that was not punched.}
+        usual_lunch: {$ref: "#/components/schemas/Lunch"}
+        rates_by_calendar: {type: boolean, description: As in today's settings.}
         standard_day_minutes: {type: integer, description: What a day of time off pays without a pattern or shift. 0 or absent means 480.}
         longest_session_minutes: {type: integer}
         outside_shift: {type: boolean, description: Some version of the settings lets time outside the shift wait for approval.}
@@ -250,7 +252,11 @@ components:
         name: {type: string, minLength: 1, maxLength: 200}
         zone: {type: string}
         week_start: {$ref: "#/components/schemas/Weekday"}
-        preset: {type: string, description: "Replaces breaks, overtime and limits by those of a preset."}
+        preset: {type: string, description: "Replaces breaks, the deduction of lunches, overtime and limits by those of a preset."}
+        rates_by_calendar:
+          type: boolean
+          description: Changes that setting. Send it with `preset` to get the preset's `calendar_tiers` too. Nodes of 0.6 can read neither.
+        approve_overtime: {type: boolean, description: "Turns the setting `outside_shift` on with the usual options, or off."}
         country: {type: string, description: "An ISO 3166 code, or empty for none. It adds no holidays."}
         open_on_holidays: {type: boolean, description: Holidays do not cancel the shifts of work patterns.}
         self_approval: {type: boolean, description: "If the company has an owner, only owners and operators may change it."}
@@ -274,15 +280,15 @@ components:
         rest_days:
           type: boolean
           description: |
-            For China, stores swapped rest days and substitute days with their own parts. Without it they are paid as holidays,
-            because nodes of 0.5 cannot read those parts.
+            For China, stores swapped rest days and substitute days with their own parts. That is the default. With `false`
+            they are paid as holidays, which is needed while nodes of 0.5 run.
     AddedHolidays:
       type: object
       required: [calendar, added]
       properties:
         calendar: {type: string}
         added: {type: integer}
-        warning: {type: string, description: "`rest_days_are_paid` if the list has swapped rest days, and `rest_days` was not set."}
+        warning: {type: string, description: "`rest_days_are_paid` if the list has swapped rest days, and `rest_days` is false."}
         missing_years:
           type: array
           description: The years for which nothing was added, because the country's list does not have them.
@@ -373,6 +379,12 @@ components:
               leaves_out: {type: array, items: {type: string}}
               pay: {$ref: "#/components/schemas/PayRules"}
               limits: {$ref: "#/components/schemas/Limits"}
+              deduct_lunch: {type: boolean, description: "If it is absent, the company's choice stays."}
+              usual_lunch: {$ref: "#/components/schemas/Lunch"}
+              calendar_tiers:
+                type: array
+                description: Further overtime tiers for a company with `rates_by_calendar`.
+                items: {$ref: "#/components/schemas/OvertimeTier"}
     Countries:
       type: object
       required: [countries]

@@ -94,14 +94,11 @@ func (f festival) isStatutory(date time.Time) bool {
 	return strings.Contains(f.statutory, date.Format("01-02"))
 }
 
-// AsHolidays returns the days with every day off before a date as a holiday, which is how release 0.5 lists them. It is the only
-// form that 0.5 can read, and the form in which closed pay periods were paid.
-func AsHolidays(days []Day, before attendance.Date) []Day {
+// AsHolidays returns the days with every day off as a holiday, which is the only form that release 0.5 can read.
+func AsHolidays(days []Day) []Day {
 	days = slices.Clone(days)
 	for i := range days {
-		if days[i].Date < before.String() {
-			days[i].DayOff = ""
-		}
+		days[i].DayOff = ""
 	}
 	return days
 }

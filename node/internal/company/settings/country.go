@@ -16,7 +16,7 @@ const countryYears = 3
 type List struct {
 	holidays.Place
 	Dates holidays.Dates
-	// RestDays tells swapped rest days and substitute days from holidays. It must be asked for, because nodes of 0.5 cannot read them.
+	// RestDays tells swapped rest days and substitute days from holidays. It can be turned off, because nodes of 0.5 cannot read them.
 	RestDays bool
 }
 
@@ -98,7 +98,7 @@ func (d *Draft) addDays(set *attendance.RuleSet, calendar string, list List, tod
 			return err
 		}
 		if !list.RestDays {
-			days = holidays.AsHolidays(days, attendance.MaxDate)
+			days = holidays.AsHolidays(days)
 		}
 		for _, day := range days {
 			h := attendance.Holiday{Calendar: calendar, Name: day.Name, Part: day.Part()}

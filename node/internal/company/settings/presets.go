@@ -1,6 +1,7 @@
 package settings
 
 import (
+	"cmp"
 	"reflect"
 	"slices"
 	"strings"
@@ -9,7 +10,7 @@ import (
 	"github.com/punchclock/punchclock/node/punch"
 )
 
-// Preset is a set of break rules, overtime tiers and legal limits.
+// Preset is a set of rules for breaks, lunches and overtime, and of legal limits.
 type Preset struct {
 	Name      string              `json:"preset"`
 	Title     string              `json:"title"`
@@ -17,6 +18,12 @@ type Preset struct {
 	LeavesOut []string            `json:"leaves_out"`
 	Pay       attendance.PayRules `json:"pay"`
 	Limits    attendance.Limits   `json:"limits"`
+	// DeductLunch says whether a lunch that was not punched is deducted. If it is nil, the company's choice stays.
+	DeductLunch *bool `json:"deduct_lunch,omitzero"`
+	// UsualLunch goes with DeductLunch, for a company that has no usual lunch of its own.
+	UsualLunch *attendance.Lunch `json:"usual_lunch,omitzero"`
+	// CalendarTiers are added to Pay under Settings.RatesByCalendar. They are kept apart, because nodes of 0.6 can read neither.
+	CalendarTiers []attendance.OvertimeTier `json:"calendar_tiers,omitempty"`
 }
 
 const hour = 60 // minutes
@@ -46,8 +53,8 @@ func FindPreset(name string) (Preset, error) {
 	return Preset{}, punch.InvalidField("preset", "must be one of %s, is %.64q", strings.Join(names, ", "), name)
 }
 
-// Apply returns s with the preset's breaks, overtime and limits. Every other pay rule, such as rounding and premiums, is
-// the company's own choice under each of these laws, so it is kept.
+// Apply returns s with the preset's breaks, lunches, overtime and limits. Every other pay rule, such as rounding and premiums,
+// is the company's own choice under each of these laws, so it is kept.
 func (p Preset) Apply(s attendance.Settings) attendance.Settings {
 	var pay attendance.PayRules
 	if s.Pay != nil {
@@ -57,6 +64,16 @@ func (p Preset) Apply(s attendance.Settings) attendance.Settings {
 	pay.BreakRules = p.Pay.BreakRules
 	pay.Overtime = p.Pay.Overtime
 	pay.OvertimeTiers = p.Pay.OvertimeTiers
+	if s.RatesByCalendar {
+		pay.OvertimeTiers = slices.Concat(p.Pay.OvertimeTiers, p.CalendarTiers)
+	}
+	if p.DeductLunch != nil {
+		s.DeductLunch = *p.DeductLunch
+		s.UsualLunch = cmp.Or(s.UsualLunch, p.UsualLunch)
+		if !s.DeductLunch {
+			s.UsualLunch = nil
+		}
+	}
 	s.Pay = &pay
 	s.Limits = p.Limits
 	if reflect.ValueOf(pay).IsZero() {
@@ -67,7 +84,7 @@ func (p Preset) Apply(s attendance.Settings) attendance.Settings {
 
 func usFederal() Preset {
 	return Preset{
-		Name: "us-federal", Title: "United States (federal)",
+		Name: "us-federal", Title: "United States (federal)", DeductLunch: new(false),
 		Follows: []string{
 			"29 CFR 778.101 and 778.104: time and a half after 40 hours in a workweek",
 			"29 CFR 785.18: rest breaks of up to 20 minutes are paid",
@@ -86,7 +103,7 @@ func usFederal() Preset {
 
 func california() Preset {
 	return Preset{
-		Name: "california", Title: "California",
+		Name: "california", Title: "California", DeductLunch: new(false),
 		Follows: []string{
 			"Labor Code § 510: time and a half after 8 hours a day, after 40 a week and on the seventh day; " +
 				"double time after 12 hours a day and after 8 on the seventh day",
@@ -115,7 +132,7 @@ func california() Preset {
 
 func germany() Preset {
 	return Preset{
-		Name: "germany", Title: "Germany",
+		Name: "germany", Title: "Germany", DeductLunch: new(false),
 		Follows: []string{
 			"ArbZG § 3: more than 10 hours a day or 48 a week is marked",
 			"ArbZG § 4: breaks of 30 minutes after 6 hours and 45 after 9, in parts of at least 15, and at most 6 hours without one",
@@ -136,14 +153,16 @@ func germany() Preset {
 
 func china() Preset {
 	return Preset{
-		Name: "china", Title: "China",
+		Name: "china", Title: "China", DeductLunch: new(true), UsualLunch: &attendance.Lunch{Start: 12 * hour, End: 13 * hour},
 		Follows: []string{
 			"Labour Law articles 36 and 44: 1.5 times after 8 hours on a working day, twice on a rest day, and three times on a statutory holiday",
+			"State Council Decree 174, article 3: work beyond 40 hours a week falls on a rest day, and is paid twice",
+			"Lunch is not working time, so it is deducted even if it is not punched (12:00 to 13:00 on a day without a shift)",
 			"Labour Law article 41: more than 3 hours of overtime on a day of 8 hours is marked",
 		},
 		LeavesOut: []string{
-			"time off in place of the pay for a rest day: plan both days in the rota instead",
-			"the weekly hours, which a make-up working day exceeds by design, and the limit of 36 hours of overtime a month",
+			"time off in place of the pay for a rest day: pair the two days in the rota instead",
+			"the limit of 36 hours of overtime a month",
 			"comprehensive and irregular working hours, local rules and minors",
 		},
 		Pay: attendance.PayRules{
@@ -153,6 +172,7 @@ func china() Preset {
 				{Basis: attendance.OnHolidays, Multiplier: 3},
 			},
 		},
-		Limits: attendance.Limits{DayMinutes: 11 * hour},
+		CalendarTiers: []attendance.OvertimeTier{{Basis: attendance.PerStandardWeek, AfterMinutes: 40 * hour, Multiplier: 2}},
+		Limits:        attendance.Limits{DayMinutes: 11 * hour},
 	}
 }

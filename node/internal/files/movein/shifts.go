@@ -40,6 +40,7 @@ type plannedDate struct {
 	lines     []int
 	emptyLine int
 	badLine   int
+	noBreak   bool // a row states a break of zero length
 }
 
 // Shifts imports a rota that has a row for each shift, or people down and dates across.
@@ -151,6 +152,8 @@ func (s *shiftImport) take(row *table.Row) error {
 			return err
 		}
 		day.shifts = append(day.shifts, shifts...)
+		length, stated := table.BreakLength(row.Field("break_length"), s.breakHeader)
+		day.noBreak = day.noBreak || (stated && length == 0 && !isBlank(row.Field("break_length")))
 	}
 	day.lines = append(day.lines, row.Number)
 	return nil
@@ -287,7 +290,7 @@ func (s *shiftImport) saveBatch(ctx context.Context, batch []*plannedDate) error
 	}
 	var list change.ImportedShifts
 	for _, day := range batch {
-		list = append(list, change.ImportedShift{DateChange: day.DateChange, KeepsWork: !s.hasWork})
+		list = append(list, change.ImportedShift{DateChange: day.DateChange, KeepsWork: !s.hasWork, NoBreak: day.noBreak})
 	}
 	plan, err := s.apply(ctx, list)
 	if err != nil {

@@ -22,17 +22,27 @@ func (p *person) countTimeAway(d date, y *day) {
 	if y.duties == nil {
 		expected = max(0, cmp.Or(p.pattern.StandardDay, p.StandardDay, 8*hour)-y.timeOff)
 	}
-	clocked, besides := 0.0, 0.0
+	var onDuty, covered []slot
+	for _, u := range y.duties {
+		onDuty = append(onDuty, p.onDuty(u)...)
+		if part := halvesOf[p.absences[d].part]; part != 0 && p.pattern.WeeklyTarget == 0 {
+			covered = append(covered, p.without(u, halvesOf[full]&^part)...)
+		}
+	}
+	clocked, besides, during := 0.0, 0.0, 0.0
 	for _, t := range y.paidInShifts() {
-		planned := slices.ContainsFunc(y.duties, func(u duty) bool { return slices.ContainsFunc(u.slots, func(s slot) bool { return s.has(t) }) })
-		if planned || y.duties == nil {
+		has := func(s slot) bool { return s.has(t) }
+		if slices.ContainsFunc(onDuty, has) || y.duties == nil {
 			clocked++
+		}
+		if slices.ContainsFunc(covered, has) {
+			during++
 		}
 		if halvesOf[p.absences[d].part] != 0 && slices.ContainsFunc(y.slots, func(s slot) bool { return s.has(t) }) {
 			besides++ // in the other half of the day
 		}
 	}
-	twice := min(max(0, clocked-expected), clocked-besides, y.timeOff)
+	twice := min(max(during, min(clocked-expected, clocked-besides)), y.timeOff)
 	y.away = y.timeOff - twice
 	y.clockTarget += twice
 	y.exact += y.away

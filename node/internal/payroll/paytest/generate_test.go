@@ -75,6 +75,7 @@ func (r *run) randomRules() (rules payRules) {
 		for _, t := range []tier{
 			{"day", 480, 1.25, pick(r, 0., 10)}, {"day", 600, 2, 0}, {"week", pick(r, 1200., 2400), 1.5, 0}, {"week", 2700, 1.75, 0},
 			{"seventh_day", 0, 1.5, 0}, {"target", pick(r, 0., 0, 30), 1.1, 0}, {restDay, pick(r, 0., 0, 60), 2.25, 0}, {"holiday", 0, 3, 0},
+			{standardWeek, 2400, 2.125, 0},
 		} {
 			if r.oneIn(2) {
 				rules.Tiers = append(rules.Tiers, t)
@@ -172,8 +173,9 @@ func (r *run) setUp() {
 		TimeOff: timeOffPay{pick(r, nil, nil, []string{"leave"}, []string{"parental", "Sick"}), r.oneIn(2), []string{"Trip"}},
 	}
 	if r.seed%7 < 3 {
-		r.OutsideShift = &approval{ShortLunch: !r.oneIn(3)}
+		r.OutsideShift = &approval{ShortLunch: !r.oneIn(3), StandardDay: r.oneIn(3)}
 	}
+	r.ByCalendar = r.oneIn(2)
 	if r.oneIn(2) {
 		r.UsualLunch = &shift{Start: 12 * hour, End: 13 * hour}
 	}

@@ -62,6 +62,9 @@ func (r *run) timeline(p *person) attendance.Timeline {
 		t.Postings = append(t.Postings, attendance.Posting{From: posting.from.native(), Site: posting.site, Jobs: jobs})
 	}
 	for d, s := range p.rota {
+		if s == nil && !p.hasUsualShifts() {
+			continue // A node stores only what differs from the pattern.
+		}
 		t.Shifts = append(t.Shifts, attendance.DatedShift{Date: d.native(), Shift: as[*attendance.Shift](r, s)})
 	}
 	for d, a := range p.absences {

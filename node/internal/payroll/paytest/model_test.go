@@ -45,6 +45,8 @@ type shift struct {
 
 	Standby bool `json:"standby,omitzero"`
 	Window  int  `json:"start_window_minutes,omitzero"`
+
+	InsteadOf date `json:"instead_of,omitzero"`
 }
 
 type requiredBreak struct {
@@ -104,10 +106,12 @@ type settings struct {
 	TimeOff      timeOffPay `json:"time_off,omitzero"`
 	OutsideShift *approval  `json:"outside_shift,omitzero"`
 	UsualLunch   *shift     `json:"usual_lunch,omitzero"`
+	ByCalendar   bool       `json:"rates_by_calendar,omitzero"`
 }
 
 type approval struct {
-	ShortLunch bool `json:"short_lunch,omitzero"`
+	ShortLunch  bool `json:"short_lunch,omitzero"`
+	StandardDay bool `json:"standard_day,omitzero"`
 }
 
 type timeOffPay struct {
@@ -160,7 +164,7 @@ type person struct {
 	punches      []punch    // after corrections
 	decisions    []decision // in order
 	// delays say by how much arrivals have moved the shifts of some dates. They are set only while the pay is calculated.
-	delays map[date]instant
+	delays map[date]delay
 }
 
 func (p *person) employed(d date) bool      { return p.joins <= d && d <= p.quits }

@@ -16,21 +16,25 @@ type decision struct {
 }
 
 // withholds returns the test of whether a minute of a session on a work date stays unpaid.
-func (p *person) withholds(d date, all days) func(instant) bool {
+func (p *person) withholds(d date, all days) func(*session, instant) bool {
 	if p.OutsideShift == nil || p.pattern.Exempt || p.pattern.WeeklyTarget > 0 {
-		return func(instant) bool { return false }
+		return func(*session, instant) bool { return false }
 	}
 	var shifts []slot
 	var skipped []instant
 	for near := d - 2; near <= d+1; near++ {
 		u := p.dutyFrom(near, p.rota)
-		for _, s := range p.expected(u) {
+		for _, s := range p.onDuty(u) {
 			shifts = append(shifts, s)
 			skipped = append(skipped, p.skippedLunch(p.rules(near), s, all[u.workDate])...)
 		}
 	}
-	return func(t instant) bool {
+	free := p.standardWork(d, all[d])
+	return func(s *session, t instant) bool {
 		if slices.ContainsFunc(shifts, func(s slot) bool { return s.has(t) }) && !slices.Contains(skipped, t) {
+			return false
+		}
+		if free.has(t) && !s.callOut {
 			return false
 		}
 		shownOn := d
@@ -38,12 +42,74 @@ func (p *person) withholds(d date, all days) func(instant) bool {
 			shownOn = p.dateAt(t)
 		}
 		for _, made := range slices.Backward(p.decisions) {
-			if made.workDate == shownOn && made.has(t) {
+			if made.has(t) && (made.workDate == shownOn || made.namesOnly(s, all)) {
 				return !made.approved
 			}
 		}
+		if s.callOut {
+			return !p.approvedWhereItWasPunched(s, t)
+		}
 		return true
 	}
+}
+
+// namesOnly reports whether a decision lies within a session, or around that session and no other.
+func (made decision) namesOnly(s *session, all days) bool {
+	within := made.from >= s.counted.from && made.to <= s.counted.to
+	around := made.from <= s.counted.from && made.to >= s.counted.to
+	for _, y := range all {
+		if slices.ContainsFunc(y.sessions, func(other *session) bool { return other != s && other.counted.shared(made.span) > 0 }) {
+			return false
+		}
+	}
+	return within || around
+}
+
+func (p *person) approvedWhereItWasPunched(s *session, t instant) bool {
+	punched := p.dayOf(s.in)
+	dates := []date{punched}
+	if u := p.dutyFrom(punched, p.rota); u.slots != nil {
+		dates = append(dates, u.workDate)
+	}
+	for _, d := range dates {
+		for _, made := range slices.Backward(p.decisions) {
+			if made.has(t) && made.workDate == d {
+				return made.approved
+			}
+		}
+	}
+	return false
+}
+
+// standardWork returns the span in which a person without a pattern or a shift works a standard day that needs no approval.
+func (p *person) standardWork(d date, y *day) span {
+	if y.duties != nil || p.hasUsualShifts() || !p.employed(d) {
+		return span{}
+	}
+	isWeekday := !p.restsOn(d) && p.open(d, false) != 0
+	isTrip := p.isAwayAtWork(d) && p.absences[d].part == full && p.plan(d).timeOff > 0
+	if !isTrip && (!p.OutsideShift.StandardDay || !isWeekday) {
+		return span{}
+	}
+	var lunch span
+	if usual := p.UsualLunch; usual != nil && y.atWork != nil {
+		start := p.at(d, usual.Start)
+		lunch = span{start, start + instant(usual.End-usual.Start)}
+		if slices.ContainsFunc(gapsIn(y.atWork, y.clocked), func(pause span) bool { return 2*pause.length() >= lunch.length() }) {
+			lunch = span{}
+		}
+	}
+	left := p.standardMinutes()
+	for _, t := range y.atWork {
+		if lunch.has(t) || slices.ContainsFunc(y.callOuts, func(s span) bool { return s.has(t) }) {
+			continue
+		}
+		if left == 0 {
+			return span{0, t}
+		}
+		left--
+	}
+	return span{0, never}
 }
 
 // skippedLunch returns the minutes that wait for approval because a shift's lunch was shorter than planned.

@@ -26,6 +26,9 @@ type day struct {
 	exact    float64   // the paid minutes after any cut at midnight, before rounding
 	amounts  amounts
 
+	isRestDay   bool
+	restTarget  float64 // the target of a shift on a rest day, with which no tier compares
+	tolerated   float64 // beyond a daily tier, but no overtime
 	wasAway     bool
 	away        float64 // the part of exact that is time away
 	clockTarget float64 // the minutes on the clock after which work is beyond the target
@@ -56,6 +59,12 @@ func (p *person) calculate(first, last date) days {
 			}
 		}
 		p.countTimeAway(d, y)
+		y.isRestDay = p.isRestDay(d)
+		if p.ByCalendar && y.isRestDay && p.hasTier(d, restDay) {
+			y.restTarget = y.target
+			y.target = 0
+			y.clockTarget = 0
+		}
 		for _, t := range y.paid {
 			if p.WorkDate == "split" {
 				all[p.dateAt(t)].exact++
@@ -68,8 +77,9 @@ func (p *person) calculate(first, last date) days {
 	for d := first; d <= last; d++ {
 		y, a := all[d], p.absences[d]
 		worked := p.rules(d).Rounding.round(y.exact)
+		planned := y.target + max(0, y.restTarget-(y.exact-y.away))
 		y.amounts = amounts{
-			"unrounded_hours": y.exact / hour, "worked_hours": worked / hour, "planned_hours": y.target / hour, "holiday_hours": y.holiday / hour,
+			"unrounded_hours": y.exact / hour, "worked_hours": worked / hour, "planned_hours": planned / hour, "holiday_hours": y.holiday / hour,
 			"absence_hours": y.timeOff / hour, "absence_hours:" + a.kind: y.timeOff / hour, "absence_days:" + a.kind: y.daysOff,
 			"standby_hours": p.standby(d).length() / hour,
 		}
@@ -77,10 +87,9 @@ func (p *person) calculate(first, last date) days {
 			y.amounts["absence_hours"], y.amounts["absence_hours:"+a.kind] = 0, 0
 			y.amounts["unpaid_hours:"+a.kind] = y.timeOff / hour
 		}
-		if p.holidayOn(d) == full {
-			y.amounts["holiday_worked_hours"] = worked / hour
-		}
-		for _, step := range p.overtime(d, worked, all, weekSoFar) {
+		onHoliday := p.holidayWork(d, worked, all)
+		y.amounts["holiday_worked_hours"] = onHoliday.total / hour
+		for _, step := range p.overtime(d, worked, onHoliday, all, weekSoFar) {
 			name := "regular_hours"
 			if step.multiplier > 0 {
 				name = fmt.Sprint("overtime_hours:", step.multiplier)
@@ -126,7 +135,7 @@ func (p *person) withhold(d date, y *day, all days) {
 	withheld := p.withholds(d, all)
 	for _, s := range y.sessions {
 		for t := s.counted.from; t < s.counted.to; t++ {
-			if withheld(t) {
+			if withheld(s, t) {
 				y.withheld = append(y.withheld, t)
 				continue
 			}
@@ -166,6 +175,7 @@ type session struct {
 	workDate      date
 	work, counted span
 	inShift       bool
+	attends       bool // like inShift, for the part of the shift for which the person must come
 }
 
 func (s *session) onBreak(t instant) bool {
@@ -237,7 +247,7 @@ func (p *person) dayOf(in instant) date {
 
 // lastOut is the latest clock-out that is accepted.
 func (p *person) lastOut(in instant) instant {
-	if slots := p.expected(p.dutyFrom(p.dayOf(in), p.rota)); slots != nil && extent(slots).length() >= 13*hour && in >= slots[0].from-3*hour {
+	if slots := p.onDuty(p.dutyFrom(p.dayOf(in), p.rota)); slots != nil && extent(slots).length() >= 13*hour && in >= slots[0].from-3*hour {
 		return max(in+16*hour, extent(slots).to+3*hour)
 	}
 	return in + 16*hour
@@ -246,7 +256,7 @@ func (p *person) lastOut(in instant) instant {
 // vouchedFor reports whether a manager's clock-out counts although it comes after lastOut.
 func (p *person) vouchedFor(in instant, out punch) bool {
 	d := p.dayOf(out.at)
-	if slots := p.expected(p.dutyFrom(d, p.rota)); d > p.dayOf(in) && slots != nil && out.at > slots[0].from {
+	if slots := p.onDuty(p.dutyFrom(d, p.rota)); d > p.dayOf(in) && slots != nil && out.at > slots[0].from {
 		return false
 	}
 	return out.stated && out.at <= in+24*hour
@@ -254,7 +264,7 @@ func (p *person) vouchedFor(in instant, out punch) bool {
 
 // leadsUpTo reports whether a session of the date before d is an early start of d's shift.
 func (p *person) leadsUpTo(s *session, d date) bool {
-	before, slots := p.dutyFrom(d-1, p.rota), p.expected(p.dutyFrom(d, p.rota))
+	before, slots := p.dutyFrom(d-1, p.rota), p.onDuty(p.dutyFrom(d, p.rota))
 	return !s.callOut && s.out != never && slots != nil && s.rounded.to >= max(p.begins(d), slots[0].from-3*hour) &&
 		s.rounded.from >= p.at(d, 0) && (before.slots == nil || s.rounded.from >= before.planned.to+before.window+3*hour)
 }
@@ -265,7 +275,7 @@ func (p *person) place(s *session) {
 		s.day++
 	}
 	u := p.dutyFrom(s.day, p.rota)
-	slots := p.expected(u)
+	slots := p.onDuty(u)
 	if s.callOut {
 		slots = nil
 	}
@@ -278,7 +288,11 @@ func (p *person) place(s *session) {
 			s.work.to = min(s.work.to, p.at(p.dateAt(s.in)+1, 0))
 		}
 	}
-	s.inShift = slots != nil && s.work.from <= extent(slots).to && (reach > slots[0].from || s.work.from >= slots[0].from-3*hour)
+	isIn := func(slots []slot) bool {
+		return slots != nil && !s.callOut && s.work.from <= extent(slots).to && (reach > slots[0].from || s.work.from >= slots[0].from-3*hour)
+	}
+	s.inShift = isIn(slots)
+	s.attends = isIn(p.expected(u))
 	switch {
 	case s.inShift:
 		s.workDate = u.workDate
@@ -335,7 +349,11 @@ func (p *person) afterBreaks(d date, y *day) (paid []instant) {
 	}
 	work = slices.DeleteFunc(work, func(t instant) bool { return slices.Contains(y.withheld, t) })
 	slices.Sort(work)
-	lunches, deducts := y.slots, p.DeductLunch
+	var lunches []slot
+	for _, u := range y.duties {
+		lunches = append(lunches, p.without(u, 0)...)
+	}
+	deducts := p.DeductLunch
 	var spared []span
 	if usual := p.UsualLunch; lunches == nil && usual != nil {
 		start := p.at(d, usual.Start)
@@ -399,15 +417,29 @@ func stepLength(done, weekSoFar float64, daily, weekly []tier) float64 {
 }
 
 // overtime divides a day's work into steps, and adds the work to the weeks that it counts in, at whichever site it was done.
-func (p *person) overtime(d date, worked float64, all days, weekSoFar map[date]float64) (paid []step) {
+func (p *person) overtime(d date, worked float64, onHoliday holidayWork, all days, weekSoFar map[date]float64) (paid []step) {
 	if worked == 0 {
 		return nil
 	}
 	weeks := p.weeks(d)
 	daily, weekly := p.tiers(d, worked, all)
+	all[d].tolerated = toleratedBy(daily, worked, onHoliday.total*float64(oneIf[p.hasTier(d, "holiday")]))
+	for week, tiers := range weekly {
+		for i := range tiers {
+			for other := week; other <= d && tiers[i].Basis == standardWeek; other++ {
+				tiers[i].After += all[other].tolerated
+			}
+		}
+	}
 	for done := 0.0; done < worked-tiny; {
 		length := min(stepLength(done, weekSoFar[weeks[0]], daily, weekly[weeks[0]]), worked-done)
+		length = min(length, onHoliday.nextEdge(done)-done)
 		multiplier := 0.0
+		for _, t := range p.rules(d).Tiers {
+			if t.Basis == "holiday" && onHoliday.has(done) {
+				multiplier = t.Multiplier
+			}
+		}
 		for _, t := range daily {
 			if done+tiny > t.After && worked > t.After+t.Tolerance {
 				multiplier = max(multiplier, t.Multiplier)
@@ -440,9 +472,12 @@ func (p *person) tiers(d date, worked float64, all days) (daily []tier, weekly m
 		}
 		for _, t := range p.rules(d).Tiers {
 			switch {
-			case t.Basis == "day", t.Basis == "seventh_day" && seventh, t.Basis == "holiday" && p.holidayOn(d) == full:
+			case t.Basis == "day", t.Basis == "seventh_day" && seventh:
 				daily = append(daily, t)
 			case t.Basis == "week":
+				weekly[week] = append(weekly[week], t)
+			case t.Basis == standardWeek:
+				t.After = max(0, t.After*p.workingDays(week, d)/5-p.timeOffBefore(week, d, all))
 				weekly[week] = append(weekly[week], t)
 			case t.Basis == "target" && p.pattern.WeeklyTarget > 0:
 				t.After += p.weeklyTarget(week) - holidays
@@ -468,7 +503,13 @@ func (p *person) beyondTargets(d date, rule tier, all days) (minutes float64) {
 		if y == nil {
 			continue
 		}
-		hasTarget := p.hasTarget(near, y) && (rule.Basis != restDay || y.isRestDay)
+		hasTarget := p.hasTarget(near, y)
+		if rule.Basis == restDay {
+			hasTarget = y.isRestDay
+		}
+		if near == d && rule.Basis == restDay && y.isRestDay {
+			minutes += y.away
+		}
 		for i, t := range y.paid {
 			if p.dateAt(t) == d && hasTarget {
 				minutes += min(1, max(0, float64(i+1)-y.clockTarget-rule.After))

@@ -10,6 +10,16 @@ import (
 // This file follows the manual's sections on the plan of a day, holidays and time off. Amounts are in minutes.
 
 func (p *person) rules(d date) payRules {
+	rules := p.statedRules(d)
+	rest := slices.IndexFunc(rules.Tiers, func(t tier) bool { return t.Basis == restDay })
+	isWeekly := func(t tier) bool { return t.Basis == "week" || t.Basis == standardWeek }
+	if p.ByCalendar && rest >= 0 && !slices.ContainsFunc(rules.Tiers, isWeekly) {
+		rules.Tiers = append(slices.Clone(rules.Tiers), tier{standardWeek, 40 * hour, rules.Tiers[rest].Multiplier, 0})
+	}
+	return rules
+}
+
+func (p *person) statedRules(d date) payRules {
 	own, general := p.pattern.payRules, p.payOn(d)
 	if p.pattern.Exempt {
 		return own
@@ -53,6 +63,7 @@ type slot struct {
 // duty is the shifts that start on one date.
 type duty struct {
 	slots    []slot
+	unmoved  []slot
 	planned  span    // the extent of the slots before an arrival has moved them
 	window   instant // for the start
 	date     date    // on which the shifts start
@@ -119,7 +130,8 @@ func (p *person) dutyFrom(d date, rota map[date]*shift) duty {
 	}
 	u.planned = extent(u.slots)
 	u.workDate = p.countsOn(u.planned, d)
-	u.slots[0] = u.slots[0].delayed(p.delays[d])
+	u.unmoved = slices.Clone(u.slots)
+	u.slots[0] = u.slots[0].delayed(p.delays[d].by)
 	return u
 }
 
@@ -132,12 +144,34 @@ func (p *person) duties(workDate date, rota map[date]*shift) (list []duty) {
 	return list
 }
 
-// expected returns what holidays and time off leave of a duty.
+// expected returns what holidays and time off leave of a duty, which is when the person must come.
 func (p *person) expected(u duty) []slot {
+	off := halvesOf[p.absences[u.workDate].part]
+	if off == halvesOf[firstHalf] && u.slots != nil && p.delays[u.date].by > 0 {
+		// The second half after a morning away stays where it was planned.
+		u.slots = []slot{{span: u.unmoved[0].span, lunch: u.unmoved[0].lunch, post: u.slots[0].post}}
+	}
+	return p.without(u, off)
+}
+
+// onDuty is like expected, but includes the time away that counts as work.
+func (p *person) onDuty(u duty) []slot {
+	if p.isAwayAtWork(u.workDate) {
+		return p.without(u, 0)
+	}
+	return p.expected(u)
+}
+
+// without returns what holidays leave of a duty when some of its halves are taken off.
+func (p *person) without(u duty, off halves) []slot {
 	if !u.employed {
 		return nil
 	}
-	return u.during(p.open(u.workDate, u.fromRota) &^ halvesOf[p.absences[u.workDate].part])
+	left := u.during(p.open(u.workDate, u.fromRota) &^ off)
+	if moved := p.delays[u.date]; moved.keepsLunch && left != nil {
+		left[0].lunch = u.unmoved[0].lunch
+	}
+	return left
 }
 
 // countsOn applies work_date to a stretch of time that belongs to d by its start.
@@ -195,7 +229,7 @@ func (p *person) unpaid(d date) bool {
 
 // holidayPay returns what a holiday pays on a date on which so many minutes of shifts are still planned.
 func (p *person) holidayPay(d date, planned float64) float64 {
-	if p.holidayOn(d) == restDay && p.swapsWeekends(d) {
+	if p.holidayOn(d) == restDay && p.restDayIsUnpaid(d) {
 		return 0
 	}
 	paid := halvesOf[p.holidayOn(d)]
@@ -257,7 +291,6 @@ type plan struct {
 	duties                 []duty
 	slots                  []slot // after holidays and time off
 	target, holiday        float64
-	isRestDay              bool
 	cancelled              float64 // by a holiday, whether or not that is paid
 	timeOff, daysOff, cost float64 // daysOff has only whole and half days; cost is what the balance loses
 }
@@ -266,7 +299,7 @@ func (p *person) plan(d date) (n plan) {
 	a, absent := p.absences[d]
 	away := halvesOf[a.part]
 	n.duties = p.duties(d, p.rota)
-	var whole, due, dueDays float64
+	var whole, due, dueDays, onTop float64
 	for _, u := range n.duties {
 		if !u.employed {
 			continue
@@ -277,11 +310,16 @@ func (p *person) plan(d date) (n plan) {
 		n.timeOff += p.worth(u, target, open&away)
 		n.daysOff = max(n.daysOff, (open & away).share())
 		n.slots = append(n.slots, p.expected(u)...)
+		if p.comesOnTopOfHoliday(u) {
+			onTop += target
+			if !p.isAwayAtWork(d) {
+				onTop -= min(target, p.worth(u, target, away)+a.minutes+target*float64(oneIf[a.part == "rest"]))
+			}
+		}
 	}
 	n.target = due - n.timeOff
 	n.cancelled = whole - due
-	n.isRestDay = due == 0 && p.hasUsualShifts() && p.pattern.WeeklyTarget == 0 && p.employed(d)
-	n.holiday = p.holidayPay(d, due)
+	n.holiday = p.holidayPay(d, due-onTop)
 	if absent && p.employed(d) && n.duties == nil && !p.hasUsualShifts() && !p.free(d) {
 		whole = cmp.Or(p.pattern.StandardDay, p.StandardDay, 8*hour)
 		dueDays = p.open(d, false).share()

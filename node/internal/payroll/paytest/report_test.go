@@ -29,7 +29,7 @@ func (p *person) addFigures(all days, sessions []*session, loneOuts []instant) {
 		})
 		fixed := y.slots != nil && p.pattern.WeeklyTarget == 0
 		inShift := slices.ContainsFunc(sessions, func(s *session) bool {
-			return s.inShift && slices.ContainsFunc(y.duties, func(u duty) bool { return u.date == s.day })
+			return s.attends && slices.ContainsFunc(y.duties, func(u duty) bool { return u.date == s.day })
 		})
 		present := len(shown) > 0 || loneOut || inShift
 		absent := fixed && !present
@@ -63,9 +63,9 @@ func (p *person) judge(y *day, sessions []*session) (missed bool) {
 			for _, s := range sessions {
 				end := s.work.to
 				if s.out == never {
-					end = max(s.work.from, s.assumedEnd(expected))
+					end = max(s.work.from, s.assumedEnd(p.onDuty(u)))
 				}
-				if s.day != u.date || !s.inShift || (len(u.slots) > 1 && (s.work.from >= shift.to || end <= shift.from)) {
+				if s.day != u.date || !s.attends || (len(u.slots) > 1 && (s.work.from >= shift.to || end <= shift.from)) {
 					continue
 				}
 				if first == nil || (first.out != never && first.end() <= shift.from) {

@@ -81,7 +81,8 @@ func eachSeed(t *testing.T, env *testkit.Deployment, usesNode func(seed uint64) 
 	}
 }
 
-func (r *run) play() {
+// begin gives the company its rules, its plans and four weeks of work.
+func (r *run) begin() {
 	r.readPresets()
 	r.setUp()
 	r.addMakeUpDays()
@@ -94,6 +95,10 @@ func (r *run) play() {
 	if r.hasSites() {
 		r.correctJobs()
 	}
+}
+
+func (r *run) play() {
+	r.begin()
 	r.call(r.manager, "PUT /v1/periods/first", object{"from": r.first, "to": r.closed, "closed": true, "accept_incomplete": true}, nil)
 	var paid map[*person]days
 	if r.shop != nil {

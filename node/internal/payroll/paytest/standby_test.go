@@ -30,7 +30,7 @@ func (p *person) plannedStandby(d date) span {
 }
 
 func (p *person) standby(d date) span {
-	if part := p.absences[d].part; !p.employed(d) || part == full || part == "rest" {
+	if part := p.absences[d].part; !p.employed(d) || ((part == full || part == "rest") && !p.isAwayAtWork(d)) {
 		return span{}
 	}
 	return p.plannedStandby(d)

@@ -18,20 +18,31 @@ func (s slot) delayed(by instant) slot {
 	return s
 }
 
+// delay is how an arrival has moved a shift.
+type delay struct {
+	by         instant
+	keepsLunch bool // the person came after the lunch had begun
+}
+
+func (p *person) hasWindow(u duty, slots []slot) bool {
+	return u.window > 0 && p.pattern.WeeklyTarget == 0 && slots != nil && slots[0].from == u.slots[0].from
+}
+
 // latestStart returns the end of a duty's start window, if the start of its shift is expected.
 func (p *person) latestStart(u duty) (instant, bool) {
-	slots := p.expected(u)
-	applies := u.window > 0 && p.pattern.WeeklyTarget == 0 && slots != nil && slots[0].from == u.slots[0].from
-	return u.planned.from + u.window, applies
+	window := u.window
+	if moved := p.delays[u.date]; moved.keepsLunch {
+		window = moved.by
+	}
+	return u.planned.from + window, p.hasWindow(u, p.expected(u))
 }
 
 // delaysBy returns how far the arrivals among the sessions move the shifts of some dates.
-func (p *person) delaysBy(sessions []*session, first, last date) map[date]instant {
-	delays := map[date]instant{}
+func (p *person) delaysBy(sessions []*session, first, last date) map[date]delay {
+	delays := map[date]delay{}
 	for d := first; d <= last; d++ {
 		u := p.dutyFrom(d, p.rota)
-		latest, applies := p.latestStart(u)
-		if !applies {
+		if !p.hasWindow(u, p.onDuty(u)) {
 			continue
 		}
 		for _, s := range sessions {
@@ -39,11 +50,29 @@ func (p *person) delaysBy(sessions []*session, first, last date) map[date]instan
 			if s.out == never {
 				reaches = s.day == d && !s.callOut && s.nextIn > u.planned.from
 			}
-			if reaches && s.in < extent(p.expected(u)).to+u.window {
-				delays[d] = max(0, min(p.roundPunch(d, s.in), latest)-u.planned.from)
+			if reaches && s.in < extent(p.onDuty(u)).to+u.window {
+				delays[d] = p.delayBy(u, p.roundPunch(d, s.in))
 				break
 			}
 		}
 	}
 	return delays
+}
+
+// delayBy relies on the random companies' windows, which end before any lunch or half day.
+func (p *person) delayBy(u duty, arrival instant) delay {
+	late := max(0, arrival-u.planned.from)
+	lunch := u.slots[0].lunch
+	switch {
+	case late > u.window && !p.hasWindow(u, p.expected(u)):
+		return delay{}
+	case lunch == span{} || arrival < lunch.from:
+		return delay{by: min(late, u.window)}
+	}
+	missed := span{u.planned.from, min(arrival, u.planned.to)}
+	unexplained := missed.length() - float64(missed.shared(lunch))
+	if a := p.absences[u.workDate]; a.part == "minutes" {
+		unexplained -= p.plan(u.workDate).timeOff
+	}
+	return delay{by: min(instant(max(0, unexplained)), u.window), keepsLunch: true}
 }

@@ -9,10 +9,11 @@ import (
 // This file does to a copy of the rules what the advice of the rollback check tells an operator to do, so that the check can
 // show the hours that result. It knows the features from version 3 on.
 
-// The versions of the features that releases 0.5 and 0.6 have added.
+// The versions of the features that releases 0.5, 0.6 and 0.7 have added.
 const (
 	since05 = 3
 	since06 = 4
+	since07 = 5
 )
 
 // CanDowngrade reports whether RuleSet and Shift remove everything that the release cannot read.
@@ -39,38 +40,45 @@ func (to Release) RuleSet(set *attendance.RuleSet) *attendance.RuleSet {
 }
 
 func (to Release) settings(s attendance.Settings) attendance.Settings {
-	if to.Rules >= since06 {
-		return s
-	}
-	s.UsualLunch = nil
-	s.Pay = plainPay(s.Pay)
-	if to.Rules < since05 {
-		s.TimeOff = nil
-		s.OutsideShift = nil
-	}
+	s.Pay = to.pay(s.Pay)
 	if s.TimeOff != nil {
 		s.TimeOff = new(*s.TimeOff)
-		s.TimeOff.Worked = nil
-		s.TimeOff.SicknessReplacesUnpaid = false
 	}
 	if s.OutsideShift != nil {
 		s.OutsideShift = new(*s.OutsideShift)
-		s.OutsideShift.ShortLunch = false
+	}
+	if to.Rules < since07 {
+		s.RatesByCalendar = false
+		if s.OutsideShift != nil {
+			s.OutsideShift.StandardDay = false
+		}
+	}
+	if to.Rules < since06 {
+		s.UsualLunch = nil
+		if s.TimeOff != nil {
+			s.TimeOff.Worked = nil
+			s.TimeOff.SicknessReplacesUnpaid = false
+		}
+		if s.OutsideShift != nil {
+			s.OutsideShift.ShortLunch = false
+		}
+	}
+	if to.Rules < since05 {
+		s.TimeOff = nil
+		s.OutsideShift = nil
 	}
 	if s.Workplace != nil {
 		s.Workplace = new(*s.Workplace)
 		s.Workplace.Sites = slices.Clone(s.Workplace.Sites)
 		for i := range s.Workplace.Sites {
-			s.Workplace.Sites[i].Pay = plainPay(s.Workplace.Sites[i].Pay)
+			s.Workplace.Sites[i].Pay = to.pay(s.Workplace.Sites[i].Pay)
 		}
 	}
 	return s
 }
 
 func (to Release) schedule(s attendance.Schedule) attendance.Schedule {
-	if to.Rules < since06 {
-		s.OvertimeTiers = plainTiers(s.OvertimeTiers)
-	}
+	s.OvertimeTiers = to.tiers(s.OvertimeTiers)
 	s.Cycle = slices.Clone(s.Cycle)
 	for i, shift := range s.Cycle {
 		s.Cycle[i] = to.Shift(shift)
@@ -87,6 +95,9 @@ func (to Release) Shift(shift *attendance.Shift) *attendance.Shift {
 		return to.Shift(shift.Next)
 	}
 	plain := *shift
+	if to.Rules < since07 {
+		plain.InsteadOf = 0
+	}
 	if to.Rules < since06 {
 		plain.StartWindowMinutes = 0
 	}
@@ -94,17 +105,19 @@ func (to Release) Shift(shift *attendance.Shift) *attendance.Shift {
 	return &plain
 }
 
-func plainPay(pay *attendance.PayRules) *attendance.PayRules {
+func (to Release) pay(pay *attendance.PayRules) *attendance.PayRules {
 	if pay == nil {
 		return nil
 	}
 	plain := *pay
-	plain.OvertimeTiers = plainTiers(pay.OvertimeTiers)
+	plain.OvertimeTiers = to.tiers(pay.OvertimeTiers)
 	return &plain
 }
 
-func plainTiers(tiers []attendance.OvertimeTier) []attendance.OvertimeTier {
-	return slices.DeleteFunc(slices.Clone(tiers), func(tier attendance.OvertimeTier) bool {
-		return tier.Basis == attendance.OnRestDays || tier.Basis == attendance.OnHolidays
-	})
+var basisSince = map[attendance.OvertimeBasis]int64{
+	attendance.OnRestDays: since06, attendance.OnHolidays: since06, attendance.PerStandardWeek: since07,
+}
+
+func (to Release) tiers(tiers []attendance.OvertimeTier) []attendance.OvertimeTier {
+	return slices.DeleteFunc(slices.Clone(tiers), func(tier attendance.OvertimeTier) bool { return to.Rules < basisSince[tier.Basis] })
 }

@@ -147,7 +147,7 @@ func TestADowngradeRemovesExactlyWhatAReleaseCannotRead(t *testing.T) {
 			set := attendance.RuleSet{Schedules: []attendance.Schedule{value.Interface().(attendance.Schedule)}}
 			wantDowngraded(t, to, storedrules.Schedules, member, &set)
 		}
-		for _, basis := range []attendance.OvertimeBasis{attendance.PerDay, attendance.OnRestDays, attendance.OnHolidays} {
+		for _, basis := range []attendance.OvertimeBasis{attendance.PerDay, attendance.OnRestDays, attendance.OnHolidays, attendance.PerStandardWeek} {
 			pay := &attendance.PayRules{OvertimeTiers: []attendance.OvertimeTier{{Basis: basis}}}
 			wantDowngraded(t, to, storedrules.Settings, string(basis), &attendance.RuleSet{
 				Settings:  []attendance.Settings{{WeekStart: 1, Pay: pay, Workplace: &attendance.Workplace{Sites: []attendance.Site{{Pay: pay}}}}},

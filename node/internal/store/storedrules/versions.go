@@ -14,7 +14,7 @@ const (
 	FirstVersion = 1
 	// CurrentVersion is the highest version that this release understands. Raise it for the first new Feature after a
 	// release.
-	CurrentVersion = 4
+	CurrentVersion = 5
 
 	// noteVersion is the highest version that a Note gives a document. It stays the same when CurrentVersion rises.
 	noteVersion = 2
@@ -38,7 +38,11 @@ type Release struct {
 // Releases are the targets of a rollback, the newest first. A release stays among them for good, because scripts that were
 // written for its successor ask about it, and because an installation may have upgraded from it directly.
 var Releases = []Release{
-	{Name: PreviousRelease, Rules: 4, Format: 1},
+	{
+		Name: PreviousRelease, Rules: 4, Format: 1,
+		Miscounts: "time away that counts as work, lunches beside leave or a start window, approvals of work that has moved to another date, " +
+			"and the time zones that have changed since the table 2025c",
+	},
 	{Name: "0.5", Rules: 3, Format: 1, Miscounts: "call-outs before a shift, breaks beside unapproved time, and a holiday after a leaver's change of zone"},
 	{
 		Name: "0.4", Rules: 2, Format: 1,
@@ -102,6 +106,7 @@ const (
 	editShifts    = "In the rota, take the site and the job off each of these shifts." + adjusts
 	removeStandby = "Export open pay runs first, and then remove the standby shifts." + adjusts
 	removeWindows = "Export open pay runs first, and then remove the start windows of these shifts." + adjusts
+	removePairs   = "Export open pay runs first, and then clear \"In return for a day off on\" in each of these shifts." + adjusts
 	wrongBalances = "Balances are wrong, and saving the allowances deletes this for good."
 	stopsBalances = "Requests that read them fail: leave, balances, flexitime, payouts, retention and payroll exports."
 	editLeave     = "Take this out of the leave rules, and correct the balances with manual entries."
@@ -217,6 +222,14 @@ var Features = []*Feature{
 		"Managers' codes and invitations sign people in again without a work account.",
 		"Tell the owner, who should end such sign-ins after the next upgrade.",
 	},
+	{Settings, "", `"rates_by_calendar":`, 5, Unreadable, "settings with rates_by_calendar", breaksCompany, editSettings},
+	{Settings, "", `"standard_day":`, 5, Unreadable, "settings with outside_shift.standard_day", breaksCompany, editSettings},
+	{Settings, "", `"basis":"standard_week"`, 5, Unreadable, "settings with overtime beyond the standard week", breaksCompany, editSettings},
+	{Schedules, "", `"basis":"standard_week"`, 5, Unreadable, "schedules with overtime beyond the standard week", stopsFolds, editSchedules},
+	{Schedules, "", `"instead_of":`, 5, Unreadable, "schedules with instead_of", stopsFolds, editSchedules},
+	{Shifts, "", `"instead_of":`, 5, Unreadable, "shifts that are paired with a day off", stopsFolds, removePairs},
+	{EmployeeDocuments, "rota:", `"instead_of":`, 5, Unreadable, "drafts of shifts that are paired with a day off", "The rota fails on these dates.", removePairs},
+	{CompanyDocuments, "export_layouts", `"field":"hours_over_40"`, 5, Unreadable, "export layouts with hours_over_40", noLayouts, plainLayouts},
 }
 
 const (
@@ -245,7 +258,8 @@ var (
 	RestDays = &Feature{
 		Version: 4,
 		Effect:  Unreadable, What: "swapped rest days and substitute days in calendars", Consequence: stopsFolds,
-		Advice: "Run `punchclock holiday add-country` for those years without --rest-days." + adjusts,
+		Advice: "Run `punchclock holiday add-country --no-rest-days` for those years. After the next upgrade, repeat it with --rest-days " +
+			"and --from, giving the first date that you have changed." + adjusts,
 	}
 	OpenPayouts = &Feature{
 		Version: 3,

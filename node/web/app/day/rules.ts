@@ -79,6 +79,13 @@ export const rule = texts({
     "يُحتسب {until} حضورًا، لكنه قد يكون الانصراف الناقص للعمل الذي بدأ في {from}.",
     "{until} 记为上班卡，但可能是 {from} 开始的工作所缺的下班卡。",
   ],
+  rates_by_plan: [
+    "This day would be paid differently if rest days and holidays followed the calendar. Pay rules has that setting.",
+    "Dieser Tag würde anders bezahlt, wenn Ruhe- und Feiertage dem Kalender folgten. Das lässt sich in den Zeitregeln einstellen.",
+    "Este día se pagaría de otra forma si los descansos y festivos siguieran el calendario. Se ajusta en las reglas de cálculo.",
+    "سيُدفع هذا اليوم بشكل مختلف لو اتبعت أيام الراحة والعطلات التقويم. هذا الإعداد في قواعد الأجر.",
+    "若休息日和节假日按日历计算，当天的计薪会不同。可在计薪规则中开启。",
+  ],
   short_lunch: [
     "Lunch was {length} shorter than planned.",
     "Die Mittagspause war {length} kürzer als geplant.",
@@ -449,6 +456,13 @@ export const rule = texts({
     "{length} extra a ×{rate} por superar {limit} a la semana.",
     "{length} إضافي ×{rate} بعد {limit} في الأسبوع.",
     "每周工时超过 {limit}，计 {rate} 倍加班 {length}。",
+  ],
+  "overtime_tier:standard_week": [
+    "{length} overtime at ×{rate}, beyond the standard week.",
+    "{length} Überstunden ×{rate} über der Normalwoche.",
+    "{length} extra a ×{rate} más allá de la semana estándar.",
+    "{length} إضافي ×{rate} بعد أسبوع العمل القياسي.",
+    "超出标准工作周，计 {rate} 倍加班 {length}。",
   ],
   "overtime_tier:seventh_day": [
     "{length} overtime at ×{rate} on the seventh day in a row.",

@@ -185,6 +185,13 @@ const fields = texts({
   absence_days: ["Absence days", "Fehltage", "Días de ausencia", "أيام الغياب", "请假天数"],
   holiday_hours: ["Holiday hours", "Feiertagsstunden", "Horas festivas", "ساعات العطلات", "节假日带薪工时"],
   holiday_worked_hours: ["Worked on holidays", "Feiertagsarbeit", "Trabajo en festivos", "العمل في العطلات", "节假日出勤"],
+  hours_over_40: [
+    "Hours over 40 a week",
+    "Stunden über 40 pro Woche",
+    "Horas por encima de 40 semanales",
+    "الساعات فوق 40 أسبوعيًا",
+    "每周超过 40 小时的工时",
+  ],
   standby_hours: ["Standby", "Rufbereitschaft", "Guardia", "تحت الطلب", "待命"],
   premium_hours: ["Premium", "Zuschlag", "Plus", "بدل", "津贴"],
   adjusted_hours: ["Included adjustments", "Enthaltene Nachträge", "Ajustes incluidos", "التسويات المضمّنة", "已含调整"],

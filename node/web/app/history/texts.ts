@@ -145,6 +145,27 @@ export const member = texts({
   minutes: ["Length", "Dauer", "Duración", "المدة", "时长"],
   target_minutes: ["Target", "Sollzeit", "Horas previstas", "الساعات المطلوبة", "应出勤工时"],
   start_window_minutes: ["Start window", "Gleitender Beginn", "Margen de entrada", "نافذة الحضور", "弹性到岗"],
+  rates_by_calendar: [
+    "Rest days and holidays follow the calendar",
+    "Ruhe- und Feiertage folgen dem Kalender",
+    "Los descansos y festivos siguen el calendario",
+    "أيام الراحة والعطلات تتبع التقويم",
+    "休息日和节假日按日历计算",
+  ],
+  standard_day: [
+    "Without a pattern, a standard weekday needs no approval",
+    "Ohne Arbeitsmodell braucht ein normaler Werktag keine Genehmigung",
+    "Sin horario, un día laborable estándar no necesita aprobación",
+    "بدون نمط عمل، لا يحتاج يوم العمل القياسي إلى اعتماد",
+    "无班制人员在工作日的标准工时内无需批准",
+  ],
+  instead_of: [
+    "In return for a day off on",
+    "Im Tausch gegen einen freien Tag am",
+    "A cambio de librar el",
+    "مقابل يوم راحة في",
+    "对调的休息日期",
+  ],
   usual_lunch: [
     "Lunch on days without a shift",
     "Mittagspause an Tagen ohne Schicht",

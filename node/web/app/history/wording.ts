@@ -84,6 +84,7 @@ function shift(v: Values | null): string {
     v.standby && member("standby"),
     v.target_minutes && `${member("target_minutes")} ${scalar("minutes", v.target_minutes)}`,
     v.start_window_minutes && `${member("start_window_minutes")} ${scalar("minutes", v.start_window_minutes)}`,
+    v.instead_of && `${member("instead_of")} ${String(v.instead_of)}`,
     v.lunch && `${member("lunch")} ${shift(v.lunch as Values)}`,
     v.next && shift(v.next as Values),
   );

@@ -10,7 +10,7 @@ import { word } from "../lib/words";
 import { FormDialog } from "../people/parts";
 import { join, offerId, postText, type Shift, spanText } from "./posts";
 import { t } from "./texts";
-import { explainTimes, ShiftTimes } from "./times";
+import { explainTimes, LunchHint, ShiftTimes, useNewShift } from "./times";
 
 export type Offer = Schemas["ShiftOffer"];
 
@@ -30,7 +30,7 @@ interface PostProps {
 
 export function PostDialog({ day, teams, team, site, onClose }: PostProps): VNode {
   const [id] = useState(offerId);
-  const [shift, setShift] = useState<Shift>({ start: "09:00", end: "17:00", site: site || undefined });
+  const [shift, setShift] = useState<Shift>({ ...useNewShift(), site: site || undefined });
   const save = (value: (name: string) => string): Promise<unknown> =>
     call("put", "/v1/shift-offers/{date}/{id}", { date: day, id }, { shift, team: value("team") });
   return (
@@ -41,6 +41,7 @@ export function PostDialog({ day, teams, team, site, onClose }: PostProps): VNod
       explain={(problem) => explainTimes(problem) ?? t.maybe(`open_${problem.field}`)}
     >
       <ShiftTimes single value={shift} set={setShift} usual={{}} />
+      <LunchHint days={[shift]} />
       {teams.length > 0 && (
         <Field label={word("team")} hint={t("openHow")}>
           <select name="team">

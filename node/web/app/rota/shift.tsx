@@ -2,6 +2,7 @@
 
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
+import { member } from "../history/texts";
 import { call, refresh, type Schemas } from "../lib/api";
 import { useApp } from "../lib/context";
 import { Action, Field, Form } from "../lib/form";
@@ -11,7 +12,7 @@ import { Dialog, toast } from "../lib/ui";
 import { word } from "../lib/words";
 import { chain, type Shift, shiftsOf, spanText } from "./posts";
 import { t } from "./texts";
-import { explainTimes, LunchHint, ShiftTimes } from "./times";
+import { explainTimes, LunchHint, ShiftTimes, useNewShift } from "./times";
 
 export type Row = Schemas["RotaRow"];
 export type Day = Schemas["RotaDay"];
@@ -101,10 +102,18 @@ function Effects({ cells }: { cells: Cell[] }): VNode {
   );
 }
 
-const withoutStandby = (day: Day): Shift | undefined => chain(shiftsOf(day.planned).filter(({ standby }) => !standby));
+const withoutStandby = (day: Day): Shift | undefined =>
+  chain(
+    shiftsOf(day.planned)
+      .filter(({ standby }) => !standby)
+      .map((shift) => ({ ...shift, instead_of: undefined })),
+  );
 
 function TimesForm({ cell, save, onClose }: { cell: Cell; save: Save; onClose(): void }): VNode {
-  const usual: Shift = cell.day.planned ?? cell.row.days.map(withoutStandby).find(Boolean) ?? { start: "09:00", end: "17:00" };
+  const { rates_by_calendar } = useApp().company;
+  const blank = useNewShift();
+  const usual: Shift = cell.day.planned ?? cell.row.days.map(withoutStandby).find(Boolean) ?? blank;
+  const mayBeRestDay = !cell.day.planned || cell.day.changed || cell.day.cancelled;
   const [edited, setEdited] = useState(usual);
   // A fixed shift's stated target belongs to its old times. A flexible shift's times are only a window.
   const alone = shiftsOf(edited.next).every(({ standby }) => standby);
@@ -114,6 +123,16 @@ function TimesForm({ cell, save, onClose }: { cell: Cell; save: Save; onClose():
     <Form onSubmit={() => save([{ ...cell, shift }])} onCancel={onClose} explain={explainTimes}>
       <ShiftTimes value={shift} set={setEdited} usual={cell.day} />
       <LunchHint days={[shift]} />
+      {(shift.instead_of || (rates_by_calendar && mayBeRestDay && !shift.standby)) && (
+        <Field label={member("instead_of")} hint={t("insteadHint")}>
+          <input
+            type="date"
+            name="instead_of"
+            value={shift.instead_of ?? ""}
+            onInput={(event) => setEdited({ ...edited, instead_of: event.currentTarget.value || undefined })}
+          />
+        </Field>
+      )}
       {cell.day.work_date && <small>{t("countsOn", { date: date(cell.day.work_date) })}</small>}
       <Effects cells={[cell]} />
     </Form>
@@ -123,11 +142,11 @@ function TimesForm({ cell, save, onClose }: { cell: Cell; save: Save; onClose():
 /** A shift keeps its site and job, even where they were only its former owner's usual ones. */
 function handOver(shift: Day["planned"], from: Day, to: Day): Day["planned"] {
   const kept = (key: "site" | "job"): string | undefined => shift?.[key] ?? (from[key] === to[key] ? undefined : from[key]);
-  return shift && { ...shift, site: kept("site"), job: kept("job"), next: handOver(shift.next, from, to) };
+  return shift && { ...shift, instead_of: undefined, site: kept("site"), job: kept("job"), next: handOver(shift.next, from, to) };
 }
 
 /** Two people exchange their plans on both dates, so each shift stays on its date. One person exchanges two dates. */
-function swap(a: Cell, b: Cell): Move[] {
+function swap(a: Cell, b: Cell, pairsDays: boolean): Move[] {
   const on = (row: Row, { date: wanted }: Day): Cell[] => row.days.filter((day) => day.date === wanted).map((day) => ({ row, day }));
   const pairs =
     a.row.employee === b.row.employee || a.day.date === b.day.date
@@ -139,7 +158,16 @@ function swap(a: Cell, b: Cell): Move[] {
   return pairs.flatMap(([x, y]) => {
     if (!x || !y) return [];
     const take = (to: Cell, from: Cell): Move => ({ ...to, shift: handOver(standing(from.day), from.day, to.day) });
-    return same(take(x, y).shift, take(x, x).shift) ? [] : [take(x, y), take(y, x)];
+    // A shift that moves to one of its owner's free dates is worked in return for the date that it leaves.
+    const paired = (to: Cell, from: Cell): Move => {
+      const move = take(to, from);
+      const movesOwn = pairsDays && to.row.employee === from.row.employee && !to.day.planned;
+      const left = from.day.planned?.instead_of ?? (from.day.changed || !from.day.pattern ? undefined : from.day.date);
+      const instead_of = movesOwn ? left : to.day.planned?.instead_of;
+      if (!move.shift || move.shift.standby || instead_of === to.day.date) return move;
+      return { ...move, shift: { ...move.shift, instead_of } };
+    };
+    return same(take(x, y).shift, take(x, x).shift) ? [] : [paired(x, y), paired(y, x)];
   });
 }
 
@@ -150,7 +178,8 @@ function SwapForm({ cell, rows, save, onClose }: { cell: Cell; rows: Row[]; save
   const [on, setOn] = useState(cell.day.date);
   const row = shown.find((other) => other.employee === employee);
   const day = row?.days.find((other) => other.date === on);
-  const moves = row && day ? swap(cell, { row, day }) : [];
+  const { rates_by_calendar = false } = useApp().company;
+  const moves = row && day ? swap(cell, { row, day }, rates_by_calendar) : [];
   return (
     <Form submit={t("swap")} onSubmit={() => (moves.length ? save(moves) : onClose())} onCancel={onClose}>
       <Field label={t("with")}>

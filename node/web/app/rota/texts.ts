@@ -230,6 +230,20 @@ export const t = texts({
     "الغداء غير المسجَّل يُدفع مع تنبيه. يمكن خصمه من خلال قواعد الأجر.",
     "未打卡的午休照常计薪并标记。也可在计薪规则中改为扣除。",
   ],
+  noLunchPlanned: [
+    "No lunch is deducted from a shift that has none.",
+    "Von einer Schicht ohne Mittagspause wird keine abgezogen.",
+    "No se descuenta comida de un turno que no la tiene.",
+    "لا يُخصم غداء من وردية ليس فيها غداء.",
+    "未设午休的班次不扣除午休。",
+  ],
+  insteadHint: [
+    "Leave it empty to pay a rest day as overtime. A date gives the person that day off instead.",
+    "Leer lassen, um einen Ruhetag als Überstunden zu bezahlen. Mit einem Datum hat die Person stattdessen an diesem Tag frei.",
+    "Déjalo vacío para pagar un descanso como horas extra. Con una fecha, la persona libra ese día a cambio.",
+    "اتركه فارغًا ليُدفع يوم الراحة عملًا إضافيًا. إدخال تاريخ يمنح الشخص ذلك اليوم راحةً بدلًا منه.",
+    "留空则休息日按加班计薪。填写日期则该日改为休息。",
+  ],
   lunchDeducted: [
     "Lunch is deducted even if it isn’t punched.",
     "Die Pause wird auch abgezogen, wenn sie nicht gestempelt ist.",

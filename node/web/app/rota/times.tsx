@@ -24,6 +24,7 @@ const asStandby: Partial<Shift> = {
   flexible: undefined,
   target_minutes: undefined,
   start_window_minutes: undefined,
+  instead_of: undefined,
 };
 const usualWindow = 30;
 
@@ -77,9 +78,20 @@ function Posts({ shift, usual: given, name, put }: PostsProps): VNode {
   );
 }
 
+/** Returns the shift with which a form starts: eight hours from 09:00, around the company's usual lunch if that fits. */
+export function useNewShift(): Shift {
+  const { usual_lunch: lunch, deduct_lunch } = useApp().company;
+  if (!deduct_lunch || !lunch || lunch.start <= "09:00" || lunch.end >= "17:00") return { start: "09:00", end: "17:00" };
+  const at = (clock: string): number => Date.parse(`1970-01-01T${clock}Z`);
+  const end = new Date(at("17:00") + at(lunch.end) - at(lunch.start)).toISOString().slice(11, 16);
+  return { start: "09:00", end, lunch };
+}
+
 export function LunchHint({ days }: { days: (Shift | null)[] }): VNode | null {
   const { deduct_lunch } = useApp().company;
-  return days.flatMap(shiftsOf).some(({ lunch }) => lunch) ? <small>{t(deduct_lunch ? "lunchDeducted" : "lunchPaid")}</small> : null;
+  const shifts = days.flatMap(shiftsOf).filter(({ standby }) => !standby);
+  if (shifts.some(({ lunch }) => lunch)) return <small>{t(deduct_lunch ? "lunchDeducted" : "lunchPaid")}</small>;
+  return deduct_lunch && shifts.length > 0 ? <small>{t("noLunchPlanned")}</small> : null;
 }
 
 interface Props {

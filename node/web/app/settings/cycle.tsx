@@ -4,7 +4,7 @@ import type { VNode } from "preact";
 import type { Schemas } from "../lib/api";
 import { useApp } from "../lib/context";
 import { addDays, date, startOfWeek } from "../lib/format";
-import { ShiftTimes } from "../rota/times";
+import { ShiftTimes, useNewShift } from "../rota/times";
 import { Check } from "./controls";
 import { patternWord } from "./pattern-texts";
 import { t } from "./texts";
@@ -13,8 +13,6 @@ import type { Part } from "./versions";
 export type Schedule = Schemas["Schedule"];
 type Shift = Schemas["Shift"];
 type Props = Part<Schedule> & { stored: Schedule };
-
-export const office: NonNullable<Shift> = { start: "09:00", end: "17:00" };
 
 export function shiftOn({ cycle, cycle_start }: Schedule, day: string): Shift {
   return cycle.at(((Date.parse(day) - Date.parse(cycle_start)) / 86_400_000) % cycle.length) ?? null;
@@ -40,8 +38,9 @@ const weekday = (day: string): Pick<Day, "short" | "long"> => ({
 
 function Days({ days, set }: { days: Day[]; set(shifts: Shift[]): void }): VNode {
   const shifts = days.map((day) => day.shift);
-  const { start, end, lunch, next, standby, start_window_minutes } = shifts.find(Boolean) ?? office;
-  const first = { start, end, lunch, next, standby, start_window_minutes };
+  const blank = useNewShift();
+  // A copy takes the whole shift, except that each day keeps its own site and job.
+  const { site: _site, job: _job, ...first } = shifts.find(Boolean) ?? blank;
   return (
     <div>
       {days.map(({ short, long, shift, stored }, i) => {
@@ -53,7 +52,11 @@ function Days({ days, set }: { days: Day[]; set(shifts: Shift[]): void }): VNode
           </div>
         );
       })}
-      <button type="button" class="quiet" onClick={() => set(shifts.map((shift) => shift && { ...shift, ...first }))}>
+      <button
+        type="button"
+        class="quiet"
+        onClick={() => set(shifts.map((shift) => shift && { ...first, site: shift.site, job: shift.job }))}
+      >
         {t("copy")}
       </button>
     </div>

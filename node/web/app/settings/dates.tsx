@@ -28,7 +28,7 @@ const t = texts({
 export const chosenList = (country: string, value: (name: string) => string): Schemas["CountryChoice"] => ({
   country,
   dates: (["actual", "both"] as const).find((dates) => dates === value("dates")),
-  rest_days: country === "CN" || undefined,
+  rest_days: country === "CN" || undefined, // nodes of 0.6 do not have it as their default
 });
 
 type Place = { confirmed?: boolean; years?: number[] };

@@ -18,11 +18,11 @@ const t = texts({
     "经主管批准后才计薪",
   ],
   hint: [
-    "This includes all work on a day without a shift. The law may require you to pay for work even if nobody approved it.",
-    "Das gilt auch für jede Arbeit an Tagen ohne Schicht. Auch nicht genehmigte Arbeit kann gesetzlich zu bezahlen sein.",
-    "Incluye todo el trabajo de un día sin turno. La ley puede obligarte a pagar el trabajo aunque nadie lo haya aprobado.",
-    "يشمل ذلك كل عمل في يوم بلا وردية. قد يُلزمك القانون بدفع أجر العمل ولو لم يُعتمد.",
-    "包括未排班日的全部工作时间。即使未经批准，法律也可能要求支付工资。",
+    "This includes work on a day without a shift. The law may require you to pay for work even if nobody approved it.",
+    "Das gilt auch für Arbeit an Tagen ohne Schicht. Auch nicht genehmigte Arbeit kann gesetzlich zu bezahlen sein.",
+    "Incluye el trabajo de un día sin turno. La ley puede obligarte a pagar el trabajo aunque nadie lo haya aprobado.",
+    "يشمل ذلك العمل في يوم بلا وردية. قد يُلزمك القانون بدفع أجر العمل ولو لم يُعتمد.",
+    "包括未排班日的工作时间。即使未经批准，法律也可能要求支付工资。",
   ],
   shortLunchIsPaid: [
     "A lunch that is shorter than planned is still paid without approval. It can wait like other time outside the shift.",
@@ -38,7 +38,8 @@ type Rule = NonNullable<Rules["outside_shift"]>;
 
 export function OutsideShift({ value: { outside_shift: rule }, set }: Part<Rules>): VNode {
   const put = (change: Rule): void => set({ outside_shift: { ...rule, ...change } });
-  const choose = (chosen: boolean): void => set({ outside_shift: chosen ? { flag_from_minutes: 30, short_lunch: true } : undefined });
+  const choose = (chosen: boolean): void =>
+    set({ outside_shift: chosen ? { flag_from_minutes: 30, short_lunch: true, standard_day: true } : undefined });
   return (
     <Fold card title={t("title")} note={ifUsed(rule)}>
       <Check label={t("on")} value={Boolean(rule)} set={choose} />
@@ -46,6 +47,7 @@ export function OutsideShift({ value: { outside_shift: rule }, set }: Part<Rules
       {rule && (
         <>
           <Check label={member("short_lunch")} value={rule.short_lunch} set={(chosen) => put({ short_lunch: chosen || undefined })} />
+          <Check label={member("standard_day")} value={rule.standard_day} set={(chosen) => put({ standard_day: chosen || undefined })} />
           <div class="columns">
             <Minutes label={t("flag")} max={120} value={rule.flag_from_minutes} set={(n) => put({ flag_from_minutes: n || undefined })} />
           </div>

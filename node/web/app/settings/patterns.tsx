@@ -9,11 +9,11 @@ import { word } from "../lib/words";
 import { jobName } from "../lib/workplace";
 import { ImportDialog } from "../people/import";
 import { Opens } from "../people/parts";
-import { explainTimes, LunchHint, shiftsOf, spanText } from "../rota/times";
+import { explainTimes, LunchHint, type Shift, shiftsOf, spanText, useNewShift } from "../rota/times";
 import { AssignDialog } from "./assign";
 import { AppliesFrom, Check, Minutes } from "./controls";
 import { CrewFields, type Crews, forCrews, otherCrews } from "./crews";
-import { office, Rotation, type Schedule, shiftOn, useWeek, Week } from "./cycle";
+import { Rotation, type Schedule, shiftOn, useWeek, Week } from "./cycle";
 import { drafted, useSave } from "./impact";
 import { patternWord } from "./pattern-texts";
 import { t } from "./texts";
@@ -207,7 +207,7 @@ const threeShifts = [
 ];
 
 /** Returns what the form for a new pattern starts with. */
-function template(kind: string | null): Pick<Schedule, "cycle" | "standard_day_minutes"> {
+function template(kind: string | null, office: Shift): Pick<Schedule, "cycle" | "standard_day_minutes"> {
   if (kind === "standard") return { cycle: [null], standard_day_minutes: 0 };
   const weeks = kind === "rotation" ? threeShifts : [office];
   return { cycle: weeks.flatMap((shift) => [...Array(5).fill(shift), null, null]) };
@@ -221,7 +221,7 @@ export function Patterns(): VNode {
     schedule: "",
     effective_from: today,
     cycle_start: startOfWeek(today, "monday"),
-    ...template(adding),
+    ...template(adding, useNewShift()),
   };
   return (
     <>

@@ -4,10 +4,12 @@ import { member } from "../history/texts";
 import { type Schemas, useLoad } from "../lib/api";
 import { Field } from "../lib/form";
 import { Fold } from "../lib/ui";
+import { CalendarRates, CalendarRatesNotice } from "./calendar-rates";
 import { AppliesFrom, Check, Choice, Minutes, Rows, SettingsForm } from "./controls";
 import { OutsideShift, ShortLunchNotice } from "./outside-shift";
 import { Pairing } from "./pairing";
 import { Premiums } from "./premiums";
+import { type Preset, PresetGaps } from "./preset-gaps";
 import { readPresets } from "./presets";
 import { ifUsed, ruleCount, tabWord } from "./tab-texts";
 import { t } from "./texts";
@@ -19,25 +21,52 @@ type Pay = Part<Schemas["PayRules"]>;
 type OwnRules = Part<Pick<Rules, "pay" | "limits">>;
 type Tier = Schemas["OvertimeTier"];
 
-function Preset({ value, set }: OwnRules): VNode {
+/** Returns what a preset sets in the rules of a company or of a site. */
+function ownRulesOf(preset: Preset, pay: Rules["pay"]): OwnRules["value"] {
+  const { breaks, break_rules, overtime, overtime_tiers } = preset.pay;
+  const tiers = preset.calendar_tiers ? [...(overtime_tiers ?? []), ...preset.calendar_tiers] : overtime_tiers;
+  return { limits: preset.limits, pay: { ...pay, breaks, break_rules, overtime, overtime_tiers: tiers } };
+}
+
+function withPreset(rules: Rules, preset: Preset): Rules {
+  const next = { ...rules, ...ownRulesOf(preset, rules.pay) };
+  if (preset.deduct_lunch !== undefined) {
+    next.deduct_lunch = preset.deduct_lunch || undefined;
+    next.usual_lunch = preset.deduct_lunch ? (rules.usual_lunch ?? preset.usual_lunch) : undefined;
+  }
+  return preset.calendar_tiers ? { ...next, rates_by_calendar: true } : next;
+}
+
+interface PresetProps {
+  apply(preset: Preset): void;
+  /** A field that stands before the choice. */
+  children?: ComponentChildren;
+}
+
+function PresetChoice({ apply, children }: PresetProps): VNode {
   const presets = useLoad("presets", readPresets).data?.presets ?? [];
   const [chosen, setChosen] = useState("choose");
-  const find = (name: string): (typeof presets)[number] | undefined => presets.find(({ preset }) => preset === name);
+  const find = (name: string): Preset | undefined => presets.find(({ preset }) => preset === name);
   const choose = (name: string): void => {
     setChosen(name);
     const preset = find(name);
-    if (!preset) return;
-    const { breaks, break_rules, overtime, overtime_tiers } = preset.pay;
-    set({ limits: preset.limits, pay: { ...value.pay, breaks, break_rules, overtime, overtime_tiers } });
+    if (preset) apply(preset);
   };
   return (
-    <Choice
-      label={t("preset")}
-      options={presets.map(({ preset }) => preset)}
-      text={(name) => t.maybe(name) ?? find(name)?.title ?? name}
-      value={chosen}
-      set={choose}
-    />
+    <>
+      <div class="columns">
+        {children}
+        <Choice
+          label={t("preset")}
+          options={presets.map(({ preset }) => preset)}
+          text={(name) => t.maybe(name) ?? find(name)?.title ?? name}
+          value={chosen}
+          set={choose}
+        />
+      </div>
+      <small>{t("preset_hint")}</small>
+      <PresetGaps preset={find(chosen)} />
+    </>
   );
 }
 
@@ -101,7 +130,15 @@ function tiersOf({ overtime, overtime_tiers }: Pay["value"]): Tier[] {
 }
 
 /** The minutes mean something else for each type of rule, so a rule that changes its type starts again from these. */
-const usualStart: Record<Tier["basis"], number> = { day: 480, week: 2400, seventh_day: 0, target: 0, rest_day: 0, holiday: 0 };
+const usualStart: Record<Tier["basis"], number> = {
+  day: 480,
+  week: 2400,
+  standard_week: 2400,
+  seventh_day: 0,
+  target: 0,
+  rest_day: 0,
+  holiday: 0,
+};
 
 function Overtime(pay: Pay): VNode {
   return (
@@ -117,7 +154,7 @@ function Overtime(pay: Pay): VNode {
           <>
             <Choice<Tier["basis"]>
               label={t("basis")}
-              options={["day", "week", "seventh_day", "target", "rest_day", "holiday"]}
+              options={["day", "week", "standard_week", "seventh_day", "target", "rest_day", "holiday"]}
               text={t}
               value={value.basis}
               set={(basis) => set({ basis, after_minutes: usualStart[basis] })}
@@ -126,8 +163,8 @@ function Overtime(pay: Pay): VNode {
               label={t("after")}
               name={`pay.overtime_tiers[${i}]`}
               hours
-              required={["day", "week"].includes(value.basis)}
-              max={value.basis === "week" ? 168 : 24}
+              required={["day", "week", "standard_week"].includes(value.basis)}
+              max={value.basis.endsWith("week") ? 168 : 24}
               value={value.after_minutes}
               set={(after_minutes) => set({ after_minutes })}
             />
@@ -208,10 +245,8 @@ export function SiteRules(rules: OwnRules): VNode {
   const pay = payOf(rules);
   return (
     <>
-      <div class="columns">
-        <Preset {...rules} />
-      </div>
-      <small>{t("preset_hint")}</small>
+      <PresetChoice apply={(preset) => rules.set(ownRulesOf(preset, rules.value.pay))} />
+      <small>{tabWord("company_wide")}</small>
       <details>
         <summary>{t("rule_details")}</summary>
         <div class="stack">
@@ -238,13 +273,12 @@ export function PayRules({ versions }: { versions: Rules[] }): VNode {
   return (
     <>
       <ShortLunchNotice versions={versions} />
+      <CalendarRatesNotice versions={versions} />
       <SettingsForm draft={draft} submit={t("save_changes")}>
         <div class="card stack">
-          <div class="columns">
+          <PresetChoice apply={(preset) => set(withPreset(value, preset))}>
             <AppliesFrom {...draft} />
-            <Preset {...draft} />
-          </div>
-          <small>{t("preset_hint")}</small>
+          </PresetChoice>
         </div>
         <Breaks {...pay} lunches={value.deduct_lunch || value.usual_lunch}>
           <Check label={t("deduct_lunch")} value={value.deduct_lunch} set={(on) => set({ deduct_lunch: on || undefined })} />
@@ -256,6 +290,7 @@ export function PayRules({ versions }: { versions: Rules[] }): VNode {
         <Fold card title={t("days_off")} note={ifUsed(value.open_on_holidays || value.standard_day_minutes || paysHolidays)}>
           <Check label={t("open_on_holidays")} value={value.open_on_holidays} set={(on) => set({ open_on_holidays: on || undefined })} />
           <small>{t("open_hint")}</small>
+          <CalendarRates {...draft} />
           <div class="columns">
             <Minutes
               label={t("standard_day_minutes")}

@@ -143,6 +143,13 @@ export const t = texts({
   basis: ["Type", "Art", "Tipo", "النوع", "类型"],
   day: ["Daily", "Täglich", "Diario", "يومي", "每日"],
   week: ["Weekly", "Wöchentlich", "Semanal", "أسبوعي", "每周"],
+  standard_week: [
+    "Beyond the standard week",
+    "Über der Normalwoche",
+    "Más allá de la semana estándar",
+    "بعد أسبوع العمل القياسي",
+    "超出标准工作周",
+  ],
   seventh_day: ["Seventh day in a row", "Siebter Tag in Folge", "Séptimo día seguido", "اليوم السابع على التوالي", "连续第七天"],
   target: ["Beyond scheduled hours", "Über Sollzeit", "Sobre las horas previstas", "بعد الساعات المقررة", "超出排班工时"],
   rest_day: ["On rest days", "An Ruhetagen", "En días de descanso", "في أيام الراحة", "休息日"],

@@ -12,6 +12,7 @@ import { word } from "../lib/words";
 import { change, findPerson, type Person } from "../people/data";
 import { chosenList, HolidayGaps } from "../settings/dates";
 import { enteredPeriod, PayPeriodFields } from "../settings/pay-period";
+import { PresetGaps } from "../settings/preset-gaps";
 import { readPresets } from "../settings/presets";
 import { t as settings } from "../settings/texts";
 import { t } from "./texts";
@@ -119,12 +120,17 @@ function RulesForm({ countries, presets, next }: StepProps & Schemas["Countries"
   const place = places.find(({ code }) => code === wanted || places.length === 1)?.code ?? "";
   const preset = edit.value.preset ?? (place === company.country ? "" : (presetOf[place] ?? presetOf[country] ?? ""));
   const open = edit.value.open_on_holidays;
+  const approves = edit.value.approve_overtime ?? Boolean(company.outside_shift);
   const period = edit.value.pay_period ?? company.pay_period;
   const save = async (value: (name: string) => string): Promise<void> => {
     await edit.save((stored) => {
       const open_on_holidays = open === Boolean(stored.open_on_holidays) ? undefined : open; // nodes of 0.3 refuse the member
       const pay_period = edit.value.pay_period && enteredPeriod(period, value);
-      return call("put", "/v1/company", {}, { country: place, preset: preset || undefined, open_on_holidays, pay_period }, stored);
+      const approve_overtime = approves === Boolean(stored.outside_shift) ? undefined : approves;
+      // A company that has finished the guide chooses the date of this setting in Settings, because it can lower pay.
+      const rates_by_calendar = (!stored.setup_done && !stored.rates_by_calendar) || undefined;
+      const rules = { preset: preset || undefined, open_on_holidays, approve_overtime, rates_by_calendar };
+      return call("put", "/v1/company", {}, { country: place, pay_period, ...rules }, stored);
     });
     if (value("holidays")) await call("post", "/v1/company/holidays", {}, chosenList(place, value));
     next();
@@ -175,6 +181,16 @@ function RulesForm({ countries, presets, next }: StepProps & Schemas["Countries"
               {t.maybe(entry.preset) ?? entry.title}
             </option>
           ))}
+        </select>
+      </Field>
+      <PresetGaps preset={presets.find((entry) => entry.preset === preset)} />
+      <Field label={t("approval")} hint={t("approvalHint")}>
+        <select
+          value={approves ? "approved" : "paid"}
+          onChange={(event) => edit.set({ approve_overtime: event.currentTarget.value === "approved" })}
+        >
+          <option value="paid">{t("allPaid")}</option>
+          <option value="approved">{t("onlyApproved")}</option>
         </select>
       </Field>
     </Form>

@@ -99,6 +99,7 @@ export const ar: typeof en = {
   mark_unassigned_job: "وظيفة غير مسندة",
   mark_other_site_rules: "موقع بقواعد أخرى",
   mark_unknown_job: "وظيفة غير معروفة",
+  mark_rates_by_plan: "التقويم يعطي معدلات أخرى",
   mark_may_end_shift: "قد ينهي تسجيلٌ الوردية السابقة",
   mark_missed_shift: "غياب عن وردية",
   mark_overlapping_absences: "غيابات متداخلة",

@@ -99,6 +99,7 @@ export const de: typeof en = {
   mark_unassigned_job: "Tätigkeit nicht zugewiesen",
   mark_other_site_rules: "Standort mit anderen Regeln",
   mark_unknown_job: "Unbekannte Tätigkeit",
+  mark_rates_by_plan: "Nach Kalender gälten andere Sätze",
   mark_may_end_shift: "Buchung beendet womöglich die vorige Schicht",
   mark_missed_shift: "Schicht versäumt",
   mark_overlapping_absences: "Abwesenheiten überschneiden sich",

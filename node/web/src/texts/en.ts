@@ -99,6 +99,7 @@ export const en = {
   mark_unassigned_job: "Job not assigned",
   mark_other_site_rules: "Site has other rules",
   mark_unknown_job: "Unknown job",
+  mark_rates_by_plan: "The calendar would give other rates",
   mark_may_end_shift: "A tap may end the previous shift",
   mark_missed_shift: "Missed a shift",
   mark_overlapping_absences: "Absences overlap",

@@ -99,6 +99,7 @@ export const es: typeof en = {
   mark_unassigned_job: "Puesto no asignado",
   mark_other_site_rules: "Centro con otras reglas",
   mark_unknown_job: "Puesto desconocido",
+  mark_rates_by_plan: "El calendario daría otras tarifas",
   mark_may_end_shift: "Un fichaje puede cerrar el turno anterior",
   mark_missed_shift: "Faltó a un turno",
   mark_overlapping_absences: "Ausencias solapadas",

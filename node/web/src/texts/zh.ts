@@ -99,6 +99,7 @@ export const zh: typeof en = {
   mark_unassigned_job: "未分配该岗位",
   mark_other_site_rules: "该地点规则不同",
   mark_unknown_job: "未知岗位",
+  mark_rates_by_plan: "按日历计算的倍率不同",
   mark_may_end_shift: "有一次打卡可能是上一班的下班卡",
   mark_missed_shift: "有班次未出勤",
   mark_overlapping_absences: "请假时间重叠",

@@ -1,0 +1,122 @@
+package attendance
+
+import (
+	"crypto/sha256"
+	"slices"
+	"sort"
+)
+
+// A note with one of these sources decides about its work date's time outside the shifts, between its From and Until, and
+// follows that work if it moves to another date. A later decision overrides an earlier one.
+// They are notes because programs written for earlier releases expect no
+// further Op.
+const (
+	ApprovedTime = "approved-time"
+	DeclinedTime = "declined-time"
+)
+
+// DecidesTime reports whether the correction approves or declines time outside the shifts.
+func (c *Correction) DecidesTime() bool {
+	return c.Op == OpNote && (c.Source == ApprovedTime || c.Source == DeclinedTime) && c.Until.After(c.From)
+}
+
+// decisionDigest identifies a decision among the inputs of its date. The id is enough, because corrections never change.
+func (c *Correction) decisionDigest() digest {
+	sum := sha256.Sum256(c.ID[:])
+	return digest(sum[:len(digest{})])
+}
+
+// outsideTime is the time of a session's part that lies outside the shifts, by what managers have decided about it.
+type outsideTime struct{ waiting, approved, declined []interval }
+
+// verdicts are the spans of one work date that managers have approved or declined.
+type verdicts struct{ approved, declined []interval }
+
+// verdictsOf applies decisions from the oldest to the newest. It merges the two halves of the list, because applying one
+// decision after the other would take quadratic time, and a day can have any number of them.
+func verdictsOf(decisions []*Correction) verdicts {
+	if len(decisions) > 1 {
+		earlier := verdictsOf(decisions[:len(decisions)/2])
+		later := verdictsOf(decisions[len(decisions)/2:])
+		return verdicts{
+			approved: union(subtract(earlier.approved, later.declined), later.approved),
+			declined: union(subtract(earlier.declined, later.approved), later.declined),
+		}
+	}
+	span := union([]interval{{decisions[0].From.Unix(), decisions[0].Until.Unix()}})
+	if decisions[0].Source == ApprovedTime {
+		return verdicts{approved: span}
+	}
+	return verdicts{declined: span}
+}
+
+// verdictsByDate files each decision under its own work date, and under the dates of the one session that it names. A span can
+// be much wider than the work that it was meant for, so it does not simply apply to every date that it reaches.
+func (f *folding) verdictsByDate() map[Date]verdicts {
+	if len(f.decisions) == 0 {
+		return nil
+	}
+	worked := slices.DeleteFunc(slices.Clone(f.parts), func(p part) bool { return p.counted.length() == 0 })
+	slices.SortFunc(worked, func(a, b part) int { return int(a.counted.start - b.counted.start) })
+	decisions := make(map[Date][]*Correction)
+	for _, c := range f.decisions {
+		decisions[c.WorkDate] = append(decisions[c.WorkDate], c)
+		for _, named := range f.partsNamedBy(c, worked) {
+			if named.date != c.WorkDate {
+				decisions[named.date] = append(decisions[named.date], c)
+			}
+		}
+	}
+	all := make(map[Date]verdicts, len(decisions))
+	for date, list := range decisions {
+		all[date] = verdictsOf(list)
+	}
+	return all
+}
+
+// farthestMove is by how many dates a change of the plan or of the rules can move a session.
+const farthestMove = 2
+
+// partsNamedBy returns the parts that a decision reaches if its span names a single session: the span lies within that session,
+// or lies around it and touches no other. worked must be in the order of time.
+func (f *folding) partsNamedBy(c *Correction, worked []part) []part {
+	span := interval{c.From.Unix(), c.Until.Unix()}
+	worked = worked[sort.Search(len(worked), func(i int) bool { return worked[i].counted.end > span.start }):]
+	worked = worked[:sort.Search(len(worked), func(i int) bool { return worked[i].counted.start >= span.end })]
+	if len(worked) == 0 || worked[0].session != worked[len(worked)-1].session {
+		return nil
+	}
+	s := &f.sessions[worked[0].session]
+	common := clip(span, s.counted)
+	// A longer span could touch sessions that a fold of few dates does not see.
+	around := common == s.counted && span.length() <= 2*secondsPerDay
+	if (common != span && !around) || max(s.date-c.WorkDate, c.WorkDate-s.date) > farthestMove {
+		return nil
+	}
+	return worked
+}
+
+// inheritDecisions gives a call-out the decisions of the date on which it was punched, for the time that is still undecided.
+// Release 0.5 counted an early call-out on that date, so its approvals are filed there, whatever else they cover.
+func (f *folding) inheritDecisions(callOut *part, decided map[Date]verdicts) {
+	punched := &f.plans[f.events[f.sessions[callOut.session].in].plan]
+	own := callOut.outside
+	for _, date := range []Date{punched.date, punched.workDate} {
+		inherited := decided[date].divide(callOut.counted, nil)
+		own.approved = union(own.approved, intersect(own.waiting, inherited.approved))
+		own.declined = union(own.declined, intersect(own.waiting, inherited.declined))
+		own.waiting = intersect(own.waiting, inherited.waiting)
+	}
+}
+
+// divide sorts the time of a span that lies outside the shifts by its verdict.
+func (v verdicts) divide(span interval, shifts []interval) *outsideTime {
+	outside := subtract([]interval{span}, touching(shifts, span))
+	approved := touching(v.approved, span)
+	declined := touching(v.declined, span)
+	return &outsideTime{
+		waiting:  subtract(subtract(outside, approved), declined),
+		approved: intersect(outside, approved),
+		declined: intersect(outside, declined),
+	}
+}
