@@ -96,13 +96,21 @@ func (f *folding) partsNamedBy(c *Correction, worked []part) []part {
 	return worked
 }
 
-// inheritDecisions gives a call-out the decisions of the date on which it was punched, for the time that is still undecided.
-// Release 0.5 counted an early call-out on that date, so its approvals are filed there, whatever else they cover.
-func (f *folding) inheritDecisions(callOut *part, decided map[Date]verdicts) {
-	punched := &f.plans[f.events[f.sessions[callOut.session].in].plan]
-	own := callOut.outside
+// hadAnotherDate reports whether an earlier release counted a session on the date on which it was punched. Release 0.5 did so for
+// an early call-out, and release 0.6 for a very early start of a shift that begins with time away.
+func (f *folding) hadAnotherDate(s *session) bool {
+	p := &f.plans[s.plan]
+	startsEarly := s.plan > f.events[s.in].plan
+	return s.callOut || (startsEarly && p.shift.start != p.onDuty.start)
+}
+
+// inheritDecisions gives a part the decisions of the date on which its session was punched, for the time that is still undecided.
+// An earlier release has filed the session's approvals there, whatever else they cover.
+func (f *folding) inheritDecisions(moved *part, decided map[Date]verdicts) {
+	punched := &f.plans[f.events[f.sessions[moved.session].in].plan]
+	own := moved.outside
 	for _, date := range []Date{punched.date, punched.workDate} {
-		inherited := decided[date].divide(callOut.counted, nil)
+		inherited := decided[date].divide(moved.counted, nil)
 		own.approved = union(own.approved, intersect(own.waiting, inherited.approved))
 		own.declined = union(own.declined, intersect(own.waiting, inherited.declined))
 		own.waiting = intersect(own.waiting, inherited.waiting)

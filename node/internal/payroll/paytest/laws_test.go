@@ -322,6 +322,7 @@ func TestLawADecisionFollowsItsWork(t *testing.T) {
 }
 
 // Exception: a call-out takes the decisions of the date on which it was punched, because release 0.5 filed them there.
+// So does a very early start of a shift that begins with time away, for release 0.6.
 func TestLawADecisionReachesNoOtherWork(t *testing.T) {
 	eachCompany(t, func(r *run, p *person) {
 		if r.OutsideShift == nil || r.WorkDate == "split" {
@@ -332,6 +333,9 @@ func TestLawADecisionReachesNoOtherWork(t *testing.T) {
 		before := r.fold(undecided)
 		for d := r.first + 1; d < r.last; d++ {
 			if before[d].Totals.Worked+before[d].Totals.Unapproved == 0 || len(before[d-1].Standby)+len(before[d].Standby)+len(before[d+1].Standby) > 0 {
+				continue
+			}
+			if p.isAwayAtWork(d + 1) {
 				continue
 			}
 			decided := undecided.variant()

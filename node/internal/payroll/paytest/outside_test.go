@@ -46,7 +46,7 @@ func (p *person) withholds(d date, all days) func(*session, instant) bool {
 				return !made.approved
 			}
 		}
-		if s.callOut {
+		if s.callOut || p.startsEarlyForTimeAway(s) {
 			return !p.approvedWhereItWasPunched(s, t)
 		}
 		return true
@@ -63,6 +63,11 @@ func (made decision) namesOnly(s *session, all days) bool {
 		}
 	}
 	return within || around
+}
+
+func (p *person) startsEarlyForTimeAway(s *session) bool {
+	workDate := p.dutyFrom(s.day, p.rota).workDate
+	return s.day > p.dayOf(s.in) && p.isAwayAtWork(workDate) && halvesOf[p.absences[workDate].part]&halvesOf[firstHalf] != 0
 }
 
 func (p *person) approvedWhereItWasPunched(s *session, t instant) bool {

@@ -135,6 +135,11 @@ func (r *run) compareWithRelease(p *person, old *oldFold, release storedrules.Re
 
 // changelogLowers reports whether the changelog says that the pay of such a date can fall since a release.
 func (p *person) changelogLowers(d date, release string) bool {
+	// A night that is cut at midnight has its lunch on the second date.
+	return p.changelogLowersDuty(d, release) || (p.WorkDate == "split" && p.changelogLowersDuty(d-1, release))
+}
+
+func (p *person) changelogLowersDuty(d date, release string) bool {
 	duties := p.duties(d, p.rota)
 	_, absent := p.absences[d]
 	hasLunch := slices.ContainsFunc(duties, func(u duty) bool { return slices.ContainsFunc(u.slots, func(s slot) bool { return s.lunch != span{} }) })
