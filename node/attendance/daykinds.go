@@ -49,10 +49,19 @@ func (f *folding) isRestDayOfRota(p *plan) bool {
 	var planned int64
 	for d := first; d < end; d++ {
 		if other := f.planAt(d); d != p.date && !other.isClosedAllDay() {
-			planned += min(f.plannedSeconds(other), p.standardSeconds())
+			planned += p.shareOfWeek(f.plannedSeconds(other))
 		}
 	}
 	return 2*planned >= f.workingHalves(p, first)*p.standardSeconds()
+}
+
+// shareOfWeek returns how much of a standard week a date with so much planned work fills. A date counts as a whole day if six such
+// dates would exceed the week, because the person then works a week of five days, even if they are a little short.
+func (p *plan) shareOfWeek(planned int64) int64 {
+	if 6*planned > 5*p.standardSeconds() {
+		return p.standardSeconds()
+	}
+	return planned
 }
 
 // isGivenInReturn reports whether someone without a pattern has the date off in return for a rest day. No other day off is stored

@@ -1,6 +1,7 @@
 package attendance_test
 
 import (
+	"fmt"
 	"slices"
 	"testing"
 
@@ -63,6 +64,15 @@ func TestRatesByTheCalendar(t *testing.T) {
 			}
 		}
 	}
+	planHours := func(days attendance.Date, hours attendance.Clock) func(*world) {
+		return func(w *world) {
+			for d := monday; d < monday+days; d++ {
+				w.line.Shifts = append(w.line.Shifts, attendance.DatedShift{Date: d, Shift: &attendance.Shift{Start: 9 * 60, End: (9 + hours) * 60}})
+				w.inOut(d.String()+" 09:00", fmt.Sprintf("%s %d:00", d, 9+hours))
+			}
+		}
+	}
+	saturday := func(w *world) { w.inOut(onSaturday+" 09:00", onSaturday+" 13:00") }
 	night := func(w *world) { w.inOut(onMonday+" 22:00", onTuesday+" 06:00") }
 	const day = `{"start":"09:00","end":"17:00"}`
 	sixDays := func(w *world) {
@@ -78,6 +88,8 @@ func TestRatesByTheCalendar(t *testing.T) {
 		{manualExample{name: "a planned Saturday", shift: day, prepare: steps(plan(5, 5, 0), workDays(6))}, 2, 8, true},
 		{manualExample{name: "a Saturday for a day off", shift: day, prepare: steps(plan(5, 5, monday+14), workDays(6))}, 2, 0, false},
 		{manualExample{name: "only in the rota", prepare: steps(plan(0, 4, 0), workDays(7))}, 2, 16, true},
+		{manualExample{name: "five shifts of seven hours", prepare: steps(planHours(5, 7), saturday)}, 2, 4, true},
+		{manualExample{name: "six short shifts", prepare: steps(planHours(6, 6))}, 2, 0, false},
 		{manualExample{name: "six days a week", prepare: steps(sixDays, workDays(6))}, 2, 8, true},
 		{manualExample{name: "a seventh day for a day off", prepare: steps(sixDays, plan(6, 6, monday+7), workDays(7))}, 2, 16, true},
 		{manualExample{name: "no pattern", prepare: steps(workDays(6))}, 2, 8, true},

@@ -96,20 +96,29 @@ func (f *folding) partsNamedBy(c *Correction, worked []part) []part {
 	return worked
 }
 
-// hadAnotherDate reports whether an earlier release counted a session on the date on which it was punched. Release 0.5 did so for
-// an early call-out, and release 0.6 for a very early start of a shift that begins with time away.
-func (f *folding) hadAnotherDate(s *session) bool {
+// formerDates returns the dates on which an earlier release may have counted a session that now has another date. Release 0.5
+// dated a call-out like any other session, and release 0.6 dated a session as if time away had cancelled that part of the shift.
+func (f *folding) formerDates(s *session) []Date {
 	p := &f.plans[s.plan]
-	startsEarly := s.plan > f.events[s.in].plan
-	return s.callOut || (startsEarly && p.shift.start != p.onDuty.start)
+	at := f.events[s.in].plan
+	punched := &f.plans[at]
+	switch {
+	case s.callOut && f.leadsUpToNextDate(s, at):
+		return []Date{punched.date, punched.workDate, f.plans[at+1].date, f.plans[at+1].workDate}
+	case s.callOut, s.plan > at && p.shift.start != p.onDuty.start:
+		return []Date{punched.date, punched.workDate}
+	case s.inShift && !s.attends:
+		return []Date{dateOfSpan(p.settings.WorkDate, interval{s.start, s.end}, p.date, p.loc)}
+	default:
+		return nil
+	}
 }
 
-// inheritDecisions gives a part the decisions of the date on which its session was punched, for the time that is still undecided.
-// An earlier release has filed the session's approvals there, whatever else they cover.
+// inheritDecisions gives a part the decisions of its session's former dates, for the time that is still undecided. An earlier
+// release has filed the session's approvals there, whatever else they cover.
 func (f *folding) inheritDecisions(moved *part, decided map[Date]verdicts) {
-	punched := &f.plans[f.events[f.sessions[moved.session].in].plan]
 	own := moved.outside
-	for _, date := range []Date{punched.date, punched.workDate} {
+	for _, date := range f.formerDates(&f.sessions[moved.session]) {
 		inherited := decided[date].divide(moved.counted, nil)
 		own.approved = union(own.approved, intersect(own.waiting, inherited.approved))
 		own.declined = union(own.declined, intersect(own.waiting, inherited.declined))

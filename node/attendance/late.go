@@ -30,6 +30,9 @@ func (w *dayWork) judge(p *plan, shift interval, allowance *int64) {
 	}
 	w.changesAt(shift.end)
 	grace := p.schedule.Grace
+	if first.mayBeClockOut(shift) {
+		return
+	}
 	due := p.dueAt(shift)
 	if late := w.unexcused(p, interval{due, first.start}, allowance); late > int64(grace.LateMinutes)*60 {
 		w.day.Totals.Late += late
@@ -51,6 +54,12 @@ func (w *dayWork) judge(p *plan, shift interval, allowance *int64) {
 			from: last.end * 1e6, until: shift.end * 1e6, seconds: early, limit: int64(grace.EarlyMinutes) * 60,
 		})
 	}
+}
+
+// mayBeClockOut reports whether a shift's first session is a lone punch in the shift's last quarter. The person has more likely
+// forgotten to clock in than come so late, so such a punch says nothing about the arrival until a clock-out follows it.
+func (s *session) mayBeClockOut(shift interval) bool {
+	return s.out < 0 && s.start >= shift.end-shift.length()/4
 }
 
 // longSession is 13 hours. A clock-out was probably forgotten if it comes more than shiftMargin after the end of its

@@ -43,6 +43,7 @@ func TestAStartWindowMovesTheShift(t *testing.T) {
 		{name: "leaves at the usual time", keys: "+09:25 -18:00", want: mondayHas("7:35/8:00 early=0:25 left_early")},
 		{name: "after the window", keys: "+09:45 -18:30", want: mondayHas("7:45/8:00 late=0:15 late")},
 		{name: "no clock-out", keys: "+09:25", want: mondayHas("8:00/8:00 missing_out")},
+		{name: "no clock-in", keys: "+18:20", want: mondayHas("0:10/8:00 missing_out")},
 		{name: "seconds do not count", keys: "+09:25:40 -18:25:10", want: mondayHas("7:59/8:00")},
 		{name: "grace follows the window", pattern: `"grace":{"late_minutes":5}`, keys: "+09:35 -18:30", want: mondayHas("7:55/8:00")},
 		{name: "an earlier visit", keys: "+07:00 -07:30 +09:20 -18:00", want: mondayHas("8:10/8:00 early=0:20 left_early")},

@@ -51,9 +51,7 @@ func (f *folding) findOutsideTime() {
 			dutyOf = s.duty
 		}
 		part.outside = decided[part.date].divide(part.counted, shifts)
-		if f.hadAnotherDate(s) {
-			f.inheritDecisions(part, decided)
-		}
+		f.inheritDecisions(part, decided)
 		f.withheld = append(f.withheld, part.outside.waiting...)
 		f.withheld = append(f.withheld, part.outside.declined...)
 	}

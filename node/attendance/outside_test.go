@@ -65,6 +65,37 @@ func TestTimeOutsideTheShiftWaitsForApproval(t *testing.T) {
 	}
 }
 
+// Earlier releases counted the first session of each case on Tuesday, where a manager approved the whole day.
+func TestAnApprovalFollowsWorkToTheDateBefore(t *testing.T) {
+	approveTuesday := func(w *world) {
+		w.correct(attendance.Correction{
+			Op: attendance.OpNote, Source: attendance.ApprovedTime, WorkDate: mustDate(t, onTuesday),
+			From: w.local(onMonday + " 15:00"), Until: w.local(onTuesday + " 19:00"),
+		})
+	}
+	for _, c := range []struct {
+		manualExample
+		from, until string
+	}{
+		{manualExample{
+			name: "a call-out just before the next shift", shift: `{"start":"10:00","end":"18:00","next":{"start":"21:00","end":"08:00","standby":true}}`,
+		}, onTuesday + " 06:51", onTuesday + " 08:30"},
+		{manualExample{
+			name: "an evening after a trip", shift: `{"start":"10:00","end":"18:00"}`, settings: `,"work_date":"end"` + tripsWork,
+			prepare: steps(tripOnMonday(attendance.Full, 0)),
+		}, onMonday + " 16:00", onTuesday + " 00:45"},
+	} {
+		c.settings = `"outside_shift":{}` + c.settings
+		w := c.world(t)
+		w.inOut(c.from, c.until)
+		w.inOut(onTuesday+" 10:00", onTuesday+" 18:00")
+		approveTuesday(w)
+		if day := w.day(onMonday); len(day.Sessions) != 1 || day.Totals.Unapproved > 0 {
+			t.Errorf("%s: want an approved session on Monday\n%s", c.name, w.explain(onMonday))
+		}
+	}
+}
+
 func TestADecisionMakesItsDayOutOfDate(t *testing.T) {
 	w := company(t, `"outside_shift":{}`)
 	w.keys("+08:00 -12:00")

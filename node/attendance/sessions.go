@@ -58,25 +58,30 @@ func (f *folding) endSessions() {
 	}
 }
 
-// moveEarlyStarts moves a session to the next date if it is really an early start of that date's shift. That is the case
-// if the session begins after midnight and at least shiftMargin after the previous shift, crosses the day boundary, and
-// ends no earlier than shiftMargin before the next shift.
+// moveEarlyStarts moves a session to the next date if it is really an early start of that date's shift.
 func (f *folding) moveEarlyStarts() {
 	for i := range slices.Backward(f.sessions) {
 		s := &f.sessions[i]
 		// Only the last session of a date can move, because the sessions must stay sorted by plan.
 		last := i+1 == len(f.sessions) || f.sessions[i+1].plan > s.plan
-		if !last || s.callOut || s.state != SessionClosed || s.plan+1 == len(f.plans) {
-			continue
-		}
-		own := &f.plans[s.plan]
-		next := &f.plans[s.plan+1]
-		leadsUp := next.isOnDuty() && s.end >= max(next.start, next.onDuty.start-shiftMargin)
-		if leadsUp && s.start >= next.date.at(0, next.loc) && (!own.hasRoster || s.start >= own.latestEnd()+shiftMargin) {
+		if last && !s.callOut && f.leadsUpToNextDate(s, s.plan) {
 			s.plan++
 			f.trace.add(ruleEarlyStart, s.plan, entry{punch: f.events[s.in].id, from: s.start * 1e6})
 		}
 	}
+}
+
+// leadsUpToNextDate reports whether a session that was punched on the date of plan i is an early start of the next date's shift.
+// That is the case if the session begins after midnight and at least shiftMargin after the previous shift, crosses the day
+// boundary, and ends no earlier than shiftMargin before the next shift.
+func (f *folding) leadsUpToNextDate(s *session, i int) bool {
+	if s.state != SessionClosed || i+1 == len(f.plans) {
+		return false
+	}
+	own := &f.plans[i]
+	next := &f.plans[i+1]
+	leadsUp := next.isOnDuty() && s.end >= max(next.start, next.onDuty.start-shiftMargin)
+	return leadsUp && s.start >= next.date.at(0, next.loc) && (!own.hasRoster || s.start >= own.latestEnd()+shiftMargin)
 }
 
 // dateSessions gives each session its work date. A session in a shift has the work date of the shift. A session without

@@ -137,12 +137,12 @@ func (db *DB) Dates(
 	return list, err
 }
 
-// FirstDay implements timesheet.Store.
+// FirstDay implements timesheet.Store. It is not a poll, because a preview asks only once, often just after an import.
 func (db *DB) FirstDay(ctx context.Context, home region.Name, company string) (day attendance.Date, found bool, err error) {
-	err = db.poll(ctx, backgroundLane, func(ctx context.Context, q querier) error {
+	err = db.query(ctx, backgroundLane, func(ctx context.Context, pool *pool) error {
 		found = false
 		var first time.Time
-		return eachRow(ctx, q, `SELECT day FROM (
+		return eachRow(ctx, pool, `SELECT day FROM (
 			(SELECT day FROM punches WHERE crdb_region = $1::text::crdb_internal_region AND company_id = $2 ORDER BY day LIMIT 1)
 			UNION ALL
 			(SELECT work_date FROM days WHERE crdb_region = $1::text::crdb_internal_region AND company_id = $2 ORDER BY work_date LIMIT 1)

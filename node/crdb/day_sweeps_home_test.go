@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/timesheet"
 )
 
@@ -65,6 +66,21 @@ func TestAnOpenedBoardIsFoldedFirst(t *testing.T) {
 		body, _ := a.serve(a.request("owner", "GET /v1/days?status=off&fresh=1", ""))
 		if !strings.Contains(body, `"not_folded":0`) || !strings.Contains(body, `"employee":"ben"`) {
 			t.Errorf("the board lacks Ben's day off: %s", body)
+		}
+	})
+}
+
+// A preview begins at the first day, so an old read of it would make a preview just after an import say that nothing changes.
+func TestTheFirstDayIncludesTheLatestWrite(t *testing.T) {
+	onEveryEngine(t, func(t *testing.T, s *testStore) {
+		company := s.company(string(foldHome))
+		for daysAgo := 1; daysAgo <= 3; daysAgo++ {
+			at := time.Now().UTC().AddDate(0, 0, -daysAgo)
+			s.record(company, "anna", punch.In, at)
+			first, found, err := s.FirstDay(s.ctx, foldHome, company)
+			if err != nil || !found || first != attendance.DateOf(at) {
+				t.Fatalf("the first day is %v (found: %t, error: %v), want %v", first, found, err, attendance.DateOf(at))
+			}
 		}
 	})
 }

@@ -46,7 +46,10 @@ func (p *person) weekIsFull(d date) bool {
 			if n.duties == nil && halvesOf[p.absences[other].part] == 0 {
 				minutes = 0
 			}
-			planned += min(minutes, p.standardMinutes())
+			if minutes*6 > p.standardMinutes()*5 {
+				minutes = p.standardMinutes()
+			}
+			planned += minutes
 		}
 	}
 	return planned >= p.workingDays(week, d)*p.standardMinutes()

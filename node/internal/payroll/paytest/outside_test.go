@@ -46,10 +46,7 @@ func (p *person) withholds(d date, all days) func(*session, instant) bool {
 				return !made.approved
 			}
 		}
-		if s.callOut || p.startsEarlyForTimeAway(s) {
-			return !p.approvedWhereItWasPunched(s, t)
-		}
-		return true
+		return !p.approvedOn(p.formerDates(s), t)
 	}
 }
 
@@ -70,12 +67,28 @@ func (p *person) startsEarlyForTimeAway(s *session) bool {
 	return s.day > p.dayOf(s.in) && p.isAwayAtWork(workDate) && halvesOf[p.absences[workDate].part]&halvesOf[firstHalf] != 0
 }
 
-func (p *person) approvedWhereItWasPunched(s *session, t instant) bool {
-	punched := p.dayOf(s.in)
-	dates := []date{punched}
-	if u := p.dutyFrom(punched, p.rota); u.slots != nil {
-		dates = append(dates, u.workDate)
+// formerDates returns the dates whose decisions a session takes where its own date has none.
+func (p *person) formerDates(s *session) (dates []date) {
+	add := func(d date) {
+		dates = append(dates, d)
+		if u := p.dutyFrom(d, p.rota); u.slots != nil {
+			dates = append(dates, u.workDate)
+		}
 	}
+	punched := p.dayOf(s.in)
+	switch {
+	case s.callOut || p.startsEarlyForTimeAway(s):
+		add(punched)
+		if s.callOut && p.leadsUpTo(s, punched+1) {
+			add(punched + 1)
+		}
+	case s.inShift && !s.attends:
+		dates = []date{p.countsOn(s.work, s.day)}
+	}
+	return dates
+}
+
+func (p *person) approvedOn(dates []date, t instant) bool {
 	for _, d := range dates {
 		for _, made := range slices.Backward(p.decisions) {
 			if made.has(t) && made.workDate == d {

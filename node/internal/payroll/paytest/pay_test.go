@@ -265,13 +265,13 @@ func (p *person) vouchedFor(in instant, out punch) bool {
 // leadsUpTo reports whether a session of the date before d is an early start of d's shift.
 func (p *person) leadsUpTo(s *session, d date) bool {
 	before, slots := p.dutyFrom(d-1, p.rota), p.onDuty(p.dutyFrom(d, p.rota))
-	return !s.callOut && s.out != never && slots != nil && s.rounded.to >= max(p.begins(d), slots[0].from-3*hour) &&
+	return s.out != never && slots != nil && s.rounded.to >= max(p.begins(d), slots[0].from-3*hour) &&
 		s.rounded.from >= p.at(d, 0) && (before.slots == nil || s.rounded.from >= before.planned.to+before.window+3*hour)
 }
 
 // place finds the work date of a session, and the time that it counts for.
 func (p *person) place(s *session) {
-	if p.leadsUpTo(s, s.day+1) {
+	if !s.callOut && p.leadsUpTo(s, s.day+1) {
 		s.day++
 	}
 	u := p.dutyFrom(s.day, p.rota)

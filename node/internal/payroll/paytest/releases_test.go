@@ -14,6 +14,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/store/storedrules"
+	productpunch "github.com/punchclock/punchclock/node/punch"
 )
 
 // oldFold is a process that folds with an earlier release.
@@ -95,6 +96,13 @@ func TestReleasesPaidNoMore(t *testing.T) {
 
 func (r *run) compareWithRelease(p *person, old *oldFold, release storedrules.Release) {
 	set := release.RuleSet(&r.stored)
+	if r.seed%2 == 0 {
+		// Few random companies require approval, without which no decision matters.
+		set.Settings = slices.Clone(set.Settings)
+		for i := range set.Settings {
+			set.Settings[i].OutsideShift = &attendance.OutsideShift{}
+		}
+	}
 	rules, err := attendance.NewRules(*set)
 	must(r.t, err)
 	t := r.timeline(p)
@@ -103,6 +111,7 @@ func (r *run) compareWithRelease(p *person, old *oldFold, release storedrules.Re
 	for i := range t.Shifts {
 		t.Shifts[i].Shift = release.Shift(t.Shifts[i].Shift)
 	}
+	addCallOuts(&t, old.fold(r, set, &t))
 	// A manager approves every second date as a whole, on the date on which the release shows the work.
 	t.Corrections = slices.DeleteFunc(t.Corrections, func(c attendance.Correction) bool { return c.DecidesTime() })
 	for i, day := range old.fold(r, set, &t) {
@@ -116,6 +125,8 @@ func (r *run) compareWithRelease(p *person, old *oldFold, release storedrules.Re
 
 	before := old.fold(r, set, &t)
 	after := attendance.Fold(t, rules, r.today.time())
+	needsApproval := r.seed%2 == 0 || p.OutsideShift != nil
+	mayFall := func(d date) bool { return p.changelogLowers(d, release.Name, needsApproval) }
 	var gain int64
 	var dates []date
 	for i := range after {
@@ -124,7 +135,8 @@ func (r *run) compareWithRelease(p *person, old *oldFold, release storedrules.Re
 			dates = append(dates, dateOf(after[i].Date.Time()))
 			continue
 		}
-		if gain < 0 && !slices.ContainsFunc(dates, func(d date) bool { return p.changelogLowers(d, release.Name) }) {
+		first := max(i-len(dates)-1, 0)
+		if gain < 0 && !slices.ContainsFunc(dates, mayFall) && !p.movedWorkLowers(release.Name, before[first:i+1], after[first:i+1], -gain) {
 			r.fail(p, datesOf(dates[0]-1, dates[len(dates)-1]+1), fmt.Sprintf("%v pay %d minutes less than in %s", dates, -gain/60, release.Name))
 			return
 		}
@@ -133,13 +145,50 @@ func (r *run) compareWithRelease(p *person, old *oldFold, release storedrules.Re
 	}
 }
 
-// changelogLowers reports whether the changelog says that the pay of such a date can fall since a release.
-func (p *person) changelogLowers(d date, release string) bool {
-	// A night that is cut at midnight has its lunch on the second date.
-	return p.changelogLowersDuty(d, release) || (p.WorkDate == "split" && p.changelogLowersDuty(d-1, release))
+// addCallOuts adds a call-out near the end of each standby, where releases have disagreed about its date. The random companies
+// have too few of those.
+func addCallOuts(t *attendance.Timeline, days []attendance.Day) {
+	for i := range days {
+		for _, standby := range days[i].Standby {
+			from := standby.End.Add(-time.Duration(30+i%4*40) * time.Minute)
+			until := from.Add(45 * time.Minute)
+			isNear := func(p attendance.Punch) bool { return p.At.After(from.Add(-5*time.Hour)) && p.At.Before(until.Add(5*time.Minute)) }
+			if slices.ContainsFunc(t.Punches, isNear) {
+				continue
+			}
+			t.Punches = append(t.Punches,
+				attendance.Punch{ID: attendance.ID{0xfe, byte(i), byte(from.Hour())}, Kind: productpunch.In, At: from},
+				attendance.Punch{ID: attendance.ID{0xfd, byte(i), byte(from.Hour())}, Kind: productpunch.Out, At: until})
+		}
+	}
 }
 
-func (p *person) changelogLowersDuty(d date, release string) bool {
+// movedWorkLowers reports whether the changelog explains a fall on days between which work has moved. Work that joins time away is
+// paid once, and a call-out that leaves a shift's date takes its pause along. Neither excuses work that must be approved again.
+func (p *person) movedWorkLowers(release string, before, after []attendance.Day, fall int64) bool {
+	var newlyWaiting int64
+	var isAway, hasStandby bool
+	for i := range after {
+		newlyWaiting += after[i].Totals.Unapproved - before[i].Totals.Unapproved
+		isAway = isAway || p.isAwayAtWork(dateOf(after[i].Date.Time()))
+		hasStandby = hasStandby || after[i].Totals.Standby > 0
+	}
+	rules := p.rules(dateOf(after[0].Date.Time()))
+	pause := rules.BreakRules.PaidUpTo
+	for _, required := range rules.Breaks {
+		pause = max(pause, required.Minutes)
+	}
+	losesPause := release == "0.5" && hasStandby && float64(fall) <= 60*pause
+	return newlyWaiting <= 0 && (isAway || losesPause)
+}
+
+// changelogLowers reports whether the changelog says that the pay of such a date can fall since a release.
+func (p *person) changelogLowers(d date, release string, needsApproval bool) bool {
+	// A night that is cut at midnight has its lunch on the second date.
+	return p.changelogLowersDuty(d, release, needsApproval) || (p.WorkDate == "split" && p.changelogLowersDuty(d-1, release, needsApproval))
+}
+
+func (p *person) changelogLowersDuty(d date, release string, needsApproval bool) bool {
 	duties := p.duties(d, p.rota)
 	_, absent := p.absences[d]
 	hasLunch := slices.ContainsFunc(duties, func(u duty) bool { return slices.ContainsFunc(u.slots, func(s slot) bool { return s.lunch != span{} }) })
@@ -154,5 +203,5 @@ func (p *person) changelogLowersDuty(d date, release string) bool {
 		return true
 	}
 	deductsBreaks := slices.ContainsFunc(p.rules(d).Breaks, func(b requiredBreak) bool { return b.Deduct })
-	return deductsBreaks && p.OutsideShift != nil
+	return deductsBreaks && needsApproval
 }

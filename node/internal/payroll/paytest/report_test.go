@@ -83,6 +83,10 @@ func (p *person) judge(y *day, sessions []*session) (missed bool) {
 			if latest, applies := p.latestStart(u); applies {
 				due = latest
 			}
+			inLastQuarter := 4*(shift.to-first.work.from) <= shift.to-shift.from
+			if first.out == never && inLastQuarter {
+				continue
+			}
 			if first.work.from > due {
 				y.figures.Late = 1
 				y.figures.LateBy += 60 * float64(first.work.from-due)

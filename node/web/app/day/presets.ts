@@ -46,12 +46,21 @@ function loneTaps({ sessions = [], unpaired = [] }: Report["day"]): Schemas["Sta
 
 export interface LoneTap {
   tap: Schemas["Stamp"];
-  /** The planned start of its shift. */
+  /** When the person most likely came. */
   start: string;
 }
 
+/** Within a start window, the likely arrival is the one whose shift ends with the tap. The fold has moved the shift by the tap itself. */
+function likelyArrival(shift: Schemas["PlannedShift"], tap: Schemas["Stamp"], applied: Report["applied"], zone: string): string {
+  const window = applied.find(({ rule }) => rule === "start_window");
+  if (!window?.from || !window.until) return shift.start;
+  const length = Date.parse(shift.end) - Date.parse(shift.start);
+  const wholeMinute = Date.parse(tap.at) - (Date.parse(tap.at) % 60_000);
+  return withOffset(Math.min(Math.max(wholeMinute - length, Date.parse(window.from)), Date.parse(window.until)), zone);
+}
+
 /** Finds a finished shift whose only punch lies in its last quarter, or within three hours after it and nearer than the next shift. */
-export function loneClockOut({ day }: Report): LoneTap | undefined {
+export function loneClockOut({ day, applied }: Report): LoneTap | undefined {
   const { shifts = [], sessions = [] } = day;
   for (const [i, shift] of shifts.entries()) {
     const end = Date.parse(shift.end);
@@ -61,7 +70,7 @@ export function loneClockOut({ day }: Report): LoneTap | undefined {
     const tap = loneTaps(day).find(({ at }) => earliest <= Date.parse(at) && Date.parse(at) <= latest);
     if (!tap || end > Date.now() + clockOffset()) continue;
     const attended = sessions.some((one) => one.in?.id !== tap.id && before(one.start, tap.at) && shiftAt(day, one.start) === shift);
-    if (!attended) return { tap, start: shift.start };
+    if (!attended) return { tap, start: likelyArrival(shift, tap, applied, day.zone) };
   }
   return undefined;
 }
