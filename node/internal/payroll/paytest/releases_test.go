@@ -152,7 +152,9 @@ func addCallOuts(t *attendance.Timeline, days []attendance.Day) {
 		for _, standby := range days[i].Standby {
 			from := standby.End.Add(-time.Duration(30+i%4*40) * time.Minute)
 			until := from.Add(45 * time.Minute)
-			isNear := func(p attendance.Punch) bool { return p.At.After(from.Add(-5*time.Hour)) && p.At.Before(until.Add(5*time.Minute)) }
+			isNear := func(p attendance.Punch) bool {
+				return p.At.After(from.Add(-5*time.Hour)) && p.At.Before(until.Add(5*time.Minute))
+			}
 			if slices.ContainsFunc(t.Punches, isNear) {
 				continue
 			}
