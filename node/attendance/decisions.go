@@ -107,7 +107,7 @@ func (f *folding) formerDates(s *session) []Date {
 		return []Date{punched.date, punched.workDate, f.plans[at+1].date, f.plans[at+1].workDate}
 	case s.callOut, s.plan > at && p.shift.start != p.onDuty.start:
 		return []Date{punched.date, punched.workDate}
-	case s.inShift && !s.attends:
+	case s.inShift && !s.attends && p.settings.WorkDate != BySplit:
 		return []Date{dateOfSpan(p.settings.WorkDate, interval{s.start, s.end}, p.date, p.loc)}
 	default:
 		return nil

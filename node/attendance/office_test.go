@@ -68,6 +68,17 @@ func TestAStartWindowMovesTheShift(t *testing.T) {
 	checkExamples(t, examples)
 }
 
+func TestABreakAcrossTheDayBoundarySurvivesRounding(t *testing.T) {
+	w := (&manualExample{shift: nineToSix, pattern: `"punch_rounding":{"minutes":30,"mode":"up"}`}).world(t)
+	w.punch(punch.In, onTuesday+" 03:38")
+	w.punch(punch.BreakStart, onTuesday+" 03:46")
+	w.punch(punch.BreakEnd, onTuesday+" 04:06")
+	w.punch(punch.Out, onTuesday+" 05:00")
+	if day := w.day(onMonday); day.Totals.Break != 6*60 {
+		t.Errorf("want the six minutes of the break that lie after the rounded start\n%s", w.explain(onMonday))
+	}
+}
+
 func TestNobodyIsAbsentWithinAStartWindow(t *testing.T) {
 	w := (&manualExample{shift: windowHours}).world(t)
 	for at, want := range map[string]attendance.Status{"09:29": attendance.Expected, "09:31": attendance.Absent} {

@@ -181,15 +181,15 @@ func (f *folding) pairBreaks() {
 	f.breakWithoutEnd(open)
 }
 
-// inOneSession reports whether two events lie in the same session. A linear search is enough, because it is called at
-// most once for each date.
+// inOneSession reports whether two events lie between the punches of one session, whose rounded times may be narrower. A linear
+// search is enough, because it is called at most once for each date.
 func (f *folding) inOneSession(first, second int) bool {
 	return slices.ContainsFunc(f.sessions, func(s session) bool {
 		end := s.limit
 		if s.state == SessionClosed {
-			end = s.end
+			end = max(s.end, f.events[s.out].sec)
 		}
-		return s.start <= f.events[first].sec && f.events[second].sec <= end
+		return min(s.start, f.events[s.in].sec) <= f.events[first].sec && f.events[second].sec <= end
 	})
 }
 

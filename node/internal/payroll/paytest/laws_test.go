@@ -95,13 +95,16 @@ func (r *run) plainDates(p *person) (list []date) {
 }
 
 // Exception: a trip also pays the part of its half's target that the work in that half has not reached. Under a weekly target
-// a half day has no fixed place.
+// a half day has no fixed place. Work during a trip takes the decisions of the date on which release 0.6 counted it.
 func TestLawATripOverPaidWorkChangesNoPay(t *testing.T) {
 	eachCompany(t, func(r *run, p *person) {
 		before := r.fold(p)
 		calculated := p.calculate(r.first-14, r.last+14)
 		for _, d := range r.plainDates(p) {
 			y := calculated[d]
+			if p.hasDecisionOfOtherDate(y, d) {
+				continue
+			}
 			for _, part := range []string{full, firstHalf, secondHalf} {
 				covered := y.duties[0].during(halvesOf[part])
 				worth := p.worth(y.duties[0], y.target, halvesOf[part])
@@ -116,6 +119,16 @@ func TestLawATripOverPaidWorkChangesNoPay(t *testing.T) {
 				}
 			}
 		}
+	})
+}
+
+// hasDecisionOfOtherDate reports whether a session of a date would count on another one without its shift, and a decision of
+// that other date reaches into it.
+func (p *person) hasDecisionOfOtherDate(y *day, d date) bool {
+	return slices.ContainsFunc(y.sessions, func(s *session) bool {
+		other := p.countsOn(s.work, s.day)
+		reaches := func(made decision) bool { return made.workDate == other && made.shared(s.counted) > 0 }
+		return other != d && slices.ContainsFunc(p.decisions, reaches)
 	})
 }
 
@@ -301,8 +314,10 @@ func TestLawADecisionFollowsItsWork(t *testing.T) {
 		approved := p.variant()
 		approved.decisions = nil
 		approved.punches = slices.DeleteFunc(approved.punches, func(e punch) bool { return e.kind == "break_start" || e.kind == "break_end" })
+		lacksOut := map[date]bool{}
 		for d, y := range approved.calculate(r.first-14, r.last+14) {
 			for _, s := range y.sessions {
+				lacksOut[d] = lacksOut[d] || s.out == never
 				approved.decisions = append(approved.decisions, decision{s.counted, d, true})
 			}
 		}
@@ -312,8 +327,9 @@ func TestLawADecisionFollowsItsWork(t *testing.T) {
 			r.stored.Settings[i].WorkDate = map[bool]attendance.WorkDate{true: attendance.ByStart, false: attendance.ByEnd}[r.WorkDate == "end"]
 		}
 		for d, day := range r.fold(approved) {
-			// A session without a clock-out can get another end, and so is no longer the work that was decided.
-			if day.Totals.Unapproved > 0 && !slices.Contains(day.Marks, attendance.MarkMissingOut) {
+			// A session without a clock-out can get another end, and then neither it nor the next is the work that was decided.
+			otherEnd := lacksOut[d-1] || slices.Contains(day.Marks, attendance.MarkMissingOut)
+			if day.Totals.Unapproved > 0 && !otherEnd {
 				r.fail(approved, datesOf(d-1, d+1), fmt.Sprintf("%d seconds of approved work wait again on %s", day.Totals.Unapproved, d))
 				return
 			}
@@ -322,7 +338,7 @@ func TestLawADecisionFollowsItsWork(t *testing.T) {
 }
 
 // Exception: a call-out takes the decisions of the date on which it was punched, because release 0.5 filed them there.
-// So does a very early start of a shift that begins with time away, for release 0.6.
+// Work in or just before time away takes those of the date on which release 0.6 counted it.
 func TestLawADecisionReachesNoOtherWork(t *testing.T) {
 	eachCompany(t, func(r *run, p *person) {
 		if r.OutsideShift == nil || r.WorkDate == "split" {
@@ -335,7 +351,7 @@ func TestLawADecisionReachesNoOtherWork(t *testing.T) {
 			if before[d].Totals.Worked+before[d].Totals.Unapproved == 0 || len(before[d-1].Standby)+len(before[d].Standby)+len(before[d+1].Standby) > 0 {
 				continue
 			}
-			if p.isAwayAtWork(d + 1) {
+			if p.isAwayAtWork(d+1) || (p.isAwayAtWork(d-1) && r.WorkDate != "start") {
 				continue
 			}
 			decided := undecided.variant()

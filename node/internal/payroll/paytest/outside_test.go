@@ -82,7 +82,7 @@ func (p *person) formerDates(s *session) (dates []date) {
 		if s.callOut && p.leadsUpTo(s, punched+1) {
 			add(punched + 1)
 		}
-	case s.inShift && !s.attends:
+	case s.inShift && !s.attends && p.WorkDate != "split":
 		dates = []date{p.countsOn(s.work, s.day)}
 	}
 	return dates

@@ -120,6 +120,9 @@ func (p *person) beyondTargets(d date, rule tier, all days) (minutes float64) {
 		if near == d && rule.Basis == restDay && y.isRestDay {
 			minutes += y.away
 		}
+		if p.absences[near].part == "rest" && y.timeOff > 0 && rule.Basis == "target" {
+			continue // The absence tops the day up to its target, so no work lies beyond that.
+		}
 		for i, t := range y.paid {
 			if p.dateAt(t) == d && hasTarget {
 				minutes += min(1, max(0, float64(i+1)-y.clockTarget-rule.After))

@@ -224,6 +224,11 @@ func (p *person) sessions() (list []*session, loneOuts []instant) {
 
 // begins returns the instant from which clock-ins belong to a date.
 func (p *person) begins(d date) instant {
+	usual := p.at(d, 4*hour)
+	return min(max(p.beginsBetweenShifts(d), usual-11*hour), usual+11*hour)
+}
+
+func (p *person) beginsBetweenShifts(d date) instant {
 	earliest, latest := instant(0), never
 	if u := p.dutyFrom(d-1, p.rota); u.slots != nil {
 		earliest = u.planned.to + u.window + 3*hour
