@@ -2,6 +2,7 @@ package crdb
 
 import (
 	"context"
+	"fmt"
 	"time"
 
 	"github.com/jackc/pgx/v5"
@@ -14,7 +15,7 @@ import (
 
 // hasFigures holds if the figures in the row d describe its document. Release 0.5 leaves them as they are, both when it writes
 // another revision and when an erasure strips the document, which empties the digest of the rules.
-const hasFigures = `(d.figures_revision = d.revision AND d.rules <> '')`
+var hasFigures = fmt.Sprintf(`(d.figures_revision = d.revision AND d.rules <> '' AND (d.figures_flags & %[1]d) <> %[1]d)`, days.AttendedNoShow)
 
 // figureArrays are the columns of days.StoredFigures for the days of a fold. A day without figures gets the revision 0.
 type figureArrays struct {
@@ -35,7 +36,7 @@ func (a *figureArrays) add(d *timesheet.NewDay) {
 }
 
 // summedDaysSQL adds up each person's days that have the same flags. A day without figures is a row of its own, with its document.
-const summedDaysSQL = `SELECT d.employee_id, CASE WHEN ` + hasFigures + ` THEN '' ELSE d.document END, coalesce(d.figures_flags, 0),
+var summedDaysSQL = `SELECT d.employee_id, CASE WHEN ` + hasFigures + ` THEN '' ELSE d.document END, coalesce(d.figures_flags, 0),
 		count(*), coalesce(sum(d.late_seconds), 0)::int8, coalesce(sum(d.overtime_seconds), 0)::int8
 	FROM days AS d WHERE HERE(d) AND d.employee_id = ANY ($4::text[]) AND d.work_date BETWEEN $5 AND $6 GROUP BY 1, 2, 3`
 

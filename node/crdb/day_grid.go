@@ -11,12 +11,13 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/internal/days"
+	"github.com/punchclock/punchclock/node/internal/days/summary"
 	"github.com/punchclock/punchclock/node/internal/people/employment"
 	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/timesheet"
 )
 
-// hasException holds for the days in which days.ExceptionsOf finds something. It repeats the predicate of the partial index
+// hasException holds for the days in which summary.ExceptionsOf finds something. It repeats the predicate of the partial index
 // days_exceptions. Users' text cannot match it, because JSON escapes their quotes.
 const hasException = `(status = 'absent' OR (strpos(document, '"marks":[') > 0 AND strpos(document, '"marks":["corrected"]') = 0
     AND strpos(document, '"marks":["worked_on_holiday"]') = 0 AND strpos(document, '"marks":["corrected","worked_on_holiday"]') = 0))`
@@ -92,11 +93,11 @@ func (v *companyView) gridEntries(ctx context.Context, q *days.GridQuery, lastRa
 
 // ofKind narrows hasException to one kind. It searches for a mark as an element of a list, which is much cheaper than
 // parsing each document. A status of the same name follows a colon, so it does not match.
-func ofKind(kind days.Exception) string {
+func ofKind(kind summary.Exception) string {
 	switch kind {
-	case "", days.AnyException:
+	case "", summary.AnyException:
 		return ""
-	case days.Absent:
+	case summary.Absent:
 		return ` AND d.status = 'absent'`
 	default:
 		var found []string

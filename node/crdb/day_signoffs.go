@@ -128,7 +128,7 @@ func (db app) RunSheets(ctx context.Context, home, company string, of change.Run
 		if s := sheets[i].SignOff; s != nil {
 			sheets[i].SignerName = s.SignerName(names)
 		}
-		if err := sheets[i].AddAdjustments(of.Run, adjusted[i].Adjustments); err != nil {
+		if err := sheets[i].Finish(of.Run, adjusted[i].Adjustments); err != nil {
 			return nil, err
 		}
 	}

@@ -52,33 +52,67 @@ func (db *DB) LeaveRequests(ctx context.Context, home string, q leave.Query) (li
 
 // LeaveAccount reads the leave of the span's employee.
 func (db *DB) LeaveAccount(ctx context.Context, home string, s board.Span) (a *leave.Account, err error) {
-	return db.readLeave(ctx, home, s, false)
+	accounts, err := db.readLeave(ctx, home, s.Company, []leaveRead{{Span: timesheet.Span{Employee: s.Employee, From: s.From, To: s.To}}})
+	if err != nil {
+		return nil, err
+	}
+	return accounts[0], nil
 }
 
-func (db *DB) readLeave(ctx context.Context, home string, s board.Span, worked bool) (a *leave.Account, err error) {
-	_, err = db.readCompany(ctx, home, s.Company, board.Look{Fresh: true}, func(ctx context.Context, v *companyView) (err error) {
+// leaveRead names the dates of one person's account, and says whether it needs the hours worked.
+type leaveRead struct {
+	timesheet.Span
+	worked bool
+}
+
+func (db *DB) readLeave(ctx context.Context, home, company string, reads []leaveRead) (accounts []*leave.Account, err error) {
+	_, err = db.readCompany(ctx, home, company, board.Look{Fresh: true}, func(ctx context.Context, v *companyView) (err error) {
 		if err := v.refuseIfMoving(time.Minute); err != nil {
 			return err
 		}
-		a, err = db.leaveAccount(ctx, v.last(), s, worked)
+		accounts, err = db.leaveAccounts(ctx, v.last(), reads)
 		return err
 	})
-	return a, err
+	return accounts, err
 }
 
 func (db *DB) leaveAccount(ctx context.Context, v *companyView, s board.Span, worked bool) (*leave.Account, error) {
-	a := &leave.Account{Company: leave.DefaultPolicy()}
-	set := v.queueRules()
-	into(&a.Pending, v.scanLeave, v.queue(leaveSQL+`r.employee_id = $4 AND r.state = 'pending'`, s.Employee))
-	v.queueDocument(change.AllowancesDocument, &a.Company)
-	v.queueEmployeeDocument(s.Employee, change.AllowancesDocument, &a.Personal)
-	v.queueEmployeeDocument(s.Employee, closingDocument, &a.Closing)
-	v.queueKeptFrom(&a.KeptFrom)
-	v.queueBalanceEntries([]string{s.Employee}, func(e *ledger.Listed) { a.Entries = append(a.Entries, e.Entry) })
-	if worked {
-		a.Worked = v.queueWorked(s)
+	accounts, err := db.leaveAccounts(ctx, v, []leaveRead{{timesheet.Span{Employee: s.Employee, From: s.From, To: s.To}, worked}})
+	if err != nil {
+		return nil, err
 	}
-	members, err := db.rotaMembers(ctx, v, s, []board.Person{{Employee: s.Employee}})
+	return accounts[0], nil
+}
+
+// leaveAccounts reads the accounts of different people in one round trip. They share the reads of the company's rules.
+func (db *DB) leaveAccounts(ctx context.Context, v *companyView, reads []leaveRead) ([]*leave.Account, error) {
+	accounts := make([]*leave.Account, len(reads))
+	byEmployee := make(map[string]*leave.Account, len(reads))
+	employees := make([]string, len(reads))
+	spans := make([]timesheet.Span, len(reads))
+	for i, read := range reads {
+		a := new(leave.Account)
+		into(&a.Pending, v.scanLeave, v.queue(leaveSQL+`r.employee_id = $4 AND r.state = 'pending'`, read.Employee))
+		v.queueEmployeeDocument(read.Employee, change.AllowancesDocument, &a.Personal)
+		v.queueEmployeeDocument(read.Employee, closingDocument, &a.Closing)
+		if read.worked {
+			a.Worked = v.queueWorked(read.Span)
+		}
+		accounts[i] = a
+		byEmployee[read.Employee] = a
+		employees[i] = read.Employee
+		spans[i] = read.Span
+	}
+	policy := leave.DefaultPolicy()
+	var keptFrom attendance.Date
+	set := v.queueRules()
+	v.queueDocument(change.AllowancesDocument, &policy)
+	v.queueKeptFrom(&keptFrom)
+	v.queueBalanceEntries(employees, func(e *ledger.Listed) {
+		a := byEmployee[e.Employee]
+		a.Entries = append(a.Entries, e.Entry)
+	})
+	rows, err := db.timelines(ctx, v, spans)
 	if err != nil {
 		return nil, err
 	}
@@ -86,9 +120,13 @@ func (db *DB) leaveAccount(ctx context.Context, v *companyView, s board.Span, wo
 	if err != nil {
 		return nil, err
 	}
-	a.Year = a.Company.YearStarts.YearOf(s.To)
-	a.SetCalendar(leave.NewCalendar(members[0].Timeline, rules))
-	return a, nil
+	for i, a := range accounts {
+		a.Company = policy
+		a.KeptFrom = keptFrom
+		a.Year = policy.YearStarts.YearOf(spans[i].To)
+		a.SetCalendar(leave.NewCalendar(rows[i].Timeline, rules))
+	}
+	return accounts, nil
 }
 
 // LeaveDays implements store.Store.

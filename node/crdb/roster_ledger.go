@@ -14,6 +14,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/leave/ledger"
 	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/internal/store/storedrules"
+	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 // Each payout, manual entry and opening balance is one of a person's documents, named by its id.
@@ -80,27 +81,51 @@ func (db app) Payouts(ctx context.Context, home string, q store.PayoutQuery) (li
 	return list, err
 }
 
-// LeaveLedger implements store.Store. How much must be read depends on the rules, so it reads a second time if they have
-// carry-over, accrual by hours worked, or a year that does not start in January.
+// LeaveLedger implements store.Store.
 func (db app) LeaveLedger(ctx context.Context, home string, s board.Span, today attendance.Date) (*leave.Account, error) {
-	date := s.To
-	s.From = leave.NewYear(date.Time().Year())
-	s.To = leave.NewYear(date.Time().Year()+1) - 1
-	a, err := db.readLeave(ctx, home, s, false)
+	accounts, err := db.LeaveLedgers(ctx, home, leave.LedgerQuery{Company: s.Company, Employees: []string{s.Employee}, Date: s.To, Today: today})
 	if err != nil {
 		return nil, err
 	}
-	a.Today = today
-	a.Year = a.Company.YearStarts.YearOf(date)
-	last := min(a.Company.YearStarts.Last(a.Year), attendance.MaxDate)
-	if from, worked := a.Reach(); from < s.From || last > s.To || worked {
-		s.From = from
-		s.To = last
-		if a, err = db.readLeave(ctx, home, s, worked); err == nil {
-			a.Today = today
+	return accounts[0], nil
+}
+
+// LeaveLedgers implements store.Store. How much must be read depends on the rules, so it reads a second time if they have
+// carry-over, accrual by hours worked, or a year that does not start in January.
+func (db app) LeaveLedgers(ctx context.Context, home string, q leave.LedgerQuery) ([]*leave.Account, error) {
+	reads := make([]leaveRead, len(q.Employees))
+	for i, employee := range q.Employees {
+		year := q.Date.Time().Year()
+		reads[i].Span = timesheet.Span{Employee: employee, From: leave.NewYear(year), To: leave.NewYear(year+1) - 1}
+	}
+	accounts, err := db.readLeave(ctx, home, q.Company, reads)
+	if err != nil {
+		return nil, err
+	}
+
+	var wider []leaveRead
+	var places []int
+	for i, a := range accounts {
+		a.Today = q.Today
+		a.Year = a.Company.YearStarts.YearOf(q.Date)
+		last := min(a.Company.YearStarts.Last(a.Year), attendance.MaxDate)
+		if from, worked := a.Reach(); from < reads[i].From || last > reads[i].To || worked {
+			wider = append(wider, leaveRead{timesheet.Span{Employee: q.Employees[i], From: from, To: last}, worked})
+			places = append(places, i)
 		}
 	}
-	return a, err
+	if len(wider) == 0 {
+		return accounts, nil
+	}
+	again, err := db.readLeave(ctx, home, q.Company, wider)
+	if err != nil {
+		return nil, err
+	}
+	for i, a := range again {
+		a.Today = q.Today
+		accounts[places[i]] = a
+	}
+	return accounts, nil
 }
 
 // InLieu implements store.Store.
@@ -152,7 +177,7 @@ func (l *factLoader) loadBalance(ctx context.Context, n *change.NeedsBalance) er
 }
 
 // queueWorked reads the seconds worked by date. An adjustment counts on the date that it corrects.
-func (v *companyView) queueWorked(s board.Span) map[attendance.Date]int64 {
+func (v *companyView) queueWorked(s timesheet.Span) map[attendance.Date]int64 {
 	const columns = `SELECT t.work_date, t.document FROM `
 	const where = ` AS t WHERE HERE(t) AND t.employee_id = $4 AND t.work_date BETWEEN $5 AND $6`
 	worked := make(map[attendance.Date]int64)

@@ -12,6 +12,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/node/feed"
 	"github.com/punchclock/punchclock/node/internal/store/compact"
 	"github.com/punchclock/punchclock/node/punch"
@@ -72,7 +73,7 @@ func (l *leaver) readings() (all []string) {
 	}
 	var worked map[attendance.Date]int64
 	_, err := l.readCompany(l.ctx, home, l.company, board.Look{Fresh: true}, func(_ context.Context, v *companyView) error {
-		worked = v.queueWorked(board.Span{Scope: board.Scope{Employee: l.id}, From: l.date, To: l.date})
+		worked = v.queueWorked(timesheet.Span{Employee: l.id, From: l.date, To: l.date})
 		return nil
 	})
 	if add(worked, err); worked[l.date] != 9*3600 {

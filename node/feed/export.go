@@ -14,6 +14,7 @@ import (
 	"github.com/go-json-experiment/json"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/days/summary"
 	"github.com/punchclock/punchclock/node/internal/files/table"
 	"github.com/punchclock/punchclock/node/internal/leave/ledger"
 	"github.com/punchclock/punchclock/node/punch"
@@ -259,18 +260,12 @@ func (e *Export) totals(ctx context.Context, w *rowWriter, flush func() error) e
 		return err
 	}
 	var total wireTotal
-	var days []attendance.Day // at most as many as the dates
+	var sum summary.Summary
 	done := func() error {
 		if total.Employee == "" {
 			return nil
 		}
-		adjusted := total.Period
-		total.Period = attendance.Sum(days)
-		total.AdjustedWorked = adjusted.Worked
-		total.Adjust(adjusted.Totals, adjusted.WorkedRounded, adjusted.Premiums)
-		total.AbsenceTotals = attendance.AddAbsences(total.AbsenceTotals, adjusted.AbsenceTotals)
-		total.OvertimeRates = attendance.AddOvertime(total.OvertimeRates, adjusted.OvertimeRates)
-		total.Shares = attendance.AddShares(total.Shares, adjusted.Shares)
+		total.Period = sum.Period
 		total.CompleteUntil = e.Complete.Dates[e.To]
 		total.Payouts = payouts[total.Employee]
 		delete(payouts, total.Employee)
@@ -280,26 +275,22 @@ func (e *Export) totals(ctx context.Context, w *rowWriter, flush func() error) e
 		if row.Employee != total.Employee {
 			err = done()
 			total = wireTotal{Employee: row.Employee}
-			days = days[:0]
+			sum = summary.Summary{}
 			if b := d.balance; b != nil {
 				total.Flexitime = b.Seconds
 				total.FlexitimeUncounted = &b.Uncounted
 			}
 		}
 		if row.Adjustment == 0 {
-			// The sum needs none of these lists, and they can be large.
-			d.Sessions = nil
-			d.Breaks = nil
-			d.Unpaired = nil
-			d.Switches = nil
-			days = append(days, d.Day)
-		} else {
-			total.Adjustments++
-			total.Adjust(d.Totals.Upgraded(d.Adjusted.Inputs.FoldVersion), d.WorkedRounded, d.Premiums)
-			total.AbsenceTotals = attendance.AddAbsences(total.AbsenceTotals, d.AbsenceTotals)
-			total.OvertimeRates = attendance.AddOvertime(total.OvertimeRates, d.OvertimeRates)
-			total.Shares = attendance.AddShares(total.Shares, d.Shares)
+			sum.Add(summary.OfDay(&d.Day))
+			return err
 		}
+		total.Adjustments++
+		total.AdjustedWorked += d.Totals.Worked
+		sum.Add(summary.OfPay(attendance.Period{
+			Totals: d.Totals.Upgraded(d.Adjusted.Inputs.FoldVersion), WorkedRounded: d.WorkedRounded,
+			Premiums: d.Premiums, AbsenceTotals: d.AbsenceTotals, OvertimeRates: d.OvertimeRates, Shares: d.Shares,
+		}))
 		return err
 	}, func() error { return w.flush(flush) })
 	if err == nil {

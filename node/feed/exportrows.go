@@ -7,6 +7,7 @@ import (
 	"github.com/go-json-experiment/json/jsontext"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/days/summary"
 	"github.com/punchclock/punchclock/node/internal/leave/ledger"
 	"github.com/punchclock/punchclock/node/punch"
 )
@@ -73,7 +74,7 @@ func (w *rowWriter) day(row *DayRow, d *attendance.Day) error {
 		row.Date.String(), row.Employee, strconv.FormatInt(row.Revision, 10), string(d.Status), strings.Join(marks, " "), d.Zone,
 		strings.Join(shifts, " "), strconv.FormatBool(d.Provisional), stamp(d.Complete.Until), strconv.Itoa(d.Inputs.Punches),
 	}
-	cells = append(cells, totalCells(d.Totals, d.Rounding.Round(d.Totals.Worked), d.Premiums)...)
+	cells = append(cells, totalCells(d.Totals, summary.OfDay(d).WorkedRounded, d.Premiums)...)
 	cells = append(cells, laterTotalCells(d.Totals.Upgraded(d.Inputs.FoldVersion), d.AbsenceTotals, d.OvertimeRates)...)
 	return w.cells(append(cells, optionalCell(&d.Totals.Holiday), optionalCell(&d.Totals.HolidayWorked)))
 }

@@ -151,6 +151,15 @@ func (b *backend) factsOfOtherTimesheet(c *call, home region.Name, what change.C
 		return facts, err
 	}
 
+	if len(needs.Days) > 0 {
+		if err := b.require(withStore); err != nil {
+			return nil, err
+		}
+		if facts.Days, err = b.DayFolds(c.ctx, string(home), c.caller.Company, needs.Days); err != nil {
+			return nil, err
+		}
+	}
+
 	var employee string
 	switch what := what.(type) {
 	case change.Correction:

@@ -20,8 +20,8 @@ func (a *API) answerApplied(c *call, how roster.Change, what change.Change) (rep
 	return reply{status: http.StatusNoContent}, err
 }
 
-// applyToTimesheet makes a change to corrections or periods, as the caller.
-func (a *API) applyToTimesheet(c *call, home string, what change.Change) (*change.Plan, error) {
-	request := &change.Request{Change: roster.Change{Company: c.caller.Company}, By: c.by(), Home: region.Name(home)}
+// applyToTimesheet makes a change to corrections or periods, as the caller. seen is change.Request.Seen.
+func (a *API) applyToTimesheet(c *call, home, seen string, what change.Change) (*change.Plan, error) {
+	request := &change.Request{Change: roster.Change{Company: c.caller.Company}, By: c.by(), Home: region.Name(home), Seen: seen}
 	return a.store.changeTimesheet(c, request, what)
 }

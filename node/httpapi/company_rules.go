@@ -46,6 +46,7 @@ func (a *API) addCountryHolidays(c *call) (reply, error) {
 		Dates    holidays.Dates `json:"dates"`
 		Site     string         `json:"site"`
 		RestDays *bool          `json:"rest_days"`
+		LastYear bool           `json:"last_year"`
 	}
 	p := c.parameters("impact")
 	preview := p.flag("impact")
@@ -71,7 +72,7 @@ func (a *API) addCountryHolidays(c *call) (reply, error) {
 	if err != nil {
 		return reply{}, err
 	}
-	list := settings.List{Place: place, Dates: dates, RestDays: w.RestDays == nil || *w.RestDays}
+	list := settings.List{Place: place, Dates: dates, RestDays: w.RestDays == nil || *w.RestDays, LastYear: w.LastYear}
 	var draft settings.Draft
 	var calendar string
 	how := roster.Change{Today: co.today(), Rebuild: true, DryRun: preview}
@@ -86,7 +87,7 @@ func (a *API) addCountryHolidays(c *call) (reply, error) {
 		return draft, err
 	}))
 	body := map[string]any{"calendar": calendar, "added": len(draft.Holidays)}
-	if missing := settings.MissingYears(place, how.Today); len(missing) > 0 {
+	if missing := settings.MissingYears(list, how.Today); len(missing) > 0 {
 		body["missing_years"] = missing
 	}
 	if !list.RestDays && len(place.SpecialDays()) > 0 {

@@ -9,6 +9,7 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/internal/days"
+	"github.com/punchclock/punchclock/node/internal/days/summary"
 	"github.com/punchclock/punchclock/node/internal/payroll"
 	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
@@ -43,15 +44,14 @@ type wireTotals struct {
 }
 
 func newWireTotals(co *company, p *board.Person, s *board.Span) wireTotals {
-	folded := make([]attendance.Day, len(p.Days))
+	var sum summary.Summary
 	for i := range p.Days {
-		folded[i] = p.Days[i].Day
+		sum.Add(summary.OfDay(&p.Days[i].Day))
 	}
 	w := wireTotals{
-		Employee: p.Employee, Name: p.Name, Team: p.Team, Period: attendance.Sum(folded), NotFolded: int(s.To-s.From) + 1 - len(folded),
+		Employee: p.Employee, Name: p.Name, Team: p.Team, Period: sum.Period, NotFolded: int(s.To-s.From) + 1 - sum.Days,
 		Adjustments: make([]wireAdjustment, len(p.Adjustments)),
 	}
-	w.CompleteUntil = time.Time{} // the response states this once, for all employees
 	loc := co.location(s.To)
 	for i, a := range p.Adjustments {
 		w.Adjustments[i] = wireAdjustment{a.Period, a.WorkDate, days.LocalTime(a.MadeAt, loc), jsontext.Value(a.Document)}

@@ -9,6 +9,7 @@ import (
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/internal/days"
 	"github.com/punchclock/punchclock/node/internal/days/direction"
+	"github.com/punchclock/punchclock/node/internal/days/summary"
 	"github.com/punchclock/punchclock/node/internal/people"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
@@ -46,8 +47,8 @@ type wireBoardRow struct {
 	Folded   bool                 `json:"folded"`
 	Revision int64                `json:"revision,omitzero"`
 
-	Job        string           `json:"job,omitempty"`
-	Exceptions []days.Exception `json:"exceptions,omitempty"`
+	Job        string              `json:"job,omitempty"`
+	Exceptions []summary.Exception `json:"exceptions,omitempty"`
 }
 
 // wireBoardRunning describes an open session, which a day's totals leave out. It does not depend on the time of the
@@ -184,7 +185,7 @@ func newWireBoardRow(r *board.Row, silent func(*attendance.Day) []wireSource) wi
 	w.Site = d.Site
 	w.Zone = d.Zone
 	w.Job = currentJob(d)
-	w.Exceptions = days.ExceptionsOf(d)
+	w.Exceptions = summary.ExceptionsOf(d)
 	w.Status = d.Status
 	w.Marks = d.Marks
 	w.Standby = d.Standby

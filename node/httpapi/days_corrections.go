@@ -46,7 +46,10 @@ func (a *API) correct(c *call) (reply, error) {
 			return reply{}, err
 		}
 	}
-	return a.answerCorrection(c, func(home string) (change.Change, error) {
+	if w.Version != "" && w.Employee == "" {
+		return reply{}, punch.InvalidField("version", "needs an employee, because it is the version of one person's day")
+	}
+	return a.answerCorrection(c, w.Version, func(home string) (change.Change, error) {
 		loc, err := a.zoneOfCorrection(c, home, &w)
 		if err != nil {
 			return nil, err
@@ -59,14 +62,14 @@ func (a *API) correct(c *call) (reply, error) {
 }
 
 // answerCorrection applies the correction or the decision that translate returns, and responds with the correction's state.
-func (a *API) answerCorrection(c *call, translate func(home string) (change.Change, error)) (reply, error) {
+func (a *API) answerCorrection(c *call, seen string, translate func(home string) (change.Change, error)) (reply, error) {
 	var plan *change.Plan
 	err := a.store.AtHome(c.ctx, c.caller.Company, func(home string) error {
 		what, err := translate(home)
 		if err != nil {
 			return err
 		}
-		if plan, err = a.applyToTimesheet(c, home, what); err != nil {
+		if plan, err = a.applyToTimesheet(c, home, seen, what); err != nil {
 			return err
 		}
 		a.deps.Corrected(region.Name(home), c.caller.Company, &plan.Correction)
@@ -113,7 +116,7 @@ func (a *API) decide(c *call) (reply, error) {
 	if d.Decision, d.Reason, err = correction.ParseDecision(w.Decision, w.Reason); err != nil {
 		return reply{}, err
 	}
-	return a.answerCorrection(c, func(string) (change.Change, error) { return change.CorrectionDecision(d), nil })
+	return a.answerCorrection(c, "", func(string) (change.Change, error) { return change.CorrectionDecision(d), nil })
 }
 
 // correctionsPage returns the correction after which a page begins, and the size of the page.

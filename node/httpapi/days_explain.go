@@ -7,6 +7,7 @@ import (
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/days"
+	"github.com/punchclock/punchclock/node/internal/days/inbox"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/timesheet"
 )
@@ -29,7 +30,8 @@ func (a *API) explainDay(c *call) (reply, error) {
 	var body struct {
 		days.Explanation
 		wireComplete
-		May []change.Deed `json:"may"`
+		May     []change.Deed `json:"may"`
+		Version string        `json:"version"`
 	}
 	allowed, err := a.allowed(c, board.Look{Fresh: true}, employee)
 	if err != nil {
@@ -46,6 +48,7 @@ func (a *API) explainDay(c *call) (reply, error) {
 		if err != nil {
 			return err
 		}
+		body.Version = inbox.Version(&body.Explanation.Explanation)
 		co.fill(&body.Day)
 		body.wireComplete = co.complete(date)
 		names, err := a.store.SourceNames(c.ctx, home, c.caller.Company, board.Look{})

@@ -9,6 +9,7 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/internal/days"
+	"github.com/punchclock/punchclock/node/internal/days/summary"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/timesheet"
 )
@@ -29,9 +30,9 @@ type wireGrid struct {
 // gridQuery reads everything but the dates, whose defaults depend on the company. It asks for one person more than the
 // page holds, to learn whether there is a next page.
 func (c *call) gridQuery(p *parameters) *days.GridQuery {
-	q := &days.GridQuery{Scope: c.scope(p), Search: p.text("search"), Filter: days.Exception(p.text("filter")), Limit: p.limit(maxGridPage) + 1}
+	q := &days.GridQuery{Scope: c.scope(p), Search: p.text("search"), Filter: summary.Exception(p.text("filter")), Limit: p.limit(maxGridPage) + 1}
 	if q.Filter != "" && !q.Filter.IsFilter() {
-		p.fail(punch.InvalidField("filter", "must be any, %s, or one of %v", days.AwaitingApproval, days.Exceptions))
+		p.fail(punch.InvalidField("filter", "must be any, %s, or one of %v", summary.AwaitingApproval, summary.Exceptions))
 	}
 	if id := p.text("employee"); id != "" {
 		if !punch.ValidEmployee(id) {

@@ -3965,6 +3965,78 @@ paths:
               schema: {$ref: "#/components/schemas/Grid"}
         "304": {$ref: "#/components/responses/NotModified"}
         default: {$ref: "#/components/responses/Refused"}
+  /v1/waiting-time:
+    get:
+      operationId: listWaitingTime
+      tags: [Corrections]
+      summary: Days whose time outside the shifts waits for approval
+      description: |
+        The days that are marked `unapproved_time`, by date and employee. Each is calculated afresh, so a day that has just been
+        decided is left out, and a page may be short. The manager of a team reads that team's days.
+      parameters:
+        - name: from
+          in: query
+          description: The first work date, at most 371 dates before `to`. By default the last 62 dates and all open runs are covered.
+          schema: {type: string, format: date}
+        - {name: to, in: query, description: The last work date; tomorrow by default., schema: {type: string, format: date}}
+        - {$ref: "#/components/parameters/Team"}
+        - {$ref: "#/components/parameters/SiteFilter"}
+        - name: minutes
+          in: query
+          description: 1 also lists the days of open runs that have too few minutes to be marked.
+          schema: {type: integer, enum: [1]}
+        - {$ref: "#/components/parameters/Cursor"}
+        - {name: limit, in: query, description: Days per page., schema: {type: integer, minimum: 1, maximum: 1000, default: 100}}
+        - {$ref: "#/components/parameters/IfNoneMatch"}
+      responses:
+        "200":
+          description: A page of days.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/WaitingTime"}
+        "304": {$ref: "#/components/responses/NotModified"}
+        default: {$ref: "#/components/responses/Refused"}
+  /v1/waiting-time/sum:
+    get:
+      operationId: sumWaitingTime
+      tags: [Corrections]
+      summary: How much time waits for approval
+      description: The sum of all pages of `/v1/waiting-time`, for at most 155,000 days.
+      parameters:
+        - {name: from, in: query, description: "As in `/v1/waiting-time`.", schema: {type: string, format: date}}
+        - {name: to, in: query, description: "As in `/v1/waiting-time`.", schema: {type: string, format: date}}
+        - {$ref: "#/components/parameters/Team"}
+        - {$ref: "#/components/parameters/SiteFilter"}
+        - {$ref: "#/components/parameters/IfNoneMatch"}
+      responses:
+        "200":
+          description: The sum.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/WaitingSum"}
+        "304": {$ref: "#/components/responses/NotModified"}
+        default: {$ref: "#/components/responses/Refused"}
+  /v1/waiting-time/decisions:
+    post:
+      operationId: decideWaitingTime
+      tags: [Corrections]
+      summary: Approve or decline the time of up to 1,000 days
+      description: |
+        Decides all undecided time of each day that still has the given `version`, and lists the other days. It stores the same
+        notes as `POST /v1/corrections`, 50 days in each transaction. After a failure some days may be decided, so repeat the
+        request with the same `id`. Those days then count as `decided` again, and nothing is stored twice.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/TimeDecision"}
+      responses:
+        "200":
+          description: Every day is either decided or listed.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/DecidedTime"}
+        default: {$ref: "#/components/responses/Refused"}
   /v1/webhooks:
     get:
       operationId: listWebhooks
@@ -4454,6 +4526,7 @@ components:
           type: string
           enum: [observed, actual, both]
           description: Which day counts when a holiday has a substitute day. The default is `observed`, the substitute.
+        last_year: {type: boolean, description: Also adds the holidays of the year before this one.}
         rest_days:
           type: boolean
           description: |
@@ -4474,14 +4547,23 @@ components:
     Impact:
       type: object
       description: |
-        What a change would do to people's days. A day is one date of one person. A change without an end is followed from the
-        company's first recorded day to yesterday. The comparison stops after about 100,000 days, 1,000 people or 10 seconds.
+        What a change would do to people's days. A day is one date of one person. A change of the rules, or one without an
+        end, is followed from the company's first recorded day until eight weeks after today or after its own beginning. The open
+        periods are compared first, then leave balances, the dates ahead and the closed periods. The comparison stops after about 100,000 days, 1,000 people or 10 seconds.
       required: [days, people, closed_days, checked_days, checked_people, exact]
       properties:
         days: {type: integer, description: "The days whose status, marks or hours would change."}
         people: {type: integer}
         closed_days: {type: integer, description: Those of the days that lie in closed periods.}
+        days_ahead: {type: integer, description: Those of the days that lie in open periods from today on.}
         checked_days: {type: integer}
+        checked_from: {type: string, format: date, description: From this date to `checked_to` every day that can change was compared.}
+        checked_to: {type: string, format: date}
+        unchecked_past: {type: boolean, description: The comparison stopped early and the change also concerns dates before today.}
+        continues: {type: boolean, description: The change also applies after the weeks that the comparison looks ahead.}
+        total: {$ref: "#/components/schemas/ImpactTotal"}
+        total_ahead: {$ref: "#/components/schemas/ImpactTotal"}
+        closed_total: {$ref: "#/components/schemas/ImpactTotal"}
         checked_people: {type: integer}
         exact: {type: boolean, description: False if the comparison stopped early. The counts are then lower bounds.}
         changes:
@@ -4494,7 +4576,9 @@ components:
           items: {$ref: "#/components/schemas/PersonImpact"}
     PersonImpact:
       type: object
-      description: "`before` and `after` add up only the days that differ, which lie from `from` to `to`."
+      description: |
+        `before` and `after` add up only the days that differ, which lie from `from` to `to`, and are not rounded. `pay` predicts the
+        export for those of the days that are past or closed, and `ahead` has the others.
       required: [employee, days, before, after]
       properties:
         employee: {type: string}
@@ -4504,6 +4588,8 @@ components:
         to: {type: string, format: date}
         before: {$ref: "#/components/schemas/ImpactFigures"}
         after: {$ref: "#/components/schemas/ImpactFigures"}
+        pay: {$ref: "#/components/schemas/ImpactDifference"}
+        ahead: {$ref: "#/components/schemas/ImpactDifference"}
         balances:
           type: array
           description: The leave that remains at the end of a leave year. `before` is absent if the person has no allowance yet.
@@ -4529,6 +4615,35 @@ components:
               end: {type: string}
               kind: {type: string}
         more_removed: {type: integer}
+    ImpactDifference:
+      type: object
+      required: [days, columns]
+      properties:
+        days: {type: integer}
+        columns:
+          type: object
+          description: |
+            The amounts of `/v1/payroll/export` that would change, such as `overtime_hours:1.5`, in hours or days and after rounding.
+            Each adds up only the days that differ. `waiting_hours` is the flagged time that waits for approval.
+          additionalProperties:
+            type: object
+            required: [before, after]
+            properties:
+              before: {type: number}
+              after: {type: number}
+        exceptions:
+          type: object
+          description: How many days would gain each mark, or become `absent`.
+          additionalProperties: {type: integer}
+    ImpactTotal:
+      description: "The sum of `pay` in `changes` (`total`), of their `ahead` (`total_ahead`), or of `closed_changes` (`closed_total`)."
+      allOf:
+        - {$ref: "#/components/schemas/ImpactDifference"}
+        - type: object
+          required: [people]
+          properties:
+            people: {type: integer}
+            unusual: {type: array, description: "The people whose change differs from the rest's, the most different first.", items: {type: string}}
     ImpactFigures:
       type: object
       required: [worked_seconds, overtime_seconds, premium_seconds, time_off_seconds, standby_seconds, target_seconds, shifts]
@@ -4642,6 +4757,11 @@ components:
         by_seconds: {type: integer, description: Negative for a clock that was ahead.}
         job: {type: string, pattern: "^[A-Za-z0-9._-]{0,64}$", description: "For `add` and `rekind`: the job that begins with the punch, which is no `out`."}
         reason: {type: string, minLength: 1, maxLength: 500}
+        version:
+          type: string
+          description: >-
+            The `version` of the day's explanation. If the day has another one by now, the correction is a conflict in this field.
+            Nodes of 0.6 refuse the member.
     Corrections:
       type: object
       required: [corrections, more]
@@ -4869,6 +4989,7 @@ components:
         outstanding: {type: array, items: {$ref: "#/components/schemas/Source"}}
         more_outstanding: {type: integer}
         may: {$ref: "#/components/schemas/Deeds"}
+        version: {type: string, description: A correction can name this to be refused if the day has changed since.}
     ExplainedPunch:
       allOf:
         - {$ref: "#/components/schemas/Stamp"}
@@ -5890,6 +6011,7 @@ components:
             adjusted_seconds: {type: integer, description: The part of the worked time that corrects closed periods.}
             standby_seconds: {type: integer, description: The length of standby shifts. Not part of the worked time.}
             unapproved_seconds: {type: integer, description: Time on these dates that waits for approval. The export does not pay it.}
+            waiting_seconds: {$ref: "#/components/schemas/WaitingSeconds"}
     AttendanceReport:
       allOf:
         - {$ref: "#/components/schemas/ReportCoverage"}
@@ -6710,6 +6832,7 @@ components:
         adjustment_seconds: {type: integer, description: Worked time of closed periods that the run pays on top of the total.}
         standby_seconds: {type: integer, description: The length of standby shifts. Not part of the total.}
         unapproved_seconds: {type: integer, description: Time outside the shifts that waits for approval. Not part of the total.}
+        waiting_seconds: {$ref: "#/components/schemas/WaitingSeconds"}
         own: {type: boolean, description: "These are the caller's own hours, which someone else must sign off."}
         signed_by: {type: string, description: Absent if the state is `unsigned`.}
         signed_by_name: {type: string, description: "With a sponsor it has both names, as in `Olga (via Mia)`."}
@@ -6803,6 +6926,7 @@ components:
             team: {type: string}
             site: {type: string, description: On the last date.}
             adjustment_seconds: {type: integer, description: Worked time of closed periods that these dates pay on top of the total.}
+            waiting_seconds: {$ref: "#/components/schemas/WaitingSeconds"}
             parts:
               type: array
               description: Divides regular hours and overtime by site and job. Missing if none of the work has either.
@@ -6843,6 +6967,111 @@ components:
                 properties:
                   in: {type: string, format: date-time}
                   out: {type: string, format: date-time, description: Missing if nobody clocked out.}
+    WaitingDates:
+      type: object
+      description: Completeness is stated as in `/v1/totals`.
+      required: [from, to, complete, outstanding, settled]
+      properties:
+        from: {type: string, format: date}
+        to: {type: string, format: date}
+        complete: {type: boolean}
+        complete_until: {$ref: "#/components/schemas/LocalTime"}
+        complete_until_apart_from_outstanding: {$ref: "#/components/schemas/LocalTime"}
+        outstanding: {type: array, maxItems: 20, items: {$ref: "#/components/schemas/Source"}}
+        more_outstanding: {type: integer}
+        settled: {type: boolean, description: False if a recent change may not have reached the days yet. Ask again.}
+    WaitingSum:
+      allOf:
+        - {$ref: "#/components/schemas/WaitingDates"}
+        - type: object
+          required: [days, waiting_seconds]
+          properties:
+            days: {type: integer}
+            waiting_seconds: {$ref: "#/components/schemas/WaitingSeconds"}
+    WaitingSeconds:
+      type: integer
+      description: |
+        The time outside the shifts that waits for approval on days that are marked `unapproved_time`. Unlike `unapproved_seconds`,
+        it leaves out the few minutes of other days, and it follows decisions that were made after a period was closed.
+    WaitingTime:
+      allOf:
+        - {$ref: "#/components/schemas/WaitingDates"}
+        - type: object
+          required: [days]
+          properties:
+            days: {type: array, maxItems: 1000, items: {$ref: "#/components/schemas/WaitingDay"}}
+            next: {type: string}
+    WaitingDay:
+      type: object
+      required: [employee, date, version, unapproved_seconds, waiting_seconds, pays_seconds, spans, sessions, may]
+      properties:
+        employee: {$ref: "#/components/schemas/EmployeeID"}
+        name: {type: string}
+        team: {type: string}
+        date: {type: string, format: date}
+        version: {type: string, description: "Identifies the day's punches, its doubts, and which of its time is decided."}
+        unapproved_seconds: {type: integer, description: All time that nobody has decided.}
+        waiting_seconds: {$ref: "#/components/schemas/WaitingSeconds"}
+        pays_seconds: {type: integer, description: "By how much an approval would raise the worked hours, after breaks and rounding."}
+        spans:
+          type: array
+          description: The undecided time, with the offset of the person's zone.
+          items:
+            type: object
+            required: [from, until]
+            properties:
+              from: {type: string, format: date-time}
+              until: {type: string, format: date-time}
+        sessions:
+          type: array
+          items:
+            type: object
+            properties:
+              in: {type: string, format: date-time}
+              out: {type: string, format: date-time, description: Missing if nobody clocked out.}
+        doubts: {type: array, description: The day's marks that say that a punch is missing or may be wrong., items: {type: string}}
+        requested: {type: boolean, description: A request about this time is undecided. Decide that request instead.}
+        may: {$ref: "#/components/schemas/Deeds"}
+    TimeDecision:
+      type: object
+      additionalProperties: false
+      required: [id, decision, reason, days]
+      properties:
+        id: {$ref: "#/components/schemas/PunchID"}
+        decision: {type: string, enum: [approved, declined]}
+        reason: {type: string, minLength: 1, maxLength: 500}
+        days:
+          type: array
+          minItems: 1
+          maxItems: 1000
+          items:
+            type: object
+            additionalProperties: false
+            required: [employee, date, version]
+            properties:
+              employee: {$ref: "#/components/schemas/EmployeeID"}
+              date: {type: string, format: date}
+              version: {type: string}
+    DecidedTime:
+      type: object
+      required: [decided, left_out]
+      properties:
+        decided: {type: integer}
+        left_out:
+          type: array
+          items:
+            type: object
+            required: [employee, date, reason]
+            properties:
+              employee: {type: string}
+              date: {type: string, format: date}
+              reason:
+                type: string
+                enum: [changed, requested, own, forbidden, nothing_waits]
+                description: |
+                  `changed`: the day has another version, for example because a colleague has decided it. `requested`: a request
+                  about this time is undecided. `own`: it is the caller's own time, and the company does not allow `self_approval`.
+                  `forbidden`: the caller does not manage the person. `nothing_waits`: the day has no undecided time.
     WebhookURL:
       description: An https URL in ASCII, without a user or a password. Its host must resolve to a public address.
       type: string

@@ -94,7 +94,7 @@ func (a *API) setPeriod(c *call) (reply, error) {
 				return err
 			}
 		}
-		plan, err := a.applyToTimesheet(c, home, what)
+		plan, err := a.applyToTimesheet(c, home, "", what)
 		if err != nil {
 			return err
 		}

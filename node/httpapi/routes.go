@@ -55,6 +55,12 @@ func (a *API) routeTable() []route {
 		{pattern: "GET /v1/employees/{employee}/days/{date}/explanation", answer: a.explainDay, limits: ofPage},
 		{pattern: "GET /v1/missing-clock-outs", answer: a.missingOuts, limits: ofPage, travel: replica},
 		{pattern: "GET /v1/timesheets", answer: a.timesheets, limits: ofPage},
+		{pattern: "GET /v1/waiting-time", answer: a.waitingTime, limits: ofPage, deadline: rosterDeadline},
+		{pattern: "GET /v1/waiting-time/sum", answer: a.waitingSum, limits: ofRecord},
+		{
+			pattern: "POST /v1/waiting-time/decisions", answer: a.decideWaitingTime, limits: ofDocument,
+			deadline: rosterDeadline, travel: idempotent, needs: withStore | withCorrections,
+		},
 		{pattern: "GET /v1/attendance-report", answer: a.attendanceReport, limits: ofPage},
 		{
 			pattern: "GET /v1/me/visit", answer: a.visiting(), limits: ofPage,

@@ -8,6 +8,7 @@ import (
 	"github.com/go-json-experiment/json"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/days/summary"
 )
 
 // adjust records an adjustment if a day of a closed period has changed. It compares the newly folded day with what
@@ -34,6 +35,7 @@ func (s *Sheet) adjust(out *Outcome, row *Row, day attendance.Day, now time.Time
 
 	if before.Inputs.FoldVersion == 1 {
 		s.supplement(&before, row, &day, now)
+		before.Inputs.FoldVersion = 2 // It now has the totals of that version, which a summary must not replace.
 	}
 	if before.Inputs.FoldVersion < 3 {
 		supplementHoliday(&before, &day, now)
@@ -42,11 +44,13 @@ func (s *Sheet) adjust(out *Outcome, row *Row, day attendance.Day, now time.Time
 		day.Shares = nil
 	}
 
-	a := difference(&before, &day)
-	if a.Totals == (attendance.Totals{}) && a.WorkedRounded == 0 && len(a.Premiums)+len(a.AbsenceTotals)+len(a.OvertimeRates)+len(a.Shares) == 0 {
+	was := summary.OfDay(&before)
+	is := summary.OfDay(&day)
+	if is.SamePay(&was) {
 		return
 	}
 
+	a := difference(&was, &is)
 	a.Employee = key.Employee
 	a.WorkDate = key.Date
 	a.Day = day
@@ -100,37 +104,17 @@ func supplementHoliday(before, day *attendance.Day, now time.Time) {
 		before.Totals.Holiday = day.Totals.Holiday
 	}
 	if slices.Contains(before.Marks, attendance.MarkWorkedOnHoliday) {
-		before.Totals.HolidayWorked = before.Rounding.Round(before.Totals.Worked)
+		before.Totals.HolidayWorked = summary.OfDay(before).WorkedRounded
 	}
 }
 
-// difference returns day minus before.
-func difference(before, day *attendance.Day) Adjustment {
-	a := Adjustment{
-		Totals:        day.Totals.Minus(before.Totals),
-		AbsenceTotals: attendance.SubtractAbsences(day.AbsenceTotals, before.AbsenceTotals),
-		OvertimeRates: attendance.SubtractOvertime(day.OvertimeRates, before.OvertimeRates),
-		Shares:        attendance.SubtractShares(day.Shares, before.Shares),
-		WorkedRounded: day.Rounding.Round(day.Totals.Worked) - before.Rounding.Round(before.Totals.Worked),
+// difference returns the figures of the adjustment that leads from one summary to another.
+func difference(was, is *summary.Summary) Adjustment {
+	more := is.PayBeyond(was)
+	return Adjustment{
+		Totals: more.Totals, WorkedRounded: more.WorkedRounded,
+		Premiums: more.Premiums, AbsenceTotals: more.AbsenceTotals, OvertimeRates: more.OvertimeRates, Shares: more.Shares,
 	}
-	for _, p := range attendance.Sum([]attendance.Day{*day}).Premiums {
-		a.addPremium(p.Premium, p.Seconds)
-	}
-	for _, p := range attendance.Sum([]attendance.Day{*before}).Premiums {
-		a.addPremium(p.Premium, -p.Seconds)
-	}
-	a.Premiums = slices.DeleteFunc(a.Premiums, func(p attendance.Amount) bool { return p.Seconds == 0 })
-	return a
-}
-
-func (a *Adjustment) addPremium(name string, seconds int64) {
-	for i := range a.Premiums {
-		if a.Premiums[i].Premium == name {
-			a.Premiums[i].Seconds += seconds
-			return
-		}
-	}
-	a.Premiums = append(a.Premiums, attendance.Amount{Premium: name, Seconds: seconds})
 }
 
 // Document returns the JSON of the adjustment, in the form in which it is stored and sent to the feed.

@@ -10,6 +10,7 @@ import (
 	"github.com/go-json-experiment/json/jsontext"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/days/summary"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -61,11 +62,12 @@ func (c *Comparison) Fold(
 func (s *Sheet) differences(o *Outcome) (list []Difference) {
 	for i := range o.Days {
 		d := &o.Days[i]
-		what := "the day is missing" + hoursOf(new(difference(&attendance.Day{}, &d.Day)))
+		is := summary.OfDay(&d.Day)
+		what := "the day is missing" + hoursOf(new(difference(&summary.Summary{}, &is)))
 		if stored, exists := s.Days[DayKey{d.Employee, d.Date}]; exists {
 			what = "stored with another " + strings.Join(otherMembers(stored.Document, d.Document), ", ")
 			if before, err := decodeDay(stored.Document); err == nil {
-				what += hoursOf(new(difference(&before, &d.Day)))
+				what += hoursOf(new(difference(new(summary.OfDay(&before)), &is)))
 			}
 		}
 		list = append(list, Difference{s.Company, d.Employee, d.Date, what})

@@ -6,6 +6,8 @@ import (
 	"time"
 
 	"github.com/chromedp/chromedp"
+
+	"github.com/punchclock/punchclock/node/internal/api/apitest"
 )
 
 // newSaturday has a crew that has worked an unplanned day in a company that requires approval, and a manager who has done so too.
@@ -80,20 +82,103 @@ func TestABulkDecisionNamesWhatItCouldNotDecide(t *testing.T) {
 	p.submit("Decline 24:00")
 
 	p.sees("3 people · 24:00 Mia Novak")
+	p.sees("1 is for another manager")
 	p.hit("Decide")
 	s.PostAs(operator, "/v1/punches/batch", object{"punches": []object{
 		{"id": idAt(s.on(5, 15, 0)), "employee": "worker1", "kind": "in"}, {"id": idAt(s.on(5, 16, 0)), "employee": "worker1", "kind": "out"},
 	}})
-	p.hit("Approve 24:00")
-	p.sees("These days were not decided: Mia Novak")
-	p.sees("another manager must approve. Worker 1")
-	p.sees("Its waiting time has changed meanwhile.")
+	p.hit("Approve 16:00")
+	p.sees("Days decided: 1. These were not: Worker 1")
+	p.sees("its punches have changed")
 	p.sound()
 	hours := s.settledHours("from=" + s.dateOn(5) + "&to=" + s.dateOn(6))
 	got := fmt.Sprint(hours["worker0"].Total, hours["worker1"].Total, hours["worker3"].Total, hours["mia"].Total)
 	if want := "0 0 28800 0"; got != want {
 		t.Errorf("the paid seconds are %s, want %s", got, want)
 	}
+}
+
+func TestOfTwoBrowsersOnlyTheFirstDecides(t *testing.T) {
+	t.Parallel()
+	s := newSaturday(t, 20)
+	first, second := s.open("/board/requests", s.token), s.open("/board/requests", s.TokenOf("manager", "max"))
+	dayPage := s.open(fmt.Sprintf("/board/timesheets?from=%[1]s&to=%[1]s&date=%[1]s&employee=worker0", s.dateOn(5)), s.token)
+	dayPage.sees("Approve a part")
+	first.hit("Decide")
+	second.hit("Decide")
+	second.enter("Decision", "decline")
+	second.enter("Reason", "Nobody asked")
+	first.submit("Approve 160:00")
+	second.hit("Decline 160:00")
+	second.sees("Days decided: 0. These were not:")
+	second.sees("Another manager has decided it")
+	dayPage.hit("Approve")
+	dayPage.sees("Another manager has decided it")
+	if got := api[struct{ Corrections []object }](s.shop, s.token, "GET /v1/corrections", nil, 200).Corrections; len(got) != 20 {
+		t.Errorf("%d decisions are stored, want one for each of 20 days", len(got))
+	}
+}
+
+func TestTheInboxLeavesADoubtfulDayUnticked(t *testing.T) {
+	t.Parallel()
+	s := newSaturday(t, 2)
+	s.Post("/v1/roster/schedules?rebuild=1", object{
+		"schedule": "plant", "effective_from": s.dateOn(0), "cycle_start": s.dateOn(0), "cycle": []object{{"start": "14:00", "end": "22:00"}},
+	})
+	s.badge(s.on(4, 13, 55), s.on(5, 5, 0), s.on(5, 13, 54), s.on(5, 22, 2))
+	s.settledHours("from=" + s.dateOn(4) + "&to=" + s.dateOn(5))
+	p := s.open("/board/requests", s.token)
+	p.sees("has a missing or doubtful punch")
+	p.hit("Decide all")
+	p.sees("5:00 AM – 1:54 PM")
+	p.sees("Approve 16:00")
+	p.sound()
+	p.hit("Untick all")
+	p.sees("Approve 0:00")
+	p.hit("Tick all without a warning")
+	p.submit("Approve 16:00")
+}
+
+func TestEveryScreenSaysThatTheSameTimeWaits(t *testing.T) {
+	t.Parallel()
+	s := newSaturday(t, 60) // more than a page of timesheets
+	zone := api[struct{ Zone string }](s.shop, s.token, "GET /v1/company", nil, 200).Zone
+	s.Post("/v1/roster/settings?rebuild=1", object{"zone": zone, "outside_shift": object{"flag_from_minutes": 15}})
+	s.badge(s.on(2, 5, 53), s.on(2, 14, 0))
+	s.settledHours("from=" + s.dateOn(0) + "&to=" + s.dateOn(6))
+	const waiting = "Not included: 480:00"
+	p := s.open(fmt.Sprintf("/board/timesheets?from=%s&to=%s", s.dateOn(0), s.dateOn(6)), s.token)
+	p.sees(waiting)
+	p.hit("Sign off")
+	p.await(fmt.Sprintf(`document.querySelector("dialog[open]").innerText.includes(%q)`, waiting))
+	p.visitPayRun(s.dateOn(0))
+	p.sees(waiting)
+	p.sees("add up to 0:07")
+	p.hit("Requests")
+	p.sees("Time outside the shift · 480:00")
+}
+
+// The script answers like a node of 0.6, which lacks the routes and refuses the member "version".
+func TestThePagesDecideTimeOnAnOlderNode(t *testing.T) {
+	t.Parallel()
+	s := newSaturday(t, 3)
+	const olderNode = `{
+		const send = fetch;
+		const refusal = (status, code, field) => Response.json({ status, code, field, final: true, detail: "no" }, { status });
+		window.fetch = async (url, init) => {
+			if (String(url).includes("/v1/waiting-time")) return refusal(404, "not_found");
+			return String(init?.body).includes('"version"') ? refusal(400, "invalid", "version") : send(url, init);
+		};
+	}`
+	p := s.open(fmt.Sprintf("/board/timesheets?from=%[1]s&to=%[1]s&date=%[1]s&employee=worker0", s.dateOn(5)), s.token, olderNode)
+	p.hit("Approve")
+	p.explains("8:00")
+	p.closeDay()
+	s.settledHours("from=" + s.dateOn(5) + "&to=" + s.dateOn(5))
+	p.hit("Requests")
+	p.hit("Decide")
+	p.submit("Approve 16:00")
+	p.sees("No requests are waiting")
 }
 
 func TestMinutesThatFlagNoDayAreListedOnRequest(t *testing.T) {
@@ -106,8 +191,9 @@ func TestMinutesThatFlagNoDayAreListedOnRequest(t *testing.T) {
 	p := s.open("/board/requests", s.token)
 	p.sees("No requests are waiting")
 	p.visitPayRun(s.dateOn(7))
-	p.sees("Not included: 0:05")
-	p.hit("Go to Requests")
+	p.sees("minutes around the shifts add up to 0:05")
+	p.await(`!document.body.innerText.includes("Not included")`)
+	p.hit("Show them")
 	p.sees("Time outside the shift · 0:05")
 }
 
@@ -172,4 +258,18 @@ func TestNoShowsPointToAYearWithoutHolidays(t *testing.T) {
 	s.Post("/v1/roster/holidays", []object{{"calendar": "local", "date": s.NextMarch(1), "name": "Fair"}})
 	p := s.open("/board/payrun/"+s.dateOn(0), s.token)
 	p.sees("Your calendar has no holidays in " + s.dateOn(0)[:4])
+}
+
+func TestLastYearsHolidaysCanBeAddedByCountry(t *testing.T) {
+	t.Parallel()
+	s := newShop(t)
+	lastYear := fmt.Sprint(s.now.Year() - 1)
+	p := s.open("/board/settings/holidays", s.token)
+	p.hit("Add by country")
+	p.enter("Country", "DE")
+	p.hit("Also add the holidays of " + lastYear)
+	p.savePast("Add", "Save and recalculate")
+	if first := apitest.Stored[struct{ Date string }](s.Shop, "holidays")[0].Date; first != lastYear+"-01-01" {
+		t.Errorf("the first holiday is %s, want last New Year's Day", first)
+	}
 }

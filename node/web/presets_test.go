@@ -12,7 +12,7 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/api/apitest"
 	"github.com/punchclock/punchclock/node/internal/company/settings"
-	"github.com/punchclock/punchclock/node/internal/days"
+	"github.com/punchclock/punchclock/node/internal/days/summary"
 )
 
 // presetMonth is a company that accepts every default of the guide, and then works an ordinary month.
@@ -181,7 +181,7 @@ func (m presetMonth) wantNoException(c *octoberCompany, dates string) {
 		sheet := api[struct{ Days []attendance.Day }](c.shop, c.token, "GET /v1/employees/"+employee+"/days?fresh=1&"+dates, nil, 200)
 		for i := range sheet.Days {
 			// An import arrives after the fact, which the pages do not show as an exception.
-			if kinds := slices.DeleteFunc(days.ExceptionsOf(&sheet.Days[i]), func(e days.Exception) bool { return e == days.BackDated }); len(kinds) > 0 {
+			if kinds := slices.DeleteFunc(summary.ExceptionsOf(&sheet.Days[i]), func(e summary.Exception) bool { return e == summary.BackDated }); len(kinds) > 0 {
 				c.t.Errorf("%s has the exceptions %v on %s: %v", employee, kinds, sheet.Days[i].Date, sheet.Days[i].Marks)
 			}
 		}

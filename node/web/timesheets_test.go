@@ -12,6 +12,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/days"
+	"github.com/punchclock/punchclock/node/internal/days/summary"
 	"github.com/punchclock/punchclock/node/lab/longtest"
 )
 
@@ -85,10 +86,10 @@ func TestTimesheetsEqualTotals(t *testing.T) {
 	if len(rows) != len(want) || len(rows) < 6 {
 		t.Fatalf("got %d people, and %d in the totals", len(rows), len(want))
 	}
-	people := make(map[days.Exception]int)
+	people := make(map[summary.Exception]int)
 	for _, row := range rows {
 		var sum days.Hours
-		kinds := make(map[days.Exception]bool)
+		kinds := make(map[summary.Exception]bool)
 		for _, c := range row.Days {
 			sum = days.Hours{Regular: sum.Regular + c.Regular, Overtime: sum.Overtime + c.Overtime, Leave: sum.Leave + c.Leave, Total: sum.Total + c.Total}
 			for _, k := range c.Exceptions {
@@ -102,7 +103,7 @@ func TestTimesheetsEqualTotals(t *testing.T) {
 			t.Errorf("%s: row %+v, sum of days %+v, totals %+v", row.Employee, row.Hours, sum, want[row.Employee])
 		}
 	}
-	for _, k := range days.Exceptions {
+	for _, k := range summary.Exceptions {
 		if got := s.timesheets(s.token, dates+"&filter="+string(k)); len(got) != people[k] {
 			t.Errorf("filter %s finds %d people, want %d", k, len(got), people[k])
 		}

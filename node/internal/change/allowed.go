@@ -7,6 +7,7 @@ import (
 	"github.com/punchclock/punchclock/node/auth"
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/internal/access"
+	"github.com/punchclock/punchclock/node/internal/days/inbox"
 	"github.com/punchclock/punchclock/node/internal/leave"
 	"github.com/punchclock/punchclock/node/internal/payroll"
 	"github.com/punchclock/punchclock/node/timesheet"
@@ -88,6 +89,14 @@ func (a *Allowed) Correction(e *timesheet.Entry) []Deed {
 		return []Deed{mayApprove, mayDecline}
 	}
 	return []Deed{mayDecline}
+}
+
+// Time returns what the actor may do with a day's time outside the shifts.
+func (a *Allowed) Time(day *inbox.Day) []Deed {
+	if day.Requested || !a.approves(day.Employee) {
+		return nil
+	}
+	return []Deed{mayApprove, mayDecline}
 }
 
 // Leave returns what the actor may do with a leave request, by trying each decision on a copy. today is the employee's date.

@@ -44,6 +44,7 @@ var _ = []Change{
 	Employee{}, Handover{}, Pattern{}, Shifts{}, LeaveRequest{}, LeaveDecision{}, Allowances{}, BalanceEntry{}, Company{}, Rules(nil),
 	Drafts{}, Publication{}, WorkLimits{}, RotaOptions{}, ShiftOffer{}, OpenShift{}, OfferWithdrawal{}, ShiftClaim{}, ClaimDecision{},
 	Correction{}, CorrectionDecision{}, Period{}, Roles{}, Layout{}, CompanyZone(""), SignOff{}, SignOffWithdrawal{},
+	TimeDecision{},
 }
 
 // Request says who makes a change, to which company, and with which options. If Today is zero, an import may change any
@@ -52,6 +53,8 @@ type Request struct {
 	roster.Change
 	By      access.Actor
 	IfMatch etag.Condition
+	// Seen is the version of the day on which a Correction was made, if the caller has named it.
+	Seen string
 	// Home is where the caller expects the company, which spares the store a lookup. The change fails with NotHome if the
 	// company is elsewhere. If Home is empty, the store finds the company itself.
 	Home region.Name
@@ -63,8 +66,11 @@ func (r *Request) Needs(c Change) (Needs, error) {
 	n.People = append(slices.Clip(n.People), r.selves()...)
 	action := actionOf(c)
 	n.Owner = (action == auth.WriteRoster || action == auth.MakeCorrection) && !r.By.Governs()
-	switch c.(type) {
+	switch c := c.(type) {
 	case Correction:
+		if r.Seen != "" {
+			n.Days = []timesheet.DayKey{c.day()}
+		}
 		n.WithoutSettings = r.By.Person() == "" // only self_approval matters, and a program is nobody's self
 		if r.By.Reach(auth.DecideRequest) == auth.None {
 			n.Targets = nil // a request changes no day, and an employee must not hold the lock for a long chain
@@ -92,7 +98,7 @@ func actionOf(c Change) auth.Action {
 		return auth.MakeCorrection
 	case LeaveRequest, LeaveDecision, ShiftOffer, OfferWithdrawal, ShiftClaim, Correction:
 		return auth.RequestCorrection
-	case CorrectionDecision, SignOff, SignOffWithdrawal:
+	case CorrectionDecision, TimeDecision, SignOff, SignOffWithdrawal:
 		return auth.DecideRequest
 	case Period:
 		return auth.ClosePeriods

@@ -26,6 +26,10 @@ func (c Correction) needs() (Needs, error) {
 	return n, correction.Validate(c.Employee, &c.Correction)
 }
 
+func (c Correction) day() timesheet.DayKey {
+	return timesheet.DayKey{Employee: c.Employee, Date: c.WorkDate}
+}
+
 func (c Correction) decide(d *decision) error {
 	if err := d.checkCorrects(c.Employee); err != nil {
 		return err
@@ -36,6 +40,9 @@ func (c Correction) decide(d *decision) error {
 	if known, exists := d.stored.Corrections[c.ID]; exists {
 		d.plan.Correction = known
 		return correction.CheckReplay(&known, c.Employee, c.Correction)
+	}
+	if err := d.checkSeen(c.day()); err != nil {
+		return err
 	}
 	if c.Decision == attendance.Requested {
 		if err := correction.CheckOpenRequests(d.stored.OpenRequests); err != nil {

@@ -14,6 +14,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/api/etag"
 	"github.com/punchclock/punchclock/node/internal/company/settings"
+	"github.com/punchclock/punchclock/node/internal/days/inbox"
 	"github.com/punchclock/punchclock/node/internal/leave"
 	"github.com/punchclock/punchclock/node/internal/leave/ledger"
 	"github.com/punchclock/punchclock/node/internal/payroll"
@@ -72,10 +73,11 @@ type Needs struct {
 
 	// Corrections.
 
-	Correction     attendance.ID  // asks for this correction
-	Corrected      bool           // asks for the record of the employee whom Correction concerns
-	Targets        *attendance.ID // asks for this correction, and for all corrections that it cancels or revives
-	OpenRequestsOf *string        // asks how many of this employee's corrections are undecided
+	Correction     attendance.ID      // asks for this correction
+	Corrected      bool               // asks for the record of the employee whom Correction concerns
+	Targets        *attendance.ID     // asks for this correction, and for all corrections that it cancels or revives
+	OpenRequestsOf *string            // asks how many of this employee's corrections are undecided
+	Days           []timesheet.DayKey // asks for all that a fold of these days reads
 
 	// Pay periods.
 
@@ -133,6 +135,7 @@ type Facts struct {
 	// Corrections and pay periods.
 
 	OpenRequests int // the number of undecided corrections of Needs.OpenRequestsOf
+	Days         *inbox.Folds
 	Unsettled    board.Unsettled
 	Adjusted     bool // a day of Needs.Reopening has an adjustment
 }

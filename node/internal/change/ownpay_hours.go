@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
-	"github.com/punchclock/punchclock/node/internal/company/settings"
 	"github.com/punchclock/punchclock/node/internal/days/direction"
+	"github.com/punchclock/punchclock/node/internal/days/summary"
 	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/node/zone"
 )
@@ -163,5 +163,7 @@ func (d *decision) samePay(a, b attendance.Day) bool {
 	sameShift := func(x, y attendance.Planned) bool {
 		return x.Schedule == y.Schedule && x.Start.Equal(y.Start) && x.End.Equal(y.End) && direction.InDue(&x).Equal(direction.InDue(&y))
 	}
-	return settings.SameHours(&a, &b) && (!begun || slices.EqualFunc(a.Shifts, b.Shifts, sameShift))
+	was := summary.OfDay(&a)
+	is := summary.OfDay(&b)
+	return is.SamePay(&was) && (!begun || slices.EqualFunc(a.Shifts, b.Shifts, sameShift))
 }

@@ -8,6 +8,7 @@ import (
 	"github.com/punchclock/punchclock/node/auth"
 	"github.com/punchclock/punchclock/node/internal/change/history"
 	"github.com/punchclock/punchclock/node/internal/company/settings"
+	"github.com/punchclock/punchclock/node/internal/days/summary"
 	"github.com/punchclock/punchclock/node/roster"
 	"github.com/punchclock/punchclock/node/timesheet"
 )
@@ -157,41 +158,12 @@ func (d *decision) raisedDates(hours *Hours) (dates []attendance.Date, err error
 		before := attendance.Fold(hours.Timelines[i], stored, d.stored.Now)
 		after := attendance.Fold(hours.Timelines[i], edited, d.stored.Now)
 		for day := range before {
-			if paysMore(&before[day], &after[day]) {
+			was := summary.OfDay(&before[day])
+			is := summary.OfDay(&after[day])
+			if is.PaysMore(&was) {
 				dates = append(dates, before[day].Date)
 			}
 		}
 	}
 	return dates, nil
-}
-
-// paysMore reports whether any paid figure of a day has risen. Wages are unknown, so a fall in another does not offset it.
-func paysMore(before, after *attendance.Day) bool {
-	was := paidFigures(before)
-	for name, seconds := range paidFigures(after) {
-		if seconds > was[name] {
-			return true
-		}
-	}
-	return false
-}
-
-func paidFigures(day *attendance.Day) map[string]float64 {
-	figures := map[string]float64{
-		"worked":         float64(day.Rounding.Round(day.Totals.Worked)),
-		"overtime":       float64(day.Totals.OvertimeDailyRounded + day.Totals.OvertimeWeeklyRounded),
-		"holiday":        float64(day.Totals.Holiday),
-		"holiday worked": float64(day.Totals.HolidayWorked),
-		"standby":        float64(day.Totals.Standby),
-	}
-	for _, rate := range day.OvertimeRates {
-		figures["weighted overtime"] += rate.Multiplier * float64(rate.RoundedSeconds)
-	}
-	for _, premium := range day.Premiums {
-		figures["premium "+premium.Premium] = float64(premium.Seconds)
-	}
-	for _, absence := range day.AbsenceTotals {
-		figures["absence "+absence.Kind] = float64(absence.Seconds)
-	}
-	return figures
 }

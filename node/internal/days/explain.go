@@ -7,6 +7,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/change/history"
+	"github.com/punchclock/punchclock/node/internal/days/summary"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/timesheet"
 )
@@ -53,10 +54,9 @@ func Explain(sheet *timesheet.Sheet, key timesheet.DayKey, now time.Time) (r Exp
 		return r, punch.Errorf(punch.NotFound, "retention or an erasure has removed the records of %s", key.Date)
 	}
 	r.Workplace = namesOn(sheet.RuleSet, key.Date)
-	r.WorkedRounded = r.Day.Rounding.Round(r.Day.Totals.Worked)
+	r.WorkedRounded = summary.OfDay(&r.Day).WorkedRounded
 	if slices.ContainsFunc(sheet.Periods, func(p timesheet.Period) bool { return p.Closed && p.From <= key.Date && key.Date <= p.To }) {
-		closed := stored.Rounding.Round(stored.Totals.Worked)
-		r.ClosedRounded = &closed
+		r.ClosedRounded = new(summary.OfDay(&stored).WorkedRounded)
 	}
 	return r, nil
 }

@@ -5,28 +5,10 @@ import (
 	"slices"
 	"time"
 
-	"github.com/go-json-experiment/json"
-
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/internal/days/summary"
 )
-
-// These filters are no kinds of exception themselves.
-const (
-	AnyException Exception = "any"
-	// AwaitingApproval is the part of Review that the mark of the same name causes.
-	AwaitingApproval = Exception(attendance.MarkUnapprovedTime)
-)
-
-// IsFilter reports whether a timesheet can be narrowed to the days with e.
-func (e Exception) IsFilter() bool {
-	return e == AnyException || e == AwaitingApproval || slices.Contains(Exceptions, e)
-}
-
-// Includes reports whether a filter other than AnyException selects the days with a mark.
-func (e Exception) Includes(m attendance.Mark) bool {
-	return e == ExceptionOfMark(m) || (e == AwaitingApproval && m == attendance.MarkUnapprovedTime)
-}
 
 // People are listed by rank, then by name. A rank depends only on columns in a database index, so sorting does not have to
 // read any stored day.
@@ -50,7 +32,7 @@ type GridQuery struct {
 	board.Scope
 	From, To attendance.Date
 	Search   string
-	Filter   Exception // empty for everyone
+	Filter   summary.Exception // empty for everyone
 	After    GridPosition
 	Limit    int
 }
@@ -68,18 +50,11 @@ type Hours struct {
 	Standby       int64 `json:"standby_seconds,omitzero"`        // not part of Total
 }
 
-func hoursOf(days []attendance.Day) Hours {
-	sum := attendance.Sum(days)
-	h := Hours{Total: sum.WorkedRounded, Overtime: sum.OvertimeDailyRounded + sum.OvertimeWeeklyRounded}
-	h.Regular = h.Total - h.Overtime
-	h.Holiday = sum.Holiday
-	h.HolidayWorked = sum.HolidayWorked
-	h.Unapproved = sum.Unapproved
-	h.Standby = sum.Standby
-	for _, a := range sum.AbsenceTotals {
-		h.Leave += a.Seconds
+func hoursOf(s *summary.Summary) Hours {
+	return Hours{
+		Regular: s.Regular(), Overtime: s.Overtime(), Leave: s.PaidAbsence(), Total: s.WorkedRounded,
+		Holiday: s.Holiday, HolidayWorked: s.HolidayWorked, Unapproved: s.Unapproved, Standby: s.Standby,
 	}
-	return h
 }
 
 // GridCell is one person's day.
@@ -88,13 +63,13 @@ type GridCell struct {
 	Zone   string            `json:"zone"`
 	Status attendance.Status `json:"status"`
 	Hours
-	Break      int64             `json:"break_seconds"`
-	Sessions   []GridSession     `json:"sessions,omitempty"`
-	Exceptions []Exception       `json:"exceptions,omitempty"`
-	Review     []attendance.Mark `json:"review,omitempty"`  // the marks behind Review
-	Imported   bool              `json:"imported,omitzero"` // see onlyImported
-	Corrected  bool              `json:"corrected,omitzero"`
-	Adjusted   bool              `json:"adjusted,omitzero"` // changed after its period was closed
+	Break      int64               `json:"break_seconds"`
+	Sessions   []GridSession       `json:"sessions,omitempty"`
+	Exceptions []summary.Exception `json:"exceptions,omitempty"`
+	Review     []attendance.Mark   `json:"review,omitempty"`  // the marks behind Review
+	Imported   bool                `json:"imported,omitzero"` // see OnlyImported
+	Corrected  bool                `json:"corrected,omitzero"`
+	Adjusted   bool                `json:"adjusted,omitzero"` // changed after its period was closed
 }
 
 // GridSession has the times of two punches. An end that the rules assumed is left out.
@@ -103,20 +78,25 @@ type GridSession struct {
 	Out time.Time `json:"out,omitzero"`
 }
 
-func newCell(d *attendance.Day) GridCell {
+func newCell(d *attendance.Day, sum *summary.Summary) GridCell {
 	c := GridCell{
-		Date: d.Date, Zone: d.Zone, Status: d.Status, Hours: hoursOf([]attendance.Day{*d}), Break: d.Totals.Break + d.Totals.AutomaticBreak,
-		Exceptions: ExceptionsOf(d), Imported: onlyImported(d), Corrected: slices.Contains(d.Marks, attendance.MarkCorrected),
+		Date: d.Date, Zone: d.Zone, Status: d.Status, Hours: hoursOf(sum), Break: sum.Breaks(), Sessions: SessionsOf(d),
+		Exceptions: sum.Exceptions.Kinds(), Imported: OnlyImported(d), Corrected: slices.Contains(d.Marks, attendance.MarkCorrected),
 	}
 	for _, m := range d.Marks {
-		if ExceptionOfMark(m) == Review {
+		if summary.ExceptionOfMark(m) == summary.Review {
 			c.Review = append(c.Review, m)
 		}
 	}
-	for _, s := range d.Sessions {
-		c.Sessions = append(c.Sessions, GridSession{timeOf(s.In), timeOf(s.Out)})
-	}
 	return c
+}
+
+// SessionsOf returns the times at which a day's sessions were punched.
+func SessionsOf(d *attendance.Day) (list []GridSession) {
+	for _, s := range d.Sessions {
+		list = append(list, GridSession{timeOf(s.In), timeOf(s.Out)})
+	}
+	return list
 }
 
 func timeOf(s *attendance.Stamp) time.Time {
@@ -135,6 +115,7 @@ type GridRow struct {
 	Hours
 	// Adjustment is worked time from closed periods that these dates pay. As in /v1/totals, Hours exclude it.
 	Adjustment int64      `json:"adjustment_seconds,omitzero"`
+	Waiting    int64      `json:"waiting_seconds"`
 	Days       []GridCell `json:"days"`
 	Parts      []GridPart `json:"parts,omitempty"`
 }
@@ -149,9 +130,9 @@ type GridPart struct {
 
 // partsOf divides the hours of some days. Work that has no share becomes a last part without site and job, so that the parts
 // add up to the total. Days without any share have no parts.
-func partsOf(days []attendance.Day, total Hours) (parts []GridPart) {
-	rest := GridPart{Regular: total.Regular, Overtime: total.Overtime}
-	for _, s := range attendance.Sum(days).Shares { // ordered by site and job
+func partsOf(total *summary.Summary) (parts []GridPart) {
+	rest := GridPart{Regular: total.Regular(), Overtime: total.Overtime()}
+	for _, s := range total.Shares { // ordered by site and job
 		if n := len(parts); n == 0 || parts[n-1].Site != s.Site || parts[n-1].Job != s.Job {
 			parts = append(parts, GridPart{Site: s.Site, Job: s.Job})
 		}
@@ -185,12 +166,12 @@ func (q *GridQuery) Rows(people []board.Person) (rows []GridRow, err error) {
 	return rows, nil
 }
 
-func passes(filter Exception, d *attendance.Day) bool {
-	found := ExceptionsOf(d)
+func passes(filter summary.Exception, d *attendance.Day) bool {
+	found := summary.ExceptionsOf(d)
 	switch filter {
-	case AnyException:
+	case summary.AnyException:
 		return len(found) > 0
-	case AwaitingApproval:
+	case summary.AwaitingApproval:
 		return slices.ContainsFunc(d.Marks, filter.Includes)
 	default:
 		return slices.Contains(found, filter)
@@ -199,27 +180,20 @@ func passes(filter Exception, d *attendance.Day) bool {
 
 func (q *GridQuery) row(p *board.Person) (GridRow, error) {
 	row := GridRow{Employee: p.Employee, Name: p.Name, Team: p.Team, Site: p.Site, Days: make([]GridCell, len(p.Days))}
-	adjusted := make(map[attendance.Date]bool)
+	sum := Sum{From: q.From, To: q.To}
+	for i := range p.Days {
+		d := &p.Days[i].Day
+		row.Days[i] = newCell(d, new(sum.AddDay(d)))
+		row.Days[i].Adjusted = slices.ContainsFunc(p.Adjustments, func(a board.Adjustment) bool { return a.WorkDate == d.Date })
+	}
 	for _, a := range p.Adjustments {
-		var change struct {
-			BookedOn attendance.Date `json:"booked_on"`
-			Worked   int64           `json:"worked_rounded_seconds"`
-		}
-		if err := json.Unmarshal(a.Document, &change); err != nil {
-			return row, fmt.Errorf("reading the adjustment of %s on %s: %w", p.Employee, a.WorkDate, err)
-		}
-		adjusted[a.WorkDate] = true
-		if q.From <= change.BookedOn && change.BookedOn <= q.To {
-			row.Adjustment += change.Worked
+		if _, _, err := sum.AddAdjustment(a); err != nil {
+			return row, fmt.Errorf("employee %s: %w", p.Employee, err)
 		}
 	}
-	days := make([]attendance.Day, len(p.Days))
-	for i := range days {
-		days[i] = p.Days[i].Day
-		row.Days[i] = newCell(&days[i])
-		row.Days[i].Adjusted = adjusted[days[i].Date]
-	}
-	row.Hours = hoursOf(days)
-	row.Parts = partsOf(days, row.Hours)
+	row.Hours = hoursOf(&sum.Days)
+	row.Adjustment = sum.Adjustments.WorkedRounded
+	row.Waiting = sum.Days.Waiting
+	row.Parts = partsOf(&sum.Days)
 	return row, nil
 }

@@ -6,6 +6,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/internal/days/summary"
 	"github.com/punchclock/punchclock/node/internal/people/names"
 )
 
@@ -36,7 +37,7 @@ func (q *GridQuery) rankOf(p *board.Person, otherwise int) int {
 	rank := otherwise
 	for i := range p.Days {
 		d := &p.Days[i].Day
-		if !passes(cmp.Or(q.Filter, AnyException), d) {
+		if !passes(cmp.Or(q.Filter, summary.AnyException), d) {
 			continue
 		}
 		switch d.Status {

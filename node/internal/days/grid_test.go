@@ -6,6 +6,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/internal/days/summary"
 )
 
 func TestRowsAreRoundedAndKeepAdjustmentsApart(t *testing.T) {
@@ -22,7 +23,7 @@ func TestRowsAreRoundedAndKeepAdjustmentsApart(t *testing.T) {
 			{WorkDate: date, Document: []byte(`{"booked_on": "2026-04-01", "worked_rounded_seconds": 1800}`)},
 		},
 	}, {Days: []board.StoredDay{{Day: attendance.Day{Date: date, Marks: []attendance.Mark{attendance.MarkCorrected}}}}}}
-	q := GridQuery{From: date, To: date, Filter: AnyException}
+	q := GridQuery{From: date, To: date, Filter: summary.AnyException}
 	rows, err := q.Rows(people)
 	if err != nil || len(rows) != 1 {
 		t.Fatalf("got %+v, %v; want only the first person, because a correction is no exception", rows, err)
@@ -30,7 +31,7 @@ func TestRowsAreRoundedAndKeepAdjustmentsApart(t *testing.T) {
 	if want := (Hours{Regular: 2700, Overtime: 900, Leave: 180, Total: 3600}); rows[0].Hours != want || rows[0].Adjustment != -900 {
 		t.Errorf("got %+v, want %+v and an adjustment of -900", rows[0], want)
 	}
-	if c := rows[0].Days[0]; !c.Adjusted || !c.Corrected || !slices.Equal(c.Exceptions, []Exception{LegalLimit, Late}) {
+	if c := rows[0].Days[0]; !c.Adjusted || !c.Corrected || !slices.Equal(c.Exceptions, []summary.Exception{summary.LegalLimit, summary.Late}) {
 		t.Errorf("got %+v, want an adjusted, corrected day that broke a limit and began late", c)
 	}
 }

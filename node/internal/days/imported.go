@@ -8,10 +8,10 @@ import (
 	"github.com/punchclock/punchclock/node/internal/access/bearer"
 )
 
-// onlyImported reports whether a day is back-dated only because another person has sent its punches later, as every import
+// OnlyImported reports whether a day is back-dated only because another person has sent its punches later, as every import
 // does. That says nothing about the day itself, so a page says it once instead of flagging each day. A punch that the person
 // may have sent herself keeps the flag, and so does a day whose lists are too long to show every punch.
-func onlyImported(d *attendance.Day) bool {
+func OnlyImported(d *attendance.Day) bool {
 	if !slices.Contains(d.Marks, attendance.MarkSentLate) || slices.Contains(d.Marks, attendance.MarkShortened) {
 		return false
 	}

@@ -28,11 +28,11 @@ func TestOnlyAnotherPersonsLatePunchesCountAsImported(t *testing.T) {
 			Employee: "anna", Marks: []attendance.Mark{attendance.MarkSentLate},
 			Sessions: []attendance.Session{{In: late("manager", "mia"), Out: c.out}},
 		}
-		if got := onlyImported(&day); got != c.want {
+		if got := OnlyImported(&day); got != c.want {
 			t.Errorf("%s: got %v, want %v", name, got, c.want)
 		}
 	}
-	if onlyImported(&attendance.Day{Marks: []attendance.Mark{attendance.MarkSentLate}}) {
+	if OnlyImported(&attendance.Day{Marks: []attendance.Mark{attendance.MarkSentLate}}) {
 		t.Error("a day that lists no late punch counts as imported")
 	}
 }

@@ -5,6 +5,17 @@ import (
 	"github.com/punchclock/punchclock/node/timesheet"
 )
 
+// FirstOpen returns the date that follows every closed period.
+func FirstOpen(periods []timesheet.Period) attendance.Date {
+	first := attendance.MinDate + 1
+	for _, p := range periods {
+		if p.Closed {
+			first = max(first, p.To+1)
+		}
+	}
+	return first
+}
+
 // PaidFrom returns the earliest date whose hours are likely to be paid in a range. Late changes to a closed period are paid as
 // adjustments on the open date that follows it, so a range that has such a date depends on the whole period.
 func PaidFrom(from, to attendance.Date, periods []timesheet.Period) attendance.Date {

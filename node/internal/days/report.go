@@ -7,6 +7,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/days/direction"
+	"github.com/punchclock/punchclock/node/internal/days/summary"
 )
 
 // Figures are the columns of the attendance report, for one day or for a sum of days. Each count is a number of days, so
@@ -40,18 +41,17 @@ func (f *Figures) Add(other Figures) {
 
 // FiguresOf returns what a day adds to the report.
 func FiguresOf(d *attendance.Day) Figures {
-	totals := d.Totals.Upgraded(d.Inputs.FoldVersion)
-	exceptions := ExceptionsOf(d)
+	sum := summary.OfDay(d)
 	return Figures{
 		Due:          oneIf(wasDue(d) || workedAway(d)),
-		Attended:     oneIf(attended(d) || workedAway(d)),
-		Late:         oneIf(slices.Contains(exceptions, Late)),
-		LateSeconds:  totals.Late,
-		LeftEarly:    oneIf(slices.Contains(exceptions, LeftEarly)),
-		MissingPunch: oneIf(slices.Contains(exceptions, MissingPunch)),
-		NoShow:       oneIf(slices.Contains(exceptions, Absent) || missedShift(d)),
-		Overtime:     totals.OvertimeDailyRounded + totals.OvertimeWeeklyRounded,
-		Leave:        d.AbsenceTotals,
+		Attended:     oneIf((attended(d) && !missedEveryShift(d)) || workedAway(d)),
+		Late:         sum.Exceptions.Of(summary.Late),
+		LateSeconds:  sum.Late,
+		LeftEarly:    sum.Exceptions.Of(summary.LeftEarly),
+		MissingPunch: sum.Exceptions.Of(summary.MissingPunch),
+		NoShow:       max(sum.Exceptions.Of(summary.Absent), oneIf(missedShift(d))),
+		Overtime:     sum.Overtime(),
+		Leave:        sum.AbsenceTotals,
 	}
 }
 
@@ -73,6 +73,15 @@ func wasDue(d *attendance.Day) bool {
 func missedShift(d *attendance.Day) bool {
 	has := func(mark attendance.Mark) bool { return slices.Contains(d.Marks, mark) }
 	return has(attendance.MarkMissedShift) && !has(attendance.MarkMissingOut) && !has(attendance.MarkMissingIn)
+}
+
+// missedEveryShift reports whether all of the day's work lies outside its shifts, as a call-out does. Someone who came for one of
+// two shifts has both attended and missed a shift.
+func missedEveryShift(d *attendance.Day) bool {
+	cameFor := func(shift attendance.Planned) bool {
+		return slices.ContainsFunc(d.Sessions, func(s attendance.Session) bool { return s.Start.Before(shift.End) && s.End.After(shift.Start) })
+	}
+	return missedShift(d) && !slices.ContainsFunc(d.Shifts, cameFor)
 }
 
 // workedAway reports whether time away that counts as work, such as a business trip, stands for the person's attendance. A

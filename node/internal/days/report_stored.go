@@ -14,6 +14,9 @@ type StoredFigures struct {
 
 const arrivalShift = 16
 
+// AttendedNoShow are the flags that release 0.6 stores for a missed shift beside other work. A reader must use the document instead.
+const AttendedNoShow = 1<<1 | 1<<5
+
 // counts lists the figures that are 0 or 1 for a day. Stored flags depend on the order and the meaning of these, and on the bins
 // of Arrivals. A release that changes any of them must mark its flags, and read the documents of days without that mark.
 func (f *Figures) counts() [6]*int {
@@ -21,9 +24,9 @@ func (f *Figures) counts() [6]*int {
 }
 
 // StoredFiguresOf returns the columns for a day. They do not suffice for a day with leave, which has a kind, or for one that is
-// still open.
+// still open. A day with a missed shift gets none either, because release 0.6 counts it differently.
 func StoredFiguresOf(d *attendance.Day) (stored StoredFigures, suffice bool) {
-	if len(d.AbsenceTotals) > 0 || IsOpen(d) {
+	if len(d.AbsenceTotals) > 0 || IsOpen(d) || missedShift(d) {
 		return stored, false
 	}
 	figures := FiguresOf(d)

@@ -25,6 +25,13 @@ type Account struct {
 	Closing         Closing
 }
 
+// LedgerQuery asks for the accounts of some people, for the leave year that contains Date.
+type LedgerQuery struct {
+	Company     string
+	Employees   []string
+	Date, Today attendance.Date
+}
+
 // WithTimeline returns a copy of the account in which the person's timeline has been edited.
 func (a *Account) WithTimeline(edit func(attendance.Timeline) attendance.Timeline) *Account {
 	edited := *a

@@ -1,15 +1,13 @@
 package payroll
 
 import (
-	"fmt"
 	"slices"
 	"time"
-
-	"github.com/go-json-experiment/json"
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/internal/days"
+	"github.com/punchclock/punchclock/node/internal/days/summary"
 	"github.com/punchclock/punchclock/node/internal/routine"
 	"github.com/punchclock/punchclock/node/timesheet"
 )
@@ -92,6 +90,7 @@ type person struct {
 	Hours                hours
 	Attendance           days.Figures
 	OpenDays             int
+	Unapproved           int64 // on the run's own days
 	Exceptions           []finding
 }
 
@@ -151,25 +150,26 @@ func (r *Export) pages(yield func([]board.Person, error) bool) {
 
 func (r *Export) addUp(stored *board.Person) (p person, paid []timesheet.Adjustment, err error) {
 	p = person{Employee: stored.Employee, Name: stored.Name, Team: stored.Team, OpenDays: r.OpenDays(stored)}
-	p.Hours.Payouts = r.Payouts[stored.Employee]
+	sum := days.Sum{From: r.From, To: r.To}
 	for i := range stored.Days {
 		d := &stored.Days[i].Day
-		p.Hours.add(hoursOfDay(d))
+		sum.AddDay(d)
 		p.Exceptions = appendFindings(p.Exceptions, d)
 		p.Attendance.Add(days.FiguresOf(d))
 	}
 	for _, row := range stored.Adjustments {
-		var a timesheet.Adjustment
-		if err := json.Unmarshal(row.Document, &a); err != nil {
-			return p, nil, fmt.Errorf("the adjustment of %s cannot be read: %w", row.WorkDate, err)
-		}
-		if a.BookedOn < r.From || a.BookedOn > r.To {
+		a, isPaid, err := sum.AddAdjustment(row)
+		switch {
+		case err != nil:
+			return p, nil, err
+		case isPaid:
+			paid = append(paid, a)
+		default:
 			p.Exceptions = append(p.Exceptions, finding{a.WorkDate, "paid_later", a.WorkedRounded})
-			continue
 		}
-		p.Hours.add(hoursOfAdjustment(&a))
-		paid = append(paid, a)
 	}
+	p.Hours = hours{Summary: sum.Paid(), Adjusted: sum.Adjustments.WorkedRounded, Payouts: r.Payouts[stored.Employee]}
+	p.Unapproved = sum.Days.Unapproved
 	if r.overForty != nil {
 		p.Hours.OverForty, err = r.overForty.of(stored, paid)
 	}
@@ -182,13 +182,21 @@ func appendFindings(list []finding, d *attendance.Day) []finding {
 	}
 	for _, mark := range d.Marks {
 		f := finding{Date: d.Date, Label: string(mark)}
-		kind := days.ExceptionOfMark(mark)
+		kind := summary.ExceptionOfMark(mark)
 		switch kind {
 		case "":
 			continue
-		case days.Late:
+		case summary.BackDated:
+			// An import is true of all its days, so one row says it for each person.
+			if days.OnlyImported(d) {
+				f.Label = "imported"
+			}
+			if f.Label == "imported" && slices.ContainsFunc(list, func(known finding) bool { return known.Label == f.Label }) {
+				continue
+			}
+		case summary.Late:
 			f.Seconds = d.Totals.Late
-		case days.LeftEarly:
+		case summary.LeftEarly:
 			f.Seconds = d.Totals.Early
 		}
 		if _, known := labels[f.Label]; !known {

@@ -8,93 +8,36 @@ import (
 	"strings"
 
 	"github.com/punchclock/punchclock/node/attendance"
-	"github.com/punchclock/punchclock/node/timesheet"
+	"github.com/punchclock/punchclock/node/internal/days/summary"
 )
 
-// An amount is a numeric field of an export. Some amounts are broken down into parts, whose names follow a colon, as in
-// "overtime_hours:1.5" and "absence_days:sick".
-const (
-	regularHours   = "regular_hours"
-	overtimeHours  = "overtime_hours"
-	workedHours    = "worked_hours"
-	absenceHours   = "absence_hours"
-	absenceDays    = "absence_days"
-	unpaidHours    = "unpaid_hours"
-	premiumHours   = "premium_hours"
-	adjustedHours  = "adjusted_hours"
-	unroundedHours = "unrounded_hours"
-	breakHours     = "break_hours"
-	plannedHours   = "planned_hours"
-	holidayHours   = "holiday_hours"
-	holidayWorked  = "holiday_worked_hours"
-	standbyHours   = "standby_hours"
-
-	// otherOvertime arises under rules that have no multiplier.
-	otherOvertime = overtimeHours + ":other"
-)
+// adjustedHours is the part of the worked hours that comes from adjustments. Package summary names the amounts of days.
+const adjustedHours = "adjusted_hours"
 
 // amountOrder is the order of columns. The parts of an amount follow it.
 var amountOrder = []string{
-	regularHours, overtimeHours, workedHours, absenceHours, absenceDays, unpaidHours, premiumHours,
-	adjustedHours, unroundedHours, breakHours, plannedHours,
+	summary.RegularHours, summary.OvertimeHours, summary.WorkedHours, summary.AbsenceHours, summary.AbsenceDays, summary.UnpaidHours, summary.PremiumHours,
+	adjustedHours, summary.UnroundedHours, summary.BreakHours, summary.PlannedHours,
 }
 
 // onlyInParts are the amounts that have no total.
-var onlyInParts = []string{absenceDays, unpaidHours, premiumHours}
+var onlyInParts = []string{summary.AbsenceDays, summary.UnpaidHours, summary.PremiumHours}
 
 // laterAmounts come last in a row, so that the columns of earlier releases keep their places.
-var laterAmounts = []string{holidayHours, holidayWorked}
+var laterAmounts = []string{summary.HolidayHours, summary.HolidayWorked}
 
-// unit is one hour in seconds. Numbers of days are multiplied by it too, so that all amounts can be added as integers.
-const unit = 3600
-
-// hours is a day, an adjustment, or a sum of them.
+// hours is what a run pays one person.
 type hours struct {
-	attendance.Period
+	summary.Summary
 	Adjusted  int64            // the part of WorkedRounded that comes from adjustments
-	Payouts   map[string]int64 // by amount; only the total of a person has them
-	OverForty int64            `json:",omitzero"` // likewise, and only if a layout asks for it
+	Payouts   map[string]int64 // by amount
+	OverForty int64            // only if a layout asks for it
 }
 
-func hoursOfDay(d *attendance.Day) hours { return hours{Period: attendance.Sum([]attendance.Day{*d})} }
-
-func hoursOfAdjustment(a *timesheet.Adjustment) hours {
-	return hours{Adjusted: a.WorkedRounded, Period: attendance.Period{
-		Totals: a.Totals.Upgraded(a.Day.Inputs.FoldVersion), WorkedRounded: a.WorkedRounded,
-		Premiums: a.Premiums, AbsenceTotals: a.AbsenceTotals, OvertimeRates: a.OvertimeRates, Shares: a.Shares,
-	}}
-}
-
-func (h *hours) add(other hours) {
-	h.Adjust(other.Totals, other.WorkedRounded, other.Premiums)
-	h.AbsenceTotals = attendance.AddAbsences(h.AbsenceTotals, other.AbsenceTotals)
-	h.OvertimeRates = attendance.AddOvertime(h.OvertimeRates, other.OvertimeRates)
-	h.Shares = attendance.AddShares(h.Shares, other.Shares)
-	h.Adjusted += other.Adjusted
-}
-
-func (h *hours) overtime() int64 { return h.OvertimeDailyRounded + h.OvertimeWeeklyRounded }
-
-// amounts returns every amount by its field name, in multiples of 1/unit.
+// amounts returns every amount by its field name, in multiples of 1/summary.Unit.
 func (h *hours) amounts() map[string]int64 {
-	all := map[string]int64{
-		regularHours: h.WorkedRounded - h.overtime(), overtimeHours: h.overtime(), otherOvertime: h.overtime(), workedHours: h.WorkedRounded,
-		adjustedHours: h.Adjusted, unroundedHours: h.Worked, breakHours: h.Break + h.AutomaticBreak, plannedHours: h.Target,
-		holidayHours: h.Holiday, holidayWorked: h.HolidayWorked, standbyHours: h.Standby,
-	}
-	for _, r := range h.OvertimeRates {
-		all[tierField(r.Multiplier)] = r.RoundedSeconds
-		all[otherOvertime] -= r.RoundedSeconds
-	}
-	for _, a := range h.AbsenceTotals {
-		all[absenceHours] += a.Seconds
-		all[absenceHours+":"+a.Kind] = a.Seconds
-		all[absenceDays+":"+a.Kind] = int64(a.Days * unit)
-		all[unpaidHours+":"+a.Kind] = a.UnpaidSeconds
-	}
-	for _, p := range h.Premiums {
-		all[premiumHours+":"+p.Premium] = p.Seconds
-	}
+	all := h.Amounts()
+	all[adjustedHours] = h.Adjusted
 	if h.OverForty != 0 {
 		all[hoursOver40] = h.OverForty
 	}
@@ -102,23 +45,19 @@ func (h *hours) amounts() map[string]int64 {
 	return all
 }
 
-func tierField(multiplier float64) string {
-	return overtimeHours + ":" + strconv.FormatFloat(multiplier, 'f', -1, 64)
-}
-
 func isAmount(field string) bool {
 	group, part, divided := strings.Cut(field, ":")
 	switch {
-	case isPayout(field), field == standbyHours, field == hoursOver40:
+	case isPayout(field), field == summary.StandbyHours, field == hoursOver40:
 		return true
 	case !divided:
 		return slices.Contains(laterAmounts, group) || (slices.Contains(amountOrder, group) && !slices.Contains(onlyInParts, group))
-	case group == overtimeHours:
+	case group == summary.OvertimeHours:
 		multiplier, _ := strconv.ParseFloat(part, 64)
-		// The multiplier must be written as tierField writes it, because a field with "1.50" would never match an amount.
-		return field == otherOvertime || (multiplier > 0 && field == tierField(multiplier))
+		// The multiplier must be written as summary.OvertimeAt writes it, because a field with "1.50" would never match an amount.
+		return field == summary.OtherOvertime || (multiplier > 0 && field == summary.OvertimeAt(multiplier))
 	default:
-		return part != "" && (group == absenceHours || slices.Contains(onlyInParts, group))
+		return part != "" && (group == summary.AbsenceHours || slices.Contains(onlyInParts, group))
 	}
 }
 
@@ -139,8 +78,8 @@ func (s amountSet) columns() (fields []string) {
 			fields = append(fields, group)
 		}
 		parts := slices.DeleteFunc(slices.Sorted(maps.Keys(s)), func(field string) bool { return !strings.HasPrefix(field, group+":") })
-		// If otherOvertime is the only part, it is left out because it would repeat the total.
-		if !slices.Equal(parts, []string{otherOvertime}) {
+		// If OtherOvertime is the only part, it is left out because it would repeat the total.
+		if !slices.Equal(parts, []string{summary.OtherOvertime}) {
 			fields = append(fields, parts...)
 		}
 	}
@@ -149,20 +88,20 @@ func (s amountSet) columns() (fields []string) {
 
 // Amounts lists the amounts that can arise under a company's rules and kinds of absence.
 func Amounts(rules *attendance.RuleSet, absenceKinds []string) []string {
-	s := amountSet{otherOvertime: true}
+	s := amountSet{summary.OtherOvertime: true}
 	include := func(tiers []attendance.OvertimeTier, premiums []attendance.Premium) {
 		for _, t := range tiers {
-			s[tierField(t.Multiplier)] = true
+			s[summary.OvertimeAt(t.Multiplier)] = true
 		}
 		for _, p := range premiums {
-			s[premiumHours+":"+p.Name] = true
+			s[summary.PremiumHours+":"+p.Name] = true
 		}
 	}
 	for _, settings := range rules.Settings {
 		timeOff := cmp.Or(settings.TimeOff, &attendance.TimeOffPay{})
 		for _, kind := range slices.Concat(timeOff.Unpaid, standardKinds, absenceKinds) {
 			if timeOff.IsUnpaid(kind) {
-				s[unpaidHours+":"+kind] = true
+				s[summary.UnpaidHours+":"+kind] = true
 			}
 		}
 		all := []*attendance.PayRules{settings.Pay}
@@ -179,8 +118,8 @@ func Amounts(rules *attendance.RuleSet, absenceKinds []string) []string {
 		include(schedule.OvertimeTiers, schedule.Premiums)
 	}
 	for _, kind := range slices.Concat(standardKinds, absenceKinds) {
-		s[absenceHours+":"+kind] = true
-		s[absenceDays+":"+kind] = true
+		s[summary.AbsenceHours+":"+kind] = true
+		s[summary.AbsenceDays+":"+kind] = true
 	}
-	return slices.Concat(s.columns(), laterAmounts, []string{standbyHours, hoursOver40})
+	return slices.Concat(s.columns(), laterAmounts, []string{summary.StandbyHours, hoursOver40})
 }

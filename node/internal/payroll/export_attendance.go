@@ -5,12 +5,13 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/days"
+	"github.com/punchclock/punchclock/node/internal/days/summary"
 	"github.com/punchclock/punchclock/node/internal/files/xlsx"
 )
 
 // attendanceFields are the columns of the attendance report, before those for each kind of leave.
 var attendanceFields = []string{
-	"due_days", "attended_days", "late_days", "late_minutes", "left_early_days", "missing_punch_days", "no_show_days", overtimeHours,
+	"due_days", "attended_days", "late_days", "late_minutes", "left_early_days", "missing_punch_days", "no_show_days", summary.OvertimeHours,
 }
 
 // attendanceSheets writes the attendance report by team and by person. The teams are added up first, because their total
@@ -27,7 +28,7 @@ func (w *workbook) attendanceSheets(s *spool) error {
 	teams, total := byTeam.Rows()
 	fields := slices.Clone(attendanceFields)
 	for _, leave := range total.Leave {
-		fields = append(fields, absenceDays+":"+leave.Kind, "hours:"+leave.Kind)
+		fields = append(fields, summary.AbsenceDays+":"+leave.Kind, "hours:"+leave.Kind)
 	}
 
 	w.begin("team_attendance", []string{"team", "people"}, fields)

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/internal/days/summary"
 	"github.com/punchclock/punchclock/node/internal/files/table"
 	"github.com/punchclock/punchclock/node/timesheet"
 )
@@ -142,7 +143,7 @@ func (r *rows) person(h *hours) error {
 // filled returns the amount columns that get a number in the row of a part. Under OmitEmpty, a row without work has blanks
 // for its zeros. Otherwise a salaried person's holiday would bring back the zeros that erase their regular hours.
 func (r *rows) filled(p *part) []string {
-	if !r.layout.OmitEmpty || p.amounts[workedHours] != 0 {
+	if !r.layout.OmitEmpty || p.amounts[summary.WorkedHours] != 0 {
 		return r.amounts
 	}
 	return slices.DeleteFunc(slices.Clone(r.amounts), func(field string) bool { return p.amounts[field] == 0 })
@@ -185,7 +186,7 @@ func (r *Export) periodTexts() map[string]string {
 }
 
 // hundredths rounds half away from zero, so that an adjustment cancels the hours it reverses.
-func hundredths(n int64) int64 { return int64(math.Round(float64(n) / (unit / 100))) }
+func hundredths(n int64) int64 { return int64(math.Round(float64(n) / (summary.Unit / 100))) }
 
 func decimal(n int64, mark string) string {
 	return strings.Replace(strconv.FormatFloat(float64(hundredths(n))/100, 'f', 2, 64), ".", mark, 1)

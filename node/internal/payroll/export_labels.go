@@ -3,6 +3,8 @@ package payroll
 import (
 	"slices"
 	"strings"
+
+	"github.com/punchclock/punchclock/node/internal/days/summary"
 )
 
 // Languages are the languages of the workbook.
@@ -27,9 +29,9 @@ func (l language) header(field string) string {
 	switch group, part, divided := strings.Cut(field, ":"); {
 	case !divided:
 		return l.label(field)
-	case field == otherOvertime:
+	case field == summary.OtherOvertime:
 		return l.label(group) + ": " + l.label(part)
-	case group == overtimeHours:
+	case group == summary.OvertimeHours:
 		return l.label(group) + " ×" + part
 	default:
 		return l.label(group) + ": " + l.kind(part)
@@ -116,6 +118,7 @@ var labels = map[string][5]string{
 	"legal_limit":   {"Over the working time limit", "Höchstarbeitszeit überschritten", "Jornada máxima superada", "تجاوز حد ساعات العمل", "超出工时上限"},
 	"short_rest":    {"Too little rest", "Ruhezeit zu kurz", "Descanso insuficiente", "راحة غير كافية", "休息不足"},
 	"missing_break": {"Required break not taken", "Pflichtpause fehlt", "Falta la pausa obligatoria", "لم تؤخذ الاستراحة الإلزامية", "未按规定休息"},
+	"imported":      {"Punches imported afterwards, from this date on", "Buchungen ab diesem Datum nachträglich importiert", "Fichajes importados después, desde esta fecha", "تسجيلات استُوردت لاحقًا بدءًا من هذا التاريخ", "自该日起有事后导入的打卡"},
 	"back_dated":    {"Back-dated", "Nachträglich gebucht", "Fichaje retroactivo", "بتاريخ سابق", "事后补录"},
 	"late":          {"Late", "Verspätet", "Retraso", "متأخر", "迟到"},
 	"left_early":    {"Left early", "Früher gegangen", "Salida anticipada", "انصراف مبكر", "早退"},

@@ -9,6 +9,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/internal/days/summary"
 	"github.com/punchclock/punchclock/node/timesheet"
 )
 
@@ -20,7 +21,7 @@ import (
 
 const (
 	hoursOver40 = "hours_over_40"
-	fortyHours  = 40 * unit
+	fortyHours  = 40 * summary.Unit
 )
 
 // credit is the rounded work of a day or of an adjustment.
@@ -99,7 +100,7 @@ func (o *overForty) readWeek(employee string, first attendance.Date) ([]credit, 
 func creditsOf(p *board.Person, from, to attendance.Date) (credits []credit, err error) {
 	for i := range p.Days {
 		d := &p.Days[i]
-		credits = append(credits, credit{d.Date, d.Date, d.Rounding.Round(d.Totals.Worked)})
+		credits = append(credits, credit{d.Date, d.Date, summary.OfDay(&d.Day).WorkedRounded})
 	}
 	for _, row := range p.Adjustments {
 		if row.WorkDate < from || row.WorkDate > to {

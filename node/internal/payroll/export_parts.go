@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/days/summary"
 )
 
 // These columns name a site or a job. A layout with any of siteFields splits each person's hours by site, and a layout with
@@ -41,27 +42,12 @@ func (h *hours) parts(bySite, byJob bool) (list []part) {
 		if n := len(list); n == 0 || list[n-1].site != s.Site || list[n-1].job != s.Job {
 			list = append(list, part{s.Site, s.Job, map[string]int64{}})
 		}
-		for field, n := range amountsOfShare(s) {
+		for field, n := range summary.AmountsOfShare(s) {
 			list[len(list)-1].amounts[field] += n
 			rest.amounts[field] -= n
 		}
 	}
 	return append(list, rest)
-}
-
-func amountsOfShare(s attendance.Share) map[string]int64 {
-	all := map[string]int64{workedHours: s.RoundedSeconds, unroundedHours: s.Seconds}
-	switch {
-	case !s.Overtime:
-		all[regularHours] = s.RoundedSeconds
-	case s.Multiplier == 0:
-		all[overtimeHours] = s.RoundedSeconds
-		all[otherOvertime] = s.RoundedSeconds
-	default:
-		all[overtimeHours] = s.RoundedSeconds
-		all[tierField(s.Multiplier)] = s.RoundedSeconds
-	}
-	return all
 }
 
 // roundTogether rounds the amounts of the parts to hundredths in such a way that they add up to their rounded total. It
@@ -71,7 +57,7 @@ func roundTogether(parts []part) {
 	sums := map[string]int64{}
 	for _, p := range parts {
 		for field, n := range p.amounts {
-			p.amounts[field] = (hundredths(sums[field]+n) - hundredths(sums[field])) * (unit / 100)
+			p.amounts[field] = (hundredths(sums[field]+n) - hundredths(sums[field])) * (summary.Unit / 100)
 			sums[field] += n
 		}
 	}

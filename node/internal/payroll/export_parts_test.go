@@ -12,6 +12,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/internal/days/summary"
 )
 
 // twoSites has 20 regular minutes in each of two jobs and in none, an hour of overtime, sickness and a holiday. An
@@ -20,14 +21,14 @@ func twoSites() *Export {
 	r := runOf(1, func(p *board.Person) {
 		p.Name = "de la Cruz, Ana"
 		p.Days = []board.StoredDay{{Day: attendance.Day{
-			Date: march, Totals: attendance.Totals{Worked: 2 * unit, OvertimeDailyRounded: unit, Holiday: 2 * unit},
+			Date: march, Totals: attendance.Totals{Worked: 2 * summary.Unit, OvertimeDailyRounded: summary.Unit, Holiday: 2 * summary.Unit},
 			Marks:         []attendance.Mark{attendance.MarkOffSite, attendance.MarkUnknownJob},
-			OvertimeRates: []attendance.OvertimeRate{{Multiplier: 1.5, RoundedSeconds: unit}},
-			AbsenceTotals: []attendance.AbsenceTotal{{Kind: "sick", Seconds: 4 * unit}},
+			OvertimeRates: []attendance.OvertimeRate{{Multiplier: 1.5, RoundedSeconds: summary.Unit}},
+			AbsenceTotals: []attendance.AbsenceTotal{{Kind: "sick", Seconds: 4 * summary.Unit}},
 			Shares: []attendance.Share{
 				{Site: "ny", Job: "bar", RoundedSeconds: 1200},
 				{Site: "la", Job: "bar", RoundedSeconds: 1200},
-				{Site: "la", Job: "bar", Overtime: true, Multiplier: 1.5, RoundedSeconds: unit},
+				{Site: "la", Job: "bar", Overtime: true, Multiplier: 1.5, RoundedSeconds: summary.Unit},
 			},
 		}}}
 		p.Adjustments = []board.Adjustment{{Document: []byte(`{"booked_on":"2026-03-01","shares":[
@@ -59,7 +60,7 @@ func TestLayoutsDivideBySiteAndJob(t *testing.T) {
 			"ny,'=Soho,,gone,gone,,0.50,0.00,0.00,0.00 ,,,,,,0.33,0.00,4.00,2.00",
 		layoutOf("first_name job regular_hours"): "Ana,bar,0.17 Ana,gone,0.50 Ana,,0.33",
 		layoutOf("site overtime_hours"):          "la,1.00 ny,0.00",
-		layoutOf("site pay_code quantity", Field{regularHours, "1"}, Field{holidayHours, "1"}, Field{overtimeHours, "2"}): "" +
+		layoutOf("site pay_code quantity", Field{summary.RegularHours, "1"}, Field{summary.HolidayHours, "1"}, Field{summary.OvertimeHours, "2"}): "" +
 			"la,1,0.33 la,2,1.00 ny,1,0.34 ,1,2.33",
 		layoutOf("text:=A blank job overtime_hours pay_code quantity", Field{"absence_hours:sick", "S"}): "'=A,,bar,1.00,, '=A,,,,S,4.00",
 	} {
@@ -68,7 +69,7 @@ func TestLayoutsDivideBySiteAndJob(t *testing.T) {
 			t.Errorf("%v: %v\n got %s\nwant %s", l.Columns, l.Validate(), got, want)
 		}
 	}
-	for _, l := range []*Layout{layoutOf("text:"), layoutOf("worked_hours pay_code quantity", Field{workedHours, "1"})} {
+	for _, l := range []*Layout{layoutOf("text:"), layoutOf("worked_hours pay_code quantity", Field{summary.WorkedHours, "1"})} {
 		if l.Validate() == nil {
 			t.Errorf("%v is accepted", l)
 		}

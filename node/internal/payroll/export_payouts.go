@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/internal/days/summary"
 	"github.com/punchclock/punchclock/node/internal/leave/ledger"
 )
 
@@ -41,8 +42,8 @@ func (s amountSet) payouts() []string {
 // they move no other column.
 func (s amountSet) lastColumns() []string {
 	columns := slices.Clone(laterAmounts)
-	if s[standbyHours] {
-		columns = append(columns, standbyHours)
+	if s[summary.StandbyHours] {
+		columns = append(columns, summary.StandbyHours)
 	}
 	return append(columns, s.payouts()...)
 }
@@ -66,7 +67,7 @@ func (all Payouts) Add(e *ledger.Listed) {
 	if all[e.Employee] == nil {
 		all[e.Employee] = map[string]int64{}
 	}
-	all[e.Employee][field] += int64(math.Round(*number * unit))
+	all[e.Employee][field] += int64(math.Round(*number * summary.Unit))
 }
 
 // payees is an iterator over the pages of people, followed by everyone who has a payout but is on none of those pages.

@@ -18,7 +18,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/board"
-	"github.com/punchclock/punchclock/node/internal/days"
+	"github.com/punchclock/punchclock/node/internal/days/summary"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/timesheet"
 )
@@ -44,9 +44,9 @@ func runOf(n int, fill func(*board.Person)) *Export {
 func mixed(p *board.Person) {
 	p.Name = "a,=1"
 	p.Days = []board.StoredDay{{Day: attendance.Day{
-		Date: march, Totals: attendance.Totals{Worked: 9*unit + 120, OvertimeDailyRounded: unit}, Rounding: &attendance.Rounding{Minutes: 15},
-		OvertimeRates: []attendance.OvertimeRate{{Multiplier: 1.5, RoundedSeconds: unit}},
-		AbsenceTotals: []attendance.AbsenceTotal{{Kind: "sick", Seconds: 4 * unit, Days: 0.5}},
+		Date: march, Totals: attendance.Totals{Worked: 9*summary.Unit + 120, OvertimeDailyRounded: summary.Unit}, Rounding: &attendance.Rounding{Minutes: 15},
+		OvertimeRates: []attendance.OvertimeRate{{Multiplier: 1.5, RoundedSeconds: summary.Unit}},
+		AbsenceTotals: []attendance.AbsenceTotal{{Kind: "sick", Seconds: 4 * summary.Unit, Days: 0.5}},
 	}}}
 	p.Adjustments = []board.Adjustment{
 		{Document: []byte(`{"booked_on":"2026-03-01","worked_rounded_seconds":-1800,"totals":{"overtime_weekly_rounded_seconds":-1800}}`)},
@@ -57,7 +57,7 @@ func mixed(p *board.Person) {
 func coded() *Layout {
 	return &Layout{
 		Name: "Wages", Separator: ";", DecimalMark: ",", Columns: []Field{{"name", "=N"}, {payCode, "C"}, {quantity, "Q"}},
-		PayCodes: []Field{{regularHours, "010"}, {otherOvertime, "@2"}, {"absence_hours:sick", "010"}, {"premium_hours:night", "3"}},
+		PayCodes: []Field{{summary.RegularHours, "010"}, {summary.OtherOvertime, "@2"}, {"absence_hours:sick", "010"}, {"premium_hours:night", "3"}},
 	}
 }
 
@@ -89,7 +89,7 @@ func TestCSV(t *testing.T) {
 			"absence_hours:sick,absence_days:sick,adjusted_hours,unrounded_hours,break_hours,planned_hours,from,to,complete,complete_until,outstanding,holiday_hours,holiday_worked_hours\r\n" +
 			`1,"a,=1",,8.00,0.50,1.00,-0.50,8.50,4.00,4.00,0.50,-0.50,9.03,0.00,0.00,2026-03-01,2026-03-31,true,2026-04-01T00:00:00Z,` + ",0.00,0.00\r\n",
 		coded(): "'=N;C;Q\r\na,'=1;010;12,00\r\na,'=1;'@2;-0,50\r\n",
-		{Separator: ",", DecimalMark: ",", OmitHeader: true, Columns: []Field{{workedHours, "W"}}}: "\"8,50\"\r\n",
+		{Separator: ",", DecimalMark: ",", OmitHeader: true, Columns: []Field{{summary.WorkedHours, "W"}}}: "\"8,50\"\r\n",
 	} {
 		if got, _ := csvOf(t, runOf(1, mixed), layout); got != want {
 			t.Errorf("layout %v:\n got %q\nwant %q", layout, got, want)
@@ -107,13 +107,13 @@ func TestCSV(t *testing.T) {
 
 func TestALayoutLeavesOutPeopleWithoutHours(t *testing.T) {
 	r := runOf(5, func(p *board.Person) {
-		totals := map[string]attendance.Totals{"1": {Worked: unit}, "2": {Target: unit}, "3": {Holiday: unit}, "4": {Worked: 10}}
+		totals := map[string]attendance.Totals{"1": {Worked: summary.Unit}, "2": {Target: summary.Unit}, "3": {Holiday: summary.Unit}, "4": {Worked: 10}}
 		p.Days = []board.StoredDay{{Day: attendance.Day{Date: march, Totals: totals[p.Employee]}}}
 		if p.Employee == "5" {
 			p.Adjustments = []board.Adjustment{{Document: []byte(`{"booked_on":"2026-03-01","worked_rounded_seconds":-1800}`)}}
 		}
 	})
-	l := &Layout{Separator: ",", DecimalMark: ".", OmitEmpty: true, Columns: []Field{{"employee", "E"}, {regularHours, "R"}, {holidayHours, "H"}}}
+	l := &Layout{Separator: ",", DecimalMark: ".", OmitEmpty: true, Columns: []Field{{"employee", "E"}, {summary.RegularHours, "R"}, {summary.HolidayHours, "H"}}}
 	const want = "E,R,H\r\n1,1.00,0.00\r\n3,,1.00\r\n5,-0.50,0.00\r\n"
 	if got, _ := csvOf(t, r, l); got != want {
 		t.Errorf("got %q, want %q", got, want)
@@ -184,7 +184,7 @@ func TestLayoutRefusals(t *testing.T) {
 		"separator":          func(l *Layout) { l.Separator = `"` },
 		"decimal_mark":       func(l *Layout) { l.DecimalMark = "" },
 		"columns":            func(l *Layout) { l.Columns = l.Columns[:2] },
-		"columns[0].field":   func(l *Layout) { l.Columns[0].Field = workedHours },
+		"columns[0].field":   func(l *Layout) { l.Columns[0].Field = summary.WorkedHours },
 		"columns[1].field":   func(l *Layout) { l.PayCodes = nil },
 		"columns[0].label":   func(l *Layout) { l.Columns[0].Label = "a\nb" },
 		"pay_codes":          func(l *Layout) { l.PayCodes[1] = l.PayCodes[0] },
@@ -206,7 +206,7 @@ func TestLayoutRefusals(t *testing.T) {
 
 func TestEveryAmountAndExceptionHasALabel(t *testing.T) {
 	keys := slices.Concat(amountOrder, sheetOrder, personFields, standardKinds, attendanceFields)
-	for _, kind := range days.Exceptions {
+	for _, kind := range summary.Exceptions {
 		keys = append(keys, string(kind))
 	}
 	for _, key := range keys {
@@ -226,7 +226,7 @@ func BenchmarkWorkbook(b *testing.B) {
 				p.Name, p.Days = fmt.Sprintf("%x", random.Uint64()), make([]board.StoredDay, 31)
 				for i := range p.Days {
 					d := &p.Days[i]
-					d.Date, d.Totals.Worked = march+attendance.Date(i), 8*unit+random.Int64N(900)
+					d.Date, d.Totals.Worked = march+attendance.Date(i), 8*summary.Unit+random.Int64N(900)
 					at := &attendance.Stamp{At: d.Date.Time().Add(time.Duration(d.Totals.Worked) * time.Second)}
 					if d.Sessions = []attendance.Session{{In: at, Out: at}}; random.IntN(10) == 0 {
 						d.Marks, d.Totals.Late = []attendance.Mark{attendance.MarkLate}, random.Int64N(900)

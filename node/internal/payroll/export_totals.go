@@ -12,8 +12,9 @@ type Totals struct {
 	Holiday  int64 `json:"holiday_seconds"`
 	Adjusted int64 `json:"adjusted_seconds"`
 	Standby  int64 `json:"standby_seconds,omitzero"`
-	// Unapproved is the time on the run's own days that waits for approval, and so is in no column.
+	// Unapproved is the time on the run's own days that nobody has approved, and so is in no column. Waiting is its flagged part.
 	Unapproved int64 `json:"unapproved_seconds,omitzero"`
+	Waiting    int64 `json:"waiting_seconds"`
 }
 
 // Add counts the hours that an export pays a person.
@@ -23,19 +24,17 @@ func (t *Totals) Add(r *Export, stored *board.Person) error {
 		return err
 	}
 	before := *t
-	amounts := p.Hours.amounts()
-	t.Regular += amounts[regularHours]
-	t.Overtime += amounts[overtimeHours]
-	t.Worked += amounts[workedHours]
-	t.Absence += amounts[absenceHours]
-	t.Holiday += amounts[holidayHours]
-	t.Adjusted += amounts[adjustedHours]
-	t.Standby += amounts[standbyHours]
+	t.Regular += p.Hours.Regular()
+	t.Overtime += p.Hours.Overtime()
+	t.Worked += p.Hours.WorkedRounded
+	t.Absence += p.Hours.PaidAbsence()
+	t.Holiday += p.Hours.Holiday
+	t.Adjusted += p.Hours.Adjusted
+	t.Standby += p.Hours.Standby
 	if *t != before {
 		t.People++
 	}
-	for i := range stored.Days {
-		t.Unapproved += stored.Days[i].Day.Totals.Unapproved
-	}
+	t.Unapproved += p.Unapproved
+	t.Waiting += p.Hours.Waiting
 	return nil
 }

@@ -9,6 +9,8 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/internal/days"
+	"github.com/punchclock/punchclock/node/internal/days/summary"
 	"github.com/punchclock/punchclock/node/internal/files/xlsx"
 	"github.com/punchclock/punchclock/node/timesheet"
 )
@@ -29,7 +31,7 @@ type workbook struct {
 // Workbook streams the period in one of Languages. After an error, what it has written is not a readable file.
 func (r *Export) Workbook(out io.Writer, lang string) error {
 	w := &workbook{xlsx.NewWriter(out, lang == "ar"), language(slices.Index(Languages, lang)), r, r.directory()}
-	columns := []string{"date", "in", "out", breakHours, regularHours, overtimeHours, workedHours, absenceHours, "note"}
+	columns := []string{"date", "in", "out", summary.BreakHours, summary.RegularHours, summary.OvertimeHours, summary.WorkedHours, summary.AbsenceHours, "note"}
 	if !w.directory.empty() {
 		columns = append(columns, "site_name", "job_name")
 	}
@@ -76,7 +78,7 @@ func isNumber(field string) bool {
 	return isAmount(field) || group == "hours" || field == "people" || slices.Contains(attendanceFields, field)
 }
 
-func amountCell(n int64) xlsx.Cell { return xlsx.Decimal(float64(n) / unit) }
+func amountCell(n int64) xlsx.Cell { return xlsx.Decimal(float64(n) / summary.Unit) }
 
 func amountOrBlank(n int64) xlsx.Cell {
 	if n == 0 {
@@ -88,17 +90,17 @@ func amountOrBlank(n int64) xlsx.Cell {
 // days writes a person's adjustments and days, which add up to their row in the summary. Days off are left out.
 func (w *workbook) days(p *board.Person, paid []timesheet.Adjustment) error {
 	for i := range paid {
-		w.day(p, &paid[i].Day, hoursOfAdjustment(&paid[i]), w.label("adjustment"))
+		w.day(p, &paid[i].Day, days.OfAdjustment(&paid[i]), w.label("adjustment"))
 	}
 	for i := range p.Days {
 		if d := &p.Days[i].Day; d.Totals != (attendance.Totals{}) || len(d.Sessions)+len(d.Marks)+len(d.Absences)+len(d.Holiday) > 0 {
-			w.day(p, d, hoursOfDay(d))
+			w.day(p, d, summary.Of(*d))
 		}
 	}
 	return w.Err()
 }
 
-func (w *workbook) day(p *board.Person, d *attendance.Day, h hours, notes ...string) {
+func (w *workbook) day(p *board.Person, d *attendance.Day, h summary.Summary, notes ...string) {
 	var in, out xlsx.Cell
 	if n := len(d.Sessions); n > 0 {
 		if first := d.Sessions[0].In; first != nil {
@@ -108,15 +110,13 @@ func (w *workbook) day(p *board.Person, d *attendance.Day, h hours, notes ...str
 			out = xlsx.Clock(last.At)
 		}
 	}
-	var absent int64
 	for _, a := range h.AbsenceTotals {
-		absent += a.Seconds
 		notes = append(notes, w.kind(a.Kind))
 	}
 	cells := []xlsx.Cell{
 		xlsx.Text(p.Employee), xlsx.Text(p.Name), xlsx.Text(p.Team), xlsx.Date(d.Date.Time()), in, out,
-		amountOrBlank(h.Break + h.AutomaticBreak), amountOrBlank(h.WorkedRounded - h.overtime()), amountOrBlank(h.overtime()),
-		amountCell(h.WorkedRounded), amountOrBlank(absent), xlsx.Text(strings.Join(w.appendNotes(notes, d), ", ")),
+		amountOrBlank(h.Breaks()), amountOrBlank(h.Regular()), amountOrBlank(h.Overtime()),
+		amountCell(h.WorkedRounded), amountOrBlank(h.PaidAbsence()), xlsx.Text(strings.Join(w.appendNotes(notes, d), ", ")),
 	}
 	if !w.directory.empty() {
 		sites, jobs := w.directory.names(h.Shares)
@@ -141,7 +141,7 @@ func (w *workbook) appendNotes(notes []string, d *attendance.Day) []string {
 		notes = append(notes, d.Zone)
 	}
 	for _, s := range d.Standby {
-		notes = append(notes, w.label(standbyHours)+" "+s.Start.Format("15:04")+"–"+s.End.Format("15:04"))
+		notes = append(notes, w.label(summary.StandbyHours)+" "+s.Start.Format("15:04")+"–"+s.End.Format("15:04"))
 	}
 	if d.Holiday != "" {
 		notes = append(notes, d.Holiday)
@@ -182,7 +182,7 @@ func (w *workbook) parts(s *spool) error {
 	}
 	described := []string{"site_name", "site_code", "job_name", "job_code"}
 	fields := slices.DeleteFunc(append(s.amounts.columns(), s.amounts.lastColumns()...), func(field string) bool {
-		return slices.Contains([]string{adjustedHours, unroundedHours, breakHours, plannedHours}, field) // nobody pays these
+		return slices.Contains([]string{adjustedHours, summary.UnroundedHours, summary.BreakHours, summary.PlannedHours}, field) // nobody pays these
 	})
 	w.begin("parts", personFields, slices.Concat(described, fields))
 	texts := map[string]string{}

@@ -6,11 +6,11 @@ import (
 	"strings"
 	"time"
 
-	"github.com/go-json-experiment/json"
-
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/internal/api/etag"
+	"github.com/punchclock/punchclock/node/internal/days"
+	"github.com/punchclock/punchclock/node/internal/days/summary"
 )
 
 // A sign-off records which version of a person's hours a manager has seen. Nothing ever marks it as undone. Instead,
@@ -55,9 +55,12 @@ type RunSheet struct {
 	Adjustment int64  `json:"adjustment_seconds,omitzero"`
 	Standby    int64  `json:"standby_seconds,omitzero"`
 	Unapproved int64  `json:"unapproved_seconds,omitzero"`
+	Waiting    int64  `json:"waiting_seconds"`
 
 	SignOff    *SignOff `json:"-"`
 	SignerName string   `json:"-"`
+
+	sum days.Sum
 }
 
 // signedDay is the part of a day that a sign-off covers. It leaves out what changes without anybody's doing, such as the
@@ -88,7 +91,8 @@ func secondOf(s *attendance.Stamp) int64 {
 // AddDay adds a day of the run. Days must come in the order of their dates. An empty day counts like a missing one, because
 // whether it has a row depends on when it was folded.
 func (s *RunSheet) AddDay(d *attendance.Day) {
-	sum := attendance.Sum([]attendance.Day{*d})
+	s.sum.AddDay(d)
+	sum := summary.Of(*d)
 	day := signedDay{
 		Totals: sum.Totals, Rounded: sum.WorkedRounded, Premiums: sum.Premiums, Rates: sum.OvertimeRates, Shares: sum.Shares, Absences: sum.AbsenceTotals,
 	}
@@ -110,28 +114,29 @@ func (s *RunSheet) AddDay(d *attendance.Day) {
 	if digest := etag.Version(day); digest != emptyDay {
 		s.Version = etag.Version(s.Version, d.Date, digest)
 	}
-	s.Total += sum.WorkedRounded
-	s.Standby += sum.Standby
-	s.Unapproved += sum.Unapproved
-	s.Overtime += sum.OvertimeDailyRounded + sum.OvertimeWeeklyRounded
 }
 
-// AddAdjustments adds, after the days, those adjustments that the run pays. An adjustment is never edited, so its date and
-// the time of its making identify it.
-func (s *RunSheet) AddAdjustments(run Run, list []board.Adjustment) error {
-	for _, a := range list {
-		var paid struct {
-			BookedOn attendance.Date `json:"booked_on"`
-			Worked   int64           `json:"worked_rounded_seconds"`
+// Finish adds, after the days, those adjustments that the run pays, and sets the sums. An adjustment is never edited, so its date
+// and the time of its making identify it.
+func (s *RunSheet) Finish(run Run, adjustments []board.Adjustment) error {
+	s.sum.From = run.From
+	s.sum.To = run.To
+	for _, a := range adjustments {
+		_, paid, err := s.sum.AddAdjustment(a)
+		if err != nil {
+			return fmt.Errorf("employee %s: %w", s.Employee, err)
 		}
-		if err := json.Unmarshal(a.Document, &paid); err != nil {
-			return fmt.Errorf("reading the adjustment of %s on %s: %w", s.Employee, a.WorkDate, err)
-		}
-		if run.From <= paid.BookedOn && paid.BookedOn <= run.To {
+		if paid {
 			s.Version = etag.Version(s.Version, a.WorkDate, a.MadeAt.UnixMicro())
-			s.Adjustment += paid.Worked
 		}
 	}
+	own := &s.sum.Days
+	s.Total = own.WorkedRounded
+	s.Overtime = own.Overtime()
+	s.Standby = own.Standby
+	s.Unapproved = own.Unapproved
+	s.Waiting = own.Waiting
+	s.Adjustment = s.sum.Adjustments.WorkedRounded
 	return nil
 }
 

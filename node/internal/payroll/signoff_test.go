@@ -69,7 +69,7 @@ func TestASignOffCoversOnlyWhatItsRunPays(t *testing.T) {
 		var sheet RunSheet
 		sheet.AddDay(&attendance.Day{Date: 100, Status: attendance.Off})
 		document := fmt.Appendf(nil, `{"booked_on":"%s","worked_rounded_seconds":60}`, bookedOn)
-		err := sheet.AddAdjustments(run, []board.Adjustment{{WorkDate: bookedOn - 1, Document: document}})
+		err := sheet.Finish(run, []board.Adjustment{{WorkDate: bookedOn - 1, Document: document}})
 		if err != nil || sheet.Listed() != want {
 			t.Errorf("a day off and the adjustment %s give %+v, %v; want listed = %t", document, sheet, err, want)
 		}

@@ -6,6 +6,8 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/days"
+	"github.com/punchclock/punchclock/node/internal/days/summary"
 	"github.com/punchclock/punchclock/node/timesheet"
 )
 
@@ -55,10 +57,10 @@ func (v *Evidence) ComparePay(e *LogEntry, t *attendance.Timeline) []Finding {
 	}
 	c := payComparison{comparison: comparison{LogEntry: &entry, live: v}, Paid: v.Paid[t.Employee]}
 	c.behind = c.Pending || c.isOutdated(*t)
-	days := attendance.Fold(*t, v.Rules, v.At)
-	for i := range days {
-		if days[i].Date >= v.KeptFrom && c.closedDay(days[i].Date) {
-			c.adjustments(&days[i])
+	folded := attendance.Fold(*t, v.Rules, v.At)
+	for i := range folded {
+		if folded[i].Date >= v.KeptFrom && c.closedDay(folded[i].Date) {
+			c.adjustments(&folded[i])
 		}
 	}
 	return c.findings
@@ -193,12 +195,9 @@ func (c *payComparison) misbooked(a *timesheet.Adjustment) (period string, found
 
 // adjusted returns what an export pays for a day and one adjustment.
 func adjusted(day *attendance.Day, a *timesheet.Adjustment) Hours {
-	p := attendance.Sum([]attendance.Day{*day})
-	p.Adjust(a.Totals, a.WorkedRounded, a.Premiums)
-	p.AbsenceTotals = attendance.AddAbsences(p.AbsenceTotals, a.AbsenceTotals)
-	p.OvertimeRates = attendance.AddOvertime(p.OvertimeRates, a.OvertimeRates)
-	p.Shares = attendance.AddShares(p.Shares, a.Shares)
-	return hoursOfPeriod(&p)
+	sum := summary.Of(*day)
+	sum.Add(days.OfAdjustment(a))
+	return hoursOfSummary(&sum)
 }
 
 // samePay compares hours that follow from a stored day with what they should be. It leaves out what an adjustment of that

@@ -86,8 +86,8 @@ func readReleased(t *testing.T, name string) (file []byte, keys *Keys) {
 	return file, keys
 }
 
-// summary names an entry with values that it hides, so that their disclosures are read too.
-func summary(e *LogEntry) string {
+// describeFile names an entry with values that it hides, so that their disclosures are read too.
+func describeFile(e *LogEntry) string {
 	if e.Statement == nil {
 		by, _ := e.Reveal(e.By)
 		return fmt.Sprintf("%s by %s", e.Kind, by)
@@ -119,7 +119,7 @@ func TestTheFilesOfEachReleaseVerify(t *testing.T) {
 					t.Errorf("entry %d has the error %v and is absent as %q, want it verified", r.Index, r.Err, r.Absent)
 					return
 				}
-				entries = append(entries, summary(r.Entry))
+				entries = append(entries, describeFile(r.Entry))
 			})
 			if err != nil {
 				t.Errorf("the file is refused: %v", err)

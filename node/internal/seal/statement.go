@@ -11,6 +11,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/company/zonetable"
+	"github.com/punchclock/punchclock/node/internal/days/summary"
 	"github.com/punchclock/punchclock/node/zone"
 )
 
@@ -124,13 +125,13 @@ type Hours struct {
 }
 
 func hoursOf(days []attendance.Day) Hours {
-	return hoursOfPeriod(new(attendance.Sum(days)))
+	return hoursOfSummary(new(summary.Of(days...)))
 }
 
-func hoursOfPeriod(p *attendance.Period) Hours {
+func hoursOfSummary(p *summary.Summary) Hours {
 	return Hours{
 		Worked: p.Worked, Rounded: p.WorkedRounded, Target: p.Target, Break: p.Break, AutomaticBreak: p.AutomaticBreak, Late: p.Late, Early: p.Early,
-		Overtime: p.OvertimeDailyRounded + p.OvertimeWeeklyRounded, Holiday: p.Holiday, HolidayWorked: p.HolidayWorked,
+		Overtime: p.Overtime(), Holiday: p.Holiday, HolidayWorked: p.HolidayWorked,
 		Unapproved: p.Unapproved, Declined: p.Declined, Standby: p.Standby,
 		OvertimeRates: p.OvertimeRates, Premiums: p.Premiums, Absences: p.AbsenceTotals, Shares: p.Shares,
 	}

@@ -19,6 +19,8 @@ type PayoutQuery struct {
 type ledgerStore interface {
 	// LeaveLedger reads all that the balances of the span's employee depend on, for the leave year that contains s.To.
 	LeaveLedger(ctx context.Context, home string, s board.Span, today attendance.Date) (*leave.Account, error)
+	// LeaveLedgers is LeaveLedger for several people, and returns their accounts in the same order.
+	LeaveLedgers(ctx context.Context, home string, q leave.LedgerQuery) ([]*leave.Account, error)
 	// InLieu returns the flexitime of the scope's employee, with the time off that is booked or requested against it.
 	InLieu(ctx context.Context, home string, s board.Scope, today attendance.Date) (*leave.InLieu, error)
 	// FlexitimeLedger adds up the flexitime account that opened describes, and returns it with its lines.

@@ -32,6 +32,7 @@ type Store interface {
 	inspection.Store
 	webhooks.Store
 	visitStore
+	waitingStore
 	upgradeStore
 	zoneStore
 	upkeepStore

@@ -94,6 +94,12 @@ var Life = []Step{
 	{6, "owner", "GET /v1/timesheets?from={-16}&to={-10}", ""},
 	{6, "owner", "GET /v1/timesheets?from={-16}&to={-10}&filter=any", ""},
 	{6, "owner", "GET /v1/attendance-report?from={-16}&to={-10}", ""},
+	{6, "owner", "GET /v1/waiting-time", ""},
+	{6, "owner", "GET /v1/waiting-time/sum", ""},
+	{
+		6, "lead", "POST /v1/waiting-time/decisions",
+		`{"id":"{other}","decision":"approved","reason":"Rush order","days":[{"employee":"anna","date":"{-10}","version":"outdated"}]}`,
+	},
 	{6, "owner", "GET /v1/payroll/totals?from={-16}&to={-10}", ""},
 	{11, "owner", "GET /v1/totals?from={-16}&to={-10}", ""},
 	{12, "anna", "GET /v1/flexitime?date={-10}", ""},

@@ -154,6 +154,8 @@ var Table = map[string]Right{
 			"GET /v1/days":               {readHours},
 			"GET /v1/days/events":        {readHours},
 			"GET /v1/pay-runs/sign-offs": {readHours},
+			"GET /v1/waiting-time":       {readHours},
+			"GET /v1/waiting-time/sum":   {readHours},
 		},
 	},
 	// The preview of an import shows hours too, so the parameter impact needs this right.
@@ -212,6 +214,7 @@ var Table = map[string]Right{
 			"POST /v1/pay-runs/sign-offs/withdraw":       noKey,
 			"GET /v1/shift-offers":                       noKey,
 			"POST /v1/shift-offers/{date}/{id}/decision": noKey,
+			"POST /v1/waiting-time/decisions":            noKey,
 		},
 	},
 	ReadPeriods: {

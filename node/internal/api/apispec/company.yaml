@@ -277,6 +277,7 @@ components:
           type: string
           enum: [observed, actual, both]
           description: Which day counts when a holiday has a substitute day. The default is `observed`, the substitute.
+        last_year: {type: boolean, description: Also adds the holidays of the year before this one.}
         rest_days:
           type: boolean
           description: |
@@ -297,14 +298,23 @@ components:
     Impact:
       type: object
       description: |
-        What a change would do to people's days. A day is one date of one person. A change without an end is followed from the
-        company's first recorded day to yesterday. The comparison stops after about 100,000 days, 1,000 people or 10 seconds.
+        What a change would do to people's days. A day is one date of one person. A change of the rules, or one without an
+        end, is followed from the company's first recorded day until eight weeks after today or after its own beginning. The open
+        periods are compared first, then leave balances, the dates ahead and the closed periods. The comparison stops after about 100,000 days, 1,000 people or 10 seconds.
       required: [days, people, closed_days, checked_days, checked_people, exact]
       properties:
         days: {type: integer, description: "The days whose status, marks or hours would change."}
         people: {type: integer}
         closed_days: {type: integer, description: Those of the days that lie in closed periods.}
+        days_ahead: {type: integer, description: Those of the days that lie in open periods from today on.}
         checked_days: {type: integer}
+        checked_from: {type: string, format: date, description: From this date to `checked_to` every day that can change was compared.}
+        checked_to: {type: string, format: date}
+        unchecked_past: {type: boolean, description: The comparison stopped early and the change also concerns dates before today.}
+        continues: {type: boolean, description: The change also applies after the weeks that the comparison looks ahead.}
+        total: {$ref: "#/components/schemas/ImpactTotal"}
+        total_ahead: {$ref: "#/components/schemas/ImpactTotal"}
+        closed_total: {$ref: "#/components/schemas/ImpactTotal"}
         checked_people: {type: integer}
         exact: {type: boolean, description: False if the comparison stopped early. The counts are then lower bounds.}
         changes:
@@ -317,7 +327,9 @@ components:
           items: {$ref: "#/components/schemas/PersonImpact"}
     PersonImpact:
       type: object
-      description: "`before` and `after` add up only the days that differ, which lie from `from` to `to`."
+      description: |
+        `before` and `after` add up only the days that differ, which lie from `from` to `to`, and are not rounded. `pay` predicts the
+        export for those of the days that are past or closed, and `ahead` has the others.
       required: [employee, days, before, after]
       properties:
         employee: {type: string}
@@ -327,6 +339,8 @@ components:
         to: {type: string, format: date}
         before: {$ref: "#/components/schemas/ImpactFigures"}
         after: {$ref: "#/components/schemas/ImpactFigures"}
+        pay: {$ref: "#/components/schemas/ImpactDifference"}
+        ahead: {$ref: "#/components/schemas/ImpactDifference"}
         balances:
           type: array
           description: The leave that remains at the end of a leave year. `before` is absent if the person has no allowance yet.
@@ -352,6 +366,35 @@ components:
               end: {type: string}
               kind: {type: string}
         more_removed: {type: integer}
+    ImpactDifference:
+      type: object
+      required: [days, columns]
+      properties:
+        days: {type: integer}
+        columns:
+          type: object
+          description: |
+            The amounts of `/v1/payroll/export` that would change, such as `overtime_hours:1.5`, in hours or days and after rounding.
+            Each adds up only the days that differ. `waiting_hours` is the flagged time that waits for approval.
+          additionalProperties:
+            type: object
+            required: [before, after]
+            properties:
+              before: {type: number}
+              after: {type: number}
+        exceptions:
+          type: object
+          description: How many days would gain each mark, or become `absent`.
+          additionalProperties: {type: integer}
+    ImpactTotal:
+      description: "The sum of `pay` in `changes` (`total`), of their `ahead` (`total_ahead`), or of `closed_changes` (`closed_total`)."
+      allOf:
+        - {$ref: "#/components/schemas/ImpactDifference"}
+        - type: object
+          required: [people]
+          properties:
+            people: {type: integer}
+            unusual: {type: array, description: "The people whose change differs from the rest's, the most different first.", items: {type: string}}
     ImpactFigures:
       type: object
       required: [worked_seconds, overtime_seconds, premium_seconds, time_off_seconds, standby_seconds, target_seconds, shifts]

@@ -215,6 +215,11 @@ components:
         by_seconds: {type: integer, description: Negative for a clock that was ahead.}
         job: {type: string, pattern: "^[A-Za-z0-9._-]{0,64}$", description: "For `add` and `rekind`: the job that begins with the punch, which is no `out`."}
         reason: {type: string, minLength: 1, maxLength: 500}
+        version:
+          type: string
+          description: >-
+            The `version` of the day's explanation. If the day has another one by now, the correction is a conflict in this field.
+            Nodes of 0.6 refuse the member.
     Corrections:
       type: object
       required: [corrections, more]

@@ -124,6 +124,7 @@ components:
         outstanding: {type: array, items: {$ref: "#/components/schemas/Source"}}
         more_outstanding: {type: integer}
         may: {$ref: "#/components/schemas/Deeds"}
+        version: {type: string, description: A correction can name this to be refused if the day has changed since.}
     ExplainedPunch:
       allOf:
         - {$ref: "#/components/schemas/Stamp"}

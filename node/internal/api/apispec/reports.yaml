@@ -83,6 +83,7 @@ components:
             adjusted_seconds: {type: integer, description: The part of the worked time that corrects closed periods.}
             standby_seconds: {type: integer, description: The length of standby shifts. Not part of the worked time.}
             unapproved_seconds: {type: integer, description: Time on these dates that waits for approval. The export does not pay it.}
+            waiting_seconds: {$ref: "#/components/schemas/WaitingSeconds"}
     AttendanceReport:
       allOf:
         - {$ref: "#/components/schemas/ReportCoverage"}

@@ -104,6 +104,7 @@ components:
         adjustment_seconds: {type: integer, description: Worked time of closed periods that the run pays on top of the total.}
         standby_seconds: {type: integer, description: The length of standby shifts. Not part of the total.}
         unapproved_seconds: {type: integer, description: Time outside the shifts that waits for approval. Not part of the total.}
+        waiting_seconds: {$ref: "#/components/schemas/WaitingSeconds"}
         own: {type: boolean, description: "These are the caller's own hours, which someone else must sign off."}
         signed_by: {type: string, description: Absent if the state is `unsigned`.}
         signed_by_name: {type: string, description: "With a sponsor it has both names, as in `Olga (via Mia)`."}

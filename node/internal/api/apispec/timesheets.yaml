@@ -76,6 +76,7 @@ components:
             team: {type: string}
             site: {type: string, description: On the last date.}
             adjustment_seconds: {type: integer, description: Worked time of closed periods that these dates pay on top of the total.}
+            waiting_seconds: {$ref: "#/components/schemas/WaitingSeconds"}
             parts:
               type: array
               description: Divides regular hours and overtime by site and job. Missing if none of the work has either.

@@ -6,8 +6,10 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/punchclock/punchclock/node/internal/change/effect"
+	"github.com/punchclock/punchclock/node/lab/longtest"
 )
 
 // preview returns what a route says that a file would do, in the words of a command.
@@ -33,10 +35,10 @@ func TestRoutesAndDryRunsShowTheSameEffect(t *testing.T) {
 	s.wantImport(s.Token, "shifts/import", []byte("Name,"+next+"\nanna,8-18"), "{0 1 0 [] [] published}")
 	for _, c := range []struct{ route, command, file, want string }{
 		{"shifts/import", "rota", "Name," + next + "\nanna,10-14", "planned 10:00 to 4:00\n    removes or replaces the shift 08:00-18:00 on " + next},
-		{"roster/absences", "absence", "employee,kind,date\nanna,leave," + next, "paid time off 0:00 to 10:00, planned 10:00 to 0:00, shifts 1 to 0, leave left in " + next[:4] + " 20 to 19 days"},
+		{"roster/absences", "absence", "employee,kind,date\nanna,leave," + next, "paid leave 0:00 to 10:00, planned 10:00 to 0:00, shifts 1 to 0, leave left in " + next[:4] + " 20 to 19 days"},
 		{"leave-balances/import", "balance", "Name,Balance,As of\nben,3," + past, "BEN (ben): leave left in " + past[:4] + " 20 to 3 days"},
 		{"roster/badges", "badge", "badge,employee\ncard7,ben", "BEN (ben), on " + past + ": worked 0:00 to 3:00"},
-		{"roster/employees", "employee", "employee,active_to\nanna," + s.DateIn(-2), "ANNA (anna), on " + s.DateIn(-1) + ": planned 1:00 to 0:00"},
+		{"roster/employees", "employee", "employee,active_to\nanna," + s.DateIn(-2), "planned 1:00 to 0:00, from today on planned 57:00 to 0:00"},
 	} {
 		byRoute := s.preview(c.route+"?impact=1", c.file)
 		if !strings.Contains(byRoute, c.want) {
@@ -215,5 +217,43 @@ func TestErasureRemovesTheRecordsOfImports(t *testing.T) {
 	s.Run("employee", "erase", s.Company, "anna", "--reason=request", "--database-url="+s.Env.DatabaseURL(home))
 	if got := recorded(); got != "[{ben}]" {
 		t.Errorf("after the erasure the records are of %s, want only Ben's", got)
+	}
+}
+
+func TestPreviewsOfBalancesAndAbsencesFinishForAThousandPeople(t *testing.T) {
+	longtest.SkipLanding(t, "it fills a limit")
+	t.Parallel()
+	people := make([]string, effect.MaxPeople)
+	for i := range people {
+		people[i] = fmt.Sprint("p", i)
+	}
+	s := newShop(t, people...)
+	s.given(`PUT /v1/leave-allowances {"allowances":[{"kind":"leave","days":20}]}`)
+	balances, absences := "employee,kind,balance\n", "employee,kind,date\n"
+	for _, id := range people {
+		balances += id + ",leave,7\n"
+		absences += id + ",leave," + s.DateIn(-40) + "\n" + id + ",leave," + s.DateIn(90) + "\n"
+	}
+	for route, file := range map[string]string{"leave-balances/import?impact=1&date=" + s.DateIn(-1): balances, "roster/absences?impact=1&rebuild=1": absences} {
+		began := time.Now()
+		impact := Call[struct{ Impact effect.Impact }](s, s.Token, "POST /v1/"+route, []byte(file), 200).Impact
+		t.Logf("%s took %v", route, time.Since(began))
+		if !impact.Exact || len(impact.Changes) != len(people) || len(impact.Changes[0].Balances) == 0 {
+			t.Errorf("%s covers %d people, exactly: %t", route, len(impact.Changes), impact.Exact)
+		}
+	}
+}
+
+func TestAPreviewShowsChangesInTheFuture(t *testing.T) {
+	t.Parallel()
+	s := newShop(t, "anna")
+	for route, file := range map[string]string{
+		"roster/employees": "employee,active_to\nanna," + s.DateIn(3),
+		"roster/holidays":  "calendar,date,name\nlocal," + s.DateIn(200) + ",Fair",
+	} {
+		s.Post("/v1/roster/settings?rebuild=1", object{"zone": Call[struct{ Zone string }](s, s.Token, "GET /v1/company", nil, 200).Zone, "calendar": "local"})
+		if got := s.preview(route+"?impact=1", file); !strings.Contains(got, "planned") {
+			t.Errorf("%s shows %s, want fewer planned hours", route, got)
+		}
 	}
 }

@@ -9,7 +9,6 @@ import (
 	"github.com/go-json-experiment/json"
 
 	"github.com/punchclock/punchclock/node/attendance"
-	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/internal/leave"
 	"github.com/punchclock/punchclock/node/internal/leave/ledger"
 )
@@ -17,16 +16,44 @@ import (
 // compareBalances compares what remains of each person's leave, in the leave years of the first and the last date that the
 // draft changes.
 func (c *comparison) compareBalances(ctx context.Context) error {
+	var employees []string
 	for _, employee := range slices.Sorted(maps.Keys(c.draft.people)) {
-		changed := c.draft.people[employee].leaveDates
-		if changed == (dates{}) {
-			continue
+		if len(c.draft.people[employee].leaveDates) > 0 {
+			employees = append(employees, employee)
 		}
-		years, err := c.compareYear(ctx, employee, changed.from)
-		if err == nil && years.YearOf(changed.to) != years.YearOf(changed.from) {
-			_, err = c.compareYear(ctx, employee, changed.to)
+	}
+	if len(employees) == 0 {
+		return nil
+	}
+	policy, err := c.store.LeavePolicy(ctx, string(c.Home), c.Company)
+	if err != nil {
+		return err
+	}
+	byYear := make(map[int][]string)
+	for _, employee := range employees {
+		changed := c.draft.people[employee].leaveDates.extent()
+		for _, year := range slices.Compact([]int{policy.YearStarts.YearOf(changed.from), policy.YearStarts.YearOf(changed.to)}) {
+			byYear[year] = append(byYear[year], employee)
 		}
-		if err != nil {
+	}
+	for _, year := range slices.Sorted(maps.Keys(byYear)) {
+		for group := range slices.Chunk(byYear[year], peoplePerRead) {
+			date := max(policy.YearStarts.First(year), attendance.MinDate)
+			if err := c.compareYear(ctx, leave.LedgerQuery{Company: c.Company, Employees: group, Date: date, Today: c.Today}); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+func (c *comparison) compareYear(ctx context.Context, q leave.LedgerQuery) error {
+	accounts, err := c.store.LeaveLedgers(ctx, string(c.Home), q)
+	if err != nil {
+		return err
+	}
+	for i, employee := range q.Employees {
+		if err := c.compareAccount(employee, accounts[i]); err != nil {
 			return err
 		}
 		c.checked[employee] = true
@@ -34,16 +61,10 @@ func (c *comparison) compareBalances(ctx context.Context) error {
 	return nil
 }
 
-// compareYear compares a person's balances in the leave year of a date. It returns when the company's leave years begin.
-func (c *comparison) compareYear(ctx context.Context, employee string, date attendance.Date) (leave.YearStart, error) {
-	span := board.Span{Scope: board.Scope{Company: c.Company, Employee: employee}, To: date}
-	stored, err := c.store.LeaveLedger(ctx, string(c.Home), span, c.Today)
-	if err != nil {
-		return 0, err
-	}
+func (c *comparison) compareAccount(employee string, stored *leave.Account) error {
 	edited, err := c.draft.people[employee].editAccount(stored)
 	if err != nil {
-		return 0, err
+		return err
 	}
 	remaining := make(map[string]*float64)
 	for _, b := range stored.Balances() {
@@ -59,7 +80,7 @@ func (c *comparison) compareYear(ctx context.Context, employee string, date atte
 		person := changeOf(c.open, employee)
 		person.Balances = append(person.Balances, Balance{Kind: b.Kind, Year: stored.Year, Unit: b.Statement.Unit, Before: before, After: b.Statement.Remaining})
 	}
-	return stored.Company.YearStarts, nil
+	return nil
 }
 
 func (e *edits) editAccount(stored *leave.Account) (*leave.Account, error) {

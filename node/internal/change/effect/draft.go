@@ -35,15 +35,6 @@ type Draft struct {
 	cut      bool                          // something was left out, because it concerns a further person
 }
 
-// dates is a range. The zero value is empty.
-type dates struct{ from, to attendance.Date }
-
-func (d *dates) include(from, to attendance.Date) {
-	from = max(from, attendance.MinDate)
-	d.from = min(cmp.Or(d.from, from), from)
-	d.to = max(d.to, min(to, attendance.MaxDate))
-}
-
 // edits is what a draft changes for one person.
 type edits struct {
 	dates       dates
@@ -54,7 +45,7 @@ type edits struct {
 	entries     []change.Delta[change.EntryKey, ledger.Entry]
 	allowances  []byte
 	corrections []attendance.Correction
-	// leaveDates spans the dates on which the person's leave balances may change.
+	// leaveDates are the dates on which the person's leave balances may change.
 	leaveDates dates
 }
 
@@ -75,15 +66,22 @@ func (d *Draft) of(employee string) *edits {
 	return e
 }
 
+// beginsBefore reports whether the draft is meant for a date before the given one. The first week of its dates is left out, because
+// it is compared only in case a weekly rule reaches back.
+func (d *Draft) beginsBefore(date attendance.Date) bool {
+	begins := func(all dates) bool { return len(all) > 0 && all[0].from+week < date }
+	for _, e := range d.people {
+		if begins(e.dates) {
+			return true
+		}
+	}
+	return d.cut || begins(d.everyone)
+}
+
 // AddPlan adds the plan of a dry run. Drafts of shifts count as if they were published.
 func (d *Draft) AddPlan(p *change.Plan) {
 	d.addRules(p)
-	for _, employee := range slices.Sorted(maps.Keys(p.Refold)) {
-		if employee != "" {
-			span := p.Refold[employee]
-			d.of(employee).dates.include(span.From, span.To+week)
-		}
-	}
+	d.addRefolds(p)
 	for _, c := range p.People {
 		d.of(c.Key).setRecord(c.Old, c.New)
 	}
@@ -98,6 +96,37 @@ func (d *Draft) AddPlan(p *change.Plan) {
 	}
 	d.addShifts(p)
 	d.addLeave(p)
+}
+
+// addRefolds notes the dates that a plan can alter. A plan has one range for each person, so if it has only absences and shifts,
+// just the dates around each of them are taken from that range.
+func (d *Draft) addRefolds(p *change.Plan) {
+	near := make(map[string]dates)
+	add := func(key change.DayKey) {
+		around := near[key.Employee]
+		around.include(key.Date-week-1, key.Date+week+1) // a night can count on the date after its own
+		near[key.Employee] = around
+	}
+	if len(p.People)+len(p.Badges)+len(p.Assignments)+len(p.Corrections) == 0 {
+		for _, c := range p.Absences {
+			add(c.Key)
+		}
+		for _, c := range p.Shifts {
+			add(c.Key)
+		}
+	}
+	for _, employee := range slices.Sorted(maps.Keys(p.Refold)) {
+		if employee == "" {
+			continue
+		}
+		refolded := dates{{p.Refold[employee].From, p.Refold[employee].To + week}}
+		if around, dated := near[employee]; dated {
+			refolded = around.within(refolded[0])
+		}
+		for _, s := range refolded {
+			d.of(employee).dates.include(s.from, s.to)
+		}
+	}
 }
 
 func (e *edits) setRecord(old, next *change.StoredPerson) {

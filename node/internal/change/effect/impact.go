@@ -2,28 +2,38 @@ package effect
 
 import (
 	"cmp"
-	"fmt"
 	"math"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
-	"github.com/punchclock/punchclock/node/internal/people/names"
-	"github.com/punchclock/punchclock/node/zone"
+	"github.com/punchclock/punchclock/node/internal/days/summary"
 )
 
 // Impact is what a draft would change. A day is one date of one person.
 type Impact struct {
-	// These count the days whose status, marks or hours would change.
-	Days   int `json:"days"`
-	People int `json:"people"`
-	Closed int `json:"closed_days"`
+	// These count the days whose status, marks or hours would change. Closed and DaysAhead are parts of Days.
+	Days      int `json:"days"`
+	People    int `json:"people"`
+	Closed    int `json:"closed_days"`
+	DaysAhead int `json:"days_ahead"`
 
 	Checked       int `json:"checked_days"`
 	CheckedPeople int `json:"checked_people"`
-	// Exact is false when a limit ended the comparison, so that further days or people may change.
-	Exact bool `json:"exact"`
+	// Between CheckedFrom and CheckedTo, every day that the draft can alter for the checked people has been compared.
+	CheckedFrom attendance.Date `json:"checked_from,omitzero"`
+	CheckedTo   attendance.Date `json:"checked_to,omitzero"`
+	// Exact is false when a limit ended the comparison, so that further days or people may change. UncheckedPast says that those
+	// may lie before today.
+	Exact         bool `json:"exact"`
+	UncheckedPast bool `json:"unchecked_past"`
+	// Continues says that the draft also applies after the weeks that a preview looks ahead.
+	Continues bool `json:"continues,omitzero"`
+
+	// Total adds up the past days of the open runs, TotalAhead the days from today on, and ClosedTotal those of the closed runs.
+	Total       *Total `json:"total,omitzero"`
+	TotalAhead  *Total `json:"total_ahead,omitzero"`
+	ClosedTotal *Total `json:"closed_total,omitzero"`
 
 	// Changes and ClosedChanges have the largest change first. The changes of closed runs are paid as adjustments.
 	Changes       []Change `json:"changes,omitempty"`
@@ -39,13 +49,16 @@ type Change struct {
 	To       attendance.Date `json:"to,omitzero"`
 	Before   Figures         `json:"before"`
 	After    Figures         `json:"after"`
-	Balances []Balance       `json:"balances,omitempty"`
+	// Pay is about the days before today, and Ahead about the others, which have a plan but hardly any punches yet.
+	Pay      *Difference `json:"pay,omitzero"`
+	Ahead    *Difference `json:"ahead,omitzero"`
+	Balances []Balance   `json:"balances,omitempty"`
 
 	Removed     []Removed `json:"removed,omitempty"`
 	MoreRemoved int       `json:"more_removed,omitzero"`
 }
 
-// Figures are sums of days.
+// Figures are the sums that release 0.6 reports. Worked time and overtime are not rounded.
 type Figures struct {
 	Worked   int64 `json:"worked_seconds"`
 	Overtime int64 `json:"overtime_seconds"`
@@ -65,102 +78,76 @@ type Balance struct {
 	After  float64  `json:"after"`
 }
 
-// Removed is something that a day would no longer have, whether or not something else takes its place.
-type Removed struct {
-	Date attendance.Date `json:"date"`
-	What string          `json:"what"`
-	// Start and End are the local times of work or of a shift, and Kind is the kind of an absence.
-	Start string `json:"start,omitempty"`
-	End   string `json:"end,omitempty"`
-	Kind  string `json:"kind,omitempty"`
-}
-
-// The values of Removed.What.
-const (
-	removedWork    = "work"
-	removedShift   = "shift"
-	removedAbsence = "absence"
-)
-
 // maxRemoved is how many removals are listed for a person, so that a response stays within about a megabyte.
 const maxRemoved = 10
 
 // figure is one of the Figures, with its name for a terminal.
 type figure struct {
-	name  string
-	value *int64
+	name    string
+	seconds int64
 }
 
 func (f *Figures) durations() []figure {
 	return []figure{
-		{"worked", &f.Worked}, {"overtime", &f.Overtime}, {"at a premium", &f.Premium}, {"paid time off", &f.TimeOff},
-		{"standby", &f.Standby}, {"planned", &f.Target},
+		{"worked", f.Worked}, {"overtime", f.Overtime}, {"at a premium", f.Premium}, {"paid time off", f.TimeOff},
+		{"standby", f.Standby}, {"planned", f.Target},
 	}
 }
 
-func (f *Figures) addDay(day *attendance.Day) {
-	f.Worked += day.Totals.Worked
-	f.Overtime += day.Totals.OvertimeDaily + day.Totals.OvertimeWeekly
-	f.TimeOff += day.Totals.Holiday
-	f.Standby += day.Totals.Standby
-	f.Target += day.Totals.Target
-	f.Shifts += int64(len(day.Shifts))
-	for _, premium := range day.Premiums {
+func (f *Figures) add(s *summary.Summary) {
+	f.Worked += s.Worked
+	f.Overtime += s.OvertimeDaily + s.OvertimeWeekly
+	f.TimeOff += s.Holiday + s.PaidAbsence()
+	f.Standby += s.Standby
+	f.Target += s.Target
+	for _, premium := range s.Premiums {
 		f.Premium += premium.Seconds
 	}
-	for _, absence := range day.AbsenceTotals {
-		f.TimeOff += absence.Seconds
-	}
 }
 
-func (c *Change) addDay(before, after *attendance.Day) {
+func (c *Change) addDay(day dayPair, ahead bool) {
+	date := day.before.Date
 	c.Days++
-	c.From = min(cmp.Or(c.From, before.Date), before.Date)
-	c.To = max(c.To, before.Date)
-	c.Before.addDay(before)
-	c.After.addDay(after)
+	c.From = min(cmp.Or(c.From, date), date)
+	c.To = max(c.To, date)
+	c.Before.Shifts += int64(len(day.before.Shifts))
+	c.After.Shifts += int64(len(day.after.Shifts))
 
-	// Time off takes a shift out of the day, but not out of the plan.
-	excused := len(after.Absences) > len(before.Absences) || after.Holiday != before.Holiday
-	kept := contentOf(after)
-	for _, item := range contentOf(before) {
-		switch {
-		case slices.Contains(kept, item):
-		case excused && item.What == removedShift:
-		case len(c.Removed) < maxRemoved:
-			c.Removed = append(c.Removed, item)
-		default:
-			c.MoreRemoved++
+	part := &c.Pay
+	if ahead {
+		part = &c.Ahead
+	}
+	if *part == nil {
+		*part = new(Difference)
+	}
+	(*part).addDay(day)
+
+	listed := min(len(day.removed), maxRemoved-len(c.Removed))
+	c.Removed = append(c.Removed, day.removed[:listed]...)
+	c.MoreRemoved += len(day.removed) - listed
+}
+
+// finish sets the figures, once all days have been added.
+func (c *Change) finish() {
+	for _, part := range []*Difference{c.Pay, c.Ahead} {
+		if part != nil {
+			part.finish()
+			c.Before.add(&part.was)
+			c.After.add(&part.is)
 		}
 	}
-}
-
-// contentOf lists a day's sessions, planned shifts and absences.
-func contentOf(day *attendance.Day) (list []Removed) {
-	loc, err := zone.Load(day.Zone)
-	if err != nil {
-		loc = time.UTC // this cannot happen, because the fold has loaded the zone
-	}
-	add := func(what string, start, end time.Time) {
-		list = append(list, Removed{Date: day.Date, What: what, Start: start.In(loc).Format("15:04"), End: end.In(loc).Format("15:04")})
-	}
-	for i := range day.Sessions {
-		add(removedWork, day.Sessions[i].Start, day.Sessions[i].End)
-	}
-	for i := range day.Shifts {
-		add(removedShift, day.Shifts[i].Start, day.Shifts[i].End)
-	}
-	for _, a := range day.Absences {
-		list = append(list, Removed{Date: day.Date, What: removedAbsence, Kind: a.Kind})
-	}
-	return list
 }
 
 // size ranks a change by its seconds. A day of leave counts as eight hours.
 func (c *Change) size() (seconds float64) {
 	after := c.After.durations()
 	for i, before := range c.Before.durations() {
-		seconds += math.Abs(float64(*after[i].value - *before.value))
+		seconds += math.Abs(float64(after[i].seconds - before.seconds))
+	}
+	if seconds == 0 && c.Pay != nil { // Only rates, rounding or exceptions change.
+		for _, hours := range c.Pay.gains() {
+			seconds += math.Round(math.Abs(hours) * 3600)
+		}
 	}
 	for _, b := range c.Balances {
 		hours := math.Abs(b.After - *cmp.Or(b.Before, new(0.0)))
@@ -172,15 +159,21 @@ func (c *Change) size() (seconds float64) {
 	return seconds
 }
 
-func (im *Impact) sort() {
+// sumUp orders the changes, and sets the totals.
+func (im *Impact) sumUp() {
 	for _, list := range [][]Change{im.Changes, im.ClosedChanges} {
+		sizes := make(map[string]float64, len(list))
+		for i := range list {
+			sizes[list[i].Employee] = list[i].size()
+		}
 		slices.SortFunc(list, func(a, b Change) int {
-			if larger := cmp.Compare(b.size(), a.size()); larger != 0 {
-				return larger
-			}
-			return strings.Compare(a.Employee, b.Employee)
+			return cmp.Or(cmp.Compare(sizes[b.Employee], sizes[a.Employee]), strings.Compare(a.Employee, b.Employee))
 		})
 	}
+	pay := func(c *Change) *Difference { return c.Pay }
+	im.Total = totalOf(im.Changes, pay)
+	im.TotalAhead = totalOf(im.Changes, func(c *Change) *Difference { return c.Ahead })
+	im.ClosedTotal = totalOf(im.ClosedChanges, pay)
 }
 
 // Add adds the impact of a draft about other people.
@@ -188,74 +181,20 @@ func (im *Impact) Add(other *Impact) {
 	im.Days += other.Days
 	im.People += other.People
 	im.Closed += other.Closed
+	im.DaysAhead += other.DaysAhead
 	im.Checked += other.Checked
 	im.CheckedPeople += other.CheckedPeople
+	if other.CheckedFrom != 0 && (im.CheckedFrom == 0 || (im.Exact && other.Exact)) {
+		im.CheckedFrom = min(cmp.Or(im.CheckedFrom, other.CheckedFrom), other.CheckedFrom)
+		im.CheckedTo = max(im.CheckedTo, other.CheckedTo)
+	} else if !other.Exact {
+		im.CheckedFrom = max(im.CheckedFrom, other.CheckedFrom)
+		im.CheckedTo = min(im.CheckedTo, other.CheckedTo)
+	}
 	im.Exact = im.Exact && other.Exact
+	im.UncheckedPast = im.UncheckedPast || other.UncheckedPast
+	im.Continues = im.Continues || other.Continues
 	im.Changes = append(im.Changes, other.Changes...)
 	im.ClosedChanges = append(im.ClosedChanges, other.ClosedChanges...)
-	im.sort()
+	im.sumUp()
 }
-
-// String returns the impact for a terminal, without a final newline.
-func (im *Impact) String() string {
-	var lines []string
-	section := func(title string, list []Change) {
-		if len(list) > 0 {
-			lines = append(lines, title)
-		}
-		for i := range list {
-			lines = append(lines, list[i].lines()...)
-		}
-	}
-	section("effect, with the largest change first:", im.Changes)
-	section("effect on closed runs, which a later run pays as adjustments:", im.ClosedChanges)
-	if lines == nil {
-		lines = []string{"effect: no hours, shifts or balances change"}
-	}
-	if !im.Exact {
-		lines = append(lines, fmt.Sprintf("more may change, because this preview covers only %d people and %d of their days; it never covers more than %d people",
-			im.CheckedPeople, im.Checked, MaxPeople))
-	}
-	return strings.Join(lines, "\n")
-}
-
-func (c *Change) lines() []string {
-	var parts []string
-	after := c.After.durations()
-	for i, before := range c.Before.durations() {
-		if *before.value != *after[i].value {
-			parts = append(parts, fmt.Sprintf("%s %s to %s", before.name, hours(*before.value), hours(*after[i].value)))
-		}
-	}
-	if c.Before.Shifts != c.After.Shifts {
-		parts = append(parts, fmt.Sprintf("shifts %d to %d", c.Before.Shifts, c.After.Shifts))
-	}
-	for _, b := range c.Balances {
-		before := "unlimited"
-		if b.Before != nil {
-			before = fmt.Sprint(*b.Before)
-		}
-		parts = append(parts, fmt.Sprintf("%s left in %d %s to %v %s", b.Kind, b.Year, before, b.After, b.Unit))
-	}
-
-	who := c.Employee
-	if c.Name != "" {
-		who = fmt.Sprintf("%s (%s)", c.Name, c.Employee)
-	}
-	if c.Days == 1 {
-		who += fmt.Sprintf(", on %s", c.From)
-	} else if c.Days > 1 {
-		who += fmt.Sprintf(", %d days from %s to %s", c.Days, c.From, c.To)
-	}
-	text := cmp.Or(strings.Join(parts, ", "), "the same hours, at other times or rates")
-	lines := []string{names.Printable(fmt.Sprintf("  %s: %s", who, text))}
-	for _, r := range c.Removed {
-		lines = append(lines, names.Printable(fmt.Sprintf("    removes or replaces the %s %s on %s", r.What, cmp.Or(r.Kind, r.Start+"-"+r.End), r.Date)))
-	}
-	if c.MoreRemoved > 0 {
-		lines = append(lines, fmt.Sprintf("    and %d more", c.MoreRemoved))
-	}
-	return lines
-}
-
-func hours(seconds int64) string { return fmt.Sprintf("%d:%02d", seconds/3600, seconds/60%60) }

@@ -1,6 +1,7 @@
 package effect
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"maps"
@@ -9,7 +10,8 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/board"
-	"github.com/punchclock/punchclock/node/internal/company/settings"
+	"github.com/punchclock/punchclock/node/internal/days"
+	"github.com/punchclock/punchclock/node/internal/days/summary"
 	"github.com/punchclock/punchclock/node/internal/leave"
 	"github.com/punchclock/punchclock/node/internal/people"
 	"github.com/punchclock/punchclock/node/internal/tempo"
@@ -18,16 +20,18 @@ import (
 	"github.com/punchclock/punchclock/region"
 )
 
-// Store reads the records that a preview copies. A draft of nothing but rules uses only the first four methods.
+// Store reads the records that a preview copies. A draft of nothing but rules uses only the first five methods.
 type Store interface {
 	FirstDay(ctx context.Context, home region.Name, company string) (attendance.Date, bool, error)
+	Periods(ctx context.Context, home region.Name, company string) ([]timesheet.Period, error)
 	Folded(ctx context.Context, home region.Name, company, after string, limit int) ([]string, error)
 	WorkSheet(ctx context.Context, home region.Name, work timesheet.Work) (timesheet.Sheet, error)
 	Staff(ctx context.Context, home string, q *people.Query, look board.Look) ([]people.Person, time.Duration, error)
 
 	Holders(ctx context.Context, home region.Name, badges []timesheet.Badge) ([]timesheet.Holding, error)
 	PunchDetails(ctx context.Context, home, company string, days map[string][]attendance.Date, limit int) ([]punch.Request, error)
-	LeaveLedger(ctx context.Context, home string, s board.Span, today attendance.Date) (*leave.Account, error)
+	LeavePolicy(ctx context.Context, home, company string) (leave.Policy, error)
+	LeaveLedgers(ctx context.Context, home string, q leave.LedgerQuery) ([]*leave.Account, error)
 }
 
 // Scope says whose days are compared, and which of them are past.
@@ -45,6 +49,9 @@ const (
 	maxDays = 100_000
 	// maxNamed is the largest roster whose names are looked up. A larger one is shown by ids.
 	maxNamed = 100_000
+
+	// datesAhead is how far a change without an end is followed into the future. Eight weeks show every common rotation.
+	datesAhead = 8 * week
 
 	peoplePerRead = 50
 	datesPerRead  = 62
@@ -67,9 +74,9 @@ type comparison struct {
 	open, closed     map[string]*Change
 }
 
-// Preview folds each day that the draft can alter with and without the draft, beginning with the latest. A change without
-// an end, such as a new rule, is followed from the company's first day to yesterday. Preview does not compare with the
-// stored days, because those may be waiting for a fold.
+// Preview folds each day that the draft can alter with and without the draft. It begins with the open pay runs, because they are
+// paid next. Leave balances, the dates ahead and the closed runs follow, so a limit leaves out what matters least. Preview does not
+// compare with the stored days, because those may be waiting for a fold.
 func (d *Draft) Preview(ctx context.Context, store Store, scope Scope) (*Impact, error) {
 	c := &comparison{
 		Scope: scope, draft: d, store: store, dates: make(map[string]dates),
@@ -87,76 +94,92 @@ func (d *Draft) Preview(ctx context.Context, store Store, scope Scope) (*Impact,
 	if err != nil {
 		return nil, err
 	}
+	c.UncheckedPast = !c.Exact && d.beginsBefore(scope.Today)
 	return &c.Impact, c.finish(ctx)
 }
 
 func (c *comparison) run(ctx context.Context) error {
-	if c.draft.everyone == (dates{}) && len(c.draft.people) == 0 {
+	if len(c.draft.everyone)+len(c.draft.people) == 0 {
 		return nil
 	}
-	past := dates{from: attendance.MaxDate, to: c.Today - 1}
 	first, found, err := c.store.FirstDay(ctx, c.Home, c.Company)
 	if err != nil {
 		return err
 	}
-	if found {
-		past.from = first
+	if !found {
+		first = c.Today
 	}
-	if err := c.placePunches(ctx, past); err != nil {
+	periods, err := c.store.Periods(ctx, c.Home, c.Company)
+	if err != nil {
 		return err
 	}
-	if err := c.chooseDates(ctx, past); err != nil {
+	if err := c.placePunches(ctx, first); err != nil {
 		return err
 	}
-	if err := c.compareDays(ctx); err != nil {
+	if err := c.chooseDates(ctx, first); err != nil {
 		return err
 	}
-	return c.compareBalances(ctx)
+
+	firstOpen := min(days.FirstOpen(periods), c.Today)
+	if err := c.compareDays(ctx, span{firstOpen, c.Today - 1}); err != nil {
+		return err
+	}
+	if err := c.compareBalances(ctx); err != nil {
+		return err
+	}
+	if err := c.compareDays(ctx, span{c.Today, attendance.MaxDate}); err != nil {
+		return err
+	}
+	return c.compareDays(ctx, span{attendance.MinDate, firstOpen - 1})
 }
 
-func (c *comparison) chooseDates(ctx context.Context, past dates) error {
-	choose := func(employee string, d dates, endless bool) {
-		if endless {
-			d = dates{max(d.from, past.from), min(d.to, past.to)}
-		}
-		if d.to != 0 && d.from <= d.to {
-			c.dates[employee] = d
-		}
+// chooseDates decides which days are compared. A change of the rules, or one without an end, is followed from the company's first
+// day until some weeks after today or after its own beginning.
+func (c *comparison) chooseDates(ctx context.Context, firstDay attendance.Date) error {
+	bounded := func(all dates) dates {
+		// A change can alter the week before it begins, and those dates do not count towards the weeks ahead.
+		last := max(c.Today, all[0].from+week) + datesAhead
+		c.Continues = c.Continues || all.extent().to > last
+		return all.within(span{min(firstDay, c.Today), last})
 	}
 	c.Exact = c.Exact && !c.draft.cut
 	for employee, e := range c.draft.people {
-		choose(employee, e.dates, e.dates.to == attendance.MaxDate)
+		c.dates[employee] = e.dates
+		if len(e.dates) > 0 && e.dates.extent().to == attendance.MaxDate {
+			c.dates[employee] = bounded(e.dates)
+		}
 	}
-	everyone := c.draft.everyone
-	if max(everyone.from, past.from) > min(everyone.to, past.to) {
+	if len(c.draft.everyone) == 0 {
+		return nil
+	}
+	everyone := bounded(c.draft.everyone)
+	if len(everyone) == 0 {
 		return nil
 	}
 	ids, err := c.store.Folded(ctx, c.Home, c.Company, "", MaxPeople+1)
 	c.Exact = c.Exact && len(ids) <= MaxPeople
 	for _, employee := range ids[:min(len(ids), MaxPeople)] {
-		choose(employee, everyone, true)
+		own := slices.Clone(c.dates[employee])
+		for _, s := range everyone {
+			own.include(s.from, s.to)
+		}
+		c.dates[employee] = own
 	}
 	return err
 }
 
-// compareDays goes back in time by windows of dates, so that a limit leaves out the oldest days of everyone.
-func (c *comparison) compareDays(ctx context.Context) error {
-	for len(c.dates) > 0 {
-		var last attendance.Date
-		for _, d := range c.dates {
-			last = max(last, d.to)
+// compareDays compares the days of a range by windows of dates, moving away from today. So what a limit leaves out is the same for
+// everyone, and the preview can say how far it got.
+func (c *comparison) compareDays(ctx context.Context, rest span) error {
+	for {
+		window, found := c.nextWindow(rest)
+		if !found {
+			return nil
 		}
-		first := last - datesPerRead + 1
 		var spans []timesheet.Span
 		for _, employee := range slices.Sorted(maps.Keys(c.dates)) {
-			d := c.dates[employee]
-			if d.to < first {
-				continue
-			}
-			spans = append(spans, timesheet.Span{Employee: employee, From: max(d.from, first), To: d.to})
-			c.dates[employee] = dates{d.from, first - 1}
-			if d.from >= first {
-				delete(c.dates, employee)
+			for _, s := range c.dates[employee].within(window) {
+				spans = append(spans, timesheet.Span{Employee: employee, From: s.from, To: s.to})
 			}
 		}
 		for group := range slices.Chunk(spans, peoplePerRead) {
@@ -164,8 +187,34 @@ func (c *comparison) compareDays(ctx context.Context) error {
 				return err
 			}
 		}
+		c.CheckedFrom = min(cmp.Or(c.CheckedFrom, window.from), window.from)
+		c.CheckedTo = max(c.CheckedTo, window.to)
+		if window.from >= c.Today {
+			rest.from = window.to + 1
+		} else {
+			rest.to = window.from - 1
+		}
 	}
-	return nil
+}
+
+// nextWindow returns the dates of a range that are nearest to today, and that somebody has to compare.
+func (c *comparison) nextWindow(rest span) (window span, found bool) {
+	var all dates
+	for _, own := range c.dates {
+		for _, s := range own.within(rest) {
+			all.include(s.from, s.to)
+		}
+	}
+	if len(all) == 0 {
+		return span{}, false
+	}
+	window = all.extent()
+	if window.from >= c.Today {
+		window.to = min(window.to, window.from+datesPerRead-1)
+	} else {
+		window.from = max(window.from, window.to-datesPerRead+1)
+	}
+	return all.within(window).extent(), true
 }
 
 func (c *comparison) compareSpans(ctx context.Context, spans []timesheet.Span) error {
@@ -195,10 +244,13 @@ func (c *comparison) compareSpans(ctx context.Context, spans []timesheet.Span) e
 		after := attendance.Fold(edited, drafted, c.Now)
 		c.Checked += len(before)
 		c.checked[t.Employee] = true
+		removed := removals(before, after, func() (was, is []attendance.Day) {
+			return planned(t, stored, c.Now), planned(edited, drafted, c.Now)
+		})
 		for j := range before {
 			// A day without punches is never stored for someone who is not in the roster, so it does not count.
 			if edited.Rostered || before[j].Inputs.Punches+after[j].Inputs.Punches > 0 {
-				c.compareDay(t.Employee, &before[j], &after[j], sheet.Periods)
+				c.compareDay(t.Employee, dayPair{&before[j], &after[j], removed[j]}, sheet.Periods)
 			}
 		}
 	}
@@ -230,23 +282,37 @@ func (c *comparison) edited(t attendance.Timeline) attendance.Timeline {
 	return t
 }
 
-func (c *comparison) compareDay(employee string, before, after *attendance.Day, periods []timesheet.Period) {
-	sameFigures := settings.SameHours(before, after)
-	differs := !sameFigures || !slices.Equal(contentOf(before), contentOf(after))
-	closed := slices.ContainsFunc(periods, func(p timesheet.Period) bool { return p.Closed && p.From <= before.Date && before.Date <= p.To })
-	if !sameFigures || before.Status != after.Status || !slices.Equal(before.Marks, after.Marks) {
+// dayPair is a day without and with the draft.
+type dayPair struct {
+	before, after *attendance.Day
+	removed       []Removed
+}
+
+func (c *comparison) compareDay(employee string, day dayPair, periods []timesheet.Period) {
+	was := summary.OfDay(day.before)
+	is := summary.OfDay(day.after)
+	date := day.before.Date
+	closed := slices.ContainsFunc(periods, func(p timesheet.Period) bool { return p.Closed && p.From <= date && date <= p.To })
+	ahead := !closed && date >= c.Today
+	samePay := is.SamePay(&was)
+	if !samePay || day.before.Status != day.after.Status || !slices.Equal(day.before.Marks, day.after.Marks) {
 		c.Days++
 		c.touched[employee] = true
 		if closed {
 			c.Closed++
 		}
+		if ahead {
+			c.DaysAhead++
+		}
 	}
-	switch {
-	case differs && closed:
-		changeOf(c.closed, employee).addDay(before, after)
-	case differs:
-		changeOf(c.open, employee).addDay(before, after)
+	if samePay && was.Waiting == is.Waiting && len(day.removed) == 0 && len(newExceptions(day)) == 0 && !gainsContent(day) {
+		return
 	}
+	changes := c.open
+	if closed {
+		changes = c.closed
+	}
+	changeOf(changes, employee).addDay(day, ahead)
 }
 
 func changeOf(changes map[string]*Change, employee string) *Change {
@@ -275,12 +341,13 @@ func (c *comparison) finish(ctx context.Context) error {
 	list := func(changes map[string]*Change) (all []Change) {
 		for employee, each := range changes {
 			each.Name = names[employee]
+			each.finish()
 			all = append(all, *each)
 		}
 		return all
 	}
 	c.Changes = list(c.open)
 	c.ClosedChanges = list(c.closed)
-	c.sort()
+	c.sumUp()
 	return nil
 }

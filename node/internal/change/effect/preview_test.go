@@ -32,6 +32,10 @@ func (a absentees) FirstDay(context.Context, region.Name, string) (attendance.Da
 	return today - a.dates, true, nil
 }
 
+func (absentees) Periods(context.Context, region.Name, string) ([]timesheet.Period, error) {
+	return []timesheet.Period{{To: today - 2, Closed: true}}, nil
+}
+
 func (a absentees) Folded(_ context.Context, _ region.Name, _, _ string, limit int) (ids []string, err error) {
 	for i := range min(a.people, limit) {
 		ids = append(ids, strconv.Itoa(i))
@@ -93,11 +97,12 @@ func TestTheLimitsOfAPreviewOfRules(t *testing.T) {
 		store absentees
 		want  string // days, people, closed days, checked days, and whether that is all
 	}{
-		"the same rule":   {ending(1020), absentees{people: 2, dates: 10}, "0 0 0 20 true"},
-		"several reads":   {ending(960), absentees{people: 60, dates: 70}, "4200 60 4140 4200 true"},
-		"a moved holiday": {moved, absentees{people: 2, dates: 500}, "4 2 2 214 true"},
-		"too many days":   {ending(1020), absentees{people: 1000, dates: 200}, "0 0 0 102300 false"},
-		"too many people": {ending(960), absentees{people: 5000, dates: 1}, "1000 1000 0 1000 false"},
+		// A rule also changes today and the 56 dates after it.
+		"the same rule":   {ending(1020), absentees{people: 2, dates: 10}, "0 0 0 134 true"},
+		"several reads":   {ending(960), absentees{people: 60, dates: 70}, "7620 60 4140 7620 true"},
+		"a moved holiday": {moved, absentees{people: 2, dates: 500}, "4 2 2 60 true"},
+		"too many days":   {ending(1020), absentees{people: 1000, dates: 200}, "0 0 0 101400 false"},
+		"too many people": {ending(960), absentees{people: 5000, dates: 1}, "58000 1000 0 58000 false"},
 		"a slow database": {ending(960), absentees{people: 200, dates: 1, delay: 2 * time.Second}, "100 100 0 100 false"},
 	} {
 		synctest.Test(t, func(t *testing.T) {
@@ -117,8 +122,8 @@ func TestPunchesThatAreTooOldToCountAddNoHours(t *testing.T) {
 		at := (today - 400).Time().Add(hour)
 		draft.AddPunch("0", attendance.Punch{ID: attendance.ID(punch.IDAt(at)), Kind: kind, At: at})
 	}
-	if got := (absentees{dates: 500}).preview(t, &draft); got.Changes != nil || got.ClosedChanges != nil {
-		t.Errorf("got %v, want no change", got)
+	if got := (absentees{dates: 500}).preview(t, &draft); len(got.ClosedTotal.Columns) > 0 || got.ClosedTotal.Exceptions["needs_review"] != 1 {
+		t.Errorf("got %v, want no hours, and a day that needs review", got)
 	}
 }
 
@@ -145,13 +150,14 @@ func TestAPreviewListsTheLargestChangeFirstAndClosedRunsApart(t *testing.T) {
 		Shifts: []change.Delta[change.DayKey, *attendance.Shift]{{Key: change.DayKey{Employee: "2", Date: today + 3}, New: new((*attendance.Shift)(nil))}},
 		Refold: map[string]timesheet.Span{"2": {From: today + 3, To: today + 3}},
 	})
-	const want = `effect, with the largest change first:
+	const want = `effect:
+  total until yesterday (2 people): worked 0:00 to 7:00, left_early on 2 days
   2, on 2024-10-07: planned 8:00 to 0:00, shifts 1 to 0
     removes or replaces the shift 09:00-17:00 on 2024-10-07
-  Anna Berg (1), on 2024-10-03: worked 0:00 to 5:00
-  0, on 2024-10-03: worked 0:00 to 2:00
+  Anna Berg (1), on 2024-10-03: worked 0:00 to 5:00, left_early on 1 day
+  0, on 2024-10-03: worked 0:00 to 2:00, left_early on 1 day
 effect on closed runs, which a later run pays as adjustments:
-  0, on 2024-09-29: worked 0:00 to 3:00`
+  0, on 2024-09-29: worked 0:00 to 3:00, left_early on 1 day`
 	if got := (absentees{dates: 10}).preview(t, &draft).String(); got != want {
 		t.Errorf("got\n%s\nwant\n%s", got, want)
 	}

@@ -18,8 +18,8 @@ const (
 )
 
 // placePunches finds out for whom the draft's punches count, and the stored punches of the badges that it changes.
-func (c *comparison) placePunches(ctx context.Context, past dates) error {
-	carried, err := c.punchesOfBadges(ctx, past)
+func (c *comparison) placePunches(ctx context.Context, firstDay attendance.Date) error {
+	carried, err := c.punchesOfBadges(ctx, firstDay)
 	if err != nil {
 		return err
 	}
@@ -63,11 +63,11 @@ func (c *comparison) placePunches(ctx context.Context, past dates) error {
 	return nil
 }
 
-func (c *comparison) punchesOfBadges(ctx context.Context, past dates) (map[string][]attendance.Punch, error) {
+func (c *comparison) punchesOfBadges(ctx context.Context, firstDay attendance.Date) (map[string][]attendance.Punch, error) {
 	carried := make(map[string][]attendance.Punch)
 	days := make(map[string][]attendance.Date)
 	for _, b := range c.draft.badges {
-		first := max(past.from, attendance.DateOf(b.Key.From.UTC())-1)
+		first := max(firstDay, attendance.DateOf(b.Key.From.UTC())-1)
 		c.Exact = c.Exact && first >= c.Today-movedBack
 		for day := max(first, c.Today-movedBack); day <= c.Today; day++ {
 			days[b.Key.Badge] = append(days[b.Key.Badge], day)

@@ -3,6 +3,7 @@ package settings
 import (
 	"cmp"
 	"slices"
+	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/company/holidays"
@@ -18,6 +19,18 @@ type List struct {
 	Dates holidays.Dates
 	// RestDays tells swapped rest days and substitute days from holidays. It can be turned off, because nodes of 0.5 cannot read them.
 	RestDays bool
+	// LastYear is for a company that starts early in a year, and brings along the hours of the year before.
+	LastYear bool
+}
+
+// years returns the years that a list covers.
+func (l List) years(today attendance.Date) (first, last int) {
+	first = today.Time().Year()
+	last = first + countryYears - 1
+	if l.LastYear {
+		first--
+	}
+	return first, last
 }
 
 // CalendarFor returns the name of the calendar that should receive the holidays of the place with the given code. That is
@@ -35,7 +48,7 @@ func CalendarFor(code, current string) string {
 // even if the list has the zero Place. A calendar that is named after another place is replaced from the start of this year.
 func AddCountry(set *attendance.RuleSet, current string, list List, today attendance.Date) (d Draft, calendar string, err error) {
 	calendar = CalendarFor(list.Code, current)
-	d.Settings = EditFrom(set.Settings, replacedFrom(current, today), func(s *attendance.Settings) {
+	d.Settings = EditFrom(set.Settings, list.replacedFrom(current, today), func(s *attendance.Settings) {
 		if s.Calendar == current {
 			s.Calendar = calendar
 		}
@@ -54,7 +67,7 @@ func AddSiteCountry(
 		return d, "", punch.InvalidField("site", "there is no site %.64q", id)
 	}
 	calendar = CalendarFor(list.Code, cmp.Or(site.Calendar, list.Code, "Site "+id[:min(len(id), attendance.MaxLabel-len("Site "))]))
-	d.Settings = EditFrom(set.Settings, replacedFrom(current.At(id).Calendar, today), func(s *attendance.Settings) {
+	d.Settings = EditFrom(set.Settings, list.replacedFrom(current.At(id).Calendar, today), func(s *attendance.Settings) {
 		if own := s.Workplace.Site(id); own != nil && own.Calendar == site.Calendar {
 			s.Workplace = &attendance.Workplace{Sites: slices.Clone(s.Workplace.Sites), Jobs: s.Workplace.Jobs}
 			s.Workplace.Site(id).Calendar = calendar
@@ -65,22 +78,24 @@ func AddSiteCountry(
 }
 
 // MissingYears returns the years that AddCountry leaves out, because the place's list does not have them.
-func MissingYears(place holidays.Place, today attendance.Date) (years []int) {
-	for ahead := range countryYears {
-		if year := today.Time().Year() + ahead; place.Lacks(year) {
+func MissingYears(list List, today attendance.Date) (years []int) {
+	first, last := list.years(today)
+	for year := first; year <= last; year++ {
+		if list.Lacks(year) {
 			years = append(years, year)
 		}
 	}
 	return years
 }
 
-// replacedFrom returns the date from which a new calendar applies. That is 1 January of this year, so that earlier years
-// keep their calendar, or the earliest date if there was no calendar.
-func replacedFrom(current string, today attendance.Date) attendance.Date {
+// replacedFrom returns the date from which a new calendar applies. That is 1 January of the list's first year, so that earlier
+// years keep their calendar, or the earliest date if there was no calendar.
+func (l List) replacedFrom(current string, today attendance.Date) attendance.Date {
 	if current == "" {
 		return attendance.MinDate
 	}
-	return today - attendance.Date(today.Time().YearDay()-1)
+	first, _ := l.years(today)
+	return attendance.DateOf(time.Date(first, time.January, 1, 0, 0, 0, 0, time.UTC))
 }
 
 func (d *Draft) addDays(set *attendance.RuleSet, calendar string, list List, today attendance.Date) error {
@@ -88,8 +103,8 @@ func (d *Draft) addDays(set *attendance.RuleSet, calendar string, list List, tod
 	for _, h := range set.Holidays {
 		taken[key{h.Calendar, h.Date}] = true
 	}
-	for ahead := range countryYears {
-		year := today.Time().Year() + ahead
+	first, last := list.years(today)
+	for year := first; year <= last; year++ {
 		if list.Lacks(year) {
 			continue
 		}

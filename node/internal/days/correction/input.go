@@ -28,6 +28,8 @@ type Input struct {
 	BySeconds int64  `json:"by_seconds"`
 	Reason    string `json:"reason"`
 	Job       string `json:"job"`
+	// Version is that of the day as the caller saw it. It is checked, but not stored.
+	Version string `json:"version"`
 }
 
 // Parse reads what a caller has sent. loc is the zone of the employee, for times without an offset. Without a work date
@@ -59,7 +61,7 @@ func (w *Input) Parse(loc *time.Location) (c attendance.Correction, err error) {
 			return c, err
 		}
 	}
-	if err = validReason(c.Reason); err != nil {
+	if err = ValidReason(c.Reason); err != nil {
 		return c, err
 	}
 	switch {
@@ -105,12 +107,12 @@ func ParseDecision(decision, reason string) (attendance.Decision, string, error)
 	if d == attendance.Accepted && reason == "" {
 		return d, "", nil
 	}
-	return d, reason, validReason(reason)
+	return d, reason, ValidReason(reason)
 }
 
-// validReason checks the reason of a correction or decision. It must not be empty, because payroll may need it months
+// ValidReason checks the reason of a correction or decision. It must not be empty, because payroll may need it months
 // later.
-func validReason(s string) error {
+func ValidReason(s string) error {
 	if s == "" {
 		return punch.InvalidField("reason", "must say why, in 1 to %d bytes", maxReason)
 	}

@@ -105,10 +105,14 @@ func (p *person) calculate(first, last date) days {
 	return all
 }
 
+func (s *session) onEndedBreak(t instant) bool {
+	return slices.ContainsFunc(s.breaks, func(b span) bool { return b.to != never && b.has(t) })
+}
+
 // clock gives each session to its work date.
 func (p *person) clock(sessions []*session, all days) {
 	var counted instant // rounding can make sessions overlap
-	for _, s := range sessions {
+	for i, s := range sessions {
 		p.place(s)
 		y := all[s.workDate]
 		s.counted = span{max(s.work.from, counted), s.work.to}
@@ -118,7 +122,8 @@ func (p *person) clock(sessions []*session, all days) {
 		}
 		for t := s.counted.from; t < s.counted.to; t++ {
 			y.clocked = append(y.clocked, t)
-			if !s.onBreak(t) {
+			// Rounding can stretch a session over the next one's break.
+			if !s.onBreak(t) && (i+1 == len(sessions) || !sessions[i+1].onEndedBreak(t)) {
 				y.atWork = append(y.atWork, t)
 			}
 		}

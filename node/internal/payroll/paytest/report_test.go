@@ -33,18 +33,30 @@ func (p *person) addFigures(all days, sessions []*session, loneOuts []instant) {
 		})
 		present := len(shown) > 0 || loneOut || inShift
 		absent := fixed && !present
-		missed := false
+		missed, cameForShift := false, false
 		if fixed {
 			lacksPunch := loneOut || slices.ContainsFunc(shown, func(s *session) bool { return s.out == never })
 			missed = p.judge(y, sessions) && len(shown) > 0 && !lacksPunch
+			cameForShift = slices.ContainsFunc(shown, func(s *session) bool { return p.overlapsExpected(s, y, d) })
 		}
 		away := y.wasAway && !absent
 		y.figures.Due = oneIf[away || fixed || (y.slots != nil && present)]
-		y.figures.Attended = oneIf[away || came]
+		y.figures.Attended = oneIf[away || (came && (!missed || cameForShift))]
 		y.figures.NoShow = oneIf[absent || missed]
 		y.hasHoursOff = p.absences[d].part == "minutes" || p.absences[d].part == "rest"
 		y.figures.Overtime = y.amounts["overtime_hours"] * 3600
 	}
+}
+
+// overlapsExpected reports whether the part of a session that a date shows lies in one of its shifts.
+func (p *person) overlapsExpected(s *session, y *day, d date) bool {
+	shown := s.work
+	if p.WorkDate == "split" {
+		shown = span{max(shown.from, p.at(d, 0)), min(shown.to, p.at(d+1, 0))}
+	}
+	return slices.ContainsFunc(y.duties, func(u duty) bool {
+		return slices.ContainsFunc(p.expected(u), func(shift slot) bool { return shown.from < shift.to && shown.to > shift.from })
+	})
 }
 
 func (p *person) isShownOn(s *session, d date) bool {

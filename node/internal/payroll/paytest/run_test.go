@@ -33,6 +33,9 @@ const (
 
 type object = map[string]any
 
+// textFile is a body that is sent as it is.
+type textFile string
+
 // run is one seed's company.
 type run struct {
 	company
@@ -171,13 +174,17 @@ func (r *run) call(token, line string, body, result any) []byte {
 		base = r.shop.URL()
 	}
 	var sent []byte
-	if body != nil {
+	media := "application/json"
+	if file, isFile := body.(textFile); isFile {
+		sent = []byte(file)
+		media = "text/csv"
+	} else if body != nil {
 		sent = r.encode(body)
 	}
 	for deadline := time.Now().Add(2 * time.Minute); ; time.Sleep(50 * time.Millisecond) {
 		request, err := http.NewRequestWithContext(r.t.Context(), method, base+path, bytes.NewReader(sent))
 		must(r.t, err)
-		request.Header = http.Header{"Authorization": {"Bearer " + token}, "Content-Type": {"application/json"}}
+		request.Header = http.Header{"Authorization": {"Bearer " + token}, "Content-Type": {media}}
 		response, err := http.DefaultClient.Do(request)
 		must(r.t, err)
 		got, err := io.ReadAll(response.Body)

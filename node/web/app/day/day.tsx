@@ -5,14 +5,15 @@ import type { VNode } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { t as shared } from "../../src/messages.js";
 import { newID } from "../../src/outbox.js";
-import { call, refresh, useGet } from "../lib/api";
+import { call, Refusal, refresh, type Schemas, useGet } from "../lib/api";
 import { useAllowed, useApp } from "../lib/context";
-import { Action } from "../lib/form";
+import { Action, Message } from "../lib/form";
 import { addDays, date as dateText } from "../lib/format";
 import { Link } from "../lib/router";
-import { Dialog, Loaded } from "../lib/ui";
+import { Dialog, Loaded, toast } from "../lib/ui";
 import { word } from "../lib/words";
 import { isDispute } from "../requests/kinds";
+import { t as outside } from "../requests/outside-texts";
 import { SickButton } from "../requests/sick";
 import { type Draft, PunchForm, type Save } from "./edit";
 import { t } from "./edit-texts";
@@ -23,8 +24,22 @@ import { isMisread, nextPunch, withoutMisreading } from "./presets";
 import { Why } from "./why";
 import { type Correction, kindName, nameIn, type Punch, type Report, when } from "./wording";
 
+/** Stores a decision only if the day is still as the manager sees it. A node of 0.6 cannot check that, and refuses the member. */
+async function decideOn(version: string, correction: Schemas["NewCorrection"]): Promise<Correction> {
+  try {
+    return await call("post", "/v1/corrections", {}, { ...correction, version });
+  } catch (error) {
+    if (!(error instanceof Refusal) || error.problem.field !== "version") throw error;
+    if (error.code !== "conflict") return call("post", "/v1/corrections", {}, correction);
+    // The reload removes the button that would show the message.
+    toast(outside("changed"));
+    refresh();
+    throw new Message(outside("changed"));
+  }
+}
+
 /** A change keeps its id until the day shows it, so neither a retry nor a second click stores it twice. */
-function useSave({ day, corrections }: Report, onSaved: (saved: Correction[]) => void): Save {
+function useSave({ day, corrections, version }: Report, onSaved: (saved: Correction[]) => void): Save {
   const ids = useRef(new Map<string, string>()).current;
   useEffect(() => {
     for (const [key, id] of ids) if (corrections.some((one) => one.id === id)) ids.delete(key);
@@ -35,7 +50,10 @@ function useSave({ day, corrections }: Report, onSaved: (saved: Correction[]) =>
       const key = JSON.stringify(change);
       const id = ids.get(key) ?? newID(Date.now());
       ids.set(key, id);
-      saved.push(await call("post", "/v1/corrections", {}, { ...change, id, employee: day.employee, work_date: day.date }));
+      const correction = { ...change, id, employee: day.employee, work_date: day.date };
+      // Only the first part of a decision can name the version, because it changes the day itself.
+      const isDecision = change.source?.endsWith("-time") && !saved.length;
+      saved.push(await (isDecision && version ? decideOn(version, correction) : call("post", "/v1/corrections", {}, correction)));
     }
     onSaved(saved);
     refresh();

@@ -146,10 +146,12 @@ export function change(report: Report, correction: Correction, depth = 0): strin
 
 export function completeness(report: Report): string {
   const names = report.outstanding.map(({ source }) => nameIn(report.devices, source));
+  const lacksPunch =
+    report.day.status === "absent" || report.day.marks?.some((mark) => /^missing_(in|out|break_)|^missed_shift/.test(mark));
   return [
-    report.complete ? t("complete") : report.complete_until && t("until", { time: when(report, report.complete_until) }),
+    report.complete_until && (report.complete ? t("complete") : t("until", { time: when(report, report.complete_until) })),
     names.length && t("waiting", { name: names.join(", ") + (report.more_outstanding ? ` +${report.more_outstanding}` : "") }),
-    t("phones"),
+    lacksPunch && t("phones"),
   ]
     .filter(Boolean)
     .join(" ");

@@ -26,6 +26,9 @@ export class Refusal extends Error {
   }
 }
 
+/** Reports whether a request has reached a node of an earlier release, which lacks its route. */
+export const isUnknownRoute = (error: unknown): boolean => error instanceof Refusal && error.problem.status === 404;
+
 export interface Credentials {
   token: string;
   expire(token: string): void;
@@ -84,6 +87,8 @@ const slowReads = [
   "/v1/pay-runs/checklist",
   "/v1/pay-runs/adjustments",
   "/v1/pay-runs/sign-offs",
+  "/v1/waiting-time",
+  "/v1/waiting-time/sum",
 ];
 
 /**

@@ -46,7 +46,7 @@ interface Check {
   detail?: ComponentChildren;
 }
 
-function checksOf(list: List, zone: string): Check[] {
+function checksOf(list: List, zone: string, me?: string): Check[] {
   const counted = (kind: Kind | "devices", n: number, detail: VNode): Check =>
     n ? { text: t(kind, { n }), detail } : { passed: true, text: t(`no_${kind}`) };
   const kinds: Kind[] = ["clocked_in", "missing_punches", "correction_requests", "leave_requests"];
@@ -58,7 +58,7 @@ function checksOf(list: List, zone: string): Check[] {
     const n = list[kind]?.count;
     if (n) checks.push({ text: t(kind, { n }), detail: <Days list={list} kind={kind} /> });
   }
-  const ownPay = ownPayToReview(list);
+  const ownPay = ownPayToReview(list, me);
   if (ownPay) checks.push({ text: ownPayHeading(ownPay), detail: <OwnPay {...ownPay} /> });
   const restore = list.outstanding.find(({ source }) => source === restoreSource);
   if (restore) checks.unshift({ text: t("restored", { time: dateTime(restore.complete_until, zone) }), detail: <RestoreAdvice /> });
@@ -84,10 +84,11 @@ function signOffCheck({ data, error }: Load<SignOffs | undefined>): Check {
 }
 
 export function Checklist({ list }: { list: List }): VNode {
-  const { zone, sign_off } = useApp().company;
+  const { company, me } = useApp();
+  const { zone, sign_off } = company;
   const signsOff = sign_off && list.run.state !== "upcoming";
   const signOffs = useSignOffs(signsOff ? { date: list.run.from } : undefined);
-  const checks = checksOf(list, zone);
+  const checks = checksOf(list, zone, me);
   if (signsOff) checks.push({ key: "sign_off", ...signOffCheck(signOffs) });
   const openFirst = checks.toSorted((a, b) => Number(a.passed ?? false) - Number(b.passed ?? false));
   useEffect(() => {
@@ -109,7 +110,7 @@ export function Checklist({ list }: { list: List }): VNode {
           </li>
         ))}
       </ul>
-      <p class="soft">{t("phones")}</p>
+      {(list.missing_punches.count > 0 || list.no_shows || list.clocked_in.count > 0) && <p class="soft">{t("phones")}</p>}
       <div class="row">
         {list.run.state !== "upcoming" && <CloseButton list={list} warnings={checks.filter((c) => !c.passed).map((c) => c.text)} />}
         <button type="button" onClick={refresh}>

@@ -19,10 +19,10 @@ function timesheetOf({ employee, from, to }: Item): string {
   return address("/board/timesheets", { employee, from: from < monthBefore ? monthBefore : from, to });
 }
 
-/** Leaves out a sole manager's items, because nobody else could have made those changes, or can review them. */
-export function ownPayToReview({ own_pay: items }: Schemas["PayRunChecklist"]): Items | undefined {
+/** Leaves out a sole manager's items while she herself is looking, because nobody else could have made those changes. */
+export function ownPayToReview({ own_pay: items }: Schemas["PayRunChecklist"], me?: string): Items | undefined {
   if (!items) return undefined;
-  const first = items.first.filter(({ employee }) => employee !== items.sole_manager);
+  const first = items.first.filter(({ employee }) => employee !== items.sole_manager || employee !== me);
   const count = items.count - (items.first.length - first.length);
   return count || items.incomplete ? { ...items, count, first } : undefined;
 }

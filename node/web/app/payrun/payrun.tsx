@@ -67,11 +67,11 @@ function Runs(): VNode {
 function Run({ date }: { date: string }): VNode {
   const load = useGet("/v1/pay-runs/checklist", { date });
   const options = useOptions();
-  const { company, may } = useApp();
+  const { company, may, me } = useApp();
   const everSignedOff = company.sign_off !== undefined;
   const inChina = may.administer && (company.country === "CN" || company.zone === "Asia/Shanghai");
   const run = load.data?.run;
-  const ownPay = load.data && ownPayToReview(load.data);
+  const ownPay = load.data && ownPayToReview(load.data, me);
   const actions = run && (
     <>
       <State {...run} />

@@ -246,11 +246,11 @@ export const t = texts({
   ],
   more: ["and {n} more", "und {n} weitere", "y {n} más", "و{n} أخرى", "另有 {n} 项"],
   implausible_why: [
-    "The reason may be a very long day, too little rest or a very late clock-out.",
-    "Der Grund kann ein sehr langer Tag, zu wenig Ruhezeit oder sehr spätes Gehen sein.",
-    "El motivo puede ser una jornada muy larga, poco descanso o una salida muy tardía.",
-    "قد يكون السبب يومًا طويلًا جدًا أو راحة غير كافية أو انصرافًا متأخرًا جدًا.",
-    "原因可能是当天工时过长、休息不足或下班打卡过晚。",
+    "The reason may be a very long day, too little rest, a very late clock-out, or work before a person’s first day.",
+    "Der Grund kann ein sehr langer Tag, zu wenig Ruhezeit, sehr spätes Gehen oder Arbeit vor dem ersten Arbeitstag sein.",
+    "El motivo puede ser una jornada muy larga, poco descanso, una salida muy tardía o trabajo anterior al primer día.",
+    "قد يكون السبب يومًا طويلًا جدًا أو راحة غير كافية أو انصرافًا متأخرًا جدًا أو عملًا قبل أول يوم للموظف.",
+    "原因可能是当天工时过长、休息不足、下班打卡过晚，或在入职日期之前有打卡。",
   ],
   no_holidays: [
     "Your calendar has no holidays in {year}. If one of these dates was a holiday, it is unpaid until you add it in Settings.",

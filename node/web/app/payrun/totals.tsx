@@ -4,13 +4,13 @@ import type { VNode } from "preact";
 import { language } from "../../src/messages.js";
 import { GroupBadge, type Options, OptionsForm } from "../exports/options";
 import { t as exported, fieldName } from "../exports/texts";
-import { download, Refusal, type Schemas, useGet } from "../lib/api";
+import { download, isUnknownRoute, type Schemas, useGet } from "../lib/api";
 import { Action } from "../lib/form";
 import { duration } from "../lib/format";
 import { locale, texts } from "../lib/text";
 import { Card } from "../lib/ui";
 import { Completeness, LoadedSums } from "../report/coverage";
-import { WaitingNotice } from "../requests/waiting";
+import { UnflaggedMinutes, UnpaidAtClosing, WaitingNotice } from "../requests/waiting";
 
 const t = texts({
   people: ["People with hours", "Personen mit Stunden", "Personas con horas", "موظفون لديهم ساعات", "有工时的人数"],
@@ -18,7 +18,7 @@ const t = texts({
 
 export function Totals({ run: { from, to, state }, options }: { run: Schemas["PayRun"]; options: Options }): VNode {
   const load = useGet("/v1/payroll/totals", { from, to, ...options.group, fresh: true });
-  const olderNode = load.error instanceof Refusal && load.error.problem.status === 404;
+  const olderNode = isUnknownRoute(load.error);
   const save = (format: string): Promise<void> =>
     download(
       "/v1/payroll/export",
@@ -60,7 +60,8 @@ function Sums({ totals, closed }: { totals: Schemas["PayTotals"]; closed: boolea
           <dd>{totals.people.toLocaleString(locale())}</dd>
         </div>
       </dl>
-      <WaitingNotice of={[totals]} closed={closed} />
+      {closed ? <UnpaidAtClosing of={totals} /> : <WaitingNotice of={[totals]} />}
+      {!closed && <UnflaggedMinutes of={totals} />}
       <Completeness of={totals} />
     </>
   );

@@ -9,7 +9,6 @@ import { Loaded } from "../lib/ui";
 import { t as sheet } from "../timesheets/texts";
 import { restoreNotice } from "../today/restored";
 import { silentDevices, useSourceNames } from "../today/sources";
-import { t as today } from "../today/texts";
 import { t } from "./texts";
 
 type Coverage = Schemas["ReportCoverage"];
@@ -25,14 +24,15 @@ export function LoadedSums<T extends Coverage>({ from, children }: { from: Load<
   return <Loaded from={from}>{children}</Loaded>;
 }
 
-export function Completeness({ of: sums }: { of: Coverage }): VNode {
+export function Completeness({ of: sums }: { of: Coverage }): VNode | null {
   const { settled, open_days, complete, complete_until: until, zone } = sums;
   const devices = silentDevices(sums, useSourceNames(), (at) => dateTime(at, zone));
   const warnings = [!settled && sheet("unsettled"), restoreNotice(sums), devices].filter(Boolean).join(" ");
-  const received = until ? sheet("until", { time: dateTime(until, zone) }) : "";
+  const received = until && (complete ? sheet("done") : sheet("until", { time: dateTime(until, zone) }));
+  if (!(received || open_days || warnings)) return null;
   return (
     <p class={warnings ? "notice wait" : "soft"}>
-      {complete ? sheet("done") : received} {open_days > 0 && t("open_days", { n: open_days })} {warnings || today("phones")}
+      {received} {open_days > 0 && t("open_days", { n: open_days })} {warnings}
     </p>
   );
 }

@@ -5,7 +5,7 @@ import { useEffect, useRef, useState } from "preact/hooks";
 import { call, type Schemas, useLoad } from "../lib/api";
 import { type Offering, useAllowed, useApp } from "../lib/context";
 import { useRoute } from "../lib/router";
-import { waitingQuery, waits } from "./outside-data";
+import { firstWaiting } from "./outside-data";
 import { t } from "./texts";
 import "./requests.css";
 
@@ -19,9 +19,8 @@ async function count(decides: (request: Offering) => boolean, company: Schemas["
   const leave = await call("get", "/v1/leave-requests", { state: "pending", limit });
   const { corrections } = await call("get", "/v1/corrections", { waiting: true, limit });
   const offers = company.rota?.sharing ? (await call("get", "/v1/shift-offers", { claimed: true })).offers : [];
-  const sheets = company.outside_shift ? (await call("get", "/v1/timesheets", { ...waitingQuery(company.today), limit })).employees : [];
-  const days = sheets.flatMap((row) => row.days).filter(waits);
-  return [...leave.requests, ...corrections].filter(decides).length + offers.length + days.length;
+  const days = company.outside_shift ? await firstWaiting(company.today, limit) : [];
+  return [...leave.requests, ...corrections, ...days].filter(decides).length + offers.length;
 }
 
 export function RequestCount(): VNode | null {

@@ -53,7 +53,7 @@ export function Requests(): VNode {
       {noLeave && noCorrections && claims.data?.length === 0 && outside.data?.days.length === 0 && (
         <p class="card empty">{t(waiting ? "empty" : "noLeave")}</p>
       )}
-      {approves && <Loaded from={outside}>{(time) => <OutsideInbox waiting={time} />}</Loaded>}
+      {approves && <Loaded from={outside}>{(time) => <OutsideInbox waiting={time} minutes={unflagged} />}</Loaded>}
       {trading && (
         <Loaded from={claims}>
           {(offers) =>

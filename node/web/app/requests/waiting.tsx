@@ -1,22 +1,62 @@
+// What a sum of hours leaves out, because nobody has approved it.
+
 import type { VNode } from "preact";
+import { useEffect } from "preact/hooks";
+import { poll } from "../../src/tempo";
+import { address, call, isUnknownRoute, type Params, type Schemas, sourceOf, useLoad } from "../lib/api";
 import { useApp } from "../lib/context";
 import { duration } from "../lib/format";
 import { Link } from "../lib/router";
 import { t } from "./outside-texts";
 
-/**
- * Stands beside every sum of hours that is confirmed or exported, because the sum leaves the waiting time out. The
- * amount includes the minutes that flag no day, so its link lists those too.
- */
-export function WaitingNotice({ of, closed }: { of: { unapproved_seconds?: number }[]; closed?: boolean }): VNode | null {
+interface Figures {
+  unapproved_seconds?: number;
+  waiting_seconds?: number;
+}
+
+/** Nodes of 0.6 do not tell the flagged time from the rest. */
+export const waitingOf = (figures: Figures): number => figures.waiting_seconds ?? figures.unapproved_seconds ?? 0;
+
+/** Stands beside every sum of hours that is confirmed or exported. */
+export function WaitingNotice({ of }: { of: Figures[] }): VNode | null {
   const { may } = useApp();
-  const seconds = of.reduce((sum, one) => sum + (one.unapproved_seconds ?? 0), 0);
+  const seconds = of.reduce((sum, one) => sum + waitingOf(one), 0);
   if (!seconds) return null;
-  if (closed) return <p class="soft">{t("unpaidAtClosing", { hours: duration(seconds) })}</p>;
   return (
     <p class="notice wait">
-      <strong>{t("unpaid", { hours: duration(seconds) })}</strong>{" "}
-      {may.correct && <Link to="/board/requests?minutes=1">{t("review")}</Link>}
+      <strong>{t("unpaid", { hours: duration(seconds) })}</strong> {may.correct && <Link to="/board/requests">{t("review")}</Link>}
     </p>
   );
+}
+
+/** Reads the waiting time of everyone in a scope, because a page shows only some of them. It is undefined against a node of 0.6. */
+export function useWaitingSum(params?: Params): Schemas["WaitingSum"] | undefined {
+  const path = "/v1/waiting-time/sum";
+  const ignoreOlderNode = (error: unknown): undefined => {
+    if (!isUnknownRoute(error)) throw error;
+  };
+  const { data } = useLoad(
+    `${Boolean(params)} ${address(path, params)}`,
+    async () => params && call("get", path, params).catch(ignoreOlderNode),
+  );
+  useEffect(() => {
+    const timer = data?.settled === false ? setTimeout(sourceOf(data).reload, poll(5_000)) : undefined;
+    return () => clearTimeout(timer);
+  }, [data]);
+  return data;
+}
+
+export function UnflaggedMinutes({ of }: { of: Figures }): VNode | null {
+  const { may } = useApp();
+  const seconds = (of.unapproved_seconds ?? 0) - waitingOf(of);
+  if (seconds < 60) return null;
+  return (
+    <p class="soft">
+      {t("minutes", { hours: duration(seconds) })} {may.correct && <Link to="/board/requests?minutes=1">{t("showMinutes")}</Link>}
+    </p>
+  );
+}
+
+export function UnpaidAtClosing({ of: { unapproved_seconds: seconds } }: { of: Figures }): VNode | null {
+  return seconds ? <p class="soft">{t("unpaidAtClosing", { hours: duration(seconds) })}</p> : null;
 }

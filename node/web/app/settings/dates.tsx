@@ -28,6 +28,7 @@ const t = texts({
 export const chosenList = (country: string, value: (name: string) => string): Schemas["CountryChoice"] => ({
   country,
   dates: (["actual", "both"] as const).find((dates) => dates === value("dates")),
+  last_year: Boolean(value("last_year")) || undefined, // nodes of 0.6 refuse the member
   rest_days: country === "CN" || undefined, // nodes of 0.6 do not have it as their default
 });
 

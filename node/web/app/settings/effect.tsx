@@ -1,122 +1,95 @@
-// Shows whose hours, shifts and leave balances a change would alter.
+// Shows what a change would do: first in total, then for the people who differ from the rest, and then for everyone.
 
 import "../people/import.css";
-import type { VNode } from "preact";
+import type { ComponentChildren, VNode } from "preact";
 import { useState } from "preact/hooks";
 import type { Schemas } from "../lib/api";
-import { clock, date, dateRange, duration } from "../lib/format";
-import { texts } from "../lib/text";
-import { kindName } from "../requests/kinds";
+import { dateRange } from "../lib/format";
+import { columnLines, exceptionLines, figureLines, removalLines } from "./effect-lines";
+import { t } from "./effect-texts";
 
 type Change = Schemas["PersonImpact"];
+type Total = Schemas["ImpactTotal"];
+type Impact = Schemas["Impact"];
 
-const t = texts({
-  open: ["What changes", "Was sich ändert", "Qué cambia", "ما الذي يتغير", "变更内容"],
-  closed: [
-    "Changes to closed pay runs, paid as adjustments",
-    "Änderungen an abgeschlossenen Abrechnungen, als Nachberechnung",
-    "Cambios en nóminas cerradas, que se pagan como ajustes",
-    "تغييرات في دورات رواتب مغلقة، تُدفع كتسويات",
-    "已关闭薪资周期的变更，将作为调整项支付",
-  ],
-  partial: [
-    "More may change. This preview covers only some days or people (people: {n}; never more than 1,000).",
-    "Es kann sich mehr ändern. Diese Vorschau umfasst nur einen Teil der Tage oder Personen (Personen: {n}; höchstens 1.000).",
-    "Puede cambiar más. Esta vista previa solo abarca algunos días o personas (personas: {n}; como máximo 1000).",
-    "قد يتغير المزيد. تشمل هذه المعاينة بعض الأيام أو الأشخاص فقط (الأشخاص: {n}؛ 1000 على الأكثر).",
-    "可能还有其他变更。本预览仅涵盖部分日期或人员（{n} 人，最多 1000 人）。",
-  ],
-  change: [
-    "{what}: from {before} to {after}",
-    "{what}: von {before} auf {after}",
-    "{what}: de {before} a {after}",
-    "{what}: من {before} إلى {after}",
-    "{what}：由 {before} 变为 {after}",
-  ],
-  same: [
-    "The same hours, at other times or rates",
-    "Gleiche Stunden, zu anderen Zeiten oder Sätzen",
-    "Las mismas horas, con otro horario u otra tarifa",
-    "الساعات نفسها، في أوقات أو بمعدلات أخرى",
-    "工时不变，时间或费率不同",
-  ],
-  worked_seconds: ["Worked", "Gearbeitet", "Trabajado", "ساعات العمل", "工时"],
-  overtime_seconds: ["Overtime", "Überstunden", "Horas extra", "العمل الإضافي", "加班"],
-  premium_seconds: ["At a premium", "Mit Zuschlag", "Con recargo", "بعلاوة", "津贴工时"],
-  time_off_seconds: ["Paid time off", "Bezahlte Abwesenheit", "Ausencia retribuida", "إجازة مدفوعة", "带薪假"],
-  standby_seconds: ["Standby", "Rufbereitschaft", "Guardia", "تحت الطلب", "待命"],
-  target_seconds: ["Planned", "Geplant", "Planificado", "المخطط", "计划工时"],
-  shifts: ["Shifts", "Schichten", "Turnos", "الورديات", "班次"],
-  days: [
-    "{kind}, days left in {year}",
-    "{kind}, Resttage {year}",
-    "{kind}, días restantes en {year}",
-    "{kind}، الأيام المتبقية في {year}",
-    "{kind}，{year} 年剩余天数",
-  ],
-  hours: [
-    "{kind}, hours left in {year}",
-    "{kind}, Reststunden {year}",
-    "{kind}, horas restantes en {year}",
-    "{kind}، الساعات المتبقية في {year}",
-    "{kind}，{year} 年剩余小时数",
-  ],
-  work: [
-    "Removes or replaces the work {what} on {date}",
-    "Entfernt oder ersetzt die Arbeitszeit {what} am {date}",
-    "Quita o sustituye el trabajo de {what} del {date}",
-    "يزيل أو يستبدل وقت العمل {what} في {date}",
-    "删除或替换 {date} 的工作时间 {what}",
-  ],
-  shift: [
-    "Removes or replaces the shift {what} on {date}",
-    "Entfernt oder ersetzt die Schicht {what} am {date}",
-    "Quita o sustituye el turno de {what} del {date}",
-    "يزيل أو يستبدل الوردية {what} في {date}",
-    "删除或替换 {date} 的班次 {what}",
-  ],
-  absence: [
-    "Removes or replaces “{what}” on {date}",
-    "Entfernt oder ersetzt „{what}“ am {date}",
-    "Quita o sustituye «{what}» del {date}",
-    "يزيل أو يستبدل «{what}» في {date}",
-    "删除或替换 {date} 的“{what}”",
-  ],
-  more: ["and {n} more", "und {n} weitere", "y {n} más", "و{n} أخرى", "另有 {n} 项"],
-  all: ["Show everyone", "Alle anzeigen", "Mostrar a todos", "عرض الجميع", "显示所有人"],
-});
+const shownAtFirst = 5;
+/** So many unusual people are shown at once, because they are what the preview is read for. */
+const mostUnusual = 20;
 
-const durations = [
-  "worked_seconds",
-  "overtime_seconds",
-  "premium_seconds",
-  "time_off_seconds",
-  "standby_seconds",
-  "target_seconds",
-] as const;
-
-function figures({ before, after, balances = [] }: Change): string[] {
-  const lines = durations
-    .filter((key) => before[key] !== after[key])
-    .map((key) => t("change", { what: t(key), before: duration(before[key]), after: duration(after[key]) }));
-  if (before.shifts !== after.shifts) lines.push(t("change", { what: t("shifts"), before: before.shifts, after: after.shifts }));
-  for (const balance of balances) {
-    const what = t(balance.unit, { kind: kindName(balance.kind), year: String(balance.year) });
-    lines.push(t("change", { what, before: balance.before ?? "–", after: balance.after }));
-  }
-  return lines.length ? lines : [t("same")];
+interface RowProps {
+  children: ComponentChildren;
+  figures: string[];
+  exceptions: string[];
+  notes?: string[];
 }
 
-function removals({ removed = [], more_removed: more }: Change): string[] {
-  const lines = removed.map(({ what, date: day, start = "", end = "", kind }) =>
-    t(what, { what: kind ? kindName(kind) : `${clock(start)}–${clock(end)}`, date: date(day) }),
+function Row({ children, figures, exceptions, notes = [] }: RowProps): VNode {
+  return (
+    <tr>
+      <td>{children}</td>
+      <td>
+        {figures.map((line) => (
+          <div key={line}>{line}</div>
+        ))}
+        {exceptions.map((line) => (
+          <div key={line} class="import-exception">
+            {line}
+          </div>
+        ))}
+        {notes.map((line) => (
+          <small key={line}>{line}</small>
+        ))}
+      </td>
+    </tr>
   );
-  return more ? [...lines, t("more", { n: more })] : lines;
 }
 
-function Changes({ title, list = [] }: { title: string; list?: Change[] }): VNode | null {
-  const [shown, setShown] = useState(5);
+function TotalRow({ total, ahead }: { total?: Total; ahead?: boolean }): VNode | null {
+  if (!total || total.people < 2) return null;
+  const figures = columnLines(total);
+  return (
+    <Row figures={figures.length || total.exceptions ? figures : [t("same")]} exceptions={exceptionLines(total)}>
+      <strong>{t("total", { n: total.people })}</strong>
+      {ahead && <small>{t("ahead")}</small>}
+    </Row>
+  );
+}
+
+function People({ title, list }: { title?: string; list: Change[] }): VNode | null {
   if (!list.length) return null;
+  return (
+    <tbody>
+      {title && (
+        <tr>
+          <th colSpan={2} scope="rowgroup">
+            {title}
+          </th>
+        </tr>
+      )}
+      {list.map((change) => (
+        <Row
+          key={change.employee}
+          figures={figureLines(change)}
+          exceptions={exceptionLines(change.pay, change.ahead)}
+          notes={removalLines(change)}
+        >
+          <bdi>{change.name ?? change.employee}</bdi>
+          {change.from && change.to && <small>{dateRange(change.from, change.to)}</small>}
+        </Row>
+      ))}
+    </tbody>
+  );
+}
+
+function Changes({ title, list = [], total, ahead }: { title: string; list?: Change[]; total?: Total; ahead?: Total }): VNode | null {
+  const [all, setAll] = useState(false);
+  if (!list.length) return null;
+  const ids = new Set([...(total?.unusual ?? []), ...(ahead?.unusual ?? [])]);
+  const byID = new Map(list.map((change) => [change.employee, change]));
+  const unusual = [...ids].flatMap((id) => byID.get(id) ?? []);
+  const rest = list.filter(({ employee }) => !ids.has(employee));
+  const shownUnusual = all ? unusual : unusual.slice(0, mostUnusual);
+  const shownRest = all ? rest : rest.slice(0, unusual.length ? 1 : shownAtFirst);
   return (
     <>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll it */}
@@ -128,27 +101,15 @@ function Changes({ title, list = [] }: { title: string; list?: Change[] }): VNod
             </tr>
           </thead>
           <tbody>
-            {list.slice(0, shown).map((change) => (
-              <tr key={change.employee}>
-                <td>
-                  <bdi>{change.name ?? change.employee}</bdi>
-                  {change.from && change.to && <small>{dateRange(change.from, change.to)}</small>}
-                </td>
-                <td>
-                  {figures(change).map((line) => (
-                    <div key={line}>{line}</div>
-                  ))}
-                  {removals(change).map((line) => (
-                    <small key={line}>{line}</small>
-                  ))}
-                </td>
-              </tr>
-            ))}
+            <TotalRow total={total} />
+            <TotalRow total={ahead} ahead />
           </tbody>
+          <People title={`${t("unusual")} · ${unusual.length}`} list={shownUnusual} />
+          <People title={unusual.length ? `${t("rest")} · ${rest.length}` : undefined} list={shownRest} />
         </table>
       </section>
-      {list.length > shown && (
-        <button type="button" onClick={() => setShown(list.length)}>
+      {list.length > shownUnusual.length + shownRest.length && (
+        <button type="button" onClick={() => setAll(true)}>
           {t("all")}
         </button>
       )}
@@ -156,18 +117,24 @@ function Changes({ title, list = [] }: { title: string; list?: Change[] }): VNod
   );
 }
 
-/** Lists each person's changes, the largest first. */
-export function PeopleChanged({ impact }: { impact: Schemas["Impact"] }): VNode {
+export function PeopleChanged({ impact }: { impact: Impact }): VNode {
+  const { exact, continues, checked_from: from, checked_to: to } = impact;
+  const compared = (!exact || continues) && from && to && t("compared", { dates: dateRange(from, to) });
   return (
     <>
-      <Changes title={t("open")} list={impact.changes} />
-      <Changes title={t("closed")} list={impact.closed_changes} />
+      <Changes title={t("open")} list={impact.changes} total={impact.total} ahead={impact.total_ahead} />
+      <Changes title={t("closed")} list={impact.closed_changes} total={impact.closed_total} />
+      {(compared || continues) && (
+        <p class="soft">
+          {compared} {continues && t("continues")}
+        </p>
+      )}
     </>
   );
 }
 
 /** The preview of an import. */
-export function Effect({ impact }: { impact?: Schemas["Impact"] }): VNode | null {
+export function Effect({ impact }: { impact?: Impact }): VNode | null {
   if (!impact) return null;
   return (
     <>

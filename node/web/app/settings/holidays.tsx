@@ -25,6 +25,7 @@ type Holiday = Schemas["HolidayEntry"];
 function CountryDialog({ calendar, site, onClose }: { calendar?: string; site?: string; onClose(): void }): VNode {
   const edit = useEdit(useApp().company, ({ country = "" }) => ({ country }));
   const { country } = edit.value;
+  const { today } = useApp().company;
   const { save, question } = useSave(onClose);
   const load = useGet("/v1/countries");
   const names = new Intl.DisplayNames(locale(), { type: "region" });
@@ -53,6 +54,10 @@ function CountryDialog({ calendar, site, onClose }: { calendar?: string; site?: 
               </select>
             </Field>
             <HolidayDates place={load.data?.countries.find(({ code }) => code === country)} />
+            <label class="check">
+              <input type="checkbox" name="last_year" />
+              {t("last_year", { year: String(Number(today.slice(0, 4)) - 1) })}
+            </label>
             {replaced && <p class="notice wait">{t("replaces", replaced)}</p>}
           </Form>
         )}

@@ -6,7 +6,7 @@ import { call, Refusal, refresh, type Schemas } from "../lib/api";
 import { type Explain, Form } from "../lib/form";
 import { Dialog, toast } from "../lib/ui";
 import { word } from "../lib/words";
-import { PeopleChanged } from "./effect";
+import { Effect, PeopleChanged } from "./effect";
 import { t } from "./texts";
 import type { Draft, Entries } from "./versions";
 
@@ -15,11 +15,16 @@ type Impact = Schemas["Impact"];
 /** Sends a change, or with preview only asks for its impact. */
 export type Send = (preview: boolean) => Promise<{ impact?: Impact }>;
 
-const matters = (impact?: Impact): impact is Impact => Boolean(impact && (impact.days > 0 || !impact.exact));
+const pastDays = ({ days, days_ahead = 0 }: Impact): number => days - days_ahead;
+
+/** Nodes of 0.6 compare only past days, so there every preview that stopped early has left some out. */
+const altersPast = (impact?: Impact): impact is Impact =>
+  Boolean(impact && (pastDays(impact) > 0 || (impact.unchecked_past ?? !impact.exact)));
 
 export function ImpactNote({ impact }: { impact?: Impact }): VNode | null {
-  if (!matters(impact)) return null;
-  const { days, people, exact, closed_days, checked_days } = impact;
+  if (!altersPast(impact)) return <Effect impact={impact} />;
+  const days = pastDays(impact);
+  const { people, exact, closed_days, checked_days } = impact;
   return (
     <>
       <p class="notice wait">
@@ -73,7 +78,7 @@ export function useSave(onSaved?: () => void, explain: Explain = explainRefusal)
   };
   const save = async (send: Send): Promise<void> => {
     const { impact } = await send(true);
-    return matters(impact) ? setAsked({ send, impact }) : commit(send);
+    return altersPast(impact) ? setAsked({ send, impact }) : commit(send);
   };
   const question = asked && (
     <Dialog title={t("past")} onClose={close}>

@@ -269,6 +269,13 @@ export const t = texts({
   own_list: ["Start my own list", "Eigene Liste anlegen", "Crear mi propia lista", "إنشاء قائمة خاصة", "自建列表"],
   add_holiday: ["Add holiday", "Feiertag hinzufügen", "Añadir festivo", "إضافة عطلة", "添加节假日"],
   country: ["Country or region", "Land oder Region", "País o región", "البلد أو المنطقة", "国家或地区"],
+  last_year: [
+    "Also add the holidays of {year}",
+    "Auch die Feiertage von {year} hinzufügen",
+    "Añadir también los festivos de {year}",
+    "إضافة عطلات {year} أيضًا",
+    "同时添加 {year} 年的节假日",
+  ],
   country_hint: [
     "Adds this year and the next two. Local holidays are not included.",
     "Für dieses und die nächsten zwei Jahre. Örtliche Feiertage sind nicht enthalten.",

@@ -9,7 +9,7 @@ import { dateRange, duration } from "../lib/format";
 import { setQuery, useRoute } from "../lib/router";
 import { Card, Dialog, Loaded, toast } from "../lib/ui";
 import { word } from "../lib/words";
-import { WaitingNotice } from "../requests/waiting";
+import { WaitingNotice, waitingOf } from "../requests/waiting";
 import { signed } from "../timesheets/data";
 import { t as sheet } from "../timesheets/texts";
 import { isSigned, type Person, type SignOffs, signOff, useSignOffs, withdraw } from "./data";
@@ -124,7 +124,7 @@ function Confirmation({ action, people, run, onClose }: Question & { run: SignOf
                 <tr key={one.employee}>
                   <td>
                     <bdi>{nameOf(one)}</bdi>
-                    {one.unapproved_seconds && <p class="soft">{`${sheet("unapproved")} ${duration(one.unapproved_seconds)}`}</p>}
+                    {waitingOf(one) > 0 && <p class="soft">{`${sheet("unapproved")} ${duration(waitingOf(one))}`}</p>}
                     {one.standby_seconds && <p class="soft">{`${sheet("standby")} ${duration(one.standby_seconds)}`}</p>}
                     {one.adjustment_seconds && <p class="soft">{sheet("adjustment", { hours: signed(one.adjustment_seconds) })}</p>}
                   </td>

@@ -1,5 +1,6 @@
 // What the grid and a person's sheet share.
 
+import { marksOf } from "../../src/messages.js";
 import { address, type Schemas } from "../lib/api";
 import { addDays, clock, duration } from "../lib/format";
 import { label } from "./texts";
@@ -32,8 +33,9 @@ export const tones: Record<Schemas["GridException"] | "unapproved_time", string>
 export const hours = (seconds = 0): string => (seconds ? duration(seconds) : "–");
 export const signed = (seconds: number): string => (seconds > 0 ? "+" : "") + duration(seconds);
 /** Times arrive with the offset of the employee's zone, which may differ from the company's. */
-const wallClock = (at?: string): string => (at ? clock(at.slice(11, 16)) : "…");
-export const timesOf = (cell?: Cell): string[] => cell?.sessions?.map((one) => `${wallClock(one.in)} – ${wallClock(one.out)}`) ?? [];
+export const wallClock = (at?: string): string => (at ? clock(at.slice(11, 16)) : "…");
+export const timesOf = (cell?: Pick<Cell, "sessions">): string[] =>
+  cell?.sessions?.map((one) => `${wallClock(one.in)} – ${wallClock(one.out)}`) ?? [];
 export const cellOn = (row: Row, day: string): Cell | undefined => row.days.find((cell) => cell.date === day);
 export const daysBetween = (from: string, to: string): number => (Date.parse(to) - Date.parse(from)) / 86_400_000;
 export const datesOf = ({ from, to }: Sheet): string[] => Array.from({ length: daysBetween(from, to) + 1 }, (_, i) => addDays(from, i));
@@ -41,6 +43,18 @@ export const datesOf = ({ from, to }: Sheet): string[] => Array.from({ length: d
 /** The address of one person's sheet, or of the grid, with the current dates and filters. */
 export const sheetOf = (person?: string): string =>
   address("/board/timesheets", { ...Object.fromEntries(new URLSearchParams(location.search)), employee: "", date: "", person });
+
+const kindsOfMarks: [marks: RegExp, kind: string][] = [
+  [/^missing_(in|out|break_start|break_end)$/, "missing_punch"],
+  [/^(short_rest|long_day|long_week|missing_break)$/, "legal_limit"],
+  [/^sent_late$/, "back_dated"],
+];
+
+/** Names a mark by its own words if it has any, and otherwise by its kind of exception. */
+export function markName(mark: string): string {
+  const kind = kindsOfMarks.find(([marks]) => marks.test(mark))?.[1];
+  return label.maybe(kind ?? mark) ?? marksOf({ marks: [mark] } as object)[0] ?? label("review");
+}
 
 /** What is notable about a day, the most urgent first. */
 export function notesOf(cell?: Cell): { text: string; tone: string }[] {

@@ -51,7 +51,14 @@ function roundTotals(hours: Hours): void {
   hours.regular_seconds = hours.total_seconds - hours.overtime_seconds;
 }
 
+/** The few minutes around each punch would give everybody a figure under "Awaiting approval", so only flagged days keep theirs. */
+function keepWaitingTime(row: Row): void {
+  for (const day of row.days) if (day.adjusted || !day.review?.includes("unapproved_time")) day.unapproved_seconds = 0;
+  row.unapproved_seconds = row.waiting_seconds ?? row.days.reduce((sum, day) => sum + (day.unapproved_seconds ?? 0), 0);
+}
+
 function roundRow(row: Row): void {
+  keepWaitingTime(row);
   roundTotals(row);
   for (const column of columns) shareOut(row.days, column, row[column]);
   for (const day of row.days) day.total_seconds = day.regular_seconds + day.overtime_seconds;

@@ -13,7 +13,7 @@ import { Link, setQuery, useRoute } from "../lib/router";
 import { Loaded, Page, Search, usePages } from "../lib/ui";
 import { word } from "../lib/words";
 import { TeamFilter } from "../people/parts";
-import { WaitingNotice } from "../requests/waiting";
+import { useWaitingSum, WaitingNotice } from "../requests/waiting";
 import { SignOffPanel } from "../signoff/panel";
 import { restoreNotice } from "../today/restored";
 import { silentDevices, useSourceNames } from "../today/sources";
@@ -37,6 +37,9 @@ export function Timesheets(): VNode {
   const load = useLoad(JSON.stringify(query), () => readSheet(query));
   const nameOf = useSourceNames();
   const { may, company } = useApp();
+  const paged = (sheet?: Sheet): boolean => Boolean(cursor ?? sheet?.next);
+  const isPartial = Boolean(search || filter) || paged(load.data);
+  const waiting = useWaitingSum(company.outside_shift && isPartial && !person ? { ...range, team, site: chosen.site } : undefined);
   const [printing, setPrinting] = useState(false);
   useEffect(() => {
     const timer = load.data?.settled === false ? setTimeout(refresh, poll(5_000)) : undefined;
@@ -66,8 +69,8 @@ export function Timesheets(): VNode {
     ) : (
       <>
         <Completeness sheet={sheet} nameOf={nameOf} />
-        <WaitingNotice of={sheet.employees} />
-        {sheet.employees.length ? <Grid sheet={sheet} paged={Boolean(cursor ?? sheet.next)} /> : <p class="card empty">{t("nobody")}</p>}
+        <WaitingNotice of={isPartial ? [waiting ?? {}] : sheet.employees} />
+        {sheet.employees.length ? <Grid sheet={sheet} paged={paged(sheet)} /> : <p class="card empty">{t("nobody")}</p>}
         <div class="heading no-print">
           <small>{t("hint")}</small>
           {pager(sheet.next)}
@@ -113,17 +116,22 @@ function Filters({ search, team, filter }: { search: string; team: string; filte
   );
 }
 
-/** Says what the hours still lack. It is never green, because a filter or the next page may hide a missing punch. */
-function Completeness({ sheet, nameOf }: { sheet: Sheet; nameOf(source: string): string }): VNode {
+/**
+ * Says what the hours still lack. It is never green, because a filter or the next page may hide a missing punch. Only a company with
+ * time clocks has a time up to which they have reported, and an offline phone matters only where a punch is missing.
+ */
+function Completeness({ sheet, nameOf }: { sheet: Sheet; nameOf(source: string): string }): VNode | null {
   const { settled, complete, complete_until: until, zone } = sheet;
   const n = sheet.employees.flatMap((row) => row.days).filter((cell) => cell.exceptions?.includes("missing_punch")).length;
   const warnings = [!settled && t("unsettled"), n > 0 && t("missing", { n }), restoreNotice(sheet)].filter(Boolean).join(" ");
   const devices = silentDevices(sheet, nameOf, (at) => dateTime(at, zone));
-  const state = complete ? t("done") : until ? t("until", { time: dateTime(until, zone) }) : "";
+  const received = until && (complete ? t("done") : t("until", { time: dateTime(until, zone) }));
+  const lacksPunches = n > 0 || sheet.employees.some((row) => row.days.some((cell) => cell.exceptions?.includes("absent")));
   const imported = sheet.employees.some((row) => row.days.some((cell) => cell.imported));
+  if (!(warnings || received || devices || lacksPunches || imported)) return null;
   return (
     <p class={`notice sheet-state ${warnings || devices ? "wait" : ""}`}>
-      <strong>{warnings}</strong> {state} {devices || shared("phones")} {imported && t("imported")}
+      <strong>{warnings}</strong> {received} {devices || (lacksPunches && shared("phones"))} {imported && t("imported")}
     </p>
   );
 }

@@ -51,10 +51,9 @@ export function Outstanding({ board, nameOf }: { board: Board; nameOf(source: st
   ) : null;
 }
 
-export function Freshness({ board: { asOf, complete, complete_until: until, zone } }: { board: Board }): VNode {
-  return (
-    <small id="complete">
-      {t("updated", { time: when(asOf, zone) })} · {complete ? t("done") : until && t("until", { time: when(until, zone) })} {t("phones")}
-    </small>
-  );
+export function Freshness({ board: { asOf, complete, complete_until: until, zone, counts } }: { board: Board }): VNode {
+  const synced = until && (complete ? t("done") : t("until", { time: when(until, zone) }));
+  // An offline phone matters only where a punch is missing.
+  const phones = Boolean(counts.absent || counts.missing_out) && t("phones");
+  return <small id="complete">{[t("updated", { time: when(asOf, zone) }), synced, phones].filter(Boolean).join(" · ")}</small>;
 }
