@@ -12,10 +12,10 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/board"
-	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/node/feed"
 	"github.com/punchclock/punchclock/node/internal/store/compact"
 	"github.com/punchclock/punchclock/node/punch"
+	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 func (s *testStore) must(err error) {

@@ -35,13 +35,19 @@ func wantSchema(t *testing.T, path string, schema *openapi3.Schema, typ reflect.
 	}
 	if len(schema.AllOf) == 1 {
 		schema = schema.AllOf[0].Value
+	} else if len(schema.AllOf) > 1 {
+		whole := openapi3.NewObjectSchema()
+		for _, part := range schema.AllOf {
+			maps.Copy(whole.Properties, part.Value.Properties)
+		}
+		schema = whole
 	}
 	if typ.Kind() == reflect.Pointer {
 		typ = typ.Elem()
 	}
 	want := map[reflect.Kind]string{
 		reflect.String: "string", reflect.Bool: "boolean", reflect.Int: "integer", reflect.Int64: "integer", reflect.Float64: "number",
-		reflect.Slice: "array", reflect.Struct: "object",
+		reflect.Slice: "array", reflect.Struct: "object", reflect.Map: "object",
 	}[typ.Kind()]
 	if typ.Implements(reflect.TypeFor[encoding.TextMarshaler]()) {
 		want = "string"
@@ -52,6 +58,8 @@ func wantSchema(t *testing.T, path string, schema *openapi3.Schema, typ reflect.
 		t.Errorf("%s is %v in openapi.yaml, want %s", path, schema.Type, want)
 	case want == "array":
 		wantSchema(t, path, schema.Items.Value, typ.Elem())
+	case typ.Kind() == reflect.Map:
+		wantSchema(t, path, schema.AdditionalProperties.Schema.Value, typ.Elem())
 	case want == "object":
 		var names []string
 		for _, f := range reflect.VisibleFields(typ) {

@@ -262,11 +262,12 @@ func TestNoShowsPointToAYearWithoutHolidays(t *testing.T) {
 
 func TestLastYearsHolidaysCanBeAddedByCountry(t *testing.T) {
 	t.Parallel()
-	s := newShop(t)
+	s := newShop(t, "anna")
 	lastYear := fmt.Sprint(s.now.Year() - 1)
-	p := s.open("/board/settings/holidays", s.token)
+	p := s.open("/board/settings", s.token)
+	p.hit("Holidays")
 	p.hit("Add by country")
-	p.enter("Country", "DE")
+	p.enter("Country or region", "DE")
 	p.hit("Also add the holidays of " + lastYear)
 	p.savePast("Add", "Save and recalculate")
 	if first := apitest.Stored[struct{ Date string }](s.Shop, "holidays")[0].Date; first != lastYear+"-01-01" {

@@ -1,7 +1,6 @@
 package days
 
 import (
-	"fmt"
 	"slices"
 	"time"
 
@@ -78,9 +77,10 @@ type GridSession struct {
 	Out time.Time `json:"out,omitzero"`
 }
 
-func newCell(d *attendance.Day, sum *summary.Summary) GridCell {
+func newCell(d *attendance.Day) GridCell {
+	sum := summary.OfDay(d)
 	c := GridCell{
-		Date: d.Date, Zone: d.Zone, Status: d.Status, Hours: hoursOf(sum), Break: sum.Breaks(), Sessions: SessionsOf(d),
+		Date: d.Date, Zone: d.Zone, Status: d.Status, Hours: hoursOf(&sum), Break: sum.Breaks(), Sessions: SessionsOf(d),
 		Exceptions: sum.Exceptions.Kinds(), Imported: OnlyImported(d), Corrected: slices.Contains(d.Marks, attendance.MarkCorrected),
 	}
 	for _, m := range d.Marks {
@@ -180,16 +180,14 @@ func passes(filter summary.Exception, d *attendance.Day) bool {
 
 func (q *GridQuery) row(p *board.Person) (GridRow, error) {
 	row := GridRow{Employee: p.Employee, Name: p.Name, Team: p.Team, Site: p.Site, Days: make([]GridCell, len(p.Days))}
-	sum := Sum{From: q.From, To: q.To}
 	for i := range p.Days {
 		d := &p.Days[i].Day
-		row.Days[i] = newCell(d, new(sum.AddDay(d)))
+		row.Days[i] = newCell(d)
 		row.Days[i].Adjusted = slices.ContainsFunc(p.Adjustments, func(a board.Adjustment) bool { return a.WorkDate == d.Date })
 	}
-	for _, a := range p.Adjustments {
-		if _, _, err := sum.AddAdjustment(a); err != nil {
-			return row, fmt.Errorf("employee %s: %w", p.Employee, err)
-		}
+	sum := Sum{From: q.From, To: q.To}
+	if err := sum.AddPerson(p); err != nil {
+		return row, err
 	}
 	row.Hours = hoursOf(&sum.Days)
 	row.Adjustment = sum.Adjustments.WorkedRounded

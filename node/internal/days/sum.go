@@ -24,12 +24,11 @@ type Sum struct {
 	waiting map[attendance.Date]int64
 }
 
-// AddDay adds a day, and returns its summary.
-func (s *Sum) AddDay(d *attendance.Day) summary.Summary {
+// AddDay adds a day.
+func (s *Sum) AddDay(d *attendance.Day) {
 	day := summary.OfDay(d)
 	s.Days.Add(day)
 	s.noteWaiting(d.Date, day.Waiting)
-	return day
 }
 
 func (s *Sum) noteWaiting(date attendance.Date, seconds int64) {
@@ -56,6 +55,19 @@ func (s *Sum) AddAdjustment(row board.Adjustment) (a timesheet.Adjustment, paid 
 		s.Adjustments.Add(OfAdjustment(&a))
 	}
 	return a, paid, nil
+}
+
+// AddPerson adds all of a person's days and adjustments.
+func (s *Sum) AddPerson(p *board.Person) error {
+	for i := range p.Days {
+		s.AddDay(&p.Days[i].Day)
+	}
+	for _, a := range p.Adjustments {
+		if _, _, err := s.AddAdjustment(a); err != nil {
+			return fmt.Errorf("employee %s: %w", p.Employee, err)
+		}
+	}
+	return nil
 }
 
 // Paid returns the days together with the adjustments, as the export has them.

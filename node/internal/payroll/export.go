@@ -90,7 +90,6 @@ type person struct {
 	Hours                hours
 	Attendance           days.Figures
 	OpenDays             int
-	Unapproved           int64 // on the run's own days
 	Exceptions           []finding
 }
 
@@ -168,8 +167,7 @@ func (r *Export) addUp(stored *board.Person) (p person, paid []timesheet.Adjustm
 			p.Exceptions = append(p.Exceptions, finding{a.WorkDate, "paid_later", a.WorkedRounded})
 		}
 	}
-	p.Hours = hours{Summary: sum.Paid(), Adjusted: sum.Adjustments.WorkedRounded, Payouts: r.Payouts[stored.Employee]}
-	p.Unapproved = sum.Days.Unapproved
+	p.Hours = hours{Period: sum.Paid().Period, Adjusted: sum.Adjustments.WorkedRounded, Payouts: r.Payouts[stored.Employee]}
 	if r.overForty != nil {
 		p.Hours.OverForty, err = r.overForty.of(stored, paid)
 	}

@@ -26,9 +26,9 @@ var onlyInParts = []string{summary.AbsenceDays, summary.UnpaidHours, summary.Pre
 // laterAmounts come last in a row, so that the columns of earlier releases keep their places.
 var laterAmounts = []string{summary.HolidayHours, summary.HolidayWorked}
 
-// hours is what a run pays one person.
+// hours is what a run pays one person. It keeps only the pay of their summary, because the spool encodes it for everybody.
 type hours struct {
-	summary.Summary
+	attendance.Period
 	Adjusted  int64            // the part of WorkedRounded that comes from adjustments
 	Payouts   map[string]int64 // by amount
 	OverForty int64            // only if a layout asks for it
@@ -36,7 +36,8 @@ type hours struct {
 
 // amounts returns every amount by its field name, in multiples of 1/summary.Unit.
 func (h *hours) amounts() map[string]int64 {
-	all := h.Amounts()
+	sum := summary.OfPay(h.Period)
+	all := sum.Amounts()
 	all[adjustedHours] = h.Adjusted
 	if h.OverForty != 0 {
 		all[hoursOver40] = h.OverForty

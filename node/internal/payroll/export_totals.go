@@ -1,6 +1,9 @@
 package payroll
 
-import "github.com/punchclock/punchclock/node/board"
+import (
+	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/internal/days"
+)
 
 // Totals are the sums of an export's main columns, in seconds. Like those columns, they include adjustments.
 type Totals struct {
@@ -19,22 +22,23 @@ type Totals struct {
 
 // Add counts the hours that an export pays a person.
 func (t *Totals) Add(r *Export, stored *board.Person) error {
-	p, _, err := r.addUp(stored)
-	if err != nil {
+	sum := days.Sum{From: r.From, To: r.To}
+	if err := sum.AddPerson(stored); err != nil {
 		return err
 	}
+	paid := sum.Paid()
 	before := *t
-	t.Regular += p.Hours.Regular()
-	t.Overtime += p.Hours.Overtime()
-	t.Worked += p.Hours.WorkedRounded
-	t.Absence += p.Hours.PaidAbsence()
-	t.Holiday += p.Hours.Holiday
-	t.Adjusted += p.Hours.Adjusted
-	t.Standby += p.Hours.Standby
+	t.Regular += paid.Regular()
+	t.Overtime += paid.Overtime()
+	t.Worked += paid.WorkedRounded
+	t.Absence += paid.PaidAbsence()
+	t.Holiday += paid.Holiday
+	t.Adjusted += sum.Adjustments.WorkedRounded
+	t.Standby += paid.Standby
 	if *t != before {
 		t.People++
 	}
-	t.Unapproved += p.Unapproved
-	t.Waiting += p.Hours.Waiting
+	t.Unapproved += sum.Days.Unapproved
+	t.Waiting += paid.Waiting
 	return nil
 }

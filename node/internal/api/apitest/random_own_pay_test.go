@@ -1,6 +1,7 @@
 package apitest
 
 import (
+	"encoding/json"
 	"fmt"
 	"maps"
 	"math/rand/v2"
@@ -67,6 +68,7 @@ var payMoves = []payMove{
 		`«"op":"add","kind":"in","at":"<dawn>"|"op":"retime","target":"<her in>","at":"<dawn>"|"op":"void","target":"<her in>"»}` +
 		` then POST /v1/corrections/<id>/decision {"decision":"accepted"}`},
 	{"correction", `POST /v1/corrections {"id":"<id>","op":"shift","source":"door","from":"<dawn>","until":"<noon>","by_seconds":-1800,"reason":"Clock"}`},
+	{"correction", `POST /v1/waiting-time/decisions {"id":"<id>","decision":"approved","reason":"Needed","days":<waiting>}`},
 	{"punches device_punches", `POST /v1/punches {"id":"<out>","employee":"<card>","kind":"out"}` +
 		` then POST /v1/punches {"id":"<in>","employee":"<card>","kind":"in"}`},
 	{"punches device_punches", `POST /v1/punches/batch {"punches":[{"id":"<in>","employee":"<card>","kind":"in"«|,"job":"chef"»},` +
@@ -113,6 +115,11 @@ var choice = regexp.MustCompile(`«[^»]*»`)
 // fill makes the choices of a request. A placeholder has one value in all of a move's requests.
 func (g *payGame) fill(request string) string {
 	request = choice.ReplaceAllStringFunc(request, func(found string) string { return g.pick(strings.Split(strings.Trim(found, "«»"), "|")...) })
+	if strings.Contains(request, "<waiting>") {
+		seen, err := json.Marshal(deciding("approved", g.inbox(g.Token, "").Days)["days"])
+		g.must(err)
+		request = strings.Replace(request, "<waiting>", string(seen), 1)
+	}
 	in := g.At(17, g.random.IntN(60)).AddDate(0, 0, -1-g.random.IntN(7))
 	_, offset := g.Now.Zone()
 	return strings.NewReplacer(
@@ -130,8 +137,9 @@ func newPayGame(t *testing.T, seed int) *payGame {
 	g := &payGame{Shop: newOwnedShop(t), random: rand.New(rand.NewPCG(uint64(seed), 1)), selfApproval: seed%4 == 3}
 	g.mia = g.promote("mia")
 	g.herIn = IDAt(g.At(8-48, 0))
+	approval := map[bool]string{true: `,"outside_shift":{}`}[seed%3 == 0]
 	for _, step := range []string{
-		g.workplace("<-70>", "", "", `,"self_approval":<self>`), longPattern, lastWeek, leavePolicy(""),
+		g.workplace("<-70>", "", "", `,"self_approval":<self>`+approval), longPattern, lastWeek, leavePolicy(""),
 		"employees employee,name,postings mia,MIA,<-70>/«hall|annex»/serving ben,BEN,<-70>/hall/serving",
 		"assignments employee,schedule,from mia,«early|long»,<-30>", "badges badge,employee 55,mia 66,ben",
 		"absences employee,date,kind mia,<-5>,leave mia,<0>,leave", `PUT /v1/shifts/options {"drafts":true,"sharing":true}`,

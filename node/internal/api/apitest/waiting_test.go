@@ -2,6 +2,7 @@ package apitest
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"sync"
 	"testing"
@@ -147,9 +148,7 @@ func TestTheInboxSaysWhatAnApprovalPaysAndADecisionCanBeRepeated(t *testing.T) {
 		"days": {"days": slices.Repeat(body["days"].([]object)[:1], inbox.MaxDays+1)}, "days[1]": {"days": slices.Repeat(body["days"].([]object)[:1], 2)},
 	} {
 		bad := deciding("declined", days)
-		for name, value := range edit {
-			bad[name] = value
-		}
+		maps.Copy(bad, edit)
 		if got := Call[object](s, s.Token, "POST /v1/waiting-time/decisions", bad, 400); got["field"] != field {
 			t.Errorf("a wrong %s gives %v", field, got)
 		}

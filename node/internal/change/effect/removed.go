@@ -36,7 +36,8 @@ func planned(t attendance.Timeline, rules *attendance.Rules, now time.Time) []at
 // it: work is removed only if one of its punches is, and a shift with a start window is compared as it was planned. plans returns
 // the days without punches, and is called only if there is such a shift.
 func removals(before, after []attendance.Day, plans func() (was, is []attendance.Day)) [][]Removed {
-	plannedBefore, plannedAfter := before, after
+	plannedBefore := before
+	plannedAfter := after
 	if slices.ContainsFunc(before, hasStartWindow) || slices.ContainsFunc(after, hasStartWindow) {
 		plannedBefore, plannedAfter = plans()
 	}
