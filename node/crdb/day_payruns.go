@@ -31,9 +31,13 @@ const (
 )
 
 var (
-	missingOfRun     = exceptionsOfRun + ` AND ` + hasMark(attendance.MarkMissingIn, attendance.MarkMissingOut)
+	lacksPunch = hasMark(attendance.MarkMissingIn, attendance.MarkMissingOut)
+	// As in the attendance report, a shift does not count as missed while a lone tap may be its beginning or its end.
+	missedShift = `(` + hasMark(attendance.MarkMissedShift) + ` AND NOT ` + lacksPunch + `)`
+
+	missingOfRun     = exceptionsOfRun + ` AND ` + lacksPunch
 	implausibleOfRun = exceptionsOfRun + ` AND ` + hasMark(payroll.ImplausibleMarks()...)
-	noShowsOfRun     = exceptionsOfRun + ` AND (d.status = 'absent' OR ` + hasMark(attendance.MarkMissedShift) + `)`
+	noShowsOfRun     = exceptionsOfRun + ` AND (d.status = 'absent' OR ` + missedShift + `)`
 	unapprovedOfRun  = exceptionsOfRun + ` AND ` + hasMark(attendance.MarkUnapprovedTime)
 )
 

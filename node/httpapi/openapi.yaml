@@ -3985,6 +3985,10 @@ paths:
           in: query
           description: 1 also lists the days of open runs that have too few minutes to be marked.
           schema: {type: integer, enum: [1]}
+        - name: managed
+          in: query
+          description: 1 keeps the manager of a team to that team, even if she has payroll access.
+          schema: {type: integer, enum: [1]}
         - {$ref: "#/components/parameters/Cursor"}
         - {name: limit, in: query, description: Days per page., schema: {type: integer, minimum: 1, maximum: 1000, default: 100}}
         - {$ref: "#/components/parameters/IfNoneMatch"}
@@ -4634,6 +4638,10 @@ components:
         exceptions:
           type: object
           description: How many days would gain each mark, or become `absent`.
+          additionalProperties: {type: integer}
+        cleared:
+          type: object
+          description: How many days would lose each of those exceptions.
           additionalProperties: {type: integer}
     ImpactTotal:
       description: "The sum of `pay` in `changes` (`total`), of their `ahead` (`total_ahead`), or of `closed_changes` (`closed_total`)."
@@ -6005,6 +6013,15 @@ components:
             people: {type: integer, description: The people who have any of these hours.}
             regular_seconds: {type: integer}
             overtime_seconds: {type: integer}
+            overtime_rates:
+              type: array
+              description: The overtime that has a multiplier, with the lowest multiplier first.
+              items:
+                type: object
+                required: [multiplier, seconds]
+                properties:
+                  multiplier: {type: number}
+                  seconds: {type: integer}
             worked_seconds: {type: integer, description: Regular plus overtime.}
             absence_seconds: {type: integer}
             holiday_seconds: {type: integer}

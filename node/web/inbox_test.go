@@ -153,7 +153,7 @@ func TestEveryScreenSaysThatTheSameTimeWaits(t *testing.T) {
 	p.await(fmt.Sprintf(`document.querySelector("dialog[open]").innerText.includes(%q)`, waiting))
 	p.visitPayRun(s.dateOn(0))
 	p.sees(waiting)
-	p.sees("add up to 0:07")
+	p.sees("adds up to 0:07")
 	p.hit("Requests")
 	p.sees("Time outside the shift · 480:00")
 }
@@ -164,10 +164,11 @@ func TestThePagesDecideTimeOnAnOlderNode(t *testing.T) {
 	s := newSaturday(t, 3)
 	const olderNode = `{
 		const send = fetch;
-		const refusal = (status, code, field) => Response.json({ status, code, field, final: true, detail: "no" }, { status });
+		const refusal = (status, code, field) =>
+			Response.json({ status, code, field, final: status < 500, detail: "no" }, { status, headers: { "Retry-After": "10" } });
 		window.fetch = async (url, init) => {
 			if (String(url).includes("/v1/waiting-time")) return refusal(404, "not_found");
-			return String(init?.body).includes('"version"') ? refusal(400, "invalid", "version") : send(url, init);
+			return String(init?.body).includes('"version"') ? refusal(503, "unknown_field", "version") : send(url, init);
 		};
 	}`
 	p := s.open(fmt.Sprintf("/board/timesheets?from=%[1]s&to=%[1]s&date=%[1]s&employee=worker0", s.dateOn(5)), s.token, olderNode)
@@ -175,6 +176,8 @@ func TestThePagesDecideTimeOnAnOlderNode(t *testing.T) {
 	p.explains("8:00")
 	p.closeDay()
 	s.settledHours("from=" + s.dateOn(5) + "&to=" + s.dateOn(5))
+	p.enter("Search", "Worker 1")
+	p.sees("Not included on this page: 8:00")
 	p.hit("Requests")
 	p.hit("Decide")
 	p.submit("Approve 16:00")
@@ -191,7 +194,7 @@ func TestMinutesThatFlagNoDayAreListedOnRequest(t *testing.T) {
 	p := s.open("/board/requests", s.token)
 	p.sees("No requests are waiting")
 	p.visitPayRun(s.dateOn(7))
-	p.sees("minutes around the shifts add up to 0:05")
+	p.sees("a little late adds up to 0:05")
 	p.await(`!document.body.innerText.includes("Not included")`)
 	p.hit("Show them")
 	p.sees("Time outside the shift · 0:05")

@@ -164,7 +164,7 @@ func TestManagerDecidesAboutTimeOutsideTheShift(t *testing.T) {
 	p.visitPayRun(s.dateOn(0))
 	p.seesOnRefresh("1 day has time that awaits approval")
 	p.unfold("Unpaid time outside shifts")
-	p.seesOnRefresh("Anna Berg Awaiting approval 2:10")
+	p.seesOnRefresh("Anna Berg Not decided 2:10")
 	p.sound()
 
 	p = s.openDay(6)

@@ -58,7 +58,7 @@ func previewDowngrade(ctx context.Context, db *crdb.DB, to storedrules.Release, 
 	var draft effect.Draft
 	draft.AddRewrite(to)
 	now := time.Now()
-	// A preview ends with yesterday, and tomorrow in UTC is today in the zones that are furthest east.
+	// Tomorrow in UTC is today in the zones that are furthest east, so every day that has ended anywhere counts as past.
 	today := attendance.DateOf(now.UTC()) + 1
 	return draft.Preview(ctx, store.Of(db), effect.Scope{Home: home.Region, Company: company, Today: today, Now: now, Patience: previewPatience})
 }

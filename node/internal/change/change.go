@@ -68,12 +68,11 @@ func (r *Request) Needs(c Change) (Needs, error) {
 	n.Owner = (action == auth.WriteRoster || action == auth.MakeCorrection) && !r.By.Governs()
 	switch c := c.(type) {
 	case Correction:
-		if r.Seen != "" {
-			n.Days = []timesheet.DayKey{c.day()}
-		}
 		n.WithoutSettings = r.By.Person() == "" // only self_approval matters, and a program is nobody's self
 		if r.By.Reach(auth.DecideRequest) == auth.None {
 			n.Targets = nil // a request changes no day, and an employee must not hold the lock for a long chain
+		} else if r.Seen != "" {
+			n.Days = []timesheet.DayKey{c.day()}
 		}
 	case CorrectionDecision:
 		n.WithoutSettings = r.By.Person() == ""

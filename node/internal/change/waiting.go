@@ -10,7 +10,7 @@ import (
 )
 
 // TimeDecision approves or declines the time outside the shifts on some days. Like the entries of a batch, each day succeeds or
-// fails on its own, and the error of its outcome is a inbox.LeftOut.
+// fails on its own, and the error of its outcome is an inbox.LeftOut.
 type TimeDecision inbox.Decision
 
 func (t TimeDecision) needs() (n Needs, err error) {
@@ -59,9 +59,10 @@ func (d *decision) decideTime(decided *inbox.Decision, seen inbox.Seen) roster.O
 	return roster.Outcome{State: roster.Created}
 }
 
-// checkSeen refuses a correction if its request names a version of the day, and the day has changed since.
+// checkSeen refuses a correction if its request names a version of the day, and the day has changed since. An
+// employee's request decides nothing, so its day is not loaded.
 func (d *decision) checkSeen(key timesheet.DayKey) error {
-	if d.Seen == "" || d.stored.Days.Day(key, d.stored.Now).Version == d.Seen {
+	if d.stored.Days == nil || d.stored.Days.Day(key, d.stored.Now).Version == d.Seen {
 		return nil
 	}
 	return refuse(punch.Conflict, "version", "the day %s of %s has changed or has been decided meanwhile; read it again", key.Date, key.Employee)

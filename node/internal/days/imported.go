@@ -3,6 +3,7 @@ package days
 import (
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/access/bearer"
@@ -17,6 +18,16 @@ func OnlyImported(d *attendance.Day) bool {
 	}
 	late := slices.DeleteFunc(stampsOf(d), func(s *attendance.Stamp) bool { return s == nil || s.SentLateAt.IsZero() })
 	return len(late) > 0 && !slices.ContainsFunc(late, func(s *attendance.Stamp) bool { return mayBeOwn(s.Sender, d.Employee) })
+}
+
+// SentLateAt returns when the last of a day's back-dated punches arrived.
+func SentLateAt(d *attendance.Day) (last time.Time) {
+	for _, s := range stampsOf(d) {
+		if s != nil && s.SentLateAt.After(last) {
+			last = s.SentLateAt
+		}
+	}
+	return last
 }
 
 func stampsOf(d *attendance.Day) (stamps []*attendance.Stamp) {

@@ -5,12 +5,17 @@ import (
 	"github.com/punchclock/punchclock/node/timesheet"
 )
 
-// FirstOpen returns the date that follows every closed period.
+// FirstOpen returns the date that follows every closed period, or the beginning of an earlier period that is still open.
 func FirstOpen(periods []timesheet.Period) attendance.Date {
 	first := attendance.MinDate + 1
 	for _, p := range periods {
 		if p.Closed {
 			first = max(first, p.To+1)
+		}
+	}
+	for _, p := range periods {
+		if !p.Closed {
+			first = min(first, p.From)
 		}
 	}
 	return first

@@ -98,6 +98,13 @@ type finding struct {
 	Date    attendance.Date
 	Label   string // a key of labels
 	Seconds int64
+	arrived time.Time // is set for imported punches
+}
+
+// sameImport reports whether two findings are about punches that arrived together. One row then says it for all of the import's
+// days, while punches that someone added at another time keep a row of their own.
+func (f finding) sameImport(other finding) bool {
+	return !f.arrived.IsZero() && f.arrived.Sub(other.arrived).Abs() < time.Hour
 }
 
 // read adds up the hours of every person of the group into a spool. It also calls visit for each person, with the adjustments that this
@@ -164,7 +171,7 @@ func (r *Export) addUp(stored *board.Person) (p person, paid []timesheet.Adjustm
 		case isPaid:
 			paid = append(paid, a)
 		default:
-			p.Exceptions = append(p.Exceptions, finding{a.WorkDate, "paid_later", a.WorkedRounded})
+			p.Exceptions = append(p.Exceptions, finding{Date: a.WorkDate, Label: "paid_later", Seconds: a.WorkedRounded})
 		}
 	}
 	p.Hours = hours{Period: sum.Paid().Period, Adjusted: sum.Adjustments.WorkedRounded, Payouts: r.Payouts[stored.Employee]}
@@ -176,7 +183,7 @@ func (r *Export) addUp(stored *board.Person) (p person, paid []timesheet.Adjustm
 
 func appendFindings(list []finding, d *attendance.Day) []finding {
 	if d.Status == attendance.Absent || d.Status == attendance.NotKnownYet {
-		list = append(list, finding{d.Date, string(d.Status), d.Totals.Target})
+		list = append(list, finding{Date: d.Date, Label: string(d.Status), Seconds: d.Totals.Target})
 	}
 	for _, mark := range d.Marks {
 		f := finding{Date: d.Date, Label: string(mark)}
@@ -185,11 +192,11 @@ func appendFindings(list []finding, d *attendance.Day) []finding {
 		case "":
 			continue
 		case summary.BackDated:
-			// An import is true of all its days, so one row says it for each person.
 			if days.OnlyImported(d) {
 				f.Label = "imported"
+				f.arrived = days.SentLateAt(d)
 			}
-			if f.Label == "imported" && slices.ContainsFunc(list, func(known finding) bool { return known.Label == f.Label }) {
+			if slices.ContainsFunc(list, f.sameImport) {
 				continue
 			}
 		case summary.Late:

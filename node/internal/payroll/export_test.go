@@ -260,3 +260,16 @@ func TestClosedDaysCannotChange(t *testing.T) {
 		}
 	}
 }
+
+func TestEachImportGetsOneRowAmongAPersonsExceptions(t *testing.T) {
+	var list []finding
+	for i, arrived := range []time.Duration{0, time.Second, 48 * time.Hour, 2 * time.Second} {
+		in := &attendance.Stamp{SentLateAt: (march + 20).Time().Add(arrived), Sender: attendance.Sender{Subject: "mia", Role: "manager"}}
+		list = appendFindings(list, &attendance.Day{
+			Employee: "anna", Date: march + attendance.Date(i), Marks: []attendance.Mark{attendance.MarkSentLate}, Sessions: []attendance.Session{{In: in}},
+		})
+	}
+	if len(list) != 2 || list[0].Date != march || list[1].Date != march+2 {
+		t.Errorf("got %+v, want a row for the import and one for the punch that came later", list)
+	}
+}

@@ -1,6 +1,9 @@
 package payroll
 
 import (
+	"cmp"
+	"slices"
+
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/internal/days"
 )
@@ -10,14 +13,22 @@ type Totals struct {
 	People   int   `json:"people"` // with any of these hours
 	Regular  int64 `json:"regular_seconds"`
 	Overtime int64 `json:"overtime_seconds"`
-	Worked   int64 `json:"worked_seconds"`
-	Absence  int64 `json:"absence_seconds"`
-	Holiday  int64 `json:"holiday_seconds"`
-	Adjusted int64 `json:"adjusted_seconds"`
-	Standby  int64 `json:"standby_seconds,omitzero"`
+	// Rates divides the overtime that has a multiplier.
+	Rates    []Rate `json:"overtime_rates,omitempty"`
+	Worked   int64  `json:"worked_seconds"`
+	Absence  int64  `json:"absence_seconds"`
+	Holiday  int64  `json:"holiday_seconds"`
+	Adjusted int64  `json:"adjusted_seconds"`
+	Standby  int64  `json:"standby_seconds,omitzero"`
 	// Unapproved is the time on the run's own days that nobody has approved, and so is in no column. Waiting is its flagged part.
 	Unapproved int64 `json:"unapproved_seconds,omitzero"`
 	Waiting    int64 `json:"waiting_seconds"`
+}
+
+// Rate is the overtime at one multiplier.
+type Rate struct {
+	Multiplier float64 `json:"multiplier"`
+	Seconds    int64   `json:"seconds"`
 }
 
 // Add counts the hours that an export pays a person.
@@ -27,7 +38,6 @@ func (t *Totals) Add(r *Export, stored *board.Person) error {
 		return err
 	}
 	paid := sum.Paid()
-	before := *t
 	t.Regular += paid.Regular()
 	t.Overtime += paid.Overtime()
 	t.Worked += paid.WorkedRounded
@@ -35,10 +45,22 @@ func (t *Totals) Add(r *Export, stored *board.Person) error {
 	t.Holiday += paid.Holiday
 	t.Adjusted += sum.Adjustments.WorkedRounded
 	t.Standby += paid.Standby
-	if *t != before {
+	for _, rate := range paid.OvertimeRates {
+		t.addRate(rate.Multiplier, rate.RoundedSeconds)
+	}
+	own := []int64{paid.WorkedRounded, paid.Overtime(), paid.PaidAbsence(), paid.Holiday, sum.Adjustments.WorkedRounded, paid.Standby}
+	if slices.ContainsFunc(own, func(seconds int64) bool { return seconds != 0 }) {
 		t.People++
 	}
 	t.Unapproved += sum.Days.Unapproved
 	t.Waiting += paid.Waiting
 	return nil
+}
+
+func (t *Totals) addRate(multiplier float64, seconds int64) {
+	i, found := slices.BinarySearchFunc(t.Rates, multiplier, func(r Rate, m float64) int { return cmp.Compare(r.Multiplier, m) })
+	if !found {
+		t.Rates = slices.Insert(t.Rates, i, Rate{Multiplier: multiplier})
+	}
+	t.Rates[i].Seconds += seconds
 }

@@ -386,6 +386,10 @@ components:
           type: object
           description: How many days would gain each mark, or become `absent`.
           additionalProperties: {type: integer}
+        cleared:
+          type: object
+          description: How many days would lose each of those exceptions.
+          additionalProperties: {type: integer}
     ImpactTotal:
       description: "The sum of `pay` in `changes` (`total`), of their `ahead` (`total_ahead`), or of `closed_changes` (`closed_total`)."
       allOf:

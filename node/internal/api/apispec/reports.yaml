@@ -77,6 +77,15 @@ components:
             people: {type: integer, description: The people who have any of these hours.}
             regular_seconds: {type: integer}
             overtime_seconds: {type: integer}
+            overtime_rates:
+              type: array
+              description: The overtime that has a multiplier, with the lowest multiplier first.
+              items:
+                type: object
+                required: [multiplier, seconds]
+                properties:
+                  multiplier: {type: number}
+                  seconds: {type: integer}
             worked_seconds: {type: integer, description: Regular plus overtime.}
             absence_seconds: {type: integer}
             holiday_seconds: {type: integer}

@@ -19,6 +19,10 @@ paths:
           in: query
           description: 1 also lists the days of open runs that have too few minutes to be marked.
           schema: {type: integer, enum: [1]}
+        - name: managed
+          in: query
+          description: 1 keeps the manager of a team to that team, even if she has payroll access.
+          schema: {type: integer, enum: [1]}
         - {$ref: "#/components/parameters/Cursor"}
         - {name: limit, in: query, description: Days per page., schema: {type: integer, minimum: 1, maximum: 1000, default: 100}}
         - {$ref: "#/components/parameters/IfNoneMatch"}

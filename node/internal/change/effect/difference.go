@@ -20,6 +20,8 @@ type Difference struct {
 	Columns map[string]Column `json:"columns"`
 	// Exceptions counts the days that would gain each mark, or would become absent.
 	Exceptions map[string]int `json:"exceptions,omitempty"`
+	// Cleared counts the days that would lose each of those exceptions.
+	Cleared map[string]int `json:"cleared,omitempty"`
 
 	was, is summary.Summary
 }
@@ -34,29 +36,36 @@ func (d *Difference) addDay(day dayPair) {
 	d.Days++
 	d.was.Add(summary.OfDay(day.before))
 	d.is.Add(summary.OfDay(day.after))
-	for _, name := range newExceptions(day) {
-		d.count(name, 1)
+	for _, name := range exceptionsOnlyOf(day.after, day.before) {
+		addDays(&d.Exceptions, name, 1)
+	}
+	for _, name := range exceptionsOnlyOf(day.before, day.after) {
+		addDays(&d.Cleared, name, 1)
 	}
 }
 
-func (d *Difference) count(exception string, days int) {
-	if d.Exceptions == nil {
-		d.Exceptions = make(map[string]int)
+func addDays(counts *map[string]int, exception string, days int) {
+	if *counts == nil {
+		*counts = make(map[string]int)
 	}
-	d.Exceptions[exception] += days
+	(*counts)[exception] += days
 }
 
-// newExceptions returns what would newly call for a manager's attention on a day.
-func newExceptions(day dayPair) (names []string) {
-	if day.after.Status == attendance.Absent && day.before.Status != attendance.Absent {
+// exceptionsOnlyOf returns what calls for a manager's attention in one version of a day, but not in the other.
+func exceptionsOnlyOf(day, other *attendance.Day) (names []string) {
+	if day.Status == attendance.Absent && other.Status != attendance.Absent {
 		names = append(names, string(summary.Absent))
 	}
-	for _, mark := range day.after.Marks {
-		if summary.ExceptionOfMark(mark) != "" && !slices.Contains(day.before.Marks, mark) {
+	for _, mark := range day.Marks {
+		if summary.ExceptionOfMark(mark) != "" && !slices.Contains(other.Marks, mark) {
 			names = append(names, string(mark))
 		}
 	}
 	return names
+}
+
+func sameExceptions(day dayPair) bool {
+	return len(exceptionsOnlyOf(day.after, day.before))+len(exceptionsOnlyOf(day.before, day.after)) == 0
 }
 
 // finish sets Columns, once all days have been added.
@@ -101,7 +110,10 @@ func totalOf(changes []Change, part func(*Change) *Difference) *Total {
 			total.Columns[name] = Column{sum.Before + c.Before, sum.After + c.After}
 		}
 		for name, days := range d.Exceptions {
-			total.count(name, days)
+			addDays(&total.Exceptions, name, days)
+		}
+		for name, days := range d.Cleared {
+			addDays(&total.Cleared, name, days)
 		}
 		gains[changes[i].Employee] = d.gains()
 	}

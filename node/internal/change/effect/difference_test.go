@@ -6,10 +6,12 @@ import (
 	"strconv"
 	"strings"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/change"
+	"github.com/punchclock/punchclock/node/internal/people"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
@@ -112,5 +114,105 @@ func TestScatteredShiftsCompareOnlyTheDatesAroundThem(t *testing.T) {
 	draft.AddPlan(&plan)
 	if got := (absentees{dates: 500}).preview(t, &draft); got.Days != 2 || got.Checked > 40 || got.CheckedFrom != today-307 {
 		t.Errorf("%d of %d days from %s change, want 2 of at most 40", got.Days, got.Checked, got.CheckedFrom)
+	}
+}
+
+func TestAPreviewFindsAnEmploymentThatChangesFarAhead(t *testing.T) {
+	employed := func(e attendance.Employment) *change.StoredPerson {
+		return &change.StoredPerson{Person: people.Person{ID: "0", Periods: []attendance.Employment{e}}}
+	}
+	later := (today + 200).Time()
+	for name, delta := range map[string]change.Delta[string, change.StoredPerson]{
+		"a later start": {Key: "0", Old: employed(attendance.Employment{From: (today + 190).Time()}), New: employed(attendance.Employment{From: later})},
+		"a new person":  {Key: "0", New: employed(attendance.Employment{From: (today - 2000).Time(), To: later})},
+	} {
+		var draft Draft
+		draft.AddPlan(&change.Plan{
+			People: []change.Delta[string, change.StoredPerson]{delta},
+			Refold: map[string]timesheet.Span{"0": {From: attendance.MinDate, To: attendance.MaxDate}},
+		})
+		got := (absentees{dates: 900}).preview(t, &draft)
+		if got.TotalAhead == nil || got.CheckedTo < today+200 {
+			t.Errorf("%s: got %v, want the days without employment", name, got)
+		}
+		if delta.Old != nil && got.Checked > 100 {
+			t.Errorf("%s: %d days were compared, although the past cannot change", name, got.Checked)
+		}
+	}
+}
+
+func TestAPreviewThatStopsEarlyCallsNobodyUnusual(t *testing.T) {
+	for name, store := range map[string]absentees{
+		"too many days":   {people: 1000, dates: 200},
+		"a slow database": {people: 200, dates: 100, delay: 320 * time.Millisecond},
+	} {
+		synctest.Test(t, func(t *testing.T) {
+			var draft Draft
+			draft.AddPlan(&change.Plan{
+				Schedules: []change.Delta[change.DayKey, attendance.Schedule]{{New: &daily(960)[0]}},
+				Refold:    map[string]timesheet.Span{"": {From: today - 1000, To: attendance.MaxDate}},
+			})
+			got := store.preview(t, &draft)
+			if got.Exact || len(got.ClosedTotal.Unusual) > 0 {
+				t.Errorf("%s: everyone is alike, but %d people are unusual (exact: %v)", name, len(got.ClosedTotal.Unusual), got.Exact)
+			}
+		})
+	}
+}
+
+func TestPartsOfAPreviewClaimOnlyTheDatesThatAllHaveCompared(t *testing.T) {
+	whole := Impact{Exact: true, CheckedFrom: today - 9, CheckedTo: today}
+	partial := Impact{CheckedFrom: today - 3, CheckedTo: today + 2}
+	for want, parts := range map[span][]Impact{
+		{today - 9, today}:     {{Exact: true}, whole},
+		{today - 3, today + 2}: {whole, partial, whole},
+		{}:                     {{}, whole, partial},
+	} {
+		sum := Impact{Exact: true}
+		for i := range parts {
+			sum.Add(&parts[i])
+		}
+		if got := (span{sum.CheckedFrom, sum.CheckedTo}); got != want {
+			t.Errorf("%+v give the dates %v, want %v", parts, got, want)
+		}
+	}
+}
+
+func TestAPreviewSaysWhichExceptionsGoAway(t *testing.T) {
+	next := daily(1020)[0]
+	next.Grace.LateMinutes = 15
+	var draft Draft
+	draft.AddPlan(&change.Plan{
+		Schedules: []change.Delta[change.DayKey, attendance.Schedule]{{New: &next}},
+		Refold:    map[string]timesheet.Span{"": {From: next.EffectiveFrom, To: attendance.MaxDate}},
+	})
+	store := workers{absentees{people: 1, dates: 1}, daily(1020)[0]}
+	impact, err := draft.Preview(t.Context(), store, Scope{Today: today, Now: today.Time().Add(8 * time.Hour), Patience: time.Minute})
+	if err != nil || !strings.Contains(impact.String(), "no longer late on 1 day") {
+		t.Errorf("got %v and %v, want the lateness that goes away", impact, err)
+	}
+}
+
+func TestWorkIsRemovedOnlyWithItsPunches(t *testing.T) {
+	store := workers{absentees{people: 1, dates: 1}, daily(1020)[0]}
+	settings := attendance.DefaultSettings("UTC")
+	settings.LongestSessionMinutes = 300
+	var shorter Draft
+	shorter.AddPlan(&change.Plan{
+		Settings: []change.Delta[attendance.Date, attendance.Settings]{{New: &settings}},
+		Refold:   map[string]timesheet.Span{"": {From: today - 1000, To: attendance.MaxDate}},
+	})
+	var left Draft
+	left.AddPlan(&change.Plan{
+		People: []change.Delta[string, change.StoredPerson]{{
+			Key: "0", New: &change.StoredPerson{Person: people.Person{Periods: []attendance.Employment{{To: (today - 5).Time()}}}},
+		}},
+		Refold: map[string]timesheet.Span{"0": {From: attendance.MinDate, To: attendance.MaxDate}},
+	})
+	for name, draft := range map[string]*Draft{"shorter sessions": &shorter, "an earlier last day": &left} {
+		impact, err := draft.Preview(t.Context(), store, Scope{Today: today, Now: today.Time().Add(8 * time.Hour), Patience: time.Minute})
+		if err != nil || impact.Total == nil || strings.Contains(impact.String(), "replaces the work") {
+			t.Errorf("%s: got %v and %v, want other hours from the same punches", name, impact, err)
+		}
 	}
 }

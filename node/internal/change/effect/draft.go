@@ -5,7 +5,6 @@ package effect
 
 import (
 	"cmp"
-	"maps"
 	"slices"
 
 	"github.com/punchclock/punchclock/node/attendance"
@@ -47,6 +46,8 @@ type edits struct {
 	corrections []attendance.Correction
 	// leaveDates are the dates on which the person's leave balances may change.
 	leaveDates dates
+	// newLimits are the dates on which an employment would newly begin or end. They are compared however far ahead they lie.
+	newLimits []attendance.Date
 }
 
 // of returns the edits of a person. For a person beyond the limit it returns edits that nobody reads.
@@ -98,39 +99,13 @@ func (d *Draft) AddPlan(p *change.Plan) {
 	d.addLeave(p)
 }
 
-// addRefolds notes the dates that a plan can alter. A plan has one range for each person, so if it has only absences and shifts,
-// just the dates around each of them are taken from that range.
-func (d *Draft) addRefolds(p *change.Plan) {
-	near := make(map[string]dates)
-	add := func(key change.DayKey) {
-		around := near[key.Employee]
-		around.include(key.Date-week-1, key.Date+week+1) // a night can count on the date after its own
-		near[key.Employee] = around
-	}
-	if len(p.People)+len(p.Badges)+len(p.Assignments)+len(p.Corrections) == 0 {
-		for _, c := range p.Absences {
-			add(c.Key)
-		}
-		for _, c := range p.Shifts {
-			add(c.Key)
-		}
-	}
-	for _, employee := range slices.Sorted(maps.Keys(p.Refold)) {
-		if employee == "" {
-			continue
-		}
-		refolded := dates{{p.Refold[employee].From, p.Refold[employee].To + week}}
-		if around, dated := near[employee]; dated {
-			refolded = around.within(refolded[0])
-		}
-		for _, s := range refolded {
-			d.of(employee).dates.include(s.from, s.to)
-		}
-	}
-}
-
 func (e *edits) setRecord(old, next *change.StoredPerson) {
 	e.record = next
+	for _, limit := range limitsOf(next) {
+		if old == nil || !slices.ContainsFunc(limitsOf(old), limit.Equal) {
+			e.newLimits = append(e.newLimits, dateOfLimit(limit))
+		}
+	}
 	if old == nil || slices.Equal(old.Periods, next.Periods) {
 		return
 	}

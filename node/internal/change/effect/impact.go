@@ -38,6 +38,9 @@ type Impact struct {
 	// Changes and ClosedChanges have the largest change first. The changes of closed runs are paid as adjustments.
 	Changes       []Change `json:"changes,omitempty"`
 	ClosedChanges []Change `json:"closed_changes,omitempty"`
+
+	// uneven says that more dates were compared for some people than for others, who would then seem to differ from the rest.
+	uneven bool
 }
 
 // Change is how one person's figures would change. Before and After add up only the days that differ.
@@ -174,6 +177,11 @@ func (im *Impact) sumUp() {
 	im.Total = totalOf(im.Changes, pay)
 	im.TotalAhead = totalOf(im.Changes, func(c *Change) *Difference { return c.Ahead })
 	im.ClosedTotal = totalOf(im.ClosedChanges, pay)
+	for _, total := range []*Total{im.Total, im.TotalAhead, im.ClosedTotal} {
+		if total != nil && im.uneven {
+			total.Unusual = nil
+		}
+	}
 }
 
 // Add adds the impact of a draft about other people.
@@ -184,17 +192,31 @@ func (im *Impact) Add(other *Impact) {
 	im.DaysAhead += other.DaysAhead
 	im.Checked += other.Checked
 	im.CheckedPeople += other.CheckedPeople
-	if other.CheckedFrom != 0 && (im.CheckedFrom == 0 || (im.Exact && other.Exact)) {
-		im.CheckedFrom = min(cmp.Or(im.CheckedFrom, other.CheckedFrom), other.CheckedFrom)
-		im.CheckedTo = max(im.CheckedTo, other.CheckedTo)
-	} else if !other.Exact {
-		im.CheckedFrom = max(im.CheckedFrom, other.CheckedFrom)
-		im.CheckedTo = min(im.CheckedTo, other.CheckedTo)
-	}
+	im.CheckedFrom, im.CheckedTo = checkedByBoth(im, other)
 	im.Exact = im.Exact && other.Exact
+	im.uneven = !im.Exact
 	im.UncheckedPast = im.UncheckedPast || other.UncheckedPast
 	im.Continues = im.Continues || other.Continues
 	im.Changes = append(im.Changes, other.Changes...)
 	im.ClosedChanges = append(im.ClosedChanges, other.ClosedChanges...)
 	im.sumUp()
+}
+
+// checkedByBoth returns the dates that have been compared for the people of two impacts. An exact impact sets no limit, because
+// its draft alters nothing outside its dates.
+func checkedByBoth(a, b *Impact) (from, to attendance.Date) {
+	switch {
+	case a.Exact && b.Exact:
+		return min(cmp.Or(a.CheckedFrom, b.CheckedFrom), cmp.Or(b.CheckedFrom, a.CheckedFrom)), max(a.CheckedTo, b.CheckedTo)
+	case a.Exact:
+		return b.CheckedFrom, b.CheckedTo
+	case b.Exact:
+		return a.CheckedFrom, a.CheckedTo
+	}
+	from = max(a.CheckedFrom, b.CheckedFrom)
+	to = min(a.CheckedTo, b.CheckedTo)
+	if from > to {
+		return 0, 0
+	}
+	return from, to
 }

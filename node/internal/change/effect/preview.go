@@ -89,6 +89,7 @@ func (d *Draft) Preview(ctx context.Context, store Store, scope Scope) (*Impact,
 	err := c.run(limited)
 	if err != nil && (limited.Err() != nil || errors.Is(err, errTooManyDays)) {
 		c.Exact = false
+		c.uneven = !errors.Is(err, errTooManyDays) // Time can run out in the middle of a window.
 		err = ctx.Err()
 	}
 	if err != nil {
@@ -137,17 +138,28 @@ func (c *comparison) run(ctx context.Context) error {
 // day until some weeks after today or after its own beginning.
 func (c *comparison) chooseDates(ctx context.Context, firstDay attendance.Date) error {
 	bounded := func(all dates) dates {
+		begins := all[0].from
+		if endless := all[len(all)-1]; endless.to == attendance.MaxDate {
+			begins = endless.from
+		}
 		// A change can alter the week before it begins, and those dates do not count towards the weeks ahead.
-		last := max(c.Today, all[0].from+week) + datesAhead
+		last := max(c.Today, begins+week) + datesAhead
 		c.Continues = c.Continues || all.extent().to > last
 		return all.within(span{min(firstDay, c.Today), last})
 	}
 	c.Exact = c.Exact && !c.draft.cut
 	for employee, e := range c.draft.people {
 		c.dates[employee] = e.dates
-		if len(e.dates) > 0 && e.dates.extent().to == attendance.MaxDate {
-			c.dates[employee] = bounded(e.dates)
+		if len(e.dates) == 0 || e.dates.extent().to < attendance.MaxDate {
+			continue
 		}
+		own := bounded(e.dates)
+		for _, begins := range e.newLimits {
+			if begins > c.Today {
+				own.include(begins-week, begins+datesAhead)
+			}
+		}
+		c.dates[employee] = own
 	}
 	if len(c.draft.everyone) == 0 {
 		return nil
@@ -175,6 +187,9 @@ func (c *comparison) compareDays(ctx context.Context, rest span) error {
 		window, found := c.nextWindow(rest)
 		if !found {
 			return nil
+		}
+		if c.Checked >= maxDays {
+			return errTooManyDays
 		}
 		var spans []timesheet.Span
 		for _, employee := range slices.Sorted(maps.Keys(c.dates)) {
@@ -208,19 +223,18 @@ func (c *comparison) nextWindow(rest span) (window span, found bool) {
 	if len(all) == 0 {
 		return span{}, false
 	}
+	affordable := (maxDays - c.Checked) / len(c.dates)
+	length := attendance.Date(min(max(affordable, week), datesPerRead))
 	window = all.extent()
 	if window.from >= c.Today {
-		window.to = min(window.to, window.from+datesPerRead-1)
+		window.to = min(window.to, window.from+length-1)
 	} else {
-		window.from = max(window.from, window.to-datesPerRead+1)
+		window.from = max(window.from, window.to-length+1)
 	}
 	return all.within(window).extent(), true
 }
 
 func (c *comparison) compareSpans(ctx context.Context, spans []timesheet.Span) error {
-	if c.Checked >= maxDays {
-		return errTooManyDays
-	}
 	sheet, err := c.store.WorkSheet(ctx, c.Home, timesheet.Work{Company: c.Company, Spans: spans})
 	if err != nil {
 		return err
@@ -244,7 +258,7 @@ func (c *comparison) compareSpans(ctx context.Context, spans []timesheet.Span) e
 		after := attendance.Fold(edited, drafted, c.Now)
 		c.Checked += len(before)
 		c.checked[t.Employee] = true
-		removed := removals(before, after, func() (was, is []attendance.Day) {
+		removed := removals(before, after, lostPunches(&t, &edited), func() (was, is []attendance.Day) {
 			return planned(t, stored, c.Now), planned(edited, drafted, c.Now)
 		})
 		for j := range before {
@@ -305,7 +319,7 @@ func (c *comparison) compareDay(employee string, day dayPair, periods []timeshee
 			c.DaysAhead++
 		}
 	}
-	if samePay && was.Waiting == is.Waiting && len(day.removed) == 0 && len(newExceptions(day)) == 0 && !gainsContent(day) {
+	if samePay && was.Waiting == is.Waiting && len(day.removed) == 0 && sameExceptions(day) && !gainsContent(day) {
 		return
 	}
 	changes := c.open

@@ -101,7 +101,7 @@ func TestTheLimitsOfAPreviewOfRules(t *testing.T) {
 		"the same rule":   {ending(1020), absentees{people: 2, dates: 10}, "0 0 0 134 true"},
 		"several reads":   {ending(960), absentees{people: 60, dates: 70}, "7620 60 4140 7620 true"},
 		"a moved holiday": {moved, absentees{people: 2, dates: 500}, "4 2 2 60 true"},
-		"too many days":   {ending(1020), absentees{people: 1000, dates: 200}, "0 0 0 101400 false"},
+		"too many days":   {ending(1020), absentees{people: 1000, dates: 200}, "0 0 0 100000 false"},
 		"too many people": {ending(960), absentees{people: 5000, dates: 1}, "58000 1000 0 58000 false"},
 		"a slow database": {ending(960), absentees{people: 200, dates: 1, delay: 2 * time.Second}, "100 100 0 100 false"},
 	} {

@@ -2,6 +2,7 @@ package effect
 
 import (
 	"slices"
+	"sync"
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
@@ -25,35 +26,50 @@ const (
 	removedAbsence = "absence"
 )
 
-// planned returns a person's days as they would be without any punch.
+// planned returns a person's days as they would be without any punch, with one more date at each end.
 func planned(t attendance.Timeline, rules *attendance.Rules, now time.Time) []attendance.Day {
 	t.Punches = nil
 	t.Corrections = nil
+	t.From--
+	t.To++
 	return attendance.Fold(t, rules, now)
 }
 
-// removals returns what each of a person's days would lose. It compares what people have entered, and not what the rules make of
-// it: work is removed only if one of its punches is, and a shift with a start window is compared as it was planned. plans returns
-// the days without punches, and is called only if there is such a shift.
-func removals(before, after []attendance.Day, plans func() (was, is []attendance.Day)) [][]Removed {
-	plannedBefore := before
-	plannedAfter := after
-	if slices.ContainsFunc(before, hasStartWindow) || slices.ContainsFunc(after, hasStartWindow) {
-		plannedBefore, plannedAfter = plans()
+// lostPunches returns the punches that a draft voids, or gives to another holder of their badge.
+func lostPunches(stored, edited *attendance.Timeline) map[attendance.ID]bool {
+	lost := make(map[attendance.ID]bool)
+	for i := range stored.Punches {
+		lost[stored.Punches[i].ID] = true
 	}
-	kept := punchesOf(after)
+	for i := range edited.Punches {
+		delete(lost, edited.Punches[i].ID)
+	}
+	for _, c := range edited.Corrections[len(stored.Corrections):] {
+		lost[c.Target] = true
+	}
+	return lost
+}
+
+// removals returns what each of a person's days would lose. It compares what people have entered, and not what the rules make of
+// it: work is removed only if one of its punches is lost, and shifts are compared as they were planned, whatever their work date.
+// plans returns the days that planned gives, and is called only if a shift may be lost.
+func removals(before, after []attendance.Day, lost map[attendance.ID]bool, plans func() (was, is []attendance.Day)) [][]Removed {
+	plans = sync.OnceValues(plans)
+	isLost := func(s *attendance.Stamp) bool { return s != nil && lost[s.ID] }
 	all := make([][]Removed, len(before))
 	for i := range before {
 		was := &before[i]
 		is := &after[i]
 		for _, s := range was.Sessions {
-			if !kept.has(s.In) || !kept.has(s.Out) {
+			if isLost(s.In) || isLost(s.Out) {
 				all[i] = append(all[i], removedSpan(was, removedWork, s.Start, s.End))
 			}
 		}
 		// Time off takes a shift out of the day, but not out of the plan.
-		if excused := len(is.Absences) > len(was.Absences) || is.Holiday != was.Holiday; !excused {
-			for _, shift := range shiftsLost(&plannedBefore[i], &plannedAfter[i]) {
+		excused := len(is.Absences) > len(was.Absences) || is.Holiday != was.Holiday
+		if !excused && len(shiftsLost(was, after[i:i+1])) > 0 {
+			plannedBefore, plannedAfter := plans()
+			for _, shift := range shiftsLost(&plannedBefore[i+1], plannedAfter[i:i+3]) {
 				all[i] = append(all[i], removedSpan(was, removedShift, shift.Start, shift.End))
 			}
 		}
@@ -66,39 +82,18 @@ func removals(before, after []attendance.Day, plans func() (was, is []attendance
 	return all
 }
 
-func hasStartWindow(d attendance.Day) bool {
-	return slices.ContainsFunc(d.Shifts, func(s attendance.Planned) bool { return s.LatestStart != nil })
-}
-
-// shiftsLost returns the shifts of one day that the other does not have with the same times.
-func shiftsLost(was, is *attendance.Day) []attendance.Planned {
-	return slices.DeleteFunc(slices.Clone(was.Shifts), func(shift attendance.Planned) bool {
-		return slices.ContainsFunc(is.Shifts, func(other attendance.Planned) bool {
-			return other.Start.Equal(shift.Start) && other.End.Equal(shift.End)
-		})
-	})
-}
-
-// punchTimes has the time of each punch that counts, in microseconds.
-type punchTimes map[attendance.ID]int64
-
-func punchesOf(days []attendance.Day) punchTimes {
-	all := make(punchTimes)
-	add := func(s *attendance.Stamp) {
-		if s != nil {
-			all[s.ID] = s.At.UnixMicro()
+// shiftsLost returns the shifts of a day that none of the others has with the same times.
+func shiftsLost(day *attendance.Day, others []attendance.Day) []attendance.Planned {
+	lost := slices.Clone(day.Shifts)
+	for i := range others {
+		for _, other := range others[i].Shifts {
+			lost = slices.DeleteFunc(lost, func(shift attendance.Planned) bool {
+				return other.Start.Equal(shift.Start) && other.End.Equal(shift.End)
+			})
 		}
 	}
-	for i := range days {
-		for _, s := range days[i].Sessions {
-			add(s.In)
-			add(s.Out)
-		}
-	}
-	return all
+	return lost
 }
-
-func (p punchTimes) has(s *attendance.Stamp) bool { return s == nil || p[s.ID] == s.At.UnixMicro() }
 
 func removedSpan(day *attendance.Day, what string, start, end time.Time) Removed {
 	loc, err := zone.Load(day.Zone)

@@ -59,6 +59,12 @@ func (d *Difference) phrases() (list []string) {
 	for _, name := range slices.Sorted(maps.Keys(d.Exceptions)) {
 		list = append(list, fmt.Sprintf("%s on %s", name, count(d.Exceptions[name], "day", "days")))
 	}
+	// A file of punches clears an absence on most of its days, which says no more than its hours do.
+	if len(list) == 0 {
+		for _, name := range slices.Sorted(maps.Keys(d.Cleared)) {
+			list = append(list, fmt.Sprintf("no longer %s on %s", name, count(d.Cleared[name], "day", "days")))
+		}
+	}
 	return list
 }
 
@@ -131,7 +137,7 @@ func peopleLines(changes []Change, totals ...*Total) (lines []string) {
 	return lines
 }
 
-const sameHours = "the same hours at the same rates, but other times, sites or jobs"
+const sameHours = "no change to the paid hours or their rates"
 
 func (c *Change) lines() []string {
 	parts := c.Pay.phrases()

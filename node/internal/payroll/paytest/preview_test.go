@@ -88,7 +88,7 @@ func (r *run) timecard() proposal {
 
 func (r *run) comparePreview(p proposal) {
 	from, to := r.first-20, r.last+14
-	before := r.export(from, to)
+	before := r.exportWithWaiting(from, to)
 	var previewed struct {
 		Impact  effect.Impact
 		Punches []struct{ Punch object }
@@ -104,7 +104,7 @@ func (r *run) comparePreview(p proposal) {
 		r.call(r.manager, "POST /v1/"+p.route+"?rebuild=1&impact=1", p.body, &previewed)
 		r.call(r.manager, "POST /v1/"+p.route+"?rebuild=1", p.body, nil)
 	}
-	after := r.export(from, to)
+	after := r.exportWithWaiting(from, to)
 
 	impact := previewed.Impact
 	if !impact.Exact {
@@ -124,9 +124,22 @@ func (r *run) comparePreview(p proposal) {
 	}
 }
 
-// isComparable leaves out the waiting time, which no export has, and what an export has only beside other rates.
+// exportWithWaiting adds the inbox's waiting time to the export, which has no column for it.
+func (r *run) exportWithWaiting(from, to date) map[string]amounts {
+	all := r.export(from, to)
+	for _, day := range r.inbox(from, to) {
+		if all[day.Employee] == nil {
+			all[day.Employee] = amounts{}
+		}
+		all[day.Employee]["waiting_hours"] += float64(day.Waiting) / 3600
+	}
+	return all
+}
+
+// isComparable leaves out the breaks, because nobody pays them and so no adjustment corrects them. An export has the column for
+// other overtime only beside a rate.
 func isComparable(name string) bool {
-	return name != "waiting_hours" && name != "break_hours" && name != "overtime_hours:other"
+	return name != "break_hours" && name != "overtime_hours:other"
 }
 
 // predictionFor returns by how much a preview expects each of a person's columns to rise.

@@ -200,6 +200,13 @@ func (r *run) comparePayRun(dates string, export amounts, waiting int64) {
 			r.t.Errorf("%s: the pay run %s has %.3f %s hours, and the export %.2f", r.flags(), dates, seconds/3600, name, export[name+"_hours"])
 		}
 	}
+	rates, _ := payRun["overtime_rates"].([]any)
+	for _, each := range rates {
+		rate := as[struct{ Multiplier, Seconds float64 }](r, each)
+		if want := export[fmt.Sprint("overtime_hours:", rate.Multiplier)]; math.Abs(rate.Seconds/3600-want) > hundredth*float64(len(r.people)) {
+			r.t.Errorf("%s: the pay run %s has the overtime %+v, and the export %.2f hours", r.flags(), dates, rate, want)
+		}
+	}
 	if payRun["waiting_seconds"] != float64(waiting) || sum["waiting_seconds"] != float64(waiting) {
 		r.t.Errorf("%s: %s: %d seconds wait in the inbox, %v in its sum and %v in the pay run", r.flags(), dates, waiting, sum["waiting_seconds"], payRun["waiting_seconds"])
 	}

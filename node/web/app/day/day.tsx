@@ -5,7 +5,7 @@ import type { VNode } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { t as shared } from "../../src/messages.js";
 import { newID } from "../../src/outbox.js";
-import { call, Refusal, refresh, type Schemas, useGet } from "../lib/api";
+import { call, isUnknownField, Refusal, refresh, type Schemas, useGet } from "../lib/api";
 import { useAllowed, useApp } from "../lib/context";
 import { Action, Message } from "../lib/form";
 import { addDays, date as dateText } from "../lib/format";
@@ -29,8 +29,8 @@ async function decideOn(version: string, correction: Schemas["NewCorrection"]): 
   try {
     return await call("post", "/v1/corrections", {}, { ...correction, version });
   } catch (error) {
+    if (isUnknownField(error)) return call("post", "/v1/corrections", {}, correction);
     if (!(error instanceof Refusal) || error.problem.field !== "version") throw error;
-    if (error.code !== "conflict") return call("post", "/v1/corrections", {}, correction);
     // The reload removes the button that would show the message.
     toast(outside("changed"));
     refresh();

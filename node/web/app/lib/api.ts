@@ -181,3 +181,6 @@ export function useLoad<T>(key: string, load: () => Promise<T>): Load<T> {
 export function useGet<P extends PathWith<"get">>(path: P, params?: Params): Load<Result<paths[P]["get"]>> {
   return useLoad(address(path, params), () => call("get", path, params));
 }
+
+/** An older node does not refuse an unknown member for good, because it expects to be upgraded. */
+export const isUnknownField = (error: unknown): boolean => error instanceof Trouble && error.code === "unknown_field";

@@ -121,6 +121,7 @@ export const t = texts({
     "أيام فيها وقت بانتظار الاعتماد: {n}",
     "{n} 天有待审批的时间",
   ],
+  undecided: ["Not decided", "Nicht entschieden", "Sin decidir", "لم يُبتّ فيه", "未处理"],
   withheld: [
     "Unpaid time outside shifts",
     "Unbezahlte Zeit außerhalb der Schichten",

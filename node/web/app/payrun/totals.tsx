@@ -14,9 +14,26 @@ import { UnflaggedMinutes, UnpaidAtClosing, WaitingNotice } from "../requests/wa
 
 const t = texts({
   people: ["People with hours", "Personen mit Stunden", "Personas con horas", "موظفون لديهم ساعات", "有工时的人数"],
+  absence: ["Paid time off", "Bezahlte Abwesenheit", "Ausencia retribuida", "إجازات مدفوعة", "带薪假"],
+  holiday: ["Paid holidays", "Bezahlte Feiertage", "Festivos pagados", "عطل رسمية مدفوعة", "带薪节假日"],
+  sum: [
+    "Worked hours are regular hours plus overtime.",
+    "Die Arbeitsstunden sind reguläre Stunden plus Überstunden.",
+    "Las horas trabajadas son las ordinarias más las extra.",
+    "ساعات العمل هي الساعات العادية مع العمل الإضافي.",
+    "工时等于正常工时加加班。",
+  ],
+  onTop: [
+    "Time off and public holidays are not worked, and are paid in addition.",
+    "Abwesenheiten und Feiertage sind keine Arbeitszeit und werden zusätzlich bezahlt.",
+    "Las ausencias y los festivos no se trabajan y se pagan aparte.",
+    "الإجازات والعطل الرسمية ليست ساعات عمل، وتُدفع إضافةً إليها.",
+    "带薪假和节假日不属于工时，另行计薪。",
+  ],
 });
 
-export function Totals({ run: { from, to, state }, options }: { run: Schemas["PayRun"]; options: Options }): VNode {
+export function Totals({ run, options }: { run: Schemas["PayRun"]; options: Options }): VNode {
+  const { from, to } = run;
   const load = useGet("/v1/payroll/totals", { from, to, ...options.group, fresh: true });
   const olderNode = isUnknownRoute(load.error);
   const save = (format: string): Promise<void> =>
@@ -30,7 +47,7 @@ export function Totals({ run: { from, to, state }, options }: { run: Schemas["Pa
     );
   return (
     <Card title={exported("totals")} actions={<GroupBadge {...options} />}>
-      {!olderNode && <LoadedSums from={load}>{(totals) => <Sums totals={totals} closed={state === "closed"} />}</LoadedSums>}
+      {!olderNode && <LoadedSums from={load}>{(totals) => <Sums totals={totals} run={run} />}</LoadedSums>}
       <div class="row">
         <Action class="primary" run={() => save("xlsx")}>
           {exported("getWorkbook")}
@@ -42,14 +59,22 @@ export function Totals({ run: { from, to, state }, options }: { run: Schemas["Pa
   );
 }
 
-function Sums({ totals, closed }: { totals: Schemas["PayTotals"]; closed: boolean }): VNode {
+function explanationOf(totals: Schemas["PayTotals"]): string {
+  const rates = (totals.overtime_rates ?? []).filter(({ seconds }) => seconds);
+  const byRate = rates.map(({ multiplier, seconds }) => `${fieldName(`overtime_hours:${multiplier}`)}: ${duration(seconds)}.`);
+  const onTop = Boolean(totals.absence_seconds || totals.holiday_seconds);
+  return [t("sum"), ...byRate, onTop && t("onTop")].filter(Boolean).join(" ");
+}
+
+function Sums({ totals, run }: { totals: Schemas["PayTotals"]; run: Schemas["PayRun"] }): VNode {
+  const closed = run.state === "closed";
   const occasional = (["absence", "holiday", "standby", "adjusted"] as const).filter((name) => totals[`${name}_seconds`]);
   return (
     <>
       <dl class="pay-totals">
         {(["worked", "regular", "overtime", ...occasional] as const).map((name) => (
           <div key={name}>
-            <dt class="soft">{fieldName(`${name}_hours`)}</dt>
+            <dt class="soft">{t.maybe(name) ?? fieldName(`${name}_hours`)}</dt>
             <dd>
               <bdi>{duration(totals[`${name}_seconds`] ?? 0)}</bdi>
             </dd>
@@ -60,8 +85,9 @@ function Sums({ totals, closed }: { totals: Schemas["PayTotals"]; closed: boolea
           <dd>{totals.people.toLocaleString(locale())}</dd>
         </div>
       </dl>
+      <p class="soft">{explanationOf(totals)}</p>
       {closed ? <UnpaidAtClosing of={totals} /> : <WaitingNotice of={[totals]} />}
-      {!closed && <UnflaggedMinutes of={totals} />}
+      {!closed && <UnflaggedMinutes of={totals} from={run.from} to={run.to} />}
       <Completeness of={totals} />
     </>
   );

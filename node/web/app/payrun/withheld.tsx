@@ -1,12 +1,18 @@
 // Each person's time outside the shifts that a run does not pay, including the minutes that are too few to flag a day.
 
 import type { VNode } from "preact";
-import { withheld } from "../day/outside-words";
+import { outside } from "../day/outside-words";
 import { address, type Schemas, useGet } from "../lib/api";
 import { duration } from "../lib/format";
 import { Link } from "../lib/router";
 import { Fold, Loaded, usePages } from "../lib/ui";
 import { t } from "./texts";
+
+/** The undecided time includes the minutes that flag no day, so it is not called waiting. */
+function sumsOf(undecided = 0, declined = 0): string {
+  const parts = [undecided && `${t("undecided")} ${duration(undecided)}`, declined && `${outside("declined")} ${duration(declined)}`];
+  return parts.filter(Boolean).join(" · ");
+}
 
 export function Withheld({ from, to, state }: Schemas["PayRun"]): VNode {
   const { cursor, pager } = usePages(from);
@@ -24,9 +30,7 @@ export function Withheld({ from, to, state }: Schemas["PayRun"]): VNode {
                   <Link to={address("/board/timesheets", { from, to, person: employee })}>
                     <bdi>{name || employee}</bdi>
                   </Link>
-                  {withheld(unapproved_seconds, declined_seconds)
-                    .map(([label, seconds]) => `${label} ${duration(seconds)}`)
-                    .join(" · ")}
+                  {sumsOf(unapproved_seconds, declined_seconds)}
                 </p>
               ))}
               {!people.length && <p class="soft">{t(cursor || next ? "none_withheld" : "nobody_withheld")}</p>}

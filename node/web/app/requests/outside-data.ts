@@ -1,6 +1,6 @@
 // Reads the time outside the shifts that waits for approval, and decides about many days of it.
 
-import { call, isUnknownRoute, type Schemas } from "../lib/api";
+import { call, isUnknownRoute, type Params, type Schemas } from "../lib/api";
 import { decideByCorrections, firstInTimesheets, searchTimesheets } from "./outside-older";
 
 /** The rows that come from a node of 0.6 have no deeds. */
@@ -18,12 +18,12 @@ export interface Waiting {
 const mostDays = 1000;
 const mostPages = 3;
 
-export async function readWaiting(today: string, minutes: boolean): Promise<Waiting> {
+export async function readWaiting(today: string, minutes: boolean, dates: Params): Promise<Waiting> {
   const days: WaitingDay[] = [];
   let cursor: string | undefined;
   try {
     for (let pages = 0; pages < mostPages && (cursor || !pages); pages++) {
-      const page: Schemas["WaitingTime"] = await call("get", "/v1/waiting-time", { minutes, cursor, limit: mostDays });
+      const page: Schemas["WaitingTime"] = await call("get", "/v1/waiting-time", { ...dates, minutes, cursor, limit: mostDays });
       days.push(...page.days);
       cursor = page.next;
     }
@@ -37,7 +37,7 @@ export async function readWaiting(today: string, minutes: boolean): Promise<Wait
 /** Returns some days that wait, for a count that stops early. */
 export async function firstWaiting(today: string, limit: number): Promise<WaitingDay[]> {
   try {
-    return (await call("get", "/v1/waiting-time", { limit })).days;
+    return (await call("get", "/v1/waiting-time", { managed: true, limit })).days;
   } catch (error) {
     if (isUnknownRoute(error)) return firstInTimesheets(today, limit);
     throw error;

@@ -109,11 +109,11 @@ export const t = texts({
     "已没有待审批的时间。",
   ],
   minutes: [
-    "Early and late minutes around the shifts add up to {hours}. They are too few to flag a day, and are not paid.",
-    "Minuten vor und nach den Schichten ergeben zusammen {hours}. Sie sind zu wenige, um einen Tag zu markieren, und werden nicht bezahlt.",
-    "Los minutos antes y después de los turnos suman {hours}. No bastan para marcar un día y no se pagan.",
-    "مجموع الدقائق قبل الورديات وبعدها {hours}. هي أقل من أن تميّز يومًا، ولا تُدفع.",
-    "班次前后的零星分钟合计 {hours}，不足以标记某一天，不计薪。",
+    "Clocking in a little early or out a little late adds up to {hours}. These minutes need no decision, and are paid only if approved.",
+    "Etwas frühes Kommen und spätes Gehen ergibt zusammen {hours}. Diese Minuten brauchen keine Entscheidung und werden nur mit Genehmigung bezahlt.",
+    "Fichar un poco antes o después del turno suma {hours}. Estos minutos no requieren decisión y solo se pagan si se aprueban.",
+    "مجموع التبكير أو التأخر القليل في التسجيل {hours}. لا تحتاج هذه الدقائق إلى قرار، ولا تُدفع إلا إذا اعتُمدت.",
+    "略早上班卡或略晚下班卡合计 {hours}。这些分钟无需处理，批准后才计薪。",
   ],
   showMinutes: ["Show them", "Anzeigen", "Mostrarlos", "عرضها", "查看"],
   lengthPays: [
@@ -136,6 +136,13 @@ export const t = texts({
     "No se incluyen {hours} fuera de turno, pendientes de aprobación.",
     "غير مشمول: {hours} خارج الورديات بانتظار الاعتماد.",
     "不含班次外待审批的工时 {hours}。",
+  ],
+  unpaidOnPage: [
+    "Not included on this page: {hours} outside the shifts, which await approval.",
+    "Auf dieser Seite nicht enthalten: {hours} außerhalb der Schichten, die noch nicht genehmigt sind.",
+    "En esta página no se incluyen {hours} fuera de turno, pendientes de aprobación.",
+    "غير مشمول في هذه الصفحة: {hours} خارج الورديات بانتظار الاعتماد.",
+    "本页不含班次外待审批的工时 {hours}。",
   ],
   unpaidAtClosing: [
     "Not paid: {hours} outside the shifts, which nobody had approved when the run was closed.",

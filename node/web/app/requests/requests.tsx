@@ -4,6 +4,7 @@ import type { VNode } from "preact";
 import { useEffect } from "preact/hooks";
 import { call, refresh, useGet, useLoad } from "../lib/api";
 import { useApp } from "../lib/context";
+import { dateRange } from "../lib/format";
 import { Link, setQuery, useRoute } from "../lib/router";
 import { Card, Loaded, Page, usePages } from "../lib/ui";
 import { t as rota } from "../rota/texts";
@@ -33,8 +34,10 @@ export function Requests(): VNode {
   const claims = useLoad(`${trading}`, async () => (trading ? (await call("get", "/v1/shift-offers", { claimed: true })).offers : []));
   const approves = waiting && company.outside_shift;
   const unflagged = query.has("minutes");
-  const readOutside = async (): Promise<Waiting> => (approves ? readWaiting(company.today, unflagged) : { days: [], more: false });
-  const outside = useLoad(`${approves} ${unflagged}`, readOutside);
+  // A pay run links to the minutes of its own dates.
+  const dates = { from: query.get("from") ?? "", to: query.get("to") ?? "" };
+  const readOutside = async (): Promise<Waiting> => (approves ? readWaiting(company.today, unflagged, dates) : { days: [], more: false });
+  const outside = useLoad(`${approves} ${unflagged} ${dates.from} ${dates.to}`, readOutside);
   useEffect(() => {
     const timer = setInterval(() => document.hidden || document.querySelector("dialog[open]") || refresh(), pollEvery);
     return () => clearInterval(timer);
@@ -99,8 +102,8 @@ export function Requests(): VNode {
       </Loaded>
       {approves && (
         <label class="check">
-          <input type="checkbox" checked={unflagged} onChange={() => setQuery({ minutes: unflagged ? "" : "1" })} />
-          {outsideWord("unflagged")}
+          <input type="checkbox" checked={unflagged} onChange={() => setQuery({ minutes: unflagged ? "" : "1", from: "", to: "" })} />
+          {outsideWord("unflagged")} {dates.from && dates.to && `(${dateRange(dates.from, dates.to)})`}
         </label>
       )}
     </Page>

@@ -18,13 +18,14 @@ interface Figures {
 export const waitingOf = (figures: Figures): number => figures.waiting_seconds ?? figures.unapproved_seconds ?? 0;
 
 /** Stands beside every sum of hours that is confirmed or exported. */
-export function WaitingNotice({ of }: { of: Figures[] }): VNode | null {
+export function WaitingNotice({ of, onePage }: { of: Figures[]; onePage?: boolean }): VNode | null {
   const { may } = useApp();
   const seconds = of.reduce((sum, one) => sum + waitingOf(one), 0);
   if (!seconds) return null;
   return (
     <p class="notice wait">
-      <strong>{t("unpaid", { hours: duration(seconds) })}</strong> {may.correct && <Link to="/board/requests">{t("review")}</Link>}
+      <strong>{t(onePage ? "unpaidOnPage" : "unpaid", { hours: duration(seconds) })}</strong>{" "}
+      {may.correct && <Link to="/board/requests">{t("review")}</Link>}
     </p>
   );
 }
@@ -46,13 +47,14 @@ export function useWaitingSum(params?: Params): Schemas["WaitingSum"] | undefine
   return data;
 }
 
-export function UnflaggedMinutes({ of }: { of: Figures }): VNode | null {
+export function UnflaggedMinutes({ of, from, to }: { of: Figures; from: string; to: string }): VNode | null {
   const { may } = useApp();
   const seconds = (of.unapproved_seconds ?? 0) - waitingOf(of);
   if (seconds < 60) return null;
   return (
     <p class="soft">
-      {t("minutes", { hours: duration(seconds) })} {may.correct && <Link to="/board/requests?minutes=1">{t("showMinutes")}</Link>}
+      {t("minutes", { hours: duration(seconds) })}{" "}
+      {may.correct && <Link to={address("/board/requests", { minutes: true, from, to })}>{t("showMinutes")}</Link>}
     </p>
   );
 }

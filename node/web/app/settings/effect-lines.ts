@@ -38,13 +38,24 @@ export function columnLines(difference?: Difference): string[] {
 }
 
 /** Marks that share a name are added up. */
-export function exceptionLines(...differences: (Difference | undefined)[]): string[] {
+function dayLines(text: "exception" | "cleared", counts: (Record<string, number> | undefined)[]): string[] {
   const days = new Map<string, number>();
-  for (const [mark, n] of differences.flatMap((one) => Object.entries(one?.exceptions ?? {}))) {
+  for (const [mark, n] of counts.flatMap((one) => Object.entries(one ?? {}))) {
     const what = markName(mark).replace(/[.。]$/, "");
     days.set(what, (days.get(what) ?? 0) + n);
   }
-  return [...days].map(([what, n]) => t("exception", { what, n }));
+  return [...days].map(([what, n]) => t(text, { what, n }));
+}
+
+export function exceptionLines(...differences: (Difference | undefined)[]): string[] {
+  const counts = differences.map((one) => one?.exceptions);
+  return dayLines("exception", counts);
+}
+
+/** Describes a change that alters no figure and adds no exception. */
+export function samePayLines(...differences: (Difference | undefined)[]): string[] {
+  const counts = differences.map((one) => one?.cleared);
+  return [t("same"), ...dayLines("cleared", counts)];
 }
 
 /** A node of 0.6 sends only these sums, which have neither rates nor rounding. */
@@ -71,7 +82,7 @@ export function figureLines(change: Change): string[] {
     const what = t(balance.unit, { kind: kindName(balance.kind), year: String(balance.year) });
     lines.push(t("change", { what, before: balance.before ?? "–", after: balance.after }));
   }
-  return lines.length || pay?.exceptions || ahead?.exceptions ? lines : [t("same")];
+  return lines.length || pay?.exceptions || ahead?.exceptions ? lines : samePayLines(pay, ahead);
 }
 
 export function removalLines({ removed = [], more_removed: more }: Change): string[] {

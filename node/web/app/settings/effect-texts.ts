@@ -24,11 +24,18 @@ export const t = texts({
     "{what}：由 {before} 变为 {after}",
   ],
   same: [
-    "The same hours at the same rates, but other times, sites or jobs",
-    "Gleiche Stunden zu gleichen Sätzen, aber andere Zeiten, Standorte oder Tätigkeiten",
-    "Las mismas horas y tarifas, pero con otro horario, centro o puesto",
-    "الساعات والمعدلات نفسها، لكن بأوقات أو مواقع أو وظائف أخرى",
-    "工时和费率不变，时间、地点或岗位不同",
+    "No change to the paid hours or their rates",
+    "Bezahlte Stunden und Sätze bleiben gleich",
+    "No cambian las horas pagadas ni sus tarifas",
+    "لا تغيير في الساعات المدفوعة أو معدلاتها",
+    "计薪工时和费率不变",
+  ],
+  cleared: [
+    "{what}: cleared on {n} day|{what}: cleared on {n} days",
+    "{what}: entfällt an {n} Tag|{what}: entfällt an {n} Tagen",
+    "{what}: desaparece en {n} día|{what}: desaparece en {n} días",
+    "{what}: يزول (الأيام: {n})",
+    "{what}：{n} 天不再出现",
   ],
   total: [
     "Total for {n} person|Total for {n} people",

@@ -5,7 +5,7 @@ import type { ComponentChildren, VNode } from "preact";
 import { useState } from "preact/hooks";
 import type { Schemas } from "../lib/api";
 import { dateRange } from "../lib/format";
-import { columnLines, exceptionLines, figureLines, removalLines } from "./effect-lines";
+import { columnLines, exceptionLines, figureLines, removalLines, samePayLines } from "./effect-lines";
 import { t } from "./effect-texts";
 
 type Change = Schemas["PersonImpact"];
@@ -48,7 +48,7 @@ function TotalRow({ total, ahead }: { total?: Total; ahead?: boolean }): VNode |
   if (!total || total.people < 2) return null;
   const figures = columnLines(total);
   return (
-    <Row figures={figures.length || total.exceptions ? figures : [t("same")]} exceptions={exceptionLines(total)}>
+    <Row figures={figures.length || total.exceptions ? figures : samePayLines(total)} exceptions={exceptionLines(total)}>
       <strong>{t("total", { n: total.people })}</strong>
       {ahead && <small>{t("ahead")}</small>}
     </Row>

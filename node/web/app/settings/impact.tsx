@@ -17,6 +17,13 @@ export type Send = (preview: boolean) => Promise<{ impact?: Impact }>;
 
 const pastDays = ({ days, days_ahead = 0 }: Impact): number => days - days_ahead;
 
+/** The count of people also includes those whose days change only from today on. */
+function pastPeople({ people, days_ahead, changes = [], closed_changes = [] }: Impact): number {
+  if (!days_ahead) return people;
+  const past = [...changes, ...closed_changes].filter((change) => change.pay);
+  return new Set(past.map((change) => change.employee)).size || people;
+}
+
 /** Nodes of 0.6 compare only past days, so there every preview that stopped early has left some out. */
 const altersPast = (impact?: Impact): impact is Impact =>
   Boolean(impact && (pastDays(impact) > 0 || (impact.unchecked_past ?? !impact.exact)));
@@ -24,7 +31,8 @@ const altersPast = (impact?: Impact): impact is Impact =>
 export function ImpactNote({ impact }: { impact?: Impact }): VNode | null {
   if (!altersPast(impact)) return <Effect impact={impact} />;
   const days = pastDays(impact);
-  const { people, exact, closed_days, checked_days } = impact;
+  const people = pastPeople(impact);
+  const { exact, closed_days, checked_days } = impact;
   return (
     <>
       <p class="notice wait">

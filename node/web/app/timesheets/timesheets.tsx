@@ -13,7 +13,7 @@ import { Link, setQuery, useRoute } from "../lib/router";
 import { Loaded, Page, Search, usePages } from "../lib/ui";
 import { word } from "../lib/words";
 import { TeamFilter } from "../people/parts";
-import { useWaitingSum, WaitingNotice } from "../requests/waiting";
+import { useWaitingSum, WaitingNotice, waitingOf } from "../requests/waiting";
 import { SignOffPanel } from "../signoff/panel";
 import { restoreNotice } from "../today/restored";
 import { silentDevices, useSourceNames } from "../today/sources";
@@ -39,7 +39,8 @@ export function Timesheets(): VNode {
   const { may, company } = useApp();
   const paged = (sheet?: Sheet): boolean => Boolean(cursor ?? sheet?.next);
   const isPartial = Boolean(search || filter) || paged(load.data);
-  const waiting = useWaitingSum(company.outside_shift && isPartial && !person ? { ...range, team, site: chosen.site } : undefined);
+  const mayWait = company.outside_shift || load.data?.employees.some((row) => waitingOf(row) > 0);
+  const waiting = useWaitingSum(mayWait && isPartial && !person ? { ...range, team, site: chosen.site } : undefined);
   const [printing, setPrinting] = useState(false);
   useEffect(() => {
     const timer = load.data?.settled === false ? setTimeout(refresh, poll(5_000)) : undefined;
@@ -69,7 +70,7 @@ export function Timesheets(): VNode {
     ) : (
       <>
         <Completeness sheet={sheet} nameOf={nameOf} />
-        <WaitingNotice of={isPartial ? [waiting ?? {}] : sheet.employees} />
+        <WaitingNotice of={isPartial && waiting ? [waiting] : sheet.employees} onePage={isPartial && !waiting} />
         {sheet.employees.length ? <Grid sheet={sheet} paged={paged(sheet)} /> : <p class="card empty">{t("nobody")}</p>}
         <div class="heading no-print">
           <small>{t("hint")}</small>
