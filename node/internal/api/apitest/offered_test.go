@@ -184,3 +184,19 @@ func hasDeeds(schema *openapi3.SchemaRef, depth int) bool {
 	return strings.HasSuffix(schema.Ref, "/Deeds") || inPart(s.Items) || slices.ContainsFunc(s.AllOf, inPart) ||
 		slices.ContainsFunc(slices.Collect(maps.Values(s.Properties)), inMember)
 }
+
+func TestAManagerWithPayrollAccessCanListOnlyHerTeamsWaitingTime(t *testing.T) {
+	t.Parallel()
+	s := plantMarks(t)
+	s.requireApproval()
+	list := offeringLists["/v1/waiting-time"]
+	list.prepare(s, 1)
+	token := s.everyKindOfCaller()["another team's manager with payroll access"].token
+	if s.rowOfAna(token, list) == nil {
+		t.Error("payroll access does not show another team's day")
+	}
+	list.address += "&managed=1"
+	if row := s.rowOfAna(token, list); row != nil {
+		t.Errorf("managed=1 lists another team's day: %v", row)
+	}
+}

@@ -67,7 +67,7 @@ func (d *Decision) Validate() error {
 			return punch.InvalidField(field+".employee", punch.EmployeeRule)
 		case day.Date <= attendance.MinDate:
 			return punch.InvalidField(field+".date", "must be the work date")
-		case day.Version == "":
+		case !punch.ValidSource(day.Version):
 			return punch.InvalidField(field+".version", "must be the version from GET /v1/waiting-time")
 		case listed[day.Key()]:
 			return punch.InvalidField(field, "lists %s on %s twice", day.Employee, day.Date)

@@ -18,13 +18,14 @@ export interface Waiting {
 const mostDays = 1000;
 const mostPages = 3;
 
+/** With dates, it returns only the days whose minutes a pay run has summed up in its note. */
 export async function readWaiting(today: string, minutes: boolean, dates: Params): Promise<Waiting> {
   const days: WaitingDay[] = [];
   let cursor: string | undefined;
   try {
     for (let pages = 0; pages < mostPages && (cursor || !pages); pages++) {
       const page: Schemas["WaitingTime"] = await call("get", "/v1/waiting-time", { ...dates, minutes, cursor, limit: mostDays });
-      days.push(...page.days);
+      days.push(...page.days.filter((day) => !dates.from || !day.waiting_seconds));
       cursor = page.next;
     }
   } catch (error) {

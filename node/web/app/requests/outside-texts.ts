@@ -109,11 +109,11 @@ export const t = texts({
     "已没有待审批的时间。",
   ],
   minutes: [
-    "Clocking in a little early or out a little late adds up to {hours}. These minutes need no decision, and are paid only if approved.",
-    "Etwas frühes Kommen und spätes Gehen ergibt zusammen {hours}. Diese Minuten brauchen keine Entscheidung und werden nur mit Genehmigung bezahlt.",
-    "Fichar un poco antes o después del turno suma {hours}. Estos minutos no requieren decisión y solo se pagan si se aprueban.",
-    "مجموع التبكير أو التأخر القليل في التسجيل {hours}. لا تحتاج هذه الدقائق إلى قرار، ولا تُدفع إلا إذا اعتُمدت.",
-    "略早上班卡或略晚下班卡合计 {hours}。这些分钟无需处理，批准后才计薪。",
+    "Apart from that, clocking in a little early or out a little late adds up to {hours}. These minutes stay unpaid unless you approve them.",
+    "Daneben ergibt etwas frühes Kommen und spätes Gehen zusammen {hours}. Ohne Genehmigung bleiben diese Minuten unbezahlt.",
+    "Aparte, fichar un poco antes o después del turno suma {hours}. Estos minutos no se pagan salvo que se aprueben.",
+    "وبخلاف ذلك، مجموع التبكير أو التأخر القليل في التسجيل {hours}. لا تُدفع هذه الدقائق ما لم تُعتمد.",
+    "此外，略早上班卡或略晚下班卡合计 {hours}。除非获得批准，这些分钟不计薪。",
   ],
   showMinutes: ["Show them", "Anzeigen", "Mostrarlos", "عرضها", "查看"],
   lengthPays: [

@@ -35,7 +35,7 @@ export function Requests(): VNode {
   const approves = waiting && company.outside_shift;
   const unflagged = query.has("minutes");
   // A pay run links to the minutes of its own dates.
-  const dates = { from: query.get("from") ?? "", to: query.get("to") ?? "" };
+  const dates = unflagged ? { from: query.get("from") ?? "", to: query.get("to") ?? "" } : {};
   const readOutside = async (): Promise<Waiting> => (approves ? readWaiting(company.today, unflagged, dates) : { days: [], more: false });
   const outside = useLoad(`${approves} ${unflagged} ${dates.from} ${dates.to}`, readOutside);
   useEffect(() => {
