@@ -100,8 +100,12 @@ func (im *Impact) reachLines() (lines []string) {
 		lines = append(lines, fmt.Sprintf("more may change, because this preview covers only %d people and %d of their days; it never covers more than %d people",
 			im.CheckedPeople, im.Checked, MaxPeople))
 	}
-	if (!im.Exact || im.Continues) && im.CheckedFrom != 0 && im.CheckedFrom <= im.CheckedTo {
+	switch {
+	case im.CheckedFrom == 0:
+	case !im.Exact:
 		lines = append(lines, fmt.Sprintf("the dates from %s to %s were compared", im.CheckedFrom, im.CheckedTo))
+	case im.Continues:
+		lines = append(lines, fmt.Sprintf("all dates until %s were compared", im.CheckedTo))
 	}
 	if im.Continues {
 		lines = append(lines, "the change also applies to later dates, and to work that has not been punched yet")
