@@ -87,11 +87,12 @@ func differences(path string, old, now any) (found []string) {
 }
 
 // corrected matches what later folds change on purpose, all on the last, open date. Anna's half shift is half of her
-// target of 7:45, and Ben's leave pays half a standard day. Both days get a new revision.
+// target of 7:45, and Ben's leave pays half a standard day. Both days get a new revision, with today's zone table.
 var corrected = regexp.MustCompile(`\.target_seconds was (14400 and is 13950|70200 and is 69750)$` +
 	`|\.shifts\[0]\.end was \S+T12:00:00\S+ and is \S+T11:52:30\S+$` +
 	`|\.absence_(totals\[0]\.)?seconds was (leave=)?0 and is (leave=)?14400$` +
-	`|(\.days\[2]|^\[[67]])\.(revision|inputs\.fold_version) was \d+ and is \d+$`)
+	`|(\.days\[2]|^\[[67]])\.(revision|inputs\.fold_version) was \d+ and is \d+$` +
+	`|(\.days\[2]|^\[[67]])\.inputs\.zone_version was \d{4}[a-z] and is \d{4}[a-z]$`)
 
 // sameTime reports whether two values are the same instant with the same offset.
 func sameTime(a, b any) bool {
