@@ -61,6 +61,7 @@ func (l *factLoader) load(ctx context.Context, n *change.Needs) error {
 	if n.Leave.ID != (attendance.ID{}) {
 		l.queueLeave(leaveByIDSQL+` UNION ALL `+leaveSQL+`r.employee_id = $5 AND r.state = 'pending'`, [][16]byte{n.Leave.ID}, n.Leave.Employee)
 	}
+	l.queueVoids(n.Voids)
 	if err := l.loadCorrections(ctx, n); err != nil {
 		return err
 	}

@@ -55,16 +55,20 @@ func (v *companyView) queueAttribution(r *days.Explanation) {
 		}
 		return *s.entry().Decided, nil
 	}, v.queue(correctionRows+` AND c.correction_id = ANY ($4::uuid[]) AND d.decision IS NOT NULL ORDER BY c.correction_id`, ids))
-	const names = `SELECT e.employee_id, e.name FROM employees AS e WHERE HERE(e) AND e.name <> '' AND e.employee_id `
-	var id, name string
+	const names = `SELECT e.employee_id, e.name, coalesce(e.team, '') FROM employees AS e WHERE HERE(e) AND e.name <> '' AND e.employee_id `
+	var id, name, team string
+	r.Imported = days.OnlyImported(&r.Day, "")
 	r.People = make(map[string]string)
 	take := func() error {
 		r.People[id] = name
+		if id == r.Day.Employee {
+			r.Imported = days.OnlyImported(&r.Day, team)
+		}
 		return nil
 	}
 	// The decisions are only queued, so Mentioned does not know their authors yet. The second statement finds those.
-	forEach(v.queue(names+`= ANY ($4::text[])`, r.Mentioned()), []any{&id, &name}, take)
-	forEach(v.queue(names+`IN (SELECT d.author FROM decisions AS d WHERE HERE(d) AND d.correction_id = ANY ($4::uuid[]))`, ids), []any{&id, &name}, take)
+	forEach(v.queue(names+`= ANY ($4::text[])`, r.Mentioned()), []any{&id, &name, &team}, take)
+	forEach(v.queue(names+`IN (SELECT d.author FROM decisions AS d WHERE HERE(d) AND d.correction_id = ANY ($4::uuid[]))`, ids), []any{&id, &name, &team}, take)
 }
 
 // missingOutsSQL lists its dates, so that each is one short range of the index days_board. Closed periods are left out,

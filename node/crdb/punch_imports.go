@@ -2,6 +2,7 @@ package crdb
 
 import (
 	"context"
+	"slices"
 	"time"
 
 	"github.com/jackc/pgx/v5"
@@ -11,6 +12,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/files/undo"
 	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/punch"
+	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -21,33 +23,73 @@ const (
 	isImport     = `t.name LIKE '` + importPrefix + `%'`
 )
 
-var importsSQL = `SELECT t.employee_id, ` + ruleText("t") + ` FROM employee_documents AS t WHERE HERE(t) AND ` + isImport
+// importsFrom selects the records of a company's imports as t.
+const importsFrom = ` FROM employee_documents AS t WHERE HERE(t) AND ` + isImport
 
-func (db app) readImports(ctx context.Context, home, company, sql string, args ...any) (list []*undo.Record, err error) {
-	_, err = db.readCompany(ctx, home, company, board.Look{Fresh: true}, func(ctx context.Context, v *companyView) error {
+// importHead is the beginning of a record, which has all members but the lists of ids. Unlike a cast to jsonb, it costs the same
+// for a record of any size.
+const importHead = `split_part(split_part(substr(t.document, 1, 200), ',"punches"', 1), ',"replaced"', 1)`
+
+// importMember returns the text of a date in importHead.
+func importMember(name string) string {
+	return `substr(split_part(substr(t.document, 1, 200), '"` + name + `":"', 2), 1, 10)`
+}
+
+func scanImport(company string, row pgx.CollectableRow) (*undo.Record, error) {
+	var document string
+	r := new(undo.Record)
+	if err := row.Scan(&r.Employee, &document); err != nil {
+		return nil, err
+	}
+	return r, decodeRule(document, "employee_documents", company, r)
+}
+
+// Imports implements store.Store. It holds only one whole record in memory at a time if the query shortens them.
+func (db app) Imports(ctx context.Context, home string, q store.ImportQuery) (list []*undo.Record, err error) {
+	sql := `SELECT t.employee_id, ` + ruleText("t") + importsFrom + ` AND ` + importMember("date") + ` >= $4::text
+		AND ` + importMember("from") + ` <= $5::text AND (t.employee_id, t.name) > ($6::text, $7::text) ORDER BY t.employee_id, t.name LIMIT $8`
+	_, err = db.readCompany(ctx, home, q.Company, board.Look{Fresh: true}, func(ctx context.Context, v *companyView) error {
+		ids := 0
 		list, err = collect(ctx, v.last(), func(row pgx.CollectableRow) (*undo.Record, error) {
-			var document string
-			r := new(undo.Record)
-			if err := row.Scan(&r.Employee, &document); err != nil {
+			if ids >= q.MaxIDs {
+				return nil, nil
+			}
+			r, err := scanImport(q.Company, row)
+			if err != nil {
 				return nil, err
 			}
-			return r, decodeRule(document, "employee_documents", company, r)
-		}, sql, args...)
+			if q.Near {
+				r = r.Near(q.From, q.To)
+			}
+			ids += r.Size()
+			return r, nil
+		}, sql, q.From.String(), q.To.String(), q.AfterEmployee, importPrefix+q.AfterImport, q.Limit)
+		return err
+	})
+	return slices.DeleteFunc(list, func(r *undo.Record) bool { return r == nil }), err
+}
+
+// ImportsOf implements store.Store.
+func (db app) ImportsOf(ctx context.Context, home, company string, employees, imports []string) (list []*undo.Record, err error) {
+	names := make([]string, len(imports))
+	for i, id := range imports {
+		names[i] = importPrefix + id
+	}
+	sql := `SELECT t.employee_id, CASE WHEN t.name = ANY ($5::text[]) THEN ` + ruleText("t") + ` ELSE ` + importHead + ` || '}' END` +
+		importsFrom + ` AND ` + ofEmployee
+	_, err = db.readCompany(ctx, home, company, board.Look{Fresh: true}, func(ctx context.Context, v *companyView) error {
+		list, err = collect(ctx, v.last(), func(row pgx.CollectableRow) (*undo.Record, error) { return scanImport(company, row) }, sql, employees, names)
 		return err
 	})
 	return list, err
 }
 
-// Imports implements store.Store.
-func (db app) Imports(ctx context.Context, home string, q store.ImportQuery) ([]*undo.Record, error) {
-	sql := importsSQL + ` AND ` + entryJSON + `->>'date' >= $4::text AND ` + entryJSON + `->>'from' <= $5::text
-		AND (t.employee_id, t.name) > ($6::text, $7::text) ORDER BY t.employee_id, t.name LIMIT $8`
-	return db.readImports(ctx, home, q.Company, sql, q.From.String(), q.To.String(), q.AfterEmployee, importPrefix+q.AfterImport, q.Limit)
-}
-
-// ImportsOf implements store.Store.
-func (db app) ImportsOf(ctx context.Context, home, company string, employees []string) ([]*undo.Record, error) {
-	return db.readImports(ctx, home, company, importsSQL+` AND `+ofEmployee, employees)
+// queueVoids reads the voids of some people's dates.
+func (l *factLoader) queueVoids(spans []timesheet.Span) {
+	for _, s := range spans {
+		q := l.v.queue(correctionRows+` AND c.employee_id = $4 AND c.work_date BETWEEN $5 AND $6 AND c.op = 'void'`, s.Employee, s.From.Time(), s.To.Time())
+		each(q, scanCorrection, func(e *timesheet.Entry) { l.Corrections[e.ID] = *e })
+	}
 }
 
 // restingSQL reads the fence, so that no row is added while the company moves.

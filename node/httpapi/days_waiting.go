@@ -14,7 +14,6 @@ import (
 	"github.com/punchclock/punchclock/node/internal/days/correction"
 	"github.com/punchclock/punchclock/node/internal/days/inbox"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/roster"
 	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
 )
@@ -232,7 +231,7 @@ func (a *API) decideWaitingTime(c *call) (reply, error) {
 		LeftOut []wireLeftOut `json:"left_out"`
 	}
 	for _, step := range decision.Steps() {
-		plan, err := a.decideStep(c, step)
+		plan, err := a.applyCorrections(c, change.TimeDecision(step))
 		if err != nil {
 			return reply{}, err
 		}
@@ -272,18 +271,4 @@ func (c *call) timeDecision() (*inbox.Decision, error) {
 		return nil, err
 	}
 	return d, d.Validate()
-}
-
-func (a *API) decideStep(c *call, step inbox.Decision) (plan *change.Plan, err error) {
-	err = a.store.AtHome(c.ctx, c.caller.Company, func(home string) (err error) {
-		request := &change.Request{Change: roster.Change{Company: c.caller.Company}, By: c.by(), Home: region.Name(home)}
-		if plan, err = a.store.Apply(c.ctx, request, change.TimeDecision(step)); err != nil {
-			return err
-		}
-		for _, added := range plan.Corrections {
-			a.deps.Corrected(region.Name(home), c.caller.Company, added.New)
-		}
-		return nil
-	})
-	return plan, err
 }

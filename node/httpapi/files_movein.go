@@ -16,12 +16,13 @@ func (a *API) movingIn(read movein.Method) handler {
 
 func (a *API) moveIn(c *call, read movein.Method) (_ reply, err error) {
 	c.ctx = store.WithMemo(c.ctx)
-	p := c.parameters("rebuild", "dry_run", "impact", "ask", "date", "map", "ignore", "means", "sheet", "date_order")
+	p := c.parameters("rebuild", "dry_run", "impact", "ask", "date", "map", "ignore", "means", "sheet", "date_order", "ask_values", "repeat_names")
 	how := roster.Change{Company: c.caller.Company, Rebuild: p.flag("rebuild"), DryRun: p.flag("dry_run") || p.flag("impact")}
 	in := &movein.Import{Store: a.store.Store, By: c.by(), Options: table.Options{
 		Ignore: p.values["ignore"], Means: p.values["means"], Sheet: p.text("sheet"), DateOrder: table.DateOrder(p.text("date_order")),
 		MaxBytes: c.maxBody(), MaxRows: maxRosterEntries, Ask: p.flag("ask"),
 	}}
+	p.readingFlags(&in.Options)
 	in.Date, _ = p.date("date")
 	if in.Options.Map, err = table.ParseMap(p.values["map"]); err != nil {
 		p.fail(importError(err))

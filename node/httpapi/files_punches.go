@@ -31,6 +31,7 @@ type wirePunchFile struct {
 	Refused []wireRosterRefusal `json:"refused"`
 	Waiting string              `json:"waiting"`
 	File    *table.Report       `json:"file,omitzero"`
+	Causes  table.Causes        `json:"causes,omitempty"`
 	Digest  string              `json:"digest"`
 	Impact  *effect.Impact      `json:"impact,omitzero"`
 
@@ -39,6 +40,7 @@ type wirePunchFile struct {
 	Lacking     []undo.Shift      `json:"lacking,omitempty"`
 	MoreLacking int               `json:"more_lacking,omitzero"`
 	Corrections []undo.Correction `json:"corrections,omitempty"`
+	Parts       []undo.Part       `json:"parts,omitempty"`
 	Counting    int               `json:"counting,omitzero"`
 	Undecided   int               `json:"undecided,omitzero"`
 	Unlabelled  int               `json:"unlabelled,omitzero"`
@@ -70,7 +72,8 @@ type punchFileQuery struct {
 }
 
 func (c *call) punchFileQuery() (q punchFileQuery, err error) {
-	p := c.parameters("map", "ignore", "means", "sheet", "date_order", "source", "zone", "repeated_hour", "mode", "ask", "impact", "confirm")
+	p := c.parameters("map", "ignore", "means", "sheet", "date_order", "source", "zone", "repeated_hour", "mode", "ask", "impact", "confirm",
+		"ask_values", "repeat_names")
 	q.Config = terminal.Config{Company: c.caller.Company, Source: p.text("source"), Repeated: terminal.Repeated(cmp.Or(p.text("repeated_hour"), "refuse"))}
 	if name := p.text("zone"); name != "" {
 		if q.Config.Zone, err = zone.Load(name); err != nil {
@@ -83,6 +86,7 @@ func (c *call) punchFileQuery() (q punchFileQuery, err error) {
 		Ignore: p.values["ignore"], Means: p.values["means"], Sheet: p.text("sheet"), DateOrder: table.DateOrder(p.text("date_order")),
 		MaxBytes: c.maxBody(), MaxRows: maxFilePunches, Ask: p.flag("ask") || q.impact,
 	}
+	p.readingFlags(&q.Table)
 	if q.Table.Map, err = table.ParseMap(p.values["map"]); err != nil {
 		p.fail(importError(err))
 	}
@@ -97,8 +101,8 @@ func (c *call) punchFileQuery() (q punchFileQuery, err error) {
 }
 
 // readPunchFile parses an uploaded file and returns its punches without storing them. The caller then sends them in
-// batches, so that they take the same path as every other punch. The same holds for the corrections that replace,
-// take back or restore an earlier import.
+// batches, so that they take the same path as every other punch. The corrections that replace, take back or restore an
+// earlier import go to carryOutParts.
 func (a *API) readPunchFile(c *call) (reply, error) {
 	q, err := c.punchFileQuery()
 	if err != nil {
@@ -133,16 +137,22 @@ func (a *API) readPunchFile(c *call) (reply, error) {
 		body.BesideLive = append(body.BesideLive, found.BesideLive...)
 	})
 	defer plan.Close() //nolint:staticcheck // it must be closed after an error too
-	if errors.Is(err, punchfile.ErrBuried) {
+	switch {
+	case errors.Is(err, punchfile.ErrBuried):
 		return reply{}, &punch.Error{Code: punch.Conflict, Field: "mode", Message: err.Error()}
-	}
-	if err == nil {
+	case errors.Is(err, undo.ErrTangled):
+		return reply{}, importError(&table.Error{Code: "tangled", Message: err.Error()})
+	case err == nil:
 		body.describe(file, plan, refused)
 		err = a.followPlan(c, &q, plan, &body)
+	}
+	if err == nil {
+		err = a.previewFile(c, q.impact, file, plan, &body)
 	}
 	if err != nil {
 		return reply{}, readError(err)
 	}
+	body.Causes = causesOf(file.Report, nil)
 	c.buf.Reset()
 	return reply{status: http.StatusOK}, json.MarshalWrite(c.buf, body, jsontext.AllowInvalidUTF8(true))
 }
@@ -161,33 +171,48 @@ func (c *call) punchFileError(file *punchfile.File, err error) error {
 	return importError(err)
 }
 
-// followPlan adds the plan's effect if the caller asks for it. If the caller confirms a preview, it stores the record of the
-// import, provided that the comparison still has the same result.
+// followPlan stores the record of the import if the caller confirms a preview, provided that the comparison still has the same result.
 func (a *API) followPlan(c *call, q *punchFileQuery, plan *punchfile.Plan, body *wirePunchFile) error {
 	if q.confirm != "" && q.confirm != body.Digest {
 		return &punch.Error{Code: punch.Conflict, Field: "confirm", Message: "the punches of these dates have changed since the preview; preview the file again"}
 	}
-	if plan.Stops() {
+	if plan.Stops() || q.confirm == "" {
 		return nil
 	}
-	if q.confirm != "" {
-		for batch := range punchfile.Batches(plan.Records()) {
-			if err := punchfile.Remember(c.ctx, storedFiles{a, c}, batch, c.at); err != nil {
-				return err
-			}
+	for batch := range punchfile.Batches(plan.Records()) {
+		if err := punchfile.Remember(c.ctx, storedFiles{a, c}, batch, c.at); err != nil {
+			return err
 		}
 	}
-	draft, err := a.draftFor(c, q.impact)
-	if draft == nil || err != nil {
-		return errors.Join(err, plan.Err())
+	return plan.Err()
+}
+
+// previewFile compares the file's totals with the plan's effect, and adds that effect if the caller wants it. If only the totals
+// need it, a preview that fails does not fail the import, and the report counts those rows as not compared.
+func (a *API) previewFile(c *call, wanted bool, file *punchfile.File, plan *punchfile.Plan, body *wirePunchFile) error {
+	var impact *effect.Impact
+	draft, err := a.draftFor(c, !plan.Stops() && (wanted || file.StatesTotals()))
+	if draft != nil && err == nil {
+		var proposal punchfile.Proposal
+		for share := range plan.Shares() {
+			proposal.Add(&share)
+		}
+		propose(draft, &proposal, c.at)
+		impact, err = a.impact(c, draft)
 	}
-	var proposal punchfile.Proposal
-	for share := range plan.Shares() {
-		proposal.Add(&share)
+	if err != nil && wanted {
+		return err
 	}
-	propose(draft, &proposal, c.at)
-	body.Impact, err = a.impact(c, draft)
-	return errors.Join(err, plan.Err())
+	if impact == nil {
+		file.CompareTotals(nil)
+		return plan.Err()
+	}
+	file.CompareTotals(impact.Paid)
+	impact.Paid = nil
+	if wanted {
+		body.Impact = impact
+	}
+	return plan.Err()
 }
 
 // describe fills in the response. While overlaps are unresolved it has nothing to send, so that a program that knows nothing
@@ -220,6 +245,9 @@ func (w *wirePunchFile) describe(file *punchfile.File, plan *punchfile.Plan, ref
 		if !plan.Stops() {
 			w.Corrections = append(w.Corrections, step.Corrections...)
 		}
+	}
+	if !plan.Stops() {
+		w.Parts = slices.Collect(plan.Parts())
 	}
 	if plan.Sends() {
 		w.addPunches(file)

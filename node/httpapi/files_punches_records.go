@@ -17,6 +17,9 @@ const (
 	recordsPageIDs = 100_000
 )
 
+// recordQuota is apart from importQuota, because a command that is refused here imports without its record.
+var recordQuota = quota{what: "record of an import", perCompany: 4, perCaller: 2}
+
 type wireImports struct {
 	Records []*undo.Record `json:"records"`
 	Next    string         `json:"next,omitempty"`
@@ -27,7 +30,7 @@ func (a *API) listImports(c *call) (reply, error) {
 	p := c.parameters("from", "to", "after")
 	from, hasFrom := p.date("from")
 	to, hasTo := p.date("to")
-	q := store.ImportQuery{Company: c.caller.Company, From: from, To: to, Limit: recordsPage}
+	q := store.ImportQuery{Company: c.caller.Company, From: from, To: to, Limit: recordsPage, MaxIDs: recordsPageIDs}
 	q.AfterImport, q.AfterEmployee, _ = strings.Cut(p.text("after"), ":")
 	if p.err != nil {
 		return reply{}, p.err
@@ -47,7 +50,7 @@ func (a *API) listImports(c *call) (reply, error) {
 	ids := 0
 	for _, r := range list {
 		page.Records = append(page.Records, r)
-		ids += len(r.Punches) + len(r.Found) + len(r.Replaced)
+		ids += r.Size()
 		if ids >= recordsPageIDs || len(page.Records) == recordsPage {
 			page.Next = r.Import + ":" + r.Employee
 			break
@@ -67,6 +70,11 @@ func (a *API) rememberImport(c *call) (reply, error) {
 	if err := decodeObject(c.buf.Bytes(), &body); err != nil {
 		return reply{}, err
 	}
+	release, err := a.shares.take(recordQuota, c.caller)
+	if err != nil {
+		return reply{}, err
+	}
+	defer release()
 	if err := punchfile.Remember(c.ctx, storedFiles{a, c}, body.Records, c.at); err != nil {
 		return reply{}, changeError(err)
 	}

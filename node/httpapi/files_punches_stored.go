@@ -154,26 +154,26 @@ func (s storedFiles) importsPage(ctx context.Context, q store.ImportQuery) (list
 
 // Imports implements punchfile.Source.
 func (s storedFiles) Imports(ctx context.Context, from, to attendance.Date) (all []*undo.Record, _ error) {
-	q := store.ImportQuery{Company: s.call.caller.Company, From: from, To: to, Limit: recordsPage}
+	q := store.ImportQuery{Company: s.call.caller.Company, From: from, To: to, Limit: recordsPage, Near: true, MaxIDs: maxComparedIDs}
 	for ids := 0; ids < maxComparedIDs; {
 		list, err := s.importsPage(ctx, q)
 		all = append(all, list...)
-		if err != nil || len(list) < q.Limit {
-			return all, err
-		}
 		for _, r := range list {
-			ids += len(r.Punches) + len(r.Found) + len(r.Replaced)
+			ids += r.Size()
 			q.AfterEmployee = r.Employee
 			q.AfterImport = r.Import
+		}
+		if err != nil || (len(list) < q.Limit && ids < maxComparedIDs) {
+			return all, err
 		}
 	}
 	return nil, punch.Errorf(punch.TooLarge, "the earlier imports of the file's dates are too large to compare here; use punchclock punches import")
 }
 
 // RecordsOf implements punchfile.Archive.
-func (s storedFiles) RecordsOf(ctx context.Context, employees []string) (list []*undo.Record, err error) {
+func (s storedFiles) RecordsOf(ctx context.Context, employees, imports []string) (list []*undo.Record, err error) {
 	err = s.atHome(ctx, func(home, company string) (err error) {
-		list, err = s.api.store.ImportsOf(ctx, home, company, employees)
+		list, err = s.api.store.ImportsOf(ctx, home, company, employees, imports)
 		return err
 	})
 	return list, err

@@ -50,7 +50,7 @@ var fileMedia = []string{
 var asParameters = strings.NewReplacer(
 	"--date-order", "the parameter date_order", "--map", "the parameter map", "--sheet", "the parameter sheet", "--calendar", "the parameter calendar",
 	"--ignore", "the parameter ignore", "--source", "the parameter source", "--zone", "the parameter zone", "--means", "the parameter means",
-	"--date", "the parameter date",
+	"--date", "the parameter date", "--repeat-names", "the parameter repeat_names",
 )
 
 // ruleKinds are the kinds whose preview implies rebuild, because it exists to show what a rebuild would do.
@@ -64,7 +64,7 @@ type importQuery struct {
 
 func (c *call) importQuery(kind roster.Kind) (q importQuery, err error) {
 	p := c.parameters("rebuild", "dry_run", "impact", "ask", "map", "ignore", "means", "sheet", "date_order", "calendar", "ids_from_names",
-		"part", "part_rows")
+		"part", "part_rows", "ask_values", "repeat_names")
 	media, _, _ := mime.ParseMediaType(c.r.Header.Get("Content-Type"))
 	q.isJSON = media == "application/json"
 	q.rebuild = p.flag("rebuild")
@@ -73,6 +73,7 @@ func (c *call) importQuery(kind roster.Kind) (q importQuery, err error) {
 	q.dryRun = q.dryRun || q.impact
 	q.rebuild = q.rebuild || (q.impact && slices.Contains(ruleKinds, kind))
 	q.Ask = p.flag("ask")
+	p.readingFlags(&q.Options)
 	q.Sheet = p.text("sheet")
 	q.DateOrder = table.DateOrder(p.text("date_order"))
 	q.Calendar = p.values.Get("calendar")
@@ -90,6 +91,28 @@ func (c *call) importQuery(kind roster.Kind) (q importQuery, err error) {
 		p.fail(importError(err))
 	}
 	return q, p.err
+}
+
+// readingFlags reads the options that every import of a table has, and that release 0.6 lacks.
+func (p *parameters) readingFlags(opts *table.Options) {
+	opts.AskValues = p.flag("ask_values")
+	opts.Ask = opts.Ask || opts.AskValues
+	opts.RepeatNames = p.flag("repeat_names")
+}
+
+// causesOf ranks the causes of the warnings about a file and about its entries, and gives their advice in the API's words.
+func causesOf(report *table.Report, ofEntries table.Causes) table.Causes {
+	all := ofEntries
+	if report != nil {
+		all = slices.Concat(report.Causes, ofEntries)
+	}
+	all = all.Ranked()
+	for _, cause := range all {
+		for i := range cause.Examples {
+			cause.Examples[i].Message = asParameters.Replace(cause.Examples[i].Message)
+		}
+	}
+	return all
 }
 
 // filePart returns which part of a file of employees to import, or 0 for the whole file.
@@ -247,6 +270,7 @@ type wireRosterResult struct {
 	Skipped      []table.Skipped     `json:"skipped,omitempty"`
 	Warnings     []wireRosterWarning `json:"warnings,omitempty"`
 	MoreWarnings int                 `json:"more_warnings,omitzero"`
+	Causes       table.Causes        `json:"causes,omitempty"`
 	DryRun       bool                `json:"dry_run,omitzero"`
 	SavedAs      string              `json:"saved_as,omitempty"`
 	File         *table.Report       `json:"file,omitzero"`
@@ -273,7 +297,7 @@ type wireRosterRefusal struct {
 func newWireRosterResult(r *roster.Result, dryRun bool) wireRosterResult {
 	w := wireRosterResult{
 		Read: r.Read, Created: r.Created, Changed: r.Changed, Unchanged: r.Unchanged, MoreWarnings: r.MoreWarnings, DryRun: dryRun, File: r.Report,
-		Holidays: r.Holidays,
+		Holidays: r.Holidays, Causes: causesOf(r.Report, r.Causes),
 	}
 	for _, warning := range r.Warnings {
 		w.Warnings = append(w.Warnings, wireRosterWarning{warning.Number, warning.Field, warning.Detail, warning.Suggestion})

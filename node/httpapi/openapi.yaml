@@ -1673,6 +1673,8 @@ paths:
         - {name: dry_run, in: query, description: 1 reports what would change and stores nothing., schema: {type: integer, enum: [1]}}
         - {name: impact, in: query, description: "1 is a dry run that also returns `impact`. A key needs the scope `read_hours` for it.", schema: {type: integer, enum: [1]}}
         - {name: ask, in: query, description: "1 says that the caller can answer questions, so that an unexplained value stops the import.", schema: {type: integer, enum: [1]}}
+        - {$ref: "#/components/parameters/AskValues"}
+        - {$ref: "#/components/parameters/RepeatNames"}
         - {name: map, in: query, schema: {type: array, items: {type: string}}}
         - {name: ignore, in: query, schema: {type: array, items: {type: string}}}
         - {name: means, in: query, schema: {type: array, items: {type: string}}}
@@ -1715,6 +1717,8 @@ paths:
         - {name: dry_run, in: query, description: 1 reports what would change and stores nothing., schema: {type: integer, enum: [1]}}
         - {name: impact, in: query, description: "1 is a dry run that also returns `impact`. A key needs the scope `read_hours` for it.", schema: {type: integer, enum: [1]}}
         - {name: ask, in: query, description: "1 says that the caller can answer questions, so that an unexplained value stops the import.", schema: {type: integer, enum: [1]}}
+        - {$ref: "#/components/parameters/AskValues"}
+        - {$ref: "#/components/parameters/RepeatNames"}
         - {name: map, in: query, schema: {type: array, items: {type: string}}}
         - {name: ignore, in: query, schema: {type: array, items: {type: string}}}
         - {name: means, in: query, schema: {type: array, items: {type: string}}}
@@ -2040,13 +2044,16 @@ paths:
       tags: [Punches]
       summary: Read a file of punches or timecards
       description: |
-        Records no punch. Call it once for a preview, and again with `confirm`. Then send each of `corrections` to
-        `POST /v1/corrections`, each `punch` to `POST /v1/punches/batch`, and `file.learned` to `POST /v1/import-answers`.
+        Records no punch. Call it once for a preview, and again with `confirm`. Then send `parts` to
+        `POST /v1/imports/parts`, each `punch` to `POST /v1/punches/batch`, and `file.learned` to `POST /v1/import-answers`.
+        An undo needs no `confirm`. A program may instead confirm it, and send each of `corrections` to `POST /v1/corrections`.
         Files and ids are those of `punchclock punches import`.
         For operators and managers of the whole company. A file may be as large as one of the roster, with 20,000 punches.
         `map`, `ignore`, `means`, `sheet` and `date_order` are as in `POST /v1/roster/{kind}`.
       parameters:
         - {name: ask, in: query, description: "1 says that the caller can answer questions, so that an unexplained value stops the import.", schema: {type: integer, enum: [1]}}
+        - {$ref: "#/components/parameters/AskValues"}
+        - {$ref: "#/components/parameters/RepeatNames"}
         - {name: impact, in: query, description: "1 also returns `impact`, and implies `ask`.", schema: {type: integer, enum: [1]}}
         - name: confirm
           in: query
@@ -2149,6 +2156,38 @@ paths:
         "413": {$ref: "#/components/responses/TooLarge"}
         "415": {$ref: "#/components/responses/UnsupportedMedia"}
         "503": {$ref: "#/components/responses/Unavailable"}
+  /v1/imports/parts:
+    post:
+      operationId: carryOutImportParts
+      tags: [Punches]
+      summary: Undo an import, or void the shifts that an import replaces
+      description: |
+        Takes the `parts` of `POST /v1/punch-files` in their order, up to 2,000 parts and 2,000 corrections in one request. A part is
+        stored whole, and only if nobody has voided or restored a punch of that person and those dates since the preview. About 200
+        corrections share a transaction, so after a failure some parts may be stored. Repeat the request then, which stores nothing
+        twice. For operators and managers of the whole company.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [parts]
+              properties:
+                parts: {type: array, items: {$ref: "#/components/schemas/ImportPart"}}
+      responses:
+        "200":
+          description: |
+            An outcome for each part. With `requested`, the days are the caller's own, and another manager must accept the
+            corrections. With `changed`, nothing of the part is stored, so send none of that person's punches, and preview the file again.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [outcomes]
+                properties:
+                  outcomes: {type: array, items: {type: string, enum: [accepted, requested, changed]}}
+        default: {$ref: "#/components/responses/Refused"}
   /v1/imports/impact:
     post:
       operationId: previewPunches
@@ -2665,6 +2704,8 @@ paths:
             scope `read_hours` for it.
           schema: {type: integer, enum: [1]}
         - {name: ask, in: query, description: "1 says that the caller can answer questions, so that an unexplained value stops the import.", schema: {type: integer, enum: [1]}}
+        - {$ref: "#/components/parameters/AskValues"}
+        - {$ref: "#/components/parameters/RepeatNames"}
         - name: map
           in: query
           description: "`COLUMN=HEADER`, once for each column. `#3` is the third column, and an empty header ignores the column."
@@ -4233,6 +4274,18 @@ components:
       required: true
       schema: {type: string, pattern: "^Bearer "}
   parameters:
+    AskValues:
+      name: ask_values
+      in: query
+      description: |
+        1 implies `ask`, and also stops the import at a column that only its values suggest, such as one that says whether a break is
+        paid. Without it, such a column gives a warning.
+      schema: {type: integer, enum: [1]}
+    RepeatNames:
+      name: repeat_names
+      in: query
+      description: 1 gives a row that names nobody to the person above it. `file.unnamed` counts such rows.
+      schema: {type: integer, enum: [1]}
     # A Go client has one namespace for all components, and a schema is called Employee too.
     Employee:
       x-go-name: EmployeeParameter
@@ -4556,6 +4609,17 @@ components:
         periods are compared first, then leave balances, the dates ahead and the closed periods. The comparison stops after about 100,000 days, 1,000 people or 10 seconds.
       required: [days, people, closed_days, checked_days, checked_people, exact]
       properties:
+        paid:
+          type: array
+          description: Only from `POST /v1/imports/impact`. The worked time of each day with proposed clock-ins, with and without the proposal.
+          items:
+            type: object
+            required: [ins, seconds, before_seconds]
+            properties:
+              ins: {type: array, items: {type: string}}
+              seconds: {type: integer}
+              before_seconds: {type: integer}
+              doubtful: {type: boolean, description: "Some of the day's time does not count, or counts on another date."}
         days: {type: integer, description: "The days whose status, marks or hours would change."}
         people: {type: integer}
         closed_days: {type: integer, description: Those of the days that lie in closed periods.}
@@ -4997,6 +5061,7 @@ components:
         outstanding: {type: array, items: {$ref: "#/components/schemas/Source"}}
         more_outstanding: {type: integer}
         may: {$ref: "#/components/schemas/Deeds"}
+        imported: {type: boolean, description: "As in a cell of `/v1/timesheets`."}
         version: {type: string, description: A correction can name this to be refused if the day has changed since.}
     ExplainedPunch:
       allOf:
@@ -5717,6 +5782,57 @@ components:
         redirect_uri: {type: string}
         nonce: {type: string}
         refresh_token: {type: string}
+    ImportPart:
+      type: object
+      description: The corrections of one person. Send it back unchanged.
+      required: [employee]
+      properties:
+        employee: {type: string}
+        from: {type: string, format: date}
+        to: {type: string, format: date}
+        version: {type: string, description: Identifies the person's voids of those dates.}
+        corrections:
+          type: array
+          items:
+            type: object
+            required: [id, employee, op, target, work_date, reason]
+            properties:
+              id: {$ref: "#/components/schemas/PunchID"}
+              employee: {type: string}
+              op: {type: string, enum: [void]}
+              target: {$ref: "#/components/schemas/PunchID"}
+              work_date: {type: string, format: date}
+              reason: {type: string}
+        undone:
+          type: object
+          description: The record to mark as undone once the part is accepted.
+          required: [import, employee]
+          properties:
+            import: {type: string}
+            employee: {type: string}
+    FileWarning:
+      type: object
+      required: [line, code, message]
+      properties:
+        line: {type: integer}
+        code: {type: string}
+        value: {type: string}
+        message: {type: string}
+        hours: {type: number, description: "By how much pay could be wrong, if that is known."}
+        days: {type: number, description: The same for leave.}
+    WarningCause:
+      type: object
+      description: |
+        All warnings with one `code` or `field`, including those beyond the lists. The code `other_total` is divided here: `no_times`
+        is a total without times, and `other_pay` is one that agrees with its times, but not with what the company's rules pay.
+      required: [code, rows, examples, lines]
+      properties:
+        code: {type: string}
+        rows: {type: integer}
+        hours: {type: number}
+        days: {type: number}
+        examples: {type: array, description: The three with the most at stake., items: {$ref: "#/components/schemas/FileWarning"}}
+        lines: {type: array, description: The first 50., items: {type: integer}}
     PunchDetail:
       type: object
       required: [id, kind, at]
@@ -5781,6 +5897,7 @@ components:
               zone: {type: string}
               before: {type: array, items: {$ref: "#/components/schemas/PunchDetail"}}
               after: {type: array, items: {$ref: "#/components/schemas/PunchDetail"}}
+              more_before: {type: integer, description: "How many overlapped punches `before` leaves out, after the first 16."}
               loses_correction: {type: boolean, description: "`replace` voids a punch that a manager has corrected."}
         lacking:
           type: array
@@ -5793,6 +5910,8 @@ components:
               name: {type: string}
               zone: {type: string}
               punches: {type: array, items: {$ref: "#/components/schemas/PunchDetail"}}
+        causes: {type: array, description: "The warnings by their cause, with the most at stake first.", items: {$ref: "#/components/schemas/WarningCause"}}
+        parts: {type: array, description: "The corrections, for `POST /v1/imports/parts`.", items: {$ref: "#/components/schemas/ImportPart"}}
         more_lacking: {type: integer}
         digest: {type: string, description: Send it as `confirm`.}
         impact: {$ref: "#/components/schemas/Impact"}
@@ -7859,6 +7978,7 @@ components:
               fault: {$ref: "#/components/schemas/FileFault"}
         skipped: {type: array, items: {$ref: "#/components/schemas/SkippedLine"}}
         more_warnings: {type: integer, description: Warnings beyond the list.}
+        causes: {type: array, description: "The warnings by their cause, with the most at stake first.", items: {$ref: "#/components/schemas/WarningCause"}}
         dry_run: {type: boolean, description: Nothing was stored.}
         saved_as: {$ref: "#/components/schemas/ShiftsSavedAs"}
         impact: {$ref: "#/components/schemas/Impact"}
@@ -7914,18 +8034,13 @@ components:
           type: array
           description: |
             The first 1,000 lines that are imported although the file speaks against them. `value` depends on the code. It has the
-            hours that the row's times give (`other_total`), a job that seems to be no work (`not_work`), the line of the other row
+            hours that the row will pay, or else that its times give (`other_total`), a job that seems to be no work (`not_work`), the line of the other row
             (`overlap`), the company's longest session (`too_long`), a date of a year ago or more (`too_old`), or the header of a
-            column with dates that is not read (`unused_column`).
-          items:
-            type: object
-            required: [line, code, message]
-            properties:
-              line: {type: integer}
-              code: {type: string}
-              value: {type: string}
-              message: {type: string}
+            column that is not read and has dates (`unused_column`) or may say which breaks are paid (`break_pay`).
+          items: {$ref: "#/components/schemas/FileWarning"}
         more_warnings: {type: integer}
+        uncompared: {type: integer, description: "How many rows' totals were compared only with their times, because no preview covered them."}
+        unnamed: {type: integer, description: How many rows name nobody and stand below one that does. See the parameter `repeat_names`.}
     FileColumn:
       type: object
       required: [column, header, position, by]
@@ -7949,7 +8064,7 @@ components:
           `ambiguous_column`, `unused_column`, `unknown_sheet`, `ambiguous_sheet`, `ambiguous_date_order`.
         - Lines: `long_line`, `bad_quote`, `bad_text`, `field_count`, `repeated_header`, `totals_row`, `damaged_cell`, `bad_date`,
           `repeated_entry`, `unknown_person`, `contradiction`, `unexplained`.
-        - Punches: `needs_terminal`, `bad_value`, `bad_shift`, `repeated_hour`, `future`.
+        - Punches: `needs_terminal`, `bad_value`, `bad_shift`, `repeated_hour`, `future`, `tangled`.
         - iCalendar: `bad_calendar`, `bad_event`, `unsupported_recurrence`.
       required: [code, message]
       properties:

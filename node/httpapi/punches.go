@@ -7,6 +7,7 @@ import (
 
 	"go.opentelemetry.io/otel/trace"
 
+	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/tracing"
 )
@@ -76,6 +77,9 @@ func (a *API) recordOne(c *call, request punch.Request, at time.Time) (punch.Rec
 	}
 	p := punch.Stamped(request, at, string(a.cfg.Region), tracing.TraceID(c.ctx))
 	p.Sender = c.by().Sender(request.Employee)
+	if at.Sub(p.PunchedAt()) > attendance.SentLateAfter {
+		p.Sender = c.by().LateSender(request.Employee)
+	}
 	return a.deps.Recorder.Record(c.ctx, p)
 }
 

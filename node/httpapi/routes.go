@@ -221,6 +221,7 @@ func (a *API) routeTable() []route {
 		},
 		{pattern: "GET /v1/imports", answer: a.listImports, limits: ofPage, priority: asExport},
 		{pattern: "POST /v1/imports", answer: a.rememberImport, limits: ofFile, priority: asExport, deadline: rosterDeadline, travel: idempotent},
+		{pattern: "POST /v1/imports/parts", answer: a.carryOutParts, limits: ofFile, priority: asExport, deadline: rosterDeadline, travel: idempotent},
 		{pattern: "POST /v1/imports/impact", answer: a.previewPunches, limits: ofFile, priority: asExport, deadline: rosterDeadline, travel: idempotent},
 		{pattern: "GET /v1/employees/{employee}/punch-details", answer: a.punchDetails, limits: ofPage},
 

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/files/table"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -77,6 +78,10 @@ func absenceDates(r row) (first, last attendance.Date, err error) {
 	field := "date"
 	if (r.Field("from") != "" && (r.Has("to") || !r.Has("date"))) || (r.Has("from") && r.Field("to") != "") {
 		field = "from" // if a file has from and to, its column date is the date of the request
+	}
+	if text := r.Field(field); table.IsDate(text) && table.IsTime(text) {
+		return 0, 0, punch.InvalidField(field, "is %.64q, which may be the midnight of another time zone; write the date alone, "+
+			"or give the times the columns start_time and end_time", text)
 	}
 	if first, err = date(field, r.Field(field)); err != nil || (field == "date" && r.Field("to") == "") {
 		return first, first, err

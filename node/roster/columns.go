@@ -95,6 +95,7 @@ var schemas = map[Kind]table.Schema{
 				"reason, grund, motivo, 类型")),
 			partColumn, column("hours", table.Text, "stunden, horas, 小时数, 时长(小时)", ""), column("minutes", table.Text, "minuten, minutos, 分钟数", ""),
 			column("id", table.ID, "absence id, leave id", ""), removeColumn, statusColumn, daysColumn, halfDayColumn,
+			{Name: totalHoursColumn, MappedOnly: true},
 			edgeColumn("from_part", "start date breakdown, start date type, half day start"),
 			edgeColumn("to_part", "end date breakdown, end date type, half day end"),
 			timeColumn("start_time", "from time, time from, startzeit, uhrzeit von, hora de inicio, hora inicio, 开始时间"),
@@ -116,7 +117,7 @@ func orByName(s table.Schema) table.Schema {
 		c.When = without("employee")
 		s.Columns = append(s.Columns, c)
 	}
-	return table.Schema{Columns: s.Columns, Check: func(has func(string) bool) error {
+	return table.Schema{Columns: s.Columns, Person: []string{"employee", "name", "first_name", "last_name"}, Check: func(has func(string) bool) error {
 		if !has("employee") && !has("name") && (!has("first_name") || !has("last_name")) {
 			return &table.Error{Column: "employee", Message: "the file needs a column employee or a column name"}
 		}

@@ -25,9 +25,10 @@ var (
 type comparison struct {
 	name        table.NameWitness
 	withdrawals table.Withdrawals
-	unit        table.Witness // of an absence's length
-	quantity    table.Witness // that length, unless the column days has it
-	unitless    bool          // the header of the column days does not say that it counts days
+	unit        table.Witness  // of an absence's length
+	quantity    table.Witness  // that length, unless the column days has it
+	guessed     *guessedLength // may be nil
+	unitless    bool           // the header of the column days does not say that it counts days
 }
 
 func newComparison(kind Kind, r *table.Reader) *comparison {
@@ -50,6 +51,9 @@ func newComparison(kind Kind, r *table.Reader) *comparison {
 // a wrong import is taken back.
 func (c *comparison) apply(r *row, line *table.Row) error {
 	c.takeLength(r, line)
+	if c.guessed != nil {
+		c.guessed.apply(r, line)
+	}
 	err := c.settleLength(r)
 	if r.Field("remove") == "yes" {
 		return nil

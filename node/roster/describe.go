@@ -8,9 +8,6 @@ import (
 	"github.com/punchclock/punchclock/node/zone"
 )
 
-// maxPlanned bounds the changes that a dry run lists. The counts cover all of them.
-const maxPlanned = 100
-
 // describe shows an entry as it was understood, so that a person can check names and dates in a dry run. days is the
 // length of an absence. A PIN is never shown.
 func describe(entry any, days int, loc *time.Location) string {

@@ -98,6 +98,11 @@ func (in Import) table(ctx context.Context, kind Kind, file io.Reader, schema ta
 	in.literalHalves = slices.ContainsFunc(r.Report().Columns, func(m table.Match) bool { return strings.HasSuffix(table.Fold(m.Header), "breakdown") })
 	sorted.timed = kind == Absences && slices.ContainsFunc(r.Report().Columns, func(m table.Match) bool { return m.Column == "from" && m.Header == "开始时间" })
 	compared := newComparison(kind, r)
+	if kind == Absences && compared.unit.Header == "" {
+		if compared.guessed, err = guessLength(r, &opts.Options, sorted.timed); err != nil {
+			return Result{}, fileError(err)
+		}
+	}
 	if in.Change.DryRun {
 		r.AddPreview(previewRows)
 	}

@@ -30,7 +30,7 @@ func (in Import) importHolidays(ctx context.Context, from source) (Result, error
 		return outcomes, err
 	}
 	key := func(h *Holiday) []string { return []string{h.key()} }
-	result, err := importRows(ctx, in, from, one(in.holidays(from)), key, save)
+	result, err := importRows(ctx, in, from, one(in.holidays(from)), key, tallied(save))
 	slices.SortStableFunc(listed, func(a, b attendance.Holiday) int { return cmp.Compare(a.Date, b.Date) })
 	result.Holidays = listed
 	return result, err

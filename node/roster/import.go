@@ -23,10 +23,6 @@ import (
 	"github.com/punchclock/punchclock/node/zone"
 )
 
-// batchSize is the number of entries in a transaction. The transaction blocks the company's folds, which at this size
-// takes some tens of milliseconds.
-const batchSize = 500
-
 // Kind is a kind of entries in a roster. Each kind has its files, and its resource in the API.
 type Kind string
 
@@ -116,6 +112,8 @@ type Result struct {
 	Warnings  []Warning
 	// MoreWarnings counts the warnings beyond MaxWarnings.
 	MoreWarnings int
+	// Causes sums up all warnings, including those beyond MaxWarnings, by their Field.
+	Causes table.Causes
 	// Skipped are entries that need no import, such as a cancelled event.
 	Skipped []Refusal
 	// Report says how a table was understood. It is nil for other input.
@@ -271,14 +269,14 @@ func (in Import) rowsOfKind(ctx context.Context, kind Kind, from source) (Result
 	s := in.Store
 	switch kind {
 	case Employees:
-		return importRows(ctx, in, from, one(in.employees(from.unit)), func(*Employee) []string { return nil }, in.saveEmployees)
+		return importRows(ctx, in, from, one(in.employees(from.unit)), func(*Employee) []string { return nil }, tallied(in.saveEmployees))
 	case Badges:
 		// A badge without a start date also stands for its employee in all past punches.
 		key := func(b *Badge) []string { return join(b.Badge, b.From.UTC().Format(time.RFC3339)) }
-		return importRows(ctx, in, from, one(in.badge), key, s.SaveBadges)
+		return importRows(ctx, in, from, one(in.badge), key, tallied(s.SaveBadges))
 	case Assignments:
 		key := func(a *Assignment) []string { return join(a.Employee, a.From.String(), a.Roster) }
-		return importRows(ctx, in, from, one(in.assignment), key, s.SaveAssignments)
+		return importRows(ctx, in, from, one(in.assignment), key, tallied(s.SaveAssignments))
 	case Holidays:
 		return in.importHolidays(ctx, from)
 	case Absences:
@@ -287,10 +285,10 @@ func (in Import) rowsOfKind(ctx context.Context, kind Kind, from source) (Result
 	case Schedules:
 		parse := func(r row) (attendance.Schedule, error) { return attendance.ParseSchedule(r.text) }
 		key := func(v *attendance.Schedule) []string { return join(v.Name, v.EffectiveFrom.String()) }
-		return importRows(ctx, in, from, one(parse), key, s.SaveSchedules)
+		return importRows(ctx, in, from, one(parse), key, tallied(s.SaveSchedules))
 	case Settings:
 		parse := func(r row) (attendance.Settings, error) { return attendance.ParseSettings(r.text) }
-		return importRows(ctx, in, from, one(parse), func(v *attendance.Settings) []string { return join(v.EffectiveFrom.String()) }, s.SaveSettings)
+		return importRows(ctx, in, from, one(parse), func(v *attendance.Settings) []string { return join(v.EffectiveFrom.String()) }, tallied(s.SaveSettings))
 	default:
 		return Result{}, punch.Errorf(punch.NotFound, "there are no roster records of the kind %s", kind)
 	}

@@ -6,9 +6,9 @@ import (
 	"crypto/sha256"
 	"errors"
 	"fmt"
-	"slices"
 
 	"github.com/punchclock/punchclock/node/internal/files/table"
+	"github.com/punchclock/punchclock/node/internal/files/tally"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -17,22 +17,16 @@ type skipped string
 
 func (s skipped) Error() string { return string(s) }
 
-// importer parses the lines of one source and stores them in batches of about batchSize entries, each in its own
-// transaction. A bad line is refused by its number and does not stop the others. An import is therefore not atomic: after
-// an error the earlier batches stay stored, and the remedy is to import the file again, which leaves them unchanged.
-//
-// A line may give several entries, as a week of leave does. They are stored in the same transaction and counted once.
+// importer parses the lines of one source, and hands their entries to a tally.Loop. A bad line is refused by its number and does not
+// stop the others.
 type importer[T any] struct {
 	Import
-	from   source
-	parse  func(row) ([]T, error)
-	key    func(*T) []string
-	save   func(context.Context, Change, []T) ([]Outcome, error)
-	seen   map[digest]int32 // maps the key of each entry to its line number
-	batch  []T
-	lines  []int // the line number of each entry in the batch
-	sizes  []int // the number of entries of each line in the batch
-	result Result
+	from  source
+	parse func(row) ([]T, error)
+	key   func(*T) []string
+	seen  map[digest]int32 // maps the key of each entry to its line number
+	loop  tally.Loop[T]
+	taken int // lines, including those that wait in the batch
 
 	names   map[Kind][]string    // all known names, once a suggestion has needed them
 	unknown map[reference]string // names that the roster lacks, with their suggestions
@@ -55,18 +49,52 @@ func one[T any](parse func(row) (T, error)) func(row) ([]T, error) {
 	}
 }
 
-func importRows[T any](
-	ctx context.Context, in Import, from source, parse func(row) ([]T, error), key func(*T) []string,
-	save func(context.Context, Change, []T) ([]Outcome, error),
-) (Result, error) {
-	i := &importer[T]{Import: in, from: from, parse: parse, key: key, save: save, seen: make(map[digest]int32)}
+// saver stores a batch of entries.
+type saver[T any] func(context.Context, Change, []T) ([]tally.Outcome, error)
+
+// tallied adapts a method of Store.
+func tallied[T any](save func(context.Context, Change, []T) ([]Outcome, error)) saver[T] {
+	return func(ctx context.Context, c Change, entries []T) ([]tally.Outcome, error) {
+		outcomes, err := save(ctx, c, entries)
+		list := make([]tally.Outcome, len(outcomes))
+		for i, o := range outcomes {
+			list[i] = tally.Outcome{State: tally.State(o.State), Err: o.Err, Warning: o.Warning, Field: o.WarningField}
+		}
+		return list, err
+	}
+}
+
+func importRows[T any](ctx context.Context, in Import, from source, parse func(row) ([]T, error), key func(*T) []string, save saver[T]) (Result, error) {
+	i := &importer[T]{Import: in, from: from, parse: parse, key: key, seen: make(map[digest]int32)}
 	i.names = make(map[Kind][]string)
 	i.unknown = make(map[reference]string)
+	i.loop = tally.Loop[T]{
+		Tally:    &tally.Tally{Unit: from.unit, DryRun: in.Change.DryRun},
+		Save:     func(ctx context.Context, entries []T) ([]tally.Outcome, error) { return i.save(ctx, entries, save) },
+		Describe: func(entries []T) string { return describe(&entries[0], len(entries), in.Zone) },
+		Stored:   i.warnOf,
+	}
 	err := i.read(ctx)
 	in.Progress(from.bytes())
-	slices.SortStableFunc(i.result.Refused, func(a, b Refusal) int { return cmp.Compare(a.Number, b.Number) })
-	slices.SortStableFunc(i.result.Warnings, func(a, b Warning) int { return cmp.Compare(a.Number, b.Number) })
-	return i.result, err
+	return i.result(), err
+}
+
+func (i *importer[T]) result() Result {
+	t := i.loop.Tally
+	t.Sort()
+	r := Result{
+		Read: i.taken, Created: t.Created, Changed: t.Changed, Unchanged: t.Unchanged, MoreWarnings: t.MoreWarnings, Causes: t.Causes, Planned: t.Planned,
+	}
+	for _, line := range t.Refused {
+		r.Refused = append(r.Refused, Refusal{line.Number, line.Err, t.Unit})
+	}
+	for _, line := range t.Skipped {
+		r.Skipped = append(r.Skipped, Refusal{line.Number, line.Err, t.Unit})
+	}
+	for _, w := range t.Warnings {
+		r.Warnings = append(r.Warnings, Warning{Number: w.Line, Field: string(w.Code), Detail: w.Message, Suggestion: w.Suggestion, unit: t.Unit})
+	}
+	return r
 }
 
 // outsidePart reports whether the row with an index lies outside the chosen part of a file. Part 0 is the whole file.
@@ -111,25 +139,25 @@ func (i *importer[T]) read(ctx context.Context) error {
 				_, _ = i.parse(r) // The parser must see every id to refuse a repeated one. The row's own part reports its errors.
 			}
 			continue
-		case len(i.result.Refused) >= table.MaxRefused:
+		case i.loop.IsHopeless():
 			return errors.Join(punch.Errorf(punch.TooLarge, "stopped before %s %d, after %d refusals; correct them and import the file again",
-				i.from.unit, r.number, len(i.result.Refused)), i.flush(ctx))
-		case len(i.batch) >= batchSize:
-			if err := i.flush(ctx); err != nil {
+				i.from.unit, r.number, len(i.loop.Refused)), i.loop.Flush(ctx))
+		case i.loop.IsFull():
+			if err := i.loop.Flush(ctx); err != nil {
 				return err
 			}
 			i.Progress(i.from.bytes())
 		}
-		i.result.Read++
+		i.taken++
 		if err := i.take(r); errors.As(err, new(skipped)) {
-			i.result.Skipped = append(i.result.Skipped, Refusal{r.number, err, i.from.unit})
+			i.loop.Skip(r.number, err)
 		} else if err != nil {
-			i.refuse(r.number, err)
+			i.loop.Refuse(r.number, err)
 		} else if r.warning != nil {
 			i.warnOnce(r.number, *r.warning)
 		}
 	}
-	return i.flush(ctx)
+	return i.loop.Flush(ctx)
 }
 
 // take adds the entries of a line to the batch.
@@ -153,9 +181,7 @@ func (i *importer[T]) take(r row) error {
 	for _, key := range keys {
 		i.seen[digestOf(key)] = int32(r.number)
 	}
-	i.batch = append(i.batch, entries...)
-	i.sizes = append(i.sizes, len(entries))
-	i.lines = append(i.lines, slices.Repeat([]int{r.number}, len(entries))...)
+	i.loop.Add(tally.Item[T]{Lines: []int{r.number}, Entries: entries})
 	return nil
 }
 
@@ -171,57 +197,17 @@ func repeated(entry any, unit string, first int) error {
 	return &table.Error{Code: table.RepeatedEntry, Message: fmt.Sprintf("the same entry is in %s %d already%s", unit, first, advice)}
 }
 
-func (i *importer[T]) refuse(number int, err error) {
-	i.result.Refused = append(i.result.Refused, Refusal{number, err, i.from.unit})
-}
-
-func (i *importer[T]) flush(ctx context.Context) error {
-	if len(i.batch) == 0 {
-		return nil
+// save stores a batch, and says in an error which lines it concerns.
+func (i *importer[T]) save(ctx context.Context, entries []T, save saver[T]) ([]tally.Outcome, error) {
+	batch := i.loop.Batch()
+	first := batch[0].Lines[0]
+	if err := i.findUnknown(ctx, entries); err != nil {
+		return nil, fmt.Errorf("%s %d and later ones are not imported; import them again: %w", i.from.unit, first, err)
 	}
-	if err := i.findUnknown(ctx); err != nil {
-		return fmt.Errorf("%s %d and later ones are not imported; import them again: %w", i.from.unit, i.lines[0], err)
-	}
-	outcomes, err := i.save(ctx, i.Change, i.batch)
+	outcomes, err := save(ctx, i.Change, entries)
 	if err != nil {
-		return fmt.Errorf("%[1]s %[2]d to %[1]s %[3]d may be imported or not, later ones are not; import them again: %[4]w",
-			i.from.unit, i.lines[0], i.lines[len(i.lines)-1], err)
+		return nil, fmt.Errorf("%[1]s %[2]d to %[1]s %[3]d may be imported or not, later ones are not; import them again: %[4]w",
+			i.from.unit, first, batch[len(batch)-1].Lines[0], err)
 	}
-	n := 0
-	for _, size := range i.sizes {
-		i.count(n, outcomes[n:n+size])
-		n += size
-	}
-	i.batch = i.batch[:0]
-	i.lines = i.lines[:0]
-	i.sizes = i.sizes[:0]
-	return nil
-}
-
-// count adds the outcomes of one line to the result. The line's entries begin at index n of the batch.
-func (i *importer[T]) count(n int, outcomes []Outcome) {
-	o := outcomes[0]
-	for _, other := range outcomes[1:] {
-		if other.State != o.State {
-			o.State = Changed
-		}
-		o.Err = cmp.Or(o.Err, other.Err)
-		o.Warning = cmp.Or(o.Warning, other.Warning)
-	}
-	switch {
-	case o.Err != nil:
-		i.refuse(i.lines[n], o.Err)
-		return
-	case o.State == Created:
-		i.result.Created++
-	case o.State == Changed:
-		i.result.Changed++
-	default:
-		i.result.Unchanged++
-	}
-	i.warnOf(n, o)
-	if i.Change.DryRun && o.State != Unchanged && len(i.result.Planned) < maxPlanned {
-		what := describe(&i.batch[n], len(outcomes), i.Zone)
-		i.result.Planned = append(i.result.Planned, fmt.Sprintf("%s %d would be %s: %s", i.from.unit, i.lines[n], o.State, what))
-	}
+	return outcomes, nil
 }

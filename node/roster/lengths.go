@@ -3,9 +3,11 @@ package roster
 import (
 	"context"
 	"fmt"
+	"math"
 	"strings"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/files/tally"
 	"github.com/punchclock/punchclock/node/internal/leave/ledger"
 )
 
@@ -16,25 +18,36 @@ type lengthCheck struct {
 	stated map[Absence]statedLength // by the first entry of each line that is not saved yet
 }
 
+// leastDays is the smallest difference that is reported. Hours that are converted to days differ by less when days differ in length.
+const leastDays = 0.2
+
 type statedLength struct {
 	days    float64
 	entries int
+	advice  string
 }
 
 func (c *lengthCheck) parse(r row) ([]Absence, error) {
 	list, err := c.in.absences(r)
-	days, stated := amount(r.Field("days"))
-	if err != nil || !stated || len(list) < 2 || list[0].Remove || strings.Contains(r.Field("days"), "h") {
+	if err != nil || list[0].Remove || list[0].Part == attendance.SomeMinutes {
 		return list, err
+	}
+	days, stated := amount(r.Field("days"))
+	stated = stated && len(list) > 1 && !strings.Contains(r.Field("days"), "h")
+	if !stated {
+		days, stated = amount(r.Field(comparedDays))
+	}
+	if !stated {
+		return list, nil
 	}
 	// Sickness is usually counted in calendar days. For other kinds, such a count changes the balance.
 	if list[0].Kind != "sick" || days != float64(len(list)) {
-		c.stated[list[0]] = statedLength{days, len(list)}
+		c.stated[list[0]] = statedLength{days, len(list), r.Field(lengthAdvice)}
 	}
 	return list, nil
 }
 
-func (c *lengthCheck) save(ctx context.Context, how Change, list []Absence) ([]Outcome, error) {
+func (c *lengthCheck) save(ctx context.Context, how Change, list []Absence) ([]tally.Outcome, error) {
 	defer clear(c.stated)
 	var firsts []int
 	var stretches []ledger.Stretch
@@ -58,13 +71,15 @@ func (c *lengthCheck) save(ctx context.Context, how Change, list []Absence) ([]O
 		}
 	}
 
-	outcomes, err := c.in.Store.SaveAbsences(ctx, how, list)
+	outcomes, err := tallied(c.in.Store.SaveAbsences)(ctx, how, list)
 	for n := 0; err == nil && n < len(counted); n++ {
-		if stated := c.stated[list[firsts[n]]].days; counted[n] != stated {
+		stated := c.stated[list[firsts[n]]]
+		if gap := math.Abs(counted[n] - stated.days); gap >= leastDays {
 			o := &outcomes[firsts[n]]
-			difference := fmt.Sprintf("says %v days, but its dates cover %v of the person's working days, and those count", stated, counted[n])
+			difference := fmt.Sprintf("says %.4g days, but its dates cover %v of the person's working days, and those count%s", stated.days, counted[n], stated.advice)
 			o.Warning = strings.TrimSuffix(difference+"; it also "+o.Warning, "; it also ")
-			o.WarningField = "days"
+			o.Field = "days"
+			o.Days = gap
 		}
 	}
 	return outcomes, err

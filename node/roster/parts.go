@@ -24,10 +24,16 @@ func timeColumn(name, usual string) table.Column {
 	return table.Column{Name: name, Words: words(usual), Type: table.Time, Values: partColumn.Values, When: without("part")}
 }
 
-// splitMoments moves the time or the half of the day from the cells from and to into the columns for them. Chinese lists of
-// leave have both in one cell, under the headers 开始时间 and 结束时间 (start and end time). Under other headers such a cell
-// stays refused, because it may be a midnight that was converted to another zone.
-func splitMoments(c cells) cells {
+// splitMoments moves the time or the half of the day from the cells from and to into the columns for them. timed says that their
+// headers announce times, as 开始时间 and 结束时间 do. Otherwise times that may be a midnight that was converted to another zone stay
+// where they are, and their row is refused.
+func splitMoments(c cells, timed bool) cells {
+	if !timed && !hasTimesOfDay(c) {
+		return c
+	}
+	if from := c.Field("from"); !timed && !table.IsTime(from) {
+		c = editedCells{c, "start_time", from + " 00:00:00"}
+	}
 	halves := map[string]attendance.Part{"上午": attendance.FirstHalf, "下午": attendance.SecondHalf}
 	for _, edge := range []struct{ date, clock, part string }{{"from", "start_time", "from_part"}, {"to", "end_time", "to_part"}} {
 		text := c.Field(edge.date)
@@ -44,6 +50,26 @@ func splitMoments(c cells) cells {
 		}
 	}
 	return c
+}
+
+// hasTimesOfDay reports whether the cells from and to say when an absence begins and ends. A midnight in another zone gives both about
+// the same time of day instead, and may have moved the dates too.
+func hasTimesOfDay(c cells) bool {
+	from, fromErr := time.Parse(time.DateTime, c.Field("from"))
+	if fromErr != nil {
+		from, fromErr = time.Parse(time.DateOnly, c.Field("from"))
+	}
+	to, toErr := time.Parse(time.DateTime, c.Field("to"))
+	if fromErr != nil || toErr != nil || c.Field("start_time")+c.Field("end_time")+c.Field("part") != "" {
+		return false
+	}
+	const day = 24 * time.Hour
+	length := to.Sub(from)
+	if from.Truncate(day).Equal(to.Truncate(day)) {
+		return length > 0
+	}
+	fromMidnight := from.Equal(from.Truncate(day))
+	return fromMidnight || (length-length.Round(day)).Abs() > time.Hour // the clocks may have changed in between
 }
 
 // edges returns the parts of an absence's first and last date. Most programs write when the absence begins and ends, so
@@ -100,7 +126,7 @@ func checkHalves(r row, dates int, first, last attendance.Part) error {
 
 // amount reads the number in "0,5" or "4 hours".
 func amount(s string) (float64, bool) {
-	number, _, _ := strings.Cut(strings.TrimSuffix(s, "天"), " ")
+	number, _, _ := strings.Cut(strings.TrimSuffix(table.PlainDigits(s), "天"), " ")
 	n, err := strconv.ParseFloat(strings.Replace(number, ",", ".", 1), 64)
 	return n, err == nil
 }

@@ -34,7 +34,7 @@ func checkLength(r row, dates int, part attendance.Part) error {
 	if half := r.Field("half_day"); !partGiven && half != "" && half != "no" && half != "full" {
 		return punch.InvalidField("half_day", "%s", ownLine)
 	}
-	days := cmp.Or(r.Field("days"), "1")
+	days := cmp.Or(table.PlainDigits(r.Field("days")), "1")
 	if m := wholeDays.FindStringSubmatch(days); m != nil {
 		if n, err := strconv.Atoi(m[1]); err != nil || n > dates {
 			return punch.InvalidField("days", "is %.64q, but the dates cover %d; put the last day in the column to, or ignore the column with --map days=", days, dates)

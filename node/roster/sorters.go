@@ -78,7 +78,7 @@ func unlessEnded(r *table.Reader, column string) func(*table.Row) bool {
 
 func (in Import) employeeSorters(r *table.Reader) []table.Sorter {
 	sorters := []table.Sorter{{
-		Topic: employmentTopic, What: "who is still employed", Usual: meansEmployed, Opposite: meansLeft, ByShape: true,
+		Topic: employmentTopic, What: "who is still employed", Usual: meansEmployed, Opposite: meansLeft,
 		Meanings: []table.Meaning{
 			{Name: meansEmployed, Words: slices.Concat(activeWords, words("current, currently employed, still employed, beschäftigt, 在职"))},
 			{Name: meansLeft, Words: slices.Concat(idleWords, words("terminated, termed, leaver, former, resigned, dismissed, separated, "+
@@ -118,7 +118,7 @@ func (in Import) employeeSorters(r *table.Reader) []table.Sorter {
 // statusSorter tells the rows that are in force from those that were never approved or have been withdrawn.
 func statusSorter(topic, what string, void ...string) table.Sorter {
 	return table.Sorter{
-		Topic: topic, What: what, Usual: meansImport, Opposite: meansSkip, ByShape: true,
+		Topic: topic, What: what, Usual: meansImport, Opposite: meansSkip,
 		Meanings: []table.Meaning{
 			{Name: meansImport, Words: slices.Concat(validWords, activeWords)}, {Name: meansSkip, Words: slices.Concat(voidWords, void)},
 		},
@@ -200,7 +200,7 @@ func (in Import) holidaySorters(r *table.Reader) []table.Sorter {
 	}
 	isLocal := table.HasWord(local...)
 	place := table.Sorter{
-		Topic: holidayPlaceTopic + in.calendar, What: "where each holiday applies", Usual: meansImport, Column: "region", ByShape: true,
+		Topic: holidayPlaceTopic + in.calendar, What: "where each holiday applies", Usual: meansImport, Column: "region",
 		Doubt:    table.DoubtAll,
 		Meanings: []table.Meaning{{Name: meansImport}, {Name: meansSkip}},
 		Headers: words("region, state, states, province, county, counties, country, canton, kanton, territor, jurisdiction, subdivision, " +

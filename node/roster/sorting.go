@@ -135,8 +135,8 @@ func (s *sortedRows) apply(r *row, line *table.Row) error {
 		if meaning == meansWorked {
 			return nil
 		}
-	case s.timed:
-		r.cells = splitMoments(r.cells)
+	case s.kind == Absences:
+		r.cells = splitMoments(r.cells, s.timed)
 	case s.kind == Badges && r.Field("to") != "":
 		return nil // a lost badge still accounts for the punches until its last day
 	}

@@ -8,11 +8,13 @@ import (
 	"slices"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/files/table"
+	"github.com/punchclock/punchclock/node/internal/files/tally"
 	"github.com/punchclock/punchclock/node/internal/people/names"
 )
 
 // MaxWarnings bounds the warnings that a Result lists. Further ones are only counted.
-const MaxWarnings = 1000
+const MaxWarnings = tally.MaxWarnings
 
 // maxSuggestions bounds the unknown names of an import that get a suggestion, since each is compared with all known ones.
 const maxSuggestions = 100
@@ -79,7 +81,7 @@ func referencesOf(entry any) (list []reference) {
 
 // findUnknown notes the names in the batch that the roster lacks. It reads all names of a kind only when it needs a
 // suggestion, so a correct request stays cheap in a large company.
-func (i *importer[T]) findUnknown(ctx context.Context) error {
+func (i *importer[T]) findUnknown(ctx context.Context, batch []T) error {
 	store, ok := i.Store.(NameStore)
 	if !ok {
 		return nil
@@ -88,8 +90,8 @@ func (i *importer[T]) findUnknown(ctx context.Context) error {
 	// dropped is looked up again when it recurs.
 	maps.DeleteFunc(i.unknown, func(_ reference, suggestion string) bool { return suggestion == "" && len(i.unknown) > MaxWarnings })
 	wanted := make(map[Kind][]string)
-	for n := range i.batch {
-		for _, r := range referencesOf(&i.batch[n]) {
+	for n := range batch {
+		for _, r := range referencesOf(&batch[n]) {
 			if _, noted := i.unknown[r]; !noted && !slices.Contains(wanted[r.kind], r.name) {
 				wanted[r.kind] = append(wanted[r.kind], r.name)
 			}
@@ -129,9 +131,10 @@ func (i *importer[T]) noteUnknown(kind Kind, missing []string) {
 	}
 }
 
-// warnOf adds the warnings about entry n of the batch.
-func (i *importer[T]) warnOf(n int, o Outcome) {
-	for _, r := range referencesOf(&i.batch[n]) {
+// warnOf adds the warnings about a line that is stored.
+func (i *importer[T]) warnOf(item tally.Item[T], o tally.Outcome) {
+	line := item.Lines[0]
+	for _, r := range referencesOf(&item.Entries[0]) {
 		suggestion, unknown := i.unknown[r]
 		if !unknown {
 			continue
@@ -141,10 +144,10 @@ func (i *importer[T]) warnOf(n int, o Outcome) {
 		if suggestion != "" {
 			detail += fmt.Sprintf("; did you mean %q?", suggestion)
 		}
-		i.warn(Warning{Number: i.lines[n], Field: text.field, Detail: detail, Suggestion: suggestion})
+		i.warn(Warning{Number: line, Field: text.field, Detail: detail, Suggestion: suggestion})
 	}
 	if o.Warning != "" {
-		i.warn(Warning{Number: i.lines[n], Field: cmp.Or(o.WarningField, "date"), Detail: "this entry " + o.Warning})
+		i.loop.Warn(o.Doubt(line, "this entry"))
 	}
 }
 
@@ -158,10 +161,7 @@ func (i *importer[T]) warnOnce(number int, w Warning) {
 }
 
 func (i *importer[T]) warn(w Warning) {
-	if len(i.result.Warnings) == MaxWarnings {
-		i.result.MoreWarnings++
-		return
-	}
-	w.unit = i.from.unit
-	i.result.Warnings = append(i.result.Warnings, w)
+	i.loop.Warn(tally.Warning{
+		Warning: table.Warning{Line: w.Number, Code: table.Code(w.Field), Value: w.Suggestion, Message: w.Detail}, Suggestion: w.Suggestion,
+	})
 }

@@ -35,7 +35,7 @@ func Open(ctx context.Context, content []byte, cfg Config, opts table.Options) (
 // OpenFile is like Open for a file that is not in memory. It passes over the file several times, because the layout must be
 // known before the first punch. A Reader streams ATTLOG files and UTF-8 tables, and keeps the text of other tables.
 func OpenFile(ctx context.Context, file *io.SectionReader, cfg Config, opts table.Options) (*Reader, error) {
-	forTable := len(opts.Map) > 0 || len(opts.Ignore) > 0 || len(opts.Means) > 0 || opts.Sheet != ""
+	forTable := len(opts.Map) > 0 || len(opts.Ignore) > 0 || len(opts.Means) > 0 || opts.Sheet != "" || opts.RepeatNames
 	switch {
 	case cfg.Format == CSV:
 		return newTableReader(ctx, file, cfg, opts)

@@ -17,16 +17,19 @@ import (
 	"github.com/punchclock/punchclock/node/punch"
 )
 
+var personColumns = []string{"employee", "user", "name", "last_name", "first_name", "payroll_id"}
+
 var punchSchema = table.Schema{
 	Columns: slices.Concat([]table.Column{
 		{Name: "employee", Type: table.ID, Words: employeeHeaders},
 		{Name: "user", Type: table.ID, Words: userHeaders},
 		{Name: "date", Type: table.Date, Words: words("Punch Date, Fecha, Datum, 日期, 打卡日期"), Fallback: words("考勤日期")},
-		{Name: "time", Type: table.Time, Words: timeHeaders, Fallback: words("时间, 考勤时间")},
+		{Name: "time", Type: table.Time, Several: true, Words: timeHeaders, Fallback: words("时间, 考勤时间")},
 		{Name: "kind", When: onePerRow, Words: kindHeaders, Fallback: words("Status, Type, Event, Action, Estado, Tipo, Evento, Art, Typ, Buchung, 类型")},
 		{Name: "verify", Words: words("Mode")},
 		{Name: "note", FreeText: true, Fallback: words("Notes, Comment, Nota, Comentario, Notiz, Bemerkung, 备注")},
 	}, table.TimecardColumns, []table.Column{{Name: "id", When: onePerRow}}),
+	Person: personColumns,
 	Check: func(has func(string) bool) error {
 		switch missing := table.TimecardMissing(has); {
 		case !has("time") && !has("in"):
@@ -35,7 +38,7 @@ var punchSchema = table.Schema{
 			return &table.Error{Column: missing, Message: "the column " + missing + " is missing"}
 		case has("out") && (has("kind") || has("id")):
 			return errors.New("the columns kind and id need one punch in each row, and so exclude the column out")
-		case !slices.ContainsFunc([]string{"employee", "user", "name", "last_name", "first_name", "payroll_id"}, has):
+		case !slices.ContainsFunc(personColumns, has):
 			return errors.New("one of the columns employee and user is needed, or name")
 		}
 		return nil
@@ -104,6 +107,11 @@ func openRows(ctx context.Context, file *io.SectionReader, opts table.Options) (
 		opts.DateOrder = table.MDY
 		return table.Open(ctx, fromStart(file), punchSchema, opts)
 	}
+	if e, ok := errors.AsType[*table.Error](err); ok && e.Code == table.MissingColumn {
+		if timed, err := openTimesInDates(ctx, file, opts, e.Candidates); timed != nil || err != nil {
+			return timed, err
+		}
+	}
 	if e, ok := errors.AsType[*table.Error](err); ok && e.Code == table.AmbiguousSheet {
 		// If several sheets fit, a sheet of single punches with ids wins over the daily summaries beside it. Releases
 		// that do not read timecards choose that sheet too.
@@ -134,12 +142,15 @@ func (t *punchTable) examine(ctx context.Context, order table.DateOrder) error {
 		t.card.Undoing = people.Undoing
 	}
 	t.name = t.NameWitness()
-	t.totals = t.Totals()
 	t.activities = t.Activities()
 	if !t.card.Undoing {
 		t.withdrawals = t.Withdrawals()
 	}
 	t.survey(ctx)
+	t.totals = t.Totals(&t.card.Sample)
+	if people, ok := t.people.(*table.TimecardPeople); ok && people.Totals != nil {
+		people.Totals(t.totals)
+	}
 
 	if err := ctx.Err(); err != nil {
 		return err
@@ -174,6 +185,9 @@ func (t *punchTable) sort(ctx context.Context) error {
 			}
 			return know(value)
 		}
+	}
+	if (t.Has("break_start") || t.Has("break_length")) && !t.Has("break_type") {
+		sorters = append(sorters, table.GuessedBreakPay())
 	}
 	for i := 0; t.card.Undoing && i < len(sorters); i++ {
 		sorters[i].Doubt = table.DoubtNone // an earlier release may have recorded those rows

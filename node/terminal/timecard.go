@@ -157,7 +157,7 @@ func (t *punchTable) compare(row *table.Row, punches []Punch) {
 		t.totals.Skip(row)
 		return
 	}
-	t.activities.Check(row)
+	t.activities.Check(row, punches[len(punches)-1].At.Sub(punches[0].At))
 	if slices.ContainsFunc(punches, func(p Punch) bool { return p.Kind == punch.In || p.Kind == punch.Out }) {
 		t.totals.Begin(row, punches[0].Employee, punches[0].At)
 	}

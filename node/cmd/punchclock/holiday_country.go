@@ -239,6 +239,7 @@ func (c *holidayCountry) add(ctx context.Context, out io.Writer, in roster.Impor
 		return err
 	}
 	result, err := in.CSV(ctx, roster.Holidays, &file)
+	result.Causes = nil
 	result.Warnings = nil // they would be about an unused calendar, which putInEffect explains
 	fmt.Fprintln(out, &result)
 	return firstRefusal(&result, err)

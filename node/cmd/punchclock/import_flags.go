@@ -13,19 +13,20 @@ import (
 
 // importFlags are the flags of every command that imports a table.
 type importFlags struct {
-	Map       []string `help:"Say which header holds a column, as in --map 'name=Known as'. '#3' is the third column, and an empty header leaves the column out. Repeat it for each column." placeholder:"COLUMN=HEADER" sep:"none"`
-	Ignore    []string `help:"Leave out a column of the file, by header or as '#3'. Repeat it for each column." placeholder:"HEADER" sep:"none"`
-	Means     []string `help:"Say what a value means in a column that sorts the rows into kinds, as in --means 'Status:T=left'. The value * stands for all that are not understood. The company remembers the answer. Repeat it for each value." placeholder:"HEADER:VALUE=MEANING" sep:"none"`
-	Sheet     string   `help:"Sheet of a workbook, by name or number. Needed only if several sheets have the columns."`
-	DateOrder string   `help:"Order of day, month and year in dates such as 01/02/2026: dmy, mdy or ymd. Needed only if the dates in the file are ambiguous." placeholder:"ORDER"`
-	DryRun    bool     `help:"Show how the file is understood and what it would do to people's hours, shifts and balances, and store nothing."`
+	Map         []string `help:"Say which header holds a column, as in --map 'name=Known as'. '#3' is the third column, and an empty header leaves the column out. Repeat it for each column." placeholder:"COLUMN=HEADER" sep:"none"`
+	Ignore      []string `help:"Leave out a column of the file, by header or as '#3'. Repeat it for each column." placeholder:"HEADER" sep:"none"`
+	Means       []string `help:"Say what a value means in a column that sorts the rows into kinds, as in --means 'Status:T=left'. The value * stands for all that are not understood. The company remembers the answer. Repeat it for each value." placeholder:"HEADER:VALUE=MEANING" sep:"none"`
+	Sheet       string   `help:"Sheet of a workbook, by name or number. Needed only if several sheets have the columns."`
+	DateOrder   string   `help:"Order of day, month and year in dates such as 01/02/2026: dmy, mdy or ymd. Needed only if the dates in the file are ambiguous." placeholder:"ORDER"`
+	RepeatNames bool     `help:"Give each row that names nobody to the person above it, as in a sheet with merged cells. Check first that the file has no shifts that nobody has taken."`
+	DryRun      bool     `help:"Show how the file is understood and what it would do to people's hours, shifts and balances, and store nothing."`
 }
 
 func (f *importFlags) options() (table.Options, error) {
 	columns, err := table.ParseMap(f.Map)
 	return table.Options{
 		Map: columns, Ignore: f.Ignore, Means: f.Means, Sheet: f.Sheet, DateOrder: table.DateOrder(strings.ToLower(f.DateOrder)),
-		Ask: f.DryRun || term.IsTerminal(int(os.Stderr.Fd())),
+		Ask: f.DryRun || term.IsTerminal(int(os.Stderr.Fd())), RepeatNames: f.RepeatNames,
 	}, err
 }
 

@@ -173,8 +173,10 @@ type punchImport struct {
 	recorded, refused    int
 	overlaps, besideLive int
 	undecided            int // punches whose corrections are only requests
-	replayed             punchfile.Spool
-	newest               time.Time // the latest time among the punches sent so far
+	// requested is nil until sendParts has stored corrections, and then has the people for whom those are only requests.
+	requested map[string]bool
+	replayed  punchfile.Spool
+	newest    time.Time // the latest time among the punches sent so far
 }
 
 // carryOut compares a file with earlier imports, and then shows or does what the flags ask for.
@@ -185,14 +187,17 @@ func (in *punchImport) carryOut(ctx context.Context, file *punchfile.File) error
 	}
 	plan := cmp.Or(compared, file.Uncompared())
 	defer plan.Close()
+	in.showEffect(ctx, file, compared)
 	switch {
 	case plan.Stops():
 		return fmt.Errorf("nothing was changed, because %d shifts overlap different ones that were imported earlier; "+
 			"add --replace to replace those, or take the earlier file back with --undo", plan.Overlaps)
+	case !in.dryRun && in.mode == undo.Undo:
+		if err = in.sendParts(ctx, plan); err == nil && in.requested == nil {
+			err = in.keepRecords(ctx, plan)
+		}
 	case !in.dryRun:
 		err = in.keepRecords(ctx, plan)
-	case compared != nil && !file.IsEmpty():
-		in.showEffect(ctx, plan)
 	}
 	if err != nil {
 		return err

@@ -82,7 +82,7 @@ func describeFile(out io.Writer, f *punchfile.File) {
 		fmt.Fprintf(out, "line %d skipped: the header\n", f.Header)
 	}
 	if f.Report != nil {
-		fmt.Fprintln(out, f.Report)
+		fmt.Fprintln(out, f.Report.Reading())
 		if !f.Has("kind") && !f.IsTimecard() {
 			fmt.Fprintln(out, "no column says in or out, so every punch is auto; if there is one, name it with --map 'kind=HEADER'")
 		}

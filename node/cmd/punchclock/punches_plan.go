@@ -48,7 +48,7 @@ func (in *punchImport) show(found undo.Comparison) {
 	for _, o := range found.Overlaps {
 		in.overlaps++
 		if in.each || in.overlaps <= table.MaxRefused {
-			fmt.Fprintf(in.out, "line %d: %s\n  imported: %s\n  file:     %s\n", o.Line, o.Employee, outlineShift(o.Before), outlineShift(o.After))
+			fmt.Fprintf(in.out, "line %d: %s\n  imported: %s\n  file:     %s\n", o.Line, o.Employee, outlineShift(o.Before)+andMore(o.MoreBefore), outlineShift(o.After))
 		}
 		if o.LosesCorrection {
 			fmt.Fprintf(os.Stderr, "warning: line %d replaces a punch that a manager has corrected, so that correction is lost with it\n", o.Line)
@@ -76,6 +76,13 @@ func (in *punchImport) showLacking(plan *punchfile.Plan) {
 	}
 }
 
+func andMore(punches int) string {
+	if punches == 0 {
+		return ""
+	}
+	return fmt.Sprintf(", and %d more", punches)
+}
+
 func outlineShift(punches []undo.Stored) string {
 	if len(punches) == 0 {
 		return "not work"
@@ -98,8 +105,32 @@ func outlineShift(punches []undo.Stored) string {
 	return strings.Join(parts, ", ")
 }
 
-// showEffect prints what a plan would do to people's hours. The node folds the days, some people in each request.
-func (in *punchImport) showEffect(ctx context.Context, plan *punchfile.Plan) {
+// showEffect prints the warnings about a file's rows, whose totals it compares with what they will pay. In a dry run it also prints
+// that effect. plan is nil if the file has not been compared.
+func (in *punchImport) showEffect(ctx context.Context, f *punchfile.File, plan *punchfile.Plan) {
+	impact := new(effect.Impact)
+	var err error
+	previews := plan != nil && !plan.Stops() && !f.IsEmpty() && (in.dryRun || f.StatesTotals())
+	if previews {
+		impact, err = in.effectOf(ctx, plan)
+	}
+	f.CompareTotals(impact.Paid)
+	if f.Report != nil {
+		for _, note := range f.Report.WarningNotes() {
+			fmt.Fprintln(in.out, note)
+		}
+	}
+	switch {
+	case !previews || !in.dryRun:
+	case err != nil:
+		fmt.Fprintf(os.Stderr, "warning: the effect on people's hours cannot be shown, which needs nodes that are newer than release 0.5: %v\n", err)
+	default:
+		fmt.Fprintln(in.out, impact)
+	}
+}
+
+// effectOf returns what a plan would do to people's hours. The node folds the days, some people in each request.
+func (in *punchImport) effectOf(ctx context.Context, plan *punchfile.Plan) (*effect.Impact, error) {
 	total := effect.Impact{Exact: true}
 	var proposal punchfile.Proposal
 	send := func() error {
@@ -129,11 +160,7 @@ func (in *punchImport) showEffect(ctx context.Context, plan *punchfile.Plan) {
 	if err == nil {
 		err = send()
 	}
-	if err != nil {
-		fmt.Fprintf(os.Stderr, "warning: the effect on people's hours cannot be shown, which needs nodes that are newer than release 0.5: %v\n", err)
-		return
-	}
-	fmt.Fprintln(in.out, &total)
+	return &total, err
 }
 
 // keepRecords stores what the import is about to do, so that --undo can tell its punches from those of other imports.

@@ -106,7 +106,11 @@ func (s *service) Voids(ctx context.Context, from, to attendance.Date, into *und
 
 // Imports implements punchfile.Source. Nodes of release 0.5 keep no records.
 func (s *service) Imports(ctx context.Context, from, to attendance.Date) (records []*undo.Record, err error) {
-	err = s.eachPage(ctx, "/v1/imports", between(from, to), "after", func(p *storedPage) { records = append(records, p.Records...) })
+	err = s.eachPage(ctx, "/v1/imports", between(from, to), "after", func(p *storedPage) {
+		for _, r := range p.Records {
+			records = append(records, r.Near(from, to))
+		}
+	})
 	if refusedWith(err, punch.NotFound) {
 		return nil, nil
 	}

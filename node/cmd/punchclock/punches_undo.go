@@ -24,14 +24,16 @@ const (
 	correctionWaits // its correction is only a request, which another manager must decide
 )
 
-// apply sends the corrections of a step, unless this is a dry run.
+// apply sends the corrections of a step, unless this is a dry run, or sendParts has sent them.
 func (in *punchImport) apply(ctx context.Context, step undo.Step) (correctionOutcome, error) {
 	switch {
 	case step.Waits:
 		return correctionWaits, nil
 	case len(step.Corrections) == 0:
 		return neededNoCorrection, nil
-	case in.dryRun:
+	case in.requested[step.Corrections[0].Employee]:
+		return correctionWaits, nil
+	case in.dryRun, in.requested != nil:
 		return corrected, nil
 	}
 	outcome := corrected
@@ -67,7 +69,13 @@ func (in *punchImport) supersede(ctx context.Context, plan *punchfile.Plan) erro
 	if plan.Overlaps == 0 {
 		return nil
 	}
+	if !in.dryRun {
+		if err := in.sendParts(ctx, plan, punchfile.Supersede); err != nil {
+			return err
+		}
+	}
 	counts, err := in.applyAll(ctx, plan, punchfile.Supersede)
+	in.requested = nil // The corrections that follow the punches are sent one by one.
 	switch {
 	case err != nil:
 		return unfinished("--replace stopped before it recorded the new punches", err)

@@ -7,6 +7,7 @@ import (
 	"os"
 	"runtime/debug"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/go-json-experiment/json"
@@ -165,8 +166,12 @@ func (c *rostering) save(
 	for _, refused := range slices.Concat(result.Skipped, result.Refused) {
 		fmt.Fprintln(os.Stderr, refused)
 	}
-	for _, warning := range result.Warnings {
-		fmt.Fprintln(os.Stderr, warning)
+	unit := "line"
+	if len(result.Warnings) > 0 {
+		unit, _, _ = strings.Cut(result.Warnings[0].String(), " ")
+	}
+	for _, note := range result.Causes.Notes(unit) {
+		fmt.Fprintln(os.Stderr, note)
 	}
 	if err == nil {
 		err = preview(out)

@@ -4,6 +4,7 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/auth"
 	"github.com/punchclock/punchclock/node/internal/access/apikey"
+	"github.com/punchclock/punchclock/node/internal/access/bearer"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -34,6 +35,17 @@ func (a Actor) Sender(employee string) punch.Sender {
 		role = auth.Kiosk
 	}
 	return punch.Sender{Role: string(role), Subject: a.Subject}
+}
+
+// LateSender is Sender for a punch that arrives long after its time. A manager may send anyone's punch, so the subject then says
+// whether she could have made the same entry as a correction.
+func (a Actor) LateSender(employee string) punch.Sender {
+	sender := a.Sender(employee)
+	if sender.Role == string(auth.Manager) && !a.Is(employee) {
+		limited := a.Reach(auth.MakeCorrection) != auth.Company
+		sender.Subject = bearer.LateSender(sender.Subject, a.Person(), limited, Select(a.Team).Teams)
+	}
+	return sender
 }
 
 // BackDates reports whether the actor is a manager who has sent someone else's punch long after its time.

@@ -44,7 +44,7 @@ var _ = []Change{
 	Employee{}, Handover{}, Pattern{}, Shifts{}, LeaveRequest{}, LeaveDecision{}, Allowances{}, BalanceEntry{}, Company{}, Rules(nil),
 	Drafts{}, Publication{}, WorkLimits{}, RotaOptions{}, ShiftOffer{}, OpenShift{}, OfferWithdrawal{}, ShiftClaim{}, ClaimDecision{},
 	Correction{}, CorrectionDecision{}, Period{}, Roles{}, Layout{}, CompanyZone(""), SignOff{}, SignOffWithdrawal{},
-	TimeDecision{},
+	TimeDecision{}, ImportParts{},
 }
 
 // Request says who makes a change, to which company, and with which options. If Today is zero, an import may change any
@@ -74,6 +74,8 @@ func (r *Request) Needs(c Change) (Needs, error) {
 		} else if r.Seen != "" {
 			n.Days = []timesheet.DayKey{c.day()}
 		}
+	case ImportParts:
+		n.OpenRequestsOf = new(r.By.Person()) // Only the corrections of her own days become requests.
 	case CorrectionDecision:
 		n.WithoutSettings = r.By.Person() == ""
 		n.Corrected = r.By.Reach(auth.DecideRequest) == auth.Team
@@ -97,7 +99,7 @@ func actionOf(c Change) auth.Action {
 		return auth.MakeCorrection
 	case LeaveRequest, LeaveDecision, ShiftOffer, OfferWithdrawal, ShiftClaim, Correction:
 		return auth.RequestCorrection
-	case CorrectionDecision, TimeDecision, SignOff, SignOffWithdrawal:
+	case CorrectionDecision, TimeDecision, ImportParts, SignOff, SignOffWithdrawal:
 		return auth.DecideRequest
 	case Period:
 		return auth.ClosePeriods

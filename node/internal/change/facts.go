@@ -77,6 +77,7 @@ type Needs struct {
 	Corrected      bool               // asks for the record of the employee whom Correction concerns
 	Targets        *attendance.ID     // asks for this correction, and for all corrections that it cancels or revives
 	OpenRequestsOf *string            // asks how many of this employee's corrections are undecided
+	Voids          []timesheet.Span   // asks for the voids among these people's corrections of these dates
 	Days           []timesheet.DayKey // asks for all that a fold of these days reads
 
 	// Pay periods.

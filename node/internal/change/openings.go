@@ -22,7 +22,9 @@ type OpeningBalance struct {
 	Unit           string // "days", "hours", or empty for the unit in which the kind is kept
 	Balance        float64
 	// Booked is the leave on later dates that Balance has deducted. It is added back, because its absences deduct it again.
-	Booked  float64
+	Booked float64
+	// Granted is what the file's other figures show the year to have granted so far, or 0. It is only compared.
+	Granted float64
 	Carried float64         // the part of Balance that expires
 	Expires attendance.Date // zero for the date that the rule gives
 	// Allowance, if it is set and differs from the one on Date, becomes the person's own from the leave year of Date.
@@ -160,6 +162,10 @@ func (d *decision) doubtOpening(o *OpeningBalance, unit string, account *leave.A
 	year := years.YearOf(o.Date)
 	rule, _ := account.Rule(o.Kind, year)
 	next, _ := account.Rule(o.Kind, year+1)
+	if early, toCome := earnedTooEarly(o, rule, years); early {
+		doubt("accrual", "is more than the year can have earned by then, and the later months add %.6g; "+
+			"if the balance includes those, deduct them, or let the rule grant the year's leave in advance", toCome)
+	}
 	// If a balance's year is over, or ends within a week of its date, there is no time to use it. Its sender then expects it
 	// to be carried over.
 	const daysInWeek = 7
@@ -176,6 +182,26 @@ func (d *decision) doubtOpening(o *OpeningBalance, unit string, account *leave.A
 		doubt("unit", "is read as days, because the file names no unit; if it is hours, add a column Unit")
 	}
 	return found
+}
+
+// earnedTooEarly reports whether a balance seems to include the months to come of leave that is earned month by month, and returns how
+// much those earn.
+func earnedTooEarly(o *OpeningBalance, rule leave.Rule, years leave.YearStart) (early bool, toCome float64) {
+	year := years.YearOf(o.Date)
+	allowance := *cmp.Or(o.Allowance, new(rule.Value()))
+	first := years.Last(year-1) + 1
+	const months = 12
+	begun := 0 // The month of the balance may be included in it.
+	for begun < months && !first.Time().AddDate(0, begun, 0).After(o.Date.Time()) {
+		begun++
+	}
+	earned := allowance * float64(begun) / months
+	ended := begun
+	if !first.Time().AddDate(0, begun, -1).Equal(o.Date.Time()) {
+		ended--
+	}
+	own := max(o.Balance+o.Booked-o.Carried, o.Granted)
+	return rule.Accrual == leave.Monthly && begun < months && own > earned+0.05, ledger.Round(allowance * float64(months-ended) / months)
 }
 
 // lastDayOf returns the last day of a person's employment, or zero if none is known.

@@ -1,6 +1,9 @@
 package change
 
 import (
+	"cmp"
+	"fmt"
+
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/rota"
 	"github.com/punchclock/punchclock/node/roster"
@@ -11,7 +14,7 @@ import (
 type Assignments []roster.Assignment
 
 func (list Assignments) needs() (Needs, error) {
-	n := Needs{Past: true}
+	n := Needs{Past: true, Schedules: true}
 	for i := range list {
 		n.Assignments = append(n.Assignments, list[i].Employee)
 	}
@@ -19,9 +22,19 @@ func (list Assignments) needs() (Needs, error) {
 }
 
 func (list Assignments) decide(d *decision) error {
+	begins := make(map[string]attendance.Date)
+	for key := range d.stored.Schedules {
+		begins[key.Name] = min(cmp.Or(begins[key.Name], key.Date), key.Date)
+	}
 	for _, a := range list {
 		d.entry(a.Employee, func() roster.Outcome {
-			return set(d.next.Assignments, DayKey{a.Employee, a.From, a.Roster}, a.Schedule, a.Remove, d.spareOldDays(a.From))
+			outcome := set(d.next.Assignments, DayKey{a.Employee, a.From, a.Roster}, a.Schedule, a.Remove, d.spareOldDays(a.From))
+			if first := begins[a.Schedule]; !a.Remove && a.From < first {
+				outcome.WarningField = "schedule_begins"
+				outcome.Warning = fmt.Sprintf("assigns %q from %s, but that work pattern begins on %s, so the days before have no shifts; "+
+					"let the pattern apply from %[2]s", a.Schedule, a.From, first)
+			}
+			return outcome
 		})
 	}
 	return nil

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/access/bearer"
 	"github.com/punchclock/punchclock/node/internal/change/history"
 	"github.com/punchclock/punchclock/node/internal/days/summary"
 	"github.com/punchclock/punchclock/node/punch"
@@ -21,6 +22,8 @@ type Explanation struct {
 	ClosedRounded *int64 `json:"closed_rounded_seconds,omitzero"`
 	// Erased means that the punches are gone, so the explanation holds only the stored day.
 	Erased bool `json:"erased,omitzero"`
+	// Imported is the result of OnlyImported.
+	Imported bool `json:"imported,omitzero"`
 	// Authors says who entered the absences and shifts of the day, as far as the history knows.
 	Authors []history.Authorship `json:"authors,omitempty"`
 	// People and Devices give the names for the ids that the explanation mentions. They hold no other names, because
@@ -116,7 +119,8 @@ func (r *Explanation) NameAuthors(entries []history.AuditEntry) {
 func (r *Explanation) Mentioned() []string {
 	ids := []string{r.Day.Employee}
 	for i := range r.Punches {
-		ids = append(ids, r.Punches[i].Sender.Subject)
+		credential, _ := bearer.CutLimit(r.Punches[i].Sender.Subject, "")
+		ids = append(ids, credential)
 	}
 	for i := range r.Corrections {
 		ids = append(ids, r.Corrections[i].Author)

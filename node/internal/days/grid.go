@@ -77,11 +77,11 @@ type GridSession struct {
 	Out time.Time `json:"out,omitzero"`
 }
 
-func newCell(d *attendance.Day) GridCell {
+func newCell(d *attendance.Day, team string) GridCell {
 	sum := summary.OfDay(d)
 	c := GridCell{
 		Date: d.Date, Zone: d.Zone, Status: d.Status, Hours: hoursOf(&sum), Break: sum.Breaks(), Sessions: SessionsOf(d),
-		Exceptions: sum.Exceptions.Kinds(), Imported: OnlyImported(d), Corrected: slices.Contains(d.Marks, attendance.MarkCorrected),
+		Exceptions: sum.Exceptions.Kinds(), Imported: OnlyImported(d, team), Corrected: slices.Contains(d.Marks, attendance.MarkCorrected),
 	}
 	for _, m := range d.Marks {
 		if summary.ExceptionOfMark(m) == summary.Review {
@@ -182,7 +182,7 @@ func (q *GridQuery) row(p *board.Person) (GridRow, error) {
 	row := GridRow{Employee: p.Employee, Name: p.Name, Team: p.Team, Site: p.Site, Days: make([]GridCell, len(p.Days))}
 	for i := range p.Days {
 		d := &p.Days[i].Day
-		row.Days[i] = newCell(d)
+		row.Days[i] = newCell(d, p.Team)
 		row.Days[i].Adjusted = slices.ContainsFunc(p.Adjustments, func(a board.Adjustment) bool { return a.WorkDate == d.Date })
 	}
 	sum := Sum{From: q.From, To: q.To}

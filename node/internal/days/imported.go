@@ -9,15 +9,19 @@ import (
 	"github.com/punchclock/punchclock/node/internal/access/bearer"
 )
 
-// OnlyImported reports whether a day is back-dated only because another person has sent its punches later, as every import
-// does. That says nothing about the day itself, so a page says it once instead of flagging each day. A punch that the person
-// may have sent herself keeps the flag, and so does a day whose lists are too long to show every punch.
-func OnlyImported(d *attendance.Day) bool {
+// OnlyImported reports whether a day is back-dated only because someone who may correct it has sent its punches later, as every
+// import does. That says nothing about the day itself, so a page says it once instead of flagging each day. A punch that the person
+// may have sent herself keeps the flag, and so do one from the manager of another team, and a day whose lists are too long to show
+// every punch. If team is empty, only a manager of the whole company counts.
+func OnlyImported(d *attendance.Day, team string) bool {
 	if !slices.Contains(d.Marks, attendance.MarkSentLate) || slices.Contains(d.Marks, attendance.MarkShortened) {
 		return false
 	}
 	late := slices.DeleteFunc(stampsOf(d), func(s *attendance.Stamp) bool { return s == nil || s.SentLateAt.IsZero() })
-	return len(late) > 0 && !slices.ContainsFunc(late, func(s *attendance.Stamp) bool { return mayBeOwn(s.Sender, d.Employee) })
+	return len(late) > 0 && !slices.ContainsFunc(late, func(s *attendance.Stamp) bool {
+		credential, coversTeam := bearer.CutLimit(s.Sender.Subject, team)
+		return !coversTeam || s.Sender.Role == "employee" || namesHer(credential, d.Employee) || namesHer(s.Sender.Subject, d.Employee)
+	})
 }
 
 // SentLateAt returns when the last of a day's back-dated punches arrived.
@@ -46,9 +50,7 @@ func stampsOf(d *attendance.Day) (stamps []*attendance.Stamp) {
 	return stamps
 }
 
-// mayBeOwn reports whether a sender is the employee, or a credential that she sponsors or that names her beside a sponsor.
-func mayBeOwn(sender attendance.Sender, employee string) bool {
-	holds := sender.Subject == employee || strings.HasPrefix(sender.Subject, employee+" ")
-	sponsors := strings.HasSuffix(sender.Subject, bearer.Sponsored("", employee))
-	return sender.Role == "employee" || holds || sponsors
+// namesHer reports whether a subject is the employee, or a credential that she sponsors or that names her beside a sponsor.
+func namesHer(subject, employee string) bool {
+	return subject == employee || strings.HasPrefix(subject, employee+" ") || strings.HasSuffix(subject, bearer.Sponsored("", employee))
 }

@@ -160,7 +160,7 @@ func (r *Export) addUp(stored *board.Person) (p person, paid []timesheet.Adjustm
 	for i := range stored.Days {
 		d := &stored.Days[i].Day
 		sum.AddDay(d)
-		p.Exceptions = appendFindings(p.Exceptions, d)
+		p.Exceptions = appendFindings(p.Exceptions, d, stored.Team)
 		p.Attendance.Add(days.FiguresOf(d))
 	}
 	for _, row := range stored.Adjustments {
@@ -181,7 +181,7 @@ func (r *Export) addUp(stored *board.Person) (p person, paid []timesheet.Adjustm
 	return p, paid, err
 }
 
-func appendFindings(list []finding, d *attendance.Day) []finding {
+func appendFindings(list []finding, d *attendance.Day, team string) []finding {
 	if d.Status == attendance.Absent || d.Status == attendance.NotKnownYet {
 		list = append(list, finding{Date: d.Date, Label: string(d.Status), Seconds: d.Totals.Target})
 	}
@@ -192,7 +192,7 @@ func appendFindings(list []finding, d *attendance.Day) []finding {
 		case "":
 			continue
 		case summary.BackDated:
-			if days.OnlyImported(d) {
+			if days.OnlyImported(d, team) {
 				f.Label = "imported"
 				f.arrived = days.SentLateAt(d)
 			}

@@ -77,7 +77,7 @@ func csvOf(t *testing.T, r *Export, l *Layout) (text string, complete bool) {
 func TestADayNamesAnotherZone(t *testing.T) {
 	w := workbook{run: runOf(0, nil)}
 	for zone, want := range map[string]string{"UTC": "", "Asia/Tokyo": "Asia/Tokyo"} {
-		if got := w.appendNotes(nil, &attendance.Day{Zone: zone, Sessions: make([]attendance.Session, 1)}); strings.Join(got, "") != want {
+		if got := w.appendNotes(nil, &attendance.Day{Zone: zone, Sessions: make([]attendance.Session, 1)}, ""); strings.Join(got, "") != want {
 			t.Errorf("a day in %s has the notes %q, want %q", zone, got, want)
 		}
 	}
@@ -267,7 +267,7 @@ func TestEachImportGetsOneRowAmongAPersonsExceptions(t *testing.T) {
 		in := &attendance.Stamp{SentLateAt: (march + 20).Time().Add(arrived), Sender: attendance.Sender{Subject: "mia", Role: "manager"}}
 		list = appendFindings(list, &attendance.Day{
 			Employee: "anna", Date: march + attendance.Date(i), Marks: []attendance.Mark{attendance.MarkSentLate}, Sessions: []attendance.Session{{In: in}},
-		})
+		}, "")
 	}
 	if len(list) != 2 || list[0].Date != march || list[1].Date != march+2 {
 		t.Errorf("got %+v, want a row for the import and one for the punch that came later", list)

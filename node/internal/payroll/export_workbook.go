@@ -116,7 +116,7 @@ func (w *workbook) day(p *board.Person, d *attendance.Day, h summary.Summary, no
 	cells := []xlsx.Cell{
 		xlsx.Text(p.Employee), xlsx.Text(p.Name), xlsx.Text(p.Team), xlsx.Date(d.Date.Time()), in, out,
 		amountOrBlank(h.Breaks()), amountOrBlank(h.Regular()), amountOrBlank(h.Overtime()),
-		amountCell(h.WorkedRounded), amountOrBlank(h.PaidAbsence()), xlsx.Text(strings.Join(w.appendNotes(notes, d), ", ")),
+		amountCell(h.WorkedRounded), amountOrBlank(h.PaidAbsence()), xlsx.Text(strings.Join(w.appendNotes(notes, d, p.Team), ", ")),
 	}
 	if !w.directory.empty() {
 		sites, jobs := w.directory.names(h.Shares)
@@ -125,7 +125,7 @@ func (w *workbook) day(p *board.Person, d *attendance.Day, h summary.Summary, no
 	w.Row(cells...)
 }
 
-func (w *workbook) appendNotes(notes []string, d *attendance.Day) []string {
+func (w *workbook) appendNotes(notes []string, d *attendance.Day, team string) []string {
 	clock := func(s *attendance.Stamp) string {
 		if s == nil {
 			return "?"
@@ -149,7 +149,7 @@ func (w *workbook) appendNotes(notes []string, d *attendance.Day) []string {
 	if slices.Contains(d.Marks, attendance.MarkCorrected) {
 		notes = append(notes, w.label("corrected"))
 	}
-	for _, f := range appendFindings(nil, d) {
+	for _, f := range appendFindings(nil, d, team) {
 		notes = append(notes, w.label(f.Label))
 	}
 	return notes

@@ -99,7 +99,8 @@ func (s Senders) Add(role, subject, maker, sponsor string) {
 
 // Own returns OwnPunches or DevicePunches if an employee is behind the sender of her punches, and otherwise nothing.
 func (s Senders) Own(employee string, sender punch.Sender) string {
-	holds := slices.Contains(s[sender.Subject], employee)
+	credential, _ := bearer.CutLimit(sender.Subject, "")
+	holds := slices.Contains(s[credential], employee)
 	switch sender.Role {
 	case "employee":
 		return OwnPunches

@@ -17,7 +17,7 @@ type punchStore interface {
 	Holders(ctx context.Context, home region.Name, badges []timesheet.Badge) ([]timesheet.Holding, error)
 
 	Imports(ctx context.Context, home string, q ImportQuery) ([]*undo.Record, error)
-	ImportsOf(ctx context.Context, home, company string, employees []string) ([]*undo.Record, error)
+	ImportsOf(ctx context.Context, home, company string, employees, imports []string) ([]*undo.Record, error)
 	SaveImports(ctx context.Context, home, company string, put, gone []*undo.Record) error
 }
 
@@ -26,5 +26,9 @@ type ImportQuery struct {
 	Company                    string
 	From, To                   attendance.Date
 	AfterEmployee, AfterImport string
-	Limit                      int
+	// Near shortens each record to the query's dates.
+	Near bool
+	// MaxIDs ends the page once its records have this many ids.
+	MaxIDs int
+	Limit  int
 }

@@ -14,6 +14,8 @@ var Life = []Step{
 	{5, "owner", "POST /v1/punch-files", "name,date,in,out\nMia,{-2},8:00,16:00"},
 	{8, "owner", "POST /v1/imports", `{"records":[{"import":"0123456789abcdef01234567","employee":"mia","punches":"AZAAAAAAcACAAAAAAAAAAA=="}]}`},
 	{2, "owner", "GET /v1/imports?from={-2}&to={-2}", ""},
+	{5, "owner", "POST /v1/imports/parts", `{"parts":[{"employee":"mia","from":"{-2}","to":"{-2}","version":"stale","corrections":[
+		{"id":"01900000-0000-7000-8000-000000000001","employee":"mia","op":"void","target":"01900000-0000-7000-8000-000000000000","work_date":"{-2}","reason":"x"}]}]}`},
 	{2, "owner", "POST /v1/imports/impact", `{}`},
 	{1, "owner", "GET /v1/roster/employees", ""},
 	{3, "owner", "GET /v1/roster/settings", ""},

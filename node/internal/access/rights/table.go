@@ -277,6 +277,7 @@ var Table = map[string]Right{
 			"GET /v1/imports":                                      noKey,
 			"POST /v1/imports":                                     noKey,
 			"POST /v1/imports/impact":                              noKey,
+			"POST /v1/imports/parts":                               noKey,
 			"POST /v1/leave-balances/import":                       {managePeople},
 			"POST /v1/punch-files":                                 noKey,
 			"POST /v1/roster/absences":                             {managePeople},

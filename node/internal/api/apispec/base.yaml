@@ -194,6 +194,18 @@ components:
       required: true
       schema: {type: string, pattern: "^Bearer "}
   parameters:
+    AskValues:
+      name: ask_values
+      in: query
+      description: |
+        1 implies `ask`, and also stops the import at a column that only its values suggest, such as one that says whether a break is
+        paid. Without it, such a column gives a warning.
+      schema: {type: integer, enum: [1]}
+    RepeatNames:
+      name: repeat_names
+      in: query
+      description: 1 gives a row that names nobody to the person above it. `file.unnamed` counts such rows.
+      schema: {type: integer, enum: [1]}
     # A Go client has one namespace for all components, and a schema is called Employee too.
     Employee:
       x-go-name: EmployeeParameter
@@ -966,6 +978,7 @@ components:
               fault: {$ref: "#/components/schemas/FileFault"}
         skipped: {type: array, items: {$ref: "#/components/schemas/SkippedLine"}}
         more_warnings: {type: integer, description: Warnings beyond the list.}
+        causes: {type: array, description: "The warnings by their cause, with the most at stake first.", items: {$ref: "#/components/schemas/WarningCause"}}
         dry_run: {type: boolean, description: Nothing was stored.}
         saved_as: {$ref: "#/components/schemas/ShiftsSavedAs"}
         impact: {$ref: "#/components/schemas/Impact"}
@@ -1021,18 +1034,13 @@ components:
           type: array
           description: |
             The first 1,000 lines that are imported although the file speaks against them. `value` depends on the code. It has the
-            hours that the row's times give (`other_total`), a job that seems to be no work (`not_work`), the line of the other row
+            hours that the row will pay, or else that its times give (`other_total`), a job that seems to be no work (`not_work`), the line of the other row
             (`overlap`), the company's longest session (`too_long`), a date of a year ago or more (`too_old`), or the header of a
-            column with dates that is not read (`unused_column`).
-          items:
-            type: object
-            required: [line, code, message]
-            properties:
-              line: {type: integer}
-              code: {type: string}
-              value: {type: string}
-              message: {type: string}
+            column that is not read and has dates (`unused_column`) or may say which breaks are paid (`break_pay`).
+          items: {$ref: "#/components/schemas/FileWarning"}
         more_warnings: {type: integer}
+        uncompared: {type: integer, description: "How many rows' totals were compared only with their times, because no preview covered them."}
+        unnamed: {type: integer, description: How many rows name nobody and stand below one that does. See the parameter `repeat_names`.}
     FileColumn:
       type: object
       required: [column, header, position, by]
@@ -1056,7 +1064,7 @@ components:
           `ambiguous_column`, `unused_column`, `unknown_sheet`, `ambiguous_sheet`, `ambiguous_date_order`.
         - Lines: `long_line`, `bad_quote`, `bad_text`, `field_count`, `repeated_header`, `totals_row`, `damaged_cell`, `bad_date`,
           `repeated_entry`, `unknown_person`, `contradiction`, `unexplained`.
-        - Punches: `needs_terminal`, `bad_value`, `bad_shift`, `repeated_hour`, `future`.
+        - Punches: `needs_terminal`, `bad_value`, `bad_shift`, `repeated_hour`, `future`, `tangled`.
         - iCalendar: `bad_calendar`, `bad_event`, `unsupported_recurrence`.
       required: [code, message]
       properties:

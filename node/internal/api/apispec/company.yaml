@@ -303,6 +303,17 @@ components:
         periods are compared first, then leave balances, the dates ahead and the closed periods. The comparison stops after about 100,000 days, 1,000 people or 10 seconds.
       required: [days, people, closed_days, checked_days, checked_people, exact]
       properties:
+        paid:
+          type: array
+          description: Only from `POST /v1/imports/impact`. The worked time of each day with proposed clock-ins, with and without the proposal.
+          items:
+            type: object
+            required: [ins, seconds, before_seconds]
+            properties:
+              ins: {type: array, items: {type: string}}
+              seconds: {type: integer}
+              before_seconds: {type: integer}
+              doubtful: {type: boolean, description: "Some of the day's time does not count, or counts on another date."}
         days: {type: integer, description: "The days whose status, marks or hours would change."}
         people: {type: integer}
         closed_days: {type: integer, description: Those of the days that lie in closed periods.}

@@ -124,6 +124,7 @@ components:
         outstanding: {type: array, items: {$ref: "#/components/schemas/Source"}}
         more_outstanding: {type: integer}
         may: {$ref: "#/components/schemas/Deeds"}
+        imported: {type: boolean, description: "As in a cell of `/v1/timesheets`."}
         version: {type: string, description: A correction can name this to be refused if the day has changed since.}
     ExplainedPunch:
       allOf:

@@ -5,13 +5,16 @@ paths:
       tags: [Punches]
       summary: Read a file of punches or timecards
       description: |
-        Records no punch. Call it once for a preview, and again with `confirm`. Then send each of `corrections` to
-        `POST /v1/corrections`, each `punch` to `POST /v1/punches/batch`, and `file.learned` to `POST /v1/import-answers`.
+        Records no punch. Call it once for a preview, and again with `confirm`. Then send `parts` to
+        `POST /v1/imports/parts`, each `punch` to `POST /v1/punches/batch`, and `file.learned` to `POST /v1/import-answers`.
+        An undo needs no `confirm`. A program may instead confirm it, and send each of `corrections` to `POST /v1/corrections`.
         Files and ids are those of `punchclock punches import`.
         For operators and managers of the whole company. A file may be as large as one of the roster, with 20,000 punches.
         `map`, `ignore`, `means`, `sheet` and `date_order` are as in `POST /v1/roster/{kind}`.
       parameters:
         - {name: ask, in: query, description: "1 says that the caller can answer questions, so that an unexplained value stops the import.", schema: {type: integer, enum: [1]}}
+        - {$ref: "#/components/parameters/AskValues"}
+        - {$ref: "#/components/parameters/RepeatNames"}
         - {name: impact, in: query, description: "1 also returns `impact`, and implies `ask`.", schema: {type: integer, enum: [1]}}
         - name: confirm
           in: query
@@ -114,6 +117,38 @@ paths:
         "413": {$ref: "#/components/responses/TooLarge"}
         "415": {$ref: "#/components/responses/UnsupportedMedia"}
         "503": {$ref: "#/components/responses/Unavailable"}
+  /v1/imports/parts:
+    post:
+      operationId: carryOutImportParts
+      tags: [Punches]
+      summary: Undo an import, or void the shifts that an import replaces
+      description: |
+        Takes the `parts` of `POST /v1/punch-files` in their order, up to 2,000 parts and 2,000 corrections in one request. A part is
+        stored whole, and only if nobody has voided or restored a punch of that person and those dates since the preview. About 200
+        corrections share a transaction, so after a failure some parts may be stored. Repeat the request then, which stores nothing
+        twice. For operators and managers of the whole company.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [parts]
+              properties:
+                parts: {type: array, items: {$ref: "#/components/schemas/ImportPart"}}
+      responses:
+        "200":
+          description: |
+            An outcome for each part. With `requested`, the days are the caller's own, and another manager must accept the
+            corrections. With `changed`, nothing of the part is stored, so send none of that person's punches, and preview the file again.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [outcomes]
+                properties:
+                  outcomes: {type: array, items: {type: string, enum: [accepted, requested, changed]}}
+        default: {$ref: "#/components/responses/Refused"}
   /v1/imports/impact:
     post:
       operationId: previewPunches
@@ -197,6 +232,57 @@ paths:
         "503": {$ref: "#/components/responses/Unavailable"}
 components:
   schemas:
+    ImportPart:
+      type: object
+      description: The corrections of one person. Send it back unchanged.
+      required: [employee]
+      properties:
+        employee: {type: string}
+        from: {type: string, format: date}
+        to: {type: string, format: date}
+        version: {type: string, description: Identifies the person's voids of those dates.}
+        corrections:
+          type: array
+          items:
+            type: object
+            required: [id, employee, op, target, work_date, reason]
+            properties:
+              id: {$ref: "#/components/schemas/PunchID"}
+              employee: {type: string}
+              op: {type: string, enum: [void]}
+              target: {$ref: "#/components/schemas/PunchID"}
+              work_date: {type: string, format: date}
+              reason: {type: string}
+        undone:
+          type: object
+          description: The record to mark as undone once the part is accepted.
+          required: [import, employee]
+          properties:
+            import: {type: string}
+            employee: {type: string}
+    FileWarning:
+      type: object
+      required: [line, code, message]
+      properties:
+        line: {type: integer}
+        code: {type: string}
+        value: {type: string}
+        message: {type: string}
+        hours: {type: number, description: "By how much pay could be wrong, if that is known."}
+        days: {type: number, description: The same for leave.}
+    WarningCause:
+      type: object
+      description: |
+        All warnings with one `code` or `field`, including those beyond the lists. The code `other_total` is divided here: `no_times`
+        is a total without times, and `other_pay` is one that agrees with its times, but not with what the company's rules pay.
+      required: [code, rows, examples, lines]
+      properties:
+        code: {type: string}
+        rows: {type: integer}
+        hours: {type: number}
+        days: {type: number}
+        examples: {type: array, description: The three with the most at stake., items: {$ref: "#/components/schemas/FileWarning"}}
+        lines: {type: array, description: The first 50., items: {type: integer}}
     PunchDetail:
       type: object
       required: [id, kind, at]
@@ -261,6 +347,7 @@ components:
               zone: {type: string}
               before: {type: array, items: {$ref: "#/components/schemas/PunchDetail"}}
               after: {type: array, items: {$ref: "#/components/schemas/PunchDetail"}}
+              more_before: {type: integer, description: "How many overlapped punches `before` leaves out, after the first 16."}
               loses_correction: {type: boolean, description: "`replace` voids a punch that a manager has corrected."}
         lacking:
           type: array
@@ -273,6 +360,8 @@ components:
               name: {type: string}
               zone: {type: string}
               punches: {type: array, items: {$ref: "#/components/schemas/PunchDetail"}}
+        causes: {type: array, description: "The warnings by their cause, with the most at stake first.", items: {$ref: "#/components/schemas/WarningCause"}}
+        parts: {type: array, description: "The corrections, for `POST /v1/imports/parts`.", items: {$ref: "#/components/schemas/ImportPart"}}
         more_lacking: {type: integer}
         digest: {type: string, description: Send it as `confirm`.}
         impact: {$ref: "#/components/schemas/Impact"}

@@ -100,6 +100,8 @@ paths:
             scope `read_hours` for it.
           schema: {type: integer, enum: [1]}
         - {name: ask, in: query, description: "1 says that the caller can answer questions, so that an unexplained value stops the import.", schema: {type: integer, enum: [1]}}
+        - {$ref: "#/components/parameters/AskValues"}
+        - {$ref: "#/components/parameters/RepeatNames"}
         - name: map
           in: query
           description: "`COLUMN=HEADER`, once for each column. `#3` is the third column, and an empty header ignores the column."

@@ -39,6 +39,9 @@ type Impact struct {
 	Changes       []Change `json:"changes,omitempty"`
 	ClosedChanges []Change `json:"closed_changes,omitempty"`
 
+	// Paid has the days with proposed clock-ins, so that a file's totals can be compared with them.
+	Paid []summary.PaidDay `json:"paid,omitempty"`
+
 	// uneven says that more dates were compared for some people than for others, who would then seem to differ from the rest.
 	uneven bool
 }
@@ -197,6 +200,7 @@ func (im *Impact) Add(other *Impact) {
 	im.uneven = !im.Exact
 	im.UncheckedPast = im.UncheckedPast || other.UncheckedPast
 	im.Continues = im.Continues || other.Continues
+	im.Paid = append(im.Paid, other.Paid...)
 	im.Changes = append(im.Changes, other.Changes...)
 	im.ClosedChanges = append(im.ClosedChanges, other.ClosedChanges...)
 	im.sumUp()

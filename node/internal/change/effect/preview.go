@@ -121,6 +121,10 @@ func (c *comparison) run(ctx context.Context) error {
 		return err
 	}
 
+	if err := c.includeWeekChanges(ctx); err != nil {
+		return err
+	}
+
 	firstOpen := min(days.FirstOpen(periods), c.Today)
 	if err := c.compareDays(ctx, span{firstOpen, c.Today - 1}); err != nil {
 		return err
@@ -262,6 +266,11 @@ func (c *comparison) compareSpans(ctx context.Context, spans []timesheet.Span) e
 			return planned(t, stored, c.Now), planned(edited, drafted, c.Now)
 		})
 		for j := range before {
+			if len(c.draft.punches) > 0 {
+				if paid := summary.PaidDayOf(&before[j], &after[j], c.placed); len(paid.Ins) > 0 {
+					c.Paid = append(c.Paid, paid)
+				}
+			}
 			// A day without punches is never stored for someone who is not in the roster, so it does not count.
 			if edited.Rostered || before[j].Inputs.Punches+after[j].Inputs.Punches > 0 {
 				c.compareDay(t.Employee, dayPair{&before[j], &after[j], removed[j]}, sheet.Periods)

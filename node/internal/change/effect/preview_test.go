@@ -103,7 +103,7 @@ func TestTheLimitsOfAPreviewOfRules(t *testing.T) {
 		"a moved holiday": {moved, absentees{people: 2, dates: 500}, "4 2 2 60 true"},
 		"too many days":   {ending(1020), absentees{people: 1000, dates: 200}, "0 0 0 100000 false"},
 		"too many people": {ending(960), absentees{people: 5000, dates: 1}, "58000 1000 0 58000 false"},
-		"a slow database": {ending(960), absentees{people: 200, dates: 1, delay: 2 * time.Second}, "100 100 0 100 false"},
+		"a slow database": {ending(960), absentees{people: 200, dates: 1, delay: 2 * time.Second}, "50 50 0 50 false"},
 	} {
 		synctest.Test(t, func(t *testing.T) {
 			var draft Draft

@@ -1,6 +1,7 @@
 package effect
 
 import (
+	"context"
 	"maps"
 	"slices"
 	"time"
@@ -8,6 +9,7 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/people/employment"
+	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 // addRefolds notes the dates that a plan can alter. A plan has one range for each person, which is often far wider than a preview
@@ -99,4 +101,31 @@ func dateOfLimit(limit time.Time) attendance.Date {
 		return attendance.MinDate
 	}
 	return attendance.DateOf(limit.UTC())
+}
+
+// includeWeekChanges widens the dates that lie near a change of the week's first day. Two weeks overlap there, and their overtime is
+// settled together, so a change in one of them can alter any day of the other.
+func (c *comparison) includeWeekChanges(ctx context.Context) error {
+	if len(c.dates) == 0 {
+		return nil
+	}
+	someone := timesheet.Span{Employee: slices.Min(slices.Collect(maps.Keys(c.dates))), From: c.Today, To: c.Today}
+	sheet, err := c.store.WorkSheet(ctx, c.Home, timesheet.Work{Company: c.Company, Spans: []timesheet.Span{someone}})
+	if err != nil {
+		return err
+	}
+	versions := slices.SortedFunc(slices.Values(sheet.RuleSet.Settings), func(a, b attendance.Settings) int { return int(a.EffectiveFrom - b.EffectiveFrom) })
+	for i := 1; i < len(versions); i++ {
+		if versions[i].WeekStart == versions[i-1].WeekStart {
+			continue
+		}
+		both := span{versions[i].EffectiveFrom - week, versions[i].EffectiveFrom + 2*week}
+		for employee, own := range c.dates {
+			if len(own.within(both)) > 0 {
+				own.include(both.from, both.to)
+				c.dates[employee] = own
+			}
+		}
+	}
+	return nil
 }

@@ -54,11 +54,15 @@ type Folds struct {
 	timelines map[timesheet.DayKey]attendance.Timeline
 }
 
+// neighbours is how many dates on each side an approval can change the worked time of. A stretch of work that spans two dates shares
+// its required break between them.
+const neighbours = 1
+
 // SpansOf returns what a store must load for the Folds of some days.
 func SpansOf(keys []timesheet.DayKey) []timesheet.Span {
 	spans := make([]timesheet.Span, len(keys))
 	for i, key := range keys {
-		spans[i] = timesheet.Span{Employee: key.Employee, From: key.Date, To: key.Date}
+		spans[i] = timesheet.Span{Employee: key.Employee, From: key.Date - neighbours, To: key.Date + neighbours}
 	}
 	return spans
 }
@@ -72,24 +76,19 @@ func NewFolds(sheet *timesheet.Sheet) (*Folds, error) {
 	f := &Folds{rules: rules, timelines: make(map[timesheet.DayKey]attendance.Timeline, len(sheet.Rows))}
 	for i := range sheet.Rows {
 		t := sheet.Rows[i].Timeline
-		f.timelines[timesheet.DayKey{Employee: t.Employee, Date: t.From}] = t
+		f.timelines[timesheet.DayKey{Employee: t.Employee, Date: t.From + neighbours}] = t
 	}
 	return f, nil
 }
 
-// Day describes a day, except for what it pays. A day whose records were erased has neither a version nor any time.
-func (f *Folds) Day(key timesheet.DayKey, now time.Time) Day {
-	day, _ := f.describe(key, now)
-	return day
-}
-
-// Priced is like Day, but folds the day once more as if it were approved.
+// Priced is like Day, but also folds the day and its neighbours without and with an approval.
 func (f *Folds) Priced(key timesheet.DayKey, now time.Time) Day {
-	day, before := f.describe(key, now)
+	day := f.Day(key, now)
 	if len(day.Spans) == 0 {
 		return day
 	}
 	t := f.timelines[key]
+	before := summary.Of(attendance.Fold(t, f.rules, now)...)
 	approval := Decision{Source: attendance.ApprovedTime}
 	// The database's clock may be ahead of now, and the approval must come after every stored decision.
 	t.Corrections = slices.Concat(t.Corrections, approval.Corrections(&day, attendance.MaxDate.Time()))
@@ -98,11 +97,12 @@ func (f *Folds) Priced(key timesheet.DayKey, now time.Time) Day {
 	return day
 }
 
-func (f *Folds) describe(key timesheet.DayKey, now time.Time) (Day, summary.Summary) {
+// Day describes a day, except for what it pays. A day whose records were erased has neither a version nor any time.
+func (f *Folds) Day(key timesheet.DayKey, now time.Time) Day {
 	day := Day{Employee: key.Employee, Date: key.Date}
 	t, found := f.timelines[key]
 	if !found {
-		return day, summary.Summary{}
+		return day
 	}
 	e := attendance.Explain(t, f.rules, now, key.Date)
 	sum := summary.OfDay(&e.Day)
@@ -116,7 +116,7 @@ func (f *Folds) describe(key timesheet.DayKey, now time.Time) (Day, summary.Summ
 		overlaps := func(s Span) bool { return c.From.Before(s.Until) && s.From.Before(c.Until) }
 		return c.Decision == attendance.Requested && c.DecidesTime() && slices.ContainsFunc(day.Spans, overlaps)
 	})
-	return day, sum
+	return day
 }
 
 func spansOf(e *attendance.Explanation, rule attendance.Rule) (spans []Span) {
@@ -145,7 +145,7 @@ var doubtful = []attendance.Mark{
 func doubtsOf(d *attendance.Day) (doubts []attendance.Mark) {
 	for _, mark := range d.Marks {
 		kind := summary.ExceptionOfMark(mark)
-		backDated := kind == summary.BackDated && !days.OnlyImported(d)
+		backDated := kind == summary.BackDated && !days.OnlyImported(d, "")
 		if kind == summary.MissingPunch || backDated || slices.Contains(doubtful, mark) {
 			doubts = append(doubts, mark)
 		}

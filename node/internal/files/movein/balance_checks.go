@@ -20,7 +20,10 @@ const (
 	pendingFigure  = "pending"
 	accruedFigure  = "accrued"
 	adjustedFigure = "adjusted"
+	expiredFigure  = "expired"
 )
+
+var figureNames = []string{accruedFigure, adjustedFigure, takenFigure, expiredFigure, bookedFigure, pendingFigure}
 
 // figure is a column with such a figure.
 type figure struct {
@@ -32,7 +35,10 @@ func (b *balanceImport) findFigures(r *table.Reader) {
 	isRate := table.HasWord("rate", "per") // leave may be earned in days and kept in hours
 	for _, w := range r.Witnesses(func(header string) bool { return !isRate(header) }) {
 		m := b.kinds.measure(w.Header)
-		if slices.Contains([]string{takenFigure, bookedFigure, pendingFigure, accruedFigure, adjustedFigure}, m.column) {
+		if m.column == "expires" {
+			m.column = expiredFigure // A column of dates would have been read.
+		}
+		if slices.Contains(figureNames, m.column) {
 			b.figures = append(b.figures, figure{w, m})
 		}
 	}
@@ -45,7 +51,11 @@ func (b *balanceImport) compare(row *table.Row, o *change.OpeningBalance) {
 	byUnit := make(map[string]map[string]float64)
 	for _, f := range b.figures {
 		n, unit, ok := parseAmount(table.SignFirst(f.In(row)))
-		if !ok || (!b.typed && f.kind != row.Field("kind")) {
+		if !b.typed && f.kind != row.Field("kind") {
+			continue
+		}
+		if !ok {
+			b.warnOfUnreadable(row, o, f)
 			continue
 		}
 		if unit == "" {
@@ -72,6 +82,15 @@ func (b *balanceImport) compare(row *table.Row, o *change.OpeningBalance) {
 	b.addUp(row.Number, o, figures)
 }
 
+// warnOfUnreadable names a cell that is no number, if its figure would have changed the balance or the part of it that can expire.
+func (b *balanceImport) warnOfUnreadable(row *table.Row, o *change.OpeningBalance, f figure) {
+	matters := o.Carried > 0 || f.column == bookedFigure || f.column == pendingFigure
+	if text := f.In(row); matters && !isBlank(text) && !table.IsDate(text) {
+		b.warn(row.Number, "unreadable", fmt.Sprintf("%.64q under %.64q is not a number, so the balance is imported without that figure; "+
+			"correct the cell, and import the file again", text, f.Header))
+	}
+}
+
 // addUp finds out how a file arrives at a balance. Leave that is booked for later dates is added back if the balance has
 // deducted it, because Punchclock deducts it too once it is imported. Leave that was taken is deducted from the carried part,
 // which is spent first. Both happen only if the figures add up, because nothing else proves what they mean.
@@ -88,6 +107,7 @@ func (b *balanceImport) addUp(line int, o *change.OpeningBalance, figures map[st
 	switch {
 	case found:
 		o.Booked = ahead
+		o.Granted = o.Balance + ahead + taken + figures[expiredFigure] - figures[adjustedFigure] - o.Carried
 		o.Carried = ledger.Round(max(0, o.Carried-taken))
 	case hasTaken && grantedIn(o, figures) != nil:
 		b.warn(line, "figures", fmt.Sprintf("the balance of %.6g does not follow from the row's other figures (%s), and is imported as it stands",
@@ -118,7 +138,7 @@ func deducted(o *change.OpeningBalance, figures map[string]float64, granted ...f
 	const rounding = 0.021 // of four figures with two decimals each
 	for _, ahead := range []float64{0, figures[bookedFigure], figures[bookedFigure] + figures[pendingFigure]} {
 		for _, total := range granted {
-			if math.Abs(total+figures[adjustedFigure]-figures[takenFigure]-ahead-o.Balance) < rounding {
+			if math.Abs(total+figures[adjustedFigure]-figures[takenFigure]-figures[expiredFigure]-ahead-o.Balance) < rounding {
 				return ahead, true
 			}
 		}
@@ -134,7 +154,7 @@ func listFigures(o *change.OpeningBalance, figures map[string]float64) string {
 	if o.Carried != 0 {
 		parts = append(parts, fmt.Sprintf("carried %.6g", o.Carried))
 	}
-	for _, name := range []string{accruedFigure, adjustedFigure, takenFigure, bookedFigure, pendingFigure} {
+	for _, name := range figureNames {
 		if n, has := figures[name]; has {
 			parts = append(parts, fmt.Sprintf("%s %.6g", name, n))
 		}

@@ -119,7 +119,7 @@ func (b *balanceImport) reshape(lines []table.Line, emit func(table.Line) bool) 
 		if !slices.ContainsFunc(l.Cells, isPerson) {
 			continue
 		}
-		layout, err := b.layOut(l)
+		layout, err := b.layOut(l, lines[i+1:])
 		if err != nil {
 			return err
 		}
@@ -151,13 +151,16 @@ type balanceLayout struct {
 	kept    []int
 }
 
-func (b *balanceImport) layOut(header table.Line) (*balanceLayout, *table.Error) {
+func (b *balanceImport) layOut(header table.Line, body []table.Line) (*balanceLayout, *table.Error) {
 	l := &balanceLayout{columns: make(map[[2]string]measured), names: make(map[string]string)}
 	l.typed = slices.ContainsFunc(header.Cells, func(cell string) bool { return isKindHeader(cell) || b.mappedTo(cell) == "kind" })
 	ignored := oneOf(b.Options.Ignore...)
 	all := make([]measured, len(header.Cells))
 	for i, cell := range header.Cells {
 		m := b.kinds.measure(cell)
+		if m.column == "expires" && hasAmounts(body, i) {
+			m.column = expiredFigure
+		}
 		if _, mapped := b.Options.Map[m.column]; mapped || ignored(cell) || b.mappedTo(cell) != "" {
 			m.column = b.mappedTo(cell)
 		}
@@ -179,12 +182,25 @@ func (b *balanceImport) layOut(header table.Line) (*balanceLayout, *table.Error)
 		if other, twice := l.columns[key]; twice {
 			both := cellsAt(header, []int{other.index, m.index})
 			return nil, &table.Error{Code: table.AmbiguousColumn, Line: header.Number, Column: m.column, Candidates: both,
-				Message: fmt.Sprintf("the columns %.64q and %.64q could each be %s; leave one out with --ignore", both[0], both[1], m.column)}
+				Message: fmt.Sprintf("the columns %.64q and %.64q could each be %s; leave the wrong one out, as in --ignore %[1].64q", both[0], both[1], m.column)}
 		}
 		l.columns[key] = m
 		l.names[m.column] = cmp.Or(b.Options.Map[m.column], m.column)
 	}
 	return l, nil
+}
+
+// hasAmounts reports whether most filled cells of a column are numbers of days or hours, and so no dates.
+func hasAmounts(lines []table.Line, index int) bool {
+	balance := 0
+	for _, l := range lines[:min(len(lines), searchedLines)] {
+		if text := table.SignFirst(l.Cell(index)); amountForm.MatchString(text) {
+			balance++
+		} else if !isBlank(text) {
+			balance--
+		}
+	}
+	return balance > 0
 }
 
 func (l *balanceLayout) emit(lines []table.Line, emit func(table.Line) bool) {

@@ -6,12 +6,12 @@ import (
 	"fmt"
 	"io"
 	"regexp"
-	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/files/table"
+	"github.com/punchclock/punchclock/node/internal/files/tally"
 )
 
 const kindTopic = "leave_kind"
@@ -78,7 +78,7 @@ func (b *balanceImport) readAll(r *table.Reader) (list []balanceRow) {
 		case row.Means(kindTopic) == skipRow:
 			b.skip(row.Number, strconv.Quote(row.Field("kind")))
 		case err != nil:
-			b.refuse(row.Number, err)
+			b.tally.Refuse(row.Number, err)
 		default:
 			list = append(list, balanceRow{o, row.Number})
 			counts[[2]string{o.Employee, o.Kind}]++
@@ -87,7 +87,7 @@ func (b *balanceImport) readAll(r *table.Reader) (list []balanceRow) {
 	var single []balanceRow
 	for _, row := range list {
 		if counts[[2]string{row.Employee, row.Kind}] > 1 {
-			b.refuse(row.line, fault(table.RepeatedEntry, "kind", row.Kind, "has several balances for "+row.Employee+"; keep one"))
+			b.tally.Refuse(row.line, fault(table.RepeatedEntry, "kind", row.Kind, "has several balances for "+row.Employee+"; keep one"))
 		} else {
 			single = append(single, row)
 		}
@@ -169,20 +169,22 @@ func parseAmount(text string) (n float64, unit string, ok bool) {
 }
 
 func (b *balanceImport) save(ctx context.Context, all []balanceRow) error {
-	for batch := range slices.Chunk(all, batchSize) {
+	loop := newLoop(b.Import, func(rows []*balanceRow) change.Change {
 		var list change.OpeningBalances
-		for _, row := range batch {
+		for _, row := range rows {
 			list = append(list, row.OpeningBalance)
 		}
-		plan, err := b.apply(ctx, list)
-		if err != nil {
-			return err
+		return list
+	}, (*balanceRow).describe)
+	for i := range all {
+		if loop.IsFull() {
+			if err := loop.Flush(ctx); err != nil {
+				return err
+			}
 		}
-		for i := range batch {
-			b.count(batch[i].line, batch[i].describe(), plan.Outcomes[i])
-		}
+		loop.Add(tally.Item[*balanceRow]{Lines: []int{all[i].line}, Entries: []*balanceRow{&all[i]}})
 	}
-	return nil
+	return loop.Flush(ctx)
 }
 
 func (r *balanceRow) describe() string {

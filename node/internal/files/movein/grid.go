@@ -149,19 +149,41 @@ func (g *grid) readHeadingLine(l table.Line) headingLine {
 // heading returns the lines of the heading with which lines begin, if any, and how many lines it takes with its title.
 func (g *grid) heading(lines []table.Line) (block []headingLine, length int) {
 	most := 0
-	for _, l := range lines[:min(len(lines), maxHeadingLines)] {
+	head := lines[:min(len(lines), maxHeadingLines)]
+	for i, l := range head {
 		h := g.readHeadingLine(l)
 		named := slices.ContainsFunc(l.Cells, isPersonHeader)
 		begins := len(h.days) > 1 || (len(h.days) == 1 && (named || (len(g.days) > 0 && h.days[g.days[0].first()] != "")))
-		if !begins && (block == nil || (!h.hasParts && !named)) {
+		isRemark := !begins && !h.hasParts && !named
+		if (block == nil && !begins) || (isRemark && !g.datesFollow(block, head[i:])) {
 			break
+		}
+		length++
+		if isRemark {
+			continue
 		}
 		block = append(block, h)
 		most = max(most, len(h.days))
 	}
-	length = len(block)
 	// A line with fewer dates is a title, which gives the first and the last date.
 	return slices.DeleteFunc(block, func(h headingLine) bool { return len(h.days) > 0 && len(h.days) < most }), length
+}
+
+// datesFollow reports whether a heading that has only weekdays so far gets its dates further down, before any person's line. The lines
+// in between are then remarks, such as opening hours.
+func (g *grid) datesFollow(block []headingLine, rest []table.Line) bool {
+	if slices.ContainsFunc(block, func(h headingLine) bool { return h.precision > weekdayOnly }) {
+		return false
+	}
+	for _, l := range rest {
+		if slices.ContainsFunc(l.Cells, g.isPerson) {
+			return false
+		}
+		if h := g.readHeadingLine(l); h.precision > weekdayOnly && len(h.days) > 1 {
+			return true
+		}
+	}
+	return false
 }
 
 func (d gridDay) first() int {

@@ -16,6 +16,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/files/table"
+	"github.com/punchclock/punchclock/node/internal/files/tally"
 	"github.com/punchclock/punchclock/node/internal/people/names"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/roster"
@@ -26,13 +27,10 @@ const (
 	// and so all are held in memory. In a wide table, each cell of a date or a type of leave counts as a row.
 	maxBytes = 8 << 20
 	maxRows  = 100_000
-	// batchSize is the most entries in a transaction, which blocks the company's folds.
-	batchSize = 500
 	// searchedLines is how far a wide table's heading is looked for.
 	searchedLines = 100
-	// A dry run shows this many rows, and describes this many changes.
+	// previewRows is how many rows a dry run shows.
 	previewRows = 5
-	maxPlanned  = 100
 )
 
 // The faults of these files, besides those of any table.
@@ -60,8 +58,9 @@ type Import struct {
 	// Date is the first date of a rota, or the date of balances, where the file does not say.
 	Date attendance.Date
 
-	people *names.Index
-	result Result
+	people  *names.Index
+	tally   tally.Tally
+	drafted bool // the last batch was stored as drafts
 }
 
 // Method is Import.Shifts or Import.Balances.
@@ -122,6 +121,7 @@ func needPerson(has func(string) bool) error {
 // prepare reads what both imports need before they open their file.
 func (in *Import) prepare(ctx context.Context) (err error) {
 	company := in.Roster.Change.Company
+	in.tally = tally.Tally{Unit: "line", DryRun: in.Roster.Change.DryRun}
 	in.Options.Ask = in.Options.Ask || in.Roster.Change.DryRun
 	in.Options.MaxBytes = cmp.Or(in.Options.MaxBytes, maxBytes)
 	in.Options.MaxRows = cmp.Or(in.Options.MaxRows, maxRows)
@@ -175,44 +175,36 @@ func parseDate(column, text string) (attendance.Date, error) {
 	return date, nil
 }
 
-func (in *Import) refuse(line int, err error) {
-	in.result.Read++
-	in.result.Refused = append(in.result.Refused, roster.Refusal{Number: line, Err: err})
-}
-
-func (in *Import) skip(line int, why string) {
-	in.result.Read++
-	in.result.Skipped = append(in.result.Skipped, roster.Refusal{Number: line, Err: fmt.Errorf("skipped: %s", why)})
-}
+func (in *Import) skip(line int, why string) { in.tally.Skip(line, fmt.Errorf("skipped: %s", why)) }
 
 func (in *Import) warn(line int, field, detail string) {
-	if len(in.result.Warnings) == roster.MaxWarnings {
-		in.result.MoreWarnings++
-		return
-	}
-	in.result.Warnings = append(in.result.Warnings, roster.Warning{Number: line, Field: field, Detail: detail})
+	in.tally.Warn(tally.Warning{Warning: table.Warning{Line: line, Code: table.Code(field), Message: detail}})
 }
 
-// count adds the outcome of a row to the result. what shows the row as it was understood.
-func (in *Import) count(line int, what string, o roster.Outcome) {
-	r := &in.result
-	switch {
-	case o.Err != nil:
-		in.refuse(line, o.Err)
-		return
-	case o.State == roster.Created:
-		r.Created++
-	case o.State == roster.Changed:
-		r.Changed++
-	default:
-		r.Unchanged++
-	}
-	r.Read++
-	if o.Warning != "" {
-		in.warn(line, cmp.Or(o.WarningField, "date"), what+" "+o.Warning)
-	}
-	if in.Roster.Change.DryRun && o.State != roster.Unchanged && len(r.Planned) < maxPlanned {
-		r.Planned = append(r.Planned, fmt.Sprintf("line %d would be %s: %s", line, o.State, what))
+// newLoop returns a loop that stores each batch as one change.
+func newLoop[T any](in *Import, toChange func([]T) change.Change, describe func(T) string) *tally.Loop[T] {
+	return &tally.Loop[T]{
+		Tally:    &in.tally,
+		Describe: func(entries []T) string { return describe(entries[0]) },
+		Save: func(ctx context.Context, entries []T) ([]tally.Outcome, error) {
+			plan, err := in.apply(ctx, toChange(entries))
+			if err != nil {
+				return nil, err
+			}
+			in.drafted = plan.Drafted
+			outcomes := make([]tally.Outcome, len(plan.Outcomes))
+			for i, o := range plan.Outcomes {
+				outcomes[i] = tally.Outcome{State: tally.State(o.State), Err: o.Err, Warning: o.Warning, Field: o.WarningField}
+			}
+			return outcomes, nil
+		},
+		Stored: func(item tally.Item[T], o tally.Outcome) {
+			for _, line := range item.Lines {
+				if o.Warning != "" {
+					in.tally.Warn(o.Doubt(line, describe(item.Entries[0])))
+				}
+			}
+		},
 	}
 }
 
@@ -226,10 +218,7 @@ func (in *Import) apply(ctx context.Context, c change.Change) (*change.Plan, err
 
 // finish calls save unless the whole file seems wrong, remembers the user's answers, and completes the result.
 func (in *Import) finish(ctx context.Context, r *table.Reader, save func() error) (_ Result, err error) {
-	result := &in.result
-	result.Report = r.Report()
-	if len(result.Refused) >= table.MaxRefused {
-		result.Refused = result.Refused[:table.MaxRefused]
+	if in.tally.IsHopeless() {
 		err = punch.Errorf(punch.TooLarge, "nothing was imported after %d refusals; correct them and import the file again", table.MaxRefused)
 	} else {
 		err = save()
@@ -239,7 +228,28 @@ func (in *Import) finish(ctx context.Context, r *table.Reader, save func() error
 	} else if err == nil && len(r.Learned()) > 0 {
 		_, err = in.apply(ctx, change.ImportAnswers{Answers: r.Learned()})
 	}
-	slices.SortStableFunc(result.Refused, func(a, b roster.Refusal) int { return a.Number - b.Number })
-	slices.SortStableFunc(result.Warnings, func(a, b roster.Warning) int { return a.Number - b.Number })
-	return *result, err
+	return Result{Result: in.result(r.Report())}, err
+}
+
+func (in *Import) result(report *table.Report) roster.Result {
+	t := &in.tally
+	t.Sort()
+	r := roster.Result{
+		Read: t.Read(), Created: t.Created, Changed: t.Changed, Unchanged: t.Unchanged, MoreWarnings: t.MoreWarnings, Causes: t.Causes,
+		Planned: t.Planned, Report: report,
+	}
+	refused := t.Refused
+	if t.Created+t.Changed+t.Unchanged == 0 {
+		refused = refused[:min(len(refused), table.MaxRefused)]
+	}
+	for _, line := range refused {
+		r.Refused = append(r.Refused, roster.Refusal{Number: line.Number, Err: line.Err})
+	}
+	for _, line := range t.Skipped {
+		r.Skipped = append(r.Skipped, roster.Refusal{Number: line.Number, Err: line.Err})
+	}
+	for _, w := range t.Warnings {
+		r.Warnings = append(r.Warnings, roster.Warning{Number: w.Line, Field: string(w.Code), Detail: w.Message})
+	}
+	return r
 }

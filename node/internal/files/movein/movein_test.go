@@ -9,6 +9,7 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/files/table"
+	"github.com/punchclock/punchclock/node/internal/files/tally"
 	"github.com/punchclock/punchclock/node/internal/people/names"
 	"github.com/punchclock/punchclock/node/roster"
 )
@@ -37,7 +38,7 @@ func (cafe) Settings(context.Context, string) ([]attendance.Settings, error) {
 
 func (cafe) Apply(context.Context, *change.Request, change.Change) (*change.Plan, error) {
 	plan := new(change.Plan)
-	for range batchSize {
+	for range tally.BatchSize {
 		plan.Outcomes = append(plan.Outcomes, roster.Outcome{State: roster.Created})
 	}
 	return plan, nil

@@ -144,7 +144,7 @@ func nameSorter() table.Sorter {
 // ask settles the columns that could change a shift and that the schema does not read.
 func (s *shiftImport) ask(ctx context.Context, r *table.Reader) error {
 	sorters := []table.Sorter{{
-		Topic: statusTopic, What: "which rows are shifts", Usual: "import", Opposite: skipRow, ByShape: true, Doubt: table.DoubtOutliers,
+		Topic: statusTopic, What: "which rows are shifts", Usual: "import", Opposite: skipRow, Doubt: table.DoubtOutliers,
 		Headers: words("status, state, type, art, typ, estado, tipo, 状态, 类型"),
 		Meanings: []table.Meaning{
 			{Name: "import", Words: words("shift, work, regular, scheduled, planned, published, confirmed, approved, active, geplant, confirmado, 已发布, 正常")},

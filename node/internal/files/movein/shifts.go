@@ -14,6 +14,7 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/files/table"
+	"github.com/punchclock/punchclock/node/internal/files/tally"
 	"github.com/punchclock/punchclock/node/internal/rota"
 	"github.com/punchclock/punchclock/node/punch"
 )
@@ -30,6 +31,7 @@ type shiftImport struct {
 	dates       map[change.DayKey]*plannedDate
 	// hasWork is set by a working shift or a day off. A file without either lists only who is on call, and adds to the rota.
 	hasWork bool
+	savedAs string
 }
 
 // plannedDate collects the rows about one person's date. They are stored or refused together, because they replace all of
@@ -62,21 +64,29 @@ func (in *Import) Shifts(ctx context.Context, file io.Reader) (Result, error) {
 	s.withdrawals = r.Withdrawals()
 	s.hours.lengths = r.Lengths()
 	s.times.workplace = versions[len(versions)-1].Workplace
+	var sample table.LengthSample
 	for row := range rows(r) {
 		s.times.observe(timesOf(row))
+		if !sample.Full() {
+			shifts, _ := s.times.read(timesOf(row), "") // A row that cannot be read has no length.
+			sample.Add(row, hoursOf(shifts).whole.Hours())
+		}
 	}
+	s.hours.lengths.Guess(r, &sample)
 	if err := s.ask(ctx, r); err != nil {
 		return Result{}, err
 	}
 	for row := range rows(r) {
 		s.hours.moveTo(row.Number, in)
 		if err := s.take(row); err != nil {
-			in.refuse(row.Number, err)
+			in.tally.Refuse(row.Number, err)
 			s.hours.partial = true
 		}
 	}
 	s.hours.moveTo(0, in)
-	return in.finish(ctx, r, func() error { return s.save(ctx) })
+	result, err := in.finish(ctx, r, func() error { return s.save(ctx) })
+	result.SavedAs = s.savedAs
+	return result, err
 }
 
 func headerOf(r *table.Reader, column string) string {
@@ -265,52 +275,49 @@ func (s *shiftImport) save(ctx context.Context) error {
 	days := slices.SortedFunc(maps.Values(s.dates), func(a, b *plannedDate) int {
 		return cmp.Or(cmp.Compare(a.Date/batchDates, b.Date/batchDates), cmp.Compare(a.Employee, b.Employee), cmp.Compare(a.Date, b.Date))
 	})
-	var batch []*plannedDate
+	loop := s.newLoop()
 	for _, day := range days {
 		if err := s.join(day); err != nil {
 			for _, line := range day.lines {
-				s.refuse(line, err)
+				s.tally.Refuse(line, err)
 			}
 			continue
 		}
-		if len(batch) == batchSize || (len(batch) > 0 && batch[0].Date/batchDates != day.Date/batchDates) {
-			if err := s.saveBatch(ctx, batch); err != nil {
+		batch := loop.Batch()
+		if loop.IsFull() || (len(batch) > 0 && batch[0].Entries[0].Date/batchDates != day.Date/batchDates) {
+			if err := loop.Flush(ctx); err != nil {
 				return err
 			}
-			batch = nil
 		}
-		batch = append(batch, day)
+		loop.Add(tally.Item[*plannedDate]{Lines: day.lines, Entries: []*plannedDate{day}})
+		s.savedAs = Published
 	}
-	return s.saveBatch(ctx, batch)
+	err := loop.Flush(ctx)
+	if s.drafted {
+		s.savedAs = Drafts
+	}
+	return err
 }
 
-func (s *shiftImport) saveBatch(ctx context.Context, batch []*plannedDate) error {
-	if len(batch) == 0 {
-		return nil
-	}
-	var list change.ImportedShifts
-	for _, day := range batch {
-		list = append(list, change.ImportedShift{DateChange: day.DateChange, KeepsWork: !s.hasWork, NoBreak: day.noBreak})
-	}
-	plan, err := s.apply(ctx, list)
-	if err != nil {
-		return err
-	}
-	s.result.SavedAs = Published
-	if plan.Drafted {
-		s.result.SavedAs = Drafts
-	}
-	for i, day := range batch {
-		o := plan.Outcomes[i]
-		whose := day.Employee + " " + day.Date.String()
-		if day.lines == nil && o.Warning != "" {
-			s.warn(day.emptyLine, o.WarningField, whose+" "+o.Warning)
+func (s *shiftImport) newLoop() *tally.Loop[*plannedDate] {
+	whose := func(day *plannedDate) string { return day.Employee + " " + day.Date.String() }
+	loop := newLoop(s.Import, func(days []*plannedDate) change.Change {
+		var list change.ImportedShifts
+		for _, day := range days {
+			list = append(list, change.ImportedShift{DateChange: day.DateChange, KeepsWork: !s.hasWork, NoBreak: day.noBreak})
 		}
-		for _, line := range day.lines {
-			s.count(line, whose+" "+s.describe(day.Shift), o)
+		return list
+	}, func(day *plannedDate) string { return whose(day) + " " + s.describe(day.Shift) })
+
+	// An empty cell counts as no row, but can still deserve a warning.
+	ofRows := loop.Stored
+	loop.Stored = func(item tally.Item[*plannedDate], o tally.Outcome) {
+		if day := item.Entries[0]; day.lines == nil && o.Warning != "" {
+			s.tally.Warn(o.Doubt(day.emptyLine, whose(day)))
 		}
+		ofRows(item, o)
 	}
-	return nil
+	return loop
 }
 
 func (s *shiftImport) describe(first *attendance.Shift) string {

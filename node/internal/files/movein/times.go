@@ -2,6 +2,7 @@ package movein
 
 import (
 	"errors"
+	"fmt"
 	"regexp"
 	"slices"
 	"strconv"
@@ -40,6 +41,14 @@ var (
 	errTooLong  = errors.New("lasts more than 24 hours; split it between the two dates")
 	errMadeDate = errors.New("was turned into a date by a spreadsheet; write the times as 09:00-17:00")
 )
+
+// labelError explains the words after a shift's times. They are not passed over, because they may say that the shift is cancelled.
+func labelError(text string) error {
+	if strings.ContainsFunc(text, unicode.IsDigit) || !strings.ContainsFunc(text, unicode.IsLetter) {
+		return errNoTimes
+	}
+	return fmt.Errorf("has the words %.64q, which name none of the company's jobs or sites; add that job or site, or remove the words", strings.TrimSpace(text))
+}
 
 func beginsWithDigit(text string) bool {
 	first, _ := utf8.DecodeRuneInString(text)
@@ -124,8 +133,11 @@ func (r *timesReader) read(cell, meaning string) (shifts []attendance.Shift, err
 		start, startOK := readTime(match[1:4])
 		end, endOK := readTime(match[4:7])
 		var s attendance.Shift
-		if !startOK || !endOK || start.clock+end.clock == 0 || !r.label(&s, labels[i+1]) {
+		if !startOK || !endOK || start.clock+end.clock == 0 {
 			return nil, errNoTimes
+		}
+		if !r.label(&s, labels[i+1]) {
+			return nil, labelError(labels[i+1])
 		}
 		if start.open() && end.open() {
 			if start, err = r.settle(start, end, meaning, shifts); err != nil {

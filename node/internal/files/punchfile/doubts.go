@@ -48,6 +48,10 @@ func (f *File) warnOfRows() error {
 }
 
 func (f *File) warnOfAge(punches []terminal.Punch, oldest time.Time) {
+	hours := make(map[int]float64)
+	for _, s := range sessionsOf(punches) {
+		hours[s.line] += s.out.Sub(s.in).Hours()
+	}
 	warned := 0
 	for i := range punches {
 		p := &punches[i]
@@ -56,7 +60,7 @@ func (f *File) warnOfAge(punches []terminal.Punch, oldest time.Time) {
 		}
 		warned = p.Line
 		date := p.At.Format(time.DateOnly)
-		f.Report.Warn(table.Warning{Line: p.Line, Code: TooOld, Value: date,
+		f.Report.Warn(table.Warning{Line: p.Line, Code: TooOld, Value: date, Hours: hours[p.Line],
 			Message: date + " is a year ago or more; such punches are recorded, but count only after a manager has corrected them"})
 	}
 }
@@ -82,7 +86,8 @@ func (f *File) warnOfSessions(list []session) {
 	var latest session // the one that ends last among those before
 	for _, s := range list {
 		if s.in.Before(latest.out) {
-			f.Report.Warn(table.Warning{Line: s.line, Code: Overlap, Value: fmt.Sprint(latest.line), Message: fmt.Sprintf(
+			shared := min(s.out.Sub(s.in), latest.out.Sub(s.in)).Hours()
+			f.Report.Warn(table.Warning{Line: s.line, Code: Overlap, Value: fmt.Sprint(latest.line), Hours: shared, Message: fmt.Sprintf(
 				"its times overlap those of line %d for the same person, so some of the hours will not count; correct one of the rows", latest.line)})
 		}
 		if s.out.After(latest.out) {
@@ -90,7 +95,7 @@ func (f *File) warnOfSessions(list []session) {
 		}
 		if most := f.longestSession(s.in); s.out.Sub(s.in) > most {
 			hours := fmt.Sprintf("%d:%02d", int(most.Hours()), int(most.Minutes())%60)
-			f.Report.Warn(table.Warning{Line: s.line, Code: TooLong, Value: hours, Message: fmt.Sprintf(
+			f.Report.Warn(table.Warning{Line: s.line, Code: TooLong, Value: hours, Hours: s.out.Sub(s.in).Hours(), Message: fmt.Sprintf(
 				"its out comes more than %s after its in, which is the company's longest session, so the day will lack a clock-out", hours)})
 		}
 	}

@@ -57,6 +57,7 @@ type File struct {
 	Kinds            map[punch.Kind]int
 	Earliest, Latest terminal.Punch
 
+	totals    *table.Totals // nil for ATTLOG
 	opts      Options
 	content   *io.SectionReader
 	digest    []byte    // of content
@@ -74,6 +75,7 @@ func Read(ctx context.Context, content *io.SectionReader, roster Roster, opts Op
 		LoadCompany: func() (table.TimecardCompany, error) { return roster.Company(ctx) },
 		LoadPlan:    func(q table.PlanQuery) (table.PlanPage, error) { return roster.PlannedZones(ctx, q) },
 		Dropped:     f.drop,
+		Totals:      f.deferTotals,
 		Undoing:     opts.Mode == undo.Undo,
 	}
 	opts.Table.People = f.People

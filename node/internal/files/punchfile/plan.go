@@ -21,7 +21,7 @@ type Source interface {
 	Recorded(ctx context.Context, days Days) (map[string][]undo.Stored, error)
 	// Voids adds the company's badges, and its corrections of a range of dates.
 	Voids(ctx context.Context, from, to attendance.Date, into *undo.Voids) error
-	// Imports returns the records that have punches in a range of dates.
+	// Imports returns the records that have punches in a range of dates, each shortened by Record.Near.
 	Imports(ctx context.Context, from, to attendance.Date) ([]*undo.Record, error)
 }
 
@@ -32,9 +32,13 @@ type Days map[string][]attendance.Date
 func (d Days) add(employee string, first, last time.Time) {
 	from, to := undo.Around(first, last)
 	for day := from; day <= to; day++ {
-		if i, found := slices.BinarySearch(d[employee], day); !found {
-			d[employee] = slices.Insert(d[employee], i, day)
-		}
+		d.addDate(employee, day)
+	}
+}
+
+func (d Days) addDate(employee string, day attendance.Date) {
+	if i, found := slices.BinarySearch(d[employee], day); !found {
+		d[employee] = slices.Insert(d[employee], i, day)
 	}
 }
 
@@ -95,10 +99,11 @@ func (f *File) Compare(ctx context.Context, source Source, found func(undo.Compa
 	if f.opts.Mode == undo.Undo {
 		return p, p.planUndo(ctx)
 	}
-	err := p.eachCard(ctx, func(c card, stored []undo.Stored) {
-		if len(stored) > 0 {
-			p.planCard(c, stored, found)
+	err := p.eachCard(ctx, func(c card, stored []undo.Stored) error {
+		if len(stored) == 0 {
+			return nil
 		}
+		return p.planCard(c, stored, found)
 	})
 	if err != nil {
 		return p, err
@@ -117,7 +122,7 @@ func (p *Plan) Err() error { return errors.Join(p.file.Punches.Err(), p.steps.Er
 const longestCompared = 370 * 24 * time.Hour
 
 // eachCard visits each card with the punches that are stored around it.
-func (p *Plan) eachCard(ctx context.Context, visit func(card, []undo.Stored)) error {
+func (p *Plan) eachCard(ctx context.Context, visit func(card, []undo.Stored) error) error {
 	f := p.file
 	return f.eachGroup(func(cards []card) error {
 		wanted := make(Days)
@@ -140,7 +145,9 @@ func (p *Plan) eachCard(ctx context.Context, visit func(card, []undo.Stored)) er
 					return err
 				}
 			}
-			visit(c, stored[c.employee])
+			if err := visit(c, stored[c.employee]); err != nil {
+				return err
+			}
 		}
 		return p.Err()
 	})
@@ -151,6 +158,9 @@ func (p *Plan) loadVoids(ctx context.Context) error {
 		return nil
 	}
 	p.voids = undo.New(p.file.Config)
+	if p.file.opts.Mode == undo.Undo {
+		p.voids.Undo(p.file.ID())
+	}
 	from, to := undo.Around(p.file.from, p.file.to)
 	return p.source.Voids(ctx, from, to, p.voids)
 }
@@ -160,7 +170,7 @@ func (p *Plan) add(action Action, about terminal.Punch) {
 	p.steps.Add(&about)
 }
 
-func (p *Plan) planCard(c card, stored []undo.Stored, found func(undo.Comparison)) {
+func (p *Plan) planCard(c card, stored []undo.Stored, found func(undo.Comparison)) error {
 	recorded := undo.ByID(stored)
 	if p.file.IsTimecard() {
 		for _, old := range p.file.undirected(c.punches) {
@@ -168,7 +178,10 @@ func (p *Plan) planCard(c card, stored []undo.Stored, found func(undo.Comparison
 				p.add(Undirected, old)
 			}
 		}
-		compared := p.voids.Compare(c.punches, c.dropped, stored, p.file.opts.Mode)
+		compared, err := p.voids.Compare(c.punches, c.dropped, stored, p.file.opts.Mode)
+		if err != nil {
+			return err
+		}
 		p.file.Punches.setIDs(c.punches)
 		p.Overlaps += len(compared.Overlaps)
 		p.Unlabelled += compared.Unlabelled
@@ -192,6 +205,7 @@ func (p *Plan) planCard(c card, stored []undo.Stored, found func(undo.Comparison
 			p.add(Restore, each)
 		}
 	}
+	return nil
 }
 
 // Stops reports whether nothing may be sent, because the file overlaps earlier shifts that it was not told to replace.
@@ -281,10 +295,46 @@ func (p *Plan) shareOf(id, employee string) Share {
 	return share
 }
 
+// Parts yields the corrections of some actions, or of all, as the node takes them. The last part of each person in an undo also marks
+// the person's record, unless an earlier request about her punches is still waiting.
+func (p *Plan) Parts(actions ...Action) iter.Seq[undo.Part] {
+	return func(yield func(undo.Part) bool) {
+		ended := make(map[string][]undo.RecordKey)
+		for _, r := range p.Undo.ended {
+			ended[r.Employee] = append(ended[r.Employee], undo.RecordKey{Import: r.Import, Employee: r.Employee})
+		}
+		splitter := p.voids.Splitter()
+		for _, employee := range p.steps.employees {
+			var corrections []undo.Correction
+			waits := false
+			for _, each := range p.steps.Of(employee) {
+				if s := p.step(Action(each.Note), each); len(actions) == 0 || slices.Contains(actions, s.Action) {
+					corrections = append(corrections, s.Corrections...)
+					waits = waits || s.Waits
+				}
+			}
+			parts := splitter.Split(corrections)
+			for _, key := range ended[employee] {
+				if len(parts) == 0 || parts[len(parts)-1].Undone != nil {
+					parts = append(parts, undo.Part{Employee: employee})
+				}
+				if !waits {
+					parts[len(parts)-1].Undone = &key
+				}
+			}
+			for _, part := range parts {
+				if !yield(part) {
+					return
+				}
+			}
+		}
+	}
+}
+
 // Records yields what must be stored about the import before anything is sent.
 func (p *Plan) Records() iter.Seq[undo.Record] {
 	if p.file.opts.Mode == undo.Undo {
-		return slices.Values(p.Undo.ended)
+		return p.endedRecords
 	}
 	return func(yield func(undo.Record) bool) {
 		for share := range p.Shares() {
@@ -292,6 +342,18 @@ func (p *Plan) Records() iter.Seq[undo.Record] {
 			if 0 < size && size <= undo.MaxRecordedIDs && !yield(share.Record) {
 				return
 			}
+		}
+	}
+}
+
+func (p *Plan) endedRecords(yield func(undo.Record) bool) {
+	for _, r := range p.Undo.ended {
+		r.Finished = !slices.ContainsFunc(p.steps.Of(r.Employee), func(each terminal.Punch) bool {
+			s := p.step(Action(each.Note), each)
+			return s.Waits || len(s.Corrections) > 0
+		})
+		if !yield(r) {
+			return
 		}
 	}
 }

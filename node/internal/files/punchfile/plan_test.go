@@ -61,14 +61,23 @@ func (o *office) Voids(_ context.Context, _, _ attendance.Date, into *undo.Voids
 	return nil
 }
 
-func (o *office) Imports(ctx context.Context, _, _ attendance.Date) ([]*undo.Record, error) {
-	return o.RecordsOf(ctx, []string{"anna", "ben"})
+func (o *office) Imports(_ context.Context, from, to attendance.Date) (list []*undo.Record, _ error) {
+	for _, key := range slices.SortedFunc(maps.Keys(o.records), func(a, b [2]string) int { return slices.Compare(a[:], b[:]) }) {
+		if r := o.records[key]; r.From <= to && from <= r.To {
+			list = append(list, r.Near(from, to))
+		}
+	}
+	return list, nil
 }
 
-func (o *office) RecordsOf(_ context.Context, employees []string) (list []*undo.Record, _ error) {
+func (o *office) RecordsOf(_ context.Context, employees, imports []string) (list []*undo.Record, _ error) {
 	for _, r := range o.records {
-		if slices.Contains(employees, r.Employee) {
+		switch {
+		case !slices.Contains(employees, r.Employee):
+		case slices.Contains(imports, r.Import):
 			list = append(list, new(*r))
+		default:
+			list = append(list, &undo.Record{Import: r.Import, Employee: r.Employee, MadeAt: r.MadeAt})
 		}
 	}
 	return list, nil
@@ -94,15 +103,22 @@ func (o *office) correct(employee string, c attendance.Correction) {
 	o.corrections = append(o.corrections, timesheet.Entry{Employee: employee, Correction: c})
 }
 
-// plan compares rows such as "anna 14 8-16", which is 14 December.
+// plan compares rows such as "anna 14 8-16", which is 14 December, or a whole file.
 func (o *office) plan(mode undo.Mode, rows string) (plan *Plan, overlaps []undo.Overlap, err error) {
 	text := "employee,date,in,out\n"
+	if strings.HasPrefix(rows, text) {
+		return o.planFile(mode, rows)
+	}
 	for row := range strings.SplitSeq(rows, ", ") {
 		f := strings.Fields(strings.Replace(row, "-", " ", 1))
 		text += fmt.Sprintf("%s,2026-12-%s,%02s:00,%02s:00\n", f[0], f[1], f[2], f[3])
 	}
+	return o.planFile(mode, text)
+}
+
+func (o *office) planFile(mode undo.Mode, text string) (plan *Plan, overlaps []undo.Overlap, err error) {
 	file, err := Read(o.t.Context(), io.NewSectionReader(strings.NewReader(text), 0, int64(len(text))), o, Options{
-		Config: terminal.Config{Company: "office", Zone: time.UTC, Repeated: terminal.RepeatedRefuse}, Mode: mode, Latest: o.now, MaxLines: 100,
+		Config: terminal.Config{Company: "office", Zone: time.UTC, Repeated: terminal.RepeatedRefuse}, Mode: mode, Latest: o.now, MaxLines: 10_000,
 		Refuse: func(line int, err error) { o.t.Fatalf("line %d of %s: %v", line, text, err) },
 	})
 	if err != nil {
@@ -113,8 +129,9 @@ func (o *office) plan(mode undo.Mode, rows string) (plan *Plan, overlaps []undo.
 }
 
 // run does what a caller does with a plan. An "old" run is one by release 0.5, and a "cut" one ends after its first punch.
+// An "unsent" one ends after its confirmation.
 func (o *office) run(how, rows string) error {
-	plan, _, err := o.plan(map[string]undo.Mode{"replace": undo.Replace, "undo": undo.Undo}[how], rows)
+	plan, _, err := o.plan(map[string]undo.Mode{"replace": undo.Replace, "undo": undo.Undo, "unsent undo": undo.Undo}[how], rows)
 	if err != nil || plan.Stops() {
 		return errors.Join(err, errors.New("stopped"))
 	}
@@ -123,12 +140,15 @@ func (o *office) run(how, rows string) error {
 			o.t.Fatal(err)
 		}
 	}
+	if strings.HasPrefix(how, "unsent") {
+		return nil
+	}
 	for _, share := range slices.Collect(plan.Shares()) {
 		for _, c := range share.Corrections {
 			o.correct(c.Employee, attendance.Correction{ID: c.ID, Op: c.Op, Target: c.Target, Reason: c.Reason})
 		}
 		for _, p := range share.Punches {
-			if _, stored := undo.ByID(o.punches[p.Employee])[p.ID]; !stored {
+			if !slices.ContainsFunc(o.punches[p.Employee], func(s undo.Stored) bool { return punch.ID(s.ID) == p.ID }) {
 				o.punches[p.Employee] = append(o.punches[p.Employee], undo.Stored{ID: attendance.ID(p.ID), Kind: p.Kind, At: p.At, Source: p.Source})
 			}
 			if how == "cut" {
@@ -179,6 +199,16 @@ func TestAnUndoRestoresWhatItsImportReplacedAndLeavesOtherImportsAlone(t *testin
 		"a part of an earlier file": {{"add", first}, {"add", "anna 15 8-16"}, {"undo", "anna 15 8-16", first}},
 		"an interrupted import":     {{"cut", first, "anna 14 8"}, {"add", first}, {"undo", first, "none"}},
 		"there and back":            {{"add", first}, {"replace", second}, {"replace", first, first}, {"undo", first, second}, {"undo", second, "none"}},
+		"an undo that is repeated later": {
+			{"add", "anna 14 9-17"}, {"replace", "anna 14 8-18"}, {"undo", "anna 14 8-18"}, {"replace", "anna 14 7-15"}, {"undo", "anna 14 8-18", "anna 14 7-15"},
+		},
+		"another shift has taken the place": {
+			{"add", "anna 14 6-14"}, {"replace", "anna 14 13-21"}, {"add", "anna 14 4-12"}, {"undo", "anna 14 13-21", "refused"},
+		},
+		"an undo that was never carried out": {
+			{"add", "anna 14 9-21"}, {"replace", "anna 14 9-17"}, {"unsent undo", "anna 14 9-17"}, {"undo", "anna 14 9-21", "anna 14 9-17"},
+		},
+		"an import that was never sent": {{"add", first}, {"unsent", longer}, {"undo", first, "none"}},
 		"three versions": {
 			{"add", first}, {"replace", second}, {"replace", third}, {"undo", second, "refused"}, {"undo", third, second}, {"undo", second, first},
 		},

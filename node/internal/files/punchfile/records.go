@@ -47,43 +47,53 @@ func Batches(records iter.Seq[undo.Record]) iter.Seq[[]undo.Record] {
 // Archive stores the records of a company's imports.
 type Archive interface {
 	Source
-	RecordsOf(ctx context.Context, employees []string) ([]*undo.Record, error)
+	// RecordsOf returns all records of some people. Only those of the given imports have their punches, because the others can be
+	// far larger than the file at hand.
+	RecordsOf(ctx context.Context, employees, imports []string) ([]*undo.Record, error)
 	SaveRecords(ctx context.Context, put, gone []*undo.Record) error
 }
 
 // Remember stores what Plan.Records has yielded. It adds which of the punches count already, because a caller that imports a
 // terminal's file does not read that.
 func Remember(ctx context.Context, archive Archive, sent []undo.Record, now time.Time) error {
-	employees, err := checkRecords(sent)
+	employees, imports, err := checkRecords(sent)
 	if err != nil || len(sent) == 0 {
 		return err
 	}
-	stored, err := archive.RecordsOf(ctx, employees)
+	stored, err := archive.RecordsOf(ctx, employees, imports)
 	if err != nil {
 		return err
 	}
-	counts, err := findCounting(ctx, archive, sent)
+	byEmployee := groupRecords(stored)
+	earlier := make([]*undo.Record, len(sent))
+	for i := range sent {
+		own := byEmployee[sent[i].Employee]
+		if n := slices.IndexFunc(own, func(r *undo.Record) bool { return r.Import == sent[i].Import }); n >= 0 {
+			earlier[i] = own[n]
+		}
+	}
+	state, err := readState(ctx, archive, sent, earlier)
 	if err != nil {
 		return err
 	}
 
-	byEmployee := groupRecords(stored)
 	var put, gone []*undo.Record
 	for i := range sent {
 		r := &sent[i]
-		earlier := byEmployee[r.Employee]
-		own := slices.IndexFunc(earlier, func(e *undo.Record) bool { return e.Import == r.Import })
 		switch {
 		case !r.Undone:
-			r.MadeAt = now.UTC()
-			put = append(put, undo.Continue(r, earlier, func(id punch.ID) bool { return counts[owned{r.Employee, id}] }))
-		case own >= 0:
-			earlier[own].Undone = true
-			put = append(put, earlier[own])
+			r.MadeAt = state.timeOf(r, now)
+			put = append(put, undo.Continue(r, earlier[i], func(id punch.ID) bool { return state.counts[owned{r.Employee, id}] }))
+		case earlier[i] != nil:
+			earlier[i].Undone = true
+			if r.Finished {
+				earlier[i].MadeAt = now.UTC() // The refused corrections of an earlier attempt then no longer speak for the import.
+			}
+			put = append(put, earlier[i])
 		}
-		if !r.Undone && own < 0 && len(earlier) >= keptRecords {
-			slices.SortFunc(earlier, func(a, b *undo.Record) int { return b.MadeAt.Compare(a.MadeAt) })
-			gone = append(gone, earlier[keptRecords-1:]...)
+		if all := byEmployee[r.Employee]; !r.Undone && earlier[i] == nil && len(all) >= keptRecords {
+			slices.SortFunc(all, func(a, b *undo.Record) int { return b.MadeAt.Compare(a.MadeAt) })
+			gone = append(gone, all[keptRecords-1:]...)
 		}
 	}
 	if slices.ContainsFunc(put, func(r *undo.Record) bool { return max(len(r.Punches), len(r.Replaced)) > undo.MaxRecordedIDs }) {
@@ -92,9 +102,9 @@ func Remember(ctx context.Context, archive Archive, sent []undo.Record, now time
 	return archive.SaveRecords(ctx, put, gone)
 }
 
-func checkRecords(list []undo.Record) (employees []string, err error) {
+func checkRecords(list []undo.Record) (employees, imports []string, err error) {
 	if len(list) > MaxRecords {
-		return nil, punch.Errorf(punch.TooLarge, "there must be at most %d records", MaxRecords)
+		return nil, nil, punch.Errorf(punch.TooLarge, "there must be at most %d records", MaxRecords)
 	}
 	seen := make(map[[2]string]bool)
 	for i := range list {
@@ -104,20 +114,21 @@ func checkRecords(list []undo.Record) (employees []string, err error) {
 		id, notHex := hex.DecodeString(r.Import)
 		switch {
 		case notHex != nil || len(id) != idBytes:
-			return nil, punch.InvalidField(field+"import", "must have %d hexadecimal digits", 2*idBytes)
+			return nil, nil, punch.InvalidField(field+"import", "must have %d hexadecimal digits", 2*idBytes)
 		case !punch.ValidEmployee(r.Employee):
-			return nil, punch.InvalidField(field+"employee", punch.EmployeeRule)
+			return nil, nil, punch.InvalidField(field+"employee", punch.EmployeeRule)
 		case seen[key]:
-			return nil, punch.InvalidField(field+"employee", "has two records of one import")
+			return nil, nil, punch.InvalidField(field+"employee", "has two records of one import")
 		case !r.Undone && len(r.Punches)+len(r.Replaced) == 0:
-			return nil, punch.InvalidField(field+"punches", "must not be empty")
+			return nil, nil, punch.InvalidField(field+"punches", "must not be empty")
 		case slices.ContainsFunc(slices.Concat(r.Punches, r.Replaced), outOfRange):
-			return nil, punch.InvalidField(field+"punches", "must be ids of punches from %s to %s", attendance.MinDate, attendance.MaxDate)
+			return nil, nil, punch.InvalidField(field+"punches", "must be ids of punches from %s to %s", attendance.MinDate, attendance.MaxDate)
 		}
 		seen[key] = true
 		employees = append(employees, r.Employee)
+		imports = append(imports, r.Import)
 	}
-	return employees, nil
+	return employees, slices.Compact(slices.Sorted(slices.Values(imports))), nil
 }
 
 func outOfRange(id punch.ID) bool { return !id.Time().Before((attendance.MaxDate + 1).Time()) }
@@ -128,39 +139,56 @@ type owned struct {
 	id       punch.ID
 }
 
-// findCounting returns those punches of some records that are stored and not void.
-func findCounting(ctx context.Context, source Source, records []undo.Record) (map[owned]bool, error) {
+// punchState is what has become of the punches that some records name.
+type punchState struct {
+	counts map[owned]bool // those that are stored and not void
+	voids  *undo.Voids
+}
+
+// timeOf returns the time to store with a record. It lies after the voids of its punches, even if the node's clock is behind the
+// database's, because a void that follows a record says that the import was undone.
+func (s *punchState) timeOf(r *undo.Record, now time.Time) time.Time {
+	for _, id := range r.Punches {
+		if last := s.voids.LastVoided(id); !last.Before(now) {
+			now = last.Add(time.Microsecond)
+		}
+	}
+	return now.UTC()
+}
+
+// readState reads the punches of some new records, and those that their earlier runs have replaced.
+func readState(ctx context.Context, source Source, sent []undo.Record, earlier []*undo.Record) (*punchState, error) {
+	state := &punchState{counts: make(map[owned]bool), voids: undo.New(terminal.Config{})}
 	wanted := make(Days)
 	from := attendance.MaxDate
 	to := attendance.MinDate
-	for i := range records {
-		for _, id := range records[i].Punches {
-			day := attendance.DateOf(id.Day())
-			if days := wanted[records[i].Employee]; len(days) == 0 || days[len(days)-1] != day {
-				wanted[records[i].Employee] = append(days, day)
-			}
+	for i := range sent {
+		ids := sent[i].Punches
+		if earlier[i] != nil && !sent[i].Undone {
+			ids = ids.With(earlier[i].Replaced...)
+		}
+		for _, id := range ids {
+			wanted.addDate(sent[i].Employee, attendance.DateOf(id.Day()))
 			first, last := undo.Around(id.Time(), id.Time())
 			from = min(from, first)
 			to = max(to, last)
 		}
 	}
 	if len(wanted) == 0 {
-		return nil, nil
+		return state, nil
 	}
 	stored, err := source.Recorded(ctx, wanted)
 	if err != nil || len(stored) == 0 {
+		return state, err
+	}
+	if err := source.Voids(ctx, from, to, state.voids); err != nil {
 		return nil, err
 	}
-	voids := undo.New(terminal.Config{})
-	if err := source.Voids(ctx, from, to, voids); err != nil {
-		return nil, err
-	}
-	counts := make(map[owned]bool)
 	for employee, list := range stored {
 		for _, s := range list {
 			p := terminal.Punch{Employee: employee, ID: punch.ID(s.ID), At: s.At}
-			counts[owned{employee, p.ID}] = !voids.Voided(&p)
+			state.counts[owned{employee, p.ID}] = !state.voids.Voided(&p)
 		}
 	}
-	return counts, nil
+	return state, nil
 }

@@ -5,13 +5,14 @@ import (
 	"errors"
 	"slices"
 
+	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/files/undo"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/terminal"
 )
 
-// ErrBuried refuses to undo an import that has replaced an earlier one, and has since been replaced itself.
-var ErrBuried = errors.New("a later import has replaced shifts of this one, which had replaced others; undo the later import first")
+// ErrBuried refuses an undo that would put the shifts that its import has replaced beside those of another import.
+var ErrBuried = errors.New("the shifts that this import has replaced would overlap those of a later import; undo the later import first")
 
 // UndoFindings is what an undo has found out about the import.
 type UndoFindings struct {
@@ -36,7 +37,6 @@ type undoPlanner struct {
 	id      string
 	rivalID string // of the other reading's import, if that is undone too
 	idle    bool
-	buried  bool
 }
 
 func (p *Plan) planUndo(ctx context.Context) error {
@@ -54,12 +54,12 @@ func (p *Plan) planUndo(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	if records, err = u.withoutUnsent(ctx, records); err != nil {
+		return err
+	}
 	u.takeRecords(records)
 	if err := p.eachCard(ctx, u.planCard); err != nil {
 		return err
-	}
-	if u.buried {
-		return ErrBuried
 	}
 	return other.Punches.Err()
 }
@@ -71,7 +71,10 @@ func (u *undoPlanner) findRivals(ctx context.Context) error {
 	if f.Config.Format != terminal.ATTLOG {
 		return nil
 	}
-	err := u.eachCard(ctx, func(c card, stored []undo.Stored) { u.Undo.Rivals += len(u.rivalsOf(c, stored)) })
+	err := u.eachCard(ctx, func(c card, stored []undo.Stored) error {
+		u.Undo.Rivals += len(u.rivalsOf(c, stored))
+		return nil
+	})
 	// Earlier releases read the file with the other columns, given the same options.
 	misreadEarlier := len(f.opts.Config.Columns) == 0 && SameState(u.other.Config.Columns, terminal.DefaultColumns)
 	if u.Undo.Rivals > 0 && misreadEarlier {
@@ -91,6 +94,55 @@ func (u *undoPlanner) rivalsOf(c card, stored []undo.Stored) []terminal.Punch {
 	})
 }
 
+// maxWitnesses is how many of an import's punches are looked for, to see whether it was sent.
+const maxWitnesses = 50
+
+// withoutUnsent leaves out the other imports that were confirmed, but of whose new punches none has arrived. A record is stored
+// before its punches, so it does not prove them.
+func (u *undoPlanner) withoutUnsent(ctx context.Context, records []*undo.Record) ([]*undo.Record, error) {
+	type witness struct {
+		record *undo.Record
+		id     punch.ID
+	}
+	witnesses := make(map[string][]witness) // by import
+	wanted := make(Days)
+	for _, r := range records {
+		if r.Import == u.id || r.Undone {
+			continue
+		}
+		for _, id := range r.Added() {
+			if len(witnesses[r.Import]) == maxWitnesses {
+				break
+			}
+			witnesses[r.Import] = append(witnesses[r.Import], witness{r, id})
+			wanted.addDate(r.Employee, attendance.DateOf(id.Day()))
+			if !u.file.Punches.has(r.Employee) {
+				break // one punch of each other person is enough
+			}
+		}
+	}
+	if len(wanted) == 0 {
+		return records, nil
+	}
+	stored, err := u.source.Recorded(ctx, wanted)
+	if err == nil {
+		err = u.loadVoids(ctx)
+	}
+	if err != nil {
+		return nil, err
+	}
+	arrived := func(w witness) bool {
+		return slices.ContainsFunc(stored[w.record.Employee], func(s undo.Stored) bool {
+			return punch.ID(s.ID) == w.id && u.voids.Arrived(w.record, &terminal.Punch{Employee: w.record.Employee, ID: w.id, At: s.At})
+		})
+	}
+	unsent := make(map[string]bool)
+	for id, list := range witnesses {
+		unsent[id] = !slices.ContainsFunc(list, arrived)
+	}
+	return slices.DeleteFunc(records, func(r *undo.Record) bool { return unsent[r.Import] }), nil
+}
+
 func (u *undoPlanner) takeRecords(records []*undo.Record) {
 	u.Undo.Unrecorded = true
 	u.idle = true
@@ -106,69 +158,73 @@ func (u *undoPlanner) takeRecords(records []*undo.Record) {
 	u.records = groupRecords(records)
 }
 
-func (u *undoPlanner) undoingOf(employee string) *undo.Undoing {
-	rules := &undo.Undoing{Idle: u.idle}
+func (u *undoPlanner) undoingOf(employee string, stored []undo.Stored) (rules *undo.Undoing, own *undo.Record) {
+	history := undo.History{Employee: employee, Punches: stored, Idle: u.idle}
 	for _, r := range u.records[employee] {
 		switch r.Import {
 		case u.id:
-			rules.Own = r
+			history.Own = r
 		case u.rivalID:
-			r.Undone = true
-			fallthrough
+			history.Ended = r
 		default:
-			rules.Others = append(rules.Others, r)
+			history.Others = append(history.Others, r)
 		}
 	}
-	return rules
+	return u.voids.Undoing(history), history.Own
 }
 
-func (u *undoPlanner) planCard(c card, stored []undo.Stored) {
-	rules := u.undoingOf(c.employee)
-	u.buried = u.buried || rules.Buried()
+func (u *undoPlanner) planCard(c card, stored []undo.Stored) error {
+	rules, own := u.undoingOf(c.employee, stored)
 	_, sharedWithRivals := u.other.split(c.punches)
 	rivals := u.rivalsOf(c, stored)
 	if u.file.IsTimecard() && len(stored) > 0 {
 		u.Undo.Rivals += len(rivals)
-		u.voids.Compare(c.punches, c.dropped, stored, undo.Undo)
+		if _, err := u.voids.Compare(c.punches, c.dropped, stored, undo.Undo); err != nil {
+			return err
+		}
 	}
 
 	recorded := undo.ByID(stored)
+	takenBack := make(map[punch.ID]bool)
 	for _, p := range c.punches {
 		old, found := recorded[p.ID]
+		action := TakeBack // a void punch needs no correction, unless a request about it is waiting
 		switch {
 		case !found:
-			u.add(Unrecorded, p)
+			action = Unrecorded
 		case !old.Same(&p):
+			action = Misread
 			p.Kind = old.Kind
 			p.At = old.At
-			u.add(Misread, p)
-		case u.voids.Voided(&p):
-			u.add(TakeBack, p) // it needs no correction, unless a request about it is waiting
-		default:
-			u.planCounting(p, rules, u.Undo.KeepsRivals && sharedWithRivals[p.ID])
+		case !u.voids.Voided(&p):
+			u.Counting++
+			if (u.Undo.KeepsRivals && sharedWithRivals[p.ID]) || rules.Spares(p.ID) {
+				action = Keep
+			} else if own == nil && rules.Shared(p.ID) {
+				u.Undo.Shared++
+			}
 		}
+		takenBack[p.ID] = action == TakeBack
+		u.add(action, p)
 	}
 	if !u.Undo.KeepsRivals {
 		for _, p := range rivals {
 			u.add(TakeBack, p)
 		}
 	}
+	return u.planReinstating(c.employee, stored, rules, takenBack)
+}
+
+func (u *undoPlanner) planReinstating(employee string, stored []undo.Stored, rules *undo.Undoing, takenBack map[punch.ID]bool) error {
 	for _, old := range stored {
-		p := terminal.Punch{Employee: c.employee, ID: punch.ID(old.ID), Kind: old.Kind, At: old.At.In(u.file.from.Location())}
-		if rules.Reinstates(p.ID) && !rules.Own.Punches.Has(p.ID) {
+		p := terminal.Punch{Employee: employee, ID: punch.ID(old.ID), Kind: old.Kind, At: old.At.In(u.file.from.Location())}
+		if rules.Reinstates(p.ID) {
 			u.add(Reinstate, p)
 		}
 	}
-}
-
-func (u *undoPlanner) planCounting(p terminal.Punch, rules *undo.Undoing, ofRivals bool) {
-	u.Counting++
-	if ofRivals || rules.Spares(p.ID) {
-		u.add(Keep, p)
-		return
+	clashes, err := rules.Clashes(takenBack)
+	if clashes && err == nil {
+		return ErrBuried
 	}
-	if rules.Own == nil && rules.Shared(p.ID) {
-		u.Undo.Shared++
-	}
-	u.add(TakeBack, p)
+	return err
 }

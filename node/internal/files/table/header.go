@@ -44,17 +44,48 @@ var epochMillis = regexp.MustCompile(`^\d{13}$`)
 func (h *header) dropTimestamps(schema Schema) {
 	names := schema.names()
 	isDate := func(m Match) bool { return schema.Columns[slices.Index(names, m.Column)].Type == Date }
-	body := h.body
-	if body.rest == "" {
-		return
-	}
-	first := body.next()
+	sample := h.sample()
 	kept := slices.DeleteFunc(slices.Clone(h.matches), func(m Match) bool {
-		return m.By == "word" && isDate(m) && epochMillis.MatchString(fieldAt(first.fields, m.Position-1))
+		return m.By == "word" && isDate(m) && mostly(sample, m.Position-1, epochMillis.MatchString)
 	})
 	if slices.ContainsFunc(kept, isDate) {
 		h.matches = kept
 	}
+}
+
+// sample returns the first rows below the header. No single row can stand for a column, because the first may be a second line of
+// headings or a day off.
+func (h *header) sample() (rows [][]string) {
+	for s := h.body; s.rest != "" && len(rows) < judgedCells; {
+		if rec := s.next(); !rec.empty() {
+			rows = append(rows, rec.fields)
+		}
+	}
+	return rows
+}
+
+// mostly reports whether most filled cells of a column pass a test.
+func mostly(rows [][]string, index int, test func(string) bool) bool {
+	balance := 0
+	for _, fields := range rows {
+		switch text := plainCell(fields, index); {
+		case text == "":
+		case test(text):
+			balance++
+		default:
+			balance--
+		}
+	}
+	return balance > 0
+}
+
+// plainCell returns a cell's text, or "" if it has only the dashes with which reports fill empty cells.
+func plainCell(fields []string, index int) string {
+	text := unwrap(strings.TrimPrefix(fieldAt(fields, index), dateMark))
+	if strings.Trim(text, "-–—") == "" {
+		return ""
+	}
+	return text
 }
 
 // better reports whether h is more likely than other to be the line that the user meant as the header.
@@ -81,6 +112,22 @@ func findHeader(ctx context.Context, text scanner, separators string, schema Sch
 	if h := reshapedHeader(ctx, text.rest, separators, schema, opts); h != nil {
 		return h
 	}
+	h := searchHeader(ctx, text, separators, func(s scanner) *header { return readHeader(s, schema, opts.Map, ignored) })
+	if !h.found() {
+		joined := searchHeader(ctx, text, separators, func(s scanner) *header { return readTwoLines(s, schema, opts.Map, ignored) })
+		if joined.found() || len(joined.matches) > len(h.matches) {
+			return joined
+		}
+	}
+	if h.line == 0 {
+		h.err = errorf(NoHeader, "the file is empty, or its first %d lines are; it needs a header with the columns %s",
+			headerLines, strings.Join(schema.names(), ", ")).at(1)
+	}
+	return h
+}
+
+// searchHeader tries each of the first lines. The result has no line if all are empty.
+func searchHeader(ctx context.Context, text scanner, separators string, read func(scanner) *header) *header {
 	var best *header
 	var skipped []Skipped
 	for s := text; s.rest != "" && s.line < headerLines && ctx.Err() == nil; {
@@ -96,7 +143,7 @@ func findHeader(ctx context.Context, text scanner, separators string, schema Sch
 		}
 		for _, separator := range []byte(separators) {
 			start.separator = separator
-			if h := readHeader(start, schema, opts.Map, ignored); h.better(best) {
+			if h := read(start); h.better(best) {
 				best = h
 			}
 		}
@@ -107,8 +154,7 @@ func findHeader(ctx context.Context, text scanner, separators string, schema Sch
 		skipped = append(skipped, Skipped{s.line, "above the header"})
 	}
 	if best == nil {
-		return &header{err: errorf(NoHeader, "the file is empty, or its first %d lines are; it needs a header with the columns %s",
-			headerLines, strings.Join(schema.names(), ", ")).at(1)}
+		return &header{err: errorf(NoHeader, "the file is empty")}
 	}
 	if best.err != nil {
 		best.err.Line = best.line
@@ -118,6 +164,11 @@ func findHeader(ctx context.Context, text scanner, separators string, schema Sch
 
 func readHeader(s scanner, schema Schema, mapped map[string]string, ignored map[string]bool) *header {
 	r := s.next()
+	return newHeader(r, s, schema, mapped, ignored)
+}
+
+// newHeader matches a record, which the scanner has passed.
+func newHeader(r record, s scanner, schema Schema, mapped map[string]string, ignored map[string]bool) *header {
 	h := &header{line: r.line, cells: r.fields, fields: len(r.fields), ignored: ignored, body: s, err: r.err}
 	for len(h.cells) > 0 && h.cells[len(h.cells)-1] == "" {
 		h.cells = h.cells[:len(h.cells)-1]
@@ -149,6 +200,7 @@ func (h *header) match(schema Schema, mapped map[string]string) {
 	for _, c := range schema.Columns {
 		want, ok := mapped[c.Name]
 		switch {
+		case !ok && c.MappedOnly:
 		case !ok && c.When != nil:
 			conditional = append(conditional, c)
 		case !ok:
@@ -220,7 +272,7 @@ func (h *header) plausible() bool {
 func (h *header) countKnownWords(schema Schema, mapped map[string]string) (n int) {
 	var words []string
 	for _, c := range schema.Columns {
-		if c.When == nil || mapped[c.Name] != "" { // the words of conditional columns, such as In, are also values
+		if (c.When == nil && !c.MappedOnly) || mapped[c.Name] != "" { // the words of conditional columns, such as In, are also values
 			words = slices.Concat(words, c.Words, c.Fallback, []string{c.Name, mapped[c.Name]})
 		}
 	}

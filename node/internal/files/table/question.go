@@ -5,7 +5,6 @@ import (
 	"context"
 	"fmt"
 	"slices"
-	"strconv"
 	"strings"
 	"unicode"
 
@@ -20,7 +19,9 @@ type Question struct {
 	Meanings []Meaning `json:"meanings"`
 	Required bool      `json:"required,omitzero"` // the import stops until the open values are explained
 
-	what string
+	what     string
+	harmless bool // no answer could change pay
+	warned   bool // the report has the question among its warnings
 }
 
 // Value is one of the different values in a column.
@@ -168,7 +169,19 @@ func abridged(items []string) string {
 
 // text returns the question for a terminal, with the options that answer it.
 func (q *Question) text() string {
-	var values, options, meanings []string
+	values, options := q.listValues()
+	switch {
+	case options == nil, q.harmless, q.warned:
+		return fmt.Sprintf("in the column %q, %s", q.Header, values)
+	case q.Required:
+		return q.advice()
+	}
+	return "warning: " + q.advice()
+}
+
+// listValues describes the values, and returns an option for each that is open.
+func (q *Question) listValues() (described string, options []string) {
+	var values []string
 	for _, v := range q.Values {
 		text := fmt.Sprintf("%q (%d)", v.Value, v.Rows)
 		switch {
@@ -181,16 +194,27 @@ func (q *Question) text() string {
 		}
 		values = append(values, text)
 	}
-	column := "the column " + strconv.Quote(q.Header)
-	if options == nil {
-		return "in " + column + ", " + abridged(values)
-	}
+	return abridged(values), options
+}
+
+// advice says how to answer. One answer makes the import ask about the column's other values, so the advice covers those too.
+func (q *Question) advice() string {
+	values, options := q.listValues()
+	var meanings []string
 	for _, m := range q.Meanings {
 		meanings = append(meanings, m.Name)
 	}
-	text := fmt.Sprintf("%s may say %s: %s; ", column, q.what, abridged(values))
+	text := fmt.Sprintf("the column %q may say %s: %s; ", q.Header, q.what, values)
+	others := shellOption("--means", q.Header+":"+otherValues+"="+Ignore)
 	if !q.Required {
-		return fmt.Sprintf("warning: %sif it does, add options such as %s (the meanings are %s)", text, options[0], abridged(meanings))
+		telling := slices.DeleteFunc(slices.Clone(options), func(option string) bool { return strings.HasSuffix(option, "=MEANING'") })
+		if len(telling) == 0 {
+			telling = options[:1]
+		}
+		if len(telling) < len(options) {
+			telling = append(telling, others)
+		}
+		return fmt.Sprintf("%sif it does, add options such as %s (the meanings are %s)", text, strings.Join(telling, " "), abridged(meanings))
 	}
 	return fmt.Sprintf("%sanswer with %s (the meanings are %s), or leave the column out with %s",
 		text, strings.Join(options, " "), abridged(meanings), shellOption("--ignore", q.Header))

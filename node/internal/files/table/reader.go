@@ -24,7 +24,8 @@ type Reader struct {
 	dates   dateEvidence
 	report  Report
 	size    int64
-	cursor  scanner
+	shape   shape
+	cursor  plainRows
 	sorting *sorting
 }
 
@@ -48,6 +49,10 @@ func Open(ctx context.Context, file io.Reader, schema Schema, opts Options) (*Re
 	}
 	r.header.dropTimestamps(schema)
 	r.bindColumns(schema)
+	r.skipSecondLine()
+	if err := r.findShape(ctx, schema); err != nil {
+		return nil, err
+	}
 	if err := r.survey(ctx, opts.MaxRows); err != nil {
 		return nil, err
 	}
@@ -104,13 +109,15 @@ func (r *Reader) bindColumns(schema Schema) {
 	}
 }
 
-// each visits the records with content below the header, until visit returns an error.
+// each visits the plain records with content below the header, until visit returns an error.
 func (r *Reader) each(ctx context.Context, visit func(record) error) error {
-	for s := r.header.body; s.rest != "" && ctx.Err() == nil; {
-		if rec := s.next(); !rec.empty() {
-			if err := visit(rec); err != nil {
-				return err
-			}
+	return r.eachOf(ctx, r.plainRows(), visit)
+}
+
+func (r *Reader) eachOf(ctx context.Context, rows plainRows, visit func(record) error) error {
+	for rec, ok := rows.read(); ok && ctx.Err() == nil; rec, ok = rows.read() {
+		if err := visit(rec); err != nil {
+			return err
 		}
 	}
 	if err := ctx.Err(); err != nil {
@@ -127,7 +134,13 @@ func tooManyRows(limit int) error {
 func (r *Reader) survey(ctx context.Context, maxRows int) error {
 	unnamed := make(map[int]bool)
 	doubtful := false
-	err := r.each(ctx, func(rec record) error {
+	rows := r.plainRows()
+	rows.skip = func(line int, reason string) {
+		if len(r.report.Skipped) < maxRows {
+			r.report.Skipped = append(r.report.Skipped, Skipped{line, reason})
+		}
+	}
+	err := r.eachOf(ctx, rows, func(rec record) error {
 		r.report.Rows++
 		if r.report.Rows > maxRows {
 			return tooManyRows(maxRows)
@@ -234,10 +247,8 @@ func (r *Reader) values(rec record) ([]string, *Error) {
 
 // Next returns the next row with content. Its only error is io.EOF, unless a Streamed file becomes unreadable.
 func (r *Reader) Next() (Row, error) {
-	for r.cursor.rest != "" {
-		if rec := r.cursor.next(); !rec.empty() {
-			return r.checkedRow(rec), nil
-		}
+	if rec, ok := r.cursor.read(); ok {
+		return r.checkedRow(rec), nil
 	}
 	return Row{}, cmp.Or(r.cursor.failure(), io.EOF)
 }
@@ -266,7 +277,7 @@ func (r *Reader) checkedRow(rec record) Row {
 }
 
 // Rewind makes Next start again at the first row.
-func (r *Reader) Rewind() { r.cursor = r.header.body }
+func (r *Reader) Rewind() { r.cursor = r.plainRows() }
 
 // Has reports whether the file has a column.
 func (r *Reader) Has(column string) bool { return r.header.has(column) }

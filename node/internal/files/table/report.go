@@ -25,6 +25,11 @@ type Report struct {
 
 	Warnings     []Warning `json:"warnings,omitempty"`
 	MoreWarnings int       `json:"more_warnings,omitzero"` // beyond MaxRefused
+	Causes       Causes    `json:"-"`                      // of all warnings
+	// Uncompared counts the rows whose totals were compared only with their times, because no preview has told what they pay.
+	Uncompared int `json:"uncompared,omitzero"`
+	// Unnamed counts the rows that name nobody, but stand below a row that does. Options.RepeatNames gives them that name.
+	Unnamed int `json:"unnamed,omitzero"`
 
 	serials string // see serialDates.note
 }
@@ -49,18 +54,30 @@ type Warning struct {
 	Code    Code   `json:"code"`
 	Value   string `json:"value,omitempty"`
 	Message string `json:"message"`
+	// Hours or Days say by how much pay or leave could be wrong, if that is known.
+	Hours float64 `json:"hours,omitzero"`
+	Days  float64 `json:"days,omitzero"`
 }
 
 // The warnings about a timecard's rows.
 const (
 	// OtherTotal warns of a row whose times give other hours than its total. Warning.Value has those hours.
 	OtherTotal Code = "other_total"
+	// OtherPay warns of a day whose total agrees with its times, but not with what the company's rules make of them. Warning.Value
+	// has the paid hours.
+	OtherPay Code = "other_pay"
+	// NoTimes warns of a row that has a total, but no times.
+	NoTimes Code = "no_times"
 	// NotWork warns of a row that is booked to a break or to time off as if that were a job. Warning.Value has that name.
 	NotWork Code = "not_work"
 )
 
 // Warn adds a warning, or only counts it if there are already MaxRefused.
 func (r *Report) Warn(w Warning) {
+	r.Causes.Add(w)
+	if w.Code == NoTimes || w.Code == OtherPay {
+		w.Code = OtherTotal // Programs know these warnings by that code.
+	}
 	if len(r.Warnings) == MaxRefused {
 		r.MoreWarnings++
 		return
@@ -70,6 +87,11 @@ func (r *Report) Warn(w Warning) {
 
 // String returns the whole report for a terminal, without a final newline.
 func (r *Report) String() string {
+	return strings.Join(append([]string{r.Reading()}, r.WarningNotes()...), "\n")
+}
+
+// Reading is String without the warnings.
+func (r *Report) Reading() string {
 	source := fmt.Sprintf("%s text separated by %q", r.Encoding, r.Separator)
 	if r.Format == formatXLSX {
 		source = fmt.Sprintf("workbook, sheet %q", r.Sheet)
@@ -81,11 +103,22 @@ func (r *Report) String() string {
 	if r.DateOrder != "" {
 		lines = append(lines, "date order: "+string(r.DateOrder))
 	}
-	return strings.Join(append(lines, r.Notes()...), "\n")
+	return strings.Join(append(lines, r.readingNotes()...), "\n")
 }
 
 // Notes lists what was left out or assumed, which every import should show.
-func (r *Report) Notes() (notes []string) {
+func (r *Report) Notes() []string { return append(r.readingNotes(), r.WarningNotes()...) }
+
+// WarningNotes lists each cause of a warning once.
+func (r *Report) WarningNotes() []string {
+	notes := r.Causes.Notes("line")
+	if r.Uncompared > 0 {
+		notes = append(notes, fmt.Sprintf("the totals of %d rows were compared only with their times, because no preview shows what they will pay", r.Uncompared))
+	}
+	return notes
+}
+
+func (r *Report) readingNotes() (notes []string) {
 	if r.Encoding == windows1252 {
 		notes = append(notes, "read as Windows-1252; if accents look wrong, save the file as CSV UTF-8")
 	}
@@ -104,11 +137,8 @@ func (r *Report) Notes() (notes []string) {
 	for _, s := range r.Skipped {
 		notes = append(notes, fmt.Sprintf("line %d skipped: %s", s.Line, s.Reason))
 	}
-	for _, w := range r.Warnings {
-		notes = append(notes, fmt.Sprintf("line %d: warning: %s", w.Line, w.Message))
-	}
-	if r.MoreWarnings > 0 {
-		notes = append(notes, fmt.Sprintf("and %d more warnings", r.MoreWarnings))
+	if r.Unnamed > 0 {
+		notes = append(notes, fmt.Sprintf("%d rows name nobody; if each belongs to the person above it, add --repeat-names", r.Unnamed))
 	}
 	return notes
 }

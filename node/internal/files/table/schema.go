@@ -43,7 +43,11 @@ type Column struct {
 	Type     Type
 	FreeText bool                // a note, in which a formula error such as #N/A is harmless
 	Values   map[string][]string // canonical values and their synonyms; other values pass unchanged
-	Repeats  bool                // takes the first of several equal headers, and leaves the others to later columns
+	// Several says that a cell may list the times of several punches, each of which then gets a row.
+	Several bool
+	// MappedOnly says that no header stands for the column, so that only Options.Map chooses it.
+	MappedOnly bool
+	Repeats    bool // takes the first of several equal headers, and leaves the others to later columns
 	// When, if set, decides whether to look for the column. Its argument reports which columns have been found so far,
 	// among those without When and those that come earlier in the schema. Options.Map overrides When.
 	When func(has func(column string) bool) bool
@@ -54,6 +58,8 @@ type Schema struct {
 	Columns []Column
 	// Check, if set, rejects a header for a reason that Required cannot express, such as "one of these two".
 	Check func(has func(column string) bool) error
+	// Person has the columns that say whose a row is, if a report may name each person only once above her rows.
+	Person []string
 	// Reshape, if set, may rewrite the table before its header is matched.
 	Reshape Reshaper
 }
@@ -87,9 +93,13 @@ type Options struct {
 	People    People // for a file of punches
 
 	// Ask says that the caller can answer questions, so that one stops the import. See Doubt for other callers.
-	Ask        bool
-	Means      []string // answers for Sort, each as HEADER:VALUE=MEANING
-	Remembered []Answer // the answers that the company gave earlier
+	Ask bool
+	// AskValues says that the caller can also answer about a column that only its values suggest. Others get a warning.
+	AskValues bool
+	// RepeatNames gives a row that names nobody to the person above, even if that person's own row has a shift.
+	RepeatNames bool
+	Means       []string // answers for Sort, each as HEADER:VALUE=MEANING
+	Remembered  []Answer // the answers that the company gave earlier
 	// Part, counted from 1, limits an import of employees to RowsPerPart rows. The reader still returns all rows.
 	Part int
 	// PartRows makes the parts smaller than RowsPerPart, if it is not zero.

@@ -42,8 +42,11 @@ type Sorter struct {
 	// Bound limits the sorter to Column. That column is then asked about even if it has a single value, and the report leaves
 	// out its usual values, which would hide the few that need a look.
 	Bound bool
-	// ByShape makes this the sorter that warns of columns that have nothing but the shape of kinds.
-	ByShape bool
+	// Guess, if set, is the only way in which the sorter finds its column, and it gets the column's header and values. Such a column
+	// refuses no row and is read only where it has been explained. It stops only an import with Options.AskValues.
+	Guess func(header string, values []string) bool
+	// SuggestUnder is Suggest for a sorter with Guess, whose values mean nothing without their header.
+	SuggestUnder func(header, value string) string
 
 	words     map[string]string   // by valueKey
 	firstWith map[string][]string // the first row with each value of the column Follows
@@ -134,7 +137,7 @@ func (r *Reader) Sort(ctx context.Context, sorters ...Sorter) error {
 			continue
 		}
 		if len(r.report.Questions) >= maxQuestions {
-			if c.evidence > byShape {
+			if c.evidence > byGuess {
 				return errorf(TooLarge, "more than %d columns sort the rows into kinds; leave some out with --ignore", maxQuestions)
 			}
 			break
@@ -199,7 +202,8 @@ func (r *Reader) ask(c *candidate) (speaks bool) {
 	if c.bound != nil {
 		read.column = s.Column
 	}
-	decisive := c.decisive()
+	decisive := c.decisive() && (s.Guess == nil || r.opts.AskValues || c.given != nil)
+	q.harmless = s.Harmless
 	if c.flag(s) != "" {
 		read.label = printable(c.header) + ": "
 	}
@@ -221,6 +225,11 @@ func (r *Reader) ask(c *candidate) (speaks bool) {
 		matters := decisive && v.Meaning == "" && k.settled[s] < k.rows
 		q.Required = q.Required || (matters && r.asks())
 		read.add(k, c.meaningOf(v), matters && !r.asks() && c.doubts(k.value))
+	}
+	isOpen := func(v Value) bool { return v.Meaning == "" }
+	if slices.ContainsFunc(q.Values, isOpen) && s.Guess != nil && !q.Required {
+		q.warned = true
+		r.report.Warn(Warning{Line: r.header.line, Code: Code(s.Topic), Value: q.Header, Message: q.advice()})
 	}
 	if len(q.Values) > 0 {
 		r.report.Questions = append(r.report.Questions, q)
@@ -262,7 +271,7 @@ func (c *candidate) decisive() bool {
 			unsettled++
 		}
 	}
-	return c.evidence > byShape && (unsettled > 1 || s.Bound) && !s.Harmless && (s.Follows == "" || c.divides[s])
+	return c.evidence > byHint && (unsettled > 1 || s.Bound || s.Guess != nil) && !s.Harmless && (s.Follows == "" || c.divides[s])
 }
 
 // explain finds the meaning of one of the column's values.
@@ -278,13 +287,29 @@ func (c *candidate) explain(k *kind) Value {
 			return v
 		}
 	}
-	v.Suggestion = s.meaning(s.suggest(k.value))
+	v.Suggestion = s.meaning(c.suggestion(k.value))
 	return v
+}
+
+func (c *candidate) suggestion(value string) string {
+	if c.sorter.SuggestUnder != nil {
+		return c.sorter.SuggestUnder(c.header, value)
+	}
+	return c.sorter.suggest(value)
 }
 
 // wordFor returns the meaning that a value has without any answer, or "".
 func (c *candidate) wordFor(value string) string {
 	s := c.sorter
+	switch {
+	case s.Guess == nil:
+	case value == "":
+		return Ignore
+	case c.suggestion(value) == s.Usual:
+		return s.Usual
+	default:
+		return ""
+	}
 	if flag := c.flag(s); flag != "" && isTick(value) {
 		switch {
 		case value != "" && isYes(value):

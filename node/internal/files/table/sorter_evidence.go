@@ -24,7 +24,8 @@ type evidence int
 
 const (
 	noEvidence evidence = iota
-	byShape             // a few short values that repeat, which is equally true of a department
+	byHint              // one familiar value among many others
+	byGuess             // see Sorter.Guess
 	byValues
 	byHeader
 	byBoth
@@ -36,15 +37,11 @@ var (
 	isYes = OneOf(strings.Fields("yes y x true t 1 -1 ✓ ✔ ja j wahr sí verdadero oui sim 是 نعم")...)
 	isNo  = OneOf(strings.Fields("no n false f 0 nein falsch falso non não nee 否 لا")...)
 
-	// describes recognises the headers of columns that have the shape of kinds but only describe a row. A header that is
-	// missing here usually costs no more than a warning.
+	// describes recognises the headers of columns that only describe a row, even if a value such as "Sick" or "Open" occurs in them.
 	describes = HasWord(strings.Fields("department dept team division title position role manager supervisor by approver gender sex marital " +
 		"nationality weekday dow month week terminal device reader door machine note notes comment remark memo description name surname " +
 		"city address currency language abteilung geschlecht wochentag gerät bemerkung kommentar notiz vorname nachname " +
 		"departamento género sexo dispositivo nota notas comentario observaciones nombre apellido 部门 性别 备注 星期 姓名 职位 设备 考勤组 地址 事由")...)
-
-	// mayDescribe recognises the headers of columns that sort the rows only if their values say so.
-	mayDescribe = OneOf("group", "class", "gruppe", "grupo")
 
 	wordForm = regexp.MustCompile(`\p{Lu}?[\p{Ll}\pM]+|[\p{Lu}\pM]+|[\pL\pM]+`)
 )
@@ -260,7 +257,7 @@ func (c *candidate) choose(sorters []*Sorter) error {
 	for _, s := range sorters {
 		e := c.weigh(s)
 		if c.given != nil && !s.Bound {
-			e = max(e, byShape)
+			e = max(e, byHint)
 		}
 		if e > c.evidence && c.answersFit(s) {
 			c.sorter = s
@@ -310,6 +307,10 @@ func (c *candidate) weigh(s *Sorter) evidence {
 		return bySchema
 	case s.Bound:
 		return noEvidence
+	case s.Guess != nil && (confirms(c.remembered[s.Topic]) || c.isGuessed(s)):
+		return byGuess
+	case s.Guess != nil:
+		return noEvidence
 	case confirms(c.remembered[s.Topic]):
 		return byAnswer
 	case HasWord(s.Except...)(c.header) || c.share(isMeasure) > 0.5:
@@ -319,7 +320,6 @@ func (c *candidate) weigh(s *Sorter) evidence {
 	}
 	// Numbers, letters and ticks mean something else under each header, so they are no evidence.
 	familiar := c.share(func(v string) bool { return isLabel(v) && len(v) > 1 && !isTick(v) && s.suggest(v) != "" })
-	shaped := c.shaped()
 	switch {
 	case c.named(s) && familiar > 0:
 		return byBoth
@@ -327,12 +327,20 @@ func (c *candidate) weigh(s *Sorter) evidence {
 		return byHeader
 	case describes(c.header):
 		return noEvidence
-	case familiar >= 0.5, familiar > 0 && len(c.kinds) <= fewKinds && c.share(isLabel) == 1, shaped && c.singlesOut(s):
+	case familiar >= 0.5, familiar > 0 && len(c.kinds) <= fewKinds && c.share(isLabel) == 1, c.shaped() && c.singlesOut(s):
 		return byValues
-	case familiar > 0 && len(c.kinds) <= maxKinds, shaped && s.ByShape && c.share(isLabel) == 1 && !mayDescribe(c.header):
-		return byShape
+	case familiar > 0 && len(c.kinds) <= maxKinds:
+		return byHint
 	}
 	return noEvidence
+}
+
+func (c *candidate) isGuessed(s *Sorter) bool {
+	values := make([]string, len(c.kinds))
+	for i, k := range c.kinds {
+		values[i] = k.value
+	}
+	return len(values) <= fewKinds && c.share(isMeasure) == 0 && s.Guess(c.header, values)
 }
 
 // fewKinds is the most values among which a single familiar one is unlikely to be a coincidence.

@@ -6,7 +6,7 @@ import (
 	"testing"
 )
 
-var payCodes = Sorter{Topic: "code", What: "what is work", Usual: "work", Headers: []string{"code"}, ByShape: true,
+var payCodes = Sorter{Topic: "code", What: "what is work", Usual: "work", Headers: []string{"code"},
 	Meanings: []Meaning{{Name: "work", Words: []string{"regular"}}, {Name: "skip"}}}
 
 func sortCodes(t *testing.T, file string, opts Options) (*Reader, error) {
@@ -27,11 +27,10 @@ func TestAQuestionPrintsAnOptionThatAShellLeavesAlone(t *testing.T) {
 	}
 }
 
-func TestShapeAloneWarnsUntilAnAnswerConfirmsIt(t *testing.T) {
+func TestRepeatingValuesAloneAreNoDoubtUntilAnAnswerConfirmsThem(t *testing.T) {
 	for meaning, stops := range map[string]bool{Ignore: false, "skip": true} {
 		r, err := sortCodes(t, "id,Laji\n1,Työ\n2,Työ\n3,Loma\n", Options{Remembered: []Answer{{"code", "laji", "loma", meaning}}})
-		warns := strings.Contains(r.Report().String(), "warning:") && slices.Contains(r.Report().Ignored, "Laji")
-		if (err != nil) != stops || warns == stops {
+		if (err != nil) != stops || strings.Contains(r.Report().String(), "warning:") {
 			t.Errorf("after the answer %s: %v, %s; want it to stop: %v", meaning, err, r.Report(), stops)
 		}
 	}

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 )
 
 // The topics on which the columns of a file of punches are read or asked about. Stored answers name them.
@@ -39,12 +40,13 @@ var (
 	mayBeTimeOff = HasWord(list("holiday, leave, absence, absent, unpaid, lieu, feiertag, abwesend, festivo, permiso, ausencia, 请假, 调休")...)
 	mayBeBreak   = HasWord(list("break, meal, pause, mittagspause, descanso")...)
 	mayBePaid    = HasWord(list("paid, rest, bezahlt, retribuido, pagado, 带薪")...)
+	saysUnpaid   = HasWord(list("unpaid, not paid, non paid, unbezahlt, no retribuido, no pagado, 无薪")...)
 	mayBeWork    = HasWord(list("work, worked, cover, regular, overtime, vertretung")...)
 )
 
 func typeSorter() Sorter {
 	return Sorter{
-		Topic: TimecardType, What: "which rows are work", Column: "entry_type", Usual: meansWork, Opposite: meansSkip, ByShape: true,
+		Topic: TimecardType, What: "which rows are work", Column: "entry_type", Usual: meansWork, Opposite: meansSkip,
 		Doubt:   DoubtOutliers,
 		Applies: func(row *Row) bool { return field(row, "in")+field(row, "out")+field(row, "time") != "" },
 		Headers: list("type, status, pay code, earning, category, valid, validity, approval, result, art, typ, lohnart, zeitart, tipo, estado, concepto, " +
@@ -81,7 +83,6 @@ func typeSorter() Sorter {
 
 // breakSorter tells paid breaks from unpaid ones. Programs put that into the name of a break, as in "30 min - Unpaid".
 func breakSorter() Sorter {
-	saysUnpaid := HasWord(list("unpaid, not paid, non paid, unbezahlt, no retribuido, no pagado, 无薪")...)
 	isMeal := HasWord(list("lunch, meal, dinner, mittag, mittagspause, comida, almuerzo, 午休")...)
 	return Sorter{
 		Topic: breakTopic, What: "which breaks are paid", Column: "break_type", Usual: meansUnpaid, Bound: true, Doubt: DoubtSuggestive,
@@ -105,6 +106,28 @@ func breakSorter() Sorter {
 				return meansPaid
 			}
 			return ""
+		},
+	}
+}
+
+// GuessedBreakPay returns the sorter for a timecard with breaks, which may say under any header whether they are paid.
+func GuessedBreakPay() Sorter {
+	s := breakSorter()
+	return Sorter{
+		Topic: s.Topic, What: s.What, Usual: s.Usual, Meanings: s.Meanings, Single: true,
+		Guess: func(header string, values []string) bool {
+			allTicks := !slices.ContainsFunc(values, func(value string) bool { return !isTick(value) })
+			tellsPay := func(value string) bool { return s.suggest(value) == meansPaid }
+			return slices.ContainsFunc(values, tellsPay) || (allTicks && (mayBePaid(header) || saysUnpaid(header)))
+		},
+		SuggestUnder: func(header, value string) string {
+			if !isTick(value) {
+				return s.suggest(value)
+			}
+			if isYes(value) == !saysUnpaid(header) {
+				return meansPaid
+			}
+			return meansUnpaid
 		},
 	}
 }
@@ -166,16 +189,17 @@ func (r *Reader) Activities() Activities {
 }
 
 // Check warns of a row that is recorded as work although its activity is none, unless that is one of the company's jobs.
-func (a Activities) Check(row *Row) {
+func (a Activities) Check(row *Row, hours time.Duration) {
 	for _, w := range a.columns {
 		name := w.In(row)
 		if name == "" || row.Means(TimecardJob) != "" {
 			continue
 		}
 		if isBreak(name) || (isTimeOff(name) && !mayBeWork(name)) {
-			a.report.Warn(Warning{Line: row.Number, Code: NotWork, Value: clip(name), Message: fmt.Sprintf(
-				"%q is %q, but the row counts as work; if it is none, delete the row, or read that column with %s",
-				printable(w.Header), clip(name), shellOption("--map", "entry_type="+w.Header))})
+			a.report.Warn(Warning{Line: row.Number, Code: NotWork, Value: clip(name), Hours: hours.Hours(), Message: fmt.Sprintf(
+				"%q is %q, but the row counts as work; if it is none, delete the row, or add %s %s %s",
+				printable(w.Header), clip(name), shellOption("--map", "entry_type="+w.Header),
+				shellOption("--means", w.Header+":"+name+"="+meansSkip), shellOption("--means", w.Header+":"+otherValues+"="+meansWork))})
 			return
 		}
 	}

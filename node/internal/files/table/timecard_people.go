@@ -46,6 +46,8 @@ type TimecardPeople struct {
 	// Dropped, if set, receives the ins and outs of a timecard's rows that are time off or left out, because an earlier
 	// import may have recorded them as work.
 	Dropped func(line int, employee string, kind punch.Kind, at time.Time)
+	// Totals, if set, receives the check of a timecard's totals before any row is read, and must close it.
+	Totals func(*Totals)
 	// Undoing says that the file is read to take its import back. Doubtful rows are then read as they are written, because an
 	// earlier release may have recorded them.
 	Undoing bool

@@ -44,6 +44,7 @@ type TimecardReader struct {
 	LengthHeader string
 	DateOrder    DateOrder // of the file, if it is known
 	Undoing      bool      // as in TimecardPeople
+	Sample       LengthSample
 
 	tellsHalves bool            // see Observe
 	shift       []TimecardStamp // the ins and outs of the last row that had any; further breaks may follow in later rows

@@ -18,8 +18,13 @@ const NextDay = "次日"
 var halfOfDay = regexp.MustCompile(`(?i)\d\PL?[ap]\.? ?m\b|[上下]午`)
 
 // Observe must see every row before the first is read. It notes whether the file tells the halves of a day apart, by am and
-// pm or by the 24-hour clock.
+// pm or by the 24-hour clock, and it samples the lengths of the shifts.
 func (r *TimecardReader) Observe(row *Row) {
+	if row.Err == nil && row.Has("out") && !r.Sample.Full() {
+		if stamps, err := r.pairs(row); err == nil && len(stamps)%2 == 0 {
+			r.Sample.Add(row, spanOf(stamps).Hours())
+		}
+	}
 	if r.tellsHalves || !row.Has("out") {
 		return
 	}
@@ -27,6 +32,14 @@ func (r *TimecardReader) Observe(row *Row) {
 		m, _ := parseMoment(value)
 		return m.clock >= "13"
 	})
+}
+
+// spanOf adds up the times from each in to its out.
+func spanOf(stamps []TimecardStamp) (sum time.Duration) {
+	for pair := range slices.Chunk(stamps, 2) {
+		sum += pair[1].since(pair[0])
+	}
+	return sum
 }
 
 // mayLackPM reports whether a time that seems to be on the day after the last one would more likely be in the afternoon of

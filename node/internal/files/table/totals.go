@@ -2,106 +2,29 @@ package table
 
 import (
 	"fmt"
-	"regexp"
+	"maps"
 	"slices"
-	"strconv"
-	"strings"
 	"time"
 
 	"github.com/punchclock/punchclock/node/punch"
 )
 
-var (
-	isPaidTotal = OneOf(list("paid hours, hours paid, total paid hours, total paid, payable hours, payable, net hours, net time, paid time, " +
-		"nettozeit, netto, bezahlte stunden, horas pagadas, 计薪工时")...)
-	isTotal = OneOf(list("hours, hrs, total, total hours, total hrs, total time, hours worked, worked hours, worked, time worked, work hours, " +
-		"work time, working hours, actual hours, duration, duration (h), duration (hours), duration (decimal), duration (min), decimal hours, " +
-		"minutes, total minutes, stunden, gesamt, summe, dauer, arbeitszeit, ist, iststunden, horas, total horas, horas trabajadas, duración, " +
-		"工时, 工作时长, 出勤时长, 时长, 工作时长(小时), 工作时长(分钟)")...)
-	isRegularPart  = OneOf(list("regular, regular hours, regular hrs, reg, reg hours, reg hrs")...)
-	isOvertimePart = OneOf(list("overtime, overtime hours, ot, ot hours, ot hrs, doubletime, double time hours, doubletime hours, double ot, " +
-		"double overtime, double overtime hours, dt, dt hours")...)
-
-	writtenLength = regexp.MustCompile(`^(\d{1,3}) ?(?::|h|小时) ?([0-5]?\d)(?::([0-5]\d)| ?m(?:in)?| ?分钟?)?$`)
-	decimalLength = regexp.MustCompile(`^(\d{0,6})(?:[.,](\d+))? ?\pL*$`)
-)
-
-// Lengths are the columns in which a file states the hours of a row.
-type Lengths struct {
-	columns []Witness // any of which may be the total
-	parts   []Witness // which add up to the total, if there are no columns
-	// Paid says that the columns have the paid hours, which never include an unpaid break.
-	Paid bool
-}
-
-// Lengths finds those columns. If one says that it has the paid hours, the others are left out, because they may include breaks.
-func (r *Reader) Lengths() Lengths {
-	l := Lengths{columns: r.Witnesses(isPaidTotal)}
-	l.Paid = l.columns != nil
-	if !l.Paid {
-		l.columns = r.Witnesses(isTotal)
-	}
-	if regular := r.Witnesses(isRegularPart); l.columns == nil && len(regular) == 1 {
-		l.parts = slices.Concat(regular, r.Witnesses(isOvertimePart))
-	}
-	return l
-}
-
-// Differs reports whether a row states other hours than the given ones, and quotes what it states.
-func (l Lengths) Differs(row *Row, hours time.Duration) (stated string, differs bool) {
-	s := l.statedIn(row)
-	return s.text, s.excludes(hours)
-}
-
-// statement is what a row says about its hours.
-type statement struct {
-	text     string
-	readings []length
-}
-
-func (l Lengths) statedIn(row *Row) (s statement) {
-	var texts []string
-	quote := func(w Witness) {
-		texts = append(texts, fmt.Sprintf("%q is %q", printable(w.Header), printable(w.In(row))))
-	}
-	for _, w := range l.columns {
-		if readings := readLength(w.In(row)); readings != nil {
-			quote(w)
-			s.readings = append(s.readings, readings...)
-		}
-	}
-	var sum length
-	for _, w := range l.parts {
-		if readings := readLength(w.In(row)); readings != nil {
-			quote(w)
-			sum.value += readings[0].value
-			sum.tolerance = max(sum.tolerance, readings[0].tolerance)
-			s.readings = []length{sum}
-		}
-	}
-	s.text = strings.Join(texts, " and ")
-	return s
-}
-
-// excludes reports whether there is a statement, and none of some amounts fits it.
-func (s statement) excludes(amounts ...time.Duration) bool {
-	for _, l := range s.readings {
-		if slices.ContainsFunc(amounts, func(hours time.Duration) bool { return (hours - l.value).Abs() <= l.tolerance }) {
-			return false
-		}
-	}
-	return s.readings != nil
-}
-
-// Totals compares the hours of a timecard's rows with the totals that the file states for them. The times count either way,
-// because the company's own rules may deduct the same lunch as the other program, so a difference is only a warning.
+// Totals compares the totals that a timecard states with the hours that its rows give. The times count either way, so a difference
+// is only a warning.
+//
+// The company's rules may deduct the same lunch as the other program, or another one. So a caller that can preview the import sets
+// Defer, and passes what each day will pay to ComparePay. All other rows are compared with their bare times.
 type Totals struct {
+	// Defer says that the rows wait for ComparePay and Close.
+	Defer bool
+
 	reader  *Reader
 	lengths Lengths
 
 	person, date string
 	day          []statedRow   // the rows of that person and date
 	earlier      time.Duration // the hours of the person's earlier rows
+	deferred     map[int]statedRow
 }
 
 // statedRow is a row with its total.
@@ -109,18 +32,23 @@ type statedRow struct {
 	statement
 	line  int
 	hours time.Duration
-	open  int // how many more starts than ends the row has
+	open  int  // how many more starts than ends the row has
+	fits  bool // the total agrees with the times
 }
 
-// length is one reading of a total.
-type length struct{ value, tolerance time.Duration }
+// maxDeferred is as many rows as a preview has days.
+const maxDeferred = 100_000
 
-// Totals returns the check of a timecard's totals.
-func (r *Reader) Totals() *Totals { return &Totals{reader: r, lengths: r.Lengths()} }
+// Totals returns the check of a timecard's totals. The sample finds them under an unknown header.
+func (r *Reader) Totals(sample *LengthSample) *Totals {
+	t := &Totals{reader: r, lengths: r.Lengths(), deferred: make(map[int]statedRow)}
+	t.lengths.Guess(r, sample)
+	return t
+}
 
 // Begin starts a row. The punches of a row with nothing but a break belong to the row above, and so it needs no Begin.
 func (t *Totals) Begin(row *Row, person string, start time.Time) {
-	if len(t.lengths.columns)+len(t.lengths.parts) == 0 {
+	if t.lengths.IsEmpty() {
 		return
 	}
 	if date := start.Format(time.DateOnly); person != t.person || date != t.date {
@@ -134,10 +62,11 @@ func (t *Totals) Begin(row *Row, person string, start time.Time) {
 	t.day = append(t.day, statedRow{statement: t.lengths.statedIn(row), line: row.Number})
 }
 
-// Skip checks a row that has no times, and so adds no hours.
+// Skip checks a row that has no times, and so adds no hours. One without a date sums up other rows.
 func (t *Totals) Skip(row *Row) {
-	if s := t.lengths.statedIn(row); s.excludes(0) {
-		t.reader.report.Warn(Warning{Line: row.Number, Code: OtherTotal, Value: "0:00",
+	isSummary := isSum(row.fields) || (row.Field("date")+row.Field("in_date") == "" && (row.Has("date") || row.Has("in_date")))
+	if s := t.lengths.statedIn(row); s.excludes(0) && !isSummary {
+		t.reader.report.Warn(Warning{Line: row.Number, Code: NoTimes, Value: "0:00", Hours: s.readings[0].value.Hours(),
 			Message: s.text + ", but the row has no times, so nothing is recorded for it; add its times, or enter it as an absence"})
 	}
 }
@@ -159,7 +88,7 @@ func (t *Totals) Add(kind punch.Kind, at time.Time) {
 	}
 }
 
-// Finish compares the rows of the current date. A total may be that of its row, of the date, or of all the person's rows so far.
+// Finish ends the rows of the current date. A total may be that of its row, of the date, or of all the person's rows so far.
 func (t *Totals) Finish() {
 	var whole, running time.Duration
 	for i := range t.day {
@@ -170,40 +99,117 @@ func (t *Totals) Finish() {
 	}
 	for _, row := range t.day {
 		running += row.hours
-		if row.excludes(row.hours, running, whole, t.earlier+running) {
-			hours := fmt.Sprintf("%d:%02d", int(row.hours.Hours()), int(row.hours.Minutes())%60)
-			t.reader.report.Warn(Warning{Line: row.line, Code: OtherTotal, Value: hours, Message: fmt.Sprintf(
-				"%s, but the row's times give %s, which counts unless the company's rules deduct or round the difference", row.text, hours)})
+		row.fits = !row.excludes(row.hours, running, whole, t.earlier+running)
+		isRunning := row.fits && row.excludes(row.hours, running, whole)
+		switch {
+		case isRunning:
+		case t.Defer && len(t.deferred) < maxDeferred:
+			t.deferred[row.line] = row
+		default:
+			t.compareTimes(&row, t.Defer)
 		}
 	}
 	t.earlier += whole
 	t.day = t.day[:0]
 }
 
-// readLength returns what a total may mean, with the most likely reading first. Programs write decimal hours, hours and
-// minutes with a colon or a dot, minutes, or seconds.
-func readLength(text string) (readings []length) {
-	const rounding = time.Minute
-	text = strings.ToLower(PlainDigits(text))
-	if p := writtenLength.FindStringSubmatch(text); p != nil {
-		value, _ := time.ParseDuration(p[1] + "h" + p[2] + "m0" + p[3] + "s") // the pattern has checked it
-		return []length{{value, rounding}}
+// Waits reports whether any row waits for ComparePay.
+func (t *Totals) Waits() bool { return len(t.deferred) > 0 }
+
+func clockOf(d time.Duration) string {
+	return fmt.Sprintf("%d:%02d", int(d.Hours()), int(d.Minutes())%60)
+}
+
+func (t *Totals) compareTimes(row *statedRow, lacksPreview bool) {
+	if lacksPreview && row.readings != nil {
+		t.reader.report.Uncompared++
 	}
-	p := decimalLength.FindStringSubmatch(text)
-	if p == nil || p[1]+p[2] == "" {
-		return nil
+	if !row.fits {
+		t.reader.report.Warn(Warning{Line: row.line, Code: OtherTotal, Value: clockOf(row.hours), Hours: row.distance(row.hours), Message: fmt.Sprintf(
+			"%s, but the row's times give %s, which counts unless the company's rules deduct or round the difference", row.text, clockOf(row.hours))})
 	}
-	n, _ := strconv.ParseFloat("0"+p[1]+"."+p[2]+"0", 64)
-	hours := length{time.Duration(n * float64(time.Hour)), rounding}
-	if len(p[2]) == 1 {
-		hours.tolerance = 3 * time.Minute
+}
+
+// distance returns the hours between an amount and the nearest reading. It passes over the rare reading of "7.50" as 7:50, which has
+// no tolerance.
+func (s statement) distance(amount time.Duration) float64 {
+	nearest := (amount - s.readings[0].value).Abs()
+	for _, l := range s.readings {
+		if l.tolerance > 0 {
+			nearest = min(nearest, (amount - l.value).Abs())
+		}
 	}
-	readings = append(readings, hours)
-	if dotted, err := time.ParseDuration(p[1] + "h" + p[2] + "m"); err == nil && len(p[2]) == 2 && p[2] < "60" {
-		readings = append(readings, length{dotted, 0})
+	return nearest.Hours()
+}
+
+// ComparePay compares the rows of one person's work date with what they will pay. If the day has other work too, the file may state
+// either amount. Without any, the day's pay is in doubt for another reason, so its rows are compared with their times.
+func (t *Totals) ComparePay(lines []int, paid ...time.Duration) {
+	var rows []statedRow
+	var times time.Duration
+	for _, line := range lines {
+		if row, waits := t.deferred[line]; waits {
+			delete(t.deferred, line)
+			rows = append(rows, row)
+			times += row.hours
+		}
 	}
-	if n > 24 {
-		readings = append(readings, length{time.Duration(n) * time.Minute, rounding}, length{time.Duration(n) * time.Second, rounding})
+	day := sumOf(rows)
+	paysTimes := slices.ContainsFunc(paid, func(amount time.Duration) bool { return (amount - times).Abs() < time.Minute })
+	if paysTimes || len(paid) == 0 || len(rows) < len(lines) {
+		for i := range rows {
+			t.compareTimes(&rows[i], false)
+		}
+		return
 	}
-	return readings
+	if day.excludes(paid...) {
+		t.warnOfPay(rows, day, paid[0])
+	}
+}
+
+// sumOf returns what some rows state together: the sum of their totals, or any one of them as the total of the day.
+func sumOf(rows []statedRow) (day statement) {
+	const mostReadings = 4
+	for n := range mostReadings {
+		var sum length
+		stated := 0
+		for _, row := range rows {
+			if n < len(row.readings) {
+				sum.value += row.readings[n].value
+				sum.tolerance += row.readings[n].tolerance
+				stated++
+			}
+		}
+		if stated == len(rows) && stated > 1 {
+			day.readings = append(day.readings, sum)
+		}
+	}
+	for _, row := range rows {
+		day.readings = append(day.readings, row.readings...)
+	}
+	return day
+}
+
+func (t *Totals) warnOfPay(rows []statedRow, day statement, paid time.Duration) {
+	w := Warning{Code: OtherPay, Value: clockOf(paid), Hours: day.distance(paid)}
+	reason := ", because the company's rules deduct or round the difference, or let it wait for approval"
+	i := slices.IndexFunc(rows, func(row statedRow) bool { return !row.fits })
+	if i >= 0 {
+		w.Code = OtherTotal
+		reason = ""
+	} else {
+		i = slices.IndexFunc(rows, func(row statedRow) bool { return row.readings != nil })
+	}
+	w.Line = rows[i].line
+	w.Message = fmt.Sprintf("%s, but the day will pay %s%s", rows[i].text, w.Value, reason)
+	t.reader.report.Warn(w)
+}
+
+// Close compares the rows that still wait with their times, and puts the warnings in the order of their lines.
+func (t *Totals) Close() {
+	for _, line := range slices.Sorted(maps.Keys(t.deferred)) {
+		t.compareTimes(new(t.deferred[line]), true)
+	}
+	clear(t.deferred)
+	slices.SortStableFunc(t.reader.report.Warnings, func(a, b Warning) int { return a.Line - b.Line })
 }

@@ -75,7 +75,7 @@ func (r *Reader) CheckUnused(ctx context.Context, lacks ...Lack) error {
 			return err
 		}
 		for i, example := range examples {
-			if example == "" {
+			if example == "" || r.repeatsTime(i) {
 				continue
 			}
 			name := r.header.name(i)
@@ -89,6 +89,26 @@ func (r *Reader) CheckUnused(ctx context.Context, lacks ...Lack) error {
 		}
 	}
 	return nil
+}
+
+// repeatsTime reports whether a column has the same times as one that is read, as "Clock Out Date/Time" has beside "Clock Out Time".
+func (r *Reader) repeatsTime(index int) bool {
+	clockIn := func(fields []string, index int) string {
+		m, _ := parseMoment(withoutOffset(plainCell(fields, index)))
+		return m.clock[:min(len(m.clock), len("08:00"))]
+	}
+	sample := r.header.sample()
+	hasClock := slices.ContainsFunc(sample, func(fields []string) bool { return clockIn(fields, index) != "" })
+	return hasClock && slices.ContainsFunc(r.columns, func(c boundColumn) bool {
+		differs := func(fields []string) bool { return clockIn(fields, index) != clockIn(fields, c.index) }
+		return c.Type == Time && !slices.ContainsFunc(sample, differs)
+	})
+}
+
+// HasTimes reports whether most cells under a header have both a date and a time of day.
+func (r *Reader) HasTimes(column string) bool {
+	i, ok := r.index[column]
+	return ok && mostly(r.header.sample(), r.columns[i].index, func(text string) bool { return IsDate(text) && IsTime(text) })
 }
 
 // sampleUnused returns the first filled cells of each column that is neither read nor ignored on request.
@@ -143,8 +163,7 @@ func (r *Reader) examples(ctx context.Context, samples [][]string, l *Lack) ([]s
 
 // recognise returns a value that fits if the column looks like the lacking one, and otherwise "".
 func (l *Lack) recognise(header string, values []string) string {
-	inHeader := func(word string) bool { return strings.Contains(Fold(header), Fold(word)) }
-	if len(values) == 0 || (len(l.Headers) > 0 && !slices.ContainsFunc(l.Headers, inHeader)) || slices.ContainsFunc(l.Except, inHeader) {
+	if len(values) == 0 || (len(l.Headers) > 0 && !mentions(header, l.Headers)) || mentions(header, l.Except) {
 		return ""
 	}
 	fitting := slices.DeleteFunc(slices.Clone(values), func(v string) bool { return !l.Fits(v) })

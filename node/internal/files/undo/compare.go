@@ -74,6 +74,8 @@ type Overlap struct {
 	Zone     string   `json:"zone"`
 	Before   []Stored `json:"before"`
 	After    []Stored `json:"after"` // empty if the row is not work
+	// MoreBefore counts the overlapped punches that Before leaves out.
+	MoreBefore int `json:"more_before,omitzero"`
 	// LosesCorrection says that replacing the shift voids a punch that a manager has corrected, and the correction with it.
 	LosesCorrection bool `json:"loses_correction,omitzero"`
 }
@@ -111,7 +113,7 @@ type comparison struct {
 // A punch that is already stored gets that punch's id, so it is replayed. A stored punch cannot be altered, so a punch
 // whose id is taken by one with another instant, job or site gets a substitute id. The result depends only on the file
 // and on what is stored, so an interrupted import can be repeated.
-func (v *Voids) Compare(punches, dropped []terminal.Punch, stored []Stored, mode Mode) Comparison {
+func (v *Voids) Compare(punches, dropped []terminal.Punch, stored []Stored, mode Mode) (Comparison, error) {
 	c := v.newComparison(mode)
 	earlier, live := c.index(slices.Concat(punches, dropped)[0].Employee, stored)
 	derived := slices.Clone(punches)
@@ -120,13 +122,17 @@ func (v *Voids) Compare(punches, dropped []terminal.Punch, stored []Stored, mode
 		c.claimed[punches[i].ID] = true
 	}
 	if mode == Undo {
-		return Comparison{}
+		return Comparison{}, nil
 	}
 
 	inFile := maps.Clone(c.claimed)
 	for _, row := range shiftsOf(punches, startsRow) {
+		near, err := v.near(earlier, row)
+		if err != nil {
+			return Comparison{}, err
+		}
 		var before shift
-		for _, old := range earlier.near(row) {
+		for _, old := range near {
 			// A shift that was read in the wrong zone has the row's ids, but may lie hours away.
 			if old.overlaps(row) || slices.ContainsFunc(derived[:len(row)], old.has) {
 				before = append(before, old...)
@@ -134,15 +140,23 @@ func (v *Voids) Compare(punches, dropped []terminal.Punch, stored []Stored, mode
 		}
 		derived = derived[len(row):]
 		c.judge(row, before, inFile)
-		if slices.ContainsFunc(live.near(row), row.overlaps) {
+
+		if near, err = v.near(live, row); err != nil {
+			return Comparison{}, err
+		}
+		if slices.ContainsFunc(near, row.overlaps) {
 			c.BesideLive = append(c.BesideLive, row[0].Line)
 		}
 	}
 	for _, row := range shiftsOf(dropped, startsRow) {
-		c.judgeDropped(row, earlier.near(row))
+		near, err := v.near(earlier, row)
+		if err != nil {
+			return Comparison{}, err
+		}
+		c.judgeDropped(row, near)
 	}
 	c.Untouched = c.unclaimed(earlier)
-	return c.Comparison
+	return c.Comparison, nil
 }
 
 // Imported returns the imported shifts that count among the stored punches of an employee.
@@ -166,13 +180,19 @@ func (c *comparison) unclaimed(earlier shifts) (list []Shift) {
 	return list
 }
 
+// maxBefore is how many of the overlapped punches an Overlap lists, so that a response grows only with the file.
+const maxBefore = 16
+
 // overlap describes how a row, which may be empty, would replace some punches.
 func (c *comparison) overlap(line int, before, after shift, zone *time.Location) Overlap {
-	o := Overlap{Line: line, Employee: slices.Concat(before, after)[0].Employee, Zone: zone.String(), Before: before.in(zone), After: after.in(zone)}
+	listed := before[:min(len(before), maxBefore)]
+	o := Overlap{Line: line, Employee: slices.Concat(listed, after)[0].Employee, Zone: zone.String(), Before: listed.in(zone), After: after.in(zone)}
+	o.MoreBefore = len(before) - len(listed)
 	for i := range before {
-		if at, corrected := c.correctedAt(&before[i]); corrected {
+		at, corrected := c.correctedAt(&before[i])
+		o.LosesCorrection = o.LosesCorrection || (corrected && !after.has(before[i]))
+		if corrected && i < len(listed) {
 			o.Before[i].Corrected = at.In(zone)
-			o.LosesCorrection = o.LosesCorrection || !after.has(before[i])
 		}
 	}
 	return o
@@ -188,7 +208,7 @@ func (c *comparison) index(employee string, stored []Stored) (earlier, live shif
 		}
 		c.stored[id] = true
 		p := terminal.Punch{Employee: employee, ID: id, Kind: s.Kind, At: s.At, Source: s.Source, Job: s.Job}
-		fromFile := c.derivedFrom(&p, c.cfg.Source) || c.derivedFrom(&p, table.TimecardSource)
+		fromFile := c.isImported(&p)
 		if fromFile {
 			c.imported[p.At.UnixMicro()] = append(c.imported[p.At.UnixMicro()], p)
 		}
@@ -218,6 +238,10 @@ func (c *comparison) substitute(p *terminal.Punch, source string) punch.ID {
 	content := fmt.Appendln(nil, p.At.UnixMicro(), p.Source, p.Job)
 	e.Counter = 1<<30 | int(crc32.ChecksumIEEE(content)>>2) // no file has that many equal lines
 	return e.ID()
+}
+
+func (c *comparison) isImported(p *terminal.Punch) bool {
+	return c.derivedFrom(p, c.cfg.Source) || c.derivedFrom(p, table.TimecardSource)
 }
 
 // derivedFrom reports whether a file of a source has recorded a stored punch. The id proves it: phones and kiosks make

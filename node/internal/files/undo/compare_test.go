@@ -51,7 +51,7 @@ func (s *service) correct(step Step) {
 
 func (s *service) replace(file []terminal.Punch) Comparison {
 	file = slices.Clone(file)
-	found := s.Compare(file, nil, s.stored, Replace)
+	found, _ := s.Compare(file, nil, s.stored, Replace)
 	for _, p := range found.Stale {
 		s.correct(s.Supersede(&p))
 	}
@@ -94,7 +94,7 @@ func TestWhichRowsNeedAReplacement(t *testing.T) {
 	} {
 		s := service{Voids: New(config)}
 		s.replace(card(t, c.before))
-		if got := s.Compare(card(t, c.after), nil, s.stored, Add); len(got.Overlaps) != c.overlaps || len(got.Stale) != c.stale {
+		if got, _ := s.Compare(card(t, c.after), nil, s.stored, Add); len(got.Overlaps) != c.overlaps || len(got.Stale) != c.stale {
 			t.Errorf("%+v: got %d overlaps and %d stale punches", c, len(got.Overlaps), len(got.Stale))
 		}
 	}

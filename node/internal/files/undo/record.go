@@ -57,7 +57,7 @@ func (ids *IDs) UnmarshalText(text []byte) error {
 
 // Record says what one import has done to the punches under one id. Two files that have the same row give it the same punch
 // ids, so the punches alone cannot tell which import they belong to. A record is written before the first punch is sent, and
-// so it also covers an import that was interrupted.
+// so it also covers an import that was interrupted. The lists come last, because the store reads the members before them alone.
 type Record struct {
 	Import   string    `json:"import"`
 	Employee string    `json:"employee,omitempty"` // left out of the stored document, which is filed under it
@@ -66,10 +66,13 @@ type Record struct {
 	From attendance.Date `json:"from,omitzero"`
 	To   attendance.Date `json:"date,omitzero"`
 
-	Punches  IDs  `json:"punches,omitempty"`  // all that the file has
-	Found    IDs  `json:"found,omitempty"`    // those of Punches that counted before the import
-	Replaced IDs  `json:"replaced,omitempty"` // the punches of earlier imports that it has voided
-	Undone   bool `json:"undone,omitzero"`
+	Punches  IDs `json:"punches,omitempty"`  // all that the file has
+	Found    IDs `json:"found,omitempty"`    // those of Punches that counted before the import
+	Replaced IDs `json:"replaced,omitempty"` // the punches of earlier imports that it has voided
+	// Undone says that an undo was begun. Whether it took effect is for an Undoing to find out.
+	Undone bool `json:"undone,omitzero"`
+	// Finished says, of a record that is about to be marked as undone, that no correction of the undo is outstanding.
+	Finished bool `json:"-"`
 }
 
 // ChangedNothing reports whether the import found all of the person's punches in place.
@@ -77,82 +80,47 @@ func (r *Record) ChangedNothing() bool { return len(r.Found) == len(r.Punches) &
 
 func (r *Record) added(id punch.ID) bool { return r.Punches.Has(id) && !r.Found.Has(id) }
 
-// Undoing decides what the undo of an import does to the punches under one id.
-type Undoing struct {
-	Own    *Record // nil if the import has no record, because an earlier release or a kiosk's token made it
-	Others []*Record
-	// Idle says that the import changed nothing for anyone. It then repeated an earlier import, and stands for that one
-	// unless that has a record of its own.
-	Idle bool
-}
-
-func (u *Undoing) other(undone bool, test func(*Record) bool) bool {
-	return slices.ContainsFunc(u.Others, func(r *Record) bool { return r.Undone == undone && test(r) })
-}
-
-// Shared reports whether another import that has not been undone has a punch too.
-func (u *Undoing) Shared(id punch.ID) bool {
-	return u.other(false, func(r *Record) bool { return r.Punches.Has(id) })
-}
-
-// abandoned reports whether a punch came from an import that has been undone, and no other import has it.
-func (u *Undoing) abandoned(id punch.ID) bool {
-	return !u.Shared(id) && u.other(true, func(r *Record) bool { return r.added(id) })
-}
-
-// Spares reports whether a punch of the file must stay, because it was there before the import, or because a later import
-// has found it in place. The last import that has a punch takes it back.
-func (u *Undoing) Spares(id punch.ID) bool {
-	switch {
-	case u.Own == nil:
-		return false
-	case !u.Own.Found.Has(id):
-		return u.other(false, func(r *Record) bool { return r.Found.Has(id) })
-	case u.Idle:
-		return u.Shared(id)
-	}
-	return !u.abandoned(id)
-}
-
-// Reinstates reports whether a punch that the import has replaced must count again.
-func (u *Undoing) Reinstates(id punch.ID) bool {
-	return u.Own != nil && u.Own.Replaced.Has(id) && !u.abandoned(id)
-}
-
-// Buried reports whether a later import has replaced a punch of an import that was itself a replacement. Undoing the middle
-// one of three would put the first one's shifts beside those of the last.
-func (u *Undoing) Buried() bool {
-	if u.Own == nil || u.Own.Undone || len(u.Own.Replaced) == 0 {
-		return false
-	}
-	return u.other(false, u.Own.replacedBy)
-}
-
-func (r *Record) replacedBy(other *Record) bool {
-	return other.MadeAt.After(r.MadeAt) && slices.ContainsFunc(other.Replaced, r.Punches.Has)
-}
-
-// Continue returns the record to store for a run of an import. sent has the punches of the run and what it replaces, stored
-// has all records of the same person, and counts says whether a punch counts now.
-//
-// A run continues the stored record of its import, because it may repeat an interrupted run, whose punches it must not take
-// for those of another import. It begins a new record if the import has been undone or replaced since. The punches that a
-// replacement has left in place stay the import's own.
-func Continue(sent *Record, stored []*Record, counts func(punch.ID) bool) *Record {
-	next := Record{Import: sent.Import, Employee: sent.Employee, MadeAt: sent.MadeAt}
-	var earlier Record
-	for _, r := range stored {
-		if r.Import == sent.Import && !r.Undone {
-			earlier = *r
+// Near returns the record without the punches that lie outside some dates, because a nightly import of a clock's whole log leaves
+// far larger records than a small file needs. It keeps one punch that the import has added, which can prove that it was sent.
+func (r *Record) Near(from, to attendance.Date) *Record {
+	witness := slices.IndexFunc(r.Punches, r.added)
+	near := func(ids IDs) (kept IDs) {
+		for _, id := range ids {
+			date := attendance.DateOf(id.Day())
+			if (from <= date && date <= to) || (witness >= 0 && id == r.Punches[witness]) {
+				kept = append(kept, id)
+			}
 		}
+		return kept
 	}
-	if earlier.Import != "" && !slices.ContainsFunc(stored, func(o *Record) bool { return !o.Undone && earlier.replacedBy(o) }) {
-		next = earlier
+	short := *r
+	short.Punches = near(r.Punches)
+	short.Found = near(r.Found)
+	short.Replaced = near(r.Replaced)
+	return &short
+}
+
+// Size counts the ids in the record's lists.
+func (r *Record) Size() int { return len(r.Punches) + len(r.Found) + len(r.Replaced) }
+
+// Added returns the punches that did not count before the import.
+func (r *Record) Added() IDs { return slices.DeleteFunc(slices.Clone(r.Punches), r.Found.Has) }
+
+// Continue returns the record to store for a run of an import. sent has the punches of the run and what it replaces, earlier is the
+// record of the same import or nil, and counts says whether a punch counts now.
+//
+// The run may repeat an interrupted one, so a punch that the import has once added stays its own, and a punch that it has replaced
+// stays replaced unless it counts again.
+func Continue(sent, earlier *Record, counts func(punch.ID) bool) *Record {
+	next := Record{Import: sent.Import, Employee: sent.Employee, MadeAt: sent.MadeAt}
+	if earlier == nil {
+		earlier = new(Record)
 	}
-	found := slices.DeleteFunc(slices.Clone(sent.Punches), func(id punch.ID) bool { return earlier.added(id) || !counts(id) })
-	next.Found = slices.DeleteFunc(slices.Clone(next.Found), sent.Punches.Has).With(found...)
-	next.Punches = next.Punches.With(sent.Punches...)
-	next.Replaced = next.Replaced.With(sent.Replaced...)
+	next.Punches = earlier.Punches.With(sent.Punches...)
+	next.Found = slices.DeleteFunc(slices.Clone(next.Punches), func(id punch.ID) bool {
+		return earlier.added(id) || (sent.Punches.Has(id) && !counts(id))
+	})
+	next.Replaced = slices.DeleteFunc(slices.Clone(earlier.Replaced), counts).With(sent.Replaced...)
 	if all := next.Punches.With(next.Replaced...); len(all) > 0 {
 		next.From, next.To = Around(all[0].Time(), all[len(all)-1].Time())
 	}

@@ -2,6 +2,7 @@ package undo
 
 import (
 	"cmp"
+	"errors"
 	"slices"
 	"time"
 
@@ -63,14 +64,32 @@ func storedShifts(punches []terminal.Punch) shifts {
 	})
 }
 
-// near returns those of the sorted shifts that could overlap s.
-func (list shifts) near(s shift) shifts {
+// ErrTangled refuses a comparison whose cost would grow with the square of a file. Nobody has that many shifts at one time.
+var ErrTangled = errors.New("one person has thousands of shifts at the same time; check that the right column names the people, " +
+	"and undo an earlier import that had the wrong one")
+
+// A file's shifts may be compared with comparedAtFirst others in all, and with comparedPerShift more for each shift.
+const (
+	comparedAtFirst  = 1_000_000
+	comparedPerShift = 200
+)
+
+// near returns those of the sorted shifts that could overlap s, or ErrTangled if the file has used up its comparisons.
+func (v *Voids) near(list shifts, s shift) (shifts, error) {
 	index := func(at time.Time) int {
 		i, _ := slices.BinarySearchFunc(list, at, func(s shift, at time.Time) int { return s[0].At.Compare(at) })
 		return i
 	}
 	from, to := s.span()
-	return list[index(from.AddDate(0, 0, -slackDays)):index(to.AddDate(0, 0, slackDays))]
+	found := list[index(from.AddDate(0, 0, -slackDays)):index(to.AddDate(0, 0, slackDays))]
+	v.compared -= comparedPerShift
+	for _, other := range found {
+		v.compared += (len(other) + len(s) + 3) / 4 // an in and an out on each side count as one comparison
+	}
+	if v.compared > comparedAtFirst {
+		return nil, ErrTangled
+	}
+	return found, nil
 }
 
 func (s shift) span() (from, to time.Time) {
@@ -97,6 +116,14 @@ func (s shift) overlaps(other shift) bool {
 	from, to := s.reach()
 	otherFrom, otherTo := other.reach()
 	return from.Before(otherTo) && otherFrom.Before(to)
+}
+
+// contradicts reports whether two shifts overlap, and neither is just the other with a punch added.
+func (s shift) contradicts(other shift) bool {
+	within := func(part, whole shift) bool {
+		return !slices.ContainsFunc(part, func(p terminal.Punch) bool { return !whole.has(p) })
+	}
+	return s.overlaps(other) && !within(s, other) && !within(other, s)
 }
 
 func (s shift) has(p terminal.Punch) bool {

@@ -2,10 +2,11 @@
 // restore. Nothing is deleted: taking a punch back is a void correction, and restoring it voids that correction. Every
 // decision starts from the stored corrections, so an interrupted or repeated run adds only what is missing.
 //
-// The package does no I/O. Package punchfile loads what is stored, and its callers send the corrections like any others.
+// The package does no I/O. Package punchfile loads what is stored, and its callers send the corrections as Parts.
 package undo
 
 import (
+	"encoding/hex"
 	"slices"
 	"time"
 
@@ -68,6 +69,10 @@ type Voids struct {
 	edits   map[attendance.ID][]timesheet.Entry // the other corrections of punches, by target
 	added   map[string][]timesheet.Entry        // the punches that managers have added, by employee
 	holders map[string][]timesheet.Holding      // by badge
+
+	all      map[string][]timesheet.Entry // the voids by employee, which the version of a Part covers
+	tag      []byte                       // see Undo
+	compared int                          // see near
 }
 
 // New returns empty Voids for a file that was read with cfg.
@@ -75,6 +80,7 @@ func New(cfg terminal.Config) *Voids {
 	return &Voids{
 		cfg: cfg, voids: make(map[attendance.ID][]timesheet.Entry), edits: make(map[attendance.ID][]timesheet.Entry),
 		added: make(map[string][]timesheet.Entry), holders: make(map[string][]timesheet.Holding),
+		all: make(map[string][]timesheet.Entry),
 	}
 }
 
@@ -84,6 +90,7 @@ func (v *Voids) AddCorrections(list []timesheet.Entry) {
 		switch {
 		case c.Op == attendance.OpVoid:
 			v.voids[c.Target] = append(v.voids[c.Target], c)
+			v.all[c.Employee] = append(v.all[c.Employee], c)
 		case c.Decision != attendance.Accepted:
 		case c.Op == attendance.OpRetime || c.Op == attendance.OpRekind:
 			v.edits[c.Target] = append(v.edits[c.Target], c)
@@ -168,6 +175,26 @@ func (v *Voids) waits(p *terminal.Punch) bool {
 	return slices.ContainsFunc(open, func(void timesheet.Entry) bool { return !byPerson(void) })
 }
 
+// Undo says that the corrections from now on undo an import. Their ids then end with the beginning of the import's, so that the
+// stored corrections show whose undo was accepted. The rest of a correction has no place for that which release 0.6 would keep.
+func (v *Voids) Undo(importID string) { v.tag = tagOf(importID) }
+
+func tagOf(importID string) []byte {
+	const length = 3                    // which leaves 50 random bits
+	id, _ := hex.DecodeString(importID) // records are checked before they are stored
+	return id[:min(len(id), length)]
+}
+
+// LastVoided returns when a punch was last voided, or the zero time.
+func (v *Voids) LastVoided(id punch.ID) (last time.Time) {
+	for _, void := range v.voids[attendance.ID(id)] {
+		if void.MadeAt.After(last) {
+			last = void.MadeAt
+		}
+	}
+	return last
+}
+
 // TakeBack voids a recorded punch.
 func (v *Voids) TakeBack(p *terminal.Punch) Step { return v.remove(p, reasonUndo) }
 
@@ -206,5 +233,6 @@ func (v *Voids) void(p *terminal.Punch, target attendance.ID, reason string) Cor
 	// The correction's id carries the punch's time instead of the current time, because cancelling a correction folds
 	// every date up to the date in its id.
 	id := attendance.ID(punch.IDAt(p.ID.Time()))
+	copy(id[len(id)-len(v.tag):], v.tag)
 	return Correction{ID: id, Op: attendance.OpVoid, Target: target, Employee: v.owner(p), WorkDate: attendance.DateOf(v.local(p)), Reason: reason}
 }

@@ -105,14 +105,10 @@ func (p *person) calculate(first, last date) days {
 	return all
 }
 
-func (s *session) onEndedBreak(t instant) bool {
-	return slices.ContainsFunc(s.breaks, func(b span) bool { return b.to != never && b.has(t) })
-}
-
 // clock gives each session to its work date.
 func (p *person) clock(sessions []*session, all days) {
 	var counted instant // rounding can make sessions overlap
-	for i, s := range sessions {
+	for _, s := range sessions {
 		p.place(s)
 		y := all[s.workDate]
 		s.counted = span{max(s.work.from, counted), s.work.to}
@@ -122,8 +118,7 @@ func (p *person) clock(sessions []*session, all days) {
 		}
 		for t := s.counted.from; t < s.counted.to; t++ {
 			y.clocked = append(y.clocked, t)
-			// Rounding can stretch a session over the next one's break.
-			if !s.onBreak(t) && (i+1 == len(sessions) || !sessions[i+1].onEndedBreak(t)) {
+			if !s.onBreak(t) {
 				y.atWork = append(y.atWork, t)
 			}
 		}
@@ -172,6 +167,7 @@ type session struct {
 	in, out, nextIn instant
 	rounded         span
 	breaks          []span
+	next            *session
 	named           []punch // its clock-in, and the switches of job
 	day             date    // the date whose rules apply
 	callOut         bool
@@ -183,8 +179,10 @@ type session struct {
 	attends       bool // like inShift, for the part of the shift for which the person must come
 }
 
+// onBreak also looks at the next session, because rounding can stretch a session over that one's break.
 func (s *session) onBreak(t instant) bool {
-	return slices.ContainsFunc(s.breaks, func(b span) bool { return b.has(t) })
+	return slices.ContainsFunc(s.breaks, func(b span) bool { return b.has(t) }) ||
+		(s.next != nil && slices.ContainsFunc(s.next.breaks, func(b span) bool { return b.to != never && b.has(t) }))
 }
 
 // sessions also returns the clock-outs that end no session.
@@ -199,6 +197,7 @@ func (p *person) sessions() (list []*session, loneOuts []instant) {
 			}
 			next := &session{in: e.at, out: never, nextIn: never, day: p.dayOf(e.at), named: []punch{e}}
 			s.nextIn = e.at
+			s.next = next
 			s, list = next, append(list, next)
 		case "out":
 			if s.out == never && (e.at <= p.lastOut(s.in) || p.vouchedFor(s.in, e)) {

@@ -5,7 +5,6 @@ import { marksOf, t as shared } from "../../src/messages.js";
 import { dateTime, zoneSuffix } from "../lib/format";
 import { isDispute } from "../requests/kinds";
 import { shares } from "./posts";
-import { importedText } from "./source";
 import { t } from "./texts";
 import {
   type Correction,
@@ -44,9 +43,7 @@ function Figures({ lines }: { lines: [string, string][] }): VNode {
 
 function Sum({ report }: Props): VNode {
   // An explanation lists more than a stored day, so it is not shortened. An imported punch says itself when it arrived.
-  const late = report.punches.filter((punch) => punch.sent_late_at);
-  const onlyImported = late.length > 0 && late.every((punch) => importedText(punch.source ?? ""));
-  const marks = report.day.marks?.filter((mark) => mark !== "shortened" && !(mark === "sent_late" && onlyImported));
+  const marks = report.day.marks?.filter((mark) => mark !== "shortened" && !(mark === "sent_late" && report.imported));
   return (
     <section class="why-sum">
       <h3>{t("why")}</h3>

@@ -119,7 +119,9 @@ export function origin(report: Report, punch: Punch): string[] {
     ...postOfPunch(report, punch),
     punch.added && t("added", { name: nameIn(report.people, author) }),
     source && (importedText(source) ?? t("device", { name: nameIn(report.devices, source) })),
-    sender && !(kiosk && sender.subject === source) && t("sent", { name: nameIn(kiosk ? report.devices : report.people, sender.subject) }),
+    sender &&
+      !(kiosk && sender.subject === source) &&
+      t("sent", { name: nameIn(kiosk ? report.devices : report.people, sender.subject.replace(/ \(for .*/s, "")) }),
     arrived && t(importedText(source ?? "") ? "importedAt" : "arrived", { time: dateTime(arrived, report.day.zone) }),
     (punch.at !== punch.recorded_at || punch.kind !== punch.recorded_kind) && t("original", { punch: asRecorded(report, punch) }),
   ].filter((text): text is string => Boolean(text));

@@ -73,6 +73,14 @@ export function inTurn<T>(send: () => Promise<T>): Promise<T> {
   return next;
 }
 
+/** Lets the node ask about every doubtful column. A node of 0.6 refuses that parameter, and asks only about those that it knows. */
+export function asking<T>(send: (params: Params) => Promise<T>): Promise<T> {
+  return send({ ask: true, ask_values: true }).catch((error: unknown) => {
+    if (!(error instanceof Refusal) || error.problem.field !== "ask_values") throw error;
+    return send({ ask: true });
+  });
+}
+
 export function asReading(error: unknown): Reading {
   if (!(error instanceof Refusal) || brokenRule(error.problem)) throw error;
   const { result, fault: cause } = error.problem as Reading;
@@ -119,10 +127,13 @@ function Review({ kind, calendar, file, start, onClose }: Props & { file: File; 
   const send = async (dry: boolean, expected?: Result): Promise<Result> => {
     if (file.size > maxBytes) throw new Message(fault("too_large"));
     copy.current ??= new Blob([await file.arrayBuffer().catch(() => Promise.reject(new Message(fault("unreadable"))))]);
-    const query = { ...asQuery(choices), dry_run: dry, impact: dry, ask: true };
-    if (kind === "shifts") return call("post", "/v1/shifts/import", query, copy.current);
-    if (kind === "balances") return call("post", "/v1/leave-balances/import", query, copy.current);
-    const post = (more: Params): Promise<Result> => call("post", "/v1/roster/{kind}", { ...query, kind, calendar, ...more }, copy.current);
+    const post = (more: Params): Promise<Result> =>
+      asking((ask) => {
+        const query = { ...asQuery(choices), dry_run: dry, impact: dry, ...ask };
+        if (kind === "shifts") return call("post", "/v1/shifts/import", query, copy.current);
+        if (kind === "balances") return call("post", "/v1/leave-balances/import", query, copy.current);
+        return call("post", "/v1/roster/{kind}", { ...query, kind, calendar, ...more }, copy.current);
+      });
     if (kind !== "employees") return post({});
     return expected && hasManyPINs(expected) ? storeInSmallParts(post, setProgress) : wholeOrInParts(post);
   };

@@ -11,7 +11,7 @@ import { t } from "./import_texts";
 
 /** The columns offered for each kind of file, the usual ones first. */
 export const fields = {
-  punches: ["name", "date", "in", "out", "break_length", "break_start", "break_end", "employee", "user", "time", "kind"],
+  punches: ["name", "date", "in", "out", "break_length", "break_start", "break_end", "employee", "user", "time", "kind", "entry_type"],
   employees: ["name", "team", "email", "pin", "employee", "first_name", "last_name", "active_from", "active_to"],
   badges: ["badge", "employee", "from", "to"],
   shifts: ["name", "date", "start_time", "end_time", "shift", "break_length", "employee"],
@@ -32,6 +32,7 @@ export interface Choices {
   date_order?: string;
   ids_from_names?: boolean;
   rebuild?: boolean;
+  repeat_names?: boolean;
 }
 
 /** The response to a dry run. */
@@ -156,6 +157,9 @@ export function Controls(props: Props): VNode {
       <Columns {...props} />
       {kind === "employees" && (lacksIds || choices.ids_from_names) && (
         <Check text={t("noIds")} on={choices.ids_from_names} set={(on) => choose({ ids_from_names: on, map })} />
+      )}
+      {(choices.repeat_names || result?.file?.unnamed) && (
+        <Check text={t("repeatNames")} on={choices.repeat_names} set={(on) => choose({ repeat_names: on })} />
       )}
       {(choices.rebuild || result?.refused.some((line) => line.code === "conflict")) && (
         <Check text={t("rebuild")} on={choices.rebuild} set={(rebuild) => choose({ rebuild })} />

@@ -46,6 +46,15 @@ const rowsWithPINs = 20;
 
 type Send = (params: Params) => Promise<Result>;
 
+function sumCauses(list: NonNullable<Result["causes"]>): Result["causes"] {
+  const byCode = new Map<string, (typeof list)[number]>();
+  for (const cause of list) {
+    const known = byCode.get(cause.code);
+    byCode.set(cause.code, known ? { ...known, rows: known.rows + cause.rows, lines: [...known.lines, ...cause.lines] } : cause);
+  }
+  return list.length ? [...byCode.values()] : undefined;
+}
+
 function sum(a: Result, b: Result): Result {
   return {
     ...a,
@@ -56,6 +65,7 @@ function sum(a: Result, b: Result): Result {
     refused: [...a.refused, ...b.refused],
     skipped: [...(a.skipped ?? []), ...(b.skipped ?? [])],
     warnings: [...(a.warnings ?? []), ...(b.warnings ?? [])],
+    causes: sumCauses([...(a.causes ?? []), ...(b.causes ?? [])]),
     impact: a.impact && { ...a.impact, exact: false }, // it covers only the first part
   };
 }

@@ -3,12 +3,14 @@
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import type { Schemas } from "../lib/api";
-import { date } from "../lib/format";
+import { date, duration } from "../lib/format";
 import { brokenRule } from "../lib/words";
 import { column, fault, t } from "./import_texts";
 import { t as people } from "./texts";
 
 export type Result = Schemas["RosterResult"];
+
+type Cause = Schemas["WarningCause"];
 
 export const heading = (header: string): string => (/^#\d+$/.test(header) ? t("position", { n: header.slice(1) }) : header);
 
@@ -95,8 +97,46 @@ function Lines({ tone, lines }: { tone: string; lines: [number, string][] }): VN
   );
 }
 
+function causeText({ code, examples: [first] }: Cause, file: Result["file"]): string {
+  const { value = "", message = "" } = first ?? {};
+  const known = t.maybe(`warn_${code}`, { value });
+  if (known) return known;
+  const isOfFile = file?.warnings?.some((warning) => warning.code === code);
+  return isOfFile ? message : doubt({ number: 0, detail: "", field: code, suggestion: value }, file);
+}
+
+/** Says each cause once, with the rows that have the most at stake first. */
+function Causes({ causes, file }: { causes: Cause[]; file: Result["file"] }): VNode | null {
+  if (!causes.length) return null;
+  return (
+    <ul class="notice import-lines wait">
+      {causes.map((cause) => {
+        const lines = [...new Set([...cause.examples.map(({ line }) => line), ...cause.lines])];
+        const stake = cause.hours
+          ? t("hoursAtStake", { hours: duration(cause.hours * 3600) })
+          : cause.days && t("daysAtStake", { n: cause.days });
+        return (
+          <li key={cause.code}>
+            <b>{t("line", { n: lines[0] ?? 0 })}</b> {causeText(cause, file)}
+            {cause.rows > 1 && (
+              <details>
+                <summary>
+                  {t("rowsInAll", { n: cause.rows })} {stake || ""}
+                </summary>
+                {lines.join(", ")}
+                {cause.rows > lines.length && ", …"}
+              </details>
+            )}
+          </li>
+        );
+      })}
+    </ul>
+  );
+}
+
 export function Outcome({ result }: { result: Result }): VNode {
   const { file, refused, warnings = [], skipped = [] } = result;
+  // A node of 0.6 sends no causes.
   const doubts = warnings.map((line): [number, string] => [line.number, doubt(line, file)]);
   for (const { line, code, value = "", message } of file?.warnings ?? [])
     doubts.push([line, t.maybe(`warn_${code}`, { value }) ?? message]);
@@ -120,7 +160,8 @@ export function Outcome({ result }: { result: Result }): VNode {
         )}
       </p>
       <Lines tone="bad" lines={refused.map((line) => [line.number, reason(line, file)])} />
-      <Lines tone="wait" lines={doubts} />
+      {result.causes ? <Causes causes={result.causes} file={file} /> : <Lines tone="wait" lines={doubts} />}
+      {file?.uncompared && <p class="soft">{t("uncompared", { n: file.uncompared })}</p>}
     </>
   );
 }

@@ -131,11 +131,89 @@ export const t = texts({
     "此待命会替换当天的工作班次。如需保留，请在文件中加上该班次。",
   ],
   warn_other_total: [
-    "The row’s total differs from its times, which give {value}. The times count.",
-    "Die Summe der Zeile weicht von ihren Zeiten ab, die {value} ergeben. Es zählen die Zeiten.",
-    "El total de la fila no coincide con sus horas, que suman {value}. Cuentan las horas de entrada y salida.",
-    "يختلف إجمالي الصف عن أوقاته التي تبلغ {value}. تُحتسب الأوقات.",
-    "该行的合计与起止时间不符，按起止时间为 {value}。以起止时间为准。",
+    "The row’s total differs from the {value} that will count.",
+    "Die Summe der Zeile weicht von den {value} ab, die zählen werden.",
+    "El total de la fila difiere de las {value} que contarán.",
+    "يختلف مجموع الصف عن {value} التي ستُحتسب.",
+    "该行的合计与将计入的 {value} 不一致。",
+  ],
+  warn_other_pay: [
+    "The row’s total matches its times, but under your rules for breaks, rounding and approval the day pays {value}.",
+    "Die Summe der Zeile passt zu ihren Zeiten, doch nach Ihren Regeln für Pausen, Rundung und Genehmigung werden {value} bezahlt.",
+    "El total de la fila coincide con sus horas, pero con tus reglas de descansos, redondeo y aprobación el día paga {value}.",
+    "يطابق مجموع الصف أوقاته، لكن اليوم يُدفع {value} وفق قواعدك للاستراحات والتقريب والاعتماد.",
+    "该行的合计与其时间一致，但按您的休息、取整和审批规则，当天计薪 {value}。",
+  ],
+  warn_lunch: [
+    "This shift has no planned lunch, so lunch is paid unless it is punched. To plan one, give its times in a column Break.",
+    "Diese Schicht hat keine geplante Mittagspause, die daher ohne Stempelung bezahlt wird. Tragen Sie ihre Zeiten in eine Spalte Pause ein.",
+    "Este turno no tiene comida prevista, así que se paga si no se ficha. Para preverla, indica sus horas en una columna Descanso.",
+    "ليس لهذه الوردية غداء مخطط، فيُدفع ما لم يُسجَّل. لتخطيطه اكتب أوقاته في عمود الاستراحة.",
+    "该班次没有计划午休，不打卡则午休计薪。如需安排，请在“休息”列中填写时间。",
+  ],
+  warn_no_times: [
+    "The row has hours but no times, so nothing is recorded for it.",
+    "Die Zeile hat Stunden, aber keine Uhrzeiten, daher wird für sie nichts erfasst.",
+    "La fila tiene un total pero no horas de entrada y salida, así que no se registra nada.",
+    "في الصف ساعات بلا أوقات، لذا لا يُسجَّل له شيء.",
+    "该行有工时但没有时间，因此不会记录。",
+  ],
+  warn_break_pay: [
+    "“{value}” may say which breaks are paid. Unless you explain it, all breaks are unpaid.",
+    "„{value}“ sagt vielleicht, welche Pausen bezahlt sind. Ohne Erklärung sind alle Pausen unbezahlt.",
+    "«{value}» puede indicar qué descansos se pagan. Si no lo explicas, ninguno se paga.",
+    "قد يبيّن «{value}» الاستراحات المدفوعة. ما لم توضّحه فكل الاستراحات غير مدفوعة.",
+    "“{value}”列可能表示哪些休息带薪。如不说明，所有休息均不计薪。",
+  ],
+  warn_accrual: [
+    "The balance is more than the year has earned by its date. If it includes the months to come, deduct them, or they are granted twice.",
+    "Der Saldo ist höher als der bis zum Stichtag erworbene Anspruch. Enthält er die kommenden Monate, ziehen Sie diese ab, sonst zählen sie doppelt.",
+    "El saldo supera lo devengado hasta su fecha. Si incluye los meses siguientes, réstalos, o se concederán dos veces.",
+    "الرصيد أكبر مما استُحق حتى تاريخه. إن كان يشمل الأشهر القادمة فاطرحها، وإلا مُنحت مرتين.",
+    "余额超过截至该日期已累积的额度。如已包含之后的月份，请先扣除，否则会重复发放。",
+  ],
+  warn_unreadable: [
+    "One of the row’s figures is not a number, so the balance is imported without it. Correct the cell.",
+    "Eine Angabe der Zeile ist keine Zahl, daher wird der Saldo ohne sie importiert. Korrigieren Sie die Zelle.",
+    "Una cifra de la fila no es un número, así que el saldo se importa sin ella. Corrige la celda.",
+    "أحد أرقام الصف ليس عددًا، لذا يُستورد الرصيد بدونه. صحّح الخلية.",
+    "该行有一项不是数字，导入余额时不会计入。请更正该单元格。",
+  ],
+  warn_schedule_begins: [
+    "The work pattern begins after this date, so the days before have no shifts. Give it an earlier “Applies from”.",
+    "Das Arbeitszeitmodell beginnt erst nach diesem Datum, daher haben die Tage davor keine Schichten. Lassen Sie es früher gelten.",
+    "El horario empieza después de esta fecha, así que los días anteriores no tienen turnos. Haz que se aplique antes.",
+    "يبدأ نمط العمل بعد هذا التاريخ، لذا لا ورديات في الأيام السابقة. اجعله يسري من تاريخ أبكر.",
+    "该工作模式在此日期之后才开始，之前的日期没有班次。请提前其生效日期。",
+  ],
+  rowsInAll: [
+    "{n} row in all.|{n} rows in all.",
+    "{n} Zeile insgesamt.|{n} Zeilen insgesamt.",
+    "{n} fila en total.|{n} filas en total.",
+    "مجموع الصفوف: {n}.",
+    "共 {n} 行。",
+  ],
+  hoursAtStake: ["{hours} at stake.", "Es geht um {hours}.", "Hay {hours} en juego.", "الساعات المعنية: {hours}.", "涉及 {hours}。"],
+  daysAtStake: [
+    "{n} day at stake.|{n} days at stake.",
+    "Es geht um {n} Tag.|Es geht um {n} Tage.",
+    "Hay {n} día en juego.|Hay {n} días en juego.",
+    "الأيام المعنية: {n}.",
+    "涉及 {n} 天。",
+  ],
+  uncompared: [
+    "The total of {n} row was compared only with its times, not with what it will pay.|The totals of {n} rows were compared only with their times, not with what they will pay.",
+    "Die Summe von {n} Zeile wurde nur mit ihren Zeiten verglichen, nicht mit der Bezahlung.|Die Summen von {n} Zeilen wurden nur mit ihren Zeiten verglichen, nicht mit der Bezahlung.",
+    "El total de {n} fila solo se comparó con sus horas, no con lo que pagará.|Los totales de {n} filas solo se compararon con sus horas, no con lo que pagarán.",
+    "قورنت المجاميع بالأوقات فقط، لا بما سيُدفع (الصفوف: {n}).",
+    "有 {n} 行的合计只与其时间作了比较，未与计薪结果比较。",
+  ],
+  repeatNames: [
+    "Rows without a name belong to the person above",
+    "Zeilen ohne Namen gehören zur Person darüber",
+    "Las filas sin nombre son de la persona de arriba",
+    "الصفوف التي بلا اسم تخص الشخص الذي فوقها",
+    "没有姓名的行属于上一位员工",
   ],
   warn_not_work: [
     "“{value}” doesn’t look like work, but the row counts as work.",
@@ -268,6 +346,7 @@ export const t = texts({
 });
 
 export const column = texts({
+  total_hours: ["Hours in all", "Stunden insgesamt", "Horas en total", "مجموع الساعات", "总小时数"],
   in: ["Clock in", "Kommen", "Entrada", "حضور", "上班打卡"],
   out: ["Clock out", "Gehen", "Salida", "انصراف", "下班打卡"],
   break_start: ["Break start", "Pausenbeginn", "Inicio de descanso", "بداية الاستراحة", "休息开始"],
@@ -314,6 +393,13 @@ export const column = texts({
 
 /** What is wrong with a file or a row, by the API's fault code or by the field. */
 export const fault = texts({
+  tangled: [
+    "One person has thousands of shifts at the same time. Check which column names the people, and undo an earlier import that had the wrong one.",
+    "Eine Person hat Tausende gleichzeitige Schichten. Prüfen Sie, welche Spalte die Personen nennt, und machen Sie einen falschen früheren Import rückgängig.",
+    "Una persona tiene miles de turnos a la vez. Comprueba qué columna nombra a las personas y deshaz la importación anterior si era errónea.",
+    "لدى شخص واحد آلاف الورديات في الوقت نفسه. تحقق من عمود الأشخاص، وتراجع عن أي استيراد سابق استخدم العمود الخطأ.",
+    "同一人在同一时间有数千个班次。请检查哪一列是人员，并撤销之前选错列的导入。",
+  ],
   needs_last_day: [
     "This row is marked “{value}”, but has no last day. Add the date to your file.",
     "Diese Zeile ist als „{value}“ markiert, hat aber keinen letzten Tag. Ergänzen Sie das Datum in der Datei.",

@@ -1,14 +1,14 @@
 // Imports a file of punches. The node reads it and compares it with earlier imports, once for the preview and again when the
-// person confirms. The page then sends the result as ordinary corrections and batches.
+// person confirms. The page then has the node store the corrections, and sends the punches in ordinary batches.
 
 import type { VNode } from "preact";
 import { useRef, useState } from "preact/hooks";
-import { call, type Params, Refusal, type Schemas, sendPunches, useLoad } from "../lib/api";
+import { call, isUnknownRoute, type Params, Refusal, type Schemas, sendPunches, useLoad } from "../lib/api";
 import { Field, Form, Message } from "../lib/form";
 import { dateTime } from "../lib/format";
 import { Loaded } from "../lib/ui";
 import { word } from "../lib/words";
-import { asReading, ImportDialog, inTurn, maxBytes, Question } from "../people/import";
+import { asking, asReading, ImportDialog, inTurn, maxBytes, Question } from "../people/import";
 import { type Choices, Controls, type Reading, Select } from "../people/import_choices";
 import { Outcome, Preview, type Result } from "../people/import_result";
 import { column, fault, t as shared } from "../people/import_texts";
@@ -19,9 +19,10 @@ import { t } from "./import_texts";
 type PunchFile = Schemas["PunchFile"];
 type Clock = { source?: string; zone?: string; repeated_hour?: string };
 type Options = Clock & { mode?: Mode };
-type Done = Result & { undecided: boolean };
+type Done = Result & { undecided: boolean; outdated?: boolean };
 
 const batchSize = 500; // fits a request even with long notes
+const mostCorrections = 2000; // in one request
 const maxStalls = 5; // batches in a row that settle nothing
 
 /** Faults whose usual words are about rosters. */
@@ -32,8 +33,8 @@ export function PunchesDialog({ onClose }: { onClose(): void }): VNode {
 }
 
 /** Overlapping rows have a preview of their own, so they are not listed as refused. */
-function unsent({ file, refused }: PunchFile): Result {
-  return { file, refused: refused.filter((line) => line.fault?.code !== "overlap"), read: 0, created: 0, changed: 0, unchanged: 0 };
+function unsent({ file, refused, causes }: PunchFile): Result {
+  return { file, causes, refused: refused.filter((line) => line.fault?.code !== "overlap"), read: 0, created: 0, changed: 0, unchanged: 0 };
 }
 
 const isConflict = (error: unknown): boolean => error instanceof Refusal && error.code === "conflict";
@@ -41,18 +42,58 @@ const isConflict = (error: unknown): boolean => error instanceof Refusal && erro
 const steps = ({ punches, corrections = [] }: PunchFile): number => punches.length + corrections.length;
 
 /** Sends the corrections before the punches, so that an interruption never leaves old and new shifts mixed. */
-async function carryOut(read: PunchFile, progress: (settled: number) => void): Promise<Done> {
-  const done = { ...unsent(read), undecided: Boolean(read.undecided) };
+async function carryOut(read: PunchFile, progress: (settled: number) => void, beforeOlderNode: () => Promise<unknown>): Promise<Done> {
+  const done: Done = { ...unsent(read), undecided: Boolean(read.undecided) };
   progress(0);
   if (read.file?.learned && read.punches.length) await call("post", "/v1/import-answers", {}, { answers: read.file.learned });
-  for (const [i, correction] of (read.corrections ?? []).entries()) {
+  const changed = read.parts && (await sendParts(read.parts, done, progress));
+  if (!changed) {
+    await beforeOlderNode();
+    await sendCorrections(read, done, progress);
+  }
+  done.outdated = Boolean(changed?.size);
+  await record({ ...read, punches: read.punches.filter(({ punch }) => !changed?.has(punch.employee ?? "")) }, done, progress);
+  return done;
+}
+
+/** Returns the people whose punches someone has changed meanwhile, or nothing if a node of 0.6 has answered the first request. */
+async function sendParts(
+  parts: Schemas["ImportPart"][],
+  done: Done,
+  progress: (settled: number) => void,
+): Promise<Set<string> | undefined> {
+  const changed = new Set<string>();
+  const queue = [...parts];
+  for (let sent = 0; queue.length; ) {
+    let size = 0;
+    const count = queue.findIndex(({ corrections = [] }) => {
+      size += Math.max(1, corrections.length);
+      return size > mostCorrections;
+    });
+    const group = queue.splice(0, count < 0 ? queue.length : count);
+    const isFirst = group.length + queue.length === parts.length;
+    const response = await call("post", "/v1/imports/parts", {}, { parts: group }).catch((error: unknown) => {
+      if (!isFirst || !isUnknownRoute(error)) throw error;
+    });
+    if (!response) return undefined;
+    for (const [i, { employee, corrections = [] }] of group.entries()) {
+      if (response.outcomes[i] === "accepted") done.changed += corrections.length;
+      else if (response.outcomes[i] === "requested") done.undecided = true;
+      else changed.add(employee);
+      sent += corrections.length;
+    }
+    progress(sent);
+  }
+  return changed;
+}
+
+async function sendCorrections({ corrections = [] }: PunchFile, done: Done, progress: (settled: number) => void): Promise<void> {
+  for (const [i, correction] of corrections.entries()) {
     const { decision } = await call("post", "/v1/corrections", {}, correction);
     if (decision === "accepted") done.changed++;
     else done.undecided = true;
     progress(i + 1);
   }
-  await record(read, done, progress);
-  return done;
 }
 
 async function record(read: PunchFile, result: Result, progress: (settled: number) => void): Promise<void> {
@@ -138,7 +179,7 @@ function Review({ file, onClose }: { file: File; onClose(): void }): VNode {
     if (file.size > maxBytes) throw new Message(fault("too_many_punches"));
     copy.current ??= new Blob([await file.arrayBuffer().catch(() => Promise.reject(new Message(fault("unreadable"))))]);
     const map = Object.entries(choices.map).map((pair) => pair.join("="));
-    return inTurn(() => call("post", "/v1/punch-files", { ...choices, map, ask: true, ...more }, copy.current));
+    return inTurn(() => asking((ask) => call("post", "/v1/punch-files", { ...choices, map, ...ask, ...more }, copy.current)));
   };
   const loaded = useLoad(
     JSON.stringify([choices, conflicts]),
@@ -151,13 +192,22 @@ function Review({ file, onClose }: { file: File; onClose(): void }): VNode {
   // A retry after an interruption sends the same again. A new comparison would differ, because a part is stored by then.
   const confirmed = useRef<PunchFile | undefined>(undefined);
   const confirm = async ({ digest }: PunchFile): Promise<void> => {
+    // Confirming an undo would mark its import as undone before any correction is stored, so only a node of 0.6 gets that.
+    const undoes = mode === "undo";
+    const again = (): void => {
+      confirmed.current = undefined;
+      setSettled(undefined);
+      setConflicts(conflicts + 1);
+    };
     try {
-      if (confirmed.current?.digest !== digest) confirmed.current = await compare({ confirm: digest });
+      if (confirmed.current?.digest !== digest) confirmed.current = await compare(undoes ? {} : { confirm: digest });
     } catch (error) {
       if (!isConflict(error)) throw error;
-      return setConflicts(conflicts + 1);
+      return again();
     }
-    setDone(await carryOut(confirmed.current, setSettled));
+    if (confirmed.current.digest !== digest) return again();
+    const result = await carryOut(confirmed.current, setSettled, async () => undoes && compare({ confirm: digest }));
+    return result.outdated ? again() : setDone(result);
   };
   const last = useRef(loaded.data); // stays on the screen during the next reading, so that controls keep the focus
   last.current = loaded.data ?? last.current;

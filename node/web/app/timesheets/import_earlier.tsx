@@ -42,7 +42,7 @@ function Overlaps({ list }: { list: NonNullable<PunchFile["overlaps"]> }): VNode
             </tr>
           </thead>
           <tbody>
-            {list.slice(0, shown).map(({ name, employee, zone, before, after }, row) => (
+            {list.slice(0, shown).map(({ name, employee, zone, before, after, more_before: more }, row) => (
               <tr key={row}>
                 <td>
                   <bdi>{name ?? employee}</bdi>
@@ -56,6 +56,7 @@ function Overlaps({ list }: { list: NonNullable<PunchFile["overlaps"]> }): VNode
                         {punch.corrected_at && <b> {t("corrected", { time: time(punch.corrected_at, zone) })}</b>}
                       </div>
                     ))}
+                    {side === 0 && more && <div>…</div>}
                   </td>
                 ))}
               </tr>

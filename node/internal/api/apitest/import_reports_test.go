@@ -1,0 +1,202 @@
+package apitest
+
+import (
+	"fmt"
+	"net/url"
+	"regexp"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/punchclock/punchclock/node/internal/change/effect"
+	"github.com/punchclock/punchclock/node/internal/files/table"
+)
+
+// officeShop has Anna and Ben, who work from 09:00 to 18:00 on every day, and whose lunch from 12:00 to 13:00 is deducted.
+func officeShop(t *testing.T) *Shop {
+	t.Helper()
+	s := newShop(t)
+	operator := s.TokenOf("operator", "root")
+	versions := Stored[object](s, "settings")
+	versions[0]["deduct_lunch"] = true
+	s.PostAs(operator, "/v1/roster/settings?rebuild=1", versions)
+	s.PostAs(operator, "/v1/roster/schedules?rebuild=1", object{
+		"schedule": "office", "effective_from": s.DateIn(-60), "cycle_start": s.DateIn(-60),
+		"cycle": []object{{"start": "09:00", "end": "18:00", "lunch": object{"start": "12:00", "end": "13:00"}}},
+	})
+	s.Post("/v1/roster/employees", []object{{"employee": "anna", "name": "Anna Berg"}, {"employee": "ben", "name": "Ben Ott"}})
+	s.PostAs(operator, "/v1/roster/assignments?rebuild=1", []object{
+		{"employee": "anna", "schedule": "office", "from": s.DateIn(-60)}, {"employee": "ben", "schedule": "office", "from": s.DateIn(-60)},
+	})
+	return s
+}
+
+// importReading is what a preview says about a file.
+type importReading struct {
+	Refused []struct{ Detail string }
+	Causes  []table.Cause
+	File    table.Report
+	Impact  effect.Impact
+	Fault   *table.Error
+}
+
+// outline gives the change of a column for each person, and then the refusals and the causes of the warnings.
+func (r *importReading) outline(column string) string {
+	if r.Fault != nil {
+		return "stopped: " + string(r.Fault.Code)
+	}
+	var parts []string
+	for _, employee := range []string{"anna", "ben"} {
+		hours := 0.0
+		for _, c := range r.Impact.Changes {
+			for _, d := range []*effect.Difference{c.Pay, c.Ahead} {
+				if c.Employee == employee && d != nil {
+					hours += d.Columns[column].After - d.Columns[column].Before
+				}
+			}
+		}
+		parts = append(parts, fmt.Sprintf("%.4g", hours))
+	}
+	if len(r.Refused) > 0 {
+		parts = append(parts, fmt.Sprint("refused ", len(r.Refused)))
+	}
+	for _, c := range r.Causes {
+		parts = append(parts, fmt.Sprintf("%s%v %.4g", c.Code, c.Lines, c.Hours+c.Days))
+	}
+	return strings.Join(parts, ", ")
+}
+
+// advice returns the first message that may name an option.
+func (r *importReading) advice() string {
+	switch {
+	case r.Fault != nil:
+		return r.Fault.Message
+	case r.File.Unnamed > 0:
+		return "the parameter repeat_names '1'"
+	case len(r.Causes) > 0:
+		return r.Causes[0].Examples[0].Message
+	}
+	return ""
+}
+
+var advisedOption = regexp.MustCompile(`the parameter (\w+) (?:'([^']*)'|"([^"]*)")`)
+
+func TestReportsAreReadAsTheyAreMeantAndTheirAdviceWorks(t *testing.T) {
+	t.Parallel()
+	s := officeShop(t)
+	s.given(`PUT /v1/leave-allowances {"allowances":[{"kind":"leave","days":30}]}`)
+	const cards, absences = "punch-files?", "roster/absences?"
+	for name, c := range map[string]struct {
+		route, file, want string
+		advised           string // what the file gives with the options in its first message
+	}{
+		"totals after lunch": {cards, "Name,In,Out,Worked Hours\nAnna Berg,<-9> 09:00,<-9> 18:00,8.0\nAnna Berg,<-8> 09:00,<-8> 18:00,7.0", "16, 0, other_total[3] 1", ""},
+		"totals with lunch":  {cards, "Name,Date,In,Out,Hours\nAnna Berg,<-9>,09:00,18:00,9\nBen Ott,<-9>,09:00,18:00,9", "8, 8, other_pay[2 3] 2", ""},
+		"a day in two rows":  {cards, "Name,Date,In,Out,Hours\nAnna Berg,<-9>,09:00,15:00,5\nAnna Berg,<-9>,15:00,18:00,3", "8, 0", ""},
+		"a total under any heading": {
+			cards, "No,Name,Date,In,Out,Rate,Kesto\n1,Anna Berg,<-9>,13:00,17:00,9.5,4.00\n2,Anna Berg,<-8>,09:00,18:00,9.5,7.50", "12, 0, other_total[3] 0.5", "",
+		},
+		"planned hours and methods": {
+			cards, "Name,Date,In,Out,Scheduled,Method\nAnna Berg,<-9>,13:00,17:00,3,Card\nAnna Berg,<-8>,09:00,18:00,7,Card\nBen Ott,<-8>,09:00,18:00,7,PIN", "12, 8", "",
+		},
+		"a paid break": {
+			cards, "Name,Date,In,Out,Break Start,Break End,Break Paid\nAnna Berg,<-9>,13:00,18:00,15:00,15:30,Yes\nBen Ott,<-9>,13:00,18:00,15:00,15:30,No",
+			"4.5, 4.5, break_pay[1] 0", "5, 4.5",
+		},
+		"a question about that": {
+			cards + "ask_values=1&", "Name,Date,In,Out,Break,Unpaid?\nAnna Berg,<-9>,13:00,18:00,0:30,No\nBen Ott,<-9>,13:00,18:00,0:30,Yes", "stopped: unused_column", "5, 4.5",
+		},
+		"lunch as a project": {
+			cards, "Name,Date,In,Out,Project\nAnna Berg,<-9>,13:00,15:00,Roof\nAnna Berg,<-9>,15:00,15:30,Lunch", "2.5, 0, not_work[3] 0.5", "2, 0",
+		},
+		"timestamps below two lines of headings": {
+			cards, "姓名,日期,workDate,上班1打卡时间,下班1打卡时间,请假,\n,,,,,事假(天),病假(天)\nAnna Berg,<-9>,1797177600000,09:00,18:00,,", "8, 0", "",
+		},
+		"groups of columns": {cards, "Name,Date,Clock,,Break,\n,,In,Out,Start,End\nAnna Berg,<-9>,13:00,18:00,15:00,15:30", "4.5, 0", ""},
+		"names above their rows": {
+			cards, "Name,Date,In,Out,Hours\nAnna Berg,,,,8\n,<-9>,09:00,18:00,8\nBen Ott,,,,4\n,<-9>,14:00,18:00,4\nTotal,,,,12\n,<-8>,14:00,18:00,4", "8, 4, refused 1", "",
+		},
+		"merged names":                  {cards, "Name,Date,In,Out\nAnna Berg,<-9>,09:00,18:00\n,<-8>,09:00,18:00\nBen Ott,<-8>,09:00,18:00", "8, 8, refused 1", "16, 8"},
+		"an open shift below a day off": {cards, "Name,Date,In,Out\nAnna Berg,<-9>,,\n,<-8>,09:00,18:00", "0, 0, refused 1", ""},
+		"punches in one cell": {
+			cards, "Name,Date,Time\nAnna Berg,<-9>,\"09:00:00,12:00:00,13:00:00,18:00:00\"\nAnna Berg,<-8>,\nBen Ott,<-9>,2:00 PM 6:00 PM\nBen Ott,<-8>,22:00 06:00",
+			"8, 4, refused 1", "",
+		},
+		"times in the dates": {cards, "Name,Start Date,End Date\nAnna Berg,<-9> 09:00,<-9> 18:00", "8, 0", ""},
+		"times given twice": {
+			cards, "Name,Clock In Date/Time,Clock In Date,Clock In Time,Clock Out Date/Time,Clock Out Time\nAnna Berg,<-9> 09:00,<-9>,9:00 AM,<-9> 18:00,6:00 PM", "8, 0", "",
+		},
+		"days under any heading": {absences, "Name,Type,From,To,Päivät\nAnna Berg,leave,<-9>,<-8>,2\nBen Ott,leave,<-9>,<-7>,5", "16, 24, days[3] 2", ""},
+		"hours under any heading": {
+			absences, "Name,Type,From,To,Tunnit\nAnna Berg,leave,<-9>,<-8>,16\nBen Ott,leave,<-9>,<-9>,4\nBen Ott,leave,<-5>,<-5>,8", "16, 16, days[3] 0.5", "16, 12",
+		},
+		"a question about those": {
+			absences + "ask_values=1&", "Name,Type,From,To,Tunnit\nAnna Berg,leave,<-9>,<-8>,16\nBen Ott,leave,<-9>,<-9>,4", "stopped: unused_column", "16, 4",
+		},
+		"times in the dates of leave": {
+			absences, "Name,Type,From,To\nAnna Berg,leave,<-9> 09:00,<-8> 18:00\nBen Ott,leave,<-9> 14:00,<-9> 16:00\nBen Ott,leave,<-6> 23:00,<-4> 23:00", "16, 2, refused 1", "",
+		},
+	} {
+		column := map[bool]string{true: "worked_hours", false: "absence_hours"}[strings.HasPrefix(c.route, cards)]
+		read := func(options string) (r importReading) {
+			line := "POST /v1/" + c.route + "impact=1" + options
+			return decode[importReading](s, line, s.send(s.Token, line, []byte(s.expand(c.file, "")), nil))
+		}
+		first := read("")
+		if got := first.outline(column); got != c.want {
+			t.Errorf("%s: got %s, want %s: %+v %v", name, got, c.want, first.Refused, first.advice())
+		}
+		if c.advised == "" {
+			continue
+		}
+		advice, _, _ := strings.Cut(first.advice(), ", or leave")
+		options := ""
+		for _, m := range advisedOption.FindAllStringSubmatch(advice, -1) {
+			options += "&" + m[1] + "=" + url.QueryEscape(m[2]+m[3])
+		}
+		if second := read(options); second.outline(column) != c.advised {
+			t.Errorf("%s: after the advice %q, got %s, want %s: %v", name, advice, second.outline(column), c.advised, second.advice())
+		}
+	}
+}
+
+func TestTheCommandNamesEachCauseOnce(t *testing.T) {
+	t.Parallel()
+	s := officeShop(t)
+	file := "Name,Date,In,Out,Hours\n"
+	for day := range 12 {
+		file += fmt.Sprintf("Anna Berg,%s,09:00,18:00,%d\n", s.DateIn(-20+day), []int{8, 9}[day%2])
+	}
+	file += "Ben Ott," + s.DateIn(-20) + ",09:00,18:00,1\n"
+	for _, flags := range []string{"--dry-run", ""} {
+		said := importText(s, file, flags)
+		wrong, deducted := strings.Index(said, "line 14: warning"), strings.Index(said, "applies to 6 rows, with 6 hours at stake")
+		if wrong < 0 || deducted < wrong || strings.Count(said, "warning: ") != 4 {
+			t.Errorf("the import with %q says\n%s\nwant Ben's row, and then three examples of six", flags, said)
+		}
+	}
+}
+
+func TestFilesThatMoveInWarnOfWhatTheyCannotShow(t *testing.T) {
+	t.Parallel()
+	s := officeShop(t)
+	year := s.Now.Year()
+	s.given(fmt.Sprintf(`PUT /v1/leave-allowances {"allowances":[{"kind":"leave"}],"rules":[{"kind":"leave","from_year":%d,"days":24,"accrual":"monthly",`+
+		`"carry_over":{"expires":"03-31"}}]}`, year))
+	balances := fmt.Sprintf("leave-balances/import?date=%d-04-01&dry_run=1", year)
+	monday := s.Now.AddDate(0, 0, 14+int(time.Monday-s.Now.Weekday()))
+	rota := fmt.Sprintf("Names,Monday,Tuesday\nOpening hours,09:00-20:00,closed\n,%s,%s\nAnna Berg,09:00-18:00,OFF", monday.Format("Jan2"), monday.AddDate(0, 0, 1).Format("Jan2"))
+	for _, c := range [][3]string{
+		{balances, "Name,Entitlement,Taken,Remaining\nAnna Berg,24,20,4", "0, 0, accrual[2] 0"},
+		{balances, "Name,Accrued,Taken,Remaining\nAnna Berg,6,4,2", "0, 0"},
+		{balances, "Name,Carried over,Taken,Remaining\nAnna Berg,5,two,6", "0, 0, unreadable[2] 0"},
+		{balances, "Leave Type,Employee,Accrued,Leave(s) Taken,Leave(s) Expired,Closing Balance\nleave,anna,6,2,1,3", "0, 0"},
+		{"shifts/import?dry_run=1&date=" + monday.Format(time.DateOnly), rota, "0, 0"},
+		{"roster/assignments?dry_run=1&rebuild=1", "employee,schedule,from\nanna,office," + s.DateIn(-90), "0, 0, schedule_begins[2] 0"},
+	} {
+		line := "POST /v1/" + c[0]
+		if got := decode[importReading](s, line, s.send(s.Token, line, []byte(c[1]), nil)); got.outline("") != c[2] {
+			t.Errorf("%q: got %s, want %s: %+v %s", c[1], got.outline(""), c[2], got.Refused, got.advice())
+		}
+	}
+}

@@ -1,0 +1,123 @@
+package table
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+)
+
+var (
+	isPaidTotal = OneOf(list("paid hours, hours paid, total paid hours, total paid, payable hours, payable, net hours, net time, paid time, " +
+		"nettozeit, netto, bezahlte stunden, horas pagadas, 计薪工时")...)
+	isTotal = OneOf(list("hours, hrs, total, total hours, total hrs, total time, hours worked, worked hours, worked, time worked, work hours, " +
+		"work time, working hours, actual hours, duration, duration (h), duration (hours), duration (decimal), duration (min), decimal hours, " +
+		"minutes, total minutes, stunden, gesamt, summe, dauer, arbeitszeit, ist, iststunden, horas, total horas, horas trabajadas, duración, " +
+		"工时, 工作时长, 出勤时长, 时长, 工作时长(小时), 工作时长(分钟)")...)
+	isRegularPart  = OneOf(list("regular, regular hours, regular hrs, reg, reg hours, reg hrs")...)
+	isOvertimePart = OneOf(list("overtime, overtime hours, ot, ot hours, ot hrs, doubletime, double time hours, doubletime hours, double ot, " +
+		"double overtime, double overtime hours, dt, dt hours")...)
+
+	writtenLength = regexp.MustCompile(`^(\d{1,3}) ?(?::|h|小时) ?([0-5]?\d)(?::([0-5]\d)| ?m(?:in)?| ?分钟?)?$`)
+	decimalLength = regexp.MustCompile(`^(\d{0,6})(?:[.,](\d+))? ?\pL*$`)
+)
+
+// Lengths are the columns in which a file states the hours of a row.
+type Lengths struct {
+	columns []Witness // any of which may be the total
+	parts   []Witness // which add up to the total, if there are no columns
+	// Paid says that the columns have the paid hours, which never include an unpaid break.
+	Paid bool
+}
+
+// Lengths finds those columns. If one says that it has the paid hours, the others are left out, because they may include breaks.
+func (r *Reader) Lengths() Lengths {
+	l := Lengths{columns: r.Witnesses(isPaidTotal)}
+	l.Paid = l.columns != nil
+	if !l.Paid {
+		l.columns = r.Witnesses(isTotal)
+	}
+	if regular := r.Witnesses(isRegularPart); l.columns == nil && len(regular) == 1 {
+		l.parts = slices.Concat(regular, r.Witnesses(isOvertimePart))
+	}
+	return l
+}
+
+// Differs reports whether a row states other hours than the given ones, and quotes what it states.
+func (l *Lengths) Differs(row *Row, hours time.Duration) (stated string, differs bool) {
+	s := l.statedIn(row)
+	return s.text, s.excludes(hours)
+}
+
+// statement is what a row says about its hours.
+type statement struct {
+	text     string
+	readings []length
+}
+
+func (l *Lengths) statedIn(row *Row) (s statement) {
+	var texts []string
+	quote := func(w Witness) {
+		texts = append(texts, fmt.Sprintf("%q is %q", printable(w.Header), printable(w.In(row))))
+	}
+	for _, w := range l.columns {
+		if readings := readLength(w.In(row)); readings != nil {
+			quote(w)
+			s.readings = append(s.readings, readings...)
+		}
+	}
+	var sum length
+	for _, w := range l.parts {
+		if readings := readLength(w.In(row)); readings != nil {
+			quote(w)
+			sum.value += readings[0].value
+			sum.tolerance = max(sum.tolerance, readings[0].tolerance)
+			s.readings = []length{sum}
+		}
+	}
+	s.text = strings.Join(texts, " and ")
+	return s
+}
+
+// excludes reports whether there is a statement, and none of some amounts fits it.
+func (s statement) excludes(amounts ...time.Duration) bool {
+	for _, l := range s.readings {
+		if slices.ContainsFunc(amounts, func(hours time.Duration) bool { return (hours - l.value).Abs() <= l.tolerance }) {
+			return false
+		}
+	}
+	return s.readings != nil
+}
+
+// length is one reading of a total.
+type length struct{ value, tolerance time.Duration }
+
+// readLength returns what a total may mean, with the most likely reading first. Programs write decimal hours, hours and
+// minutes with a colon or a dot, minutes, or seconds.
+func readLength(text string) (readings []length) {
+	const rounding = time.Minute
+	text = strings.ToLower(PlainDigits(text))
+	if p := writtenLength.FindStringSubmatch(text); p != nil {
+		value, _ := time.ParseDuration(p[1] + "h" + p[2] + "m0" + p[3] + "s") // the pattern has checked it
+		return []length{{value, rounding}}
+	}
+	p := decimalLength.FindStringSubmatch(text)
+	if p == nil || p[1]+p[2] == "" {
+		return nil
+	}
+	n, _ := strconv.ParseFloat("0"+p[1]+"."+p[2]+"0", 64)
+	hours := length{time.Duration(n * float64(time.Hour)), rounding}
+	if len(p[2]) == 1 {
+		hours.tolerance = 3 * time.Minute
+	}
+	readings = append(readings, hours)
+	if dotted, err := time.ParseDuration(p[1] + "h" + p[2] + "m"); err == nil && len(p[2]) == 2 && p[2] < "60" {
+		readings = append(readings, length{dotted, 0})
+	}
+	if n > 24 {
+		readings = append(readings, length{time.Duration(n) * time.Minute, rounding}, length{time.Duration(n) * time.Second, rounding})
+	}
+	return readings
+}

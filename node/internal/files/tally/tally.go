@@ -1,0 +1,190 @@
+// Package tally stores the entries of an import in batches, and accounts for each line of its file. The imports of packages roster
+// and movein share it, so that they count, warn and give up alike.
+package tally
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+
+	"github.com/punchclock/punchclock/node/internal/files/table"
+)
+
+const (
+	// BatchSize is the number of entries in a transaction. The transaction blocks the company's folds, which at this size takes some
+	// tens of milliseconds.
+	BatchSize = 500
+	// MaxWarnings bounds the warnings that are listed one by one. Their causes cover all.
+	MaxWarnings = 1000
+	// maxPlanned bounds the changes that a dry run describes. The counts cover all of them.
+	maxPlanned = 100
+)
+
+// State is what an entry did. Its values are those of roster.State.
+type State int
+
+// The states.
+const (
+	Unchanged State = iota
+	Created
+	Changed
+)
+
+// Outcome is what became of an entry.
+type Outcome struct {
+	State State
+	Err   error
+	// Warning says what to look at in an entry that is stored, and Field names its cause.
+	Warning, Field string
+	Days           float64 // of leave, that the warning puts in doubt
+}
+
+// Line is a line that was refused or skipped.
+type Line struct {
+	Number int
+	Err    error
+}
+
+// Warning is about a line that was imported.
+type Warning struct {
+	table.Warning
+	Suggestion string
+}
+
+// Tally accounts for the lines of one import.
+type Tally struct {
+	Unit   string // what the numbers count, which is "line" or "entry"
+	DryRun bool
+
+	Created, Changed, Unchanged int
+	Refused, Skipped            []Line
+	Warnings                    []Warning
+	MoreWarnings                int
+	Causes                      table.Causes
+	Planned                     []string
+}
+
+// Read returns how many lines have been accounted for.
+func (t *Tally) Read() int {
+	return t.Created + t.Changed + t.Unchanged + len(t.Refused) + len(t.Skipped)
+}
+
+// Refuse accounts for a line that cannot be imported.
+func (t *Tally) Refuse(number int, err error) { t.Refused = append(t.Refused, Line{number, err}) }
+
+// Skip accounts for a line that needs no import.
+func (t *Tally) Skip(number int, why error) { t.Skipped = append(t.Skipped, Line{number, why}) }
+
+// IsHopeless reports whether so many lines are refused that the whole file is probably wrong.
+func (t *Tally) IsHopeless() bool { return len(t.Refused) >= table.MaxRefused }
+
+// Warn adds a warning.
+func (t *Tally) Warn(w Warning) {
+	t.Causes.Add(w.Warning)
+	if len(t.Warnings) == MaxWarnings {
+		t.MoreWarnings++
+		return
+	}
+	t.Warnings = append(t.Warnings, w)
+}
+
+// Sort puts the lists in the order of the file.
+func (t *Tally) Sort() {
+	slices.SortStableFunc(t.Refused, func(a, b Line) int { return a.Number - b.Number })
+	slices.SortStableFunc(t.Warnings, func(a, b Warning) int { return a.Line - b.Line })
+}
+
+// Item is what some lines store together. It is one line with several entries for a week of leave, and several lines with one entry
+// for a split shift.
+type Item[T any] struct {
+	Lines   []int
+	Entries []T
+}
+
+// Loop collects items, and stores them in batches, each in its own transaction. An import is therefore not atomic: after an error
+// the earlier batches stay stored, and the remedy is to import the file again, which leaves them unchanged.
+type Loop[T any] struct {
+	*Tally
+	// Save returns an outcome for each entry.
+	Save func(ctx context.Context, entries []T) ([]Outcome, error)
+	// Describe shows an item as it was understood.
+	Describe func(entries []T) string
+	// Stored is called for each item that was not refused, and adds its warnings.
+	Stored func(item Item[T], o Outcome)
+
+	items   []Item[T]
+	entries []T
+}
+
+// Add adds an item to the batch.
+func (l *Loop[T]) Add(item Item[T]) {
+	l.items = append(l.items, item)
+	l.entries = append(l.entries, item.Entries...)
+}
+
+// Batch returns the items that wait to be stored.
+func (l *Loop[T]) Batch() []Item[T] { return l.items }
+
+// IsFull reports whether the batch should be stored before another item is added.
+func (l *Loop[T]) IsFull() bool { return len(l.entries) >= BatchSize }
+
+// Flush stores the batch, and counts its lines.
+func (l *Loop[T]) Flush(ctx context.Context) error {
+	if len(l.items) == 0 {
+		return nil
+	}
+	outcomes, err := l.Save(ctx, l.entries)
+	if err != nil {
+		return err
+	}
+	for _, item := range l.items {
+		l.count(item, merge(outcomes[:len(item.Entries)]))
+		outcomes = outcomes[len(item.Entries):]
+	}
+	l.items = l.items[:0]
+	l.entries = l.entries[:0]
+	return nil
+}
+
+func merge(outcomes []Outcome) Outcome {
+	o := outcomes[0]
+	for _, other := range outcomes[1:] {
+		if other.State != o.State {
+			o.State = Changed
+		}
+		o.Err = cmp.Or(o.Err, other.Err)
+		o.Warning = cmp.Or(o.Warning, other.Warning)
+	}
+	return o
+}
+
+func (l *Loop[T]) count(item Item[T], o Outcome) {
+	if o.Err != nil {
+		for _, line := range item.Lines {
+			l.Refuse(line, o.Err)
+		}
+		return
+	}
+	verb := "changed"
+	switch o.State {
+	case Created:
+		l.Created += len(item.Lines)
+		verb = "created"
+	case Changed:
+		l.Changed += len(item.Lines)
+	default:
+		l.Unchanged += len(item.Lines)
+	}
+	l.Stored(item, o)
+	for _, line := range item.Lines {
+		if l.DryRun && o.State != Unchanged && len(l.Planned) < maxPlanned {
+			l.Planned = append(l.Planned, fmt.Sprintf("%s %d would be %s: %s", l.Unit, line, verb, l.Describe(item.Entries)))
+		}
+	}
+}
+
+// Doubt returns the warning of an outcome for a line. subject begins its sentence.
+func (o *Outcome) Doubt(line int, subject string) Warning {
+	return Warning{Warning: table.Warning{Line: line, Code: table.Code(cmp.Or(o.Field, "date")), Days: o.Days, Message: subject + " " + o.Warning}}
+}
