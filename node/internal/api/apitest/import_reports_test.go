@@ -96,6 +96,7 @@ func TestReportsAreReadAsTheyAreMeantAndTheirAdviceWorks(t *testing.T) {
 		"a total under any heading": {
 			cards, "No,Name,Date,In,Out,Rate,Kesto\n1,Anna Berg,<-9>,13:00,17:00,9.5,4.00\n2,Anna Berg,<-8>,09:00,18:00,9.5,7.50", "12, 0, other_total[3] 0.5", "",
 		},
+		"a total that is money": {cards, "Name,Date,In,Out,Length,Total\nAnna Berg,<-9>,13:00,17:00,4,0\nAnna Berg,<-8>,09:00,18:00,8,0", "12, 0", ""},
 		"planned hours and methods": {
 			cards, "Name,Date,In,Out,Scheduled,Method\nAnna Berg,<-9>,13:00,17:00,3,Card\nAnna Berg,<-8>,09:00,18:00,7,Card\nBen Ott,<-8>,09:00,18:00,7,PIN", "12, 8", "",
 		},
@@ -192,6 +193,7 @@ func TestFilesThatMoveInWarnOfWhatTheyCannotShow(t *testing.T) {
 		{balances, "Name,Carried over,Taken,Remaining\nAnna Berg,5,two,6", "0, 0, unreadable[2] 0"},
 		{balances, "Leave Type,Employee,Accrued,Leave(s) Taken,Leave(s) Expired,Closing Balance\nleave,anna,6,2,1,3", "0, 0"},
 		{"shifts/import?dry_run=1&date=" + monday.Format(time.DateOnly), rota, "0, 0"},
+		{"shifts/import?dry_run=1", "Jäsen,Startdatum,Startzeit,Enddatum,Endzeit\nAnna Berg,2027-09-02,07:00,2027-09-03,01:00", "stopped: missing_column"},
 		{"roster/assignments?dry_run=1&rebuild=1", "employee,schedule,from\nanna,office," + s.DateIn(-90), "0, 0, schedule_begins[2] 0"},
 	} {
 		line := "POST /v1/" + c[0]

@@ -219,7 +219,10 @@ func (g grid) reshape(lines []table.Line, emit func(table.Line) bool) *table.Err
 	return nil
 }
 
-var isDateHeader = oneOf(headers(dateColumn)...)
+var (
+	isDateHeader    = oneOf(headers(dateColumn)...)
+	isEndDateHeader = oneOf(headers(endDateColumn)...)
+)
 
 func isListHeader(l table.Line) bool {
 	for i := range l.Cells {
@@ -227,7 +230,9 @@ func isListHeader(l table.Line) bool {
 			return false
 		}
 	}
-	return slices.ContainsFunc(l.Cells, isDateHeader) && slices.ContainsFunc(l.Cells, isPersonHeader)
+	// A grid has no date for the end of a shift, so that column shows a list even if the header of the names is unknown.
+	hasEnds := slices.ContainsFunc(l.Cells, isEndDateHeader) && slices.ContainsFunc(l.Cells, dayParts[timesPart])
+	return hasEnds || (slices.ContainsFunc(l.Cells, isDateHeader) && slices.ContainsFunc(l.Cells, isPersonHeader))
 }
 
 // partOf returns what a column holds for the date on its left, or "" if it has a heading of its own, such as "Total".

@@ -12,11 +12,12 @@ import (
 )
 
 var (
-	dateColumn  = column("date", table.Date, "shift date, work date, start date, shift start date, datum, fecha, 日期, 排班日期", "day, tag, día")
-	startColumn = column("start_time", table.Time, "start, shift start, shift start time, scheduled start, time in, beginn, startzeit, inicio, hora de inicio, 上班时间, 开始时间", "in, from, von, entrada, desde, 上班")
-	endColumn   = column("end_time", table.Time, "end, finish, finish time, shift end, shift end time, scheduled end, time out, ende, endzeit, fin, hora de fin, 下班时间, 结束时间", "out, to, until, bis, salida, hasta, 下班")
-	shiftColumn = column("shift", table.Text, "times, time, shift time, shift times, arbeitszeit, horario, 班次时间", "shift code, schicht, dienst, turno, 班次")
-	breakColumn = column("break_length", table.Text, "unpaid break, meal break, unpaid break (min), unpaid break minutes",
+	dateColumn    = column("date", table.Date, "shift date, work date, start date, shift start date, datum, fecha, 日期, 排班日期", "day, tag, día")
+	startColumn   = column("start_time", table.Time, "start, shift start, shift start time, scheduled start, time in, beginn, startzeit, inicio, hora de inicio, 上班时间, 开始时间", "in, from, von, entrada, desde, 上班")
+	endColumn     = column("end_time", table.Time, "end, finish, finish time, shift end, shift end time, scheduled end, time out, ende, endzeit, fin, hora de fin, 下班时间, 结束时间", "out, to, until, bis, salida, hasta, 下班")
+	endDateColumn = column("end_date", table.Date, "shift end date, enddatum, fecha de fin, 结束日期", "")
+	shiftColumn   = column("shift", table.Text, "times, time, shift time, shift times, arbeitszeit, horario, 班次时间", "shift code, schicht, dienst, turno, 班次")
+	breakColumn   = column("break_length", table.Text, "unpaid break, meal break, unpaid break (min), unpaid break minutes",
 		"break, breaks, break duration, break minutes, break (min), break (mins), break hours, lunch, pause, pause (min), descanso, 休息时长, 休息(分钟)")
 	jobColumn  = column("job", table.Text, "role, position, tätigkeit, funktion, puesto, 岗位", "")
 	siteColumn = column("site", table.Text, "location, store, branch, venue, standort, filiale, centro, tienda, 门店, 工作地点", "")
@@ -55,8 +56,7 @@ func shiftSchema(reshape table.Reshaper) table.Schema {
 	name.When = func(has func(string) bool) bool { return !has("shift") }
 	return table.Schema{
 		Reshape: reshape,
-		Columns: append(slices.Clip(personColumns), dateColumn, startColumn, endColumn, shift, name, breakColumn,
-			column("end_date", table.Date, "shift end date, enddatum, fecha de fin, 结束日期", ""),
+		Columns: append(slices.Clip(personColumns), dateColumn, startColumn, endColumn, shift, name, breakColumn, endDateColumn,
 			column("break_start", table.Time, "lunch start, meal start, pausenbeginn, pause von, inicio de descanso, 休息开始, 午休开始", ""),
 			column("break_end", table.Time, "lunch end, meal end, pausenende, pause bis, fin de descanso, 休息结束, 午休结束", "")),
 		Check: func(has func(string) bool) error {

@@ -1,6 +1,9 @@
 package table
 
-import "slices"
+import (
+	"slices"
+	"strings"
+)
 
 // measuredRow is a row with the length that its times or dates give.
 type measuredRow struct {
@@ -130,14 +133,19 @@ var shiftHours = Measure{Least: 0.6, Most: 1.25, Apart: 1.25, Except: notPunched
 	return hours
 }}
 
-// Guess gives the lengths the column that a sample of shifts suggests, if no header has named one.
+// Guess gives the lengths the column that a sample of shifts suggests, if no header has named one. A column Total that has only zeros
+// names none, because it is the pay of people without a wage.
 func (l *Lengths) Guess(r *Reader, sample *LengthSample) {
-	if !l.IsEmpty() {
+	if len(l.parts) > 0 || slices.ContainsFunc(l.columns, sample.hasAmounts) {
 		return
 	}
 	if w := sample.Find(r, shiftHours); w.Header != "" {
 		l.columns = []Witness{w}
 	}
+}
+
+func (s *LengthSample) hasAmounts(w Witness) bool {
+	return slices.ContainsFunc(s.rows, func(row measuredRow) bool { return strings.ContainsAny(plainCell(row.fields, w.index), "123456789") })
 }
 
 // IsEmpty reports whether the file states no lengths.
