@@ -78,6 +78,39 @@ func TestATimecardIsReplacedAndUndone(t *testing.T) {
 	p.dayShows("Imported from a file")
 }
 
+func TestAReportWithMergedNamesIsImportedAndUndoneOnAnOlderNode(t *testing.T) {
+	t.Parallel()
+	s := newShop(t, "anna")
+	report := fmt.Sprintf("Employee ID,Date,In,Out,Kesto\nanna,%s,8:00,12:00,4\n,%s,8:00,16:00,7.5\n,%s,8:00,17:00,8.5\n", s.DateIn(-5), s.DateIn(-4), s.DateIn(-3))
+	waitForHours := func(hours int) {
+		t.Helper()
+		wait(t, fmt.Sprint(hours, " hours"), func() bool {
+			return int(s.settledHours("from=" + s.DateIn(-5) + "&to=" + s.DateIn(-3))["anna"].Total) == hours*3600
+		})
+	}
+	const withoutParts = `{ const real = fetch; fetch = (url, init) => real(String(url).replace("/v1/imports/parts", "/v1/unknown"), init); }`
+	p := s.open("/board/timesheets", s.token, withoutParts)
+	choose := func() {
+		t.Helper()
+		p.hit("Import punches")
+		p.dropFile(report)
+		p.hit("Rows without a name belong to the person above")
+	}
+	choose()
+	p.sees("2 rows in all. 1:00 at stake.")
+	p.sound()
+	p.hit("Import 6 punches")
+	p.sees("6 new")
+	waitForHours(21)
+	p.hit("Close")
+
+	choose()
+	p.hit("Undo this import")
+	p.hit("Take the import back")
+	p.sees("The import is undone")
+	waitForHours(0)
+}
+
 func TestAnImportStopsIfAColleaguesFileCameInDuringItsPreview(t *testing.T) {
 	t.Parallel()
 	s := newShop(t, "anna")
@@ -88,7 +121,7 @@ func TestAnImportStopsIfAColleaguesFileCameInDuringItsPreview(t *testing.T) {
 	p.hit("Import punches")
 	p.dropFile(card("9:00,17:00"))
 	p.sees("Worked: from 0:00 to 8:00")
-	p.sees("Row 2: The row’s total differs from its times, which give 8:00")
+	p.sees("Row 2: The row’s total differs from the 8:00 that will count")
 
 	other := api[struct{ Punches []struct{ Punch any } }](s, s.token, "POST /v1/punch-files", []byte(card("7:00,15:00")), 200)
 	s.Post("/v1/punches/batch", map[string]any{"punches": []any{other.Punches[0].Punch, other.Punches[1].Punch}})

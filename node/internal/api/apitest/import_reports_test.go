@@ -192,12 +192,14 @@ func TestFilesThatMoveInWarnOfWhatTheyCannotShow(t *testing.T) {
 		{balances, "Name,Accrued,Taken,Remaining\nAnna Berg,6,4,2", "0, 0"},
 		{balances, "Name,Carried over,Taken,Remaining\nAnna Berg,5,two,6", "0, 0, unreadable[2] 0"},
 		{balances, "Leave Type,Employee,Accrued,Leave(s) Taken,Leave(s) Expired,Closing Balance\nleave,anna,6,2,1,3", "0, 0"},
+		{balances, "Leave Type,Employee,Opening Balance,Closing Balance\nleave,anna,0,3", "stopped: ambiguous_column"},
 		{"shifts/import?dry_run=1&date=" + monday.Format(time.DateOnly), rota, "0, 0"},
 		{"shifts/import?dry_run=1", "Jäsen,Startdatum,Startzeit,Enddatum,Endzeit\nAnna Berg,2027-09-02,07:00,2027-09-03,01:00", "stopped: missing_column"},
 		{"roster/assignments?dry_run=1&rebuild=1", "employee,schedule,from\nanna,office," + s.DateIn(-90), "0, 0, schedule_begins[2] 0"},
 	} {
 		line := "POST /v1/" + c[0]
-		if got := decode[importReading](s, line, s.send(s.Token, line, []byte(c[1]), nil)); got.outline("") != c[2] {
+		got := decode[importReading](s, line, s.send(s.Token, line, []byte(c[1]), nil))
+		if got.outline("") != c[2] || strings.Contains(got.advice(), "%!") {
 			t.Errorf("%q: got %s, want %s: %+v %s", c[1], got.outline(""), c[2], got.Refused, got.advice())
 		}
 	}

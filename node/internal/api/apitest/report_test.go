@@ -58,7 +58,8 @@ func TestTheAttendanceReportAndItsSheets(t *testing.T) {
 func TestANodeThatDoesNotFoldStillSettlesWhatItReports(t *testing.T) {
 	longtest.Skip(t, "it starts a node of its own")
 	s := NewShop(t, testkit.Start(t, testkit.Config{Regions: []string{home}, Flags: []string{"--fold=false"}}), "ana")
-	s.WorkedHours("ana", 4, 1)
+	s.Punch(s.Token, "ana", "in", s.At(-4*24+1, 0))
+	s.Punch(s.Token, "ana", "out", s.At(-4*24+2, 0))
 	s.wantView(shown("/v1/attendance-report?fresh=1&from=<-6>&to=<-3>", "complete", "total.attended_days"), "true 1")
 }
 

@@ -182,7 +182,7 @@ func (b *balanceImport) layOut(header table.Line, body []table.Line) (*balanceLa
 		if other, twice := l.columns[key]; twice {
 			both := cellsAt(header, []int{other.index, m.index})
 			return nil, &table.Error{Code: table.AmbiguousColumn, Line: header.Number, Column: m.column, Candidates: both,
-				Message: fmt.Sprintf("the columns %.64q and %.64q could each be %s; leave the wrong one out, as in --ignore %[1].64q", both[0], both[1], m.column)}
+				Message: fmt.Sprintf("the columns %.64q and %.64q could each be %s; leave the wrong one out, as in --ignore %.64[1]q", both[0], both[1], m.column)}
 		}
 		l.columns[key] = m
 		l.names[m.column] = cmp.Or(b.Options.Map[m.column], m.column)
