@@ -79,13 +79,7 @@ func (in Import) File(ctx context.Context, kind Kind, file io.Reader, opts FileO
 func (in Import) table(ctx context.Context, kind Kind, file io.Reader, schema table.Schema, opts *FileOptions) (Result, error) {
 	r, err := table.Open(ctx, file, schema, opts.Options)
 	if err == nil {
-		err = oneEmployeeColumn(r.Report(), opts.Ignore)
-	}
-	if err == nil {
-		err = checkUnused(ctx, kind, r)
-	}
-	if err == nil && kind == Holidays && !r.Has("calendar") && in.calendar == "" {
-		err = noCalendar()
+		err = in.checkHeader(ctx, kind, r, opts.Ignore)
 	}
 	if err != nil {
 		return Result{}, fileError(err)
@@ -130,6 +124,19 @@ func (in Import) table(ctx context.Context, kind Kind, file io.Reader, schema ta
 		return result, err
 	}
 	return result, in.remember(ctx, r.Learned())
+}
+
+func (in Import) checkHeader(ctx context.Context, kind Kind, r *table.Reader, ignore []string) error {
+	if err := oneEmployeeColumn(r.Report(), ignore); err != nil {
+		return err
+	}
+	if err := checkUnused(ctx, kind, r); err != nil {
+		return err
+	}
+	if kind == Holidays && !r.Has("calendar") && in.calendar == "" {
+		return noCalendar()
+	}
+	return nil
 }
 
 // oneEmployeeColumn rejects a file that has both the header "Employee" and one such as "Employee ID". The first would be

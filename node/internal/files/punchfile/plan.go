@@ -305,14 +305,7 @@ func (p *Plan) Parts(actions ...Action) iter.Seq[undo.Part] {
 		}
 		splitter := p.voids.Splitter()
 		for _, employee := range p.steps.employees {
-			var corrections []undo.Correction
-			waits := false
-			for _, each := range p.steps.Of(employee) {
-				if s := p.step(Action(each.Note), each); len(actions) == 0 || slices.Contains(actions, s.Action) {
-					corrections = append(corrections, s.Corrections...)
-					waits = waits || s.Waits
-				}
-			}
+			corrections, waits := p.correctionsOf(employee, actions)
 			parts := splitter.Split(corrections)
 			for _, key := range ended[employee] {
 				if len(parts) == 0 || parts[len(parts)-1].Undone != nil {
@@ -329,6 +322,16 @@ func (p *Plan) Parts(actions ...Action) iter.Seq[undo.Part] {
 			}
 		}
 	}
+}
+
+func (p *Plan) correctionsOf(employee string, actions []Action) (corrections []undo.Correction, waits bool) {
+	for _, each := range p.steps.Of(employee) {
+		if s := p.step(Action(each.Note), each); len(actions) == 0 || slices.Contains(actions, s.Action) {
+			corrections = append(corrections, s.Corrections...)
+			waits = waits || s.Waits
+		}
+	}
+	return corrections, waits
 }
 
 // Records yields what must be stored about the import before anything is sent.
