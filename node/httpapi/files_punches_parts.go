@@ -24,12 +24,12 @@ func (a *API) carryOutParts(c *call) (reply, error) {
 	var ended []undo.Record
 	unfinished := make(map[string]bool) // by employee
 	for step := range undo.Groups(slices.Values(parts), undo.MaxPart) {
-		plan, err := a.applyCorrections(c, change.ImportParts{Parts: step})
+		outcomes, err := a.storeParts(c, step)
 		if err != nil {
 			return reply{}, err
 		}
 		for i, part := range step {
-			outcome := outcomeOfPart(plan.Outcomes[i])
+			outcome := outcomes[i]
 			body.Outcomes = append(body.Outcomes, outcome)
 			unfinished[part.Employee] = unfinished[part.Employee] || outcome != undo.Accepted
 			if part.Undone != nil && !unfinished[part.Employee] {
@@ -43,6 +43,39 @@ func (a *API) carryOutParts(c *call) (reply, error) {
 		}
 	}
 	return c.answerChange(body, true)
+}
+
+// storeParts leaves out the parts whose plan has missed an import. Records are written without the company's lock, so they are read
+// just before it.
+func (a *API) storeParts(c *call, parts []undo.Part) (outcomes []undo.Outcome, err error) {
+	var employees, imports []string
+	for i := range parts {
+		if seen := parts[i].Seen; seen != nil {
+			employees = append(employees, seen.Employee)
+			imports = append(imports, seen.Import)
+		}
+	}
+	var records []*undo.Record
+	if employees != nil {
+		if records, err = (storedFiles{a, c}).RecordsOf(c.ctx, employees, slices.Compact(imports)); err != nil {
+			return nil, err
+		}
+	}
+	isStale := func(part undo.Part) bool { return part.Seen != nil && slices.ContainsFunc(records, part.Seen.Misses) }
+	plan, err := a.applyCorrections(c, change.ImportParts{Parts: slices.DeleteFunc(slices.Clone(parts), isStale)})
+	if err != nil {
+		return nil, err
+	}
+	stored := plan.Outcomes
+	for _, part := range parts {
+		if isStale(part) {
+			outcomes = append(outcomes, undo.Changed)
+			continue
+		}
+		outcomes = append(outcomes, outcomeOfPart(stored[0]))
+		stored = stored[1:]
+	}
+	return outcomes, nil
 }
 
 func (c *call) importParts() ([]undo.Part, error) {

@@ -2162,7 +2162,7 @@ paths:
       tags: [Punches]
       summary: Undo an import, or void the shifts that an import replaces
       description: |
-        Takes the `parts` of `POST /v1/punch-files` in their order, up to 2,000 parts and 2,000 corrections in one request. A part is
+        Takes the `parts` of `POST /v1/punch-files` in their order, up to 1,000 parts and 1,000 corrections in one request. A part is
         stored whole, and only if nobody has voided or restored a punch of that person and those dates since the preview. About 200
         corrections share a transaction, so after a failure some parts may be stored. Repeat the request then, which stores nothing
         twice. For operators and managers of the whole company.
@@ -5803,6 +5803,16 @@ components:
               target: {$ref: "#/components/schemas/PunchID"}
               work_date: {type: string, format: date}
               reason: {type: string}
+        seen:
+          type: object
+          description: The imports on which the plan of an undo was made. After a further one, the part's outcome is `changed`.
+          required: [import, employee, from, to]
+          properties:
+            import: {type: string}
+            employee: {type: string}
+            from: {type: string, format: date}
+            to: {type: string, format: date}
+            runs: {type: array, items: {type: string}}
         undone:
           type: object
           description: The record to mark as undone once the part is accepted.

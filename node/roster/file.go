@@ -79,7 +79,7 @@ func (in Import) File(ctx context.Context, kind Kind, file io.Reader, opts FileO
 func (in Import) table(ctx context.Context, kind Kind, file io.Reader, schema table.Schema, opts *FileOptions) (Result, error) {
 	r, err := table.Open(ctx, file, schema, opts.Options)
 	if err == nil {
-		err = in.checkHeader(ctx, kind, r, opts.Ignore)
+		err = in.checkHeader(ctx, kind, r, &opts.Options)
 	}
 	if err != nil {
 		return Result{}, fileError(err)
@@ -126,12 +126,12 @@ func (in Import) table(ctx context.Context, kind Kind, file io.Reader, schema ta
 	return result, in.remember(ctx, r.Learned())
 }
 
-func (in Import) checkHeader(ctx context.Context, kind Kind, r *table.Reader, ignore []string) error {
-	if err := oneEmployeeColumn(r.Report(), ignore); err != nil {
+func (in Import) checkHeader(ctx context.Context, kind Kind, r *table.Reader, opts *table.Options) error {
+	if err := oneEmployeeColumn(r.Report(), opts.Ignore); err != nil {
 		return err
 	}
 	if err := checkUnused(ctx, kind, r); err != nil {
-		return err
+		return lengthsAreNoTimes(err, r, *opts)
 	}
 	if kind == Holidays && !r.Has("calendar") && in.calendar == "" {
 		return noCalendar()

@@ -2,9 +2,12 @@ package roster
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"slices"
 	"strconv"
+	"strings"
+	"time"
 
 	"github.com/punchclock/punchclock/node/internal/files/table"
 )
@@ -19,6 +22,7 @@ const (
 	// totalHoursColumn has the hours of a whole absence, unlike the column hours, which has those of each of its dates.
 	totalHoursColumn = "total_hours"
 	usualDayHours    = 8
+	workweek         = 5 // days
 )
 
 // guessedLength is a column with the lengths of absences that no header has announced, or that is mapped to totalHoursColumn. Unless
@@ -33,11 +37,21 @@ type guessedLength struct {
 // wrong last date is what the column is compared for.
 func absenceLengths(perDay float64) table.Measure {
 	return table.Measure{Least: 0.25, Most: 2, Apart: 1, Except: notLengths, Read: func(text string) []float64 {
-		if n, ok := amount(text); ok {
+		if n, ok := readAmount(text); ok {
 			return []float64{n / perDay}
 		}
 		return nil
 	}}
+}
+
+// readAmount reads a number, or hours and minutes.
+func readAmount(text string) (float64, bool) {
+	hours, minutes, hasMinutes := strings.Cut(table.PlainDigits(text), ":")
+	if !hasMinutes {
+		return amount(text)
+	}
+	length, err := time.ParseDuration(hours + "h" + strings.TrimSuffix(minutes, ":00") + "m")
+	return length.Hours(), err == nil
 }
 
 // guessLength looks for such a column in a file that has no other length. It stops the import only for a caller who can answer, and
@@ -48,6 +62,7 @@ func guessLength(r *table.Reader, opts *table.Options, timed bool) (*guessedLeng
 	}
 	var sample table.LengthSample
 	var singles []table.Row // the first of those that have one date
+	var short []shortAbsence
 	r.Rewind()
 	defer r.Rewind()
 	for line, err := r.Next(); err == nil && !sample.Full(); line, err = r.Next() {
@@ -59,6 +74,9 @@ func guessLength(r *table.Reader, opts *table.Options, timed bool) (*guessedLeng
 		if first == last {
 			singles = append(singles, line)
 		}
+		if last-first < workweek {
+			short = append(short, shortAbsence{line, float64(last - first + 1)})
+		}
 	}
 
 	g := &guessedLength{mapped: r.Has(totalHoursColumn), perDay: 1}
@@ -69,7 +87,7 @@ func guessLength(r *table.Reader, opts *table.Options, timed bool) (*guessedLeng
 		if !g.mapped {
 			g.column = sample.Find(r, absenceLengths(usualDayHours))
 		}
-		g.perDay = g.hoursOfDay(singles)
+		g.perDay = g.hoursOfDay(short)
 	}
 	if !g.mapped && g.column.Header == "" {
 		return nil, nil
@@ -93,12 +111,19 @@ func (g *guessedLength) textIn(line *table.Row) string {
 	return cmp.Or(line.Field(totalHoursColumn), g.column.In(line))
 }
 
-// hoursOfDay returns the most frequent length of a single date, if that can be a working day.
-func (g *guessedLength) hoursOfDay(singles []table.Row) float64 {
+// shortAbsence is a row whose dates may all be working days.
+type shortAbsence struct {
+	line  table.Row
+	dates float64
+}
+
+// hoursOfDay returns the most frequent length of one date, if that can be a working day.
+func (g *guessedLength) hoursOfDay(short []shortAbsence) float64 {
 	counts := make(map[float64]int)
 	best := float64(usualDayHours)
-	for i := range singles {
-		if hours, _ := amount(g.textIn(&singles[i])); hours >= shortestDay.Hours() && hours <= longestNight.Hours() {
+	for i := range short {
+		total, _ := readAmount(g.textIn(&short[i].line))
+		if hours := total / short[i].dates; hours >= shortestDay.Hours() && hours <= longestNight.Hours() {
 			counts[hours]++
 			if counts[hours] > counts[best] {
 				best = hours
@@ -110,13 +135,13 @@ func (g *guessedLength) hoursOfDay(singles []table.Row) float64 {
 
 // isPart reports whether a row states clearly less than a day.
 func (g *guessedLength) isPart(line *table.Row) bool {
-	n, ok := amount(g.textIn(line))
+	n, ok := readAmount(g.textIn(line))
 	return ok && n > 0 && n/g.perDay <= 1-leastDays
 }
 
 // apply gives a row its length, which decides its hours only if the column is mapped.
 func (g *guessedLength) apply(r *row, line *table.Row) {
-	n, ok := amount(g.textIn(line))
+	n, ok := readAmount(g.textIn(line))
 	first, last, err := absenceDates(*r)
 	if !ok || err != nil {
 		return
@@ -130,4 +155,18 @@ func (g *guessedLength) apply(r *row, line *table.Row) {
 	if isPart && !g.mapped {
 		r.cells = editedCells{r.cells, lengthAdvice, fmt.Sprintf("; if %q has its hours, %s", g.column.Header, g.advice())}
 	}
+}
+
+// lengthsAreNoTimes replaces the question whether a column such as "4:00" has times of day, if its values follow the dates.
+func lengthsAreNoTimes(question error, r *table.Reader, opts table.Options) error {
+	asked, ok := errors.AsType[*table.Error](question)
+	if !ok || asked.Code != table.UnusedColumn || !slices.Contains(timeColumns, asked.Column) {
+		return question
+	}
+	opts.AskValues = true
+	_, err := guessLength(r, &opts, false)
+	if better, ok := errors.AsType[*table.Error](err); ok && slices.Equal(better.Candidates, asked.Candidates) {
+		return better
+	}
+	return question
 }

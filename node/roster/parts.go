@@ -156,7 +156,7 @@ func timedMinutes(r row, dates int) (int, error) {
 	case length < shortestDay && dates == 1:
 		return int(math.Ceil(length.Minutes())), nil
 	}
-	return 0, punch.InvalidField("start_time", "and end_time do not look like whole days; %s, or leave the times out with --ignore", ownLine)
+	return 0, punch.InvalidField("start_time", "and end_time do not look like whole days; %s, or remove the times", ownLine)
 }
 
 var timeColumns = []string{"start_time", "end_time"}

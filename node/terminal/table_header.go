@@ -164,6 +164,12 @@ func (t *punchTable) examine(ctx context.Context, order table.DateOrder) error {
 	if err := t.CheckUnused(ctx, t.lacks()...); err != nil {
 		return err
 	}
+	if err := t.CheckLaterPair(); err != nil {
+		return err
+	}
+	if err := t.totals.CheckUnpunched(ctx); err != nil {
+		return err
+	}
 	return t.sort(ctx)
 }
 
@@ -187,7 +193,7 @@ func (t *punchTable) sort(ctx context.Context) error {
 		}
 	}
 	if (t.Has("break_start") || t.Has("break_length")) && !t.Has("break_type") {
-		sorters = append(sorters, table.GuessedBreakPay())
+		sorters = append(sorters, table.GuessedBreakPay(cmp.Or(t.HeaderAfter("break_end"), t.HeaderAfter("break_length"))))
 	}
 	for i := 0; t.card.Undoing && i < len(sorters); i++ {
 		sorters[i].Doubt = table.DoubtNone // an earlier release may have recorded those rows

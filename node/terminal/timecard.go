@@ -150,7 +150,13 @@ func (r *Reader) punchesOf(records []record, line int) ([]Punch, error) {
 
 // compare checks the punches of a timecard's row, of which there may be none, against what else the row says.
 func (t *punchTable) compare(row *table.Row, punches []Punch) {
-	if !t.Has("out") || row.Err != nil || table.LeftOut(row) {
+	if row.Err != nil || table.LeftOut(row) {
+		return
+	}
+	if !t.Has("out") {
+		for i := range punches {
+			t.totals.AddListed(row, punches[i].Employee, punches[i].At)
+		}
 		return
 	}
 	if len(punches) == 0 {

@@ -64,6 +64,27 @@ func TestAnUndoIsRefusedIfAColleagueHasReplacedItsShiftMeanwhile(t *testing.T) {
 	s.wantImportedHours("anna", 10)
 }
 
+func TestAnUndoIsRefusedIfAnImportThatVoidsNothingHasComeInMeanwhile(t *testing.T) {
+	t.Parallel()
+	s := newShop(t, "anna")
+	file := s.card("anna", "9:00", "17:00")
+	longer := file + "anna," + s.DateIn(-3) + ",9:00,13:00\n"
+	importText(s, file, "")
+	parts := s.partsOf(s.Token, "undo", file)
+	s.sendParts(s.Token, parts)
+	importText(s, file, "")
+	if got := s.sendParts(s.Token, parts); got != "[changed]" || s.undoneImports() != 0 {
+		t.Errorf("an undo that is repeated after a new import is %s, and %d imports are undone", got, s.undoneImports())
+	}
+
+	parts = s.partsOf(s.Token, "undo", file)
+	importText(s, longer, "")
+	if got := s.sendParts(s.Token, parts); got != "[changed]" {
+		t.Errorf("an undo of a shift that another import now has too is %s", got)
+	}
+	s.wantImportedHours("anna", 8)
+}
+
 func TestAnUndoOfOnesOwnDaysCountsOnlyOnceItIsAccepted(t *testing.T) {
 	t.Parallel()
 	for decision, want := range map[string]int64{"refused": 8, "accepted": 0} {

@@ -114,6 +114,49 @@ func TestReportsAreReadAsTheyAreMeantAndTheirAdviceWorks(t *testing.T) {
 			cards, "姓名,日期,workDate,上班1打卡时间,下班1打卡时间,请假,\n,,,,,事假(天),病假(天)\nAnna Berg,<-9>,1797177600000,09:00,18:00,,", "8, 0", "",
 		},
 		"groups of columns": {cards, "Name,Date,Clock,,Break,\n,,In,Out,Start,End\nAnna Berg,<-9>,13:00,18:00,15:00,15:30", "4.5, 0", ""},
+		"a group of breaks": {cards, "Name,Date,In,Out,Break,\n,,,,Start,End\nAnna Berg,<-9>,14:00,23:00,15:00,15:30", "8.5, 0", ""},
+		"planned beside actual times": {
+			cards, "Name,Date,In,,Out,\n,,Scheduled,Actual,Scheduled,Actual\nAnna Berg,<-9>,13:00,14:00,18:00,17:00", "3, 0", "",
+		},
+		"a group of planned times": {cards, "Name,Date,Scheduled,,Actual,\n,,In,Out,In,Out\nAnna Berg,<-9>,13:00,18:00,14:00,17:00", "3, 0", ""},
+		"a group of unknown breaks": {
+			cards, "Name,Date,In,Out,Meal,\n,,,,Leaves,Returns\nAnna Berg,<-9>,13:00,18:00,15:00,15:30", "stopped: unused_column", "4.5, 0",
+		},
+		"a later pair of times": {
+			cards, "Name,Date,In,Out,Extra From,Extra To\nAnna Berg,<-9>,13:00,18:00,19:00,21:00", "5, 0, unused_column[1] 0", "7, 0",
+		},
+		"a label between the rows": {
+			cards, "Name,Date,In,Out\nAnna Berg,,,\n,<-9>,09:00,18:00\n,Open shifts,,\n,<-8>,09:00,18:00", "8, 0, refused 1", "",
+		},
+		"a total of the day": {
+			cards, "Name,Date,Time,Note\nAnna Berg,,,\n,<-9>,14:00,\n,<-9>,18:00,\n,<-9>,04:00,Day total\n,<-8>,14:00,\n,<-8>,18:00,", "8, 0, refused 1", "",
+		},
+		"a total of the week": {cards, "Name,Date,In,Out,Hours\nAnna Berg,<-9>,14:00,18:00,4\n,Weekly Total,,,4", "4, 0", ""},
+		"totals beside listed punches": {
+			cards, "Name,Date,Time,Total Hours\nAnna Berg,<-9>,09:00 18:00,8\nAnna Berg,<-8>,14:00 18:00,2\nAnna Berg,<-7>,,8",
+			"12, 0, no_times[4] 8, other_total[3] 2", "",
+		},
+		"a gross and a net total":   {cards, "Name,Date,In,Out,Duration,Hours Worked\nAnna Berg,<-9>,13:00,18:00,5:00,4:30", "5, 0, other_total[2] 0.5", ""},
+		"one total in two forms":    {cards, "Name,Date,In,Out,Duration,Decimal Hours\nAnna Berg,<-9>,13:00,17:24,4:24,4.38", "4.4, 0", ""},
+		"paid beside unpaid breaks": {cards, "Name,Date,In,Out,Break,\n,,,,Paid,Unpaid\nAnna Berg,<-9>,13:00,18:00,0:15,0:30", "4.5, 0", ""},
+		"overtime beside the hours": {
+			cards, "Name,Date,In,Out,Hours,OT 1.5x\nAnna Berg,<-9>,13:00,23:00,8,2\nAnna Berg,<-8>,13:00,18:00,5,0", "15, 0", "",
+		},
+		"wages as the total": {cards, "Name,Date,In,Out,Total\nAnna Berg,<-9>,13:00,17:00,60.00\nAnna Berg,<-8>,13:00,21:00,120.00", "12, 0", ""},
+		"wages like minutes": {cards, "Name,Date,In,Out,Gross\nAnna Berg,<-9>,13:00,17:00,220\nAnna Berg,<-8>,13:00,21:00,440", "12, 0", ""},
+		"daily totals in turns": {
+			cards, "Name,Date,In,Out,Hours\nAnna Berg,<-9>,13:00,15:00,5\nBen Ott,<-9>,13:00,14:00,3\nAnna Berg,<-9>,16:00,19:00,5\nBen Ott,<-9>,16:00,18:00,3", "5, 3", "",
+		},
+		"ticks beside the breaks": {
+			cards, "Name,Date,In,Out,Break Start,Break End,Compensated\nAnna Berg,<-9>,13:00,18:00,15:00,15:30,Yes", "4.5, 0, break_pay[1] 0", "5, 0",
+		},
+		"hours of single dates": {
+			absences, "Name,Type,From,To,Tunnit\nAnna Berg,leave,<-9>,<-9>,8\nBen Ott,leave,<-9>,<-9>,4", "8, 8, days[3] 0.5", "8, 4",
+		},
+		"such hours with minutes": {
+			absences, "Name,Type,From,To,Tunnit\nAnna Berg,leave,<-9>,<-8>,16:00\nBen Ott,leave,<-9>,<-9>,4:00", "stopped: unused_column", "16, 4",
+		},
+		"shorter days": {absences, "Name,Type,From,To,Tunnit\nAnna Berg,leave,<-9>,<-5>,37.5\nBen Ott,leave,<-9>,<-8>,15", "40, 16", ""},
 		"names above their rows": {
 			cards, "Name,Date,In,Out,Hours\nAnna Berg,,,,8\n,<-9>,09:00,18:00,8\nBen Ott,,,,4\n,<-9>,14:00,18:00,4\nTotal,,,,12\n,<-8>,14:00,18:00,4", "8, 4, refused 1", "",
 		},

@@ -34,7 +34,7 @@ func (f *File) CompareTotals(days []summary.PaidDay) {
 		}
 	}
 	for _, p := range f.Punches.All() {
-		if _, wanted := lines[attendance.ID(p.ID)]; wanted && p.Kind == punch.In {
+		if _, wanted := lines[attendance.ID(p.ID)]; wanted && (p.Kind == punch.In || p.Kind == punch.Auto) {
 			lines[attendance.ID(p.ID)] = p.Line
 		}
 	}

@@ -316,6 +316,7 @@ func (p *Plan) Parts(actions ...Action) iter.Seq[undo.Part] {
 				}
 			}
 			for _, part := range parts {
+				part.Seen = p.Undo.seen[employee]
 				if !yield(part) {
 					return
 				}

@@ -27,6 +27,7 @@ type UndoFindings struct {
 	KeepsRivals bool
 
 	ended []undo.Record
+	seen  map[string]*undo.Seen // by employee
 }
 
 // undoPlanner makes the plan of an undo.
@@ -53,6 +54,15 @@ func (p *Plan) planUndo(ctx context.Context) error {
 	records, err := p.source.Imports(ctx, from, to)
 	if err != nil {
 		return err
+	}
+	u.Undo.seen = make(map[string]*undo.Seen)
+	for _, employee := range p.file.Punches.employees {
+		u.Undo.seen[employee] = &undo.Seen{Import: u.id, Employee: employee, From: from, To: to}
+	}
+	for _, r := range records {
+		if seen := u.Undo.seen[r.Employee]; seen != nil {
+			seen.Add(r)
+		}
 	}
 	if records, err = u.withoutUnsent(ctx, records); err != nil {
 		return err

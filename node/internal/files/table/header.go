@@ -20,9 +20,13 @@ type header struct {
 	matches    []Match
 	ignored    map[string]bool // Options.Ignore, by ignoreKey
 	skipped    []Skipped
+	start      scanner // at the header
 	body       scanner // at the line after the header
 	err        *Error  // why the line cannot serve as the header
 	reshaped   bool    // err comes from a Reshaper that has recognised the table
+
+	lower []string // the second line of headings, if the cells are joined from two
+	upper *header  // the first of those lines, if that passes for a header alone
 }
 
 // found reports whether the line has all required columns, even if some of them twice.
@@ -115,9 +119,14 @@ func findHeader(ctx context.Context, text scanner, separators string, schema Sch
 	h := searchHeader(ctx, text, separators, func(s scanner) *header { return readHeader(s, schema, opts.Map, ignored) })
 	if !h.found() {
 		joined := searchHeader(ctx, text, separators, func(s scanner) *header { return readTwoLines(s, schema, opts.Map, ignored) })
-		if joined.found() || len(joined.matches) > len(h.matches) {
+		isLowerLine := len(joined.matches) > 0 && h.line == joined.line+1
+		if joined.found() || isLowerLine || len(joined.matches) >= max(1, len(h.matches)) {
 			return joined
 		}
+	} else if joined := readTwoLines(h.start, schema, opts.Map, ignored); joined.refines(h, schema) && (joined.err == nil || h.err != nil) {
+		joined.skipped = h.skipped
+		joined.upper = h
+		return joined
 	}
 	if h.line == 0 {
 		h.err = errorf(NoHeader, "the file is empty, or its first %d lines are; it needs a header with the columns %s",
@@ -145,6 +154,7 @@ func searchHeader(ctx context.Context, text scanner, separators string, read fun
 			start.separator = separator
 			if h := read(start); h.better(best) {
 				best = h
+				best.start = start
 			}
 		}
 		if best.found() {

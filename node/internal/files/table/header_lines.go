@@ -33,23 +33,72 @@ func readTwoLines(s scanner, schema Schema, mapped map[string]string, ignored ma
 		words = slices.Concat(words, c.Words, c.Fallback, []string{c.Name, mapped[c.Name]})
 	}
 	isKnown := OneOf(slices.DeleteFunc(words, func(word string) bool { return word == "" })...)
-	joined := record{line: upper.line, fields: make([]string, max(len(upper.fields), len(lower.fields)))}
-	group := ""
-	for i := range joined.fields {
-		own := fieldAt(lower.fields, i)
-		if own == "" {
-			group = ""
+	joined := record{line: upper.line, fields: joinHeadings(upper.fields, lower.fields, isKnown)}
+	h := newHeader(joined, s, schema, mapped, ignored)
+	h.lower = lower.fields
+	return h
+}
+
+// joinHeadings gives each column the one heading that a plain table would have.
+func joinHeadings(upper, lower []string, isKnown func(string) bool) []string {
+	groups := make([]string, max(len(upper), len(lower)))
+	punched := make(map[string]int) // how often each lower heading stands outside the groups of planned times
+	for i := range groups {
+		groups[i] = fieldAt(upper, i)
+		if i > 0 && fieldAt(lower, i) != "" && fieldAt(lower, i-1) != "" {
+			groups[i] = cmp.Or(groups[i], groups[i-1])
 		}
-		group = cmp.Or(fieldAt(upper.fields, i), group)
-		both := strings.TrimSpace(group + " " + own)
-		// The lower heading counts alone only if it says everything, unlike the "In" below both "Scheduled" and "Actual".
-		isUnique := slices.Index(lower.fields, own) == i && !slices.Contains(lower.fields[min(i+1, len(lower.fields)):], own)
-		if !isKnown(both) && isKnown(own) && isUnique && !mentions(group, notPunched) && !mentions(group, breakWords) {
-			both = own
+		if !mentions(groups[i], notPunched) {
+			punched[fieldAt(lower, i)]++
 		}
-		joined.fields[i] = both
 	}
-	return newHeader(joined, s, schema, mapped, ignored)
+
+	joined := make([]string, len(groups))
+	for i, group := range groups {
+		own := fieldAt(lower, i)
+		both := strings.TrimSpace(group + " " + own)
+		isAlone := fieldAt(upper, i) != "" && (fieldAt(upper, i+1) != "" || fieldAt(lower, i+1) == "")
+		switch {
+		case isKnown(both):
+			joined[i] = both
+		case isKnown(own + " " + group):
+			joined[i] = own + " " + group
+		case isKnown(group) && isAlone:
+			joined[i] = group
+		case mentions(group, notPunched), mentions(group, breakWords), mentions(own, notPunched):
+			joined[i] = both
+		case isKnown(own) && punched[own] == 1:
+			joined[i] = own
+		case isKnown(group) && !slices.Contains(joined, group):
+			joined[i] = group
+		default:
+			joined[i] = both
+		}
+	}
+	return joined
+}
+
+// refines reports whether h has two lines, of which the upper one has passed for a header alone, although it has groups of columns.
+// The lower line then names nobody.
+func (h *header) refines(upper *header, schema Schema) bool {
+	if !h.found() || h.line != upper.line || len(schema.Person) == 0 {
+		return false
+	}
+	namesSomeone := func(m Match) bool {
+		return slices.Contains(schema.Person, m.Column) && fieldAt(h.lower, m.Position-1) != ""
+	}
+	for i, own := range h.lower {
+		if own != "" && upper.cell(i) == "" {
+			return !slices.ContainsFunc(upper.matches, namesSomeone)
+		}
+	}
+	return false
+}
+
+// wasPassedOver reports whether only the lower line shows that a column is unused. Earlier releases have read the upper line alone and
+// imported such a file, so it must not stop now.
+func (h *header) wasPassedOver(index int) bool {
+	return h.upper != nil && (h.upper.taken(index) || h.upper.cell(index) == "")
 }
 
 // mentions reports whether a header contains one of some parts of words.

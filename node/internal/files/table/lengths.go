@@ -20,14 +20,19 @@ var (
 	isOvertimePart = OneOf(list("overtime, overtime hours, ot, ot hours, ot hrs, doubletime, double time hours, doubletime hours, double ot, " +
 		"double overtime, double overtime hours, dt, dt hours")...)
 
+	namesOvertime = func(header string) bool {
+		return isOvertimePart(header) || slices.ContainsFunc(strings.Fields(header), isOvertimePart)
+	}
+
 	writtenLength = regexp.MustCompile(`^(\d{1,3}) ?(?::|h|小时) ?([0-5]?\d)(?::([0-5]\d)| ?m(?:in)?| ?分钟?)?$`)
 	decimalLength = regexp.MustCompile(`^(\d{0,6})(?:[.,](\d+))? ?\pL*$`)
 )
 
 // Lengths are the columns in which a file states the hours of a row.
 type Lengths struct {
-	columns []Witness // any of which may be the total
-	parts   []Witness // which add up to the total, if there are no columns
+	columns  []Witness // any of which may be the total
+	parts    []Witness // which add up to the total, if there are no columns
+	overtime []Witness // which the columns may leave out
 	// Paid says that the columns have the paid hours, which never include an unpaid break.
 	Paid bool
 }
@@ -36,6 +41,7 @@ type Lengths struct {
 func (r *Reader) Lengths() Lengths {
 	l := Lengths{columns: r.Witnesses(isPaidTotal)}
 	l.Paid = l.columns != nil
+	l.overtime = r.Witnesses(namesOvertime)
 	if !l.Paid {
 		l.columns = r.Witnesses(isTotal)
 	}
@@ -77,8 +83,25 @@ func (l *Lengths) statedIn(row *Row) (s statement) {
 			s.readings = []length{sum}
 		}
 	}
+	if s.readings != nil {
+		s.readings = append(s.readings, l.withOvertime(row, s.readings[0])...)
+	}
 	s.text = strings.Join(texts, " and ")
 	return s
+}
+
+// withOvertime returns what a total means if it has left out the overtime beside it, or nothing if the row has none.
+func (l *Lengths) withOvertime(row *Row, total length) []length {
+	sum := total
+	for _, w := range l.overtime {
+		if readings := readLength(w.In(row)); readings != nil && !slices.Contains(l.parts, w) && !slices.Contains(l.columns, w) {
+			sum.value += readings[0].value
+		}
+	}
+	if sum == total {
+		return nil
+	}
+	return []length{sum}
 }
 
 // excludes reports whether there is a statement, and none of some amounts fits it.

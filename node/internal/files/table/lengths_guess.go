@@ -1,8 +1,8 @@
 package table
 
 import (
+	"math"
 	"slices"
-	"strings"
 )
 
 // measuredRow is a row with the length that its times or dates give.
@@ -35,19 +35,25 @@ type Measure struct {
 	Least, Most float64
 	// Apart is the difference between two rows' lengths from which their cells must differ too.
 	Apart float64
+	// Whole is the share of the cells that must be exceeded by those that agree with their rows, if all rows are equally long.
+	Whole float64
+	// Priced says that the file may have wages, which rise with the lengths too.
+	Priced bool
 	// Except has the parts of headers that rule a column out.
 	Except []string
 }
 
 // Find returns the unused column that follows the lengths best, or the zero Witness. Among equals it takes the one with the smallest
 // values, because a larger one includes the breaks.
-func (s *LengthSample) Find(r *Reader, m Measure) (best Witness) {
+func (s *LengthSample) Find(r *Reader, m Measure) Witness {
+	unused := r.Witnesses(func(header string) bool { return !mentions(header, m.Except) })
+	return s.find(slices.DeleteFunc(unused, func(w Witness) bool { return r.repeatsTime(w.index) }), m)
+}
+
+func (s *LengthSample) find(columns []Witness, m Measure) (best Witness) {
 	bestScore := 0.0
 	bestSum := 0.0
-	for _, w := range r.Witnesses(func(header string) bool { return !mentions(header, m.Except) }) {
-		if r.repeatsTime(w.index) {
-			continue
-		}
+	for _, w := range columns {
 		score, sum := s.judge(w.index, m)
 		if score > bestScore || (score > 0 && score == bestScore && sum < bestSum) {
 			best = w
@@ -91,25 +97,37 @@ func (s *LengthSample) judge(index int, m Measure) (score, sum float64) {
 		}
 	}
 	if pairs == 0 {
-		return equalShare(cells, lengths), sum
+		return equalShare(cells, lengths, m.Whole), sum
 	}
-	if rising < mostRows*pairs {
+	if rising < mostRows*pairs || (m.Priced && isPrice(cells, lengths)) {
 		return 0, 0
 	}
 	return rising / pairs, sum
 }
 
-// equalShare judges a column in a file whose rows are all about equally long. Nothing can rise there, so most cells must agree with
+// isPrice reports whether all cells are the same multiple of their lengths, other than 1. A deducted break does not grow with its shift.
+func isPrice(cells, lengths []float64) bool {
+	const precision = 0.001
+	rate := cells[0] / lengths[0]
+	for i := range cells {
+		if math.Abs(cells[i]/lengths[i]-rate) > precision {
+			return false
+		}
+	}
+	return math.Abs(rate-1) > precision
+}
+
+// equalShare judges a column in a file whose rows are all about equally long. Nothing can rise there, so enough cells must agree with
 // their rows, or be shorter by no more than a break.
-func equalShare(cells, lengths []float64) float64 {
-	const shortestNet = 0.85
+func equalShare(cells, lengths []float64, whole float64) float64 {
+	const shortestNet = 0.8
 	near := 0.0
 	for i := range cells {
 		if shortestNet*lengths[i] <= cells[i] && cells[i] <= 1.01*lengths[i] {
 			near++
 		}
 	}
-	if share := near / float64(max(1, len(cells))); share > 0.5 {
+	if share := near / float64(max(1, len(cells))); share > whole {
 		return share / 2 // which ranks below every column that rises
 	}
 	return 0
@@ -126,17 +144,24 @@ func (s *LengthSample) countsRows(index int) bool {
 }
 
 // shiftHours judges the hours of shifts. Planned hours rise with them too, but say nothing about pay.
-var shiftHours = Measure{Least: 0.6, Most: 1.25, Apart: 1.25, Except: notPunched, Read: func(text string) (hours []float64) {
+var shiftHours = Measure{Least: 0.6, Most: 1.25, Apart: 1.25, Whole: 0.5, Priced: true, Except: notPunched, Read: func(text string) (hours []float64) {
 	for _, l := range readLength(text) {
 		hours = append(hours, l.value.Hours())
 	}
 	return hours
 }}
 
-// Guess gives the lengths the column that a sample of shifts suggests, if no header has named one. A column Total that has only zeros
-// names none, because it is the pay of people without a wage.
+// Guess chooses among the columns that headers have named, or else gives the lengths the column that a sample of shifts suggests.
 func (l *Lengths) Guess(r *Reader, sample *LengthSample) {
-	if len(l.parts) > 0 || slices.ContainsFunc(l.columns, sample.hasAmounts) {
+	if len(l.parts) > 0 {
+		return
+	}
+	l.columns = slices.DeleteFunc(l.columns, sample.isMoney)
+	if best := sample.find(l.columns, shiftHours); best.Header != "" {
+		// A total that includes the breaks always agrees with the times, and would hide one that does not.
+		l.columns = slices.DeleteFunc(l.columns, func(w Witness) bool { return sample.exceeds(w, best) })
+	}
+	if len(l.columns) > 0 {
 		return
 	}
 	if w := sample.Find(r, shiftHours); w.Header != "" {
@@ -144,8 +169,28 @@ func (l *Lengths) Guess(r *Reader, sample *LengthSample) {
 	}
 }
 
-func (s *LengthSample) hasAmounts(w Witness) bool {
-	return slices.ContainsFunc(s.rows, func(row measuredRow) bool { return strings.ContainsAny(plainCell(row.fields, w.index), "123456789") })
+// exceeds reports whether a column has more than another in any row, apart from rounding.
+func (s *LengthSample) exceeds(w, other Witness) bool {
+	const rounding = 0.1
+	return slices.ContainsFunc(s.rows, func(row measuredRow) bool {
+		own := shiftHours.Read(plainCell(row.fields, w.index))
+		others := shiftHours.Read(plainCell(row.fields, other.index))
+		return len(own) > 0 && len(others) > 0 && own[0] > others[0]+rounding
+	})
+}
+
+// isMoney reports whether a column such as Total has wages. Those are zeros for people without a wage, and otherwise far from any reading
+// of their shifts' lengths. One row cannot show that.
+func (s *LengthSample) isMoney(w Witness) bool {
+	const longestDay = 24
+	isLength := func(row measuredRow) bool {
+		readings := shiftHours.Read(plainCell(row.fields, w.index))
+		fits := func(hours float64) bool {
+			return shiftHours.Least*row.length <= hours && hours <= shiftHours.Most*row.length
+		}
+		return len(readings) > 0 && readings[0] > 0 && (readings[0] <= longestDay || slices.ContainsFunc(readings, fits))
+	}
+	return len(s.rows) > 1 && !slices.ContainsFunc(s.rows, isLength)
 }
 
 // IsEmpty reports whether the file states no lengths.

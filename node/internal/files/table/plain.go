@@ -36,11 +36,24 @@ func anyFilled(fields []string, columns []int) bool {
 	return slices.ContainsFunc(columns, func(i int) bool { return plainCell(fields, i) != "" })
 }
 
-// isSum reports whether a record has a label such as "Total" or "Totals for Anna".
+// isSum reports whether a record has a label such as "Day total" or "Totals for Anna".
 func isSum(fields []string) bool {
 	return slices.ContainsFunc(fields, func(cell string) bool {
 		first, _, _ := strings.Cut(cell, " ")
+		folded := Fold(cell)
+		for word := range totalWords {
+			if strings.HasSuffix(folded, word) {
+				return true
+			}
+		}
 		return totalWords[Fold(first)] > 0
+	})
+}
+
+// isTitle reports whether a record has only words, as the title of a group of rows has.
+func isTitle(fields []string) bool {
+	return !slices.ContainsFunc(fields, func(cell string) bool {
+		return numeric(cell) || IsDate(cell) || clockList.MatchString(cell) || IsTime(cell)
 	})
 }
 
@@ -64,14 +77,18 @@ func (p *plainRows) read() (rec record, ok bool) {
 	return rec, true
 }
 
-// name gives a record the name above it, and reports whether the record is a row. A gap, a sum and an unreadable line each end a
-// person's rows, because what follows may be nobody's, or somebody else's.
+// name gives a record the name above it, and reports whether the record is a row. A gap, a label, a sum and an unreadable line each
+// end a person's rows, because what follows may be nobody's, or somebody else's. The sum of one date gets no name, but ends nothing.
 func (p *plainRows) name(rec *record) (isRow bool) {
 	switch {
 	case !p.shape.repeats:
 	case rec.empty() && !p.hasRows:
-	case rec.empty(), rec.err != nil, isSum(rec.fields):
+	case rec.empty(), rec.err != nil:
 		p.above = nil
+	case isSum(rec.fields):
+		if !slices.ContainsFunc(p.shape.dated, func(i int) bool { return IsDate(plainCell(rec.fields, i)) }) || anyFilled(rec.fields, p.shape.person) {
+			p.above = nil
+		}
 	case anyFilled(rec.fields, p.shape.person):
 		p.above = rec.fields
 		p.hasRows = anyFilled(rec.fields, p.shape.dated)
@@ -79,6 +96,8 @@ func (p *plainRows) name(rec *record) (isRow bool) {
 			p.skip(rec.line, "names the person of the rows below")
 		}
 		return p.hasRows
+	case isTitle(rec.fields):
+		p.above = nil
 	case p.above != nil && anyFilled(rec.fields, p.shape.dated):
 		p.hasRows = true
 		for _, i := range p.shape.person {

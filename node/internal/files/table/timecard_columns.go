@@ -127,6 +127,60 @@ func TimecardLacks(has func(string) bool) []Lack {
 	return lacks
 }
 
+// CheckLaterPair looks for two unused columns whose times follow the end of the shift, such as those of overtime. Only their values
+// suggest them, so they stop the import only with Options.AskValues.
+func (r *Reader) CheckLaterPair() error {
+	n := 2
+	for n < maxPairs && r.Has(numberedHeaders("out", n)) {
+		n++
+	}
+	in := numberedHeaders("in", n)
+	out := numberedHeaders("out", n)
+	if _, answered := r.opts.Map[in]; answered || !r.Has("out") || r.Has(in) {
+		return nil
+	}
+	sample := r.header.sample()
+	unused := r.Witnesses(func(header string) bool { return !mentions(header, slices.Concat(notPunched, amounts, breakWords)) })
+	for i := 1; i < len(unused); i++ {
+		start := unused[i-1]
+		end := unused[i]
+		if end.index != start.index+1 || !clocksRise(sample, r.columns[r.index["out"]].index, start.index, end.index) {
+			continue
+		}
+		e := errorf(UnusedColumn, "the columns %q and %q look like further work; read them with --map %q and --map %q, or leave them out with --ignore",
+			start.Header, end.Header, in+"="+start.Header, out+"="+end.Header)
+		if r.opts.AskValues {
+			return e.choose(in, []string{start.Header}).at(r.header.line)
+		}
+		r.report.Warn(Warning{Line: r.header.line, Code: UnusedColumn, Value: start.Header, Message: e.Message})
+	}
+	return nil
+}
+
+// clocksRise reports whether most rows with a time in the column start have it from the time in out to before that in end.
+func clocksRise(rows [][]string, out, start, end int) bool {
+	balance := 0
+	for _, fields := range rows {
+		switch from := clockIn(fields, start); {
+		case from == "":
+		case clockIn(fields, out) != "" && clockIn(fields, out) <= from && from < clockIn(fields, end):
+			balance++
+		default:
+			balance--
+		}
+	}
+	return balance > 0
+}
+
+// HeaderAfter returns the header of the column that follows one of the schema's, or "".
+func (r *Reader) HeaderAfter(column string) string {
+	i, ok := r.index[column]
+	if !ok {
+		return ""
+	}
+	return r.header.cell(r.columns[i].index + 1)
+}
+
 // isBreakLength reports whether a cell holds a length that is too short to be a time of day.
 func isBreakLength(cell string) bool {
 	length, ok := parseLength(cell, "")

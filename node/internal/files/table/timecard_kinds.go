@@ -110,15 +110,17 @@ func breakSorter() Sorter {
 	}
 }
 
-// GuessedBreakPay returns the sorter for a timecard with breaks, which may say under any header whether they are paid.
-func GuessedBreakPay() Sorter {
+// GuessedBreakPay returns the sorter for a timecard with breaks, which may say under any header whether they are paid. neighbour is
+// the header that follows the breaks, under which any tick may say so.
+func GuessedBreakPay(neighbour string) Sorter {
 	s := breakSorter()
 	return Sorter{
 		Topic: s.Topic, What: s.What, Usual: s.Usual, Meanings: s.Meanings, Single: true,
 		Guess: func(header string, values []string) bool {
 			allTicks := !slices.ContainsFunc(values, func(value string) bool { return !isTick(value) })
 			tellsPay := func(value string) bool { return s.suggest(value) == meansPaid }
-			return slices.ContainsFunc(values, tellsPay) || (allTicks && (mayBePaid(header) || saysUnpaid(header)))
+			isBeside := header == neighbour && !mentions(header, notPunched) && slices.ContainsFunc(values, isYes)
+			return slices.ContainsFunc(values, tellsPay) || (allTicks && (isBeside || mayBePaid(header) || saysUnpaid(header)))
 		},
 		SuggestUnder: func(header, value string) string {
 			if !isTick(value) {

@@ -1,6 +1,7 @@
 package table
 
 import (
+	"context"
 	"fmt"
 	"maps"
 	"slices"
@@ -64,10 +65,45 @@ func (t *Totals) Begin(row *Row, person string, start time.Time) {
 
 // Skip checks a row that has no times, and so adds no hours. One without a date sums up other rows.
 func (t *Totals) Skip(row *Row) {
-	isSummary := isSum(row.fields) || (row.Field("date")+row.Field("in_date") == "" && (row.Has("date") || row.Has("in_date")))
-	if s := t.lengths.statedIn(row); s.excludes(0) && !isSummary {
+	if row.Field("date")+row.Field("in_date") != "" || (!row.Has("date") && !row.Has("in_date")) {
+		t.warnOfNoTimes(row)
+	}
+}
+
+func (t *Totals) warnOfNoTimes(row *Row) {
+	if s := t.lengths.statedIn(row); s.excludes(0) && !isSum(row.fields) {
 		t.reader.report.Warn(Warning{Line: row.Number, Code: NoTimes, Value: "0:00", Hours: s.readings[0].value.Hours(),
 			Message: s.text + ", but the row has no times, so nothing is recorded for it; add its times, or enter it as an absence"})
+	}
+}
+
+// CheckUnpunched checks the days whose cell of punches is empty, because those give no row.
+func (t *Totals) CheckUnpunched(ctx context.Context) error {
+	r := t.reader
+	if r.shape.several == 0 || t.lengths.IsEmpty() {
+		return nil
+	}
+	for s := r.header.body; s.rest != "" && ctx.Err() == nil; {
+		rec := s.next()
+		if row := r.row(rec); plainCell(rec.fields, r.shape.several-1) == "" && anyFilled(rec.fields, r.shape.dated) {
+			t.warnOfNoTimes(&row)
+		}
+	}
+	return ctx.Err()
+}
+
+// AddListed adds one of the punches that a day has in one cell, which alternate between in and out.
+func (t *Totals) AddListed(row *Row, person string, at time.Time) {
+	if t.reader.shape.several == 0 {
+		return
+	}
+	if len(t.day) == 0 || t.day[len(t.day)-1].line != row.Number {
+		t.Begin(row, person, at)
+	}
+	if len(t.day) > 0 && t.day[len(t.day)-1].open > 0 {
+		t.Add(punch.Out, at)
+	} else {
+		t.Add(punch.In, at)
 	}
 }
 
@@ -158,6 +194,8 @@ func (t *Totals) ComparePay(lines []int, paid ...time.Duration) {
 	paysTimes := slices.ContainsFunc(paid, func(amount time.Duration) bool { return (amount - times).Abs() < time.Minute })
 	if paysTimes || len(paid) == 0 || len(rows) < len(lines) {
 		for i := range rows {
+			// Other people's rows may have stood between those of the day.
+			rows[i].fits = rows[i].fits || !rows[i].excludes(times)
 			t.compareTimes(&rows[i], false)
 		}
 		return

@@ -2,6 +2,7 @@ package table
 
 import (
 	"context"
+	"fmt"
 	"slices"
 	"strings"
 )
@@ -81,8 +82,15 @@ func (r *Reader) CheckUnused(ctx context.Context, lacks ...Lack) error {
 			name := r.header.name(i)
 			e := errorf(UnusedColumn, "the column %q looks like %s, such as %q; read it with --map %q, or leave it out with --ignore %[1]q",
 				name, l.What, clip(example), l.Column+"="+name)
+			if end, paired := r.endBeside(l.Column, i, samples); paired {
+				e.Message = fmt.Sprintf("the columns %q and %q look like %s; read them with --map %q and --map %q, or leave them out with --ignore",
+					name, end.Header, l.What, l.Column+"="+name, end.Column+"="+end.Header)
+				samples[i] = nil
+				samples[i+1] = nil
+				examples[i+1] = ""
+			}
 			e.Value = clip(example)
-			if !l.Tolerated || r.asks() {
+			if r.opts.AskValues || (!r.header.wasPassedOver(i) && (!l.Tolerated || r.asks())) {
 				return e.choose(l.Column, []string{name}).at(r.header.line)
 			}
 			r.report.Warn(Warning{Line: r.header.line, Code: UnusedColumn, Value: name, Message: e.Message})
@@ -91,12 +99,22 @@ func (r *Reader) CheckUnused(ctx context.Context, lacks ...Lack) error {
 	return nil
 }
 
+// endBeside returns the unused column of times that follows the start of a break, because neither can be read alone.
+func (r *Reader) endBeside(column string, index int, samples [][]string) (end Match, found bool) {
+	if !strings.HasPrefix(column, "break_start") || index+1 == len(samples) || !slices.ContainsFunc(samples[index+1], IsTime) {
+		return end, false
+	}
+	return Match{Column: strings.Replace(column, "start", "end", 1), Header: r.header.name(index + 1)}, true
+}
+
+// clockIn returns the hour and minute of a cell, or "".
+func clockIn(fields []string, index int) string {
+	m, _ := parseMoment(withoutOffset(plainCell(fields, index)))
+	return m.clock[:min(len(m.clock), len("08:00"))]
+}
+
 // repeatsTime reports whether a column has the same times as one that is read, as "Clock Out Date/Time" has beside "Clock Out Time".
 func (r *Reader) repeatsTime(index int) bool {
-	clockIn := func(fields []string, index int) string {
-		m, _ := parseMoment(withoutOffset(plainCell(fields, index)))
-		return m.clock[:min(len(m.clock), len("08:00"))]
-	}
 	sample := r.header.sample()
 	hasClock := slices.ContainsFunc(sample, func(fields []string) bool { return clockIn(fields, index) != "" })
 	return hasClock && slices.ContainsFunc(r.columns, func(c boundColumn) bool {

@@ -17,7 +17,7 @@ const (
 	// MaxPart is how many corrections a Part may have, and about as many as are stored under one hold of the company's lock.
 	MaxPart = 200
 	// MaxSent is how many parts, and how many corrections, one request may have.
-	MaxSent = 2000
+	MaxSent = 1000
 	// partDates is the most dates between the corrections of a part, because the node reads the person's voids of those dates.
 	partDates = 366
 	// maxPartDates adds the slack at both ends.
@@ -32,6 +32,8 @@ type Part struct {
 	To          attendance.Date `json:"to,omitzero"`
 	Version     string          `json:"version,omitempty"`
 	Corrections []Correction    `json:"corrections,omitempty"`
+	// Seen is set in an undo, whose plan also depends on the other imports.
+	Seen *Seen `json:"seen,omitzero"`
 	// Undone is the record to mark as undone once this part is accepted.
 	Undone *RecordKey `json:"undone,omitzero"`
 }
@@ -59,6 +61,10 @@ func (p *Part) Validate() error {
 	switch {
 	case !punch.ValidEmployee(p.Employee):
 		return punch.InvalidField("employee", punch.EmployeeRule)
+	case p.Seen != nil && !punch.ValidEmployee(p.Seen.Employee):
+		return punch.InvalidField("seen.employee", punch.EmployeeRule)
+	case p.Seen != nil && !punch.ValidSource(p.Seen.Import):
+		return punch.InvalidField("seen.import", "must be the id of an import")
 	case len(p.Corrections) > MaxPart:
 		return punch.InvalidField("corrections", "must be at most %d", MaxPart)
 	case len(p.Corrections) > 0 && (p.From > p.To || p.To-p.From > maxPartDates):

@@ -22,7 +22,7 @@ type Options = Clock & { mode?: Mode };
 type Done = Result & { undecided: boolean; outdated?: boolean };
 
 const batchSize = 500; // fits a request even with long notes
-const mostCorrections = 2000; // in one request
+const mostCorrections = 1000; // in one request
 const maxStalls = 5; // batches in a row that settle nothing
 
 /** Faults whose usual words are about rosters. */
