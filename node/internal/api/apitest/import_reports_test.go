@@ -238,6 +238,7 @@ func TestFilesThatMoveInWarnOfWhatTheyCannotShow(t *testing.T) {
 		{balances, "Leave Type,Employee,Opening Balance,Closing Balance\nleave,anna,0,3", "stopped: ambiguous_column"},
 		{"shifts/import?dry_run=1&date=" + monday.Format(time.DateOnly), rota, "0, 0"},
 		{"shifts/import?dry_run=1", "Jäsen,Startdatum,Startzeit,Enddatum,Endzeit\nAnna Berg,2027-09-02,07:00,2027-09-03,01:00", "stopped: missing_column"},
+		{"shifts/import?dry_run=1&map=name%3DJäsen", "Jäsen,Startdatum,Startzeit,Enddatum,Endzeit\n" + s.expand("Anna Berg,<20>,17:00,<21>,01:00", ""), "0, 0, lunch[2] 0"},
 		{"roster/assignments?dry_run=1&rebuild=1", "employee,schedule,from\nanna,office," + s.DateIn(-90), "0, 0, schedule_begins[2] 0"},
 	} {
 		line := "POST /v1/" + c[0]

@@ -12,7 +12,7 @@ import (
 )
 
 var (
-	dateColumn    = column("date", table.Date, "shift date, work date, start date, shift start date, datum, fecha, 日期, 排班日期", "day, tag, día")
+	dateColumn    = column("date", table.Date, "shift date, work date, start date, shift start date, datum, fecha, 日期, 排班日期", "day, tag, día, startdatum, fecha de inicio, 开始日期")
 	startColumn   = column("start_time", table.Time, "start, shift start, shift start time, scheduled start, time in, beginn, startzeit, inicio, hora de inicio, 上班时间, 开始时间", "in, from, von, entrada, desde, 上班")
 	endColumn     = column("end_time", table.Time, "end, finish, finish time, shift end, shift end time, scheduled end, time out, ende, endzeit, fin, hora de fin, 下班时间, 结束时间", "out, to, until, bis, salida, hasta, 下班")
 	endDateColumn = column("end_date", table.Date, "shift end date, enddatum, fecha de fin, 结束日期", "")
