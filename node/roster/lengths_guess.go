@@ -1,7 +1,6 @@
 package roster
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -108,7 +107,10 @@ func (g *guessedLength) advice() string {
 }
 
 func (g *guessedLength) textIn(line *table.Row) string {
-	return cmp.Or(line.Field(totalHoursColumn), g.column.In(line))
+	if g.mapped {
+		return line.Field(totalHoursColumn)
+	}
+	return g.column.In(line)
 }
 
 // shortAbsence is a row whose dates may all be working days.

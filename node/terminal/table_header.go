@@ -193,7 +193,11 @@ func (t *punchTable) sort(ctx context.Context) error {
 		}
 	}
 	if (t.Has("break_start") || t.Has("break_length")) && !t.Has("break_type") {
-		sorters = append(sorters, table.GuessedBreakPay(cmp.Or(t.HeaderAfter("break_end"), t.HeaderAfter("break_length"))))
+		last := "break_length"
+		if t.Has("break_end") {
+			last = "break_end"
+		}
+		sorters = append(sorters, table.GuessedBreakPay(t.HeaderAfter(last)))
 	}
 	for i := 0; t.card.Undoing && i < len(sorters); i++ {
 		sorters[i].Doubt = table.DoubtNone // an earlier release may have recorded those rows

@@ -188,7 +188,10 @@ func (d *decision) doubtOpening(o *OpeningBalance, unit string, account *leave.A
 // much those earn.
 func earnedTooEarly(o *OpeningBalance, rule leave.Rule, years leave.YearStart) (early bool, toCome float64) {
 	year := years.YearOf(o.Date)
-	allowance := *cmp.Or(o.Allowance, new(rule.Value()))
+	allowance := rule.Value()
+	if o.Allowance != nil {
+		allowance = *o.Allowance
+	}
 	first := years.Last(year-1) + 1
 	const months = 12
 	begun := 0 // The month of the balance may be included in it.

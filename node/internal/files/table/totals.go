@@ -85,8 +85,8 @@ func (t *Totals) CheckUnpunched(ctx context.Context) error {
 	}
 	for s := r.header.body; s.rest != "" && ctx.Err() == nil; {
 		rec := s.next()
-		if row := r.row(rec); plainCell(rec.fields, r.shape.several-1) == "" && anyFilled(rec.fields, r.shape.dated) {
-			t.warnOfNoTimes(&row)
+		if plainCell(rec.fields, r.shape.several-1) == "" && anyFilled(rec.fields, r.shape.dated) {
+			t.warnOfNoTimes(new(r.row(rec)))
 		}
 	}
 	return ctx.Err()

@@ -136,6 +136,7 @@ func (r *run) compareWithRelease(p *person, old *oldFold, release storedrules.Re
 			continue
 		}
 		first := max(i-len(dates)-1, 0)
+		gain += newlyPairedBreaks(before[first:i+1], after[first:i+1])
 		if gain < 0 && !slices.ContainsFunc(dates, mayFall) && !p.movedWorkLowers(release.Name, before[first:i+1], after[first:i+1], -gain) {
 			r.fail(p, datesOf(dates[0]-1, dates[len(dates)-1]+1), fmt.Sprintf("%v pay %d minutes less than in %s", dates, -gain/60, release.Name))
 			return
@@ -163,6 +164,17 @@ func addCallOuts(t *attendance.Timeline, days []attendance.Day) {
 				attendance.Punch{ID: attendance.ID{0xfd, byte(i), byte(from.Hour())}, Kind: productpunch.Out, At: until})
 		}
 	}
+}
+
+// newlyPairedBreaks returns the seconds of break that a day has gained where the release saw a break without its end.
+func newlyPairedBreaks(before, after []attendance.Day) (seconds int64) {
+	lacksEnd := func(d *attendance.Day) bool { return slices.Contains(d.Marks, attendance.MarkMissingBreakEnd) }
+	for i := range after {
+		if lacksEnd(&before[i]) && !lacksEnd(&after[i]) {
+			seconds += max(0, after[i].Totals.Break-before[i].Totals.Break)
+		}
+	}
+	return seconds
 }
 
 // movedWorkLowers reports whether the changelog explains a fall on days between which work has moved. Work that joins time away is
