@@ -87,6 +87,7 @@ var textSamples = []struct {
 		"corrections":[{"id":"$1","employee":"ana","op":"void","target":"$1","work_date":"<0>","reason":"Wrong file"}]}`, rule: storesNoText},
 	{line: "POST /v1/imports/parts", body: `{"parts":[{"employee":"ana","from":"<-1>","to":"<0>","version":"v1",
 		"undone":{"import":"0123456789abcdef01234567","employee":"ana"},
+		"seen":{"import":"0123456789abcdef01234567","employee":"ana","from":"<-1>","to":"<0>","runs":["01234567"]},
 		"corrections":[{"id":"$new","employee":"ana","op":"void","target":"$1","work_date":"<0>","reason":"Wrong file"}]}]}`, rule: storesNoText},
 	{line: "POST /v1/api-keys", body: `{"name":"HR system","scopes":["read_hours"]}`},
 	{line: "POST /v1/webhooks", body: `{"webhook":"hr","url":"https://hr.example.com/in/a/long/path/for/the/text","kinds":["erasure"]}`},
