@@ -170,7 +170,7 @@ func (f factory) closeMonth() {
 	p.seesOnRefresh("No missing clock-ins or clock-outs")
 	p.seesOnRefresh("2 days look implausible Bas Mulder") // the double shift, and the short rest after it
 	p.unfold("Unpaid time outside shifts")
-	p.seesOnRefresh("Anouk Vos Awaiting approval 4:11") // 7 early shifts with 11 minutes, 10 late ones with 12, and 6 nights with 9
+	p.seesOnRefresh("Anouk Vos Not decided 4:11") // 7 early shifts with 11 minutes, 10 late ones with 12, and 6 nights with 9
 	p.seesOnRefresh("Everyone is signed off")
 	p.closePayRun("Close anyway")
 }
