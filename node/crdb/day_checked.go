@@ -197,6 +197,7 @@ func (db settlements) LookWithPending(
 	var pending []checked.Doubt
 	load := loadInputs(func(string) string { return "" })
 	load.pending = &pending
+	load.allPeriods = false // the loader adds them if it finds a refold
 	load.neighbours = neighbours
 	sheet, err := db.readSheet(ctx, region.Name(home), work, load, true)
 	return sheet, pending, err

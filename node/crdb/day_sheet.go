@@ -10,6 +10,7 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/internal/days/checked"
+	"github.com/punchclock/punchclock/node/internal/days/correction"
 	"github.com/punchclock/punchclock/node/internal/people/employment"
 	"github.com/punchclock/punchclock/node/internal/seal"
 	"github.com/punchclock/punchclock/node/internal/store/dbconn"
@@ -36,6 +37,11 @@ type loading struct {
 	neighbours bool
 	// pending is set by a settlement, and receives the refolds that are queued for the people of its one company.
 	pending *[]checked.Doubt
+	// allCorrections reads the employees' corrections of all dates, instead of searching for those that can affect the spans.
+	allCorrections bool
+	// allPeriods also reads the periods that end before the spans. A settlement needs them if a refold is queued, because
+	// its adjustments are passed on from one closed period to the next.
+	allPeriods bool
 }
 
 // loadAll reads everything that a fold needs. Its dates cover attendance.Rules.Window whichever day the week begins on:
@@ -49,7 +55,7 @@ func loadAll(known timesheet.RulesVersions) loading {
 // because it does not pair punches into sessions. The margin is needed because shifts can move the boundary of a day by
 // up to 11 hours, and a time zone can be 14 hours from UTC.
 func loadInputs(known timesheet.RulesVersions) loading {
-	return loading{known: known, back: 3, forward: 3}
+	return loading{known: known, back: 3, forward: 3, allPeriods: true}
 }
 
 // standardSQL reads attendance.Absence.Standard. The column is NULL in rows of an earlier release. Such a row counts as a
@@ -62,8 +68,8 @@ const spansSQL = `FROM unnest($2::text[], $3::text[]) AS u (company_id, employee
 const (
 	periodsOfSQL = `SELECT p.company_id, p.period, p.from_date, p.to_date, p.state = 'closed', p.changed_by, p.changed_at
 FROM unnest($2::text[]) AS u (company_id)
-JOIN periods AS p
-    ON p.crdb_region = $1::text::crdb_internal_region AND p.company_id = u.company_id`
+JOIN periods@periods_ends AS p
+    ON p.crdb_region = $1::text::crdb_internal_region AND p.company_id = u.company_id AND p.to_date BETWEEN $3 AND $4`
 	sourcesOfSQL = `SELECT s.company_id, s.source, s.complete_until, s.waiting, s.last_contact
 FROM unnest($2::text[]) AS u (company_id)
 JOIN sources AS s
@@ -85,13 +91,8 @@ WHERE a.date BETWEEN $4 AND $5`
 ` + spansSQL + `
 JOIN adjustments@adjustments_days AS a
     ON a.crdb_region = $1::text::crdb_internal_region AND a.company_id = u.company_id AND a.employee_id = u.employee_id
+    AND a.work_date BETWEEN $4 AND $5
 ORDER BY a.company_id, a.employee_id, a.work_date, a.seq`
-	correctionsOfSQL = `SELECT c.company_id, ` + correctionColumns + `
-` + spansSQL + `
-JOIN corrections AS c
-    ON c.crdb_region = $1::text::crdb_internal_region AND c.company_id = u.company_id AND c.employee_id = u.employee_id
-LEFT JOIN decisions AS d
-    ON d.crdb_region = $1::text::crdb_internal_region AND d.company_id = c.company_id AND d.correction_id = c.correction_id`
 	daysOfSQL = selectDays + `FROM unnest($2::text[], $3::date[], $4::text[]) AS u (company_id, work_date, employee_id)
 JOIN days AS d
     ON d.crdb_region = $1::text::crdb_internal_region AND d.company_id = u.company_id AND d.work_date = u.work_date
@@ -119,8 +120,9 @@ type employeeKey struct{ company, employee string }
 
 // sheetLoader reads the inputs of folds for many employees of many companies in two round trips. The first reads the
 // roster, badges and corrections, which determine whose punches are needed on which days. The second reads those punches,
-// the stored days, and any rules that the caller has not cached. Statements take the employees as arrays and look rows up
-// by key, so that their cost does not depend on the planner's statistics; see read_lookups.go.
+// the stored days, and any rules that the caller has not cached. Only corrections that lead to other dates can cause more; see
+// followLinks. Statements take the employees as arrays and look rows up by key, so that their cost does not depend on the
+// planner's statistics; see read_lookups.go.
 type sheetLoader struct {
 	db     *DB
 	home   region.Name
@@ -137,6 +139,9 @@ type sheetLoader struct {
 	window  daySpan            // the days whose punches the spans need, apart from corrections
 	punched map[string]daySpan // by company, the part of the window in which it has punches
 	sources map[string][]attendance.Source
+
+	searches  map[employeeKey]*correction.Search      // only of employees who have corrections
+	inherited map[employeeKey][]attendance.Correction // the voids of their badges
 
 	holdings      map[timesheet.Badge][]timesheet.Holding
 	knownHoldings map[holdingKey]bool
@@ -156,6 +161,10 @@ func (db *DB) loadSheets(
 	if err := l.readPunches(ctx, tx); err != nil {
 		return nil, err
 	}
+	if err := l.followLinks(ctx, tx); err != nil {
+		return nil, err
+	}
+	l.inheritVoids()
 	l.chooseSources()
 	l.leaveErased()
 	if load.evidence != nil {
@@ -169,6 +178,8 @@ func (l *sheetLoader) prepare() {
 	l.byName = make(map[string]*timesheet.Sheet, len(l.work))
 	l.rows = make(map[employeeKey][]*timesheet.Row)
 	l.sources = make(map[string][]attendance.Source)
+	l.searches = make(map[employeeKey]*correction.Search)
+	l.inherited = make(map[employeeKey][]attendance.Correction)
 	l.punched = make(map[string]daySpan)
 	l.holdings = make(map[timesheet.Badge][]timesheet.Holding)
 	l.knownHoldings = make(map[holdingKey]bool)
@@ -248,23 +259,7 @@ func (l *sheetLoader) readRoster(ctx context.Context, tx pgx.Tx) error {
 	if l.load.pending != nil {
 		appendDoubts(l.load.pending, b.Queue(l.db.byKey(pendingOfSQL), string(l.home), company, employee))
 	}
-	var k employeeKey
-	var c scannedCorrection
-	l.queue(&b, correctionsOfSQL, []any{company, employee}, append([]any{&k.company}, c.targets()...), func() error {
-		entry := c.entry()
-		if l.load.evidence != nil {
-			l.load.evidence.Decisions[entry.ID] = entry.Decided
-		}
-		if entry.Employee != "" {
-			l.each(employeeKey{k.company, entry.Employee}, func(r *timesheet.Row) { r.Corrections = append(r.Corrections, entry.Correction) })
-			return nil
-		}
-		for i := range l.byName[k.company].Rows {
-			r := &l.byName[k.company].Rows[i]
-			r.Corrections = append(r.Corrections, entry.Correction)
-		}
-		return nil
-	})
+	l.queueCorrections(&b, company, employee)
 	return tx.SendBatch(ctx, &b).Close()
 }
 
@@ -277,15 +272,12 @@ func (l *sheetLoader) queueCompanies(b *pgx.Batch, companies []string) {
 		l.byName[company].RulesVersion = version.String()
 		return nil
 	})
-	var p timesheet.Period
-	var from, to time.Time
-	l.queue(b, periodsOfSQL, []any{companies}, []any{&company, &p.Name, &from, &to, &p.Closed, &p.ChangedBy, &p.ChangedAt}, func() error {
-		p.From = dateOf(from)
-		p.To = dateOf(to)
-		s := l.byName[company]
-		s.Periods = append(s.Periods, p)
-		return nil
-	})
+	if l.load.allPeriods {
+		l.queuePeriods(b, companies, attendance.MinDate, attendance.MaxDate)
+	} else {
+		// The later periods are needed too, because an adjustment is booked after the last one that is closed.
+		l.queuePeriods(b, companies, l.first, attendance.MaxDate)
+	}
 	if !l.load.documents {
 		return
 	}
@@ -296,6 +288,21 @@ func (l *sheetLoader) queueCompanies(b *pgx.Batch, companies []string) {
 		if s := (board.Source{LastContact: heard, Waiting: src.Waiting}); s.Expected(time.Now()) {
 			l.sources[company] = append(l.sources[company], src)
 		}
+		return nil
+	})
+}
+
+// queuePeriods reads the periods that end on the dates from first to last.
+func (l *sheetLoader) queuePeriods(b *pgx.Batch, companies []string, first, last attendance.Date) {
+	var company string
+	var p timesheet.Period
+	var from, to time.Time
+	targets := []any{&company, &p.Name, &from, &to, &p.Closed, &p.ChangedBy, &p.ChangedAt}
+	l.queue(b, periodsOfSQL, []any{companies, first.Time(), last.Time()}, targets, func() error {
+		p.From = dateOf(from)
+		p.To = dateOf(to)
+		s := l.byName[company]
+		s.Periods = append(s.Periods, p)
 		return nil
 	})
 }
@@ -347,7 +354,8 @@ func (l *sheetLoader) queueEmployees(b *pgx.Batch, company, employee []string) {
 		return
 	}
 	var document string
-	l.queue(b, adjustmentsOfSQL, []any{company, employee}, []any{&k.company, &k.employee, &date, &document}, func() error {
+	dates := []any{company, employee, l.first.Time(), l.last.Time()}
+	l.queue(b, adjustmentsOfSQL, dates, []any{&k.company, &k.employee, &date, &document}, func() error {
 		// The latest adjustment of a day comes last, and replaces the earlier ones.
 		l.byName[k.company].Adjusted[timesheet.DayKey{Employee: k.employee, Date: dateOf(date)}] = document
 		return nil
@@ -358,7 +366,9 @@ func (l *sheetLoader) queueEmployees(b *pgx.Batch, company, employee []string) {
 // cached.
 func (l *sheetLoader) readPunches(ctx context.Context, tx *dbconn.Tx) error {
 	var b pgx.Batch
-	l.queueErased(&b) // must come first, because punches are checked against the tombstones as they are scanned
+	l.queueLinks(&b)
+	mayGoOn := b.Len() > 0
+	l.queueErased(&b) // must come before the punches, because they are checked against the tombstones as they are scanned
 	l.queuePunches(&b)
 	l.queueBadgeVoids(&b)
 	if l.load.evidence != nil {
@@ -366,9 +376,12 @@ func (l *sheetLoader) readPunches(ctx context.Context, tx *dbconn.Tx) error {
 		return tx.Flush(ctx)
 	}
 	l.queueDays(&b)
+	if l.load.pending != nil && len(*l.load.pending) > 0 {
+		l.queuePeriods(&b, []string{l.work[0].Company}, attendance.MinDate, l.first-1)
+	}
 	tx.QueueBatch(&b)
 	rules := l.queueRules(tx)
-	if l.load.last {
+	if l.load.last && !mayGoOn {
 		tx.Last()
 	}
 	if err := tx.Flush(ctx); err != nil {

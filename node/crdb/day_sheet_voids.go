@@ -5,12 +5,19 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
-	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/seal"
 	"github.com/punchclock/punchclock/node/timesheet"
 )
 
-// queueBadgeVoids gives the holder of a badge the voids that were filed under the badge's own id before the roster named
+// badgeVoidsSQL reads the voids that are filed under the ids of badges, each with the employee of its target if that is a
+// correction. It needs no dates, because corrections are filed under the holder once a badge has one.
+const badgeVoidsSQL = `SELECT t.employee_id, c.company_id, ` + correctionColumns + `
+` + spansSQL + `
+JOIN corrections` + ofSpan + ` AND c.op = 'void'` + withDecisions + `
+LEFT JOIN corrections@corrections_ids AS t
+    ON t.crdb_region = $1::text::crdb_internal_region AND t.company_id = c.company_id AND t.correction_id = c.target`
+
+// queueBadgeVoids finds for the holder of a badge the voids that were filed under the badge's own id before the roster named
 // the holder. Otherwise importing badges would revive punches that had been taken back. Later voids and other operations
 // are not inherited, because a manager could then correct her own day under her badge's id.
 func (l *sheetLoader) queueBadgeVoids(b *pgx.Batch) {
@@ -22,24 +29,17 @@ func (l *sheetLoader) queueBadgeVoids(b *pgx.Batch) {
 		company = append(company, badge.Company)
 		id = append(id, badge.ID)
 	}
-	// A void under a badge's id must not cancel a correction of the holder's own either.
-	own := make(map[attendance.ID]bool)
-	for k := range l.held {
-		l.each(k, func(r *timesheet.Row) {
-			for i := range r.Corrections {
-				own[r.Corrections[i].ID] = true
-			}
-		})
-	}
 	var of string
+	var owner *string
 	var c scannedCorrection
-	l.queue(b, correctionsOfSQL, []any{company, id}, append([]any{&of}, c.targets()...), func() error {
+	l.queue(b, badgeVoidsSQL, []any{company, id}, append([]any{&owner, &of}, c.targets()...), func() error {
 		// slack is the most days that can lie between a work date and the UTC date of its punches.
 		const slack = 2
-		void := c.entry()
-		if void.Op != attendance.OpVoid || own[void.Target] {
+		// A void under a badge's id must not cancel a correction of a holder, or of the whole company, either.
+		if owner != nil && (*owner == "" || l.held[employeeKey{of, *owner}] != nil) {
 			return nil
 		}
+		void := c.entry()
 		var heirs []string
 		for _, h := range l.holdings[timesheet.Badge{Company: of, ID: void.Employee}] {
 			inherits := c.madeAt.Before(h.ChangedAt) && h.Reaches(void.WorkDate-slack, void.WorkDate+slack)
@@ -49,9 +49,17 @@ func (l *sheetLoader) queueBadgeVoids(b *pgx.Batch) {
 					e.Badges[seal.Owned{Employee: h.Employee, ID: void.ID}] = void.Employee
 					e.Decisions[void.ID] = void.Decided
 				}
-				l.each(employeeKey{of, h.Employee}, func(r *timesheet.Row) { r.Corrections = append(r.Corrections, void.Correction) })
+				heir := employeeKey{of, h.Employee}
+				l.inherited[heir] = append(l.inherited[heir], void.Correction)
 			}
 		}
 		return nil
 	})
+}
+
+// inheritVoids adds the voids that queueBadgeVoids has found to the corrections of the holders.
+func (l *sheetLoader) inheritVoids() {
+	for k, voids := range l.inherited {
+		l.each(k, func(r *timesheet.Row) { r.Corrections = append(r.Corrections, voids...) })
+	}
 }

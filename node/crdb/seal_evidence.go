@@ -65,6 +65,8 @@ func (db *DB) readEvidence(ctx context.Context, v *companyView, ids []string, fr
 	work := timesheet.Work{Company: v.company}
 	load.documents = false
 	load.evidence = e
+	// A statement also lists corrections that cannot affect its days, and a check must find every one of them again.
+	load.allCorrections = true
 	if kind != "" {
 		load.rules = e.Rules
 		load.neighbours = kind == seal.KindStatement
