@@ -119,7 +119,7 @@ peers:
 	cd node/lab/bench/peers && CGO_ENABLED=0 go build -mod=mod -trimpath -o $(CURDIR)/bin/punchclock-peers .
 
 .PHONY: bench
-bench: build peers database redis releases ## Measure beside the last release in about 55 minutes, and write BENCHMARKS.md (BENCH=overload for one part, ARGS=--help for flags)
+bench: build peers database redis releases ## Measure beside the last release in about half an hour, and write BENCHMARKS.md and the sizing (BENCH=overload for one part, ARGS=--help for flags)
 	@# `make releases` leaves out the compiler's profile, which would be unfair to the last release here.
 	CGO_ENABLED=0 go build -C .cache/releases/$(LAST_RELEASE)/src -pgo=auto -trimpath -buildvcs=false -o $(CURDIR)/bin/punchclock-previous ./node/cmd/punchclock
 	@PATH=$(TOOLS):$$PATH exec bin/punchclock-lab bench $(BENCH) --previous=bin/punchclock-previous $(ARGS)

@@ -39,8 +39,7 @@ type Config struct {
 // DefaultConfig returns the settings of the command, without From.
 func DefaultConfig() Config {
 	return Config{
-		// This is two cores, each with the rate of visits that one core held with TLS in the benchmark.
-		NodeRate: 330,
+		NodeRate: measuredNodeRate,
 		// This is a third of the rows a second that three servers of CockroachDB stored on two shared cores. Four cores of
 		// PostgreSQL carry more, at the cost of a visit that the benchmark has measured.
 		ServerRate: 1500,

@@ -1,7 +1,6 @@
 package main
 
 import (
-	"encoding/json"
 	"fmt"
 	"io/fs"
 	"os"
@@ -195,37 +194,10 @@ func TestTheForecastPageHasTheDefaultRates(t *testing.T) {
 		t.Fatal(err)
 	}
 	cfg := forecast.DefaultConfig()
-	for flag, rate := range map[string]float64{"--node-rate": cfg.NodeRate, "--server-rate": cfg.ServerRate} {
+	// The benchmark writes the default of --node-rate into both places.
+	for flag, rate := range map[string]float64{"--headroom": cfg.Headroom, "--server-rate": cfg.ServerRate} {
 		if !regexp.MustCompile(fmt.Sprintf(`%s.*\b%.0f\b`, flag, rate)).Match(text) {
 			t.Errorf("capacity.md does not give %.0f for %s", rate, flag)
 		}
-	}
-}
-
-func TestTheForecastAssumesTheMeasuredRateOfANode(t *testing.T) {
-	text, err := os.ReadFile(root + "/docs/benchmarks/postgres.json")
-	if err != nil {
-		t.Fatal(err)
-	}
-	var results struct {
-		Parts map[string]struct {
-			Figures []struct {
-				Key   string
-				Value float64
-			}
-		}
-	}
-	if err := json.Unmarshal(text, &results); err != nil {
-		t.Fatal(err)
-	}
-	const cores = 2
-	measured := 0.0
-	for _, figure := range results.Parts["tls"].Figures {
-		if figure.Key == "tls.rate" {
-			measured = cores * figure.Value
-		}
-	}
-	if assumed := forecast.DefaultConfig().NodeRate; assumed > 1.05*measured || assumed < 0.75*measured {
-		t.Errorf("the forecast assumes %.0f visits a second for a node, but %d cores held %.0f with TLS", assumed, cores, measured)
 	}
 }

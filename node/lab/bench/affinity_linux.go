@@ -6,6 +6,7 @@ import (
 	"os/exec"
 	"runtime"
 	"strconv"
+	"time"
 
 	"golang.org/x/sys/unix"
 )
@@ -67,4 +68,15 @@ func raiseFileLimit(files uint64) (uint64, error) {
 		return 0, fmt.Errorf("the limit of open files: %w", err)
 	}
 	return now.Cur, nil
+}
+
+// ownCPU returns the seconds of CPU that the threads of a process have used. It reads the clock of clock_getcpuclockid(3),
+// because /proc counts in ticks of 10 ms, and a short turn of the bare handler takes only a few of them.
+func ownCPU(pid int) (float64, error) {
+	const schedulerClock = 2
+	var used unix.Timespec
+	if unix.ClockGettime(^int32(pid)<<3|schedulerClock, &used) != nil {
+		return 0, fmt.Errorf("the CPU time of process %d: %w", pid, os.ErrNotExist)
+	}
+	return time.Duration(used.Nano()).Seconds(), nil
 }

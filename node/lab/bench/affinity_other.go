@@ -17,3 +17,5 @@ func pinSelf(int) error { return errLinux }
 func startOn(_ int, cmd *exec.Cmd) error { return cmd.Start() }
 
 func raiseFileLimit(uint64) (uint64, error) { return 0, errLinux }
+
+func ownCPU(int) (float64, error) { return 0, errLinux }

@@ -1,9 +1,9 @@
 package bench
 
 import (
-	"cmp"
 	"context"
 	"crypto/sha256"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"os"
@@ -28,34 +28,60 @@ var (
 	builtSettings = []string{"RESET synchronous_commit", "RESET wal_init_zero", "RESET autovacuum"}
 )
 
-// cacheFolder holds a copy of a population's database from before the first visit.
-func (c *Command) cacheFolder(p population) string { return filepath.Join(c.Cache, slug(p.String())) }
+// cached is a copy of a population's database from before the first visit.
+type cached struct {
+	folder string
+	built  time.Time // when its morning began
+}
 
-// ensureCached builds a population unless the cache has a recent one, and returns when its morning began.
-//
-// The last release builds it, if there is one, and each executable then migrates its own copy as in an upgrade. The cache
-// thus suits every later build, even while a migration that is not released yet keeps changing.
-func (s *session) ensureCached(ctx context.Context, p population) (built time.Time, err error) {
-	seed := sha256.Sum256(fmt.Append(nil, populationSQL, s.results.Version, p.bounds()))
-	stamp := filepath.Join(s.cmd.cacheFolder(p), fmt.Sprintf("built-%x", seed[:4]))
+// ensureCached lets an executable build a population, unless the cache has a recent one with its schema and fold version.
+// A node would fold the days of another version again, and that work would count as the cost of its visits.
+func (s *session) ensureCached(ctx context.Context, binary string, p population) (cached, error) {
+	formats, err := formatsOf(ctx, binary)
+	if err != nil {
+		return cached{}, err
+	}
+	folder := filepath.Join(s.cmd.Cache, slug(p.String()+" "+formats))
+	seed := sha256.Sum256(fmt.Append(nil, populationSQL, approvalsSQL, s.results.Version, p.bounds()))
+	stamp := filepath.Join(folder, fmt.Sprintf("built-%x", seed[:4]))
 	if info, err := os.Stat(stamp); err == nil && s.began.Sub(info.ModTime()) < shelfLife && time.Since(info.ModTime()) < lastUse {
-		return info.ModTime(), nil
+		return cached{folder: folder, built: info.ModTime()}, nil
 	}
 
-	s.say("building %s", p)
+	s.say("building %s, with %s", p, formats)
 	ctx, cancel := context.WithTimeout(ctx, buildLimit)
 	defer cancel()
-	t := s.siteOf(cmp.Or(s.cmd.Previous, s.cmd.Binary), p)
+	t := s.siteOf(binary, p)
+	t.folder = folder
 	if err := errors.Join(t.build(ctx), t.close(ctx)); err != nil {
-		return built, fmt.Errorf("build %s: %w", p, err)
+		return cached{}, fmt.Errorf("build %s: %w", p, err)
 	}
-	return t.built, errors.Join(os.WriteFile(stamp, nil, 0o600), os.Chtimes(stamp, t.built, t.built))
+	return t.cached, errors.Join(os.WriteFile(stamp, nil, 0o600), os.Chtimes(stamp, t.built, t.built))
+}
+
+// formatsOf names the versions of what an executable stores.
+func formatsOf(ctx context.Context, binary string) (string, error) {
+	binary, err := cluster.FindBinary(binary)
+	if err != nil {
+		return "", err
+	}
+	text, err := exec.CommandContext(ctx, binary, "version", "--json").Output()
+	if err != nil {
+		return "", fmt.Errorf("%s version: %w", binary, err)
+	}
+	var version struct {
+		Schema int `json:"schema"`
+		Fold   int `json:"fold_version"`
+	}
+	if err := json.Unmarshal(text, &version); err != nil {
+		return "", fmt.Errorf("%s version: %w", binary, err)
+	}
+	return fmt.Sprintf("schema %d and fold version %d", version.Schema, version.Fold), nil
 }
 
 // build seeds the site's population, lets the product calculate its days, and copies the database into the cache.
 func (t *site) build(ctx context.Context) error {
-	cache := t.cmd.cacheFolder(t.population)
-	if err := errors.Join(os.RemoveAll(cache), os.MkdirAll(cache, 0o755), t.startDatabase(ctx)); err != nil {
+	if err := errors.Join(os.RemoveAll(t.folder), os.MkdirAll(t.folder, 0o755), t.startDatabase(ctx)); err != nil {
 		return err
 	}
 	if err := t.configure(ctx, buildSettings); err != nil {
@@ -64,13 +90,13 @@ func (t *site) build(ctx context.Context) error {
 	if err := inOrder(ctx, t.bothCores, t.seed, t.foldHistory, t.startNode, t.bothCores, t.firstSweep, t.sweepNoted, t.vacuum); err != nil {
 		return err
 	}
-	return errors.Join(t.configure(ctx, builtSettings), t.exec(ctx, "CHECKPOINT"), t.copyData(ctx, t.dataFolder(), cache))
+	return errors.Join(t.configure(ctx, builtSettings), t.exec(ctx, "CHECKPOINT"), t.copyData(ctx, t.dataFolder(), t.folder))
 }
 
-// restore replaces the site's database by the cached one.
+// restore replaces the site's database by the cached one, and migrates it if an earlier release has built it.
 func (t *site) restore(ctx context.Context) error {
 	t.say("restoring %s for %s", t, t.name())
-	if err := t.copyData(ctx, t.cmd.cacheFolder(t.population), t.dataFolder()); err != nil {
+	if err := t.copyData(ctx, t.folder, t.dataFolder()); err != nil {
 		return err
 	}
 	if err := t.env.Database.Restart(ctx, cluster.AllRegions); err != nil {

@@ -14,7 +14,6 @@ import (
 	"net/url"
 	"strconv"
 	"sync"
-	"sync/atomic"
 	"time"
 
 	"github.com/HdrHistogram/hdrhistogram-go"
@@ -32,7 +31,6 @@ type closedJob struct {
 	Targets     []string          `json:"targets"` // base URLs, which the connections share
 	Companies   []cluster.Company `json:"companies"`
 	Connections int               `json:"connections"`
-	Batch       int               `json:"batch"` // punches in one request; 1 is a single punch
 	// The job ends after Duration, or once Count punches are acknowledged if Count is not 0.
 	Duration time.Duration `json:"duration"`
 	Count    int           `json:"count"`
@@ -80,7 +78,6 @@ func runClosed(ctx context.Context, job *closedJob) (closedResult, error) {
 	}
 	callers.Wait()
 	l.result.Took = time.Since(began)
-	l.result.Acknowledged = l.acknowledged.Load()
 	l.result.P50 = time.Duration(l.latency.ValueAtQuantile(50)) * time.Microsecond
 	l.result.P99 = time.Duration(l.latency.ValueAtQuantile(99)) * time.Microsecond
 	if job.Count > 0 && l.err == nil && l.result.Acknowledged < int64(job.Count) {
@@ -91,8 +88,7 @@ func runClosed(ctx context.Context, job *closedJob) (closedResult, error) {
 
 // closedLoop is one run of a job.
 type closedLoop struct {
-	job          *closedJob
-	acknowledged atomic.Int64
+	job *closedJob
 
 	mu      sync.Mutex // guards the fields below
 	begun   int        // punches under way or acknowledged
@@ -118,7 +114,7 @@ func (l *closedLoop) call(ctx context.Context, number int) error {
 	c.writer = newRequestWriter(target.Host, l.job, number)
 	for broken := 0; ctx.Err() == nil && l.mayBegin(); {
 		sent := time.Now()
-		acknowledged, refusal, err := c.exchange(ctx, target.Host)
+		refusal, err := c.exchange(ctx, target.Host)
 		if err == nil {
 			broken = 0
 		} else {
@@ -130,20 +126,26 @@ func (l *closedLoop) call(ctx context.Context, number int) error {
 			c.close()
 			refusal = err.Error()
 		}
-		l.acknowledged.Add(int64(acknowledged))
-		l.mu.Lock()
-		_ = l.latency.RecordValue(max(1, time.Since(sent).Microseconds())) // the connection's deadline bounds it
-		l.result.Refused += int64(l.job.Batch - acknowledged)
-		l.begun -= l.job.Batch - acknowledged // others take their place
+		l.record(time.Since(sent), refusal)
 		if refusal != "" {
-			l.result.LastRefusal = refusal
-		}
-		l.mu.Unlock()
-		if acknowledged == 0 {
 			routine.Sleep(ctx, refusalPause)
 		}
 	}
 	return nil
+}
+
+// record counts a request. It was acknowledged unless it has a refusal.
+func (l *closedLoop) record(took time.Duration, refusal string) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	_ = l.latency.RecordValue(max(1, took.Microseconds())) // the connection's deadline bounds it
+	if refusal == "" {
+		l.result.Acknowledged++
+		return
+	}
+	l.result.Refused++
+	l.result.LastRefusal = refusal
+	l.begun-- // another punch takes its place
 }
 
 func (l *closedLoop) mayBegin() bool {
@@ -152,7 +154,7 @@ func (l *closedLoop) mayBegin() bool {
 	if l.job.Count > 0 && l.begun >= l.job.Count {
 		return false
 	}
-	l.begun += l.job.Batch
+	l.begun++
 	return true
 }
 
@@ -171,52 +173,43 @@ func (c *caller) close() {
 	}
 }
 
-// exchange sends one request and returns how many of its punches were acknowledged.
-func (c *caller) exchange(ctx context.Context, addr string) (acknowledged int, refusal string, err error) {
+// exchange sends one request and returns the response, unless that is a receipt.
+func (c *caller) exchange(ctx context.Context, addr string) (refusal string, err error) {
 	if c.conn == nil {
 		if c.conn, err = (&net.Dialer{Timeout: answerTimeout}).DialContext(context.WithoutCancel(ctx), "tcp", addr); err != nil {
-			return 0, "", err
+			return "", err
 		}
 		c.reader = bufio.NewReaderSize(c.conn, 4<<10)
 	}
 	if err := c.conn.SetDeadline(time.Now().Add(answerTimeout)); err != nil {
-		return 0, "", err
+		return "", err
 	}
 	if _, err := c.conn.Write(c.writer.next()); err != nil {
-		return 0, "", err
+		return "", err
 	}
 	answer, err := http.ReadResponse(c.reader, nil)
 	if err != nil {
-		return 0, "", err
+		return "", err
 	}
 	body, err := io.ReadAll(answer.Body)
 	if err = errors.Join(err, answer.Body.Close()); err != nil {
-		return 0, "", err
+		return "", err
 	}
 	if answer.Close {
 		c.close()
 	}
-	switch {
-	case answer.StatusCode == http.StatusCreated:
-		return 1, "", nil
-	case answer.StatusCode == http.StatusOK && c.writer.batch > 1:
-		acknowledged = bytes.Count(body, []byte(`"status":201`))
-		if acknowledged < c.writer.batch {
-			refusal = string(body[:min(len(body), 300)])
-		}
-		return acknowledged, refusal, nil
-	default:
-		return 0, answer.Status + ": " + string(body[:min(len(body), 300)]), nil
+	if answer.StatusCode == http.StatusCreated {
+		return "", nil
 	}
+	return answer.Status + ": " + string(body[:min(len(body), 300)]), nil
 }
 
-// requestWriter makes requests of one caller. All of them have one length, so only the ids and the employees change.
+// requestWriter makes requests of one caller. All of them have one length, so only the id and the employee change.
 type requestWriter struct {
 	request  []byte
-	ids      []int // where the ids begin
-	people   int   // that take turns
+	id       int // where the punch's id begins
+	people   int // that take turns
 	employee int
-	batch    int
 }
 
 const (
@@ -228,35 +221,21 @@ const (
 
 func newRequestWriter(host string, job *closedJob, number int) *requestWriter {
 	company := job.Companies[number/len(job.Targets)%len(job.Companies)]
-	w := &requestWriter{people: cmp.Or(company.Employees, employees), batch: max(1, job.Batch)}
+	w := &requestWriter{people: cmp.Or(company.Employees, employees)}
 	w.employee = rand.IntN(w.people)
-	item := `{"id":"` + noID + `","employee":"` + noEmployee + `","kind":"in"}`
-	path := "/v1/punches"
-	body := item
-	if w.batch > 1 {
-		path = "/v1/punches/batch"
-		body = `{"punches":[` + string(bytes.Repeat([]byte(item+","), w.batch-1)) + item + `]}`
-	}
-	w.request = fmt.Appendf(nil, "POST %s HTTP/1.1\r\nHost: %s\r\nAuthorization: Bearer %s\r\n%sContent-Type: application/json\r\nContent-Length: %d\r\n\r\n%s",
-		path, host, company.Token, load.BalancerHeader("http://"+host), len(body), body)
-	for from := 0; ; {
-		i := bytes.Index(w.request[from:], []byte(noID))
-		if i < 0 {
-			return w
-		}
-		w.ids = append(w.ids, from+i)
-		from += i + len(noID)
-	}
+	body := `{"id":"` + noID + `","employee":"` + noEmployee + `","kind":"in"}`
+	w.request = fmt.Appendf(nil, "POST /v1/punches HTTP/1.1\r\nHost: %s\r\nAuthorization: Bearer %s\r\n%sContent-Type: application/json\r\nContent-Length: %d\r\n\r\n%s",
+		host, company.Token, load.BalancerHeader("http://"+host), len(body), body)
+	w.id = bytes.Index(w.request, []byte(noID))
+	return w
 }
 
-// next returns a request with new ids. The caller must have sent it before the next call.
+// next returns a request with a new id. The caller must have sent it before the next call.
 func (w *requestWriter) next() []byte {
 	const employeeAfter = len(noID) + len(`","employee":"e`)
-	for _, at := range w.ids {
-		copy(w.request[at:], punch.NewID().String())
-		w.employee++
-		digits := strconv.AppendInt(nil, int64(employees+w.employee%w.people), 10)
-		copy(w.request[at+employeeAfter:], digits[1:])
-	}
+	copy(w.request[w.id:], punch.NewID().String())
+	w.employee++
+	digits := strconv.AppendInt(nil, int64(employees+w.employee%w.people), 10)
+	copy(w.request[w.id+employeeAfter:], digits[1:])
 	return w.request
 }

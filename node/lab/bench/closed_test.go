@@ -26,12 +26,8 @@ type recorder struct {
 
 func (r *recorder) ServeHTTP(w http.ResponseWriter, req *http.Request) {
 	body, _ := io.ReadAll(req.Body) // a body that is cut off does not decode
-	type item struct{ ID, Employee, Kind string }
-	var in struct {
-		item
-		Punches []item
-	}
-	if err := json.Unmarshal(body, &in); err != nil {
+	var p struct{ ID, Employee, Kind string }
+	if err := json.Unmarshal(body, &p); err != nil {
 		http.Error(w, err.Error(), http.StatusBadRequest)
 		return
 	}
@@ -42,21 +38,12 @@ func (r *recorder) ServeHTTP(w http.ResponseWriter, req *http.Request) {
 		http.Error(w, "full", http.StatusServiceUnavailable)
 		return
 	}
-	if req.URL.Path == "/v1/punches" {
-		in.Punches = []item{in.item}
-	}
-	for _, p := range in.Punches {
-		if _, err := punch.ParseID(p.ID); err != nil || !punch.ValidEmployee(p.Employee) || p.Kind != "in" {
-			http.Error(w, p.ID+" "+p.Employee, http.StatusUnprocessableEntity)
-			return
-		}
-		r.ids[p.ID]++
-		r.tokens[req.Header.Get("Authorization")]++
-	}
-	if req.URL.Path == "/v1/punches/batch" {
-		_, _ = io.WriteString(w, `{"results":[`+strings.TrimSuffix(strings.Repeat(`{"status":201},`, len(in.Punches)), ",")+`]}`)
+	if _, err := punch.ParseID(p.ID); err != nil || !punch.ValidEmployee(p.Employee) || p.Kind != "in" {
+		http.Error(w, p.ID+" "+p.Employee, http.StatusUnprocessableEntity)
 		return
 	}
+	r.ids[p.ID]++
+	r.tokens[req.Header.Get("Authorization")]++
 	w.WriteHeader(http.StatusCreated)
 }
 
@@ -87,7 +74,7 @@ var twoCompanies = []cluster.Company{{ID: "a", Token: "token-a"}, {ID: "b", Toke
 func TestClosedLoopSendsTheCount(t *testing.T) {
 	r, url := mustRecorder(t, 0)
 	result, err := runClosed(t.Context(), &closedJob{
-		Targets: []string{url}, Companies: twoCompanies, Connections: 8, Batch: 1, Count: 100, Duration: time.Minute,
+		Targets: []string{url}, Companies: twoCompanies, Connections: 8, Count: 100, Duration: time.Minute,
 	})
 	if err != nil || result.Acknowledged != 100 || result.Refused != 0 {
 		t.Fatalf("result %+v, error %v, want 100 acknowledged", result, err)
@@ -104,7 +91,7 @@ func TestClosedLoopSendsTheCount(t *testing.T) {
 func TestClosedLoopCountsRefusalsAndGoesOn(t *testing.T) {
 	r, url := mustRecorder(t, 5)
 	result, err := runClosed(t.Context(), &closedJob{
-		Targets: []string{url}, Companies: twoCompanies, Connections: 4, Batch: 1, Count: 40, Duration: time.Minute,
+		Targets: []string{url}, Companies: twoCompanies, Connections: 4, Count: 40, Duration: time.Minute,
 	})
 	if err != nil || result.Acknowledged != 40 {
 		t.Fatalf("result %+v, error %v, want 40 acknowledged", result, err)
@@ -115,21 +102,10 @@ func TestClosedLoopCountsRefusalsAndGoesOn(t *testing.T) {
 	}
 }
 
-func TestClosedLoopCountsPunchesOfBatches(t *testing.T) {
-	r, url := mustRecorder(t, 0)
-	result, err := runClosed(t.Context(), &closedJob{
-		Targets: []string{url}, Companies: twoCompanies, Connections: 2, Batch: 50, Count: 500, Duration: time.Minute,
-	})
-	if err != nil || result.Acknowledged != 500 {
-		t.Fatalf("result %+v, error %v, want 500 acknowledged", result, err)
-	}
-	r.check(t, 500)
-}
-
 func TestClosedLoopEndsWithItsDuration(t *testing.T) {
 	r, url := mustRecorder(t, 0)
 	result, err := runClosed(t.Context(), &closedJob{
-		Targets: []string{url}, Companies: twoCompanies, Connections: 2, Batch: 1, Duration: 300 * time.Millisecond,
+		Targets: []string{url}, Companies: twoCompanies, Connections: 2, Duration: 300 * time.Millisecond,
 	})
 	if err != nil || result.Acknowledged == 0 || result.Took < 300*time.Millisecond {
 		t.Fatalf("result %+v, error %v, want punches for 300ms", result, err)
@@ -142,7 +118,7 @@ func TestClosedLoopReportsAServerThatIsGone(t *testing.T) {
 	url := server.URL
 	server.Close()
 	_, err := runClosed(t.Context(), &closedJob{
-		Targets: []string{url}, Companies: twoCompanies, Connections: 2, Batch: 1, Duration: time.Minute,
+		Targets: []string{url}, Companies: twoCompanies, Connections: 2, Duration: time.Minute,
 	})
 	if err == nil || !strings.Contains(err.Error(), url) {
 		t.Fatalf("error %v, want one that names %s", err, url)

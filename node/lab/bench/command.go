@@ -18,11 +18,11 @@ import (
 
 // Command is `punchclock-lab bench`.
 type Command struct {
-	Parts []string `arg:"" optional:"" help:"Parts to measure. Default: populations, sustained, counts, tls, history, overload, queues. 'all' adds idle, screens, companies, storage, group, region, memory, folding, board, payrun, sealing, distance, routing. 'profile' offers --rate to one executable, and 'presses' loads one around --capacity. 'versions' compares executables by their goodput, and 'costs' by the CPU time of a press and a visit. 'report' only writes the report again. The names of earlier releases run the parts that have replaced them."`
+	Parts []string `arg:"" optional:"" help:"Parts to measure. Default: populations, history, tls, years, refold, overload, queues. 'all' adds storage, payrun, distance. 'profile' offers --rate to one executable, and 'presses' loads one around --capacity. 'versions' compares executables by their goodput, and 'costs' by the CPU time of a press and a visit. 'report' only writes the report again. A part of an earlier release says what has replaced it, and runs that if it is a part."`
 
 	Engine   string `help:"Measure on one database engine, cockroach or postgres. Default: postgres, or every engine that is installed if parts are named." enum:",cockroach,postgres" default:""`
 	Binary   string `help:"The punchclock executable. Default: the one beside this executable, then the PATH." type:"path"`
-	Previous string `help:"The punchclock executable of the last release, which is measured beside --binary and builds the populations." type:"path"`
+	Previous string `help:"The punchclock executable of the last release, which is measured beside --binary and stores the days for the part 'refold'." type:"path"`
 	Peers    string `help:"The executable of the designs to compare with, as 'make bench' builds it." default:"bin/punchclock-peers" type:"path"`
 	Out      string `help:"Folder for results and profiles." default:"docs/benchmarks" type:"path"`
 	Report   string `help:"The report to write." default:"BENCHMARKS.md" type:"path"`
@@ -33,7 +33,7 @@ type Command struct {
 
 	Clients      []string  `help:"Clients of the parts that load one node." enum:"phone,preflight,balancer" default:"phone,balancer"`
 	Share        float64   `help:"Share of a core that this node gets under overload. Lower it if the generator cannot keep up." default:"0.2"`
-	Capacity     float64   `help:"Presses a second that the parts 'presses', 'versions' and 'memory' take as the capacity. Default: they search for it."`
+	Capacity     float64   `help:"Presses a second that the parts 'presses' and 'versions' take as the capacity. Default: they search for it."`
 	Rate         []float64 `help:"Visits a second that the part 'profile' offers, one rate after the other."`
 	Against      []string  `help:"Executables that the parts 'versions' and 'costs' compare with --binary." type:"path"`
 	Factor       float64   `help:"Load of the part 'versions', relative to capacity." default:"2"`
@@ -44,14 +44,14 @@ type Command struct {
 	Budget   time.Duration `help:"Time for one engine. A part that would begin later is left out, and a part that runs is ended." default:"120m"`
 	Hold     time.Duration `help:"How long a load must be held. Probes and the time for a search are in proportion to it. Below 1m the figures are void." default:"1m"`
 	Round    time.Duration `help:"Length of one measurement in a comparison." default:"4s"`
-	Rounds   int           `help:"Measurements of each side of a comparison, and twice as many for CPU times. Their median counts." default:"3"`
+	Rounds   int           `help:"Measurements of each side of a comparison, and four times as many for CPU times. Their median counts." default:"3"`
 	Overload time.Duration `help:"Length of an overload in the part 'versions'." default:"6s"`
-	Growth   time.Duration `help:"Length of the overload in which growing memory is looked for; 10m is the full length." default:"60s"`
+	Growth   time.Duration `help:"Deprecated, and has no effect."`
 	Step     time.Duration `help:"Deprecated, and has no effect."`
 	Recovery time.Duration `help:"Deprecated, and has no effect."`
 	Morning  time.Duration `help:"Deprecated, and has no effect."`
 	Rush     time.Duration `help:"Deprecated, and has no effect."`
-	Idle     time.Duration `help:"How long the statements of idle nodes are counted." default:"1m"`
+	Idle     time.Duration `help:"Deprecated, and has no effect."`
 	Punches  int           `help:"Punches that are sent to each queue; a quarter of them on CockroachDB." default:"10000"`
 
 	inFlight int // punches under way at the same time
@@ -63,18 +63,8 @@ func (c *Command) holds(n float64) time.Duration { return time.Duration(n * floa
 // probe returns the length of a short load, such as a warm-up.
 func (c *Command) probe() time.Duration { return c.Hold / probesPerTrial }
 
-// releases returns the executables that the default parts measure.
-func (c *Command) releases() []string {
-	if c.Previous == "" {
-		return []string{c.Binary}
-	}
-	return []string{c.Binary, c.Previous}
-}
-
 func (c *Command) validate() error {
-	for name, d := range map[string]time.Duration{
-		"round": c.Round, "overload": c.Overload, "growth": c.Growth, "idle": c.Idle,
-	} {
+	for name, d := range map[string]time.Duration{"round": c.Round, "overload": c.Overload} {
 		if d < time.Second {
 			return fmt.Errorf("--%s: must be at least 1s, is %s", name, d)
 		}
@@ -104,7 +94,7 @@ func (c *Command) validate() error {
 // Run measures the chosen parts on each engine and writes the report. A part that fails is named in the report, and the
 // other parts go on.
 func (c *Command) Run(ctx context.Context, out io.Writer) error {
-	chosen, err := c.chosen()
+	chosen, err := c.chosen(out)
 	if err == nil {
 		err = c.validate()
 	}
@@ -168,7 +158,7 @@ func (c *Command) measureEngine(ctx context.Context, engine string, chosen []par
 	if err != nil {
 		return err
 	}
-	defer func() { err = errors.Join(err, s.closeSites(ctx, false), s.closeCluster(ctx)) }()
+	defer func() { err = errors.Join(err, s.closeSites(ctx), s.closeCluster(ctx)) }()
 	deadline := time.Now().Add(c.Budget)
 	var failed []string
 	for i := range chosen {
@@ -200,7 +190,7 @@ func (c *Command) measureEngine(ctx context.Context, engine string, chosen []par
 // partLimit ends a part that hangs. It is about twice the time of the longest part.
 func (c *Command) partLimit() time.Duration {
 	versions := time.Duration(c.Rounds*len(c.Clients)*len(c.Against)) * (c.Overload + c.Hold)
-	return 15*time.Minute + c.holds(float64(12*len(c.Clients)+len(c.Rate))) + versions + c.Growth + c.Idle
+	return 15*time.Minute + c.holds(float64(12*len(c.Clients)+len(c.Rate))) + versions
 }
 
 func (s *session) runPart(ctx context.Context, p *part, deadline time.Time) error {
@@ -226,6 +216,8 @@ func (s *session) runPart(ctx context.Context, p *part, deadline time.Time) erro
 	}
 	// JSON cannot hold such a value, and one of them would keep the results of all later parts from being written.
 	run.Figures = slices.DeleteFunc(run.Figures, func(f figure) bool { return !f.finite() })
+	before := s.results.Parts[p.name]
+	run.addRepeat(p.name, &before)
 	s.results.Parts[p.name] = run
 	return errors.Join(err, s.results.write(s.cmd.Out))
 }

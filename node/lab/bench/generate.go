@@ -6,14 +6,11 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
-	"net"
-	"net/http"
 	"os"
 	"runtime/debug"
 	"sync/atomic"
 	"time"
 
-	"github.com/punchclock/punchclock/node/internal/routine"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 	"github.com/punchclock/punchclock/node/lab/load"
 )
@@ -26,7 +23,6 @@ type Generate struct{}
 type job struct {
 	Closed *closedJob `json:"closed,omitempty"`
 	Open   *openJob   `json:"open,omitempty"`
-	Idle   *idleJob   `json:"idle,omitempty"`
 	Read   *readJob   `json:"read,omitempty"`
 	Visit  *visitJob  `json:"visit,omitempty"`
 	Watch  *watchJob  `json:"watch,omitempty"`
@@ -34,11 +30,10 @@ type job struct {
 
 // outcome is the result of a job.
 type outcome struct {
-	Closed closedResult `json:"closed,omitzero"`
-	Open   load.Result  `json:"open,omitzero"`
-	Idle   idleResult   `json:"idle,omitzero"`
-	Read   readResult   `json:"read,omitzero"`
-	Visit  visitResult  `json:"visit,omitzero"`
+	Closed closedResult  `json:"closed,omitzero"`
+	Open   load.Result   `json:"open,omitzero"`
+	Read   time.Duration `json:"read,omitzero"`
+	Visit  visitResult   `json:"visit,omitzero"`
 }
 
 // openJob is a load of package load, whose punches come however slow the answers are.
@@ -54,18 +49,6 @@ type openJob struct {
 	First  int   `json:"first,omitempty"`
 	// GiveUpAfter ends the load once so many punches have failed, unless it is 0.
 	GiveUpAfter int `json:"give_up_after,omitempty"`
-}
-
-// idleJob opens connections, sends one request on each, and keeps them open for a time.
-type idleJob struct {
-	Targets     []string      `json:"targets"` // host:port, which the connections share
-	Connections int           `json:"connections"`
-	Hold        time.Duration `json:"hold"`
-}
-
-type idleResult struct {
-	Open  int    `json:"open"`            // connections that got an answer and stayed open
-	Error string `json:"error,omitempty"` // of the first connection that did not
 }
 
 // Run does one job.
@@ -90,10 +73,8 @@ func (j *job) run(ctx context.Context) (result outcome, err error) {
 		result.Closed, err = runClosed(ctx, j.Closed)
 	case j.Open != nil:
 		result.Open, err = runOpen(ctx, j.Open)
-	case j.Idle != nil:
-		result.Idle, err = runIdle(ctx, j.Idle)
 	case j.Read != nil:
-		result.Read, err = runReads(ctx, j.Read)
+		result.Read, err = runRead(ctx, j.Read)
 	case j.Visit != nil:
 		result.Visit, err = runVisits(ctx, j.Visit)
 	case j.Watch != nil:
@@ -135,49 +116,4 @@ func readRoots(file string) (*x509.CertPool, error) {
 	roots := x509.NewCertPool()
 	roots.AppendCertsFromPEM(pem)
 	return roots, err
-}
-
-// runIdle opens the connections one after the other. A server that accepts no more leaves the last ones without an
-// answer, so each answer has its own limit.
-func runIdle(ctx context.Context, j *idleJob) (result idleResult, err error) {
-	var open []net.Conn
-	defer func() {
-		for _, conn := range open {
-			_ = conn.Close() // nothing is under way
-		}
-	}()
-	dialer := net.Dialer{Timeout: 2 * time.Second}
-	for i := range j.Connections {
-		target := j.Targets[i%len(j.Targets)]
-		conn, err := dialer.DialContext(ctx, "tcp", target)
-		if err == nil {
-			open = append(open, conn)
-			err = askOnce(conn, "GET /readyz HTTP/1.1\r\nHost: "+target+"\r\n\r\n")
-		}
-		if err != nil {
-			result.Error = err.Error()
-			break
-		}
-		result.Open++
-	}
-	routine.Sleep(ctx, j.Hold)
-	return result, nil
-}
-
-func askOnce(conn net.Conn, request string) error {
-	if err := conn.SetDeadline(time.Now().Add(2 * time.Second)); err != nil {
-		return err
-	}
-	if _, err := io.WriteString(conn, request); err != nil {
-		return err
-	}
-	answer := make([]byte, 4096)
-	n, err := conn.Read(answer)
-	if err != nil {
-		return err
-	}
-	if want := fmt.Sprintf("HTTP/1.1 %d ", http.StatusOK); len(answer[:n]) < len(want) || string(answer[:len(want)]) != want {
-		return fmt.Errorf("answered %q", answer[:min(n, 100)])
-	}
-	return nil
 }

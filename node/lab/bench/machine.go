@@ -126,8 +126,12 @@ func commit(ctx context.Context) string {
 		return "unknown"
 	}
 	text := strings.TrimSpace(string(hash))
-	// The report itself changes during a run.
-	changed, err := exec.CommandContext(ctx, "git", "status", "--porcelain", "--", ".", ":!BENCHMARKS.md", ":!docs/benchmarks").Output()
+	// The report and the files that repeat its figures change during a run.
+	args := []string{"status", "--porcelain", "--", ".", ":!BENCHMARKS.md", ":!docs/benchmarks"}
+	for _, p := range passages {
+		args = append(args, ":!"+p.file)
+	}
+	changed, err := exec.CommandContext(ctx, "git", append(args, ":!"+forecastFile)...).Output()
 	if err == nil && len(changed) > 0 {
 		text += " with changes"
 	}

@@ -3,10 +3,12 @@ package bench
 import (
 	"context"
 	"encoding/binary"
+	"encoding/csv"
 	"errors"
 	"fmt"
 	"math/rand/v2"
 	"net/http"
+	"os"
 	"time"
 
 	"github.com/punchclock/punchclock/node/client"
@@ -83,7 +85,7 @@ func (s *session) fillMonth(ctx context.Context, m *payMonth) error {
 	if err := errors.Join(s.clear(ctx), s.restartAlone(ctx, map[string]string{"fold": "false"})); err != nil {
 		return err
 	}
-	if _, err := s.hire(ctx, m.Company, monthSchedule, m.first.Format(time.DateOnly)); err != nil {
+	if err := s.hire(ctx, m.Company, m.first.Format(time.DateOnly)); err != nil {
 		return err
 	}
 	// A real month arrives slowly enough for the database to keep its statistics current.
@@ -91,6 +93,41 @@ func (s *session) fillMonth(ctx context.Context, m *payMonth) error {
 		return err
 	}
 	return errors.Join(s.settleMonth(ctx, m), s.folded(ctx), s.exec(ctx, "ANALYZE days"))
+}
+
+// hire imports the employees of the load generator, and gives each a schedule.
+func (s *session) hire(ctx context.Context, company cluster.Company, from string) error {
+	employees := [][]string{{"employee", "name", "email"}}
+	assignments := [][]string{{"employee", "schedule", "from"}}
+	for i := range company.Employees {
+		id := fmt.Sprintf("e%06d", i)
+		employees = append(employees, []string{id, "Employee " + id, id + "@example.com"})
+		assignments = append(assignments, []string{id, "early", from})
+	}
+	for name, rows := range map[string][][]string{"employees.csv": employees, "assignments.csv": assignments} {
+		file, err := os.Create(s.env.Path(name))
+		if err != nil {
+			return err
+		}
+		if err := csv.NewWriter(file).WriteAll(rows); err != nil {
+			return err
+		}
+		if err := file.Close(); err != nil {
+			return err
+		}
+	}
+	if err := os.WriteFile(s.env.Path("early.json"), fmt.Appendf(nil, monthSchedule, from, from), 0o600); err != nil {
+		return err
+	}
+	for _, command := range [][]string{
+		{"employee", "import", s.env.Path("employees.csv")}, {"schedule", "import", s.env.Path("early.json"), "--rebuild"},
+		{"schedule", "assign", s.env.Path("assignments.csv"), "--rebuild"},
+	} {
+		if _, err := s.env.Run(ctx, append(command, "--company="+company.ID, "--database-url="+s.env.OperatorURL("us-east"))...); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // punchMonth uploads as a kiosk, because a manager's old punches would all be marked as back-dated.

@@ -10,13 +10,14 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"github.com/punchclock/punchclock/node/internal/routine"
+	"github.com/punchclock/punchclock/node/lab/visit"
 )
 
 const (
-	// watchers is how many managers have Today open, that of the largest company among them.
+	// watchers is how many managers have Today open.
 	watchers = 100
 	// costRate is a load of visits that forms the batches of a rush, and that one core carries with every release.
-	costRate = 250
+	costRate = 300
 )
 
 // url returns the base URL of the node, and the file of its CA if it terminates TLS.
@@ -27,10 +28,11 @@ func (t *site) url() (url, authority string) {
 	return strings.Replace(t.node().PublicURL, "http:", "https:", 1), t.certificates().CAFile()
 }
 
-// arrivals returns the next visits of the population, on a morning on which every browser checks its service worker.
+// arrivals returns the next visits of the population, on an average morning.
 func (t *site) arrivals(rate float64, length time.Duration) *visitJob {
 	j := &visitJob{
-		Employees: t.employees, First: t.visits, Count: max(1, int(rate*length.Seconds())), Length: length, WorkerChecks: 1,
+		Employees: t.employees, First: t.visits, Count: max(1, int(rate*length.Seconds())), Length: length,
+		WorkerChecks: visit.WorkerCheckShare,
 	}
 	j.URL, j.Authority = t.url()
 	_, j.Today = morningOf(t.built)
@@ -43,48 +45,35 @@ func (t *site) visit(ctx context.Context, kind string, j *visitJob) (trial, erro
 	send := func(ctx context.Context) (answers, error) {
 		r, err := t.generate(ctx, &job{Visit: j})
 		v := &r.Visit
-		return answers{sent: v.Visits, receipts: v.Receipts, p99: v.P99, failure: v.Failure, void: v.Void}, err
+		return answers{sent: v.Visits, receipts: v.Receipts, reads: v.Reads, p99: v.P99, failure: v.Failure, void: v.Void}, err
 	}
-	return t.try(ctx, &offer{kind: kind, rate: float64(j.Count) / j.Length.Seconds(), length: j.Length, giveUp: j.GiveUp, send: send})
+	return t.try(ctx, &offer{kind: kind, rate: float64(j.Count) / j.Length.Seconds(), length: j.Length, send: send})
 }
 
-// costRate is lower with TLS, which doubles the cost of a visit, and in a small trial of the benchmark.
+// costRate is lower with TLS, which doubles the cost of a visit, and in a small trial of the benchmark. In a small
+// population, everybody comes once in a turn, because each further punch of a day makes its fold more expensive.
 func (t *site) costRate() float64 {
-	rate := costRate * max(0.1, t.cmd.Scale)
+	rate := min(costRate*max(0.1, t.cmd.Scale), float64(t.employees)/t.cmd.Round.Seconds())
 	if t.phones {
 		return rate / 2
 	}
 	return rate
 }
 
-// warm opens the node's connections, grows its heap, and gives the planner statistics of today's punches. It returns the
-// seconds of CPU that a visit has cost.
-func (t *site) warm(ctx context.Context) (float64, error) {
+// warm opens the node's connections, grows its heap, and gives the planner statistics of today's punches.
+func (t *site) warm(ctx context.Context) error {
 	// These visits may fail, because the database has just restarted.
 	if _, err := t.generate(ctx, &job{Visit: t.arrivals(20, 2*time.Second)}); err != nil {
-		return 0, err
+		return err
 	}
 	v, err := t.visit(ctx, "warm", t.arrivals(t.costRate(), t.cmd.probe()))
 	if err != nil {
-		return 0, err
+		return err
 	}
 	if v.receipts == 0 {
-		return 0, fmt.Errorf("%s: no press got a receipt: %s", t.name(), v.failure)
+		return fmt.Errorf("%s: no press got a receipt: %s", t.name(), v.failure)
 	}
-	return v.cpu(), t.exec(ctx, "ANALYZE punches")
-}
-
-// visitContender warms the site up, and returns its search for the highest rate of visits.
-func (t *site) visitContender(ctx context.Context, kind string) *contender {
-	c := &contender{name: t.name()}
-	c.try = func(ctx context.Context, rate float64, length time.Duration) (trial, error) {
-		j := t.arrivals(rate, length)
-		j.GiveUp = true
-		return t.visit(ctx, kind, j)
-	}
-	cost, err := t.warm(ctx)
-	c.begin(0.85/cost, err)
-	return c
+	return t.exec(ctx, "ANALYZE punches")
 }
 
 // openBoards returns once managers have Today open. They leave when the returned function is called.

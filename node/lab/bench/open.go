@@ -2,10 +2,8 @@ package bench
 
 import (
 	"context"
-	"slices"
 	"time"
 
-	"github.com/punchclock/punchclock/node/lab/cluster"
 	"github.com/punchclock/punchclock/node/lab/load"
 )
 
@@ -16,28 +14,6 @@ const (
 	// have fewer files, and then fewer callers.
 	maxInFlight = 60_000
 )
-
-// open returns a load of impatient callers behind a balancer. A quarter of the punches enters in another region than the home.
-func (s *session) open(rate float64, duration time.Duration, stress load.Stress) *openJob {
-	stress.Client = load.Balancer
-	stress.Impatience = impatience
-	stress.Presses = mostPresses
-	return &openJob{
-		Load: load.Load{
-			Rate: rate, Duration: duration, Steady: true, CrossRegion: 0.25, Seed: 1, MaxInFlight: s.cmd.inFlight, TotalTimeout: 45 * time.Second,
-		},
-		Stress: stress, Entries: s.entries(), Companies: large(s.env.Companies),
-	}
-}
-
-// large gives the companies so many employees that none punches twice in a run.
-func large(companies []cluster.Company) []cluster.Company {
-	companies = slices.Clone(companies)
-	for i := range companies {
-		companies[i].Employees = employees
-	}
-	return companies
-}
 
 func (s *session) send(ctx context.Context, j *openJob) (load.Result, error) {
 	result, err := s.generate(ctx, &job{Open: j})

@@ -4,44 +4,86 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"slices"
-
-	"github.com/punchclock/punchclock/node/lab/visit"
 )
 
-// measureHistory compares the CPU time of a visit with a month of history with that of --previous, and with that of a visit
-// without history.
-func measureHistory(ctx context.Context, s *session, run *partRun) error {
-	sides := []*site{s.newSite(withHistory), s.newSite(withoutHistory)}
+// measureHistory compares the CPU time of a visit with a month of history with that of the bare handler and of --previous.
+func measureHistory(ctx context.Context, s *session, run *partRun) (err error) {
+	sites := []*site{s.newSite(aMonth)}
 	if s.cmd.Previous != "" {
-		sides = append(sides, s.siteWith(s.cmd.Previous, withHistory))
+		sites = append(sites, s.siteWith(s.cmd.Previous, aMonth))
 	}
-	if err := s.openWarm(ctx, sides); err != nil {
+	if err := s.openWarm(ctx, sites...); err != nil {
 		return err
 	}
-	rounds, err := s.costsInTurns(ctx, run, sides, false)
-	for _, round := range rounds {
-		run.sample("history.cpu", round[0])
-		run.sample("history.cost", round[0]/round[1])
-		if s.cmd.Previous != "" {
-			run.sample("history.previous", round[2])
-			run.sample("history.ratio", round[0]/round[2])
-		}
+	bare, err := s.startBare(ctx, sites[0], certificate{})
+	if err != nil {
+		return err
 	}
-	return err
+	defer func() { err = errors.Join(err, bare.stop()) }()
+
+	sides := []side{sites[0].visitTurn, bare.turn}
+	if len(sites) > 1 {
+		sides = append(sides, sites[1].visitTurn)
+	}
+	return s.inTurns(ctx, run, sites[0], sides, func(costs []usage) {
+		run.sampleVisit("history", costs[0], costs[1])
+		if len(sites) > 1 {
+			run.sample("history.previous", costs[2].cpu())
+			run.sample("history.ratio", costs[0].cpu()/costs[2].cpu())
+		}
+	})
 }
 
-// measureCompanies compares the presses of as many employees in many companies and in few.
-func measureCompanies(ctx context.Context, s *session, run *partRun) error {
-	sides := []*site{s.newSite(manyCompanies), s.newSite(fewCompanies)}
-	if err := s.openWarm(ctx, sides); err != nil {
+// measureTLS compares a node with the bare handler while both make a TLS handshake for each visit. The cost of an RSA
+// certificate is measured on a second bare handler, because the rest of a node's work would only add noise to it.
+func measureTLS(ctx context.Context, s *session, run *partRun) (err error) {
+	t := s.newSite(aMonth)
+	t.phones = true
+	if err := s.openWarm(ctx, t); err != nil {
 		return err
 	}
-	rounds, err := s.costsInTurns(ctx, run, sides, true)
-	for _, round := range rounds {
-		run.sample("companies.cpu", round[0]/round[1])
+	withRSA, err := writeRSACertificate(t.env.Dir())
+	if err != nil {
+		return err
 	}
-	return err
+	bare, err := s.startBare(ctx, t, t.certificate())
+	if err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, bare.stop()) }()
+	bareWithRSA, err := s.startBare(ctx, t, withRSA)
+	if err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, bareWithRSA.stop()) }()
+
+	return s.inTurns(ctx, run, t, []side{t.visitTurn, bare.turn, bareWithRSA.turn}, func(costs []usage) {
+		run.sampleVisit("tls", costs[0], costs[1])
+		run.sample("tls.rsa", costs[2].node-costs[1].node)
+	})
+}
+
+// sampleVisit adds one round's cost of a visit, and its ratio to the bare handler's.
+func (r *partRun) sampleVisit(part string, node, bare usage) {
+	r.sample(part+".cpu", node.cpu())
+	r.sample(part+".node", node.node)
+	r.sample(part+".database", node.database)
+	r.sample(part+".bare", bare.cpu())
+	r.sample(part+".bare_ratio", node.cpu()/bare.cpu())
+}
+
+// measureYears compares the CPU time of a visit with five years of history with that in the same companies' first month.
+func measureYears(ctx context.Context, s *session, run *partRun) error {
+	old := s.newSite(fiveYears)
+	young := s.newSite(firstMonth)
+	if err := s.openWarm(ctx, old, young); err != nil {
+		return err
+	}
+	return s.inTurns(ctx, run, old, []side{old.visitTurn, young.visitTurn}, func(costs []usage) {
+		run.sample("years.old", costs[0].cpu())
+		run.sample("years.young", costs[1].cpu())
+		run.sample("years.ratio", costs[0].cpu()/costs[1].cpu())
+	})
 }
 
 // measureCosts compares the CPU time of a press and of a whole visit with each executable of --against with that of --binary.
@@ -49,72 +91,39 @@ func measureCosts(ctx context.Context, s *session, run *partRun) error {
 	if len(s.cmd.Against) == 0 {
 		return errNothingToCompare
 	}
-	sides := []*site{s.newSite(manyCompanies)}
+	sites := []*site{s.newSite(manyCompanies)}
 	for _, binary := range s.cmd.Against {
-		sides = append(sides, s.siteWith(binary, manyCompanies))
+		sites = append(sites, s.siteWith(binary, manyCompanies))
 	}
-	if err := s.openWarm(ctx, sides); err != nil {
+	if err := s.openWarm(ctx, sites...); err != nil {
 		return err
 	}
-	for _, extent := range []string{"press", "visit"} {
-		rounds, err := s.costsInTurns(ctx, run, sides, extent == "press")
-		if err != nil {
-			return err
-		}
-		for _, round := range rounds {
-			for i := 1; i < len(sides); i++ {
-				run.sample(fmt.Sprintf("costs.%s.%s", extent, sides[i].name()), round[i]/round[0])
-			}
-		}
+	var presses, visits []side
+	for _, t := range sites {
+		presses = append(presses, t.pressTurn)
+		visits = append(visits, t.visitTurn)
 	}
-	return nil
+	compare := func(extent string, sides []side) error {
+		return s.inTurns(ctx, run, sites[0], sides, func(costs []usage) {
+			for i := 1; i < len(sites); i++ {
+				run.sample(fmt.Sprintf("costs.%s.%s", extent, sites[i].name()), costs[i].cpu()/costs[0].cpu())
+			}
+		})
+	}
+	if err := compare("press", presses); err != nil {
+		return err
+	}
+	return compare("visit", visits)
 }
 
-func (s *session) openWarm(ctx context.Context, sites []*site) error {
+func (s *session) openWarm(ctx context.Context, sites ...*site) error {
 	if err := s.openSites(ctx, sites...); err != nil {
 		return err
 	}
 	for _, t := range sites {
-		if _, err := t.warm(ctx); err != nil {
+		if err := t.warm(ctx); err != nil {
 			return err
 		}
 	}
 	return nil
-}
-
-// costsInTurns returns, round by round, the seconds of CPU that a visit has cost each side. Turns are short and every other
-// round runs backwards, so that a drift of the machine's speed favours no side. A round in which a side refused requests is
-// left out, because a refusal is cheap.
-func (s *session) costsInTurns(ctx context.Context, run *partRun, sides []*site, pressOnly bool) (rounds [][]float64, err error) {
-	rate := sides[0].costRate()
-	var failure string
-	for round := range 2 * s.cmd.Rounds {
-		costs := make([]float64, len(sides))
-		for i := range sides {
-			if round%2 == 1 {
-				i = len(sides) - 1 - i
-			}
-			j := sides[i].arrivals(rate, s.cmd.Round)
-			j.PressOnly = pressOnly
-			// A held load has a check in every visit, as on a Monday. The cost of a visit is that of an average morning.
-			j.WorkerChecks = visit.WorkerCheckShare
-			v, err := sides[i].visit(ctx, fmt.Sprint("cost-", i), j)
-			if err != nil {
-				return rounds, err
-			}
-			if v.held() {
-				costs[i] = v.cpu()
-			} else {
-				failure = v.failure
-			}
-		}
-		if !slices.Contains(costs, 0) {
-			rounds = append(rounds, costs)
-		}
-	}
-	run.Ran = fmt.Sprintf("%d of %d rounds of %s at %.0f/s; %s", len(rounds), 2*s.cmd.Rounds, s.cmd.Round, rate, sides[0])
-	if len(rounds) == 0 {
-		return nil, errors.New("no round was held by all sides: " + failure)
-	}
-	return rounds, nil
 }

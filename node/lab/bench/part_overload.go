@@ -15,7 +15,7 @@ func (s *session) eachClient(ctx context.Context, run *partRun, measure func(ctx
 	var errs []error
 	for _, client := range s.cmd.Clients {
 		limited, cancel := context.WithTimeout(ctx, s.cmd.partLimit()/time.Duration(len(s.cmd.Clients)))
-		if err := errors.Join(measure(limited, client), s.closeSites(ctx, false)); err != nil {
+		if err := errors.Join(measure(limited, client), s.closeSites(ctx)); err != nil {
 			errs = append(errs, fmt.Errorf("%s: %w", client, err))
 		}
 		cancel()
@@ -23,29 +23,20 @@ func (s *session) eachClient(ctx context.Context, run *partRun, measure func(ctx
 	return errors.Join(errs...)
 }
 
-// measureOverload searches for the capacity in presses of --binary and of --previous, and then loads --binary below and
-// above its own.
+// measureOverload searches for the capacity in presses, and then loads the node below and above it.
 func measureOverload(ctx context.Context, s *session, run *partRun) error {
 	return s.eachClient(ctx, run, func(ctx context.Context, client string) error {
-		rigs, err := s.openRigs(ctx, client, s.cmd.releases()...)
+		rigs, err := s.openRigs(ctx, client, s.cmd.Binary)
 		if err != nil {
 			return err
 		}
-		contenders := s.searchCapacities(ctx, rigs...)
-		key := "overload." + client
-		current := contenders[0]
-		run.addHeld(key+".capacity", current)
-		if len(rigs) > 1 {
-			previous := contenders[1]
-			run.addHeld(key+".previous", previous)
-			run.addGain(key+".gain", current, previous)
-			err = errors.Join(previous.outcome(), rigs[1].close(ctx))
-		}
-		return errors.Join(err, run.atHeldRate(current, func(rate float64) error { return rigs[0].measureAround(ctx, run, rate) }))
+		searched := rigs[0].searchCapacity(ctx)
+		run.addHeld("overload."+client+".capacity", searched)
+		return run.atHeldRate(searched, func(rate float64) error { return rigs[0].measureAround(ctx, run, rate) })
 	})
 }
 
-// measurePresses is the part "overload" for --binary alone. With --capacity it needs no search.
+// measurePresses is the part "overload" without a change to the report. With --capacity it needs no search.
 func measurePresses(ctx context.Context, s *session, run *partRun) error {
 	return s.eachClient(ctx, run, func(ctx context.Context, client string) error {
 		rigs, err := s.openRigs(ctx, client, s.cmd.Binary)
@@ -65,6 +56,9 @@ func measurePresses(ctx context.Context, s *session, run *partRun) error {
 func (r *rig) measureAround(ctx context.Context, run *partRun, capacity float64) error {
 	return errors.Join(r.measureRefusals(ctx, run, capacity), r.measureFlood(ctx, run, capacity), r.measureGoodput(ctx, run, capacity))
 }
+
+// steadyShare of the capacity is the load at which refusals are measured.
+const steadyShare = 0.8
 
 func (r *rig) measureRefusals(ctx context.Context, run *partRun, capacity float64) error {
 	result, err := r.press(ctx, "steady", r.job(steadyShare*capacity, r.cmd.Hold))

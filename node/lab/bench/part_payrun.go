@@ -21,7 +21,7 @@ type payRequest struct {
 	key     string
 	company int
 	path    string
-	times   int // a cheap request is repeated, because CPU time is counted in ticks
+	times   int // a cheap request is repeated, so that the work of an idle node counts less
 	profile time.Duration
 }
 
@@ -46,7 +46,7 @@ func measurePayRun(ctx context.Context, s *session, run *partRun) error {
 	run.Ran = sides[0].String()
 	preparing, during := errgroup.WithContext(ctx)
 	for _, t := range sides {
-		preparing.Go(func() error { return inOrder(during, t.bothCores, t.rewriteDays, t.passMidnight) })
+		preparing.Go(func() error { return inOrder(during, t.bothCores, t.passMidnight) })
 	}
 	if err := preparing.Wait(); err != nil {
 		return err
@@ -64,12 +64,6 @@ func measurePayRun(ctx context.Context, s *session, run *partRun) error {
 		}
 	}
 	return nil
-}
-
-// rewriteDays lets the site's own release write the days of the report, as it would have during the month. The cached
-// population is the work of the last release.
-func (t *site) rewriteDays(ctx context.Context) error {
-	return errors.Join(t.exec(ctx, "DELETE FROM days WHERE company_id = $1", companyID(1)), t.rebuild(ctx, 1, -t.history, 0), t.vacuum(ctx))
 }
 
 // passMidnight restarts the node with notes of its last sweep that end in a few seconds, which it takes for the companies' midnight.
@@ -108,11 +102,11 @@ func (r payRequest) measure(ctx context.Context, run *partRun, sides []*site) er
 		var took time.Duration
 		used, err := t.observe(ctx, slug(r.key+" "+t.name()), r.profile, func() error {
 			for range r.times {
-				result, err := t.generate(ctx, &job{Read: &readJob{URLs: []string{url}, Token: token, Readers: 1}})
+				result, err := t.generate(ctx, &job{Read: &readJob{URL: url, Token: token}})
 				if err != nil {
 					return err
 				}
-				took += result.Read.Took / time.Duration(r.times)
+				took += result.Read / time.Duration(r.times)
 			}
 			return nil
 		})

@@ -1,10 +1,11 @@
 package bench
 
 import (
-	"cmp"
 	"context"
 	"fmt"
+	"io"
 	"slices"
+	"strings"
 	"time"
 )
 
@@ -15,6 +16,8 @@ type part struct {
 	kind    partKind
 	// needs are built before the part's time begins. A part may also use other populations, at the cost of its own time.
 	needs []population
+	// needsPrevious are built likewise, but by --previous.
+	needsPrevious []population
 	// quick parts only print their figures, so that a look at one executable leaves the report alone.
 	quick bool
 }
@@ -27,42 +30,34 @@ const (
 	// receiptOnly parts compare the way of a punch to its receipt with other designs, or with other ways. Their nodes do not
 	// fold: no other design derives days, and days of one round would take time from the next.
 	receiptOnly
-	onSites   // loads populations, which need PostgreSQL
-	onMillion // the same, and takes over the million's sites from the part before
+	onSites // loads populations, which need PostgreSQL
 )
 
-// defaultParts run in this order when no part is named. The populations come first, because a build would disturb the
-// sites that later parts share.
+// defaultParts run in this order when no part is named. The populations come first, so that a failure to build one shows
+// at once.
 var defaultParts = []part{
-	{name: "populations", kind: onSites, needs: []population{million, withHistory, withoutHistory, tenCompanies}, quick: true},
-	{name: "sustained", measure: measureSustained, kind: onMillion, needs: []population{million}},
-	{name: "counts", measure: measureCounts, kind: onMillion, needs: []population{million}},
-	{name: "tls", measure: measureTLS, kind: onMillion, needs: []population{million}},
-	{name: "history", measure: measureHistory, kind: onSites, needs: []population{withHistory, withoutHistory}},
+	{
+		name: "populations", kind: onSites, quick: true,
+		needs: []population{aMonth, fiveYears, firstMonth, tenCompanies}, needsPrevious: []population{aMonth},
+	},
+	{name: "history", measure: measureHistory, kind: onSites, needs: []population{aMonth}, needsPrevious: []population{aMonth}},
+	{name: "tls", measure: measureTLS, kind: onSites, needs: []population{aMonth}},
+	{name: "years", measure: measureYears, kind: onSites, needs: []population{fiveYears, firstMonth}},
+	{name: "refold", measure: measureRefold, kind: onSites, needsPrevious: []population{aMonth}},
 	{name: "overload", measure: measureOverload, kind: onSites, needs: []population{tenCompanies}},
 	{name: "queues", measure: measureQueues, kind: receiptOnly},
 }
 
 // furtherParts run when they are named, and with "all".
 var furtherParts = []part{
-	{name: "idle", measure: measureIdleness, kind: onMillion, needs: []population{million}},
-	{name: "screens", measure: measureScreens, kind: onMillion, needs: []population{million}},
-	{name: "companies", measure: measureCompanies, kind: onSites},
 	{name: "storage", measure: measureStorage, kind: ordinary},
-	{name: "group", measure: measureGroup, kind: receiptOnly},
-	{name: "region", measure: measureWrong, kind: receiptOnly},
-	{name: "memory", measure: measureMemory, kind: ordinary},
-	{name: "folding", measure: measureFolding, kind: ordinary},
-	{name: "board", measure: measureBoard, kind: ordinary},
 	{name: "payrun", measure: measurePayRun, kind: onSites},
-	{name: "sealing", measure: measureSealing, kind: onSites},
 	{name: "distance", measure: measureDistance, kind: ordinary},
-	{name: "routing", measure: measureRouting, kind: ordinary},
 }
 
 // tools examine the executables that their flags name.
 var tools = []part{
-	{name: "profile", measure: measureProfile, kind: onMillion, needs: []population{million}, quick: true},
+	{name: "profile", measure: measureProfile, kind: onSites, needs: []population{aMonth}, quick: true},
 	{name: "presses", measure: measurePresses, kind: onSites, needs: []population{tenCompanies}, quick: true},
 	{name: "versions", measure: measureVersions, kind: onSites, needs: []population{tenCompanies}},
 	{name: "costs", measure: measureCosts, kind: onSites},
@@ -71,13 +66,55 @@ var tools = []part{
 // onlyReport is the part that measures none.
 const onlyReport = "report"
 
-// replacedParts maps the names that earlier releases accepted to the parts that measure their subjects now.
-var replacedParts = map[string]string{
-	"morning": "sustained", "share": "history", "visits": "history", "phones": "tls", "cpu": "tls", "recovery": "overload",
-	"flood": "overload", "backlog": onlyReport,
+// successor is what measures the subject of a retired part now: other parts, or else a command.
+type successor struct {
+	parts   []string
+	command string
 }
 
-func (c *Command) chosen() ([]part, error) {
+func (s successor) String() string {
+	if s.command != "" {
+		return "run `" + s.command + "` instead"
+	}
+	return "its subject is measured by " + strings.Join(s.parts, " and ")
+}
+
+var (
+	byHistory  = successor{parts: []string{"history"}}
+	byRefold   = successor{parts: []string{"history", "refold"}}
+	byTLS      = successor{parts: []string{"tls"}}
+	byOverload = successor{parts: []string{"overload"}}
+	byCosts    = successor{command: "make costs"}
+)
+
+// retiredParts are the names that earlier releases accepted.
+var retiredParts = map[string]successor{
+	"sustained": byRefold, "morning": byRefold, "backlog": byRefold, "memory": byRefold,
+	"share": byHistory, "visits": byHistory, "companies": byHistory, "folding": byHistory, "idle": byHistory,
+	"phones": byTLS, "cpu": byTLS,
+	"recovery": byOverload, "flood": byOverload,
+	"counts": byCosts, "screens": byCosts, "board": byCosts,
+	"group":   {parts: []string{"queues"}},
+	"region":  {parts: []string{"distance"}},
+	"routing": {command: "go test -run=NONE -bench=Of300Nodes ./region/..."},
+	"sealing": {command: "go test -run=NONE -bench=StatementFlood -benchtime=1x ./node/lab/bench"},
+}
+
+// currentNames replaces the names of retired parts, and says so.
+func currentNames(names []string, out io.Writer) (current []string) {
+	for _, name := range names {
+		next, retired := retiredParts[name]
+		if !retired {
+			current = append(current, name)
+			continue
+		}
+		fmt.Fprintf(out, "the part %s is retired: %s\n", name, next)
+		current = append(current, next.parts...)
+	}
+	return current
+}
+
+func (c *Command) chosen(out io.Writer) ([]part, error) {
 	if len(c.Parts) == 0 {
 		return defaultParts, nil
 	}
@@ -86,8 +123,7 @@ func (c *Command) chosen() ([]part, error) {
 	}
 	known := slices.Concat(defaultParts, furtherParts, tools)
 	var list []part
-	for _, name := range c.Parts {
-		name = cmp.Or(replacedParts[name], name)
+	for _, name := range currentNames(c.Parts, out) {
 		named := func(p part) bool { return p.name == name }
 		if name == onlyReport || slices.ContainsFunc(list, named) {
 			continue
@@ -101,11 +137,11 @@ func (c *Command) chosen() ([]part, error) {
 	return list, nil
 }
 
-func (p *part) usesSites() bool { return p.kind >= onSites }
+func (p *part) usesSites() bool { return p.kind == onSites }
 
 // prepare stops the servers of earlier parts, and starts or builds what the part needs.
 func (p *part) prepare(ctx context.Context, s *session) error {
-	if err := s.closeSites(ctx, p.kind == onMillion); err != nil {
+	if err := s.closeSites(ctx); err != nil {
 		s.say("the servers of the part before have not stopped cleanly: %v", err)
 	}
 	s.receiptOnly = p.kind == receiptOnly
@@ -115,27 +151,31 @@ func (p *part) prepare(ctx context.Context, s *session) error {
 	if err := s.closeCluster(ctx); err != nil {
 		s.say("the cluster has not stopped cleanly: %v", err)
 	}
-	for _, needed := range p.needs {
-		if _, err := s.ensureCached(ctx, needed.scaled(s.cmd.Scale)); err != nil {
+	if s.cmd.Previous != "" {
+		if err := s.ensureAllCached(ctx, s.cmd.Previous, p.needsPrevious); err != nil {
+			return err
+		}
+	}
+	return s.ensureAllCached(ctx, s.cmd.Binary, p.needs)
+}
+
+func (s *session) ensureAllCached(ctx context.Context, binary string, needs []population) error {
+	for _, needed := range needs {
+		if _, err := s.ensureCached(ctx, binary, needed.scaled(s.cmd.Scale)); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-// run measures the part. After a failure the next part gets new sites, because the failure may lie in them.
+// run measures the part. The figures of a small trial of the benchmark are void.
 func (p *part) run(ctx context.Context, s *session, run *partRun) error {
 	if p.measure == nil {
 		return nil
 	}
 	err := p.measure(ctx, s, run)
-	if err != nil {
-		s.kept = nil
-	}
 	if p.usesSites() && !p.quick && (s.cmd.Scale < 1 || s.cmd.Hold < time.Minute) {
-		for i := range run.Figures {
-			run.Figures[i].Void = fmt.Sprintf("--scale=%g --hold=%s", s.cmd.Scale, s.cmd.Hold)
-		}
+		run.voidFrom(0, fmt.Sprintf("--scale=%g --hold=%s", s.cmd.Scale, s.cmd.Hold))
 	}
 	return err
 }

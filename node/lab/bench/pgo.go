@@ -129,14 +129,14 @@ func (s *session) profileVisits(ctx context.Context) (files []string, err error)
 	if s.engine != cluster.Postgres {
 		return nil, nil
 	}
-	defer func() { err = errors.Join(err, s.closeSites(ctx, false)) }()
+	defer func() { err = errors.Join(err, s.closeSites(ctx)) }()
 	t := s.newSite(manyCompanies)
 	if err := errors.Join(s.setNodes(ctx, nil), s.openSites(ctx, t)); err != nil {
 		return nil, err
 	}
 	leave := t.openBoards(ctx)
 	defer func() { err = errors.Join(err, leave()) }()
-	if _, err := t.warm(ctx); err != nil {
+	if err := t.warm(ctx); err != nil {
 		return nil, err
 	}
 	const rate = 500

@@ -19,17 +19,17 @@ type population struct {
 	largest              int  // employees of the first company; 0 leaves its size to chance
 	history              int  // days of work before today
 	equal                bool // all companies have the same size
+	approvals            bool // time outside the shift needs approval, and every past working day has one
 }
 
 var (
-	million = population{employees: 1_000_000, companies: 50_000, largest: 100_000}
-	// These have enough employees that nobody comes twice while the costs are compared.
-	withHistory    = population{employees: 10_000, companies: 200, history: monthDays}
-	withoutHistory = population{employees: 10_000, companies: 200}
+	// aMonth has enough employees that nobody comes twice while CPU times are compared.
+	aMonth = population{employees: 20_000, companies: 400, history: monthDays}
+	// These differ only in their age. They are small, because each employee adds 1,826 days to the time of the build.
+	fiveYears  = population{employees: 400, companies: 20, history: 5*365 + 1, approvals: true}
+	firstMonth = population{employees: 400, companies: 20, history: monthDays, approvals: true}
 	// The generator of presses gives each company the same load.
-	tenCompanies = population{employees: 200_000, companies: 10, equal: true}
-
-	fewCompanies  = population{employees: 25_000, companies: 10}
+	tenCompanies  = population{employees: 200_000, companies: 10, equal: true}
 	manyCompanies = population{employees: 25_000, companies: 5000}
 )
 
@@ -44,13 +44,23 @@ const (
 //go:embed population.sql
 var populationSQL string
 
+//go:embed approvals.sql
+var approvalsSQL string
+
 func (p population) String() string {
-	return fmt.Sprintf("%d employees in %d companies with %d past days", p.employees, p.companies, p.history)
+	text := fmt.Sprintf("%d employees in %d companies with %d past days", p.employees, p.companies, p.history)
+	if p.approvals {
+		text += " of approvals"
+	}
+	return text
 }
 
 func (p population) scaled(by float64) population {
 	scale := func(n int) int { return max(min(n, 10), int(float64(n)*by)) }
-	return population{max(20, scale(p.employees)), scale(p.companies), scale(p.largest), p.history, p.equal}
+	p.employees = max(20, scale(p.employees))
+	p.companies = scale(p.companies)
+	p.largest = scale(p.largest)
+	return p
 }
 
 // bounds returns the number of each company's first employee, and then the number of employees. Sizes are log-normal.
@@ -111,6 +121,11 @@ func (t *site) seed(ctx context.Context) error {
 	}
 	if err := work.Wait(); err != nil {
 		return err
+	}
+	if t.approvals {
+		if err := t.exec(ctx, approvalsSQL); err != nil {
+			return err
+		}
 	}
 	return t.vacuum(ctx)
 }

@@ -1,6 +1,7 @@
 package bench
 
 import (
+	"errors"
 	"slices"
 	"testing"
 	"time"
@@ -8,16 +9,13 @@ import (
 	"github.com/punchclock/punchclock/node/lab/cluster"
 )
 
-func TestTheMillionIsMostlySmallCompanies(t *testing.T) {
-	bounds := million.bounds()
-	var sizes []int
-	for i, next := range bounds[1:] {
-		sizes = append(sizes, next-bounds[i])
-	}
-	slices.Sort(sizes)
-	n := len(sizes)
-	if n != 50_000 || bounds[n] != 1_000_000 || sizes[0] < 1 || sizes[n/2] != 11 || sizes[n-1] != 100_000 {
-		t.Errorf("%d employees in %d companies of %d to %d, median %d; want %s, median 11", bounds[n], n, sizes[0], sizes[n-1], sizes[n/2], million)
+func TestEveryEmployeeBelongsToACompanyAndNoCompanyIsEmpty(t *testing.T) {
+	for _, p := range []population{aMonth, fiveYears, tenCompanies, manyCompanies, aMonth.scaled(0.01)} {
+		bounds := p.bounds()
+		rising := slices.IsSorted(bounds) && len(slices.Compact(slices.Clone(bounds))) == len(bounds)
+		if len(bounds) != p.companies+1 || bounds[0] != 0 || bounds[p.companies] != p.employees || !rising {
+			t.Errorf("%s has the bounds %v", p, bounds)
+		}
 	}
 }
 
@@ -39,9 +37,9 @@ func TestASeededPopulationCanVisit(t *testing.T) {
 		t.Skip("populations need PostgreSQL")
 	}
 	s.cmd.Scale, s.cmd.Cache = 1, t.TempDir()
-	site := s.newSite(population{employees: 20, companies: 10, history: 2})
+	site := s.newSite(population{employees: 20, companies: 10, history: 2, approvals: true})
 	defer func() {
-		if err := s.closeSites(t.Context(), false); err != nil {
+		if err := s.closeSites(t.Context()); err != nil {
 			t.Error(err)
 		}
 	}()
@@ -52,8 +50,25 @@ func TestASeededPopulationCanVisit(t *testing.T) {
 	if err != nil || v.receipts == 0 || v.statements == 0 || v.lag == 0 {
 		t.Errorf("got %s, %v; want receipts with their statements and days", &v, err)
 	}
-	if built, err := s.ensureCached(t.Context(), site.population); err != nil || built.Sub(site.built).Abs() > time.Second {
-		t.Errorf("the population of %s was built again at %s, %v; want it from the cache", site.built, built, err)
+	if v.reads == 0 {
+		t.Errorf("got %s; want reads that were answered", &v)
+	}
+	checkApprovalsCount(t, site)
+	again, err := s.ensureCached(t.Context(), s.cmd.Binary, site.population)
+	if err != nil || again.built.Sub(site.built).Abs() > time.Second {
+		t.Errorf("the population of %s was built again at %s, %v; want it from the cache", site.built, again.built, err)
+	}
+}
+
+// checkApprovalsCount expects that the past days have no time that waits, and that they would have some without the seeded approvals.
+func checkApprovalsCount(t *testing.T, s *site) {
+	t.Helper()
+	waitingSQL := `SELECT count(*) FROM days WHERE punches = 2 AND strpos(document, 'unapproved_seconds') > 0 AND work_date < '` + s.date(0) + `'`
+	var with, without int
+	ctx := t.Context()
+	err := errors.Join(s.query(ctx, waitingSQL, &with), s.exec(ctx, "DELETE FROM corrections"), s.foldHistory(ctx), s.query(ctx, waitingSQL, &without))
+	if err != nil || with > 0 || without == 0 {
+		t.Errorf("%d days have unapproved time with the approvals and %d without them, %v; want none, and then some", with, without, err)
 	}
 }
 

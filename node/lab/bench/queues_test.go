@@ -59,7 +59,7 @@ func TestDesignsRecordEveryPunch(t *testing.T) {
 	if out, err := build.CombinedOutput(); err != nil {
 		t.Fatalf("building the peers: %v\n%s", err, out)
 	}
-	if err := s.one(t.Context()); err != nil {
+	if err := s.nodes(t.Context(), map[string]int{"us-east": 1}); err != nil {
 		t.Fatal(err)
 	}
 	nodes, _ := s.running()

@@ -1,104 +1,47 @@
 package bench
 
 import (
-	"bytes"
 	"context"
 	"fmt"
 	"io"
 	"net/http"
-	"sync"
 	"time"
-
-	"github.com/HdrHistogram/hdrhistogram-go"
 )
 
-// readJob reads a page of the public API again and again.
+// readJob reads a page of the public API once.
 type readJob struct {
-	URLs    []string `json:"urls"` // which the readers share
-	Token   string   `json:"token"`
-	Readers int      `json:"readers"`
-	// Every is the time from one request of a reader to the next one. Late answers do not move the next request, so a
-	// slow service cannot hide its slowness.
-	Every time.Duration `json:"every"`
-	// Duration is how long requests begin. With 0 each reader reads once.
-	Duration time.Duration `json:"duration"`
-}
-
-type readResult struct {
-	Answers int           `json:"answers"`
-	Lines   int           `json:"lines"` // of all answers
-	Took    time.Duration `json:"took"`
-	Mean    time.Duration `json:"mean"`
-	P50     time.Duration `json:"p50"` // from the time of a request until its whole answer
-	P95     time.Duration `json:"p95"`
-	P99     time.Duration `json:"p99"`
+	URL   string `json:"url"`
+	Token string `json:"token"`
 }
 
 // readTimeout is the longest time of an export.
 const readTimeout = 10 * time.Minute
 
-// runReads runs the job in this process. A refusal ends it.
-func runReads(ctx context.Context, j *readJob) (result readResult, err error) {
-	client := http.Client{Timeout: readTimeout, Transport: &http.Transport{MaxIdleConnsPerHost: j.Readers}}
+// runRead returns the time until the whole response has arrived.
+func runRead(ctx context.Context, j *readJob) (time.Duration, error) {
+	client := &http.Client{Timeout: readTimeout}
 	defer client.CloseIdleConnections()
-	latency := hdrhistogram.New(1, int64(readTimeout/time.Microsecond), 3)
-	var mu sync.Mutex // guards latency, result and err
 	began := time.Now()
-	var readers sync.WaitGroup
-	for i := range j.Readers {
-		readers.Go(func() {
-			due := began.Add(j.Every * time.Duration(i) / time.Duration(j.Readers)) // not all at once
-			for ctx.Err() == nil {
-				time.Sleep(time.Until(due)) // the pause of a person
-				lines, failed := readPage(ctx, &client, j.URLs[i%len(j.URLs)], j.Token)
-				mu.Lock()
-				if failed != nil {
-					err = failed
-				}
-				result.Answers++
-				result.Lines += lines
-				_ = latency.RecordValue(time.Since(due).Microseconds()) // the client's limit is in its range
-				ended := err != nil
-				mu.Unlock()
-				if due = due.Add(j.Every); ended || due.Sub(began) >= j.Duration {
-					return
-				}
-			}
-		})
-	}
-	readers.Wait()
-	result.Took = time.Since(began)
-	result.Mean = time.Duration(latency.Mean()) * time.Microsecond
-	result.P50 = time.Duration(latency.ValueAtQuantile(50)) * time.Microsecond
-	result.P95 = time.Duration(latency.ValueAtQuantile(95)) * time.Microsecond
-	result.P99 = time.Duration(latency.ValueAtQuantile(99)) * time.Microsecond
-	return result, err
+	err := readPage(ctx, client, j.URL, j.Token)
+	return time.Since(began), err
 }
 
-// readPage reads a whole answer and counts its lines.
-func readPage(ctx context.Context, client *http.Client, url, token string) (lines int, err error) {
+// readPage reads a whole response, and discards it.
+func readPage(ctx context.Context, client *http.Client, url, token string) error {
 	r, err := http.NewRequestWithContext(ctx, http.MethodGet, url, nil)
 	if err != nil {
-		return 0, err
+		return err
 	}
 	r.Header.Set("Authorization", "Bearer "+token)
 	res, err := client.Do(r)
 	if err != nil {
-		return 0, err
+		return err
 	}
 	defer res.Body.Close() //nolint:errcheck // only read
-	buffer := make([]byte, 64<<10)
-	for {
-		n, err := res.Body.Read(buffer)
-		if res.StatusCode != http.StatusOK {
-			return 0, fmt.Errorf("%s: %s: %s", url, res.Status, buffer[:n])
-		}
-		lines += bytes.Count(buffer[:n], []byte("\n"))
-		if err == io.EOF {
-			return lines, nil
-		}
-		if err != nil {
-			return lines, err
-		}
+	if res.StatusCode != http.StatusOK {
+		problem, _ := io.ReadAll(res.Body) // the status says enough without it
+		return fmt.Errorf("%s: %s: %s", url, res.Status, problem)
 	}
+	_, err = io.Copy(io.Discard, res.Body)
+	return err
 }

@@ -23,7 +23,8 @@ var furtherIntroduction string
 // engineNames are the columns of the report.
 var engineNames = []struct{ id, name string }{{cluster.Postgres, "PostgreSQL"}, {cluster.Cockroach, "CockroachDB"}}
 
-// writeReport writes the report and the further figures from the results of all engines. It returns how many figures miss.
+// writeReport writes the report, the further figures and the sizing from the results of all engines. It returns how many
+// figures miss.
 func (c *Command) writeReport() (missed int, err error) {
 	var all []*results
 	for _, e := range engineNames {
@@ -42,7 +43,7 @@ func (c *Command) writeReport() (missed int, err error) {
 	main.headline()
 	more := &reportWriter{results: all}
 	more.WriteString(furtherIntroduction)
-	err = errors.Join(main.finish(c.Report, headlines), more.finish(filepath.Join(c.Out, "README.md"), further))
+	err = errors.Join(main.finish(c.Report, headlines), more.finish(filepath.Join(c.Out, "README.md"), further), c.writeSizing(all[0]))
 	return main.missed + more.missed, err
 }
 
@@ -98,15 +99,13 @@ func nameOf(engine string) string {
 
 func (w *reportWriter) headline() {
 	w.line("# Benchmarks")
-	for _, r := range w.results {
-		rate, held := r.value("sustained", "sustained.rate")
-		if !held {
-			continue
-		}
-		w.line("\n**One core carries the morning of %s employees**, with the node and %s sharing it:\n"+
-			"%.0f whole visits a second, held for a minute. That is their peak if all clock in within half an hour.",
-			asPeople(rate/peakShare), nameOf(r.Engine), rate)
+	s, measured := sizingOf(w.results[0])
+	if !measured {
+		return
 	}
+	w.line("\n**One core carries the morning of %s employees.** A visit takes %s of CPU time in the node and PostgreSQL together,\n"+
+		"with TLS and a month of history. [The sizing](%s#calculated-sizes) derives the employees from that time.",
+		withCommas(s.employeesPerCore()), asShort(s.node+s.database), capacityPage)
 }
 
 // table leaves out the column of targets if its first row has none, and the column of an engine without any of its parts.

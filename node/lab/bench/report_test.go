@@ -1,6 +1,7 @@
 package bench
 
 import (
+	"errors"
 	"flag"
 	"os"
 	"path/filepath"
@@ -19,10 +20,11 @@ func fixed() []*results {
 		Processor: "Test 1000", Cores: 2, MemoryGB: 16, Kernel: "6.1", Go: "go1.26", Load: "0.10 0.20 0.30", Others: []string{"cc1 40%"},
 	}
 	when := time.Date(2026, 11, 28, 12, 0, 0, 0, time.UTC)
-	sustained := partRun{When: when, Commit: "def5678 with changes", Machine: m}
-	sustained.add("sustained.rate", 700, "")
-	sustained.add("sustained.employees", 700/peakShare, "")
-	sustained.add("sustained.gain", 1.7, "")
+	tls := partRun{When: when, Commit: "def5678 with changes", Machine: m}
+	tls.add("tls.node", 0.0021, "")
+	tls.add("tls.database", 0.0007, "")
+	tls.add("tls.rsa", 0.00105, "")
+	tls.add("tls.bare_ratio", 2.3, "")
 	overload := partRun{When: when, Commit: "abc1234", Machine: m, Failure: "balancer: the node is gone"}
 	overload.add("overload.phone.goodput", 0.9, "")
 	overload.sample("overload.phone.refused", 0, &load.Result{Dropped: 1})
@@ -30,13 +32,14 @@ func fixed() []*results {
 	for _, ratio := range []float64{0.9, 0.7, 0.75} {
 		history.sample("history.ratio", ratio)
 	}
+	history.add("history.node", 0.0009, "")
 	queues := partRun{When: when, Commit: "abc1234", Machine: m}
 	queues.add("queue.committed.nats", 0.8, "")
 	payrun := partRun{When: when, Commit: "abc1234", Machine: m}
 	payrun.add("payrun.report", 2.5, "")
 	return []*results{
 		{Engine: "postgres", Version: "15.18", Parts: map[string]partRun{
-			"sustained": sustained, "overload": overload, "history": history, "queues": queues, "payrun": payrun,
+			"tls": tls, "overload": overload, "history": history, "queues": queues, "payrun": payrun,
 		}},
 		{Engine: "cockroach", Version: "v26.1.0", Parts: map[string]partRun{"queues": queues}},
 	}
@@ -60,7 +63,7 @@ func mustWriteReport(t *testing.T, all []*results) (c Command, missed int) {
 
 func TestReportIsGolden(t *testing.T) {
 	c, missed := mustWriteReport(t, fixed())
-	if missed != 2 { // the gain and the attendance report
+	if missed != 2 { // the ratio with TLS and the attendance report
 		t.Errorf("%d figures miss their target, want 2", missed)
 	}
 	for golden, written := range map[string]string{
@@ -89,7 +92,7 @@ func TestReportIsGolden(t *testing.T) {
 func TestTheReportNamesTheCommitOfEachPart(t *testing.T) {
 	report := &reportWriter{results: fixed()}
 	report.origins(rowsOf(headlines))
-	for _, want := range []string{"`sustained` at def5678 with changes", "`overload` at abc1234"} {
+	for _, want := range []string{"`tls` at def5678 with changes", "`overload` at abc1234"} {
 		if !strings.Contains(report.String(), want) {
 			t.Errorf("the report does not say %q:%s", want, report.String())
 		}
@@ -143,19 +146,27 @@ func TestTheCommittedReportShowsTheCommittedResults(t *testing.T) {
 	root := filepath.Join("..", "..", "..")
 	dir := t.TempDir()
 	c := Command{Out: filepath.Join(dir, "docs", "benchmarks"), Report: filepath.Join(dir, "BENCHMARKS.md")}
-	pages := []string{"BENCHMARKS.md", "docs/benchmarks/README.md"}
+	pages := []string{"BENCHMARKS.md", "docs/benchmarks/README.md", "README.md", capacityPage, forecastFile}
 	if err := os.CopyFS(c.Out, os.DirFS(filepath.Join(root, "docs", "benchmarks"))); err != nil {
 		t.Fatal(err)
 	}
-	if err := os.WriteFile(c.Report, []byte(mustRead(t, root, pages[0])), 0o600); err != nil {
-		t.Fatal(err)
-	}
+	mustCopy(t, root, dir, pages...)
 	if _, err := c.writeReport(); err != nil {
 		t.Fatal(err)
 	}
 	for _, page := range pages {
 		if mustRead(t, dir, page) != mustRead(t, root, page) {
 			t.Errorf("%s is not what its results give: run `go run ./node/cmd/punchclock-lab bench report`", page)
+		}
+	}
+}
+
+func mustCopy(t *testing.T, from, to string, names ...string) {
+	t.Helper()
+	for _, name := range names {
+		file := filepath.Join(to, name)
+		if err := errors.Join(os.MkdirAll(filepath.Dir(file), 0o755), os.WriteFile(file, []byte(mustRead(t, from, name)), 0o600)); err != nil {
+			t.Fatal(err)
 		}
 	}
 }

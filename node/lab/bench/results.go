@@ -1,6 +1,7 @@
 package bench
 
 import (
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -42,7 +43,7 @@ type figure struct {
 	Samples []float64 `json:"samples,omitempty"`
 	// Text has the absolute figures behind a ratio, and what else a reader must know.
 	Text string `json:"text,omitempty"`
-	// Void says why the figure is not that of the load: the generator could not keep up.
+	// Void says why the figure is not that of the planned measurement, for example because the generator could not keep up.
 	Void string `json:"void,omitempty"`
 }
 
@@ -65,14 +66,6 @@ func (r *partRun) sample(key string, value float64, from ...*load.Result) {
 	for _, result := range from {
 		r.void(key, result)
 	}
-}
-
-// addRatio adds the ratios of two sides, round by round.
-func (r *partRun) addRatio(key string, a, b []float64, text string) {
-	for i := range a {
-		r.sample(key, a[i]/b[i])
-	}
-	r.figure(key).Text = text
 }
 
 func (r *partRun) figure(key string) *figure {
@@ -98,6 +91,13 @@ func (r *partRun) void(key string, result *load.Result) {
 				r.Figures[i].Void = err.Error()
 			}
 		}
+	}
+}
+
+// voidFrom marks the figures from an index on. A figure that is void already keeps its reason.
+func (r *partRun) voidFrom(first int, reason string) {
+	for i := first; i < len(r.Figures); i++ {
+		r.Figures[i].Void = cmp.Or(r.Figures[i].Void, reason)
 	}
 }
 

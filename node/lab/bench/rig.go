@@ -57,19 +57,20 @@ func (s *session) openRigs(ctx context.Context, client string, binaries ...strin
 
 // job returns a load in which each caller presses once.
 func (r *rig) job(rate float64, length time.Duration) *openJob {
-	j := r.open(rate, length, load.Stress{})
-	j.Load.Seed += uint64(r.pressed)
-	j.Stress.Client = r.client
-	j.Stress.Origin = r.node().PublicURL
-	j.Stress.Presses = 1
 	url, authority := r.url()
-	j.Authority = authority
-	j.Entries = []cluster.Entry{{Region: regions[0], Endpoints: []string{url}}}
-	j.Companies = r.staff
-	j.Bounds = r.bounds()
-	j.First = r.pressed
-	j.Processes = load.Processes{Nodes: []int{r.node().PID()}, Database: r.databasePIDs()}
-	return j
+	return &openJob{
+		Load: load.Load{
+			Rate: rate, Duration: length, Steady: true, Seed: 1 + uint64(r.pressed), MaxInFlight: r.cmd.inFlight,
+			TotalTimeout: 45 * time.Second,
+		},
+		Stress:    load.Stress{Client: r.client, Origin: r.node().PublicURL, Impatience: impatience, Presses: 1},
+		Authority: authority,
+		Entries:   []cluster.Entry{{Region: regions[0], Endpoints: []string{url}}},
+		Companies: r.staff,
+		Bounds:    r.bounds(),
+		First:     r.pressed,
+		Processes: load.Processes{Nodes: []int{r.node().PID()}, Database: r.databasePIDs()},
+	}
 }
 
 // limit holds the node, or the slow database, to its share of a core until lift is called.
@@ -161,8 +162,11 @@ func (r *rig) warm(ctx context.Context) (float64, error) {
 	return 0.8 * estimate, r.exec(ctx, "ANALYZE punches")
 }
 
-// contender warms the rig up, and returns its search for the capacity.
-func (r *rig) contender(ctx context.Context) *contender {
+// searchHolds is the time of a search, in multiples of --hold.
+const searchHolds = 3
+
+// searchCapacity warms the rig up, and returns its search for the capacity once that has ended.
+func (r *rig) searchCapacity(ctx context.Context) *contender {
 	c := &contender{name: r.name()}
 	c.try = func(ctx context.Context, rate float64, length time.Duration) (trial, error) {
 		j := r.job(rate, length)
@@ -170,17 +174,8 @@ func (r *rig) contender(ctx context.Context) *contender {
 		return r.try(ctx, r.offerOf("presses", j, new(load.Result)))
 	}
 	c.begin(r.warm(ctx))
+	c.run(ctx, r.cmd.Hold, searchHolds*r.cmd.Hold)
 	return c
-}
-
-// searchCapacities returns the searches of the rigs, once they have ended.
-func (s *session) searchCapacities(ctx context.Context, rigs ...*rig) []*contender {
-	var contenders []*contender
-	for _, r := range rigs {
-		contenders = append(contenders, r.contender(ctx))
-	}
-	s.search(ctx, 3, contenders...)
-	return contenders
 }
 
 // capacity warms the rig up and returns --capacity. Without that flag, it searches.
@@ -189,6 +184,6 @@ func (r *rig) capacity(ctx context.Context) (float64, error) {
 		_, err := r.warm(ctx)
 		return r.cmd.Capacity, err
 	}
-	c := r.searchCapacities(ctx, r)[0]
+	c := r.searchCapacity(ctx)
 	return c.best.rate, c.outcome()
 }

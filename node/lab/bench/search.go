@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"math"
-	"slices"
 	"time"
 )
 
@@ -106,7 +105,7 @@ func (s *search) within(ratio float64) bool {
 
 func (s *search) done() bool { return s.confirming && (s.within(resolution) || s.tried == mostTrials) }
 
-// contender is one executable in a search.
+// contender is the executable whose highest rate a search looks for.
 type contender struct {
 	search
 	name string
@@ -127,37 +126,19 @@ func (c *contender) begin(rate float64, err error) {
 	}
 }
 
-// searchInTurns lets the contenders try their rates alternately, so that a drift of the machine's speed affects them alike,
-// and each recovers from a failure while another runs. Together they have the given time. It ends early if all searches
-// reach their resolution.
-func searchInTurns(ctx context.Context, hold, allowed time.Duration, contenders ...*contender) {
+// run tries rates until the search reaches its resolution or the allowed time is over.
+func (c *contender) run(ctx context.Context, hold, allowed time.Duration) {
 	deadline := time.Now().Add(allowed)
-	for ctx.Err() == nil {
-		// Time is granted for a whole round, because otherwise the first contender would get more turns than the last.
-		round := slices.DeleteFunc(slices.Clone(contenders), func(c *contender) bool { return c.done() || c.errors == mostErrors })
+	for ctx.Err() == nil && !c.done() && c.errors < mostErrors {
 		left := time.Until(deadline)
-		if left < time.Duration(len(round))*hold-hold/2 {
-			round = slices.DeleteFunc(round, func(c *contender) bool { return c.best.rate > 0 || c.retreats == overtime })
-		}
-		if len(round) == 0 {
+		if left < hold/2 && (c.best.rate > 0 || c.retreats == overtime) {
 			return
 		}
-		for _, c := range round {
-			if left < 0 {
-				c.retreat()
-			}
-			c.takeTurn(ctx, hold)
+		if left < 0 {
+			c.retreat()
 		}
+		c.takeTurn(ctx, hold)
 	}
-}
-
-// search gives the contenders so many times --hold each. If earlier searches have taken more than their time, it makes up for
-// that with up to a quarter of its own, so that a run keeps its length.
-func (s *session) search(ctx context.Context, holds float64, contenders ...*contender) {
-	planned := s.cmd.holds(holds * float64(len(contenders)))
-	began := time.Now()
-	searchInTurns(ctx, s.cmd.Hold, planned-min(max(0, s.overrun), planned/4), contenders...)
-	s.overrun += time.Since(began) - planned
 }
 
 func (c *contender) takeTurn(ctx context.Context, hold time.Duration) {
@@ -205,9 +186,7 @@ func (r *partRun) atHeldRate(c *contender, measure func(rate float64) error) err
 	}
 	first := len(r.Figures)
 	err := measure(c.next)
-	for i := first; i < len(r.Figures); i++ {
-		r.Figures[i].Void = fmt.Sprintf("no load was held, so %.0f/s stands for it", c.next)
-	}
+	r.voidFrom(first, fmt.Sprintf("no load was held, so %.0f/s stands for it", c.next))
 	return errors.Join(c.outcome(), err)
 }
 
@@ -225,13 +204,4 @@ func (r *partRun) addHeld(key string, c *contender) {
 	}
 	r.add(key, c.best.rate, "%s; %s", &c.best, above)
 	r.figure(key).Void = c.best.void
-}
-
-// addGain adds the ratio of two held rates, if there are two.
-func (r *partRun) addGain(key string, current, previous *contender) {
-	if current.best.rate == 0 || previous.best.rate == 0 {
-		return
-	}
-	r.add(key, current.best.rate/previous.best.rate, "%.0f/s against %.0f/s", current.best.rate, previous.best.rate)
-	r.figure(key).Void = current.best.void + previous.best.void
 }

@@ -36,7 +36,7 @@ func TestTheSearchFindsTheHighestLoadFromEitherSide(t *testing.T) {
 		for _, probeLimit := range []float64{750, 1000, 1100, 1500} {
 			synctest.Test(t, func(t *testing.T) {
 				c := simulated(start, probeLimit, 1000)
-				searchInTurns(t.Context(), time.Minute, time.Hour, c)
+				c.run(t.Context(), time.Minute, time.Hour)
 				if c.best.rate > 1000 || c.best.rate < 1000/resolution || c.best.lasted != time.Minute {
 					t.Errorf("from %g with probes up to %g, the search ends at %s; want a minute within 7%% below 1000/s", start, probeLimit, &c.best)
 				}
@@ -49,15 +49,12 @@ func TestTheTimeOfTheShortestSearchGivesAUsefulResult(t *testing.T) {
 	for _, start := range []float64{700, 850, 1000, 1200} {
 		for _, probeLimit := range []float64{1000, 1100, 1300} {
 			synctest.Test(t, func(t *testing.T) {
-				const allowed = 6 * time.Minute
-				pair := []*contender{simulated(start, probeLimit, 1000), simulated(start*1.1, probeLimit, 1000)}
+				const allowed = searchHolds * time.Minute
+				c := simulated(start, probeLimit, 1000)
 				began := time.Now()
-				searchInTurns(t.Context(), time.Minute, allowed, pair...)
-				took := time.Since(began)
-				for _, c := range pair {
-					if c.best.rate < 870 || took > allowed+overtime*time.Minute {
-						t.Errorf("from %g with probes up to %g: %s after %s; want at least 870/s in about %s", start, probeLimit, &c.best, took, allowed)
-					}
+				c.run(t.Context(), time.Minute, allowed)
+				if took := time.Since(began); c.best.rate < 870 || took > allowed+overtime*time.Minute {
+					t.Errorf("from %g with probes up to %g: %s after %s; want at least 870/s in about %s", start, probeLimit, &c.best, took, allowed)
 				}
 			})
 		}
@@ -73,7 +70,7 @@ func TestANodeThatHoldsNothingEndsInTimeAndSaysSo(t *testing.T) {
 			return trial{rate: rate, lasted: length, answers: answers{failure: "the days fell behind"}}, nil
 		}
 		began := time.Now()
-		searchInTurns(t.Context(), time.Minute, allowed, c)
+		c.run(t.Context(), time.Minute, allowed)
 		if took := time.Since(began); took > allowed+(overtime+1)*time.Minute {
 			t.Errorf("the search took %s of %s", took, allowed)
 		}
@@ -92,20 +89,17 @@ func TestANodeThatHoldsNothingEndsInTimeAndSaysSo(t *testing.T) {
 	})
 }
 
-func TestABrokenContenderDoesNotCostTheOtherItsResult(t *testing.T) {
+func TestASearchOfABrokenNodeEndsWithItsError(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		gone := errors.New("the node is gone")
 		broken := &contender{name: "broken", search: search{next: 1000}}
 		broken.try = func(context.Context, float64, time.Duration) (trial, error) { return trial{}, gone }
-		sound := simulated(900, 1000, 1000)
-		searchInTurns(t.Context(), time.Minute, 9*time.Minute, broken, sound)
+		broken.run(t.Context(), time.Minute, 9*time.Minute)
 
 		var run partRun
-		run.addHeld("sound", sound)
 		run.addHeld("broken", broken)
-		run.addGain("gain", sound, broken)
-		if len(run.Figures) != 1 || sound.outcome() != nil || !errors.Is(broken.outcome(), gone) {
-			t.Errorf("got %+v with %v and %v; want only the sound one's figure, and the other's error", run.Figures, sound.outcome(), broken.outcome())
+		if len(run.Figures) != 0 || !errors.Is(broken.outcome(), gone) {
+			t.Errorf("got %+v with %v; want no figure, and the node's error", run.Figures, broken.outcome())
 		}
 	})
 }
@@ -124,7 +118,7 @@ func TestAProbeThatNeedsMoreCPUThanItHasFails(t *testing.T) {
 func TestASearchWithoutTimeStillEndsWithAResult(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		c := simulated(1800, 2000, 1000)
-		searchInTurns(t.Context(), time.Minute, time.Second, c)
+		c.run(t.Context(), time.Minute, time.Second)
 		if c.best.rate == 0 {
 			t.Errorf("after a probe at 1800/s, nothing was held with a limit of 1000/s: %v", c.outcome())
 		}

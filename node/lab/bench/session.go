@@ -36,12 +36,10 @@ type session struct {
 	began   time.Time
 	say     cluster.Say
 
-	overrun     time.Duration // by which the searches so far have exceeded their time
-	turn        int           // of nextCompany
-	receiptOnly bool          // of the part that runs
+	turn        int  // of nextCompany
+	receiptOnly bool // of the part that runs
 
 	sites []*site
-	kept  []*site // those of the million, which the next part may take over
 }
 
 func (c *Command) newSession(engine string, progress io.Writer) (s *session, err error) {
@@ -78,10 +76,9 @@ func (s *session) startCluster(ctx context.Context) (err error) {
 	}
 	if s.engine == cluster.Cockroach {
 		// It would count the rows all the time, because tables that began empty double in seconds. Its own metrics over time
-		// cost little on three machines, and much on a share of one core. A server that the part "memory" freezes during a
-		// write would take that for a stalled disk, and exit.
+		// cost little on three machines, and much on a share of one core.
 		for _, setting := range []string{
-			"sql.stats.automatic_collection", "timeseries.storage", "kv.timeseries_maintenance_queue", "storage.max_sync_duration.fatal",
+			"sql.stats.automatic_collection", "timeseries.storage", "kv.timeseries_maintenance_queue",
 		} {
 			err = errors.Join(err, s.exec(ctx, "SET CLUSTER SETTING "+setting+".enabled = false"))
 		}
@@ -110,19 +107,9 @@ func (s *session) nodes(ctx context.Context, counts map[string]int) error {
 	return s.groups(ctx, groups)
 }
 
-// six is two nodes in each region.
-func (s *session) six(ctx context.Context) error {
-	return s.nodes(ctx, map[string]int{"us-east": 2, "eu-west": 2, "ap-south": 2})
-}
-
 // pair is one node in each of two regions.
 func (s *session) pair(ctx context.Context) error {
 	return s.nodes(ctx, map[string]int{"us-east": 1, "eu-west": 1})
-}
-
-// one is a single node, which writes the punches of all homes itself.
-func (s *session) one(ctx context.Context) error {
-	return s.nodes(ctx, map[string]int{"us-east": 1})
 }
 
 func (s *session) groups(ctx context.Context, groups map[string]cluster.NodeGroup) error {
@@ -188,16 +175,6 @@ func (s *session) running(in ...string) (urls []string, pids []int) {
 	return urls, pids
 }
 
-// entries returns the running nodes region by region.
-func (s *session) entries() (list []cluster.Entry) {
-	for _, region := range regions {
-		if urls, _ := s.running(region); len(urls) > 0 {
-			list = append(list, cluster.Entry{Region: region, Endpoints: urls})
-		}
-	}
-	return list
-}
-
 // companies returns the companies of the given homes, or all of them.
 func (s *session) companies(homes ...string) []cluster.Company {
 	if len(homes) == 0 {
@@ -220,55 +197,9 @@ func (s *session) pinServers(cores ...int) error {
 	return servers.Pin(cores...)
 }
 
-// subject is one of the servers that are compared.
-type subject struct {
-	name string
-	job  closedJob
-	pids []int // whose CPU counts
-
-	rates, cpu []float64 // punches per second, and seconds per punch, by round
-	last       closedResult
-}
-
-// compare lets the subjects take turns, so that a change of the machine meets all of them.
-func (s *session) compare(ctx context.Context, rounds int, subjects ...*subject) error {
-	for round := range rounds {
-		for _, one := range subjects {
-			if err := s.round(ctx, one); err != nil {
-				return fmt.Errorf("%s, round %d: %w", one.name, round+1, err)
-			}
-		}
-	}
-	return nil
-}
-
-func (s *session) round(ctx context.Context, one *subject) error {
-	before, err := cpuOf(one.pids...)
-	if err != nil {
-		return err
-	}
-	result, err := s.generate(ctx, &job{Closed: &one.job})
-	if err != nil {
-		return err
-	}
-	after, err := cpuOf(one.pids...)
-	if err != nil {
-		return err
-	}
-	one.last = result.Closed
-	if one.last.Acknowledged == 0 {
-		return fmt.Errorf("no punch was acknowledged: %s", one.last.LastRefusal)
-	}
-	one.rates = append(one.rates, one.last.Rate())
-	one.cpu = append(one.cpu, (after-before)/float64(one.last.Acknowledged))
-	s.say("%-24s %8.0f punches/s, %6.0f µs of CPU each, p99 %s, %d refused", one.name, one.last.Rate(),
-		1e6*one.cpu[len(one.cpu)-1], one.last.P99.Round(time.Millisecond), one.last.Refused)
-	return nil
-}
-
 // closed returns the job of a closed loop of single punches.
 func (s *session) closed(targets []string, companies []cluster.Company) closedJob {
-	return closedJob{Targets: targets, Companies: companies, Connections: patient, Batch: 1, Duration: s.cmd.Round}
+	return closedJob{Targets: targets, Companies: companies, Connections: patient, Duration: s.cmd.Round}
 }
 
 // peer is a running design of the peers' command.
@@ -288,6 +219,8 @@ type peerConfig struct {
 	Redis       string `json:"redis,omitempty"`
 	Dir         string `json:"dir,omitempty"`
 	SyncAlways  bool   `json:"sync_always,omitempty"`
+	CertFile    string `json:"cert_file,omitempty"`
+	KeyFile     string `json:"key_file,omitempty"`
 }
 
 const (

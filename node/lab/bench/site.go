@@ -5,7 +5,6 @@ import (
 	"errors"
 	"io"
 	"path/filepath"
-	"slices"
 	"time"
 
 	"golang.org/x/sync/errgroup"
@@ -19,11 +18,12 @@ import (
 type site struct {
 	*session
 	population
-	phones bool // the node terminates TLS
-	built  time.Time
-	mail   *mailsink.Sink
-	visits int       // made so far
-	calmAt time.Time // when the node will have recovered from its latest overload
+	cached
+	phones    bool // the node terminates TLS
+	refolding bool // the days are those of the last release
+	mail      *mailsink.Sink
+	visits    int       // made so far
+	calmAt    time.Time // when the node will have recovered from its latest overload
 }
 
 var siteSettings = []string{
@@ -46,46 +46,15 @@ func (s *session) siteWith(binary string, p population) *site {
 func (s *session) siteOf(binary string, p population) *site {
 	cmd := *s.cmd
 	cmd.Binary = binary
-	return &site{session: &session{cmd: &cmd, engine: s.engine, say: s.say}, population: p, built: time.Now()}
+	return &site{session: &session{cmd: &cmd, engine: s.engine, say: s.say}, population: p, cached: cached{built: time.Now()}}
 }
 
-// millions returns a site of the million for each executable, which consecutive parts share. The list must begin with
-// --binary. Sites that an earlier part has left beyond it are stopped, because they would take CPU time.
-func (s *session) millions(ctx context.Context, binaries ...string) ([]*site, error) {
-	sites := make([]*site, len(binaries))
-	reused := copy(sites, s.kept)
-	for _, t := range s.kept[reused:] {
-		if err := t.close(ctx); err != nil {
-			return nil, err
-		}
-	}
-	for i := reused; i < len(sites); i++ {
-		sites[i] = s.siteWith(binaries[i], million)
-	}
-	s.kept = sites
-	return sites, s.openSites(ctx, sites[reused:]...)
-}
-
-// theMillion returns the million's site of --binary.
-func (s *session) theMillion(ctx context.Context) (*site, error) {
-	sites, err := s.millions(ctx, s.cmd.Binary)
-	if err != nil {
-		return nil, err
-	}
-	return sites[0], sites[0].settle(ctx)
-}
-
-// closeSites stops all sites, except the million's if they are to be kept.
-func (s *session) closeSites(ctx context.Context, keepMillion bool) (err error) {
-	if !keepMillion {
-		s.kept = nil
-	}
+// closeSites stops all sites.
+func (s *session) closeSites(ctx context.Context) (err error) {
 	for _, t := range s.sites {
-		if !slices.Contains(s.kept, t) {
-			err = errors.Join(err, t.close(ctx))
-		}
+		err = errors.Join(err, t.close(ctx))
 	}
-	s.sites = slices.Clone(s.kept)
+	s.sites = nil
 	return err
 }
 
@@ -106,10 +75,11 @@ func (t *site) node() *cluster.Node { return t.env.Nodes()[0] }
 
 func (s *session) certificates() certs.Dir { return certs.Dir(filepath.Join(s.env.Dir(), "certs")) }
 
-// openSites returns when each site has a copy of its population and an idle node, and all run on the servers' core.
+// openSites returns when each site has an idle node and a copy of its population that the same executable has folded,
+// and all run on the servers' core.
 func (s *session) openSites(ctx context.Context, sites ...*site) (err error) {
 	for _, t := range sites {
-		if t.built, err = s.ensureCached(ctx, t.population); err != nil {
+		if t.cached, err = s.ensureCached(ctx, t.cmd.Binary, t.population); err != nil {
 			return err
 		}
 	}
@@ -164,7 +134,7 @@ func (t *site) startNode(ctx context.Context) (err error) {
 	}
 	settings := map[string]string{"mail-server": t.mail.Addr(), "mail-tls": "none", "mail-from": "clock@example.com"}
 	settings["mail-interval"] = "30s" // so that every trial includes searches for due mail
-	if t.cmd.Scale < 1 {
+	if t.cmd.Scale < 1 || t.approvals {
 		settings["employee-burst"] = "0" // in a small population, the same employees come again and again
 	}
 	if t.phones {

@@ -100,18 +100,23 @@ func (t *site) awaitNone(ctx context.Context, rows string) error {
 	return nil
 }
 
-// settle waits until neither the sweep nor the queue has work. It asks only once a second, because a scrape costs the node CPU.
+// settle waits until neither the sweep, a refold nor the queue has work. It asks only once a second, because a scrape costs
+// the node CPU.
 func (t *site) settle(ctx context.Context) error {
 	for i := 1; ; i++ {
 		waiting := 0.0
 		if err := t.scrape(ctx, "punchclock_sweep_waiting", func(m *dto.Metric) { waiting += m.GetGauge().GetValue() }); err != nil {
 			return err
 		}
-		if waiting == 0 {
+		dates, err := t.datesToRefold(ctx)
+		if err != nil {
+			return err
+		}
+		if waiting == 0 && dates == 0 {
 			return t.folded(ctx)
 		}
 		if i%15 == 0 {
-			t.say("%.0f companies wait for the sweep", waiting)
+			t.say("%.0f companies wait for the sweep, and %.0f dates for a refold", waiting, dates)
 		}
 		routine.Sleep(ctx, time.Second)
 	}

@@ -25,6 +25,17 @@ func (u usage) per(n int) usage {
 	return usage{u.node * each, u.database * each, u.statements * each}
 }
 
+func (u usage) minus(other usage) usage {
+	return usage{u.node - other.node, u.database - other.database, u.statements - other.statements}
+}
+
+// spent returns the CPU time that the site's database and the process in front of it have used so far.
+func (t *site) spent(server int) (usage, error) {
+	node, nodeErr := cpuOf(server)
+	database, databaseErr := cpuOf(t.databasePIDs()...)
+	return usage{node: node, database: database}, errors.Join(nodeErr, databaseErr)
+}
+
 const statementsSQL = `SELECT coalesce(sum(calls), 0)::float8, coalesce(string_agg(format('%8s calls %8s ms %9s rows %9s blocks  %s', calls,
 	round(total_exec_time), rows, shared_blks_hit + shared_blks_read, regexp_replace(query, '\s+', ' ', 'g')), E'\n' ORDER BY total_exec_time DESC), '')
 	FROM pg_stat_statements WHERE userid = '` + nodeRole + `'::regrole`
@@ -33,13 +44,6 @@ const statementsSQL = `SELECT coalesce(sum(calls), 0)::float8, coalesce(string_a
 // length and a heap profile, under the name.
 func (t *site) observe(ctx context.Context, name string, length time.Duration, do func() error) (u usage, err error) {
 	err = t.exec(ctx, "SELECT pg_stat_statements_reset()")
-	count := func(sign float64) {
-		node, nodeErr := cpuOf(t.node().PID())
-		database, databaseErr := cpuOf(t.databasePIDs()...)
-		u.node += sign * node
-		u.database += sign * database
-		err = errors.Join(err, nodeErr, databaseErr)
-	}
 	var profiling errgroup.Group
 	file := filepath.Join(t.cmd.Out, "profiles", name)
 	if t.cmd.Profile {
@@ -48,9 +52,11 @@ func (t *site) observe(ctx context.Context, name string, length time.Duration, d
 			return t.fetch(ctx, fmt.Sprintf("%s/debug/pprof/profile?seconds=%.0f", t.node().OpsURL, min(length.Seconds(), 20)), file+".pprof")
 		})
 	}
-	count(-1)
-	err = errors.Join(err, do())
-	count(1)
+	before, beforeErr := t.spent(t.node().PID())
+	doErr := do()
+	after, afterErr := t.spent(t.node().PID())
+	u = after.minus(before)
+	err = errors.Join(err, beforeErr, doErr, afterErr)
 	var top string
 	err = errors.Join(err, t.query(ctx, statementsSQL, &u.statements, &top))
 	if t.cmd.Profile {

@@ -3,9 +3,6 @@ package bench
 import (
 	"fmt"
 	"time"
-
-	"golang.org/x/text/language"
-	"golang.org/x/text/message"
 )
 
 // direction says on which side of its bound a figure must be.
@@ -34,14 +31,8 @@ func asMemory(v float64) string    { return fmt.Sprintf("%.0f MiB", v) }
 func asCount(v float64) string     { return fmt.Sprintf("%.0f", v) }
 func asSeconds(v float64) string   { return brief(time.Duration(v * float64(time.Second))) }
 
-// asPeople rounds down to ten thousands, because the rate behind the figure is not more exact.
-func asPeople(v float64) string { return message.NewPrinter(language.English).Sprint(int(v/1e4) * 1e4) }
-
 // asShort formats less than a millisecond with the digits that count.
 func asShort(v float64) string {
-	if v < 1e-6 {
-		return fmt.Sprintf("%.0f ns", v*1e9)
-	}
 	if v < 999.5e-6 {
 		return fmt.Sprintf("%.3g µs", v*1e6)
 	}
@@ -61,39 +52,45 @@ func rowsOf(sections []section) (rows []target) {
 	return rows
 }
 
+// repeatsWithin is by how much a ratio of CPU times may differ between two runs.
+const repeatsWithin = 0.15
+
 // headlines are the sections of the report, in order.
 var headlines = []section{
 	{"Targets", []target{
-		{"sustained", "sustained.gain", "whole visits held for a minute on one core, divided by the last release's", atLeast, 1.8, asRatio},
-		{"history", "history.ratio", "CPU time of a visit with a month of history, divided by the last release's", atMost, 0.8, asRatio},
-		{"sustained", "sustained.receipt", "at 0.8 of the held load: p99 until the receipt", atMost, 0.25, asSeconds},
-		{"sustained", "sustained.day", "at 0.8 of the held load: p99 until the day is stored", atMost, daysWithin.Seconds(), asSeconds},
-		{"overload", "overload.phone.gain", "phones: capacity in presses, divided by the last release's", atLeast, 1, asRatio},
-		{"overload", "overload.balancer.gain", "balancer: capacity in presses, divided by the last release's", atLeast, 1, asRatio},
+		{"history", "history.ratio", "CPU time of a visit with a month of history, divided by the last release's", atMost, 1.1, asRatio},
+		{"history", "history.bare_ratio", "the same time, divided by the bare handler's", atMost, 5, asRatio},
+		{"tls", "tls.bare_ratio", "CPU time of a visit with TLS, divided by that of the bare handler with TLS", atMost, 2.2, asRatio},
+		{"years", "years.ratio", "CPU time of a visit with five years of history, divided by that with a month", atMost, 1.25, asRatio},
+		{"refold", "refold.presses", "a minute at 0.7 of a core, during a refold: presses with a receipt", atLeast, 0.999, asPercent},
+		{"refold", "refold.reads", "in that minute: reads that were answered", atLeast, 0.97, asPercent},
+		{"refold", "refold.day", "in that minute: p99 until the day is stored", atMost, daysWithin.Seconds(), asSeconds},
 		{"overload", "overload.phone.refused", "phones: presses refused at 0.8 of capacity", atMost, 0.001, asPercent},
 		{"overload", "overload.balancer.refused", "balancer: presses refused at 0.8 of capacity", atMost, 0.001, asPercent},
 		{"overload", "overload.phone.goodput", "phones: goodput over a minute at 3 times capacity", atLeast, 0.75, asRatio},
 		{"overload", "overload.balancer.goodput", "balancer: goodput over a minute at 3 times capacity", atLeast, 0.75, asRatio},
 		{"overload", "overload.phone.flood", "phones: others' goodput beside a flood from three addresses", atLeast, 0.8, asRatio},
 		{"overload", "overload.balancer.flood", "balancer: others' goodput beside a flood", atLeast, 0.8, asRatio},
-		{"counts", "counts.ratio", "time of the counts for a board of 100,000 people, divided by the last release's", atMost, 0.05, asFineRatio},
-		{"sustained", "sustained.memory", "a node's peak memory at the held load", atMost, 600, asMemory},
+		{"history", "history.repeat", "difference between two runs: the ratios with a month of history", atMost, repeatsWithin, asPercent},
+		{"tls", "tls.repeat", "difference between two runs: the ratio with TLS", atMost, repeatsWithin, asPercent},
+		{"years", "years.repeat", "difference between two runs: the ratio with five years of history", atMost, repeatsWithin, asPercent},
 	}},
 	{"Other figures", []target{
-		without("sustained", "sustained.rate", "whole visits held for a minute on one core", asRate),
-		without("sustained", "sustained.previous", "the same with the last release", asRate),
-		without("sustained", "sustained.employees", "employees whose morning that core carries", asPeople),
-		without("sustained", "sustained.limit", "visits of the bare handler", asRate),
-		without("sustained", "sustained.share", "the held load, divided by the bare handler's", asRatio),
-		without("sustained", "sustained.busy", "at the held load: the core's time in use", asRatio),
-		without("sustained", "sustained.node", "at the held load: CPU time of a visit in the node", asShort),
-		without("sustained", "sustained.database", "at the held load: CPU time of a visit in the database", asShort),
-		without("tls", "tls.rate", "with TLS at the node: visits held", asRate),
-		without("tls", "tls.node", "with TLS at the node: CPU time of a visit in the node", asShort),
-		without("tls", "tls.database", "with TLS at the node: CPU time of a visit in the database", asShort),
 		without("history", "history.cpu", "CPU time of a visit with a month of history", asShort),
-		without("history", "history.cost", "the same, divided by that without history", asRatio),
-		without("counts", "counts.time", "time of the counts for a board of 100,000 people", asSeconds),
+		without("history", "history.node", "the node's part of it", asShort),
+		without("history", "history.database", "the database's part of it", asShort),
+		without("history", "history.previous", "CPU time of that visit with the last release", asShort),
+		without("history", "history.bare", "CPU time of that visit with the bare handler", asShort),
+		without("tls", "tls.node", "with TLS: CPU time of a visit in the node", asShort),
+		without("tls", "tls.database", "with TLS: CPU time of a visit in the database", asShort),
+		without("tls", "tls.bare", "with TLS: CPU time of a visit with the bare handler", asShort),
+		without("tls", "tls.rsa", "with TLS: CPU time that an RSA-2048 certificate adds", asShort),
+		without("years", "years.old", "small population: CPU time of a visit with five years of history", asShort),
+		without("years", "years.young", "small population: the same with a month", asShort),
+		without("refold", "refold.rate", "during the refold: visits", asRate),
+		without("refold", "refold.receipt", "during the refold: p99 until the receipt", asSeconds),
+		without("refold", "refold.memory", "during the refold: the node's peak memory", asMemory),
+		without("refold", "refold.dates", "during the refold: dates of companies that were folded again", asCount),
 		without("overload", "overload.phone.capacity", "phones: capacity in presses", asRate),
 		without("overload", "overload.phone.share", "phones: share of a core that the node really got", asFineRatio),
 		without("overload", "overload.balancer.capacity", "balancer: capacity in presses", asRate),

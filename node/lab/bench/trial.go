@@ -36,6 +36,7 @@ type offer struct {
 // answers is what the generator saw of a load.
 type answers struct {
 	sent, receipts int
+	reads          int           // of visits, that were answered
 	p99            time.Duration // from the press to the receipt
 	failure        string        // why the load was not held
 	void           string        // why the generator's load was not the planned one
@@ -50,6 +51,8 @@ type trial struct {
 	busy   float64 // the CPU time, as a fraction of what was available while the load lasted
 	lag    float64 // seconds from a receipt until its day was stored, p99
 	memory float64 // the node's peak during the load, in MiB
+
+	datesToRefold float64 // when the load ended, if the site is refolding
 }
 
 func (t *trial) held() bool { return t.failure == "" }
@@ -134,6 +137,11 @@ func (t *site) sendAndFold(ctx context.Context, o *offer, result *trial) (err er
 		result.failure = errBacklog.Error()
 	} else if err != nil {
 		return err
+	}
+	if t.refolding {
+		if result.datesToRefold, err = t.datesToRefold(ctx); err != nil {
+			return err
+		}
 	}
 
 	// Days that are not stored in time have failed the load already, so the rest may use the whole core. If even that takes

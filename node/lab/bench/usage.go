@@ -2,6 +2,7 @@ package bench
 
 import (
 	"bytes"
+	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -22,23 +23,23 @@ func cpuOf(pids ...int) (seconds float64, err error) {
 	for _, pid := range pids {
 		for _, one := range append([]int{pid}, children[pid]...) {
 			stat, err := readStat(one)
-			if os.IsNotExist(err) && one != pid {
+			if errors.Is(err, os.ErrNotExist) && one != pid {
 				continue // its parent has its time once it is reaped
 			}
 			if err != nil {
 				return 0, err
 			}
-			seconds += stat.cpu
+			seconds += stat.own + stat.reaped
 		}
 	}
 	return seconds, nil
 }
 
-// stat is a part of /proc/PID/stat.
+// stat describes a process.
 type stat struct {
 	parent int
-	own    float64
-	cpu    float64 // with the children that ended
+	own    float64 // seconds of CPU
+	reaped float64 // seconds of CPU of the children that have ended
 }
 
 func readStat(pid int) (stat, error) {
@@ -47,8 +48,8 @@ func readStat(pid int) (stat, error) {
 	if err != nil {
 		return stat{}, err
 	}
-	// proc(5): the name in parentheses may contain spaces. Behind it ppid is the second field, and utime, stime, cutime
-	// and cstime are the fields 12 to 15.
+	// proc(5): the name in parentheses may contain spaces. Behind it ppid is the second field, and cutime and cstime
+	// are the fields 14 and 15.
 	fields := bytes.Fields(text[bytes.LastIndexByte(text, ')')+1:])
 	if len(fields) < 15 {
 		return stat{}, fmt.Errorf("%s: %q", name, text)
@@ -57,15 +58,15 @@ func readStat(pid int) (stat, error) {
 	if s.parent, err = strconv.Atoi(string(fields[1])); err != nil {
 		return stat{}, fmt.Errorf("%s: %w", name, err)
 	}
-	for i, field := range fields[11:15] {
-		n, err := strconv.ParseFloat(string(field), 64)
+	for _, field := range fields[13:15] {
+		ticks, err := strconv.ParseFloat(string(field), 64)
 		if err != nil {
 			return stat{}, fmt.Errorf("%s: %w", name, err)
 		}
-		s.cpu += n / ticksPerSecond
-		if i < 2 {
-			s.own += n / ticksPerSecond
-		}
+		s.reaped += ticks / ticksPerSecond
+	}
+	if s.own, err = ownCPU(pid); err != nil {
+		return stat{}, err
 	}
 	return s, nil
 }
@@ -90,22 +91,11 @@ func childrenOf() (map[int][]int, error) {
 	return children, nil
 }
 
-// residentOf returns the memory of processes in bytes.
-func residentOf(pids ...int) (int64, error) {
-	var sum int64
-	for _, pid := range pids {
-		text, err := os.ReadFile(fmt.Sprintf("/proc/%d/status", pid))
-		if err != nil {
-			return 0, err
-		}
-		sum += kilobytes(string(text), "VmRSS:")
-	}
-	return sum, nil
-}
-
 func kilobytes(status, name string) int64 {
 	_, rest, _ := strings.Cut(status, name)
 	line, _, _ := strings.Cut(rest, "\n")
 	n, _ := strconv.ParseInt(strings.TrimSpace(strings.TrimSuffix(line, "kB")), 10, 64) // 0 for a process that has ended
 	return n << 10
 }
+
+func mebi(bytes int64) float64 { return float64(bytes) / (1 << 20) }

@@ -34,7 +34,6 @@ type visitJob struct {
 	Length       time.Duration
 	WorkerChecks float64 // the share of visits, from 0 to 1, in which the browser checks its service worker
 	PressOnly    bool    // a visit has neither its read nor that check
-	GiveUp       bool    // no further visit begins after one has failed
 }
 
 // checksWorker spreads the checks evenly over the visits.
@@ -44,6 +43,7 @@ func (j *visitJob) checksWorker(n int) bool {
 
 type visitResult struct {
 	Visits, Receipts int
+	Reads            int           // that were answered
 	P99              time.Duration // from the press to the receipt; a press without one counts as its caller's whole patience
 	Failure          string        // of the first visit whose read or press failed
 	Void             string
@@ -81,7 +81,7 @@ func runVisits(ctx context.Context, j *visitJob) (visitResult, error) {
 	slices.Sort(times)
 	began := time.Now()
 	var underWay sync.WaitGroup
-	for i := 0; i < j.Count && ctx.Err() == nil && !v.gaveUp(); i++ {
+	for i := 0; i < j.Count && ctx.Err() == nil; i++ {
 		due := began.Add(times[i])
 		time.Sleep(time.Until(due))
 		underWay.Go(func() { v.visit(ctx, j.First+i, time.Since(due) > visitSlack) })
@@ -92,12 +92,6 @@ func runVisits(ctx context.Context, j *visitJob) (visitResult, error) {
 		v.result.Void = fmt.Sprintf("the generator began %d of %d visits late", v.late, v.result.Visits)
 	}
 	return v.result, ctx.Err()
-}
-
-func (v *visitors) gaveUp() bool {
-	v.mu.Lock()
-	defer v.mu.Unlock()
-	return v.GiveUp && v.result.Failure != ""
 }
 
 func p99Of(times []time.Duration) time.Duration {
@@ -136,6 +130,9 @@ func (v *visitors) visit(ctx context.Context, n int, late bool) {
 	}
 	if err := cmp.Or(pressErr, readErr); err != nil && v.result.Failure == "" {
 		v.result.Failure = err.Error()
+	}
+	if !v.PressOnly && readErr == nil {
+		v.result.Reads++
 	}
 	if pressErr == nil {
 		v.result.Receipts++
@@ -219,7 +216,7 @@ func runWatch(ctx context.Context, j *watchJob) error {
 				case <-time.After(time.Minute):
 				case <-ctx.Done():
 				}
-				_, _ = readPage(ctx, client, j.URL+todayPath, token) // a busy node may refuse it
+				_ = readPage(ctx, client, j.URL+todayPath, token) // a busy node may refuse it
 			}
 			return nil
 		})

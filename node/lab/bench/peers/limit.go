@@ -79,5 +79,5 @@ func serveLimit(ctx context.Context, cfg *config, out io.Writer) error {
 		}
 		reply(w, http.StatusCreated, receipt)
 	})
-	return serve(ctx, out, routes)
+	return serve(ctx, cfg, out, routes)
 }

@@ -34,6 +34,10 @@ type config struct {
 	Dir   string `json:"dir"`   // where JetStream keeps its files
 	// SyncAlways makes JetStream answer after fsync. Its default is to sync every two minutes.
 	SyncAlways bool `json:"sync_always"`
+
+	// With a certificate and its key, the design speaks TLS and HTTP/2.
+	CertFile string `json:"cert_file"`
+	KeyFile  string `json:"key_file"`
 }
 
 func main() {

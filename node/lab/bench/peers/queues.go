@@ -52,7 +52,7 @@ func serveQueue(ctx context.Context, cfg *config, out io.Writer) error {
 	for range cfg.Connections {
 		workers.Go(func() { work(ctx, cfg, pool, s) })
 	}
-	return serve(ctx, out, handler)
+	return serve(ctx, cfg, out, handler)
 }
 
 // work takes batches and commits them until ctx ends. A worker takes everything that waits, up to a full batch, as a

@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"os"
-	"strconv"
 	"time"
 
 	"github.com/jackc/pgx/v5"
@@ -15,44 +14,14 @@ import (
 	"github.com/prometheus/common/model"
 
 	"github.com/punchclock/punchclock/node/internal/routine"
-	"github.com/punchclock/punchclock/node/lab/cluster"
 )
 
 const (
-	queueName = "punchclock_fold_queue_length"
+	queueName  = "punchclock_fold_queue_length"
+	refoldName = "punchclock_refold_dates"
 	// foldLimit bounds the wait for the days of the last punches. The target is 5 s.
 	foldLimit = 3 * time.Minute
 )
-
-// measureFolding measures what folding costs the punches.
-func measureFolding(ctx context.Context, s *session, run *partRun) error {
-	with := &subject{name: "with folding"}
-	without := &subject{name: "without folding"}
-	for range s.cmd.Rounds {
-		for _, side := range []struct {
-			fold bool
-			*subject
-		}{{false, without}, {true, with}} {
-			if err := s.clear(ctx); err != nil {
-				return err
-			}
-			group := cluster.NodeGroup{Count: 1, Settings: map[string]string{"fold": strconv.FormatBool(side.fold)}}
-			if err := s.groups(ctx, map[string]cluster.NodeGroup{"us-east": group}); err != nil {
-				return err
-			}
-			targets, pids := s.running()
-			side.job = s.closed(targets, s.env.Companies)
-			side.pids = pids
-			if err := s.round(ctx, side.subject); err != nil {
-				return err
-			}
-		}
-	}
-	run.addRatio("folding.cost", with.rates, without.rates, fmt.Sprintf("%.0f punches/s of one node that folds them on the same core, %.0f of one that does not",
-		median(with.rates), median(without.rates)))
-	run.Ran = fmt.Sprintf("%d rounds of %s with %d connections", s.cmd.Rounds, s.cmd.Round, patient)
-	return nil
-}
 
 // clear removes all punches and days without a node. Otherwise a node that folds would also fold what the node before it
 // has left.
@@ -74,6 +43,8 @@ func (s *session) exec(ctx context.Context, sql string, args ...any) error {
 	}
 	return nil
 }
+
+func short(text string) string { return text[:min(len(text), 120)] }
 
 // query reads one row.
 func (s *session) query(ctx context.Context, sql string, into ...any) error {
@@ -106,6 +77,19 @@ func (s *session) folded(ctx context.Context) error {
 func (s *session) foldsWaiting(ctx context.Context) (waiting float64, err error) {
 	err = s.scrape(ctx, queueName, func(m *dto.Metric) { waiting += m.GetGauge().GetValue() })
 	return waiting, err
+}
+
+// datesToRefold returns the number of dates in open periods that the node has yet to fold with its own fold version. It is 0
+// for a release that has no such metric.
+func (s *session) datesToRefold(ctx context.Context) (dates float64, err error) {
+	err = s.scrape(ctx, refoldName, func(m *dto.Metric) {
+		for _, label := range m.GetLabel() {
+			if label.GetName() == "state" && label.GetValue() == "open" {
+				dates += m.GetGauge().GetValue()
+			}
+		}
+	})
+	return dates, err
 }
 
 // scrape calls do for each series of a metric of each node that runs.
