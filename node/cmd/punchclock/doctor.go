@@ -47,6 +47,7 @@ func (c *doctorCommand) Run(ctx context.Context, out io.Writer) error {
 		found = (&database{DB: c.Node.DB, Insecure: c.Node.Insecure}).examineStatements(ctx)
 	default:
 		found = node.Examine(ctx, config.Node(c.Node), node.Deps{Log: slog.New(slog.DiscardHandler), Clock: time.Now})
+		found = append(found, examinePublicKey(&c.Node.Public)...)
 		found = append(found, examineZoneTable(zonetable.HostFolder))
 	}
 	var left error
