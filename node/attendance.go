@@ -23,8 +23,10 @@ func (n *Node) openTimesheet(ctx context.Context) (err error) {
 	cfg := timesheet.DefaultConfig(n.self.Node, n.self.Region)
 	cfg.Linger = tempo.Poll(ctx, cfg.Linger)
 	cfg.PollEvery = tempo.Poll(ctx, cfg.PollEvery)
+	cfg.RollbackWindow = n.cfg.RollbackWindow
 	n.folder, err = timesheet.New(cfg, timesheet.Deps{
 		Store: store.Of(n.db), View: n.placement.Workers, Homes: n.workHomes, Yield: n.gate.Yield, Busy: n.databaseBusy,
+		Mixed: n.besideAnotherRelease,
 		// The node's own level does not count here, because it outlasts an overload by minutes and would keep the boards
 		// behind for as long. Folding gives way to punches by itself.
 		Level: n.levels.Manual,

@@ -147,7 +147,8 @@ func (f *employer) upgrade(open attendance.Date) {
 	if err != nil {
 		f.t.Fatal(err)
 	}
-	f.exec(`UPDATE days SET fold_version = 1, document = regexp_replace(u.document, '"worked_seconds":\d+', '"worked_seconds":7', 'g')
+	// A release that rewrites a day gives it a new sequence number, by which the position of the refold knows it.
+	f.exec(`UPDATE days SET fold_version = 1, seq = days.seq + 1000000, document = regexp_replace(u.document, '"worked_seconds":\d+', '"worked_seconds":7', 'g')
 		FROM unnest($2::int8[], $3::text[]) AS u (seq, document) WHERE company_id = $1 AND days.seq = u.seq`, seqs, documents)
 }
 

@@ -42,8 +42,8 @@ func (n *Node) startSignIn(ctx context.Context) error {
 	return nil
 }
 
-// besideAnotherRelease reports whether gossip knows a node of another release. A stale view can only make a sign-in fail,
-// which the person then repeats.
+// besideAnotherRelease reports whether gossip knows a node of another release. A stale view can make a sign-in fail, which
+// the person then repeats. The refold is safe from it, because it counts days from the last time that this was true.
 func (n *Node) besideAnotherRelease() bool {
 	view := n.cluster.Snapshot()
 	releases := make(map[string]bool)

@@ -29,6 +29,7 @@ type reporter struct {
 	db          *crdb.DB
 	folder      *timesheet.Folder
 	staffed     *staffedRegions
+	refolds     *refoldReport
 	replication func() *adminapi.Replication
 	upkeep      atomic.Pointer[adminapi.Upkeep] // nil on CockroachDB
 	log         *slog.Logger
@@ -48,6 +49,9 @@ func (r *reporter) status(ctx context.Context) adminapi.Status {
 	}
 	if err == nil {
 		err = r.markUnused(ctx, s.Regions)
+	}
+	if err == nil {
+		s.Refold, err = r.refold(ctx)
 	}
 	if err != nil {
 		s.CompaniesUnknown = "the database did not answer"

@@ -357,7 +357,7 @@ func (n *Node) startControls(ctx context.Context) error {
 	n.reporter = reporter{
 		self: n.self, cluster: n.cluster, switches: &n.switches, regions: n.regions, gate: n.gate, dispatch: n.dispatch,
 		gossip: n.gossip, db: n.db, folder: n.folder, staffed: new(staffedRegions), replication: n.replication.Load,
-		log: n.log, clock: n.clock,
+		log: n.log, clock: n.clock, refolds: &refoldReport{window: n.cfg.RollbackWindow, mixed: n.besideAnotherRelease},
 	}
 	n.closer.goUntilClosed(ctx, "regions with nodes", func(ctx context.Context) { n.reporter.staffed.watch(ctx, n.cluster) })
 

@@ -24,11 +24,13 @@ type Status struct {
 	RestoredAt string `json:"restored_at,omitempty"`
 	// Companies are the first companies that an operator has suspended or limited.
 	Companies []Company `json:"companies,omitempty"`
-	// CompaniesUnknown is a fixed message that is set if Companies, RestoredAt or the regions' Unused flags could not be
-	// read from the database. Values that were read before the failure are kept.
+	// CompaniesUnknown is a fixed message that is set if Companies, RestoredAt, Refold or the regions' Unused flags could not
+	// be read from the database. Values that were read before the failure are kept.
 	CompaniesUnknown string `json:"companies_unknown,omitempty"`
 	// FoldFailures are the homes whose days the answering node cannot fold.
 	FoldFailures []FoldFailure `json:"fold_failures,omitempty"`
+	// Refold is nil if no day waits for a new fold version, or if the database did not answer. It is some seconds old.
+	Refold *Refold `json:"refold,omitempty"`
 	// Replication is a few seconds old. It is nil on CockroachDB, and while the database does not answer.
 	Replication *Replication `json:"replication,omitempty"`
 	// Upkeep is nil on CockroachDB.
@@ -122,6 +124,9 @@ func (s *Status) WriteTable(out io.Writer) error {
 		line("replication", s.Replication.State)
 	}
 	s.Upkeep.Each(func(subject, text, _ string) { line(subject, text) })
+	if s.Refold != nil {
+		line("refold", s.Refold.String())
+	}
 	if s.RestoredAt != "" {
 		line("RESTORED", s.RestoredAt+": webhooks wait, and devices of unknown companies keep their punches until `punchclock company complete`")
 	}

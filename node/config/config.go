@@ -43,6 +43,8 @@ type Node struct {
 
 	Fold bool `help:"Calculate days from the punches that this node records, and check its companies for stale days in the background. --fold=false is for measurements, and leaves that work to the background checks of other nodes." default:"true"`
 
+	RollbackWindow time.Duration `help:"How long after the last node of another release has stopped a new fold version leaves closed periods alone. Its differences there become adjustments, which a rollback does not take back. Give all nodes the same value." default:"168h"`
+
 	PunchTimeout time.Duration `help:"Time limit for one punch. Then its device is told to retry. The default is about as long as a person waits at a gate. It outlasts the failover of a region on CockroachDB (2 to 7 s), but not that of replicated PostgreSQL (about 30 s), during which devices retry." default:"15s"`
 
 	SealKeyFile string `help:"File of the keys that seal closed pay periods, the same on every node. 'punchclock seal-key add' creates it. Without it, periods close unsealed. The node reloads the file when it changes." type:"path" default:""`
@@ -319,6 +321,9 @@ func (c *Node) checkBounds(wrong *problems) {
 	}
 	if c.MaxFutureSkew < 0 {
 		wrong.add("max-future-skew", "must not be negative, is %s", c.MaxFutureSkew)
+	}
+	if c.RollbackWindow < 0 {
+		wrong.add("rollback-window", "must not be negative, is %s", c.RollbackWindow)
 	}
 	if c.DrainDelay < 0 {
 		wrong.add("drain-delay", "must not be negative, is %s", c.DrainDelay)

@@ -3,6 +3,7 @@ package crdb
 import (
 	"context"
 	"fmt"
+	"slices"
 	"time"
 
 	"github.com/go-json-experiment/json"
@@ -13,6 +14,7 @@ import (
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/days/checked"
+	"github.com/punchclock/punchclock/node/internal/days/refold"
 	"github.com/punchclock/punchclock/node/internal/store/fairshare"
 	"github.com/punchclock/punchclock/node/internal/store/storedrules"
 	"github.com/punchclock/punchclock/node/internal/tempo"
@@ -38,12 +40,13 @@ func (db settlements) Facts(ctx context.Context, q checked.Query) (f checked.Fac
 		f = checked.Facts{Stamp: v.from, Punches: make(map[attendance.Date]checked.Punches)}
 		db.planForArguments(v)
 		v.queuePeriods(&periods)
-		v.queueStamps(&f)
+		var position refold.Position
+		v.queueStamps(&f, &position)
 		if q.Inputs.From < q.MaintainedClosed {
 			v.queuePlansStamp(q.Inputs, &f)
 		}
 		v.queuePunchCounts(q.Inputs, &f)
-		v.queueDoubts(q, &f)
+		v.queueDoubts(q, &periods, &position, &f)
 		v.queueDisplaced(q.Inputs, &f)
 		var document string
 		forEach(v.queue(companyDocumentSQL, notesDocument), []any{&document}, func() error {
@@ -64,18 +67,20 @@ func (db settlements) Facts(ctx context.Context, q checked.Query) (f checked.Fac
 
 // queueStamps reads the versions of some tables, each in the manner of rulesVersion. A move raises the epoch, an erasure adds
 // or extends a tombstone, and retention raises kept_from. A restore needs no stamp, because it brings back the notes together
-// with the rows that they describe.
-func (v *companyView) queueStamps(f *checked.Facts) {
+// with the rows that they describe. The same statement reads the position of the refold.
+func (v *companyView) queueStamps(f *checked.Facts, position *refold.Position) {
 	edits := func(table string) string { return editsSQL(table, ``) }
 	var rules rulesVersion
 	var employees, badges pgtype.Text
 	var tombstones int64
+	var swept string
 	var until, keptFrom *time.Time
 	q := v.queue(`SELECT ` + edits("settings") + `, ` + edits("schedules") + `, ` + edits("calendars") + `,
 		(SELECT max(t.epoch) FROM homes AS t WHERE HERE(t)), ` + edits("employees") + `, ` + edits("badges") + `,
-		(SELECT max(t.kept_from) FROM erasures AS t WHERE HERE(t) AND t.employee_id = ''), count(*), max(e.until)
+		(SELECT max(t.kept_from) FROM erasures AS t WHERE HERE(t) AND t.employee_id = ''), ` + sweptSQL + `, count(*), max(e.until)
 		FROM erasures AS e WHERE HERE(e)`)
-	forEach(q, append(rules.targets(), &rules.epoch, &employees, &badges, &keptFrom, &tombstones, &until), func() error {
+	forEach(q, append(rules.targets(), &rules.epoch, &employees, &badges, &keptFrom, &swept, &tombstones, &until), func() error {
+		*position = decodeSweep(swept).Refold
 		f.Stamp = fmt.Sprintln(f.Stamp, rules.String(), valueOf(keptFrom), tombstones, valueOf(until))
 		f.Roster = fmt.Sprintln(employees.String, badges.String)
 		return nil
@@ -109,25 +114,47 @@ func (v *companyView) queuePunchCounts(dates checked.Dates, f *checked.Facts) {
 	})
 }
 
-// doubtsSQL finds three kinds of days among the dates $4 to $5 that a count of punches says nothing about:
+// dayIsDue holds for a day d that is due at $7, or that may be waiting for a source, as any unfinished day before $8 is.
+const dayIsDue = `(d.fold_again_at <= $7 OR (d.fold_again_at IS NOT NULL AND (d.work_date < $8 OR d.status = 'not_known_yet')))`
+
+// doubtsSQL finds four kinds of days among the dates $4 to $5 that a count of punches says nothing about:
 //
 //   - those that wait in the table pending, from any date up to $6;
-//   - those that are due at $7, that may be waiting for a source, as any unfinished day before $8 is, or whose fold is older
-//     than $9, apart from the days of erased people, which have no digest of their rules and are never folded again;
+//   - those that are due, in one row for each employee;
+//   - those whose fold is older than $9, in one row for each date with its highest sequence number, apart from the days of
+//     erased people, which have no digest of their rules and are never folded again;
 //   - those with an added punch and no row, because the sweep folds an old date only if it has a row.
-const doubtsSQL = `SELECT p.employee_id, p.from_date, p.to_date FROM pending AS p WHERE HERE(p) AND p.from_date <= $6
-	UNION ALL SELECT d.employee_id, min(d.work_date), max(d.work_date) FROM days AS d WHERE HERE(d) AND d.work_date BETWEEN $4 AND $5
-		AND (d.fold_again_at <= $7 OR (d.fold_again_at IS NOT NULL AND (d.work_date < $8 OR d.status = 'not_known_yet'))
-			OR (d.fold_version < $9 AND d.rules <> ''))
-		GROUP BY d.employee_id
-	UNION ALL SELECT c.employee_id, c.work_date, c.work_date FROM corrections AS c WHERE HERE(c) AND c.work_date BETWEEN $4 AND $5
+//
+// The second and the third kind share a subquery, so that the days are scanned once.
+const doubtsSQL = `SELECT p.employee_id, p.from_date, p.to_date, NULL::int8 FROM pending AS p WHERE HERE(p) AND p.from_date <= $6
+	UNION ALL SELECT s.employee_id, min(s.work_date), max(s.work_date), max(s.seq) FROM (
+		SELECT CASE WHEN ` + dayIsDue + ` THEN d.employee_id ELSE '' END AS employee_id, d.work_date, d.seq
+		FROM days AS d WHERE HERE(d) AND d.work_date BETWEEN $4 AND $5 AND (` + dayIsDue + ` OR (d.fold_version < $9 AND d.rules <> ''))) AS s
+		GROUP BY s.employee_id, CASE WHEN s.employee_id = '' THEN s.work_date END
+	UNION ALL SELECT c.employee_id, c.work_date, c.work_date, NULL::int8 FROM corrections AS c WHERE HERE(c) AND c.work_date BETWEEN $4 AND $5
 		AND c.op = 'add' AND (SELECT d.revision FROM days AS d WHERE HERE(d) AND d.work_date BETWEEN $4 AND $5
 			AND d.work_date = c.work_date AND d.employee_id = c.employee_id) IS NULL`
 
-func (v *companyView) queueDoubts(q checked.Query, f *checked.Facts) {
+// queueDoubts must follow the statements that read the periods and the position.
+func (v *companyView) queueDoubts(q checked.Query, periods *[]timesheet.Period, position *refold.Position, f *checked.Facts) {
 	yesterday := dateOf(q.Now) - 1
-	appendDoubts(&f.Doubts, v.queue(doubtsSQL, q.Inputs.From.Time(), q.Inputs.To.Time(), (q.Shown.To+changesBack).Time(),
-		q.Now, yesterday.Time(), attendance.FoldVersion))
+	var employee string
+	var from, to time.Time
+	var seq pgtype.Int8
+	query := v.queue(doubtsSQL, q.Inputs.From.Time(), q.Inputs.To.Time(), (q.Shown.To + changesBack).Time(),
+		q.Now, yesterday.Time(), attendance.FoldVersion)
+	forEach(query, []any{&employee, &from, &to, &seq}, func() error {
+		doubt := checked.Doubt{Employee: employee, Dates: checked.Dates{From: dateOf(from), To: dateOf(to)}}
+		if olderFold := employee == "" && seq.Valid; olderFold {
+			// A settlement leaves a closed day of an older fold version to the refold.
+			closes := func(p timesheet.Period) bool { return p.Closed && p.From <= doubt.From && doubt.From <= p.To }
+			if slices.ContainsFunc(*periods, closes) || position.VersionOf(doubt.From, seq.Int64, 0) == attendance.FoldVersion {
+				return nil
+			}
+		}
+		f.Doubts = append(f.Doubts, doubt)
+		return nil
+	})
 }
 
 func appendDoubts(doubts *[]checked.Doubt, q *pgx.QueuedQuery) {

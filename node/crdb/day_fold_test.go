@@ -313,7 +313,9 @@ func TestACrashBetweenCommitAndFold(t *testing.T) {
 		f.Written([]punch.Item{item}, []punch.Outcome{outcome})
 		await(t, "the queue has folded the punch", func() bool { return s.count(days+`2`, company) == 1 })
 		await(t, "the day of the older release is folded again", func() bool {
-			return s.count(`SELECT count(*) FROM days WHERE company_id = $1 AND fold_version = 0`, company) == 0
+			sweeps, _ := app{s.DB}.Sweeps(s.ctx, foldHome, []string{company})
+			position := sweeps[company].Refold
+			return position.Finished() && position.Dates.Has(old)
 		})
 		if _, revision := s.storedDay(company, "anna", old); revision != 1 {
 			t.Errorf("the day has revision %d although its result is the same", revision)

@@ -11,6 +11,7 @@ import (
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/internal/days/checked"
 	"github.com/punchclock/punchclock/node/internal/days/correction"
+	"github.com/punchclock/punchclock/node/internal/days/refold"
 	"github.com/punchclock/punchclock/node/internal/people/employment"
 	"github.com/punchclock/punchclock/node/internal/seal"
 	"github.com/punchclock/punchclock/node/internal/store/dbconn"
@@ -107,7 +108,7 @@ JOIN LATERAL (SELECT * FROM (SELECT * FROM days AS d
         AND (d.employee_id, d.work_date) >= (u.employee_id, u.work_date)
     ORDER BY d.employee_id, d.work_date LIMIT 64) AS d LIMIT u.dates) AS d
     ON d.employee_id = u.employee_id AND d.work_date < u.work_date + u.dates`
-	selectDays = `SELECT d.company_id, d.employee_id, d.work_date, d.revision, d.fold_version, d.zone_version, d.punches, d.digest,
+	selectDays = `SELECT d.company_id, d.employee_id, d.work_date, d.revision, d.seq, d.fold_version, d.zone_version, d.punches, d.digest,
     d.rules, d.fold_again_at, CASE WHEN $5 THEN d.document ELSE '' END
 `
 )
@@ -139,6 +140,9 @@ type sheetLoader struct {
 	window  daySpan            // the days whose punches the spans need, apart from corrections
 	punched map[string]daySpan // by company, the part of the window in which it has punches
 	sources map[string][]attendance.Source
+	// positions holds the companies' refolds, if the sheets are only compared. A fold does not need them, because it
+	// compares results, and so the morning's folds do not pay for reading them.
+	positions map[string]refold.Position
 
 	searches  map[employeeKey]*correction.Search      // only of employees who have corrections
 	inherited map[employeeKey][]attendance.Correction // the voids of their badges
@@ -266,8 +270,17 @@ func (l *sheetLoader) readRoster(ctx context.Context, tx pgx.Tx) error {
 func (l *sheetLoader) queueCompanies(b *pgx.Batch, companies []string) {
 	var company string
 	var version rulesVersion
-	versionsSQL := `SELECT u.company_id, ` + l.db.rulesVersionColumns() + ` FROM unnest($2::text[]) AS u (company_id)`
-	l.queueAs(b, versionsSQL, []any{companies}, append([]any{&company}, version.targets()...), func() error {
+	var swept string
+	sweptColumn := `''`
+	if !l.load.documents {
+		sweptColumn = l.db.sweptColumn()
+		l.positions = make(map[string]refold.Position, len(companies))
+	}
+	versionsSQL := `SELECT u.company_id, ` + sweptColumn + `, ` + l.db.rulesVersionColumns() + ` FROM unnest($2::text[]) AS u (company_id)`
+	l.queueAs(b, versionsSQL, []any{companies}, append([]any{&company, &swept}, version.targets()...), func() error {
+		if swept != "" {
+			l.positions[company] = decodeSweep(swept).Refold
+		}
 		version.epoch = l.epochs[company]
 		l.byName[company].RulesVersion = version.String()
 		return nil
@@ -420,9 +433,10 @@ func (l *sheetLoader) queueDays(b *pgx.Batch) {
 		k        employeeKey
 		workDate time.Time
 		st       timesheet.Stored
+		seq      int64
 		again    *time.Time
 	)
-	targets := []any{&k.company, &k.employee, &workDate, &st.Revision, &st.Inputs.FoldVersion, &st.Inputs.ZoneVersion, &st.Inputs.Punches,
+	targets := []any{&k.company, &k.employee, &workDate, &st.Revision, &seq, &st.Inputs.FoldVersion, &st.Inputs.ZoneVersion, &st.Inputs.Punches,
 		&st.Inputs.Digest, &st.Inputs.Rules, &again, plain{&st.Document}}
 	sql := l.db.dialect(withLookupJoins(daysOfSQL), orderedDaysOfSQL)
 	args := []any{company, date, employee, l.load.documents}
@@ -431,6 +445,8 @@ func (l *sheetLoader) queueDays(b *pgx.Batch) {
 	}
 	l.queueAs(b, sql, args, targets, func() error {
 		st.FoldAgain = valueOf(again)
+		position := l.positions[k.company]
+		st.Inputs.FoldVersion = position.VersionOf(dateOf(workDate), seq, st.Inputs.FoldVersion)
 		l.byName[k.company].Days[timesheet.DayKey{Employee: k.employee, Date: dateOf(workDate)}] = st
 		return nil
 	})

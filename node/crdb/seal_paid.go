@@ -29,9 +29,12 @@ func (v *companyView) queuePaid(e *seal.Evidence, ids []string, from, to attenda
 	var date, madeAt time.Time
 	var again *time.Time
 	var in attendance.Inputs
-	q := v.queue(`SELECT d.employee_id, d.work_date, d.document, d.fold_again_at, d.fold_version, d.punches, d.digest, d.rules
+	var seq int64
+	position := v.queuePosition()
+	q := v.queue(`SELECT d.employee_id, d.work_date, d.document, d.fold_again_at, d.seq, d.fold_version, d.punches, d.digest, d.rules
 		FROM days AS d WHERE HERE(d) AND d.employee_id = ANY ($4::text[]) AND d.work_date BETWEEN $5 AND $6`, ids, from.Time(), to.Time())
-	forEach(q, []any{&employee, &date, &document, &again, &in.FoldVersion, &in.Punches, &in.Digest, &in.Rules}, func() error {
+	forEach(q, []any{&employee, &date, &document, &again, &seq, &in.FoldVersion, &in.Punches, &in.Digest, &in.Rules}, func() error {
+		in.FoldVersion = position.VersionOf(dateOf(date), seq, in.FoldVersion)
 		row := seal.PaidDay{Folded: in, Due: again != nil && !again.After(e.At)}
 		err := decodeDay(&row.Day, document)
 		e.Paid[employee].Days[dateOf(date)] = row

@@ -80,7 +80,7 @@ func (w *worker) withHolders(ctx context.Context, touches []touch) ([]touch, err
 			if h.Company == t.company && h.ID == t.employee && h.Employee != t.employee && h.Reaches(t.from-slack, t.to+slack) {
 				// The copy has no time and no trace link, because the original touch already reports the punch's lag and
 				// span.
-				all = append(all, touch{company: t.company, employee: h.Employee, from: t.from, to: t.to, sweep: t.sweep})
+				all = append(all, touch{company: t.company, employee: h.Employee, from: t.from, to: t.to, sweep: t.sweep, exact: t.exact})
 			}
 		}
 	}

@@ -34,6 +34,9 @@ type Config struct {
 	// PollEvery is how often the database is polled for days that the passing of time changes, and for changes of
 	// rosters.
 	PollEvery time.Duration
+	// RollbackWindow is how long the days of closed periods wait for a new fold version, after the last node of another
+	// release has stopped.
+	RollbackWindow time.Duration
 }
 
 // DefaultConfig returns the bounds for a node.
@@ -61,6 +64,8 @@ func DefaultConfig(node string, home region.Name) Config {
 		// An employee becomes absent when the grace period ends, and a board may show that this much later. The days of a
 		// node that died with its queue are correct within a minute.
 		PollEvery: 5 * time.Second,
+		// A week shows the new release every weekday's rush and one weekend.
+		RollbackWindow: 7 * 24 * time.Hour,
 	}
 }
 
@@ -80,6 +85,9 @@ func (c Config) Validate() error {
 			return fmt.Errorf("timesheet: %s must be more than 0, is %d", bound.field, bound.value)
 		}
 	}
+	if c.RollbackWindow < 0 {
+		return fmt.Errorf("timesheet: RollbackWindow must not be negative, is %s", c.RollbackWindow)
+	}
 	if c.Share <= 0 || c.Share > 1 {
 		return fmt.Errorf("timesheet: Share must be more than 0 and at most 1, is %g", c.Share)
 	}
@@ -91,6 +99,8 @@ type Deps struct {
 	Store Store
 	// View is the gossip view: it decides which companies this node sweeps.
 	View func() *region.View
+	// Mixed reports whether a node of another release runs in any region. With nil, none does.
+	Mixed func() bool
 	// Homes lists the regions of the database.
 	Homes func() []region.Name
 	// Level returns this node's degradation level.

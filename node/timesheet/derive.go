@@ -33,6 +33,9 @@ func derive(s *Sheet, rules *attendance.Rules, now time.Time) (Outcome, error) {
 			if err := s.checkZoneTable(&days[j]); err != nil {
 				return Outcome{Company: s.Company}, err
 			}
+			if s.heldBack(days, j) {
+				continue
+			}
 			if s.exact || row.Cut || !s.leftToItsOwnFold(row, &days[j], now) {
 				s.place(&out, row, &days[j], now)
 			}
@@ -84,16 +87,20 @@ func (s *Sheet) place(out *Outcome, row *Row, day *attendance.Day, now time.Time
 		// A newer release has folded the same inputs and the day is not due, so its result stays.
 		return
 	}
+	adjustments := len(out.Adjustments)
 	if closed {
 		s.adjust(out, row, *day, now)
 	}
+	// A day that is adjusted gets the new version in its row, which keeps an older release from adjusting it back.
+	versionKept := s.refold && again.IsZero() && len(out.Adjustments) == adjustments
 	switch {
 	case !exists && closed:
 	case closed || (sameInputs(stored.Inputs, day.Inputs) && sameDay(stored.Document, document)):
 		// The document stays as it is, because the day is closed or has not changed. (A document includes its inputs, so
 		// it cannot be the same if they differ.) The row still needs this fold's time and inputs. Without the new time
 		// the day would be due forever, and without the new inputs the sweep would fold it again and again.
-		if !stored.FoldAgain.Equal(again) || stored.Inputs.FoldVersion != day.Inputs.FoldVersion || !sameInputs(stored.Inputs, day.Inputs) {
+		otherVersion := stored.Inputs.FoldVersion != day.Inputs.FoldVersion && !versionKept
+		if !stored.FoldAgain.Equal(again) || otherVersion || !sameInputs(stored.Inputs, day.Inputs) {
 			out.touch(key, Touched{again, day.Inputs.FoldVersion, day.Inputs})
 		}
 	default:

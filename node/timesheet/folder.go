@@ -9,6 +9,7 @@ import (
 	"go.opentelemetry.io/otel/trace"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/days/refold"
 	"github.com/punchclock/punchclock/node/internal/overload"
 	"github.com/punchclock/punchclock/node/internal/routine"
 	"github.com/punchclock/punchclock/node/internal/store/storedrules"
@@ -193,7 +194,7 @@ func (f *Folder) waiting() (entries int, age time.Duration) {
 	for _, w := range f.workers {
 		n, oldest := w.queue.length(now)
 		entries += n
-		stuck, _ := w.retried.oldest(now)
+		stuck := w.failures.oldest(now)
 		age = max(age, oldest, stuck.age())
 	}
 	return entries, age
@@ -206,6 +207,20 @@ func (f *Folder) unswept() (companies int64) {
 		companies += w.unswept.Load()
 	}
 	return companies
+}
+
+// refoldLeft adds up what is left of the refold in the companies that this node sweeps.
+func (f *Folder) refoldLeft() (sum refold.Progress) {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	for _, w := range f.workers {
+		if left := w.refold.Load(); left != nil {
+			sum.Companies += left.Companies
+			sum.Open += left.Open
+			sum.Waiting += left.Waiting
+		}
+	}
+	return sum
 }
 
 // heldRules pins the cached rules that one transaction relies on. The store leaves the rules out of a sheet when the

@@ -13,7 +13,7 @@ func TestTheNextOwnerChecksOnlyWhatHasChanged(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		time.Sleep(9 * time.Hour)
 		m := newModel("quiet", "crashed", "upgraded")
-		m.keepsNotes = true
+		m.keepsHandovers = true
 		for name, c := range m.companies {
 			c.rules.Settings[0] = attendance.DefaultSettings("Asia/Tokyo")
 			m.employee(name, "anna").known = true

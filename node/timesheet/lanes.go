@@ -8,6 +8,8 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/store/fairshare"
+	"github.com/punchclock/punchclock/node/internal/store/optional"
+	"github.com/punchclock/punchclock/node/internal/store/storedrules"
 )
 
 const (
@@ -52,9 +54,11 @@ type pass struct {
 	began     time.Time // of an urgent pass
 	from, to  attendance.Date
 	ids       []string // listed, and not yet compared
-	backwards bool     // another pass follows, over the preceding dates
+	backwards bool     // it covers earlier dates, and another pass follows over the preceding ones
 	midnight  bool     // it is the pass for a new date
 	large     bool     // the company has too many rows to be listed with others
+	// document is sweep.saved as it was when a pass of the refold began.
+	document *optional.Sweep
 
 	// The employees of a large company are listed while the pass runs: first those in the roster, and then those of each
 	// date, newest first. The fields below hold the position.
@@ -83,24 +87,52 @@ func (s *sweeper) schedule(now time.Time) {
 		}
 	}
 	s.urgent.waiting = append(woken, s.urgent.waiting...)
-	s.beginRound(&s.recentRound, s.w.f.cfg.RecentEvery, pass{from: today - recentBack, to: today + ahead}, now)
-	s.beginRound(&s.oldRound, s.w.f.cfg.OldEvery, pass{from: today - recentBack - rebuildDates, to: today - recentBack - 1, backwards: true}, now)
+	s.beginRecentRound(today, now)
+	s.beginOldRound(today, now)
 }
 
-// beginRound gives each company a copy of a pass in the audit, if that is due and the previous round of its kind has ended.
-func (s *sweeper) beginRound(due *time.Time, every time.Duration, kind pass, now time.Time) {
-	alike := func(p *pass) bool { return p.backwards == kind.backwards }
-	if now.Before(*due) || slices.ContainsFunc(s.audit.waiting, alike) || slices.ContainsFunc(s.audit.active, alike) {
+// auditing reports whether the audit has a pass over the current dates, or over earlier ones.
+func (s *sweeper) auditing(backwards bool) bool {
+	alike := func(p *pass) bool { return p.backwards == backwards }
+	return slices.ContainsFunc(s.audit.waiting, alike) || slices.ContainsFunc(s.audit.active, alike)
+}
+
+// beginRecentRound gives each company a pass over its current dates, if that is due and the previous round has ended.
+func (s *sweeper) beginRecentRound(today attendance.Date, now time.Time) {
+	if now.Before(s.recentRound) || s.auditing(false) {
 		return
 	}
-	*due = now.Add(every)
+	s.recentRound = now.Add(s.w.f.cfg.RecentEvery)
 	// Map order is random, so even on a node that restarts often no company is always last.
 	for _, c := range s.companies {
 		if c.owned {
-			kind.sweep = c
-			s.audit.waiting = append(s.audit.waiting, new(kind))
+			s.audit.waiting = append(s.audit.waiting, &pass{sweep: c, from: today - recentBack, to: today + ahead})
 		}
 	}
+}
+
+// beginOldRound begins or continues each company's round over its earlier dates, at the stored position. A company whose
+// refold is under way is left out, because the refold visits the same days.
+func (s *sweeper) beginOldRound(today attendance.Date, now time.Time) {
+	if now.Before(s.auditFrom) || s.auditing(true) {
+		return
+	}
+	for name, c := range s.companies {
+		if !s.mayFold(name, now) || c.saved == nil || !c.saved.Refold.Current() || len(c.saved.Refold.Left) > 0 {
+			continue
+		}
+		audit := &c.saved.Audit
+		if audit.To == 0 && !now.Before(audit.Next) {
+			*audit = optional.Audit{Next: now.Add(s.w.f.cfg.OldEvery), To: today - recentBack - 1}
+		}
+		if audit.To != 0 {
+			s.audit.waiting = append(s.audit.waiting, passUntil(c, audit.To))
+		}
+	}
+}
+
+func passUntil(c *sweep, to attendance.Date) *pass {
+	return &pass{sweep: c, from: to - rebuildDates + 1, to: to, backwards: true}
 }
 
 // compareStep advances each lane whose pause is over.
@@ -256,14 +288,25 @@ func (s *sweeper) end(ctx context.Context, l *lane, p *pass) error {
 		p.queued = false
 		p.lost = p.lost && p.fresh
 	}
-	if !p.backwards || !p.owned {
+	if !p.backwards || !p.owned || p.saved == nil {
 		return nil
 	}
 	first, found, err := s.w.f.deps.Store.FirstDay(ctx, s.w.home, p.company)
+	p.saved.Audit.To = 0
 	if err != nil || (found && first < p.from) {
-		l.waiting = append(l.waiting, &pass{sweep: p.sweep, from: p.from - rebuildDates, to: p.from - 1, backwards: true})
+		p.saved.Audit.To = p.from - 1
+		l.waiting = append(l.waiting, passUntil(p.sweep, p.from-1))
 	}
+	s.unsaved[p.company] = true
 	return err
+}
+
+// prepare returns a function that is called with each sheet of a pass, before its days are compared or derived.
+func (s *sweeper) prepare(now time.Time) func(*Sheet, storedrules.Compiled) {
+	return func(sheet *Sheet, rules storedrules.Compiled) {
+		s.wakeAtMidnight(now)(sheet, rules)
+		sheet.closedToo = s.pastRollback(s.companies[sheet.Company], now)
+	}
 }
 
 // compare folds those employees of a page whose stored days do not match their current punches and rules, and returns how
@@ -276,14 +319,16 @@ func (s *sweeper) compare(ctx context.Context, page []touch, blind bool, now tim
 	}
 	for part := range s.paced(ctx, page, now) {
 		underived := s.w.underived.Load()
-		n, err := s.w.foldAnd(ctx, part, s.wakeAtMidnight(now))
-		// A fold that panics is no error, because the other companies go on. But no note may vouch for its days.
+		outcomes, err := s.w.foldAnd(ctx, part, s.prepare(now))
+		// A fold that panics is no error, because the other companies go on. But no handover may vouch for its days.
 		for _, t := range part {
 			if c := s.companies[t.company]; c != nil && s.w.underived.Load() != underived {
 				c.incomplete = true
 			}
 		}
-		written += n
+		for i := range outcomes {
+			written += len(outcomes[i].Days) + len(outcomes[i].Touched)
+		}
 		if err != nil {
 			return written, err
 		}
@@ -313,7 +358,7 @@ func (s *sweeper) outdated(ctx context.Context, page []touch, now time.Time) (to
 		if err != nil {
 			return nil, err
 		}
-		s.wakeAtMidnight(now)(sheet, rules)
+		s.prepare(now)(sheet, rules)
 		touches = append(touches, touchesOf(sheet.Company, stale(sheet, rules.Rules, now))...)
 	}
 	return touches, err

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 
+	"go.opentelemetry.io/otel/attribute"
 	"go.opentelemetry.io/otel/metric"
 
 	"github.com/punchclock/punchclock/tracing"
@@ -59,7 +60,11 @@ func (m *instruments) observe(meter metric.Meter, f *Folder) error {
 		metric.WithDescription("Homes whose folds keep failing on this node. Its status has the cause."))
 	unswept, err4 := meter.Int64ObservableGauge("punchclock.sweep.waiting", metric.WithUnit("{company}"),
 		metric.WithDescription("Companies that wait for the sweep, because this node has just taken them over, a change has queued their days, or their midnight has passed."))
-	if err := errors.Join(err1, err2, err3, err4); err != nil {
+	refoldCompanies, err5 := meter.Int64ObservableGauge("punchclock.refold.companies", metric.WithUnit("{company}"),
+		metric.WithDescription("Companies of this node with days that a new fold version has not reached yet."))
+	refoldDates, err6 := meter.Int64ObservableGauge("punchclock.refold.dates", metric.WithUnit("{date}"),
+		metric.WithDescription("Dates of those companies that are left. state is open, or waiting for closed periods that wait for --rollback-window."))
+	if err := errors.Join(err1, err2, err3, err4, err5, err6); err != nil {
 		return err
 	}
 	var err error
@@ -69,8 +74,12 @@ func (m *instruments) observe(meter metric.Meter, f *Folder) error {
 		o.ObserveFloat64(age, oldest.Seconds())
 		o.ObserveInt64(failing, int64(len(f.Failures())))
 		o.ObserveInt64(unswept, f.unswept())
+		left := f.refoldLeft()
+		o.ObserveInt64(refoldCompanies, int64(left.Companies))
+		o.ObserveInt64(refoldDates, int64(left.Open), metric.WithAttributes(attribute.String("state", "open")))
+		o.ObserveInt64(refoldDates, int64(left.Waiting), metric.WithAttributes(attribute.String("state", "waiting")))
 		return nil
-	}, length, age, failing, unswept)
+	}, length, age, failing, unswept, refoldCompanies, refoldDates)
 	return err
 }
 

@@ -12,6 +12,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/store/optional"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
 )
@@ -54,6 +55,7 @@ func (w *world) start() {
 	view := region.NewView("a", []region.Member{{Node: "a", Region: "eu-west", State: region.Ready}})
 	cfg := DefaultConfig("a", "eu-west")
 	cfg.OldEvery = time.Minute // a test has no day for it
+	cfg.RollbackWindow = time.Hour
 	f, err := New(cfg, Deps{
 		Store: w.m, View: func() *region.View { return view }, Homes: func() []region.Name { return nil },
 		Level: func() uint8 { return 0 }, Busy: func(region.Name) float64 { return 0 },
@@ -144,6 +146,8 @@ func (w *world) upgrade() {
 		stored.Document, stored.Inputs = encode(&day), day.Inputs
 		c.days[key] = stored
 	}
+	c.swept = optional.Sweep{} // that release has swept the company, while this node was down
+	w.start()
 }
 
 func (w *world) punch() {

@@ -36,11 +36,15 @@ func (w *worker) rest(ctx context.Context, took time.Duration) (waited bool) {
 	return w.f.pacer.Rest(ctx, w.home, took)
 }
 
+// isBehind reports whether the queue has not been empty for longer than its punches should wait.
+func (w *worker) isBehind() bool {
+	return w.queue.filledBefore(w.f.deps.Clock().Add(-2 * w.f.cfg.Linger))
+}
+
 // nextChunk returns the limit on the entries of the next transaction. A worker that falls behind although nothing makes
 // it rest is limited by its round trips to a distant database, and only larger transactions help with that.
 func (w *worker) nextChunk(rested bool) int {
-	behind := w.queue.filledBefore(w.f.deps.Clock().Add(-2 * w.f.cfg.Linger))
-	if behind && !rested {
+	if w.isBehind() && !rested {
 		return w.f.cfg.MaxChunk
 	}
 	return min(smallChunk, w.f.cfg.MaxChunk)

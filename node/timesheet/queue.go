@@ -69,6 +69,7 @@ type touch struct {
 	link              trace.SpanContext
 	tries             int
 	sweep             bool
+	exact             bool // only these dates are folded, because no input has changed; such a touch is never queued
 }
 
 // signal wakes a worker.

@@ -128,7 +128,8 @@ func (r Rebuild) fold(ctx context.Context, store Store, employees []string, p *P
 	return nil
 }
 
-// FoldStale folds the dates of work whose inputs have changed since their last fold, as a sweep does.
+// FoldStale folds the dates of work whose inputs have changed since their last fold, as a sweep does. Closed days get a new
+// fold version at once, because an erasure calls it just before their punches are removed.
 func FoldStale(ctx context.Context, store Store, home region.Name, work Work) error {
 	sheet, err := store.Look(ctx, home, work, func(string) string { return "" })
 	if err != nil {
@@ -140,12 +141,13 @@ func FoldStale(ctx context.Context, store Store, home region.Name, work Work) er
 	}
 	var touches []touch
 	now := time.Now()
+	sheet.closedToo = true
 	for _, s := range stale(&sheet, rules, now) {
 		touches = append(touches, touch{company: work.Company, employee: s.Employee, from: s.From, to: s.To})
 	}
 	slices.SortFunc(touches, compareTouches)
 	for _, reach := range workOf(touches, attendance.DateOf(now.UTC())) { // at most one, because there is only one company
-		_, err = foldOnce(ctx, store, home, reach, purpose{}, now)
+		_, err = foldOnce(ctx, store, home, reach, sheet.purpose, now)
 	}
 	return err
 }

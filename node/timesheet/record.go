@@ -63,6 +63,10 @@ type Sheet struct {
 type purpose struct {
 	exact    bool  // a caller asked for exactly these dates; they are not the reach of a touch
 	fillOnly *Span // limits Row.Fill to these dates
+	// closedToo applies a new fold version to closed days whose inputs have not changed; see heldBack.
+	closedToo bool
+	// refold says that the company's position will record the fold, so an unchanged day's row need not.
+	refold bool
 }
 
 // Row is the timeline of one span. From and To of the timeline are those of the span.

@@ -10,6 +10,7 @@ import (
 // stale returns the dates of a sheet that need a fold: those whose inputs differ from the stored day's, those that an
 // older fold version stored, and those that lack a row which they should have. It leaves out a day that a newer
 // release has stored, because two releases that run side by side would otherwise overwrite each other's days forever.
+// It also leaves out a closed day that differs only in its fold version, while such days wait for the refold.
 func stale(s *Sheet, rules *attendance.Rules, now time.Time) (spans []Span) {
 	for i := range s.Rows {
 		row := &s.Rows[i]
@@ -27,6 +28,7 @@ func stale(s *Sheet, rules *attendance.Rules, now time.Time) (spans []Span) {
 			case exists && known.ZoneVersion > in.ZoneVersion && known.Digest != in.Digest:
 				add(d, false) // checkZoneTable decides whether this node may add the new punches
 			case exists && (newer(known, in) || (known.FoldVersion == in.FoldVersion && sameInputs(known, in))):
+			case exists && sameInputs(known, in) && s.awaitsRefold(d, known):
 			case exists || in.Punches > 0:
 				add(d, known.Rules != in.Rules && (exists || s.closed(d)))
 			case inputs[d-1].Punches > 0 || s.mayFill(row, d, now):

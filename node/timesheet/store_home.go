@@ -79,7 +79,7 @@ func (s oneByOne) LookAtAll(ctx context.Context, home region.Name, work []Work, 
 	return sheets, nil
 }
 
-func (oneByOne) NoteSweeps(context.Context, region.Name, map[string]optional.Sweep) error { return nil }
+func (oneByOne) SaveSweeps(context.Context, region.Name, map[string]optional.Sweep) error { return nil }
 
 func (oneByOne) Sweeps(context.Context, region.Name, []string) (map[string]optional.Sweep, error) {
 	return map[string]optional.Sweep{}, nil

@@ -150,7 +150,7 @@ func TestAStoreWithoutBatchedMethodsIsSweptToo(t *testing.T) {
 	})
 }
 
-func (m *modelStore) NoteSweeps(_ context.Context, _ region.Name, sweeps map[string]optional.Sweep) error {
+func (m *modelStore) SaveSweeps(_ context.Context, _ region.Name, sweeps map[string]optional.Sweep) error {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	for company, sweep := range sweeps {
@@ -159,15 +159,19 @@ func (m *modelStore) NoteSweeps(_ context.Context, _ region.Name, sweeps map[str
 	return nil
 }
 
-// Sweeps returns nothing unless the test has set keepsNotes, because most tests change rows behind the sweep's back.
+// Sweeps returns no handover unless the test has set keepsHandovers, because most tests change rows behind the sweep's back.
 func (m *modelStore) Sweeps(_ context.Context, _ region.Name, companies []string) (map[string]optional.Sweep, error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	sweeps := make(map[string]optional.Sweep)
 	for _, company := range companies {
-		if m.keepsNotes {
-			sweeps[company] = m.companies[company].swept
+		c := m.companies[company]
+		sweep := c.swept
+		sweep.NextSeq = int64(len(c.changes) + 1)
+		if !m.keepsHandovers {
+			sweep.Handover = optional.Handover{}
 		}
+		sweeps[company] = sweep
 	}
 	return sweeps, nil
 }

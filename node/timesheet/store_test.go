@@ -24,14 +24,14 @@ import (
 
 // modelStore is the simplest Store that is right: one lock, and maps. The same tests run on the databases in node/crdb.
 type modelStore struct {
-	mu         sync.Mutex
-	now        func() time.Time
-	took       time.Duration // of each transaction
-	companies  map[string]*modelCompany
-	fail       func(companies []string) error
-	folds      atomic.Int64
-	looks      atomic.Int64
-	keepsNotes bool
+	mu             sync.Mutex
+	now            func() time.Time
+	took           time.Duration // of each transaction
+	companies      map[string]*modelCompany
+	fail           func(companies []string) error
+	folds          atomic.Int64
+	looks          atomic.Int64
+	keepsHandovers bool
 }
 
 type modelCompany struct {
@@ -47,6 +47,8 @@ type modelCompany struct {
 	pending   []Pending
 	reported  []Pending // as they were at the latest WithPending
 	foldedAt  map[DayKey]time.Time
+	seqs      map[DayKey]int64
+	touched   int // rows that were written although their document stayed the same
 	holdings  []Holding
 	sources   []attendance.Source
 	swept     optional.Sweep
@@ -66,7 +68,7 @@ func newModel(companies ...string) *modelStore {
 		m.companies[c] = &modelCompany{
 			version: "1", rules: attendance.RuleSet{Settings: []attendance.Settings{attendance.DefaultSettings("Europe/Berlin")}},
 			employees: make(map[string]*modelEmployee), days: make(map[DayKey]Stored), adjusted: make(map[DayKey][]string),
-			foldedAt: make(map[DayKey]time.Time),
+			foldedAt: make(map[DayKey]time.Time), seqs: make(map[DayKey]int64),
 		}
 	}
 	return m
@@ -178,6 +180,7 @@ func (m *modelStore) save(o Outcome) {
 		key := DayKey{d.Employee, d.Date}
 		c.days[key] = Stored{Document: d.Document, Revision: d.Revision, Inputs: d.Inputs, FoldAgain: d.FoldAgain}
 		c.foldedAt[key] = m.now()
+		c.seqs[key] = int64(len(c.changes) + 1)
 		c.changes = append(c.changes, Change{Seq: int64(len(c.changes) + 1), Kind: ChangeDay, Employee: d.Employee, WorkDate: d.Date, Document: d.Document})
 	}
 	for i := range o.Adjustments {
@@ -190,6 +193,7 @@ func (m *modelStore) save(o Outcome) {
 		stored := c.days[key]
 		stored.FoldAgain, stored.Inputs = t.FoldAgain, t.Inputs
 		c.days[key] = stored
+		c.touched++
 	}
 }
 
@@ -201,7 +205,12 @@ func (m *modelStore) Look(_ context.Context, _ region.Name, work Work, known Rul
 	if c == nil {
 		return Sheet{}, errors.New("no such company")
 	}
-	return m.sheet(work, known), nil
+	sheet := m.sheet(work, known)
+	for key, stored := range sheet.Days {
+		stored.Inputs.FoldVersion = c.swept.Refold.VersionOf(key.Date, c.seqs[key], stored.Inputs.FoldVersion)
+		sheet.Days[key] = stored
+	}
+	return sheet, nil
 }
 
 func page(all []string, after string, limit int) []string {
@@ -368,6 +377,7 @@ type node struct {
 	members []region.Member
 	level   uint8
 	busy    float64
+	mixed   bool
 	mu      sync.Mutex
 }
 
@@ -398,6 +408,7 @@ func startNode(t *testing.T, m Store, change func(*Config)) *node {
 			return view
 		},
 		Level: func() uint8 { n.mu.Lock(); defer n.mu.Unlock(); return n.level },
+		Mixed: func() bool { n.mu.Lock(); defer n.mu.Unlock(); return n.mixed },
 		Busy:  func(region.Name) float64 { n.mu.Lock(); defer n.mu.Unlock(); return n.busy },
 		Log:   slog.New(slog.DiscardHandler), Meter: metricnoop.NewMeterProvider(), Tracer: tracenoop.NewTracerProvider(), Clock: time.Now,
 	})

@@ -16,8 +16,9 @@ import (
 )
 
 // sweeper does all folding of a home that no punch on this node has asked for. One goroutine runs it in small steps, and
-// each step advances four kinds of work: days that have become due (dueScan), punches that no node has folded
-// (missedScan), refolds that are queued in the database (pendingScan), and comparisons of digests (lane).
+// each step advances every kind of work: days that have become due (dueScan), punches that no node has folded
+// (missedScan), changes that are queued in the database (pendingScan), comparisons of digests (lane), and the days of an
+// older fold version (refolds).
 //
 // Work that is known to exist, such as due days, is found by one query and done as fast as the load from punches allows.
 // The search for unknown differences has a fixed budget, so more companies make its rounds longer rather than more
@@ -37,12 +38,16 @@ type sweeper struct {
 	pending       pendingScan
 	missed        missedScan
 	urgent, audit lane
-	// recentRound and oldRound are when the audit may begin its next round over the current dates, and over all earlier ones.
-	recentRound, oldRound time.Time
-	nightly               nightly
+	// recentRound is when the audit may begin its next round over the current dates. It begins none over earlier dates before
+	// auditFrom, so that it does not add to the work of a start.
+	recentRound, auditFrom time.Time
+	nightly                nightly
+	refolds                refolds
 
-	gained []string                  // companies that are new to this node, and that inheritStep has not reached yet
-	passed map[string]optional.Sweep // passes that noteStep has not stored yet
+	gained  []string                     // companies that are new to this node, and that inheritStep has not reached yet
+	passed  map[string]optional.Handover // passes that wait for the end of the search for missed punches
+	unsaved map[string]bool              // companies whose sweep.saved differs from the database
+	savedAt time.Time
 }
 
 // sweep is what the sweeper knows of a company.
@@ -53,6 +58,10 @@ type sweep struct {
 	fresh   bool      // its next urgent pass goes startBack days back
 	queued  bool      // in the urgent lane
 	wake    time.Time // when its next urgent pass is due; zero for none
+
+	// saved is what the next owner will find. It is nil until inheritStep has read it.
+	saved     *optional.Sweep
+	refolding bool // it has a pass among the refolds
 
 	// These describe its latest urgent pass.
 	rules      string // the version of the rules that the pass has seen first
@@ -113,11 +122,12 @@ func (c *sweep) wakeBy(t time.Time) {
 const listPage = 100_000
 
 func newSweeper(w *worker) *sweeper {
-	s := &sweeper{w: w, dueLeft: make(map[string]bool), passed: make(map[string]optional.Sweep)}
+	s := &sweeper{w: w, dueLeft: make(map[string]bool), passed: make(map[string]optional.Handover), unsaved: make(map[string]bool)}
 	now := w.f.deps.Clock()
 	s.missed = newMissedScan(now)
 	s.recentRound = now.Add(w.f.cfg.RecentEvery)
-	s.oldRound = now.Add(w.f.cfg.OldEvery)
+	s.auditFrom = s.recentRound
+	w.refold.Store(nil)
 	w.unswept.Store(1) // until the companies are listed
 	return s
 }
@@ -172,11 +182,12 @@ func (s *sweeper) step(ctx context.Context) (worked bool, err error) {
 		s.pollDue(now)
 		s.takeLost(now)
 		s.schedule(now)
+		s.scheduleRefolds(now)
 		s.polled = now
 		s.pending.polled = true
 	}
 	for _, piece := range []func(context.Context, time.Time) (bool, error){
-		s.inheritStep, s.dueStep, s.missedStep, s.pendingStep, s.compareStep, s.noteStep, s.nightlyStep,
+		s.inheritStep, s.dueStep, s.missedStep, s.pendingStep, s.compareStep, s.refoldStep, s.saveStep, s.nightlyStep,
 	} {
 		s.resumed = time.Now()
 		did, failure := piece(ctx, s.w.f.deps.Clock())
@@ -243,6 +254,7 @@ func (s *sweeper) divide(view *region.View) {
 		owns := owner(view, s.w.home, name) == s.w.f.cfg.Node
 		if owns && !c.owned {
 			s.gained = append(s.gained, name)
+			c.saved = nil // another owner may have changed it
 			s.dueSince.Rewind()
 			s.pending.since.Rewind()
 		}

@@ -279,7 +279,7 @@ func TestAnotherReleaseFoldsOldDaysAgain(t *testing.T) {
 			t.Errorf("this release has undone %d days of a newer one: %v", p.Days+p.Adjustments, err)
 		}
 		foldedBy(attendance.FoldVersion - 1)
-		n := startNode(t, m, func(c *Config) { c.OldEvery = time.Hour })
+		n := startNode(t, m, func(c *Config) { c.OldEvery, c.RollbackWindow = time.Hour, time.Hour })
 		n.Start()
 		defer n.close()
 		time.Sleep(2 * time.Hour)
@@ -318,6 +318,27 @@ func TestOldDatesAreSweptSlowly(t *testing.T) {
 		time.Sleep(time.Hour)
 		if _, found := m.day(acme, "anna", attendance.DateOf(old)); !found {
 			t.Fatal("an old date was not swept")
+		}
+	})
+}
+
+// No node of this test runs for as long as a round takes, or for as long as the time between two rounds.
+func TestTheAuditOfOldDatesSurvivesRestarts(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		time.Sleep(2*365*24*time.Hour + 9*time.Hour)
+		acme := ownedBy("a")
+		m := newModel(acme)
+		m.employee(acme, "anna").known = true
+		old := time.Now().AddDate(0, 0, -600)
+		m.commit(acme, "anna", punch.In, old) // its node has died, and no search for missed punches goes back so far
+		for range 12 {
+			n := startNode(t, m, func(c *Config) { c.RecentEvery, c.OldEvery = time.Minute, 10*time.Minute })
+			n.Start()
+			time.Sleep(3 * time.Minute)
+			n.close()
+		}
+		if _, found := m.day(acme, "anna", attendance.DateOf(old)); !found {
+			t.Errorf("the old punch has no day, and the audit stands at %+v", m.companies[acme].swept.Audit)
 		}
 	})
 }

@@ -41,6 +41,9 @@ func transactions(touches []touch, now time.Time) iter.Seq[[]touch] {
 // gets its row only when it begins. A touch that itself lies in the future still gets its own dates and the one after
 // them, because those dates have punches.
 func (t *touch) reach(today attendance.Date) Span {
+	if t.exact {
+		return Span{t.employee, t.from, t.to}
+	}
 	return Span{t.employee, t.from - affectedBack, max(min(t.to+affectedForward, today+ahead), t.to+ahead)}
 }
 

@@ -10,6 +10,7 @@ import (
 	"go.opentelemetry.io/otel/trace"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/days/refold"
 	"github.com/punchclock/punchclock/node/internal/routine"
 	"github.com/punchclock/punchclock/node/internal/store/fairshare"
 	"github.com/punchclock/punchclock/node/internal/store/storedrules"
@@ -23,11 +24,11 @@ type worker struct {
 	home      region.Name
 	started   bool // its goroutines run; guarded by f.mu
 	queue     *queue
-	streak    streak
-	retried   retried
-	settling  chan struct{} // a semaphore of one, held during each step of a settlement
-	unswept   atomic.Int64  // companies that the sweep must visit without delay
-	underived atomic.Int64  // transactions that have left a company without an outcome
+	failures  failures
+	settling  chan struct{}                   // a semaphore of one, held during each step of a settlement
+	unswept   atomic.Int64                    // companies that the sweep must visit without delay
+	underived atomic.Int64                    // transactions that have left a company without an outcome
+	refold    atomic.Pointer[refold.Progress] // of the companies that this node sweeps
 }
 
 const (
@@ -124,20 +125,17 @@ func (w *worker) fold(ctx context.Context, touches []touch) error {
 	return err
 }
 
-// foldAnd folds touches in one transaction, passes each sheet and its compiled rules to see, and returns how many rows
-// have changed.
-func (w *worker) foldAnd(ctx context.Context, touches []touch, see func(*Sheet, storedrules.Compiled)) (written int, err error) {
+// foldAnd folds touches in one transaction, and passes each sheet and its compiled rules to see before its days are
+// derived. It returns what was written. A company that is moving, or whose days cannot be derived, has no outcome.
+func (w *worker) foldAnd(ctx context.Context, touches []touch, see func(*Sheet, storedrules.Compiled)) (_ []Outcome, err error) {
 	f := w.f
 	held := w.f.holdRules()
 	ctx, cancel := context.WithTimeout(fairshare.Impatient(ctx), chunkTimeout)
 	defer cancel()
 	var result folded
-	defer func(asked []touch) {
-		w.judge(asked, &result, err)
-		w.notFolded(ctx, asked, err)
-	}(touches)
+	defer func(asked []touch) { w.judge(ctx, asked, &result, err) }(touches)
 	if touches, err = w.withHolders(ctx, touches); err != nil {
-		return 0, err
+		return nil, err
 	}
 
 	contexts := make([]context.Context, len(touches))
@@ -156,24 +154,20 @@ func (w *worker) foldAnd(ctx context.Context, touches []touch, see func(*Sheet, 
 	})
 	f.metrics.chunk.Record(ctx, time.Since(began).Seconds())
 	if err != nil {
-		return 0, err
+		return nil, err
 	}
 
 	if result.underived != nil {
 		w.underived.Add(1)
 	}
-	f.report(ctx, touches, skipped, &result)
-	for company, cause := range result.causes {
-		w.notFolded(ctx, []touch{{company: company}}, cause)
-	}
-	for _, company := range skipped {
-		w.retried.end(company)
-	}
-	for _, o := range result.outcomes {
-		w.retried.end(o.Company)
-		written += len(o.Days) + len(o.Touched)
-	}
-	return written, nil
+	result.skipped = skipped
+	f.report(ctx, touches, &result)
+	return result.outcomes, nil
+}
+
+// hasOutcome reports whether a transaction has folded a company's days.
+func hasOutcome(outcomes []Outcome, company string) bool {
+	return slices.ContainsFunc(outcomes, func(o Outcome) bool { return o.Company == company })
 }
 
 type missedDay struct {
@@ -184,6 +178,7 @@ type missedDay struct {
 // folded is what a transaction has written.
 type folded struct {
 	outcomes []Outcome
+	skipped  []string // the companies that are moving or have another home
 	// missed holds the days whose punches differ from the stored day's, with the time at which the employee's latest
 	// punch was recorded.
 	missed    map[missedDay]time.Time
@@ -275,7 +270,7 @@ func (f *folded) note(s *Sheet, o *Outcome) {
 const repairAge = time.Minute
 
 // report updates the metrics after a transaction has committed, and logs the days that the sweep has repaired.
-func (f *Folder) report(ctx context.Context, touches []touch, skipped []string, result *folded) {
+func (f *Folder) report(ctx context.Context, touches []touch, result *folded) {
 	now := f.deps.Clock()
 	swept := make(map[string]bool)
 	for i := range touches {
@@ -283,7 +278,7 @@ func (f *Folder) report(ctx context.Context, touches []touch, skipped []string, 
 		if t.sweep {
 			swept[t.company+"\x00"+t.employee] = true
 		}
-		if !t.at.IsZero() && !slices.Contains(skipped, t.company) {
+		if !t.at.IsZero() && !slices.Contains(result.skipped, t.company) {
 			f.metrics.lag.Record(ctx, now.Sub(t.at).Seconds())
 		}
 	}

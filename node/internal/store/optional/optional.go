@@ -15,6 +15,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/enrol"
+	"github.com/punchclock/punchclock/node/internal/days/refold"
 	"github.com/punchclock/punchclock/node/internal/leave/ledger"
 	"github.com/punchclock/punchclock/node/internal/store/storedrules"
 	"github.com/punchclock/punchclock/node/punch"
@@ -44,21 +45,37 @@ type BatchedSweeps[Due, Pending, Work, RulesVersions, Sheet any] interface {
 	SmallCompanies(ctx context.Context, home region.Name, work []Work, roster bool) (map[string][]string, error)
 	// LookAtAll is Store.Look for several companies.
 	LookAtAll(ctx context.Context, home region.Name, work []Work, known RulesVersions) ([]Sheet, error)
-	// NoteSweeps stores the latest complete sweep of each company. It skips a company that is moving.
-	NoteSweeps(ctx context.Context, home region.Name, sweeps map[string]Sweep) error
-	// Sweeps returns the stored sweeps of those companies whose rules and employees have not changed since.
+	// SaveSweeps stores what the sweep knows of each company. It skips a company that is moving.
+	SaveSweeps(ctx context.Context, home region.Name, sweeps map[string]Sweep) error
+	// Sweeps returns what is stored for the companies. It leaves a handover empty if it has expired, or if the company's
+	// rules or employees have changed since.
 	Sweeps(ctx context.Context, home region.Name, companies []string) (map[string]Sweep, error)
 	// RuleCache returns the compiled rules that the store itself uses, so that a node keeps one copy of them.
 	RuleCache() *storedrules.Cache
 }
 
-// Sweep says that all current days of a company have been checked. It is stored as JSON, and a node that cannot read it
-// checks the days again.
+// Sweep is what the node that sweeps a company leaves for the next one. It is stored as one JSON document. A node of an
+// older release replaces that document when it takes the company over, so a rollback discards the positions too.
 type Sweep struct {
+	Handover
+	Refold refold.Position `json:"refold,omitzero"`
+	Audit  Audit           `json:"audit,omitzero"`
+	// NextSeq is the company's next sequence number when the document was read.
+	NextSeq int64 `json:"-"`
+}
+
+// Handover says that all current days of a company have been checked. A node that cannot read it checks the days again.
+type Handover struct {
 	Began time.Time `json:"began"`
 	Until time.Time `json:"until"` // the next midnight in any of the company's time zones
 	Rules string    `json:"rules"` // the version of the company's rules
 	Code  string    `json:"code"`  // the versions of the fold and of the time zone table
+}
+
+// Audit is the position of the round over a company's earlier dates.
+type Audit struct {
+	Next time.Time       `json:"next"`        // when the next round may begin
+	To   attendance.Date `json:"to,omitzero"` // the newest date that the current round has not compared; zero between rounds
 }
 
 // FlexitimeAccounts extends timesheet.SettleStore, so that a settlement can include the earlier days of a balance.

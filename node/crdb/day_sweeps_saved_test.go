@@ -9,7 +9,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/store/optional"
 )
 
-func TestTheNoteOfASweepEndsWithAnyChange(t *testing.T) {
+func TestTheHandoverOfASweepEndsWithAnyChange(t *testing.T) {
 	onEveryEngine(t, func(t *testing.T, s *testStore) {
 		changes := map[string]string{
 			"nothing":  ``,
@@ -32,6 +32,7 @@ func TestTheNoteOfASweepEndsWithAnyChange(t *testing.T) {
 		hasNotes := func(want int) func() bool {
 			return func() bool {
 				notes, _ = node.Sweeps(s.ctx, foldHome, companies)
+				maps.DeleteFunc(notes, func(_ string, s optional.Sweep) bool { return s.Handover == optional.Handover{} })
 				return len(notes) == want
 			}
 		}
