@@ -4432,9 +4432,7 @@ components:
         complete_until:
           allOf: [{$ref: "#/components/schemas/LocalTime"}]
           description: All punches up to this time have arrived from every source. Without sources it follows the clock.
-        complete:
-          type: boolean
-          description: The last date is over, and every source has reported since.
+        complete: {$ref: "#/components/schemas/SourcesComplete"}
         complete_until_apart_from_outstanding:
           allOf: [{$ref: "#/components/schemas/LocalTime"}]
           description: The same without the sources in `outstanding`.
@@ -4501,9 +4499,7 @@ components:
         complete_until:
           allOf: [{$ref: "#/components/schemas/LocalTime"}]
           description: All punches up to this time have arrived from every source. Without sources it follows the clock.
-        complete:
-          type: boolean
-          description: The last date is over, and every source has reported since.
+        complete: {$ref: "#/components/schemas/SourcesComplete"}
         complete_until_apart_from_outstanding:
           allOf: [{$ref: "#/components/schemas/LocalTime"}]
           description: The same without the sources in `outstanding`.
@@ -4931,9 +4927,7 @@ components:
         complete_until:
           allOf: [{$ref: "#/components/schemas/LocalTime"}]
           description: All punches up to this time have arrived from every source. Without sources it follows the clock.
-        complete:
-          type: boolean
-          description: The last date is over, and every source has reported since.
+        complete: {$ref: "#/components/schemas/Complete"}
         complete_until_apart_from_outstanding:
           allOf: [{$ref: "#/components/schemas/LocalTime"}]
           description: The same without the sources in `outstanding`.
@@ -4954,7 +4948,7 @@ components:
       properties:
         date: {type: string, format: date}
         zone: {type: string}
-        complete: {type: boolean, description: "The date is over, every source has reported and every day of the page is counted."}
+        complete: {$ref: "#/components/schemas/Complete"}
         complete_until: {$ref: "#/components/schemas/LocalTime"}
         complete_until_apart_from_outstanding: {$ref: "#/components/schemas/LocalTime"}
         outstanding: {type: array, items: {$ref: "#/components/schemas/Source"}}
@@ -4989,7 +4983,7 @@ components:
               name: {type: string}
               date: {type: string, format: date}
         more: {type: boolean}
-        complete: {type: boolean, description: "The last date is over, and every source has reported since."}
+        complete: {$ref: "#/components/schemas/SourcesComplete"}
         complete_until: {$ref: "#/components/schemas/LocalTime"}
         complete_until_apart_from_outstanding: {$ref: "#/components/schemas/LocalTime"}
         outstanding: {type: array, items: {$ref: "#/components/schemas/Source"}}
@@ -5055,7 +5049,7 @@ components:
           allOf: [{$ref: "#/components/schemas/Workplace"}]
           description: The names of the date's sites and jobs.
         pin_not_checked: {type: array, items: {$ref: "#/components/schemas/PunchID"}, description: Punches that a kiosk took without checking their PIN.}
-        complete: {type: boolean, description: "The last date is over, and every source has reported since."}
+        complete: {$ref: "#/components/schemas/Complete"}
         complete_until: {$ref: "#/components/schemas/LocalTime"}
         complete_until_apart_from_outstanding: {$ref: "#/components/schemas/LocalTime"}
         outstanding: {type: array, items: {$ref: "#/components/schemas/Source"}}
@@ -5463,7 +5457,7 @@ components:
             longest_session_minutes: {type: integer}
             shows_rota: {type: boolean, description: "The company publishes or shares its rota, so `/v1/me/rota` has something to show."}
             no_devices: {type: boolean, description: No kiosk or terminal of the company has reported yet.}
-        complete: {type: boolean, description: This and the next four members are as in `/v1/me`.}
+        complete: {$ref: "#/components/schemas/SourcesComplete"}
         complete_until: {$ref: "#/components/schemas/LocalTime"}
         complete_until_apart_from_outstanding: {$ref: "#/components/schemas/LocalTime"}
         outstanding: {type: array, maxItems: 20, items: {$ref: "#/components/schemas/Source"}}
@@ -5632,7 +5626,7 @@ components:
           allOf: [{$ref: "#/components/schemas/LocalTime"}]
           description: When the last shift of the run can end.
         ended: {type: boolean}
-        complete: {type: boolean, description: Every source has reported since `ends_at`.}
+        complete: {$ref: "#/components/schemas/Complete"}
         complete_until: {$ref: "#/components/schemas/LocalTime"}
         complete_until_apart_from_outstanding: {$ref: "#/components/schemas/LocalTime"}
         outstanding: {type: array, maxItems: 20, items: {$ref: "#/components/schemas/Source"}}
@@ -5753,9 +5747,7 @@ components:
         complete_until:
           allOf: [{$ref: "#/components/schemas/LocalTime"}]
           description: All punches up to this time have arrived from every source. Without sources it follows the clock.
-        complete:
-          type: boolean
-          description: The last date is over, and every source has reported since.
+        complete: {$ref: "#/components/schemas/SourcesComplete"}
         complete_until_apart_from_outstanding:
           allOf: [{$ref: "#/components/schemas/LocalTime"}]
           description: The same without the sources in `outstanding`.
@@ -6120,13 +6112,13 @@ components:
                   total: {type: integer, minimum: 1}
     ReportCoverage:
       type: object
-      description: Completeness is stated as in `/v1/totals`. `complete` is also false while there are open days.
+      description: Completeness is stated as in `/v1/totals`, and `complete` is also false while there are open days.
       required: [from, to, zone, complete, outstanding, settled, open_days]
       properties:
         from: {type: string, format: date}
         to: {type: string, format: date}
         zone: {type: string}
-        complete: {type: boolean}
+        complete: {$ref: "#/components/schemas/Complete"}
         complete_until: {$ref: "#/components/schemas/LocalTime"}
         complete_until_apart_from_outstanding: {$ref: "#/components/schemas/LocalTime"}
         outstanding: {type: array, maxItems: 20, items: {$ref: "#/components/schemas/Source"}}
@@ -6566,7 +6558,7 @@ components:
               name: {type: string}
               days: {type: array, items: {$ref: "#/components/schemas/InspectedDay"}}
         next: {type: string}
-        complete: {type: boolean}
+        complete: {$ref: "#/components/schemas/SourcesComplete"}
         complete_until: {$ref: "#/components/schemas/LocalTime"}
         outstanding: {type: array, items: {$ref: "#/components/schemas/Source"}}
     InspectedDay:
@@ -7038,7 +7030,7 @@ components:
         from: {type: string, format: date}
         to: {type: string, format: date}
         zone: {type: string}
-        complete: {type: boolean}
+        complete: {$ref: "#/components/schemas/Complete"}
         complete_until: {$ref: "#/components/schemas/LocalTime"}
         complete_until_apart_from_outstanding: {$ref: "#/components/schemas/LocalTime"}
         outstanding: {type: array, maxItems: 20, items: {$ref: "#/components/schemas/Source"}}
@@ -7120,7 +7112,7 @@ components:
       properties:
         from: {type: string, format: date}
         to: {type: string, format: date}
-        complete: {type: boolean}
+        complete: {$ref: "#/components/schemas/Complete"}
         complete_until: {$ref: "#/components/schemas/LocalTime"}
         complete_until_apart_from_outstanding: {$ref: "#/components/schemas/LocalTime"}
         outstanding: {type: array, maxItems: 20, items: {$ref: "#/components/schemas/Source"}}
@@ -7487,6 +7479,16 @@ components:
         multiplier: {type: number}
         seconds: {type: integer}
         rounded_seconds: {type: integer}
+    Complete:
+      type: boolean
+      description: >-
+        The last date is over, every source has reported since, and the figures include every punch and change from before
+        the request.
+    SourcesComplete:
+      type: boolean
+      description: >-
+        Only that the last date is over and every source has reported since. A day may still wait for its calculation, so pay
+        should rely on `/v1/totals` or an export.
     DayCompleteness:
       type: object
       properties:
@@ -7545,9 +7547,7 @@ components:
         complete_until:
           allOf: [{$ref: "#/components/schemas/LocalTime"}]
           description: All punches up to this time have arrived from every source. Without sources it follows the clock.
-        complete:
-          type: boolean
-          description: The last date is over, and every source has reported since.
+        complete: {$ref: "#/components/schemas/SourcesComplete"}
         complete_until_apart_from_outstanding:
           allOf: [{$ref: "#/components/schemas/LocalTime"}]
           description: The same without the sources in `outstanding`.

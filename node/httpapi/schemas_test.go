@@ -79,3 +79,38 @@ func wantMembers(t *testing.T, path string, schema *openapi3.Schema, names []str
 		t.Errorf("%s has %v in openapi.yaml, want %v", path, got, names)
 	}
 }
+
+// A program that pays by a response must be able to tell which of the two meanings its `complete` has.
+func TestEveryCompleteNamesItsMeaning(t *testing.T) {
+	document, err := apiDocument()
+	if err != nil {
+		t.Fatal(err)
+	}
+	found := 0
+	seen := make(map[*openapi3.Schema]bool)
+	var visit func(path string, ref *openapi3.SchemaRef)
+	visit = func(path string, ref *openapi3.SchemaRef) {
+		if ref == nil || seen[ref.Value] {
+			return
+		}
+		seen[ref.Value] = true
+		for name, member := range ref.Value.Properties {
+			if name == "complete" && member.Value.Type.Is("boolean") {
+				found++
+				if member.Ref != "#/components/schemas/Complete" && member.Ref != "#/components/schemas/SourcesComplete" {
+					t.Errorf("%s.complete refers to neither Complete nor SourcesComplete", path)
+				}
+			}
+			visit(path+"."+name, member)
+		}
+		for _, part := range slices.Concat(ref.Value.AllOf, ref.Value.OneOf, openapi3.SchemaRefs{ref.Value.Items}) {
+			visit(path, part)
+		}
+	}
+	for name, schema := range document.Components.Schemas {
+		visit(name, schema)
+	}
+	if found == 0 {
+		t.Error("the document has no member called complete")
+	}
+}

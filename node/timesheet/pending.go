@@ -238,21 +238,36 @@ func (s *sweeper) foldPending(ctx context.Context, page []touch, now time.Time) 
 // oldClosedDates returns the dates in closed periods between emptyBack and fillBack days ago, for each company that has a
 // touch which goes back that far.
 func (s *sweeper) oldClosedDates(ctx context.Context, page []touch, today attendance.Date) (map[string][]attendance.Date, error) {
-	var work []Work
+	var companies []string
 	for part := range chunkByCompany(page) {
-		// Every sheet includes the company's periods, so the smallest possible one is requested.
 		if slices.ContainsFunc(part, func(t touch) bool { return t.from <= today-fillBack }) {
-			work = append(work, Work{Company: part[0].company, Spans: []Span{{Employee: part[0].employee, From: today, To: today}}})
+			companies = append(companies, part[0].company)
 		}
 	}
-	sheets, err := s.w.f.store.LookAtAll(ctx, s.w.home, work, s.w.f.holdRules().version)
+	periods, err := s.periodsOf(ctx, companies, today)
 	dates := make(map[string][]attendance.Date)
-	for i := range sheets {
+	for company := range periods {
+		sheet := Sheet{Periods: periods[company]}
 		for d := today - emptyBack; d <= today-fillBack; d++ {
-			if sheets[i].closed(d) {
-				dates[sheets[i].Company] = append(dates[sheets[i].Company], d)
+			if sheet.closed(d) {
+				dates[company] = append(dates[company], d)
 			}
 		}
 	}
 	return dates, err
+}
+
+// periodsOf reads the periods of some companies. Every sheet that is only looked at includes all periods of its company, so
+// the smallest possible one is requested.
+func (s *sweeper) periodsOf(ctx context.Context, companies []string, today attendance.Date) (map[string][]Period, error) {
+	var work []Work
+	for _, company := range companies {
+		work = append(work, Work{Company: company, Spans: []Span{{Employee: "anyone", From: today, To: today}}})
+	}
+	sheets, err := s.w.f.store.LookAtAll(ctx, s.w.home, work, s.w.f.holdRules().version)
+	periods := make(map[string][]Period)
+	for i := range sheets {
+		periods[sheets[i].Company] = sheets[i].Periods
+	}
+	return periods, err
 }

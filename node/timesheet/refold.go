@@ -22,7 +22,7 @@ const refoldPage = 16
 // and goes to the back of the lane when the pass has ended. So recent dates come first in all companies.
 type refolds struct {
 	lane
-	unbegun []*sweep  // companies that have no position yet
+	unbegun []string  // companies that have no position yet
 	mixed   time.Time // until when another release counts as running
 }
 
@@ -69,7 +69,7 @@ func (s *sweeper) scheduleRefolds(now time.Time) {
 		case position.Current():
 			s.queueRefold(c, now)
 		default:
-			s.refolds.unbegun = append(s.refolds.unbegun, c)
+			s.refolds.unbegun = append(s.refolds.unbegun, name)
 		}
 		left.Add(position)
 	}
@@ -96,8 +96,7 @@ func (s *sweeper) refoldStep(ctx context.Context, now time.Time) (worked bool, e
 		return false, nil
 	}
 	if len(r.unbegun) > 0 {
-		s.beginRefolds(ctx, now)
-		return true, nil
+		return true, s.beginRefolds(ctx, now)
 	}
 	before := r.length()
 	err = s.begin(ctx, &r.lane)
@@ -108,27 +107,32 @@ func (s *sweeper) refoldStep(ctx context.Context, now time.Time) (worked bool, e
 
 // beginRefolds makes the positions of some companies. Their sequence numbers were read earlier than their first dates, so
 // every day with a lower number lies within the dates, or in the future.
-func (s *sweeper) beginRefolds(ctx context.Context, now time.Time) {
+func (s *sweeper) beginRefolds(ctx context.Context, now time.Time) error {
 	r := &s.refolds
-	next := r.unbegun[:min(len(r.unbegun), passesAtOnce)]
-	r.unbegun = r.unbegun[len(next):]
+	companies := r.unbegun[:min(len(r.unbegun), passesAtOnce)]
+	r.unbegun = r.unbegun[len(companies):]
 	last := attendance.DateOf(now.UTC()) + ahead
-	for _, c := range next {
-		if !c.owned || c.saved == nil {
+	// Without the periods, the refold notices each closed one only when it gets there. So the failure of one company need not
+	// stop the others.
+	periods, unread := s.periodsOf(ctx, companies, last)
+	for _, name := range companies {
+		c := s.companies[name]
+		if !s.owns(name) || c.saved == nil {
 			continue
 		}
-		first, found, err := s.w.f.deps.Store.FirstDay(ctx, s.w.home, c.company)
+		first, found, err := s.w.f.deps.Store.FirstDay(ctx, s.w.home, name)
 		if err != nil {
-			s.fail(ctx, c.company, err, now)
-			return
+			return err
 		}
 		c.saved.Refold = refold.Empty(now)
 		if found && first <= last {
 			c.saved.Refold = refold.Begin(c.saved.NextSeq, checked.Dates{From: first, To: last}, now)
 		}
-		s.unsaved[c.company] = true
+		postponeClosed(&c.saved.Refold, periods[name])
+		s.unsaved[name] = true
 		s.queueRefold(c, now)
 	}
+	return unread
 }
 
 // nextRefoldPage takes the next employees from the active passes, which take turns. It also returns how many it has taken from
@@ -191,38 +195,25 @@ func (s *sweeper) refoldEach(ctx context.Context, page []touch, taken map[*pass]
 	}
 }
 
-// prepareRefold returns the function that sees each sheet of a refold. The periods are taken from the sheet, which was read
-// under the company's lock, so the position never passes a date that the fold has held back. Nothing waits in a company
-// whose days all have this fold version, as those of a new company do.
+// prepareRefold returns the function that sees each sheet of a refold. A period may have been closed since the refold began.
+// The sheet was read under the company's lock, so the position never passes a date that the fold holds back.
 func (s *sweeper) prepareRefold(now time.Time) func(*Sheet, storedrules.Compiled) {
 	return func(sheet *Sheet, _ storedrules.Compiled) {
 		c := s.companies[sheet.Company]
 		sheet.refold = true
 		sheet.closedToo = s.pastRollback(c, now)
-		if sheet.closedToo || !sheet.hasOlderDays() {
-			return
-		}
-		for _, period := range sheet.Periods {
-			if period.Closed {
-				c.saved.Refold.Postpone(checked.Dates{From: period.From, To: period.To})
-			}
+		if !sheet.closedToo {
+			postponeClosed(&c.saved.Refold, sheet.Periods)
 		}
 	}
 }
 
-// hasOlderDays reports whether an older fold version has stored or adjusted any day of the sheet.
-func (s *Sheet) hasOlderDays() bool {
-	for key := range s.Adjusted {
-		if known, _ := s.inputs(key); known.FoldVersion < attendance.FoldVersion {
-			return true
+func postponeClosed(position *refold.Position, periods []Period) {
+	for _, period := range periods {
+		if period.Closed {
+			position.Postpone(checked.Dates{From: period.From, To: period.To})
 		}
 	}
-	for key := range s.Days {
-		if s.Days[key].Inputs.FoldVersion < attendance.FoldVersion {
-			return true
-		}
-	}
-	return false
 }
 
 // failRefold backs off from a company. Unless the company was only locked, its pass starts over afterwards, so that faulty

@@ -1,6 +1,7 @@
 package timesheet
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"log/slog"
@@ -48,7 +49,6 @@ type modelCompany struct {
 	reported  []Pending // as they were at the latest WithPending
 	foldedAt  map[DayKey]time.Time
 	seqs      map[DayKey]int64
-	touched   int // rows that were written although their document stayed the same
 	holdings  []Holding
 	sources   []attendance.Source
 	swept     optional.Sweep
@@ -105,7 +105,7 @@ func (m *modelStore) sheet(w Work, known RulesVersions) Sheet {
 		s.Adjusted[key] = list[len(list)-1]
 	}
 	for _, span := range w.Spans {
-		e := m.employee(w.Company, span.Employee)
+		e := cmp.Or(c.employees[span.Employee], new(modelEmployee))
 		s.Rows = append(s.Rows, Row{Fill: w.Fill, NewestPunch: e.recorded, Timeline: attendance.Timeline{
 			Company: w.Company, Employee: span.Employee, Rostered: e.known, From: span.From, To: span.To, Punches: c.punchesOf(span.Employee),
 			Corrections: slices.Concat(e.corrections, c.shared), Assignments: e.assignments, Sources: c.sources,
@@ -193,7 +193,6 @@ func (m *modelStore) save(o Outcome) {
 		stored := c.days[key]
 		stored.FoldAgain, stored.Inputs = t.FoldAgain, t.Inputs
 		c.days[key] = stored
-		c.touched++
 	}
 }
 

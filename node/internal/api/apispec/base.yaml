@@ -477,6 +477,16 @@ components:
         multiplier: {type: number}
         seconds: {type: integer}
         rounded_seconds: {type: integer}
+    Complete:
+      type: boolean
+      description: >-
+        The last date is over, every source has reported since, and the figures include every punch and change from before
+        the request.
+    SourcesComplete:
+      type: boolean
+      description: >-
+        Only that the last date is over and every source has reported since. A day may still wait for its calculation, so pay
+        should rely on `/v1/totals` or an export.
     DayCompleteness:
       type: object
       properties:
@@ -535,9 +545,7 @@ components:
         complete_until:
           allOf: [{$ref: "#/components/schemas/LocalTime"}]
           description: All punches up to this time have arrived from every source. Without sources it follows the clock.
-        complete:
-          type: boolean
-          description: The last date is over, and every source has reported since.
+        complete: {$ref: "#/components/schemas/SourcesComplete"}
         complete_until_apart_from_outstanding:
           allOf: [{$ref: "#/components/schemas/LocalTime"}]
           description: The same without the sources in `outstanding`.

@@ -128,9 +128,7 @@ components:
         complete_until:
           allOf: [{$ref: "#/components/schemas/LocalTime"}]
           description: All punches up to this time have arrived from every source. Without sources it follows the clock.
-        complete:
-          type: boolean
-          description: The last date is over, and every source has reported since.
+        complete: {$ref: "#/components/schemas/Complete"}
         complete_until_apart_from_outstanding:
           allOf: [{$ref: "#/components/schemas/LocalTime"}]
           description: The same without the sources in `outstanding`.
@@ -151,7 +149,7 @@ components:
       properties:
         date: {type: string, format: date}
         zone: {type: string}
-        complete: {type: boolean, description: "The date is over, every source has reported and every day of the page is counted."}
+        complete: {$ref: "#/components/schemas/Complete"}
         complete_until: {$ref: "#/components/schemas/LocalTime"}
         complete_until_apart_from_outstanding: {$ref: "#/components/schemas/LocalTime"}
         outstanding: {type: array, items: {$ref: "#/components/schemas/Source"}}

@@ -52,7 +52,7 @@ components:
               name: {type: string}
               date: {type: string, format: date}
         more: {type: boolean}
-        complete: {type: boolean, description: "The last date is over, and every source has reported since."}
+        complete: {$ref: "#/components/schemas/SourcesComplete"}
         complete_until: {$ref: "#/components/schemas/LocalTime"}
         complete_until_apart_from_outstanding: {$ref: "#/components/schemas/LocalTime"}
         outstanding: {type: array, items: {$ref: "#/components/schemas/Source"}}
@@ -118,7 +118,7 @@ components:
           allOf: [{$ref: "#/components/schemas/Workplace"}]
           description: The names of the date's sites and jobs.
         pin_not_checked: {type: array, items: {$ref: "#/components/schemas/PunchID"}, description: Punches that a kiosk took without checking their PIN.}
-        complete: {type: boolean, description: "The last date is over, and every source has reported since."}
+        complete: {$ref: "#/components/schemas/Complete"}
         complete_until: {$ref: "#/components/schemas/LocalTime"}
         complete_until_apart_from_outstanding: {$ref: "#/components/schemas/LocalTime"}
         outstanding: {type: array, items: {$ref: "#/components/schemas/Source"}}

@@ -136,7 +136,7 @@ components:
             longest_session_minutes: {type: integer}
             shows_rota: {type: boolean, description: "The company publishes or shares its rota, so `/v1/me/rota` has something to show."}
             no_devices: {type: boolean, description: No kiosk or terminal of the company has reported yet.}
-        complete: {type: boolean, description: This and the next four members are as in `/v1/me`.}
+        complete: {$ref: "#/components/schemas/SourcesComplete"}
         complete_until: {$ref: "#/components/schemas/LocalTime"}
         complete_until_apart_from_outstanding: {$ref: "#/components/schemas/LocalTime"}
         outstanding: {type: array, maxItems: 20, items: {$ref: "#/components/schemas/Source"}}

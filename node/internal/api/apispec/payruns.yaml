@@ -85,7 +85,7 @@ components:
           allOf: [{$ref: "#/components/schemas/LocalTime"}]
           description: When the last shift of the run can end.
         ended: {type: boolean}
-        complete: {type: boolean, description: Every source has reported since `ends_at`.}
+        complete: {$ref: "#/components/schemas/Complete"}
         complete_until: {$ref: "#/components/schemas/LocalTime"}
         complete_until_apart_from_outstanding: {$ref: "#/components/schemas/LocalTime"}
         outstanding: {type: array, maxItems: 20, items: {$ref: "#/components/schemas/Source"}}

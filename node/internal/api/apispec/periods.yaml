@@ -103,9 +103,7 @@ components:
         complete_until:
           allOf: [{$ref: "#/components/schemas/LocalTime"}]
           description: All punches up to this time have arrived from every source. Without sources it follows the clock.
-        complete:
-          type: boolean
-          description: The last date is over, and every source has reported since.
+        complete: {$ref: "#/components/schemas/SourcesComplete"}
         complete_until_apart_from_outstanding:
           allOf: [{$ref: "#/components/schemas/LocalTime"}]
           description: The same without the sources in `outstanding`.

@@ -55,13 +55,13 @@ components:
   schemas:
     ReportCoverage:
       type: object
-      description: Completeness is stated as in `/v1/totals`. `complete` is also false while there are open days.
+      description: Completeness is stated as in `/v1/totals`, and `complete` is also false while there are open days.
       required: [from, to, zone, complete, outstanding, settled, open_days]
       properties:
         from: {type: string, format: date}
         to: {type: string, format: date}
         zone: {type: string}
-        complete: {type: boolean}
+        complete: {$ref: "#/components/schemas/Complete"}
         complete_until: {$ref: "#/components/schemas/LocalTime"}
         complete_until_apart_from_outstanding: {$ref: "#/components/schemas/LocalTime"}
         outstanding: {type: array, maxItems: 20, items: {$ref: "#/components/schemas/Source"}}

@@ -497,7 +497,7 @@ components:
               name: {type: string}
               days: {type: array, items: {$ref: "#/components/schemas/InspectedDay"}}
         next: {type: string}
-        complete: {type: boolean}
+        complete: {$ref: "#/components/schemas/SourcesComplete"}
         complete_until: {$ref: "#/components/schemas/LocalTime"}
         outstanding: {type: array, items: {$ref: "#/components/schemas/Source"}}
     InspectedDay:

@@ -84,7 +84,7 @@ components:
       properties:
         from: {type: string, format: date}
         to: {type: string, format: date}
-        complete: {type: boolean}
+        complete: {$ref: "#/components/schemas/Complete"}
         complete_until: {$ref: "#/components/schemas/LocalTime"}
         complete_until_apart_from_outstanding: {$ref: "#/components/schemas/LocalTime"}
         outstanding: {type: array, maxItems: 20, items: {$ref: "#/components/schemas/Source"}}
