@@ -1,6 +1,7 @@
 package timesheet
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -63,11 +64,11 @@ func (s *Sheet) differences(o *Outcome) (list []Difference) {
 	for i := range o.Days {
 		d := &o.Days[i]
 		is := summary.OfDay(&d.Day)
-		what := "the day is missing" + hoursOf(new(difference(&summary.Summary{}, &is)))
+		what := "the day is missing" + changeOfPay(&summary.Summary{}, &is)
 		if stored, exists := s.Days[DayKey{d.Employee, d.Date}]; exists {
 			what = "stored with another " + strings.Join(otherMembers(stored.Document, d.Document), ", ")
 			if before, err := decodeDay(stored.Document); err == nil {
-				what += hoursOf(new(difference(new(summary.OfDay(&before)), &is)))
+				what += changeOfPay(new(summary.OfDay(&before)), &is)
 			}
 		}
 		list = append(list, Difference{s.Company, d.Employee, d.Date, what})
@@ -79,7 +80,15 @@ func (s *Sheet) differences(o *Outcome) (list []Difference) {
 	return list
 }
 
-// hoursOf describes the changes in an adjustment that can affect pay.
+// changeOfPay describes a difference that would be an adjustment if the day were closed, and returns "" for any other.
+func changeOfPay(was, is *summary.Summary) string {
+	if is.SamePay(was) {
+		return ""
+	}
+	return hoursOf(new(difference(was, is)))
+}
+
+// hoursOf describes an adjustment. It begins each change with a semicolon, and always names one.
 func hoursOf(a *Adjustment) (text string) {
 	add := func(name string, seconds int64) {
 		if seconds != 0 {
@@ -92,6 +101,8 @@ func hoursOf(a *Adjustment) (text string) {
 	add("holiday", a.Totals.Holiday)
 	add("worked on a holiday", a.Totals.HolidayWorked)
 	add("standby", a.Totals.Standby)
+	add("unapproved", a.Totals.Unapproved)
+	add("declined", a.Totals.Declined)
 	add("late", a.Totals.Late)
 	add("left early", a.Totals.Early)
 	for _, t := range a.AbsenceTotals {
@@ -106,7 +117,14 @@ func hoursOf(a *Adjustment) (text string) {
 	if text == "" && len(a.OvertimeRates)+len(a.Shares)+len(a.AbsenceTotals) > 0 {
 		return "; the hours change by rate, site, job or kind of absence"
 	}
-	return text
+	if text == "" {
+		// These mostly change together with the figures above, and are named only if they change alone.
+		add("breaks", a.Totals.Break)
+		add("automatic breaks", a.Totals.AutomaticBreak)
+		add("worked before rounding", a.Totals.Worked)
+		add("worked outside the employment", a.Totals.WorkedNotEmployed)
+	}
+	return cmp.Or(text, "; other totals change")
 }
 
 // otherMembers names the members in which two documents differ.

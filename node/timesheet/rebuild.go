@@ -60,8 +60,10 @@ func (r Rebuild) Run(ctx context.Context, store Store) (p Progress, err error) {
 			break
 		}
 	}
-	// Employees whose punches were never folded may be in neither the roster nor the days, so the punches are searched
-	// too. Those who are in these tables and come before After were folded by the interrupted run.
+	if err := r.addSkipped(ctx, store, seen); err != nil {
+		return p, err
+	}
+	// Employees whose punches were never folded may be in neither the roster nor the days, so the punches are searched too.
 	for day := r.From - 1; day <= r.To+1; day++ {
 		for after := ""; ; {
 			employees, err := store.Punched(ctx, r.Home, r.Company, day, after, r.Chunk)
@@ -93,6 +95,25 @@ func (r Rebuild) Run(ctx context.Context, store Store) (p Progress, err error) {
 		}
 	}
 	return p, nil
+}
+
+// addSkipped adds the employees up to After to seen, because the interrupted run has folded them. It compares no ids, because
+// the database may sort them differently, and so reads on until it meets an employee of this run.
+func (r Rebuild) addSkipped(ctx context.Context, store Store, seen map[string]struct{}) error {
+	for after := ""; r.After != ""; {
+		employees, err := store.Folded(ctx, r.Home, r.Company, after, r.Chunk)
+		for _, e := range employees {
+			if _, reached := seen[e]; reached {
+				return nil
+			}
+			seen[e] = struct{}{}
+			after = e
+		}
+		if err != nil || len(employees) < r.Chunk {
+			return err
+		}
+	}
+	return nil
 }
 
 // fold folds all dates of some employees.

@@ -1,15 +1,15 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"io"
+	"os"
 	"slices"
 	"strings"
 	"time"
-
-	"github.com/go-json-experiment/json"
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/crdb"
@@ -21,23 +21,47 @@ import (
 // checkCommand is `punchclock attendance check`.
 type checkCommand struct {
 	database
-	Company []string `arg:"" help:"Ids of the companies."`
-	From    string   `help:"First work date." required:""`
+	Company []string `arg:"" optional:"" help:"Ids of the companies."`
+	All     bool     `help:"Check all companies."`
+	From    string   `help:"First work date. The default is each company's first stored date."`
 	To      string   `help:"Last work date. The default is today in UTC."`
-	JSON    bool     `help:"Print JSON, which also lists the days that differ without a change of hours."`
+	Resume  string   `placeholder:"COMPANY[/EMPLOYEE]" help:"Continue an interrupted check with this company, after this employee. The check prints the value as it goes."`
+	JSON    bool     `help:"Print JSON at the end, which also lists the days that differ without a change of hours."`
 	sealChecks
 
-	wrongFigures []timesheet.Difference
+	report     checkReport
+	reached    string // the value of --resume that repeats nothing that has been printed
+	progressAt time.Time
 }
 
 var errOtherDays = errors.New("some days are stored in another way than a rebuild gives them; days of the last minute may still be folded")
 
-// checkChunk is how many employees are compared in one transaction. The company's folds wait for that transaction.
-const checkChunk = 128
+const (
+	// checkChunk is how many employees are compared in one transaction. The company's folds wait for that transaction.
+	checkChunk = 128
+	// checkedCompanies is how many companies one statement lists for --all.
+	checkedCompanies = 1000
+	// progressEvery keeps the log of a long command short.
+	progressEvery = 5 * time.Second
+)
+
+// Validate runs before the command, so that these mistakes have the exit status of an invalid command line.
+func (c *checkCommand) Validate() error {
+	first, _, _ := strings.Cut(c.Resume, "/")
+	switch {
+	case c.All == (len(c.Company) > 0):
+		return errors.New("name the companies to check, or add --all")
+	case c.Resume != "" && c.JSON:
+		return errors.New("--resume needs the text output, because --json prints nothing until the check has ended")
+	case c.Resume != "" && !c.All && !slices.Contains(c.Company, first):
+		return fmt.Errorf("--resume: %.64q is not among the companies", first)
+	}
+	return nil
+}
 
 // Run implements the command.
 func (c *checkCommand) Run(ctx context.Context, out io.Writer) error {
-	from, to, err := workDates(c.From, c.To)
+	from, to, err := workDates(cmp.Or(c.From, attendance.MinDate.String()), c.To)
 	if err != nil {
 		return err
 	}
@@ -45,86 +69,137 @@ func (c *checkCommand) Run(ctx context.Context, out io.Writer) error {
 		return err
 	}
 
-	ctx, db, done, err := c.begin(ctx)
+	ctx, cancel := context.WithTimeout(ctx, rebuildTimeout)
+	defer cancel()
+	db, err := c.open(ctx, 0)
 	if err != nil {
 		return err
 	}
-	defer done()
+	defer db.Close()
+	companies, after, err := c.companies(ctx, db)
+	if err != nil {
+		return err
+	}
 
-	all := timesheet.Comparison{Store: crdb.Present{DB: db}}
-	for _, company := range c.Company {
-		home, err := db.Home(ctx, company)
+	c.report = checkReport{out: out, asJSON: c.JSON}
+	c.progressAt = time.Now()
+	var unchecked []error
+	for _, company := range companies {
+		rebuild := timesheet.Rebuild{Company: company, From: from, To: to, After: after, Chunk: checkChunk, Clock: time.Now}
+		after = ""
+		switch err := c.checkCompany(ctx, db, rebuild); {
+		case err == nil:
+		case c.All && !c.JSON && ctx.Err() == nil:
+			// A company that is moving or has wrong rules must not hide the others.
+			unchecked = append(unchecked, fmt.Errorf("company %s was not checked to the end: %w", company, err))
+		default:
+			return errors.Join(append(unchecked, c.explain(company, err))...)
+		}
+	}
+	return errors.Join(append(unchecked, c.conclude())...)
+}
+
+// companies returns the companies that are left to check, and the employee of the first one after whom to begin.
+func (c *checkCommand) companies(ctx context.Context, db *crdb.DB) (companies []string, after string, _ error) {
+	companies = c.Company
+	for last, more := "", c.All; more; {
+		page, err := db.ListCompanies(ctx, last, checkedCompanies)
 		if err != nil {
-			return fmt.Errorf("company %s: %w", company, err)
+			return nil, "", err
 		}
-		rebuild := timesheet.Rebuild{Home: home.Region, Company: company, From: from, To: to, Chunk: checkChunk, Clock: time.Now}
-		if _, err = rebuild.Run(ctx, &all); err == nil {
-			err = c.checkFigures(ctx, db, &rebuild)
+		for i := range page {
+			last = page[i].ID
+			companies = append(companies, last)
 		}
-		if err == nil {
-			err = c.checkSeals(ctx, db, sealing.Check{Home: string(home.Region), Company: company, From: from, To: to})
-		}
+		more = len(page) == checkedCompanies
+	}
+	if c.Resume == "" {
+		return companies, "", nil
+	}
+	first, after, _ := strings.Cut(c.Resume, "/")
+	at := slices.Index(companies, first)
+	if at < 0 {
+		return nil, "", fmt.Errorf("--resume: there is no company %.64q", first)
+	}
+	return companies[at:], after, nil
+}
+
+// checkCompany compares one company's days, figures and seals, and prints what it finds after each chunk of employees.
+func (c *checkCommand) checkCompany(ctx context.Context, db *crdb.DB, rebuild timesheet.Rebuild) error {
+	company := rebuild.Company
+	c.reach(company, rebuild.After)
+	home, err := db.Home(ctx, company)
+	if err != nil {
+		return err
+	}
+	rebuild.Home = home.Region
+	seals := sealing.Check{Home: string(home.Region), Company: company, From: rebuild.From, To: rebuild.To}
+	if c.From == "" {
+		first, found, err := db.FirstDay(ctx, home.Region, company)
 		if err != nil {
-			return fmt.Errorf("company %s: %w", company, err)
+			return err
+		}
+		rebuild.From = rebuild.To
+		if found {
+			rebuild.From = min(first, rebuild.To)
 		}
 	}
 
-	if err := c.print(out, &all); err != nil {
+	compared := timesheet.Comparison{Store: crdb.Present{DB: db}}
+	rebuild.Progress = func(p timesheet.Progress) {
+		c.report.addDays(compared.Days, compared.Differences)
+		compared.Days = 0
+		compared.Differences = nil
+		c.reach(company, p.After)
+	}
+	if _, err := rebuild.Run(ctx, &compared); err != nil {
+		return err
+	}
+
+	// The attendance report adds up figures that were copied from the days.
+	wrong, err := store.Of(db).WrongFigures(ctx, string(home.Region), company, rebuild.From, rebuild.To)
+	if err != nil {
+		return err
+	}
+	c.report.addWrongFigures(company, wrong)
+	known := len(c.found.Findings)
+	err = c.checkSeals(ctx, db, seals)
+	c.report.addFindings(c.found.Findings[known:])
+	return err
+}
+
+// reach notes how far the check has come, and says so now and then, because a check that is killed cannot say so itself.
+func (c *checkCommand) reach(company, employee string) {
+	c.reached = company
+	if employee != "" {
+		c.reached += "/" + employee
+	}
+	if !c.JSON && time.Since(c.progressAt) >= progressEvery {
+		c.progressAt = time.Now()
+		fmt.Fprintf(os.Stderr, "%d days compared so far; --resume %q would continue from here\n", c.report.days, c.reached)
+	}
+}
+
+// explain adds to a company's failure how to go on.
+func (c *checkCommand) explain(company string, err error) error {
+	if c.JSON || c.report.days == 0 {
+		return fmt.Errorf("company %s: %w", company, err)
+	}
+	return fmt.Errorf("company %s: %w; to go on, repeat the command with --resume %q", company, err, c.reached)
+}
+
+// conclude prints the totals, and returns an error if anything differs.
+func (c *checkCommand) conclude() error {
+	if err := c.report.end(cmp.Or(c.From, "the first stored date"), &c.sealChecks); err != nil {
 		return err
 	}
 	if c.found.faults() > 0 {
 		return errOtherSeals
 	}
-	if len(all.Differences)+len(c.wrongFigures) > 0 {
+	if c.report.listed+c.report.others > 0 {
 		return errOtherDays
 	}
 	return nil
-}
-
-// checkFigures compares the numbers that the attendance report adds up with the days that they were taken from.
-func (c *checkCommand) checkFigures(ctx context.Context, db *crdb.DB, r *timesheet.Rebuild) error {
-	wrong, err := store.Of(db).WrongFigures(ctx, string(r.Home), r.Company, r.From, r.To)
-	for _, day := range wrong {
-		c.wrongFigures = append(c.wrongFigures, timesheet.Difference{
-			Company: r.Company, Employee: day.Employee, Date: day.Date,
-			What: "the figures for the attendance report differ from the day; set the row's figures_revision to NULL",
-		})
-	}
-	return err
-}
-
-// byHours separates the differences that change hours. Their descriptions list each change after a semicolon.
-func byHours(all []timesheet.Difference) (changed, others []timesheet.Difference) {
-	for _, d := range all {
-		if strings.Contains(d.What, "; ") {
-			changed = append(changed, d)
-		} else {
-			others = append(others, d)
-		}
-	}
-	return changed, others
-}
-
-// print begins with the days whose hours change, because those are what payroll has to see.
-func (c *checkCommand) print(out io.Writer, all *timesheet.Comparison) error {
-	changed, others := byHours(all.Differences)
-	listed := slices.Concat(changed, c.wrongFigures)
-	if c.JSON {
-		return json.MarshalWrite(out, struct {
-			Days        int                    `json:"days"`
-			Differences []timesheet.Difference `json:"differences"`
-			Seals       sealFindings           `json:"seals,omitzero"`
-		}{all.Days, slices.Concat(listed, others), c.found})
-	}
-	for _, d := range listed {
-		fmt.Fprintf(out, "%s %s %s: %s\n", d.Company, d.Employee, d.Date, d.What)
-	}
-	if len(others) > 0 {
-		fmt.Fprintf(out, "%d days differ without a change of hours; --json lists them\n", len(others))
-	}
-	c.printSeals(out)
-	_, err := fmt.Fprintf(out, "%d days from %s compared with a rebuild, %d differ\n", all.Days, c.From, len(listed)+len(others))
-	return err
 }
 
 // workDates reads --from and --to.

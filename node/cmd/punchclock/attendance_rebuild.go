@@ -67,7 +67,7 @@ type rebuildCommand struct {
 	After   string `help:"Skip the employees up to this id. An interrupted rebuild prints the id from which to resume."`
 }
 
-// rebuildTimeout stops a rebuild that was left running and forgotten. A year of 100,000 employees takes some hours.
+// rebuildTimeout stops a rebuild or a check that was left running and forgotten. A year of 100,000 employees takes some hours.
 const rebuildTimeout = 24 * time.Hour
 
 // rebuildChunk returns how many employees one transaction folds: from 512 for a single date down to 32 for four weeks or
@@ -102,8 +102,8 @@ func (c *rebuildCommand) Run(ctx context.Context, out io.Writer) error {
 		Home: home.Region, Company: c.Company, From: from, To: to, After: c.After, Chunk: rebuildChunk(from, to), Clock: time.Now,
 		Pause: func(ctx context.Context, took time.Duration) error { return giveWay(ctx, db, home.Region, took) },
 		Progress: func(p timesheet.Progress) {
-			if time.Now().After(next) { // report only every few seconds, to keep a log short
-				next = time.Now().Add(5 * time.Second)
+			if time.Now().After(next) {
+				next = time.Now().Add(progressEvery)
 				fmt.Fprintf(os.Stderr, "%d employees, %d days changed, %d adjustments\n", p.Employees, p.Days, p.Adjustments)
 			}
 		},

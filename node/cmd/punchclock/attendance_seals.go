@@ -7,7 +7,6 @@ import (
 	"io"
 	"os"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/punchclock/punchclock/node/crdb"
@@ -39,6 +38,7 @@ func (f *sealFindings) faults() int {
 
 var errOtherSeals = errors.New("some rows or seals were changed past Punchclock, or lost; see docs/reference/seals.md")
 
+// load reads the keys and the witnesses. Without companies, a witness may be of any company.
 func (c *sealChecks) load(companies []string) (err error) {
 	if c.SealKeyFile != "" {
 		if c.keys, err = sealing.ReadKeys(c.SealKeyFile); err != nil {
@@ -47,7 +47,7 @@ func (c *sealChecks) load(companies []string) (err error) {
 	}
 	for _, name := range c.Witness {
 		head, err := c.readWitness(name)
-		if err == nil && !slices.Contains(companies, head.Company) {
+		if err == nil && len(companies) > 0 && !slices.Contains(companies, head.Company) {
 			err = fmt.Errorf("it is of the company %s", head.Company)
 		}
 		if err != nil {
@@ -92,14 +92,10 @@ func (c *sealChecks) checkSeals(ctx context.Context, db *crdb.DB, check sealing.
 	return err
 }
 
-func (c *sealChecks) printSeals(out io.Writer) {
+func (c *sealChecks) printTotals(out io.Writer) {
 	found := &c.found
 	if found.Statements+found.Removed+found.faults() == 0 && c.keys == nil { // a company without seals
 		return
-	}
-	for _, f := range found.Findings {
-		class := map[bool]string{true: "FAULT", false: "note"}[f.Fault]
-		fmt.Fprintf(out, "%s %s\n", class, names.Printable(strings.Join(strings.Fields(f.Company+" "+f.Period+" "+f.Employee), " ")+": "+f.What))
 	}
 	fmt.Fprintf(out, "%d sealed statements compared with their rows, %d faults; %d were removed by erasure or retention\n",
 		found.Statements, found.faults(), found.Removed)
