@@ -87,7 +87,10 @@ func (t *site) build(ctx context.Context) error {
 	if err := t.configure(ctx, buildSettings); err != nil {
 		return err
 	}
-	if err := inOrder(ctx, t.bothCores, t.seed, t.foldHistory, t.startNode, t.bothCores, t.firstSweep, t.sweepNoted, t.vacuum); err != nil {
+	// The node meets the companies before they have a history, as it would in real life. Otherwise it could not know which
+	// version has folded their days, and would fold all of them again.
+	err := inOrder(ctx, t.bothCores, t.seed, t.startNode, t.bothCores, t.firstSweep, t.foldHistory, t.awaitIdle, t.sweepNoted, t.vacuum)
+	if err != nil {
 		return err
 	}
 	return errors.Join(t.configure(ctx, builtSettings), t.exec(ctx, "CHECKPOINT"), t.copyData(ctx, t.dataFolder(), t.folder))

@@ -12,8 +12,8 @@ import (
 const (
 	// refoldLoad is the share of a core that the visits of the part "refold" need, according to their CPU time.
 	refoldLoad = 0.7
-	// refoldBeginsWithin is how long a new node may take to report its refold.
-	refoldBeginsWithin = 30 * time.Second
+	// refoldBeginsWithin is how long a new node may take to report its refold, which waits for the sweep of the latest dates.
+	refoldBeginsWithin = 3 * time.Minute
 )
 
 // measureRefold checks what the CPU time of a visit predicts. The node starts on the days of the last release, as after an

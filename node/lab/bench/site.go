@@ -134,8 +134,8 @@ func (t *site) startNode(ctx context.Context) (err error) {
 	}
 	settings := map[string]string{"mail-server": t.mail.Addr(), "mail-tls": "none", "mail-from": "clock@example.com"}
 	settings["mail-interval"] = "30s" // so that every trial includes searches for due mail
-	if t.cmd.Scale < 1 || t.approvals {
-		settings["employee-burst"] = "0" // in a small population, the same employees come again and again
+	if t.cmd.Scale < 1 || t.approvals || t.refolding {
+		settings["employee-burst"] = "0" // these loads have more visits than the population has employees
 	}
 	if t.phones {
 		settings["public-cert-file"], settings["public-key-file"] = t.certificates().Node(regions[0])
