@@ -117,12 +117,13 @@ func (s *sweeper) beginRefolds(ctx context.Context, now time.Time) error {
 	periods, unread := s.periodsOf(ctx, companies, last)
 	for _, name := range companies {
 		c := s.companies[name]
-		if !s.owns(name) || c.saved == nil {
+		if !s.owns(name) || c.saved == nil || c.saved.Refold.Current() {
 			continue
 		}
 		first, found, err := s.w.f.deps.Store.FirstDay(ctx, s.w.home, name)
 		if err != nil {
-			return err
+			s.fail(ctx, name, err, now)
+			return nil
 		}
 		c.saved.Refold = refold.Empty(now)
 		if found && first <= last {
@@ -130,7 +131,9 @@ func (s *sweeper) beginRefolds(ctx context.Context, now time.Time) error {
 		}
 		postponeClosed(&c.saved.Refold, periods[name])
 		s.unsaved[name] = true
-		s.queueRefold(c, now)
+	}
+	if len(r.unbegun) == 0 {
+		s.scheduleRefolds(now)
 	}
 	return unread
 }
