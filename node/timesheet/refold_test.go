@@ -168,7 +168,8 @@ func TestARefoldSurvivesThreeRestartsAndFailures(t *testing.T) {
 		left := []int{len(u.days)}
 		for range 3 {
 			n := u.start(atOnce)
-			for open, _ := u.behind(); open > left[len(left)-1]-refoldPage*5 || !u.saved(); open, _ = u.behind() {
+			deadline := time.Now().Add(5 * time.Minute)
+			for open, _ := u.behind(); time.Now().Before(deadline) && (open > left[len(left)-1]-refoldPage*5 || !u.saved()); open, _ = u.behind() {
 				time.Sleep(time.Second)
 			}
 			n.close()
@@ -178,7 +179,7 @@ func TestARefoldSurvivesThreeRestartsAndFailures(t *testing.T) {
 				t.Fatalf("the refold has ended before the restart, with %v days left after each run", left)
 			}
 		}
-		if next, _ := u.swept.Refold.Next(); next.To > dateNow()-28 {
+		if next, found := u.swept.Refold.Next(); !found || next.To > dateNow()-28 {
 			t.Errorf("after three runs the position is still at %s", next.To)
 		}
 
