@@ -38,7 +38,8 @@ func (s *sweeper) inheritStep(ctx context.Context, now time.Time) (worked bool, 
 	s.gained = s.gained[len(companies):]
 	stored, err := s.w.f.store.Sweeps(ctx, s.w.home, companies)
 	for _, name := range companies {
-		switch c := s.companies[name]; {
+		c := s.companies[name]
+		switch {
 		case !s.owns(name):
 		case err == nil:
 			s.inherit(c, stored[name], now)

@@ -61,7 +61,8 @@ func (c *checkCommand) Validate() error {
 
 // Run implements the command.
 func (c *checkCommand) Run(ctx context.Context, out io.Writer) error {
-	from, to, err := workDates(cmp.Or(c.From, attendance.MinDate.String()), c.To)
+	earliest := attendance.MinDate.String()
+	from, to, err := workDates(cmp.Or(c.From, earliest), c.To)
 	if err != nil {
 		return err
 	}
