@@ -2,15 +2,14 @@ package crdb
 
 import (
 	"context"
-	"slices"
 	"time"
 
 	"github.com/jackc/pgx/v5"
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/board"
-	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/leave/ledger"
+	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
 )
@@ -18,6 +17,8 @@ import (
 const (
 	// balanceDays bounds the days that one transaction adds up, so that years of history stay within its timeout.
 	balanceDays = 8000
+	// balanceAccounts is how many accounts fit into balanceDays if each needs the days of one month.
+	balanceAccounts = balanceDays / 31
 	// carriedAtOnce is how many accounts a retention carries forward while it holds the lock of the company's folds.
 	carriedAtOnce = 20
 	// carriedDocument holds the opening date that retention last gave a person's account. Until retention has recorded
@@ -27,7 +28,7 @@ const (
 
 // FlexitimeAccounts implements ledger.FlexitimeStore.
 func (db *DB) FlexitimeAccounts(ctx context.Context, home string, q ledger.FlexitimeQuery) (list []ledger.FlexitimeBalance, err error) {
-	_, err = db.readCompany(ctx, home, q.Company, board.Look{Fresh: true, Nearby: !q.Primary}, func(ctx context.Context, v *companyView) error {
+	_, err = db.readCompany(ctx, home, q.Company, flexitimeLook(q), func(ctx context.Context, v *companyView) error {
 		list, err = v.last().accounts(ctx, q)
 		return err
 	})
@@ -40,13 +41,14 @@ func (db *DB) FlexitimeBalances(ctx context.Context, home string, q ledger.Flexi
 	if err != nil {
 		return nil, err
 	}
-	for part := range slices.Chunk(list, max(1, balanceDays/int(q.Date-firstOpening(list, q.Date)+1))) {
-		sums, err := db.sumFlexitime(ctx, home, q, part)
-		if err != nil {
+	for done := 0; done < len(list); {
+		r := newFlexitimeRead(q.Date, list[done:min(done+balanceAccounts, len(list))])
+		if err := db.readFlexitime(ctx, home, q.Company, flexitimeLook(q), r); err != nil {
 			return nil, err
 		}
-		for i := range part {
-			part[i] = sums[part[i].Employee].FlexitimeBalance
+		for _, sum := range r.sums {
+			list[done] = sum.FlexitimeBalance
+			done++
 		}
 	}
 	return list, nil
@@ -54,23 +56,28 @@ func (db *DB) FlexitimeBalances(ctx context.Context, home string, q ledger.Flexi
 
 // FlexitimeLedger implements store.Store.
 func (db app) FlexitimeLedger(ctx context.Context, home string, q ledger.FlexitimeQuery, opened ledger.FlexitimeBalance) (*ledger.FlexitimeAccount, error) {
-	sums, err := db.sumFlexitime(ctx, home, q, []ledger.FlexitimeBalance{opened})
-	return sums[opened.Employee], err
-}
-
-func (db *DB) sumFlexitime(ctx context.Context, home string, q ledger.FlexitimeQuery, list []ledger.FlexitimeBalance) (sums map[string]*ledger.FlexitimeAccount, err error) {
-	_, err = db.readCompany(ctx, home, q.Company, board.Look{Fresh: true, Nearby: !q.Primary}, func(ctx context.Context, v *companyView) error {
-		sums, err = v.last().addFlexitime(ctx, list, q.Date, q.Date)
-		return err
-	})
-	return sums, err
-}
-
-func firstOpening(list []ledger.FlexitimeBalance, latest attendance.Date) attendance.Date {
-	for i := range list {
-		latest = min(latest, list[i].From)
+	r := newFlexitimeRead(q.Date, []ledger.FlexitimeBalance{opened})
+	if err := db.readFlexitime(ctx, home, q.Company, flexitimeLook(q), r); err != nil {
+		return nil, err
 	}
-	return latest
+	return &r.sums[0].FlexitimeAccount, nil
+}
+
+func flexitimeLook(q ledger.FlexitimeQuery) board.Look {
+	return board.Look{Fresh: true, Nearby: !q.Primary}
+}
+
+// VisitBalance implements store.Store.
+func (db app) VisitBalance(ctx context.Context, home string, q store.VisitQuery, today attendance.Date) (*store.VisitBalance, error) {
+	r := newOwnFlexitimeRead(q.Employee, today)
+	r.planOnce = db.Engine != CockroachDB
+	if err := db.readFlexitime(ctx, home, q.Company, q.Look, r); err != nil {
+		return nil, err
+	}
+	if len(r.sums) == 0 || r.sums[0].Seconds == nil {
+		return new(store.VisitBalance), nil
+	}
+	return &store.VisitBalance{Seconds: r.sums[0].Seconds, Unsettled: r.sums[0].LacksDay(today - 1)}, nil
 }
 
 // These are conditions on the flexitime account of the employee e. accountRemoved holds if erasure or retention has
@@ -84,6 +91,11 @@ const (
 
 // flexitimeColumns selects what scanFlexitimeAccount reads.
 const flexitimeColumns = `SELECT e.employee_id, e.name, e.team, e.flexitime_from, coalesce(e.flexitime_seconds, 0), ` + accountRemoved + `, ` + accountCarried
+
+// ownAccountSQL reads the account of the employee $4 if it has been opened by $5. It asks for a range, so that a generic plan
+// uses the primary key.
+const ownAccountSQL = flexitimeColumns + ` FROM (SELECT * FROM employees AS e WHERE HERE(e) AND e.employee_id >= $4
+	ORDER BY e.employee_id LIMIT 1) AS e WHERE e.employee_id = $4 AND e.flexitime_from <= $5`
 
 // scanFlexitimeAccount returns an opening balance. Its Seconds are nil if some of the account's days have been removed.
 func scanFlexitimeAccount(row pgx.CollectableRow) (b ledger.FlexitimeBalance, err error) {
@@ -106,42 +118,6 @@ func (v *companyView) accounts(ctx context.Context, q ledger.FlexitimeQuery) ([]
 	}
 	sql += among(&args, q.Team)
 	return collect(ctx, v, scanFlexitimeAccount, sql+` ORDER BY 1 LIMIT $6`, args...)
-}
-
-// addFlexitime sums the listed accounts and returns them by employee. It adds the days and ledger entries up to the date
-// to, and the adjustments to those dates that are booked no later than bookedBy.
-func (v *companyView) addFlexitime(ctx context.Context, list []ledger.FlexitimeBalance, to, bookedBy attendance.Date) (map[string]*ledger.FlexitimeAccount, error) {
-	var periods []timesheet.Period
-	var policy ledger.FlexitimePolicy
-	v.queuePeriods(&periods)
-	v.queueDocument(change.AllowancesDocument, &policy)
-	ids := make([]string, len(list))
-	accounts := make(map[string]*ledger.FlexitimeAccount, len(list))
-	for i, b := range list {
-		ids[i] = b.Employee
-		accounts[b.Employee] = &ledger.FlexitimeAccount{FlexitimeBalance: b, FlexitimePolicy: &policy}
-	}
-	v.queueBalanceEntries(ids, func(e *ledger.Listed) { accounts[e.Employee].AddEntry(&e.Entry, to) })
-	const where = ` AS t WHERE HERE(t) AND t.employee_id = ANY ($4::text[]) AND t.work_date <= $6`
-	rows, err := v.query(ctx, `SELECT t.employee_id, t.work_date, false, t.document FROM days`+where+` AND t.work_date >= $5
-		UNION ALL SELECT t.employee_id, t.work_date, true, t.document FROM adjustments`+where+` AND (t.document::jsonb->>'booked_on')::date >= $5`,
-		ids, firstOpening(list, to).Time(), to.Time())
-	if err != nil {
-		return nil, err
-	}
-	var employee string
-	var date time.Time
-	var adjustment bool
-	var document string
-	_, err = pgx.ForEachRow(rows, []any{&employee, &date, &adjustment, plain{&document}}, func() error {
-		a := accounts[employee]
-		d := dateOf(date)
-		if adjustment {
-			return a.AddAdjustment(d, []byte(document), bookedBy)
-		}
-		return a.AddDay(d, []byte(document), slices.ContainsFunc(periods, func(p timesheet.Period) bool { return p.Closed && p.From <= d && d <= p.To }))
-	})
-	return accounts, err
 }
 
 // carryBalances adds the days that retention is about to delete to the opening balances. It runs before retention records
@@ -190,11 +166,12 @@ func (v *companyView) reopenAccounts(ctx context.Context, q ledger.FlexitimeQuer
 	if err != nil {
 		return err
 	}
-	sums, err := v.addFlexitime(ctx, list, q.Date-1, attendance.MaxDate)
-	if err != nil {
+	r := newFlexitimeRead(q.Date-1, list)
+	r.final = true
+	if err := r.addUp(ctx, v); err != nil {
 		return err
 	}
-	for _, a := range sums {
+	for _, a := range r.sums {
 		if a.Seconds != nil {
 			v.queue(`UPDATE employees AS t SET flexitime_from = $5, flexitime_seconds = $6, changed_at = now()
 				WHERE HERE(t) AND t.employee_id = $4`, a.Employee, q.Date.Time(), *a.Seconds)

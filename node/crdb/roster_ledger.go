@@ -81,22 +81,12 @@ func (db app) Payouts(ctx context.Context, home string, q store.PayoutQuery) (li
 	return list, err
 }
 
-// LeaveLedger implements store.Store.
-func (db app) LeaveLedger(ctx context.Context, home string, s board.Span, today attendance.Date) (*leave.Account, error) {
-	accounts, err := db.LeaveLedgers(ctx, home, leave.LedgerQuery{Company: s.Company, Employees: []string{s.Employee}, Date: s.To, Today: today})
-	if err != nil {
-		return nil, err
-	}
-	return accounts[0], nil
-}
-
 // LeaveLedgers implements store.Store. How much must be read depends on the rules, so it reads a second time if they have
 // carry-over, accrual by hours worked, or a year that does not start in January.
 func (db app) LeaveLedgers(ctx context.Context, home string, q leave.LedgerQuery) ([]*leave.Account, error) {
 	reads := make([]leaveRead, len(q.Employees))
 	for i, employee := range q.Employees {
-		year := q.Date.Time().Year()
-		reads[i].Span = timesheet.Span{Employee: employee, From: leave.NewYear(year), To: leave.NewYear(year+1) - 1}
+		reads[i].Span = calendarYear(employee, q.Date)
 	}
 	accounts, err := db.readLeave(ctx, home, q.Company, reads)
 	if err != nil {
@@ -108,9 +98,8 @@ func (db app) LeaveLedgers(ctx context.Context, home string, q leave.LedgerQuery
 	for i, a := range accounts {
 		a.Today = q.Today
 		a.Year = a.Company.YearStarts.YearOf(q.Date)
-		last := min(a.Company.YearStarts.Last(a.Year), attendance.MaxDate)
-		if from, worked := a.Reach(); from < reads[i].From || last > reads[i].To || worked {
-			wider = append(wider, leaveRead{timesheet.Span{Employee: q.Employees[i], From: from, To: last}, worked})
+		if needed := neededBy(a, q.Employees[i]); !reads[i].covers(needed) {
+			wider = append(wider, needed)
 			places = append(places, i)
 		}
 	}
@@ -128,42 +117,60 @@ func (db app) LeaveLedgers(ctx context.Context, home string, q leave.LedgerQuery
 	return accounts, nil
 }
 
+func calendarYear(employee string, date attendance.Date) timesheet.Span {
+	year := date.Time().Year()
+	return timesheet.Span{Employee: employee, From: leave.NewYear(year), To: leave.NewYear(year+1) - 1}
+}
+
+// neededBy returns what must be read for the balances of an account's year.
+func neededBy(a *leave.Account, employee string) leaveRead {
+	from, worked := a.Reach()
+	last := min(a.Company.YearStarts.Last(a.Year), attendance.MaxDate)
+	return leaveRead{timesheet.Span{Employee: employee, From: from, To: last}, worked}
+}
+
+func (r leaveRead) covers(needed leaveRead) bool {
+	return r.From <= needed.From && needed.To <= r.To && (r.worked || !needed.worked)
+}
+
 // InLieu implements store.Store.
 func (db app) InLieu(ctx context.Context, home string, s board.Scope, today attendance.Date) (hours *leave.InLieu, err error) {
+	var read *flexitimeRead
 	_, err = db.readCompany(ctx, home, s.Company, board.Look{Fresh: true}, func(ctx context.Context, v *companyView) (err error) {
 		if err := v.refuseIfMoving(time.Minute); err != nil {
 			return err
 		}
-		hours, err = db.inLieu(ctx, v, s, today)
+		hours, read, err = db.inLieu(ctx, v, s, today)
 		return err
 	})
+	if err == nil {
+		db.saveSubtotals(ctx, home, s.Company, flexitimeSubtotals, read.renewed())
+	}
 	return hours, err
 }
 
-func (db *DB) inLieu(ctx context.Context, v *companyView, s board.Scope, today attendance.Date) (*leave.InLieu, error) {
+func (db *DB) inLieu(ctx context.Context, v *companyView, s board.Scope, today attendance.Date) (*leave.InLieu, *flexitimeRead, error) {
 	from, to := leave.InLieuReach(today)
-	opened, err := v.accounts(ctx, ledger.FlexitimeQuery{Date: to, Only: []string{s.Employee}, Limit: 1})
-	if err != nil {
-		return nil, err
+	read := newOwnFlexitimeRead(s.Employee, to)
+	if err := read.addUp(ctx, v); err != nil {
+		return nil, nil, err
 	}
-	var sums map[string]*ledger.FlexitimeAccount
-	if len(opened) > 0 {
-		if sums, err = v.addFlexitime(ctx, opened, to, to); err != nil {
-			return nil, err
-		}
+	var flexitime *ledger.FlexitimeAccount
+	if len(read.sums) > 0 {
+		flexitime = &read.sums[0].FlexitimeAccount
 	}
 	account, err := db.leaveAccount(ctx, v, board.Span{Scope: s, From: from, To: to}, false)
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
-	return account.InLieu(sums[s.Employee]), nil
+	return account.InLieu(flexitime), read, nil
 }
 
 // loadBalance reads the balance from which a payout is taken.
 func (l *factLoader) loadBalance(ctx context.Context, n *change.NeedsBalance) error {
 	scope := board.Scope{Company: l.v.company, Employee: n.Employee}
 	if n.Flexitime {
-		hours, err := l.db.inLieu(ctx, l.v, scope, n.Today)
+		hours, _, err := l.db.inLieu(ctx, l.v, scope, n.Today)
 		l.Balance = &change.Balance{Flexitime: hours}
 		return err
 	}
@@ -220,10 +227,11 @@ func (db *DB) closeLeave(ctx context.Context, home, company string, keptFrom att
 		return err
 	}
 	for _, s.Employee = range people {
-		a, err := app{db}.LeaveLedger(ctx, home, s, s.To)
+		accounts, err := app{db}.LeaveLedgers(ctx, home, leave.LedgerQuery{Company: company, Employees: []string{s.Employee}, Date: s.To, Today: s.To})
 		if err != nil {
 			return err
 		}
+		a := accounts[0]
 		closing := a.Close()
 		if !a.Rostered || a.Closing.Year >= year || len(closing.Left) == 0 {
 			continue

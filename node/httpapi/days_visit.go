@@ -94,9 +94,6 @@ func (a *API) visit(c *call) (reply, error) {
 	for i := range body.Days {
 		co.fill(&body.Days[i].Day)
 	}
-	if balance != nil {
-		body.Versions["flexitime"] = balance.Version
-	}
 
 	if known := a.knownEndpoints(); body.Versions.Update(q.Have, "regions", known.version) {
 		body.Regions = known.byRegion

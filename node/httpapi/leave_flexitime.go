@@ -109,6 +109,5 @@ func (db app) monthOfFlexitime(
 	if err != nil {
 		return nil, nil, err
 	}
-	monthStart := q.Date - attendance.Date(q.Date.Time().Day()-1)
-	return []ledger.FlexitimeBalance{account.FlexitimeBalance}, account.Statement(monthStart), nil
+	return []ledger.FlexitimeBalance{account.FlexitimeBalance}, account.Statement(ledger.MonthStart(q.Date)), nil
 }

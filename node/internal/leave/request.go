@@ -12,6 +12,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/internal/leave/ledger"
 	"github.com/punchclock/punchclock/node/internal/usertext"
 	"github.com/punchclock/punchclock/node/punch"
 )
@@ -21,7 +22,7 @@ const (
 	MaxPending = 50
 	maxDays    = 366
 	// maxOffset is the most days that the start of a request may be from today. The limit catches a mistyped year.
-	maxOffset = 731
+	maxOffset = ledger.DeductionDays
 	maxText   = 500
 )
 

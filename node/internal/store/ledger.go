@@ -17,9 +17,10 @@ type PayoutQuery struct {
 }
 
 type ledgerStore interface {
-	// LeaveLedger reads all that the balances of the span's employee depend on, for the leave year that contains s.To.
+	// LeaveLedger reads all that the balances of the span's employee depend on, for the leave year that contains s.To. A
+	// stored subtotal may stand in for the years before the current one, so the account is not fit for edits of those years.
 	LeaveLedger(ctx context.Context, home string, s board.Span, today attendance.Date) (*leave.Account, error)
-	// LeaveLedgers is LeaveLedger for several people, and returns their accounts in the same order.
+	// LeaveLedgers is LeaveLedger for several people and without subtotals. It returns their accounts in the same order.
 	LeaveLedgers(ctx context.Context, home string, q leave.LedgerQuery) ([]*leave.Account, error)
 	// InLieu returns the flexitime of the scope's employee, with the time off that is booked or requested against it.
 	InLieu(ctx context.Context, home string, s board.Scope, today attendance.Date) (*leave.InLieu, error)

@@ -123,6 +123,5 @@ type VisitBalance struct {
 	Seconds *int64 `json:"balance_seconds,omitzero"`
 	// Unsettled says that a past date has not been folded yet. The balance is then available only from a read that folds
 	// the missing days first.
-	Unsettled bool   `json:"unsettled,omitzero"`
-	Version   string `json:"-"`
+	Unsettled bool `json:"unsettled,omitzero"`
 }

@@ -71,6 +71,7 @@ var Life = []Step{
 	{2, "lead", "GET /v1/leave-requests?employee=anna", ""},
 	{3, "lead", "GET /v1/employees/anna/leave-balances", ""},
 	{4, "owner", "PUT /v1/employees/anna/leave-allowances", `{"allowances":[],"rules":[{"kind":"vacation","from_year":2020,"accrual":"worked","percent":10,"carry_over":{}}]}`},
+	{6, "lead", "GET /v1/employees/anna/leave-balances", ""}, // stores the subtotal of the earlier years
 	{4, "lead", "GET /v1/employees/anna/leave-balances", ""},
 	{4, "owner", "POST /v1/employees/anna/balance-entries?overdraw=1", `{"id":"{id}","type":"payout","date":"{-1}","hours":1}`},
 	{1, "lead", "GET /v1/payouts?from={-7}&to={-1}", ""},
@@ -82,7 +83,8 @@ var Life = []Step{
 	{2, "lead", "GET /v1/corrections?cursor={id}", ""},
 	{2, "owner", "GET /v1/corrections?cursor={id}", ""},
 	{5, "anna", "GET /v1/me?fresh=1", ""},
-	{3, "anna", "GET /v1/me/visit", ""}, // two, and one for flexitime
+	{6, "anna", "GET /v1/me/visit", ""}, // stores a subtotal of flexitime, if the account has a month that is over
+	{4, "anna", "GET /v1/me/visit", ""}, // two, and two for flexitime
 	{2, "anna", "GET /v1/me/code-keys", ""},
 	{3, "lead", "GET /v1/days?fresh=1", ""},
 	{2, "lead", "GET /v1/missing-clock-outs", ""},

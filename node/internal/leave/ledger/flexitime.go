@@ -5,8 +5,6 @@ import (
 	"math"
 	"slices"
 
-	"github.com/go-json-experiment/json"
-
 	"github.com/punchclock/punchclock/node/attendance"
 )
 
@@ -70,39 +68,32 @@ type FlexitimeAccount struct {
 	FlexitimeBalance
 	*FlexitimePolicy
 	lines []Line
+	// deducted stands in for the lines that a subtotal has replaced.
+	deducted []Deduction
 }
 
-// AddDay adds a stored day. A closed day counts whatever its status, because its document never changes again and its
-// adjustments are differences from it.
-func (a *FlexitimeAccount) AddDay(date attendance.Date, text []byte, closed bool) error {
-	if date < a.From {
-		return nil
-	}
-	var d document
-	if err := json.Unmarshal(text, &d); err != nil {
-		return err
-	}
+// addDay adds a stored day, and reports whether it counts. A closed day counts whatever its status, because its document
+// never changes again and its adjustments are differences from it.
+func (a *FlexitimeAccount) addDay(date attendance.Date, d *document, closed bool) bool {
 	if !closed && (d.Provisional || d.Status == attendance.NotKnownYet) {
 		a.Uncounted++
-		return nil
+		return false
 	}
 	seconds := attendance.FlexitimeOf(d.Rounding.Round(d.Totals.Worked), d.Totals.Target, d.OvertimeRates)
 	a.add(Line{Date: date, Type: Day, Amount: float64(seconds)})
-	a.add(Line{Date: date, Type: InLieu, Amount: float64(-a.inLieu(date, &d))})
-	return nil
+	a.add(Line{Date: date, Type: InLieu, Amount: float64(-a.inLieu(date, d))})
+	return true
 }
 
-// AddAdjustment adds a stored adjustment if it was booked between the account's opening date and bookedBy, inclusive. Its
-// work date may be before the opening date, unless a Carried opening balance already includes the adjustment.
-func (a *FlexitimeAccount) AddAdjustment(date attendance.Date, text []byte, bookedBy attendance.Date) error {
-	var d document
-	if err := json.Unmarshal(text, &d); err != nil || d.BookedOn < a.From || d.BookedOn > bookedBy || (a.Carried && date < a.From) {
-		return err
+// addAdjustment adds a stored adjustment if it was booked on or after the account's opening date. Its work date may be
+// before the opening date, unless a Carried opening balance already includes the adjustment.
+func (a *FlexitimeAccount) addAdjustment(date attendance.Date, d *document) {
+	if d.BookedOn < a.From || (a.Carried && date < a.From) {
+		return
 	}
-	seconds := attendance.FlexitimeOf(d.WorkedRounded, d.Totals.Target, d.OvertimeRates) - a.inLieu(date, &d)
+	seconds := attendance.FlexitimeOf(d.WorkedRounded, d.Totals.Target, d.OvertimeRates) - a.inLieu(date, d)
 	a.add(Line{Date: d.BookedOn, Type: Adjustment, Amount: float64(seconds), WorkDate: date})
 	a.Adjusted += seconds
-	return nil
 }
 
 // AddEntry adds a payout or manual entry if it concerns flexitime and is dated between the account's opening date and to,
@@ -131,12 +122,23 @@ func (a *FlexitimeAccount) add(l Line) {
 	}
 }
 
-// HasDeducted reports whether the balance already reflects the time off in lieu of a date.
+// HasDeducted reports whether the balance already reflects the time off in lieu of a date. The date must be at most
+// DeductionDays before today.
 func (a *FlexitimeAccount) HasDeducted(date attendance.Date) bool {
-	return slices.ContainsFunc(a.lines, func(l Line) bool { return (l.Type == InLieu && l.Date == date) || l.WorkDate == date })
+	return slices.ContainsFunc(a.lines, func(l Line) bool { return l.deducts() == date }) ||
+		slices.ContainsFunc(a.deducted, func(d Deduction) bool { return d.WorkDate == date })
 }
 
-// Statement returns the balance at the start of a date, and the lines from then on.
+// deducts returns the work date whose time off in lieu a line of flexitime reflects, or zero if there is none.
+func (l *Line) deducts() attendance.Date {
+	if l.Type == InLieu {
+		return l.Date
+	}
+	return l.WorkDate
+}
+
+// Statement returns the balance at the start of a date, and the lines from then on. The date must not be before the month of
+// the balance, because a subtotal may have replaced the earlier lines.
 func (a *FlexitimeAccount) Statement(from attendance.Date) []Line {
 	if a.Seconds == nil {
 		return nil
