@@ -92,6 +92,7 @@ func Examine(ctx context.Context, cfg config.Node, deps Deps) (found []Finding) 
 		})
 		report("durability", note, err)
 		found = append(found, examineUpkeep(ctx, store.Of(n.db), n.clock())...)
+		found = append(found, examineBloat(ctx, store.Of(n.db)))
 	}
 
 	// Tokens are checked after the database, because the verifier reads sessions from it.

@@ -167,3 +167,15 @@ func examineUpkeep(ctx context.Context, store store.Store, now time.Time) (found
 	})
 	return append(found, disk)
 }
+
+// examineBloat reports the tables of PostgreSQL that hold much more than their rows.
+func examineBloat(ctx context.Context, store store.Store) Finding {
+	ctx, cancel := context.WithTimeout(ctx, examineTimeout)
+	defer cancel()
+	statistics, err := store.TableStatistics(ctx)
+	if err != nil {
+		return Finding{Subject: "bloat", Wrong: err.Error()}
+	}
+	note, wrong := statistics.Judge()
+	return Finding{Subject: "bloat", Note: note, Wrong: wrong}
+}

@@ -65,7 +65,7 @@ func TestBackupsAndPortsShowInDoctorStatusAndMetrics(t *testing.T) {
 	record := func(name, value string) {
 		server.Exec(`INSERT INTO controls VALUES ('` + name + `', '` + value + `', 1) ON CONFLICT (name) DO UPDATE SET value = excluded.value`)
 	}
-	doctor(cfg, "ports: free", "last backup: none recorded", "database disk: a node cannot see")
+	doctor(cfg, "ports: free", "last backup: none recorded", "database disk: a node cannot see", "bloat: no table is bloated")
 
 	record("last backup", time.Now().UTC().Add(-30*time.Hour).Format(time.RFC3339))
 	record("last backup copy", "yesterday\x1b")

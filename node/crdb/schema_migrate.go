@@ -369,7 +369,7 @@ func postgresRegions(ctx context.Context, conn *pgx.Conn, regions []string) erro
 			}
 		}
 	}
-	return nil
+	return tuneVacuum(ctx, conn, tables)
 }
 
 // partition returns the name of a table's partition for a region on PostgreSQL.

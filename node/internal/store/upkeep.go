@@ -1,6 +1,10 @@
 package store
 
-import "context"
+import (
+	"context"
+
+	"github.com/punchclock/punchclock/node/internal/store/bloat"
+)
 
 // Upkeep is what a node's database account can find out about the backups and the server of a PostgreSQL database.
 type Upkeep struct {
@@ -15,6 +19,8 @@ type Upkeep struct {
 type upkeepStore interface {
 	// Upkeep returns the zero value on CockroachDB, which has its own metrics.
 	Upkeep(ctx context.Context) (Upkeep, error)
+	// TableStatistics works only on PostgreSQL.
+	TableStatistics(ctx context.Context) (bloat.Statistics, error)
 	// ProbeDisk fails if PostgreSQL's disk is full. It leaves nothing behind, and does nothing on CockroachDB.
 	ProbeDisk(ctx context.Context) error
 	// ProbeWrite calls ProbeDisk, and then commits a dummy row to prove that the database accepts writes.
