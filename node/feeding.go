@@ -13,11 +13,16 @@ import (
 	"github.com/punchclock/punchclock/region"
 )
 
-// webhookStore is the database as the sender of webhooks receives it. It adds the owners' webhooks, which no method of
-// crdb.DB returns to a sender.
+// webhookStore is the database as the sender of webhooks receives it. It adds the owners' webhooks and the news of a
+// home, which no method of crdb.DB returns to a sender.
 type webhookStore struct {
 	*crdb.DB
+	webhookSource
+}
+
+type webhookSource interface {
 	webhooks.Queue
+	webhooks.Finder[feed.WebhookState]
 }
 
 // startFeed starts the change feed for waiting callers, and the delivery of webhooks.

@@ -21,7 +21,11 @@ func holdWebhooks(ctx context.Context, q querier) error {
 	if err != nil || at == "" {
 		return err
 	}
-	return punch.Errorf(punch.Unavailable, "the database was restored at %s, so webhooks wait for `punchclock company complete`", at)
+	return webhooksHeld(at)
+}
+
+func webhooksHeld(restoredAt string) error {
+	return punch.Errorf(punch.Unavailable, "the database was restored at %s, so webhooks wait for `punchclock company complete`", restoredAt)
 }
 
 // queueLatestRestore is latestRestore as a part of a company's read.

@@ -22,7 +22,9 @@ const saveChangesSQL = `INSERT INTO changes (crdb_region, company_id, seq, kind,
 
 // advanceSQL sets the number of each company's next change, and its tally unless that is empty. The redundant condition on
 // $2 keeps the plan to these companies, because a plan that read the whole region would wait for the locks of all other folds.
-const advanceSQL = `UPDATE timesheets SET next_seq = u.next_seq, tally = coalesce(nullif(u.tally, ''), timesheets.tally)
+// It also tells the senders of webhooks about the news, if the company has a news_at; see feed_poll.go.
+const advanceSQL = `UPDATE timesheets SET next_seq = u.next_seq, tally = coalesce(nullif(u.tally, ''), timesheets.tally),
+		news_at = CASE WHEN timesheets.news_at IS NOT NULL THEN ` + thisMinute + ` END
 	FROM unnest($2::text[], $3::int8[], $4::text[]) AS u (company_id, next_seq, tally)
 	WHERE timesheets.crdb_region = $1::text::crdb_internal_region AND timesheets.company_id = u.company_id
 		AND timesheets.company_id = ANY ($2)`

@@ -188,7 +188,7 @@ func checkBackgroundPlans(t *testing.T, db *testStore) {
 			`Index Cond: .*ROW\(employee_id, work_date\)`},
 		{db.dialect(withLookupJoins(daysOfSQL), orderedDaysOfSQL), days,
 			`days_pkey\n.*equality: .*employee_id`, `Index Cond: .*ROW\(employee_id, work_date\)`},
-		{db.byKey(webhooksSQL), nil, `changes_pkey\n.*equality: .*next_seq`, `seq = w.next_seq`},
+		{db.byKey(listedWebhooksSQL), []any{some}, `changes_pkey\n.*equality: .*next_seq`, `seq = w.next_seq`},
 		{db.byKey(adjustmentsOfSQL), []any{some, some}, `adjustments_days\n.*equality: .*employee_id`, `employee_id = u.employee_id`},
 	} {
 		plan := explainPlan(t, db, background, c.sql, append([]any{"us-east"}, c.args...)...)

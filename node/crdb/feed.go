@@ -145,21 +145,30 @@ func (db *DB) LastChanges(ctx context.Context, home string, companies []string) 
 
 // The statements of webhooks. While a company moves its rows are read-only, so no webhook of it is served.
 const (
-	// webhooksSQL reads the operator's active webhooks of a home with their backlogs. If retention has deleted the first
-	// change of a backlog, the current time stands in for that change's time, so that the backlog is still reported.
-	webhooksSQL = `SELECT w.company_id, w.webhook, w.url, w.secret, CASE WHEN w.old_until > now() THEN w.old_secret ELSE '' END, w.next_seq,
+	// homeWebhooksSQL reads the operator's active webhooks of a home with their backlogs, and listedWebhooksSQL those of the
+	// companies $2. If retention has deleted the first change of a backlog, the current time stands in for that change's
+	// time, so that the backlog is still reported.
+	homeWebhooksSQL   = backlogColumns + "\nFROM webhooks AS w" + backlogJoins + ` AND w.crdb_region = $1::text::crdb_internal_region`
+	listedWebhooksSQL = backlogColumns + listedWebhooks + backlogJoins
+
+	listedWebhooks = `
+FROM unnest($2::text[]) AS u (company_id)
+JOIN webhooks AS w
+    ON w.crdb_region = $1::text::crdb_internal_region AND w.company_id = u.company_id`
+	backlogColumns = `SELECT w.company_id, w.webhook, w.url, w.secret, CASE WHEN w.old_until > now() THEN w.old_secret ELSE '' END, w.next_seq,
 			(SELECT count(*) FROM deliveries AS d WHERE d.crdb_region = $1::text::crdb_internal_region AND d.company_id = w.company_id
 				AND d.webhook = w.webhook AND d.state = 'waiting'),
 			(SELECT count(*) FROM deliveries AS d WHERE d.crdb_region = $1::text::crdb_internal_region AND d.company_id = w.company_id
 				AND d.webhook = w.webhook AND d.state = 'dead'),
 			coalesce(c.changed_at, CASE WHEN w.next_seq < (SELECT t.next_seq FROM timesheets AS t
-				WHERE t.crdb_region = $1::text::crdb_internal_region AND t.company_id = w.company_id) THEN now() END)
-FROM webhooks AS w
+				WHERE t.crdb_region = $1::text::crdb_internal_region AND t.company_id = w.company_id) THEN now() END)`
+	backlogJoins = `
 JOIN homes AS h
     ON h.crdb_region = $1::text::crdb_internal_region AND h.company_id = w.company_id AND h.moving_from IS NULL
 LEFT JOIN changes AS c
     ON c.crdb_region = $1::text::crdb_internal_region AND c.company_id = w.company_id AND c.seq = w.next_seq
-WHERE w.crdb_region = $1::text::crdb_internal_region AND w.state = 'active' AND w.url <> ''`
+WHERE w.state = 'active' AND w.url <> ''`
+
 	waitingSQL = `SELECT seq, employee_id, state, attempts, coalesce(next_at, changed_at), last_error FROM deliveries
 		WHERE crdb_region = $1::text::crdb_internal_region AND company_id = $2 AND webhook = $3 AND state = 'waiting'
 		ORDER BY seq LIMIT $4`
@@ -184,8 +193,21 @@ JOIN changes AS c
 
 // Webhooks implements feed.WebhookStore.
 func (db *DB) Webhooks(ctx context.Context, home string) (list []feed.WebhookState, err error) {
+	return db.pollBacklogs(ctx, home, homeWebhooksSQL)
+}
+
+// OperatorsWebhooks implements webhooks.Finder.
+func (db app) OperatorsWebhooks(ctx context.Context, home string, companies []string) ([]feed.WebhookState, error) {
+	if len(companies) == 0 {
+		return nil, nil
+	}
+	return db.pollBacklogs(ctx, home, listedWebhooksSQL, companies)
+}
+
+func (db *DB) pollBacklogs(ctx context.Context, home, sql string, args ...any) ([]feed.WebhookState, error) {
 	return webhookPoll[feed.WebhookState]{
-		sql:        db.byKey(webhooksSQL),
+		sql:        db.byKey(sql),
+		args:       args,
 		ofOperator: true,
 		scan: func(row pgx.CollectableRow) (w feed.WebhookState, err error) {
 			var oldest *time.Time
@@ -206,7 +228,7 @@ func (db *DB) Webhooks(ctx context.Context, home string) (list []feed.WebhookSta
 }
 
 // Deliveries implements feed.WebhookStore. After a restore it fails until CompaniesComplete has been called. Every pass of a
-// webhook begins with this read, so nothing is delivered meanwhile, while the backlog still shows in the metrics.
+// webhook begins with this read, so nothing is delivered meanwhile, even by a sender whose poll has not seen the restore.
 func (db *DB) Deliveries(ctx context.Context, home, company, webhook string, limit int) (list []feed.Delivery, err error) {
 	err = db.query(ctx, readLane(home), func(ctx context.Context, pool *pool) error {
 		if err := holdWebhooks(ctx, pool); err != nil {

@@ -26,10 +26,12 @@ const (
 			w.next_seq < coalesce((SELECT t.next_seq FROM timesheets AS t
 				WHERE t.crdb_region = $1::text::crdb_internal_region AND t.company_id = w.company_id), 1)
 			OR (SELECT count(*) FROM deliveries AS d WHERE d.crdb_region = $1::text::crdb_internal_region AND d.company_id = w.company_id
-				AND d.webhook = w.webhook AND d.state = 'waiting' AND d.next_at <= now()) > 0
-		FROM webhooks AS w
-		JOIN homes AS h ON h.crdb_region = $1::text::crdb_internal_region AND h.company_id = w.company_id AND h.moving_from IS NULL
-		WHERE w.crdb_region = $1::text::crdb_internal_region AND w.url = '' AND w.state <> 'gone'`
+				AND d.webhook = w.webhook AND d.state = 'waiting' AND d.next_at <= now()) > 0,
+			(SELECT count(*) FROM deliveries AS d WHERE d.crdb_region = $1::text::crdb_internal_region AND d.company_id = w.company_id
+				AND d.webhook = w.webhook AND d.state = 'waiting') > 0` + listedWebhooks + `
+JOIN homes AS h
+    ON h.crdb_region = $1::text::crdb_internal_region AND h.company_id = w.company_id AND h.moving_from IS NULL
+WHERE w.url = '' AND w.state <> 'gone'`
 
 	companyWebhooksSQL = `SELECT w.webhook, w.url <> '', w.state = 'gone',
 			(SELECT count(*) FROM deliveries AS d WHERE HERE(d) AND d.webhook = w.webhook AND d.state = 'waiting'),
@@ -119,6 +121,7 @@ func (db app) EditWebhook(ctx context.Context, company string, r *webhooks.Reque
 func (v *companyView) queueWebhook(r *webhooks.Request, w *webhooks.Webhook) {
 	queue := func(sql string, args ...any) { v.tx.Queue(sql, append([]any{v.home, v.company, w.Name}, args...)...) }
 	kinds := strings.Join(w.Kinds, " ")
+	v.tx.Queue(announceSQL, v.home, []string{v.company})
 	switch r.Op {
 	case webhooks.Add:
 		queue(addOwnersWebhookSQL, w.URL, kinds, w.MadeBy, w.MadeAt, r.Secret)
@@ -135,15 +138,20 @@ func (v *companyView) queueWebhook(r *webhooks.Request, w *webhooks.Webhook) {
 }
 
 // OwnersWebhooks implements webhooks.Queue.
-func (db app) OwnersWebhooks(ctx context.Context, home string) (list []webhooks.Active, err error) {
+func (db app) OwnersWebhooks(ctx context.Context, home string, companies []string) (list []webhooks.Active, err error) {
+	if len(companies) == 0 {
+		return nil, nil
+	}
 	return webhookPoll[webhooks.Active]{
-		sql:  ownersWebhooksSQL,
+		sql:  db.byKey(ownersWebhooksSQL),
+		args: []any{companies},
 		scan: scanActive(home),
 		work: func(w *webhooks.Active) (webhookKey, bool) {
 			return webhookKey{w.Company, w.Name}, w.Behind || !w.TestAt.IsZero()
 		},
 		update: func(w, now *webhooks.Active) {
 			now.Behind = w.Behind
+			now.Waiting = w.Waiting
 			*w = *now
 		},
 	}.run(ctx, db.DB, home)

@@ -52,6 +52,9 @@ func (db *DB) changeWebhook(ctx context.Context, company, subject string, do fun
 // webhook.
 func (db *DB) AddWebhook(ctx context.Context, w feed.Webhook) (next int64, err error) {
 	err = db.changeWebhook(ctx, w.Company, w.Name+" added", func(ctx context.Context, tx pgx.Tx, home string) error {
+		if err := execLater(ctx, tx, announceSQL, home, []string{w.Company}); err != nil {
+			return err
+		}
 		next = w.NextSeq
 		if next == 0 {
 			// A company without a timesheet has no change yet.
@@ -120,6 +123,9 @@ func (db *DB) RemoveWebhook(ctx context.Context, company, name string) error {
 // that number on is sent again. It also resumes a disabled webhook.
 func (db *DB) ReplayWebhook(ctx context.Context, company, name string, from int64) (dead int64, err error) {
 	err = db.changeWebhook(ctx, company, name+" replayed", func(ctx context.Context, tx pgx.Tx, home string) error {
+		if err := execLater(ctx, tx, announceSQL, home, []string{company}); err != nil {
+			return err
+		}
 		tag, err := tx.Exec(ctx, `UPDATE webhooks SET state = CASE WHEN url = '' THEN 'owned' ELSE 'active' END,
 				next_seq = CASE WHEN $4::int8 > 0 AND $4::int8 < next_seq THEN $4::int8 ELSE next_seq END
 			WHERE crdb_region = $1::text::crdb_internal_region AND company_id = $2 AND webhook = $3`, home, company, name, from)

@@ -27,7 +27,8 @@ const (
 type loop struct {
 	sender  *Sender
 	failure string // the log message for a pass that has failed
-	// list returns the webhooks that this node serves. some says whether any webhook may exist, even one of another node.
+	// list returns the webhooks of this node that may have work. some says whether any webhook may exist, even one of
+	// another node.
 	list   func(context.Context) (own []listed, some bool)
 	slots  chan struct{}
 	passes sync.WaitGroup
@@ -117,21 +118,4 @@ func (l *loop) refresh(ctx context.Context) (due []*served, some bool) {
 	}
 	l.known = kept
 	return due, some
-}
-
-// eachWebhook visits the webhooks that read finds in the homes of this node. It reports whether any webhook may exist.
-func eachWebhook[W any](ctx context.Context, s *Sender, read func(context.Context, string) ([]W, error), visit func(home string, w W)) (some bool) {
-	for _, home := range s.deps.Homes() {
-		all, err := read(ctx, home)
-		if err != nil {
-			s.complain(ctx, "the webhooks of a home cannot be read", err)
-			some = true // the home may have webhooks, so polling must not slow down
-			continue
-		}
-		for _, w := range all {
-			some = true
-			visit(home, w)
-		}
-	}
-	return some
 }

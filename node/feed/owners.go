@@ -31,18 +31,23 @@ type owners struct {
 	sender *Sender
 	queue  webhooks.Queue
 	http   *http.Client
+	watch  *watch[webhooks.Active]
 }
 
 func (s *Sender) serveOwners(ctx context.Context, queue webhooks.Queue) {
 	o := &owners{sender: s, queue: queue, http: newHTTPClient(false, s.cfg.Timeout, webhooks.FakeDialerOf(ctx))}
 	defer o.http.CloseIdleConnections()
+	o.watch = &watch[webhooks.Active]{
+		sender: s, news: queue.WebhookNews, read: queue.OwnersWebhooks,
+		backlog: func(w *webhooks.Active) (string, bool) { return w.Company, w.Behind || w.Waiting || !w.TestAt.IsZero() },
+	}
 	rounds := &loop{sender: s, failure: "an owner's webhook was not served", list: o.list, slots: make(chan struct{}, ownersPasses)}
 	rounds.run(ctx)
 }
 
 func (o *owners) list(ctx context.Context) (own []listed, some bool) {
-	some = eachWebhook(ctx, o.sender, o.queue.OwnersWebhooks, func(home string, w webhooks.Active) {
-		if !o.sender.deps.Owns(home, w.Company) {
+	some = o.watch.each(ctx, func(home string, w webhooks.Active, held bool) {
+		if held || !o.sender.deps.Owns(home, w.Company) {
 			return
 		}
 		own = append(own, listed{

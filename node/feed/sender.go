@@ -112,6 +112,7 @@ type Sender struct {
 	stop      context.CancelFunc
 	loops     sync.WaitGroup
 	operators *loop
+	watch     *watch[WebhookState] // of the operator's webhooks
 }
 
 // NewSender makes a Sender. Start must follow.
@@ -127,6 +128,7 @@ func NewSender(cfg SenderConfig, deps SenderDeps) (*Sender, error) {
 		cfg: cfg, deps: deps, http: newHTTPClient(cfg.Private, cfg.Timeout, nil), failures: rate.Sometimes{Interval: time.Minute},
 		metrics: metrics, stop: func() {},
 	}
+	s.watch = s.watchOperators()
 	s.operators = &loop{sender: s, failure: "a webhook was not served", list: s.listOperators, slots: make(chan struct{}, cfg.Concurrency)}
 	return s, nil
 }
@@ -155,12 +157,15 @@ func (s *Sender) Close() {
 // listOperators reads the operator's webhooks for a round, and reports their backlog to the metrics.
 func (s *Sender) listOperators(ctx context.Context) (own []listed, some bool) {
 	var states []WebhookState
-	some = eachWebhook(ctx, s, s.deps.Store.Webhooks, func(home string, w WebhookState) {
+	some = s.watch.each(ctx, func(home string, w WebhookState, held bool) {
 		if !s.deps.Owns(home, w.Company) {
 			return
 		}
 		w.Home = home
 		states = append(states, w)
+		if held {
+			return
+		}
 		own = append(own, listed{
 			key: w.Company + "/" + w.Name, hasWork: w.Waiting > 0 || !w.Oldest.IsZero(),
 			pass: func(ctx context.Context, p *pause) error { return s.pass(ctx, &w.Webhook, p, operatorsCourier{s}) },

@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/feed"
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/days/checked"
 	"github.com/punchclock/punchclock/node/internal/files/table"
@@ -31,6 +32,7 @@ type Store interface {
 	sealing.Store
 	inspection.Store
 	webhooks.Store
+	webhooks.Finder[feed.WebhookState]
 	visitStore
 	waitingStore
 	upgradeStore

@@ -59,13 +59,36 @@ type Active struct {
 	NextSeq           int64
 	ChangedAt         time.Time
 	Behind            bool      // it has new changes, or deliveries that are due
+	Waiting           bool      // it has deliveries that wait for a retry, whether or not they are due
 	TestAt            time.Time // when the test that is still to be sent was asked for, or zero
+}
+
+// News says whose webhooks a round of the sender should read.
+type News struct {
+	// Recent lists the companies whose feed or webhooks have changed in the last minute or two. It lacks those that only an
+	// older release has changed.
+	Recent []string
+	// Turn lists the next few companies that have webhooks. Next is where the following turn begins.
+	Turn []string
+	Next string
+	// Hold, unless it is nil, is the reason why no webhook may be served.
+	Hold error
+}
+
+// Finder extends feed.WebhookStore, so that a sender need not read idle webhooks.
+type Finder[State any] interface {
+	// WebhookNews returns the news of a home. after is the Next of the previous call, or empty.
+	WebhookNews(ctx context.Context, home, after string) (News, error)
+	// OperatorsWebhooks is feed.WebhookStore's Webhooks for some companies.
+	OperatorsWebhooks(ctx context.Context, home string, companies []string) ([]State, error)
 }
 
 // Queue extends feed.WebhookStore with the owners' webhooks. A sender whose store lacks it serves only the operator's.
 type Queue interface {
-	// OwnersWebhooks returns the owners' webhooks of a home, except disabled ones and those of companies that are moving.
-	OwnersWebhooks(ctx context.Context, home string) ([]Active, error)
+	// WebhookNews is the method of Finder.
+	WebhookNews(ctx context.Context, home, after string) (News, error)
+	// OwnersWebhooks returns the owners' webhooks of some companies, except disabled ones and those of companies that are moving.
+	OwnersWebhooks(ctx context.Context, home string, companies []string) ([]Active, error)
 	// SaveResults adds to the results of a webhook, and notes that the test of w.TestAt has been sent.
 	SaveResults(ctx context.Context, w *Active, results []Result) error
 }
