@@ -63,12 +63,18 @@ func (r Rebuild) Run(ctx context.Context, store Store) (p Progress, err error) {
 	if err := r.addSkipped(ctx, store, seen); err != nil {
 		return p, err
 	}
-	// Employees whose punches were never folded may be in neither the roster nor the days, so the punches are searched too.
+	err = r.foldUnlisted(ctx, store, seen, &p)
+	return p, err
+}
+
+// foldUnlisted folds the employees who have punches and are not in seen. Someone whose punches were never folded may be in
+// neither the roster nor the days.
+func (r Rebuild) foldUnlisted(ctx context.Context, store Store, seen map[string]struct{}, p *Progress) error {
 	for day := r.From - 1; day <= r.To+1; day++ {
 		for after := ""; ; {
 			employees, err := store.Punched(ctx, r.Home, r.Company, day, after, r.Chunk)
 			if err != nil {
-				return p, err
+				return err
 			}
 			if len(employees) > 0 {
 				after = employees[len(employees)-1]
@@ -76,7 +82,7 @@ func (r Rebuild) Run(ctx context.Context, store Store) (p Progress, err error) {
 			more := len(employees) == r.Chunk
 			holders, err := holdersOf(ctx, store, r.Home, r.Company, employees, day, day)
 			if err != nil {
-				return p, err
+				return err
 			}
 			employees = append(employees, holders...)
 			employees = slices.DeleteFunc(employees, func(e string) bool {
@@ -86,15 +92,15 @@ func (r Rebuild) Run(ctx context.Context, store Store) (p Progress, err error) {
 			for _, e := range employees {
 				seen[e] = struct{}{}
 			}
-			if err := r.fold(ctx, store, employees, &p, false); err != nil {
-				return p, err
+			if err := r.fold(ctx, store, employees, p, false); err != nil {
+				return err
 			}
 			if !more {
 				break
 			}
 		}
 	}
-	return p, nil
+	return nil
 }
 
 // addSkipped adds the employees up to After to seen, because the interrupted run has folded them. It compares no ids, because

@@ -230,8 +230,8 @@ func TestOnlyAChangeAdjustsAClosedDayThatWaits(t *testing.T) {
 		u.want("after a closing's settlement and a queued change", 0, 0)
 
 		late := u.closed.From + 5
-		for hour, kind := range map[time.Duration]punch.Kind{14: punch.In, 15: punch.Out} {
-			item, outcome := u.m.commit(u.name, "0", kind, late.Time().Add(hour*time.Hour))
+		for at, kind := range map[time.Duration]punch.Kind{14 * time.Hour: punch.In, 15 * time.Hour: punch.Out} {
+			item, outcome := u.m.commit(u.name, "0", kind, late.Time().Add(at))
 			n.Written([]punch.Item{item}, []punch.Outcome{outcome})
 		}
 		time.Sleep(time.Minute)
