@@ -39,7 +39,7 @@ func (db settlements) Facts(ctx context.Context, q checked.Query) (f checked.Fac
 	_, err = db.readCompany(ctx, q.Home, q.Company, board.Look{Fresh: true}, func(_ context.Context, v *companyView) error {
 		f = checked.Facts{Stamp: v.from, Punches: make(map[attendance.Date]checked.Punches)}
 		db.planForArguments(v)
-		v.queuePeriods(&periods)
+		v.queuePeriodsSince(q.Inputs.From, &periods)
 		var position refold.Position
 		v.queueStamps(&f, &position)
 		if q.Inputs.From < q.MaintainedClosed {
@@ -132,7 +132,7 @@ const doubtsSQL = `SELECT p.employee_id, p.from_date, p.to_date, NULL::int8 FROM
 		FROM days AS d WHERE HERE(d) AND d.work_date BETWEEN $4 AND $5 AND (` + dayIsDue + ` OR (d.fold_version < $9 AND d.rules <> ''))) AS s
 		GROUP BY s.employee_id, CASE WHEN s.employee_id = '' THEN s.work_date END
 	UNION ALL SELECT c.employee_id, c.work_date, c.work_date, NULL::int8 FROM corrections AS c WHERE HERE(c) AND c.work_date BETWEEN $4 AND $5
-		AND c.op = 'add' AND (SELECT d.revision FROM days AS d WHERE HERE(d) AND d.work_date BETWEEN $4 AND $5
+		AND ` + acrossEmployees + ` AND c.op = 'add' AND (SELECT d.revision FROM days AS d WHERE HERE(d) AND d.work_date BETWEEN $4 AND $5
 			AND d.work_date = c.work_date AND d.employee_id = c.employee_id) IS NULL`
 
 // queueDoubts must follow the statements that read the periods and the position.
@@ -173,9 +173,11 @@ func (v *companyView) queueDisplaced(inputs checked.Dates, f *checked.Facts) {
 	var target punch.ID
 	var from, until time.Time
 	var seconds int64
-	q := v.queue(`SELECT c.employee_id, coalesce(c.target, c.correction_id), coalesce(c.span_from, c.corrected_at),
+	const corrections = `SELECT c.employee_id, coalesce(c.target, c.correction_id), coalesce(c.span_from, c.corrected_at),
 			coalesce(c.span_until, c.corrected_at), coalesce(c.by_seconds, 0)
-		FROM corrections AS c WHERE HERE(c) AND (c.op = 'shift' OR (c.op = 'retime' AND c.corrected_at BETWEEN $4 AND $5))`,
+		FROM corrections AS c WHERE HERE(c) AND `
+	// Each half has an index of its own.
+	q := v.queue(corrections+`c.op = 'shift' UNION ALL `+corrections+`c.op = 'retime' AND c.corrected_at BETWEEN $4 AND $5`,
 		(inputs.From - checked.Reach).Time(), (inputs.To + checked.Reach).Time())
 	forEach(q, []any{&employee, (*[16]byte)(&target), &from, &until, &seconds}, func() error {
 		by := time.Duration(seconds) * time.Second

@@ -21,6 +21,10 @@ import (
 const correctionColumns = `c.employee_id, c.work_date, c.correction_id, c.op, c.target, c.kind, c.corrected_at, c.source, c.span_from,
     c.span_until, c.by_seconds, c.decision, c.reason, c.author, c.made_at, d.decision, d.reason, d.author, d.made_at, coalesce(c.job, '')`
 
+// acrossEmployees is always true. It is the predicate of the index corrections_dates, which only a statement about the
+// corrections c of a whole company may use, because it would make one about a person read those of all colleagues.
+const acrossEmployees = `length(c.op) > 0`
+
 // scannedCorrection holds the scanned correctionColumns of one row.
 type scannedCorrection struct {
 	employee, op, kind, source, decision, reason, author string
@@ -177,6 +181,9 @@ func (db *DB) Corrections(ctx context.Context, home region.Name, company string,
 	sql := correctionRows + ` AND ($4 = '' OR c.employee_id = $4) AND c.work_date BETWEEN $5 AND $6
 		AND (NOT $7 OR c.decision = 'requested' AND d.decision IS NULL)`
 	args := []any{q.Employee, q.From.Time(), q.To.Time(), q.Waiting, q.Limit}
+	if q.Employee == "" {
+		sql += ` AND ` + acrossEmployees
+	}
 	// The team is filtered before the limit applies, so that other teams' corrections cannot fill the page.
 	sql += inScope(&args, q.Team, `c.employee_id`)
 	if q.After != (attendance.ID{}) {

@@ -28,7 +28,7 @@ func (db *DB) GridEntries(ctx context.Context, home string, q *days.GridQuery, l
 	read := func(lastRank int) (time.Duration, error) {
 		return db.lookByName(ctx, home, q.Company, look, true, func(ctx context.Context, v *companyView, by nameOrder) (err error) {
 			// The caller settles the listed people next, and then finds the periods in the request's memo.
-			v.queuePeriods(&periods)
+			v.queuePeriodsSince(q.From, &periods)
 			list, err = v.last().gridEntries(ctx, q, lastRank, by)
 			return err
 		})
@@ -42,7 +42,7 @@ func (db *DB) GridEntries(ctx context.Context, home string, q *days.GridQuery, l
 		age, err = read(days.RankOther)
 	}
 	if err == nil && age == 0 {
-		store.Memoize(ctx, periodsKey(q.Company), periods)
+		store.Memoize(ctx, periodsKey(q.Company), laterPeriods{q.From, periods})
 	}
 	return list, err
 }
@@ -68,7 +68,7 @@ func (v *companyView) gridEntries(ctx context.Context, q *days.GridQuery, lastRa
 	}
 	if lastRank == days.RankOther {
 		others := fmt.Sprintf(`SELECT employee_id, '', '', '', %d, NULL::text`, days.RankOther)
-		parts = append(parts, others+` FROM adjustments AS a WHERE HERE(a) AND (a.work_date BETWEEN $4 AND $5 OR `+booked+`)`+one)
+		parts = append(parts, others+` FROM adjustments AS a WHERE HERE(a) AND (`+adjusts+` OR `+booked+`)`+one)
 		// As in totals, only the roster decides who is in a team, so a team's page needs no people who merely have days.
 		if q.Team == "" {
 			parts = append(parts, others+inPeriod+` GROUP BY employee_id`)

@@ -88,6 +88,7 @@ func (db app) OwnPay(ctx context.Context, home, company string, review payroll.R
 		}
 		if len(s.Adjusted) > 0 { // the run also pays for earlier dates
 			s.found = payroll.OwnPayList{}
+			v.queuePeriodsSince(s.firstDate, &s.Periods)
 			s.queueChanges()
 			s.queueAdjustedIDs()
 			if err := v.tx.Flush(ctx); err != nil {

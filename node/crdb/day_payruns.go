@@ -24,7 +24,7 @@ const (
 	// hasException lets the searches for marks use a partial index.
 	exceptionsOfRun = daysOfRun + ` AND ` + hasException
 	requestsOfRun   = `SELECT c.employee_id, c.work_date FROM corrections AS c
-		WHERE HERE(c) AND c.decision = 'requested' AND c.work_date BETWEEN $4 AND $5
+		WHERE HERE(c) AND c.decision = 'requested' AND c.work_date BETWEEN $4 AND $5 AND ` + acrossEmployees + `
 		AND NOT EXISTS (SELECT 1 FROM decisions AS d WHERE HERE(d) AND d.correction_id = c.correction_id)`
 	leaveOfRun = `SELECT l.employee_id, greatest(l.from_date, $4::date) AS work_date FROM leave_requests AS l
 		WHERE HERE(l) AND l.state = 'pending' AND l.to_date >= $4::date AND l.from_date <= $5`
@@ -110,19 +110,19 @@ func (db app) OpenPoints(ctx context.Context, home, company string, run payroll.
 }
 
 // PayProfile implements store.Store.
-func (db app) PayProfile(ctx context.Context, home, company string) (profile settings.Profile, err error) {
+func (db app) PayProfile(ctx context.Context, home, company string, since attendance.Date) (profile settings.Profile, err error) {
 	fresh := board.Look{Fresh: true}
 	var rules agedRules
 	var periods []timesheet.Period
 	_, err = db.readCompany(ctx, home, company, fresh, func(_ context.Context, v *companyView) error {
 		v.queueProfile(&profile)
 		v.queueCompanyRules(&rules.Company)
-		v.queuePeriods(&periods)
+		v.queuePeriodsSince(since, &periods)
 		return nil
 	})
 	if err == nil {
 		store.Memoize(ctx, rulesKey{company, fresh}, rules)
-		store.Memoize(ctx, periodsKey(company), periods)
+		store.Memoize(ctx, periodsKey(company), laterPeriods{since, periods})
 	}
 	return profile, err
 }
@@ -158,7 +158,7 @@ func (db *DB) PayRunAdjusted(ctx context.Context, home, company string, run payr
 }
 
 func (v *companyView) queueRunAdjusted(run payroll.Run, adjusted *bool) {
-	q := v.queue(`SELECT a.seq FROM adjustments AS a WHERE HERE(a) AND a.work_date BETWEEN $4 AND $5 LIMIT 1`, run.From.Time(), run.To.Time())
+	q := v.queue(`SELECT a.seq FROM adjustments AS a WHERE HERE(a) AND `+adjusts+` LIMIT 1`, run.From.Time(), run.To.Time())
 	q.Query(func(rows pgx.Rows) error {
 		*adjusted = rows.Next()
 		return nil
@@ -209,7 +209,7 @@ func (v *companyView) scanExplainedAdjustment(row pgx.CollectableRow) (c payroll
 // attachCorrections adds to each adjustment the accepted corrections within a day of its work date. These include
 // corrections that shift all punches of a source, if their time span comes that close.
 func (v *companyView) attachCorrections(ctx context.Context, list []payroll.ExplainedAdjustment) error {
-	ids := []string{""}
+	var ids []string
 	from := attendance.MaxDate
 	to := attendance.MinDate
 	for i := range list {
@@ -217,13 +217,15 @@ func (v *companyView) attachCorrections(ctx context.Context, list []payroll.Expl
 		from = min(from, list[i].WorkDate-1)
 		to = max(to, list[i].WorkDate+1)
 	}
+	// These are subqueries, because a join may be planned as a pass over all decisions of the company.
+	const decided = ` FROM decisions AS d WHERE HERE(d) AND d.correction_id = c.correction_id)`
 	rows, err := v.query(ctx, `SELECT c.correction_id, coalesce(c.target, c.correction_id), c.employee_id, c.work_date, c.span_until,
 			coalesce((SELECT nullif(e.name, '') FROM employees AS e WHERE HERE(e) AND e.employee_id = c.author), c.author),
-			c.reason, coalesce(d.made_at, c.made_at)
-		FROM corrections AS c LEFT JOIN decisions AS d ON HERE(d) AND d.correction_id = c.correction_id
-		WHERE HERE(c) AND c.employee_id = ANY ($4::text[]) AND (c.work_date >= $5 OR c.employee_id = '') AND c.work_date <= $6
+			c.reason, coalesce((SELECT d.made_at`+decided+`, c.made_at)
+		FROM corrections AS c
+		WHERE HERE(c) AND (c.employee_id = '' OR (c.employee_id = ANY ($4::text[]) AND c.work_date >= $5)) AND c.work_date <= $6
 		AND (c.op <> 'note' OR c.source IN ('approved-time', 'declined-time'))
-		AND coalesce(d.decision, c.decision) = 'accepted' ORDER BY c.made_at, c.correction_id`, ids, from.Time(), to.Time())
+		AND coalesce((SELECT d.decision`+decided+`, c.decision) = 'accepted' ORDER BY c.made_at, c.correction_id`, ids, from.Time(), to.Time())
 	if err != nil {
 		return err
 	}

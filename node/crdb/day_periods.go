@@ -75,7 +75,19 @@ func readPeriods(ctx context.Context, v *companyView) (list []timesheet.Period, 
 	return list, err
 }
 
-const periodsSQL = `SELECT p.period, p.from_date, p.to_date, p.state, p.changed_by, p.changed_at FROM periods AS p WHERE HERE(p) ORDER BY p.from_date`
+const (
+	selectPeriods = `SELECT p.period, p.from_date, p.to_date, p.state, p.changed_by, p.changed_at FROM periods AS p WHERE HERE(p)`
+	periodsSQL    = selectPeriods + ` ORDER BY p.from_date`
+	// periodsSinceSQL reads what PeriodsSince returns for the date $4, whose year and month are $5. No name that begins with a
+	// date comes after '3'.
+	periodsSinceSQL = selectPeriods + ` AND p.to_date >= $4
+		UNION (` + selectPeriods + ` AND p.to_date < $4 AND p.state = 'closed' ORDER BY p.to_date DESC LIMIT 1)
+		UNION ` + selectPeriods + ` AND p.period >= $5 AND p.period < '3' ORDER BY 2`
+)
+
+func (v *companyView) queuePeriodsSince(since attendance.Date, list *[]timesheet.Period) {
+	into(list, scanPeriod, v.queue(periodsSinceSQL, since.Time(), since.Time().Format("2006-01")))
+}
 
 func (v *companyView) queuePeriods(list *[]timesheet.Period) {
 	into(list, scanPeriod, v.queue(periodsSQL))
@@ -94,14 +106,32 @@ func scanPeriod(row pgx.CollectableRow) (p timesheet.Period, err error) {
 
 // Periods returns the periods of a company in the order of their dates. NotHome means that the company has another home.
 func (db *DB) Periods(ctx context.Context, home region.Name, company string) (list []timesheet.Period, err error) {
-	list, err = store.Memoized(ctx, periodsKey(company), func() (list []timesheet.Period, err error) {
-		_, err = db.readCompany(ctx, string(home), company, board.Look{Fresh: true}, func(_ context.Context, v *companyView) error {
-			v.queuePeriods(&list)
+	return app{db}.PeriodsSince(ctx, home, company, attendance.MinDate)
+}
+
+// laterPeriods is what a request remembers of PeriodsSince.
+type laterPeriods struct {
+	since attendance.Date
+	list  []timesheet.Period
+}
+
+// PeriodsSince implements store.Store.
+func (db app) PeriodsSince(ctx context.Context, home region.Name, company string, since attendance.Date) ([]timesheet.Period, error) {
+	read := func() (laterPeriods, error) {
+		periods := laterPeriods{since: since}
+		_, err := db.readCompany(ctx, string(home), company, board.Look{Fresh: true}, func(_ context.Context, v *companyView) error {
+			v.queuePeriodsSince(since, &periods.list)
 			return nil
 		})
-		return list, err
-	})
-	return slices.Clone(list), err
+		return periods, err
+	}
+	periods, err := store.Memoized(ctx, periodsKey(company), read)
+	if err == nil && periods.since > since {
+		if periods, err = read(); err == nil {
+			store.Memoize(ctx, periodsKey(company), periods)
+		}
+	}
+	return slices.Clone(periods.list), err
 }
 
 // Adjustments returns the adjustments that are booked between two dates, in the order of their work dates.
@@ -114,10 +144,9 @@ func (db *DB) Adjustments(
 		var seq int64
 		var document string
 		var madeAt time.Time
-		// An adjustment is always booked after its work date, so later work dates need not be read.
 		rows, err := v.last().query(ctx, `SELECT a.seq, a.document, a.made_at FROM adjustments AS a
-			WHERE HERE(a) AND ($4 = '' OR a.employee_id = $4) AND a.work_date < $5
-			ORDER BY a.work_date, a.employee_id, a.seq`, employee, to.Time())
+			WHERE HERE(a) AND ($6 = '' OR a.employee_id = $6) AND `+booked+`
+			ORDER BY a.work_date, a.employee_id, a.seq`, from.Time(), to.Time(), employee)
 		if err != nil {
 			return err
 		}
@@ -126,11 +155,9 @@ func (db *DB) Adjustments(
 			if err := json.Unmarshal([]byte(document), &a); err != nil {
 				return unknownDocument("adjustments", company, err)
 			}
-			if a.BookedOn >= from && a.BookedOn <= to {
-				a.Seq = seq
-				a.MadeAt = madeAt.UTC()
-				list = append(list, a)
-			}
+			a.Seq = seq
+			a.MadeAt = madeAt.UTC()
+			list = append(list, a)
 			return nil
 		})
 		return err

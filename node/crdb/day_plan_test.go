@@ -189,7 +189,13 @@ func checkBackgroundPlans(t *testing.T, db *testStore) {
 		{db.dialect(withLookupJoins(daysOfSQL), orderedDaysOfSQL), days,
 			`days_pkey\n.*equality: .*employee_id`, `Index Cond: .*ROW\(employee_id, work_date\)`},
 		{db.byKey(listedWebhooksSQL), []any{some}, `changes_pkey\n.*equality: .*next_seq`, `seq = w.next_seq`},
-		{db.byKey(adjustmentsOfSQL), []any{some, some}, `adjustments_days\n.*equality: .*employee_id`, `employee_id = u.employee_id`},
+		{db.byKey(adjustmentsOfSQL), []any{some, some, now, now},
+			`adjustments_days\n.*lookup condition: .*employee_id`, `Index Cond: .*employee_id = u.employee_id.*work_date >=`},
+		{db.byKey(absencesOfSQL), []any{some, some, now, now},
+			`absences_pkey\n.*lookup condition: .*employee_id`, `Index Cond: .*employee_id = u.employee_id.*date >=`},
+		{db.byKey(nearCorrectionsSQL), []any{some, some, now, now, now, now, [16]byte{}, [16]byte{1}},
+			`(?s)corrections_pkey.*corrections_times.*corrections_targets.*corrections_shifts`,
+			`Index Cond: .*employee_id.*corrected_at >=(?s:.*)Index Cond: .*employee_id.*target >=`},
 	} {
 		plan := explainPlan(t, db, background, c.sql, append([]any{"us-east"}, c.args...)...)
 		if want := db.dialect(c.cockroach, c.postgres); !regexp.MustCompile(want).MatchString(plan) {

@@ -87,7 +87,7 @@ JOIN assignments AS a
 ` + spansSQL + `
 JOIN absences AS a
     ON a.crdb_region = $1::text::crdb_internal_region AND a.company_id = u.company_id AND a.employee_id = u.employee_id
-WHERE a.date BETWEEN $4 AND $5`
+    AND a.date BETWEEN $4 AND $5`
 	adjustmentsOfSQL = `SELECT a.company_id, a.employee_id, a.work_date, a.document
 ` + spansSQL + `
 JOIN adjustments@adjustments_days AS a

@@ -18,7 +18,7 @@ import (
 )
 
 var (
-	boundedSeeds = flag.Int("bounded.seeds", 20, "how many companies TestABoundedReadFoldsLikeAllCorrections tries")
+	boundedSeeds = flag.Int("bounded.seeds", 30, "how many companies TestABoundedReadFoldsLikeAllCorrections tries")
 	boundedFirst = flag.Int("bounded.first", 0, "the first of those seeds")
 )
 
@@ -62,7 +62,15 @@ type tangle struct {
 	made    map[string][]attendance.ID // the corrections
 	used    map[attendance.ID]bool     // the ids of corrections
 	batch   pgx.Batch
+	// ops are the operations that this company uses, and how often. Each company leaves some out, because one kind of link
+	// would often fetch the corrections that another has missed.
+	ops []attendance.Op
+	// halfway is a shift that has left its punches between the islands, for the next shift to move them on.
+	halfway *attendance.Correction
 }
+
+// islandGap is by how many dates the islands lie apart, which is more than twice the window of a fold.
+const islandGap = 100
 
 var tangled = []string{"anna", "ben"}
 
@@ -71,10 +79,10 @@ func newTangle(s *testStore, seed int) *tangle {
 		testStore: s, seed: seed, dice: rand.New(rand.NewPCG(uint64(seed), 0)), id: s.company(string(foldHome)),
 		punches: make(map[string][]attendance.ID), made: make(map[string][]attendance.ID), used: make(map[attendance.ID]bool),
 	}
-	// The islands are equally far apart, so that two shifts add up to a third. The last one is that of a clock that was reset.
+	// The last island is that of a clock that was reset.
 	latest := attendance.DateOf(time.Now().UTC()) - 10
 	for i := range attendance.Date(5) {
-		c.islands = append(c.islands, latest-i*70)
+		c.islands = append(c.islands, latest-i*islandGap)
 	}
 	c.islands = append(c.islands, attendance.MinDate+4)
 
@@ -85,6 +93,10 @@ func newTangle(s *testStore, seed int) *tangle {
 	c.rules, err = attendance.NewRules(attendance.RuleSet{Settings: []attendance.Settings{settings}})
 	s.must(err)
 
+	c.ops = []attendance.Op{attendance.OpVoid, attendance.OpRekind}
+	for _, op := range []attendance.Op{attendance.OpAdd, attendance.OpVoid, attendance.OpRetime, attendance.OpShift, attendance.OpNote} {
+		c.ops = append(c.ops, slices.Repeat([]attendance.Op{op}, pickOne(c.dice, 0, 0, 1, 3))...)
+	}
 	c.writePunches()
 	for i := range 20 + c.dice.IntN(50) {
 		c.correct(i)
@@ -141,18 +153,37 @@ func (c *tangle) target(employee string) attendance.ID {
 	return punches[c.dice.IntN(1+c.dice.IntN(len(punches)))]
 }
 
+func (c *tangle) shift(x *attendance.Correction) {
+	const halfGap = islandGap / 2 * 24 * 60 * 60
+	x.Source = "gate"
+	if first := c.halfway; first != nil {
+		x.From = first.From
+		x.Until = first.Until
+		x.BySeconds = pickOne[int64](c.dice, halfGap, -halfGap)
+		c.halfway = nil
+		return
+	}
+	x.From = c.moment().Add(-48 * time.Hour)
+	x.Until = x.From.Add(time.Duration(1+c.dice.IntN(120)) * time.Hour)
+	x.BySeconds = int64(c.moment().Sub(x.From).Seconds()) | 1
+	if c.dice.IntN(2) == 0 {
+		x.BySeconds += halfGap
+		c.halfway = x
+	}
+}
+
 // correct queues the nth correction.
 func (c *tangle) correct(n int) {
 	employee := pickOne(c.dice, "anna", "anna", "anna", "anna", "ben", "card")
 	x := attendance.Correction{
 		ID: c.idAt(c.moment()), WorkDate: attendance.DateOf(c.moment()), Kind: pickOne(c.dice, punch.In, punch.Out),
-		Op: pickOne(c.dice, attendance.OpAdd, attendance.OpAdd, attendance.OpVoid, attendance.OpVoid, attendance.OpVoid,
-			attendance.OpRetime, attendance.OpRetime, attendance.OpRekind, attendance.OpShift, attendance.OpNote),
+		Op: pickOne(c.dice, c.ops...),
 	}
 	switch x.Op {
 	case attendance.OpAdd:
 		x.At = c.moment()
-		if taken := c.target(employee); c.dice.IntN(6) == 0 && !c.used[taken] {
+		x.Source = "gate"
+		if taken := c.target(employee); c.dice.IntN(3) == 0 && !c.used[taken] {
 			x.ID = taken
 		}
 	case attendance.OpRetime:
@@ -160,10 +191,7 @@ func (c *tangle) correct(n int) {
 		x.Target = c.target(employee)
 	case attendance.OpShift:
 		employee = pickOne(c.dice, employee, "")
-		x.Source = "gate"
-		x.From = c.moment().Add(-48 * time.Hour)
-		x.Until = x.From.Add(time.Duration(1+c.dice.IntN(120)) * time.Hour)
-		x.BySeconds = int64(c.moment().Sub(x.From).Seconds()) | 1
+		c.shift(&x)
 	case attendance.OpNote:
 		x.Source = pickOne(c.dice, attendance.ApprovedTime, attendance.DeclinedTime)
 		x.From = (x.WorkDate - 2).Time().Add(time.Duration(c.dice.IntN(96)) * time.Hour)

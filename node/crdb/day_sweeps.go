@@ -90,7 +90,7 @@ func (p Present) Everyone(ctx context.Context, s timesheet.Settlement, limit int
 				ids = append(ids, id)
 				return nil
 			}
-			forEach(tx.Queue(foldedSQL, string(s.Home), s.Company, s.After, limit), []any{&id}, take)
+			forEach(tx.Queue(p.foldedSQL(), string(s.Home), s.Company, s.After, limit), []any{&id}, take)
 			for day := s.From - changesBack; day <= s.To+changesBack; day++ {
 				forEach(tx.Queue(punchedSQL, string(s.Home), s.Company, day.Time(), s.After, limit), []any{&id}, take)
 			}
@@ -110,15 +110,24 @@ func (p Present) Everyone(ctx context.Context, s timesheet.Settlement, limit int
 
 // Folded implements timesheet.Store.
 func (db *DB) Folded(ctx context.Context, home region.Name, company, after string, limit int) ([]string, error) {
-	return db.sweepStrings(ctx, foldedSQL, string(home), company, after, limit)
+	return db.sweepStrings(ctx, db.foldedSQL(), string(home), company, after, limit)
 }
 
-const foldedSQL = `SELECT employee_id FROM (
-		(SELECT DISTINCT employee_id FROM days WHERE crdb_region = $1::text::crdb_internal_region AND company_id = $2 AND employee_id > $3
-			ORDER BY employee_id LIMIT $4)
-		UNION
-		(SELECT employee_id FROM employees WHERE crdb_region = $1::text::crdb_internal_region AND company_id = $2 AND employee_id > $3
-			ORDER BY employee_id LIMIT $4)) AS e ORDER BY employee_id LIMIT $4`
+// foldedSQL reads a page of the employees who are in the roster or have a day. With DISTINCT, PostgreSQL would walk through
+// all days of these people, so there the statement jumps from each employee to the next in the index days_employees.
+func (db *DB) foldedSQL() string {
+	const ofCompany = `crdb_region = $1::text::crdb_internal_region AND company_id = $2`
+	withDays := db.dialect(
+		`SELECT DISTINCT employee_id FROM days WHERE `+ofCompany+` AND employee_id > $3 ORDER BY employee_id LIMIT $4`,
+		`WITH RECURSIVE found (employee_id, place) AS (SELECT $3::text, 0
+			UNION ALL SELECT d.employee_id, f.place + 1 FROM found AS f, LATERAL (SELECT employee_id FROM days
+				WHERE `+ofCompany+` AND employee_id > f.employee_id ORDER BY employee_id, work_date LIMIT 1) AS d
+			WHERE f.place < $4::int8)
+		SELECT employee_id FROM found WHERE place > 0`)
+	return `SELECT employee_id FROM ((` + withDays + `)
+		UNION (SELECT employee_id FROM employees WHERE ` + ofCompany + ` AND employee_id > $3 ORDER BY employee_id LIMIT $4)) AS e
+		ORDER BY employee_id LIMIT $4`
+}
 
 // Dates implements timesheet.Store.
 func (db *DB) Dates(

@@ -34,7 +34,18 @@ func (db *DB) People(ctx context.Context, home string, s board.Span, look board.
 
 // booked is the condition that an adjustment a is paid within the dates $4 to $5. It tests the booking date instead of
 // the period, because the period may not have been declared when the adjustment was made.
-const booked = `a.work_date < $5 AND (a.document::jsonb->>'booked_on')::date BETWEEN $4 AND $5`
+//
+// Release 0.6 leaves the column booked_on empty, so for its rows the date comes from the document. An adjustment is always
+// booked after its work date.
+const booked = `((a.booked_on BETWEEN $4 AND $5 AND ` + anyAdjusted + `) OR (a.booked_on IS NULL AND ` + anyAdjusted + `
+	AND a.work_date < $5 AND (a.document::jsonb->>'booked_on')::date BETWEEN $4 AND $5))`
+
+// adjusts is the condition that an adjustment a changes one of the dates $4 to $5.
+const adjusts = `(a.work_date BETWEEN $4 AND $5 AND ` + anyAdjusted + `)`
+
+// anyAdjusted is always true. It is the predicate of the indexes adjustments_booked and adjustments_dates, which a fold's
+// lookups of single employees must not use.
+const anyAdjusted = `length(a.employee_id) > 0`
 
 // people returns a page of employees without their days: those in the roster, and those with a day or an adjustment. If s
 // names a single employee, the name and team are filled in only when the queue is flushed.
@@ -57,7 +68,7 @@ func (db *DB) peopleAnd(ctx context.Context, v *companyView, s board.Span, w *wh
 		AND (e.active_from IS NULL OR e.active_from < $5::date + 2)
 		AND (e.active_to IS NULL OR e.active_to > $4::date - 1)`
 	adjusted := ` UNION (SELECT DISTINCT a.employee_id FROM adjustments AS a WHERE HERE(a) AND a.employee_id > $6
-		AND (a.work_date BETWEEN $4 AND $5 OR ` + booked + `)`
+		AND (` + adjusts + ` OR ` + booked + `)`
 	ids := roster + page + adjusted + page + ` UNION (SELECT DISTINCT d.employee_id FROM days AS d
 		WHERE HERE(d) AND d.employee_id > $6 AND d.work_date BETWEEN $4 AND $5` + page
 	args := []any{s.From.Time(), s.To.Time(), s.After, s.Limit + 1}

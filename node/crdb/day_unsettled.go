@@ -72,13 +72,14 @@ func (db *DB) Unsettled(
 func (v *companyView) queueUnsettled(from, to attendance.Date, u *board.Unsettled) {
 	v.queueSchedules(&u.Schedules)
 	v.queuePending(to, &u.FoldsPending)
+	// The condition on the employee is always true, and is the predicate of the index shifts_dates.
 	into(&u.Shifts, func(row pgx.CollectableRow) (shift *attendance.Shift, err error) {
 		var document string
 		if err = row.Scan(&document); err == nil {
 			shift, err = parseShift(document, v.company)
 		}
 		return shift, err
-	}, v.queue(`SELECT DISTINCT `+ruleText("s")+` FROM shifts AS s WHERE HERE(s) AND s.date = $4`, to.Time()))
+	}, v.queue(`SELECT DISTINCT `+ruleText("s")+` FROM shifts AS s WHERE HERE(s) AND s.date = $4 AND length(s.employee_id) > 0`, to.Time()))
 	into(&u.Zones, pgx.RowTo[string], v.queue(`SELECT DISTINCT e.zone FROM employees AS e WHERE HERE(e) AND e.zone <> '' AND `+employed, to.Time()))
 	for date := max(from, to-sessionDates); date <= to; date++ {
 		v.queueUnended(date, u)

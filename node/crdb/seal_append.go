@@ -171,7 +171,7 @@ func (s *sealStep) add(e *seal.LogEntry) error {
 // punch. It returns the period, or nil if the page must wait for a fold.
 func (s *sealStep) close(ctx context.Context, p *seal.Period) (*seal.Period, error) {
 	at := p.Progress
-	ids, err := queryStrings(ctx, s.v.tx, foldedSQL, s.v.home, s.v.company, at.After, sealBatch)
+	ids, err := queryStrings(ctx, s.v.tx, s.db.foldedSQL(), s.v.home, s.v.company, at.After, sealBatch)
 	if err != nil {
 		return nil, err
 	}

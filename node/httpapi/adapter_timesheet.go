@@ -19,6 +19,7 @@ import (
 type newerTimesheet struct {
 	changeTimesheet func(*call, *change.Request, change.Change) (*change.Plan, error)
 	openPoints      func(ctx context.Context, home, company string, run payroll.Run, hasSites bool) (payroll.OpenPoints, error)
+	periodsSince    func(ctx context.Context, home region.Name, company string, since attendance.Date) ([]timesheet.Period, error)
 	dayHistory      func(
 		ctx context.Context, home region.Name, company, employee string, date attendance.Date, after int64,
 	) (list []timesheet.Change, more bool, err error)
@@ -37,7 +38,7 @@ type foldQueue interface {
 func (b *backend) adaptTimesheet(deps *Deps) {
 	b.newerTimesheet = newerTimesheet{
 		changeTimesheet: b.applyToOtherTimesheet, openPoints: b.openPointsOfOtherTimesheet, dayHistory: b.wholeDayHistory,
-		fold: foldNothing, bringUpToDate: relyOnNodes, foldQueue: hiddenQueue{},
+		fold: foldNothing, bringUpToDate: relyOnNodes, foldQueue: hiddenQueue{}, periodsSince: b.allPeriods,
 	}
 	if pager, ok := deps.Timesheet.(optional.DayHistoryPages[timesheet.Change]); ok {
 		b.dayHistory = pager.DayHistoryPage
@@ -48,6 +49,7 @@ func (b *backend) adaptTimesheet(deps *Deps) {
 			return db.Apply(c.ctx, r, what)
 		}
 		b.openPoints = b.Store.OpenPoints
+		b.periodsSince = db.PeriodsSince
 	}
 
 	if deps.Settle == nil {
@@ -84,6 +86,10 @@ func (b *backend) wholeDayHistory(
 ) (list []timesheet.Change, more bool, err error) {
 	list, err = b.DayHistory(ctx, home, company, employee, date)
 	return list, false, err
+}
+
+func (b *backend) allPeriods(ctx context.Context, home region.Name, company string, _ attendance.Date) ([]timesheet.Period, error) {
+	return b.Periods(ctx, home, company)
 }
 
 func (b *backend) openPointsOfOtherTimesheet(ctx context.Context, home, company string, run payroll.Run, hasSites bool) (payroll.OpenPoints, error) {

@@ -119,7 +119,7 @@ func (r *reportReader) prepare(c *call, home string) (err error) {
 	if err := a.checkGroup(c, home, &r.run); err != nil {
 		return err
 	}
-	if r.run.Periods, err = a.store.Periods(c.ctx, region.Name(home), q.Company); err != nil {
+	if r.run.Periods, err = a.store.periodsSince(c.ctx, region.Name(home), q.Company, q.From); err != nil {
 		return err
 	}
 	// A team comes from the roster. The whole company is settled before it is listed, because somebody whose punches have

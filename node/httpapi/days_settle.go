@@ -72,7 +72,7 @@ func (b *backend) foldPaidDays(c *call, r *reliance) (timesheet.Settled, error) 
 	ctx, cancel := tempo.WithTimeout(c.ctx, r.patience)
 	defer cancel()
 	began := time.Now()
-	periods, err := b.Periods(ctx, r.Home, r.Company)
+	periods, err := b.periodsSince(ctx, r.Home, r.Company, r.From)
 	if err != nil {
 		return timesheet.Settled{}, err
 	}

@@ -167,7 +167,7 @@ func (a *API) describePayExport(c *call, q *payExportQuery) (*payroll.Export, er
 		if err := a.checkGroup(c, home, run); err != nil {
 			return err
 		}
-		if run.Periods, err = a.store.Periods(c.ctx, region.Name(home), q.Company); err != nil {
+		if run.Periods, err = a.store.periodsSince(c.ctx, region.Name(home), q.Company, run.From); err != nil {
 			return err
 		}
 		run.Sources, run.Zone = co.completenessOfRun(run)

@@ -26,14 +26,26 @@ type chosenRun struct {
 	signsOff bool
 }
 
-// withPayRun calls do with the pay run that contains the query parameter date, which defaults to today.
+// withPayRun calls do with the pay run that contains the query parameter date, which defaults to today. Its calendar
+// may lack the runs before the previous one.
 func (a *API) withPayRun(c *call, p *parameters, do func(*chosenRun) error) error {
+	// A run that is not stored yet has at most 31 dates, and the company's today can be a date or two behind UTC.
+	const longestRun = 31 + 2
+	date, given := p.date("date")
+	if !given {
+		date = attendance.DateOf(c.at.UTC())
+	}
+	return a.withRunsSince(c, p, max(date-longestRun, attendance.MinDate), do)
+}
+
+// withRunsSince is like withPayRun, with a calendar that has the runs from a date on.
+func (a *API) withRunsSince(c *call, p *parameters, since attendance.Date, do func(*chosenRun) error) error {
 	date, given := p.date("date")
 	if p.err != nil {
 		return p.err
 	}
 	return a.store.AtHome(c.ctx, c.caller.Company, func(home string) error {
-		profile, err := a.store.PayProfile(c.ctx, home, c.caller.Company)
+		profile, err := a.store.PayProfile(c.ctx, home, c.caller.Company, since)
 		if err != nil {
 			return err
 		}
@@ -42,7 +54,7 @@ func (a *API) withPayRun(c *call, p *parameters, do func(*chosenRun) error) erro
 			return err
 		}
 		calendar := payroll.Calendar{PayPeriod: profile.PayPeriod, WeekStart: time.Weekday(co.On(co.today()).WeekStart), Today: co.today()}
-		if calendar.Stored, err = a.store.Periods(c.ctx, region.Name(home), c.caller.Company); err != nil {
+		if calendar.Stored, err = a.store.periodsSince(c.ctx, region.Name(home), c.caller.Company, since); err != nil {
 			return err
 		}
 		if !given {
@@ -73,15 +85,20 @@ type wirePayRuns struct {
 func (a *API) payRuns(c *call) (reply, error) {
 	p := c.parameters("date", "limit")
 	limit := p.limit(maxPayRunPage)
-	return a.answerPayRun(c, p, func(r *chosenRun) (any, error) {
-		w := wirePayRuns{Runs: r.calendar.Back(r.From, limit)}
+	var w wirePayRuns
+	err := a.withRunsSince(c, p, attendance.MinDate, func(r *chosenRun) error {
+		w.Runs = r.calendar.Back(r.From, limit)
 		if limit == 1 { // a caller that looks up one run does not need the first date, which costs a read
-			return w, nil
+			return nil
 		}
 		first, err := a.store.FirstWorkDate(c.ctx, r.home, c.caller.Company)
 		w.FirstDate = r.calendar.First(first)
-		return w, err
+		return err
 	})
+	if err != nil {
+		return reply{}, err
+	}
+	return c.answerDerived(w, 0)
 }
 
 type wireChecklist struct {

@@ -10,11 +10,18 @@ import (
 	"github.com/punchclock/punchclock/node/internal/days"
 	"github.com/punchclock/punchclock/node/internal/payroll"
 	"github.com/punchclock/punchclock/node/timesheet"
+	"github.com/punchclock/punchclock/region"
 )
 
 type payRunStore interface {
-	// PayProfile returns the company's profile. In the same round trip it reads the rules and the periods into the request's memo.
-	PayProfile(ctx context.Context, home, company string) (settings.Profile, error)
+	// PayProfile returns the company's profile. In the same round trip it reads the rules and PeriodsSince into the request's memo.
+	PayProfile(ctx context.Context, home, company string, since attendance.Date) (settings.Profile, error)
+	// PeriodsSince returns, in the order of their dates, at least the periods that a reader of the dates from since on needs:
+	//
+	//   - those that end on or after that date;
+	//   - the latest closed one before it, whose adjustments may be paid on those dates;
+	//   - those with a name that a run on those dates could otherwise be given.
+	PeriodsSince(ctx context.Context, home region.Name, company string, since attendance.Date) ([]timesheet.Period, error)
 	// OpenPoints reads in one round trip what needs attention in a run. Only a company with sites can have marked days.
 	OpenPoints(ctx context.Context, home, company string, run payroll.Run, hasSites bool) (payroll.OpenPoints, error)
 	// SummedPeople returns the listed people in the same order. It adds up the stored figures of their days, and returns only

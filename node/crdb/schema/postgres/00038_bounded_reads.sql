@@ -1,6 +1,6 @@
--- Lets reads take the records of their own dates, however long a company's history is. The predicate of corrections_dates is
--- always true, and keeps statements about one employee from choosing that index. booked_on repeats a member of the
--- adjustment's document, and is NULL in rows that release 0.6 or an earlier one has written.
+-- Lets reads take the records of their own dates, however long a company's history is. A predicate on a length is always true, and
+-- keeps statements about one employee from choosing an index that would read the whole company. booked_on repeats a member of
+-- the adjustment's document, and is NULL in rows that release 0.6 or an earlier one has written.
 --
 -- Each statement commits alone, so that writes to a table wait for only one index at a time.
 
@@ -11,16 +11,18 @@ CREATE INDEX IF NOT EXISTS corrections_targets ON corrections (crdb_region, comp
 CREATE INDEX IF NOT EXISTS corrections_shifts ON corrections (crdb_region, company_id, employee_id) WHERE op = 'shift';
 CREATE INDEX IF NOT EXISTS corrections_retimes ON corrections (crdb_region, company_id, corrected_at) WHERE op = 'retime';
 CREATE INDEX IF NOT EXISTS corrections_dates ON corrections (crdb_region, company_id, work_date, op) WHERE length(op) > 0;
+CREATE INDEX IF NOT EXISTS shifts_dates ON shifts (crdb_region, company_id, date) WHERE length(employee_id) > 0;
 CREATE INDEX IF NOT EXISTS periods_ends ON periods (crdb_region, company_id, to_date);
 ALTER TABLE adjustments ADD COLUMN IF NOT EXISTS booked_on DATE;
-CREATE INDEX IF NOT EXISTS adjustments_booked ON adjustments (crdb_region, company_id, booked_on);
-CREATE INDEX IF NOT EXISTS adjustments_dates ON adjustments (crdb_region, company_id, work_date);
+CREATE INDEX IF NOT EXISTS adjustments_booked ON adjustments (crdb_region, company_id, booked_on) WHERE length(employee_id) > 0;
+CREATE INDEX IF NOT EXISTS adjustments_dates ON adjustments (crdb_region, company_id, work_date) WHERE length(employee_id) > 0;
 
 -- +goose Down
 DROP INDEX IF EXISTS adjustments_dates;
 DROP INDEX IF EXISTS adjustments_booked;
 ALTER TABLE adjustments DROP COLUMN IF EXISTS booked_on;
 DROP INDEX IF EXISTS periods_ends;
+DROP INDEX IF EXISTS shifts_dates;
 DROP INDEX IF EXISTS corrections_dates;
 DROP INDEX IF EXISTS corrections_retimes;
 DROP INDEX IF EXISTS corrections_shifts;
