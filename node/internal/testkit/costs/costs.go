@@ -1,6 +1,7 @@
 // Package costs counts what the product's main operations cost, and compares the counts with the committed file costs.txt.
-// It counts statements, round trips, database buffers and allocations. It measures no time, so its result does not depend
-// on the machine or its load, and it does not replace the benchmarks.
+// It counts statements, round trips, database buffers and allocations. It also compares an old company's counts with a young
+// one's. It measures no time, so its result does not depend on the machine or its load, and it does not replace the
+// benchmarks.
 //
 // The package itself holds the file's format and the rules of the comparison. Its test TestCosts does the counting, and
 // runs only with the flag -costs. DESIGN.md explains the method.
@@ -15,6 +16,7 @@ const (
 	Trips       Unit = "round-trips"
 	Buffers     Unit = "buffers"
 	Allocations Unit = "allocations"
+	Rows        Unit = "rows" // only compared between the old and the young company
 )
 
 // The programs whose version changes a count.

@@ -90,6 +90,18 @@ func count(t *testing.T) *meter {
 		countScreens(t, m, n)
 		countOpenBoard(t, m, n)
 	})
+	// The twins are added afterwards and get a node of their own, so that they do not alter the counts of the file.
+	t.Run("the old company", func(t *testing.T) {
+		synctest.Test(t, func(t *testing.T) {
+			time.Sleep(time.Until(morning))
+			m.admin = connect(t, adminURL)
+			seedTwins(t, m.admin, operatorURL)
+			// A scan of a table that is small here would add the same rows to both companies, and so hide a difference.
+			execute(t, m.admin, `ALTER ROLE `+crdb.NodeRole+` SET enable_seqscan = off`)
+			execute(t, m.admin, `ALTER ROLE `+crdb.NodeRole+` SET jit = off`)
+			compareTwins(t, m, startNode(t, counter.URL))
+		})
+	})
 	return m
 }
 

@@ -83,6 +83,16 @@ func (n *node) awaitPolls() {
 	synctest.Wait()
 }
 
+// awaitQuiet is like awaitPolls, and also loads the directory again, so that no request happens to refresh its company's entry.
+func (n *node) awaitQuiet(t *testing.T) {
+	const connectionsLast = 10 * time.Minute // the shortest lifetime that package dbconn gives a connection
+	n.awaitPolls()
+	if age := time.Since(n.started); age >= connectionsLast {
+		t.Fatalf("the node is %s old, so a new connection could be counted; start another node for further operations", age)
+	}
+	check(t, n.db.Homes(t.Context(), region.DefaultDirectoryConfig().Capacity, n.directory.Put))
+}
+
 // defaultSettings returns the defaults of `punchclock node`.
 func defaultSettings(t *testing.T) (settings config.Node) {
 	parser, err := kong.New(&settings, kong.Vars{"hostname": self.Node})

@@ -3,7 +3,6 @@ package costs
 import (
 	"fmt"
 	"os"
-	"strings"
 	"testing"
 
 	"github.com/jackc/pgx/v5"
@@ -58,10 +57,7 @@ func seed(t *testing.T, admin *pgx.Conn, operatorURL string) {
 		bounds[company] = managerOf(company)
 	}
 	args := pgx.NamedArgs{"home": home, "bounds": bounds, "offset": westernmost, "history": history, "first": monthStart.String()}
-	statements := strings.Split(string(text), ";\n\n")
-	for _, statement := range statements[1:] {
-		execute(t, admin, statements[0]+"\n"+statement, args)
-	}
+	executeEach(t, admin, string(text), args)
 	vacuum(t, admin)
 
 	db := openStore(t, operatorURL, newTelemetry(t))

@@ -32,6 +32,17 @@ type Counter struct {
 	server  *pgconn.Config
 	stop    context.CancelFunc
 	running sync.WaitGroup
+	// upstreams has a *upstream for each open connection, as a key.
+	upstreams sync.Map
+}
+
+// upstream is the server's side of a connection.
+type upstream struct {
+	net.Conn
+	// borrowed says that the next reply is to a statement of RunInEach, and must not reach the client.
+	borrowed atomic.Bool
+	returned chan struct{}
+	ended    <-chan struct{}
 }
 
 // StartCounter starts a Counter in front of the first host of a connection URL. ctx bounds the start only.
@@ -92,11 +103,53 @@ func (c *Counter) serve(ctx context.Context, client net.Conn) {
 	_, _ = plain.Write(request)
 	_, _ = plain.Read(make([]byte, 1))
 	server := tls.Client(plain, c.server.TLSConfig)
+	s := &upstream{Conn: server, returned: make(chan struct{}, 1), ended: ctx.Done()}
+	c.upstreams.Store(s, nil)
+	defer c.upstreams.Delete(s)
 	c.running.Go(func() {
 		defer end()
-		_, _ = io.Copy(client, server)
+		s.passReplies(client)
 	})
 	c.passRequests(bufio.NewReader(client), bufio.NewWriter(server))
+}
+
+// RunInEach runs a statement on each open connection, and returns when all have replied. The clients must be idle. They do
+// not see the statement, and it is not counted.
+func (c *Counter) RunInEach(sql string) {
+	query, _ := (&pgproto3.Query{String: sql}).Encode(nil) // it fails only for a gigabyte of text
+	for key := range c.upstreams.Range {
+		s := key.(*upstream)
+		s.borrowed.Store(true)
+		_, _ = s.Write(query) // a failure ends the connection
+		select {
+		case <-s.returned:
+		case <-s.ended:
+		}
+	}
+}
+
+// endOfReply is the message with which a reply ends outside a transaction.
+const endOfReply = "Z\x00\x00\x00\x05I"
+
+func (s *upstream) passReplies(client io.Writer) {
+	buffer := make([]byte, 32<<10)
+	var withheld []byte
+	for {
+		n, err := s.Read(buffer)
+		if err != nil {
+			return
+		}
+		if !s.borrowed.Load() {
+			_, _ = client.Write(buffer[:n]) // passRequests notices a client that has gone
+			continue
+		}
+		withheld = append(withheld, buffer[:n]...)
+		if bytes.HasSuffix(withheld, []byte(endOfReply)) {
+			withheld = withheld[:0]
+			s.borrowed.Store(false)
+			s.returned <- struct{}{}
+		}
+	}
 }
 
 // The types of a client's messages in PostgreSQL's protocol.
