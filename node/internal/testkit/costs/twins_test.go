@@ -24,8 +24,10 @@ type operation struct {
 // operations are compared between the twins. A feature that stores something for each day or month adds its records to
 // twins.sql, and its main reads here.
 var operations = []operation{
+	{name: "visit", requests: func(t *testing.T, c twin) []exchange { return visitsOf(t, c.staff()) }, shows: `"flexitime"`},
 	{name: "board", requests: managerGets("/v1/days?fresh=1"), shows: `"counts"`},
 	{name: "leave balance", requests: eachGets("/v1/employees/%s/leave-balances"), shows: `"vacation"`},
+	{name: "flexitime", requests: managerGets("/v1/flexitime?fresh=1&date=" + (today - 1).String()), shows: `"complete":true`},
 	{name: "timesheet", requests: managerGets("/v1/timesheets?fresh=1&" + month), shows: `"complete":true`},
 	{name: "report", requests: managerGets("/v1/attendance-report?fresh=1&" + month), shows: `"settled":true`},
 	{
