@@ -106,7 +106,9 @@ func compare(t *testing.T, n *node, name string, do func(c twin) cost) {
 		}
 	}
 	n.awaitQuiet(t)
-	report(t, name, do(young), do(old))
+	ofYoung := do(young)
+	n.awaitQuiet(t) // a batcher that is still busy would make fewer statements for the old company
+	report(t, name, ofYoung, do(old))
 }
 
 func report(t *testing.T, name string, ofYoung, ofOld cost) {
