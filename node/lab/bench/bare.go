@@ -61,6 +61,11 @@ func (b *bareHandler) turn(ctx context.Context, rate float64) (usage, error) {
 	return cost, nil
 }
 
+// slowTurn is a turn at a third of the rate, which a slow core carries even with an RSA certificate.
+func (b *bareHandler) slowTurn(ctx context.Context, rate float64) (usage, error) {
+	return b.turn(ctx, rate/3)
+}
+
 // certificate names the files with which a server terminates TLS. Its zero value means plain HTTP.
 type certificate struct{ file, key, authority string }
 

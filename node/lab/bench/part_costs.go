@@ -57,9 +57,10 @@ func measureTLS(ctx context.Context, s *session, run *partRun) (err error) {
 	}
 	defer func() { err = errors.Join(err, bareWithRSA.stop()) }()
 
-	return s.inTurns(ctx, run, t, []side{t.visitTurn, bare.turn, bareWithRSA.turn}, func(costs []usage) {
+	sides := []side{t.visitTurn, bare.turn, bare.slowTurn, bareWithRSA.slowTurn}
+	return s.inTurns(ctx, run, t, sides, func(costs []usage) {
 		run.sampleVisit("tls", costs[0], costs[1])
-		run.sample("tls.rsa", costs[2].node-costs[1].node)
+		run.sample("tls.rsa", costs[3].node-costs[2].node)
 	})
 }
 

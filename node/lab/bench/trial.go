@@ -15,6 +15,9 @@ import (
 // daysWithin is the time from a receipt in which 99% of the days must be stored, if a load is to count as held.
 const daysWithin = 5 * time.Second
 
+// daysFellBehind is the failure of a load whose requests were answered, but whose days took longer than daysWithin.
+const daysFellBehind = "the days fell behind"
+
 // calmDown is a node's rest after a load that it has not held. Without it, the days that the node has yet to fold would
 // count against the next load.
 const calmDown = 20 * time.Second
@@ -96,7 +99,7 @@ func (t *site) try(ctx context.Context, o *offer) (result trial, err error) {
 		return result, err
 	}
 	if result.held() && result.lag > daysWithin.Seconds() {
-		result.failure = "the days fell behind"
+		result.failure = daysFellBehind
 	}
 	if !result.held() {
 		t.calmAt = began.Add(result.lasted + calmDown)

@@ -7,6 +7,7 @@ import (
 	"math"
 	"slices"
 	"strings"
+	"time"
 )
 
 const (
@@ -19,7 +20,7 @@ const (
 // side takes one turn in a comparison, at a rate of visits, and returns what each visit has cost.
 type side func(ctx context.Context, rate float64) (usage, error)
 
-// errNotHeld ends a turn whose load was not held. Its cost says nothing, because a refusal is cheap.
+// errNotHeld ends a turn in which a side has refused requests or left days unfolded, and so has done less work than the others.
 var errNotHeld = errors.New("the load was not held")
 
 // inTurns calls sample with the costs of each round, in the order of the sides. All sides get the rate that suits the given
@@ -84,14 +85,23 @@ func (t *site) pressTurn(ctx context.Context, rate float64) (usage, error) {
 	return t.takeTurn(ctx, j)
 }
 
-// takeTurn first waits for the node's background work, such as a refold, which would count as the cost of the visits.
+// takeTurn first waits for the node's background work, such as a refold, which would count as the cost of the visits. Days
+// that are stored late do not spoil a turn, because a stall of the machine delays them without changing their cost.
 func (t *site) takeTurn(ctx context.Context, j *visitJob) (usage, error) {
 	if err := t.settle(ctx); err != nil {
 		return usage{}, err
 	}
+	t.calmAt = time.Time{} // a settled node needs no rest
 	v, err := t.visit(ctx, fmt.Sprint("cost-", t.history), j)
-	if err == nil && !v.held() {
-		err = fmt.Errorf("%s: %w: %s", t.name(), errNotHeld, v.failure)
+	if err != nil {
+		return usage{}, err
+	}
+	if !v.held() && v.failure != daysFellBehind {
+		return usage{}, fmt.Errorf("%s: %w: %s", t.name(), errNotHeld, v.failure)
+	}
+	unfolded, err := t.foldsWaiting(ctx)
+	if err == nil && unfolded > 0 {
+		err = fmt.Errorf("%s: %w: %.0f employees still wait for their days", t.name(), errNotHeld, unfolded)
 	}
 	return v.usage, err
 }
