@@ -39,7 +39,9 @@ type Config struct {
 // DefaultConfig returns the settings of the command, without From.
 func DefaultConfig() Config {
 	return Config{
-		NodeRate: measuredNodeRate,
+		// This suits two slow cores that terminate TLS. It does not follow the benchmark, because a higher default would take
+		// nodes away from every operator who schedules them by the forecast.
+		NodeRate: 330,
 		// This is a third of the rows a second that three servers of CockroachDB stored on two shared cores. Four cores of
 		// PostgreSQL carry more, at the cost of a visit that the benchmark has measured.
 		ServerRate: 1500,

@@ -1,6 +1,7 @@
 package httpapi
 
 import (
+	"strconv"
 	"strings"
 
 	"github.com/punchclock/punchclock/node/attendance"
@@ -93,6 +94,10 @@ func (a *API) visit(c *call) (reply, error) {
 	}
 	for i := range body.Days {
 		co.fill(&body.Days[i].Day)
+	}
+	if balance != nil && balance.Seconds != nil {
+		// The balance is always sent, so its version only tells a program whether it has changed.
+		body.Versions["flexitime"] = strconv.FormatInt(*balance.Seconds, 36)
 	}
 
 	if known := a.knownEndpoints(); body.Versions.Update(q.Have, "regions", known.version) {

@@ -131,7 +131,7 @@ func commit(ctx context.Context) string {
 	for _, p := range passages {
 		args = append(args, ":!"+p.file)
 	}
-	changed, err := exec.CommandContext(ctx, "git", append(args, ":!"+forecastFile)...).Output()
+	changed, err := exec.CommandContext(ctx, "git", args...).Output()
 	if err == nil && len(changed) > 0 {
 		text += " with changes"
 	}

@@ -146,7 +146,7 @@ func TestTheCommittedReportShowsTheCommittedResults(t *testing.T) {
 	root := filepath.Join("..", "..", "..")
 	dir := t.TempDir()
 	c := Command{Out: filepath.Join(dir, "docs", "benchmarks"), Report: filepath.Join(dir, "BENCHMARKS.md")}
-	pages := []string{"BENCHMARKS.md", "docs/benchmarks/README.md", "README.md", capacityPage, forecastFile}
+	pages := []string{"BENCHMARKS.md", "docs/benchmarks/README.md", "README.md", capacityPage}
 	if err := os.CopyFS(c.Out, os.DirFS(filepath.Join(root, "docs", "benchmarks"))); err != nil {
 		t.Fatal(err)
 	}

@@ -11,7 +11,7 @@ import (
 func mustWriteSizing(t *testing.T, r *results) (dir string) {
 	t.Helper()
 	dir = t.TempDir()
-	mustCopy(t, filepath.Join("..", "..", ".."), dir, "README.md", capacityPage, forecastFile)
+	mustCopy(t, filepath.Join("..", "..", ".."), dir, "README.md", capacityPage)
 	c := Command{Report: filepath.Join(dir, "BENCHMARKS.md")}
 	if err := c.writeSizing(r); err != nil {
 		t.Fatal(err)
@@ -26,9 +26,8 @@ func TestEveryPageGivesTheSameEmployeesForACore(t *testing.T) {
 		"README.md": {"one core for 100,000 employees", "2.8 ms"},
 		capacityPage: {
 			"One core carries 100,000 employees", "| nodes that terminate TLS | 2.1 ms | 7.1 | 714 |", "adds 1.05 ms", "50% more cores",
-			"`--node-rate` is 680, with which a node of 2 cores carries 200,000 employees",
+			"`--node-rate=680`, a node of 2 cores carries 200,000 employees",
 		},
-		forecastFile: {"measuredNodeRate = 680\n"},
 	} {
 		text := mustRead(t, dir, file)
 		for _, want := range wanted {
@@ -45,9 +44,6 @@ func TestAVoidFigureSizesNothing(t *testing.T) {
 	dir := mustWriteSizing(t, r)
 	if !strings.Contains(mustRead(t, dir, "README.md"), notSized) {
 		t.Errorf("README.md does not say %q", notSized)
-	}
-	if got, want := mustRead(t, dir, forecastFile), mustRead(t, filepath.Join("..", "..", ".."), forecastFile); got != want {
-		t.Errorf("%s has become\n%s\nwant it unchanged", forecastFile, got)
 	}
 }
 

@@ -168,7 +168,7 @@ components:
               at: {type: string, format: date-time}
         versions:
           type: object
-          description: Opaque versions of `plan`, `regions` and each date that has a day. Drop the days of other dates.
+          description: Opaque versions of `plan`, `regions`, `flexitime` and each date that has a day. Drop the days of other dates.
           additionalProperties: {type: string}
         days: {type: array, maxItems: 7, items: {$ref: "#/components/schemas/Day"}}
         plan:
