@@ -45,10 +45,11 @@ const (
 			AS u (company_id, work_date, employee_id, fold_again_at, fold_version, zone_version, punches, digest, rules)
 		WHERE days.crdb_region = $1::text::crdb_internal_region AND days.company_id = u.company_id
 			AND days.work_date = u.work_date AND days.employee_id = u.employee_id`
-	saveAdjustmentsSQL = `INSERT INTO adjustments (crdb_region, company_id, period, employee_id, work_date, seq, document, made_at)
-		SELECT $1::text::crdb_internal_region, u.company_id, u.period, u.employee_id, u.work_date, u.seq, u.document, statement_timestamp()
-		FROM unnest($2::text[], $3::text[], $4::text[], $5::date[], $6::int8[], $7::text[])
-			AS u (company_id, period, employee_id, work_date, seq, document)`
+	saveAdjustmentsSQL = `INSERT INTO adjustments (crdb_region, company_id, period, employee_id, work_date, seq, document, booked_on, made_at)
+		SELECT $1::text::crdb_internal_region, u.company_id, u.period, u.employee_id, u.work_date, u.seq, u.document, u.booked_on,
+			statement_timestamp()
+		FROM unnest($2::text[], $3::text[], $4::text[], $5::date[], $6::int8[], $7::text[], $8::date[])
+			AS u (company_id, period, employee_id, work_date, seq, document, booked_on)`
 )
 
 // Fold implements timesheet.Store. The inputs are read after the lock, in the same transaction, so a fold of older inputs
@@ -210,7 +211,7 @@ func (a *touchArrays) add(company string, key timesheet.DayKey, t timesheet.Touc
 
 type adjustmentArrays struct {
 	company, period, employee, document []string
-	date                                []time.Time
+	date, bookedOn                      []time.Time
 	seq                                 []int64
 }
 
@@ -219,12 +220,13 @@ func (a *adjustmentArrays) add(company string, x *timesheet.Adjustment, seq int6
 	a.period = append(a.period, x.Period)
 	a.employee = append(a.employee, x.Employee)
 	a.date = append(a.date, x.WorkDate.Time())
+	a.bookedOn = append(a.bookedOn, x.BookedOn.Time())
 	a.seq = append(a.seq, seq)
 	a.document = append(a.document, document)
 }
 
 func (a *adjustmentArrays) args(home region.Name) []any {
-	return []any{string(home), a.company, a.period, a.employee, a.date, a.seq, a.document}
+	return []any{string(home), a.company, a.period, a.employee, a.date, a.seq, a.document, a.bookedOn}
 }
 
 func optionalTime(t time.Time) *time.Time {

@@ -41,15 +41,20 @@ func (v *companyView) queuePaid(e *seal.Evidence, ids []string, from, to attenda
 		return err
 	})
 
-	q = v.queue(`SELECT a.employee_id, a.work_date, a.document, a.made_at FROM adjustments AS a
+	var bookedOn *time.Time
+	q = v.queue(`SELECT a.employee_id, a.work_date, a.document, a.made_at, a.booked_on FROM adjustments AS a
 		WHERE HERE(a) AND a.employee_id = ANY ($4::text[]) AND a.work_date BETWEEN $5 AND $6 ORDER BY a.seq`, ids, from.Time(), to.Time())
-	forEach(q, []any{&employee, &date, &document, &madeAt}, func() error {
+	forEach(q, []any{&employee, &date, &document, &madeAt, &bookedOn}, func() error {
 		a := timesheet.Adjustment{MadeAt: madeAt}
 		if err := json.Unmarshal([]byte(document), &a); err != nil {
 			return unknownDocument("adjustments", v.company, err)
 		}
-		all := e.Paid[employee].Adjustments
-		all[dateOf(date)] = append(all[dateOf(date)], a)
+		paid := e.Paid[employee]
+		paid.Adjustments[dateOf(date)] = append(paid.Adjustments[dateOf(date)], a)
+		if bookedOn != nil && dateOf(*bookedOn) != a.BookedOn {
+			paid.Misbooked = append(paid.Misbooked, dateOf(date))
+		}
+		e.Paid[employee] = paid
 		return nil
 	})
 

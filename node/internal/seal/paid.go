@@ -31,7 +31,9 @@ type Paid struct {
 	Days map[attendance.Date]PaidDay
 	// Adjustments has those of each date in the order in which they were made.
 	Adjustments map[attendance.Date][]timesheet.Adjustment
-	Pending     bool // a refold of the person is queued
+	// Misbooked lists the dates with an adjustment whose row is booked on another date than its document.
+	Misbooked []attendance.Date
+	Pending   bool // a refold of the person is queued
 }
 
 // PaidDay is a row of the table days.
@@ -150,6 +152,10 @@ func (c *payComparison) wasAtWork(date attendance.Date) bool {
 func (c *payComparison) adjustments(now *attendance.Day) {
 	row, stored := c.Days[now.Date]
 	before := &row.Day
+	if slices.Contains(c.Misbooked, now.Date) {
+		c.add(true, nil, "an adjustment of %s is paid on another date than it states", now.Date)
+		return
+	}
 	list := c.Adjustments[now.Date]
 	for i := range list {
 		a := &list[i]

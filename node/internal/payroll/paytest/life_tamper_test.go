@@ -125,7 +125,9 @@ func (l *life) alterAdjustment(e *seal.LogEntry) *alteration {
 	if json.Unmarshal([]byte(document), &a) != nil {
 		return nil
 	}
-	switch l.dice.IntN(4) {
+	switch l.dice.IntN(5) {
+	case 4: // exports choose adjustments by the column
+		return &alteration{date, `UPDATE adjustments SET booked_on = '2150-01-01'` + ofCompany + ` AND seq = $2`, []any{seq}}
 	case 0:
 		if a.Totals.Worked == 0 {
 			return nil

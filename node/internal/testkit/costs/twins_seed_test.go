@@ -52,7 +52,6 @@ func seedTwins(t *testing.T, admin *pgx.Conn, operatorURL string) {
 		c.fold(t, db, nil, c.since, today)
 		c.closeRuns(t, admin, db)
 	}
-	execute(t, admin, `UPDATE adjustments SET booked_on = (document::jsonb->>'booked_on')::date WHERE booked_on IS NULL`)
 	vacuum(t, admin)
 }
 
