@@ -5,6 +5,7 @@ import (
 	"maps"
 	"math"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/go-json-experiment/json"
@@ -41,10 +42,19 @@ const (
 	// companyChangesSQL reads the changes from the number $4 on that are about neither an employee nor a date.
 	companyChangesSQL = `SELECT t.seq, t.kind, t.document FROM changes AS t
 		WHERE HERE(t) AND t.employee_id = '' AND t.work_date IS NULL AND t.seq >= $4`
-	// changedDatesSQL finds those of the dates $6 to $7 on which the employees $4 have had a change from the number $5 on.
-	changedDatesSQL = `SELECT t.employee_id, t.work_date, max(t.seq) FROM changes AS t
-		WHERE HERE(t) AND ` + ofEmployee + ` AND t.seq >= $5 AND t.work_date BETWEEN $6 AND $7 GROUP BY t.employee_id, t.work_date`
+	// changedDatesSQL reads the changes of the employees $4 from the number $5 on, for the dates $6 to $7.
+	changedDatesSQL = `SELECT t.employee_id, t.work_date, t.seq FROM changes AS t
+		WHERE HERE(t) AND ` + ofEmployee + ` AND t.seq >= $5 AND t.work_date BETWEEN $6 AND $7`
 )
+
+// queueAbout queues a statement with the condition ofEmployee, and names a single employee without a list. A generic plan of
+// PostgreSQL expects a list of ten people in a company of average size, and so prefers to walk the company's whole index.
+func (v *companyView) queueAbout(sql string, employees []string, args ...any) *pgx.QueuedQuery {
+	if len(employees) == 1 {
+		return v.queue(strings.Replace(sql, ofEmployee, `t.employee_id = $4`, 1), append([]any{employees[0]}, args...)...)
+	}
+	return v.queue(sql, append([]any{employees}, args...)...)
+}
 
 // flexitimeRead adds up flexitime accounts until a date. Each attempt takes two round trips. The first reads the stored
 // subtotals. The second reads what follows them, and asks the feed whether they still hold. If one does not, the next
@@ -119,6 +129,9 @@ func (r *flexitimeRead) start(ctx context.Context, v *companyView) error {
 	if r.planOnce {
 		v.tx.Queue(planOnceSQL)
 	}
+	if len(r.employees) > 1 && v.tx.Pipelined() { // only PostgreSQL's transactions are; see queueAbout
+		v.tx.Queue(`SET LOCAL plan_cache_mode = force_custom_plan`)
+	}
 	if r.own {
 		into(&r.accounts, scanFlexitimeAccount, v.queue(ownAccountSQL, r.employees[0], r.to.Time()))
 	}
@@ -160,7 +173,7 @@ func (r *flexitimeRead) queueSubtotals(v *companyView) map[string]ledger.Subtota
 	stored := make(map[string]ledger.Subtotals)
 	var employee, document string
 	var seq int64
-	forEach(v.queue(storedSubtotalsSQL, r.employees), []any{&employee, &document, &seq}, func() error {
+	forEach(v.queueAbout(storedSubtotalsSQL, r.employees), []any{&employee, &document, &seq}, func() error {
 		var subtotals ledger.Subtotals
 		if employee == "" {
 			r.nextSeq = seq
@@ -242,7 +255,7 @@ func (r *flexitimeRead) queueAdjustments(v *companyView, sums map[string]*ledger
 	var employee, document string
 	var seq int64
 	var date time.Time
-	forEach(v.queue(adjustmentsFromSQL, r.employees[:len(r.sums)], first), []any{&employee, &seq, &date, plain{&document}}, func() error {
+	forEach(v.queueAbout(adjustmentsFromSQL, r.employees[:len(r.sums)], first), []any{&employee, &seq, &date, plain{&document}}, func() error {
 		return sums[employee].AddAdjustment(seq, dateOf(date), []byte(document), bookedBy)
 	})
 }
@@ -279,7 +292,7 @@ func (r *flexitimeRead) queueChanges(v *companyView, sums map[string]*ledger.Sum
 	var employee string
 	var date time.Time
 	for _, dates := range ledger.Union(open) {
-		forEach(v.queue(changedDatesSQL, employees, first, dates.From.Time(), dates.To.Time()), []any{&employee, &date, &seq}, func() error {
+		forEach(v.queueAbout(changedDatesSQL, employees, first, dates.From.Time(), dates.To.Time()), []any{&employee, &date, &seq}, func() error {
 			sums[employee].Changed(seq, dateOf(date))
 			return nil
 		})

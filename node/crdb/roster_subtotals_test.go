@@ -313,6 +313,8 @@ func (v *veterans) changes() []func() {
 			v.absent("leave", date)
 			v.compare()
 			v.send("POST /v1/shifts?rebuild=1", `{"changes":[{"employee":"anna","date":"%s","off":true}]}`, date)
+			v.compare()
+			v.exec(`DELETE FROM shifts WHERE company_id = $1`, v.id) // nothing else changes with it
 			date = v.leaveDate()
 			v.compare()
 			v.absent("leave", date)
@@ -325,8 +327,16 @@ func (v *veterans) changes() []func() {
 				AND date = (SELECT min(date) FROM absences WHERE company_id = $1 AND kind = 'leave' AND date >= $2)`, v.id, v.kept.Time())
 		},
 		func() {
-			v.send("POST /v1/roster/assignments?rebuild=1", `[{"employee":"anna","schedule":"","from":"%s"}]`, v.kept+20)
-			v.send("POST /v1/roster/assignments?rebuild=1", `[{"employee":"anna","schedule":"office","from":"%s"}]`, v.kept+300)
+			v.send("POST /v1/roster/schedules?rebuild=1", `[{"schedule":"sundays","effective_from":"%s","cycle_start":"%[1]s",
+				"cycle":[null, null, null, null, null, null, {"start":"09:00","end":"17:00"}]}]`, v.monday)
+			date := v.leaveDate()
+			v.absent("leave", date)
+			v.compare()
+			v.exec(`INSERT INTO assignments (crdb_region, company_id, employee_id, from_date, schedule, changed_at)
+				VALUES ('us-east', $1, 'anna', $2, 'sundays', now()), ('us-east', $1, 'anna', $3, 'office', now())`, v.id, date.Time(), (date + 1).Time())
+			v.compare()
+			v.send("POST /v1/roster/schedules?rebuild=1", `[{"schedule":"sundays","effective_from":"%s","cycle_start":"%[1]s",
+				"cycle":[{"start":"09:00","end":"17:00"}]}]`, v.monday)
 		},
 		func() {
 			v.send("POST /v1/roster/employees?rebuild=1", `[{"employee":"anna","active_from":"%s"}]`, v.between(v.first+30, v.first+200))
