@@ -3,7 +3,6 @@ package crdb
 import (
 	"context"
 	"fmt"
-	"slices"
 	"time"
 
 	"github.com/go-json-experiment/json"
@@ -147,8 +146,7 @@ func (v *companyView) queueDoubts(q checked.Query, periods *[]timesheet.Period, 
 		doubt := checked.Doubt{Employee: employee, Dates: checked.Dates{From: dateOf(from), To: dateOf(to)}}
 		if olderFold := employee == "" && seq.Valid; olderFold {
 			// A settlement leaves a closed day of an older fold version to the refold.
-			closes := func(p timesheet.Period) bool { return p.Closed && p.From <= doubt.From && doubt.From <= p.To }
-			if slices.ContainsFunc(*periods, closes) || position.VersionOf(doubt.From, seq.Int64, 0) == attendance.FoldVersion {
+			if isClosed(*periods, doubt.From) || position.VersionOf(refold.Row{Date: doubt.From, Seq: seq.Int64}) == attendance.FoldVersion {
 				return nil
 			}
 		}

@@ -164,3 +164,8 @@ func (db *DB) Adjustments(
 	})
 	return list, err
 }
+
+// isClosed reports whether a date lies in one of the closed periods.
+func isClosed(periods []timesheet.Period, date attendance.Date) bool {
+	return slices.ContainsFunc(periods, func(p timesheet.Period) bool { return p.Closed && p.From <= date && date <= p.To })
+}

@@ -445,9 +445,13 @@ func (l *sheetLoader) queueDays(b *pgx.Batch) {
 	}
 	l.queueAs(b, sql, args, targets, func() error {
 		st.FoldAgain = valueOf(again)
-		position := l.positions[k.company]
-		st.Inputs.FoldVersion = position.VersionOf(dateOf(workDate), seq, st.Inputs.FoldVersion)
-		l.byName[k.company].Days[timesheet.DayKey{Employee: k.employee, Date: dateOf(workDate)}] = st
+		sheet := l.byName[k.company]
+		key := timesheet.DayKey{Employee: k.employee, Date: dateOf(workDate)}
+		if position, found := l.positions[k.company]; found && st.Inputs.FoldVersion < attendance.FoldVersion {
+			row := refold.Row{Date: key.Date, Closed: isClosed(sheet.Periods, key.Date), Seq: seq, Fold: st.Inputs.FoldVersion}
+			st.Inputs.FoldVersion = position.VersionOf(row)
+		}
+		sheet.Days[key] = st
 		return nil
 	})
 }

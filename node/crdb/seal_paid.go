@@ -7,6 +7,7 @@ import (
 	"github.com/go-json-experiment/json"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/days/refold"
 	"github.com/punchclock/punchclock/node/internal/seal"
 	"github.com/punchclock/punchclock/node/timesheet"
 )
@@ -34,7 +35,7 @@ func (v *companyView) queuePaid(e *seal.Evidence, ids []string, from, to attenda
 	q := v.queue(`SELECT d.employee_id, d.work_date, d.document, d.fold_again_at, d.seq, d.fold_version, d.punches, d.digest, d.rules
 		FROM days AS d WHERE HERE(d) AND d.employee_id = ANY ($4::text[]) AND d.work_date BETWEEN $5 AND $6`, ids, from.Time(), to.Time())
 	forEach(q, []any{&employee, &date, &document, &again, &seq, &in.FoldVersion, &in.Punches, &in.Digest, &in.Rules}, func() error {
-		in.FoldVersion = position.VersionOf(dateOf(date), seq, in.FoldVersion)
+		in.FoldVersion = position.VersionOf(refold.Row{Date: dateOf(date), Closed: isClosed(e.Periods, dateOf(date)), Seq: seq, Fold: in.FoldVersion})
 		row := seal.PaidDay{Folded: in, Due: again != nil && !again.After(e.At)}
 		err := decodeDay(&row.Day, document)
 		e.Paid[employee].Days[dateOf(date)] = row

@@ -12,7 +12,10 @@ import (
 
 // awaitsRefold reports whether a day is closed, has an older fold version, and may not get the new one for that reason alone.
 func (s *Sheet) awaitsRefold(d attendance.Date, known attendance.Inputs) bool {
-	return known.FoldVersion < attendance.FoldVersion && !s.exact && !s.closedToo && s.closed(d)
+	if known.FoldVersion >= attendance.FoldVersion || s.exact || s.closedToo {
+		return false
+	}
+	return s.closed(d) && (s.position == nil || !s.position.PassedClosed(d))
 }
 
 // heldBack reports whether a fold must leave the day at an index as it is, because it awaits the refold and nothing has
@@ -32,7 +35,8 @@ func (s *Sheet) hasChanged(day attendance.Day) bool { //nolint:gocritic // slice
 	key := DayKey{day.Employee, day.Date}
 	known, folded := s.inputs(key)
 	if !folded {
-		return day.Inputs.Punches > 0 || counts(&day)
+		// An open date may simply not have its row yet, but closing a period stores every day that counts.
+		return day.Inputs.Punches > 0 || (s.closed(day.Date) && counts(&day))
 	}
 	waitsForTime := !s.Days[key].FoldAgain.IsZero() && s.closed(day.Date)
 	return waitsForTime || !sameInputs(known, day.Inputs)

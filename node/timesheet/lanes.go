@@ -305,7 +305,10 @@ func (s *sweeper) end(ctx context.Context, l *lane, p *pass) error {
 func (s *sweeper) prepare(now time.Time) func(*Sheet, storedrules.Compiled) {
 	return func(sheet *Sheet, rules storedrules.Compiled) {
 		s.wakeAtMidnight(now)(sheet, rules)
-		sheet.closedToo = s.pastRollback(s.companies[sheet.Company], now)
+		if c := s.companies[sheet.Company]; c != nil && c.saved != nil {
+			sheet.closedToo = s.pastRollback(c, now)
+			sheet.position = &c.saved.Refold
+		}
 	}
 }
 

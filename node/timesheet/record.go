@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/days/refold"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
 )
@@ -65,6 +66,8 @@ type purpose struct {
 	fillOnly *Span // limits Row.Fill to these dates
 	// closedToo applies a new fold version to closed days whose inputs have not changed; see heldBack.
 	closedToo bool
+	// position, if it is known, says which closed days no longer wait although their rows have an older version.
+	position *refold.Position
 	// refold says that the company's position will record the fold, so an unchanged day's row need not.
 	refold bool
 }

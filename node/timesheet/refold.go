@@ -42,7 +42,7 @@ func (s *sweeper) watchReleases(now time.Time) {
 
 // pastRollback reports whether a company's closed days may get the new fold version.
 func (s *sweeper) pastRollback(c *sweep, now time.Time) bool {
-	if c == nil || c.saved == nil || !c.saved.Refold.Current() {
+	if !c.saved.Refold.Current() {
 		return false
 	}
 	since := now.Add(-s.w.f.cfg.RollbackWindow)

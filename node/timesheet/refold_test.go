@@ -27,11 +27,14 @@ type upgraded struct {
 
 func miscounted(d attendance.Date) bool { return d%5 == 0 }
 
-func newUpgraded(t *testing.T, people int, dates attendance.Date) *upgraded {
+func newUpgraded(t *testing.T, people int, dates attendance.Date, prepare ...func(m *modelStore, company string)) *upgraded {
 	time.Sleep(400*24*time.Hour + 9*time.Hour)
 	name := ownedBy("a")
 	m := newModel(name)
 	u := &upgraded{modelCompany: m.companies[name], t: t, m: m, name: name, first: dateNow() - dates}
+	for _, do := range prepare {
+		do(m, name)
+	}
 	for i := range people {
 		for d := u.first; d < dateNow(); d++ {
 			m.commit(name, fmt.Sprint(i), punch.In, d.Time().Add(8*time.Hour))
@@ -240,5 +243,82 @@ func TestOnlyAChangeAdjustsAClosedDayThatWaits(t *testing.T) {
 		if len(u.adjusted[DayKey{"0", late}]) != 1 || len(u.adjusted[DayKey{"1", late}]) != 0 {
 			t.Errorf("the late punches have caused the adjustments %v", slices.Collect(maps.Keys(u.adjusted)))
 		}
+	})
+}
+
+// A person with a work pattern has a target on dates without a row, such as tomorrow, which must not count as a change.
+func TestAPeriodThatHasJustEndedWaitsToo(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		u := newUpgraded(t, 1, 60, func(m *modelStore, company string) {
+			schedule, err := attendance.ParseSchedule([]byte(`{"schedule":"daily","effective_from":"2000-01-01","cycle_start":"2000-01-01",
+				"cycle":[{"start":"09:00","end":"13:00"}]}`))
+			if err != nil {
+				t.Fatal(err)
+			}
+			m.companies[company].rules.Schedules = []attendance.Schedule{schedule}
+			m.employee(company, "0").known = true
+			m.employee(company, "0").assignments = []attendance.Assignment{{From: schedule.EffectiveFrom, Schedule: "daily"}}
+		})
+		u.periods = []Period{{Name: "paid", From: u.first, To: dateNow() - 2, Closed: true}}
+		u.pending = []Pending{{Company: u.name, From: attendance.MinDate, To: attendance.MaxDate}}
+		defer u.start(nil).close()
+		time.Sleep(10 * time.Minute)
+		u.want("within the time for a rollback", 0, 0)
+	})
+}
+
+// The fold of a closed day keeps its sequence number, so the position cannot tell that an older release has made it.
+func TestAPeriodThatTheOlderReleaseClosesLaterIsFoldedAgain(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		u := newUpgraded(t, 1, 100)
+		u.periods = nil
+		defer u.start(func(c *Config) { c.OldEvery = time.Hour }).close()
+		time.Sleep(time.Minute)
+
+		// That release closes the period, and finds that a late punch changes nothing.
+		key := DayKey{"0", (dateNow()-50)/5*5 + 1}
+		for at, kind := range map[time.Duration]punch.Kind{14 * time.Hour: punch.In, 15 * time.Hour: punch.Out} {
+			u.m.commit(u.name, key.Employee, kind, key.Date.Time().Add(at))
+		}
+		u.m.mu.Lock()
+		u.periods = []Period{{Name: "paid", From: key.Date, To: key.Date, Closed: true}}
+		sheet := u.m.sheet(Work{Company: u.name, Spans: []Span{{key.Employee, key.Date, key.Date}}}, func(string) string { return "" })
+		rules, _ := attendance.NewRules(*sheet.RuleSet)
+		stored := u.days[key]
+		stored.Inputs = attendance.InputsOf(sheet.Rows[0].Timeline, rules)[key.Date]
+		stored.Inputs.FoldVersion--
+		u.days[key] = stored
+		u.m.mu.Unlock()
+
+		time.Sleep(2 * time.Hour)
+		u.want("within the time for a rollback", 0, 0)
+		time.Sleep(4 * time.Hour)
+		u.want("after it", 0, 1)
+	})
+}
+
+// Its rows keep the older version for ever, and any later upgrade runs two releases side by side again.
+func TestAClosedDayThatTheRefoldHasPassedNeverWaitsAgain(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		u := newUpgraded(t, 1, 100)
+		n := u.start(func(c *Config) { c.RollbackWindow = time.Minute })
+		defer n.close()
+		time.Sleep(10 * time.Minute)
+		u.want("after the refold", 0, 6)
+		n.set(func() { n.mixed = true })
+		time.Sleep(time.Minute)
+
+		// The day is outdated by another date of its week, whose new digest an earlier transaction has stored.
+		u.m.mu.Lock()
+		key := DayKey{"0", u.closed.To/5*5 - 4}
+		stored := u.days[key]
+		day, _ := decodeDay(stored.Document)
+		day.Totals.Worked = 1
+		stored.Document = encode(&day)
+		u.days[key] = stored
+		u.pending = []Pending{{Company: u.name, Employee: key.Employee, From: key.Date, To: key.Date}}
+		u.m.mu.Unlock()
+		time.Sleep(time.Minute)
+		u.want("after the queued change", 0, 7)
 	})
 }

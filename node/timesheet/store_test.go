@@ -17,6 +17,7 @@ import (
 	tracenoop "go.opentelemetry.io/otel/trace/noop"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/days/refold"
 	"github.com/punchclock/punchclock/node/internal/routine"
 	"github.com/punchclock/punchclock/node/internal/store/optional"
 	"github.com/punchclock/punchclock/node/punch"
@@ -206,7 +207,7 @@ func (m *modelStore) Look(_ context.Context, _ region.Name, work Work, known Rul
 	}
 	sheet := m.sheet(work, known)
 	for key, stored := range sheet.Days {
-		stored.Inputs.FoldVersion = c.swept.Refold.VersionOf(key.Date, c.seqs[key], stored.Inputs.FoldVersion)
+		stored.Inputs.FoldVersion = c.swept.Refold.VersionOf(refold.Row{Date: key.Date, Closed: sheet.closed(key.Date), Seq: c.seqs[key], Fold: stored.Inputs.FoldVersion})
 		sheet.Days[key] = stored
 	}
 	return sheet, nil

@@ -13,6 +13,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/crdb"
+	"github.com/punchclock/punchclock/node/internal/people/names"
 	"github.com/punchclock/punchclock/node/internal/seal/sealing"
 	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/timesheet"
@@ -92,7 +93,10 @@ func (c *checkCommand) Run(ctx context.Context, out io.Writer) error {
 		case err == nil:
 		case c.All && !c.JSON && ctx.Err() == nil:
 			// A company that is moving or has wrong rules must not hide the others.
-			unchecked = append(unchecked, fmt.Errorf("company %s was not checked to the end: %w", company, err))
+			// It is listed at once, because --resume will pass it.
+			failure := fmt.Errorf("company %s was not checked to the end: %w", company, err)
+			fmt.Fprintln(out, names.Printable(failure.Error()))
+			unchecked = append(unchecked, failure)
 		default:
 			return errors.Join(append(unchecked, c.explain(company, err))...)
 		}

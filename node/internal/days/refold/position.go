@@ -26,6 +26,8 @@ type Position struct {
 	// Left are the dates that can be folded now, and Waiting those in closed periods. Both are sorted.
 	Left    []checked.Dates `json:"left,omitempty"`
 	Waiting []checked.Dates `json:"waiting,omitempty"`
+	// Resumed are the closed dates whose wait has ended.
+	Resumed []checked.Dates `json:"resumed,omitempty"`
 	// Mixed is the latest time at which another release may have been running. The time for a rollback counts from it.
 	Mixed time.Time `json:"mixed"`
 }
@@ -46,14 +48,33 @@ func (p *Position) Current() bool { return p.Fold == attendance.FoldVersion }
 // Finished reports whether nothing is left to fold.
 func (p *Position) Finished() bool { return p.Current() && len(p.Left)+len(p.Waiting) == 0 }
 
+// Row is what a position needs to know of a stored day.
+type Row struct {
+	Date   attendance.Date
+	Closed bool
+	Seq    int64
+	Fold   int // the fold version in the row
+}
+
 // VersionOf returns the newest fold version that is known to give the result of a stored day. That is newer than the version
-// in the day's row if the refold has passed the day and found nothing to change. A row that anybody has rewritten since the
-// beginning has a higher sequence number, so the position says nothing about it.
-func (p *Position) VersionOf(date attendance.Date, seq int64, stored int) int {
-	if !p.Current() || seq >= p.Seq || !p.Dates.Has(date) || contains(p.Left, date) || contains(p.Waiting, date) {
-		return stored
+// in the day's row if the refold has passed the day and found nothing to change.
+//
+// An open day that anybody has rewritten since the beginning has a higher sequence number, so the position says nothing about
+// it. A closed day keeps its number when it is folded, so it counts only if it was folded after the older release had gone.
+func (p *Position) VersionOf(row Row) int {
+	if row.Seq >= p.Seq || !p.passed(row.Date) || (row.Closed && !p.PassedClosed(row.Date)) {
+		return row.Fold
 	}
-	return max(stored, p.Fold)
+	return max(row.Fold, p.Fold)
+}
+
+func (p *Position) passed(date attendance.Date) bool {
+	return p.Current() && p.Dates.Has(date) && !contains(p.Left, date) && !contains(p.Waiting, date)
+}
+
+// PassedClosed reports whether a date has waited in a closed period, and has been folded since.
+func (p *Position) PassedClosed(date attendance.Date) bool {
+	return p.passed(date) && contains(p.Resumed, date)
 }
 
 // Next returns the newest dates that can be folded now. Steps are aligned to multiples of Step, so that different companies
@@ -88,6 +109,7 @@ func (p *Position) Postpone(period checked.Dates) {
 // Resume ends the wait of the closed periods.
 func (p *Position) Resume() {
 	p.Left = union(p.Left, p.Waiting)
+	p.Resumed = union(p.Resumed, p.Waiting)
 	p.Waiting = nil
 }
 
@@ -111,13 +133,13 @@ func split(list []checked.Dates, by checked.Dates) (outside, within []checked.Da
 	return outside, within
 }
 
-// union merges two lists that have no date in common, and joins ranges that touch.
+// union merges two lists, and joins the ranges that overlap or touch.
 func union(a, b []checked.Dates) (joined []checked.Dates) {
 	all := slices.Concat(a, b)
 	slices.SortFunc(all, func(x, y checked.Dates) int { return cmp.Compare(x.From, y.From) })
 	for _, dates := range all {
-		if last := len(joined) - 1; last >= 0 && joined[last].To+1 == dates.From {
-			joined[last].To = dates.To
+		if last := len(joined) - 1; last >= 0 && joined[last].To+1 >= dates.From {
+			joined[last].To = max(joined[last].To, dates.To)
 			continue
 		}
 		joined = append(joined, dates)

@@ -17,7 +17,7 @@ func TestAPositionVouchesOnlyForDatesThatWereFolded(t *testing.T) {
 	for seed := range uint64(200) {
 		dice := rand.New(rand.NewPCG(seed, 0))
 		position := Begin(seq, all, time.Time{})
-		folded, waits := map[attendance.Date]bool{}, map[attendance.Date]bool{}
+		folded, waits, waited := map[attendance.Date]bool{}, map[attendance.Date]bool{}, map[attendance.Date]bool{}
 		for !position.Finished() {
 			step, found := position.Next()
 			if dice.IntN(3) == 0 { // a period is closed, perhaps while the step runs
@@ -25,6 +25,7 @@ func TestAPositionVouchesOnlyForDatesThatWereFolded(t *testing.T) {
 				position.Postpone(checked.Dates{From: from, To: from + 30})
 				for d := from; d <= from+30; d++ {
 					waits[d] = !folded[d]
+					waited[d] = waited[d] || waits[d]
 				}
 			}
 			if found {
@@ -45,7 +46,9 @@ func TestAPositionVouchesOnlyForDatesThatWereFolded(t *testing.T) {
 			var left Progress
 			left.Add(&position)
 			for d := all.From - 5; d <= all.To+5; d++ {
-				if vouched := position.VersionOf(d, seq-1, older) != older; vouched != folded[d] || position.VersionOf(d, seq, older) != older {
+				vouches := func(row Row) bool { return position.VersionOf(row) != older }
+				if vouches(Row{d, false, seq - 1, older}) != folded[d] || vouches(Row{d, false, seq, older}) ||
+					vouches(Row{d, true, seq - 1, older}) != (folded[d] && waited[d]) {
 					t.Fatalf("seed %d: %s was folded: %t, and the position is %s", seed, d, folded[d], stored)
 				}
 				if all.Has(d) && !folded[d] {
@@ -63,7 +66,7 @@ func TestThePositionOfAnotherFoldVersionVouchesForNothing(t *testing.T) {
 	position := Begin(100, checked.Dates{From: 1, To: 9}, time.Time{})
 	position.Finish(position.Dates)
 	position.Fold--
-	if got := position.VersionOf(5, 1, 1); got != 1 || position.Finished() {
+	if got := position.VersionOf(Row{Date: 5, Seq: 1, Fold: 1}); got != 1 || position.Finished() {
 		t.Errorf("%+v gives the version %d", position, got)
 	}
 }
