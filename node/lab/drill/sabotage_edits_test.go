@@ -116,5 +116,6 @@ var forgetful = sabotage(
 	edit{"node/internal/payroll/restored.go", `return r.State != Closed || !r.ClosedAt.Before(restored)`, `return false`},
 	edit{"node/crdb/company_restored_review.go", `if err != nil || at == "" {`, `if true {`},
 	edit{"node/crdb/company_restored_review.go", `c.CreatedAt.After(due.RestoredAt)`, `c.ID != ""`},
-	edit{"node/timesheet/stuck.go", `if err == nil || len(touches) == 0 {`, `if true {`},
+	edit{"node/crdb/feed_poll.go", `news.Hold = webhooksHeld(row.Value)`, ``},
+	edit{"node/timesheet/failing.go", `range blamed(touches, err) {`, `range blamed(nil, nil) {`},
 )
