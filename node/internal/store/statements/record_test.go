@@ -41,6 +41,9 @@ func TestTheListIsCurrent(t *testing.T) {
 	merged := make(map[string]Statement)
 	for _, s := range parse(mustRead(t, *recording)) {
 		s.SQL = Listed(s.SQL)
+		if strings.Contains(s.SQL, " TABLESAMPLE ") {
+			continue // doctor's sample of a table cannot be planned without the name of an existing partition
+		}
 		// Some tests send statements of their own through the product's pools.
 		if explainable.MatchString(s.SQL) && (slices.Contains(product, s.SQL) || !slices.Contains(tests, s.SQL)) {
 			m := merged[s.SQL]
