@@ -7,12 +7,14 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/punchclock/punchclock/node/lab/executable"
 )
 
 // TestOldBackupsGoOnlyWhenNewerOnesExist runs scripts/aws-expire-backups on two folders that stand for buckets.
 func TestOldBackupsGoOnlyWhenNewerOnesExist(t *testing.T) {
 	buckets, bin := t.TempDir(), t.TempDir()
-	mustWrite(t, bin, "aws", `#!/bin/bash
+	const aws = `#!/bin/bash
 cd "$BUCKETS" || exit
 for url; do :; done # the last argument
 path=${url#s3://}
@@ -20,8 +22,8 @@ case "$1 $2" in
 "s3 ls") cd "${path%%/*}" && find "${path#*/}" -type f -printf '2026-12-01 00:00:00 1 %p\n' | sed 's|//|/|' ;;
 "s3 rm") rm -r "$path" ;;
 esac
-`)
-	if err := os.Chmod(filepath.Join(bin, "aws"), 0o755); err != nil {
+`
+	if err := executable.Write(filepath.Join(bin, "aws"), []byte(aws)); err != nil {
 		t.Fatal(err)
 	}
 	// The second cluster began on the third day.

@@ -15,6 +15,7 @@ import (
 	"github.com/alecthomas/kong"
 
 	"github.com/punchclock/punchclock/node/config"
+	"github.com/punchclock/punchclock/node/lab/executable"
 )
 
 // machines checks, for each module that starts machines, what they are started
@@ -226,7 +227,7 @@ case "$1 $2" in
 esac
 exit 2
 `
-	if err := os.WriteFile(filepath.Join(bin, "aws"), []byte(script), 0o755); err != nil {
+	if err := executable.Write(filepath.Join(bin, "aws"), []byte(script)); err != nil {
 		t.Fatal(err)
 	}
 	return dir, append(os.Environ(), "PATH="+bin+":"+os.Getenv("PATH"), "ARTIFACTS=bucket")

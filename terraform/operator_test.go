@@ -12,6 +12,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/punchclock/punchclock/node/lab/executable"
 	"github.com/punchclock/punchclock/node/lab/longtest"
 )
 
@@ -162,7 +163,7 @@ printf %s "$answer"
 			for name, content := range map[string]string{
 				"curl": curl, "sleep": "#!/bin/sh\necho >>" + w.answers + "/rounds\n[ $(wc -l <" + w.answers + "/rounds) -lt 30 ]\n", "node-started": script,
 			} {
-				if err := os.WriteFile(filepath.Join(bin, name), []byte(content), 0o755); err != nil {
+				if err := executable.Write(filepath.Join(bin, name), []byte(content)); err != nil {
 					t.Fatal(err)
 				}
 			}

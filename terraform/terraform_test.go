@@ -18,6 +18,7 @@ import (
 	"testing"
 
 	"github.com/punchclock/punchclock/node/lab/cluster"
+	"github.com/punchclock/punchclock/node/lab/executable"
 	"github.com/punchclock/punchclock/node/lab/longtest"
 )
 
@@ -65,7 +66,7 @@ answer=$(cat "$1")
 case $answer in refused*) echo "$answer" >&2; exit 1 ;; esac
 printf '%s\n' "$answer"
 `
-		if err := os.WriteFile(filepath.Join(bin, name), []byte(script), 0o755); err != nil {
+		if err := executable.Write(filepath.Join(bin, name), []byte(script)); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -103,7 +104,7 @@ func mustCopy(t *testing.T, from, to string) {
 		if err != nil {
 			return err
 		}
-		return os.WriteFile(filepath.Join(to, name), content, 0o755)
+		return executable.Write(filepath.Join(to, name), content)
 	})
 	if err != nil {
 		t.Fatal(err)

@@ -6,6 +6,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"github.com/punchclock/punchclock/node/lab/executable"
 )
 
 // scripts/test divides a suite among several runs of go test, some of them in the background. If it lost the status of one,
@@ -18,7 +20,7 @@ func TestASuiteFailsIfAnyOfItsRunsFails(t *testing.T) {
 			module + "/node.test " + module + "/node/lab/cluster go.uber.org/goleak\n" + module + "/node/lab/drill.test " + module + "/node/lab/cluster\n",
 		"go": "#!/usr/bin/env bash\n[[ \" $* \" != *\" $FAILING \"* ]]\n",
 	} {
-		if err := os.WriteFile(filepath.Join(work, name), []byte(text), 0o700); err != nil {
+		if err := executable.Write(filepath.Join(work, name), []byte(text)); err != nil {
 			t.Fatal(err)
 		}
 	}

@@ -20,6 +20,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/firstrun"
 	"github.com/punchclock/punchclock/node/internal/seal"
 	"github.com/punchclock/punchclock/node/lab/cluster"
+	"github.com/punchclock/punchclock/node/lab/executable"
 	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/node/lab/replicas"
 )
@@ -127,7 +128,7 @@ func TestBackupsOfOneMachine(t *testing.T) {
 
 	// This pg_dump forgets the rows of a table and does not say so.
 	broken := t.TempDir()
-	if err := os.WriteFile(filepath.Join(broken, "pg_dump"), []byte("#!/bin/sh\nexec "+dump+" --exclude-table-data='punches*' \"$@\"\n"), 0o700); err != nil {
+	if err := executable.Write(filepath.Join(broken, "pg_dump"), []byte("#!/bin/sh\nexec "+dump+" --exclude-table-data='punches*' \"$@\"\n")); err != nil {
 		t.Fatal(err)
 	}
 	text, err = backup("PATH=" + broken + ":" + os.Getenv("PATH"))
@@ -378,7 +379,7 @@ func prepareBackupScript(t *testing.T) {
 			t.Fatal(err)
 		}
 		script := "#!/bin/sh\nunset LD_PRELOAD\nexec " + program + " \"$@\"\n"
-		if err := os.WriteFile(filepath.Join(folder, name), []byte(script), 0o755); err != nil {
+		if err := executable.Write(filepath.Join(folder, name), []byte(script)); err != nil {
 			t.Fatal(err)
 		}
 	}

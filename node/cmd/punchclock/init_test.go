@@ -12,6 +12,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/internal/firstrun"
 	"github.com/punchclock/punchclock/node/lab/cluster"
+	"github.com/punchclock/punchclock/node/lab/executable"
 	"github.com/punchclock/punchclock/node/lab/longtest"
 )
 
@@ -28,7 +29,7 @@ func TestInitAsAService(t *testing.T) {
 	m, url := firstrun.Machine{Folder: t.TempDir(), Service: true}, db.URLOf("first", "us-east")
 	addrs, err := cluster.FreeAddrs(2)
 	if err == nil {
-		err = os.WriteFile(filepath.Join(m.Folder, "systemctl"), []byte("#!/bin/sh\necho \"$@\" >>\"$0.args\"\n"), 0o700)
+		err = executable.Write(filepath.Join(m.Folder, "systemctl"), []byte("#!/bin/sh\necho \"$@\" >>\"$0.args\"\n"))
 	}
 	if err != nil {
 		t.Fatal(err)

@@ -20,6 +20,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/internal/routine"
 	"github.com/punchclock/punchclock/node/lab/cluster"
+	"github.com/punchclock/punchclock/node/lab/executable"
 )
 
 const (
@@ -122,7 +123,7 @@ func newSite(t *testing.T, release string) *site {
 	if cases, ok := flagCases[filepath.Base(release)]; ok {
 		script := fmt.Sprintf(wrapper, cases, binary)
 		binary = filepath.Join(t.TempDir(), "punchclock")
-		if err := os.WriteFile(binary, []byte(script), 0o755); err != nil {
+		if err := executable.Write(binary, []byte(script)); err != nil {
 			t.Fatal(err)
 		}
 	}

@@ -17,6 +17,7 @@ import (
 	"go.uber.org/goleak"
 
 	"github.com/punchclock/punchclock/node/config"
+	"github.com/punchclock/punchclock/node/lab/executable"
 )
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
@@ -26,7 +27,7 @@ func mustWrite(t *testing.T, path, text string) string {
 	if err := os.MkdirAll(filepath.Dir(path), 0o700); err != nil {
 		t.Fatal(err)
 	}
-	if err := os.WriteFile(path, []byte(text), 0o700); err != nil {
+	if err := executable.Write(path, []byte(text)); err != nil {
 		t.Fatal(err)
 	}
 	return path

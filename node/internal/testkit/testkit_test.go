@@ -19,7 +19,7 @@ func TestAFailedStartLeavesNothingRunning(t *testing.T) {
 	defer http.DefaultClient.CloseIdleConnections()
 	folder, err := os.MkdirTemp("", "kept-") // unlike with t.TempDir, PostgreSQL's account can be let in
 	if err == nil {
-		err = os.Chmod(folder, 0o755)
+		err = os.Chmod(folder, 0o755) // the database enters this folder under another account
 	}
 	if err != nil {
 		t.Fatal(err)

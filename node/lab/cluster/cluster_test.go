@@ -57,7 +57,7 @@ func testDir(tb testing.TB) string {
 		}
 	})
 	dir := filepath.Join(folder.Path, "in") // empty, unlike the folder itself
-	if err := errors.Join(os.Chmod(folder.Path, 0o755), os.Mkdir(dir, 0o755)); err != nil {
+	if err := errors.Join(os.Chmod(folder.Path, 0o755), os.Mkdir(dir, 0o755)); err != nil { // both are folders
 		tb.Fatal(err)
 	}
 	return dir

@@ -11,6 +11,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/punchclock/punchclock/node/lab/executable"
 	"github.com/punchclock/punchclock/node/lab/longtest"
 )
 
@@ -133,7 +134,7 @@ func TestFindBinary(t *testing.T) {
 
 func mustWriteExecutable(t *testing.T, path string) {
 	t.Helper()
-	if err := os.WriteFile(path, []byte("#!/bin/sh\n"), 0o700); err != nil {
+	if err := executable.Write(path, []byte("#!/bin/sh\n")); err != nil {
 		t.Fatal(err)
 	}
 }

@@ -13,6 +13,7 @@ import (
 	"testing"
 
 	"github.com/punchclock/punchclock/node/internal/routine"
+	"github.com/punchclock/punchclock/node/lab/executable"
 )
 
 // steps collects the steps that a change reports.
@@ -143,7 +144,7 @@ func TestNodeGroupComparesBinaries(t *testing.T) {
 	group.Binary = filepath.Join(t.TempDir(), "punchclock")
 	text := mustRead(t, c.cfg.Binary)
 	for i, content := range []string{text, text + "built again"} {
-		if err := os.WriteFile(group.Binary+".new", []byte(content), 0o700); err != nil {
+		if err := executable.Write(group.Binary+".new", []byte(content)); err != nil {
 			t.Fatal(err)
 		}
 		if err := os.Rename(group.Binary+".new", group.Binary); err != nil { // as go build does

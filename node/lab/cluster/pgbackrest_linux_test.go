@@ -193,7 +193,7 @@ func (s *backupSite) installPrograms() {
 	s.must(err)
 	s.t.Cleanup(func() { s.must(os.RemoveAll(s.shared)) })
 	s.must(ownFolder(s.shared, s.account))
-	s.must(os.Chmod(s.shared, 0o711)) // ownFolder demands this of the sockets' parent
+	s.must(os.Chmod(s.shared, 0o711)) // ownFolder demands this of the sockets' parent folder
 	binary, err := Build(s.ctx, s.t.TempDir())
 	s.must(err)
 	for name, from := range map[string]string{"punchclock": binary, "backup-postgres": "../../../scripts/release/files/backup-postgres"} {

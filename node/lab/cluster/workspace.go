@@ -41,7 +41,7 @@ func newWorkspace(cfg Config) (*workspace, error) {
 	}
 	dir := folder.Path
 	// The database may run under another account. It must reach its folder inside, and need not list this one.
-	if err := errors.Join(os.Chmod(dir, 0o711), os.Mkdir(filepath.Join(dir, "logs"), 0o755), os.Mkdir(filepath.Join(dir, "data"), 0o711)); err != nil {
+	if err := errors.Join(os.Chmod(dir, 0o711), os.Mkdir(filepath.Join(dir, "logs"), 0o755), os.Mkdir(filepath.Join(dir, "data"), 0o711)); err != nil { // all are folders
 		return nil, fmt.Errorf("cluster: %w", errors.Join(err, folder.Remove()))
 	}
 	w := &workspace{dir: dir, folder: folder, wanted: cfg.KeepDir, certs: certs.Dir(filepath.Join(dir, "certs")), loopback: newLoopback(), log: cfg.Log, pick: freeAddrs}

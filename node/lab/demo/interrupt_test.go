@@ -50,7 +50,7 @@ func TestAnInterruptedDemoLeavesNothing(t *testing.T) {
 				t.Fatal(err)
 			}
 			defer func() { _ = os.RemoveAll(temp) }()     // the check below reports a failure
-			if err := os.Chmod(temp, 0o755); err != nil { // the database runs under another account
+			if err := os.Chmod(temp, 0o755); err != nil { // the database enters this folder under another account
 				t.Fatal(err)
 			}
 			mark := demoVariable + "=" + linkTo(t, mustBinary(t))

@@ -2,12 +2,12 @@ package drill
 
 import (
 	"io"
-	"os"
 	"path/filepath"
 	"testing"
 	"time"
 
 	"github.com/punchclock/punchclock/node/lab/cluster"
+	"github.com/punchclock/punchclock/node/lab/executable"
 	"github.com/punchclock/punchclock/node/lab/longtest"
 )
 
@@ -45,7 +45,7 @@ func TestMixedReleases(t *testing.T) {
 func TestTheSameExecutableIsNoOlderRelease(t *testing.T) {
 	write := func(content string) string {
 		path := filepath.Join(t.TempDir(), "punchclock")
-		if err := os.WriteFile(path, []byte(content), 0o755); err != nil {
+		if err := executable.Write(path, []byte(content)); err != nil {
 			t.Fatal(err)
 		}
 		return path

@@ -68,7 +68,7 @@ func checkImage(t *testing.T, image v1.Image, architecture string) {
 	if err != nil || !bytes.Equal(program, released) {
 		t.Errorf("the image has another program than the release, %v", err)
 	}
-	if err := os.Chmod(root, 0o755); err != nil {
+	if err := os.Chmod(root, 0o755); err != nil { // the image's user enters this folder
 		t.Fatal(err)
 	}
 	run := []string{"chroot", "--userspec=" + config.Config.User, root, config.Config.Entrypoint[0], "version"}
