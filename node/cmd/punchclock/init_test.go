@@ -16,7 +16,7 @@ import (
 	"github.com/punchclock/punchclock/node/lab/longtest"
 )
 
-// TestInitAsAService has a real database, and stand-ins for systemctl and the node. node/web tests init with a real node.
+// TestInitAsAService has a real database, and stand-ins for systemctl and the node. node/web/e2e tests init with a real node.
 func TestInitAsAService(t *testing.T) {
 	longtest.SkipUnlessKept(t)
 	db, err := cluster.StartDatabase(t.Context(), cluster.Config{Engine: cluster.Postgres})

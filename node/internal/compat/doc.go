@@ -5,5 +5,5 @@
 //
 // What users stored with a release opens whole in every later one. In the files stored_*_test.go, each release's own
 // executable writes a PostgreSQL database, an outbox and a links file, and says what they contain. Today's executable then
-// migrates them, must say the same, and must be able to work with them. The storage of the pages is tested in node/web.
+// migrates them, must say the same, and must be able to work with them. The storage of the pages is tested in node/web/e2e.
 package compat

@@ -18,7 +18,7 @@ import (
 //
 //	export PUNCHCLOCK_LAB_RELEASES=$PWD/.cache/releases
 //	go test ./node/internal/compat -run 'TestReleasesData/^92e1c07$' -seal-fixtures=$PWD/node/internal/seal/testdata/0.6
-//	go test ./node/web -run 'TestReleases/^92e1c07$' -seal-fixtures=$PWD/node/internal/seal/testdata/0.6
+//	go test ./node/web/e2e -run 'TestReleases/^92e1c07$' -seal-fixtures=$PWD/node/internal/seal/testdata/0.6
 //
 // The first test writes period.json as the release's node has served it, and since 0.5 also rules.json, a period with
 // approved time, standby and unpaid leave. Since 0.6 it writes office.json too, a period with the rules of version 4. The

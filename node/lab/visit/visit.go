@@ -1,5 +1,5 @@
 // Package visit describes what a returning employee's phone requests in the morning, for load generators. It sends
-// nothing. A browser test in node/web fails when the page does otherwise.
+// nothing. A browser test in node/web/e2e fails when the page does otherwise.
 //
 // A visit is GET Read and then POST Press, both with the employee's token. The press is sent whatever becomes of the
 // read, and a refused read is not repeated.

@@ -9,7 +9,7 @@ import (
 	"github.com/punchclock/punchclock/node/lab/visit"
 )
 
-// TestTheShareOfChecksFollowsFromTheRule plays working weeks under the rule that the browser tests in node/web hold.
+// TestTheShareOfChecksFollowsFromTheRule plays working weeks under the rule that the browser tests in node/web/e2e hold.
 func TestTheShareOfChecksFollowsFromTheRule(t *testing.T) {
 	const weeks, workdays = 100_000, 5
 	random := rand.New(rand.NewPCG(1, 1))
