@@ -29,9 +29,6 @@ func Caller(id auth.Identity) Actor {
 // credentials.
 func Operator(logged board.Actor) Actor { return Actor{auth.Identity{Role: auth.Operator}, logged} }
 
-// IsCommand reports whether the actor comes from Operator, and not from a token.
-func (a Actor) IsCommand() bool { return a.Role == auth.Operator && a.Subject == "" && a.Company == "" }
-
 // Governs reports whether the actor is an owner or an operator.
 func (a Actor) Governs() bool { return a.Has(auth.Owner) || a.Has(auth.Operator) }
 

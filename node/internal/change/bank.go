@@ -14,9 +14,9 @@ import (
 )
 
 // checkKeepsBank refuses a version of the settings that would remove the company's last bank, because that would hide what people
-// are owed or have taken in advance. A command may do it for a rollback. later are the versions that the same import brings next.
+// are owed or have taken in advance. later are the versions that the same import brings next.
 func (d *decision) checkKeepsBank(s *attendance.Settings, later []attendance.Settings) error {
-	if !bank.Exists(d.stored.versions()) || d.By.IsCommand() {
+	if !bank.Exists(d.stored.versions()) {
 		return nil
 	}
 	remaining := clone(d.next.Settings)
@@ -37,7 +37,7 @@ func (*NeedsPaidOut) Error() string { return "the payouts of banked overtime are
 // so the new rule would pay the same hours again, or would miss them.
 func (d *decision) checkPaidOut() error {
 	from, changed := d.firstRerating()
-	if !changed || from >= d.today || d.By.IsCommand() || !bank.Exists(d.stored.versions()) {
+	if !changed || from >= d.today || !bank.Exists(d.stored.versions()) {
 		return nil
 	}
 	if d.stored.PaidOutUntil == nil {
