@@ -70,8 +70,7 @@ type Request struct {
 	GossipOnly bool `json:"gossip_only,omitempty"`
 }
 
-// shareRequest is a Request that may name a percentage. A node of release 0.3 rejects the unknown field, so it cannot
-// mistake a partial evacuation for a full one.
+// shareRequest is a Request that may name a percentage.
 type shareRequest struct {
 	Request
 	Share int `json:"share"`

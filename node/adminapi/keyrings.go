@@ -20,7 +20,7 @@ type Keyrings struct {
 type Keyring struct {
 	Node   string `json:"node"`
 	Region string `json:"region"`
-	// Known is false if the node has not announced its keys, because it runs an older release or joined a moment ago.
+	// Known is false if the node has not announced its keys, because it joined a moment ago.
 	Known bool `json:"known"`
 	// Keys are fingerprints. The first key encrypts, all keys decrypt. Without keys the node's gossip is not encrypted.
 	Keys []string `json:"keys"`

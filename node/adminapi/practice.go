@@ -9,8 +9,7 @@ import (
 	"github.com/punchclock/punchclock/region"
 )
 
-// practice sets one step of a practice evacuation, or ends the practice if the share is 0. It has its own route, so that
-// a node of release 0.3 cannot mistake the end of a practice for the end of a real evacuation.
+// practice sets one step of a practice evacuation, or ends the practice if the share is 0.
 func (d Deps) practice(w http.ResponseWriter, r *http.Request) {
 	var req shareRequest
 	switch {

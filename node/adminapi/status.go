@@ -100,7 +100,7 @@ type Member struct {
 	CircuitOpen  bool   `json:"circuit_open"` // the answering node does not call this member
 	Level        uint8  `json:"level"`        // degradation level: the operator's, or the node's own if higher
 	PublicURL    string `json:"public_url,omitempty"`
-	Release      string `json:"release,omitempty"` // the program's version; empty for a release that does not say it
+	Release      string `json:"release,omitempty"` // the program's version; empty if gossip had no room for it
 }
 
 // Home is a home region whose punches the node has forwarded or written.
@@ -153,7 +153,7 @@ func (s *Status) WriteTable(out io.Writer) error {
 	line("NODE", "REGION", "STATE", "LOAD", "WEIGHT", "CIRCUIT", "DATABASE", "LEVEL", "RELEASE")
 	for _, m := range s.Nodes {
 		line(m.Name, m.Region, m.State, fmt.Sprintf("%d/%d", m.InFlight, m.Capacity), m.Weight,
-			openOr(m.CircuitOpen, "closed"), awayOr(m.DatabaseAway), m.Level, cmp.Or(m.Release, "older"))
+			openOr(m.CircuitOpen, "closed"), awayOr(m.DatabaseAway), m.Level, cmp.Or(m.Release, "unknown"))
 	}
 	line()
 	line("HOME", "WAY", "WAITING", "CIRCUIT")

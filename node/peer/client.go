@@ -119,14 +119,9 @@ func (c *Client) Warm(ctx context.Context, region, addr string) error {
 	return err
 }
 
-// Figures returns the metrics of the region's node at addr. They are empty for a node of an older release, which lacks
-// this call.
+// Figures returns the metrics of the region's node at addr.
 func (c *Client) Figures(ctx context.Context, region, addr string) (*peerpb.FiguresResponse, error) {
-	figures, err := c.to(target{region, addr}).Figures(ctx, &peerpb.FiguresRequest{})
-	if connect.CodeOf(err) == connect.CodeUnimplemented {
-		return &peerpb.FiguresResponse{}, nil
-	}
-	return figures, err
+	return c.to(target{region, addr}).Figures(ctx, &peerpb.FiguresRequest{})
 }
 
 func (c *Client) url(addr string) string {

@@ -50,7 +50,7 @@ type holidayCountry struct {
 	Calendar string `help:"Calendar to add to. By default the company's calendar, or a new one named after the code."`
 	Use      bool   `help:"Also make it the company's calendar in the settings that apply to that year. Needs --rebuild if they apply to past days."`
 	Dates    string `help:"Which date is the day off when a holiday has a substitute day: observed (the substitute), actual or both." enum:"observed,actual,both" default:"observed"`
-	RestDays *bool  `help:"For China: store swapped rest days, which pay nothing, and substitute days as such, or with --no-rest-days as holidays, which nodes of 0.5 need. By default new dates become rest days, and stored dates stay as they are." negatable:""`
+	RestDays *bool  `help:"For China: store swapped rest days, which pay nothing, and substitute days as such, or with --no-rest-days as holidays. By default new dates become rest days, and stored dates stay as they are." negatable:""`
 	From     string `help:"The first date to which --rest-days or --no-rest-days applies. By default --rest-days begins after the last closed pay period, and --no-rest-days with the year." placeholder:"DATE"`
 	DryRun   bool   `help:"List the holidays and whether they would be in effect, and store nothing."`
 }
@@ -142,7 +142,7 @@ func (c *holidayCountry) withRestDays(ctx context.Context, db *crdb.DB, calendar
 	}
 	if len(stillPaid) > 0 {
 		fmt.Fprintf(os.Stderr, "warning: %d swapped rest days and substitute days are paid as holidays, although the make-up days are paid too; "+
-			"to change that once no node of 0.5 is left, repeat this command with --rest-days --from=%s, "+
+			"to change that, repeat this command with --rest-days --from=%s, "+
 			"or with a later date if closed runs are to keep their holiday hours\n", len(stillPaid), stillPaid[0])
 	}
 	return days, nil

@@ -135,7 +135,7 @@ func (c *initCommand) setUpSeals(ctx context.Context, out io.Writer, m firstrun.
 	if added == "" || !again {
 		return nil
 	}
-	fmt.Fprintf(out, "Added seal-key-file, so that %s seals closed pay periods. Remove the setting before a rollback to 0.3.\n", added)
+	fmt.Fprintf(out, "Added seal-key-file, so that %s seals closed pay periods.\n", added)
 	switch {
 	case m.Service && !c.NoStart:
 		return firstrun.RestartService(ctx)

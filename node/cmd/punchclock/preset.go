@@ -52,7 +52,7 @@ type presetApply struct {
 	Preset          string           `arg:"" help:"Name of the preset: us-federal, california, germany, china or none."`
 	Company         string           `help:"Company's id." required:""`
 	From            *attendance.Date `help:"First date under the new rules; today by default. An earlier one needs --rebuild." placeholder:"DATE"`
-	RatesByCalendar bool             `help:"Also let rest days and holidays follow the calendar, which China's preset needs. Nodes of 0.6 cannot read that setting."`
+	RatesByCalendar bool             `help:"Also let rest days and holidays follow the calendar, which China's preset needs."`
 	DryRun          bool             `help:"Show what would change, and store nothing."`
 }
 
@@ -79,7 +79,7 @@ func (c *presetApply) Run(ctx context.Context, out io.Writer) error {
 		}
 		if len(preset.CalendarTiers) > 0 && !c.RatesByCalendar && !versions[len(versions)-1].RatesByCalendar {
 			fmt.Fprintln(os.Stderr, "warning: planned rest days and work beyond the standard week will earn no overtime; "+
-				"repeat this command with --rates-by-calendar once no node of 0.6 is left")
+				"repeat this command with --rates-by-calendar")
 		}
 		if preset.ExceedsBank(versions[len(versions)-1].Pay) {
 			fmt.Fprintln(os.Stderr, "warning: the company keeps its overtime_bank. "+preset.BankWarning)

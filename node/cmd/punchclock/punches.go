@@ -121,7 +121,6 @@ func (c *importPunchesCommand) read(ctx context.Context, in *punchImport, conten
 	if c.Replace && !file.IsTimecard() && !file.IsEmpty() {
 		return errors.New("--replace is for timecards, with an in and an out in each row; take a list of punches back with --undo")
 	}
-	in.source = file.Config.Source
 	return in.carryOut(ctx, file)
 }
 
@@ -193,9 +192,7 @@ func (in *punchImport) carryOut(ctx context.Context, file *punchfile.File) error
 		return fmt.Errorf("nothing was changed, because %d shifts overlap different ones that were imported earlier; "+
 			"add --replace to replace those, or take the earlier file back with --undo", plan.Overlaps)
 	case !in.dryRun && in.mode == undo.Undo:
-		if err = in.sendParts(ctx, plan); err == nil && in.requested == nil {
-			err = in.keepRecords(ctx, plan)
-		}
+		err = in.sendParts(ctx, plan)
 	case !in.dryRun:
 		err = in.keepRecords(ctx, plan)
 	}

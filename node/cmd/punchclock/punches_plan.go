@@ -24,9 +24,6 @@ func (in *punchImport) compare(ctx context.Context, f *punchfile.File) (*punchfi
 		return nil, nil
 	}
 	plan, err := f.Compare(ctx, in.service, in.show)
-	if err == nil && in.vague && in.mode == undo.Replace && plan.Counting+plan.Overlaps > 0 {
-		err = errors.New("--replace needs nodes that are newer than release 0.4; use --undo with the earlier file instead")
-	}
 	if err == nil {
 		in.showLacking(plan)
 		return plan, nil
@@ -63,7 +60,7 @@ func (in *punchImport) show(found undo.Comparison) {
 }
 
 func (in *punchImport) showLacking(plan *punchfile.Plan) {
-	if plan.Unlabelled > 0 && !in.vague {
+	if plan.Unlabelled > 0 {
 		fmt.Fprintf(os.Stderr, "warning: %d shifts were imported earlier without their job or site; --replace corrects that\n", plan.Unlabelled)
 	}
 	if len(plan.Lacking) == 0 {
@@ -123,7 +120,7 @@ func (in *punchImport) showEffect(ctx context.Context, f *punchfile.File, plan *
 	switch {
 	case !previews || !in.dryRun:
 	case err != nil:
-		fmt.Fprintf(os.Stderr, "warning: the effect on people's hours cannot be shown, which needs nodes that are newer than release 0.5: %v\n", err)
+		fmt.Fprintf(os.Stderr, "warning: the effect on people's hours cannot be shown: %v\n", err)
 	default:
 		fmt.Fprintln(in.out, impact)
 	}
@@ -181,8 +178,8 @@ func (in *punchImport) keepRecords(ctx context.Context, plan *punchfile.Plan) er
 		}
 	}
 	switch {
-	case err == nil, refusedWith(err, punch.NotFound), refusedWith(err, punch.Forbidden):
-		return nil // an earlier release keeps no records, and a kiosk may keep none
+	case err == nil, refusedWith(err, punch.Forbidden):
+		return nil // a kiosk may keep no records
 	case in.mode != undo.Add:
 		return unfinished("no punch was changed, because the record of the import could not be stored", err)
 	}

@@ -82,9 +82,6 @@ func (s *service) Company(ctx context.Context) (company table.TimecardCompany, e
 	}
 	var remembered importAnswers
 	err = s.api.Call(ctx, http.MethodGet, "/v1/import-answers", nil, &remembered)
-	if refusedWith(err, punch.NotFound) {
-		return company, nil // nodes of release 0.4 remember no answers
-	}
 	company.Answers = remembered.Answers
 	return company, err
 }

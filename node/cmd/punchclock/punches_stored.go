@@ -35,9 +35,7 @@ var errNoReads = errors.New("corrections cannot be read")
 // service reads through the API what a file of punches is resolved and compared with.
 type service struct {
 	api     *client.Client
-	source  string // of the file
-	reached bool   // checkReach has passed
-	vague   bool   // a node of release 0.4 has answered, which lists neither the sources nor the jobs of punches
+	reached bool // checkReach has passed
 }
 
 // checkReach returns an error unless the token may read the data of the whole company.
@@ -64,7 +62,6 @@ type storedPage struct {
 	Corrections []timesheet.Entry `json:"corrections"`
 	Badges      []undo.Badge      `json:"entries"`
 	Records     []*undo.Record    `json:"records"`
-	More        bool              `json:"more"`
 	Next        string            `json:"next"`
 }
 
@@ -79,14 +76,10 @@ func (s *service) eachPage(ctx context.Context, path string, query url.Values, c
 			return fmt.Errorf("read %s: %w", path, err)
 		}
 		visit(&p)
-		switch {
-		case p.Next != "":
-			query.Set(cursor, p.Next)
-		case p.More:
-			return fmt.Errorf("read %s: this node lists only the first %d; upgrade it", path, len(p.Corrections))
-		default:
+		if p.Next == "" {
 			return nil
 		}
+		query.Set(cursor, p.Next)
 	}
 	return fmt.Errorf("read %s: more than %d pages", path, maxPages)
 }
@@ -104,16 +97,13 @@ func (s *service) Voids(ctx context.Context, from, to attendance.Date, into *und
 	return s.eachPage(ctx, "/v1/roster/badges", url.Values{"fresh": {"1"}}, "cursor", func(p *storedPage) { into.AddBadges(p.Badges...) })
 }
 
-// Imports implements punchfile.Source. Nodes of release 0.5 keep no records.
+// Imports implements punchfile.Source.
 func (s *service) Imports(ctx context.Context, from, to attendance.Date) (records []*undo.Record, err error) {
 	err = s.eachPage(ctx, "/v1/imports", between(from, to), "after", func(p *storedPage) {
 		for _, r := range p.Records {
 			records = append(records, r.Near(from, to))
 		}
 	})
-	if refusedWith(err, punch.NotFound) {
-		return nil, nil
-	}
 	return records, err
 }
 
@@ -141,18 +131,8 @@ func (s *service) list(ctx context.Context, employee string, from, to attendance
 	var page struct {
 		Punches []undo.Stored `json:"punches"`
 	}
-	if !s.vague {
-		path := fmt.Sprintf("/v1/employees/%s/punch-details?%s", url.PathEscape(employee), between(from, to).Encode())
-		err := s.api.Call(ctx, http.MethodGet, path, nil, &page)
-		if s.vague = refusedWith(err, punch.NotFound); !s.vague {
-			return page.Punches, err
-		}
-	}
-	// Assuming the file's source is safe, because a punch counts as imported only if its id derives from that source.
-	receipts, err := s.api.List(ctx, employee, from.Time(), (to + 1).Time())
-	for i := range receipts {
-		page.Punches = append(page.Punches, undo.Stored{ID: attendance.ID(receipts[i].ID), Kind: receipts[i].Kind, At: receipts[i].PunchedAt, Source: s.source})
-	}
+	path := fmt.Sprintf("/v1/employees/%s/punch-details?%s", url.PathEscape(employee), between(from, to).Encode())
+	err := s.api.Call(ctx, http.MethodGet, path, nil, &page)
 	return page.Punches, err
 }
 

@@ -67,7 +67,7 @@ type Change struct {
 	MoreRemoved int       `json:"more_removed,omitzero"`
 }
 
-// Figures are the sums that release 0.6 reports. Worked time and overtime are not rounded.
+// Figures are the sums by which changes are ranked. Worked time and overtime are not rounded.
 type Figures struct {
 	Worked   int64 `json:"worked_seconds"`
 	Overtime int64 `json:"overtime_seconds"`
@@ -90,17 +90,8 @@ type Balance struct {
 // maxRemoved is how many removals are listed for a person, so that a response stays within about a megabyte.
 const maxRemoved = 10
 
-// figure is one of the Figures, with its name for a terminal.
-type figure struct {
-	name    string
-	seconds int64
-}
-
-func (f *Figures) durations() []figure {
-	return []figure{
-		{"worked", f.Worked}, {"overtime", f.Overtime}, {"at a premium", f.Premium}, {"paid time off", f.TimeOff},
-		{"standby", f.Standby}, {"planned", f.Target},
-	}
+func (f *Figures) durations() []int64 {
+	return []int64{f.Worked, f.Overtime, f.Premium, f.TimeOff, f.Standby, f.Target}
 }
 
 func (f *Figures) add(s *summary.Summary) {
@@ -151,7 +142,7 @@ func (c *Change) finish() {
 func (c *Change) size() (seconds float64) {
 	after := c.After.durations()
 	for i, before := range c.Before.durations() {
-		seconds += math.Abs(float64(after[i].seconds - before.seconds))
+		seconds += math.Abs(float64(after[i] - before))
 	}
 	if seconds == 0 && c.Pay != nil { // Only rates, rounding or exceptions change.
 		for _, hours := range c.Pay.gains() {

@@ -152,9 +152,6 @@ func (c *Change) lines() []string {
 		}
 		parts = append(parts, ahead...)
 	}
-	if c.Pay == nil && c.Ahead == nil {
-		parts = c.phrasesOfOlderNode()
-	}
 	if c.Before.Shifts != c.After.Shifts {
 		parts = append(parts, fmt.Sprintf("shifts %d to %d", c.Before.Shifts, c.After.Shifts))
 	}
@@ -183,17 +180,6 @@ func (c *Change) lines() []string {
 		lines = append(lines, fmt.Sprintf("    and %d more", c.MoreRemoved))
 	}
 	return lines
-}
-
-// phrasesOfOlderNode describes a change that a node of release 0.6 has sent to a command.
-func (c *Change) phrasesOfOlderNode() (list []string) {
-	after := c.After.durations()
-	for i, before := range c.Before.durations() {
-		if before.seconds != after[i].seconds {
-			list = append(list, fmt.Sprintf("%s %s to %s", before.name, hours(float64(before.seconds)/3600), hours(float64(after[i].seconds)/3600)))
-		}
-	}
-	return list
 }
 
 func hours(h float64) string {
