@@ -40,11 +40,6 @@ const (
 	Administer        Action = rights.Administer
 )
 
-// ManageWebhooks is the right to change a company's webhooks.
-//
-// Deprecated: No route checks it. Operators manage webhooks with `punchclock webhook`.
-const ManageWebhooks Action = rights.ManageWebhooks
-
 // Reach says for whom a caller may do something.
 type Reach int
 

@@ -38,7 +38,6 @@ func TestWhatRolesMayDo(t *testing.T) {
 		EndSession:           "cccccc",
 		ReadChanges:          "----cc",
 		Export:               "---ccc",
-		ManageWebhooks:       "----cc",
 		rights.ManageWages:   "----cc",
 		rights.ReadCosts:     "--tccc",
 		Administer:           "-----c",

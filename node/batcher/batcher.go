@@ -38,10 +38,6 @@ type Config struct {
 	// MaxSpacing bounds the time between the starts of two writes while the database is congested. Small writes are spaced
 	// by a fifth of it even on an idle database, kept between 20 and 50 ms.
 	MaxSpacing time.Duration
-	// MaxHold was how long a late write kept the next one back.
-	//
-	// Deprecated: It has no effect. MaxSpacing alone bounds the time between two writes.
-	MaxHold time.Duration
 	// Spans names the spans of a write: one of the batch and one of each item.
 	Spans tracing.BatchSpec
 }

@@ -48,10 +48,6 @@ type Config struct {
 	// another endpoint is safe because the id is kept. A link with slow handshakes needs a higher value. An endpoint that
 	// stays silent while others respond gets twice the time with each attempt, up to AttemptTimeout.
 	FirstAttemptTimeout time.Duration
-	// Patience is read when FirstAttemptTimeout is 0.
-	//
-	// Deprecated: Use FirstAttemptTimeout.
-	Patience time.Duration
 	// TotalTimeout bounds one call over all its attempts. The default is 65 s, enough for three endpoints that accept and
 	// never answer. The context may end a call earlier.
 	TotalTimeout time.Duration
@@ -193,7 +189,6 @@ func (cfg Config) withDefaults() Config {
 	for i, e := range cfg.Endpoints {
 		cfg.Endpoints[i] = strings.TrimRight(e, "/")
 	}
-	cfg.FirstAttemptTimeout = cmp.Or(cfg.FirstAttemptTimeout, cfg.Patience)
 	for _, d := range cfg.durations() {
 		*d.value = cmp.Or(*d.value, d.fallback)
 	}
@@ -212,7 +207,6 @@ func (cfg *Config) durations() []duration {
 	return []duration{
 		{"AttemptTimeout", &cfg.AttemptTimeout, defaultAttemptTimeout},
 		{"FirstAttemptTimeout", &cfg.FirstAttemptTimeout, defaultFirstAttemptTimeout},
-		{"Patience", &cfg.Patience, 0},
 		{"TotalTimeout", &cfg.TotalTimeout, defaultTotalTimeout},
 		{"MaxClockAhead", &cfg.MaxClockAhead, defaultMaxClockAhead},
 		{"Backoff.Base", &cfg.Backoff.Base, defaultBackoffBase},
@@ -233,7 +227,7 @@ type Request struct {
 	At       time.Time // when the employee punched; if zero, the service takes the time in the id
 	Source   string    // the recorder, such as the name of a terminal; may be empty
 	Note     string    // free text; may be empty
-	// Job and Place are optional. A node of 0.3 refuses them with unknown_field, which is not final.
+	// Job and Place are optional.
 	Job   string
 	Place punch.Place
 }

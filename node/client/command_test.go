@@ -1,7 +1,6 @@
 package client
 
 import (
-	"log/slog"
 	"strings"
 	"testing"
 	"time"
@@ -38,16 +37,5 @@ func TestInvalidCommandLines(t *testing.T) {
 	old.At = time.Now().Add(-100 * time.Hour)
 	if r, err := old.request(); err != nil || old.Validate() != nil || r.ID.Time().Sub(old.At).Abs() > time.Millisecond {
 		t.Errorf("a punch of 100 hours ago: %+v, %v, %v", r, err, old.Validate())
-	}
-}
-
-func TestEarlierNamesOfSettingsStillCount(t *testing.T) {
-	if got := (Config{Patience: time.Minute}).withDefaults().FirstAttemptTimeout; got != time.Minute {
-		t.Errorf("a Patience of a minute gives a FirstAttemptTimeout of %s", got)
-	}
-	log := slog.New(slog.DiscardHandler)
-	box, err := OpenOutbox(OutboxConfig{Dir: t.TempDir(), Logger: log})
-	if err != nil || box.cfg.Log != log {
-		t.Errorf("the outbox does not log to Logger: %v", err)
 	}
 }

@@ -59,10 +59,6 @@ type OutboxConfig struct {
 	// Log receives the disk failures that lose no punch, which no return value reports, and a line for each restore of
 	// the service. By default they are dropped.
 	Log *slog.Logger
-	// Logger is read when Log is nil.
-	//
-	// Deprecated: Use Log.
-	Logger *slog.Logger
 	// Clock tells when a punch was kept or refused. The default is time.Now.
 	Clock func() time.Time
 }
@@ -170,7 +166,7 @@ func (cfg OutboxConfig) withDefaults() OutboxConfig {
 		cfg.Clock = time.Now
 	}
 	discard := slog.New(slog.DiscardHandler)
-	cfg.Log = cmp.Or(cfg.Log, cfg.Logger, discard)
+	cfg.Log = cmp.Or(cfg.Log, discard)
 	return cfg
 }
 

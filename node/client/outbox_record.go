@@ -32,11 +32,6 @@ type Entry struct {
 	written  bool // the temporary file has the content already, see PutAll
 }
 
-// Kept is the earlier name of Entry.
-//
-// Deprecated: Use Entry.
-type Kept = Entry
-
 // Time is when the employee punched, as the service reads it.
 func (e *Entry) Time() time.Time {
 	if e.At.IsZero() {

@@ -14,7 +14,7 @@ import (
 const (
 	// resendHeader is in every response of a service whose database was restored from a backup.
 	resendHeader = "Punchclock-Resend-Since"
-	// resentFile lists the values of resendHeader that the outbox has obeyed, one on each line. Older releases ignore it.
+	// resentFile lists the values of resendHeader that the outbox has obeyed, one on each line.
 	resentFile = "resent"
 	// maxResent is more than one, because nodes may disagree about the value for a moment after it has changed.
 	maxResent      = 16

@@ -15,10 +15,6 @@ import (
 // MaxLine bounds a line in bytes, and so the memory of a reader. The longest valid line of an import is far shorter.
 const MaxLine = table.MaxRowBytes
 
-// MaxRefused is the number of refused lines after which an import stops. Such a file is wrong as a whole, and keeping a
-// reason for each of millions of lines would exhaust the memory.
-const MaxRefused = table.MaxRefused
-
 // ErrLongLine is the error for a line that is longer than MaxLine.
 var ErrLongLine = table.ErrLongLine
 
@@ -28,15 +24,13 @@ var ErrLongLine = table.ErrLongLine
 type Lines struct {
 	number int // of the last line, from 1
 	in     *bufio.Reader
-	read   *countingReader
 	buf    []byte
 }
 
 // NewLines decodes UTF-8, with or without a byte order mark, and UTF-16 with a byte order mark. Bytes that are not UTF-8
 // stay as they are, so that their line can be refused.
 func NewLines(file io.Reader) *Lines {
-	counting := &countingReader{from: file}
-	raw := bufio.NewReader(counting)
+	raw := bufio.NewReader(file)
 	start, _ := raw.Peek(3) // a read error is left for Next to report
 	var in io.Reader = raw
 	switch {
@@ -47,14 +41,11 @@ func NewLines(file io.Reader) *Lines {
 	case bytes.HasPrefix(start, []byte("\xFE\xFF")):
 		in = transform.NewReader(raw, unicode.UTF16(unicode.BigEndian, unicode.UseBOM).NewDecoder())
 	}
-	return &Lines{in: bufio.NewReader(in), read: counting}
+	return &Lines{in: bufio.NewReader(in)}
 }
 
 // Number returns the number of the last line, as an editor counts, from 1.
 func (l *Lines) Number() int { return l.number }
-
-// Bytes returns how much of the file was read.
-func (l *Lines) Bytes() int64 { return l.read.n }
 
 // Next returns the next line without its line ending. ErrLongLine concerns only that line, and reading can continue. Any
 // other error concerns the file, and is io.EOF at its end.
@@ -90,15 +81,4 @@ func (l *Lines) skipRest() {
 	case bytes.Equal(next, []byte("\r\n")):
 		_, _ = l.in.Discard(2)
 	}
-}
-
-type countingReader struct {
-	from io.Reader
-	n    int64
-}
-
-func (c *countingReader) Read(b []byte) (int, error) {
-	n, err := c.from.Read(b)
-	c.n += int64(n)
-	return n, err
 }

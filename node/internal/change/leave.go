@@ -211,7 +211,7 @@ func (d *decision) admitLeave(r *leave.Request, replaceUnpaid bool) error {
 	}
 	account.Rostered = d.stored.Timelines[r.Employee].Rostered
 	account.Absences = inOrder(d.next.Absences, DayKey.compare)
-	if err := account.AdmitPart(r, absences); err != nil {
+	if err := account.Admit(r, absences); err != nil {
 		return err
 	}
 	if r.State == leave.Approved {

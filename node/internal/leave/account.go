@@ -137,12 +137,9 @@ func (a *Account) Balances() (list []Balance) {
 // Admit checks a new or newly approved request against the account, and sets its Days. It does not refuse a request that
 // exceeds an allowance, because that decision is the manager's. Pending requests do not block an approval, so that sickness
 // can be entered while leave for the same dates is undecided.
-func (a *Account) Admit(r *Request) error {
-	return a.AdmitPart(r, a.Calendar.Absences(&r.Input))
-}
-
-// AdmitPart is Admit for a request that stores only some of its absences, with at most one for each date.
-func (a *Account) AdmitPart(r *Request, absences []attendance.Absence) error {
+//
+// absences are those of the request that will be stored, with at most one for each date.
+func (a *Account) Admit(r *Request, absences []attendance.Absence) error {
 	if !a.Rostered {
 		return refuse(punch.NotFound, "employee", "there is no employee %s in the roster", r.Employee)
 	}

@@ -51,7 +51,8 @@ func TestOnlyWorkingDaysCount(t *testing.T) {
 		{"", 0, 0, attendance.SomeMinutes, 120, 0.25},
 	} {
 		r := Request{Input: Input{Kind: "leave", From: monday + c.from, To: monday + c.to, Part: c.part, Minutes: c.minutes}}
-		if err := christmas(t, c.schedule).Admit(&r); err != nil || r.Days != c.want {
+		a := christmas(t, c.schedule)
+		if err := a.Admit(&r, a.Calendar.Absences(&r.Input)); err != nil || r.Days != c.want {
 			t.Errorf("%+v: got %v days, %v", c, r.Days, err)
 		}
 	}
@@ -63,7 +64,7 @@ func TestTheRotaDecidesTheWeeksThatItCovers(t *testing.T) {
 		a.Calendar.line.Shifts = append(a.Calendar.line.Shifts, attendance.DatedShift{Date: weekend, Shift: &attendance.Shift{Start: 480, End: 960}})
 	}
 	r := Request{Input: Input{Kind: "leave", From: monday, To: monday + 10, Part: attendance.Full}}
-	if err := a.Admit(&r); err != nil || r.Days != 6 {
+	if err := a.Admit(&r, a.Calendar.Absences(&r.Input)); err != nil || r.Days != 6 {
 		t.Errorf("got %v days, %v; want two shifts and the four weekdays of the unplanned week", r.Days, err)
 	}
 }
@@ -81,7 +82,7 @@ func TestPendingRequestsAreLimited(t *testing.T) {
 	a := christmas(t, "nights")
 	for i := range attendance.Date(MaxPending + 1) {
 		r := Request{Input: Input{Kind: "leave", From: monday + i, To: monday + i, Part: attendance.Full}, State: Pending}
-		if err := a.Admit(&r); (punch.CodeOf(err) == punch.Conflict) != (i == MaxPending) {
+		if err := a.Admit(&r, a.Calendar.Absences(&r.Input)); (punch.CodeOf(err) == punch.Conflict) != (i == MaxPending) {
 			t.Fatalf("request %d: %v", int(i)+1, err)
 		}
 		a.Pending = append(a.Pending, r)

@@ -43,19 +43,6 @@ func (l Link) Has(hash string) bool {
 	return l.Hash != "" && subtle.ConstantTimeCompare([]byte(l.Hash), []byte(hash)) == 1
 }
 
-// Holds reports whether a calendar link is still valid for the member. A link ends with the period of employment in or
-// before which it was made, so rehiring someone does not revive their old link.
-//
-// Deprecated: DB.Calendar returns a member only if the link is valid.
-func (m *Member) Holds(l Link, now time.Time) bool {
-	periods := m.Employments
-	if len(periods) == 0 {
-		periods = []attendance.Employment{m.Employment}
-	}
-	i := slices.IndexFunc(periods, func(e attendance.Employment) bool { return e.To.IsZero() || e.To.After(l.MadeAt) })
-	return m.Rostered && i >= 0 && (periods[i].To.IsZero() || periods[i].To.After(now))
-}
-
 var eventTitles = map[string]string{"de": "Schicht", "es": "Turno", "ar": "وردية", "zh": "班次"}
 
 var standbyTitles = map[string]string{"de": "Rufbereitschaft", "es": "Guardia", "ar": "تحت الطلب", "zh": "待命"}

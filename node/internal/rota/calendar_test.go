@@ -52,13 +52,3 @@ func TestCalendarParses(t *testing.T) {
 	m.Shifts = nil
 	events(0)
 }
-
-func TestLinkEndsWithItsEmployment(t *testing.T) {
-	day := func(n int) time.Time { return time.Date(2026, 3, n, 0, 0, 0, 0, time.UTC) }
-	m := Member{Timeline: attendance.Timeline{Rostered: true, Employments: []attendance.Employment{{From: day(3), To: day(10)}, {From: day(20)}}}}
-	for days, want := range map[[2]int]bool{{1, 2}: true, {5, 9}: true, {5, 10}: false, {5, 25}: false, {21, 25}: true} {
-		if got := m.Holds(Link{MadeAt: day(days[0])}, day(days[1])); got != want {
-			t.Errorf("made on day %d, read on day %d: got %v", days[0], days[1], got)
-		}
-	}
-}

@@ -31,7 +31,6 @@ const (
 	ReadChanges       = "read the feed of changes"
 	Export            = "export"
 	Administer        = "administer"
-	ManageWebhooks    = "manage webhooks"
 	ReplacePhones     = "invite people or sign them out"
 
 	ManageWages = "see or set wage rates"

@@ -410,10 +410,6 @@ var Table = map[string]Right{
 			"GET /v1/costs": {manageWages},
 		},
 	},
-	// No route needs this right. It stays because package auth has released it.
-	ManageWebhooks: {
-		Roles: Roles{Payroll: Company, Operator: Company},
-	},
 	Administer: {
 		Roles: Roles{Operator: Company},
 	},

@@ -112,27 +112,13 @@ func (s *scanner) continued(r *record, first string) {
 	}
 }
 
-// NamedSeparator returns the separator of a line such as "sep=;", which Excel understands.
-func NamedSeparator(line string) (string, bool) {
+// namedSeparator returns the separator of a line such as "sep=;", which Excel understands.
+func namedSeparator(line string) (string, bool) {
 	name, ok := strings.CutPrefix(strings.ToLower(strings.Trim(line, `" `)), "sep=")
 	if !ok || name == "" || strings.IndexByte(Separators, name[0]) < 0 {
 		return "", false
 	}
 	return name[:1], true
-}
-
-// SplitLine returns the trimmed fields of a single line, which must all be valid text.
-func SplitLine(line string, separator byte) ([]string, error) {
-	fields, err := split(line, separator)
-	if err != nil {
-		return nil, err
-	}
-	for _, field := range fields {
-		if err := checkText(field); err != nil {
-			return nil, err
-		}
-	}
-	return fields, nil
 }
 
 func checkText(s string) *Error {

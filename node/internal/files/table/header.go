@@ -142,7 +142,7 @@ func searchHeader(ctx context.Context, text scanner, separators string, read fun
 	for s := text; s.rest != "" && s.line < headerLines && ctx.Err() == nil; {
 		start := s
 		line := s.nextLine()
-		if named, ok := NamedSeparator(line); ok && s.line == 1 && len(separators) > 1 {
+		if named, ok := namedSeparator(line); ok && s.line == 1 && len(separators) > 1 {
 			separators = named
 			skipped = append(skipped, Skipped{s.line, "names the separator"})
 			continue
