@@ -33,7 +33,7 @@ type Switch struct {
 	Version int64     // the higher version of a kind and region wins, see newerThan
 	Until   time.Time // the level ends at this time without a further switch; zero for never
 	// Share makes an Evacuation of level 0 a partial one: this percentage of companies and clients goes elsewhere, and the
-	// region's nodes stay ready. Release 0.3 does not know the field, and so sees a region in service.
+	// region's nodes stay ready.
 	Share uint8 `json:",omitzero"`
 	// Practice marks a switch that a practice evacuation has set, as one of its steps or as its end. A practice gives way
 	// to an operator's own evacuation.

@@ -54,10 +54,10 @@ type Member struct {
 	// not be changed.
 	PublicAddrs []netip.Addr
 	Weight      uint16 // relative capacity; an ordinary node has 100
-	Release     string // the program's version, for people; empty for a node of an older release that does not say it
+	Release     string // the program's version, for people; empty if gossip had no room for it
 	Load        Load
 	StateAt     time.Time // when this node first saw the member in State
-	// DatabaseDistance is the node's round trip to PostgreSQL's primary. It is 0 on CockroachDB and up to release 0.3.
+	// DatabaseDistance is the node's round trip to PostgreSQL's primary. It is 0 on CockroachDB.
 	DatabaseDistance time.Duration
 }
 

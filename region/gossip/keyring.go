@@ -11,7 +11,7 @@ import (
 type Keyring struct {
 	Node   string
 	Region region.Name
-	// Known is false for a node that has not reported its keys. It joined a moment ago or runs an older release.
+	// Known is false for a node that has not reported its keys, because it joined a moment ago.
 	Known bool
 	// Keys are the fingerprints of its keys, the sending key's first. The list is empty if its gossip is not encrypted.
 	Keys []Fingerprint

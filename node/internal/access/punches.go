@@ -21,7 +21,7 @@ func (a Actor) CheckPunch(employee string) error {
 // A fold applies a site's rule for clocking in to the punches that people send for themselves. It recognises those by the
 // role employee, or by a manager's subject that equals the employee's id. But the subject of a work account is the
 // provider's own id, and the role payroll outranks the role employee. In those cases a person's own punch is stored with
-// the role employee. The subject still names the credential, and the fold needs no new input, so older nodes and sealed
+// the role employee. The subject still names the credential, and the fold needs no new input, so sealed
 // statements give the same result.
 //
 // An API key sends punches as a kiosk does, whose late deliveries are not suspect. But its maker's punches count as her own.

@@ -23,7 +23,7 @@ type BalanceEntry struct {
 	Remove   bool
 	Overdraw bool // allows a payout that exceeds the balance
 	// Ask says that the caller can repeat the payout with Overdraw. Leave that is not earned yet is then refused, and otherwise
-	// only reported in Plan.Unearned, because programs for earlier releases expect such a payout to be stored.
+	// only reported in Plan.Unearned, because the API promises to store such a payout.
 	Ask bool
 }
 

@@ -54,9 +54,8 @@ func (r Roles) decide(d *decision) error {
 		return nil
 	}
 
-	// A client of release 0.3 cannot see that a manager is limited to several teams or to sites, so it would lift that
-	// limit by writing back what it has read. Such clients never send If-Match, which is therefore required to lift the
-	// limit.
+	// A client that knows only the member team cannot see that a manager is limited to several teams or to sites, so it
+	// would lift that limit by writing back what it has read. Lifting the limit therefore requires If-Match.
 	liftsLimit := access.Several(old.Team) && r.Grant.Team == "" && r.Grant.Has(auth.Manager) && !r.Grant.Has(auth.Owner)
 	if liftsLimit && d.IfMatch == "" {
 		return refuse(punch.Conflict, "teams", "this manager has teams or sites; send them again, or send If-Match to give the manager the whole company")

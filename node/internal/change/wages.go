@@ -146,7 +146,7 @@ func (w WageOptions) decide(d *decision) error {
 }
 
 // wagesChanged adds a change of rates to the person's own history of them. The audit log only learns that there was a change,
-// because managers can read parts of it, also through nodes of earlier releases.
+// because managers can read parts of it.
 func (d *decision) wagesChanged(employee string, old, next *wages.Rates) {
 	none := new(wages.Rates)
 	history := slices.Clone(d.stored.WageHistory[employee])

@@ -162,7 +162,7 @@ func dropped(before, after *attendance.Workplace) string {
 
 // checkWorkplace validates the sites and jobs of a new version of the settings against the stored version in effect on
 // its date. Once the company has punches, a site or job cannot be removed, because hours may refer to it. A rebuild may
-// still remove the whole workplace, because a rollback to an earlier release needs that.
+// still remove the whole workplace, which is how a company stops using sites and jobs.
 func (d *decision) checkWorkplace(s *attendance.Settings) error {
 	before := d.stored.settingsOn(s.EffectiveFrom).Workplace
 	if gone := dropped(before, s.Workplace); gone != "" && d.stored.FirstPunch != attendance.MaxDate && (s.Workplace != nil || !d.Rebuild) {

@@ -15,7 +15,7 @@ import (
 
 // The counts of a board are cached for some seconds, so that all pages and screens of a company share one query. A large
 // company's own counts are stored and cheap to read (package tally), but its rows must still be counted for a team, a site
-// or an older date, and whenever a node of an earlier release has folded. Concurrent requests for a board wait for one
+// or an older date, and whenever the stored counts are out of date. Concurrent requests for a board wait for one
 // query. The price is that counts can be out of date, so each result comes with its age. The board's rows are not cached.
 
 const (

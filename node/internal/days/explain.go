@@ -108,7 +108,7 @@ func (r *Explanation) NameDevices(devices map[string]string) {
 }
 
 // NameAuthors sets Authors from the person's history. It skips an absence or a work pattern that the day did not use. The
-// history can be out of date about those, because release 0.3 changes them without recording the change.
+// history can be out of date about those, because release 0.3 changed them without recording the change.
 func (r *Explanation) NameAuthors(entries []history.AuditEntry) {
 	r.Authors = slices.DeleteFunc(history.Authors(entries, r.Day.Date), func(a history.Authorship) bool {
 		return a.Detail != "" && !slices.ContainsFunc(r.Applied, func(rule attendance.Applied) bool { return rule.Detail == a.Detail })

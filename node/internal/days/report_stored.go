@@ -26,7 +26,7 @@ func (f *Figures) counts() [6]*int {
 
 // StoredFiguresOf returns the columns for a day. They do not suffice for a day with leave, which has a kind, for one whose overtime
 // is divided by kind of day, or for one that is still open.
-// A day with a missed shift gets none either, because release 0.6 counts it differently.
+// A day with a missed shift gets none either, because readers do not trust its flags (see AttendedNoShow).
 func StoredFiguresOf(d *attendance.Day) (stored StoredFigures, suffice bool) {
 	if len(d.AbsenceTotals) > 0 || d.OvertimeByDay != (attendance.OvertimeByDay{}) || IsOpen(d) || missedShift(d) {
 		return stored, false

@@ -85,7 +85,7 @@ func validKind(kind string) error {
 }
 
 // Replacing returns the policy to store when p replaces old. The other fields keep their old values if p leaves them out,
-// because programs written for release 0.3 send only allowances. If p is one person's policy, company is the company's
+// because a program may send only allowances. If p is one person's policy, company is the company's
 // policy; otherwise company is nil.
 func (p Policy) Replacing(old Policy, company *Policy) (Policy, error) {
 	if company != nil && len(p.InLieu) > 0 {
@@ -113,7 +113,7 @@ func (p Policy) Replacing(old Policy, company *Policy) (Policy, error) {
 	case 0:
 		p.YearStarts = old.YearStarts
 	case 1:
-		p.YearStarts = 0 // January is not stored, so that release 0.4 can read the policy
+		p.YearStarts = 0 // January is the default, which is not stored
 	}
 	return p, nil
 }

@@ -17,7 +17,7 @@ const MaxDevices = 5
 // Choice is how a person wants to be told at once. It is independent of her Preference for e-mail, except that she gets no
 // e-mail at all after she has unsubscribed.
 type Choice struct {
-	// Devices has the name of a member that exports leave out, also those of release 0.6.
+	// Devices has the name of a member that exports leave out.
 	Devices []Device `json:"secret,omitempty"`
 	// Mail asks for reminders by e-mail.
 	Mail bool `json:"mail,omitzero"`

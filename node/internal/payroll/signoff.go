@@ -14,7 +14,7 @@ import (
 )
 
 // A sign-off records which version of a person's hours a manager has seen. Nothing ever marks it as undone. Instead,
-// readers compare its version with that of the stored days, so no kind of change and no older release can forget to undo
+// readers compare its version with that of the stored days, so no kind of change can forget to undo
 // it, and folds pay nothing for it. The price is that a reader goes through all days of the run. The days of a closed run
 // no longer change, so there the comparison keeps giving the result that it had at the closing.
 
@@ -31,7 +31,7 @@ type SignOff struct {
 	At      time.Time       `json:"at"`
 	Version string          `json:"version"`
 	Total   int64           `json:"total_seconds"`
-	// Sponsor is the manager who enrolled the signer, and so could have been holding her token. Release 0.5 ignores it.
+	// Sponsor is the manager who enrolled the signer, and so could have been holding her token.
 	Sponsor string `json:"sponsor,omitempty"`
 }
 

@@ -67,8 +67,8 @@ type Day struct {
 	WorkDate  attendance.Date   `json:"work_date,omitzero"` // set only if the shift's work date differs from Date
 	Version   string            `json:"version"`
 	Warnings  []Warning         `json:"warnings,omitempty"`
-	// Exceeds lists the limits that the date exceeds. They are not among Warnings, because the API of release 0.3
-	// has published which kinds can occur there.
+	// Exceeds lists the limits that the date exceeds. They are not among Warnings, because the OpenAPI document
+	// lists all kinds that can occur there.
 	Exceeds   []Warning         `json:"exceeds,omitempty"`
 	Draft     bool              `json:"draft,omitzero"`
 	Published *attendance.Shift `json:"published,omitzero"` // what a draft replaces

@@ -33,7 +33,7 @@ func NewPlacement(self region.Member, cluster *region.Cluster, switches *region.
 type layout struct {
 	view *region.View
 	// near lists, in sorted order, the regions of the ready nodes closest to the primary. It is empty while any ready
-	// node reports no distance. Nodes of release 0.3 report none and divide the work by homes, and all nodes must agree
+	// node reports no distance, as on CockroachDB. Such a node divides the work by homes, and all nodes must agree
 	// on which of them sweeps a company.
 	near     []region.Name
 	distance time.Duration // of the closest node

@@ -18,7 +18,7 @@ type Progress struct {
 	People   int       `json:"people,omitzero"`
 	Cursor
 	// Backlog is set while amendments wait. It then has the real cursor, and the one above stays before the first adjustment
-	// that waits. A node of release 0.4 ignores and drops the backlog, and so repeats amendments rather than skipping one.
+	// that waits. Losing the backlog therefore repeats amendments rather than skipping one.
 	Backlog *Backlog `json:"backlog,omitzero"`
 }
 

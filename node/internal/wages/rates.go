@@ -9,8 +9,7 @@ import (
 	"github.com/punchclock/punchclock/node/punch"
 )
 
-// These name a person's rates and their history among her documents, and the Options among the company's. No route of an earlier
-// release lists documents, so none of them shows a rate.
+// These name a person's rates and their history among her documents, and the Options among the company's.
 const (
 	Document        = "wages"
 	HistoryDocument = "wages-history"

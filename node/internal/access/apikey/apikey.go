@@ -2,8 +2,7 @@
 // verifies keys, and package rights says what each scope allows.
 //
 // A key is stored as a session with the role "key", and with its scopes as further roles. So it is cached, moved and ended
-// like any session, and checking it reads no database. Earlier releases refuse a key, because they look up only tokens
-// with the prefix of a session, and give no rights to a role that they do not know.
+// like any session, and checking it reads no database.
 package apikey
 
 import (

@@ -25,7 +25,7 @@ const limitMark = " (for "
 // LateSender returns the subject to store when a manager sends someone else's punch long after its time. It says what the punch alone
 // could not show later: to which teams the manager was limited, and which person she is. A limit to sites has no teams.
 //
-// The result ends like a sponsored subject, by which release 0.6 also recognises the person's own punches.
+// The result ends like a sponsored subject, so that one rule recognises the person's own punches in both.
 func LateSender(subject, person string, limited bool, teams []string) string {
 	if !limited && (subject == person || strings.HasPrefix(subject, person+" ")) {
 		return subject

@@ -2,7 +2,7 @@
 // another device. It has no SQL.
 //
 // Every one of these ways ends in a Ticket, which is an ordinary one-time code. So all sessions begin, are cached and end
-// in the same way, on nodes of older releases too. A ticket's code is derived from the secret that the person presented,
+// in the same way. A ticket's code is derived from the secret that the person presented,
 // which makes a repeated request harmless and lets each secret begin only one session.
 //
 // The tables of signing in are GLOBAL on CockroachDB, where each commit to them takes most of a second. So a passkey's

@@ -94,7 +94,7 @@ func (f festival) isStatutory(date time.Time) bool {
 	return strings.Contains(f.statutory, date.Format("01-02"))
 }
 
-// AsHolidays returns the days with every day off as a holiday, which is the only form that release 0.5 can read.
+// AsHolidays returns the days with every day off as a holiday.
 func AsHolidays(days []Day) []Day {
 	days = slices.Clone(days)
 	for i := range days {

@@ -17,7 +17,7 @@ const countryYears = 3
 type List struct {
 	holidays.Place
 	Dates holidays.Dates
-	// RestDays tells swapped rest days and substitute days from holidays. It can be turned off, because nodes of 0.5 cannot read them.
+	// RestDays tells swapped rest days and substitute days from holidays.
 	RestDays bool
 	// LastYear is for a company that starts early in a year, and brings along the hours of the year before.
 	LastYear bool

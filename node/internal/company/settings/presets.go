@@ -22,7 +22,7 @@ type Preset struct {
 	DeductLunch *bool `json:"deduct_lunch,omitzero"`
 	// UsualLunch goes with DeductLunch, for a company that has no usual lunch of its own.
 	UsualLunch *attendance.Lunch `json:"usual_lunch,omitzero"`
-	// CalendarTiers are added to Pay under Settings.RatesByCalendar. They are kept apart, because nodes of 0.6 can read neither.
+	// CalendarTiers are added to Pay under Settings.RatesByCalendar.
 	CalendarTiers []attendance.OvertimeTier `json:"calendar_tiers,omitempty"`
 	// OvertimeBank is the time off in place of pay that the law allows. A company chooses it separately, so Apply does not set it.
 	OvertimeBank *attendance.OvertimeBank `json:"overtime_bank,omitzero"`
@@ -47,7 +47,7 @@ func (p *Preset) ExceedsBank(pay *attendance.PayRules) bool {
 	return bank.WorkingDays != nil || bank.Holidays != nil || (bank.RestDays != nil && p.OvertimeBank == nil)
 }
 
-// IsNew reports whether the preset has overtime by kind of day, which release 0.5 does not know.
+// IsNew reports whether the preset has overtime by kind of day. The API lists such presets only on request.
 func (p *Preset) IsNew() bool {
 	return slices.ContainsFunc(p.Pay.OvertimeTiers, func(tier attendance.OvertimeTier) bool {
 		return tier.Basis == attendance.OnRestDays || tier.Basis == attendance.OnHolidays

@@ -6,9 +6,7 @@ import (
 	"github.com/punchclock/punchclock/node/punch"
 )
 
-// A closing is stored as a suspension without an end, so that nodes of release 0.6 refuse the company's punches too. These
-// reasons tell it from other suspensions. If that release resumes or suspends the company, it replaces the reason, and the
-// company no longer counts as closed, which is the safe mistake.
+// A closing is stored as a suspension without an end. These reasons tell it from other suspensions.
 const (
 	ClosedReason  = "closed: the company is leaving, and its data may be erased"
 	ErasingReason = "closed for good: its data is being erased"

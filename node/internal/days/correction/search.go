@@ -51,8 +51,8 @@ func (d Days) IDs() IDs {
 // a correction, or cancel another void. Next says what must be read to follow those links, until nothing is left. The search
 // follows requested, refused and cancelled corrections too, because an explanation lists them.
 //
-// The result must give the same days as all corrections would, even for absurd ones. Release 0.6 reads them all, and two
-// releases that disagreed on a digest would overwrite each other's days for as long as they run together.
+// The result must give the same days as all corrections would, even for absurd ones. Otherwise a day's digest would
+// depend on which dates were folded together.
 type Search struct {
 	window Days
 	found  []attendance.Correction

@@ -92,7 +92,7 @@ func (d *Decision) Steps() (steps []Decision) {
 }
 
 // Corrections returns the notes that apply the decision to a day. They are the same as those of the day's own page, so that
-// they can be undone there, and nodes of earlier releases understand them.
+// they can be undone there.
 func (d *Decision) Corrections(day *Day, madeAt time.Time) []attendance.Correction {
 	list := make([]attendance.Correction, len(day.Spans))
 	for i, span := range day.Spans {

@@ -13,7 +13,7 @@ import (
 const TimecardSource = "import"
 
 // Unreported returns the report to send with a batch whose source nobody should wait for. The report says that more of a
-// file follows, which nodes of every release ignore. Without any report, the source would be taken for a device that then
+// file follows, which nodes ignore. Without any report, the source would be taken for a device that then
 // falls silent.
 func Unreported(at time.Time) punch.Waiting { return punch.Waiting{Count: 1, Oldest: at, Until: at} }
 

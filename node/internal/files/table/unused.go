@@ -17,7 +17,7 @@ type Lack struct {
 	Usual   func(value string) bool // if set, a column with only such values, like "Full day", is not reported
 	Headers []string                // if any, the header must contain one of these, after Fold
 	Except  []string                // the header must contain none of these
-	// Tolerated says that earlier releases have imported such files, so a caller who cannot be asked gets only a warning.
+	// Tolerated says that a caller who cannot be asked gets only a warning, so that unattended imports go on.
 	Tolerated bool
 }
 

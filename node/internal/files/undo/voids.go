@@ -176,7 +176,7 @@ func (v *Voids) waits(p *terminal.Punch) bool {
 }
 
 // Undo says that the corrections from now on undo an import. Their ids then end with the beginning of the import's, so that the
-// stored corrections show whose undo was accepted. The rest of a correction has no place for that which release 0.6 would keep.
+// stored corrections show whose undo was accepted. A correction has no column for that.
 func (v *Voids) Undo(importID string) { v.tag = tagOf(importID) }
 
 func tagOf(importID string) []byte {

@@ -99,7 +99,7 @@ type Entry struct {
 	Quantity
 	Reason string `json:"reason,omitempty"`
 	// Year is the leave year whose balance changes, while Date selects the pay run. It is stored only if it is not the year
-	// of Date, so that release 0.4 can read all other entries.
+	// of Date.
 	Year int `json:"year,omitzero"`
 	// Carried is the part of an opening balance that is lost unless it is used by Expires, or else by the rule's date.
 	Carried float64         `json:"carried,omitzero"`

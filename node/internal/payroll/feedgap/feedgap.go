@@ -10,7 +10,7 @@ import (
 	"github.com/go-json-experiment/json"
 )
 
-// Kind is the kind of every change that ends a gap. A restore uses it too, because nodes and consumers of 0.4 pass a gap
+// Kind is the kind of every change that ends a gap. A restore uses it too, because a consumer may pass a gap
 // only before this kind.
 const Kind = "retention"
 
@@ -40,7 +40,7 @@ const tick = 100 * time.Microsecond
 func Restore(at time.Time, next int64) (Marker, int64) {
 	seq := max(next, at.UnixMicro()/tick.Microseconds())
 	return Marker{
-		Before:     "1970-01-01", // tells a consumer of 0.4 that nothing has expired
+		Before:     "1970-01-01", // tells a consumer that knows only retention that nothing has expired
 		RestoredAt: at.UTC(),
 		Lost:       []Span{{After: next - 1, Before: seq}},
 	}, seq

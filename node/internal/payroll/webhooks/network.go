@@ -41,7 +41,7 @@ type FakeDialer func(ctx context.Context, replaced *net.Dialer, address string) 
 type fakeDialerKey struct{}
 
 // WithFakeDialer makes a node that runs under the returned context use dial. The dialer travels in the context so that no
-// setting and no released type can name it. Only tests and the test kit call this function.
+// setting can name it. Only tests and the test kit call this function.
 func WithFakeDialer(ctx context.Context, dial FakeDialer) context.Context {
 	return context.WithValue(ctx, fakeDialerKey{}, dial)
 }

@@ -65,8 +65,7 @@ type Active struct {
 
 // News says whose webhooks a round of the sender should read.
 type News struct {
-	// Recent lists the companies whose feed or webhooks have changed in the last minute or two. It lacks those that only an
-	// older release has changed.
+	// Recent lists the companies whose feed or webhooks have changed in the last minute or two.
 	Recent []string
 	// Turn lists the next few companies that have webhooks. Next is where the following turn begins.
 	Turn []string

@@ -1,5 +1,5 @@
 // Package employment keeps a person's periods of employment. They are stored as the first start, the last end and the
-// gaps in between, so that a query or a release that knows nothing of gaps still finds everyone who may have been
+// gaps in between, so that a query that knows nothing of gaps still finds everyone who may have been
 // employed on a date. It does no I/O.
 package employment
 
@@ -19,8 +19,8 @@ const MaxPeriods = 100
 type Periods []attendance.Employment
 
 // Parse reads the stored form of the periods. gaps is a space-separated list of intervals, each written as start/end in RFC
-// 3339. Parse ignores a gap that is out of order or does not lie between from and to, because an older release leaves the
-// gaps as they are when it changes those two times.
+// 3339. Parse ignores a gap that is out of order or does not lie between from and to, because earlier releases left the
+// stored gaps as they were when they changed those two times.
 func Parse(from, to time.Time, gaps string) (Periods, error) {
 	var list Periods
 	from = from.UTC()
