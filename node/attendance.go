@@ -7,7 +7,6 @@ import (
 	"github.com/punchclock/punchclock/node/batcher"
 	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/health"
-	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/internal/tempo"
 	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
@@ -26,7 +25,7 @@ func (n *Node) openTimesheet(ctx context.Context) (err error) {
 	cfg.PollEvery = tempo.Poll(ctx, cfg.PollEvery)
 	cfg.RollbackWindow = n.cfg.RollbackWindow
 	n.folder, err = timesheet.New(cfg, timesheet.Deps{
-		Store: store.Of(n.db), View: n.placement.Workers, Homes: n.workHomes, Yield: n.gate.Yield, Busy: n.databaseBusy,
+		Store: n.db, View: n.placement.Workers, Homes: n.workHomes, Yield: n.gate.Yield, Busy: n.databaseBusy,
 		Mixed: n.besideAnotherRelease, Level: n.foldingLevel,
 		Log: n.log, Meter: n.telemetry.MeterProvider, Tracer: n.telemetry.TracerProvider, Clock: n.clock,
 	})

@@ -12,7 +12,6 @@ import (
 	"github.com/punchclock/punchclock/node/config"
 	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/health"
-	"github.com/punchclock/punchclock/node/internal/store"
 )
 
 // Finding is the result of one check of Examine.
@@ -91,8 +90,8 @@ func Examine(ctx context.Context, cfg config.Node, deps Deps) (found []Finding) 
 			return err
 		})
 		report("durability", note, err)
-		found = append(found, examineUpkeep(ctx, store.Of(n.db), n.clock())...)
-		found = append(found, examineBloat(ctx, store.Of(n.db)))
+		found = append(found, examineUpkeep(ctx, n.db, n.clock())...)
+		found = append(found, examineBloat(ctx, n.db))
 	}
 
 	// Tokens are checked after the database, because the verifier reads sessions from it.

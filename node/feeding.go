@@ -4,26 +4,11 @@ import (
 	"context"
 	"slices"
 
-	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/dispatch"
 	"github.com/punchclock/punchclock/node/feed"
 	"github.com/punchclock/punchclock/node/internal/company/state"
-	"github.com/punchclock/punchclock/node/internal/payroll/webhooks"
-	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/region"
 )
-
-// webhookStore is the database as the sender of webhooks receives it. It adds the owners' webhooks and the news of a
-// home, which no method of crdb.DB returns to a sender.
-type webhookStore struct {
-	*crdb.DB
-	webhookSource
-}
-
-type webhookSource interface {
-	webhooks.Queue
-	webhooks.Finder[feed.WebhookState]
-}
 
 // startFeed starts the change feed for waiting callers, and the delivery of webhooks.
 func (n *Node) startFeed(ctx context.Context) (err error) {
@@ -42,7 +27,7 @@ func (n *Node) startFeed(ctx context.Context) (err error) {
 	cfg := feed.DefaultSenderConfig()
 	cfg.Private = n.cfg.WebhookPrivate
 	sender, err := feed.NewSender(cfg, feed.SenderDeps{
-		Store: webhookStore{n.db, store.Of(n.db)}, Homes: n.deliveryHomes, Owns: n.worksOn(state.OperatorsWebhooks),
+		Store: n.db, Homes: n.deliveryHomes, Owns: n.worksOn(state.OperatorsWebhooks),
 		Paused: n.backgroundPaused,
 		Log:    n.log, Meter: n.telemetry.MeterProvider, Clock: n.clock,
 	})

@@ -8,7 +8,6 @@ import (
 
 	"github.com/punchclock/punchclock/node/internal/routing"
 	"github.com/punchclock/punchclock/node/internal/routing/forward"
-	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -16,7 +15,7 @@ import (
 const measureEvery = time.Second
 
 func (n *Node) openPlacement(context.Context) error {
-	n.proximity = store.Of(n.db).Proximity()
+	n.proximity = n.db.Proximity()
 	n.placement = routing.NewPlacement(n.self, n.cluster, &n.switches, n.proximity == nil)
 	return nil
 }

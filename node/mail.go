@@ -9,7 +9,6 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/company/state"
 	"github.com/punchclock/punchclock/node/internal/notify"
-	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
 )
@@ -27,7 +26,7 @@ func (n *Node) startMail(ctx context.Context) error {
 	base := strings.TrimRight(cmp.Or(cfg.BaseURL, n.cfg.Public.URL), "/")
 	client := notify.NewClient(server)
 	sender, err := notify.New(notify.Config{Interval: cfg.Interval, BaseURL: base, Rate: cfg.Rate, CompanyLimit: cfg.CompanyLimit}, notify.Deps{
-		Store: store.Of(n.db), Send: client.Send, HangUp: client.HangUp, Log: n.log, Meter: n.telemetry.MeterProvider, Clock: n.clock,
+		Store: n.db, Send: client.Send, HangUp: client.HangUp, Log: n.log, Meter: n.telemetry.MeterProvider, Clock: n.clock,
 		Homes: n.deliveryHomes, Owns: n.worksOn(state.Mail),
 		Paused: n.backgroundPaused, Rest: n.pacer().Rest,
 		Settle: func(ctx context.Context, home, company string, date attendance.Date, employees []string) bool {

@@ -8,7 +8,6 @@ import (
 	"github.com/punchclock/punchclock/node/internal/company/state"
 	"github.com/punchclock/punchclock/node/internal/notify"
 	"github.com/punchclock/punchclock/node/internal/payroll/webhooks"
-	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/internal/tempo"
 )
 
@@ -16,7 +15,7 @@ import (
 // because people can ask for their reminders by e-mail.
 func (n *Node) startPush(ctx context.Context) error {
 	deps := notify.InstantDeps{
-		Store: store.Of(n.db), BaseURL: strings.TrimRight(cmp.Or(n.cfg.Mail.BaseURL, n.cfg.Public.URL), "/"),
+		Store: n.db, BaseURL: strings.TrimRight(cmp.Or(n.cfg.Mail.BaseURL, n.cfg.Public.URL), "/"),
 		HTTP:  webhooks.NewClient(false, tempo.Limit(ctx, notify.InstantTimeout), notify.RequestsPerHost, webhooks.FakeDialerOf(ctx)),
 		Homes: n.deliveryHomes, Owns: n.worksOn(state.Mail), Paused: n.backgroundPaused, Rest: n.pacer().Rest,
 		Log: n.log, Meter: n.telemetry.MeterProvider, Clock: n.clock,

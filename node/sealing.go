@@ -5,7 +5,6 @@ import (
 
 	"github.com/punchclock/punchclock/node/internal/company/state"
 	"github.com/punchclock/punchclock/node/internal/seal/sealing"
-	"github.com/punchclock/punchclock/node/internal/store"
 )
 
 // startSealing seals closed periods in the background, if the node has a key file.
@@ -14,7 +13,7 @@ func (n *Node) startSealing(ctx context.Context) (err error) {
 		return nil
 	}
 	n.sealer, err = sealing.New(n.cfg.SealKeyFile, sealing.Deps{
-		Store: store.Of(n.db), Homes: n.deliveryHomes, Owns: n.worksOn(state.Fold), Log: n.log, Meter: n.telemetry.MeterProvider,
+		Store: n.db, Homes: n.deliveryHomes, Owns: n.worksOn(state.Fold), Log: n.log, Meter: n.telemetry.MeterProvider,
 		Paused: n.backgroundPaused, Rest: n.pacer().Rest,
 	})
 	if err == nil {

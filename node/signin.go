@@ -8,7 +8,6 @@ import (
 	"github.com/punchclock/punchclock/node/internal/access/signin"
 	"github.com/punchclock/punchclock/node/internal/company/state"
 	"github.com/punchclock/punchclock/node/internal/notify"
-	"github.com/punchclock/punchclock/node/internal/store"
 )
 
 // startSignIn starts the sign-in service. It must run after startMail, because it uses the mail sender.
@@ -28,7 +27,7 @@ func (n *Node) startSignIn(ctx context.Context) error {
 			Paused: n.backgroundPaused, Rest: n.pacer().Rest,
 		}
 	}
-	deps := signin.Deps{Database: store.Of(n.db), Mail: mail, Mixed: n.besideAnotherRelease, Log: n.log}
+	deps := signin.Deps{Database: n.db, Mail: mail, Mixed: n.besideAnotherRelease, Log: n.log}
 	if n.signIn, err = signin.New(party, deps); err != nil {
 		return err
 	}

@@ -12,7 +12,6 @@ import (
 	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/dispatch"
 	"github.com/punchclock/punchclock/node/internal/company/state"
-	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/node/zone"
 	"github.com/punchclock/punchclock/region"
@@ -59,7 +58,7 @@ func (r *reporter) status(ctx context.Context) adminapi.Status {
 	if err == nil {
 		var overview state.Overview
 		overview, err = r.overview.get(ctx, r.clock(), func(ctx context.Context) (state.Overview, error) {
-			return store.Of(r.db).StatesOverview(ctx, false)
+			return r.db.StatesOverview(ctx, false)
 		})
 		s.Unreviewed = len(overview.Restored)
 		s.AskingToClose = len(overview.Asking)

@@ -6,7 +6,6 @@ import (
 
 	"github.com/punchclock/punchclock/node/adminapi"
 	"github.com/punchclock/punchclock/node/internal/days/refold"
-	"github.com/punchclock/punchclock/node/internal/store"
 )
 
 // refoldReport is what a status needs to describe the refold.
@@ -20,7 +19,7 @@ type refoldReport struct {
 func (r *reporter) refold(ctx context.Context) (*adminapi.Refold, error) {
 	report := r.refolds
 	left, err := report.progress.get(ctx, r.clock(), func(ctx context.Context) (refold.Progress, error) {
-		return store.Of(r.db).RefoldProgress(ctx, r.regions.all())
+		return r.db.RefoldProgress(ctx, r.regions.all())
 	})
 	if err != nil {
 		return nil, err

@@ -48,7 +48,7 @@ func (n *Node) watchUpkeep(ctx context.Context) {
 	var last store.Upkeep
 	for {
 		attempt, cancel := context.WithTimeout(ctx, examineTimeout)
-		if now, err := store.Of(n.db).Upkeep(attempt); err == nil {
+		if now, err := n.db.Upkeep(attempt); err == nil {
 			last = now
 		} else { // the health watcher reports a database that does not answer
 			n.log.DebugContext(ctx, "the time of the last backup is unknown", "error", err)
@@ -142,10 +142,10 @@ func observeUpkeep(meter metric.Meter, latest *atomic.Pointer[adminapi.Upkeep]) 
 
 // examineUpkeep reports PostgreSQL's backups and disk. It is not an error if no backup is recorded, because the
 // installation may be new or may make backups in its own way.
-func examineUpkeep(ctx context.Context, store store.Store, now time.Time) (found []Finding) {
+func examineUpkeep(ctx context.Context, db *crdb.DB, now time.Time) (found []Finding) {
 	ctx, cancel := context.WithTimeout(ctx, examineTimeout)
 	defer cancel()
-	recorded, err := store.Upkeep(ctx)
+	recorded, err := db.Upkeep(ctx)
 	if err != nil {
 		return []Finding{{Subject: "last backup", Wrong: err.Error()}}
 	}
@@ -159,7 +159,7 @@ func examineUpkeep(ctx context.Context, store store.Store, now time.Time) (found
 		disk.Wrong = u.Disk.Warning
 		u.Disk = nil
 	}
-	if err := store.ProbeDisk(ctx); err != nil {
+	if err := db.ProbeDisk(ctx); err != nil {
 		disk.Wrong = err.Error()
 	}
 	u.Each(func(subject, text, warning string) {
@@ -169,10 +169,10 @@ func examineUpkeep(ctx context.Context, store store.Store, now time.Time) (found
 }
 
 // examineBloat reports the tables of PostgreSQL that hold much more than their rows.
-func examineBloat(ctx context.Context, store store.Store) Finding {
+func examineBloat(ctx context.Context, db *crdb.DB) Finding {
 	ctx, cancel := context.WithTimeout(ctx, examineTimeout)
 	defer cancel()
-	statistics, err := store.TableStatistics(ctx)
+	statistics, err := db.TableStatistics(ctx)
 	if err != nil {
 		return Finding{Subject: "bloat", Wrong: err.Error()}
 	}

@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/internal/routine"
-	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/peer"
 	"github.com/punchclock/punchclock/region"
 )
@@ -158,7 +157,7 @@ func (n *Node) followDirectory(ctx context.Context) *followedDirectory {
 			case <-tick:
 			}
 			poll, cancel := context.WithTimeout(ctx, time.Minute)
-			if changes, err := store.Of(n.db).ChangedHomes(poll, known, d.Put); err == nil {
+			if changes, err := n.db.ChangedHomes(poll, known, d.Put); err == nil {
 				known = changes
 			} else {
 				d.failures.Add(1)

@@ -27,7 +27,6 @@ import (
 	"github.com/punchclock/punchclock/node/httpapi"
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/access/leavers"
-	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/internal/tempo"
 	"github.com/punchclock/punchclock/node/listener"
 	"github.com/punchclock/punchclock/node/peer"
@@ -198,11 +197,10 @@ func (n *Node) startDirectory(ctx context.Context) (err error) {
 }
 
 func (n *Node) startTokens(ctx context.Context) (err error) {
-	sessions := sessionStore{n.db, store.Of(n.db), store.Of(n.db)}
 	n.verifier, err = auth.New(auth.Config{
 		JWKS: n.cfg.Tokens.JWKS, Issuer: n.cfg.Tokens.Issuer, Audience: n.cfg.Tokens.Audience,
 		EmployeeClaim: n.cfg.Tokens.EmployeeClaim, CacheFile: n.cfg.Tokens.CacheFile, Development: n.cfg.Development,
-	}, auth.Deps{Log: n.log, Meter: n.telemetry.MeterProvider, Clock: n.clock, Sessions: sessions, Keys: n.db, Providers: n.providers, Accounts: n.accounts})
+	}, auth.Deps{Log: n.log, Meter: n.telemetry.MeterProvider, Clock: n.clock, Sessions: n.db, Keys: n.db, Providers: n.providers, Accounts: n.accounts})
 	if err != nil {
 		return err
 	}
@@ -402,12 +400,12 @@ func (n *Node) startSources(ctx context.Context) (err error) {
 func (n *Node) startLeavers(ctx context.Context, reads dispatch.Reads) *leavers.Guard {
 	guard := leavers.New(func(ctx context.Context, company string) (limits access.Limits, err error) {
 		err = reads.AtHome(ctx, company, func(home string) error {
-			limits, err = store.Of(n.db).AccessLimits(ctx, home, company)
+			limits, err = n.db.AccessLimits(ctx, home, company)
 			return err
 		})
 		return limits, err
 	}, n.directory.Known)
-	n.closer.goUntilClosed(ctx, "changes of rosters", func(ctx context.Context) { guard.Watch(ctx, store.Of(n.db), n.regions.all) })
+	n.closer.goUntilClosed(ctx, "changes of rosters", func(ctx context.Context) { guard.Watch(ctx, n.db, n.regions.all) })
 	n.closer.goUntilClosed(ctx, "leavers", guard.Run)
 	return guard
 }

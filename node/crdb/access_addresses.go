@@ -14,7 +14,7 @@ import (
 
 // HoldersOf implements signin.Store. If too many companies have the address, it returns those that have had it longest, so
 // that nobody can hide a person's employer by entering her address in other companies.
-func (db app) HoldersOf(ctx context.Context, address string) (list []signin.Holders, err error) {
+func (db *DB) HoldersOf(ctx context.Context, address string) (list []signin.Holders, err error) {
 	err = db.query(ctx, controlLane, func(ctx context.Context, pool *pool) error {
 		rows, _ := pool.Query(ctx, `SELECT a.company_id, a.subjects, c.suspended AND coalesce(c.suspended_until > now(), true), c.suspension_reason
 			FROM (SELECT company_id, array_agg(subject) AS subjects FROM credentials WHERE digest = $1 GROUP BY company_id ORDER BY min(made_at) LIMIT $2) AS a
@@ -35,7 +35,7 @@ func scanHolders(row pgx.CollectableRow) (h signin.Holders, err error) {
 
 // CheckAddress implements signin.Store. If nobody in the company has the address any longer, it resets the age of the
 // index entry, so that HoldersOf drops this company first. Former employers would otherwise crowd out new ones.
-func (db app) CheckAddress(ctx context.Context, h signin.Holders, address string) error {
+func (db *DB) CheckAddress(ctx context.Context, h signin.Holders, address string) error {
 	var facts signin.Facts
 	err := db.readCurrent(ctx, h.Company, func(ctx context.Context, v *companyView) (err error) {
 		facts, err = readSignInFacts(ctx, v, h.Employees...)
@@ -55,7 +55,7 @@ func (db app) CheckAddress(ctx context.Context, h signin.Holders, address string
 }
 
 // OfferToAddress implements signin.Store.
-func (db app) OfferToAddress(ctx context.Context, h signin.Holders, address, code string) (signin.Ticket, error) {
+func (db *DB) OfferToAddress(ctx context.Context, h signin.Holders, address, code string) (signin.Ticket, error) {
 	return db.offer(ctx, enteringMailCode, h.Company, code, func(ctx context.Context, v *companyView) (*signin.Facts, signin.Session, error) {
 		facts, err := readSignInFacts(ctx, v, h.Employees...)
 		if err == nil {

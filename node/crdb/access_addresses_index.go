@@ -25,7 +25,7 @@ const (
 // It runs in the background and not as part of a roster change, because nodes of older releases change the roster too,
 // and because a write to a GLOBAL table would slow down every such change. The price is that a new address can be found
 // only after the next run.
-func (db app) IndexAddresses(ctx context.Context, home string, since time.Time, owns func(string) bool) error {
+func (db *DB) IndexAddresses(ctx context.Context, home string, since time.Time, owns func(string) bool) error {
 	changed, err := db.pollTimes(ctx, home, `SELECT company_id, max(changed_at) FROM employees WHERE `+acrossHome+`
 		AND changed_at > $2 AND email > '' GROUP BY 1`, home, since)
 	if err != nil {
@@ -48,7 +48,7 @@ func (db app) IndexAddresses(ctx context.Context, home string, since time.Time, 
 }
 
 // pollTimes runs a poll whose rows are a company and a time.
-func (db app) pollTimes(ctx context.Context, home, sql string, args ...any) (times map[string]time.Time, err error) {
+func (db *DB) pollTimes(ctx context.Context, home, sql string, args ...any) (times map[string]time.Time, err error) {
 	err = db.poll(ctx, readLane(home), func(ctx context.Context, q querier) error {
 		times = make(map[string]time.Time)
 		var company string
@@ -64,7 +64,7 @@ func (db app) pollTimes(ctx context.Context, home, sql string, args ...any) (tim
 // indexAllAddresses copies all addresses of the companies, and notes in timesheets.addresses_until up to which time each
 // company's index is complete. It skips the companies whose people have not changed since their note, because every node
 // asks for all addresses when it starts.
-func (db app) indexAllAddresses(ctx context.Context, home string, companies []string, changed map[string]time.Time) error {
+func (db *DB) indexAllAddresses(ctx context.Context, home string, companies []string, changed map[string]time.Time) error {
 	noted, err := db.pollTimes(ctx, home, `SELECT company_id, addresses_until FROM timesheets
 		WHERE crdb_region = $1::text::crdb_internal_region AND company_id = ANY ($2::text[]) AND addresses_until IS NOT NULL`, home, companies)
 	if err != nil {
@@ -102,7 +102,7 @@ func (db app) indexAllAddresses(ctx context.Context, home string, companies []st
 }
 
 // copyAddresses indexes the addresses of the companies' people who have changed since a time.
-func (db app) copyAddresses(ctx context.Context, home string, companies []string, since time.Time) error {
+func (db *DB) copyAddresses(ctx context.Context, home string, companies []string, since time.Time) error {
 	var digest, company, subject []string
 	err := db.poll(ctx, backgroundLane, func(ctx context.Context, q querier) error {
 		digest = nil

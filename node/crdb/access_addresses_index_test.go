@@ -8,7 +8,7 @@ import (
 func TestAStartingNodeIndexesOnlyTheAddressesOfChangedCompanies(t *testing.T) {
 	onEveryEngine(t, func(t *testing.T, s *testStore) {
 		company := s.company(string(foldHome))
-		node := app{s.mustOpenForBackground(NodeRole)}
+		node := s.mustOpenForBackground(NodeRole)
 		hire := func(employee string, ago time.Duration) {
 			s.exec(`INSERT INTO employees (crdb_region, company_id, employee_id, name, email, changed_at)
 				SELECT crdb_region, company_id, $2, '', $3, $4 FROM homes WHERE company_id = $1`,

@@ -17,7 +17,7 @@ import (
 const challengeKeyControl = "challenge key"
 
 // ChallengeKey implements signin.Database. It reads the key each time, so that all nodes agree even after a restore.
-func (db app) ChallengeKey(ctx context.Context) (string, error) {
+func (db *DB) ChallengeKey(ctx context.Context) (string, error) {
 	return db.sharedSecret(ctx, challengeKeyControl)
 }
 
@@ -51,7 +51,7 @@ func queueSpending(tx *dbconn.Tx, digest string) {
 // challenges of one address and day are numbered, and each stores its number in the unique column slot. If two nodes
 // count the mails at the same time, they compute the same slot, so only one of them can insert its challenge and send a
 // mail.
-func (db app) AddChallenge(ctx context.Context, c signin.Challenge) (added bool, err error) {
+func (db *DB) AddChallenge(ctx context.Context, c signin.Challenge) (added bool, err error) {
 	now := time.Now()
 	day := now.Truncate(24 * time.Hour)
 	step := askingForMail
@@ -90,7 +90,7 @@ func (db app) AddChallenge(ctx context.Context, c signin.Challenge) (added bool,
 
 // TryChallenge implements signin.Store. The right answer writes nothing. It still takes the row's lock, so that it cannot
 // overtake wrong answers that have not been counted yet.
-func (db app) TryChallenge(ctx context.Context, digest, answer string, tries int) (c signin.Challenge, err error) {
+func (db *DB) TryChallenge(ctx context.Context, digest, answer string, tries int) (c signin.Challenge, err error) {
 	step := enteringMailCode
 	if answer == "" { // a passkey's stored challenge has no right answer, so that its only try spends it
 		step = showingCredential
@@ -107,7 +107,7 @@ func (db app) TryChallenge(ctx context.Context, digest, answer string, tries int
 }
 
 // PruneChallenges implements signin.Store.
-func (db app) PruneChallenges(ctx context.Context) error {
+func (db *DB) PruneChallenges(ctx context.Context) error {
 	return db.transaction(ctx, backgroundLane, func(ctx context.Context, tx pgx.Tx) error {
 		return execLater(ctx, tx, `DELETE FROM challenges WHERE kept_until < now()`)
 	})

@@ -63,7 +63,7 @@ func (c *colleagues) members() map[string]board.Member {
 }
 
 // Members implements store.Store.
-func (db app) Members(ctx context.Context, home, company string, employees []string, look board.Look) (map[string]board.Member, error) {
+func (db *DB) Members(ctx context.Context, home, company string, employees []string, look board.Look) (map[string]board.Member, error) {
 	var staff *colleagues
 	_, err := db.readCompany(ctx, home, company, look, func(_ context.Context, v *companyView) error {
 		staff = db.queueColleagues(v, employees)

@@ -24,11 +24,11 @@ const auditInvitationsSQL = `INSERT INTO audit (crdb_region, company_id, done_at
 
 // Invite makes a sign-in code for each person. If one of them is not on the roster, it makes none.
 func (db *DB) Invite(ctx context.Context, in access.Invite) (list []access.Invitation, err error) {
-	return app{db}.InviteAs(ctx, operator(ctx), in)
+	return db.InviteAs(ctx, operator(ctx), in)
 }
 
 // InviteAs is Invite with the rights of an actor.
-func (db app) InviteAs(ctx context.Context, by access.Actor, in access.Invite) (list []access.Invitation, err error) {
+func (db *DB) InviteAs(ctx context.Context, by access.Actor, in access.Invite) (list []access.Invitation, err error) {
 	return db.invite(ctx, by, in, delivery{})
 }
 
@@ -38,7 +38,7 @@ type delivery struct {
 	unconfirmed map[string]bool // the employees whose address is not confirmed
 }
 
-func (db app) invite(ctx context.Context, by access.Actor, in access.Invite, via delivery) (list []access.Invitation, err error) {
+func (db *DB) invite(ctx context.Context, by access.Actor, in access.Invite, via delivery) (list []access.Invitation, err error) {
 	if in, err = in.MadeBy(by); err != nil {
 		return nil, err
 	}
@@ -117,5 +117,5 @@ func (db *DB) devices(ctx context.Context, where string, args ...any) (list []ac
 
 // SignOutDevices revokes a person in some roles, except for the session whose token has the digest keep.
 func (db *DB) SignOutDevices(ctx context.Context, company, subject string, roles []string, keep string) (int, error) {
-	return app{db}.RevokeAs(ctx, operator(ctx), company, access.SignOut{Subject: subject, Roles: roles, Keep: &keep})
+	return db.RevokeAs(ctx, operator(ctx), company, access.SignOut{Subject: subject, Roles: roles, Keep: &keep})
 }

@@ -33,7 +33,7 @@ func (db *DB) changeKeys(ctx context.Context, by access.Actor, do func(context.C
 }
 
 // AddKey implements credential.Store.
-func (db app) AddKey(ctx context.Context, by access.Actor, key *credential.Credential) (listed credential.Listed, err error) {
+func (db *DB) AddKey(ctx context.Context, by access.Actor, key *credential.Credential) (listed credential.Listed, err error) {
 	key.Maker, key.Sponsor = by.Maker()
 	key.Proof = credential.PresentedIn(ctx).Proof
 	err = db.changeKeys(ctx, by, func(ctx context.Context, l *credentialLoader) error {
@@ -56,7 +56,7 @@ func (db app) AddKey(ctx context.Context, by access.Actor, key *credential.Crede
 }
 
 // KeepKey implements credential.Store. The key's maker stays, because she has seen the key and the new sponsor has not.
-func (db app) KeepKey(ctx context.Context, by access.Actor, id string) error {
+func (db *DB) KeepKey(ctx context.Context, by access.Actor, id string) error {
 	keeper, _ := by.Maker()
 	return db.changeKeys(ctx, by, func(ctx context.Context, l *credentialLoader) error {
 		key := l.find(id)
@@ -83,7 +83,7 @@ func (v *companyView) auditKey(ctx context.Context, key *credential.Credential, 
 }
 
 // KeysUsed implements optional.KeyUses. It leaves changed_at alone, because no node needs to learn of a use.
-func (db app) KeysUsed(ctx context.Context, digests []string) error {
+func (db *DB) KeysUsed(ctx context.Context, digests []string) error {
 	return db.transaction(ctx, controlLane, func(ctx context.Context, tx pgx.Tx) error {
 		return execLater(ctx, tx, `UPDATE sessions SET used_at = statement_timestamp() WHERE token = ANY ($1::text[])`, digests)
 	})

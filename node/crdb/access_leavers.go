@@ -28,12 +28,12 @@ const leaversOfSQL = `SELECT e.company_id, e.employee_id, e.active_to, coalesce(
 // end. For erased people that time is in 1970. Someone who returns is left out from a day before her return, because
 // callers cache the result.
 func (db *DB) Leavers(ctx context.Context, home, company string) (ends map[string]time.Time, err error) {
-	l, err := app{db}.AccessLimits(ctx, home, company)
+	l, err := db.AccessLimits(ctx, home, company)
 	return l.Ends, err
 }
 
 // AccessLimits is like Leavers, but also returns the teams and sites to which managers are limited.
-func (db app) AccessLimits(ctx context.Context, home, company string) (l access.Limits, err error) {
+func (db *DB) AccessLimits(ctx context.Context, home, company string) (l access.Limits, err error) {
 	_, err = db.readCompany(ctx, home, company, board.Look{}, func(ctx context.Context, v *companyView) error {
 		rows, err := v.last().query(ctx, leaversOfSQL)
 		if err != nil {
@@ -80,7 +80,7 @@ func (r *limitRow) addTo(l *access.Limits) error {
 
 // LimitsOf implements leavers.Store. It leaves out companies that are moving or have another home. It also leaves out a
 // company with an unreadable row, so that this company's error does not fail the others.
-func (db app) LimitsOf(ctx context.Context, home region.Name, companies []string) (found map[string]access.Limits, err error) {
+func (db *DB) LimitsOf(ctx context.Context, home region.Name, companies []string) (found map[string]access.Limits, err error) {
 	const (
 		inHome = `crdb_region = $1::text::crdb_internal_region`
 		asked  = inHome + ` AND company_id = ANY ($2::text[])`
@@ -108,7 +108,7 @@ func (db app) LimitsOf(ctx context.Context, home region.Name, companies []string
 
 // ChangedLimits implements leavers.Store. It searches the audit log too, because a change of roles, an erasure and retention
 // do not set changed_at in the roster.
-func (db app) ChangedLimits(ctx context.Context, home region.Name, within time.Duration) ([]string, error) {
+func (db *DB) ChangedLimits(ctx context.Context, home region.Name, within time.Duration) ([]string, error) {
 	const since = ` > now() - $2::float8 * interval '1 second'`
 	return db.pollStrings(ctx, string(home), `SELECT company_id FROM employees WHERE `+acrossHome+` AND changed_at`+since+`
 		UNION SELECT company_id FROM audit WHERE `+acrossHome+` AND action IN ('roles', 'erasure', 'retention') AND done_at`+since,

@@ -19,7 +19,7 @@ import (
 const maxListedSessions = 10_000
 
 // Credentials implements credential.Store.
-func (db app) Credentials(ctx context.Context, home string, q credential.Query) (page credential.Page, err error) {
+func (db *DB) Credentials(ctx context.Context, home string, q credential.Query) (page credential.Page, err error) {
 	_, err = db.readCompany(ctx, home, q.Company, board.Look{Fresh: true}, func(ctx context.Context, v *companyView) error {
 		page = credential.Page{}
 		l := newCredentialLoader(v)
@@ -86,7 +86,7 @@ func (l *credentialLoader) loadForOwner(ctx context.Context, by access.Actor) er
 
 // EndCredential implements credential.Store. It works right after the actor has signed out everywhere, because that is when
 // she looks for what a thief has left behind.
-func (db app) EndCredential(ctx context.Context, by access.Actor, id string) error {
+func (db *DB) EndCredential(ctx context.Context, by access.Actor, id string) error {
 	subject := credential.SubjectOf(id)
 	return db.changeAccess(ctx, enrol.Session{Company: by.Company}, func(ctx context.Context, v *companyView) error {
 		var links inspection.Links

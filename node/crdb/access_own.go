@@ -46,7 +46,7 @@ func readOwnWays(ctx context.Context, v *companyView, by signin.Caller) (*signin
 }
 
 // OwnAccount implements signin.Store.
-func (db app) OwnAccount(ctx context.Context, by signin.Caller) (a signin.Account, err error) {
+func (db *DB) OwnAccount(ctx context.Context, by signin.Caller) (a signin.Account, err error) {
 	err = db.readCurrent(ctx, by.Company, func(ctx context.Context, v *companyView) error {
 		w, err := readOwnWays(ctx, v, by)
 		if err == nil {
@@ -73,7 +73,7 @@ func auditCredential(ctx context.Context, v *companyView, subject, action, kind 
 }
 
 // AddDeviceCode implements signin.Store.
-func (db app) AddDeviceCode(ctx context.Context, by signin.Caller, code string) error {
+func (db *DB) AddDeviceCode(ctx context.Context, by signin.Caller, code string) error {
 	return db.changeOwn(ctx, by, func(ctx context.Context, v *companyView, w *signin.OwnWays) error {
 		session, err := w.NewDevice()
 		if err != nil {
@@ -85,7 +85,7 @@ func (db app) AddDeviceCode(ctx context.Context, by signin.Caller, code string) 
 }
 
 // AddCredentials implements signin.Store.
-func (db app) AddCredentials(ctx context.Context, by signin.Caller, kind string, list []signin.Credential) error {
+func (db *DB) AddCredentials(ctx context.Context, by signin.Caller, kind string, list []signin.Credential) error {
 	return db.changeOwn(ctx, by, func(ctx context.Context, v *companyView, w *signin.OwnWays) error {
 		if err := w.CheckNewCredentials(kind); err != nil {
 			return err
@@ -104,7 +104,7 @@ func (db app) AddCredentials(ctx context.Context, by signin.Caller, kind string,
 }
 
 // RemoveOwn implements signin.Store.
-func (db app) RemoveOwn(ctx context.Context, by signin.Caller, id string) error {
+func (db *DB) RemoveOwn(ctx context.Context, by signin.Caller, id string) error {
 	return db.changeOwn(ctx, by, func(ctx context.Context, v *companyView, w *signin.OwnWays) error {
 		if token := w.DeviceToken(id); token != "" {
 			v.endCodes(w.UnusedTickets())
@@ -121,7 +121,7 @@ func (db app) RemoveOwn(ctx context.Context, by signin.Caller, id string) error 
 }
 
 // ConfirmAddress implements signin.Store.
-func (db app) ConfirmAddress(ctx context.Context, by signin.Caller, email string) error {
+func (db *DB) ConfirmAddress(ctx context.Context, by signin.Caller, email string) error {
 	return db.changeOwn(ctx, by, func(ctx context.Context, v *companyView, w *signin.OwnWays) error {
 		if err := w.CheckConfirmation(email); err != nil {
 			return err
@@ -132,7 +132,7 @@ func (db app) ConfirmAddress(ctx context.Context, by signin.Caller, email string
 }
 
 // RequireProvider implements signin.Store.
-func (db app) RequireProvider(ctx context.Context, by signin.Caller, required bool) error {
+func (db *DB) RequireProvider(ctx context.Context, by signin.Caller, required bool) error {
 	policy := signin.Policy{RequireProvider: required}
 	if err := by.CheckPolicyChange(policy); err != nil {
 		return err

@@ -30,7 +30,7 @@ func TestAccessIsCheckedDuringAMove(t *testing.T) {
 				"roles":      fmt.Sprint(s.RolesOf(s.ctx, home, company, "tina")),
 				"addresses":  fmt.Sprint(s.Accounts(s.ctx, home, company)),
 				"team":       fmt.Sprint(s.Member(s.ctx, home, company, "tina")),
-				"limits":     fmt.Sprint(app{s.DB}.AccessLimits(s.ctx, home, company)),
+				"limits":     fmt.Sprint(s.DB.AccessLimits(s.ctx, home, company)),
 			}
 		}
 		before := read()

@@ -23,11 +23,11 @@ import (
 // Revoke ends the links, codes and sessions of a subject in some roles. The number that it returns counts only codes and
 // sessions, because the database does not know which links exist.
 func (db *DB) Revoke(ctx context.Context, company, subject string, roles []string) (ended int, err error) {
-	return app{db}.RevokeAs(ctx, operator(ctx), company, access.SignOut{Subject: subject, Roles: roles})
+	return db.RevokeAs(ctx, operator(ctx), company, access.SignOut{Subject: subject, Roles: roles})
 }
 
 // RevokeAs is Revoke with the rights of an actor.
-func (db app) RevokeAs(ctx context.Context, by access.Actor, company string, s access.SignOut) (ended int, err error) {
+func (db *DB) RevokeAs(ctx context.Context, by access.Actor, company string, s access.SignOut) (ended int, err error) {
 	subject := s.Subject
 	roles := s.Roles
 	if subject == "" {

@@ -280,7 +280,7 @@ func (db *DB) ChangedSessions(ctx context.Context, within time.Duration, limit i
 }
 
 // SessionsAfter implements optional.SessionPages.
-func (db app) SessionsAfter(ctx context.Context, digest string, limit int) ([]enrol.Session, error) {
+func (db *DB) SessionsAfter(ctx context.Context, digest string, limit int) ([]enrol.Session, error) {
 	return db.sessions(ctx, `token > $1 ORDER BY token LIMIT $2`, digest, limit)
 }
 

@@ -10,7 +10,7 @@ import (
 
 func TestOnlyOldChallengesArePruned(t *testing.T) {
 	onEveryEngine(t, func(t *testing.T, s *testStore) {
-		node := app{s.mustOpenForBackground(NodeRole)}
+		node := s.mustOpenForBackground(NodeRole)
 		old, fresh := newToken(), newToken()
 		for _, digest := range []string{old, fresh} {
 			if _, err := node.AddChallenge(s.ctx, signin.Challenge{Digest: digest}); err != nil {
@@ -31,7 +31,7 @@ func TestOnlyOldChallengesArePruned(t *testing.T) {
 
 func TestAFormerEmployerGivesWayInTheIndexOfAddresses(t *testing.T) {
 	onEveryEngine(t, func(t *testing.T, s *testStore) {
-		node := app{s.mustOpenForBackground(NodeRole)}
+		node := s.mustOpenForBackground(NodeRole)
 		company := s.company("us-east")
 		address := signin.AddressDigest("anna@" + company + ".example")
 		s.exec(`INSERT INTO credentials (digest, company_id, subject, kind, made_at) VALUES ($1, $2, 'anna', 'address', $3)`,
@@ -47,7 +47,7 @@ func TestAFormerEmployerGivesWayInTheIndexOfAddresses(t *testing.T) {
 
 func TestSessionsAreListedInTheOrderOfTheirTokens(t *testing.T) {
 	onEveryEngine(t, func(t *testing.T, s *testStore) {
-		node := app{s.mustOpenForBackground(NodeRole)}
+		node := s.mustOpenForBackground(NodeRole)
 		company := s.company("us-east")
 		// These digests differ only at their end, so that no other test's session lies between them.
 		prefix := newToken()

@@ -71,7 +71,7 @@ func (db *DB) issueTicket(ctx context.Context, v *companyView, f *signin.Facts, 
 }
 
 // PreviewCode implements signin.Store.
-func (db app) PreviewCode(ctx context.Context, code string) (o signin.Ticket, err error) {
+func (db *DB) PreviewCode(ctx context.Context, code string) (o signin.Ticket, err error) {
 	digest, _ := enrol.CodeDigest(code)
 	list, err := db.sessions(ctx, `code = $1 AND ends_at > now() AND (token IS NULL AND code_ends_at > now() OR token = $2)`,
 		digest, signin.ArrivalOf(ctx).Token)
@@ -103,7 +103,7 @@ func (db app) PreviewCode(ctx context.Context, code string) (o signin.Ticket, er
 }
 
 // FindCredential implements signin.Store.
-func (db app) FindCredential(ctx context.Context, digest string) (signin.Credential, error) {
+func (db *DB) FindCredential(ctx context.Context, digest string) (signin.Credential, error) {
 	var list []signin.Credential
 	err := db.query(ctx, controlLane, func(ctx context.Context, pool *pool) (err error) {
 		rows, _ := pool.Query(ctx, `SELECT digest, company_id, subject, device, document FROM credentials WHERE digest = $1`, digest)
@@ -123,7 +123,7 @@ func (db app) FindCredential(ctx context.Context, digest string) (signin.Credent
 }
 
 // OfferToCredential implements signin.Store.
-func (db app) OfferToCredential(ctx context.Context, c signin.Credential, code string) (signin.Ticket, error) {
+func (db *DB) OfferToCredential(ctx context.Context, c signin.Credential, code string) (signin.Ticket, error) {
 	return db.offer(ctx, showingCredential, c.Company, code, func(ctx context.Context, v *companyView) (*signin.Facts, signin.Session, error) {
 		if c.Spends != "" {
 			queueSpending(v.tx, c.Spends)

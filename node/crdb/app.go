@@ -8,9 +8,6 @@ import (
 	"github.com/punchclock/punchclock/node/internal/store"
 )
 
-// app implements store.Store. It is a separate, unexported type so that its methods are not part of this package's API.
-type app struct{ *DB }
-
 // appHandle is an alias, so that the field under which DB embeds store.Handle has an unexported name.
 type appHandle = store.Handle
 

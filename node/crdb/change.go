@@ -21,7 +21,7 @@ import (
 // plan without writing it, and shows it to the context's observer.
 //
 // While the company moves to another region, the error is Unavailable.
-func (db app) Apply(ctx context.Context, r *change.Request, c change.Change) (plan *change.Plan, err error) {
+func (db *DB) Apply(ctx context.Context, r *change.Request, c change.Change) (plan *change.Plan, err error) {
 	needs, err := r.Needs(c)
 	if err != nil {
 		return nil, err
@@ -144,8 +144,8 @@ func (db *DB) writePlan(ctx context.Context, v *companyView, by access.Actor, pl
 }
 
 // RulesVersion implements store.Store.
-func (db app) RulesVersion(ctx context.Context, home, company string, kind roster.Kind, look board.Look) (string, error) {
-	l := factLoader{db: db.DB}
+func (db *DB) RulesVersion(ctx context.Context, home, company string, kind roster.Kind, look board.Look) (string, error) {
+	l := factLoader{db: db}
 	_, err := db.readCompany(ctx, home, company, look, func(_ context.Context, v *companyView) error {
 		l.v = v
 		l.Facts = change.NewFacts()

@@ -16,7 +16,7 @@ import (
 // DB's own methods make their changes as an operator. The API passes its caller to Apply instead.
 
 func (db *DB) operate(ctx context.Context, where roster.Change, c change.Change) (*change.Plan, error) {
-	return planOrEmpty(app{db}.Apply(ctx, &change.Request{Change: where, By: operator(ctx)}, c))
+	return planOrEmpty(db.Apply(ctx, &change.Request{Change: where, By: operator(ctx)}, c))
 }
 
 // operateAt is operate for the methods whose callers name the company's home.
@@ -24,7 +24,7 @@ func (db *DB) operateAt(ctx context.Context, home region.Name, company string, c
 	if home == "" {
 		return new(change.Plan), notHome(0)
 	}
-	return planOrEmpty(app{db}.Apply(ctx, &change.Request{Change: roster.Change{Company: company}, By: operator(ctx), Home: home}, c))
+	return planOrEmpty(db.Apply(ctx, &change.Request{Change: roster.Change{Company: company}, By: operator(ctx), Home: home}, c))
 }
 
 // planOrEmpty replaces the plan of a failed change with an empty one, so that callers can return a field of the plan

@@ -162,7 +162,7 @@ func (db *DB) Homes(ctx context.Context, limit int, put func(company string, hom
 
 // ChangedHomes implements store.Store. A company's version only ever increases, so the sum of all versions changes
 // whenever any company does.
-func (db app) ChangedHomes(ctx context.Context, known int64, put func(string, region.Home)) (changes int64, err error) {
+func (db *DB) ChangedHomes(ctx context.Context, known int64, put func(string, region.Home)) (changes int64, err error) {
 	err = db.query(ctx, controlLane, func(ctx context.Context, pool *pool) error {
 		return pool.QueryRow(ctx, `SELECT coalesce(sum(version - 1), 0)::int8 FROM companies WHERE version > 1`).Scan(&changes)
 	})

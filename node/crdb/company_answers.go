@@ -9,7 +9,7 @@ import (
 )
 
 // ImportAnswers implements table.Memory.
-func (db app) ImportAnswers(ctx context.Context, company string) (answers []table.Answer, err error) {
+func (db *DB) ImportAnswers(ctx context.Context, company string) (answers []table.Answer, err error) {
 	err = db.readCurrent(ctx, company, func(_ context.Context, v *companyView) error {
 		v.queueDocument(change.AnswersDocument, &answers)
 		return nil
@@ -18,7 +18,7 @@ func (db app) ImportAnswers(ctx context.Context, company string) (answers []tabl
 }
 
 // RememberAnswers implements table.Memory, as an operator.
-func (db app) RememberAnswers(ctx context.Context, company string, learned []table.Answer) error {
+func (db *DB) RememberAnswers(ctx context.Context, company string, learned []table.Answer) error {
 	_, err := db.operate(ctx, roster.Change{Company: company}, change.ImportAnswers{Answers: learned})
 	return err
 }

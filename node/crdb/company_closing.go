@@ -16,7 +16,7 @@ const (
 )
 
 // AskToClose implements store.Store. A repeated request keeps the time of the first.
-func (db app) AskToClose(ctx context.Context, company string, asked bool) error {
+func (db *DB) AskToClose(ctx context.Context, company string, asked bool) error {
 	return db.withCompanyLock(ctx, controlLane, company, func(ctx context.Context, v *companyView, _ sheetLock) error {
 		var stored state.Request
 		if err := v.document(ctx, closingRequestDocument, &stored); err != nil || asked != stored.AskedAt.IsZero() {
@@ -33,7 +33,7 @@ func (db app) AskToClose(ctx context.Context, company string, asked bool) error 
 }
 
 // CloseCompany implements store.Store. Closing a closed company changes nothing, so its 30 days do not start again.
-func (db app) CloseCompany(ctx context.Context, company string) error {
+func (db *DB) CloseCompany(ctx context.Context, company string) error {
 	_, err := db.switchCompany(ctx, company, closingAction, func(c *Company) (bool, error) {
 		states := c.states(time.Now())
 		switch {
@@ -52,7 +52,7 @@ func (db app) CloseCompany(ctx context.Context, company string) error {
 }
 
 // ReopenCompany implements store.Store. It withdraws the owner's request first, so that a later closing needs a new one.
-func (db app) ReopenCompany(ctx context.Context, company string) (bool, error) {
+func (db *DB) ReopenCompany(ctx context.Context, company string) (bool, error) {
 	c, err := db.Company(ctx, company)
 	if err != nil {
 		return false, err

@@ -27,7 +27,7 @@ func errIDErased(company string) error {
 
 // EraseCompany implements store.Store. It goes through the tables again even for a finished erasure, because a restore by
 // release 0.6 gives every company a few rows.
-func (db app) EraseCompany(ctx context.Context, company string, progress func(table string, rows int)) error {
+func (db *DB) EraseCompany(ctx context.Context, company string, progress func(table string, rows int)) error {
 	if err := db.checkTables(ctx); err != nil {
 		return err
 	}
@@ -69,7 +69,7 @@ func (db app) EraseCompany(ctx context.Context, company string, progress func(ta
 
 // beginCompanyErasure checks that a company may be erased, and turns its row into the tombstone. The checks take too long
 // for one transaction. They hold as long as the company's version stays the same, because a closed company gets no punches.
-func (db app) beginCompanyErasure(ctx context.Context, c *Company) error {
+func (db *DB) beginCompanyErasure(ctx context.Context, c *Company) error {
 	report, err := db.States(ctx, c.ID)
 	if err != nil {
 		return err

@@ -48,10 +48,10 @@ func TestWhatKeepsACompanyFromBeingErased(t *testing.T) {
 		_, at := workday()
 		s.record(company, "anna", punch.In, at("08:00"))
 		s.record(neighbour, "anna", punch.In, at("08:00"))
-		erase := func(db *DB) error { return app{db}.EraseCompany(ctx, company, func(string, int) {}) }
+		erase := func(db *DB) error { return db.EraseCompany(ctx, company, func(string, int) {}) }
 
 		s.wantRefusal("erasing an open company", erase(operator), "not closed")
-		s.must(app{operator}.CloseCompany(ctx, company))
+		s.must(operator.CloseCompany(ctx, company))
 		s.wantRefusal("erasing at once", erase(operator), "cannot be erased before")
 		_, err := operator.SetZone(ctx, company, "Asia/Tokyo", true)
 		s.wantRefusal("changing the zone", err, "closed")
@@ -77,8 +77,8 @@ func TestWhatKeepsACompanyFromBeingErased(t *testing.T) {
 		// The erasure stops after its first batch. From then on there is no way back.
 		stopping, stop := context.WithCancel(ctx)
 		defer stop()
-		s.wantRefusal("an interrupted erasure", app{operator}.EraseCompany(stopping, company, func(string, int) { stop() }), "")
-		_, err = app{operator}.ReopenCompany(ctx, company)
+		s.wantRefusal("an interrupted erasure", operator.EraseCompany(stopping, company, func(string, int) { stop() }), "")
+		_, err = operator.ReopenCompany(ctx, company)
 		s.wantRefusal("reopening", err, "erased")
 		_, err = operator.Resume(ctx, company)
 		s.wantRefusal("resuming", err, "")
@@ -129,7 +129,7 @@ func TestRestoredAndClosedCompaniesCostAnIdleSenderNothing(t *testing.T) {
 			restoreWaitDocument, fmt.Sprintf(`{"restored_at":%q}`, time.Now().UTC().Format(time.RFC3339)))
 		s.wantTwoStatementsARound("while the owners review")
 
-		report, err := app{s.DB}.StatesOverview(s.ctx, true)
+		report, err := s.DB.StatesOverview(s.ctx, true)
 		if err != nil || len(report.Restored) != 2000 {
 			t.Errorf("%d companies are %s (%v), want 2000", len(report.Restored), state.Restored, err)
 		}
@@ -139,7 +139,7 @@ func TestRestoredAndClosedCompaniesCostAnIdleSenderNothing(t *testing.T) {
 // An operator runs `company release --all` right after `company complete`, when the followers do not have the waits yet.
 func TestAFreshOverviewHasWhatWasJustStored(t *testing.T) {
 	onEveryEngine(t, func(t *testing.T, s *testStore) {
-		operator := app{s.mustOpenForBackground(MigratorRole)}
+		operator := s.mustOpenForBackground(MigratorRole)
 		ctx := as(s.ctx, "ops")
 		asking, closed := s.company("us-east"), s.company("us-east")
 

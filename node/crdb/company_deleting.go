@@ -23,7 +23,7 @@ func (v *companyView) queueDeletion(d *deletion) {
 
 // IsDeleting implements store.Store. An adjustment of any earlier date may be paid in a range, so an unfinished erasure counts
 // whatever its dates are.
-func (db app) IsDeleting(ctx context.Context, home, company string, from attendance.Date) (deleting bool, err error) {
+func (db *DB) IsDeleting(ctx context.Context, home, company string, from attendance.Date) (deleting bool, err error) {
 	periods, err := db.laterPeriods(ctx, home, company, from)
 	begun := periods.deletion
 	if err != nil || begun.erasing || begun.keptFrom == nil || dateOf(*begun.keptFrom) <= from {

@@ -89,7 +89,7 @@ func (v *companyView) putLinks(links *inspection.Links) error {
 }
 
 // Inspections implements inspection.Store.
-func (db app) Inspections(ctx context.Context, home, company string, log bool) (links inspection.Links, uses []inspection.Use, err error) {
+func (db *DB) Inspections(ctx context.Context, home, company string, log bool) (links inspection.Links, uses []inspection.Use, err error) {
 	_, err = db.readCompany(ctx, home, company, board.Look{Fresh: true}, func(ctx context.Context, v *companyView) (err error) {
 		if links, _, err = db.workingLinks(ctx, v); err != nil || !log {
 			return err
@@ -110,7 +110,7 @@ func (db app) Inspections(ctx context.Context, home, company string, log bool) (
 }
 
 // EditInspections implements inspection.Store.
-func (db app) EditInspections(ctx context.Context, company string, edit func(*inspection.Links) (inspection.Use, error)) error {
+func (db *DB) EditInspections(ctx context.Context, company string, edit func(*inspection.Links) (inspection.Use, error)) error {
 	return db.withCompanyLock(ctx, controlLane, company, func(ctx context.Context, v *companyView, _ sheetLock) error {
 		if _, err := v.presentedSession(ctx); err != nil {
 			return err
@@ -135,7 +135,7 @@ func (v *companyView) editInspections(ctx context.Context, links *inspection.Lin
 }
 
 // LogInspection implements inspection.Store.
-func (db app) LogInspection(ctx context.Context, company string, use inspection.Use) error {
+func (db *DB) LogInspection(ctx context.Context, company string, use inspection.Use) error {
 	return db.withCompanyLock(ctx, controlLane, company, func(ctx context.Context, v *companyView, _ sheetLock) error {
 		return v.logInspection(ctx, loggedUse{Use: use})
 	})

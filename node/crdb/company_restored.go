@@ -248,7 +248,7 @@ func (db *DB) ResendSince() string {
 
 // Restore implements store.Store. It finds the progress of resending by counting punches, so that recording a punch needs
 // no extra read or write.
-func (db app) Restore(ctx context.Context, home, company string) (r store.Restore, err error) {
+func (db *DB) Restore(ctx context.Context, home, company string) (r store.Restore, err error) {
 	_, err = db.readCompany(ctx, home, company, board.Look{Fresh: true}, func(ctx context.Context, v *companyView) error {
 		r = store.Restore{} // discard the result of a failed attempt
 		spans, err := collect(ctx, v, pgx.RowToStructByPos[struct{ From, Until time.Time }],

@@ -96,7 +96,7 @@ func statesOfWait(document string) state.Set {
 type latestRestoreKey struct{}
 
 // LatestRestore implements store.Store.
-func (db app) LatestRestore(ctx context.Context) (time.Time, error) {
+func (db *DB) LatestRestore(ctx context.Context) (time.Time, error) {
 	return store.Memoized(ctx, latestRestoreKey{}, func() (at time.Time, err error) {
 		err = db.query(ctx, controlLane, func(ctx context.Context, pool *pool) error {
 			at, err = latestRestore(ctx, pool)
@@ -151,7 +151,7 @@ func scanOwner(row pgx.CollectableRow) (o state.Owner, err error) {
 
 // DueReview implements store.Store. Owners' pages call it whenever they open, so it is also where a wait ends whose last
 // awaited owner has gone in a way that no code of this release has seen.
-func (db app) DueReview(ctx context.Context, company, employee string) (store.RestoreReview, error) {
+func (db *DB) DueReview(ctx context.Context, company, employee string) (store.RestoreReview, error) {
 	var reviews state.Reviews
 	err := db.readCurrent(ctx, company, func(ctx context.Context, v *companyView) error { return v.readReviews(ctx, &reviews) })
 	if err != nil {
@@ -175,7 +175,7 @@ func (db *DB) withReviews(ctx context.Context, company string, do func(context.C
 }
 
 // ConfirmReview implements store.Store.
-func (db app) ConfirmReview(ctx context.Context, company, employee string, done store.RestoreReview) error {
+func (db *DB) ConfirmReview(ctx context.Context, company, employee string, done store.RestoreReview) error {
 	if due, err := db.DueReview(ctx, company, employee); err != nil || due.RestoredAt.IsZero() {
 		return err
 	}
@@ -228,7 +228,7 @@ func (v *companyView) deleteWait(ctx context.Context, why string) error {
 }
 
 // ReleaseWebhooks implements store.Store.
-func (db app) ReleaseWebhooks(ctx context.Context, company string) (changed bool, err error) {
+func (db *DB) ReleaseWebhooks(ctx context.Context, company string) (changed bool, err error) {
 	err = db.withCompanyLock(ctx, controlLane, company, func(ctx context.Context, v *companyView, _ sheetLock) error {
 		var wait state.Wait
 		if err := v.document(ctx, restoreWaitDocument, &wait); err != nil {
@@ -246,7 +246,7 @@ func (db app) ReleaseWebhooks(ctx context.Context, company string) (changed bool
 }
 
 // EndWait implements store.Store. The owners are still asked for their reviews.
-func (db app) EndWait(ctx context.Context, company string) (changed bool, err error) {
+func (db *DB) EndWait(ctx context.Context, company string) (changed bool, err error) {
 	err = db.withReviews(ctx, company, func(ctx context.Context, v *companyView, r *state.Reviews) error {
 		changed = !r.Wait.RestoredAt.IsZero()
 		return v.deleteWait(ctx, "released by an operator")

@@ -30,7 +30,7 @@ func (c *Company) hasFence() bool {
 const notErased = `suspension_reason NOT IN ('` + state.ErasingReason + `', '` + state.ErasedReason + `')`
 
 // States implements store.Store.
-func (db app) States(ctx context.Context, company string) (state.Report, error) {
+func (db *DB) States(ctx context.Context, company string) (state.Report, error) {
 	c, err := db.Company(ctx, company)
 	if err != nil {
 		return state.Report{}, err
@@ -71,7 +71,7 @@ func (db app) States(ctx context.Context, company string) (state.Report, error) 
 
 // permit returns the table's refusal if any state of a company forbids an action.
 func (db *DB) permit(ctx context.Context, company string, action state.Action) error {
-	report, err := app{db}.States(ctx, company)
+	report, err := db.States(ctx, company)
 	if err != nil {
 		return err
 	}
@@ -85,7 +85,7 @@ const homeStatesSQL = `SELECT company_id, false, '' FROM homes WHERE crdb_region
 	ORDER BY 1`
 
 // CompanyStates implements store.Store.
-func (db app) CompanyStates(ctx context.Context, home region.Name) (all []string, states map[string]state.Set, err error) {
+func (db *DB) CompanyStates(ctx context.Context, home region.Name) (all []string, states map[string]state.Set, err error) {
 	err = db.poll(ctx, backgroundLane, func(ctx context.Context, q querier) error {
 		all = nil
 		states = make(map[string]state.Set)
@@ -104,7 +104,7 @@ func (db app) CompanyStates(ctx context.Context, home region.Name) (all []string
 }
 
 // StatesOverview implements store.Store.
-func (db app) StatesOverview(ctx context.Context, fresh bool) (o state.Overview, _ error) {
+func (db *DB) StatesOverview(ctx context.Context, fresh bool) (o state.Overview, _ error) {
 	regions, err := db.Regions(ctx)
 	if err != nil {
 		return o, err

@@ -37,7 +37,7 @@ func takeoutRows(table string) int {
 }
 
 // BeginTakeout implements takeout.Store.
-func (db app) BeginTakeout(ctx context.Context, company string) (takeout.Head, error) {
+func (db *DB) BeginTakeout(ctx context.Context, company string) (takeout.Head, error) {
 	c, err := db.Company(ctx, company)
 	if err != nil {
 		return takeout.Head{}, err
@@ -69,7 +69,7 @@ func (db app) BeginTakeout(ctx context.Context, company string) (takeout.Head, e
 
 // TakeoutPage implements takeout.Store. A move that begins meanwhile ends the export, because each page would have to sort the
 // rows of both regions.
-func (db app) TakeoutPage(ctx context.Context, head *takeout.Head, table string, after takeout.Cursor) (rows []jsontext.Value, next takeout.Cursor, err error) {
+func (db *DB) TakeoutPage(ctx context.Context, head *takeout.Head, table string, after takeout.Cursor) (rows []jsontext.Value, next takeout.Cursor, err error) {
 	all := slices.Concat(companyTables, globalTables)
 	i := slices.IndexFunc(all, func(t companyTable) bool { return t.name == table })
 	if i < 0 {

@@ -154,7 +154,7 @@ func Open(ctx context.Context, cfg Config, deps Deps) (*DB, error) {
 	}
 
 	db := &DB{cfg: cfg, log: deps.Log, refusalLog: rate.Sometimes{Interval: time.Minute}}
-	db.appHandle = store.NewHandle(db, app{db}, checked.NewHandle(settlements{Present{db}}, Present{db}, app{db}, db))
+	db.appHandle = store.NewHandle(db, db, checked.NewHandle(settlements{Present{db}}, Present{db}, db, db))
 	db.rules = storedrules.NewCache()
 	db.transactions = fairshare.NewShares(connectionsPerCompany)
 	db.queries = fairshare.NewShares(connectionsPerCompany)

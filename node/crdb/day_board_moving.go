@@ -28,7 +28,7 @@ func queueMoveSource(tx *dbconn.Tx, home, company string, sources *[]board.Sourc
 
 // FoldedBoard implements store.Store. The mover carries corrections before their decisions, so for that short time a request
 // that was accepted counts as waiting. That is one reason why such a board is never complete.
-func (db app) FoldedBoard(ctx context.Context, home string, q board.Query, now time.Time) (rows []board.Row, err error) {
+func (db *DB) FoldedBoard(ctx context.Context, home string, q board.Query, now time.Time) (rows []board.Row, err error) {
 	var sheet timesheet.Sheet
 	_, err = db.readCompany(ctx, home, q.Company, board.Look{Fresh: true}, func(ctx context.Context, v *companyView) error {
 		if rows, err = db.everyoneOnBoard(ctx, v, q); err != nil || len(rows) == 0 {

@@ -137,7 +137,7 @@ func (w *week) eraseCompany(operator *DB, path string) {
 	before := w.compare(path)
 	w.closeLongAgo(operator, w.id)
 	meanwhile := w.interrupt("the erasure of the company", path, func(ctx context.Context) error {
-		return app{operator}.EraseCompany(as(ctx, "ops"), w.id, func(string, int) {})
+		return operator.EraseCompany(as(ctx, "ops"), w.id, func(string, int) {})
 	})
 	w.wantAmong(append(meanwhile, w.readIfComplete(path)...), before)
 	w.wantNoRows(w.id)
@@ -146,7 +146,7 @@ func (w *week) eraseCompany(operator *DB, path string) {
 // closeLongAgo closes a company, and moves its closing and its punches into the past, so that it can be erased.
 func (s *testStore) closeLongAgo(operator *DB, company string) {
 	s.tb.Helper()
-	s.must(app{operator}.CloseCompany(as(s.ctx, "ops"), company))
+	s.must(operator.CloseCompany(as(s.ctx, "ops"), company))
 	long := time.Now().Add(-state.Grace - time.Hour)
 	s.exec(`UPDATE companies SET switched_at = $2 WHERE company_id = $1`, company, long)
 	s.exec(`UPDATE punches SET recorded_at = $2 WHERE company_id = $1`, company, long.Add(-time.Hour))

@@ -41,7 +41,7 @@ var summedDaysSQL = `SELECT d.employee_id, CASE WHEN ` + hasFigures + ` THEN '' 
 	FROM days AS d WHERE HERE(d) AND d.employee_id = ANY ($4::text[]) AND d.work_date BETWEEN $5 AND $6 GROUP BY 1, 2, 3`
 
 // SummedPeople implements store.Store.
-func (db app) SummedPeople(
+func (db *DB) SummedPeople(
 	ctx context.Context, home string, q *days.GridQuery, list []days.GridPosition, look board.Look,
 ) (people []days.SummedPerson, err error) {
 	_, err = db.readCompany(ctx, home, q.Company, look, func(_ context.Context, v *companyView) error {
@@ -76,7 +76,7 @@ func (db app) SummedPeople(
 const figuresPage = 2000
 
 // WrongFigures implements store.Store.
-func (db app) WrongFigures(ctx context.Context, home, company string, from, to attendance.Date) (wrong []timesheet.DayKey, _ error) {
+func (db *DB) WrongFigures(ctx context.Context, home, company string, from, to attendance.Date) (wrong []timesheet.DayKey, _ error) {
 	for after := (timesheet.DayKey{Date: from}); ; {
 		var page []figuresRow
 		_, err := db.readCompany(ctx, home, company, board.Look{Fresh: true}, func(ctx context.Context, v *companyView) (err error) {

@@ -21,7 +21,7 @@ func TestStoredFiguresCountOnlyForTheirRevision(t *testing.T) {
 		report := func() string { return w.compare(completeReads[2]) }
 		wantWrong := func(want ...timesheet.DayKey) {
 			t.Helper()
-			if got, err := (app{s.DB}).WrongFigures(s.ctx, "us-east", w.id, w.monday, w.monday+6); err != nil || !slices.Equal(got, want) {
+			if got, err := s.DB.WrongFigures(s.ctx, "us-east", w.id, w.monday, w.monday+6); err != nil || !slices.Equal(got, want) {
 				t.Errorf("the check finds %v (%v), want %v", got, err, want)
 			}
 		}

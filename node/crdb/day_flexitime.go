@@ -55,7 +55,7 @@ func (db *DB) FlexitimeBalances(ctx context.Context, home string, q ledger.Flexi
 }
 
 // FlexitimeLedger implements store.Store.
-func (db app) FlexitimeLedger(ctx context.Context, home string, q ledger.FlexitimeQuery, opened ledger.FlexitimeBalance) (*ledger.FlexitimeAccount, error) {
+func (db *DB) FlexitimeLedger(ctx context.Context, home string, q ledger.FlexitimeQuery, opened ledger.FlexitimeBalance) (*ledger.FlexitimeAccount, error) {
 	r := newFlexitimeRead(q.Date, []ledger.FlexitimeBalance{opened})
 	if err := db.readFlexitime(ctx, home, q.Company, flexitimeLook(q), r); err != nil {
 		return nil, err
@@ -68,7 +68,7 @@ func flexitimeLook(q ledger.FlexitimeQuery) board.Look {
 }
 
 // VisitBalance implements store.Store.
-func (db app) VisitBalance(ctx context.Context, home string, q store.VisitQuery, today attendance.Date) (*store.VisitBalance, error) {
+func (db *DB) VisitBalance(ctx context.Context, home string, q store.VisitQuery, today attendance.Date) (*store.VisitBalance, error) {
 	r := newOwnFlexitimeRead(q.Employee, today)
 	r.planOnce = db.Engine != CockroachDB
 	if err := db.readFlexitime(ctx, home, q.Company, q.Look, r); err != nil {

@@ -315,7 +315,7 @@ func TestACrashBetweenCommitAndFold(t *testing.T) {
 		f.Written([]punch.Item{item}, []punch.Outcome{outcome})
 		await(t, "the queue has folded the punch", func() bool { return s.count(days+`2`, company) == 1 })
 		await(t, "the day of the older release is folded again", func() bool {
-			sweeps, _ := app{s.DB}.Sweeps(s.ctx, foldHome, []string{company})
+			sweeps, _ := s.DB.Sweeps(s.ctx, foldHome, []string{company})
 			position := sweeps[company].Refold
 			return position.Finished() && position.Dates.Has(old)
 		})
@@ -334,7 +334,7 @@ func (s *testStore) folder(companies ...string) *timesheet.Folder {
 	cfg := timesheet.DefaultConfig("n", foldHome)
 	cfg.RecentEvery, cfg.OldEvery, cfg.PollEvery, cfg.Share = 200*time.Millisecond, time.Second, 100*time.Millisecond, 1
 	f, err := timesheet.New(cfg, timesheet.Deps{
-		Store: onlyCompany{app{s.DB}, companies}, View: func() *region.View { return region.NewView("n", []region.Member{member}) },
+		Store: onlyCompany{s.DB, companies}, View: func() *region.View { return region.NewView("n", []region.Member{member}) },
 		Homes: func() []region.Name { return []region.Name{foldHome} },
 		Level: func() uint8 { return 0 }, Busy: func(region.Name) float64 { return 0 },
 		Log: slog.New(slog.DiscardHandler), Meter: metricnoop.NewMeterProvider(), Tracer: tracenoop.NewTracerProvider(), Clock: time.Now,
@@ -380,7 +380,7 @@ func TestMissedPunches(t *testing.T) {
 
 // onlyCompany keeps the sweep away from the companies of other tests.
 type onlyCompany struct {
-	app
+	*DB
 	companies []string
 }
 
@@ -390,6 +390,6 @@ func (o onlyCompany) Companies(context.Context, region.Name, string, int) ([]str
 
 // CompanyStates is limited too, because a folder prefers it, and would otherwise fold the companies of all other tests.
 func (o onlyCompany) CompanyStates(ctx context.Context, home region.Name) ([]string, map[string]state.Set, error) {
-	_, states, err := o.app.CompanyStates(ctx, home)
+	_, states, err := o.DB.CompanyStates(ctx, home)
 	return o.companies, states, err
 }

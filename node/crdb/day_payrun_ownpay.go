@@ -75,7 +75,7 @@ type untimelyPunches struct {
 }
 
 // OwnPay implements store.Store. The changes are read before the punches, which take far longer in a large company.
-func (db app) OwnPay(ctx context.Context, home, company string, review payroll.Review) (payroll.OwnPayItems, error) {
+func (db *DB) OwnPay(ctx context.Context, home, company string, review payroll.Review) (payroll.OwnPayItems, error) {
 	var s ownPaySearch
 	_, err := db.readCompany(ctx, home, company, board.Look{Fresh: true}, func(ctx context.Context, v *companyView) error {
 		s = ownPaySearch{Review: review, v: v, senders: payroll.Senders{}, found: payroll.OwnPayList{}, firstDate: review.Run.From}

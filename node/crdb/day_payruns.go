@@ -91,7 +91,7 @@ func (db *DB) queueMarked(v *companyView, run payroll.Run, list *payroll.Marked)
 }
 
 // OpenPoints implements store.Store.
-func (db app) OpenPoints(ctx context.Context, home, company string, run payroll.Run, hasSites bool) (open payroll.OpenPoints, err error) {
+func (db *DB) OpenPoints(ctx context.Context, home, company string, run payroll.Run, hasSites bool) (open payroll.OpenPoints, err error) {
 	_, err = db.readCompany(ctx, home, company, board.Look{Fresh: true}, func(_ context.Context, v *companyView) error {
 		open = payroll.OpenPoints{}
 		v.queueUnsettled(run.From, run.To, &open.Unsettled)
@@ -109,7 +109,7 @@ func (db app) OpenPoints(ctx context.Context, home, company string, run payroll.
 }
 
 // PayProfile implements store.Store.
-func (db app) PayProfile(ctx context.Context, home, company string, since attendance.Date) (profile settings.Profile, err error) {
+func (db *DB) PayProfile(ctx context.Context, home, company string, since attendance.Date) (profile settings.Profile, err error) {
 	fresh := board.Look{Fresh: true}
 	var rules agedRules
 	var periods laterPeriods
@@ -131,7 +131,7 @@ func (db app) PayProfile(ctx context.Context, home, company string, since attend
 
 // FirstWorkDate returns the first date on which somebody worked or was on leave, or zero. Other days do not count,
 // because a new roster also gets rows for past dates.
-func (db app) FirstWorkDate(ctx context.Context, home, company string) (first attendance.Date, err error) {
+func (db *DB) FirstWorkDate(ctx context.Context, home, company string) (first attendance.Date, err error) {
 	_, err = db.readCompany(ctx, home, company, board.Look{Fresh: true}, func(_ context.Context, v *companyView) error {
 		var date time.Time
 		forEach(v.queue(`SELECT d.work_date FROM days AS d WHERE HERE(d)

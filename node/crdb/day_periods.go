@@ -106,7 +106,7 @@ func scanPeriod(row pgx.CollectableRow) (p timesheet.Period, err error) {
 
 // Periods returns the periods of a company in the order of their dates. NotHome means that the company has another home.
 func (db *DB) Periods(ctx context.Context, home region.Name, company string) (list []timesheet.Period, err error) {
-	return app{db}.PeriodsSince(ctx, home, company, attendance.MinDate)
+	return db.PeriodsSince(ctx, home, company, attendance.MinDate)
 }
 
 // laterPeriods is what a request must know before it settles the days from a date on. It is read once for each request.
@@ -123,7 +123,7 @@ func (v *companyView) queueLaterPeriods(since attendance.Date, periods *laterPer
 }
 
 // PeriodsSince implements store.Store.
-func (db app) PeriodsSince(ctx context.Context, home region.Name, company string, since attendance.Date) ([]timesheet.Period, error) {
+func (db *DB) PeriodsSince(ctx context.Context, home region.Name, company string, since attendance.Date) ([]timesheet.Period, error) {
 	periods, err := db.laterPeriods(ctx, string(home), company, since)
 	return slices.Clone(periods.list), err
 }

@@ -33,7 +33,7 @@ func TestTheLaterPeriodsGiveTheSameRunsAsAll(t *testing.T) {
 			all, err := s.Periods(s.ctx, foldHome, company)
 			s.must(err)
 			for date := first; date < last+40; date += 9 {
-				later, err := app{s.DB}.PeriodsSince(s.ctx, foldHome, company, date-31)
+				later, err := s.DB.PeriodsSince(s.ctx, foldHome, company, date-31)
 				s.must(err)
 				describe := func(periods []timesheet.Period) string {
 					calendar := payroll.Calendar{Stored: periods, Today: last}

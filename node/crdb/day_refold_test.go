@@ -31,7 +31,7 @@ func TestThePositionVouchesForRowsThatTheRefoldHasLeftAlone(t *testing.T) {
 		const older = attendance.FoldVersion - 1
 		s.exec(`UPDATE days SET fold_version = $2 WHERE company_id = $1`, company, older)
 
-		node := app{s.DB}
+		node := s.DB
 		want := func(when string, version int) {
 			t.Helper()
 			work := timesheet.Work{Company: company, Spans: []timesheet.Span{{Employee: "anna", From: open, To: open}}}

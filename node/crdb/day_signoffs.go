@@ -68,7 +68,7 @@ func (v *companyView) writeSignOffs(list []change.Delta[change.SignOffKey, payro
 }
 
 // PeopleOfRun implements store.Store.
-func (db app) PeopleOfRun(ctx context.Context, home string, s board.Span) (people []board.Person, more bool, err error) {
+func (db *DB) PeopleOfRun(ctx context.Context, home string, s board.Span) (people []board.Person, more bool, err error) {
 	_, err = db.readCompany(ctx, home, s.Company, board.Look{Fresh: true}, func(ctx context.Context, v *companyView) (err error) {
 		people, more, err = db.people(ctx, v.last(), s)
 		return err
@@ -102,7 +102,7 @@ func (db *DB) queueDaysOfRun(v *companyView, of change.RunPeople, sheetOf map[st
 }
 
 // RunSheets implements store.Store. It takes one round trip, and holds one day in memory at a time.
-func (db app) RunSheets(ctx context.Context, home, company string, of change.RunPeople) (sheets []payroll.RunSheet, err error) {
+func (db *DB) RunSheets(ctx context.Context, home, company string, of change.RunPeople) (sheets []payroll.RunSheet, err error) {
 	span := board.Span{From: of.Run.From, To: of.Run.To}
 	sheets = make([]payroll.RunSheet, len(of.Employees))
 	var names map[string]string

@@ -254,5 +254,5 @@ func scanPending(row pgx.CollectableRow) (p timesheet.Pending, err error) {
 
 // Done implements timesheet.Store.
 func (db *DB) Done(ctx context.Context, home region.Name, rows []timesheet.Pending) error {
-	return app{db}.DoneWithAll(ctx, home, rows)
+	return db.DoneWithAll(ctx, home, rows)
 }

@@ -24,10 +24,10 @@ func (db *DB) ofListed() string {
 }
 
 // RuleCache implements store.Store.
-func (db app) RuleCache() *storedrules.Cache { return db.rules }
+func (db *DB) RuleCache() *storedrules.Cache { return db.rules }
 
 // DueAtHome implements store.Store.
-func (db app) DueAtHome(
+func (db *DB) DueAtHome(
 	ctx context.Context, home region.Name, at time.Time, after timesheet.Due, until time.Time, limit int,
 ) (list []timesheet.Due, last time.Time, err error) {
 	const key = `fold_again_at, company_id, employee_id, work_date`
@@ -51,7 +51,7 @@ func (db app) DueAtHome(
 }
 
 // WithPending implements store.Store.
-func (db app) WithPending(ctx context.Context, home region.Name, since time.Time) (companies []string, err error) {
+func (db *DB) WithPending(ctx context.Context, home region.Name, since time.Time) (companies []string, err error) {
 	err = db.poll(ctx, backgroundLane, func(ctx context.Context, q querier) error {
 		companies, err = queryStrings(ctx, q, `SELECT DISTINCT company_id FROM pending WHERE `+acrossHome+` AND added_at > $2`, string(home), since)
 		return err
@@ -61,7 +61,7 @@ func (db app) WithPending(ctx context.Context, home region.Name, since time.Time
 
 // DoneWithAll implements store.Store. It skips a company that is moving, whose rows in pending move with it and are
 // folded again at its new home.
-func (db app) DoneWithAll(ctx context.Context, home region.Name, rows []timesheet.Pending) error {
+func (db *DB) DoneWithAll(ctx context.Context, home region.Name, rows []timesheet.Pending) error {
 	employees := make(map[string][]string)
 	marks := make(map[string][][16]byte)
 	// The ids and the marks can be matched as two separate lists, because each row has a unique mark.
@@ -95,7 +95,7 @@ const smallCompanySQL = `SELECT employee_id, count(*) FROM (
 		AND work_date BETWEEN $3 AND $4 ORDER BY work_date LIMIT $6)) AS found GROUP BY 1`
 
 // SmallCompanies implements store.Store.
-func (db app) SmallCompanies(ctx context.Context, home region.Name, work []timesheet.Work, roster bool) (ids map[string][]string, err error) {
+func (db *DB) SmallCompanies(ctx context.Context, home region.Name, work []timesheet.Work, roster bool) (ids map[string][]string, err error) {
 	const mostRows = 5000 // a month of 30 people
 	if len(work) == 0 {
 		return nil, nil
@@ -127,7 +127,7 @@ func (db app) SmallCompanies(ctx context.Context, home region.Name, work []times
 }
 
 // LookAtAll implements store.Store.
-func (db app) LookAtAll(ctx context.Context, home region.Name, work []timesheet.Work, known timesheet.RulesVersions) (sheets []timesheet.Sheet, err error) {
+func (db *DB) LookAtAll(ctx context.Context, home region.Name, work []timesheet.Work, known timesheet.RulesVersions) (sheets []timesheet.Sheet, err error) {
 	if len(work) == 0 {
 		return nil, nil
 	}

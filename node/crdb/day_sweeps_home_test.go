@@ -47,7 +47,7 @@ func TestSmallCompaniesShareFoldsAndABadOneFailsAlone(t *testing.T) {
 		s.awaitPolls()
 		seen := []timesheet.Due{{}}
 		for at := attendance.MinDate.Time(); !at.IsZero(); {
-			page, last, err := app{s.DB}.DueAtHome(s.ctx, foldHome, at, seen[len(seen)-1], time.Now(), 100)
+			page, last, err := s.DB.DueAtHome(s.ctx, foldHome, at, seen[len(seen)-1], time.Now(), 100)
 			if seen, at = slices.Concat(seen, page), last; err != nil {
 				t.Fatal(err)
 			}

@@ -23,7 +23,7 @@ const saveSweepsSQL = `UPDATE timesheets SET swept = u.swept FROM unnest($2::tex
 		AND timesheets.company_id = ANY ($2)`
 
 // SaveSweeps implements store.Store.
-func (db app) SaveSweeps(ctx context.Context, home region.Name, sweeps map[string]optional.Sweep) error {
+func (db *DB) SaveSweeps(ctx context.Context, home region.Name, sweeps map[string]optional.Sweep) error {
 	err := db.transaction(ctx, backgroundLane, func(ctx context.Context, tx pgx.Tx) error {
 		locks, err := db.lockSheets(ctx, tx, home, slices.Sorted(maps.Keys(sweeps)))
 		if err != nil {
@@ -74,7 +74,7 @@ func (v *companyView) queuePosition() *refold.Position {
 const lateCommit = 2 * time.Minute
 
 // Sweeps implements store.Store. It may miss a change of the last seconds, which the table pending then reports.
-func (db app) Sweeps(ctx context.Context, home region.Name, companies []string) (sweeps map[string]optional.Sweep, err error) {
+func (db *DB) Sweeps(ctx context.Context, home region.Name, companies []string) (sweeps map[string]optional.Sweep, err error) {
 	sql := `SELECT u.company_id, ` + db.sweptColumn() + `, coalesce((SELECT t.next_seq FROM timesheets` + db.ofListed() + `), 0),
 		coalesce((SELECT t.epoch FROM homes` + db.ofListed() + `), 0), ` + db.rulesVersionColumns() + ` FROM unnest($2::text[]) AS u (company_id)`
 	err = db.poll(ctx, backgroundLane, func(ctx context.Context, q querier) error {
@@ -117,7 +117,7 @@ const unfinishedRefoldsSQL = `SELECT swept FROM timesheets WHERE crdb_region = $
 	AND (strpos(swept, $2) = 0 OR strpos(swept, '"left":') > 0 OR strpos(swept, '"waiting":') > 0)`
 
 // RefoldProgress implements store.Store.
-func (db app) RefoldProgress(ctx context.Context, homes []region.Name) (sum refold.Progress, _ error) {
+func (db *DB) RefoldProgress(ctx context.Context, homes []region.Name) (sum refold.Progress, _ error) {
 	current := fmt.Sprintf(`"refold":{"fold":%d,`, attendance.FoldVersion)
 	for _, home := range homes {
 		documents, err := db.sweepOldStrings(ctx, unfinishedRefoldsSQL, string(home), current)

@@ -27,7 +27,7 @@ func TestTheHandoverOfASweepEndsWithAnyChange(t *testing.T) {
 				SELECT crdb_region, company_id, 'anna', '', now() - interval '1 hour' FROM homes WHERE company_id = $1`, company)
 		}
 		companies := slices.Collect(maps.Keys(changeOf))
-		node := app{s.mustOpenForBackground(NodeRole)}
+		node := s.mustOpenForBackground(NodeRole)
 		var notes map[string]optional.Sweep
 		hasNotes := func(want int) func() bool {
 			return func() bool {

@@ -16,7 +16,7 @@ import (
 )
 
 // WaitingDays implements store.Store. A closed day keeps its marks, so an adjusted day is taken from its latest adjustment instead.
-func (db app) WaitingDays(ctx context.Context, home string, q *inbox.Query) (list []inbox.Stored, err error) {
+func (db *DB) WaitingDays(ctx context.Context, home string, q *inbox.Query) (list []inbox.Stored, err error) {
 	args := []any{max(q.From, q.After.Date).Time(), q.To.Time(), q.After.Date.Time(), q.After.Employee, q.Limit}
 	flagged := hasMark(attendance.MarkUnapprovedTime)
 	wanted := hasException + ` AND ` + flagged
@@ -63,7 +63,7 @@ func scanWaitingDay(row pgx.CollectableRow) (s inbox.Stored, err error) {
 }
 
 // DayFolds implements store.Store. Like ExplainDay it uses the reads pool, because people must not hold up the background folds.
-func (db app) DayFolds(ctx context.Context, home, company string, keys []timesheet.DayKey) (*inbox.Folds, error) {
+func (db *DB) DayFolds(ctx context.Context, home, company string, keys []timesheet.DayKey) (*inbox.Folds, error) {
 	var sheet timesheet.Sheet
 	_, err := db.readCompany(ctx, home, company, board.Look{Fresh: true}, func(ctx context.Context, v *companyView) (err error) {
 		if err := v.refuseIfMoving(time.Second); err != nil {

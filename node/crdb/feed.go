@@ -197,7 +197,7 @@ func (db *DB) Webhooks(ctx context.Context, home string) (list []feed.WebhookSta
 }
 
 // OperatorsWebhooks implements webhooks.Finder.
-func (db app) OperatorsWebhooks(ctx context.Context, home string, companies []string) ([]feed.WebhookState, error) {
+func (db *DB) OperatorsWebhooks(ctx context.Context, home string, companies []string) ([]feed.WebhookState, error) {
 	if len(companies) == 0 {
 		return nil, nil
 	}

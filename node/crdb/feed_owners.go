@@ -56,7 +56,7 @@ WHERE w.url = '' AND w.state <> 'gone'`
 )
 
 // CompanyWebhooks implements webhooks.Store.
-func (db app) CompanyWebhooks(ctx context.Context, home, company string) (list []webhooks.Webhook, err error) {
+func (db *DB) CompanyWebhooks(ctx context.Context, home, company string) (list []webhooks.Webhook, err error) {
 	_, err = db.readCompany(ctx, home, company, board.Look{Fresh: true}, func(_ context.Context, v *companyView) error {
 		into(&list, scanWebhook, v.queue(companyWebhooksSQL))
 		return nil
@@ -86,7 +86,7 @@ func scanWebhook(row pgx.CollectableRow) (w webhooks.Webhook, err error) {
 }
 
 // EditWebhook implements webhooks.Store.
-func (db app) EditWebhook(ctx context.Context, company string, r *webhooks.Request) (w webhooks.Webhook, err error) {
+func (db *DB) EditWebhook(ctx context.Context, company string, r *webhooks.Request) (w webhooks.Webhook, err error) {
 	finalized := false
 	if r.Op == webhooks.Add {
 		// The table controls is GLOBAL, so it is read before the company is locked.
@@ -143,7 +143,7 @@ func (v *companyView) queueWebhook(r *webhooks.Request, w *webhooks.Webhook) {
 }
 
 // OwnersWebhooks implements webhooks.Queue.
-func (db app) OwnersWebhooks(ctx context.Context, home string, companies []string) (list []webhooks.Active, err error) {
+func (db *DB) OwnersWebhooks(ctx context.Context, home string, companies []string) (list []webhooks.Active, err error) {
 	if len(companies) == 0 {
 		return nil, nil
 	}
@@ -159,12 +159,12 @@ func (db app) OwnersWebhooks(ctx context.Context, home string, companies []strin
 			now.Waiting = w.Waiting
 			*w = *now
 		},
-	}.run(ctx, db.DB, home)
+	}.run(ctx, db, home)
 }
 
 // SaveResults implements webhooks.Queue. It saves nothing if the webhook has been removed or has another URL by now, so a
 // test that was under way is then sent again, to the new URL.
-func (db app) SaveResults(ctx context.Context, w *webhooks.Active, results []webhooks.Result) error {
+func (db *DB) SaveResults(ctx context.Context, w *webhooks.Active, results []webhooks.Result) error {
 	return db.transaction(ctx, controlLane, func(ctx context.Context, tx pgx.Tx) error {
 		if err := db.lockOpenFence(ctx, tx, w.Home, w.Company); err != nil {
 			return err

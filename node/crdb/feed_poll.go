@@ -46,7 +46,7 @@ const (
 )
 
 // WebhookNews implements webhooks.Finder.
-func (db app) WebhookNews(ctx context.Context, home, after string) (news webhooks.News, err error) {
+func (db *DB) WebhookNews(ctx context.Context, home, after string) (news webhooks.News, err error) {
 	var rows []struct{ Kind, Value string }
 	read := rowsInto(&rows, pgx.RowToStructByPos[struct{ Kind, Value string }], newsSQL, home, after, webhooksInTurn, restoredControl)
 	if err := db.poll(ctx, readLane(home), read); err != nil {

@@ -39,7 +39,7 @@ func (s *testStore) watchingSender(db *DB, paused func() bool) *feed.Sender {
 	cfg.Private = true
 	cfg.Every = time.Millisecond
 	sender, err := feed.NewSender(cfg, feed.SenderDeps{
-		Store: app{db}, Homes: func() []string { return []string{"us-east"} }, Owns: func(string, string) bool { return true }, Paused: paused,
+		Store: db, Homes: func() []string { return []string{"us-east"} }, Owns: func(string, string) bool { return true }, Paused: paused,
 		Log: slog.New(slog.DiscardHandler), Meter: metricnoop.NewMeterProvider(), Clock: time.Now,
 	})
 	s.must(err)
@@ -72,7 +72,7 @@ func TestIdleWebhooksCostNothingInProportionToTheirNumber(t *testing.T) {
 		// A second has one round for the operator's webhooks and one for the owners'.
 		buffersOfASecond := func() int {
 			s.exec(`ANALYZE homes, timesheets, webhooks`)
-			news, err := app{s.DB}.WebhookNews(s.ctx, "us-east", "")
+			news, err := s.DB.WebhookNews(s.ctx, "us-east", "")
 			s.must(err)
 			read := slices.Concat(news.Recent, news.Turn)
 			return 2*s.buffers(newsSQL, "us-east", "", webhooksInTurn, restoredControl) +
@@ -120,7 +120,7 @@ func TestAmongIdleWebhooksEveryChangeIsFound(t *testing.T) {
 		wantNews := func(after string, want bool) {
 			t.Helper()
 			s.awaitPolls()
-			news, err := app{s.DB}.WebhookNews(s.ctx, "us-east", "")
+			news, err := s.DB.WebhookNews(s.ctx, "us-east", "")
 			if err != nil || slices.Contains(news.Recent, company) != want || len(news.Recent) > 1 {
 				t.Errorf("after %s the companies with news are %v (%v); want %s among them: %t", after, news.Recent, err, company, want)
 			}

@@ -146,14 +146,14 @@ func aRecreatedCompanyWaitsForTheRestore(t *testing.T, s *testStore, company str
 		if _, err := operator.CreateCompanies(s.ctx, []Company{{ID: id, Name: id, HomeRegion: "eu-west", TimeZone: "Asia/Shanghai"}}); err != nil {
 			t.Fatal(err)
 		}
-		restore, err := app{s.DB}.Restore(s.ctx, "eu-west", id)
+		restore, err := s.DB.Restore(s.ctx, "eu-west", id)
 		if err != nil {
 			t.Fatal(err)
 		}
 		return restore
 	}
 	s.reportRestore(MigratorRole)
-	others, err := app{s.DB}.Restore(s.ctx, "us-east", company)
+	others, err := s.DB.Restore(s.ctx, "us-east", company)
 	if got := create("lost"); err != nil || got.From.IsZero() || got.From.After(others.From) || !got.Until.Equal(others.Until) {
 		t.Errorf("a company that is created again waits for %+v, and the others for %+v (%v)", got, others, err)
 	}
@@ -227,7 +227,7 @@ func aLostCompanyIsAdoptedAgain(t *testing.T, old, restored *testStore) {
 func theRollbackCheckNamesARestore(t *testing.T, s *testStore, _ string) {
 	previous, _ := storedrules.FindRelease("0.4")
 	for _, want := range []bool{false, true} {
-		report, err := app{s.mustOpenForBackground(OperatorRole)}.CheckRollback(s.ctx)
+		report, err := s.mustOpenForBackground(OperatorRole).CheckRollback(s.ctx)
 		s.must(err)
 		var out strings.Builder
 		report.UnknownTo(previous).Print(&out)

@@ -107,7 +107,7 @@ func (db *DB) historySQL(q *history.Query) (sql string, args []any) {
 }
 
 // History implements store.Store.
-func (db app) History(ctx context.Context, home string, q *history.Query, look board.Look) (history.Page, time.Duration, error) {
+func (db *DB) History(ctx context.Context, home string, q *history.Query, look board.Look) (history.Page, time.Duration, error) {
 	var rows []locatedEntry
 	var owners []string
 	age, err := db.readCompany(ctx, home, q.Company, look, func(ctx context.Context, v *companyView) (err error) {

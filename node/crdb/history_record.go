@@ -44,7 +44,7 @@ func (v *companyView) record(ctx context.Context, by access.Actor, changes []his
 
 // LogImport implements store.Store. It does not take the company's lock, for which an import would wait behind the folds
 // of its own punches.
-func (db app) LogImport(ctx context.Context, by access.Actor, home string, imported history.Import) error {
+func (db *DB) LogImport(ctx context.Context, by access.Actor, home string, imported history.Import) error {
 	records, err := imported.Records()
 	if err != nil {
 		return err

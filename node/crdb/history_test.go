@@ -60,7 +60,7 @@ func (s *testStore) history(home string, q history.Query) (all []history.AuditEn
 	s.tb.Helper()
 	q.Before.At, q.Limit = time.Now().Add(time.Hour), cmp.Or(q.Limit, 100)
 	for {
-		page, _, err := app{s.DB}.History(s.ctx, home, &q, board.Look{Fresh: true})
+		page, _, err := s.DB.History(s.ctx, home, &q, board.Look{Fresh: true})
 		if err != nil {
 			s.tb.Fatal(err)
 		}

@@ -60,7 +60,7 @@ JOIN homes AS h
 )
 
 // OpenEvents implements notify.Store.
-func (db app) OpenEvents(ctx context.Context, home string, since, now time.Time, take func(notify.Event)) error {
+func (db *DB) OpenEvents(ctx context.Context, home string, since, now time.Time, take func(notify.Event)) error {
 	var events map[string][]notify.Event
 	err := db.poll(ctx, readLane(home), func(ctx context.Context, q querier) error {
 		events = make(map[string][]notify.Event)
@@ -158,7 +158,7 @@ func (db *DB) awaitingMail(ctx context.Context, home string, since time.Time) (c
 }
 
 // SwitchMailOn implements notify.Store.
-func (db app) SwitchMailOn(ctx context.Context, home string, since, now time.Time) error {
+func (db *DB) SwitchMailOn(ctx context.Context, home string, since, now time.Time) error {
 	companies, err := db.awaitingMail(ctx, home, since)
 	if err != nil {
 		return err

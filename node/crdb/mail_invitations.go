@@ -25,7 +25,7 @@ const reinviteAfter = notify.ReinviteAfter
 // revoked, but its code is thrown away. RenewInvitations makes a new code just before the mail is sent, so the database
 // never holds a usable code.
 func (db *DB) InviteByMail(ctx context.Context, home string, in access.Invite, now time.Time) (result notify.Invited, err error) {
-	return app{db}.InviteByMailAs(ctx, operator(ctx), home, in, now)
+	return db.InviteByMailAs(ctx, operator(ctx), home, in, now)
 }
 
 // InviteByMailAs is InviteByMail with the rights of an actor.
@@ -34,7 +34,7 @@ func (db *DB) InviteByMail(ctx context.Context, home string, in access.Invite, n
 // as an employee only, whoever sends it, and its session ends when the address is replaced. An invitation to a confirmed
 // address depends on the address only until it is used. The address and its confirmation are read together, and the
 // message goes to no other address, so a change in between cannot redirect the roles.
-func (db app) InviteByMailAs(ctx context.Context, by access.Actor, home string, in access.Invite, now time.Time) (result notify.Invited, err error) {
+func (db *DB) InviteByMailAs(ctx context.Context, by access.Actor, home string, in access.Invite, now time.Time) (result notify.Invited, err error) {
 	if err := by.Need(auth.MakeCode); err != nil {
 		return result, err
 	}
@@ -132,7 +132,7 @@ func (m *mailedCode) delivery(to signin.Employee) signin.Delivery {
 // RenewInvitations implements notify.Store. It replaces all codes in one statement, because each write to the GLOBAL
 // table sessions takes CockroachDB up to a second. The statement also maps each new digest to itself, so that it still
 // finds the rows if the transaction is retried after a commit that succeeded but was not confirmed.
-func (db app) RenewInvitations(ctx context.Context, company string, list []*notify.Notice) ([]notify.Code, error) {
+func (db *DB) RenewInvitations(ctx context.Context, company string, list []*notify.Notice) ([]notify.Code, error) {
 	if len(list) == 0 {
 		return nil, nil
 	}
@@ -181,7 +181,7 @@ func (db app) RenewInvitations(ctx context.Context, company string, list []*noti
 //
 // Deprecated: Nodes renew invitations themselves, in batches.
 func (db *DB) RenewInvitation(ctx context.Context, company string, n *notify.Notice) (code string, ends time.Time, err error) {
-	codes, err := app{db}.RenewInvitations(ctx, company, []*notify.Notice{n})
+	codes, err := db.RenewInvitations(ctx, company, []*notify.Notice{n})
 	if err != nil {
 		return "", ends, err
 	}

@@ -49,7 +49,7 @@ func (m *mailroom) losingACommit() (*DB, *sessionWrites) {
 	deps.Tracer = sdktrace.NewTracerProvider(sdktrace.WithSpanProcessor(writes))
 	db := m.mustOpenWith(testConfig(through(m.tb, writes.proxy, m.cfg.URL, 0)), deps)
 	m.must(db.Warm(m.ctx, nil)) // or the proxy might cut a connection that is being opened
-	m.deps.Store, m.deps.Tracer = app{db}, deps.Tracer
+	m.deps.Store, m.deps.Tracer = db, deps.Tracer
 	return db, writes
 }
 
@@ -126,7 +126,7 @@ func TestAnInvitationOfAnOlderNodeIsCheckedWhenItIsUsed(t *testing.T) {
 			{person: "tom", role: auth.Employee, stored: " "},
 		} {
 			code := regexp.MustCompile(`#code=(\S+)`).FindStringSubmatch(messages[c.person])[1]
-			ticket, err := app{m.DB}.PreviewCode(m.ctx, code)
+			ticket, err := m.DB.PreviewCode(m.ctx, code)
 			if punch.CodeOf(err) != c.refusal || (err == nil && ticket.Role != c.role) {
 				t.Errorf("the preview for %s has the role %q, %v; want %+v", c.person, ticket.Role, err, c)
 			}
@@ -157,21 +157,21 @@ func TestAnInvitationToAnUnconfirmedAddressIsStoredWithoutRoles(t *testing.T) {
 }
 
 // unconfirmedRenewal commits and reports a failure, as when the node stops during the commit.
-type unconfirmedRenewal struct{ app }
+type unconfirmedRenewal struct{ *DB }
 
 func (u unconfirmedRenewal) RenewInvitations(ctx context.Context, company string, list []*notify.Notice) ([]notify.Code, error) {
-	_, err := u.app.RenewInvitations(ctx, company, []*notify.Notice{new(*list[0])})
+	_, err := u.DB.RenewInvitations(ctx, company, []*notify.Notice{new(*list[0])})
 	return nil, errors.Join(err, context.Canceled)
 }
 
 func TestAnInvitationSurvivesAnUnconfirmedRenewal(t *testing.T) {
 	inMailroom(t, func(t *testing.T, m *mailroom) {
 		m.inviteByMail("ana")
-		m.deps.Store = unconfirmedRenewal{app{m.DB}}
+		m.deps.Store = unconfirmedRenewal{m.DB}
 		if err := m.pass(); !errors.Is(err, context.Canceled) {
 			t.Fatalf("the pass returned %v, want the renewal's error", err)
 		}
-		m.deps.Store, m.ahead = app{m.DB}, 6*time.Minute
+		m.deps.Store, m.ahead = m.DB, 6*time.Minute
 		m.signsIn("ana", m.expect("ana")["ana"])
 	})
 }

@@ -14,14 +14,14 @@ import (
 )
 
 // MailSuspended implements notify.Store.
-func (db app) MailSuspended(ctx context.Context, company string, now time.Time) (bool, error) {
+func (db *DB) MailSuspended(ctx context.Context, company string, now time.Time) (bool, error) {
 	c, err := db.Company(ctx, company)
 	return !c.states(now).May(state.Mail), err
 }
 
 // ReserveMail implements notify.Store. A slot is stored as a finished notice of its recipient, so that moves and erasure
 // cover it and nodes of 0.3 ignore it.
-func (db app) ReserveMail(ctx context.Context, company string, now time.Time, choose func([]notify.Slot) []notify.Slot) error {
+func (db *DB) ReserveMail(ctx context.Context, company string, now time.Time, choose func([]notify.Slot) []notify.Slot) error {
 	return db.withMailSlots(ctx, company, func(ctx context.Context, v *companyView) error {
 		v.queue(`DELETE FROM notices AS n WHERE HERE(n) AND n.notice LIKE 'slot/%' AND n.made_at < $4`, now.Add(-notify.SlotAge))
 		taken, err := collect(ctx, v, scanSlot,
@@ -36,7 +36,7 @@ func (db app) ReserveMail(ctx context.Context, company string, now time.Time, ch
 }
 
 // ReleaseMail implements notify.Store.
-func (db app) ReleaseMail(ctx context.Context, company string, slots []notify.Slot) error {
+func (db *DB) ReleaseMail(ctx context.Context, company string, slots []notify.Slot) error {
 	_, keys, _ := slotColumns(slots)
 	return db.withMailSlots(ctx, company, func(_ context.Context, v *companyView) error {
 		v.queue(`DELETE FROM notices AS n WHERE HERE(n) AND n.notice IN (SELECT u.notice FROM unnest($4::text[]) AS u (notice))`, keys)

@@ -19,7 +19,7 @@ func TestMailTellsPeopleWhatWasPublishedAndClaimed(t *testing.T) {
 	inMailroom(t, func(t *testing.T, m *mailroom) {
 		apply := func(c change.Change) {
 			t.Helper()
-			_, err := app{m.DB}.Apply(m.ctx, &change.Request{Change: roster.Change{Company: m.id}, By: operator(m.ctx)}, c)
+			_, err := m.DB.Apply(m.ctx, &change.Request{Change: roster.Change{Company: m.id}, By: operator(m.ctx)}, c)
 			m.must(err)
 		}
 		date := attendance.DateOf(time.Now()) + 3

@@ -38,7 +38,7 @@ func inMailroom(t *testing.T, test func(*testing.T, *mailroom)) {
 	onEveryEngine(t, func(t *testing.T, s *testStore) {
 		m := &mailroom{testStore: s, id: s.company(string(foldHome)), box: mailbox.New(t, "none")}
 		m.deps = notify.Deps{
-			Store: app{s.DB}, Send: notify.SMTP{Addr: m.box.Addr, From: "clock@cafe.example"}.Send, Paused: func() bool { return false },
+			Store: s.DB, Send: notify.SMTP{Addr: m.box.Addr, From: "clock@cafe.example"}.Send, Paused: func() bool { return false },
 			Rest: func(context.Context, region.Name, time.Duration) bool { return false },
 			Settle: func(_ context.Context, _, _ string, d attendance.Date, _ []string) bool {
 				s.rebuild(m.id, d, d)
@@ -286,7 +286,7 @@ func (m *mailroom) wantDue(when string, now time.Time, want int) {
 	m.tb.Helper()
 	m.awaitPolls()
 	got := 0
-	m.must(app{m.DB}.OpenEvents(m.ctx, string(foldHome), time.Time{}, now, func(e notify.Event) {
+	m.must(m.DB.OpenEvents(m.ctx, string(foldHome), time.Time{}, now, func(e notify.Event) {
 		if e.Company == m.id && e.Due {
 			got++
 		}

@@ -18,7 +18,7 @@ const punchDetailsSQL = `SELECT p.employee_id, p.punch_id, p.kind, p.punched_at,
 const detailedEmployees = 50
 
 // PunchDetails implements store.Store.
-func (db app) PunchDetails(ctx context.Context, home, company string, days map[string][]attendance.Date, limit int) (list []punch.Request, err error) {
+func (db *DB) PunchDetails(ctx context.Context, home, company string, days map[string][]attendance.Date, limit int) (list []punch.Request, err error) {
 	_, err = db.readCompany(ctx, home, company, board.Look{Fresh: true}, func(_ context.Context, v *companyView) error {
 		list = nil
 		var p punch.Request

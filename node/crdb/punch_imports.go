@@ -45,7 +45,7 @@ func scanImport(company string, row pgx.CollectableRow) (*undo.Record, error) {
 }
 
 // Imports implements store.Store. It holds only one whole record in memory at a time if the query shortens them.
-func (db app) Imports(ctx context.Context, home string, q store.ImportQuery) (list []*undo.Record, err error) {
+func (db *DB) Imports(ctx context.Context, home string, q store.ImportQuery) (list []*undo.Record, err error) {
 	sql := `SELECT t.employee_id, ` + ruleText("t") + importsFrom + ` AND ` + importMember("date") + ` >= $4::text
 		AND ` + importMember("from") + ` <= $5::text AND (t.employee_id, t.name) > ($6::text, $7::text) ORDER BY t.employee_id, t.name LIMIT $8`
 	_, err = db.readCompany(ctx, home, q.Company, board.Look{Fresh: true}, func(ctx context.Context, v *companyView) error {
@@ -70,7 +70,7 @@ func (db app) Imports(ctx context.Context, home string, q store.ImportQuery) (li
 }
 
 // ImportsOf implements store.Store.
-func (db app) ImportsOf(ctx context.Context, home, company string, employees, imports []string) (list []*undo.Record, err error) {
+func (db *DB) ImportsOf(ctx context.Context, home, company string, employees, imports []string) (list []*undo.Record, err error) {
 	names := make([]string, len(imports))
 	for i, id := range imports {
 		names[i] = importPrefix + id
@@ -98,7 +98,7 @@ const restingSQL = `SELECT h.moving_from IS NULL FROM homes AS h
 FOR SHARE OF h`
 
 // SaveImports implements store.Store. Like the punches that follow, it does not take the company's lock.
-func (db app) SaveImports(ctx context.Context, home, company string, put, gone []*undo.Record) error {
+func (db *DB) SaveImports(ctx context.Context, home, company string, put, gone []*undo.Record) error {
 	var list []change.Delta[*undo.Record, undo.Record]
 	for _, r := range put {
 		document := *r

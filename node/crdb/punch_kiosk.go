@@ -22,7 +22,7 @@ var kioskFactsSQL = `SELECT e.employee_id, coalesce(e.zone, ''), coalesce(e.post
 	UNION ALL SELECT '', '', ` + ruleText("t") + ` FROM company_documents AS t WHERE HERE(t) AND t.name = $6`
 
 // KioskFacts implements store.Store.
-func (db app) KioskFacts(ctx context.Context, home, company, first, last string, look board.Look) (f store.KioskFacts, err error) {
+func (db *DB) KioskFacts(ctx context.Context, home, company, first, last string, look board.Look) (f store.KioskFacts, err error) {
 	_, err = db.readCompany(ctx, home, company, look, func(_ context.Context, v *companyView) error {
 		f = store.KioskFacts{Zones: make(map[string]string), Postings: make(map[string][]attendance.Posting)}
 		var id, zone, text string

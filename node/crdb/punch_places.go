@@ -19,7 +19,7 @@ const placeOfPunchSQL = `SELECT p.punched_at, coalesce(p.sender_subject, ''), co
 
 // AddPlace implements store.Store. It takes the company's lock, so that of two places for one punch the first stays, and
 // so that no row is added while the company moves.
-func (db app) AddPlace(ctx context.Context, key punch.Key, subject string, place punch.Place) (r store.Placed, err error) {
+func (db *DB) AddPlace(ctx context.Context, key punch.Key, subject string, place punch.Place) (r store.Placed, err error) {
 	type stored struct {
 		At             time.Time
 		Subject, Place string

@@ -29,7 +29,7 @@ const (
 )
 
 // PushSecret implements notify.InstantStore.
-func (db app) PushSecret(ctx context.Context) (string, error) {
+func (db *DB) PushSecret(ctx context.Context) (string, error) {
 	return db.sharedSecret(ctx, pushSecretControl)
 }
 
@@ -98,7 +98,7 @@ func (v *companyView) pushChoice(ctx context.Context, employee string) (choice n
 }
 
 // PushChoice implements notify.InstantStore.
-func (db app) PushChoice(ctx context.Context, home, company, employee string) (choice notify.Choice, err error) {
+func (db *DB) PushChoice(ctx context.Context, home, company, employee string) (choice notify.Choice, err error) {
 	_, err = db.readCompany(ctx, home, company, board.Look{Fresh: true}, func(ctx context.Context, v *companyView) (err error) {
 		choice, err = v.pushChoice(ctx, employee)
 		return err
@@ -107,7 +107,7 @@ func (db app) PushChoice(ctx context.Context, home, company, employee string) (c
 }
 
 // EditPushChoice implements notify.InstantStore. It writes no audit entry, because the choice changes neither pay nor access.
-func (db app) EditPushChoice(ctx context.Context, company, employee string, edit func(*notify.Choice, string)) error {
+func (db *DB) EditPushChoice(ctx context.Context, company, employee string, edit func(*notify.Choice, string)) error {
 	return db.withCompanyLock(ctx, controlLane, company, func(ctx context.Context, v *companyView, _ sheetLock) error {
 		l := newCredentialLoader(v)
 		l.queuePeople(employee)

@@ -54,7 +54,7 @@ WHERE h.crdb_region = $1::text::crdb_internal_region AND h.moving_from IS NULL`
 )
 
 // WatchedCompanies implements notify.InstantStore.
-func (db app) WatchedCompanies(ctx context.Context, home string, since time.Time) (list []notify.Watched, err error) {
+func (db *DB) WatchedCompanies(ctx context.Context, home string, since time.Time) (list []notify.Watched, err error) {
 	err = db.poll(ctx, readLane(home), func(ctx context.Context, q querier) error {
 		if err := rowsInto(&list, pgx.RowToStructByPos[notify.Watched], db.byKey(watchedSQL), home)(ctx, q); err != nil || len(list) == 0 {
 			return err
@@ -76,7 +76,7 @@ func (db app) WatchedCompanies(ctx context.Context, home string, since time.Time
 }
 
 // Audience implements notify.InstantStore.
-func (db app) Audience(ctx context.Context, home, company string, since, now time.Time) (a notify.Audience, err error) {
+func (db *DB) Audience(ctx context.Context, home, company string, since, now time.Time) (a notify.Audience, err error) {
 	_, err = db.readCompany(ctx, home, company, board.Look{Fresh: true}, func(ctx context.Context, v *companyView) error {
 		a = notify.Audience{Choices: make(map[string]notify.Choice), Sent: make(map[[2]string]bool)}
 		if err := v.readChannels(ctx, &a); err != nil {
@@ -190,7 +190,7 @@ func scanRemindableDay(row pgx.CollectableRow) (day attendance.Day, err error) {
 }
 
 // FoldReminded implements notify.InstantStore.
-func (db app) FoldReminded(
+func (db *DB) FoldReminded(
 	ctx context.Context, home, company string, list []*notify.Notice, now time.Time,
 ) (rules board.Company, _ map[string]notify.Folded, err error) {
 	spans := make(map[string]timesheet.Span)
@@ -224,7 +224,7 @@ func (db app) FoldReminded(
 
 // MarkSent implements notify.InstantStore. If the reply to its commit is lost, the second attempt finds the marks and returns
 // nothing, which loses the messages and so repeats none.
-func (db app) MarkSent(ctx context.Context, company string, list []*notify.Notice, now time.Time) (marked []*notify.Notice, err error) {
+func (db *DB) MarkSent(ctx context.Context, company string, list []*notify.Notice, now time.Time) (marked []*notify.Notice, err error) {
 	byKey := make(map[[2]string]*notify.Notice, len(list))
 	var employees, keys []string
 	for _, n := range list {

@@ -12,7 +12,7 @@ import (
 
 func TestChangedLimitsAreFoundAcrossAHome(t *testing.T) {
 	inMailroom(t, func(t *testing.T, m *mailroom) {
-		db, l, empty := app{m.DB}, m.leaver(), m.company(string(foldHome))
+		db, l, empty := m.DB, m.leaver(), m.company(string(foldHome))
 		changed := func(when, company string, want bool) {
 			m.awaitPolls()
 			list, err := db.ChangedLimits(m.ctx, foldHome, time.Hour)
@@ -41,7 +41,7 @@ func TestChangedHomesLeaveOutUnchangedCompanies(t *testing.T) {
 		same, other := s.company("us-east"), s.company("us-east")
 		s.exec(`UPDATE companies SET version = 2 WHERE company_id = $1`, other)
 		got := make(map[string]int64)
-		_, err := app{s.DB}.ChangedHomes(s.ctx, 0, func(id string, h region.Home) { got[id] = h.Version })
+		_, err := s.DB.ChangedHomes(s.ctx, 0, func(id string, h region.Home) { got[id] = h.Version })
 		if err != nil || got[same] != 0 || got[other] != 2 {
 			t.Errorf("got the versions %d and %d, %v; want none and 2", got[same], got[other], err)
 		}
@@ -54,7 +54,7 @@ func TestMailIsSwitchedOnOnceAndOnlyWithAnAddress(t *testing.T) {
 		for i, want := range []time.Time{{}, future.Add(time.Hour), future.Add(time.Hour)} {
 			m.exec(`UPDATE employees SET changed_at = '2191-01-01', email = CASE WHEN $2 THEN 'a@cafe.example' END WHERE company_id = $1`, m.id, i > 0)
 			m.awaitPolls()
-			m.must(app{m.DB}.SwitchMailOn(m.ctx, string(foldHome), future, future.Add(time.Duration(i)*time.Hour)))
+			m.must(m.DB.SwitchMailOn(m.ctx, string(foldHome), future, future.Add(time.Duration(i)*time.Hour)))
 			var on mailSwitch
 			if _, err := m.Document(m.ctx, string(foldHome), m.id, mailDocument, board.Look{Fresh: true}, &on); err != nil || !on.Since.Equal(want) {
 				t.Errorf("round %d: mail is on since %s, %v; want %s", i, on.Since, err, want)

@@ -53,7 +53,7 @@ type bankAccount struct {
 }
 
 // BankAccounts implements store.Store.
-func (db app) BankAccounts(ctx context.Context, home string, q bank.Query) ([]*bank.Account, error) {
+func (db *DB) BankAccounts(ctx context.Context, home string, q bank.Query) ([]*bank.Account, error) {
 	var r *bankRead
 	_, err := db.readCompany(ctx, home, q.Company, board.Look{Fresh: true}, func(ctx context.Context, v *companyView) (err error) {
 		r, err = db.readBanks(ctx, v, q)

@@ -21,7 +21,7 @@ import (
 // forward.
 
 // BankPayouts implements store.Store.
-func (db app) BankPayouts(ctx context.Context, home string, q bank.Query) (map[string][]bank.Payout, error) {
+func (db *DB) BankPayouts(ctx context.Context, home string, q bank.Query) (map[string][]bank.Payout, error) {
 	all := make(map[string][]bank.Payout)
 	q.OnlyPayouts = true
 	q.To = min(q.To, q.Today) // later days are not stored yet, and time off may still use the hours
@@ -67,7 +67,7 @@ func (db *DB) bankingToday(ctx context.Context, company string) (home string, to
 
 // withBankPayouts adds to the closing of a period what that period pays out. It reads before the company's lock is taken, because
 // a large company needs seconds. If a day changes meanwhile, the next run pays the difference, as after any late correction.
-func (db app) withBankPayouts(ctx context.Context, company string, c change.Change) (change.Change, error) {
+func (db *DB) withBankPayouts(ctx context.Context, company string, c change.Change) (change.Change, error) {
 	period, isPeriod := c.(change.Period)
 	if !isPeriod || !period.Closed {
 		return c, nil

@@ -130,7 +130,7 @@ func (db *DB) leaveAccounts(ctx context.Context, v *companyView, reads []leaveRe
 }
 
 // LeaveDays implements store.Store.
-func (db app) LeaveDays(ctx context.Context, company string, list []ledger.Stretch) (days []float64, err error) {
+func (db *DB) LeaveDays(ctx context.Context, company string, list []ledger.Stretch) (days []float64, err error) {
 	spans := make([]timesheet.Span, len(list))
 	for i, s := range list {
 		spans[i] = timesheet.Span{Employee: s.Employee, From: s.Absences[0].Date, To: s.Absences[len(s.Absences)-1].Date}

@@ -49,7 +49,7 @@ type ledgerRead struct {
 
 // LeaveLedger implements store.Store. What must be read depends on the rules and on the subtotal, so it first guesses that
 // the calendar year is enough, and reads again until it has all that the account turns out to need.
-func (db app) LeaveLedger(ctx context.Context, home string, s board.Span, today attendance.Date) (*leave.Account, error) {
+func (db *DB) LeaveLedger(ctx context.Context, home string, s board.Span, today attendance.Date) (*leave.Account, error) {
 	r := &ledgerRead{leaveRead: leaveRead{Span: calendarYear(s.Employee, s.To)}, yearStart: leave.NewYear(today.Time().Year())}
 	for {
 		if err := db.readLedger(ctx, home, s.Company, r); err != nil {
@@ -75,7 +75,7 @@ func (db app) LeaveLedger(ctx context.Context, home string, s board.Span, today 
 
 // useSubtotal returns the account if the read has either a subtotal that holds, or all earlier years, from which it then
 // renews the subtotal. Otherwise it returns nil, and sets what r has to read next. whole is the read of all years.
-func (db app) useSubtotal(ctx context.Context, home, company string, r *ledgerRead, whole leaveRead) (*leave.Account, error) {
+func (db *DB) useSubtotal(ctx context.Context, home, company string, r *ledgerRead, whole leaveRead) (*leave.Account, error) {
 	a := r.account
 	recent := whole
 	recent.From = a.CurrentYear()

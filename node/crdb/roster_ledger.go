@@ -68,7 +68,7 @@ func (v *companyView) queueKeptFrom(date *attendance.Date) {
 }
 
 // Payouts implements store.Store.
-func (db app) Payouts(ctx context.Context, home string, q store.PayoutQuery) (list []ledger.Listed, err error) {
+func (db *DB) Payouts(ctx context.Context, home string, q store.PayoutQuery) (list []ledger.Listed, err error) {
 	args := []any{q.From.Time(), q.To.Time(), q.AfterEmployee, entryPrefix + q.AfterID, q.Limit}
 	sql := `SELECT t.employee_id, coalesce(e.name, ''), ` + ruleText("t") + ` FROM employee_documents AS t` + db.joinEmployeeUnhinted("t.employee_id") + `
 		WHERE HERE(t) AND ` + isEntry + ` AND ` + entryJSON + `->>'type' = 'payout' AND ` + entryDate + ` BETWEEN $4 AND $5
@@ -83,7 +83,7 @@ func (db app) Payouts(ctx context.Context, home string, q store.PayoutQuery) (li
 
 // LeaveLedgers implements store.Store. How much must be read depends on the rules, so it reads a second time if they have
 // carry-over, accrual by hours worked, or a year that does not start in January.
-func (db app) LeaveLedgers(ctx context.Context, home string, q leave.LedgerQuery) ([]*leave.Account, error) {
+func (db *DB) LeaveLedgers(ctx context.Context, home string, q leave.LedgerQuery) ([]*leave.Account, error) {
 	reads := make([]leaveRead, len(q.Employees))
 	for i, employee := range q.Employees {
 		reads[i].Span = calendarYear(employee, q.Date)
@@ -134,7 +134,7 @@ func (r leaveRead) covers(needed leaveRead) bool {
 }
 
 // InLieu implements store.Store.
-func (db app) InLieu(ctx context.Context, home string, s board.Scope, today attendance.Date) (hours *leave.InLieu, err error) {
+func (db *DB) InLieu(ctx context.Context, home string, s board.Scope, today attendance.Date) (hours *leave.InLieu, err error) {
 	var read *flexitimeRead
 	_, err = db.readCompany(ctx, home, s.Company, board.Look{Fresh: true}, func(ctx context.Context, v *companyView) (err error) {
 		if err := v.refuseIfMoving(time.Minute); err != nil {
@@ -230,7 +230,7 @@ func (db *DB) closeLeave(ctx context.Context, home, company string, keptFrom att
 		return err
 	}
 	for _, s.Employee = range people {
-		accounts, err := app{db}.LeaveLedgers(ctx, home, leave.LedgerQuery{Company: company, Employees: []string{s.Employee}, Date: s.To, Today: s.To})
+		accounts, err := db.LeaveLedgers(ctx, home, leave.LedgerQuery{Company: company, Employees: []string{s.Employee}, Date: s.To, Today: s.To})
 		if err != nil {
 			return err
 		}

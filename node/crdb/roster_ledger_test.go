@@ -38,7 +38,7 @@ func TestLedgersSurviveRetention(t *testing.T) {
 			list, err := s.FlexitimeBalances(s.ctx, home, ledger.FlexitimeQuery{Company: company, Date: date + 4, Limit: 1})
 			must(list, err)
 			next := board.Span{Scope: board.Scope{Company: company, Employee: "anna"}, From: leave.NewYear(year + 1), To: leave.NewYear(year+2) - 1}
-			a, err := app{s.DB}.LeaveLedger(s.ctx, home, next, next.To)
+			a, err := s.DB.LeaveLedger(s.ctx, home, next, next.To)
 			must(a, err)
 			hours, days := *list[0].Seconds/3600, *a.Balances()[0].Remaining
 			if hours != 8-2-5*9 || (days != 25 && a.Closing.Year <= year) {
@@ -74,7 +74,7 @@ func TestRetentionClosesALeaveYearFromApril(t *testing.T) {
 			t.Fatal(err)
 		}
 		span := board.Span{Scope: board.Scope{Company: company, Employee: "anna"}, To: leave.NewYear(2022)}
-		a, err := app{s.DB}.LeaveLedger(s.ctx, string(foldHome), span, span.To)
+		a, err := s.DB.LeaveLedger(s.ctx, string(foldHome), span, span.To)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -94,7 +94,7 @@ func (db *DB) calendarsInUse(ctx context.Context, company string, among []string
 }
 
 // Everyone implements names.Store.
-func (db app) Everyone(ctx context.Context, company string) (*names.Index, error) {
+func (db *DB) Everyone(ctx context.Context, company string) (*names.Index, error) {
 	people := new(names.Index)
 	err := db.readCurrent(ctx, company, func(_ context.Context, v *companyView) error {
 		var id, name string
@@ -108,7 +108,7 @@ func (db app) Everyone(ctx context.Context, company string) (*names.Index, error
 }
 
 // LeaveKinds implements names.Store.
-func (db app) LeaveKinds(ctx context.Context, company string) (kinds []string, err error) {
+func (db *DB) LeaveKinds(ctx context.Context, company string) (kinds []string, err error) {
 	policy := leave.DefaultPolicy()
 	err = db.readCurrent(ctx, company, func(_ context.Context, v *companyView) error {
 		v.queueDocument(change.AllowancesDocument, &policy)
@@ -122,7 +122,7 @@ func (db app) LeaveKinds(ctx context.Context, company string) (kinds []string, e
 
 // UsedKinds implements names.Store. No index contains the kind, so it reads only as many absences as take a fraction of a
 // second.
-func (db app) UsedKinds(ctx context.Context, company string) (kinds []string, err error) {
+func (db *DB) UsedKinds(ctx context.Context, company string) (kinds []string, err error) {
 	err = db.readCurrent(ctx, company, func(_ context.Context, v *companyView) error {
 		into(&kinds, pgx.RowTo[string], v.queue(`SELECT DISTINCT kind FROM (SELECT t.kind FROM absences AS t WHERE HERE(t) LIMIT 200000) AS k`))
 		return nil
@@ -131,7 +131,7 @@ func (db app) UsedKinds(ctx context.Context, company string) (kinds []string, er
 }
 
 // WithLastDay implements store.Store.
-func (db app) WithLastDay(ctx context.Context, company string) (ids []string, err error) {
+func (db *DB) WithLastDay(ctx context.Context, company string) (ids []string, err error) {
 	err = db.readCurrent(ctx, company, func(_ context.Context, v *companyView) error {
 		into(&ids, pgx.RowTo[string], v.queue(`SELECT e.employee_id FROM employees AS e WHERE HERE(e) AND e.active_to IS NOT NULL`))
 		return nil

@@ -20,7 +20,7 @@ func (db *DB) Rota(ctx context.Context, home string, s board.Span, look board.Lo
 }
 
 // RotaPlan implements store.Store.
-func (db app) RotaPlan(ctx context.Context, home string, s board.Span, look board.Look) (rota.Page, time.Duration, error) {
+func (db *DB) RotaPlan(ctx context.Context, home string, s board.Span, look board.Look) (rota.Page, time.Duration, error) {
 	return db.rotaPage(ctx, home, s, look, true)
 }
 

@@ -36,7 +36,7 @@ func BenchmarkChain(b *testing.B) {
 			company := s.chain(people)
 			b.Run(fmt.Sprint(server.Engine, "/rota/", people), func(b *testing.B) {
 				for b.Loop() {
-					m, _, err := app{s.DB}.OwnRota(s.ctx, "us-east", board.Scope{Company: company, Employee: "e75"}, today-1, time.Now())
+					m, _, err := s.DB.OwnRota(s.ctx, "us-east", board.Scope{Company: company, Employee: "e75"}, today-1, time.Now())
 					if err != nil || len(m.Members) != 149 {
 						b.Fatalf("%d people, %v; want her site, its visitors and the site that she visits", len(m.Members), err)
 					}

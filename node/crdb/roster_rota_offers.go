@@ -19,7 +19,7 @@ const offersReach = rota.OfferAhead + 2
 
 // readOffers reads a company's offers, and then the rota of the people that concerned returns. queue may add statements to
 // the first round trip.
-func (db app) readOffers(
+func (db *DB) readOffers(
 	ctx context.Context, home, company string, from attendance.Date,
 	queue func(*companyView, *rota.Offers), concerned func(context.Context, *rota.Offers) ([]board.Person, error),
 ) (m *rota.Offers, err error) {
@@ -61,7 +61,7 @@ func withPeopleOfOffers(people []board.Person, offers []rota.OpenOffer) []board.
 }
 
 // Offers implements store.Store.
-func (db app) Offers(
+func (db *DB) Offers(
 	ctx context.Context, home, company string, from attendance.Date, choose func(*rota.Offers) []rota.OpenOffer,
 ) (m *rota.Offers, offers []rota.OpenOffer, err error) {
 	concerned := func(_ context.Context, m *rota.Offers) ([]board.Person, error) {
@@ -73,7 +73,7 @@ func (db app) Offers(
 }
 
 // OwnRota implements store.Store.
-func (db app) OwnRota(
+func (db *DB) OwnRota(
 	ctx context.Context, home string, s board.Scope, from attendance.Date, now time.Time,
 ) (m *rota.Offers, offers []rota.OpenOffer, err error) {
 	var me *colleagueSearch

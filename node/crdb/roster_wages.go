@@ -20,7 +20,7 @@ import (
 const wageOptionsColumn = `coalesce((SELECT w.document FROM company_documents AS w WHERE HERE(w) AND w.name = '` + wages.Document + `'), '')`
 
 // ProfileAndWages implements store.Store.
-func (db app) ProfileAndWages(ctx context.Context, home, company string, look board.Look) (p settings.Profile, setup wages.Setup, err error) {
+func (db *DB) ProfileAndWages(ctx context.Context, home, company string, look board.Look) (p settings.Profile, setup wages.Setup, err error) {
 	var options string
 	_, err = db.readCompany(ctx, home, company, look, func(_ context.Context, v *companyView) error {
 		p = defaultProfile()
@@ -36,7 +36,7 @@ func (db app) ProfileAndWages(ctx context.Context, home, company string, look bo
 
 // setupWith decodes a company's stored options, and finds out whether anybody has a rate. Every company with a rate has options,
 // so the others are spared that search.
-func (db app) setupWith(ctx context.Context, home, company, options string) (setup wages.Setup, err error) {
+func (db *DB) setupWith(ctx context.Context, home, company, options string) (setup wages.Setup, err error) {
 	if options == "" {
 		return setup, nil
 	}
@@ -52,7 +52,7 @@ func (db app) setupWith(ctx context.Context, home, company, options string) (set
 }
 
 // WageSetup implements store.Store.
-func (db app) WageSetup(ctx context.Context, home, company string) (wages.Setup, error) {
+func (db *DB) WageSetup(ctx context.Context, home, company string) (wages.Setup, error) {
 	var options string
 	_, err := db.readCompany(ctx, home, company, board.Look{Fresh: true}, func(_ context.Context, v *companyView) error {
 		v.queue(`SELECT ` + wageOptionsColumn).QueryRow(func(row pgx.Row) error { return row.Scan(&options) })
@@ -65,7 +65,7 @@ func (db app) WageSetup(ctx context.Context, home, company string) (wages.Setup,
 }
 
 // WageCurrency implements store.Store.
-func (db app) WageCurrency(ctx context.Context, company string) (currency string, err error) {
+func (db *DB) WageCurrency(ctx context.Context, company string) (currency string, err error) {
 	err = db.withHome(ctx, company, func(home region.Name) error {
 		profile, setup, err := db.ProfileAndWages(ctx, string(home), company, board.Look{Fresh: true})
 		currency = setup.CurrencyIn(profile.Country)
@@ -75,7 +75,7 @@ func (db app) WageCurrency(ctx context.Context, company string) (currency string
 }
 
 // WageRates implements store.Store.
-func (db app) WageRates(ctx context.Context, home, company string, employees []string) (rates map[string]wages.Rates, err error) {
+func (db *DB) WageRates(ctx context.Context, home, company string, employees []string) (rates map[string]wages.Rates, err error) {
 	_, err = db.readCompany(ctx, home, company, board.Look{Fresh: true}, func(_ context.Context, v *companyView) error {
 		rates = documentsOf[wages.Rates](v, wages.Document, employees)
 		return nil
@@ -84,7 +84,7 @@ func (db app) WageRates(ctx context.Context, home, company string, employees []s
 }
 
 // WageHistory implements store.Store.
-func (db app) WageHistory(ctx context.Context, home, company, employee string) (history []wages.Change, err error) {
+func (db *DB) WageHistory(ctx context.Context, home, company, employee string) (history []wages.Change, err error) {
 	_, err = db.readCompany(ctx, home, company, board.Look{Fresh: true}, func(_ context.Context, v *companyView) error {
 		v.queueEmployeeDocument(employee, wages.HistoryDocument, &history)
 		return nil
@@ -93,7 +93,7 @@ func (db app) WageHistory(ctx context.Context, home, company, employee string) (
 }
 
 // PlansAndRates implements store.Store.
-func (db app) PlansAndRates(
+func (db *DB) PlansAndRates(
 	ctx context.Context, home, company string, people []board.Person, from, to attendance.Date,
 ) (page rota.Page, rates map[string]wages.Rates, err error) {
 	_, err = db.readCompany(ctx, home, company, board.Look{Fresh: true}, func(ctx context.Context, v *companyView) (err error) {

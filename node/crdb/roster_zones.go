@@ -11,7 +11,7 @@ import (
 )
 
 // OwnZones implements store.Store.
-func (db app) OwnZones(ctx context.Context, home, company, first, last string, look board.Look) (map[string]string, error) {
+func (db *DB) OwnZones(ctx context.Context, home, company, first, last string, look board.Look) (map[string]string, error) {
 	people, err := db.whereabouts(ctx, home, company, look, ` AND e.employee_id BETWEEN $4 AND $5`, first, last)
 	l := db.locator(ctx, home, company, look)
 	zones := make(map[string]string)
@@ -25,7 +25,7 @@ func (db app) OwnZones(ctx context.Context, home, company, first, last string, l
 }
 
 // ZonesOn implements store.Store.
-func (db app) ZonesOn(ctx context.Context, home, company string, from, to attendance.Date) (map[string][2]string, error) {
+func (db *DB) ZonesOn(ctx context.Context, home, company string, from, to attendance.Date) (map[string][2]string, error) {
 	look := board.Look{Fresh: true}
 	people, err := db.whereabouts(ctx, home, company, look, ``)
 	l := db.locator(ctx, home, company, look)
@@ -39,7 +39,7 @@ func (db app) ZonesOn(ctx context.Context, home, company string, from, to attend
 }
 
 // whereabouts reads the people who may have another zone than the company, by id.
-func (db app) whereabouts(ctx context.Context, home, company string, look board.Look, and string, args ...any) (all map[string]whereabouts, err error) {
+func (db *DB) whereabouts(ctx context.Context, home, company string, look board.Look, and string, args ...any) (all map[string]whereabouts, err error) {
 	_, err = db.readCompany(ctx, home, company, look, func(_ context.Context, v *companyView) error {
 		all = make(map[string]whereabouts)
 		var id string
@@ -55,7 +55,7 @@ func (db app) whereabouts(ctx context.Context, home, company string, look board.
 }
 
 // Holdings implements store.Store.
-func (db app) Holdings(ctx context.Context, home, company string) (all map[string][]timesheet.Holding, err error) {
+func (db *DB) Holdings(ctx context.Context, home, company string) (all map[string][]timesheet.Holding, err error) {
 	_, err = db.readCompany(ctx, home, company, board.Look{Fresh: true}, func(_ context.Context, v *companyView) error {
 		all = make(map[string][]timesheet.Holding)
 		var s scannedHolding

@@ -84,7 +84,7 @@ func (db *DB) checkFormat(ctx context.Context) error {
 }
 
 // Upgrade implements store.Store.
-func (db app) Upgrade(ctx context.Context) (u store.Upgrade, err error) {
+func (db *DB) Upgrade(ctx context.Context) (u store.Upgrade, err error) {
 	err = db.query(ctx, controlLane, func(ctx context.Context, pool *pool) error {
 		u, err = readUpgrade(ctx, pool)
 		return err
@@ -93,7 +93,7 @@ func (db app) Upgrade(ctx context.Context) (u store.Upgrade, err error) {
 }
 
 // OlderConnections implements store.Store. CockroachDB hides other accounts' sessions from the migrator.
-func (db app) OlderConnections(ctx context.Context) (n int, known bool, err error) {
+func (db *DB) OlderConnections(ctx context.Context) (n int, known bool, err error) {
 	if db.Engine != PostgreSQL {
 		return 0, false, nil
 	}
@@ -105,7 +105,7 @@ func (db app) OlderConnections(ctx context.Context) (n int, known bool, err erro
 }
 
 // Finalize implements store.Store.
-func (db app) Finalize(ctx context.Context, jsonChanges bool) error {
+func (db *DB) Finalize(ctx context.Context, jsonChanges bool) error {
 	return db.transaction(ctx, controlLane, func(ctx context.Context, tx pgx.Tx) error { return finalize(ctx, tx, jsonChanges) })
 }
 
@@ -135,11 +135,11 @@ func finalizeNew(ctx context.Context, conn *pgx.Conn) error {
 
 // checkAdoptable keeps compact rows out of a deployment that may still roll back.
 func (db *DB) checkAdoptable(ctx context.Context, old *DB) error {
-	from, err := app{old}.Upgrade(ctx)
+	from, err := old.Upgrade(ctx)
 	if err != nil {
 		return err
 	}
-	to, err := app{db}.Upgrade(ctx)
+	to, err := db.Upgrade(ctx)
 	if err == nil && from.Format > to.Format {
 		return punch.Errorf(punch.Conflict, "only the old deployment is finalized: run `punchclock upgrade finalize` on the new one first")
 	}

@@ -152,7 +152,7 @@ func TestOnlyAFinalizedDatabaseGetsCompactRows(t *testing.T) {
 			t.Errorf("the refusal closed the company (%v)", err)
 		}
 
-		command := app{s.mustOpenWith(testConfig(url), testDeps())}
+		command := s.mustOpenWith(testConfig(url), testDeps())
 		s.must(command.Finalize(s.ctx, true))
 		expect("with changes as JSON", 1, 0)
 		s.must(command.Finalize(s.ctx, false))

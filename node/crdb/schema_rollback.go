@@ -75,7 +75,7 @@ func rollbackSQL(regions int) string {
 }
 
 // CheckRollback implements store.Store.
-func (db app) CheckRollback(ctx context.Context) (storedrules.Report, error) {
+func (db *DB) CheckRollback(ctx context.Context) (storedrules.Report, error) {
 	regions, err := db.Regions(ctx)
 	if err != nil {
 		return nil, err
@@ -107,7 +107,7 @@ func (db app) CheckRollback(ctx context.Context) (storedrules.Report, error) {
 }
 
 // checkRollbackOfFeeds reports the latest restore, which has left a marker in the feed of every company.
-func (db app) checkRollbackOfFeeds(ctx context.Context) (storedrules.Report, error) {
+func (db *DB) checkRollbackOfFeeds(ctx context.Context) (storedrules.Report, error) {
 	report := storedrules.Report{}
 	err := db.query(ctx, backgroundLane, func(ctx context.Context, pool *pool) error {
 		restored, err := latestRestore(ctx, pool)

@@ -68,7 +68,7 @@ func TestRulesOfANewerReleaseAreRefused(t *testing.T) {
 				r := timesheet.Rebuild{Home: foldHome, Company: c.Company, From: today, To: today, Chunk: 10, Clock: time.Now}
 				return errorOf(r.Run(s.ctx, Present{s.DB}))
 			}},
-			{"a visit", rules, func() error { return errorOf(app{s.DB}.Visit(s.ctx, home, visit)) }},
+			{"a visit", rules, func() error { return errorOf(s.DB.Visit(s.ctx, home, visit)) }},
 			{"the rota", rules, func() error { return errorOfLook(s.Rota(s.ctx, home, span, fresh)) }},
 			{"the board", "settings", func() error { return errorOfLook(s.CompanyRules(s.ctx, home, c.Company, fresh)) }},
 			{"a closing", "schedules shifts", func() error { return errorOf(s.Unsettled(s.ctx, foldHome, c.Company, today, today)) }},
@@ -78,13 +78,13 @@ func TestRulesOfANewerReleaseAreRefused(t *testing.T) {
 			{"saving allowances", "company_documents", func() error {
 				return s.PutLeavePolicy(s.ctx, c.Company, "", leave.Policy{Allowances: []leave.Allowance{{Kind: "leave"}}})
 			}},
-			{"leave", documents, func() error { return errorOf(app{s.DB}.LeaveLedger(s.ctx, home, span, today)) }},
-			{"a phone's balance", documents, func() error { return errorOf(app{s.DB}.VisitBalance(s.ctx, home, visit, today)) }},
+			{"leave", documents, func() error { return errorOf(s.DB.LeaveLedger(s.ctx, home, span, today)) }},
+			{"a phone's balance", documents, func() error { return errorOf(s.DB.VisitBalance(s.ctx, home, visit, today)) }},
 			{"flexitime", documents, func() error {
 				return errorOf(s.FlexitimeBalances(s.ctx, home, ledger.FlexitimeQuery{Company: c.Company, Date: today, Limit: 1}))
 			}},
 			{"payouts", "employee_documents", func() error {
-				return errorOf(app{s.DB}.Payouts(s.ctx, home, store.PayoutQuery{Span: span, Limit: 9}))
+				return errorOf(s.DB.Payouts(s.ctx, home, store.PayoutQuery{Span: span, Limit: 9}))
 			}},
 		}
 		for table := range strings.FieldsSeq(rules + " " + documents) {
@@ -181,7 +181,7 @@ func TestTheRollbackCheckNamesWhatThePreviousReleaseLacks(t *testing.T) {
 		}, "\n")
 		for _, role := range []string{OperatorRole, MigratorRole} {
 			db := s.mustOpenWith(testConfig(s.server.URLAs(role, s.server.Name, "us-east")), testDeps())
-			report, err := app{db}.CheckRollback(s.ctx)
+			report, err := db.CheckRollback(s.ctx)
 			s.must(err)
 			var out strings.Builder
 			report.Print(&out)

@@ -92,7 +92,7 @@ func (t *sampledTable) sample(ctx context.Context, pool *pool) error {
 }
 
 // TableStatistics implements store.Store.
-func (db app) TableStatistics(ctx context.Context) (bloat.Statistics, error) {
+func (db *DB) TableStatistics(ctx context.Context) (bloat.Statistics, error) {
 	return db.tableStatistics(ctx, bloat.Table.NeedsWidth)
 }
 

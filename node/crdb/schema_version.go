@@ -38,7 +38,7 @@ func (db *DB) CheckSchema(ctx context.Context) error {
 }
 
 // SchemaIsNewer implements store.Store.
-func (db app) SchemaIsNewer(ctx context.Context) (bool, error) {
+func (db *DB) SchemaIsNewer(ctx context.Context) (bool, error) {
 	known, err := SchemaVersion(db.Engine)
 	if err != nil {
 		return false, err

@@ -29,7 +29,7 @@ func (v *companyView) queueSealing(period string) {
 }
 
 // SealsDue implements sealing.Store.
-func (db app) SealsDue(ctx context.Context, home string, since time.Time, limit int) (list []sealing.Due, err error) {
+func (db *DB) SealsDue(ctx context.Context, home string, since time.Time, limit int) (list []sealing.Due, err error) {
 	err = db.poll(ctx, backgroundLane, func(ctx context.Context, q querier) error {
 		list = nil
 		var company string
@@ -49,7 +49,7 @@ func (v *companyView) queueSealsDue(at time.Time) {
 }
 
 // PostponeSeals implements sealing.Store.
-func (db app) PostponeSeals(ctx context.Context, home, company string, by time.Duration) error {
+func (db *DB) PostponeSeals(ctx context.Context, home, company string, by time.Duration) error {
 	return db.withCompanyLock(ctx, backgroundLane.at(home), company, func(_ context.Context, v *companyView, _ sheetLock) error {
 		v.queueSealsDue(time.Now().Add(by))
 		return nil
@@ -57,7 +57,7 @@ func (db app) PostponeSeals(ctx context.Context, home, company string, by time.D
 }
 
 // Countersign implements sealing.Store.
-func (db app) Countersign(ctx context.Context, company string, k *seal.Keys) error {
+func (db *DB) Countersign(ctx context.Context, company string, k *seal.Keys) error {
 	// A refusal is kept apart from the database's errors, because the transaction would retry it.
 	var refusal error
 	err := db.withCompanyLock(ctx, backgroundLane, company, func(ctx context.Context, v *companyView, _ sheetLock) error {
@@ -94,11 +94,11 @@ type sealStep struct {
 }
 
 // SealNext implements sealing.Store.
-func (db app) SealNext(ctx context.Context, home, company string, k *seal.Keys) (appended int, more bool, err error) {
+func (db *DB) SealNext(ctx context.Context, home, company string, k *seal.Keys) (appended int, more bool, err error) {
 	// A refusal is kept apart from the database's errors, because the transaction would retry it.
 	var refusal error
 	err = db.withCompanyLock(ctx, backgroundLane.at(home), company, func(ctx context.Context, v *companyView, lock sheetLock) error {
-		s := sealStep{db: db.DB, v: v, lock: lock}
+		s := sealStep{db: db, v: v, lock: lock}
 		appended = 0
 		more = false
 		refusal = nil

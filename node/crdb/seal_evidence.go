@@ -94,12 +94,12 @@ func (db *DB) readEvidence(ctx context.Context, v *companyView, ids []string, fr
 }
 
 // Evidence implements sealing.Store.
-func (db app) Evidence(ctx context.Context, home, company string, ids []string, from, to attendance.Date) (*seal.Evidence, error) {
+func (db *DB) Evidence(ctx context.Context, home, company string, ids []string, from, to attendance.Date) (*seal.Evidence, error) {
 	return db.evidenceAnd(ctx, home, company, ids, from, to, func(*companyView, *seal.Evidence) {})
 }
 
 // evidenceAnd is like Evidence, and then lets more queue further reads in the same snapshot.
-func (db app) evidenceAnd(
+func (db *DB) evidenceAnd(
 	ctx context.Context, home, company string, ids []string, from, to attendance.Date, more func(*companyView, *seal.Evidence),
 ) (e *seal.Evidence, err error) {
 	_, err = db.readCompany(ctx, home, company, board.Look{Fresh: true}, func(ctx context.Context, v *companyView) (err error) {
@@ -115,7 +115,7 @@ func (db app) evidenceAnd(
 }
 
 // SealedPeople implements sealing.Store.
-func (db app) SealedPeople(ctx context.Context, home, company, after string, limit int) (ids []string, err error) {
+func (db *DB) SealedPeople(ctx context.Context, home, company, after string, limit int) (ids []string, err error) {
 	of := func(table string) string {
 		return `(SELECT DISTINCT t.employee_id FROM ` + table + ` AS t WHERE HERE(t) AND t.employee_id > $4 ORDER BY t.employee_id LIMIT $5)`
 	}
@@ -128,7 +128,7 @@ func (db app) SealedPeople(ctx context.Context, home, company, after string, lim
 }
 
 // Fates implements sealing.Store. It recognises the tombstone of a badge by its kept_from of 1970-01-01.
-func (db app) Fates(ctx context.Context, home, company string, punches []*seal.Moved, sealedAt time.Time) ([]seal.Fate, error) {
+func (db *DB) Fates(ctx context.Context, home, company string, punches []*seal.Moved, sealedAt time.Time) ([]seal.Fate, error) {
 	fates := make([]seal.Fate, len(punches))
 	_, err := db.readCompany(ctx, home, company, board.Look{Fresh: true}, func(_ context.Context, v *companyView) error {
 		changed := v.queueBadgeHistory(sealedAt)

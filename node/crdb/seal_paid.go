@@ -13,7 +13,7 @@ import (
 )
 
 // EvidenceOfPay implements sealing.Store.
-func (db app) EvidenceOfPay(ctx context.Context, home, company string, ids []string, from, to attendance.Date) (*seal.Evidence, error) {
+func (db *DB) EvidenceOfPay(ctx context.Context, home, company string, ids []string, from, to attendance.Date) (*seal.Evidence, error) {
 	return db.evidenceAnd(ctx, home, company, ids, from, to, func(v *companyView, e *seal.Evidence) {
 		e.Paid = make(map[string]seal.Paid, len(ids))
 		for _, id := range ids {

@@ -98,7 +98,7 @@ func (v *companyView) queueSealPeriods(list *[]seal.Period) {
 }
 
 // SealPeriods implements sealing.Store.
-func (db app) SealPeriods(ctx context.Context, home, company string) (list []seal.Period, err error) {
+func (db *DB) SealPeriods(ctx context.Context, home, company string) (list []seal.Period, err error) {
 	_, err = db.readCompany(ctx, home, company, board.Look{Fresh: true}, func(_ context.Context, v *companyView) error {
 		v.queueSealPeriods(&list)
 		return nil
@@ -106,7 +106,7 @@ func (db app) SealPeriods(ctx context.Context, home, company string) (list []sea
 	return list, err
 }
 
-func (db app) readSeals(ctx context.Context, home, company string, page keyedRead[int64]) (rows []seal.Row, err error) {
+func (db *DB) readSeals(ctx context.Context, home, company string, page keyedRead[int64]) (rows []seal.Row, err error) {
 	_, err = db.readCompany(ctx, home, company, board.Look{Fresh: true}, func(_ context.Context, v *companyView) error {
 		page.queue(v, func(q *pgx.QueuedQuery) { into(&rows, scanSeal, q) })
 		return nil
@@ -115,7 +115,7 @@ func (db app) readSeals(ctx context.Context, home, company string, page keyedRea
 }
 
 // SealRows implements sealing.Store.
-func (db app) SealRows(ctx context.Context, home, company string, from int64, periods []string, limit int) ([]seal.Row, error) {
+func (db *DB) SealRows(ctx context.Context, home, company string, from int64, periods []string, limit int) ([]seal.Row, error) {
 	page := sealPage(`CASE WHEN t.kind IN ('closing', 'reopening') OR t.period = ANY ($5::text[]) THEN t.body END`,
 		`t.leaf >= $4 ORDER BY t.leaf LIMIT $6`, from, periods, limit)
 	page.shared = 1
@@ -123,7 +123,7 @@ func (db app) SealRows(ctx context.Context, home, company string, from int64, pe
 }
 
 // Statements implements sealing.Store.
-func (db app) Statements(ctx context.Context, home, company, period string, employees []string, from int64) ([]seal.Row, bool, error) {
+func (db *DB) Statements(ctx context.Context, home, company, period string, employees []string, from int64) ([]seal.Row, bool, error) {
 	const limit = 2 * sealBatch
 	page := sealPage(`t.body`, `t.period = $5 AND t.employee_id = ANY ($6::text[]) AND t.leaf + 0 >= $4 ORDER BY t.leaf + 0 LIMIT $7`,
 		from, period, employees, limit)
@@ -132,7 +132,7 @@ func (db app) Statements(ctx context.Context, home, company, period string, empl
 }
 
 // SealedItems implements sealing.Store.
-func (db app) SealedItems(ctx context.Context, home string, q sealing.Query) (page sealing.Page, err error) {
+func (db *DB) SealedItems(ctx context.Context, home string, q sealing.Query) (page sealing.Page, err error) {
 	var hashes seal.Hashes
 	prove := func(r tlog.HashReader) (err error) {
 		if 0 < q.Since && q.Since <= page.Head.Size {

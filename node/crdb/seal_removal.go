@@ -29,7 +29,7 @@ func (v *companyView) removeStatements(ctx context.Context, why seal.Absent, whe
 }
 
 // Removals implements sealing.Store.
-func (db app) Removals(ctx context.Context, home, company string) (r *seal.Removals, err error) {
+func (db *DB) Removals(ctx context.Context, home, company string) (r *seal.Removals, err error) {
 	_, err = db.readCompany(ctx, home, company, board.Look{Fresh: true}, func(_ context.Context, v *companyView) error {
 		r = v.queueRemovalsWhere(`true`)
 		return nil

@@ -36,7 +36,7 @@ func findPeriod(list []seal.Period, name string) (seal.Period, error) {
 }
 
 // SealStatus implements sealing.Store.
-func (db app) SealStatus(ctx context.Context, home, company, period string) (s sealing.Status, err error) {
+func (db *DB) SealStatus(ctx context.Context, home, company, period string) (s sealing.Status, err error) {
 	var periods []seal.Period
 	_, err = db.readCompany(ctx, home, company, board.Look{Fresh: true}, func(_ context.Context, v *companyView) error {
 		s = sealing.Status{}
@@ -101,7 +101,7 @@ func (v *companyView) queueOwn(employee string) func() []sealing.Own {
 }
 
 // OwnPeriods implements sealing.Store.
-func (db app) OwnPeriods(ctx context.Context, home, company, employee string) ([]sealing.Own, error) {
+func (db *DB) OwnPeriods(ctx context.Context, home, company, employee string) ([]sealing.Own, error) {
 	var own func() []sealing.Own
 	if _, err := db.readCompany(ctx, home, company, board.Look{Fresh: true}, func(_ context.Context, v *companyView) error {
 		own = v.queueOwn(employee)
@@ -113,7 +113,7 @@ func (db app) OwnPeriods(ctx context.Context, home, company, employee string) ([
 }
 
 // Confirm implements sealing.Store.
-func (db app) Confirm(ctx context.Context, company, employee, period string, entry int64) (at time.Time, err error) {
+func (db *DB) Confirm(ctx context.Context, company, employee, period string, entry int64) (at time.Time, err error) {
 	err = db.withCompanyLock(ctx, controlLane, company, func(ctx context.Context, v *companyView, _ sheetLock) error {
 		own := v.queueOwn(employee)
 		v.queueNow(&at)

@@ -23,7 +23,7 @@ func (s *testStore) sealAll(home, company string) {
 	s.tb.Helper()
 	for more := true; more; {
 		var err error
-		_, more, err = app{s.DB}.SealNext(s.ctx, home, company, sealKeys)
+		_, more, err = s.DB.SealNext(s.ctx, home, company, sealKeys)
 		s.must(err)
 	}
 }
@@ -33,7 +33,7 @@ func (s *testStore) verifyFile(home, company, period string, visit func(seal.Res
 	s.tb.Helper()
 	var file bytes.Buffer
 	q := sealing.Query{Company: company, Period: period}
-	read := func(q sealing.Query) (sealing.Page, error) { return app{s.DB}.SealedItems(s.ctx, home, q) }
+	read := func(q sealing.Query) (sealing.Page, error) { return s.DB.SealedItems(s.ctx, home, q) }
 	first, err := read(q)
 	s.must(errors.Join(err, sealing.WriteFile(&file, seal.Header{}, q, first, read, func(*seal.Item) {})))
 	_, _, err = seal.Verify(&file, sealKeys, func(r seal.Result) {
@@ -67,7 +67,7 @@ func (s *testStore) wantSeals(home, company, period, want string) {
 	if got := s.sealedKinds(home, company, period); got != want {
 		s.tb.Errorf("the file of %s has %s, want %s", period, got, want)
 	}
-	check := sealing.Check{Store: app{s.DB}, Home: home, Company: company, To: attendance.MaxDate, Keys: sealKeys}
+	check := sealing.Check{Store: s.DB, Home: home, Company: company, To: attendance.MaxDate, Keys: sealKeys}
 	s.must(check.Run(s.ctx))
 	for _, f := range check.Findings {
 		if f.Fault {
@@ -93,7 +93,7 @@ func TestSealingGoesOnAfterACrashAReopeningAndAMove(t *testing.T) {
 		p, other := timesheet.Period{Name: "p", From: date, To: date + 1, Closed: true}, timesheet.Period{Name: "earlier", From: date - 2, To: date - 1, Closed: true}
 		step := func(want int) {
 			t.Helper()
-			if n, more, err := (app{s.DB}).SealNext(s.ctx, "us-east", company, sealKeys); n != want || !more || err != nil {
+			if n, more, err := s.DB.SealNext(s.ctx, "us-east", company, sealKeys); n != want || !more || err != nil {
 				t.Fatalf("a step appended %d entries, want %d; more: %t, %v", n, want, more, err)
 			}
 		}
@@ -116,7 +116,7 @@ func TestSealingGoesOnAfterACrashAReopeningAndAMove(t *testing.T) {
 			if got := s.sealedKinds("eu-west", company, "p"); got != "128 statement, 1 reopening, 130 statement, 1 closing" {
 				t.Errorf("during the move the file has %s", got)
 			}
-			if _, _, err := (app{s.DB}).SealNext(s.ctx, "eu-west", company, sealKeys); punch.CodeOf(err) != punch.Unavailable {
+			if _, _, err := s.DB.SealNext(s.ctx, "eu-west", company, sealKeys); punch.CodeOf(err) != punch.Unavailable {
 				t.Errorf("sealing during the move: %v, want Unavailable", err)
 			}
 			carried, err = s.CarryAttendance(s.ctx, move, 300)
@@ -163,7 +163,7 @@ func TestRemovedStatementsLeaveTheRestVerifiable(t *testing.T) {
 func TestASealThatARestoreLostIsReportedAsSuch(t *testing.T) {
 	onEveryEngine(t, func(t *testing.T, s *testStore) {
 		company, since := s.company(string(foldHome)), time.Now().UTC().Format(time.RFC3339)
-		check := sealing.Check{Store: app{s.DB}, Home: "us-east", Company: company, Witnesses: []seal.Checkpoint{{Company: company, Size: 3}}, RestoredFrom: since}
+		check := sealing.Check{Store: s.DB, Home: "us-east", Company: company, Witnesses: []seal.Checkpoint{{Company: company, Size: 3}}, RestoredFrom: since}
 		if s.must(check.Run(s.ctx)); len(check.Findings) != 1 || !strings.Contains(check.Findings[0].What, "restored from a backup, which lost the seals made after "+since) {
 			t.Errorf("the check has found %+v", check.Findings)
 		}
@@ -196,7 +196,7 @@ func TestQuickAmendmentsAreCombinedAndNeverSkipped(t *testing.T) {
 			work("ana", 6+n)
 			want(min(n, 5), n > 5)
 		}
-		if _, err := (app{s.DB}).Confirm(s.ctx, company, "ana", "p", 7); !strings.Contains(fmt.Sprint(err), "changed again") {
+		if _, err := s.DB.Confirm(s.ctx, company, "ana", "p", 7); !strings.Contains(fmt.Sprint(err), "changed again") {
 			t.Errorf("confirming a statement whose amendment waits: got %v", err)
 		}
 		work("ben", 8)
@@ -215,14 +215,14 @@ func TestQuickAmendmentsAreCombinedAndNeverSkipped(t *testing.T) {
 		s.exec(`UPDATE seals SET disclosures = disclosures || $2 WHERE company_id = $1`, company, strings.Repeat(" ", sealing.PageBytes))
 		want(8, false)
 		for _, employee := range []string{"", "ana"} {
-			page, err := app{s.DB}.SealedItems(s.ctx, "us-east", sealing.Query{Company: company, Period: "p", Employee: employee, From: 4})
+			page, err := s.DB.SealedItems(s.ctx, "us-east", sealing.Query{Company: company, Period: "p", Employee: employee, From: 4})
 			if err != nil || len(page.Items) != 1 || page.Items[0].Index != 4 || !page.More {
 				t.Errorf("the page of %q has %d entries, more: %t, %v; want only entry 4, and more", employee, len(page.Items), page.More, err)
 			}
 		}
 
 		s.exec(`UPDATE seals SET employee_id = NULL, body = NULL, disclosures = '', removed = 'erased' WHERE company_id = $1 AND leaf = 4`, company)
-		check := sealing.Check{Store: app{s.DB}, Home: "us-east", Company: company, To: attendance.MaxDate}
+		check := sealing.Check{Store: s.DB, Home: "us-east", Company: company, To: attendance.MaxDate}
 		s.must(check.Run(s.ctx))
 		if !strings.Contains(fmt.Sprint(check.Findings), "entry 4 is marked as erased, but nobody") {
 			t.Errorf("after a feigned erasure of an amendment, the check has found %+v", check.Findings)
@@ -244,12 +244,12 @@ func TestARevokedKeyVouchesOnlyForWhatItHadSigned(t *testing.T) {
 		retired, _ := seal.ParseKeys(sealKeys.Public()[0] + "\n" + private)
 		revoked, _ := seal.ParseKeys(private)
 		vouches := func(k *seal.Keys) bool {
-			page, err := app{s.DB}.SealedItems(s.ctx, "us-east", sealing.Query{Company: l.company, Period: "p1"})
+			page, err := s.DB.SealedItems(s.ctx, "us-east", sealing.Query{Company: l.company, Period: "p1"})
 			s.must(err)
 			_, err = revoked.Open(k.Countersign(l.company, page.Head))
 			return err == nil
 		}
-		s.must(app{s.DB}.Countersign(s.ctx, l.company, retired))
+		s.must(s.DB.Countersign(s.ctx, l.company, retired))
 		if !vouches(revoked) {
 			t.Error("the new key does not vouch for the seals from before the revocation")
 		}
@@ -260,7 +260,7 @@ func TestARevokedKeyVouchesOnlyForWhatItHadSigned(t *testing.T) {
 		if !vouches(retired) || vouches(revoked) {
 			t.Error("the thief's entries must be countersigned only while the key is not revoked")
 		}
-		if err := (app{s.DB}).Countersign(s.ctx, l.company, revoked); !errors.Is(err, seal.ErrDamaged) {
+		if err := s.DB.Countersign(s.ctx, l.company, revoked); !errors.Is(err, seal.ErrDamaged) {
 			t.Errorf("countersigning the thief's entries: got %v, want %v", err, seal.ErrDamaged)
 		}
 	})
@@ -353,7 +353,7 @@ func (s *testStore) foldPending(company string, date attendance.Date) {
 func (s *testStore) sealingIsDue(home, company string) bool {
 	s.tb.Helper()
 	s.awaitPolls()
-	list, err := app{s.DB}.SealsDue(s.ctx, home, time.Time{}, 100_000)
+	list, err := s.DB.SealsDue(s.ctx, home, time.Time{}, 100_000)
 	s.must(err)
 	return slices.ContainsFunc(list, func(d sealing.Due) bool { return d.Company == company })
 }

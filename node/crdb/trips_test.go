@@ -164,7 +164,7 @@ func newTripsAPI(s *testStore, adjust ...func(*httpapi.Deps)) *tripsAPI {
 	a.check(err)
 	s.tb.Cleanup(changes.Close)
 	ways, err := signin.New(signin.Party{Domain: "clock.example", Origins: []string{"https://clock.example"}},
-		signin.Deps{Database: app{db}, Mail: new(signin.Mail), Mixed: never, Log: deps.Log})
+		signin.Deps{Database: db, Mail: new(signin.Mail), Mixed: never, Log: deps.Log})
 	a.check(err)
 	parts := httpapi.Deps{
 		Reader: reads, Homes: reads, Attendance: db, Timesheet: db, Roster: db, Sessions: db, Exports: db, App: db, Feed: changes, SignIn: ways,

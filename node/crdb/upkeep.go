@@ -18,7 +18,7 @@ const upkeepSQL = `SELECT coalesce((SELECT value FROM controls WHERE name = 'las
 	coalesce((SELECT value FROM controls WHERE name = 'last backup copy'), ''), current_setting('cluster_name')`
 
 // Upkeep implements store.Store.
-func (db app) Upkeep(ctx context.Context) (u store.Upkeep, err error) {
+func (db *DB) Upkeep(ctx context.Context) (u store.Upkeep, err error) {
 	if db.Engine != PostgreSQL {
 		return u, nil
 	}
@@ -38,7 +38,7 @@ func (db app) Upkeep(ctx context.Context) (u store.Upkeep, err error) {
 // in its log, so an update still commits when new punches no longer fit. No function tells an ordinary account the free
 // space either. The probe therefore makes a result too large for work_mem, which PostgreSQL spills to a temporary file
 // in its data directory and deletes at once.
-func (db app) ProbeDisk(ctx context.Context) error {
+func (db *DB) ProbeDisk(ctx context.Context) error {
 	if db.Engine != PostgreSQL {
 		return nil
 	}
@@ -70,7 +70,7 @@ var errNoTemporaryFiles = punch.Errorf(punch.Unavailable, "temp_file_limit forbi
 const probeControl = "write probe "
 
 // ProbeWrite implements store.Store.
-func (db app) ProbeWrite(ctx context.Context) error {
+func (db *DB) ProbeWrite(ctx context.Context) error {
 	if err := db.ProbeDisk(ctx); err != nil {
 		return err
 	}

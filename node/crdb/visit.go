@@ -58,7 +58,7 @@ type ownVisit struct {
 // Visit implements store.Store. The phone sends the versions of the parts that it has, and gets only those that have
 // changed. A version is a digest of the rows behind its part, so it changes whichever code wrote them, at the price of
 // reading those rows on every visit.
-func (db app) Visit(ctx context.Context, home string, q store.VisitQuery) (*store.Visit, error) {
+func (db *DB) Visit(ctx context.Context, home string, q store.VisitQuery) (*store.Visit, error) {
 	rows, err := db.readVisit(fairshare.For(ctx, q.Company), home, q)
 	if err != nil {
 		return nil, err
@@ -78,7 +78,7 @@ func (db *DB) visitFrom(rows *visitRows, q store.VisitQuery) (_ *store.Visit, er
 	if r.postings, err = employment.ParsePostings(r.person.postings); err != nil {
 		return nil, err
 	}
-	return r.compose(app{db}.Finalized())
+	return r.compose(db.Finalized())
 }
 
 // rulesOfVisit returns a company's compiled rules, and caches them if they had to be read.

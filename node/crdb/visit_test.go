@@ -199,7 +199,7 @@ func TestMadeUpSourcesCrowdNoCompanyOutOfABatch(t *testing.T) {
 			company, want := []string{faulty, quiet}[i%2], []int{mostVisitRows, 1}[i%2]
 			visits.Go(func() {
 				q := store.VisitQuery{Company: company, Employee: "anna", Now: time.Now(), Look: board.Look{Fresh: true}}
-				if v, err := (app{s.DB}).Visit(s.ctx, "us-east", q); err != nil {
+				if v, err := s.DB.Visit(s.ctx, "us-east", q); err != nil {
 					t.Error(err)
 				} else if len(v.Sources) != want {
 					t.Errorf("a visit got %d sources, want %d", len(v.Sources), want)
@@ -219,7 +219,7 @@ func TestAPhonesPlanNeverRunsOut(t *testing.T) {
 			var plan []store.PlannedDay
 			sent := 0
 			for range 28*3 + 1 {
-				v, err := app{s.DB}.Visit(s.ctx, "us-east", q)
+				v, err := s.DB.Visit(s.ctx, "us-east", q)
 				if err != nil {
 					t.Fatal(err)
 				}
@@ -231,7 +231,7 @@ func TestAPhonesPlanNeverRunsOut(t *testing.T) {
 				}
 				q.Have, q.Now = v.Versions, q.Now.Add(8*time.Hour)
 			}
-			if _, err := (app{s.DB}).Visit(s.ctx, "eu-west", q); sent != 3 || punch.CodeOf(err) != punch.NotHome {
+			if _, err := s.DB.Visit(s.ctx, "eu-west", q); sent != 3 || punch.CodeOf(err) != punch.NotHome {
 				t.Errorf("got %d plans in four weeks and %v from another region, want 3 and NotHome", sent, err)
 			}
 		}

@@ -8,7 +8,7 @@ import (
 )
 
 // Finalized implements store.Store.
-func (db app) Finalized() bool {
+func (db *DB) Finalized() bool {
 	u := db.upgrade.Load()
 	return u != nil && u.Format >= compactFormat
 }

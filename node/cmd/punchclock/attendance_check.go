@@ -16,7 +16,6 @@ import (
 	"github.com/punchclock/punchclock/node/internal/company/state"
 	"github.com/punchclock/punchclock/node/internal/people/names"
 	"github.com/punchclock/punchclock/node/internal/seal/sealing"
-	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/timesheet"
 )
 
@@ -127,7 +126,7 @@ func (c *checkCommand) companies(ctx context.Context, db *crdb.DB) (companies []
 func (c *checkCommand) checkCompany(ctx context.Context, db *crdb.DB, rebuild timesheet.Rebuild) error {
 	company := rebuild.Company
 	c.reach(company, rebuild.After)
-	report, err := store.Of(db).States(ctx, company)
+	report, err := db.States(ctx, company)
 	if err != nil {
 		return err
 	}
@@ -163,7 +162,7 @@ func (c *checkCommand) checkCompany(ctx context.Context, db *crdb.DB, rebuild ti
 	}
 
 	// The attendance report adds up figures that were copied from the days.
-	wrong, err := store.Of(db).WrongFigures(ctx, string(home.Region), company, rebuild.From, rebuild.To)
+	wrong, err := db.WrongFigures(ctx, string(home.Region), company, rebuild.From, rebuild.To)
 	if err != nil {
 		return err
 	}

@@ -13,7 +13,6 @@ import (
 	"github.com/punchclock/punchclock/node/internal/people/names"
 	"github.com/punchclock/punchclock/node/internal/seal"
 	"github.com/punchclock/punchclock/node/internal/seal/sealing"
-	"github.com/punchclock/punchclock/node/internal/store"
 )
 
 // sealChecks is the part of `punchclock attendance check` that compares rows with their seals.
@@ -75,7 +74,7 @@ func (c *sealChecks) readWitness(name string) (seal.Checkpoint, error) {
 }
 
 func (c *sealChecks) checkSeals(ctx context.Context, db *crdb.DB, check sealing.Check) error {
-	check.Store = store.Of(db)
+	check.Store = db
 	check.Keys = c.keys
 	check.Now = time.Now()
 	check.Witnesses = slices.DeleteFunc(slices.Clone(c.witnesses), func(w seal.Checkpoint) bool { return w.Company != check.Company })

@@ -13,7 +13,6 @@ import (
 	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/company/state"
 	"github.com/punchclock/punchclock/node/internal/firstrun"
-	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/internal/usertext"
 )
 
@@ -117,7 +116,7 @@ func (c *showCommand) Run(ctx context.Context, out io.Writer) error {
 	// The lines above need only the company's own row, so they appear even while its home is down.
 	waiting, cancel := context.WithTimeout(ctx, statesTimeout)
 	defer cancel()
-	report, err := store.Of(db).States(waiting, c.ID)
+	report, err := db.States(waiting, c.ID)
 	if err != nil {
 		fmt.Fprintln(out, "states       unknown, because the company's home does not answer")
 		return nil

@@ -10,7 +10,6 @@ import (
 
 	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/company/state"
-	"github.com/punchclock/punchclock/node/internal/store"
 )
 
 // closeCommand is `punchclock company close`.
@@ -26,7 +25,7 @@ func (c *closeCommand) Run(ctx context.Context, out io.Writer) error {
 		return err
 	}
 	defer done()
-	report, err := store.Of(db).States(ctx, c.ID)
+	report, err := db.States(ctx, c.ID)
 	if err != nil {
 		return err
 	}
@@ -36,10 +35,10 @@ func (c *closeCommand) Run(ctx context.Context, out io.Writer) error {
 	if report.AskedAt.IsZero() && !report.States.Has(state.Closed) && !c.WithoutRequest {
 		return fmt.Errorf("no owner of company %s has asked to close it; an owner can do that in Settings, or you can add --without-request", c.ID)
 	}
-	if err := store.Of(db).CloseCompany(ctx, c.ID); err != nil {
+	if err := db.CloseCompany(ctx, c.ID); err != nil {
 		return err
 	}
-	if report, err = store.Of(db).States(ctx, c.ID); err != nil {
+	if report, err = db.States(ctx, c.ID); err != nil {
 		return err
 	}
 	_, err = fmt.Fprintf(out, "company %s is closed; its devices keep their punches, and its data can still be read and exported\n"+
@@ -57,7 +56,7 @@ func (c *reopenCommand) Run(ctx context.Context, out io.Writer) error {
 		return err
 	}
 	defer done()
-	reopened, err := store.Of(db).ReopenCompany(ctx, c.ID)
+	reopened, err := db.ReopenCompany(ctx, c.ID)
 	switch {
 	case err != nil:
 	case reopened:
@@ -79,7 +78,7 @@ func (c *eraseCompanyCommand) Run(ctx context.Context, out io.Writer) error {
 	return c.run(ctx, func(ctx context.Context, db *crdb.DB) error {
 		deleted := crdb.Rows{}
 		next := time.Now().Add(progressEvery)
-		err := store.Of(db).EraseCompany(ctx, c.ID, func(table string, rows int) {
+		err := db.EraseCompany(ctx, c.ID, func(table string, rows int) {
 			deleted[table] += rows
 			if time.Now().After(next) {
 				next = time.Now().Add(progressEvery)
@@ -106,14 +105,14 @@ func (c *leavingCommand) Run(ctx context.Context, out io.Writer) error {
 		return err
 	}
 	defer done()
-	overview, err := store.Of(db).StatesOverview(ctx, true)
+	overview, err := db.StatesOverview(ctx, true)
 	if err != nil {
 		return err
 	}
 	w := tabwriter.NewWriter(out, 0, 4, 2, ' ', 0)
 	fmt.Fprintln(w, "COMPANY\tASKED\tCLOSED\tERASABLE FROM")
 	for _, company := range append(overview.Asking, overview.Closed...) {
-		report, err := store.Of(db).States(ctx, company)
+		report, err := db.States(ctx, company)
 		if err != nil {
 			return fmt.Errorf("company %s: %w", company, err)
 		}

@@ -11,7 +11,6 @@ import (
 	"github.com/punchclock/punchclock/node/internal/company/takeout"
 	"github.com/punchclock/punchclock/node/internal/seal"
 	"github.com/punchclock/punchclock/node/internal/seal/sealing"
-	"github.com/punchclock/punchclock/node/internal/store"
 )
 
 // exportCompanyCommand is `punchclock company export`.
@@ -52,7 +51,7 @@ func (c *exportCompanyCommand) write(ctx context.Context, w io.Writer, keys *sea
 		if _, err := db.Switches(ctx); err != nil { // Switches also loads the value that ResendSince returns
 			return err
 		}
-		export, err := takeout.Begin(ctx, store.Of(db), c.ID, keys, db.ResendSince())
+		export, err := takeout.Begin(ctx, db, c.ID, keys, db.ResendSince())
 		if err == nil {
 			manifest, err = export.Write(ctx, w)
 		}

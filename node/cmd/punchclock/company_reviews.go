@@ -9,7 +9,6 @@ import (
 	"text/tabwriter"
 
 	"github.com/punchclock/punchclock/node/internal/company/state"
-	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/internal/usertext"
 )
 
@@ -23,7 +22,7 @@ func (c *reviewsCommand) Run(ctx context.Context, out io.Writer) error {
 		return err
 	}
 	defer done()
-	overview, err := store.Of(db).StatesOverview(ctx, true)
+	overview, err := db.StatesOverview(ctx, true)
 	if err != nil {
 		return err
 	}
@@ -31,7 +30,7 @@ func (c *reviewsCommand) Run(ctx context.Context, out io.Writer) error {
 	w := tabwriter.NewWriter(out, 0, 4, 2, ' ', 0)
 	fmt.Fprintln(w, "COMPANY\tRESTORED\tWAITING\tOWNERS WHO HAVE NOT REVIEWED")
 	for _, company := range overview.Restored {
-		report, err := store.Of(db).States(ctx, company)
+		report, err := db.States(ctx, company)
 		if err != nil {
 			failed = append(failed, fmt.Errorf("company %s: %w", company, err))
 		} else if len(report.Awaited) > 0 {
@@ -84,16 +83,16 @@ func (c *releaseCommand) Run(ctx context.Context, out io.Writer) error {
 	defer done()
 	companies := c.Companies
 	if c.All {
-		overview, err := store.Of(db).StatesOverview(ctx, true)
+		overview, err := db.StatesOverview(ctx, true)
 		if err != nil {
 			return err
 		}
 		companies = overview.Restored
 	}
-	release := store.Of(db).ReleaseWebhooks
+	release := db.ReleaseWebhooks
 	what := "webhooks"
 	if c.Deleting {
-		release = store.Of(db).EndWait
+		release = db.EndWait
 		what = "webhooks and the deleting"
 	}
 

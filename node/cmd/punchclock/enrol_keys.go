@@ -14,7 +14,6 @@ import (
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/access/apikey"
 	"github.com/punchclock/punchclock/node/internal/access/credential"
-	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/internal/usertext"
 )
 
@@ -54,7 +53,7 @@ func apiKeysOf(ctx context.Context, db *crdb.DB, id string) ([]credential.Listed
 	if err != nil {
 		return nil, err
 	}
-	page, err := store.Of(db).Credentials(ctx, company.HomeRegion, credential.Query{Company: id, OnlyKeys: true})
+	page, err := db.Credentials(ctx, company.HomeRegion, credential.Query{Company: id, OnlyKeys: true})
 	return page.Credentials, err
 }
 
@@ -74,7 +73,7 @@ func (c *revoking) endKeys(ctx context.Context, db *crdb.DB, out io.Writer, subj
 		if key.ID != name && key.Label != name {
 			continue
 		}
-		if err := store.Of(db).EndCredential(ctx, by, key.ID); err != nil {
+		if err := db.EndCredential(ctx, by, key.ID); err != nil {
 			return ended, err
 		}
 		ended++

@@ -9,7 +9,6 @@ import (
 	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/change/effect"
-	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/roster"
 )
 
@@ -29,14 +28,14 @@ func withPreview(ctx context.Context, db *crdb.DB, how roster.Change) (context.C
 			return err
 		}
 		scope := effect.Scope{Home: home.Region, Company: how.Company, Today: how.Today, Now: time.Now(), Patience: previewPatience}
-		setup, err := store.Of(db).WageSetup(ctx, string(home.Region), how.Company)
+		setup, err := db.WageSetup(ctx, string(home.Region), how.Company)
 		if err != nil {
 			return fmt.Errorf("read the options of wages: %w", err)
 		}
 		if setup.InUse {
 			scope.Prices = &setup.Options
 		}
-		impact, err := draft.Preview(ctx, store.Of(db), scope)
+		impact, err := draft.Preview(ctx, db, scope)
 		if err != nil {
 			return fmt.Errorf("work out the effect: %w", err)
 		}

@@ -10,7 +10,6 @@ import (
 	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/seal"
 	"github.com/punchclock/punchclock/node/internal/seal/sealing"
-	"github.com/punchclock/punchclock/node/internal/store"
 )
 
 // sealKeyCommand is `punchclock seal-key`.
@@ -104,7 +103,7 @@ func countersignAll(ctx context.Context, db *crdb.DB, k *seal.Keys, out io.Write
 		return err
 	}
 	for _, company := range companies {
-		err := store.Of(db).Countersign(ctx, company, k)
+		err := db.Countersign(ctx, company, k)
 		if errors.Is(err, seal.ErrDamaged) {
 			fmt.Fprintf(out, "company %s was not signed: %s\n", company, err)
 		} else if err != nil {

@@ -9,7 +9,6 @@ import (
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/company/settings"
-	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/roster"
 )
 
@@ -24,7 +23,7 @@ type settingsEdit struct {
 // SaveSettings implements roster.Store.
 func (e settingsEdit) SaveSettings(ctx context.Context, c roster.Change, list []attendance.Settings) ([]roster.Outcome, error) {
 	r := change.Request{Change: c, By: access.Operator(board.ActorOf(ctx))}
-	plan, err := store.Of(e.DB).Apply(ctx, &r, change.Rules(func(stored *attendance.RuleSet) (d settings.Draft, _ error) {
+	plan, err := e.DB.Apply(ctx, &r, change.Rules(func(stored *attendance.RuleSet) (d settings.Draft, _ error) {
 		company := board.Company{Settings: stored.Settings}
 		for i := range list {
 			s := company.On(list[i].EffectiveFrom)

@@ -7,7 +7,7 @@ import (
 	"io"
 	"time"
 
-	"github.com/punchclock/punchclock/node/internal/store"
+	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/store/storedrules"
 )
 
@@ -27,7 +27,7 @@ func (c *upgradeStatusCommand) Run(ctx context.Context, out io.Writer) error {
 		return err
 	}
 	defer done()
-	return printUpgrade(ctx, out, store.Of(db))
+	return printUpgrade(ctx, out, db)
 }
 
 type upgradeCheckCommand struct {
@@ -57,15 +57,14 @@ func (c *upgradeCheckCommand) Run(ctx context.Context, out io.Writer) error {
 		return err
 	}
 	defer done()
-	store := store.Of(db)
-	switch u, err := store.Upgrade(limited); {
+	switch u, err := db.Upgrade(limited); {
 	case err != nil:
 		return err
 	case u.Format > release.Format:
 		return fmt.Errorf("a rollback is unsafe: the database was finalized at %s, and %s cannot read compact days; it needs an earlier backup",
 			u.FinalizedAt.Format(time.RFC3339), release.Name)
 	}
-	report, err := store.CheckRollback(limited)
+	report, err := db.CheckRollback(limited)
 	if err != nil {
 		return err
 	}
@@ -89,13 +88,12 @@ func (c *upgradeFinalizeCommand) Run(ctx context.Context, out io.Writer) error {
 		return err
 	}
 	defer done()
-	store := store.Of(db)
-	u, err := store.Upgrade(ctx)
+	u, err := db.Upgrade(ctx)
 	if err != nil {
 		return err
 	}
 	if u.FinalizedAt.IsZero() && !c.Force {
-		switch older, known, err := store.OlderConnections(ctx); {
+		switch older, known, err := db.OlderConnections(ctx); {
 		case err != nil:
 			return err
 		case !known:
@@ -106,14 +104,14 @@ func (c *upgradeFinalizeCommand) Run(ctx context.Context, out io.Writer) error {
 				"upgrade or stop its nodes and commands first (`punchclock status` lists the nodes)", older)
 		}
 	}
-	if err := store.Finalize(ctx, c.Changes == "json" || (c.Changes == "keep" && u.JSONChanges)); err != nil {
+	if err := db.Finalize(ctx, c.Changes == "json" || (c.Changes == "keep" && u.JSONChanges)); err != nil {
 		return err
 	}
-	return printUpgrade(ctx, out, store)
+	return printUpgrade(ctx, out, db)
 }
 
-func printUpgrade(ctx context.Context, out io.Writer, store store.Store) error {
-	u, err := store.Upgrade(ctx)
+func printUpgrade(ctx context.Context, out io.Writer, db *crdb.DB) error {
+	u, err := db.Upgrade(ctx)
 	at := u.FinalizedAt.Format(time.RFC3339)
 	switch {
 	case err != nil:
@@ -125,7 +123,7 @@ func printUpgrade(ctx context.Context, out io.Writer, store store.Store) error {
 	default:
 		fmt.Fprintf(out, "finalized at %s: you cannot roll back to 0.3; new days and changes are compact\n", at)
 	}
-	older, _, err := store.OlderConnections(ctx)
+	older, _, err := db.OlderConnections(ctx)
 	if older > 0 {
 		fmt.Fprintf(out, "an older release has %d connections to the database: upgrade or stop its nodes and commands\n", older)
 	}

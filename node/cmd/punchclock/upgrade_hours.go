@@ -9,7 +9,6 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/change/effect"
-	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/internal/store/storedrules"
 )
 
@@ -60,5 +59,5 @@ func previewDowngrade(ctx context.Context, db *crdb.DB, to storedrules.Release, 
 	now := time.Now()
 	// Tomorrow in UTC is today in the zones that are furthest east, so every day that has ended anywhere counts as past.
 	today := attendance.DateOf(now.UTC()) + 1
-	return draft.Preview(ctx, store.Of(db), effect.Scope{Home: home.Region, Company: company, Today: today, Now: now, Patience: previewPatience})
+	return draft.Preview(ctx, db, effect.Scope{Home: home.Region, Company: company, Today: today, Now: now, Patience: previewPatience})
 }

@@ -19,7 +19,6 @@ import (
 
 	"github.com/punchclock/punchclock/node/feed"
 	"github.com/punchclock/punchclock/node/internal/payroll/webhooks"
-	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/internal/testkit"
 )
 
@@ -162,10 +161,7 @@ func (s *site) startSender(dial webhooks.FakeDialer) (stop func()) {
 	cfg := feed.DefaultSenderConfig()
 	cfg.Every = 20 * time.Millisecond
 	sender, err := feed.NewSender(cfg, feed.SenderDeps{
-		Store: struct {
-			feed.WebhookStore
-			webhooks.Queue
-		}{kit.Store, store.Of(kit.Store)},
+		Store:  kit.Store,
 		Homes:  func() []string { return []string{home} },
 		Owns:   func(string, string) bool { return true },
 		Paused: func() bool { return false },

@@ -8,7 +8,6 @@ import (
 
 	"github.com/punchclock/punchclock/node/enrol"
 	"github.com/punchclock/punchclock/node/internal/access/signin"
-	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/internal/testkit"
 	"github.com/punchclock/punchclock/node/lab/mailbox"
 )
@@ -38,7 +37,7 @@ func TestCodesCountForTheCompanyWithoutShowingIt(t *testing.T) {
 		email := fmt.Sprintf("one+%d@cafe.example", i)
 		s.Post("/v1/roster/employees", object{"employee": fmt.Sprint("p", i), "name": "P", "email": email})
 		await("index of "+email, func() bool {
-			holders, err := store.Of(own.Store).HoldersOf(t.Context(), signin.AddressDigest(email))
+			holders, err := own.Store.HoldersOf(t.Context(), signin.AddressDigest(email))
 			s.must(err)
 			return len(holders) > 0
 		})

@@ -21,7 +21,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/lab/longtest"
 )
 
@@ -186,7 +185,7 @@ func TestSubscriptionsAreCheckedAndLimited(t *testing.T) {
 		t.Errorf("Ana has %d devices, want 5", n)
 	}
 	Call[object](s, s.SessionOf(s.OwnerCode("olga")), "DELETE /v1/sessions/employee/ana", nil, 200)
-	if choice, err := store.Of(s.Env.Store).PushChoice(t.Context(), home, s.Company, "ana"); err != nil || len(choice.Devices) > 0 {
+	if choice, err := s.Env.Store.PushChoice(t.Context(), home, s.Company, "ana"); err != nil || len(choice.Devices) > 0 {
 		t.Errorf("after she was signed out everywhere, Ana has %d devices (%v)", len(choice.Devices), err)
 	}
 }

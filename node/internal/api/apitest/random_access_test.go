@@ -19,7 +19,6 @@ import (
 	"github.com/punchclock/punchclock/node/internal/access/signin"
 	changes "github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/notify"
-	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/roster"
 )
@@ -44,7 +43,7 @@ type accessGame struct {
 	*Shop
 	random  *rand.Rand
 	node    *crdb.DB
-	db      store.Store
+	db      *crdb.DB
 	sql     *pgx.Conn
 	given   map[string]access.Grant // the roles that an owner has given to each human
 	address map[string]string       // each record's address, which begins with the name of whoever reads it
@@ -326,7 +325,7 @@ func TestNobodyEverHoldsARoleThatWasNotGivenToThem(t *testing.T) {
 	for seed := range *seeds {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			g := &accessGame{
-				Shop: newShop(t, humans...), random: rand.New(rand.NewPCG(uint64(seed), 0)), node: db, db: store.Of(db), sql: conn, done: done,
+				Shop: newShop(t, humans...), random: rand.New(rand.NewPCG(uint64(seed), 0)), node: db, db: db, sql: conn, done: done,
 				given:   map[string]access.Grant{"olga": access.Parse("owner", ""), "mia": access.Parse("manager", ""), "eve": access.Parse("manager", "bar")},
 				address: map[string]string{}, away: map[string]bool{},
 			}

@@ -17,7 +17,6 @@ import (
 
 	"github.com/punchclock/punchclock/node/feed"
 	"github.com/punchclock/punchclock/node/internal/payroll/webhooks"
-	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/internal/store/storedrules"
 	"github.com/punchclock/punchclock/node/internal/testkit"
 	"github.com/punchclock/punchclock/node/lab/longtest"
@@ -239,7 +238,7 @@ func TestOwnersWebhooksKeepClearOfOlderReleases(t *testing.T) {
 	url := s.Env.ReceiveWebhooks(t, http.NotFoundHandler())
 	s.addHook("hr", url, 201)
 	s.must(s.addOperatorsHook("ops", url))
-	report, err := store.Of(s.Env.Store).CheckRollback(t.Context())
+	report, err := s.Env.Store.CheckRollback(t.Context())
 	s.must(err)
 	release, _ := storedrules.FindRelease("0.4")
 	var printed strings.Builder

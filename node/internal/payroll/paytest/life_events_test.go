@@ -9,7 +9,6 @@ import (
 	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/api/apitest"
 	"github.com/punchclock/punchclock/node/internal/seal/sealing"
-	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/rehome"
 	"github.com/punchclock/punchclock/region"
 )
@@ -64,7 +63,7 @@ func (l *life) correction(p *person) object {
 	d := between(l.run, l.first-1, l.closed+1)
 	body := object{"id": apitest.IDAt(time.Now()), "employee": p.id, "reason": pick(l.run, "as agreed", "forgot, \"sorry\" <ü>")}
 	from, to := l.dates()
-	live, err := store.Of(l.asNode).Evidence(l.t.Context(), string(l.home), l.shop.Company, []string{p.id}, from, to)
+	live, err := l.asNode.Evidence(l.t.Context(), string(l.home), l.shop.Company, []string{p.id}, from, to)
 	must(l.t, err)
 	punches := live.People[0].Punches
 	slices.SortFunc(punches, func(a, b attendance.Punch) int { return a.At.Compare(b.At) })

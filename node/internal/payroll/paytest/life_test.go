@@ -18,7 +18,6 @@ import (
 	"github.com/punchclock/punchclock/node/internal/seal"
 	"github.com/punchclock/punchclock/node/internal/seal/report"
 	"github.com/punchclock/punchclock/node/internal/seal/sealing"
-	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
 )
@@ -188,14 +187,14 @@ func (l *life) seal() {
 	}
 	for more := true; more; {
 		var err error
-		_, more, err = store.Of(l.asNode).SealNext(l.t.Context(), string(l.home), l.shop.Company, l.keys)
+		_, more, err = l.asNode.SealNext(l.t.Context(), string(l.home), l.shop.Company, l.keys)
 		must(l.t, err)
 	}
 }
 
 // faults checks the seals as `attendance check` does, with the key file and every earlier download as a witness.
 func (l *life) faults() (list []string) {
-	check := sealing.Check{Store: store.Of(l.env.Store), Home: string(l.home), Company: l.shop.Company, Keys: l.keys, Witnesses: l.witnesses, Now: time.Now()}
+	check := sealing.Check{Store: l.env.Store, Home: string(l.home), Company: l.shop.Company, Keys: l.keys, Witnesses: l.witnesses, Now: time.Now()}
 	check.From, check.To = l.dates()
 	must(l.t, check.Run(l.t.Context()))
 	for _, f := range check.Findings {

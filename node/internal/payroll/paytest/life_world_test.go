@@ -23,7 +23,6 @@ import (
 	"github.com/punchclock/punchclock/node/dispatch"
 	"github.com/punchclock/punchclock/node/httpapi"
 	"github.com/punchclock/punchclock/node/internal/seal/sealing"
-	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/internal/testkit"
 	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
@@ -106,7 +105,7 @@ func (w *world) startPhone(t *testing.T) {
 // serve starts the company's API with the present content of its key file.
 func (l *life) serve() {
 	db := l.asNode
-	sealer, err := sealing.New(l.keyFile, sealing.Deps{Store: store.Of(db), Log: noLog, Meter: noMeter})
+	sealer, err := sealing.New(l.keyFile, sealing.Deps{Store: db, Log: noLog, Meter: noMeter})
 	must(l.t, err)
 	reads := dispatch.Reads{Directory: l.directory, Store: db}
 	never := func() bool { return false }

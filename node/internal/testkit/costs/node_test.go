@@ -23,7 +23,6 @@ import (
 	"github.com/punchclock/punchclock/node/httpapi"
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/access/leavers"
-	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
@@ -138,7 +137,7 @@ func (n *node) startDirectory(t *testing.T) {
 func (n *node) startFolder(t *testing.T) {
 	var err error
 	n.folder, err = timesheet.New(timesheet.DefaultConfig("visitor", "elsewhere"), timesheet.Deps{
-		Store: store.Of(n.db), View: n.cluster.Snapshot, Homes: homes,
+		Store: n.db, View: n.cluster.Snapshot, Homes: homes,
 		Level: admission.Open{}.Level, Busy: func(region.Name) float64 { return 0 },
 		Clock: time.Now, Log: n.telemetry.Log, Meter: n.telemetry.Meter, Tracer: n.telemetry.Tracer,
 	})
@@ -202,14 +201,14 @@ func (n *node) startTokens(t *testing.T) *auth.Verifier {
 func (n *node) startLeavers(t *testing.T, reads dispatch.Reads) *leavers.Guard {
 	guard := leavers.New(func(ctx context.Context, company string) (limits access.Limits, err error) {
 		err = reads.AtHome(ctx, company, func(home string) error {
-			limits, err = store.Of(n.db).AccessLimits(ctx, home, company)
+			limits, err = n.db.AccessLimits(ctx, home, company)
 			return err
 		})
 		return limits, err
 	}, n.directory.Known)
 	var running sync.WaitGroup
 	t.Cleanup(running.Wait)
-	running.Go(func() { guard.Watch(t.Context(), store.Of(n.db), homes) })
+	running.Go(func() { guard.Watch(t.Context(), n.db, homes) })
 	running.Go(func() { guard.Run(t.Context()) })
 	return guard
 }
