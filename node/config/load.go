@@ -10,8 +10,6 @@ import (
 
 	"github.com/alecthomas/kong"
 	"go.yaml.in/yaml/v3"
-
-	"github.com/punchclock/punchclock/node/internal/compat/renamed"
 )
 
 // EnvPrefix begins the name of every environment variable that is a setting.
@@ -45,11 +43,19 @@ func CheckEnvironment(app *kong.Application, environ []string) error {
 	for _, entry := range environ {
 		name, _, _ := strings.Cut(entry, "=")
 		setting, ours := strings.CutPrefix(name, EnvPrefix+"_")
-		if ours && !strings.HasPrefix(name, labPrefix) && !slices.Contains(known, name) && !renamed.IgnoreLabSetting(setting, os.Stderr) {
-			errs = append(errs, fmt.Errorf("environment: %s is not a setting", name))
+		if ours && !strings.HasPrefix(name, labPrefix) && !slices.Contains(known, name) {
+			flag := strings.ToLower(strings.ReplaceAll(setting, "_", "-"))
+			errs = append(errs, fmt.Errorf("environment: %w", notASetting(name, flag)))
 		}
 	}
 	return errors.Join(errs...)
+}
+
+// flagNames returns the flags of all commands.
+func flagNames(app *kong.Application) map[string]bool {
+	names := make(map[string]bool)
+	eachFlag(app.Node, func(flag *kong.Flag) { names[flag.Name] = true })
+	return names
 }
 
 func eachFlag(n *kong.Node, do func(*kong.Flag)) {
@@ -71,17 +77,16 @@ func loadYAML(r io.Reader) (kong.Resolver, error) {
 	if err := yaml.NewDecoder(r).Decode(&settings); err != nil && !errors.Is(err, io.EOF) {
 		return nil, fmt.Errorf("settings file: %w", err)
 	}
-	return settings, renamed.Keys(settings, os.Stderr)
+	return settings, nil
 }
 
 // Validate implements kong.Resolver: every key must be a flag of some command.
 func (f file) Validate(app *kong.Application) error {
-	known := make(map[string]bool)
-	eachFlag(app.Node, func(flag *kong.Flag) { known[flag.Name] = true })
+	known := flagNames(app)
 	var errs []error
 	for key := range f {
-		if !known[key] && !renamed.IgnoreLabSetting(key, os.Stderr) {
-			errs = append(errs, fmt.Errorf("settings file: %s is not a setting", key))
+		if !known[key] {
+			errs = append(errs, fmt.Errorf("settings file: %w", notASetting(key, key)))
 		}
 	}
 	return errors.Join(errs...)

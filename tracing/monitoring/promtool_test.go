@@ -34,7 +34,7 @@ func promtool(t *testing.T, args ...string) string {
 }
 
 func TestRulesAreRules(t *testing.T) {
-	out := promtool(t, "check", "rules", "rules/recording.yaml", "rules/alerts.yaml", "rules/compat/ce74aa8.yaml")
+	out := promtool(t, "check", "rules", "rules/recording.yaml", "rules/alerts.yaml")
 	if !strings.Contains(out, "SUCCESS") {
 		t.Error(out)
 	}

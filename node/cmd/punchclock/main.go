@@ -3,6 +3,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -18,7 +19,6 @@ import (
 	"github.com/punchclock/punchclock/node"
 	"github.com/punchclock/punchclock/node/client"
 	"github.com/punchclock/punchclock/node/config"
-	"github.com/punchclock/punchclock/node/internal/compat/renamed"
 )
 
 type commands struct {
@@ -136,13 +136,7 @@ func run(ctx context.Context, args []string) int {
 		return exitInvalid
 	}
 	args = canonical(args)
-	if movedToLab[args[0]] != "" {
-		return fail(becomeLab(args[0], args[1:]), exitInvalid)
-	}
 	clock, err := nodeClock()
-	if err == nil {
-		err = renamed.Environment(config.EnvPrefix, os.Stderr)
-	}
 	if err != nil {
 		return fail(err, exitInvalid)
 	}
@@ -153,9 +147,10 @@ func run(ctx context.Context, args []string) int {
 	// A parser cannot read a command line twice: it would then leave out the names of files.
 	args = withSavedSettings(newParser(ctx, &commands{}, io.Discard), args)
 	chosen, err := parser.Parse(args)
-	if err == nil {
-		err = config.CheckEnvironment(parser.Model, os.Environ())
+	if err != nil {
+		return fail(cmp.Or(config.ExplainRemoved(parser.Model, args), err), exitInvalid)
 	}
+	err = config.CheckEnvironment(parser.Model, os.Environ())
 	if err == nil {
 		err = app.ZoneTable.use()
 	}
@@ -191,10 +186,9 @@ func canonical(args []string) []string {
 		return slices.Concat(args[1:], []string{"--help"})
 	case "--version":
 		return slices.Concat([]string{"version"}, args[1:])
-	case "completion": // a deprecation warning would land in the line that the user is typing
+	default:
 		return args
 	}
-	return renamed.Flags(args, os.Stderr)
 }
 
 func fail(err error, status int) int {

@@ -15,7 +15,6 @@ import (
 
 	"github.com/punchclock/punchclock/node/client"
 	"github.com/punchclock/punchclock/node/internal/access/bearer"
-	"github.com/punchclock/punchclock/node/internal/compat/renamed"
 	"github.com/punchclock/punchclock/node/internal/files/punchfile"
 	"github.com/punchclock/punchclock/node/internal/files/table"
 	"github.com/punchclock/punchclock/node/internal/files/undo"
@@ -402,19 +401,14 @@ func (c *deriveCommand) Validate() error {
 	if given := strings.Join([]string{c.Company, c.Source, c.User, c.State}, ""); !c.Derive && (given != "" || c.Counter != 0) {
 		return errors.New("--company, --source, --user, --state and --counter need --derive")
 	}
+	if !c.Derive && c.At != "" {
+		return errors.New("--at needs --derive: for a new id, use `punchclock new-id --at`")
+	}
 	return nil
 }
 
 // Run implements the command.
 func (c *deriveCommand) Run(out io.Writer) error {
-	if !c.Derive && c.At != "" {
-		at, err := time.Parse(time.RFC3339, c.At)
-		if err != nil {
-			return &client.ExitError{Status: exitInvalid, Err: fmt.Errorf("--at: must be RFC 3339 without --derive, is %q", c.At)}
-		}
-		renamed.Warn(os.Stderr, "`punchclock id --at` without --derive", "`punchclock new-id --at`")
-		return (&idCommand{At: at}).Run(out)
-	}
 	id := punch.NewID()
 	if c.Derive {
 		e := terminal.Event{Company: c.Company, Source: c.Source, User: c.User, State: c.State, Counter: c.Counter}

@@ -46,12 +46,6 @@ type Command struct {
 	Round    time.Duration `help:"Length of one measurement in a comparison." default:"4s"`
 	Rounds   int           `help:"Measurements of each side of a comparison, and four times as many for CPU times. Their median counts." default:"3"`
 	Overload time.Duration `help:"Length of an overload in the part 'versions'." default:"6s"`
-	Growth   time.Duration `help:"Deprecated, and has no effect."`
-	Step     time.Duration `help:"Deprecated, and has no effect."`
-	Recovery time.Duration `help:"Deprecated, and has no effect."`
-	Morning  time.Duration `help:"Deprecated, and has no effect."`
-	Rush     time.Duration `help:"Deprecated, and has no effect."`
-	Idle     time.Duration `help:"Deprecated, and has no effect."`
 	Punches  int           `help:"Punches that are sent to each queue; a quarter of them on CockroachDB." default:"10000"`
 
 	inFlight int // punches under way at the same time
@@ -94,7 +88,7 @@ func (c *Command) validate() error {
 // Run measures the chosen parts on each engine and writes the report. A part that fails is named in the report, and the
 // other parts go on.
 func (c *Command) Run(ctx context.Context, out io.Writer) error {
-	chosen, err := c.chosen(out)
+	chosen, err := c.chosen()
 	if err == nil {
 		err = c.validate()
 	}

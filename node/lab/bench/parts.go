@@ -3,9 +3,7 @@ package bench
 import (
 	"context"
 	"fmt"
-	"io"
 	"slices"
-	"strings"
 	"time"
 )
 
@@ -67,55 +65,7 @@ var tools = []part{
 // onlyReport is the part that measures none.
 const onlyReport = "report"
 
-// successor is what measures the subject of a retired part now: other parts, or else a command.
-type successor struct {
-	parts   []string
-	command string
-}
-
-func (s successor) String() string {
-	if s.command != "" {
-		return "run `" + s.command + "` instead"
-	}
-	return "its subject is measured by " + strings.Join(s.parts, " and ")
-}
-
-var (
-	byHistory  = successor{parts: []string{"history"}}
-	byRefold   = successor{parts: []string{"history", "refold"}}
-	byTLS      = successor{parts: []string{"tls"}}
-	byOverload = successor{parts: []string{"overload"}}
-	byCosts    = successor{command: "make costs"}
-)
-
-// retiredParts are the names that earlier releases accepted.
-var retiredParts = map[string]successor{
-	"sustained": byRefold, "morning": byRefold, "backlog": byRefold, "memory": byRefold,
-	"share": byHistory, "visits": byHistory, "companies": byHistory, "folding": byHistory, "idle": byHistory,
-	"phones": byTLS, "cpu": byTLS,
-	"recovery": byOverload, "flood": byOverload,
-	"counts": byCosts, "screens": byCosts, "board": byCosts,
-	"group":   {parts: []string{"queues"}},
-	"region":  {parts: []string{"distance"}},
-	"routing": {command: "go test -run=NONE -bench=Of300Nodes ./region/..."},
-	"sealing": {command: "go test -run=NONE -bench=StatementFlood -benchtime=1x ./node/lab/bench"},
-}
-
-// currentNames replaces the names of retired parts, and says so.
-func currentNames(names []string, out io.Writer) (current []string) {
-	for _, name := range names {
-		next, retired := retiredParts[name]
-		if !retired {
-			current = append(current, name)
-			continue
-		}
-		fmt.Fprintf(out, "the part %s is retired: %s\n", name, next)
-		current = append(current, next.parts...)
-	}
-	return current
-}
-
-func (c *Command) chosen(out io.Writer) ([]part, error) {
+func (c *Command) chosen() ([]part, error) {
 	if len(c.Parts) == 0 {
 		return defaultParts, nil
 	}
@@ -124,7 +74,7 @@ func (c *Command) chosen(out io.Writer) ([]part, error) {
 	}
 	known := slices.Concat(defaultParts, furtherParts, tools)
 	var list []part
-	for _, name := range currentNames(c.Parts, out) {
+	for _, name := range c.Parts {
 		named := func(p part) bool { return p.name == name }
 		if name == onlyReport || slices.ContainsFunc(list, named) {
 			continue

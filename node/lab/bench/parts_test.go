@@ -1,7 +1,6 @@
 package bench
 
 import (
-	"io"
 	"slices"
 	"strings"
 	"testing"
@@ -9,7 +8,7 @@ import (
 
 func mustChoose(t *testing.T, names ...string) (chosen []string) {
 	t.Helper()
-	list, err := (&Command{Parts: names}).chosen(io.Discard)
+	list, err := (&Command{Parts: names}).chosen()
 	if err != nil {
 		t.Fatalf("parts %v: %v", names, err)
 	}
@@ -19,30 +18,15 @@ func mustChoose(t *testing.T, names ...string) (chosen []string) {
 	return chosen
 }
 
-func TestThePartsOfEarlierReleasesAreAccepted(t *testing.T) {
-	mustChoose(t, strings.Fields(`sustained share idle visits screens morning companies phones history storage overload recovery flood
-		cpu group queues region memory folding board payrun sealing distance routing versions costs report backlog counts tls`)...)
-	if got := mustChoose(t, "overload", "recovery", "flood"); !slices.Equal(got, []string{"overload"}) {
-		t.Errorf("overload, recovery and flood run %v, want overload once", got)
-	}
-}
-
-func TestARetiredPartSaysWhatReplacesIt(t *testing.T) {
-	var said strings.Builder
-	list, err := (&Command{Parts: []string{"counts", "sustained"}}).chosen(&said)
-	if err != nil || len(list) != 2 || list[0].name != "history" || list[1].name != "refold" {
-		t.Errorf("counts and sustained run %v, %v; want history and refold", list, err)
-	}
-	const want = "the part counts is retired: run `make costs` instead\n" +
-		"the part sustained is retired: its subject is measured by history and refold\n"
-	if said.String() != want {
-		t.Errorf("the command said %q, want %q", said.String(), want)
+func TestAPartThatIsNamedTwiceRunsOnce(t *testing.T) {
+	if got := mustChoose(t, "overload", "report", "overload"); !slices.Equal(got, []string{"overload"}) {
+		t.Errorf("overload, report and overload run %v, want overload once", got)
 	}
 }
 
 func TestUnknownPartIsAnError(t *testing.T) {
 	c := Command{Parts: []string{"overflow"}}
-	if _, err := c.chosen(io.Discard); err == nil || !strings.Contains(err.Error(), "overflow") {
+	if _, err := c.chosen(); err == nil || !strings.Contains(err.Error(), "overflow") {
 		t.Errorf("error %v, want one that names the part", err)
 	}
 }

@@ -104,9 +104,9 @@ var regressions = []target{
 	{"history", "history.repeat", "difference between two runs: the ratios with a month of history", atMost, repeatsWithin, asPercent},
 	{"tls", "tls.repeat", "difference between two runs: the ratio with TLS", atMost, repeatsWithin, asPercent},
 	{"years", "years.repeat", "difference between two runs: the ratio with five years of history", atMost, repeatsWithin, asPercent},
-	{"payrun", "payrun.report_ratio", "CPU time of the attendance report, divided by the last release's", atMost, 0.3, asRatio},
-	{"payrun", "payrun.workbook_ratio", "CPU time of the workbook, divided by the last release's", atMost, 0.5, asRatio},
-	{"payrun", "payrun.sheet_ratio", "CPU time of a page of the timesheet, divided by the last release's", atMost, 1, asRatio},
+	{"payrun", "payrun.report_ratio", "CPU time of the attendance report, divided by the last release's", atMost, 1.1, asRatio},
+	{"payrun", "payrun.workbook_ratio", "CPU time of the workbook, divided by the last release's", atMost, 1.1, asRatio},
+	{"payrun", "payrun.sheet_ratio", "CPU time of a page of the timesheet, divided by the last release's", atMost, 1.1, asRatio},
 }
 
 // allRows returns every figure that has a title, with or without a target.

@@ -143,7 +143,7 @@ func TestTheSealKeyIsOptional(t *testing.T) {
 		return objects["ConfigMap punchclock"].(*core.ConfigMap).Data["node.yaml"]
 	}
 	if got := settings(render(t, map[string]any{"region": "eu-west"})); strings.Contains(got, "seal") {
-		t.Errorf("release 0.3 would refuse the default settings:\n%s", got)
+		t.Errorf("the default settings name a seal key that no Secret holds:\n%s", got)
 	}
 	objects := render(t, everything())
 	if got := settings(objects); !strings.Contains(got, "\nseal-key-file: /secrets/seal/seal.key\n") {

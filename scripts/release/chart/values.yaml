@@ -41,7 +41,7 @@ secrets:
   # password for the SMTP server. Add mail-password-file: /secrets/mail/password to the settings.
   mail: ""
   # seal.key from `punchclock seal-key add`, equal in all regions. With it closed pay periods are sealed. Keep a copy
-  # outside the cluster. Pods load a changed Secret without a restart. Leave it empty for release 0.3.
+  # outside the cluster. Pods load a changed Secret without a restart.
   seal: ""
 
 service:

@@ -30,7 +30,5 @@ locals {
     flatten(regexall("(?m)^([a-z-]+):", file("${path.module}/files/node.yaml.tftpl"))),
     ["sign-in-client-id", "sign-in-authorize-url", "sign-in-token-url", "sign-in-scope"],
     ["peer-advertise", "gossip-advertise"], # by files/node-prepare
-    # Deprecated names of the above: a node refuses a file with both names.
-    ["deadline", "gossip-label", "peer-authority-file", "peer-certificate-file", "public-certificate-file", "stop-timeout"],
   )
 }
