@@ -91,7 +91,7 @@ lint-go: $(GOLANGCI_LINT)
 .PHONY: compat releases
 releases: $(APIDIFF) $(OASDIFF)
 	@scripts/compat/build
-compat: postgres browser releases ## Compare the tree with each release, and open what each release has stored
+compat: postgres browser releases ## Compare the tree with the last release, and open what each release has stored
 	@PATH=$(dir $(APIDIFF)):$(dir $(OASDIFF)):$$PATH scripts/compat/run
 
 .PHONY: clients

@@ -11,21 +11,18 @@ import (
 	"testing"
 )
 
-// These comparisons learn the old names from --help. Deprecated names are hidden, so a name that today's help lacks is
-// tried on the program itself, in a way that runs no command other than `version`.
-
 var (
 	listedCommand  = regexp.MustCompile(`(?m)^  ([a-z][a-z-]*(?: [a-z][a-z-]*)*)`)
-	listedFlag     = regexp.MustCompile(`(?m)^  (?:-\w, |    )?--(?:\[no-\])?([a-z0-9-]+)`)
-	listedVariable = regexp.MustCompile(`\$(PUNCHCLOCK_\w+)`)
+	listedFlag     = regexp.MustCompile(`(?m)^  (?:-\w, |    )?(--(?:\[no-\])?[a-z0-9-]+)`)
+	listedVariable = regexp.MustCompile(`(\$PUNCHCLOCK_\w+)`)
 )
 
 // call runs a command line such as "punchclock node --help".
-func (tr tree) call(t *testing.T, line string, env ...string) (output string, ok bool) {
+func (tr tree) call(t *testing.T, line string) (output string, ok bool) {
 	words := strings.Fields(line)
 	cmd := exec.CommandContext(t.Context(), filepath.Join(tr.bin, words[0]), words[1:]...)
 	// The process ends at once, so collecting its garbage on several threads would only cost a third more time.
-	cmd.Env = append([]string{"HOME=" + t.TempDir(), "GOGC=off", "GOMAXPROCS=1"}, env...)
+	cmd.Env = []string{"HOME=" + t.TempDir(), "GOGC=off", "GOMAXPROCS=1"}
 	out, err := cmd.CombinedOutput()
 	return string(out), err == nil
 }
@@ -73,57 +70,16 @@ func dropped(pattern *regexp.Regexp, old, current string) (names []string) {
 	return slices.Compact(slices.Sorted(slices.Values(names)))
 }
 
-func compareCommands(t *testing.T, old, current tree) (findings []string) {
-	for command := range old.help {
-		if current.help[command] != "" {
+// compareCommands also covers settings files, whose keys are the names of the flags.
+func compareCommands(old, current tree) (findings []string) {
+	for command, page := range old.help {
+		now, ok := current.help[command]
+		if !ok {
+			findings = append(findings, fmt.Sprintf("command `%s` is gone", command))
 			continue
 		}
-		if _, ok := current.call(t, command+" --help"); !ok {
-			findings = append(findings, fmt.Sprintf("command `%s` is gone", command))
-		}
-	}
-	return findings
-}
-
-func compareFlags(t *testing.T, old, current tree) (findings []string) {
-	for command, page := range old.help {
-		for _, flag := range dropped(listedFlag, page, current.help[command]) {
-			if out, _ := current.call(t, command+" --help --"+flag); strings.Contains(out, "unknown flag") {
-				findings = append(findings, fmt.Sprintf("`%s` lost --%s", command, flag))
-			}
-		}
-	}
-	return findings
-}
-
-// productHelp joins the help of punchclock's commands, which share one settings file and one environment.
-func (tr tree) productHelp() string {
-	var all strings.Builder
-	for command, page := range tr.help {
-		if !strings.HasPrefix(command, "punchclock-lab") {
-			all.WriteString(page)
-		}
-	}
-	return all.String()
-}
-
-func compareSettings(t *testing.T, old, current tree) (findings []string) {
-	file := filepath.Join(t.TempDir(), "settings.yaml")
-	for _, key := range dropped(listedFlag, old.productHelp(), current.productHelp()) {
-		if err := os.WriteFile(file, []byte(key+": 1\n"), 0o600); err != nil {
-			t.Fatal(err)
-		}
-		if out, ok := current.call(t, "punchclock version --settings="+file); !ok {
-			findings = append(findings, fmt.Sprintf("a settings file with the key %s is refused: %s", key, out))
-		}
-	}
-	return findings
-}
-
-func compareVariables(t *testing.T, old, current tree) (findings []string) {
-	for _, name := range dropped(listedVariable, old.productHelp(), current.productHelp()) {
-		if out, _ := current.call(t, "punchclock version", name+"=1"); strings.Contains(out, "is not a setting") {
-			findings = append(findings, "the variable "+name+" is refused")
+		for _, name := range slices.Concat(dropped(listedFlag, page, now), dropped(listedVariable, page, now)) {
+			findings = append(findings, fmt.Sprintf("`%s` lost %s", command, name))
 		}
 	}
 	return findings

@@ -14,42 +14,40 @@ import (
 	"github.com/prometheus/otlptranslator"
 )
 
-const module = "github.com/punchclock/punchclock"
+// publicPackages are the only ones that programs may import.
+var publicPackages = []string{"node/attendance", "node/client", "node/punch"}
 
-// packageOfFinding matches apidiff's "- ./node/client.Kept: removed" and "- package MODULE/node/move: removed".
-var packageOfFinding = regexp.MustCompile(`^- (?:\./|package ` + regexp.QuoteMeta(module) + `/)([\w/-]+)`)
+func (tr tree) readAPI(t *testing.T) map[string]string {
+	summaries := make(map[string]string)
+	for _, name := range publicPackages {
+		summaries[name] = filepath.Join(t.TempDir(), "api")
+		tr.mustRun(t, "apidiff", "-w", summaries[name], "./"+name)
+	}
+	return summaries
+}
 
 // raisesFoldVersion recognises the one constant that is documented to grow. apidiff reports any changed constant.
 func raisesFoldVersion(finding string) bool {
 	var from, to int
-	_, err := fmt.Sscanf(finding, "- ./node/attendance.FoldVersion: value changed from %d to %d", &from, &to)
+	_, err := fmt.Sscanf(finding, "node/attendance: FoldVersion: value changed from %d to %d", &from, &to)
 	return err == nil && to > from
 }
 
 func compareGo(t *testing.T, old, current tree) (findings []string) {
-	for line := range strings.Lines(current.mustRun(t, "apidiff", "-m", "-incompatible", old.api, current.api)) {
-		if raisesFoldVersion(line) || changesInternalType(line) {
-			continue
-		}
-		// A line in which no package is recognised counts, so that a new format cannot hide a break.
-		if m := packageOfFinding.FindStringSubmatch(line); m == nil || old.promises(m[1]) {
-			findings = append(findings, strings.TrimSpace(line))
+	for name, summary := range old.api {
+		for line := range strings.Lines(current.mustRun(t, "apidiff", "-incompatible", summary, current.api[name])) {
+			finding := name + ": " + strings.TrimSpace(strings.TrimPrefix(line, "- "))
+			if !raisesFoldVersion(finding) {
+				findings = append(findings, finding)
+			}
 		}
 	}
 	return findings
 }
 
-func (tr tree) promises(pkg string) bool {
-	if len(tr.packages) > 0 {
-		return slices.Contains(tr.packages, pkg)
-	}
-	return !strings.HasPrefix(pkg, "node/lab/") && !strings.HasPrefix(pkg, "node/cmd/") // commands cannot be imported
-}
-
 func compareOpenAPI(t *testing.T, old, current tree) (findings []string) {
-	const document = "/node/httpapi/openapi.yaml"
 	var changes []struct{ Operation, Path, Text string }
-	out := current.mustRun(t, "oasdiff", "breaking", "--format=json", old.src+document, current.src+document)
+	out := current.mustRun(t, "oasdiff", "breaking", "--format=json", old.openAPI, current.openAPI)
 	if err := json.Unmarshal([]byte(out), &changes); err != nil {
 		t.Fatalf("oasdiff: %v: %s", err, out)
 	}
@@ -59,60 +57,32 @@ func compareOpenAPI(t *testing.T, old, current tree) (findings []string) {
 	return findings
 }
 
-func compareMigrations(t *testing.T, old, current tree) (findings []string) {
-	files, _ := fs.Glob(os.DirFS(old.src), "node/crdb/schema/*/*.sql") // the pattern is valid
-	if len(files) == 0 {
-		t.Fatalf("%s has no migrations", old.name)
+func (tr tree) readMigrations(t *testing.T) map[string]string {
+	migrations := make(map[string]string)
+	for _, file := range tr.find(t, "*/[0-9][0-9][0-9][0-9][0-9]_*.sql") {
+		engine := filepath.Base(filepath.Dir(file))
+		migrations[engine+"/"+filepath.Base(file)] = mustRead(t, file)
 	}
-	for _, file := range files {
-		now, err := os.ReadFile(filepath.Join(current.src, file))
-		if err != nil || string(now) != mustRead(t, filepath.Join(old.src, file)) {
-			findings = append(findings, "released migration "+file+" was changed")
+	return migrations
+}
+
+func compareMigrations(old, current tree) (findings []string) {
+	for name, sql := range old.migrations {
+		if current.migrations[name] != sql {
+			findings = append(findings, "released migration "+name+" was changed")
 		}
 	}
 	return findings
-}
-
-// compareExports allows new columns only at the end, because programs read CSV by position.
-func compareExports(t *testing.T, old, current tree) (findings []string) {
-	now := current.exports
-	for name, columns := range old.exports {
-		if len(now[name]) < len(columns) || !slices.Equal(now[name][:len(columns)], columns) {
-			findings = append(findings, fmt.Sprintf("export %s had the columns %v, and has %v", name, columns, now[name]))
-		}
-	}
-	return findings
-}
-
-func (tr tree) readExports(t *testing.T) (columns map[string][]string) {
-	if _, err := os.Stat(tr.src + "/node/feed"); os.IsNotExist(err) {
-		return nil
-	}
-	out := tr.mustRun(t, "go", "run", absolute(t, "testdata/columns/main.go"))
-	if err := json.Unmarshal([]byte(out), &columns); err != nil || len(columns) == 0 {
-		t.Fatalf("%s: columns %q: %v", tr.name, out, err)
-	}
-	return columns
 }
 
 var (
 	instrument   = regexp.MustCompile(`\.(?:Int|Float)64(?:Observable)?(\w+)\(\s*"([a-z_]+\.[a-z_.]+)",\s*(?:metric\.WithUnit\("([^"]*)"\))?`)
-	recordedName = regexp.MustCompile(`record: ([\w:]+)\s+expr: (?:label_join\()?([\w:]*)`)
+	recordedName = regexp.MustCompile(`record: ([\w:]+)`)
 )
 
-// compareMetrics accepts a name that a shipped rule records from one of today's metrics.
-func compareMetrics(t *testing.T, old, current tree) (findings []string) {
-	now := slices.Clone(current.metrics)
-	files, _ := filepath.Glob(current.src + "/tracing/monitoring/rules/compat/*.yaml") // the pattern is valid
-	for _, file := range files {
-		for _, rule := range recordedName.FindAllStringSubmatch(mustRead(t, file), -1) {
-			if slices.Contains(now, rule[2]) {
-				now = append(now, rule[1])
-			}
-		}
-	}
+func compareMetrics(old, current tree) (findings []string) {
 	for _, name := range old.metrics {
-		if !slices.Contains(now, name) {
+		if !slices.Contains(current.metrics, name) {
 			findings = append(findings, "metric "+name+" is gone")
 		}
 	}

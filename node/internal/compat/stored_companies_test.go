@@ -22,10 +22,18 @@ type tenant struct {
 func (s *site) newTenant(id string) tenant {
 	s.Helper()
 	s.run("company", "create", id, "--name="+id, "--home-region="+home, "--time-zone=UTC", s.database())
-	words := strings.Fields(s.run("link", "create", id, "mia", "--role=manager", "--token-jwks="+s.links))
-	c := tenant{site: s, id: id, token: words[len(words)-1]}
-	s.awaitLink(c.token)
+	c := tenant{site: s, id: id}
+	c.token = c.link("manager", "mia")
 	return c
+}
+
+// link returns the token of a new link for the company.
+func (c tenant) link(role, subject string) string {
+	c.Helper()
+	words := strings.Fields(c.run("link", "create", c.id, subject, "--role="+role, "--token-jwks="+c.links))
+	token := words[len(words)-1]
+	c.awaitLink(token)
+	return token
 }
 
 func (c tenant) put(kind, body string) {

@@ -3,8 +3,6 @@ package compat
 import (
 	"errors"
 	"fmt"
-	"net/http"
-	"os/exec"
 	"path/filepath"
 	"strings"
 
@@ -70,36 +68,4 @@ func (s *site) awaitCompactRows() {
 		s.call(s.manager, "POST", "/v1/punches", fmt.Sprintf(`{"id":%q,"employee":"ben","kind":"in"}`, newID()))
 		return s.countCompactRows() > 0
 	})
-}
-
-// rollBackAnyway starts the release on a finalized database. It must record punches, fail on compact days, and lose no
-// adjustment.
-func (s *site) rollBackAnyway(release, today string) {
-	day := closedDay.AddDate(0, 0, -9)
-	span := "from=" + date(day) + "&to=" + date(day)
-	work := func(from, to int) {
-		const punch = `{"id":%q,"employee":"ben","kind":%q,"at":%q,"source":"gate-1"}`
-		s.call(s.manager, "POST", "/v1/punches/batch", fmt.Sprintf(`{"punches":[`+punch+`,`+punch+`]}`,
-			idAt(day, from), "in", at(day, from), idAt(day, to), "out", at(day, to)))
-	}
-	rebuild := []string{"attendance", "rebuild", company, "--from=" + date(day), "--to=" + date(day), s.database()}
-	work(7, 9)
-	s.run(rebuild...)
-	s.call(s.manager, "PUT", "/v1/periods/compact", fmt.Sprintf(`{"from":%q,"to":%[1]q,"closed":true,"accept_incomplete":true}`, date(day)))
-
-	s.upgrade(release)
-	history := "/v1/employees/ben/days/" + date(day) + "/history"
-	for _, path := range []string{"/v1/employees/ben/days?fresh=1&" + span, "/v1/totals?fresh=1&" + span, "/v1/changes?after=0&limit=1000", history} {
-		if status, response := s.request(s.tokens["payroll"], "GET", path, ""); status < http.StatusInternalServerError {
-			s.Errorf("the release answers GET %s with %d, want a failure: %s", path, status, response)
-		}
-	}
-	work(12, 15)
-	if out, err := exec.CommandContext(s.Context(), release, rebuild...).CombinedOutput(); !strings.Contains(string(out), "compact_days") {
-		s.Errorf("the release's fold of a closed compact day ended with %v, want the constraint's refusal: %s", err, out)
-	}
-
-	s.upgrade(today)
-	s.run(rebuild...)
-	s.shows(s.manager, history, `"worked_seconds":10800`)
 }

@@ -33,11 +33,12 @@ const (
 // lacks names the subjects that a release cannot store. A release without an entry is tested with all of them, so that
 // none is left out unnoticed.
 var lacks = map[string][]string{
-	"ce74aa8": slices.Concat(newIn02, newIn03, newIn04, newIn05, newIn06),
-	"81c5b43": slices.Concat(newIn03, newIn04, newIn05, newIn06),
-	"6b7eb94": slices.Concat(newIn04, newIn05, newIn06),
-	"d86c603": slices.Concat(newIn05, newIn06),
-	"8b0c2b5": newIn06,
+	"ce74aa8": slices.Concat(newIn02, newIn03, newIn04, newIn05, newIn06, newIn07),
+	"81c5b43": slices.Concat(newIn03, newIn04, newIn05, newIn06, newIn07),
+	"6b7eb94": slices.Concat(newIn04, newIn05, newIn06, newIn07),
+	"d86c603": slices.Concat(newIn05, newIn06, newIn07),
+	"8b0c2b5": slices.Concat(newIn06, newIn07),
+	"92e1c07": newIn07,
 }
 
 var (
@@ -46,6 +47,7 @@ var (
 	newIn04 = []string{"sites", "drafts", "ledger", "passkeys", "seals", compactRows}
 	newIn05 = []string{"API keys", "webhooks", "answers", "sign-offs", "approvals", "standby", "unpaid leave", "payouts", "sealed rules"}
 	newIn06 = []string{"counts", "notes", "import records", "office rules", askingOnRequest}
+	newIn07 = []string{"banked overtime", "wages", "push devices", "closings"}
 )
 
 func releaseHas(release, subject string) bool { return !slices.Contains(lacks[release], subject) }

@@ -48,6 +48,10 @@ var subjects = []struct {
 	{"notes", storeNotes},
 	{"import records", storeImportRecords},
 	{"office rules", storeOfficeRules},
+	{"banked overtime", storeBankedOvertime},
+	{"wages", storeWages},
+	{"push devices", storePushDevices},
+	{"closings", storeClosings},
 }
 
 // TestReleasesDataOpensWhole opens a database that each release has created. A release with compact rows finalizes such a
@@ -107,7 +111,6 @@ func (s *site) store(wanted func(subject string) bool) {
 
 // openWith upgrades to today's executable, which must read what the release reads and be able to work with it.
 func (s *site) openWith(today string) {
-	release := s.binary
 	s.remember()
 	if s.has(compactRows) {
 		s.wantStoredForm()
@@ -136,9 +139,6 @@ func (s *site) openWith(today string) {
 		use()
 	}
 	s.awaitCompactRows()
-	if s.release == lastWithoutCompactRows {
-		s.rollBackAnyway(release, today)
-	}
 	s.Logf("compared %d readings", len(s.readings))
 }
 

@@ -54,23 +54,21 @@ func unused(found, accepted []difference) (complaints []string) {
 	return complaints
 }
 
-func (p program) mustAccepted(t *testing.T) []difference {
+func mustAccepted(t *testing.T) []difference {
 	t.Helper()
-	rows, err := parseAccepted(mustRead(t, p.accepted))
+	rows, err := parseAccepted(mustRead(t, acceptedFile))
 	if err != nil {
-		t.Fatalf("%s: %v", p.accepted, err)
+		t.Fatalf("%s: %v", acceptedFile, err)
 	}
 	return rows
 }
 
 // This check needs no release, so a broken line or a renamed step shows before `make compat` runs.
 func TestAcceptedDifferencesNameSteps(t *testing.T) {
-	for _, p := range []program{everyRoute, importsOf04} {
-		steps := readScript(t, p.script)
-		for _, row := range p.mustAccepted(t) {
-			if !slices.ContainsFunc(steps, func(s *step) bool { return matches(row.step, s.name()) }) {
-				t.Errorf("%s accepts a difference in `%s`, but %s has no such step", p.accepted, row.step, p.script)
-			}
+	steps := readScript(t, scriptFiles)
+	for _, row := range mustAccepted(t) {
+		if !slices.ContainsFunc(steps, func(s *step) bool { return matches(row.step, s.name()) }) {
+			t.Errorf("%s accepts a difference in `%s`, but %s has no such step", acceptedFile, row.step, scriptFiles)
 		}
 	}
 }

@@ -1,6 +1,7 @@
 package replay
 
 import (
+	"os/exec"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -14,7 +15,11 @@ import (
 // The lists come from the release's own source, so the script cannot fall behind when a release is added.
 func checkCoverage(t *testing.T, folder string, succeeded []*step) {
 	t.Helper()
-	routes, err := changingRoutes(mustRead(t, filepath.Join(folder, "src/node/httpapi/openapi.yaml")))
+	document, err := exec.CommandContext(t.Context(), "find", folder, "-name", "openapi.yaml").Output()
+	if err != nil {
+		t.Fatal(err)
+	}
+	routes, err := changingRoutes(mustRead(t, strings.TrimSpace(string(document))))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -24,7 +29,7 @@ func checkCoverage(t *testing.T, folder string, succeeded []*step) {
 	}
 	t.Logf("the release has %d changing routes and %d importing commands", len(routes), len(imports))
 	for _, name := range uncovered(slices.Concat(routes, imports), succeeded) {
-		t.Errorf("the release has %s, but no step calls it with success: add one to %s", name, everyRoute.script)
+		t.Errorf("the release has %s, but no step calls it with success: add one to %s", name, scriptFiles)
 	}
 }
 

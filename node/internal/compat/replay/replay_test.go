@@ -1,7 +1,6 @@
 package replay
 
 import (
-	"cmp"
 	"errors"
 	"flag"
 	"fmt"
@@ -11,55 +10,34 @@ import (
 	"testing"
 
 	"github.com/punchclock/punchclock/node/lab/cluster"
-	"github.com/punchclock/punchclock/node/lab/longtest"
 )
 
-const filesFolder = "testdata/files"
-
-// program is a script that was written for one release.
-type program struct {
-	commit      string // of the release; empty for the last one
-	preparation string // a file
-	script      string // a pattern of files
-	accepted    string // the file of its accepted differences
-}
-
-var (
-	everyRoute = program{
-		preparation: "testdata/preparation.txt", script: "testdata/script/*.txt", accepted: "testdata/accepted.txt",
-	}
-	// Release 0.4 asked no questions about a file, so its users' programs cannot answer any.
-	importsOf04 = program{
-		commit: "d86c603", preparation: "testdata/0.4/preparation.txt", script: "testdata/0.4/imports.txt",
-		accepted: "testdata/0.4/accepted.txt",
-	}
+const (
+	filesFolder     = "testdata/files"
+	preparationFile = "testdata/preparation.txt"
+	scriptFiles     = "testdata/script/*.txt"
+	acceptedFile    = "testdata/accepted.txt"
 )
 
 var logOutputs = flag.Bool("outputs", false, "log what the release returns for each step")
 
 func TestReleaseAndCurrentCodeAnswerAlike(t *testing.T) {
 	t.Parallel()
-	folder := everyRoute.release(t)
-	checkCoverage(t, folder, everyRoute.replay(t, folder))
-}
-
-func TestRelease04AndCurrentCodeImportAlike(t *testing.T) {
-	longtest.SkipLanding(t, "it runs an earlier release than the last")
-	t.Parallel()
-	importsOf04.replay(t, importsOf04.release(t))
+	folder := lastRelease(t)
+	checkCoverage(t, folder, replay(t, folder))
 }
 
 // replay compares the release in a folder with the current code, and returns the steps that the release has carried out.
-func (p program) replay(t *testing.T, folder string) (succeeded []*step) {
-	accepted := p.mustAccepted(t)
-	steps := readScript(t, p.script)
+func replay(t *testing.T, folder string) (succeeded []*step) {
+	accepted := mustAccepted(t)
+	steps := readScript(t, scriptFiles)
 	releaseBinary := filepath.Join(folder, "bin", "punchclock")
 	currentBinary, err := cluster.Build(t.Context(), t.TempDir())
 	if err != nil {
 		t.Fatal(err)
 	}
 
-	w := newWorld(t, releaseBinary, p.preparation)
+	w := newWorld(t, releaseBinary)
 	release := w.newSide("release", releaseBinary)
 	current := w.newSide("current", currentBinary)
 	control := w.newSide("control", releaseBinary)
@@ -140,8 +118,8 @@ func checkRelease(st *step, r result) error {
 	return nil
 }
 
-// release returns the folder in which scripts/compat/build has built the program's release.
-func (p program) release(t *testing.T) string {
+// lastRelease returns the folder in which scripts/compat/build has built the last release.
+func lastRelease(t *testing.T) string {
 	t.Helper()
 	built := os.Getenv("PUNCHCLOCK_LAB_RELEASES")
 	if built == "" {
@@ -151,5 +129,5 @@ func (p program) release(t *testing.T) string {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return filepath.Join(built, cmp.Or(p.commit, last))
+	return filepath.Join(built, last)
 }

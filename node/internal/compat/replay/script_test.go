@@ -166,7 +166,7 @@ func mustRead(t *testing.T, path string) string {
 // Two steps with one name could not be told apart in the table of accepted differences.
 func TestEachStepHasItsOwnName(t *testing.T) {
 	places := map[string]string{}
-	for _, s := range readScript(t, everyRoute.script) {
+	for _, s := range readScript(t, scriptFiles) {
 		if other, taken := places[s.name()]; taken {
 			t.Errorf("%s and %s are both named %q: begin a new section between them", other, s.place, s.name())
 		}
@@ -175,7 +175,7 @@ func TestEachStepHasItsOwnName(t *testing.T) {
 }
 
 func TestEachFileIsUsed(t *testing.T) {
-	steps := slices.Concat(readScript(t, everyRoute.preparation), readScript(t, everyRoute.script))
+	steps := slices.Concat(readScript(t, preparationFile), readScript(t, scriptFiles))
 	files, err := os.ReadDir(filesFolder)
 	if err != nil {
 		t.Fatal(err)

@@ -33,7 +33,7 @@ type world struct {
 }
 
 // newWorld lets the release prepare the database that each side gets a copy of.
-func newWorld(t *testing.T, release, preparation string) *world {
+func newWorld(t *testing.T, release string) *world {
 	t.Helper()
 	server, err := cluster.StartDatabase(t.Context(), cluster.Config{Engine: cluster.Postgres, Regions: []string{region}, NoFsync: true})
 	if err != nil {
@@ -44,7 +44,7 @@ func newWorld(t *testing.T, release, preparation string) *world {
 	w.makeKeys(release)
 
 	s := w.start("preparation", release, server)
-	for _, st := range readScript(t, preparation) {
+	for _, st := range readScript(t, preparationFile) {
 		r, err := s.run(t.Context(), st)
 		if err == nil {
 			err = checkRelease(st, r)
@@ -138,6 +138,7 @@ func (w *world) start(name, binary string, database *cluster.Database) *side {
 	maps.Copy(s.values, w.prepared)
 	s.values["url"] = s.cluster.Nodes()[0].PublicURL
 	s.values["keys"] = w.keys
+	s.values["folder"] = s.folder
 	s.values["owners-database"] = s.cluster.DatabaseURL(region)
 	return s
 }

@@ -13,30 +13,31 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
-	"github.com/punchclock/punchclock/node/internal/store/storedrules"
+	"github.com/punchclock/punchclock/node/lab/cluster"
 	productpunch "github.com/punchclock/punchclock/node/punch"
 )
 
-// oldFold is a process that folds with an earlier release.
+// oldFold is a process that folds with the last release.
 type oldFold struct {
 	mu  sync.Mutex // keeps the requests of parallel seeds apart
 	in  *gob.Encoder
 	out *gob.Decoder
 }
 
-func startOldFold(t *testing.T, commit string) *oldFold {
+func startOldFold(t *testing.T) *oldFold {
 	releases := os.Getenv("PUNCHCLOCK_LAB_RELEASES")
 	if releases == "" {
 		t.Skip("`make compat` builds the releases that this test needs")
 	}
-	program, err := filepath.Abs("testdata/oldfold/main.go")
+	commit, err := cluster.LastRelease(t.Context())
 	must(t, err)
-	flags, err := os.ReadFile(filepath.Join(releases, commit, "goflags"))
+	source := filepath.Join(releases, commit, "src")
+	// Only the release's own copy of the program knows where that release has its packages.
+	program, err := exec.CommandContext(t.Context(), "find", source, "-path", "*/testdata/oldfold/main.go").Output()
 	must(t, err)
-	cmd := exec.CommandContext(t.Context(), "go", "run", program)
+	cmd := exec.CommandContext(t.Context(), "go", "run", strings.TrimSpace(string(program)))
 	cmd.Cancel = nil // It ends when its input is closed.
-	cmd.Dir = filepath.Join(releases, commit, "src")
-	cmd.Env = append(os.Environ(), "GOFLAGS="+os.Getenv("GOFLAGS")+" "+strings.TrimSpace(string(flags)))
+	cmd.Dir = source
 	cmd.Stderr = os.Stderr
 	in, err := cmd.StdinPipe()
 	must(t, err)
@@ -82,20 +83,16 @@ func paidSeconds(d *attendance.Day) int64 {
 	return seconds
 }
 
-// Nobody's paid hours fall against an earlier release, unless the changelog says so. Each run of neighbouring dates that
-// differ must add up to no less than before, which is stricter than comparing weeks, and lets time move between dates.
+// Nobody's paid hours fall against the last release. Each run of neighbouring dates that differ must add up to no less than
+// before, which is stricter than comparing weeks, and lets time move between dates. A correction that lowers pay needs an
+// exception here, and a line in the changelog.
 func TestReleasesPaidNoMore(t *testing.T) {
-	for name, commit := range map[string]string{"0.5": "8b0c2b5", "0.6": "92e1c07"} {
-		t.Run(name, func(t *testing.T) {
-			old := startOldFold(t, commit)
-			release, _ := storedrules.FindRelease(name)
-			eachCompany(t, func(r *run, p *person) { r.compareWithRelease(p, old, release) })
-		})
-	}
+	old := startOldFold(t)
+	eachCompany(t, func(r *run, p *person) { r.compareWithRelease(p, old) })
 }
 
-func (r *run) compareWithRelease(p *person, old *oldFold, release storedrules.Release) {
-	set := release.RuleSet(&r.stored)
+func (r *run) compareWithRelease(p *person, old *oldFold) {
+	set := new(r.stored)
 	if r.seed%2 == 0 {
 		// Few random companies require approval, without which no decision matters.
 		set.Settings = slices.Clone(set.Settings)
@@ -108,9 +105,6 @@ func (r *run) compareWithRelease(p *person, old *oldFold, release storedrules.Re
 	t := r.timeline(p)
 	t.From -= 2
 	t.To += 2
-	for i := range t.Shifts {
-		t.Shifts[i].Shift = release.Shift(t.Shifts[i].Shift)
-	}
 	addCallOuts(&t, old.fold(r, set, &t))
 	// A manager approves every second date as a whole, on the date on which the release shows the work.
 	t.Corrections = slices.DeleteFunc(t.Corrections, func(c attendance.Correction) bool { return c.DecidesTime() })
@@ -125,8 +119,6 @@ func (r *run) compareWithRelease(p *person, old *oldFold, release storedrules.Re
 
 	before := old.fold(r, set, &t)
 	after := attendance.Fold(t, rules, r.today.time())
-	needsApproval := r.seed%2 == 0 || p.OutsideShift != nil
-	mayFall := func(d date) bool { return p.changelogLowers(d, release.Name, needsApproval) }
 	var gain int64
 	var dates []date
 	for i := range after {
@@ -135,10 +127,8 @@ func (r *run) compareWithRelease(p *person, old *oldFold, release storedrules.Re
 			dates = append(dates, dateOf(after[i].Date.Time()))
 			continue
 		}
-		first := max(i-len(dates)-1, 0)
-		gain += newlyPairedBreaks(before[first:i+1], after[first:i+1])
-		if gain < 0 && !slices.ContainsFunc(dates, mayFall) && !p.movedWorkLowers(release.Name, before[first:i+1], after[first:i+1], -gain) {
-			r.fail(p, datesOf(dates[0]-1, dates[len(dates)-1]+1), fmt.Sprintf("%v pay %d minutes less than in %s", dates, -gain/60, release.Name))
+		if gain < 0 {
+			r.fail(p, datesOf(dates[0]-1, dates[len(dates)-1]+1), fmt.Sprintf("%v pay %d minutes less than in the last release", dates, -gain/60))
 			return
 		}
 		gain = 0
@@ -164,58 +154,4 @@ func addCallOuts(t *attendance.Timeline, days []attendance.Day) {
 				attendance.Punch{ID: attendance.ID{0xfd, byte(i), byte(from.Hour())}, Kind: productpunch.Out, At: until})
 		}
 	}
-}
-
-// newlyPairedBreaks returns the seconds of break that a day has gained where the release saw a break without its end.
-func newlyPairedBreaks(before, after []attendance.Day) (seconds int64) {
-	lacksEnd := func(d *attendance.Day) bool { return slices.Contains(d.Marks, attendance.MarkMissingBreakEnd) }
-	for i := range after {
-		if lacksEnd(&before[i]) && !lacksEnd(&after[i]) {
-			seconds += max(0, after[i].Totals.Break-before[i].Totals.Break)
-		}
-	}
-	return seconds
-}
-
-// movedWorkLowers reports whether the changelog explains a fall on days between which work has moved. Work that joins time away is
-// paid once, and a call-out that leaves a shift's date takes its pause along. Neither excuses work that must be approved again.
-func (p *person) movedWorkLowers(release string, before, after []attendance.Day, fall int64) bool {
-	var newlyWaiting int64
-	var isAway, hasStandby bool
-	for i := range after {
-		newlyWaiting += after[i].Totals.Unapproved - before[i].Totals.Unapproved
-		isAway = isAway || p.isAwayAtWork(dateOf(after[i].Date.Time()))
-		hasStandby = hasStandby || after[i].Totals.Standby > 0
-	}
-	rules := p.rules(dateOf(after[0].Date.Time()))
-	pause := rules.BreakRules.PaidUpTo
-	for _, required := range rules.Breaks {
-		pause = max(pause, required.Minutes)
-	}
-	losesPause := release == "0.5" && hasStandby && float64(fall) <= 60*pause
-	return newlyWaiting <= 0 && (isAway || losesPause)
-}
-
-// changelogLowers reports whether the changelog says that the pay of such a date can fall since a release.
-func (p *person) changelogLowers(d date, release string, needsApproval bool) bool {
-	// A night that is cut at midnight has its lunch on the second date.
-	return p.changelogLowersDuty(d, release, needsApproval) || (p.WorkDate == "split" && p.changelogLowersDuty(d-1, release, needsApproval))
-}
-
-func (p *person) changelogLowersDuty(d date, release string, needsApproval bool) bool {
-	duties := p.duties(d, p.rota)
-	_, absent := p.absences[d]
-	hasLunch := slices.ContainsFunc(duties, func(u duty) bool { return slices.ContainsFunc(u.slots, func(s slot) bool { return s.lunch != span{} }) })
-	if absent && hasLunch && p.DeductLunch {
-		return true
-	}
-	if release == "0.6" {
-		return p.isAwayAtWork(d) || (hasLunch && duties[0].window > 0 && absent)
-	}
-	sessions, _ := p.sessions()
-	if slices.ContainsFunc(sessions, func(s *session) bool { return s.callOut && s.out == never && s.day >= d-1 && s.day <= d }) {
-		return true
-	}
-	deductsBreaks := slices.ContainsFunc(p.rules(d).Breaks, func(b requiredBreak) bool { return b.Deduct })
-	return deductsBreaks && needsApproval
 }

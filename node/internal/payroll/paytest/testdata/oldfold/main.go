@@ -1,4 +1,4 @@
-// Command oldfold folds timelines with the release in whose folder it is run. TestReleasesPaidNoMore sends them.
+// Command oldfold folds the timelines that the next release's TestReleasesPaidNoMore sends.
 package main
 
 import (
