@@ -34,7 +34,6 @@ var notRun = map[string]string{
 	"it needs CockroachDB":               `(timeout 10 )?cockroach |punchclock (backup|region promote|forecast --split) `,
 	"the walk sets the variables itself": `export |OPERATOR\+?=`,
 	"it is another test":                 `make test-(long|cockroach) `,
-	"the walk's database is finalized":   `punchclock upgrade check `,
 	"it runs until Ctrl-C":               `punchclock (top|console|company serve)\b`,
 	"a sentence names only a part of it": `punchclock (company create|company move|enrol create|why|canary --once|punch --flush)$`,
 }

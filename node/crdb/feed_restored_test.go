@@ -9,7 +9,6 @@ import (
 
 	"github.com/punchclock/punchclock/node/feed"
 	"github.com/punchclock/punchclock/node/internal/store"
-	"github.com/punchclock/punchclock/node/internal/store/storedrules"
 	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/node/punch"
 )
@@ -85,7 +84,6 @@ func TestTheFeedAfterARestore(t *testing.T) {
 			{"the same time twice", theSameTimeIsNamedAfterTwoRestores},
 			{"retention", retentionRemembersLostChanges},
 			{"webhooks", webhooksPassLostChanges},
-			{"a rollback", theRollbackCheckNamesARestore},
 			{"migrate-from", func(t *testing.T, restored *testStore, _ string) { aLostCompanyIsAdoptedAgain(t, s, restored) }},
 		} {
 			t.Run(step.name, func(t *testing.T) {
@@ -221,20 +219,6 @@ func aLostCompanyIsAdoptedAgain(t *testing.T, old, restored *testStore) {
 		company := adopt(changes)
 		restored.wantLost(company, changes+1, 841)
 		restored.mustConsume(company, int(changes)+1)
-	}
-}
-
-func theRollbackCheckNamesARestore(t *testing.T, s *testStore, _ string) {
-	previous, _ := storedrules.FindRelease("0.4")
-	for _, want := range []bool{false, true} {
-		report, err := s.mustOpenForBackground(OperatorRole).CheckRollback(s.ctx)
-		s.must(err)
-		var out strings.Builder
-		report.UnknownTo(previous).Print(&out)
-		if got := strings.Contains(out.String(), "every company: restored at 20"); got != want {
-			t.Errorf("the check names a restore: %t, want %t. It says:\n%s", got, want, &out)
-		}
-		s.reportRestore(MigratorRole)
 	}
 }
 

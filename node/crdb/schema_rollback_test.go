@@ -1,15 +1,13 @@
 package crdb
 
 import (
+	"slices"
 	"strings"
 	"testing"
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
-	"github.com/punchclock/punchclock/node/auth"
 	"github.com/punchclock/punchclock/node/board"
-	"github.com/punchclock/punchclock/node/internal/access"
-	"github.com/punchclock/punchclock/node/internal/access/signin"
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/leave"
 	"github.com/punchclock/punchclock/node/internal/leave/ledger"
@@ -25,7 +23,7 @@ func errorOf[T any](_ T, err error) error { return err }
 
 func errorOfLook[T any](_ T, _ time.Duration, err error) error { return err }
 
-// ruledOffice has a row in each table of versioned documents, and all but the settings use a feature that 0.3 lacks.
+// ruledOffice has a row in each table of versioned documents, and all but the settings use a feature of version 2.
 func (s *testStore) ruledOffice(today attendance.Date) (c roster.Change, settings attendance.Settings) {
 	c, settings = s.office().change, attendance.DefaultSettings("Europe/Berlin")
 	c.Rebuild, settings.DoubleTapSeconds = true, 30
@@ -140,62 +138,19 @@ func TestADocumentGetsTheLowestVersion(t *testing.T) {
 	})
 }
 
-func TestTheRollbackCheckNamesWhatThePreviousReleaseLacks(t *testing.T) {
+func TestRulesAboveAVersionAreFoundInEveryTable(t *testing.T) {
 	onEveryEngine(t, func(t *testing.T, s *testStore) {
-		today := attendance.DateOf(time.Now().UTC())
-		c, _ := s.ruledOffice(today)
-		// These sort first, so that the company is on a later page.
-		s.exec(`INSERT INTO companies (company_id, name, home_region, time_zone)
-			SELECT '0' || $1::text || n::text, 'Other', 'us-east', 'UTC' FROM generate_series(1, $2::int8) AS g (n)`, c.Company, rollbackPage)
-		defer s.exec(`DELETE FROM companies WHERE company_id LIKE '0' || $1::text || '%'`, c.Company)
-		s.must(s.PutDocument(s.ctx, c.Company, signInDocument, signin.Policy{RequireProvider: true}))
-		s.exec(`INSERT INTO credentials (digest, company_id, subject, kind) VALUES ('a', $1, 'anna', 'passkey'), ('b', $1, 'ben', 'address')`, c.Company)
-		s.exec(`INSERT INTO employee_documents VALUES ('us-east', $1, 'anna', 'future', '{}', 99)`, c.Company)
-		s.exec(`INSERT INTO sessions (code, token, company_id, role, subject, team, code_ends_at, ends_at, root) VALUES
-			('a' || $1::text, 'a' || $1, $1, 'employee', 'anna', '', now(), now() + interval '1 hour', 'b' || $1),
-			('b' || $1, 'b' || $1, $1, 'employee', 'anna', '', now(), now() + interval '1 hour', '')`, c.Company)
-		s.must(s.SetRoles(s.ctx, c.Company, "anna", access.Grant{Roles: []auth.Role{auth.Manager}, Team: access.Selection{Sites: []string{"soho"}}.String()}, ""))
-		saturday := attendance.DateOf(time.Date(2026, time.October, 10, 0, 0, 0, 0, time.UTC))
-		s.must(errorOf(s.SaveHolidays(s.ctx, c, []roster.Holiday{
-			{Holiday: attendance.Holiday{Calendar: "CN", Date: saturday - 3, Name: "Off", Part: attendance.Full}},
-			{Holiday: attendance.Holiday{Calendar: "CN", Date: saturday, Name: "Work", Part: attendance.AsFriday}},
-		})))
-		// Release 0.3 has overwritten the settings and left their version behind.
-		s.exec(`UPDATE settings SET rules_version = 2 WHERE company_id = $1`, c.Company)
-		m, err := s.Flip(s.ctx, c.Company, "eu-west")
-		s.must(err)
-		s.exec(`UPDATE shifts SET crdb_region = 'eu-west' WHERE company_id = $1`, c.Company)
-		date := today.String()
-		want := strings.Join([]string{
-			"unreadable: rules written by a release newer than this program: employee_documents future anna",
-			"unreadable: make-up working days in calendars: CN on 2026-10-10",
-			"unreadable: schedules with several shifts on a day (next): split from " + date,
-			"unreadable: dates of the rota with several shifts: anna on " + date,
-			"ignored: leave rules (accrual, carry-over, hours)",
-			"ignored: payouts and manual entries of balances: anna",
-			"ignored: a required identity provider",
-			"ignored: payouts in open pay runs: anna on " + date,
-			"note: passkeys and recovery codes: anna",
-			"note: devices signed in through another device or an unconfirmed address: anna",
-			"note: managers of sites or of several teams: anna",
-		}, "\n")
-		for _, role := range []string{OperatorRole, MigratorRole} {
-			db := s.mustOpenWith(testConfig(s.server.URLAs(role, s.server.Name, "us-east")), testDeps())
-			report, err := db.CheckRollback(s.ctx)
-			s.must(err)
-			var out strings.Builder
-			report.Print(&out)
-			var got []string
-			for section := range strings.SplitSeq(out.String(), "\n\n") {
-				if _, rest, named := strings.Cut(section+"\n", "  company "+c.Company); named {
-					got = append(got, section[:strings.Index(section, "\n")]+rest[:strings.Index(rest, "\n")])
+		c, _ := s.ruledOffice(attendance.DateOf(time.Now().UTC()))
+		operator := s.mustOpenForBackground(OperatorRole)
+		for table := range strings.FieldsSeq("settings schedules shifts company_documents employee_documents") {
+			for _, version := range []int{storedrules.PreviousVersion + 1, storedrules.PreviousVersion} {
+				s.exec(`UPDATE `+table+` SET rules_version = $2 WHERE company_id = $1`, c.Company, version)
+				companies, err := operator.CompaniesWithRulesAbove(s.ctx, storedrules.PreviousVersion)
+				s.must(err)
+				if got, want := slices.Contains(companies, c.Company), version > storedrules.PreviousVersion; got != want {
+					t.Errorf("a company with %s of version %d is found: %t, want %t", table, version, got, want)
 				}
 			}
-			if got := strings.Join(got, "\n"); got != want {
-				t.Errorf("as %s the check found\n%s\nwant\n%s", role, got, want)
-			}
 		}
-		s.must(errorOf(s.CarryAttendance(s.ctx, m, 1000)))
-		s.must(errorOf(s.Finish(s.ctx, m)))
 	})
 }

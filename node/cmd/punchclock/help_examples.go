@@ -61,7 +61,7 @@ var examples = map[string]string{ //nolint:gosec // the examples name files with
 	"node":                 `--settings=node.yaml`,
 	"migrate":              `--database-url-file=migrator.url`,
 	"upgrade status":       ``,
-	"upgrade check":        `--to=0.6`,
+	"upgrade check":        `--to=0.7`,
 	"upgrade finalize":     ``,
 	"doctor":               `--settings=node.yaml`,
 	"status":               `--ops-url=http://127.0.0.1:9090 --token-file=status.token`,

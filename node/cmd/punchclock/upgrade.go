@@ -5,17 +5,21 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"strings"
 	"time"
 
+	"golang.org/x/mod/semver"
+
+	"github.com/punchclock/punchclock/node/client"
 	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/store/storedrules"
 )
 
 // upgradeCommand is `punchclock upgrade`.
 type upgradeCommand struct {
-	Status   upgradeStatusCommand   `cmd:"" help:"Show whether the upgrade is finalized, and whether older releases are connected."`
-	Check    upgradeCheckCommand    `cmd:"" help:"List what each company has stored that an older release cannot read, would ignore or would pay differently. Advise what to repair, and show how the repairs would change hours. Exit status 1: a rollback is unsafe."`
-	Finalize upgradeFinalizeCommand `cmd:"" help:"Store days and changes compactly from now on. This ends the option to roll back to 0.3. Use the migrator's account."`
+	Status   upgradeStatusCommand   `cmd:"" help:"Show whether the upgrade is finalized, and whether a release that cannot read compact days is connected."`
+	Check    upgradeCheckCommand    `cmd:"" help:"Check that the previous release can read the rules of every company. Exit status 1: a rollback is unsafe."`
+	Finalize upgradeFinalizeCommand `cmd:"" help:"Store days and changes compactly from now on. Use the migrator's account."`
 }
 
 type upgradeStatusCommand struct{ database }
@@ -32,47 +36,39 @@ func (c *upgradeStatusCommand) Run(ctx context.Context, out io.Writer) error {
 
 type upgradeCheckCommand struct {
 	database
-	To           string   `required:"" placeholder:"VERSION" help:"Release to roll back to: 0.3 or a later one."`
-	AllowIgnored bool     `help:"Accept features that the older release would ignore, and fail only for data that it cannot read."`
-	HoursOf      []string `placeholder:"COMPANY" help:"Companies whose changes of hours are shown. Default: the first 10 whose rules need a repair."`
+	To string `required:"" placeholder:"VERSION" help:"Release to roll back to. Only the previous one is safe."`
 }
 
-// Validate runs before the command, so that a mistyped version has the exit status of an invalid command line.
-func (c *upgradeCheckCommand) Validate() error {
-	if _, known := storedrules.FindRelease(c.To); c.To != "" && !known {
-		return fmt.Errorf("--to: a rollback goes back to %s, not to %.32q; an earlier release needs a backup from its time",
-			storedrules.ReleaseNames(), c.To)
-	}
-	return nil
+// release returns --to, which people write as 0.7, v0.7 or 0.7.1, in the first of those forms. It is empty for any other text.
+func (c *upgradeCheckCommand) release() string {
+	version := "v" + strings.TrimPrefix(c.To, "v")
+	return strings.TrimPrefix(semver.MajorMinor(version), "v")
 }
 
 // Run implements the command.
 func (c *upgradeCheckCommand) Run(ctx context.Context, out io.Writer) error {
-	release, known := storedrules.FindRelease(c.To)
-	if !known { // Validate has refused every other unknown version.
-		return errors.New("--to is empty: the previous release is " + storedrules.PreviousRelease)
+	const previous = storedrules.PreviousRelease
+	if c.release() == "" {
+		return &client.ExitError{Status: exitInvalid, Err: fmt.Errorf("--to: must be a version such as %s, is %.32q", previous, c.To)}
 	}
-	limited, db, done, err := c.begin(ctx)
+	if c.release() != previous {
+		return fmt.Errorf("a rollback is unsafe: this release goes back only to %s; an earlier release needs a backup from its time", previous)
+	}
+	ctx, db, done, err := c.begin(ctx)
 	if err != nil {
 		return err
 	}
 	defer done()
-	switch u, err := db.Upgrade(limited); {
-	case err != nil:
-		return err
-	case u.Format > release.Format:
-		return fmt.Errorf("a rollback is unsafe: the database was finalized at %s, and %s cannot read compact days; it needs an earlier backup",
-			u.FinalizedAt.Format(time.RFC3339), release.Name)
-	}
-	report, err := db.CheckRollback(limited)
+	companies, err := db.CompaniesWithRulesAbove(ctx, storedrules.PreviousVersion)
 	if err != nil {
 		return err
 	}
-	report = report.UnknownTo(release)
-	report.Print(out)
-	release.PrintMiscounts(out)
-	c.printAdjusted(ctx, out, db, release, report.Adjusted())
-	return report.Verdict(out, release, c.AllowIgnored)
+	if len(companies) > 0 {
+		return fmt.Errorf("a rollback is unsafe: %s cannot read the rules of these companies: %s", previous, strings.Join(companies, ", "))
+	}
+	fmt.Fprintf(out, "%[1]s can read the rules of every company. It does not start with node settings that are newer than it: run the\n"+
+		"`doctor` of %[1]s with each node's settings first.\n", previous)
+	return nil
 }
 
 type upgradeFinalizeCommand struct {
@@ -117,11 +113,11 @@ func printUpgrade(ctx context.Context, out io.Writer, db *crdb.DB) error {
 	case err != nil:
 		return err
 	case u.FinalizedAt.IsZero():
-		fmt.Fprintln(out, "not finalized: you can roll back, and days and changes are stored as JSON")
+		fmt.Fprintln(out, "not finalized: days and changes are stored as JSON")
 	case u.JSONChanges:
-		fmt.Fprintf(out, "finalized at %s: you cannot roll back to 0.3; new days are compact, and new changes are JSON\n", at)
+		fmt.Fprintf(out, "finalized at %s: new days are compact, and new changes are JSON\n", at)
 	default:
-		fmt.Fprintf(out, "finalized at %s: you cannot roll back to 0.3; new days and changes are compact\n", at)
+		fmt.Fprintf(out, "finalized at %s: new days and changes are compact\n", at)
 	}
 	older, _, err := db.OlderConnections(ctx)
 	if older > 0 {

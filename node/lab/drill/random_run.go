@@ -222,7 +222,7 @@ func (r *randomRun) excused() map[string]bool {
 		case foreignLock:
 			excused[f.company()] = true
 		case oldRelease:
-			if storedrules.Releases[0].Rules == storedrules.CurrentVersion {
+			if storedrules.PreviousVersion == storedrules.CurrentVersion {
 				continue // the last release reads all rules
 			}
 			for _, region := range r.state.Regions {

@@ -17,7 +17,7 @@ const (
 	onlyReads    = "it stores nothing"
 	needsMail    = "the drill's nodes have no mail server; certify covers it"
 	needsPasskey = "the drill's nodes have no domain for passkeys; certify covers it"
-	newPush      = "the drill also starts nodes of 0.6, which lack it; certify covers it"
+	needsPush    = "the drill's nodes have no push service; certify covers it"
 	oneSet       = "new recovery codes end the old ones, so two journeys of the only owner would refuse each other; certify covers it"
 )
 
@@ -31,12 +31,12 @@ var leftOut = map[string]string{
 	"PUT /v1/restore/review":                      "it stores nothing without a restore, after which Recover uses it",
 	"PUT /v1/me/statements/{period}/confirmation": "it needs a seal, for which no journey can wait during a fault; certify covers it",
 	"PUT /v1/me/punches/{id}/place":               "it needs a site that checks places, whose marks change no hours; certify covers it",
-	"POST /v1/waiting-time/decisions":             "the drill also starts nodes of 0.6, which lack it; it stores the rows of POST /v1/corrections",
-	"POST /v1/imports/parts":                      "the drill also starts nodes of 0.6, which lack it; it stores the rows of POST /v1/corrections",
-	"PUT /v1/company/closing-request":             "the drill also starts nodes of 0.6, which lack it; the drill closes companies without a request",
-	"PUT /v1/me/push":                             newPush,
-	"POST /v1/me/push/devices":                    newPush,
-	"DELETE /v1/me/push/devices/{id}":             newPush,
+	"POST /v1/waiting-time/decisions":             "it stores the rows of POST /v1/corrections",
+	"POST /v1/imports/parts":                      "it stores the rows of POST /v1/corrections",
+	"PUT /v1/company/closing-request":             "the drill closes companies without a request",
+	"PUT /v1/me/push":                             needsPush,
+	"POST /v1/me/push/devices":                    needsPush,
+	"DELETE /v1/me/push/devices/{id}":             needsPush,
 	"POST /v1/me/recovery-codes":                  oneSet,
 	"POST /v1/sign-in/recovery":                   oneSet,
 	"POST /v1/sign-in/mail":                       needsMail,

@@ -50,12 +50,12 @@ func TestReleasesPagesKeepWhatTheyStored(t *testing.T) {
 				longtest.SkipLanding(t, "it runs an earlier release than the last")
 			}
 			t.Parallel()
-			upgradePages(t, filepath.Join(release, "bin", "punchclock"), today)
+			upgradePages(t, filepath.Join(release, "bin", "punchclock"), today, filepath.Base(release) == last)
 		})
 	}
 }
 
-func upgradePages(t *testing.T, release, today string) {
+func upgradePages(t *testing.T, release, today string, canRollBack bool) {
 	w := releaseWorld(t, release)
 	anna, origin := w.person("anna"), w.node("eu-west").PublicURL
 	anna.manager(t, "POST", "/v1/roster/employees", map[string]string{"employee": "e1043", "name": "Ben Ott"}, new(any))
@@ -124,17 +124,19 @@ func upgradePages(t *testing.T, release, today string) {
 		}
 	}
 	phone.want(anna, "in out")
-	w.addSessionAndRollBack(phone, origin+"/#code="+made.Code, release)
+
+	// A link that the release has made adds a second session.
+	call(phone, page.AddScriptToEvaluateOnNewDocument, page.AddScriptToEvaluateOnNewDocumentParams{Source: "connected = true"})
+	phone.accept(origin + "/#code=" + made.Code)
+	phone.shows("who", "Ben Ott")
+	if canRollBack {
+		w.rollBackWithTwoSessions(phone, release)
+	}
 }
 
-// addSessionAndRollBack opens a link that the release has made. The release's page must then find the new session, and leave
-// the parked one alone.
-func (w *world) addSessionAndRollBack(phone *tab, link, release string) {
+// rollBackWithTwoSessions checks that the release's page finds the new session, and leaves the parked one alone.
+func (w *world) rollBackWithTwoSessions(phone *tab, release string) {
 	today := w.Binary
-	call(phone, page.AddScriptToEvaluateOnNewDocument, page.AddScriptToEvaluateOnNewDocumentParams{Source: "connected = true"})
-	phone.accept(link)
-	phone.shows("who", "Ben Ott")
-
 	w.replaceNode(phone.T, release)
 	phone.fetchPage()
 	phone.runsPageOf(filepath.Join(filepath.Dir(release), "..", "src", "node", "web"))

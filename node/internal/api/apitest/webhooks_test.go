@@ -17,7 +17,6 @@ import (
 
 	"github.com/punchclock/punchclock/node/feed"
 	"github.com/punchclock/punchclock/node/internal/payroll/webhooks"
-	"github.com/punchclock/punchclock/node/internal/store/storedrules"
 	"github.com/punchclock/punchclock/node/internal/testkit"
 	"github.com/punchclock/punchclock/node/lab/longtest"
 )
@@ -232,20 +231,11 @@ func TestAnErasureRemovesTheMakerOfAWebhook(t *testing.T) {
 	}
 }
 
-func TestOwnersWebhooksKeepClearOfOlderReleases(t *testing.T) {
+func TestOwnersWebhooksKeepTheirStoredFormAndNeedAFinalizedDatabase(t *testing.T) {
 	t.Parallel()
 	s := newHookShop(t, testkit.Start(t, testkit.Config{Regions: []string{home}}))
 	url := s.Env.ReceiveWebhooks(t, http.NotFoundHandler())
 	s.addHook("hr", url, 201)
-	s.must(s.addOperatorsHook("ops", url))
-	report, err := s.Env.Store.CheckRollback(t.Context())
-	s.must(err)
-	release, _ := storedrules.FindRelease("0.4")
-	var printed strings.Builder
-	report.UnknownTo(release).Print(&printed)
-	if !strings.Contains(printed.String(), "ignored: webhooks") || !strings.Contains(printed.String(), s.Company+": hr\n") {
-		t.Errorf("the rollback check should name only the owner's webhook:\n%s", &printed)
-	}
 
 	db, err := pgx.Connect(t.Context(), s.Env.DatabaseURL(home))
 	s.must(err)
@@ -253,7 +243,7 @@ func TestOwnersWebhooksKeepClearOfOlderReleases(t *testing.T) {
 	var served bool
 	s.must(db.QueryRow(t.Context(), `SELECT state = 'active' OR url <> '' FROM webhooks WHERE webhook = 'hr'`).Scan(&served))
 	if served {
-		t.Error("the row has the state or the address by which release 0.4 would deliver")
+		t.Error("the row has the state or the address of an operator's webhook")
 	}
 
 	_, err = db.Exec(t.Context(), `DELETE FROM controls WHERE name = 'finalized'`)

@@ -27,8 +27,7 @@ const week = 7
 // concerns the first MaxPeople people, so that its size does not grow with a file. The zero value is empty.
 type Draft struct {
 	rules    settings.Draft
-	rewrite  Rewrite // nil unless AddRewrite has been called
-	everyone dates   // those that the rules can alter
+	everyone dates // those that the rules can alter
 	people   map[string]*edits
 	badges   []change.Delta[change.BadgeKey, change.Holding]
 	punches  map[string][]attendance.Punch // by the id that they carry, which may be a badge
@@ -170,18 +169,6 @@ func (d *Draft) addLeave(p *change.Plan) {
 			d.of(c.Key.Employee).allowances = *c.New
 		}
 	}
-}
-
-// Rewrite edits copies of all of a company's rules and planned shifts, whatever their dates.
-type Rewrite interface {
-	RuleSet(*attendance.RuleSet) *attendance.RuleSet
-	Shift(*attendance.Shift) *attendance.Shift
-}
-
-// AddRewrite adds a rewrite, which applies before the draft's other changes.
-func (d *Draft) AddRewrite(r Rewrite) {
-	d.rewrite = r
-	d.everyone.include(attendance.MinDate, attendance.MaxDate)
 }
 
 // AddPunch adds a punch under the id that it carries. A punch that is stored already changes nothing.

@@ -254,11 +254,7 @@ func (c *comparison) compareSpans(ctx context.Context, spans []timesheet.Span) e
 	if err != nil {
 		return err
 	}
-	set := sheet.RuleSet
-	if c.draft.rewrite != nil {
-		set = c.draft.rewrite.RuleSet(set)
-	}
-	drafted, err := c.draft.rules.Rules(set)
+	drafted, err := c.draft.rules.Rules(sheet.RuleSet)
 	if err != nil {
 		return err
 	}
@@ -295,12 +291,6 @@ func (c *comparison) compareSpans(ctx context.Context, spans []timesheet.Span) e
 }
 
 func (c *comparison) edited(t attendance.Timeline) attendance.Timeline {
-	if c.draft.rewrite != nil {
-		t.Shifts = slices.Clone(t.Shifts)
-		for i := range t.Shifts {
-			t.Shifts[i].Shift = c.draft.rewrite.Shift(t.Shifts[i].Shift)
-		}
-	}
 	if e := c.draft.people[t.Employee]; e != nil {
 		t = e.edit(t)
 	}

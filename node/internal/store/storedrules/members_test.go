@@ -115,65 +115,14 @@ func TestEveryStoredMemberHasItsVersion(t *testing.T) {
 			path, got := strings.TrimSuffix(stored.table+"/"+stored.name, "/")+member, storedrules.VersionOf(stored.table, stored.name, string(text))
 			switch want, known := listed[path]; {
 			case !known:
-				t.Errorf("%s is new: add a Feature for it, and list it in testdata/members.txt (it has version %d now)", path, got)
+				t.Errorf("%s is new: add a feature for it, and list it in testdata/members.txt (it has version %d now)", path, got)
 			case got != want || got > storedrules.CurrentVersion:
-				t.Errorf("%s has version %d, want %d and at most Current; a new member needs omitzero and a Feature: %s", path, got, want, text)
+				t.Errorf("%s has version %d, want %d and at most Current; a new member needs omitzero and a feature: %s", path, got, want, text)
 			}
 			delete(listed, path)
 		}
 	}
 	for path := range listed {
 		t.Errorf("%s is gone, but stored documents have it", path)
-	}
-}
-
-// Without this, the rollback check would leave a new rule out of the hours that it shows.
-func TestADowngradeRemovesExactlyWhatAReleaseCannotRead(t *testing.T) {
-	for _, to := range storedrules.Releases {
-		if !to.CanDowngrade() {
-			continue
-		}
-		restDay := attendance.RuleSet{Holidays: []attendance.Holiday{{Part: attendance.SwappedRestDay}}}
-		kept := to.RuleSet(&restDay).Holidays[0].Part == attendance.SwappedRestDay
-		if want := to.Rules >= storedrules.RestDays.Version; kept != want {
-			t.Errorf("the downgrade for %s keeps a swapped rest day: %t, want %t", to.Name, kept, want)
-		}
-		for member, value := range members(reflect.TypeFor[attendance.Settings]()) {
-			set := attendance.RuleSet{Settings: []attendance.Settings{value.Interface().(attendance.Settings)}}
-			set.Settings[0].WeekStart = 1
-			wantDowngraded(t, to, storedrules.Settings, member, &set)
-		}
-		for member, value := range members(reflect.TypeFor[attendance.Schedule]()) {
-			set := attendance.RuleSet{Schedules: []attendance.Schedule{value.Interface().(attendance.Schedule)}}
-			wantDowngraded(t, to, storedrules.Schedules, member, &set)
-		}
-		for _, basis := range []attendance.OvertimeBasis{attendance.PerDay, attendance.OnRestDays, attendance.OnHolidays, attendance.PerStandardWeek} {
-			pay := &attendance.PayRules{OvertimeTiers: []attendance.OvertimeTier{{Basis: basis}}}
-			wantDowngraded(t, to, storedrules.Settings, string(basis), &attendance.RuleSet{
-				Settings:  []attendance.Settings{{WeekStart: 1, Pay: pay, Workplace: &attendance.Workplace{Sites: []attendance.Site{{Pay: pay}}}}},
-				Schedules: []attendance.Schedule{{OvertimeTiers: pay.OvertimeTiers}},
-			})
-		}
-	}
-}
-
-func wantDowngraded(t *testing.T, to storedrules.Release, table, member string, set *attendance.RuleSet) {
-	t.Helper()
-	encode := func(set *attendance.RuleSet) string {
-		text, err := json.Marshal(set)
-		if err != nil {
-			t.Fatal(err)
-		}
-		return string(text)
-	}
-	before := encode(set)
-	after := encode(to.RuleSet(set))
-	switch {
-	case encode(set) != before:
-		t.Errorf("the downgrade of %s for %s has edited the original", member, to.Name)
-	case storedrules.VersionOf(table, "", after) > to.Rules:
-		t.Errorf("%s cannot read %s after the downgrade: remove it in downgrade.go", to.Name, member)
-	case storedrules.VersionOf(table, "", before) <= to.Rules && after != before:
-		t.Errorf("%s can read %s, but the downgrade has changed it to %s", to.Name, member, after)
 	}
 }
