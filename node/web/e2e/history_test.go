@@ -58,6 +58,4 @@ func TestOwnerReadsWhoChangedWhat(t *testing.T) {
 	p.dayShows("Rota changed by Mia Novak")
 
 	s.open("/board/history", s.token).sees("Only an owner can see this.")
-	const olderNode = `{ const real = fetch; fetch = (url, init) => real(String(url).replace("/v1/history", "/v1/unknown"), init); }`
-	s.open("/board/people?person=anna", s.token, olderNode).sees("available once Punchclock has been updated")
 }

@@ -158,20 +158,15 @@ func TestEveryScreenSaysThatTheSameTimeWaits(t *testing.T) {
 	p.sees("Time outside the shift · 480:00")
 }
 
-// The script answers like a node of 0.6, which lacks the routes and refuses the member "version".
-func TestThePagesDecideTimeOnAnOlderNode(t *testing.T) {
+func TestTheTimesheetCountsItsOwnPageWhileTheSumOfWaitingTimeFails(t *testing.T) {
 	t.Parallel()
 	s := newSaturday(t, 3)
-	const olderNode = `{
+	const failingSum = `{
 		const send = fetch;
-		const refusal = (status, code, field) =>
-			Response.json({ status, code, field, final: status < 500, detail: "no" }, { status, headers: { "Retry-After": "10" } });
-		window.fetch = async (url, init) => {
-			if (String(url).includes("/v1/waiting-time")) return refusal(404, "not_found");
-			return String(init?.body).includes('"version"') ? refusal(503, "unknown_field", "version") : send(url, init);
-		};
+		window.fetch = async (url, init) =>
+			String(url).includes("/v1/waiting-time/sum") ? Response.json({ code: "internal" }, { status: 500 }) : send(url, init);
 	}`
-	p := s.open(fmt.Sprintf("/board/timesheets?from=%[1]s&to=%[1]s&date=%[1]s&employee=worker0", s.dateOn(5)), s.token, olderNode)
+	p := s.open(fmt.Sprintf("/board/timesheets?from=%[1]s&to=%[1]s&date=%[1]s&employee=worker0", s.dateOn(5)), s.token, failingSum)
 	p.hit("Approve")
 	p.explains("8:00")
 	p.closeDay()

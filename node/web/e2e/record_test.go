@@ -237,13 +237,12 @@ func TestPhoneNamesAReplacedTree(t *testing.T) {
 // faulty changes responses about statements as localStorage.fault says.
 const faulty = `{
 	const ask = fetch, fault = localStorage.fault;
-	const problem = (status, code, detail) => Response.json({ code, detail, final: true }, { status });
 	if (fault === "crypto") Object.defineProperty(crypto, "subtle", {});
 	window.fetch = async (url, options) => {
 		if (fault === "offline" && url.includes("/statements")) throw new TypeError();
 		if (window.ended) return Response.json({ code: "unauthenticated" }, { status: 401 });
 		if (!url.includes("/statements/")) return ask(url, options);
-		if (fault === "0.3") return problem(404, "not_found", "no such route; see /openapi.yaml");
+		if (fault === "refused") return Response.json({ code: "forbidden", final: true }, { status: 403 });
 		const file = await (await ask(url, options)).json(), entry = file.entries.at(-1);
 		if (fault === "text") entry.text = entry.text.replace('"worked":', '"worked":1');
 		if (fault === "name") entry.disclosures[0].value = "EVE";
@@ -266,7 +265,7 @@ func TestPhoneTellsFaultsFromForgeries(t *testing.T) {
 		alarm       bool
 	}{
 		{"offline", "Not available now", false},
-		{"0.3", "Arrived after sealing: In", false},
+		{"refused", "Arrived after sealing: In", false},
 		{"crypto", "could not verify the seal", false},
 		{"text", "does not match its seal", true},
 		{"name", "does not match its seal", true},

@@ -172,17 +172,17 @@ func TestProfilesAndLayoutsKeepAColleaguesSave(t *testing.T) {
 	s.has("/v1/payroll/layouts", "layouts", "map[x:map[columns:[map[field:employee label:Number] map[field:team label:Area]] decimal_mark:. name:Bureau separator:,]]")
 }
 
-// olderNodes fails the page's own origin, and gives the other endpoints the CORS list and the routes of release 0.3.
-const olderNodes = `{
+// failingOrigin fails the page's own origin, and notes whether another endpoint gets a conditional write.
+const failingOrigin = `{
 	const ask = fetch;
 	window.fetch = async (url, init) => {
-		if (url.startsWith(location.origin) || init.headers["If-Match"]) throw new TypeError("Failed to fetch");
-		if (init.method !== "GET" || !url.endsWith("anna/leave-allowances")) return ask(url, init);
-		return Response.json({ code: "method_not_allowed", final: true }, { status: 405 });
+		if (url.startsWith(location.origin)) throw new TypeError("Failed to fetch");
+		window.conditional ||= Boolean(init.headers["If-Match"]);
+		return ask(url, init);
 	};
 } true`
 
-func TestFormsSaveThroughOlderNodes(t *testing.T) {
+func TestFormsSaveThroughAnotherEndpoint(t *testing.T) {
 	t.Parallel()
 	s := newShop(t, "anna")
 	const path = "/v1/employees/anna/leave-allowances"
@@ -191,9 +191,10 @@ func TestFormsSaveThroughOlderNodes(t *testing.T) {
 	p.hit("Edit")
 	// A node that has just started may not have listed its peer.
 	js[bool](p, fmt.Sprintf(`localStorage.setItem("punchclock.endpoints", '[%q]'), true`, s.node("us-east").PublicURL))
-	js[bool](p, olderNodes)
+	js[bool](p, failingOrigin)
 	p.enter("Team", "bar")
 	p.saves("Save")
+	p.await("window.conditional")
 	p.hit("Set allowances")
 	p.enter("Sick leave", "5")
 	s.colleague("PUT "+path, object{"allowances": []object{{"kind": "leave", "days": 30}}}, 204)()

@@ -172,12 +172,12 @@ func TestKioskSignsEveryoneOut(t *testing.T) {
 	s.Holds(owner)
 }
 
-func TestLinkAsksOnANodeWithoutPreviews(t *testing.T) {
+func TestLinkAsksWhenItsPreviewFails(t *testing.T) {
 	t.Parallel()
 	s := newShop(t, "anna")
 	p := s.tab(t)
 	call(p, page.AddScriptToEvaluateOnNewDocument, page.AddScriptToEvaluateOnNewDocumentParams{
-		Source: `{ const ask = fetch; window.fetch = (url, options) => ask(url.replace("/v1/sign-in", "/v1/unknown"), options); }`,
+		Source: `{ const ask = fetch; window.fetch = (url, options) => url.includes("/v1/sign-in/preview") ? Promise.reject(new TypeError()) : ask(url, options); }`,
 	})
 	p.open(s.URL() + "/#code=" + s.Invitation(s.token, "anna"))
 	p.hit("Sign in on this device")

@@ -78,7 +78,7 @@ func TestATimecardIsReplacedAndUndone(t *testing.T) {
 	p.dayShows("Imported from a file")
 }
 
-func TestAReportWithMergedNamesIsImportedAndUndoneOnAnOlderNode(t *testing.T) {
+func TestAReportWithMergedNamesIsImportedAndUndone(t *testing.T) {
 	t.Parallel()
 	s := newShop(t, "anna")
 	report := fmt.Sprintf("Employee ID,Date,In,Out,Kesto\nanna,%s,8:00,12:00,4\n,%s,8:00,16:00,7.5\n,%s,8:00,17:00,8.5\n", s.DateIn(-5), s.DateIn(-4), s.DateIn(-3))
@@ -88,8 +88,7 @@ func TestAReportWithMergedNamesIsImportedAndUndoneOnAnOlderNode(t *testing.T) {
 			return int(s.settledHours("from=" + s.DateIn(-5) + "&to=" + s.DateIn(-3))["anna"].Total) == hours*3600
 		})
 	}
-	const withoutParts = `{ const real = fetch; fetch = (url, init) => real(String(url).replace("/v1/imports/parts", "/v1/unknown"), init); }`
-	p := s.open("/board/timesheets", s.token, withoutParts)
+	p := s.open("/board/timesheets", s.token)
 	choose := func() {
 		t.Helper()
 		p.hit("Import punches")

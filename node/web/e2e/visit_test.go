@@ -159,16 +159,16 @@ func TestPhoneClocksOutWhileItsReadIsRefused(t *testing.T) {
 	p.seesShifts("Tomorrow")
 }
 
-func TestPhoneFollowsTheRotaOnNodesWithAndWithoutVisits(t *testing.T) {
+func TestPhoneFollowsTheRota(t *testing.T) {
 	longtest.Land(t, "it is the journey of the phone's shifts")
 	t.Parallel()
 	s := newShop(t, "felix")
 	p := s.watchedPhone()
-	for i, start := range []string{"5:00", "6:00", "5:00"} { // the last has the version of the first
+	for _, start := range []string{"5:00", "6:00", "5:00"} { // the last has the version of the first
 		s.colleague("POST /v1/shifts", object{"changes": []object{
 			{"employee": "felix", "date": s.DateIn(1), "shift": object{"start": "0" + start, "end": "09:00"}},
 		}}, 204)()
-		p.reopen(i%2*http.StatusNotFound, `{"code":"not_found","final":true}`)
+		p.reopen(0, "")
 		p.seesShifts("Tomorrow " + start)
 	}
 }

@@ -59,7 +59,7 @@ async function ask(endpoint, token, wait, { method = "GET", path, body, etag, if
       ...(token && { Authorization: `Bearer ${token}` }),
       ...(body && { "Content-Type": body instanceof Blob ? "application/octet-stream" : "application/json" }),
       ...(etag && { "If-None-Match": etag }),
-      ...(ifMatch && endpoint === location.origin && { "If-Match": ifMatch }), // the CORS rules of 0.3 refuse it
+      ...(ifMatch && { "If-Match": ifMatch }),
       ...(waiting && { "Punchclock-Waiting": waiting }),
       ...traceHeaders(endpoint, punch),
     },

@@ -1,7 +1,7 @@
 // The clock-in page: one button, what it did, and what else the person wants to know.
 
 import { hideRecords, renderRecords, startRecords } from "../app/record/phone";
-import { clockOffset, learnEndpoints, request } from "./api.js";
+import { clockOffset, learnEndpoints } from "./api.js";
 import { startBacklog } from "./backlog";
 import { addMissing, followPunches, renderAll, startDays } from "./days.js";
 import { element, get, show } from "./dom.js";
@@ -15,11 +15,11 @@ import { flush, local, needsPerson, pause, press, seen, start } from "./outbox.j
 import { followPlaces, placeOfPress, renderPlace, startPlace } from "./place";
 import { renderPush } from "./push";
 import { openSwitcher } from "./questions";
-import { follow, redeemLink, signIn, stored } from "./session.js";
+import { redeemLink, signIn, stored } from "./session.js";
 import { amend, everyone, firstScreen, parked, samePerson } from "./sessions";
 import { endsSoon, how, openAccount, showWays, startAccount, startSignOut } from "./signin.js";
 import { claimCache, outlivesPage, read, refusesStorage, write } from "./store.js";
-import { deadline, forgottenDay, keep, kept, readSummary, renderSummary } from "./summary";
+import { deadline, forgottenDay, kept, readSummary, renderSummary } from "./summary";
 import { renderTabs, showLinkedTab, showTab } from "./tabs";
 import { clockDate, hour, hourParts, isoDate, minutes, nearDay, shortDate } from "./time.js";
 import { readVisit } from "./visit";
@@ -215,26 +215,6 @@ function counted({ latest_punches: latest, days, requests }) {
   return [...list.values()];
 }
 
-// readMe takes the place of the visit on a node of 0.3 or before.
-async function readMe(token) {
-  const person = read("person");
-  const { data: me } = await request(token, { path: "/v1/me?fresh=1" });
-  if (me.days && read("person") === person) keep({ me: { days: me.days, requests: me.requests } });
-  follow(token);
-  return me;
-}
-
-// readKnown falls back on the punches under the person's own id, because a node may be older.
-async function readKnown({ token, employee }, me) {
-  if (me.zone) write("name", me.name ?? "");
-  setZone(me.zone);
-  if (me.latest_punches) return counted(me);
-  const { data: { punches = [] } } = await request(token, { path: `/v1/employees/${encodeURIComponent(employee)}/punches` });
-  setZone(zone ?? punches.at(-1)?.zone);
-  const own = punches.slice(-20).map((punch) => ({ ...punch, at: punch.punched_at }));
-  return counted({ days: [], requests: [], ...me, latest_punches: own });
-}
-
 // refresh reads the newest punches. They include those of terminals and other devices.
 async function refresh() {
   if (!session?.employee || session.expired || document.hidden || performance.now() < held) return;
@@ -242,11 +222,13 @@ async function refresh() {
   refreshed = performance.now();
   try {
     const visit = await readVisit(token);
-    known = await readKnown(session, visit ?? await readMe(token));
+    if (visit) write("name", visit.name ?? "");
+    setZone(visit?.zone);
+    known = visit ? counted(visit) : [];
     write("known", known);
     write("refused", undefined);
     render();
-    await readSummary(session, zone, visit);
+    await readSummary(session, visit);
   } catch (error) {
     if (error.code === "unauthenticated") session.expire(token);
     held = performance.now() + (error.wait ?? 0);

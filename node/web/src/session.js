@@ -167,9 +167,8 @@ async function admit(session, agreed) {
 async function preview(code) {
   const { status, data } = await request(undefined, { method: "POST", path: "/v1/sign-in/preview", body: { code } }).catch(() => ({}));
   if (status === 200) return data;
-  const noRoute = data?.detail?.includes("/openapi.yaml"); // only its wording tells the 404 of 0.3 from a wrong code
   const retry = read("enrolling")?.code === code; // this browser may have spent it and missed the response
-  if (status && !noRoute && !retry) throw failure(data);
+  if (status && !retry) throw failure(data);
   return undefined;
 }
 

@@ -1,5 +1,5 @@
-// The sessions that a browser holds. The one in use and its cached data are stored where 0.3 keeps them, so that either
-// release's pages can follow the other's. The rest are parked, each with its own cached data.
+// The sessions that a browser holds. The one in use and its cached data have storage keys of their own, which
+// must not change. The rest are parked, each with its own cached data.
 
 import { read, swapCache, write } from "./store.js";
 

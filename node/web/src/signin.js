@@ -70,7 +70,7 @@ export function showWays(needed, done, failed) {
   const button = ([id, name]) => element("button", { type: "button", className: "main", onclick: () => leave(id) }, name ? t("sign_in_with", { name }) : t("sign_in_account"));
   const back = element("div");
   ways.replaceChildren(...accounts().map(button), form, answer, back);
-  loadAccount().then((account) => account.showWaysBack(back, { enrol, done })).catch(() => {}); // offline, or a node of 0.3
+  loadAccount().then((account) => account.showWaysBack(back, { enrol, done })).catch(() => {}); // offline
 }
 
 // endsSoon returns a warning before a session ends that no one renews.

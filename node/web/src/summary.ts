@@ -3,11 +3,11 @@
 import { statement } from "../app/balances/title";
 import { outside } from "../app/day/outside-words";
 import type { Schemas } from "../app/lib/api";
-import { addDays, duration, startOfWeek } from "../app/lib/format";
+import { duration, startOfWeek } from "../app/lib/format";
 import { texts } from "../app/lib/text";
 import { jobName, siteName } from "../app/lib/workplace";
 import { authorizeRota, renderRota } from "../app/rota/phone";
-import { learnEndpoints, request } from "./api.js";
+import { request } from "./api.js";
 import { authorizeCalendar, renderCalendar } from "./calendar";
 import { element, get, show } from "./dom.js";
 import { type Deadline, deadlineOf, hours, type Punch, sessionOf } from "./hours";
@@ -20,14 +20,13 @@ import { hour, isoDate, nearDay, shortDate } from "./time.js";
 
 const line = texts({ statement });
 
-const planLifetime = 5 * 60_000; // within one visit; a reload reads the shifts again
-const balanceLifetime = 3_600_000; // also across visits, because a balance can span years of days
+const balanceLifetime = 3_600_000; // across visits, because a balance can span years of days
 const shownDays = 4;
 
 export type PlannedDay = Pick<Schemas["RotaDay"], "date" | "zone" | "shifts" | "standby"> & { planned?: { flexible?: boolean } | null };
 
 interface Summary {
-  /** The versions are in here so that they vanish when the response of a 0.3 node, or its page, replaces the days. */
+  /** The versions are in here so that they are never kept without the days that they describe. */
   me?: Pick<Schemas["Visit"], "days" | "requests"> & { versions?: Record<string, string> };
   company?: Partial<Schemas["Visit"]["company"]> & Pick<Schemas["Company"], "week_start">;
   plan?: PlannedDay[];
@@ -37,8 +36,6 @@ interface Summary {
   confirmed?: string;
 }
 
-let planRead = { token: "", at: 0 };
-
 export const kept = (): Summary => read("summary") ?? {};
 const part = (id: string): HTMLElement => get(id) as HTMLElement;
 
@@ -46,35 +43,17 @@ export function keep(more: Summary): void {
   write("summary", { ...kept(), ...more });
 }
 
-/**
- * Reads what the visit has left open, which is everything on a 0.3 node. It reads one thing at a time and throws at the
- * first temporary failure, so that a busy service is left to record punches.
- */
-export async function readSummary(
-  { token, employee }: { token: string; employee: string },
-  zone: string,
-  visit?: Schemas["Visit"],
-): Promise<void> {
+/** Reads the balance of flexitime if the visit has left it open. It throws at a temporary failure. */
+export async function readSummary({ token, employee }: { token: string; employee: string }, visit?: Schemas["Visit"]): Promise<void> {
   authorizeCalendar(token);
   authorizeRota(token);
-  if (visit && !visit.flexitime?.unsettled) return;
-  const person = read("person");
-  const load = async <T>(path: string, pick: (data: T) => Summary): Promise<void> => {
-    const { status, data } = await request(token, { path });
-    if (status === 200 && read("person") === person) keep(pick(data)); // an older node lacks these routes
-  };
-  const own = `employee=${encodeURIComponent(employee)}`;
-  const from = addDays(isoDate(Date.now(), zone), -1); // last night's shift may still be running
-  if (!visit && (planRead.token !== token || Math.abs(Date.now() - planRead.at) > planLifetime)) {
-    await learnEndpoints(token);
-    await load<Schemas["Company"]>("/v1/company", (company) => ({ company }));
-    await load<Schemas["Rota"]>(`/v1/shifts?${own}&from=${from}&to=${addDays(from, 28)}`, (rota) => ({ plan: rota.employees[0]?.days }));
-    planRead = { token, at: Date.now() };
-  }
+  if (!visit?.flexitime?.unsettled) return;
   if (Math.abs(Date.now() - (kept().balance?.readAt ?? 0)) < balanceLifetime) return;
-  await load<Schemas["Flexitime"]>(`/v1/flexitime?${own}`, ({ employees, folds_pending: pending }) =>
-    pending ? {} : { balance: { seconds: employees[0]?.balance_seconds, readAt: Date.now() } },
-  );
+  const person = read("person");
+  const { status, data } = await request(token, { path: `/v1/flexitime?employee=${encodeURIComponent(employee)}` });
+  if (status !== 200 || read("person") !== person) return;
+  const { employees, folds_pending: pending }: Schemas["Flexitime"] = data;
+  if (!pending) keep({ balance: { seconds: employees[0]?.balance_seconds, readAt: Date.now() } });
 }
 
 export function deadline(): Deadline {

@@ -7,7 +7,7 @@ import { read } from "./store.js";
 import { keep, kept } from "./summary";
 import { followVersion } from "./worker";
 
-/** Returns the visit with all its days, or undefined if the node does not offer it. Throws at a temporary failure. */
+/** Returns the visit with all its days, or undefined if the node refuses it for good. Throws at a temporary failure. */
 export async function readVisit(token: string): Promise<Schemas["Visit"] | undefined> {
   const person = read("person");
   const before = kept(); // another tab may store other versions meanwhile

@@ -10,7 +10,7 @@ export function registerWorker(): void {
   navigator.serviceWorker?.register("/sw.js", options).catch(() => {}); // Without a worker, the page needs a network.
 }
 
-/** Takes the version of the pages that this origin serves, which is empty if the node names none. */
+/** Takes the version of the pages that this origin serves. */
 export function followVersion(served: string): void {
   if (served === read("served")) return;
   write("served", served);

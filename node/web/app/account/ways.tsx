@@ -152,7 +152,6 @@ function WaysBack({ ways, form }: { ways: Ways; form: Form }): VNode {
   );
 }
 
-/** Fails without showing anything on a node of release 0.3. */
 export async function showWaysBack(parent: HTMLElement, form: Form): Promise<void> {
   render(<WaysBack ways={await call<Ways>("GET /v1/sign-in")} form={form} />, parent);
 }

@@ -94,9 +94,7 @@ function EntryDialog({ employee, kind, leaveYear, lines, day, type, onClose }: A
   const [exceeds, setExceeds] = useState(false);
   const save = async (value: (name: string) => string): Promise<void> => {
     const entry = { id, kind, type, date: value("date"), [unit]: Number(value(unit)), reason: value("reason") };
-    // Nodes of 0.4 refuse a year. Their balances have no dates.
-    const year = leaveYear?.from ? leaveYear.year : undefined;
-    const details = opening ? { carried: Number(value("carried")), expires: value("expires") || undefined } : { year };
+    const details = opening ? { carried: Number(value("carried")), expires: value("expires") || undefined } : { year: leaveYear?.year };
     const overdraw = Boolean(value("overdraw")) || undefined;
     const ask = (type === "payout" && Boolean(kind)) || undefined;
     try {

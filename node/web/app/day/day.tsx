@@ -5,8 +5,8 @@ import type { VNode } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { t as shared } from "../../src/messages.js";
 import { newID } from "../../src/outbox.js";
-import { call, isUnknownField, Refusal, refresh, type Schemas, useGet } from "../lib/api";
-import { useAllowed, useApp } from "../lib/context";
+import { call, Refusal, refresh, type Schemas, useGet } from "../lib/api";
+import { allowed, useApp } from "../lib/context";
 import { Action, Message } from "../lib/form";
 import { addDays, date as dateText } from "../lib/format";
 import { Link } from "../lib/router";
@@ -24,12 +24,11 @@ import { isMisread, nextPunch, withoutMisreading } from "./presets";
 import { Why } from "./why";
 import { type Correction, kindName, nameIn, type Punch, type Report, when } from "./wording";
 
-/** Stores a decision only if the day is still as the manager sees it. A node of 0.6 cannot check that, and refuses the member. */
+/** Stores a decision only if the day is still as the manager sees it. */
 async function decideOn(version: string, correction: Schemas["NewCorrection"]): Promise<Correction> {
   try {
     return await call("post", "/v1/corrections", {}, { ...correction, version });
   } catch (error) {
-    if (isUnknownField(error)) return call("post", "/v1/corrections", {}, correction);
     if (!(error instanceof Refusal) || error.problem.field !== "version") throw error;
     // The reload removes the button that would show the message.
     toast(outside("changed"));
@@ -140,7 +139,6 @@ function Editor({ report }: { report: Report }): VNode {
 
 export function DayDialog(props: { employee: string; name?: string; date: string; onClose(): void }): VNode {
   const { employee, name, onClose } = props;
-  const allowed = useAllowed();
   const [date, setDate] = useState(props.date);
   useEffect(() => setDate(props.date), [employee, props.date]);
   const load = useGet("/v1/employees/{employee}/days/{date}/explanation", { employee, date });

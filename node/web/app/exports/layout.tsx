@@ -51,7 +51,7 @@ function withPlaces(columns: Entry[], places: Entry[]): Entry[] {
   return [...others.slice(0, at), ...places, ...others.slice(at)];
 }
 
-/** Adds the member by which a node of 0.3 is known to misread the layout, and drops unused ones that 0.4 refuses. */
+/** Amounts beside pay codes need amounts_row. Unused members are left out. */
 const toStore = (layout: Layout): Layout => ({
   ...layout,
   amounts_row: (!!layout.pay_codes?.length && layout.columns.some(isAmount)) || undefined,

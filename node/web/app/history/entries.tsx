@@ -25,9 +25,7 @@ export function Entries({ filter }: { filter: Params }): VNode {
   const load = useGet("/v1/history", { limit: 50, ...filter, cursor, fresh: true });
   const { workplace } = useApp().company;
   const devices = useGet("/v1/source-names", { fresh: true }).data?.names;
-  const status = load.error instanceof Refusal && load.error.problem.status;
-  if (status === 403) return <p class="empty">{t("forbidden")}</p>;
-  if (status === 404) return <p class="empty">{t("upgrading")}</p>; // a node of an older release has answered
+  if (load.error instanceof Refusal && load.error.problem.status === 403) return <p class="empty">{t("forbidden")}</p>;
   return (
     <Loaded from={load}>
       {({ entries, next }) => (

@@ -21,13 +21,6 @@ export const t = texts({
     "هذا متاح للمالك فقط. يمكنك عرض التغييرات على بيانات شخص واحد وساعاته.",
     "仅所有者可查看。您可以查看单个员工的资料和工时变更。",
   ],
-  upgrading: [
-    "The history will be available once Punchclock has been updated.",
-    "Der Verlauf ist verfügbar, sobald Punchclock aktualisiert ist.",
-    "El historial estará disponible cuando termine la actualización de Punchclock.",
-    "سيتوفر السجل بعد اكتمال تحديث Punchclock.",
-    "Punchclock 更新后即可查看操作日志。",
-  ],
   created: ["{n} added", "{n} hinzugefügt", "Altas: {n}", "المضاف: {n}", "新增 {n} 项"],
   changed: ["{n} changed", "{n} geändert", "Cambios: {n}", "المعدّل: {n}", "更改 {n} 项"],
   removed: ["{n} removed", "{n} entfernt", "Bajas: {n}", "المحذوف: {n}", "删除 {n} 项"],

@@ -26,9 +26,6 @@ export class Refusal extends Error {
   }
 }
 
-/** Reports whether a request has reached a node of an earlier release, which lacks its route. */
-export const isUnknownRoute = (error: unknown): boolean => error instanceof Refusal && error.problem.status === 404;
-
 export interface Credentials {
   token: string;
   expire(token: string): void;
@@ -181,6 +178,3 @@ export function useLoad<T>(key: string, load: () => Promise<T>): Load<T> {
 export function useGet<P extends PathWith<"get">>(path: P, params?: Params): Load<Result<paths[P]["get"]>> {
   return useLoad(address(path, params), () => call("get", path, params));
 }
-
-/** An older node does not refuse an unknown member for good, because it expects to be upgraded. */
-export const isUnknownField = (error: unknown): boolean => error instanceof Trouble && error.code === "unknown_field";

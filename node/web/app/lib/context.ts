@@ -27,8 +27,4 @@ export interface Offering {
   may?: string[];
 }
 
-/** Nodes of 0.5 send no deeds. A manager is then offered everything, and the node refuses what she may not do. */
-export function useAllowed(): (row: Offering, deed: Deed) => boolean {
-  const { may } = useApp();
-  return (row, deed) => row.may?.includes(deed) ?? may.correct;
-}
+export const allowed = (row: Offering, deed: Deed): boolean => row.may?.includes(deed) ?? false;

@@ -4,8 +4,7 @@
 // form's part of it. If that is unchanged, the write carries the ETag of this read, and a 412 starts over. Otherwise the
 // form lists the differences, and takes them in beneath the reader's edits for a second save.
 //
-// The first ETag alone would not do. It covers more than one form, so the reader's own saves would conflict, and nodes
-// of 0.3 ignore it.
+// The first ETag alone would not do. It covers more than one form, so the reader's own saves would conflict.
 
 import { useEffect, useState } from "preact/hooks";
 import { Told } from "../history/entries";

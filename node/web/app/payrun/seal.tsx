@@ -2,7 +2,7 @@
 
 import type { VNode } from "preact";
 import { useEffect, useState } from "preact/hooks";
-import { call, download, Refusal, refresh, type Schemas, sourceOf, useGet } from "../lib/api";
+import { call, download, refresh, type Schemas, sourceOf, useGet } from "../lib/api";
 import { useApp } from "../lib/context";
 import { Action } from "../lib/form";
 import { dateTime } from "../lib/format";
@@ -35,7 +35,6 @@ export function Seal({ period }: { period: string }): VNode | null {
     const timer = setTimeout(sourceOf(data).reload, data.failing || error ? 10_000 : 1_000);
     return () => clearTimeout(timer);
   }, [load]);
-  if (error instanceof Refusal && error.problem.status === 404) return null; // a node of an older release has answered
   if (data ? data.state === "open" : !error) return null;
   return (
     <Card title={t("seal")}>

@@ -4,7 +4,7 @@ import type { VNode } from "preact";
 import { language } from "../../src/messages.js";
 import { GroupBadge, type Options, OptionsForm } from "../exports/options";
 import { t as exported, fieldName } from "../exports/texts";
-import { download, isUnknownRoute, type Schemas, useGet } from "../lib/api";
+import { download, type Schemas, useGet } from "../lib/api";
 import { useApp } from "../lib/context";
 import { Action } from "../lib/form";
 import { duration } from "../lib/format";
@@ -45,7 +45,6 @@ export function Totals({ run, options }: { run: Schemas["PayRun"]; options: Opti
   const { may } = useApp();
   const { from, to } = run;
   const load = useGet("/v1/payroll/totals", { from, to, ...options.group, fresh: true });
-  const olderNode = isUnknownRoute(load.error);
   const save = (format: string): Promise<void> =>
     download(
       "/v1/payroll/export",
@@ -57,7 +56,7 @@ export function Totals({ run, options }: { run: Schemas["PayRun"]; options: Opti
     );
   return (
     <Card title={exported("totals")} actions={<GroupBadge {...options} />}>
-      {!olderNode && <LoadedSums from={load}>{(totals) => <Sums totals={totals} run={run} />}</LoadedSums>}
+      <LoadedSums from={load}>{(totals) => <Sums totals={totals} run={run} />}</LoadedSums>
       {may.costs && <RunCost from={from} to={to} group={options.group} />}
       <div class="row">
         <Action class="primary" run={() => save("xlsx")}>

@@ -69,8 +69,7 @@ function RoleDialog({ employee, grant, onClose }: { employee: string; grant: Gra
     const roles: Grant["roles"] = [level === "lead" ? "manager" : level];
     if (value("payroll")) roles.push("payroll");
     if (level === "lead" && !teams.length && !sites.length) throw new Message(t("choose"));
-    const limit = teams.length === 1 && !sites.length ? { team: teams[0] } : { teams, sites }; // nodes of 0.3 know only team
-    const body = { roles, ...(level === "lead" && limit) };
+    const body = { roles, ...(level === "lead" && { teams, sites }) };
     await edit.save((stored) => call("put", "/v1/employees/{employee}/roles", { employee }, body, stored));
     toast(word("saved"));
     refresh();

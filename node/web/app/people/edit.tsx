@@ -22,7 +22,7 @@ const details = (value: (name: string) => string): Schemas["EmployeeEdit"] => ({
   name: value("name"),
   team: value("team"),
   email: value("email"),
-  zone: value("zone") || undefined, // older nodes refuse the member
+  zone: value("zone") || undefined,
 });
 
 type Bind = (name: keyof Details) => Partial<Binding>;

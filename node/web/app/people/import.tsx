@@ -73,13 +73,8 @@ export function inTurn<T>(send: () => Promise<T>): Promise<T> {
   return next;
 }
 
-/** Lets the node ask about every doubtful column. A node of 0.6 refuses that parameter, and asks only about those that it knows. */
-export function asking<T>(send: (params: Params) => Promise<T>): Promise<T> {
-  return send({ ask: true, ask_values: true }).catch((error: unknown) => {
-    if (!(error instanceof Refusal) || error.problem.field !== "ask_values") throw error;
-    return send({ ask: true });
-  });
-}
+/** Lets the node ask about every doubtful column and value. */
+export const askAboutDoubts = { ask: true, ask_values: true };
 
 export function asReading(error: unknown): Reading {
   if (!(error instanceof Refusal) || brokenRule(error.problem)) throw error;
@@ -127,14 +122,13 @@ function Review({ kind, calendar, file, start, onClose }: Props & { file: File; 
   const send = async (dry: boolean, expected?: Result): Promise<Result> => {
     if (file.size > maxBytes) throw new Message(fault("too_large"));
     copy.current ??= new Blob([await file.arrayBuffer().catch(() => Promise.reject(new Message(fault("unreadable"))))]);
-    const post = (more: Params): Promise<Result> =>
-      asking((ask) => {
-        const query = { ...asQuery(choices), dry_run: dry, impact: dry, ...ask };
-        if (kind === "shifts") return call("post", "/v1/shifts/import", query, copy.current);
-        if (kind === "wages") return call("post", "/v1/wages/import", query, copy.current);
-        if (kind === "balances") return call("post", "/v1/leave-balances/import", query, copy.current);
-        return call("post", "/v1/roster/{kind}", { ...query, kind, calendar, ...more }, copy.current);
-      });
+    const post = (more: Params): Promise<Result> => {
+      const query = { ...asQuery(choices), dry_run: dry, impact: dry, ...askAboutDoubts };
+      if (kind === "shifts") return call("post", "/v1/shifts/import", query, copy.current);
+      if (kind === "wages") return call("post", "/v1/wages/import", query, copy.current);
+      if (kind === "balances") return call("post", "/v1/leave-balances/import", query, copy.current);
+      return call("post", "/v1/roster/{kind}", { ...query, kind, calendar, ...more }, copy.current);
+    };
     if (kind !== "employees") return post({});
     return expected && hasManyPINs(expected) ? storeInSmallParts(post, setProgress) : wholeOrInParts(post);
   };

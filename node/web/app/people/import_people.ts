@@ -72,11 +72,10 @@ function sum(a: Result, b: Result): Result {
 
 /** Sends the whole file once for each of its parts, and reports the rows that are done. */
 async function inParts(send: Send, rows: number, onProgress?: (done: number) => void): Promise<Result> {
-  const part_rows = rows === rowsPerPart ? undefined : rows;
-  let total = await send({ part: 1, part_rows });
+  let total = await send({ part: 1, part_rows: rows });
   for (let done = 1; total.read === done * rows; done++) {
     onProgress?.(total.read);
-    total = sum(total, await send({ part: done + 1, part_rows }));
+    total = sum(total, await send({ part: done + 1, part_rows: rows }));
   }
   return total;
 }
@@ -102,11 +101,7 @@ export async function storeInSmallParts(send: Send, onProgress: (done: number) =
     onProgress(done);
   };
   try {
-    return await inParts(send, rowsWithPINs, note).catch((error: unknown) => {
-      const olderNode = error instanceof Refusal && error.problem.field === "part_rows";
-      if (!olderNode) throw error;
-      return inParts(send, rowsPerPart, note);
-    });
+    return await inParts(send, rowsWithPINs, note);
   } catch (error) {
     throw stored ? new Message(`${partWord("stopped", { n: stored })} ${describe(error)}`) : error;
   }

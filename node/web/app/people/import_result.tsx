@@ -76,11 +76,11 @@ export function Preview({ file }: { file: Schemas["FileReport"] }): VNode {
   );
 }
 
-function Lines({ tone, lines }: { tone: string; lines: [number, string][] }): VNode | null {
+function RefusedLines({ lines }: { lines: [number, string][] }): VNode | null {
   const [shown, setShown] = useState(8);
   if (!lines.length) return null;
   return (
-    <ul class={`notice import-lines ${tone}`}>
+    <ul class="notice import-lines bad">
       {lines.slice(0, shown).map(([n, text]) => (
         <li key={n + text}>
           <b>{t("line", { n })}</b> {text}
@@ -135,11 +135,7 @@ function Causes({ causes, file }: { causes: Cause[]; file: Result["file"] }): VN
 }
 
 export function Outcome({ result }: { result: Result }): VNode {
-  const { file, refused, warnings = [], skipped = [] } = result;
-  // A node of 0.6 sends no causes.
-  const doubts = warnings.map((line): [number, string] => [line.number, doubt(line, file)]);
-  for (const { line, code, value = "", message } of file?.warnings ?? [])
-    doubts.push([line, t.maybe(`warn_${code}`, { value }) ?? message]);
+  const { file, refused, causes = [], skipped = [] } = result;
   const counts = [
     ["created", result.created, "good"],
     ["changed", result.changed, "info"],
@@ -159,8 +155,8 @@ export function Outcome({ result }: { result: Result }): VNode {
             ),
         )}
       </p>
-      <Lines tone="bad" lines={refused.map((line) => [line.number, reason(line, file)])} />
-      {result.causes ? <Causes causes={result.causes} file={file} /> : <Lines tone="wait" lines={doubts} />}
+      <RefusedLines lines={refused.map((line) => [line.number, reason(line, file)])} />
+      <Causes causes={causes} file={file} />
       {file?.uncompared && <p class="soft">{t("uncompared", { n: file.uncompared })}</p>}
     </>
   );

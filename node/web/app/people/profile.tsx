@@ -1,7 +1,7 @@
 import type { VNode } from "preact";
 import { HistoryCard } from "../history/entries";
 import { useGet } from "../lib/api";
-import { useAllowed, useApp } from "../lib/context";
+import { allowed, useApp } from "../lib/context";
 import { Link } from "../lib/router";
 import { Card, Loaded, Page } from "../lib/ui";
 import { word } from "../lib/words";
@@ -21,7 +21,6 @@ import { TimeOffCard } from "./timeoff";
 
 export function Profile({ employee }: { employee: string }): VNode {
   const { may, me } = useApp();
-  const allowed = useAllowed();
   const load = useGet("/v1/employees/{employee}", { employee, fresh: true });
   const found = load.data;
   const invite = found && found.state !== "left" && (

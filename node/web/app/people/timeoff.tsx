@@ -1,7 +1,7 @@
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { type Schemas, useGet } from "../lib/api";
-import { useAllowed } from "../lib/context";
+import { allowed } from "../lib/context";
 import { Field } from "../lib/form";
 import { addDays, dateRange, duration } from "../lib/format";
 import { Card, Loaded } from "../lib/ui";
@@ -39,7 +39,6 @@ export function TimeOffCard({ person }: { person: Person }): VNode {
   const load = useEntries("absences", person.employee);
   const [shown, setShown] = useState(shownAtFirst);
   const today = useToday(person);
-  const allowed = useAllowed();
   const all = ranges(load.data ?? []);
   const add = load.data && <Opens label={t("addTimeOff")}>{(close) => <AddDialog person={person} entered={all} onClose={close} />}</Opens>;
   return (

@@ -127,10 +127,9 @@ function lose({ restoredFrom }: State, checked: number, alarm: Report["alarm"]):
   return { alarm, lost: { checked, backup: restoredFrom && checked > Date.parse(restoredFrom) ? restoredFrom : undefined } };
 }
 
-function refused(state: State, period: Period, { code, detail }: Schemas["Problem"]): Partial<Report> {
+function refused(state: State, period: Period, { code }: Schemas["Problem"]): Partial<Report> {
   if (code === "conflict") return { alarm: "damaged" };
-  // Only its wording tells the 404 of 0.3, which lacks the route, from that of a company without a tree.
-  if (code !== "not_found" || detail?.includes("/openapi.yaml")) return { status: "unavailable" };
+  if (code !== "not_found") return { status: "unavailable" };
   if (state.trust.head) return lose(state, state.trust.head.firstSeen, "tree");
   const last = state.kept.get(period.period)?.last;
   if (last) return lose(state, last.checked, "statement");

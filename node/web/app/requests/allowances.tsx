@@ -7,7 +7,7 @@ import { Ledger, StatementButton } from "../balances/entries";
 import { Rules } from "../balances/rules";
 import { explainClosed, t as ledger } from "../balances/texts";
 import { LeaveYear } from "../balances/years";
-import { call, Refusal, type Schemas, useGet, useLoad } from "../lib/api";
+import { call, type Schemas, useGet } from "../lib/api";
 import { useApp } from "../lib/context";
 import { type Binding, differences, useEdit } from "../lib/edit";
 import { Field, Form } from "../lib/form";
@@ -177,17 +177,6 @@ export function BalancesCard({ employee }: { employee: string }): VNode {
   );
 }
 
-/** Nodes of 0.3 show a person's overrides only within the balances. */
-async function readOverrides(employee: string): Promise<Policy> {
-  try {
-    return await call("get", "/v1/employees/{employee}/leave-allowances", { employee });
-  } catch (error) {
-    if (!(error instanceof Refusal && error.code === "method_not_allowed")) throw error;
-    const { balances } = await call("get", "/v1/employees/{employee}/leave-balances", { employee });
-    return { allowances: balances.filter((one) => one.personal).map(({ kind, allowance }) => ({ kind, days: allowance })) };
-  }
-}
-
 interface Overriding {
   employee: string;
   kinds: string[];
@@ -195,7 +184,7 @@ interface Overriding {
 }
 
 function OverrideDialog(props: Overriding): VNode {
-  const load = useLoad(props.employee, () => readOverrides(props.employee));
+  const load = useGet("/v1/employees/{employee}/leave-allowances", { employee: props.employee });
   return (
     <Dialog title={t("perYear")} onClose={props.onClose}>
       <Loaded from={load}>

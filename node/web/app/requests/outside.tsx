@@ -2,7 +2,7 @@
 
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
-import { useAllowed } from "../lib/context";
+import { allowed } from "../lib/context";
 import { date, duration } from "../lib/format";
 import { personOrder } from "../lib/order";
 import { Card } from "../lib/ui";
@@ -22,7 +22,6 @@ function whoWaits(days: WaitingDay[]): string {
 }
 
 export function OutsideInbox({ waiting, minutes }: { waiting: Waiting; minutes: boolean }): VNode {
-  const allowed = useAllowed();
   const decidable = (list: WaitingDay[]): WaitingDay[] => list.filter((day) => allowed(day, "approve"));
   const [chosenTeam, setTeam] = useState("");
   // A question keeps its days as they were when it was asked, so that a reload cannot change what is being decided.

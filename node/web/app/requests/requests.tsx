@@ -36,7 +36,7 @@ export function Requests(): VNode {
   const unflagged = query.has("minutes");
   // A pay run links to the minutes of its own dates.
   const dates = unflagged ? { from: query.get("from") ?? "", to: query.get("to") ?? "" } : {};
-  const readOutside = async (): Promise<Waiting> => (approves ? readWaiting(company.today, unflagged, dates) : { days: [], more: false });
+  const readOutside = async (): Promise<Waiting> => (approves ? readWaiting(unflagged, dates) : { days: [], more: false });
   const outside = useLoad(`${approves} ${unflagged} ${dates.from} ${dates.to}`, readOutside);
   useEffect(() => {
     const timer = setInterval(() => document.hidden || document.querySelector("dialog[open]") || refresh(), pollEvery);

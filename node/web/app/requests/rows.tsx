@@ -3,7 +3,7 @@ import { useState } from "preact/hooks";
 import { t as phoneText } from "../../src/messages.js";
 import { decisionText } from "../day/outside-words";
 import { address, call, refresh, type Schemas, useLoad } from "../lib/api";
-import { type Offering, useAllowed, useApp } from "../lib/context";
+import { allowed, type Offering, useApp } from "../lib/context";
 import { Action, Field, Form } from "../lib/form";
 import { date, dateTime } from "../lib/format";
 import { Link } from "../lib/router";
@@ -42,7 +42,6 @@ interface RowProps {
 }
 
 function Row({ request, employee, name, state, dispute, decide, children }: RowProps): VNode {
-  const allowed = useAllowed();
   const [refusal, setRefusal] = useState<Outcome>();
   const close = (): void => setRefusal(undefined);
   const send = async (outcome: Outcome, reason?: string): Promise<void> => {
@@ -113,10 +112,9 @@ function YearBalance({ request: { id, kind }, year }: { request: Leave; year: Sc
   const balance = year.balances.find((each) => each.kind === kind);
   if (!balance) return null;
   const { statement, in_lieu: inLieu, banked } = balance;
-  const { pending, remaining = Infinity } = statement ?? balance;
   const check = statement?.requests?.find((each) => each.id === id);
   const warnings = [
-    (check ? check.short > 0 : pending > remaining) && t("over"), // nodes of 0.4 send no checks
+    check && check.short > 0 && t("over"),
     statement && check?.unearned && t("unearned", { amount: quantity({ [statement.unit]: check.unearned }) }),
     inLieu?.requests?.some((each) => each.id === id && each.short > 0) && t("short"),
     banked?.requests?.some((each) => each.id === id && each.short > 0) && t("shortOfBank"),

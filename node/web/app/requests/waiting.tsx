@@ -3,7 +3,7 @@
 import type { VNode } from "preact";
 import { useEffect } from "preact/hooks";
 import { poll } from "../../src/tempo";
-import { address, call, isUnknownRoute, type Params, type Schemas, sourceOf, useLoad } from "../lib/api";
+import { address, call, type Params, type Schemas, sourceOf, useLoad } from "../lib/api";
 import { useApp } from "../lib/context";
 import { duration } from "../lib/format";
 import { Link } from "../lib/router";
@@ -14,8 +14,7 @@ interface Figures {
   waiting_seconds?: number;
 }
 
-/** Nodes of 0.6 do not tell the flagged time from the rest. */
-export const waitingOf = (figures: Figures): number => figures.waiting_seconds ?? figures.unapproved_seconds ?? 0;
+export const waitingOf = (figures: Figures): number => figures.waiting_seconds ?? 0;
 
 /** Stands beside every sum of hours that is confirmed or exported. */
 export function WaitingNotice({ of, onePage }: { of: Figures[]; onePage?: boolean }): VNode | null {
@@ -30,16 +29,10 @@ export function WaitingNotice({ of, onePage }: { of: Figures[]; onePage?: boolea
   );
 }
 
-/** Reads the waiting time of everyone in a scope, because a page shows only some of them. It is undefined against a node of 0.6. */
+/** Reads the waiting time of everyone in a scope, because a page shows only some of them. */
 export function useWaitingSum(params?: Params): Schemas["WaitingSum"] | undefined {
   const path = "/v1/waiting-time/sum";
-  const ignoreOlderNode = (error: unknown): undefined => {
-    if (!isUnknownRoute(error)) throw error;
-  };
-  const { data } = useLoad(
-    `${Boolean(params)} ${address(path, params)}`,
-    async () => params && call("get", path, params).catch(ignoreOlderNode),
-  );
+  const { data } = useLoad(`${Boolean(params)} ${address(path, params)}`, async () => params && call("get", path, params));
   useEffect(() => {
     const timer = data?.settled === false ? setTimeout(sourceOf(data).reload, poll(5_000)) : undefined;
     return () => clearTimeout(timer);

@@ -1,7 +1,7 @@
 // What the cells of the rota show.
 
 import type { VNode } from "preact";
-import { useAllowed, useApp } from "../lib/context";
+import { allowed, useApp } from "../lib/context";
 import { clock, date } from "../lib/format";
 import { jobColor } from "../lib/workplace";
 import { dayPartOf } from "./dayparts";
@@ -58,7 +58,6 @@ function Block({ shift, zone }: { shift: Shift; zone?: string | false }): VNode 
 
 export function ShiftCell({ row, day, offered, onOpen }: Cell & { offered: boolean; onOpen(cell: Cell): void }): VNode {
   const { company } = useApp();
-  const allowed = useAllowed();
   const warnings = warningsOf(day);
   const reasons = [day.holiday, day.absences && t("away")].filter(Boolean);
   const origin = [day.planned && day.pattern && day.changed && !day.draft && t("changed")].filter(Boolean);

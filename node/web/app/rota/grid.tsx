@@ -1,6 +1,6 @@
 import type { VNode } from "preact";
 import { zoneLabel } from "../../src/time.js";
-import { useAllowed, useApp } from "../lib/context";
+import { allowed, useApp } from "../lib/context";
 import { date, duration } from "../lib/format";
 import { useSite } from "../lib/places";
 import { word } from "../lib/words";
@@ -53,7 +53,6 @@ function OwnPlace({ row }: { row: Row }): VNode | null {
 
 export function Grid({ rows, partial, offers, shown, selected, onSelect, onOpen }: GridProps): VNode {
   const { company } = useApp();
-  const allowed = useAllowed();
   const planned = (row: Row): boolean => allowed(row, "plan");
   const site = useSite();
   const dates = rows[0]?.days.map((day) => day.date) ?? [];

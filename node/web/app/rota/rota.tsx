@@ -1,7 +1,7 @@
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { call, useLoad } from "../lib/api";
-import { useAllowed, useApp } from "../lib/context";
+import { allowed, useApp } from "../lib/context";
 import { addDays, date, dateRange, startOfWeek } from "../lib/format";
 import { personOrder, teamOrder } from "../lib/order";
 import { SiteFilter, useSite } from "../lib/places";
@@ -74,7 +74,6 @@ export function Rota(): VNode {
   const loaded = arrange(load.data?.employees);
   const found = loaded.filter((row) => matches(row, search));
   const rows = found.slice(0, pageSize);
-  const allowed = useAllowed();
   const everyone = rows.filter((row) => allowed(row, "plan")).map((row) => row.employee);
   const selected = everyone.filter((id) => ticked.includes(id));
   const employees = selected.length ? selected : everyone;

@@ -93,13 +93,6 @@ export const t = texts({
     "هل تريد الإنهاء؟ سيتوقف خلال ثوانٍ: {name}",
     "确定停用？它将在几秒内失效：{name}",
   ],
-  upgrading: [
-    "This will be available once Punchclock has been updated.",
-    "Das ist verfügbar, sobald Punchclock aktualisiert ist.",
-    "Estará disponible cuando termine la actualización de Punchclock.",
-    "سيتوفر هذا بعد اكتمال تحديث Punchclock.",
-    "Punchclock 更新后即可使用。",
-  ],
 });
 
 export const kindWord = texts({

@@ -76,9 +76,7 @@ function Row({ credential }: { credential: Credential }): VNode {
 }
 
 export function CredentialList(props: { from: Load<Page>; empty: string; footer?(page: Page): ComponentChildren }): VNode {
-  const status = props.from.error instanceof Refusal && props.from.error.problem.status;
-  if (status === 403) return <p class="empty">{problem("forbidden")}</p>;
-  if (status === 404) return <p class="empty">{t("upgrading")}</p>; // a node of an older release has answered
+  if (props.from.error instanceof Refusal && props.from.error.problem.status === 403) return <p class="empty">{problem("forbidden")}</p>;
   return (
     <Loaded from={props.from}>
       {(page) => (

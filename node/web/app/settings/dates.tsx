@@ -24,12 +24,11 @@ const t = texts({
   ],
 });
 
-/** Reads HolidayDates from its form. A member that changes nothing is left out, because older nodes refuse it. */
+/** Reads HolidayDates from its form. */
 export const chosenList = (country: string, value: (name: string) => string): Schemas["CountryChoice"] => ({
   country,
   dates: (["actual", "both"] as const).find((dates) => dates === value("dates")),
-  last_year: Boolean(value("last_year")) || undefined, // nodes of 0.6 refuse the member
-  rest_days: country === "CN" || undefined, // nodes of 0.6 do not have it as their default
+  last_year: Boolean(value("last_year")),
 });
 
 type Place = { confirmed?: boolean; years?: number[] };

@@ -60,25 +60,10 @@ export function samePayLines(...differences: (Difference | undefined)[]): string
   return [t("same"), ...dayLines("cleared", counts)];
 }
 
-/** A node of 0.6 sends only these sums, which have neither rates nor rounding. */
-function linesOfOlderNode({ before, after }: Change): string[] {
-  const durations = [
-    "worked_seconds",
-    "overtime_seconds",
-    "premium_seconds",
-    "time_off_seconds",
-    "standby_seconds",
-    "target_seconds",
-  ] as const;
-  return durations
-    .filter((key) => before[key] !== after[key])
-    .map((key) => t("change", { what: t(key), before: duration(before[key]), after: duration(after[key]) }));
-}
-
 export function figureLines(change: Change): string[] {
   const { pay, ahead, before, after, balances = [] } = change;
   const later = columnLines(ahead).map((line) => (pay ? `${t("ahead")} · ${line}` : line));
-  const lines = pay || ahead ? [...columnLines(pay), ...later] : linesOfOlderNode(change);
+  const lines = [...columnLines(pay), ...later];
   if (before.shifts !== after.shifts) lines.push(t("change", { what: t("shifts"), before: before.shifts, after: after.shifts }));
   for (const balance of balances) {
     const what = t(balance.unit, { kind: kindName(balance.kind), year: String(balance.year) });

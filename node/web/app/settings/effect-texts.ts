@@ -71,12 +71,6 @@ export const t = texts({
   waiting_hours: ["Awaiting approval", "Wartet auf Genehmigung", "Pendiente de aprobación", "بانتظار الاعتماد", "待审批"],
   worked_hours: ["Worked", "Gearbeitet", "Trabajado", "ساعات العمل", "工时"],
   planned_hours: ["Planned", "Geplant", "Planificado", "المخطط", "计划工时"],
-  worked_seconds: ["Worked", "Gearbeitet", "Trabajado", "ساعات العمل", "工时"],
-  overtime_seconds: ["Overtime", "Überstunden", "Horas extra", "العمل الإضافي", "加班"],
-  premium_seconds: ["At a premium", "Mit Zuschlag", "Con recargo", "بعلاوة", "津贴工时"],
-  time_off_seconds: ["Paid time off", "Bezahlte Abwesenheit", "Ausencia retribuida", "إجازة مدفوعة", "带薪假"],
-  standby_seconds: ["Standby", "Rufbereitschaft", "Guardia", "تحت الطلب", "待命"],
-  target_seconds: ["Planned", "Geplant", "Planificado", "المخطط", "计划工时"],
   shifts: ["Shifts", "Schichten", "Turnos", "الورديات", "班次"],
   days: [
     "{kind}, days left in {year}",

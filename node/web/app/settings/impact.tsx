@@ -24,9 +24,7 @@ function pastPeople({ people, days_ahead, changes = [], closed_changes = [] }: I
   return new Set(past.map((change) => change.employee)).size || people;
 }
 
-/** Nodes of 0.6 compare only past days, so there every preview that stopped early has left some out. */
-const altersPast = (impact?: Impact): impact is Impact =>
-  Boolean(impact && (pastDays(impact) > 0 || (impact.unchecked_past ?? !impact.exact)));
+const altersPast = (impact?: Impact): impact is Impact => Boolean(impact && (pastDays(impact) > 0 || impact.unchecked_past));
 
 export function ImpactNote({ impact }: { impact?: Impact }): VNode | null {
   if (!altersPast(impact)) return <Effect impact={impact} />;

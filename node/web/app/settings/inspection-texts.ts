@@ -53,11 +53,4 @@ export const t = texts({
     "停用提供给{name}的链接？它将立即失效。",
   ],
   log: ["Latest uses", "Letzte Zugriffe", "Últimos usos", "آخر الاستخدامات", "最近使用"],
-  upgrading: [
-    "Links will be available once Punchclock has been updated.",
-    "Links sind verfügbar, sobald Punchclock aktualisiert ist.",
-    "Los enlaces estarán disponibles cuando termine la actualización de Punchclock.",
-    "ستتوفر الروابط بعد اكتمال تحديث Punchclock.",
-    "Punchclock 更新后即可使用链接。",
-  ],
 });

@@ -92,9 +92,7 @@ export function Inspection(): VNode {
   const { zone } = useApp().company;
   const load = useGet("/v1/inspections");
   const [adding, setAdding] = useState(false);
-  const status = load.error instanceof Refusal && load.error.problem.status;
-  if (status === 403) return <p class="card empty">{problem("forbidden")}</p>;
-  if (status === 404) return <p class="card empty">{t("upgrading")}</p>; // a node of an older release has answered
+  if (load.error instanceof Refusal && load.error.problem.status === 403) return <p class="card empty">{problem("forbidden")}</p>;
   const add = (
     <button type="button" class="primary" onClick={() => setAdding(true)}>
       {t("add")}

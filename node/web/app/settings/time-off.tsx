@@ -15,7 +15,7 @@ type Pay = "paid" | "unpaid" | "worked";
 /** Nobody is away on business while on annual leave or sick. */
 const neverWork = ["leave", "sick"];
 
-/** Leaves a member out while it is unused, because older nodes refuse it. */
+/** Leaves unused members out, so that switching one on and off again is no change to the rules. */
 export function withTimeOff({ time_off: old }: Rules, change: TimeOff): Partial<Rules> {
   const used = Object.entries({ ...old, ...change }).filter(([, one]) => (Array.isArray(one) ? one.length > 0 : one));
   return { time_off: used.length ? Object.fromEntries(used) : undefined };

@@ -163,9 +163,7 @@ export function Webhooks(): VNode {
     const timer = testing ? setInterval(refresh, 2000) : undefined;
     return () => clearInterval(timer);
   }, [testing]);
-  const status = load.error instanceof Refusal && load.error.problem.status;
-  if (status === 403) return <p class="card empty">{problem("forbidden")}</p>;
-  if (status === 404) return <p class="card empty">{t("upgrading")}</p>; // a node of an older release has answered
+  if (load.error instanceof Refusal && load.error.problem.status === 403) return <p class="card empty">{problem("forbidden")}</p>;
   const add = (
     <button type="button" class="primary" onClick={() => setAdding(true)}>
       {t("add")}

@@ -124,7 +124,7 @@ function RulesForm({ countries, presets, next }: StepProps & Schemas["Countries"
   const period = edit.value.pay_period ?? company.pay_period;
   const save = async (value: (name: string) => string): Promise<void> => {
     await edit.save((stored) => {
-      const open_on_holidays = open === Boolean(stored.open_on_holidays) ? undefined : open; // nodes of 0.3 refuse the member
+      const open_on_holidays = open === Boolean(stored.open_on_holidays) ? undefined : open;
       const pay_period = edit.value.pay_period && enteredPeriod(period, value);
       const approve_overtime = approves === Boolean(stored.outside_shift) ? undefined : approves;
       // A company that has finished the guide chooses the date of this setting in Settings, because it can lower pay.

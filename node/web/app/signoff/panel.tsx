@@ -3,7 +3,7 @@
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { refresh, useGet } from "../lib/api";
-import { useAllowed, useApp } from "../lib/context";
+import { allowed, useApp } from "../lib/context";
 import { Form } from "../lib/form";
 import { dateRange, duration } from "../lib/format";
 import { setQuery, useRoute } from "../lib/router";
@@ -73,7 +73,6 @@ function Signing({ list, person }: { list: SignOffs; person?: string }): VNode |
 
 /** Offers an action for those of the people to whom the caller can apply it. */
 export function SignOffButton({ action, people, list, primary }: Question & { list: SignOffs; primary?: boolean }): VNode {
-  const allowed = useAllowed();
   const [question, setQuestion] = useState<Question>();
   // An undone sign-off can be withdrawn too, because it would hold again if the change were taken back.
   const applies = (one: Person): boolean => (action === "sign" ? list.settled && !isSigned(one) : Boolean(one.signed_at));

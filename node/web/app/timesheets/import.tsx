@@ -3,12 +3,12 @@
 
 import type { VNode } from "preact";
 import { useRef, useState } from "preact/hooks";
-import { call, isUnknownRoute, type Params, Refusal, type Schemas, sendPunches, useLoad } from "../lib/api";
+import { call, type Params, Refusal, type Schemas, sendPunches, useLoad } from "../lib/api";
 import { Field, Form, Message } from "../lib/form";
 import { dateTime } from "../lib/format";
 import { Loaded } from "../lib/ui";
 import { word } from "../lib/words";
-import { asking, asReading, ImportDialog, inTurn, maxBytes, Question } from "../people/import";
+import { askAboutDoubts, asReading, ImportDialog, inTurn, maxBytes, Question } from "../people/import";
 import { type Choices, Controls, type Reading, Select } from "../people/import_choices";
 import { Outcome, Preview, type Result } from "../people/import_result";
 import { column, fault, t as shared } from "../people/import_texts";
@@ -42,26 +42,18 @@ const isConflict = (error: unknown): boolean => error instanceof Refusal && erro
 const steps = ({ punches, corrections = [] }: PunchFile): number => punches.length + corrections.length;
 
 /** Sends the corrections before the punches, so that an interruption never leaves old and new shifts mixed. */
-async function carryOut(read: PunchFile, progress: (settled: number) => void, beforeOlderNode: () => Promise<unknown>): Promise<Done> {
+async function carryOut(read: PunchFile, progress: (settled: number) => void): Promise<Done> {
   const done: Done = { ...unsent(read), undecided: Boolean(read.undecided) };
   progress(0);
   if (read.file?.learned && read.punches.length) await call("post", "/v1/import-answers", {}, { answers: read.file.learned });
-  const changed = read.parts && (await sendParts(read.parts, done, progress));
-  if (!changed) {
-    await beforeOlderNode();
-    await sendCorrections(read, done, progress);
-  }
-  done.outdated = Boolean(changed?.size);
-  await record({ ...read, punches: read.punches.filter(({ punch }) => !changed?.has(punch.employee ?? "")) }, done, progress);
+  const changed = await sendParts(read.parts ?? [], done, progress);
+  done.outdated = changed.size > 0;
+  await record({ ...read, punches: read.punches.filter(({ punch }) => !changed.has(punch.employee ?? "")) }, done, progress);
   return done;
 }
 
-/** Returns the people whose punches someone has changed meanwhile, or nothing if a node of 0.6 has answered the first request. */
-async function sendParts(
-  parts: Schemas["ImportPart"][],
-  done: Done,
-  progress: (settled: number) => void,
-): Promise<Set<string> | undefined> {
+/** Returns the people whose punches someone has changed meanwhile. */
+async function sendParts(parts: Schemas["ImportPart"][], done: Done, progress: (settled: number) => void): Promise<Set<string>> {
   const changed = new Set<string>();
   const queue = [...parts];
   for (let sent = 0; queue.length; ) {
@@ -71,11 +63,7 @@ async function sendParts(
       return size > mostCorrections;
     });
     const group = queue.splice(0, count < 0 ? queue.length : count);
-    const isFirst = group.length + queue.length === parts.length;
-    const response = await call("post", "/v1/imports/parts", {}, { parts: group }).catch((error: unknown) => {
-      if (!isFirst || !isUnknownRoute(error)) throw error;
-    });
-    if (!response) return undefined;
+    const response = await call("post", "/v1/imports/parts", {}, { parts: group });
     for (const [i, { employee, corrections = [] }] of group.entries()) {
       if (response.outcomes[i] === "accepted") done.changed += corrections.length;
       else if (response.outcomes[i] === "requested") done.undecided = true;
@@ -85,15 +73,6 @@ async function sendParts(
     progress(sent);
   }
   return changed;
-}
-
-async function sendCorrections({ corrections = [] }: PunchFile, done: Done, progress: (settled: number) => void): Promise<void> {
-  for (const [i, correction] of corrections.entries()) {
-    const { decision } = await call("post", "/v1/corrections", {}, correction);
-    if (decision === "accepted") done.changed++;
-    else done.undecided = true;
-    progress(i + 1);
-  }
 }
 
 async function record(read: PunchFile, result: Result, progress: (settled: number) => void): Promise<void> {
@@ -179,7 +158,7 @@ function Review({ file, onClose }: { file: File; onClose(): void }): VNode {
     if (file.size > maxBytes) throw new Message(fault("too_many_punches"));
     copy.current ??= new Blob([await file.arrayBuffer().catch(() => Promise.reject(new Message(fault("unreadable"))))]);
     const map = Object.entries(choices.map).map((pair) => pair.join("="));
-    return inTurn(() => asking((ask) => call("post", "/v1/punch-files", { ...choices, map, ...ask, ...more }, copy.current)));
+    return inTurn(() => call("post", "/v1/punch-files", { ...choices, map, ...askAboutDoubts, ...more }, copy.current));
   };
   const loaded = useLoad(
     JSON.stringify([choices, conflicts]),
@@ -192,7 +171,7 @@ function Review({ file, onClose }: { file: File; onClose(): void }): VNode {
   // A retry after an interruption sends the same again. A new comparison would differ, because a part is stored by then.
   const confirmed = useRef<PunchFile | undefined>(undefined);
   const confirm = async ({ digest }: PunchFile): Promise<void> => {
-    // Confirming an undo would mark its import as undone before any correction is stored, so only a node of 0.6 gets that.
+    // Confirming an undo would mark its import as undone before any correction is stored.
     const undoes = mode === "undo";
     const again = (): void => {
       confirmed.current = undefined;
@@ -206,7 +185,7 @@ function Review({ file, onClose }: { file: File; onClose(): void }): VNode {
       return again();
     }
     if (confirmed.current.digest !== digest) return again();
-    const result = await carryOut(confirmed.current, setSettled, async () => undoes && compare({ confirm: digest }));
+    const result = await carryOut(confirmed.current, setSettled);
     return result.outdated ? again() : setDone(result);
   };
   const last = useRef(loaded.data); // stays on the screen during the next reading, so that controls keep the focus

@@ -1,7 +1,7 @@
 // Reads the people behind each of Today's filters.
 
 import { read } from "../../src/reads.js";
-import { address, type Params, Refusal, type Schemas } from "../lib/api";
+import { address, type Params, type Schemas } from "../lib/api";
 import { addDays } from "../lib/format";
 
 type Page = Schemas["Board"];
@@ -126,14 +126,8 @@ class Reading {
     });
   }
 
-  /** A node of release 0.3 refuses this filter, and the list then stays as it is. */
   async urgent(date: string): Promise<Row[]> {
-    try {
-      return (await this.ask({ date, exceptions: true, limit: mostUrgent })).employees;
-    } catch (error) {
-      if (error instanceof Refusal) return [];
-      throw error;
-    }
+    return (await this.ask({ date, exceptions: true, limit: mostUrgent })).employees;
   }
 }
 
