@@ -13,6 +13,8 @@ func TestThePagesJudgeSeals(t *testing.T) { runInNode(t, "testdata/seals.test.mj
 
 func TestMapLinksAreRead(t *testing.T) { runInNode(t, "testdata/map-link.test.mjs") }
 
+func TestPluralsFollowTheLanguage(t *testing.T) { runInNode(t, "testdata/plurals.test.mjs") }
+
 func runInNode(t *testing.T, cases string) {
 	t.Helper()
 	node, err := exec.LookPath("node")

@@ -53,10 +53,22 @@ func checkTranslations(t *testing.T, translations []string) {
 	if len(translations) != 5 || (translations[0] != "" && slices.Contains(translations, "")) {
 		t.Errorf("%q is not in five languages", translations)
 	}
+	checkPluralForms(t, translations)
 	want := placeholders(translations[0])
 	for _, text := range translations[1:] {
 		if got := placeholders(text); !slices.Equal(got, want) {
 			t.Errorf("%q has the placeholders %v, but %q has %v", text, got, translations[0], want)
+		}
+	}
+}
+
+// checkPluralForms fails for forms that app/lib/text.ts would never choose.
+func checkPluralForms(t *testing.T, translations []string) {
+	t.Helper()
+	allowed := [][]int{{1, 2}, {1, 2}, {1, 2}, {1, 2, 6}, {1}} // in English, German, Spanish, Arabic and Chinese
+	for i, text := range translations[:min(len(translations), len(allowed))] {
+		if forms := strings.Count(text, "|") + 1; !slices.Contains(allowed[i], forms) {
+			t.Errorf("%q has %d plural forms, want one of %v", text, forms, allowed[i])
 		}
 	}
 }

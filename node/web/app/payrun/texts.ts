@@ -330,7 +330,7 @@ export const t = texts({
   overtime: ["Overtime", "Überstunden", "Horas extra", "العمل الإضافي", "加班"],
   overtime_at: ["Overtime ×{rate}", "Überstunden ×{rate}", "Horas extra ×{rate}", "العمل الإضافي ×{rate}", "{rate} 倍加班"],
   target: ["Expected", "Soll", "Previsto", "المطلوب", "应出勤"],
-  days: ["1 day|{n} days", "1 Tag|{n} Tage", "1 día|{n} días", "{n} يوم", "{n} 天"],
+  days: ["1 day|{n} days", "1 Tag|{n} Tage", "1 día|{n} días", "{n} يوم|يوم واحد|يومان|{n} أيام|{n} يومًا|{n} يوم", "{n} 天"],
   same_hours: ["Paid hours unchanged", "Bezahlte Stunden unverändert", "Mismas horas pagadas", "الساعات المدفوعة لم تتغير", "计薪工时不变"],
 });
 

@@ -83,7 +83,7 @@ export function ShiftDialog({ cell, rows, onClose }: { cell: Cell; rows: Row[]; 
         )}
         {cell.day.planned && (
           <Action class="quiet danger" run={() => save([cell])}>
-            {t("remove", { n: shiftsOf(cell.day.planned).length })}
+            {t(shiftsOf(cell.day.planned).length > 1 ? "removeAll" : "remove")}
           </Action>
         )}
       </div>
