@@ -49,5 +49,3 @@ export function onDemand<Name extends keyof Rare>(name: Name): ComponentType<Com
     );
   };
 }
-
-export const ImportDialog = onDemand("ImportDialog");

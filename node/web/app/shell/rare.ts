@@ -2,7 +2,6 @@
 
 export { History } from "../history/history";
 export { PayRuns } from "../payrun/payrun";
-export { ImportDialog } from "../people/import";
 export { People } from "../people/people";
 export { Attendance } from "../report/report";
 export { Rota } from "../rota/rota";

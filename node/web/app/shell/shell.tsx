@@ -13,12 +13,13 @@ import { Language } from "../lib/language";
 import { reachName } from "../lib/reach";
 import { Link, navigate, useRoute } from "../lib/router";
 import { texts } from "../lib/text";
+import { title } from "../lib/titles";
 import { Loaded, Page } from "../lib/ui";
 import { problem } from "../lib/words";
 import { RequestCount } from "../requests/count";
 import { Account, type Session, SignIn, SignOut, Switch } from "./account";
 import { loadRare, onDemand } from "./demand";
-import { helpFor, screens, title } from "./screens";
+import { helpFor, screens } from "./screens";
 
 const t = texts({
   menu: ["Main menu", "Hauptmenü", "Menú principal", "القائمة الرئيسية", "主菜单"],

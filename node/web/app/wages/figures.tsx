@@ -7,9 +7,9 @@ import { address, type Load, type Params, Refusal, type Schemas, sourceOf, useGe
 import { useApp } from "../lib/context";
 import { date } from "../lib/format";
 import { Link } from "../lib/router";
+import { title } from "../lib/titles";
 import { Loaded } from "../lib/ui";
 import { t as report } from "../report/texts";
-import { title } from "../shell/screens";
 import { money, supplementName } from "./money";
 import { t } from "./texts";
 
