@@ -91,8 +91,8 @@ services:
       - ${BACKUP_FOLDER:-./backups}:/backups
       - ${BACKUP_COPY:-${BACKUP_FOLDER:-./backups}}:/copies
     healthcheck:
-      # It is unhealthy if it has backups, but none of the last 12 hours.
-      test: [CMD, sh, -c, "! ls /backups/*.dump* >/dev/null 2>&1 || find /backups -name '*.dump*' -mmin -720 | grep -q ."]
+      # It is unhealthy if it has backups, but none of the last 12 hours. A backup from the future does not count.
+      test: [CMD, sh, -c, "! ls /backups/*.dump* >/dev/null 2>&1 || find /backups -name '*.dump*' -mmin -720 ! -newermt '+1 hour' | grep -q ."]
       interval: 15s
       start_period: 15m
     depends_on:

@@ -14,6 +14,7 @@ import (
 	"go.opentelemetry.io/otel/metric"
 
 	"github.com/punchclock/punchclock/node/adminapi"
+	"github.com/punchclock/punchclock/node/backup"
 	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/routine"
 	"github.com/punchclock/punchclock/node/internal/store"
@@ -78,6 +79,8 @@ func describeBackup(what, recorded string, now time.Time) *adminapi.Backup {
 		return &adminapi.Backup{Warning: "there is no " + what + remedy}
 	case err != nil:
 		return &adminapi.Backup{Warning: fmt.Sprintf("the record of the last %s is %.40q, which is not a time%s", what, recorded, remedy)}
+	case backup.FromFuture(at, now): // without a time, the metric says "never", so that the alert fires
+		return &adminapi.Backup{Warning: fmt.Sprintf("the last %s is dated %s, in the future, so a clock is or was wrong%s", what, recorded, remedy)}
 	case now.Sub(at) > backupTooOld:
 		return &adminapi.Backup{At: at, Warning: fmt.Sprintf("the last good %s is %.0f hours old%s", what, now.Sub(at).Hours(), remedy)}
 	default:
@@ -115,7 +118,7 @@ func describeDisk(free, used float64) *adminapi.Disk {
 }
 
 func observeUpkeep(meter metric.Meter, latest *atomic.Pointer[adminapi.Upkeep]) error {
-	backup, err1 := meter.Int64ObservableGauge("punchclock.backup.last_success", metric.WithUnit("s"),
+	lastBackup, err1 := meter.Int64ObservableGauge("punchclock.backup.last_success", metric.WithUnit("s"),
 		metric.WithDescription("Unix time of PostgreSQL's last good backup, by place: local or copy (0: never)."))
 	disk, err2 := meter.Float64ObservableGauge("punchclock.database.disk.free", metric.WithUnit("1"),
 		metric.WithDescription("Free share of a local PostgreSQL's disk."))
@@ -129,14 +132,14 @@ func observeUpkeep(meter metric.Meter, latest *atomic.Pointer[adminapi.Upkeep]) 
 		}
 		for place, b := range map[string]*adminapi.Backup{"local": u.Backup, "copy": u.BackupCopy} {
 			if b != nil {
-				o.ObserveInt64(backup, max(b.At.Unix(), 0), metric.WithAttributes(attribute.String("place", place)))
+				o.ObserveInt64(lastBackup, max(b.At.Unix(), 0), metric.WithAttributes(attribute.String("place", place)))
 			}
 		}
 		if u.Disk != nil {
 			o.ObserveFloat64(disk, u.Disk.Free)
 		}
 		return nil
-	}, backup, disk)
+	}, lastBackup, disk)
 	return err
 }
 

@@ -28,6 +28,8 @@ esac
 	}
 	// The second cluster began on the third day.
 	days := []string{"20261128-100000.00/2026/11/28-100000.00", "20261128-100000.00/2026/11/29-000000.00", "20261130-090000.00/2026/11/30-090000.00", "20261130-090000.00/2026/12/01-000000.00"}
+	// This one was made under a fast clock. It stays, and must not displace a good one.
+	days = append(days, "20261130-090000.00/2126/12/01-000000.00")
 	for _, bucket := range []string{"us", "eu"} {
 		for _, day := range days {
 			folder, name, _ := strings.Cut(day, "/")
@@ -59,8 +61,8 @@ esac
 		if out, err := cmd.CombinedOutput(); err != nil {
 			t.Fatalf("%v\n%s", err, out)
 		}
-		if got := left(); len(got) != 12 || slices.Contains(got, days[0]) {
-			t.Errorf("left are %q, want all parts of the newest three", got)
+		if got := left(); len(got) != 16 || slices.Contains(got, days[0]) {
+			t.Errorf("left are %q, want all parts of the newest three, and of the one from the future", got)
 		}
 	}
 }

@@ -1,5 +1,5 @@
-// Package backup lets CockroachDB make backups of a database, finds them, restores them and checks them. It is not for
-// PostgreSQL, which has tools of its own.
+// Package backup lets CockroachDB make backups of a database, finds them, restores them and checks them. Only
+// FromFuture also applies to PostgreSQL's backups, which package pgbackup makes.
 package backup
 
 import (

@@ -17,9 +17,10 @@ import (
 // fakeServer speaks enough of the wire protocol to stand in for one session of CockroachDB. It models the gate in
 // front of crdb_internal, and stores the one file that it is given. Every other statement succeeds without rows.
 type fakeServer struct {
-	allowed  bool   // the session's allow_unsafe_internals
-	setError string // SQLSTATE with which setting that variable fails, if any
-	file     string // hexadecimal
+	allowed   bool   // the session's allow_unsafe_internals
+	setError  string // SQLSTATE with which setting that variable fails, if any
+	file      string // hexadecimal
+	backupEnd string // of every backup
 }
 
 var (
@@ -41,6 +42,15 @@ func (s *fakeServer) respond(query string) []pgproto3.BackendMessage {
 		return refuse("42501", "access to crdb_internal is restricted")
 	case writeFile.MatchString(query):
 		s.file = writeFile.FindStringSubmatch(query)[1]
+	case strings.Contains(query, "max(end_time)"):
+		moment := pgproto3.FieldDescription{Name: []byte("moment"), DataTypeOID: pgtype.TimestamptzOID}
+		return []pgproto3.BackendMessage{
+			&pgproto3.RowDescription{Fields: []pgproto3.FieldDescription{moment, moment}},
+			&pgproto3.DataRow{Values: [][]byte{[]byte(s.backupEnd), []byte(s.backupEnd)}},
+			done,
+		}
+	case strings.Contains(query, "SHOW JOBS"):
+		return refuse("XX000", "the restore has begun")
 	case strings.Contains(query, "crdb_internal.read_file"):
 		return []pgproto3.BackendMessage{
 			&pgproto3.RowDescription{Fields: []pgproto3.FieldDescription{{Name: []byte("file"), DataTypeOID: pgtype.ByteaOID}}},
@@ -130,5 +140,20 @@ func TestOpenReportsThatInternalsAreRefused(t *testing.T) {
 	var refusal *pgconn.PgError
 	if !errors.As(err, &refusal) || refusal.Code != server.setError || !strings.Contains(err.Error(), "allow_unsafe_internals") {
 		t.Errorf("got %v, want the server's refusal and the name of the variable", err)
+	}
+}
+
+func TestABackupFromTheFutureIsRestoredOnlyByName(t *testing.T) {
+	for _, c := range []struct{ end, name, want string }{
+		{"2126-01-01 00:00:00+00", "", "in the future"},
+		{"2126-01-01 00:00:00+00", "/2126/01/01-000000.00", "the restore has begun"},
+		{"2026-01-01 00:00:00+00", "", "the restore has begun"},
+	} {
+		server := &fakeServer{backupEnd: c.end}
+		from := &Collection{Places: []string{"nodelocal://1/clock"}}
+		_, err := mustOpen(t.Context(), t, server.mustListen(t)).Restore(t.Context(), from, Plan{Name: c.name}, t.Logf)
+		if err == nil || !strings.Contains(err.Error(), c.want) {
+			t.Errorf("restoring %q, which ends at %s: %v, want %q", c.name, c.end, err, c.want)
+		}
 	}
 }

@@ -83,6 +83,20 @@ func (c *Cluster) describe(ctx context.Context, from *Collection, name string) (
 	return b, nil
 }
 
+// choose describes the backup with the given name, or the newest one if name is empty. It refuses a newest one that ends in the
+// future, because its last changes may be of any age.
+func (c *Cluster) choose(ctx context.Context, from *Collection, name string) (Backup, error) {
+	if name != "" {
+		return c.describe(ctx, from, name)
+	}
+	b, err := c.describe(ctx, from, Latest)
+	if err == nil && FromFuture(b.To, time.Now()) {
+		return b, fmt.Errorf("the newest backup ends at %s, in the future: check the clocks; a restore can choose a backup with --name and --at",
+			b.To.UTC().Format(time.RFC3339))
+	}
+	return b, err
+}
+
 // Plan says what Restore restores. Its zero value is the newest backup under the database's own name.
 type Plan struct {
 	Name string    // of a backup; default Latest
@@ -98,18 +112,18 @@ var ErrExists = errors.New("the database exists")
 //
 // The cluster may lack regions of the backup. Their rows lie in other regions until they have servers again.
 func (c *Cluster) Restore(ctx context.Context, from *Collection, plan Plan, say func(format string, args ...any)) (time.Time, error) {
-	if plan.Name == "" {
-		plan.Name = Latest
-	}
 	if plan.Into == "" {
 		plan.Into = c.database
 	}
 	if plan.At.IsZero() {
-		b, err := c.describe(ctx, from, plan.Name)
+		b, err := c.choose(ctx, from, plan.Name)
 		if err != nil {
 			return time.Time{}, err
 		}
 		plan.At = b.To
+	}
+	if plan.Name == "" {
+		plan.Name = Latest
 	}
 	job, err := c.restoring(ctx, plan.Into)
 	if err != nil {

@@ -37,7 +37,7 @@ func (c *Cluster) Verify(ctx context.Context, say func(format string, args ...an
 	if err != nil {
 		return found, err
 	}
-	newest, err := c.describe(ctx, &from, Latest)
+	newest, err := c.choose(ctx, &from, "")
 	if err != nil {
 		return found, err
 	}

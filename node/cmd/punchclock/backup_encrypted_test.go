@@ -36,21 +36,30 @@ func TestEncryptedBackups(t *testing.T) {
 	m.run(`backup-postgres --settings .; ` + recipients + `backup-postgres clock`)
 	m.wantEncrypted("backups", 2)
 
-	m.run(recipients + `touch -d '40 days ago' backups/* copies/*; backup-postgres --settings .`)
+	m.run(recipients + `backup-postgres --settings .`)
 	m.wantEncrypted("backups", 3)
-	m.run(recipients + `backup-postgres clock`)
+	// The first backup becomes the oldest of five that were made months apart.
+	mustExec(t, m.db.URL("us-east"), `UPDATE companies SET created_at = '2021-01-01'`)
+	m.run(`for place in backups copies; do
+			mv $place/*.dump.age $place/clock-20220101T000000Z.dump.age
+			mv $place/*Z.settings.tar.age $place/clock-20220101T000000Z.settings.tar.age
+			for month in 03 05 07 09; do touch $place/clock-2022${month}01T000000Z.dump; done
+		done`)
+	m.run(recipients + `backup-postgres clock; rm {backups,copies}/clock-2022{03,05,07,09}01T000000Z.dump`)
 	m.wantEncrypted("backups", 2) // the first backup has expired
 	m.wantEncrypted("copies", 2)
 
 	// A backup from before the first company belongs to an earlier installation, and never expires.
 	const earlier = "backups/clock-20200101T000000Z.dump"
-	m.run(recipients + `touch -d '40 days ago' ` + earlier + `; BACKUP_COPY= backup-postgres clock; rm ` + earlier)
+	m.run(recipients + `touch ` + earlier + ` backups/clock-2022{01,03,05,07,09}01T000000Z.dump
+		BACKUP_COPY= backup-postgres clock; test ! -e backups/clock-20220101T000000Z.dump; rm ` + earlier)
 
 	m.run(`for name in empty cut cut-settings by-hand; do cp -rL copies $name; done
 		truncate -s 0 empty/*.dump.age
 		truncate -s -1 cut/*.dump.age cut-settings/*.tar.age
 		age --decrypt -i first.key by-hand/*.dump.age >"by-hand/$(basename -s .age by-hand/*.dump.age)"
 		rm by-hand/*.dump.age
+		echo 'a backup under a fast clock' >copies/clock-21260101T000000Z.dump
 		echo 'an older backup without encryption' >copies/clock-20200101T000000Z.dump`)
 	for _, c := range []struct{ from, identity, want string }{
 		{"copies", "", "dump.age is encrypted: name the file"},
@@ -70,7 +79,7 @@ func TestEncryptedBackups(t *testing.T) {
 		t.Error("a refused restore has created the database")
 	}
 
-	if text, err := m.restore("copies", "second.key"); err != nil {
+	if text, err := m.restore("copies", "second.key"); err != nil || !strings.Contains(text, "ignoring clock-2126") {
 		t.Fatal(text)
 	}
 	if got := mustQuery(t, m.db.URLOf("restored", "us-east"), `SELECT name FROM companies`); got != "Shop" {

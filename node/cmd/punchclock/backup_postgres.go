@@ -14,6 +14,7 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
+	"github.com/punchclock/punchclock/node/backup"
 	"github.com/punchclock/punchclock/node/internal/firstrun"
 	"github.com/punchclock/punchclock/node/internal/firstrun/pgbackup"
 	"github.com/punchclock/punchclock/node/internal/people/names"
@@ -169,9 +170,19 @@ func listDumps(out io.Writer, from string) error {
 		if !b.Settings {
 			settings = "without settings"
 		}
-		fmt.Fprintf(out, "%s  as of %s, %.1f MB, %s\n", names.Printable(b.Name), b.Began.Format(time.RFC3339), float64(b.Bytes)/1e6, settings)
+		when := b.Began.Format(time.RFC3339)
+		if backup.FromFuture(b.Began, time.Now()) {
+			when += " (in the future)"
+		}
+		fmt.Fprintf(out, "%s  as of %s, %.1f MB, %s\n", names.Printable(b.Name), when, float64(b.Bytes)/1e6, settings)
 	}
 	return err
+}
+
+func printPassedOver(out io.Writer, dump firstrun.Dump) {
+	for _, name := range dump.PassedOver {
+		fmt.Fprintf(out, "ignoring %s, which is dated in the future: check this machine's clock, or choose it with --name\n", names.Printable(name))
+	}
 }
 
 func (c *backupVerifyCommand) verifyDump(ctx context.Context, out io.Writer) error {
@@ -184,6 +195,7 @@ func (c *backupVerifyCommand) verifyDump(ctx context.Context, out io.Writer) err
 		return err
 	}
 	defer dump.Close()
+	printPassedOver(out, dump)
 	server, err := c.postgres(ctx)
 	if err != nil {
 		return err

@@ -43,6 +43,7 @@ func (c *backupRestoreCommand) restorePostgres(ctx context.Context, out io.Write
 		return err
 	}
 	defer dump.Close()
+	printPassedOver(out, dump)
 	settings, err := dump.Settings(ctx)
 	if err != nil {
 		return err

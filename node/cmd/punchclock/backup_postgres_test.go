@@ -365,23 +365,12 @@ func libpq(t *testing.T, from string) []string {
 	}
 }
 
-// prepareBackupScript puts the program on the PATH, and lets touch ignore the date of the tests, because the kernel stamps
-// files with the real time.
+// prepareBackupScript puts the program on the PATH.
 func prepareBackupScript(t *testing.T) {
 	t.Helper()
 	folder := t.TempDir()
 	if _, err := cluster.Build(t.Context(), folder); err != nil {
 		t.Fatal(err)
-	}
-	for _, name := range []string{"touch"} {
-		program, err := exec.LookPath(name)
-		if err != nil {
-			t.Fatal(err)
-		}
-		script := "#!/bin/sh\nunset LD_PRELOAD\nexec " + program + " \"$@\"\n"
-		if err := executable.Write(filepath.Join(folder, name), []byte(script)); err != nil {
-			t.Fatal(err)
-		}
 	}
 	t.Setenv("PATH", folder+":"+os.Getenv("PATH"))
 }

@@ -14,19 +14,28 @@ import (
 	"path/filepath"
 	"regexp"
 	"strings"
+	"time"
 
 	"github.com/jackc/pgx/v5"
+
+	"github.com/punchclock/punchclock/node/backup"
 )
 
 // Dump is a backup of PostgreSQL, as package pgbackup makes it.
 type Dump struct {
-	Path         string
+	Path string
+	// PassedOver names the dumps from the future that FindDump has ignored when it chose the newest one.
+	PassedOver []string
+
 	digest       string
 	archive      *os.File // in clear text
 	identityFile string
 }
 
-var dumpName = regexp.MustCompile(`^(.+)-\d{8}T\d{6}Z\.dump(\.age)?$`)
+// StampLayout is the time in a backup's name, in UTC.
+const StampLayout = "20060102T150405Z"
+
+var dumpName = regexp.MustCompile(`^(.+)-(\d{8}T\d{6}Z)\.dump(\.age)?$`)
 
 // ifDamaged is the advice for a backup that cannot be read. The restore does not fall back on an older backup by itself,
 // because that loses more data than another copy of the same backup would.
@@ -42,7 +51,7 @@ func FindDump(ctx context.Context, from, name, identityFile string) (d Dump, err
 	case !info.IsDir() && name != "":
 		return d, fmt.Errorf("--name: needs a folder in --from, and %s is a file", from)
 	case info.IsDir() && name == "":
-		if name, err = newestDump(from); err != nil {
+		if name, d.PassedOver, err = newestDump(from); err != nil {
 			return d, err
 		}
 	}
@@ -118,11 +127,13 @@ func (d Dump) madeBy() string {
 	return "PostgreSQL " + string(versions[1][1])
 }
 
-func newestDump(folder string) (newest string, err error) {
+// newestDump returns the name of the newest dump in a folder that is not from the future, and the names of those that are.
+func newestDump(folder string) (newest string, future []string, err error) {
 	entries, err := os.ReadDir(folder) // sorted by name, and so by time
 	if err != nil {
-		return "", fmt.Errorf("--from: %w", err)
+		return "", nil, fmt.Errorf("--from: %w", err)
 	}
+	now := time.Now()
 	database := ""
 	for _, e := range entries {
 		found := dumpName.FindStringSubmatch(e.Name())
@@ -130,15 +141,27 @@ func newestDump(folder string) (newest string, err error) {
 			continue
 		}
 		if database != "" && database != found[1] {
-			return "", fmt.Errorf("%s has backups of %q and of %q: choose one with --name", folder, database, found[1])
+			return "", nil, fmt.Errorf("%s has backups of %q and of %q: choose one with --name", folder, database, found[1])
 		}
 		database = found[1]
-		newest = e.Name()
+		began, err := time.Parse(StampLayout, found[2])
+		switch {
+		case err != nil: // someone has named the file wrongly
+		case backup.FromFuture(began, now):
+			future = append(future, e.Name())
+		default:
+			newest = e.Name()
+		}
 	}
-	if newest == "" {
-		return "", fmt.Errorf("%s has no backup with a name such as punchclock-20261128T091500Z.dump", folder)
+	switch {
+	case newest != "":
+		return newest, future, nil
+	case len(future) > 0:
+		return "", nil, fmt.Errorf("every backup in %s is dated in the future: check this machine's clock, which shows %s, or choose one with --name",
+			folder, now.UTC().Format(time.RFC3339))
+	default:
+		return "", nil, fmt.Errorf("%s has no backup with a name such as punchclock-20261128T091500Z.dump", folder)
 	}
-	return newest, nil
 }
 
 // unfinishedControl names a row in the table controls, which holds the digest of the loaded dump until the restore is

@@ -6,6 +6,7 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+	"time"
 )
 
 func TestADumpOfANewerPostgreSQLIsNotCalledDamaged(t *testing.T) {
@@ -24,4 +25,27 @@ func TestADumpOfANewerPostgreSQLIsNotCalledDamaged(t *testing.T) {
 	if err == nil || !strings.Contains(err.Error(), "install PostgreSQL 42 ") || strings.Contains(err.Error(), "damaged") {
 		t.Errorf("a dump in format 1.99 is refused with %v, want the advice to install PostgreSQL 42", err)
 	}
+}
+
+func TestADumpFromTheFutureIsNotTheNewest(t *testing.T) {
+	folder := t.TempDir()
+	store := func(ahead time.Duration) string {
+		name := "clock-" + time.Now().Add(ahead).UTC().Format("20060102T150405Z") + ".dump.age"
+		if err := os.WriteFile(filepath.Join(folder, name), nil, 0o600); err != nil {
+			t.Fatal(err)
+		}
+		return name
+	}
+	// Without an identity file, FindDump stops with the name of the dump that it has chosen.
+	expect := func(name, want string) {
+		t.Helper()
+		if _, err := FindDump(t.Context(), folder, name, ""); err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("FindDump with the name %q: %v, want %q", name, err, want)
+		}
+	}
+	future := store(365 * 24 * time.Hour)
+	expect("", "check this machine's clock")
+	expect("", store(-time.Hour)+" is encrypted")
+	expect(future, future+" is encrypted")
+	expect("", store(time.Minute)+" is encrypted") // the clocks of two machines differ a little
 }

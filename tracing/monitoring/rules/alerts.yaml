@@ -391,8 +391,9 @@ groups:
           summary: 'No backup of PostgreSQL has been recorded'
           description: 'Nodes have run for 12 hours, and PostgreSQL has no recorded backup.'
           runbook_url: RUNBOOK.md#backupmissing
+      # A time that is more than an hour ahead is multiplied by 0, so that a backup under a fast clock counts as none.
       - alert: BackupTooOld
-        expr: time() - max(punchclock_backup_last_success_seconds{place="local"}) > 12 * 3600
+        expr: time() - max(punchclock_backup_last_success_seconds{place="local"} * (punchclock_backup_last_success_seconds{place="local"} < bool time() + 3600)) > 12 * 3600
         for: 10m
         labels:
           severity: ticket
@@ -402,7 +403,7 @@ groups:
           description: 'No backup has succeeded for 6 hours on CockroachDB, or 12 hours on PostgreSQL. The ticket becomes a page after 24 hours. If the database is lost, devices must resend all punches since the last backup.'
           runbook_url: RUNBOOK.md#backuptooold
       - alert: BackupTooOld
-        expr: time() - max(punchclock_backup_last_success_seconds{place="local"}) > 24 * 3600
+        expr: time() - max(punchclock_backup_last_success_seconds{place="local"} * (punchclock_backup_last_success_seconds{place="local"} < bool time() + 3600)) > 24 * 3600
         for: 10m
         labels:
           severity: page
@@ -413,8 +414,8 @@ groups:
           runbook_url: RUNBOOK.md#backuptooold
       - alert: BackupNotCopied
         expr: |
-          time() - max(punchclock_backup_last_success_seconds{place="copy"}) > 12 * 3600
-          and time() - max(punchclock_backup_last_success_seconds{place="local"}) <= 12 * 3600
+          time() - max(punchclock_backup_last_success_seconds{place="copy"} * (punchclock_backup_last_success_seconds{place="copy"} < bool time() + 3600)) > 12 * 3600
+          and time() - max(punchclock_backup_last_success_seconds{place="local"} * (punchclock_backup_last_success_seconds{place="local"} < bool time() + 3600)) <= 12 * 3600
         for: 10m
         labels:
           severity: ticket
@@ -545,11 +546,12 @@ groups:
   # 20,000 receipts. So the first hours without a backup are no page.
   #
   # The server that finishes a backup keeps its time, in any region. Of 36 backups in 6 h some are finished in this one.
+  # As on PostgreSQL, a time that is more than an hour ahead counts as no backup.
   - name: punchclock-backup-alerts
     rules:
       - alert: BackupTooOld
         expr: |
-          time() - max(max_over_time(schedules_BACKUP_last_completed_time[1d])) > 6 * 3600
+          time() - max(max_over_time((schedules_BACKUP_last_completed_time * (schedules_BACKUP_last_completed_time < bool time() + 3600))[1d:5m])) > 6 * 3600
           and on () max(sys_uptime) > 6 * 3600
         for: 10m
         labels:
@@ -560,7 +562,7 @@ groups:
           runbook_url: RUNBOOK.md#backuptooold
       - alert: BackupTooOld
         expr: |
-          time() - max(max_over_time(schedules_BACKUP_last_completed_time[2d])) > 24 * 3600
+          time() - max(max_over_time((schedules_BACKUP_last_completed_time * (schedules_BACKUP_last_completed_time < bool time() + 3600))[2d:5m])) > 24 * 3600
           and on () max(sys_uptime) > 24 * 3600
         for: 10m
         labels:

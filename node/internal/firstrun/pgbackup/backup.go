@@ -14,6 +14,7 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
+	"github.com/punchclock/punchclock/node/backup"
 	"github.com/punchclock/punchclock/node/internal/firstrun"
 )
 
@@ -54,7 +55,7 @@ func (j *Job) Run(ctx context.Context) (err error) {
 	}
 	defer held.Close() //nolint:errcheck // it is empty
 
-	files, punches, err := j.store(ctx, j.Primary.Database+"-"+began.Format(stampLayout))
+	files, punches, err := j.store(ctx, j.Primary.Database+"-"+began.Format(firstrun.StampLayout))
 	if err != nil {
 		return err
 	}
@@ -71,6 +72,7 @@ func (j *Job) Run(ctx context.Context) (err error) {
 		return err
 	}
 	fmt.Fprintf(j.Out, "%s: %d punches, restored and compared\n", filepath.Join(j.Folder, dump), punches)
+	j.warnOfFuture()
 
 	if j.Copy == "" {
 		j.note(ctx, `DELETE FROM controls WHERE name = $1`, lastCopy)
@@ -82,6 +84,16 @@ func (j *Job) Run(ctx context.Context) (err error) {
 	}
 	j.note(ctx, noteSQL, lastCopy, began.Format(time.RFC3339))
 	return prune(j.Copy, j.Primary.Database, dump, keepDays, founded)
+}
+
+// warnOfFuture names the backups that will not expire, because only an operator can tell which clock was wrong.
+func (j *Job) warnOfFuture() {
+	list, _ := List(j.Folder) // prune has just read the folder
+	for _, b := range list {
+		if backup.FromFuture(b.Began, time.Now()) {
+			j.Warn(fmt.Errorf("%q is dated in the future; if this machine's clock is right, delete it with its settings and copies", b.Name))
+		}
+	}
 }
 
 // note only warns of a failure, because an account that may only read can still make backups.
@@ -195,8 +207,8 @@ func (j *Job) copy(files []string) error {
 	if source, err := statOf(j.Folder); err == nil && source.Dev == target.Dev {
 		return fmt.Errorf("the folder for copies, %s, is on the same disk as %s: is its disk mounted?", j.Copy, j.Folder)
 	}
-	if exists(filepath.Join(j.Folder, "links.json")) {
-		files = append([]string{"links.json"}, files...)
+	if exists(filepath.Join(j.Folder, linksName)) {
+		files = append([]string{linksName}, files...)
 	}
 	for _, name := range files {
 		if err := copyFile(filepath.Join(j.Copy, name), filepath.Join(j.Folder, name)); err != nil {

@@ -2,7 +2,6 @@ package pgbackup
 
 import (
 	"errors"
-	"fmt"
 	"io"
 	"io/fs"
 	"os"
@@ -11,12 +10,34 @@ import (
 	"slices"
 	"syscall"
 	"time"
+
+	"github.com/punchclock/punchclock/node/internal/firstrun"
 )
 
-// stampLayout is the time in a backup's name, in UTC.
-const stampLayout = "20060102T150405Z"
-
 var backupFile = regexp.MustCompile(`^(.+)-(\d{8}T\d{6}Z)\.(dump|settings\.tar)(\.age)?$`)
+
+// linksName is the file with the public keys of sign-in links, which the timer puts beside the backups.
+const linksName = "links.json"
+
+// fileName is what the name of a dump or of an archive of settings says.
+type fileName struct {
+	database string
+	began    time.Time
+	isDump   bool
+}
+
+// parseName returns the zero value for any other file.
+func parseName(name string) fileName {
+	parts := backupFile.FindStringSubmatch(name)
+	if parts == nil {
+		return fileName{}
+	}
+	began, err := time.Parse(firstrun.StampLayout, parts[2])
+	if err != nil {
+		return fileName{}
+	}
+	return fileName{database: parts[1], began: began, isDump: parts[3] == "dump"}
+}
 
 // Backup describes a dump in a folder.
 type Backup struct {
@@ -34,18 +55,17 @@ func List(folder string) ([]Backup, error) {
 	}
 	var list []Backup
 	for _, entry := range entries {
-		parts := backupFile.FindStringSubmatch(entry.Name())
-		if parts == nil || parts[3] != "dump" {
+		f := parseName(entry.Name())
+		if !f.isDump {
 			continue
 		}
 		info, err := entry.Info()
 		if err != nil {
 			return nil, err
 		}
-		began, _ := time.Parse(stampLayout, parts[2]) // a file that someone has named wrongly sorts first
-		settings := parts[1] + "-" + parts[2] + ".settings.tar"
+		settings := f.database + "-" + f.began.Format(firstrun.StampLayout) + ".settings.tar"
 		hasSettings := slices.ContainsFunc(entries, func(e fs.DirEntry) bool { return e.Name() == settings || e.Name() == settings+encryptedSuffix })
-		list = append(list, Backup{Name: entry.Name(), Began: began, Bytes: info.Size(), Settings: hasSettings})
+		list = append(list, Backup{Name: entry.Name(), Began: f.began, Bytes: info.Size(), Settings: hasSettings})
 	}
 	slices.SortStableFunc(list, func(a, b Backup) int { return a.Began.Compare(b.Began) })
 	return list, nil
@@ -117,34 +137,4 @@ func lock(folder string) (*os.File, error) {
 		return nil, errors.Join(errBusy, file.Close())
 	}
 	return file, nil
-}
-
-// prune deletes a database's expired backups, and what a killed backup has left. It measures ages from the newest file, because
-// the clock of a file server may differ from this machine's. It keeps the backups from before founded, because they are of an
-// earlier installation, and may be all that is left of it.
-func prune(folder, database, newest string, keepDays int, founded time.Time) error {
-	latest, err := os.Stat(filepath.Join(folder, newest))
-	if err != nil {
-		return err
-	}
-	entries, err := os.ReadDir(folder)
-	if err != nil {
-		return err
-	}
-	oldest := latest.ModTime().AddDate(0, 0, -keepDays-1)
-	for _, entry := range entries {
-		parts := backupFile.FindStringSubmatch(entry.Name())
-		if parts == nil || (parts[1] != database && parts[1] != "unfinished."+database) {
-			continue
-		}
-		info, err := entry.Info()
-		ours := parts[2] >= founded.UTC().Format(stampLayout)
-		if err == nil && (parts[1] != database || (ours && info.ModTime().Before(oldest))) {
-			err = os.Remove(filepath.Join(folder, entry.Name()))
-		}
-		if err != nil {
-			return fmt.Errorf("delete old backups: %w", err)
-		}
-	}
-	return nil
 }

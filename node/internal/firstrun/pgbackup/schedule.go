@@ -4,6 +4,7 @@ import (
 	"context"
 	"time"
 
+	"github.com/punchclock/punchclock/node/backup"
 	"github.com/punchclock/punchclock/node/internal/routine"
 )
 
@@ -36,20 +37,32 @@ func latestDue(now time.Time) (due time.Time) {
 func Serve(ctx context.Context, folder string, zone *time.Location, backUp func()) {
 	last := time.Now() // a new installation waits for its first time
 	if list, _ := List(folder); len(list) > 0 {
-		last = list[len(list)-1].Began
+		last = newestIn(folder)
 	}
 	for pause := lookEvery; routine.Sleep(ctx, pause); {
 		pause = lookEvery
+		if backup.FromFuture(last, time.Now()) { // the clock has been set back
+			last = newestIn(folder)
+		}
 		due := latestDue(time.Now().In(zone))
 		if !last.Before(due) {
 			continue
 		}
 		backUp()
-		if list, _ := List(folder); len(list) > 0 {
-			last = list[len(list)-1].Began
-		}
+		last = newestIn(folder)
 		if last.Before(due) {
 			pause = retryAfter
 		}
 	}
+}
+
+// newestIn returns when the newest backup in a folder began, or the zero time. Backups from the future do not count.
+func newestIn(folder string) (began time.Time) {
+	list, _ := List(folder) // the next backup reports a folder that cannot be read
+	for _, b := range list {
+		if !backup.FromFuture(b.Began, time.Now()) {
+			began = b.Began
+		}
+	}
+	return began
 }

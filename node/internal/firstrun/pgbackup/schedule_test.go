@@ -9,6 +9,8 @@ import (
 	"testing"
 	"testing/synctest"
 	"time"
+
+	"github.com/punchclock/punchclock/node/internal/firstrun"
 )
 
 func TestTheScheduleIsThatOfTheTimer(t *testing.T) {
@@ -23,7 +25,7 @@ func TestServeMakesUpForAMissedTimeAndRetriesAFailure(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		folder := t.TempDir()
 		store := func(at time.Time) {
-			if err := os.WriteFile(filepath.Join(folder, "clock-"+at.UTC().Format(stampLayout)+".dump"), nil, 0o600); err != nil {
+			if err := os.WriteFile(filepath.Join(folder, "clock-"+at.UTC().Format(firstrun.StampLayout)+".dump"), nil, 0o600); err != nil {
 				t.Fatal(err)
 			}
 		}
@@ -42,6 +44,27 @@ func TestServeMakesUpForAMissedTimeAndRetriesAFailure(t *testing.T) {
 			t.Errorf("backups were tried at %s, want %s", got, want)
 		}
 	})
+}
+
+func TestABackupFromTheFutureStopsNoSchedule(t *testing.T) {
+	for name, daysAhead := range map[string][]int{"beside an older one": {-1, 365}, "alone": {365}} {
+		synctest.Test(t, func(t *testing.T) {
+			folder := t.TempDir()
+			for _, days := range daysAhead {
+				mustStore(t, folder, ".dump", time.Now().AddDate(0, 0, days))
+			}
+			ctx, cancel := context.WithTimeout(t.Context(), 24*time.Hour)
+			defer cancel()
+			var made []string
+			Serve(ctx, folder, time.UTC, func() {
+				made = append(made, time.Now().UTC().Format("15:04"))
+				mustStore(t, folder, ".dump", time.Now())
+			})
+			if got, want := strings.Join(made, " "), "00:01 03:15 09:15 13:15 18:15"; got != want {
+				t.Errorf("%s: backups were made at %q, want %s", name, got, want)
+			}
+		})
+	}
 }
 
 func TestABackupByHandHasTheTimersSettings(t *testing.T) {

@@ -27,12 +27,9 @@ type Verified struct {
 // Verify restores a stored backup into a scratch database, and looks there for the punches that the database had recorded before
 // the backup began. Further punches in the backup are no fault, because retention may have deleted them since.
 func (s Server) Verify(ctx context.Context, dump firstrun.Dump) (v Verified, err error) {
-	parts := backupFile.FindStringSubmatch(filepath.Base(dump.Path))
-	if parts == nil {
+	v.At = parseName(filepath.Base(dump.Path)).began
+	if v.At.IsZero() {
 		return v, fmt.Errorf("the name of %s does not say when it was made", dump.Path)
-	}
-	if v.At, err = time.Parse(stampLayout, parts[2]); err != nil {
-		return v, err
 	}
 	if _, err := dump.Settings(ctx); err != nil {
 		return v, err

@@ -74,3 +74,29 @@ tests:
       - eval_time: 8h30m
         alertname: BackupFailed
         exp_alerts: []
+  - name: a backup is dated a year ahead, and the next one succeeds after 26 hours
+    interval: 5m
+    input_series:
+      - series: 'schedules_BACKUP_last_completed_time{instance="db1"}'
+        values: '0 600 31536000x310 93900+300x24'
+      - series: 'sys_uptime{instance="db1"}'
+        values: '0+300x336'
+    alert_rule_test:
+      - eval_time: 25h
+        alertname: BackupTooOld
+        exp_alerts:
+          - exp_labels:
+              severity: ticket
+            exp_annotations:
+              summary: 'No backup of the database for more than 6 hours'
+              description: 'No backup has succeeded for 6 hours on CockroachDB, or 12 hours on PostgreSQL. The ticket becomes a page after 24 hours. If the database is lost, devices must resend all punches since the last backup.'
+              runbook_url: RUNBOOK.md#backuptooold
+          - exp_labels:
+              severity: page
+            exp_annotations:
+              summary: 'No backup of the database for more than 24 hours'
+              description: 'No backup has succeeded for 6 hours on CockroachDB, or 12 hours on PostgreSQL. The ticket becomes a page after 24 hours. If the database is lost, devices must resend all punches since the last backup.'
+              runbook_url: RUNBOOK.md#backuptooold
+      - eval_time: 27h
+        alertname: BackupTooOld
+        exp_alerts: []

@@ -44,6 +44,47 @@ tests:
               summary: 'No backup of PostgreSQL for more than 24 hours'
               description: 'No backup has succeeded for 6 hours on CockroachDB, or 12 hours on PostgreSQL. The ticket becomes a page after 24 hours. If the database is lost, devices must resend all punches since the last backup.'
               runbook_url: RUNBOOK.md#backuptooold
+  - name: the last backup is dated a year ahead
+    interval: 5m
+    input_series:
+      - series: 'punchclock_backup_last_success_seconds{instance="n1",place="local"}'
+        values: '31536000x312'
+    alert_rule_test:
+      - eval_time: 25h
+        alertname: BackupTooOld
+        exp_alerts:
+          - exp_labels:
+              severity: ticket
+              engine: postgresql
+            exp_annotations:
+              summary: 'No backup of PostgreSQL for more than 12 hours'
+              description: 'No backup has succeeded for 6 hours on CockroachDB, or 12 hours on PostgreSQL. The ticket becomes a page after 24 hours. If the database is lost, devices must resend all punches since the last backup.'
+              runbook_url: RUNBOOK.md#backuptooold
+          - exp_labels:
+              severity: page
+              engine: postgresql
+            exp_annotations:
+              summary: 'No backup of PostgreSQL for more than 24 hours'
+              description: 'No backup has succeeded for 6 hours on CockroachDB, or 12 hours on PostgreSQL. The ticket becomes a page after 24 hours. If the database is lost, devices must resend all punches since the last backup.'
+              runbook_url: RUNBOOK.md#backuptooold
+  - name: backups go on, and the last copy is dated a year ahead
+    interval: 5m
+    input_series:
+      - series: 'punchclock_backup_last_success_seconds{instance="n1",place="local"}'
+        values: '0+300x156'
+      - series: 'punchclock_backup_last_success_seconds{instance="n1",place="copy"}'
+        values: '31536000x156'
+    alert_rule_test:
+      - eval_time: 13h
+        alertname: BackupNotCopied
+        exp_alerts:
+          - exp_labels:
+              severity: ticket
+              engine: postgresql
+            exp_annotations:
+              summary: 'No backup has reached the second disk for more than 12 hours'
+              description: 'PostgreSQL''s backups succeed, but none has been copied to the second disk in 12 hours.'
+              runbook_url: RUNBOOK.md#backupnotcopied
   - name: backups go on, and the second disk has never had one
     interval: 5m
     input_series:
