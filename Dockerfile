@@ -14,7 +14,7 @@ FROM ${PROGRAM} AS program
 
 FROM debian:trixie-slim
 # pg_dump must not be older than the server in compose.yaml.
-RUN apt-get update && apt-get install --yes --no-install-recommends age ca-certificates curl postgresql-client-17 && rm -rf /var/lib/apt/lists/*
+RUN apt-get update && apt-get install --yes --no-install-recommends ca-certificates curl postgresql-client-17 && rm -rf /var/lib/apt/lists/*
 # PostgreSQL knows a client of its socket by its user id, so these ids are the same as in the database's container.
 RUN useradd --non-unique --uid 999 --no-create-home postgres && \
 	groupadd --gid 65532 punchclock && useradd --uid 65532 --gid 65532 --no-create-home punchclock && \

@@ -11,7 +11,6 @@ license: Apache-2.0
 section: net
 depends: [systemd]
 recommends: [ca-certificates] # for key sets, webhooks and databases behind public certificates
-suggests: [age] # for encrypted backups
 rpm:
   summary: Records clock-in punches
   buildhost: reproducible # the default is the name of the machine

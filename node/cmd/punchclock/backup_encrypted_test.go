@@ -59,6 +59,8 @@ func TestEncryptedBackups(t *testing.T) {
 		truncate -s -1 cut/*.dump.age cut-settings/*.tar.age
 		age --decrypt -i first.key by-hand/*.dump.age >"by-hand/$(basename -s .age by-hand/*.dump.age)"
 		rm by-hand/*.dump.age
+		cp -r by-hand by-program
+		for dump in by-program/*.dump; do age --encrypt -i first.key -o "$dump.age" "$dump"; rm "$dump"; done
 		echo 'a backup under a fast clock' >copies/clock-21260101T000000Z.dump
 		echo 'an older backup without encryption' >copies/clock-20200101T000000Z.dump`)
 	for _, c := range []struct{ from, identity, want string }{
@@ -77,6 +79,12 @@ func TestEncryptedBackups(t *testing.T) {
 	}
 	if mustQuery(t, m.db.AdminURL(), `SELECT count(*)::text FROM pg_database WHERE datname = 'restored'`) != "0" {
 		t.Error("a refused restore has created the database")
+	}
+
+	// Releases up to 0.7 encrypted with the program age.
+	text, err := runOnDatabase(t, m.db.URL("us-east"), "backup", "verify", "--from", m.dir+"/by-program", "--identity-file", m.dir+"/first.key")
+	if err != nil {
+		t.Errorf("verifying a dump that the program age has encrypted: %s", text)
 	}
 
 	if text, err := m.restore("copies", "second.key"); err != nil || !strings.Contains(text, "ignoring clock-2126") {

@@ -96,7 +96,7 @@ func (d *dumping) backUpPostgres(ctx context.Context, out io.Writer, settingsFil
 	besideSettings := firstrun.FolderOf(settingsFile)
 	if folder := cmp.Or(d.Folder, besideSettings); folder != "" {
 		// The database is backed up even if this fails.
-		if err := cfg.Collect(ctx, folder, pgbackup.DefaultsFile, warnOfBackup); err != nil {
+		if err := cfg.Collect(folder, pgbackup.DefaultsFile, warnOfBackup); err != nil {
 			warnOfBackup(err)
 		}
 	}
@@ -115,7 +115,7 @@ func (c *backupNowCommand) runForScript(ctx context.Context, out io.Writer) erro
 		return err
 	}
 	if c.CollectFrom != "" {
-		return cfg.Collect(ctx, filepath.Join(c.CollectFrom, "etc/punchclock"), filepath.Join(c.CollectFrom, pgbackup.DefaultsFile), warnOfBackup)
+		return cfg.Collect(filepath.Join(c.CollectFrom, "etc/punchclock"), filepath.Join(c.CollectFrom, pgbackup.DefaultsFile), warnOfBackup)
 	}
 	quoted := strings.NewReplacer(`\`, `\\`, `'`, `\'`).Replace(c.LibpqDatabase)
 	server, err := findServer(ctx, "dbname='"+quoted+"'")

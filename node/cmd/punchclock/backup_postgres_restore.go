@@ -44,7 +44,7 @@ func (c *backupRestoreCommand) restorePostgres(ctx context.Context, out io.Write
 	}
 	defer dump.Close()
 	printPassedOver(out, dump)
-	settings, err := dump.Settings(ctx)
+	settings, err := dump.Settings()
 	if err != nil {
 		return err
 	}

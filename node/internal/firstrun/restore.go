@@ -60,7 +60,7 @@ func FindDump(ctx context.Context, from, name, identityFile string) (d Dump, err
 		return d, err
 	}
 	d.identityFile = identityFile
-	if d.archive, err = openClear(ctx, d.Path, identityFile); err != nil {
+	if d.archive, err = openClear(d.Path, identityFile); err != nil {
 		return d, err
 	}
 	sum := sha256.New()

@@ -1,14 +1,14 @@
 package firstrun
 
 import (
-	"bytes"
-	"context"
 	"errors"
 	"fmt"
 	"io"
 	"os"
-	"os/exec"
 	"strings"
+	"syscall"
+
+	"filippo.io/age"
 )
 
 // encryptedSuffix ends the names of the files that a backup has encrypted with age.
@@ -18,7 +18,7 @@ const encryptedSuffix = ".age"
 //
 // It decrypts the whole file first, so that damage is found before the restore changes anything. The clear text goes into
 // a temporary file that has no name, so that not even a killed restore leaves it behind.
-func openClear(ctx context.Context, path, identityFile string) (*os.File, error) {
+func openClear(path, identityFile string) (*os.File, error) {
 	file, err := os.Open(path)
 	if err != nil || !strings.HasSuffix(path, encryptedSuffix) {
 		return file, err
@@ -34,7 +34,7 @@ func openClear(ctx context.Context, path, identityFile string) (*os.File, error)
 	}
 	err = os.Remove(decrypted.Name())
 	if err == nil {
-		err = decrypt(ctx, decrypted, file, identityFile)
+		err = decrypt(decrypted, file, identityFile)
 	}
 	if err == nil {
 		_, err = decrypted.Seek(0, io.SeekStart)
@@ -45,30 +45,34 @@ func openClear(ctx context.Context, path, identityFile string) (*os.File, error)
 	return decrypted, nil
 }
 
-// decrypt runs age. That program has one exit status for all failures, so the advice depends on its message.
-func decrypt(ctx context.Context, to, from *os.File, identityFile string) error {
-	var stderr bytes.Buffer
-	cmd := exec.CommandContext(ctx, "age", "--decrypt", "--identity", identityFile)
-	cmd.Stdin = from
-	cmd.Stdout = to
-	cmd.Stderr = &stderr
-	err := cmd.Run()
-	complaint, _, _ := strings.Cut(stderr.String(), "\n") // the next line asks for bug reports
+func decrypt(to, from *os.File, identityFile string) error {
+	identities, err := readIdentities(identityFile)
+	if err != nil {
+		return fmt.Errorf("--identity-file: %w\nname the file that age-keygen wrote, which has the secret key", err)
+	}
+	inClear, err := age.Decrypt(from, identities...)
+	if err == nil {
+		_, err = io.Copy(to, inClear)
+	}
+	var otherKey *age.NoIdentityMatchError
 	switch {
 	case err == nil:
 		return nil
-	case ctx.Err() != nil:
-		return ctx.Err()
-	case errors.Is(err, exec.ErrNotFound):
-		return fmt.Errorf("%s is encrypted, and age was not found: install it, as with `apt install age`", from.Name())
-	case strings.Contains(complaint, "no identity matched"):
+	case errors.As(err, &otherKey):
 		return fmt.Errorf("%s was not encrypted to a key in %s: use the identity file of a key that BACKUP_RECIPIENTS had at that time",
 			from.Name(), identityFile)
-	case strings.Contains(complaint, identityFile), strings.Contains(complaint, "identity file"):
-		return fmt.Errorf("--identity-file: %s\nname the file that age-keygen wrote, which has the secret key", complaint)
-	case strings.Contains(complaint, "no space left"):
+	case errors.Is(err, syscall.ENOSPC):
 		return fmt.Errorf("%s has no room to decrypt %s: name another folder in TMPDIR", os.TempDir(), from.Name())
 	default:
-		return fmt.Errorf("%s cannot be decrypted, and may be truncated: %w: %s\n%s", from.Name(), err, complaint, ifDamaged)
+		return fmt.Errorf("%s cannot be decrypted, and may be truncated: %w\n%s", from.Name(), err, ifDamaged)
 	}
+}
+
+func readIdentities(path string) ([]age.Identity, error) {
+	file, err := os.Open(path)
+	if err != nil {
+		return nil, err
+	}
+	defer file.Close() //nolint:errcheck // only read
+	return age.ParseIdentities(file)
 }

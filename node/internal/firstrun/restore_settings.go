@@ -3,7 +3,6 @@ package firstrun
 import (
 	"archive/tar"
 	"bytes"
-	"context"
 	"errors"
 	"fmt"
 	"io"
@@ -31,7 +30,7 @@ type SavedFile struct {
 }
 
 // Settings reads the settings that were backed up with the dump. Backups of release 0.3 have only links.json.
-func (d Dump) Settings(ctx context.Context) ([]SavedFile, error) {
+func (d Dump) Settings() ([]SavedFile, error) {
 	name := strings.TrimSuffix(d.Path, encryptedSuffix)
 	path := strings.TrimSuffix(name, ".dump") + ".settings.tar"
 	// The settings may be encrypted although the dump is not, because an operator may have decrypted the dump by hand.
@@ -47,7 +46,7 @@ func (d Dump) Settings(ctx context.Context) ([]SavedFile, error) {
 		}
 		return []SavedFile{{&tar.Header{Typeflag: tar.TypeReg, Mode: 0o644}, "links.json", links}}, err
 	}
-	file, err := openClear(ctx, path, d.identityFile)
+	file, err := openClear(path, d.identityFile)
 	if err != nil {
 		return nil, err
 	}

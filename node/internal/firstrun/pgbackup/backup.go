@@ -45,7 +45,7 @@ func (j *Job) Run(ctx context.Context) (err error) {
 		}
 	}()
 	began := time.Now().UTC()
-	keepDays, err := j.check(ctx)
+	keepDays, err := j.check()
 	if err != nil {
 		return err
 	}
@@ -121,7 +121,7 @@ func (j *Job) store(ctx context.Context, name string) (files []string, punches i
 	switch {
 	case exists(collected):
 		files = append(files, settings+j.suffix())
-		err = j.keep(ctx, collected, files[0])
+		err = j.keep(collected, files[0])
 	case exists(collected + encryptedSuffix):
 		files = append(files, settings+encryptedSuffix)
 		err = os.Rename(collected+encryptedSuffix, filepath.Join(j.Folder, files[0]))
@@ -132,7 +132,7 @@ func (j *Job) store(ctx context.Context, name string) (files []string, punches i
 		return nil, 0, err
 	}
 	dump := name + ".dump" + j.suffix()
-	if err := j.keep(ctx, inClear, dump); err != nil {
+	if err := j.keep(inClear, dump); err != nil {
 		return nil, 0, err
 	}
 	return append(files, dump), punches, syncFolder(j.Folder)
@@ -186,13 +186,13 @@ func (j *Job) verifiedDump(ctx context.Context, path string) (punches int64, err
 }
 
 // keep moves a file into the folder of backups, and encrypts it on the way if there are recipients.
-func (j *Job) keep(ctx context.Context, path, name string) error {
+func (j *Job) keep(path, name string) error {
 	file, err := os.Open(path)
 	if err != nil {
 		return err
 	}
 	defer file.Close() //nolint:errcheck // only read
-	if err := write(filepath.Join(j.Folder, name), func(w io.Writer) error { return j.encrypt(ctx, w, file) }); err != nil {
+	if err := write(filepath.Join(j.Folder, name), func(w io.Writer) error { return j.encrypt(w, file) }); err != nil {
 		return err
 	}
 	return os.Remove(path)

@@ -4,15 +4,15 @@ package pgbackup
 
 import (
 	"cmp"
-	"context"
 	"errors"
 	"fmt"
 	"io"
 	"io/fs"
 	"os"
-	"os/exec"
 	"strconv"
 	"strings"
+
+	"filippo.io/age"
 )
 
 const (
@@ -62,21 +62,15 @@ func Configure(defaults, folder string) (Config, error) {
 }
 
 // check validates the configuration, and returns the number of days for which backups are kept.
-func (c *Config) check(ctx context.Context) (keepDays int, err error) {
+func (c *Config) check() (keepDays int, err error) {
 	if keepDays, err = strconv.Atoi(c.KeepDays); err != nil || keepDays < 1 {
 		return 0, fmt.Errorf("BACKUP_KEEP_DAYS must be a number of days, is %s", c.KeepDays)
 	}
 	if info, err := os.Stat(c.Folder); err != nil || !info.IsDir() {
 		return 0, fmt.Errorf("the folder %s does not exist", c.Folder)
 	}
-	if len(c.Recipients) == 0 {
-		return keepDays, nil
-	}
-	// The message of age would put the value into the log, and the value may be a secret key that was pasted by mistake.
-	switch err := c.encrypt(ctx, io.Discard, strings.NewReader("")); {
-	case errors.Is(err, exec.ErrNotFound):
-		return 0, errors.New("BACKUP_RECIPIENTS is set, but age was not found: install it, as with apt install age")
-	case err != nil:
+	// The error of age could put the value into the log, and the value may be a secret key that was pasted by mistake.
+	if err := c.encrypt(io.Discard, strings.NewReader("")); err != nil {
 		return 0, errors.New("BACKUP_RECIPIENTS must be public keys that begin with age1, separated by spaces")
 	}
 	return keepDays, nil
@@ -91,27 +85,21 @@ func (c *Config) suffix() string {
 }
 
 // encrypt copies a file, and encrypts it on the way if there are recipients.
-func (c *Config) encrypt(ctx context.Context, to io.Writer, from io.Reader) error {
+func (c *Config) encrypt(to io.Writer, from io.Reader) error {
 	if len(c.Recipients) == 0 {
 		_, err := io.Copy(to, from)
 		return err
 	}
-	args := []string{"--encrypt"}
-	for _, key := range c.Recipients {
-		args = append(args, "--recipient="+key)
+	recipients, err := age.ParseRecipients(strings.NewReader(strings.Join(c.Recipients, "\n")))
+	if err != nil {
+		return err
 	}
-	cmd := exec.CommandContext(ctx, "age", args...)
-	cmd.Stdin = from
-	cmd.Stdout = to
-	return run(cmd)
-}
-
-// run runs a program, and returns its complaint with the error.
-func run(cmd *exec.Cmd) error {
-	var complaint strings.Builder
-	cmd.Stderr = &complaint
-	if err := cmd.Run(); err != nil {
-		return fmt.Errorf("%s has failed: %w: %s", cmd.Args[0], err, strings.TrimSpace(complaint.String()))
+	encrypted, err := age.Encrypt(to, recipients...)
+	if err != nil {
+		return err
 	}
-	return nil
+	if _, err := io.Copy(encrypted, from); err != nil {
+		return err
+	}
+	return encrypted.Close()
 }

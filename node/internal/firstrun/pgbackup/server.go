@@ -140,7 +140,12 @@ func (s Server) dump(ctx context.Context, to io.Writer) (live counts, err error)
 			cmd := exec.CommandContext(ctx, "pg_dump", "--format=custom", "--no-password", "--snapshot="+snapshot)
 			cmd.Env = s.environment()
 			cmd.Stdout = to
-			return run(cmd)
+			var complaint strings.Builder
+			cmd.Stderr = &complaint
+			if err := cmd.Run(); err != nil {
+				return fmt.Errorf("pg_dump has failed: %w: %s", err, strings.TrimSpace(complaint.String()))
+			}
+			return nil
 		})
 	})
 	if errors.Is(err, exec.ErrNotFound) {

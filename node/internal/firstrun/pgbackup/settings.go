@@ -3,7 +3,6 @@ package pgbackup
 import (
 	"archive/tar"
 	"bytes"
-	"context"
 	"errors"
 	"fmt"
 	"io"
@@ -22,8 +21,8 @@ const maxSettings = 64 << 20
 
 // Collect archives a folder of settings, and the file defaults if that exists, for the next backup. warn gets each file that
 // cannot be read, because the others are still worth having.
-func (c *Config) Collect(ctx context.Context, folder, defaults string, warn func(error)) error {
-	if _, err := c.check(ctx); err != nil {
+func (c *Config) Collect(folder, defaults string, warn func(error)) error {
+	if _, err := c.check(); err != nil {
 		return err
 	}
 	var text bytes.Buffer
@@ -41,7 +40,7 @@ func (c *Config) Collect(ctx context.Context, folder, defaults string, warn func
 			return err
 		}
 	}
-	return write(filepath.Join(c.Folder, collectedName+c.suffix()), func(w io.Writer) error { return c.encrypt(ctx, w, &text) })
+	return write(filepath.Join(c.Folder, collectedName+c.suffix()), func(w io.Writer) error { return c.encrypt(w, &text) })
 }
 
 type archiver struct {

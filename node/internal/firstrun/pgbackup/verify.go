@@ -31,7 +31,7 @@ func (s Server) Verify(ctx context.Context, dump firstrun.Dump) (v Verified, err
 	if v.At.IsZero() {
 		return v, fmt.Errorf("the name of %s does not say when it was made", dump.Path)
 	}
-	if _, err := dump.Settings(ctx); err != nil {
+	if _, err := dump.Settings(); err != nil {
 		return v, err
 	}
 	// A running backup uses the same scratch database. A folder that cannot be written has no running backup.
