@@ -13,7 +13,8 @@ import (
 	"time"
 
 	"github.com/go-jose/go-jose/v4"
-	"github.com/moby/sys/atomicwriter"
+
+	"github.com/punchclock/punchclock/node/internal/atomicfile"
 )
 
 // DevelopmentKey signs tokens for demos and tests. A Verifier with production settings refuses it by its id.
@@ -63,7 +64,7 @@ func (k DevelopmentKey) WriteJWKS(path string) error {
 	if err != nil {
 		return err
 	}
-	return atomicwriter.WriteFile(path, append(b, '\n'), 0o644)
+	return atomicfile.Write(path, append(b, '\n'), 0o644)
 }
 
 // Sign makes a token that is valid from now on.

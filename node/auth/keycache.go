@@ -11,8 +11,9 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/moby/sys/atomicwriter"
 	"golang.org/x/time/rate"
+
+	"github.com/punchclock/punchclock/node/internal/atomicfile"
 )
 
 // KeyStore keeps the last good key set of a source for all nodes. TokenKeys fails if it has none.
@@ -251,7 +252,7 @@ func (k *keyCache) save(ctx context.Context, raw []byte) {
 	if k.cacheFile == "" {
 		return
 	}
-	if err := atomicwriter.WriteFile(k.cacheFile, raw, 0o600); err != nil {
+	if err := atomicfile.Write(k.cacheFile, raw, 0o600); err != nil {
 		k.log.WarnContext(ctx, "token keys cannot be saved; a restart while the issuer is down needs the keys in the database", "file", k.cacheFile, "error", err)
 	}
 }

@@ -12,8 +12,8 @@ import (
 
 	"github.com/go-jose/go-jose/v4"
 	"github.com/gofrs/flock"
-	"github.com/moby/sys/atomicwriter"
 
+	"github.com/punchclock/punchclock/node/internal/atomicfile"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -128,7 +128,7 @@ func (f LinkFile) change(now time.Time, do func([]jose.JSONWebKey) ([]jose.JSONW
 	if err != nil {
 		return err
 	}
-	return atomicwriter.WriteFile(string(f), append(b, '\n'), 0o644) // the nodes run as another user, and the keys are public
+	return atomicfile.Write(string(f), append(b, '\n'), 0o644) // the nodes run as another user, and the keys are public
 }
 
 func (f LinkFile) read() ([]jose.JSONWebKey, error) {

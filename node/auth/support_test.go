@@ -20,11 +20,11 @@ import (
 	"time"
 
 	"github.com/go-jose/go-jose/v4"
-	"github.com/moby/sys/atomicwriter"
 	"go.opentelemetry.io/otel/sdk/metric"
 	"go.opentelemetry.io/otel/sdk/metric/metricdata"
 	"go.uber.org/goleak"
 
+	"github.com/punchclock/punchclock/node/internal/atomicfile"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -103,7 +103,7 @@ func mustJSON(tb testing.TB, v any) []byte {
 
 func mustWrite(tb testing.TB, path string, b []byte) {
 	tb.Helper()
-	if err := atomicwriter.WriteFile(path, b, 0o600); err != nil {
+	if err := atomicfile.Write(path, b, 0o600); err != nil {
 		tb.Fatal(err)
 	}
 }

@@ -8,7 +8,7 @@ import (
 	"path/filepath"
 	"time"
 
-	"github.com/moby/sys/atomicwriter"
+	"github.com/punchclock/punchclock/node/internal/atomicfile"
 )
 
 // Dev describes the certificates of a development cluster.
@@ -119,7 +119,7 @@ func (d Dir) makeServer(a *ca, folder string, dev Dev) error {
 	if err != nil {
 		return err
 	}
-	if err := atomicwriter.WriteFile(filepath.Join(folder, "ca.crt"), text, 0o644); err != nil {
+	if err := atomicfile.Write(filepath.Join(folder, "ca.crt"), text, 0o644); err != nil {
 		return err
 	}
 	certificate, key := pairAt(folder, "node") // the file name that CockroachDB expects

@@ -14,7 +14,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/moby/sys/atomicwriter"
+	"github.com/punchclock/punchclock/node/internal/atomicfile"
 )
 
 // serial identifies a certificate.
@@ -170,7 +170,7 @@ func TestAnExpiredCertificate(t *testing.T) {
 		if strings.Count(w.log.String(), "others will refuse this certificate") != said+1 {
 			t.Errorf("the log misses a node that starts although its certificate %s:\n%s", what, w.log)
 		}
-		if err := atomicwriter.WriteFile(change.file, good, 0o600); err != nil {
+		if err := atomicfile.Write(change.file, good, 0o600); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -196,7 +196,7 @@ func (w *world) mustSignAgain(file, keyFile string, from, until time.Time) {
 	template.SerialNumber, template.NotBefore, template.NotAfter = nil, from, until
 	text, err := x509.CreateCertificate(rand.Reader, &template, a.cert, key.Public(), a.key)
 	if err == nil {
-		err = atomicwriter.WriteFile(file, pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: text}), 0o600)
+		err = atomicfile.Write(file, pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: text}), 0o600)
 	}
 	if err != nil {
 		w.t.Fatal(err)
@@ -266,7 +266,7 @@ func TestTheCAIsReplaced(t *testing.T) {
 			}
 			text = append(text, b...)
 		}
-		if err := atomicwriter.WriteFile(to, text, 0o600); err != nil {
+		if err := atomicfile.Write(to, text, 0o600); err != nil {
 			t.Fatal(err)
 		}
 	}

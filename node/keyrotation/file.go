@@ -9,6 +9,7 @@ import (
 	"path/filepath"
 	"slices"
 
+	"github.com/punchclock/punchclock/node/internal/atomicfile"
 	"github.com/punchclock/punchclock/region/gossip"
 )
 
@@ -54,17 +55,12 @@ func (f *file) write(keys [][]byte) error {
 	if now, err := gossip.ReadKeys(f.path); err != nil || !slices.EqualFunc(now, f.keys, bytes.Equal) {
 		return fmt.Errorf("keyring: another program has changed %s since this step read it; look at the file and start the step again", f.path)
 	}
-	temp, err := os.CreateTemp(filepath.Dir(f.path), ".keyring-*") // readable for this account alone
+	err := atomicfile.Replace(f.path, func(temp *os.File) error {
+		_, err := temp.Write(content)
+		return errors.Join(err, keepOwner(temp, f.info), temp.Chmod(f.info.Mode().Perm()&0o660|0o600))
+	})
 	if err != nil {
 		return fmt.Errorf("keyring: %w", err)
-	}
-	_, err = temp.Write(content)
-	err = errors.Join(err, keepOwner(temp, f.info), temp.Chmod(f.info.Mode().Perm()&0o660|0o600), temp.Sync(), temp.Close())
-	if err == nil {
-		err = os.Rename(temp.Name(), f.path)
-	}
-	if err != nil {
-		return errors.Join(fmt.Errorf("keyring: %w", err), os.Remove(temp.Name()))
 	}
 	return nil
 }

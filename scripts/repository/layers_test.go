@@ -123,7 +123,7 @@ var layers = []layer{
 		reason: "A device reaches a node only through its API.",
 	},
 	{
-		name: plumbing, packages: []string{"node/internal/routine", "node/internal/tempo", "tracing"}, standsApart: true,
+		name: plumbing, packages: []string{"node/internal/atomicfile", "node/internal/routine", "node/internal/tempo", "tracing"}, standsApart: true,
 		reason: "Every layer imports the plumbing, so it depends on none.",
 	},
 	{

@@ -7,10 +7,10 @@ import (
 	"regexp"
 	"strconv"
 
-	"github.com/moby/sys/atomicwriter"
 	"go.yaml.in/yaml/v3"
 
 	"github.com/punchclock/punchclock/node/config"
+	"github.com/punchclock/punchclock/node/internal/atomicfile"
 )
 
 // containerAddr is where a node listens inside its container. The engine decides who can reach it.
@@ -61,7 +61,7 @@ func (m Machine) Publish(name, published string) (Settings, error) {
 	if err != nil {
 		return nil, err
 	}
-	return s, atomicwriter.WriteFile(m.File(), append(lines, addressLine.ReplaceAll(text, nil)...), 0o644)
+	return s, atomicfile.Write(m.File(), append(lines, addressLine.ReplaceAll(text, nil)...), 0o644)
 }
 
 var addressLine = regexp.MustCompile(`(?m)^public-(url|addr|acme-dir):.*\n?`)

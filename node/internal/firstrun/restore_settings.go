@@ -14,6 +14,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/punchclock/punchclock/node/internal/atomicfile"
 )
 
 const (
@@ -147,38 +149,42 @@ func (m Machine) RestoreSettings(files []SavedFile) (notes []string, err error) 
 	return notes, nil
 }
 
-// place writes a file under a temporary name, and renames it only once it has its content, owner and mode, so that an
-// interruption never leaves a partial file.
+// place gives a file or folder its name only once it has its content, owner and mode, because a repeated restore would accept
+// what an interruption has left under that name.
 func (m Machine) place(path string, f SavedFile) error {
+	if f.header.Typeflag == tar.TypeDir {
+		return m.placeFolder(path, f)
+	}
+	return atomicfile.Replace(path, func(file *os.File) error {
+		if _, err := file.Write(f.content); err != nil {
+			return err
+		}
+		return m.setRights(file.Name(), f)
+	})
+}
+
+func (m Machine) placeFolder(path string, f SavedFile) error {
 	part := path + ".part"
 	if err := os.Remove(part); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return err
 	}
-	if err := create(part, f); err != nil {
+	if err := os.Mkdir(part, 0o700); err != nil {
 		return err
 	}
-	mode := f.header.FileInfo().Mode().Perm()
-	if m.Folder != packageFolder {
-		mode &= 0o700 // only the package's folder is known to keep others out
-	} else if err := os.Chown(part, accountOf(f.header.Uname), groupOf(f.header.Gname)); err != nil {
-		return err
-	}
-	if err := os.Chmod(part, mode); err != nil {
+	if err := m.setRights(part, f); err != nil {
 		return err
 	}
 	return os.Rename(part, path)
 }
 
-func create(path string, f SavedFile) error {
-	if f.header.Typeflag == tar.TypeDir {
-		return os.Mkdir(path, 0o700)
-	}
-	file, err := os.OpenFile(path, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)
-	if err != nil {
+func (m Machine) setRights(path string, f SavedFile) error {
+	mode := f.header.FileInfo().Mode().Perm()
+	if m.Folder != packageFolder {
+		mode &= 0o700 // only the package's folder is known to keep others out
+	} else if err := os.Chown(path, accountOf(f.header.Uname), groupOf(f.header.Gname)); err != nil {
 		return err
 	}
-	_, err = file.Write(f.content)
-	return errors.Join(err, file.Sync(), file.Close())
+	return os.Chmod(path, mode)
 }
 
 // accountOf and groupOf look up ids by name, because the numbers differ between machines. An unknown name means root.

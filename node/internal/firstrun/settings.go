@@ -16,11 +16,11 @@ import (
 	"strings"
 	"time"
 
-	"github.com/moby/sys/atomicwriter"
 	"go.yaml.in/yaml/v3"
 
 	"github.com/punchclock/punchclock/node/auth"
 	"github.com/punchclock/punchclock/node/config"
+	"github.com/punchclock/punchclock/node/internal/atomicfile"
 )
 
 // LocalDatabase is where Debian's PostgreSQL listens. It identifies a client by its system account.
@@ -144,5 +144,5 @@ func (m Machine) Save(s Settings) error {
 	if m.hasAccount() {
 		mode = 0o644 // the package lets only the service's group into the folder
 	}
-	return atomicwriter.WriteFile(m.File(), fmt.Appendf(comments, "\n# Added by `punchclock init`.\n%s", text), mode)
+	return atomicfile.Write(m.File(), fmt.Appendf(comments, "\n# Added by `punchclock init`.\n%s", text), mode)
 }

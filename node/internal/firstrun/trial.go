@@ -12,9 +12,10 @@ import (
 	"syscall"
 	"time"
 
+	"github.com/gofrs/flock"
 	"github.com/jackc/pgx/v5"
-	"github.com/moby/sys/atomicwriter"
 
+	"github.com/punchclock/punchclock/node/internal/atomicfile"
 	"github.com/punchclock/punchclock/node/internal/routine"
 )
 
@@ -74,7 +75,7 @@ func RunTrial(ctx context.Context, dir string, use func(context.Context) error) 
 
 // claimFolder makes the folder private and locks it. It refuses a folder with files that are not a trial's, because the
 // trial might overwrite them.
-func claimFolder(dir string) (*os.File, error) {
+func claimFolder(dir string) (*flock.Flock, error) {
 	if err := os.MkdirAll(dir, 0o700); err != nil {
 		return nil, err
 	}
@@ -89,19 +90,18 @@ func claimFolder(dir string) (*os.File, error) {
 	if err := os.Chmod(dir, 0o700); err != nil {
 		return nil, err
 	}
-	f, err := os.OpenFile(path, os.O_CREATE|os.O_RDWR, 0o600)
+	claim := flock.New(path, flock.SetFlag(os.O_CREATE|os.O_RDWR))
+	locked, err := claim.TryLock()
 	if err != nil {
 		return nil, err
 	}
-	if err = tryLock(f); errors.Is(err, syscall.EWOULDBLOCK) {
-		err = fmt.Errorf("a trial is already running in %s; stop it with Ctrl-C first", dir)
+	if !locked {
+		return nil, fmt.Errorf("a trial is already running in %s; stop it with Ctrl-C first", dir)
 	}
-	if err != nil {
-		return nil, errors.Join(err, f.Close())
-	}
-	return f, nil
+	return claim, nil
 }
 
+// tryLock locks a file that the server will inherit. Package flock cannot do that, because it does not give out its descriptor.
 func tryLock(f *os.File) error { return syscall.Flock(int(f.Fd()), syscall.LOCK_EX|syscall.LOCK_NB) }
 
 // takeOver stops a server that a killed run has left behind, and takes the lock. PostgreSQL's own lock files name a
@@ -148,7 +148,7 @@ func (s server) serve(ctx context.Context, sockets string, use func(context.Cont
 	dsn := "postgres://punchclock@/punchclock?port=5432&host=" + strings.ReplaceAll(url.QueryEscape(sockets), "+", "%20")
 	cfg, err := pgx.ParseConfig(dsn)
 	if err == nil {
-		err = atomicwriter.WriteFile(TrialURLFile(s.dir), []byte(dsn+"\n"), 0o600)
+		err = atomicfile.Write(TrialURLFile(s.dir), []byte(dsn+"\n"), 0o600)
 	}
 	if err != nil {
 		return err

@@ -12,8 +12,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/google/renameio/v2"
-
+	"github.com/punchclock/punchclock/node/internal/atomicfile"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 )
 
@@ -79,7 +78,7 @@ func (w *reportWriter) finish(file string, sections []section) error {
 	if method := methodNote.Find(old); method != nil {
 		w.line("\n%s", method)
 	}
-	return renameio.WriteFile(file, []byte(w.String()), 0o644)
+	return atomicfile.Write(file, []byte(w.String()), 0o644)
 }
 
 func nameOf(engine string) string {

@@ -11,8 +11,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/google/renameio/v2"
-
+	"github.com/punchclock/punchclock/node/internal/atomicfile"
 	"github.com/punchclock/punchclock/node/lab/load"
 )
 
@@ -145,5 +144,5 @@ func (r *results) write(dir string) error {
 	if err := os.MkdirAll(dir, 0o755); err != nil {
 		return err
 	}
-	return renameio.WriteFile(resultsFile(dir, r.Engine), append(text, '\n'), 0o644)
+	return atomicfile.Write(resultsFile(dir, r.Engine), append(text, '\n'), 0o644)
 }

@@ -9,9 +9,10 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/google/renameio/v2"
 	"golang.org/x/text/language"
 	"golang.org/x/text/message"
+
+	"github.com/punchclock/punchclock/node/internal/atomicfile"
 )
 
 const (
@@ -153,5 +154,5 @@ func (c *Command) rewrite(name string, edit func(string) (string, error)) error 
 	if err != nil {
 		return err
 	}
-	return renameio.WriteFile(file, []byte(text), 0o644)
+	return atomicfile.Write(file, []byte(text), 0o644)
 }

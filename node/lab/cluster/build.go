@@ -12,7 +12,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
-	"syscall"
+
+	"github.com/gofrs/flock"
 )
 
 // BinariesVariable names the environment variable with a folder in which the tests of all packages share their builds.
@@ -116,12 +117,9 @@ func build(ctx context.Context, dir, name string, flags []string) (string, error
 	}
 	kept := filepath.Join(folder, name+url.PathEscape(strings.Join(flags, " ")))
 	// Packages that need the program at the same moment would otherwise each link it.
-	turn, err := os.Create(kept + ".lock")
-	if err != nil {
-		return "", fmt.Errorf("build %s: %w", name, err)
-	}
+	turn := flock.New(kept + ".lock")
 	defer func() { _ = turn.Close() }() // which also unlocks it
-	if err := syscall.Flock(int(turn.Fd()), syscall.LOCK_EX); err != nil {
+	if err := turn.Lock(); err != nil {
 		return "", fmt.Errorf("build %s: %w", name, err)
 	}
 	binary := filepath.Join(dir, name)

@@ -5,8 +5,9 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
-	"syscall"
 	"time"
+
+	"github.com/gofrs/flock"
 )
 
 // keptFolders is how many folders stay of processes that are gone. Failed tests leave data and logs as evidence, some
@@ -19,7 +20,7 @@ const ownerFile = "owner"
 // Folder is a temporary folder of this process.
 type Folder struct {
 	Path  string
-	owner *os.File
+	owner *flock.Flock
 }
 
 // NewFolder makes a folder in parent, or in the system's temporary folder. Its name begins with punchclock- and kind. It
@@ -37,11 +38,8 @@ func NewFolder(parent, kind string) (*Folder, error) {
 	if path, err = filepath.Abs(path); err != nil {
 		return nil, err
 	}
-	f := &Folder{Path: path}
-	if f.owner, err = os.OpenFile(filepath.Join(path, ownerFile), os.O_CREATE|os.O_RDWR, 0o600); err == nil {
-		err = lock(f.owner)
-	}
-	if err != nil {
+	f := &Folder{Path: path, owner: flock.New(filepath.Join(path, ownerFile))}
+	if err := f.owner.Lock(); err != nil {
 		return nil, errors.Join(err, f.Remove())
 	}
 	return f, nil
@@ -54,16 +52,13 @@ func (f *Folder) Remove() error {
 }
 
 // Leave leaves the folder behind until keptFolders newer ones are left behind.
-func (f *Folder) Leave() { _ = f.owner.Close() } // fails when it is closed already
+func (f *Folder) Leave() { _ = f.owner.Close() } // the end of the process unlocks it too
 
 // Keep leaves the folder behind for good.
 func (f *Folder) Keep() error {
 	defer f.Leave()
 	return os.Remove(filepath.Join(f.Path, ownerFile))
 }
-
-// lock fails with EWOULDBLOCK while another process, or another Folder of this process, has the file locked.
-func lock(f *os.File) error { return syscall.Flock(int(f.Fd()), syscall.LOCK_EX|syscall.LOCK_NB) }
 
 // prune removes the folders of processes that are gone, except the newest. An error means that another process removes
 // the same folder, or that it belongs to another account. Then the folder is not this process's concern.
@@ -87,10 +82,8 @@ func prune(parent string) {
 
 // abandoned reports whether no process has the file locked.
 func abandoned(file string) bool {
-	f, err := os.OpenFile(file, os.O_RDWR, 0)
-	if err != nil {
-		return false
-	}
-	defer func() { _ = f.Close() }() // which also unlocks it
-	return lock(f) == nil
+	owner := flock.New(file, flock.SetFlag(os.O_RDWR)) // without O_CREATE, because Keep may just have removed the file
+	defer func() { _ = owner.Close() }()
+	locked, _ := owner.TryLock() // a file that cannot be opened is not abandoned
+	return locked
 }

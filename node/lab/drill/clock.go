@@ -13,9 +13,8 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/google/renameio/v2"
-
 	"github.com/punchclock/punchclock/node/client"
+	"github.com/punchclock/punchclock/node/internal/atomicfile"
 	"github.com/punchclock/punchclock/node/internal/routine"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 	"github.com/punchclock/punchclock/node/punch"
@@ -58,7 +57,7 @@ func (c *clocks) env(n *cluster.Node) []string {
 // set moves a node's clock ahead, or back if ahead is negative. A rename replaces the file, so that the node never
 // reads half of it.
 func (c *clocks) set(node string, ahead time.Duration) error {
-	return renameio.WriteFile(c.file(node), []byte(ahead.String()), 0o600)
+	return atomicfile.Write(c.file(node), []byte(ahead.String()), 0o600)
 }
 
 // wrongBy is far more than the second at which a node takes itself out of service. It is also more than a device's clock

@@ -148,7 +148,8 @@ func exists(path string) bool {
 func (j *Job) workFolder() (string, error) {
 	temporary := cmp.Or(os.Getenv("TMPDIR"), "/var/tmp")
 	prefix := fmt.Sprintf("unfinished.%.8x.", sha256.Sum256([]byte(j.Folder))) // the lock covers only this folder's backups
-	for _, pattern := range []string{filepath.Join(j.Folder, "unfinished.*"), filepath.Join(temporary, prefix+"*")} {
+	patterns := []string{filepath.Join(j.Folder, "unfinished.*"), filepath.Join(j.Folder, ".*Z.dump*"), filepath.Join(temporary, prefix+"*")}
+	for _, pattern := range patterns {
 		left, _ := filepath.Glob(pattern) // a folder with an odd name matches nothing
 		for _, path := range left {
 			if err := os.RemoveAll(path); err != nil { //nolint:gosec // the operator chooses both folders

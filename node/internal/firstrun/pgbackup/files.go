@@ -11,6 +11,9 @@ import (
 	"syscall"
 	"time"
 
+	"github.com/gofrs/flock"
+
+	"github.com/punchclock/punchclock/node/internal/atomicfile"
 	"github.com/punchclock/punchclock/node/internal/firstrun"
 )
 
@@ -71,17 +74,12 @@ func List(folder string) ([]Backup, error) {
 	return list, nil
 }
 
-// create makes or empties a file that only its owner can read, because a backup has the data of all employees. Root gives the
-// file to the owner of the folder, so that the timer's account can use it later, and follows no link of that account's.
-func create(path string) (*os.File, error) {
-	file, err := os.OpenFile(path, os.O_RDWR|os.O_CREATE|os.O_TRUNC|syscall.O_NOFOLLOW, 0o600)
-	if err != nil || os.Geteuid() != 0 {
-		return file, err
+// giveToFolderOwner lets root give a file to the owner of its folder, so that the timer's account can use it later. It follows no
+// link of that account's.
+func giveToFolderOwner(path string) {
+	if folder, err := statOf(filepath.Dir(path)); err == nil && os.Geteuid() == 0 {
+		_ = os.Lchown(path, int(folder.Uid), int(folder.Gid)) // some network file systems have no owners
 	}
-	if folder, err := statOf(filepath.Dir(path)); err == nil {
-		_ = file.Chown(int(folder.Uid), int(folder.Gid)) // some network file systems have no owners
-	}
-	return file, nil
 }
 
 func statOf(path string) (*syscall.Stat_t, error) {
@@ -89,20 +87,13 @@ func statOf(path string) (*syscall.Stat_t, error) {
 	return &stat, syscall.Stat(path, &stat)
 }
 
-// write gives a file its name only when all of it is on the disk.
+// write gives a file its name only when all of it is on the disk. Only its owner can read it, because a backup has the data of
+// all employees.
 func write(path string, fill func(io.Writer) error) error {
-	part := filepath.Join(filepath.Dir(path), "unfinished."+filepath.Base(path))
-	file, err := create(part)
-	if err != nil {
-		return err
-	}
-	if err = errors.Join(fill(file), file.Sync(), file.Close()); err == nil {
-		err = os.Rename(part, path)
-	}
-	if err != nil {
-		_ = os.Remove(part) // the next backup removes it otherwise
-	}
-	return err
+	return atomicfile.Replace(path, func(file *os.File) error {
+		giveToFolderOwner(file.Name())
+		return fill(file)
+	})
 }
 
 func copyFile(to, from string) error {
@@ -127,14 +118,16 @@ func syncFolder(path string) error {
 
 var errBusy = errors.New("another backup is running")
 
-// lock keeps other backups out of a folder until the returned file is closed.
-func lock(folder string) (*os.File, error) {
-	file, err := create(filepath.Join(folder, "lock"))
+// lock keeps other backups out of a folder until the returned lock is closed.
+func lock(folder string) (*flock.Flock, error) {
+	held := flock.New(filepath.Join(folder, "lock"), flock.SetFlag(os.O_RDWR|os.O_CREATE|syscall.O_NOFOLLOW))
+	locked, err := held.TryLock()
 	if err != nil {
 		return nil, err
 	}
-	if err := syscall.Flock(int(file.Fd()), syscall.LOCK_EX|syscall.LOCK_NB); err != nil {
-		return nil, errors.Join(errBusy, file.Close())
+	if !locked {
+		return nil, errBusy
 	}
-	return file, nil
+	giveToFolderOwner(held.Path())
+	return held, nil
 }
