@@ -2,13 +2,13 @@ package provider
 
 import (
 	"context"
-	"encoding/json"
+	"errors"
 	"fmt"
 	"io"
 	"net/http"
-	"strings"
 	"sync/atomic"
 
+	"github.com/coreos/go-oidc/v3/oidc"
 	"golang.org/x/time/rate"
 )
 
@@ -25,11 +25,25 @@ type Provider struct {
 
 // metadata is the part of a discovery document that is used.
 type metadata struct {
-	Issuer    string   `json:"issuer"`
 	Keys      string   `json:"jwks_uri"`
 	Authorize string   `json:"authorization_endpoint"`
 	Token     string   `json:"token_endpoint"`
 	Methods   []string `json:"token_endpoint_auth_methods_supported"`
+}
+
+// boundedTransport asks for JSON, and fails the reading of a response that exceeds maxResponse.
+type boundedTransport struct{ http.RoundTripper }
+
+// RoundTrip implements http.RoundTripper.
+func (t boundedTransport) RoundTrip(r *http.Request) (*http.Response, error) {
+	r = r.Clone(r.Context())
+	r.Header.Set("Accept", "application/json, application/jwk-set+json")
+	response, err := t.RoundTripper.RoundTrip(r)
+	if err != nil {
+		return nil, err
+	}
+	response.Body = http.MaxBytesReader(nil, response.Body, maxResponse)
+	return response, nil
 }
 
 // Open makes the providers of a text that Parse accepts, and checks that their secrets can be read. It sends no request.
@@ -40,7 +54,7 @@ func Open(text string, plainHTTP bool) ([]*Provider, error) {
 	}
 	client := &http.Client{
 		// An authorization code works only once, so it must not be sent on an idle connection that may have died.
-		Transport: &http.Transport{Proxy: http.ProxyFromEnvironment, DisableKeepAlives: true},
+		Transport: boundedTransport{&http.Transport{Proxy: http.ProxyFromEnvironment, DisableKeepAlives: true}},
 		// A redirect could take the secret to plain HTTP or to another host.
 		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
 	}
@@ -64,16 +78,16 @@ func (p *Provider) Keys(ctx context.Context) ([]byte, error) {
 }
 
 func (p *Provider) discover(ctx context.Context) error {
-	raw, err := p.get(ctx, strings.TrimSuffix(p.Issuer, "/")+"/.well-known/openid-configuration")
+	found, err := oidc.NewProvider(oidc.ClientContext(ctx, p.client), p.Issuer)
+	if mismatch, ok := errors.AsType[*oidc.IssuerMismatchError](err); ok {
+		return fmt.Errorf("the discovery document names the issuer %.200q; the setting must match it exactly", mismatch.Discovered)
+	}
 	if err != nil {
-		return err
+		return fmt.Errorf("discovery has failed: %.300q", err.Error()) // the error may quote a whole page
 	}
 	var m metadata
-	if err := json.Unmarshal(raw, &m); err != nil {
+	if err := found.Claims(&m); err != nil {
 		return fmt.Errorf("the discovery document cannot be read: %w", err)
-	}
-	if m.Issuer != p.Issuer {
-		return fmt.Errorf("the discovery document names the issuer %.200q; the setting must match it exactly", m.Issuer)
 	}
 	endpoints := []string{m.Keys}
 	if p.ClientID != "" {
@@ -93,23 +107,13 @@ func (p *Provider) get(ctx context.Context, location string) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	status, body, err := p.do(r)
-	if err == nil && status != http.StatusOK {
-		err = fmt.Errorf("%s responded with status %d", location, status)
-	}
-	return body, err
-}
-
-func (p *Provider) do(r *http.Request) (status int, body []byte, err error) {
-	r.Header.Set("Accept", "application/json, application/jwk-set+json")
 	response, err := p.client.Do(r)
 	if err != nil {
-		return 0, nil, err
+		return nil, err
 	}
 	defer response.Body.Close() //nolint:errcheck // nothing was written
-	body, err = io.ReadAll(io.LimitReader(response.Body, maxResponse+1))
-	if len(body) > maxResponse {
-		err = fmt.Errorf("%s sent more than %d bytes", r.URL, maxResponse)
+	if response.StatusCode != http.StatusOK {
+		return nil, fmt.Errorf("%s responded with status %d", location, response.StatusCode)
 	}
-	return response.StatusCode, body, err
+	return io.ReadAll(response.Body)
 }

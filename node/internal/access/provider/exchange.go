@@ -6,14 +6,15 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"net/http"
 	"net/url"
 	"os"
 	"slices"
 	"strings"
 	"time"
 
+	"github.com/coreos/go-oidc/v3/oidc"
 	"github.com/go-jose/go-jose/v4/jwt"
+	"golang.org/x/oauth2"
 
 	"github.com/punchclock/punchclock/node/punch"
 )
@@ -64,58 +65,53 @@ func (p *Provider) AuthorizeURL(ctx context.Context) (string, error) {
 // Exchange redeems a grant at the provider. Of the provider's errors only invalid_grant is final. The others can be
 // retried, because a problem such as an expired client secret is not the caller's fault.
 func (p *Provider) Exchange(ctx context.Context, g Grant) (Tokens, error) {
-	form, err := g.form(p.ID)
-	if err != nil {
+	if err := g.check(p.ID); err != nil {
 		return Tokens{}, err
 	}
 	m, err := p.admit(ctx)
 	if err != nil {
 		return Tokens{}, err
 	}
-	status, body, err := p.post(ctx, m, form)
+	got, err := p.redeem(ctx, m, g)
+	if refusal, ok := errors.AsType[*oauth2.RetrieveError](err); ok {
+		if refusal.ErrorCode == "invalid_grant" {
+			return Tokens{}, punch.Errorf(punch.Invalid, "the identity provider refused the code or refresh token; sign in again")
+		}
+		// The rest of the response is not logged, because it may quote the request.
+		err = fmt.Errorf("the token endpoint responded with status %d and error %.60q", refusal.Response.StatusCode, refusal.ErrorCode)
+	}
 	if err != nil {
 		return Tokens{}, p.unavailable(err)
 	}
-	var got struct {
-		ID      string `json:"id_token"`
-		Access  string `json:"access_token"`
-		Refresh string `json:"refresh_token"`
-		Error   string `json:"error"` // error_description is not logged, because it may quote the request
-	}
-	err = json.Unmarshal(body, &got)
-	switch {
-	case got.Error == "invalid_grant":
-		return Tokens{}, punch.Errorf(punch.Invalid, "the identity provider refused the code or refresh token; sign in again")
-	case err != nil || status != http.StatusOK:
-		return Tokens{}, p.unavailable(fmt.Errorf("the token endpoint responded with status %d and error %.60q", status, got.Error))
-	}
-	tokens := Tokens{Token: got.Access, Refresh: got.Refresh}
+	idToken, _ := got.Extra("id_token").(string)
+	refresh, _ := got.Extra("refresh_token").(string) // got.RefreshToken repeats the old one if the provider sends none
+	tokens := Tokens{Token: got.AccessToken, Refresh: refresh}
 	if p.Audience == p.ClientID {
-		tokens.Token = got.ID
+		tokens.Token = idToken
 	}
 	if c := Peek(tokens.Token); !p.Issued(c.Issuer, c.Audience) {
 		return Tokens{}, p.unavailable(fmt.Errorf("the token endpoint sent no JWT of this issuer for the audience %q", p.Audience))
 	}
-	if g.Code != "" && Peek(got.ID).Nonce != g.Nonce {
+	if g.Code != "" && Peek(idToken).Nonce != g.Nonce {
 		return Tokens{}, punch.InvalidField("nonce", "does not match the ID token; sign in again")
 	}
 	return tokens, nil
 }
 
-func (g Grant) form(id string) (url.Values, error) {
+func (g Grant) check(id string) error {
 	switch {
 	case (g.Code == "") == (g.Refresh == ""):
-		return nil, punch.InvalidField("code", "or refresh_token is required, but not both")
+		return punch.InvalidField("code", "or refresh_token is required, but not both")
 	case g.Refresh != "":
-		return url.Values{"grant_type": {"refresh_token"}, "refresh_token": {g.Refresh}}, nil
+		return nil
 	case len(g.Verifier) < 43 || len(g.Verifier) > 128:
-		return nil, punch.InvalidField("code_verifier", "must have 43 to 128 characters")
+		return punch.InvalidField("code_verifier", "must have 43 to 128 characters")
 	case g.Nonce == "":
-		return nil, punch.InvalidField("nonce", "is required with a code")
+		return punch.InvalidField("nonce", "is required with a code")
 	case !strings.HasSuffix(g.Redirect, "/sign-in/"+id):
-		return nil, punch.InvalidField("redirect_uri", "must end in /sign-in/%s", id)
+		return punch.InvalidField("redirect_uri", "must end in /sign-in/%s", id)
 	}
-	return url.Values{"grant_type": {"authorization_code"}, "code": {g.Code}, "code_verifier": {g.Verifier}, "redirect_uri": {g.Redirect}}, nil
+	return nil
 }
 
 // admit applies the rate limit and returns the provider's endpoints. It runs discovery if that has not succeeded yet.
@@ -131,28 +127,24 @@ func (p *Provider) admit(ctx context.Context) (*metadata, error) {
 	return p.known.Load(), nil
 }
 
-func (p *Provider) post(ctx context.Context, m *metadata, form url.Values) (status int, body []byte, err error) {
+// redeem sends one request to the token endpoint. It names the style of authentication, because the library would otherwise try
+// both, and so send a code twice.
+func (p *Provider) redeem(ctx context.Context, m *metadata, g Grant) (*oauth2.Token, error) {
 	secret, err := p.secret()
 	if err != nil {
-		return 0, nil, err
+		return nil, err
 	}
+	endpoint := oauth2.Endpoint{TokenURL: m.Token, AuthStyle: oauth2.AuthStyleInParams}
 	offered := len(m.Methods) == 0 || slices.Contains(m.Methods, "client_secret_basic")
-	basic := secret != "" && (p.ClientAuth == "basic" || (p.ClientAuth == "" && offered))
-	if !basic {
-		form.Set("client_id", p.ClientID)
-		if secret != "" {
-			form.Set("client_secret", secret)
-		}
+	if secret != "" && (p.ClientAuth == "basic" || (p.ClientAuth == "" && offered)) {
+		endpoint.AuthStyle = oauth2.AuthStyleInHeader
 	}
-	r, err := http.NewRequestWithContext(ctx, http.MethodPost, m.Token, strings.NewReader(form.Encode()))
-	if err != nil {
-		return 0, nil, err
+	config := oauth2.Config{ClientID: p.ClientID, ClientSecret: secret, Endpoint: endpoint, RedirectURL: g.Redirect}
+	ctx = oidc.ClientContext(ctx, p.client)
+	if g.Refresh != "" {
+		return config.TokenSource(ctx, &oauth2.Token{RefreshToken: g.Refresh}).Token()
 	}
-	r.Header.Set("Content-Type", "application/x-www-form-urlencoded")
-	if basic {
-		r.SetBasicAuth(url.QueryEscape(p.ClientID), url.QueryEscape(secret))
-	}
-	return p.do(r)
+	return config.Exchange(ctx, g.Code, oauth2.VerifierOption(g.Verifier))
 }
 
 // secret reads the file for each request, so that replacing a secret needs no restart.

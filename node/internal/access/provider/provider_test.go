@@ -2,6 +2,7 @@ package provider
 
 import (
 	"encoding/base64"
+	"errors"
 	"fmt"
 	"net/http"
 	"net/http/httptest"
@@ -66,21 +67,26 @@ func serve(t *testing.T, method string) string {
 		if _, password, _ := r.BasicAuth(); method == "basic" {
 			secret, _ = url.QueryUnescape(password)
 		}
+		w.Header().Set("Content-Type", "application/json")
+		refuse := func(status int, code string) {
+			w.WriteHeader(status)
+			fmt.Fprintf(w, `{"error":%q,"error_description":"the secret was %s"}`, code, secret)
+		}
 		switch grant := r.PostFormValue("code") + r.PostFormValue("refresh_token"); {
 		case r.Method == http.MethodGet:
 			fmt.Fprintf(w, `{"issuer":%[1]q,"jwks_uri":%[1]q,"authorization_endpoint":"%[1]s?p=1","token_endpoint":%[1]q,
 				"token_endpoint_auth_methods_supported":["client_secret_%s"]}`, issuer, method)
 		case secret != rightSecret:
-			http.Error(w, `{"error":"invalid_client"}`, http.StatusUnauthorized)
+			refuse(http.StatusUnauthorized, "invalid_client")
 		case grant == "used":
-			http.Error(w, `{"error":"invalid_grant"}`, http.StatusBadRequest)
+			refuse(http.StatusBadRequest, "invalid_grant")
 		case grant == "moved" && r.URL.Path == "/":
 			http.Redirect(w, r, "/elsewhere", http.StatusTemporaryRedirect)
 		case grant == "opaque":
 			fmt.Fprint(w, `{"access_token":"opaque"}`)
 		default:
 			claims := fmt.Appendf(nil, `{"iss":%q,"aud":"c","nonce":"n"}`, issuer)
-			fmt.Fprintf(w, `{"id_token":"h.%s.s","refresh_token":"next"}`, base64.RawURLEncoding.EncodeToString(claims))
+			fmt.Fprintf(w, `{"access_token":"opaque","id_token":"h.%s.s","refresh_token":"next"}`, base64.RawURLEncoding.EncodeToString(claims))
 		}
 	}))
 	t.Cleanup(server.Close)
@@ -111,6 +117,8 @@ func TestExchange(t *testing.T) {
 		p := mustOpen(t, serve(t, method), "client-secret-file: "+file)
 		if _, err := p.Exchange(t.Context(), Grant{Refresh: "r"}); punch.CodeOf(err) != punch.Unavailable {
 			t.Errorf("%s with a wrong secret: %v, want unavailable", method, err)
+		} else if cause := fmt.Sprint(errors.Unwrap(err)); !strings.Contains(cause, "invalid_client") || strings.Contains(cause, "expired") {
+			t.Errorf("%s with a wrong secret: the cause is %s, want the error's code without its description", method, cause)
 		}
 		write(rightSecret)
 		for grant, want := range map[Grant]punch.Code{
@@ -140,5 +148,20 @@ func TestDiscovery(t *testing.T) {
 	p.plainHTTP = false
 	if err := p.discover(t.Context()); err == nil || !strings.Contains(err.Error(), "not an https URL") {
 		t.Errorf("discovery of http endpoints: %v, want a refusal", err)
+	}
+}
+
+func TestResponsesAreBounded(t *testing.T) {
+	for _, padded := range []string{"/none", "/.well-known/openid-configuration", "/keys"} {
+		server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+			fmt.Fprintf(w, `{"issuer":%[1]q,"jwks_uri":"%[1]s/keys","authorization_endpoint":%[1]q,"token_endpoint":%[1]q}`, "http://"+r.Host)
+			if r.URL.Path == padded {
+				fmt.Fprint(w, strings.Repeat(" ", maxResponse))
+			}
+		}))
+		t.Cleanup(server.Close)
+		if _, err := mustOpen(t, server.URL, "").Keys(t.Context()); (err == nil) != (padded == "/none") {
+			t.Errorf("Keys with an oversized %s: %v", padded, err)
+		}
 	}
 }

@@ -49,7 +49,7 @@ func startProvider(t *testing.T) string {
 		if err != nil {
 			t.Errorf("sign the provider's token: %v", err)
 		}
-		return map[string]string{"id_token": token, "refresh_token": "refresh"}
+		return map[string]string{"access_token": "opaque", "id_token": token, "refresh_token": "refresh"}
 	})
 	return "--identity-providers={work: {label: Work, issuer: '" + server.URL + "', client-id: clock, company: cafe}}"
 }
