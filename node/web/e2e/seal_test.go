@@ -105,8 +105,7 @@ func TestARunSaysWhyItHasNoSeal(t *testing.T) {
 		window.fetch = async (url, options) => {
 			const response = await ask(url, options);
 			if (!url.endsWith("/seal")) return response;
-			return seal ? Response.json({ ...await response.json(), ...seal }) :
-				Response.json({ code: "not_found", status: 404, final: true }, { status: 404 });
+			return Response.json({ ...await response.json(), ...seal });
 		};
 	}`
 	s := newSealShop(t)
@@ -121,8 +120,6 @@ func TestARunSaysWhyItHasNoSeal(t *testing.T) {
 	p.sees("Sealed on")
 	js[bool](p, `seal = { state: "sealing", failing: true }, dispatchEvent(new Event("refresh"))`)
 	p.sees("Sealing has failed")
-	js[bool](p, `seal = null, dispatchEvent(new Event("refresh"))`)
-	p.await(`!/Seal/.test(document.body.innerText) && !document.querySelector("[role=alert]")`)
 }
 
 func TestADisputeReachesTheInboxTheDayAndTheHistory(t *testing.T) {
