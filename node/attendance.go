@@ -2,7 +2,6 @@ package node
 
 import (
 	"context"
-	"time"
 
 	"github.com/punchclock/punchclock/node/batcher"
 	"github.com/punchclock/punchclock/node/crdb"
@@ -25,7 +24,7 @@ func (n *Node) openTimesheet(ctx context.Context) (err error) {
 	cfg.PollEvery = tempo.Poll(ctx, cfg.PollEvery)
 	cfg.RollbackWindow = n.cfg.RollbackWindow
 	n.folder, err = timesheet.New(cfg, timesheet.Deps{
-		Store: n.db, View: n.placement.Workers, Homes: n.workHomes, Yield: n.gate.Yield, Busy: n.databaseBusy,
+		Store: n.db, Present: crdb.Present{DB: n.db}, View: n.placement.Workers, Homes: n.workHomes, Yield: n.gate.Yield, Busy: n.databaseBusy,
 		Mixed: n.besideAnotherRelease, Level: n.foldingLevel,
 		Log: n.log, Meter: n.telemetry.MeterProvider, Tracer: n.telemetry.TracerProvider, Clock: n.clock,
 	})
@@ -77,10 +76,4 @@ func (n *Node) corrected() func(region.Name, string, *timesheet.Entry) {
 		return nil
 	}
 	return n.folder.Corrected
-}
-
-// settle brings days up to date for a request. A node that does not fold in the background does so too, because its
-// responses could not be complete otherwise.
-func (n *Node) settle(ctx context.Context, s timesheet.Settlement, patience time.Duration) timesheet.Settled {
-	return n.folder.Settle(ctx, crdb.Present{DB: n.db}, s, patience)
 }

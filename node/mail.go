@@ -33,7 +33,7 @@ func (n *Node) startMail(ctx context.Context) error {
 			days := timesheet.Settlement{Home: region.Name(home), Company: company, From: date, To: date, Only: employees}
 			// ctx expires before the patience of an hour does, so a slow settlement is cancelled instead of continuing in
 			// the background.
-			return n.settle(ctx, days, time.Hour).Done
+			return n.folder.Settle(ctx, days, time.Hour).Done
 		},
 		Tracer: n.telemetry.TracerProvider,
 	})

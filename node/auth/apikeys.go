@@ -11,7 +11,6 @@ import (
 
 	"github.com/punchclock/punchclock/node/internal/access/apikey"
 	"github.com/punchclock/punchclock/node/internal/access/rights"
-	"github.com/punchclock/punchclock/node/internal/store/optional"
 	"github.com/punchclock/punchclock/node/internal/tempo"
 )
 
@@ -30,7 +29,7 @@ const usePrecision = time.Hour
 // keyUses records when API keys were last used, without a write for each request. It notes the first use of each key within
 // usePrecision, and stores those notes together in the background. A nil *keyUses records nothing.
 type keyUses struct {
-	store optional.KeyUses
+	store SessionStore
 	log   *slog.Logger
 
 	mu      sync.Mutex // guards the fields below

@@ -9,7 +9,6 @@ import (
 
 	"github.com/punchclock/punchclock/node/enrol"
 	"github.com/punchclock/punchclock/node/internal/store/lookback"
-	"github.com/punchclock/punchclock/node/internal/store/optional"
 )
 
 // rereadRevocations is how often all revocations are read instead of only the new ones, because a company that is migrated
@@ -22,7 +21,7 @@ const firstRevocationsTimeout = 2 * time.Minute
 // revocations holds every revocation in memory, so that checking a token reads no database. Nodes cannot write the file of
 // links, so the API ends a link by storing a revocation instead. A nil *revocations is empty.
 type revocations struct {
-	store optional.Revocations
+	store SessionStore
 	known atomic.Pointer[map[revoked]time.Time] // replaced, never changed
 
 	changes lookback.Cursor // only follow uses it

@@ -24,6 +24,12 @@ func (oldRevocations) FindSessions(context.Context, []string) ([]enrol.Session, 
 	return nil, nil
 }
 
+func (oldRevocations) SessionsAfter(context.Context, string, int) ([]enrol.Session, error) {
+	return nil, nil
+}
+
+func (oldRevocations) KeysUsed(context.Context, []string) error { return nil }
+
 func (r oldRevocations) Revocations(_ context.Context, within time.Duration) ([]enrol.Revocation, error) {
 	if within != 0 {
 		return nil, nil
@@ -66,7 +72,7 @@ func TestARevokedLinkStaysRevokedAfterARestart(t *testing.T) {
 }
 
 // failingOver is a store that answers after a failover of its database.
-type failingOver struct{}
+type failingOver struct{ SessionStore }
 
 func (failingOver) Revocations(ctx context.Context, _ time.Duration) ([]enrol.Revocation, error) {
 	select {
@@ -91,6 +97,7 @@ func TestOnlyTheFirstReadOfRevocationsWaitsOutAFailover(t *testing.T) {
 
 // flakyRevocations is a store that can be made to fail, and whose revocation only a full read finds.
 type flakyRevocations struct {
+	SessionStore
 	stored oldRevocations
 	err    error
 }

@@ -12,7 +12,6 @@ import (
 	"github.com/punchclock/punchclock/node/internal/access/apikey"
 	"github.com/punchclock/punchclock/node/internal/access/bearer"
 	"github.com/punchclock/punchclock/node/internal/store/lookback"
-	"github.com/punchclock/punchclock/node/internal/store/optional"
 	"github.com/punchclock/punchclock/node/internal/store/readbatch"
 	"github.com/punchclock/punchclock/node/internal/tempo"
 	"github.com/punchclock/punchclock/node/punch"
@@ -24,6 +23,12 @@ type SessionStore interface {
 	ChangedSessions(ctx context.Context, within time.Duration, limit int) ([]enrol.Session, error)
 	// FindSessions returns the sessions of the tokens with these digests. It includes ended sessions.
 	FindSessions(ctx context.Context, digests []string) ([]enrol.Session, error)
+	// SessionsAfter returns a page of all sessions, including ended ones, in the order of their tokens' digests.
+	SessionsAfter(ctx context.Context, digest string, limit int) ([]enrol.Session, error)
+	// Revocations returns the revocations of signed tokens that were made within a time before now, or all of them for 0.
+	Revocations(ctx context.Context, within time.Duration) ([]enrol.Revocation, error)
+	// KeysUsed records that the API keys with these digests have just been used.
+	KeysUsed(ctx context.Context, digests []string) error
 }
 
 const (
@@ -51,8 +56,8 @@ type sessionCache struct {
 	clock func() time.Time
 	known *packedSessions
 
-	revoked *revocations // nil if the store has none
-	uses    *keyUses     // nil if the store records none
+	revoked *revocations
+	uses    *keyUses
 	refused refusedKeys
 
 	// Unknown tokens take a place in room, and then join the next batch of lookups. asked holds a value while that batch waits
@@ -101,11 +106,10 @@ func (s *sessionCache) run(ctx context.Context) {
 
 	ticker := time.NewTicker(tempo.Poll(ctx, sessionPeriod))
 	defer ticker.Stop()
-	pager, _ := s.store.(optional.SessionPages)
 	var nextPage <-chan time.Time
 	var pause time.Duration
 	for {
-		if nextPage == nil && pager != nil && s.unread > 0 {
+		if nextPage == nil && s.unread > 0 {
 			nextPage = time.After(pause)
 		}
 		select {
@@ -113,7 +117,7 @@ func (s *sessionCache) run(ctx context.Context) {
 			return
 		case <-nextPage:
 			nextPage = nil
-			pause = s.readPage(ctx, pager)
+			pause = s.readPage(ctx)
 		case <-ticker.C:
 			s.follow(ctx)
 			if err := s.revoked.follow(ctx, sessionTimeout); err != nil && ctx.Err() == nil {
@@ -126,11 +130,11 @@ func (s *sessionCache) run(ctx context.Context) {
 }
 
 // readPage continues the pass over all sessions. Its pause leaves at least half of the time to other work.
-func (s *sessionCache) readPage(ctx context.Context, pager optional.SessionPages) (pause time.Duration) {
+func (s *sessionCache) readPage(ctx context.Context) (pause time.Duration) {
 	ctx, cancel := tempo.WithTimeout(ctx, sessionTimeout)
 	defer cancel()
 	began := time.Now()
-	list, err := pager.SessionsAfter(ctx, s.after, sessionsPerPage)
+	list, err := s.store.SessionsAfter(ctx, s.after, sessionsPerPage)
 	if err != nil { // follow already logs that the database is down
 		return sessionPeriod
 	}

@@ -231,3 +231,9 @@ func TestARefusedKeyIsLoggedWithItsCompanyOnceAMinute(t *testing.T) {
 		}
 	})
 }
+
+func (*sessionTable) Revocations(context.Context, time.Duration) ([]enrol.Revocation, error) {
+	return nil, nil
+}
+
+func (*sessionTable) KeysUsed(context.Context, []string) error { return nil }

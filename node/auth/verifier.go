@@ -16,7 +16,6 @@ import (
 
 	"github.com/punchclock/punchclock/node/internal/access/provider"
 	"github.com/punchclock/punchclock/node/internal/store/lookback"
-	"github.com/punchclock/punchclock/node/internal/store/optional"
 	"github.com/punchclock/punchclock/tracing"
 )
 
@@ -110,14 +109,10 @@ func New(cfg Config, deps Deps) (*Verifier, error) {
 	v := &Verifier{cfg: cfg, clock: deps.Clock, tokens: tokens, keys: newKeyCache(cfg, deps)}
 	if deps.Sessions != nil {
 		v.sessions = newSessionCache(deps.Sessions, deps)
-		if store, ok := deps.Sessions.(optional.Revocations); ok {
-			v.revoked = &revocations{store: store, changes: lookback.Cursor{FullEvery: rereadRevocations}}
-			v.sessions.revoked = v.revoked
-		}
-		if store, ok := deps.Sessions.(optional.KeyUses); ok {
-			v.uses = &keyUses{store: store, log: deps.Log}
-			v.sessions.uses = v.uses
-		}
+		v.revoked = &revocations{store: deps.Sessions, changes: lookback.Cursor{FullEvery: rereadRevocations}}
+		v.sessions.revoked = v.revoked
+		v.uses = &keyUses{store: deps.Sessions, log: deps.Log}
+		v.sessions.uses = v.uses
 	}
 	if v.providers, err = newProviderSet(cfg, deps, func(outcome string) { v.keys.count(outcome) }); err != nil {
 		return nil, err

@@ -82,7 +82,7 @@ func (v *companyView) auditKey(ctx context.Context, key *credential.Credential, 
 	return writeAudit(ctx, v.tx, v.home, v.company, audited{action: "api_key", subject: key.Label, document: string(document)})
 }
 
-// KeysUsed implements optional.KeyUses. It leaves changed_at alone, because no node needs to learn of a use.
+// KeysUsed implements auth.SessionStore. It leaves changed_at alone, because no node needs to learn of a use.
 func (db *DB) KeysUsed(ctx context.Context, digests []string) error {
 	return db.transaction(ctx, controlLane, func(ctx context.Context, tx pgx.Tx) error {
 		return execLater(ctx, tx, `UPDATE sessions SET used_at = statement_timestamp() WHERE token = ANY ($1::text[])`, digests)

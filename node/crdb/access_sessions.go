@@ -279,7 +279,7 @@ func (db *DB) ChangedSessions(ctx context.Context, within time.Duration, limit i
 		within.Seconds(), limit)
 }
 
-// SessionsAfter implements optional.SessionPages.
+// SessionsAfter implements auth.SessionStore.
 func (db *DB) SessionsAfter(ctx context.Context, digest string, limit int) ([]enrol.Session, error) {
 	return db.sessions(ctx, `token > $1 ORDER BY token LIMIT $2`, digest, limit)
 }

@@ -21,7 +21,6 @@ import (
 	"go.opentelemetry.io/otel/trace"
 	"golang.org/x/time/rate"
 
-	"github.com/punchclock/punchclock/node/internal/days/checked"
 	"github.com/punchclock/punchclock/node/internal/routine"
 	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/internal/store/dbconn"
@@ -154,7 +153,7 @@ func Open(ctx context.Context, cfg Config, deps Deps) (*DB, error) {
 	}
 
 	db := &DB{cfg: cfg, log: deps.Log, refusalLog: rate.Sometimes{Interval: time.Minute}}
-	db.appHandle = store.NewHandle(db, db, checked.NewHandle(settlements{Present{db}}, Present{db}, db, db))
+	db.appHandle = store.NewHandle(db, db)
 	db.rules = storedrules.NewCache()
 	db.transactions = fairshare.NewShares(connectionsPerCompany)
 	db.queries = fairshare.NewShares(connectionsPerCompany)

@@ -30,18 +30,15 @@ const (
 	notesPatience = 500 * time.Millisecond
 )
 
-// settlements is the checked.Store, and also a timesheet.SettleStore.
-type settlements struct{ Present }
-
-// Facts implements checked.Store.
-func (db settlements) Facts(ctx context.Context, q checked.Query) (f checked.Facts, err error) {
+// Facts implements timesheet.SettleStore.
+func (p Present) Facts(ctx context.Context, q checked.Query) (f checked.Facts, err error) {
 	var periods []timesheet.Period
-	_, err = db.readCompany(ctx, q.Home, q.Company, board.Look{Fresh: true}, func(_ context.Context, v *companyView) error {
+	_, err = p.readCompany(ctx, q.Home, q.Company, board.Look{Fresh: true}, func(_ context.Context, v *companyView) error {
 		if err := v.states().Check(state.Fold); err != nil {
 			return err
 		}
 		f = checked.Facts{Stamp: v.from, Punches: make(map[attendance.Date]checked.Punches)}
-		db.planForArguments(v)
+		p.planForArguments(v)
 		v.queuePeriodsSince(q.Inputs.From, &periods)
 		var position refold.Position
 		v.queueStamps(&f, &position)
@@ -60,9 +57,9 @@ func (db settlements) Facts(ctx context.Context, q checked.Query) (f checked.Fac
 		})
 		return nil
 	})
-	for _, p := range periods {
-		if p.Closed {
-			f.Closed = append(f.Closed, checked.Dates{From: p.From, To: p.To})
+	for _, period := range periods {
+		if period.Closed {
+			f.Closed = append(f.Closed, checked.Dates{From: period.From, To: period.To})
 		}
 	}
 	return f, err
@@ -201,17 +198,17 @@ const saveNotesSQL = `INSERT INTO company_documents (crdb_region, company_id, na
 FOR SHARE OF h
 	ON CONFLICT (crdb_region, company_id, name) DO UPDATE SET document = excluded.document, rules_version = excluded.rules_version`
 
-// SaveNotes implements checked.Store.
-func (db settlements) SaveNotes(ctx context.Context, home, company string, notes checked.Notes) error {
+// SaveNotes implements timesheet.SettleStore.
+func (p Present) SaveNotes(ctx context.Context, home, company string, notes checked.Notes) error {
 	document, err := json.Marshal(notes, json.Deterministic(true))
 	if err != nil {
 		return err
 	}
 	version := storedrules.VersionOf(storedrules.CompanyDocuments, notesDocument, string(document))
-	sql := db.dialect(withLookupJoins(saveNotesSQL), saveNotesSQL)
+	sql := p.dialect(withLookupJoins(saveNotesSQL), saveNotesSQL)
 	ctx, cancel := tempo.WithTimeout(fairshare.Impatient(ctx), notesPatience)
 	defer cancel()
-	return db.transaction(ctx, backgroundLane, func(ctx context.Context, tx pgx.Tx) error {
+	return p.transaction(ctx, backgroundLane, func(ctx context.Context, tx pgx.Tx) error {
 		return execLater(ctx, tx, sql, home, company, notesDocument, string(document), version)
 	})
 }
@@ -221,8 +218,8 @@ const pendingOfSQL = `SELECT p.employee_id, p.from_date, p.to_date
 JOIN pending AS p
     ON p.crdb_region = $1::text::crdb_internal_region AND p.company_id = u.company_id AND p.employee_id = u.employee_id`
 
-// LookWithPending implements checked.Store.
-func (db settlements) LookWithPending(
+// LookWithPending implements timesheet.SettleStore.
+func (p Present) LookWithPending(
 	ctx context.Context, home string, work timesheet.Work, neighbours bool,
 ) (timesheet.Sheet, []checked.Doubt, error) {
 	var pending []checked.Doubt
@@ -230,6 +227,6 @@ func (db settlements) LookWithPending(
 	load.pending = &pending
 	load.allPeriods = false // the loader adds them if it finds a refold
 	load.neighbours = neighbours
-	sheet, err := db.readSheet(ctx, region.Name(home), work, load, true)
+	sheet, err := p.readSheet(ctx, region.Name(home), work, load, true)
 	return sheet, pending, err
 }

@@ -334,7 +334,8 @@ func (s *testStore) folder(companies ...string) *timesheet.Folder {
 	cfg := timesheet.DefaultConfig("n", foldHome)
 	cfg.RecentEvery, cfg.OldEvery, cfg.PollEvery, cfg.Share = 200*time.Millisecond, time.Second, 100*time.Millisecond, 1
 	f, err := timesheet.New(cfg, timesheet.Deps{
-		Store: onlyCompany{s.DB, companies}, View: func() *region.View { return region.NewView("n", []region.Member{member}) },
+		Store: onlyCompany{s.DB, companies}, Present: Present{s.DB},
+		View:  func() *region.View { return region.NewView("n", []region.Member{member}) },
 		Homes: func() []region.Name { return []region.Name{foldHome} },
 		Level: func() uint8 { return 0 }, Busy: func(region.Name) float64 { return 0 },
 		Log: slog.New(slog.DiscardHandler), Meter: metricnoop.NewMeterProvider(), Tracer: tracenoop.NewTracerProvider(), Clock: time.Now,
@@ -384,11 +385,6 @@ type onlyCompany struct {
 	companies []string
 }
 
-func (o onlyCompany) Companies(context.Context, region.Name, string, int) ([]string, error) {
-	return o.companies, nil
-}
-
-// CompanyStates is limited too, because a folder prefers it, and would otherwise fold the companies of all other tests.
 func (o onlyCompany) CompanyStates(ctx context.Context, home region.Name) ([]string, map[string]state.Set, error) {
 	_, states, err := o.DB.CompanyStates(ctx, home)
 	return o.companies, states, err

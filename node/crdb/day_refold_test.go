@@ -40,7 +40,7 @@ func TestThePositionVouchesForRowsThatTheRefoldHasLeftAlone(t *testing.T) {
 			evidence, err := node.EvidenceOfPay(s.ctx, string(foldHome), company, []string{"anna"}, open, open)
 			s.must(err)
 			dates := checked.Dates{From: closed, To: open}
-			facts, err := settlements{Present{s.DB}}.Facts(s.ctx, checked.Query{Home: string(foldHome), Company: company, Shown: dates, Inputs: dates, Now: time.Now()})
+			facts, err := Present{s.DB}.Facts(s.ctx, checked.Query{Home: string(foldHome), Company: company, Shown: dates, Inputs: dates, Now: time.Now()})
 			s.must(err)
 			var doubts []checked.Doubt
 			if version == older {

@@ -54,7 +54,8 @@ func TestBadgesCountForTheirHolders(t *testing.T) {
 		cfg.RecentEvery, cfg.PollEvery, cfg.Share = 200*time.Millisecond, 100*time.Millisecond, 1
 		var sweeps atomic.Int64
 		f, err := timesheet.New(cfg, timesheet.Deps{
-			Store: sweptStore{onlyCompany{s.DB, []string{company}}, &sweeps}, View: func() *region.View { return region.NewView("n", []region.Member{member}) },
+			Store: sweptStore{onlyCompany{s.DB, []string{company}}, &sweeps}, Present: Present{s.DB},
+			View:  func() *region.View { return region.NewView("n", []region.Member{member}) },
 			Homes: func() []region.Name { return []region.Name{foldHome} }, Level: func() uint8 { return 0 }, Busy: func(region.Name) float64 { return 0 },
 			Log: slog.New(slog.DiscardHandler), Meter: metricnoop.NewMeterProvider(), Tracer: tracenoop.NewTracerProvider(), Clock: time.Now,
 		})

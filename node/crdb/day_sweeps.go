@@ -65,7 +65,7 @@ func (db *DB) OnDate(ctx context.Context, home region.Name, company string, date
 		string(home), company, date.Time(), after, limit)
 }
 
-// Present is the database for a rebuild. It reads current rows where a sweep reads rows that are a few seconds old,
+// Present is the database for a rebuild or a settlement. It reads current rows where a sweep reads rows that are a few seconds old,
 // because an operator who rebuilds after an import expects the imported punches to count.
 type Present struct{ *DB }
 
@@ -166,21 +166,6 @@ func (db *DB) FirstDay(ctx context.Context, home region.Name, company string) (d
 	return day, found, err
 }
 
-// Due implements timesheet.Store.
-func (db *DB) Due(ctx context.Context, home region.Name, companies []string, now time.Time, limit int) (list []timesheet.Due, err error) {
-	err = db.query(ctx, backgroundLane, func(ctx context.Context, pool *pool) error {
-		rows, err := pool.Query(ctx, `SELECT company_id, employee_id, work_date FROM days
-			WHERE crdb_region = $1::text::crdb_internal_region AND company_id = ANY ($2) AND fold_again_at <= $3 LIMIT $4`,
-			string(home), companies, now, limit)
-		if err != nil {
-			return err
-		}
-		list, err = pgx.CollectRows(rows, scanDue)
-		return err
-	})
-	return list, err
-}
-
 // missedSQL finds punches that no fold has seen: those for which no day within two dates has been folded since the punch
 // was recorded. A badge's punch counts as missed unless every holder of the badge has such a day, so a card that has
 // changed hands causes folds that change nothing.
@@ -252,7 +237,7 @@ func scanPending(row pgx.CollectableRow) (p timesheet.Pending, err error) {
 	return p, err
 }
 
-// Done implements timesheet.Store.
+// Done is DoneWithAll.
 func (db *DB) Done(ctx context.Context, home region.Name, rows []timesheet.Pending) error {
 	return db.DoneWithAll(ctx, home, rows)
 }

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/punchclock/punchclock/node/internal/store/optional"
+	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 func TestTheHandoverOfASweepEndsWithAnyChange(t *testing.T) {
@@ -28,11 +28,11 @@ func TestTheHandoverOfASweepEndsWithAnyChange(t *testing.T) {
 		}
 		companies := slices.Collect(maps.Keys(changeOf))
 		node := s.mustOpenForBackground(NodeRole)
-		var notes map[string]optional.Sweep
+		var notes map[string]timesheet.Sweep
 		hasNotes := func(want int) func() bool {
 			return func() bool {
 				notes, _ = node.Sweeps(s.ctx, foldHome, companies)
-				maps.DeleteFunc(notes, func(_ string, s optional.Sweep) bool { return s.Handover == optional.Handover{} })
+				maps.DeleteFunc(notes, func(_ string, s timesheet.Sweep) bool { return s.Handover == timesheet.Handover{} })
 				return len(notes) == want
 			}
 		}

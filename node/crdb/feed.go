@@ -196,7 +196,7 @@ func (db *DB) Webhooks(ctx context.Context, home string) (list []feed.WebhookSta
 	return db.pollBacklogs(ctx, home, homeWebhooksSQL)
 }
 
-// OperatorsWebhooks implements webhooks.Finder.
+// OperatorsWebhooks implements feed.WebhookStore.
 func (db *DB) OperatorsWebhooks(ctx context.Context, home string, companies []string) ([]feed.WebhookState, error) {
 	if len(companies) == 0 {
 		return nil, nil

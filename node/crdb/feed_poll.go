@@ -45,7 +45,7 @@ const (
 	announcePatience = 250 * time.Millisecond
 )
 
-// WebhookNews implements webhooks.Finder.
+// WebhookNews implements webhooks.Queue.
 func (db *DB) WebhookNews(ctx context.Context, home, after string) (news webhooks.News, err error) {
 	var rows []struct{ Kind, Value string }
 	read := rowsInto(&rows, pgx.RowToStructByPos[struct{ Kind, Value string }], newsSQL, home, after, webhooksInTurn, restoredControl)

@@ -71,7 +71,23 @@ func (m *memory) LastChanges(_ context.Context, _ string, companies []string) (m
 	return last, nil
 }
 
-func (m *memory) Webhooks(context.Context, string) ([]WebhookState, error) {
+func (*memory) ChangesInPage(_ context.Context, _, _ string, seqs []int64) (int, error) {
+	return len(seqs), nil
+}
+
+func (*memory) WebhookNews(context.Context, string, string) (webhooks.News, error) {
+	return webhooks.News{Recent: []string{"acme"}}, nil
+}
+
+func (*memory) OwnersWebhooks(context.Context, string, []string) ([]webhooks.Active, error) {
+	return nil, nil
+}
+
+func (*memory) SaveResults(context.Context, *webhooks.Active, []webhooks.Result) error { return nil }
+
+func (*memory) DisableWebhook(context.Context, *Webhook) error { return nil }
+
+func (m *memory) OperatorsWebhooks(context.Context, string, []string) ([]WebhookState, error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	w := WebhookState{Webhook: Webhook{Company: "acme", Name: "pay", URL: m.url, Secret: "s", NextSeq: m.next}, Waiting: len(m.deliveries)}

@@ -12,8 +12,6 @@ import (
 	"sync"
 	"sync/atomic"
 	"time"
-
-	"github.com/punchclock/punchclock/node/internal/store/optional"
 )
 
 // pass delivers the due retries and the new changes of one webhook, and saves the result. Every change that it picks up
@@ -44,10 +42,10 @@ func (s *Sender) pass(ctx context.Context, w *Webhook, p *pause, via courier) er
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), s.cfg.Timeout)
 	defer cancel()
 	err = s.deps.Store.SaveDeliveries(ctx, w.Home, w, run.next, run.keep, run.accepted)
-	if store, ok := s.deps.Store.(optional.WebhookDisabler[Webhook]); ok && err == nil && run.gone.Load() {
+	if err == nil && run.gone.Load() {
 		s.deps.Log.WarnContext(ctx, "disabling a webhook whose receiver answered 410; punchclock webhook replay resumes it",
 			"company", w.Company, "webhook", w.Name)
-		err = store.DisableWebhook(ctx, w)
+		err = s.deps.Store.DisableWebhook(ctx, w)
 	}
 	return err
 }
@@ -95,17 +93,15 @@ func (r *passRun) retry(ctx context.Context, waiting []Delivery) error {
 	if len(due) == 0 {
 		return nil
 	}
-	if sizer, ok := r.sender.deps.Store.(optional.WebhookPages); ok {
-		n, err := sizer.ChangesInPage(ctx, r.webhook.Home, r.webhook.Company, seqs)
-		if err != nil {
-			return err
-		}
-		for _, d := range due[n:] {
-			held[d.Employee] = true
-		}
-		due = due[:n]
-		seqs = seqs[:n]
+	n, err := r.sender.deps.Store.ChangesInPage(ctx, r.webhook.Home, r.webhook.Company, seqs)
+	if err != nil {
+		return err
 	}
+	for _, d := range due[n:] {
+		held[d.Employee] = true
+	}
+	due = due[:n]
+	seqs = seqs[:n]
 	changes, err := r.sender.deps.Store.ChangesAt(ctx, r.webhook.Home, r.webhook.Company, seqs)
 	if err != nil {
 		return err

@@ -16,11 +16,17 @@ import (
 
 // WebhookStore is the database as a Sender needs it. All calls concern companies of one home that are not moving.
 type WebhookStore interface {
+	webhooks.Queue
 	Changes(ctx context.Context, home, company string, after int64, limit int) ([]Change, error)
 	// ChangesAt returns the changes with these numbers.
 	ChangesAt(ctx context.Context, home, company string, seqs []int64) ([]Change, error)
-	// Webhooks returns the operator's active webhooks of a home, each with its backlog.
-	Webhooks(ctx context.Context, home string) ([]WebhookState, error)
+	// ChangesInPage says how many of the leading changes fit into one call of ChangesAt. That call cannot stop early by itself,
+	// because a change that it leaves out counts as removed by retention.
+	ChangesInPage(ctx context.Context, home, company string, seqs []int64) (int, error)
+	// OperatorsWebhooks returns the operator's active webhooks of some companies, each with its backlog.
+	OperatorsWebhooks(ctx context.Context, home string, companies []string) ([]WebhookState, error)
+	// DisableWebhook stops a webhook whose receiver has answered 410 Gone.
+	DisableWebhook(ctx context.Context, w *Webhook) error
 	// Deliveries returns waiting deliveries in the order of their numbers.
 	Deliveries(ctx context.Context, home, company, webhook string, limit int) ([]Delivery, error)
 	// SaveDeliveries stores the deliveries in keep, deletes those in accepted, and advances NextSeq to next. It does
@@ -140,9 +146,7 @@ func (s *Sender) Start(ctx context.Context) error {
 		s.http = webhooks.NewClient(s.cfg.Private, s.cfg.Timeout, workers, fake)
 	}
 	s.loops.Go(func() { s.operators.run(ctx) })
-	if queue, ok := s.deps.Store.(webhooks.Queue); ok {
-		s.loops.Go(func() { s.serveOwners(ctx, queue) })
-	}
+	s.loops.Go(func() { s.serveOwners(ctx, s.deps.Store) })
 	return nil
 }
 

@@ -94,18 +94,11 @@ func (w *watch[W]) refresh(ctx context.Context, home string, state *watched[W]) 
 	return news, nil
 }
 
-// watchOperators returns the watch of the operator's webhooks. A store that cannot tell news is asked for all of them.
+// watchOperators returns the watch of the operator's webhooks.
 func (s *Sender) watchOperators() *watch[WebhookState] {
 	w := &watch[WebhookState]{sender: s}
 	w.backlog = func(w *WebhookState) (string, bool) { return w.Company, w.Waiting+w.Dead > 0 || !w.Oldest.IsZero() }
-	if store, ok := s.deps.Store.(webhooks.Finder[WebhookState]); ok {
-		w.news = store.WebhookNews
-		w.read = store.OperatorsWebhooks
-		return w
-	}
-	w.news = func(context.Context, string, string) (webhooks.News, error) { return webhooks.News{}, nil }
-	w.read = func(ctx context.Context, home string, _ []string) ([]WebhookState, error) {
-		return s.deps.Store.Webhooks(ctx, home)
-	}
+	w.news = s.deps.Store.WebhookNews
+	w.read = s.deps.Store.OperatorsWebhooks
 	return w
 }

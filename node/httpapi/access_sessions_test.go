@@ -164,3 +164,13 @@ func TestGuessesAreLimited(t *testing.T) {
 	}
 	t.Errorf("%d wrong codes in a row were tried", codesAtOnce*2)
 }
+
+func (*sessions) SessionsAfter(context.Context, string, int) ([]enrol.Session, error) {
+	return nil, nil
+}
+
+func (*sessions) Revocations(context.Context, time.Duration) ([]enrol.Revocation, error) {
+	return nil, nil
+}
+
+func (*sessions) KeysUsed(context.Context, []string) error { return nil }

@@ -28,6 +28,8 @@ type Store interface {
 	// SilentSources counts the sources of a home that have not been heard from since the given time. holding counts those
 	// that hold punches, and idle those that hold none and were heard from within the last week.
 	SilentSources(ctx context.Context, home string, since time.Time) (holding, idle int64, err error)
+	// SourceReporters returns the credential that each source of a company is bound to.
+	SourceReporters(ctx context.Context, home, company string) (map[string]board.Actor, error)
 }
 
 // Directory knows the homes of companies.

@@ -296,3 +296,7 @@ func TestMereContactsGiveWayToPunches(t *testing.T) {
 		}
 	})
 }
+
+func (*database) SourceReporters(context.Context, string, string) (map[string]board.Actor, error) {
+	return nil, nil
+}

@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/board"
-	"github.com/punchclock/punchclock/node/internal/store/optional"
 	"github.com/punchclock/punchclock/node/internal/tempo"
 	"github.com/punchclock/punchclock/region"
 )
@@ -206,10 +205,7 @@ func nextStatement(list []item, most int) (rows, rest []item) {
 
 // notStored drops the contacts of a company that came from the wrong reporter, and retries the others later.
 func (t *Tracker) notStored(ctx context.Context, home, company string, list []item) {
-	var bound map[string]board.Actor
-	if store, ok := t.deps.Store.(optional.SourceReporters[board.Actor]); ok {
-		bound, _ = store.SourceReporters(ctx, home, company) // after an error, all contacts are retried
-	}
+	bound, _ := t.deps.Store.SourceReporters(ctx, home, company) // after an error, all contacts are retried
 	for _, it := range list {
 		it.source.postpone(t.deps.Clock().Add(refusedWait))
 		by := it.contact.Reporter

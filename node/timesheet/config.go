@@ -97,6 +97,8 @@ func (c Config) Validate() error {
 // Deps is what a Folder works with.
 type Deps struct {
 	Store Store
+	// Present serves settlements, which must see the latest committed data.
+	Present SettleStore
 	// View is the gossip view: it decides which companies this node sweeps.
 	View func() *region.View
 	// Mixed reports whether a node of another release runs in any region. With nil, none does.

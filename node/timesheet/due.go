@@ -56,7 +56,7 @@ func (s *sweeper) dueStep(ctx context.Context, now time.Time) (worked bool, err 
 		return false, nil
 	}
 	scan := &s.due[len(s.due)-1]
-	list, last, err := s.w.f.store.DueAtHome(ctx, s.w.home, scan.at, scan.after, scan.until, maxDue)
+	list, last, err := s.w.f.deps.Store.DueAtHome(ctx, s.w.home, scan.at, scan.after, scan.until, maxDue)
 	if err != nil {
 		s.dueSince.Rewind()
 	}

@@ -25,7 +25,6 @@ type Folder struct {
 	log     *slog.Logger
 	tracer  trace.Tracer
 	metrics *instruments
-	store   homeStore
 	pacer   overload.Pacer
 
 	stop, drain context.CancelFunc
@@ -46,7 +45,6 @@ func New(cfg Config, deps Deps) (*Folder, error) {
 	}
 	f := &Folder{
 		cfg: cfg, deps: deps, log: deps.Log, tracer: deps.Tracer.Tracer("punchclock/timesheet"), workers: make(map[region.Name]*worker),
-		store: homeStoreOf(deps.Store),
 	}
 	f.running, f.stop = context.WithCancel(context.Background())
 	f.open, f.drain = context.WithCancel(f.running)
@@ -230,7 +228,7 @@ type heldRules struct {
 	held  *sync.Map
 }
 
-func (f *Folder) holdRules() heldRules { return heldRules{f.store.RuleCache(), new(sync.Map)} }
+func (f *Folder) holdRules() heldRules { return heldRules{f.deps.Store.RuleCache(), new(sync.Map)} }
 
 func (h heldRules) get(company string) storedrules.Compiled {
 	e, _ := h.held.LoadOrStore(company, h.cache.Get(company))

@@ -9,7 +9,6 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/days/refold"
 	"github.com/punchclock/punchclock/node/internal/store/fairshare"
-	"github.com/punchclock/punchclock/node/internal/store/optional"
 	"github.com/punchclock/punchclock/node/zone"
 )
 
@@ -36,7 +35,7 @@ func (s *sweeper) inheritStep(ctx context.Context, now time.Time) (worked bool, 
 	}
 	companies := s.gained[:min(len(s.gained), inheritAtOnce)]
 	s.gained = s.gained[len(companies):]
-	stored, err := s.w.f.store.Sweeps(ctx, s.w.home, companies)
+	stored, err := s.w.f.deps.Store.Sweeps(ctx, s.w.home, companies)
 	for _, name := range companies {
 		c := s.companies[name]
 		switch {
@@ -56,7 +55,7 @@ func (s *sweeper) inheritStep(ctx context.Context, now time.Time) (worked bool, 
 	return true, err
 }
 
-func (s *sweeper) inherit(c *sweep, stored optional.Sweep, now time.Time) {
+func (s *sweeper) inherit(c *sweep, stored Sweep, now time.Time) {
 	if stored.Until.After(now) && stored.Code == codeVersion() {
 		c.wakeBy(stored.Until)
 		s.missed.suspect(c.company, stored.Began)
@@ -89,7 +88,7 @@ func (c *sweep) passAgain(now time.Time) {
 // remember keeps an urgent pass that has ended for saveStep, if the pass has seen every day and nothing calls for another.
 func (s *sweeper) remember(p *pass, now time.Time) {
 	if p.owned && !p.fresh && !p.incomplete && p.rules != "" && p.wake.After(now) {
-		s.passed[p.company] = optional.Handover{Began: p.began, Until: p.wake, Rules: p.rules, Code: codeVersion()}
+		s.passed[p.company] = Handover{Began: p.began, Until: p.wake, Rules: p.rules, Code: codeVersion()}
 	}
 }
 
@@ -116,7 +115,7 @@ func (s *sweeper) saveStep(ctx context.Context, now time.Time) (worked bool, err
 	if collecting && len(s.unsaved) < savedAtOnce {
 		return false, nil
 	}
-	documents := make(map[string]optional.Sweep)
+	documents := make(map[string]Sweep)
 	for company := range s.unsaved {
 		if c := s.companies[company]; !s.owns(company) || c.saved == nil {
 			delete(s.unsaved, company)
@@ -131,7 +130,7 @@ func (s *sweeper) saveStep(ctx context.Context, now time.Time) (worked bool, err
 		return false, nil
 	}
 	s.savedAt = now
-	err = s.w.f.store.SaveSweeps(fairshare.Impatient(ctx), s.w.home, documents)
+	err = s.w.f.deps.Store.SaveSweeps(fairshare.Impatient(ctx), s.w.home, documents)
 	if locked, ok := errors.AsType[*fairshare.LockedError](err); ok {
 		for _, company := range locked.Companies {
 			s.fail(ctx, company, err, now)

@@ -9,7 +9,6 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/company/state"
 	"github.com/punchclock/punchclock/node/internal/store/fairshare"
-	"github.com/punchclock/punchclock/node/internal/store/optional"
 	"github.com/punchclock/punchclock/node/internal/store/storedrules"
 )
 
@@ -59,7 +58,7 @@ type pass struct {
 	midnight  bool     // it is the pass for a new date
 	large     bool     // the company has too many rows to be listed with others
 	// document is sweep.saved as it was when a pass of the refold began.
-	document *optional.Sweep
+	document *Sweep
 
 	// The employees of a large company are listed while the pass runs: first those in the roster, and then those of each
 	// date, newest first. The fields below hold the position.
@@ -132,7 +131,7 @@ func (s *sweeper) beginOldRound(today attendance.Date, now time.Time) {
 		}
 		audit := &c.saved.Audit
 		if audit.To == 0 && !now.Before(audit.Next) {
-			*audit = optional.Audit{Next: now.Add(s.w.f.cfg.OldEvery), To: today - recentBack - 1}
+			*audit = Audit{Next: now.Add(s.w.f.cfg.OldEvery), To: today - recentBack - 1}
 		}
 		if audit.To != 0 {
 			s.audit.waiting = append(s.audit.waiting, passUntil(c, audit.To))
@@ -242,7 +241,7 @@ func (s *sweeper) begin(ctx context.Context, l *lane) error {
 		}
 	}
 	// If this fails, listMore lists each company separately, as it does for large ones.
-	small, err := s.w.f.store.SmallCompanies(ctx, s.w.home, work, roster)
+	small, err := s.w.f.deps.Store.SmallCompanies(ctx, s.w.home, work, roster)
 	for _, p := range next {
 		var listed bool
 		if p.ids, listed = small[p.company]; !listed {
@@ -374,7 +373,7 @@ func (s *sweeper) outdated(ctx context.Context, page []touch, see seeSheet, now 
 		work = append(work, Work{Company: part[0].company, Spans: slices.Compact(spans)})
 	}
 	held := s.w.f.holdRules()
-	sheets, err := s.w.f.store.LookAtAll(ctx, s.w.home, work, held.version)
+	sheets, err := s.w.f.deps.Store.LookAtAll(ctx, s.w.home, work, held.version)
 	for i := range sheets {
 		sheet := &sheets[i]
 		rules, err := held.of(sheet)

@@ -12,7 +12,6 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/punchclock/punchclock/node/attendance"
-	"github.com/punchclock/punchclock/node/internal/store/optional"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
 )
@@ -57,7 +56,7 @@ func (w *world) start() {
 	cfg.OldEvery = time.Minute // a test has no day for it
 	cfg.RollbackWindow = time.Hour
 	f, err := New(cfg, Deps{
-		Store: w.m, View: func() *region.View { return view }, Homes: func() []region.Name { return nil },
+		Store: w.m, Present: w.m, View: func() *region.View { return view }, Homes: func() []region.Name { return nil },
 		Level: func() uint8 { return 0 }, Busy: func(region.Name) float64 { return 0 },
 		Log: slog.New(slog.DiscardHandler), Meter: metricnoop.NewMeterProvider(), Tracer: tracenoop.NewTracerProvider(),
 		Clock: func() time.Time { return w.now },
@@ -146,7 +145,7 @@ func (w *world) upgrade() {
 		stored.Document, stored.Inputs = encode(&day), day.Inputs
 		c.days[key] = stored
 	}
-	c.swept = optional.Sweep{} // that release has swept the company, while this node was down
+	c.swept = Sweep{} // that release has swept the company, while this node was down
 	w.start()
 }
 

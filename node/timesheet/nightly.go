@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
-	"github.com/punchclock/punchclock/node/internal/days/checked"
 )
 
 // nightlyDates is how many dates a nightly settlement covers: the longest month.
@@ -26,10 +25,10 @@ func (s *sweeper) nightlyStep(_ context.Context, now time.Time) (worked bool, er
 	}
 	company := n.waiting[0]
 	n.waiting = n.waiting[1:]
-	if store, ok := checked.StoreOf[Work, Sheet](s.w.f.deps.Store).(SettleStore); ok && s.owns(company) {
+	if s.owns(company) {
 		today := attendance.DateOf(now.UTC())
 		days := Settlement{Home: s.w.home, Company: company, From: today - nightlyDates, To: today}
-		n.running = s.w.f.startSettling(store, &days) //nolint:contextcheck // it outlives the step
+		n.running = s.w.f.startSettling(&days) //nolint:contextcheck // it outlives the step
 	}
 	return true, nil
 }

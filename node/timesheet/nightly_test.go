@@ -7,27 +7,22 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/internal/days/checked"
+	"github.com/punchclock/punchclock/region"
 )
 
-// notingStore has the methods for notes, and hands each set of notes to the test.
+// notingStore takes every company for a large one, and hands each set of notes to the test.
 type notingStore struct {
 	*modelStore
-	checked.Handle
 	saved chan checked.Notes
 }
 
-func (notingStore) Facts(context.Context, checked.Query) (checked.Facts, error) {
-	return checked.Facts{}, nil
+func (notingStore) SmallCompanies(context.Context, region.Name, []Work, bool) (map[string][]string, error) {
+	return map[string][]string{}, nil
 }
 
 func (s notingStore) SaveNotes(_ context.Context, _, _ string, notes checked.Notes) error {
 	s.saved <- notes
 	return nil
-}
-
-func (s notingStore) LookWithPending(ctx context.Context, _ string, work Work, _ bool) (Sheet, []checked.Doubt, error) {
-	sheet, err := s.Look(ctx, "eu-west", work, func(string) string { return "" })
-	return sheet, nil, err
 }
 
 func TestALargeCompanysMonthIsNotedAfterMidnight(t *testing.T) {
@@ -37,10 +32,7 @@ func TestALargeCompanysMonthIsNotedAfterMidnight(t *testing.T) {
 		m := newModel(company)
 		m.employee(company, "anna").known = true
 		store := &notingStore{modelStore: m, saved: make(chan checked.Notes, 10)}
-		store.Handle = checked.NewHandle(store)
-		n := startNode(t, m, nil)
-		n.deps.Store = store
-		n.store = oneByOne{m, m.RuleCache()} // which takes every company for a large one
+		n := startNode(t, store, nil)
 		n.Start()
 		defer n.close()
 		time.Sleep(9 * time.Minute)

@@ -44,7 +44,7 @@ func (j *job) forAll() bool    { return j.rows[0].Employee == "" }
 // pollPending adds this node's companies that have new rows in the table to those whose rows are read.
 func (s *sweeper) pollPending(ctx context.Context, now time.Time) error {
 	scan := &s.pending
-	found, err := s.w.f.store.WithPending(ctx, s.w.home, scan.since.Next(now))
+	found, err := s.w.f.deps.Store.WithPending(ctx, s.w.home, scan.since.Next(now))
 	if err != nil {
 		scan.since.Rewind()
 	}
@@ -166,7 +166,7 @@ func (s *sweeper) pendingStep(ctx context.Context, now time.Time) (worked bool, 
 func (s *sweeper) removePending(ctx context.Context, done []Pending) (err error) {
 	const tries = 5
 	for range tries {
-		if err = s.w.f.store.DoneWithAll(fairshare.Impatient(ctx), s.w.home, done); !fairshare.IsLocked(err) {
+		if err = s.w.f.deps.Store.DoneWithAll(fairshare.Impatient(ctx), s.w.home, done); !fairshare.IsLocked(err) {
 			break
 		}
 	}
@@ -264,7 +264,7 @@ func (s *sweeper) periodsOf(ctx context.Context, companies []string, today atten
 	for _, company := range companies {
 		work = append(work, Work{Company: company, Spans: []Span{{Employee: "anyone", From: today, To: today}}})
 	}
-	sheets, err := s.w.f.store.LookAtAll(ctx, s.w.home, work, s.w.f.holdRules().version)
+	sheets, err := s.w.f.deps.Store.LookAtAll(ctx, s.w.home, work, s.w.f.holdRules().version)
 	periods := make(map[string][]Period)
 	for i := range sheets {
 		periods[sheets[i].Company] = sheets[i].Periods

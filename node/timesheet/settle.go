@@ -3,12 +3,12 @@ package timesheet
 import (
 	"context"
 	"fmt"
-	"math"
 	"slices"
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/days/checked"
+	"github.com/punchclock/punchclock/node/internal/leave/ledger"
 	"github.com/punchclock/punchclock/node/internal/routine"
 	"github.com/punchclock/punchclock/node/internal/store/fairshare"
 	"github.com/punchclock/punchclock/region"
@@ -36,6 +36,16 @@ type SettleStore interface {
 	// Everyone returns the employees after s.After and up to s.Until who are in the roster, have a day, or have punched
 	// near the dates. They are sorted by id.
 	Everyone(ctx context.Context, s Settlement, limit int) ([]string, error)
+	// Facts reads what proves which of a company's days are current.
+	Facts(ctx context.Context, q checked.Query) (checked.Facts, error)
+	// SaveNotes gives up soon if it has to wait.
+	SaveNotes(ctx context.Context, home, company string, notes checked.Notes) error
+	// LookWithPending is like Look, and also returns the refolds that are queued for these employees or for everyone.
+	// neighbours says that few other people lie between their ids, which allows a cheaper read.
+	LookWithPending(ctx context.Context, home string, work Work, neighbours bool) (Sheet, []checked.Doubt, error)
+	// FlexitimeAccounts and Periods tell which earlier days a balance includes.
+	FlexitimeAccounts(ctx context.Context, home string, q ledger.FlexitimeQuery) ([]ledger.FlexitimeBalance, error)
+	Periods(ctx context.Context, home region.Name, company string) ([]Period, error)
 }
 
 // settleDays bounds the days that one step compares. It is enough for a full page of monthly totals.
@@ -78,8 +88,8 @@ func (s *settling) run(ctx context.Context) error {
 	}
 	s.From = min(s.From, s.To) // a balance at a future date still needs the past
 	everyone := (s.Only == nil && s.After == "" && s.Until == "") || len(s.Only) > mostListed
-	if store := checked.StoreOf[Work, Sheet](s.store); store != nil && everyone && !s.Refold {
-		if err := s.settleCompany(ctx, store); err != nil {
+	if everyone && !s.Refold {
+		if err := s.settleCompany(ctx); err != nil {
 			return err
 		}
 		return s.settleBalances(ctx, s.Only)
@@ -185,7 +195,7 @@ func (s *settling) work(employees []string, from, to attendance.Date) Work {
 // returns the settlement's past days that are still waiting for a later time, because a source may have reported since.
 func (s *settling) outdated(ctx context.Context, employees []string) ([]Span, error) {
 	from, to := s.inputDates()
-	sheet, pending, err := s.look(ctx, s.work(employees, from, to))
+	sheet, pending, err := s.store.LookWithPending(ctx, string(s.Home), s.work(employees, from, to), s.neighbours)
 	if err != nil {
 		return nil, err
 	}
@@ -218,25 +228,6 @@ func (s *settling) outdated(ctx context.Context, employees []string) ([]Span, er
 		}
 	}
 	return spans, nil
-}
-
-func (s *settling) look(ctx context.Context, work Work) (Sheet, []checked.Doubt, error) {
-	if store := checked.StoreOf[Work, Sheet](s.store); store != nil {
-		return store.LookWithPending(ctx, string(s.Home), work, s.neighbours)
-	}
-	// Another store lists only a whole company's refolds. They are read first, because the sweep may finish one in between.
-	rows, err := s.store.Pending(ctx, s.Home, []string{s.Company}, math.MaxInt32)
-	if err != nil {
-		return Sheet{}, nil, err
-	}
-	var pending []checked.Doubt
-	for _, p := range rows {
-		if p.Employee == "" || slices.ContainsFunc(work.Spans, func(span Span) bool { return span.Employee == p.Employee }) {
-			pending = append(pending, checked.Doubt{Employee: p.Employee, Dates: checked.Dates{From: p.From, To: p.To}})
-		}
-	}
-	sheet, err := s.store.Look(ctx, s.Home, work, func(string) string { return "" })
-	return sheet, pending, err
 }
 
 // pendingSpans returns the part of the queued refolds that can change what the settlement's dates pay. Digests would not show

@@ -7,7 +7,6 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/leave/ledger"
-	"github.com/punchclock/punchclock/node/internal/store/optional"
 )
 
 // Run settles the days without any throttling, for an operator's command. A node uses Folder.Settle, which gives way to
@@ -21,16 +20,15 @@ func (s Settlement) Run(ctx context.Context, store SettleStore) error {
 // because closing a period folds all of its days. The exception is the latest closed period, which late punches are still
 // likely to adjust. With nil for employees, it settles everyone's balance.
 func (s *settling) settleBalances(ctx context.Context, employees []string) error {
-	store, ok := s.store.(optional.FlexitimeAccounts[Period])
-	if !s.Balances || !ok {
+	if !s.Balances {
 		return nil
 	}
 	q := ledger.FlexitimeQuery{Company: s.Company, Date: s.From - 1, Only: employees, Limit: cmp.Or(len(employees), settleDays), Primary: true}
-	accounts, err := s.accounts(ctx, store, q)
+	accounts, err := s.accounts(ctx, q)
 	if err != nil || len(accounts) == 0 {
 		return err
 	}
-	periods, err := store.Periods(ctx, s.Home, s.Company)
+	periods, err := s.store.Periods(ctx, s.Home, s.Company)
 	if err != nil {
 		return err
 	}
@@ -62,9 +60,9 @@ func (s *settling) settleBalances(ctx context.Context, employees []string) error
 }
 
 // accounts reads all pages of a query.
-func (s *settling) accounts(ctx context.Context, store optional.FlexitimeAccounts[Period], q ledger.FlexitimeQuery) (all []ledger.FlexitimeBalance, _ error) {
+func (s *settling) accounts(ctx context.Context, q ledger.FlexitimeQuery) (all []ledger.FlexitimeBalance, _ error) {
 	for {
-		page, err := store.FlexitimeAccounts(ctx, string(s.Home), q)
+		page, err := s.store.FlexitimeAccounts(ctx, string(s.Home), q)
 		all = append(all, page...)
 		if err != nil || q.Only != nil || len(page) < q.Limit {
 			return all, err

@@ -21,11 +21,11 @@ const (
 
 // settleCompany settles everyone's days. It compares only those that the stored facts do not prove to be current, and then
 // renews the notes.
-func (s *settling) settleCompany(ctx context.Context, store checked.Store[Work, Sheet]) error {
+func (s *settling) settleCompany(ctx context.Context) error {
 	query := s.query()
 	var facts checked.Facts
 	if err := s.step(ctx, func() (err error) {
-		facts, err = store.Facts(ctx, query)
+		facts, err = s.store.Facts(ctx, query)
 		return err
 	}); err != nil {
 		return err
@@ -48,7 +48,7 @@ func (s *settling) settleCompany(ctx context.Context, store checked.Store[Work, 
 	}
 	if !maps.Equal(plan.Notes, facts.Notes) {
 		// The days are settled either way. Without the notes, the next settlement only has to compare them again.
-		_ = store.SaveNotes(ctx, query.Home, s.Company, plan.Notes)
+		_ = s.store.SaveNotes(ctx, query.Home, s.Company, plan.Notes)
 	}
 	return nil
 }

@@ -3,11 +3,15 @@ package timesheet
 import (
 	"context"
 	"fmt"
+	"math"
+	"slices"
 	"testing"
 	"testing/synctest"
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/days/checked"
+	"github.com/punchclock/punchclock/node/internal/leave/ledger"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
 )
@@ -15,6 +19,34 @@ import (
 func (m *modelStore) Everyone(ctx context.Context, s Settlement, limit int) ([]string, error) {
 	return m.Folded(ctx, s.Home, s.Company, s.After, limit)
 }
+
+// Facts proves nothing, so a settlement of the model compares every day.
+func (*modelStore) Facts(context.Context, checked.Query) (checked.Facts, error) {
+	return checked.Facts{}, nil
+}
+
+func (*modelStore) SaveNotes(context.Context, string, string, checked.Notes) error { return nil }
+
+func (m *modelStore) LookWithPending(ctx context.Context, home string, work Work, _ bool) (Sheet, []checked.Doubt, error) {
+	rows, err := m.Pending(ctx, region.Name(home), []string{work.Company}, math.MaxInt32)
+	if err != nil {
+		return Sheet{}, nil, err
+	}
+	var pending []checked.Doubt
+	for _, p := range rows {
+		if p.Employee == "" || slices.ContainsFunc(work.Spans, func(span Span) bool { return span.Employee == p.Employee }) {
+			pending = append(pending, checked.Doubt{Employee: p.Employee, Dates: checked.Dates{From: p.From, To: p.To}})
+		}
+	}
+	sheet, err := m.Look(ctx, region.Name(home), work, func(string) string { return "" })
+	return sheet, pending, err
+}
+
+func (*modelStore) FlexitimeAccounts(context.Context, string, ledger.FlexitimeQuery) ([]ledger.FlexitimeBalance, error) {
+	return nil, nil
+}
+
+func (*modelStore) Periods(context.Context, region.Name, string) ([]Period, error) { return nil, nil }
 
 func TestALongSettlementGoesOnAndAnswersTheNextRequest(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
@@ -28,7 +60,7 @@ func TestALongSettlementGoesOnAndAnswersTheNextRequest(t *testing.T) {
 		n := startNode(t, m, nil)
 		defer n.close()
 		s := Settlement{Home: "eu-west", Company: company, From: date, To: date, Refold: true}
-		settle := func() bool { return n.Settle(t.Context(), m, s, 3*time.Second).Done }
+		settle := func() bool { return n.Settle(t.Context(), s, 3*time.Second).Done }
 
 		n.set(func() { n.level = region.NoBackground })
 		if settle() || m.folds.Load() > 0 {
@@ -62,10 +94,10 @@ func TestARunningSettlementEndsWhenFoldingStops(t *testing.T) {
 		defer n.close()
 		s := Settlement{Home: "eu-west", Company: company, From: date, To: date, Refold: true}
 
-		n.Settle(t.Context(), m, s, 3*time.Second)
+		n.Settle(t.Context(), s, 3*time.Second)
 		n.set(func() { n.level = region.PunchesOnly })
 		time.Sleep(time.Minute)
-		done := n.Settle(t.Context(), m, s, 3*time.Second).Done
+		done := n.Settle(t.Context(), s, 3*time.Second).Done
 		if days := len(m.companies[company].days); done || days == employees {
 			t.Errorf("done is %t with %d days of %d employees, want a settlement that has ended early", done, days, employees)
 		}
@@ -114,12 +146,12 @@ func TestAParkedSettlementVouchesForNoLaterPunch(t *testing.T) {
 		n := startNode(t, m, nil)
 		defer n.close()
 		s := Settlement{Home: "eu-west", Company: company, From: date, To: date}
-		if n.Settle(t.Context(), m, s, time.Millisecond).Done {
+		if n.Settle(t.Context(), s, time.Millisecond).Done {
 			t.Fatal("a transaction of a second is done after a millisecond")
 		}
 		time.Sleep(time.Minute)
 		m.commit(company, "anna", punch.In, date.Time().Add(9*time.Hour))
-		done := n.Settle(t.Context(), m, s, time.Minute).Done
+		done := n.Settle(t.Context(), s, time.Minute).Done
 		if day, _ := m.day(company, "anna", date); !done || day.Inputs.Punches != 1 {
 			t.Errorf("done is %t, and the day has %d punches", done, day.Inputs.Punches)
 		}

@@ -47,7 +47,7 @@ type settleRun struct {
 // and the next request for the same days on this node waits for it. That request then settles the days again, which finds
 // little to do, because a parked settlement does not cover the changes that were made after it checked a day. Only a Refold
 // takes the parked result, once, since it would never get faster, and a closing pays later changes as adjustments.
-func (f *Folder) Settle(ctx context.Context, store SettleStore, s Settlement, patience time.Duration) Settled {
+func (f *Folder) Settle(ctx context.Context, s Settlement, patience time.Duration) Settled {
 	waiting, stop := context.WithTimeout(ctx, patience)
 	defer stop()
 	if earlier := f.unpark(&s); earlier != nil {
@@ -59,7 +59,7 @@ func (f *Folder) Settle(ctx context.Context, store SettleStore, s Settlement, pa
 			return earlier.result(ended)
 		}
 	}
-	run := f.startSettling(store, &s) //nolint:contextcheck // it may outlive the request
+	run := f.startSettling(&s) //nolint:contextcheck // it may outlive the request
 	if run == nil {
 		return Settled{After: s.After}
 	}
@@ -90,7 +90,7 @@ func (r *settleRun) result(ended bool) Settled {
 
 // startSettling starts a settlement in its own goroutine. It returns nil if the node is stopping, or if its degradation
 // level forbids background work.
-func (f *Folder) startSettling(store SettleStore, s *Settlement) *settleRun {
+func (f *Folder) startSettling(s *Settlement) *settleRun {
 	level := f.deps.Level()
 	f.mu.Lock()
 	defer f.mu.Unlock()
@@ -101,8 +101,8 @@ func (f *Folder) startSettling(store SettleStore, s *Settlement) *settleRun {
 	ctx, cancel := context.WithTimeout(f.running, longestSettlement)
 	run := &settleRun{Settlement: *s, cancel: cancel, ended: make(chan struct{})}
 	run.after.Store(&s.After)
-	work := settling{Settlement: *s, store: store, clock: f.deps.Clock, step: w.paced(), reached: func(e string) { run.after.Store(&e) }}
-	work.rules = f.store.RuleCache().Get(s.Company).Rules
+	work := settling{Settlement: *s, store: f.deps.Present, clock: f.deps.Clock, step: w.paced(), reached: func(e string) { run.after.Store(&e) }}
+	work.rules = f.deps.Store.RuleCache().Get(s.Company).Rules
 	f.wg.Go(func() {
 		defer close(run.ended)
 		defer cancel()

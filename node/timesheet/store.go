@@ -5,6 +5,8 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/company/state"
+	"github.com/punchclock/punchclock/node/internal/store/storedrules"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -20,8 +22,9 @@ type Store interface {
 	// Both Fold and Look give an employee the punches of the badges that the employee held. Punches under the employee's
 	// own id count as well, unless that id was another employee's badge at the time.
 	Look(ctx context.Context, home region.Name, work Work, known RulesVersions) (Sheet, error)
-	// Companies returns companies of a home that are not moving, in the order of their ids.
-	Companies(ctx context.Context, home region.Name, after string, limit int) ([]string, error)
+	// CompanyStates returns the companies of a home that are not moving, in the order of their ids, and the states of those
+	// that have any.
+	CompanyStates(ctx context.Context, home region.Name) ([]string, map[string]state.Set, error)
 	// Employees returns employees of the roster in the order of their ids. Punched returns those with a punch whose id
 	// day is day, which is the UTC date inside the punch's id.
 	Employees(ctx context.Context, home region.Name, company, after string, limit int) ([]string, error)
@@ -36,15 +39,37 @@ type Store interface {
 	Holders(ctx context.Context, home region.Name, badges []Badge) ([]Holding, error)
 	// FirstDay returns the first date with a punch or a day of the company.
 	FirstDay(ctx context.Context, home region.Name, company string) (day attendance.Date, found bool, err error)
-	// Due returns days of the companies whose FoldAgain time has passed.
-	Due(ctx context.Context, home region.Name, companies []string, now time.Time, limit int) ([]Due, error)
 	// Missed returns the employees who have one of the selected punches and have not been folded since. Date is the
 	// punch's id day. The result may leave out an employee who was folded while the punch was being committed.
 	Missed(ctx context.Context, home region.Name, companies []string, punches Recorded, limit int) ([]Due, error)
-	// Pending returns the refolds that are queued in the database, sorted by company and employee. Done deletes the given
-	// rows, which must belong to one company, except for those whose Mark has changed since they were read.
+	// Pending returns the refolds that are queued in the database, sorted by company and employee.
 	Pending(ctx context.Context, home region.Name, companies []string, limit int) ([]Pending, error)
-	Done(ctx context.Context, home region.Name, rows []Pending) error
+
+	// The remaining methods serve many companies with one statement.
+
+	// DueAtHome returns a page of the days that must be folded again by the time until, in the order of their due times.
+	// The page begins behind the day named by after, whose due time is at. If another page may follow, last is the due time
+	// of this page's last day, and otherwise it is zero.
+	DueAtHome(
+		ctx context.Context, home region.Name, at time.Time, after Due, until time.Time, limit int,
+	) (list []Due, last time.Time, err error)
+	// WithPending returns at least the companies that have a refold which was queued after since. It may miss those of the
+	// last seconds.
+	WithPending(ctx context.Context, home region.Name, since time.Time) ([]string, error)
+	// DoneWithAll removes finished refolds from the queue. It leaves those whose Mark has changed since they were read.
+	DoneWithAll(ctx context.Context, home region.Name, rows []Pending) error
+	// SmallCompanies returns, by company, the employees who have a punch or a day in the first span of its work, and also
+	// its whole roster if roster is set. It leaves out companies with thousands of rows, which the caller reads in pages.
+	SmallCompanies(ctx context.Context, home region.Name, work []Work, roster bool) (map[string][]string, error)
+	// LookAtAll is Look for several companies.
+	LookAtAll(ctx context.Context, home region.Name, work []Work, known RulesVersions) ([]Sheet, error)
+	// SaveSweeps stores what the sweep knows of each company. It skips a company that is moving.
+	SaveSweeps(ctx context.Context, home region.Name, sweeps map[string]Sweep) error
+	// Sweeps returns what is stored for the companies. It leaves a handover empty if it has expired, or if the company's
+	// rules or employees have changed since.
+	Sweeps(ctx context.Context, home region.Name, companies []string) (map[string]Sweep, error)
+	// RuleCache returns the compiled rules that the store itself uses, so that a node keeps one copy of them.
+	RuleCache() *storedrules.Cache
 }
 
 // RulesVersions returns the version of the compiled rules that the caller holds for a company, empty for none.

@@ -4,19 +4,12 @@ import (
 	"cmp"
 	"context"
 	"slices"
-	"testing"
-	"testing/synctest"
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
-	"github.com/punchclock/punchclock/node/internal/store/optional"
 	"github.com/punchclock/punchclock/node/internal/store/storedrules"
-	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
 )
-
-// The model has the methods that nodes call, so that the tests of this package do not run the fallback instead.
-var _ homeStore = (*modelStore)(nil)
 
 // mostSmallRows is far below the limit of node/crdb, so that tests reach the paged listing of large companies.
 const mostSmallRows = 100
@@ -119,38 +112,7 @@ func (m *modelStore) LookAtAll(ctx context.Context, home region.Name, work []Wor
 	return sheets, nil
 }
 
-// releasedStore hides all methods that Store does not have, as a store that was written for an earlier release does.
-type releasedStore struct{ Store }
-
-func TestAStoreWithoutBatchedMethodsIsSweptToo(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		time.Sleep(9 * time.Hour)
-		acme := ownedBy("a")
-		m := newModel(acme)
-		date := dateNow()
-		m.commit(acme, "anna", punch.In, time.Now()) // no node has folded it
-		n := startNode(t, releasedStore{m}, nil)
-		n.Start()
-		defer n.close()
-		time.Sleep(20 * time.Second)
-		if day, _ := m.day(acme, "anna", date); day.Status != attendance.Working {
-			t.Fatalf("after the first sweep the day is %q, want working", day.Status)
-		}
-
-		m.mu.Lock()
-		m.companies[acme].pending = []Pending{{Company: acme, Employee: "anna", From: date, To: date}}
-		m.mu.Unlock()
-		time.Sleep(16*time.Hour + time.Minute) // the longest session ends after 16 hours
-		if day, _ := m.day(acme, "anna", date); day.Status != attendance.MissingOuts {
-			t.Errorf("when it is due the day is %q, want missing_out", day.Status)
-		}
-		if left, _ := m.Pending(t.Context(), "", []string{acme}, 1); len(left) > 0 {
-			t.Errorf("%v is still pending", left)
-		}
-	})
-}
-
-func (m *modelStore) SaveSweeps(_ context.Context, _ region.Name, sweeps map[string]optional.Sweep) error {
+func (m *modelStore) SaveSweeps(_ context.Context, _ region.Name, sweeps map[string]Sweep) error {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	for company, sweep := range sweeps {
@@ -160,16 +122,16 @@ func (m *modelStore) SaveSweeps(_ context.Context, _ region.Name, sweeps map[str
 }
 
 // Sweeps returns no handover unless the test has set keepsHandovers, because most tests change rows behind the sweep's back.
-func (m *modelStore) Sweeps(_ context.Context, _ region.Name, companies []string) (map[string]optional.Sweep, error) {
+func (m *modelStore) Sweeps(_ context.Context, _ region.Name, companies []string) (map[string]Sweep, error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	sweeps := make(map[string]optional.Sweep)
+	sweeps := make(map[string]Sweep)
 	for _, company := range companies {
 		c := m.companies[company]
 		sweep := c.swept
 		sweep.NextSeq = int64(len(c.changes) + 1)
 		if !m.keepsHandovers {
-			sweep.Handover = optional.Handover{}
+			sweep.Handover = Handover{}
 		}
 		sweeps[company] = sweep
 	}

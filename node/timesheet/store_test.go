@@ -21,7 +21,6 @@ import (
 	"github.com/punchclock/punchclock/node/internal/company/state"
 	"github.com/punchclock/punchclock/node/internal/days/refold"
 	"github.com/punchclock/punchclock/node/internal/routine"
-	"github.com/punchclock/punchclock/node/internal/store/optional"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
 )
@@ -55,7 +54,7 @@ type modelCompany struct {
 	seqs      map[DayKey]int64
 	holdings  []Holding
 	sources   []attendance.Source
-	swept     optional.Sweep
+	swept     Sweep
 }
 
 type modelEmployee struct {
@@ -324,19 +323,6 @@ func (m *modelStore) Dates(
 	return list, nil
 }
 
-func (m *modelStore) Due(_ context.Context, _ region.Name, companies []string, now time.Time, _ int) (list []Due, err error) {
-	m.mu.Lock()
-	defer m.mu.Unlock()
-	for _, c := range companies {
-		for key, stored := range m.companies[c].days {
-			if !stored.FoldAgain.IsZero() && !stored.FoldAgain.After(now) {
-				list = append(list, Due{c, key})
-			}
-		}
-	}
-	return list, nil
-}
-
 func (m *modelStore) Missed(_ context.Context, _ region.Name, companies []string, punches Recorded, _ int) (list []Due, err error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -368,14 +354,6 @@ func (m *modelStore) Pending(_ context.Context, _ region.Name, companies []strin
 	return list[:min(len(list), limit)], nil
 }
 
-func (m *modelStore) Done(_ context.Context, _ region.Name, rows []Pending) error {
-	m.mu.Lock()
-	defer m.mu.Unlock()
-	c := m.companies[rows[0].Company]
-	c.pending = slices.DeleteFunc(c.pending, func(have Pending) bool { return slices.Contains(rows, have) })
-	return nil
-}
-
 // day returns a stored day.
 func (m *modelStore) day(company, employee string, date attendance.Date) (day attendance.Day, found bool) {
 	m.mu.Lock()
@@ -404,7 +382,7 @@ func (n *node) set(change func()) {
 	change()
 }
 
-func startNode(t *testing.T, m Store, change func(*Config)) *node {
+func startNode(t *testing.T, m SettleStore, change func(*Config)) *node {
 	t.Helper()
 	n := &node{members: []region.Member{
 		{Node: "a", Region: "eu-west", State: region.Ready}, {Node: "b", Region: "eu-west", State: region.Ready},
@@ -415,7 +393,7 @@ func startNode(t *testing.T, m Store, change func(*Config)) *node {
 		change(&cfg)
 	}
 	f, err := New(cfg, Deps{
-		Store: m, Homes: func() []region.Name { return []region.Name{"eu-west"} },
+		Store: m, Present: m, Homes: func() []region.Name { return []region.Name{"eu-west"} },
 		View: func() *region.View {
 			n.mu.Lock()
 			defer n.mu.Unlock()

@@ -12,7 +12,6 @@ import (
 	"github.com/punchclock/punchclock/node/internal/routine"
 	"github.com/punchclock/punchclock/node/internal/store/fairshare"
 	"github.com/punchclock/punchclock/node/internal/store/lookback"
-	"github.com/punchclock/punchclock/node/internal/store/optional"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -46,9 +45,9 @@ type sweeper struct {
 	nightly                nightly
 	refolds                refolds
 
-	gained  []string                     // companies that are new to this node, and that inheritStep has not reached yet
-	passed  map[string]optional.Handover // passes that wait for the end of the search for missed punches
-	unsaved map[string]bool              // companies whose sweep.saved differs from the database
+	gained  []string            // companies that are new to this node, and that inheritStep has not reached yet
+	passed  map[string]Handover // passes that wait for the end of the search for missed punches
+	unsaved map[string]bool     // companies whose sweep.saved differs from the database
 	savedAt time.Time
 }
 
@@ -63,7 +62,7 @@ type sweep struct {
 	wake    time.Time // when its next urgent pass is due; zero for none
 
 	// saved is what the next owner will find. It is nil until inheritStep has read it.
-	saved     *optional.Sweep
+	saved     *Sweep
 	refolding bool // it has a pass among the refolds
 
 	// These describe its latest urgent pass.
@@ -125,7 +124,7 @@ func (c *sweep) wakeBy(t time.Time) {
 const listPage = 100_000
 
 func newSweeper(w *worker) *sweeper {
-	s := &sweeper{w: w, dueLeft: make(map[string]bool), passed: make(map[string]optional.Handover), unsaved: make(map[string]bool)}
+	s := &sweeper{w: w, dueLeft: make(map[string]bool), passed: make(map[string]Handover), unsaved: make(map[string]bool)}
 	now := w.f.deps.Clock()
 	s.missed = newMissedScan(now)
 	s.recentRound = now.Add(w.f.cfg.RecentEvery)
@@ -208,7 +207,7 @@ func (s *sweeper) step(ctx context.Context) (worked bool, err error) {
 func (s *sweeper) list(ctx context.Context, now time.Time) (changed bool, err error) {
 	f := s.w.f
 	if now.Sub(s.listed) >= 2*f.cfg.PollEvery {
-		all, states, err := statesOf(ctx, f.deps.Store, s.w.home)
+		all, states, err := f.deps.Store.CompanyStates(ctx, s.w.home)
 		s.away = cmp.Or(s.away, now)
 		if err != nil {
 			return false, err

@@ -7,6 +7,8 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/company/state"
+	"github.com/punchclock/punchclock/node/internal/store/storedrules"
 	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
 )
@@ -86,18 +88,38 @@ func (d *days) Fold(
 	return nil, nil
 }
 
-func (d *days) Due(_ context.Context, _ region.Name, _ []string, now time.Time, limit int) (list []timesheet.Due, _ error) {
+func (d *days) DueAtHome(
+	_ context.Context, _ region.Name, _ time.Time, _ timesheet.Due, now time.Time, limit int,
+) (list []timesheet.Due, last time.Time, _ error) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	for ; d.due > 0 && len(list) < limit; d.due-- {
 		day := timesheet.DayKey{Employee: "due" + strconv.Itoa(d.due), Date: attendance.DateOf(now)}
 		list = append(list, timesheet.Due{Company: sweptCompany, DayKey: day})
 	}
-	return list, nil
+	return list, last, nil
 }
 
-func (*days) Companies(context.Context, region.Name, string, int) ([]string, error) {
-	return []string{sweptCompany}, nil
+func (*days) CompanyStates(context.Context, region.Name) ([]string, map[string]state.Set, error) {
+	return []string{sweptCompany}, nil, nil
+}
+
+func (*days) RuleCache() *storedrules.Cache { return storedrules.NewCache() }
+
+func (*days) WithPending(context.Context, region.Name, time.Time) ([]string, error) { return nil, nil }
+
+func (*days) SmallCompanies(context.Context, region.Name, []timesheet.Work, bool) (map[string][]string, error) {
+	return nil, nil
+}
+
+func (*days) LookAtAll(context.Context, region.Name, []timesheet.Work, timesheet.RulesVersions) ([]timesheet.Sheet, error) {
+	return nil, nil
+}
+
+func (*days) SaveSweeps(context.Context, region.Name, map[string]timesheet.Sweep) error { return nil }
+
+func (*days) Sweeps(context.Context, region.Name, []string) (map[string]timesheet.Sweep, error) {
+	return nil, nil
 }
 
 func (*days) Holders(context.Context, region.Name, []timesheet.Badge) ([]timesheet.Holding, error) {

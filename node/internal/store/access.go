@@ -9,14 +9,12 @@ import (
 	"github.com/punchclock/punchclock/node/internal/access/credential"
 	"github.com/punchclock/punchclock/node/internal/access/signin"
 	"github.com/punchclock/punchclock/node/internal/notify"
-	"github.com/punchclock/punchclock/node/internal/store/optional"
 )
 
 // Access is the part of Store about roles and sign-ins.
 type Access interface {
 	signin.Database
 	credential.Store
-	optional.KeyUses
 	AccessLimits(ctx context.Context, home, company string) (access.Limits, error)
 	// Members returns the teams and sites of those of the people who are on the roster, without their zones.
 	Members(ctx context.Context, home, company string, employees []string, look board.Look) (map[string]board.Member, error)

@@ -4,9 +4,7 @@ import (
 	"context"
 
 	"github.com/punchclock/punchclock/node/board"
-	"github.com/punchclock/punchclock/node/feed"
 	"github.com/punchclock/punchclock/node/internal/change"
-	"github.com/punchclock/punchclock/node/internal/days/checked"
 	"github.com/punchclock/punchclock/node/internal/files/table"
 	"github.com/punchclock/punchclock/node/internal/leave/ledger"
 	"github.com/punchclock/punchclock/node/internal/notify"
@@ -33,7 +31,6 @@ type Store interface {
 	sealing.Store
 	inspection.Store
 	webhooks.Store
-	webhooks.Finder[feed.WebhookState]
 	visitStore
 	wageStore
 	waitingStore
@@ -61,19 +58,15 @@ type Store interface {
 // httpapi gets every route and check.
 type Handle struct {
 	lookupHandle
-	checkedHandle
 	store Store
 	db    Released
 }
 
-type (
-	lookupHandle  = names.Handle
-	checkedHandle = checked.Handle
-)
+type lookupHandle = names.Handle
 
 // NewHandle returns the handle that db embeds for its store.
-func NewHandle(db Released, s Store, settlements checked.Handle) Handle {
-	return Handle{names.NewHandle(s), settlements, s, db}
+func NewHandle(db Released, s Store) Handle {
+	return Handle{names.NewHandle(s), s, db}
 }
 
 func (h Handle) open() Handle { return h }

@@ -23,7 +23,7 @@ func (wrapper) NameSource(context.Context, string, string, string) error { retur
 
 func TestAProgramsWrapperIsNotBypassed(t *testing.T) {
 	db := new(database)
-	db.Handle = NewHandle(db, ownStore{}, checkedHandle{})
+	db.Handle = NewHandle(db, ownStore{})
 	if Of(db) == nil || OfUnwrapped(db) == nil || Of(wrapper{db}) == nil {
 		t.Error("the database or its wrapper has no store")
 	}

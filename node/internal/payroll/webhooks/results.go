@@ -74,17 +74,9 @@ type News struct {
 	Hold error
 }
 
-// Finder extends feed.WebhookStore, so that a sender need not read idle webhooks.
-type Finder[State any] interface {
-	// WebhookNews returns the news of a home. after is the Next of the previous call, or empty.
-	WebhookNews(ctx context.Context, home, after string) (News, error)
-	// OperatorsWebhooks is feed.WebhookStore's Webhooks for some companies.
-	OperatorsWebhooks(ctx context.Context, home string, companies []string) ([]State, error)
-}
-
 // Queue extends feed.WebhookStore with the owners' webhooks. A sender whose store lacks it serves only the operator's.
 type Queue interface {
-	// WebhookNews is the method of Finder.
+	// WebhookNews returns the news of a home. after is the Next of the previous call, or empty.
 	WebhookNews(ctx context.Context, home, after string) (News, error)
 	// OwnersWebhooks returns the owners' webhooks of some companies, except disabled ones and those of companies that are moving.
 	OwnersWebhooks(ctx context.Context, home string, companies []string) ([]Active, error)

@@ -63,7 +63,7 @@ func startNode(t *testing.T, databaseURL string) *node {
 		Recorder: recorder, Full: recorder.Full, Reader: reads, Homes: reads, Auth: n.startTokens(t), Leavers: n.startLeavers(t, reads),
 		Attendance: n.db, Timesheet: n.db, Roster: n.db, Sessions: n.db, Exports: n.db, App: n.db, ResendSince: n.db.ResendSince,
 		Settle: func(ctx context.Context, s timesheet.Settlement, patience time.Duration) timesheet.Settled {
-			return n.folder.Settle(ctx, crdb.Present{DB: n.db}, s, patience)
+			return n.folder.Settle(ctx, s, patience)
 		},
 		Gate: admission.Open{}, Levels: admission.Open{}, Cluster: n.cluster, Ready: func() bool { return true }, Draining: never, ClockWrong: never,
 		Clock: time.Now, Log: n.telemetry.Log, Meter: n.telemetry.Meter, Tracer: n.telemetry.Tracer,
@@ -137,7 +137,7 @@ func (n *node) startDirectory(t *testing.T) {
 func (n *node) startFolder(t *testing.T) {
 	var err error
 	n.folder, err = timesheet.New(timesheet.DefaultConfig("visitor", "elsewhere"), timesheet.Deps{
-		Store: n.db, View: n.cluster.Snapshot, Homes: homes,
+		Store: n.db, Present: crdb.Present{DB: n.db}, View: n.cluster.Snapshot, Homes: homes,
 		Level: admission.Open{}.Level, Busy: func(region.Name) float64 { return 0 },
 		Clock: time.Now, Log: n.telemetry.Log, Meter: n.telemetry.Meter, Tracer: n.telemetry.Tracer,
 	})
