@@ -177,8 +177,7 @@ func (c *backupRestoreCommand) Run(ctx context.Context, out io.Writer) error {
 	}
 	since := at.Add(-commitMargin)
 	fmt.Fprintf(out, "restored as of %s in %s\n", at.UTC().Format(time.RFC3339), time.Since(began).Round(time.Second))
-	fmt.Fprintf(out, "devices resend by themselves; clients and gateways of 0.4 or earlier need: punchclock punch --resend-since %s\n"+
-		"in step 3, use: punchclock company complete --resend-since %[1]s\n", since.UTC().Format(time.RFC3339))
+	fmt.Fprintf(out, "devices resend by themselves; in step 3, use: punchclock company complete --resend-since %s\n", since.UTC().Format(time.RFC3339))
 	return printStepsAfterRestore(out, "run `punchclock migrate`, which sets the rights of the roles", since)
 }
 

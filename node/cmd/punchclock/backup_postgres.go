@@ -107,8 +107,8 @@ func (d *dumping) backUpPostgres(ctx context.Context, out io.Writer, settingsFil
 	return (&pgbackup.Job{Config: cfg, Server: server, Out: out, Warn: warnOfBackup}).Run(ctx)
 }
 
-// runForScript does the two jobs of scripts/release/files/backup-postgres. That script has always read only its environment,
-// and connected as PostgreSQL's own programs do.
+// runForScript does the two jobs of scripts/release/files/backup-postgres. That script reads only its environment, and connects
+// as PostgreSQL's own programs do.
 func (c *backupNowCommand) runForScript(ctx context.Context, out io.Writer) error {
 	cfg, err := pgbackup.Configure("", pgbackup.PackageFolder)
 	if err != nil {

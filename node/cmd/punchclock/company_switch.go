@@ -268,8 +268,7 @@ func resendSince(ctx context.Context, db *crdb.DB) (time.Time, error) {
 func printResending(out io.Writer, since time.Time) {
 	if !since.IsZero() {
 		fmt.Fprintf(out, "devices are asked to resend what was recorded since %s\n"+
-			"phones, kiosks, gateways and `punchclock punch` do so by themselves when they next reach a node\n"+
-			"clients and gateways of 0.4 or earlier need: punchclock punch --resend-since %[1]s --endpoint URL --token-file FILE\n", since.UTC().Format(time.RFC3339))
+			"phones, kiosks, gateways and `punchclock punch` do so by themselves when they next reach a node\n", since.UTC().Format(time.RFC3339))
 	}
 }
 
